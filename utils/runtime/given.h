@@ -115,6 +115,10 @@ static const char *part(unsigned i, size_t *size) {
   while ((next = memchr(at, PART, (size_t)(end - at))) && i--)
     at = next + 1;
   *size = (size_t)((next ? next : end) - at);
+#ifdef TRANSVER_INPUT_SIZE
+  if (*size > TRANSVER_INPUT_SIZE)
+    *size = TRANSVER_INPUT_SIZE;
+#endif
   return at;
 }
 

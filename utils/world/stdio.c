@@ -887,7 +887,8 @@ static int printed(const void *stream, const char *format, va_list list) {
   if (result < 0)
     __world_fail(0);
 #ifdef __WORLD_RUNS
-  if (result < 0)
+  /* The standard output has a buffer: no input makes this very call fail. */
+  if (result < 0 && stream && stream != stdout)
     return result;
   va_list again;
   __builtin_va_copy(again, list);

@@ -313,13 +313,14 @@ unsigned short *seed48(unsigned short state[3]) {
   return before;
 }
 
-/* Of equal elements the first one stays first, as with glibc. */
+/* Equal elements come in any order. */
+static _Bool goes_before(int order) { return order > 0 || (order == 0 && __VERIFIER_nondet_bool()); }
 #define SORT(is_greater)                                                       \
   char *all = base;                                                            \
   if (count && size)                                                           \
     (void)*(volatile char *)all;                                               \
   for (size_t i = 1; i < count; i++)                                           \
-    for (char *p = all + i * size; p > all && is_greater > 0; p -= size)       \
+    for (char *p = all + i * size; p > all && goes_before(is_greater); p -= size) \
       for (size_t j = 0; j < size;) {                                          \
         EIGHT_TIMES(if (j == size) break; { const char c = p[j]; p[j] = p[j - size]; p[j - size] = c; j++; }) \
       }
