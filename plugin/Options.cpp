@@ -37,7 +37,7 @@ constexpr const char *Keys[] = {"property",     "automaton",
                                 "program",      "other-languages",
                                 "on-error",     "with",
                                 "values",       "other-blocks",
-                                "allocations"};
+                                "allocations",  "candidate"};
 
 class Reader {
 public:
@@ -131,8 +131,8 @@ public:
       Opts.Library = Value.str();
       return once(Key, Value);
     }
-    if (Key == "with") {
-      Opts.With.push_back(Value.str());
+    if (Key == "with" || Key == "candidate") {
+      (Key == "with" ? Opts.With : Opts.Candidates).push_back(Value.str());
       return true;
     }
     if (Key == "rank") {
@@ -150,7 +150,9 @@ public:
                     "fold-except-loops"},
                    Opts.Reducer);
     if (Key == "rounds")
-      return oneOf(Key, Value, {"all", "one", "search", "safe"}, Opts.Rounds);
+      return oneOf(Key, Value,
+                   {"all", "one", "search", "exact", "closed", "plain"},
+                   Opts.Rounds);
     if (Key == "cut")
       return oneOf(Key, Value, {"assume", "abort", "exit"}, Opts.Cut);
     if (Key == "bound") {
@@ -258,8 +260,10 @@ public:
                     "' as well");
     if (Opts.DumpAutomaton != DumpKind::None && Opts.Automata.empty())
       return fail("'dump-automaton' needs a property or an automaton");
-    if (!Opts.Report.empty() && Opts.Automata.empty() &&
-        Opts.Rounds != RoundsKind::Safe)
+    if (Opts.Rounds != RoundsKind::All &&
+        (Opts.Automata.empty() || Opts.Emit == EmitKind::Object))
+      return fail("'rounds' needs a property or an automaton, and makes text");
+    if (!Opts.Report.empty() && Opts.Automata.empty())
       return fail("'report' needs a property or an automaton");
     if (!Opts.Report.empty() && Opts.Report == Opts.Output)
       return fail("'output' and 'report' both name '" + Opts.Output + "'");

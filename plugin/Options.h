@@ -10,6 +10,7 @@
 #ifndef TRANSVER_OPTIONS_H
 #define TRANSVER_OPTIONS_H
 
+#include "automaton/Liveness.h"
 #include "output/Profile.h"
 #include "source/Ignored.h"
 #include "clang/Basic/Diagnostic.h"
@@ -43,8 +44,10 @@ enum class ReducerKind {
 enum class RoundsKind {
   All,    ///< as they are
   One,    ///< one from any state, for any verifier
-  Search, ///< the same for CBMC, with what may be tried
-  Safe    ///< the same for the error of a program that is woven already
+  Search, ///< a sketch of the same, for whoever looks for a proof
+  Exact,  ///< one that follows arrays, and leaves short loops as they are
+  Closed, ///< one for closed sets
+  Plain   ///< as they are, and nothing is woven: for CBMC to unwind
 };
 
 /// How a path ends that the condition covers.
@@ -116,6 +119,13 @@ struct Options {
       false; ///< shift=value: FITS of a shift looks at its value only
 
   RoundsKind Rounds = RoundsKind::All;
+  std::vector<std::string> Candidates; ///< candidate=… (rounds/Candidates.h)
+  /// What is asked of a text, if that is transformed once more (Stages.h).
+  struct {
+    bool AsksError = false, AsksEnd = true;
+    Liveness Waiting;
+    std::string Report; ///< of the first time
+  } Woven;
 
   std::string Library;       ///< library=FILE: more functions outside the unit
   bool AbortIgnored = false; ///< abort=ignore: a path that aborts does not end

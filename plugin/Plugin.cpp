@@ -8,6 +8,7 @@
 
 #include "Plugin.h"
 #include "Compat.h"
+#include "Stages.h"
 #include "Units.h"
 #include "lower/Lower.h"
 #include "merge/Merge.h"
@@ -114,11 +115,30 @@ public:
       Good = transform(Context, *Tokens, *Automata, Opts, Input, New) &&
              writeForReader(New);
     });
+    if (Good && Automata->Then)
+      return transformAgain(New);
+    if (Good && !Opts.Woven.Report.empty() && !New.Report.empty())
+      New.Report = joinReports(Opts.Woven.Report, New.Report);
     if (Good && write(New) && Result && !New.Unchanged)
       *Result = std::move(New.Text);
   }
 
 private:
+  void transformAgain(const Transformed &First) {
+    Options Then = *Automata->Then;
+    Then.Output = Opts.Output;
+    Then.Undefinitions = Opts.Undefinitions;
+    Then.Woven.Report = First.Report;
+    if (!parseText(CI, Then.Woven.Waiting.Declarations + First.Text,
+                   Input == "-" ? "<stdin>" : Input,
+                   [&](CompilerInstance &Nested) {
+                     return createTransformer(Nested, Then, Automata->ThenWoven,
+                                              Input, Result);
+                   }))
+      error(CI.getDiagnostics(),
+            "the woven unit cannot be transformed further");
+  }
+
   /// Writes the new unit otherwise where its reader cannot take it.
   bool writeForReader(Transformed &New) {
     if (Opts.isDump() || !needsLowering(Opts.Prof, Opts.Avoids))
@@ -226,7 +246,8 @@ public:
     auto Automata = std::make_shared<LoadedAutomata>();
     if (!checkLanguage(CI, Input) ||
         !loadAutomata(Opts, CI.getDiagnostics(), CI.getSourceManager(),
-                      *Automata)) {
+                      *Automata) ||
+        !planStages(Opts, *Automata, CI.getDiagnostics())) {
       // An AST that is there already cannot be taken away.
       if (Input.getKind().getFormat() != InputKind::Precompiled)
         compileNothing(CI);

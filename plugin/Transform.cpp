@@ -265,14 +265,33 @@ bool loadAutomata(const Options &Opts, DiagnosticsEngine &Diags,
   return Good;
 }
 
-/// Whether all that is asked is that each run ends.
-static bool asksForEnd(const LoadedAutomata &Automata) {
-  return !Automata.Entries.empty() &&
-         llvm::all_of(Automata.Entries, [](const auto &E) {
-           return llvm::any_of(E->Parsed.Automata, [](const Automaton &A) {
-             return A.Property == "F end";
-           });
-         });
+/// The text with one round of each loop, or its sketch.
+static bool transformRounds(ASTContext &Context, const TokenBuffer &Tokens,
+                            const Options &Opts, StringRef InputName,
+                            PrintOptions Print, Transformed &Result) {
+  EditSet Edits;
+  if (Opts.Rounds == RoundsKind::Plain) {
+    Names Fresh(Tokens);
+    keepOrder(Context, Tokens, Fresh, Edits);
+  }
+  if (std::string Refusal = spellMisread(Context, Tokens, Edits);
+      !Refusal.empty())
+    Print.Epilogue.push_back(std::move(Refusal));
+  if (Opts.Rounds == RoundsKind::Plain) {
+    printUnit(Result.Text, Tokens, Edits, Print);
+    return true;
+  }
+  OneRoundResult Written = writeOneRound(Context, Tokens, Opts, Edits);
+  if (!Written.Good)
+    return false;
+  Sketch &K = Written.Holes;
+  llvm::append_range(Print.Prologue, Written.Prologue);
+  if (K.Refused.empty())
+    printUnit(K.Text, Tokens, Edits, Print);
+  const Filling With = givenClaims(K);
+  Result.Text = Opts.Rounds == RoundsKind::One ? fill(K, With) : K.write();
+  Result.Report = reportClaims(K, With, InputName);
+  return true;
 }
 
 bool transform(ASTContext &Context, const TokenBuffer &Tokens,
@@ -324,35 +343,9 @@ bool transform(ASTContext &Context, const TokenBuffer &Tokens,
   if (Opts.Prof != Profile::Native)
     for (std::string &Line : leftOutDeclarations(Context))
       Print.Prologue.push_back(std::move(Line));
-  if (Opts.Rounds != RoundsKind::All) {
-    if (Opts.Rounds != RoundsKind::Safe && !asksForEnd(Automata)) {
-      error(Context.getDiagnostics(),
-            "'rounds' is for automata with the property \"F end\"");
-      return false;
-    }
-    if (std::string Refusal = spellMisread(Context, Tokens, Edits);
-        !Refusal.empty())
-      Print.Epilogue.push_back(std::move(Refusal));
-    std::string AsItIs;
-    if (Opts.Rounds == RoundsKind::Search) {
-      EditSet Ordered;
-      Names Fresh(Tokens);
-      keepOrder(Context, Tokens, Fresh, Ordered);
-      spellMisread(Context, Tokens, Ordered);
-      printUnit(AsItIs, Tokens, Ordered, Print);
-    }
-    OneRoundResult Written =
-        writeOneRound(Context, Tokens, Opts, InputName, Edits);
-    Print.Prologue.insert(Print.Prologue.end(), Written.Prologue.begin(),
-                          Written.Prologue.end());
-    Result.Report = std::move(Written.Report);
-    if (Written.Good)
-      printUnit(Result.Text, Tokens, Edits, Print);
-    // Whoever searches may want to look at the program itself, too.
-    if (!AsItIs.empty())
-      Result.Text += "\n// AS IT IS\n" + AsItIs;
-    return Written.Good;
-  }
+  if (Opts.Rounds != RoundsKind::All)
+    return transformRounds(Context, Tokens, Opts, InputName, std::move(Print),
+                           Result);
   if (!Automata.Entries.empty()) {
     WeaveResult Woven =
         weave(Context, Tokens, Automata.all(), Opts, InputName, Edits);

@@ -15,6 +15,7 @@
 #include "weave/Weave.h"
 #include "clang/AST/ASTContext.h"
 #include <memory>
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -29,6 +30,10 @@ struct LoadedAutomata {
     ParsedAutomata Parsed;
   };
   std::vector<std::unique_ptr<Entry>> Entries;
+
+  /// If what they are woven into is transformed once more (Stages.h): how.
+  std::optional<Options> Then;
+  std::shared_ptr<LoadedAutomata> ThenWoven;
 
   /// The files that they were read from.
   std::vector<std::string> files() const;

@@ -83,8 +83,8 @@ struct TypeTest {
     Automatic, ///< capture Capture's lvalue is a variable of one activation
                ///< (and no parameter), or a part of one
     Used,      ///< the value of capture Capture is not thrown away
-    Library,   ///< capture Capture calls a function that is none of the program's
-    Width,     ///< compare the width in bits: Op, Value
+    Library, ///< capture Capture calls a function that is none of the program's
+    Width,   ///< compare the width in bits: Op, Value
     Not,
     And,
     Or ///< Operands
@@ -173,6 +173,9 @@ struct State {
   TextRange Range;          ///< of the name
   bool IsTarget = false;    ///< `TARGET STATE`: to enter it is the error
   bool IsAccepting = false; ///< `ACCEPTING STATE`: what comes to it is covered
+  bool IsPending =
+      false;           ///< `PENDING STATE`: no run may stay there (Liveness.h)
+  bool IsFair = false; ///< `FAIR STATE`: pending, and entered again and again
   bool UseFirst =
       false; ///< else all matching transitions: a nondeterministic choice
   At Where = At::True;

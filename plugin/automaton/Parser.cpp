@@ -14,15 +14,15 @@ namespace {
 
 const StringRef FileWords[] = {"OBSERVER", "CONTROL", "INSTRUMENTATION",
                                "CONDITION", "AUTOMATON"};
-const StringRef ItemWords[] = {"PROPERTY", "DEFAULT",   "DOUBT",   "NATIVE",
-                               "BLOCKS",   "SOURCE",    "SAYS",    "LOCAL",
-                               "EXECUTED", "SHADOW",    "INITIAL", "STATE",
-                               "TARGET",   "ACCEPTING", "END"};
+const StringRef ItemWords[] = {
+    "PROPERTY", "DEFAULT",   "DOUBT",    "NATIVE", "BLOCKS",  "SOURCE",
+    "SAYS",     "LOCAL",     "EXECUTED", "SHADOW", "INITIAL", "STATE",
+    "TARGET",   "ACCEPTING", "PENDING",  "FAIR",   "END"};
 const StringRef TransitionWords[] = {
-    "MATCH",    "TRUE",    "FALSE",   "COVERS_LINES", "PLACE",
-    "HOLDS",    "FAILS",   "STATE",   "TARGET",       "ACCEPTING",
-    "PROPERTY", "DEFAULT", "DOUBT",   "SAYS",         "BLOCKS",
-    "LOCAL",    "SHADOW",  "INITIAL", "NATIVE",       "END"};
+    "MATCH",  "TRUE",    "FALSE",  "COVERS_LINES", "PLACE",    "HOLDS",
+    "FAILS",  "STATE",   "TARGET", "ACCEPTING",    "PROPERTY", "DEFAULT",
+    "DOUBT",  "SAYS",    "BLOCKS", "LOCAL",        "SHADOW",   "INITIAL",
+    "NATIVE", "PENDING", "FAIR",   "END"};
 const StringRef EachWords[] = {"LOOP", "FUNCTION", "ALLOCATION"};
 const StringRef AtWords[] = {"TRUE", "FALSE",          "LOOP_HEAD",
                              "INIT", "FUNCTION_ENTRY", "FUNCTION_EXIT",
@@ -301,7 +301,8 @@ bool AutomatonParser::parseItem() {
   if (token().isWord("INITIAL"))
     return parseInitial();
   if (token().isWord("STATE") || token().isWord("TARGET") ||
-      token().isWord("ACCEPTING"))
+      token().isWord("ACCEPTING") || token().isWord("PENDING") ||
+      token().isWord("FAIR"))
     return parseState();
   if (!token().is(Kind::Word))
     return expected("a state");
@@ -654,6 +655,14 @@ bool AutomatonParser::parseState() {
     if (Current->K != Automaton::Kind::Condition)
       Diags.error(token().Range,
                   "only a CONDITION automaton has accepting states");
+    L.advance();
+  } else if (token().isWord("PENDING") || token().isWord("FAIR")) {
+    S.IsPending = true;
+    S.IsFair = token().isWord("FAIR");
+    if (Current->K == Automaton::Kind::Condition ||
+        Current->ForEach != Automaton::Each::Program)
+      Diags.error(token().Range, "only an automaton that observes the whole "
+                                 "program has pending states");
     L.advance();
   }
   // Whatever is wrong with the header, the state's name stays unknown, and its

@@ -79,7 +79,10 @@ void printAutomatonAsDot(raw_ostream &OS, const Automaton &A) {
     OS << "  s" << I << " [label=\"" << escaped(S.Name);
     if (S.Where != At::True)
       OS << "\\nAT " << nameOf(S.Where);
-    OS << '"' << (S.IsTarget || S.IsAccepting ? ", peripheries=2" : "")
+    OS << '"'
+       << (S.IsTarget || S.IsAccepting ? ", peripheries=2"
+           : S.IsPending               ? ", style=dashed"
+                                       : "")
        << "];\n";
   }
   std::string Edges;

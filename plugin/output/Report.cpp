@@ -87,6 +87,13 @@ std::string ReportBuilder::json(StringRef Input, StringRef Output) const {
             J.attribute("altogether", static_cast<int64_t>(Each.Altogether));
           });
       });
+    if (!Endings.empty())
+      J.attributeArray("ending", [&] {
+        for (const Ending &Each : Endings)
+          J.value(json::Object{{"file", json::fixUTF8(Each.File)},
+                               {"line", Each.Line},
+                               {"falls", json::fixUTF8(Each.Falls)}});
+      });
     J.attributeArray("automata", [&] {
       for (const PerAutomaton &A : Automata)
         J.object([&] {

@@ -94,6 +94,13 @@ public:
                  uint64_t Altogether) {
     Loops.push_back({Function.str(), Line, Rounds, Altogether});
   }
+  /// A loop that plainly ends (shadow/Ending.h).
+  struct Ending {
+    std::string File;
+    unsigned Line;
+    std::string Falls;
+  };
+  void addEnding(Ending Loop) { Endings.push_back(std::move(Loop)); }
   void addPlace(unsigned Automaton, Place P);
   /// A GOAL; its number is that of the goals before it, and one.
   void addGoal(unsigned Automaton, Operation O);
@@ -123,6 +130,7 @@ private:
     uint64_t Rounds, Altogether;
   };
   std::vector<Rounds> Loops;
+  std::vector<Ending> Endings;
   unsigned GoalCount = 0, Bits = 0;
   bool NamesFiles = false;
   std::vector<std::string> Differences;

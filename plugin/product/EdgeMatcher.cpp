@@ -274,6 +274,14 @@ private:
     case Kind::Not:
       return isStep(E) && !matches(*T.Operands[0], E, Alt);
     case Kind::And:
+      // Beside what says which edge is meant, lines only say where.
+      for (unsigned I : {0, 1})
+        if (const Trigger &Lines = *T.Operands[I], &What = *T.Operands[1 - I];
+            Lines.K == Kind::CoversLines && What.K != Kind::True)
+          return llvm::is_contained(Lines.Lines,
+                                    lineOf(E, What.K == Kind::Cond ||
+                                                  What.K == Kind::NotCond)) &&
+                 matches(What, E, Alt);
       return matches(*T.Operands[0], E, Alt) && matches(*T.Operands[1], E, Alt);
     case Kind::Or: {
       Alternative Saved = Alt;
@@ -385,10 +393,13 @@ private:
     return loopOutcome(E);
   }
 
-  unsigned lineOf(const Edge &E) const {
+  /// OfLoop: that of the loop which goes on, or ends, by E.
+  unsigned lineOf(const Edge &E, bool OfLoop = false) const {
     const SourceManager &SM = Context.getSourceManager();
-    SourceLocation Loc =
-        E.Op.Node ? E.Op.Node->getBeginLoc() : C.Locations[E.From].Where;
+    const Stmt *Node = !OfLoop       ? E.Op.Node
+                       : RoundBegins ? C.Locations[E.From].Loop
+                                     : E.Statement;
+    SourceLocation Loc = Node ? Node->getBeginLoc() : C.Locations[E.From].Where;
     PresumedLoc Place = SM.getPresumedLoc(Loc);
     return Place.isValid() ? Place.getLine() : 0;
   }

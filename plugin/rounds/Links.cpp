@@ -15,6 +15,12 @@ const RecordDecl *recordOf(QualType T) {
   return R ? R->getDecl()->getDefinition() : nullptr;
 }
 
+bool calls(const Expr *E, External What) {
+  const auto *Call = dyn_cast<CallExpr>(E->IgnoreParens());
+  const FunctionDecl *F = Call ? Call->getDirectCallee() : nullptr;
+  return F && !F->hasBody() && effectOutside(*F) == What;
+}
+
 /// Finds the members that lead to structures, and the structures that are
 /// written otherwise than by their members.
 class Finder {
@@ -23,6 +29,9 @@ public:
   llvm::DenseSet<const FieldDecl *> Spoilt;
   llvm::DenseSet<const RecordDecl *> SpoiltRecords;
   bool AllSpoilt = false;
+  /// What pointers to `void` are made of, or are taken for later on.
+  llvm::SetVector<const Type *> BehindVoid;
+  bool LooksBehindVoid = false;
 
   void walk(const Stmt *S);
   void spoil(QualType T);
@@ -82,6 +91,12 @@ void Finder::walk(const Stmt *S) {
       if (A != B && !From->isVoidType() && !To->isVoidType()) {
         spoil(From);
         spoil(To);
+      } else if (From->isVoidType() != To->isVoidType() &&
+                 Cast->getCastKind() != CK_NullToPointer &&
+                 !calls(Cast->getSubExpr(), External::Allocates)) {
+        LooksBehindVoid |= From->isVoidType();
+        BehindVoid.insert(
+            (From->isVoidType() ? To : From).getCanonicalType().getTypePtr());
       }
     } else if (To->isPointerType() && From->isIntegerType() &&
                Cast->getCastKind() != CK_NullToPointer) {
@@ -89,6 +104,8 @@ void Finder::walk(const Stmt *S) {
     }
   }
   if (const auto *Call = dyn_cast<CallExpr>(S)) {
+    if (calls(Call, External::Frees) && Call->getNumArgs() == 1)
+      return walk(Call->getArg(0)->IgnoreParenCasts());
     const FunctionDecl *F = Call->getDirectCallee();
     if (F && !F->hasBody()) {
       External What = effectOutside(*F);
@@ -119,6 +136,9 @@ Links::Links(UnitCFAs &Unit, const Changes &Known) {
   for (const Decl *D : Unit.Context.getTranslationUnitDecl()->decls())
     if (const auto *V = dyn_cast<VarDecl>(D); V && V->getInit())
       Found.walk(V->getInit());
+  if (Found.LooksBehindVoid && Found.BehindVoid.size() > 1)
+    for (const Type *T : Found.BehindVoid)
+      Found.spoil(QualType(T, 0));
   if (Found.AllSpoilt || Unit.Context.getTypeSize(Unit.Context.VoidPtrTy) != 64)
     return;
   for (const FieldDecl *F : Found.Written)

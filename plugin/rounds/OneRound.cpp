@@ -1,11 +1,17 @@
-//===- OneRound.cpp - One round of each loop, from any state --------------===//
+//===- OneRound.cpp - The sketch of a program -----------------------------===//
 
 #include "rounds/OneRound.h"
+#include "automaton/Liveness.h"
 #include "output/Profile.h"
-#include "rounds/Measures.h"
+#include "product/LoopOutcome.h"
+#include "rounds/Candidates.h"
+#include "rounds/Terms.h"
 #include "shadow/LateReads.h"
 #include "support/Children.h"
+#include "support/OfWorld.h"
+#include "support/RoundCount.h"
 #include "support/Types.h"
+#include "support/Visitor.h"
 #include "weave/FunctionWeaver.h"
 #include "llvm/Support/JSON.h"
 
@@ -14,191 +20,153 @@ using namespace clang;
 namespace transver {
 namespace {
 
-/// The ghosts and checks of one region.
-class Round {
-public:
-  Round(const Region &R, const FunctionDecl &F, unsigned Number, Measures M,
-        const Speech &Says)
-      : R(R), F(F), Number(Number), M(std::move(M)), Says(Says) {}
+/// A loop of no more rounds, with those of the loops around it, is rather unwound.
+constexpr uint64_t FewRounds = 20;
 
-  const Region &R;
-  const FunctionDecl &F; ///< in which it is
-  const unsigned Number;
-  const Measures M;
-  /// What gives all that the region changes any value: expressions, each with a
-  /// comma.
-  std::string Havoc;
+/// Finds the long arrays whose length nobody asks for.
+struct LongArrays : Visitor {
+  llvm::SetVector<const VarDecl *> Found;
+  /// By variable: how often it is named otherwise than as a pointer to its beginning.
+  llvm::DenseMap<const Decl *, int> Whole;
 
-  std::string name(const char *Stem, int I = -1) const {
-    return std::string("__transver_") + Stem + std::to_string(Number) +
-           (I < 0 ? "" : "_" + std::to_string(I));
+  bool VisitVarDecl(VarDecl *V) override {
+    const auto *Array = dyn_cast<ConstantArrayType>(V->getType());
+    if (Array && Array->getSize().ugt(64) &&
+        Array->getElementType()->isArithmeticType() && !V->getInit() &&
+        V->isFirstDecl() && V->getMostRecentDecl() == V)
+      Found.insert(V);
+    return true;
   }
-  /// The declarations of the ghosts, each after Storage.
-  std::string declarations(const std::string &Storage) const;
-  /// Before the region's condition.
-  std::string head() const;
-  /// A round begins. IsFirst: there is none before it that could be checked.
-  std::string begin(bool IsFirst = false) const;
-  /// The constants that tell what is tried.
-  std::string constants() const;
-  /// The checks of the state behind a round.
-  std::string checks() const;
-  std::string invariants(bool Assumed) const {
-    return conditions(M.Invariants, 0, Assumed);
+  bool VisitDeclRefExpr(DeclRefExpr *E) override {
+    return ++Whole[E->getDecl()], true;
   }
-  /// The same of a result.
-  std::string results(bool Assumed) const {
-    return conditions(M.Results, M.Invariants.size(), Assumed);
+  bool VisitArraySubscriptExpr(ArraySubscriptExpr *E) override {
+    return decays(E->getBase());
   }
-
-private:
-  std::string conditions(llvm::ArrayRef<Measure> List, unsigned First,
-                         bool Assumed) const;
-  std::string check(const std::string &Condition, const std::string &Id) const {
-    return Says.check(Condition, Id) + ", ";
+  bool VisitCallExpr(CallExpr *E) override {
+    return llvm::all_of(E->arguments(),
+                        [&](const Expr *Argument) { return decays(Argument); });
   }
-  const Speech &Says;
+  bool decays(const Expr *E) {
+    if (const auto *Ref = dyn_cast<DeclRefExpr>(E->IgnoreParenImpCasts()))
+      --Whole[Ref->getDecl()];
+    return true;
+  }
 };
 
-std::string Round::declarations(const std::string &Storage) const {
-  std::string Text = Storage + "int " + name("r") + " = 0; " + Storage +
-                     "_Bool " + name("left") + "; ";
-  for (const auto &[Value, Name] : M.Entries)
-    Text += Storage + WideType + " " + Name + "; ";
-  for (const Measures::Base &B : M.Bases)
-    Text += Storage + "char *" + B.Name + "; ";
-  for (size_t I = 0; I < M.Ranks.size(); ++I)
-    Text += (I ? ", " : Storage + WideType + " ") + name("q", I) + ", " +
-            name("n", I);
-  return Text + (M.Ranks.empty() ? "" : "; ");
-}
+/// Finds what types hide from those who look at statements.
+struct Oddities : Visitor {
+  explicit Oddities(Changes &Known) : Known(Known) {}
 
-std::string Round::constants() const {
-  std::string Text;
-  for (size_t I = 0; I < M.Ranks.size(); ++I)
-    Text += name("c", I) + (I || Says.ForSearch ? " = 0, " : " = 1, ");
-  for (size_t I = 0; I < M.Invariants.size() + M.Results.size(); ++I)
-    Text += name("i", I) + " = 0, ";
-  return Text;
-}
+  Changes &Known;
+  bool PointersAreNumbers = false;
+  /// A length within a type that would have to be rewritten.
+  const Expr *Length = nullptr;
 
-std::string Round::conditions(llvm::ArrayRef<Measure> List, unsigned First,
-                              bool Assumed) const {
-  std::string Text;
-  for (size_t I = 0; I < List.size(); ++I) {
-    std::string Condition =
-        "!" + name("i", First + I) + " || (" + List[I].Text + ")";
-    Text += Assumed ? Says.assume(Condition) + ", "
-                    : check(Condition, "i " + std::to_string(Number) + " " +
-                                           std::to_string(First + I));
+  bool VisitCastExpr(CastExpr *E) override {
+    PointersAreNumbers |= E->getCastKind() == CK_IntegralToPointer;
+    return !isa<ExplicitCastExpr>(E) || lengthsOf(E->getType());
   }
-  return Text;
-}
-
-std::string Round::head() const {
-  std::string Text = "(" + name("r") + " == 0 ? (";
-  for (const auto &[Value, Name] : M.Entries)
-    Text += Name + " = " + Value + ", ";
-  std::string Rebased;
-  for (const Measures::Base &B : M.Bases) {
-    const auto Offset = [](const std::string &Of) {
-      return "__CPROVER_POINTER_OFFSET(" + Of + ")";
-    };
-    Text += B.Name + " = (char *)" + B.Pointer + ", ";
-    Rebased += B.Pointer + " = " + name("i", B.Invariant) + " ? (__typeof__(" +
-               B.Pointer + "))(" + B.Name + " + (" + Offset(B.Pointer) + " - " +
-               Offset(B.Name) + ")) : " + B.Pointer + ", ";
+  bool VisitMemberExpr(MemberExpr *E) override {
+    const auto *F = dyn_cast<FieldDecl>(E->getMemberDecl());
+    PointersAreNumbers |=
+        F && F->getParent()->isUnion() && F->getType()->isPointerType();
+    return true;
   }
-  Text += invariants(false) + Havoc + invariants(true) + Rebased + name("r") +
-          " = 1, (void)0) : (" + invariants(false) + "(void)0))";
-  return Text;
-}
-
-std::string Round::checks() const {
-  std::string Text, Left = "1", Id = std::to_string(Number);
-  if (Says.ForSafety)
-    return Text;
-  if (!Says.ForSearch) {
-    // The first that does not stay falls.
-    std::string Falls = "0";
-    for (size_t I = M.Ranks.size(); I-- > 0;) {
-      std::string N = name("n", I), Q = name("q", I), C = name("c", I);
-      Text = N + " = " + C + " ? " + M.Ranks[I].Text + " : 0, " + Text;
-      Falls = "((" + C + " && " + N + " < " + Q + " && " + Q + " >= 0) || ((!" +
-              C + " || " + N + " <= " + Q + ") && " + Falls + "))";
+  bool VisitUnaryExprOrTypeTraitExpr(UnaryExprOrTypeTraitExpr *E) override {
+    if (E->isArgumentType())
+      return lengthsOf(E->getArgumentType());
+    const Expr *Of = E->getArgumentExpr();
+    if (Of->getType()->isVariableArrayType() && !isPlain(Of, /*Reads=*/false))
+      Length = Of;
+    return true;
+  }
+  bool VisitTypedefNameDecl(TypedefNameDecl *D) override {
+    return lengthsOf(D->getUnderlyingType());
+  }
+  bool VisitVarDecl(VarDecl *V) override {
+    if (const auto *P = dyn_cast<ParmVarDecl>(V))
+      return lengthsOf(P->getOriginalType());
+    QualType T = V->getType();
+    while (const auto *A = dyn_cast<ArrayType>(T)) // Values rewrites these
+      T = A->getElementType();
+    return lengthsOf(T);
+  }
+  bool lengthsOf(QualType T) {
+    while (!T.isNull() && T->isVariablyModifiedType()) {
+      const ArrayType *A = T->getAsArrayTypeUnsafe();
+      if (const auto *V = dyn_cast_or_null<VariableArrayType>(A);
+          V && !isPlain(V->getSizeExpr(), /*Reads=*/true))
+        Length = V->getSizeExpr();
+      T = A ? A->getElementType() : T->getPointeeType();
     }
-    return Text + check(Falls, "");
+    return true;
   }
-  for (size_t I = 0; I < M.Ranks.size(); ++I) {
-    std::string N = name("n", I), Q = name("q", I), C = name("c", I);
-    Text += N + " = " + C + " ? " + M.Ranks[I].Text + " : 0, ";
-    Left += " && !(" + C + " == 2 && " + N + " < " + Q + " && " + Q + " >= 0)";
+  /// Whether S has no effects and, if it Reads, only reads variables that are followed.
+  bool isPlain(const Stmt *S, bool Reads) {
+    if (!S)
+      return true;
+    const auto *B = dyn_cast<BinaryOperator>(S);
+    const auto *U = dyn_cast<UnaryOperator>(S);
+    const auto *E = dyn_cast<Expr>(S);
+    if (!E || isa<CallExpr>(S) || (B && B->isAssignmentOp()) ||
+        (U && U->isIncrementDecrementOp()) ||
+        (Reads && E->isLValue() && (!Changes::named(E) || Known.isAny(E))))
+      return false;
+    return forEachChild(
+        S, [&](const Stmt *Child) { return isPlain(Child, Reads); });
   }
-  Text += name("left") + " = " + Left + ", ";
-  Text += check("!" + name("left"), "d " + Id);
-  for (size_t I = 0; I < M.Ranks.size(); ++I) {
-    std::string N = name("n", I), Q = name("q", I),
-                Tried = name("c", I) + " != 1 || !" + name("left") + " || ";
-    Text += check(Tried + "(" + N + " < " + Q + " && " + Q + " >= 0)",
-                  "s " + Id + " " + std::to_string(I));
-    Text += check(Tried + N + " <= " + Q, "g " + Id + " " + std::to_string(I));
-  }
-  return Text;
-}
-
-std::string Round::begin(bool IsFirst) const {
-  std::string Text = IsFirst ? "(" : "(" + name("r") + " == 1 ? (";
-  for (size_t I = 0; I < M.Ranks.size(); ++I)
-    Text += name("q", I) + " = " + name("c", I) + " ? " + M.Ranks[I].Text +
-            " : 0, ";
-  Text += name("r") + " = 2, (void)0)";
-  return IsFirst ? Text : Text + " : (" + checks() + Says.assume("0") + "))";
-}
+};
 
 class Writer {
 public:
   Writer(ASTContext &Context, const TokenBuffer &Tokens, const Options &Opts,
-         StringRef InputName, EditSet &Edits)
-      : Context(Context), Tokens(Tokens), Opts(Opts), InputName(InputName),
-        Edits(Edits), RangeOf(Tokens), Fresh(Tokens) {}
+         EditSet &Edits)
+      : Context(Context), Tokens(Tokens), Opts(Opts), Edits(Edits),
+        RangeOf(Tokens), Fresh(Tokens), Unit(Context) {}
 
-  OneRoundResult run();
+  void run();
+  OneRoundResult Result;
 
 private:
   void refuse(const std::string &Why, SourceLocation At);
-  void writeLoop(const Round &Each);
-  void writeLabel(const Round &Each);
-  void writeRecursion(const Round &Each);
-  void returnsOf(const Stmt *S, const Round &Each, QualType Result);
-  std::string report(const std::deque<Round> &Rounds,
-                     const std::vector<std::string> &Trusted,
-                     unsigned LeftAlone, const Links &Order) const;
+  void chooseSpeech(Changes &Known);
+  std::string havocOf(const Region &R);
+  void addPlaces(const Region &R, const Terms &Said);
+  void addCandidates(Changes &Known);
+  void hideLengths();
+  void writeLoop(unsigned I);
+  void writeLabel(unsigned I);
+  void writeFunction(const FunctionDecl &F, ArrayRef<unsigned> Places);
+  void writeReturns(const Stmt *S, QualType Type, const std::string &Before,
+                    const std::string &Behind);
 
   ASTContext &Context;
   const TokenBuffer &Tokens;
   const Options &Opts;
-  StringRef InputName;
   EditSet &Edits;
   Ranges RangeOf;
   Names Fresh;
+  UnitCFAs Unit;
   Speech Says;
-  OneRoundResult Result;
-  std::string Refused;
+  Sketch &K = Result.Holes;
+  std::vector<const Region *> RegionOf; ///< by place; null for a result
 };
 
+/// The ghost that has the result of a recursive function F; empty if it has none.
+std::string resultOf(const FunctionDecl &F) {
+  return F.getReturnType()->isIntegerType() ? "__transver_result" : "";
+}
+
 void Writer::refuse(const std::string &Why, SourceLocation At) {
-  if (Opts.Rounds != RoundsKind::One) {
-    // Whoever searches goes on without this proof.
-    if (!Refused.empty())
-      return;
-    PresumedLoc P = Context.getSourceManager().getPresumedLoc(
-        Context.getSourceManager().getExpansionLoc(At));
-    Refused = Why + (P.isValid() ? " (line " + std::to_string(P.getLine()) + ")"
-                                 : std::string());
-    llvm::raw_string_ostream OS(Result.Report);
-    OS << llvm::json::Value(llvm::json::Object{{"refused", Refused}}) << '\n';
+  if (!K.Refused.empty())
     return;
-  }
+  const PresumedLoc P = Context.getSourceManager().getPresumedLoc(At);
+  K.Refused =
+      Why + (P.isValid() ? " (line " + std::to_string(P.getLine()) + ")" : "");
+  if (Opts.Rounds !=
+      RoundsKind::One) // whoever searches goes on without this proof
+    return;
   Result.Good = false;
   DiagnosticsEngine &Diags = Context.getDiagnostics();
   Diags.Report(At, Diags.getCustomDiagID(
@@ -207,9 +175,8 @@ void Writer::refuse(const std::string &Why, SourceLocation At) {
       << Why;
 }
 
-/// `{ ghosts  while ((head, condition) && (begin, 1)) … }`
-void Writer::writeLoop(const Round &Each) {
-  const Stmt *S = Each.R.Head;
+void Writer::writeLoop(unsigned I) {
+  const Stmt *S = RegionOf[I]->Head;
   const auto *For = dyn_cast<ForStmt>(S);
   const Expr *Condition = For                 ? For->getCond()
                           : isa<WhileStmt>(S) ? cast<WhileStmt>(S)->getCond()
@@ -217,11 +184,13 @@ void Writer::writeLoop(const Round &Each) {
   const TokenRange Whole = RangeOf.ofStatement(S);
   if (Whole.empty())
     return refuse("it has no tokens of its own", S->getBeginLoc());
+  const std::string Head = hole(I, Hole::Head), Begin = hole(I, Hole::Begin);
   if (Condition) {
     Edits.replace(RangeOf.of(Condition),
-                  {Piece::text("(" + Each.head() + ", 0 != ("),
+                  {Piece::text("(" + Head + ", 0 != ("),
                    Piece::tokens(RangeOf.of(Condition)),
-                   Piece::text(")) && (" + Each.begin() + ", 1)")});
+                   Piece::text(")) ? (" + Begin + ", 1) : (" +
+                               hole(I, Hole::Leave) + ", 0)")});
   } else {
     // Behind the first of the two semicolons.
     TokenIndex At = Tokens.indexOf(For->getLParenLoc()) + 1;
@@ -233,266 +202,341 @@ void Writer::writeLoop(const Round &Each) {
       else if (Depth == 0 && Tokens[At].is(tok::semi))
         break;
     }
-    Edits.insertAfter(At, " (" + Each.head() + ", " + Each.begin() + ", 1)");
+    Edits.insertAfter(At, " (" + Head + ", " + Begin + ", 1)");
   }
-  Edits.replace(Whole, {Piece::text("{ " + Each.declarations("")),
-                        Piece::tokens(Whole), Piece::text(" }")});
+  Edits.replace(Whole, {Piece::text("{ " + hole(I, Hole::Reset) + "; "),
+                        Piece::tokens(Whole),
+                        Piece::text(" " + hole(I, Hole::Behind) + "; }")});
 }
 
-/// `L: { head; begin; statement }`; the ghosts are those of the body around it.
-void Writer::writeLabel(const Round &Each) {
-  const Stmt *Sub = cast<LabelStmt>(Each.R.Head)->getSubStmt();
+/// `L: { HEAD, BEGIN; statement }`; it is entered anew in each round of a loop around it.
+void Writer::writeLabel(unsigned I) {
+  const Stmt *Sub = cast<LabelStmt>(RegionOf[I]->Head)->getSubStmt();
   const TokenRange Whole = RangeOf.ofStatement(Sub);
-  const Stmt *Around = Each.F.getBody();
-  for (const Region *R = Each.R.Outer; R; R = R->Outer) {
-    const Stmt *S = R->Head;
-    const Stmt *Body = isa<WhileStmt>(S) ? cast<WhileStmt>(S)->getBody()
-                       : isa<DoStmt>(S)  ? cast<DoStmt>(S)->getBody()
-                       : isa<ForStmt>(S) ? cast<ForStmt>(S)->getBody()
-                                         : nullptr;
-    if (isa_and_nonnull<CompoundStmt>(Body)) {
-      Around = Body;
-      break;
-    }
-  }
-  const TokenIndex Open =
-      Tokens.indexOf(cast<CompoundStmt>(Around)->getLBracLoc());
-  if (Whole.empty() || Open >= Tokens.size() || isa<DeclStmt>(Sub))
+  if (Whole.empty() || isa<DeclStmt>(Sub))
     return refuse("a label has no statement of its own", Sub->getBeginLoc());
-  Edits.insertAfter(Open, " " + Each.declarations(""));
-  Edits.replace(Whole,
-                {Piece::text("{ " + Each.head() + ", " + Each.begin() + "; "),
-                 Piece::tokens(Whole), Piece::text(" }")});
+  Edits.replace(Whole, {Piece::text("{ " + hole(I, Hole::Head) + ", " +
+                                    hole(I, Hole::Begin) + "; "),
+                        Piece::tokens(Whole), Piece::text(" }")});
+  const Region *Outer = RegionOf[I]->Outer;
+  if (!Outer)
+    return;
+  const auto *Body = dyn_cast<CompoundStmt>(loopBody(Outer->Head));
+  if (!Body)
+    return refuse("a loop of `goto` within a loop without braces",
+                  Sub->getBeginLoc());
+  Edits.insertAfter(Tokens.indexOf(Body->getLBracLoc()),
+                    " " + hole(I, Hole::Reset) + ";");
 }
 
-void Writer::returnsOf(const Stmt *S, const Round &Each, QualType Type) {
+/// Before and Behind stand around the evaluation of what S returns, `__transver_v`.
+void Writer::writeReturns(const Stmt *S, QualType Type,
+                          const std::string &Before,
+                          const std::string &Behind) {
   if (!S)
     return;
-  if (const auto *R = dyn_cast<ReturnStmt>(S)) {
-    TokenRange Whole = RangeOf.ofStatement(R);
-    const Expr *Value = R->getRetValue();
-    const std::string Ends = "(void)0; " + Each.name("r") + " = 0; ";
-    Pieces New = {Piece::text("{ ")};
-    if (Value && !Type->isVoidType()) {
-      New.push_back(
-          Piece::text(declare(Type, "__transver_v", Context) + " = "));
-      New.push_back(Piece::tokens(RangeOf.of(Value)));
-      New.push_back(Piece::text("; " + Each.results(false) + Ends +
-                                "return __transver_v; }"));
-    } else {
-      if (Value) {
-        New.push_back(Piece::tokens(RangeOf.of(Value)));
-        New.push_back(Piece::text("; "));
-      }
-      New.push_back(Piece::text(Ends + "return; }"));
-    }
-    if (Whole.empty())
-      return refuse("a return has no tokens of its own", R->getBeginLoc());
-    return Edits.replace(Whole, std::move(New));
-  }
   forEachChild(S, [&](const Stmt *Child) {
-    returnsOf(Child, Each, Type);
+    writeReturns(Child, Type, Before, Behind);
     return true;
   });
+  const auto *R = dyn_cast<ReturnStmt>(S);
+  if (!R)
+    return;
+  const TokenRange Whole = RangeOf.ofStatement(R);
+  if (Whole.empty())
+    return refuse("a return has no tokens of its own", R->getBeginLoc());
+  const bool HasValue = !Type->isVoidType();
+  Pieces New = {
+      Piece::text("{ " + Before +
+                  (HasValue ? declare(Type, "__transver_v", Context) : ""))};
+  if (const Expr *Value = R->getRetValue())
+    append(New, {Piece::text(HasValue ? " = (" : "("),
+                 Piece::tokens(RangeOf.of(Value)), Piece::text(")")});
+  New.push_back(Piece::text(
+      "; " + Behind + (HasValue ? "return __transver_v; }" : "return; }")));
+  Edits.replace(Whole, std::move(New));
 }
 
-/// The outermost call begins in any state; one within it is checked, and
-/// returns anything.
-void Writer::writeRecursion(const Round &Each) {
-  const auto *Body = dyn_cast<CompoundStmt>(Each.F.getBody());
-  const TokenIndex Open = Tokens.indexOf(Body->getLBracLoc()),
-                   Close = Tokens.indexOf(Body->getRBracLoc()),
-                   Begin = Tokens.indexOf(Each.F.getBeginLoc());
-  if (Open >= Close || Close >= Tokens.size() || Begin >= Open)
-    return refuse("a function has no tokens of its own", Each.F.getLocation());
-  const QualType Type = Each.F.getReturnType();
-  std::string Returned = "return;";
-  if (!Type->isVoidType()) {
-    std::string Any = Says.any(Type, Context);
-    Returned = declare(Type, "__transver_v", Context) +
-               (Any.empty() ? "; " : " = " + Any + "; ") + Each.results(true) +
-               "(void)0; return __transver_v;";
+/// The ghosts stand before all else: CBMC forgets the variables of a block that `goto`
+/// leaves.
+void Writer::writeFunction(const FunctionDecl &F, ArrayRef<unsigned> Places) {
+  const TokenRange Body = RangeOf.of(F.getBody());
+  const TokenIndex Begin = Tokens.indexOf(F.getBeginLoc());
+  if (Body.empty() || Begin >= Body.Begin)
+    return refuse("a function has no tokens of its own", F.getLocation());
+  const QualType Type = F.getReturnType();
+  std::string Entry, Leaves, Returns, AtEnd;
+  for (unsigned I : Places) {
+    Entry += hole(I, Hole::Ghosts) + " ";
+    if (Says.ForClosed)
+      Leaves += hole(I, Hole::Behind) + "; ";
   }
-  Edits.insertLine(externalStart(Tokens, Begin), Each.declarations("static "));
-  std::string First = "(" + Each.head() + ", " + Each.begin(true) + ");";
-  Edits.insertAfter(Open, " if (" + Each.name("r") + ") { " +
-                              Each.invariants(false) + Each.checks() +
-                              Each.Havoc + "(void)0; " + Returned + " } " +
-                              First);
-  returnsOf(Body, Each, Type);
-  Edits.insertLine(Close, Each.name("r") + " = 0;");
-}
-
-std::string Writer::report(const std::deque<Round> &Rounds,
-                           const std::vector<std::string> &Trusted,
-                           unsigned LeftAlone, const Links &Order) const {
-  std::string Text;
-  llvm::raw_string_ostream OS(Text);
-  llvm::json::OStream JSON(OS, 2);
-  const SourceManager &SM = Context.getSourceManager();
-  JSON.object([&] {
-    JSON.attribute("input", InputName);
-    JSON.attribute("alarm", "a candidate: no run may come to that state");
-    JSON.attribute("silence", Says.ForSafety ? "no run reaches the error"
-                                             : "every run ends");
-    JSON.attribute("leftAlone", LeftAlone);
-    JSON.attributeArray("taken to return", [&] {
-      for (const std::string &Name : Trusted)
-        JSON.value(Name);
-    });
-    JSON.attributeArray("links", [&] {
-      for (unsigned I = 0; I < Says.Links; ++I)
-        JSON.value(Order.members()[I]->getNameAsString());
-    });
-    JSON.attributeArray("rounds", [&] {
-      for (const Round &Each : Rounds)
-        JSON.object([&] {
-          PresumedLoc At = SM.getPresumedLoc(SM.getExpansionLoc(
-              Each.R.Head ? Each.R.Head->getBeginLoc() : Each.F.getLocation()));
-          JSON.attribute("number", Each.Number);
-          JSON.attribute("kind", Each.R.isRecursion() ? "function" : "loop");
-          JSON.attribute("function", Each.F.getNameAsString());
-          JSON.attribute("file", At.isValid() ? At.getFilename() : "");
-          JSON.attribute("line", At.isValid() ? At.getLine() : 0);
-          auto List = [&](const std::vector<Measure> &Each) {
-            for (const Measure &M : Each)
-              JSON.object([&] {
-                JSON.attribute("text", M.Plain);
-                JSON.attribute("level", M.Level);
-              });
-          };
-          JSON.attributeArray("falls", [&] { List(Each.M.Ranks); });
-          JSON.attributeArray("holds", [&] {
-            List(Each.M.Invariants);
-            List(Each.M.Results);
-          });
-        });
-    });
-  });
-  OS.flush();
-  return Text;
-}
-
-OneRoundResult Writer::run() {
-  UnitCFAs Unit(Context);
-  if (!Unit.HasMain) {
-    refuse("the program has no main here", SourceLocation());
-    return Result;
-  }
-  if (Unit.calls().anyOrder() || Unit.HasExitHandlers) {
-    refuse("functions run that nobody calls (threads, handlers, what runs "
-           "before or after main)",
-           SourceLocation());
-    return Result;
-  }
-  PointsTo Pointers(Unit);
-  if (!Pointers.Problem.empty()) {
-    refuse(Pointers.Problem, Pointers.ProblemAt);
-    return Result;
-  }
-  // (What others read is written for them, see plugin/lower.)
-  if (Opts.Rounds != RoundsKind::One)
-    if (const std::vector<LateRead> Late = findLateReads(Context, &Pointers);
-        !Late.empty()) {
-      refuse("an operand changes what is read before it",
-             Late[0].E->getExprLoc());
-      return Result;
+  if (const unsigned I = Places[0]; RegionOf[I]->isRecursion()) {
+    Edits.insertLine(externalStart(Tokens, Begin), hole(I, Hole::Statics));
+    std::string Summary = "return;";
+    Returns = AtEnd = hole(I, Hole::Leave) + "; ";
+    if (const std::string Ghost = resultOf(F); !Ghost.empty()) {
+      Entry += declare(Type, Ghost, Context) + " = 0; ";
+      Summary = "return " + Ghost + ";";
+      Returns = Ghost + " = __transver_v; " + Returns;
+      AtEnd = Says.setAny(Ghost, Type, Context) + AtEnd;
+    } else if (!Type->isVoidType()) {
+      const std::string Any = Says.any(Type, Context);
+      Summary = declare(Type, "__transver_v", Context) +
+                (Any.empty() ? "" : " = " + Any) + "; return __transver_v;";
     }
-  Changes Known(Unit, Pointers);
-  Says.ForSafety = Opts.Rounds == RoundsKind::Safe;
-  Says.ForSearch = Opts.Rounds == RoundsKind::Search || Says.ForSafety;
-  Says.AsksValid =
+    Entry += "if (!" + hole(I, Hole::Head) + ") { " + hole(I, Hole::Begin) +
+             "; " + Summary + " } " + hole(I, Hole::Reset) + "; ";
+  }
+  if (!Leaves.empty() || !Returns.empty())
+    writeReturns(F.getBody(), Type, Leaves, Returns);
+  // Inner loops first: their text is a part of the outer ones'.
+  for (unsigned I : llvm::reverse(Places))
+    if (RegionOf[I]->isLabel())
+      writeLabel(I);
+    else if (!RegionOf[I]->isRecursion())
+      writeLoop(I);
+  Edits.replace(Body, {Piece::text("{ " + Entry), Piece::tokens(Body),
+                       Piece::text(" " + Leaves + AtEnd + "}")});
+}
+
+std::string Writer::havocOf(const Region &R) {
+  std::string Havoc = std::string(Says.Links ? "__transver_later(), " : "") +
+                      (Says.InputsEnd ? "__transver_read_on(), " : "") +
+                      (Says.HasIndex ? "__transver_other = 0, " : "");
+  for (const VarDecl *V : R.Variables) {
+    std::string Name = Fresh.renamed(V->getNameAsString());
+    if (V->getType().isConstQualified() && V->getType()->isScalarType())
+      Name = "*(" +
+             declare(Context.getPointerType(V->getType().getUnqualifiedType()),
+                     "", Context) +
+             ")&" + Name;
+    Havoc += Says.KeepsMemory && V->getType()->isObjectPointerType()
+                 ? Name + " = __transver_from((char *)" + Name +
+                       ", __transver_any_pointer()), "
+                 : Says.setAny(Name, V->getType(), Context);
+  }
+  for (const Expr *Cell : R.Cells)
+    Havoc += Says.setAny("(" + Fresh.text(RangeOf.of(Cell)) + ")",
+                         Cell->getType(), Context);
+  for (const VarDecl *V : R.Arrays)
+    Havoc +=
+        "__CPROVER_havoc_object(" + Fresh.renamed(V->getNameAsString()) + "), ";
+  return Havoc;
+}
+
+void Writer::addPlaces(const Region &R, const Terms &Said) {
+  const FunctionDecl &F = *Unit.Functions[R.Function].Decl;
+  const PresumedLoc At = Context.getSourceManager().getPresumedLoc(
+      R.Head ? R.Head->getBeginLoc() : F.getLocation());
+  CutPoint P;
+  P.Is = R.isRecursion() ? CutPoint::Kind::Function
+         : R.isLabel()   ? CutPoint::Kind::Label
+                         : CutPoint::Kind::Loop;
+  P.Function = F.getNameAsString();
+  P.File = At.isValid() ? At.getFilename() : "";
+  P.Line = At.isValid() ? At.getLine() : 0;
+  P.Havoc = havocOf(R);
+  CutPoint Returns = P;
+  if (const Liveness &Waiting = Opts.Woven.Waiting; !Waiting.Turns.empty()) {
+    P.Terms.push_back(
+        {Term::Role::Waits, Waiting.Condition, "waiting", "", 1, true, true});
+    P.Terms.push_back(
+        {Term::Role::Turns, Waiting.Turns, "", "", 64, true, true});
+  }
+  Said.addAtHead(R, P);
+  K.Places.push_back(std::move(P));
+  RegionOf.push_back(&R);
+  if (!R.isRecursion())
+    return;
+  Returns.Is = CutPoint::Kind::Result;
+  if (!resultOf(F).empty())
+    Returns.Havoc += Says.setAny(resultOf(F), F.getReturnType(), Context);
+  Said.addAtReturn(R, resultOf(F), K.Places.back(), Returns);
+  K.Places.push_back(std::move(Returns));
+  RegionOf.push_back(nullptr);
+}
+
+void Writer::addCandidates(Changes &Known) {
+  DiagnosticsEngine &Diags = Context.getDiagnostics();
+  for (const std::string &Each : Opts.Candidates)
+    if (llvm::Error E =
+            addCandidate(Each, RegionOf, K.Places, Known, Says, Context)) {
+      K.Unused.push_back("'" + Each + "': " + toString(std::move(E)));
+      if (Says.ForSearch)
+        continue;
+      Result.Good = false;
+      Diags.Report(Diags.getCustomDiagID(DiagnosticsEngine::Error,
+                                         "transver: candidate %0"))
+          << K.Unused.back();
+    }
+}
+
+void Writer::hideLengths() {
+  LongArrays Long;
+  Long.TraverseDecl(Context.getTranslationUnitDecl());
+  for (const VarDecl *V : Long.Found)
+    if (const auto Written =
+            V->getTypeSourceInfo()->getTypeLoc().getAs<ConstantArrayTypeLoc>();
+        Written && Written.getSizeExpr() && !Long.Whole.lookup(V))
+      if (const TokenRange Length = RangeOf.of(Written.getSizeExpr());
+          !Length.empty())
+        Edits.replace(
+            Length,
+            {Piece::text(hole(Written.getTypePtr()->getSize().getZExtValue(),
+                              Hole::Length))});
+}
+
+void Writer::chooseSpeech(Changes &Known) {
+  K.AsksError = Says.ForSafety = Opts.Woven.AsksError;
+  K.AsksEnd = Says.ForEnd = Opts.Woven.AsksEnd;
+  Says.ForSearch = Opts.Rounds != RoundsKind::One;
+  Says.ForClosed = Opts.Rounds == RoundsKind::Closed;
+  K.AsksValid = Says.AsksValid =
       Says.ForSafety &&
       !Context.getTranslationUnitDecl()
            ->lookup(DeclarationName(&Context.Idents.get(ValidMemory)))
            .empty();
   Says.KeepsMemory = Says.AsksValid && Known.leavesMemory();
+  Says.HasIndex = Says.ForSafety && Opts.Rounds == RoundsKind::Exact;
   // (Who gives back what was read may read it for ever.)
   const auto GivesBack = [&](const UnitCFAs::Function &F) {
     return F.Decl->getIdentifier() &&
            (F.Decl->getName() == "ungetc" || F.Decl->getName() == "ungetwc");
   };
-  Says.InputsEnd = Opts.Rounds == RoundsKind::Search &&
+  Says.InputsEnd = Says.ForSearch && Says.ForEnd &&
                    has("__VERIFIER_nondet", External::Stateful) &&
-                   llvm::none_of(Unit.Functions, GivesBack);
+                   (Says.ForClosed || llvm::none_of(Unit.Functions, GivesBack));
   Says.Is32 = Context.getTypeSize(Context.VoidPtrTy) == 32;
+}
+
+void Writer::run() {
+  if (!Unit.HasMain)
+    return refuse("the program has no main here", {});
+  if (Unit.calls().anyOrder() || Unit.HasExitHandlers)
+    return refuse("functions run that nobody calls (threads, handlers, what "
+                  "runs before or after main)",
+                  {});
+  PointsTo Pointers(Unit);
+  if (!Pointers.Problem.empty())
+    return refuse(Pointers.Problem, Pointers.ProblemAt);
+  // (What others read is written for them, see plugin/lower.)
+  if (Opts.Rounds != RoundsKind::One)
+    if (const std::vector<LateRead> Late = findLateReads(Context, &Pointers);
+        !Late.empty())
+      return refuse("an operand changes what is read before it",
+                    Late[0].E->getExprLoc());
+  const bool IsExact = Opts.Rounds == RoundsKind::Exact;
+  std::vector<SourceLocation> Short;
+  for (const RoundCount &Each : countRounds(Context))
+    if (Each.Altogether <= FewRounds && Each.HasConstantLimit &&
+        !isOfWorld(*Each.Function) && Opts.Candidates.empty())
+      Short.push_back(Each.Where);
+  Changes Known(Unit, Pointers, IsExact, IsExact ? Short : decltype(Short)());
+  K.Rounds = IsExact && !Short.empty() ? FewRounds : 0;
+  Oddities Odd(Known);
+  for (Decl *D : Context.getTranslationUnitDecl()->decls())
+    if (isa<VarDecl>(D))
+      Odd.TraverseDecl(D);
+  for (unsigned I = 0; I < Unit.Functions.size(); ++I)
+    if (Known.isReached(I))
+      Odd.TraverseDecl(const_cast<FunctionDecl *>(Unit.Functions[I].Decl));
+  if (Odd.Length)
+    return refuse("a length within a type has effects, or is not followed",
+                  Odd.Length->getExprLoc());
+  Says.PointersAreNumbers = Odd.PointersAreNumbers;
+  chooseSpeech(Known);
   renameForeignKeywords(Context, Tokens, Fresh, Edits);
 
   const Links Order(Unit, Known);
-  Says.Links = Opts.Rounds == RoundsKind::Search ? Order.members().size() : 0;
-
+  K.Links = Says.Links = Says.ForSearch && !Says.ForSafety && !Says.ForClosed &&
+                                 !Says.PointersAreNumbers
+                             ? Order.members().size()
+                             : 0;
   Values Rewriter(Context, Tokens, RangeOf, Edits, Unit, Known, Order, Says);
   for (unsigned I = 0; I < Unit.Functions.size(); ++I)
     if (Known.isReached(I))
       Rewriter.rewriteBody(*Unit.Functions[I].Decl);
-  if (!Rewriter.Problem.empty()) {
-    refuse(Rewriter.Problem, Rewriter.ProblemAt);
-    return Result;
-  }
+  if (!Rewriter.Problem.empty())
+    return refuse(Rewriter.Problem, Rewriter.ProblemAt);
+  K.Trusted = Rewriter.Trusted;
+  if (Says.ForClosed && namesAny(Context, Trait::EndsLater))
+    return refuse("the program may be ended from outside", {});
+  // The run that shows a closed set finds its loop by the line.
+  if (Says.ForClosed && !Known.LeftAlone.empty())
+    return refuse("a loop is entered in the middle",
+                  Known.LeftAlone[0]->getBeginLoc());
+  if (Says.ForSearch && !Says.AsksValid && !Says.ForClosed)
+    hideLengths();
 
-  // What was released in earlier rounds would be valid in any.
-  if (Says.AsksValid)
-    for (const Region &R : Known.Regions)
-      if (const CallExpr *Call = Known.releaseIn(R)) {
-        refuse("a round releases memory", Call->getExprLoc());
-        return Result;
-      }
-
-  std::deque<Round> Rounds;
+  const Terms Said(Unit, Known, Says, Fresh);
+  K.Constants = Said.Constants;
+  K.HasMoreExact = Opts.Rounds == RoundsKind::Search && !Says.AsksValid &&
+                   (Said.ComparesElements ||
+                    (!Short.empty() && Short.size() < Known.Regions.size()));
+  std::map<unsigned, std::vector<unsigned>> PlacesIn; // by function
   for (const Region &R : Known.Regions) {
-    const unsigned Number = Rounds.size();
-    const FunctionDecl &F = *Unit.Functions[R.Function].Decl;
-    Rounds.emplace_back(
-        R, F, Number,
-        measuresOf(R, Number, F, Known, Says, Tokens, RangeOf, Context), Says);
-    Round &Each = Rounds.back();
-    if (Says.Links)
-      Each.Havoc = "__transver_later(), ";
-    if (Says.InputsEnd)
-      Each.Havoc += "__transver_read_on(), ";
-    for (const VarDecl *V : R.Variables)
-      Each.Havoc += Says.setAny(V->getNameAsString(), V->getType(), Context);
-    for (const Expr *Cell : R.Cells)
-      Each.Havoc +=
-          Says.setAny(Tokens.text(RangeOf.of(Cell)), Cell->getType(), Context);
+    // What was released in earlier rounds would be valid in any.
+    if (const CallExpr *Call = Says.AsksValid ? Known.releaseIn(R) : nullptr)
+      return refuse("a round releases memory", Call->getExprLoc());
+    PlacesIn[R.Function].push_back(K.Places.size());
+    addPlaces(R, Said);
   }
-  // Inner loops first: their text is a part of the outer ones'.
-  for (const Round &Each : llvm::reverse(Rounds))
-    if (Each.R.isRecursion())
-      writeRecursion(Each);
-    else if (Each.R.isLabel())
-      writeLabel(Each);
-    else
-      writeLoop(Each);
-
-  std::string Constants = "enum { ";
-  for (unsigned I = 0; I < Says.Links; ++I)
-    Constants += "__transver_l" + std::to_string(I) + "_0 = 0, __transver_l" +
-                 std::to_string(I) + "_1 = 0, ";
-  const bool NeedsWide =
-      llvm::any_of(Rounds, [](const Round &Each) { return Each.M.NeedsWide; });
-  for (const Round &Each : Rounds)
-    Constants += Each.constants();
+  addCandidates(Known);
+  for (const auto &[Function, Places] : PlacesIn)
+    writeFunction(*Unit.Functions[Function].Decl, Places);
   Result.Prologue = Says.prologue(Fresh, Context);
-  if (!Says.ForSearch)
-    Result.Prologue.push_back("extern void reach_error(void);");
-  Result.Prologue.insert(
-      Result.Prologue.begin(),
-      {std::string(NeedsWide ? "typedef __int128 " : "typedef long long ") +
-           WideType + ";",
-       Constants + "__transver_fails = 0, " + Says.Wraps + " = 1 };"});
-  if (Refused.empty())
-    Result.Report =
-        report(Rounds, Rewriter.Trusted, Known.LeftAlone.size(), Order);
-  return std::move(Result);
 }
 
 } // namespace
 
 OneRoundResult writeOneRound(ASTContext &Context, const TokenBuffer &Tokens,
-                             const Options &Opts, StringRef InputName,
-                             EditSet &Edits) {
-  return Writer(Context, Tokens, Opts, InputName, Edits).run();
+                             const Options &Opts, EditSet &Edits) {
+  Writer W(Context, Tokens, Opts, Edits);
+  W.run();
+  return std::move(W.Result);
+}
+
+Filling givenClaims(const Sketch &K) {
+  Filling With;
+  With.For = Filling::Reader::Verifier;
+  for (const CutPoint &P : K.Places)
+    With.Guesses.push_back(firstGuess(K, P));
+  return With;
+}
+
+std::string reportClaims(const Sketch &K, const Filling &With,
+                         StringRef InputName) {
+  using namespace llvm::json;
+  Array Places;
+  for (size_t I = 0; I < K.Places.size(); ++I) {
+    const CutPoint &P = K.Places[I];
+    Array Falls, Holds;
+    for (const Measure &M :
+         With.Guesses[I].Order.value_or(std::vector<Measure>()))
+      Falls.push_back(fixUTF8(P.words(M.Of)));
+    for (const Formula &F : With.Guesses[I].Facts)
+      Holds.push_back(fixUTF8(P.words(F)));
+    if (P.Is != CutPoint::Kind::Result)
+      Places.push_back(Object{
+          {"kind", P.Is == CutPoint::Kind::Function ? "function" : "loop"},
+          {"function", P.Function},
+          {"file", fixUTF8(P.File)},
+          {"line", P.Line},
+          {"falls", std::move(Falls)},
+          {"holds", std::move(Holds)}});
+  }
+  Object Rounds{
+      {"alarm", "a candidate: no run may come to that state"},
+      {"silence", K.AsksError ? "a proof, as far as it is one of each automaton"
+                              : "a proof: every run ends"},
+      {"takenToReturn", K.Trusted},
+      {"places", std::move(Places)}};
+  return llvm::formatv(
+      "{0:2}\n", llvm::json::Value(Object{{"version", 1},
+                                          {"input", fixUTF8(InputName)},
+                                          {"automata", Array()},
+                                          {"oneRound", std::move(Rounds)}}));
 }
 
 } // namespace transver

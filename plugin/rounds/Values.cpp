@@ -7,6 +7,7 @@
 #include "support/Inputs.h"
 #include "support/OfWorld.h"
 #include "support/Types.h"
+#include "clang/AST/Attr.h"
 #include "clang/AST/ExprCXX.h"
 
 using namespace clang;
@@ -25,7 +26,9 @@ std::string Speech::any(QualType T, const ASTContext &Context) {
             : Context.getCanonicalType(Enum->getIntegerType());
   if (T->isPointerType()) {
     UsesPointers = true;
-    return "__transver_any_pointer()";
+    if (PointersAreNumbers && ForSearch)
+      return "__transver_any_address()";
+    return Links ? "__transver_any_older()" : "__transver_any_pointer()";
   }
   StringRef Name = inputName(T);
   if (Name.empty())
@@ -57,85 +60,43 @@ std::string Speech::setAny(const std::string &Text, QualType T,
 std::vector<std::string> Speech::prologue(const Names &Fresh,
                                           ASTContext &Context) const {
   std::vector<std::string> Lines;
-  if (!ForSearch)
-    Lines.push_back(prototype("__VERIFIER_assume", Context.VoidTy,
-                              Context.IntTy, Fresh, Context));
-  if (KeepsMemory)
-    Lines.push_back(
-        "static void __transver_any_memory(void *p, unsigned long n) { if (n) "
-        "{ unsigned char any[n]; __CPROVER_array_replace((unsigned char *)p, "
-        "any); } }");
-  for (const auto &[Name, T] : Used) {
-    std::string Type = typeName(T, Context), Body;
-    if (ForSearch) {
-      // A `_Bool` without a value may be more than 1.
-      Body = Name == "bool" ? "{ unsigned char v; return v & 1; }"
-                            : "{ " + Type + " v; return v; }";
-    } else {
-      Lines.push_back(prototype("__VERIFIER_nondet_" + Name, T, Context.VoidTy,
-                                Fresh, Context));
-      Body = "{ return __VERIFIER_nondet_" + Name + "(); }";
-    }
-    Lines.push_back("static " + Type + " __transver_any_" + Name + "(void) " +
-                    Body);
+  for (unsigned I = 0; I < Links; ++I) {
+    const std::string N = std::to_string(I), Down = std::to_string(2 * I),
+                      Up = std::to_string(2 * I + 1),
+                      Older = "!__transver_link" + Down +
+                              " || (unsigned long)v < (unsigned long)of",
+                      Younger =
+                          "!__transver_link" + Up +
+                          " || !v || (unsigned long)v > (unsigned long)of";
+    Lines.push_back("static void *__transver_get" + N +
+                    "(const void *of) { void *v = __transver_any_older(); " +
+                    assume(Older) + "; " + assume(Younger) + "; return v; }");
+    Lines.push_back("static void *__transver_set" + N +
+                    "(const void *of, void *v) { " + check(Older, "l" + Down) +
+                    "; " + check(Younger, "l" + Up) + "; return v; }");
   }
-  // (What is left is told with a distance to 0 that no round goes.)
-  if (InputsEnd)
-    Lines.push_back(
-        "static __transver_wide __transver_inputs = 0x3fffffffffffffff;\n"
-        "static void __transver_read_on(void) { __transver_wide v; "
-        "__CPROVER_assume(v >= 0xffffffffff && v <= __transver_inputs); "
-        "__transver_inputs = v; }");
-  if (Links && ForSearch) {
-    // A new block lies behind all others, and is far shorter than the way
-    // there.
-    Lines.push_back(
-        "static unsigned long __transver_clock = 0x8000000000000000;\n"
-        "static void *__transver_any_pointer(void) { void *v; "
-        "__CPROVER_assume(__CPROVER_POINTER_OFFSET(v) >= 0 && "
-        "__CPROVER_POINTER_OFFSET(v) <= 0xffffffffff && (unsigned long)v <= "
-        "__transver_clock + 0xffffffff); return v; }\n"
-        "static void __transver_later(void) { unsigned long v; "
-        "__CPROVER_assume(v >= __transver_clock && v < 0xfff0000000000000); "
-        "__transver_clock = v; }\n"
-        "static void *__transver_new(void) { void *v; _Bool fails; if "
-        "(__transver_fails && fails) return 0; "
-        "__CPROVER_assume((unsigned long)v > __transver_clock + 0xffffffff && "
-        "(unsigned long)v < 0xfff0000000000000); "
-        "__transver_clock = (unsigned long)v; return v; }");
-    for (unsigned I = 0; I < Links; ++I) {
-      std::string N = std::to_string(I), L = "__transver_l" + N + "_";
-      auto Both = [&](auto Say) {
-        return Say("!" + L + "0 || (unsigned long)v < (unsigned long)of",
-                   "l " + N + " 0") +
-               "; " +
-               Say("!" + L + "1 || !v || (unsigned long)v > (unsigned long)of",
-                   "l " + N + " 1") +
-               "; return v; }";
-      };
-      Lines.push_back(
-          "static void *__transver_get" + N +
-          "(const void *of) { void *v = __transver_any_pointer(); " +
-          Both([&](const std::string &C, const std::string &) {
-            return assume(C);
-          }) +
-          "\nstatic void *__transver_set" + N + "(const void *of, void *v) { " +
-          Both([&](const std::string &C, const std::string &Id) {
-            return check(C, Id);
-          }));
-    }
-  } else if (UsesPointers && ForSearch) {
-    Lines.push_back(
-        std::string("static void *__transver_any_pointer(void) { void *v; "
-                    "__CPROVER_assume(__CPROVER_POINTER_OFFSET(v) >= 0 && "
-                    "__CPROVER_POINTER_OFFSET(v) <= ") +
-        farthest() + "); return v; }");
-  } else if (UsesPointers) {
-    Lines.push_back(prototype("__VERIFIER_nondet_ulong", Context.UnsignedLongTy,
-                              Context.VoidTy, Fresh, Context));
+  if (ForSearch) // has the rest in utils/runtime/rounds-*.h
+    return Lines;
+  Lines.push_back(std::string("typedef ") + (Is32 ? "long long" : "__int128") +
+                  " __transver_wide;");
+  Lines.push_back(
+      prototype("reach_error", Context.VoidTy, Context.VoidTy, Fresh, Context));
+  Lines.push_back(prototype("__VERIFIER_assume", Context.VoidTy, Context.IntTy,
+                            Fresh, Context));
+  std::map<std::string, QualType> Inputs = Used;
+  Inputs["bool"] = Context.BoolTy;
+  if (UsesPointers)
+    Inputs["ulong"] = Context.UnsignedLongTy;
+  for (const auto &[Name, T] : Inputs) {
+    Lines.push_back(prototype("__VERIFIER_nondet_" + Name, T, Context.VoidTy,
+                              Fresh, Context));
+    Lines.push_back("static " + typeName(T, Context) + " __transver_any_" +
+                    Name + "(void) { return __VERIFIER_nondet_" + Name +
+                    "(); }");
+  }
+  if (UsesPointers)
     Lines.push_back("static void *__transver_any_pointer(void) { return (void "
-                    "*)__VERIFIER_nondet_ulong(); }");
-  }
+                    "*)__transver_any_ulong(); }");
   return Lines;
 }
 
@@ -167,6 +128,10 @@ std::string Values::anyText(const Expr *Like) {
   QualType T = Like->getType();
   if (T->isVoidType())
     return "(void)0";
+  if (const QualType Promoted =
+          Context.isPromotableBitField(const_cast<Expr *>(Like));
+      !Promoted.isNull())
+    T = Promoted;
   std::string Any = Says.any(T, Context);
   if (!Any.empty() && !T->isPointerType())
     return Any;
@@ -177,8 +142,13 @@ std::string Values::anyText(const Expr *Like) {
                      : "(" + Type + ")" + Any;
 }
 
+/// Even a function that is called `pure` may never return.
+static bool hasCall(const Stmt *S) {
+  return S && (isa<CallExpr>(S) || llvm::any_of(S->children(), hasCall));
+}
+
 void Values::addEffect(const Expr *E, Pieces &Into) {
-  if (!E->HasSideEffects(Context))
+  if (!E->HasSideEffects(Context) && !hasCall(E) && !Says.ForClosed)
     return;
   value(E);
   Into.push_back(Piece::text("(void)("));
@@ -200,9 +170,8 @@ Pieces Values::effectsOf(const Expr *E) {
       // An object has an end, and who looks behind it has another problem.
       const auto *Index =
           dyn_cast<DeclRefExpr>(S->getIdx()->IgnoreParenImpCasts());
-      if (Says.ForSearch && !Says.ForSafety && Index && !isAny(Index))
-        Out.push_back(Piece::text(Says.assume(std::string("(__transver_wide)") +
-                                              Tokens.text(RangeOf.of(Index)) +
+      if (seesOverflow() && !Says.ForClosed && Index && !isAny(Index))
+        Out.push_back(Piece::text(Says.assume(Tokens.text(RangeOf.of(Index)) +
                                               " <= " + Says.farthest()) +
                                   ", "));
       const auto *Decay = dyn_cast<ImplicitCastExpr>(S->getLHS());
@@ -213,6 +182,8 @@ Pieces Values::effectsOf(const Expr *E) {
       addEffect(S->getLHS(), Out);
     } else if (const auto *U = dyn_cast<UnaryOperator>(E)) {
       addEffect(U->getSubExpr(), Out);
+    } else if (E->HasSideEffects(Context) || hasCall(E)) {
+      problem("an object whose making has effects", E->getExprLoc());
     }
     return Out;
   }
@@ -295,23 +266,33 @@ static const char *checkedBuiltin(BinaryOperatorKind K) {
   }
 }
 
+Pieces Values::checked(const char *Builtin, QualType T, Piece Left,
+                       Piece Right) {
+  const std::string Any = Says.ForClosed ? Says.any(T, Context) : "";
+  // (CBMC takes no `_Bool` as an operand.)
+  return {Piece::text("({ " + typeName(T, Context) +
+                      " __transver_v; _Bool __transver_o = " + Builtin + "(+("),
+          std::move(Left), Piece::text("), +("), std::move(Right),
+          Piece::text(
+              "), &__transver_v); " +
+              Says.assume("__transver_overflows || !__transver_o") + "; " +
+              (Any.empty() ? ""
+                           : "__transver_overflows == 2 && __transver_o ? " +
+                                 Any + " : ") +
+              "__transver_v; })")};
+}
+
 void Values::arithmetic(const BinaryOperator *B) {
   value(B->getLHS());
   value(B->getRHS());
   const char *Builtin = checkedBuiltin(B->getOpcode());
-  if (!Builtin || Says.ForSafety || !B->getType()->isSignedIntegerType() ||
+  if (!Builtin || !seesOverflow() || !B->getType()->isSignedIntegerType() ||
       !B->getLHS()->getType()->isIntegerType() ||
       B->isIntegerConstantExpr(Context))
     return;
-  std::string Type = typeName(B->getType(), Context);
   replace(B,
-          {Piece::text("({ " + Type + " __transver_v; _Bool __transver_o = " +
-                       Builtin + "(+("), // CBMC takes no `_Bool` there
-           Piece::tokens(RangeOf.of(B->getLHS())), Piece::text("), +("),
-           Piece::tokens(RangeOf.of(B->getRHS())),
-           Piece::text("), &__transver_v); " +
-                       Says.assume(Says.Wraps + " || !__transver_o") +
-                       "; __transver_v; })")});
+          checked(Builtin, B->getType(), Piece::tokens(RangeOf.of(B->getLHS())),
+                  Piece::tokens(RangeOf.of(B->getRHS()))));
 }
 
 void Values::assignment(const BinaryOperator *B) {
@@ -345,20 +326,17 @@ void Values::assignment(const BinaryOperator *B) {
   value(Right);
   const auto *C = dyn_cast<CompoundAssignOperator>(B);
   const char *Builtin = C ? checkedBuiltin(B->getOpcode()) : nullptr;
-  if (!Builtin || Says.ForSafety ||
+  if (!Builtin || !seesOverflow() ||
       !C->getComputationResultType()->isSignedIntegerType())
     return;
   std::string Text = simple(Left);
   if (Text.empty())
     return;
-  std::string Type = typeName(C->getComputationResultType(), Context);
-  replace(B, {Piece::text("(" + Text + " = ({ " + Type +
-                          " __transver_v; _Bool __transver_o = " + Builtin +
-                          "(+(" + Text + "), +("),
-              Piece::tokens(RangeOf.of(Right)),
-              Piece::text("), &__transver_v); " +
-                          Says.assume(Says.Wraps + " || !__transver_o") +
-                          "; __transver_v; }))")});
+  Pieces New = {Piece::text("(" + Text + " = ")};
+  append(New, checked(Builtin, C->getComputationResultType(), Piece::text(Text),
+                      Piece::tokens(RangeOf.of(Right))));
+  New.push_back(Piece::text(")"));
+  replace(B, std::move(New));
 }
 
 void Values::step(const UnaryOperator *U) {
@@ -371,26 +349,24 @@ void Values::step(const UnaryOperator *U) {
   }
   place(Sub);
   QualType T = Sub->getType();
-  if (Says.ForSafety || !T->isSignedIntegerType() ||
+  if (!seesOverflow() || !T->isSignedIntegerType() ||
       Context.getIntWidth(T) < Context.getIntWidth(Context.IntTy))
     return;
   std::string Text = simple(Sub);
   if (Text.empty())
     return;
   // CBMC takes no `x++` as the value of a statement expression.
-  std::string Type = typeName(T, Context);
-  replace(U, {Piece::text("({ " + Type + " __transver_v = " + Text +
-                          ", __transver_w; _Bool __transver_o = " +
-                          (U->isIncrementOp() ? "__builtin_add_overflow("
-                                              : "__builtin_sub_overflow(") +
-                          "__transver_v, 1, &__transver_w); " +
-                          Says.assume(Says.Wraps + " || !__transver_o") + "; " +
-                          Text + " = __transver_w; " +
-                          (U->isPostfix() ? "__transver_v" : "__transver_w") +
-                          "; })")});
+  Pieces New = {Piece::text("({ " + typeName(T, Context) +
+                            " __transver_w = " + Text + "; " + Text + " = ")};
+  append(New, checked(checkedBuiltin(U->isIncrementOp() ? BO_Add : BO_Sub), T,
+                      Piece::text("__transver_w"), Piece::text("1")));
+  New.push_back(
+      Piece::text("; +" + (U->isPostfix() ? "__transver_w" : Text) + "; })"));
+  replace(U, std::move(New));
 }
 
 void Values::rewriteBody(const FunctionDecl &F) {
+  Current = &F;
   IsInWorld = isOfWorld(F);
   rewrite(F.getBody());
 }
@@ -401,6 +377,19 @@ bool Values::takesInput(const FunctionDecl &F) const {
          (F.getName() == InputTaken ||
           llvm::is_contained(FormattedInput, F.getName()) ||
           (!IsInWorld && compat::startsWith(F.getName(), "__VERIFIER_nondet")));
+}
+
+/// `n` of `malloc(n * sizeof *p)`; null if it is written otherwise.
+static const Expr *countOf(const CallExpr &Call) {
+  const auto *Size =
+      Call.getNumArgs() == 1
+          ? dyn_cast<BinaryOperator>(Call.getArg(0)->IgnoreParenImpCasts())
+          : nullptr;
+  if (!Size || Size->getOpcode() != BO_Mul)
+    return nullptr;
+  return isa<UnaryExprOrTypeTraitExpr>(Size->getLHS())   ? Size->getRHS()
+         : isa<UnaryExprOrTypeTraitExpr>(Size->getRHS()) ? Size->getLHS()
+                                                         : nullptr;
 }
 
 void Values::callOutside(const CallExpr *Call, const FunctionDecl &F) {
@@ -414,7 +403,8 @@ void Values::callOutside(const CallExpr *Call, const FunctionDecl &F) {
     replace(Call, std::move(New));
   };
   if (Says.ForSafety && Name == "reach_error")
-    return End(Says.check("0", "e") + ", " + Says.assume("0"));
+    return End(Says.check(Says.HasIndex ? "__transver_other" : "0", "e") +
+               ", " + Says.assume("0"));
   if (Says.ForSafety && Name == ValidMemory) {
     for (const Expr *Argument : Call->arguments())
       value(Argument);
@@ -445,10 +435,12 @@ void Values::callOutside(const CallExpr *Call, const FunctionDecl &F) {
     return End("))");
   }
   if ((Plain == "expect" || Plain == "expect_with_probability") &&
-      Call->getNumArgs()) {
+      F.getBuiltinID()) {
     value(Call->getArg(0));
+    addEffect(Call->getArg(1), New);
+    New.push_back(Piece::text("(long)("));
     New.push_back(Piece::tokens(RangeOf.of(Call->getArg(0))));
-    return End("");
+    return End(")");
   }
   if (Plain == "constant_p" || Plain == "object_size")
     return;
@@ -470,6 +462,12 @@ void Values::callOutside(const CallExpr *Call, const FunctionDecl &F) {
       (What == External::Allocates && Changes::keepsCall(F))) {
     for (const Expr *Argument : Call->arguments())
       value(Argument);
+    if (const Expr *Count =
+            Says.ForSearch && !Says.AsksValid && What == External::Allocates
+                ? countOf(*Call)
+                : nullptr)
+      replace(Count, {Piece::text("__transver_some("),
+                      Piece::tokens(RangeOf.of(Count)), Piece::text(")")});
     return;
   }
   if (What == External::Stateful && CallTargets::mayCallBack(F) &&
@@ -518,6 +516,11 @@ void Values::callThroughPointer(const CallExpr *Call) {
             Context.getCanonicalType(F->getReturnType()).getUnqualifiedType(),
             Context.getCanonicalType(Call->getType()).getUnqualifiedType()))
       continue;
+    for (const Decl *D : Current->decls())
+      if (isa<VarDecl>(D) &&
+          cast<VarDecl>(D)->getDeclName() == F->getDeclName())
+        return problem("a variable hides a function that a pointer leads to",
+                       D->getLocation());
     Pieces One = {Piece::text(Says.any(Context.IntTy, Context) + " ? " +
                               F->getNameAsString() + "(")};
     for (unsigned A = 0; A < Call->getNumArgs(); ++A) {
@@ -552,19 +555,39 @@ void Values::call(const CallExpr *Call) {
 void Values::value(const Expr *E) {
   if (!E || isa<UnaryExprOrTypeTraitExpr>(E) || isa<OffsetOfExpr>(E))
     return;
+  operation(E);
+  if (Says.ForClosed)
+    assertHarmless(E);
+}
+
+void Values::operation(const Expr *E) {
   if (const auto *Cast = dyn_cast<CastExpr>(E)) {
     const Expr *Sub = Cast->getSubExpr();
-    if (Cast->getCastKind() == CK_LValueToRValue)
-      return isAny(Sub) ? replaceByAny(Sub) : place(Sub);
-    return Sub->isLValue() ? place(Sub) : value(Sub);
+    if (Cast->getCastKind() != CK_LValueToRValue)
+      return Sub->isLValue() ? place(Sub) : value(Sub);
+    if (isAny(Sub))
+      return replaceByAny(Sub);
+    place(Sub);
+    if (const auto *S = dyn_cast<ArraySubscriptExpr>(Sub->IgnoreParens());
+        S && Says.HasIndex)
+      replace(S->getIdx(),
+              {Piece::text("__transver_element(("),
+               Piece::tokens(RangeOf.of(S->getIdx())), Piece::text("))")});
+    return;
   }
   if (const auto *B = dyn_cast<BinaryOperator>(E))
     return B->isAssignmentOp() ? assignment(B) : arithmetic(B);
   if (const auto *U = dyn_cast<UnaryOperator>(E)) {
     if (U->isIncrementDecrementOp())
       return step(U);
-    return U->getOpcode() == UO_AddrOf ? place(U->getSubExpr())
-                                       : value(U->getSubExpr());
+    U->getOpcode() == UO_AddrOf ? place(U->getSubExpr())
+                                : value(U->getSubExpr());
+    if (U->getOpcode() == UO_Minus && seesOverflow() &&
+        U->getType()->isSignedIntegerType() &&
+        !U->isIntegerConstantExpr(Context))
+      replace(U, checked(checkedBuiltin(BO_Sub), U->getType(), Piece::text("0"),
+                         Piece::tokens(RangeOf.of(U->getSubExpr()))));
+    return;
   }
   if (const auto *Call = dyn_cast<CallExpr>(E))
     return call(Call);
@@ -619,10 +642,19 @@ void Values::rewrite(const Stmt *S) {
   if (const auto *Case = dyn_cast<SwitchCase>(S))
     return rewrite(Case->getSubStmt());
   if (const auto *D = dyn_cast<DeclStmt>(S)) {
-    for (const Decl *Each : D->decls())
-      if (const auto *V = dyn_cast<VarDecl>(Each);
-          V && V->hasLocalStorage() && V->getInit())
-        value(V->getInit());
+    for (const Decl *Each : D->decls()) {
+      if (Each->hasAttr<CleanupAttr>())
+        return problem("a function that is called at the end of a scope",
+                       Each->getLocation());
+      const auto *V = dyn_cast<VarDecl>(Each);
+      if (!V || !V->hasLocalStorage())
+        continue;
+      for (QualType T = V->getType(); const auto *A = dyn_cast<ArrayType>(T);
+           T = A->getElementType())
+        if (const auto *Variable = dyn_cast<VariableArrayType>(A))
+          value(Variable->getSizeExpr());
+      value(V->getInit());
+    }
     return;
   }
   forEachChild(S, [&](const Stmt *Child) {

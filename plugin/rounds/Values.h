@@ -6,9 +6,9 @@
 // there is still evaluated. The text then has all behaviours of the program,
 // and more.
 //
-// Signed `+`, `-`, `*` that overflow end the path where the constant Wraps is
-// 0, and wrap around where it is 1, as they always do where an error is looked for:
-// a verifier of reachability takes them so.
+// What a signed operation does that overflows is left to whoever fills the sketch
+// (sketch/Fill.h). Where an error is looked for it wraps around: a verifier of
+// reachability takes it so.
 //
 //===----------------------------------------------------------------------===//
 
@@ -21,6 +21,7 @@
 #include "weave/Names.h"
 #include "weave/Ranges.h"
 #include <map>
+#include <optional>
 
 namespace transver {
 
@@ -28,6 +29,7 @@ namespace transver {
 struct Speech {
   bool ForSearch = false; ///< CBMC's own; else those of SV-COMP
   bool ForSafety = false; ///< a call of reach_error() is looked for
+  bool ForEnd = false;    ///< something has to fall
   /// The text asks whether memory is valid, which the reader knows: so it has to
   /// see what is released.
   bool AsksValid = false;
@@ -36,7 +38,13 @@ struct Speech {
   /// There is only so much to read, and to wait for: who does so in each round ends.
   bool InputsEnd = false;
   bool Is32 = false;
-  std::string Wraps = "__transver_wraps";
+  /// Pointers may be numbers that are no place in an object.
+  bool PointersAreNumbers = false;
+  /// A closed set is looked for: what may end a run is asserted not to.
+  bool ForClosed = false;
+  /// One index stands for all. An error counts only if it is that of the element which
+  /// was read last: some choice of it is.
+  bool HasIndex = false;
   unsigned Links = 0; ///< how many members have an order (rounds/Links.h)
 
   /// How far into its object a pointer may lead, far from where CBMC's offsets wrap
@@ -93,6 +101,16 @@ private:
   /// Whether the lvalue E is read as any value.
   bool isAny(const clang::Expr *E);
   void value(const clang::Expr *E);
+  void operation(const clang::Expr *E);
+  /// An expression for `Left Op Right` in the signed type T, whose overflow is seen.
+  Pieces checked(const char *Builtin, clang::QualType T, Piece Left,
+                 Piece Right);
+  bool seesOverflow() const { return Says.ForSearch && !Says.ForSafety; }
+  // Traps.cpp: conditions under which the run goes on behind E; none if it always does.
+  void assertHarmless(const clang::Expr *E);
+  Pieces harmless(const clang::Expr *E);
+  Pieces harmlessAccess(const clang::Expr *LValue);
+  Pieces harmlessCall(const clang::CallExpr &Call);
   void place(const clang::Expr *E);
   void assignment(const clang::BinaryOperator *B);
   void arithmetic(const clang::BinaryOperator *B);
@@ -122,6 +140,8 @@ private:
   Changes &Known;
   const Links &Order;
   Speech &Says;
+  std::optional<bool> KnowsValid; ///< of followed memory, once that was asked
+  const clang::FunctionDecl *Current = nullptr; ///< what is rewritten
   bool IsInWorld = false; ///< what is rewritten is no code of the user's
 };
 

@@ -25,7 +25,8 @@ bool countLeaves(QualType T, const ASTContext &Context, unsigned &Left) {
     return false;
   for (const FieldDecl *F : Record->getDecl()->getDefinition()->fields())
     if (!(F->isBitField() && !F->getDeclName()) &&
-        !countLeaves(F->getType(), Context, Left))
+        (F->getType().isConstQualified() ||
+         !countLeaves(F->getType(), Context, Left)))
       return false;
   return true;
 }
@@ -196,6 +197,14 @@ Changes::Summary Changes::summaryOf(const Region &R) {
   return Own;
 }
 
+llvm::BitVector Changes::calledIn(const Region &R) {
+  const Summary Own = summaryOf(R);
+  llvm::BitVector Called(Summaries.size());
+  for (unsigned Callee : Own.Callees)
+    Called |= Reaches[Callee];
+  return Called;
+}
+
 const CallExpr *Changes::releaseIn(const Region &R) {
   const Summary Own = summaryOf(R);
   const auto In = [](const Summary &S) -> const CallExpr * {
@@ -211,9 +220,7 @@ const CallExpr *Changes::releaseIn(const Region &R) {
   };
   if (const CallExpr *Call = In(Own))
     return Call;
-  llvm::BitVector Called(Summaries.size());
-  for (unsigned Callee : Own.Callees)
-    Called |= Reaches[Callee];
+  const llvm::BitVector Called = calledIn(R);
   for (unsigned I : Called.set_bits())
     if (const CallExpr *Call = In(Summaries[I]))
       return Call;
@@ -260,9 +267,7 @@ bool Changes::leavesMemory() {
   };
   for (const Region &R : Regions) {
     const Summary Own = summaryOf(R);
-    llvm::BitVector Called(Summaries.size());
-    for (unsigned Callee : Own.Callees)
-      Called |= Reaches[Callee];
+    const llvm::BitVector Called = calledIn(R);
     if (llvm::any_of(Own.Writes, Writes))
       return false;
     for (unsigned I : Called.set_bits())
@@ -325,6 +330,10 @@ void Changes::findRegions(unsigned I) {
     Regions.push_back(std::move(R)); // see findRecursions
   }
   const MiddleEntries Entries(F->getBody());
+  const auto IsCut = [&](const Stmt *Loop) {
+    return !llvm::is_contained(Unwound, Loop->getBeginLoc()) &&
+           !Entries.isEnteredInside(Loop);
+  };
   std::function<void(const Stmt *, Names &, const Region *)> Walk =
       [&](const Stmt *S, Names &Here, const Region *Outer) {
         if (!S)
@@ -339,7 +348,7 @@ void Changes::findRegions(unsigned I) {
           Names Inner = Here;
           Walk(For->getInit(), Inner, Outer);
           Region *R = nullptr;
-          if (!Entries.isEnteredInside(S)) {
+          if (IsCut(S)) {
             Regions.emplace_back();
             R = &Regions.back();
             R->Function = I;
@@ -356,7 +365,7 @@ void Changes::findRegions(unsigned I) {
           return;
         }
         if (isa<WhileStmt>(S) || isa<DoStmt>(S)) {
-          if (!Entries.isEnteredInside(S)) {
+          if (IsCut(S)) {
             Regions.emplace_back();
             Region &R = Regions.back();
             R.Function = I;
@@ -473,21 +482,53 @@ bool Changes::isInside(const Region &R, const VarDecl *V) const {
   return Declares(R.Head);
 }
 
+/// The pointer of an element `p[i]`, `p[i][j]` that is a number, if it is a variable.
+static const VarDecl *pointerOfElement(const Expr *E) {
+  if (!E->getType()->isArithmeticType())
+    return nullptr;
+  while (const auto *S = dyn_cast<ArraySubscriptExpr>(E->IgnoreParens())) {
+    E = S->getBase()->IgnoreParenImpCasts();
+    if (E->getType()->isPointerType())
+      return isa<DeclRefExpr>(E) ? Changes::named(E) : nullptr;
+  }
+  return nullptr;
+}
+
+/// Any value for one member of a union is not any value for the others.
+static bool liesInUnion(const Expr *E) {
+  const auto *M = dyn_cast<MemberExpr>(E->IgnoreParens());
+  return M &&
+         (cast<RecordDecl>(M->getMemberDecl()->getDeclContext())->isUnion() ||
+          liesInUnion(M->getBase()));
+}
+
+/// What has no name at the head may have the pointer that the region writes it with.
+void Changes::changeByPointer(Region &R, PointsTo::Object O, bool IsOwn,
+                              const Write &W) {
+  if (!IsOwn || !W.LValue || R.isRecursion() || liesInUnion(W.LValue))
+    return drop(O);
+  const VarDecl *Cell = pointerOfCell(W.LValue),
+                *P = Cell || !FollowsArrays ? Cell : pointerOfElement(W.LValue);
+  const auto IsChanged = [&](const VarDecl *V) {
+    return V->getCanonicalDecl() == P->getCanonicalDecl();
+  };
+  if (!P || !R.sees(P) || isAny(P) || llvm::any_of(R.Variables, IsChanged) ||
+      !canBeAny(W.LValue->getType(), Unit.Context))
+    return drop(O);
+  if (!Cell)
+    R.Arrays.insert(P);
+  else if (!llvm::is_contained(R.Cells, W.LValue))
+    R.Cells.push_back(W.LValue);
+  dropAll(Pointers.held(O));
+}
+
 void Changes::change(Region &R, PointsTo::Object O, bool IsOwn, const Write &W,
                      bool IsDirect) {
   if (Any.test(O))
     return;
   const VarDecl *V = Pointers.variable(O);
-  if (!V) {
-    // A block or a literal: by the pointer that the region writes it with.
-    const VarDecl *P = IsOwn && W.LValue ? pointerOfCell(W.LValue) : nullptr;
-    if (!P || !R.sees(P) || isAny(P) || R.Variables.count(P) ||
-        R.isRecursion() || !canBeAny(W.LValue->getType(), Unit.Context))
-      return drop(O);
-    if (!llvm::is_contained(R.Cells, W.LValue))
-      R.Cells.push_back(W.LValue);
-    return dropAll(Pointers.held(O));
-  }
+  if (!V) // a block or a literal
+    return changeByPointer(R, O, IsOwn, W);
   if (V->hasLocalStorage()) {
     unsigned Of = functionOf(V);
     if (IsDirect) {
@@ -500,9 +541,9 @@ void Changes::change(Region &R, PointsTo::Object O, bool IsOwn, const Write &W,
         return drop(O);
       // Is it of an activation that goes on while the region runs?
       if (Of != R.Function) {
-        if (Reaches[Of].test(R.Function))
-          drop(O);
-        return;
+        if (!Reaches[Of].test(R.Function))
+          return;
+        return IsOwn ? Unnamed.push_back({O, W}) : drop(O);
       }
       if (Recursive.test(Of))
         return drop(O);
@@ -510,15 +551,19 @@ void Changes::change(Region &R, PointsTo::Object O, bool IsOwn, const Write &W,
         return;
     }
   }
-  if (!R.sees(V) || !canBeAny(V->getType(), Unit.Context))
+  const QualType Element = Unit.Context.getBaseElementType(V->getType());
+  const bool IsArray = FollowsArrays && V->getType()->isArrayType() &&
+                       Element->isArithmeticType();
+  if (!R.sees(V) || !canBeAny(IsArray ? Element : V->getType(), Unit.Context))
     return drop(O);
-  R.Variables.insert(V);
+  (IsArray ? R.Arrays : R.Variables).insert(V);
   dropAll(Pointers.held(O));
 }
 
 void Changes::plan(Region &R) {
   R.Variables.clear();
   R.Cells.clear();
+  R.Arrays.clear();
   Summary Own;
   if (R.Head) {
     if (R.isLabel()) {
@@ -592,6 +637,9 @@ void Changes::plan(Region &R) {
       for (const Write &W : Summaries[I].Writes)
         Apply(W, false, Cells);
   }
+  for (const auto &[O, W] : std::exchange(Unnamed, {}))
+    if (!Any.test(O))
+      changeByPointer(R, O, /*IsOwn=*/true, W);
 }
 
 const Expr *Changes::givenAway(const Expr *Argument) {
@@ -644,8 +692,18 @@ bool Changes::isAny(const Expr *E) {
   return Where.empty() || Where.intersects(Any);
 }
 
-Changes::Changes(UnitCFAs &Unit, PointsTo &Pointers)
-    : Unit(Unit), Pointers(Pointers), Calls(Unit.calls()) {
+bool Changes::leadsToAny(const VarDecl *V) {
+  PointsTo::Objects Reached = Pointers.held(Pointers.objectOf(V));
+  for (bool Grows = true; std::exchange(Grows, false);)
+    for (PointsTo::Object O : PointsTo::Objects(Reached))
+      Grows |= (Reached |= Pointers.held(O));
+  return Reached.intersects(Any);
+}
+
+Changes::Changes(UnitCFAs &Unit, PointsTo &Pointers, bool FollowsArrays,
+                 ArrayRef<SourceLocation> Unwound)
+    : Unit(Unit), Pointers(Pointers), Calls(Unit.calls()),
+      FollowsArrays(FollowsArrays), Unwound(Unwound) {
   findReached();
   for (unsigned I = 0; I < Unit.Functions.size(); ++I)
     if (isReached(I))
@@ -672,16 +730,21 @@ Changes::Changes(UnitCFAs &Unit, PointsTo &Pointers)
 
   drop(PointsTo::Unknown);
   for (const VarDecl *V : Pointers.variables())
-    if (V && ((V->getType()->isVariablyModifiedType() &&
+    if (V && ((!FollowsArrays && V->getType()->isVariablyModifiedType() &&
                V->getType()->isArrayType()) ||
               // Another unit writes it.
               (V->hasExternalStorage() && !V->getDefinition())))
       drop(Pointers.objectOf(V));
   for (unsigned I = 0; I < Unit.Functions.size(); ++I)
     if (isReached(I))
-      for (const Write &W : Summaries[I].Writes)
+      for (const Write &W : Summaries[I].Writes) {
         if (W.Call)
           dropWritten(*W.Call);
+        else if (W.LValue->getType().isVolatileQualified())
+          // That write is not followed, whatever type the object is read with.
+          named(W.LValue) ? drop(Pointers.objectOf(named(W.LValue)))
+                          : dropAll(Pointers.places(W.LValue));
+      }
   do {
     Settled = true;
     for (Region &R : Regions)

@@ -6,7 +6,8 @@
 //
 //   followed  if every region that may change it can name it at its head: as a
 //             variable, or as a cell `*p` or `p->m` whose pointer the region
-//             leaves alone;
+//             leaves alone; if arrays are followed, also as all of `a`, or of
+//             what such a pointer leads into;
 //   or not    and then whoever reads it, anywhere, gets any value, and nobody
 //             writes it.
 //
@@ -36,6 +37,8 @@ struct Region {
   /// What may change and can be named there, in the order of the text.
   llvm::SetVector<const clang::VarDecl *> Variables;
   std::vector<const clang::Expr *> Cells;
+  /// Arrays, and pointers into blocks, of which any element may change.
+  llvm::SetVector<const clang::VarDecl *> Arrays;
 
   bool isRecursion() const { return !Head; }
   /// It is the label of a loop that `goto` makes: then all of the function
@@ -49,7 +52,9 @@ constexpr const char *AnyMemory = "__VERIFIER_nondet_memory";
 
 class Changes {
 public:
-  Changes(UnitCFAs &Unit, PointsTo &Pointers);
+  /// The loops whose keywords are in Unwound are left as they are.
+  Changes(UnitCFAs &Unit, PointsTo &Pointers, bool FollowsArrays = false,
+          llvm::ArrayRef<clang::SourceLocation> Unwound = {});
 
   /// The loops of all functions that main can reach and that are entered at
   /// their heads only, outer ones first, and a function of each recursion.
@@ -67,6 +72,10 @@ public:
 
   /// True if function I can be called, by main or what it calls.
   bool isReached(unsigned I) const { return Reaches[Main].test(I); }
+  /// The functions that may run while R does.
+  llvm::BitVector calledIn(const Region &R);
+  /// True if something that V leads to is not followed.
+  bool leadsToAny(const clang::VarDecl *V);
   /// True if the blocks that Call allocates are not followed.
   bool isAnyBlock(const clang::CallExpr *Call) {
     return Pointers.targets(Call).intersects(Any);
@@ -106,6 +115,8 @@ private:
   void plan(Region &R);
   void change(Region &R, PointsTo::Object O, bool IsOwn, const Write &W,
               bool IsDirect);
+  void changeByPointer(Region &R, PointsTo::Object O, bool IsOwn,
+                       const Write &W);
   void dropWritten(const clang::CallExpr &Call);
   void drop(PointsTo::Object O);
   void dropAll(const PointsTo::Objects &Set);
@@ -115,6 +126,10 @@ private:
   UnitCFAs &Unit;
   PointsTo &Pointers;
   const CallTargets &Calls;
+  const bool FollowsArrays;
+  const std::vector<clang::SourceLocation> Unwound;
+  /// Variables that the region which is planned writes, and cannot name.
+  std::vector<std::pair<PointsTo::Object, Write>> Unnamed;
   unsigned Main = 0;
   std::vector<Summary> Summaries;             ///< by function
   std::vector<std::vector<unsigned>> Callees; ///< by function

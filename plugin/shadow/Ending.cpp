@@ -80,6 +80,22 @@ private:
   unsigned Depth = 0;
 };
 
+struct Parts {
+  const Expr *Condition, *Increment;
+  const Stmt *Body;
+};
+
+/// Nothing if S is no loop.
+std::optional<Parts> partsOf(const Stmt &S) {
+  if (const auto *For = dyn_cast<ForStmt>(&S))
+    return Parts{For->getCond(), For->getInc(), For->getBody()};
+  if (const auto *While = dyn_cast<WhileStmt>(&S))
+    return Parts{While->getCond(), nullptr, While->getBody()};
+  if (const auto *Do = dyn_cast<DoStmt>(&S))
+    return Parts{Do->getCond(), nullptr, Do->getBody()};
+  return {};
+}
+
 class Judge {
 public:
   Judge(ASTContext &Context, const KnownValues &Known, bool GoesBack,
@@ -87,19 +103,112 @@ public:
       : Context(Context), Known(Known), GoesBack(GoesBack),
         OnlyInput(OnlyInput) {}
 
-  bool ends(const Expr *Condition, const Expr *Increment,
-            const Stmt *Body) const {
+  /// What falls in each round of L; empty if nothing is known to.
+  std::string whatFalls(const Parts &L) const {
+    const Reader Read = read(L);
+    if (Read.IsTangled)
+      return "";
+    if (L.Condition && !GoesBack && takesInput(L.Condition, Read))
+      return "what is left to be read";
+    if (OnlyInput)
+      return "";
+    const UnaryOperator *Guarded =
+        L.Condition ? guardedStep(L.Condition) : nullptr;
+    const auto [V, Its] = moving(L, Read, [&](const Expr *E) {
+      return E != Guarded               ? wayOf(E)
+             : Guarded->isIncrementOp() ? Way::Up
+                                        : Way::Down;
+    });
+    if (!V)
+      return "";
+    const std::string Name = V->getNameAsString();
+    if (Its != Way::Up)
+      return Its == Way::Shrinks && V->getType()->isSignedIntegerType()
+                 ? "|" + Name + "|"
+                 : Name;
+    const BinaryOperator *B = comparisonOf(L.Condition, V);
+    const Expr *Limit = B ? B->getRHS()->IgnoreParenImpCasts() : nullptr;
+    if (!B || (B->getOpcode() != BO_LT && B->getOpcode() != BO_LE) ||
+        !isKept(Limit, Read))
+      return (V->getType()->isPointerType() ? "what is left behind "
+                                            : "the room above ") +
+             Name;
+    std::string Text;
+    llvm::raw_string_ostream OS(Text);
+    Limit->printPretty(OS, nullptr, Context.getPrintingPolicy());
+    return Text + " - " + Name;
+  }
+
+  const VarDecl *counterOf(const Parts &L) const {
+    const Reader Read = read(L);
+    return Read.IsTangled
+               ? nullptr
+               : moving(L, Read, [&](const Expr *E) {
+                   const VarDecl *V = writtenBy(E);
+                   const QualType T = V->getType();
+                   const auto *U = dyn_cast<UnaryOperator>(E);
+                   const auto *By = dyn_cast<CompoundAssignOperator>(E);
+                   const auto *Step =
+                       By ? dyn_cast<IntegerLiteral>(
+                                By->getRHS()->IgnoreParenImpCasts())
+                          : nullptr;
+                   const bool Adds =
+                       U ? U->isIncrementOp()
+                         : Step && By->getOpcode() == BO_AddAssign;
+                   const BinaryOperator *B = comparisonOf(L.Condition, V);
+                   if (!B || !V->hasLocalStorage() || T.isVolatileQualified() ||
+                       !(T->isIntegerType() || T->isPointerType()) ||
+                       (!U && !(Step && Step->getValue() != 0 &&
+                                Step->getValue().ult(1 << 16) &&
+                                (Adds || By->getOpcode() == BO_SubAssign))))
+                     return Way::Unknown;
+                   // What wraps around comes again, unless it stops before, or in no run's lifetime.
+                   const bool Stops =
+                       U && B->getLHS()->getType() == T &&
+                       B->getOpcode() == (Adds ? BO_LT : BO_GT) &&
+                       llvm::count_if(Read.Writes, [&](const auto &W) {
+                         return W.first == V;
+                       }) == 1;
+                   const bool Overflows =
+                       T->isSignedIntegerType() &&
+                       Context.getTypeSize(T) >= 32 &&
+                       !Context.getLangOpts().isSignedOverflowDefined();
+                   return !Stops && !Overflows && Context.getTypeSize(T) < 64
+                              ? Way::Unknown
+                          : Adds ? Way::Up
+                                 : Way::Down;
+                 }).first;
+  }
+
+private:
+  Reader read(const Parts &L) const {
     Reader Read(Context.getSourceManager());
-    for (const Stmt *Part : {static_cast<const Stmt *>(Condition),
-                             static_cast<const Stmt *>(Increment), Body})
+    for (const Stmt *Part : {static_cast<const Stmt *>(L.Condition),
+                             static_cast<const Stmt *>(L.Increment), L.Body})
       if (Part)
         Read.TraverseStmt(const_cast<Stmt *>(Part));
-    if (Read.IsTangled)
-      return false;
-    if (Condition && !GoesBack && takesInput(Condition, Read))
-      return true;
-    if (OnlyInput)
-      return false;
+    return Read;
+  }
+
+  /// A comparison of V with something that has to hold if E is to; or null.
+  static const BinaryOperator *comparisonOf(const Expr *E, const VarDecl *V) {
+    const auto *B =
+        E ? dyn_cast<BinaryOperator>(E->IgnoreParenImpCasts()) : nullptr;
+    if (B && B->getOpcode() == BO_LAnd) {
+      const BinaryOperator *First = comparisonOf(B->getLHS(), V);
+      return First ? First : comparisonOf(B->getRHS(), V);
+    }
+    return B && B->isComparisonOp() &&
+                   namedVariable(B->getLHS()->IgnoreParenImpCasts()) == V
+               ? B
+               : nullptr;
+  }
+
+  /// A variable that each round of L writes, and all writes in the same way.
+  std::pair<const VarDecl *, Way>
+  moving(const Parts &L, const Reader &Read,
+         llvm::function_ref<Way(const Expr *)> WayOf) const {
+    const auto [Condition, Increment, Body] = L;
     llvm::SmallVector<const Expr *, 8> Always;
     if (Condition)
       addAlways(Condition, Always);
@@ -114,26 +223,20 @@ public:
         if (const auto *E = dyn_cast<Expr>(S))
           addAlways(E, Always);
     }
-    const UnaryOperator *Guarded = Condition ? guardedStep(Condition) : nullptr;
-    const auto WayOf = [&](const Expr *E) {
-      return E != Guarded               ? wayOf(E)
-             : Guarded->isIncrementOp() ? Way::Up
-                                        : Way::Down;
-    };
-    return llvm::any_of(Always, [&](const Expr *E) {
+    for (const Expr *E : Always) {
       const VarDecl *V = writtenBy(E);
       const Way Its = V ? WayOf(E) : Way::Unknown;
-      return Its != Way::Unknown &&
-             (Its != Way::Shrinks ||
-              (Condition && asksNotZero(Condition, V))) &&
-             llvm::all_of(Read.Writes, [&](const auto &Write) {
-               return Write.first != V ||
-                      (Write.second && WayOf(Write.second) == Its);
-             });
-    });
+      if (Its != Way::Unknown &&
+          (Its != Way::Shrinks || (Condition && asksNotZero(Condition, V))) &&
+          llvm::all_of(Read.Writes, [&](const auto &Write) {
+            return Write.first != V ||
+                   (Write.second && WayOf(Write.second) == Its);
+          }))
+        return {V, Its};
+    }
+    return {nullptr, Way::Unknown};
   }
 
-private:
   /// `i` in `i-- > 0`, which goes round its type only when the loop is over. (Its
   /// variable is one that is followed.)
   const UnaryOperator *guardedStep(const Expr *E) const {
@@ -360,25 +463,15 @@ public:
   Finder(ASTContext &Context, const KnownValues &Known, bool GoesBack,
          bool OnlyInput)
       : Can(Context, Known, GoesBack, OnlyInput) {}
-  bool TraverseForStmt(ForStmt *S) override {
-    note(S, Can.ends(S->getCond(), S->getInc(), S->getBody()));
-    return Visitor::TraverseForStmt(S);
+  bool VisitStmt(Stmt *S) override {
+    if (const std::optional<Parts> Loop = partsOf(*S))
+      if (std::string Falls = Can.whatFalls(*Loop); !Falls.empty())
+        Found[S] = std::move(Falls);
+    return true;
   }
-  bool TraverseWhileStmt(WhileStmt *S) override {
-    note(S, Can.ends(S->getCond(), nullptr, S->getBody()));
-    return Visitor::TraverseWhileStmt(S);
-  }
-  bool TraverseDoStmt(DoStmt *S) override {
-    note(S, Can.ends(S->getCond(), nullptr, S->getBody()));
-    return Visitor::TraverseDoStmt(S);
-  }
-  llvm::DenseSet<const Stmt *> Found;
+  EndingLoops Found;
 
 private:
-  void note(const Stmt *Loop, bool Ends) {
-    if (Ends)
-      Found.insert(Loop);
-  }
   const Judge Can;
 };
 
@@ -421,8 +514,13 @@ bool goesBack(ASTContext &Unit) {
   return Read.IsFound;
 }
 
-llvm::DenseSet<const Stmt *> endingLoops(ASTContext &Unit,
-                                         const KnownValues &Known) {
+const VarDecl *counterOf(const Stmt &Loop, ASTContext &Context) {
+  const std::optional<Parts> Its = partsOf(Loop);
+  return Its ? Judge(Context, KnownValues(), false, false).counterOf(*Its)
+             : nullptr;
+}
+
+EndingLoops endingLoops(ASTContext &Unit, const KnownValues &Known) {
   Finder Find(Unit, Known, Known.GoesBack, /*OnlyInput=*/false);
   Find.TraverseDecl(Unit.getTranslationUnitDecl());
   return std::move(Find.Found);
@@ -433,7 +531,8 @@ llvm::DenseSet<const Stmt *> loopsTakingInput(const Stmt &Body,
                                               const KnownValues &Known) {
   Finder Find(Context, Known, /*GoesBack=*/false, /*OnlyInput=*/true);
   Find.TraverseStmt(const_cast<Stmt *>(&Body));
-  return std::move(Find.Found);
+  const auto Loops = llvm::make_first_range(Find.Found);
+  return {Loops.begin(), Loops.end()};
 }
 
 } // namespace transver

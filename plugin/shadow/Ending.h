@@ -15,12 +15,20 @@
 #include "support/Fits.h"
 #include "clang/AST/ASTContext.h"
 #include "llvm/ADT/DenseSet.h"
+#include "llvm/ADT/MapVector.h"
 
 namespace transver {
 
-/// The loops of the unit that are known to end, if all within them do.
-llvm::DenseSet<const clang::Stmt *> endingLoops(clang::ASTContext &Unit,
-                                                const KnownValues &Known);
+/// The loops of the unit that are known to end, if all within them do, in the order of
+/// the text; each with what falls in its rounds.
+using EndingLoops = llvm::MapVector<const clang::Stmt *, std::string>;
+EndingLoops endingLoops(clang::ASTContext &Unit, const KnownValues &Known);
+
+/// The local variable that the condition of Loop compares, and that each round moves on
+/// by its name; null if there is none. Unless others write it, no state recurs before
+/// it overflows.
+const clang::VarDecl *counterOf(const clang::Stmt &Loop,
+                                clang::ASTContext &Context);
 
 /// Whether some of the input, or of the program's arguments, may be taken again.
 bool goesBack(clang::ASTContext &Unit);

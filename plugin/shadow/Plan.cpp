@@ -3,6 +3,7 @@
 #include "shadow/Plan.h"
 #include "Compat.h"
 #include "product/LoopOutcome.h"
+#include "shadow/Ending.h"
 #include "shadow/Liveness.h"
 #include "shadow/RecursionPlaces.h"
 #include "support/Inputs.h"
@@ -112,11 +113,21 @@ bool ShadowPlan::isWanted(unsigned I, const LocationId *Head) {
   if (Head && Wanted.Ending &&
       Wanted.Ending->count(Unit.get(I).Locations[*Head].Loop))
     return false;
-  if (Wanted.Only.empty())
-    return true;
+  if (Wanted.Only.empty()) {
+    const Stmt *Loop = Head && Wanted.SkipsCounted
+                           ? Unit.get(I).Locations[*Head].Loop
+                           : nullptr;
+    const VarDecl *Counter = Loop ? counterOf(*Loop, Unit.Context) : nullptr;
+    return !Counter || Effects.isAddressTaken(Counter);
+  }
   auto [Kind, Which] = StringRef(Wanted.Only).split(':');
-  if (Kind == "function")
-    return F->getIdentifier() && F->getName() == Which;
+  if (Kind == "function") { // perhaps with a line behind it
+    const auto [Name, Line] = Which.split(':');
+    const bool IsIt = F->getIdentifier() && F->getName() == Name;
+    if (!IsIt || Line.empty())
+      return IsIt;
+    Which = Line;
+  }
   if (!Head)
     return false;
   const CFA &C = Unit.get(I);

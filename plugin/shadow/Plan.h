@@ -114,7 +114,8 @@ struct PlanOptions {
   bool WholeProgram = false;
   /// Loops of which nobody needs to be told whether they end; null: none.
   const llvm::DenseSet<const clang::Stmt *> *Ending = nullptr;
-  std::string Only; ///< `function:NAME` or `line:N`; empty: all places
+  bool SkipsCounted = false; ///< nor of those that have a counter (Ending.h)
+  std::string Only;          ///< `function:NAME` or `line:N`; empty: all places
 };
 
 class ShadowPlan {

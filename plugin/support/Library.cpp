@@ -34,6 +34,7 @@ constexpr std::pair<StringRef, External> Effects[] = {
 constexpr std::pair<StringRef, Trait> Traits[] = {
     {"starts-others", Trait::StartsOthers},
     {"handles-signals", Trait::HandlesSignals},
+    {"ends-later", Trait::EndsLater},
     {"holds-signals", Trait::HoldsSignals},
     {"rounds-otherwise", Trait::RoundsOtherwise},
     {"leaves-alone", Trait::LeavesAlone},

@@ -37,6 +37,7 @@ enum class External {
 enum class Trait {
   StartsOthers,
   HandlesSignals,  ///< says what a signal does, or sends one
+  EndsLater,       ///< the program, perhaps, wherever that is then
   HoldsSignals,    ///< keeps signals from coming
   RoundsOtherwise, ///< from now on, as fesetround()
   LeavesAlone,     ///< what the program can see, but errno

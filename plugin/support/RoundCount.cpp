@@ -237,8 +237,14 @@ private:
         Around,
         Rounds ? Around * std::min<uint64_t>(*Rounds + 1, Many) : Around);
     Around = std::min(Around, Many);
-    if (Rounds && *Rounds < Many)
-      Found.push_back({Function, Where, *Rounds, Around});
+    if (Rounds && *Rounds < Many) {
+      const auto *B =
+          dyn_cast<BinaryOperator>(Condition->IgnoreParenImpCasts());
+      Found.push_back(
+          {Function, Where, *Rounds, Around,
+           B && (B->getOpcode() == BO_LT || B->getOpcode() == BO_LE) &&
+               B->getRHS()->isEvaluatable(Context)});
+    }
     // What a round changes has another value in the next one.
     for (Stmt *Part :
          {static_cast<Stmt *>(Condition), Body, static_cast<Stmt *>(Increment)})

@@ -23,6 +23,7 @@ struct RoundCount {
   uint64_t Rounds;
   /// The same, for all rounds of the loops around it.
   uint64_t Altogether;
+  bool HasConstantLimit; ///< and none that a variable is likely to hold
 };
 
 /// The loops of the unit whose numbers are known, in the order of the text.

@@ -256,7 +256,7 @@ void FunctionWeaver::explain(const Site &S, const Alternative &Alt,
     return told(*TheSite, *TheAlternative, Text, Program, N);
   };
   P.Assigned = [Event](StringRef Variable) {
-    return Event("__transver_assigned", Variable);
+    return countsTurns(Variable) ? "" : Event("__transver_assigned", Variable);
   };
   P.Block = [this, TheSite](StringRef Set, StringRef Word, StringRef Address,
                             StringRef Size) -> std::string {
@@ -349,7 +349,7 @@ std::string FunctionWeaver::explanation(const Site &S, const Alternative &Alt,
     Add(Name, valueCall(Name, converted(E, Text(E), Context), T, P, Context));
   };
   auto AddLocal = [&](const Local &L) {
-    if (!Failed.G)
+    if (!Failed.G || countsTurns(L.Name))
       return;
     std::string Ghost = Failed.G->Locals.lookup(L.Name);
     if (!Ghost.empty())

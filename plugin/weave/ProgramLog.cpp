@@ -19,11 +19,14 @@ namespace {
 // if the place itself says so.
 // deep: since then, a function has computed with addresses of its variables.
 // pending: the call that has been announced.
+// seen: by the last bits of an address, the latest write that the log has taken
+// there, and for which save. Most writes are to a cell that is known.
 // A place tells the number of its save, and flags: bit 0, it is a function; bit
 // 1, what it reads threads and handlers may write.
 // Units may ask for logs of different sizes: all these are then of one of them.
 constexpr const char *Variables = R"(SHARED unsigned long __transver_saving;
 SHARED unsigned long __transver_saves;
+SHARED unsigned long __transver_forgets;
 SHARED WORD __transver_turns;
 SHARED WORD __transver_owner;
 SHARED WORD __transver_patience;
@@ -38,6 +41,8 @@ struct __transver_cell { unsigned char *at; unsigned char n, wide, old[16]; };
 struct __transver_block { void *at; WORD size; };
 SHARED struct __transver_cell __transver_cells[CELLS];
 PLAIN unsigned __transver_log_size = CELLS;
+struct __transver_write { WORD at, save, n; };
+SHARED struct __transver_write __transver_seen[128];
 SHARED unsigned __transver_cell_count;
 SHARED struct __transver_block __transver_born[8];
 SHARED unsigned __transver_born_count;
@@ -47,6 +52,9 @@ constexpr const char *Functions =
     R"(FUNCTION void __transver_log_add(void *p, WORD n, int wide) {
   unsigned char *at = p;
   unsigned part, i, k;
+  struct __transver_write *seen = __transver_seen + ((WORD)p ^ (WORD)p >> 7) % 128;
+  if (seen->at == (WORD)p && seen->save == __transver_saving + __transver_forgets && seen->n == 2 * n + wide) return;
+  seen->at = (WORD)p, seen->save = __transver_saving + __transver_forgets, seen->n = 2 * n + wide;
   for (; n; at += part, n -= part) {
     int known = 0;
     part = n < 16 ? (unsigned)n : 16;
@@ -100,7 +108,7 @@ FUNCTION void __transver_log_forget(WORD from, WORD size) {
   unsigned i;
   for (i = 0; i < __transver_cell_count;)
     if ((WORD)__transver_cells[i].at - from < size)
-      __transver_cells[i] = __transver_cells[--__transver_cell_count];
+      __transver_cells[i] = __transver_cells[--__transver_cell_count], __transver_forgets++;
     else
       i++;
 }
@@ -167,12 +175,13 @@ std::string withSymbols(StringRef Text) {
 
 void reserveProgramLogNames(Names &Fresh) {
   for (const char *Name :
-       {"saving",   "saves",    "turns",       "owner",       "patience",
-        "taken",    "log_full", "wide",        "visited",     "deep",
-        "pending",  "others",   "cell",        "block",       "cells",
-        "log_size", "born",     "cell_count",  "born_count",  "log_add",
-        "log_save", "go_out",   "enter",       "log_differs", "log_forget",
-        "log_born", "log_free", "start_others"})
+       {"saving",   "saves",    "turns",        "owner",       "patience",
+        "taken",    "log_full", "wide",         "visited",     "deep",
+        "pending",  "others",   "cell",         "block",       "cells",
+        "log_size", "born",     "cell_count",   "born_count",  "log_add",
+        "log_save", "go_out",   "enter",        "log_differs", "log_forget",
+        "log_born", "log_free", "start_others", "seen",        "write",
+        "forgets"})
     Fresh.fresh(Name);
 }
 

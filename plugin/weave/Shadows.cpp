@@ -99,9 +99,12 @@ static PlanOptions wanted(const UnitWeave &Unit) {
   W.Unfair = Unit.Opts.Unfair;
   W.Only = Unit.Opts.Loops;
   if (llvm::all_of(Unit.Automata, [](const Automaton *A) {
-        return A->ForEach != Automaton::Each::Loop || A->Property == "F end";
-      }))
+        return A->ForEach != Automaton::Each::Loop ||
+               A->Property == EndFormula || A->Property == ServedFormula;
+      })) {
     W.Ending = Unit.Ending;
+    W.SkipsCounted = Unit.Opts.Prof == Profile::Native;
+  }
   W.WholeProgram = Unit.Opts.IsPart && W.Shadows && !W.Repeats &&
                    Unit.Opts.Prof == Profile::Native;
   return W;

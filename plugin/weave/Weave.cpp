@@ -424,7 +424,16 @@ WeaveResult weave(ASTContext &Context, const TokenBuffer &Tokens,
   llvm::DenseSet<const Stmt *> Ending;
   if (Opts.FollowsValues) {
     Unit.Known = &Known;
-    Ending = endingLoops(Context, Known);
+    for (const auto &[Loop, Falls] : Opts.EnvironmentRepeats
+                                         ? EndingLoops()
+                                         : endingLoops(Context, Known)) {
+      Ending.insert(Loop);
+      const PresumedLoc At =
+          Context.getSourceManager().getPresumedLoc(Loop->getBeginLoc());
+      if (At.isValid() &&
+          !Context.getSourceManager().isInSystemHeader(Loop->getBeginLoc()))
+        Report.addEnding({At.getFilename(), At.getLine(), Falls});
+    }
     Unit.Ending = &Ending;
   }
   bool IsNative = Opts.Prof == Profile::Native;

@@ -227,7 +227,7 @@ Verdict Chain::run(ArrayRef<Link> Links, bool IsStrict) {
     F.Seconds = std::chrono::duration<double>(Clock::now() - Begin).count();
     if (IsStrict && F.What.K == Answer::Kind::False && F.What.Reason.empty())
       F.What.Reason = "the log of memory may have no room left";
-    confirm(Args, P, Folder, nullptr, F);
+    confirm(Args, P, Folder, Limits{after(20)}, F);
     const Finished *Alarm = nullptr;
     V = decide(F, P.Alarms.WhyNot, P.Proofs.WhyNot, Alarm);
     if (Alarm)

@@ -20,6 +20,7 @@
 #include "Sandbox.h"
 #include "TaskFile.h"
 #include "Vacuity.h"
+#include "Validate.h"
 #include "Verdict.h"
 #include "World.h"
 #include "engines/Engine.h"
@@ -65,7 +66,7 @@ std::vector<Finished>
 runAll(const std::vector<Chosen> &Engines,
        function_ref<Task(const Chosen &, Answer &Failure)> TaskFor,
        const TemporaryFolder &Folder, Limits Within, unsigned AtOnce,
-       function_ref<void(Finished &, const std::atomic<bool> *Stop)> Look,
+       function_ref<void(Finished &, const Limits &Its)> Look,
        function_ref<bool(const Finished &)> IsVerdict) {
   std::vector<Finished> Done;
   std::mutex Lock;
@@ -89,6 +90,14 @@ runAll(const std::vector<Chosen> &Engines,
       Limits Mine = Within;
       if (Who.E && Who.E->Tests)
         Mine.Nice = 10;
+      // Most endless loops have a state that recurs, which others find sooner.
+      if (Who.E == &ClosedSet && Engines.size() > 1) {
+        Mine.Nice = 3;
+        std::unique_lock<std::mutex> Held(Lock);
+        if (Changed.wait_for(Held, std::chrono::seconds(1),
+                             [&] { return bool(Stop); }))
+          return void(--Running);
+      }
       Finished F;
       F.Who = Who;
       const Task T = TaskFor(Who, F.What);
@@ -109,7 +118,7 @@ runAll(const std::vector<Chosen> &Engines,
           F.What = Answer::unknown("no violation found, but " + Skipped);
       if (Who.IsForProof && F.What.K == Answer::Kind::False)
         F.What = Answer::unknown("the log of memory may have no room left");
-      Look(F, &Stop);
+      Look(F, Within);
       bool Ends = IsVerdict(F);
       {
         std::lock_guard<std::mutex> Held(Lock);
@@ -130,14 +139,6 @@ runAll(const std::vector<Chosen> &Engines,
     Thread.join();
   return Done;
 }
-
-//===----------------------------------------------------------------------===//
-// The command
-//===----------------------------------------------------------------------===//
-
-//===----------------------------------------------------------------------===//
-// The verdict
-//===----------------------------------------------------------------------===//
 
 } // namespace
 
@@ -185,6 +186,27 @@ static Prepared withoutAssumed(const Prepared &P) {
   return Less;
 }
 
+/// Writes T.Program for an engine that fills sketches, and lets it ask for others.
+static bool writeSketch(const Arguments &Args, const Prepared &P,
+                        const Engine &E, Task &T) {
+  Prepared Own = withoutAssumed(P);
+  if (!T.AsksForProgress)
+    Own.Words = P.Words;
+  // CBMC, which it asks, knows more of memory than the text can keep.
+  if (!P.Proofs.WhyNot.empty())
+    Own.Words.push_back("valid=asked");
+  T.Transform = [&Args, Own](std::vector<std::string> Words, StringRef Output) {
+    return transformAgain(Args, asking(Own, Words), {}, Output);
+  };
+  Claim Alarm, Silence;
+  std::string Why;
+  if (!T.Transform({E.Word, "report=" + T.Program + ".json"}, T.Program) ||
+      !readClaims(T.Program + ".json", Alarm, Silence, Why))
+    return false;
+  T.NoProof = Silence.WhyNot;
+  return true;
+}
+
 /// Lets engines look by themselves, too, where silence about the transformed
 /// program is no proof; whether one does.
 static bool addNative(const Prepared &P, std::vector<Chosen> &Engines) {
@@ -223,11 +245,13 @@ int askOnce(const Arguments &Args, Wanted W, Limits Within,
                         std::to_string(Ignored) +
                         (Ignored == 1 ? " operation" : " operations"));
   });
-  if (!P.T.HasAssembly && isInviolable(P.Report)) {
+  if (!P.T.HasAssembly && isInviolable(P.Report) && !W.NeedsEngine) {
     V.S = IsTrue;
     V.IsSilent = true;
     V.ReportFile = W.ReportFile;
     V.Notes = {"proved without an engine: no operation can violate it"};
+    if (P.T.AsksForEnd)
+      append_range(V.Notes, whyLoopsEnd(P.Report));
     tellAssumptions(Args, P.T.Program, V, /*HasEngine=*/false);
     return 0;
   }
@@ -254,10 +278,8 @@ int askOnce(const Arguments &Args, Wanted W, Limits Within,
     return HasReal && Who.E && Who.E->Tests ? Real : P;
   };
 
-  // Those that prove a formula of their own are asked for it only.
-  const std::string Formula = formulaOf(P.Report);
   erase_if(W.Engines, [&](const Chosen &Who) {
-    return Who.E && !Who.E->isAsked(Formula);
+    return Who.E && Who.E->IsFor && !Who.E->IsFor(P.T);
   });
   Task ForProofs = P.T;
   const std::string FullLog = "full-log=error";
@@ -272,8 +294,6 @@ int askOnce(const Arguments &Args, Wanted W, Limits Within,
           W.Engines.back().IsForProof = true;
         }
   }
-  for (Chosen &Who : W.Engines)
-    Who.IsForProof |= Who.E && Who.E->Word && !Who.E->ReadsWoven;
   const bool HasNative = addNative(P, W.Engines);
   // Each engine gets the program in its own profile.
   auto TaskFor = [&](const Chosen &Who, Answer &Failure) {
@@ -287,37 +307,9 @@ int askOnce(const Arguments &Args, Wanted W, Limits Within,
         Failure = Answer::failed("the program cannot be written for it");
       return T;
     }
-    if (Who.E && Who.E->ReadsWoven) {
-      T.NoProof = leftOpen(Who.E, T, P.Proofs);
-      std::string Woven = T.Program;
-      // CBMC, which it asks, knows more of memory than the text can keep.
-      if (!T.NoProof->empty()) {
-        const std::string Asks = Folder.file(Who.Name + "-asks.c");
-        Claim Alarm, Silence;
-        std::string Why;
-        if (transformAgain(Args, P, {"valid=asked", "report=" + Asks + ".json"},
-                           Asks) &&
-            readClaims(Asks + ".json", Alarm, Silence, Why)) {
-          Woven = Asks;
-          T.NoProof = leftOpen(Who.E, T, Silence);
-        }
-      }
-      T.Program = Folder.file(Who.Name + "-program.c");
-      std::vector<std::string> Flags = {"-fsyntax-only", "-w"};
-      Flags.insert(Flags.end(), T.Flags.begin(), T.Flags.end());
-      Flags.push_back(Woven);
-      if (runClang(T.Clang,
-                   {Who.E->Word, "output=" + T.Program,
-                    "report=" + T.Program + ".json"},
-                   Flags))
-        Failure = Answer::failed("the program cannot be written for it");
-      return T;
-    }
     if (Who.E && Who.E->Word) {
-      T.Program = Folder.file(Who.Name + "-program.c");
-      if (!transformAgain(Args, withoutAssumed(P),
-                          {Who.E->Word, "report=" + T.Program + ".json"},
-                          T.Program))
+      T.Program = Folder.file(Who.Name + "-sketch");
+      if (!writeSketch(Args, P, *Who.E, T))
         Failure = Answer::failed("the program cannot be written for it");
       return T;
     }
@@ -355,7 +347,7 @@ int askOnce(const Arguments &Args, Wanted W, Limits Within,
     std::string Why;
     if (readClaims(T.Program + ".json", Alarm, Silence, Why)) {
       T.NoProof = leftOpen(Who.E, T, Silence);
-      if (P.Alarms.WhyNot.empty() &&
+      if (P.Alarms.WhyNot.empty() && P.Granted.empty() &&
           !(Alarm.IfUnboundedMemory && !T.MallocMayFail))
         T.NoAlarm = Alarm.WhyNot;
     }
@@ -368,9 +360,9 @@ int askOnce(const Arguments &Args, Wanted W, Limits Within,
   if (!stopSignal())
     Done = runAll(
         W.Engines, TaskFor, Folder, Within, W.AtOnce,
-        [&](Finished &F, const std::atomic<bool> *Stop) {
+        [&](Finished &F, const Limits &Its) {
           const Prepared &Own = For(F.Who);
-          confirm(Args, Own, Folder, Stop, F);
+          confirm(Args, Own, Folder, Its, F);
           if (&Own != &P)
             weaken(F.What, Own, F.NoProof.value_or(Own.Proofs.WhyNot));
         },
@@ -397,12 +389,8 @@ int askOnce(const Arguments &Args, Wanted W, Limits Within,
     V.Notes.push_back(whyNoSandbox());
   V.ReportFile = W.ReportFile;
   V.IsSilent = IsSilent;
-  for (const Finished &F : Done)
-    if (V.S == IsTrue && F.What.K == Answer::Kind::True &&
-        F.Who.Name == V.Engine && !F.What.Witness.empty()) {
-      V.ProofWitness = F.What.Witness;
-      V.ProofProgram = F.What.Program;
-    }
+  if (V.S == IsTrue && P.T.AsksOnlyForEnd && V.Proof.Notes.empty())
+    V.Notes.push_back("ends: no run comes to a state again");
   doubtVacuous(Args, P, Folder, V);
   tellAssumptions(Args, P.T.Program, V);
   doubtCut(P.T.Program, V);
@@ -499,6 +487,8 @@ int check(const Arguments &Args) {
     return checkFunctions(Args);
   if (Args.Files.empty())
     return wrong("no input file, see 'transver check --help'");
+  if (Args.has("--validate"))
+    return validate(Args);
   std::vector<Asked> All;
   int Status = IsError;
   if (!isTaskFile(Args.Files[0]))
@@ -516,7 +506,8 @@ const OptionInfo Options[] = {
     {"--automaton", "FILE",
      "an automaton of your own; both options may be repeated"},
     {"--engine", "NAME,...",
-     "auto, or some of explore, libfuzzer, afl++, one-round, invariants, cbmc, "
+     "auto, or some of explore, libfuzzer, afl++, one-round, invariants, "
+     "closed-set, cbmc, "
      "frama-c, "
      "esbmc, klee, cpachecker, uautomizer, theta, 2ls, symbiotic (auto: all "
      "that are "
@@ -540,7 +531,13 @@ const OptionInfo Options[] = {
     WriteTestOption,
     {"--report", "html[=FILE]",
      "all of it as a page to look at, one file (FILE.PROPERTY.html)"},
-    {"--witness", "FILE", "the witness of a verdict (SV-COMP, YAML 2.0)"},
+    {"--witness", "FILE",
+     "the witness of a verdict (SV-COMP, YAML 2.0 or 2.1)"},
+    {"--validate", "FILE",
+     "checks a witness of a proof, or of a run without end"},
+    FallsOption,
+    HoldsOption,
+    CandidatesOption,
     {"--clang", "PATH", "the clang to run, also by TRANSVER_CLANG"},
 };
 

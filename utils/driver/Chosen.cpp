@@ -16,7 +16,7 @@ bool bad(const Twine &Message) {
 
 std::vector<const Engine *> allEngines() {
   std::vector<const Engine *> All = {
-      &Explore, &LibFuzzer, &OneRound, &Invariants, &CBMC,
+      &Explore, &LibFuzzer, &OneRound, &Invariants, &CBMC, &ClosedSet,
       &FramaC,  &AFL,       &ESBMC,    &CPAchecker, &KLEE};
   for (const Engine &E : externalEngines())
     All.push_back(&E);

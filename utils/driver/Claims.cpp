@@ -3,6 +3,7 @@
 #include "Claims.h"
 #include "llvm/ADT/STLExtras.h"
 #include "llvm/Support/MemoryBuffer.h"
+#include "llvm/Support/Path.h"
 
 using namespace llvm;
 
@@ -76,6 +77,20 @@ bool hasNothingWoven(const json::Value &Report, StringRef Name) {
 bool isInviolable(const json::Value &Report, StringRef Name) {
   return hasNothingWoven(Report, Name) &&
          readClaim(Report, "silenceIsProof", Name).WhyNot.empty();
+}
+
+std::vector<std::string> whyLoopsEnd(const json::Value &Report) {
+  std::vector<std::string> Lines;
+  if (const json::Array *All = Report.getAsObject()->getArray("ending"))
+    for (const json::Value &Each : *All) {
+      const json::Object &Loop = *Each.getAsObject();
+      Lines.push_back(("ends: " + *Loop.getString("falls") +
+                       " falls in each round (" +
+                       sys::path::filename(*Loop.getString("file")) + ":" +
+                       Twine(*Loop.getInteger("line")) + ")")
+                          .str());
+    }
+  return Lines;
 }
 
 unsigned countIgnored(const json::Value &Report) {

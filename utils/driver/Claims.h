@@ -38,6 +38,9 @@ bool isInviolable(const llvm::json::Value &Report, llvm::StringRef Name = "");
 bool readClaims(llvm::StringRef Path, Claim &Alarm, Claim &Silence,
                 std::string &Why);
 
+/// A line for each loop that plainly ends, with what falls in it.
+std::vector<std::string> whyLoopsEnd(const llvm::json::Value &Report);
+
 /// How many operations the program's author wants to be left alone.
 unsigned countIgnored(const llvm::json::Value &Report);
 

@@ -1,6 +1,7 @@
 //===- Confirm.cpp - An alarm counts if a run shows it --------------------===//
 
 #include "Confirm.h"
+#include "Limits.h"
 #include "OwnChecks.h"
 #include "World.h"
 #include "llvm/ADT/STLExtras.h"
@@ -27,6 +28,17 @@ static std::string describeFault(StringRef Fault) {
   return Fault.str();
 }
 
+/// Says of the last step of R what the run has not said itself.
+static void explainLast(Replayed &R, const std::string &Text,
+                        const std::string &Property) {
+  const SourceLine &At = R.Steps.back().Where;
+  raw_string_ostream(R.Explanation)
+      << json::Value(json::Object{{"text", Text},
+                                  {"property", Property},
+                                  {"file", At.File},
+                                  {"line", At.Line}});
+}
+
 void takeFault(const Prepared &P, Replayed &R) {
   const std::string Name = describes(R.Fault, P);
   if (Name.empty())
@@ -34,11 +46,7 @@ void takeFault(const Prepared &P, Replayed &R) {
   R.Confirmed = true;
   R.IsRefuted = false;
   R.Steps.push_back({{}, R.FaultAt});
-  raw_string_ostream(R.Explanation)
-      << json::Value(json::Object{{"text", describeFault(R.Fault)},
-                                  {"property", Name},
-                                  {"file", R.FaultAt.File},
-                                  {"line", R.FaultAt.Line}});
+  explainLast(R, describeFault(R.Fault), Name);
 }
 
 namespace {
@@ -57,8 +65,7 @@ bool guessesAddress(const Answer &A, const Task &T) {
 } // namespace
 
 void confirm(const Arguments &Args, const Prepared &P,
-             const TemporaryFolder &Folder, const std::atomic<bool> *Stop,
-             Finished &F) {
+             const TemporaryFolder &Folder, const Limits &Within, Finished &F) {
   Answer &A = F.What;
   if (A.K != Answer::Kind::False || !P.Alarms.WhyNot.empty())
     return;
@@ -79,10 +86,12 @@ void confirm(const Arguments &Args, const Prepared &P,
       (F.Who.E->followsAll() ||
        (F.Who.E->Profile && StringRef(F.Who.E->Profile) == CBMC.Profile)))
     Words.push_back("choices=none");
-  if (transformAgain(Args, P, Words, Program))
+  if (transformAgain(Args, asking(P, A.Instead), Words, Program))
     Telling.Program = Program;
+  // What is found at the last moment has a little more time.
   Session S(Telling, Own,
-            Limits{Clock::now() + std::chrono::seconds(20), 0, Stop, 0});
+            Limits{std::clamp(Within.Deadline, after(5), after(20)), 0,
+                   Within.Stop, 0});
   Replay Run(S);
   Replayed &R = F.Run = Run.run(A);
   takeFault(P, R);
@@ -92,6 +101,11 @@ void confirm(const Arguments &Args, const Prepared &P,
     R = Run.run(A);
     takeFault(P, R);
   }
+  if (R.Confirmed && A.IsEndless &&
+      R.Explanation.empty()) // nothing is woven there
+    explainLast(R,
+                "each time the program jumps from here it is as it was before",
+                P.T.Property);
   std::string Doubt;
   const auto Assumed =
       find_if(R.Steps, [](const Step &S) { return S.Where.IsAssumed; });
@@ -111,8 +125,8 @@ void confirm(const Arguments &Args, const Prepared &P,
     Doubt = A.Reason + ", and " + R.Why;
   } else if (R.IsIncomplete) {
     Doubt = R.Why;
-  } else if (R.IsRefuted && !P.T.HasThreads && !P.T.MallocMayFail &&
-             !(A.RanNatively && guessesAddress(A, P.T))) {
+  } else if (R.IsRefuted && !P.T.HasThreads && P.Granted.empty() &&
+             !P.T.MallocMayFail && !(A.RanNatively && guessesAddress(A, P.T))) {
     Doubt = R.Why;
   } else if (R.IsRefuted && !A.RanNatively && !P.T.Waiting.empty()) {
     Doubt = "it may take '" + P.T.Waiting + "' not to wait, and " + R.Why;

@@ -18,8 +18,7 @@ namespace transver {
 /// Runs the alarm F.What, if it is one, and puts what is seen into F.Run; an
 /// alarm that does not count becomes an unknown with the reason.
 void confirm(const Arguments &Args, const Prepared &P,
-             const TemporaryFolder &Folder, const std::atomic<bool> *Stop,
-             Finished &F);
+             const TemporaryFolder &Folder, const Limits &Within, Finished &F);
 
 /// A fault that ended the run R is the violation, if an automaton of P describes
 /// what the compiler's own check calls so.

@@ -178,7 +178,9 @@ Counterexample explain(const Replayed &Run, const json::Value &Report) {
         ;
       else if ((E.Type == "_Bool" || E.Type == "unsigned long") &&
                S.Where.Line && S.Where.Within.empty() &&
-               S.Where.Variable.empty() && !Line.contains("nondet"))
+               S.Where.Variable.empty() &&
+               !(Line.contains("nondet") &&
+                 (E.Type != "_Bool" || Line.contains_insensitive("bool"))))
         E.K = Counterexample::Event::Kind::Choice;
       else
         E.Column = endOfCall(Line);

@@ -24,6 +24,8 @@ struct Wanted {
   /// An engine that finds no violation ends the others also where that is no
   /// proof of all the properties.
   bool SilenceEnds = false;
+  /// The argument is wanted, also where no operation can violate the property.
+  bool NeedsEngine = false;
 };
 
 /// Reads them; reports what is wrong, and returns false.

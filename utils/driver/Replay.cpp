@@ -45,7 +45,8 @@ public:
       }
       StringRef Function = Info->FunctionName;
       if (Info->Line == 0 || Function.substr(0, 11) == "__transver_" ||
-          sys::path::filename(Info->FileName) == "transver_rt.c")
+          sys::path::filename(Info->FileName) == "transver_rt.c" ||
+          (Function.contains("transver_") && Function.contains("longjmp")))
         continue;
       if (isOfWorld(Info->FileName)) {
         StringRef Own = StringRef(Info->FileName).split("<world>/").second;
@@ -277,17 +278,6 @@ bool build(Session &S, ArrayRef<std::string> Checks,
   return true;
 }
 
-/// Whether the user's flags say what a signed overflow does.
-bool definesOverflow(ArrayRef<std::string> Flags) {
-  bool Defined = false;
-  for (StringRef Flag : Flags)
-    if (Flag == "-fwrapv" || Flag == "-fno-strict-overflow")
-      Defined = true;
-    else if (Flag == "-fno-wrapv" || Flag == "-fstrict-overflow")
-      Defined = false;
-  return Defined;
-}
-
 /// Runs the program Name of S with the inputs, in World if there is one; Seen is
 /// what it told. GoesOn: the first fault does not end it.
 Ended runIn(Session &S, StringRef Name, const std::optional<Given> &World,
@@ -327,6 +317,16 @@ Ended runIn(Session &S, StringRef Name, const std::optional<Given> &World,
 }
 
 } // namespace
+
+bool definesOverflow(ArrayRef<std::string> Flags) {
+  bool Defined = false;
+  for (StringRef Flag : Flags)
+    if (Flag == "-fwrapv" || Flag == "-fno-strict-overflow")
+      Defined = true;
+    else if (Flag == "-fno-wrapv" || Flag == "-fstrict-overflow")
+      Defined = false;
+  return Defined;
+}
 
 bool Replay::has(StringRef Name, ArrayRef<std::string> Checks,
                  ArrayRef<std::string> Runtime) {
@@ -373,8 +373,8 @@ Replayed Replay::run(const Answer &A, bool IsGuess) {
   // Whether a run ends in a fault, which may be the violation.
   const auto Faults = [&](StringRef Name) {
     Seen = {};
-    runIn(S, Name, A.World, A.IsEndless ? 1 : 5, Seen, U, U.Overlaps,
-          A.IsEndless);
+    runIn(S, Name, A.World, A.IsEndless ? 1 : std::min(5.0, S.left() / 3), Seen,
+          U, U.Overlaps, A.IsEndless);
     if (Seen.Confirmed || U.Fatal.empty())
       return false;
     Seen.IsRefuted = true;
@@ -425,6 +425,7 @@ Replayed Replay::run(const Answer &A, bool IsGuess) {
     Plainly = {"-include", T.RuntimeFolder + "/sections.h"};
     if (!definesOverflow(T.Flags))
       Plainly.insert(Plainly.end(), Checks.begin() + 1, Checks.end());
+    append_range(Plainly, watchingJumps());
     Runtime = buildRuntime(S, {"-DTRANSVER_ENDS"});
   } else if (T.KnowsBlocks) {
     Plainly = keepingBlocks();
@@ -436,7 +437,8 @@ Replayed Replay::run(const Answer &A, bool IsGuess) {
   }
   const auto Confirms = [&](StringRef Name) {
     Seen = {};
-    const Ended E = runIn(S, Name, A.World, 10, Seen, U, false, A.IsEndless);
+    const Ended E = runIn(S, Name, A.World, std::min(10.0, S.left() / 2), Seen,
+                          U, false, A.IsEndless);
     Seen.Overflow = U.First;
     if (R.Why.empty())
       R.Why =

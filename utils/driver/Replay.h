@@ -70,6 +70,9 @@ struct Replayed {
   std::string Trace;
 };
 
+/// Whether the user's flags say what a signed overflow does.
+bool definesOverflow(llvm::ArrayRef<std::string> Flags);
+
 /// Runs the program of a session with the inputs of alarms. It is compiled for the
 /// first one.
 class Replay {

@@ -3,6 +3,7 @@
 #include "Clang.h"
 #include "Commands.h"
 #include "Property.h"
+#include "Validate.h"
 #include "World.h"
 #include "llvm/ADT/Twine.h"
 #include "llvm/Support/FileSystem.h"
@@ -107,7 +108,7 @@ bool transformWords(const Arguments &Args, std::vector<std::string> &Words,
     fail("what is to be checked? --property or --automaton says it");
     return false;
   }
-  if (!addProjectWords(Args, Words))
+  if (!addProjectWords(Args, Words) || !candidateWords(Args, Words))
     return false;
   // The first file is clang's input; the plugin reads the others.
   for (const std::string &Other :
@@ -132,6 +133,10 @@ static int transform(const Arguments &Args) {
   std::vector<std::string> PluginWords, Names;
   if (!transformWords(Args, PluginWords, Names))
     return 1;
+  if (!Args.has("--rounds") &&
+      (Args.has(FallsOption.Name) || Args.has(HoldsOption.Name) ||
+       Args.has(CandidatesOption.Name)))
+    return fail("candidates are for '--rounds one'");
   bool HasWorld;
   worldWords(Args, /*Otherwise=*/false, PluginWords, HasWorld);
   std::string Suffix;
@@ -178,7 +183,10 @@ static const OptionInfo Options[] = {
      "what was matched, woven and skipped, and what it proves (JSON)"},
     {"--rounds", "all|one",
      "one: one round of each loop from any state, whose silence proves that "
-     "all runs end (all)"},
+     "the property holds (all)"},
+    FallsOption,
+    HoldsOption,
+    CandidatesOption,
     WorldOption,
     InputSizeOption,
     EntryOption,

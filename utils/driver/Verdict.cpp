@@ -9,9 +9,12 @@
 #include "OwnChecks.h"
 #include "Plain.h"
 #include "RegressionTest.h"
+#include "Validate.h"
 #include "Witness.h"
 #include "World.h"
+#include "automaton/Liveness.h"
 #include "llvm/ADT/STLExtras.h"
+#include "llvm/ADT/StringSet.h"
 #include "llvm/Support/FileSystem.h"
 #include "llvm/Support/MemoryBuffer.h"
 #include "llvm/Support/raw_ostream.h"
@@ -123,11 +126,7 @@ void printAttributes(const Verdict &V, json::OStream &JSON) {
   }
 }
 
-/// Whether a formula says that something happens at last, which only a run without end
-/// can violate.
-static bool asksForEnd(StringRef Formula) {
-  return Formula.substr(0, 2) == "F ";
-}
+static bool asksForEnd(StringRef Formula) { return Formula == EndFormula; }
 
 /// Whether C is a run without end.
 static bool isEndless(const Counterexample &C, const json::Value &Report) {
@@ -192,6 +191,7 @@ Verdict decide(ArrayRef<Finished> Done, StringRef NoAlarm, StringRef NoProof,
     V.S = IsTrue;
     V.Notes.push_back("proved by " + By->Who.Name + " in " +
                       seconds(By->Seconds));
+    V.Proof = By->What;
     V.Notes.insert(V.Notes.end(), By->What.Notes.begin(), By->What.Notes.end());
   } else if (False && NoAlarm.empty()) {
     By = Alarm = False;
@@ -242,6 +242,20 @@ Verdict decide(ArrayRef<Finished> Done, StringRef NoAlarm, StringRef NoProof,
   return V;
 }
 
+Prepared asking(const Prepared &P, ArrayRef<std::string> Words) {
+  const auto Asks = [](StringRef Word) {
+    return is_contained(
+        ArrayRef<StringRef>({"property", "automaton", "assume"}),
+        Word.split('=').first);
+  };
+  Prepared Other;
+  Other.Words = P.Words;
+  if (any_of(Words, Asks))
+    erase_if(Other.Words, Asks);
+  append_range(Other.Words, Words);
+  return Other;
+}
+
 bool transformAgain(const Arguments &Args, const Prepared &P,
                     ArrayRef<std::string> More, StringRef Output) {
   std::vector<std::string> Words = P.Words;
@@ -258,6 +272,8 @@ int prepare(const Arguments &Args, bool MallocMayFail,
   T.Flags = Args.ClangFlags;
   T.RuntimeFolder = runtimeFolder();
   T.MallocMayFail = MallocMayFail;
+  if (uint64_t Size = 0; parseBytes(Args.get(InputSizeOption.Name), Size))
+    T.InputSize = Size;
   std::string Report = Folder.file("report.json");
   std::vector<std::string> Words = P.Words;
   Words.push_back("output=" + T.Program);
@@ -282,7 +298,12 @@ int prepare(const Arguments &Args, bool MallocMayFail,
     T.NamesFiles = Root->get("namesFiles") != nullptr;
   P.Alarms = readClaim(P.Report, "alarmIsReal");
   P.Proofs = readClaim(P.Report, "silenceIsProof");
-  if (P.Alarms.IfUnboundedMemory && !T.MallocMayFail)
+  // Who says so has granted what such alarms rest on.
+  const bool IsUnfair = Args.get("--environment") == "repeats" ||
+                        Args.get("--fairness") == "none";
+  if (StringRef If = P.Alarms.WhyNot; IsUnfair && If.consume_front("it is if "))
+    P.Granted = If.str();
+  if ((P.Alarms.IfUnboundedMemory && !T.MallocMayFail) || !P.Granted.empty())
     P.Alarms.WhyNot.clear();
   inspect((*ProgramText)->getBuffer(), T);
   // (Beside others it would answer for them, too.)
@@ -292,14 +313,27 @@ int prepare(const Arguments &Args, bool MallocMayFail,
                    !describes("use-of-uninitialized-value", P).empty();
   T.FaultIsError = !describes("SEGV", P).empty();
   T.KnowsBlocks = T.FaultIsError || !describes("attempting", P).empty();
-  const std::vector<std::string> Formulas = formulasOf(P.Report);
-  T.AsksForEnd = any_of(Formulas, asksForEnd);
+  // (A property may have several automata, of which one has the formula.)
+  StringSet<> Asked, Ending;
+  for (const json::Object *A : askedOf(P)) {
+    const StringRef Name = *A->getString("name");
+    Asked.insert(Name);
+    if (const auto Formula = A->getString("property");
+        Formula && asksForEnd(*Formula) && Ending.insert(Name).second)
+      T.Property =
+          Name.take_while([](char C) { return isAlnum(C) || C == '_'; }).str();
+  }
+  T.AsksForEnd = !Ending.empty();
+  T.AsksOnlyForEnd = T.AsksForEnd && Ending.size() == Asked.size();
+  T.AsksForProgress =
+      T.AsksForEnd || is_contained(formulasOf(P.Report), ServedFormula);
   T.OverflowMayNotEnd =
-      T.AsksForEnd && all_of(Formulas, asksForEnd) &&
-      none_of(T.Flags, [](StringRef Flag) {
-        return Flag == "-fwrapv" || Flag == "-fno-strict-overflow";
-      });
-  T.MustEnd = (T.AsksForEnd && all_of(Formulas, asksForEnd)) ||
+      (T.AsksOnlyForEnd || (T.AsksForProgress && !T.AsksForEnd)) &&
+      !definesOverflow(T.Flags);
+  T.MayAssumeFits = T.OverflowMayNotEnd && !Args.has("--strict");
+  T.HasCandidates = any_of(
+      P.Words, [](StringRef W) { return W.consume_front("candidate="); });
+  T.MustEnd = T.AsksForProgress ||
               (Automata && any_of(*Automata, [](const json::Value &A) {
                  const json::Object *Object = A.getAsObject();
                  return Object && Object->getBoolean("mustEnd");
@@ -314,6 +348,8 @@ void tellAlarm(const Arguments &Args, const Prepared &P, const Finished &Alarm,
   V.Notes.push_back("found by " + V.Engine + " in " + seconds(V.Seconds) +
                     (V.Confirmed ? ", confirmed by running it"
                                  : ", not confirmed: " + V.Run.Why));
+  if (!P.Granted.empty())
+    V.Notes.push_back("taken for granted: " + P.Granted);
   if (!V.Run.Overflow.empty())
     V.Notes.push_back("before that " + V.Run.Overflow);
   V.Alarm = explain(V.Run, P.Report);
@@ -338,7 +374,8 @@ void tellAlarm(const Arguments &Args, const Prepared &P, const Finished &Alarm,
   }
   if (!V.ReportFile.empty() || Args.has("--sarif")) {
     Replayed Traced =
-        traceAlarm({Args, P.Words, P.T, P.Report}, Alarm.What, Folder);
+        traceAlarm({Args, asking(P, Alarm.What.Instead).Words, P.T, P.Report},
+                   Alarm.What, Folder);
     // What is shown is told by one run: addresses differ from run to run.
     if (Traced.Confirmed && Traced.Steps.size() == V.Run.Steps.size()) {
       V.Run = std::move(Traced);
@@ -378,16 +415,23 @@ static bool writeWitness(const Arguments &Args, const Prepared &P,
   } else if (Args.has("--condition")) {
     WhyNot = "what the condition covers was not looked at";
   } else {
-    auto Engines = MemoryBuffer::getFile(V.ProofWitness);
-    std::vector<Invariant> Invariants;
-    if (!V.ProofWitness.empty() && Engines)
+    auto Engines = MemoryBuffer::getFile(V.Proof.Witness);
+    std::vector<Invariant> Invariants = V.Proof.Invariants;
+    if (!V.Proof.Witness.empty() && Engines) {
       Invariants =
-          readInvariants((*Engines)->getBuffer(), Task.Inputs, V.ProofProgram);
+          readInvariants((*Engines)->getBuffer(), Task.Inputs, V.Proof.Program);
+      keepProved(Args, Invariants);
+    }
+    if (P.T.AsksForEnd && V.Engine != OneRound.Name && !Args.has("--engine") &&
+        none_of(Invariants,
+                [](const Invariant &I) { return I.isTransition(); }))
+      append_range(Invariants, findArgument(Args));
     if (!printWitness(Invariants, Task, OS))
       WhyNot = "an input cannot be read again";
     else if (Invariants.empty())
       outs() << "  the witness has no invariants: "
-             << (V.ProofWitness.empty() || !Engines
+             << (V.Engine.empty() ? "none was needed\n"
+                 : V.Proof.Witness.empty() || !Engines
                      ? V.Engine + " gives none\n"
                      : "those of " + V.Engine +
                            " speak of the transformed program only\n");

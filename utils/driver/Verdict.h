@@ -67,9 +67,7 @@ struct Verdict {
   /// may be empty.
   std::string Plainly;
   std::string ReportFile; ///< where the page goes; empty if nobody wants it
-  /// Of a proof: the engine's correctness witness, if it wrote one, and the
-  /// program that it is about.
-  std::string ProofWitness, ProofProgram;
+  Answer Proof;           ///< as the engine gave it
 
   std::vector<Need> Needs; ///< the verdict is about callers that keep these
 
@@ -87,6 +85,8 @@ struct Prepared {
   Task T;
   llvm::json::Value Report = nullptr;
   Claim Alarms, Proofs;
+  /// What alarms rest on that an option allows, and no run need show; may be empty.
+  std::string Granted;
 };
 
 /// The formula of the first automaton of a report that has one.
@@ -96,6 +96,9 @@ std::string formulaOf(const llvm::json::Value &Report);
 /// that is not 0 if there is nothing to go on with.
 int prepare(const Arguments &Args, bool MallocMayFail,
             const TemporaryFolder &Folder, Prepared &P);
+
+/// P with further words; if they name an automaton, that is the only one.
+Prepared asking(const Prepared &P, llvm::ArrayRef<std::string> Words);
 
 /// Transforms the program once more, with further words, into the file Output;
 /// false if that fails.

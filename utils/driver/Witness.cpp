@@ -2,6 +2,7 @@
 
 #include "Witness.h"
 #include "OriginalLines.h"
+#include "automaton/Liveness.h"
 #include "transver/Config.h"
 #include "llvm/ADT/STLExtras.h"
 #include "llvm/ADT/SmallString.h"
@@ -31,6 +32,10 @@ std::string quoted(StringRef Text) {
   raw_string_ostream OS(Result);
   json::OStream(OS).value(Text); // JSON's strings are YAML's
   return OS.str();
+}
+
+StringRef usersName(StringRef Function) {
+  return Function == "main_of_program" ? "main" : Function;
 }
 
 std::string uuid() {
@@ -74,8 +79,9 @@ bool printHead(StringRef EntryType, const WitnessTask &Task, raw_ostream &OS) {
   std::time_t Now = std::time(nullptr);
   std::strftime(Time, sizeof Time, "%Y-%m-%dT%H:%M:%SZ", std::gmtime(&Now));
   OS << "- entry_type: \"" << EntryType
-     << "\"\n  metadata:\n    format_version: \"2.0\"\n    uuid: \"" << uuid()
-     << "\"\n    creation_time: \"" << Time
+     << "\"\n  metadata:\n    format_version: \""
+     << (Task.Specification == EndFormula ? "2.1" : "2.0") << "\"\n    uuid: \""
+     << uuid() << "\"\n    creation_time: \"" << Time
      << "\"\n    producer:\n      name: \"TransVer\"\n      version: "
      << quoted(TRANSVER_VERSION) << "\n    task:\n      input_files:\n"
      << Files << "      input_file_hashes:\n"
@@ -90,57 +96,49 @@ bool printHead(StringRef EntryType, const WitnessTask &Task, raw_ostream &OS) {
 // Reading an engine's
 //===----------------------------------------------------------------------===//
 
-/// The value of a key; empty if it is none.
-std::string textOf(yaml::Node *N) {
-  auto *Scalar = dyn_cast_or_null<yaml::ScalarNode>(N);
+/// A node of YAML can be read once only, and in order. All scalars become strings.
+json::Value asJSON(yaml::Node *N) {
   SmallString<64> Storage;
+  if (auto *Scalar = dyn_cast_or_null<yaml::ScalarNode>(N))
+    return json::fixUTF8(Scalar->getValue(Storage));
   if (auto *Block = dyn_cast_or_null<yaml::BlockScalarNode>(N))
-    return Block->getValue().str();
-  return Scalar ? Scalar->getValue(Storage).str() : std::string();
-}
-
-/// Calls On for each key of a mapping. A value that nobody looks at is skipped.
-void forEachKey(yaml::Node *N,
-                function_ref<void(StringRef Key, yaml::Node *Value)> On) {
-  auto *Mapping = dyn_cast_or_null<yaml::MappingNode>(N);
-  if (!Mapping)
-    return;
-  for (yaml::KeyValueNode &Pair : *Mapping) {
-    std::string Key = textOf(Pair.getKey());
-    On(Key, Pair.getValue());
-  }
-}
-
-void forEachItem(yaml::Node *N, function_ref<void(yaml::Node *)> On) {
-  if (auto *Sequence = dyn_cast_or_null<yaml::SequenceNode>(N))
+    return json::fixUTF8(Block->getValue());
+  if (auto *Sequence = dyn_cast_or_null<yaml::SequenceNode>(N)) {
+    json::Array Items;
     for (yaml::Node &Item : *Sequence)
-      On(&Item);
+      Items.push_back(asJSON(&Item));
+    return Items;
+  }
+  json::Object Members;
+  if (auto *Mapping = dyn_cast_or_null<yaml::MappingNode>(N))
+    for (yaml::KeyValueNode &Pair : *Mapping)
+      if (const json::Value Key = asJSON(Pair.getKey()); Key.getAsString())
+        Members[Key.getAsString()->str()] = asJSON(Pair.getValue());
+  return Members;
 }
 
-Invariant readInvariant(yaml::Node *N, bool &IsC) {
-  Invariant I;
-  std::string Type;
-  IsC = true;
-  forEachKey(N, [&](StringRef Key, yaml::Node *Value) {
-    if (Key == "type")
-      Type = textOf(Value);
-    else if (Key == "value")
-      I.Value = StringRef(textOf(Value)).trim().str();
-    else if (Key == "format")
-      IsC = textOf(Value) == "c_expression";
-    else if (Key == "location")
-      forEachKey(Value, [&](StringRef Part, yaml::Node *Text) {
-        if (Part == "file_name")
-          I.File = textOf(Text);
-        else if (Part == "line")
-          (void)!StringRef(textOf(Text)).getAsInteger(10, I.Line);
-        else if (Part == "function")
-          I.Function = textOf(Text);
-      });
-  });
-  I.IsOfLoop = Type == "loop_invariant";
-  return I;
-}
+/// A part of a witness; of one that is not there all is empty.
+struct Part {
+  const json::Value *V;
+
+  Part operator[](StringRef Key) const {
+    return {V && V->getAsObject() ? V->getAsObject()->get(Key) : nullptr};
+  }
+  std::string text() const {
+    return V && V->getAsString() ? V->getAsString()->trim().str() : "";
+  }
+  unsigned number() const {
+    unsigned N = 0;
+    return to_integer(text(), N, 10) ? N : 0;
+  }
+  std::vector<Part> items() const {
+    std::vector<Part> Items;
+    if (const json::Array *All = V ? V->getAsArray() : nullptr)
+      for (const json::Value &Each : *All)
+        Items.push_back({&Each});
+    return Items;
+  }
+};
 
 /// The conjuncts of a C expression, without parentheses around each.
 void addConjuncts(StringRef Text, std::vector<StringRef> &Into) {
@@ -339,6 +337,101 @@ size_t beginOfStatement(StringRef Code, size_t At) {
   return FirstFrom(0);
 }
 
+/// The text of a file from a line on.
+std::string codeFrom(StringRef File, unsigned Line) {
+  auto Read = MemoryBuffer::getFile(File);
+  StringRef Rest = Read ? (*Read)->getBuffer() : "";
+  for (; Line > 1 && !Rest.empty(); --Line)
+    Rest = Rest.split('\n').second;
+  return Rest.str();
+}
+
+Waypoint readWaypoint(Part From, const UserText &User) {
+  Waypoint W;
+  W.Type = From["type"].text();
+  W.Action = From["action"].text();
+  W.Value = From["constraint"]["value"].text();
+  W.File = User.inputNamed(From["location"]["file_name"].text()).str();
+  W.Line = From["location"]["line"].number();
+  const unsigned Column = From["location"]["column"].number(),
+                 Loop = User.loopAt(W.File, W.Line);
+  W.IsAtLoop = Loop && (!Column || Column == Loop);
+  const std::string Text = codeFrom(W.File, W.Line), Code = codeOf(Text);
+  const StringRef Line = StringRef(Code).split('\n').first;
+  forEachWord(Column ? Line.take_front(Column) : Line, [&](StringRef Word) {
+    if (Word.contains("nondet"))
+      W.Callee = Word.str();
+  });
+  if (W.Type != "branching" || W.IsAtLoop)
+    return W;
+  StringRef Rest = StringRef(Code).substr(Column ? Column - 1 : 0).ltrim();
+  const std::string Outcome = std::exchange(W.Value, "");
+  // The condition is looked at before all else of its line.
+  const StringRef Before =
+      Line.take_front(Column ? Column - 1 : 0).trim(" \t{}");
+  if ((!Before.empty() && Before != "else") || !Rest.consume_front("if"))
+    return W;
+  for (size_t I = 0, Depth = 0; I < Rest.size() && W.Value.empty(); ++I)
+    if (Depth += Rest[I] == '('; Rest[I] == ')' && !--Depth)
+      W.Value = (Outcome == "false" ? "!" : "") +
+                Text.substr(Rest.data() - Code.data(), I + 1);
+  return W;
+}
+
+/// What an engine says of the innermost saved state, as said of any earlier round; if
+/// Plainly, as if of the present one.
+std::string withoutCopies(StringRef Value, StringRef Whole, bool Plainly) {
+  unsigned Instance = 0;
+  forEachWord(Whole, [&](StringRef Word) {
+    if (unsigned N = 0;
+        Word.consume_front("__transver_saved_") && to_integer(Word, N, 10))
+      Instance = std::max(Instance, N);
+  });
+  std::string Text;
+  const char *Done = Value.begin();
+  forEachWord(Value, [&](const StringRef Word) {
+    StringRef Name = Word;
+    if (!Name.consume_front("__transver_") ||
+        !(Name == "saving" || Name.consume_back("_" + utostr(Instance))))
+      return;
+    Text.append(std::exchange(Done, Word.end()), Word.begin());
+    Text += Name == "saved" || Name == "saving" ? "1"
+            : Plainly                           ? Name.str()
+                      : "\\at(" + Name.str() + ", AnyPrev)";
+  });
+  return Text.append(Done, Value.end());
+}
+
+void printWaypoint(StringRef Type, bool IsOfCycle,
+                   const Counterexample::Event &At, StringRef Value,
+                   StringRef Format, raw_ostream &OS) {
+  OS << "  - segment:\n    - waypoint:\n        type: " << quoted(Type)
+     << "\n        action: " << quoted(IsOfCycle ? "cycle" : "follow")
+     << "\n        location:\n          file_name: " << quoted(At.Where.File)
+     << "\n          line: " << At.Where.Line << '\n';
+  if (At.Column)
+    OS << "          column: " << At.Column << '\n';
+  if (!At.Where.Function.empty())
+    OS << "          function: " << quoted(usersName(At.Where.Function))
+       << '\n';
+  if (!Value.empty())
+    OS << "        constraint:\n          value: " << quoted(Value) << '\n';
+  if (!Format.empty())
+    OS << "          format: " << quoted(Format) << '\n';
+}
+
+/// Moves the place of a function, or of a label, to the statement behind it.
+void moveBehindHead(Counterexample::Event &E) {
+  const std::string Code = codeOf(codeFrom(E.Where.File, E.Where.Line));
+  const size_t End = Code.find_first_of("{:;", E.Column ? E.Column - 1 : 0);
+  if (End == std::string::npos || Code[End] == ';')
+    return;
+  const StringRef Before =
+      StringRef(Code).take_front(Code.find_first_not_of(" \t\r\n{", End + 1));
+  E.Where.Line += Before.count('\n');
+  E.Column = Before.size() - Before.rfind('\n');
+}
+
 /// Moves a place to the beginning of its statement.
 void moveToStatement(SourceLine &Where, unsigned &Column) {
   auto Read = MemoryBuffer::getFile(Where.File);
@@ -365,29 +458,93 @@ bool printWitness(const Counterexample &C, const WitnessTask &Task,
       !C.Events.back().Where.Line || !printHead("violation_sequence", Task, OS))
     return false;
   OS << "  content:\n";
+  const bool IsEndless = Task.Specification == EndFormula;
+  bool IsOfCycle = false; // the state that recurs has been saved
   for (Counterexample::Event E : C.Events) {
-    if (E.K == Kind::Choice || !E.Where.Line)
-      continue;
-    bool IsTarget = E.K == Kind::Violation;
-    if (IsTarget)
+    if (E.K == Kind::Choice) {
+      IsOfCycle |= IsEndless && E.Value != "0";
+    } else if (E.K == Kind::Input) {
+      if (E.Where.Line && E.Where.Within.empty() && E.Where.Variable.empty())
+        printWaypoint("function_return", IsOfCycle, E, "\\result == " + E.Value,
+                      IsEndless ? "ext_c_expression" : "acsl_expression", OS);
+    } else if (!IsEndless) {
       moveToStatement(E.Where, E.Column);
-    OS << "  - segment:\n    - waypoint:\n        type: \""
-       << (IsTarget ? "target" : "function_return")
-       << "\"\n        action: \"follow\"\n        location:\n"
-          "          file_name: "
-       << quoted(E.Where.File) << "\n          line: " << E.Where.Line << '\n';
-    if (E.Column)
-      OS << "          column: " << E.Column << '\n';
-    OS << "          function: " << quoted(E.Where.Function) << '\n';
-    if (!IsTarget)
-      OS << "        constraint:\n          value: "
-         << quoted("\\result == " + E.Value)
-         << "\n          format: \"acsl_expression\"\n";
+      printWaypoint("target", false, E, "", "", OS);
+    } else if (const unsigned Loop =
+                   UserText(E.Where.File).loopAt(E.Where.File, E.Where.Line)) {
+      E.Column = Loop;
+      printWaypoint("branching", true, E, "true", "", OS);
+    } else {
+      moveBehindHead(E);
+      printWaypoint("assumption", true, E, "1", "c_expression", OS);
+    }
   }
   return true;
 }
 
-std::vector<Invariant> readInvariants(StringRef Witness,
+Expected<Witness> readWitness(MemoryBufferRef Text,
+                              ArrayRef<std::string> Inputs) {
+  const auto Bad = [](const Twine &Why) {
+    return createStringError(inconvertibleErrorCode(), Why);
+  };
+  // (The parser goes as deep as the text does.)
+  long Depth = 0;
+  for (const char *C = Text.getBufferStart(), *Line = C;
+       C != Text.getBufferEnd(); ++C) {
+    Depth = std::max(0l, Depth + (*C == '[' || *C == '{') -
+                             (*C == ']' || *C == '}'));
+    Line = StringRef(" -?").contains(*C) ? Line : C;
+    if (Depth > 500 || C - Line > 1000)
+      return Bad("'" + Text.getBufferIdentifier() + "' is nested too deeply");
+  }
+  std::string Complaint;
+  SourceMgr SM;
+  SM.setDiagHandler(
+      [](const SMDiagnostic &D, void *To) {
+        raw_string_ostream OS(*static_cast<std::string *>(To));
+        D.print(nullptr, OS, /*ShowColors=*/false, /*ShowKindLabel=*/false);
+      },
+      &Complaint);
+  yaml::Stream Stream(Text, SM);
+  const json::Value Root = asJSON(Stream.begin()->getRoot());
+  if (Stream.failed())
+    return Bad(StringRef(Complaint).rtrim());
+  const UserText User(Inputs);
+  Witness W;
+  bool IsOne = false;
+  for (Part Entry : Part{&Root}.items()) {
+    const std::string Kind = Entry["entry_type"].text();
+    W.IsOfViolation |= Kind == "violation_sequence";
+    IsOne |= W.IsOfViolation || Kind == "invariant_set";
+    const Part Task = Entry["metadata"]["task"];
+    for (Part File : Task["input_files"].items())
+      if (const std::string Hash =
+              Task["input_file_hashes"][File.text()].text();
+          Hash.size() == 64)
+        W.IsOfOtherProgram |= none_of(Inputs, [&](StringRef Input) {
+          return hashOf(Input) == StringRef(Hash).lower();
+        });
+    for (Part Item : Entry["content"].items()) {
+      for (Part Each : Item["segment"].items())
+        W.Waypoints.push_back(readWaypoint(Each["waypoint"], User));
+      const Part I = Item["invariant"], At = I["location"];
+      const std::string Type = I["type"].text();
+      if (isOneOf(Type, {"loop_invariant", "loop_transition_invariant"}) &&
+          isOneOf(I["format"].text(), {"c_expression", "ext_c_expression"}))
+        W.Invariants.push_back({At["file_name"].text(), At["line"].number(), 0,
+                                At["function"].text(), I["value"].text()});
+      else if (!Item["segment"].V)
+        W.Others.push_back(
+            Type.empty() ? Kind : Type + " (line " + At["line"].text() + ")");
+    }
+  }
+  if (!IsOne)
+    return Bad("'" + Text.getBufferIdentifier() +
+               "' has no 'invariant_set' and no 'violation_sequence'");
+  return W;
+}
+
+std::vector<Invariant> readInvariants(StringRef Text,
                                       ArrayRef<std::string> Inputs,
                                       StringRef Program) {
   std::vector<Invariant> All;
@@ -406,46 +563,27 @@ std::vector<Invariant> readInvariants(StringRef Witness,
     I.File = User.inputNamed(I.File).str();
     I.Column = I.File.empty() || !I.Line ? 0 : User.loopAt(I.File, I.Line);
     // Between operations of the transformed program the user has no place.
-    if (!I.IsOfLoop || !I.Column)
+    if (!I.Column)
       return;
     std::vector<StringRef> Conjuncts;
-    std::string Value;
+    std::vector<std::string> Plain, Earlier;
     addConjuncts(I.Value, Conjuncts);
-    erase_if(Conjuncts, [&](StringRef Part) {
-      return Part.empty() || Part == "1" || !User.speaks(Part);
-    });
-    for (StringRef Part : Conjuncts)
-      Value += (Value.empty() ? "" : " && ") +
-               (Conjuncts.size() == 1 ? Part.str() : "(" + Part.str() + ")");
-    if (Value.empty())
-      return;
-    I.Value = std::move(Value);
-    All.push_back(std::move(I));
+    for (StringRef Each : Conjuncts)
+      if (Each.empty() || Each == "1")
+        continue;
+      else if (User.speaks(Each))
+        Plain.push_back(Each.str());
+      else if (std::string Value = withoutCopies(Each, I.Value, false);
+               StringRef(Value).contains("\\at") &&
+               User.speaks(withoutCopies(Each, I.Value, true)))
+        Earlier.push_back(std::move(Value));
+    for (const std::vector<std::string> &Parts : {Plain, Earlier})
+      if (!Parts.empty())
+        All.emplace_back(I).Value =
+            Parts.size() == 1 ? Parts[0] : "(" + join(Parts, ") && (") + ")";
   };
-  SourceMgr SM;
-  SM.setDiagHandler([](const SMDiagnostic &, void *) {});
-  yaml::Stream Stream(MemoryBufferRef(Witness, "witness"), SM);
-  for (yaml::Document &Document : Stream)
-    forEachItem(Document.getRoot(), [&](yaml::Node *Entry) {
-      bool IsSet = false;
-      forEachKey(Entry, [&](StringRef Key, yaml::Node *Value) {
-        if (Key == "entry_type")
-          IsSet = textOf(Value) == "invariant_set";
-        else if (Key == "content" && IsSet)
-          forEachItem(Value, [&](yaml::Node *Item) {
-            forEachKey(Item, [&](StringRef Word, yaml::Node *Body) {
-              bool IsC = false;
-              Invariant I;
-              if (Word == "invariant")
-                I = readInvariant(Body, IsC);
-              if (IsC)
-                Keep(std::move(I));
-            });
-          });
-      });
-    });
-  if (Stream.failed())
-    All.clear();
+  if (auto Read = expectedToOptional(readWitness({Text, "witness"}, Inputs)))
+    for_each(Read->Invariants, Keep);
   return All;
 }
 
@@ -455,14 +593,19 @@ bool printWitness(ArrayRef<Invariant> Invariants, const WitnessTask &Task,
     return false;
   OS << (Invariants.empty() ? "  content: []\n" : "  content:\n");
   for (const Invariant &I : Invariants) {
-    OS << "  - invariant:\n      type: \"loop_invariant\"\n      location:\n"
-          "        file_name: "
-       << quoted(I.File) << "\n        line: " << I.Line
-       << "\n        column: " << I.Column << '\n';
+    OS << "  - invariant:\n      type: "
+       << quoted(I.isTransition() ? "loop_transition_invariant"
+                                  : "loop_invariant")
+       << "\n      location:\n        file_name: " << quoted(I.File)
+       << "\n        line: " << I.Line << '\n';
+    if (const unsigned Column =
+            I.Column ? I.Column : UserText(I.File).loopAt(I.File, I.Line))
+      OS << "        column: " << Column << '\n';
     if (!I.Function.empty())
-      OS << "        function: " << quoted(I.Function) << '\n';
-    OS << "      value: " << quoted(I.Value)
-       << "\n      format: \"c_expression\"\n";
+      OS << "        function: " << quoted(usersName(I.Function)) << '\n';
+    OS << "      value: " << quoted(I.Value) << "\n      format: "
+       << quoted(I.isTransition() ? "ext_c_expression" : "c_expression")
+       << '\n';
   }
   return true;
 }

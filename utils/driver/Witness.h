@@ -1,6 +1,7 @@
 //===- Witness.h - SV-COMP's witnesses --------------------------*- C++ -*-===//
 //
-// What is exchanged of a verdict, in YAML, format 2.0. A violation witness is a
+// What is exchanged of a verdict, in YAML, format 2.0, of termination 2.1.
+// A violation witness is a
 // sequence of places that a run passes. A correctness witness is a set of
 // invariants; it may be empty, and is then a task and the claim that it holds.
 //
@@ -8,7 +9,8 @@
 // of its own. Of its invariants those are passed on that speak of the user's
 // program: conjuncts of them, to be exact, since what holds there holds of the
 // user's program, too, as long as no ghost is named. They stand where the
-// user's loop stands.
+// user's loop stands. What it says of the copies of a saved state it says of any
+// earlier round: that is a transition invariant (T2R, outlook).
 //
 //===----------------------------------------------------------------------===//
 
@@ -32,23 +34,38 @@ struct WitnessTask {
 };
 
 /// Writes a violation witness: the inputs as returns of their functions, the
-/// violated operation as the target. Without a place of the violation there is
+/// violated operation as the target; of a run without end the waypoints of its cycle.
+/// Without a place of the violation there is
 /// none; then it returns false.
 bool printWitness(const Counterexample &C, const WitnessTask &Task,
                   llvm::raw_ostream &OS);
 
-struct Invariant {
-  bool IsOfLoop = false; ///< it holds whenever control reaches the loop's head
-  std::string File;
-  unsigned Line = 0, Column = 0; ///< of the loop's first word
-  std::string Function;          ///< empty if it is not known
-  std::string Value;             ///< a C expression
+struct Waypoint {
+  std::string Type, Action, File;
+  /// Its constraint; of the branch of an `if` the condition that holds.
+  std::string Value;
+  unsigned Line = 0;
+  bool IsAtLoop = false;
+  std::string Callee; ///< of a return, if the program's text tells
 };
+
+/// What a witness says.
+struct Witness {
+  std::vector<Invariant> Invariants;
+  std::vector<std::string> Others; ///< the types of what is not understood
+  std::vector<Waypoint> Waypoints;
+  bool IsOfViolation = false;
+  bool IsOfOtherProgram = false; ///< by its hashes
+};
+
+/// Reads one that is about the files Inputs; an error has a line and a caret.
+llvm::Expected<Witness> readWitness(llvm::MemoryBufferRef Text,
+                                    llvm::ArrayRef<std::string> Inputs);
 
 /// The invariants of a correctness witness that an engine wrote for the
 /// transformed program, as far as they are in the user's terms. Inputs: the
 /// user's files; Program: the transformed one. What cannot be read has none.
-std::vector<Invariant> readInvariants(llvm::StringRef Witness,
+std::vector<Invariant> readInvariants(llvm::StringRef Text,
                                       llvm::ArrayRef<std::string> Inputs,
                                       llvm::StringRef Program);
 

@@ -15,7 +15,9 @@ namespace transver {
 
 void worldWords(const Arguments &Args, bool Otherwise,
                 std::vector<std::string> &Words, bool &IsThere) {
-  IsThere = Otherwise || Args.has(EntryOption.Name);
+  // (Bodies do not answer as before: their input has an end.)
+  IsThere = (Otherwise && Args.get("--environment") != "repeats") ||
+            Args.has(EntryOption.Name);
   std::vector<std::string> Models;
   for (const auto &[Name, Value] : Args.Options) {
     if (Name != "--world")
@@ -107,6 +109,8 @@ void tellAssumptions(const Arguments &Args, StringRef Program, Verdict &V,
   }
   if (HasEngine && Code.contains("__world_arguments"))
     V.Assumes.push_back("for up to 62 arguments");
+  if (HasEngine && Code.contains("__world_now"))
+    V.Assumes.push_back("for clocks that do not go back");
   tellAssumed(Args, Program, V);
 }
 

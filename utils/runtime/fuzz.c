@@ -328,6 +328,12 @@ API _Bool __VERIFIER_nondet_bool(void) {
 #endif
   return note("_Bool", (next_byte() & 7) == 1) != 0;
 }
+#ifdef TRANSVER_ENDS
+#define AT_JUMP(place, frame) (is_endless(place, frame) ? suspicion = "endless", reach_error() : (void)0)
+#else
+#define AT_JUMP(place, frame) ((void)0)
+#endif
+#include "jumps.h"
 INTEGER(char, char)
 INTEGER(schar, signed char)
 INTEGER(uchar, unsigned char)

@@ -489,3 +489,8 @@ API void reach_error(void) {
     runtime.places[runtime.place_count++] = place;
   tell_violation();
 }
+
+#ifdef TRANSVER_ENDS
+#define AT_JUMP(place, frame) (read_options(), runtime.is_endless && recurs(place, frame, 0) ? reach_error() : (void)0)
+#include "jumps.h"
+#endif

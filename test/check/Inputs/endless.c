@@ -1,5 +1,5 @@
 // Each function runs for ever, for some argument, and nearly looks as if it ended. Each is in a form
-// that a careless proof by one round takes in. One line, one function: the verdict names lines.
+// that a careless proof by one round takes in. WAY says which one runs.
 extern int __VERIFIER_nondet_int(void);
 extern unsigned __VERIFIER_nondet_uint(void);
 struct pair { int a, b; };
@@ -33,30 +33,63 @@ void ring(void) { struct node *a = malloc(sizeof *a), *b = malloc(sizeof *b); a-
 void self(void) { struct node *a = malloc(sizeof *a); a->next = a; struct node **p = &a->next; *p = a; while (a) a = a->next; }
 void by_condition(void) { int i = 0, n = 5; while (i++ < n) n++; }
 void cell(void) { int *p = malloc(sizeof *p); *p = 4; int *q = p; while (*p > 0) { --*p; ++*q; } }
+void spin(int *p) { while (*p) ; }
+void at_scope_end(void) { int x __attribute__((cleanup(spin))) = 1; }
+void drain(int *p, int *q) { while (*p > 0) --*p, ++*q; }
+void of_caller(void) { int x = 3; drain(&x, &x); }
+int depth(int n) { return n <= 0 ? 0 : depth(n - 1) + 1; }
+void by_result(void) { while (depth(70000) == 70000) ; }
 int main(void) {
-  switch (__VERIFIER_nondet_int()) {
-  case 1: inner(); break;
-  case 2: narrow(); break;
-  case 3: back_up(); break;
-  case 4: left(3); break;
-  case 5: kept_address(); break;
-  case 6: two_calls_deep(); break;
-  case 7: inner_adds(); break;
-  case 8: hidden_state(); break;
-  case 9: inner_resets(); break;
-  case 10: global_grows(); break;
-  case 11: members(); break;
-  case 12: second_name(); break;
-  case 13: pointers_swap(); break;
-  case 14: continues(); break;
-  case 15: jumps(); break;
-  case 16: calls_itself(2); break;
-  case 17: wraps(); break;
-  case 18: hidden_name(); break;
-  case 19: ring(); break;
-  case 20: self(); break;
-  case 21: by_condition(); break;
-  case 22: cell(); break;
-  }
+#if WAY == 1
+  inner();
+#elif WAY == 2
+  narrow();
+#elif WAY == 3
+  back_up();
+#elif WAY == 4
+  left(3);
+#elif WAY == 5
+  kept_address();
+#elif WAY == 6
+  two_calls_deep();
+#elif WAY == 7
+  inner_adds();
+#elif WAY == 8
+  hidden_state();
+#elif WAY == 9
+  inner_resets();
+#elif WAY == 10
+  global_grows();
+#elif WAY == 11
+  members();
+#elif WAY == 12
+  second_name();
+#elif WAY == 13
+  pointers_swap();
+#elif WAY == 14
+  continues();
+#elif WAY == 15
+  jumps();
+#elif WAY == 16
+  calls_itself(2);
+#elif WAY == 17
+  wraps();
+#elif WAY == 18
+  hidden_name();
+#elif WAY == 19
+  ring();
+#elif WAY == 20
+  self();
+#elif WAY == 21
+  by_condition();
+#elif WAY == 22
+  cell();
+#elif WAY == 23
+  at_scope_end();
+#elif WAY == 24
+  of_caller();
+#elif WAY == 25
+  by_result();
+#endif
   return 0;
 }

@@ -2,6 +2,7 @@
 
 #include "Engine.h"
 #include "../Files.h"
+#include "../Limits.h"
 #include "../Sandbox.h"
 #include "Complaint.h"
 #include "Native.h"
@@ -30,6 +31,11 @@ std::vector<std::string> underHarness() {
           "-ffunction-sections", "-fdata-sections"};
 }
 
+std::vector<std::string> watchingJumps() {
+  return {"-Dlongjmp=transver_longjmp", "-D_longjmp=transver__longjmp",
+          "-Dsiglongjmp=transver_siglongjmp"};
+}
+
 std::vector<std::string> keepingBlocks() {
   return {"-Dfree=transver_free", "-Drealloc=transver_realloc"};
 }
@@ -37,6 +43,11 @@ std::vector<std::string> keepingBlocks() {
 std::vector<std::string> followingValues() {
   return {"-fsanitize=memory", "-ftrivial-auto-var-init=uninitialized",
           "-Dscandir=transver_scandir"};
+}
+
+Session::Session(const Task &T, const Session &Outer, double Seconds)
+    : Session(T, Outer.Folder, Outer.Within) {
+  Within.Deadline = std::min(Within.Deadline, after(Seconds));
 }
 
 Ended Session::run(ArrayRef<std::string> Command,
@@ -59,7 +70,16 @@ Ended Session::runProgram(ArrayRef<std::string> Command,
                static_cast<uint64_t>(sysconf(_SC_PAGESIZE)) / 2;
   if (isSandboxOff())
     return runWithin(Command, Environment, L, Seconds);
-  E = runWithin(inSandbox(Command, Environment, {Folder, written("")}), {}, L,
+  // A sandbox is a session of its own, and Linux shares time among sessions first,
+  // however nice their processes are (sched(7), "autogroup").
+  std::vector<std::string> Inside;
+  if (L.Nice)
+    Inside = {"/bin/sh", "-c",
+              "(for i in 1 2; do sleep 1; echo " + itostr(L.Nice / 2) +
+                  " >/proc/self/autogroup; done &) 2>/dev/null; exec \"$@\"",
+              "sh"};
+  append_range(Inside, Command);
+  E = runWithin(inSandbox(Inside, Environment, {Folder, written("")}), {}, L,
                 Seconds);
   // It tells of a signal as a shell does.
   if (E.What == Ended::How::Exited && E.Status > 128) {

@@ -54,8 +54,17 @@ struct Task {
   bool OverflowMayNotEnd = false;
   /// What the program does depends on the folder that it is started in.
   bool NamesFiles = false;
-  /// The property is that runs end.
-  bool AsksForEnd = false;
+  /// A property is that runs end; all are; one is, or that no run waits for ever.
+  bool AsksForEnd = false, AsksOnlyForEnd = false, AsksForProgress = false;
+  /// A proof of that may take for granted that nothing overflows, if it says so.
+  bool MayAssumeFits = false;
+  bool HasCandidates = false; ///< somebody has said what falls or holds
+  std::string Property;       ///< the name of the one that runs end
+  std::string Guide; ///< not empty: an automaton that keeps runs to a witness
+  /// Writes the program once more, with further words for the plugin, into a file;
+  /// if they name an automaton, that is the only one.
+  std::function<bool(std::vector<std::string> Words, llvm::StringRef Output)>
+      Transform;
   /// Memory that is not there is the violation, or one of them.
   bool FaultIsError = false;
   /// The same, or what is released without being there.
@@ -64,6 +73,8 @@ struct Task {
   /// Attributes call functions: before and behind main, at the end of a scope.
   bool RunsAroundMain = false, HasCleanups = false;
   bool MallocMayFail = false;
+  uint64_t InputSize =
+      1 << 30; ///< bytes of the standard input, and of each file
   bool HasAssumptions = false; ///< of its own
   bool Frees = false;          ///< memory that it may get again
   /// A function by which its threads wait for each other, and which verifiers do
@@ -98,6 +109,16 @@ struct Input {
   std::string Type, Value;
 };
 
+/// What holds whenever control reaches the head of a loop.
+struct Invariant {
+  std::string File;
+  unsigned Line = 0, Column = 0; ///< of the loop's first word; 0: not known
+  std::string Function;          ///< empty if it is not known
+  /// A C expression, in which `\at(x, AnyPrev)` is x at any earlier visit.
+  std::string Value;
+  bool isTransition() const { return llvm::StringRef(Value).contains("\\at"); }
+};
+
 struct Answer {
   enum class Kind {
     True,    ///< reach_error() cannot be called
@@ -126,6 +147,12 @@ struct Answer {
   std::string Witness, Program;
   /// Of a proof: why it holds and what it takes for granted, a line each.
   std::vector<std::string> Notes;
+  /// Of a proof: what it has shown of the user's loops, and the candidates that it has not.
+  std::vector<Invariant> Invariants;
+  std::vector<std::string> Unproved;
+  /// Of an alarm: the words of the automaton that its run violates, if that is another
+  /// one than was asked for.
+  std::vector<std::string> Instead;
 
   static Answer unknown(std::string Why) {
     Answer A;
@@ -152,6 +179,8 @@ struct Answer {
 /// Flags for a program that runs in a harness, and is alone there
 /// (runtime/alone.h).
 std::vector<std::string> underHarness();
+/// Flags for one whose long jumps are looked at like rounds (runtime/jumps.h).
+std::vector<std::string> watchingJumps();
 /// Flags for a program whose blocks stay when it releases them (runtime/kept.h).
 std::vector<std::string> keepingBlocks();
 /// Flags with which MemorySanitizer sees what has no value (the same file).
@@ -168,6 +197,8 @@ class Session {
 public:
   Session(const Task &T, std::string Folder, Limits Within)
       : T(T), Folder(std::move(Folder)), Within(Within) {}
+  /// One for another task, in the folder of Outer and with Seconds of its time.
+  Session(const Task &T, const Session &Outer, double Seconds);
 
   /// Runs a program; what it prints is in log() then. Seconds: less time than
   /// is left, if not 0.
@@ -243,26 +274,18 @@ struct Engine {
   bool SeesEnds = false;
   /// Whether it asks for each part of a property by itself.
   bool InParts = false;
-  /// Not null: it is asked for automata with this formula only, and gets the
-  /// text that the plugin writes with this word, and its report beside it
-  /// (.json). Silence is a proof then.
-  const char *Formula = nullptr, *Word = nullptr;
-  /// It gets the transformed program, once more through the plugin with Word, and
-  /// is asked for all but liveness.
-  bool ReadsWoven = false;
+  /// Not null: it gets the sketch that the plugin writes with this word.
+  const char *Word = nullptr;
+  /// Not null: it is asked about such tasks only.
+  bool (*IsFor)(const Task &) = nullptr;
 
   /// It cannot guess which block of memory is to be followed, and needs not: its
   /// runs follow all.
   bool followsAll() const { return Tests && !Proves; }
-
-  /// Whether it is asked for an automaton with this formula.
-  bool isAsked(llvm::StringRef Of) const {
-    return ReadsWoven ? Of.substr(0, 2) != "F " : !Formula || Of == Formula;
-  }
 };
 
 extern const Engine Explore, LibFuzzer, AFL, CBMC, FramaC, ESBMC, CPAchecker,
-    KLEE, OneRound, Invariants;
+    KLEE, OneRound, Invariants, ClosedSet;
 /// Those that need a command line only.
 llvm::ArrayRef<Engine> externalEngines();
 /// Runs a user's command line, in which `{file}` is the program.

@@ -45,7 +45,7 @@ bool isSteady(StringRef Name, bool HasInput) {
                    .Cases("pure", "output", "ends", "allocates", "frees", true)
                    .Cases("resizes", "fills", "copies-text", "computes", true)
                    .Case("registers-exit-handler", true)
-                   .Case("repeats", HasInput)
+                   .Cases("repeats", "jumps", HasInput)
                    .Default(false);
     }
     SmallVector<StringRef, 16> Names;

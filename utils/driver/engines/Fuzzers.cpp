@@ -36,8 +36,9 @@ bool compileHarness(Session &S, StringRef Compiler, ArrayRef<std::string> More,
   for (const std::string &C : T.Constants)
     Constants += C + "LL,";
   // To be soon at work is worth more than what it saves in a run.
-  std::vector<std::string> Harness = {Compiler.str(), "-w", "-O0",
-                                      "-DTRANSVER_CONSTANTS=" + Constants};
+  std::vector<std::string> Harness = {
+      Compiler.str(), "-w", "-O0", "-DTRANSVER_CONSTANTS=" + Constants,
+      "-DTRANSVER_INPUT_SIZE=" + std::to_string(T.InputSize)};
   Harness.insert(Harness.end(), More.begin(), More.end());
   if (T.FaultIsError)
     Harness.push_back("-DTRANSVER_FAULTS");
@@ -94,6 +95,8 @@ bool build(Session &S, StringRef Compiler, bool IsLibFuzzer, Answer &Failure) {
     HarnessFlags = {"-DTRANSVER_AFL"};
   std::vector<std::string> Own = underFuzzer();
   Own.insert(Own.end(), {"-O1", "-fwrapv"});
+  if (T.AsksForEnd)
+    append_range(Own, watchingJumps());
   if (T.KnowsBlocks)
     for (std::string &Flag : keepingBlocks())
       Own.push_back(std::move(Flag));

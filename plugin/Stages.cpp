@@ -1,0 +1,79 @@
+//===- Stages.cpp - A woven text, transformed once more -------------------===//
+
+#include "Stages.h"
+#include "Units.h"
+#include "llvm/Support/JSON.h"
+
+using namespace llvm;
+
+namespace transver {
+
+bool planStages(Options &Opts, LoadedAutomata &Automata,
+                clang::DiagnosticsEngine &Diags) {
+  if (Opts.isDump())
+    return true;
+  const auto AsksEnd = [](const std::unique_ptr<LoadedAutomata::Entry> &E) {
+    return any_of(E->Parsed.Automata,
+                  [](const Automaton &A) { return A.Property == EndFormula; });
+  };
+  Options Then = Opts;
+  Liveness &Waiting = Then.Woven.Waiting;
+  Then.Woven.AsksError = true;
+  Then.Woven.AsksEnd = any_of(Automata.Entries, AsksEnd);
+  auto Lasso = std::make_unique<LoadedAutomata::Entry>();
+  for (const auto &E : Automata.Entries)
+    for (Automaton &A : E->Parsed.Automata) {
+      if (!hasPendingStates(A))
+        continue;
+      if (Then.Woven.AsksEnd || Opts.Prof == Profile::Native) {
+        error(Diags,
+              "automaton '" + A.Name + "' has pending states, and " +
+                  (Then.Woven.AsksEnd ? "another one asks about runs without "
+                                        "end, too: ask one after the other"
+                                      : "needs a verifier: it cannot be run"));
+        return false;
+      }
+      Then.Woven.AsksEnd = true;
+      Waiting = countTurns(A);
+      Lasso->Property = E->Property.empty() ? A.Name : E->Property;
+    }
+  const bool HasRounds = Opts.Rounds != RoundsKind::All;
+  if (HasRounds ? all_of(Automata.Entries, AsksEnd) : Waiting.Turns.empty())
+    return true;
+  Automata.ThenWoven = std::make_shared<LoadedAutomata>();
+  if (HasRounds) {
+    erase_if(Automata.Entries, AsksEnd);
+  } else {
+    Lasso->Text.Buffers.push_back(
+        MemoryBuffer::getMemBufferCopy(Waiting.Lasso));
+    Lasso->Parsed = parseAutomata(Lasso->Text);
+    Automata.ThenWoven->Entries.push_back(std::move(Lasso));
+  }
+  Then.Condition.clear();
+  Then.NotHere.clear();
+  Automata.Then = std::move(Then);
+  // The second stage reads it, and writes for whom the text is meant.
+  Opts.Rounds = RoundsKind::All;
+  Opts.Prof = Profile::SvComp;
+  Opts.Avoids = 0;
+  Opts.LineMarkers = true;
+  return true;
+}
+
+std::string joinReports(StringRef First, StringRef Second) {
+  json::Value All = cantFail(json::parse(First)),
+              More = cantFail(json::parse(Second));
+  json::Object &Root = *All.getAsObject();
+  if (More.getAsObject()->get("oneRound"))
+    for (json::Value &A : *Root.getArray("automata"))
+      (*A.getAsObject()->getObject("claims"))["alarmIsReal"] = json::Object{
+          {"holds", false}, {"reason", "rounds begin in any state"}};
+  for (auto &[Key, Value] : *More.getAsObject())
+    if (Key == "automata")
+      append_range(*Root.getArray(Key), *Value.getAsArray());
+    else
+      Root.try_emplace(Key, std::move(Value));
+  return formatv("{0:2}\n", All);
+}
+
+} // namespace transver

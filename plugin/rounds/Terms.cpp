@@ -1,0 +1,551 @@
+//===- Terms.cpp - What can be said at the head of a loop -----------------===//
+
+#include "rounds/Terms.h"
+#include "support/Children.h"
+#include "support/OfWorld.h"
+#include "support/Types.h"
+#include "weave/Helpers.h"
+#include "llvm/ADT/StringExtras.h"
+#include "llvm/Support/SaveAndRestore.h"
+
+using namespace clang;
+
+namespace transver {
+
+using Role = Term::Role;
+
+/// What a place has at most: a verifier is asked for the value of each.
+constexpr unsigned MostVariables = 16, MostTerms = 56, MostConstants = 40,
+                   LongestTerm = 160;
+/// What stands for the one index while a term is spelled.
+constexpr char IndexMark = '@';
+
+static const VarDecl *variableOf(const Stmt *S) {
+  const auto *Ref = dyn_cast<DeclRefExpr>(S);
+  const auto *V = Ref ? dyn_cast<VarDecl>(Ref->getDecl()) : nullptr;
+  return V ? V->getCanonicalDecl() : nullptr;
+}
+
+/// What S assigns to; null if it is no assignment.
+static const Expr *targetOf(const Stmt *S) {
+  if (const auto *U = dyn_cast<UnaryOperator>(S))
+    return U->isIncrementDecrementOp() ? U->getSubExpr() : nullptr;
+  const auto *B = dyn_cast<BinaryOperator>(S);
+  return B && B->isAssignmentOp() ? B->getLHS() : nullptr;
+}
+
+/// The first element of an array in S, or null.
+static const ArraySubscriptExpr *elementIn(const Stmt *S) {
+  const auto *Found = dyn_cast_or_null<ArraySubscriptExpr>(S);
+  if (S && !Found)
+    forEachChild(
+        S, [&](const Stmt *Child) { return !(Found = elementIn(Child)); });
+  return Found;
+}
+
+static const Expr *conditionOf(const Stmt *S) {
+  if (const auto *If = dyn_cast<IfStmt>(S))
+    return If->getCond();
+  if (const auto *While = dyn_cast<WhileStmt>(S))
+    return While->getCond();
+  if (const auto *Do = dyn_cast<DoStmt>(S))
+    return Do->getCond();
+  if (const auto *For = dyn_cast<ForStmt>(S))
+    return For->getCond();
+  const auto *C = dyn_cast<ConditionalOperator>(S);
+  return C ? C->getCond() : nullptr;
+}
+
+void Terms::read(const Stmt *S, const VarDecl *For, bool IsUsers) {
+  if (!S)
+    return;
+  if (const VarDecl *V = variableOf(S))
+    Sources[For].push_back(V);
+  if (const auto *B = dyn_cast<BinaryOperator>(S); IsUsers)
+    ComparesElements |= Says.ForSafety
+                            ? B && B->isComparisonOp() && elementIn(B)
+                            : !isa<IfStmt>(S) && elementIn(conditionOf(S));
+  if (Expr::EvalResult Value;
+      IsUsers && Constants.size() < MostConstants &&
+      isa<IntegerLiteral, CharacterLiteral>(S) &&
+      cast<Expr>(S)->EvaluateAsInt(Value, Unit.Context) &&
+      Value.Val.getInt().getActiveBits() < 62)
+    if (std::string Digits = llvm::toString(Value.Val.getInt(), 10);
+        !llvm::is_contained(Constants, Digits))
+      Constants.push_back(std::move(Digits));
+  forEachChild(S, [&](const Stmt *Child) {
+    const VarDecl *Fed = isa<CallExpr>(S) ? nullptr : For;
+    if (const Expr *Target = Child && !isa<Expr>(S) && Child != conditionOf(S)
+                                 ? targetOf(Child)
+                                 : nullptr) {
+      const VarDecl *Cell = Changes::pointerOfCell(Target);
+      Fed = Cell && !isa<ParmVarDecl>(Cell) ? Cell : Changes::named(Target);
+    }
+    read(Child, Fed ? Fed->getCanonicalDecl() : nullptr, IsUsers);
+    return true;
+  });
+}
+
+Terms::Terms(UnitCFAs &Unit, Changes &Known, const Speech &Says,
+             const Names &Fresh)
+    : Unit(Unit), Known(Known), Says(Says), Fresh(Fresh) {
+  for (unsigned I = 0; I < Unit.Functions.size(); ++I)
+    if (const FunctionDecl &F = *Unit.Functions[I].Decl; Known.isReached(I))
+      read(F.getBody(), nullptr, !isOfWorld(F));
+  Deciding.insert(nullptr);
+  for (size_t I = 0; I < Deciding.size(); ++I)
+    for (const VarDecl *V : Sources.lookup(Deciding[I]))
+      Deciding.insert(V);
+}
+
+class Terms::Finder {
+public:
+  Finder(const Terms &All, const Region &R, CutPoint &P)
+      : All(All), Says(All.Says), Context(All.Unit.Context), R(R), P(P) {}
+
+  /// Adds the lvalue Name, which changes; of a structure its members.
+  void addChanged(const std::string &Name, QualType Type);
+  /// Adds what S compares. IsOwn: it runs within the region.
+  void addCompared(const Stmt *S, bool IsOwn);
+  /// Adds the variables that S reads.
+  void addRead(const Stmt *S);
+  /// E as Term::Source has it; empty if it cannot be said at the head.
+  std::string spell(const Expr *E);
+  /// The same of an lvalue, without marks.
+  std::string spellPlace(const Expr *E);
+  /// The index of the term Source, which was spelled last; -1 if it has no room.
+  int add(Role Is, const std::string &Source, QualType Type);
+  /// The same of one that only CBMC can compute.
+  int addOfPointer(Role Is, std::string Code, std::string Words, int Bits = 56);
+
+private:
+  int add(Term T);
+  int addSide(const Expr *E);
+  void addPointer(const std::string &Name);
+  void addComparison(int Left, BinaryOperatorKind K, int Right, bool IsOwn);
+  void addCondition(const Expr *E, bool IsOwn);
+  void addAtom(const Expr *E, bool IsOwn);
+  void addElement(const ArraySubscriptExpr &E);
+  std::string spellConstant(const Expr *E) const;
+
+  const Terms &All;
+  const Speech &Says;
+  ASTContext &Context;
+  const Region &R;
+  CutPoint &P;
+  const VarDecl *AsIndex = nullptr; ///< is spelled as the one index
+  bool SawChange = false; ///< in what was spelled since the last add()
+};
+
+static std::string withoutMarks(std::string Source) {
+  llvm::erase_if(Source, [](char C) { return C == '`' || C == '\''; });
+  return Source;
+}
+
+static std::string offsetOf(const std::string &Pointer) {
+  return "(long)__CPROVER_POINTER_OFFSET(" + Pointer + ")";
+}
+
+/// Parts as one text; empty if one of them is.
+static std::string whole(std::initializer_list<std::string> Parts) {
+  return llvm::is_contained(Parts, "") ? "" : llvm::join(Parts, "");
+}
+
+std::string Terms::Finder::spellConstant(const Expr *E) const {
+  const QualType Type = E->getType();
+  if (const auto *L = dyn_cast<FloatingLiteral>(E);
+      L && L->getValue().isFinite()) {
+    SmallString<32> Digits;
+    L->getValue().toString(Digits);
+    return ("(" + typeName(Type, Context) + ")" + Digits).str();
+  }
+  Expr::EvalResult Value;
+  if (!Type->isIntegerType() || Context.getIntWidth(Type) > 64 ||
+      !E->EvaluateAsInt(Value, Context))
+    return "";
+  const unsigned Width = Context.getIntWidth(Type);
+  const std::string Digits =
+      llvm::toString(Value.Val.getInt(), 10) +
+      (Width >= 32 && Type->isUnsignedIntegerType() ? "u" : "") +
+      (Width > 32 ? "LL" : "");
+  return Digits[0] == '-' ? "(" + Digits + ")" : Digits;
+}
+
+std::string Terms::Finder::spellPlace(const Expr *E) {
+  const auto Value = [&](const Expr *Of) { return withoutMarks(spell(Of)); };
+  if (const auto *Paren = dyn_cast<ParenExpr>(E))
+    return whole({"(", spellPlace(Paren->getSubExpr()), ")"});
+  if (All.Known.isAny(E))
+    return "";
+  if (const VarDecl *V = variableOf(E)) {
+    const auto IsIt = [&](const VarDecl *Each) {
+      return Each->getCanonicalDecl() == V;
+    };
+    SawChange |=
+        llvm::any_of(R.Variables, IsIt) || llvm::any_of(R.Arrays, IsIt);
+    return R.sees(V) ? V->getNameAsString() : "";
+  }
+  if (const VarDecl *Pointer = Changes::pointerOfCell(E))
+    SawChange |= llvm::any_of(R.Cells, [&](const Expr *Cell) {
+      return Changes::pointerOfCell(Cell) == Pointer;
+    });
+  if (const auto *M = dyn_cast<MemberExpr>(E))
+    return whole({Value(M->getBase()), M->isArrow() ? "->" : ".",
+                  M->getMemberDecl()->getNameAsString()});
+  if (const auto *S = dyn_cast<ArraySubscriptExpr>(E))
+    return whole({Value(S->getLHS()), "[", Value(S->getRHS()), "]"});
+  const auto *U = dyn_cast<UnaryOperator>(E);
+  return U && U->getOpcode() == UO_Deref ? whole({"*", Value(U->getSubExpr())})
+                                         : "";
+}
+
+std::string Terms::Finder::spell(const Expr *E) {
+  E = E->IgnoreImpCasts();
+  if (E->getType()->isPointerType() &&
+      E->isNullPointerConstant(Context, Expr::NPC_NeverValueDependent))
+    return "0";
+  if (std::string Digits = spellConstant(E); !Digits.empty())
+    return Digits;
+  if (AsIndex && variableOf(E->IgnoreParens()) == AsIndex)
+    return {IndexMark};
+  if (const auto *Paren = dyn_cast<ParenExpr>(E))
+    return whole({"(", spell(Paren->getSubExpr()), ")"});
+  if (E->isLValue())
+    return whole({"`", spellPlace(E), "'"});
+  if (const auto *Cast = dyn_cast<CStyleCastExpr>(E))
+    return E->getType()->isBuiltinType() &&
+                   Cast->getSubExpr()->getType()->isArithmeticType()
+               ? whole({"(", typeName(E->getType(), Context), ")",
+                        spell(Cast->getSubExpr())})
+               : "";
+  if (const auto *U = dyn_cast<UnaryOperator>(E); U && U->isArithmeticOp()) {
+    // `- -x` is no `--x`.
+    const std::string Sign = UnaryOperator::getOpcodeStr(U->getOpcode()).str(),
+                      Operand = spell(U->getSubExpr());
+    return whole({Sign + (Operand[0] == Sign[0] ? " " : ""), Operand});
+  }
+  const auto *B = dyn_cast<BinaryOperator>(E);
+  // (A divisor may be zero at the head.)
+  if (!B || B->isAssignmentOp() || B->isCommaOp() ||
+      ((B->getOpcode() == BO_Div || B->getOpcode() == BO_Rem) &&
+       !B->getRHS()->isEvaluatable(Context)))
+    return "";
+  return whole({spell(B->getLHS()), (" " + B->getOpcodeStr() + " ").str(),
+                spell(B->getRHS())});
+}
+
+int Terms::Finder::add(Term T) {
+  const auto Known = llvm::find_if(
+      P.Terms, [&](const Term &Each) { return Each.Code == T.Code; });
+  if (Known != P.Terms.end()) {
+    Known->Changes |= T.Changes;
+    return Known - P.Terms.begin();
+  }
+  const auto IsVariable = [](const Term &Each) {
+    return Each.Is == Role::Variable;
+  };
+  if (P.Terms.size() >= MostTerms || T.Words.size() > LongestTerm ||
+      (IsVariable(T) && llvm::count_if(P.Terms, IsVariable) >= MostVariables))
+    return -1;
+  P.Terms.push_back(std::move(T));
+  return P.Terms.size() - 1;
+}
+
+int Terms::Finder::add(Role Is, const std::string &Source, QualType Type) {
+  Term T;
+  T.Is = Is;
+  T.Changes = std::exchange(SawChange, false);
+  if (Source.empty() || !Type->isIntegerType() ||
+      Context.getIntWidth(Type) > 64)
+    return -1;
+  T.Bits = Is == Role::Condition ? 1 : Context.getIntWidth(Type);
+  T.IsUnsigned = Type->isUnsignedIntegerType();
+  for (char C : withoutMarks(Source)) {
+    T.OfIndex |= C == IndexMark;
+    T.Code += C == IndexMark ? "__transver_index" : std::string(1, C);
+    T.Words += C == IndexMark ? "\\k" : std::string(1, C);
+  }
+  T.Code = All.Fresh.renamed(T.Code);
+  replaceAll(T.Words, "__transver_", "");
+  if (!T.OfIndex && !StringRef(Source).contains("__transver_"))
+    T.Source = Source;
+  if (T.OfIndex && Is != Role::AnyIndex &&
+      add(Role::AnyIndex, {IndexMark}, Context.LongTy) < 0)
+    return -1;
+  return add(std::move(T));
+}
+
+int Terms::Finder::addOfPointer(Role Is, std::string Code, std::string Words,
+                                int Bits) {
+  SawChange = false;
+  // CBMC's block and offset of a number are not always those of its bits.
+  if (!Says.ForSearch || StringRef(Code).contains(IndexMark) ||
+      (Says.PointersAreNumbers && StringRef(Code).contains("__CPROVER_")))
+    return -1;
+  Term T;
+  T.Is = Is;
+  T.Code = All.Fresh.renamed(std::move(Code));
+  T.Words = std::move(Words);
+  T.Bits = Bits;
+  T.IsUnsigned = Bits == 64;
+  T.Changes = true;
+  T.OfPointer = StringRef(T.Code).contains("__CPROVER") ||
+                StringRef(T.Code).contains("(unsigned long)");
+  return add(std::move(T));
+}
+
+void Terms::Finder::addPointer(const std::string &Name) {
+  const std::string Offset = offsetOf(Name), Address = "(unsigned long)" + Name;
+  if (Says.Links) {
+    addOfPointer(Role::Measure, Address, "the age of " + Name, 64);
+    addOfPointer(Role::Measure, "__transver_clock + 0xffffffff - " + Address,
+                 "what is younger than " + Name, 64);
+  }
+  // It stays within its object, which has an end.
+  if (Says.ForEnd)
+    addOfPointer(Role::Measure, Says.behindFarthest() + (" - " + Offset),
+                 "what is left behind " + Name);
+  addOfPointer(Role::Offset, Offset, "the offset of " + Name);
+  if (!Says.ForSafety)
+    return;
+  addOfPointer(Role::Object, "__CPROVER_POINTER_OBJECT(" + Name + ")",
+               "the block of " + Name);
+  if (Says.AsksValid)
+    addOfPointer(Role::Condition,
+                 Offset + " < (long)__CPROVER_OBJECT_SIZE(" + Name + ")",
+                 Name + " stays before the end of its block", 1);
+}
+
+void Terms::Finder::addChanged(const std::string &Name, QualType Type) {
+  if (const RecordDecl *Record = Type->getAsRecordDecl()) {
+    for (const FieldDecl *F : Record->getDefinition()->fields())
+      if (F->getDeclName())
+        addChanged((Name[0] == '*' ? "(" + Name + ")." : Name + ".") +
+                       F->getNameAsString(),
+                   F->getType());
+    return;
+  }
+  if (Type->isObjectPointerType())
+    return addPointer(Name);
+  SawChange = true;
+  add(Role::Variable, "`" + Name + "'", Type);
+}
+
+int Terms::Finder::addSide(const Expr *E) {
+  const QualType Compared = E->getType();
+  if (Expr::EvalResult Value;
+      Compared->isIntegerType() && E->EvaluateAsInt(Value, Context))
+    return Value.Val.getInt().extend(256).isSignedIntN(63)
+               ? add(Role::Constant, llvm::toString(Value.Val.getInt(), 10),
+                     Compared)
+               : -1;
+  E = E->IgnoreParenImpCasts();
+  if (const Expr *Target = targetOf(E)) // `i-- > 0` compares i
+    E = Target->IgnoreParens();
+  SawChange = false;
+  const std::string Source = spell(E);
+  // (The checks of overflows that are woven say nothing that limits do not.)
+  if (Source.empty() || StringRef(Source).contains("+ 2147483648LL"))
+    return -1;
+  if (Compared->isPointerType())
+    return Source == "0"
+               ? -1
+               : addOfPointer(Role::Offset, offsetOf(withoutMarks(Source)),
+                              "the offset of " + withoutMarks(Source));
+  if (Compared->isUnsignedIntegerType() && E->getType()->isSignedIntegerType())
+    return add(Role::Side,
+               "(" + typeName(Compared, Context) + ")(" + Source + ")",
+               Compared);
+  return add(E->isLValue() ? Role::Variable : Role::Side, Source, E->getType());
+}
+
+void Terms::Finder::addComparison(int Left, BinaryOperatorKind K, int Right,
+                                  bool IsOwn) {
+  using Op = Formula::Op;
+  if (K == BO_GT || K == BO_GE)
+    std::swap(Left, Right);
+  const Op Is = K == BO_EQ                 ? Op::Equal
+                : K == BO_NE               ? Op::Unequal
+                : K == BO_LT || K == BO_GT ? Op::Less
+                                           : Op::AtMost;
+  if (Left >= 0 && Right >= 0 && Left != Right &&
+      llvm::none_of(P.Comparisons, [&](const Comparison &C) {
+        return C.Left == Left && C.Right == Right && C.Op == Is;
+      }))
+    P.Comparisons.push_back({Left, Right, Is, IsOwn});
+}
+
+void Terms::Finder::addAtom(const Expr *E, bool IsOwn) {
+  const auto *B = dyn_cast<BinaryOperator>(E);
+  const bool Compares = B && B->isComparisonOp();
+  const Expr *First = Compares ? B->getLHS() : E;
+  SawChange = false;
+  const std::string Source = spell(E);
+  const bool Changes = std::exchange(SawChange, false);
+  if (!IsOwn && !Changes && !(AsIndex && !Source.empty()))
+    return;
+  if (!First->getType()->isIntegerType() || (B && B->isLogicalOp())) {
+    SawChange = Changes;
+    add(Role::Condition,
+        B && (Compares || B->isLogicalOp()) ? Source
+                                            : whole({"(", Source, ") != 0"}),
+        Context.IntTy);
+    if (!Compares)
+      return;
+  }
+  if (const int Left = addSide(First); Left >= 0)
+    addComparison(Left, Compares ? B->getOpcode() : BO_NE,
+                  Compares ? addSide(B->getRHS())
+                           : add(Role::Constant, "0", Context.IntTy),
+                  IsOwn);
+}
+
+void Terms::Finder::addCondition(const Expr *E, bool IsOwn) {
+  E = E->IgnoreParenImpCasts();
+  if (const auto *U = dyn_cast<UnaryOperator>(E);
+      U && U->getOpcode() == UO_LNot)
+    return addCondition(U->getSubExpr(), IsOwn);
+  const auto *B = dyn_cast<BinaryOperator>(E);
+  if (B && B->isCommaOp())
+    return addCondition(B->getRHS(), IsOwn);
+  if (B && B->isLogicalOp()) {
+    addCondition(B->getLHS(), IsOwn);
+    addCondition(B->getRHS(), IsOwn);
+    // What is asserted as a whole may hold as a whole.
+    if (!Says.ForSafety || B->getOpcode() != BO_LOr)
+      return;
+  }
+  const ArraySubscriptExpr *Element = Says.HasIndex ? elementIn(E) : nullptr;
+  const llvm::SaveAndRestore<const VarDecl *> Index(
+      AsIndex,
+      Element ? variableOf(Element->getIdx()->IgnoreParenImpCasts()) : nullptr);
+  addAtom(E, IsOwn);
+}
+
+void Terms::Finder::addElement(const ArraySubscriptExpr &E) {
+  const Expr *Index = E.getIdx()->IgnoreParenImpCasts(),
+             *Base = E.getBase()->IgnoreParenImpCasts();
+  SawChange = false;
+  const std::string Array = withoutMarks(spell(Base));
+  if (Says.HasIndex && !All.Known.isAny(&E))
+    add(Role::Variable, whole({Array, {'[', IndexMark, ']'}}), E.getType());
+  SawChange = false;
+  const std::string At = Index->isLValue() ? spellPlace(Index) : "";
+  if (At.empty() || !SawChange)
+    return;
+  if (const int Moves = add(Role::Variable, "`" + At + "'", Index->getType());
+      Moves >= 0)
+    P.Terms[Moves].IsIndex = true;
+  if (Says.ForEnd && Says.ForSearch)
+    addOfPointer(Role::Measure, Says.behindFarthest() + (" - (long long)" + At),
+                 "what is left behind " + At, 63);
+  if (Says.AsksValid && !Array.empty() && Base->getType()->isPointerType())
+    addOfPointer(Role::Condition,
+                 At + " < ((long long)__CPROVER_OBJECT_SIZE(" + Array + ") - " +
+                     offsetOf(Array) + ") / (long long)sizeof(*(" + Array +
+                     "))",
+                 At + " stays within " + Array, 1);
+}
+
+void Terms::Finder::addCompared(const Stmt *S, bool IsOwn) {
+  if (!S || isa<UnaryExprOrTypeTraitExpr>(S) || P.Terms.size() >= MostTerms)
+    return;
+  const auto *B = dyn_cast<BinaryOperator>(S);
+  if (const Expr *Condition =
+          B && (B->isComparisonOp() || B->isLogicalOp()) ? B : conditionOf(S))
+    addCondition(Condition, IsOwn);
+  if (const auto *Element = dyn_cast<ArraySubscriptExpr>(S); Element && IsOwn)
+    addElement(*Element);
+  // `a[i] = e` makes them equal.
+  if (const auto *Element =
+          B && IsOwn && Says.HasIndex && B->getOpcode() == BO_Assign
+              ? dyn_cast<ArraySubscriptExpr>(B->getLHS()->IgnoreParens())
+              : nullptr) {
+    const llvm::SaveAndRestore<const VarDecl *> Index(
+        AsIndex, variableOf(Element->getIdx()->IgnoreParenImpCasts()));
+    if (const int Left = AsIndex ? addSide(Element) : -1; Left >= 0)
+      addComparison(Left, BO_EQ, addSide(B->getRHS()), IsOwn);
+  }
+  forEachChild(S, [&](const Stmt *Child) {
+    addCompared(Child, IsOwn);
+    return true;
+  });
+}
+
+void Terms::Finder::addRead(const Stmt *S) {
+  if (!S || isa<UnaryExprOrTypeTraitExpr>(S))
+    return;
+  if (const auto *Load = dyn_cast<ImplicitCastExpr>(S);
+      Load && Load->getCastKind() == CK_LValueToRValue &&
+      Load->getType()->isIntegerType() && !elementIn(Load)) {
+    const VarDecl *V = Changes::named(Load->getSubExpr());
+    V = V ? V : Changes::pointerOfCell(Load->getSubExpr());
+    if (V && All.Deciding.count(V->getCanonicalDecl()))
+      addSide(Load);
+  }
+  forEachChild(S, [&](const Stmt *Child) {
+    addRead(Child);
+    return true;
+  });
+}
+
+void Terms::addAtHead(const Region &R, CutPoint &P) const {
+  Finder Find(*this, R, P);
+  const FunctionDecl &F = *Unit.Functions[R.Function].Decl;
+  const bool IsLoop = R.Head && !R.isLabel();
+  const Stmt *Own = IsLoop ? R.Head : F.getBody();
+  const Expr *Guard = IsLoop ? conditionOf(Own) : nullptr;
+  P.Guard = Guard ? Find.spell(Guard) : "1";
+  if (Says.InputsEnd)
+    Find.addOfPointer(Role::Measure, InputsLeft, "what is left to be read");
+  Find.addCompared(Guard, /*IsOwn=*/true);
+  for (const VarDecl *V : R.Variables)
+    if (Deciding.count(V->getCanonicalDecl()))
+      Find.addChanged(V->getNameAsString(), V->getType());
+  for (const Expr *Cell : R.Cells)
+    if (const std::string Name = Find.spellPlace(Cell->IgnoreParens());
+        !Name.empty() &&
+        Deciding.count(Changes::pointerOfCell(Cell)->getCanonicalDecl()))
+      Find.addChanged(Name, Cell->getType());
+  Find.addCompared(Own, /*IsOwn=*/true);
+  Find.addRead(Own);
+  // What is asked behind the loop is what it has to keep.
+  Find.addCompared(F.getBody(), /*IsOwn=*/false);
+  const llvm::BitVector Called = Known.calledIn(R);
+  for (unsigned I = 0; I < Unit.Functions.size() && !isOfWorld(F); ++I)
+    if (const FunctionDecl &Other = *Unit.Functions[I].Decl;
+        &Other != &F && Known.isReached(I) && !isOfWorld(Other) &&
+        (Called[I] || Says.ForSafety))
+      Find.addCompared(Other.getBody(), Called[I]);
+}
+
+void Terms::addAtReturn(const Region &R, const std::string &Result,
+                        CutPoint &Entry, CutPoint &P) const {
+  Finder Find(*this, R, P);
+  const FunctionDecl &F = *Unit.Functions[R.Function].Decl;
+  if (!Result.empty())
+    Find.addChanged(Result, F.getReturnType());
+  if (!P.Terms.empty())
+    P.Terms.back().Words = "its result";
+  for (const VarDecl *V : R.Variables) {
+    if (!V->getType()->isIntegerType() || !V->getType()->isBuiltinType())
+      continue;
+    const std::string Name = V->getNameAsString(),
+                      Copy = "__transver_passed_" + Name;
+    const auto Hides = [&](const Decl *D) {
+      return isa<NamedDecl>(D) &&
+             cast<NamedDecl>(D)->getDeclName() == V->getDeclName();
+    };
+    if (!isa<ParmVarDecl>(V)) {
+      if (llvm::none_of(F.decls(), Hides))
+        Find.addChanged(Name, V->getType());
+    } else if (const int At = Find.add(Role::Variable, Copy, V->getType());
+               At >= 0) {
+      P.Terms[At].Words = Name;
+      Entry.Copies += typeName(V->getType(), Unit.Context) + " " + Copy + "; ";
+      Entry.MaySave += Copy + " = " + Fresh.renamed(Name) + ", ";
+    }
+  }
+}
+
+} // namespace transver

@@ -1,0 +1,44 @@
+//===- Validate.h - What others say of a program is checked -----*- C++ -*-===//
+//
+// Nothing that a user or a witness says is believed. Invariants become candidates
+// of a proof by one round (plugin/rounds/Candidates.h), which asserts them. The
+// waypoints of a run without end become an automaton that keeps runs to them, and
+// that waits for ever in its cycle (plugin/automaton/Liveness.h).
+//
+//===----------------------------------------------------------------------===//
+
+#ifndef TRANSVER_DRIVER_VALIDATE_H
+#define TRANSVER_DRIVER_VALIDATE_H
+
+#include "Verdict.h"
+
+namespace transver {
+
+constexpr OptionInfo
+    FallsOption =
+        {"--falls", "[LINE:]EXPRESSION",
+         "may fall in each round of that loop; several make an order"},
+    HoldsOption =
+        {"--holds", "[LINE:]CONDITION",
+         "may hold at its head; \\at(x, AnyPrev) is x in an earlier round"},
+    CandidatesOption = {
+        "--candidates", "FILE",
+        "lines like '9: falls n - i' and '9: holds i <= n', or a witness"};
+
+/// Adds the words of --falls, --holds and --candidates; reports what is wrong, and
+/// returns false.
+bool candidateWords(const Arguments &Args, std::vector<std::string> &Words);
+
+/// `transver check --validate FILE`; the exit status.
+int validate(const Arguments &Args);
+
+/// What a proof by one round shows of a program that others have proved without a word.
+std::vector<Invariant> findArgument(const Arguments &Args);
+
+/// Leaves out of Invariants the transition invariants that cannot be proved of the
+/// program itself.
+void keepProved(const Arguments &Args, std::vector<Invariant> &Invariants);
+
+} // namespace transver
+
+#endif
