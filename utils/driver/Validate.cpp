@@ -4,6 +4,7 @@
 #include "Commands.h"
 #include "Question.h"
 #include "Witness.h"
+#include "llvm/ADT/StringExtras.h"
 #include "llvm/Support/LineIterator.h"
 #include "llvm/Support/Path.h"
 #include "llvm/Support/Regex.h"

@@ -7,6 +7,7 @@
 //===----------------------------------------------------------------------===//
 
 #include "../proofs/Search.h"
+#include "llvm/ADT/StringExtras.h"
 
 using namespace llvm;
 
