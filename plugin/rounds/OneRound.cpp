@@ -63,8 +63,19 @@ struct Oddities : Visitor {
   /// A length within a type that would have to be rewritten.
   const Expr *Length = nullptr;
 
+  /// What is only asked about is stored nowhere.
+  const Expr *Asked = nullptr;
+
+  bool VisitCallExpr(CallExpr *E) override {
+    const FunctionDecl *F = E->getDirectCallee();
+    if (F && F->getIdentifier() && F->getName() == ValidMemory &&
+        E->getNumArgs())
+      Asked = E->getArg(0)->IgnoreParenImpCasts();
+    return true;
+  }
   bool VisitCastExpr(CastExpr *E) override {
-    PointersAreNumbers |= E->getCastKind() == CK_IntegralToPointer;
+    PointersAreNumbers |=
+        E->getCastKind() == CK_IntegralToPointer && E != Asked;
     return !isa<ExplicitCastExpr>(E) || lengthsOf(E->getType());
   }
   bool VisitMemberExpr(MemberExpr *E) override {
