@@ -24,9 +24,9 @@ std::string fits(const Spot &S, QualType T, const std::string &Less,
 
 } // namespace
 
-std::vector<Condition> conditionsOn(const Arguments &Made,
-                                    const ASTContext &Context) {
-  std::vector<Condition> All;
+std::vector<Precondition> conditionsOn(const Arguments &Made,
+                                       const ASTContext &Context) {
+  std::vector<Precondition> All;
   // Text holds if Code does, wherever the pointers of Where lead to it.
   const auto Add = [&](unsigned Cost, const std::string &Text,
                        const std::string &Code, const std::string &Where = "") {

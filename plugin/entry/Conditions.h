@@ -63,13 +63,13 @@ struct Arguments {
   bool Shares = false;        ///< `__entry_shares` says whether pointers do
 };
 
-struct Condition {
+struct Precondition {
   unsigned Cost; ///< how much it asks of callers
   std::string Text, Code;
 };
 
-std::vector<Condition> conditionsOn(const Arguments &Made,
-                                    const clang::ASTContext &Context);
+std::vector<Precondition> conditionsOn(const Arguments &Made,
+                                       const clang::ASTContext &Context);
 
 } // namespace transver
 

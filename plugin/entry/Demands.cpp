@@ -80,7 +80,7 @@ public:
     return true;
   }
 
-  std::vector<Condition> Found;
+  std::vector<Precondition> Found;
 
 private:
   void below(const Expr &E, uint64_t Limit) {
@@ -146,11 +146,11 @@ private:
     for (const Expr *Guard : Guards)
       If += (If.empty() ? "" : " && ") + text(*Guard, &Pointers);
     Plain ForPeople;
-    Condition C{3, text(E, &ForPeople) + Says,
-                If.empty() ? "(" + Code + ")"
-                           : "(!(" + If + ") || (" + Code + "))"};
+    Precondition C{3, text(E, &ForPeople) + Says,
+                   If.empty() ? "(" + Code + ")"
+                              : "(!(" + If + ") || (" + Code + "))"};
     if (llvm::none_of(Found,
-                      [&](const Condition &O) { return O.Text == C.Text; }))
+                      [&](const Precondition &O) { return O.Text == C.Text; }))
       Found.push_back(std::move(C));
   }
 
@@ -160,7 +160,7 @@ private:
 
 } // namespace
 
-std::vector<Condition> demandsOf(const FunctionDecl &F, StringRef Prefix) {
+std::vector<Precondition> demandsOf(const FunctionDecl &F, StringRef Prefix) {
   Finder Find(F.getASTContext(), Prefix);
   Find.TraverseStmt(F.getBody());
   return std::move(Find.Found);

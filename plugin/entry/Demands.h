@@ -16,8 +16,8 @@ namespace transver {
 /// What the operations of F ask of their operands, as conditions on what F is called
 /// with; its parameters are called Prefix and their number there, from 1 on. They
 /// are candidates: parameters may have changed before.
-std::vector<Condition> demandsOf(const clang::FunctionDecl &F,
-                                 llvm::StringRef Prefix);
+std::vector<Precondition> demandsOf(const clang::FunctionDecl &F,
+                                    llvm::StringRef Prefix);
 
 } // namespace transver
 

@@ -457,7 +457,7 @@ private:
 
   //===- Conditions that callers can keep ----------------------------------===//
 
-  void need(const Condition &C) {
+  void need(const Precondition &C) {
     if (llvm::is_contained(E.Needs, C.Text)) {
       Body += "  ";
       assume(C.Code);
@@ -474,13 +474,13 @@ private:
   void writeNeeds() {
     if (Made.Shares)
       Variables += "  _Bool __entry_shares = 0;\n";
-    std::vector<Condition> All = conditionsOn(Made, Context);
-    for (Condition &C : demandsOf(F, "__entry_"))
-      if (llvm::none_of(All,
-                        [&](const Condition &O) { return O.Text == C.Text; }))
+    std::vector<Precondition> All = conditionsOn(Made, Context);
+    for (Precondition &C : demandsOf(F, "__entry_"))
+      if (llvm::none_of(
+              All, [&](const Precondition &O) { return O.Text == C.Text; }))
         All.push_back(std::move(C));
     if (!E.NeedsAreChoices) {
-      for (const Condition &C : All)
+      for (const Precondition &C : All)
         need(C);
       return;
     }
