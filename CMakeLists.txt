@@ -70,6 +70,17 @@ function(precompile TARGET)
     target_precompile_headers(${TARGET} PRIVATE ${ARGN})
   endif()
 endfunction()
+# Of the rest, most is spent on the same templates again and again. So the files of a folder are compiled as one; then
+# two things there cannot have the same name, either.
+option(TRANSVER_UNITY "Compile each folder at once: half the time for all, more for one change" ON)
+function(by_folder TARGET)
+  set_target_properties(${TARGET} PROPERTIES UNITY_BUILD ${TRANSVER_UNITY} UNITY_BUILD_MODE GROUP)
+  foreach(source ${ARGN})
+    cmake_path(GET source PARENT_PATH folder)
+    cmake_path(GET folder FILENAME folder)
+    set_source_files_properties(${source} PROPERTIES UNITY_GROUP ${folder})
+  endforeach()
+endfunction()
 set(LLVM_HEADERS llvm/ADT/StringExtras.h llvm/Support/FileSystem.h llvm/Support/JSON.h llvm/Support/Path.h
   llvm/Support/raw_ostream.h map)
 
@@ -86,6 +97,7 @@ add_custom_command(OUTPUT ${EMBEDDED}
 file(GLOB AUTOMATON_SOURCES CONFIGURE_DEPENDS plugin/automaton/*.cpp plugin/sketch/*.cpp)
 add_library(automaton OBJECT ${AUTOMATON_SOURCES} ${EMBEDDED})
 precompile(automaton ${LLVM_HEADERS})
+by_folder(automaton ${AUTOMATON_SOURCES})
 
 # The plugin. LLVM's and Clang's symbols stay undefined: they are those of the clang that
 # loads it, whose command line options must not be registered a second time. `now` makes a
@@ -98,6 +110,7 @@ target_link_options(transver-plugin PRIVATE -Wl,-z,now)
 precompile(transver-plugin clang/AST/ASTContext.h clang/AST/Attr.h clang/AST/RecursiveASTVisitor.h
   clang/Lex/Preprocessor.h llvm/ADT/BitVector.h llvm/ADT/SetVector.h llvm/ADT/StringExtras.h llvm/ADT/StringSet.h
   llvm/Support/JSON.h functional map optional)
+by_folder(transver-plugin ${PLUGIN_SOURCES})
 install(TARGETS transver-plugin LIBRARY DESTINATION ${CMAKE_INSTALL_LIBDIR})
 
 install(FILES ${AUTOMATA} automata/library.txt DESTINATION ${CMAKE_INSTALL_DATADIR}/transver/automata)

@@ -389,4 +389,9 @@ bool parseOptions(const std::vector<std::string> &Words,
   return Good && R.finish();
 }
 
+void error(DiagnosticsEngine &Diags, const Twine &Text) {
+  Diags.Report(Diags.getCustomDiagID(DiagnosticsEngine::Error, "transver: %0"))
+      << Text.str();
+}
+
 } // namespace transver

@@ -170,6 +170,9 @@ std::vector<std::string> propertyFolders();
 bool parseOptions(const std::vector<std::string> &Words,
                   clang::DiagnosticsEngine &Diags, Options &Opts);
 
+/// Reports an error that has no place in the program.
+void error(clang::DiagnosticsEngine &Diags, const llvm::Twine &Text);
+
 } // namespace transver
 
 #endif

@@ -78,11 +78,6 @@ void showMessages(const SourceText &Text,
 
 namespace {
 
-void error(DiagnosticsEngine &Diags, llvm::Twine Text) {
-  Diags.Report(Diags.getCustomDiagID(DiagnosticsEngine::Error, "transver: %0"))
-      << Text.str();
-}
-
 void dumpCfas(raw_ostream &OS, ASTContext &Context, DumpKind Kind) {
   std::vector<std::unique_ptr<CFA>> Automata;
   std::vector<const CFA *> Pointers;

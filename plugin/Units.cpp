@@ -30,11 +30,6 @@ using namespace clang;
 
 namespace transver {
 
-void error(DiagnosticsEngine &Diags, const Twine &Text) {
-  Diags.Report(Diags.getCustomDiagID(DiagnosticsEngine::Error, "transver: %0"))
-      << Text.str();
-}
-
 namespace {
 
 /// Of the world's bodies: they run beside the real library.

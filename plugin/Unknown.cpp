@@ -217,7 +217,7 @@ private:
       return;
     }
     const bool IsNumber = T->isArithmeticType() || T->isEnumeralType();
-    if (const ArrayType *Array = Context.getAsArrayType(T);
+    if (const clang::ArrayType *Array = Context.getAsArrayType(T);
         Array && Context.getBaseElementType(T)->isArithmeticType()) {
       if (!Context.getBaseElementType(T).isConstQualified() &&
           !T.isConstQualified())

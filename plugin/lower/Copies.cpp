@@ -19,8 +19,8 @@ using namespace clang;
 namespace transver {
 namespace {
 
-constexpr unsigned MostElements = 8, MostMembers = 64;
-constexpr const char *What = "a copy of a structure";
+constexpr unsigned MostCopied = 8, MostMembers = 64;
+constexpr const char *ACopy = "a copy of a structure";
 
 /// The record that T is, if its copies are looked at.
 const RecordDecl *recordOf(QualType T) {
@@ -55,7 +55,7 @@ public:
     if (B->getOpcode() != BO_Assign || !recordOf(B->getType()))
       return true;
     if (!isStatement(B)) {
-      Unit.keep(B->getExprLoc(), What, "its value is used");
+      Unit.keep(B->getExprLoc(), ACopy, "its value is used");
       return true;
     }
     std::string Text;
@@ -77,7 +77,7 @@ public:
       TokenRange Range = Unit.rangeOf(*Init), Whole = Unit.rangeOf(*S);
       if (!S->isSingleDecl() || V->getType().isConstQualified() ||
           Range.empty() || !InBlock.count(S)) {
-        Unit.keep(Init->getExprLoc(), What, "it is a part of a declaration");
+        Unit.keep(Init->getExprLoc(), ACopy, "it is a part of a declaration");
         continue;
       }
       std::string Text;
@@ -134,7 +134,7 @@ private:
     std::string Before, Source;
     const Expr *Bare = From->IgnoreParens();
     if (!isObject(Bare)) {
-      Unit.keep(From->getExprLoc(), What, "what is copied is no object");
+      Unit.keep(From->getExprLoc(), ACopy, "what is copied is no object");
       return false;
     }
     // Where both have effects, Clang begins with the one on the left.
@@ -155,7 +155,7 @@ private:
     unsigned Members = 0;
     if (Target.empty() || Source.empty() ||
         !copyMembers(Type, Target, Source, Copies, Members)) {
-      Unit.keep(Loc, What, "its members cannot be named");
+      Unit.keep(Loc, ACopy, "its members cannot be named");
       return false;
     }
     Text = "{ " + Before;
@@ -178,7 +178,7 @@ private:
   bool copyMembers(QualType T, const std::string &To, const std::string &From,
                    std::vector<std::string> &Copies, unsigned &Count) {
     if (const auto *Array = Unit.Context.getAsConstantArrayType(T)) {
-      if (Array->getSize().ugt(MostElements)) {
+      if (Array->getSize().ugt(MostCopied)) {
         copyBytes(To, From, Copies);
         return true;
       }

@@ -34,7 +34,7 @@ const char *standsFor(StringRef Name, bool HasPlain, bool HasQuick) {
       .Default(nullptr);
 }
 
-class Finder : public Visitor {
+class HandlerFinder : public Visitor {
 public:
   bool VisitFunctionDecl(FunctionDecl *F) override {
     if (F->isMain())
@@ -115,16 +115,16 @@ int @at_quick_exit(void (*handler)(void)) { if (@quick_count == 32) return -1; @
 void @quick_exit(int status) { while (@quick_count > 0) { @quick_count--; @quick_handlers[@quick_count](); } quick_exit(status); }
 )";
 
-class Writer {
+class HandlerWriter {
 public:
-  explicit Writer(LoweredUnit &Unit) : Unit(Unit) {}
+  explicit HandlerWriter(LoweredUnit &Unit) : Unit(Unit) {}
 
   void run() {
-    Finder Found;
+    HandlerFinder Found;
     Found.TraverseDecl(Unit.Context.getTranslationUnitDecl());
     // Who knows no handlers may know what runs before main, by a plain attribute.
     const bool HasPriority =
-        llvm::any_of(Found.Constructors, [](const Finder::Around &Each) {
+        llvm::any_of(Found.Constructors, [](const HandlerFinder::Around &Each) {
           return Each.Priority != ConstructorAttr::DefaultPriority;
         });
     Found.HasPlain |= HasPriority || !Found.Destructors.empty();
@@ -172,7 +172,7 @@ private:
   }
 
   /// Main gets another name, and one of that name calls it.
-  void callMain(const Finder &Found) {
+  void callMain(const HandlerFinder &Found) {
     const FunctionDecl *Main = nullptr;
     const std::string Own = Stem + "main";
     for (const FunctionDecl *F : Found.Mains) {
@@ -207,23 +207,24 @@ private:
   }
 
   /// What main does first for the functions that run around it. The attributes go.
-  std::string callsAround(const Finder &Found) {
+  std::string callsAround(const HandlerFinder &Found) {
     for (const Attr *A : Found.Attributes)
       if (TokenRange Range = Unit.Tokens.rangeOf(A->getRange()); !Range.empty())
         Unit.Edits.replace(Range, {Piece::text("__unused__")});
     // The smaller a priority, the earlier a constructor and the later a destructor
     // runs; what is registered first runs last.
-    const auto InOrder = [](std::vector<Finder::Around> All) {
-      llvm::sort(All, [](const Finder::Around &A, const Finder::Around &B) {
+    const auto InOrder = [](std::vector<HandlerFinder::Around> All) {
+      llvm::sort(All, [](const HandlerFinder::Around &A,
+                         const HandlerFinder::Around &B) {
         return std::pair(A.Priority, A.F->getLocation().getRawEncoding()) <
                std::pair(B.Priority, B.F->getLocation().getRawEncoding());
       });
       return All;
     };
     std::string Text;
-    for (const Finder::Around &Each : InOrder(Found.Destructors))
+    for (const HandlerFinder::Around &Each : InOrder(Found.Destructors))
       Text += Stem + "atexit(" + Each.F->getNameAsString() + "); ";
-    for (const Finder::Around &Each : InOrder(Found.Constructors))
+    for (const HandlerFinder::Around &Each : InOrder(Found.Constructors))
       Text += Each.F->getNameAsString() + "(); ";
     return Text;
   }
@@ -234,6 +235,6 @@ private:
 
 } // namespace
 
-void runHandlers(LoweredUnit &Unit) { Writer(Unit).run(); }
+void runHandlers(LoweredUnit &Unit) { HandlerWriter(Unit).run(); }
 
 } // namespace transver

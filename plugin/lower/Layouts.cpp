@@ -22,9 +22,9 @@ using namespace clang;
 namespace transver {
 namespace {
 
-class Finder : public Visitor {
+class LayoutFinder : public Visitor {
 public:
-  explicit Finder(LoweredUnit &Unit)
+  explicit LayoutFinder(LoweredUnit &Unit)
       : Unit(Unit), Context(Unit.Context),
         Is64(Context.getTypeSize(Context.VoidPtrTy) == 64) {}
 
@@ -116,7 +116,7 @@ private:
 } // namespace
 
 void spellLayouts(LoweredUnit &Unit) {
-  Finder(Unit).TraverseDecl(Unit.Context.getTranslationUnitDecl());
+  LayoutFinder(Unit).TraverseDecl(Unit.Context.getTranslationUnitDecl());
 }
 
 } // namespace transver

@@ -16,7 +16,7 @@ namespace transver {
 
 namespace {
 
-struct Writer {
+struct OrderWriter {
   const ASTContext &Context;
   const TokenBuffer &Tokens;
   Names &Fresh;
@@ -59,7 +59,7 @@ struct Writer {
 
 void keepOrder(ASTContext &Context, const TokenBuffer &Tokens, Names &Fresh,
                EditSet &Edits) {
-  Writer W{Context, Tokens, Fresh, Edits};
+  OrderWriter W{Context, Tokens, Fresh, Edits};
   for (const LateRead &Each : findLateReads(Context))
     if (Each.isAssignment())
       W.takeRightFirst(cast<BinaryOperator>(Each.E));

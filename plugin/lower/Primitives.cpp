@@ -59,7 +59,7 @@ std::string heading(const FunctionDecl &F, const ASTContext &Context) {
 
 /// The last declaration of each function that is a primitive, in order, and
 /// calls of the assumption that are statements.
-class Finder : public Visitor {
+class PrimitiveFinder : public Visitor {
 public:
   bool VisitFunctionDecl(FunctionDecl *F) override {
     if (!F->getIdentifier() || !F->isExternallyVisible())
@@ -95,12 +95,12 @@ public:
   std::vector<const DeclRefExpr *> AsksValid;
 };
 
-class Writer {
+class PrimitiveWriter {
 public:
-  explicit Writer(LoweredUnit &Unit) : Unit(Unit), Says(Unit.Says) {}
+  explicit PrimitiveWriter(LoweredUnit &Unit) : Unit(Unit), Says(Unit.Says) {}
 
   void run() {
-    Finder Found;
+    PrimitiveFinder Found;
     Found.TraverseDecl(Unit.Context.getTranslationUnitDecl());
     for (const FunctionDecl *F : Found.Functions)
       if (F->getName() == Error)
@@ -287,7 +287,7 @@ void writePrimitives(LoweredUnit &Unit) {
             spellMisread(Unit.Context, Unit.Tokens, Unit.Edits);
         !Refusal.empty())
       Unit.Epilogue.push_back(std::move(Refusal));
-  Writer(Unit).run();
+  PrimitiveWriter(Unit).run();
 }
 
 } // namespace transver

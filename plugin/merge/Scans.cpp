@@ -155,9 +155,9 @@ private:
   std::string Body;
 };
 
-class Finder : public Visitor {
+class ScanFinder : public Visitor {
 public:
-  Finder(ASTContext &Context, std::string &Functions, OtherCallees &Calls)
+  ScanFinder(ASTContext &Context, std::string &Functions, OtherCallees &Calls)
       : Context(Context), Functions(Functions), Calls(Calls) {}
 
   bool VisitCallExpr(CallExpr *Call) override {
@@ -173,10 +173,10 @@ public:
     if (!IsInput && !IsText && Plain != "fscanf")
       return true;
     const unsigned At = !IsInput;
-    const auto *Format =
-        Call->getNumArgs() > At
-            ? dyn_cast<StringLiteral>(Call->getArg(At)->IgnoreParenImpCasts())
-            : nullptr;
+    const auto *Format = Call->getNumArgs() > At
+                             ? dyn_cast<clang::StringLiteral>(
+                                   Call->getArg(At)->IgnoreParenImpCasts())
+                             : nullptr;
     if (!Format || Format->getCharByteWidth() != 1)
       return true;
     const unsigned Given = Call->getNumArgs() - At - 1;
@@ -258,7 +258,7 @@ private:
 
 void findScans(ASTContext &Context, std::string &Functions,
                OtherCallees &Calls) {
-  Finder(Context, Functions, Calls)
+  ScanFinder(Context, Functions, Calls)
       .TraverseDecl(Context.getTranslationUnitDecl());
 }
 

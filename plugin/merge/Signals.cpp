@@ -267,7 +267,7 @@ private:
   /// the handler's own; or one of the standard streams.
   bool isOwnMemory(const Expr *E) const {
     E = E->IgnoreParenCasts();
-    if (isa<StringLiteral, PredefinedExpr>(E) ||
+    if (isa<clang::StringLiteral, PredefinedExpr>(E) ||
         E->isNullPointerConstant(const_cast<ASTContext &>(Context),
                                  Expr::NPC_ValueDependentIsNotNull))
       return true;

@@ -11,9 +11,9 @@ using namespace clang;
 namespace transver {
 namespace {
 
-class Finder : public Visitor {
+class TwinFinder : public Visitor {
 public:
-  Finder(ASTContext &Context, std::string &Functions, OtherCallees &Calls)
+  TwinFinder(ASTContext &Context, std::string &Functions, OtherCallees &Calls)
       : Context(Context), Functions(Functions), Calls(Calls) {}
 
   bool VisitCallExpr(CallExpr *Call) override {
@@ -54,7 +54,7 @@ private:
 
 void findTwins(ASTContext &Context, std::string &Functions,
                OtherCallees &Calls) {
-  Finder(Context, Functions, Calls)
+  TwinFinder(Context, Functions, Calls)
       .TraverseDecl(Context.getTranslationUnitDecl());
 }
 

@@ -42,9 +42,9 @@ bool isOnlyAlternative(const FunctionDecl &F) {
 }
 
 /// Finds what each identifier of the unit means.
-class Finder : public Visitor {
+class NameFinder : public Visitor {
 public:
-  Finder(const TokenBuffer &Tokens, UnitText &Unit)
+  NameFinder(const TokenBuffer &Tokens, UnitText &Unit)
       : Tokens(Tokens), Unit(Unit) {}
 
   bool VisitNamedDecl(NamedDecl *D) override {
@@ -366,7 +366,7 @@ bool openNames(ASTContext &Context, const TokenBuffer &Tokens, UnitText &Unit) {
       return false;
     }
 
-  Finder F(Tokens, Unit);
+  NameFinder F(Tokens, Unit);
   F.TraverseDecl(Context.getTranslationUnitDecl());
   F.finish();
 

@@ -29,8 +29,8 @@ void addSpellings(SourceRange Range, TokenRange Expanded,
     Add(Tokens.text(Expanded));
   const SourceManager &SM = Context.getSourceManager();
   if (Range.isValid())
-    Add(Lexer::getSourceText(SM.getExpansionRange(Range), SM,
-                             Context.getLangOpts()));
+    Add(clang::Lexer::getSourceText(SM.getExpansionRange(Range), SM,
+                                    Context.getLangOpts()));
 }
 
 namespace {
@@ -80,7 +80,7 @@ llvm::StringSet<> lastingDeclarations(ASTContext &Context,
   unsigned Depth = 0;
   bool InBody = false;
   for (TokenIndex I = 0; I < Tokens.size(); ++I) {
-    const Token &T = Tokens[I];
+    const clang::Token &T = Tokens[I];
     if (Depth == 0 && Bodies.count(I)) {
       Add({Begin, I});
       InBody = true;

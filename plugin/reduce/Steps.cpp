@@ -114,8 +114,8 @@ void ProgramSteps::addTexts(const Edge &E, Step &S) const {
     return;
   Add(source(Whole, true));
   const SourceManager &SM = Context.getSourceManager();
-  Add(Lexer::getSourceText(SM.getExpansionRange(Whole->getSourceRange()), SM,
-                           Context.getLangOpts())
+  Add(clang::Lexer::getSourceText(SM.getExpansionRange(Whole->getSourceRange()),
+                                  SM, Context.getLangOpts())
           .str());
 }
 
@@ -144,7 +144,7 @@ void ProgramSteps::addBranchTexts(const Expr *Atom, bool Truth, Step &S) const {
   OS.flush();
   AddAll(Printed);
   const SourceManager &SM = Context.getSourceManager();
-  StringRef Written = Lexer::getSourceText(
+  StringRef Written = clang::Lexer::getSourceText(
       SM.getExpansionRange(Plain->getSourceRange()), SM, Context.getLangOpts());
   if (!Written.empty())
     AddAll(Written);

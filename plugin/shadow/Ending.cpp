@@ -19,9 +19,9 @@ namespace {
 enum class Way { Unknown, Up, Down, Shrinks };
 
 /// The writes of a loop, and what makes it hard to see through.
-class Reader : public Visitor {
+class InputReader : public Visitor {
 public:
-  explicit Reader(const SourceManager &SM) : SM(SM) {}
+  explicit InputReader(const SourceManager &SM) : SM(SM) {}
 
   bool VisitBinaryOperator(BinaryOperator *E) override {
     if (E->isAssignmentOp())
@@ -105,7 +105,7 @@ public:
 
   /// What falls in each round of L; empty if nothing is known to.
   std::string whatFalls(const Parts &L) const {
-    const Reader Read = read(L);
+    const InputReader Read = read(L);
     if (Read.IsTangled)
       return "";
     if (L.Condition && !GoesBack && takesInput(L.Condition, Read))
@@ -140,7 +140,7 @@ public:
   }
 
   const VarDecl *counterOf(const Parts &L) const {
-    const Reader Read = read(L);
+    const InputReader Read = read(L);
     return Read.IsTangled
                ? nullptr
                : moving(L, Read, [&](const Expr *E) {
@@ -181,8 +181,8 @@ public:
   }
 
 private:
-  Reader read(const Parts &L) const {
-    Reader Read(Context.getSourceManager());
+  InputReader read(const Parts &L) const {
+    InputReader Read(Context.getSourceManager());
     for (const Stmt *Part : {static_cast<const Stmt *>(L.Condition),
                              static_cast<const Stmt *>(L.Increment), L.Body})
       if (Part)
@@ -206,7 +206,7 @@ private:
 
   /// A variable that each round of L writes, and all writes in the same way.
   std::pair<const VarDecl *, Way>
-  moving(const Parts &L, const Reader &Read,
+  moving(const Parts &L, const InputReader &Read,
          llvm::function_ref<Way(const Expr *)> WayOf) const {
     const auto [Condition, Increment, Body] = L;
     llvm::SmallVector<const Expr *, 8> Always;
@@ -358,7 +358,7 @@ private:
 
   /// Whether the loop goes on only if a call that E makes has taken some of the
   /// input.
-  bool takesInput(const Expr *E, const Reader &Loop) const {
+  bool takesInput(const Expr *E, const InputReader &Loop) const {
     E = E->IgnoreParenImpCasts();
     const auto *B = dyn_cast<BinaryOperator>(E);
     if (B && B->getOpcode() == BO_LAnd) // the first one is always evaluated
@@ -405,7 +405,7 @@ private:
            (T->isPointerType() && T->getPointeeType()->isRecordType());
   }
   /// Whether the variable or constant E is the same in all rounds.
-  bool isKept(const Expr *E, const Reader &Loop) const {
+  bool isKept(const Expr *E, const InputReader &Loop) const {
     E = E->IgnoreParenImpCasts();
     const VarDecl *V = namedVariable(E);
     return isa<IntegerLiteral, UnaryExprOrTypeTraitExpr>(E) ||
@@ -416,7 +416,7 @@ private:
 
   /// Whether E is the result of a call that takes input, and GoesOn is false for the
   /// results that say that it has taken none.
-  bool tells(const Expr *E, const Reader &Loop,
+  bool tells(const Expr *E, const InputReader &Loop,
              llvm::function_ref<bool(int64_t)> GoesOn) const {
     E = E->IgnoreParenImpCasts();
     int64_t None = -1;
@@ -458,10 +458,10 @@ private:
   const bool OnlyInput; ///< no other reason counts
 };
 
-class Finder : public Visitor {
+class EndingFinder : public Visitor {
 public:
-  Finder(ASTContext &Context, const KnownValues &Known, bool GoesBack,
-         bool OnlyInput)
+  EndingFinder(ASTContext &Context, const KnownValues &Known, bool GoesBack,
+               bool OnlyInput)
       : Can(Context, Known, GoesBack, OnlyInput) {}
   bool VisitStmt(Stmt *S) override {
     if (const std::optional<Parts> Loop = partsOf(*S))
@@ -521,7 +521,7 @@ const VarDecl *counterOf(const Stmt &Loop, ASTContext &Context) {
 }
 
 EndingLoops endingLoops(ASTContext &Unit, const KnownValues &Known) {
-  Finder Find(Unit, Known, Known.GoesBack, /*OnlyInput=*/false);
+  EndingFinder Find(Unit, Known, Known.GoesBack, /*OnlyInput=*/false);
   Find.TraverseDecl(Unit.getTranslationUnitDecl());
   return std::move(Find.Found);
 }
@@ -529,7 +529,7 @@ EndingLoops endingLoops(ASTContext &Unit, const KnownValues &Known) {
 llvm::DenseSet<const Stmt *> loopsTakingInput(const Stmt &Body,
                                               ASTContext &Context,
                                               const KnownValues &Known) {
-  Finder Find(Context, Known, /*GoesBack=*/false, /*OnlyInput=*/true);
+  EndingFinder Find(Context, Known, /*GoesBack=*/false, /*OnlyInput=*/true);
   Find.TraverseStmt(const_cast<Stmt *>(&Body));
   const auto Loops = llvm::make_first_range(Find.Found);
   return {Loops.begin(), Loops.end()};

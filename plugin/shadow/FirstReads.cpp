@@ -11,7 +11,7 @@ using namespace clang;
 
 namespace transver {
 
-using Place = Leaves::Place;
+using ReadPlace = Leaves::Place;
 
 namespace {
 
@@ -63,7 +63,7 @@ Outcomes ReadFlow::outcomesOf(const Expr *E, const State *S) const {
   if (isConstant(*E, Context, Value))
     return {{Value, Value, None}};
   if (E->getType()->isPointerType())
-    if (const std::optional<Place> There = Parts.behind(E)) {
+    if (const std::optional<ReadPlace> There = Parts.behind(E)) {
       if (!Parts.isPointee(There->V))
         return {{1, INT64_MAX, None}};
       // A call without it asks nothing of what is behind.
@@ -141,7 +141,7 @@ void ReadFlow::check(const void *Owner, const State &S) {
     });
   };
   for (const Need &Each : Its->second) {
-    const Place &What = Each.What;
+    const ReadPlace &What = Each.What;
     if (S.Unwritten.find_first_in(What.Begin, What.End) < 0)
       continue;
     if (Parts.isPointee(What.V)) {
@@ -171,7 +171,7 @@ void ReadFlow::hold(const VarDecl *V, const Expr *Value, State &S) const {
 /// V begins anew.
 void ReadFlow::take(const VarDecl &V, State &S) const {
   hold(&V, nullptr, S);
-  const std::optional<Place> Whole = Parts.all(&V);
+  const std::optional<ReadPlace> Whole = Parts.all(&V);
   if (!Whole)
     return;
   S.Unwritten.set(Whole->Begin, Whole->End);
@@ -196,7 +196,7 @@ void ReadFlow::apply(const Edge &E, State &S) {
     hold(Op.Var, Init, S);
     if (Blocks.count(Op.Var->getCanonicalDecl()))
       return take(*Op.Var, S);
-    if (const std::optional<Place> Whole = Parts.all(Op.Var))
+    if (const std::optional<ReadPlace> Whole = Parts.all(Op.Var))
       S.Unwritten.reset(Whole->Begin, Whole->End);
     return;
   }
@@ -227,7 +227,7 @@ void ReadFlow::apply(const Edge &E, State &S) {
     check(Op.Node, S);
     const auto Its = Gives.find(Op.Node);
     if (Its != Gives.end())
-      for (const Place &What : Its->second)
+      for (const ReadPlace &What : Its->second)
         if (What.IsWhole)
           S.Unwritten.reset(What.Begin, What.End);
     if (const auto *B = dyn_cast<BinaryOperator>(Op.Node);
@@ -296,7 +296,7 @@ void ReadFlow::run() {
   for (const Edge &E : C->Edges)
     if (E.Op.K == Operation::Kind::Load && !Seen.count(E.Op.Node)) {
       const Expr *Read = cast<CastExpr>(E.Op.Node)->getSubExpr();
-      if (const std::optional<Place> What = Parts.at(Read))
+      if (const std::optional<ReadPlace> What = Parts.at(Read))
         need(*What, E.Op.Node, Read);
     }
   for (const Edge &E : C->Edges)

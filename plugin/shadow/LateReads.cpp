@@ -21,14 +21,14 @@ bool LateRead::isAssignment() const {
 namespace {
 
 /// What evaluating something changes that others see.
-struct Effect {
+struct LateEffect {
   llvm::DenseSet<const VarDecl *> Named;
   PointsTo::Objects Objects; ///< where pointers lead, as far as that is known
   bool ByPointer = false;    ///< all that has an address
 
   bool any() const { return ByPointer || !Named.empty() || !Objects.empty(); }
   /// Whether there was something new in Other.
-  bool add(const Effect &Other) {
+  bool add(const LateEffect &Other) {
     const size_t Before = Named.size();
     const bool Did = ByPointer;
     Named.insert(Other.Named.begin(), Other.Named.end());
@@ -50,14 +50,14 @@ public:
         const auto Known = Of.find(Callee);
         if (Known == Of.end())
           continue;
-        const Effect Copy = Known->second; // the map may grow
+        const LateEffect Copy = Known->second; // the map may grow
         IsNew |= Of[Caller].add(Copy);
       }
     }
   }
 
   /// What a call of a function changes; null: nothing.
-  const Effect *of(const CallExpr *Call) const {
+  const LateEffect *of(const CallExpr *Call) const {
     const FunctionDecl *F = Call->getDirectCallee();
     if (!F)
       return &Anything;
@@ -104,7 +104,7 @@ public:
       break;
     default:
       // (Each call by itself writes elsewhere, but that is rarely more.)
-      Effect &By = Of[F->getCanonicalDecl()];
+      LateEffect &By = Of[F->getCanonicalDecl()];
       if (!Pointers)
         By.ByPointer |= Call->getNumArgs() != 0;
       else
@@ -148,16 +148,17 @@ private:
   }
 
   PointsTo *Pointers;
-  Effect Anything;
+  LateEffect Anything;
   const FunctionDecl *Current = nullptr;
-  llvm::DenseMap<const FunctionDecl *, Effect> Of;
+  llvm::DenseMap<const FunctionDecl *, LateEffect> Of;
   llvm::DenseSet<const VarDecl *> PointedTo;
   std::vector<std::pair<const FunctionDecl *, const FunctionDecl *>> Calls;
 };
 
-class Finder : public Visitor {
+class LateReadFinder : public Visitor {
 public:
-  Finder(const ASTContext &Context, const Writers &Known, PointsTo *Pointers)
+  LateReadFinder(const ASTContext &Context, const Writers &Known,
+                 PointsTo *Pointers)
       : Context(Context), Known(Known), Pointers(Pointers) {}
   std::vector<LateRead> Found;
 
@@ -170,7 +171,7 @@ public:
   }
   bool VisitBinaryOperator(BinaryOperator *B) override {
     if (B->getOpcode() == BO_Assign && takesRightFirst(*B)) {
-      const Effect *Left = effectOf(B->getLHS());
+      const LateEffect *Left = effectOf(B->getLHS());
       if (Left &&
           (B->getRHS()->HasSideEffects(Context) || isLate(B->getRHS(), *Left)))
         add(B);
@@ -208,19 +209,19 @@ private:
   }
 
   /// What the calls in S change; null: nothing.
-  const Effect *effectOf(const Stmt *S) {
+  const LateEffect *effectOf(const Stmt *S) {
     if (!S || !IsInFunction || isa<UnaryExprOrTypeTraitExpr>(S) ||
         S->child_begin() == S->child_end())
       return nullptr;
     const auto Old = EffectAt.find(S);
     if (Old != EffectAt.end())
       return Old->second ? &Effects[Old->second - 1] : nullptr;
-    Effect All;
+    LateEffect All;
     if (const auto *Call = dyn_cast<CallExpr>(S))
-      if (const Effect *Of = Known.of(Call))
+      if (const LateEffect *Of = Known.of(Call))
         All = *Of;
     for (const Stmt *Child : S->children())
-      if (const Effect *Of = effectOf(Child))
+      if (const LateEffect *Of = effectOf(Child))
         All.add(*Of);
     if (All.any())
       Effects.push_back(std::move(All));
@@ -231,7 +232,7 @@ private:
   }
 
   /// Whether By changes V, or a part of it.
-  bool changes(const Effect &By, const VarDecl *V) const {
+  bool changes(const LateEffect &By, const VarDecl *V) const {
     V = V->getCanonicalDecl();
     if (V->getType()->isArrayType() || V->getType().isConstQualified())
       return false; // of an array: its address
@@ -241,7 +242,7 @@ private:
             By.Objects.test(Pointers->objectOf(V)));
   }
   /// Whether By changes what the lvalue E is, to which a pointer leads.
-  bool changesMemory(const Effect &By, const Expr *E) const {
+  bool changesMemory(const LateEffect &By, const Expr *E) const {
     if (By.ByPointer || !Pointers)
       return By.ByPointer || llvm::any_of(By.Named, [&](const VarDecl *V) {
                return Known.isPointedTo(V);
@@ -255,7 +256,7 @@ private:
 
   /// Whether By changes what E reads. (What is an operation itself, these
   /// verifiers take where it stands.)
-  bool isLate(const Expr *E, const Effect &By) const {
+  bool isLate(const Expr *E, const LateEffect &By) const {
     E = E->IgnoreParenCasts();
     if (const auto *R = dyn_cast<DeclRefExpr>(E)) {
       const auto *V = dyn_cast<VarDecl>(R->getDecl());
@@ -293,13 +294,13 @@ private:
   }
 
   void inOrder(llvm::ArrayRef<const Expr *> Operands) {
-    Effect Behind;
+    LateEffect Behind;
     for (size_t I = Operands.size(); I-- > 0;) {
       if (!Operands[I])
         continue;
       if (Behind.any() && isLate(Operands[I], Behind))
         add(Operands[I]);
-      if (const Effect *Of = I ? effectOf(Operands[I]) : nullptr)
+      if (const LateEffect *Of = I ? effectOf(Operands[I]) : nullptr)
         Behind.add(*Of);
     }
   }
@@ -309,7 +310,7 @@ private:
   PointsTo *Pointers;
   bool IsInFunction = false;
   llvm::DenseMap<const Stmt *, unsigned> EffectAt; ///< 1 + its place; 0: none
-  std::deque<Effect> Effects;
+  std::deque<LateEffect> Effects;
   llvm::DenseSet<const Expr *> Seen;
 };
 
@@ -318,7 +319,7 @@ private:
 std::vector<LateRead> findLateReads(ASTContext &Context, PointsTo *Pointers) {
   TranslationUnitDecl *Unit = Context.getTranslationUnitDecl();
   const Writers Known(Unit, Pointers);
-  Finder All(Context, Known, Pointers);
+  LateReadFinder All(Context, Known, Pointers);
   All.TraverseDecl(Unit);
   return std::move(All.Found);
 }

@@ -13,7 +13,7 @@ namespace {
 
 /// Where a literal becomes a pointer by which it could be written, and what is
 /// written at all.
-class Finder : public Visitor {
+class LiteralFinder : public Visitor {
 public:
   std::vector<const Expr *> Literals, Written;
 
@@ -55,7 +55,7 @@ private:
 } // namespace
 
 const Expr *findWrittenLiteral(UnitCFAs &Unit) {
-  Finder Own, OfWorld;
+  LiteralFinder Own, OfWorld;
   for (const UnitCFAs::Function &F : Unit.Functions)
     (isOfWorld(*F.Decl) ? OfWorld : Own)
         .TraverseDecl(const_cast<FunctionDecl *>(F.Decl));

@@ -32,9 +32,9 @@ struct Changes {
   }
 };
 
-class Finder {
+class OutdatedFinder {
 public:
-  explicit Finder(const MemoryRules *Rules) : Rules(Rules) {}
+  explicit OutdatedFinder(const MemoryRules *Rules) : Rules(Rules) {}
 
   /// Finds what is outdated in S, and says what S changes; of statements only if they
   /// are a part of an expression.
@@ -120,7 +120,7 @@ private:
 
 llvm::DenseSet<const Expr *> outdatedIn(const Stmt &Body,
                                         const MemoryRules *Rules) {
-  Finder Find(Rules);
+  OutdatedFinder Find(Rules);
   Find.visit(&Body);
   return std::move(Find.Those);
 }

@@ -15,7 +15,7 @@ using namespace clang;
 
 namespace transver {
 
-using Place = Leaves::Place;
+using FlowPlace = Leaves::Place;
 
 namespace {
 
@@ -35,7 +35,7 @@ const Expr *conditionOf(const Stmt &S) {
 
 } // namespace
 
-llvm::BitVector bitsOf(const Place &What, unsigned Size) {
+llvm::BitVector bitsOf(const FlowPlace &What, unsigned Size) {
   llvm::BitVector Bits(Size);
   Bits.set(What.Begin, What.End);
   return Bits;
@@ -96,14 +96,14 @@ void ReadFlow::addVariables() {
     if (!To.isNull() && !To->isFunctionType() && !To->isVoidType() &&
         !To->isIncompleteType() && Uses.OnlyRead.count(P->getCanonicalDecl())) {
       Parts.add(*P, /*IsPointee=*/true);
-      const Place Whole = *Parts.all(P);
+      const FlowPlace Whole = *Parts.all(P);
       Its = {true, To, Whole.Begin, Whole.End};
     }
     Result.Parameters.push_back(Its);
   }
 }
 
-void ReadFlow::need(Place What, const void *Owner, const Expr *Read) {
+void ReadFlow::need(FlowPlace What, const void *Owner, const Expr *Read) {
   if (What.IsBeyond) {
     What = *Parts.all(What.V);
     if (const auto *P = dyn_cast<ParmVarDecl>(What.V))
@@ -128,7 +128,7 @@ void ReadFlow::visitInside(const Expr *E, const void *Owner) {
       E = M->getBase();
     } else if (const auto *U = dyn_cast<UnaryOperator>(E)) {
       E = U->getSubExpr();
-      if (const std::optional<Place> There =
+      if (const std::optional<FlowPlace> There =
               U->getOpcode() == UO_AddrOf ? Parts.at(E) : std::nullopt)
         Shown.insert(There->V);
     } else if (const auto *Cast = dyn_cast<CastExpr>(E)) {
@@ -181,7 +181,7 @@ void ReadFlow::visit(const Stmt *S, const void *Owner) {
       }
   if (const auto *Return = dyn_cast<ReturnStmt>(S)) {
     const Expr *Value = Return->getRetValue();
-    const std::optional<Place> There =
+    const std::optional<FlowPlace> There =
         Value ? Parts.behind(Value) : std::nullopt;
     if (!There)
       return visit(Value, Owner);
@@ -190,7 +190,7 @@ void ReadFlow::visit(const Stmt *S, const void *Owner) {
   }
   if (const auto *B = dyn_cast<BinaryOperator>(S)) {
     if (B->isAssignmentOp()) {
-      const std::optional<Place> To = Parts.at(B->getLHS());
+      const std::optional<FlowPlace> To = Parts.at(B->getLHS());
       if (!To) {
         visit(B->getLHS(), Owner);
       } else {
@@ -213,7 +213,7 @@ void ReadFlow::visit(const Stmt *S, const void *Owner) {
     if (U->getOpcode() == UO_LNot)
       return visitTested(U->getSubExpr(), Owner);
     if (U->isIncrementDecrementOp())
-      if (const std::optional<Place> There = Parts.at(U->getSubExpr())) {
+      if (const std::optional<FlowPlace> There = Parts.at(U->getSubExpr())) {
         need(*There, Owner, U->getSubExpr());
         Gives[U].push_back(*There);
         return visitInside(U->getSubExpr(), Owner);
@@ -226,7 +226,8 @@ void ReadFlow::visit(const Stmt *S, const void *Owner) {
         if (Parts.behind(Cast->getSubExpr()) || Parts.at(Cast->getSubExpr()))
           return visitInside(Cast->getSubExpr(), Owner);
       if (Cast->getCastKind() == CK_LValueToRValue)
-        if (const std::optional<Place> There = Parts.at(Cast->getSubExpr())) {
+        if (const std::optional<FlowPlace> There =
+                Parts.at(Cast->getSubExpr())) {
           if (!All.Known ||
               !All.Known->Valued.count(Cast->getSubExpr()->IgnoreParens()))
             need(*There, Owner, Cast->getSubExpr());
@@ -235,7 +236,7 @@ void ReadFlow::visit(const Stmt *S, const void *Owner) {
         }
     }
     // Whatever else is done with an address, or with a name.
-    std::optional<Place> There = Parts.behind(E);
+    std::optional<FlowPlace> There = Parts.behind(E);
     if (!There)
       There = Parts.at(E);
     if (There) {
@@ -246,7 +247,8 @@ void ReadFlow::visit(const Stmt *S, const void *Owner) {
   }
   if (const auto *Block = dyn_cast<BlockExpr>(S))
     for (const BlockDecl::Capture &Captured : Block->getBlockDecl()->captures())
-      if (const std::optional<Place> There = Parts.all(Captured.getVariable()))
+      if (const std::optional<FlowPlace> There =
+              Parts.all(Captured.getVariable()))
         need(*There, nullptr);
   const Expr *Condition = conditionOf(*S);
   for (const Stmt *Child : S->children()) {
@@ -262,7 +264,7 @@ void ReadFlow::visit(const Stmt *S, const void *Owner) {
 }
 
 /// Whether Call writes all of To, to which its first argument points.
-bool ReadFlow::fills(const CallExpr *Call, const Place &To) const {
+bool ReadFlow::fills(const CallExpr *Call, const FlowPlace &To) const {
   const FunctionDecl *Callee = Call->getDirectCallee();
   const unsigned Size = std::min(Call->getNumArgs(), 3u) - 1;
   int64_t Bytes = 0;
@@ -274,7 +276,8 @@ bool ReadFlow::fills(const CallExpr *Call, const Place &To) const {
 
 /// Whether Call, of the library, only reads To, its argument I, as a text that has all
 /// its characters, or only writes one there.
-bool ReadFlow::isText(const CallExpr *Call, unsigned I, const Place &To) const {
+bool ReadFlow::isText(const CallExpr *Call, unsigned I,
+                      const FlowPlace &To) const {
   const FunctionDecl &F = *Call->getDirectCallee();
   // (What it returns may lead there.)
   if (!All.Known || !To.T->isArrayType() ||
@@ -311,7 +314,7 @@ static unsigned countToFormat(const FunctionDecl &F) {
 }
 
 void ReadFlow::scan(const CallExpr *Call,
-                    const std::vector<std::optional<Place>> &Passed) {
+                    const std::vector<std::optional<FlowPlace>> &Passed) {
   const unsigned First = countToFormat(*Call->getDirectCallee());
   const auto *Format =
       First
@@ -329,7 +332,7 @@ void ReadFlow::scan(const CallExpr *Call,
     return;
   }
   for (unsigned I = 0; I < Sizes->size(); ++I) {
-    const std::optional<Place> &To = Passed[First + I];
+    const std::optional<FlowPlace> &To = Passed[First + I];
     if (To && To->IsWhole && To->T->isScalarType() &&
         uint64_t(Context.getTypeSizeInChars(To->T).getQuantity()) ==
             (*Sizes)[I])
@@ -340,15 +343,15 @@ void ReadFlow::scan(const CallExpr *Call,
 
 /// Takes what Body does with its parameters for what Call does with Passed.
 void ReadFlow::summarise(const CallExpr *Call, const FunctionDecl &Body,
-                         const std::vector<std::optional<Place>> &Passed) {
+                         const std::vector<std::optional<FlowPlace>> &Passed) {
   const ReadSummary *Its = All.of(Body);
   Outcomes &Out = Results[Call];
   // Where the leaves of a parameter are those of a place here.
-  std::vector<std::pair<const ReadSummary::Parameter *, Place>> Same;
+  std::vector<std::pair<const ReadSummary::Parameter *, FlowPlace>> Same;
   for (unsigned I = 0; I < Passed.size(); ++I) {
     if (!Passed[I])
       continue;
-    const Place &What = *Passed[I];
+    const FlowPlace &What = *Passed[I];
     if (!Its || I >= Its->Parameters.size() || !Its->Parameters[I].IsFollowed) {
       needAll(What, Call);
       continue;
@@ -358,7 +361,7 @@ void ReadFlow::summarise(const CallExpr *Call, const FunctionDecl &Body,
                         What.End - What.Begin == P.End - P.Begin &&
                         What.T.getCanonicalType().getUnqualifiedType() ==
                             P.T.getCanonicalType().getUnqualifiedType();
-    const Place Whole = *Parts.all(What.V);
+    const FlowPlace Whole = *Parts.all(What.V);
     const bool IsAll =
         IsSame && What.Begin == Whole.Begin && What.End == Whole.End;
     const auto *Own = dyn_cast<ParmVarDecl>(What.V);
@@ -399,10 +402,10 @@ void ReadFlow::visitCall(const CallExpr *Call, const void *Owner) {
                           (!Callee->hasBody(Body) || isOfWorld(*Body)) &&
                           !Callee->getMostRecentDecl()->hasAttr<AliasAttr>();
   const bool IsKnown = Owner == Call && Call->getNumArgs();
-  std::vector<std::optional<Place>> Passed;
+  std::vector<std::optional<FlowPlace>> Passed;
   std::vector<bool> AreTexts;
   for (const Expr *Argument : Call->arguments()) {
-    std::optional<Place> There = Parts.behind(Argument);
+    std::optional<FlowPlace> There = Parts.behind(Argument);
     if (There)
       visitInside(Argument, Owner);
     AreTexts.push_back(There && IsKnown && IsLibrarys &&
@@ -423,7 +426,7 @@ void ReadFlow::visitCall(const CallExpr *Call, const void *Owner) {
   if (IsKnown && (Builtin == Builtin::BI__builtin_va_start ||
                   Builtin == Builtin::BI__builtin_va_copy)) {
     // (A list may be an array, or not.)
-    const std::optional<Place> To =
+    const std::optional<FlowPlace> To =
         Passed[0] ? Passed[0] : Parts.at(Call->getArg(0));
     if (To && To->IsWhole)
       Results[Call].push_back(
@@ -437,7 +440,7 @@ void ReadFlow::visitCall(const CallExpr *Call, const void *Owner) {
     return NeedFrom(1);
   }
   if (IsKnown && IsLibrarys && has(*Callee, Trait::WritesLast)) {
-    const std::optional<Place> To = Passed.back();
+    const std::optional<FlowPlace> To = Passed.back();
     if (To && To->IsWhole && To->T->isIntegerType())
       Results[Call].push_back(
           {INT64_MIN, INT64_MAX, bitsOf(*To, Parts.size())});
@@ -472,14 +475,14 @@ void ReadFlow::visitCall(const CallExpr *Call, const void *Owner) {
   // What a body of the world reads need not be what the function does.
   if (Body && isOfWorld(*Body) && !isOfWorld(F) &&
       !has(*Callee, Trait::OnlyWrites))
-    for (const std::optional<Place> &There : Passed)
+    for (const std::optional<FlowPlace> &There : Passed)
       if (There)
         needAll(*There, Owner);
   if (IsKnown && Body && !isGuessed(*Body) && !isOpaque(*Body) &&
       !Body->hasAttr<WeakAttr>() &&
       !Callee->getMostRecentDecl()->hasAttr<AliasAttr>())
     return summarise(Call, *Body, Passed);
-  for (std::optional<Place> &There : Passed)
+  for (std::optional<FlowPlace> &There : Passed)
     if (There)
       needAll(*There, Owner);
 }

@@ -10,21 +10,6 @@ using llvm::APInt;
 namespace transver {
 namespace {
 
-constexpr unsigned Bits = Interval::IntervalBits;
-
-QualType bare(QualType T, const ASTContext &Context) {
-  T = Context.getCanonicalType(T).getUnqualifiedType();
-  if (const auto *Atomic = T->getAs<AtomicType>())
-    T = Context.getCanonicalType(Atomic->getValueType());
-  if (const auto *Enum = dyn_cast_or_null<EnumDecl>(T->getAsTagDecl()))
-    T = Context.getCanonicalType(Enum->getIntegerType());
-  return T.getUnqualifiedType();
-}
-
-bool inside(const Interval &Inner, const Interval &Outer) {
-  return Inner.Low.sge(Outer.Low) && Inner.High.sle(Outer.High);
-}
-
 std::string decimal(const APInt &Value) {
   llvm::SmallString<64> Text;
   Value.toString(Text, 10, /*Signed=*/true);
@@ -34,7 +19,7 @@ std::string decimal(const APInt &Value) {
 /// An integer constant as C text.
 std::string constant(const APInt &Value, const ASTContext &Context) {
   if (Value.isSignedIntN(64))
-    return Value == APInt::getSignedMinValue(64).sext(Bits)
+    return Value == APInt::getSignedMinValue(64).sext(Interval::IntervalBits)
                ? "(-" + decimal(APInt::getSignedMaxValue(64)) + " - 1)"
                : decimal(Value);
   if (Value.isIntN(64))
@@ -59,9 +44,10 @@ Interval keptBy(const Expr *E, const ASTContext &Context) {
   if (Field->getType()->isBooleanType() || !Width)
     return intervalOfType(Field->getType(), Context);
   if (bare(Field->getType(), Context)->isSignedIntegerType())
-    return {APInt::getSignedMinValue(Width).sext(Bits),
-            APInt::getSignedMaxValue(Width).sext(Bits)};
-  return {APInt(Bits, 0), APInt::getMaxValue(Width).zext(Bits)};
+    return {APInt::getSignedMinValue(Width).sext(Interval::IntervalBits),
+            APInt::getSignedMaxValue(Width).sext(Interval::IntervalBits)};
+  return {APInt(Interval::IntervalBits, 0),
+          APInt::getMaxValue(Width).zext(Interval::IntervalBits)};
 }
 
 std::string keepsFloating(const Conversion &C, const std::string &Value,

@@ -44,15 +44,6 @@ bool arithKind(BinaryOperatorKind Opcode, ArithKind &Kind) {
   }
 }
 
-QualType bare(QualType T, const ASTContext &Context) {
-  T = Context.getCanonicalType(T).getUnqualifiedType();
-  if (const auto *Atomic = T->getAs<AtomicType>())
-    T = Context.getCanonicalType(Atomic->getValueType()).getUnqualifiedType();
-  if (const auto *Enum = dyn_cast_or_null<EnumDecl>(T->getAsTagDecl()))
-    T = Context.getCanonicalType(Enum->getIntegerType());
-  return T.getUnqualifiedType();
-}
-
 QualType promoted(const Expr *E, const ASTContext &Context) {
   QualType Field = Context.isPromotableBitField(const_cast<Expr *>(E));
   if (!Field.isNull())
@@ -72,10 +63,6 @@ Interval point(const APInt &Value) { return {Value, Value}; }
 Interval join(const Interval &A, const Interval &B) {
   return {A.Low.slt(B.Low) ? A.Low : B.Low,
           A.High.sgt(B.High) ? A.High : B.High};
-}
-
-bool inside(const Interval &Inner, const Interval &Outer) {
-  return Inner.Low.sge(Outer.Low) && Inner.High.sle(Outer.High);
 }
 
 /// The interval of the mathematical result; false for what is not simply

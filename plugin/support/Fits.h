@@ -53,6 +53,11 @@ struct Interval {
   bool isPoint() const { return Low == High; }
 };
 
+/// Whether each number of Inner is one of Outer.
+inline bool inside(const Interval &Inner, const Interval &Outer) {
+  return Inner.Low.sge(Outer.Low) && Inner.High.sle(Outer.High);
+}
+
 /// What follows at a pointer that is not null, in numbers.
 struct Extent {
   static constexpr uint64_t Unbounded = ~uint64_t(0);

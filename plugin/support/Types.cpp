@@ -138,4 +138,23 @@ bool isComma(const Expr &E) {
   return B && B->getOpcode() == BO_Comma;
 }
 
+QualType bare(QualType T, const ASTContext &Context) {
+  T = Context.getCanonicalType(T).getUnqualifiedType();
+  if (const auto *Atomic = T->getAs<AtomicType>())
+    T = Context.getCanonicalType(Atomic->getValueType());
+  if (const auto *Enum = dyn_cast_or_null<EnumDecl>(T->getAsTagDecl()))
+    T = Context.getCanonicalType(Enum->getIntegerType());
+  return T.getUnqualifiedType();
+}
+
+/// The function of that name at file scope, if any.
+const FunctionDecl *functionNamed(StringRef Name, const ASTContext &Context) {
+  IdentifierInfo &II = Context.Idents.get(Name);
+  for (const NamedDecl *D :
+       Context.getTranslationUnitDecl()->lookup(DeclarationName(&II)))
+    if (const auto *F = dyn_cast<FunctionDecl>(D))
+      return F;
+  return nullptr;
+}
+
 } // namespace transver

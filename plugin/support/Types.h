@@ -49,6 +49,13 @@ std::string typeSuffix(clang::QualType Type, const clang::ASTContext &Context);
 /// them.
 bool isComma(const clang::Expr &E);
 
+/// What values of T are computed in: no typedef, qualifier, `_Atomic` or enum.
+clang::QualType bare(clang::QualType T, const clang::ASTContext &Context);
+
+/// The function that is declared with this name at file scope, or null.
+const clang::FunctionDecl *functionNamed(llvm::StringRef Name,
+                                         const clang::ASTContext &Context);
+
 } // namespace transver
 
 #endif

@@ -55,7 +55,7 @@ bool isLiteral(const Expr *E) {
     return isLiteral(U->getSubExpr()) && !U->isIncrementDecrementOp() &&
            U->getOpcode() != UO_Deref;
   return isa<IntegerLiteral>(E) || isa<CharacterLiteral>(E) ||
-         isa<FloatingLiteral>(E) || isa<StringLiteral>(E) ||
+         isa<FloatingLiteral>(E) || isa<clang::StringLiteral>(E) ||
          isa<UnaryExprOrTypeTraitExpr>(E) || isa<InitListExpr>(E);
 }
 

@@ -42,7 +42,7 @@ bool isInNamed(const Expr *E) {
   }
   // A weak function or variable may have no address.
   const auto *Ref = dyn_cast<DeclRefExpr>(E);
-  return isa<StringLiteral>(E) || (Ref && !Ref->getDecl()->isWeak());
+  return isa<clang::StringLiteral>(E) || (Ref && !Ref->getDecl()->isWeak());
 }
 
 /// Whether E is a pointer to an object or function that is named.
@@ -291,8 +291,9 @@ private:
     if (const auto *U = dyn_cast<UnaryOperator>(E))
       return U->getOpcode() == UO_Deref ? roomOf(U->getSubExpr()) : 0;
     const auto *Name = dyn_cast<DeclRefExpr>(E);
-    return isa<StringLiteral>(E) || (Name && isa<VarDecl>(Name->getDecl()) &&
-                                     !Name->getDecl()->isWeak())
+    return isa<clang::StringLiteral>(E) ||
+                   (Name && isa<VarDecl>(Name->getDecl()) &&
+                    !Name->getDecl()->isWeak())
                ? sizeInBytes(E->getType(), Context)
                : 0;
   }
@@ -428,7 +429,7 @@ private:
       return isInside(N) ? std::optional<Values>(There) : std::nullopt;
     if (Known && Block == "STRLEN") {
       const Expr *Object = roomOfCapture(N) ? objectAt(Bound[N].E) : nullptr;
-      const auto *Text = dyn_cast_or_null<StringLiteral>(Object);
+      const auto *Text = dyn_cast_or_null<clang::StringLiteral>(Object);
       if (Text && Text->getCharByteWidth() == 1)
         return number(Text->getString().split('\0').first.size());
       const Expr *Pointer = N ? Bound[N].E : nullptr;
@@ -492,7 +493,8 @@ bool printsTexts(const CallExpr &Call, const KnownValues *Known) {
     return false;
   const unsigned Format = F->getNumParams() - 1;
   const auto Behind = llvm::drop_begin(Call.arguments(), Format + 1);
-  return isa<StringLiteral>(Call.getArg(Format)->IgnoreParenImpCasts()) &&
+  return isa<clang::StringLiteral>(
+             Call.getArg(Format)->IgnoreParenImpCasts()) &&
          llvm::all_of(Behind, [&](const Expr *E) {
            return !E->getType()->isPointerType() ||
                   Known->Measured.count(
@@ -501,7 +503,7 @@ bool printsTexts(const CallExpr &Call, const KnownValues *Known) {
 }
 
 std::optional<APInt> lengthOf(const Expr *E, const ASTContext &Context) {
-  const ArrayType *Array =
+  const clang::ArrayType *Array =
       Context.getAsArrayType(E->IgnoreParenImpCasts()->getType());
   if (!Array || isa<VariableArrayType>(Array))
     return std::nullopt;

@@ -184,9 +184,9 @@ std::string FunctionWeaver::sourceOf(const Expr *E) const {
       withoutPassing(Unit.Tokens.text(R) + (Short ? "" : " ..."));
   bool Primary = isa<DeclRefExpr>(Bare) || isa<ParenExpr>(Bare) ||
                  isa<IntegerLiteral>(Bare) || isa<CharacterLiteral>(Bare) ||
-                 isa<FloatingLiteral>(Bare) || isa<StringLiteral>(Bare) ||
-                 isa<MemberExpr>(Bare) || isa<ArraySubscriptExpr>(Bare) ||
-                 isa<CallExpr>(Bare);
+                 isa<FloatingLiteral>(Bare) ||
+                 isa<clang::StringLiteral>(Bare) || isa<MemberExpr>(Bare) ||
+                 isa<ArraySubscriptExpr>(Bare) || isa<CallExpr>(Bare);
   return Primary ? Text : "(" + Text + ")";
 }
 

@@ -45,11 +45,11 @@ FunctionWeaver::Info FunctionWeaver::visitType(QualType T, Use U) {
       if (Array->getSizeExpr())
         I.join(visit(Array->getSizeExpr(), U.used(true)));
       T = Array->getElementType();
-    } else if (const ArrayType *Other = Context.getAsArrayType(T)) {
+    } else if (const clang::ArrayType *Other = Context.getAsArrayType(T)) {
       T = Other->getElementType();
-    } else if (const auto *Pointer = T->getAs<PointerType>()) {
+    } else if (const auto *Pointer = T->getAs<clang::PointerType>()) {
       T = Pointer->getPointeeType();
-    } else if (const auto *Function = T->getAs<FunctionType>()) {
+    } else if (const auto *Function = T->getAs<clang::FunctionType>()) {
       T = Function->getReturnType();
     } else if (const auto *TypeOf = dyn_cast<TypeOfExprType>(T.getTypePtr())) {
       if (TypeOf->getUnderlyingExpr()->getType()->isVariablyModifiedType())
@@ -186,7 +186,7 @@ static bool definesType(TokenRange R, const TokenBuffer &Tokens) {
 FunctionWeaver::Info FunctionWeaver::visitParts(const Expr *E, Use U,
                                                 bool &Effect) {
   Info I;
-  if (isa<DeclRefExpr, IntegerLiteral, StringLiteral>(E))
+  if (isa<DeclRefExpr, IntegerLiteral, clang::StringLiteral>(E))
     return I; // as most are
   // What is written in it can define a type: once, and for what comes behind.
   if (const auto *Cast = dyn_cast<CStyleCastExpr>(E))

@@ -22,7 +22,7 @@ bool isConstant(const Expr *E) {
     return (U->getOpcode() == UO_Minus || U->getOpcode() == UO_Plus) &&
            isConstant(U->getSubExpr());
   return isa<IntegerLiteral>(E) || isa<CharacterLiteral>(E) ||
-         isa<FloatingLiteral>(E) || isa<StringLiteral>(E);
+         isa<FloatingLiteral>(E) || isa<clang::StringLiteral>(E);
 }
 
 } // namespace
@@ -55,9 +55,9 @@ std::string FunctionWeaver::textOf(const Expr *E) {
   }
   bool Primary = isa<DeclRefExpr>(Bare) || isa<ParenExpr>(Bare) ||
                  isa<IntegerLiteral>(Bare) || isa<CharacterLiteral>(Bare) ||
-                 isa<FloatingLiteral>(Bare) || isa<StringLiteral>(Bare) ||
-                 isa<MemberExpr>(Bare) || isa<ArraySubscriptExpr>(Bare) ||
-                 isa<CallExpr>(Bare);
+                 isa<FloatingLiteral>(Bare) ||
+                 isa<clang::StringLiteral>(Bare) || isa<MemberExpr>(Bare) ||
+                 isa<ArraySubscriptExpr>(Bare) || isa<CallExpr>(Bare);
   return Primary ? Text : "(" + Text + ")";
 }
 

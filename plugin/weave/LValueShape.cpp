@@ -9,19 +9,19 @@ namespace transver {
 
 // No text of a program has this character; what stands behind it says of what
 // it is the mark.
-constexpr char Mark = '\x03', ErrorMark = 'e', PlaceMark = 'p',
+constexpr char ShapeMark = '\x03', ErrorMark = 'e', PlaceMark = 'p',
                OffsetMark = 'o', SizeMark = 's';
 
 std::string ShapeText::valueMark(unsigned Number) {
-  return {Mark, char('0' + Number)};
+  return {ShapeMark, char('0' + Number)};
 }
-std::string ShapeText::offsetMark() { return {Mark, OffsetMark}; }
-std::string ShapeText::sizeMark() { return {Mark, SizeMark}; }
-std::string ShapeText::errorMark() { return {Mark, ErrorMark}; }
-std::string ShapeText::placeMark() { return {Mark, PlaceMark}; }
+std::string ShapeText::offsetMark() { return {ShapeMark, OffsetMark}; }
+std::string ShapeText::sizeMark() { return {ShapeMark, SizeMark}; }
+std::string ShapeText::errorMark() { return {ShapeMark, ErrorMark}; }
+std::string ShapeText::placeMark() { return {ShapeMark, PlaceMark}; }
 
 bool ShapeText::isNumberMark(StringRef Text) {
-  return Text.size() == 2 && Text[0] == Mark &&
+  return Text.size() == 2 && Text[0] == ShapeMark &&
          (Text[1] == OffsetMark || Text[1] == SizeMark);
 }
 
@@ -32,7 +32,7 @@ std::string ShapeText::fill(const LValueShape &Shape,
   SmallVector<std::string, 2> Values;
   SmallString<512> All;
   StringRef Rest = Marked;
-  for (size_t At; (At = Rest.find(Mark)) != StringRef::npos;) {
+  for (size_t At; (At = Rest.find(ShapeMark)) != StringRef::npos;) {
     All += Rest.take_front(At);
     switch (char Of = Rest[At + 1]) {
     case ErrorMark:

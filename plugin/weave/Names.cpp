@@ -124,16 +124,6 @@ constexpr const char *LibraryErrors[] = {
 constexpr const char *CalledFunctions[] = {"__VERIFIER_assume",
                                            "__VERIFIER_nondet_bool"};
 
-/// The function of that name at file scope, if any.
-const FunctionDecl *functionNamed(StringRef Name, const ASTContext &Context) {
-  IdentifierInfo &II = Context.Idents.get(Name);
-  for (const NamedDecl *D :
-       Context.getTranslationUnitDecl()->lookup(DeclarationName(&II)))
-    if (const auto *F = dyn_cast<FunctionDecl>(D))
-      return F;
-  return nullptr;
-}
-
 /// True if something at file scope has the name, and no other unit can see it.
 bool isInternal(StringRef Name, const ASTContext &Context) {
   IdentifierInfo &II = Context.Idents.get(Name);

@@ -2,6 +2,7 @@
 
 #include "weave/NativeRuntime.h"
 #include "Compat.h"
+#include "support/Types.h"
 #include "clang/AST/Decl.h"
 
 using namespace clang;
@@ -76,16 +77,6 @@ std::string errorText(bool Freestanding) {
   __transver_reach_error();
 })";
   return Text;
-}
-
-/// The input's last declaration of the function Name, null if there is none.
-const FunctionDecl *functionNamed(StringRef Name, const ASTContext &Context) {
-  const FunctionDecl *Found = nullptr;
-  for (const NamedDecl *D : Context.getTranslationUnitDecl()->lookup(
-           DeclarationName(&Context.Idents.get(Name))))
-    if (const auto *F = dyn_cast<FunctionDecl>(D))
-      Found = F;
-  return Found;
 }
 
 /// A function that explains (utils/runtime/explain.h). Parameters have the

@@ -52,7 +52,7 @@ const FieldDecl *bitField(const Expr *E, const MemberExpr *&Member) {
 
 /// The array that decays where E, the base of a subscript or a pointer, is
 /// computed from it; null if it comes from elsewhere.
-const Expr *decayedArray(const Expr *E) {
+const Expr *arrayBehind(const Expr *E) {
   E = E->IgnoreParens();
   const auto *Cast = dyn_cast<ImplicitCastExpr>(E);
   return Cast && Cast->getCastKind() == CK_ArrayToPointerDecay
@@ -64,7 +64,7 @@ const Expr *decayedArray(const Expr *E) {
 const Expr *pointerIn(const Expr *E) {
   for (;;) {
     E = E->IgnoreParens();
-    if (decayedArray(E))
+    if (arrayBehind(E))
       return E;
     const auto *B = dyn_cast<BinaryOperator>(E);
     const auto *Cast = dyn_cast<CastExpr>(E);
@@ -127,7 +127,7 @@ Path pathOf(const Expr *E, const ASTContext &Context) {
       E = Member->getBase();
     } else if (const auto *S = dyn_cast<ArraySubscriptExpr>(E)) {
       P.IsDirect = false;
-      const Expr *Array = decayedArray(S->getBase());
+      const Expr *Array = arrayBehind(S->getBase());
       if (!Array) {
         P.Pointer = S->getBase();
         break;
@@ -151,7 +151,7 @@ Path pathOf(const Expr *E, const ASTContext &Context) {
   const Expr *Inner = pointerIn(P.Pointer);
   P.IsDirect &= Inner == P.Pointer->IgnoreParens();
   P.Pointer = Inner;
-  if (const Expr *Array = decayedArray(Inner); Array && isa<DeclRefExpr>(Array))
+  if (const Expr *Array = arrayBehind(Inner); Array && isa<DeclRefExpr>(Array))
     P.Variable = Array;
   return P;
 }
@@ -193,7 +193,7 @@ bool FunctionWeaver::addShape(const Expr *E, LValueShape &Shape) const {
       Pointer = M->isArrow() ? At : nullptr;
     } else if (const auto *S = dyn_cast<ArraySubscriptExpr>(At)) {
       QualType Element = S->getType();
-      const Expr *Array = decayedArray(S->getBase());
+      const Expr *Array = arrayBehind(S->getBase());
       if (!Element->isConstantSizeType() || Element->isIncompleteType() ||
           !S->getBase()->getType()->isPointerType())
         return false;
@@ -220,7 +220,7 @@ bool FunctionWeaver::addShape(const Expr *E, LValueShape &Shape) const {
   // Not what is added to a pointer, or comes of an array with a name.
   if (Pointer &&
       (!Pointer->getType()->isPointerType() ||
-       pointerIn(Pointer) != Pointer->IgnoreParens() || decayedArray(Pointer)))
+       pointerIn(Pointer) != Pointer->IgnoreParens() || arrayBehind(Pointer)))
     return false;
   Shape.Values.push_back(From);
   Shape.Key.push_back(Pointer != nullptr);
@@ -252,7 +252,7 @@ std::string FunctionWeaver::addressAsSum(const Expr *E, uint64_t Offset,
       Sum = " + (" + Word + ")" + Text(S->getIdx()) + " * " +
             std::to_string(Context.getTypeSizeInChars(Element).getQuantity()) +
             Sum;
-      At = decayedArray(S->getBase());
+      At = arrayBehind(S->getBase());
       Pointer = At ? nullptr : S->getBase();
     } else if (const auto *U = dyn_cast<UnaryOperator>(At);
                U && U->getOpcode() == UO_Deref) {
@@ -326,7 +326,7 @@ std::string FunctionWeaver::inBoundsText(const Expr *E,
   };
   Path P = pathOf(E, Context);
   for (const ArraySubscriptExpr *S : llvm::reverse(P.Elements)) {
-    const Expr *Array = decayedArray(S->getBase());
+    const Expr *Array = arrayBehind(S->getBase());
     const auto *Type = Context.getAsConstantArrayType(Array->getType());
     const Expr *Index = S->getIdx();
     std::string Length = llvm::toString(Type->getSize(), 10, /*Signed=*/false);
@@ -355,7 +355,7 @@ std::string FunctionWeaver::inBoundsText(const Expr *E,
 
 std::string FunctionWeaver::roomText(const Expr *E, const CaptureText &Text) {
   const std::string Word = Unit.AddressType;
-  const Expr *Pointer = pointerIn(E), *Object = decayedArray(Pointer);
+  const Expr *Pointer = pointerIn(E), *Object = arrayBehind(Pointer);
   const auto *Of = dyn_cast<UnaryOperator>(Pointer);
   if (!Object && Of && Of->getOpcode() == UO_AddrOf)
     Object = Of->getSubExpr()->IgnoreParens();

@@ -84,7 +84,7 @@ TokenIndex Ranges::beforeAttributes(TokenIndex At) const {
     unsigned Depth = 0;
     TokenIndex Open = At;
     while (Open > 0) {
-      const Token &Tok = Tokens[--Open];
+      const clang::Token &Tok = Tokens[--Open];
       if (Tok.isOneOf(tok::r_square, tok::r_paren))
         ++Depth;
       else if (Tok.isOneOf(tok::l_square, tok::l_paren) && --Depth == 0)

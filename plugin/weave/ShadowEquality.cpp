@@ -128,7 +128,7 @@ bool Shadows::compare(const std::string &A, const std::string &B, QualType T,
         return false;
     return true;
   }
-  if (const auto *Vector = T->getAs<VectorType>()) {
+  if (const auto *Vector = T->getAs<clang::VectorType>()) {
     std::string I = "i" + std::to_string(Depth);
     Body += "for (" + I + " = 0; " + I + " < " +
             std::to_string(Vector->getNumElements()) + "; " + I + "++) { ";

@@ -144,7 +144,7 @@ Shadows::Shadows(UnitWeave &Unit, UnitCFAs &CFAs)
   if (!Plan.usesLog())
     return;
   unsigned Writes = 0;
-  llvm::SmallPtrSet<const Type *, 4> Types;
+  llvm::SmallPtrSet<const clang::Type *, 4> Types;
   for (unsigned I = 0; I < CFAs.Functions.size(); ++I)
     for (const NoteAt &N : Plan.notes(I)) {
       Writes += cellsOf(N);

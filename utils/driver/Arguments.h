@@ -77,6 +77,8 @@ bool namePrograms(const Arguments &Args);
 
 /// Prints "transver: error: Message" and returns 1, an exit status.
 int fail(const llvm::Twine &Message);
+/// The same for a function that says whether all is well: false.
+inline bool bad(const llvm::Twine &Message) { return !fail(Message); }
 
 /// ", did you mean 'x'?" with the nearest of Candidates, empty if none is near.
 std::string didYouMean(llvm::StringRef Word,

@@ -89,7 +89,7 @@ static int automata(const Arguments &Args) {
   return 0;
 }
 
-static const OptionInfo Options[] = {
+static const OptionInfo OptionsOfAutomata[] = {
     {"--dump", "text|dot",
      "the automaton as the parser read it, or as a Graphviz graph"},
 };
@@ -99,7 +99,7 @@ const CommandInfo AutomataCommand = {
     "[NAME | FILE] [--dump text|dot]",
     "Lists the built-in properties; prints the automaton of one; checks an "
     "automaton file.",
-    Options,
+    OptionsOfAutomata,
     false,
     automata};
 

@@ -47,6 +47,7 @@ endif()
 set_target_properties(transver PROPERTIES
   BUILD_RPATH ${LLVM_LIBRARY_DIR} INSTALL_RPATH ${LLVM_LIBRARY_DIR})
 precompile(transver ${LLVM_HEADERS})
+by_folder(transver ${DRIVER_SOURCES})
 # The driver is of no use without its plugin.
 add_dependencies(transver transver-plugin)
 
@@ -61,6 +62,7 @@ else()
 endif()
 set_target_properties(transver-cc PROPERTIES
   BUILD_RPATH ${LLVM_LIBRARY_DIR} INSTALL_RPATH ${LLVM_LIBRARY_DIR})
+by_folder(transver-cc ${CC_SOURCES})
 add_dependencies(transver-cc transver-plugin)
 
 install(TARGETS transver transver-cc RUNTIME DESTINATION ${CMAKE_INSTALL_BINDIR})

@@ -319,7 +319,7 @@ int chain(const Arguments &Args) {
   return tell(Given, P, Folder, V);
 }
 
-const OptionInfo Options[] = {
+const OptionInfo OptionsOfChain[] = {
     {"--first", "ENGINE[:TIME]", "the engine that begins, see 'check --help'"},
     {"--then", "ENGINE[:TIME]",
      "the next, on what is left; may be repeated (an equal share of the time "
@@ -346,7 +346,7 @@ const CommandInfo ChainCommand = {
     "--first ENGINE --then ENGINE... [OPTION]... FILE [-- CLANG-FLAG...]",
     "Lets engines work one after the other, each on what is left of FILE.\n"
     "The exit status is as for 'check'.",
-    Options,
+    OptionsOfChain,
     true,
     chain,
     transformOptions,

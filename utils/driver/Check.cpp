@@ -48,12 +48,6 @@ using namespace llvm;
 namespace transver {
 namespace {
 
-/// The same for a function that says whether all is well.
-bool bad(const Twine &Message) {
-  fail(Message);
-  return false;
-}
-
 //===----------------------------------------------------------------------===//
 // Running them
 //===----------------------------------------------------------------------===//
@@ -500,7 +494,7 @@ int check(const Arguments &Args) {
   return Status >= IsError || writeResults(Args, All) ? Status : IsError;
 }
 
-const OptionInfo Options[] = {
+const OptionInfo OptionsOfCheck[] = {
     {"--property", "NAME|FILE.prp",
      "a built-in property, or a property file of SV-COMP"},
     {"--automaton", "FILE",
@@ -550,7 +544,7 @@ const CommandInfo CheckCommand = {
     "Says whether FILE violates the property: true, false(NAME) or unknown.\n"
     "Without one it looks for all that 'transver automata' lists as default.\n"
     "The exit status is 0, 1 or 2; 3 and more mean an error.",
-    Options,
+    OptionsOfCheck,
     true,
     check,
     transformOptions,

@@ -9,11 +9,6 @@ using namespace llvm;
 namespace transver {
 namespace {
 
-bool bad(const Twine &Message) {
-  fail(Message);
-  return false;
-}
-
 std::vector<const Engine *> allEngines() {
   std::vector<const Engine *> All = {
       &Explore, &LibFuzzer, &OneRound, &Invariants, &CBMC, &ClosedSet,

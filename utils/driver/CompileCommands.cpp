@@ -16,11 +16,6 @@ using namespace llvm;
 namespace transver {
 namespace {
 
-bool bad(const Twine &Message) {
-  fail(Message);
-  return false;
-}
-
 std::string absolute(StringRef Path, StringRef Folder) {
   SmallString<256> Full(Path);
   if (!sys::path::is_absolute(Path)) {

@@ -133,7 +133,7 @@ int condition(const Arguments &Args) {
   return 0;
 }
 
-const OptionInfo Options[] = {
+const OptionInfo OptionsOfCondition[] = {
     {"--from", "frama-c|coverage",
      "Eva's proofs, goal by goal; or what tests execute"},
     {"--tests", "FILE|FOLDER",
@@ -156,7 +156,7 @@ const CommandInfo ConditionCommand = {
     "--from frama-c|coverage [OPTION]... FILE [-- CLANG-FLAG...]",
     "Writes what a verifier has proved of FILE, or tests have executed, as a "
     "condition.",
-    Options,
+    OptionsOfCondition,
     false,
     condition,
     nullptr,

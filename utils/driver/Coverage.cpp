@@ -18,11 +18,6 @@ namespace {
 
 constexpr double SecondsPerTest = 10;
 
-bool bad(const Twine &Message) {
-  fail(Message);
-  return false;
-}
-
 //===----------------------------------------------------------------------===//
 // Tests
 //===----------------------------------------------------------------------===//

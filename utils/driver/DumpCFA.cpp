@@ -19,7 +19,7 @@ static int dumpCFA(const Arguments &Args) {
                     {"-fsyntax-only"});
 }
 
-static const OptionInfo Options[] = {
+static const OptionInfo OptionsOfDumpCFA[] = {
     {"--dot", nullptr, "as a Graphviz graph"},
     {"--json", nullptr, "as JSON, with the place of each operation"},
     {"--clang", "PATH", "the clang to run, also by TRANSVER_CLANG"},
@@ -29,7 +29,7 @@ const CommandInfo DumpCFACommand = {
     "dump-cfa",
     "[--dot | --json] FILE [-- CLANG-FLAG...]",
     "Prints the control-flow automata of the functions in FILE.",
-    Options,
+    OptionsOfDumpCFA,
     false,
     dumpCFA,
     nullptr,

@@ -8,6 +8,7 @@
 #include "Files.h"
 #include "HtmlReport.h"
 #include "Limits.h"
+#include "Texts.h"
 #include "Together.h"
 #include "Verdict.h"
 #include "llvm/ADT/STLExtras.h"
@@ -62,16 +63,6 @@ json::Value parsed(StringRef Path) {
     return std::move(*Value);
   consumeError(Value.takeError());
   return nullptr;
-}
-
-std::string textOf(const json::Object &O, StringRef Key) {
-  auto Text = O.getString(Key);
-  return Text ? Text->str() : std::string();
-}
-
-unsigned numberOf(const json::Object &O, StringRef Key) {
-  auto Number = O.getInteger(Key);
-  return Number ? unsigned(*Number) : 0;
 }
 
 /// The functions that the one file of Unit defines; false after an error, which has
@@ -177,10 +168,10 @@ std::string folderOfAnswers() {
   return sys::fs::create_directories(Folder) ? "" : Folder.str().str();
 }
 
-class Checker {
+class FunctionChecker {
 public:
   /// First: one of the units.
-  Checker(const Arguments &Args, const Arguments &First) : Args(Args) {
+  FunctionChecker(const Arguments &Args, const Arguments &First) : Args(Args) {
     // Other words, or another TransVer, may have another answer.
     std::string Of;
     for (const auto &[Name, Value] : Args.Options)
@@ -238,7 +229,7 @@ private:
   std::string Page;                                    ///< over all functions
 };
 
-void Checker::check(Function &F, StringRef Folder) {
+void FunctionChecker::check(Function &F, StringRef Folder) {
   // A function that moved has its answer still, but for the lines in it.
   const std::string Stem = Kept + "/" + F.Key + "-" + Same,
                     At = Stem + "-" + std::to_string(F.Line);
@@ -288,8 +279,8 @@ void Checker::check(Function &F, StringRef Folder) {
 }
 
 /// What the checks of all functions have written as Name.
-std::vector<Written> Checker::written(ArrayRef<Function> All,
-                                      StringRef Name) const {
+std::vector<Written> FunctionChecker::written(ArrayRef<Function> All,
+                                              StringRef Name) const {
   std::vector<Written> Result;
   for (const Function &F : All)
     if (auto Buffer = MemoryBuffer::getFile(F.Files + "/" + Name))
@@ -299,8 +290,8 @@ std::vector<Written> Checker::written(ArrayRef<Function> All,
 
 /// Copies the pages of what is wrong with F beside the one over all functions.
 /// Taken: the names that are there.
-json::Array Checker::pagesOf(const Function &F,
-                             std::set<std::string> &Taken) const {
+json::Array FunctionChecker::pagesOf(const Function &F,
+                                     std::set<std::string> &Taken) const {
   json::Array Pages;
   std::vector<std::string> Files;
   std::error_code Error;
@@ -330,7 +321,7 @@ json::Array Checker::pagesOf(const Function &F,
 }
 
 /// Writes what was asked for about all functions, the worst first.
-bool Checker::writeFiles(ArrayRef<Function> All) const {
+bool FunctionChecker::writeFiles(ArrayRef<Function> All) const {
   if (Args.has("--sarif") &&
       !writeFile(Args.get("--sarif"), joinSARIF(written(All, "found.sarif"))))
     return false;
@@ -362,13 +353,13 @@ bool Checker::writeFiles(ArrayRef<Function> All) const {
          writeFile(Page, writeIndexPage(std::move(Known), Args.Files));
 }
 
-void Checker::tellProgress(size_t Done, size_t Of) const {
+void FunctionChecker::tellProgress(size_t Done, size_t Of) const {
   if (errs().is_displayed())
     errs() << '\r' << Done << " of " << Of << " functions"
            << (Done == Of ? "\r                              \r" : "");
 }
 
-int Checker::run(std::vector<Function> &All) {
+int FunctionChecker::run(std::vector<Function> &All) {
   TemporaryFolder Folder;
   if (std::error_code Error = Folder.create())
     return wrong("cannot make a folder for what is temporary: " +
@@ -524,7 +515,7 @@ int checkFunctions(const Arguments &Args) {
       return IsError;
     keepChanged(All, Changed);
   }
-  Checker Each(Args, Units.front());
+  FunctionChecker Each(Args, Units.front());
   return Each.namePage() ? Each.run(All) : IsError;
 }
 

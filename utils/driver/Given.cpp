@@ -13,7 +13,7 @@ using namespace llvm;
 namespace transver {
 namespace {
 
-std::optional<std::string> textOf(const Twine &Path) {
+std::optional<std::string> contentOf(const Twine &Path) {
   auto Buffer = MemoryBuffer::getFile(Path);
   if (!Buffer)
     return std::nullopt;
@@ -23,7 +23,7 @@ std::optional<std::string> textOf(const Twine &Path) {
 /// The strings of a file in which a zero stands behind each.
 std::vector<std::string> stringsOf(const Twine &Path) {
   std::vector<std::string> Strings;
-  std::string Text = textOf(Path).value_or("");
+  std::string Text = contentOf(Path).value_or("");
   for (StringRef Rest = Text; !Rest.empty();) {
     auto [First, Others] = Rest.split('\0');
     Strings.push_back(First.str());
@@ -74,7 +74,7 @@ std::string wordOf(StringRef Text, StringRef Newline) {
 } // namespace
 
 std::optional<Given> readGiven(StringRef Folder) {
-  std::optional<std::string> Input = textOf(Folder + "/input");
+  std::optional<std::string> Input = contentOf(Folder + "/input");
   if (!Input)
     return std::nullopt;
   Given G;
@@ -86,7 +86,7 @@ std::optional<Given> readGiven(StringRef Folder) {
   for (sys::fs::recursive_directory_iterator It(Files, Error, false), End;
        It != End && !Error; It.increment(Error))
     if (It->type() == sys::fs::file_type::regular_file)
-      if (std::optional<std::string> Text = textOf(It->path()))
+      if (std::optional<std::string> Text = contentOf(It->path()))
         G.Files.emplace_back(StringRef(It->path()).substr(Files.size()).str(),
                              std::move(*Text));
   return G;

@@ -4,6 +4,7 @@
 #include "Clang.h"
 #include "Property.h"
 #include "Steps.h"
+#include "Texts.h"
 #include "WovenText.h"
 #include "automaton/Parser.h"
 #include "automaton/PrintParts.h"
@@ -24,9 +25,6 @@ extern const char report_frame_html[], report_common_js[], report_page_html[],
     report_steps_ia[];
 
 namespace {
-
-/// Any bytes as a string of JSON.
-std::string utf8(StringRef Text) { return json::fixUTF8(Text); }
 
 std::string readFile(StringRef Path) {
   auto Buffer = MemoryBuffer::getFile(Path);

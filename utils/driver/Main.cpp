@@ -23,7 +23,7 @@ static const CommandInfo *const Commands[] = {
     &TransformCommand, &CheckCommand, &TasksCommand,   &ReduceCommand,
     &ConditionCommand, &ChainCommand, &DumpCFACommand, &AutomataCommand};
 
-static void showHelp(raw_ostream &OS) {
+static void showCommands(raw_ostream &OS) {
   OS << "usage: transver COMMAND [OPTION]... FILE [-- CLANG-FLAG...]\n\n"
         "Rewrites C programs so that a violation of a property is a call of "
         "reach_error().\n\n"
@@ -35,16 +35,16 @@ static void showHelp(raw_ostream &OS) {
 }
 
 int main(int Count, const char **Words) {
-  DriverPath =
-      sys::fs::getMainExecutable(Words[0], reinterpret_cast<void *>(&showHelp));
+  DriverPath = sys::fs::getMainExecutable(
+      Words[0], reinterpret_cast<void *>(&showCommands));
   ArrayRef<const char *> AllWords(Words, Count);
   if (Count < 2) {
-    showHelp(errs());
+    showCommands(errs());
     return 1;
   }
   StringRef Name = Words[1];
   if (Name == "--help" || Name == "-h") {
-    showHelp(outs());
+    showCommands(outs());
     return 0;
   }
   if (Name == "--version") {

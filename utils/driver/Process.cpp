@@ -18,11 +18,11 @@ using namespace llvm;
 
 namespace transver {
 
-static volatile std::sig_atomic_t Asked = 0;
+static volatile std::sig_atomic_t StopAsked = 0;
 
-static void note(int Signal) { Asked = Signal; }
+static void note(int Signal) { StopAsked = Signal; }
 
-int stopSignal() { return Asked; }
+int stopSignal() { return StopAsked; }
 
 /// In the child: becomes the program, or reports why not through Pipe.
 [[noreturn]] static void become(char *const *Words, char *const *Environment,
@@ -102,7 +102,7 @@ Ended runProcess(ArrayRef<std::string> Command, StringRef Folder, StringRef Log,
     if (Done == Child || (Done < 0 && errno != EINTR))
       break;
     bool IsLate = Clock::now() >= Within.Deadline;
-    if (IsLate || Asked || (Within.Stop && *Within.Stop)) {
+    if (IsLate || StopAsked || (Within.Stop && *Within.Stop)) {
       Result.What = IsLate ? Ended::How::TimedOut : Ended::How::Stopped;
       kill(-Child, SIGKILL);
       while (waitpid(Child, &Status, 0) < 0 && errno == EINTR)

@@ -3,6 +3,7 @@
 #include "Property.h"
 #include "Arguments.h"
 #include "Clang.h"
+#include "Texts.h"
 #include "automaton/Embedded.h"
 #include "automaton/Parser.h"
 #include "llvm/ADT/STLExtras.h"
@@ -38,14 +39,6 @@ std::string aboutProperty(StringRef Text) {
     About += Line.trim().str() + '\n';
   }
   return StringRef(About).trim().str();
-}
-
-static std::string withoutBlanks(StringRef Text) {
-  std::string Result;
-  for (char C : Text)
-    if (!isSpace(C))
-      Result += C;
-  return Result;
 }
 
 /// The option and the name in Formula that make Text, what an automaton says in
@@ -97,7 +90,7 @@ static std::string propertyOfFormula(std::string Formula,
 }
 
 /// The formulas of a property's automata, sorted, without blanks.
-static std::vector<std::string> formulasOf(StringRef Name) {
+static std::vector<std::string> formulasNamed(StringRef Name) {
   std::vector<std::string> Formulas;
   SourceText Text;
   Text.Buffers.push_back(propertyText(Name));
@@ -113,7 +106,7 @@ static std::vector<std::string> formulasOf(StringRef Name) {
 
 std::vector<std::string> partsOfProperty(StringRef Name) {
   std::vector<std::string> Parts, Unused;
-  for (const std::string &Formula : formulasOf(Name)) {
+  for (const std::string &Formula : formulasNamed(Name)) {
     std::string Part = propertyOfFormula(Formula, Unused);
     if (Part.empty())
       return {Name.str()};
@@ -129,7 +122,7 @@ static std::string propertyOfFormulas(std::vector<std::string> Formulas) {
     Formula = withoutBlanks(Formula);
   llvm::sort(Formulas);
   for (const std::string &Name : allProperties())
-    if (formulasOf(Name) == Formulas)
+    if (formulasNamed(Name) == Formulas)
       return Name;
   return "";
 }

@@ -37,7 +37,7 @@ static int reduce(const Arguments &Args) {
   return runOnInput(Args, PluginWords, {"-fsyntax-only"});
 }
 
-static const OptionInfo Options[] = {
+static const OptionInfo OptionsOfReduce[] = {
     {"--condition", "FILE",
      "what is verified: a condition automaton, a condition of CPAchecker, a "
      "violation witness"},
@@ -61,7 +61,7 @@ const CommandInfo ReduceCommand = {
     "reduce",
     "--condition FILE [OPTION]... FILE [-- CLANG-FLAG...]",
     "Writes the residual program: FILE without the paths that are verified.",
-    Options,
+    OptionsOfReduce,
     true,
     reduce,
     nullptr,

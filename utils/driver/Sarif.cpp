@@ -3,6 +3,7 @@
 #include "Property.h"
 #include "Results.h"
 #include "Steps.h"
+#include "Texts.h"
 #include "World.h"
 #include "transver/Config.h"
 #include "llvm/ADT/STLExtras.h"
@@ -39,9 +40,9 @@ std::string encoded(StringRef Path) {
 
 /// Where something is, as SARIF says it: files below the current folder are
 /// named from there, and columns count characters.
-class Places {
+class Locator {
 public:
-  Places() {
+  Locator() {
     (void)sys::fs::current_path(Folder);
     if (Folder.empty() || Folder.back() != '/')
       Folder += '/';
@@ -133,17 +134,7 @@ private:
   json::Array All;
 };
 
-std::string textOf(const json::Object &O, StringRef Key) {
-  auto Found = O.getString(Key);
-  return Found ? Found->str() : std::string();
-}
-
-int64_t numberOf(const json::Object &O, StringRef Key) {
-  auto Found = O.getInteger(Key);
-  return Found ? *Found : 0;
-}
-
-json::Object stepLocation(const json::Object &Step, Places &P) {
+json::Object stepLocation(const json::Object &Step, Locator &P) {
   json::Object Location;
   if (int64_t Line = numberOf(Step, "line"))
     Location = P.at(textOf(Step, "file"), Line, numberOf(Step, "column"));
@@ -157,7 +148,7 @@ json::Object stepLocation(const json::Object &Step, Places &P) {
 }
 
 /// The steps of the violation's run.
-json::Array codeFlows(const Verdict &V, Places &P) {
+json::Array codeFlows(const Verdict &V, Locator &P) {
   json::Array Locations;
   int64_t Depth = 0;
   for (const json::Value &Each : stepsOf(V.Alarm, V.Run)) {
@@ -188,7 +179,7 @@ json::Array codeFlows(const Verdict &V, Places &P) {
 }
 
 json::Object violation(const Arguments &Args, const Result &R, Rules &Known,
-                       Places &P) {
+                       Locator &P) {
   const Verdict &V = *R.V;
   json::Object Found{{"level", V.Confirmed ? "error" : "warning"}};
   const bool HasPlace =
@@ -228,7 +219,7 @@ json::Object violation(const Arguments &Args, const Result &R, Rules &Known,
 } // namespace
 
 std::string asSARIF(const Arguments &Args, ArrayRef<Result> Results) {
-  Places P;
+  Locator P;
   Rules Known(Args);
   json::Array Violations, Others;
   for (const Result &R : Results)

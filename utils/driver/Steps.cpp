@@ -1,6 +1,7 @@
 //===- Steps.cpp - A violation step by step -------------------------------===//
 
 #include "Steps.h"
+#include "Texts.h"
 #include "llvm/ADT/StringExtras.h"
 #include <array>
 
@@ -8,9 +9,6 @@ using namespace llvm;
 
 namespace transver {
 namespace {
-
-/// Any bytes as a string of JSON.
-std::string utf8(StringRef Text) { return json::fixUTF8(Text); }
 
 json::Object placeOf(const SourceLine &Where) {
   return json::Object{{"file", utf8(Where.File)},
@@ -124,11 +122,6 @@ json::Array stepsOfRun(const Counterexample &Alarm, const Replayed &Run) {
 //===----------------------------------------------------------------------===//
 // Words
 //===----------------------------------------------------------------------===//
-
-std::string textOf(const json::Object &O, StringRef Key) {
-  auto Found = O.getString(Key);
-  return Found ? Found->str() : std::string();
-}
 
 /// `p -> x` as one writes it.
 std::string tidy(StringRef Text) {

@@ -336,7 +336,7 @@ int tasks(const Arguments &Args) {
   return !IsGood || Broken || Count[2] ? 1 : 0;
 }
 
-const OptionInfo Options[] = {
+const OptionInfo OptionsOfTasks[] = {
     {"-o", "FOLDER", "where the new tasks belong"},
     {"-j", "N", "how many programs at the same time (one for each core)"},
     {"--property", "NAME",
@@ -358,7 +358,7 @@ const CommandInfo TasksCommand = {
     "a program, its task file, and the verdict that is right. What is there "
     "and\n"
     "newer than its task is kept, if it was made with the same options.",
-    Options,
+    OptionsOfTasks,
     true,
     tasks,
     transformOptions};

@@ -171,7 +171,7 @@ static int transform(const Arguments &Args) {
   return runOnInput(Args, PluginWords, std::move(Flags));
 }
 
-static const OptionInfo Options[] = {
+static const OptionInfo OptionsOfTransform[] = {
     {"--property", "NAME|FILE.prp",
      "a built-in property, or a property file of SV-COMP"},
     {"--automaton", "FILE",
@@ -203,7 +203,7 @@ const CommandInfo TransformCommand = {
     "CLANG-FLAG...]",
     "Writes FILE with calls of reach_error() where it violates the property; "
     "several FILEs, one program, become one.",
-    Options,
+    OptionsOfTransform,
     true,
     transform,
     transformOptions,

@@ -31,7 +31,7 @@ std::string wordFor(StringRef Verb, StringRef Text) {
       .str();
 }
 
-std::unique_ptr<MemoryBuffer> readFile(StringRef Path) {
+std::unique_ptr<MemoryBuffer> readOrTell(StringRef Path) {
   auto Text = MemoryBuffer::getFile(Path);
   if (Text)
     return std::move(*Text);
@@ -40,7 +40,7 @@ std::unique_ptr<MemoryBuffer> readFile(StringRef Path) {
 }
 
 std::optional<Witness> witnessIn(StringRef Path, const Arguments &Args) {
-  const std::unique_ptr<MemoryBuffer> Text = readFile(Path);
+  const std::unique_ptr<MemoryBuffer> Text = readOrTell(Path);
   if (!Text)
     return {};
   Expected<Witness> Read = readWitness(*Text, Args.Files);
@@ -207,7 +207,7 @@ bool candidateWords(const Arguments &Args, std::vector<std::string> &Words) {
       Words.push_back(wordFor(Name.substr(2), Value));
     if (Name != "--candidates")
       continue;
-    const std::unique_ptr<MemoryBuffer> Text = readFile(Value);
+    const std::unique_ptr<MemoryBuffer> Text = readOrTell(Value);
     if (!Text)
       return false;
     if (!Text->getBuffer().contains("entry_type")) {

@@ -1,6 +1,7 @@
 //===- WovenText.cpp - Which lines of an output are woven -----------------===//
 
 #include "WovenText.h"
+#include "Texts.h"
 #include "llvm/ADT/StringExtras.h"
 
 using namespace llvm;
@@ -45,14 +46,6 @@ std::map<std::string, FileLines> readMarkedLines(StringRef Text) {
     ++Line;
   }
   return Files;
-}
-
-static std::string withoutBlanks(StringRef Text) {
-  std::string Result;
-  for (char C : Text)
-    if (!isSpace(C))
-      Result += C;
-  return Result;
 }
 
 std::vector<WovenLine> wovenLines(const FileLines &Plain,

@@ -23,7 +23,7 @@ namespace transver {
 namespace {
 
 /// On $PATH, or where utils/get-engines puts it.
-std::string find() {
+std::string findCBMC() {
   std::string Path = findProgram({"cbmc"}, "TRANSVER_CBMC");
   if (!Path.empty())
     return Path;
@@ -258,7 +258,7 @@ std::string withOverflows(StringRef Program) {
   return Text;
 }
 
-Answer run(StringRef Program, Session &S) {
+Answer runCBMC(StringRef Program, Session &S) {
   const Task &T = S.T;
   // (What has no part in a violation is not solved for, and an input that has none
   // is told as 0.)
@@ -369,8 +369,8 @@ Answer run(StringRef Program, Session &S) {
 const Engine CBMC = {"cbmc",
                      "bounded model checking, with proofs where a "
                      "bound suffices",
-                     find,
-                     run,
+                     findCBMC,
+                     runCBMC,
                      /*Profile=*/"cbmc",
                      /*IsDefault=*/true,
                      /*Proves=*/true,

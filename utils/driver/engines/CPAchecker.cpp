@@ -17,7 +17,7 @@ using namespace llvm;
 namespace transver {
 namespace {
 
-std::string find() {
+std::string findCPAchecker() {
   return findProgram({"cpachecker"}, "TRANSVER_CPACHECKER");
 }
 
@@ -114,7 +114,7 @@ Answer ask(StringRef Program, Session &S, StringRef File) {
   return A;
 }
 
-Answer run(StringRef Program, Session &S) {
+Answer runCPAchecker(StringRef Program, Session &S) {
   if (S.T.Parts.empty())
     return ask(Program, S, S.T.Program);
   Answer A;
@@ -132,8 +132,8 @@ Answer run(StringRef Program, Session &S) {
 
 const Engine CPAchecker = {"cpachecker",
                            "the configurable software verifier",
-                           find,
-                           run,
+                           findCPAchecker,
+                           runCPAchecker,
                            /*Profile=*/"cpachecker",
                            /*IsDefault=*/true,
                            /*Proves=*/true,

@@ -154,7 +154,7 @@ void addSolvedSeeds(Teacher &Asked, std::vector<Seed> &Seeds) {
   }
 }
 
-Answer run(StringRef Program, Session &S) {
+Answer runClosedSet(StringRef Program, Session &S) {
   Answer None =
       Answer::unknown("no set of states was found that a loop never leaves");
   None.HasNoSay = true;
@@ -210,6 +210,7 @@ Answer run(StringRef Program, Session &S) {
 
 const Engine ClosedSet = sketchEngine(
     "closed-set", "loops that never end, by what each round keeps (with CBMC)",
-    run, "rounds=closed", [](const Task &T) { return T.AsksOnlyForEnd; });
+    runClosedSet, "rounds=closed",
+    [](const Task &T) { return T.AsksOnlyForEnd; });
 
 } // namespace transver

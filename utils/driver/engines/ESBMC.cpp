@@ -8,7 +8,7 @@ using namespace llvm;
 namespace transver {
 namespace {
 
-std::string find() { return findProgram({"esbmc"}, "TRANSVER_ESBMC"); }
+std::string findESBMC() { return findProgram({"esbmc"}, "TRANSVER_ESBMC"); }
 
 /// Profile `esbmc` keeps each input in a variable first.
 const StringRef Kept = "__transver_input_";
@@ -36,7 +36,7 @@ void readTrace(StringRef Log, Answer &A) {
     A.Inputs.clear();
 }
 
-Answer run(StringRef Program, Session &S) {
+Answer runESBMC(StringRef Program, Session &S) {
   std::string Line =
       "--{bits} --k-induction --no-bounds-check --no-pointer-check "
       "--no-div-by-zero-check --no-align-check --timeout {seconds}s {file}";
@@ -61,7 +61,7 @@ Answer run(StringRef Program, Session &S) {
 
 } // namespace
 
-const Engine ESBMC = {"esbmc", "bounded model checking and k-induction", find,
-                      run, "esbmc"};
+const Engine ESBMC = {"esbmc", "bounded model checking and k-induction",
+                      findESBMC, runESBMC, "esbmc"};
 
 } // namespace transver

@@ -176,7 +176,7 @@ Answer proveBy(Session &S, ArrayRef<std::string> Environment, bool WasThere) {
   return A;
 }
 
-Answer run(StringRef, Session &S) {
+Answer runExplore(StringRef, Session &S) {
   const Task &T = S.T;
   Answer Failure;
   const bool Follows = T.UnsetIsError && build(S, followingAll(T), Failure);
@@ -229,15 +229,15 @@ Answer run(StringRef, Session &S) {
   return Answer::unknown("no run of those that were tried calls it");
 }
 
-std::string find() { return "explore"; }
+std::string findExplore() { return "explore"; }
 
 } // namespace
 
 const Engine Explore = {"explore",
                         "runs the program for every answer to its "
                         "questions that it can think of",
-                        find,
-                        run,
+                        findExplore,
+                        runExplore,
                         /*Profile=*/nullptr,
                         /*IsDefault=*/true,
                         /*Proves=*/true,

@@ -26,7 +26,9 @@ namespace {
 const char *const UsesSpecification = "using specification for function ";
 const char *const Precisions[] = {"1", "5", "9"};
 
-std::string find() { return findProgram({"frama-c"}, "TRANSVER_FRAMA_C"); }
+std::string findFramaC() {
+  return findProgram({"frama-c"}, "TRANSVER_FRAMA_C");
+}
 
 std::string harness(const Task &T) {
   std::string Text = "/*@ requires never: \\false; assigns \\nothing; */\n"
@@ -120,7 +122,7 @@ private:
   unsigned Tried = 0;
 };
 
-Answer run(StringRef Program, Session &S) {
+Answer runFramaC(StringRef Program, Session &S) {
   Answer Failure;
   if (std::string Why = unseen(S.T); !Why.empty())
     return Answer::unknown(Why);
@@ -283,6 +285,6 @@ Answer findWithEva(StringRef Program, Session &S, StringRef Name,
 }
 
 const Engine FramaC = {"frama-c", "abstract interpretation by Eva: proofs only",
-                       find, run, "frama-c"};
+                       findFramaC, runFramaC, "frama-c"};
 
 } // namespace transver

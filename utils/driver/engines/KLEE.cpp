@@ -13,7 +13,7 @@ using namespace llvm;
 namespace transver {
 namespace {
 
-std::string find() { return findProgram({"klee"}, "TRANSVER_KLEE"); }
+std::string findKLEE() { return findProgram({"klee"}, "TRANSVER_KLEE"); }
 
 /// The version behind `Before` in the output of `Program --version`, 0 if it
 /// does not say.
@@ -38,7 +38,7 @@ std::string clangFor(unsigned Version, Session &S) {
                                         : std::string();
 }
 
-Answer run(StringRef Program, Session &S) {
+Answer runKLEE(StringRef Program, Session &S) {
   unsigned Version = majorVersion(Program, "LLVM version", S);
   std::string Clang = clangFor(Version, S);
   if (Clang.empty())
@@ -74,8 +74,8 @@ Answer run(StringRef Program, Session &S) {
 
 const Engine KLEE = {"klee",
                      "symbolic execution",
-                     find,
-                     run,
+                     findKLEE,
+                     runKLEE,
                      "klee",
                      /*IsDefault=*/true,
                      /*Proves=*/true,

@@ -47,7 +47,7 @@ bool isBounded(StringRef Program, Session &S) {
   return false;
 }
 
-Answer run(StringRef Program, Session &S) {
+Answer runOneRound(StringRef Program, Session &S) {
   Teacher Cheap(Program, S), Exact(Program, S);
   const bool HasSketch = Cheap.read(S.T.Program);
   // Without a loop there is nothing that others do not do as well.
@@ -84,11 +84,13 @@ Answer run(StringRef Program, Session &S) {
 
 const Engine OneRound = sketchEngine(
     "one-round",
-    "proofs that loops end, by what falls in each round (with CBMC)", run,
-    "rounds=search", [](const Task &T) { return T.AsksForProgress; });
+    "proofs that loops end, by what falls in each round (with CBMC)",
+    runOneRound, "rounds=search",
+    [](const Task &T) { return T.AsksForProgress; });
 
 const Engine Invariants = sketchEngine(
     "invariants", "proofs by what holds in each round of a loop (with CBMC)",
-    run, "rounds=search", [](const Task &T) { return !T.AsksForProgress; });
+    runOneRound, "rounds=search",
+    [](const Task &T) { return !T.AsksForProgress; });
 
 } // namespace transver

@@ -1,0 +1,37 @@
+//===- Texts.h - Small steps with texts and JSON ----------------*- C++ -*-===//
+
+#ifndef TRANSVER_DRIVER_TEXTS_H
+#define TRANSVER_DRIVER_TEXTS_H
+
+#include "llvm/ADT/StringExtras.h"
+#include "llvm/Support/JSON.h"
+
+namespace transver {
+
+/// Text as JSON can hold it.
+inline std::string utf8(llvm::StringRef Text) {
+  return llvm::json::fixUTF8(Text);
+}
+
+/// A member of O; empty if it has no such text.
+inline std::string textOf(const llvm::json::Object &O, llvm::StringRef Key) {
+  auto Text = O.getString(Key);
+  return Text ? Text->str() : std::string();
+}
+
+/// A member of O; 0 if it has no such number.
+inline unsigned numberOf(const llvm::json::Object &O, llvm::StringRef Key) {
+  auto Number = O.getInteger(Key);
+  return Number ? unsigned(*Number) : 0;
+}
+
+/// Text without any white space.
+inline std::string withoutBlanks(llvm::StringRef Text) {
+  std::string Result = Text.str();
+  llvm::erase_if(Result, llvm::isSpace);
+  return Result;
+}
+
+} // namespace transver
+
+#endif
