@@ -199,6 +199,13 @@ void FunctionWeaver::weaveAccess(const Expr *E, Use U, const SiteList &Sites) {
     F.Value = {Piece::text(Held[0] + ")")};
   }
   append(F.Prelude, std::move(F.Value));
+  // Who takes the lvalue apart later must not repeat the bare tokens.
+  InfoOf[Pointer].Woven = InfoOf[Pointer].Replaced = true;
+  for (const Expr *Inner :
+       {Pointer, stripWithoutTokens(Pointer), Pointer->IgnoreParenImpCasts()}) {
+    Placed.erase(Inner);
+    ChecksIn.erase(Inner);
+  }
   Unit.Edits.replace(Unit.RangeOf.of(IsWhole ? E : Pointer),
                      std::move(F.Prelude));
 }

@@ -293,7 +293,13 @@ std::string FunctionWeaver::holdLValue(const Expr *E, Use U, bool MustHold,
     return textOf(E);
   }
   const Expr *Bare = E->IgnoreParens();
-  if (!canHoldParts(E, U) && hasHoldableAddress(E, U))
+  // What is woven around a whole element, or array, is in none of its parts.
+  const auto IsWrapped = [&](const Expr *X) {
+    return Unit.Edits.outermost(Unit.RangeOf.of(X)) != nullptr;
+  };
+  if ((isa<ArraySubscriptExpr>(Bare) && IsWrapped(Bare) &&
+       E->getObjectKind() == OK_Ordinary) ||
+      (!canHoldParts(E, U) && hasHoldableAddress(E, U)))
     return holdAddress(E, U, Prelude);
   if (const auto *Unary = dyn_cast<UnaryOperator>(Bare)) {
     if (Unary->getOpcode() == UO_Deref)
@@ -312,8 +318,9 @@ std::string FunctionWeaver::holdLValue(const Expr *E, Use U, bool MustHold,
     auto HoldBase = [&] {
       const Expr *Array = stripWithoutTokens(Base);
       bool IsArray = Array->getType()->isArrayType() && Array->isLValue();
-      BaseText = IsArray ? holdLValue(Array, U, MustHold, Prelude)
-                         : hold(Base, U, MustHold, Prelude);
+      BaseText = IsArray && !IsWrapped(Array)
+                     ? holdLValue(Array, U, MustHold, Prelude)
+                     : hold(Base, U, MustHold, Prelude);
     };
     if (BaseFirst)
       HoldBase();
