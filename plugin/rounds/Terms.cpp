@@ -125,6 +125,7 @@ private:
   void addComparison(int Left, BinaryOperatorKind K, int Right, bool IsOwn);
   void addCondition(const Expr *E, bool IsOwn);
   void addAtom(const Expr *E, bool IsOwn);
+  void addRoomBelowInput(const BinaryOperator &B);
   void addElement(const ArraySubscriptExpr &E);
   std::string spellConstant(const Expr *E) const;
 
@@ -375,6 +376,50 @@ void Terms::Finder::addComparison(int Left, BinaryOperatorKind K, int Right,
     P.Comparisons.push_back({Left, Right, Is, IsOwn});
 }
 
+/// Whether S gives V nothing but inputs.
+static bool onlyFetches(const Stmt *S, const VarDecl *V) {
+  if (!S)
+    return true;
+  if (const Expr *Target = targetOf(S);
+      Target && variableOf(Target->IgnoreParens()) == V) {
+    const auto *B = dyn_cast<BinaryOperator>(S);
+    const auto *Call =
+        B && B->getOpcode() == BO_Assign
+            ? dyn_cast<CallExpr>(B->getRHS()->IgnoreParenImpCasts())
+            : nullptr;
+    return Call && !Call->getNumArgs() && Call->getDirectCallee() &&
+           !hasOwnBody(*Call->getDirectCallee());
+  }
+  return llvm::all_of(S->children(),
+                      [&](const Stmt *Child) { return onlyFetches(Child, V); });
+}
+
+/// A signed number has no end to run into, but `most < input` has: no input is larger than
+/// its type allows. (`most + 1 <= input` says the same.)
+void Terms::Finder::addRoomBelowInput(const BinaryOperator &B) {
+  for (const bool IsLeft : {true, false}) {
+    const VarDecl *Input =
+        variableOf((IsLeft ? B.getLHS() : B.getRHS())->IgnoreParenImpCasts());
+    const Expr *Other =
+        (IsLeft ? B.getRHS() : B.getLHS())->IgnoreParenImpCasts();
+    if (const auto *Sum = dyn_cast<BinaryOperator>(Other);
+        Sum && Sum->isAdditiveOp() && isa<IntegerLiteral>(Sum->getRHS()))
+      Other = Sum->getLHS()->IgnoreParenImpCasts();
+    if (!Input || !Input->hasLocalStorage() || !variableOf(Other) ||
+        Input->getType() != Context.IntTy ||
+        Other->getType() != Context.IntTy ||
+        !llvm::is_contained(R.Variables, Input) ||
+        !llvm::is_contained(R.Variables, variableOf(Other)) ||
+        !onlyFetches(R.Head, Input))
+      continue;
+    const bool Rises =
+        IsLeft == (B.getOpcode() == BO_GT || B.getOpcode() == BO_GE);
+    add(Role::Measure,
+        whole({Rises ? "2147483647LL - " : "2147483648LL + ", spell(Other)}),
+        Context.LongLongTy);
+  }
+}
+
 void Terms::Finder::addAtom(const Expr *E, bool IsOwn) {
   const auto *B = dyn_cast<BinaryOperator>(E);
   const bool Compares = B && B->isComparisonOp();
@@ -420,6 +465,9 @@ void Terms::Finder::addCondition(const Expr *E, bool IsOwn) {
       AsIndex,
       Element ? variableOf(Element->getIdx()->IgnoreParenImpCasts()) : nullptr);
   addAtom(E, IsOwn);
+  if (B && B->isRelationalOp() && IsOwn && Says.ForEnd && Says.ForSearch &&
+      R.Head && !R.isLabel())
+    addRoomBelowInput(*B);
 }
 
 void Terms::Finder::addElement(const ArraySubscriptExpr &E) {
