@@ -5,11 +5,13 @@
 #include "Unknown.h"
 #include "automaton/DiagnosticSink.h"
 #include "entry/Reach.h"
+#include "merge/Cleanups.h"
 #include "merge/Failures.h"
 #include "merge/Merge.h"
 #include "merge/Scans.h"
 #include "merge/Signals.h"
 #include "merge/Streams.h"
+#include "merge/Touches.h"
 #include "merge/Twins.h"
 #include "merge/Unset.h"
 #include "merge/World.h"
@@ -43,6 +45,8 @@ constexpr struct {
     {"__WORLD_NO_TEXT_STREAMS", {"open_memstream", "fmemopen"}},
     {"__WORLD_GETS_NOTHING_BACK", {"ungetc", "ungetwc"}},
     {"__WORLD_HAS_OWN_BUFFERS", {"setvbuf", "setbuf", "setbuffer"}},
+    {"__WORLD_HAS_ONE_THREAD", {"pthread_create", "thrd_create"}},
+    {"__WORLD_HAS_NO_HANDLERS", {"signal", "sigaction", "sigset"}},
     {"__WORLD_HAS_NO_ZONE", {"tzname", "__tzname"}},
     {"__WORLD_HAS_ONE_ORDER", {"setlocale", "uselocale"}}};
 
@@ -321,6 +325,8 @@ bool takeWorldWords(std::vector<std::string> &Words, DiagnosticsEngine &Diags,
       World.Main.LeavesOutCall = World.LooksAtReturn = true;
     else if (Word == "allocations=fail")
       World.MayFail = true;
+    else if (Word == "allocations=all-fail")
+      World.AllMayFail = true;
     else if (Word == "library=real")
       World.HasLibrary = true;
     else if (Word == "library=computes")
@@ -375,6 +381,7 @@ bool weaveWithWorld(CompilerInstance &CI, ASTContext &Context,
       for (const std::string &Name : functionsOf(Trait::HandlesSignals))
         Without.push_back(Name);
   }
+  const bool HasSignals = !Program.Passed.empty();
   Program.RoundsOtherwise =
       llvm::any_of(functionsOf(Trait::RoundsOtherwise), IsNamed);
   if (Program.RoundsOtherwise)
@@ -416,7 +423,13 @@ bool weaveWithWorld(CompilerInstance &CI, ASTContext &Context,
     compat::runOnThread(StackBytes, [&] {
       Program.Initialised = readUnset(Context, Always.Before);
     });
-  if (Given.MayFail)
+  if (Given.AllMayFail)
+    compat::runOnThread(StackBytes, [&] {
+      Program.Recalled =
+          letAllFail(Context, Always.Before,
+                     [&](StringRef Name) { return W.mayHave(Name); });
+    });
+  else if (Given.MayFail)
     compat::runOnThread(StackBytes, [&] {
       Program.Recalled = findFailures(Context, Always.Before);
     });
@@ -425,8 +438,15 @@ bool weaveWithWorld(CompilerInstance &CI, ASTContext &Context,
     compat::runOnThread(StackBytes, [&] {
       findScans(Context, Always.Before, Program.Recalled);
     });
-  compat::runOnThread(
-      StackBytes, [&] { findTwins(Context, Always.Before, Program.Recalled); });
+  compat::runOnThread(StackBytes, [&] {
+    findTwins(Context, Always.Before, Program.Recalled);
+    Program.Rewritten = callCleanups(Context, Tokens);
+    if (!HasSignals &&
+        llvm::any_of(Automata->all(), [](const WovenAutomaton &Each) {
+          return asksForAccess(*Each.A);
+        }))
+      showAccesses(Context, Always.Before, Program.Passed);
+  });
   Options Then = Opts;
   const bool HasEntry =
       !Given.Main.Function.empty() && Given.Main.Function != "main";
@@ -445,11 +465,12 @@ bool weaveWithWorld(CompilerInstance &CI, ASTContext &Context,
     if (Main->getNumParams() > 2)
       Needed.push_back("__world_variables");
   }
-  if (!Program.Passed.empty())
+  if (HasSignals)
     Needed.push_back(SignalsCome);
   const std::vector<std::string> Own = ownOfLibrary(Context, W);
   if (!HasEntry && Needed.empty() && Own.empty() &&
       Program.Initialised.empty() && Program.Recalled.empty() &&
+      Program.Passed.empty() && Program.Rewritten.empty() &&
       !mayNeed(*Context.getTranslationUnitDecl(), W))
     return false;
 
@@ -490,8 +511,8 @@ bool weaveWithWorld(CompilerInstance &CI, ASTContext &Context,
     Need("__world_object");
     if (NeedsMore)
       continue;
-    if (Own.empty() && W.joined().empty() && Around.Before.empty() &&
-        Around.Behind.empty())
+    if (Own.empty() && Program.Rewritten.empty() && W.joined().empty() &&
+        Around.Before.empty() && Around.Behind.empty())
       return false;
     if (!mergeUnits(Units, Text, Why)) {
       if (HasEntry)

@@ -38,7 +38,8 @@ createNameOpener(clang::CompilerInstance &CI, UnitText &Unit);
 struct WorldOptions {
   std::string Folder; ///< empty: there is none
   bool HasLibrary = false;
-  bool MayFail = false; ///< allocations, where the program has an answer
+  bool MayFail = false;    ///< allocations, where the program has an answer
+  bool AllMayFail = false; ///< wherever they are
   std::vector<std::string> Macros; ///< for the world's files
   std::vector<std::string> Models;
   Entry Main;

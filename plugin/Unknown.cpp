@@ -68,7 +68,8 @@ public:
   std::string write() {
     std::string Text;
     const External Effect = externalOf(F);
-    const bool Changes = !IsTold || Effect == External::Stateful;
+    const int Freed = freedArgument(F);
+    const bool Changes = !IsTold || (Effect == External::Stateful && Freed < 0);
     bool HasPointers = false;
     for (unsigned I = 0; Changes && I < F.getNumParams(); ++I) {
       const QualType T = F.getParamDecl(I)->getType();
@@ -90,16 +91,16 @@ public:
     if (HasPointers)
       Text = " " + any() + ";" + Text;
     const QualType Result = F.getReturnType();
-    if (Effect == External::Frees && F.getNumParams()) {
+    if (unsigned(Freed) < F.getNumParams()) {
       declareOnce("extern void __world_release(void *);\n");
-      Text += " __world_release((void *)p0);";
+      Text += " __world_release((void *)" + parameter(Freed) + ");";
     }
     if ((Effect == External::Allocates || Effect == External::Resizes) &&
         Result->isPointerType()) {
       Text += " " + declare(Result, "result", Context) + ";";
       allocate(Result, "result",
                Effect == External::Resizes ? "__world_resize((void *)p0, "
-                                           : "__world_block(",
+                                           : "malloc(",
                Text);
       Text += " return result;";
     } else if (!New.empty() && Result->isIntegerType()) {
@@ -291,6 +292,8 @@ private:
   /// The argument that tells how many bytes are wanted; else those of what T points
   /// to.
   std::string sizeFor(QualType T, const std::string &LValue) const {
+    if (has(F, Trait::SizedBy1) || has(F, Trait::SizedBy2))
+      return parameter(has(F, Trait::SizedBy2));
     std::string Size;
     for (unsigned I = 0; I < F.getNumParams(); ++I)
       if (Context.hasSameUnqualifiedType(F.getParamDecl(I)->getType(),

@@ -24,10 +24,9 @@ namespace {
 constexpr unsigned CaptureCount = 100; // $0 to $99, see Lexer.cpp
 
 const StringRef BlockWords[] = {
-    "NONDET", "SAVE",    "DIFFERS", "FITS",     "MAX",      "MIN",
-    "ADD",    "REMOVE",  "KEEP",    "HAS",      "LOST",     "WITHIN",
-    "STRLEN", "ADDRESS", "SIZE",    "BASE",     "INBOUNDS", "ROOM",
-    "BELOW",  "WIDTH",   "LENGTH",  "ASSIGNED", "TELL"};
+#define BLOCK(WORD, ARGUMENTS) #WORD,
+#include "automaton/BuildingBlocks.def"
+};
 
 //===----------------------------------------------------------------------===//
 // Captures
@@ -286,16 +285,9 @@ private:
     int Wanted = Callee.K != CExpr::Kind::Name
                      ? -1
                      : StringSwitch<int>(Callee.Text)
-                           .Case("NONDET", 0)
-                           .Cases("SAVE", "DIFFERS", "FITS", 1)
-                           .Cases("MAX", "MIN", "WIDTH", "LENGTH", 1)
-                           .Cases("LOST", "STRLEN", 1)
-                           .Cases("ADDRESS", "SIZE", "BASE", "BELOW", 1)
-                           .Cases("INBOUNDS", "ROOM", "ASSIGNED", 1)
                            .Case("TELL", Arguments == 0 ? 0 : 1)
-                           .Cases("REMOVE", "KEEP", "HAS", 2)
-                           .Case("ADD", 3)
-                           .Case("WITHIN", 4)
+#define BLOCK(WORD, ARGUMENTS) .Case(#WORD, ARGUMENTS)
+#include "automaton/BuildingBlocks.def"
                            .Default(-1);
     if (Wanted < 0) {
       StringRef Name =
@@ -325,7 +317,11 @@ private:
     }
     if (Callee.Text == "SAVE" || Callee.Text == "DIFFERS")
       return checkShadow(*Call.Operands[1], Callee.Text);
-    if ((isObjectWord(Callee.Text) ||
+    if (Callee.Text == "MEMBER" && Call.Operands[2]->K != CExpr::Kind::String) {
+      Diags.error(Call.Operands[2]->Range, "'MEMBER' takes a name in quotes");
+      return;
+    }
+    if ((isObjectWord(Callee.Text) || Callee.Text == "MEMBER" ||
          (Callee.Text == "TELL" && Arguments == 1)) &&
         Call.Operands[1]->K != CExpr::Kind::Capture) {
       Diags.error(Call.Operands[1]->Range,

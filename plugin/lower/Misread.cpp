@@ -13,6 +13,8 @@
 //                                       not known: the text is spelled by its values
 //     enum { A, B } e; e >= 0           always holds in C, where no enumerator is
 //                                       negative: a cast says that it has no sign
+//     extern int a[]; … int a[3];       has no size between them: it gets it
+//     __c11_atomic_load(p, order)       is no function to it: GCC's word stands there
 //     (long long)v                      of a vector: its elements are converted
 //     z == 0                            of a complex number: 0 and -0 differ
 //     pthread_cancel(t)                 t goes on; and a thread that takes a lock twice
@@ -105,7 +107,19 @@ public:
     return true;
   }
 
+  bool VisitVarDecl(VarDecl *V) override {
+    const auto *Whole =
+        Context.getAsConstantArrayType(V->getMostRecentDecl()->getType());
+    if (const TokenIndex Name = Tokens.indexOf(V->getLocation());
+        Whole && V->getType()->isIncompleteArrayType() &&
+        Name + 2 < Tokens.size() && Tokens[Name + 2].is(tok::r_square))
+      Edits.insertAfter(Name + 1, llvm::toString(Whole->getSize(), 10, false));
+    return true;
+  }
+
   bool VisitStmt(Stmt *S) override {
+    if (const auto *Atomic = dyn_cast<AtomicExpr>(S))
+      spellAsGCC(*Atomic);
     if (const auto *List = dyn_cast<InitListExpr>(S)) {
       listCharacters(*List);
       if (isKindOfLock(*List))
@@ -155,6 +169,27 @@ private:
   }
   uint64_t numberOf(const Expr &E) const {
     return E.EvaluateKnownConstInt(Context).getZExtValue();
+  }
+
+  void spellAsGCC(const AtomicExpr &E) {
+    const TokenIndex At = Tokens.indexOf(E.getBuiltinLoc());
+    const std::string Name = At < Tokens.size() ? Tokens.spelling(At) : "";
+    StringRef What = Name;
+    // (GCC's words add bytes to a pointer.)
+    if (!What.consume_front("__c11_atomic_") ||
+        !E.getValueType()->isIntegerType() ||
+        !Seen.insert(E.getBuiltinLoc()).second)
+      return;
+    const bool IsWeak = What.consume_back("_weak"), IsFirst = What == "init";
+    if (IsWeak || What.consume_back("_strong"))
+      Edits.insertAfter(Tokens.indexOf(E.getOrder()->getBeginLoc()) - 1,
+                        IsWeak ? "1," : "0,");
+    if (const TokenIndex End = Tokens.indexOf(E.getRParenLoc()); IsFirst)
+      Edits.replace({End, End + 1}, {Piece::text(", 5)")});
+    Edits.replace({At, At + 1},
+                  {Piece::text(("__atomic_" + (IsFirst ? "store" : What) +
+                                (What.contains("fetch") ? "" : "_n"))
+                                   .str())});
   }
 
   /// Has E, if it is of an enumeration without a sign, converted to a number.

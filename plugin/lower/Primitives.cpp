@@ -10,6 +10,7 @@
 
 #include "Compat.h"
 #include "lower/Pass.h"
+#include "support/Inputs.h"
 #include "support/Types.h"
 #include "support/Visitor.h"
 
@@ -119,9 +120,24 @@ public:
       for (const CallExpr *Call : Found.Assumptions)
         guard(*Call);
     declare();
+    if (Says.DeclaresInputs)
+      renameOtherInputs();
   }
 
 private:
+  /// `int nondet_bool(void)` is not what the verifier has declared.
+  void renameOtherInputs() {
+    for (const Decl *D : Unit.Context.getTranslationUnitDecl()->decls()) {
+      const auto *F = dyn_cast<FunctionDecl>(D);
+      StringRef Of = F && F == F->getMostRecentDecl() ? F->getName() : "";
+      if ((Of.consume_front(NondetPrefix) || Of.consume_front("nondet_")) &&
+          Of != "memory" && Of != inputName(F->getReturnType()))
+        Unit.Prologue.push_back(
+            ("#define " + F->getName() + " " + F->getName() + "_of_program")
+                .str());
+    }
+  }
+
   /// What is used is declared, unless the program does so, in another way.
   void declare() {
     SmallVector<StringRef, 8> Lines;

@@ -9,6 +9,7 @@
 #include "clang/Analysis/CFG.h"
 #include "clang/Basic/Builtins.h"
 #include "llvm/ADT/FoldingSet.h"
+#include "llvm/ADT/SetVector.h"
 #include "llvm/ADT/SmallPtrSet.h"
 
 using namespace clang;
@@ -133,6 +134,53 @@ void find(const FunctionDecl &F, ASTContext &Context,
     }
 }
 
+/// Writes a function for each of Calls that asks first whether it fails.
+OtherCallees letFail(llvm::ArrayRef<const CallExpr *> Calls,
+                     const ASTContext &Context, std::string &Functions) {
+  llvm::raw_string_ostream OS(Functions);
+  OtherCallees All;
+  llvm::StringSet<> Declared;
+  const FunctionDecl *Errno = functionNamed("__errno_location", Context);
+  const StringRef SaysWhy =
+      Errno && Errno->isReferenced()
+          ? "extern int *__errno_location(void); *__errno_location() = 12; "
+          : ""; // ENOMEM
+  for (const CallExpr *Call : Calls) {
+    const FunctionDecl &F = *Call->getDirectCallee();
+    const std::string Real = F.getNameAsString(),
+                      Result = declare(F.getReturnType().getCanonicalType(), "",
+                                       Context),
+                      Name = "__world_" + Real + "_" +
+                             std::to_string(All.size() + 1);
+    std::string Parameters, Arguments;
+    for (unsigned I = 0; I < Call->getNumArgs(); ++I) {
+      const std::string Each = "p" + std::to_string(I);
+      Parameters +=
+          (I ? ", " : "") +
+          declare(Call->getArg(I)->getType().getCanonicalType(), Each, Context);
+      Arguments += (I ? ", " : "") + Each;
+    }
+    if (Declared.insert(Real).second)
+      OS << "# 1 \"" << WorldPrefix << '=' << Real
+         << "()\" 3\nextern _Bool __VERIFIER_nondet_bool(void);\nstatic _Bool "
+            "__world_fails_"
+         << Real << "(void) { if (!__VERIFIER_nondet_bool()) return 0; { "
+         << SaysWhy << "return 1; } }\nextern " << Result << Real << '('
+         << Parameters << ");\n";
+    // What happens there happens on the user's line.
+    const SourceLocation At =
+        Call->getCallee()->IgnoreParenImpCasts()->getBeginLoc();
+    const PresumedLoc Place = Context.getSourceManager().getPresumedLoc(At);
+    OS << "# " << Place.getLine() << " \"";
+    OS.write_escaped(Place.getFilename())
+        << "\"\nstatic " << Result << Name << '(' << Parameters
+        << ") { return __world_fails_" << Real << "() ? (void *)0 : " << Real
+        << '(' << Arguments << "); }\n";
+    All.emplace_back(At, Name);
+  }
+  return All;
+}
+
 } // namespace
 
 OtherCallees findFailures(ASTContext &Context, std::string &Functions) {
@@ -146,32 +194,29 @@ OtherCallees findFailures(ASTContext &Context, std::string &Functions) {
       if (F->doesThisDeclarationHaveABody())
         find(*F, Context, Calls);
     }
-  if (Calls.empty())
-    return {};
-  const std::string Size = typeName(Context.getSizeType(), Context);
-  llvm::raw_string_ostream OS(Functions);
-  OS << "# 1 \"" << WorldPrefix
-     << "=realloc()\" 3\nextern _Bool __VERIFIER_nondet_bool(void);\n"
-        "static _Bool __world_fails(void) { return __VERIFIER_nondet_bool(); "
-        "}\n"
-        "extern void *realloc(void *, "
-     << Size << ");\n";
-  OtherCallees All;
-  const SourceManager &SM = Context.getSourceManager();
-  for (const CallExpr *Call : Calls) {
-    const SourceLocation At =
-        Call->getCallee()->IgnoreParenImpCasts()->getBeginLoc();
-    const std::string Name =
-        "__world_realloc_" + std::to_string(All.size() + 1);
-    // What happens there happens on the user's line.
-    const PresumedLoc Place = SM.getPresumedLoc(At);
-    OS << "# " << Place.getLine() << " \"";
-    OS.write_escaped(Place.getFilename())
-        << "\"\nstatic void *" << Name << "(void *p, " << Size
-        << " n) { return __world_fails() ? (void *)0 : realloc(p, n); }\n";
-    All.emplace_back(At, Name);
-  }
-  return All;
+  return letFail(Calls, Context, Functions);
+}
+
+OtherCallees letAllFail(ASTContext &Context, std::string &Functions,
+                        llvm::function_ref<bool(StringRef)> GetsBody) {
+  struct Finder : Visitor {
+    llvm::SetVector<const CallExpr *> Calls;
+    bool VisitCallExpr(CallExpr *E) override {
+      const FunctionDecl *F = E->getDirectCallee();
+      if (F && F->getBuiltinID() && !F->hasBody() &&
+          !compat::startsWith(F->getName(), "__") &&
+          isa<DeclRefExpr>(E->getCallee()->IgnoreParenImpCasts()) &&
+          (externalOf(*F) == External::Allocates ||
+           externalOf(*F) == External::Resizes))
+        Calls.insert(E);
+      return true;
+    }
+  } Find;
+  Find.TraverseDecl(Context.getTranslationUnitDecl());
+  Find.Calls.remove_if([&](const CallExpr *E) {
+    return GetsBody(E->getDirectCallee()->getName());
+  });
+  return letFail(Find.Calls.getArrayRef(), Context, Functions);
 }
 
 } // namespace transver

@@ -18,6 +18,10 @@ namespace transver {
 /// added, to stand before the unit.
 OtherCallees findFailures(clang::ASTContext &Context, std::string &Functions);
 
+/// The same for each call of a function of the C library that allocates, unless it GetsBody.
+OtherCallees letAllFail(clang::ASTContext &Context, std::string &Functions,
+                        llvm::function_ref<bool(llvm::StringRef)> GetsBody);
+
 } // namespace transver
 
 #endif

@@ -486,6 +486,8 @@ bool openNames(ASTContext &Context, const TokenBuffer &Tokens, UnitText &Unit) {
         !Range.empty())
       Edits.replace(Range, {Piece::text(Through + "("), Piece::tokens(Range),
                             Piece::text(")")});
+  for (const auto &[Range, New] : Unit.Rewritten)
+    Edits.replace(Range, New);
   for (unsigned I = 0; I < Ranges.size(); ++I)
     if (Seen[I])
       Edits.replace(Ranges[I],

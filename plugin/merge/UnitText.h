@@ -18,6 +18,7 @@
 #ifndef TRANSVER_MERGE_UNITTEXT_H
 #define TRANSVER_MERGE_UNITTEXT_H
 
+#include "source/Edits.h"
 #include "source/TokenBuffer.h"
 #include "clang/AST/ASTContext.h"
 #include "llvm/ADT/STLFunctionalExtras.h"
@@ -39,6 +40,9 @@ using OtherCallees = std::vector<std::pair<clang::SourceLocation, std::string>>;
 
 /// Expressions, and the functions that their values go through.
 using PassedValues = std::vector<std::pair<const clang::Expr *, std::string>>;
+
+/// Tokens, and what stands in their place.
+using Replacements = std::vector<std::pair<TokenRange, Pieces>>;
 
 struct UnitText {
   /// What has a name at file scope that no other unit can mean.
@@ -107,6 +111,7 @@ struct UnitText {
   Initialisers Initialised;
   OtherCallees Recalled;
   PassedValues Passed;
+  Replacements Rewritten;
   /// These functions, once each; they live as long as the unit's AST.
   std::vector<const clang::FunctionDecl *> Words;
   std::vector<Entity> Entities;

@@ -60,7 +60,11 @@ constexpr Primitives ForESBMC = {
     "extern unsigned char nondet_transver_uchar(void);\n"
     "unsigned char __transver_input_uchar;\n"
     "$F { for (unsigned long i = 0; i < size; i++) ((unsigned char *)block)[i] "
-    "= __transver_input_uchar = nondet_transver_uchar(); }"};
+    "= __transver_input_uchar = nondet_transver_uchar(); }",
+    nullptr,
+    nullptr,
+    nullptr,
+    /*DeclaresInputs=*/true};
 
 // SV-COMP has given up __VERIFIER_assume: its programs say it by abort().
 constexpr Primitives ForSvCompOfToday = {"extern void abort(void);",
@@ -110,7 +114,7 @@ constexpr OutputProfile Table[] = {
     {"native", "a compiler, to be run", 0, AsTheyAre},
     {"cbmc", "CBMC",
      AvoidExitHandlers | AvoidLateReads | AvoidLayouts | AvoidMisread, ForCBMC},
-    {"esbmc", "ESBMC", AvoidLateReads, ForESBMC},
+    {"esbmc", "ESBMC", AvoidExitHandlers | AvoidLateReads, ForESBMC},
     {"cpachecker", "CPAchecker",
      AvoidExtensions | AvoidExitHandlers | AvoidLateReads | AvoidConversions,
      ForSvCompOfToday},

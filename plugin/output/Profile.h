@@ -74,6 +74,8 @@ struct Primitives {
   const char *Valid = nullptr;
   /// A line for the top of the output that asks so, and for that of all others.
   const char *WithValid = nullptr, *WithoutValid = nullptr;
+  /// It declares `nondet_int`, `__VERIFIER_nondet_int` and their like itself.
+  bool DeclaresInputs = false;
 };
 
 /// The function that woven code asks, where the verifier can answer.

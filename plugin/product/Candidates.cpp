@@ -129,9 +129,23 @@ bool mayMatch(const Trigger &T, unsigned Kind, const FunctionDecl *Callee) {
   case Trigger::Kind::Pattern:
     return T.Pattern.K != CPattern::Kind::Expression ||
            mayMatch(*T.Pattern.Expr, Kind, Callee);
+  case Trigger::Kind::Or:
+    return llvm::any_of(T.Operands, [&](const auto &Part) {
+      return mayMatch(*Part, Kind, Callee);
+    });
   default:
     return true;
   }
+}
+
+void addCallees(const Trigger &T, llvm::StringSet<> &Names) {
+  const CExpr *Pattern =
+      T.K == Trigger::Kind::Pattern ? T.Pattern.Expr.get() : nullptr;
+  if (Pattern && Pattern->K == CExpr::Kind::Call &&
+      Pattern->Operands[0]->K == CExpr::Kind::Name)
+    Names.insert(Pattern->Operands[0]->Text);
+  for (const auto &Part : T.Operands)
+    addCallees(*Part, Names);
 }
 
 } // namespace
@@ -149,12 +163,7 @@ Candidates::Candidates(const Automaton &A)
       Asked.Tests |= mentions(*T.When, Trigger::Kind::Test);
       Asked.Use |= T.Where && mentions(*T.Where, TypeTest::Kind::Used);
       Asked.Statements |= mentions(*T.When, Trigger::Kind::Statement);
-      const CExpr *Pattern = T.When->K == Trigger::Kind::Pattern
-                                 ? T.When->Pattern.Expr.get()
-                                 : nullptr;
-      if (Pattern && Pattern->K == CExpr::Kind::Call &&
-          Pattern->Operands[0]->K == CExpr::Kind::Name)
-        CalleeNames.insert(Pattern->Operands[0]->Text);
+      addCallees(*T.When, CalleeNames);
     }
 }
 
@@ -168,7 +177,7 @@ std::vector<EdgeKind> kindsOf(const CFA &C) {
 
 bool Candidates::isOther(const FunctionDecl &F) const {
   // What is no name of a function stands for some that the library knows.
-  return F.hasBody() && F.getIdentifier() && !isKnown(F.getName()) &&
+  return F.hasBody() && F.getIdentifier() && !isNamed(F.getName()) &&
          !CalleeNames.contains(F.getName());
 }
 

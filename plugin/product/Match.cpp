@@ -192,6 +192,8 @@ private:
       if (Class)
         Guard->Names.assign(functionsOf(*Class).begin(),
                             functionsOf(*Class).end());
+      else if (const std::optional<Trait> T = traitNamed(Callee.Text))
+        Guard->Names.assign(functionsOf(*T).begin(), functionsOf(*T).end());
       else
         Guard->Names = {Callee.Text};
     }
@@ -272,16 +274,23 @@ bool namesFunction(const CExpr &Callee, StringRef Name) {
     return false;
   if (std::optional<External> Class = classNamed(Callee.Text))
     return has(Name, *Class);
+  if (const std::optional<Trait> T = traitNamed(Callee.Text))
+    return has(Name, *T);
   return Callee.Text == Name ||
          (Name.consume_front("__builtin_") && Callee.Text == Name);
 }
 
 bool namesClass(const CExpr &Callee) {
-  return Callee.K == CExpr::Kind::Name && classNamed(Callee.Text).has_value();
+  return Callee.K == CExpr::Kind::Name &&
+         (classNamed(Callee.Text) || traitNamed(Callee.Text));
 }
 
 bool namesFunction(const CExpr &Callee, const FunctionDecl &F) {
   if (Callee.K != CExpr::Kind::Name || !F.getIdentifier())
+    return false;
+  // (Such a function has its arguments at other places.)
+  if (compat::endsWith(F.getName(), "_chk") && traitNamed(Callee.Text) &&
+      has(F, Trait::ShiftedIfChecked))
     return false;
   return classNamed(Callee.Text) == External::Stateful
              ? isUnknown(F)
@@ -362,6 +371,11 @@ bool testTypes(const TypeTest &Test, const Bindings &Bound, ASTContext &Context,
     const auto *Call = Captured
                            ? dyn_cast<CallExpr>(Captured->IgnoreParenImpCasts())
                            : nullptr;
+    if (Captured && !Call) {
+      const PresumedLoc At =
+          Context.getSourceManager().getPresumedLoc(Captured->getExprLoc());
+      return At.isValid() && compat::startsWith(At.getFilename(), WorldPrefix);
+    }
     const FunctionDecl *F = Call ? Call->getDirectCallee() : nullptr;
     const FunctionDecl *Body = nullptr;
     return Call &&

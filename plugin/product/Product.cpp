@@ -30,6 +30,10 @@ UnitCFAs::UnitCFAs(ASTContext &Context) : Context(Context) {
       CallsMain |= F->isMain() && F->isReferenced();
       HasExitHandlers |=
           F->hasAttr<DestructorAttr>() ||
+          (F->isMain() && llvm::any_of(F->decls(),
+                                       [](const Decl *Local) {
+                                         return Local->hasAttr<CleanupAttr>();
+                                       })) ||
           (F->getIdentifier() && has(*F, Trait::RegistersExitHandler) &&
            F->isReferenced() && !F->hasBody());
     }
@@ -71,8 +75,8 @@ unsigned UnitCFAs::indexOf(const FunctionDecl &F) const {
 const CFA &UnitCFAs::get(unsigned I) {
   Function &F = Functions[I];
   if (!F.Automaton) {
-    F.Automaton = CFA::build(*F.Decl, Context, Wanted, std::move(Spare),
-                             &F.Control);
+    F.Automaton =
+        CFA::build(*F.Decl, Context, Wanted, std::move(Spare), &F.Control);
     F.HasNoLoop = llvm::none_of(F.Automaton->Locations,
                                 [](const Location &L) { return L.IsLoopHead; });
   }

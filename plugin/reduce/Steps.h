@@ -19,8 +19,8 @@
 #include "product/Product.h"
 #include "reduce/Condition.h"
 #include "reduce/Mirror.h"
+#include "source/Ranges.h"
 #include "source/TokenBuffer.h"
-#include "weave/Ranges.h"
 #include "llvm/ADT/DenseMap.h"
 #include "llvm/ADT/STLFunctionalExtras.h"
 #include <optional>

@@ -17,7 +17,7 @@
 
 #include "reduce/Code.h"
 #include "reduce/Evaluation.h"
-#include "weave/Ranges.h"
+#include "source/Ranges.h"
 #include "clang/AST/Stmt.h"
 
 namespace transver {

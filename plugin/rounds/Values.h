@@ -18,8 +18,8 @@
 #include "rounds/Links.h"
 #include "shadow/Changes.h"
 #include "source/Edits.h"
+#include "source/Ranges.h"
 #include "weave/Names.h"
-#include "weave/Ranges.h"
 #include <map>
 #include <optional>
 

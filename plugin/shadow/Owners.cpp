@@ -507,10 +507,13 @@ void OwnerAnalysis::call(const CallExpr &Call, State &S) {
   case BlockWord::None:
     break;
   }
-  if (const FunctionDecl *Body = enteredBody(Call))
-    return enter(Call, *Body, S);
   const FunctionDecl *F = Call.getDirectCallee();
   const StringRef Name = F && F->getIdentifier() ? F->getName() : "";
+  // Automata go by the word, whatever the body of a pool does.
+  IsUnknown |=
+      F && (freedArgument(*F) >= 0 || (isToldByUser(Name) && hasOwnBody(*F)));
+  if (const FunctionDecl *Body = enteredBody(Call))
+    return enter(Call, *Body, S);
   IsUnknown |= F && !isOpaque(*F) && !F->getBuiltinID() && !isNamed(Name) &&
                !compat::startsWith(Name, "__VERIFIER_nondet");
   publish(S, !F);

@@ -32,58 +32,10 @@ constexpr std::pair<StringRef, External> Effects[] = {
     {"stateful", External::Stateful}};
 
 constexpr std::pair<StringRef, Trait> Traits[] = {
-    {"starts-others", Trait::StartsOthers},
-    {"handles-signals", Trait::HandlesSignals},
-    {"ends-later", Trait::EndsLater},
-    {"holds-signals", Trait::HoldsSignals},
-    {"rounds-otherwise", Trait::RoundsOtherwise},
-    {"leaves-alone", Trait::LeavesAlone},
-    {"returns-anywhere", Trait::ReturnsAnywhere},
-    {"ends-program", Trait::EndsProgram},
-    {"aborts", Trait::Aborts},
-    {"runs-exit-handlers", Trait::RunsExitHandlers},
-    {"registers-exit-handler", Trait::RegistersExitHandler},
-    {"forgets", Trait::Forgets},
-    {"returns-object", Trait::ReturnsObject},
-    {"returns-text", Trait::ReturnsText},
-    {"tells-end", Trait::TellsEnd},
-    {"sorts-by", Trait::SortsBy},
-    {"measures-text", Trait::MeasuresText},
-    {"finds-in-text", Trait::FindsInText},
-    {"writes-text", Trait::WritesText},
-    {"appends-text", Trait::AppendsText},
-    {"copies-part", Trait::CopiesPart},
-    {"sized-by-1", Trait::SizedBy1},
-    {"sized-by-2", Trait::SizedBy2},
-    {"sized-by-both", Trait::SizedByBoth},
-    {"hands-out-text", Trait::HandsOutText},
-    {"reads-line", Trait::ReadsLine},
-    {"cuts-text", Trait::CutsText},
-    {"between", Trait::Between},
-    {"at-most-third", Trait::AtMostThird},
-    {"finds-option", Trait::FindsOption},
-    {"character-table", Trait::CharacterTable},
-    {"takes-unless-end", Trait::TakesUnlessEnd},
-    {"takes-if-positive", Trait::TakesIfPositive},
-    {"names-files", Trait::NamesFiles},
-    {"goes-back", Trait::GoesBack},
-    {"starts-threads", Trait::StartsThreads},
-    {"cancels", Trait::Cancels},
-    {"waits", Trait::Waits},
-    {"computes", Trait::Computes},
-    {"repeats", Trait::Repeats},
-    {"assumes", Trait::Assumes},
-    {"asserts", Trait::Asserts},
-    {"allocates-at-1", Trait::AllocatesAt1},
-    {"allocates-at-2", Trait::AllocatesAt2},
-    {"allocates-at-3", Trait::AllocatesAt3},
-    {"allocates-at-4", Trait::AllocatesAt4},
-    {"gives-unset", Trait::GivesUnset},
-    {"writes-bytes", Trait::WritesBytes},
-    {"writes-last", Trait::WritesLast},
-    {"only-writes", Trait::OnlyWrites},
-    {"scans", Trait::Scans},
-    {"shifted-if-checked", Trait::ShiftedIfChecked}};
+#define TRAIT(NAME, WORD) {WORD, Trait::NAME},
+#include "support/Traits.def"
+};
+static_assert(std::size(Traits) <= 64, "each has a bit of one word");
 
 struct Table {
   llvm::StringMap<External> EffectOf;
@@ -289,6 +241,25 @@ llvm::ArrayRef<std::string> programEnds() {
     for (Trait T : {Trait::EndsProgram, Trait::Aborts})
       llvm::append_range(All, table().ByTrait[unsigned(T)]);
   return All;
+}
+
+std::optional<Trait> traitNamed(StringRef Word) {
+  const auto IsSame = [](char Told, char Here) {
+    return Here == (Told == '-' ? '_' : llvm::toUpper(Told));
+  };
+  if (Word.contains('_') && Word[0] >= 'A' && Word[0] <= 'Z')
+    for (const auto &[Name, T] : Traits)
+      if (std::equal(Name.begin(), Name.end(), Word.begin(), Word.end(),
+                     IsSame))
+        return T;
+  return std::nullopt;
+}
+
+int freedArgument(const FunctionDecl &F) {
+  return has(F, Trait::Frees3)              ? 2
+         : has(F, Trait::Frees2)            ? 1
+         : externalOf(F) == External::Frees ? 0
+                                            : -1;
 }
 
 } // namespace transver

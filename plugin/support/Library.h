@@ -13,6 +13,7 @@
 
 #include "clang/AST/Decl.h"
 #include "llvm/ADT/ArrayRef.h"
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -35,61 +36,8 @@ enum class External {
 
 /// What else is known of a function.
 enum class Trait {
-  StartsOthers,
-  HandlesSignals,  ///< says what a signal does, or sends one
-  EndsLater,       ///< the program, perhaps, wherever that is then
-  HoldsSignals,    ///< keeps signals from coming
-  RoundsOtherwise, ///< from now on, as fesetround()
-  LeavesAlone,     ///< what the program can see, but errno
-  ReturnsAnywhere,
-  EndsProgram,
-  Aborts, ///< ends the program because something went wrong
-  RunsExitHandlers,
-  RegistersExitHandler,
-  Forgets, ///< keeps nothing that it was given, and returns no new block
-  StartsThreads,
-  Cancels,  ///< ends a thread, wherever that is
-  Waits,    ///< for another thread or the world, perhaps for ever
-  Computes, ///< from its arguments alone, the same in each run; forgets, too
-  Repeats,  ///< the same in each run that has the same input
-  Assumes,  ///< only runs count in which its first argument is true
-  ReturnsObject, ///< its result is no null pointer
-  ReturnsText,   ///< its result is a text, until it is called again
-  TellsEnd,      ///< of a text, to where its second argument points
-  SortsBy,       ///< its last argument, which gets addresses of objects
-  MeasuresText,  ///< its result is at most the length of its first argument
-  FindsInText,   ///< its result is null, or leads into its first argument
-  WritesText,    ///< its first argument has a text then
-  AppendsText,   ///< that begins with the text that was there
-  CopiesPart, ///< as many characters from its second to its first argument as
-              ///< its third says, perhaps none behind an end
-  SizedBy1,   ///< its result is null, or has as many bytes as its argument says
-  SizedBy2,   ///< the same of its second argument
-  SizedByBoth,  ///< the same of the product of both, and is all 0
-  HandsOutText, ///< its result is null, or a copy of the text that it was given
-  ReadsLine,    ///< the same unless its result is null
-  CutsText,     ///< writes nothing but ends of texts where there are some
-  Between,      ///< its result is from its first to its second argument
-  AtMostThird,  ///< its result is no more than its third argument
-  FindsOption,  ///< its result is a letter of its third argument; optarg has a
-                ///< word then if a colon stands behind that
-  CharacterTable,  ///< its result leads to a table from -128 to 255
-  TakesUnlessEnd,  ///< takes some of the input unless its result is -1
-  TakesIfPositive, ///< the same if its result is more than 0, or a pointer
-  NamesFiles,      ///< is told the name of a file, or finds some
-  GoesBack,        ///< what was read may be read again
-  Asserts,         ///< it is an error unless its first argument is true
-  /// Puts a new block where its first, second … argument points to.
-  AllocatesAt1,
-  AllocatesAt2,
-  AllocatesAt3,
-  AllocatesAt4,
-  GivesUnset,       ///< memory, some of which has no value
-  WritesBytes,      ///< as many at its first argument as its third says
-  WritesLast,       ///< where its last argument points, a number
-  OnlyWrites,       ///< where it may write, it does not read
-  Scans,            ///< as a format says, and returns how much of that
-  ShiftedIfChecked, ///< __NAME_chk has another argument before its second or third
+#define TRAIT(NAME, WORD) NAME,
+#include "support/Traits.def"
 };
 
 /// A mistake in a file of the library: where, and what.
@@ -114,6 +62,12 @@ bool isKnown(llvm::StringRef Name);
 bool isNamed(llvm::StringRef Name);
 /// Whether the user says something of it, by addLibrary().
 bool isToldByUser(llvm::StringRef Name);
+
+/// The trait that a pattern calls so: `sized-by-1` is SIZED_BY_1. (Those of one word have no
+/// such name: a program's function may.)
+std::optional<Trait> traitNamed(llvm::StringRef Word);
+/// The argument that F frees, from 0; -1: none.
+int freedArgument(const clang::FunctionDecl &F);
 
 llvm::ArrayRef<std::string> functionsOf(Trait T);
 bool has(const clang::FunctionDecl &F, Trait T);

@@ -46,8 +46,8 @@ bool hasOwnBody(const clang::FunctionDecl &F);
 /// Functions of the world (utils/world/memory.c) that stand for what is known of
 /// memory without its place in a text.
 inline const llvm::StringRef OpaqueNames[] = {
-    "__world_block", "__world_keeps", "__world_release", "__world_resize",
-    "__world_reads_text"};
+    "__world_block",   "__world_pages",  "__world_keeps",
+    "__world_release", "__world_resize", "__world_reads_text"};
 
 /// Whether F stands for functions of which no more is known than that they hand out
 /// memory, or keep it: automata see calls of it, and do not look inside.

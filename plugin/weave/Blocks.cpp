@@ -521,6 +521,12 @@ std::string Blocks::function(unsigned Automaton, StringRef Name,
 
 std::string Blocks::define(unsigned Automaton, StringRef Name, StringRef Word) {
   Set &S = get(Automaton, Name);
+  if (HasThreads && Word == "LOST") {
+    Unit.Report.addDoubt(Automaton,
+                         "what the variables of threads point to is not known");
+    Unit.Shared.line(fill("static int @_never(void) { return 0; }", S));
+    return S.Stem + "_never";
+  }
   declare(S);
   std::string Function = S.Stem + "_" + Word.str();
   if (Word == "WITHIN" && S.K == Kind::OneBlock)

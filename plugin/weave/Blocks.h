@@ -69,6 +69,9 @@ public:
   /// One block is followed where all are asked for.
   bool followsOne() const;
 
+  /// Not all variables are known then, so no table tells of a block that it is lost.
+  bool HasThreads = false;
+
 private:
   /// What a verifier follows of a set.
   enum class Kind {

@@ -4,6 +4,7 @@
 #include "Compat.h"
 #include "product/Match.h"
 #include "shadow/Valuation.h"
+#include "support/HiddenAccesses.h"
 #include "support/Library.h"
 #include "support/OfWorld.h"
 #include "support/Visitor.h"
@@ -195,6 +196,10 @@ bool onlyAsksForFreed(const Automaton &A) {
     const StringRef Callee = calleeOf(*T.When);
     if (T.To == Transition::Target::Error)
       return false;
+    // (Where these are called, nobody asks: shadow/Owners.cpp.)
+    if (traitNamed(Callee) == Trait::Frees2 ||
+        traitNamed(Callee) == Trait::Frees3)
+      continue;
     const bool Lends = has(Callee, Trait::AllocatesAt1);
     for (const Action &Each : T.Actions) {
       const StringRef Text = Each.Text;
@@ -225,7 +230,12 @@ namespace {
 
 /// The functions whose call adds a block to a set of an automaton.
 struct Adders {
-  llvm::StringSet<> Names;
+  std::vector<const CExpr *> Callees;
+
+  bool has(const FunctionDecl &F) const {
+    return llvm::any_of(
+        Callees, [&](const CExpr *Each) { return namesFunction(*Each, F); });
+  }
 
   /// False if T may match something else.
   bool collect(const Trigger &T) {
@@ -238,9 +248,8 @@ struct Adders {
         T.Pattern.Expr->Operands[0]->K != CExpr::Kind::Name)
       return false;
     const CExpr &Callee = *T.Pattern.Expr->Operands[0];
-    if (!namesClass(Callee))
-      Names.insert(Callee.Text);
-    return !namesClass(Callee) || Callee.Text == "REALLOCATOR";
+    Callees.push_back(&Callee);
+    return true;
   }
 };
 
@@ -259,11 +268,9 @@ public:
     const auto *F = dyn_cast<FunctionDecl>(E->getDecl());
     if (!F || !F->getIdentifier() || Dead.count(E))
       return true;
-    StringRef Name = F->getName();
-    const bool IsNamed =
-        Wanted.Names.count(Name) ||
-        (Name.consume_front("__builtin_") && Wanted.Names.count(Name));
-    IsFound |= IsNamed || (!F->hasBody() && mayHandOut(*F));
+    // (What lies on the stack has a size, too.)
+    IsFound |= (Wanted.has(*F) && !has(*F, Trait::ReturnsObject)) ||
+               (!F->hasBody() && mayHandOut(*F));
     return !IsFound;
   }
   bool IsFound = false;
@@ -303,7 +310,7 @@ bool neverAdds(const Automaton &A, ASTContext &Context,
   AdderFinder Find(All, Known);
   for (Decl *D : Context.getTranslationUnitDecl()->decls())
     if (const auto *F = dyn_cast<FunctionDecl>(D);
-        !F || !isOfWorld(*F) || !Keeping.Names.count(F->getName()))
+        !F || !isOfWorld(*F) || !Keeping.has(*F))
       Find.TraverseDecl(D);
   return !Find.IsFound;
 }
@@ -322,43 +329,12 @@ bool asksForAccess(const Automaton &A) {
 }
 
 std::string unseenAccess(ASTContext &Context) {
-  struct Finder : Visitor {
-    const Expr *Found = nullptr;
-    static bool isOfVariable(const Expr *E) {
-      E = E->IgnoreParenCasts();
-      const auto *U = dyn_cast<UnaryOperator>(E);
-      const Expr *Place =
-          U && U->getOpcode() == UO_AddrOf ? U->getSubExpr() : E;
-      return (Place != E || E->getType()->isArrayType()) &&
-             (namedVariable(Place) || elementOf(Place));
-    }
-    bool TraverseFunctionDecl(FunctionDecl *F) override {
-      return isOfWorld(*F) || Visitor::TraverseFunctionDecl(F);
-    }
-    bool VisitStmt(Stmt *S) override {
-      if (const auto *E = dyn_cast<AtomicExpr>(S);
-          E && !isOfVariable(E->getPtr()))
-        Found = E;
-      return !Found;
-    }
-    bool VisitCallExpr(CallExpr *E) override {
-      const FunctionDecl *F = E->getDirectCallee();
-      if (!F || !F->getIdentifier() || !F->getBuiltinID() || !E->getNumArgs())
-        return true;
-      const bool IsSync = compat::startsWith(F->getName(), "__sync_");
-      if ((IsSync && !isOfVariable(E->getArg(0))) ||
-          (compat::endsWith(F->getName(), "_overflow") &&
-           !isOfVariable(E->getArg(E->getNumArgs() - 1))))
-        Found = E;
-      return !Found;
-    }
-  } Find;
-  Find.TraverseDecl(Context.getTranslationUnitDecl());
-  if (!Find.Found)
+  const std::vector<const Expr *> Hidden = hiddenAccesses(Context);
+  if (Hidden.empty())
     return "";
   const SourceManager &SM = Context.getSourceManager();
   const PresumedLoc At =
-      SM.getPresumedLoc(SM.getExpansionLoc(Find.Found->getExprLoc()));
+      SM.getPresumedLoc(SM.getExpansionLoc(Hidden[0]->getExprLoc()));
   return "what is accessed at " + std::string(At.getFilename()) + ":" +
          std::to_string(At.getLine()) + " is not looked at";
 }
@@ -387,6 +363,20 @@ bool speaksOfOperations(const Automaton &A) {
     return llvm::any_of(
         S.Transitions, [](const Transition &T) { return hasPattern(*T.When); });
   });
+}
+
+bool missesAtomics(const Automaton &A, ASTContext &Context) {
+  struct Finder : Visitor {
+    bool VisitStmt(Stmt *S) override { return !isa<AtomicExpr>(S); }
+  };
+  const auto AsksShared = [](const Transition &T) {
+    return T.Where && mentions(*T.Where, TypeTest::Kind::Shared);
+  };
+  return llvm::any_of(A.States,
+                      [&](const State &S) {
+                        return llvm::any_of(S.Transitions, AsksShared);
+                      }) &&
+         !Finder().TraverseDecl(Context.getTranslationUnitDecl());
 }
 
 } // namespace transver

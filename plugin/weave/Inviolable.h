@@ -49,6 +49,9 @@ std::string unseenAccess(clang::ASTContext &Context);
 /// Whether A has a pattern of an operation.
 bool speaksOfOperations(const Automaton &A);
 
+/// Whether A asks what threads share, and the unit has an atomic builtin: that is no edge.
+bool missesAtomics(const Automaton &A, clang::ASTContext &Context);
+
 } // namespace transver
 
 #endif

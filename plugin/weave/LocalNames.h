@@ -3,7 +3,7 @@
 #ifndef TRANSVER_WEAVE_LOCALNAMES_H
 #define TRANSVER_WEAVE_LOCALNAMES_H
 
-#include "weave/Ranges.h"
+#include "source/Ranges.h"
 #include "clang/AST/Decl.h"
 #include <vector>
 

@@ -454,6 +454,14 @@ private:
       Out.UsesNondetNumber |= !IsMark && Text != "0";
       return true;
     }
+    if (Callee.Text == "MEMBER" && Program.OfType) {
+      const std::string Read =
+          Program.OfType(E.Operands[2]->Text, E.Operands[1]->Number);
+      Text = Read.empty()
+                 ? "0"
+                 : "(" + Read + "(" + expression(*E.Operands[1]) + ")))";
+      return true;
+    }
     if (Callee.Text == "STRLEN" && Program.Length) {
       Text = Program.Length() + "(" + expression(*E.Operands[1]) + ")";
       return true;

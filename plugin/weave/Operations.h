@@ -36,7 +36,7 @@ struct ProgramText {
   /// FITS of the matched operation; empty if it is none.
   std::function<std::string()> Fits;
   /// MAX, MIN, WIDTH or LENGTH of the type of capture `$n`; empty if it has
-  /// none.
+  /// none. For a name in quotes: what MEMBER writes before the capture and a `)`.
   std::function<std::string(llvm::StringRef Block, unsigned)> OfType;
   /// SAVE (as statements) and DIFFERS (as an expression) of a shadow, NONDET,
   /// CHOICE: NONDET where it decides about a save, and DUE: in a program that

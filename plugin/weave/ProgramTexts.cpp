@@ -13,6 +13,27 @@ using namespace clang;
 
 namespace transver {
 
+/// How a read begins of the integer Name at any depth in a T, which lies Bits behind a
+/// pointer; that and a parenthesis follow. Empty if there is none.
+static std::string readOfMember(QualType T, StringRef Name, uint64_t Bits,
+                                const ASTContext &Context) {
+  const RecordDecl *Record = T->getAsRecordDecl();
+  if (!Record || !Record->getDefinition())
+    return {};
+  for (const FieldDecl *F : Record->getDefinition()->fields()) {
+    const uint64_t At = Bits + Context.getFieldOffset(F);
+    if (F->getName() == Name && F->getType()->isIntegerType() &&
+        !F->isBitField())
+      return "*(const " + typeName(bare(F->getType(), Context), Context) +
+             " *)(const void *)(" + std::to_string(At / 8) +
+             " + (const char *)";
+    if (std::string Inner = readOfMember(F->getType(), Name, At, Context);
+        !Inner.empty())
+      return Inner;
+  }
+  return {};
+}
+
 std::string FunctionWeaver::variableHere(StringRef Name, const Site &,
                                          const VarDecl *&Variable) {
   Variable = nullptr;
@@ -133,6 +154,11 @@ ProgramText FunctionWeaver::programText(const Site &S, const Alternative &Alt,
                  ? lengthText(A->Bound[N].E, *H)
                  : std::string();
     QualType T = typeOfCapture(N, A->Bound, Context);
+    if (Block.front() == '"')
+      return T.isNull() || !T->isPointerType()
+                 ? ""
+                 : readOfMember(T->getPointeeType(), Block.trim('"'), 0,
+                                Context);
     if (T.isNull() || !T->isIntegralOrEnumerationType())
       return {};
     return Block == "WIDTH" ? std::to_string(Context.getIntWidth(T))

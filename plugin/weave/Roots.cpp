@@ -137,11 +137,14 @@ Roots::Roots(UnitWeave &Unit, UnitCFAs &CFAs, Blocks &Sets)
   for (unsigned I = 0; I < Count; ++I) {
     const Body &Found = *Bodies[I];
     HasStatics[I] = Found.HasStatics;
-    for (const DeclRefExpr *Start : Found.Threads)
-      if (!Sets.followsOne())
-        report(Start->getLocation(),
-               "blocks that only variables of a running thread point to would "
-               "count as lost");
+    if (!Found.Threads.empty() && !Sets.followsOne() &&
+        !std::exchange(Sets.HasThreads, true))
+      Unit.Context.getDiagnostics().Report(
+          Found.Threads[0]->getLocation(),
+          Unit.Context.getDiagnostics().getCustomDiagID(
+              DiagnosticsEngine::Warning,
+              "transver: lost blocks are not looked for: variables of a "
+              "running thread may point to them"));
     for (const CallExpr *Call : Found.Calls) {
       Noted[I] = Noted[I] || mayEnd(CFAs, Call);
       bool Unknown;

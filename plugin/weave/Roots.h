@@ -26,7 +26,8 @@ public:
 
   /// Whether variables of function I must be noted.
   bool concerns(unsigned I) const {
-    return !Sets.followsOne() && (Noted[I] || HasStatics[I]);
+    return !Sets.followsOne() && !Sets.HasThreads &&
+           (Noted[I] || HasStatics[I]);
   }
 
   /// Notes the variables of function I: edits, and sites.

@@ -9,8 +9,8 @@
 #define TRANSVER_WEAVE_SITETEXT_H
 
 #include "product/Product.h"
+#include "source/Ranges.h"
 #include "source/TokenBuffer.h"
-#include "weave/Ranges.h"
 
 namespace transver {
 

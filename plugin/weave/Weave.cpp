@@ -702,6 +702,9 @@ WeaveResult weave(ASTContext &Context, const TokenBuffer &Tokens,
       for (unsigned I = 0; I < Automata.size(); ++I)
         if (asksForAccess(*Automata[I]))
           Report.addDoubt(I, Why);
+  for (unsigned I = 0; I < Automata.size(); ++I)
+    if (missesAtomics(*Automata[I], Context))
+      Report.addDoubt(I, "what atomic builtins access is not looked at");
   if (const Expr *Bits = CFAs.calls().addressBits()) {
     const SourceManager &SM = Context.getSourceManager();
     PresumedLoc At = SM.getPresumedLoc(SM.getExpansionLoc(Bits->getExprLoc()));

@@ -22,6 +22,7 @@
 #include "Process.h"
 #include "Verdict.h"
 #include "engines/FramaC.h"
+#include "engines/Skipped.h"
 #include "llvm/ADT/StringExtras.h"
 #include "llvm/Support/FileSystem.h"
 #include "llvm/Support/MemoryBuffer.h"
@@ -184,6 +185,8 @@ Answer Chain::ask(const Link &L, unsigned I, const Limits &Its,
                   Findings &Found) {
   (void)sys::fs::create_directory(folderOf(I));
   Task T = P.T;
+  if (const std::string Unlike = whyNotAsked(L.Who.E, T); !Unlike.empty())
+    return Answer::unknown(Unlike);
   T.Program = L.Who.E->Proves ? ForVerifiers : ForTesters;
   // Goal by goal the program is asked about as it is; else it is in the
   // engine's own profile.
@@ -199,8 +202,9 @@ Answer Chain::ask(const Link &L, unsigned I, const Limits &Its,
     T.Program = Own;
   }
   Session S(T, folderOf(I), Its);
-  return IsByGoal ? findWithEva(L.Who.Program, S, T.Program, Found)
-                  : L.Who.E->Run(L.Who.Program, S);
+  if (IsByGoal)
+    return findWithEva(L.Who.Program, S, T.Program, Found);
+  return unlessSkipped(L.Who.E->Run(L.Who.Program, S), L.Who.E, S);
 }
 
 /// "5 of 6".

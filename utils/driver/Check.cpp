@@ -107,9 +107,7 @@ runAll(const std::vector<Chosen> &Engines,
       if (F.What.K == Answer::Kind::False && F.What.Reason.empty())
         F.What.Reason = T.NoAlarm;
       F.Seconds = std::chrono::duration<double>(Clock::now() - Begin).count();
-      if (F.What.K == Answer::Kind::True && !(Who.E && Who.E->Tests))
-        if (std::string Skipped = whatWasSkipped(T, S.log()); !Skipped.empty())
-          F.What = Answer::unknown("no violation found, but " + Skipped);
+      F.What = unlessSkipped(std::move(F.What), Who.E, S);
       if (Who.IsForProof && F.What.K == Answer::Kind::False)
         F.What = Answer::unknown("the log of memory may have no room left");
       Look(F, Within);

@@ -6,6 +6,7 @@
 #include "World.h"
 #include "llvm/ADT/STLExtras.h"
 #include "llvm/Support/FileSystem.h"
+#include "llvm/Support/MemoryBuffer.h"
 
 using namespace llvm;
 
@@ -60,6 +61,19 @@ bool guessesAddress(const Answer &A, const Task &T) {
            !StringRef(I.Value).getAsInteger(0, Value) && Value > UINT16_MAX &&
            !is_contained(T.Constants, I.Value);
   });
+}
+
+/// Whether something may decide that no run can be told: turns of threads, allocations
+/// that fail. Telling is the text of that run.
+bool isBeyondRuns(const Answer &A, const Prepared &P, StringRef Telling) {
+  if (!P.Granted.empty() ||
+      (A.RanNatively && (P.T.HasThreads || guessesAddress(A, P.T))))
+    return true;
+  // What the world only guesses for an engine may be the reason as well.
+  const auto Text = MemoryBuffer::getFile(Telling);
+  return (P.T.HasThreads ||
+          (P.T.MallocMayFail && !is_contained(P.Words, FailuresAreInputs))) &&
+         Text && !(*Text)->getBuffer().contains("__world_real_");
 }
 
 } // namespace
@@ -125,8 +139,7 @@ void confirm(const Arguments &Args, const Prepared &P,
     Doubt = A.Reason + ", and " + R.Why;
   } else if (R.IsIncomplete) {
     Doubt = R.Why;
-  } else if (R.IsRefuted && !P.T.HasThreads && P.Granted.empty() &&
-             !P.T.MallocMayFail && !(A.RanNatively && guessesAddress(A, P.T))) {
+  } else if (R.IsRefuted && !isBeyondRuns(A, P, Telling.Program)) {
     Doubt = R.Why;
   } else if (R.IsRefuted && !A.RanNatively && !P.T.Waiting.empty()) {
     Doubt = "it may take '" + P.T.Waiting + "' not to wait, and " + R.Why;

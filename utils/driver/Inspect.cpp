@@ -73,6 +73,7 @@ void findWhatVaries(StringRef Text, Task &T) {
     return false;
   };
   SmallVector<StringRef, 3> Parameters;
+  size_t Mains = 0;
   T.TimeIsSeed = true;
   // Many a function has a label `cleanup`, or calls a destructor: attributes are
   // meant, which may go on for lines.
@@ -117,6 +118,8 @@ void findWhatVaries(StringRef Text, Task &T) {
       if (T.Varies.empty() && HasWord(Line, Name))
         T.Varies = "main has parameters";
     if (HasWord(Line, "main")) {
+      Mains += Line.count("main");
+      T.MayCallMain = Mains > 1;
       StringRef Behind =
           Line.substr(Line.find("main") + strlen("main")).ltrim();
       if (!Behind.consume_front("("))
@@ -183,7 +186,9 @@ void inspect(StringRef Text, Task &T) {
   // The user's lines come first, but an operation that is woven stays on its.
   findConstants(Text, /*InWoven=*/false, T);
   findConstants(Text, /*InWoven=*/true, T);
-  T.HasThreads = Text.contains("pthread_create");
+  // (A header only declares it.)
+  T.HasThreads =
+      Text.count("pthread_create") > Text.count("int pthread_create");
 }
 
 } // namespace transver

@@ -35,6 +35,8 @@ void worldWords(const Arguments &Args, bool Otherwise,
   Words.push_back(("world=" + Folder).str());
   if (!Args.has("--malloc"))
     Words.push_back("allocations=fail");
+  else if (Args.get("--malloc") == "may-fail")
+    Words.push_back(FailuresAreInputs);
   if (uint64_t Size = 0; parseBytes(Args.get(InputSizeOption.Name), Size))
     Words.push_back("input-size=" + std::to_string(Size));
   Words.insert(Words.end(), Models.begin(), Models.end());
@@ -58,7 +60,8 @@ std::vector<std::string> assumedFunctions(StringRef Program) {
   for (constexpr StringRef Begin = "\"<world>/"; Rest.contains(Begin);) {
     StringRef File;
     std::tie(File, Rest) = Rest.split(Begin).second.split('"');
-    if (File.consume_back("()") && !is_contained(Names, File))
+    if (File.consume_back("()") && !File.consume_front("=") &&
+        !is_contained(Names, File))
       Names.push_back(File.str());
   }
   return Names;

@@ -65,6 +65,9 @@ void doubtCut(llvm::StringRef Program, struct Verdict &V);
 /// world's.
 bool isOfWorld(llvm::StringRef File);
 
+/// The word with which each allocation asks whether it fails.
+constexpr char FailuresAreInputs[] = "allocations=all-fail";
+
 } // namespace transver
 
 #endif

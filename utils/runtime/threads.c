@@ -12,6 +12,7 @@
 #undef __wrap_main
 #include <errno.h>
 #include <pthread.h>
+#include <semaphore.h>
 #include <stdint.h>
 #include <ucontext.h>
 
@@ -204,6 +205,53 @@ int pthread_cond_wait(pthread_cond_t *c, pthread_mutex_t *m) {
   pthread_mutex_unlock(m);
   wait_for(is_signalled, (void *)(intptr_t)self);
   return pthread_mutex_lock(m);
+}
+/* The rest is one number each; the program may have functions of these names. */
+#define OURS __attribute__((weak)) int
+static int is_positive(void *n) { return *(int *)n > 0; }
+static int is_not_negative(void *n) { return *(int *)n >= 0; }
+/* Adds BY to N once that is READY; without WAITS only if it is now. Whether it did. */
+static int step(void *n, int (*ready)(void *), int by, int waits) {
+  turn();
+  if (waits)
+    wait_for(ready, n);
+  return ready(n) && (*(int *)n += by, 1);
+}
+OURS sem_init(sem_t *s, int is_shared, unsigned value) { return *(int *)s = (int)value, 0; }
+OURS sem_post(sem_t *s) { return ++*(int *)s, turn(), 0; }
+OURS sem_wait(sem_t *s) { return step(s, is_positive, -1, 1) - 1; }
+OURS sem_trywait(sem_t *s) { return step(s, is_positive, -1, 0) ? 0 : (errno = EAGAIN, -1); }
+OURS sem_timedwait(sem_t *s, const struct timespec *until) { return sem_wait(s); }
+OURS sem_getvalue(sem_t *s, int *to) { return *to = *(int *)s, 0; }
+/* Its readers, or -1 for a writer. */
+OURS pthread_rwlock_rdlock(pthread_rwlock_t *l) { return !step(l, is_not_negative, 1, 1); }
+OURS pthread_rwlock_wrlock(pthread_rwlock_t *l) { return !step(l, is_free, -1, 1); }
+OURS pthread_rwlock_tryrdlock(pthread_rwlock_t *l) { return step(l, is_not_negative, 1, 0) ? 0 : EBUSY; }
+OURS pthread_rwlock_trywrlock(pthread_rwlock_t *l) { return step(l, is_free, -1, 0) ? 0 : EBUSY; }
+OURS pthread_rwlock_timedrdlock(pthread_rwlock_t *l, const struct timespec *until) { return pthread_rwlock_rdlock(l); }
+OURS pthread_rwlock_timedwrlock(pthread_rwlock_t *l, const struct timespec *until) { return pthread_rwlock_wrlock(l); }
+OURS pthread_rwlock_unlock(pthread_rwlock_t *l) { return *(int *)l = is_positive(l) ? *(int *)l - 1 : 0, turn(), 0; }
+/* -1 while the function runs. (The C library has 2 for done.) */
+OURS pthread_once(pthread_once_t *state, void (*call)(void)) {
+  step(state, is_not_negative, 0, 1);
+  if (!*state)
+    *state = -1, call(), *state = 2;
+  return 0;
+}
+struct barrier {
+  unsigned round, wanted, there;
+};
+OURS pthread_barrier_init(pthread_barrier_t *b, const pthread_barrierattr_t *a, unsigned count) {
+  return *(struct barrier *)b = (struct barrier){0, count, 0}, count ? 0 : EINVAL;
+}
+OURS pthread_barrier_destroy(pthread_barrier_t *b) { return 0; }
+OURS pthread_barrier_wait(pthread_barrier_t *at) {
+  struct barrier *b = (struct barrier *)at;
+  if (++b->there == b->wanted)
+    return b->there = 0, b->round++, turn(), PTHREAD_BARRIER_SERIAL_THREAD;
+  waits[running].count = &b->round;
+  waits[running].seen = b->round;
+  return wait_for(is_signalled, (void *)(intptr_t)running), 0;
 }
 int sched_yield(void) { return turn(), 0; }
 

@@ -1,13 +1,15 @@
 /* <iconv.h>. A conversion has no state that a program sees. */
 #include "world.h"
 #include <iconv.h>
+#include <stdlib.h>
 
-static char handle;
 iconv_t iconv_open(const char *to, const char *from) {
   IS_TEXT(to), IS_TEXT(from);
-  return __VERIFIER_nondet_bool() ? (iconv_t)(long)__world_fail(-1) : (iconv_t)&handle;
+  void *new = __VERIFIER_nondet_bool() ? 0 : calloc(1, 1);
+  return new ? (iconv_t)new : (iconv_t)(long)__world_fail(-1);
 }
 size_t iconv(iconv_t with, char **__restrict from, size_t *__restrict from_size, char **__restrict to, size_t *__restrict to_size) {
+  (void)*(char *)with;
   if (from && *from) {
     const size_t read = (size_t)__world_within(0, (long)(*from_size < (size_t)-1 / 2 ? *from_size : (size_t)-1 / 2));
     __world_reads(*from, read);
@@ -22,4 +24,4 @@ size_t iconv(iconv_t with, char **__restrict from, size_t *__restrict from_size,
   }
   return __VERIFIER_nondet_bool() ? (size_t)__world_fail(-1) : (size_t)__world_natural();
 }
-STATUS(iconv_close, iconv_t with)
+int iconv_close(iconv_t with) { return with == (iconv_t)-1 ? __world_fail(-1) : (free(with), 0); }

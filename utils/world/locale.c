@@ -2,6 +2,7 @@
 #include "world.h"
 #include <limits.h>
 #include <locale.h>
+#include <stdlib.h>
 
 char *setlocale(int category, const char *name) {
   static char now[32] = "C";
@@ -41,7 +42,7 @@ locale_t newlocale(int mask, const char *name, locale_t base) {
   return new && base ? base : new;
 }
 locale_t duplocale(locale_t l) { return make(); }
-void freelocale(locale_t l) {}
+void freelocale(locale_t l) { free(l); }
 locale_t uselocale(locale_t next) {
   static locale_t now = LC_GLOBAL_LOCALE;
   const locale_t before = now;

@@ -4,6 +4,7 @@
 #include <stdlib.h>
 
 void *__world_block(size_t size) { return malloc(size); }
+void *__world_pages(size_t size) { return calloc(size, 1); }
 
 /* Elements of SIZE bytes, any number of them with any content, of which the last one is
  * zero: so do texts end. */

@@ -1,7 +1,7 @@
 /* <pthread.h>, as far as verifiers do not know it: what is asked of a thread or a lock
  * before there is one, and names and priorities. */
 #include "world.h"
-#include <pthread.h>
+#include "waiting.h"
 #include <signal.h>
 
 /* Each of these returns 0 or the error. */
@@ -75,10 +75,63 @@ int pthread_cond_timedwait(pthread_cond_t *__restrict c, pthread_mutex_t *__rest
 int pthread_cond_clockwait(pthread_cond_t *__restrict c, pthread_mutex_t *__restrict m, clockid_t clock, const struct timespec *__restrict until) {
   return wait_until(m, until);
 }
-int pthread_once(pthread_once_t *done, void (*call)(void)) {
-  if (!*done) {
-    *done = 1;
-    call();
-  }
+int pthread_once(pthread_once_t *done, void (*call)(void)) { return __world_once(done, call), 0; }
+
+struct barrier {
+  unsigned wanted, there, round;
+};
+int pthread_barrier_init(pthread_barrier_t *__restrict to, const pthread_barrierattr_t *__restrict a, unsigned count) {
+  *(struct barrier *)to = (struct barrier){count, 0, 0};
+  return count ? 0 : EINVAL;
+}
+int pthread_barrier_destroy(pthread_barrier_t *b) { return (void)*(struct barrier *)b, 0; }
+int pthread_barrier_wait(pthread_barrier_t *at) {
+  struct barrier *b = (struct barrier *)at;
+  ALONE;
+  const unsigned round = b->round;
+  const _Bool is_last = ++b->there == b->wanted;
+  if (is_last)
+    b->there = 0, b->round++;
+  TOGETHER;
+  if (is_last)
+    return PTHREAD_BARRIER_SERIAL_THREAD;
+  ALONE;
+  UNTIL(b->round != round);
+  TOGETHER;
+  return 0;
+}
+
+/* Such a lock has the number of its readers, or -1 for a writer, and behind it who that is. */
+static int enter(pthread_rwlock_t *lock, int as, _Bool waits) {
+  int *inside = (int *)lock;
+  static int threads;
+  static _Thread_local int self;
+  ALONE;
+  if (!self)
+    self = ++threads;
+  UNTIL(!waits || !*inside || (*inside < 0 && inside[1] == self) || (as > 0 && *inside > 0));
+  const _Bool may = !*inside || (as > 0 && *inside > 0);
+  if (may)
+    *inside += as, inside[1] = self;
+  TOGETHER;
+  return may ? 0 : waits ? EDEADLK : EBUSY;
+}
+int pthread_rwlock_init(pthread_rwlock_t *__restrict to, const pthread_rwlockattr_t *__restrict a) { return *(int *)to = 0; }
+int pthread_rwlock_destroy(pthread_rwlock_t *lock) { return (void)*(int *)lock, 0; }
+int pthread_rwlock_rdlock(pthread_rwlock_t *lock) { return enter(lock, 1, 1); }
+int pthread_rwlock_wrlock(pthread_rwlock_t *lock) { return enter(lock, -1, 1); }
+int pthread_rwlock_tryrdlock(pthread_rwlock_t *lock) { return enter(lock, 1, 0); }
+int pthread_rwlock_trywrlock(pthread_rwlock_t *lock) { return enter(lock, -1, 0); }
+int pthread_rwlock_timedrdlock(pthread_rwlock_t *__restrict lock, const struct timespec *__restrict until) {
+  return (void)*until, enter(lock, 1, 0) ? ETIMEDOUT : 0;
+}
+int pthread_rwlock_timedwrlock(pthread_rwlock_t *__restrict lock, const struct timespec *__restrict until) {
+  return (void)*until, enter(lock, -1, 0) ? ETIMEDOUT : 0;
+}
+int pthread_rwlock_unlock(pthread_rwlock_t *lock) {
+  int *inside = (int *)lock;
+  ALONE;
+  *inside = *inside > 0 ? *inside - 1 : 0;
+  TOGETHER;
   return 0;
 }

@@ -1,7 +1,7 @@
 /* <semaphore.h>, by the locks of <pthread.h>, which verifiers know. */
 #include "world.h"
+#include "waiting.h"
 #include <limits.h>
-#include <pthread.h>
 #include <semaphore.h>
 
 /* What a `sem_t` has. The value of one that other processes share is never known. */
@@ -9,8 +9,6 @@ struct semaphore {
   unsigned value;
   _Bool is_shared;
 };
-static pthread_mutex_t lock = PTHREAD_MUTEX_INITIALIZER;
-static pthread_cond_t posted = PTHREAD_COND_INITIALIZER;
 
 int sem_init(sem_t *to, int is_shared, unsigned value) {
   if (value > SEM_VALUE_MAX) {
@@ -23,31 +21,31 @@ int sem_init(sem_t *to, int is_shared, unsigned value) {
 int sem_destroy(sem_t *s) { return (void)*(struct semaphore *)s, 0; }
 int sem_post(sem_t *to) {
   struct semaphore *s = (struct semaphore *)to;
-  pthread_mutex_lock(&lock);
+  ALONE;
   const _Bool is_full = s->value == SEM_VALUE_MAX;
   s->value += !is_full;
-  pthread_cond_broadcast(&posted);
-  pthread_mutex_unlock(&lock);
+  TOGETHER;
   if (is_full)
     errno = EOVERFLOW;
   return is_full ? -1 : 0;
 }
 /* Takes one, for which it waits if it may; whether it has one. */
 static _Bool take(struct semaphore *s, _Bool waits) {
-  pthread_mutex_lock(&lock);
-  while (waits && !s->is_shared && s->value == 0)
-    pthread_cond_wait(&posted, &lock);
+  ALONE;
+  UNTIL(!waits || s->is_shared || s->value > 0);
   const _Bool is_there = s->is_shared ? waits || __VERIFIER_nondet_bool() : s->value > 0;
   s->value -= is_there && !s->is_shared;
-  pthread_mutex_unlock(&lock);
+  TOGETHER;
   return is_there;
 }
 /* A signal may come before. */
 int sem_wait(sem_t *s) {
+#ifndef __WORLD_HAS_NO_HANDLERS
   if (__VERIFIER_nondet_bool()) {
     errno = EINTR;
     return -1;
   }
+#endif
   return take((struct semaphore *)s, 1) ? 0 : -1;
 }
 static int try(sem_t *s, int why) {

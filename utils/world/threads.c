@@ -1,6 +1,6 @@
 /* <threads.h>, by the functions of <pthread.h>, which verifiers know. */
 #include "world.h"
-#include <pthread.h>
+#include "waiting.h"
 #include <stdlib.h>
 #include <threads.h>
 
@@ -84,10 +84,4 @@ void tss_delete(tss_t key) { pthread_key_delete(key); }
 void *tss_get(tss_t key) { return pthread_getspecific(key); }
 int tss_set(tss_t key, void *value) { return result_of(pthread_setspecific(key, value)); }
 
-void call_once(once_flag *flag, void (*call)(void)) {
-  int *has_run = (int *)flag; /* it has one, or is one */
-  if (*has_run)
-    return;
-  *has_run = 1;
-  call();
-}
+void call_once(once_flag *flag, void (*call)(void)) { __world_once((int *)flag, call); } /* it has an int, or is one */

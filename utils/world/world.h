@@ -119,6 +119,9 @@ void __world_reads_text(const char *s);
 
 /* SIZE bytes that may be released, and need not be. */
 void *__world_block(size_t size);
+/* SIZE zeros that are nothing for free(); they are gone. */
+void *__world_pages(size_t size);
+void __world_release(void *block);
 
 /* What a function computes from its arguments is no input. Where that is too much
  * for a verifier, a body asks for the result like for one. A program that runs asks,

@@ -203,6 +203,8 @@ static unsigned answer(unsigned count) {
 }
 static long any(void) { return candidates[answer(candidate_count)]; }
 
+void __VERIFIER_atomic_begin(void) {}
+void __VERIFIER_atomic_end(void) {}
 void __VERIFIER_assume(int holds) {
   if (!holds)
     abort();

@@ -239,6 +239,15 @@ CASE(threads) {
 }
 CASE(variables_of_threads) { tss_t key; int value; out(F(tss_create)(&key, 0)), out(F(tss_set)(key, &value)), out(F(tss_get)(key) == &value), F(tss_delete)(key); }
 CASE(call_once) { once_flag flag = ONCE_FLAG_INIT; calls = 0; F(call_once)(&flag, once), F(call_once)(&flag, once), out(calls); }
+CASE(barriers) { pthread_barrier_t b; out(F(pthread_barrier_init)(&b, 0, 0)), out(F(pthread_barrier_init)(&b, 0, 1)), out(F(pthread_barrier_wait)(&b)), out(F(pthread_barrier_wait)(&b)), out(F(pthread_barrier_destroy)(&b)); }
+CASE(readers_and_writers) {
+  pthread_rwlock_t l;
+  const struct timespec past = {1, 0};
+  out(F(pthread_rwlock_init)(&l, 0)), out(F(pthread_rwlock_rdlock)(&l)), out(F(pthread_rwlock_tryrdlock)(&l)), out(F(pthread_rwlock_timedrdlock)(&l, &past));
+  for (int i = 0; i < 3; i++)
+    out(F(pthread_rwlock_trywrlock)(&l)), out(F(pthread_rwlock_timedwrlock)(&l, &past)), out(F(pthread_rwlock_unlock)(&l));
+  out(F(pthread_rwlock_wrlock)(&l)), out(F(pthread_rwlock_tryrdlock)(&l)), out(F(pthread_rwlock_unlock)(&l)), out(F(pthread_rwlock_destroy)(&l));
+}
 CASE(pthread_once) { pthread_once_t flag = PTHREAD_ONCE_INIT; calls = 0; out(F(pthread_once)(&flag, once)), out(F(pthread_once)(&flag, once)), out(calls); }
 CASE(attributes) {
   pthread_attr_t a;

@@ -315,6 +315,11 @@ Answer runCBMC(StringRef Program, Session &S) {
       // Once more, with all that there is.
       std::vector<std::string> Whole = With(Options);
       Whole.erase(llvm::find(Whole, Slices));
+      // No run can be told of its own failures, but of those that are inputs.
+      if (T.MallocMayFail && is_contained(T.Nondet, "bool")) {
+        *llvm::find(Whole, "--malloc-may-fail") = "--no-malloc-may-fail";
+        Whole.erase(llvm::find(Whole, "--malloc-fail-null"));
+      }
       const auto Again = [Whole, T](Session &S, Answer &A) {
         const Ended E = S.run(Whole);
         const StringRef Log = S.log();

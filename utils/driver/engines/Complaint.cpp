@@ -91,8 +91,11 @@ Answer complaint(StringRef Engine, const Ended &E, StringRef Log) {
     return Answer::unknown("out of time; a larger --timelimit may help");
   if (E.What == Ended::How::Stopped)
     return Answer::unknown(describe(E));
-  // What goes wrong is said soon; a program that is run may print without end.
-  Log = Log.take_front(1 << 18);
+  // What goes wrong is said soon, or last; an engine may print without end.
+  constexpr size_t First = 1 << 18, Last = 1 << 12;
+  const std::string Ends =
+      (Log.take_front(First) + Log.substr(First).take_back(Last)).str();
+  Log = Ends;
   SmallVector<StringRef, 64> Lines;
   Log.split(Lines, '\n', -1, false);
   for (const Cause &C : Causes) {

@@ -1,4 +1,10 @@
-//===- ESBMC.cpp - Bounded model checking and k-induction -----------------===//
+//===- ESBMC.cpp - Bounded model checking with SMT ------------------------===//
+//
+// Its k-induction is not used. In version 8.4 the inductive step leaves some of what a
+// loop changes as it was (a caller's variable, a list), and "proves" programs that
+// violate. The engine `invariants` has that part.
+//
+//===----------------------------------------------------------------------===//
 
 #include "CommandLine.h"
 #include "llvm/ADT/StringExtras.h"
@@ -37,11 +43,22 @@ void readTrace(StringRef Log, Answer &A) {
 }
 
 Answer runESBMC(StringRef Program, Session &S) {
-  std::string Line =
-      "--{bits} --k-induction --no-bounds-check --no-pointer-check "
-      "--no-div-by-zero-check --no-align-check --timeout {seconds}s {file}";
+  // (Its own Clang would refuse old C that the user's flags let through.)
+  std::string Line = "--{bits} --incremental-bmc --unlimited-k-steps --quiet "
+                     "-Wc,-Wno-everything";
+  if (is_contained(S.T.Unlike, CharIsUnsigned))
+    Line += " --funsigned-char";
+  // Some of its checks are on unless they are turned off.
+  std::vector<std::string> Own = S.T.OwnChecks;
+  for (const std::string Check :
+       {"bounds-check", "pointer-check", "div-by-zero-check", "align-check"})
+    if (const auto Asked = find(Own, "--" + Check); Asked != Own.end())
+      Own.erase(Asked);
+    else
+      Line += " --no-" + Check;
+  Line += " " + join(Own, " ") + " --timeout {seconds}s {file}";
   if (!S.T.MallocMayFail)
-    Line += " --force-malloc-success";
+    Line += " --force-malloc-success --force-realloc-success";
   // An input that does not matter is one all the same.
   for (const std::string &Name : S.T.Nondet)
     Line += " --no-slice-name c:@" +
@@ -56,12 +73,24 @@ Answer runESBMC(StringRef Program, Session &S) {
                         "^VERIFICATION FAILED");
   if (A.K == Answer::Kind::False)
     readTrace(S.log(), A);
+  if (A.K == Answer::Kind::False && !S.T.OwnChecks.empty())
+    A.Reason = "its checks are not those of the property";
+  if (A.K == Answer::Kind::True && S.T.MayCallMain)
+    return Answer::unknown("it says true, but ends each run at the first "
+                           "return of main, which may call itself");
   return A;
 }
 
 } // namespace
 
-const Engine ESBMC = {"esbmc", "bounded model checking and k-induction",
-                      findESBMC, runESBMC, "esbmc"};
+const Engine ESBMC = {"esbmc",
+                      "bounded model checking with SMT",
+                      findESBMC,
+                      runESBMC,
+                      "esbmc",
+                      /*IsDefault=*/true,
+                      /*Proves=*/true,
+                      /*Tests=*/false,
+                      /*Knows=*/CharIsUnsigned};
 
 } // namespace transver

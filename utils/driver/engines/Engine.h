@@ -75,6 +75,7 @@ struct Task {
   bool MallocMayFail = false;
   uint64_t InputSize =
       1 << 30; ///< bytes of the standard input, and of each file
+  bool MayCallMain = false;
   bool HasAssumptions = false; ///< of its own
   bool Frees = false;          ///< memory that it may get again
   /// A function by which its threads wait for each other, and which verifiers do

@@ -31,6 +31,9 @@ bool isSteady(StringRef Name, bool HasInput) {
       Name == "_GLOBAL_OFFSET_TABLE_" || Name == "stdout" || Name == "stderr" ||
       Name == "__stack_chk_fail" || Name.substr(0, 11) == "__transver_")
     return true;
+  // (Who starts a thread uses another function, too.)
+  if (Name.substr(0, 13) == "pthread_mutex")
+    return !HasInput && !Name.contains("time") && !Name.contains("clock");
   if (!Name.consume_front("__isoc99_"))
     Name.consume_front("__isoc23_");
   SmallVector<StringRef, 0> Lines;
@@ -109,9 +112,18 @@ bool build(Session &S, ArrayRef<std::string> Flags, Answer &Failure) {
   const Task &T = S.T;
   std::vector<std::string> Own = underHarness();
   Own.push_back("-g");
+  // No other thread sees a table of blocks half changed.
+  if (T.HasThreads &&
+      !S.write("atomic.txt",
+               "fun:__transver_*_ADD\nfun:__transver_*_REMOVE\nfun:__transver_*"
+               "_HAS\nfun:__transver_*_WITHIN\nfun:__transver_*_KEEP\n",
+               Failure))
+    return false;
   if (T.HasThreads)
-    Own.insert(Own.end(), {"-fsanitize-coverage=bb,no-prune,trace-pc-guard",
-                           "-femulated-tls"});
+    Own.insert(Own.end(),
+               {"-fsanitize-coverage=bb,no-prune,trace-pc-guard", "-fno-inline",
+                "-fsanitize-coverage-ignorelist=" + S.file("atomic.txt"),
+                "-femulated-tls"});
   if (!S.compile(T.Clang, Own, Flags, "program.o", Failure))
     return false;
   std::vector<std::string> Link = {T.Clang, "-w"};
@@ -151,7 +163,7 @@ Answer proveBy(Session &S, ArrayRef<std::string> Environment, bool WasThere) {
   if (S.T.HasAssembly)
     Why = "it has assembly code";
   if (S.T.MallocMayFail)
-    Why = "no allocation failed in them";
+    Why = "not each allocation failed in them";
   Answer Failure;
   if (Why.empty() && !WasThere && !build(S, followingAll(S.T), Failure))
     Why = "what variables without a value hold cannot be followed here";
@@ -160,6 +172,12 @@ Answer proveBy(Session &S, ArrayRef<std::string> Environment, bool WasThere) {
         S.runProgram({S.file("program")}, Environment, 0, /*HasShadow=*/true);
     if (!E.exitedWith(0))
       return complaint("the program", E, ""); // what it prints is its own
+    if (S.T.FaultIsError && StringRef(S.log()).contains("Sanitizer: SEGV")) {
+      Answer A = Answer::alarm();
+      A.HasInputs = true; // few of them matter
+      A.Reason = "a run crashes";
+      return A;
+    }
     if (StringRef(S.log()).contains("MemorySanitizer"))
       Why = "a variable without a value decides";
     else if (StringRef(S.log()).contains("signed integer overflow"))

@@ -167,7 +167,8 @@ bool buildWatched(Session &S) {
   if (!compileHarness(S, T.Clang, Harness, Ignored))
     return false;
   std::vector<std::string> Own = underFuzzer();
-  Own.insert(Own.end(), {"-O1", "-fwrapv"});
+  // (An optimiser drops what nobody reads, and writes to literals.)
+  Own.insert(Own.end(), {"-O0", "-fwrapv"});
   if (!S.compile(T.Clang, Own, Checks, "watched.o", Ignored))
     return false;
   std::vector<std::string> Link = {T.Clang, "-w", Check};

@@ -1,6 +1,8 @@
 //===- Skipped.cpp - What an engine did not look at -----------------------===//
 
 #include "Skipped.h"
+#include "../Inspect.h"
+#include "llvm/Support/MemoryBuffer.h"
 #include "llvm/Support/Regex.h"
 
 using namespace llvm;
@@ -34,7 +36,19 @@ const Warning Warnings[] = {
 
 } // namespace
 
-std::string whatWasSkipped(const Task &T, StringRef Log) {
+static std::string whatWasSkipped(const Engine *E, const Task &T,
+                                  StringRef Log) {
+  // Of these no engine warns. CBMC's adapter, and a compiler, know them.
+  if (E && E->Find != CBMC.Find && !E->Word && E != &KLEE &&
+      (T.RunsAroundMain || T.HasCleanups)) {
+    Task Its;
+    const auto Text = MemoryBuffer::getFile(T.Program);
+    if (Text)
+      inspect((*Text)->getBuffer(), Its);
+    if (!Text || Its.RunsAroundMain || Its.HasCleanups)
+      return "verifiers skip functions that attributes call, and the program "
+             "has some";
+  }
   if (T.HasAssembly)
     return "verifiers skip assembly code, and the program has some";
   SmallVector<StringRef, 64> Lines;
@@ -44,13 +58,21 @@ std::string whatWasSkipped(const Task &T, StringRef Log) {
     for (StringRef Line : Lines) {
       SmallVector<StringRef, 4> Parts;
       // Inputs have no body anywhere.
-      if (Words.match(Line, &Parts) &&
-          (Parts.size() < 3 || Parts[1].empty() || false))
+      if (Words.match(Line, &Parts) && (Parts.size() < 3 || Parts[1].empty()))
         return std::string(W.What) + ": '" + Line.trim().substr(0, 200).str() +
                "'";
     }
   }
   return {};
+}
+
+Answer unlessSkipped(Answer A, const Engine *E, const Session &S) {
+  if (A.K != Answer::Kind::True || (E && E->Tests))
+    return A;
+  const std::string Skipped = whatWasSkipped(E, S.T, S.log());
+  return Skipped.empty()
+             ? A
+             : Answer::unknown("no violation found, but " + Skipped);
 }
 
 } // namespace transver

@@ -12,9 +12,9 @@
 
 namespace transver {
 
-/// Why "no violation" is no proof for T, from an engine that reads its text and
-/// has printed Log; empty if it is one.
-std::string whatWasSkipped(const Task &T, llvm::StringRef Log);
+/// A, which E (null: a user's command) has given in S; but no proof of a program of which it has
+/// skipped something.
+Answer unlessSkipped(Answer A, const Engine *E, const Session &S);
 
 } // namespace transver
 

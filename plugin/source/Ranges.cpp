@@ -1,6 +1,6 @@
 //===- Ranges.cpp - Which tokens a node of the AST covers -----------------===//
 
-#include "weave/Ranges.h"
+#include "source/Ranges.h"
 #include "clang/AST/StmtOpenMP.h"
 
 using namespace clang;

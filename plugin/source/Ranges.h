@@ -6,8 +6,8 @@
 //
 //===----------------------------------------------------------------------===//
 
-#ifndef TRANSVER_WEAVE_RANGES_H
-#define TRANSVER_WEAVE_RANGES_H
+#ifndef TRANSVER_SOURCE_RANGES_H
+#define TRANSVER_SOURCE_RANGES_H
 
 #include "source/TokenBuffer.h"
 #include "clang/AST/Expr.h"

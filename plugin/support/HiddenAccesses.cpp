@@ -1,0 +1,72 @@
+//===- HiddenAccesses.cpp - Memory that builtins access -------------------===//
+
+#include "support/HiddenAccesses.h"
+#include "Compat.h"
+#include "support/Library.h"
+#include "support/OfWorld.h"
+#include "support/Visitor.h"
+
+using namespace clang;
+
+namespace transver {
+namespace {
+
+bool needsNoLook(const Expr *Pointer) {
+  Pointer = Pointer->IgnoreParenImpCasts();
+  if (const auto *Call = dyn_cast<CallExpr>(Pointer->IgnoreParenCasts()))
+    return Call->getDirectCallee() &&
+           compat::startsWith(Call->getDirectCallee()->getName(), ShowsAccess);
+  const auto *Address = dyn_cast<UnaryOperator>(Pointer);
+  if (!Address || Address->getOpcode() != UO_AddrOf)
+    return false;
+  const Expr *Place = Address->getSubExpr()->IgnoreParens();
+  for (const MemberExpr *M; (M = dyn_cast<MemberExpr>(Place)) && !M->isArrow();)
+    Place = M->getBase()->IgnoreParens();
+  return isa<DeclRefExpr>(Place);
+}
+
+struct AccessFinder : Visitor {
+  std::vector<const Expr *> Found;
+
+  void add(const Expr *E) {
+    if (E->getType()->isPointerType() && !needsNoLook(E))
+      Found.push_back(E);
+  }
+  bool TraverseFunctionDecl(FunctionDecl *F) override {
+    return isOfWorld(*F) || Visitor::TraverseFunctionDecl(F);
+  }
+  bool VisitStmt(Stmt *S) override {
+    const auto *E = dyn_cast<AtomicExpr>(S);
+    if (!E)
+      return true;
+    // What is expected, and the operands of the generic forms, are passed by address.
+    const QualType Value =
+        E->getValueType().getCanonicalType().getUnqualifiedType();
+    for (const Stmt *Child : S->children())
+      if (const QualType To = cast<Expr>(Child)->getType()->getPointeeType();
+          Child == E->getPtr() ||
+          (!To.isNull() && To.getCanonicalType().getUnqualifiedType() == Value))
+        add(cast<Expr>(Child));
+    return true;
+  }
+  bool VisitCallExpr(CallExpr *E) override {
+    const FunctionDecl *F = E->getDirectCallee();
+    if (!F || !F->getBuiltinID() || !E->getNumArgs())
+      return true;
+    if (compat::startsWith(F->getName(), "__sync_"))
+      add(E->getArg(0));
+    else if (has(*F, Trait::WritesLast))
+      add(E->getArg(E->getNumArgs() - 1));
+    return true;
+  }
+};
+
+} // namespace
+
+std::vector<const Expr *> hiddenAccesses(ASTContext &Context) {
+  AccessFinder Find;
+  Find.TraverseDecl(Context.getTranslationUnitDecl());
+  return std::move(Find.Found);
+}
+
+} // namespace transver
