@@ -80,10 +80,12 @@ std::string counterexample(StringRef Folder, StringRef Suffix) {
   return {};
 }
 
-Answer ask(StringRef Program, Session &S, StringRef File) {
+Answer askBy(StringRef Analysis, StringRef Program, Session &S,
+             StringRef File) {
   // (With its own assertions it ends at a loop that is never reached.)
   std::string Line =
-      "--default --{bits} --timelimit {seconds}s --disable-java-assertions "
+      Analysis.str() +
+      " --{bits} --timelimit {seconds}s --disable-java-assertions "
       "--option "
       "cpa.predicate.enableMemoryAssignmentFunctions=true --output-path {out} "
       "--spec {prp} '" +
@@ -112,6 +114,19 @@ Answer ask(StringRef Program, Session &S, StringRef File) {
       readHarness((*Harness)->getBuffer(), A);
   }
   return A;
+}
+
+/// By default it runs several analyses, and an exception in one ends them all: the
+/// strongest gets the rest of the time then.
+Answer ask(StringRef Program, Session &S, StringRef File) {
+  const Answer First = askBy("--default", Program, S, File);
+  if (First.K != Answer::Kind::Failed ||
+      !StringRef(S.log()).contains("Exception in thread"))
+    return First;
+  Answer Second = askBy("--predicateAnalysis", Program, S, File);
+  if (Second.K == Answer::Kind::Unknown)
+    Second.Reason += " (asked again after " + First.Reason + ")";
+  return Second;
 }
 
 Answer runCPAchecker(StringRef Program, Session &S) {
