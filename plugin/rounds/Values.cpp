@@ -419,6 +419,9 @@ void Values::callOutside(const CallExpr *Call, const FunctionDecl &F) {
   if (has(F, Trait::StartsOthers) || has(F, Trait::ReturnsAnywhere) ||
       What == External::Jumps || has(F, Trait::RegistersExitHandler))
     return problem("a call of '" + Name.str() + "'", Call->getExprLoc());
+  if (Says.ForEnd && has(F, Trait::Waits))
+    return problem("a call of '" + Name.str() + "', which may wait for ever",
+                   Call->getExprLoc());
   if (What == External::Ends || isProgramEnd(Name)) {
     for (const Expr *Argument : Call->arguments())
       addEffect(Argument, New);

@@ -42,7 +42,9 @@ bool chooseEngine(StringRef Name, std::vector<std::string> Others,
   Found.Name = Found.E->Name;
   Found.Program = Found.E->Find();
   if (Found.Program.empty())
-    return bad("the engine '" + Name + "' is not on this machine's PATH");
+    return bad(
+        "the engine '" + Name +
+        "' is not on this machine's PATH; install it, or leave out --engine");
   return !Found.E->Tests || whyNoSandbox().empty() ||
          bad("the engine '" + Name + "' runs the program: " + whyNoSandbox());
 }

@@ -186,6 +186,9 @@ void inspect(StringRef Text, Task &T) {
   // The user's lines come first, but an operation that is woven stays on its.
   findConstants(Text, /*InWoven=*/false, T);
   findConstants(Text, /*InWoven=*/true, T);
+  for (StringRef Name : {"mutex_lock", "spin_lock", "cond_wait", "barrier_wait",
+                         "rwlock_rdlock", "rwlock_wrlock", "join"})
+    T.MayLock |= Text.contains(("pthread_" + Name).str());
   // (A header only declares it.)
   T.HasThreads =
       Text.count("pthread_create") > Text.count("int pthread_create");

@@ -76,6 +76,8 @@ struct Task {
   uint64_t InputSize =
       1 << 30; ///< bytes of the standard input, and of each file
   bool MayCallMain = false;
+  /// It knows a function where a run that waits for ever is none to CBMC.
+  bool MayLock = false;
   bool HasAssumptions = false; ///< of its own
   bool Frees = false;          ///< memory that it may get again
   /// A function by which its threads wait for each other, and which verifiers do

@@ -16,7 +16,7 @@ namespace {
 
 /// Whether no loop of the program as it is needs more than a few rounds.
 bool isBounded(StringRef Program, Session &S) {
-  if (S.T.HasThreads || S.T.HasAssembly || S.T.HasCleanups ||
+  if (S.T.HasThreads || S.T.MayLock || S.T.HasAssembly || S.T.HasCleanups ||
       S.T.RunsAroundMain || !S.T.Transform({"rounds=plain"}, S.file("plain.c")))
     return false;
   for (unsigned Bound : {3, 12, 40}) {
