@@ -69,11 +69,12 @@ bool isBeyondRuns(const Answer &A, const Prepared &P, StringRef Telling) {
   if (!P.Granted.empty() ||
       (A.RanNatively && (P.T.HasThreads || guessesAddress(A, P.T))))
     return true;
+  if (!P.T.HasThreads &&
+      (!P.T.MallocMayFail || is_contained(P.Words, FailuresAreInputs)))
+    return false;
   // What the world only guesses for an engine may be the reason as well.
   const auto Text = MemoryBuffer::getFile(Telling);
-  return (P.T.HasThreads ||
-          (P.T.MallocMayFail && !is_contained(P.Words, FailuresAreInputs))) &&
-         Text && !(*Text)->getBuffer().contains("__world_real_");
+  return Text && !(*Text)->getBuffer().contains("__world_real_");
 }
 
 } // namespace
