@@ -37,7 +37,8 @@ constexpr const char *Keys[] = {"property",     "automaton",
                                 "program",      "other-languages",
                                 "on-error",     "with",
                                 "values",       "other-blocks",
-                                "allocations",  "candidate"};
+                                "allocations",  "candidate",
+                                "shapes"};
 
 class Reader {
 public:
@@ -153,6 +154,8 @@ public:
       return oneOf(Key, Value,
                    {"all", "one", "search", "exact", "closed", "plain"},
                    Opts.Rounds);
+    if (Key == "shapes")
+      return oneOf(Key, Value, {"no", "safety", "all"}, Opts.Shapes);
     if (Key == "cut")
       return oneOf(Key, Value, {"assume", "abort", "exit"}, Opts.Cut);
     if (Key == "bound") {
@@ -242,6 +245,11 @@ public:
     if (Opts.Emit == EmitKind::Object && !Opts.Condition.empty() &&
         !Opts.Automata.empty())
       return fail("'emit=object' takes a condition or an automaton, not both");
+    if (Opts.Shapes != ShapesKind::None &&
+        (Opts.Output.empty() || !Opts.Automata.empty() || Opts.isDump() ||
+         !Opts.Condition.empty() || Opts.Emit == EmitKind::Object ||
+         Opts.ProfileGiven || Opts.Avoids))
+      return fail("'shapes' writes its findings to 'output', instead of all else");
     if (Opts.FallsBack && Opts.Emit != EmitKind::Object)
       return fail("'on-error=plain' needs 'emit=object'");
     if (!Opts.With.empty() &&

@@ -50,6 +50,9 @@ enum class RoundsKind {
   Plain   ///< as they are, and nothing is woven: for CBMC to unwind
 };
 
+/// What the analysis of shapes is asked instead of a transformation (shape/Shapes.h).
+enum class ShapesKind { None, Safety, All };
+
 /// How a path ends that the condition covers.
 enum class CutKind { Assume, Abort, Exit };
 
@@ -118,6 +121,7 @@ struct Options {
   bool ShiftIsValue =
       false; ///< shift=value: FITS of a shift looks at its value only
 
+  ShapesKind Shapes = ShapesKind::None;
   RoundsKind Rounds = RoundsKind::All;
   std::vector<std::string> Candidates; ///< candidate=… (rounds/Candidates.h)
   /// What is asked of a text, if that is transformed once more (Stages.h).

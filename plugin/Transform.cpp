@@ -12,6 +12,7 @@
 #include "reduce/Produce.h"
 #include "reduce/Reduce.h"
 #include "rounds/OneRound.h"
+#include "shape/Shapes.h"
 #include "source/Printer.h"
 #include "source/Prologue.h"
 #include "support/Library.h"
@@ -302,6 +303,12 @@ bool transform(ASTContext &Context, const TokenBuffer &Tokens,
     return false;
   }
   Result.Text.clear();
+  if (Opts.Shapes != ShapesKind::None) {
+    Result.Text = shape::followShapes(Context, {Opts.Shapes == ShapesKind::All,
+                                                Opts.AllocationsFail})
+                      .asJSON();
+    return true;
+  }
   if (Opts.isDump()) {
     llvm::raw_string_ostream OS(Result.Text);
     if (Opts.DumpAutomaton != DumpKind::None)

@@ -37,6 +37,8 @@ namespace {
 /// Of the world's bodies: they run beside the real library.
 constexpr char WorldRuns[] = "__WORLD_RUNS";
 
+constexpr const char *Contracts[] = {"streams.c", "texts.c", "tools.c"};
+
 /// What the world's bodies need not think of if the program names none of some
 /// functions.
 constexpr struct {
@@ -371,8 +373,19 @@ bool weaveWithWorld(CompilerInstance &CI, ASTContext &Context,
   // Who asks for variables without a value shall find them.
   AroundProgram Always;
   UnitText Program;
+  // The analysis of shapes has contracts for some functions, knows the arguments of main
+  // and what has no value by itself, and follows no signals.
+  const bool IsForShapes = Opts.Shapes != ShapesKind::None;
+  std::vector<std::string> Models;
+  if (IsForShapes)
+    for (const char *File : Contracts)
+      Models.push_back(Given.Folder + "/contracts/" + File);
+  llvm::append_range(Models, Given.Models);
   if (!Given.HasLibrary) {
-    const Signals Come = signalsIn(Context, Tokens, Given, *Automata, Always);
+    Signals Come;
+    Come.AreFollowed = false;
+    if (!IsForShapes)
+      Come = signalsIn(Context, Tokens, Given, *Automata, Always);
     Program.Passed = Come.Passed;
     if (Come.AreFollowed && Come.Most)
       Always.Behind += callOfHandlers(Come.Handlers);
@@ -412,12 +425,12 @@ bool weaveWithWorld(CompilerInstance &CI, ASTContext &Context,
     error(Diags, Why);
     return true;
   }
-  for (const std::string &File : Given.Models)
+  for (const std::string &File : Models)
     if (!W.addModels(File)) {
       error(Diags, "the models in '" + File + "' do not compile");
       return true;
     }
-  if (llvm::none_of(Automata->all(), [](const WovenAutomaton &Each) {
+  if (!IsForShapes && llvm::none_of(Automata->all(), [](const WovenAutomaton &Each) {
         return asksAssigned(*Each.A);
       }))
     compat::runOnThread(StackBytes, [&] {
@@ -458,7 +471,7 @@ bool weaveWithWorld(CompilerInstance &CI, ASTContext &Context,
   }
   llvm::SmallVector<StringRef, 4> Needed;
   if (const FunctionDecl *Main = findEntry(Context, "main", Why);
-      Main && !HasEntry && !Given.HasLibrary && readsArguments(*Main)) {
+      Main && !HasEntry && !Given.HasLibrary && !IsForShapes && readsArguments(*Main)) {
     Program.OwnMain = OwnMain;
     Always.Behind += mainWithArguments(*Main);
     Needed.push_back("__world_arguments");

@@ -13,23 +13,29 @@ std::string nameInWorld(const FunctionDecl &F) {
   return "__world_" + F.getNameAsString();
 }
 
+/// The file of the world that D stands in; empty if it is the program's.
+static StringRef fileOfWorld(const Decl &D) {
+  const PresumedLoc Place =
+      D.getASTContext().getSourceManager().getPresumedLoc(D.getLocation());
+  return Place.isValid() && compat::startsWith(Place.getFilename(), WorldPrefix)
+             ? Place.getFilename()
+             : "";
+}
+
 bool isOfWorld(const FunctionDecl &F) {
   // Verifiers' programs write it out as a loop without end, which is how a run
   // stops to count.
-  if (F.getIdentifier() && F.getName() == "__VERIFIER_assume")
-    return true;
-  PresumedLoc Place =
-      F.getASTContext().getSourceManager().getPresumedLoc(F.getLocation());
-  return Place.isValid() &&
-         compat::startsWith(Place.getFilename(), WorldPrefix);
+  return (F.getIdentifier() && F.getName() == "__VERIFIER_assume") ||
+         !fileOfWorld(F).empty();
+}
+
+bool isOfWorld(const VarDecl &V) {
+  const VarDecl *Definition = V.getDefinition();
+  return !fileOfWorld(Definition ? *Definition : V).empty();
 }
 
 bool isGuessed(const FunctionDecl &F) {
-  PresumedLoc Place =
-      F.getASTContext().getSourceManager().getPresumedLoc(F.getLocation());
-  return Place.isValid() &&
-         compat::startsWith(Place.getFilename(), WorldPrefix) &&
-         StringRef(Place.getFilename()).back() == ')';
+  return compat::endsWith(fileOfWorld(F), ")");
 }
 
 std::string withoutPassing(std::string Text) {

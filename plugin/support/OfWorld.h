@@ -39,6 +39,8 @@ std::string nameInWorld(const clang::FunctionDecl &F);
 /// Whether F is a body of the world, or the program's own text of a verifier's
 /// assumption.
 bool isOfWorld(const clang::FunctionDecl &F);
+/// Whether the world defines V.
+bool isOfWorld(const clang::VarDecl &V);
 
 /// Whether F has a body, and it is the program's own.
 bool hasOwnBody(const clang::FunctionDecl &F);

@@ -207,7 +207,8 @@ static bool addNative(const Prepared &P, std::vector<Chosen> &Engines) {
       Chosen Native = Engines[I];
       Native.Name += NativeSuffix;
       Native.IsNative = true;
-      if (Engines[I].E && !Engines[I].IsForProof && !Engines[I].IsNative &&
+      if (Engines[I].E && Engines[I].E->Profile && !Engines[I].IsForProof &&
+          !Engines[I].IsNative &&
           none_of(Engines,
                   [&](const Chosen &C) { return C.Name == Native.Name; }) &&
           !ownChecks(*Engines[I].E, P).empty())
@@ -297,6 +298,10 @@ int askOnce(const Arguments &Args, Wanted W, Limits Within,
         Failure = Answer::failed("it has no check of its own for this");
       else if (!transformPlainly(Args, P, *Who.E, Folder, T.Program))
         Failure = Answer::failed("the program cannot be written for it");
+      return T;
+    }
+    if (Who.E == &Shapes) {
+      prepareShapes(Args, P, T);
       return T;
     }
     if (Who.E && Who.E->Word) {
@@ -498,7 +503,7 @@ const OptionInfo OptionsOfCheck[] = {
     {"--automaton", "FILE",
      "an automaton of your own; both options may be repeated"},
     {"--engine", "NAME,...",
-     "auto, or some of explore, libfuzzer, afl++, one-round, invariants, "
+     "auto, or some of shapes, explore, libfuzzer, afl++, one-round, invariants, "
      "closed-set, cbmc, "
      "frama-c, "
      "esbmc, klee, cpachecker, uautomizer, theta, 2ls, symbiotic (auto: all "

@@ -90,6 +90,21 @@ void Checker::note(const Group &Of, const Prepared &P, Verdict V) {
     I->NoProof = readClaim(P.Report, "silenceIsProof", I->Of.Name).WhyNot;
     I->HasNothingWoven = hasNothingWoven(P.Report, I->Of.Name);
   }
+  // (Whether assumptions let any run through is asked of whole proofs only.)
+  if (!V.IsAssumed && !P.T.HasAssumptions && V.S != IsTrue)
+    for (Item *I : Of)
+      if (is_contained(V.Proved, I->Of.Name) &&
+          (V.S != IsFalse || (!V.Alarm.Events.empty() &&
+                              V.Alarm.Events.back().Automaton != I->Of.Name &&
+                              Of.size() > 1))) {
+        I->V = Verdict();
+        I->V.S = IsTrue;
+        I->V.Property = I->Of.Name;
+        I->V.Engine = Shapes.Name;
+        I->V.Notes = {"proved by " + I->V.Engine};
+        tellAssumptions(Args, P.T.Program, I->V);
+        I->IsDone = true;
+      }
   if (V.S == IsFalse) {
     // The run has told which one it is.
     const auto &Events = V.Alarm.Events;
@@ -104,6 +119,8 @@ void Checker::note(const Group &Of, const Prepared &P, Verdict V) {
     V.S = IsUnknown;
   }
   for (Item *I : Of) {
+    if (I->IsDone)
+      continue;
     I->V = V;
     I->V.Property = I->Of.Name;
     I->IsDone = V.S == IsTrue || (V.IsSilent && I->NoProof.empty()) ||
@@ -171,6 +188,9 @@ int Checker::askFor(const Group &Of, double Seconds,
     if (int Status = ask(Each, Own, Within, Folder, P, V))
       return Status;
     IsFirst = false;
+    // It would say the same again, unless a violation has cut it short.
+    if (V.S != IsFalse || !V.Proved.empty())
+      erase_if(Own.Engines, [](const Chosen &C) { return C.E == &Shapes; });
     Needs = V.Needs;
     note(Open, P, std::move(V));
     for (Item *I : Open)
@@ -196,7 +216,13 @@ int Checker::askFor(const Group &Of, double Seconds,
 int Checker::run() {
   Deadline = after(W.Limits.Seconds);
   const auto IsTester = [](const Chosen &C) { return C.E && C.E->Tests; };
-  const auto Proves = [](const Chosen &C) { return !C.E || C.E->Proves; };
+  // The analysis of shapes answers all questions at once, beside the testers.
+  const auto IsFirstAsked = [&](const Chosen &C) {
+    return IsTester(C) || C.E == &Shapes;
+  };
+  const auto Proves = [](const Chosen &C) {
+    return !C.E || (C.E->Proves && C.E != &Shapes);
+  };
   const auto IsSimple = [](const Item &I) { return I.Of.Cost == 0; };
   const auto Any = [](const Item &) { return true; };
   // Most flaws of ordinary programs are found by running them; what can be proved
@@ -208,7 +234,7 @@ int Checker::run() {
       Args.has(EntryOption.Name) && !all_of(W.Engines, IsTester);
   const auto Nobody = [](const Chosen &) { return false; };
   if (int Status = IsSmall ? askFor(open(Any), left(), Nobody)
-                           : askFor(open(Any), TestersShare * left(), IsTester))
+                           : askFor(open(Any), TestersShare * left(), IsFirstAsked))
     return Status;
   const auto IsLeft = [](const Item &I) { return !I.HasNothingWoven; };
   std::deque<Group> Waiting = {

@@ -11,7 +11,7 @@ namespace {
 
 std::vector<const Engine *> allEngines() {
   std::vector<const Engine *> All = {
-      &Explore, &LibFuzzer, &OneRound, &Invariants, &CBMC, &ClosedSet,
+      &Shapes, &Explore, &LibFuzzer, &OneRound, &Invariants, &CBMC, &ClosedSet,
       &FramaC,  &AFL,       &ESBMC,    &CPAchecker, &KLEE};
   for (const Engine &E : externalEngines())
     All.push_back(&E);

@@ -95,13 +95,19 @@ int runClang(StringRef Clang, ArrayRef<std::string> Words,
   return Status;
 }
 
-int runOnInput(const Arguments &Args, ArrayRef<std::string> Words,
-               std::vector<std::string> Flags) {
+std::vector<std::string> withInput(const Arguments &Args,
+                                   std::vector<std::string> Flags) {
   Flags.insert(Flags.end(), Args.ClangFlags.begin(), Args.ClangFlags.end());
   if (Args.Files[0] == "-")
     Flags.insert(Flags.end(), {"-x", "c"});
   Flags.push_back(Args.Files[0]);
-  return runClang(clangPath(Args.get("--clang")), Words, Flags);
+  return Flags;
+}
+
+int runOnInput(const Arguments &Args, ArrayRef<std::string> Words,
+               std::vector<std::string> Flags) {
+  return runClang(clangPath(Args.get("--clang")), Words,
+                  withInput(Args, std::move(Flags)));
 }
 
 } // namespace transver

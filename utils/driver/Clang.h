@@ -46,6 +46,10 @@ int runClang(llvm::StringRef Clang, llvm::ArrayRef<std::string> Words,
 int runOnInput(const Arguments &Args, llvm::ArrayRef<std::string> Words,
                std::vector<std::string> Flags);
 
+/// Flags, and behind them the user's and the input.
+std::vector<std::string> withInput(const Arguments &Args,
+                                   std::vector<std::string> Flags);
+
 } // namespace transver
 
 #endif

@@ -1,6 +1,7 @@
 //===- OwnChecks.cpp - Engines that look for it by themselves -------------===//
 
 #include "OwnChecks.h"
+#include "Clang.h"
 #include "Files.h"
 #include "llvm/ADT/STLExtras.h"
 #include "llvm/ADT/SmallVector.h"
@@ -80,6 +81,42 @@ std::vector<std::string> ownChecks(const Engine &E, const Prepared &P) {
         Options.push_back(Option.str());
   }
   return Options;
+}
+
+void prepareShapes(const Arguments &Args, const Prepared &P, Task &T) {
+  std::vector<std::string> Words;
+  bool IsWhole = false, IsOther = false;
+  for (StringRef Word : P.Words) {
+    const StringRef Key = Word.split('=').first;
+    IsWhole |= Key == "world";
+    IsOther |= is_contained(ArrayRef<StringRef>({"condition", "entry", "candidate"}), Key);
+    if (is_contained(ArrayRef<StringRef>({"world", "models", "input-size", "allocations",
+                                          "library", "with"}),
+                     Key))
+      Words.push_back(Word.str());
+  }
+  if (T.MallocMayFail)
+    Words.push_back("allocations=may-fail");
+  // (A property may have several automata.)
+  std::map<std::string, std::optional<std::vector<std::string>>> ByName;
+  for (const json::Object *A : askedOf(P)) {
+    auto &Own = ByName.try_emplace(A->getString("name")->str(), std::in_place).first->second;
+    if (const auto Said = nativeOf(*A, Shapes.Name); Said && Own && IsWhole && !IsOther)
+      for (StringRef Word : *Said)
+        Own->push_back(Word.str());
+    else
+      Own.reset();
+  }
+  for (auto &[Name, Own] : ByName)
+    T.ForShapes.push_back({Name, Own.value_or(std::vector<std::string>())});
+  T.Analyse = [&Args, Words](std::vector<std::string> More) {
+    append_range(More, Words);
+    std::vector<std::string> Command;
+    // The tables behind glibc's macros would say less than the functions.
+    clangCommand(clangPath(Args.get("--clang")), More,
+                 withInput(Args, {"-fsyntax-only", "-w", "-D__NO_CTYPE"}), Command);
+    return Command;
+  };
 }
 
 std::vector<const json::Object *> askedOf(const Prepared &P) {

@@ -22,6 +22,9 @@ namespace transver {
 /// describe; none if it cannot, or if not the whole program is looked at.
 std::vector<std::string> ownChecks(const Engine &E, const Prepared &P);
 
+/// Tells T what the analysis of shapes is asked about P, and how.
+void prepareShapes(const Arguments &Args, const Prepared &P, Task &T);
+
 /// What the report of P says of each automaton but those whose violations are
 /// assumed away: they are not looked for.
 std::vector<const llvm::json::Object *> askedOf(const Prepared &P);

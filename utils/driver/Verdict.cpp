@@ -178,7 +178,9 @@ Verdict decide(ArrayRef<Finished> Done, StringRef NoAlarm, StringRef NoProof,
       True = &F;
     if (F.What.K == Answer::Kind::False && !False)
       False = &F;
-    AllFailed &= F.What.K == Answer::Kind::Failed;
+    AllFailed &= F.What.K == Answer::Kind::Failed ||
+                 (F.What.IsAside && Done.size() > 1 && !isDefinite(F.What));
+    append_range(V.Proved, F.What.Proved);
   }
   const Finished *By = nullptr;
   if (True && IsProof(*True) && False && NoAlarm.empty()) {
@@ -227,9 +229,9 @@ Verdict decide(ArrayRef<Finished> Done, StringRef NoAlarm, StringRef NoProof,
         False->Who.Name +
         " finds a violation, but it may be none: " + NoAlarm.str());
   // Why there is no proof is worth more than that some runs showed nothing.
-  for (const bool Tests : {false, true})
+  for (const int Turn : {0, 1, 2})
     for (const Finished &F : Done) {
-      if ((F.Who.E && F.Who.E->Tests) != Tests)
+      if ((F.What.IsAside ? 1 : F.Who.E && F.Who.E->Tests ? 2 : 0) != Turn)
         continue;
       if (F.What.K == Answer::Kind::Failed)
         V.Notes.push_back(F.Who.Name + " failed: " + F.What.Reason);

@@ -55,6 +55,8 @@ struct Verdict {
   std::vector<std::string> Notes;
   /// What a proof takes for granted, as `for inputs of up to 1 GiB`.
   std::vector<std::string> Assumes;
+  /// The properties that hold, also if not all that were asked do.
+  std::vector<std::string> Proved;
   std::string Engine; ///< that decided; empty if none
   double Seconds = 0; ///< it took
   bool Confirmed = false;

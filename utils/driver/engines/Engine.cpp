@@ -55,6 +55,10 @@ Ended Session::run(ArrayRef<std::string> Command,
   return runWithin(Command, Environment, Within, Seconds);
 }
 
+Ended Session::runHere(ArrayRef<std::string> Command) {
+  return runWithin(Command, {}, Within, 0, /*IsHere=*/true);
+}
+
 Ended Session::runProgram(ArrayRef<std::string> Command,
                           ArrayRef<std::string> Environment, double Seconds,
                           bool HasShadow) {
@@ -96,13 +100,13 @@ std::string Session::written(StringRef Name) const {
 
 Ended Session::runWithin(ArrayRef<std::string> Command,
                          ArrayRef<std::string> Environment, Limits L,
-                         double Seconds) {
+                         double Seconds, bool IsHere) {
   if (Seconds > 0)
     L.Deadline = std::min(
         L.Deadline, Clock::now() + std::chrono::milliseconds(
                                        static_cast<long long>(Seconds * 1000)));
   std::string Printed = file("log");
-  Ended E = runProcess(Command, Folder, Printed, L, Environment);
+  Ended E = runProcess(Command, IsHere ? "" : Folder, Printed, L, Environment);
   Log.clear();
   if (auto Buffer = MemoryBuffer::getFile(Printed))
     Log = (*Buffer)->getBuffer().str();

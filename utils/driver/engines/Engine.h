@@ -65,6 +65,16 @@ struct Task {
   /// if they name an automaton, that is the only one.
   std::function<bool(std::vector<std::string> Words, llvm::StringRef Output)>
       Transform;
+  /// The properties that are asked, each with the checks of the analysis of shapes that
+  /// it describes (`NATIVE "shapes …"`); with none if these do not say all of it.
+  struct Described {
+    std::string Property;
+    std::vector<std::string> Words;
+  };
+  std::vector<Described> ForShapes;
+  /// The command that gives the program without automata to the plugin, with these
+  /// words; empty if there is none.
+  std::function<std::vector<std::string>(std::vector<std::string> Words)> Analyse;
   /// Memory that is not there is the violation, or one of them.
   bool FaultIsError = false;
   /// The same, or what is released without being there.
@@ -145,6 +155,10 @@ struct Answer {
   bool HasNoSay = false; ///< the program is none for this engine
   /// Of a proof: nothing is left open that the property leaves open for others.
   bool JudgesAll = false;
+  /// The properties that hold, also if not all do.
+  std::vector<std::string> Proved;
+  /// Its reason says little of the program, and is told behind those of provers.
+  bool IsAside = false;
   /// Of a proof: the file with the engine's own witness, and the program that
   /// the engine was given; empty if it writes none.
   std::string Witness, Program;
@@ -207,6 +221,8 @@ public:
   /// is left, if not 0.
   Ended run(llvm::ArrayRef<std::string> Command,
             llvm::ArrayRef<std::string> Environment = {}, double Seconds = 0);
+  /// The same in the user's folder, where the paths of the command line begin.
+  Ended runHere(llvm::ArrayRef<std::string> Command);
   /// The same for what executes the user's program: where it can do no harm
   /// (Sandbox.h), with no other variables than Environment. Of our files it can
   /// only write those that written() names. HasShadow: it reserves most of the
@@ -242,7 +258,7 @@ public:
 private:
   Ended runWithin(llvm::ArrayRef<std::string> Command,
                   llvm::ArrayRef<std::string> Environment, Limits L,
-                  double Seconds);
+                  double Seconds, bool IsHere = false);
 
   std::string Folder;
   Limits Within;
@@ -288,7 +304,7 @@ struct Engine {
 };
 
 extern const Engine Explore, LibFuzzer, AFL, CBMC, FramaC, ESBMC, CPAchecker,
-    KLEE, OneRound, Invariants, ClosedSet;
+    KLEE, OneRound, Invariants, ClosedSet, Shapes;
 /// Those that need a command line only.
 llvm::ArrayRef<Engine> externalEngines();
 /// Runs a user's command line, in which `{file}` is the program.

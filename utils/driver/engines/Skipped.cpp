@@ -67,7 +67,7 @@ static std::string whatWasSkipped(const Engine *E, const Task &T,
 }
 
 Answer unlessSkipped(Answer A, const Engine *E, const Session &S) {
-  if (A.K != Answer::Kind::True || (E && E->Tests))
+  if (A.K != Answer::Kind::True || (E && E->Tests) || E == &Shapes)
     return A;
   const std::string Skipped = whatWasSkipped(E, S.T, S.log());
   return Skipped.empty()

@@ -1,0 +1,91 @@
+//===- Polyhedron.h - What is known of symbols ------------------*- C++ -*-===//
+//
+// Bounds of symbols, and linear inequalities between them (Cousot and Halbwachs,
+// 1978): from `i < n` and `n <= room` follows `i < room`. A question is answered by
+// the bounds if they suffice, and by linear programming if not.
+//
+// Each answer errs to one side only: what is said to hold, holds.
+//
+//===----------------------------------------------------------------------===//
+
+#ifndef TRANSVER_LINEAR_POLYHEDRON_H
+#define TRANSVER_LINEAR_POLYHEDRON_H
+
+#include "linear/Simplex.h"
+#include "llvm/ADT/STLFunctionalExtras.h"
+#include <memory>
+
+namespace transver::linear {
+
+/// A symbol that this thread has not had before.
+Symbol newSymbol();
+
+class Polyhedron {
+public:
+  /// Any number of Is, which is finite.
+  Linear any(Range Is);
+  /// S is new here, and lies in Is.
+  void declare(Symbol S, Range Is);
+  bool knows(Symbol S) const { return find(S); }
+
+  /// Keeps to the numbers for which L lies in Is.
+  void assume(const Linear &L, Range Is);
+  void assumeAtMost(const Linear &A, const Linear &B) {
+    assume(B - A, {0, Infinite});
+  }
+  /// Says something only at the border of L's range, and of a symbol itself.
+  void assumeNotZero(const Linear &L);
+  /// Adds all that Other knows.
+  void meet(const Polyhedron &Other);
+  /// As assume(), but kept as it is said, even if it follows from the rest.
+  void note(const Linear &L, Range Is);
+
+  bool isEmpty() const;
+  /// What the bounds of its symbols alone allow for L.
+  Range roughly(const Linear &L) const;
+  Int most(const Linear &L) const;
+  Int least(const Linear &L) const { return -most(-L); }
+  Range range(const Linear &L) const { return {least(L), most(L)}; }
+  bool isAtMost(const Linear &A, const Linear &B) const;
+  bool isLess(const Linear &A, const Linear &B) const {
+    return isAtMost(A + 1, B);
+  }
+  bool isEqual(const Linear &A, const Linear &B) const {
+    return isAtMost(A, B) && isAtMost(B, A);
+  }
+  bool isWithin(const Linear &L, Range Is) const {
+    return (Is.Lo <= -Infinite || isAtMost(Is.Lo, L)) &&
+           (Is.Hi >= Infinite || isAtMost(L, Is.Hi));
+  }
+  bool isNotZero(const Linear &L) const;
+
+  /// Whether an equation determines a symbol.
+  bool hasSolved() const { return solved().has_value(); }
+  /// Such a symbol and its value; it is gone here then.
+  std::pair<Symbol, Linear> takeSolved();
+  /// Forgets the other symbols, and keeps most of what follows by them (Fourier and
+  /// Motzkin).
+  void keepOnly(llvm::function_ref<bool(Symbol)> IsNeeded);
+  /// The same with other symbols; NewName keeps their order.
+  Polyhedron renamed(llvm::function_ref<Symbol(Symbol)> NewName) const;
+
+  llvm::ArrayRef<Bounded> symbols() const { return Symbols; }
+  llvm::ArrayRef<Relation> relations() const { return Relations; }
+
+private:
+  const Bounded *find(Symbol S) const;
+  std::optional<std::pair<Symbol, Linear>> solved() const;
+  Simplex &tableau() const;
+  void eliminate(Symbol S);
+  void dropImplied();
+
+  llvm::SmallVector<Bounded, 0> Symbols; ///< in their order
+  std::vector<Relation> Relations;       ///< of two symbols or more
+  bool IsEmpty = false;
+  /// Of the symbols that Relations have; copies share it until they change.
+  mutable std::shared_ptr<Simplex> Tableau;
+};
+
+} // namespace transver::linear
+
+#endif

@@ -1,0 +1,96 @@
+//===- Program.h - What all states of an analysis share ---------*- C++ -*-===//
+//
+// The functions and types of the program, what has been learnt about them, and what
+// has been found.
+//
+//===----------------------------------------------------------------------===//
+
+#ifndef TRANSVER_SHAPE_PROGRAM_H
+#define TRANSVER_SHAPE_PROGRAM_H
+
+#include "shape/Code.h"
+#include "shape/Shapes.h"
+#include "shape/State.h"
+#include "llvm/ADT/SetVector.h"
+
+namespace transver::shape {
+
+using Variables = llvm::SetVector<const clang::VarDecl *>;
+
+/// T as nodes have it.
+const clang::Type *plain(clang::QualType T);
+inline bool isNumeric(const clang::Type *T) {
+  return T->isIntegerType() || T->isRealFloatingType();
+}
+/// The definition of a structure or union; null for other types.
+const clang::RecordDecl *recordOf(const clang::Type *T);
+
+class Program {
+public:
+  Program(clang::ASTContext &Context, Question Asked);
+
+  clang::ASTContext &Context;
+  const Question Asked;
+  const Code &codeOf(const clang::FunctionDecl &Definition);
+
+  /// The variables of static storage that F, or what it may call, names.
+  const Variables &staticsOf(const clang::FunctionDecl &F);
+  /// Those of the program; their places are their slots in the first frame.
+  Variables Statics;
+  llvm::BitVector IsOfLibrary; ///< by these slots
+  std::optional<unsigned> slotOf(const clang::VarDecl &Static) const;
+
+  /// In bytes; 0 if it is not known, or varies.
+  int64_t sizeOf(const clang::Type *T) const;
+  /// The values of an integer type; of the bit-field Name, if it is one.
+  Range rangeOf(const clang::Type *T,
+                const clang::ValueDecl *Name = nullptr) const;
+  /// No object has more bytes.
+  Int largestSize() const;
+  /// Whether an object of one type can be used as one of the other.
+  bool isAlike(const clang::Type *A, const clang::Type *B) const;
+  /// The constants that the program compares a variable or member with.
+  llvm::ArrayRef<Int> comparedWith(const clang::ValueDecl *Name) const;
+
+  /// The members of a record that point to its own type, by their numbers.
+  struct Links {
+    llvm::SmallVector<unsigned, 2> Forward;
+    std::optional<unsigned> Back; ///< leads to the node that links to this one
+    const clang::RecordDecl *Of = nullptr;
+  };
+  const Links &linksOf(const clang::Type *Record);
+  /// Two nodes lead to each other by these members. The analysis begins anew then.
+  void learnBackLink(const clang::Type *Record, unsigned One, unsigned Other);
+  /// Functions that were met while they ran.
+  llvm::DenseSet<const clang::FunctionDecl *> Recursive;
+  /// Something has been learnt that the states so far do not know.
+  bool IsOutdated = false;
+  /// A text that lives for ever has been written to.
+  bool WritesTexts = false;
+
+  /// Notes that Word may be violated in the operation at hand, or its function.
+  void doubt(const llvm::Twine &Word, const llvm::Twine &What);
+  bool doubts(llvm::StringRef Word) const { return Found.Open.count(Word.str()); }
+  void doubtBlock() {
+    doubt(MayLose, "a block may be lost");
+    doubt(MayKeep, "a block may be lost");
+  }
+  /// The same where nothing can be said of what follows.
+  void giveUp(const llvm::Twine &Why);
+  bool isOver() const { return IsOutdated || !Found.Stopped.empty(); }
+  /// The operation at hand, in the innermost function that is not the library's.
+  clang::SourceLocation Where;
+  /// ` (list.c:12)`
+  std::string place() const;
+  Shapes Found;
+
+private:
+  llvm::DenseMap<const clang::FunctionDecl *, std::unique_ptr<Code>> Codes;
+  std::map<const clang::FunctionDecl *, Variables> Named;
+  llvm::DenseMap<const clang::ValueDecl *, llvm::SmallVector<Int, 4>> Compared;
+  std::map<const clang::Type *, Links> LinksOf;
+};
+
+} // namespace transver::shape
+
+#endif

@@ -1,0 +1,214 @@
+//===- Ranking.cpp - Why loops and recursions end -------------------------===//
+
+#include "shape/Ranking.h"
+#include "support/OfWorld.h"
+
+using namespace clang;
+
+namespace transver::shape {
+namespace {
+
+/// Finds the measures that a variable has.
+class Measurer {
+public:
+  using Note = llvm::function_ref<void(const std::string &What, const Linear &Is)>;
+  Measurer(const State &S, Program &P, Note Found) : S(S), P(P), Found(Found) {}
+
+  void object(NodeId N, const std::string &Name, unsigned Depth) {
+    const Node &Own = S[N];
+    if (Own.K == Node::Record)
+      return members(Own, Name + ".", Depth);
+    if (Own.K != Node::Cell)
+      return;
+    const Value V = S.resolved(Own.V);
+    if (Own.T->isIntegerType() && V.K == Value::Number)
+      return Found(Name, V.N);
+    if (!Own.T->isPointerType())
+      return;
+    const Type *const T = plain(Own.T->getPointeeType());
+    if (!P.linksOf(T).Forward.empty()) {
+      if (const std::optional<Linear> Count = count(V, T, false))
+        Found("the number of nodes at " + Name, *Count);
+      if (const std::optional<Linear> Count =
+              P.linksOf(T).Back ? count(V, T, true) : std::nullopt)
+        Found("the number of nodes before " + Name, *Count);
+      return;
+    }
+    if (V.K != Value::Pointer)
+      return;
+    const Node &To = S[V.To];
+    if (To.isArray()) {
+      // (Where a text that lives for ever begins is not known.)
+      if (S.known().isWithin(To.Length - V.N, {-1, P.largestSize() + 1}))
+        Found("what is left behind " + Name, To.Length - V.N);
+    } else if (Depth && V.N == 0 && To.K == Node::Record) {
+      members(To, Name + "->", Depth - 1);
+    } else if (Depth && V.N == 0) {
+      object(V.To, "*" + Name, Depth - 1);
+    }
+  }
+
+private:
+  void members(const Node &Record, const std::string &Before, unsigned Depth) {
+    for (NodeId Member : Record.Members)
+      if (const ValueDecl *Field = S[Member].Name; Field && Field->getIdentifier())
+        object(Member, Before + Field->getName().str(), Depth);
+  }
+
+  /// The nodes that V leads to by links in one direction, if these end.
+  std::optional<Linear> count(Value V, const Type *T, bool IsBack, unsigned Steps = 0) {
+    V = S.resolved(std::move(V));
+    if (V.isNull())
+      return 0;
+    const Node &To = S[V.To];
+    const Program::Links &Links = P.linksOf(T);
+    constexpr unsigned MostSteps = 24; // else it is a ring
+    if (V.K != Value::Pointer || To.T != T || Steps > MostSteps || !Fuel--)
+      return Fuel = 0, std::nullopt;
+    if (To.K == Node::Chain) {
+      // Of a tree nobody knows how deep it is, or what hangs below its last node.
+      const bool IsAlong = (V.N == AtLast) == IsBack,
+                 IsList = Links.Forward.size() == 1;
+      if ((!IsList && (IsBack || !IsAlong)) ||
+          (!IsAlong && !S.known().isLess(0, To.Length)))
+        return std::nullopt;
+      const std::optional<Linear> Rest = count(IsBack ? To.Back : To.V, T, IsBack, Steps + 1);
+      return Rest ? *Rest + (IsAlong ? To.Length : 1) : Rest;
+    }
+    if (To.K != Node::Record || V.N != 0)
+      return std::nullopt;
+    Linear Sum = 1;
+    for (unsigned Member : IsBack ? llvm::ArrayRef<unsigned>(*Links.Back)
+                                  : llvm::ArrayRef<unsigned>(Links.Forward)) {
+      const std::optional<Linear> Below = count(S[To.Members[Member]].V, T, IsBack, Steps + 1);
+      if (!Below)
+        return std::nullopt;
+      Sum.add(*Below);
+    }
+    return Sum;
+  }
+
+  const State &S;
+  Program &P;
+  const Note Found;
+  unsigned Fuel = 2000;
+};
+
+} // namespace
+
+std::map<unsigned, Linear> Ranking::measure(const State &S, Place At) {
+  std::map<unsigned, Linear> Values;
+  const Code &Of = *At.first;
+  const VarDecl *Variable = nullptr;
+  std::string Own; // tells variables of one name apart
+  const auto Note = [&](const std::string &What, const Linear &Is) {
+    const auto [Known, IsNew] =
+        All[At].Measures.insert({What + '\0' + Own, Code::Ghosts + Owners.size()});
+    if (IsNew)
+      Owners.push_back(At);
+    Values[Known->second] = Is;
+  };
+  const auto Loop = Of.Loops.find(At.second);
+  for (const auto &[Slot, V] : S.top().Slots)
+    if ((Variable = Of.variableAt(Slot)) &&
+        (Loop == Of.Loops.end() || Loop->second.Names[Slot])) {
+      Own = std::to_string(Slot);
+      Measurer(S, P, Note).object(S.resolved(V).To, Variable->getNameAsString(), 2);
+    }
+  for (const auto &[Slot, V] : S.frame(0).Slots)
+    if (Variable = P.Statics[Slot]; P.staticsOf(Of.Function).count(Variable) &&
+                                    !S[S.resolved(V).To].IsReadOnly) {
+      Own = "::" + std::to_string(Slot);
+      Measurer(S, P, Note).object(S.resolved(V).To, Variable->getNameAsString(),
+                                  P.IsOfLibrary[Slot] && !Variable->isStaticLocal());
+    }
+  return Values;
+}
+
+void Ranking::begin(State &S, Place At) {
+  All[At];
+  for (auto &[Slot, Is] : measure(S, At))
+    S.editTop().set(Slot, Value::number(std::move(Is)));
+}
+
+static bool isGhost(unsigned Slot) {
+  return Slot >= Code::Ghosts && Slot < Code::Values;
+}
+
+void Ranking::forget(State &S, llvm::function_ref<bool(Place)> IsOver) const {
+  const auto Goes = [&](const std::pair<unsigned, Value> &Slot) {
+    return isGhost(Slot.first) && IsOver(Owners[Slot.first - Code::Ghosts]);
+  };
+  if (llvm::any_of(S.top().Slots, Goes))
+    llvm::erase_if(S.editTop().Slots, Goes);
+}
+
+void Ranking::end(const State &S, Place At, size_t Begun) {
+  std::map<unsigned, uint8_t> Moves;
+  for (const auto &[Slot, Now] : measure(S, At))
+    if (const Value *Before = S.frame(Begun).find(Slot)) {
+      const Range Step = S.known().range(Now - Before->N);
+      Moves[Slot] = (Step.Lo < 0 ? Falls : 0) | (Step.has(0) ? Stays : 0) |
+                    (Step.Hi > 0 ? Rises : 0);
+    }
+  All[At].Seen.insert(std::move(Moves));
+}
+
+std::string Ranking::progressIn(const State &S) {
+  std::string Tag;
+  std::map<unsigned, Linear> Now;
+  std::optional<Place> Measured;
+  for (const auto &[Slot, Before] : S.top().Slots) {
+    if (!isGhost(Slot))
+      continue;
+    if (const Place At = Owners[Slot - Code::Ghosts]; Measured != At)
+      Now = measure(S, *(Measured = At));
+    const auto Found = Now.find(Slot);
+    Tag += Found != Now.end() && Found->second == Before.N ? '=' : '?';
+  }
+  return Tag;
+}
+
+void Ranking::conclude() {
+  for (const auto &[At, Each] : All) {
+    const CFA &Automaton = *At.first->Automaton;
+    const bool IsLoop = At.first->Loops.count(At.second);
+    P.Where = IsLoop ? Automaton.Locations[At.second].Where
+                     : Automaton.Function->getLocation();
+    std::vector<std::map<unsigned, uint8_t>> Left(Each.Seen.begin(), Each.Seen.end());
+    std::string Why;
+    while (!Left.empty()) {
+      size_t Most = 0;
+      std::pair<unsigned, Move> Best;
+      StringRef Name;
+      for (const auto &[What, Slot] : Each.Measures)
+        for (const Move Way : {Falls, Rises}) {
+          size_t Count = 0;
+          bool IsOneWay = true;
+          for (const auto &Moves : Left) {
+            const auto Found = Moves.find(Slot);
+            IsOneWay &= Found != Moves.end() && !(Found->second & ~(Way | Stays));
+            Count += IsOneWay && Found->second == Way;
+          }
+          // (A chain is as long as memory allows: that is no end.)
+          if (IsOneWay && Count > Most &&
+              (Way == Falls || What.find("number of nodes") == std::string::npos))
+            Most = Count, Best = {Slot, Way}, Name = What.c_str();
+        }
+      if (!Most)
+        return P.doubt(MayNotEnd, IsLoop ? "nothing was found that falls in each round"
+                                         : "nothing was found that falls in each call");
+      llvm::erase_if(Left, [&](const auto &Moves) {
+        return Moves.at(Best.first) == Best.second;
+      });
+      Why += Why.empty() ? "" : ", or else ";
+      Why += Name.contains("__world_taken") ? "input is taken"
+                                            : Name.str() + (Best.second == Falls ? " falls" : " rises");
+    }
+    if (!Why.empty() && !isOfWorld(*Automaton.Function))
+      P.Found.Ending.push_back(Why + (IsLoop ? " in each round" : " in each call") +
+                               P.place());
+  }
+}
+
+} // namespace transver::shape

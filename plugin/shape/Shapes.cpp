@@ -1,0 +1,116 @@
+//===- Shapes.cpp - All runs of a program at once -------------------------===//
+
+#include "shape/Shapes.h"
+#include "shape/Describe.h"
+#include "shape/Fold.h"
+#include "shape/Interpreter.h"
+#include "shape/Memory.h"
+#include "shape/Objects.h"
+#include "shape/Tidy.h"
+#include "support/OfWorld.h"
+#include "clang/AST/Attr.h"
+#include "llvm/Support/JSON.h"
+
+using namespace clang;
+
+namespace transver::shape {
+
+/// Null if the program has none, or does more than to call it.
+static const FunctionDecl *mainOf(Program &P) {
+  const FunctionDecl *Main = nullptr;
+  for (const Decl *D : P.Context.getTranslationUnitDecl()->decls()) {
+    P.Where = D->getLocation();
+    if (D->hasAttr<ConstructorAttr>() || D->hasAttr<DestructorAttr>() ||
+        D->hasAttr<SectionAttr>() || D->hasAttr<IFuncAttr>() || isa<FileScopeAsmDecl>(D))
+      P.giveUp("what runs beside main is not followed");
+    if (const auto *F = dyn_cast<FunctionDecl>(D);
+        F && F->isMain() && F->doesThisDeclarationHaveABody())
+      Main = F;
+  }
+  P.Where = Main ? Main->getLocation() : SourceLocation();
+  if (!Main || P.Context.getLangOpts().OpenMP)
+    P.giveUp(Main ? "threads are not followed" : "there is no main");
+  return P.isOver() ? nullptr : Main;
+}
+
+/// Count texts, and null behind them.
+static Value makeWords(Path &On, const Linear &Count) {
+  constexpr Int MostCharacters = 131071; // that Linux takes as one word
+  const QualType Word = On.P.Context.getPointerType(On.P.Context.CharTy);
+  const NodeId Row = makeArray(On, plain(Word), Count + 1, /*IsZero=*/true),
+               One = makeBlank(On, plain(Word), false);
+  store(On, Value::pointer(One), plain(Word), makeText(On, MostCharacters, false));
+  std::vector<NodeId> None;
+  std::vector<Run> &Runs = On.S.edit(Row).Runs;
+  Runs.insert(Runs.begin(), {Count, 0, *References(On.S, On.P).describe(One, false, None)});
+  return Value::pointer(Row);
+}
+
+static void begin(Path &On, const FunctionDecl &Main) {
+  makeStatics(On);
+  On.P.Where = Main.getLocation();
+  if (On.isOver())
+    return;
+  const ASTContext &Context = On.P.Context;
+  const QualType Words = Context.getPointerType(Context.getPointerType(Context.CharTy));
+  // Each needs a pointer, and there is room for less than 2 GiB of these.
+  constexpr Int MostWords = 1 << 28;
+  const Linear Count = On.any({1, MostWords});
+  enter(On, Main,
+        {Value::number(Count), makeWords(On, Count), makeWords(On, On.any({0, MostWords}))},
+        {Context.IntTy, Words, Words});
+}
+
+Shapes followShapes(ASTContext &Unit, Question Asked) {
+  Program P(Unit, Asked);
+  const FunctionDecl *const Main = mainOf(P);
+  if (!Main)
+    return P.Found;
+  P.Statics = P.staticsOf(*Main);
+  for (const VarDecl *V : P.Statics)
+    P.IsOfLibrary.push_back(isOfWorld(*V));
+  do {
+    P.IsOutdated = false;
+    P.Found = {};
+    std::vector<State> Entries;
+    Path::explore(P, State(), [&](Path &On) { begin(On, *Main); }, Entries);
+    llvm::erase_if(Entries, [&](State &S) { return !tidy(S, P); });
+    for (State &S : Entries)
+      fold(S, P, nullptr);
+    Ranking Ranks(P);
+    for (State &Exit : Interpreter(P, Asked.AsksEnd ? &Ranks : nullptr)
+                           .run(P.codeOf(*Main), std::move(Entries))) {
+      Exit.pop();
+      judgeEnd(std::move(Exit), P);
+    }
+    if (Asked.AsksEnd)
+      Ranks.conclude();
+    else
+      P.Found.Open[MayNotEnd] = "nobody asked whether runs end";
+  } while (P.IsOutdated);
+  if (hasOverflowed())
+    P.giveUp("its numbers grew too large");
+  return P.Found;
+}
+
+std::string Shapes::asJSON() const {
+  std::string Text;
+  llvm::raw_string_ostream Stream(Text);
+  llvm::json::OStream JSON(Stream, 2);
+  JSON.object([&] {
+    if (!Stopped.empty())
+      return JSON.attribute("stopped", llvm::json::fixUTF8(Stopped));
+    JSON.attributeObject("open", [&] {
+      for (const auto &[Word, Why] : Open)
+        JSON.attribute(Word, llvm::json::fixUTF8(Why));
+    });
+    JSON.attributeArray("ending", [&] {
+      for (const std::string &Why : Ending)
+        JSON.value(llvm::json::fixUTF8(Why));
+    });
+  });
+  Stream << '\n';
+  return Stream.str();
+}
+
+} // namespace transver::shape

@@ -1,0 +1,29 @@
+//===- Tidy.h - A state without what nobody can ask for ---------*- C++ -*-===//
+//
+// Variables that are not read again, nodes that nothing leads to, symbols that no
+// term has. A block that goes away so was lost.
+//
+//===----------------------------------------------------------------------===//
+
+#ifndef TRANSVER_SHAPE_TIDY_H
+#define TRANSVER_SHAPE_TIDY_H
+
+#include "shape/Program.h"
+
+namespace transver::shape {
+
+/// Leaves no aliases, nodes that are gone, empty runs and chains, or nodes that nothing
+/// leads to.
+void collect(State &S);
+/// Leaves no symbols that are not needed.
+void simplify(State &S);
+/// Both, without the variables that are dead; and doubts if a block is lost. False if
+/// no run has this state.
+bool tidy(State &S, Program &P);
+
+/// The program ends in S: doubts if a block is lost, or not freed.
+void judgeEnd(State S, Program &P);
+
+} // namespace transver::shape
+
+#endif

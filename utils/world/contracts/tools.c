@@ -1,0 +1,106 @@
+/* <stdlib.h>, <inttypes.h>, <time.h> and options. */
+#include "contracts.h"
+#include <getopt.h>
+#include <inttypes.h>
+#include <limits.h>
+#include <stdlib.h>
+#include <time.h>
+
+#define NUMBER(type, name, any, ...)                                           \
+  type name(const char *text, char **end, ##__VA_ARGS__) {                     \
+    const size_t length = __shape_length(text);                                \
+    if (end)                                                                   \
+      *end = (char *)text + UP_TO(length);                                     \
+    return (type)any();                                                        \
+  }
+extern unsigned long __VERIFIER_nondet_ulong(void);
+extern unsigned long long __VERIFIER_nondet_ulonglong(void);
+NUMBER(long, strtol, __VERIFIER_nondet_long, int base)
+NUMBER(unsigned long, strtoul, __VERIFIER_nondet_ulong, int base)
+NUMBER(long long, strtoll, __VERIFIER_nondet_longlong, int base)
+NUMBER(unsigned long long, strtoull, __VERIFIER_nondet_ulonglong, int base)
+NUMBER(float, strtof, __VERIFIER_nondet_double)
+NUMBER(double, strtod, __VERIFIER_nondet_double)
+int atoi(const char *text) { return __shape_length(text), __VERIFIER_nondet_int(); }
+long atol(const char *text) { return __shape_length(text), __VERIFIER_nondet_long(); }
+long long atoll(const char *text) { return __shape_length(text), __VERIFIER_nondet_longlong(); }
+double atof(const char *text) { return __shape_length(text), __VERIFIER_nondet_double(); }
+
+/* These overflow, and divide by zero, as the operators do. */
+int abs(int n) { return n < 0 ? -n : n; }
+long labs(long n) { return n < 0 ? -n : n; }
+long long llabs(long long n) { return n < 0 ? -n : n; }
+intmax_t imaxabs(intmax_t n) { return n < 0 ? -n : n; }
+div_t div(int a, int b) { return (div_t){.quot = a / b, .rem = a % b}; }
+ldiv_t ldiv(long a, long b) { return (ldiv_t){.quot = a / b, .rem = a % b}; }
+lldiv_t lldiv(long long a, long long b) { return (lldiv_t){.quot = a / b, .rem = a % b}; }
+imaxdiv_t imaxdiv(intmax_t a, intmax_t b) { return (imaxdiv_t){.quot = a / b, .rem = a % b}; }
+
+int rand(void) { return (int)UP_TO(RAND_MAX); }
+long random(void) { return (long)UP_TO(INT_MAX); }
+void srand(unsigned seed) {}
+void srandom(unsigned seed) {}
+time_t time(time_t *to) {
+  const time_t now = __shape_between(-1, LONG_MAX);
+  if (to)
+    *to = now;
+  return now;
+}
+clock_t clock(void) { return __shape_between(-1, LONG_MAX); }
+char *getenv(const char *name) { return __shape_length(name), MAYBE() ? __shape_text(131071) : 0; }
+
+void *reallocarray(void *block, size_t count, size_t size) {
+  return size && count > LONG_MAX / size ? 0 : realloc(block, count * size);
+}
+
+#define ELEMENT(base) ((char *)(base) + UP_TO(count - 1) * size)
+void qsort(void *base, size_t count, size_t size, int (*compare)(const void *, const void *)) {
+  if (!count)
+    return;
+  REQUIRE(size > 0 && size <= INT_MAX && count <= LONG_MAX / size);
+  __shape_permute(base, count * size);
+  for (unsigned long long left = __VERIFIER_nondet_ulonglong(); left > 0; left--) {
+    compare(ELEMENT(base), ELEMENT(base));
+    __shape_permute(base, count * size);
+  }
+}
+void *bsearch(const void *key, const void *base, size_t count, size_t size,
+              int (*compare)(const void *, const void *)) {
+  if (!count)
+    return 0;
+  REQUIRE(size > 0 && size <= INT_MAX && count <= LONG_MAX / size);
+  __shape_room(base, count * size);
+  for (unsigned left = __VERIFIER_nondet_uint(); left > 0; left--) {
+    void *const element = ELEMENT(base);
+    if (!compare(key, element))
+      return element;
+  }
+  return 0;
+}
+
+char *optarg;
+int optind = 1, opterr = 1, optopt;
+
+/* Of the words that are left, any may be the next; some letters of one may come first. */
+int getopt(int count, char *const words[], const char *letters) {
+  static int index_before;
+  static unsigned letters_left;
+  if (optind != index_before)
+    letters_left = __VERIFIER_nondet_uint();
+  REQUIRE(optind >= 1 && optind <= count);
+  __shape_permute((char **)words + 1, (count - 1) * sizeof *words);
+  optarg = 0;
+  optopt = __VERIFIER_nondet_int();
+  if (optind == count || !letters_left || MAYBE()) {
+    index_before = optind = (int)__shape_between(1, count);
+    return -1;
+  }
+  letters_left--;
+  char *const word = words[__shape_between(1, count - 1)];
+  const size_t length = __shape_length(word);
+  index_before = optind = (int)__shape_between(optind, count);
+  const int option = __shape_option(letters);
+  if (option >= 256 && (option < 512 || MAYBE()))
+    optarg = word + UP_TO(length);
+  return option % 256;
+}
