@@ -71,6 +71,9 @@ private:
   llvm::SmallVector<std::pair<Linear, Linear>, 16> Rows;
 };
 
+/// Constants of a relation that a programmer has in mind are no larger.
+constexpr Int Near = 2;
+
 class HullBuilder {
 public:
   HullBuilder(const Polyhedron &Old, const Polyhedron &New,
@@ -80,13 +83,13 @@ public:
 
   Polyhedron build() {
     findEquations();
+    guessDifferences();
     for (unsigned I = 0; I < Places.size(); ++I)
       if (Values[I].Of.size() > 1 && Places[I].Old != Places[I].New)
         guess(Values[I]);
     guessRelationsOf(Sides[0]);
     if (How != Widening::All)
       guessRelationsOf(Sides[1]);
-    guessDifferences();
     return std::move(Result);
   }
 
@@ -153,9 +156,10 @@ private:
       return Old.hull(New);
     llvm::SmallVector<Int, 16> Stops;
     for (unsigned I = 0; I < Places.size(); ++I)
-      if (Values[I].Of == L.Of)
-        for (Int Stop : Places[I].Stops)
-          Stops.push_back(Stop - Values[I].Constant + L.Constant);
+      for (const int Sign : {1, -1})
+        if (Values[I].Of.size() == L.Of.size() && (Values[I] * Sign).Of == L.Of)
+          for (Int Stop : Places[I].Stops)
+            Stops.push_back((Stop - Values[I].Constant) * Sign + L.Constant);
     Range Wide = widen(Old, New, Stops);
     // A symbol needs bounds.
     constexpr Int Widest = Int(1) << 68;
@@ -168,12 +172,38 @@ private:
       return;
     Range Is = bounds(L);
     const Range Rough = Result.roughly(L);
-    if (Sought.Lo <= -Infinite || Is.Lo <= Rough.Lo)
+    // What follows from the rest may outlast it, but only if it looks as if it were meant.
+    if (Sought.Lo <= -Infinite || Is.Lo <= Rough.Lo ||
+        (magnitude(Is.Lo) > Near && Result.isAtMost(Is.Lo, L)))
       Is.Lo = -Infinite;
-    if (Sought.Hi >= Infinite || Is.Hi >= Rough.Hi)
+    if (Sought.Hi >= Infinite || Is.Hi >= Rough.Hi ||
+        (magnitude(Is.Hi) > Near && Result.isAtMost(L, Is.Hi)))
       Is.Hi = Infinite;
     if (!(Is == Range()))
       Result.note(L, Is);
+  }
+
+  /// L is a constant on one side. If a counter has taken one step, L may move as far with
+  /// each step: `written <= 6 * read`.
+  void guessFromEquation(const Linear &L) {
+    guess(L);
+    const Range Old = Sides[0].range(L), New = Sides[1].range(L);
+    if (How == Widening::All || Old == New)
+      return;
+    const auto *Counter = llvm::find_if(Names, [&](Symbol S) {
+      const Linear &From = Sides[0].Of[S], &To = Sides[1].Of[S];
+      return !L.factorOf(S) && From.isConstant() && To.isConstant() &&
+             magnitude(To.Constant - From.Constant) == 1;
+    });
+    if (Counter == Names.end())
+      return;
+    const Int Step = Sides[1].Of[*Counter].Constant - Sides[0].Of[*Counter].Constant;
+    constexpr Int Steepest = 8;
+    for (const auto &[Moved, Sought] :
+         {std::pair(New.Lo - Old.Lo, Range{0, Infinite}),
+          std::pair(New.Hi - Old.Hi, Range{-Infinite, 0})})
+      if (Moved && magnitude(Moved) <= Steepest)
+        guess(L - Linear::symbol(*Counter) * static_cast<int64_t>(Moved * Step), Sought);
   }
 
   void guessRelationsOf(const Side &Own) {
@@ -182,6 +212,9 @@ private:
       if (const Span::Split Found = Said.split(Own.Of.find(S)->second);
           !Said.isSpanned(Found))
         Said.add(Found, Linear::symbol(S));
+      // An equation of this side may be an inequality of the other.
+      else if (Found.Named.Of.size() <= 3)
+        guessFromEquation(Linear::symbol(S) * Found.Times - Found.Named);
     for (const Relation &R : Own.Known.relations())
       if (const Span::Split Found = Said.split({R.Of, 0});
           Said.isSpanned(Found))
@@ -196,7 +229,6 @@ private:
             return Values[J].Of == Values[I].Of;
           }))
         Distinct.push_back(I);
-    constexpr Int Near = 2;
     for (unsigned I : Distinct)
       for (unsigned J : Distinct) {
         const Pair &A = Places[I], &B = Places[J];
@@ -206,11 +238,11 @@ private:
         const Range Rough = Result.roughly(Over);
         if (Rough.Hi < -Near || Rough.Lo > Near)
           continue;
-        const Int Old = Sides[0].Known.most(A.Old - B.Old);
+        const Int Old = Sides[0].Known.most(A.Old - B.Old, Near);
         if (Old > Near || Old >= Rough.Hi)
           continue;
         const Int Most =
-            std::max({Old, Sides[1].Known.most(A.New - B.New), -Near - 1});
+            std::max({Old, Sides[1].Known.most(A.New - B.New, Near), -Near - 1});
         if (Most <= Near && Most < Rough.Hi)
           Result.note(Over, {-Infinite, Most});
       }

@@ -63,7 +63,7 @@ Range Polyhedron::roughly(const Linear &L) const {
   return Sum;
 }
 
-Int Polyhedron::most(const Linear &L) const {
+Int Polyhedron::most(const Linear &L, Int Enough) const {
   const Int Rough = roughly(L).Hi;
   if (Relations.empty() || L.isConstant() || Rough >= Infinite)
     return Rough;
@@ -74,8 +74,9 @@ Int Polyhedron::most(const Linear &L) const {
     (Solver.has(T.S) ? Related : Rest.Of).push_back(T);
   if (Related.empty())
     return Rough;
-  const std::optional<Int> Most = Solver.most(Related);
-  return Most ? *Most + roughly(Rest).Hi : Rough;
+  const Int OfRest = roughly(Rest).Hi;
+  const std::optional<Int> Most = Solver.most(Related, Enough - OfRest);
+  return Most ? *Most + OfRest : Rough;
 }
 
 bool Polyhedron::isAtMost(const Linear &A, const Linear &B) const {
@@ -86,9 +87,9 @@ bool Polyhedron::isAtMost(const Linear &A, const Linear &B) const {
   // Of `4*i - 4*n` a bound of 3 is one of 0.
   const int64_t Step = Over.divisor();
   if (Step == 1)
-    return most(Over) <= 0;
-  return most(Linear(Over.Of, 0).dividedBy(Step)) <=
-         floorOf(-Over.Constant, Step);
+    return most(Over, 0) <= 0;
+  const Int Bound = floorOf(-Over.Constant, Step);
+  return most(Linear(Over.Of, 0).dividedBy(Step), Bound) <= Bound;
 }
 
 bool Polyhedron::isNotZero(const Linear &L) const {
@@ -150,6 +151,20 @@ void Polyhedron::assume(const Linear &L, Range Is) {
     note(L, {Is.Hi, Is.Hi});
   else
     note(L, Is);
+  roundBounds();
+}
+
+/// Of `n = 2 * half` and `n >= 1` follows `half >= 1`, which fractions do not see.
+void Polyhedron::roundBounds() {
+  llvm::SmallVector<Symbol, 4> Parts;
+  for (const Relation &R : Relations)
+    if (R.Is.Lo > -Infinite && R.Is.Hi < Infinite)
+      for (const Term &T : R.Of)
+        if (std::abs(T.Times) > 1)
+          Parts.push_back(T.S);
+  for (Symbol S : Parts)
+    if (!IsEmpty)
+      note(Linear::symbol(S), range(Linear::symbol(S)));
 }
 
 void Polyhedron::assumeNotZero(const Linear &L) {

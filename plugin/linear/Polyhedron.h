@@ -43,7 +43,8 @@ public:
   bool isEmpty() const;
   /// What the bounds of its symbols alone allow for L.
   Range roughly(const Linear &L) const;
-  Int most(const Linear &L) const;
+  /// A bound of L. One that is more than Enough need not be the best.
+  Int most(const Linear &L, Int Enough = Infinite) const;
   Int least(const Linear &L) const { return -most(-L); }
   Range range(const Linear &L) const { return {least(L), most(L)}; }
   bool isAtMost(const Linear &A, const Linear &B) const;
@@ -76,6 +77,7 @@ private:
   const Bounded *find(Symbol S) const;
   std::optional<std::pair<Symbol, Linear>> solved() const;
   Simplex &tableau() const;
+  void roundBounds();
   void eliminate(Symbol S);
   void dropImplied();
 

@@ -55,8 +55,13 @@ void Simplex::addTo(Row &To, int64_t Times, const Row &Other) {
     return;
   To.Divisor *= Other.Divisor;
   To.Constant = To.Constant * Other.Divisor + Other.Constant * Times;
-  for (unsigned C = 0; C < Columns.size(); ++C)
-    To.Times[C] = To.Times[C] * Other.Divisor + Other.Times[C] * Times;
+  int64_t *const Own = To.Times.data();
+  const int64_t *const Added = Other.Times.data(), Scale = Other.Divisor;
+  uint64_t Bits = To.Divisor; // all that any of its numbers has
+  for (size_t C = 0, Count = Columns.size(); C < Count; ++C) {
+    Own[C] = Own[C] * Scale + Added[C] * Times;
+    Bits |= std::abs(Own[C]);
+  }
   int64_t Common = To.Divisor;
   for (unsigned C = 0; Common > 1 && C < Columns.size(); ++C)
     Common = std::gcd(Common, To.Times[C]);
@@ -68,9 +73,8 @@ void Simplex::addTo(Row &To, int64_t Times, const Row &Other) {
     for (int64_t &Each : To.Times)
       Each /= Common;
   }
-  IsBroken =
-      To.Divisor > MostInRow || magnitude(To.Constant) > MostConstantInRow ||
-      llvm::any_of(To.Times, [](int64_t T) { return std::abs(T) > MostInRow; });
+  IsBroken = (Common > 1 ? Bits / Common : Bits) > MostInRow ||
+             magnitude(To.Constant) > MostConstantInRow;
 }
 
 void Simplex::pivot(unsigned R, unsigned C, Row *Goal) {
@@ -116,7 +120,7 @@ void Simplex::findCorner() {
   }
 }
 
-std::optional<Int> Simplex::most(const Terms &Of) {
+std::optional<Int> Simplex::most(const Terms &Of, Int Enough) {
   if (IsEmpty || IsBroken)
     return std::nullopt;
   Row Goal;
@@ -134,6 +138,8 @@ std::optional<Int> Simplex::most(const Terms &Of) {
             *llvm::find_if(Rows, [&](const Row &R) { return R.Unknown == I; }));
   }
   for (int C; !IsBroken && (C = firstRising(Goal)) >= 0;) {
+    if (Goal.Divisor == 1 && Least + Goal.Constant > Enough)
+      return std::nullopt;
     const Row *Tight = nullptr;
     for (const Row &R : Rows) {
       if (R.Times[C] >= 0)

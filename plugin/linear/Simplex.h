@@ -41,8 +41,9 @@ public:
   bool has(Symbol S) const { return indexOf(S) != Symbols.size(); }
   /// No numbers fulfil the relations.
   bool isEmpty() const { return IsEmpty; }
-  /// A bound of a sum of its symbols; nothing if numbers grew too large to tell.
-  std::optional<Int> most(const Terms &Of);
+  /// A bound of a sum of its symbols; nothing if that is more than Enough, or if
+  /// numbers grew too large to tell.
+  std::optional<Int> most(const Terms &Of, Int Enough);
 
 private:
   /// Divisor * unknown = Constant + the sum of Times[c] * the unknown of column c. No

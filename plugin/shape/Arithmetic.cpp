@@ -76,6 +76,9 @@ static Linear divide(Path &On, bool IsRest, const Linear &A, const Linear &B,
     return On.any(All);
   if (IsRest && Is.Lo == Is.Hi && Part.Lo == Part.Hi)
     return Is.Lo % Part.Lo * SignOfA;
+  constexpr Int Small = 10;
+  if (IsRest && Part.Lo == Part.Hi && Part.Lo <= Small)
+    return (Whole - On.quotient(Whole, Part.Lo) * Part.Lo) * SignOfA;
   if (IsRest) {
     const Linear Rest = On.between(0, By - 1);
     // (Of a hash nobody asks that.)

@@ -51,15 +51,9 @@ Code::Code(const FunctionDecl &F, ASTContext &Context)
     Loop &New = Loops[L];
     New.Region = loopRegion(*Automaton, L, Context);
     New.Names.resize(Variables.size());
-    for (EdgeId I = 0; I < Used.size(); ++I) {
-      const Edge &E = Automaton->Edges[I];
-      if (!New.Region[E.From])
-        continue;
-      New.Names |= Used[I];
-      if (const auto *Element = dyn_cast_or_null<ArraySubscriptExpr>(E.Op.Node))
-        if (const auto *Index = dyn_cast<IntegerLiteral>(Element->getIdx()))
-          New.Indices.push_back(Index->getValue().getLimitedValue());
-    }
+    for (EdgeId I = 0; I < Used.size(); ++I)
+      if (New.Region[Automaton->Edges[I].From])
+        New.Names |= Used[I];
   }
   findOrder();
 }
@@ -83,6 +77,10 @@ void Code::walk(const Stmt *S, const Stmt *Scope) {
         Add(V, V,
             V->getType()->isIntegerType() &&
                 (!V->getInit() || isLiteral(V->getInit())));
+  } else if (const auto *Element = dyn_cast<ArraySubscriptExpr>(S)) {
+    if (const auto *Index = dyn_cast<IntegerLiteral>(Element->getIdx());
+        Index && !Element->getType()->isCharType())
+      Indices.push_back(Index->getValue().getLimitedValue());
   } else if (isa<CompoundLiteralExpr>(S)) {
     Add(S, nullptr, false);
   } else if (const auto *B = dyn_cast<BinaryOperator>(S)) {

@@ -43,6 +43,7 @@ public:
   /// Whether the value of some expression depends on how the condition E came out.
   bool decidesValue(const clang::Expr *E) const;
 
+  const llvm::BitVector &liveAt(LocationId At) const { return Live[At]; }
   bool isLive(unsigned Slot, LocationId At) const {
     return Slot >= Variables.size() || Live[At][Slot];
   }
@@ -56,11 +57,9 @@ public:
   struct Loop {
     llvm::BitVector Region; ///< locations
     llvm::BitVector Names;  ///< the variables that it names
-    llvm::SmallVector<uint64_t, 2> Indices; ///< constants by which it indexes
   };
   std::map<LocationId, Loop> Loops; ///< by their heads
-  /// As a loop that names all variables that are live there.
-  Loop liveAt(LocationId At) const { return {{}, Live[At], {}}; }
+  llvm::SmallVector<uint64_t, 2> Indices; ///< constants by which it indexes
   /// Locations by these numbers come before their successors, and loops before what
   /// follows them; a head comes behind its loop.
   std::vector<unsigned> Order;

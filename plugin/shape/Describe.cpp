@@ -18,8 +18,8 @@ static bool isOfElement(const State &S, NodeId N, Program &P) {
   return false;
 }
 
-References::References(const State &S, Program &P)
-    : S(S), P(P), Counts(S.end()) {
+References::References(const State &S, Program &P, bool KeepsViews)
+    : S(S), P(P), KeepsViews(KeepsViews), Counts(S.end()) {
   const auto Note = [&](NodeId To, bool IsOfElement, bool IsInPattern) {
     for (; To; To = S[To].Parent) {
       ++Counts[To].Within;
@@ -55,7 +55,7 @@ Pattern References::describeFlat(const Node &Flat, const Linear &From) const {
   Like.Values = Has.Values;
   Like.Length = Known.range(Flat.Length - From);
   Like.IsSet = Known.isAtMost(Flat.Length, Has.Set);
-  if ((Like.IsText = Has.IsText)) {
+  if ((Like.IsText = Has.IsText && (isPlainChar(Flat.T) || !Flat.Parent))) {
     Like.IsTextSet = Like.IsSet || Known.isAtMost(Has.First, Has.Set);
     Like.First = Known.range(Has.First);
     Like.Far = Known.range(Has.Far - From);
@@ -80,6 +80,9 @@ bool References::describePointer(const Value &V, Pattern &Like,
   const bool IsAtText = To.Has.IsText && Known.isAtMost(0, V.N) &&
                         Known.isAtMost(V.N, To.Has.Far);
   if (To.Lives == Storage::Forever && IsAtText) {
+    // While a variable has it, too, it is remembered that they are the same.
+    if (!To.Has.Literal && Refs.OfElements == 1 && Refs.Within > 1 && KeepsViews)
+      return false;
     Like.K = Pattern::Text;
     Like.IsReadOnly = To.IsReadOnly;
     Like.Parts.push_back(describeFlat(To, V.N));

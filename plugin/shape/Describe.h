@@ -10,7 +10,8 @@ namespace transver::shape {
 /// Who points where, in a state as it is now.
 class References {
 public:
-  References(const State &S, Program &P);
+  /// KeepsViews: a text that lives for ever has no pattern while others point to it.
+  References(const State &S, Program &P, bool KeepsViews = false);
 
   struct Count {
     unsigned Within = 0;     ///< to it or its parts
@@ -33,6 +34,7 @@ private:
 
   const State &S;
   Program &P;
+  const bool KeepsViews;
   std::vector<Count> Counts;
 };
 

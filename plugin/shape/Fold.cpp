@@ -17,13 +17,20 @@ void retire(State &S, llvm::ArrayRef<NodeId> Described) {
     S.edit(N) = Node();
 }
 
+/// Whether Cell may have an index of Row, or points into it.
+bool isPlaceIn(NodeId Row, const Node &Cell) {
+  return Cell.K == Node::Cell &&
+         (Cell.V.K == Value::Pointer ? Cell.V.To == Row
+                                     : Cell.V.K == Value::Number && Cell.T->isIntegerType());
+}
+
 class Folder {
 public:
-  Folder(State &S, Program &P, const Code::Loop *For) : S(S), P(P), For(For) {
+  Folder(State &S, Program &P, const llvm::BitVector *For) : S(S), P(P), For(For) {
     if (!For)
       return;
     for (const auto &[Slot, V] : S.top().Slots)
-      if (Slot < For->Names.size() && For->Names[Slot] && S[V.To].K == Node::Cell)
+      if (Slot < For->size() && (*For)[Slot] && S[V.To].K == Node::Cell)
         AtHand.push_back(V.To);
   }
 
@@ -40,7 +47,7 @@ public:
       if (!IsLinked && Own.K != Node::Chain && Own.K != Node::Row)
         continue;
       if (!Now)
-        Refs = &Now.emplace(S, P);
+        Refs = &Now.emplace(S, P, For != nullptr);
       if (IsLinked              ? toChain(N)
           : Own.K == Node::Chain ? takeNext(N)
                                  : toRuns(N)) {
@@ -67,7 +74,7 @@ private:
 
   State &S;
   Program &P;
-  const Code::Loop *const For;
+  const llvm::BitVector *const For;
   llvm::SmallVector<NodeId, 8> AtHand; ///< the cells of the loop's variables
   const References *Refs = nullptr;
 };
@@ -186,17 +193,21 @@ bool Folder::takeNext(NodeId Chain) {
   return true;
 }
 
+/// Whether a function that runs has Index in a variable, or in its text.
 bool Folder::isAtHand(NodeId Row, const Linear &Index) const {
-  return For &&
-         (llvm::any_of(AtHand,
-                       [&](NodeId Cell) {
-                         const Value &V = S[Cell].V;
-                         return (V.K == Value::Pointer ? V.To == Row
-                                 : V.K == Value::Number &&
-                                     S[Cell].T->isIntegerType()) &&
-                                S.known().isEqual(V.N, Index);
-                       }) ||
-          llvm::any_of(For->Indices, [&](uint64_t N) { return Index == N; }));
+  for (size_t I = 1; For && I < S.depth(); ++I) {
+    const Frame &F = S.frame(I);
+    if (!F.Of)
+      continue;
+    if (llvm::any_of(F.Of->Indices, [&](uint64_t N) { return Index == N; }))
+      return true;
+    for (const auto &[Slot, Variable] : F.Slots)
+      if (const Node &Cell = S[Variable.To];
+          F.Of->variableAt(Slot) && !F.Of->isFlag(Slot) && isPlaceIn(Row, Cell) &&
+          S.known().isEqual(Cell.V.N, Index))
+        return true;
+  }
+  return false;
 }
 
 bool Folder::toRuns(NodeId Row) {
@@ -206,11 +217,13 @@ bool Folder::toRuns(NodeId Row) {
       continue;
     std::vector<NodeId> Described = {Single};
     std::optional<Pattern> Each = Refs->describe(Single, false, Described);
-    // What is at hand stays if a pattern would forget where its text ends.
+    // What is at hand stays if a pattern would forget how long an array is, or its text.
     bool HasArrays = false;
     if (Each)
       forEachPattern(*Each, [&](const Pattern &Part) {
-        HasArrays |= Part.K == Pattern::Flat || Part.K == Pattern::Row;
+        HasArrays |= Part.K == Pattern::Row ||
+                     (Part.K == Pattern::Flat &&
+                      (Part.IsText || !Part.IsSet || Part.Length.Lo < Part.Length.Hi));
       });
     if (!Each || (HasArrays && isAtHand(Row, S[Row].beginOf(I))))
       continue;
@@ -249,13 +262,9 @@ bool Folder::forgetTwin(NodeId Row) {
 /// Whether the program knows where Border is: it has that number, or the one before.
 bool Folder::isMarked(NodeId Row, const Linear &Border) const {
   for (NodeId N = 1; N < S.end(); ++N)
-    if (S.has(N) && S[N].K == Node::Cell &&
-        S[S.rootOf(N)].Lives != Storage::Library)
-      if (const Value &V = S[N].V;
-          (V.K == Value::Pointer ? V.To == Row
-                                 : V.K == Value::Number && S[N].T->isIntegerType()) &&
-          S.known().isWithin(Border - V.N, {0, 1}))
-        return true;
+    if (S.has(N) && isPlaceIn(Row, S[N]) &&
+        S.known().isWithin(Border - S[N].V.N, {0, 1}))
+      return true;
   return false;
 }
 
@@ -271,8 +280,14 @@ void Folder::joinRuns(NodeId Row) {
   enum Need { Alike, Unmarked, TooMany };
   const auto JoinOne = [&](Need Why) {
     const std::vector<Run> &Runs = S[Row].Runs;
-    const size_t InUse = llvm::count_if(
-        Runs, [](const Run &R) { return R.Single || !isSpare(R.Each); });
+    // Two kinds are a text and its end, or what is there and what is still null.
+    size_t InUse = 0;
+    const Pattern *Last = nullptr;
+    for (const Run &R : Runs)
+      if (!R.Single && !isSpare(R.Each))
+        if (const Pattern *Before = std::exchange(Last, &R.Each);
+            !Before || !isSameKind(*Before, R.Each))
+          ++InUse;
     constexpr size_t MostRuns = 7;
     for (size_t I = 1; I < Runs.size(); ++I) {
       const Run &Left = Runs[I - 1], &Right = Runs[I];
@@ -300,7 +315,7 @@ void Folder::joinRuns(NodeId Row) {
 
 } // namespace
 
-void fold(State &S, Program &P, const Code::Loop *For) {
+void fold(State &S, Program &P, const llvm::BitVector *For) {
   for (Folder Steps(S, P, For);;) {
     for (NodeId N = 1; N < S.end(); ++N)
       if (S.has(N) && S[N].K == Node::Row)

@@ -17,9 +17,9 @@
 
 namespace transver::shape {
 
-/// S is tidy, and stays so. What the variables of For, a loop of the innermost
-/// function, point to or index stays as it is.
-void fold(State &S, Program &P, const Code::Loop *For);
+/// S is tidy, and stays so. For: variables of the innermost function, by their slots, that
+/// are about to be used; what they point to stays as it is. With null all is folded.
+void fold(State &S, Program &P, const llvm::BitVector *For);
 
 /// Makes one run of those from Begin up to End; false if they have no pattern. Nodes
 /// that it stands for are gone.

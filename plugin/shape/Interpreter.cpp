@@ -1,6 +1,7 @@
 //===- Interpreter.cpp - Executing functions on sets of states ------------===//
 
 #include "shape/Interpreter.h"
+#include "shape/Debug.h" //DBG
 #include "shape/Evaluate.h"
 #include "shape/Fold.h"
 #include "shape/Frames.h"
@@ -17,6 +18,10 @@
 using namespace clang;
 
 namespace transver::shape {
+
+/// A few states are cheaper to keep apart than to join, and know more. Of many, those are
+/// joined that look alike when they are folded.
+constexpr size_t FewStates = 3, ManyStates = 32;
 
 /// A variable of type T with the value V.
 static NodeId holding(Path &On, const Value &V, QualType T, const ValueDecl *Name) {
@@ -162,7 +167,7 @@ std::vector<State> Interpreter::recurse(const Code &Of, State Caller) {
   Summaries Own{Of, StateSet(P, /*Widens=*/true), {}};
   Summaries &Known = IsInner ? **Outer : Own;
   StateSet::Added Entry = Known.Entries.add(Parts.Reached);
-  if (Entry.HasChanged) {
+  while (Entry.HasChanged && !P.isOver()) {
     Known.HasChanged = true;
     Known.Exits.resize(Known.Entries.size());
     Known.Exits[Entry.Index].reset();
@@ -172,8 +177,6 @@ std::vector<State> Interpreter::recurse(const Code &Of, State Caller) {
     summarise(Known);
     Solving.pop_back();
     Entry = Known.Entries.add(Parts.Reached);
-    if (Entry.HasChanged)
-      P.giveUp("no bounds of its numbers were found that last");
   }
   std::vector<State> After;
   if (!P.isOver() && Known.Exits[Entry.Index])
@@ -202,9 +205,9 @@ static void leave(Program &P, const Stmt *S, bool IsBefore, std::vector<State> &
 std::vector<State> Interpreter::step(const Code &Of, const Edge &E, std::vector<State> From) {
   if (const SourceLocation At = placeOf(E.Op); At.isValid() && !Of.IsOfLibrary)
     P.Where = At;
-  constexpr size_t MostSteps = 3'000'000;
-  if ((Steps += From.size()) > MostSteps)
+  if (From.size() > P.StepsLeft)
     P.giveUp("there are too many states");
+  P.StepsLeft -= std::min(P.StepsLeft, From.size());
   if (isa_and_nonnull<IndirectGotoStmt>(E.Statement))
     P.giveUp("a computed goto is not followed");
   leave(P, E.Statement, false, From);
@@ -222,24 +225,33 @@ std::vector<State> Interpreter::step(const Code &Of, const Edge &E, std::vector<
   return After;
 }
 
+/// What is worth keeping states apart for where they meet: that a character is the end of
+/// its text, and that a round has got on.
+std::string Interpreter::tagOf(const State &S) const {
+  std::string Tag = Ranks ? Ranks->progressIn(S) : "";
+  for (const auto &[Slot, V] : S.top().Slots)
+    if (const VarDecl *Own = S.top().Of->variableAt(Slot);
+        Own && (Own->getType()->isCharType() ||
+                (isa<ParmVarDecl>(Own) && Own->getType()->isSpecificBuiltinType(BuiltinType::Int))))
+      Tag += S[V.To].V.isNull() ? '0' : '.';
+  return Tag;
+}
+
 std::vector<State> Interpreter::meet(std::vector<State> All) {
-  // A few are cheaper to keep apart than to join, and know more.
-  constexpr size_t Few = 3, Many = 32;
-  if (All.size() <= Few)
+  if (All.size() <= (P.Care > 1 ? ManyStates : FewStates))
     return All;
   StateSet Joined(P, /*Widens=*/false);
   for (State &S : All)
     if (!P.isOver() && tidy(S, P)) {
-      const std::string Progress = Ranks ? Ranks->progressIn(S) : "";
+      const std::string Progress = tagOf(S);
       Joined.add(std::move(S), Progress);
     }
-  if (Joined.size() <= Many)
+  if (Joined.size() <= ManyStates)
     return Joined.states();
   StateSet Folded(P, /*Widens=*/false);
   for (State &S : Joined.states()) {
-    const Code::Loop AtHand = S.top().Of->liveAt(S.top().At);
-    fold(S, P, &AtHand);
-    const std::string Progress = Ranks ? Ranks->progressIn(S) : "";
+    fold(S, P, &S.top().Of->liveAt(S.top().At));
+    const std::string Progress = tagOf(S);
     Folded.add(std::move(S), Progress);
   }
   return Folded.states();
@@ -251,12 +263,15 @@ std::vector<State> Interpreter::atHead(const Code &Of, LocationId Head,
   for (State &S : All) {
     if (P.isOver() || !tidy(S, P))
       continue;
-    fold(S, P, &Of.Loops.at(Head));
+    fold(S, P, &Of.Loops.at(Head).Names);
     if (const StateSet::Added New = Known.add(std::move(S)); New.HasChanged)
       Changed.insert(New.Index);
   }
+  Known.beginToWiden();
   All.clear();
+  if (getenv("HEADS")) llvm::errs() << "head" << P.place() << " shapes " << Known.size() << " changed " << Changed.size() << " steps " << P.StepsLeft << "\n"; //DBG
   for (size_t I : Changed) {
+    if (getenv("LINE") && llvm::StringRef(P.place()).contains(std::string(":") + getenv("LINE") + ")")) dump(Known[I], ("head " + std::to_string(I)).c_str()); //DBG
     All.push_back(Known[I]);
     if (Ranks)
       Ranks->begin(All.back(), {&Of, Head});
@@ -293,8 +308,8 @@ std::vector<State> Interpreter::run(const Code &Of, std::vector<State> Entries) 
         if (Inner.first != L && Of.Loops.at(L).Region[Inner.first])
           AtHeads.erase(Inner.first);
       Here = atHead(Of, L, std::move(Here),
-                    AtHeads.try_emplace(L, P, /*Widens=*/true).first->second);
-    } else if (At.In.size() > 1) {
+                    AtHeads.try_emplace(L, P, /*Widens=*/false).first->second);
+    } else if (At.In.size() > 1 && (!Of.IsOfLibrary || Here.size() > ManyStates)) {
       Here = meet(std::move(Here));
     }
     for (size_t I = 0; I < At.Out.size() && !Here.empty(); ++I) {

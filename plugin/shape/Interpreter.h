@@ -43,6 +43,7 @@ private:
   std::vector<State> call(const clang::CallExpr &Call, const std::vector<State> &From);
   std::vector<State> recurse(const Code &Of, State Caller);
   void summarise(Summaries &Known);
+  std::string tagOf(const State &S) const;
   std::vector<State> meet(std::vector<State> All);
   std::vector<State> atHead(const Code &Of, LocationId Head, std::vector<State> All,
                             StateSet &Known);
@@ -53,7 +54,6 @@ private:
   Ranking *const Ranks;
   std::vector<const Code *> Running;
   std::vector<Summaries *> Solving;
-  size_t Steps = 0;
 };
 
 } // namespace transver::shape

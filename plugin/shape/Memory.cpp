@@ -293,6 +293,11 @@ static bool isInside(const Path &On, const Value &Pointer) {
                            To.isArray() || To.K == Node::Blob ? To.Length : 1);
 }
 
+static bool isBitField(const Node &Member) {
+  const auto *Field = dyn_cast_or_null<FieldDecl>(Member.Name);
+  return Field && Field->isBitField();
+}
+
 constexpr char MayBeOutside[] = "an access may be outside of its object";
 constexpr char OtherType[] = "memory is used with another type than it has";
 
@@ -313,7 +318,7 @@ Value object(Path &On, Value Pointer, const Type *T) {
       Pointer = Value::pointer(element(On, Pointer.To, Pointer.N));
     else if (To.K != Node::Blob && On.P.isAlike(To.T, T))
       return Pointer;
-    else if (On.require(!To.Members.empty(), OtherType))
+    else if (On.require(!To.Members.empty() && !isBitField(On.S[To.Members[0]]), OtherType))
       Pointer = Value::pointer(To.Members[0]);
   }
   return Value::pointer(0);

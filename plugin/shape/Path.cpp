@@ -1,6 +1,7 @@
 //===- Path.cpp - One way through one operation ---------------------------===//
 
 #include "shape/Path.h"
+#include "shape/Debug.h" //DBG
 
 namespace transver::shape {
 
@@ -80,6 +81,16 @@ Linear Path::lesser(const Linear &A, const Linear &B) {
   return Least;
 }
 
+Linear Path::greater(const Linear &A, const Linear &B) {
+  if (known().isAtMost(B, A))
+    return A;
+  if (known().isAtMost(A, B))
+    return B;
+  Linear Most = between(A, std::max(known().most(A), known().most(B)));
+  assumeAtMost(B, Most);
+  return Most;
+}
+
 Linear Path::quotient(const Linear &A, Int N) {
   if (N <= MostFactor && A.isMultipleOf(N))
     return A.dividedBy(N);
@@ -93,11 +104,13 @@ Linear Path::quotient(const Linear &A, Int N) {
 }
 
 void Path::doubt(const llvm::Twine &Word, const llvm::Twine &What) {
+  if (!isOver() && getenv("DBG") && Word.str()==getenv("DBG") && !P.doubts(Word.str())) dump(S, "doubt"); //DBG
   if (!isOver() && !known().isEmpty())
     P.doubt(Word, What);
 }
 
 void Path::giveUp(const llvm::Twine &Why) {
+  if (!isOver() && getenv("DBG")) dump(S, "give up"); //DBG
   if (!isOver() && !known().isEmpty())
     P.giveUp(Why);
   end();

@@ -33,7 +33,7 @@ public:
   Linear between(const Linear &Lo, const Linear &Hi);
   /// A number that is at most both, or at least both.
   Linear lesser(const Linear &A, const Linear &B);
-  Linear greater(const Linear &A, const Linear &B) { return -lesser(-A, -B); }
+  Linear greater(const Linear &A, const Linear &B);
   /// A / N, rounded down; N > 0.
   Linear quotient(const Linear &A, Int N);
 

@@ -32,7 +32,7 @@ std::optional<Pattern> blank(const Type *T, bool IsZero, const Program &P) {
       return std::nullopt;
     const Int Length = P.sizeOf(T) / P.sizeOf(Element);
     All->Length = {Length, Length};
-    if (IsZero && Element->isCharType() && Length) {
+    if (IsZero && isPlainChar(Element) && Length) {
       All->IsText = All->IsTextSet = true;
       All->First = {0, 0};
       All->Far = {Length - 1, Length - 1};
@@ -70,7 +70,7 @@ void appendKind(const Pattern &Of, llvm::function_ref<unsigned(NodeId)> NumberOf
     Key.append(reinterpret_cast<const char *>(&Plain), sizeof Plain);
   };
   forEachPattern(Of, [&](const Pattern &P) {
-    const bool HasValues = P.T && P.T->isCharType() ? P.IsTextSet : P.IsSet;
+    const bool HasValues = P.T && isPlainChar(P.T) ? P.IsTextSet : P.IsSet;
     Append(P.K);
     Append(static_cast<char>(P.MayBeNull | P.IsText << 1 | HasValues << 2 |
                              static_cast<int>(P.Lives) << 3));

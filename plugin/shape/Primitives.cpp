@@ -132,6 +132,21 @@ Value anyOption(const Called &C) {
   return Value::number(All[C.On.choose(All.size())]);
 }
 
+/// `__builtin_add_overflow` and its like.
+template <BinaryOperatorKind Op> Value checked(const Called &C) {
+  const Type *const T = plain(C.Call.getArg(2)->getType()->getPointeeType());
+  if (!C.On.require(T->isIntegerType() && C.On.P.sizeOf(T) <= 8 && !T->isBooleanType(),
+                    "values of this type are not followed"))
+    return Value::any();
+  const Linear Exact = Op == BO_Add   ? C.number(0) + C.number(1)
+                       : Op == BO_Sub ? C.number(0) - C.number(1)
+                                      : product(C.On, C.number(0), C.number(1));
+  const Range All = C.On.P.rangeOf(T);
+  const bool Fits = C.On.decideAtMost(All.Lo, Exact) && C.On.decideAtMost(Exact, All.Hi);
+  store(C.On, C[2], T, Fits ? Value::number(Exact) : anyOf(C.On, T));
+  return Value::number(!Fits);
+}
+
 Value within(const Called &C) {
   if (C.On.decideAtMost(C.number(0), C.number(1)))
     return Value::number(C.On.between(C.number(0), C.number(1)));
@@ -159,6 +174,9 @@ const Primitive Primitives[] = {
   {"memmove", "pps", copy},
   {"memset", "pns", setBytes},
   {"expect", "nn", [](const Called &C) { return C[0]; }},
+  {"add_overflow", "nnp", checked<BO_Add>},
+  {"sub_overflow", "nnp", checked<BO_Sub>},
+  {"mul_overflow", "nnp", checked<BO_Mul>},
   {"va_start", "?", startList},
   {"c23_va_start", "?", startList},
   {"va_copy", "??", copyList},

@@ -88,7 +88,8 @@ private:
 } // namespace
 
 Program::Program(ASTContext &Context, Question Asked)
-    : Context(Context), Asked(Asked) {
+    : Context(Context), Asked(Asked),
+      Largest(std::min(rangeOf(plain(Context.getPointerDiffType())).Hi, MostNodes)) {
   ComparisonFinder(Context, Compared)
       .TraverseDecl(Context.getTranslationUnitDecl());
 }
@@ -137,10 +138,6 @@ Range Program::rangeOf(const Type *T, const ValueDecl *Name) const {
   return T->isSignedIntegerOrEnumerationType() && Width
              ? Range{-Count / 2, Count / 2 - 1}
              : Range{0, Count - 1};
-}
-
-Int Program::largestSize() const {
-  return rangeOf(plain(Context.getPointerDiffType())).Hi;
 }
 
 bool Program::isAlike(const Type *A, const Type *B) const {

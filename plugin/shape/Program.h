@@ -22,6 +22,11 @@ const clang::Type *plain(clang::QualType T);
 inline bool isNumeric(const clang::Type *T) {
   return T->isIntegerType() || T->isRealFloatingType();
 }
+/// Whether arrays of it are likely to be texts; other characters mostly are bytes.
+inline bool isPlainChar(const clang::Type *T) {
+  return T->isSpecificBuiltinType(clang::BuiltinType::Char_S) ||
+         T->isSpecificBuiltinType(clang::BuiltinType::Char_U);
+}
 /// The definition of a structure or union; null for other types.
 const clang::RecordDecl *recordOf(const clang::Type *T);
 
@@ -46,7 +51,7 @@ public:
   Range rangeOf(const clang::Type *T,
                 const clang::ValueDecl *Name = nullptr) const;
   /// No object has more bytes.
-  Int largestSize() const;
+  Int largestSize() const { return Largest; }
   /// Whether an object of one type can be used as one of the other.
   bool isAlike(const clang::Type *A, const clang::Type *B) const;
   /// The constants that the program compares a variable or member with.
@@ -65,6 +70,9 @@ public:
   llvm::DenseSet<const clang::FunctionDecl *> Recursive;
   /// Something has been learnt that the states so far do not know.
   bool IsOutdated = false;
+  /// 2: more states are kept apart, and for more rounds.
+  unsigned Care = 1;
+  size_t StepsLeft = 0; ///< an operation on a state is one
   /// A text that lives for ever has been written to.
   bool WritesTexts = false;
 
@@ -85,6 +93,7 @@ public:
   Shapes Found;
 
 private:
+  const Int Largest;
   llvm::DenseMap<const clang::FunctionDecl *, std::unique_ptr<Code>> Codes;
   std::map<const clang::FunctionDecl *, Variables> Named;
   llvm::DenseMap<const clang::ValueDecl *, llvm::SmallVector<Int, 4>> Compared;

@@ -12,7 +12,10 @@ namespace {
 class Measurer {
 public:
   using Note = llvm::function_ref<void(const std::string &What, const Linear &Is)>;
-  Measurer(const State &S, Program &P, Note Found) : S(S), P(P), Found(Found) {}
+  /// Nodes that others may be on their way to, with their names.
+  using Goals = llvm::ArrayRef<std::pair<NodeId, std::string>>;
+  Measurer(const State &S, Program &P, Goals Marked, Note Found)
+      : S(S), P(P), Marked(Marked), Found(Found) {}
 
   void object(NodeId N, const std::string &Name, unsigned Depth) {
     const Node &Own = S[N];
@@ -26,7 +29,10 @@ public:
     if (!Own.T->isPointerType())
       return;
     const Type *const T = plain(Own.T->getPointeeType());
-    if (!P.linksOf(T).Forward.empty()) {
+    if (V.isNull() || (V.K == Value::Pointer && S[V.To].K != Node::Chain))
+      Found("(" + Name + " != NULL)", !V.isNull());
+    if (!P.linksOf(T).Forward.empty() && (V.K != Value::Pointer || S[V.To].T == T)) {
+      inRing(V, T, Name);
       if (const std::optional<Linear> Count = count(V, T, false))
         Found("the number of nodes at " + Name, *Count);
       if (const std::optional<Linear> Count =
@@ -55,17 +61,39 @@ private:
         object(Member, Before + Field->getName().str(), Depth);
   }
 
+  /// How far it is from V to each of Marked; where V is there, no step or all around.
+  void inRing(const Value &V, const Type *T, const std::string &Name) {
+    for (const auto &[Node, Other] : Marked)
+      for (const bool IsBack : {false, true})
+        for (const bool GoesAround : {false, true}) {
+          if (S[Node].T != T || P.linksOf(T).Forward.size() != 1 ||
+              (IsBack && !P.linksOf(T).Back))
+            continue;
+          Goal = Node;
+          FirstToGoal = GoesAround;
+          if (const std::optional<Linear> Count = count(V, T, IsBack))
+            Found("the number of nodes from " + Name + (GoesAround ? " around" : "") +
+                      (IsBack ? " back" : "") + " to " + Other,
+                  *Count);
+        }
+    Goal = 0;
+  }
+
   /// The nodes that V leads to by links in one direction, if these end.
   std::optional<Linear> count(Value V, const Type *T, bool IsBack, unsigned Steps = 0) {
     V = S.resolved(std::move(V));
     if (V.isNull())
+      return Goal ? std::nullopt : std::optional<Linear>(0);
+    if (Goal && V.isAt(Goal) && Steps >= FirstToGoal)
       return 0;
     const Node &To = S[V.To];
     const Program::Links &Links = P.linksOf(T);
     constexpr unsigned MostSteps = 24; // else it is a ring
-    if (V.K != Value::Pointer || To.T != T || Steps > MostSteps || !Fuel--)
-      return Fuel = 0, std::nullopt;
+    if (V.K != Value::Pointer || To.T != T || Steps > MostSteps)
+      return std::nullopt;
     if (To.K == Node::Chain) {
+      if (Goal && FirstToGoal && !Steps && !S.known().isLess(0, To.Length))
+        return std::nullopt; // it may be there
       // Of a tree nobody knows how deep it is, or what hangs below its last node.
       const bool IsAlong = (V.N == AtLast) == IsBack,
                  IsList = Links.Forward.size() == 1;
@@ -90,8 +118,10 @@ private:
 
   const State &S;
   Program &P;
+  const Goals Marked;
   const Note Found;
-  unsigned Fuel = 2000;
+  NodeId Goal = 0; ///< not 0: count() stops there, from this step on:
+  unsigned FirstToGoal = 0;
 };
 
 } // namespace
@@ -99,29 +129,35 @@ private:
 std::map<unsigned, Linear> Ranking::measure(const State &S, Place At) {
   std::map<unsigned, Linear> Values;
   const Code &Of = *At.first;
-  const VarDecl *Variable = nullptr;
-  std::string Own; // tells variables of one name apart
   const auto Note = [&](const std::string &What, const Linear &Is) {
     const auto [Known, IsNew] =
-        All[At].Measures.insert({What + '\0' + Own, Code::Ghosts + Owners.size()});
+        All[At].Measures.insert({What, Code::Ghosts + Owners.size()});
     if (IsNew)
       Owners.push_back(At);
     Values[Known->second] = Is;
   };
   const auto Loop = Of.Loops.find(At.second);
+  std::vector<std::pair<NodeId, std::string>> Variables, Marked;
+  const auto Add = [&](const VarDecl &Variable, const Value &Where) {
+    const NodeId N = S.resolved(Where).To;
+    // A name that means two variables in turn would be no measure.
+    const auto Meant = All[At].Names.try_emplace(Variable.getName(), &Variable).first;
+    Variables.emplace_back(N, Variable.getName().str() +
+                                  (Meant->second == &Variable
+                                       ? ""
+                                       : "#" + std::to_string(Variable.getID())));
+    const Value To = S[N].K == Node::Cell ? S.resolved(S[N].V) : Value::pointer(N);
+    if (To.isAt(To.To) && S[To.To].K == Node::Record)
+      Marked.emplace_back(To.To, Variables.back().second);
+  };
   for (const auto &[Slot, V] : S.top().Slots)
-    if ((Variable = Of.variableAt(Slot)) &&
-        (Loop == Of.Loops.end() || Loop->second.Names[Slot])) {
-      Own = std::to_string(Slot);
-      Measurer(S, P, Note).object(S.resolved(V).To, Variable->getNameAsString(), 2);
-    }
+    if (Of.variableAt(Slot) && (Loop == Of.Loops.end() || Loop->second.Names[Slot]))
+      Add(*Of.variableAt(Slot), V);
   for (const auto &[Slot, V] : S.frame(0).Slots)
-    if (Variable = P.Statics[Slot]; P.staticsOf(Of.Function).count(Variable) &&
-                                    !S[S.resolved(V).To].IsReadOnly) {
-      Own = "::" + std::to_string(Slot);
-      Measurer(S, P, Note).object(S.resolved(V).To, Variable->getNameAsString(),
-                                  P.IsOfLibrary[Slot] && !Variable->isStaticLocal());
-    }
+    if (P.staticsOf(Of.Function).count(P.Statics[Slot]) && !S[S.resolved(V).To].IsReadOnly)
+      Add(*P.Statics[Slot], V);
+  for (const auto &[N, Name] : Variables)
+    Measurer(S, P, Marked, Note).object(N, Name, 2);
   return Values;
 }
 

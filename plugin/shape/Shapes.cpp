@@ -61,6 +61,42 @@ static void begin(Path &On, const FunctionDecl &Main) {
         {Context.IntTy, Words, Words});
 }
 
+static Shapes attempt(Program &P, const FunctionDecl &Main, size_t Steps) {
+  P.StepsLeft = Steps;
+  do {
+    P.IsOutdated = false;
+    P.Found = {};
+    std::vector<State> Entries;
+    Path::explore(P, State(), [&](Path &On) { begin(On, Main); }, Entries);
+    llvm::erase_if(Entries, [&](State &S) { return !tidy(S, P); });
+    for (State &S : Entries)
+      fold(S, P, nullptr);
+    Ranking Ranks(P);
+    for (State &Exit : Interpreter(P, P.Asked.AsksEnd ? &Ranks : nullptr)
+                           .run(P.codeOf(Main), std::move(Entries))) {
+      Exit.pop();
+      judgeEnd(std::move(Exit), P);
+    }
+    if (P.Asked.AsksEnd)
+      Ranks.conclude();
+    else
+      P.Found.Open[MayNotEnd] = "nobody asked whether runs end";
+  } while (P.IsOutdated);
+  return P.Found;
+}
+
+/// What either of them proves.
+static Shapes better(const Shapes &One, const Shapes &Other) {
+  if (!One.Stopped.empty() || !Other.Stopped.empty())
+    return Other.Stopped.empty() ? Other : One;
+  Shapes Both;
+  for (const auto &Doubt : One.Open)
+    if (Other.Open.count(Doubt.first))
+      Both.Open.insert(Doubt);
+  Both.Ending = One.Open.count(MayNotEnd) ? Other.Ending : One.Ending;
+  return Both;
+}
+
 Shapes followShapes(ASTContext &Unit, Question Asked) {
   Program P(Unit, Asked);
   const FunctionDecl *const Main = mainOf(P);
@@ -69,25 +105,17 @@ Shapes followShapes(ASTContext &Unit, Question Asked) {
   P.Statics = P.staticsOf(*Main);
   for (const VarDecl *V : P.Statics)
     P.IsOfLibrary.push_back(isOfWorld(*V));
-  do {
-    P.IsOutdated = false;
-    P.Found = {};
-    std::vector<State> Entries;
-    Path::explore(P, State(), [&](Path &On) { begin(On, *Main); }, Entries);
-    llvm::erase_if(Entries, [&](State &S) { return !tidy(S, P); });
-    for (State &S : Entries)
-      fold(S, P, nullptr);
-    Ranking Ranks(P);
-    for (State &Exit : Interpreter(P, Asked.AsksEnd ? &Ranks : nullptr)
-                           .run(P.codeOf(*Main), std::move(Entries))) {
-      Exit.pop();
-      judgeEnd(std::move(Exit), P);
-    }
-    if (Asked.AsksEnd)
-      Ranks.conclude();
-    else
-      P.Found.Open[MayNotEnd] = "nobody asked whether runs end";
-  } while (P.IsOutdated);
+  // Steps, and not time: the answer is the same on each machine.
+  constexpr size_t MostSteps = 1'500'000, FewSteps = 30'000;
+  const Shapes First = attempt(P, *Main, MostSteps);
+  const bool IsOpen =
+      !First.Stopped.empty() || llvm::any_of(First.Open, [&](const auto &Doubt) {
+        return !StringRef(Doubt.first).contains(':') && (Asked.AsksEnd || Doubt.first != MayNotEnd);
+      });
+  if (IsOpen && MostSteps - P.StepsLeft < FewSteps) {
+    P.Care = 2;
+    P.Found = better(First, attempt(P, *Main, 4 * FewSteps));
+  }
   if (hasOverflowed())
     P.giveUp("its numbers grew too large");
   return P.Found;

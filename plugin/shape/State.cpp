@@ -37,14 +37,14 @@ std::optional<Value> Frame::take(unsigned Slot) {
 }
 
 State::State()
-    : Nodes{std::make_shared<Node>()}, Frames{std::make_shared<Frame>()},
-      Numbers(std::make_shared<Polyhedron>()) {}
+    : Nodes{Shared(Node())}, Frames{Shared(Frame())},
+      Numbers(Polyhedron()) {}
 
 NodeId State::add(Node New) {
-  auto Free = llvm::find(Nodes, nullptr);
+  auto Free = llvm::find_if(Nodes, [](const Shared<Node> &N) { return !N; });
   if (Free == Nodes.end())
     Free = Nodes.emplace(Free);
-  *Free = std::make_shared<Node>(std::move(New));
+  *Free = Shared(std::move(New));
   return Free - Nodes.begin();
 }
 

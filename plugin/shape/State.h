@@ -27,6 +27,7 @@
 
 #include "cfa/CFA.h"
 #include "linear/Polyhedron.h"
+#include "shape/Shared.h"
 
 namespace transver::shape {
 
@@ -65,8 +66,8 @@ struct Value {
 
 /// Where the pointers into a chain lead.
 constexpr Int AtFirst = 0, AtLast = 1;
-/// No memory holds a longer chain.
-constexpr Int MostNodes = Int(1) << 60;
+/// No processor has more than 57 bits of address: no chain or array is longer.
+constexpr Int MostNodes = Int(1) << 57;
 /// Bytes of an object whose size varies that the stack is taken to have room for.
 constexpr Int MostOnStack = 1 << 20;
 
@@ -184,12 +185,12 @@ public:
 
   const Node &operator[](NodeId N) const { return *Nodes[N]; }
   /// References to the node that were taken before may be stale then.
-  Node &edit(NodeId N) { return own(Nodes[N]); }
+  Node &edit(NodeId N) { return Nodes[N].edit(); }
   NodeId add(Node New);
   /// As the node N, which was removed.
-  void put(NodeId N, Node New) { Nodes[N] = std::make_shared<Node>(std::move(New)); }
+  void put(NodeId N, Node New) { Nodes[N] = Shared<Node>(std::move(New)); }
   /// Nothing may refer to it any more.
-  void remove(NodeId N) { Nodes[N].reset(); }
+  void remove(NodeId N) { Nodes[N] = {}; }
   bool has(NodeId N) const { return N < Nodes.size() && Nodes[N]; }
   NodeId end() const { return Nodes.size(); }
   NodeId rootOf(NodeId N) const;
@@ -197,15 +198,15 @@ public:
   Value resolved(Value V) const;
 
   const Polyhedron &known() const { return *Numbers; }
-  Polyhedron &learn() { return own(Numbers); }
+  Polyhedron &learn() { return Numbers.edit(); }
 
   /// The first one has the variables of static storage.
   size_t depth() const { return Frames.size(); }
   const Frame &frame(size_t I) const { return *Frames[I]; }
-  Frame &editFrame(size_t I) { return own(Frames[I]); }
+  Frame &editFrame(size_t I) { return Frames[I].edit(); }
   const Frame &top() const { return *Frames.back(); }
-  Frame &editTop() { return own(Frames.back()); }
-  void push(Frame New) { Frames.push_back(std::make_shared<Frame>(std::move(New))); }
+  Frame &editTop() { return Frames.back().edit(); }
+  void push(Frame New) { Frames.push_back(Shared<Frame>(std::move(New))); }
   void pop() { Frames.pop_back(); }
 
   /// N and its parts, outer ones first.
@@ -218,15 +219,9 @@ public:
                    llvm::function_ref<void(Linear &)> Change);
 
 private:
-  template <typename T> static T &own(std::shared_ptr<T> &Shared) {
-    if (Shared.use_count() > 1)
-      Shared = std::make_shared<T>(*Shared);
-    return *Shared;
-  }
-
-  std::vector<std::shared_ptr<Node>> Nodes;
-  llvm::SmallVector<std::shared_ptr<Frame>, 6> Frames;
-  std::shared_ptr<Polyhedron> Numbers;
+  std::vector<Shared<Node>> Nodes;
+  llvm::SmallVector<Shared<Frame>, 6> Frames;
+  Shared<Polyhedron> Numbers;
 };
 
 /// Calls Visit for P and the patterns within it; with const for a const one.

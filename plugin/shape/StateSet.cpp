@@ -72,8 +72,9 @@ std::string shapeOf(const State &S, llvm::ArrayRef<NodeId> Order) {
 /// Two states of one shape, side by side.
 class Comparison {
 public:
-  Comparison(State &Old, State &New, std::vector<NodeId> OfNew, const Program &P)
-      : Old(Old), New(New), P(P), OfOld(Old.inOrder()), OfNew(std::move(OfNew)) {
+  Comparison(State &Old, State &New, std::vector<NodeId> OfNew, const Program &P,
+             const llvm::DenseMap<const clang::ValueDecl *, Range> &AtFirst)
+      : Old(Old), New(New), P(P), AtFirst(AtFirst), OfOld(Old.inOrder()), OfNew(std::move(OfNew)) {
     for (NodeId N : OfOld)
       if (const Node &Own = Old[N];
           Own.isArray() && Own.Length.isConstant() && !Own.Has.Literal)
@@ -150,6 +151,8 @@ private:
       for (Int Constant : P.comparedWith(Own.Name))
         All.append({Constant - 1, Constant, Constant + 1});
       All.append(Lengths);
+      if (const auto Was = AtFirst.find(Own.Name); Was != AtFirst.end())
+        All.append({Was->second.Lo, Was->second.Hi});
       llvm::erase_if(All, [&](Int Stop) { return !Limits.has(Stop); });
       return All;
     }
@@ -165,6 +168,7 @@ private:
 
   State &Old, &New;
   const Program &P;
+  const llvm::DenseMap<const clang::ValueDecl *, Range> &AtFirst;
   const std::vector<NodeId> OfOld, OfNew;
   Stops Lengths; ///< of the arrays at hand
 };
@@ -173,7 +177,7 @@ private:
 
 StateSet::Added StateSet::add(State New, llvm::StringRef Tag) {
   std::vector<NodeId> Order = New.inOrder();
-  constexpr size_t MostShapes = 1500, MostNodesInState = 3000;
+  constexpr size_t MostShapes = 800, MostNodesInState = 3000;
   constexpr unsigned BeforeWidening = 2, BeforeLast = 5, MostHulls = 200;
   if (Entries.size() > MostShapes || Order.size() > MostNodesInState)
     P.giveUp("memory has too many shapes");
@@ -184,15 +188,15 @@ StateSet::Added StateSet::add(State New, llvm::StringRef Tag) {
     return {Known->second, true, Solution()};
   }
   Entry &Old = Entries[Known->second];
-  Comparison Both(Old.S, New, std::move(Order), P);
+  Comparison Both(Old.S, New, std::move(Order), P, AtFirst);
   const bool HasChanged = Both.weakenDetails(Widens && Old.Hulls);
   const std::vector<Pair> Places = Both.places();
   if (std::optional<Solution> Values = includes(Old.S.known(), New.known(), Places)) {
     Old.Hulls += HasChanged;
     return {Known->second, HasChanged, std::move(*Values)};
   }
-  const Widening How = !Widens || Old.Hulls < BeforeWidening ? Widening::None
-                       : Old.Hulls < BeforeLast              ? Widening::Bounds
+  const Widening How = !Widens || Old.Hulls < BeforeWidening * P.Care ? Widening::None
+                       : Old.Hulls < BeforeLast * P.Care              ? Widening::Bounds
                                                              : Widening::All;
   if (++Old.Hulls > MostHulls && Widens)
     P.giveUp("no bounds of its numbers were found that last");
@@ -202,6 +206,19 @@ StateSet::Added StateSet::add(State New, llvm::StringRef Tag) {
   Both.put(Values);
   simplify(Old.S);
   return {Known->second, true, Solution()};
+}
+
+void StateSet::beginToWiden() {
+  if (std::exchange(Widens, true))
+    return;
+  for (Entry &E : Entries) {
+    E.Hulls = 0;
+    for (NodeId N : E.S.inOrder())
+      if (const Node &Own = E.S[N]; Own.Name && Own.K == Node::Cell && Own.V.K == Value::Number) {
+        Range &Was = AtFirst.try_emplace(Own.Name, Range::none()).first->second;
+        Was = Was.hull(E.S.known().range(Own.V.N));
+      }
+  }
 }
 
 std::vector<State> StateSet::states() const {

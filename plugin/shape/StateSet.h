@@ -28,6 +28,10 @@ public:
   /// New is tidy. States with another Tag are kept apart.
   Added add(State New, llvm::StringRef Tag = {});
 
+  /// The states so far have come from outside, and are joined as they are. From now on
+  /// bounds that move stop where these had theirs.
+  void beginToWiden();
+
   size_t size() const { return Entries.size(); }
   const State &operator[](size_t I) const { return Entries[I].S; }
   std::vector<State> states() const;
@@ -39,7 +43,8 @@ private:
   };
 
   Program &P;
-  const bool Widens;
+  bool Widens;
+  llvm::DenseMap<const clang::ValueDecl *, Range> AtFirst;
   llvm::StringMap<size_t> ByShape;
   std::vector<Entry> Entries;
 };

@@ -104,6 +104,9 @@ void writeElements(Path &On, NodeId Flat, const Linear &From, const Linear &To,
   const Node Old = change(On, Flat);
   if (On.isOver() || On.known().isAtMost(To, From))
     return;
+  // Who moves elements up by one begins behind those that have values if there are none.
+  if (!On.known().isAtMost(From, Old.Has.Set) && On.decideAtMost(To, From))
+    return;
   Contents Has = Old.Has;
   const bool IsZero = What.IsSure && What.Values == Range{0, 0};
   if (Old.Lives == Storage::Forever) {
@@ -127,7 +130,7 @@ void writeElements(Path &On, NodeId Flat, const Linear &From, const Linear &To,
     Has.Far = Old.Has.Far;
   // (Which characters a text has is not worth the rounds that it takes to find out.)
   const bool IsAll = What.IsSure && From == 0 && On.known().isAtMost(Has.Set, To);
-  Has.Values = Old.T->isCharType() ? Range()
+  Has.Values = isPlainChar(Old.T) ? Range()
                : IsAll             ? What.Values
                                    : Has.Values.hull(What.Values);
   if (What.IsSure && On.known().isAtMost(From, Has.Set)) {

@@ -13,7 +13,7 @@ bool mayHaveNodes(const State &S, const Node &Chain) {
 bool holdsBlocks(const State &S, NodeId N) {
   if (S[N].K == Node::Chain)
     return mayHaveNodes(S, S[N]);
-  bool Holds = S[N].Lives == Storage::Heap;
+  bool Holds = S[N].Lives == Storage::Heap && S[N].K != Node::Alias;
   S.forEachPart(N, [&](NodeId Part) {
     const Node &Own = S[Part];
     for (size_t I = 0; I < Own.Runs.size(); ++I)
@@ -197,6 +197,8 @@ void recall(State &S) {
       continue;
     const Node &Own = S[N];
     if (Own.K == Node::Chain)
+      AtMost(Own.Length, MostNodes);
+    if (Own.isArray())
       AtMost(Own.Length, MostNodes);
     if (Own.K == Node::Flat)
       AtMost(Own.Has.Set, Own.Length);

@@ -21,17 +21,18 @@ FILE *stdin = (FILE *)&standard_input, *stdout = (FILE *)&standard_output,
 #define TAKE(f, count, most)                                                   \
   (count = __shape_between(1, __WORLD_INPUT_SIZE - ((source *)(f))->__world_taken), \
    AT_MOST(count, most), ((source *)(f))->__world_taken += count)
+#define NEW_STREAM() (MAYBE() ? (FILE *)(source *)__shape_open(sizeof(source)) : 0)
 #define STATUS_OF(f) ((void)OPEN(f), (int)__shape_between(-1, 0))
 
 FILE *fopen(const char *path, const char *mode) {
   __shape_length(path), __shape_length(mode);
-  return MAYBE() ? __shape_open(sizeof(source)) : 0;
+  return NEW_STREAM();
 }
 FILE *fdopen(int file, const char *mode) {
   __shape_length(mode);
-  return MAYBE() ? __shape_open(sizeof(source)) : 0;
+  return NEW_STREAM();
 }
-FILE *tmpfile(void) { return MAYBE() ? __shape_open(sizeof(source)) : 0; }
+FILE *tmpfile(void) { return NEW_STREAM(); }
 int fclose(FILE *f) {
   source *s = OPEN(f);
   if (s == &standard_input || s == &standard_output || s == &standard_error)

@@ -83,8 +83,8 @@ int optind = 1, opterr = 1, optopt;
 
 /* Of the words that are left, any may be the next; some letters of one may come first. */
 int getopt(int count, char *const words[], const char *letters) {
-  static int index_before;
-  static unsigned letters_left;
+  static int index_before = 1;
+  static unsigned letters_left = UINT_MAX;
   if (optind != index_before)
     letters_left = __VERIFIER_nondet_uint();
   REQUIRE(optind >= 1 && optind <= count);
