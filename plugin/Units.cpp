@@ -37,8 +37,6 @@ namespace {
 /// Of the world's bodies: they run beside the real library.
 constexpr char WorldRuns[] = "__WORLD_RUNS";
 
-constexpr const char *Contracts[] = {"streams.c", "texts.c", "tools.c"};
-
 /// What the world's bodies need not think of if the program names none of some
 /// functions.
 constexpr struct {
@@ -378,8 +376,8 @@ bool weaveWithWorld(CompilerInstance &CI, ASTContext &Context,
   const bool IsForShapes = Opts.Shapes != ShapesKind::None;
   std::vector<std::string> Models;
   if (IsForShapes)
-    for (const char *File : Contracts)
-      Models.push_back(Given.Folder + "/contracts/" + File);
+    for (StringRef File : ContractFiles)
+      Models.push_back(Given.Folder + "/contracts/" + File.str());
   llvm::append_range(Models, Given.Models);
   if (!Given.HasLibrary) {
     Signals Come;

@@ -84,8 +84,9 @@ public:
   Polyhedron build() {
     findEquations();
     guessDifferences();
+    Result.dropImplied();
     for (unsigned I = 0; I < Places.size(); ++I)
-      if (Values[I].Of.size() > 1 && Places[I].Old != Places[I].New)
+      if (Values[I].Of.size() > 1)
         guess(Values[I]);
     guessRelationsOf(Sides[0]);
     if (How != Widening::All)
@@ -162,22 +163,36 @@ private:
             Stops.push_back((Stop - Values[I].Constant) * Sign + L.Constant);
     Range Wide = widen(Old, New, Stops);
     // A symbol needs bounds.
-    constexpr Int Widest = Int(1) << 68;
+    constexpr Int Widest = Int(1) << 77;
     return L.Of.size() > 1 ? Wide
                            : Wide.meet({-Widest, Widest}).hull(Old).hull(New);
   }
 
+  /// Whether it is no use to note that Above, which is about L, is not negative. What
+  /// follows from the rest may outlast it, if it looks as if it were meant.
+  bool isIdle(const Linear &Above, const Linear &L) const {
+    if (!Result.isAtMost(0, Above))
+      return false;
+    const bool IsDifference = L.Of.size() == 2 && !(L.Of[0].Times + L.Of[1].Times);
+    if (IsDifference || How == Widening::All || magnitude(Above.Constant) > Near)
+      return true;
+    // It is more than is known without a symbol that stays as it is.
+    return llvm::any_of(Above.Of, [&](const Term &T) {
+      const Linear Part({T}, 0);
+      return Sides[0].Of.lookup(T.S) == Sides[1].Of.lookup(T.S) &&
+             Result.isAtMost(0, Above - Part + Result.roughly(Part).Lo);
+    });
+  }
+
   void guess(const Linear &L, Range Sought = {0, 0}) {
-    if (L.Of.size() < 2)
+    if (L.Of.size() < 2 || llvm::is_contained(Guessed, std::pair(L.Of, Sought)))
       return;
+    Guessed.emplace_back(L.Of, Sought);
     Range Is = bounds(L);
     const Range Rough = Result.roughly(L);
-    // What follows from the rest may outlast it, but only if it looks as if it were meant.
-    if (Sought.Lo <= -Infinite || Is.Lo <= Rough.Lo ||
-        (magnitude(Is.Lo) > Near && Result.isAtMost(Is.Lo, L)))
+    if (Sought.Lo <= -Infinite || Is.Lo <= Rough.Lo || isIdle(L - Is.Lo, L))
       Is.Lo = -Infinite;
-    if (Sought.Hi >= Infinite || Is.Hi >= Rough.Hi ||
-        (magnitude(Is.Hi) > Near && Result.isAtMost(L, Is.Hi)))
+    if (Sought.Hi >= Infinite || Is.Hi >= Rough.Hi || isIdle(Is.Hi - L, L))
       Is.Hi = Infinite;
     if (!(Is == Range()))
       Result.note(L, Is);
@@ -218,7 +233,7 @@ private:
     for (const Relation &R : Own.Known.relations())
       if (const Span::Split Found = Said.split({R.Of, 0});
           Said.isSpanned(Found))
-        guess(Found.Named, R.Is);
+        guess(Found.Named, {R.Is.Lo > -Infinite ? 0 : -Infinite, R.Is.Hi < Infinite ? 0 : Infinite});
   }
 
   /// `i < n`, `n <= room`: only those that are nearly orders.
@@ -255,6 +270,7 @@ private:
   Span Both{/*WithConstants=*/true};
   llvm::SmallVector<Symbol, 32> Names;
   llvm::SmallVector<Linear, 2> Equations; ///< terms that are 0
+  std::vector<std::pair<Terms, Range>> Guessed;
   Polyhedron Result;
 };
 

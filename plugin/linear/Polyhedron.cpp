@@ -254,9 +254,35 @@ void Polyhedron::eliminate(Symbol S) {
     }
 }
 
-/// Of relations what the bounds of their symbols say already.
+static bool isDifference(const Terms &Of) {
+  return Of.size() == 2 && Of[0].Times == 1 && Of[1].Times == -1;
+}
+
 void Polyhedron::dropImplied() {
-  const size_t Before = Relations.size();
+  const size_t Before = Relations.size(), Count = Symbols.size();
+  // The most that one symbol is above another.
+  std::vector<Int> Above(Count * Count, Infinite);
+  const auto IndexOf = [&](const Term &T) { return find(T.S) - Symbols.begin(); };
+  for (const Relation &R : Relations)
+    if (isDifference(R.Of)) {
+      Above[IndexOf(R.Of[0]) * Count + IndexOf(R.Of[1])] = R.Is.Hi;
+      Above[IndexOf(R.Of[1]) * Count + IndexOf(R.Of[0])] = -R.Is.Lo;
+    }
+  const auto Drops = [&](size_t From, size_t To) {
+    Int &Own = Above[From * Count + To];
+    for (size_t By = 0; Own < Infinite && By < Count; ++By)
+      if (const Int One = Above[From * Count + By], Other = Above[By * Count + To];
+          One < Infinite && Other < Infinite && One + Other <= Own)
+        Own = Infinite;
+    return Own >= Infinite;
+  };
+  for (Relation &R : Relations)
+    if (isDifference(R.Of) && R.Is.Lo != R.Is.Hi) {
+      if (Drops(IndexOf(R.Of[0]), IndexOf(R.Of[1])))
+        R.Is.Hi = Infinite;
+      if (Drops(IndexOf(R.Of[1]), IndexOf(R.Of[0])))
+        R.Is.Lo = -Infinite;
+    }
   llvm::erase_if(Relations, [&](const Relation &R) {
     return R.Is.has(roughly({R.Of, 0}));
   });

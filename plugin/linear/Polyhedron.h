@@ -67,6 +67,9 @@ public:
   /// Forgets the other symbols, and keeps most of what follows by them (Fourier and
   /// Motzkin).
   void keepOnly(llvm::function_ref<bool(Symbol)> IsNeeded);
+  /// Drops the relations that follow from bounds, and differences that follow from two
+  /// others.
+  void dropImplied();
   /// The same with other symbols; NewName keeps their order.
   Polyhedron renamed(llvm::function_ref<Symbol(Symbol)> NewName) const;
 
@@ -79,7 +82,6 @@ private:
   Simplex &tableau() const;
   void roundBounds();
   void eliminate(Symbol S);
-  void dropImplied();
 
   llvm::SmallVector<Bounded, 0> Symbols; ///< in their order
   std::vector<Relation> Relations;       ///< of two symbols or more

@@ -5,6 +5,7 @@
 //
 //===----------------------------------------------------------------------===//
 
+#include "shape/Arithmetic.h"
 #include "shape/Fold.h"
 #include "shape/Memory.h"
 #include "shape/Patterns.h"
@@ -179,7 +180,13 @@ Stretch stretchAt(Path &On, Value Pointer, const Linear &Bytes) {
   const Node &Own = On.S[Pointer.To];
   const Linear Length = Own.isArray() ? Own.Length : 1;
   const int64_t Size = On.P.sizeOf(Own.T);
-  if (!On.require(Size, "objects without bytes are not followed"))
+  // An array at the end of a structure may begin within it.
+  const FieldDecl *Open = openEnd(Own.T);
+  const RecordDecl *Record = recordOf(Own.T);
+  if (!On.require(Size && !Own.T->isVoidType() &&
+                      (!Record || !Record->hasFlexibleArrayMember() ||
+                       (Open && On.P.Context.getFieldOffset(Open) == 8 * static_cast<uint64_t>(Size))),
+                  "the bytes of this object are not followed"))
     return {};
   const Linear End = Pointer.N + On.quotient(Bytes + (Size - 1), Size);
   if (!On.require(On.known().isAtMost(0, Pointer.N) &&
@@ -297,7 +304,10 @@ void requireBytes(Path &On, Value Pointer, const Linear &Bytes, bool IsRead) {
       On.known().isAtMost(Bytes, On.S[Pointer.To].Length))
     return;
   const Stretch Some = stretchAt(On, std::move(Pointer), Bytes);
-  if (Some.Of && IsRead && !isSet(On, Some))
+  const Type *const T = On.S[Some.Of].T;
+  const bool HasGaps = Some.Of && !isNumeric(T) &&
+                       !On.P.Context.hasUniqueObjectRepresentations(QualType(T, 0));
+  if (Some.Of && IsRead && (HasGaps || !isSet(On, Some)))
     On.doubt(MayReadUnset, "bytes may be read that have no value");
 }
 
@@ -335,9 +345,21 @@ void copyBytes(Path &On, Value To, Value From, const Linear &Bytes) {
         load(On, Value::pointer(Source.Of, Source.From), T));
 }
 
-void permute(Path &On, Value Pointer, const Linear &Bytes) {
-  const Stretch Some = stretchAt(On, std::move(Pointer), Bytes);
-  if (!Some.Of || !On.require(Some.IsExact, "parts of elements change places"))
+bool mayOverlap(Path &On, const Value &A, const Value &B) {
+  const NodeId One = focus(On, A).To, Other = focus(On, B).To;
+  const State &S = On.S;
+  if (S[One].Lives == Storage::Forever && S[Other].Lives == Storage::Forever)
+    return !S[One].Has.Literal && !S[Other].Has.Literal;
+  for (NodeId Left = One; Left; Left = S[Left].Parent)
+    for (NodeId Right = Other; Right; Right = S[Right].Parent)
+      if (Left == Right)
+        return Left == One || Right == Other || isUnion(S[Left]);
+  return false;
+}
+
+void permute(Path &On, Value Pointer, const Linear &Count, const Linear &Size) {
+  const Stretch Some = stretchAt(On, std::move(Pointer), product(On, Count, Size));
+  if (!Some.Of || !On.require(Some.IsExact && Size == On.P.sizeOf(On.S[Some.Of].T), "parts of elements change places"))
     return;
   const Node &Own = On.S[Some.Of];
   if (Own.K == Node::Flat) {

@@ -66,11 +66,13 @@ void Code::walk(const Stmt *S, const Stmt *Scope) {
   const auto Add = [&](const void *Declared, const VarDecl *V, bool IsFlag) {
     Slots[Declared] = Variables.size();
     Variables.push_back({V, Scope, IsFlag});
+    HasVaryingArrays |= V && V->getType()->isVariableArrayType();
   };
   const auto Varies = [&](const Expr *Target) {
     if (const std::optional<unsigned> Slot = variable(named(Target)))
       Variables[*Slot].IsFlag = false;
   };
+  HasLabels |= isa<LabelStmt>(S);
   if (const auto *Declaration = dyn_cast<DeclStmt>(S)) {
     for (const Decl *D : Declaration->decls())
       if (const auto *V = dyn_cast<VarDecl>(D); V && V->hasLocalStorage())
@@ -95,9 +97,9 @@ void Code::walk(const Stmt *S, const Stmt *Scope) {
     // What a statement governs is a scope, also without braces.
     const auto *For = dyn_cast<ForStmt>(S);
     const auto *E = dyn_cast_or_null<Expr>(Child);
-    const bool IsGoverned = Scope == S && !isa<CompoundStmt>(S) && E &&
-                            !(For && E == For->getInit()) &&
-                            !Parents.isConsumedExpr(E);
+    const bool IsGoverned = Scope == S && !isa<CompoundStmt>(S) &&
+                            !(For && Child == For->getInit()) &&
+                            !(E && Parents.isConsumedExpr(E));
     walk(Child, IsGoverned ? Child : Scope);
   }
   Extents[S].second = Extents.size() - 1;
@@ -124,20 +126,21 @@ bool Code::isInScope(unsigned Slot, const Stmt *S, bool IsBefore) const {
 
 bool Code::isUsed(const Expr *E) const {
   const Stmt *Parent = Parents.getParent(E);
-  if (const auto *Cast = dyn_cast_or_null<CastExpr>(Parent))
-    return Cast->getCastKind() != CK_ToVoid;
-  if (const auto *B = dyn_cast_or_null<BinaryOperator>(Parent);
-      B && B->isCommaOp())
-    return B->getRHS() == E && isUsed(B);
   if (const auto *Block = dyn_cast_or_null<CompoundStmt>(Parent)) {
     const auto *Whole = dyn_cast_or_null<StmtExpr>(Parents.getParent(Block));
     return Whole && Block->body_back() == E && isUsed(Whole);
   }
-  if (const auto *Choice = dyn_cast_or_null<ConditionalOperator>(Parent))
+  const auto *Around = dyn_cast_or_null<Expr>(Parent);
+  if (!Around)
+    return Parents.isConsumedExpr(E);
+  const auto *Cast = dyn_cast<CastExpr>(Around);
+  const auto *B = dyn_cast<BinaryOperator>(Around);
+  if ((Cast && Cast->getCastKind() == CK_ToVoid) ||
+      (B && B->isCommaOp() && B->getLHS() == E))
+    return false;
+  if (const auto *Choice = dyn_cast<ConditionalOperator>(Around))
     return !Choice->getType()->isVoidType() || Choice->getCond() == E;
-  if (const auto *Around = dyn_cast_or_null<Expr>(Parent))
-    return bare(Around) != bare(E) || isUsed(Around);
-  return Parents.isConsumedExpr(E);
+  return hasEdge(Around) || isUsed(Around);
 }
 
 bool Code::decidesValue(const Expr *E) const {

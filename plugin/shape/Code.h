@@ -23,6 +23,8 @@ public:
   const bool IsOfLibrary;
   const std::unique_ptr<CFA> Automaton;
 
+  bool HasLabels = false, HasVaryingArrays = false;
+
   // The slots of its frames: first variables and compound literals, then these, then
   // the values of expressions.
   static constexpr unsigned Result = 1 << 20, Surplus = Result + 1,

@@ -71,6 +71,9 @@ Pattern References::describeFlat(const Node &Flat, const Linear &From) const {
   return Like;
 }
 
+/// Types that lead to each other, or to themselves through an array, would nest for ever.
+constexpr char Nested[] = "records that link to each other in this way are not followed";
+
 bool References::describePointer(const Value &V, Pattern &Like,
                                  std::vector<NodeId> &Owned) const {
   const Polyhedron &Known = S.known();
@@ -92,6 +95,10 @@ bool References::describePointer(const Value &V, Pattern &Like,
     if (Refs.Within != 1 || V.N != AtFirst || !S.resolved(To.V).isNull() ||
         !S.resolved(To.Back).isNull())
       return false;
+    forEachPattern(To.Runs[0].Each, [&](const Pattern &Part) {
+      if (Part.K == Pattern::Chain && Part.Parts[0].T == To.T)
+        P.giveUp(Nested);
+    });
     Like.K = Pattern::Chain;
     Like.MayBeNull = !Known.isLess(0, To.Length);
     Like.Parts.push_back(To.Runs[0].Each);
@@ -106,6 +113,10 @@ bool References::describePointer(const Value &V, Pattern &Like,
     std::optional<Pattern> Block = describe(Root, false, Owned);
     if (!Block)
       return false;
+    forEachPattern(*Block, [&](const Pattern &Part) {
+      if (Part.K == Pattern::Record && Part.T == To.T && &Part != &*Block)
+        P.giveUp(Nested);
+    });
     Like.K = Pattern::Owns;
     Like.Lives = To.Lives;
     Like.Parts.push_back(std::move(*Block));

@@ -55,7 +55,10 @@ Value convert(Path &On, Value V, QualType From, QualType To) {
 
 Value read(Path &On, const Value &At, QualType T) {
   Value V = load(On, At, plain(T));
-  return T.isVolatileQualified() && !T->isRecordType() ? anyOf(On, plain(T)) : V;
+  if (!T.isVolatileQualified())
+    return V;
+  On.require(!T->isRecordType(), "what is volatile is not followed");
+  return anyOf(On, plain(T));
 }
 
 /// How E has come out; as CFABuilder::condition() takes it apart.

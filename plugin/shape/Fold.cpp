@@ -320,11 +320,12 @@ void fold(State &S, Program &P, const llvm::BitVector *For) {
     for (NodeId N = 1; N < S.end(); ++N)
       if (S.has(N) && S[N].K == Node::Row)
         Steps.joinRuns(N);
-    if (P.isOver() || !Steps.sweep())
+    const bool HasChanged = !P.isOver() && Steps.sweep();
+    collect(S, P);
+    if (!HasChanged)
       break;
-    collect(S);
   }
-  simplify(S);
+  simplify(S, P);
 }
 
 bool foldRuns(State &S, Program &P, NodeId Row, size_t Begin, size_t End) {

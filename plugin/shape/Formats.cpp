@@ -4,6 +4,7 @@
 #include "shape/Memory.h"
 #include "shape/Primitives.h"
 #include "clang/AST/FormatString.h"
+#include "llvm/Support/Regex.h"
 
 using namespace clang;
 
@@ -61,11 +62,14 @@ using Conversion = analyze_format_string::ConversionSpecifier;
 
 class Printer : public analyze_format_string::FormatStringHandler {
 public:
-  Printer(Path &On, Value Next, Int Plain) : Length(Plain), On(On), Next(std::move(Next)) {}
+  Printer(Path &On, const Value &To, Value Next, Int Plain) : Length(Plain), On(On), To(To), Next(std::move(Next)) {}
 
-  bool HandlePrintfSpecifier(const analyze_printf::PrintfSpecifier &Says, const char *,
+  bool HandlePrintfSpecifier(const analyze_printf::PrintfSpecifier &Says, const char *Begin,
                              unsigned Size, const TargetInfo &) override {
-    if (!On.require(!Says.usesPositionalArg(), NotFollowed))
+    // Clang knows the formats of other libraries, too.
+    static const llvm::Regex OfC("^%(%|[-+ #0']*([0-9]{0,7}|\\*)(\\.([0-9]{0,7}|\\*))?"
+                                 "((hh|h|l|ll|j|z|t)?[diouxX]|[lL]?[aAeEfFgG]|[csp]))$");
+    if (!On.require(OfC.match(StringRef(Begin, Size)), NotFollowed))
       return false;
     const std::optional<Linear> Width = amount(Says.getFieldWidth());
     std::optional<Linear> Precision = amount(Says.getPrecision());
@@ -121,11 +125,16 @@ private:
     const Node Given = argument(false);
     const QualType Wanted =
         Says.getArgType(On.P.Context, false).getRepresentativeType(On.P.Context);
-    if (!On.require(!Wanted.isNull() && Wanted->isIntegerType() &&
+    if (On.isOver() || !On.require(!Wanted.isNull() && Wanted->isIntegerType() &&
                         On.P.sizeOf(plain(Wanted)) <= On.P.sizeOf(Given.T),
                     "an argument does not fit to its format"))
       return 0;
-    Range Is = On.P.rangeOf(plain(Wanted));
+    // (Clang does not tell `%zd` from `%zu`, or `%hhd` from a `char`, on each target.)
+    const Int Count = Int(1) << 8 * On.P.sizeOf(plain(Wanted));
+    const auto Kind = Says.getConversionSpecifier().getKind();
+    Range Is = Kind == Conversion::dArg || Kind == Conversion::iArg
+                   ? Range{-Count / 2, Count / 2 - 1}
+                   : Range{0, Count - 1};
     if (Given.V.K == Value::Number && On.known().isWithin(Given.V.N, Is))
       Is = On.known().range(Given.V.N);
     Int Digits = 1;
@@ -142,7 +151,6 @@ private:
                    const std::optional<Linear> &Precision) {
     const Conversion &What = Says.getConversionSpecifier();
     const auto Modifier = Says.getLengthModifier().getKind();
-    const bool IsPlain = Modifier == analyze_format_string::LengthModifier::None;
     const Int Digits = Precision ? On.known().most(*Precision) : 0;
     switch (What.getKind()) {
     case Conversion::PercentArg:
@@ -159,10 +167,12 @@ private:
     case Conversion::pArg:
       return argument(false), On.any({1, 20 + Digits});
     case Conversion::cArg:
-      return On.require(IsPlain, NotFollowed), argument(false), 1;
-    case Conversion::sArg:
-      On.require(IsPlain, NotFollowed);
-      return lengthOfText(On, argument(false).V, Precision);
+      return argument(false), 1;
+    case Conversion::sArg: {
+      const Value Text = argument(false).V;
+      On.require(!mayOverlap(On, To, Text), "what is printed may overlap with where it goes");
+      return lengthOfText(On, Text, Precision);
+    }
     default:
       break;
     }
@@ -178,12 +188,13 @@ private:
   }
 
   Path &On;
+  const Value &To;
   Value Next;
 };
 
 } // namespace
 
-Linear lengthOfPrinted(Path &On, Value Format, Value List) {
+Linear lengthOfPrinted(Path &On, const Value &To, Value Format, Value List) {
   Format = target(On, std::move(Format));
   const StringLiteral *const Literal = On.S[Format.To].Has.Literal;
   if (!On.require(Literal && Literal->getCharByteWidth() == 1 && Format.N == 0,
@@ -197,7 +208,7 @@ Linear lengthOfPrinted(Path &On, Value Format, Value List) {
   if (On.isOver())
     return 0;
   const StringRef Text = Literal->getString().split('\0').first;
-  Printer Parts(On, std::move(List), Text.size());
+  Printer Parts(On, To, std::move(List), Text.size());
   const bool HasStopped = analyze_format_string::ParsePrintfString(
       Parts, Text.begin(), Text.end(), On.P.Context.getLangOpts(),
       On.P.Context.getTargetInfo(), /*isFreeBSDKPrintf=*/false);

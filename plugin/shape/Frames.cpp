@@ -7,9 +7,6 @@
 
 namespace transver::shape {
 
-/// The slots of the frame for ghosts: cutpoints, and from here on symbols.
-constexpr unsigned FirstSymbol = 1 << 10;
-
 Split::Split(State Whole, Program &P) : Reached(Whole), Rest(std::move(Whole)) {
   const Frame Callee = Rest.top();
   Rest.pop();
@@ -24,27 +21,32 @@ Split::Split(State Whole, Program &P) : Reached(Whole), Rest(std::move(Whole)) {
   const std::vector<NodeId> Order = Reached.inOrder();
   for (NodeId N : Order)
     Rest.remove(N);
-  llvm::BitVector IsCut(2 * Reached.end());
-  const auto Look = [&](const Value &V) {
+  llvm::BitVector IsCut(2 * Reached.end()), IsSure(Reached.end());
+  const auto Look = [&](const Value &V, bool Holds) {
     if (V.K != Value::Pointer || Rest.has(V.To))
       return;
     const bool IsChain = Reached[V.To].K == Node::Chain;
     IsCut.set(2 * V.To + (IsChain && V.N == AtLast));
+    if (Holds)
+      IsSure.set(V.To);
     if (!IsChain && !Reached[V.To].isArray() && V.N != 0)
       P.giveUp("a pointer behind an object is not followed");
   };
   for (size_t I = 0; I < Rest.depth(); ++I)
-    for (const auto &Slot : Rest.frame(I).Slots)
-      Look(Slot.second);
+    for (const auto &[Slot, V] : Rest.frame(I).Slots)
+      Look(V, I ? Rest.frame(I).Of || Slot < FirstUnsure : !P.IsOfLibrary[Slot]);
   for (NodeId N = 1; N < Rest.end(); ++N)
     if (Rest.has(N)) {
-      forEachValue(Rest[N], Look);
-      forEachInto(Rest[N], [&](const Pattern &Into) { Look(Value::pointer(Into.To)); });
+      // (The library's variables are cells.)
+      const auto *Static = llvm::dyn_cast_or_null<clang::VarDecl>(Rest[N].Name);
+      const std::optional<unsigned> Slot = Static ? P.slotOf(*Static) : std::nullopt;
+      forEachValue(Rest[N], [&](const Value &V) { Look(V, !Slot || !P.IsOfLibrary[*Slot]); });
+      forEachInto(Rest[N], [&](const Pattern &Into) { Look(Value::pointer(Into.To), false); });
     }
   for (NodeId N : Order)
     for (const Int End : {AtFirst, AtLast})
       if (IsCut[2 * N + End]) {
-        Reached.editFrame(1).set(Cutpoints.size(), Value::pointer(N, End));
+        Reached.editFrame(1).set(Cutpoints.size() + (IsSure[N] ? 0 : FirstUnsure), Value::pointer(N, End));
         Cutpoints.push_back(Value::pointer(N, End));
         if (Reached[N].K == Node::Chain)
           Chains.emplace_back(N, Reached[N].T);
@@ -103,9 +105,10 @@ void Split::putBack(Path &On, const State &Exit, const Solution &Values) const {
         S.learn().note(V.N - Is->second, {0, 0});
       continue;
     }
-    Node &Alias = S.edit(Cutpoints[Slot].To);
+    const Value &Cut = Cutpoints[Slot % FirstUnsure];
+    Node &Alias = S.edit(Cut.To);
     Alias.K = Node::Alias;
-    (Cutpoints[Slot].N == AtLast ? Alias.Back : Alias.V) = Moved(V);
+    (Cut.N == AtLast ? Alias.Back : Alias.V) = Moved(V);
   }
   for (const auto &[N, T] : Chains)
     S.edit(N).T = T;

@@ -1,6 +1,7 @@
 //===- Interpreter.cpp - Executing functions on sets of states ------------===//
 
 #include "shape/Interpreter.h"
+#include "Compat.h"
 #include "shape/Debug.h" //DBG
 #include "shape/Evaluate.h"
 #include "shape/Fold.h"
@@ -60,27 +61,57 @@ void enter(Path &On, const FunctionDecl &F, llvm::ArrayRef<Value> Arguments,
   On.S.push(std::move(New));
 }
 
-/// Why what F does is not what its body says, or a primitive; empty if it is.
-static std::string whyNotCalled(const FunctionDecl &F) {
-  const StringRef Name = F.getIdentifier() ? F.getName() : "";
-  const bool HasOtherName = llvm::any_of(F.redecls(), [](const FunctionDecl *Each) {
-    return (Each->hasAttr<AsmLabelAttr>() && !isOfWorld(*Each) &&
-            !Each->getASTContext().getSourceManager().isInSystemHeader(
-                Each->getLocation()) &&
-            !Each->getAttr<AsmLabelAttr>()->isImplicit()) ||
-           Each->hasAttr<AliasAttr>();
-  });
-  // The library, and automata, take such a function for what its name says.
-  const bool StandsIn =
-      hasOwnBody(F) && (Name == "malloc" || Name == "calloc" || Name == "realloc" ||
-                        Name == "free" || has(Name, Trait::EndsProgram));
-  if (HasOtherName || StandsIn || has(Name, Trait::StartsOthers) ||
-      (isToldByUser(Name) && !isPrimitive(F)) || isOpaque(F) != (Name == "__world_reads_text"))
-    return ("calls of '" + Name + "' are not followed").str();
-  return F.hasBody() || isPrimitive(F) ? "" : ("nothing is known of '" + Name + "'").str();
+/// Whether F takes texts by a format, and only a contract looks at those.
+static bool takesFormat(const FunctionDecl &F, const CallExpr &Call) {
+  const ASTContext &Context = F.getASTContext();
+  const QualType List = Context.getAdjustedParameterType(Context.getBuiltinVaListType());
+  for (unsigned I = 0; I < Call.getNumArgs(); ++I)
+    if (I < F.getNumParams() ? F.getParamDecl(I)->getOriginalType().getAsString().find("va_list") != std::string::npos ||
+                                   (plain(F.getParamDecl(I)->getType()) == plain(List) &&
+                                    List->getPointeeType()->isRecordType())
+                             : Call.getArg(I)->getType()->isPointerType())
+      return true;
+  return false;
 }
 
-std::vector<State> Interpreter::call(const CallExpr &Call, const std::vector<State> &From) {
+/// Why what Call, of F and in Caller, does is not what a body or a primitive says; empty if
+/// it is.
+static std::string whyNotCalled(const FunctionDecl &F, const CallExpr &Call,
+                                const Code &Caller) {
+  const StringRef Name = F.getIdentifier() ? F.getName() : "";
+  if (!F.hasBody() && !isPrimitive(F))
+    return ("nothing is known of '" + Name + "'").str();
+  const bool IsOwn = hasOwnBody(F);
+  // (The library's headers have other names for its functions.)
+  const bool IsAnother = llvm::any_of(F.redecls(), [](const FunctionDecl *Each) {
+    const auto *Label = Each->getAttr<AsmLabelAttr>();
+    return Each->hasAttr<AliasAttr>() || Each->isMultiVersion() ||
+           (Label && !Label->getLabel().contains(Each->getName()));
+  }) || (IsOwn && F.getMostRecentDecl()->hasAttr<AsmLabelAttr>());
+  // The library, and automata, take such a function for what its name says.
+  const bool StandsIn =
+      IsOwn && (Caller.IsOfLibrary && F.isExternallyVisible() && Call.getDirectCallee()
+                    ? compat::startsWith(Name, "__VERIFIER_") || isNamed(Name)
+                    : Name == "malloc" || Name == "calloc" || Name == "realloc" ||
+                          Name == "free" || has(Name, Trait::EndsProgram));
+  const bool SaysTooLittle =
+      !IsOwn && !isPrimitive(F) &&
+      (isOpaque(F) || (!isContract(*F.getDefinition()) && takesFormat(*F.getDefinition(), Call)));
+  llvm::APSInt Folded; // by the compiler, who takes it for the library's
+  if ((IsOwn && F.getBuiltinID() && compat::evaluateInt(Call, F.getASTContext(), Folded)) || IsAnother || StandsIn || SaysTooLittle || has(Name, Trait::StartsOthers) ||
+      (isToldByUser(Name) && !isPrimitive(F)))
+    return ("calls of '" + Name + "' are not followed").str();
+  // Clang copies a structure when all arguments have been evaluated.
+  bool HasRecord = false;
+  for (const Expr *Argument : Call.arguments()) {
+    if (HasRecord && Argument->HasSideEffects(F.getASTContext()))
+      return "an argument may change another one";
+    HasRecord |= Argument->getType()->isRecordType() && !isa<CallExpr>(bare(Argument));
+  }
+  return "";
+}
+
+std::vector<State> Interpreter::call(const CallExpr &Call, bool Returns, const std::vector<State> &From) {
   std::vector<State> Done, Begun;
   for (const State &S : From)
     Path::explore(P, S, [&](Path &On) {
@@ -88,7 +119,7 @@ std::vector<State> Interpreter::call(const CallExpr &Call, const std::vector<Sta
       if (!On.require(Callee.K == Value::Function, "what is called may be no function"))
         return;
       const FunctionDecl &F = *Callee.F;
-      const std::string Why = whyNotCalled(F);
+      const std::string Why = whyNotCalled(F, Call, *On.S.top().Of);
       if (!On.require(Why.empty(), Why))
         return;
       On.doubt(MayCall + F.getName(), F.getName() + "() may be called");
@@ -123,6 +154,8 @@ std::vector<State> Interpreter::call(const CallExpr &Call, const std::vector<Sta
       Exits = run(*Callee, std::move(Entries));
     }
     P.Where = Where;
+    if (!Exits.empty() && !Returns)
+      P.giveUp("a function returns that is said not to");
     for (const State &Exit : Exits)
       Path::explore(P, Exit, [&](Path &On) {
         const Value Result = *On.S.top().find(Code::Result);
@@ -148,6 +181,7 @@ void Interpreter::summarise(Summaries &Known) {
         // (The entry has changed meanwhile if they are gone.)
         if (Known.Exits[I] && tidy(Exit, P)) {
           fold(Exit, P, nullptr);
+          if (getenv("REC")) {dump(Exit, "exit"); if (Known.Exits[I]->size()) dump((*Known.Exits[I])[0], "old exit");} //DBG
           Known.HasChanged |= Known.Exits[I]->add(std::move(Exit)).HasChanged;
         }
     }
@@ -167,6 +201,7 @@ std::vector<State> Interpreter::recurse(const Code &Of, State Caller) {
   Summaries Own{Of, StateSet(P, /*Widens=*/true), {}};
   Summaries &Known = IsInner ? **Outer : Own;
   StateSet::Added Entry = Known.Entries.add(Parts.Reached);
+  if (getenv("REC") && Entry.HasChanged) {dump(Parts.Reached, "reached"); dump(Known.Entries[Entry.Index], "entry");} //DBG
   while (Entry.HasChanged && !P.isOver()) {
     Known.HasChanged = true;
     Known.Exits.resize(Known.Entries.size());
@@ -218,7 +253,7 @@ std::vector<State> Interpreter::step(const Code &Of, const Edge &E, std::vector<
       E.Op.K == Kind::FunctionEntry)
     return From;
   if (E.Op.K == Kind::Call)
-    return call(*cast<CallExpr>(E.Op.Node), From);
+    return call(*cast<CallExpr>(E.Op.Node), !Of.Automaton->Locations[E.To].Out.empty(), From);
   std::vector<State> After;
   for (const State &S : From)
     Path::explore(P, S, [&](Path &On) { execute(On, E); }, After);

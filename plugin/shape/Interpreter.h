@@ -40,7 +40,7 @@ private:
   };
 
   std::vector<State> step(const Code &Of, const Edge &E, std::vector<State> From);
-  std::vector<State> call(const clang::CallExpr &Call, const std::vector<State> &From);
+  std::vector<State> call(const clang::CallExpr &Call, bool Returns, const std::vector<State> &From);
   std::vector<State> recurse(const Code &Of, State Caller);
   void summarise(Summaries &Known);
   std::string tagOf(const State &S) const;

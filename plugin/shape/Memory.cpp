@@ -3,6 +3,7 @@
 #include "shape/Memory.h"
 #include "shape/Arithmetic.h"
 #include "shape/Patterns.h"
+#include "support/OfWorld.h"
 
 using namespace clang;
 
@@ -28,7 +29,7 @@ static NodeId makeChain(Path &On, const Pattern &Each, Linear Length, Value Out,
 static Value makeValue(Path &On, const Pattern &Like, const ValueDecl *Name) {
   if (Like.K == Pattern::Chain)
     return Value::pointer(makeChain(On, Like.Parts[0],
-                                    On.any({!Like.MayBeNull, MostNodes}),
+                                    On.any({!Like.MayBeNull, On.P.mostNodes()}),
                                     Value::null(), Value::null()));
   if (Like.K == Pattern::Null || (Like.MayBeNull && On.choose(2)))
     return Value::null();
@@ -185,7 +186,7 @@ Node &change(Path &On, NodeId N) {
   NodeId Part = N;
   for (; On.S[Part].Parent; Part = On.S[Part].Parent) {
     const Node &Whole = On.S[On.S[Part].Parent];
-    if (Whole.K != Node::Record || !recordOf(Whole.T)->isUnion())
+    if (!isUnion(Whole))
       continue;
     for (NodeId Other : llvm::to_vector<4>(Whole.Members))
       if (Other != Part)
@@ -343,7 +344,8 @@ NodeId arrayAt(Path &On, Value Pointer, const ArrayType *T) {
 /// The values of a structure with an array that goes on behind it are not followed.
 static bool requireWhole(Path &On, const Type *T) {
   return On.require(!recordOf(T)->hasFlexibleArrayMember(),
-                    "a structure is copied without its last member");
+                    "a structure is copied without its last member") &&
+         On.require(!recordOf(T)->hasVolatileMember(), "what is volatile is not followed");
 }
 
 Value load(Path &On, const Value &Pointer, const Type *T) {
@@ -353,6 +355,8 @@ Value load(Path &On, const Value &Pointer, const Type *T) {
   const Node &From = On.S[At.To];
   if (From.K == Node::Record)
     return requireWhole(On, T) ? Value::pointer(clone(On, At.To)) : Value::any();
+  if (From.K == Node::Cell && From.Lives == Storage::Forever) // errno
+    return anyOf(On, T);
   const ValueDecl *const Name = From.K == Node::Cell ? From.Name : nullptr;
   Value V = From.K == Node::Cell ? From.V : readElement(On, At.To, At.N);
   if (V.K == Value::Unset) {
@@ -456,8 +460,14 @@ bool decideSame(Path &On, Value A, Value B) {
     std::swap(A, B);
   if (A.K < Value::Number)
     return On.choose(2);
+  if (B.K == Value::Function) {
+    // One that may not be there is null, and the library has several names for some.
+    const bool IsKnown = A.K == B.K ? A.F == B.F || (hasOwnBody(*A.F) && hasOwnBody(*B.F))
+                                    : A.K == Value::Number && !B.F->getMostRecentDecl()->isWeak();
+    return IsKnown ? A.F == B.F : On.choose(2);
+  }
   if (B.K != Value::Pointer)
-    return A.K == B.K && A.F == B.F;
+    return true;
   if (!isNear(On, B) || (A.K == Value::Pointer && !isNear(On, A)))
     return On.choose(2);
   if (A.K != Value::Pointer)

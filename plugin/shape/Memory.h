@@ -108,8 +108,10 @@ void requireBytes(Path &On, Value Pointer, const Linear &Bytes, bool IsRead);
 /// Each byte gets a value of What.
 void fillBytes(Path &On, Value Pointer, const Linear &Bytes, Written What);
 void copyBytes(Path &On, Value To, Value From, const Linear &Bytes);
-/// The elements that these bytes are change places.
-void permute(Path &On, Value Pointer, const Linear &Bytes);
+/// Count elements of Size bytes change places.
+void permute(Path &On, Value Pointer, const Linear &Count, const Linear &Size);
+/// Whether the objects or arrays that two pointers lead to may share a byte.
+bool mayOverlap(Path &On, const Value &A, const Value &B);
 
 } // namespace transver::shape
 

@@ -68,15 +68,30 @@ static void initialise(Path &On, NodeId N, const Expr *Init) {
       initialise(On, On.S[N].Members[Field->getFieldIndex()], List->getInit(Next++));
 }
 
-/// The slot's variable gets the contents of New, or is New.
-static Value bind(Path &On, unsigned Slot, NodeId New) {
-  if (const Value *Old = On.S.top().find(Slot)) {
-    const Value There = On.S.resolved(*Old);
-    assign(On, There.To, New);
-    return There;
+/// Whether S reads or changes anything.
+static bool usesMemory(const Stmt *S) {
+  const auto *Cast = dyn_cast_or_null<CastExpr>(S);
+  const auto *B = dyn_cast_or_null<BinaryOperator>(S);
+  const auto *U = dyn_cast_or_null<UnaryOperator>(S);
+  return S && (isa<CallExpr, StmtExpr>(S) || (B && B->isAssignmentOp()) ||
+               (U && U->isIncrementDecrementOp()) ||
+               (Cast && Cast->getCastKind() == CK_LValueToRValue) ||
+               llvm::any_of(S->children(), usesMemory));
+}
+
+/// The slot's variable is New, or gets its contents, which Init has made.
+static Value bind(Path &On, unsigned Slot, NodeId New, const Expr *Init = nullptr) {
+  const Value *Old = On.S.top().find(Slot);
+  if (!Old) {
+    On.S.editTop().set(Slot, Value::pointer(New));
+    return Value::pointer(New);
   }
-  On.S.editTop().set(Slot, Value::pointer(New));
-  return Value::pointer(New);
+  // A compiler writes member after member, in its place.
+  const Value There = On.S.resolved(*Old);
+  if (On.require(On.S[New].K == Node::Cell || !usesMemory(Init),
+                 "an initialiser may use its own object"))
+    assign(On, There.To, New);
+  return There;
 }
 
 static NodeId makeInitialised(Path &On, QualType T, const Expr *Init,
@@ -123,8 +138,10 @@ Value objectOf(Path &On, const CompoundLiteralExpr &Literal) {
       makeInitialised(On, Literal.getType(), Literal.getInitializer(), nullptr);
   if (!On.require(Slot || !Of, "this literal is not followed"))
     return Value::any();
+  if (On.isOver())
+    return Value::any();
   On.S.edit(New).IsReadOnly = isConstant(Literal.getType(), On.P.Context);
-  return Slot ? bind(On, *Slot, New) : Value::pointer(New);
+  return Slot ? bind(On, *Slot, New, Literal.getInitializer()) : Value::pointer(New);
 }
 
 void declare(Path &On, const VarDecl &V) {
@@ -134,13 +151,15 @@ void declare(Path &On, const VarDecl &V) {
     return;
   const VariableArrayType *Varies = On.P.Context.getAsVariableArrayType(V.getType());
   if (!Varies) {
-    bind(On, *Slot, makeInitialised(On, V.getType(), V.getInit(), &V));
+    const Value At = bind(On, *Slot, makeInitialised(On, V.getType(), V.getInit(), &V), V.getInit());
+    if (isConstant(V.getType(), On.P.Context) && !On.isOver())
+      On.S.edit(At.To).IsReadOnly = true;
     return;
   }
   const Type *const Element = plain(Varies->getElementType());
   const int64_t Size = On.P.sizeOf(Element);
-  // The bound of a typedef was evaluated long ago.
-  if (!On.require(Size && !V.getInit() &&
+  // The bound of a typedef was evaluated long ago, and a jump back ends the array.
+  if (!On.require(Size && !V.getInit() && !On.S.top().Of->HasLabels &&
                       isa<VariableArrayType>(V.getType().IgnoreParens()),
                   "objects whose size varies are not followed"))
     return;

@@ -25,7 +25,9 @@ struct Called {
 
 Value onStack(const Called &C) {
   Path &On = C.On;
-  if (!On.require(On.known().isAtMost(C.number(0), MostOnStack),
+  // (The end of such an array's scope would take the block along.)
+  if (!On.require(!On.S.top().Of->HasVaryingArrays, "this block is not followed") ||
+      !On.require(On.known().isAtMost(C.number(0), MostOnStack),
                   "a block may be too large for the stack"))
     return Value::any();
   const Value Block = allocate(On, C.number(0), Storage::Variable, false);
@@ -47,14 +49,9 @@ Value copy(const Called &C) { return copyBytes(C.On, C[0], C[1], C.number(2)), C
 
 /// memcpy() must not be given bytes that overlap.
 Value copyApart(const Called &C) {
-  const Value To = focus(C.On, C[0]), From = focus(C.On, C[1]);
-  const State &S = C.On.S;
-  const bool MayBeOne = To.K == Value::Pointer && From.K == To.K &&
-                        (To.To == From.To || (S[To.To].Lives == Storage::Forever &&
-                                              S[From.To].Lives == Storage::Forever));
-  if (MayBeOne) {
+  if (mayOverlap(C.On, C[0], C[1])) {
     const std::optional<Linear> Apart =
-        distance(C.On, To, From, plain(C.On.P.Context.CharTy));
+        distance(C.On, C[0], C[1], plain(C.On.P.Context.CharTy));
     C.On.require(Apart && (*Apart == 0 || C.On.known().isAtMost(C.number(2), *Apart) ||
                            C.On.known().isAtMost(C.number(2), -*Apart)),
                  "what is copied may overlap");
@@ -122,7 +119,7 @@ Value anyOption(const Called &C) {
     return Value::any();
   constexpr int Colon = 256;
   llvm::SmallVector<int, 16> All = {'?'};
-  for (const char Letter : Literal->getString().ltrim('+'))
+  for (const char Letter : Literal->getString().substr(compat::startsWith(Literal->getString(), "+")))
     if (Letter != ':')
       All.push_back(Letter);
     else if (All.back() == '?' && All.size() == 1)
@@ -155,6 +152,8 @@ Value within(const Called &C) {
 
 Value anyResult(const Called &C) { return anyOf(C.On, plain(C.Call.getType())); }
 
+Value anyOfText(const Called &C) { return lengthOfText(C.On, C[0]), anyResult(C); }
+
 struct Primitive {
   StringRef Name;
   /// A letter for each parameter: a pointer, a size, another number, anything.
@@ -183,10 +182,12 @@ const Primitive Primitives[] = {
   {"va_end", "", [](const Called &) { return Value(); }},
   {"isnan", "", anyResult}, {"isinf", "", anyResult}, {"isinf_sign", "", anyResult},
   {"isfinite", "", anyResult}, {"signbit", "", anyResult}, {"huge_val", "", anyResult},
-  {"inf", "", anyResult}, {"inff", "", anyResult}, {"nan", "", anyResult}, {"nanf", "", anyResult},
+  {"inf", "", anyResult}, {"inff", "", anyResult},
+  {"nan", "p", anyOfText}, {"nanf", "p", anyOfText},
   {"__errno_location", "", [](const Called &C) {
      const NodeId New = makeBlank(C.On, plain(C.On.P.Context.IntTy), false);
      C.On.S.edit(New).V = Value::any();
+     C.On.S.edit(New).Lives = Storage::Forever;
      return Value::pointer(New); }},
   {"__VERIFIER_assume", "?", assume},
   // The words of utils/world/world.h,
@@ -203,17 +204,15 @@ const Primitive Primitives[] = {
   {"__shape_may_write", "ps", [](const Called &C) {
      return fillBytes(C.On, C[0], C.number(1), {{}, false, /*IsSure=*/false}), Value(); }},
   {"__shape_write_text", "ps", putText},
-  {"__shape_permute", "ps", [](const Called &C) { return permute(C.On, C[0], C.number(1)), Value(); }},
+  {"__shape_permute", "pss", [](const Called &C) { return permute(C.On, C[0], C.number(1), C.number(2)), Value(); }},
   {"__shape_text", "s", [](const Called &C) { return makeText(C.On, C.On.known().most(C.number(0)), true); }},
-  {"__shape_printed", "pp", [](const Called &C) { return Value::number(lengthOfPrinted(C.On, C[0], C[1])); }},
+  {"__shape_printed", "ppp", [](const Called &C) {
+     return Value::number(lengthOfPrinted(C.On, C[0], C[1], C[2])); }},
   {"__shape_option", "p", anyOption},
   {"__shape_open", "s", [](const Called &C) { return allocate(C.On, C.number(0), Storage::Library, true); }},
   {"__shape_close", "p", [](const Called &C) { return release(C.On, C[0], Storage::Library), Value(); }},
   {"__shape_apart", "pp", [](const Called &C) {
-     const Value A = target(C.On, C[0]), B = target(C.On, C[1]);
-     C.On.require(A.To != B.To && (C.On.S[A.To].Lives != Storage::Forever || C.On.S[B.To].Has.Literal ||
-                                   C.On.S[B.To].Lives != Storage::Forever), "what is copied may overlap");
-     return Value(); }},
+     return C.On.require(!mayOverlap(C.On, C[0], C[1]), "what is copied may overlap"), Value(); }},
 };
 // clang-format on
 

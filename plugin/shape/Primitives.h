@@ -25,8 +25,9 @@ Value callPrimitive(Path &On, const clang::FunctionDecl &F, const clang::CallExp
 NodeId cellOfList(Path &On, Value List);
 /// `va_arg`
 Value nextArgument(Path &On, Value List, const clang::Type *T);
-/// How many characters `vprintf` makes of these, whose texts it reads.
-Linear lengthOfPrinted(Path &On, Value Format, Value List);
+/// How many characters `vprintf` makes of these, whose texts it reads; they are no part
+/// of what To leads to.
+Linear lengthOfPrinted(Path &On, const Value &To, Value Format, Value List);
 
 } // namespace transver::shape
 

@@ -89,7 +89,8 @@ private:
 
 Program::Program(ASTContext &Context, Question Asked)
     : Context(Context), Asked(Asked),
-      Largest(std::min(rangeOf(plain(Context.getPointerDiffType())).Hi, MostNodes)) {
+      // No processor has more than 57 bits of address.
+      Largest(std::min(rangeOf(plain(Context.getPointerDiffType())).Hi, Int(1) << 57)) {
   ComparisonFinder(Context, Compared)
       .TraverseDecl(Context.getTranslationUnitDecl());
 }

@@ -30,6 +30,8 @@ inline bool isPlainChar(const clang::Type *T) {
 /// The definition of a structure or union; null for other types.
 const clang::RecordDecl *recordOf(const clang::Type *T);
 
+inline bool isUnion(const Node &N) { return N.K == Node::Record && N.T->isUnionType(); }
+
 class Program {
 public:
   Program(clang::ASTContext &Context, Question Asked);
@@ -52,6 +54,9 @@ public:
                 const clang::ValueDecl *Name = nullptr) const;
   /// No object has more bytes.
   Int largestSize() const { return Largest; }
+  /// No chain is longer. That memory runs out must not pass for the end of a loop: then
+  /// each counter has wrapped around before.
+  Int mostNodes() const { return Int(1) << (Asked.AsksEnd ? 76 : 57); }
   /// Whether an object of one type can be used as one of the other.
   bool isAlike(const clang::Type *A, const clang::Type *B) const;
   /// The constants that the program compares a variable or member with.

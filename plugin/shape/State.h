@@ -66,8 +66,6 @@ struct Value {
 
 /// Where the pointers into a chain lead.
 constexpr Int AtFirst = 0, AtLast = 1;
-/// No processor has more than 57 bits of address: no chain or array is longer.
-constexpr Int MostNodes = Int(1) << 57;
 /// Bytes of an object whose size varies that the stack is taken to have room for.
 constexpr Int MostOnStack = 1 << 20;
 
@@ -76,7 +74,7 @@ enum class Storage : uint8_t {
   Heap,     ///< to be freed
   Library,  ///< a block that only the library releases, and that is not missed
   /// A text that keeps its last byte, as a literal or an argument of main. Several
-  /// nodes may stand for the same one.
+  /// nodes may stand for the same one. And `errno`, which has another value each time.
   Forever
 };
 
@@ -177,6 +175,10 @@ struct Frame {
   void set(unsigned Slot, Value V);
   std::optional<Value> take(unsigned Slot);
 };
+
+/// The slots of a frame that is no function's (Frames.h): pointers that the callers have,
+/// from here on those that they may have, and then symbols.
+constexpr unsigned FirstUnsure = 1 << 9, FirstSymbol = 1 << 10;
 
 /// Copies are cheap: they share what none of them has changed.
 class State {

@@ -1,6 +1,7 @@
 //===- StateSet.cpp - One state for each shape ----------------------------===//
 
 #include "shape/StateSet.h"
+#include "shape/Debug.h" //DBG
 #include "shape/Patterns.h"
 #include "shape/Tidy.h"
 
@@ -114,7 +115,7 @@ public:
       forEachTerm(New[OfNew[I]], [&](const Linear &L) {
         Pair &Both = All[Next++];
         Both.New = L;
-        if (Both.Old != Both.New)
+        if (Both.Old != Both.New || !L.isConstant())
           Both.Stops = stopsOf(Old[OfOld[I]]);
       });
     }
@@ -157,7 +158,7 @@ private:
       return All;
     }
     const Node &Array = Own.K == Node::Cell ? Old[Own.V.To] : Own;
-    const Int Most = Array.K == Node::Chain ? MostNodes
+    const Int Most = Array.K == Node::Chain ? P.mostNodes()
                      : Array.isArray() && Array.Length.isConstant()
                          ? Array.Length.Constant
                          : P.largestSize() / std::max<int64_t>(
@@ -198,13 +199,14 @@ StateSet::Added StateSet::add(State New, llvm::StringRef Tag) {
   const Widening How = !Widens || Old.Hulls < BeforeWidening * P.Care ? Widening::None
                        : Old.Hulls < BeforeLast * P.Care              ? Widening::Bounds
                                                              : Widening::All;
+  if (Old.Hulls == 150 && getenv("DBG")) { dump(Old.S, "old"); dump(New, "new"); } //DBG
   if (++Old.Hulls > MostHulls && Widens)
     P.giveUp("no bounds of its numbers were found that last");
   std::vector<Linear> Values;
   Polyhedron Hull = hull(Old.S.known(), New.known(), Places, How, Values);
   Old.S.learn() = std::move(Hull);
   Both.put(Values);
-  simplify(Old.S);
+  simplify(Old.S, P);
   return {Known->second, true, Solution()};
 }
 

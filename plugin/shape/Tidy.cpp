@@ -52,15 +52,13 @@ public:
     return Adds;
   }
 
-  /// What the library keeps does not count.
-  void addFrames(const Program &P, bool OnlyLive) {
-    for (size_t I = 0; I < S.depth(); ++I) {
-      const Frame &F = S.frame(I);
-      for (const auto &[Slot, V] : F.Slots)
-        if (I ? !OnlyLive || !F.Of || F.Of->isLive(Slot, F.At)
-              : !P.IsOfLibrary[Slot])
+  /// The slots of functions for which Counts is true. What the library keeps never does.
+  void addFrames(const Program &P,
+                 llvm::function_ref<bool(const Frame &, unsigned Slot)> Counts) {
+    for (size_t I = 0; I < S.depth(); ++I)
+      for (const auto &[Slot, V] : S.frame(I).Slots)
+        if (!I ? !P.IsOfLibrary[Slot] : S.frame(I).Of ? Counts(S.frame(I), Slot) : Slot < FirstUnsure)
           add(V);
-    }
   }
 
   bool has(NodeId N) const { return Ends[2 * N] || Ends[2 * N + 1]; }
@@ -160,7 +158,7 @@ void dropDead(State &S, Program &P) {
   const bool AsksLost = !P.doubts(MayLose);
   SurelyReached Held(S);
   if (AsksLost)
-    Held.addFrames(P, /*OnlyLive=*/true);
+    Held.addFrames(P, [](const Frame &F, unsigned Slot) { return F.Of->isLive(Slot, F.At); });
   llvm::SmallVector<std::tuple<size_t, unsigned, Value>, 8> Dead;
   for (size_t I = 1; I < S.depth(); ++I)
     if (const Frame &F = S.frame(I); F.Of)
@@ -187,7 +185,7 @@ void dropDead(State &S, Program &P) {
 }
 
 /// What holds by the meaning of nodes, and may have been forgotten in a hull.
-void recall(State &S) {
+void recall(State &S, const Program &P) {
   const auto AtMost = [&](const Linear &A, const Linear &B) {
     if (S.known().roughly(B - A).Lo < 0)
       S.learn().note(B - A, {0, Infinite});
@@ -197,9 +195,9 @@ void recall(State &S) {
       continue;
     const Node &Own = S[N];
     if (Own.K == Node::Chain)
-      AtMost(Own.Length, MostNodes);
+      AtMost(Own.Length, P.mostNodes());
     if (Own.isArray())
-      AtMost(Own.Length, MostNodes);
+      AtMost(Own.Length, P.largestSize());
     if (Own.K == Node::Flat)
       AtMost(Own.Has.Set, Own.Length);
     if (Own.Has.IsText) {
@@ -222,8 +220,19 @@ void collect(State &S) {
   sweep(S);
 }
 
-void simplify(State &S) {
-  recall(S);
+void collect(State &S, Program &P) {
+  resolve(S);
+  if (!P.doubts(MayLose)) {
+    SurelyReached Held(S);
+    Held.addFrames(P, [](const Frame &, unsigned) { return true; });
+    if (Held.missesBlocks())
+      P.doubtBlock();
+  }
+  sweep(S);
+}
+
+void simplify(State &S, const Program &P) {
+  recall(S, P);
   const auto Solve = [&] {
     while (S.known().hasSolved()) {
       const auto Solved = S.learn().takeSolved();
@@ -252,7 +261,7 @@ bool tidy(State &S, Program &P) {
   resolve(S);
   dropDead(S, P);
   sweep(S);
-  simplify(S);
+  simplify(S, P);
   return !S.known().isEmpty();
 }
 
@@ -263,7 +272,7 @@ void judgeEnd(State S, Program &P) {
   SurelyReached Held(S);
   if (Held.missesBlocks())
     P.doubt(MayKeep, "a block may not be freed at the end");
-  Held.addFrames(P, /*OnlyLive=*/false);
+  Held.addFrames(P, [](const Frame &, unsigned Slot) { return Slot < Code::Values; });
   if (Held.missesBlocks())
     P.doubtBlock();
 }

@@ -15,8 +15,10 @@ namespace transver::shape {
 /// Leaves no aliases, nodes that are gone, empty runs and chains, or nodes that nothing
 /// leads to.
 void collect(State &S);
+/// The same, and doubts if a block is lost by that.
+void collect(State &S, Program &P);
 /// Leaves no symbols that are not needed.
-void simplify(State &S);
+void simplify(State &S, const Program &P);
 /// Both, without the variables that are dead; and doubts if a block is lost. False if
 /// no run has this state.
 bool tidy(State &S, Program &P);

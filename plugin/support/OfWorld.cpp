@@ -34,6 +34,10 @@ bool isOfWorld(const VarDecl &V) {
   return !fileOfWorld(Definition ? *Definition : V).empty();
 }
 
+bool isContract(const FunctionDecl &F) {
+  return llvm::is_contained(ContractFiles, fileOfWorld(F).split('/').second);
+}
+
 bool isGuessed(const FunctionDecl &F) {
   return compat::endsWith(fileOfWorld(F), ")");
 }

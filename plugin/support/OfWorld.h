@@ -39,6 +39,10 @@ std::string nameInWorld(const clang::FunctionDecl &F);
 /// Whether F is a body of the world, or the program's own text of a verifier's
 /// assumption.
 bool isOfWorld(const clang::FunctionDecl &F);
+/// The files of utils/world/contracts.
+inline const llvm::StringRef ContractFiles[] = {"streams.c", "texts.c", "tools.c"};
+/// Whether F is defined in one of them.
+bool isContract(const clang::FunctionDecl &F);
 /// Whether the world defines V.
 bool isOfWorld(const clang::VarDecl &V);
 

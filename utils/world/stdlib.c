@@ -406,7 +406,7 @@ char *mktemp(char *name) {
 
 /* A whole path, into TO or a block of the caller's. */
 static char *whole_path(const char *path, char *to) {
-  if (!path || !*path || __VERIFIER_nondet_bool())
+  if (!path || (IS_TEXT(path), !*path) || __VERIFIER_nondet_bool())
     return __world_nothing();
   if (!to && !(to = malloc(4096)))
     return 0;

@@ -109,12 +109,15 @@ static size_t print_any(char *to, size_t size) {
   to[length] = 0;
   return length;
 }
+#define READS_DATE(of)                                                         \
+  ((void)*(of), (void)(of)->tm_year, (void)(of)->tm_mon, (void)(of)->tm_mday,  \
+   (void)(of)->tm_hour, (void)(of)->tm_min, (void)(of)->tm_sec)
 size_t strftime(char *__restrict to, size_t size, const char *__restrict format, const struct tm *__restrict from) {
-  return IS_TEXT(format), (void)*from, COMPUTED(strftime, (to, size, format, from), print_any(to, size));
+  return IS_TEXT(format), READS_DATE(from), COMPUTED(strftime, (to, size, format, from), print_any(to, size));
 }
 
 size_t strftime_l(char *__restrict to, size_t size, const char *__restrict format, const struct tm *__restrict from, locale_t l) {
-  return IS_TEXT(format), (void)*from, COMPUTED(strftime, (to, size, format, from), print_any(to, size));
+  return IS_TEXT(format), READS_DATE(from), COMPUTED(strftime, (to, size, format, from), print_any(to, size));
 }
 
 static int read_clock(struct timespec *to) {

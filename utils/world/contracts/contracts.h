@@ -26,14 +26,15 @@ void __shape_room(const void *at, size_t size);
 void __shape_may_write(void *to, size_t size);
 /* LENGTH characters that are not 0, and a 0. */
 void __shape_write_text(char *to, size_t length);
-/* The elements that they are change places. */
-void __shape_permute(void *at, size_t size);
+/* COUNT elements of SIZE bytes change places. */
+void __shape_permute(void *at, size_t count, size_t size);
 /* What is written at TO is no part of FROM. */
 void __shape_apart(const void *to, const void *from);
 /* A text that stays, and must not be written to. */
 char *__shape_text(size_t most_characters);
-/* How many characters are printed; the texts among the arguments are read. */
-size_t __shape_printed(const char *format, va_list list);
+/* How many characters are printed; the texts among the arguments are read, and are no
+ * part of TO. */
+size_t __shape_printed(const void *to, const char *format, va_list list);
 /* What getopt() may return for these letters, and 256 for each colon behind the one. */
 int __shape_option(const char *letters);
 /* Zeros that free() does not take, and that nobody misses; their end. */
@@ -45,6 +46,15 @@ void __shape_close(void *block);
 /* No run comes here unless A is at most B. */
 #define AT_MOST(a, b) ((void)__shape_between((long)(a), (long)(b)))
 #define UP_TO(most) ((size_t)__shape_between(0, (long)(most)))
+
+/* The body of a function that returns a text, which is gone when it is called again. */
+#define PASSING_TEXT(most_characters)                                          \
+  static char *last;                                                           \
+  if (last)                                                                    \
+    __shape_close(last);                                                       \
+  const size_t length = UP_TO(most_characters);                                \
+  __shape_write_text(last = __shape_open(length + 1), length);                 \
+  return last
 
 #ifndef __WORLD_INPUT_SIZE
 #define __WORLD_INPUT_SIZE (1L << 30)

@@ -91,8 +91,8 @@ char *fgets(char *to, int size, FILE *f) {
 }
 
 static ssize_t read_line(char **line, size_t *size, FILE *f) {
-  if (*line)
-    __shape_room(*line, *size);
+  if (*line) /* (With no room the library takes another block.) */
+    REQUIRE(*size), __shape_room(*line, *size);
   if (HAS_ENDED(f)) {
     if (!*line && MAYBE())
       *size = (size_t)__shape_between(1, BUFSIZ), *line = malloc(*size);
@@ -143,7 +143,8 @@ void __world_scan_letters(void *to, long width, int is_text) {
   if (is_text)
     ((char *)to)[count] = 0;
 }
-int __world_scan_count(void) { return (int)UP_TO(INT_MAX); }
+/* (Whether `%n` is come to is not said there.) */
+int __world_scan_count(void) { return REQUIRE(0), 0; }
 
 #define PUT(c, f) ((void)OPEN(f), (int)__shape_between(EOF, UCHAR_MAX))
 int fputc(int c, FILE *f) { return PUT(c, f); }
@@ -152,6 +153,7 @@ int putchar(int c) { return PUT(c, stdout); }
 int fputs(const char *text, FILE *f) { return __shape_length(text), (void)OPEN(f), __VERIFIER_nondet_int(); }
 int puts(const char *text) { return __shape_length(text), (void)OPEN(stdout), __VERIFIER_nondet_int(); }
 void perror(const char *text) {
+  (void)OPEN(stderr);
   if (text)
     __shape_length(text);
 }
@@ -162,19 +164,19 @@ size_t fwrite(const void *from, size_t size, size_t count, FILE *f) {
 }
 
 /* The body of a function whose last parameter is `format`. */
-#define PRINTED                                                                \
+#define PRINTED(to)                                                              \
   va_list list;                                                                \
   va_start(list, format);                                                      \
-  const size_t length = __shape_printed(format, list)
+  const size_t length = __shape_printed(to, format, list)
 #define TO_STREAM(f) return (void)length, (void)OPEN(f), __VERIFIER_nondet_int()
-int printf(const char *format, ...) { PRINTED; TO_STREAM(stdout); }
-int fprintf(FILE *f, const char *format, ...) { PRINTED; TO_STREAM(f); }
+int printf(const char *format, ...) { PRINTED(0); TO_STREAM(stdout); }
+int fprintf(FILE *f, const char *format, ...) { PRINTED(0); TO_STREAM(f); }
 int vprintf(const char *format, va_list list) {
-  const size_t length = __shape_printed(format, list);
+  const size_t length = __shape_printed(0, format, list);
   TO_STREAM(stdout);
 }
 int vfprintf(FILE *f, const char *format, va_list list) {
-  const size_t length = __shape_printed(format, list);
+  const size_t length = __shape_printed(0, format, list);
   TO_STREAM(f);
 }
 
@@ -188,15 +190,16 @@ static int print_into(char *to, size_t size, size_t length) {
   }
   return length <= INT_MAX ? (int)length : -1;
 }
-int sprintf(char *to, const char *format, ...) { PRINTED; return print_into(to, length + 1, length); }
-int snprintf(char *to, size_t size, const char *format, ...) { PRINTED; return print_into(to, size, length); }
+int sprintf(char *to, const char *format, ...) { PRINTED(to); return print_into(to, length + 1, length); }
+int snprintf(char *to, size_t size, const char *format, ...) { PRINTED(to); return print_into(to, size, length); }
 int vsnprintf(char *to, size_t size, const char *format, va_list list) {
-  return print_into(to, size, __shape_printed(format, list));
+  return print_into(to, size, __shape_printed(to, format, list));
 }
 
 #define WARNED                                                                 \
+  (void)OPEN(stderr);                                                          \
   if (format) {                                                                \
-    PRINTED;                                                                   \
+    PRINTED(0);                                                                \
     (void)length;                                                              \
   }
 void warn(const char *format, ...) { WARNED }

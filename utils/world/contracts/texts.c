@@ -128,7 +128,8 @@ char *strsep(char **rest, const char *set) {
   return text;
 }
 
-char *strerror(int number) { return __shape_text(1023); }
+char *strerror(int number) { PASSING_TEXT(1023); }
+char *strsignal(int number) { PASSING_TEXT(1023); }
 
 /* The letters are those of ASCII, as in UTF-8. The library has tables of 384 entries. */
 #define CLASS(name, ...)                                                       \

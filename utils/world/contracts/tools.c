@@ -1,26 +1,29 @@
-/* <stdlib.h>, <inttypes.h>, <time.h> and options. */
+/* <stdlib.h>, <inttypes.h>, <locale.h>, <time.h> and options. */
 #include "contracts.h"
 #include <getopt.h>
 #include <inttypes.h>
 #include <limits.h>
+#include <locale.h>
 #include <stdlib.h>
 #include <time.h>
 
-#define NUMBER(type, name, any, ...)                                           \
+#define NUMBER(type, name, any, is_right, ...)                                    \
   type name(const char *text, char **end, ##__VA_ARGS__) {                     \
     const size_t length = __shape_length(text);                                \
+    REQUIRE(is_right);                                                         \
     if (end)                                                                   \
       *end = (char *)text + UP_TO(length);                                     \
     return (type)any();                                                        \
   }
+#define IS_BASE(base) (base == 0 || (base >= 2 && base <= 36))
 extern unsigned long __VERIFIER_nondet_ulong(void);
 extern unsigned long long __VERIFIER_nondet_ulonglong(void);
-NUMBER(long, strtol, __VERIFIER_nondet_long, int base)
-NUMBER(unsigned long, strtoul, __VERIFIER_nondet_ulong, int base)
-NUMBER(long long, strtoll, __VERIFIER_nondet_longlong, int base)
-NUMBER(unsigned long long, strtoull, __VERIFIER_nondet_ulonglong, int base)
-NUMBER(float, strtof, __VERIFIER_nondet_double)
-NUMBER(double, strtod, __VERIFIER_nondet_double)
+NUMBER(long, strtol, __VERIFIER_nondet_long, IS_BASE(base), int base)
+NUMBER(unsigned long, strtoul, __VERIFIER_nondet_ulong, IS_BASE(base), int base)
+NUMBER(long long, strtoll, __VERIFIER_nondet_longlong, IS_BASE(base), int base)
+NUMBER(unsigned long long, strtoull, __VERIFIER_nondet_ulonglong, IS_BASE(base), int base)
+NUMBER(float, strtof, __VERIFIER_nondet_double, 1)
+NUMBER(double, strtod, __VERIFIER_nondet_double, 1)
 int atoi(const char *text) { return __shape_length(text), __VERIFIER_nondet_int(); }
 long atol(const char *text) { return __shape_length(text), __VERIFIER_nondet_long(); }
 long long atoll(const char *text) { return __shape_length(text), __VERIFIER_nondet_longlong(); }
@@ -49,6 +52,16 @@ time_t time(time_t *to) {
 clock_t clock(void) { return __shape_between(-1, LONG_MAX); }
 char *getenv(const char *name) { return __shape_length(name), MAYBE() ? __shape_text(131071) : 0; }
 
+static char *name_of_locale(void) { PASSING_TEXT(4095); }
+char *setlocale(int category, const char *name) {
+  if (name)
+    __shape_length(name);
+  return MAYBE() ? name_of_locale() : 0;
+}
+
+size_t malloc_usable_size(void *block) {
+  return block ? __shape_room(block, 1), (size_t)__shape_between(1, LONG_MAX) : 0;
+}
 void *reallocarray(void *block, size_t count, size_t size) {
   return size && count > LONG_MAX / size ? 0 : realloc(block, count * size);
 }
@@ -58,10 +71,10 @@ void qsort(void *base, size_t count, size_t size, int (*compare)(const void *, c
   if (!count)
     return;
   REQUIRE(size > 0 && size <= INT_MAX && count <= LONG_MAX / size);
-  __shape_permute(base, count * size);
+  __shape_permute(base, count, size);
   for (unsigned long long left = __VERIFIER_nondet_ulonglong(); left > 0; left--) {
     compare(ELEMENT(base), ELEMENT(base));
-    __shape_permute(base, count * size);
+    __shape_permute(base, count, size);
   }
 }
 void *bsearch(const void *key, const void *base, size_t count, size_t size,
@@ -85,10 +98,10 @@ int optind = 1, opterr = 1, optopt;
 int getopt(int count, char *const words[], const char *letters) {
   static int index_before = 1;
   static unsigned letters_left = UINT_MAX;
-  if (optind != index_before)
-    letters_left = __VERIFIER_nondet_uint();
+  REQUIRE(optind == index_before || letters_left == UINT_MAX);
   REQUIRE(optind >= 1 && optind <= count);
-  __shape_permute((char **)words + 1, (count - 1) * sizeof *words);
+  __shape_permute((char **)words + 1, count - 1, sizeof *words);
+  __shape_length(words[0]);
   optarg = 0;
   optopt = __VERIFIER_nondet_int();
   if (optind == count || !letters_left || MAYBE()) {
