@@ -198,27 +198,26 @@ private:
       Result.note(L, Is);
   }
 
-  /// L is a constant on one side. If a counter has taken one step, L may move as far with
-  /// each step: `written <= 6 * read`.
-  void guessFromEquation(const Linear &L) {
-    guess(L);
-    const Range Old = Sides[0].range(L), New = Sides[1].range(L);
-    if (How == Widening::All || Old == New)
-      return;
+  /// If a counter has taken one step, the bounds of L may move as far with each step:
+  /// `written <= 6 * read`.
+  void guessWithSlope(const Linear &L, Range Sought = {0, 0}) {
+    guess(L, Sought);
     const auto *Counter = llvm::find_if(Names, [&](Symbol S) {
       const Linear &From = Sides[0].Of[S], &To = Sides[1].Of[S];
       return !L.factorOf(S) && From.isConstant() && To.isConstant() &&
              magnitude(To.Constant - From.Constant) == 1;
     });
-    if (Counter == Names.end())
+    if (How == Widening::All || Counter == Names.end() || L.Of.size() > 3 ||
+        under(Sides[0].Of, L) == under(Sides[1].Of, L))
       return;
+    const Range Old = Sides[0].range(L), New = Sides[1].range(L);
     const Int Step = Sides[1].Of[*Counter].Constant - Sides[0].Of[*Counter].Constant;
     constexpr Int Steepest = 8;
-    for (const auto &[Moved, Sought] :
+    for (const auto &[Moved, Side] :
          {std::pair(New.Lo - Old.Lo, Range{0, Infinite}),
           std::pair(New.Hi - Old.Hi, Range{-Infinite, 0})})
-      if (Moved && magnitude(Moved) <= Steepest)
-        guess(L - Linear::symbol(*Counter) * static_cast<int64_t>(Moved * Step), Sought);
+      if (Moved && magnitude(Moved) <= Steepest && Side.has(Sought))
+        guess(L - Linear::symbol(*Counter) * static_cast<int64_t>(Moved * Step), Side);
   }
 
   void guessRelationsOf(const Side &Own) {
@@ -229,11 +228,11 @@ private:
         Said.add(Found, Linear::symbol(S));
       // An equation of this side may be an inequality of the other.
       else if (Found.Named.Of.size() <= 3)
-        guessFromEquation(Linear::symbol(S) * Found.Times - Found.Named);
+        guessWithSlope(Linear::symbol(S) * Found.Times - Found.Named);
     for (const Relation &R : Own.Known.relations())
       if (const Span::Split Found = Said.split({R.Of, 0});
           Said.isSpanned(Found))
-        guess(Found.Named, {R.Is.Lo > -Infinite ? 0 : -Infinite, R.Is.Hi < Infinite ? 0 : Infinite});
+        guessWithSlope(Found.Named, {R.Is.Lo > -Infinite ? 0 : -Infinite, R.Is.Hi < Infinite ? 0 : Infinite});
   }
 
   /// `i < n`, `n <= room`: only those that are nearly orders.

@@ -70,7 +70,7 @@ Value typed(Path &On, Value Pointer, const Type *T) {
     On.S.edit(Rest).Name = End;
     kill(On, std::exchange(On.S.edit(New).Members.back(), Rest));
   } else if (const Linear Count = On.quotient(Old.Length, Size);
-             Count == 1 && !T->isCharType() && !T->isArrayType()) {
+             Count == 1 && !Old.WillGrow && !T->isCharType() && !T->isArrayType()) {
     New = makeBlank(On, T, IsZero);
   } else {
     New = makeArray(On, T, Count, IsZero);
@@ -129,8 +129,12 @@ static void setLength(Path &On, NodeId Array, const Linear &Length) {
 
 Value resize(Path &On, Value Pointer, const Linear &Bytes) {
   Pointer = focus(On, std::move(Pointer));
-  if (Pointer.isNull())
-    return allocate(On, Bytes, Storage::Heap, false);
+  if (Pointer.isNull()) {
+    Pointer = allocate(On, Bytes, Storage::Heap, false);
+    if (Pointer.To)
+      On.S.edit(Pointer.To).WillGrow = true;
+    return Pointer;
+  }
   const NodeId Old = blockAt(On, std::move(Pointer), Storage::Heap);
   if (!Old || fails(On, Bytes))
     return Value::null();

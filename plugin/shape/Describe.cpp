@@ -2,6 +2,7 @@
 
 #include "shape/Describe.h"
 #include "shape/Patterns.h"
+#include "shape/Ties.h"
 
 namespace transver::shape {
 
@@ -149,6 +150,7 @@ std::optional<Pattern> References::describe(NodeId N, bool IsOfChain,
     return describeFlat(Own, 0);
   case Node::Record: {
     Like.K = Pattern::Record;
+    Like.Ties = tiesOf(S, N);
     const Program::Links &Links = P.linksOf(Own.T);
     for (unsigned I = 0; I < Own.Members.size(); ++I) {
       std::optional<Pattern> Member = Pattern();

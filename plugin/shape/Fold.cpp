@@ -296,7 +296,7 @@ void Folder::joinRuns(NodeId Row) {
       const bool AreSpare = isSpare(Left.Each) && isSpare(Right.Each);
       if (Why == Alike ? !AreSpare && !isSameKind(Left.Each, Right.Each)
           : Why == Unmarked
-              ? InUse <= 2 || isSpare(Left.Each) || isSpare(Right.Each) ||
+              ? (InUse <= 2 && !Left.Each.MayBeNull && !Right.Each.MayBeNull) || isSpare(Left.Each) || isSpare(Right.Each) ||
                     isMarked(Row, Left.End)
               : Runs.size() <= MostRuns)
         continue;

@@ -3,6 +3,7 @@
 #include "shape/Memory.h"
 #include "shape/Arithmetic.h"
 #include "shape/Patterns.h"
+#include "shape/Ties.h"
 #include "support/OfWorld.h"
 
 using namespace clang;
@@ -101,6 +102,7 @@ NodeId make(Path &On, const Pattern &Like, NodeId Parent, const ValueDecl *Name)
     New.V = makeValue(On, Like, Name);
   }
   On.S.edit(Own) = std::move(New);
+  assumeTies(On, Own, Like.Ties);
   return Own;
 }
 

@@ -2,6 +2,7 @@
 
 #include "shape/Patterns.h"
 #include "linear/Hull.h"
+#include "shape/Ties.h"
 
 using namespace clang;
 
@@ -98,7 +99,7 @@ bool weaken(Range &Old, Range New, llvm::ArrayRef<Int> Stops) {
 /// What weaken() does to the pattern itself, without its parts and its bound.
 static bool weakenOwn(Pattern &Old, const Pattern &New,
                       llvm::ArrayRef<Int> Stops) {
-  bool HasChanged = false;
+  bool HasChanged = loosenTies(Old, New);
   for (bool Pattern::*May : {&Pattern::MayBeNull, &Pattern::IsReadOnly})
     HasChanged |= New.*May && !std::exchange(Old.*May, true);
   for (bool Pattern::*Is : {&Pattern::IsSet, &Pattern::IsText, &Pattern::IsTextSet})

@@ -34,7 +34,7 @@ public:
     if (!P.linksOf(T).Forward.empty() && (V.K != Value::Pointer || S[V.To].T == T)) {
       inRing(V, T, Name);
       if (const std::optional<Linear> Count = count(V, T, false))
-        Found("the number of nodes at " + Name, *Count);
+        Found("the number of nodes that " + Name + " leads to", *Count);
       if (const std::optional<Linear> Count =
               P.linksOf(T).Back ? count(V, T, true) : std::nullopt)
         Found("the number of nodes before " + Name, *Count);

@@ -110,6 +110,7 @@ struct Pattern {
   std::optional<Linear> Bound;
   std::vector<const clang::FunctionDecl *> Functions;
   std::vector<Pattern> Parts;
+  std::vector<Range> Ties; ///< of a record (Ties.h); none: those that its parts imply
 
   /// Whether blocks are lost with it.
   bool owns() const;
@@ -150,6 +151,7 @@ struct Node {
   Kind K = Gone;
   Storage Lives = Storage::Variable; ///< of a node without a parent
   bool IsReadOnly = false;
+  bool WillGrow = false; ///< a blob is an array also if it has room for one element only
   NodeId Parent = 0; ///< the record or row that it is a part of
   /// Canonical, and without qualifiers; of an array that of its elements.
   const clang::Type *T = nullptr;

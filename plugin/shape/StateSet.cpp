@@ -179,7 +179,7 @@ private:
 StateSet::Added StateSet::add(State New, llvm::StringRef Tag) {
   std::vector<NodeId> Order = New.inOrder();
   constexpr size_t MostShapes = 800, MostNodesInState = 3000;
-  constexpr unsigned BeforeWidening = 2, BeforeLast = 5, MostHulls = 200;
+  constexpr unsigned BeforeWidening = 2, BeforeLast = 10, MostHulls = 200;
   if (Entries.size() > MostShapes || Order.size() > MostNodesInState)
     P.giveUp("memory has too many shapes");
   const auto [Known, IsNew] =
