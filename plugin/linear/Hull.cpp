@@ -83,6 +83,7 @@ public:
 
   Polyhedron build() {
     findEquations();
+    Counter = findCounter();
     guessDifferences();
     Result.dropImplied();
     for (unsigned I = 0; I < Places.size(); ++I)
@@ -179,7 +180,7 @@ private:
     // It is more than is known without a symbol that stays as it is.
     return llvm::any_of(Above.Of, [&](const Term &T) {
       const Linear Part({T}, 0);
-      return Sides[0].Of.lookup(T.S) == Sides[1].Of.lookup(T.S) &&
+      return isUnchanged(T.S) &&
              Result.isAtMost(0, Above - Part + Result.roughly(Part).Lo);
     });
   }
@@ -198,26 +199,37 @@ private:
       Result.note(L, Is);
   }
 
+  bool isUnchanged(Symbol S) const {
+    return llvm::all_of(Sides, [&](const Side &Each) {
+      return Each.Of.lookup(S) == Linear::symbol(S);
+    });
+  }
+
+  /// A term that is 0 on the old side, and 1 on the new one.
+  std::optional<Linear> findCounter() const {
+    for (Symbol S : Names) {
+      const Linear From = Sides[0].Of.lookup(S), Step = Sides[1].Of.lookup(S) - From;
+      if (Step.isConstant() && magnitude(Step.Constant) == 1 &&
+          llvm::all_of(From.Of, [&](const Term &T) { return isUnchanged(T.S); }))
+        return (Linear::symbol(S) - From) * static_cast<int64_t>(Step.Constant);
+    }
+    return std::nullopt;
+  }
+
   /// If a counter has taken one step, the bounds of L may move as far with each step:
   /// `written <= 6 * read`.
   void guessWithSlope(const Linear &L, Range Sought = {0, 0}) {
     guess(L, Sought);
-    const auto *Counter = llvm::find_if(Names, [&](Symbol S) {
-      const Linear &From = Sides[0].Of[S], &To = Sides[1].Of[S];
-      return !L.factorOf(S) && From.isConstant() && To.isConstant() &&
-             magnitude(To.Constant - From.Constant) == 1;
-    });
-    if (How == Widening::All || Counter == Names.end() || L.Of.size() > 3 ||
+    if (How == Widening::All || !Counter || L.Of.size() > 3 ||
         under(Sides[0].Of, L) == under(Sides[1].Of, L))
       return;
     const Range Old = Sides[0].range(L), New = Sides[1].range(L);
-    const Int Step = Sides[1].Of[*Counter].Constant - Sides[0].Of[*Counter].Constant;
     constexpr Int Steepest = 8;
     for (const auto &[Moved, Side] :
          {std::pair(New.Lo - Old.Lo, Range{0, Infinite}),
           std::pair(New.Hi - Old.Hi, Range{-Infinite, 0})})
       if (Moved && magnitude(Moved) <= Steepest && Side.has(Sought))
-        guess(L - Linear::symbol(*Counter) * static_cast<int64_t>(Moved * Step), Side);
+        guess(L - *Counter * static_cast<int64_t>(Moved), Side);
   }
 
   void guessRelationsOf(const Side &Own) {
@@ -270,6 +282,7 @@ private:
   llvm::SmallVector<Symbol, 32> Names;
   llvm::SmallVector<Linear, 2> Equations; ///< terms that are 0
   std::vector<std::pair<Terms, Range>> Guessed;
+  std::optional<Linear> Counter;
   Polyhedron Result;
 };
 

@@ -294,14 +294,17 @@ std::vector<State> Interpreter::meet(std::vector<State> All) {
 
 std::vector<State> Interpreter::atHead(const Code &Of, LocationId Head,
                                        std::vector<State> All, StateSet &Known) {
-  llvm::SetVector<size_t> Changed;
-  for (State &S : All) {
-    if (P.isOver() || !tidy(S, P))
-      continue;
-    fold(S, P, &Of.Loops.at(Head).Names);
+  // All that one round can do is compared with what was before it.
+  StateSet Round(P, /*Widens=*/false);
+  for (State &S : All)
+    if (!P.isOver() && tidy(S, P)) {
+      fold(S, P, &Of.Loops.at(Head).Names);
+      Round.add(std::move(S));
+    }
+  std::vector<size_t> Changed;
+  for (State &S : Round.states())
     if (const StateSet::Added New = Known.add(std::move(S)); New.HasChanged)
-      Changed.insert(New.Index);
-  }
+      Changed.push_back(New.Index);
   Known.beginToWiden();
   All.clear();
   if (getenv("HEADS")) llvm::errs() << "head" << P.place() << " shapes " << Known.size() << " changed " << Changed.size() << " steps " << P.StepsLeft << "\n"; //DBG
