@@ -83,7 +83,8 @@ public:
 
   Polyhedron build() {
     findEquations();
-    Counter = findCounter();
+    if (How == Widening::Slopes || How == Widening::Bounds)
+      Counter = findCounter();
     guessDifferences();
     Result.dropImplied();
     for (unsigned I = 0; I < Places.size(); ++I)
@@ -154,7 +155,7 @@ private:
 
   Range bounds(const Linear &L) const {
     const Range Old = Sides[0].range(L), New = Sides[1].range(L);
-    if (How == Widening::None || Old.has(New))
+    if (How < Widening::Bounds || Old.has(New))
       return Old.hull(New);
     llvm::SmallVector<Int, 16> Stops;
     for (unsigned I = 0; I < Places.size(); ++I)
@@ -205,26 +206,32 @@ private:
     });
   }
 
-  /// A term that is 0 on the old side, and 1 on the new one.
+  /// A term that is 1 more on the new side; best one that is 0 on the old one.
   std::optional<Linear> findCounter() const {
+    std::optional<Linear> Found;
     for (Symbol S : Names) {
       const Linear From = Sides[0].Of.lookup(S), Step = Sides[1].Of.lookup(S) - From;
-      if (Step.isConstant() && magnitude(Step.Constant) == 1 &&
-          llvm::all_of(From.Of, [&](const Term &T) { return isUnchanged(T.S); }))
-        return (Linear::symbol(S) - From) * static_cast<int64_t>(Step.Constant);
+      if (!Step.isConstant() || magnitude(Step.Constant) != 1)
+        continue;
+      const auto Way = static_cast<int64_t>(Step.Constant);
+      if (llvm::all_of(From.Of, [&](const Term &T) { return isUnchanged(T.S); }))
+        return (Linear::symbol(S) - From) * Way;
+      Found = Linear::symbol(S) * Way;
     }
-    return std::nullopt;
+    return Found;
   }
 
   /// If a counter has taken one step, the bounds of L may move as far with each step:
   /// `written <= 6 * read`.
   void guessWithSlope(const Linear &L, Range Sought = {0, 0}) {
     guess(L, Sought);
-    if (How == Widening::All || !Counter || L.Of.size() > 3 ||
+    // (What is guessed here is too long to be guessed from in the next round.)
+    if (!Counter || L.Of.size() > (Sought == Range{0, 0} ? 3 : 2) || L.largestFactor() > 1 ||
         under(Sides[0].Of, L) == under(Sides[1].Of, L))
       return;
     const Range Old = Sides[0].range(L), New = Sides[1].range(L);
-    constexpr Int Steepest = 8;
+    // A sum may grow by much in each round; relations of several numbers seldom do.
+    const Int Steepest = L.Of.size() == 1 ? 1 << 17 : 8;
     for (const auto &[Moved, Side] :
          {std::pair(New.Lo - Old.Lo, Range{0, Infinite}),
           std::pair(New.Hi - Old.Hi, Range{-Infinite, 0})})

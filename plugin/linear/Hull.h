@@ -30,6 +30,7 @@ struct Pair {
 /// How hard a hull tries to be the last one.
 enum class Widening {
   None,
+  Slopes, ///< the new state is one round after the old one
   Bounds, ///< a bound that moves goes on to the next stop
   All     ///< and no inequality of the new state is taken up
 };

@@ -27,6 +27,53 @@ Linear wrap(Path &On, const Linear &N, Range Into) {
   return N - Turns * Count;
 }
 
+/// What Compute gives; the same as before if that has just been asked.
+static Linear once(Path &On, BinaryOperatorKind Op, const Linear &A, const Linear &B,
+                   llvm::function_ref<Linear()> Compute) {
+  if (!On.S.Recent)
+    On.S.Recent = Shared(std::vector<Computed>());
+  for (const Computed &Old : *On.S.Recent)
+    if (Old.Op == Op && Old.A == A && Old.B == B)
+      return Old.Is;
+  const Linear Is = Compute();
+  std::vector<Computed> &All = On.S.Recent.edit();
+  constexpr size_t Most = 6;
+  if (All.size() == Most)
+    All.erase(All.begin());
+  All.push_back({Op, A, B, Is});
+  return Is;
+}
+
+std::optional<std::pair<Linear, Linear>> factorsOf(const Path &On, const Linear &N) {
+  if (On.S.Recent)
+    for (const Computed &Old : *On.S.Recent)
+      if (Old.Op == BO_Mul && Old.Is == N)
+        return {{Old.A, Old.B}};
+  return std::nullopt;
+}
+
+/// Of `row < rows` follows `row * columns <= rows * columns - columns`.
+static void compareWithArrays(Path &On, const Linear &A, const Linear &B, const Linear &Is) {
+  for (NodeId N = 1; N < On.S.end(); ++N) {
+    if (!On.S.has(N) || !On.S[N].Sides)
+      continue;
+    const auto [One, Other] = *On.S[N].Sides;
+    const Linear Length = On.S[N].Length;
+    for (const auto &[Rows, Columns] : {std::tie(One, Other), std::tie(Other, One)})
+      for (const auto &[Row, Width] : {std::tie(A, B), std::tie(B, A)}) {
+        const Polyhedron &Known = On.known();
+        if (!Known.isAtMost(0, Width) || !Known.isEqual(Width, Columns))
+          continue;
+        const bool IsLess = Known.isLess(Row, Rows), IsAtMost = Known.isAtMost(Row, Rows),
+                   IsAtLeast = Known.isAtMost(Rows, Row);
+        if (IsAtMost)
+          On.assumeAtMost(Is + Width * IsLess, Length);
+        if (IsAtLeast)
+          On.assumeAtMost(Length, Is);
+      }
+  }
+}
+
 Linear product(Path &On, const Linear &A, const Linear &B) {
   const Range One = On.known().range(A), Other = On.known().range(B);
   const auto Scales = [](Range By, const Linear &L, Range Is) {
@@ -38,6 +85,11 @@ Linear product(Path &On, const Linear &A, const Linear &B) {
     return B * One.Lo;
   if (Scales(Other, A, One))
     return A * Other.Lo;
+  // `rows * sizeof *m * columns`
+  for (const auto &[Scaled, Rest] : {std::tie(A, B), std::tie(B, A)})
+    if (const int64_t By = Scaled.divisor(); By > 1 && By <= 1024 && Scaled.isMultipleOf(By) &&
+        !Rest.isConstant() && Rest.divisor() == 1)
+      return product(On, product(On, Scaled.dividedBy(By), Rest), By);
   // Beyond all types, and far from the end of ours.
   constexpr Int Huge = Int(1) << 68;
   Range Is = Range::none();
@@ -48,12 +100,17 @@ Linear product(Path &On, const Linear &A, const Linear &B) {
       else
         Is = Is.hull({X * Y, X * Y});
     }
-  const Linear Any = On.any(Is);
-  if (One.Lo >= 0 && Other.Lo >= 1)
-    On.assumeAtMost(A, Any);
-  if (One.Lo >= 1 && Other.Lo >= 0)
-    On.assumeAtMost(B, Any);
-  return Any;
+  if (Is.Lo == Is.Hi || Is.Lo <= -Huge || Is.Hi >= Huge)
+    return On.any(Is);
+  return once(On, BO_Mul, A, B, [&] {
+    const Linear Any = On.any(Is);
+    if (One.Lo >= 0 && Other.Lo >= 1)
+      On.assumeAtMost(A, Any);
+    if (One.Lo >= 1 && Other.Lo >= 0)
+      On.assumeAtMost(B, Any);
+    compareWithArrays(On, A, B, Any);
+    return Any;
+  });
 }
 
 /// A / B or A % B as C has them.
@@ -79,13 +136,14 @@ static Linear divide(Path &On, bool IsRest, const Linear &A, const Linear &B,
   constexpr Int Small = 10;
   if (IsRest && Part.Lo == Part.Hi && Part.Lo <= Small)
     return (Whole - On.quotient(Whole, Part.Lo) * Part.Lo) * SignOfA;
-  if (IsRest) {
-    const Linear Rest = On.between(0, By - 1);
-    // (Of a hash nobody asks that.)
-    if (Is.Hi < All.Hi)
-      On.assumeAtMost(Rest, Whole);
-    return Rest * SignOfA;
-  }
+  if (IsRest)
+    return once(On, BO_Rem, Whole, By, [&] {
+      const Linear Rest = On.between(0, By - 1);
+      // (Of a hash nobody asks that.)
+      if (Is.Hi < All.Hi)
+        On.assumeAtMost(Rest, Whole);
+      return Rest;
+    }) * SignOfA;
   if (Part.Lo == Part.Hi)
     return On.quotient(Whole, Part.Lo) * (SignOfA * SignOfB);
   const Linear Some = On.any({Is.Lo / Part.Hi, Is.Hi / Part.Lo});

@@ -22,6 +22,9 @@ Linear wrap(Path &On, const Linear &N, Range Into);
 /// A * B as mathematics has it.
 Linear product(Path &On, const Linear &A, const Linear &B);
 
+/// The numbers whose product N is, if it has just been computed so.
+std::optional<std::pair<Linear, Linear>> factorsOf(const Path &On, const Linear &N);
+
 /// An operation that is neither a comparison nor an assignment, in the type T.
 Linear compute(Path &On, clang::BinaryOperatorKind Op, const Linear &A,
                const Linear &B, const clang::Type *T);

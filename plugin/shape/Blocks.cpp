@@ -74,6 +74,8 @@ Value typed(Path &On, Value Pointer, const Type *T) {
     New = makeBlank(On, T, IsZero);
   } else {
     New = makeArray(On, T, Count, IsZero);
+    if (New)
+      On.S.edit(New).Sides = factorsOf(On, Count);
   }
   if (On.isOver())
     return Pointer;
@@ -125,6 +127,7 @@ static void setLength(Path &On, NodeId Array, const Linear &Length) {
     On.S.edit(Array).Has = std::move(Has);
   }
   On.S.edit(Array).Length = Length;
+  On.S.edit(Array).Sides = factorsOf(On, Length);
 }
 
 Value resize(Path &On, Value Pointer, const Linear &Bytes) {

@@ -240,9 +240,7 @@ static void leave(Program &P, const Stmt *S, bool IsBefore, std::vector<State> &
 std::vector<State> Interpreter::step(const Code &Of, const Edge &E, std::vector<State> From) {
   if (const SourceLocation At = placeOf(E.Op); At.isValid() && !Of.IsOfLibrary)
     P.Where = At;
-  if (From.size() > P.StepsLeft)
-    P.giveUp("there are too many states");
-  P.StepsLeft -= std::min(P.StepsLeft, From.size());
+  P.spend(From.size());
   if (isa_and_nonnull<IndirectGotoStmt>(E.Statement))
     P.giveUp("a computed goto is not followed");
   leave(P, E.Statement, false, From);

@@ -78,6 +78,11 @@ public:
   /// 2: more states are kept apart, and for more rounds.
   unsigned Care = 1;
   size_t StepsLeft = 0; ///< an operation on a state is one
+  void spend(size_t Steps) {
+    if (Steps > StepsLeft)
+      giveUp("there are too many states");
+    StepsLeft -= std::min(StepsLeft, Steps);
+  }
   /// A text that lives for ever has been written to.
   bool WritesTexts = false;
 

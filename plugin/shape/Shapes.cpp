@@ -106,7 +106,7 @@ Shapes followShapes(ASTContext &Unit, Question Asked) {
   for (const VarDecl *V : P.Statics)
     P.IsOfLibrary.push_back(isOfWorld(*V));
   // Steps, and not time: the answer is the same on each machine.
-  constexpr size_t MostSteps = 1'500'000, FewSteps = 30'000;
+  constexpr size_t MostSteps = 2'000'000, FewSteps = 60'000;
   const Shapes First = attempt(P, *Main, MostSteps);
   const bool IsOpen =
       !First.Stopped.empty() || llvm::any_of(First.Open, [&](const auto &Doubt) {

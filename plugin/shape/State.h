@@ -158,6 +158,8 @@ struct Node {
   const clang::ValueDecl *Name = nullptr; ///< the variable or member that it is
   Value V, Back;
   Linear Length;
+  /// Of an array: its length is the product of these.
+  std::optional<std::pair<Linear, Linear>> Sides;
   Contents Has;
   llvm::SmallVector<NodeId, 4> Members;
   std::vector<Run> Runs;
@@ -182,6 +184,12 @@ struct Frame {
 /// from here on those that they may have, and then symbols.
 constexpr unsigned FirstUnsure = 1 << 9, FirstSymbol = 1 << 10;
 
+/// The result of an operation that is not linear.
+struct Computed {
+  clang::BinaryOperatorKind Op;
+  Linear A, B, Is;
+};
+
 /// Copies are cheap: they share what none of them has changed.
 class State {
 public:
@@ -203,6 +211,9 @@ public:
 
   const Polyhedron &known() const { return *Numbers; }
   Polyhedron &learn() { return Numbers.edit(); }
+
+  /// The last few, until the state is tidied; null if there are none.
+  Shared<std::vector<Computed>> Recent;
 
   /// The first one has the variables of static storage.
   size_t depth() const { return Frames.size(); }
@@ -259,6 +270,10 @@ template <typename N, typename Visitor> void forEachTerm(N &Of, Visitor Visit) {
   forEachValue(Of, [&](auto &V) { Visit(V.N); });
   if (Of.K != Node::Cell && Of.K != Node::Record)
     Visit(Of.Length);
+  if (Of.Sides) {
+    Visit(Of.Sides->first);
+    Visit(Of.Sides->second);
+  }
   if (Of.K == Node::Flat)
     Visit(Of.Has.Set);
   if (Of.Has.IsText) {

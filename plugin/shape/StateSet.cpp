@@ -58,7 +58,8 @@ std::string shapeOf(const State &S, llvm::ArrayRef<NodeId> Order) {
     Append(Own.Lives);
     AppendAddress(Own.T);
     Append(static_cast<char>(Own.Has.IsText | Own.Has.Measured.has_value() << 1 |
-                             (Own.K == Node::Blob && Own.V.isNull()) << 2));
+                             (Own.K == Node::Blob && Own.V.isNull()) << 2 |
+                             Own.Sides.has_value() << 3));
     Append(static_cast<unsigned>(Own.Members.size() + Own.Runs.size()));
     forEachValue(Own, AppendValue);
     for (const Run &R : Own.Runs) {
@@ -190,18 +191,20 @@ StateSet::Added StateSet::add(State New, llvm::StringRef Tag) {
   }
   Entry &Old = Entries[Known->second];
   Comparison Both(Old.S, New, std::move(Order), P, AtFirst);
-  const bool HasChanged = Both.weakenDetails(Widens && Old.Hulls);
+  const bool HasChanged = Both.weakenDetails(Widens && (Old.Hulls || Old.HasWeakened));
   const std::vector<Pair> Places = Both.places();
   if (std::optional<Solution> Values = includes(Old.S.known(), New.known(), Places)) {
-    Old.Hulls += HasChanged;
+    Old.HasWeakened |= HasChanged;
     return {Known->second, HasChanged, std::move(*Values)};
   }
-  const Widening How = !Widens || Old.Hulls < BeforeWidening * P.Care ? Widening::None
+  const Widening How = !Widens ? Widening::None : Old.Hulls < BeforeWidening * P.Care ? Widening::Slopes
                        : Old.Hulls < BeforeLast * P.Care              ? Widening::Bounds
                                                              : Widening::All;
   if (Old.Hulls == 150 && getenv("DBG")) { dump(Old.S, "old"); dump(New, "new"); } //DBG
   if (++Old.Hulls > MostHulls && Widens)
     P.giveUp("no bounds of its numbers were found that last");
+  // About what it costs.
+  P.spend(Places.size() * (4 + Old.S.known().relations().size()) / 8);
   std::vector<Linear> Values;
   Polyhedron Hull = hull(Old.S.known(), New.known(), Places, How, Values);
   Old.S.learn() = std::move(Hull);
@@ -215,6 +218,7 @@ void StateSet::beginToWiden() {
     return;
   for (Entry &E : Entries) {
     E.Hulls = 0;
+    E.HasWeakened = false;
     for (NodeId N : E.S.inOrder())
       if (const Node &Own = E.S[N]; Own.Name && Own.K == Node::Cell && Own.V.K == Value::Number) {
         Range &Was = AtFirst.try_emplace(Own.Name, Range::none()).first->second;

@@ -40,6 +40,7 @@ private:
   struct Entry {
     State S;
     unsigned Hulls = 0;
+    bool HasWeakened = false; ///< without a hull
   };
 
   Program &P;

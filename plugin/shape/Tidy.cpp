@@ -232,6 +232,7 @@ void collect(State &S, Program &P) {
 }
 
 void simplify(State &S, const Program &P) {
+  S.Recent = {};
   recall(S, P);
   const auto Solve = [&] {
     while (S.known().hasSolved()) {
