@@ -249,7 +249,8 @@ public:
         (Opts.Output.empty() || !Opts.Automata.empty() || Opts.isDump() ||
          !Opts.Condition.empty() || Opts.Emit == EmitKind::Object ||
          Opts.ProfileGiven || Opts.Avoids))
-      return fail("'shapes' writes its findings to 'output', instead of all else");
+      return fail(
+          "'shapes' writes its findings to 'output', instead of all else");
     if (Opts.FallsBack && Opts.Emit != EmitKind::Object)
       return fail("'on-error=plain' needs 'emit=object'");
     if (!Opts.With.empty() &&

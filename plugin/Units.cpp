@@ -428,7 +428,8 @@ bool weaveWithWorld(CompilerInstance &CI, ASTContext &Context,
       error(Diags, "the models in '" + File + "' do not compile");
       return true;
     }
-  if (!IsForShapes && llvm::none_of(Automata->all(), [](const WovenAutomaton &Each) {
+  if (!IsForShapes &&
+      llvm::none_of(Automata->all(), [](const WovenAutomaton &Each) {
         return asksAssigned(*Each.A);
       }))
     compat::runOnThread(StackBytes, [&] {
@@ -469,7 +470,8 @@ bool weaveWithWorld(CompilerInstance &CI, ASTContext &Context,
   }
   llvm::SmallVector<StringRef, 4> Needed;
   if (const FunctionDecl *Main = findEntry(Context, "main", Why);
-      Main && !HasEntry && !Given.HasLibrary && !IsForShapes && readsArguments(*Main)) {
+      Main && !HasEntry && !Given.HasLibrary && !IsForShapes &&
+      readsArguments(*Main)) {
     Program.OwnMain = OwnMain;
     Always.Behind += mainWithArguments(*Main);
     Needed.push_back("__world_arguments");

@@ -61,9 +61,9 @@ public:
   void add(const Split &Found, const Linear &Name) {
     std::pair<Linear, Linear> New(Found.Rest, Name * Found.Times - Found.Named);
     // Constants come last: the others bring theirs.
-    Rows.insert(llvm::find_if(
-                    Rows, [](const auto &R) { return R.first.isConstant(); }),
-                std::move(New));
+    Rows.insert(
+        llvm::find_if(Rows, [](const auto &R) { return R.first.isConstant(); }),
+        std::move(New));
   }
 
 private:
@@ -79,7 +79,8 @@ public:
   HullBuilder(const Polyhedron &Old, const Polyhedron &New,
               llvm::ArrayRef<Pair> Places, Widening How,
               std::vector<Linear> &Values)
-      : Sides{{Old, Solution()}, {New, Solution()}}, Places(Places), How(How), Values(Values) {}
+      : Sides{{Old, Solution()}, {New, Solution()}}, Places(Places), How(How),
+        Values(Values) {}
 
   Polyhedron build() {
     findEquations();
@@ -175,8 +176,10 @@ private:
   bool isIdle(const Linear &Above, const Linear &L) const {
     if (!Result.isAtMost(0, Above))
       return false;
-    const bool IsDifference = L.Of.size() == 2 && !(L.Of[0].Times + L.Of[1].Times);
-    if (IsDifference || How == Widening::All || magnitude(Above.Constant) > Near)
+    const bool IsDifference =
+        L.Of.size() == 2 && !(L.Of[0].Times + L.Of[1].Times);
+    if (IsDifference || How == Widening::All ||
+        magnitude(Above.Constant) > Near)
       return true;
     // It is more than is known without a symbol that stays as it is.
     return llvm::any_of(Above.Of, [&](const Term &T) {
@@ -210,11 +213,13 @@ private:
   std::optional<Linear> findCounter() const {
     std::optional<Linear> Found;
     for (Symbol S : Names) {
-      const Linear From = Sides[0].Of.lookup(S), Step = Sides[1].Of.lookup(S) - From;
+      const Linear From = Sides[0].Of.lookup(S),
+                   Step = Sides[1].Of.lookup(S) - From;
       if (!Step.isConstant() || magnitude(Step.Constant) != 1)
         continue;
       const auto Way = static_cast<int64_t>(Step.Constant);
-      if (llvm::all_of(From.Of, [&](const Term &T) { return isUnchanged(T.S); }))
+      if (llvm::all_of(From.Of,
+                       [&](const Term &T) { return isUnchanged(T.S); }))
         return (Linear::symbol(S) - From) * Way;
       Found = Linear::symbol(S) * Way;
     }
@@ -226,8 +231,8 @@ private:
   void guessWithSlope(const Linear &L, Range Sought = {0, 0}) {
     guess(L, Sought);
     // (What is guessed here is too long to be guessed from in the next round.)
-    if (!Counter || L.Of.size() > (Sought == Range{0, 0} ? 3 : 2) || L.largestFactor() > 1 ||
-        under(Sides[0].Of, L) == under(Sides[1].Of, L))
+    if (!Counter || L.Of.size() > (Sought == Range{0, 0} ? 3 : 2) ||
+        L.largestFactor() > 1 || under(Sides[0].Of, L) == under(Sides[1].Of, L))
       return;
     const Range Old = Sides[0].range(L), New = Sides[1].range(L);
     // A sum may grow by much in each round; relations of several numbers seldom do.
@@ -251,7 +256,8 @@ private:
     for (const Relation &R : Own.Known.relations())
       if (const Span::Split Found = Said.split({R.Of, 0});
           Said.isSpanned(Found))
-        guessWithSlope(Found.Named, {R.Is.Lo > -Infinite ? 0 : -Infinite, R.Is.Hi < Infinite ? 0 : Infinite});
+        guessWithSlope(Found.Named, {R.Is.Lo > -Infinite ? 0 : -Infinite,
+                                     R.Is.Hi < Infinite ? 0 : Infinite});
   }
 
   /// `i < n`, `n <= room`: only those that are nearly orders.
@@ -274,8 +280,8 @@ private:
         const Int Old = Sides[0].Known.most(A.Old - B.Old, Near);
         if (Old > Near || Old >= Rough.Hi)
           continue;
-        const Int Most =
-            std::max({Old, Sides[1].Known.most(A.New - B.New, Near), -Near - 1});
+        const Int Most = std::max(
+            {Old, Sides[1].Known.most(A.New - B.New, Near), -Near - 1});
         if (Most <= Near && Most < Rough.Hi)
           Result.note(Over, {-Infinite, Most});
       }

@@ -197,7 +197,8 @@ std::optional<std::pair<Symbol, Linear>> Polyhedron::solved() const {
       // The older symbol stays: others may know it, too.
       for (const Term &T : llvm::reverse(R.Of))
         if (std::abs(T.Times) == 1)
-          return {{T.S, Linear::symbol(T.S) - Linear(R.Of, -R.Is.Lo) * T.Times}};
+          return {
+              {T.S, Linear::symbol(T.S) - Linear(R.Of, -R.Is.Lo) * T.Times}};
   return std::nullopt;
 }
 
@@ -248,7 +249,8 @@ void Polyhedron::eliminate(Symbol S) {
     for (const Linear &Down : Falling) {
       const Linear Sum = Up * -Down.factorOf(S) + Down * Up.factorOf(S);
       if (Sum.Of.size() <= MostTerms &&
-          Sum.largestFactor() <= MostWorth * std::max<int64_t>(Sum.divisor(), 1) &&
+          Sum.largestFactor() <=
+              MostWorth * std::max<int64_t>(Sum.divisor(), 1) &&
           roughly(Sum).Lo < 0)
         note(Sum, {0, Infinite});
     }
@@ -262,7 +264,9 @@ void Polyhedron::dropImplied() {
   const size_t Before = Relations.size(), Count = Symbols.size();
   // The most that one symbol is above another.
   std::vector<Int> Above(Count * Count, Infinite);
-  const auto IndexOf = [&](const Term &T) { return find(T.S) - Symbols.begin(); };
+  const auto IndexOf = [&](const Term &T) {
+    return find(T.S) - Symbols.begin();
+  };
   for (const Relation &R : Relations)
     if (isDifference(R.Of)) {
       Above[IndexOf(R.Of[0]) * Count + IndexOf(R.Of[1])] = R.Is.Hi;
@@ -271,7 +275,8 @@ void Polyhedron::dropImplied() {
   const auto Drops = [&](size_t From, size_t To) {
     Int &Own = Above[From * Count + To];
     for (size_t By = 0; Own < Infinite && By < Count; ++By)
-      if (const Int One = Above[From * Count + By], Other = Above[By * Count + To];
+      if (const Int One = Above[From * Count + By],
+          Other = Above[By * Count + To];
           One < Infinite && Other < Infinite && One + Other <= Own)
         Own = Infinite;
     return Own >= Infinite;

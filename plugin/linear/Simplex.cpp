@@ -144,9 +144,9 @@ std::optional<Int> Simplex::most(const Terms &Of, Int Enough) {
     for (const Row &R : Rows) {
       if (R.Times[C] >= 0)
         continue;
-      const Int Sooner = Tight ? R.Constant * Tight->Times[C] -
-                                     Tight->Constant * R.Times[C]
-                               : 1;
+      const Int Sooner =
+          Tight ? R.Constant * Tight->Times[C] - Tight->Constant * R.Times[C]
+                : 1;
       if (Sooner > 0 || (!Sooner && R.Unknown < Tight->Unknown))
         Tight = &R;
     }

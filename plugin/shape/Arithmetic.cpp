@@ -15,7 +15,8 @@ Linear wrap(Path &On, const Linear &N, Range Into) {
   if (On.known().isWithin(N, Into))
     return N;
   const Range Is = On.known().range(N);
-  const Int Count = Into.Hi - Into.Lo + 1, Least = floorOf(Is.Lo - Into.Lo, Count),
+  const Int Count = Into.Hi - Into.Lo + 1,
+            Least = floorOf(Is.Lo - Into.Lo, Count),
             Most = floorOf(Is.Hi - Into.Lo, Count);
   // `n--` of 0, `(size_t)-1`, `cap * 2` and `n * sizeof *p` of few bytes are followed.
   constexpr Int MostTurns = 2;
@@ -28,8 +29,8 @@ Linear wrap(Path &On, const Linear &N, Range Into) {
 }
 
 /// What Compute gives; the same as before if that has just been asked.
-static Linear once(Path &On, BinaryOperatorKind Op, const Linear &A, const Linear &B,
-                   llvm::function_ref<Linear()> Compute) {
+static Linear once(Path &On, BinaryOperatorKind Op, const Linear &A,
+                   const Linear &B, llvm::function_ref<Linear()> Compute) {
   if (!On.S.Recent)
     On.S.Recent = Shared(std::vector<Computed>());
   for (const Computed &Old : *On.S.Recent)
@@ -44,7 +45,8 @@ static Linear once(Path &On, BinaryOperatorKind Op, const Linear &A, const Linea
   return Is;
 }
 
-std::optional<std::pair<Linear, Linear>> factorsOf(const Path &On, const Linear &N) {
+std::optional<std::pair<Linear, Linear>> factorsOf(const Path &On,
+                                                   const Linear &N) {
   if (On.S.Recent)
     for (const Computed &Old : *On.S.Recent)
       if (Old.Op == BO_Mul && Old.Is == N)
@@ -53,18 +55,21 @@ std::optional<std::pair<Linear, Linear>> factorsOf(const Path &On, const Linear 
 }
 
 /// Of `row < rows` follows `row * columns <= rows * columns - columns`.
-static void compareWithArrays(Path &On, const Linear &A, const Linear &B, const Linear &Is) {
+static void compareWithArrays(Path &On, const Linear &A, const Linear &B,
+                              const Linear &Is) {
   for (NodeId N = 1; N < On.S.end(); ++N) {
     if (!On.S.has(N) || !On.S[N].Sides)
       continue;
     const auto [One, Other] = *On.S[N].Sides;
     const Linear Length = On.S[N].Length;
-    for (const auto &[Rows, Columns] : {std::tie(One, Other), std::tie(Other, One)})
+    for (const auto &[Rows, Columns] :
+         {std::tie(One, Other), std::tie(Other, One)})
       for (const auto &[Row, Width] : {std::tie(A, B), std::tie(B, A)}) {
         const Polyhedron &Known = On.known();
         if (!Known.isAtMost(0, Width) || !Known.isEqual(Width, Columns))
           continue;
-        const bool IsLess = Known.isLess(Row, Rows), IsAtMost = Known.isAtMost(Row, Rows),
+        const bool IsLess = Known.isLess(Row, Rows),
+                   IsAtMost = Known.isAtMost(Row, Rows),
                    IsAtLeast = Known.isAtMost(Rows, Row);
         if (IsAtMost)
           On.assumeAtMost(Is + Width * IsLess, Length);
@@ -77,7 +82,8 @@ static void compareWithArrays(Path &On, const Linear &A, const Linear &B, const 
 Linear product(Path &On, const Linear &A, const Linear &B) {
   const Range One = On.known().range(A), Other = On.known().range(B);
   const auto Scales = [](Range By, const Linear &L, Range Is) {
-    return By.Lo == By.Hi && !L.isConstant() && magnitude(By.Lo) <= MostFactor &&
+    return By.Lo == By.Hi && !L.isConstant() &&
+           magnitude(By.Lo) <= MostFactor &&
            magnitude(By.Lo) * L.largestFactor() <= MostFactor &&
            std::max(magnitude(Is.Lo), magnitude(Is.Hi)) < Infinite;
   };
@@ -87,8 +93,9 @@ Linear product(Path &On, const Linear &A, const Linear &B) {
     return A * Other.Lo;
   // `rows * sizeof *m * columns`
   for (const auto &[Scaled, Rest] : {std::tie(A, B), std::tie(B, A)})
-    if (const int64_t By = Scaled.divisor(); By > 1 && By <= 1024 && Scaled.isMultipleOf(By) &&
-        !Rest.isConstant() && Rest.divisor() == 1)
+    if (const int64_t By = Scaled.divisor();
+        By > 1 && By <= 1024 && Scaled.isMultipleOf(By) && !Rest.isConstant() &&
+        Rest.divisor() == 1)
       return product(On, product(On, Scaled.dividedBy(By), Rest), By);
   // Beyond all types, and far from the end of ours.
   constexpr Int Huge = Int(1) << 68;
@@ -120,7 +127,8 @@ static Linear divide(Path &On, bool IsRest, const Linear &A, const Linear &B,
     On.doubt(MayDivideByZero, "a divisor may be 0");
     return On.any(All);
   }
-  if (All.Lo < 0 && !On.known().isLess(All.Lo, A) && !On.known().isNotZero(B + 1))
+  if (All.Lo < 0 && !On.known().isLess(All.Lo, A) &&
+      !On.known().isNotZero(B + 1))
     On.doubt(MayOverflow, "a quotient may not fit");
   const int64_t SignOfA = On.decideAtMost(0, A) ? 1 : -1,
                 SignOfB = On.decideAtMost(0, B) ? 1 : -1;
@@ -137,13 +145,15 @@ static Linear divide(Path &On, bool IsRest, const Linear &A, const Linear &B,
   if (IsRest && Part.Lo == Part.Hi && Part.Lo <= Small)
     return (Whole - On.quotient(Whole, Part.Lo) * Part.Lo) * SignOfA;
   if (IsRest)
-    return once(On, BO_Rem, Whole, By, [&] {
-      const Linear Rest = On.between(0, By - 1);
-      // (Of a hash nobody asks that.)
-      if (Is.Hi < All.Hi)
-        On.assumeAtMost(Rest, Whole);
-      return Rest;
-    }) * SignOfA;
+    return once(On, BO_Rem, Whole, By,
+                [&] {
+                  const Linear Rest = On.between(0, By - 1);
+                  // (Of a hash nobody asks that.)
+                  if (Is.Hi < All.Hi)
+                    On.assumeAtMost(Rest, Whole);
+                  return Rest;
+                }) *
+           SignOfA;
   if (Part.Lo == Part.Hi)
     return On.quotient(Whole, Part.Lo) * (SignOfA * SignOfB);
   const Linear Some = On.any({Is.Lo / Part.Hi, Is.Hi / Part.Lo});
@@ -182,7 +192,8 @@ static Linear combineBits(Path &On, BinaryOperatorKind Op, const Linear &A,
   if (Op == BO_And && (One.Lo >= 0 || Other.Lo >= 0)) {
     const bool IsFirst = One.Lo >= 0 && (Other.Lo < 0 || One.Hi < Other.Hi);
     const Linear Some = On.between(0, IsFirst ? A : B);
-    if (const Range &Wider = IsFirst ? Other : One; Wider.Lo >= 0 && Wider.Hi < All.Hi)
+    if (const Range &Wider = IsFirst ? Other : One;
+        Wider.Lo >= 0 && Wider.Hi < All.Hi)
       On.assumeAtMost(Some, IsFirst ? B : A);
     return Some;
   }
@@ -194,8 +205,8 @@ static Linear combineBits(Path &On, BinaryOperatorKind Op, const Linear &A,
   return On.any(All.meet({Op == BO_Or ? std::max(One.Lo, Other.Lo) : 0, Ones}));
 }
 
-Linear compute(Path &On, BinaryOperatorKind Op, const Linear &A, const Linear &B,
-               const Type *T) {
+Linear compute(Path &On, BinaryOperatorKind Op, const Linear &A,
+               const Linear &B, const Type *T) {
   const Range All = On.P.rangeOf(T);
   Linear Exact;
   switch (Op) {
@@ -226,7 +237,8 @@ Linear compute(Path &On, BinaryOperatorKind Op, const Linear &A, const Linear &B
   return wrap(On, Exact, All);
 }
 
-bool decideComparison(Path &On, BinaryOperatorKind Op, const Linear &Difference) {
+bool decideComparison(Path &On, BinaryOperatorKind Op,
+                      const Linear &Difference) {
   switch (Op) {
   case BO_LT:
     return On.decideAtMost(Difference, -1);

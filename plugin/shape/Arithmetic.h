@@ -14,7 +14,8 @@
 namespace transver::shape {
 
 /// Any value of the scalar type T; of the bit-field Name, if it is one.
-Value anyOf(Path &On, const clang::Type *T, const clang::ValueDecl *Name = nullptr);
+Value anyOf(Path &On, const clang::Type *T,
+            const clang::ValueDecl *Name = nullptr);
 
 /// N in a type with the values Into.
 Linear wrap(Path &On, const Linear &N, Range Into);
@@ -23,7 +24,8 @@ Linear wrap(Path &On, const Linear &N, Range Into);
 Linear product(Path &On, const Linear &A, const Linear &B);
 
 /// The numbers whose product N is, if it has just been computed so.
-std::optional<std::pair<Linear, Linear>> factorsOf(const Path &On, const Linear &N);
+std::optional<std::pair<Linear, Linear>> factorsOf(const Path &On,
+                                                   const Linear &N);
 
 /// An operation that is neither a comparison nor an assignment, in the type T.
 Linear compute(Path &On, clang::BinaryOperatorKind Op, const Linear &A,

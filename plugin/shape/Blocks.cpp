@@ -46,15 +46,16 @@ static Linear lengthOfEnd(Path &On, const FieldDecl &End, const Linear &Bytes) {
   const Int Before = On.P.Context.getFieldOffset(&End) / 8;
   On.require(On.known().isAtMost(Before, Bytes),
              "a block may be too small for its structure");
-  return On.quotient(Bytes - Before,
-                     On.P.sizeOf(End.getType()->getArrayElementTypeNoTypeQual()));
+  return On.quotient(
+      Bytes - Before,
+      On.P.sizeOf(End.getType()->getArrayElementTypeNoTypeQual()));
 }
 
 Value typed(Path &On, Value Pointer, const Type *T) {
   Pointer = On.S.resolved(std::move(Pointer));
   const int64_t Size = On.P.sizeOf(T);
-  if (Pointer.K != Value::Pointer || On.S[Pointer.To].K != Node::Blob || !Size ||
-      T->isVoidType())
+  if (Pointer.K != Value::Pointer || On.S[Pointer.To].K != Node::Blob ||
+      !Size || T->isVoidType())
     return Pointer;
   const Node Old = On.S[Pointer.To];
   const bool IsZero = Old.V.isNull();
@@ -70,7 +71,8 @@ Value typed(Path &On, Value Pointer, const Type *T) {
     On.S.edit(Rest).Name = End;
     kill(On, std::exchange(On.S.edit(New).Members.back(), Rest));
   } else if (const Linear Count = On.quotient(Old.Length, Size);
-             Count == 1 && !Old.WillGrow && !T->isCharType() && !T->isArrayType()) {
+             Count == 1 && !Old.WillGrow && !T->isCharType() &&
+             !T->isArrayType()) {
     New = makeBlank(On, T, IsZero);
   } else {
     New = makeArray(On, T, Count, IsZero);
@@ -178,10 +180,12 @@ struct Stretch {
 
 Stretch stretchAt(Path &On, Value Pointer, const Linear &Bytes) {
   Pointer = focus(On, std::move(Pointer));
-  const bool IsFlat = Pointer.K == Value::Pointer && On.S[Pointer.To].K == Node::Flat;
+  const bool IsFlat =
+      Pointer.K == Value::Pointer && On.S[Pointer.To].K == Node::Flat;
   if (IsFlat ? On.known().isAtMost(Bytes, 0) : On.decideAtMost(Bytes, 0))
     return {};
-  Pointer = target(On, typed(On, std::move(Pointer), plain(On.P.Context.CharTy)));
+  Pointer =
+      target(On, typed(On, std::move(Pointer), plain(On.P.Context.CharTy)));
   if (On.isOver())
     return {};
   const Node &Own = On.S[Pointer.To];
@@ -192,7 +196,8 @@ Stretch stretchAt(Path &On, Value Pointer, const Linear &Bytes) {
   const RecordDecl *Record = recordOf(Own.T);
   if (!On.require(Size && !Own.T->isVoidType() &&
                       (!Record || !Record->hasFlexibleArrayMember() ||
-                       (Open && On.P.Context.getFieldOffset(Open) == 8 * static_cast<uint64_t>(Size))),
+                       (Open && On.P.Context.getFieldOffset(Open) ==
+                                    8 * static_cast<uint64_t>(Size))),
                   "the bytes of this object are not followed"))
     return {};
   const Linear End = Pointer.N + On.quotient(Bytes + (Size - 1), Size);
@@ -254,8 +259,9 @@ void fill(Path &On, const Stretch &Some, Written What, bool HasValue = true) {
                        {{0, 0, filled(T, What, On.P)}});
   if (Own.K != Node::Flat)
     return assign(On, Some.Of, make(On, filled(T, What, On.P)));
-  const bool IsSame = What.Values == Range{0, 0} ||
-                      (What.Values == Range{-1, -1} && T->isSignedIntegerType());
+  const bool IsSame =
+      What.Values == Range{0, 0} ||
+      (What.Values == Range{-1, -1} && T->isSignedIntegerType());
   if (!IsSame || !Some.IsExact)
     What.Values = {};
   writeElements(On, Some.Of, Some.From, Some.To, What);
@@ -283,7 +289,8 @@ void copyElements(Path &On, const Stretch &To, const Stretch &From) {
   if (KeepsZeros) {
     Brings(Has.First, true);
     if (Has.Measured)
-      Brings(Has.Measured->second, Known.isAtMost(Has.Measured->first, From.From));
+      Brings(Has.Measured->second,
+             Known.isAtMost(Has.Measured->first, From.From));
     Brings(Has.Far, false);
   }
   const bool IsAll = isSet(On, From);
@@ -291,9 +298,10 @@ void copyElements(Path &On, const Stretch &To, const Stretch &From) {
   const bool IsUpToZero =
       Zero && Known.isAtMost(*Zero - To.From + From.From, Has.Set);
   if (IsAll)
-    writeElements(On, To.Of, To.From, To.To,
-                  {IsSame && Known.isAtMost(From.To, Has.Set) ? Has.Values : Range(),
-                   IsAtFirst && Known.isAtMost(From.To, Has.First)});
+    writeElements(
+        On, To.Of, To.From, To.To,
+        {IsSame && Known.isAtMost(From.To, Has.Set) ? Has.Values : Range(),
+         IsAtFirst && Known.isAtMost(From.To, Has.First)});
   else
     fill(On, To, {}, /*HasValue=*/false);
   if (Zero && IsFirst && (IsAll || IsUpToZero))
@@ -307,13 +315,14 @@ void copyElements(Path &On, const Stretch &To, const Stretch &From) {
 void requireBytes(Path &On, Value Pointer, const Linear &Bytes, bool IsRead) {
   Pointer = On.S.resolved(std::move(Pointer));
   // Asking gives a block no type.
-  if (Pointer.K == Value::Pointer && On.S[Pointer.To].K == Node::Blob && !IsRead &&
-      On.known().isAtMost(Bytes, On.S[Pointer.To].Length))
+  if (Pointer.K == Value::Pointer && On.S[Pointer.To].K == Node::Blob &&
+      !IsRead && On.known().isAtMost(Bytes, On.S[Pointer.To].Length))
     return;
   const Stretch Some = stretchAt(On, std::move(Pointer), Bytes);
   const Type *const T = On.S[Some.Of].T;
-  const bool HasGaps = Some.Of && !isNumeric(T) &&
-                       !On.P.Context.hasUniqueObjectRepresentations(QualType(T, 0));
+  const bool HasGaps =
+      Some.Of && !isNumeric(T) &&
+      !On.P.Context.hasUniqueObjectRepresentations(QualType(T, 0));
   if (Some.Of && IsRead && (HasGaps || !isSet(On, Some)))
     On.doubt(MayReadUnset, "bytes may be read that have no value");
 }
@@ -324,7 +333,8 @@ void fillBytes(Path &On, Value Pointer, const Linear &Bytes, Written What) {
       What.IsSure && What.Values == Range{0, 0} &&
       On.known().isEqual(Bytes, On.S[Pointer.To].Length))
     On.S.edit(Pointer.To).V = Value::null();
-  else if (const Stretch Some = stretchAt(On, std::move(Pointer), Bytes); Some.Of)
+  else if (const Stretch Some = stretchAt(On, std::move(Pointer), Bytes);
+           Some.Of)
     fill(On, Some, What);
 }
 
@@ -365,8 +375,11 @@ bool mayOverlap(Path &On, const Value &A, const Value &B) {
 }
 
 void permute(Path &On, Value Pointer, const Linear &Count, const Linear &Size) {
-  const Stretch Some = stretchAt(On, std::move(Pointer), product(On, Count, Size));
-  if (!Some.Of || !On.require(Some.IsExact && Size == On.P.sizeOf(On.S[Some.Of].T), "parts of elements change places"))
+  const Stretch Some =
+      stretchAt(On, std::move(Pointer), product(On, Count, Size));
+  if (!Some.Of ||
+      !On.require(Some.IsExact && Size == On.P.sizeOf(On.S[Some.Of].T),
+                  "parts of elements change places"))
     return;
   const Node &Own = On.S[Some.Of];
   if (Own.K == Node::Flat) {

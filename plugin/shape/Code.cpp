@@ -33,15 +33,16 @@ static const Decl *named(const Expr *E) {
 }
 
 Code::Code(const FunctionDecl &F, ASTContext &Context)
-    : Function(F), IsOfLibrary(isOfWorld(F)), Automaton(automatonOf(F, Context)), Parents(F.getBody()) {
+    : Function(F), IsOfLibrary(isOfWorld(F)),
+      Automaton(automatonOf(F, Context)), Parents(F.getBody()) {
   for (const ParmVarDecl *P : F.parameters()) {
     Slots[P] = Variables.size();
     Variables.push_back({P, nullptr, false});
   }
   walk(F.getBody(), F.getBody());
   for (const Edge &E : Automaton->Edges)
-    if (E.Op.K == Operation::Kind::Evaluate || E.Op.K == Operation::Kind::Load ||
-        E.Op.K == Operation::Kind::Call)
+    if (E.Op.K == Operation::Kind::Evaluate ||
+        E.Op.K == Operation::Kind::Load || E.Op.K == Operation::Kind::Call)
       Computed.insert(E.Op.Node);
   std::vector<llvm::BitVector> Used;
   findLive(Used);
@@ -210,7 +211,8 @@ void Code::findOrder() {
     if (Done == Out.size()) {
       Finished[L] = --Next;
       Way.pop_back();
-    } else if (const LocationId To = Automaton->Edges[Out[Done]].To; !IsSeen[To]) {
+    } else if (const LocationId To = Automaton->Edges[Out[Done]].To;
+               !IsSeen[To]) {
       Way.emplace_back(To, 0);
     }
   }

@@ -60,7 +60,7 @@ public:
     llvm::BitVector Region; ///< locations
     llvm::BitVector Names;  ///< the variables that it names
   };
-  std::map<LocationId, Loop> Loops; ///< by their heads
+  std::map<LocationId, Loop> Loops;       ///< by their heads
   llvm::SmallVector<uint64_t, 2> Indices; ///< constants by which it indexes
   /// Locations by these numbers come before their successors, and loops before what
   /// follows them; a head comes behind its loop.
@@ -74,7 +74,8 @@ private:
   };
 
   void walk(const clang::Stmt *S, const clang::Stmt *Scope);
-  void noteUses(const clang::Stmt *S, bool IsOperation, llvm::BitVector &Used) const;
+  void noteUses(const clang::Stmt *S, bool IsOperation,
+                llvm::BitVector &Used) const;
   void findLive(std::vector<llvm::BitVector> &Used);
   void findOrder();
 

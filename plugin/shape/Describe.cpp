@@ -32,7 +32,8 @@ References::References(const State &S, Program &P, bool KeepsViews)
     V = S.resolved(std::move(V));
     if (V.K != Value::Pointer)
       return;
-    Note(V.To, From && S[From].K == Node::Cell && isOfElement(S, From, P), false);
+    Note(V.To, From && S[From].K == Node::Cell && isOfElement(S, From, P),
+         false);
     Counts[V.To].AtFirst += V.N == AtFirst;
     Counts[V.To].AtLast += V.N == AtLast && S[V.To].K == Node::Chain;
   };
@@ -42,7 +43,8 @@ References::References(const State &S, Program &P, bool KeepsViews)
   for (NodeId N = 1; N < S.end(); ++N)
     if (S.has(N)) {
       forEachValue(S[N], [&](const Value &V) { Look(V, N); });
-      forEachInto(S[N], [&](const Pattern &Into) { Note(Into.To, true, true); });
+      forEachInto(S[N],
+                  [&](const Pattern &Into) { Note(Into.To, true, true); });
     }
 }
 
@@ -73,7 +75,8 @@ Pattern References::describeFlat(const Node &Flat, const Linear &From) const {
 }
 
 /// Types that lead to each other, or to themselves through an array, would nest for ever.
-constexpr char Nested[] = "records that link to each other in this way are not followed";
+constexpr char Nested[] =
+    "records that link to each other in this way are not followed";
 
 bool References::describePointer(const Value &V, Pattern &Like,
                                  std::vector<NodeId> &Owned) const {
@@ -85,7 +88,8 @@ bool References::describePointer(const Value &V, Pattern &Like,
                         Known.isAtMost(V.N, To.Has.Far);
   if (To.Lives == Storage::Forever && IsAtText) {
     // While a variable has it, too, it is remembered that they are the same.
-    if (!To.Has.Literal && Refs.OfElements == 1 && Refs.Within > 1 && KeepsViews)
+    if (!To.Has.Literal && Refs.OfElements == 1 && Refs.Within > 1 &&
+        KeepsViews)
       return false;
     Like.K = Pattern::Text;
     Like.IsReadOnly = To.IsReadOnly;
@@ -106,10 +110,12 @@ bool References::describePointer(const Value &V, Pattern &Like,
     Owned.push_back(V.To);
     return true;
   }
-  const bool IsBlock = S[Root].Lives == Storage::Heap || S[Root].Lives == Storage::Library;
+  const bool IsBlock =
+      S[Root].Lives == Storage::Heap || S[Root].Lives == Storage::Library;
   if (IsBlock && Refs.Within == 1) {
     // (A record with links is a chain first.)
-    if (!V.isAt(Root) || (To.K == Node::Record && !P.linksOf(To.T).Forward.empty()))
+    if (!V.isAt(Root) ||
+        (To.K == Node::Record && !P.linksOf(To.T).Forward.empty()))
       return false;
     std::optional<Pattern> Block = describe(Root, false, Owned);
     if (!Block)
@@ -156,7 +162,8 @@ std::optional<Pattern> References::describe(NodeId N, bool IsOfChain,
       std::optional<Pattern> Member = Pattern();
       Member->K = Pattern::Link;
       Member->T = S[Own.Members[I]].T;
-      if (!IsOfChain || (I != Links.Back && !llvm::is_contained(Links.Forward, I)))
+      if (!IsOfChain ||
+          (I != Links.Back && !llvm::is_contained(Links.Forward, I)))
         Member = describe(Own.Members[I], false, Owned);
       if (!Member)
         return std::nullopt;
@@ -167,7 +174,8 @@ std::optional<Pattern> References::describe(NodeId N, bool IsOfChain,
   case Node::Row: {
     std::optional<Pattern> All;
     for (const Run &R : Own.Runs) {
-      std::optional<Pattern> Each = R.Single ? describe(R.Single, false, Owned) : R.Each;
+      std::optional<Pattern> Each =
+          R.Single ? describe(R.Single, false, Owned) : R.Each;
       if (!Each || !(All = All ? either(*All, *Each, S.known()) : Each))
         return std::nullopt;
     }

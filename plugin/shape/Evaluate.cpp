@@ -14,7 +14,8 @@ namespace transver::shape {
 namespace {
 
 Value notFollowed(Path &On, const Stmt &S) {
-  On.giveUp(llvm::Twine("an operation is not followed: ") + S.getStmtClassName());
+  On.giveUp(llvm::Twine("an operation is not followed: ") +
+            S.getStmtClassName());
   return Value::any();
 }
 
@@ -24,8 +25,8 @@ Int intOf(const llvm::APSInt &N) {
 
 Value constant(Path &On, const Expr &E) {
   llvm::APSInt N;
-  if (!E.getType()->isIntegerType() || !compat::evaluateInt(E, On.P.Context, N) ||
-      N.getBitWidth() > 64)
+  if (!E.getType()->isIntegerType() ||
+      !compat::evaluateInt(E, On.P.Context, N) || N.getBitWidth() > 64)
     return notFollowed(On, E);
   return Value::number(intOf(N));
 }
@@ -64,7 +65,8 @@ Value read(Path &On, const Value &At, QualType T) {
 /// How E has come out; as CFABuilder::condition() takes it apart.
 bool outcomeOf(Path &On, const Expr *E) {
   E = stripConditionCasts(E);
-  if (const auto *U = dyn_cast<UnaryOperator>(E); U && U->getOpcode() == UO_LNot)
+  if (const auto *U = dyn_cast<UnaryOperator>(E);
+      U && U->getOpcode() == UO_LNot)
     return !outcomeOf(On, U->getSubExpr());
   if (const auto *B = dyn_cast<BinaryOperator>(E)) {
     if (B->isCommaOp())
@@ -99,7 +101,8 @@ Value evaluateCast(Path &On, const CastExpr &E) {
   case CK_LValueToRValue: {
     const Value At = take(On, Inner);
     // `(void)*(char *)p` asks whether there is memory, of whatever type.
-    if (const Code *Of = On.S.top().Of; To->isCharType() && Of && !Of->isUsed(&E)) {
+    if (const Code *Of = On.S.top().Of;
+        To->isCharType() && Of && !Of->isUsed(&E)) {
       requireBytes(On, At, 1, /*IsRead=*/false);
       return Value();
     }
@@ -126,11 +129,12 @@ Value evaluateCast(Path &On, const CastExpr &E) {
   }
 }
 
-bool decideOrder(Path &On, BinaryOperatorKind Op, const Value &A, const Value &B,
-                 const Expr *Left) {
+bool decideOrder(Path &On, BinaryOperatorKind Op, const Value &A,
+                 const Value &B, const Expr *Left) {
   if (!Left->getType()->isPointerType())
-    return A.K == Value::Number && B.K == A.K ? decideComparison(On, Op, A.N - B.N)
-                                              : On.choose(2);
+    return A.K == Value::Number && B.K == A.K
+               ? decideComparison(On, Op, A.N - B.N)
+               : On.choose(2);
   if (Op == BO_EQ || Op == BO_NE)
     return decideSame(On, A, B) == (Op == BO_EQ);
   const std::optional<Linear> Apart = distance(On, A, B, nullptr);
@@ -143,15 +147,17 @@ Value operate(Path &On, BinaryOperatorKind Op, const Value &A, QualType OfA,
   if (OfB->isPointerType())
     return operate(On, Op, B, OfB, A, OfA);
   if (OfA->isPointerType())
-    return advance(On, A, plain(OfA->getPointeeType()), Op == BO_Sub ? -B.N : B.N);
+    return advance(On, A, plain(OfA->getPointeeType()),
+                   Op == BO_Sub ? -B.N : B.N);
   if (!OfA->isIntegerType())
     return Value::any();
   return Value::number(compute(On, Op, A.N, B.N, plain(OfA)));
 }
 
 /// `Target Op= By`, computed in the type In. Returns the old value and the new one.
-std::pair<Value, Value> update(Path &On, const Expr *Target, BinaryOperatorKind Op,
-                               const Value &By, QualType OfBy, QualType In) {
+std::pair<Value, Value> update(Path &On, const Expr *Target,
+                               BinaryOperatorKind Op, const Value &By,
+                               QualType OfBy, QualType In) {
   const QualType T = Target->getType();
   const Value At = take(On, Target), Old = read(On, At, T);
   if (On.isOver())
@@ -168,8 +174,9 @@ Value evaluateBinary(Path &On, const BinaryOperator &E) {
   if (E.isCommaOp())
     return B;
   if (const auto *Both = dyn_cast<CompoundAssignOperator>(&E))
-    return update(On, Left, BinaryOperator::getOpForCompoundAssignment(E.getOpcode()),
-                  B, Right->getType(), Both->getComputationLHSType())
+    return update(On, Left,
+                  BinaryOperator::getOpForCompoundAssignment(E.getOpcode()), B,
+                  Right->getType(), Both->getComputationLHSType())
         .second;
   const Value A = take(On, Left);
   if (On.isOver())
@@ -185,8 +192,9 @@ Value evaluateBinary(Path &On, const BinaryOperator &E) {
   if (!Left->getType()->isPointerType() || !Right->getType()->isPointerType())
     return operate(On, E.getOpcode(), A, Left->getType(), B, Right->getType());
   const std::optional<Linear> Apart = distance(On, A, B, pointee(Left));
-  return Apart ? Value::number(wrap(On, *Apart, On.P.rangeOf(plain(E.getType()))))
-               : anyOf(On, plain(E.getType()));
+  return Apart
+             ? Value::number(wrap(On, *Apart, On.P.rangeOf(plain(E.getType()))))
+             : anyOf(On, plain(E.getType()));
 }
 
 Value evaluateUnary(Path &On, const UnaryOperator &E) {
@@ -194,13 +202,15 @@ Value evaluateUnary(Path &On, const UnaryOperator &E) {
   const ASTContext &Context = On.P.Context;
   if (E.isIncrementDecrementOp()) {
     QualType In = Inner->getType();
-    if (const QualType Wide = Context.isPromotableBitField(const_cast<Expr *>(Inner));
+    if (const QualType Wide =
+            Context.isPromotableBitField(const_cast<Expr *>(Inner));
         !Wide.isNull())
       In = Wide;
     else if (compat::isPromotable(In, Context))
       In = Context.getPromotedIntegerType(In);
-    const auto [Old, New] = update(On, Inner, E.isIncrementOp() ? BO_Add : BO_Sub,
-                                   Value::number(1), Context.IntTy, In);
+    const auto [Old, New] =
+        update(On, Inner, E.isIncrementOp() ? BO_Add : BO_Sub, Value::number(1),
+               Context.IntTy, In);
     return E.isPostfix() ? Old : New;
   }
   const Value V = take(On, Inner);
@@ -227,13 +237,15 @@ Value evaluateMember(Path &On, const MemberExpr &E) {
   const auto *Field = dyn_cast<FieldDecl>(E.getMemberDecl());
   if (!Field)
     return notFollowed(On, E);
-  const Value Whole = object(On, take(On, Base),
-                             E.isArrow() ? pointee(Base) : plain(Base->getType()));
+  const Value Whole = object(
+      On, take(On, Base), E.isArrow() ? pointee(Base) : plain(Base->getType()));
   if (On.isOver())
     return Value::any();
-  const Value At = Value::pointer(On.S[Whole.To].Members[Field->getFieldIndex()]);
+  const Value At =
+      Value::pointer(On.S[Whole.To].Members[Field->getFieldIndex()]);
   // A member of a value is a value.
-  return E.isLValue() || E.getType()->isArrayType() ? At : read(On, At, E.getType());
+  return E.isLValue() || E.getType()->isArrayType() ? At
+                                                    : read(On, At, E.getType());
 }
 
 Value evaluateSize(Path &On, const UnaryExprOrTypeTraitExpr &E) {
@@ -253,7 +265,8 @@ bool isFollowed(QualType T, const Program &P) {
   return Plain->isIntegerType()
              ? P.sizeOf(Plain) <= 8
              : Plain->isRealFloatingType() ||
-                   isa<clang::PointerType, RecordType, ArrayType, FunctionType>(Plain) ||
+                   isa<clang::PointerType, RecordType, ArrayType, FunctionType>(
+                       Plain) ||
                    Plain->isVoidType() || Plain->isPlaceholderType();
 }
 
@@ -323,7 +336,8 @@ void assumeCase(Path &On, const SwitchStmt &Switch, const SwitchCase *Chosen) {
   const Expr *const Condition = Switch.getCond();
   const Linear N = take(On, Condition).N;
   const auto ValueOf = [&](const Expr *E) {
-    return wrap(On, constant(On, *E).N, On.P.rangeOf(plain(Condition->getType())))
+    return wrap(On, constant(On, *E).N,
+                On.P.rangeOf(plain(Condition->getType())))
         .Constant;
   };
   const auto RangeOf = [&](const CaseStmt &Case) {
@@ -337,7 +351,8 @@ void assumeCase(Path &On, const SwitchStmt &Switch, const SwitchCase *Chosen) {
     return On.S.learn().assume(N, Is);
   }
   llvm::SmallVector<Range, 16> Others;
-  for (const SwitchCase *C = Switch.getSwitchCaseList(); C; C = C->getNextSwitchCase())
+  for (const SwitchCase *C = Switch.getSwitchCaseList(); C;
+       C = C->getNextSwitchCase())
     if (const auto *Case = dyn_cast<CaseStmt>(C))
       Others.push_back(RangeOf(*Case));
   Range Left = On.known().range(N);
@@ -369,7 +384,8 @@ Value take(Path &On, const Expr *E) {
 
 void offer(Path &On, const Expr *E, Value V) {
   const Code &Of = *On.S.top().Of;
-  if (!On.isOver() && Of.isUsed(E) && (V.K != Value::Unset || !E->getType()->isVoidType()))
+  if (!On.isOver() && Of.isUsed(E) &&
+      (V.K != Value::Unset || !E->getType()->isVoidType()))
     On.S.editTop().set(Of.slotOf(E), std::move(V));
 }
 
@@ -378,12 +394,13 @@ Value pass(Path &On, Value V, QualType From, QualType To) {
   if (Given == Wanted || V.K == Value::Unset)
     return V;
   // Of a wider register nobody knows the rest.
-  if (On.require(On.P.isAlike(Given, Wanted) ||
-                     (Given->isIntegerType() && Wanted->isIntegerType() &&
-                      !Wanted->isBooleanType() &&
-                      On.P.sizeOf(Given) > On.P.sizeOf(Wanted)) ||
-                     (Given->isRealFloatingType() && Wanted->isRealFloatingType()),
-                 "a function is called with other types than it has"))
+  if (On.require(
+          On.P.isAlike(Given, Wanted) ||
+              (Given->isIntegerType() && Wanted->isIntegerType() &&
+               !Wanted->isBooleanType() &&
+               On.P.sizeOf(Given) > On.P.sizeOf(Wanted)) ||
+              (Given->isRealFloatingType() && Wanted->isRealFloatingType()),
+          "a function is called with other types than it has"))
     return convert(On, std::move(V), From, To);
   return Value::any();
 }

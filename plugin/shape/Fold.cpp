@@ -20,13 +20,15 @@ void retire(State &S, llvm::ArrayRef<NodeId> Described) {
 /// Whether Cell may have an index of Row, or points into it.
 bool isPlaceIn(NodeId Row, const Node &Cell) {
   return Cell.K == Node::Cell &&
-         (Cell.V.K == Value::Pointer ? Cell.V.To == Row
-                                     : Cell.V.K == Value::Number && Cell.T->isIntegerType());
+         (Cell.V.K == Value::Pointer
+              ? Cell.V.To == Row
+              : Cell.V.K == Value::Number && Cell.T->isIntegerType());
 }
 
 class Folder {
 public:
-  Folder(State &S, Program &P, const llvm::BitVector *For) : S(S), P(P), For(For) {
+  Folder(State &S, Program &P, const llvm::BitVector *For)
+      : S(S), P(P), For(For) {
     if (!For)
       return;
     for (const auto &[Slot, V] : S.top().Slots)
@@ -48,7 +50,7 @@ public:
         continue;
       if (!Now)
         Refs = &Now.emplace(S, P, For != nullptr);
-      if (IsLinked              ? toChain(N)
+      if (IsLinked               ? toChain(N)
           : Own.K == Node::Chain ? takeNext(N)
                                  : toRuns(N)) {
         HasChanged = true;
@@ -203,8 +205,8 @@ bool Folder::isAtHand(NodeId Row, const Linear &Index) const {
       return true;
     for (const auto &[Slot, Variable] : F.Slots)
       if (const Node &Cell = S[Variable.To];
-          F.Of->variableAt(Slot) && !F.Of->isFlag(Slot) && isPlaceIn(Row, Cell) &&
-          S.known().isEqual(Cell.V.N, Index))
+          F.Of->variableAt(Slot) && !F.Of->isFlag(Slot) &&
+          isPlaceIn(Row, Cell) && S.known().isEqual(Cell.V.N, Index))
         return true;
   }
   return false;
@@ -221,9 +223,10 @@ bool Folder::toRuns(NodeId Row) {
     bool HasArrays = false;
     if (Each)
       forEachPattern(*Each, [&](const Pattern &Part) {
-        HasArrays |= Part.K == Pattern::Row ||
-                     (Part.K == Pattern::Flat &&
-                      (Part.IsText || !Part.IsSet || Part.Length.Lo < Part.Length.Hi));
+        HasArrays |=
+            Part.K == Pattern::Row ||
+            (Part.K == Pattern::Flat &&
+             (Part.IsText || !Part.IsSet || Part.Length.Lo < Part.Length.Hi));
       });
     if (!Each || (HasArrays && isAtHand(Row, S[Row].beginOf(I))))
       continue;
@@ -270,7 +273,8 @@ bool Folder::isMarked(NodeId Row, const Linear &Border) const {
 
 /// Whether nothing of it can be used.
 bool isSpare(const Pattern &Of) {
-  return Of.K == Pattern::Unset || (Of.K == Pattern::Any && Of.T->isPointerType()) ||
+  return Of.K == Pattern::Unset ||
+         (Of.K == Pattern::Any && Of.T->isPointerType()) ||
          (Of.K == Pattern::Flat && !Of.IsSet && !Of.IsText) ||
          (Of.K >= Pattern::Record && Of.K != Pattern::Flat &&
           llvm::all_of(Of.Parts, isSpare));
@@ -296,11 +300,13 @@ void Folder::joinRuns(NodeId Row) {
       const bool AreSpare = isSpare(Left.Each) && isSpare(Right.Each);
       if (Why == Alike ? !AreSpare && !isSameKind(Left.Each, Right.Each)
           : Why == Unmarked
-              ? (InUse <= 2 && !Left.Each.MayBeNull && !Right.Each.MayBeNull) || isSpare(Left.Each) || isSpare(Right.Each) ||
+              ? (InUse <= 2 && !Left.Each.MayBeNull && !Right.Each.MayBeNull) ||
+                    isSpare(Left.Each) || isSpare(Right.Each) ||
                     isMarked(Row, Left.End)
               : Runs.size() <= MostRuns)
         continue;
-      if (std::optional<Pattern> Both = either(Left.Each, Right.Each, S.known())) {
+      if (std::optional<Pattern> Both =
+              either(Left.Each, Right.Each, S.known())) {
         std::vector<Run> &Own = S.edit(Row).Runs;
         Own[I].Each = std::move(*Both);
         Own.erase(Own.begin() + I - 1);

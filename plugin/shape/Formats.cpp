@@ -62,13 +62,16 @@ using Conversion = analyze_format_string::ConversionSpecifier;
 
 class Printer : public analyze_format_string::FormatStringHandler {
 public:
-  Printer(Path &On, const Value &To, Value Next, Int Plain) : Length(Plain), On(On), To(To), Next(std::move(Next)) {}
+  Printer(Path &On, const Value &To, Value Next, Int Plain)
+      : Length(Plain), On(On), To(To), Next(std::move(Next)) {}
 
-  bool HandlePrintfSpecifier(const analyze_printf::PrintfSpecifier &Says, const char *Begin,
-                             unsigned Size, const TargetInfo &) override {
+  bool HandlePrintfSpecifier(const analyze_printf::PrintfSpecifier &Says,
+                             const char *Begin, unsigned Size,
+                             const TargetInfo &) override {
     // Clang knows the formats of other libraries, too.
-    static const llvm::Regex OfC("^%(%|[-+ #0']*([0-9]{0,7}|\\*)(\\.([0-9]{0,7}|\\*))?"
-                                 "((hh|h|l|ll|j|z|t)?[diouxX]|[lL]?[aAeEfFgG]|[csp]))$");
+    static const llvm::Regex OfC(
+        "^%(%|[-+ #0']*([0-9]{0,7}|\\*)(\\.([0-9]{0,7}|\\*))?"
+        "((hh|h|l|ll|j|z|t)?[diouxX]|[lL]?[aAeEfFgG]|[csp]))$");
     if (!On.require(OfC.match(StringRef(Begin, Size)), NotFollowed))
       return false;
     const std::optional<Linear> Width = amount(Says.getFieldWidth());
@@ -91,8 +94,9 @@ public:
                              analyze_format_string::PositionContext) override {
     fail();
   }
-  bool HandleInvalidPrintfConversionSpecifier(const analyze_printf::PrintfSpecifier &,
-                                              const char *, unsigned) override {
+  bool HandleInvalidPrintfConversionSpecifier(
+      const analyze_printf::PrintfSpecifier &, const char *,
+      unsigned) override {
     fail();
     return false;
   }
@@ -121,11 +125,13 @@ private:
     return V.K == Value::Number ? wrap(On, V.N, Ints) : On.any(Ints);
   }
 
-  Linear number(const analyze_printf::PrintfSpecifier &Says, Int Base, Int Precision) {
+  Linear number(const analyze_printf::PrintfSpecifier &Says, Int Base,
+                Int Precision) {
     const Node Given = argument(false);
-    const QualType Wanted =
-        Says.getArgType(On.P.Context, false).getRepresentativeType(On.P.Context);
-    if (On.isOver() || !On.require(!Wanted.isNull() && Wanted->isIntegerType() &&
+    const QualType Wanted = Says.getArgType(On.P.Context, false)
+                                .getRepresentativeType(On.P.Context);
+    if (On.isOver() ||
+        !On.require(!Wanted.isNull() && Wanted->isIntegerType() &&
                         On.P.sizeOf(plain(Wanted)) <= On.P.sizeOf(Given.T),
                     "an argument does not fit to its format"))
       return 0;
@@ -141,10 +147,12 @@ private:
     for (Int Rest = std::max(-Is.Lo, Is.Hi); Rest >= Base; Rest /= Base)
       ++Digits;
     // (Some languages have three bytes between thousands.)
-    Digits = std::max(Says.hasThousandsGrouping() ? 4 * Digits : Digits, Precision);
-    return On.any({Says.getPrecision().getHowSpecified() == OptionalAmount::NotSpecified,
-                   Digits + (Says.hasAlternativeForm() ? 2 : 0) +
-                       (Is.Lo < 0 || Says.hasPlusPrefix() || Says.hasSpacePrefix())});
+    Digits =
+        std::max(Says.hasThousandsGrouping() ? 4 * Digits : Digits, Precision);
+    return On.any(
+        {Says.getPrecision().getHowSpecified() == OptionalAmount::NotSpecified,
+         Digits + (Says.hasAlternativeForm() ? 2 : 0) +
+             (Is.Lo < 0 || Says.hasPlusPrefix() || Says.hasSpacePrefix())});
   }
 
   Linear converted(const analyze_printf::PrintfSpecifier &Says,
@@ -170,20 +178,23 @@ private:
       return argument(false), 1;
     case Conversion::sArg: {
       const Value Text = argument(false).V;
-      On.require(!mayOverlap(On, To, Text), "what is printed may overlap with where it goes");
+      On.require(!mayOverlap(On, To, Text),
+                 "what is printed may overlap with where it goes");
       return lengthOfText(On, Text, Precision);
     }
     default:
       break;
     }
-    const bool IsLong = Modifier == analyze_format_string::LengthModifier::AsLongDouble;
-    if (On.require(What.isDoubleArg() && !Says.hasThousandsGrouping(), NotFollowed))
+    const bool IsLong =
+        Modifier == analyze_format_string::LengthModifier::AsLongDouble;
+    if (On.require(What.isDoubleArg() && !Says.hasThousandsGrouping(),
+                   NotFollowed))
       if (const Type *Given = argument(true).T; !On.isOver())
         On.require(Given->isSpecificBuiltinType(IsLong ? BuiltinType::LongDouble
                                                        : BuiltinType::Double),
                    "an argument does not fit to its format");
-    const bool IsFixed =
-        What.getKind() == Conversion::fArg || What.getKind() == Conversion::FArg;
+    const bool IsFixed = What.getKind() == Conversion::fArg ||
+                         What.getKind() == Conversion::FArg;
     return On.any({1, Digits + (!IsFixed ? 48 : IsLong ? 4950 : 325)});
   }
 

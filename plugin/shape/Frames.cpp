@@ -34,26 +34,35 @@ Split::Split(State Whole, Program &P) : Reached(Whole), Rest(std::move(Whole)) {
   };
   for (size_t I = 0; I < Rest.depth(); ++I)
     for (const auto &[Slot, V] : Rest.frame(I).Slots)
-      Look(V, I ? Rest.frame(I).Of || Slot < FirstUnsure : !P.IsOfLibrary[Slot]);
+      Look(V,
+           I ? Rest.frame(I).Of || Slot < FirstUnsure : !P.IsOfLibrary[Slot]);
   for (NodeId N = 1; N < Rest.end(); ++N)
     if (Rest.has(N)) {
       // (The library's variables are cells.)
       const auto *Static = llvm::dyn_cast_or_null<clang::VarDecl>(Rest[N].Name);
-      const std::optional<unsigned> Slot = Static ? P.slotOf(*Static) : std::nullopt;
-      forEachValue(Rest[N], [&](const Value &V) { Look(V, !Slot || !P.IsOfLibrary[*Slot]); });
-      forEachInto(Rest[N], [&](const Pattern &Into) { Look(Value::pointer(Into.To), false); });
+      const std::optional<unsigned> Slot =
+          Static ? P.slotOf(*Static) : std::nullopt;
+      forEachValue(Rest[N], [&](const Value &V) {
+        Look(V, !Slot || !P.IsOfLibrary[*Slot]);
+      });
+      forEachInto(Rest[N], [&](const Pattern &Into) {
+        Look(Value::pointer(Into.To), false);
+      });
     }
   for (NodeId N : Order)
     for (const Int End : {AtFirst, AtLast})
       if (IsCut[2 * N + End]) {
-        Reached.editFrame(1).set(Cutpoints.size() + (IsSure[N] ? 0 : FirstUnsure), Value::pointer(N, End));
+        Reached.editFrame(1).set(Cutpoints.size() +
+                                     (IsSure[N] ? 0 : FirstUnsure),
+                                 Value::pointer(N, End));
         Cutpoints.push_back(Value::pointer(N, End));
         if (Reached[N].K == Node::Chain)
           Chains.emplace_back(N, Reached[N].T);
       }
   constexpr size_t MostCutpoints = 12;
   if (Cutpoints.size() > MostCutpoints)
-    P.giveUp("the callers of a recursion keep too many pointers into what it can reach");
+    P.giveUp("the callers of a recursion keep too many pointers into what it "
+             "can reach");
   // Their numbers stay taken.
   for (const Value &Cut : Cutpoints)
     Rest.put(Cut.To, Node());
@@ -63,7 +72,8 @@ Split::Split(State Whole, Program &P) : Reached(Whole), Rest(std::move(Whole)) {
 
 State Split::withSymbols(State Entry) {
   for (const Bounded &B : Entry.known().symbols())
-    Entry.editFrame(1).set(FirstSymbol + B.S, Value::number(Linear::symbol(B.S)));
+    Entry.editFrame(1).set(FirstSymbol + B.S,
+                           Value::number(Linear::symbol(B.S)));
   return Entry;
 }
 
@@ -79,7 +89,8 @@ void Split::putBack(Path &On, const State &Exit, const Solution &Values) const {
                     for (Term &T : L.Of)
                       T.S = Names.lookup(T.S);
                   });
-  S.learn().meet(Exit.known().renamed([&](Symbol Old) { return Names.lookup(Old); }));
+  S.learn().meet(
+      Exit.known().renamed([&](Symbol Old) { return Names.lookup(Old); }));
 
   const std::vector<NodeId> Order = New.inOrder();
   std::vector<NodeId> Here(New.end());

@@ -2,7 +2,6 @@
 
 #include "shape/Interpreter.h"
 #include "Compat.h"
-#include "shape/Debug.h" //DBG
 #include "shape/Evaluate.h"
 #include "shape/Fold.h"
 #include "shape/Frames.h"
@@ -25,7 +24,8 @@ namespace transver::shape {
 constexpr size_t FewStates = 3, ManyStates = 32;
 
 /// A variable of type T with the value V.
-static NodeId holding(Path &On, const Value &V, QualType T, const ValueDecl *Name) {
+static NodeId holding(Path &On, const Value &V, QualType T,
+                      const ValueDecl *Name) {
   const NodeId New = makeBlank(On, plain(T), false, Name);
   if (New)
     store(On, Value::pointer(New), plain(T), V);
@@ -38,12 +38,14 @@ void enter(Path &On, const FunctionDecl &F, llvm::ArrayRef<Value> Arguments,
   New.Of = &On.P.codeOf(F);
   New.At = New.Of->Automaton->Entry;
   const unsigned Count = F.getNumParams();
-  if (!On.require(Arguments.size() >= Count, "a function is called with too few arguments"))
+  if (!On.require(Arguments.size() >= Count,
+                  "a function is called with too few arguments"))
     return;
   for (unsigned I = 0; I < Count; ++I) {
     const ParmVarDecl *const Own = F.getParamDecl(I);
-    New.set(I, Value::pointer(holding(On, pass(On, Arguments[I], Types[I], Own->getType()),
-                                      Own->getType(), Own)));
+    New.set(I, Value::pointer(
+                   holding(On, pass(On, Arguments[I], Types[I], Own->getType()),
+                           Own->getType(), Own)));
   }
   if (F.isVariadic()) {
     Node Surplus;
@@ -64,12 +66,15 @@ void enter(Path &On, const FunctionDecl &F, llvm::ArrayRef<Value> Arguments,
 /// Whether F takes texts by a format, and only a contract looks at those.
 static bool takesFormat(const FunctionDecl &F, const CallExpr &Call) {
   const ASTContext &Context = F.getASTContext();
-  const QualType List = Context.getAdjustedParameterType(Context.getBuiltinVaListType());
+  const QualType List =
+      Context.getAdjustedParameterType(Context.getBuiltinVaListType());
   for (unsigned I = 0; I < Call.getNumArgs(); ++I)
-    if (I < F.getNumParams() ? F.getParamDecl(I)->getOriginalType().getAsString().find("va_list") != std::string::npos ||
-                                   (plain(F.getParamDecl(I)->getType()) == plain(List) &&
-                                    List->getPointeeType()->isRecordType())
-                             : Call.getArg(I)->getType()->isPointerType())
+    if (I < F.getNumParams()
+            ? F.getParamDecl(I)->getOriginalType().getAsString().find(
+                  "va_list") != std::string::npos ||
+                  (plain(F.getParamDecl(I)->getType()) == plain(List) &&
+                   List->getPointeeType()->isRecordType())
+            : Call.getArg(I)->getType()->isPointerType())
       return true;
   return false;
 }
@@ -83,62 +88,77 @@ static std::string whyNotCalled(const FunctionDecl &F, const CallExpr &Call,
     return ("nothing is known of '" + Name + "'").str();
   const bool IsOwn = hasOwnBody(F);
   // (The library's headers have other names for its functions.)
-  const bool IsAnother = llvm::any_of(F.redecls(), [](const FunctionDecl *Each) {
-    const auto *Label = Each->getAttr<AsmLabelAttr>();
-    return Each->hasAttr<AliasAttr>() || Each->isMultiVersion() ||
-           (Label && !Label->getLabel().contains(Each->getName()));
-  }) || (IsOwn && F.getMostRecentDecl()->hasAttr<AsmLabelAttr>());
+  const bool IsAnother =
+      llvm::any_of(
+          F.redecls(),
+          [](const FunctionDecl *Each) {
+            const auto *Label = Each->getAttr<AsmLabelAttr>();
+            return Each->hasAttr<AliasAttr>() || Each->isMultiVersion() ||
+                   (Label && !Label->getLabel().contains(Each->getName()));
+          }) ||
+      (IsOwn && F.getMostRecentDecl()->hasAttr<AsmLabelAttr>());
   // The library, and automata, take such a function for what its name says.
   const bool StandsIn =
-      IsOwn && (Caller.IsOfLibrary && F.isExternallyVisible() && Call.getDirectCallee()
-                    ? compat::startsWith(Name, "__VERIFIER_") || isNamed(Name)
-                    : Name == "malloc" || Name == "calloc" || Name == "realloc" ||
-                          Name == "free" || has(Name, Trait::EndsProgram));
+      IsOwn &&
+      (Caller.IsOfLibrary && F.isExternallyVisible() && Call.getDirectCallee()
+           ? compat::startsWith(Name, "__VERIFIER_") || isNamed(Name)
+           : Name == "malloc" || Name == "calloc" || Name == "realloc" ||
+                 Name == "free" || has(Name, Trait::EndsProgram));
   const bool SaysTooLittle =
       !IsOwn && !isPrimitive(F) &&
-      (isOpaque(F) || (!isContract(*F.getDefinition()) && takesFormat(*F.getDefinition(), Call)));
+      (isOpaque(F) || (!isContract(*F.getDefinition()) &&
+                       takesFormat(*F.getDefinition(), Call)));
   llvm::APSInt Folded; // by the compiler, who takes it for the library's
-  if ((IsOwn && F.getBuiltinID() && compat::evaluateInt(Call, F.getASTContext(), Folded)) || IsAnother || StandsIn || SaysTooLittle || has(Name, Trait::StartsOthers) ||
-      (isToldByUser(Name) && !isPrimitive(F)))
+  if ((IsOwn && F.getBuiltinID() &&
+       compat::evaluateInt(Call, F.getASTContext(), Folded)) ||
+      IsAnother || StandsIn || SaysTooLittle ||
+      has(Name, Trait::StartsOthers) || (isToldByUser(Name) && !isPrimitive(F)))
     return ("calls of '" + Name + "' are not followed").str();
   // Clang copies a structure when all arguments have been evaluated.
   bool HasRecord = false;
   for (const Expr *Argument : Call.arguments()) {
     if (HasRecord && Argument->HasSideEffects(F.getASTContext()))
       return "an argument may change another one";
-    HasRecord |= Argument->getType()->isRecordType() && !isa<CallExpr>(bare(Argument));
+    HasRecord |=
+        Argument->getType()->isRecordType() && !isa<CallExpr>(bare(Argument));
   }
   return "";
 }
 
-std::vector<State> Interpreter::call(const CallExpr &Call, bool Returns, const std::vector<State> &From) {
+std::vector<State> Interpreter::call(const CallExpr &Call, bool Returns,
+                                     const std::vector<State> &From) {
   std::vector<State> Done, Begun;
   for (const State &S : From)
-    Path::explore(P, S, [&](Path &On) {
-      const Value Callee = take(On, Call.getCallee());
-      if (!On.require(Callee.K == Value::Function, "what is called may be no function"))
-        return;
-      const FunctionDecl &F = *Callee.F;
-      const std::string Why = whyNotCalled(F, Call, *On.S.top().Of);
-      if (!On.require(Why.empty(), Why))
-        return;
-      On.doubt(MayCall + F.getName(), F.getName() + "() may be called");
-      llvm::SmallVector<Value, 4> Arguments;
-      llvm::SmallVector<QualType, 4> Types;
-      for (const Expr *Argument : Call.arguments()) {
-        Arguments.push_back(take(On, Argument));
-        Types.push_back(Argument->getType());
-      }
-      if (On.isOver())
-        return;
-      if (isPrimitive(F))
-        return offer(On, &Call, callPrimitive(On, F, Call, Arguments));
-      enter(On, *F.getDefinition(), Arguments, Types);
-    }, Begun);
+    Path::explore(
+        P, S,
+        [&](Path &On) {
+          const Value Callee = take(On, Call.getCallee());
+          if (!On.require(Callee.K == Value::Function,
+                          "what is called may be no function"))
+            return;
+          const FunctionDecl &F = *Callee.F;
+          const std::string Why = whyNotCalled(F, Call, *On.S.top().Of);
+          if (!On.require(Why.empty(), Why))
+            return;
+          On.doubt(MayCall + F.getName(), F.getName() + "() may be called");
+          llvm::SmallVector<Value, 4> Arguments;
+          llvm::SmallVector<QualType, 4> Types;
+          for (const Expr *Argument : Call.arguments()) {
+            Arguments.push_back(take(On, Argument));
+            Types.push_back(Argument->getType());
+          }
+          if (On.isOver())
+            return;
+          if (isPrimitive(F))
+            return offer(On, &Call, callPrimitive(On, F, Call, Arguments));
+          enter(On, *F.getDefinition(), Arguments, Types);
+        },
+        Begun);
 
   llvm::MapVector<const Code *, std::vector<State>> ByCallee;
   for (State &S : Begun)
-    (S.depth() == From[0].depth() ? Done : ByCallee[S.top().Of]).push_back(std::move(S));
+    (S.depth() == From[0].depth() ? Done : ByCallee[S.top().Of])
+        .push_back(std::move(S));
   const SourceLocation Where = P.Where;
   for (auto &[Callee, Entries] : ByCallee) {
     const FunctionDecl &F = Callee->Function;
@@ -157,12 +177,16 @@ std::vector<State> Interpreter::call(const CallExpr &Call, bool Returns, const s
     if (!Exits.empty() && !Returns)
       P.giveUp("a function returns that is said not to");
     for (const State &Exit : Exits)
-      Path::explore(P, Exit, [&](Path &On) {
-        const Value Result = *On.S.top().find(Code::Result);
-        On.S.pop();
-        if (On.S.top().Of->isUsed(&Call) && !Call.getType()->isVoidType())
-          offer(On, &Call, pass(On, Result, F.getReturnType(), Call.getType()));
-      }, Done);
+      Path::explore(
+          P, Exit,
+          [&](Path &On) {
+            const Value Result = *On.S.top().find(Code::Result);
+            On.S.pop();
+            if (On.S.top().Of->isUsed(&Call) && !Call.getType()->isVoidType())
+              offer(On, &Call,
+                    pass(On, Result, F.getReturnType(), Call.getType()));
+          },
+          Done);
   }
   return Done;
 }
@@ -181,7 +205,6 @@ void Interpreter::summarise(Summaries &Known) {
         // (The entry has changed meanwhile if they are gone.)
         if (Known.Exits[I] && tidy(Exit, P)) {
           fold(Exit, P, nullptr);
-          if (getenv("REC")) {dump(Exit, "exit"); if (Known.Exits[I]->size()) dump((*Known.Exits[I])[0], "old exit");} //DBG
           Known.HasChanged |= Known.Exits[I]->add(std::move(Exit)).HasChanged;
         }
     }
@@ -201,7 +224,6 @@ std::vector<State> Interpreter::recurse(const Code &Of, State Caller) {
   Summaries Own{Of, StateSet(P, /*Widens=*/true), {}};
   Summaries &Known = IsInner ? **Outer : Own;
   StateSet::Added Entry = Known.Entries.add(Parts.Reached);
-  if (getenv("REC") && Entry.HasChanged) {dump(Parts.Reached, "reached"); dump(Known.Entries[Entry.Index], "entry");} //DBG
   while (Entry.HasChanged && !P.isOver()) {
     Known.HasChanged = true;
     Known.Exits.resize(Known.Entries.size());
@@ -216,19 +238,24 @@ std::vector<State> Interpreter::recurse(const Code &Of, State Caller) {
   std::vector<State> After;
   if (!P.isOver() && Known.Exits[Entry.Index])
     for (const State &Exit : Known.Exits[Entry.Index]->states())
-      Path::explore(P, Parts.Rest,
-                    [&](Path &On) { Parts.putBack(On, Exit, Entry.Values); }, After);
+      Path::explore(
+          P, Parts.Rest,
+          [&](Path &On) { Parts.putBack(On, Exit, Entry.Values); }, After);
   llvm::erase_if(After, [&](State &S) { return !tidy(S, P); });
   return After;
 }
 
 /// Ends the life of the variables that are not there within S, or before the loop S.
-static void leave(Program &P, const Stmt *S, bool IsBefore, std::vector<State> &All) {
+static void leave(Program &P, const Stmt *S, bool IsBefore,
+                  std::vector<State> &All) {
   for (size_t I = 0; S && I < All.size(); ++I) {
     const Frame &Top = All[I].top();
     const Code &Of = *Top.Of;
-    const auto Ends = [&](unsigned Slot) { return !Of.isInScope(Slot, S, IsBefore); };
-    if (llvm::none_of(Top.Slots, [&](const auto &Slot) { return Ends(Slot.first); }))
+    const auto Ends = [&](unsigned Slot) {
+      return !Of.isInScope(Slot, S, IsBefore);
+    };
+    if (llvm::none_of(Top.Slots,
+                      [&](const auto &Slot) { return Ends(Slot.first); }))
       continue;
     std::vector<State> After;
     Path::explore(P, All[I], [&](Path &On) { leaveScopes(On, Ends); }, After);
@@ -237,7 +264,8 @@ static void leave(Program &P, const Stmt *S, bool IsBefore, std::vector<State> &
   }
 }
 
-std::vector<State> Interpreter::step(const Code &Of, const Edge &E, std::vector<State> From) {
+std::vector<State> Interpreter::step(const Code &Of, const Edge &E,
+                                     std::vector<State> From) {
   if (const SourceLocation At = placeOf(E.Op); At.isValid() && !Of.IsOfLibrary)
     P.Where = At;
   P.spend(From.size());
@@ -251,7 +279,8 @@ std::vector<State> Interpreter::step(const Code &Of, const Edge &E, std::vector<
       E.Op.K == Kind::FunctionEntry)
     return From;
   if (E.Op.K == Kind::Call)
-    return call(*cast<CallExpr>(E.Op.Node), !Of.Automaton->Locations[E.To].Out.empty(), From);
+    return call(*cast<CallExpr>(E.Op.Node),
+                !Of.Automaton->Locations[E.To].Out.empty(), From);
   std::vector<State> After;
   for (const State &S : From)
     Path::explore(P, S, [&](Path &On) { execute(On, E); }, After);
@@ -265,7 +294,8 @@ std::string Interpreter::tagOf(const State &S) const {
   for (const auto &[Slot, V] : S.top().Slots)
     if (const VarDecl *Own = S.top().Of->variableAt(Slot);
         Own && (Own->getType()->isCharType() ||
-                (isa<ParmVarDecl>(Own) && Own->getType()->isSpecificBuiltinType(BuiltinType::Int))))
+                (isa<ParmVarDecl>(Own) &&
+                 Own->getType()->isSpecificBuiltinType(BuiltinType::Int))))
       Tag += S[V.To].V.isNull() ? '0' : '.';
   return Tag;
 }
@@ -291,7 +321,8 @@ std::vector<State> Interpreter::meet(std::vector<State> All) {
 }
 
 std::vector<State> Interpreter::atHead(const Code &Of, LocationId Head,
-                                       std::vector<State> All, StateSet &Known) {
+                                       std::vector<State> All,
+                                       StateSet &Known) {
   // All that one round can do is compared with what was before it.
   StateSet Round(P, /*Widens=*/false);
   for (State &S : All)
@@ -305,9 +336,7 @@ std::vector<State> Interpreter::atHead(const Code &Of, LocationId Head,
       Changed.push_back(New.Index);
   Known.beginToWiden();
   All.clear();
-  if (getenv("HEADS")) llvm::errs() << "head" << P.place() << " shapes " << Known.size() << " changed " << Changed.size() << " steps " << P.StepsLeft << "\n"; //DBG
   for (size_t I : Changed) {
-    if (getenv("LINE") && llvm::StringRef(P.place()).contains(std::string(":") + getenv("LINE") + ")")) dump(Known[I], ("head " + std::to_string(I)).c_str()); //DBG
     All.push_back(Known[I]);
     if (Ranks)
       Ranks->begin(All.back(), {&Of, Head});
@@ -315,7 +344,8 @@ std::vector<State> Interpreter::atHead(const Code &Of, LocationId Head,
   return All;
 }
 
-std::vector<State> Interpreter::run(const Code &Of, std::vector<State> Entries) {
+std::vector<State> Interpreter::run(const Code &Of,
+                                    std::vector<State> Entries) {
   Running.push_back(&Of);
   const auto Leave = llvm::make_scope_exit([&] { Running.pop_back(); });
   const CFA &Automaton = *Of.Automaton;
@@ -345,7 +375,8 @@ std::vector<State> Interpreter::run(const Code &Of, std::vector<State> Entries) 
           AtHeads.erase(Inner.first);
       Here = atHead(Of, L, std::move(Here),
                     AtHeads.try_emplace(L, P, /*Widens=*/false).first->second);
-    } else if (At.In.size() > 1 && (!Of.IsOfLibrary || Here.size() > ManyStates)) {
+    } else if (At.In.size() > 1 &&
+               (!Of.IsOfLibrary || Here.size() > ManyStates)) {
       Here = meet(std::move(Here));
     }
     for (size_t I = 0; I < At.Out.size() && !Here.empty(); ++I) {
@@ -361,14 +392,16 @@ std::vector<State> Interpreter::run(const Code &Of, std::vector<State> Entries) 
   return P.isOver() ? std::vector<State>() : meet(std::move(Exits));
 }
 
-void Interpreter::endRounds(const Code &Of, const Edge &E, std::vector<State> &After) {
+void Interpreter::endRounds(const Code &Of, const Edge &E,
+                            std::vector<State> &After) {
   const auto Loop = Of.Loops.find(E.To);
   for (State &S : After) {
     if (Loop != Of.Loops.end() && Loop->second.Region[E.From])
       Ranks->end(S, {&Of, E.To}, S.depth() - 1);
     Ranks->forget(S, [&](Ranking::Place At) {
       const auto Own = Of.Loops.find(At.second);
-      return Own != Of.Loops.end() && (At.second == E.To || !Own->second.Region[E.To]);
+      return Own != Of.Loops.end() &&
+             (At.second == E.To || !Own->second.Region[E.To]);
     });
   }
 }

@@ -18,7 +18,8 @@
 namespace transver::shape {
 
 /// Adds a frame for F, which has a body, with these arguments of these types.
-void enter(Path &On, const clang::FunctionDecl &F, llvm::ArrayRef<Value> Arguments,
+void enter(Path &On, const clang::FunctionDecl &F,
+           llvm::ArrayRef<Value> Arguments,
            llvm::ArrayRef<clang::QualType> Types);
 
 class Interpreter {
@@ -39,14 +40,16 @@ private:
     bool HasChanged = false;
   };
 
-  std::vector<State> step(const Code &Of, const Edge &E, std::vector<State> From);
-  std::vector<State> call(const clang::CallExpr &Call, bool Returns, const std::vector<State> &From);
+  std::vector<State> step(const Code &Of, const Edge &E,
+                          std::vector<State> From);
+  std::vector<State> call(const clang::CallExpr &Call, bool Returns,
+                          const std::vector<State> &From);
   std::vector<State> recurse(const Code &Of, State Caller);
   void summarise(Summaries &Known);
   std::string tagOf(const State &S) const;
   std::vector<State> meet(std::vector<State> All);
-  std::vector<State> atHead(const Code &Of, LocationId Head, std::vector<State> All,
-                            StateSet &Known);
+  std::vector<State> atHead(const Code &Of, LocationId Head,
+                            std::vector<State> All, StateSet &Known);
   /// Of the loops that E leaves, or comes back to the head of.
   void endRounds(const Code &Of, const Edge &E, std::vector<State> &After);
 

@@ -56,13 +56,15 @@ static Value makeValue(Path &On, const Pattern &Like, const ValueDecl *Name) {
     return Value::pointer(Like.To, At);
   }
   case Pattern::Function:
-    return {Value::Function, 0, Like.Functions[On.choose(Like.Functions.size())], 0};
+    return {Value::Function, 0,
+            Like.Functions[On.choose(Like.Functions.size())], 0};
   default:
     return Value::any();
   }
 }
 
-static Contents makeContents(Path &On, const Pattern &Like, const Linear &Length) {
+static Contents makeContents(Path &On, const Pattern &Like,
+                             const Linear &Length) {
   Contents Has;
   Has.Values = Like.Values;
   if ((Has.IsText = Like.IsText)) {
@@ -76,7 +78,8 @@ static Contents makeContents(Path &On, const Pattern &Like, const Linear &Length
   return Has;
 }
 
-NodeId make(Path &On, const Pattern &Like, NodeId Parent, const ValueDecl *Name) {
+NodeId make(Path &On, const Pattern &Like, NodeId Parent,
+            const ValueDecl *Name) {
   const NodeId Own = On.S.add(Node());
   Node New;
   New.Parent = Parent;
@@ -85,7 +88,8 @@ NodeId make(Path &On, const Pattern &Like, NodeId Parent, const ValueDecl *Name)
   if (Like.K == Pattern::Record) {
     New.K = Node::Record;
     for (const FieldDecl *Field : recordOf(Like.T)->fields())
-      New.Members.push_back(make(On, Like.Parts[New.Members.size()], Own, Field));
+      New.Members.push_back(
+          make(On, Like.Parts[New.Members.size()], Own, Field));
   } else if (Like.K == Pattern::Flat || Like.K == Pattern::Row) {
     New.K = Like.K == Pattern::Flat ? Node::Flat : Node::Row;
     const Range Length =
@@ -110,10 +114,12 @@ constexpr char NoSuchObjects[] = "objects of this type are not followed";
 
 NodeId makeBlank(Path &On, const Type *T, bool IsZero, const ValueDecl *Name) {
   const std::optional<Pattern> Like = blank(T, IsZero, On.P);
-  return On.require(Like.has_value(), NoSuchObjects) ? make(On, *Like, 0, Name) : 0;
+  return On.require(Like.has_value(), NoSuchObjects) ? make(On, *Like, 0, Name)
+                                                     : 0;
 }
 
-NodeId makeArray(Path &On, const Type *Element, const Linear &Length, bool IsZero) {
+NodeId makeArray(Path &On, const Type *Element, const Linear &Length,
+                 bool IsZero) {
   std::optional<Pattern> Like = blankArray(Element, IsZero, On.P);
   if (!On.require(Like.has_value(), NoSuchObjects))
     return 0;
@@ -209,7 +215,9 @@ Node &change(Path &On, NodeId N) {
 /// Whether it matters by which link the way out of the chain C leads.
 static bool hasWayOut(const State &S, NodeId C) {
   bool Has = !S.resolved(S[C].V).isNull();
-  const auto Look = [&](const Value &V) { Has |= S.resolved(V).isAt(C, AtLast); };
+  const auto Look = [&](const Value &V) {
+    Has |= S.resolved(V).isAt(C, AtLast);
+  };
   for (NodeId N = 1; N < S.end(); ++N)
     if (S.has(N))
       forEachValue(S[N], Look);
@@ -242,7 +250,8 @@ static void open(Path &On, NodeId C, bool IsLast) {
   const Program::Links &Links = On.P.linksOf(Old.T);
   const Pattern &Each = Old.Runs[0].Each;
   const bool Leads = Links.Forward.size() == 1 || IsLast || hasWayOut(On.S, C);
-  const unsigned Way = Links.Forward[Leads ? On.choose(Links.Forward.size()) : 0];
+  const unsigned Way =
+      Links.Forward[Leads ? On.choose(Links.Forward.size()) : 0];
   const NodeId Own = make(On, Each);
   On.S.edit(Own).Lives = Storage::Heap;
   const Value Here = Value::pointer(Own),
@@ -307,7 +316,8 @@ constexpr char OtherType[] = "memory is used with another type than it has";
 Value object(Path &On, Value Pointer, const Type *T) {
   Pointer = target(On, typed(On, std::move(Pointer), T));
   // A pointer to a first member is one to its structure.
-  for (NodeId N = Pointer.To; T->isRecordType() && Pointer.N == 0 && On.S[N].Parent;) {
+  for (NodeId N = Pointer.To;
+       T->isRecordType() && Pointer.N == 0 && On.S[N].Parent;) {
     const NodeId Whole = On.S[N].Parent;
     if (On.S[Whole].K != Node::Record || On.S[Whole].Members[0] != N ||
         On.S[N].T == T)
@@ -321,7 +331,8 @@ Value object(Path &On, Value Pointer, const Type *T) {
       Pointer = Value::pointer(element(On, Pointer.To, Pointer.N));
     else if (To.K != Node::Blob && On.P.isAlike(To.T, T))
       return Pointer;
-    else if (On.require(!To.Members.empty() && !isBitField(On.S[To.Members[0]]), OtherType))
+    else if (On.require(!To.Members.empty() && !isBitField(On.S[To.Members[0]]),
+                        OtherType))
       Pointer = Value::pointer(To.Members[0]);
   }
   return Value::pointer(0);
@@ -347,7 +358,8 @@ NodeId arrayAt(Path &On, Value Pointer, const ArrayType *T) {
 static bool requireWhole(Path &On, const Type *T) {
   return On.require(!recordOf(T)->hasFlexibleArrayMember(),
                     "a structure is copied without its last member") &&
-         On.require(!recordOf(T)->hasVolatileMember(), "what is volatile is not followed");
+         On.require(!recordOf(T)->hasVolatileMember(),
+                    "what is volatile is not followed");
 }
 
 Value load(Path &On, const Value &Pointer, const Type *T) {
@@ -356,7 +368,8 @@ Value load(Path &On, const Value &Pointer, const Type *T) {
     return Value::any();
   const Node &From = On.S[At.To];
   if (From.K == Node::Record)
-    return requireWhole(On, T) ? Value::pointer(clone(On, At.To)) : Value::any();
+    return requireWhole(On, T) ? Value::pointer(clone(On, At.To))
+                               : Value::any();
   if (From.K == Node::Cell && From.Lives == Storage::Forever) // errno
     return anyOf(On, T);
   const ValueDecl *const Name = From.K == Node::Cell ? From.Name : nullptr;
@@ -407,7 +420,8 @@ Value store(Path &On, const Value &Pointer, const Type *T, Value V) {
 
 Value advance(Path &On, Value Pointer, const Type *T, const Linear &Count) {
   const int64_t Size = On.P.sizeOf(T);
-  if (!On.require(Size, "objects whose size varies are not followed") || Count == 0)
+  if (!On.require(Size, "objects whose size varies are not followed") ||
+      Count == 0)
     return Pointer;
   Pointer = focus(On, typed(On, std::move(Pointer),
                             T->isVoidType() ? plain(On.P.Context.CharTy) : T));
@@ -432,7 +446,8 @@ static bool isNear(const Path &On, const Value &Pointer) {
   return Size && On.known().isAtMost(-Page / Size, Pointer.N) &&
          (On.known().isAtMost(Pointer.N,
                               (To.isArray() ? To.Length : 1) + Page / Size) ||
-          (On.P.largestSize() > Far && On.known().isAtMost(Pointer.N, Far / Size)));
+          (On.P.largestSize() > Far &&
+           On.known().isAtMost(Pointer.N, Far / Size)));
 }
 
 std::optional<Linear> distance(Path &On, Value A, Value B, const Type *T) {
@@ -443,7 +458,8 @@ std::optional<Linear> distance(Path &On, Value A, Value B, const Type *T) {
   if (A.K != Value::Pointer || B.K != Value::Pointer || A.To != B.To ||
       !On.S[A.To].T || !isNear(On, A) || !isNear(On, B))
     return std::nullopt;
-  const int64_t Own = On.P.sizeOf(On.S[A.To].T), Size = T ? On.P.sizeOf(T) : Own;
+  const int64_t Own = On.P.sizeOf(On.S[A.To].T),
+                Size = T ? On.P.sizeOf(T) : Own;
   if (Size == Own)
     return A.N - B.N;
   if (!Size || Own > MostFactor || !((A.N - B.N) * Own).isMultipleOf(Size))
@@ -464,8 +480,10 @@ bool decideSame(Path &On, Value A, Value B) {
     return On.choose(2);
   if (B.K == Value::Function) {
     // One that may not be there is null, and the library has several names for some.
-    const bool IsKnown = A.K == B.K ? A.F == B.F || (hasOwnBody(*A.F) && hasOwnBody(*B.F))
-                                    : A.K == Value::Number && !B.F->getMostRecentDecl()->isWeak();
+    const bool IsKnown =
+        A.K == B.K
+            ? A.F == B.F || (hasOwnBody(*A.F) && hasOwnBody(*B.F))
+            : A.K == Value::Number && !B.F->getMostRecentDecl()->isWeak();
     return IsKnown ? A.F == B.F : On.choose(2);
   }
   if (B.K != Value::Pointer)
@@ -479,10 +497,12 @@ bool decideSame(Path &On, Value A, Value B) {
   const NodeId One = On.S.rootOf(A.To), Other = On.S.rootOf(B.To);
   const auto IsApart = [&](const Value &V) {
     const Node &To = On.S[V.To];
-    return To.K != Node::Gone && isInside(On, V) && (!To.T || On.P.sizeOf(To.T));
+    return To.K != Node::Gone && isInside(On, V) &&
+           (!To.T || On.P.sizeOf(To.T));
   };
   if (One == Other || !IsApart(A) || !IsApart(B) ||
-      On.S[One].Lives == Storage::Forever || On.S[Other].Lives == Storage::Forever)
+      On.S[One].Lives == Storage::Forever ||
+      On.S[Other].Lives == Storage::Forever)
     return On.choose(2);
   return false;
 }

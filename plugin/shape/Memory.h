@@ -48,10 +48,12 @@ Value load(Path &On, const Value &Pointer, const clang::Type *T);
 Value store(Path &On, const Value &Pointer, const clang::Type *T, Value V);
 
 /// Pointer, Count objects of type T further.
-Value advance(Path &On, Value Pointer, const clang::Type *T, const Linear &Count);
+Value advance(Path &On, Value Pointer, const clang::Type *T,
+              const Linear &Count);
 /// How many objects of type T, or with null of their own, A is behind B; nothing if that
 /// is not known.
-std::optional<Linear> distance(Path &On, Value A, Value B, const clang::Type *T);
+std::optional<Linear> distance(Path &On, Value A, Value B,
+                               const clang::Type *T);
 bool decideSame(Path &On, Value A, Value B);
 
 //===-- Rows (Rows.cpp) ---------------------------------------------------===//

@@ -25,8 +25,10 @@ static void initialiseArray(Path &On, NodeId N, const InitListExpr &List) {
     if (!Init || isa<ImplicitValueInitExpr>(Init)) {
       Given = Given.hull({0, 0});
     } else if (IsFlat) {
-      const Value V = store(On, Value::pointer(N, I), On.S[N].T, take(On, Init));
-      Given = Given.hull(V.K == Value::Number ? On.known().range(V.N) : Range());
+      const Value V =
+          store(On, Value::pointer(N, I), On.S[N].T, take(On, Init));
+      Given =
+          Given.hull(V.K == Value::Number ? On.known().range(V.N) : Range());
     } else {
       initialise(On, element(On, N, I), Init);
     }
@@ -53,7 +55,8 @@ static void initialise(Path &On, NodeId N, const Expr *Init) {
   }
   if (!List->getNumInits())
     return;
-  if (Own.K == Node::Cell || List->isTransparent() || List->isStringLiteralInit())
+  if (Own.K == Node::Cell || List->isTransparent() ||
+      List->isStringLiteralInit())
     return initialise(On, N, List->getInit(0));
   if (Own.isArray())
     return initialiseArray(On, N, *List);
@@ -64,8 +67,10 @@ static void initialise(Path &On, NodeId N, const Expr *Init) {
   }
   unsigned Next = 0;
   for (const FieldDecl *Field : recordOf(Own.T)->fields())
-    if (Next < List->getNumInits() && (!Field->isBitField() || Field->getIdentifier()))
-      initialise(On, On.S[N].Members[Field->getFieldIndex()], List->getInit(Next++));
+    if (Next < List->getNumInits() &&
+        (!Field->isBitField() || Field->getIdentifier()))
+      initialise(On, On.S[N].Members[Field->getFieldIndex()],
+                 List->getInit(Next++));
 }
 
 /// Whether S reads or changes anything.
@@ -80,7 +85,8 @@ static bool usesMemory(const Stmt *S) {
 }
 
 /// The slot's variable is New, or gets its contents, which Init has made.
-static Value bind(Path &On, unsigned Slot, NodeId New, const Expr *Init = nullptr) {
+static Value bind(Path &On, unsigned Slot, NodeId New,
+                  const Expr *Init = nullptr) {
   const Value *Old = On.S.top().find(Slot);
   if (!Old) {
     On.S.editTop().set(Slot, Value::pointer(New));
@@ -133,7 +139,8 @@ static bool isConstant(QualType T, const ASTContext &Context) {
 
 Value objectOf(Path &On, const CompoundLiteralExpr &Literal) {
   const Code *const Of = On.S.top().Of;
-  const std::optional<unsigned> Slot = Of ? Of->variable(&Literal) : std::nullopt;
+  const std::optional<unsigned> Slot =
+      Of ? Of->variable(&Literal) : std::nullopt;
   const NodeId New =
       makeInitialised(On, Literal.getType(), Literal.getInitializer(), nullptr);
   if (!On.require(Slot || !Of, "this literal is not followed"))
@@ -141,7 +148,8 @@ Value objectOf(Path &On, const CompoundLiteralExpr &Literal) {
   if (On.isOver())
     return Value::any();
   On.S.edit(New).IsReadOnly = isConstant(Literal.getType(), On.P.Context);
-  return Slot ? bind(On, *Slot, New, Literal.getInitializer()) : Value::pointer(New);
+  return Slot ? bind(On, *Slot, New, Literal.getInitializer())
+              : Value::pointer(New);
 }
 
 void declare(Path &On, const VarDecl &V) {
@@ -149,9 +157,12 @@ void declare(Path &On, const VarDecl &V) {
   if (!On.require(Slot && !V.hasAttr<CleanupAttr>() && !V.isConstexpr(),
                   "this variable is not followed"))
     return;
-  const VariableArrayType *Varies = On.P.Context.getAsVariableArrayType(V.getType());
+  const VariableArrayType *Varies =
+      On.P.Context.getAsVariableArrayType(V.getType());
   if (!Varies) {
-    const Value At = bind(On, *Slot, makeInitialised(On, V.getType(), V.getInit(), &V), V.getInit());
+    const Value At =
+        bind(On, *Slot, makeInitialised(On, V.getType(), V.getInit(), &V),
+             V.getInit());
     if (isConstant(V.getType(), On.P.Context) && !On.isOver())
       On.S.edit(At.To).IsReadOnly = true;
     return;

@@ -1,7 +1,6 @@
 //===- Path.cpp - One way through one operation ---------------------------===//
 
 #include "shape/Path.h"
-#include "shape/Debug.h" //DBG
 
 namespace transver::shape {
 
@@ -104,13 +103,11 @@ Linear Path::quotient(const Linear &A, Int N) {
 }
 
 void Path::doubt(const llvm::Twine &Word, const llvm::Twine &What) {
-  if (!isOver() && getenv("DBG") && Word.str()==getenv("DBG") && !P.doubts(Word.str())) dump(S, "doubt"); //DBG
   if (!isOver() && !known().isEmpty())
     P.doubt(Word, What);
 }
 
 void Path::giveUp(const llvm::Twine &Why) {
-  if (!isOver() && getenv("DBG")) dump(S, "give up"); //DBG
   if (!isOver() && !known().isEmpty())
     P.giveUp(Why);
   end();

@@ -65,7 +65,8 @@ std::optional<Pattern> blank(const Type *T, bool IsZero, const Program &P) {
   return One;
 }
 
-void appendKind(const Pattern &Of, llvm::function_ref<unsigned(NodeId)> NumberOf,
+void appendKind(const Pattern &Of,
+                llvm::function_ref<unsigned(NodeId)> NumberOf,
                 std::string &Key) {
   const auto Append = [&](auto Plain) {
     Key.append(reinterpret_cast<const char *>(&Plain), sizeof Plain);
@@ -102,7 +103,8 @@ static bool weakenOwn(Pattern &Old, const Pattern &New,
   bool HasChanged = loosenTies(Old, New);
   for (bool Pattern::*May : {&Pattern::MayBeNull, &Pattern::IsReadOnly})
     HasChanged |= New.*May && !std::exchange(Old.*May, true);
-  for (bool Pattern::*Is : {&Pattern::IsSet, &Pattern::IsText, &Pattern::IsTextSet})
+  for (bool Pattern::*Is :
+       {&Pattern::IsSet, &Pattern::IsText, &Pattern::IsTextSet})
     HasChanged |= !(New.*Is) && std::exchange(Old.*Is, false);
   for (Range Pattern::*R :
        {&Pattern::Values, &Pattern::Length, &Pattern::First, &Pattern::Far})

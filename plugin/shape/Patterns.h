@@ -9,14 +9,16 @@ namespace transver::shape {
 
 /// An object of type T that has no value, or is all zeros. Nothing if such objects are
 /// not followed.
-std::optional<Pattern> blank(const clang::Type *T, bool IsZero, const Program &P);
+std::optional<Pattern> blank(const clang::Type *T, bool IsZero,
+                             const Program &P);
 /// The same for an array of a length that is still to be said.
 std::optional<Pattern> blankArray(const clang::Type *Element, bool IsZero,
                                   const Program &P);
 
 /// Adds to Key what tells patterns apart that are not joined without need. NumberOf
 /// says the same of nodes.
-void appendKind(const Pattern &Of, llvm::function_ref<unsigned(NodeId)> NumberOf,
+void appendKind(const Pattern &Of,
+                llvm::function_ref<unsigned(NodeId)> NumberOf,
                 std::string &Key);
 bool isSameKind(const Pattern &A, const Pattern &B);
 

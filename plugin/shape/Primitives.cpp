@@ -26,7 +26,8 @@ struct Called {
 Value onStack(const Called &C) {
   Path &On = C.On;
   // (The end of such an array's scope would take the block along.)
-  if (!On.require(!On.S.top().Of->HasVaryingArrays, "this block is not followed") ||
+  if (!On.require(!On.S.top().Of->HasVaryingArrays,
+                  "this block is not followed") ||
       !On.require(On.known().isAtMost(C.number(0), MostOnStack),
                   "a block may be too large for the stack"))
     return Value::any();
@@ -45,14 +46,17 @@ Value setBytes(const Called &C) {
   return C[0];
 }
 
-Value copy(const Called &C) { return copyBytes(C.On, C[0], C[1], C.number(2)), C[0]; }
+Value copy(const Called &C) {
+  return copyBytes(C.On, C[0], C[1], C.number(2)), C[0];
+}
 
 /// memcpy() must not be given bytes that overlap.
 Value copyApart(const Called &C) {
   if (mayOverlap(C.On, C[0], C[1])) {
     const std::optional<Linear> Apart =
         distance(C.On, C[0], C[1], plain(C.On.P.Context.CharTy));
-    C.On.require(Apart && (*Apart == 0 || C.On.known().isAtMost(C.number(2), *Apart) ||
+    C.On.require(Apart && (*Apart == 0 ||
+                           C.On.known().isAtMost(C.number(2), *Apart) ||
                            C.On.known().isAtMost(C.number(2), -*Apart)),
                  "what is copied may overlap");
   }
@@ -70,7 +74,9 @@ Value putText(const Called &C) {
   return Value();
 }
 
-Value anyBytes(const Called &C) { return fillBytes(C.On, C[0], C.number(1), {}), Value(); }
+Value anyBytes(const Called &C) {
+  return fillBytes(C.On, C[0], C.number(1), {}), Value();
+}
 
 Value startList(const Called &C) {
   const Value *Surplus = C.On.S.top().find(Code::Surplus);
@@ -92,9 +98,9 @@ Value assume(const Called &C) {
   if (const FunctionDecl &In = C.On.S.top().Of->Function;
       isOfWorld(In) && !compat::startsWith(In.getName(), "__world___"))
     C.On.doubt(MayNotEnd, "it may wait for ever");
-  if (C[0].K == Value::Number ? C.On.decideZero(C.number(0))
-                              : C[0].K == Value::Pointer &&
-                                    decideSame(C.On, C[0], Value::null()))
+  if (C[0].K == Value::Number
+          ? C.On.decideZero(C.number(0))
+          : C[0].K == Value::Pointer && decideSame(C.On, C[0], Value::null()))
     C.On.end();
   return Value();
 }
@@ -112,14 +118,16 @@ Value endProgram(const Called &C) {
 Value anyOption(const Called &C) {
   const Value Letters = target(C.On, C[0]);
   const StringLiteral *const Literal = C.On.S[Letters.To].Has.Literal;
-  if (!C.On.require(Literal && Literal->getCharByteWidth() == 1 && Letters.N == 0 &&
+  if (!C.On.require(Literal && Literal->getCharByteWidth() == 1 &&
+                        Letters.N == 0 &&
                         !compat::startsWith(Literal->getString(), "-") &&
                         !Literal->containsNonAsciiOrNull(),
                     "these options are not followed"))
     return Value::any();
   constexpr int Colon = 256;
   llvm::SmallVector<int, 16> All = {'?'};
-  for (const char Letter : Literal->getString().substr(compat::startsWith(Literal->getString(), "+")))
+  for (const char Letter : Literal->getString().substr(
+           compat::startsWith(Literal->getString(), "+")))
     if (Letter != ':')
       All.push_back(Letter);
     else if (All.back() == '?' && All.size() == 1)
@@ -132,14 +140,16 @@ Value anyOption(const Called &C) {
 /// `__builtin_add_overflow` and its like.
 template <BinaryOperatorKind Op> Value checked(const Called &C) {
   const Type *const T = plain(C.Call.getArg(2)->getType()->getPointeeType());
-  if (!C.On.require(T->isIntegerType() && C.On.P.sizeOf(T) <= 8 && !T->isBooleanType(),
+  if (!C.On.require(T->isIntegerType() && C.On.P.sizeOf(T) <= 8 &&
+                        !T->isBooleanType(),
                     "values of this type are not followed"))
     return Value::any();
   const Linear Exact = Op == BO_Add   ? C.number(0) + C.number(1)
                        : Op == BO_Sub ? C.number(0) - C.number(1)
                                       : product(C.On, C.number(0), C.number(1));
   const Range All = C.On.P.rangeOf(T);
-  const bool Fits = C.On.decideAtMost(All.Lo, Exact) && C.On.decideAtMost(Exact, All.Hi);
+  const bool Fits =
+      C.On.decideAtMost(All.Lo, Exact) && C.On.decideAtMost(Exact, All.Hi);
   store(C.On, C[2], T, Fits ? Value::number(Exact) : anyOf(C.On, T));
   return Value::number(!Fits);
 }
@@ -150,9 +160,13 @@ Value within(const Called &C) {
   return C[C.On.choose(2)];
 }
 
-Value anyResult(const Called &C) { return anyOf(C.On, plain(C.Call.getType())); }
+Value anyResult(const Called &C) {
+  return anyOf(C.On, plain(C.Call.getType()));
+}
 
-Value anyOfText(const Called &C) { return lengthOfText(C.On, C[0]), anyResult(C); }
+Value anyOfText(const Called &C) {
+  return lengthOfText(C.On, C[0]), anyResult(C);
+}
 
 struct Primitive {
   StringRef Name;
@@ -217,13 +231,14 @@ const Primitive Primitives[] = {
 // clang-format on
 
 const Primitive *primitiveOf(const FunctionDecl &F) {
-  static const Primitive Nondet = {"", "", anyResult}, End = {"", "", endProgram};
+  static const Primitive Nondet = {"", "", anyResult},
+                         End = {"", "", endProgram};
   if (!F.getIdentifier() || hasOwnBody(F))
     return nullptr;
   StringRef Name = F.getName();
   Name.consume_front("__builtin_");
-  const auto *Found =
-      llvm::find_if(Primitives, [&](const Primitive &P) { return P.Name == Name; });
+  const auto *Found = llvm::find_if(
+      Primitives, [&](const Primitive &P) { return P.Name == Name; });
   if (Found != std::end(Primitives))
     return Found;
   if (F.hasBody())
@@ -247,21 +262,25 @@ Value callPrimitive(Path &On, const FunctionDecl &F, const CallExpr &Call,
     Fits = Wanted == '?' ||
            (Wanted == 'p' ? T->isPointerType()
                           : T->isIntegerType() &&
-                                (Wanted == 'n' || On.known().isAtMost(0, Arguments[I].N)));
+                                (Wanted == 'n' ||
+                                 On.known().isAtMost(0, Arguments[I].N)));
   }
   const llvm::StringRef Name = F.getName();
-  if (!On.require(Fits, "'" + Name + "' is called with other types than it has"))
+  if (!On.require(Fits,
+                  "'" + Name + "' is called with other types than it has"))
     return Value::any();
   const Value Result = Own.Run({On, Call, Arguments});
   const QualType T = Call.getType();
   // (It may have been declared otherwise.)
   On.require(T->isVoidType() || Result.K < Value::Number ||
-                 (T->isPointerType() ? Result.K != Value::Number || Result.isNull()
-                                     : T->isIntegerType() && Result.K == Value::Number),
+                 (T->isPointerType()
+                      ? Result.K != Value::Number || Result.isNull()
+                      : T->isIntegerType() && Result.K == Value::Number),
              "'" + Name + "' is called with other types than it has");
   if (T->isIntegerType() && Result.K == Value::Number)
     return Value::number(wrap(On, Result.N, On.P.rangeOf(plain(T))));
-  return T->isPointerType() || Result.K == Value::Unset ? Result : anyOf(On, plain(T));
+  return T->isPointerType() || Result.K == Value::Unset ? Result
+                                                        : anyOf(On, plain(T));
 }
 
 } // namespace transver::shape

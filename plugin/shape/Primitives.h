@@ -15,7 +15,8 @@ namespace transver::shape {
 /// Whether F is such a function; else its body says what it does.
 bool isPrimitive(const clang::FunctionDecl &F);
 /// The result of Call, a call of such an F.
-Value callPrimitive(Path &On, const clang::FunctionDecl &F, const clang::CallExpr &Call,
+Value callPrimitive(Path &On, const clang::FunctionDecl &F,
+                    const clang::CallExpr &Call,
                     llvm::ArrayRef<Value> Arguments);
 
 // A `va_list` has, where it has its first pointer, one into a record of the surplus

@@ -9,9 +9,7 @@ using namespace clang;
 
 namespace transver::shape {
 
-const Type *plain(QualType T) {
-  return T.getCanonicalType().getTypePtr();
-}
+const Type *plain(QualType T) { return T.getCanonicalType().getTypePtr(); }
 
 const RecordDecl *recordOf(const Type *T) {
   const RecordDecl *Record = T->getAsRecordDecl();
@@ -39,10 +37,11 @@ private:
   void note(const Stmt *Varies, const Expr *Other) {
     llvm::APSInt Bound;
     if (!Other->getType()->isIntegerType() ||
-        !compat::evaluateInt(*Other, Context, Bound) || Bound.getBitWidth() > 64)
+        !compat::evaluateInt(*Other, Context, Bound) ||
+        Bound.getBitWidth() > 64)
       return;
-    const Int Constant =
-        Bound.isSigned() ? Int(Bound.getSExtValue()) : Int(Bound.getZExtValue());
+    const Int Constant = Bound.isSigned() ? Int(Bound.getSExtValue())
+                                          : Int(Bound.getZExtValue());
     for (llvm::SmallVector<const Stmt *, 4> Work = {Varies}; !Work.empty();) {
       const Stmt *S = Work.pop_back_val();
       if (const auto *Name = dyn_cast<DeclRefExpr>(S))
@@ -90,7 +89,8 @@ private:
 Program::Program(ASTContext &Context, Question Asked)
     : Context(Context), Asked(Asked),
       // No processor has more than 57 bits of address.
-      Largest(std::min(rangeOf(plain(Context.getPointerDiffType())).Hi, Int(1) << 57)) {
+      Largest(std::min(rangeOf(plain(Context.getPointerDiffType())).Hi,
+                       Int(1) << 57)) {
   ComparisonFinder(Context, Compared)
       .TraverseDecl(Context.getTranslationUnitDecl());
 }
@@ -175,9 +175,11 @@ void Program::learnBackLink(const Type *Record, unsigned One, unsigned Other) {
   const auto LooksBack = [&](unsigned Member) {
     const std::string Name =
         std::next(Own.Of->field_begin(), Member)->getName().lower();
-    return Name == "p" || llvm::any_of(
-        llvm::ArrayRef<StringRef>({"prev", "pred", "par", "back", "up", "father"}),
-        [&](StringRef Word) { return StringRef(Name).contains(Word); });
+    return Name == "p" ||
+           llvm::any_of(
+               llvm::ArrayRef<StringRef>(
+                   {"prev", "pred", "par", "back", "up", "father"}),
+               [&](StringRef Word) { return StringRef(Name).contains(Word); });
   };
   Own.Back = LooksBack(One) == LooksBack(Other) ? std::max(One, Other)
              : LooksBack(One)                   ? One

@@ -30,7 +30,9 @@ inline bool isPlainChar(const clang::Type *T) {
 /// The definition of a structure or union; null for other types.
 const clang::RecordDecl *recordOf(const clang::Type *T);
 
-inline bool isUnion(const Node &N) { return N.K == Node::Record && N.T->isUnionType(); }
+inline bool isUnion(const Node &N) {
+  return N.K == Node::Record && N.T->isUnionType();
+}
 
 class Program {
 public:
@@ -88,7 +90,9 @@ public:
 
   /// Notes that Word may be violated in the operation at hand, or its function.
   void doubt(const llvm::Twine &Word, const llvm::Twine &What);
-  bool doubts(llvm::StringRef Word) const { return Found.Open.count(Word.str()); }
+  bool doubts(llvm::StringRef Word) const {
+    return Found.Open.count(Word.str());
+  }
   void doubtBlock() {
     doubt(MayLose, "a block may be lost");
     doubt(MayKeep, "a block may be lost");

@@ -11,7 +11,8 @@ namespace {
 /// Finds the measures that a variable has.
 class Measurer {
 public:
-  using Note = llvm::function_ref<void(const std::string &What, const Linear &Is)>;
+  using Note =
+      llvm::function_ref<void(const std::string &What, const Linear &Is)>;
   /// Nodes that others may be on their way to, with their names.
   using Goals = llvm::ArrayRef<std::pair<NodeId, std::string>>;
   Measurer(const State &S, Program &P, Goals Marked, Note Found)
@@ -31,7 +32,8 @@ public:
     const Type *const T = plain(Own.T->getPointeeType());
     if (V.isNull() || (V.K == Value::Pointer && S[V.To].K != Node::Chain))
       Found("(" + Name + " != NULL)", !V.isNull());
-    if (!P.linksOf(T).Forward.empty() && (V.K != Value::Pointer || S[V.To].T == T)) {
+    if (!P.linksOf(T).Forward.empty() &&
+        (V.K != Value::Pointer || S[V.To].T == T)) {
       inRing(V, T, Name);
       if (const std::optional<Linear> Count = count(V, T, false))
         Found("the number of nodes that " + Name + " leads to", *Count);
@@ -57,7 +59,8 @@ public:
 private:
   void members(const Node &Record, const std::string &Before, unsigned Depth) {
     for (NodeId Member : Record.Members)
-      if (const ValueDecl *Field = S[Member].Name; Field && Field->getIdentifier())
+      if (const ValueDecl *Field = S[Member].Name;
+          Field && Field->getIdentifier())
         object(Member, Before + Field->getName().str(), Depth);
   }
 
@@ -72,15 +75,17 @@ private:
           Goal = Node;
           FirstToGoal = GoesAround;
           if (const std::optional<Linear> Count = count(V, T, IsBack))
-            Found("the number of nodes from " + Name + (GoesAround ? " around" : "") +
-                      (IsBack ? " back" : "") + " to " + Other,
+            Found("the number of nodes from " + Name +
+                      (GoesAround ? " around" : "") + (IsBack ? " back" : "") +
+                      " to " + Other,
                   *Count);
         }
     Goal = 0;
   }
 
   /// The nodes that V leads to by links in one direction, if these end.
-  std::optional<Linear> count(Value V, const Type *T, bool IsBack, unsigned Steps = 0) {
+  std::optional<Linear> count(Value V, const Type *T, bool IsBack,
+                              unsigned Steps = 0) {
     V = S.resolved(std::move(V));
     if (V.isNull())
       return Goal ? std::nullopt : std::optional<Linear>(0);
@@ -100,7 +105,8 @@ private:
       if ((!IsList && (IsBack || !IsAlong)) ||
           (!IsAlong && !S.known().isLess(0, To.Length)))
         return std::nullopt;
-      const std::optional<Linear> Rest = count(IsBack ? To.Back : To.V, T, IsBack, Steps + 1);
+      const std::optional<Linear> Rest =
+          count(IsBack ? To.Back : To.V, T, IsBack, Steps + 1);
       return Rest ? *Rest + (IsAlong ? To.Length : 1) : Rest;
     }
     if (To.K != Node::Record || V.N != 0)
@@ -108,7 +114,8 @@ private:
     Linear Sum = 1;
     for (unsigned Member : IsBack ? llvm::ArrayRef<unsigned>(*Links.Back)
                                   : llvm::ArrayRef<unsigned>(Links.Forward)) {
-      const std::optional<Linear> Below = count(S[To.Members[Member]].V, T, IsBack, Steps + 1);
+      const std::optional<Linear> Below =
+          count(S[To.Members[Member]].V, T, IsBack, Steps + 1);
       if (!Below)
         return std::nullopt;
       Sum.add(*Below);
@@ -141,20 +148,25 @@ std::map<unsigned, Linear> Ranking::measure(const State &S, Place At) {
   const auto Add = [&](const VarDecl &Variable, const Value &Where) {
     const NodeId N = S.resolved(Where).To;
     // A name that means two variables in turn would be no measure.
-    const auto Meant = All[At].Names.try_emplace(Variable.getName(), &Variable).first;
-    Variables.emplace_back(N, Variable.getName().str() +
-                                  (Meant->second == &Variable
-                                       ? ""
-                                       : "#" + std::to_string(Variable.getID())));
-    const Value To = S[N].K == Node::Cell ? S.resolved(S[N].V) : Value::pointer(N);
+    const auto Meant =
+        All[At].Names.try_emplace(Variable.getName(), &Variable).first;
+    Variables.emplace_back(N,
+                           Variable.getName().str() +
+                               (Meant->second == &Variable
+                                    ? ""
+                                    : "#" + std::to_string(Variable.getID())));
+    const Value To =
+        S[N].K == Node::Cell ? S.resolved(S[N].V) : Value::pointer(N);
     if (To.isAt(To.To) && S[To.To].K == Node::Record)
       Marked.emplace_back(To.To, Variables.back().second);
   };
   for (const auto &[Slot, V] : S.top().Slots)
-    if (Of.variableAt(Slot) && (Loop == Of.Loops.end() || Loop->second.Names[Slot]))
+    if (Of.variableAt(Slot) &&
+        (Loop == Of.Loops.end() || Loop->second.Names[Slot]))
       Add(*Of.variableAt(Slot), V);
   for (const auto &[Slot, V] : S.frame(0).Slots)
-    if (P.staticsOf(Of.Function).count(P.Statics[Slot]) && !S[S.resolved(V).To].IsReadOnly)
+    if (P.staticsOf(Of.Function).count(P.Statics[Slot]) &&
+        !S[S.resolved(V).To].IsReadOnly)
       Add(*P.Statics[Slot], V);
   for (const auto &[N, Name] : Variables)
     Measurer(S, P, Marked, Note).object(N, Name, 2);
@@ -211,7 +223,8 @@ void Ranking::conclude() {
     const bool IsLoop = At.first->Loops.count(At.second);
     P.Where = IsLoop ? Automaton.Locations[At.second].Where
                      : Automaton.Function->getLocation();
-    std::vector<std::map<unsigned, uint8_t>> Left(Each.Seen.begin(), Each.Seen.end());
+    std::vector<std::map<unsigned, uint8_t>> Left(Each.Seen.begin(),
+                                                  Each.Seen.end());
     std::string Why;
     while (!Left.empty()) {
       size_t Most = 0;
@@ -223,27 +236,31 @@ void Ranking::conclude() {
           bool IsOneWay = true;
           for (const auto &Moves : Left) {
             const auto Found = Moves.find(Slot);
-            IsOneWay &= Found != Moves.end() && !(Found->second & ~(Way | Stays));
+            IsOneWay &=
+                Found != Moves.end() && !(Found->second & ~(Way | Stays));
             Count += IsOneWay && Found->second == Way;
           }
           // (A chain is as long as memory allows: that is no end.)
           if (IsOneWay && Count > Most &&
-              (Way == Falls || What.find("number of nodes") == std::string::npos))
+              (Way == Falls ||
+               What.find("number of nodes") == std::string::npos))
             Most = Count, Best = {Slot, Way}, Name = What.c_str();
         }
       if (!Most)
-        return P.doubt(MayNotEnd, IsLoop ? "nothing was found that falls in each round"
-                                         : "nothing was found that falls in each call");
+        return P.doubt(MayNotEnd,
+                       IsLoop ? "nothing was found that falls in each round"
+                              : "nothing was found that falls in each call");
       llvm::erase_if(Left, [&](const auto &Moves) {
         return Moves.at(Best.first) == Best.second;
       });
       Why += Why.empty() ? "" : ", or else ";
-      Why += Name.contains("__world_taken") ? "input is taken"
-                                            : Name.str() + (Best.second == Falls ? " falls" : " rises");
+      Why += Name.contains("__world_taken")
+                 ? "input is taken"
+                 : Name.str() + (Best.second == Falls ? " falls" : " rises");
     }
     if (!Why.empty() && !isOfWorld(*Automaton.Function))
-      P.Found.Ending.push_back(Why + (IsLoop ? " in each round" : " in each call") +
-                               P.place());
+      P.Found.Ending.push_back(
+          Why + (IsLoop ? " in each round" : " in each call") + P.place());
   }
 }
 

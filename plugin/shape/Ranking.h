@@ -44,7 +44,8 @@ public:
 private:
   enum Move : uint8_t { Falls = 1, Stays = 2, Rises = 4 };
   struct Rounds {
-    llvm::MapVector<std::string, unsigned, std::map<std::string, unsigned>> Measures;
+    llvm::MapVector<std::string, unsigned, std::map<std::string, unsigned>>
+        Measures;
     llvm::StringMap<const clang::VarDecl *> Names;
     /// How they may move, by their numbers; the others in any way.
     std::set<std::map<unsigned, uint8_t>> Seen;

@@ -21,7 +21,8 @@ static const FunctionDecl *mainOf(Program &P) {
   for (const Decl *D : P.Context.getTranslationUnitDecl()->decls()) {
     P.Where = D->getLocation();
     if (D->hasAttr<ConstructorAttr>() || D->hasAttr<DestructorAttr>() ||
-        D->hasAttr<SectionAttr>() || D->hasAttr<IFuncAttr>() || isa<FileScopeAsmDecl>(D))
+        D->hasAttr<SectionAttr>() || D->hasAttr<IFuncAttr>() ||
+        isa<FileScopeAsmDecl>(D))
       P.giveUp("what runs beside main is not followed");
     if (const auto *F = dyn_cast<FunctionDecl>(D);
         F && F->isMain() && F->doesThisDeclarationHaveABody())
@@ -39,10 +40,12 @@ static Value makeWords(Path &On, const Linear &Count) {
   const QualType Word = On.P.Context.getPointerType(On.P.Context.CharTy);
   const NodeId Row = makeArray(On, plain(Word), Count + 1, /*IsZero=*/true),
                One = makeBlank(On, plain(Word), false);
-  store(On, Value::pointer(One), plain(Word), makeText(On, MostCharacters, false));
+  store(On, Value::pointer(One), plain(Word),
+        makeText(On, MostCharacters, false));
   std::vector<NodeId> None;
   std::vector<Run> &Runs = On.S.edit(Row).Runs;
-  Runs.insert(Runs.begin(), {Count, 0, *References(On.S, On.P).describe(One, false, None)});
+  Runs.insert(Runs.begin(),
+              {Count, 0, *References(On.S, On.P).describe(One, false, None)});
   return Value::pointer(Row);
 }
 
@@ -52,12 +55,14 @@ static void begin(Path &On, const FunctionDecl &Main) {
   if (On.isOver())
     return;
   const ASTContext &Context = On.P.Context;
-  const QualType Words = Context.getPointerType(Context.getPointerType(Context.CharTy));
+  const QualType Words =
+      Context.getPointerType(Context.getPointerType(Context.CharTy));
   // Each needs a pointer, and there is room for less than 2 GiB of these.
   constexpr Int MostWords = 1 << 28;
   const Linear Count = On.any({1, MostWords});
   enter(On, Main,
-        {Value::number(Count), makeWords(On, Count), makeWords(On, On.any({0, MostWords}))},
+        {Value::number(Count), makeWords(On, Count),
+         makeWords(On, On.any({0, MostWords}))},
         {Context.IntTy, Words, Words});
 }
 
@@ -108,10 +113,11 @@ Shapes followShapes(ASTContext &Unit, Question Asked) {
   // Steps, and not time: the answer is the same on each machine.
   constexpr size_t MostSteps = 2'000'000, FewSteps = 60'000;
   const Shapes First = attempt(P, *Main, MostSteps);
-  const bool IsOpen =
-      !First.Stopped.empty() || llvm::any_of(First.Open, [&](const auto &Doubt) {
-        return !StringRef(Doubt.first).contains(':') && (Asked.AsksEnd || Doubt.first != MayNotEnd);
-      });
+  const bool IsOpen = !First.Stopped.empty() ||
+                      llvm::any_of(First.Open, [&](const auto &Doubt) {
+                        return !StringRef(Doubt.first).contains(':') &&
+                               (Asked.AsksEnd || Doubt.first != MayNotEnd);
+                      });
   if (IsOpen && MostSteps - P.StepsLeft < FewSteps) {
     P.Care = 2;
     P.Found = better(First, attempt(P, *Main, 4 * FewSteps));

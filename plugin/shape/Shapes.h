@@ -39,8 +39,10 @@ struct Shapes {
 };
 
 struct Question {
-  bool AsksEnd = false; ///< else it is left open whether runs end, which takes longer
-  bool AllocationsFail = false; ///< else only those do that no object is as large as
+  bool AsksEnd =
+      false; ///< else it is left open whether runs end, which takes longer
+  bool AllocationsFail =
+      false; ///< else only those do that no object is as large as
 };
 
 /// Unit is a whole program, with bodies for the library's functions that it calls.

@@ -37,8 +37,7 @@ std::optional<Value> Frame::take(unsigned Slot) {
 }
 
 State::State()
-    : Nodes{Shared(Node())}, Frames{Shared(Frame())},
-      Numbers(Polyhedron()) {}
+    : Nodes{Shared(Node())}, Frames{Shared(Frame())}, Numbers(Polyhedron()) {}
 
 NodeId State::add(Node New) {
   auto Free = llvm::find_if(Nodes, [](const Shared<Node> &N) { return !N; });
@@ -68,7 +67,8 @@ Value State::resolved(Value V) const {
   return V;
 }
 
-void State::forEachPart(NodeId N, llvm::function_ref<void(NodeId)> Visit) const {
+void State::forEachPart(NodeId N,
+                        llvm::function_ref<void(NodeId)> Visit) const {
   Visit(N);
   for (NodeId Member : Nodes[N]->Members)
     forEachPart(Member, Visit);

@@ -110,7 +110,8 @@ struct Pattern {
   std::optional<Linear> Bound;
   std::vector<const clang::FunctionDecl *> Functions;
   std::vector<Pattern> Parts;
-  std::vector<Range> Ties; ///< of a record (Ties.h); none: those that its parts imply
+  std::vector<Range>
+      Ties; ///< of a record (Ties.h); none: those that its parts imply
 
   /// Whether blocks are lost with it.
   bool owns() const;
@@ -151,7 +152,8 @@ struct Node {
   Kind K = Gone;
   Storage Lives = Storage::Variable; ///< of a node without a parent
   bool IsReadOnly = false;
-  bool WillGrow = false; ///< a blob is an array also if it has room for one element only
+  bool WillGrow =
+      false; ///< a blob is an array also if it has room for one element only
   NodeId Parent = 0; ///< the record or row that it is a part of
   /// Canonical, and without qualifiers; of an array that of its elements.
   const clang::Type *T = nullptr;
@@ -240,14 +242,16 @@ private:
 };
 
 /// Calls Visit for P and the patterns within it; with const for a const one.
-template <typename P, typename Visitor> void forEachPattern(P &Of, Visitor Visit) {
+template <typename P, typename Visitor>
+void forEachPattern(P &Of, Visitor Visit) {
   Visit(Of);
   for (auto &Part : Of.Parts)
     forEachPattern(Part, Visit);
 }
 
 /// Calls Visit for the values that the node itself has.
-template <typename N, typename Visitor> void forEachValue(N &Of, Visitor Visit) {
+template <typename N, typename Visitor>
+void forEachValue(N &Of, Visitor Visit) {
   if (Of.K == Node::Cell || Of.K == Node::Chain)
     Visit(Of.V);
   if (Of.K == Node::Chain)

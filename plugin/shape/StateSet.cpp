@@ -1,7 +1,6 @@
 //===- StateSet.cpp - One state for each shape ----------------------------===//
 
 #include "shape/StateSet.h"
-#include "shape/Debug.h" //DBG
 #include "shape/Patterns.h"
 #include "shape/Tidy.h"
 
@@ -57,7 +56,8 @@ std::string shapeOf(const State &S, llvm::ArrayRef<NodeId> Order) {
     Append(Own.K);
     Append(Own.Lives);
     AppendAddress(Own.T);
-    Append(static_cast<char>(Own.Has.IsText | Own.Has.Measured.has_value() << 1 |
+    Append(static_cast<char>(Own.Has.IsText |
+                             Own.Has.Measured.has_value() << 1 |
                              (Own.K == Node::Blob && Own.V.isNull()) << 2 |
                              Own.Sides.has_value() << 3));
     Append(static_cast<unsigned>(Own.Members.size() + Own.Runs.size()));
@@ -74,9 +74,11 @@ std::string shapeOf(const State &S, llvm::ArrayRef<NodeId> Order) {
 /// Two states of one shape, side by side.
 class Comparison {
 public:
-  Comparison(State &Old, State &New, std::vector<NodeId> OfNew, const Program &P,
+  Comparison(State &Old, State &New, std::vector<NodeId> OfNew,
+             const Program &P,
              const llvm::DenseMap<const clang::ValueDecl *, Range> &AtFirst)
-      : Old(Old), New(New), P(P), AtFirst(AtFirst), OfOld(Old.inOrder()), OfNew(std::move(OfNew)) {
+      : Old(Old), New(New), P(P), AtFirst(AtFirst), OfOld(Old.inOrder()),
+        OfNew(std::move(OfNew)) {
     for (NodeId N : OfOld)
       if (const Node &Own = Old[N];
           Own.isArray() && Own.Length.isConstant() && !Own.Has.Literal)
@@ -88,7 +90,8 @@ public:
     Stops At;
     if (Widens) {
       At = Lengths;
-      At.append({-1, 0, 1, (Int(1) << 31) - 1, P.largestSize() - 1, P.largestSize()});
+      At.append(
+          {-1, 0, 1, (Int(1) << 31) - 1, P.largestSize() - 1, P.largestSize()});
     }
     bool HasChanged = false;
     for (size_t I = 0; I < OfOld.size(); ++I) {
@@ -112,7 +115,8 @@ public:
     std::vector<Pair> All;
     for (size_t I = 0; I < OfOld.size(); ++I) {
       size_t Next = All.size();
-      forEachTerm(Old[OfOld[I]], [&](const Linear &L) { All.push_back({L, 0, {}}); });
+      forEachTerm(Old[OfOld[I]],
+                  [&](const Linear &L) { All.push_back({L, 0, {}}); });
       forEachTerm(New[OfNew[I]], [&](const Linear &L) {
         Pair &Both = All[Next++];
         Both.New = L;
@@ -122,7 +126,8 @@ public:
     }
     for (size_t I = 0; I < Old.depth(); ++I)
       for (size_t J = 0; J < Old.frame(I).Slots.size(); ++J)
-        All.push_back({Old.frame(I).Slots[J].second.N, New.frame(I).Slots[J].second.N,
+        All.push_back({Old.frame(I).Slots[J].second.N,
+                       New.frame(I).Slots[J].second.N,
                        {0, P.largestSize()}});
     return All;
   }
@@ -159,11 +164,12 @@ private:
       return All;
     }
     const Node &Array = Own.K == Node::Cell ? Old[Own.V.To] : Own;
-    const Int Most = Array.K == Node::Chain ? P.mostNodes()
-                     : Array.isArray() && Array.Length.isConstant()
-                         ? Array.Length.Constant
-                         : P.largestSize() / std::max<int64_t>(
-                                                 Array.T ? P.sizeOf(Array.T) : 1, 1);
+    const Int Most =
+        Array.K == Node::Chain ? P.mostNodes()
+        : Array.isArray() && Array.Length.isConstant()
+            ? Array.Length.Constant
+            : P.largestSize() /
+                  std::max<int64_t>(Array.T ? P.sizeOf(Array.T) : 1, 1);
     All.append({Most - 1, Most});
     return All;
   }
@@ -191,16 +197,18 @@ StateSet::Added StateSet::add(State New, llvm::StringRef Tag) {
   }
   Entry &Old = Entries[Known->second];
   Comparison Both(Old.S, New, std::move(Order), P, AtFirst);
-  const bool HasChanged = Both.weakenDetails(Widens && (Old.Hulls || Old.HasWeakened));
+  const bool HasChanged =
+      Both.weakenDetails(Widens && (Old.Hulls || Old.HasWeakened));
   const std::vector<Pair> Places = Both.places();
-  if (std::optional<Solution> Values = includes(Old.S.known(), New.known(), Places)) {
+  if (std::optional<Solution> Values =
+          includes(Old.S.known(), New.known(), Places)) {
     Old.HasWeakened |= HasChanged;
     return {Known->second, HasChanged, std::move(*Values)};
   }
-  const Widening How = !Widens ? Widening::None : Old.Hulls < BeforeWidening * P.Care ? Widening::Slopes
-                       : Old.Hulls < BeforeLast * P.Care              ? Widening::Bounds
+  const Widening How = !Widens                               ? Widening::None
+                       : Old.Hulls < BeforeWidening * P.Care ? Widening::Slopes
+                       : Old.Hulls < BeforeLast * P.Care     ? Widening::Bounds
                                                              : Widening::All;
-  if (Old.Hulls == 150 && getenv("DBG")) { dump(Old.S, "old"); dump(New, "new"); } //DBG
   if (++Old.Hulls > MostHulls && Widens)
     P.giveUp("no bounds of its numbers were found that last");
   // About what it costs.
@@ -220,7 +228,8 @@ void StateSet::beginToWiden() {
     E.Hulls = 0;
     E.HasWeakened = false;
     for (NodeId N : E.S.inOrder())
-      if (const Node &Own = E.S[N]; Own.Name && Own.K == Node::Cell && Own.V.K == Value::Number) {
+      if (const Node &Own = E.S[N];
+          Own.Name && Own.K == Node::Cell && Own.V.K == Value::Number) {
         Range &Was = AtFirst.try_emplace(Own.Name, Range::none()).first->second;
         Was = Was.hull(E.S.known().range(Own.V.N));
       }

@@ -36,12 +36,14 @@ Value readElement(Path &On, NodeId Flat, const Linear &Index) {
   if (Has.Seen && Has.Seen->first == Index)
     return Value::number(Has.Seen->second);
   if (Has.Literal && Index.isConstant())
-    return Value::number(characterOf(*Has.Literal, Index.Constant, On.P.rangeOf(T)));
+    return Value::number(
+        characterOf(*Has.Literal, Index.Constant, On.P.rangeOf(T)));
   const std::optional<Linear> Zero = nextZero(On, Has, Index);
   if (Zero ? On.decideAtMost(*Zero, Index)
            : Has.IsText && On.known().isAtMost(Index, Has.Far) &&
                  On.decideAtMost(Has.Far, Index)) {
-    if (!On.known().isAtMost(Index, Has.Set) && !On.known().isEqual(Index, Has.Far))
+    if (!On.known().isAtMost(Index, Has.Set) &&
+        !On.known().isEqual(Index, Has.Far))
       On.doubt(MayReadUnset, "an element may be read that has no value");
     return Value::number(0);
   }
@@ -76,7 +78,8 @@ void forgetTexts(Path &On, NodeId Except) {
 static void overwriteText(Path &On, Contents &Has, const Linear &From,
                           const Linear &To, bool IsNotZero) {
   const Polyhedron &Known = On.known();
-  const bool FarStays = Known.isAtMost(To, Has.Far) || Known.isLess(Has.Far, From),
+  const bool FarStays =
+                 Known.isAtMost(To, Has.Far) || Known.isLess(Has.Far, From),
              IsBefore = Known.isAtMost(To, Has.First),
              IsBehind = Known.isLess(Has.First, From),
              Begins = Known.isAtMost(From, Has.First);
@@ -92,7 +95,8 @@ static void overwriteText(Path &On, Contents &Has, const Linear &From,
 }
 
 /// The same after zeros were written there; there is one at least.
-static void endText(Path &On, Contents &Has, const Linear &From, const Linear &To) {
+static void endText(Path &On, Contents &Has, const Linear &From,
+                    const Linear &To) {
   Has.First = Has.IsText ? On.lesser(Has.First, From) : On.between(0, From);
   if (!Has.IsText || !On.known().isLess(To - 2, Has.Far))
     Has.Far = To - 1;
@@ -129,10 +133,11 @@ void writeElements(Path &On, NodeId Flat, const Linear &From, const Linear &To,
   if (Old.Lives == Storage::Forever)
     Has.Far = Old.Has.Far;
   // (Which characters a text has is not worth the rounds that it takes to find out.)
-  const bool IsAll = What.IsSure && From == 0 && On.known().isAtMost(Has.Set, To);
+  const bool IsAll =
+      What.IsSure && From == 0 && On.known().isAtMost(Has.Set, To);
   Has.Values = isPlainChar(Old.T) ? Range()
-               : IsAll             ? What.Values
-                                   : Has.Values.hull(What.Values);
+               : IsAll            ? What.Values
+                                  : Has.Values.hull(What.Values);
   if (What.IsSure && On.known().isAtMost(From, Has.Set)) {
     Has.Set = On.greater(Has.Set, To);
     On.assumeAtMost(Has.Set, Old.Length);
@@ -153,7 +158,8 @@ void writeElement(Path &On, NodeId Flat, const Linear &Index, const Value &V) {
 
 void writeText(Path &On, NodeId Flat, const Linear &From, const Linear &To) {
   const Contents &Before = On.S[Flat].Has;
-  const bool IsFirst = On.known().isAtMost(From, Before.IsText ? Before.First : 0);
+  const bool IsFirst =
+      On.known().isAtMost(From, Before.IsText ? Before.First : 0);
   writeElements(On, Flat, From, To, {Range(), /*IsNotZero=*/false});
   writeElements(On, Flat, To, To + 1, {{0, 0}});
   if (On.isOver())
@@ -165,7 +171,8 @@ void writeText(Path &On, NodeId Flat, const Linear &From, const Linear &To) {
     Has.Measured = {From, To};
 }
 
-Linear lengthOfText(Path &On, Value Pointer, const std::optional<Linear> &Most) {
+Linear lengthOfText(Path &On, Value Pointer,
+                    const std::optional<Linear> &Most) {
   if (Most && On.known().isAtMost(*Most, 0))
     return 0;
   const Value At = target(On, std::move(Pointer));

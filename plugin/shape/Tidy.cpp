@@ -35,7 +35,8 @@ public:
       return false;
     const NodeId Root = S.rootOf(V.To);
     const Node &Own = S[Root];
-    const bool IsLast = Own.K == Node::Chain && V.N == AtLast, IsNew = !has(Root);
+    const bool IsLast = Own.K == Node::Chain && V.N == AtLast,
+               IsNew = !has(Root);
     if (Ends[2 * Root + IsLast])
       return false;
     Ends.set(2 * Root + IsLast);
@@ -53,11 +54,14 @@ public:
   }
 
   /// The slots of functions for which Counts is true. What the library keeps never does.
-  void addFrames(const Program &P,
-                 llvm::function_ref<bool(const Frame &, unsigned Slot)> Counts) {
+  void
+  addFrames(const Program &P,
+            llvm::function_ref<bool(const Frame &, unsigned Slot)> Counts) {
     for (size_t I = 0; I < S.depth(); ++I)
       for (const auto &[Slot, V] : S.frame(I).Slots)
-        if (!I ? !P.IsOfLibrary[Slot] : S.frame(I).Of ? Counts(S.frame(I), Slot) : Slot < FirstUnsure)
+        if (!I              ? !P.IsOfLibrary[Slot]
+            : S.frame(I).Of ? Counts(S.frame(I), Slot)
+                            : Slot < FirstUnsure)
           add(V);
   }
 
@@ -158,7 +162,9 @@ void dropDead(State &S, Program &P) {
   const bool AsksLost = !P.doubts(MayLose);
   SurelyReached Held(S);
   if (AsksLost)
-    Held.addFrames(P, [](const Frame &F, unsigned Slot) { return F.Of->isLive(Slot, F.At); });
+    Held.addFrames(P, [](const Frame &F, unsigned Slot) {
+      return F.Of->isLive(Slot, F.At);
+    });
   llvm::SmallVector<std::tuple<size_t, unsigned, Value>, 8> Dead;
   for (size_t I = 1; I < S.depth(); ++I)
     if (const Frame &F = S.frame(I); F.Of)
@@ -273,7 +279,8 @@ void judgeEnd(State S, Program &P) {
   SurelyReached Held(S);
   if (Held.missesBlocks())
     P.doubt(MayKeep, "a block may not be freed at the end");
-  Held.addFrames(P, [](const Frame &, unsigned Slot) { return Slot < Code::Values; });
+  Held.addFrames(
+      P, [](const Frame &, unsigned Slot) { return Slot < Code::Values; });
   if (Held.missesBlocks())
     P.doubtBlock();
 }

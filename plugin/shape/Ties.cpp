@@ -10,17 +10,20 @@ namespace {
 enum Extent { OfLength, OfSet, OfText };
 
 /// Calls Visit for each tie that a record of type T has, in their order.
-void forEachTie(const Type *T,
-                llvm::function_ref<void(unsigned Array, unsigned Number, Extent)> Visit) {
+void forEachTie(
+    const Type *T,
+    llvm::function_ref<void(unsigned Array, unsigned Number, Extent)> Visit) {
   const RecordDecl *const Record = recordOf(T);
   if (!Record || Record->isUnion())
     return;
   for (const FieldDecl *Array : Record->fields()) {
     const QualType Own = Array->getType();
-    if (!Own->isArrayType() && !(Own->isPointerType() && plain(Own->getPointeeType()) != T))
+    if (!Own->isArrayType() &&
+        !(Own->isPointerType() && plain(Own->getPointeeType()) != T))
       continue;
     for (const FieldDecl *Number : Record->fields())
-      if (Number->getType()->isIntegerType() && !Number->getType()->isBooleanType() &&
+      if (Number->getType()->isIntegerType() &&
+          !Number->getType()->isBooleanType() &&
           !isPlainChar(plain(Number->getType())))
         for (const Extent What : {OfLength, OfSet, OfText})
           Visit(Array->getFieldIndex(), Number->getFieldIndex(), What);
@@ -44,8 +47,9 @@ std::optional<NodeId> arrayOf(const State &S, NodeId Member) {
   if (V.isNull())
     return 0;
   const Node &To = S[V.To];
-  return V.isAt(V.To) && To.isArray() && To.Lives == Storage::Heap ? std::optional(V.To)
-                                                                   : std::nullopt;
+  return V.isAt(V.To) && To.isArray() && To.Lives == Storage::Heap
+             ? std::optional(V.To)
+             : std::nullopt;
 }
 
 std::optional<Linear> extentOf(const Node &Array, Extent What) {
@@ -65,12 +69,16 @@ std::vector<Range> plainTies(const Pattern &Record) {
     if (Own.K == Pattern::Null)
       Is = What == OfText ? Range::none() : Range{0, 0};
     else if (Own.K == Pattern::Flat && (What != OfText || Own.IsText))
-      Is = What == OfText ? Own.First : What == OfLength || Own.IsSet ? Own.Length : Range{0, 0};
+      Is = What == OfText                  ? Own.First
+           : What == OfLength || Own.IsSet ? Own.Length
+                                           : Range{0, 0};
     if (Count.K != Pattern::Number)
       Is = {};
-    Ties.push_back(Is.isEmpty() || Is == Range()
-                       ? Is
-                       : rounded({Is.Lo - Count.Values.Hi, Is.Hi - Count.Values.Lo}, What));
+    Ties.push_back(
+        Is.isEmpty() || Is == Range()
+            ? Is
+            : rounded({Is.Lo - Count.Values.Hi, Is.Hi - Count.Values.Lo},
+                      What));
   });
   return Ties;
 }

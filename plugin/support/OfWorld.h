@@ -40,7 +40,8 @@ std::string nameInWorld(const clang::FunctionDecl &F);
 /// assumption.
 bool isOfWorld(const clang::FunctionDecl &F);
 /// The files of utils/world/contracts.
-inline const llvm::StringRef ContractFiles[] = {"streams.c", "texts.c", "tools.c"};
+inline const llvm::StringRef ContractFiles[] = {"streams.c", "texts.c",
+                                                "tools.c"};
 /// Whether F is defined in one of them.
 bool isContract(const clang::FunctionDecl &F);
 /// Whether the world defines V.

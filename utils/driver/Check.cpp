@@ -503,7 +503,8 @@ const OptionInfo OptionsOfCheck[] = {
     {"--automaton", "FILE",
      "an automaton of your own; both options may be repeated"},
     {"--engine", "NAME,...",
-     "auto, or some of shapes, explore, libfuzzer, afl++, one-round, invariants, "
+     "auto, or some of shapes, explore, libfuzzer, afl++, one-round, "
+     "invariants, "
      "closed-set, cbmc, "
      "frama-c, "
      "esbmc, klee, cpachecker, uautomizer, theta, 2ls, symbiotic (auto: all "

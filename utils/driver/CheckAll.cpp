@@ -94,9 +94,9 @@ void Checker::note(const Group &Of, const Prepared &P, Verdict V) {
   if (!V.IsAssumed && !P.T.HasAssumptions && V.S != IsTrue)
     for (Item *I : Of)
       if (is_contained(V.Proved, I->Of.Name) &&
-          (V.S != IsFalse || (!V.Alarm.Events.empty() &&
-                              V.Alarm.Events.back().Automaton != I->Of.Name &&
-                              Of.size() > 1))) {
+          (V.S != IsFalse ||
+           (!V.Alarm.Events.empty() &&
+            V.Alarm.Events.back().Automaton != I->Of.Name && Of.size() > 1))) {
         I->V = Verdict();
         I->V.S = IsTrue;
         I->V.Property = I->Of.Name;
@@ -233,8 +233,9 @@ int Checker::run() {
   const bool IsSmall =
       Args.has(EntryOption.Name) && !all_of(W.Engines, IsTester);
   const auto Nobody = [](const Chosen &) { return false; };
-  if (int Status = IsSmall ? askFor(open(Any), left(), Nobody)
-                           : askFor(open(Any), TestersShare * left(), IsFirstAsked))
+  if (int Status = IsSmall
+                       ? askFor(open(Any), left(), Nobody)
+                       : askFor(open(Any), TestersShare * left(), IsFirstAsked))
     return Status;
   const auto IsLeft = [](const Item &I) { return !I.HasNothingWoven; };
   std::deque<Group> Waiting = {

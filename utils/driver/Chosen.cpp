@@ -11,8 +11,8 @@ namespace {
 
 std::vector<const Engine *> allEngines() {
   std::vector<const Engine *> All = {
-      &Shapes, &Explore, &LibFuzzer, &OneRound, &Invariants, &CBMC, &ClosedSet,
-      &FramaC,  &AFL,       &ESBMC,    &CPAchecker, &KLEE};
+      &Shapes,    &Explore, &LibFuzzer, &OneRound, &Invariants, &CBMC,
+      &ClosedSet, &FramaC,  &AFL,       &ESBMC,    &CPAchecker, &KLEE};
   for (const Engine &E : externalEngines())
     All.push_back(&E);
   return All;

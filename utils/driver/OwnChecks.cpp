@@ -89,9 +89,10 @@ void prepareShapes(const Arguments &Args, const Prepared &P, Task &T) {
   for (StringRef Word : P.Words) {
     const StringRef Key = Word.split('=').first;
     IsWhole |= Key == "world";
-    IsOther |= is_contained(ArrayRef<StringRef>({"condition", "entry", "candidate"}), Key);
-    if (is_contained(ArrayRef<StringRef>({"world", "models", "input-size", "allocations",
-                                          "library", "with"}),
+    IsOther |= is_contained(
+        ArrayRef<StringRef>({"condition", "entry", "candidate"}), Key);
+    if (is_contained(ArrayRef<StringRef>({"world", "models", "input-size",
+                                          "allocations", "library", "with"}),
                      Key))
       Words.push_back(Word.str());
   }
@@ -100,8 +101,10 @@ void prepareShapes(const Arguments &Args, const Prepared &P, Task &T) {
   // (A property may have several automata.)
   std::map<std::string, std::optional<std::vector<std::string>>> ByName;
   for (const json::Object *A : askedOf(P)) {
-    auto &Own = ByName.try_emplace(A->getString("name")->str(), std::in_place).first->second;
-    if (const auto Said = nativeOf(*A, Shapes.Name); Said && Own && IsWhole && !IsOther)
+    auto &Own = ByName.try_emplace(A->getString("name")->str(), std::in_place)
+                    .first->second;
+    if (const auto Said = nativeOf(*A, Shapes.Name);
+        Said && Own && IsWhole && !IsOther)
       for (StringRef Word : *Said)
         Own->push_back(Word.str());
     else
@@ -114,7 +117,8 @@ void prepareShapes(const Arguments &Args, const Prepared &P, Task &T) {
     std::vector<std::string> Command;
     // The tables behind glibc's macros would say less than the functions.
     clangCommand(clangPath(Args.get("--clang")), More,
-                 withInput(Args, {"-fsyntax-only", "-w", "-D__NO_CTYPE"}), Command);
+                 withInput(Args, {"-fsyntax-only", "-w", "-D__NO_CTYPE"}),
+                 Command);
     return Command;
   };
 }

@@ -110,7 +110,8 @@ void tellAssumptions(const Arguments &Args, StringRef Program, Verdict &V,
     (void)parseBytes(Args.get(InputSizeOption.Name), Size);
     V.Assumes.push_back("for inputs of up to " + sizeText(Size));
   }
-  if (HasEngine && V.Engine != Shapes.Name && Code.contains("__world_arguments"))
+  if (HasEngine && V.Engine != Shapes.Name &&
+      Code.contains("__world_arguments"))
     V.Assumes.push_back("for up to 62 arguments");
   if (HasEngine && Code.contains("__world_now"))
     V.Assumes.push_back("for clocks that do not go back");

@@ -74,7 +74,8 @@ struct Task {
   std::vector<Described> ForShapes;
   /// The command that gives the program without automata to the plugin, with these
   /// words; empty if there is none.
-  std::function<std::vector<std::string>(std::vector<std::string> Words)> Analyse;
+  std::function<std::vector<std::string>(std::vector<std::string> Words)>
+      Analyse;
   /// Memory that is not there is the violation, or one of them.
   bool FaultIsError = false;
   /// The same, or what is released without being there.

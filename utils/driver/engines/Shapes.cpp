@@ -47,8 +47,10 @@ std::optional<json::Object> analyse(Session &S, bool AsksEnd, Answer &Failure) {
     consumeError(Parsed.takeError());
   if (Found && Found->getObject("open"))
     return std::move(*Found);
-  const auto Why = Found ? Found->getString("stopped") : decltype(Found->getString(""))();
-  Failure = Why ? Answer::unknown(Why->str()) : Answer::failed("its findings are broken");
+  const auto Why =
+      Found ? Found->getString("stopped") : decltype(Found->getString(""))();
+  Failure = Why ? Answer::unknown(Why->str())
+                : Answer::failed("its findings are broken");
   return std::nullopt;
 }
 
@@ -59,7 +61,8 @@ Answer runShapes(StringRef, Session &S) {
     return is_contained(Each.Words, MayNotEnd);
   };
   for (const Task::Described &Each : S.T.ForShapes)
-    if (const auto Wrong = find_if_not(Each.Words, isCheck); Wrong != Each.Words.end())
+    if (const auto Wrong = find_if_not(Each.Words, isCheck);
+        Wrong != Each.Words.end())
       return Answer::failed("it has no check '" + *Wrong + "'");
     else if (Each.Words.empty())
       A.Reason = "it has no check for " + Each.Property;
@@ -73,7 +76,8 @@ Answer runShapes(StringRef, Session &S) {
     const std::optional<json::Object> Found = analyse(S, WithEnd, A);
     if (!Found)
       break;
-    for (const Task::Described &Each : make_filter_range(S.T.ForShapes, IsTurn)) {
+    for (const Task::Described &Each :
+         make_filter_range(S.T.ForShapes, IsTurn)) {
       const json::Object &Open = *Found->getObject("open");
       const auto Doubt = find_if(
           Each.Words, [&](const std::string &Word) { return Open.get(Word); });
@@ -94,15 +98,17 @@ Answer runShapes(StringRef, Session &S) {
   }
   A.Proved = std::move(Proved);
   A.IsAside = true;
-  A.HasNoSay = all_of(S.T.ForShapes, [](const auto &Each) { return Each.Words.empty(); });
+  A.HasNoSay = all_of(S.T.ForShapes,
+                      [](const auto &Each) { return Each.Words.empty(); });
   return A;
 }
 
 Engine shapesEngine() {
-  Engine E = {"shapes",
-              "proofs for lists, trees, texts and arrays of any size; comes with "
-              "TransVer",
-              [] { return std::string("shapes"); }, runShapes};
+  Engine E = {
+      "shapes",
+      "proofs for lists, trees, texts and arrays of any size; comes with "
+      "TransVer",
+      [] { return std::string("shapes"); }, runShapes};
   E.Knows = "*";
   E.SeesEnds = true;
   return E;
