@@ -208,6 +208,15 @@ bool namesExist(const LoadedAutomata &Automata, const ASTContext &Context) {
   });
 }
 
+/// Whether an automaton may wait for a call of a function with Part in its name.
+bool speakOf(const LoadedAutomata &Automata, StringRef Part) {
+  return llvm::any_of(Automata.Entries, [&](const auto &Each) {
+    return llvm::any_of(Each->Text.Buffers, [&](const auto &Text) {
+      return Text->getBuffer().contains(Part);
+    });
+  });
+}
+
 /// Whether the program names a function or variable of that name.
 bool isNamedIn(const ASTContext &Context, StringRef Name) {
   return llvm::any_of(
@@ -446,7 +455,8 @@ bool weaveWithWorld(CompilerInstance &CI, ASTContext &Context,
       Program.Recalled = findFailures(Context, Always.Before);
     });
   if (!Given.HasLibrary && Opts.Rounds == RoundsKind::All &&
-      !llvm::is_contained(Given.Macros, WorldRuns))
+      !llvm::is_contained(Given.Macros, WorldRuns) &&
+      !speakOf(*Automata, "scanf"))
     compat::runOnThread(StackBytes, [&] {
       findScans(Context, Always.Before, Program.Recalled);
     });

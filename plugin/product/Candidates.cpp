@@ -4,6 +4,7 @@
 #include "product/Access.h"
 #include "product/Match.h"
 #include "support/Library.h"
+#include "support/OfWorld.h"
 
 using namespace clang;
 
@@ -178,7 +179,8 @@ std::vector<EdgeKind> kindsOf(const CFA &C) {
 bool Candidates::isOther(const FunctionDecl &F) const {
   // What is no name of a function stands for some that the library knows.
   return F.hasBody() && F.getIdentifier() && !isNamed(F.getName()) &&
-         !CalleeNames.contains(F.getName());
+         !CalleeNames.contains(F.getName()) &&
+         !CalleeNames.contains(nameInUnit(F));
 }
 
 Candidates::OfEdge Candidates::compute(EdgeKind Kind,

@@ -303,7 +303,9 @@ private:
     }
     case Kind::FunctionCall:
       return Op.K == Operation::Kind::FunctionEntry &&
-             C.Function->getIdentifier() && C.Function->getName() == T.Text;
+             C.Function->getIdentifier() &&
+             (C.Function->getName() == T.Text ||
+              nameInUnit(*C.Function) == T.Text);
     case Kind::Entry:
       return Op.K == Operation::Kind::FunctionEntry && C.Function->isMain();
     case Kind::Exit:

@@ -294,7 +294,8 @@ bool namesFunction(const CExpr &Callee, const FunctionDecl &F) {
     return false;
   return classNamed(Callee.Text) == External::Stateful
              ? isUnknown(F)
-             : namesFunction(Callee, F.getName());
+             : namesFunction(Callee, F.getName()) ||
+                   Callee.Text == nameInUnit(F);
 }
 
 bool matchExpr(const CExpr &Pattern, const Expr *E, ASTContext &Context,

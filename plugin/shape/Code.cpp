@@ -189,8 +189,8 @@ void Code::findLive(std::vector<llvm::BitVector> &Used) {
   for (bool HasChanged = true; std::exchange(HasChanged, false);)
     for (EdgeId I = Edges.size(); I-- > 0;) {
       llvm::BitVector Before = Live[Edges[I].To];
-      if (Given[I])
-        Before.reset(*Given[I]);
+      if (const std::optional<unsigned> Slot = Given[I])
+        Before.reset(*Slot);
       Before |= Used[I];
       HasChanged |= Before.test(Live[Edges[I].From]);
       Live[Edges[I].From] |= Before;

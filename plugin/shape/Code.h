@@ -11,6 +11,7 @@
 #include "cfa/CFA.h"
 #include "clang/AST/ParentMap.h"
 #include "llvm/ADT/DenseSet.h"
+#include <optional>
 
 namespace transver::shape {
 

@@ -156,7 +156,6 @@ std::optional<Pattern> References::describe(NodeId N, bool IsOfChain,
     return describeFlat(Own, 0);
   case Node::Record: {
     Like.K = Pattern::Record;
-    Like.Ties = tiesOf(S, N);
     const Program::Links &Links = P.linksOf(Own.T);
     for (unsigned I = 0; I < Own.Members.size(); ++I) {
       std::optional<Pattern> Member = Pattern();
@@ -169,6 +168,7 @@ std::optional<Pattern> References::describe(NodeId N, bool IsOfChain,
         return std::nullopt;
       Like.Parts.push_back(std::move(*Member));
     }
+    Like.Ties = tiesOf(S, N, Like.Parts);
     return Like;
   }
   case Node::Row: {

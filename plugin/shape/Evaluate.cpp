@@ -170,7 +170,7 @@ Value evaluateBinary(Path &On, const BinaryOperator &E) {
   const Expr *const Left = E.getLHS(), *const Right = E.getRHS();
   if (E.isLogicalOp())
     return Value::number(outcomeOf(On, &E));
-  const Value B = take(On, Right);
+  Value B = take(On, Right);
   if (E.isCommaOp())
     return B;
   if (const auto *Both = dyn_cast<CompoundAssignOperator>(&E))
@@ -213,7 +213,7 @@ Value evaluateUnary(Path &On, const UnaryOperator &E) {
                Context.IntTy, In);
     return E.isPostfix() ? Old : New;
   }
-  const Value V = take(On, Inner);
+  Value V = take(On, Inner);
   switch (E.getOpcode()) {
   case UO_AddrOf:
   case UO_Deref:

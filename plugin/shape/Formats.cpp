@@ -214,7 +214,7 @@ Linear lengthOfPrinted(Path &On, const Value &To, Value Format, Value List) {
   // Where a list is a pointer, the caller keeps its own.
   List = On.S.resolved(std::move(List));
   if (!isSurplus(On.S[List.To]))
-    if (const NodeId Cell = cellOfList(On, std::move(List)))
+    if (const NodeId Cell = cellOfList(On, List))
       List = std::exchange(On.S.edit(Cell).V, Value());
   if (On.isOver())
     return 0;

@@ -1,7 +1,7 @@
 //===- Interpreter.cpp - Executing functions on sets of states ------------===//
 
 #include "shape/Interpreter.h"
-#include "Compat.h"
+#include "shape/Callees.h"
 #include "shape/Evaluate.h"
 #include "shape/Fold.h"
 #include "shape/Frames.h"
@@ -9,9 +9,7 @@
 #include "shape/Objects.h"
 #include "shape/Primitives.h"
 #include "shape/Tidy.h"
-#include "support/Library.h"
 #include "support/OfWorld.h"
-#include "clang/AST/Attr.h"
 #include "llvm/ADT/ScopeExit.h"
 #include "llvm/Support/SaveAndRestore.h"
 
@@ -63,97 +61,47 @@ void enter(Path &On, const FunctionDecl &F, llvm::ArrayRef<Value> Arguments,
   On.S.push(std::move(New));
 }
 
-/// Whether F takes texts by a format, and only a contract looks at those.
-static bool takesFormat(const FunctionDecl &F, const CallExpr &Call) {
-  const ASTContext &Context = F.getASTContext();
-  const QualType List =
-      Context.getAdjustedParameterType(Context.getBuiltinVaListType());
-  for (unsigned I = 0; I < Call.getNumArgs(); ++I)
-    if (I < F.getNumParams()
-            ? F.getParamDecl(I)->getOriginalType().getAsString().find(
-                  "va_list") != std::string::npos ||
-                  (plain(F.getParamDecl(I)->getType()) == plain(List) &&
-                   List->getPointeeType()->isRecordType())
-            : Call.getArg(I)->getType()->isPointerType())
-      return true;
-  return false;
+/// Evaluates Call, and does what a primitive does or adds a frame for the callee.
+static void beginCall(Path &On, const CallExpr &Call) {
+  const Value Callee = take(On, Call.getCallee());
+  if (!On.require(Callee.K == Value::Function,
+                  "what is called may be no function"))
+    return;
+  const FunctionDecl &F = *Callee.F;
+  const std::string Why = whyNotFollowed(F, Call, *On.S.top().Of);
+  if (!On.require(Why.empty(), Why))
+    return;
+  StringRef Name = nameInUnit(F);
+  Name.consume_front("__builtin_");
+  for (StringRef Each : {Name, F.getName()})
+    On.doubt(MayCall + Each, Each + "() may be called");
+  llvm::SmallVector<Value, 4> Arguments;
+  llvm::SmallVector<QualType, 4> Types;
+  for (const Expr *Argument : Call.arguments()) {
+    Arguments.push_back(take(On, Argument));
+    Types.push_back(Argument->getType());
+  }
+  if (On.isOver())
+    return;
+  if (isPrimitive(F))
+    return offer(On, &Call, callPrimitive(On, F, Call, Arguments));
+  enter(On, *F.getDefinition(), Arguments, Types);
 }
 
-/// Why what Call, of F and in Caller, does is not what a body or a primitive says; empty if
-/// it is.
-static std::string whyNotCalled(const FunctionDecl &F, const CallExpr &Call,
-                                const Code &Caller) {
-  const StringRef Name = F.getIdentifier() ? F.getName() : "";
-  if (!F.hasBody() && !isPrimitive(F))
-    return ("nothing is known of '" + Name + "'").str();
-  const bool IsOwn = hasOwnBody(F);
-  // (The library's headers have other names for its functions.)
-  const bool IsAnother =
-      llvm::any_of(
-          F.redecls(),
-          [](const FunctionDecl *Each) {
-            const auto *Label = Each->getAttr<AsmLabelAttr>();
-            return Each->hasAttr<AliasAttr>() || Each->isMultiVersion() ||
-                   (Label && !Label->getLabel().contains(Each->getName()));
-          }) ||
-      (IsOwn && F.getMostRecentDecl()->hasAttr<AsmLabelAttr>());
-  // The library, and automata, take such a function for what its name says.
-  const bool StandsIn =
-      IsOwn &&
-      (Caller.IsOfLibrary && F.isExternallyVisible() && Call.getDirectCallee()
-           ? compat::startsWith(Name, "__VERIFIER_") || isNamed(Name)
-           : Name == "malloc" || Name == "calloc" || Name == "realloc" ||
-                 Name == "free" || has(Name, Trait::EndsProgram));
-  const bool SaysTooLittle =
-      !IsOwn && !isPrimitive(F) &&
-      (isOpaque(F) || (!isContract(*F.getDefinition()) &&
-                       takesFormat(*F.getDefinition(), Call)));
-  llvm::APSInt Folded; // by the compiler, who takes it for the library's
-  if ((IsOwn && F.getBuiltinID() &&
-       compat::evaluateInt(Call, F.getASTContext(), Folded)) ||
-      IsAnother || StandsIn || SaysTooLittle ||
-      has(Name, Trait::StartsOthers) || (isToldByUser(Name) && !isPrimitive(F)))
-    return ("calls of '" + Name + "' are not followed").str();
-  // Clang copies a structure when all arguments have been evaluated.
-  bool HasRecord = false;
-  for (const Expr *Argument : Call.arguments()) {
-    if (HasRecord && Argument->HasSideEffects(F.getASTContext()))
-      return "an argument may change another one";
-    HasRecord |=
-        Argument->getType()->isRecordType() && !isa<CallExpr>(bare(Argument));
-  }
-  return "";
+/// The callee of Call has returned.
+static void endCall(Path &On, const CallExpr &Call) {
+  const Value Result = *On.S.top().find(Code::Result);
+  const QualType Returned = On.S.top().Of->Function.getReturnType();
+  On.S.pop();
+  if (On.S.top().Of->isUsed(&Call) && !Call.getType()->isVoidType())
+    offer(On, &Call, pass(On, Result, Returned, Call.getType()));
 }
 
 std::vector<State> Interpreter::call(const CallExpr &Call, bool Returns,
                                      const std::vector<State> &From) {
   std::vector<State> Done, Begun;
   for (const State &S : From)
-    Path::explore(
-        P, S,
-        [&](Path &On) {
-          const Value Callee = take(On, Call.getCallee());
-          if (!On.require(Callee.K == Value::Function,
-                          "what is called may be no function"))
-            return;
-          const FunctionDecl &F = *Callee.F;
-          const std::string Why = whyNotCalled(F, Call, *On.S.top().Of);
-          if (!On.require(Why.empty(), Why))
-            return;
-          On.doubt(MayCall + F.getName(), F.getName() + "() may be called");
-          llvm::SmallVector<Value, 4> Arguments;
-          llvm::SmallVector<QualType, 4> Types;
-          for (const Expr *Argument : Call.arguments()) {
-            Arguments.push_back(take(On, Argument));
-            Types.push_back(Argument->getType());
-          }
-          if (On.isOver())
-            return;
-          if (isPrimitive(F))
-            return offer(On, &Call, callPrimitive(On, F, Call, Arguments));
-          enter(On, *F.getDefinition(), Arguments, Types);
-        },
-        Begun);
+    Path::explore(P, S, [&](Path &On) { beginCall(On, Call); }, Begun);
 
   llvm::MapVector<const Code *, std::vector<State>> ByCallee;
   for (State &S : Begun)
@@ -177,16 +125,7 @@ std::vector<State> Interpreter::call(const CallExpr &Call, bool Returns,
     if (!Exits.empty() && !Returns)
       P.giveUp("a function returns that is said not to");
     for (const State &Exit : Exits)
-      Path::explore(
-          P, Exit,
-          [&](Path &On) {
-            const Value Result = *On.S.top().find(Code::Result);
-            On.S.pop();
-            if (On.S.top().Of->isUsed(&Call) && !Call.getType()->isVoidType())
-              offer(On, &Call,
-                    pass(On, Result, F.getReturnType(), Call.getType()));
-          },
-          Done);
+      Path::explore(P, Exit, [&](Path &On) { endCall(On, Call); }, Done);
   }
   return Done;
 }
@@ -305,17 +244,14 @@ std::vector<State> Interpreter::meet(std::vector<State> All) {
     return All;
   StateSet Joined(P, /*Widens=*/false);
   for (State &S : All)
-    if (!P.isOver() && tidy(S, P)) {
-      const std::string Progress = tagOf(S);
-      Joined.add(std::move(S), Progress);
-    }
+    if (!P.isOver() && tidy(S, P))
+      Joined.add(S, tagOf(S));
   if (Joined.size() <= ManyStates)
     return Joined.states();
   StateSet Folded(P, /*Widens=*/false);
   for (State &S : Joined.states()) {
     fold(S, P, &S.top().Of->liveAt(S.top().At));
-    const std::string Progress = tagOf(S);
-    Folded.add(std::move(S), Progress);
+    Folded.add(S, tagOf(S));
   }
   return Folded.states();
 }
@@ -382,7 +318,7 @@ std::vector<State> Interpreter::run(const Code &Of,
     for (size_t I = 0; I < At.Out.size() && !Here.empty(); ++I) {
       const Edge &E = Automaton.Edges[At.Out[I]];
       std::vector<State> After =
-          step(Of, E, I + 1 == At.Out.size() ? std::move(Here) : Here);
+          step(Of, E, I + 1 == At.Out.size() ? std::exchange(Here, {}) : Here);
       if (Ranks)
         endRounds(Of, E, After);
       if (!After.empty())

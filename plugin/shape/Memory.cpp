@@ -114,15 +114,16 @@ constexpr char NoSuchObjects[] = "objects of this type are not followed";
 
 NodeId makeBlank(Path &On, const Type *T, bool IsZero, const ValueDecl *Name) {
   const std::optional<Pattern> Like = blank(T, IsZero, On.P);
-  return On.require(Like.has_value(), NoSuchObjects) ? make(On, *Like, 0, Name)
-                                                     : 0;
+  if (!Like)
+    return On.giveUp(NoSuchObjects), 0;
+  return make(On, *Like, 0, Name);
 }
 
 NodeId makeArray(Path &On, const Type *Element, const Linear &Length,
                  bool IsZero) {
   std::optional<Pattern> Like = blankArray(Element, IsZero, On.P);
-  if (!On.require(Like.has_value(), NoSuchObjects))
-    return 0;
+  if (!Like)
+    return On.giveUp(NoSuchObjects), 0;
   Like->Length = {};
   Like->Bound = Length;
   const NodeId New = make(On, *Like);

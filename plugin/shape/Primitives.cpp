@@ -212,6 +212,8 @@ const Primitive Primitives[] = {
   {"__world_reads_text", "p", [](const Called &C) { return lengthOfText(C.On, C[0]), Value(); }},
   // and of contracts.h there.
   {"__shape_between", "nn", [](const Called &C) { return Value::number(C.On.between(C.number(0), C.number(1))); }},
+  {"__shape_require", "n", [](const Called &C) {
+     return C.On.require(C.On.known().isNotZero(C.number(0)), "a library function may be used in a way that is not followed"), Value(); }},
   {"__shape_length", "p", [](const Called &C) { return Value::number(lengthOfText(C.On, C[0])); }},
   {"__shape_length_up_to", "ps", [](const Called &C) { return Value::number(lengthOfText(C.On, C[0], C.number(1))); }},
   {"__shape_room", "ps", [](const Called &C) { return requireBytes(C.On, C[0], C.number(1), false), Value(); }},

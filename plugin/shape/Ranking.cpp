@@ -244,7 +244,7 @@ void Ranking::conclude() {
           if (IsOneWay && Count > Most &&
               (Way == Falls ||
                What.find("number of nodes") == std::string::npos))
-            Most = Count, Best = {Slot, Way}, Name = What.c_str();
+            Most = Count, Best = {Slot, Way}, Name = What;
         }
       if (!Most)
         return P.doubt(MayNotEnd,

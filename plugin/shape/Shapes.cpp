@@ -122,6 +122,9 @@ Shapes followShapes(ASTContext &Unit, Question Asked) {
     P.Care = 2;
     P.Found = better(First, attempt(P, *Main, 4 * FewSteps));
   }
+  // Their calls have become others (merge/Scans.h).
+  for (const StringRef Name : {"scanf", "fscanf", "sscanf"})
+    P.Found.Open[(MayCall + Name).str()] = "calls of it are not told apart";
   if (hasOverflowed())
     P.giveUp("its numbers grew too large");
   return P.Found;

@@ -24,7 +24,7 @@
 
 namespace transver::shape {
 
-#define CHECK(NAME, WORD) constexpr char NAME[] = WORD;
+#define CHECK(NAME, WORD) constexpr char NAME[] = WORD; // NOLINT
 #include "shape/Checks.def"
 
 struct Shapes {

@@ -187,8 +187,8 @@ Linear lengthOfText(Path &On, Value Pointer,
     requireBytes(On, At, *Most, /*IsRead=*/true);
     return On.between(0, *Most);
   }
-  if (!On.require(End.has_value(), "a text may have no end"))
-    return 0;
+  if (!End)
+    return On.giveUp("a text may have no end"), 0;
   const Linear Length = *End - At.N;
   const bool IsCut = Most && On.decideAtMost(*Most, Length);
   if (!On.known().isAtMost(IsCut ? At.N + *Most : *End, Has.Set))

@@ -85,14 +85,17 @@ std::vector<Range> plainTies(const Pattern &Record) {
 
 } // namespace
 
-std::vector<Range> tiesOf(const State &S, NodeId Record) {
+std::vector<Range> tiesOf(const State &S, NodeId Record,
+                          llvm::ArrayRef<Pattern> Parts) {
   std::vector<Range> Ties;
   const Node &Own = S[Record];
   forEachTie(Own.T, [&](unsigned Array, unsigned Number, Extent What) {
     const std::optional<NodeId> Of = arrayOf(S, Own.Members[Array]);
     const Value &Count = S[Own.Members[Number]].V;
     const std::optional<Linear> Is = Of ? extentOf(S[*Of], What) : std::nullopt;
-    if (Is && Count.K == Value::Number)
+    // What others have, too, may be written to while this is a pattern.
+    if (Is && Count.K == Value::Number &&
+        (What == OfLength || Parts[Array].K != Pattern::Into))
       Ties.push_back(rounded(S.known().range(*Is - Count.N), What));
     else
       Ties.push_back(Of == 0u && What == OfText ? Range::none() : Range());

@@ -15,8 +15,9 @@
 
 namespace transver::shape {
 
-/// Pattern::Ties of the node Record.
-std::vector<Range> tiesOf(const State &S, NodeId Record);
+/// Pattern::Ties of the node Record, whose members are like Parts.
+std::vector<Range> tiesOf(const State &S, NodeId Record,
+                          llvm::ArrayRef<Pattern> Parts);
 /// Makes Record, which was just made of a pattern with these Ties, keep them.
 void assumeTies(Path &On, NodeId Record, llvm::ArrayRef<Range> Ties);
 /// Makes the ties of Old, whose parts are as they were, say no more than those of New;

@@ -70,4 +70,16 @@ bool hasOwnBody(const FunctionDecl &F) {
   return F.hasBody(Body) && !isOfWorld(*Body);
 }
 
+StringRef nameInUnit(const FunctionDecl &F) {
+  const StringRef Name = F.getName(), Numbered = Name.rtrim('_');
+  StringRef Stem = Numbered.rtrim("0123456789");
+  if (Stem == Numbered || !Stem.consume_back("__") || F.isExternallyVisible() ||
+      !hasOwnBody(F))
+    return Name;
+  ASTContext &Unit = F.getASTContext();
+  return Unit.getTranslationUnitDecl()->lookup(&Unit.Idents.get(Stem)).empty()
+             ? Name
+             : Stem;
+}
+
 } // namespace transver

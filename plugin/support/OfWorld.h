@@ -50,6 +50,10 @@ bool isOfWorld(const clang::VarDecl &V);
 /// Whether F has a body, and it is the program's own.
 bool hasOwnBody(const clang::FunctionDecl &F);
 
+/// The name that F has in its unit: where several units have a function of their own by
+/// one name, all but one get a number when they are joined (merge/Merge.h).
+llvm::StringRef nameInUnit(const clang::FunctionDecl &F);
+
 /// Functions of the world (utils/world/memory.c) that stand for what is known of
 /// memory without its place in a text.
 inline const llvm::StringRef OpaqueNames[] = {

@@ -123,7 +123,10 @@ bool isProperty(ArrayRef<const Automaton *> Automata, StringRef Name) {
 
 /// A call of the error function that is an error needs no second one.
 bool isErrorItself(const Site &S, StringRef Name) {
+  const auto *Call = dyn_cast_or_null<CallExpr>(S.E->Op.Node);
+  const FunctionDecl *Callee = Call ? Call->getDirectCallee() : nullptr;
   return !S.Dynamic && S.Before &&
+         (!Callee || nameInUnit(*Callee) == Callee->getName()) &&
          llvm::all_of(S.Reactions, [&](const Reaction &R) {
            return llvm::all_of(R.Alternatives, [&](const Alternative &Alt) {
              return forbids(*Alt.T, Name) && !Alt.OutermostOnly;

@@ -56,6 +56,8 @@ private:
              function_ref<bool(const Chosen &)> Takes);
   /// What V, the answer about all of Of, says of each.
   void note(const Group &Of, const Prepared &P, Verdict V);
+  /// The part of that about those that hold although not all do.
+  void noteProved(const Group &Of, const Prepared &P, const Verdict &V);
   std::string asJSON(int Status) const;
   Group open(function_ref<bool(const Item &)> Which) {
     Group Found;
@@ -85,26 +87,33 @@ std::string ownFile(StringRef File, StringRef Property, StringRef End) {
   return Own.str().str();
 }
 
+void Checker::noteProved(const Group &Of, const Prepared &P, const Verdict &V) {
+  // (Whether assumptions let any run through is asked of whole proofs only.)
+  if (V.S == IsTrue || V.IsAssumed || P.T.HasAssumptions)
+    return;
+  const auto &Events = V.Alarm.Events;
+  for (Item *I : Of) {
+    const bool MayBeViolated =
+        V.S == IsFalse && (Of.size() == 1 || Events.empty() ||
+                           Events.back().Automaton == I->Of.Name);
+    if (MayBeViolated || !is_contained(V.Proved, I->Of.Name))
+      continue;
+    I->V = Verdict();
+    I->V.S = IsTrue;
+    I->V.Property = I->Of.Name;
+    I->V.Engine = Shapes.Name;
+    I->V.Notes = {"proved by " + I->V.Engine};
+    tellAssumptions(Args, P.T.Program, I->V);
+    I->IsDone = true;
+  }
+}
+
 void Checker::note(const Group &Of, const Prepared &P, Verdict V) {
   for (Item *I : Of) {
     I->NoProof = readClaim(P.Report, "silenceIsProof", I->Of.Name).WhyNot;
     I->HasNothingWoven = hasNothingWoven(P.Report, I->Of.Name);
   }
-  // (Whether assumptions let any run through is asked of whole proofs only.)
-  if (!V.IsAssumed && !P.T.HasAssumptions && V.S != IsTrue)
-    for (Item *I : Of)
-      if (is_contained(V.Proved, I->Of.Name) &&
-          (V.S != IsFalse ||
-           (!V.Alarm.Events.empty() &&
-            V.Alarm.Events.back().Automaton != I->Of.Name && Of.size() > 1))) {
-        I->V = Verdict();
-        I->V.S = IsTrue;
-        I->V.Property = I->Of.Name;
-        I->V.Engine = Shapes.Name;
-        I->V.Notes = {"proved by " + I->V.Engine};
-        tellAssumptions(Args, P.T.Program, I->V);
-        I->IsDone = true;
-      }
+  noteProved(Of, P, V);
   if (V.S == IsFalse) {
     // The run has told which one it is.
     const auto &Events = V.Alarm.Events;

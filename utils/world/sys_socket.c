@@ -40,10 +40,15 @@ int getsockname(int s, struct sockaddr *__restrict to, socklen_t *__restrict siz
 int getpeername(int s, struct sockaddr *__restrict to, socklen_t *__restrict size) { return named(to, size); }
 int shutdown(int s, int how) { return (void)s, (void)how, __world_status(); }
 
-ssize_t recv(int s, void *to, size_t size, int flags) { return __world_take(to, size); }
-ssize_t __recv_chk(int s, void *to, size_t size, size_t room, int flags) { return __world_take(to, size); }
+/* With MSG_TRUNC it is told how long the message was, not how much of it has room. */
+static ssize_t take_message(void *to, size_t size, int flags) {
+  const long got = __world_take(to, size);
+  return flags & MSG_TRUNC && got >= 0 && (size_t)got == size ? __world_within(got, INT_MAX) : got;
+}
+ssize_t recv(int s, void *to, size_t size, int flags) { return take_message(to, size, flags); }
+ssize_t __recv_chk(int s, void *to, size_t size, size_t room, int flags) { return take_message(to, size, flags); }
 ssize_t recvfrom(int s, void *__restrict to, size_t size, int flags, struct sockaddr *__restrict from, socklen_t *__restrict from_size) {
-  const ssize_t got = __world_take(to, size);
+  const ssize_t got = take_message(to, size, flags);
   if (got >= 0)
     address(from, from_size);
   return got;

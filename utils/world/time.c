@@ -82,7 +82,7 @@ static time_t seconds(struct tm *from) { return date(from) ? __VERIFIER_nondet_l
 time_t mktime(struct tm *from) { return (void)*from, find_zone(), COMPUTED(mktime, (from), seconds(GUESS_AT(from))); }
 time_t timegm(struct tm *from) { return (void)*from, COMPUTED(timegm, (from), seconds(GUESS_AT(from))); }
 
-/* "Thu Jan  1 00:00:00 1970\n"; a year may have more digits. */
+/* "Thu Jan  1 00:00:00 1970\n" */
 static char *print_date(char *to) {
   if (__VERIFIER_nondet_bool())
     return 0;
@@ -91,10 +91,20 @@ static char *print_date(char *to) {
   to[25] = 0;
   return to;
 }
-static char date_text[32];
+/* The library's own has room for each year. */
+static char *print_any_date(void) {
+  static char text[48];
+  const long length = __world_within(22, 32);
+  if (__VERIFIER_nondet_bool())
+    return 0;
+  __world_bytes(text, (size_t)length);
+  text[length - 1] = '\n';
+  text[length] = 0;
+  return text;
+}
 REAL(asctime) REAL(ctime) REAL(asctime_r) REAL(ctime_r) REAL(strftime)
-char *asctime(const struct tm *from) { return (void)*from, COMPUTED(asctime, (from), print_date(date_text)); }
-char *ctime(const time_t *from) { return (void)*from, find_zone(), COMPUTED(ctime, (from), print_date(date_text)); }
+char *asctime(const struct tm *from) { return (void)*from, COMPUTED(asctime, (from), print_any_date()); }
+char *ctime(const time_t *from) { return (void)*from, find_zone(), COMPUTED(ctime, (from), date_of(*from, &shared) ? print_any_date() : 0); }
 char *asctime_r(const struct tm *__restrict from, char *__restrict to) {
   return (void)*from, COMPUTED(asctime_r, (from, to), print_date(to));
 }

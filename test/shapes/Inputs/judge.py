@@ -7,7 +7,8 @@ Asks the engine `shapes` about programs whose first lines say what has to come o
     // trap: PROPERTY         violated by the program as it is, and not proved
     // input: TEXT            for the runs, with `\\n` for the end of a line
     // arguments: WORD...
-    // flags: FLAG...
+    // flags: FLAG...         for the compiler
+    // options: OPTION...     for a trap's `check`
 """
 import pathlib
 import re
@@ -18,9 +19,9 @@ import tempfile
 transver, clang, *names = sys.argv[1:]
 
 
-def ask(file, properties, flags):
+def ask(file, properties, flags, options=()):
     words = [word for name in properties for word in ("--property", name)]
-    done = subprocess.run([transver, "check", "--engine", "shapes", "--timelimit", "5m", *words, file, "--", "-w", *flags],
+    done = subprocess.run([transver, "check", "--engine", "shapes", "--timelimit", "5m", *words, *options, file, "--", "-w", *flags],
                           capture_output=True, text=True)
     return done.returncode, done.stdout + done.stderr
 
@@ -43,7 +44,7 @@ def faults(file):
     keys = dict(re.findall(r"^// ([a-z]+(?: \d+)?): (.*)$", file.read_text(), re.M))
     flags = keys.get("flags", "").split()
     if "trap" in keys:
-        status, said = ask(file, [keys["trap"]], flags)
+        status, said = ask(file, [keys["trap"]], flags, keys.get("options", "").split())
         if status != 2 or " failed: " in said:
             yield f"a violation is not left open:\n{said}"
         return

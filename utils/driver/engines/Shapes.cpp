@@ -47,9 +47,8 @@ std::optional<json::Object> analyse(Session &S, bool AsksEnd, Answer &Failure) {
     consumeError(Parsed.takeError());
   if (Found && Found->getObject("open"))
     return std::move(*Found);
-  const auto Why =
-      Found ? Found->getString("stopped") : decltype(Found->getString(""))();
-  Failure = Why ? Answer::unknown(Why->str())
+  Failure = Found && Found->getString("stopped")
+                ? Answer::unknown(Found->getString("stopped")->str())
                 : Answer::failed("its findings are broken");
   return std::nullopt;
 }
@@ -91,7 +90,7 @@ Answer runShapes(StringRef, Session &S) {
     if (WithEnd && Notes.empty())
       Notes.push_back("ends: no loop has a second round");
   }
-  if (Proved.size() == S.T.ForShapes.size()) {
+  if (!Proved.empty() && Proved.size() == S.T.ForShapes.size()) {
     A = Answer::proof();
     A.JudgesAll = true;
     A.Notes = std::move(Notes);
@@ -104,11 +103,8 @@ Answer runShapes(StringRef, Session &S) {
 }
 
 Engine shapesEngine() {
-  Engine E = {
-      "shapes",
-      "proofs for lists, trees, texts and arrays of any size; comes with "
-      "TransVer",
-      [] { return std::string("shapes"); }, runShapes};
+  Engine E = {"shapes", "proofs for lists, trees, texts and arrays of any size",
+              [] { return std::string("shapes"); }, runShapes};
   E.Knows = "*";
   E.SeesEnds = true;
   return E;

@@ -17,6 +17,8 @@
 
 /* Any number from LOW to HIGH; if there is none, no run comes here. */
 long __shape_between(long low, long high);
+/* Else nothing is proved. */
+void __shape_require(int holds);
 /* strlen() and strnlen() */
 size_t __shape_length(const char *text);
 size_t __shape_length_up_to(const char *text, size_t most);
@@ -42,7 +44,7 @@ void *__shape_open(size_t size);
 void __shape_close(void *block);
 
 #define MAYBE() __VERIFIER_nondet_bool()
-#define REQUIRE(condition) ((condition) ? (void)0 : __shape_room((void *)0, 1))
+#define REQUIRE(condition) ((condition) ? (void)0 : __shape_require(0))
 /* No run comes here unless A is at most B. */
 #define AT_MOST(a, b) ((void)__shape_between((long)(a), (long)(b)))
 #define UP_TO(most) ((size_t)__shape_between(0, (long)(most)))

@@ -68,7 +68,7 @@ int getc(FILE *f) { return GET(f); }
 int getchar(void) { return GET(stdin); }
 int ungetc(int c, FILE *f) {
   source *s = OPEN(f);
-  if (c == EOF || s->__world_taken <= -__WORLD_INPUT_SIZE / 2 || MAYBE())
+  if (c == EOF || s->__world_taken <= -(1L << 29) || MAYBE())
     return EOF;
   s->__world_taken--;
   return (unsigned char)c;

@@ -52,6 +52,12 @@ time_t time(time_t *to) {
 clock_t clock(void) { return __shape_between(-1, LONG_MAX); }
 char *getenv(const char *name) { return __shape_length(name), MAYBE() ? __shape_text(131071) : 0; }
 
+/* (Then texts are longer, and main's third argument changes.) */
+int setenv(const char *name, const char *value, int replaces) { return REQUIRE(0), 0; }
+int unsetenv(const char *name) { return REQUIRE(0), 0; }
+int putenv(char *setting) { return REQUIRE(0), 0; }
+int clearenv(void) { return REQUIRE(0), 0; }
+
 static char *name_of_locale(void) { PASSING_TEXT(4095); }
 char *setlocale(int category, const char *name) {
   if (name)
@@ -98,6 +104,11 @@ int optind = 1, opterr = 1, optopt;
 int getopt(int count, char *const words[], const char *letters) {
   static int index_before = 1;
   static unsigned letters_left = UINT_MAX;
+  static char *word_before; /* it may go on in that */
+  char *word = word_before;
+  if (word)
+    __shape_length(word);
+  word_before = 0;
   REQUIRE(optind == index_before || letters_left == UINT_MAX);
   REQUIRE(optind >= 1 && optind <= count);
   __shape_permute((char **)words + 1, count - 1, sizeof *words);
@@ -109,8 +120,9 @@ int getopt(int count, char *const words[], const char *letters) {
     return -1;
   }
   letters_left--;
-  char *const word = words[__shape_between(1, count - 1)];
-  const size_t length = __shape_length(word);
+  if (!word || MAYBE())
+    word = words[__shape_between(1, count - 1)];
+  const size_t length = __shape_length(word_before = word);
   index_before = optind = (int)__shape_between(optind, count);
   const int option = __shape_option(letters);
   if (option >= 256 && (option < 512 || MAYBE()))
