@@ -119,6 +119,7 @@ install(FILES LICENSE DESTINATION ${CMAKE_INSTALL_DOCDIR} RENAME copyright)
 
 add_subdirectory(utils/runtime)
 add_subdirectory(utils/world)
+add_subdirectory(utils/needs)
 add_subdirectory(utils/driver)
 add_subdirectory(test)
 include(utils/cmake/Package.cmake)

@@ -38,7 +38,7 @@ constexpr const char *Keys[] = {"property",     "automaton",
                                 "on-error",     "with",
                                 "values",       "other-blocks",
                                 "allocations",  "candidate",
-                                "shapes"};
+                                "shapes",       "needs"};
 
 class Reader {
 public:
@@ -120,6 +120,15 @@ public:
                     "' for option 'ignore'; it takes 'PROPERTY... in FILE' or "
                     "'PROPERTY... in function NAME'");
       Opts.NotHere.push_back(std::move(Rule));
+      return true;
+    }
+    if (Key == "needs") {
+      const auto [Function, Condition] = Value.split(" needs ");
+      if (Condition.empty())
+        return fail(
+            "invalid value '" + Value +
+            "' for option 'needs'; it takes 'FUNCTION needs CONDITION'");
+      Opts.Stated.push_back({Condition.str(), Function.trim().str()});
       return true;
     }
     if (Key == "goal") {

@@ -90,6 +90,7 @@ struct Options {
   bool IsQuiet = false;  ///< `-w`, which is not asked for warnings of our own
   /// What the program's author says to be left alone: ignore=, and its comments.
   std::vector<Ignored> NotHere;
+  std::vector<StatedNeed> Stated; ///< needs=, and comments
   /// choices=none: all blocks are followed where a verifier may choose one, for who
   /// runs the program with inputs that have no such choice.
   bool ChoosesNothing = false;

@@ -200,7 +200,7 @@ private:
   std::string *Result;
   WorldOptions World;
   std::unique_ptr<TokenBuffer> Tokens;
-  IgnoredInComments Comments{Opts.NotHere};
+  SaidInComments Comments{Opts.NotHere, Opts.Stated};
 };
 
 } // namespace

@@ -314,7 +314,7 @@ bool transform(ASTContext &Context, const TokenBuffer &Tokens,
     if (Opts.DumpAutomaton != DumpKind::None)
       dumpAutomata(OS, Automata, Opts.DumpAutomaton);
     if (Opts.DumpCfa == DumpKind::Functions)
-      OS << listFunctions(Context, Tokens, Opts.NotHere);
+      OS << listFunctions(Context, Tokens, Opts.NotHere, Opts.Stated);
     else if (Opts.DumpCfa != DumpKind::None)
       dumpCfas(OS, Context, Opts.DumpCfa);
     bool Good = true;

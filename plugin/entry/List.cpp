@@ -2,6 +2,7 @@
 
 #include "entry/List.h"
 #include "support/Reached.h"
+#include "clang/AST/Attr.h"
 #include "llvm/ADT/StringExtras.h"
 #include "llvm/Support/JSON.h"
 #include "llvm/Support/xxhash.h"
@@ -17,7 +18,7 @@ public:
          llvm::ArrayRef<Ignored> NotHere)
       : Context(Context), Tokens(Tokens), NotHere(NotHere) {}
 
-  std::string run() {
+  std::string run(const std::string &Stated) {
     std::vector<const FunctionDecl *> Functions;
     std::string Around;
     TokenIndex At = 0;
@@ -41,7 +42,9 @@ public:
     std::string Text;
     llvm::raw_string_ostream OS(Text);
     llvm::json::OStream JSON(OS, 2);
-    JSON.array([&] {
+    JSON.objectBegin();
+    JSON.attribute("stated", llvm::json::fixUTF8(Stated));
+    JSON.attributeArray("functions", [&] {
       for (const FunctionDecl *F : Functions)
         JSON.object([&] {
           PresumedLoc Place =
@@ -53,6 +56,7 @@ public:
           JSON.attribute("line",
                          Place.isValid() ? int64_t(Place.getLine()) : 0);
           JSON.attribute("key", keyOf(*F, llvm::xxHash64(Around)));
+          JSON.attribute("ignores", ignoresOf(*F));
           // Whoever asks for what changed wants to know where it can come to.
           JSON.attributeArray("reaches", [&] {
             for (const Decl *D : reachedBy(*F))
@@ -61,6 +65,7 @@ public:
           });
         });
     });
+    JSON.objectEnd();
     OS << '\n';
     return OS.str();
   }
@@ -105,6 +110,33 @@ private:
     });
   }
 
+  /// For each rule about F: its line, or 0 for all of F, and what it is about.
+  llvm::json::Array ignoresOf(const FunctionDecl &F) const {
+    llvm::json::Array Rules;
+    for (const auto *Off : F.specific_attrs<NoSanitizeAttr>())
+      for (StringRef Name : Off->sanitizers())
+        Rules.push_back(
+            llvm::json::Object{{"sanitizers", llvm::json::Array{Name}}});
+    const SourceManager &SM = Context.getSourceManager();
+    const PresumedLoc Begin = SM.getPresumedLoc(F.getBeginLoc()),
+                      Body = SM.getPresumedLoc(F.getBody()->getBeginLoc()),
+                      End = SM.getPresumedLoc(F.getEndLoc());
+    if (Begin.isInvalid() || Body.isInvalid() || End.isInvalid())
+      return Rules;
+    for (const Ignored &Rule : NotHere) {
+      const bool IsWhole =
+          Rule.covers(Rule.Properties.empty() ? "" : Rule.Properties[0], Begin,
+                      F.getName(), Begin.getLine(), Body.getLine());
+      if (IsWhole ||
+          (Rule.File == Begin.getFilename() && Begin.getLine() <= Rule.Line &&
+           Rule.Line <= End.getLine()))
+        Rules.push_back(llvm::json::Object{
+            {"line", IsWhole ? 0 : Rule.Line},
+            {"properties", llvm::json::Array(Rule.Properties)}});
+    }
+    return Rules;
+  }
+
   /// Adds what comments in D say to ignore: they are no part of its text.
   void addIgnored(const Decl &D, std::string &To) const {
     const SourceManager &SM = Context.getSourceManager();
@@ -128,8 +160,9 @@ private:
 } // namespace
 
 std::string listFunctions(ASTContext &Context, const TokenBuffer &Tokens,
-                          llvm::ArrayRef<Ignored> NotHere) {
-  return Lister(Context, Tokens, NotHere).run();
+                          llvm::ArrayRef<Ignored> NotHere,
+                          llvm::ArrayRef<StatedNeed> Needs) {
+  return Lister(Context, Tokens, NotHere).run(writeStated(Context, Needs));
 }
 
 } // namespace transver

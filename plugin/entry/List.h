@@ -10,11 +10,13 @@
 
 namespace transver {
 
-/// A JSON array with an object for each function that the unit defines and that is
-/// the user's: `name`, `file`, `line`, and `key`, which changes if, and only if,
-/// something changes that the function can come to, or what is declared around it.
+/// JSON. `functions` has an object for each function that the unit defines and that is
+/// the user's: `name`, `file`, `line`, what it `ignores`, and `key`, which changes if, and only if,
+/// something changes that the function can come to, or what is declared around it. `stated` is
+/// what writeStated() makes of Needs.
 std::string listFunctions(clang::ASTContext &Context, const TokenBuffer &Tokens,
-                          llvm::ArrayRef<Ignored> NotHere);
+                          llvm::ArrayRef<Ignored> NotHere,
+                          llvm::ArrayRef<StatedNeed> Needs);
 
 } // namespace transver
 

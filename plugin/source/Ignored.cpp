@@ -4,6 +4,7 @@
 #include "Compat.h"
 #include "clang/Lex/Lexer.h"
 #include "llvm/ADT/STLExtras.h"
+#include "llvm/ADT/StringExtras.h"
 #include "llvm/Support/GlobPattern.h"
 
 using namespace clang;
@@ -65,7 +66,7 @@ bool readIgnored(StringRef Text, Ignored &Into) {
   return true;
 }
 
-bool IgnoredInComments::HandleComment(Preprocessor &PP, SourceRange At) {
+bool SaidInComments::HandleComment(Preprocessor &PP, SourceRange At) {
   const SourceManager &SM = PP.getSourceManager();
   StringRef Text = Lexer::getSourceText(CharSourceRange::getCharRange(At), SM,
                                         PP.getLangOpts());
@@ -75,9 +76,13 @@ bool IgnoredInComments::HandleComment(Preprocessor &PP, SourceRange At) {
   else
     Text.consume_front("//");
   Text = Text.trim();
+  if (!Text.consume_front("transver:"))
+    return false;
+  if (StringRef Need = Text.ltrim(); Need.consume_front("needs "))
+    for (StringRef Each : llvm::split(Need, ';'))
+      Needs.push_back({Each.trim().str(), "", At.getBegin()});
   Ignored New;
-  if (!Text.consume_front("transver:") || !readIgnored(Text, New) ||
-      !New.File.empty() || !New.Function.empty())
+  if (!readIgnored(Text, New) || !New.File.empty() || !New.Function.empty())
     return false;
   // Alone on its line it is about the next.
   const auto [File, Offset] = SM.getDecomposedLoc(At.getBegin());

@@ -14,6 +14,7 @@
 #ifndef TRANSVER_SOURCE_IGNORED_H
 #define TRANSVER_SOURCE_IGNORED_H
 
+#include "source/Stated.h"
 #include "clang/Lex/Preprocessor.h"
 #include <string>
 #include <vector>
@@ -39,13 +40,15 @@ struct Ignored {
 bool readIgnored(llvm::StringRef Text, Ignored &Into);
 
 /// Collects what the comments of a unit say.
-class IgnoredInComments : public clang::CommentHandler {
+class SaidInComments : public clang::CommentHandler {
 public:
-  explicit IgnoredInComments(std::vector<Ignored> &Into) : Into(Into) {}
+  SaidInComments(std::vector<Ignored> &Into, std::vector<StatedNeed> &Needs)
+      : Into(Into), Needs(Needs) {}
   bool HandleComment(clang::Preprocessor &PP, clang::SourceRange At) override;
 
 private:
   std::vector<Ignored> &Into;
+  std::vector<StatedNeed> &Needs;
 };
 
 } // namespace transver

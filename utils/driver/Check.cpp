@@ -9,6 +9,7 @@
 #include "CheckAll.h"
 #include "Clang.h"
 #include "Commands.h"
+#include "CompileCommands.h"
 #include "Confirm.h"
 #include "Functions.h"
 #include "HtmlReport.h"
@@ -234,9 +235,7 @@ int askOnce(const Arguments &Args, Wanted W, Limits Within,
   const unsigned Ignored = countIgnored(P.Report);
   auto Tell = make_scope_exit([&] {
     if (Ignored && V.S != IsFalse)
-      V.Notes.push_back("not judged, as the program's author wants: " +
-                        std::to_string(Ignored) +
-                        (Ignored == 1 ? " operation" : " operations"));
+      V.Notes.push_back(ignoredText(Ignored));
   });
   if (!P.T.HasAssembly && isInviolable(P.Report) && !W.NeedsEngine) {
     V.S = IsTrue;
@@ -477,13 +476,21 @@ int checkTask(const Arguments &Args, std::vector<Asked> &All) {
   return Worst;
 }
 
-int check(const Arguments &Args) {
+int check(const Arguments &Given) {
+  Arguments Args = Given;
+  const bool IsOfOne = Args.has(EntryOption.Name);
   if (Args.has(FunctionsOption.Name) || Args.has(ChangedOption.Name) ||
-      (!Args.has(EntryOption.Name) && !Args.Files.empty() &&
-       !isTaskFile(Args.Files[0]) && isLibrary(Args)))
+      (!IsOfOne && Args.has("-p") && Args.Files.empty()))
     return checkFunctions(Args);
+  if (IsOfOne && !Args.has("--validate"))
+    if (const std::optional<int> Status = checkEntry(Args))
+      return *Status;
+  if (!useCompileCommands(Args) || !namePrograms(Args))
+    return IsError;
   if (Args.Files.empty())
     return wrong("no input file, see 'transver check --help'");
+  if (!IsOfOne && !isTaskFile(Args.Files[0]) && isLibrary(Given))
+    return checkFunctions(Given);
   if (Args.has("--validate"))
     return validate(Args);
   std::vector<Asked> All;
@@ -503,7 +510,7 @@ const OptionInfo OptionsOfCheck[] = {
     {"--automaton", "FILE",
      "an automaton of your own; both options may be repeated"},
     {"--engine", "NAME,...",
-     "auto, or some of shapes, explore, libfuzzer, afl++, one-round, "
+     "auto, or some of shapes, needs, explore, libfuzzer, afl++, one-round, "
      "invariants, "
      "closed-set, cbmc, "
      "frama-c, "

@@ -46,7 +46,6 @@ public:
 
   /// An exit status that is not 0 if there is no answer at all.
   int run();
-  int tellAll() const;
   const std::deque<Item> &items() const { return Items; }
 
 private:
@@ -58,7 +57,6 @@ private:
   void note(const Group &Of, const Prepared &P, Verdict V);
   /// The part of that about those that hold although not all do.
   void noteProved(const Group &Of, const Prepared &P, const Verdict &V);
-  std::string asJSON(int Status) const;
   Group open(function_ref<bool(const Item &)> Which) {
     Group Found;
     for (Item &I : Items)
@@ -77,15 +75,6 @@ private:
   std::vector<Need> Needs; ///< of the function, for whatever was asked
   bool IsFirst = true;
 };
-
-/// Each violation has its own file.
-std::string ownFile(StringRef File, StringRef Property, StringRef End) {
-  if (File == "-")
-    return File.str();
-  SmallString<128> Own(File);
-  sys::path::replace_extension(Own, Property + "." + End);
-  return Own.str().str();
-}
 
 void Checker::noteProved(const Group &Of, const Prepared &P, const Verdict &V) {
   // (Whether assumptions let any run through is asked of whole proofs only.)
@@ -204,13 +193,14 @@ int Checker::askFor(const Group &Of, double Seconds,
     note(Open, P, std::move(V));
     for (Item *I : Open)
       if (I->V.S == IsFalse && Args.has(WriteTestOption.Name) &&
-          !writeTest(Each, P, Folder,
-                     ownFile(Args.get(WriteTestOption.Name), I->Of.Name, "c"),
-                     I->V))
+          !writeTest(
+              Each, P, Folder,
+              fileOfProperty(Args.get(WriteTestOption.Name), I->Of.Name, "c"),
+              I->V))
         return IsError;
     for (Item *I : Open)
       if (I->V.S == IsFalse && !W.ReportFile.empty()) {
-        I->V.ReportFile = ownFile(W.ReportFile, I->Of.Name, "html");
+        I->V.ReportFile = fileOfProperty(W.ReportFile, I->Of.Name, "html");
         if (!writeReport(Each, P, Folder, I->V))
           return IsError;
       }
@@ -320,7 +310,7 @@ std::string whatIsFound(const Verdict &V) {
          (E.Column ? std::to_string(E.Column) + ":" : "") + " " + E.Operation;
 }
 
-std::string Checker::asJSON(int Status) const {
+std::string itemsAsJSON(const std::deque<Item> &Items, int Status) {
   std::string Text;
   raw_string_ostream Stream(Text);
   json::OStream JSON(Stream, 2);
@@ -341,7 +331,7 @@ std::string Checker::asJSON(int Status) const {
   return Stream.str();
 }
 
-int Checker::tellAll() const {
+int tellItems(const Arguments &Args, const std::deque<Item> &Items) {
   std::vector<Line> Lines;
   for (const Item &I : Items) {
     auto Same =
@@ -385,12 +375,30 @@ int Checker::tellAll() const {
         if (!I->V.ReportFile.empty() && I->V.ReportFile != "-")
           outs() << "  report: " << I->V.ReportFile << '\n';
       }
-  if (Args.has("--json") && !writeFile(Args.get("--json"), asJSON(Status)))
+  if (Args.has("--json") &&
+      !writeFile(Args.get("--json"), itemsAsJSON(Items, Status)))
     return IsError;
   return Status;
 }
 
 } // namespace
+
+std::string fileOfProperty(StringRef File, StringRef Property, StringRef End) {
+  if (File == "-")
+    return File.str();
+  SmallString<128> Own(File);
+  sys::path::replace_extension(Own, Property + "." + End);
+  return Own.str().str();
+}
+
+int tellLines(const Arguments &Args, ArrayRef<Asked> All) {
+  std::deque<Item> Items;
+  for (DefaultProperty &P : defaultProperties())
+    for (const Asked &Each : All)
+      if (Each.V.Property == P.Name)
+        Items.push_back({P, Each.V.S != IsUnknown, Each.V, ""});
+  return tellItems(Args, Items);
+}
 
 int checkAll(const Arguments &Args, std::vector<Asked> &All) {
   Wanted W;
@@ -409,7 +417,7 @@ int checkAll(const Arguments &Args, std::vector<Asked> &All) {
     return Status;
   for (const Item &I : C.items())
     All.push_back({{I.Of.Name}, I.V});
-  return C.tellAll();
+  return tellItems(Args, C.items());
 }
 
 } // namespace transver

@@ -24,6 +24,14 @@ namespace transver {
 /// adds what is known to All; the exit status.
 int checkAll(const Arguments &Args, std::vector<Asked> &All);
 
+/// Prints a line for each of All, the verdicts about the default properties, and writes them as
+/// JSON if that is asked for; the exit status.
+int tellLines(const Arguments &Args, llvm::ArrayRef<Asked> All);
+
+/// The file for the violation of Property, where the user has named one for all.
+std::string fileOfProperty(llvm::StringRef File, llvm::StringRef Property,
+                           llvm::StringRef End);
+
 } // namespace transver
 
 #endif

@@ -4,6 +4,7 @@
 #include "llvm/ADT/SmallString.h"
 #include "llvm/ADT/Twine.h"
 #include "llvm/Support/FileSystem.h"
+#include "llvm/Support/MemoryBuffer.h"
 #include "llvm/Support/raw_ostream.h"
 
 using namespace llvm;
@@ -26,6 +27,15 @@ std::error_code writeWholeFile(StringRef Path, StringRef Text) {
   if (Error)
     (void)sys::fs::remove(Temporary);
   return Error;
+}
+
+json::Object objectIn(StringRef Path) {
+  auto Text = MemoryBuffer::getFile(Path);
+  Expected<json::Value> Value = json::parse(Text ? (*Text)->getBuffer() : "");
+  if (!Value)
+    consumeError(Value.takeError());
+  return Value && Value->getAsObject() ? std::move(*Value->getAsObject())
+                                       : json::Object();
 }
 
 } // namespace transver

@@ -4,12 +4,16 @@
 #define TRANSVER_DRIVER_FILES_H
 
 #include "llvm/ADT/StringRef.h"
+#include "llvm/Support/JSON.h"
 #include <system_error>
 
 namespace transver {
 
 /// Writes Text to the file Path whole, or leaves what was there.
 std::error_code writeWholeFile(llvm::StringRef Path, llvm::StringRef Text);
+
+/// The object of JSON that is in the file Path; empty if there is none.
+llvm::json::Object objectIn(llvm::StringRef Path);
 
 } // namespace transver
 

@@ -8,9 +8,13 @@
 #include "Files.h"
 #include "HtmlReport.h"
 #include "Limits.h"
+#include "Modular.h"
+#include "RegressionTest.h"
+#include "Suspects.h"
 #include "Texts.h"
 #include "Together.h"
 #include "Verdict.h"
+#include "World.h"
 #include "llvm/ADT/STLExtras.h"
 #include "llvm/ADT/SmallString.h"
 #include "llvm/ADT/StringExtras.h"
@@ -35,17 +39,26 @@ const StringRef OfAll[] = {
     "--functions", "-p",      "-j",       ChangedOption.Name, "--json",
     "--sarif",     "--junit", "--report", "--witness",        "--write-test"};
 
+/// A variable of the environment: the check of one function is a part of that of all.
+constexpr char HasAskedNeeds[] = "TRANSVER_HAS_ASKED_NEEDS";
+
 struct Function {
   std::string Name, File, Key;
   unsigned Line = 0;
   /// The functions that it can come to, itself included.
   std::vector<std::pair<std::string, Lines>> Reaches;
-  const Arguments *Unit = nullptr; ///< that defines it
+  const ListedUnit *Unit = nullptr; ///< that defines it
+  const json::Object *Listed = nullptr;
 
   Status S = IsUnknown;
   std::string What;  ///< the violation, or what is open
   std::string Needs; ///< of its callers, `;` between them
   std::string Files; ///< the folder with what OwnFiles are
+  std::vector<std::string> Assumes;
+  std::vector<unsigned> Ignored; ///< lines of operations
+  double Seconds = 0;
+  /// No other engine is asked: it is decided, or they would not see all that it calls.
+  bool IsDone = false;
 };
 
 /// What the check of each function writes, if it is wanted of all.
@@ -53,47 +66,48 @@ const std::pair<StringRef, StringRef> OwnFiles[] = {{"--sarif", "found.sarif"},
                                                     {"--junit", "tests.xml"},
                                                     {"--report", "page.html"}};
 
-/// A text of JSON; null if it is none.
-json::Value parsed(StringRef Path) {
-  auto Buffer = MemoryBuffer::getFile(Path);
-  if (!Buffer)
-    return nullptr;
-  Expected<json::Value> Value = json::parse((*Buffer)->getBuffer());
-  if (Value)
-    return std::move(*Value);
-  consumeError(Value.takeError());
-  return nullptr;
+/// The functions of Units; one of a header only once.
+std::vector<Function> functionsOf(const std::deque<ListedUnit> &Units) {
+  std::vector<Function> All;
+  std::set<std::tuple<std::string, unsigned, std::string>> Seen;
+  for (const ListedUnit &U : Units)
+    for (const json::Object *O : objectsOf(U.List, "functions")) {
+      Function F;
+      F.Name = textOf(*O, "name");
+      F.File = textOf(*O, "file");
+      F.Key = textOf(*O, "key");
+      F.Line = numberOf(*O, "line");
+      F.Unit = &U;
+      F.Listed = O;
+      for (const json::Object *At : objectsOf(*O, "reaches"))
+        F.Reaches.push_back({textOf(*At, "file"),
+                             {numberOf(*At, "first"), numberOf(*At, "last")}});
+      if (Seen.insert({F.File, F.Line, F.Name}).second)
+        All.push_back(std::move(F));
+    }
+  return All;
 }
 
-/// The functions that the one file of Unit defines; false after an error, which has
-/// been reported.
-bool listFunctions(const Arguments &Unit, std::vector<Function> &Into) {
-  TemporaryFolder Folder;
-  if (Folder.create())
-    return false;
-  const std::string List = Folder.file("functions.json");
-  if (runOnInput(Unit, {"dump-cfa=functions", "output=" + List},
-                 {"-fsyntax-only", "-w"}))
-    return false;
-  const json::Value All = parsed(List);
-  if (const json::Array *Array = All.getAsArray())
-    for (const json::Value &V : *Array)
-      if (const json::Object *O = V.getAsObject()) {
-        Function F;
-        F.Name = textOf(*O, "name");
-        F.File = textOf(*O, "file");
-        F.Key = textOf(*O, "key");
-        F.Line = numberOf(*O, "line");
-        F.Unit = &Unit;
-        if (const json::Array *All = O->getArray("reaches"))
-          for (const json::Value &Each : *All)
-            if (const json::Object *At = Each.getAsObject())
-              F.Reaches.push_back(
-                  {textOf(*At, "file"),
-                   {numberOf(*At, "first"), numberOf(*At, "last")}});
-        Into.push_back(std::move(F));
-      }
-  return true;
+/// Reads `-j`, which is Otherwise if it is not given; false after an error.
+bool readJobs(const Arguments &Args, unsigned Otherwise, unsigned &Jobs) {
+  Jobs = std::max(1u, Otherwise);
+  return !Args.has("-j") || (!Args.get("-j").getAsInteger(10, Jobs) && Jobs) ||
+         bad("-j is a number of functions, not '" + Args.get("-j") + "'");
+}
+
+/// Args without the engine that the others know nothing of; none of them are left if that is
+/// the only one.
+Arguments withoutNeeds(Arguments Args, bool &HasOthers) {
+  HasOthers = true;
+  for (auto &[Name, Value] : Args.Options)
+    if (Name == "--engine") {
+      SmallVector<StringRef, 4> Names;
+      StringRef(Value).split(Names, ',', -1, false);
+      erase_if(Names, [](StringRef Each) { return Each == NeedsEngine; });
+      HasOthers = !Names.empty();
+      Value = join(Names, ",");
+    }
+  return Args;
 }
 
 /// One property of an answer, which may be all of it.
@@ -107,6 +121,10 @@ void readProperty(const json::Object &O, Function &F,
         if (std::string Text = textOf(*Need, "condition");
             !is_contained(Needs, Text))
           Needs.push_back(std::move(Text));
+  for (const std::string &Note : textsOf(O, "notes"))
+    if (StringRef(Note).take_front(9) == "assuming " &&
+        !is_contained(F.Assumes, Note))
+      F.Assumes.push_back(Note);
   if (Verdict == "true")
     return;
   if (Verdict == "unknown") {
@@ -134,19 +152,15 @@ void readProperty(const json::Object &O, Function &F,
 }
 
 /// Reads what `check --entry` said of F; false if that is no answer.
-bool readAnswer(const json::Value &V, Function &F) {
-  const json::Object *O = V.getAsObject();
-  if (!O || textOf(*O, "verdict").empty())
+bool readAnswer(const json::Object &O, Function &F) {
+  if (textOf(O, "verdict").empty())
     return false;
   std::vector<std::string> Open, Needs;
   F.S = IsTrue;
-  if (const json::Array *All = O->getArray("properties")) {
-    for (const json::Value &Each : *All)
-      if (const json::Object *Property = Each.getAsObject())
-        readProperty(*Property, F, Open, Needs);
-  } else {
-    readProperty(*O, F, Open, Needs);
-  }
+  for (const json::Object *Property : objectsOf(O, "properties"))
+    readProperty(*Property, F, Open, Needs);
+  if (!O.get("properties"))
+    readProperty(O, F, Open, Needs);
   F.Needs = join(Needs, "; ");
   if (F.S == IsTrue && !Open.empty()) {
     F.S = IsUnknown;
@@ -174,7 +188,7 @@ public:
   FunctionChecker(const Arguments &Args, const Arguments &First) : Args(Args) {
     // Other words, or another TransVer, may have another answer.
     std::string Of;
-    for (const auto &[Name, Value] : Args.Options)
+    for (const auto &[Name, Value] : withoutNeeds(Args, HasOthers).Options)
       if (!is_contained(OfAll, Name)) {
         Options.push_back(Name);
         if (!Value.empty())
@@ -211,9 +225,14 @@ public:
            readReportOption(Args.get("--report"), Stem, Page);
   }
 
-  int run(std::vector<Function> &All);
+  int run(const std::deque<ListedUnit> &Units, std::vector<Function> &All);
 
 private:
+  bool askNeedsFirst(const std::deque<ListedUnit> &Units,
+                     MutableArrayRef<Function> All,
+                     const TemporaryFolder &Folder);
+  void askOthers(MutableArrayRef<Function> All, unsigned Jobs,
+                 const TemporaryFolder &Folder);
   void check(Function &F, StringRef Folder);
   std::vector<Written> written(ArrayRef<Function> All, StringRef Name) const;
   json::Array pagesOf(const Function &F, std::set<std::string> &Taken) const;
@@ -221,6 +240,7 @@ private:
   void tellProgress(size_t Done, size_t Of) const;
 
   const Arguments &Args;
+  bool HasOthers = true;
   std::vector<std::string> Options;
   std::string Same; ///< tells these options and this TransVer from others
   std::string Kept;
@@ -239,7 +259,7 @@ void FunctionChecker::check(Function &F, StringRef Folder) {
     Known = {F.Files + "/answer.json"};
   }
   for (const std::string &Each : Known)
-    if (!Kept.empty() && readAnswer(parsed(Each), F))
+    if (!Kept.empty() && readAnswer(objectIn(Each), F))
       return;
   const std::string Answer = (Folder + "/" + F.Name + ".json").str();
   std::vector<std::string> Command = {DriverPath, "check",  "--entry",
@@ -249,16 +269,17 @@ void FunctionChecker::check(Function &F, StringRef Folder) {
     (void)sys::fs::create_directories(F.Files);
   for (const auto &[Option, Name] : Wanted)
     Command.insert(Command.end(), {Option.str(), F.Files + "/" + Name.str()});
-  Command.push_back(F.Unit->Files[0]);
-  if (!F.Unit->ClangFlags.empty())
+  Command.push_back(F.Unit->Args.Files[0]);
+  if (!F.Unit->Args.ClangFlags.empty())
     Command.push_back("--");
-  Command.insert(Command.end(), F.Unit->ClangFlags.begin(),
-                 F.Unit->ClangFlags.end());
+  Command.insert(Command.end(), F.Unit->Args.ClangFlags.begin(),
+                 F.Unit->Args.ClangFlags.end());
   const std::string Log = (Folder + "/" + F.Name + ".log").str();
   // It keeps its own time.
   const Ended E =
-      runProcess(Command, "", Log, Limits{after(3600), 0, nullptr, 0});
-  if (!readAnswer(parsed(Answer), F)) {
+      runProcess(Command, "", Log, Limits{after(3600), 0, nullptr, 0},
+                 {std::string(HasAskedNeeds) + "=1"});
+  if (!readAnswer(objectIn(Answer), F)) {
     auto Buffer = MemoryBuffer::getFile(Log);
     const StringRef Error = "error: ";
     F.What =
@@ -341,6 +362,10 @@ bool FunctionChecker::writeFiles(ArrayRef<Function> All) const {
       O["what"] = json::fixUTF8(F.What);
     if (!F.Needs.empty())
       O["needs"] = json::fixUTF8(F.Needs);
+    if (!F.Assumes.empty())
+      O["assumes"] = json::fixUTF8(join(F.Assumes, "; "));
+    if (F.Seconds > 0)
+      O["seconds"] = F.Seconds;
     if (!Page.empty())
       O["pages"] = pagesOf(F, Taken);
     Known.push_back(std::move(O));
@@ -359,37 +384,105 @@ void FunctionChecker::tellProgress(size_t Done, size_t Of) const {
            << (Done == Of ? "\r                              \r" : "");
 }
 
-int FunctionChecker::run(std::vector<Function> &All) {
+bool FunctionChecker::askNeedsFirst(const std::deque<ListedUnit> &Units,
+                                    MutableArrayRef<Function> All,
+                                    const TemporaryFolder &Folder) {
+  unsigned Jobs;
+  double Seconds = 20;
+  (void)parseSeconds(Args.get("--timelimit", "20s"), Seconds);
+  std::vector<FunctionAnswer> Answers;
+  for (const Function &F : All)
+    Answers.push_back({F.Unit, F.Name, IsUnknown, ""});
+  if (!readJobs(Args, std::thread::hardware_concurrency(), Jobs) ||
+      !askNeeds(Args, Units, Answers, Jobs, Seconds, Kept,
+                [&](size_t Done) { tellProgress(Done, All.size()); }))
+    return false;
+  tellProgress(All.size(), All.size());
+  for (size_t I = 0; I < All.size(); ++I) {
+    const FunctionAnswer &A = Answers[I];
+    Function &F = All[I];
+    F.S = A.S;
+    F.What = A.What;
+    F.Needs = join(A.Needs, "; ");
+    F.Assumes = A.Assumes;
+    F.Ignored = A.Ignored;
+    F.Seconds = A.Seconds;
+    F.IsDone = A.S != IsUnknown || !A.Others.empty() || !HasOthers ||
+               !textOf(F.Unit->List, "stated").empty();
+    if (const StringRef Tests = Args.get(WriteTestOption.Name);
+        !Tests.empty() && A.S == IsFalse) {
+      const std::string Path =
+          (Tests + "/" + sys::path::stem(F.File) + "-" + F.Name + ".c").str();
+      (void)sys::fs::create_directories(Tests);
+      if (!writeFile(Path, testOf(A, Path)))
+        return false;
+    }
+    if (Wanted.empty())
+      continue;
+    F.Files = Folder.file("files-" + std::to_string(I));
+    (void)sys::fs::create_directory(F.Files);
+    Arguments Own = F.Unit->Args;
+    erase_if(Own.Options,
+             [](const auto &O) { return is_contained(OfAll, O.first); });
+    Own.Options.emplace_back(EntryOption.Name, F.Name);
+    for (const auto &[Option, Name] : Wanted)
+      if (Option != "--report" || A.S == IsFalse)
+        Own.Options.emplace_back(Option, F.Files + "/" + Name.str());
+    if (!tellAnswer(Own, A, /*Prints=*/false))
+      return false;
+  }
+  return true;
+}
+
+void FunctionChecker::askOthers(MutableArrayRef<Function> All, unsigned Jobs,
+                                const TemporaryFolder &Folder) {
+  std::vector<Function *> Open;
+  for (Function &F : All)
+    if (!F.IsDone)
+      Open.push_back(&F);
+  std::mutex Lock;
+  size_t Done = 0;
+  inParallel(Open.size(), Jobs, [&](size_t I) {
+    const std::string Own = Folder.file(std::to_string(I));
+    (void)sys::fs::create_directory(Own);
+    Function F = *Open[I];
+    F.What.clear();
+    F.Assumes.clear();
+    check(F, Own);
+    // The first engine knows better why it is open.
+    if (F.S != IsUnknown || Open[I]->What.empty())
+      *Open[I] = std::move(F);
+    const std::lock_guard<std::mutex> Held(Lock);
+    tellProgress(++Done, Open.size());
+  });
+}
+
+/// Tells the comments of F, which has been followed to its end, that leave nothing out.
+void tellIdleComments(const Function &F) {
+  for (const json::Object *Rule : objectsOf(*F.Listed, "ignores"))
+    if (const unsigned Line = numberOf(*Rule, "line");
+        Line && !is_contained(F.Ignored, Line))
+      errs() << F.File << ':' << Line
+             << ": warning: nothing is left to be ignored here\n";
+}
+
+int FunctionChecker::run(const std::deque<ListedUnit> &Units,
+                         std::vector<Function> &All) {
   TemporaryFolder Folder;
   if (std::error_code Error = Folder.create())
     return wrong("cannot make a folder for what is temporary: " +
                  Error.message());
-  unsigned AtOnce = std::max(1u, std::thread::hardware_concurrency() / 2);
-  if (Args.has("-j") && (Args.get("-j").getAsInteger(10, AtOnce) || !AtOnce))
-    return wrong("-j is a number of functions, not '" + Args.get("-j") + "'");
+  // Each of the other engines' checks is several processes.
+  unsigned Jobs;
+  if (!readJobs(Args, std::thread::hardware_concurrency() / 2, Jobs))
+    return IsError;
   const TidyUp Tidy;
-  std::mutex Lock;
-  size_t Next = 0, Done = 0;
-  std::vector<std::thread> Threads;
-  for (unsigned I = 0; I < std::min<size_t>(AtOnce, All.size()); ++I)
-    Threads.emplace_back([&] {
-      for (;;) {
-        size_t Mine;
-        {
-          std::lock_guard<std::mutex> Held(Lock);
-          if (Next == All.size() || stopSignal())
-            return;
-          Mine = Next++;
-        }
-        const std::string Own = Folder.file(std::to_string(Mine));
-        (void)sys::fs::create_directory(Own);
-        check(All[Mine], Own);
-        std::lock_guard<std::mutex> Held(Lock);
-        tellProgress(++Done, All.size());
-      }
-    });
-  for (std::thread &Thread : Threads)
-    Thread.join();
+  if (needsCanAnswer(Args) && !askNeedsFirst(Units, All, Folder))
+    return stopSignal() ? 128 + stopSignal() : IsError;
+  for (const Function &F : All)
+    if (F.S == IsTrue && !Args.has("--property"))
+      tellIdleComments(F);
+  askOthers(All, Jobs, Folder);
   if (int Signal = stopSignal())
     return 128 + Signal;
 
@@ -400,6 +493,7 @@ int FunctionChecker::run(std::vector<Function> &All) {
         Sorted.push_back(std::move(F));
   All = std::move(Sorted);
   unsigned Count[3] = {0, 0, 0};
+  size_t Ignored = 0;
   for (const Function &F : All) {
     ++Count[F.S];
     outs() << F.File << ':' << F.Line << ": " << F.Name << ": "
@@ -407,13 +501,18 @@ int FunctionChecker::run(std::vector<Function> &All) {
                : F.S == IsFalse ? "FOUND: "
                                 : "open: ")
            << F.What;
-    if (!F.Needs.empty())
+    if (!F.Needs.empty() && F.S == IsTrue)
       outs() << "; it needs " << F.Needs;
+    if (!F.Assumes.empty() && F.S == IsTrue)
+      outs() << "; " << join(F.Assumes, "; ");
+    Ignored += F.Ignored.size();
     outs() << '\n';
   }
   outs() << All.size() << (All.size() == 1 ? " function: " : " functions: ")
          << Count[IsTrue] << " proved, " << Count[IsFalse]
          << " with violations, " << Count[IsUnknown] << " open\n";
+  if (Ignored)
+    outs() << ignoredText(Ignored) << '\n';
   if (!writeFiles(All))
     return IsError;
   if (!Page.empty() && Page != "-")
@@ -446,7 +545,7 @@ void keepChanged(std::vector<Function> &All, const Changes &Changed) {
         IsInHeader |= sys::path::extension(File) == ".h";
       }
   erase_if(All, [&](const Function &F) {
-    return !IsInHeader && !Around.count(Real(F.Unit->Files[0])) &&
+    return !IsInHeader && !Around.count(Real(F.Unit->Args.Files[0])) &&
            none_of(F.Reaches, [&](const auto &Each) {
              auto Parts = Changed.find(Real(Each.first));
              return Parts != Changed.end() &&
@@ -472,51 +571,101 @@ bool isLibrary(const Arguments &Args) {
           Text.substr(At + strlen("main")).ltrim().take_front(1) == "(")
         return false;
   }
-  std::vector<Function> All;
-  for (const std::string &File : Args.Files) {
-    Arguments Unit = Args;
-    Unit.Files = {File};
-    if (!listFunctions(Unit, All))
-      return false;
+  std::deque<ListedUnit> Units;
+  return listUnits(Args, Args.Files, 1, Units) &&
+         Units.size() == Args.Files.size() &&
+         none_of(functionsOf(Units),
+                 [](const Function &F) { return F.Name == "main"; });
+}
+
+/// Whether the engine `needs` is the only one that Args name, and cannot answer; that is
+/// reported.
+static bool isAskedInVain(const Arguments &Args) {
+  return Args.get("--engine") == NeedsEngine && !needsCanAnswer(Args) &&
+         wrong("the engine '" + NeedsEngine +
+               "' answers for the built-in properties of "
+               "functions, and takes no options of the transformation");
+}
+
+std::optional<int> checkEntry(Arguments &Args) {
+  bool HasOthers;
+  const Arguments Own = std::exchange(Args, withoutNeeds(Args, HasOthers));
+  if (isAskedInVain(Own))
+    return IsError;
+  AskedLimits Limit;
+  std::deque<ListedUnit> Units;
+  if (!needsCanAnswer(Own) || (Own.Files.empty() && !Own.has("-p")) ||
+      getenv(HasAskedNeeds))
+    return std::nullopt;
+  const TidyUp Tidy;
+  const Clock::time_point Begin = Clock::now();
+  std::vector<std::string> Files = Own.Files;
+  // The other files of a build have what it calls.
+  Arguments Build = Own;
+  Build.Files.clear();
+  if (std::vector<std::string> All; Own.has("-p") && filesOfBuild(Build, All))
+    copy_if(All, std::back_inserter(Files), [&](const std::string &Each) {
+      return none_of(Own.Files, [&](auto &Named) {
+        return sys::fs::equivalent(Named, Each);
+      });
+    });
+  if (!readLimits(Own, Limit) ||
+      !listUnits(Own, Files, std::thread::hardware_concurrency(), Units))
+    return IsError;
+  const std::vector<Function> All = functionsOf(Units);
+  const auto Named = find_if(All, [&](const Function &F) {
+    return F.Name == Own.get(EntryOption.Name);
+  });
+  if (Named == All.end() && !HasOthers)
+    return wrong("no function '" + Own.get(EntryOption.Name) +
+                 "' is defined here");
+  if (Named == All.end())
+    return std::nullopt;
+  FunctionAnswer A = {Named->Unit, Named->Name, IsUnknown, ""};
+  if (!askNeeds(Own, Units, A, std::thread::hardware_concurrency(),
+                Limit.Seconds / (HasOthers ? 2 : 1), "", [](size_t) {}))
+    return stopSignal() ? 128 + stopSignal() : IsError;
+  const bool IsSeenWhole =
+      all_of(A.Others,
+             [&](const ListedUnit *U) {
+               return is_contained(Own.Files, U->Args.Files[0]);
+             }) &&
+      textOf(A.Unit->List, "stated").empty();
+  if (A.S == IsUnknown && HasOthers && IsSeenWhole) {
+    const double Used =
+        std::chrono::duration<double>(Clock::now() - Begin).count();
+    Args.Options.emplace_back(
+        "--timelimit", std::to_string(std::max(Limit.Seconds - Used, 1.0)));
+    return std::nullopt;
   }
-  return none_of(All, [](const Function &F) { return F.Name == "main"; });
+  return tellAnswer(A.Unit->Args, A, /*Prints=*/true) ? A.S : IsError;
 }
 
 int checkFunctions(const Arguments &Args) {
-  std::deque<Arguments> Units;
-  std::vector<Function> All;
-  std::set<std::tuple<std::string, unsigned, std::string>> Seen;
+  std::deque<ListedUnit> Units;
   std::vector<std::string> Files = Args.Files;
   if (!filesOfBuild(Args, Files))
     return IsError;
   if (Files.empty())
     return wrong("no input file, see 'transver check --help'");
-  for (StringRef Name : {"--witness", "--write-test"})
-    if (Args.has(Name))
-      return wrong("'" + Name +
-                   "' is for one program; name a function by --entry, or see "
-                   "--json for all");
-  for (const std::string &File : Files) {
-    Units.push_back(Args);
-    Units.back().Files = {File};
-    if (!useCompileCommands(Units.back()) || !namePrograms(Units.back()))
-      return IsError;
-    std::vector<Function> Own;
-    // What does not compile is told by the compiler, and others go on.
-    if (!listFunctions(Units.back(), Own) && Files.size() == 1)
-      return IsError;
-    for (Function &F : Own)
-      if (Seen.insert({F.File, F.Line, F.Name}).second)
-        All.push_back(std::move(F));
-  }
+  if (Args.has("--witness"))
+    return wrong(
+        "'--witness' is for one program; name a function by --entry, or see "
+        "--json for all");
+  if (Args.has(WriteTestOption.Name) && !needsCanAnswer(Args))
+    return wrong("'--write-test' is for one function here; name it by --entry");
+  if (isAskedInVain(Args) ||
+      !listUnits(Args, Files, std::thread::hardware_concurrency(), Units))
+    return IsError;
+  std::vector<Function> All = functionsOf(Units);
   if (Args.has(ChangedOption.Name)) {
     Changes Changed;
     if (!changedSince(Args.get(ChangedOption.Name), Files[0], Changed))
       return IsError;
     keepChanged(All, Changed);
   }
-  FunctionChecker Each(Args, Units.front());
-  return Each.namePage() ? Each.run(All) : IsError;
+  FunctionChecker Each(Args, Units.front().Args);
+  return Each.namePage() ? Each.run(Units, All) : IsError;
 }
 
 } // namespace transver

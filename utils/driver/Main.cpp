@@ -69,7 +69,8 @@ int main(int Count, const char **Words) {
       case Parsed::Error:
         return Command->ErrorStatus;
       case Parsed::Arguments:
-        if (Command->ReadsProgram && !Args.has("--functions") &&
+        // (`check` may take each file of a build by itself.)
+        if (Command->ReadsProgram && Command != &CheckCommand &&
             (!useCompileCommands(Args) || !namePrograms(Args)))
           return Command->ErrorStatus;
         return Command->Run(Args);

@@ -24,26 +24,6 @@ bool isInput(const Event &E) {
          (E.K == Event::Kind::Choice && E.Where.IsShape);
 }
 
-/// File as an `#include` in the folder of Test names it.
-std::string includeFrom(StringRef Test, StringRef File) {
-  SmallString<256> From(Test), To(File);
-  for (SmallString<256> *Path : {&From, &To}) {
-    (void)sys::fs::make_absolute(*Path);
-    sys::path::remove_dots(*Path, /*remove_dot_dot=*/true);
-  }
-  sys::path::remove_filename(From);
-  auto A = sys::path::begin(From), B = sys::path::begin(To);
-  const auto EndA = sys::path::end(From), EndB = sys::path::end(To);
-  while (A != EndA && B != EndB && *A == *B)
-    ++A, ++B;
-  std::string Path;
-  for (; A != EndA; ++A)
-    Path += "../";
-  for (bool IsFirst = true; B != EndB; ++B, IsFirst = false)
-    Path += (IsFirst ? "" : "/") + B->str();
-  return Path;
-}
-
 /// The main that TransVer has made for the function of --entry; empty if that
 /// cannot be had.
 std::string mainForEntry(const Arguments &Args, const Prepared &P,
@@ -119,6 +99,25 @@ std::string inputs(const Prepared &P, const Verdict &V, StringRef Program) {
 }
 
 } // namespace
+
+std::string includeFrom(StringRef Test, StringRef File) {
+  SmallString<256> From(Test), To(File);
+  for (SmallString<256> *Path : {&From, &To}) {
+    (void)sys::fs::make_absolute(*Path);
+    sys::path::remove_dots(*Path, /*remove_dot_dot=*/true);
+  }
+  sys::path::remove_filename(From);
+  auto A = sys::path::begin(From), B = sys::path::begin(To);
+  const auto EndA = sys::path::end(From), EndB = sys::path::end(To);
+  while (A != EndA && B != EndB && *A == *B)
+    ++A, ++B;
+  std::string Path;
+  for (; A != EndA; ++A)
+    Path += "../";
+  for (bool IsFirst = true; B != EndB; ++B, IsFirst = false)
+    Path += (IsFirst ? "" : "/") + B->str();
+  return Path;
+}
 
 bool writeTest(const Arguments &Args, const Prepared &P,
                const TemporaryFolder &Folder, StringRef Path,

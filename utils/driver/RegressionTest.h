@@ -18,6 +18,9 @@ inline constexpr OptionInfo WriteTestOption = {
     "a violation as a C file that fails when it is compiled with sanitizers "
     "and run"};
 
+/// File as an `#include` in the folder of Test names it.
+std::string includeFrom(llvm::StringRef Test, llvm::StringRef File);
+
 /// Writes the test for the violation V of P to the file Path. It was tried: where it
 /// does not fail, nothing is written, and the reason is told. False if that is an
 /// error.

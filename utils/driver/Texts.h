@@ -25,6 +25,26 @@ inline unsigned numberOf(const llvm::json::Object &O, llvm::StringRef Key) {
   return Number ? unsigned(*Number) : 0;
 }
 
+/// The objects, or the texts, of an array of O; none if it has no such array.
+inline std::vector<const llvm::json::Object *>
+objectsOf(const llvm::json::Object &O, llvm::StringRef Key) {
+  std::vector<const llvm::json::Object *> All;
+  if (const llvm::json::Array *Array = O.getArray(Key))
+    for (const llvm::json::Value &Each : *Array)
+      if (Each.getAsObject())
+        All.push_back(Each.getAsObject());
+  return All;
+}
+inline std::vector<std::string> textsOf(const llvm::json::Object &O,
+                                        llvm::StringRef Key) {
+  std::vector<std::string> All;
+  if (const llvm::json::Array *Array = O.getArray(Key))
+    for (const llvm::json::Value &Each : *Array)
+      if (auto Text = Each.getAsString())
+        All.push_back(Text->str());
+  return All;
+}
+
 /// Text without any white space.
 inline std::string withoutBlanks(llvm::StringRef Text) {
   std::string Result = Text.str();

@@ -77,10 +77,14 @@ bool addProjectWords(const Arguments &Args, std::vector<std::string> &Words) {
   for (line_iterator Line(**Text, /*SkipBlanks=*/true, '#'); !Line.is_at_eof();
        ++Line) {
     StringRef Rule = Line->trim();
+    if (Rule.split(' ').second.ltrim().take_front(6) == "needs ") {
+      Words.push_back(("needs=" + Rule).str());
+      continue;
+    }
     if (!Rule.consume_front("ignore ")) {
       fail(Path + ":" + Twine(Line.line_number()) +
            ": a line is 'ignore PROPERTY... in FILE' or 'ignore PROPERTY... in "
-           "function NAME', not '" +
+           "function NAME' or 'FUNCTION needs CONDITION', not '" +
            Rule + "'");
       return false;
     }

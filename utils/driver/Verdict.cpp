@@ -455,10 +455,19 @@ void printVerdict(const Verdict &V, raw_ostream &OS) {
     OS << "  without TransVer: " << V.Plainly << '\n';
 }
 
+std::string ignoredText(size_t Count) {
+  return "not judged, as the program's author wants: " + std::to_string(Count) +
+         (Count == 1 ? " operation" : " operations");
+}
+
+bool tellPlainly(const Arguments &Args, const Verdict &V) {
+  printVerdict(V, outs());
+  return !Args.has("--json") || writeFile(Args.get("--json"), asJSON(V));
+}
+
 int tell(const Arguments &Args, const Prepared &P,
          const TemporaryFolder &Folder, const Verdict &V) {
-  printVerdict(V, outs());
-  if (Args.has("--json") && !writeFile(Args.get("--json"), asJSON(V)))
+  if (!tellPlainly(Args, V))
     return IsError;
   if (!V.ReportFile.empty()) {
     if (!writeReport(Args, P, Folder, V))

@@ -138,6 +138,12 @@ bool writeReport(const Arguments &Args, const Prepared &P,
 /// Prints V for a person.
 void printVerdict(const Verdict &V, llvm::raw_ostream &OS);
 
+/// What a verdict says of so many operations that are left alone.
+std::string ignoredText(size_t Count);
+
+/// Prints V, and writes it as JSON if that is asked for; false after an error.
+bool tellPlainly(const Arguments &Args, const Verdict &V);
+
 /// Prints V, and writes the files that are asked for; the exit status.
 int tell(const Arguments &Args, const Prepared &P,
          const TemporaryFolder &Folder, const Verdict &V);

@@ -77,17 +77,20 @@ static std::string sizeText(uint64_t Bytes) {
   return std::to_string(Bytes) + (Bytes == 1 ? " byte" : " bytes");
 }
 
+std::string assumptionAbout(ArrayRef<std::string> Names) {
+  return "assuming that " + listOf(Names) +
+         (Names.size() == 1 ? " returns, frees" : " return, free") +
+         " nothing that is still used, and " +
+         (Names.size() == 1 ? "changes" : "change") +
+         " only what the arguments lead to";
+}
+
 /// Tells what V assumes of functions of which nothing is known; with --strict it is no
 /// proof because of these.
 static void tellAssumed(const Arguments &Args, StringRef Program, Verdict &V) {
   const std::vector<std::string> Names = assumedFunctions(Program);
   if (!Names.empty())
-    V.Assumes.push_back(
-        "assuming that " + listOf(Names) +
-        (Names.size() == 1 ? " returns, frees" : " return, free") +
-        " nothing that is still used, and " +
-        (Names.size() == 1 ? "changes" : "change") +
-        " only what the arguments lead to");
+    V.Assumes.push_back(assumptionAbout(Names));
   if (V.S == IsTrue && !V.Assumes.empty())
     V.Notes.insert(V.Notes.begin(), V.Assumes.begin(), V.Assumes.end());
   if (Names.empty() || !Args.has("--strict"))

@@ -68,6 +68,9 @@ bool isOfWorld(llvm::StringRef File);
 /// The word with which each allocation asks whether it fails.
 constexpr char FailuresAreInputs[] = "allocations=all-fail";
 
+/// What a verdict says of functions of which nothing is known.
+std::string assumptionAbout(llvm::ArrayRef<std::string> Names);
+
 } // namespace transver
 
 #endif

@@ -1,0 +1,36 @@
+//===- Stated.h - Needs that a function's author states ---------*- C++ -*-===//
+//
+//   // transver: needs n > 0
+//   // transver: needs n <= the number of elements at values
+//   int average(const int *values, int n);
+//
+// A need is C, with the words in which `check` tells the needs that it finds. It stands
+// before a declaration of its function or on its line, or in the file `.transver`
+// (`needs=average needs n > 0`).
+//
+//===----------------------------------------------------------------------===//
+
+#ifndef TRANSVER_SOURCE_STATED_H
+#define TRANSVER_SOURCE_STATED_H
+
+#include "clang/AST/ASTContext.h"
+#include <string>
+#include <vector>
+
+namespace transver {
+
+struct StatedNeed {
+  std::string Condition;
+  std::string Function;          ///< empty in a comment
+  clang::SourceLocation At = {}; ///< of the comment
+};
+
+/// C that can stand behind the unit: for each function f that has needs, a function
+/// `__transver_needs_f` with the same parameters that asks for them (utils/needs/library.c).
+/// A comment that belongs to no function is an error, which is reported.
+std::string writeStated(clang::ASTContext &Context,
+                        llvm::ArrayRef<StatedNeed> Needs);
+
+} // namespace transver
+
+#endif

@@ -1,0 +1,34 @@
+// What no caller is to blame for is a violation, told at the call and confirmed by a run.
+// REQUIRES: sandbox
+// RUN: %python %S/Inputs/expect.py %transver %s %t
+#include <stdlib.h>
+#include <string.h>
+
+struct box { int *items; int count; char *name; };
+static unsigned mean(unsigned sum, unsigned n) { return sum / n; }
+static void fill(int *p, int n) { for (int i = 0; i < n; i++) p[i] = i; }
+static void put(struct box *b, int *at) { if (b->count > 3) *at = b->count; }
+static size_t size_of(const struct box *b) { return strlen(b->name); }
+
+// found: in mean()
+unsigned zero(struct box *b) { return b && b->count == 7 ? mean(1, b->count - 7) : 0; }
+// found: a null pointer is used
+void null(struct box *b) { if (b && b->items) put(b, NULL); }
+// found: a write is outside of own
+int too_long(void) { int own[40]; fill(own, 64); return own[0]; }
+// found: a write is outside of its block
+int *one_more(int n) { if (n < 1 || n > 99) return 0; int *p = malloc(n * sizeof *p); fill(p, n + 1); return p; }
+// found: a write is outside of own
+int sometimes(int is_large) { char own[8]; memset(own, 1, is_large ? 100 : 4); return own[0]; }
+// found: memory is used that is freed
+size_t freed(struct box *b) { free(b->name); return size_of(b); }
+// found: can no longer be freed
+int lost(int n) { char *p = malloc(10); if (n < 0) return -1; free(p); return 0; }
+// found: in put()
+void checked_before(struct box *b, int *at) { if (!at) put(b, at); }
+
+// The fault of a function is not that of its callers, and a need is no fault.
+// open: a write is outside of own
+int calls_wrong(void) { return too_long(); }
+// proved: b != NULL; b->name != NULL; a string at b->name
+size_t passes_on(const struct box *b) { return size_of(b); }

@@ -1,0 +1,183 @@
+//===- Faults.cpp - What no caller is to blame for ------------------------===//
+
+#include "Faults.h"
+#include "Abduce.h"
+#include "Example.h"
+#include "Invariants.h"
+
+using namespace llvm;
+
+namespace transver::needs {
+namespace {
+
+constexpr size_t MostSuspects = 4;
+
+/// The places of At, from the function itself down to the operation.
+json::Array placesOf(const Site *At) {
+  if (!At)
+    return {};
+  json::Array Places = placesOf(At->Caller);
+  const DISubprogram *In = At->At->getFunction()->getSubprogram();
+  const DILocation *Place = At->At->getDebugLoc().get();
+  if (In)
+    Places.push_back(json::Object{
+        {"function", In->getName()},
+        {"file",
+         json::fixUTF8(Place ? Place->getFilename() : In->getFilename())},
+        {"line", Place && Place->getLine() ? Place->getLine() : In->getLine()},
+        {"column", Place ? Place->getColumn() : 0}});
+  return Places;
+}
+
+bool hasUnknownFlag(Ref C) {
+  return C->Kind == Op::Flag ? !C->IsGiven
+                             : C->Kind >= Op::Not && C->Size < 200 &&
+                                   any_of(C->Operands, hasUnknownFlag);
+}
+
+/// Whether S may fail for a reason that is the function's own: it asks nothing of the objects
+/// that callers provide.
+bool mayBeOwn(const Step &S, const Trace &Whole) {
+  if (S.What != Step::Check || S.Word == MayReadUnset)
+    return false;
+  // Behind a call that is not followed nobody knows who holds a block, or which one is freed.
+  if (S.IsOwn)
+    return !Whole.LeavesOutCall ||
+           (S.Word != MayLose && !hasUnknownFlag(S.Condition));
+  if (!S.Where->then(S.Condition))
+    return true;
+  bool IsOfCaller = S.Condition->Size > 200 || S.Word == MayOverflow;
+  if (!IsOfCaller)
+    visit(S.Condition, [&](Ref T) {
+      IsOfCaller |= T->Means && T->Means->Of &&
+                    T->Means->What >= Meaning::Address &&
+                    T->Means->What != Meaning::Length;
+    });
+  return !IsOfCaller;
+}
+
+/// Where T is a constant above 0.
+Ref isLargeConstant(Ref T) {
+  const auto Parts = partsOf(T);
+  if (Parts.size() != 1 || Parts[0].first->Kind != Op::Choice || T->High <= 0)
+    return truth(Parts.empty() && T->Constant > 0);
+  const auto [Choice, Factor] = Parts[0];
+  return choice(
+      (*Choice)[0],
+      isLargeConstant(add(times((*Choice)[1], Factor), constantOf(T))),
+      isLargeConstant(add(times((*Choice)[2], Factor), constantOf(T))));
+}
+
+using Calls = std::vector<const Instruction *>;
+
+Calls callsTo(const Site *At) {
+  Calls All;
+  for (; At; At = At->Caller)
+    All.push_back(At->At);
+  return All;
+}
+
+/// One execution of the function, and the search in it.
+class Search {
+public:
+  Search(Project &Units, const Question &Q, const Function &F, Aim For,
+         Deadline Until)
+      : M(Units, Q, F, Apart::All, halfWayTo(Until), For), K(Until) {
+    execute(M);
+  }
+  /// Suspects: the places of those that are known; it adds its own.
+  void run(std::set<Calls> &Suspects, function_ref<void(json::Object)> Found);
+  bool isExact() const {
+    return M.Done.Rounds.empty() && !M.Done.LeavesOutCall;
+  }
+
+private:
+  Ref whenAtFault(const Step &S, bool IsKnown);
+
+  Machine M;
+  Knowledge K;
+};
+
+/// A condition under which S fails by the function's own fault; null if none is seen.
+Ref Search::whenAtFault(const Step &S, bool IsKnown) {
+  if (const Ref TooMuch = passesTooMuch(K, S))
+    return TooMuch;
+  // What fails in all of the first rounds need not fail in all.
+  if ((M.For >= Aim::ShortRuns && !IsKnown && !S.IsOwn) ||
+      K.ask({S.Where->Condition, negate(S.Condition)}) != Solver::Possible)
+    return nullptr;
+  return IsKnown || S.IsOwn || K.isDoomed(S) ||
+                 (!S.Condition->IsGiven && abduce(K, S) == Abduced::Refuted)
+             ? negate(S.Condition)
+             : nullptr;
+}
+
+void Search::run(std::set<Calls> &Suspects,
+                 function_ref<void(json::Object)> Found) {
+  const ArrayRef<Step> Steps = M.Done.Steps;
+  Invariants Loops(K, Steps);
+  std::set<Calls> Told;
+  std::map<const Instruction *, unsigned> ByCall;
+  for (size_t I = 0;
+       I < Steps.size() && Told.size() < MostSuspects && !K.S.isLate(); ++I) {
+    const Step &S = Steps[I];
+    if (S.What == Step::Fact)
+      K.learn({S.Where, S.Condition});
+    if (S.What == Step::Begin)
+      Loops.enter(I,
+                  any_of(Steps.slice(I, S.Loop->Length), [&](const Step &Each) {
+                    return Each.Bound && Each.Bound->Birth >= S.Loop->Birth;
+                  }));
+    if (S.What != Step::Check)
+      continue;
+    const Calls Way = callsTo(S.At);
+    const bool IsKnown = M.For >= Aim::ShortRuns && Suspects.count(Way);
+    const Ref Fails = (IsKnown || mayBeOwn(S, M.Done) || S.Bound) &&
+                              !Told.count(Way) && ByCall[Way.back()] < 2
+                          ? whenAtFault(S, IsKnown)
+                          : nullptr;
+    if (json::Object Call = Fails ? exampleOf(K, M, S, Fails) : json::Object();
+        !Call.empty()) {
+      Told.insert(Way);
+      Suspects.insert(Way);
+      ++ByCall[Way.back()];
+      json::Object Suspect = told(S.At, S.Word, S.Else);
+      Suspect["example"] = std::move(Call);
+      Found(std::move(Suspect));
+    }
+    // A run that comes further has passed it, unless no sanitizer looks.
+    if (!Fails && !isFalse(S.Condition) && S.Word != MayReadUnset)
+      K.assume(S.Where, S.Condition);
+  }
+}
+
+} // namespace
+
+json::Object told(const Site *At, StringRef Word, StringRef What) {
+  return json::Object{{"check", Word.str()},
+                      {"what", json::fixUTF8(What)},
+                      {"at", placesOf(At)}};
+}
+
+Ref passesTooMuch(Knowledge &K, const Step &Check) {
+  if (!Check.Bound || Check.Bound->Size > 200)
+    return nullptr;
+  const Ref When = isLargeConstant(Check.Bound);
+  return K.ask({Check.Where->Condition, When}) == Solver::Possible ? When
+                                                                   : nullptr;
+}
+
+void findSuspects(Project &Units, const Question &Q, const Function &F,
+                  Deadline Until, function_ref<void(json::Object)> Found) {
+  std::set<Calls> Suspects;
+  Search Rounds(Units, Q, F, Aim::Faults, halfWayTo(Until));
+  Rounds.run(Suspects, Found);
+  // A round from any state does not say how a run comes there.
+  if (Rounds.isExact())
+    return;
+  Search(Units, Q, F, Aim::ShortRuns, halfWayTo(Until)).run(Suspects, Found);
+  if (!Suspects.empty())
+    Search(Units, Q, F, Aim::LongRuns, Until).run(Suspects, Found);
+}
+
+} // namespace transver::needs

@@ -1,0 +1,375 @@
+//===- Invariants.cpp - What holds in each round, and why it ends ---------===//
+
+#include "Invariants.h"
+
+using namespace llvm;
+
+namespace transver::needs {
+namespace {
+
+constexpr size_t MostCompared = 24, MostPaired = 8;
+
+const Changed *changedBy(const Round &R, Ref Head) {
+  const auto At = find_if(R.Numbers, [&](auto &C) { return C.Head == Head; });
+  return At == R.Numbers.end() ? nullptr : &*At;
+}
+
+/// C, which speaks of the head of R, said of the first or of the next round; null if a
+/// number has no value there.
+Ref at(const Round &R, Ref C, Ref Changed::*When) {
+  if (isCondition(C) && C->Operands.size() == 1 && C->Kind != Op::Not) {
+    const Ref Own = at(R, (*C)[0], When);
+    return !Own                  ? nullptr
+           : C->Kind == Op::Zero ? isZero(Own)
+                                 : atMost(Own, number(0));
+  }
+  if (isCondition(C)) {
+    std::vector<Ref> Each;
+    for (Ref Operand : C->Operands)
+      if (!Each.emplace_back(at(R, Operand, When)))
+        return nullptr;
+    return C->Kind == Op::Not   ? negate(Each[0])
+           : C->Kind == Op::All ? all(Each)
+           : C->Kind == Op::Any ? any(Each)
+                                : C;
+  }
+  Ref Result = C;
+  for (const auto &[Part, Factor] : partsOf(C))
+    if (const Changed *Number = changedBy(R, Part)) {
+      if (!(Number->*When))
+        return nullptr;
+      Result = add(Result, times(subtract(Number->*When, Part), Factor));
+    }
+  return Result;
+}
+
+/// Whether T is a sum of numbers of R, and of what R does not change.
+bool isOfHead(const Round &R, Ref T) {
+  const auto Parts = partsOf(T);
+  return any_of(Parts, [&](auto &P) { return changedBy(R, P.first); }) &&
+         all_of(Parts, [&](auto &P) {
+           return changedBy(R, P.first) || P.first->Birth < R.Birth;
+         });
+}
+
+/// T as if nothing wrapped around that is as young as Birth: what is older is a number like
+/// any other.
+Ref unwrapped(Ref T, unsigned Birth) {
+  return rewrite(T, [&](Ref Each) {
+    return Each->Kind == Op::Wrap && Each->Birth >= Birth ? (*Each)[0]
+                                                          : nullptr;
+  });
+}
+
+/// Adds what C compares with 0, if that is of the head of R.
+void addCompared(const Round &R, Ref C, SetVector<Ref> &To) {
+  visit(C, [&](Ref T) {
+    if (T->Birth < R.Birth)
+      return;
+    if (T->Means && T->Means->Axiom)
+      for (Ref Case : T->Means->Axiom->Operands)
+        for (Ref Each : Case->Operands)
+          if (Each->Kind == Op::AtMost)
+            if (const Ref Plain = unwrapped((*Each)[0], R.Birth);
+                isOfHead(R, Plain))
+              To.insert(Plain);
+    if ((T->Kind != Op::AtMost && T->Kind != Op::Zero && T->Kind != Op::Wrap) ||
+        T->Size > 100 || (T->Kind == Op::Wrap && partsOf((*T)[0]).size() < 2))
+      return;
+    const Ref Plain = unwrapped((*T)[0], R.Birth);
+    if (isOfHead(R, Plain) && magnitude(constantOf(Plain)) < powerOfTwo(30))
+      To.insert(Plain);
+  });
+}
+
+Ref stepOf(const Changed &C) {
+  static DenseMap<std::pair<Ref, Ref>, Ref> Known;
+  Ref &Step = Known[{C.Head, C.Next}];
+  return Step ? Step
+              : Step = subtract(unwrapped(C.Next, C.Head->Birth), C.Head);
+}
+
+/// What has to hold at the head of R so that a test by `!=` is not stepped over.
+std::vector<Ref> notBeyond(const Round &R) {
+  std::vector<Ref> All;
+  for (Ref Literal : R.Back->literals()) {
+    if (Literal->Kind != Op::Not || (*Literal)[0]->Kind != Op::Zero ||
+        Literal->Birth < R.Birth)
+      continue;
+    const Ref T = unwrapped((*(*Literal)[0])[0], R.Birth);
+    if (!isOfHead(R, T))
+      continue;
+    Ref Step = number(0);
+    for (const auto &[Part, Factor] : partsOf(T))
+      if (const Changed *C = changedBy(R, Part))
+        Step = add(Step, times(stepOf(*C), Factor));
+    if (Step->Low >= 0 || Step->High <= 0)
+      All.push_back(atMost(times(T, Step->Low >= 0 ? 1 : -1), number(0)));
+  }
+  return All;
+}
+
+/// Adds how far X and Y may have come, each by the other.
+void addPaired(const Changed &X, const Changed &Y, SetVector<Ref> &To) {
+  const Ref A = subtract(X.Head, X.Entry), B = subtract(Y.Head, Y.Entry);
+  const Ref StepA = stepOf(X), StepB = stepOf(Y);
+  const bool IsSmall =
+      magnitude(StepA->Low) + magnitude(StepA->High) < powerOfTwo(33);
+  if (const Int By = StepB->Constant; StepB->isConstant() && By && IsSmall) {
+    const Ref Rounds = times(B, By < 0 ? -1 : 1), Own = times(A, magnitude(By));
+    To.insert(atMost(Own, times(Rounds, StepA->High)));
+    To.insert(atMost(times(Rounds, StepA->Low), Own));
+  } else if (!StepA->isConstant() &&
+             (X.Head->Id < Y.Head->Id || StepB->isConstant())) {
+    for (const Int Sign : {Y.Unit, -Y.Unit}) {
+      To.insert(atMost(times(A, X.Unit), times(B, Sign)));
+      To.insert(atMost(times(B, Sign), times(A, X.Unit)));
+    }
+  }
+}
+
+/// Drops those of Kept that need not hold at When if Where is taken; whether it did.
+bool dropBroken(Knowledge &K, const Round &R, std::vector<Ref> &Kept,
+                Ref Changed::*When, const Path *Where,
+                function_ref<Ref(Ref)> SwitchOf) {
+  const size_t Before = Kept.size();
+  erase_if(Kept, [&](Ref C) { return !at(R, C, When); });
+  for (size_t Count = SIZE_MAX; Kept.size() < Count;) {
+    Count = Kept.size();
+    std::vector<Ref> Asked = {Where->Condition}, Claims;
+    for (Ref C : Kept) {
+      Asked.push_back(SwitchOf(C));
+      Claims.push_back(at(R, C, When));
+    }
+    Asked.push_back(negate(all(Claims)));
+    const Solver::Answer Answer = K.ask(Asked);
+    if (Answer == Solver::Impossible)
+      break;
+    if (Answer == Solver::Possible)
+      erase_if(Kept, [&](Ref C) { return !K.S.holds(at(R, C, When)); });
+    if (Kept.size() == Count)
+      Kept.clear();
+  }
+  return Kept.size() < Before;
+}
+
+} // namespace
+
+Invariants::Invariants(Knowledge &K, ArrayRef<Step> Steps)
+    : K(K), Steps(Steps) {
+  std::vector<Ref> Left;
+  for (const Step &S : Steps) {
+    Left.insert(Left.end(), {S.Where->Condition, S.Condition});
+    if (S.What == Step::Begin)
+      for (const Changed &C : S.Loop->Numbers)
+        Left.insert(Left.end(), {C.Entry ? C.Entry : truth(true),
+                                 subtract(C.Next, C.Head)});
+  }
+  while (!Left.empty()) {
+    const Ref T = Left.back();
+    Left.pop_back();
+    if (!Used.insert(T).second)
+      continue;
+    append_range(Left, T->Operands);
+    append_range(Left, make_first_range(T->Parts));
+  }
+}
+
+std::vector<Ref> Invariants::candidates(size_t Begin) const {
+  const Round &R = *Steps[Begin].Loop;
+  SetVector<Ref> All, Branches;
+  std::vector<const Changed *> Paired;
+  for (const Changed &C : R.Numbers) {
+    if (!C.Entry || !Used.count(C.Head))
+      continue;
+    if (C.IsAddress) {
+      All.insert(negate(isZero(C.Head)));
+      continue;
+    }
+    All.insert(atMost(C.Entry, C.Head));
+    All.insert(atMost(C.Head, C.Entry));
+    All.insert(atMost(number(0), C.Head));
+    if (Paired.size() < MostPaired && stepOf(C)->Size < 200 &&
+        !factorOf(C.Head, stepOf(C)))
+      Paired.push_back(&C);
+    // A state that is one of few numbers stays between them.
+    if (C.Next->High - C.Next->Low < 65536) {
+      All.insert(atMost(C.Head, number(std::max(C.Next->High, C.Entry->High))));
+      All.insert(atMost(number(std::min(C.Next->Low, C.Entry->Low)), C.Head));
+    }
+  }
+  for (const Changed *X : Paired)
+    for (const Changed *Y : Paired)
+      if (X != Y)
+        addPaired(*X, *Y, All);
+  if (R.Back)
+    addCompared(R, R.Back->Condition, Branches);
+  std::vector<Ref> Rest;
+  for (const Step &S : Steps.slice(Begin, R.Length))
+    Rest.insert(Rest.end(), {S.Where->Condition, negate(S.Condition)});
+  for (const Changed &C : R.Numbers)
+    Rest.push_back(C.Next);
+  for (Ref Each : SetVector<Ref>(Rest.begin(), Rest.end()))
+    if (Branches.size() < MostCompared)
+      addCompared(R, Each, Branches);
+  for (Ref T : Branches.getArrayRef().take_front(MostCompared))
+    for (const Int Sign : {1, -1}) {
+      Int Most = 1;
+      for (const auto &[Part, Factor] : partsOf(T))
+        if (const Changed *C = changedBy(R, Part);
+            C && stepOf(*C)->High < 4096 && stepOf(*C)->Low > -4096)
+          Most = std::max({Most, Sign * Factor * stepOf(*C)->High,
+                           Sign * Factor * stepOf(*C)->Low});
+      for (const Int Slack : {Int(-1), Int(0), Int(1), Most})
+        All.insert(atMost(times(T, Sign), number(Slack)));
+    }
+  All.remove_if([](Ref C) { return isTrue(C) || isFalse(C); });
+  return {All.begin(), All.end()};
+}
+
+bool Invariants::assumeRound(size_t Begin) {
+  bool HasLoop = false;
+  for (size_t I = Begin + 1; I < Begin + Steps[Begin].Loop->Length; ++I) {
+    const Step &S = Steps[I];
+    if (S.What == Step::Begin) {
+      HasLoop = true;
+      solve(I);
+      for (const Lemma &L : ByBegin[I].All)
+        K.assume(L.Where, implies(L.Requires, L.Holds));
+    } else if (S.What == Step::Fact ||
+               (S.What == Step::Check && !isFalse(S.Condition))) {
+      K.assume(S.Where, S.Condition);
+    }
+  }
+  return HasLoop;
+}
+
+void Invariants::keepInductive(size_t Begin, std::vector<Ref> &Kept) {
+  const Round &R = *Steps[Begin].Loop;
+  const Path *Where = Steps[Begin].Where;
+  dropBroken(K, R, Kept, &Changed::Entry, Where,
+             [](Ref) { return truth(true); });
+  for (bool IsAgain = R.Back; IsAgain;) {
+    K.S.push();
+    DenseMap<Ref, Ref> Switch;
+    const size_t Before = K.Switches.size();
+    for (Ref C : Kept) {
+      K.Switches.push_back(Switch[C] = flag());
+      K.assume(Where, implies(Switch[C], C));
+    }
+    const bool HasLoop = assumeRound(Begin);
+    K.Switches.resize(Before);
+    // What holds in a loop within may have rested on what is dropped.
+    IsAgain = dropBroken(K, R, Kept, &Changed::Next, R.Back,
+                         [&](Ref C) { return Switch[C]; }) &&
+              HasLoop;
+    K.S.pop();
+  }
+}
+
+void Invariants::solve(size_t Begin) {
+  const Round &R = *Steps[Begin].Loop;
+  const Path *Where = Steps[Begin].Where;
+  const auto [At, IsNew] = ByBegin.try_emplace(Begin);
+  Found &F = At->second;
+  if (IsNew) {
+    F.Always = candidates(Begin);
+    std::vector<Ref> Firsts;
+    for (Ref C : R.Back ? notBeyond(R) : Firsts)
+      if (const Ref First = at(R, C, &Changed::Entry);
+          First && First->IsGiven && !isFalse(First))
+        Firsts.push_back(First);
+    if (!K.excludes({Where->Condition, negate(all(Firsts))})) {
+      F.Requires = all(Firsts);
+      F.Sometimes = F.Always;
+    }
+  }
+  if (!F.Sometimes.empty()) {
+    K.Switches.push_back(F.Requires);
+    keepInductive(Begin, F.Sometimes);
+    K.Switches.pop_back();
+  }
+  // (This comes last: what it finds of loops within rests on nothing.)
+  keepInductive(Begin, F.Always);
+  F.All.clear();
+  for (Ref C : F.Always)
+    F.All.push_back({Where, C});
+  for (Ref C : F.Sometimes)
+    if (!is_contained(F.Always, C))
+      F.All.push_back({Where, C, F.Requires});
+}
+
+void Invariants::enter(size_t Begin, bool AreWanted) {
+  for (const Changed &C : Steps[Begin].Loop->Numbers)
+    if (C.Entry)
+      K.Entries[C.Head] = C.Entry;
+  // A loop within another has been solved with that.
+  if (AreWanted && !ByBegin.count(Begin))
+    solve(Begin);
+  for (const Lemma &L : ByBegin[Begin].All)
+    K.learn(L);
+}
+
+bool isRanked(Knowledge &K, const Round &R, Ref If) {
+  SetVector<Ref> Measures;
+  addCompared(R, R.Back->Condition, Measures);
+  for (const Changed &C : R.Numbers)
+    Measures.insert(C.Head);
+  std::vector<Ref> Left = {If, R.Back->Condition}, Candidates;
+  for (Ref T : Measures)
+    if (none_of(partsOf(T), [&](auto &P) {
+          return changedBy(R, P.first) && changedBy(R, P.first)->IsAddress;
+        }))
+      Candidates.insert(Candidates.end(), {T, times(T, -1)});
+  const auto With = [&](Ref More) {
+    std::vector<Ref> All = Left;
+    All.push_back(More);
+    return K.ask(All);
+  };
+  // A number of C is bounded, so it cannot fall for ever; an offset has to be shown to be.
+  const auto Falls = [&](Ref T) {
+    const Ref Next = at(R, T, &Changed::Next);
+    return any({less(Next, T), less(Next, number(-powerOfTwo(70)))});
+  };
+  for (;;) {
+    const Solver::Answer Answer = With(truth(true));
+    if (Answer != Solver::Possible)
+      return Answer == Solver::Impossible;
+    // One of them has to fall in this round; the others in those that are left.
+    std::vector<Ref> Falling;
+    copy_if(Candidates, std::back_inserter(Falling),
+            [&](Ref T) { return K.S.holds(Falls(T)); });
+    const auto Never = find_if(Falling, [&](Ref T) {
+      const Ref Next = at(R, T, &Changed::Next);
+      return With(any({less(T, Next), less(Next, number(-powerOfTwo(70)))})) ==
+             Solver::Impossible;
+    });
+    if (Never == Falling.end())
+      return false;
+    Left.push_back(equal(*Never, at(R, *Never, &Changed::Next)));
+    erase_if(Candidates, [&](Ref T) { return T == *Never; });
+  }
+}
+
+std::vector<Ref> waysToEnd(const Round &R) {
+  SetVector<Ref> Ways;
+  if (R.ListEnds)
+    Ways.insert(R.ListEnds);
+  for (Ref Literal : R.Back->literals()) {
+    const Ref Test = Literal->Kind == Op::Not ? (*Literal)[0] : Literal;
+    if (Test->Kind != Op::AtMost && Test->Kind != Op::Zero)
+      continue;
+    for (const auto &[Part, Factor] : partsOf(withoutWraps((*Test)[0]))) {
+      const Changed *C = changedBy(R, Part);
+      if (!C || C->IsAddress)
+        continue;
+      const bool Rises =
+          Test->Kind == Op::AtMost ? Factor > 0 : stepOf(*C)->Low >= 0;
+      Ways.insert(all({Rises ? less(C->Head, C->Next) : less(C->Next, C->Head),
+                       C->IsOffset ? fits(C->Next, {70, true}) : truth(true)}));
+    }
+  }
+  return {Ways.begin(), Ways.end()};
+}
+
+} // namespace transver::needs

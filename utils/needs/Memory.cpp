@@ -1,0 +1,367 @@
+//===- Memory.cpp - What has been written ---------------------------------===//
+
+#include "Memory.h"
+
+using namespace llvm;
+
+namespace transver::needs {
+namespace {
+
+/// What so many events may have written is as good as unknown.
+constexpr size_t MostHits = 48;
+
+/// Whether Size bytes at Distance can meet the first Width of each Stride; 0 is no stride.
+bool mayMeet(Ref Distance, Int Size, Int Width, Int Stride) {
+  Stride = gcd(Stride, strideOf(Distance));
+  if (!Stride)
+    return Distance->Constant < Width && Distance->Constant + Size > 0;
+  const Int Rest = modulo(constantOf(Distance), Stride);
+  return Rest < Width || Rest + Size > Stride;
+}
+
+/// Whether a loop may come to A and to B by the same way, InOtherRounds or in this one: then
+/// no caller can keep them apart.
+bool mayBeOne(const Object *A, const Object *B, bool InOtherRounds) {
+  if (A == B || ((A->IsNode || B->IsNode) && isSame(A->Type, B->Type)))
+    return true;
+  if (!A->Parent || !B->Parent ||
+      !mayBeOne(A->Parent, B->Parent, InOtherRounds))
+    return false;
+  const Ref Own = withoutWraps(A->Offset), Other = withoutWraps(B->Offset);
+  if (A->IsGiven && !Own->Birth && !Other->Birth)
+    return Own == Other;
+  return mayMeet(subtract(Own, Other), 1, 1,
+                 InOtherRounds ? gcd(strideOf(Own), strideOf(Other)) : 0);
+}
+
+bool isBytes(CType T) { return sizeOf(elementOf(T)) <= 1; }
+
+/// Whether a pointer to the type of Inner may lead into Outer, where a member of Size bytes is used
+/// (0: any part).
+bool mayLeadInto(const Object *Inner, const Object *Outer, Int Size) {
+  if (Inner->What != Object::Foreign)
+    return false;
+  if (!plain(Inner->Type) || (Outer->What == Object::Global && !Outer->Type))
+    return true;
+  if (isRecord(elementOf(Outer->Type)) && !isRecord(Inner->Type) && Size &&
+      Size != sizeOf(elementOf(Inner->Type)))
+    return false;
+  return contains(Outer->Type, elementOf(Inner->Type)) ||
+         any_of(Outer->Views, [&](const auto &View) {
+           return contains(View.first, elementOf(Inner->Type));
+         });
+}
+
+Datum converted(Datum D, Scalar S) {
+  if (S.IsPointer && D.Number) {
+    if (D.Targets.empty())
+      D.Targets = Datum::at(D.as({S.bits(), false})).Targets;
+    D.Number = nullptr;
+  } else if (!S.IsPointer && !D.Number && !D.Targets.empty()) {
+    D.Number = addressOf(D);
+  }
+  return D;
+}
+
+} // namespace
+
+Int memberSize(const Object &O, Ref Offset, Scalar S) {
+  const Member M =
+      O.isShared() ? memberAt(O, Offset, S.Size, S.IsPointer) : Member();
+  return M.IsFound && !M.IsInUnion ? S.Size : 0;
+}
+
+void Memory::record(const Event &E) {
+  Events.push_back(E);
+  HasSharedUnset |= E.Of && E.Of->isShared() && mayUnset(E);
+}
+
+bool Memory::mayUnset(const Event &E) const {
+  return E.Does >= Event::MayUnset || !isFalse(E.Value.Unset) ||
+         (E.What == Event::Copy && E.From.Of->What != Object::Fixed &&
+          mayBeUnset(*E.From.Of));
+}
+
+void Memory::rewind(size_t Count, size_t Pairs) {
+  while (TakenApart.size() > Pairs)
+    TakenApart.pop_back();
+  Events.erase(Events.begin() + Count, Events.end());
+  Known.erase(Known.lower_bound({Count + 1, nullptr, nullptr, 0, false}),
+              Known.end());
+}
+
+Memory::Relation Memory::relate(const Event &E, const Object *O, Int Size) {
+  if (O->What == Object::Fixed)
+    return Relation::Distinct;
+  if (!E.Of)
+    return O->isShared() || !O->HandedOn.empty() ? Relation::MayOverlap
+                                                 : Relation::Distinct;
+  if (E.Of == O && !E.IsEarlier)
+    return Relation::Same;
+  // No pointer of the program leads to what the library keeps.
+  const auto IsOfLibrary = [](const Object *Each) {
+    return Each->Symbol && !Each->IsGiven;
+  };
+  if (IsOfLibrary(O) || IsOfLibrary(E.Of))
+    return Relation::Distinct;
+  // What comes from a function that is not followed may be what it was handed.
+  if (!O->isShared() || !E.Of->isShared()) {
+    const Object *Own = O->isShared() ? E.Of : O,
+                 *Other = O->isShared() ? O : E.Of;
+    return !Own->HandedOn.empty() && Other->What == Object::Foreign &&
+                   !Other->IsGiven
+               ? Relation::MayOverlap
+               : Relation::Distinct;
+  }
+  if (E.IsDeep) {
+    for (const Object *Above = O->Parent; Above; Above = Above->Parent)
+      if (mayBeOne(Above, E.Of, E.IsEarlier))
+        return Relation::MayOverlap;
+    if (O->What == Object::Foreign && isRecord(O->Type) &&
+        contains(E.Of->Type, O->Type, /*Far=*/true))
+      return Relation::MayOverlap;
+  }
+  const bool AreTwins = O->What == Object::Foreign &&
+                        E.Of->What == Object::Foreign && isRecord(O->Type) &&
+                        isSame(O->Type, E.Of->Type);
+  const bool IsAnother = E.Of == O && E.IsEachAnother;
+  if (AreTwins && E.What != Event::Free && !IsAnother)
+    return Relation::Twin;
+  // What is freed begins where the record does.
+  const bool MayBeFirst = E.What != Event::Free || !isRecord(O->Type) ||
+                          isRecord(E.Of->Type) || !plain(E.Of->Type) ||
+                          memberAt(O->Type, false, number(0),
+                                   sizeOf(E.Of->Type), isPointer(E.Of->Type))
+                              .IsFound;
+  if (E.Of != O && !mayLeadInto(O, E.Of, E.Member) &&
+      !(MayBeFirst && mayLeadInto(E.Of, O, Size)))
+    return Relation::Distinct;
+  const bool IsApart =
+      O->IsGiven && E.Of->IsGiven &&
+      (IsAnother || !mayBeOne(O, E.Of, E.IsEarlier)) &&
+      (Taken == Apart::All || (Taken == Apart::AllButBytes &&
+                               !(isBytes(O->Type) && isBytes(E.Of->Type))));
+  if (!IsApart)
+    return AreTwins && E.What != Event::Free ? Relation::Twin
+                                             : Relation::MayOverlap;
+  if (!TakenApart.count({O, E.Of}))
+    TakenApart.insert({E.Of, O});
+  return Relation::Distinct;
+}
+
+/// What the event I, which says nothing exact of it, has left there.
+Datum Memory::left(size_t I, Object *O, Ref Offset, Scalar S) {
+  auto [At, IsNew] = Known.try_emplace({I + 1, O, Offset, S.Size, S.IsPointer});
+  if (!IsNew)
+    return At->second;
+  const Member M = memberAt(*O, Offset, S.Size, S.IsPointer);
+  if (S.IsPointer)
+    return At->second =
+               Events[I].IsDeep
+                   ? Datum::pointer(foreign(pointeeOf(M.Type), false, now()))
+                   : anything(S);
+  if (Events[I].HasNoZero && Events[I].Of == O && S.Size == 1)
+    return At->second = {symbol(1, 255)};
+  const Range Type = rangeOf(M.Type, S.bits());
+  return At->second = {symbol(Type.least(), Type.most())};
+}
+
+void Memory::addHits(size_t I, Object *O, Ref Offset, Scalar S, Int Member,
+                     const Path *Where, std::vector<Hit> &Hits) {
+  const Event &E = Events[I];
+  if (E.What >= Event::Free ||
+      (E.Of && E.Of != O && !O->isShared() && O->HandedOn.empty()))
+    return;
+  Ref If = E.Where->given(Where);
+  const Relation How = isFalse(If) ? Relation::Distinct : relate(E, O, Member);
+  if (How == Relation::Distinct)
+    return;
+  const auto Unknown = [&](Ref When, Event::Effect Does) {
+    if (isFalse(When))
+      return;
+    Hits.push_back({When, left(I, O, Offset, S), Does == Event::MaySet});
+    if (Does == Event::MayUnset || Does == Event::Unsets)
+      Hits.back().Value.Unset = Does == Event::Unsets ? truth(true) : flag();
+  };
+  const Event::Effect Perhaps = mayUnset(E) ? Event::MayUnset : Event::MaySet;
+  if (How == Relation::MayOverlap || (!E.Size && !E.Stride))
+    return Unknown(If, How == Relation::Same ? E.Does : Perhaps);
+
+  Ref Distance = subtract(Offset, E.Offset);
+  const Int Width = E.Stride               ? E.Width
+                    : E.Size->isConstant() ? E.Size->Constant
+                                           : Unbounded;
+  if (How == Relation::Twin) {
+    // They are the same record, or elements of one array.
+    const Int Each = sizeOf(O->Type);
+    // (What is used as a larger record is no element.)
+    const auto IsElement = [&](const Object *Of) {
+      return all_of(Of->Views, [&](const auto &View) {
+        return View.second >= 0 && !contains(View.first, Of->Type);
+      });
+    };
+    const bool IsInside = Each && IsElement(O) && IsElement(E.Of);
+    if (!mayMeet(Distance, S.Size, Width,
+                 IsInside ? gcd(Each, E.Stride) : E.Stride))
+      return;
+    if (E.IsEarlier)
+      return Unknown(If, Perhaps);
+    const Ref Between =
+        distance({nullptr, O, number(0)}, {nullptr, E.Of, number(0)});
+    if (IsInside)
+      Distance = add(Distance, Between);
+    else
+      If = all({If, isZero(Between)});
+  }
+  if (!mayMeet(Distance, S.Size, Width, E.Stride))
+    return;
+  if (!E.Size)
+    return Unknown(If, E.Does);
+  const Ref End = add(Distance, S.Size);
+  const Ref Meets = all({If, less(number(0), End), less(Distance, E.Size),
+                         less(number(0), E.Size)});
+  if (isFalse(Meets))
+    return;
+  const bool IsAligned =
+      gcd(divisorOf(Distance), divisorOf(E.Size)) % S.Size == 0;
+  Ref Inside = all({If, atMost(number(0), Distance), atMost(End, E.Size)});
+  if (E.Stride > Width &&
+      (strideOf(Distance) % E.Stride ||
+       modulo(constantOf(Distance), E.Stride) + S.Size > Width))
+    return Unknown(Meets, E.Does == Event::Sets ? Event::MaySet : E.Does);
+
+  if (E.What == Event::Store && E.Size == number(S.Size) && IsAligned)
+    return Hits.push_back({all({If, isZero(Distance)}), converted(E.Value, S)});
+  if (Distance->isConstant() && E.Size->isConstant() && isFalse(Inside) &&
+      S.Size > 1 && S.Size <= 8) {
+    // It is made of several: the low half comes first.
+    const Scalar Half = {S.Size / 2};
+    const Datum Low = read(O, Offset, Half, Where, I + 1),
+                High = read(O, add(Offset, Half.Size), Half, Where, I + 1);
+    Datum Both = anything({S.Size});
+    if (Low.Number && High.Number && Layout.isLittleEndian() && S.Size % 2 == 0)
+      Both.Number = add(Low.as({Half.bits(), false}),
+                        times(High.Number, powerOfTwo(Half.bits())));
+    Both.Unset = any({Low.Unset, High.Unset});
+    return Hits.push_back({truth(true), converted(Both, S)});
+  }
+  const Datum Byte = E.What <= Event::Fill ? converted(E.Value, {1}) : Datum();
+  if (isFalse(Inside)) {
+  } else if (E.What == Event::Copy) {
+    Hits.push_back(
+        {Inside, read(E.From.Of, add(E.From.Offset, Distance), S, Where, I)});
+  } else if (E.What == Event::Fill && S.Size <= 8) {
+    Hits.push_back({Inside, converted({times(Byte.as({8, false}),
+                                             (powerOfTwo(S.bits()) - 1) / 255)},
+                                      S)});
+  } else if (E.What == Event::Store && Distance->isConstant() && Byte.Number &&
+             E.Size->Constant <= 8 && Layout.isLittleEndian()) {
+    Datum Part = {floorOf(Byte.Number, powerOfTwo(8 * Distance->Constant))};
+    Part.Unset = Byte.Unset;
+    Hits.push_back({Inside, converted(Part, S)});
+  } else {
+    Unknown(Inside, E.What == Event::Havoc   ? E.Does
+                    : isFalse(E.Value.Unset) ? Event::Sets
+                                             : Event::MayUnset);
+  }
+  if (!IsAligned && Inside != Meets)
+    Unknown(Meets, Perhaps);
+}
+
+Datum Memory::read(Object *O, Ref Offset, Scalar S, const Path *Where,
+                   size_t Count) {
+  if (O->IsVolatile)
+    return anything(S);
+  std::vector<Hit> Hits;
+  const auto IsSure = [&] {
+    return any_of(Hits, [&](const Hit &H) {
+      return isTrue(H.If) && (!H.KeepsUnset || !mayBeUnset(*O));
+    });
+  };
+  bool IsDecided = false;
+  const Int Member = memberSize(*O, Offset, S);
+  for (size_t I = std::min(Count, Events.size()); I-- > 0 && !IsDecided;) {
+    const size_t Before = Hits.size();
+    addHits(I, O, Offset, S, Member, Where, Hits);
+    if (Hits.size() > MostHits) {
+      Datum Any = anything(S);
+      Any.Unset = mayBeUnset(*O) ? flag() : truth(false);
+      return Any;
+    }
+    IsDecided = Hits.size() > Before && IsSure();
+  }
+  Datum Result = IsDecided ? Datum() : first(O, Offset, S);
+  for (Hit &H : reverse(Hits)) {
+    if (H.KeepsUnset)
+      H.Value.Unset = Result.Unset;
+    Result = choose(H.If, H.Value, Result, S.bits());
+  }
+  return Result;
+}
+
+Ref Memory::isAlive(Object *O, const Path *Where) {
+  std::vector<Ref> Stays;
+  for (const Event &E : Events) {
+    if (E.What != Event::Free)
+      continue;
+    const Ref If = E.Where->given(Where);
+    const Relation How = isFalse(If) ? Relation::Distinct : relate(E, O, 0);
+    if (How == Relation::Same && E.Does == Event::Sets)
+      Stays.push_back(negate(If));
+    else if (How != Relation::Distinct)
+      Stays.push_back(negate(all({If, flag()})));
+  }
+  return all(Stays);
+}
+
+Ref Memory::isBlock(const Target &T) {
+  if (T.Of->What != Object::Foreign)
+    return all({truth(T.Of->What == Object::Block), isZero(T.Offset)});
+  if (T.Offset->Kind == Op::Choice)
+    return choice((*T.Offset)[0], isBlock({T.If, T.Of, (*T.Offset)[1]}),
+                  isBlock({T.If, T.Of, (*T.Offset)[2]}));
+  return claim(Meaning::IsBlock, T.Of, T.Offset);
+}
+
+Ref Memory::listEnds(const Object *First, Ref Offset) {
+  return claim(Meaning::Ends, First, Offset);
+}
+
+Ref Memory::claim(Meaning::Role Role, const Object *O, Ref Offset) {
+  Ref &Claim = Claims[{Role, O, Offset}];
+  if (!Claim)
+    Claim = flag({Role, "", O, Offset}, O->IsGiven && Offset->IsGiven,
+                 std::max(O->Birth, Offset->Birth));
+  return Claim;
+}
+
+std::vector<std::pair<Object *, Ref>> Memory::placesOf(Finder Finds) const {
+  SetVector<std::pair<Object *, Ref>> Places;
+  constexpr size_t Most = 64;
+  for (const Event &E : Events) {
+    if (Ref At = E.Of ? Finds(E) : nullptr)
+      Places.insert({E.Of, At});
+    if (E.What != Event::Copy)
+      continue;
+    const auto Moved = [&](Ref At) {
+      const Ref Within = subtract(At, E.From.Offset);
+      if (Places.size() < Most && Within->High >= 0 &&
+          !isTrue(atMost(E.Size, Within)))
+        Places.insert({E.Of, add(E.Offset, Within)});
+    };
+    for (size_t I = 0, Count = Places.size(); I < Count; ++I)
+      if (Places[I].first == E.From.Of)
+        Moved(Places[I].second);
+    if (Ref At = Finds({Event::Havoc, E.Where, E.From.Of}))
+      Moved(At);
+  }
+  return {Places.begin(), Places.end()};
+}
+
+bool Memory::isUntouched(const Object *O) {
+  return none_of(Events, [&](const Event &E) {
+    return E.What < Event::Free && relate(E, O, 1) != Relation::Distinct;
+  });
+}
+
+} // namespace transver::needs

@@ -1,0 +1,419 @@
+//===- Operations.cpp - What instructions compute -------------------------===//
+
+#include "Frame.h"
+#include "llvm/IR/GetElementPtrTypeIterator.h"
+#include "llvm/IR/Operator.h"
+
+using namespace llvm;
+
+namespace transver::needs {
+namespace {
+
+/// Whether the bytes of a T are all that is known of it.
+bool isScalar(const Type *T) { return !T->isAggregateType(); }
+
+Scalar scalarOf(Type *T, const DataLayout &Layout) {
+  return {uint64_t(Layout.getTypeStoreSize(T)), T->isPointerTy()};
+}
+
+/// The members or elements of T, with their offsets.
+std::vector<std::pair<Type *, Int>> membersOf(Type *T,
+                                              const DataLayout &Layout) {
+  std::vector<std::pair<Type *, Int>> All;
+  if (auto *Record = dyn_cast<StructType>(T))
+    for (Type *Each : Record->elements())
+      All.push_back(
+          {Each, uint64_t(Layout.getStructLayout(Record)->getElementOffset(
+                     All.size()))});
+  else
+    while (All.size() < T->getArrayNumElements())
+      All.push_back(
+          {T->getArrayElementType(),
+           All.size() * Layout.getTypeAllocSize(T->getArrayElementType())});
+  return All;
+}
+
+Datum moved(Datum Pointer, Ref By) {
+  for (Target &T : Pointer.Targets)
+    T.Offset = add(T.Offset, By);
+  return Pointer;
+}
+
+/// The type in which the fewest of A and B wrap around.
+Range likelyType(const Datum &A, const Datum &B, unsigned Bits) {
+  const auto Wraps = [&](Range Type) {
+    return (A.as(Type)->Kind == Op::Wrap) + (B.as(Type)->Kind == Op::Wrap);
+  };
+  return {Bits, Wraps({Bits, true}) < Wraps({Bits, false})};
+}
+
+Ref comparePointers(CmpInst::Predicate How, const Datum &A, const Datum &B) {
+  const auto Compare = [&](const Target &X, const Target &Y) {
+    const Ref Distance = distance(X, Y);
+    if (How == CmpInst::ICMP_ULT || How == CmpInst::ICMP_SLT)
+      return less(Distance, number(0));
+    // Two objects begin at two addresses, unless one was freed before the other was made.
+    const auto IsOwn = [](const Object *O) {
+      return O->What != Object::Foreign;
+    };
+    const auto MayReturn = [](const Object *New, const Object *Old) {
+      return (New->What == Object::Block || New->What == Object::Lent) &&
+             Old->What != Object::Local && !Old->Symbol;
+    };
+    if (X.Of && Y.Of && X.Of != Y.Of && X.Offset == number(0) &&
+        Y.Offset == number(0) && !MayReturn(X.Of, Y.Of) &&
+        !MayReturn(Y.Of, X.Of) &&
+        ((IsOwn(X.Of) && IsOwn(Y.Of)) ||
+         (X.Of->What == Object::Local && Y.Of->IsGiven) ||
+         (Y.Of->What == Object::Local && X.Of->IsGiven)))
+      return truth(false);
+    return isZero(Distance);
+  };
+  return forTargets(A, [&](const Target &X) {
+    return forTargets(B, [&](const Target &Y) { return Compare(X, Y); });
+  });
+}
+
+Ref compare(CmpInst::Predicate How, const Datum &A, const Datum &B,
+            unsigned Bits) {
+  if (How == CmpInst::ICMP_NE || ICmpInst::isGE(How))
+    return negate(compare(CmpInst::getInversePredicate(How), A, B, Bits));
+  if (ICmpInst::isGT(How) || ICmpInst::isLE(How))
+    return compare(CmpInst::getSwappedPredicate(How), B, A, Bits);
+  if (!Bits)
+    return comparePointers(How, A, B);
+  if (Bits == 1)
+    return How == CmpInst::ICMP_EQ
+               ? choice(A.Number, B.Number, negate(B.Number))
+               : flag();
+  if (How == CmpInst::ICMP_EQ) {
+    const Range Type = likelyType(A, B, Bits);
+    return equal(A.as(Type), B.as(Type));
+  }
+  const Range Type = {Bits, How == CmpInst::ICMP_SLT};
+  // `(unsigned)i < 16` is how compilers say `i >= 0 && i < 16`.
+  const Range Signed = {Bits, true};
+  if (!Type.IsSigned && B.as(Type)->High <= Signed.most() + 1 &&
+      A.as(Type)->Kind == Op::Wrap && A.as(Signed)->Kind != Op::Wrap)
+    return all(
+        {atMost(number(0), A.as(Signed)), less(A.as(Signed), B.as(Type))});
+  if (!Type.IsSigned && A.as(Type)->High <= Signed.most() &&
+      B.as(Type)->Kind == Op::Wrap && B.as(Signed)->Kind != Op::Wrap)
+    return any({less(B.as(Signed), number(0)), less(A.as(Type), B.as(Signed))});
+  return less(A.as(Type), B.as(Type));
+}
+
+Ref logic(unsigned Operator, Ref A, Ref B) {
+  if (Operator == Instruction::And || Operator == Instruction::Or)
+    return Operator == Instruction::And ? all({A, B}) : any({A, B});
+  return Operator == Instruction::Xor ? choice(B, negate(A), A) : flag();
+}
+
+/// A number that is congruent to the product.
+Ref wrappingProduct(Ref A, Ref B, unsigned Bits) {
+  if (A->isConstant() && B->isConstant())
+    return number(int64_t(uint64_t(A->Constant) * uint64_t(B->Constant)));
+  const auto Small = [&](Ref N) {
+    return N->isConstant() || N->High - N->Low >= powerOfTwo(70)
+               ? wrap(N, {Bits, true})
+               : N;
+  };
+  return multiply(Small(A), Small(B));
+}
+
+Ref shift(Machine &M, unsigned Operator, const Datum &A, const Datum &B,
+          unsigned Bits) {
+  const Range Type = {Bits, Operator == Instruction::AShr};
+  const Ref By = B.as(likelyType(B, B, Bits));
+  const bool IsInside = By->Low >= 0 && By->High < Bits;
+  if (!IsInside && (By->isConstant() || !M.asks(MayShiftTooFar)))
+    return symbol(Type.least(), Type.most());
+  if (Operator == Instruction::Shl)
+    return By->isConstant() && By->Constant + 1 < Bits
+               ? wrappingProduct(A.Number, power(By), Bits)
+               : multiply(A.as(Type), power(By));
+  if (By->isConstant())
+    return floorOf(A.as(Type), powerOfTwo(By->Constant));
+  const Ref Whole = A.as(Type);
+  if (Whole->Low >= 0)
+    return operation(Op::Quotient, Whole, power(By));
+  return choice(atMost(number(0), Whole),
+                operation(Op::Quotient, Whole, power(By)),
+                symbol(Whole->Low, -1));
+}
+
+Datum arithmetic(Machine &M, const BinaryOperator &I, const Datum &A,
+                 const Datum &B) {
+  const unsigned Operator = I.getOpcode(), Bits = bitsOf(I.getType());
+  const Range Unsigned = {Bits, false};
+  if (Bits == 1)
+    return {logic(Operator, A.Number, B.Number)};
+  // (Where its author has turned the sanitizer off, no test stands before it.)
+  if (isa<OverflowingBinaryOperator>(I) && I.hasNoSignedWrap() &&
+      !M.asks(MayOverflow))
+    M.check(MayOverflow, truth(false), "");
+  switch (Operator) {
+  case Instruction::Add:
+    return {add(A.Number, B.Number)};
+  case Instruction::Sub:
+    if (A.Targets.empty() || B.Targets.empty())
+      return {subtract(A.Number, B.Number)};
+    return {forTargets(A, [&](const Target &X) {
+      return forTargets(B, [&](const Target &Y) { return distance(X, Y); });
+    })};
+  case Instruction::Mul:
+    return {wrappingProduct(A.Number, B.Number, Bits)};
+  case Instruction::SDiv:
+  case Instruction::SRem:
+  case Instruction::UDiv:
+  case Instruction::URem: {
+    const Range Type = {Bits, Operator == Instruction::SDiv ||
+                                  Operator == Instruction::SRem};
+    M.check(MayDivideByZero, negate(isZero(B.as(Type))), "division by zero");
+    const bool IsQuotient =
+        Operator == Instruction::SDiv || Operator == Instruction::UDiv;
+    return {operation(IsQuotient ? Op::Quotient : Op::Remainder, A.as(Type),
+                      B.as(Type))};
+  }
+  case Instruction::And:
+    if (A.Number->isConstant() || B.Number->isConstant()) {
+      const bool IsFirst = A.Number->isConstant();
+      const Ref Mask = (IsFirst ? A : B).as(Unsigned),
+                Of = (IsFirst ? B : A).Number;
+      return {operation(Op::BitAnd, Of->isConstant() ? wrap(Of, Unsigned) : Of,
+                        Mask)};
+    }
+    return {operation(Op::BitAnd, A.as(Unsigned), B.as(Unsigned))};
+  case Instruction::Xor:
+    if (B.Number == number(-1))
+      return {subtract(B.Number, A.Number)};
+    return {operation(Op::BitXor, A.as(Unsigned), B.as(Unsigned))};
+  case Instruction::Or:
+    return {operation(Op::BitOr, A.as(Unsigned), B.as(Unsigned))};
+  default:
+    return {shift(M, Operator, A, B, Bits)};
+  }
+}
+
+/// Nothing, if it has to do with floating point.
+std::optional<Datum> convert(const CastInst &I, Datum D, unsigned PointerBits) {
+  const unsigned From = bitsOf(I.getSrcTy()), To = bitsOf(I.getDestTy());
+  switch (I.getOpcode()) {
+  case Instruction::Trunc:
+    if (To == 1)
+      return Datum{negate(isZero(operation(Op::BitAnd, D.Number, number(1))))};
+    return Datum{D.Number};
+  case Instruction::ZExt:
+  case Instruction::SExt: {
+    const bool IsSigned = I.getOpcode() == Instruction::SExt;
+    if (From == 1)
+      return Datum{choice(D.Number, number(IsSigned ? -1 : 1), number(0))};
+    return Datum{D.as({From, IsSigned}), true};
+  }
+  case Instruction::PtrToInt:
+    D.Number = addressOf(D);
+    if (To < PointerBits)
+      D.Targets.clear();
+    return D;
+  case Instruction::IntToPtr:
+    if (D.Targets.empty())
+      return Datum::at(D.as({std::min(From, PointerBits), false}));
+    D.Number = nullptr;
+    return D;
+  default:
+    return I.getDestTy()->isPointerTy() ? std::optional(D) : std::nullopt;
+  }
+}
+
+} // namespace
+
+Datum Frame::anything(Type *T) {
+  Datum D;
+  if (bitsOf(T) == 1)
+    D.Number = flag();
+  else if (T->isSized() && isScalar(T))
+    D = M.Store.anything(scalarOf(T, M.Layout));
+  else if (T->isSized())
+    for (const auto &[Each, Offset] : membersOf(T, M.Layout))
+      D.Members.push_back(anything(Each));
+  return D;
+}
+
+Datum Frame::valueOf(const Value *V) {
+  if (const auto *C = dyn_cast<Constant>(V)) {
+    if (std::optional<Datum> D = M.Store.constant(*C))
+      return *D;
+    if (isScalar(C->getType()))
+      M.doubt("a constant is not understood");
+  } else if (const auto At = Values.find(V); At != Values.end()) {
+    return At->second;
+  }
+  return anything(V->getType());
+}
+
+Datum Frame::load(const Datum &Pointer, Type *T) {
+  Datum D;
+  if (!isScalar(T)) {
+    for (const auto &[Each, Offset] : membersOf(T, M.Layout))
+      D.Members.push_back(load(moved(Pointer, number(Offset)), Each));
+    return D;
+  }
+  const Scalar S = scalarOf(T, M.Layout);
+  M.use(Pointer, number(S.Size), /*Writes=*/false);
+  D = M.load(Pointer, S);
+  M.check(MayReadUnset, negate(std::exchange(D.Unset, truth(false))),
+          "memory is read that has no value yet");
+  if (bitsOf(T) == 1)
+    D.Number = negate(isZero(D.as({8, false})));
+  return D;
+}
+
+void Frame::store(const Datum &Pointer, Type *T, const Datum &Value) {
+  if (!isScalar(T)) {
+    size_t I = 0;
+    for (const auto &[Each, Offset] : membersOf(T, M.Layout))
+      store(moved(Pointer, number(Offset)), Each, Value.Members[I++]);
+    return;
+  }
+  Event E = {Event::Store, nullptr, nullptr};
+  E.Value = Value;
+  if (bitsOf(T) == 1)
+    E.Value.Number = choice(Value.Number, number(1), number(0));
+  M.write(Pointer, number(scalarOf(T, M.Layout).Size), E);
+}
+
+/// Notes that what Pointer leads to is used as a Type.
+static void view(const Datum &Pointer, CType Type) {
+  for (const Target &T : Pointer.Targets)
+    if (T.Of && sizeOf(Type) > 1 && elementOf(Type) == Type &&
+        T.Offset->isConstant() &&
+        (T.Of->What == Object::Foreign || T.Of->What == Object::Block) &&
+        !contains(T.Of->Type, Type) && none_of(T.Of->Views, [&](const auto &V) {
+          return contains(V.first, Type);
+        }))
+      T.Of->Views.push_back({Type, T.Offset->Constant});
+}
+
+Datum Frame::element(const GetElementPtrInst &I) {
+  Ref By = number(0);
+  for (auto Step = gep_type_begin(I); Step != gep_type_end(I); ++Step) {
+    const Ref Index = valueOf(Step.getOperand())
+                          .as({bitsOf(Step.getOperand()->getType()), true});
+    By = add(By, Step.isStruct()
+                     ? number(membersOf(Step.getStructType(),
+                                        M.Layout)[Index->Constant]
+                                  .second)
+                     : times(Index, uint64_t(M.Layout.getTypeAllocSize(
+                                        Step.getIndexedType()))));
+  }
+  const Datum Base = valueOf(I.getPointerOperand());
+  if (const auto *Record = dyn_cast<StructType>(I.getSourceElementType()))
+    view(Base, M.Units.typeOf(*Record, *F.getParent()));
+  return moved(Base, By);
+}
+
+/// The innermost block that has all uses of a temporary; may be null.
+static const DILocalScope *scopeOf(const AllocaInst &A) {
+  std::vector<const DIScope *> Common; // from the inside
+  for (const User *U : A.users()) {
+    const DILocation *Place = cast<Instruction>(U)->getDebugLoc().get();
+    std::vector<const DIScope *> Own;
+    for (const DIScope *S = Place ? Place->getScope() : nullptr;
+         isa_and_nonnull<DILocalScope>(S); S = S->getScope())
+      if (U == *A.user_begin() || is_contained(Common, S))
+        Own.push_back(S);
+    Common = std::move(Own);
+  }
+  return Common.empty() ? nullptr : cast<DILocalScope>(Common[0]);
+}
+
+Datum Frame::makeLocal(const AllocaInst &A) {
+  const Ref Count = valueOf(A.getArraySize())
+                        .as({bitsOf(A.getArraySize()->getType()), false});
+  const Datum Own = M.allocate(
+      Object::Local,
+      times(Count, uint64_t(M.Layout.getTypeAllocSize(A.getAllocatedType()))));
+  Object *O = Locals.emplace_back(Own.Targets[0].Of);
+  if (const DILocalVariable *Name = Code.Names.lookup(&A)) {
+    O->Name = Name->getName().str();
+    O->Type = Name->getType();
+    O->Scope = Name->getScope();
+  } else if (!A.isArrayAllocation()) {
+    O->Scope = scopeOf(A);
+  }
+  return Own;
+}
+
+Datum Frame::evaluate(const Instruction &I) {
+  const auto Operand = [&](unsigned N) { return valueOf(I.getOperand(N)); };
+  const auto IsOdd = [](const Value *V) {
+    return bitsOf(V->getType()) > 64 || V->getType()->isVectorTy();
+  };
+  if (const auto *Call = dyn_cast<CallBase>(&I))
+    return call(*Call);
+  if ((IsOdd(&I) || any_of(I.operands(), IsOdd)) && !I.mayReadOrWriteMemory()) {
+    M.doubt("vectors, and numbers of more than 64 bits, are not followed");
+    return anything(I.getType());
+  }
+  if (const auto *A = dyn_cast<AllocaInst>(&I)) {
+    if (Code.Variables.count(A))
+      return {};
+    return makeLocal(*A);
+  }
+  if (const auto *Load = dyn_cast<LoadInst>(&I)) {
+    const auto Number = Code.Variables.find(Load->getPointerOperand());
+    if (Number == Code.Variables.end()) {
+      const Datum D = load(Operand(0), I.getType());
+      return Load->isSimple() ? D : anything(I.getType());
+    }
+    Datum D = narrowed(Variables[Number->second], M.Where);
+    const DILocalVariable *Name = Code.Names.lookup(Number->first);
+    // (Who returns no result does no harm unless somebody takes it.)
+    if (Name || !M.At->Caller || !M.At->Caller->At->use_empty())
+      M.check(MayReadUnset, negate(D.Unset),
+              (Name ? Name->getName() : "the result") + " has no value yet");
+    D.Unset = truth(false);
+    return D.Number || !D.Targets.empty() ? D : anything(I.getType());
+  }
+  if (const auto *Store = dyn_cast<StoreInst>(&I)) {
+    const auto Number = Code.Variables.find(Store->getPointerOperand());
+    if (Number == Code.Variables.end())
+      store(Operand(1), Store->getValueOperand()->getType(), Operand(0));
+    else
+      Variables[Number->second] = Operand(0);
+    if (!M.Units.isLibrary(F))
+      view(Operand(0), pointeeOf(Code.typeOf(Store->getPointerOperand())));
+    return {};
+  }
+  if (isa<AtomicRMWInst>(I) || isa<AtomicCmpXchgInst>(I)) {
+    Type *Own = I.getOperand(1)->getType();
+    load(Operand(0), Own);
+    store(Operand(0), Own, anything(Own));
+    return anything(I.getType());
+  }
+  if (const auto *Element = dyn_cast<GetElementPtrInst>(&I))
+    return element(*Element);
+  if (const auto *Compare = dyn_cast<ICmpInst>(&I))
+    return {compare(Compare->getPredicate(), Operand(0), Operand(1),
+                    bitsOf(I.getOperand(0)->getType()))};
+  if (const auto *Binary = dyn_cast<BinaryOperator>(&I);
+      Binary && bitsOf(I.getType()))
+    return arithmetic(M, *Binary, Operand(0), Operand(1));
+  if (const auto *Cast = dyn_cast<CastInst>(&I))
+    if (auto D = convert(*Cast, Operand(0), M.Layout.getPointerSizeInBits()))
+      return *D;
+  if (isa<SelectInst>(I))
+    return choose(Operand(0).Number, Operand(1), Operand(2),
+                  bitsOf(I.getType()));
+  if (const auto *Extract = dyn_cast<ExtractValueInst>(&I)) {
+    Datum D = Operand(0);
+    for (unsigned Index : Extract->indices())
+      D = Datum(D.Members[Index]);
+    return D;
+  }
+  if (I.mayReadOrWriteMemory() && !isa<FenceInst>(I))
+    M.doubt(Twine("'") + I.getOpcodeName() + "' is not followed");
+  return anything(I.getType());
+}
+
+} // namespace transver::needs

@@ -1,0 +1,174 @@
+//===- Project.cpp - All units of a build ---------------------------------===//
+
+#include "Project.h"
+#include "llvm/ADT/PostOrderIterator.h"
+#include "llvm/Bitcode/BitcodeReader.h"
+#include "llvm/IR/CFG.h"
+#include "llvm/IR/DebugInfo.h"
+#include "llvm/IR/InstIterator.h"
+#include "llvm/IR/IntrinsicInst.h"
+#include "llvm/IR/Operator.h"
+
+using namespace llvm;
+
+namespace transver::needs {
+
+/// Whether A is only read and written, as a whole.
+static bool isVariable(const AllocaInst &A) {
+  const Type *Own = A.getAllocatedType();
+  return !A.isArrayAllocation() && (Own->isIntegerTy() || Own->isPointerTy()) &&
+         all_of(A.users(), [&](const User *U) {
+           if (const auto *Load = dyn_cast<LoadInst>(U))
+             return Load->getType() == Own && !Load->isVolatile();
+           const auto *Store = dyn_cast<StoreInst>(U);
+           return Store && Store->getValueOperand() != &A &&
+                  Store->getValueOperand()->getType() == Own;
+         });
+}
+
+Body::Body(const Function &F)
+    : Dominators(const_cast<Function &>(F)), Loops(Dominators) {
+  append_range(Order, ReversePostOrderTraversal<const Function *>(&F));
+  for (const BasicBlock *B : Order)
+    Places.insert({B, Places.size()});
+  for (const Instruction &I : instructions(F)) {
+    if (const auto *A = dyn_cast<AllocaInst>(&I); A && isVariable(*A)) {
+      Variables[A] = Numbered.size();
+      Numbered.push_back(A);
+    }
+    const auto Declare = [&](const auto &D) {
+      Names[D.getVariableLocationOp(0)] = D.getVariable();
+      Declared.insert(
+          Declarations.emplace_back(&I, D.getVariableLocationOp(0)));
+    };
+#if __has_include("llvm/IR/DebugProgramInstruction.h")
+    for (const DbgVariableRecord &D : filterDbgVars(I.getDbgRecordRange()))
+      Declare(D);
+#endif
+    if (const auto *D = dyn_cast<DbgVariableIntrinsic>(&I))
+      Declare(*D);
+  }
+}
+
+bool Body::isDeclaredIn(const Value *Variable, const Loop &L) const {
+  return any_of(Declared, [&](const auto &Each) {
+    return Each.second == Variable && L.contains(Each.first);
+  });
+}
+
+Error Project::add(MemoryBufferRef Bitcode) {
+  Expected<std::unique_ptr<Module>> Unit = parseBitcodeFile(Bitcode, Context);
+  if (!Unit)
+    return Unit.takeError();
+  for (const GlobalValue &G : (*Unit)->global_values())
+    if (!G.hasLocalLinkage())
+      ByName[G.getName()].push_back(&G);
+  Units.push_back(std::move(*Unit));
+  return Error::success();
+}
+
+const GlobalValue &Project::resolve(const GlobalValue &G) const {
+  if (const auto *Alias = dyn_cast<GlobalAlias>(&G))
+    return *Alias->getAliaseeObject();
+  if (G.hasLocalLinkage() || (!G.isDeclaration() && !G.isWeakForLinker()))
+    return G;
+  const std::vector<const GlobalValue *> &All =
+      ByName.find(G.getName())->second;
+  const auto Rank = [&](const GlobalValue *Each) {
+    return Each->isDeclaration()     ? 0
+           : isLibrary(*Each)        ? 1
+           : Each->isWeakForLinker() ? 2
+                                     : 3;
+  };
+  const GlobalValue *Best =
+      *std::max_element(All.begin(), All.end(),
+                        [&](auto *A, auto *B) { return Rank(A) < Rank(B); });
+  // Of several programs nobody says which one this unit belongs to.
+  if (count_if(All, [&](auto *Each) { return Rank(Each) == 3; }) > 1) {
+    const auto Declaration =
+        find_if(All, [&](auto *Each) { return !Rank(Each); });
+    return Declaration == All.end() ? G : **Declaration;
+  }
+  return isa<GlobalAlias>(Best) ? resolve(*Best) : *Best;
+}
+
+const Body &Project::bodyOf(const Function &F) {
+  return Bodies.try_emplace(&F, F).first->second;
+}
+
+static bool isOnlyRead(const Value &Address) {
+  return all_of(Address.users(), [](const User *U) {
+    if (const auto *Load = dyn_cast<LoadInst>(U))
+      return !Load->isVolatile();
+    return (isa<GEPOperator>(U) || isa<BitCastOperator>(U)) && isOnlyRead(*U);
+  });
+}
+
+bool Project::isConstant(const GlobalVariable &V) const {
+  if (!V.hasDefinitiveInitializer() || V.isConstant())
+    return V.hasDefinitiveInitializer();
+  if (V.hasLocalLinkage())
+    return isOnlyRead(V);
+  // Others than the library may be written by programs that are not here.
+  return isLibrary(V) &&
+         all_of(ByName.find(V.getName())->second,
+                [](const GlobalValue *Each) { return isOnlyRead(*Each); });
+}
+
+CType Project::typeOf(const StructType &T, const Module &In) {
+  auto [Known, IsNew] = Records.try_emplace(&In);
+  if (IsNew) {
+    DebugInfoFinder Finder;
+    Finder.processModule(In);
+    for (CType Each : Finder.types())
+      if (isRecord(Each) && sizeOf(Each) && !Each->getName().empty())
+        Known->second.insert({Each->getName(), Each});
+  }
+  // `struct.name`, or `struct.name.12`.
+  return T.hasName() ? Known->second.lookup(
+                           T.getName().split('.').second.split('.').first)
+                     : nullptr;
+}
+
+SetVector<const Module *> Project::reachedBy(const Function &F) const {
+  SetVector<const Module *> Reached;
+  SetVector<const Constant *> Named;
+  const auto Name = [&](const User &U) {
+    for (const Value *Each : U.operands())
+      if (const auto *G = dyn_cast_or_null<GlobalValue>(Each))
+        Named.insert(&resolve(*G));
+      else if (isa_and_nonnull<Constant>(Each) && !isa<ConstantData>(Each))
+        Named.insert(cast<Constant>(Each));
+  };
+  Named.insert(&F);
+  for (size_t I = 0; I < Named.size(); ++I) {
+    const Constant *Next = Named[I];
+    if (const auto *G = dyn_cast<GlobalValue>(Next); G && !G->isDeclaration())
+      Reached.insert(G->getParent());
+    Name(*Next);
+    if (const auto *Code = dyn_cast<Function>(Next))
+      for_each(instructions(*Code), Name);
+  }
+  return Reached;
+}
+
+uint64_t Project::costOf(const Function &F) {
+  if (auto [Known, IsNew] = Costs.try_emplace(&F, Endless); !IsNew)
+    return Known->second;
+  uint64_t Cost = 0;
+  for (const Instruction &I : instructions(F)) {
+    Cost += !isa<DbgInfoIntrinsic>(I);
+    const auto *Call = dyn_cast<CallBase>(&I);
+    if (const Function *Named = Call ? calleeOf(*Call) : nullptr)
+      if (const auto *Callee = dyn_cast<Function>(&resolve(*Named)))
+        Cost += costOf(*Callee);
+  }
+  return Costs[&F] = std::min(Cost, Endless);
+}
+
+const Function *calleeOf(const CallBase &Call) {
+  return dyn_cast<Function>(
+      Call.getCalledOperand()->stripPointerCastsAndAliases());
+}
+
+} // namespace transver::needs
