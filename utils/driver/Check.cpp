@@ -14,6 +14,7 @@
 #include "Functions.h"
 #include "HtmlReport.h"
 #include "Limits.h"
+#include "OneFunction.h"
 #include "OwnChecks.h"
 #include "Process.h"
 #include "Question.h"

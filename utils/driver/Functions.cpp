@@ -9,6 +9,7 @@
 #include "HtmlReport.h"
 #include "Limits.h"
 #include "Modular.h"
+#include "OneFunction.h"
 #include "RegressionTest.h"
 #include "Suspects.h"
 #include "Texts.h"
@@ -38,9 +39,6 @@ namespace {
 const StringRef OfAll[] = {
     "--functions", "-p",      "-j",       ChangedOption.Name, "--json",
     "--sarif",     "--junit", "--report", "--witness",        "--write-test"};
-
-/// A variable of the environment: the check of one function is a part of that of all.
-constexpr char HasAskedNeeds[] = "TRANSVER_HAS_ASKED_NEEDS";
 
 struct Function {
   std::string Name, File, Key;
@@ -93,21 +91,6 @@ bool readJobs(const Arguments &Args, unsigned Otherwise, unsigned &Jobs) {
   Jobs = std::max(1u, Otherwise);
   return !Args.has("-j") || (!Args.get("-j").getAsInteger(10, Jobs) && Jobs) ||
          bad("-j is a number of functions, not '" + Args.get("-j") + "'");
-}
-
-/// Args without the engine that the others know nothing of; none of them are left if that is
-/// the only one.
-Arguments withoutNeeds(Arguments Args, bool &HasOthers) {
-  HasOthers = true;
-  for (auto &[Name, Value] : Args.Options)
-    if (Name == "--engine") {
-      SmallVector<StringRef, 4> Names;
-      StringRef(Value).split(Names, ',', -1, false);
-      erase_if(Names, [](StringRef Each) { return Each == NeedsEngine; });
-      HasOthers = !Names.empty();
-      Value = join(Names, ",");
-    }
-  return Args;
 }
 
 /// One property of an answer, which may be all of it.
@@ -576,69 +559,6 @@ bool isLibrary(const Arguments &Args) {
          Units.size() == Args.Files.size() &&
          none_of(functionsOf(Units),
                  [](const Function &F) { return F.Name == "main"; });
-}
-
-/// Whether the engine `needs` is the only one that Args name, and cannot answer; that is
-/// reported.
-static bool isAskedInVain(const Arguments &Args) {
-  return Args.get("--engine") == NeedsEngine && !needsCanAnswer(Args) &&
-         wrong("the engine '" + NeedsEngine +
-               "' answers for the built-in properties of "
-               "functions, and takes no options of the transformation");
-}
-
-std::optional<int> checkEntry(Arguments &Args) {
-  bool HasOthers;
-  const Arguments Own = std::exchange(Args, withoutNeeds(Args, HasOthers));
-  if (isAskedInVain(Own))
-    return IsError;
-  AskedLimits Limit;
-  std::deque<ListedUnit> Units;
-  if (!needsCanAnswer(Own) || (Own.Files.empty() && !Own.has("-p")) ||
-      getenv(HasAskedNeeds))
-    return std::nullopt;
-  const TidyUp Tidy;
-  const Clock::time_point Begin = Clock::now();
-  std::vector<std::string> Files = Own.Files;
-  // The other files of a build have what it calls.
-  Arguments Build = Own;
-  Build.Files.clear();
-  if (std::vector<std::string> All; Own.has("-p") && filesOfBuild(Build, All))
-    copy_if(All, std::back_inserter(Files), [&](const std::string &Each) {
-      return none_of(Own.Files, [&](auto &Named) {
-        return sys::fs::equivalent(Named, Each);
-      });
-    });
-  if (!readLimits(Own, Limit) ||
-      !listUnits(Own, Files, std::thread::hardware_concurrency(), Units))
-    return IsError;
-  const std::vector<Function> All = functionsOf(Units);
-  const auto Named = find_if(All, [&](const Function &F) {
-    return F.Name == Own.get(EntryOption.Name);
-  });
-  if (Named == All.end() && !HasOthers)
-    return wrong("no function '" + Own.get(EntryOption.Name) +
-                 "' is defined here");
-  if (Named == All.end())
-    return std::nullopt;
-  FunctionAnswer A = {Named->Unit, Named->Name, IsUnknown, ""};
-  if (!askNeeds(Own, Units, A, std::thread::hardware_concurrency(),
-                Limit.Seconds / (HasOthers ? 2 : 1), "", [](size_t) {}))
-    return stopSignal() ? 128 + stopSignal() : IsError;
-  const bool IsSeenWhole =
-      all_of(A.Others,
-             [&](const ListedUnit *U) {
-               return is_contained(Own.Files, U->Args.Files[0]);
-             }) &&
-      textOf(A.Unit->List, "stated").empty();
-  if (A.S == IsUnknown && HasOthers && IsSeenWhole) {
-    const double Used =
-        std::chrono::duration<double>(Clock::now() - Begin).count();
-    Args.Options.emplace_back(
-        "--timelimit", std::to_string(std::max(Limit.Seconds - Used, 1.0)));
-    return std::nullopt;
-  }
-  return tellAnswer(A.Unit->Args, A, /*Prints=*/true) ? A.S : IsError;
 }
 
 int checkFunctions(const Arguments &Args) {

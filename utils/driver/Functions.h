@@ -12,7 +12,6 @@
 #define TRANSVER_DRIVER_FUNCTIONS_H
 
 #include "Arguments.h"
-#include <optional>
 
 namespace transver {
 
@@ -28,10 +27,6 @@ bool isLibrary(const Arguments &Args);
 /// Checks all functions of the files of Args, prints what is known of each, and
 /// returns the exit status.
 int checkFunctions(const Arguments &Args);
-
-/// Asks the engine `needs` about the function of --entry. The exit status, if that is the
-/// answer; else Args are those for the other engines.
-std::optional<int> checkEntry(Arguments &Args);
 
 } // namespace transver
 

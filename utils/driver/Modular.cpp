@@ -109,52 +109,44 @@ bool compileForNeeds(const Arguments &Unit, StringRef File,
   append_range(Command, Flags);
   // (The tables behind glibc's macros would say less than the functions.)
   for (const char *Flag :
-       {"-w",
-        "-O0",
-        "-gdwarf-5",
-        "-gcolumn-info",
-        "-fstandalone-debug",
-        "-fdebug-compilation-dir=.",
-        "-fno-lto",
-        "-fno-sanitize=all",
+       {"-w", "-O0", "-gdwarf-5", "-gcolumn-info", "-fstandalone-debug",
+        "-fdebug-compilation-dir=.", "-fno-lto", "-fno-sanitize=all",
         "-fsanitize=signed-integer-overflow,shift,array-bounds,vla-bound",
-        "-fno-sanitize-recover=all",
-        "-fno-sanitize-trap=all",
-        "-U_FORTIFY_SOURCE",
-        "-D__NO_CTYPE",
-        "-Xclang",
-        "-femit-all-decls",
-        "-Xclang",
-        "-disable-llvm-passes",
-        "-emit-llvm",
-        "-c",
-        "-o"})
+        "-fno-sanitize-recover=all", "-fno-sanitize-trap=all",
+        "-U_FORTIFY_SOURCE", "-D__NO_CTYPE", "-Xclang", "-disable-llvm-passes",
+        "-emit-llvm", "-c", "-o"})
     Command.push_back(Flag);
   Command.insert(Command.end(), {Output, File.str()});
   return runProcess(Command, "", Log, Limits{after(600), 0, nullptr, 0})
       .exitedWith(0);
 }
 
-/// The same for a unit, with the needs that are stated for it.
+/// The same for a unit, with the needs that are stated for it, and with code also for the
+/// functions that nobody calls or that are only `inline`.
 bool compileUnit(const ListedUnit &U, const std::string &Output) {
-  std::string File = U.Args.Files[0];
-  std::vector<std::string> Flags = U.Args.ClangFlags;
-  if (const std::string Stated = textOf(U.List, "stated"); !Stated.empty()) {
-    auto Own = MemoryBuffer::getFile(File);
-    std::string Text;
-    raw_string_ostream OS(Text);
-    (OS << "#line 1 \"").write_escaped(File)
-        << "\"\n"
-        << (Own ? (*Own)->getBuffer() : "") << '\n'
-        << Stated;
-    const StringRef Folder = sys::path::parent_path(File);
-    Flags.insert(Flags.begin(), {"-iquote", Folder.empty() ? "." : Folder.str(),
-                                 "-ffile-prefix-map=" + Output + "=stated"});
-    File = Output + ".c";
-    if (writeWholeFile(File, OS.str()))
-      return false;
-  }
-  return compileForNeeds(U.Args, File, Flags, Output, Output + ".log");
+  const std::string &File = U.Args.Files[0];
+  auto Own = MemoryBuffer::getFile(File);
+  StringRef Code = Own ? (*Own)->getBuffer() : "";
+  Code.consume_front("\xEF\xBB\xBF");
+  std::string Text;
+  raw_string_ostream OS(Text);
+  OS << "#line 1 \"";
+  OS.write_escaped(File) << "\"\n"
+                         << Code << "\n\n"
+                         << textOf(U.List, "stated");
+  for (const json::Object *F : objectsOf(U.List, "functions"))
+    OS << formatv(
+        "#undef {0}\nextern __typeof__({0}) {0};\n__attribute__((used)) static "
+        "__typeof__({0}) *const __transver_keeps_{0} = {0};\n",
+        textOf(*F, "name"));
+  const StringRef Folder = sys::path::parent_path(File);
+  std::vector<std::string> Flags = {"-iquote",
+                                    Folder.empty() ? "." : Folder.str()};
+  append_range(Flags, U.Args.ClangFlags);
+  // (The code is the same from run to run.)
+  Flags.push_back("-ffile-prefix-map=" + Output + "=unit");
+  return !writeWholeFile(Output + ".c", OS.str()) &&
+         compileForNeeds(U.Args, Output + ".c", Flags, Output, Output + ".log");
 }
 
 /// A file of share/transver.
@@ -289,10 +281,7 @@ void readNeedsAnswer(const Arguments &Args, const json::Object &Answer,
       V.Confirmed = true;
       V.Notes = {"found by " + V.Engine + " in " + seconds(V.Seconds) +
                  ", confirmed by running it"};
-      const auto Own = find_if(A.Unit->functions(), [&](const json::Value &F) {
-        return textOf(*F.getAsObject(), "name") == A.Name;
-      });
-      V.Alarm = stepsOfSuspect(*Confirmed, *Own->getAsObject(), D.Name);
+      V.Alarm = stepsOfSuspect(*Confirmed, *A.Unit->function(A.Name), D.Name);
       A.Main = textOf(*Confirmed->getObject("example"), "main");
     } else {
       V.Notes = {V.Engine + ": " +
@@ -335,22 +324,30 @@ bool compileAll(const std::deque<ListedUnit> &Units, unsigned Jobs,
         compileForNeeds(Units[0].Args, sharedFile("needs/library.c"), Target,
                         Output, Output + ".log");
   });
-  for (size_t I = 0; I < Files.size() && !stopSignal(); ++I)
-    if (auto Log = MemoryBuffer::getFile(*Files[I].getAsString() + ".log");
-        !IsCompiled[I]) {
+  for (size_t I = 0; I < Files.size() && !stopSignal(); ++I) {
+    if (IsCompiled[I])
+      continue;
+    const std::string Output = Files[I].getAsString()->str();
+    // What is wrong with a need is for its author to mend. Else the other engines go on.
+    if (I < Units.size() && !textOf(Units[I].List, "stated").empty()) {
+      auto Log = MemoryBuffer::getFile(Output + ".log");
       errs() << (Log ? (*Log)->getBuffer() : "");
-      return bad("no code can be made of " +
-                 (I < Units.size() ? "'" + Units[I].Args.Files[0] + "'"
-                                   : "the contracts of the library"));
+      return false;
     }
+    if (!compileForNeeds(Units[0].Args, "/dev/null", {"-x", "c"}, Output,
+                         Output + ".log"))
+      return bad("clang makes no code for the engine '" + NeedsEngine + "'");
+  }
   return !stopSignal();
 }
 
 } // namespace
 
-const json::Array &ListedUnit::functions() const {
-  static const json::Array None;
-  return List.getArray("functions") ? *List.getArray("functions") : None;
+const json::Object *ListedUnit::function(StringRef Name) const {
+  for (const json::Object *F : objectsOf(List, "functions"))
+    if (textOf(*F, "name") == Name)
+      return F;
+  return nullptr;
 }
 
 void inParallel(size_t Count, unsigned Jobs, function_ref<void(size_t)> Body) {
@@ -428,8 +425,8 @@ bool askNeeds(const Arguments &Args, const std::deque<ListedUnit> &Units,
     append_range(Checks, D.Checks);
   DenseMap<const ListedUnit *, int64_t> Numbers;
   for (const ListedUnit &U : Units) {
-    for (const json::Value &F : U.functions())
-      addIgnored(*F.getAsObject(), Numbers.size(), Asked, Ignored);
+    for (const json::Object *F : objectsOf(U.List, "functions"))
+      addIgnored(*F, Numbers.size(), Asked, Ignored);
     Numbers.insert({&U, Numbers.size()});
   }
   const auto FileOf = [&](size_t I) {

@@ -30,7 +30,8 @@ inline constexpr llvm::StringLiteral NeedsEngine = "needs";
 struct ListedUnit {
   Arguments Args;
   llvm::json::Object List = {};
-  const llvm::json::Array &functions() const;
+  /// Null if it defines none of that name.
+  const llvm::json::Object *function(llvm::StringRef Name) const;
 };
 
 /// Lists the functions of Files, each with its flags from the build of Args, Jobs at a time.

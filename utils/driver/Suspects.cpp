@@ -12,6 +12,7 @@
 #include "llvm/Support/FormatVariadic.h"
 #include "llvm/Support/Path.h"
 #include "llvm/Support/xxhash.h"
+#include <array>
 #include <set>
 
 using namespace llvm;
@@ -33,7 +34,7 @@ std::vector<std::string> sanitizing(const ListedUnit &U) {
 }
 
 /// What a test never calls need not be there.
-const char *const LinkFlags[] = {
+const std::array<const char *, 5> LinkFlags = {
     "-lm", "-no-pie", "-Wl,--unresolved-symbols=ignore-all",
     "-Wl,--allow-multiple-definition", "-Wl,-z,lazy"};
 

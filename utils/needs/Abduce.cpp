@@ -199,7 +199,14 @@ void Way::propose(Ref Holds, std::vector<Ref> Requires, bool IsEliminated) {
       C = {Holds, std::move(Requires)};
     return;
   }
-  Candidates.push_back({Holds, std::move(Requires)});
+  // That a text has an end is what its callers will think of first.
+  const auto Parts =
+      Holds->Kind == Op::AtMost ? partsOf((*Holds)[0]) : partsOf(number(0));
+  const bool IsText = Parts.size() == 2 &&
+                      plays(Parts[0].first, Meaning::Room) &&
+                      Parts[1].first == Parts[0].first->Means->Of->Length;
+  Candidates.insert(IsText ? Candidates.begin() : Candidates.end(),
+                    {Holds, std::move(Requires)});
 }
 
 /// Proposes what makes T 0 or less. IsOfLoop: only rounds of loops have been bounded so far.
@@ -224,7 +231,7 @@ void Way::eliminate(Ref T, std::vector<Ref> Requires, unsigned Depth,
   note(axiomOf(Unknown), truth(true), false);
   std::vector<Bound> Own = Bounds;
   if (const Int Limit = Factor > 0 ? Unknown->High : Unknown->Low;
-      magnitude(Limit) <= 65536)
+      magnitude(Limit) <= 65536 && (!Limit || !K.Entries.count(Unknown)))
     Own.push_back(
         {times(add(Unknown, -Limit), Factor > 0 ? 1 : -1), truth(true)});
   if (Unknown->Kind == Op::Floor ||
@@ -278,6 +285,7 @@ void Way::derive(Ref Goal) {
       note(negate(Each), truth(true), true);
     for (Ref Each : reverse(ArrayRef<Ref>(Goal->Operands).take_back(8)))
       derive(Each);
+    Otherwise = nullptr;
     return;
   }
   const size_t Before = Premises.size();

@@ -9,7 +9,7 @@ target_include_directories(transver-needs SYSTEM PRIVATE ${Z3_HEADERS})
 if(TARGET LLVM)
   set(NEEDS_LLVM LLVM)
 else()
-  llvm_map_components_to_libnames(NEEDS_LLVM analysis bitreader core support)
+  llvm_map_components_to_libnames(NEEDS_LLVM analysis bitreader bitwriter core support)
 endif()
 target_link_libraries(transver-needs PRIVATE ${NEEDS_LLVM} ${Z3_HERE})
 set_target_properties(transver-needs PROPERTIES RUNTIME_OUTPUT_DIRECTORY ${CMAKE_LIBRARY_OUTPUT_DIRECTORY}

@@ -225,8 +225,8 @@ Datum callFunction(Frame &In, const CallBase &Call, const Function &Named,
     return unknown(In, Call, Arguments, nullptr);
   }
   // How a program tells its last words is checked where that is defined.
-  if ((Call.doesNotReturn() || F.doesNotReturn()) &&
-      M.Units.costOf(F) > MostFatal) {
+  if (M.Units.costOf(F) > MostFatal && !M.Units.isLibrary(F) &&
+      (Call.doesNotReturn() || M.Units.neverReturns(F))) {
     M.Done.Assumes.insert(
         ("assuming that '" + Name + "', which does not return, needs nothing")
             .str());

@@ -193,7 +193,8 @@ std::vector<Ref> Invariants::candidates(size_t Begin) const {
         !factorOf(C.Head, stepOf(C)))
       Paired.push_back(&C);
     // A state that is one of few numbers stays between them.
-    if (C.Next->High - C.Next->Low < 65536) {
+    if (C.Next->High - C.Next->Low <
+        std::min<Int>(65536, (C.Head->High - C.Head->Low) / 2)) {
       All.insert(atMost(C.Head, number(std::max(C.Next->High, C.Entry->High))));
       All.insert(atMost(number(std::min(C.Next->Low, C.Entry->Low)), C.Head));
     }

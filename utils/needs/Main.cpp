@@ -8,6 +8,7 @@
 
 #include "Prove.h"
 #include "llvm/ADT/StringExtras.h"
+#include "llvm/Bitcode/BitcodeWriter.h"
 #include "llvm/Support/FileSystem.h"
 #include "llvm/Support/MemoryBuffer.h"
 #include "llvm/Support/xxhash.h"
@@ -79,8 +80,13 @@ Error Engine::load() {
       return errorCodeToError(Bitcode.getError());
     if (Error Failure = Units.add(**Bitcode))
       return Failure;
-    Numbers.insert({Units.units().back().get(),
-                    {Numbers.size(), xxHash64((*Bitcode)->getBuffer())}});
+    // (The file that it was compiled from has another name in each run.)
+    Module &Unit = *Units.units().back();
+    Unit.setSourceFileName("");
+    std::string Code;
+    raw_string_ostream OS(Code);
+    WriteBitcodeToFile(Unit, OS);
+    Numbers.insert({&Unit, {Numbers.size(), xxHash64(OS.str())}});
   }
   for (const json::Value &Each : listOf(Request, "checks"))
     Q.Checks.insert(*Each.getAsString());

@@ -103,6 +103,26 @@ Ref compare(CmpInst::Predicate How, const Datum &A, const Datum &B,
   return less(A.as(Type), B.as(Type));
 }
 
+/// Checks that a pointer which is compared has not been moved so far that its address wraps
+/// around.
+void checkOrdered(Machine &M, const Datum &Pointer) {
+  M.forEachTarget(Pointer, [&](const Target &T) {
+    if (T.Offset->isConstant())
+      return;
+    // (A loop may take one step too many, and then see that.)
+    const Ref Slack = T.Offset->IsGiven ? number(0)
+                                        : choice(isZero(T.Of->Address),
+                                                 number(0), number(4096));
+    const bool MayPassTop = M.Layout.getPointerSizeInBits() < 64 &&
+                            T.Offset->High >= powerOfTwo(24);
+    M.check(MayMisuse,
+            all({atMost(number(0), add(T.Offset, add(T.Of->Before, Slack))),
+                 MayPassTop ? atMost(T.Offset, add(T.Of->Room, Slack))
+                            : truth(true)}),
+            "a pointer is compared that has left its object");
+  });
+}
+
 Ref logic(unsigned Operator, Ref A, Ref B) {
   if (Operator == Instruction::And || Operator == Instruction::Or)
     return Operator == Instruction::And ? all({A, B}) : any({A, B});
@@ -393,9 +413,13 @@ Datum Frame::evaluate(const Instruction &I) {
   }
   if (const auto *Element = dyn_cast<GetElementPtrInst>(&I))
     return element(*Element);
-  if (const auto *Compare = dyn_cast<ICmpInst>(&I))
+  if (const auto *Compare = dyn_cast<ICmpInst>(&I)) {
+    if (Compare->isRelational() && I.getOperand(0)->getType()->isPointerTy())
+      for (const unsigned N : {0, 1})
+        checkOrdered(M, Operand(N));
     return {compare(Compare->getPredicate(), Operand(0), Operand(1),
                     bitsOf(I.getOperand(0)->getType()))};
+  }
   if (const auto *Binary = dyn_cast<BinaryOperator>(&I);
       Binary && bitsOf(I.getType()))
     return arithmetic(M, *Binary, Operand(0), Operand(1));

@@ -208,7 +208,7 @@ std::string phrase(const Object &O, Ref Offset, Int Size, bool IsPointer) {
               : By->High < 0 ? operand(times(By, -1))
                              : operand(By)) +
              ")";
-    return "(" + Type + " *)" + Text;
+    return "(" + Type + (Type.back() == '*' ? "*)" : " *)") + Text;
   };
   if (!M.IsFound || isFloating(M.Type))
     return "*" +

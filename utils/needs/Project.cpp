@@ -64,6 +64,7 @@ Error Project::add(MemoryBufferRef Bitcode) {
     if (!G.hasLocalLinkage())
       ByName[G.getName()].push_back(&G);
   Units.push_back(std::move(*Unit));
+  recordsOf(*Units.back()); // once, and not in each function's process
   return Error::success();
 }
 
@@ -115,7 +116,7 @@ bool Project::isConstant(const GlobalVariable &V) const {
                 [](const GlobalValue *Each) { return isOnlyRead(*Each); });
 }
 
-CType Project::typeOf(const StructType &T, const Module &In) {
+const StringMap<CType> &Project::recordsOf(const Module &In) {
   auto [Known, IsNew] = Records.try_emplace(&In);
   if (IsNew) {
     DebugInfoFinder Finder;
@@ -124,10 +125,27 @@ CType Project::typeOf(const StructType &T, const Module &In) {
       if (isRecord(Each) && sizeOf(Each) && !Each->getName().empty())
         Known->second.insert({Each->getName(), Each});
   }
+  return Known->second;
+}
+
+CType Project::typeOf(const StructType &T, const Module &In) {
   // `struct.name`, or `struct.name.12`.
-  return T.hasName() ? Known->second.lookup(
+  return T.hasName() ? recordsOf(In).lookup(
                            T.getName().split('.').second.split('.').first)
                      : nullptr;
+}
+
+CType Project::completed(CType T) {
+  if (!isRecord(T) || sizeOf(T))
+    return T;
+  CType Found = nullptr;
+  for (const std::unique_ptr<Module> &Unit : Units)
+    if (const CType Own = recordsOf(*Unit).lookup(plain(T)->getName())) {
+      if (Found && sizeOf(Found) != sizeOf(Own))
+        return T; // of several programs
+      Found = Own;
+    }
+  return Found ? Found : T;
 }
 
 SetVector<const Module *> Project::reachedBy(const Function &F) const {
@@ -164,6 +182,32 @@ uint64_t Project::costOf(const Function &F) {
         Cost += costOf(*Callee);
   }
   return Costs[&F] = std::min(Cost, Endless);
+}
+
+bool Project::neverReturns(const Function &F) {
+  if (F.doesNotReturn() || F.isDeclaration())
+    return F.doesNotReturn();
+  if (auto [Known, IsNew] = Fatal.try_emplace(&F, false); !IsNew)
+    return Known->second;
+  const auto Ends = [&](const Instruction &I) {
+    const auto *Call = dyn_cast<CallBase>(&I);
+    const Function *Named = Call ? calleeOf(*Call) : nullptr;
+    const auto *Callee = Named ? dyn_cast<Function>(&resolve(*Named)) : nullptr;
+    return Callee && neverReturns(*Callee);
+  };
+  SetVector<const BasicBlock *> Reached;
+  Reached.insert(&F.getEntryBlock());
+  bool IsEnded = false; // and not only endless
+  for (size_t I = 0; I < Reached.size(); ++I) {
+    const BasicBlock *B = Reached[I];
+    if (any_of(*B, Ends))
+      IsEnded = true;
+    else if (isa<ReturnInst>(B->getTerminator()))
+      return false;
+    else
+      Reached.insert(succ_begin(B), succ_end(B));
+  }
+  return Fatal[&F] = IsEnded;
 }
 
 const Function *calleeOf(const CallBase &Call) {

@@ -65,6 +65,9 @@ public:
   /// The type of C for a structure of the code; may be null.
   CType typeOf(const llvm::StructType &T, const llvm::Module &In);
 
+  /// The definition of a record that is only declared, from whichever unit has it; else T.
+  CType completed(CType T);
+
   /// The units that F can come to, its own first.
   llvm::SetVector<const llvm::Module *>
   reachedBy(const llvm::Function &F) const;
@@ -72,13 +75,18 @@ public:
   /// may come to a recursion.
   uint64_t costOf(const llvm::Function &F);
   static constexpr uint64_t Endless = uint64_t(1) << 40;
+  /// Whether each way through F leads to a call that does not return, said or not.
+  bool neverReturns(const llvm::Function &F);
 
 private:
+  const llvm::StringMap<CType> &recordsOf(const llvm::Module &In);
+
   llvm::LLVMContext Context;
   std::vector<std::unique_ptr<llvm::Module>> Units;
   llvm::StringMap<std::vector<const llvm::GlobalValue *>> ByName;
   std::map<const llvm::Function *, Body> Bodies;
   llvm::DenseMap<const llvm::Function *, uint64_t> Costs;
+  llvm::DenseMap<const llvm::Function *, bool> Fatal;
   std::map<const llvm::Module *, llvm::StringMap<CType>> Records;
 };
 

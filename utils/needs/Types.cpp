@@ -88,6 +88,9 @@ bool descend(CType T, Ref Offset, Int Begin, Int Size, bool IsPointer,
 
 bool contains(CType Whole, CType Part, bool Far, DenseSet<CType> &Seen) {
   Whole = plain(elementOf(Whole));
+  // (What is only declared may have anything.)
+  if (Far && isRecord(Whole) && !sizeOf(Whole))
+    return true;
   if (!Whole || !Seen.insert(Whole).second)
     return false;
   return isSame(Whole, Part) ||

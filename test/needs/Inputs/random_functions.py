@@ -50,7 +50,7 @@ class Writer:
             i = "ij"[depth]
             head = self.pick(f"for ({i} = 0; {i} < {self.number()}; {i}++)", f"for ({i} = 0; {i} < n; {i}++)",
                              f"for ({i} = {self.number()}; {i} > 0; {i}--)", f"for ({i} = 0; {i} != k; {i}++)",
-                             f"for ({i} = 0; s[{i}]; {i}++)", "while (u--)", "for (p = a; p < a + n; p++)",
+                             f"for ({i} = 0; s[{i}]; {i}++)", "for (; u; u--)", "for (p = a; p < a + n; p++)",
                              f"for ({i} = k; {i} <= n; {i} += 2)", "while (b->used < n)", "for (; *s; s++)")
             return f"{head} {self.block(depth)}"
         if depth < 3 and kind < 0.42:
