@@ -30,5 +30,12 @@ void checked_before(struct box *b, int *at) { if (!at) put(b, at); }
 // The fault of a function is not that of its callers, and a need is no fault.
 // open: a write is outside of own
 int calls_wrong(void) { return too_long(); }
+// (Nor is a null pointer that was given, on a line that is suspect for another reason.)
+// open
+size_t each_freed(struct box *b, char **all, const int *order, int n) {
+  size_t length = 0;
+  for (int i = 0; i < n; i++) { length ^= strlen(all[i]); free(all[i]); i += !order[i]; }
+  return length + size_of(b);
+}
 // proved: b != NULL; b->name != NULL; a string at b->name
 size_t passes_on(const struct box *b) { return size_of(b); }

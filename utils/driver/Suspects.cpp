@@ -71,6 +71,16 @@ std::set<std::pair<std::string, unsigned>> linesIn(StringRef Report,
   return Lines;
 }
 
+/// Whether Report tells of the kind of fault that What does: one line may have several.
+bool isOfKind(StringRef Report, StringRef What) {
+  const bool IsNull =
+      Report.contains("null pointer") || Report.contains("zero page");
+  return IsNull == What.contains("null pointer") &&
+         (Report.contains("use-after-free") ||
+          Report.contains("double-free")) ==
+             (What.contains("is freed") && !What.contains("no block"));
+}
+
 } // namespace
 
 std::string testOf(const FunctionAnswer &A, StringRef Path) {
@@ -132,7 +142,7 @@ bool Trials::fails(const FunctionAnswer &A, const json::Object &Suspect,
   const auto Lines = linesIn(IsLeak ? Report.split("Direct leak").second
                                     : Report.split("\n\n").first,
                              Program);
-  return !E.exitedWith(0) &&
+  return !E.exitedWith(0) && isOfKind(Report, textOf(Suspect, "what")) &&
          all_of(objectsOf(Suspect, "at"), [&](const json::Object *At) {
            return Lines.count({sys::path::filename(textOf(*At, "file")).str(),
                                numberOf(*At, "line")});

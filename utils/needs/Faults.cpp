@@ -68,13 +68,14 @@ Ref isLargeConstant(Ref T) {
       isLargeConstant(add(times((*Choice)[2], Factor), constantOf(T))));
 }
 
-using Calls = std::vector<const Instruction *>;
+/// Which check a step is, in each execution: the calls that lead there, and what it says.
+using CheckName = std::pair<std::vector<const Instruction *>, std::string>;
 
-Calls callsTo(const Site *At) {
-  Calls All;
-  for (; At; At = At->Caller)
-    All.push_back(At->At);
-  return All;
+CheckName checkName(const Step &S) {
+  CheckName Name = {{}, S.Else};
+  for (const Site *At = S.At; At; At = At->Caller)
+    Name.first.push_back(At->At);
+  return Name;
 }
 
 /// One execution of the function, and the search in it.
@@ -85,8 +86,9 @@ public:
       : M(Units, Q, F, Apart::All, halfWayTo(Until), For), K(Until) {
     execute(M);
   }
-  /// Suspects: the places of those that are known; it adds its own.
-  void run(std::set<Calls> &Suspects, function_ref<void(json::Object)> Found);
+  /// Suspects: those that are known; it adds its own.
+  void run(std::set<CheckName> &Suspects,
+           function_ref<void(json::Object)> Found);
   bool isExact() const {
     return M.Done.Rounds.empty() && !M.Done.LeavesOutCall;
   }
@@ -106,17 +108,23 @@ Ref Search::whenAtFault(const Step &S, bool IsKnown) {
   if ((M.For >= Aim::ShortRuns && !IsKnown && !S.IsOwn) ||
       K.ask({S.Where->Condition, negate(S.Condition)}) != Solver::Possible)
     return nullptr;
+  // How far a loop may go in what callers provide is their affair. (The check of an index
+  // stands before that of its object.)
+  const bool IsInOwn =
+      any_of(ArrayRef<Step>(&S, &M.Done.Steps.back() + 1).take_front(3),
+             [](const Step &Each) { return Each.Bound; });
   return IsKnown || S.IsOwn || K.isDoomed(S) ||
-                 (!S.Condition->IsGiven && abduce(K, S) == Abduced::Refuted)
+                 (IsInOwn && !S.Condition->IsGiven &&
+                  abduce(K, S) == Abduced::Refuted)
              ? negate(S.Condition)
              : nullptr;
 }
 
-void Search::run(std::set<Calls> &Suspects,
+void Search::run(std::set<CheckName> &Suspects,
                  function_ref<void(json::Object)> Found) {
   const ArrayRef<Step> Steps = M.Done.Steps;
   Invariants Loops(K, Steps);
-  std::set<Calls> Told;
+  std::set<CheckName> Told;
   std::map<const Instruction *, unsigned> ByCall;
   for (size_t I = 0;
        I < Steps.size() && Told.size() < MostSuspects && !K.S.isLate(); ++I) {
@@ -130,17 +138,18 @@ void Search::run(std::set<Calls> &Suspects,
                   }));
     if (S.What != Step::Check)
       continue;
-    const Calls Way = callsTo(S.At);
+    const CheckName Way = checkName(S);
     const bool IsKnown = M.For >= Aim::ShortRuns && Suspects.count(Way);
-    const Ref Fails = (IsKnown || mayBeOwn(S, M.Done) || S.Bound) &&
-                              !Told.count(Way) && ByCall[Way.back()] < 2
-                          ? whenAtFault(S, IsKnown)
-                          : nullptr;
+    const Ref Fails =
+        (mayBeOwn(S, M.Done) || S.Bound || (IsKnown && S.IsOwn)) &&
+                !Told.count(Way) && ByCall[Way.first.back()] < 2
+            ? whenAtFault(S, IsKnown)
+            : nullptr;
     if (json::Object Call = Fails ? exampleOf(K, M, S, Fails) : json::Object();
         !Call.empty()) {
       Told.insert(Way);
       Suspects.insert(Way);
-      ++ByCall[Way.back()];
+      ++ByCall[Way.first.back()];
       json::Object Suspect = told(S.At, S.Word, S.Else);
       Suspect["example"] = std::move(Call);
       Found(std::move(Suspect));
@@ -169,7 +178,7 @@ Ref passesTooMuch(Knowledge &K, const Step &Check) {
 
 void findSuspects(Project &Units, const Question &Q, const Function &F,
                   Deadline Until, function_ref<void(json::Object)> Found) {
-  std::set<Calls> Suspects;
+  std::set<CheckName> Suspects;
   Search Rounds(Units, Q, F, Aim::Faults, halfWayTo(Until));
   Rounds.run(Suspects, Found);
   // A round from any state does not say how a run comes there.
