@@ -38,7 +38,8 @@ constexpr const char *Keys[] = {"property",     "automaton",
                                 "on-error",     "with",
                                 "values",       "other-blocks",
                                 "allocations",  "candidate",
-                                "shapes",       "needs"};
+                                "shapes",       "needs",
+                                "base",         "part"};
 
 class Reader {
 public:
@@ -62,10 +63,13 @@ public:
                               {"dump-product", &Opts.DumpProduct}}) {
       if (Key != Name)
         continue;
-      if (Key == "dump-cfa" && (Value == "json" || Value == "functions")) {
-        *Dump = Value == "json" ? DumpKind::Json : DumpKind::Functions;
-        return true;
-      }
+      for (auto [Word, Kind] : {std::make_pair("json", DumpKind::Json),
+                                {"functions", DumpKind::Functions},
+                                {"variables", DumpKind::Variables}})
+        if (Key == "dump-cfa" && Value == Word) {
+          *Dump = Kind;
+          return true;
+        }
       bool IsDot = false;
       if (!choice(Key, HasValue ? Value : "text", "text", "dot", IsDot))
         return false;
@@ -149,8 +153,21 @@ public:
       Opts.Rank = Value.str();
       return once(Key, Value);
     }
-    if (Key == "condition" || Key == "findings") {
-      (Key == "condition" ? Opts.Condition : Opts.Findings) = Value.str();
+    for (auto [Name, File] : {std::make_pair("condition", &Opts.Condition.File),
+                              {"base", &Opts.Condition.Base},
+                              {"findings", &Opts.Findings}})
+      if (Key == Name) {
+        *File = Value.str();
+        return once(Key, Value);
+      }
+    if (Key == "part") {
+      constexpr unsigned Most = 1000000;
+      Covered &C = Opts.Condition;
+      const auto [Part, Parts] = Value.split('/');
+      if (Part.getAsInteger(10, C.Part) || Parts.getAsInteger(10, C.Parts) ||
+          C.Part == 0 || C.Part > C.Parts || C.Parts > Most)
+        return fail("invalid value '" + Value +
+                    "' for option 'part'; it takes 'I/N', from '1/N' to 'N/N'");
       return once(Key, Value);
     }
     if (Key == "reducer")
@@ -246,6 +263,10 @@ public:
                   "'emit=object'");
     if (Opts.isDump() && !Opts.Report.empty())
       return fail("a dump has no report; leave out 'report'");
+    if (Given.count("condition") + Given.count("base") + Given.count("part") >
+        1)
+      return fail("'condition', 'base' and 'part' each say what is left out; "
+                  "one is taken at a time");
     for (const char *Key : {"reducer", "cut", "bound", "stats"})
       if (Given.count(Key) && Opts.Condition.empty())
         return fail("'" + Twine(Key) + "' needs a condition");

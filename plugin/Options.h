@@ -14,6 +14,7 @@
 #include "output/Profile.h"
 #include "source/Ignored.h"
 #include "clang/Basic/Diagnostic.h"
+#include <memory>
 #include <string>
 #include <vector>
 
@@ -25,7 +26,8 @@ enum class DumpKind {
   Text,
   Dot,
   Json,
-  Functions ///< the functions only (entry/List.h)
+  Functions, ///< the functions only (entry/List.h)
+  Variables  ///< those that no pointer reaches (reduce/PlainVariables.h)
 };
 
 /// How the residual program is written (docs/reducers.md).
@@ -55,6 +57,19 @@ enum class ShapesKind { None, Safety, All };
 
 /// How a path ends that the condition covers.
 enum class CutKind { Assume, Abort, Exit };
+
+struct Outline;
+
+/// Which runs the residual program is without; one of three things says it.
+struct Covered {
+  std::string File; ///< condition=FILE: those that it covers
+  std::string Base; ///< base=FILE: those that this earlier version has, too
+  std::shared_ptr<const Outline> OfBase; ///< once it has been read
+  unsigned Part = 0, Parts = 0;          ///< part=I/N: those of other parts
+
+  bool empty() const { return File.empty() && Base.empty() && !Parts; }
+  void clear() { *this = {}; }
+};
 
 struct Options {
   struct Source {
@@ -148,7 +163,7 @@ struct Options {
   /// More `#undef` lines for the top of the output.
   std::vector<std::string> Undefinitions;
 
-  std::string Condition; ///< condition=FILE: make the residual program
+  Covered Condition; ///< not empty: make the residual program
   ReducerKind Reducer = ReducerKind::Product;
   CutKind Cut = CutKind::Assume;
   /// findings=FILE: instead of the program, the condition of what FILE says

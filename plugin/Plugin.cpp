@@ -244,7 +244,7 @@ public:
     if (Opts.LeavesOthers && otherLanguage(CI, Input))
       return std::make_unique<ASTConsumer>();
     auto Automata = std::make_shared<LoadedAutomata>();
-    if (!checkLanguage(CI, Input) ||
+    if (!checkLanguage(CI, Input) || !readBase(CI, Input, Opts.Condition) ||
         !loadAutomata(Opts, CI.getDiagnostics(), CI.getSourceManager(),
                       *Automata) ||
         !planStages(Opts, *Automata, CI.getDiagnostics())) {

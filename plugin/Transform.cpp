@@ -9,6 +9,7 @@
 #include "entry/List.h"
 #include "lower/Pass.h"
 #include "output/Input.h"
+#include "reduce/PlainVariables.h"
 #include "reduce/Produce.h"
 #include "reduce/Reduce.h"
 #include "rounds/OneRound.h"
@@ -315,6 +316,8 @@ bool transform(ASTContext &Context, const TokenBuffer &Tokens,
       dumpAutomata(OS, Automata, Opts.DumpAutomaton);
     if (Opts.DumpCfa == DumpKind::Functions)
       OS << listFunctions(Context, Tokens, Opts.NotHere, Opts.Stated);
+    else if (Opts.DumpCfa == DumpKind::Variables)
+      OS << listPlainVariables(Context);
     else if (Opts.DumpCfa != DumpKind::None)
       dumpCfas(OS, Context, Opts.DumpCfa);
     bool Good = true;

@@ -11,6 +11,7 @@
 #include "Plugin.h"
 #include "entry/Entry.h"
 #include "merge/UnitText.h"
+#include "clang/Frontend/FrontendOptions.h"
 
 namespace transver {
 
@@ -26,6 +27,11 @@ std::unique_ptr<clang::PPCallbacks> noteUntextual(TokenBuffer &Tokens);
 /// Makes Unit of what CI is about to parse, to be merged with others.
 std::unique_ptr<clang::ASTConsumer>
 createNameOpener(clang::CompilerInstance &CI, UnitText &Unit);
+
+/// Reads the earlier version that Runs names, if it names one, as CI reads Input;
+/// false after an error, which has been reported.
+bool readBase(clang::CompilerInstance &CI,
+              const clang::FrontendInputFile &Input, Covered &Runs);
 
 /// What the plugin is told of the world: `world=FOLDER`, where the bodies are
 /// that a program gets for what it does not define, and `models=FILE`, where the

@@ -117,7 +117,8 @@ bool runNested(CompilerInstance &Outer, const FrontendInputFile &Input,
   SourceManager &SM = Outer.getSourceManager();
   const FileEntry *Main = SM.getFileEntryForID(SM.getMainFileID());
   bool IsStdin = !Input.isFile() || Input.getFile() == "-";
-  if (!IsStdin && Main && !Main->isNamedPipe()) {
+  if (!IsStdin && ((Main && !Main->isNamedPipe()) ||
+                   llvm::sys::fs::is_regular_file(Input.getFile()))) {
     Front.Inputs.push_back(Input);
   } else {
     // Outer has read it; it cannot be read again. As a file, not a buffer, it
@@ -306,6 +307,12 @@ std::unique_ptr<ASTConsumer> compileJoined(
   if (!Join(Text))
     return stop(Outer);
   return goOn(Outer, Text, nameOf(Inputs[0]), std::move(Read), MoreFiles);
+}
+
+bool parseBeside(CompilerInstance &Outer, const FrontendInputFile &Input,
+                 Consumers Consumer) {
+  ReadFiles Files;
+  return runNested(Outer, Input, Consumer, Files, nullptr);
 }
 
 bool parseText(CompilerInstance &Outer, StringRef Text, StringRef Name,

@@ -49,6 +49,14 @@ compileJoined(clang::CompilerInstance &Outer,
                   Transformer,
               llvm::function_ref<bool(std::string &Text)> Join);
 
+/// Parses Input as Outer would, in a compiler of its own. Returns false after an
+/// error, which has been shown.
+bool parseBeside(clang::CompilerInstance &Outer,
+                 const clang::FrontendInputFile &Input,
+                 llvm::function_ref<std::unique_ptr<clang::ASTConsumer>(
+                     clang::CompilerInstance &)>
+                     Consumer);
+
 /// Parses Text, a whole unit without macros as this plugin writes it, in a
 /// compiler of its own, with the options of Outer, as the file Name. Returns
 /// false after an error, which has been shown, or told to Listener, which then

@@ -110,6 +110,21 @@ EdgeLabel readLabel(StringRef Text) {
   return L;
 }
 
+NamedPlace readPlace(StringRef Place) {
+  // file:line or file:line:column; a name with a colon and a number at its end
+  // is not told apart from a line.
+  unsigned Numbers[2] = {0, 0}, Count = 0;
+  while (Count < 2) {
+    auto [Rest, Last] = Place.rsplit(':');
+    unsigned Number;
+    if (Rest == Place || Last.getAsInteger(10, Number))
+      break;
+    Numbers[Count++] = Number;
+    Place = Rest;
+  }
+  return {Place, Numbers[Count == 2], Count == 2 ? Numbers[0] : 0};
+}
+
 //===----------------------------------------------------------------------===//
 // CPAchecker's blank edges
 //===----------------------------------------------------------------------===//
@@ -377,7 +392,21 @@ std::vector<bool> Condition::reaching(const std::vector<bool> &Goals) const {
   return Result;
 }
 
+/// The line on which a step must stand to match T; 0 if there is none.
+static unsigned lineAskedBy(const Trigger &T) {
+  if (T.K == Trigger::Kind::And)
+    return lineAskedBy(*T.Operands[0]);
+  return T.K == Trigger::Kind::Place ? readPlace(T.Text).Line : 0;
+}
+
 void Condition::finish() {
+  constexpr size_t Few = 8;
+  for (ConditionState &S : States)
+    if (S.Transitions.size() > Few) {
+      S.ByLine = std::make_unique<decltype(S.ByLine)::element_type>();
+      for (unsigned I = 0; I < S.Transitions.size(); ++I)
+        (*S.ByLine)[lineAskedBy(*S.Transitions[I].When)].push_back(I);
+    }
   std::vector<bool> Accepting, CatchAll;
   for (const ConditionState &S : States) {
     Accepting.push_back(S.IsAccepting);

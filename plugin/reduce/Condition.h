@@ -31,6 +31,7 @@
 #include "llvm/ADT/STLFunctionalExtras.h"
 #include "llvm/ADT/StringSet.h"
 #include "llvm/Support/Error.h"
+#include <map>
 #include <string>
 #include <vector>
 
@@ -89,7 +90,17 @@ struct ConditionState {
   /// Contracted: no path stops here any more.
   bool IsStraight = false;
   std::vector<ConditionTransition> Transitions;
+  /// Of a state with many transitions: their indices by the line that a step must
+  /// stand on, 0 if on none.
+  std::unique_ptr<std::map<unsigned, std::vector<unsigned>>> ByLine;
 };
+
+/// What `PLACE` names; 0 for a number that it leaves out.
+struct NamedPlace {
+  llvm::StringRef File;
+  unsigned Line = 0, Column = 0;
+};
+NamedPlace readPlace(llvm::StringRef Text);
 
 /// A condition automaton. Owns the text that it was read from.
 class Condition {

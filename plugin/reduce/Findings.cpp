@@ -25,14 +25,28 @@ static bool fromJSON(const json::Value &V, Finding &F, json::Path P) {
 static bool fromJSON(const json::Value &V, Findings &F, json::Path P) {
   json::ObjectMapper Map(V, P);
   std::string Kind;
+  int64_t Rounds = 0;
   if (!Map || !Map.map("kind", Kind) || !Map.map("goals", F.Goals) ||
-      !Map.map("doubts", F.Doubts))
+      !Map.map("doubts", F.Doubts) || !Map.mapOptional("bounds", F.Bounds) ||
+      !Map.mapOptional("rounds", Rounds))
     return false;
+  constexpr int64_t MostRounds = 10000;
+  F.Rounds = std::clamp<int64_t>(Rounds, 0, MostRounds);
   F.AreExecuted = Kind == "executed";
   if (F.AreExecuted || Kind == "verified")
     return true;
   P.field("kind").report("expected 'verified' or 'executed'");
   return false;
+}
+
+std::string summaryOf(const Findings &F) {
+  if (!F.Bounds.empty())
+    return "the runs with at most " + std::to_string(F.Rounds) + " rounds";
+  return std::to_string(countDone(F)) + " of " +
+         std::to_string(F.Goals.size()) + " goals" +
+         (F.AreExecuted
+              ? ""
+              : "; in doubt at " + std::to_string(F.Doubts.size()) + " places");
 }
 
 std::string printFindings(const Findings &F) {
@@ -63,6 +77,10 @@ std::string printFindings(const Findings &F) {
     J.attribute("kind", F.AreExecuted ? "executed" : "verified");
     List("goals", F.Goals);
     List("doubts", F.Doubts);
+    if (F.Bounds.empty())
+      return;
+    List("bounds", F.Bounds);
+    J.attribute("rounds", F.Rounds);
   });
   OS << '\n';
   return OS.str();

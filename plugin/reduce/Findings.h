@@ -14,6 +14,13 @@
 //    "doubts": [{"file": …, "line": …, "function": …, "text": …},
 //               {"callee": …, "text": …}, …]}
 //
+// A bounded verifier lists no goals. It has seen none reached by a run that begins
+// at most so many rounds, of all these loops and recursive functions together:
+//
+//    "rounds": 3, "bounds": [{"function": …, "line": …}, {"callee": …}, …]
+//
+// A bound without a function is that of all loops and all recursion.
+//
 // Lines are those that the program's own line markers say. A goal of a test
 // suite has a column and the text of the outcome as well.
 //
@@ -43,7 +50,8 @@ struct Finding {
 struct Findings {
   /// The goals were executed: nothing of it is a proof.
   bool AreExecuted = false;
-  std::vector<Finding> Goals, Doubts;
+  std::vector<Finding> Goals, Doubts, Bounds;
+  unsigned Rounds = 0; ///< of Bounds
 };
 
 /// How many goals are done.
@@ -53,6 +61,9 @@ inline size_t countDone(const Findings &F) {
     Count += G.IsDone;
   return Count;
 }
+
+/// For a person: "5 of 6 goals; in doubt at 0 places".
+std::string summaryOf(const Findings &F);
 
 /// The JSON above.
 std::string printFindings(const Findings &F);

@@ -3,6 +3,7 @@
 #include "reduce/Produce.h"
 #include "automaton/Lexer.h"
 #include "product/CallTargets.h"
+#include "reduce/Bounds.h"
 #include "reduce/Reduce.h"
 #include "reduce/Remaining.h"
 #include "reduce/Steps.h"
@@ -15,10 +16,13 @@ using namespace clang;
 namespace transver {
 namespace {
 
+/// What a step is to the condition, in the order in which it asks.
+enum class Class { Doubt, Round, Covered, Plain };
+
 /// A step as the condition shall treat it.
 struct NamedStep {
   const EdgeSteps *In = nullptr;
-  bool IsDoubt = false;
+  Class Is = Class::Plain;
   std::string Trigger;
   std::string Doubted; ///< of a doubt: what it is about
 };
@@ -30,31 +34,31 @@ public:
         Unit(Context), RangeOf(Tokens),
         Steps(Unit, Tokens, RangeOf, /*For=*/nullptr) {}
 
-  std::string run();
+  /// With Base, which may be null, what differs from it is in doubt.
+  std::string run(const Outline *Base);
 
 private:
-  enum class Class { Plain, Doubt, Covered };
+  /// By function, and edge or location.
+  using EdgeSet = std::vector<std::vector<bool>>;
 
+  void findDifferences(const Outline &Base, std::string &Why);
+  bool findRounds(std::string &Why);
+  void dropIdleDoubts();
+  void sizeSets();
   bool findGoals(std::string &Why);
   bool findDoubts(std::string &Why);
   bool mayCall(const Operation &Op, llvm::StringRef Name);
   bool spans(const Edge &E, const Finding &Where) const;
-  void spreadDoubts();
+  EdgeSet pendingOf(const EdgeSet &Met);
   void classify();
   void nameSteps();
   bool nameOnce();
   void findOpenLocations();
-  std::string triggerOf(const EdgeSteps &In) const;
   void indexSteps();
   bool dropShared();
   std::string text(bool AcceptsAtOnce, llvm::StringRef Why) const;
   PresumedLoc presumed(SourceLocation Loc) const {
     return SM.getPresumedLoc(SM.getExpansionLoc(Loc));
-  }
-  /// By what a step is named.
-  PresumedLoc placeOfStep(const EdgeSteps &In) const {
-    const Operation &Op = In.E->Op;
-    return presumed(Op.Case ? Op.Case->getBeginLoc() : placeOf(Op));
   }
   bool isStep(unsigned I, EdgeId E) {
     const EdgeSteps &S = Steps.of(Unit.get(I))[E];
@@ -70,17 +74,15 @@ private:
   ProgramSteps Steps;
 
   // By function and edge.
-  using EdgeSet = std::vector<std::vector<bool>>;
-  EdgeSet Goal, Done, Doubt;
+  EdgeSet Goal, Done, Doubt, Round;
   std::vector<std::vector<const Finding *>> DoubtAbout;
-  /// By function and location: a doubt was met since the last step.
-  EdgeSet Pending;
   EdgeSet IsOpenAt;
   std::vector<std::vector<Class>> Classes;
   std::vector<NamedStep> Named;
   llvm::DenseMap<const EdgeSteps *, Class *> ClassOf;
   std::map<unsigned, std::vector<const EdgeSteps *>> ByLine;
   bool CoversAll = false;
+  std::string Summary; ///< for who reads the condition
 };
 
 /// Which goals there are: every call of reach_error(), and those that were not
@@ -105,8 +107,6 @@ bool Producer::findGoals(std::string &Why) {
   std::vector<std::tuple<unsigned, EdgeId, Count *>> Found;
   for (unsigned I = 0; I < Unit.Functions.size(); ++I) {
     const CFA &C = Unit.get(I);
-    Goal.emplace_back(C.Edges.size());
-    Done.emplace_back(C.Edges.size());
     for (EdgeId Id = 0; Id < C.Edges.size(); ++Id) {
       const Operation &Op = C.Edges[Id].Op;
       bool IsError = mayCall(Op, "reach_error");
@@ -122,6 +122,7 @@ bool Producer::findGoals(std::string &Why) {
       if (!IsError && At == Known.end())
         continue;
       Goal[I][Id] = true;
+      Done[I][Id] = !F.Bounds.empty();
       if (At == Known.end())
         continue;
       ++At->second.Edges;
@@ -195,8 +196,6 @@ bool Producer::findDoubts(std::string &Why) {
   std::vector<bool> IsPlaced(F.Doubts.size());
   for (unsigned I = 0; I < Unit.Functions.size(); ++I) {
     const CFA &C = Unit.get(I);
-    Doubt.emplace_back(C.Edges.size());
-    DoubtAbout.emplace_back(C.Edges.size());
     auto Mark = [&](EdgeId Id, unsigned D) {
       Doubt[I][Id] = true;
       IsPlaced[D] = true;
@@ -235,8 +234,54 @@ bool Producer::findDoubts(std::string &Why) {
   return true;
 }
 
-/// A doubt about an edge that is no step is met by the next step.
-void Producer::spreadDoubts() {
+/// Finds the edges that begin a round which the verifier has counted; false if
+/// it has counted what is not in the program.
+bool Producer::findRounds(std::string &Why) {
+  for (const Finding &Bound : F.Bounds) {
+    bool IsPlaced = Bound.Function.empty() && Bound.Callee.empty();
+    for (unsigned I = 0; I < Unit.Functions.size(); ++I) {
+      const BoundedEdges Found = boundedEdges(Bound, Unit, I);
+      IsPlaced |= Found.IsAbout;
+      for (EdgeId Id : Found.Counted)
+        Round[I][Id] = true;
+      for (EdgeId Id : Found.Unknown)
+        Doubt[I][Id] = true;
+    }
+    if (!IsPlaced) {
+      Why = "the bound is one of '" + Bound.Function + Bound.Callee +
+            "', which the program does not define";
+      return false;
+    }
+  }
+  return true;
+}
+
+void Producer::findDifferences(const Outline &Base, std::string &Why) {
+  static const Finding Differs = {"", "", 0, 0, "", "as in the base"};
+  const Outline Own = outlineOf(Unit);
+  Why = Own.Unseen.empty() ? Base.Unseen : Own.Unseen;
+  sizeSets();
+  for (unsigned I = 0; I < Unit.Functions.size(); ++I)
+    for (EdgeId Id :
+         differingEdges(Base, Own, Unit.Functions[I].Decl->getName())) {
+      Doubt[I][Id] = true;
+      DoubtAbout[I][Id] = &Differs;
+    }
+}
+
+void Producer::sizeSets() {
+  for (unsigned I = 0; I < Unit.Functions.size(); ++I) {
+    const size_t Count = Unit.get(I).Edges.size();
+    for (EdgeSet *Set : {&Goal, &Done, &Doubt, &Round})
+      Set->emplace_back(Count);
+    DoubtAbout.emplace_back(Count);
+  }
+}
+
+/// An edge of Met that is no step is met by the next step: the locations at
+/// which that is still to happen.
+Producer::EdgeSet Producer::pendingOf(const EdgeSet &Met) {
+  EdgeSet Pending;
   const unsigned Count = Unit.Functions.size();
   for (unsigned I = 0; I < Count; ++I)
     Pending.emplace_back(Unit.get(I).Locations.size());
@@ -253,33 +298,35 @@ void Producer::spreadDoubts() {
               Unit.calls().targets(cast<CallExpr>(E.Op.Node), Unknown),
               [&](unsigned T) { return Pending[T][Unit.get(T).Exit]; });
         } else {
-          Comes = !isStep(I, Id) && (Doubt[I][Id] || Pending[I][E.From]);
+          Comes = !isStep(I, Id) && (Met[I][Id] || Pending[I][E.From]);
         }
         if (Comes && !Pending[I][E.To])
           Changed = Pending[I][E.To] = true;
       }
     }
   }
+  return Pending;
+}
+
+/// A doubt that no goal follows does not matter.
+void Producer::dropIdleDoubts() {
+  auto IsGoal = [&](unsigned I, EdgeId E) -> bool { return Goal[I][E]; };
+  auto Never = [](unsigned, EdgeId) { return false; };
+  const Remaining Goals(Unit, IsGoal, Never);
+  for (unsigned I = 0; I < Doubt.size(); ++I)
+    for (EdgeId E = 0; E < Doubt[I].size(); ++E)
+      if ((Doubt[I][E] || Round[I][E]) && !Goals.by(I, E))
+        Doubt[I][E] = Round[I][E] = false;
 }
 
 void Producer::classify() {
-  auto IsGoal = [&](unsigned I, EdgeId E) -> bool { return Goal[I][E]; };
-  auto Never = [](unsigned, EdgeId) { return false; };
-  {
-    // A doubt that no goal follows does not matter.
-    Remaining Goals(Unit, IsGoal, Never);
-    for (unsigned I = 0; I < Doubt.size(); ++I)
-      for (EdgeId E = 0; E < Doubt[I].size(); ++E)
-        if (Doubt[I][E] && !Goals.by(I, E))
-          Doubt[I][E] = false;
-  }
-  spreadDoubts();
+  const EdgeSet InDoubt = pendingOf(Doubt), InRound = pendingOf(Round);
   // What is proved is not executed.
   auto IsDead = [&](unsigned I, EdgeId E) -> bool {
     return !F.AreExecuted && Goal[I][E] && Done[I][E];
   };
   auto IsOpen = [&](unsigned I, EdgeId E) -> bool {
-    return (Goal[I][E] && !Done[I][E]) || Doubt[I][E];
+    return (Goal[I][E] && !Done[I][E]) || Doubt[I][E] || Round[I][E];
   };
   Remaining Rest(Unit, IsOpen, IsDead);
   for (unsigned I = 0; I < Unit.Functions.size(); ++I) {
@@ -290,36 +337,14 @@ void Producer::classify() {
     for (EdgeId E = 0; E < C.Edges.size(); ++E) {
       if (!isStep(I, E))
         continue;
-      if (Doubt[I][E] || Pending[I][C.Edges[E].From])
+      if (Doubt[I][E] || InDoubt[I][C.Edges[E].From])
         Classes[I][E] = Class::Doubt;
+      else if (Round[I][E] || InRound[I][C.Edges[E].From])
+        Classes[I][E] = Class::Round;
       else if (IsDead(I, E) || !Rest.by(I, E))
         Classes[I][E] = Class::Covered;
     }
   }
-}
-
-std::string Producer::triggerOf(const EdgeSteps &In) const {
-  const Operation &Op = In.E->Op;
-  PresumedLoc P = placeOfStep(In);
-  if (P.isInvalid())
-    return {};
-  std::string Text = "PLACE " + quoted((P.getFilename() + llvm::Twine(":") +
-                                        llvm::Twine(P.getLine()) + ":" +
-                                        llvm::Twine(P.getColumn()))
-                                           .str());
-  if (Op.K == Operation::Kind::Assume) {
-    if (!isa<SwitchStmt>(Op.Node))
-      Text += Op.Truth ? " && HOLDS" : " && FAILS";
-    else if (!Op.Case)
-      Text += " && MATCH \"default\"";
-  } else if (Op.K == Operation::Kind::FunctionReturn) {
-    Text += " && MATCH FUNCTION_EXIT";
-  } else if (Op.K == Operation::Kind::Call) {
-    const FunctionDecl *Callee = cast<CallExpr>(Op.Node)->getDirectCallee();
-    if (Callee && Callee->getIdentifier())
-      Text += " && MATCH FUNCTIONCALL " + quoted(Callee->getName());
-  }
-  return Text;
 }
 
 /// What is covered is named where the paths come to it, at the first step that
@@ -353,7 +378,7 @@ void Producer::findOpenLocations() {
     const CFA &C = Unit.get(I);
     for (EdgeId Id : C.Locations[L].Out) {
       const Edge &E = C.Edges[Id];
-      if (Classes[I][Id] != Class::Plain)
+      if (Classes[I][Id] != Class::Plain && Classes[I][Id] != Class::Round)
         continue;
       Come(I, E.To);
       if (E.Op.K != Operation::Kind::Call)
@@ -378,7 +403,7 @@ bool Producer::nameOnce() {
         continue;
       NamedStep S;
       S.In = &All[Id];
-      S.IsDoubt = Classes[I][Id] == Class::Doubt;
+      S.Is = Classes[I][Id];
       S.Trigger = triggerOf(All[Id]);
       if (const Finding *D = DoubtAbout[I][Id])
         S.Doubted = D->Text;
@@ -386,11 +411,12 @@ bool Producer::nameOnce() {
     }
   }
   std::vector<NamedStep> InOrder;
-  llvm::StringSet<> Said[2];
-  for (bool Doubts : {true, false})
-    for (NamedStep &S : Named)
-      if (S.IsDoubt == Doubts && Said[Doubts].insert(S.Trigger).second)
-        InOrder.push_back(std::move(S));
+  for (Class Is : {Class::Doubt, Class::Round, Class::Covered}) {
+    llvm::StringSet<> Said;
+    for (const NamedStep &S : Named)
+      if (S.Is == Is && Said.insert(S.Trigger).second)
+        InOrder.push_back(S);
+  }
   Named = std::move(InOrder);
   return dropShared();
 }
@@ -437,9 +463,10 @@ bool Producer::dropShared() {
             NamesItself |= Other == Named[N].In;
             IsShared |= *ClassOf.lookup(Other) != Class::Covered;
           }
-    if (NamesItself && (Named[N].IsDoubt || !IsShared))
+    const bool Cuts = Named[N].Is == Class::Covered;
+    if (NamesItself && (!Cuts || !IsShared))
       continue;
-    if (Named[N].IsDoubt) {
+    if (!Cuts) {
       Named.clear();
       return true;
     }
@@ -463,43 +490,58 @@ std::string Producer::text(bool AcceptsAtOnce, llvm::StringRef Why) const {
   std::string Text;
   llvm::raw_string_ostream OS(Text);
   const char *Means = F.AreExecuted ? "Executed" : "Verified";
-  OS << "// " << Means << ": " << countDone(F) << " of " << F.Goals.size()
-     << " goals";
-  if (!F.AreExecuted)
-    OS << "; in doubt at " << F.Doubts.size() << " places";
-  OS << ".\n";
+  OS << "// " << Means << ": " << Summary << ".\n";
   if (!Why.empty())
     OS << "// Nothing is covered: " << Why << ".\n";
   OS << "CONDITION AUTOMATON " << Means << "\n\n";
   OS << "SOURCE " << quoted(hashOfInput(SM)) << ";\n";
   if (F.AreExecuted)
     OS << "EXECUTED;\n";
-  OS << "INITIAL STATE " << (AcceptsAtOnce ? "Covered" : "Run") << ";\n\n"
-     << "STATE USEFIRST Run :\n";
-  for (const NamedStep &S : Named) {
-    OS << "  " << S.Trigger << " -> ";
-    if (S.IsDoubt)
-      OS << "ASSUME {" << assumptionText(S.Doubted) << "} GOTO Run;\n";
-    else
-      OS << "GOTO Covered;\n";
+  OS << "INITIAL STATE " << (AcceptsAtOnce ? "Covered" : "Run") << ";\n\n";
+  const auto Has = [&](Class Is) {
+    return llvm::any_of(Named, [&](const NamedStep &S) { return S.Is == Is; });
+  };
+  const auto StateOf = [](unsigned Rounds) {
+    return Rounds ? "Round" + std::to_string(Rounds) : std::string("Run");
+  };
+  const unsigned Last = Has(Class::Round) ? F.Rounds : 0;
+  for (unsigned Rounds = 0; Rounds <= Last && !AcceptsAtOnce; ++Rounds) {
+    const std::string Here = StateOf(Rounds);
+    OS << "STATE USEFIRST " << Here << " :\n";
+    for (const NamedStep &S : Named) {
+      OS << "  " << S.Trigger << " -> ";
+      if (S.Is == Class::Covered)
+        OS << "GOTO Covered;\n";
+      else if (S.Is == Class::Round && Rounds < Last)
+        OS << "GOTO " << StateOf(Rounds + 1) << ";\n";
+      else
+        OS << "ASSUME {"
+           << (F.Bounds.empty() ? assumptionText(S.Doubted)
+                                : "within the bound")
+           << "} GOTO " << Here << ";\n";
+    }
+    OS << "  TRUE -> GOTO " << Here << ";\n\n";
   }
-  OS << "  TRUE -> GOTO Run;\n\n";
-  if (AcceptsAtOnce ||
-      llvm::any_of(Named, [](const NamedStep &S) { return !S.IsDoubt; }))
+  if (AcceptsAtOnce || Has(Class::Covered))
     OS << "ACCEPTING STATE Covered :\n\n";
   OS << "END AUTOMATON\n";
   return OS.str();
 }
 
-std::string Producer::run() {
+std::string Producer::run(const Outline *Base) {
   std::string Why;
-  bool HasGoals = findGoals(Why);
-  if (Unit.calls().anyOrder() || Unit.HasExitHandlers)
-    Why = "threads, handlers or jumps between functions make the order of the "
-          "steps unknown";
-  else if (!Unit.calls().hasMain())
-    Why = "the program has no main";
-  else if (HasGoals && findDoubts(Why)) {
+  if (Base) {
+    Summary = "the runs that the base has, too";
+    findDifferences(*Base, Why);
+  } else {
+    Summary = summaryOf(F);
+    sizeSets();
+    if (findGoals(Why) && findDoubts(Why) && findRounds(Why))
+      dropIdleDoubts();
+  }
+  if (const std::string NoOrder = whyNoOrder(Unit); !NoOrder.empty())
+    Why = NoOrder;
+  if (Why.empty()) {
     classify();
     if (!CoversAll)
       nameSteps();
@@ -515,7 +557,12 @@ std::string Producer::run() {
 
 std::string produceCondition(const Findings &F, ASTContext &Context,
                              const TokenBuffer &Tokens) {
-  return Producer(F, Context, Tokens).run();
+  return Producer(F, Context, Tokens).run(nullptr);
+}
+
+std::string produceCondition(const Outline &Base, ASTContext &Context,
+                             const TokenBuffer &Tokens) {
+  return Producer(Findings(), Context, Tokens).run(&Base);
 }
 
 } // namespace transver

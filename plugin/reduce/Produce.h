@@ -12,6 +12,10 @@
 // constant true, so nothing behind it is covered; and where such a place can
 // still be met on the way to a goal, the path is not yet verified.
 //
+// A bounded verifier is in doubt once a run has begun too many rounds (Bounds.h),
+// so the condition counts them. Who knows that an earlier version is right is in
+// doubt where the program differs from it (Outline.h).
+//
 // A step is named by its place in the text. A place that other steps share,
 // which are not covered, is left out: less is covered then, never more.
 //
@@ -21,6 +25,7 @@
 #define TRANSVER_REDUCE_PRODUCE_H
 
 #include "reduce/Findings.h"
+#include "reduce/Outline.h"
 #include "source/TokenBuffer.h"
 #include "clang/AST/ASTContext.h"
 
@@ -29,6 +34,11 @@ namespace transver {
 /// The text of the condition, in our own form. Reports what keeps the whole
 /// program from being covered anywhere, and why.
 std::string produceCondition(const Findings &F, clang::ASTContext &Context,
+                             const TokenBuffer &Tokens);
+
+/// The same for the runs that the program shares with Base, whatever the goals
+/// are.
+std::string produceCondition(const Outline &Base, clang::ASTContext &Context,
                              const TokenBuffer &Tokens);
 
 } // namespace transver

@@ -4,6 +4,8 @@
 #include "automaton/Print.h"
 #include "output/Input.h"
 #include "product/EdgeText.h"
+#include "reduce/Produce.h"
+#include "reduce/Split.h"
 #include "weave/NativeRuntime.h"
 #include "llvm/ADT/StringExtras.h"
 #include "llvm/Support/Format.h"
@@ -18,6 +20,17 @@ void report(DiagnosticsEngine &Diags, DiagnosticsEngine::Level Level,
             SourceLocation Loc, const Twine &Text) {
   Diags.Report(Loc, Diags.getCustomDiagID(Level, "%0"))
       << ("transver: " + Text).str();
+}
+
+llvm::Expected<std::unique_ptr<llvm::MemoryBuffer>>
+textOfCondition(const Covered &Runs, ASTContext &Context,
+                const TokenBuffer &Tokens) {
+  if (!Runs.File.empty())
+    return readInput(Runs.File);
+  return llvm::MemoryBuffer::getMemBufferCopy(
+      Runs.OfBase ? produceCondition(*Runs.OfBase, Context, Tokens)
+                  : conditionOfPart(Runs.Part, Runs.Parts, Context, Tokens),
+      "<condition>");
 }
 
 /// Refuses a condition that says which program it is about, if that is another.
@@ -185,23 +198,46 @@ Residual::Options optionsOf(const Options &Opts) {
   return R;
 }
 
+/// A call of R's product behind which Dynamic cuts and R does not: what it
+/// enters is not known before the program runs. Null if there is none.
+const Edge *losingCall(const Reduction &R, const Residual &Dynamic) {
+  for (const auto &[I, Id] : R.Product.callsThatForget()) {
+    const Edge &Call = R.Unit.get(I).Edges[Id];
+    for (const auto &[Entry, In] : Dynamic.instances(I))
+      if (const auto Behind = In.At.find(Call.To); Behind != In.At.end())
+        for (Residual::State S : Behind->second)
+          if (S != 0 && Dynamic.isLive(I, Call.To, S))
+            return &Call;
+  }
+  return nullptr;
+}
+
 /// Writes the residual program in the form that was asked for. What the product
 /// cannot express in text has its state in a variable.
 bool write(Reduction &R, ConditionRun &Run) {
   if (R.Opts.Reducer == ReducerKind::Ghost) {
-    R.KeepsState = true;
-    return writeGhost(R);
+    R.KeepsState = R.Product.initial() != 0;
+    return !R.KeepsState || writeGhost(R);
   }
+  // A variable has the states as they are: united ones would be others.
+  std::optional<Residual> Kept;
+  const auto Keep = [&]() -> Residual & {
+    Residual::Options Opts;
+    Opts.Dynamic = true;
+    return Kept ? *Kept : Kept.emplace(R.Unit, R.Steps, Run, Opts);
+  };
   std::string Why;
   SourceLocation WhyAt;
-  if (writeProduct(R, Why, WhyAt))
+  if (!R.Product.callsThatForget().empty())
+    if (const Edge *Call = losingCall(R, Keep())) {
+      Why = "this call may enter functions whose address is taken";
+      WhyAt = placeOf(Call->Op);
+    }
+  if (Why.empty() && (R.Product.initial() == 0 || writeProduct(R, Why, WhyAt)))
     return true;
   report(R.Context.getDiagnostics(), DiagnosticsEngine::Warning, WhyAt,
          Why + "; the state of the condition is kept in a variable instead");
-  // A variable has the states as they are: united ones would be others.
-  Residual::Options Opts;
-  Opts.Dynamic = true;
-  Residual Dynamic(R.Unit, R.Steps, Run, Opts);
+  Residual &Dynamic = Keep();
   Reduction Other{R.Context, R.Tokens, R.Opts,  R.Edits,   R.Unit,
                   R.Steps,   Dynamic,  R.Fresh, R.RangeOf, R.CutFunction};
   bool Good = Dynamic.initial() == 0 || writeGhost(Other);
@@ -297,10 +333,10 @@ ReduceResult reduce(ASTContext &Context, const TokenBuffer &Tokens,
                     const Options &Opts, EditSet &Edits) {
   ReduceResult Result;
   DiagnosticsEngine &Diags = Context.getDiagnostics();
-  auto Buffer = readInput(Opts.Condition);
+  auto Buffer = textOfCondition(Opts.Condition, Context, Tokens);
   if (!Buffer) {
     report(Diags, DiagnosticsEngine::Error, SourceLocation(),
-           "cannot read condition '" + Opts.Condition +
+           "cannot read condition '" + Opts.Condition.File +
                "': " + toString(Buffer.takeError()));
     Result.Good = false;
     return Result;
@@ -346,7 +382,7 @@ ReduceResult reduce(ASTContext &Context, const TokenBuffer &Tokens,
   if (Opts.Reducer != ReducerKind::Identity) {
     if (Product.cutsAll())
       cutAtMain(R);
-    else if (Product.initial() != 0)
+    else
       Result.Good = write(R, Run);
   }
   if (R.UsesCut) {

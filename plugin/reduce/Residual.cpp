@@ -32,6 +32,8 @@ Residual::Residual(UnitCFAs &Unit, ProgramSteps &Steps, ConditionRun &Run,
   do {
     Grown = false;
     explore();
+    for (auto &[Place, U] : Unions)
+      complete(U);
   } while (Grown);
   prune();
   explore();
@@ -50,12 +52,10 @@ Residual::State Residual::intern(Members M, Context Around) {
   return Found->second;
 }
 
-Residual::State Residual::unite(State A, State B) {
-  if (A == 0 || B == 0)
-    return 0;
-  Members M = Sets[A].first;
-  M.insert(M.end(), Sets[B].first.begin(), Sets[B].first.end());
-  return intern(std::move(M), Sets[A].second);
+void Residual::complete(Union &U) {
+  if (U.United != 0)
+    U.United =
+        intern({U.Members.begin(), U.Members.end()}, Sets[U.United].second);
 }
 
 Residual::State Residual::resume(State Calling, State Exit) {
@@ -151,10 +151,20 @@ Residual::State Residual::folded(unsigned I, State Entry, LocationId L,
       return S;
     }
   }
-  State Old = U.United;
-  U.United = U.Any ? unite(U.United, S) : S;
-  Grown |= U.Any && U.United != Old;
-  U.Any = true;
+  const size_t Before = U.Members.size();
+  if (S != U.United)
+    U.Members.insert(Sets[S].first.begin(), Sets[S].first.end());
+  if (Before == 0)
+    U.United = S;
+  if (Before == 0 || U.Members.size() == Before)
+    return U.United;
+  Grown = true;
+  // A union that gains one state in each round would be walked through the loop
+  // once for each. So after a while what is new goes on alone.
+  constexpr unsigned MostGrowths = 32;
+  if (++U.Growths > MostGrowths)
+    return S;
+  complete(U);
   return U.United;
 }
 
@@ -272,6 +282,8 @@ void Residual::call(const Node &N, EdgeId Id, State S) {
   Caller Call = {N, S, Id};
   if (To.CallsBack) {
     if (!Opts.Dynamic) {
+      if (S != 0)
+        Forgetting.insert({N.Function, Id});
       fromOutside(S);
       return comeBack(Call, 0, N);
     }
@@ -422,6 +434,20 @@ unsigned Residual::distinctLocations() const {
   return Seen.size();
 }
 
+std::set<Residual::State> Residual::returnsOf(const CallExpr *Call, State S) {
+  const Callees To = calleesOf(Call);
+  if (To.CallsBack && !Opts.Dynamic)
+    return {0};
+  std::set<State> All = To.CallsBack ? Outside : None;
+  if (To.PassesThrough)
+    All.insert(S);
+  for (unsigned I : To.Defined) {
+    const std::set<State> &Its = exits(I, entry(I, S));
+    All.insert(Its.begin(), Its.end());
+  }
+  return All;
+}
+
 void Residual::forEachEdge(
     llvm::function_ref<void(unsigned, State, LocationId, State, EdgeId,
                             LocationId, State)>
@@ -446,10 +472,9 @@ void Residual::forEachEdge(
             }
             // The edge to behind the call, once for each state it comes back
             // in.
-            auto Behind = In.At.find(E.To);
-            if (Behind != In.At.end())
-              for (State Back : Behind->second)
-                Visit(I, Entry, L, S, Id, E.To, Back);
+            for (State Exit : Self.returnsOf(cast<CallExpr>(E.Op.Node), To))
+              Visit(I, Entry, L, S, Id, E.To,
+                    Self.behind(I, Entry, Id, Self.resume(To, Exit)));
           }
 }
 

@@ -171,6 +171,11 @@ public:
   bool isTaken(const Edge &E) const;
   /// The states that the program's other code may run in.
   const std::set<State> &outside() const { return Outside; }
+  /// The calls, by function and edge, behind which the state is residual because
+  /// they may call back, and no variable keeps it.
+  const std::set<std::pair<unsigned, EdgeId>> &callsThatForget() const {
+    return Forgetting;
+  }
   /// Whether other code goes on where function I returns.
   bool leavesToOutside(unsigned I) const;
   /// Whether something is cut behind a place, if the state is kept while the
@@ -202,8 +207,9 @@ private:
   using Members = std::vector<ConditionRun::Id>; ///< sorted
   /// Of Fold::Context: in which state each loop around was entered.
   using Context = std::vector<std::pair<LocationId, State>>;
+  struct Union;
   State intern(Members M, Context Around = {});
-  State unite(State A, State B);
+  void complete(Union &U);
   State folded(unsigned I, State Entry, LocationId L, State S);
   struct Node {
     unsigned Function;
@@ -234,6 +240,8 @@ private:
   /// The node of all code that is not in the unit.
   static Node outside(State S) { return {~0u, 0, 0, S}; }
   void fromOutside(State S);
+  /// The states in which a call that is made in S comes back.
+  std::set<State> returnsOf(const clang::CallExpr *Call, State S);
   void prune();
   bool isLive(Node N) const;
   void measure();
@@ -251,6 +259,7 @@ private:
   std::vector<std::map<State, Instance>> Functions;
   std::map<std::pair<unsigned, State>, std::set<Caller>> Callers;
   std::set<Caller> CallingBack; ///< calls that may enter functions of the unit
+  std::set<std::pair<unsigned, EdgeId>> Forgetting;
   std::vector<Node> Work;
   std::set<State> Outside;
   /// Of each place where states are united: those that stay apart, and the
@@ -258,7 +267,9 @@ private:
   struct Union {
     std::vector<State> Apart;
     State United = 0;
-    bool Any = false;
+    unsigned Growths = 0;
+    /// Of the union, and of what is to join it before the next exploration.
+    std::set<ConditionRun::Id> Members;
   };
   std::map<std::tuple<unsigned, State, LocationId>, Union> Unions;
   bool Grown = false;  ///< a union has since the exploration began

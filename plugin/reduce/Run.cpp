@@ -1,6 +1,8 @@
 //===- Run.cpp - A condition over the steps of a program ------------------===//
 
 #include "reduce/Residual.h"
+#include "llvm/ADT/Sequence.h"
+#include "llvm/ADT/SetVector.h"
 
 namespace transver {
 
@@ -35,11 +37,32 @@ ConditionRun::Id ConditionRun::intern(Set S) {
   return New;
 }
 
+/// The indices of those transitions of From that may match a step of In, in order.
+static llvm::SmallVector<unsigned, 8> candidatesOf(const ConditionState &From,
+                                                   const EdgeSteps &In) {
+  if (!From.ByLine)
+    return llvm::to_vector<8>(llvm::seq<unsigned>(0, From.Transitions.size()));
+  const clang::SourceManager &SM =
+      In.C->Function->getASTContext().getSourceManager();
+  llvm::SmallSetVector<unsigned, 4> Lines;
+  Lines.insert(0);
+  ProgramSteps::forEachPlace(In, [&](clang::SourceLocation Loc) {
+    Lines.insert(SM.getPresumedLineNumber(SM.getExpansionLoc(Loc)));
+  });
+  llvm::SmallVector<unsigned, 8> All;
+  for (unsigned Line : Lines)
+    if (const auto Found = From.ByLine->find(Line); Found != From.ByLine->end())
+      llvm::append_range(All, Found->second);
+  llvm::sort(All);
+  return All;
+}
+
 bool ConditionRun::step(const Member &M, const Step &S, const EdgeSteps &In,
                         Set &Into) {
   const ConditionState &From = C.States[M.State];
   bool Listed = false;
-  for (const ConditionTransition &T : From.Transitions) {
+  for (unsigned Candidate : candidatesOf(From, In)) {
+    const ConditionTransition &T = From.Transitions[Candidate];
     bool Everything = T.When->K == Trigger::Kind::True;
     if (T.When->K == Trigger::Kind::Equal) {
       // CPAchecker gives up after that many branches.

@@ -197,23 +197,24 @@ void StateValues::number() {
   std::vector<State> StateOf(PlaceOf.size());
   for (const auto &[Node, Id] : Nodes)
     StateOf[Id] = Node.second;
-  std::vector<std::vector<unsigned>> Classes(Places.size());
-  for (unsigned N = 0; N < PlaceOf.size(); ++N)
-    Classes[PlaceOf[N]].push_back(find(N));
+  // By place: the numbers that are given there, and the least that is not.
+  std::vector<llvm::DenseSet<unsigned>> Taken(Places.size());
+  std::vector<unsigned> LeastFree(Places.size());
   constexpr unsigned None = ~0u;
   std::vector<unsigned> Number(PlaceOf.size(), None);
   for (unsigned N = 0; N < PlaceOf.size(); ++N) {
     unsigned Class = find(N);
     if (Number[Class] == None) {
-      llvm::DenseSet<unsigned> Taken;
+      unsigned Free = StateOf[N], Least = 0;
       for (unsigned At : In[Class].All)
-        for (unsigned Other : Classes[At])
-          if (Number[Other] != None)
-            Taken.insert(Number[Other]);
-      unsigned Free = StateOf[N];
-      for (unsigned Least = 0; Taken.count(Free); ++Least)
-        Free = Least;
+        Least = std::max(Least, LeastFree[At]);
+      while (llvm::any_of(In[Class].All,
+                          [&](unsigned At) { return Taken[At].count(Free); }))
+        Free = Least++;
       Number[Class] = Free;
+      for (unsigned At : In[Class].All)
+        for (Taken[At].insert(Free); Taken[At].count(LeastFree[At]);)
+          ++LeastFree[At];
     }
     Values.push_back(Number[Class]);
   }

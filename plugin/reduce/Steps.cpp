@@ -2,7 +2,9 @@
 
 #include "reduce/Steps.h"
 #include "Compat.h"
+#include "automaton/Lexer.h"
 #include "automaton/Regex.h"
+#include "product/CallTargets.h"
 #include "product/EdgeText.h"
 #include "product/LoopOutcome.h"
 #include "product/Match.h"
@@ -322,25 +324,14 @@ bool ProgramSteps::hasLabel(const EdgeLabel &L, const Step &S,
   });
 }
 
-bool ProgramSteps::isAt(StringRef Place, const EdgeSteps &In) const {
-  // file:line or file:line:column; a name with a colon and a number at its end
-  // is not told apart from a line.
-  unsigned Numbers[2] = {0, 0}, Count = 0;
-  while (Count < 2) {
-    auto [Rest, Last] = Place.rsplit(':');
-    unsigned Number;
-    if (Rest == Place || Last.getAsInteger(10, Number))
-      break;
-    Numbers[Count++] = Number;
-    Place = Rest;
-  }
-  unsigned Line = Count == 2 ? Numbers[1] : Numbers[0];
-  unsigned Column = Count == 2 ? Numbers[0] : 0;
+bool ProgramSteps::isAt(StringRef Text, const EdgeSteps &In) const {
+  const NamedPlace Named = readPlace(Text);
+  const StringRef Place = Named.File;
   const SourceManager &SM = Context.getSourceManager();
   auto Is = [&](SourceLocation Loc) {
     PresumedLoc P = SM.getPresumedLoc(SM.getExpansionLoc(Loc));
-    if (P.isInvalid() || P.getLine() != Line ||
-        (Column && P.getColumn() != Column))
+    if (P.isInvalid() || P.getLine() != Named.Line ||
+        (Named.Column && P.getColumn() != Named.Column))
       return false;
     // A relative name is the end of an absolute one.
     StringRef File = P.getFilename();
@@ -357,6 +348,44 @@ bool ProgramSteps::isAt(StringRef Place, const EdgeSteps &In) const {
   bool Found = false;
   forEachPlace(In, [&](SourceLocation Loc) { Found = Found || Is(Loc); });
   return Found;
+}
+
+PresumedLoc placeOfStep(const EdgeSteps &In) {
+  const Operation &Op = In.E->Op;
+  const SourceManager &SM = In.C->Function->getASTContext().getSourceManager();
+  return SM.getPresumedLoc(
+      SM.getExpansionLoc(Op.Case ? Op.Case->getBeginLoc() : placeOf(Op)));
+}
+
+std::string triggerOf(const EdgeSteps &In) {
+  const Operation &Op = In.E->Op;
+  PresumedLoc P = placeOfStep(In);
+  if (P.isInvalid())
+    return {};
+  std::string Text = "PLACE " + quoted((P.getFilename() + llvm::Twine(":") +
+                                        llvm::Twine(P.getLine()) + ":" +
+                                        llvm::Twine(P.getColumn()))
+                                           .str());
+  if (Op.K == Operation::Kind::Assume) {
+    if (!isa<SwitchStmt>(Op.Node))
+      Text += Op.Truth ? " && HOLDS" : " && FAILS";
+    else if (!Op.Case)
+      Text += " && MATCH \"default\"";
+  } else if (Op.K == Operation::Kind::FunctionReturn) {
+    Text += " && MATCH FUNCTION_EXIT";
+  } else if (Op.K == Operation::Kind::Call) {
+    const FunctionDecl *Callee = cast<CallExpr>(Op.Node)->getDirectCallee();
+    if (Callee && Callee->getIdentifier())
+      Text += " && MATCH FUNCTIONCALL " + quoted(Callee->getName());
+  }
+  return Text;
+}
+
+std::string whyNoOrder(UnitCFAs &Unit) {
+  if (Unit.calls().anyOrder() || Unit.HasExitHandlers)
+    return "threads, handlers or jumps between functions make the order of the "
+           "steps unknown";
+  return Unit.calls().hasMain() ? "" : "the program has no main";
 }
 
 void ProgramSteps::forEachPlace(

@@ -130,6 +130,17 @@ private:
   llvm::DenseMap<const clang::Expr *, const Edge *> TakerOf;
 };
 
+/// Where the step of In stands, by which it is named.
+clang::PresumedLoc placeOfStep(const EdgeSteps &In);
+
+/// A trigger that matches the step of In, and perhaps others at the same place;
+/// empty if it has no place.
+std::string triggerOf(const EdgeSteps &In);
+
+/// Why the edges of Unit do not tell which step comes behind which; empty if they
+/// do.
+std::string whyNoOrder(UnitCFAs &Unit);
+
 /// An operation that changes something.
 bool isAssignment(const clang::Stmt *S);
 std::string valueText(const llvm::APSInt &Value);

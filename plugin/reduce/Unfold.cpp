@@ -98,6 +98,7 @@ CodeLabel Unfolder::label(Copy &In, ControlPoint P, State S) {
   if (New) {
     ++NextLabel;
     In.Asked.push_back({P, S});
+    In.Waiting[P].push_back(S);
   }
   return Known->second;
 }
@@ -241,13 +242,12 @@ bool Unfolder::continueAt(Copy &In, ControlPoint Next, ControlPoint &P,
                           State &S, const Stops &Stop) {
   if (Stop.count(Next) || Where.regionOf(Next) != In.Region)
     return false;
-  for (const auto &[At, T] : In.Asked)
-    if (At == Next && !In.Written.count({At, T})) {
-      P = Next;
-      S = T;
-      return true;
-    }
-  return false;
+  const std::optional<State> Asked = takeAsked(In, Next);
+  if (!Asked)
+    return false;
+  P = Next;
+  S = *Asked;
+  return true;
 }
 
 bool Unfolder::fallOff(State S, CodeList &Out) {
@@ -280,13 +280,14 @@ const Evaluation &Unfolder::evaluate(const Expr *E, const Stmt *Whole,
   return Marked;
 }
 
-std::set<Unfolder::State> Unfolder::askedAt(const Copy &In,
-                                            ControlPoint P) const {
-  std::set<State> States;
-  for (const auto &[At, S] : In.Asked)
-    if (At == P)
-      States.insert(S);
-  return States;
+std::optional<Unfolder::State> Unfolder::takeAsked(Copy &In, ControlPoint P) {
+  for (std::deque<State> &Waiting = In.Waiting[P]; !Waiting.empty();) {
+    const State S = Waiting.front();
+    Waiting.pop_front();
+    if (!In.Written.count({P, S}))
+      return S;
+  }
+  return std::nullopt;
 }
 
 void Unfolder::countStatics(const DeclStmt *D) {

@@ -57,12 +57,11 @@ bool Unfolder::loop(Copy &In, ControlPoint &P, State &S, CodeList &Out,
     Stops Behind = Stop;
     Behind.insert(Next);
     if (Nesting < MostNesting)
-      for (State T : askedAt(In, Head))
-        if (!In.Written.count({Head, T})) {
-          ++Nesting;
-          chain(In, Head, T, Round, Behind);
-          --Nesting;
-        }
+      while (const std::optional<State> T = takeAsked(In, Head)) {
+        ++Nesting;
+        chain(In, Head, *T, Round, Behind);
+        --Nesting;
+      }
     Code If = Text.branch(Cond, Loop, *V);
     If.First = std::move(Round);
     Leave(If.Second);
@@ -119,13 +118,14 @@ bool Unfolder::doLoop(Copy &In, const DoStmt *Do, ControlPoint &P, State &S,
   Own.insert(Head);
   Own.insert(Test);
   Own.insert(Next);
-  std::set<State> Before = askedAt(In, Test);
+  const size_t Before = In.Asked.size();
   CodeList Round;
   chain(In, {Do->getBody(), ControlPoint::Kind::Before}, S, Round, Own);
   // The states in which this round comes to the condition.
-  std::set<State> Asked = askedAt(In, Test);
-  for (State T : Before)
-    Asked.erase(T);
+  std::set<State> Asked;
+  for (const auto &[At, T] : llvm::drop_begin(In.Asked, Before))
+    if (At == Test)
+      Asked.insert(T);
   if (Asked.size() == 1) {
     State At = *Asked.begin();
     const Evaluation &V = evaluate(Do->getCond(), Do, true, At);
@@ -164,6 +164,7 @@ bool Unfolder::switchStatement(Copy &In, const SwitchStmt *S, ControlPoint &P,
     return false;
   }
   State At = End.States.begin()->second;
+  const size_t Before = In.Asked.size();
   Code Switch;
   Switch.K = Code::Kind::Switch;
   Switch.Head = Text.header(S, S->getCond(), V, "switch (", ")");
@@ -193,22 +194,12 @@ bool Unfolder::switchStatement(Copy &In, const SwitchStmt *S, ControlPoint &P,
   // Then the body, from its labels on.
   Stops Own = Stop;
   Own.insert(Next);
-  while (!Result.Problem) {
-    ControlPoint First;
-    State T = 0;
-    bool Found = false;
-    for (const auto &[Where, State] : std::vector(In.Asked)) {
-      const auto *Case = dyn_cast_or_null<SwitchCase>(Where.S);
-      if (Found || !Case || In.Written.count({Where, State}) ||
-          Where.K != ControlPoint::Kind::Before || !isLabelOf(Case, S))
-        continue;
-      First = Where;
-      T = State;
-      Found = true;
-    }
-    if (!Found)
-      break;
-    chain(In, First, T, Out, Own);
+  for (size_t K = Before; K < In.Asked.size() && !Result.Problem; ++K) {
+    const auto [First, T] = In.Asked[K];
+    const auto *Case = dyn_cast_or_null<SwitchCase>(First.S);
+    if (Case && First.K == ControlPoint::Kind::Before &&
+        !In.Written.count({First, T}) && isLabelOf(Case, S))
+      chain(In, First, T, Out, Own);
   }
   return continueAt(In, Next, P, From, Stop);
 }

@@ -14,6 +14,7 @@
 #include "reduce/Layout.h"
 #include "reduce/StatementText.h"
 #include "reduce/Unfold.h"
+#include <deque>
 #include <map>
 #include <memory>
 #include <set>
@@ -41,6 +42,8 @@ private:
     std::map<std::pair<ControlPoint, State>, CodeLabel> Labels;
     std::set<std::pair<ControlPoint, State>> Written;
     std::vector<std::pair<ControlPoint, State>> Asked;
+    /// The same by place, as far as takeAsked has not come yet.
+    std::map<ControlPoint, std::deque<State>> Waiting;
     /// Regions in it that are entered by jumps behind their declaration.
     std::map<const clang::DeclStmt *, std::vector<std::unique_ptr<Copy>>>
         Entered;
@@ -129,7 +132,8 @@ private:
   bool doLoop(Copy &In, const clang::DoStmt *Do, ControlPoint &P, State &S,
               CodeList &Out, const Stops &Stop);
 
-  std::set<State> askedAt(const Copy &In, ControlPoint P) const;
+  /// The next state that was asked for at P and is not written; each once.
+  static std::optional<State> takeAsked(Copy &In, ControlPoint P);
 
   bool switchStatement(Copy &In, const clang::SwitchStmt *S, ControlPoint &P,
                        State &From, CodeList &Out, const Stops &Stop);

@@ -29,8 +29,9 @@ bool Names::isUsed(StringRef Name) const {
 
 std::string Names::fresh(StringRef Stem) {
   std::string Base = ("__transver_" + Stem).str(), Name = Base;
-  for (unsigned Number = 2; isUsed(Name); ++Number)
-    Name = Base + "_" + std::to_string(Number);
+  for (unsigned &Tried = LastNumbers.try_emplace(Stem, 1).first->second;
+       isUsed(Name);)
+    Name = Base + "_" + std::to_string(++Tried);
   Given.insert(Name);
   return Name;
 }

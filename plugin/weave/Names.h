@@ -54,6 +54,7 @@ public:
 private:
   const TokenBuffer &Tokens;
   llvm::StringSet<> Given, Locals; ///< by fresh and local, by local
+  llvm::StringMap<unsigned> LastNumbers; ///< of fresh, by stem
   llvm::DenseMap<TokenIndex, std::string> Renamed;
   llvm::StringMap<std::string> RenamedWords;
   llvm::DenseMap<const clang::TagDecl *, std::string> Tags;

@@ -5,6 +5,9 @@
 // condition; the reducer makes the residual program of it; the next verifier or
 // tester works on that; and so on, until one of them decides.
 //
+// CPAchecker writes a condition itself. Of others it is made of what they say:
+// goals that are proved, bounds that were reached, branches that were executed.
+//
 // What tests executed is not verified. So there are two residual programs: one
 // for engines that can prove something, made of what was proved, and one for
 // mere testers, which is also without the paths on which they have nothing left
@@ -18,6 +21,7 @@
 #include "Coverage.h"
 #include "Files.h"
 #include "Inspect.h"
+#include "LeftOut.h"
 #include "Limits.h"
 #include "Process.h"
 #include "Verdict.h"
@@ -64,6 +68,11 @@ bool readLinks(const Arguments &Args, std::vector<Link> &Links) {
   return !Links.empty();
 }
 
+/// "5 of 6".
+std::string doneOfAll(const Findings &F) {
+  return std::to_string(countDone(F)) + " of " + std::to_string(F.Goals.size());
+}
+
 class Chain {
 public:
   Chain(const Arguments &Args, const Prepared &P, const TemporaryFolder &Folder,
@@ -80,9 +89,12 @@ private:
   std::string folderOf(unsigned I) const {
     return Folder.file("link-" + std::to_string(I + 1));
   }
-  Answer ask(const Link &L, unsigned I, const Limits &Its, Findings &Found);
-  void reduceBy(const Findings &Found, unsigned I, bool IsVerified,
-                std::string &Note);
+  Answer ask(const Link &L, unsigned I, Task &T, const Limits &Its,
+             Achieved &Done);
+  std::string passOn(unsigned I, const std::string &Given, Achieved &Done,
+                     ArrayRef<Link> Rest);
+  std::string reduceBy(const std::string &Condition, const std::string &About,
+                       unsigned I, bool IsVerified);
   bool reduceOne(const std::string &Condition, const std::string &Program,
                  const std::string &Output, std::string &Size);
   bool runPlugin(ArrayRef<std::string> Words, const std::string &Input);
@@ -153,38 +165,63 @@ void Chain::keep(StringRef Path, const Twine &Name) const {
     fail("cannot write '" + To + "': " + Error.message());
 }
 
-/// Makes the residual programs of what link I found; both of what is verified,
-/// else the testers' one. Note tells of it.
-void Chain::reduceBy(const Findings &Found, unsigned I, bool IsVerified,
-                     std::string &Note) {
-  std::string In = folderOf(I) + "/findings.json";
-  if (writeWholeFile(In, printFindings(Found)))
-    return;
-  // What was found is about the program that the engine worked on. Where the
-  // testers' program is another, it keeps what it has.
-  bool IsShared = ForVerifiers == ForTesters;
-  const std::string &About = IsVerified ? ForVerifiers : ForTesters;
-  std::string Condition = folderOf(I) + "/condition.txt",
-              Output = folderOf(I) + "/residual.c";
+/// Makes the residual programs of a condition of link I, which is about the text
+/// About; both of what is verified, else the testers' one. Tells of it.
+std::string Chain::reduceBy(const std::string &Condition,
+                            const std::string &About, unsigned I,
+                            bool IsVerified) {
+  const std::string Output = folderOf(I) + "/residual.c";
   std::string Size;
-  if (!runPlugin({"findings=" + In, "output=" + Condition}, About) ||
-      !reduceOne(Condition, About, Output, Size)) {
-    Note += "; no residual program could be made of it" + firstError();
-    return;
-  }
+  if (!reduceOne(Condition, About, Output, Size))
+    return "; no residual program could be made of it" + firstError();
   keep(Condition, "condition-" + Twine(I + 1) + ".txt");
+  keep(About, "program-" + Twine(I + 1) + ".c");
   keep(Output, "residual-" + Twine(I + 1) + ".c");
-  Note += "; the residual program has " + Size;
+  // Where the testers' program is another, it keeps what it has.
+  if (!IsVerified || ForVerifiers == ForTesters)
+    ForTesters = Output;
   if (IsVerified)
     ForVerifiers = Output;
-  if (!IsVerified || IsShared)
-    ForTesters = Output;
+  return "; the residual program has " + Size;
 }
 
-Answer Chain::ask(const Link &L, unsigned I, const Limits &Its,
-                  Findings &Found) {
+/// Gives the Rest of the chain what link I has left of the text Given, and tells
+/// of it.
+std::string Chain::passOn(unsigned I, const std::string &Given, Achieved &Done,
+                          ArrayRef<Link> Rest) {
+  if (Rest.empty() || Reducer == "identity")
+    return {};
+  if (!Done.Condition.empty())
+    return reduceBy(Done.Condition, Given, I, /*IsVerified=*/true);
+  Findings &Found = Done.Found;
+  std::string Note;
+  if (!Found.Bounds.empty())
+    Note = "; verified " + summaryOf(Found);
+  if (!Done.Corpora.empty() &&
+      any_of(Rest, [](const Link &L) { return !L.Who.E->Proves; })) {
+    Arguments Its = Args;
+    Its.Files = {ForTesters};
+    TemporaryFolder Own;
+    if (Own.create() ||
+        !findByCorpus(Its, "cover-branches", Done.Corpora, Own, Within, Found))
+      return {};
+    Note = "; executed " + doneOfAll(Found) + " branches";
+  }
+  if (Found.Goals.empty() && Found.Bounds.empty())
+    return {};
+  const std::string About = Found.AreExecuted ? ForTesters : ForVerifiers,
+                    In = folderOf(I) + "/findings.json",
+                    Condition = folderOf(I) + "/condition.txt";
+  if (writeWholeFile(In, printFindings(Found)) ||
+      !runPlugin({"findings=" + In, "output=" + Condition}, About))
+    return Note + "; no condition could be made of it" + firstError();
+  return Note + reduceBy(Condition, About, I, !Found.AreExecuted);
+}
+
+/// T.Program is the text that the engine got, afterwards.
+Answer Chain::ask(const Link &L, unsigned I, Task &T, const Limits &Its,
+                  Achieved &Done) {
   (void)sys::fs::create_directory(folderOf(I));
-  Task T = P.T;
   if (const std::string Unlike = whyNotAsked(L.Who.E, T); !Unlike.empty())
     return Answer::unknown(Unlike);
   T.Program = L.Who.E->Proves ? ForVerifiers : ForTesters;
@@ -201,15 +238,18 @@ Answer Chain::ask(const Link &L, unsigned I, const Limits &Its,
                             L.Who.E->Profile);
     T.Program = Own;
   }
+  T.Transform = [this, &T](std::vector<std::string> Words, StringRef Output) {
+    Words.push_back(("output=" + Output).str());
+    return runPlugin(Words, T.Program);
+  };
   Session S(T, folderOf(I), Its);
   if (IsByGoal)
-    return findWithEva(L.Who.Program, S, T.Program, Found);
-  return unlessSkipped(L.Who.E->Run(L.Who.Program, S), L.Who.E, S);
-}
-
-/// "5 of 6".
-std::string doneOfAll(const Findings &F) {
-  return std::to_string(countDone(F)) + " of " + std::to_string(F.Goals.size());
+    return findWithEva(L.Who.Program, S, T.Program, Done.Found);
+  Answer A = unlessSkipped(L.Who.E->Run(L.Who.Program, S), L.Who.E, S);
+  // What would be no proof of all runs is none of some.
+  if (unlessSkipped(Answer::proof(), L.Who.E, S).K == Answer::Kind::True)
+    Done = std::move(S.Done);
+  return A;
 }
 
 Verdict Chain::run(ArrayRef<Link> Links, bool IsStrict) {
@@ -223,11 +263,14 @@ Verdict Chain::run(ArrayRef<Link> Links, bool IsStrict) {
         Links[I].Seconds > 0 ? Links[I].Seconds : Left / (Links.size() - I);
     Its.Deadline = std::min(Within.Deadline, after(Mine));
     const Clock::time_point Begin = Clock::now();
-    Findings Found;
+    const bool HasNext = I + 1 < Links.size();
+    Task T = P.T;
+    T.IsFollowed = HasNext;
+    Achieved Done;
     Finished F;
     F.Who = Links[I].Who;
     F.Who.IsForProof = IsStrict;
-    F.What = ask(Links[I], I, Its, Found);
+    F.What = ask(Links[I], I, T, Its, Done);
     F.Seconds = std::chrono::duration<double>(Clock::now() - Begin).count();
     if (IsStrict && F.What.K == Answer::Kind::False && F.What.Reason.empty())
       F.What.Reason = "the log of memory may have no room left";
@@ -239,30 +282,14 @@ Verdict Chain::run(ArrayRef<Link> Links, bool IsStrict) {
     if (V.S == IsTrue || V.S == IsFalse)
       break;
     // Undecided: what is left for the others?
-    bool HasNext = I + 1 < Links.size();
     std::string Note =
         V.Notes.empty() ? Links[I].Who.Name + ": undecided" : V.Notes.front();
     V.Notes.clear();
-    if (!Found.Goals.empty()) {
-      Note = Links[I].Who.Name + ": verified " + doneOfAll(Found) +
+    if (!Done.Found.Goals.empty())
+      Note = Links[I].Who.Name + ": verified " + doneOfAll(Done.Found) +
              " goals in " + seconds(F.Seconds) + ", in doubt at " +
-             std::to_string(Found.Doubts.size()) + " places";
-      if (HasNext && Reducer != "identity")
-        reduceBy(Found, I, /*IsVerified=*/true, Note);
-    } else if (Links[I].Who.E == &LibFuzzer && HasNext &&
-               !Links[I + 1].Who.E->Proves && Reducer != "identity") {
-      Arguments Its = Args;
-      Its.Files = {ForTesters};
-      TemporaryFolder Own;
-      if (!Own.create() && findByCorpus(Its, "cover-branches",
-                                        {folderOf(I) + "/written/corpus",
-                                         folderOf(I) + "/seeds"},
-                                        Own, Within, Found)) {
-        Note += "; executed " + doneOfAll(Found) + " branches";
-        reduceBy(Found, I, /*IsVerified=*/false, Note);
-      }
-    }
-    Notes.push_back(std::move(Note));
+             std::to_string(Done.Found.Doubts.size()) + " places";
+    Notes.push_back(Note + passOn(I, T.Program, Done, Links.drop_front(I + 1)));
     V.S = V.S == IsError && HasNext ? IsUnknown : V.S;
   }
   V.Notes.insert(V.Notes.begin(), Notes.begin(), Notes.end());
@@ -280,7 +307,7 @@ int chain(const Arguments &Args) {
   std::vector<std::string> Names;
   // Without a property the program's own calls of reach_error() are meant.
   Arguments Given = Args;
-  if (!Args.has("--condition"))
+  if (whatIsLeftOut(Args).empty())
     llvm::erase_if(Given.Options,
                    [](const auto &O) { return O.first == "--reducer"; });
   if (!Args.has("--property") && !Args.has("--automaton"))

@@ -4,6 +4,7 @@
 #include "Commands.h"
 #include "Defaults.h"
 #include "HtmlReport.h"
+#include "LeftOut.h"
 #include "Question.h"
 #include "RegressionTest.h"
 #include "World.h"
@@ -310,7 +311,8 @@ std::string whatIsFound(const Verdict &V) {
          (E.Column ? std::to_string(E.Column) + ":" : "") + " " + E.Operation;
 }
 
-std::string itemsAsJSON(const std::deque<Item> &Items, int Status) {
+std::string itemsAsJSON(const Arguments &Args, const std::deque<Item> &Items,
+                        int Status) {
   std::string Text;
   raw_string_ostream Stream(Text);
   json::OStream JSON(Stream, 2);
@@ -318,6 +320,7 @@ std::string itemsAsJSON(const std::deque<Item> &Items, int Status) {
     JSON.attribute("verdict", Status == IsTrue    ? "true"
                               : Status == IsFalse ? "false"
                                                   : "unknown");
+    printLeftOut(Args, JSON);
     JSON.attributeArray("properties", [&] {
       for (const Item &I : Items)
         JSON.object([&] {
@@ -367,6 +370,8 @@ int tellItems(const Arguments &Args, const std::deque<Item> &Items) {
         Assumes.push_back(Each);
   for (const std::string &Each : Assumes)
     outs() << Each << '\n';
+  if (const std::string What = whatIsLeftOut(Args); !What.empty())
+    outs() << "not looked at: " << What << '\n';
   for (const Line &L : Lines)
     for (const Item *I : L.Of)
       if (I->V.S == IsFalse) {
@@ -376,7 +381,7 @@ int tellItems(const Arguments &Args, const std::deque<Item> &Items) {
           outs() << "  report: " << I->V.ReportFile << '\n';
       }
   if (Args.has("--json") &&
-      !writeFile(Args.get("--json"), itemsAsJSON(Items, Status)))
+      !writeFile(Args.get("--json"), itemsAsJSON(Args, Items, Status)))
     return IsError;
   return Status;
 }

@@ -13,6 +13,7 @@ extern const CommandInfo TasksCommand;
 extern const CommandInfo ReduceCommand;
 extern const CommandInfo ConditionCommand;
 extern const CommandInfo ChainCommand;
+extern const CommandInfo JoinCommand;
 extern const CommandInfo DumpCFACommand;
 extern const CommandInfo AutomataCommand;
 

@@ -2,9 +2,11 @@
 
 #include "Files.h"
 #include "llvm/ADT/SmallString.h"
+#include "llvm/ADT/StringExtras.h"
 #include "llvm/ADT/Twine.h"
 #include "llvm/Support/FileSystem.h"
 #include "llvm/Support/MemoryBuffer.h"
+#include "llvm/Support/SHA256.h"
 #include "llvm/Support/raw_ostream.h"
 
 using namespace llvm;
@@ -36,6 +38,19 @@ json::Object objectIn(StringRef Path) {
     consumeError(Value.takeError());
   return Value && Value->getAsObject() ? std::move(*Value->getAsObject())
                                        : json::Object();
+}
+
+std::optional<std::string> hashOfFile(StringRef Path) {
+  auto Input = MemoryBuffer::getFile(Path);
+  if (!Input)
+    return std::nullopt;
+  StringRef Bytes = (*Input)->getBuffer();
+  auto Digest =
+      SHA256::hash(ArrayRef<uint8_t>(Bytes.bytes_begin(), Bytes.bytes_end()));
+  return toHex(
+      ArrayRef<uint8_t>(reinterpret_cast<const uint8_t *>(Digest.data()),
+                        Digest.size()),
+      /*LowerCase=*/true);
 }
 
 } // namespace transver

@@ -5,6 +5,7 @@
 
 #include "llvm/ADT/StringRef.h"
 #include "llvm/Support/JSON.h"
+#include <optional>
 #include <system_error>
 
 namespace transver {
@@ -14,6 +15,9 @@ std::error_code writeWholeFile(llvm::StringRef Path, llvm::StringRef Text);
 
 /// The object of JSON that is in the file Path; empty if there is none.
 llvm::json::Object objectIn(llvm::StringRef Path);
+
+/// The SHA-256 of a file; nothing if it cannot be read.
+std::optional<std::string> hashOfFile(llvm::StringRef Path);
 
 } // namespace transver
 

@@ -20,8 +20,9 @@ using namespace llvm;
 using namespace transver;
 
 static const CommandInfo *const Commands[] = {
-    &TransformCommand, &CheckCommand, &TasksCommand,   &ReduceCommand,
-    &ConditionCommand, &ChainCommand, &DumpCFACommand, &AutomataCommand};
+    &TransformCommand, &CheckCommand,     &TasksCommand,
+    &ReduceCommand,    &ConditionCommand, &ChainCommand,
+    &JoinCommand,      &DumpCFACommand,   &AutomataCommand};
 
 static void showCommands(raw_ostream &OS) {
   OS << "usage: transver COMMAND [OPTION]... FILE [-- CLANG-FLAG...]\n\n"

@@ -3,6 +3,7 @@
 #include "OwnChecks.h"
 #include "Clang.h"
 #include "Files.h"
+#include "LeftOut.h"
 #include "llvm/ADT/STLExtras.h"
 #include "llvm/ADT/SmallVector.h"
 #include "llvm/Support/MemoryBuffer.h"
@@ -69,8 +70,8 @@ std::vector<std::string> ownChecks(const Engine &E, const Prepared &P) {
   std::vector<std::string> Options;
   // These change what is asked.
   for (StringRef Word : P.Words)
-    for (StringRef Key : {"assume=", "condition=", "loops=", "shift=", "goal="})
-      if (Word.substr(0, Key.size()) == Key)
+    for (StringRef Key : {"assume=", "loops=", "shift=", "goal="})
+      if (Word.substr(0, Key.size()) == Key || leavesOut(Word))
         return {};
   for (const json::Object *A : askedOf(P)) {
     const auto Own = nativeOf(*A, E.Name);
@@ -89,8 +90,7 @@ void prepareShapes(const Arguments &Args, const Prepared &P, Task &T) {
   for (StringRef Word : P.Words) {
     const StringRef Key = Word.split('=').first;
     IsWhole |= Key == "world";
-    IsOther |= is_contained(
-        ArrayRef<StringRef>({"condition", "entry", "candidate"}), Key);
+    IsOther |= Key == "condition" || Key == "entry" || Key == "candidate";
     if (is_contained(ArrayRef<StringRef>({"world", "models", "input-size",
                                           "allocations", "library", "with"}),
                      Key))

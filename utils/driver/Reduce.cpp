@@ -2,6 +2,7 @@
 
 #include "Clang.h"
 #include "Commands.h"
+#include "LeftOut.h"
 #include "Property.h"
 #include "llvm/ADT/Twine.h"
 #include "llvm/Support/Path.h"
@@ -14,8 +15,9 @@ static int reduce(const Arguments &Args) {
   if (!hasOneInput(Args, "reduce"))
     return 1;
   const std::string &File = Args.Files[0];
-  if (!Args.has("--condition"))
-    return fail("what is verified already? --condition says it");
+  if (whatIsLeftOut(Args).empty())
+    return fail(
+        "what is verified already? --condition, --base or --part says it");
 
   std::string Output = Args.get("-o").str();
   bool Dumps = Args.has("--dump-condition") || Args.has("--dump-product");
@@ -25,8 +27,9 @@ static int reduce(const Arguments &Args) {
     Output =
         (File == "-" ? "stdin" : sys::path::stem(File).str()) + ".residual.c";
   std::vector<std::string> PluginWords = {"output=" + Output};
-  for (const char *Name : {"--condition", "--reducer", "--cut", "--bound",
-                           "--dump-condition", "--dump-product"})
+  for (const char *Name :
+       {"--condition", BaseOption.Name, PartOption.Name, "--reducer", "--cut",
+        "--bound", "--dump-condition", "--dump-product"})
     if (Args.has(Name))
       PluginWords.push_back(
           (Name + Twine("=") + Args.get(Name)).str().substr(2));
@@ -41,6 +44,8 @@ static const OptionInfo OptionsOfReduce[] = {
     {"--condition", "FILE",
      "what is verified: a condition automaton, a condition of CPAchecker, a "
      "violation witness"},
+    BaseOption,
+    PartOption,
     {"--reducer", "NAME",
      "product, ghost, identity, fold-location, fold-loops, fold-bound, "
      "fold-context or fold-except-loops (product)"},
@@ -59,7 +64,8 @@ static const OptionInfo OptionsOfReduce[] = {
 
 const CommandInfo ReduceCommand = {
     "reduce",
-    "--condition FILE [OPTION]... FILE [-- CLANG-FLAG...]",
+    "(--condition FILE | --base FILE | --part I/N) [OPTION]... FILE [-- "
+    "CLANG-FLAG...]",
     "Writes the residual program: FILE without the paths that are verified.",
     OptionsOfReduce,
     true,

@@ -2,6 +2,7 @@
 
 #include "Clang.h"
 #include "Commands.h"
+#include "LeftOut.h"
 #include "Property.h"
 #include "Validate.h"
 #include "World.h"
@@ -52,6 +53,8 @@ static const OptionInfo PluginOptions[] = {
      "what functions without a body do, added to automata/library.txt"},
     {"--condition", "FILE",
      "what is verified already: transforms the residual program"},
+    BaseOption,
+    PartOption,
     {"--reducer", "NAME",
      "how a residual program is written, see 'transver reduce --help'"},
     {"--blocks", "N",

@@ -2,6 +2,7 @@
 
 #include "Vacuity.h"
 #include "Files.h"
+#include "LeftOut.h"
 #include "Limits.h"
 #include "World.h"
 #include "llvm/ADT/STLExtras.h"
@@ -63,8 +64,9 @@ bool hasNoCall(const Arguments &Args, const Prepared &P,
 void doubtVacuous(const Arguments &Args, const Prepared &P,
                   const TemporaryFolder &Folder, Verdict &V) {
   // (Of one function the needs are looked at: Needs.cpp.)
+  // (A residual program may well have no run.)
   if (V.S != IsTrue || !P.T.HasAssumptions || Args.has(EntryOption.Name) ||
-      !endsNever(Args, P, Folder, {}))
+      any_of(P.Words, leavesOut) || !endsNever(Args, P, Folder, {}))
     return;
   V.S = IsUnknown;
   V.IsSilent = false;

@@ -5,6 +5,7 @@
 #include "Files.h"
 #include "HtmlReport.h"
 #include "Inspect.h"
+#include "LeftOut.h"
 #include "Limits.h"
 #include "OwnChecks.h"
 #include "Plain.h"
@@ -147,11 +148,14 @@ static bool isEndless(const Counterexample &C, const json::Value &Report) {
          });
 }
 
-static std::string asJSON(const Verdict &V) {
+static std::string asJSON(const Arguments &Args, const Verdict &V) {
   std::string Text;
   raw_string_ostream Stream(Text);
   json::OStream JSON(Stream, 2);
-  JSON.object([&] { printAttributes(V, JSON); });
+  JSON.object([&] {
+    printAttributes(V, JSON);
+    printLeftOut(Args, JSON);
+  });
   Stream << '\n';
   return Stream.str();
 }
@@ -414,8 +418,8 @@ static bool writeWitness(const Arguments &Args, const Prepared &P,
       WhyNot = "the place of the violation is not known";
   } else if (V.S != IsTrue) {
     WhyNot = "there is one for a verdict only";
-  } else if (Args.has("--condition")) {
-    WhyNot = "what the condition covers was not looked at";
+  } else if (const std::string What = whatIsLeftOut(Args); !What.empty()) {
+    WhyNot = What + " was not looked at";
   } else {
     auto Engines = MemoryBuffer::getFile(V.Proof.Witness);
     std::vector<Invariant> Invariants = V.Proof.Invariants;
@@ -462,7 +466,10 @@ std::string ignoredText(size_t Count) {
 
 bool tellPlainly(const Arguments &Args, const Verdict &V) {
   printVerdict(V, outs());
-  return !Args.has("--json") || writeFile(Args.get("--json"), asJSON(V));
+  if (const std::string What = whatIsLeftOut(Args);
+      !What.empty() && V.S == IsTrue)
+    outs() << "  not looked at: " << What << '\n';
+  return !Args.has("--json") || writeFile(Args.get("--json"), asJSON(Args, V));
 }
 
 int tell(const Arguments &Args, const Prepared &P,

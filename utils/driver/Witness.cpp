@@ -1,6 +1,7 @@
 //===- Witness.cpp - SV-COMP's witnesses ----------------------------------===//
 
 #include "Witness.h"
+#include "Files.h"
 #include "OriginalLines.h"
 #include "automaton/Liveness.h"
 #include "transver/Config.h"
@@ -12,7 +13,6 @@
 #include "llvm/Support/MemoryBuffer.h"
 #include "llvm/Support/Path.h"
 #include "llvm/Support/RandomNumberGenerator.h"
-#include "llvm/Support/SHA256.h"
 #include "llvm/Support/SourceMgr.h"
 #include "llvm/Support/YAMLParser.h"
 #include <ctime>
@@ -51,25 +51,11 @@ std::string uuid() {
   return Text;
 }
 
-/// The SHA-256 of a file; nothing if it cannot be read.
-std::optional<std::string> hashOf(StringRef Path) {
-  auto Input = MemoryBuffer::getFile(Path);
-  if (!Input)
-    return std::nullopt;
-  StringRef Bytes = (*Input)->getBuffer();
-  auto Digest =
-      SHA256::hash(ArrayRef<uint8_t>(Bytes.bytes_begin(), Bytes.bytes_end()));
-  return toHex(
-      ArrayRef<uint8_t>(reinterpret_cast<const uint8_t *>(Digest.data()),
-                        Digest.size()),
-      /*LowerCase=*/true);
-}
-
 /// All that stands before the content; false if an input cannot be read.
 bool printHead(StringRef EntryType, const WitnessTask &Task, raw_ostream &OS) {
   std::string Files, Hashes;
   for (const std::string &Input : Task.Inputs) {
-    std::optional<std::string> Hash = hashOf(Input);
+    std::optional<std::string> Hash = hashOfFile(Input);
     if (!Hash)
       return false;
     Files += "        - " + quoted(Input) + "\n";
@@ -522,7 +508,7 @@ Expected<Witness> readWitness(MemoryBufferRef Text,
               Task["input_file_hashes"][File.text()].text();
           Hash.size() == 64)
         W.IsOfOtherProgram |= none_of(Inputs, [&](StringRef Input) {
-          return hashOf(Input) == StringRef(Hash).lower();
+          return hashOfFile(Input) == StringRef(Hash).lower();
         });
     for (Part Item : Entry["content"].items()) {
       for (Part Each : Item["segment"].items())

@@ -7,6 +7,7 @@
 //===----------------------------------------------------------------------===//
 
 #include "Complaint.h"
+#include "Skipped.h"
 #include "llvm/ADT/STLExtras.h"
 #include "llvm/ADT/SmallString.h"
 #include "llvm/ADT/StringExtras.h"
@@ -182,6 +183,24 @@ StringRef withoutBody(StringRef Log) {
 
 constexpr char Slices[] = "--slice-formula";
 
+/// What an assertion about a bound is about: `[f.unwind.1] line 3 unwinding
+/// assertion loop 0`, `[f.recursion] …`.
+struct Unwound {
+  std::string Name; ///< as --unwindset has it
+  Finding Where;
+
+  explicit Unwound(const Failure &F) {
+    const size_t At = F.Name.rfind(".unwind.");
+    if (At == StringRef::npos) {
+      Name = Where.Callee = F.Name.rsplit(".recursion").first.str();
+      return;
+    }
+    Where.Function = F.Name.take_front(At).str();
+    Name = Where.Function + "." + F.Text.rsplit(' ').second.str();
+    (void)F.Text.split(' ').second.consumeInteger(10, Where.Line);
+  }
+};
+
 /// How far loops and recursion are unwound. Where the program says how often a loop
 /// goes round, it goes so far at once.
 class Unwinding {
@@ -203,43 +222,54 @@ public:
   bool goFurther(StringRef Log) {
     SmallVector<std::string, 8> Short;
     bool HasKnown = false;
-    for (auto [Name, Text] : failures(Log))
-      // `[f.unwind.1] line 3 unwinding assertion loop 0`, `[f.recursion] …`
-      if (size_t At = Name.rfind(".unwind."); At != StringRef::npos) {
-        const StringRef Function = Name.take_front(At);
-        std::string Loop = (Function + "." + Text.rsplit(' ').second).str();
-        unsigned Line = 0;
-        (void)Text.split(' ').second.consumeInteger(10, Line);
-        const auto Known = T.Rounds.find({Function.str(), Line});
-        if (Known != T.Rounds.end() &&
-            Further.try_emplace(Loop, Known->second + 2).second)
-          HasKnown = true;
-        else
-          Short.push_back(std::move(Loop));
-      } else if (Name.consume_back(".recursion")) {
-        Short.push_back(Name.str());
-      }
+    for (const Failure &F : failures(Log)) {
+      if (!F.isAboutBound())
+        continue;
+      Unwound Loop(F);
+      const auto Known = T.Rounds.find({Loop.Where.Function, Loop.Where.Line});
+      if (Known != T.Rounds.end() &&
+          Further.try_emplace(Loop.Name, Known->second + 2).second)
+        HasKnown = true;
+      else
+        Short.push_back(std::move(Loop.Name));
+    }
     if (Short.empty())
       return HasKnown;
-    const auto BoundOf = [&](const std::string &Loop) {
-      auto Its = Further.find(Loop);
-      return Its == Further.end() ? Bounds[0] : Its->second;
-    };
     while (Most < std::size(Bounds) && all_of(
                                            Short,
                                            [&](const std::string &Loop) {
-                                             return BoundOf(Loop) >=
+                                             return boundOf(Loop) >=
                                                     Bounds[Most];
                                            }))
       ++Most;
     if (Most == std::size(Bounds))
       return HasKnown;
     for (const std::string &Loop : Short)
-      Further[Loop] = std::max(BoundOf(Loop), Bounds[Most]);
+      Further[Loop] = std::max(boundOf(Loop), Bounds[Most]);
     return true;
   }
 
+  /// Notes what is verified, if Log has no other failures than those of bounds.
+  /// The first loop that a run takes too far is one of these.
+  void note(StringRef Log, Achieved &Done) const {
+    std::vector<Finding> Open;
+    unsigned Least = ~0u;
+    for (const Failure &F : failures(Log)) {
+      if (!F.isAboutBound())
+        return;
+      const Unwound Loop(F);
+      Open.push_back(Loop.Where);
+      Least = std::min(Least, boundOf(Loop.Name));
+    }
+    Done.setBounds(std::move(Open), Least);
+  }
+
 private:
+  unsigned boundOf(const std::string &Loop) const {
+    const auto Its = Further.find(Loop);
+    return Its == Further.end() ? Bounds[0] : Its->second;
+  }
+
   static constexpr unsigned Bounds[] = {2,   5,    12,   36,   110,
                                         330, 1000, 3000, 10000};
   const Task &T;
@@ -356,6 +386,9 @@ Answer runCBMC(StringRef Program, Session &S) {
                                    : Answer::proof();
     if (!Log.contains("VERIFICATION FAILED"))
       return complaint("cbmc", E, Log);
+    if (T.IsFollowed && !T.HasCleanups && !T.OverflowMayNotEnd &&
+        unlessSkipped(Answer::proof(), &CBMC, S).K == Answer::Kind::True)
+      Loops.note(Log, S.Done);
   } while (Loops.goFurther(S.log()));
   // What its library asks of its callers is an assertion, too.
   for (const Failure &F : failures(S.log()))

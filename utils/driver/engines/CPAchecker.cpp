@@ -3,8 +3,16 @@
 // A question with several parts is too much for it where each alone is easy, so
 // it is asked one after the other.
 //
+// Where another engine follows, its value analysis runs, which writes what it has
+// explored as a condition. Then only that file says whether all is verified. That
+// analysis misses what is written through a pointer or an unknown index, and says
+// nothing of it; so it follows only the variables that change by their names
+// (plugin/reduce/PlainVariables.h).
+//
 //===----------------------------------------------------------------------===//
 
+#include "../Files.h"
+#include "../Texts.h"
 #include "CommandLine.h"
 #include "llvm/ADT/StringExtras.h"
 #include "llvm/Support/FileSystem.h"
@@ -80,13 +88,14 @@ std::string counterexample(StringRef Folder, StringRef Suffix) {
   return {};
 }
 
-Answer askBy(StringRef Analysis, StringRef Program, Session &S,
-             StringRef File) {
+/// Limit is what it is told of its time.
+Answer askBy(StringRef Analysis, StringRef Program, Session &S, StringRef File,
+             StringRef Limit = "--timelimit {seconds}s") {
   // (With its own assertions it ends at a loop that is never reached.)
   std::string Line =
-      Analysis.str() +
-      " --{bits} --timelimit {seconds}s --disable-java-assertions "
-      "--option "
+      Analysis.str() + " --{bits} " + Limit.str() +
+      " --disable-java-assertions --option "
+      "counterexample.export.exportHarness=true --option "
       "cpa.predicate.enableMemoryAssignmentFunctions=true --output-path {out} "
       "--spec {prp} '" +
       File.str() + "'";
@@ -129,7 +138,75 @@ Answer ask(StringRef Program, Session &S, StringRef File) {
   return Second;
 }
 
+/// The configuration that writes a condition; empty if it is not there.
+std::string conditionalConfig(StringRef Program) {
+  SmallString<128> Path;
+  if (sys::fs::real_path(Program, Path))
+    return {};
+  Path.resize(sys::path::parent_path(sys::path::parent_path(Path)).size());
+  sys::path::append(Path, "config", "components",
+                    "valueAnalysis-generate-cmc-condition.properties");
+  return sys::fs::exists(Path) ? Path.str().str() : std::string();
+}
+
+/// Config with what makes it right for a program with these Plain variables.
+std::string soundConfig(StringRef Config, ArrayRef<std::string> Plain) {
+  std::vector<std::string> Names = {"__CPAchecker_TMP_[0-9]+", "__retval__"};
+  for (const std::string &Name : Plain)
+    Names.push_back(Regex::escape(Name));
+  return ("#include " + Config + R"(
+CompositeCPA.cpas = cpa.location.LocationCPA, cpa.callstack.CallstackCPA, cpa.value.ValueAnalysisCPA, cpa.assumptions.storage.AssumptionStorageCPA
+cpa.composite.aggregateBasicBlocks = false
+cpa.arg.export = false
+assumptions.export.location = false
+report.export = false
+precision.variableBlacklist = .*
+precision.variableWhitelist = (static__.*__)?()" +
+          join(Names, "|") + ")(__[0-9]+)?\n")
+      .str();
+}
+
+Answer askForCondition(StringRef Config, StringRef Program, Session &S) {
+  const std::string Listed = S.file("variables.json");
+  if (!S.T.Transform({"dump-cfa=variables"}, Listed))
+    return Answer::failed("the variables of the program cannot be listed");
+  const json::Object Variables = objectIn(Listed);
+  if (const auto Unseen = Variables.getBoolean("unseenCalls");
+      !Unseen || *Unseen)
+    return ask(Program, S, S.T.Program);
+  Answer A;
+  if (!S.write("condition.properties",
+               soundConfig(Config, textsOf(Variables, "plain")), A))
+    return A;
+  // It writes the file when its own time is over, and that takes a while.
+  constexpr double ToBegin = 2, Share = 0.7;
+  const std::string Seconds =
+      std::to_string(std::max(1, int((S.left() - ToBegin) * Share)));
+  A = askBy("--config '" + S.file("condition.properties") + "'", Program, S,
+            S.T.Program,
+            "--option limits.time.cpu=" + Seconds +
+                "s --option limits.time.wall=" + Seconds + "s");
+  if (A.K == Answer::Kind::False)
+    return A;
+  const std::string File = S.file("out") + "/AssumptionAutomaton.txt";
+  const auto Buffer = MemoryBuffer::getFile(File);
+  const StringRef Text = Buffer ? (*Buffer)->getBuffer().rtrim() : "";
+  if (Text.take_back(13) != "END AUTOMATON")
+    return A.K == Answer::Kind::True
+               ? Answer::unknown("it says true, but has written no condition")
+               : A;
+  if (const std::string Doubt = doubtOf(S.log()); !Doubt.empty())
+    return Answer::unknown("its condition is not used: " + Doubt);
+  if (Text.contains("\nINITIAL STATE __TRUE;"))
+    return A.K == Answer::Kind::True ? A : Answer::proof();
+  S.Done.Condition = File;
+  return Answer::unknown("it has verified some runs");
+}
+
 Answer runCPAchecker(StringRef Program, Session &S) {
+  if (S.T.IsFollowed)
+    if (const std::string Config = conditionalConfig(Program); !Config.empty())
+      return askForCondition(Config, Program, S);
   if (S.T.Parts.empty())
     return ask(Program, S, S.T.Program);
   Answer A;

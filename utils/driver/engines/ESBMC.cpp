@@ -42,6 +42,15 @@ void readTrace(StringRef Log, Answer &A) {
     A.Inputs.clear();
 }
 
+/// The greatest k with which it has found no violation; 0 if there is none. The
+/// forward condition is checked behind the base case.
+unsigned verifiedSteps(StringRef Log) {
+  unsigned Steps = 0;
+  (void)Log.rsplit("Checking forward condition, k = ")
+      .second.consumeInteger(10, Steps);
+  return Steps;
+}
+
 Answer runESBMC(StringRef Program, Session &S) {
   // (Its own Clang would refuse old C that the user's flags let through.)
   std::string Line = "--{bits} --incremental-bmc --unlimited-k-steps --quiet "
@@ -71,6 +80,9 @@ Answer runESBMC(StringRef Program, Session &S) {
   Ended E = S.run(Command);
   Answer A = readAnswer("esbmc", S, E, "^VERIFICATION SUCCESSFUL",
                         "^VERIFICATION FAILED");
+  if (const unsigned Steps = verifiedSteps(S.log());
+      Steps > 1 && A.K == Answer::Kind::Unknown && !S.T.MayCallMain)
+    S.Done.setBounds({Finding()}, Steps);
   if (A.K == Answer::Kind::False)
     readTrace(S.log(), A);
   if (A.K == Answer::Kind::False && !S.T.OwnChecks.empty())

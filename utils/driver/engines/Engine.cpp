@@ -216,6 +216,15 @@ StringRef typeOfNondet(StringRef Name) {
       .Default("");
 }
 
+void Achieved::setBounds(std::vector<Finding> Bounds, unsigned Unwound) {
+  // Each round is a copy of the loop in the residual program, and after a few
+  // the next engine gains less than it has more to read.
+  constexpr unsigned MostRounds = 3;
+  Found.Bounds = std::move(Bounds);
+  // Whether the first and the last test of a condition count differs.
+  Found.Rounds = std::min(std::max(Unwound, 2u) - 2, MostRounds);
+}
+
 Input readInput(StringRef Line) {
   auto [Type, Value] = Line.rsplit(' ');
   return {Type.str(), Value.str()};

@@ -17,6 +17,7 @@
 
 #include "../Given.h"
 #include "../Process.h"
+#include "reduce/Findings.h"
 #include "llvm/ADT/ArrayRef.h"
 #include "llvm/ADT/StringRef.h"
 #include <map>
@@ -103,6 +104,8 @@ struct Task {
   /// Not empty: it calls no reach_error(), and these options make the engine look
   /// for the violation by itself (OwnChecks.h).
   std::vector<std::string> OwnChecks;
+  /// Another engine goes on with what this one leaves (Session::Done).
+  bool IsFollowed = false;
   /// It asks for the time only to begin its random numbers with.
   bool TimeIsSeed = false;
   /// The names behind `__VERIFIER_nondet_` that it calls.
@@ -210,6 +213,18 @@ std::vector<std::string> followingValues();
 std::string whyOthers(const Task &T, const std::string &Object,
                       bool HasInput = false);
 
+/// What an engine has done that has not decided. It is kept up to date, since the
+/// time may end at any moment; at most one of these is not empty.
+struct Achieved {
+  Findings Found;
+  std::string Condition;            ///< a file, about the text that it got
+  std::vector<std::string> Corpora; ///< folders with a fuzzer's inputs
+
+  /// No run violates the property that unwinds each of Bounds at most Unwound
+  /// times, as CBMC counts.
+  void setBounds(std::vector<Finding> Bounds, unsigned Unwound);
+};
+
 /// One run of one engine: its folder, and its limits.
 class Session {
 public:
@@ -255,6 +270,7 @@ public:
   Answer ended(llvm::StringRef Program, const Ended &E) const;
 
   const Task &T;
+  Achieved Done;
 
 private:
   Ended runWithin(llvm::ArrayRef<std::string> Command,

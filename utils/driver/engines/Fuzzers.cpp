@@ -201,6 +201,7 @@ Answer runLibFuzzer(StringRef, Session &S) {
     Folders.insert(Folders.begin(),
                    S.written("corpus" + std::to_string(Folders.size())));
     (void)sys::fs::create_directory(Folders.front());
+    S.Done.Corpora = Folders;
     std::vector<std::string> Command = {
         S.file("program"),
         "-max_len=4096",
@@ -242,6 +243,7 @@ Answer runAFL(StringRef Program, Session &S) {
     return A;
   if (!writeSeeds(S, A))
     return A;
+  S.Done.Corpora = {S.written("out") + "/default/queue"};
   Ended E = S.runProgram(
       {Program.str(), "-i", S.file("seeds"), "-o", S.written("out"), "-V",
        std::to_string(std::max(1, static_cast<int>(S.left()))), "--",
