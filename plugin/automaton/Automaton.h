@@ -41,7 +41,8 @@ struct Trigger {
     Branch,  ///< `BRANCH`: an outcome of an atomic condition or of a switch
     Statement, ///< `STATEMENT`: one begins
     AnyText,   ///< `.*`: any edge that carries an operation
-    Place,     ///< `PLACE "file:line:column"` (Text), in conditions
+    Place,     ///< `PLACE "file:line:column"` (Text), in conditions;
+               ///< elsewhere `CHECK(location, "functionName==f")` (Other)
     Holds,     ///< `HOLDS`: a condition with the outcome true, in conditions
     Fails,     ///< `FAILS`: the same with the outcome false
     Equal, ///< `x == y` of two automaton variables (Text, Other), in condition
@@ -255,6 +256,11 @@ struct Automaton {
   std::vector<ElementSet> ElementSets;
   std::vector<State> States;
   unsigned Initial = 0;
+
+  /// It is one of CPAchecker's, and means what it means there.
+  bool isOfCPAchecker() const {
+    return K == Kind::Observer || K == Kind::Control;
+  }
 
   /// Its instances belong to places of functions, and keep their state there.
   bool isPerPlace() const {

@@ -1,10 +1,11 @@
 //===- AutomatonParser.h - The parser's inside ------------------*- C++ -*-===//
 //
-// One recursive-descent parser for the automata language, in four files:
+// One recursive-descent parser for the automata language, in five files:
 // Parser.cpp reads files, automata and states, Sets.cpp set variables,
-// Transitions.cpp what a state contains, Tests.cpp tests of variables. Names
-// are resolved by Check.cpp when an automaton is complete, because a GOTO may
-// come before its state; until then they wait in PendingNames.
+// Transitions.cpp what a state contains, Tests.cpp tests of variables,
+// Queries.cpp what is asked of other analyses. Names are resolved by Check.cpp
+// when an automaton is complete, because a GOTO may come before its state;
+// until then they wait in PendingNames.
 //
 //===----------------------------------------------------------------------===//
 
@@ -56,6 +57,16 @@ private:
   bool isOperandInParentheses();
   std::unique_ptr<Trigger> parseTest();
 
+  // Queries.cpp
+  struct Query {
+    TextRange Range;
+    llvm::StringRef Word, Analysis, Question;
+  };
+  bool parseQuery(Query &Q);
+  void refuse(const Query &Q);
+  bool refuseQuery();
+  std::unique_ptr<Trigger> parseCheck();
+
   // Transitions.cpp
   bool parseTransition(State &S);
   std::unique_ptr<Trigger> parseTriggerOr();
@@ -80,7 +91,6 @@ private:
   bool parsePrint(Action &A);
   bool parseTarget(Transition &T, unsigned StateIndex,
                    unsigned TransitionIndex);
-  bool refuseQuery();
   bool scanBraces(TextRange &Body);
   bool parseRegex(std::string &Text);
 

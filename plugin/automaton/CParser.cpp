@@ -49,10 +49,27 @@ bool isTypeKeyword(StringRef Word) {
       .Default(false);
 }
 
+bool isTruthValue(const CExpr &E) {
+  switch (E.K) {
+  case CExpr::Kind::Binary:
+    return E.Text == "&&" || E.Text == "||" ||
+           binaryPrecedence(E.Text) == binaryPrecedence("==") ||
+           binaryPrecedence(E.Text) == binaryPrecedence("<");
+  case CExpr::Kind::Prefix:
+    return E.Text == "!";
+  case CExpr::Kind::Number:
+    return E.Text == "0" || E.Text == "1";
+  case CExpr::Kind::Call:
+    return E.Operands[0]->Text == "FITS" || E.Operands[0]->Text == "DIFFERS";
+  default:
+    return E.K == CExpr::Kind::Element || E.K == CExpr::Kind::Empty;
+  }
+}
+
 bool isActionKeyword(StringRef Word) {
   return StringSwitch<bool>(Word)
-      .Cases("ASSERT", "ASSUME", "DO", "PRINT", "DOUBT", "MODIFY", "SPLIT",
-             true)
+      .Cases("ASSERT", "ASSUME", "DO", "PRINT", "PRINTONCE", "DOUBT", "MODIFY",
+             "SPLIT", true)
       .Cases("GOTO", "ERROR", "STOP", "BREAK", "MATCH", "END", "STATE", true)
       .Default(false);
 }
@@ -186,10 +203,13 @@ std::unique_ptr<CExpr> CParser::parseTest() {
   return E;
 }
 
-std::unique_ptr<CExpr> CParser::parseConditions() {
+std::unique_ptr<CExpr> CParser::parseConditions(bool AssignmentsCompare) {
   ExprPtr All;
   do {
     ExprPtr E = parseExpression();
+    if (E && AssignmentsCompare && E->K == CExpr::Kind::Binary &&
+        E->Text == "=")
+      E->Text = "==";
     if (E && All)
       E = makeBinary("&&", std::move(All), std::move(E));
     if (!E)

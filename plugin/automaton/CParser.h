@@ -45,8 +45,8 @@ public:
   /// All that is left of the text: an expression.
   std::unique_ptr<CExpr> parseWholeExpression();
   /// All that is left of the text: conditions separated by `;`, each of which
-  /// must hold.
-  std::unique_ptr<CExpr> parseConditions();
+  /// must hold. AssignmentsCompare: `x = 1` is the condition `x == 1`.
+  std::unique_ptr<CExpr> parseConditions(bool AssignmentsCompare);
   /// All that is left of the text: statements, as a block.
   std::unique_ptr<CStmt> parseStatements(TextRange Body);
   /// All that is left of the text: a pattern.
@@ -130,6 +130,9 @@ bool isAssignmentOperator(llvm::StringRef Op);
 /// A part of the text with each white space and comment between tokens as one
 /// space.
 std::string joinTokens(llvm::ArrayRef<Token> Tokens);
+
+/// Whether the form of E shows that its value is 0 or 1.
+bool isTruthValue(const CExpr &E);
 
 } // namespace transver
 

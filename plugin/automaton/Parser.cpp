@@ -706,10 +706,10 @@ bool AutomatonParser::parseState() {
       skipToNextItem();
       continue;
     }
-    bool Known = token().isPunct("(") || token().isPunct("!");
-    for (StringRef W : TransitionWords)
-      Known |= token().isWord(W);
-    Known |= startsTest();
+    bool Known = token().isPunct("(") || token().isPunct("!") ||
+                 is_contained(TransitionWords, token().Text) ||
+                 token().isWord("true") || token().isWord("false");
+    Known |= startsTest() || token().isWord("CHECK");
     if (!Known && !refuseQuery()) {
       StringRef Nearest = nearestWord(token().Text, TransitionWords);
       if (isItemWord(Nearest))

@@ -141,7 +141,10 @@ void printTriggerLeaf(raw_ostream &OS, const Trigger &T) {
     OS << ')';
     return;
   case Trigger::Kind::Place:
-    OS << "PLACE " << quoted(T.Text);
+    if (T.Other.empty())
+      OS << "PLACE " << quoted(T.Text);
+    else
+      OS << "CHECK(location, " << quoted("functionName==" + T.Other) << ')';
     return;
   case Trigger::Kind::Holds:
     OS << "HOLDS";

@@ -1,6 +1,7 @@
 //===- Regex.cpp - Regular expressions of automata ------------------------===//
 
 #include "automaton/Regex.h"
+#include "llvm/ADT/StringExtras.h"
 #include "llvm/Support/Regex.h"
 
 using namespace llvm;
@@ -52,6 +53,16 @@ StringRef classOf(char Escape) {
 
 } // namespace
 
+std::string unescapeRegex(StringRef Written) {
+  std::string Regex;
+  for (size_t I = 0; I != Written.size(); ++I) {
+    StringRef Pair = Written.substr(I, 2);
+    I += Pair == "\\\\" || Pair == "\\]";
+    Regex += Written[I];
+  }
+  return Regex;
+}
+
 std::string posixRegex(StringRef Regex) {
   std::string Result = "^(";
   bool InBrackets = false;
@@ -61,7 +72,10 @@ std::string posixRegex(StringRef Regex) {
       char Escape = Regex[++I];
       StringRef Class = classOf(Escape);
       bool Negated = Escape >= 'A' && Escape <= 'Z';
-      if (Class.empty() && InBrackets) {
+      if (size_t Control = StringRef("tnrf").find(Escape);
+          Control != StringRef::npos) {
+        Result += "\t\n\r\f"[Control];
+      } else if (Class.empty() && InBrackets) {
         // POSIX knows no escapes in brackets; a backslash there is itself.
         Result += Escape;
       } else if (Class.empty()) {
@@ -109,6 +123,13 @@ std::string checkRegex(StringRef Regex) {
     return "it is empty";
   if (repetitions(Regex) > MaxRepetitions)
     return "too many repetitions";
+  // POSIX would take Java's `\b` for a `b`.
+  for (size_t I = Regex.find('\\'); I < Regex.size() - 1;
+       I = Regex.find('\\', I + 2))
+    if (char Escape = Regex[I + 1]; isAlpha(Escape) &&
+                                    classOf(Escape).empty() &&
+                                    !StringRef("tnrf").contains(Escape))
+      return ("'" + Regex.substr(I, 2) + "' is not known").str();
   llvm::Regex Compiled(posixRegex(Regex));
   return Compiled.isValid(Error) ? std::string() : Error;
 }

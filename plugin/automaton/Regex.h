@@ -21,6 +21,10 @@ std::string posixRegex(llvm::StringRef Regex);
 /// What is wrong with the expression, empty if nothing is.
 std::string checkRegex(llvm::StringRef Regex);
 
+/// The regular expression that CPAchecker reads where one of its automata has
+/// Written: a backslash before a backslash or a `]` belongs to the file's syntax.
+std::string unescapeRegex(llvm::StringRef Written);
+
 } // namespace transver
 
 #endif

@@ -138,9 +138,9 @@ std::unique_ptr<Trigger> AutomatonParser::parseTriggerUnary() {
   if (Options.UndefinedStateIsResidual && token().is(Kind::Word) &&
       hasPrefix(L.lookahead().ltrim(), "=="))
     return parseEqual();
-  if (token().isWord("TRUE") || token().isWord("FALSE")) {
-    auto K =
-        token().isWord("TRUE") ? Trigger::Kind::True : Trigger::Kind::False;
+  if (const bool IsTrue = token().isWord("TRUE") || token().isWord("true");
+      IsTrue || token().isWord("FALSE") || token().isWord("false")) {
+    auto K = IsTrue ? Trigger::Kind::True : Trigger::Kind::False;
     L.advance();
     if (token().isPunct("==") || token().isPunct("!=")) {
       Diags.error(token().Range,
@@ -149,6 +149,8 @@ std::unique_ptr<Trigger> AutomatonParser::parseTriggerUnary() {
     }
     return std::make_unique<Trigger>(K, Begin);
   }
+  if (token().isWord("CHECK"))
+    return parseCheck();
   if (refuseQuery())
     return nullptr;
   if (startsTest())
@@ -160,23 +162,6 @@ std::unique_ptr<Trigger> AutomatonParser::parseTriggerUnary() {
   }
   expected("a trigger");
   return nullptr;
-}
-
-/// What only queries another analysis of CPAchecker, which does not exist here.
-bool AutomatonParser::refuseQuery() {
-  bool IsQuery =
-      token().is(Kind::Word) && StringSwitch<bool>(token().Text)
-                                    .Cases("CHECK", "EVAL", "MODIFY", "SPLIT",
-                                           "IS_TARGET_STATE", "PROGRAM", true)
-                                    .Default(false);
-  if (!IsQuery)
-    return false;
-  std::string Name =
-      token().isWord("PROGRAM") ? "PROGRAM-EXIT" : token().Text.str();
-  Diags.error(token().Range,
-              "'" + Name +
-                  "' queries another analysis, which a program cannot do");
-  return true;
 }
 
 std::unique_ptr<Trigger> AutomatonParser::parseMatch() {
@@ -307,13 +292,8 @@ bool AutomatonParser::parseRegex(std::string &Text) {
     Diags.error(Open, "expected ']' to match this '['");
     return false;
   }
-  Text = L.text(Body).str();
-  // In CPAchecker's files a backslash is written as two.
-  if (Current->K == Automaton::Kind::Observer ||
-      Current->K == Automaton::Kind::Control)
-    for (size_t At = Text.find("\\\\"); At != std::string::npos;
-         At = Text.find("\\\\", At + 1))
-      Text.erase(At, 1);
+  Text = Current->isOfCPAchecker() ? unescapeRegex(L.text(Body))
+                                   : L.text(Body).str();
   std::string Mistake = checkRegex(Text);
   if (Mistake.empty())
     return true;
@@ -544,8 +524,7 @@ std::unique_ptr<TypeTest> AutomatonParser::parseWidth() {
 bool AutomatonParser::parseActions(Transition &T) {
   if (!parseActionsAsWritten(T))
     return false;
-  if (Current->K != Automaton::Kind::Observer &&
-      Current->K != Automaton::Kind::Control)
+  if (!Current->isOfCPAchecker())
     return true;
   // CPAchecker writes assumptions first and evaluates them last: they speak of
   // the variables that the transition leaves behind.
@@ -568,6 +547,7 @@ bool AutomatonParser::parseActionsAsWritten(Transition &T) {
                 .Case("ASSUME", static_cast<int>(Action::Kind::Assume))
                 .Case("DO", static_cast<int>(Action::Kind::Do))
                 .Case("PRINT", static_cast<int>(Action::Kind::Print))
+                .Case("PRINTONCE", static_cast<int>(Action::Kind::Print))
                 .Case("DOUBT", static_cast<int>(Action::Kind::Doubt))
                 .Default(-1);
     if (K < 0)
@@ -630,8 +610,10 @@ bool AutomatonParser::parseCondition(Action &A) {
   Lexer Part(L.source(), Diags, Body);
   CParser P(Part, Diags, CParser::Mode::Operation);
   // CPAchecker's ASSUME is a block of conditions, its ASSERT is one.
-  A.Expr = A.K == Action::Kind::Assume ? P.parseConditions()
-                                       : P.parseWholeExpression();
+  A.Expr = A.K == Action::Kind::Assume
+               ? P.parseConditions(Current->isOfCPAchecker() &&
+                                   !Options.UndefinedStateIsResidual)
+               : P.parseWholeExpression();
   if (A.Expr)
     Pending.Dollars.insert(Pending.Dollars.end(), P.dollarNames().begin(),
                            P.dollarNames().end());

@@ -90,14 +90,13 @@ public:
     }
     return "(void)0";
   }
-  /// What the program names may be a pointer, which is no argument for an int.
+
+  /// A pointer, or a number of another type, is no argument for an int.
   std::string assumption(const CExpr &E) {
     Out.UsesAssume = true;
-    bool IsOfProgram = E.K == CExpr::Kind::Capture ||
-                       E.K == CExpr::Kind::Subscript ||
-                       E.K == CExpr::Kind::Member || E.K == CExpr::Kind::Cast;
-    return "__VERIFIER_assume(" + expression(E) +
-           (IsOfProgram ? " != 0)" : ")");
+    if (isTruthValue(E))
+      return "__VERIFIER_assume(" + expression(E) + ")";
+    return "__VERIFIER_assume((" + expression(E) + ") != 0)";
   }
 
   std::string asExpression(const Action &Act) {
@@ -196,13 +195,11 @@ public:
     const CExpr &Flag = *Actions[0].Expr->Operands[0]->Operands[0];
     if (Flag.Text != Do->Expr->Operands[0]->Operands[0]->Text)
       return false;
-    std::string Check = expression(*Actions[0].Expr->Operands[1]);
-    if (Actions[0].K == Action::Kind::Assert) {
-      Check = "if (!" + Check + ") " + error(&Actions[0]) + " ";
-    } else {
-      Out.UsesAssume = true;
-      Check = "__VERIFIER_assume(" + Check + "); ";
-    }
+    const CExpr &Claim = *Actions[0].Expr->Operands[1];
+    std::string Check =
+        Actions[0].K == Action::Kind::Assert
+            ? "if (!" + expression(Claim) + ") " + error(&Actions[0]) + " "
+            : assumption(Claim) + "; ";
     Text += "if (" + expression(Flag) + ") { " + Check + "} else if (" +
             condition(*Do->Expr->Operands[1], *Do->Children[0]) + ") { ";
     statement(*Do->Children[0], Text);
