@@ -9,6 +9,7 @@
 #include "entry/List.h"
 #include "lower/Pass.h"
 #include "output/Input.h"
+#include "product/ObservedEdges.h"
 #include "reduce/Produce.h"
 #include "reduce/Reduce.h"
 #include "rounds/OneRound.h"
@@ -189,6 +190,27 @@ static bool giveWords(const Options &Opts, StringRef Name,
   return true;
 }
 
+static const Trigger *findBlankEdge(const Trigger &T) {
+  for (const std::unique_ptr<Trigger> &Part : T.Operands)
+    if (const Trigger *Found = findBlankEdge(*Part))
+      return Found;
+  return T.K == Trigger::Kind::Text && T.Text.empty() ? &T : nullptr;
+}
+
+/// An automaton that CPAchecker wrote of its own paths follows each of its
+/// edges. Woven, it would wait for one that never comes, and prove anything.
+static void refuseBlankEdges(ParsedAutomata &Parsed) {
+  for (const Automaton &A : Parsed.Automata)
+    for (const State &S : A.States)
+      for (const Transition &T : S.Transitions)
+        if (const Trigger *Blank = findBlankEdge(*T.When))
+          return Parsed.Diagnostics.push_back(
+              {AutomatonDiagnostic::Level::Error, Blank->Range,
+               "this is an edge without text of CPAchecker's control-flow "
+               "automaton, which a program does not have",
+               ""});
+}
+
 /// Reads the user's list of functions.
 static bool loadLibrary(const Options &Opts, DiagnosticsEngine &Diags,
                         SourceManager &SM) {
@@ -244,6 +266,8 @@ bool loadAutomata(const Options &Opts, DiagnosticsEngine &Diags,
       continue;
     }
     E->Parsed = parseAutomata(E->Text);
+    if (!Opts.isDump())
+      refuseBlankEdges(E->Parsed);
     showMessages(E->Text, E->Parsed.Diagnostics, Diags, SM);
     Good &= !E->Parsed.hasErrors();
     if (!Source.IsFile && llvm::is_contained(Opts.Assumed, Source.Name))
@@ -349,6 +373,9 @@ bool transform(ASTContext &Context, const TokenBuffer &Tokens,
     return transformRounds(Context, Tokens, Opts, InputName, std::move(Print),
                            Result);
   if (!Automata.Entries.empty()) {
+    for (const WovenAutomaton &W : Automata.all())
+      if (W.A->isOfCPAchecker() && !Opts.IsQuiet)
+        warnOfUnseenCalls(*W.A, Context);
     WeaveResult Woven =
         weave(Context, Tokens, Automata.all(), Opts, InputName, Edits);
     if (!Woven.Good)

@@ -3,6 +3,7 @@
 #include "product/Candidates.h"
 #include "product/Access.h"
 #include "product/Match.h"
+#include "product/ObservedEdges.h"
 #include "support/Library.h"
 #include "support/OfWorld.h"
 
@@ -112,7 +113,15 @@ bool mayMatch(const CExpr &X, unsigned Kind, const FunctionDecl *Callee) {
   }
 }
 
-bool mayMatch(const Trigger &T, unsigned Kind, const FunctionDecl *Callee) {
+/// The same of an assignment, as CPAchecker has them: see ObservedEdges.h.
+bool mayAssign(const CExpr &X, unsigned Kind, const FunctionDecl *Callee) {
+  return isAssignmentPattern(X) &&
+         (isWrite(Kind) ||
+          (Kind == Call && mayMatch(*X.Operands[1], Kind, Callee)));
+}
+
+bool mayMatch(const Trigger &T, unsigned Kind, const FunctionDecl *Callee,
+              bool OfCPAchecker) {
   if (Kind == Any)
     return true;
   switch (T.K) {
@@ -129,10 +138,11 @@ bool mayMatch(const Trigger &T, unsigned Kind, const FunctionDecl *Callee) {
            (Kind == Call && (!Callee || mayEndProgram(*Callee)));
   case Trigger::Kind::Pattern:
     return T.Pattern.K != CPattern::Kind::Expression ||
-           mayMatch(*T.Pattern.Expr, Kind, Callee);
+           mayMatch(*T.Pattern.Expr, Kind, Callee) ||
+           (OfCPAchecker && mayAssign(*T.Pattern.Expr, Kind, Callee));
   case Trigger::Kind::Or:
     return llvm::any_of(T.Operands, [&](const auto &Part) {
-      return mayMatch(*Part, Kind, Callee);
+      return mayMatch(*Part, Kind, Callee, OfCPAchecker);
     });
   default:
     return true;
@@ -142,6 +152,8 @@ bool mayMatch(const Trigger &T, unsigned Kind, const FunctionDecl *Callee) {
 void addCallees(const Trigger &T, llvm::StringSet<> &Names) {
   const CExpr *Pattern =
       T.K == Trigger::Kind::Pattern ? T.Pattern.Expr.get() : nullptr;
+  if (Pattern && isAssignmentPattern(*Pattern))
+    Pattern = Pattern->Operands[1].get();
   if (Pattern && Pattern->K == CExpr::Kind::Call &&
       Pattern->Operands[0]->K == CExpr::Kind::Name)
     Names.insert(Pattern->Operands[0]->Text);
@@ -193,7 +205,7 @@ Candidates::OfEdge Candidates::compute(EdgeKind Kind,
   for (size_t Q = 0; Q < A.States.size(); ++Q) {
     const std::vector<Transition> &All = A.States[Q].Transitions;
     for (unsigned I = 0; I < All.size(); ++I) {
-      if (!mayMatch(*All[I].When, Kind, Callee))
+      if (!mayMatch(*All[I].When, Kind, Callee, A.isOfCPAchecker()))
         continue;
       if (All[I].Place != Placement::Before)
         Add(Found.After, Q, I);

@@ -9,7 +9,9 @@
 #include "product/Cases.h"
 #include "product/EdgeText.h"
 #include "product/LoopOutcome.h"
+#include "product/LoopsOfEdges.h"
 #include "product/Match.h"
+#include "product/ObservedEdges.h"
 #include "support/Convert.h"
 #include "support/Library.h"
 #include "support/OfWorld.h"
@@ -55,24 +57,6 @@ ProgramEnd programEndAt(UnitCFAs &Unit, const CFA &C, const Edge &E) {
   return End;
 }
 
-/// True if T matches at loop heads only.
-bool isOfLoopHead(const Trigger &T) {
-  auto Is = [](const std::unique_ptr<Trigger> &Part) {
-    return isOfLoopHead(*Part);
-  };
-  switch (T.K) {
-  case Trigger::Kind::Cond:
-  case Trigger::Kind::NotCond:
-    return true;
-  case Trigger::Kind::And:
-    return llvm::any_of(T.Operands, Is);
-  case Trigger::Kind::Or:
-    return llvm::all_of(T.Operands, Is);
-  default:
-    return false;
-  }
-}
-
 /// Whether P speaks of a call or of an access to memory: of what a library
 /// function does for its caller. All else that it computes is its own affair.
 bool isForCaller(const CPattern &P) {
@@ -106,6 +90,8 @@ public:
         OwnAllocation(O.OwnAllocation), C(C), Text(Context),
         Asked(Possible.asked()), InWorld(isOfWorld(*C.Function)),
         OnlyCalls(InWorld && isGivenNone(*C.Function)) {
+    if (A.isOfCPAchecker())
+      Observed.emplace(*C.Function, Context);
     if (!Unit.Wanted.Loops)
       return;
     for (const Location &L : C.Locations)
@@ -126,6 +112,7 @@ public:
                                         const Edge &E, Event At) {
     std::vector<Alternative> Found;
     const State &S = A.States[Q];
+    AtLabel = At == Event::Label;
     RoundBegins = At == Event::RoundBegins;
     ProgramEnds = At == Event::ProgramEnds;
     if (Among.empty() || !annotationHolds(S.Where, E))
@@ -135,8 +122,10 @@ public:
       if ((RoundBegins && !mentions(*T.When, Trigger::Kind::Cond)) ||
           (ProgramEnds && S.Where != At::Exit &&
            !mentions(*T.When, Trigger::Kind::Exit)) ||
-          (Beginning && !mentions(*T.When, Trigger::Kind::Statement)))
+          (Beginning && !mentions(*T.When, Trigger::Kind::Statement)) ||
+          (AtLabel && !mentions(*T.When, Trigger::Kind::Label)))
         continue;
+      SeesEdges = Observed && T.Place == Placement::Default;
       bool Certain = false;
       if (Asked.Tests && mentions(*T.When, Trigger::Kind::Test)) {
         llvm::SmallVector<TriggerCase, 1> Cases;
@@ -145,7 +134,7 @@ public:
             [&](const Trigger &Part, Alternative &Alt) {
               return matches(Part, E, Alt);
             },
-            isStep(E), Cases);
+            mayNegate(E), Cases);
         for (TriggerCase &Case : Cases) {
           // A test alone is asked where `TRUE` matches.
           if (!Case.Holds || !(Case.Matched || isAnyEdge(E.Op)) ||
@@ -197,16 +186,23 @@ private:
   }
 
   /// Whether `TRUE` matches the edge of Op.
-  static bool isAnyEdge(const Operation &Op) {
+  bool isAnyEdge(const Operation &Op) const {
+    if (AtLabel || SeesEdges)
+      return AtLabel || Observed->has(Op);
     return Op.K != Operation::Kind::Blank && Op.K != Operation::Kind::Read &&
            Op.K != Operation::Kind::Load && Op.K != Operation::Kind::Convert &&
            Op.K != Operation::Kind::Return;
   }
 
+  /// Whether a trigger with `!` can match E.
+  bool mayNegate(const Edge &E) const {
+    return AtLabel || (SeesEdges && !InWorld ? Observed->has(E.Op) : isStep(E));
+  }
+
   /// Whether the operation of T stands before E; a call is two events (D4).
   bool isBefore(const Transition &T, const Edge &E,
                 const Alternative &Alt) const {
-    if (Beginning || Alt.AtLoopEntry || ProgramEnds ||
+    if (Beginning || AtLabel || Alt.AtLoopEntry || ProgramEnds ||
         T.When->K == Trigger::Kind::Exit || T.When->K == Trigger::Kind::Label ||
         E.Op.K == Operation::Kind::Convert)
       // Nothing comes after; a label is before its statement, and what is to
@@ -222,15 +218,10 @@ private:
     case Operation::Kind::Declare:
       return false;
     case Operation::Kind::Call:
-    case Operation::Kind::Return: {
-      if (A.K == Automaton::Kind::Instrumentation)
-        return false;
-      // CPAchecker's actions run after the edge, but an undefined function
-      // whose result nobody takes may not return.
-      const auto *Call = cast<CallExpr>(E.Op.Node);
-      const FunctionDecl *Callee = Call->getDirectCallee();
-      return Callee && !Callee->hasBody();
-    }
+    case Operation::Kind::Return:
+      // To CPAchecker the call of a defined function and its return are edges.
+      return Observed && (callsDefined(E.Op) ? E.Op.K == Operation::Kind::Call
+                                             : Observed->isBeforeCall(E.Op));
     default:
       return false;
     }
@@ -259,7 +250,9 @@ private:
   bool matches(const Trigger &T, const Edge &E, Alternative &Alt) {
     using Kind = Trigger::Kind;
     const Operation &Op = E.Op;
-    if (InWorld && isOfCode(T))
+    if ((InWorld && isOfCode(T)) ||
+        (AtLabel && T.Operands.empty() && T.K != Kind::Label &&
+         T.K != Kind::Place && T.K != Kind::True))
       return false;
     switch (T.K) {
     case Kind::True:
@@ -271,8 +264,10 @@ private:
              Op.K == Operation::Kind::Call ||
              Op.K == Operation::Kind::Declare ||
              Op.K == Operation::Kind::Assume;
-    case Kind::Not:
-      return isStep(E) && !matches(*T.Operands[0], E, Alt);
+    case Kind::Not: {
+      Alternative Unbound;
+      return mayNegate(E) && !matches(*T.Operands[0], E, Unbound);
+    }
     case Kind::And:
       // Beside what says which edge is meant, lines only say where.
       for (unsigned I : {0, 1})
@@ -291,12 +286,12 @@ private:
       return matches(*T.Operands[1], E, Alt);
     }
     case Kind::Text:
-      return isStep(E) && sameText(T.Text, Text.of(E));
     case Kind::Regex:
-      return isStep(E) && llvm::Regex(posixRegex(T.Text)).match(Text.of(E));
+    case Kind::CoversLines:
+      return matchesWritten(T, E);
     case Kind::Label: {
       const LabelDecl *Label = C.Locations[E.From].Label;
-      if (!Label)
+      if (!Label || (Observed && !AtLabel))
         return false;
       return T.IsRegex ? llvm::Regex(posixRegex(T.Text)).match(Label->getName())
                        : Label->getName() == T.Text;
@@ -331,11 +326,12 @@ private:
       Other.Op.Truth = !Op.Truth;
       return !isNeverTaken(E, Context) && !isNeverTaken(Other, Context);
     }
-    case Kind::CoversLines:
-      return isStep(E) && llvm::is_contained(T.Lines, lineOf(E));
     case Kind::Pattern:
       return matchPattern(T.Pattern, E, Alt);
     case Kind::Place:
+      return isAnyEdge(Op) && C.Function->getIdentifier() &&
+             (C.Function->getName() == T.Other ||
+              nameInUnit(*C.Function) == T.Other);
     case Kind::Holds:
     case Kind::Fails:
     case Kind::Equal:
@@ -344,6 +340,20 @@ private:
       return false; // see Cases.h
     }
     return false;
+  }
+
+  /// A trigger that asks for the text or the line of a step.
+  bool matchesWritten(const Trigger &T, const Edge &E) const {
+    const std::optional<Edge> Step = SeesEdges ? Observed->writtenAt(E) : E;
+    if (!Step || !isStep(*Step))
+      return false;
+    if (T.K == Trigger::Kind::CoversLines)
+      return llvm::is_contained(T.Lines, lineOf(*Step));
+    if (T.K == Trigger::Kind::Text)
+      return sameText(T.Text, Text.of(*Step)) ||
+             sameText(T.Text, Text.asWritten(*Step));
+    const llvm::Regex Regex(posixRegex(T.Text));
+    return Regex.match(Text.of(*Step)) || Regex.match(Text.asWritten(*Step));
   }
 
   /// The state annotation alpha at E's start.
@@ -452,8 +462,9 @@ private:
       return matchBound(*P.Expr->Operands[1], LValue, Context, Alt.Bound);
     }
     CallGuard Guard;
-    if (!transver::matchPattern(P, E.Op, Context, Alt.Bound, &Guard,
-                                OwnAllocation))
+    if (SeesEdges ? !Observed->match(P, E.Op, Alt.Bound, &Guard)
+                  : !transver::matchPattern(P, E.Op, Context, Alt.Bound, &Guard,
+                                            OwnAllocation))
       return false;
     Alt.Guards.clear();
     if (Guard.MayBeUnknown)
@@ -478,54 +489,14 @@ private:
   const bool OnlyCalls; ///< of what it does something can be wrong
   std::pair<const Edge *, ProgramEnd> End; ///< of the edge that is looked at
   /// The event that is looked at is of that kind.
-  bool RoundBegins = false, ProgramEnds = false;
+  bool AtLabel = false, RoundBegins = false, ProgramEnds = false;
+  std::optional<ObservedEdges> Observed; ///< by an automaton of CPAchecker
+  /// The transition that is looked at speaks of these: BEFORE and AFTER are
+  /// said of operations.
+  bool SeesEdges = false;
   bool KnowsValues = false;
   llvm::DenseSet<const Stmt *> Values; ///< of statement expressions
   llvm::DenseSet<const Stmt *> Loops;  ///< the statements that are loops
-};
-
-/// The loops of C whose instances of A meet an edge: the loop whose head it
-/// leaves or whose condition it decides and, if A looks further than that, all
-/// that it is in.
-class LoopsOfEdges {
-public:
-  LoopsOfEdges(ASTContext &Context, const Automaton &A, const CFA &C) : C(C) {
-    bool LooksInside = llvm::any_of(A.States, [](const State &S) {
-      return S.Where != At::LoopHead &&
-             llvm::any_of(S.Transitions, [](const Transition &T) {
-               return !isOfLoopHead(*T.When);
-             });
-    });
-    for (LocationId L = 0; L < C.Locations.size(); ++L) {
-      if (!C.Locations[L].IsLoopHead)
-        continue;
-      if (C.Locations[L].Loop)
-        HeadOf[C.Locations[L].Loop] = L;
-      if (LooksInside)
-        Regions.push_back({L, loopRegion(C, L, Context)});
-    }
-    llvm::sort(Regions, [&](const auto &X, const auto &Y) {
-      return std::make_pair(C.Locations[X.first].LoopDepth, X.first) <
-             std::make_pair(C.Locations[Y.first].LoopDepth, Y.first);
-    });
-  }
-
-  void of(const Edge &E, llvm::SmallVectorImpl<LocationId> &Into) const {
-    Into.clear();
-    for (const auto &[Head, Region] : Regions)
-      if (Region.test(E.From))
-        Into.push_back(Head);
-    if (C.Locations[E.From].IsLoopHead && !llvm::is_contained(Into, E.From))
-      Into.push_back(E.From);
-    auto Found = HeadOf.find(E.Statement);
-    if (Found != HeadOf.end() && !llvm::is_contained(Into, Found->second))
-      Into.push_back(Found->second);
-  }
-
-private:
-  const CFA &C;
-  llvm::DenseMap<const Stmt *, LocationId> HeadOf;
-  std::vector<std::pair<LocationId, llvm::BitVector>> Regions;
 };
 
 } // namespace
@@ -577,6 +548,8 @@ EventReactions reactionsOf(UnitCFAs &Unit, const Observation &O,
         }
       Matcher.Beginning = nullptr;
     }
+    if (From.Label && A.isOfCPAchecker())
+      AddReactions(Among.Before, I, Event::Label);
     // A label, and the beginning of a round, are where an edge starts, even one
     // without an operation.
     if (E.Op.K == Operation::Kind::Blank && !From.Label && !RoundBegins)

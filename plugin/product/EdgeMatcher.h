@@ -20,6 +20,7 @@ namespace transver {
 
 /// The events of one edge, in their order.
 enum class Event {
+  Label,       ///< where the edge starts: to CPAchecker an edge of its own
   RoundBegins, ///< of a loop without a condition, at the head that it leaves
   Before,
   ProgramEnds, ///< with the return from main, or a call that does not return

@@ -1,16 +1,33 @@
 //===- EdgeText.cpp - The source text of an edge --------------------------===//
 
 #include "product/EdgeText.h"
+#include "clang/Lex/Lexer.h"
 
 using namespace clang;
 
 namespace transver {
 
-std::string EdgeText::of(const Edge &E) const {
+std::string EdgeText::of(const Edge &E) const { return textOf(E, false); }
+
+std::string EdgeText::asWritten(const Edge &E) const { return textOf(E, true); }
+
+std::string EdgeText::textOf(const Edge &E, bool AsWritten) const {
   std::string Text;
   llvm::raw_string_ostream OS(Text);
   const PrintingPolicy &Policy = Context.getPrintingPolicy();
-  auto Print = [&](const Stmt *S) { S->printPretty(OS, nullptr, Policy); };
+  // Empty for what is only a part of a macro.
+  auto Spelling = [&](const Stmt *S) {
+    return AsWritten ? clang::Lexer::getSourceText(
+                           CharSourceRange::getTokenRange(S->getSourceRange()),
+                           Context.getSourceManager(), Context.getLangOpts())
+                     : StringRef();
+  };
+  auto Print = [&](const Stmt *S) {
+    if (StringRef Spelled = Spelling(S); !Spelled.empty())
+      OS << Spelled;
+    else
+      S->printPretty(OS, nullptr, Policy);
+  };
   switch (E.Op.K) {
   case Operation::Kind::Assume: {
     const auto *Cond = dyn_cast_or_null<Expr>(E.Op.Node);
@@ -22,7 +39,10 @@ std::string EdgeText::of(const Edge &E) const {
     break;
   }
   case Operation::Kind::Declare:
-    E.Op.Var->print(OS, Policy);
+    if (StringRef Spelled = Spelling(E.Op.Node); !Spelled.empty())
+      OS << Spelled.rtrim(';');
+    else
+      E.Op.Var->print(OS, Policy);
     OS << ';';
     break;
   case Operation::Kind::FunctionReturn:

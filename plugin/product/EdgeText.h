@@ -14,9 +14,13 @@ namespace transver {
 class EdgeText {
 public:
   explicit EdgeText(clang::ASTContext &Context) : Context(Context) {}
+  /// As Clang prints it, without macros.
   std::string of(const Edge &E) const;
+  /// As it is spelled in the file.
+  std::string asWritten(const Edge &E) const;
 
 private:
+  std::string textOf(const Edge &E, bool AsWritten) const;
   clang::ASTContext &Context;
 };
 

@@ -463,7 +463,7 @@ bool sameText(StringRef A, StringRef B) {
   return Squeeze(A) == Squeeze(B);
 }
 
-static bool bindVariable(const CExpr &P, const VarDecl *V, Bindings &Bound) {
+bool bindVariable(const CExpr &P, const VarDecl *V, Bindings &Bound) {
   if (Bound.empty())
     Bound.resize(1);
   switch (P.K) {

@@ -74,6 +74,9 @@ bool sameText(llvm::StringRef A, llvm::StringRef B);
 bool matchBound(const CExpr &Pattern, const clang::Expr *E,
                 clang::ASTContext &Context, Bindings &Bound);
 
+/// The same for the variable that is declared.
+bool bindVariable(const CExpr &P, const clang::VarDecl *V, Bindings &Bound);
+
 /// Whether a pointer of the type that Call goes through may hold a function of
 /// that name, which must be declared in the unit. (A function that is called by
 /// another type than its own is undefined, and works in practice if the types

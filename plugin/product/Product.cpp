@@ -183,6 +183,7 @@ Site makeSite(unsigned Automaton, const Edge &E, EdgeReactions &R,
   S.Automaton = Automaton;
   S.E = &E;
   S.Before = R.At != Event::After;
+  S.AtLabel = R.At == Event::Label;
   S.AtLoopEntry = R.At == Event::RoundBegins;
   S.AtProgramEnd = R.At == Event::ProgramEnds;
   S.Loop = R.Loop;
@@ -281,9 +282,9 @@ void buildProduct(
       unsigned Begin =
           S.Statement ? S.Statement->getBeginLoc().getRawEncoding() : 0;
       return std::make_tuple(
-          S.E, !S.Before, !S.Statement, Begin, !S.AtLoopEntry, S.AtProgramEnd,
-          S.Automaton, S.Loop == NoLoop ? 0 : C.Locations[S.Loop].LoopDepth,
-          S.Loop);
+          S.E, !S.Before, !S.AtLabel, !S.Statement, Begin, !S.AtLoopEntry,
+          S.AtProgramEnd, S.Automaton,
+          S.Loop == NoLoop ? 0 : C.Locations[S.Loop].LoopDepth, S.Loop);
     };
     auto IsBefore = [&](const Site &X, const Site &Y) {
       return Key(X) < Key(Y);

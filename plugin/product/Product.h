@@ -79,6 +79,7 @@ struct Site {
   unsigned Automaton = 0; ///< index into the list of automata
   const Edge *E = nullptr;
   bool Before = false;       ///< before the edge, else after it
+  bool AtLabel = false;      ///< at the label where the edge starts
   bool AtLoopEntry = false;  ///< at the edge's start, which is a loop head
   bool AtProgramEnd = false; ///< after all else that happens before the edge
   bool Dynamic = false;      ///< not all states that reach it react alike

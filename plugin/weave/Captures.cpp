@@ -59,6 +59,31 @@ bool isLiteral(const Expr *E) {
          isa<UnaryExprOrTypeTraitExpr>(E) || isa<InitListExpr>(E);
 }
 
+/// Whether Whole takes its operand E in another type than E has.
+bool isConvertedBy(const Expr &Whole, const Expr &E) {
+  return isa<CallExpr>(Whole) &&
+         llvm::any_of(cast<CallExpr>(Whole).arguments(),
+                      [&](const Expr *Given) {
+                        return Given != &E && Given->getType() != E.getType() &&
+                               Given->IgnoreImpCasts() == E.IgnoreImpCasts();
+                      });
+}
+
+/// Whether E computes from variables only, so that it has a value at any time.
+bool isOfVariables(const Expr *E) {
+  E = E->IgnoreParenCasts();
+  if (const auto *B = dyn_cast<BinaryOperator>(E))
+    return (B->isAdditiveOp() || B->isBitwiseOp() || B->isComparisonOp() ||
+            B->getOpcode() == BO_Mul) &&
+           isOfVariables(B->getLHS()) && isOfVariables(B->getRHS());
+  if (const auto *U = dyn_cast<UnaryOperator>(E))
+    return U->isArithmeticOp() && isOfVariables(U->getSubExpr());
+  if (const auto *Member = dyn_cast<MemberExpr>(E))
+    return !Member->isArrow() && isOfVariables(Member->getBase());
+  return !E->getType().isVolatileQualified() &&
+         (isa<DeclRefExpr>(E) || isLiteral(E));
+}
+
 } // namespace
 
 bool FunctionWeaver::isPrivate(const VarDecl *V) {
@@ -128,7 +153,8 @@ void FunctionWeaver::requestCaptures(const Site &S) {
   }
   auto Request = [&](const Expr *E) {
     const Expr *Bare = E->IgnoreParenImpCasts();
-    if (isLiteral(Bare) || (S.Before && Operands.count(Bare)) ||
+    if (isLiteral(Bare) ||
+        (S.Before && Operands.count(Bare) && !isConvertedBy(*Whole, *E)) ||
         (Bare == Whole && !IsDeclaration))
       return;
     bool IsLValue = E->isLValue();
@@ -144,11 +170,20 @@ void FunctionWeaver::requestCaptures(const Site &S) {
     C.IsLValue = IsLValue;
     C.Sites.push_back(&S);
   };
+  // CPAchecker puts a capture's text into an assumption about what is after the
+  // edge.
+  auto IsReadLater = [&](const Alternative &Alt, const UsedCaptures &Used,
+                         unsigned N) {
+    return Unit.Automata[S.Automaton]->isOfCPAchecker() &&
+           Alt.T->Place == Placement::Default &&
+           llvm::is_contained(Used.Assumed, N) && isOfVariables(Alt.Bound[N].E);
+  };
   for (const auto &[Alt, Used] : Asking) {
     if (Alt->GuardedCall)
       Request(Alt->GuardedCall->getCallee());
     for (unsigned N : Used.Numbers)
-      if (N && N < Alt->Bound.size() && Alt->Bound[N].E)
+      if (N && N < Alt->Bound.size() && Alt->Bound[N].E &&
+          !IsReadLater(*Alt, Used, N))
         Request(Alt->Bound[N].E);
     Arith A;
     if (Used.Fits && Unit.arithOf(Whole, A)) {
@@ -165,7 +200,12 @@ bool FunctionWeaver::needsResult(const Site &S) const {
          (S.E->Op.K != Operation::Kind::Declare &&
           llvm::any_of(S.Reactions, [&](const Reaction &R) {
             return llvm::any_of(R.Alternatives, [&](const Alternative &Alt) {
-              return llvm::is_contained(Unit.capturesOf(*Alt.T).Numbers, 0u);
+              // In `{$1 = f()}` of `if (f())` the result is `$1`, too.
+              return llvm::any_of(
+                  Unit.capturesOf(*Alt.T).Numbers, [&](unsigned N) {
+                    return !N || (N < Alt.Bound.size() && Alt.Bound[N].E &&
+                                  Alt.Bound[N].E == S.E->Op.Node);
+                  });
             });
           }));
 }

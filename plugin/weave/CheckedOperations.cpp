@@ -261,8 +261,11 @@ void FunctionWeaver::weaveOperation(const Expr *E, Use U,
         break;
       Key = Next;
     }
+    // An argument that is captured as it was before its conversion is held so.
     for (const auto &Entry : Held)
-      if (Entry.first->IgnoreParenImpCasts() == X->IgnoreParenImpCasts())
+      if (Entry.first->IgnoreParenImpCasts() == X->IgnoreParenImpCasts() &&
+          (!Call || Entry.first->getType() == X->getType() ||
+           !Captured.count(X->IgnoreParenImpCasts())))
         return Entry.second;
     return textOf(X);
   };

@@ -83,14 +83,13 @@ bool reactAlike(const Site &A, const Site &B) {
 
 /// True if S stands for the place of a label, and not for what is done there.
 bool isOfLabel(const Site &S) {
-  return llvm::all_of(S.Reactions,
-                      [](const Reaction &R) {
-                        return llvm::all_of(
-                            R.Alternatives, [](const Alternative &Alt) {
-                              return Alt.T->When->K == Trigger::Kind::Label;
-                            });
-                      }) &&
-         !S.Reactions.empty();
+  auto AsksForIt = [](const Reaction &R) {
+    return llvm::all_of(R.Alternatives, [](const Alternative &Alt) {
+      return Alt.T->When->K == Trigger::Kind::Label;
+    });
+  };
+  return S.AtLabel ||
+         (llvm::all_of(S.Reactions, AsksForIt) && !S.Reactions.empty());
 }
 
 } // namespace

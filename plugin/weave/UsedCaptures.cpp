@@ -45,14 +45,17 @@ static void addCaptures(const Trigger &T, UsedCaptures &Into) {
 }
 
 UsedCaptures capturesOf(const Transition &T) {
-  UsedCaptures Used;
+  UsedCaptures Used, Assumed;
   addCaptures(*T.When, Used);
   for (const Action &Act : T.Actions) {
+    if (Act.Expr && Act.K == Action::Kind::Assume)
+      addCaptures(*Act.Expr, Assumed);
     if (Act.Expr)
       addCaptures(*Act.Expr, Used);
     if (Act.Body)
       addCaptures(*Act.Body, Used);
   }
+  Used.Assumed = std::move(Assumed.Numbers);
   return Used;
 }
 

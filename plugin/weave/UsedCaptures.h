@@ -22,6 +22,7 @@ bool isOfType(llvm::StringRef Block);
 /// operands of the operation, what is of a type for none.
 struct UsedCaptures {
   llvm::SmallVector<unsigned, 2> Numbers;
+  llvm::SmallVector<unsigned, 2> Assumed; ///< those of them in an ASSUME
   bool Fits = false;
 };
 UsedCaptures capturesOf(const Transition &T);

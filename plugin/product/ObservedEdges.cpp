@@ -1,0 +1,339 @@
+//===- ObservedEdges.cpp - The edges that CPAchecker's automata see -------===//
+
+#include "product/ObservedEdges.h"
+#include "automaton/CParser.h"
+#include "product/Access.h"
+#include "support/OfWorld.h"
+#include "support/Visitor.h"
+#include "clang/Basic/SourceManager.h"
+#include "llvm/ADT/StringMap.h"
+
+using namespace clang;
+
+namespace transver {
+namespace {
+
+/// The call that Op assigns to something in one edge; null if there is none.
+const CallExpr *assignedCall(const Operation &Op) {
+  if (Op.K == Operation::Kind::Declare)
+    return Op.Var->getInit()
+               ? dyn_cast<CallExpr>(Op.Var->getInit()->IgnoreParenImpCasts())
+               : nullptr;
+  const auto *B = Op.K == Operation::Kind::Evaluate
+                      ? dyn_cast<BinaryOperator>(Op.Node)
+                      : nullptr;
+  if (!B || B->getOpcode() != BO_Assign)
+    return nullptr;
+  // `p = (int *)malloc(n)` loses its cast, a declaration does not.
+  const auto *Cast = dyn_cast<CStyleCastExpr>(B->getRHS()->IgnoreImpCasts());
+  if (Cast && Cast->getType()->isPointerType() &&
+      Cast->getSubExpr()->getType()->isVoidPointerType())
+    return dyn_cast<CallExpr>(Cast->getSubExpr());
+  return dyn_cast<CallExpr>(B->getRHS()->IgnoreParenImpCasts());
+}
+
+bool isCall(const Operation &Op) {
+  return Op.K == Operation::Kind::Call || Op.K == Operation::Kind::Return;
+}
+
+bool isDefined(const CallExpr *Call) {
+  return Call && Call->getDirectCallee() && Call->getDirectCallee()->hasBody();
+}
+
+bool isOpenOperand(const CExpr &P) {
+  return P.K == CExpr::Kind::Any || P.K == CExpr::Kind::Capture;
+}
+
+/// Whether P is a call, and no word that only looks like one.
+bool isCallPattern(const CExpr &P) {
+  return P.K == CExpr::Kind::Call && !isAccessPattern(P) &&
+         conversionPattern(P) == ConversionPattern::None;
+}
+
+/// Only `f($?)` stands for any number of arguments.
+bool hasArityOf(const CExpr &P, const CallExpr &Call) {
+  return P.K != CExpr::Kind::Call ||
+         P.Operands.size() == Call.getNumArgs() + 1 ||
+         (P.Operands.size() == 2 && P.Operands[1]->K == CExpr::Kind::Any);
+}
+
+/// A capture is what the program says, not what that is converted to.
+void unconvert(Bindings &Bound, const ASTContext &Context) {
+  for (Binding &B : Bound)
+    while (const auto *Cast = dyn_cast_or_null<ImplicitCastExpr>(B.E)) {
+      const Expr *From = Cast->getSubExpr();
+      // Bit-fields and enumerations count in a type that is no narrower: theirs
+      // may have no name.
+      const bool IsPromoted =
+          (From->getSourceBitField() || From->getType()->isEnumeralType()) &&
+          Context.getTypeSize(Cast->getType()) >=
+              Context.getTypeSize(From->getType());
+      if (B.IsConversion || IsPromoted || !From->isPRValue() ||
+          !Cast->getType()->isArithmeticType())
+        break;
+      B.E = From;
+    }
+}
+
+} // namespace
+
+bool isAssignmentPattern(const CExpr &P) {
+  return P.K == CExpr::Kind::Binary && isAssignmentOperator(P.Text);
+}
+
+bool callsDefined(const Operation &Op) {
+  return isCall(Op) && isDefined(cast<CallExpr>(Op.Node));
+}
+
+bool ObservedEdges::isDropped(const Expr &E) const {
+  for (const Stmt *S = &E;;) {
+    if (const auto *Value = dyn_cast<Expr>(S);
+        Value && Value->getType()->isVoidType())
+      return true;
+    const Stmt *Parent = Parents.getParent(S);
+    if (!Parent)
+      return !isa<Expr>(S); // the body, or a bound of a parameter
+    if (const auto *B = dyn_cast<BinaryOperator>(Parent)) {
+      if (!B->isCommaOp() || S == B->getLHS())
+        return B->isCommaOp();
+    } else if (const auto *C = dyn_cast<ConditionalOperator>(Parent)) {
+      if (S == C->getCond())
+        return false;
+    } else if (const auto *Block = dyn_cast<CompoundStmt>(Parent)) {
+      if (S != Block->body_back())
+        return true;
+    } else if (const auto *Cast = dyn_cast<CStyleCastExpr>(Parent)) {
+      return Cast->getType()->isVoidType();
+    } else if (const auto *U = dyn_cast<UnaryOperator>(Parent)) {
+      if (U->getOpcode() != UO_Extension)
+        return false;
+    } else if (isa<IfStmt, WhileStmt, DoStmt, ForStmt, SwitchStmt>(Parent)) {
+      return !isa<Expr>(S) || !Parents.isConsumedExpr(cast<Expr>(S));
+    } else if (!isa<ParenExpr, ImplicitCastExpr, FullExpr, StmtExpr, LabelStmt,
+                    SwitchCase, AttributedStmt>(Parent)) {
+      return isa<CapturedStmt>(Parent);
+    }
+    S = Parent;
+  }
+}
+
+std::optional<Operation>
+ObservedEdges::assignmentOf(const CallExpr &Call) const {
+  Operation Op;
+  Op.Node = Parents.getParent(&Call);
+  while (Op.Node && isa<ParenExpr, CastExpr, FullExpr>(Op.Node))
+    Op.Node = Parents.getParent(Op.Node);
+  if (const auto *Declaration = dyn_cast_or_null<DeclStmt>(Op.Node)) {
+    Op.K = Operation::Kind::Declare;
+    for (const Decl *D : Declaration->decls())
+      if (Op.Var = dyn_cast<VarDecl>(D); Op.Var && assignedCall(Op) == &Call)
+        return Op;
+    return std::nullopt;
+  }
+  Op.K = Operation::Kind::Evaluate;
+  if (Op.Node && assignedCall(Op) == &Call)
+    return Op;
+  return std::nullopt;
+}
+
+bool ObservedEdges::isBeforeCall(const Operation &Op) const {
+  const auto *Call = cast<CallExpr>(Op.Node);
+  return Call->getDirectCallee() && !isDefined(Call) && isDropped(*Call);
+}
+
+bool ObservedEdges::has(const Operation &Op) const {
+  switch (Op.K) {
+  case Operation::Kind::Assume:
+  case Operation::Kind::Declare:
+  case Operation::Kind::FunctionEntry:
+  case Operation::Kind::FunctionReturn:
+    return true;
+  case Operation::Kind::Evaluate: {
+    const auto *B = dyn_cast<BinaryOperator>(Op.Node);
+    const auto *U = dyn_cast<UnaryOperator>(Op.Node);
+    return !isa<Expr>(Op.Node) || (B && B->isAssignmentOp()) ||
+           (U && U->isIncrementDecrementOp()) ||
+           isDropped(*cast<Expr>(Op.Node));
+  }
+  case Operation::Kind::Call:
+    return isBeforeCall(Op);
+  case Operation::Kind::Return:
+    return !isBeforeCall(Op) && !assignmentOf(*cast<CallExpr>(Op.Node));
+  default:
+    return false;
+  }
+}
+
+std::optional<Edge> ObservedEdges::writtenAt(const Edge &E) const {
+  if (!callsDefined(E.Op))
+    return isDefined(assignedCall(E.Op)) ? std::optional<Edge>() : E;
+  if (E.Op.K == Operation::Kind::Return)
+    return std::nullopt;
+  Edge Whole = E;
+  Whole.Op = assignmentOf(*cast<CallExpr>(E.Op.Node)).value_or(E.Op);
+  return Whole;
+}
+
+/// `x += 2` as `x = x + 2`, in the pattern or in E.
+bool ObservedEdges::matchUpdate(const CExpr &P, const Expr &E,
+                                Bindings &Bound) const {
+  auto Matches = [&](const CExpr &Part, const Expr *Operand) {
+    return matchBound(Part, Operand, Context, Bound);
+  };
+  Bound.assign(1, {});
+  Bound[0].E = &E;
+  const Expr *Written = nullptr, *Left = nullptr, *Right = nullptr;
+  StringRef Operator;
+  if (const auto *U = dyn_cast<UnaryOperator>(&E);
+      U && U->isIncrementDecrementOp()) {
+    Written = Left = U->getSubExpr();
+    Operator = U->isIncrementOp() ? "+" : "-";
+    Right = IntegerLiteral::Create(
+        Context, llvm::APInt(Context.getIntWidth(Context.IntTy), 1),
+        Context.IntTy, SourceLocation());
+  } else if (const auto *C = dyn_cast<CompoundAssignOperator>(&E)) {
+    Written = Left = C->getLHS();
+    Operator = C->getOpcodeStr().drop_back();
+    Right = C->getRHS();
+  } else if (const auto *B = dyn_cast<BinaryOperator>(&E);
+             B && B->getOpcode() == BO_Assign && P.Text != "=") {
+    const auto *Sum =
+        dyn_cast<BinaryOperator>(B->getRHS()->IgnoreParenImpCasts());
+    if (!Sum || Sum->isAssignmentOp())
+      return false;
+    Written = B->getLHS();
+    Left = Sum->getLHS();
+    Operator = Sum->getOpcodeStr();
+    Right = Sum->getRHS();
+  }
+  if (!Written || !Matches(*P.Operands[0], Written))
+    return false;
+  const CExpr &Value = *P.Operands[1];
+  if (P.Text != "=")
+    return StringRef(P.Text).drop_back() == Operator &&
+           Matches(*P.Operands[0], Left) && Matches(Value, Right);
+  // The sum has no expression, but afterwards it is what was written.
+  if (isOpenOperand(Value))
+    return Matches(Value, Written);
+  return Value.K == CExpr::Kind::Binary && Value.Text == Operator &&
+         Matches(*Value.Operands[0], Left) &&
+         Matches(*Value.Operands[1], Right);
+}
+
+bool ObservedEdges::matchAssignment(const CExpr &P, const Operation &Op,
+                                    Bindings &Bound, CallGuard *Guard) const {
+  const CExpr &Left = *P.Operands[0], &Right = *P.Operands[1];
+  const bool IsPlain = P.Text == "=";
+  if (Op.K == Operation::Kind::Return) {
+    const auto *Call = cast<CallExpr>(Op.Node);
+    return IsPlain && isOpenOperand(Left) && hasArityOf(Right, *Call) &&
+           matchExpr(Right, Call, Context, Bound, Guard) && !isDropped(*Call) &&
+           !assignmentOf(*Call) && matchBound(Left, Call, Context, Bound);
+  }
+  const CallExpr *Call = assignedCall(Op);
+  if (Call && !(IsPlain && hasArityOf(Right, *Call)))
+    return false;
+  if (Op.K == Operation::Kind::Declare)
+    return Call && matchExpr(Right, Call, Context, Bound, Guard) &&
+           bindVariable(Left, Op.Var, Bound);
+  const auto *E =
+      Op.K == Operation::Kind::Evaluate ? dyn_cast<Expr>(Op.Node) : nullptr;
+  if (!E)
+    return false;
+  if (Call && Right.K == CExpr::Kind::Call) {
+    if (!matchExpr(Right, Call, Context, Bound, Guard))
+      return false;
+    Bound[0].E = E;
+    return matchBound(Left, cast<BinaryOperator>(E)->getLHS(), Context, Bound);
+  }
+  return matchExpr(P, E, Context, Bound, nullptr) || matchUpdate(P, *E, Bound);
+}
+
+bool ObservedEdges::match(const CPattern &P, const Operation &Op,
+                          Bindings &Bound, CallGuard *Guard) const {
+  const CExpr *X = P.K == CPattern::Kind::Expression ? P.Expr.get() : nullptr;
+  bool Matches;
+  if (X && isAssignmentPattern(*X))
+    Matches = matchAssignment(*X, Op, Bound, Guard);
+  else
+    Matches = matchPattern(P, Op, Context, Bound, Guard) &&
+              (!X || !isCallPattern(*X) ||
+               (has(Op) && hasArityOf(*X, *cast<CallExpr>(Op.Node)) &&
+                isDropped(*cast<CallExpr>(Op.Node))));
+  if (Matches)
+    unconvert(Bound, Context);
+  return Matches;
+}
+
+namespace {
+
+/// The calls of one function that have a pattern.
+struct SeenCalls {
+  bool Dropped = false, Taken = false;
+};
+
+void addSeenCalls(const Trigger &T, Placement Place,
+                  llvm::StringMap<SeenCalls> &Seen) {
+  for (const std::unique_ptr<Trigger> &Part : T.Operands)
+    addSeenCalls(*Part, Place, Seen);
+  if (T.K != Trigger::Kind::Pattern ||
+      T.Pattern.K != CPattern::Kind::Expression)
+    return;
+  const bool IsTaken = isAssignmentPattern(*T.Pattern.Expr);
+  const CExpr &Call = IsTaken ? *T.Pattern.Expr->Operands[1] : *T.Pattern.Expr;
+  if (Call.K != CExpr::Kind::Call || Call.Operands[0]->K != CExpr::Kind::Name)
+    return;
+  SeenCalls &Of = Seen[Call.Operands[0]->Text];
+  Of.Dropped |= !IsTaken;
+  Of.Taken |= IsTaken || Place != Placement::Default;
+}
+
+struct UnseenCalls : Visitor {
+  bool VisitCallExpr(CallExpr *Call) override {
+    const FunctionDecl *F = Call->getDirectCallee();
+    auto Found = F && F->getIdentifier() ? Seen.find(F->getName()) : Seen.end();
+    if (Found == Seen.end())
+      return true;
+    if (!Edges)
+      Edges.emplace(*Caller, F->getASTContext());
+    const bool IsDropped = Edges->isDropped(*Call);
+    if (IsDropped ? Found->second.Dropped : Found->second.Taken)
+      return true;
+    DiagnosticsEngine &Diags = F->getASTContext().getDiagnostics();
+    Diags.Report(Call->getExprLoc(),
+                 Diags.getCustomDiagID(
+                     DiagnosticsEngine::Warning,
+                     "transver: automaton '%0' does not see calls of '%1' "
+                     "whose result is %select{used|dropped}2; their pattern "
+                     "is {%select{$? = |}2%1($?)}"))
+        << Name << F->getName() << IsDropped;
+    Seen.erase(Found); // once is enough
+    return true;
+  }
+
+  StringRef Name;
+  llvm::StringMap<SeenCalls> Seen;
+  const FunctionDecl *Caller = nullptr;
+  std::optional<ObservedEdges> Edges; ///< of Caller, on demand
+};
+
+} // namespace
+
+void warnOfUnseenCalls(const Automaton &A, ASTContext &Context) {
+  UnseenCalls Finder;
+  Finder.Name = A.Name;
+  for (const State &S : A.States)
+    for (const Transition &T : S.Transitions)
+      addSeenCalls(*T.When, T.Place, Finder.Seen);
+  for (const Decl *D : Context.getTranslationUnitDecl()->decls()) {
+    const auto *F = dyn_cast<FunctionDecl>(D);
+    if (!F || !F->doesThisDeclarationHaveABody() || isOfWorld(*F) ||
+        Context.getSourceManager().isInSystemHeader(F->getLocation()))
+      continue;
+    Finder.Caller = F;
+    Finder.Edges.reset();
+    Finder.TraverseStmt(F->getBody());
+  }
+}
+
+} // namespace transver

@@ -1,0 +1,13 @@
+// case: An assumption speaks of the variables after the edge, also by a capture; `=` compares there.
+// automaton: capture-later.spc
+// verdict: false
+void seen(int n) {}
+void done(void) {}
+int next(int a) { return a + 1; }
+int main(void) {
+  int x = 1;
+  x = next(x);
+  seen(1);
+  done();
+  return 0;
+}

@@ -1,0 +1,17 @@
+// case: The text of a call is seen before the body runs, and as it is spelled.
+// automaton: text-at-call.spc
+// verdict: false
+void seen(int n) {}
+void done(void) {}
+int f(int n) {
+  seen(n);
+  return n;
+}
+int main(void) {
+  int x, a[1] = {2};
+  f(1);
+  x=f(a[0]);
+  seen(2);
+  done();
+  return 0;
+}
