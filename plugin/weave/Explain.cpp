@@ -378,6 +378,19 @@ std::string FunctionWeaver::explanation(const Site &S, const Alternative &Alt,
       Message = Message.drop_front(Plain);
       if (Message.empty())
         break;
+      // CPAchecker's words.
+      if (const bool IsLocation =
+              Message.consume_front_insensitive("$location");
+          IsLocation || Message.consume_front_insensitive("$line")) {
+        Text += IsLocation ? "line " : "";
+        Text += std::to_string(
+            Context.getSourceManager().getPresumedLineNumber(locationOf(S, F)));
+        continue;
+      }
+      if (Message.consume_front_insensitive("$rawstatement")) {
+        Text += escaped(Matched ? sourceOf(Matched) : F.getNameAsString());
+        continue;
+      }
       bool IsPlace = Message.front() == '@';
       StringRef Word = Message.drop_front().take_while([&](char C) {
         return llvm::isDigit(C) || (IsPlace && (llvm::isAlnum(C) || C == '_'));

@@ -358,11 +358,28 @@ static bool hasPattern(const Trigger &T) {
          });
 }
 
-bool speaksOfOperations(const Automaton &A) {
-  return llvm::any_of(A.States, [](const State &S) {
-    return llvm::any_of(
-        S.Transitions, [](const Transition &T) { return hasPattern(*T.When); });
-  });
+/// Whether T waits only for calls of functions that end the program.
+static bool isOfProgramEnd(const Trigger &T) {
+  if (T.K == Trigger::Kind::Or)
+    return isOfProgramEnd(*T.Operands[0]) && isOfProgramEnd(*T.Operands[1]);
+  return isProgramEnd(T.K == Trigger::Kind::FunctionCall ? StringRef(T.Text)
+                                                         : calleeOf(T));
+}
+
+/// Whether nothing depends on T, a transition of state Q.
+static bool onlyPrints(const Transition &T, unsigned Q) {
+  return T.To == Transition::Target::State && T.ToState == Q &&
+         !T.Actions.empty() && llvm::all_of(T.Actions, [](const Action &Each) {
+           return Each.K == Action::Kind::Print;
+         });
+}
+
+bool expectsOperations(const Automaton &A) {
+  for (unsigned Q = 0; Q < A.States.size(); ++Q)
+    for (const Transition &T : A.States[Q].Transitions)
+      if (hasPattern(*T.When) && !isOfProgramEnd(*T.When) && !onlyPrints(T, Q))
+        return true;
+  return false;
 }
 
 bool missesAtomics(const Automaton &A, ASTContext &Context) {

@@ -46,8 +46,9 @@ bool asksForAccess(const Automaton &A);
 /// atomic operation: "… is not looked at". Empty if it does not.
 std::string unseenAccess(clang::ASTContext &Context);
 
-/// Whether A has a pattern of an operation.
-bool speaksOfOperations(const Automaton &A);
+/// Whether A has a pattern of an operation whose absence is suspicious. That of
+/// `abort` or of a failing assertion is not.
+bool expectsOperations(const Automaton &A);
 
 /// Whether A asks what threads share, and the unit has an atomic builtin: that is no edge.
 bool missesAtomics(const Automaton &A, clang::ASTContext &Context);

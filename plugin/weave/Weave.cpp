@@ -720,7 +720,7 @@ WeaveResult weave(ASTContext &Context, const TokenBuffer &Tokens,
   // Of several units another may have what this one has not.
   for (unsigned I = 0; I < Automata.size() && !Opts.IsPart && !Opts.IsPared;
        ++I) {
-    if (!IsUsers[I] || !speaksOfOperations(*Automata[I]))
+    if (!IsUsers[I] || !expectsOperations(*Automata[I]))
       continue;
     std::string Why = whyInviolable(*Automata[I], Context);
     if (Matched[I] && Why.empty())
