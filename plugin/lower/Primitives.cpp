@@ -214,8 +214,12 @@ private:
                            ? std::string(Says.Assume)
                            : "{ if (!c) " + std::string(Says.Stop) + " }";
     std::string Head = heading(F, Unit.Context);
+    // Who calls it without a declaration has made it return an int.
     if (!Fits)
-      Head = "void __VERIFIER_assume(int c)";
+      Head = transver::declare(F.getReturnType(), "__VERIFIER_assume(int c)",
+                               Unit.Context);
+    if (F.getReturnType()->isScalarType())
+      Body = "{ " + Body + " return 0; }";
     define(Head + " " + Body);
   }
 

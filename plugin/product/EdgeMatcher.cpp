@@ -91,7 +91,7 @@ public:
         Asked(Possible.asked()), InWorld(isOfWorld(*C.Function)),
         OnlyCalls(InWorld && isGivenNone(*C.Function)) {
     if (A.isOfCPAchecker())
-      Observed.emplace(*C.Function, Context);
+      Observed.emplace(A, *C.Function, Context);
     if (!Unit.Wanted.Loops)
       return;
     for (const Location &L : C.Locations)

@@ -75,7 +75,41 @@ void unconvert(Bindings &Bound, const ASTContext &Context) {
     }
 }
 
+void addCallPatterns(const Trigger &T, llvm::StringMap<CallPatterns> &All) {
+  for (const std::unique_ptr<Trigger> &Part : T.Operands)
+    addCallPatterns(*Part, All);
+  if (T.K != Trigger::Kind::Pattern ||
+      T.Pattern.K != CPattern::Kind::Expression)
+    return;
+  const bool IsAssigned = isAssignmentPattern(*T.Pattern.Expr);
+  const CExpr &Call =
+      IsAssigned ? *T.Pattern.Expr->Operands[1] : *T.Pattern.Expr;
+  if (Call.K != CExpr::Kind::Call || Call.Operands[0]->K != CExpr::Kind::Name)
+    return;
+  CallPatterns &Of = All[Call.Operands[0]->Text];
+  (IsAssigned ? Of.Assigned : Of.Alone) = true;
+}
+
+llvm::StringMap<CallPatterns> callPatternsOf(const Automaton &A) {
+  llvm::StringMap<CallPatterns> All;
+  for (const State &S : A.States)
+    for (const Transition &T : S.Transitions)
+      addCallPatterns(*T.When, All);
+  return All;
+}
+
 } // namespace
+
+ObservedEdges::ObservedEdges(const Automaton &A, const FunctionDecl &F,
+                             ASTContext &Context)
+    : Parents(F.getBody()), Context(Context), Patterns(callPatternsOf(A)) {}
+
+bool ObservedEdges::isCallOf(const CExpr &P, const Operation &Op) const {
+  const auto &Call = *cast<CallExpr>(Op.Node);
+  return isBeforeCall(Op) == (Op.K == Operation::Kind::Call) &&
+         hasArityOf(P, Call) &&
+         (isDropped(Call) || !Patterns.lookup(P.Operands[0]->Text).Assigned);
+}
 
 bool isAssignmentPattern(const CExpr &P) {
   return P.K == CExpr::Kind::Binary && isAssignmentOperator(P.Text);
@@ -257,9 +291,7 @@ bool ObservedEdges::match(const CPattern &P, const Operation &Op,
     Matches = matchAssignment(*X, Op, Bound, Guard);
   else
     Matches = matchPattern(P, Op, Context, Bound, Guard) &&
-              (!X || !isCallPattern(*X) ||
-               (has(Op) && hasArityOf(*X, *cast<CallExpr>(Op.Node)) &&
-                isDropped(*cast<CallExpr>(Op.Node))));
+              (!X || !isCallPattern(*X) || isCallOf(*X, Op));
   if (Matches)
     unconvert(Bound, Context);
   return Matches;
@@ -267,52 +299,29 @@ bool ObservedEdges::match(const CPattern &P, const Operation &Op,
 
 namespace {
 
-/// The calls of one function that have a pattern.
-struct SeenCalls {
-  bool Dropped = false, Taken = false;
-};
-
-void addSeenCalls(const Trigger &T, Placement Place,
-                  llvm::StringMap<SeenCalls> &Seen) {
-  for (const std::unique_ptr<Trigger> &Part : T.Operands)
-    addSeenCalls(*Part, Place, Seen);
-  if (T.K != Trigger::Kind::Pattern ||
-      T.Pattern.K != CPattern::Kind::Expression)
-    return;
-  const bool IsTaken = isAssignmentPattern(*T.Pattern.Expr);
-  const CExpr &Call = IsTaken ? *T.Pattern.Expr->Operands[1] : *T.Pattern.Expr;
-  if (Call.K != CExpr::Kind::Call || Call.Operands[0]->K != CExpr::Kind::Name)
-    return;
-  SeenCalls &Of = Seen[Call.Operands[0]->Text];
-  Of.Dropped |= !IsTaken;
-  Of.Taken |= IsTaken || Place != Placement::Default;
-}
-
 struct UnseenCalls : Visitor {
   bool VisitCallExpr(CallExpr *Call) override {
     const FunctionDecl *F = Call->getDirectCallee();
     auto Found = F && F->getIdentifier() ? Seen.find(F->getName()) : Seen.end();
-    if (Found == Seen.end())
+    if (Found == Seen.end() || Found->second.Alone)
       return true;
     if (!Edges)
-      Edges.emplace(*Caller, F->getASTContext());
-    const bool IsDropped = Edges->isDropped(*Call);
-    if (IsDropped ? Found->second.Dropped : Found->second.Taken)
+      Edges.emplace(*A, *Caller, F->getASTContext());
+    if (!Edges->isDropped(*Call))
       return true;
     DiagnosticsEngine &Diags = F->getASTContext().getDiagnostics();
     Diags.Report(Call->getExprLoc(),
                  Diags.getCustomDiagID(
                      DiagnosticsEngine::Warning,
                      "transver: automaton '%0' does not see calls of '%1' "
-                     "whose result is %select{used|dropped}2; their pattern "
-                     "is {%select{$? = |}2%1($?)}"))
-        << Name << F->getName() << IsDropped;
+                     "whose result is dropped; their pattern is {%1($?)}"))
+        << A->Name << F->getName();
     Seen.erase(Found); // once is enough
     return true;
   }
 
-  StringRef Name;
-  llvm::StringMap<SeenCalls> Seen;
+  const Automaton *A = nullptr;
+  llvm::StringMap<CallPatterns> Seen;
   const FunctionDecl *Caller = nullptr;
   std::optional<ObservedEdges> Edges; ///< of Caller, on demand
 };
@@ -321,10 +330,8 @@ struct UnseenCalls : Visitor {
 
 void warnOfUnseenCalls(const Automaton &A, ASTContext &Context) {
   UnseenCalls Finder;
-  Finder.Name = A.Name;
-  for (const State &S : A.States)
-    for (const Transition &T : S.Transitions)
-      addSeenCalls(*T.When, T.Place, Finder.Seen);
+  Finder.A = &A;
+  Finder.Seen = callPatternsOf(A);
   for (const Decl *D : Context.getTranslationUnitDecl()->decls()) {
     const auto *F = dyn_cast<FunctionDecl>(D);
     if (!F || !F->doesThisDeclarationHaveABody() || isOfWorld(*F) ||

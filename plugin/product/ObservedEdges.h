@@ -6,6 +6,10 @@
 // that stands for it in the expression around; `x += 2` and `x++` are
 // `x = x + 2` and `x = x + 1`. Here they are found among our edges.
 //
+// To CPAchecker `{f($?)}` is no call whose result is used. Who writes only that
+// pattern means all calls, though, and would get a proof for what nobody has
+// looked at. So it leaves them out only in an automaton with `{$? = f($?)}`, too.
+//
 //===----------------------------------------------------------------------===//
 
 #ifndef TRANSVER_PRODUCT_OBSERVEDEDGES_H
@@ -13,15 +17,21 @@
 
 #include "product/Match.h"
 #include "clang/AST/ParentMap.h"
+#include "llvm/ADT/StringMap.h"
 #include <optional>
 
 namespace transver {
 
-/// The edges of one function.
+/// Which patterns an automaton has of the calls of one function.
+struct CallPatterns {
+  bool Alone = false, Assigned = false;
+};
+
+/// The edges of one function, for one automaton.
 class ObservedEdges {
 public:
-  ObservedEdges(const clang::FunctionDecl &F, clang::ASTContext &Context)
-      : Parents(F.getBody()), Context(Context) {}
+  ObservedEdges(const Automaton &A, const clang::FunctionDecl &F,
+                clang::ASTContext &Context);
 
   /// Whether nobody takes the value of E.
   bool isDropped(const clang::Expr &E) const;
@@ -43,6 +53,8 @@ public:
              CallGuard *Guard) const;
 
 private:
+  /// Whether Op, whose call P matches, is the event at which P sees it.
+  bool isCallOf(const CExpr &P, const Operation &Op) const;
   std::optional<Operation> assignmentOf(const clang::CallExpr &Call) const;
   bool matchAssignment(const CExpr &P, const Operation &Op, Bindings &Bound,
                        CallGuard *Guard) const;
@@ -50,6 +62,7 @@ private:
 
   clang::ParentMap Parents;
   clang::ASTContext &Context;
+  llvm::StringMap<CallPatterns> Patterns; ///< by function
 };
 
 /// Whether P is an assignment, plain or compound.
@@ -58,8 +71,8 @@ bool isAssignmentPattern(const CExpr &P);
 /// Whether Op calls a function that has a body, by its name.
 bool callsDefined(const Operation &Op);
 
-/// Warns where A has a pattern of the calls of a function whose result is
-/// dropped but none of the others, or the reverse, and the unit has others.
+/// Warns where A has only a pattern with the result of a function, and the unit
+/// drops it.
 void warnOfUnseenCalls(const Automaton &A, clang::ASTContext &Context);
 
 } // namespace transver

@@ -29,6 +29,7 @@
 #include "engines/Skipped.h"
 #include "llvm/ADT/StringExtras.h"
 #include "llvm/Support/FileSystem.h"
+#include "llvm/Support/FormatVariadic.h"
 #include "llvm/Support/MemoryBuffer.h"
 #include "llvm/Support/raw_ostream.h"
 
@@ -61,6 +62,11 @@ bool readLinks(const Arguments &Args, std::vector<Link> &Links) {
     }
     if (!chooseEngine(Engine, {}, L.Who))
       return false;
+    // These ask the property's automaton, and a chain has only what was woven.
+    if (is_contained(ArrayRef<const transver::Engine *>(
+                         {&Shapes, &OneRound, &ClosedSet}),
+                     L.Who.E))
+      return bad("'" + Engine + "' is no engine of a chain; 'check' has it");
     Links.push_back(std::move(L));
   }
   if (Links.empty())
@@ -72,6 +78,15 @@ bool readLinks(const Arguments &Args, std::vector<Link> &Links) {
 std::string doneOfAll(const Findings &F) {
   return std::to_string(countDone(F)) + " of " + std::to_string(F.Goals.size());
 }
+
+/// Of a program and its residual program, in locations.
+struct Sizes {
+  unsigned Whole = 0, Left = 0;
+
+  /// A verifier merges the paths of a program, but not those of an unfolded one.
+  /// So what is cut does not pay for a text that is many times as long.
+  bool pays() const { return Left <= 4 * Whole + 200; }
+};
 
 class Chain {
 public:
@@ -95,8 +110,9 @@ private:
                      ArrayRef<Link> Rest);
   std::string reduceBy(const std::string &Condition, const std::string &About,
                        unsigned I, bool IsVerified);
-  bool reduceOne(const std::string &Condition, const std::string &Program,
-                 const std::string &Output, std::string &Size);
+  std::optional<Sizes> reduceOne(const std::string &Condition,
+                                 const std::string &Program, StringRef By,
+                                 const std::string &Output);
   bool runPlugin(ArrayRef<std::string> Words, const std::string &Input);
   std::string firstError() const;
   void keep(StringRef Path, const Twine &Name) const;
@@ -105,7 +121,7 @@ private:
   const Prepared &P;
   const TemporaryFolder &Folder;
   Limits Within;
-  std::string Reducer;
+  std::string Reducer; ///< empty: the first that pays
   std::string ForVerifiers, ForTesters;
 };
 
@@ -128,30 +144,29 @@ std::string Chain::firstError() const {
   return Message.empty() ? "" : (": " + Message.split('\n').first).str();
 }
 
-/// The value behind the first line of Log that begins with Row.
-std::string valueOf(StringRef Log, StringRef Row) {
-  size_t At = Log.find(("\n" + Row + " ").str());
-  if (At == StringRef::npos)
-    return {};
-  return Log.substr(At + 1 + Row.size()).split('\n').first.trim().str();
+/// The number behind the first line of Log that begins with Row; 0 if none.
+unsigned numberIn(StringRef Log, StringRef Row) {
+  unsigned Number = 0;
+  (void)Log.split(("\n" + Row + " ").str())
+      .second.ltrim()
+      .consumeInteger(10, Number);
+  return Number;
 }
 
-/// Size is for a person: "22 of 46 locations (48 %)".
-bool Chain::reduceOne(const std::string &Condition, const std::string &Program,
-                      const std::string &Output, std::string &Size) {
-  if (!runPlugin({"condition=" + Condition, "reducer=" + Reducer,
+std::optional<Sizes> Chain::reduceOne(const std::string &Condition,
+                                      const std::string &Program, StringRef By,
+                                      const std::string &Output) {
+  if (!runPlugin({"condition=" + Condition, ("reducer=" + By).str(),
                   "output=" + Output, "line-markers=no", "stats=yes"},
                  Program))
-    return false;
+    return std::nullopt;
+  Sizes Of;
   if (auto Log = MemoryBuffer::getFile(Folder.file("plugin.log"))) {
-    std::string Text = "\n" + (*Log)->getBuffer().str();
-    std::string Of = valueOf(Text, "locations of the residual program");
-    auto [Left, Part] = StringRef(Of).split(' ');
-    Size = (Left + " of " + valueOf(Text, "locations of the program") +
-            " locations " + Part)
-               .str();
+    Of.Whole = numberIn((*Log)->getBuffer(), "locations of the program");
+    Of.Left =
+        numberIn((*Log)->getBuffer(), "locations of the residual program");
   }
-  return true;
+  return Of;
 }
 
 /// Copies a file to the user's folder, if there is one.
@@ -171,18 +186,30 @@ std::string Chain::reduceBy(const std::string &Condition,
                             const std::string &About, unsigned I,
                             bool IsVerified) {
   const std::string Output = folderOf(I) + "/residual.c";
-  std::string Size;
-  if (!reduceOne(Condition, About, Output, Size))
-    return "; no residual program could be made of it" + firstError();
   keep(Condition, "condition-" + Twine(I + 1) + ".txt");
   keep(About, "program-" + Twine(I + 1) + ".c");
+  std::vector<StringRef> Tried = {"product", "fold-bound", "fold-location"};
+  if (!Reducer.empty())
+    Tried = {Reducer};
+  std::optional<Sizes> Size;
+  const auto By = find_if(Tried, [&](StringRef Name) {
+    Size = reduceOne(Condition, About, Name, Output);
+    return !Size || Size->pays() || !Reducer.empty();
+  });
+  if (!Size)
+    return "; no residual program could be made of it" + firstError();
+  if (By == Tried.end())
+    return "; its residual program would be too large to pay";
   keep(Output, "residual-" + Twine(I + 1) + ".c");
   // Where the testers' program is another, it keeps what it has.
   if (!IsVerified || ForVerifiers == ForTesters)
     ForTesters = Output;
   if (IsVerified)
     ForVerifiers = Output;
-  return "; the residual program has " + Size;
+  return formatv(
+      "; the residual program has {0} of {1} locations ({2:F0} %){3}",
+      Size->Left, Size->Whole, 100.0 * Size->Left / std::max(Size->Whole, 1u),
+      By == Tried.begin() ? "" : ", by " + By->str());
 }
 
 /// Gives the Rest of the chain what link I has left of the text Given, and tells
@@ -231,21 +258,38 @@ Answer Chain::ask(const Link &L, unsigned I, Task &T, const Limits &Its,
   std::string Own = folderOf(I) + "/program.c";
   if (L.Who.E->Profile && !IsByGoal) {
     if (!runPlugin({"property=unreach-call", "output=" + Own,
+                    "report=" + Own + ".json",
                     std::string("profile=") + L.Who.E->Profile},
                    T.Program))
       return Answer::failed(std::string("the program cannot be written in "
                                         "profile ") +
                             L.Who.E->Profile);
     T.Program = Own;
+    // Its loops stand on other lines than the user's.
+    T.Rounds.clear();
+    readRounds(objectIn(Own + ".json"), T);
   }
-  T.Transform = [this, &T](std::vector<std::string> Words, StringRef Output) {
-    Words.push_back(("output=" + Output).str());
-    return runPlugin(Words, T.Program);
-  };
+  if (L.Who.E->Word) {
+    if (!L.Who.E->IsFor(T))
+      return Answer::unknown("it has nothing to say of this property");
+    T.Transform = [this, Given = T.Program](std::vector<std::string> Words,
+                                            StringRef Output) {
+      Words.insert(Words.end(),
+                   {"property=unreach-call", ("output=" + Output).str()});
+      return runPlugin(Words, Given);
+    };
+    T.Program = folderOf(I) + "/sketch";
+    if (!T.Transform({L.Who.E->Word}, T.Program))
+      return Answer::failed("the program cannot be written for it");
+  }
   Session S(T, folderOf(I), Its);
   if (IsByGoal)
     return findWithEva(L.Who.Program, S, T.Program, Done.Found);
   Answer A = unlessSkipped(L.Who.E->Run(L.Who.Program, S), L.Who.E, S);
+  // Its argument is about another text, and perhaps about some runs only.
+  A.Invariants.clear();
+  A.Witness.clear();
+  A.Notes.clear();
   // What would be no proof of all runs is none of some.
   if (unlessSkipped(Answer::proof(), L.Who.E, S).K == Answer::Kind::True)
     Done = std::move(S.Done);
@@ -341,8 +385,7 @@ int chain(const Arguments &Args) {
     More.push_back("full-log=error");
   if (!transformAgain(Given, P, More, Chained.T.Program))
     return IsError;
-  Verdict V = Chain(Given, Chained, Folder, Within,
-                    Args.get("--reducer", "product").str())
+  Verdict V = Chain(Given, Chained, Folder, Within, Args.get("--reducer").str())
                   .run(Links, P.Proofs.IfLogSuffices);
   if (int Signal = stopSignal())
     return 128 + Signal;

@@ -64,7 +64,8 @@ void readDataModel(const json::Value &Report, Task &T) {
         T.Unlike.push_back(Text->str());
 }
 
-/// Loops whose number of rounds can be paid for at once.
+} // namespace
+
 void readRounds(const json::Value &Report, Task &T) {
   constexpr int64_t Most = 3000;
   const json::Object *Root = Report.getAsObject();
@@ -85,8 +86,6 @@ void readRounds(const json::Value &Report, Task &T) {
     }
   }
 }
-
-} // namespace
 
 bool writeFile(StringRef Path, StringRef Text) {
   if (Path == "-") {

@@ -94,6 +94,9 @@ struct Prepared {
 /// The formula of the first automaton of a report that has one.
 std::string formulaOf(const llvm::json::Value &Report);
 
+/// Adds to T.Rounds the loops of a report whose rounds can be paid for at once.
+void readRounds(const llvm::json::Value &Report, Task &T);
+
 /// Transforms the program of Args, as P.Words say, into Folder; an exit status
 /// that is not 0 if there is nothing to go on with.
 int prepare(const Arguments &Args, bool MallocMayFail,

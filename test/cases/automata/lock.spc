@@ -4,12 +4,12 @@ OBSERVER AUTOMATON Lock
 INITIAL STATE Free;
 
 STATE USEFIRST Free :
-  MATCH {lock($?)}   || MATCH {$? = lock($?)}   -> GOTO Held;
-  MATCH {unlock($?)} || MATCH {$? = unlock($?)} -> ERROR("unlock without lock");
+  MATCH {lock($?)}   -> GOTO Held;
+  MATCH {unlock($?)} -> ERROR("unlock without lock");
 
 STATE USEFIRST Held :
-  MATCH {lock($?)}   || MATCH {$? = lock($?)}   -> ERROR("double lock");
-  MATCH {unlock($?)} || MATCH {$? = unlock($?)} -> GOTO Free;
-  MATCH EXIT -> ERROR("held at the end");
+  MATCH {lock($?)}   -> ERROR("double lock");
+  MATCH {unlock($?)} -> GOTO Free;
+  MATCH EXIT         -> ERROR("held at the end");
 
 END AUTOMATON

@@ -1,4 +1,4 @@
-// case: The pattern of a call alone is a statement: it does not see a call whose result is used.
+// case: Beside a pattern with the result, that of a call alone is a statement: it does not see a call whose result is used.
 // automaton: result-dropped.spc
 // verdict: false
 void seen(int n) {}

@@ -7,4 +7,5 @@ STATE USEFIRST S :
   MATCH {seen($1)} -> ASSUME {$$n == $1} GOTO S;
   MATCH {done()} -> ERROR("all as said");
   MATCH {f($?)} || MATCH {abs($?)} -> DO n = n + 1 GOTO S;
+  MATCH {$? = f($?)} || MATCH {$? = abs($?)} -> GOTO S;
 END AUTOMATON

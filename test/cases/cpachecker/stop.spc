@@ -3,7 +3,7 @@ CONTROL AUTOMATON STOPPING
 INITIAL STATE Init;
 STATE USEFIRST Init :
   MATCH ENTRY -> GOTO Init;
-  MATCH {give_up($?)} || MATCH {$? = give_up($?)} -> STOP;
+  MATCH {give_up($?)} -> STOP;
   MATCH {fail($?)} -> ERROR("failed");
   MATCH OTHERWISE -> GOTO Init;
 END AUTOMATON

@@ -3,14 +3,17 @@
 // A question with several parts is too much for it where each alone is easy, so
 // it is asked one after the other.
 //
-// Where another engine follows, its value analysis runs, which writes what it has
-// explored as a condition. Then only that file says whether all is verified. That
-// analysis misses what is written through a pointer or an unknown index, and says
-// nothing of it; so it follows only the variables that change by their names
+// Its value analysis, which is among those that run by default, misses what is
+// written through a pointer or an unknown index, and says nothing of it. So it
+// follows only the variables that change by their names
 // (plugin/reduce/PlainVariables.h).
+//
+// Where another engine follows, that analysis runs alone, and writes what it has
+// explored as a condition. Then only that file says whether all is verified.
 //
 //===----------------------------------------------------------------------===//
 
+#include "../Clang.h"
 #include "../Files.h"
 #include "../Texts.h"
 #include "CommandLine.h"
@@ -88,13 +91,39 @@ std::string counterexample(StringRef Folder, StringRef Suffix) {
   return {};
 }
 
-/// Limit is what it is told of its time.
-Answer askBy(StringRef Analysis, StringRef Program, Session &S, StringRef File,
-             StringRef Limit = "--timelimit {seconds}s") {
+/// What the plugin says of the variables of File; empty if it cannot.
+json::Object variablesOf(StringRef File, Session &S) {
+  std::vector<std::string> Flags = {"-fsyntax-only", "-w"}, Command;
+  append_range(Flags, S.T.Flags);
+  Flags.insert(Flags.end(), {"-x", "c", File.str()});
+  const std::string Listed = S.file("variables.json");
+  return clangCommand(S.T.Clang, {"dump-cfa=variables", "output=" + Listed},
+                      Flags, Command) &&
+                 S.runHere(Command).exitedWith(0)
+             ? objectIn(Listed)
+             : json::Object();
+}
+
+/// The options with which it follows the values of no other than the plain
+/// Variables. (Within a block of statements it would follow all.)
+std::string plainValuesOnly(const json::Object &Variables) {
+  constexpr size_t LongestWord = 100000;
+  std::string Names = "__CPAchecker_TMP_[0-9]+|__retval__";
+  for (const std::string &Name : textsOf(Variables, "plain"))
+    if (Names.size() < LongestWord)
+      Names += "|" + Regex::escape(Name);
+  return " --option cpa.composite.aggregateBasicBlocks=false --option "
+         "precision.variableBlacklist=.* --option "
+         "precision.variableWhitelist=(static__.*__)?(" +
+         Names + ")(__[0-9]+)?";
+}
+
+/// How names the analysis, and its time.
+Answer askBy(const Twine &How, StringRef Program, Session &S, StringRef File) {
   // (With its own assertions it ends at a loop that is never reached.)
   std::string Line =
-      Analysis.str() + " --{bits} " + Limit.str() +
-      " --disable-java-assertions --option "
+      How.str() +
+      " --{bits} --disable-java-assertions --option "
       "counterexample.export.exportHarness=true --option "
       "cpa.predicate.enableMemoryAssignmentFunctions=true --output-path {out} "
       "--spec {prp} '" +
@@ -128,11 +157,14 @@ Answer askBy(StringRef Analysis, StringRef Program, Session &S, StringRef File,
 /// By default it runs several analyses, and an exception in one ends them all: the
 /// strongest gets the rest of the time then.
 Answer ask(StringRef Program, Session &S, StringRef File) {
-  const Answer First = askBy("--default", Program, S, File);
+  const Answer First = askBy("--default --timelimit {seconds}s" +
+                                 plainValuesOnly(variablesOf(File, S)),
+                             Program, S, File);
   if (First.K != Answer::Kind::Failed ||
       !StringRef(S.log()).contains("Exception in thread"))
     return First;
-  Answer Second = askBy("--predicateAnalysis", Program, S, File);
+  Answer Second =
+      askBy("--predicateAnalysis --timelimit {seconds}s", Program, S, File);
   if (Second.K == Answer::Kind::Unknown)
     Second.Reason += " (asked again after " + First.Reason + ")";
   return Second;
@@ -149,43 +181,26 @@ std::string conditionalConfig(StringRef Program) {
   return sys::fs::exists(Path) ? Path.str().str() : std::string();
 }
 
-/// Config with what makes it right for a program with these Plain variables.
-std::string soundConfig(StringRef Config, ArrayRef<std::string> Plain) {
-  std::vector<std::string> Names = {"__CPAchecker_TMP_[0-9]+", "__retval__"};
-  for (const std::string &Name : Plain)
-    Names.push_back(Regex::escape(Name));
-  return ("#include " + Config + R"(
-CompositeCPA.cpas = cpa.location.LocationCPA, cpa.callstack.CallstackCPA, cpa.value.ValueAnalysisCPA, cpa.assumptions.storage.AssumptionStorageCPA
-cpa.composite.aggregateBasicBlocks = false
-cpa.arg.export = false
-assumptions.export.location = false
-report.export = false
-precision.variableBlacklist = .*
-precision.variableWhitelist = (static__.*__)?()" +
-          join(Names, "|") + ")(__[0-9]+)?\n")
-      .str();
-}
-
 Answer askForCondition(StringRef Config, StringRef Program, Session &S) {
-  const std::string Listed = S.file("variables.json");
-  if (!S.T.Transform({"dump-cfa=variables"}, Listed))
-    return Answer::failed("the variables of the program cannot be listed");
-  const json::Object Variables = objectIn(Listed);
+  const json::Object Variables = variablesOf(S.T.Program, S);
   if (const auto Unseen = Variables.getBoolean("unseenCalls");
       !Unseen || *Unseen)
     return ask(Program, S, S.T.Program);
-  Answer A;
-  if (!S.write("condition.properties",
-               soundConfig(Config, textsOf(Variables, "plain")), A))
-    return A;
   // It writes the file when its own time is over, and that takes a while.
   constexpr double ToBegin = 2, Share = 0.7;
   const std::string Seconds =
       std::to_string(std::max(1, int((S.left() - ToBegin) * Share)));
-  A = askBy("--config '" + S.file("condition.properties") + "'", Program, S,
-            S.T.Program,
-            "--option limits.time.cpu=" + Seconds +
-                "s --option limits.time.wall=" + Seconds + "s");
+  // (Its analysis of pointers to functions knows as little of memory.)
+  const Answer A = askBy(
+      "--config '" + Config + "' --option limits.time.cpu=" + Seconds +
+          "s --option limits.time.wall=" + Seconds +
+          "s --option CompositeCPA.cpas=cpa.location.LocationCPA,"
+          "cpa.callstack.CallstackCPA,cpa.value.ValueAnalysisCPA,"
+          "cpa.assumptions.storage.AssumptionStorageCPA --option "
+          "cpa.arg.export=false --option assumptions.export.location=false "
+          "--option report.export=false" +
+          plainValuesOnly(Variables),
+      Program, S, S.T.Program);
   if (A.K == Answer::Kind::False)
     return A;
   const std::string File = S.file("out") + "/AssumptionAutomaton.txt";
