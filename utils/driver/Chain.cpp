@@ -79,13 +79,17 @@ std::string doneOfAll(const Findings &F) {
   return std::to_string(countDone(F)) + " of " + std::to_string(F.Goals.size());
 }
 
-/// Of a program and its residual program, in locations.
+/// Of a program and its residual program.
 struct Sizes {
-  unsigned Whole = 0, Left = 0;
+  unsigned Whole = 0, Left = 0; ///< locations
+  uint64_t WholeBytes = 0, LeftBytes = 0;
 
-  /// A verifier merges the paths of a program, but not those of an unfolded one.
-  /// So what is cut does not pay for a text that is many times as long.
-  bool pays() const { return Left <= 4 * Whole + 200; }
+  /// Copies of a loop cost a verifier more than the cuts in them save: where they
+  /// meet again, its counter is no constant any more. The bytes count what a
+  /// variable for the state is compared with.
+  bool pays() const {
+    return Left <= Whole + Whole / 2 && LeftBytes <= 2 * WholeBytes + 20000;
+  }
 };
 
 class Chain {
@@ -161,6 +165,8 @@ std::optional<Sizes> Chain::reduceOne(const std::string &Condition,
                  Program))
     return std::nullopt;
   Sizes Of;
+  (void)sys::fs::file_size(Program, Of.WholeBytes);
+  (void)sys::fs::file_size(Output, Of.LeftBytes);
   if (auto Log = MemoryBuffer::getFile(Folder.file("plugin.log"))) {
     Of.Whole = numberIn((*Log)->getBuffer(), "locations of the program");
     Of.Left =
@@ -188,7 +194,7 @@ std::string Chain::reduceBy(const std::string &Condition,
   const std::string Output = folderOf(I) + "/residual.c";
   keep(Condition, "condition-" + Twine(I + 1) + ".txt");
   keep(About, "program-" + Twine(I + 1) + ".c");
-  std::vector<StringRef> Tried = {"product", "fold-bound", "fold-location"};
+  std::vector<StringRef> Tried = {"product", "ghost", "fold-location"};
   if (!Reducer.empty())
     Tried = {Reducer};
   std::optional<Sizes> Size;
