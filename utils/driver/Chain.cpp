@@ -24,7 +24,9 @@
 #include "LeftOut.h"
 #include "Limits.h"
 #include "Process.h"
+#include "Vacuity.h"
 #include "Verdict.h"
+#include "World.h"
 #include "engines/FramaC.h"
 #include "engines/Skipped.h"
 #include "llvm/ADT/StringExtras.h"
@@ -364,6 +366,8 @@ int chain(const Arguments &Args) {
     Given.Options.emplace_back("--property", "unreach-call");
   if (!readLinks(Args, Links) || !transformWords(Given, P.Words, Names))
     return IsError;
+  bool HasWorld = false;
+  worldWords(Given, /*Otherwise=*/true, P.Words, HasWorld);
   AskedLimits Asked;
   if (!readLimits(Args, Asked))
     return IsError;
@@ -381,6 +385,9 @@ int chain(const Arguments &Args) {
   Within.Deadline = after(Asked.Seconds);
   if (int Status = prepare(Given, Asked.MallocMayFail, Folder, P))
     return Status;
+  // What it calls is in its text, whatever the compiler knows of it.
+  if (HasWorld && hasWorld(P.T.Program))
+    P.T.Flags.push_back("-fno-builtin");
   // Each line of what the engines get is one line of a file, so that places can
   // be told apart.
   Prepared Chained = P;
@@ -396,6 +403,8 @@ int chain(const Arguments &Args) {
   if (int Signal = stopSignal())
     return 128 + Signal;
   V.Property = join(Names, "+");
+  doubtVacuous(Given, P, Folder, V);
+  tellAssumptions(Given, P.T.Program, V);
   return tell(Given, P, Folder, V);
 }
 
@@ -411,6 +420,9 @@ const OptionInfo OptionsOfChain[] = {
      "an automaton of your own; both options may be repeated"},
     {"--timelimit", "TIME", "for all of it: 10s, 5m (60s)"},
     {"--memlimit", "SIZE", "of each program that an engine runs: 2G (none)"},
+    WorldOption,
+    InputSizeOption,
+    StrictOption,
     {"--malloc", "never-fails|may-fail",
      "what the engines take of it (never-fails)"},
     {"--keep", "FOLDER", "conditions and residual programs are left there"},
