@@ -59,3 +59,10 @@ void forever(struct N *p) { for (;;) p = p->next; }
 void all_differ(int *a, int n) { for (int i = 0; i < n; i++) for (int j = 0; j < n; j++) assert(a[i] != a[j]); }
 // proved: an end of the list p, p->prev, ...
 void walk_prev(struct N *p) { while (p) p = p->prev; }
+void hand_on(void *);
+// wrong
+int rounded(void) { _Alignas(16) int x[8] = {1}; hand_on((void *)((unsigned long)&x[1] & ~15ul)); return 1 / x[0]; }
+// wrong
+int rounded_within(void) { _Alignas(16) int x[8] = {1}; int *at = (int *)((unsigned long)&x[1] & ~15ul); hand_on(&at); return 1 / x[0]; }
+// proved: p != NULL; s != NULL; p apart from s
+int unset_member(struct P *s, int *p) { int none[1]; struct P z = {0, 0}; memcpy(p, none, sizeof none); if (memcmp(s, &z, sizeof z)) return 1; return 0; }

@@ -292,6 +292,13 @@ void Machine::release(const Datum &Pointer, bool IsBlock) {
 }
 
 void Machine::handOn(const Datum &Pointer, bool MayWrite) {
+  // Anything may be written by a pointer that was made of a number.
+  const auto DoubtUnknown = [&](const Datum &D) {
+    for (const Target &T : D.Targets)
+      if (MayWrite && !T.Of && T.IsUnknown)
+        doubt("it is not known where a pointer leads that is handed on", T.If);
+  };
+  DoubtUnknown(Pointer);
   forEachTarget(Pointer, [&](const Target &T) {
     // So is all that has been put there.
     SetVector<Object *> Handed;
@@ -302,6 +309,9 @@ void Machine::handOn(const Datum &Pointer, bool MayWrite) {
       if (O->What == Object::Fixed)
         continue;
       O->HandedOn.push_back(Where);
+      for (const Event &E : Store.Events)
+        if (E.Of == O && E.What == Event::Store)
+          DoubtUnknown(E.Value);
       for (const Event &E : ArrayRef<Event>(Store.Events).take_front(Count))
         if (E.Of == O && E.What == Event::Copy && !E.From.Of->isShared())
           Handed.insert(E.From.Of);

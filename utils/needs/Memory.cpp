@@ -360,7 +360,7 @@ std::vector<std::pair<Object *, Ref>> Memory::placesOf(Finder Finds) const {
 
 bool Memory::isUntouched(const Object *O) {
   return none_of(Events, [&](const Event &E) {
-    return E.What < Event::Free && relate(E, O, 1) != Relation::Distinct;
+    return E.What < Event::Free && relate(E, O, 0) != Relation::Distinct;
   });
 }
 
