@@ -20,9 +20,12 @@ inline std::string textOf(const llvm::json::Object &O, llvm::StringRef Key) {
 }
 
 /// A member of O; 0 if it has no such number.
-inline unsigned numberOf(const llvm::json::Object &O, llvm::StringRef Key) {
+inline int64_t integerOf(const llvm::json::Object &O, llvm::StringRef Key) {
   auto Number = O.getInteger(Key);
-  return Number ? unsigned(*Number) : 0;
+  return Number ? *Number : 0;
+}
+inline unsigned numberOf(const llvm::json::Object &O, llvm::StringRef Key) {
+  return unsigned(integerOf(O, Key));
 }
 
 /// The objects, or the texts, of an array of O; none if it has no such array.

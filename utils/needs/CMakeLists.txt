@@ -4,7 +4,7 @@
 file(GLOB NEEDS_SOURCES CONFIGURE_DEPENDS *.cpp)
 find_path(Z3_HEADERS z3.h REQUIRED)
 find_library(Z3_HERE z3 REQUIRED)
-add_executable(transver-needs ${NEEDS_SOURCES})
+add_executable(transver-needs ${NEEDS_SOURCES} ../driver/Files.cpp)
 target_include_directories(transver-needs SYSTEM PRIVATE ${Z3_HEADERS})
 if(TARGET LLVM)
   set(NEEDS_LLVM LLVM)

@@ -6,10 +6,13 @@
 //
 //===----------------------------------------------------------------------===//
 
+#include "../driver/Files.h"
+#include "../driver/Texts.h"
 #include "Prove.h"
 #include "llvm/ADT/StringExtras.h"
 #include "llvm/Bitcode/BitcodeWriter.h"
 #include "llvm/Support/FileSystem.h"
+#include "llvm/Support/FormatVariadic.h"
 #include "llvm/Support/MemoryBuffer.h"
 #include "llvm/Support/xxhash.h"
 #include <sys/resource.h>
@@ -17,38 +20,13 @@
 #include <unistd.h>
 
 using namespace llvm;
+using namespace transver;
 using namespace transver::needs;
 
 namespace {
 
-StringRef textOf(const json::Object &O, StringRef Key) {
-  const auto Text = O.getString(Key);
-  return Text ? *Text : "";
-}
-
-int64_t integerOf(const json::Object &O, StringRef Key) {
-  const auto N = O.getInteger(Key);
-  return N ? *N : 0;
-}
-
-const json::Array &listOf(const json::Object &O, StringRef Key) {
-  static const json::Array None;
-  return O.getArray(Key) ? *O.getArray(Key) : None;
-}
-
-void writeWhole(const std::string &Path, const json::Value &Answer) {
-  const std::string New = Path + "." + std::to_string(getpid());
-  std::error_code Error;
-  {
-    raw_fd_ostream OS(New, Error);
-    OS << Answer << '\n';
-    OS.close();
-    if (OS.has_error())
-      Error = OS.error();
-    OS.clear_error();
-  }
-  if (Error || sys::fs::rename(New, Path))
-    (void)sys::fs::remove(New);
+void writeAnswer(StringRef Path, const json::Value &Answer) {
+  (void)writeWholeFile(Path, formatv("{0}\n", Answer).str());
 }
 
 class Engine {
@@ -74,8 +52,8 @@ private:
 };
 
 Error Engine::load() {
-  for (const json::Value &Each : listOf(Request, "units")) {
-    auto Bitcode = MemoryBuffer::getFile(*Each.getAsString());
+  for (const std::string &File : textsOf(Request, "units")) {
+    auto Bitcode = MemoryBuffer::getFile(File);
     if (!Bitcode)
       return errorCodeToError(Bitcode.getError());
     if (Error Failure = Units.add(**Bitcode))
@@ -88,15 +66,15 @@ Error Engine::load() {
     WriteBitcodeToFile(Unit, OS);
     Numbers.insert({&Unit, {Numbers.size(), xxHash64(OS.str())}});
   }
-  for (const json::Value &Each : listOf(Request, "checks"))
-    Q.Checks.insert(*Each.getAsString());
-  for (const json::Value &Each : listOf(Request, "library"))
-    Q.Library.insert(*Each.getAsString());
+  for (const std::string &Name : textsOf(Request, "checks"))
+    Q.Checks.insert(Name);
+  for (const std::string &Name : textsOf(Request, "library"))
+    Q.Library.insert(Name);
   Q.MallocMayFail = integerOf(Request, "mallocMayFail");
-  for (const json::Value &Each : listOf(Request, "ignored")) {
-    const json::Object &Rule = *Each.getAsObject();
-    Q.Ignored.insert({functionOf(Rule),
-                      {integerOf(Rule, "line"), textOf(Rule, "check").str()}});
+  for (const json::Object *Each : objectsOf(Request, "ignored")) {
+    const json::Object &Rule = *Each;
+    Q.Ignored.insert(
+        {functionOf(Rule), {integerOf(Rule, "line"), textOf(Rule, "check")}});
   }
   return Error::success();
 }
@@ -117,9 +95,9 @@ void Engine::answer(const Function &F, const std::string &Path,
         std::chrono::duration<double>(std::chrono::steady_clock::now() - Begin)
             .count();
     const json::Value Whole = std::move(Answer);
-    writeWhole(Path, Whole);
+    writeAnswer(Path, Whole);
     if (!Kept.empty())
-      writeWhole(Kept, Whole);
+      writeAnswer(Kept, Whole);
   });
   _exit(0);
 }
@@ -133,9 +111,9 @@ void Engine::run() {
   const auto Fail = [](Job J, const std::string &Why) {
     J.Known["open"] = json::Array{json::Object{{"what", Why}}};
     const json::Value Whole = std::move(J.Known);
-    writeWhole(J.Path, Whole);
+    writeAnswer(J.Path, Whole);
     if (!J.Kept.empty())
-      writeWhole(J.Kept, Whole);
+      writeAnswer(J.Kept, Whole);
   };
   const auto Wait = [&] {
     int Status = 0;
@@ -147,9 +125,9 @@ void Engine::run() {
                                ? "out of time"
                                : "the engine 'needs' has failed");
   };
-  for (const json::Value &Each : listOf(Request, "functions")) {
-    const json::Object &Asked = *Each.getAsObject();
-    Job J = {textOf(Asked, "answer").str(), "", {}};
+  for (const json::Object *Each : objectsOf(Request, "functions")) {
+    const json::Object &Asked = *Each;
+    Job J = {textOf(Asked, "answer"), "", {}};
     const Function *F = functionOf(Asked);
     if (!F) {
       Fail(J, "the compiler makes no code of it");
@@ -167,7 +145,7 @@ void Engine::run() {
     Key = utohexstr(xxHash64(Key));
     J.Known = json::Object{{"key", Key}, {"units", std::move(Reached)}};
     if (!textOf(Request, "kept").empty())
-      J.Kept = (textOf(Request, "kept") + "/" + Key + ".json").str();
+      J.Kept = textOf(Request, "kept") + "/" + Key + ".json";
     if (!J.Kept.empty() && !sys::fs::copy_file(J.Kept, J.Path))
       continue;
     while (int64_t(Running.size()) >=

@@ -8,12 +8,13 @@
 #define __NO_CTYPE 1
 #include <stdlib.h>
 #include <string.h>
-#include "../world/contracts/contracts.h"
+#include "../world/world.h"
 /* SIZE bytes get any values; have values. */
 void __needs_bytes(void *to, size_t size);
 void __needs_reads(const void *from, size_t size);
 #define __world_bytes __needs_bytes
 #define __world_reads __needs_reads
+#include "../world/contracts/contracts.h"
 /* (These remember earlier calls.) */
 #define strerror __unused_strerror
 #define strsignal __unused_strsignal
@@ -181,16 +182,6 @@ int printf(const char *format, ...) { return __needs_printed_here(format), __VER
 int fprintf(FILE *f, const char *format, ...) { return OPEN(f), __needs_printed_here(format), __VERIFIER_nondet_int(); }
 int vprintf(const char *format, va_list list) { return __needs_printed_list(format, list), __VERIFIER_nondet_int(); }
 int vfprintf(FILE *f, const char *format, va_list list) { return OPEN(f), vprintf(format, list); }
-/* As much of LENGTH characters as SIZE bytes have room for. */
-static int print_into(char *to, size_t size, size_t length) {
-  __shape_room(to, size);
-  if (size) {
-    const size_t count = length < size ? length : size - 1;
-    __world_bytes(to, count);
-    to[count] = 0;
-  }
-  return length <= INT_MAX ? (int)length : -1;
-}
 int snprintf(char *to, size_t size, const char *format, ...) { return print_into(to, size, __needs_printed_here(format)); }
 int vsnprintf(char *to, size_t size, const char *format, va_list list) {
   return print_into(to, size, __needs_printed_list(format, list));

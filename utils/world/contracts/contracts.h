@@ -58,8 +58,15 @@ void __shape_close(void *block);
   __shape_write_text(last = __shape_open(length + 1), length);                 \
   return last
 
-#ifndef __WORLD_INPUT_SIZE
-#define __WORLD_INPUT_SIZE (1L << 30)
-#endif
+/* As much of LENGTH characters as SIZE bytes have room for. */
+static __inline__ int print_into(char *to, size_t size, size_t length) {
+  __shape_room(to, size);
+  if (size) {
+    const size_t count = length < size ? length : size - 1;
+    __world_bytes(to, count);
+    to[count] = 0;
+  }
+  return length <= __INT_MAX__ ? (int)length : -1;
+}
 
 #endif
