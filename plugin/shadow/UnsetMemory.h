@@ -3,7 +3,8 @@
 // What malloc() and alloca() return has no values yet, and nobody follows which of
 // its bytes get one. That matters only where memory is read otherwise than by the
 // name of a variable. Who hands out such memory stands in automata/library.txt
-// (`gives-unset`); a function of which nothing is known may do so, too.
+// (`gives-unset`); a function of which nothing is known may do so, too. Nor has
+// padding a value, or what stands behind the last argument of a call.
 //
 //===----------------------------------------------------------------------===//
 

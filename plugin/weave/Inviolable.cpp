@@ -329,7 +329,21 @@ bool asksForAccess(const Automaton &A) {
 }
 
 std::string unseenAccess(ASTContext &Context) {
-  const std::vector<const Expr *> Hidden = hiddenAccesses(Context);
+  // Behind the last argument of a call is no object.
+  struct Finder : Visitor {
+    bool TraverseFunctionDecl(FunctionDecl *F) override {
+      return isOfWorld(*F) || Visitor::TraverseFunctionDecl(F);
+    }
+    bool VisitStmt(Stmt *S) override {
+      if (const auto *Argument = dyn_cast<VAArgExpr>(S))
+        Found.push_back(Argument);
+      return true;
+    }
+    std::vector<const Expr *> Found;
+  } Arguments;
+  Arguments.TraverseDecl(Context.getTranslationUnitDecl());
+  std::vector<const Expr *> Hidden = hiddenAccesses(Context);
+  llvm::append_range(Hidden, Arguments.Found);
   if (Hidden.empty())
     return "";
   const SourceManager &SM = Context.getSourceManager();

@@ -113,6 +113,8 @@ void findWhatVaries(StringRef Text, Task &T) {
       if (T.Varies.empty())
         T.Varies = std::string("it has a '") + Word + "'";
     }
+    if (T.Varies.empty() && HasWord(Line, "__builtin_va_arg"))
+      T.Varies = "it may ask for an argument that is not there";
     // Parameters of main that nobody uses are none.
     for (StringRef Name : Parameters)
       if (T.Varies.empty() && HasWord(Line, Name))
