@@ -7,10 +7,10 @@
 #include "entry/Reach.h"
 #include "merge/Cleanups.h"
 #include "merge/Failures.h"
+#include "merge/Macros.h"
 #include "merge/Merge.h"
 #include "merge/Scans.h"
 #include "merge/Signals.h"
-#include "merge/Streams.h"
 #include "merge/Touches.h"
 #include "merge/Twins.h"
 #include "merge/Unset.h"
@@ -36,19 +36,6 @@ namespace {
 
 /// Of the world's bodies: they run beside the real library.
 constexpr char WorldRuns[] = "__WORLD_RUNS";
-
-/// What the world's bodies need not think of if the program names none of some
-/// functions.
-constexpr struct {
-  StringRef Macro, Names[3];
-} NotNeeded[] = {
-    {"__WORLD_NO_TEXT_STREAMS", {"open_memstream", "fmemopen"}},
-    {"__WORLD_GETS_NOTHING_BACK", {"ungetc", "ungetwc"}},
-    {"__WORLD_HAS_OWN_BUFFERS", {"setvbuf", "setbuf", "setbuffer"}},
-    {"__WORLD_HAS_ONE_THREAD", {"pthread_create", "thrd_create"}},
-    {"__WORLD_HAS_NO_HANDLERS", {"signal", "sigaction", "sigset"}},
-    {"__WORLD_HAS_NO_ZONE", {"tzname", "__tzname"}},
-    {"__WORLD_HAS_ONE_ORDER", {"setlocale", "uselocale"}}};
 
 class Untextual : public compat::DirectiveCallbacks {
 public:
@@ -217,25 +204,6 @@ bool speakOf(const LoadedAutomata &Automata, StringRef Part) {
   });
 }
 
-/// Whether the program names a function or variable of that name.
-bool isNamedIn(const ASTContext &Context, StringRef Name) {
-  return llvm::any_of(
-      Context.getTranslationUnitDecl()->lookup(
-          DeclarationName(&Context.Idents.get(Name))),
-      [](const Decl *D) { return D->isReferenced() || D->isUsed(); });
-}
-
-/// Of two functions of the C library that are called Name, whether the program has
-/// the one that returns a pointer.
-bool returnsPointer(const ASTContext &Context, StringRef Name) {
-  return llvm::any_of(Context.getTranslationUnitDecl()->lookup(
-                          DeclarationName(&Context.Idents.get(Name))),
-                      [](const Decl *D) {
-                        const auto *F = dyn_cast<FunctionDecl>(D);
-                        return F && F->getReturnType()->isPointerType();
-                      });
-}
-
 /// Whether what happens now may decide for A what is right later.
 bool remembers(const Automaton &A) {
   return A.States.size() > 1 || llvm::any_of(A.States, [](const State &S) {
@@ -367,16 +335,9 @@ bool weaveWithWorld(CompilerInstance &CI, ASTContext &Context,
   if (Opts.Rounds != RoundsKind::All)
     Without.append(std::begin(FormattedInput), std::end(FormattedInput));
   std::vector<std::string> Macros = Given.Macros;
-  compat::runOnThread(StackBytes, [&] {
-    if (closesLast(Context))
-      Macros.push_back("__WORLD_CLOSES_LAST");
-  });
+  compat::runOnThread(
+      StackBytes, [&] { llvm::append_range(Macros, macrosForWorld(Context)); });
   const auto IsNamed = [&](StringRef Name) { return isNamedIn(Context, Name); };
-  for (const auto &Each : NotNeeded)
-    if (llvm::none_of(Each.Names, IsNamed))
-      Macros.push_back(Each.Macro.str());
-  if (returnsPointer(Context, "strerror_r"))
-    Macros.push_back("__WORLD_GIVES_MESSAGE");
   // Who asks for variables without a value shall find them.
   AroundProgram Always;
   UnitText Program;

@@ -19,21 +19,27 @@ class Writer : public analyze_format_string::FormatStringHandler {
 
 public:
   /// At least so many pointers were passed behind the format.
-  explicit Writer(unsigned Given) : Given(Given) {}
+  Writer(StringRef Format, unsigned Given)
+      : Behind(Format.begin()), Given(Given) {}
 
   bool HandleScanfSpecifier(const analyze_scanf::ScanfSpecifier &FS,
-                            const char *, unsigned) override {
+                            const char *Begin, unsigned Size) override {
     const Conversion::Kind Kind = FS.getConversionSpecifier().getKind();
     const bool Counts = Kind == Conversion::nArg;
-    if (Kind == Conversion::PercentArg)
-      return true;
+    // (A run asks for the same inputs: `scan` in utils/world/stdio.c.)
+    MayFail |= !StringRef(Behind, Begin - Behind).trim().empty() ||
+               Kind == Conversion::PercentArg ||
+               (FS.getSuppressAssignment() && !Counts);
+    Behind = Begin + Size;
     if (FS.usesPositionalArg())
       return fail();
-    if (!Counts)
-      Body += "  if (wanted <= " + std::to_string(Done) + ") return " +
-              (Done ? std::to_string(Done) : "wanted < 0 ? -1 : 0") + ";\n";
-    if (FS.getSuppressAssignment())
+    if (Kind == Conversion::PercentArg || FS.getSuppressAssignment())
       return true;
+    if (!Counts || MayFail)
+      Body += "  if (wanted <= " + std::to_string(Done) +
+              (Counts ? " && __VERIFIER_nondet_bool()" : "") + ") return " +
+              (Done ? std::to_string(Done) : "wanted < 0 ? -1 : 0") + ";\n";
+    MayFail = false;
     if (Used == Given)
       return fail();
     const std::string To = "a" + std::to_string(Used++);
@@ -149,9 +155,12 @@ private:
     }
   }
 
+  const char *Behind; ///< the last conversion
   const unsigned Given;
   unsigned Used = 0, Done = 0;
   bool IsKnown = true;
+  /// Since the last value; the result does not tell.
+  bool MayFail = false;
   std::string Body;
 };
 
@@ -183,8 +192,8 @@ public:
     for (unsigned I = At + 1; I < Call->getNumArgs(); ++I)
       if (!Call->getArg(I)->getType()->isPointerType())
         return true;
-    Writer Statements(Given);
     const StringRef Text = Format->getString();
+    Writer Statements(Text, Given);
     analyze_format_string::ParseScanfString(Statements, Text.begin(),
                                             Text.end(), Context.getLangOpts(),
                                             Context.getTargetInfo());
@@ -202,6 +211,7 @@ private:
     if (Count == 0)
       OS << "# 1 \"" << WorldPrefix
          << "stdio.c\" 3\n"
+            "extern _Bool __VERIFIER_nondet_bool(void);\n"
             "extern int __VERIFIER_nondet_int(void);\n"
             "extern long __VERIFIER_nondet_long(void);\n"
             "extern long long __VERIFIER_nondet_longlong(void);\n"

@@ -5,6 +5,7 @@
 #include "shadow/Valuation.h"
 #include "support/Library.h"
 #include "support/OfWorld.h"
+#include "support/Sources.h"
 #include "support/Visitor.h"
 #include "llvm/ADT/STLExtras.h"
 #include <optional>
@@ -511,7 +512,7 @@ private:
 bool goesBack(ASTContext &Unit) {
   Rewinds Read;
   Read.TraverseDecl(Unit.getTranslationUnitDecl());
-  return Read.IsFound;
+  return Read.IsFound || sourcesOf(Unit) == Sources::Endless;
 }
 
 const VarDecl *counterOf(const Stmt &Loop, ASTContext &Context) {

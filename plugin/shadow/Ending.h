@@ -30,7 +30,8 @@ EndingLoops endingLoops(clang::ASTContext &Unit, const KnownValues &Known);
 const clang::VarDecl *counterOf(const clang::Stmt &Loop,
                                 clang::ASTContext &Context);
 
-/// Whether some of the input, or of the program's arguments, may be taken again.
+/// Whether some of the input, or of the program's arguments, may be taken again; or
+/// what is read need not end.
 bool goesBack(clang::ASTContext &Unit);
 
 /// Those in Body of which each round but the last takes some of the input. Known: what

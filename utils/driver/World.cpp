@@ -113,11 +113,20 @@ void tellAssumptions(const Arguments &Args, StringRef Program, Verdict &V,
     (void)parseBytes(Args.get(InputSizeOption.Name), Size);
     V.Assumes.push_back("for inputs of up to " + sizeText(Size));
   }
-  if (HasEngine && V.Engine != Shapes.Name &&
-      Code.contains("__world_arguments"))
-    V.Assumes.push_back("for up to 62 arguments");
-  if (HasEngine && Code.contains("__world_now"))
-    V.Assumes.push_back("for clocks that do not go back");
+  // What bodies leave out; the contracts of `shapes` have some of it.
+  constexpr struct {
+    StringRef Name, Text;
+    bool HasContract;
+  } LeftOut[] = {{"__world_arguments", "for up to 62 arguments", true},
+                 {"__world_now",
+                  "for clocks that do not go back, up to the year 9999", false},
+                 {"__world_most_in_variable",
+                  "for variables of the environment of up to 4095 characters",
+                  true}};
+  for (const auto &Each : LeftOut)
+    if (HasEngine && !(Each.HasContract && V.Engine == Shapes.Name) &&
+        Code.contains(Each.Name))
+      V.Assumes.push_back(Each.Text.str());
   tellAssumed(Args, Program, V);
 }
 

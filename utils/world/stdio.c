@@ -7,6 +7,7 @@
  */
 #include "world.h"
 #include "files.h"
+#include "formats.h"
 #include <limits.h>
 #include <stdarg.h>
 #include <stdio.h>
@@ -31,11 +32,7 @@ struct stream {
   size_t room;                  /* and its size */
 };
 
-/* The most bytes that an input has. A verdict says it where this name stands in the
- * text. */
-#ifndef __WORLD_INPUT_SIZE
-#define __WORLD_INPUT_SIZE (1L << 30)
-#endif
+/* A verdict says how large inputs are where this name stands in the text. */
 enum { __world_input_size = __WORLD_INPUT_SIZE };
 
 static struct stream standard[3] = {{.is_open = 1, .is_pipe = 1}, {.is_open = 1, .is_pipe = 1, .number = 1}, {.is_open = 1, .is_pipe = 1, .number = 2}};
@@ -95,6 +92,10 @@ static void look(const struct stream *s) {
 /* How many bytes can still be read. */
 static long rest(struct stream *s) {
   look(s);
+#ifdef __WORLD_READS_WITHOUT_END
+  if (s->at > __world_input_size / 2 && !s->has_ended)
+    s->at = s->is_measured = 0;
+#endif
   if (!s->is_measured) {
     s->is_measured = 1;
     s->size = s->at + __world_within(0, __world_input_size - s->at);
@@ -545,24 +546,6 @@ int rename(const char *old, const char *new) {
 /* Formatted input. Of a conversion, its value is unknown; how many succeed is
  * asked for once. */
 
-static int is_digit(char c) { return c >= '0' && c <= '9'; }
-
-/* The letters for a type; `hh` is H, `ll` and what is as long is L. */
-static const char *read_length(const char *f, char *length) {
-  if (*f == 'h' || *f == 'l') {
-    const _Bool is_twice = f[1] == *f;
-    *length = !is_twice ? *f : *f == 'h' ? 'H' : 'L';
-    return f + 1 + is_twice;
-  }
-  if (*f == 'z' || *f == 't')
-    *length = 'l';
-  else if (*f == 'j' || *f == 'q' || *f == 'L')
-    *length = 'L';
-  else
-    return f;
-  return f + 1;
-}
-
 static void store_integer(void *to, char length, long long value) {
   switch (length) {
   case 'H': *(signed char *)to = (signed char)value; break;
@@ -571,38 +554,6 @@ static void store_integer(void *to, char length, long long value) {
   case 'l': *(long *)to = (long)value; break;
   default: *(long long *)to = value; break;
   }
-}
-
-struct conversion {
-  _Bool is_kept, allocates;
-  long width;
-  char length, kind; /* 0 where the format has no further conversion */
-};
-
-/* Reads what stands behind the next `%`, and goes on behind it. */
-static const char *next_conversion(const char *format, struct conversion *c) {
-  for (; *format && (*format != '%' || format[1] == '%'); format++)
-    format += *format == '%';
-  *c = (struct conversion){0};
-  if (!*format)
-    return format;
-  format++;
-  c->is_kept = *format != '*';
-  if (!c->is_kept)
-    format++;
-  for (; is_digit(*format); format++)
-    c->width = c->width < 1 << 28 ? c->width * 10 + *format - '0' : c->width;
-  c->allocates = *format == 'm';
-  if (c->allocates)
-    format++;
-  format = read_length(format, &c->length);
-  c->kind = *format;
-  if (c->kind == '[') {
-    format += format[1] == '^';
-    for (format += 2; *format && *format != ']'; format++)
-      ;
-  }
-  return *format ? format + 1 : format;
 }
 
 #ifdef __WORLD_RUNS
@@ -636,9 +587,15 @@ static void tell_value(const void *to_stream, const struct conversion *c, const 
 #define TELL(...)
 #endif
 
+/* A text in memory is no input, and may be longer. */
+#ifdef __WORLD_SCANS_NO_TEXT
+#define MOST_LETTERS __world_input_size
+#else
+#define MOST_LETTERS (__world_input_size < 1L << 30 ? 1L << 30 : __world_input_size)
+#endif
 /* So many letters are read: as many as the width says, or a text. */
 static size_t letters(long width, _Bool is_text) {
-  size_t size = (size_t)(!is_text ? width ? width : 1 : __world_within(1, width ? width : __world_input_size));
+  size_t size = (size_t)(!is_text ? width ? width : 1 : __world_within(1, width ? width : MOST_LETTERS));
   TELL(size = size < most_word ? size : most_word;)
   return size;
 }
@@ -666,6 +623,7 @@ int __world_scan_count(void) { return __world_natural(); }
 /* STREAM: what a run has to find there, it has; null: none. */
 static int scan(const void *stream, const char *format, va_list list) {
   int wanted = __VERIFIER_nondet_int(), done = 0;
+  _Bool may_fail = 0; /* since the last value; the result does not tell */
   for (;;) {
     struct conversion c;
     TELL(const char *const begin = format;)
@@ -682,12 +640,14 @@ static int scan(const void *stream, const char *format, va_list list) {
     const long width = c.width;
     if (kind == 0)
       break;
-    if (kind != 'n' && wanted <= done) {
+    may_fail |= c.follows_text || (!c.is_kept && kind != 'n');
+    if (!c.is_kept)
+      continue;
+    if (wanted <= done && (kind != 'n' || (may_fail && __VERIFIER_nondet_bool()))) {
       TELL(if (stream && wanted >= 0 && kind != 'c' && kind != 's') __transver_adds(stream, "?", 1, 0);)
       return done ? done : wanted < 0 ? EOF : 0;
     }
-    if (!c.is_kept)
-      continue;
+    may_fail = 0;
     void *to = va_arg(list, void *);
     switch (kind) {
     case 'n':

@@ -13,8 +13,9 @@ long random(void) { return __world_natural(); }
 
 /* Variables of the environment: unknown, and the same each time. The first names
  * that are asked for are remembered. */
+enum { __world_most_in_variable = 4095 }; /* (A verdict says so.) */
 static struct variable {
-  char name[64], value[4096];
+  char name[64], value[__world_most_in_variable + 1];
   _Bool is_set;
 } variables[16], other;
 static unsigned variable_count;

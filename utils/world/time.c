@@ -3,12 +3,13 @@
 #include <stdio.h>
 #include <time.h>
 
+/* The end of the year 9999, and of 2033 where seconds have 32 bits. */
+#define LAST_SECOND (sizeof(long) == 8 ? (long)253402300799 : 2019686399)
+
 struct __world_moment __world_now(long unit) {
-  /* The end of the year 9999, and of 2033 where seconds have 32 bits. */
-  const long last = sizeof(long) == 8 ? (long)253402300799 : 2019686399;
   static long seconds, rest;
   const long before = seconds, most = 1000000000 / unit - 1;
-  seconds = __world_within(before, last);
+  seconds = __world_within(before, LAST_SECOND);
   const long least = seconds == before ? rest / unit + (rest % unit != 0) : 0;
   const long units = __world_within(least < most ? least : most, most);
   rest = units * unit;
@@ -42,6 +43,39 @@ static void find_zone(void) {
 }
 #endif
 
+/* Seconds by which the user's zone is ahead. A run keeps the first one for all of its dates. */
+#if defined __WORLD_RUNS && defined __WORLD_HAS_NO_VARIABLES
+#include <stdlib.h>
+REAL(setenv) REAL(tzset) REAL(snprintf)
+static long in_zone(long east) {
+  static _Bool is_known;
+  if (!is_known && east) {
+    struct { char name[64], value[32]; } zone = {"TZ"};
+    const long far = east < 0 ? -east : east;
+    const int size = __world_real_snprintf(zone.value, sizeof zone.value, "ANY%c%ld:%02ld:%02ld", east < 0 ? '+' : '-', far / 3600, far / 60 % 60, far % 60);
+    __world_real_setenv(zone.name, zone.value, 1);
+    __world_real_tzset();
+    GIVEN(1, 'v', &zone, sizeof zone.name + size + 1);
+  }
+  is_known = 1;
+  return east;
+}
+#else
+#define in_zone(east) (east)
+#endif
+enum { day = 86400 };
+#define ANY_ZONE() in_zone(__world_within(1 - day, day - 1))
+
+static struct tm *with_zone(long east, struct tm *to) {
+  to->tm_isdst = (int)__world_within(-1, 1);
+#ifdef __USE_MISC
+  to->tm_gmtoff = east;
+  static char zone[8];
+  __world_text(zone, sizeof zone);
+  to->tm_zone = zone;
+#endif
+  return to;
+}
 /* A date in YEAR, which may be too large for an int: that is an error. */
 static struct tm *date_in(long long year, struct tm *to) {
   if (year != (int)year || __VERIFIER_nondet_bool()) {
@@ -56,30 +90,49 @@ static struct tm *date_in(long long year, struct tm *to) {
   to->tm_year = (int)year;
   to->tm_wday = (int)__world_within(0, 6);
   to->tm_yday = (int)__world_within(0, 365);
-  to->tm_isdst = (int)__world_within(-1, 1);
-#ifdef __USE_MISC
-  to->tm_gmtoff = __world_within(-86400, 86400);
-  static char zone[8];
-  __world_text(zone, sizeof zone);
-  to->tm_zone = zone;
-#endif
-  return to;
+  return with_zone(__world_within(-day, day), to);
 }
 static struct tm *date(struct tm *to) { return date_in(__VERIFIER_nondet_int(), to); }
-/* The date of TIME. Of 400 years each has 31556952 seconds, so the year is nearly known. */
-static struct tm *date_of(time_t time, struct tm *to) { return date_in(70 + time / 31556952 + __world_within(-2, 1), to); }
+/* The date of TIME in a zone that is EAST seconds ahead. What a clock can show is computed, so
+ * a run has the date that an engine found; of other times the year is nearly known, since each
+ * of 400 has 31556952 seconds. (Each remainder shows a verifier the range at once.) */
+static struct tm *date_of(time_t time, long east, struct tm *to) {
+  if (time < 0 || time > LAST_SECOND)
+    return date_in(70 + time / 31556952 + __world_within(-2, 1), to);
+  /* From the day before 1970; 32 bits are cheaper, and a day has 128 * 675 seconds. */
+  const unsigned long long moment = (unsigned long long)time + (unsigned long long)(east + day);
+  const unsigned parts = (unsigned)(moment / 128), second = parts % 675 * 128 + (unsigned)(moment % 128);
+  /* From the 1st of March of the year 0: leap days are the last of their years then. */
+  const unsigned days = parts / 675 + 719467, of_era = days % 146097;
+  const unsigned years = (of_era - of_era / 1460 + of_era / 36524 - of_era / 146096) / 365;
+  const unsigned of_year = of_era - (365 * years + years / 4 - years / 100), month = (5 * of_year + 2) / 153;
+  const _Bool is_leap = years % 4 == 0 && (years % 100 != 0 || years == 0);
+  to->tm_sec = second % 60 == 59 && __VERIFIER_nondet_bool() ? 60 : (int)(second % 60);
+  to->tm_min = (int)(second / 60 % 60);
+  to->tm_hour = (int)(second / 3600 % 24);
+  to->tm_mday = (int)((of_year - (153 * month + 2) / 5) % 31) + 1;
+  to->tm_mon = (int)((month + 2) % 12);
+  to->tm_year = (int)((days / 146097 * 400 + years + (month > 9) - 1969) % 8192) + 69;
+  to->tm_wday = (int)((days + 3) % 7);
+  to->tm_yday = (int)((month > 9 ? of_year - 306 : of_year + 59 + is_leap) % 366);
+  return with_zone(east, to);
+}
 REAL(localtime_r) REAL(gmtime_r) REAL(localtime) REAL(gmtime) REAL(mktime) REAL(timegm)
 struct tm *localtime_r(const time_t *__restrict from, struct tm *__restrict to) {
-  return (void)*from, COMPUTED(localtime_r, (from, to), date_of(*from, GUESS_AT(to)));
+  const long east = ANY_ZONE();
+  return (void)*from, COMPUTED(localtime_r, (from, to), date_of(*from, east, GUESS_AT(to)));
 }
 struct tm *gmtime_r(const time_t *__restrict from, struct tm *__restrict to) {
-  return (void)*from, COMPUTED(gmtime_r, (from, to), date_of(*from, GUESS_AT(to)));
+  return (void)*from, COMPUTED(gmtime_r, (from, to), date_of(*from, 0, GUESS_AT(to)));
 }
 static struct tm shared;
-struct tm *localtime(const time_t *from) { return (void)*from, find_zone(), COMPUTED(localtime, (from), date_of(*from, &shared)); }
-struct tm *gmtime(const time_t *from) { return (void)*from, COMPUTED(gmtime, (from), date_of(*from, &shared)); }
+struct tm *localtime(const time_t *from) {
+  const long east = ANY_ZONE();
+  return (void)*from, find_zone(), COMPUTED(localtime, (from), date_of(*from, east, &shared));
+}
+struct tm *gmtime(const time_t *from) { return (void)*from, COMPUTED(gmtime, (from), date_of(*from, 0, &shared)); }
 static time_t seconds(struct tm *from) { return date(from) ? __VERIFIER_nondet_long() : -1; }
-time_t mktime(struct tm *from) { return (void)*from, find_zone(), COMPUTED(mktime, (from), seconds(GUESS_AT(from))); }
+time_t mktime(struct tm *from) { return (void)*from, (void)in_zone(0), find_zone(), COMPUTED(mktime, (from), seconds(GUESS_AT(from))); }
 time_t timegm(struct tm *from) { return (void)*from, COMPUTED(timegm, (from), seconds(GUESS_AT(from))); }
 
 /* "Thu Jan  1 00:00:00 1970\n" */
@@ -104,12 +157,15 @@ static char *print_any_date(void) {
 }
 REAL(asctime) REAL(ctime) REAL(asctime_r) REAL(ctime_r) REAL(strftime)
 char *asctime(const struct tm *from) { return (void)*from, COMPUTED(asctime, (from), print_any_date()); }
-char *ctime(const time_t *from) { return (void)*from, find_zone(), COMPUTED(ctime, (from), date_of(*from, &shared) ? print_any_date() : 0); }
+char *ctime(const time_t *from) {
+  const long east = ANY_ZONE();
+  return (void)*from, find_zone(), COMPUTED(ctime, (from), date_of(*from, east, &shared) ? print_any_date() : 0);
+}
 char *asctime_r(const struct tm *__restrict from, char *__restrict to) {
   return (void)*from, COMPUTED(asctime_r, (from, to), print_date(to));
 }
 char *ctime_r(const time_t *__restrict from, char *__restrict to) {
-  return (void)*from, COMPUTED(ctime_r, (from, to), print_date(to));
+  return (void)*from, (void)in_zone(0), COMPUTED(ctime_r, (from, to), print_date(to));
 }
 static size_t print_any(char *to, size_t size) {
   if (size == 0)

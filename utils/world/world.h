@@ -41,6 +41,15 @@ extern double __VERIFIER_nondet_double(void);
 /* Any bytes, written at once. */
 extern void __VERIFIER_nondet_memory(void *block, size_t size);
 
+/* The most bytes that an input has. What a program has written itself, or gets from a
+ * device or a command, is none (plugin/support/Sources.h). */
+#ifdef __WORLD_READS_ANY_SIZE
+#undef __WORLD_INPUT_SIZE
+#define __WORLD_INPUT_SIZE (__LONG_MAX__ / 4 * 3)
+#elif !defined __WORLD_INPUT_SIZE
+#define __WORLD_INPUT_SIZE (1L << 30)
+#endif
+
 /* A piece of a loop's body, eight times: a bounded verifier sees eight times as
  * much of a text in as many rounds. */
 #define EIGHT_TIMES(...)                                                       \

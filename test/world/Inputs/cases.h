@@ -202,6 +202,16 @@ CASE(time) {
   struct tm *t = F(gmtime)(&now);
   out(t->tm_wday), out(t->tm_yday);
 }
+CASE(date) {
+  time_t now = within(0, 1) ? within(0, 4000000000) : within(0, 253402300799);
+  struct tm *t = F(gmtime)(&now);
+  out(t->tm_year), out(t->tm_mon), out(t->tm_mday), out(t->tm_wday), out(t->tm_yday), out(t->tm_hour), out(t->tm_min), out(t->tm_sec);
+}
+CASE(count_of_scan) {
+  char *s = text(4, "1 a");
+  int first = -1, second = -1, number;
+  out(F(sscanf)(s, "a%n%*d%n%d", &first, &second, &number)), out(first), out(second);
+}
 CASE(inet) {
   out(F(htons)((uint16_t)number())), out(F(htonl)((uint32_t)number())), out(F(ntohl)((uint32_t)number()));
   out(F(inet_addr)("127.0.0.1"));

@@ -15,7 +15,11 @@ static source standard_input, standard_output, standard_error;
 FILE *stdin = (FILE *)&standard_input, *stdout = (FILE *)&standard_output,
      *stderr = (FILE *)&standard_error;
 
+#ifdef __WORLD_READS_WITHOUT_END /* there is always as much left */
+#define OPEN(f) (REQUIRE(!((source *)(f))->is_closed), ((source *)(f))->__world_taken = 0, (source *)(f))
+#else
 #define OPEN(f) (REQUIRE(!((source *)(f))->is_closed), (source *)(f))
+#endif
 #define HAS_ENDED(f) (OPEN(f)->__world_taken >= __WORLD_INPUT_SIZE || MAYBE())
 /* COUNT is a variable. */
 #define TAKE(f, count, most)                                                   \
@@ -143,8 +147,7 @@ void __world_scan_letters(void *to, long width, int is_text) {
   if (is_text)
     ((char *)to)[count] = 0;
 }
-/* (Whether `%n` is come to is not said there.) */
-int __world_scan_count(void) { return REQUIRE(0), 0; }
+int __world_scan_count(void) { return (int)UP_TO(INT_MAX); }
 
 #define PUT(c, f) ((void)OPEN(f), (int)__shape_between(EOF, UCHAR_MAX))
 int fputc(int c, FILE *f) { return PUT(c, f); }
@@ -180,16 +183,6 @@ int vfprintf(FILE *f, const char *format, va_list list) {
   TO_STREAM(f);
 }
 
-/* As much of LENGTH characters as SIZE bytes have room for. */
-static int print_into(char *to, size_t size, size_t length) {
-  __shape_room(to, size);
-  if (size) {
-    const size_t count = length < size ? length : size - 1;
-    __world_bytes(to, count);
-    to[count] = 0;
-  }
-  return length <= INT_MAX ? (int)length : -1;
-}
 int sprintf(char *to, const char *format, ...) { PRINTED(to); return print_into(to, length + 1, length); }
 int snprintf(char *to, size_t size, const char *format, ...) { PRINTED(to); return print_into(to, size, length); }
 int vsnprintf(char *to, size_t size, const char *format, va_list list) {

@@ -1,0 +1,142 @@
+//===- Sources.cpp - Whether all that is read is input --------------------===//
+
+#include "support/Sources.h"
+#include "Compat.h"
+#include "support/OfWorld.h"
+#include "support/Visitor.h"
+#include "llvm/ADT/DenseSet.h"
+#include "llvm/Support/Path.h"
+
+using namespace clang;
+
+namespace transver {
+namespace {
+
+class SourceFinder : public Visitor {
+public:
+  explicit SourceFinder(ASTContext &Context) : Context(Context) {}
+
+  bool TraverseFunctionDecl(FunctionDecl *F) override {
+    return isOfWorld(*F) || Visitor::TraverseFunctionDecl(F);
+  }
+  bool VisitStmt(Stmt *S) override {
+    if (std::optional<StringRef> Text = literal(S);
+        Text && Text->consume_front("/dev/"))
+      NamesDevice |= !isOneOf(*Text, {"null", "stdin", "stdout", "stderr"});
+    return true;
+  }
+  bool VisitCallExpr(CallExpr *Call) override {
+    const auto *Callee =
+        dyn_cast<DeclRefExpr>(Call->getCallee()->IgnoreParenImpCasts());
+    if (Callee && Callees.insert(Callee).second)
+      note(*Callee, {Call->getArgs(), Call->getNumArgs()});
+    return true;
+  }
+  bool VisitDeclRefExpr(DeclRefExpr *E) override {
+    if (!Callees.count(E))
+      note(*E, {});
+    return true;
+  }
+
+  Sources found() const {
+    if (HasPipe || (NamesDevice && !Read.empty()))
+      return Sources::Endless;
+    for (const std::string &From : Read)
+      for (const std::string &To : Written)
+        if (Renames || From.empty() || To.empty() || From == To)
+          return Sources::OwnFiles;
+    return Sources::Input;
+  }
+
+private:
+  static bool isOneOf(StringRef Name, std::initializer_list<StringRef> Names) {
+    return llvm::is_contained(Names, Name);
+  }
+  static std::optional<StringRef> literal(const Stmt *S) {
+    const auto *Text = dyn_cast_or_null<clang::StringLiteral>(S);
+    if (!Text || Text->getCharByteWidth() != 1)
+      return std::nullopt;
+    return Text->getString();
+  }
+  /// What tells the file that Name names from others; empty if it may be any.
+  std::string fileOf(const Expr *Name) const {
+    if (const std::optional<StringRef> Text = literal(Name))
+      return ("/" + llvm::sys::path::filename(*Text)).str();
+    const auto *Element = dyn_cast_or_null<ArraySubscriptExpr>(Name);
+    const auto *Words =
+        Element ? dyn_cast<DeclRefExpr>(Element->getBase()->IgnoreImpCasts())
+                : nullptr;
+    const auto *Of =
+        Words && isa<ParmVarDecl>(Words->getDecl())
+            ? dyn_cast<FunctionDecl>(Words->getDecl()->getDeclContext())
+            : nullptr;
+    llvm::APSInt Index;
+    return Of && (Of->isMain() || Of->getName() == OwnMain) &&
+                   compat::evaluateInt(*Element->getIdx(), Context, Index)
+               ? std::to_string(Index.getLimitedValue())
+               : "";
+  }
+  void open(const Expr *Name, bool Reads, bool Writes) {
+    if (Reads)
+      Read.push_back(fileOf(Name));
+    if (Writes)
+      Written.push_back(fileOf(Name));
+  }
+  /// A function is called with Arguments; there are none where nobody knows them.
+  void note(const DeclRefExpr &Callee, ArrayRef<const Expr *> Arguments) {
+    const auto *F = dyn_cast<FunctionDecl>(Callee.getDecl());
+    if (!F || !F->getIdentifier() || hasOwnBody(*F))
+      return;
+    StringRef Name = F->getName();
+    Name.consume_back("64");
+    if (Name == "openat" && !Arguments.empty())
+      Arguments = Arguments.drop_front();
+    const auto Argument = [&](unsigned I) {
+      return I < Arguments.size() ? Arguments[I]->IgnoreParenImpCasts()
+                                  : nullptr;
+    };
+    const StringRef Mode = literal(Argument(1)).value_or("+");
+    if (isOneOf(Name, {"fopen", "freopen"})) {
+      open(Argument(0), Mode.find_first_of("r+") != StringRef::npos,
+           Mode.find_first_of("wa+") != StringRef::npos);
+    } else if (isOneOf(Name, {"open", "openat"})) {
+      constexpr unsigned OnlyReads = 0, OnlyWrites = 1, Both = 2, Access = 3;
+      llvm::APSInt Flags;
+      const unsigned How =
+          Argument(1) && compat::evaluateInt(*Argument(1), Context, Flags)
+              ? Flags.getLimitedValue() & Access
+              : Both;
+      open(Argument(0), How != OnlyWrites, How != OnlyReads);
+    } else if (isOneOf(Name, {"creat", "truncate"})) {
+      open(Argument(0), false, true);
+    } else if (Name == "system") {
+      open(nullptr, false, true);
+    } else if (isOneOf(Name, {"tmpfile", "mkstemp", "mkstemps", "mkostemp",
+                              "memfd_create", "shm_open", "fmemopen",
+                              "open_memstream", "open_wmemstream"})) {
+      open(nullptr, true, true);
+    } else if (Name == "popen") {
+      HasPipe |= !Mode.contains('w');
+      open(nullptr, false, true);
+    }
+    HasPipe |= isOneOf(Name, {"pipe", "pipe2", "socketpair", "mkfifo",
+                              "mkfifoat", "openpty", "forkpty"});
+    Renames |= isOneOf(Name, {"rename", "renameat", "renameat2", "link",
+                              "linkat", "symlink", "symlinkat"});
+  }
+
+  ASTContext &Context;
+  llvm::DenseSet<const Expr *> Callees;
+  std::vector<std::string> Read, Written; ///< as fileOf() has them
+  bool HasPipe = false, NamesDevice = false, Renames = false;
+};
+
+} // namespace
+
+Sources sourcesOf(ASTContext &Unit) {
+  SourceFinder Finder(Unit);
+  Finder.TraverseDecl(Unit.getTranslationUnitDecl());
+  return Finder.found();
+}
+
+} // namespace transver
