@@ -95,6 +95,21 @@ int runClang(StringRef Clang, ArrayRef<std::string> Words,
   return Status;
 }
 
+std::vector<std::string> flagsForText(const Arguments &Args) {
+  std::vector<std::string> Flags;
+  for (size_t I = 0; I < Args.ClangFlags.size(); ++I) {
+    StringRef Rest = Args.ClangFlags[I];
+    if (Rest.substr(0, 2) == "--")
+      Rest = Rest.drop_front();
+    if (!Rest.consume_front("-include-pch") &&
+        !Rest.consume_front("-include") && !Rest.consume_front("-imacros"))
+      Flags.push_back(Args.ClangFlags[I]);
+    else if (Rest.empty())
+      ++I;
+  }
+  return Flags;
+}
+
 std::vector<std::string> withInput(const Arguments &Args,
                                    std::vector<std::string> Flags) {
   Flags.insert(Flags.end(), Args.ClangFlags.begin(), Args.ClangFlags.end());

@@ -46,6 +46,9 @@ int runClang(llvm::StringRef Clang, llvm::ArrayRef<std::string> Words,
 int runOnInput(const Arguments &Args, llvm::ArrayRef<std::string> Words,
                std::vector<std::string> Flags);
 
+/// The user's flags for a text that was made of the input: it has what they include.
+std::vector<std::string> flagsForText(const Arguments &Args);
+
 /// Flags, and behind them the user's and the input.
 std::vector<std::string> withInput(const Arguments &Args,
                                    std::vector<std::string> Flags);

@@ -36,7 +36,7 @@ bool findByEva(const Arguments &Args, const TemporaryFolder &Folder,
   Task T;
   T.Program = Folder.file("preprocessed.c");
   T.Clang = clangPath(Args.get("--clang"));
-  T.Flags = Args.ClangFlags;
+  T.Flags = flagsForText(Args);
   T.Is32 = is_contained(T.Flags, "-m32");
   T.MallocMayFail = Args.get("--malloc") == "may-fail";
   std::vector<std::string> Flags = {"-E", "-o", T.Program};

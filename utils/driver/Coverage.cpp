@@ -211,7 +211,7 @@ Task taskFor(const Arguments &Args, StringRef Program) {
   Task T;
   T.Program = Program.str();
   T.Clang = clangPath(Args.get("--clang"));
-  T.Flags = Args.ClangFlags;
+  T.Flags = flagsForText(Args);
   T.RuntimeFolder = runtimeFolder();
   T.Is32 = is_contained(T.Flags, "-m32");
   return T;
