@@ -54,6 +54,12 @@ namespace {
 // Running them
 //===----------------------------------------------------------------------===//
 
+/// Whether a run does something undefined because of what the function was called
+/// with (--entry): that is worth another question, not a longer search.
+bool isBadCall(const Replayed &R) {
+  return !R.Fault.empty() && !R.Conditions.empty();
+}
+
 /// Runs the engines, at most AtOnce side by side. TaskFor makes the program
 /// that one gets, or says why there is none. Look takes a look at an answer
 /// before it counts; it may be told to stop. IsVerdict tells whether an answer
@@ -72,6 +78,9 @@ runAll(const std::vector<Chosen> &Engines,
   unsigned Running = 0;
   std::vector<std::thread> Threads;
   const Clock::time_point Begin = Clock::now();
+  const auto Since = [&] {
+    return std::chrono::duration<double>(Clock::now() - Begin).count();
+  };
   for (const Chosen &Who : Engines) {
     std::unique_lock<std::mutex> Held(Lock);
     Changed.wait(Held, [&] { return Running < AtOnce; });
@@ -108,11 +117,25 @@ runAll(const std::vector<Chosen> &Engines,
         F.NoProof = "";
       if (F.What.K == Answer::Kind::False && F.What.Reason.empty())
         F.What.Reason = T.NoAlarm;
-      F.Seconds = std::chrono::duration<double>(Clock::now() - Begin).count();
+      F.Seconds = Since();
       F.What = unlessSkipped(std::move(F.What), Who.E, S);
       if (Who.IsForProof && F.What.K == Answer::Kind::False)
         F.What = Answer::unknown("the log of memory may have no room left");
       Look(F, Within);
+      // A fault of another kind must not keep a tester from what was asked for.
+      if (Who.E && Who.E->Tests && T.FaultIsError && !isDefinite(F.What) &&
+          !F.Run.Fault.empty() && !isBadCall(F.Run) && S.left() > 1 && !Stop) {
+        Task Blind = T;
+        Blind.FaultIsError = false;
+        (void)sys::fs::create_directory(Own + "-again");
+        Session Again(Blind, Own + "-again", Mine);
+        Finished Next = F;
+        Next.What = Who.E->Run(Who.Program, Again);
+        Next.Seconds = Since();
+        Look(Next, Within);
+        if (Next.What.K == Answer::Kind::False)
+          F = std::move(Next);
+      }
       bool Ends = IsVerdict(F);
       {
         std::lock_guard<std::mutex> Held(Lock);
@@ -140,13 +163,10 @@ bool readWanted(const Arguments &Args, Wanted &W) {
   if (Args.has("-j") &&
       (Args.get("-j").getAsInteger(10, W.AtOnce) || !W.AtOnce))
     return bad("-j is a number of engines, not '" + Args.get("-j") + "'");
-  return readLimits(Args, W.Limits) && chooseEngines(Args, W.Engines);
-}
-
-/// Whether a run does something undefined because of what the function was called
-/// with (--entry): that is worth another question, not a longer search.
-static bool isBadCall(const Replayed &R) {
-  return !R.Fault.empty() && !R.Conditions.empty();
+  if (!readLimits(Args, W.Limits))
+    return false;
+  W.End = after(W.Limits.Seconds);
+  return chooseEngines(Args, W.Engines);
 }
 
 /// What silence of E leaves open in a text with the claim Silence. Who has seen all
@@ -392,7 +412,8 @@ int askOnce(const Arguments &Args, Wanted W, Limits Within,
   tellAssumptions(Args, P.T.Program, V);
   doubtCut(P.T.Program, V);
   if (Alarm)
-    tellAlarm(Args, For(Alarm->Who), *Alarm, Folder, V);
+    tellAlarm(Args, For(Alarm->Who), *Alarm, Folder, V,
+              std::max(Within.Deadline, W.End));
   if (V.S == IsTrue || V.Run.Confirmed)
     return 0;
   // An alarm whose run was stopped for a bad call says less than that.
@@ -486,12 +507,15 @@ int check(const Arguments &Given) {
   if (IsOfOne && !Args.has("--validate"))
     if (const std::optional<int> Status = checkEntry(Args))
       return *Status;
+  std::vector<std::string> Files = Args.Files;
+  if (!filesOfBuild(Args, Files))
+    return IsError;
+  if (!IsOfOne && !Files.empty() && isLibrary(Args, Files))
+    return checkFunctions(Args);
   if (!useCompileCommands(Args) || !namePrograms(Args))
     return IsError;
   if (Args.Files.empty())
     return wrong("no input file, see 'transver check --help'");
-  if (!IsOfOne && !isTaskFile(Args.Files[0]) && isLibrary(Given))
-    return checkFunctions(Given);
   if (Args.has("--validate"))
     return validate(Args);
   std::vector<Asked> All;

@@ -140,22 +140,34 @@ bool readDatabase(StringRef Path, std::vector<Unit> &Units) {
   return true;
 }
 
+constexpr StringRef DatabaseName = "compile_commands.json";
+
+bool hasBuildAsInput(const Arguments &Args) {
+  return Args.Files.size() == 1 &&
+         sys::path::filename(Args.Files[0]) == DatabaseName;
+}
+
 } // namespace
+
+Arguments forOneFile(Arguments Args, const std::string &File) {
+  if (hasBuildAsInput(Args) && !Args.has("-p"))
+    Args.Options.emplace_back("-p", Args.Files[0]);
+  Args.Files = {File};
+  return Args;
+}
 
 /// Reads the database that Args name, if they do, and makes Files those that they
 /// mean; false after an error.
 static bool readBuild(const Arguments &Args, SmallVectorImpl<char> &Database,
                       std::vector<Unit> &Units,
                       std::vector<std::string> &Files) {
-  const StringRef Standard = "compile_commands.json";
-  bool IsInput =
-      Args.Files.size() == 1 && sys::path::filename(Args.Files[0]) == Standard;
+  const bool IsInput = hasBuildAsInput(Args);
   if (!Args.has("-p") && !IsInput)
     return true;
   SmallString<256> Path(Args.has("-p") ? Args.get("-p")
                                        : StringRef(Args.Files[0]));
   if (sys::fs::is_directory(Path))
-    sys::path::append(Path, Standard);
+    sys::path::append(Path, DatabaseName);
   Database = Path;
   if (!readDatabase(Path, Units))
     return false;

@@ -24,6 +24,9 @@ bool useCompileCommands(Arguments &Args);
 /// Reports what is wrong, and returns false.
 bool filesOfBuild(const Arguments &Args, std::vector<std::string> &Files);
 
+/// Args for File alone, one of those that they mean; a build that they name stays named.
+Arguments forOneFile(Arguments Args, const std::string &File);
+
 } // namespace transver
 
 #endif

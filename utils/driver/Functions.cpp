@@ -541,9 +541,9 @@ void keepChanged(std::vector<Function> &All, const Changes &Changed) {
 
 } // namespace
 
-bool isLibrary(const Arguments &Args) {
+bool isLibrary(const Arguments &Args, const std::vector<std::string> &Files) {
   // Most files that have a main say so; only of others the compiler is asked.
-  for (StringRef File : Args.Files) {
+  for (StringRef File : Files) {
     auto Buffer = MemoryBuffer::getFile(File);
     StringRef Kind = sys::path::extension(File);
     if (!Buffer || (Kind != ".c" && Kind != ".i"))
@@ -555,8 +555,7 @@ bool isLibrary(const Arguments &Args) {
         return false;
   }
   std::deque<ListedUnit> Units;
-  return listUnits(Args, Args.Files, 1, Units) &&
-         Units.size() == Args.Files.size() &&
+  return listUnits(Args, Files, 1, Units) && Units.size() == Files.size() &&
          none_of(functionsOf(Units),
                  [](const Function &F) { return F.Name == "main"; });
 }

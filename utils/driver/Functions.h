@@ -21,8 +21,9 @@ inline constexpr OptionInfo FunctionsOption = {
     "without "
     "main gets)"};
 
-/// Whether the files are C and have no main, so that nothing can be run.
-bool isLibrary(const Arguments &Args);
+/// Whether Files, those that Args mean, are C and have no main, so that nothing can be
+/// run.
+bool isLibrary(const Arguments &Args, const std::vector<std::string> &Files);
 
 /// Checks all functions of the files of Args, prints what is known of each, and
 /// returns the exit status.

@@ -373,9 +373,8 @@ bool listUnits(const Arguments &Args, ArrayRef<std::string> Files,
     if (any_of(Units,
                [&](const ListedUnit &U) { return U.Args.Files[0] == File; }))
       continue;
-    Units.push_back({Args});
+    Units.push_back({forOneFile(Args, File)});
     Arguments &Own = Units.back().Args;
-    Own.Files = {File};
     Words.push_back({"dump-cfa=functions",
                      "output=" + Folder.file(std::to_string(Words.size()))});
     if (!useCompileCommands(Own) || !namePrograms(Own) ||

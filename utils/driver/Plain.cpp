@@ -13,6 +13,9 @@ using namespace llvm;
 namespace transver {
 namespace {
 
+/// Further ways to show it are tried so long behind the time limit.
+constexpr std::chrono::seconds LateTries(3);
+
 /// Whether Log names a line of the violation.
 bool namesIt(StringRef Log, const Counterexample &C) {
   auto Names = [&](const SourceLine &Where) {
@@ -48,7 +51,7 @@ std::string nameOf(const std::string &Clang) {
 
 std::string showPlainly(const Arguments &Args, const Given &G,
                         const Counterexample &C, bool IsLeak, bool IsEndless,
-                        Session &S) {
+                        Clock::time_point End, Session &S) {
   std::string Other; // that complains, but of no line of the violation
   bool HasWaited = false;
   const std::string Program = S.file("plain");
@@ -105,7 +108,7 @@ std::string showPlainly(const Arguments &Args, const Given &G,
     if (Other.empty() && !Summary.empty() &&
         Summary.contains(" leaked in ") == IsLeak)
       Other = lineWith(Words);
-    if (Waits && HasWaited)
+    if ((Waits && HasWaited) || Clock::now() - LateTries > End)
       break;
     HasWaited |= Waits;
   }

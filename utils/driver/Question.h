@@ -19,6 +19,7 @@ namespace transver {
 struct Wanted {
   std::vector<Chosen> Engines;
   AskedLimits Limits;
+  Clock::time_point End; ///< of the time for all questions
   unsigned AtOnce = 64;
   std::string ReportFile; ///< empty: none
   /// An engine that finds no violation ends the others also where that is no

@@ -271,7 +271,7 @@ int prepare(const Arguments &Args, bool MallocMayFail,
   Task &T = P.T;
   T.Program = Folder.file("program.c");
   T.Clang = clangPath(Args.get("--clang"));
-  T.Flags = Args.ClangFlags;
+  T.Flags = flagsForText(Args);
   T.RuntimeFolder = runtimeFolder();
   T.MallocMayFail = MallocMayFail;
   if (uint64_t Size = 0; parseBytes(Args.get(InputSizeOption.Name), Size))
@@ -344,7 +344,8 @@ int prepare(const Arguments &Args, bool MallocMayFail,
 }
 
 void tellAlarm(const Arguments &Args, const Prepared &P, const Finished &Alarm,
-               const TemporaryFolder &Folder, Verdict &V) {
+               const TemporaryFolder &Folder, Verdict &V,
+               Clock::time_point End) {
   V.Run = Alarm.Run;
   V.Confirmed = V.Run.Confirmed || Alarm.What.RanNatively;
   V.Notes.push_back("found by " + V.Engine + " in " + seconds(V.Seconds) +
@@ -366,7 +367,7 @@ void tellAlarm(const Arguments &Args, const Prepared &P, const Finished &Alarm,
     World.NeedsFolder = P.T.NamesFiles;
     V.Plainly =
         showPlainly(Args, World, V.Alarm, !describes("leaked", P).empty(),
-                    isEndless(V.Alarm, P.Report), S);
+                    isEndless(V.Alarm, P.Report), End, S);
     if (V.Plainly.empty() && V.Run.Was && !V.Run.Was->Arguments.empty()) {
       std::string Words;
       for (const std::string &Each : V.Run.Was->Arguments)

@@ -120,9 +120,10 @@ std::vector<std::string> transformParts(const Arguments &Args,
 Verdict decide(llvm::ArrayRef<Finished> Done, llvm::StringRef NoAlarm,
                llvm::StringRef NoProof, const Finished *&Alarm);
 
-/// Puts what the run of an alarm tells into V.
+/// Puts what the run of an alarm tells into V. End is that of the time limit.
 void tellAlarm(const Arguments &Args, const Prepared &P, const Finished &Alarm,
-               const TemporaryFolder &Folder, Verdict &V);
+               const TemporaryFolder &Folder, Verdict &V,
+               Clock::time_point End = Clock::time_point::max());
 
 /// Writes a file whole, or not at all, `-` to the standard output; reports why
 /// not, and returns false.
