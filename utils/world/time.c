@@ -66,7 +66,7 @@ static long in_zone(long east) {
 enum { day = 86400 };
 #define ANY_ZONE() in_zone(__world_within(1 - day, day - 1))
 
-static struct tm *with_zone(long east, struct tm *to) {
+static void add_zone(long east, struct tm *to) {
   to->tm_isdst = (int)__world_within(-1, 1);
 #ifdef __USE_MISC
   to->tm_gmtoff = east;
@@ -74,7 +74,6 @@ static struct tm *with_zone(long east, struct tm *to) {
   __world_text(zone, sizeof zone);
   to->tm_zone = zone;
 #endif
-  return to;
 }
 /* A date in YEAR, which may be too large for an int: that is an error. */
 static struct tm *date_in(long long year, struct tm *to) {
@@ -90,7 +89,8 @@ static struct tm *date_in(long long year, struct tm *to) {
   to->tm_year = (int)year;
   to->tm_wday = (int)__world_within(0, 6);
   to->tm_yday = (int)__world_within(0, 365);
-  return with_zone(__world_within(-day, day), to);
+  add_zone(__world_within(-day, day), to);
+  return to;
 }
 static struct tm *date(struct tm *to) { return date_in(__VERIFIER_nondet_int(), to); }
 /* The date of TIME in a zone that is EAST seconds ahead. What a clock can show is computed, so
@@ -115,7 +115,8 @@ static struct tm *date_of(time_t time, long east, struct tm *to) {
   to->tm_year = (int)((days / 146097 * 400 + years + (month > 9) - 1969) % 8192) + 69;
   to->tm_wday = (int)((days + 3) % 7);
   to->tm_yday = (int)((month > 9 ? of_year - 306 : of_year + 59 + is_leap) % 366);
-  return with_zone(east, to);
+  add_zone(east, to);
+  return to;
 }
 REAL(localtime_r) REAL(gmtime_r) REAL(localtime) REAL(gmtime) REAL(mktime) REAL(timegm)
 struct tm *localtime_r(const time_t *__restrict from, struct tm *__restrict to) {
