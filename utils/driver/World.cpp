@@ -117,12 +117,17 @@ void tellAssumptions(const Arguments &Args, StringRef Program, Verdict &V,
   constexpr struct {
     StringRef Name, Text;
     bool HasContract;
-  } LeftOut[] = {{"__world_arguments", "for up to 62 arguments", true},
-                 {"__world_now",
-                  "for clocks that do not go back, up to the year 9999", false},
-                 {"__world_most_in_variable",
-                  "for variables of the environment of up to 4095 characters",
-                  true}};
+  } LeftOut[] = {
+      {"__world_arguments", "for up to 62 arguments", true},
+      {"__world_variables", "for up to 4 variables in main's third argument",
+       true},
+      {"__world_most_streams", "for up to 64 streams that are opened", true},
+      {"__world_members", "for groups of up to 2 members", false},
+      {"__world_one_locale", "for locales that are like \"C\"", false},
+      {"__world_now", "for clocks that do not go back, up to the year 9999",
+       false},
+      {"__world_most_in_variable",
+       "for variables of the environment of up to 4095 characters", true}};
   for (const auto &Each : LeftOut)
     if (HasEngine && !(Each.HasContract && V.Engine == Shapes.Name) &&
         Code.contains(Each.Name))

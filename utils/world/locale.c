@@ -5,6 +5,7 @@
 #include <stdlib.h>
 
 char *setlocale(int category, const char *name) {
+  enum { __world_one_locale }; /* (A verdict says so.) */
   static char now[32] = "C";
   (void)category;
   if (!name)

@@ -50,15 +50,15 @@ int getpwuid_r(uid_t id, struct passwd *__restrict to, char *__restrict texts, s
   return user_into(to, texts, size, result);
 }
 
-/* A group has up to two members here. */
+/* A group has up to two members here. (A verdict says so.) */
 static struct group *group(void) {
   static struct group entry;
-  static char *members[3];
+  static char *__world_members[3];
   if (__VERIFIER_nondet_bool())
     return __world_nothing();
-  members[0] = __VERIFIER_nondet_bool() ? KEPT_TEXT() : 0;
-  members[1] = members[0] && __VERIFIER_nondet_bool() ? KEPT_TEXT() : 0;
-  entry = (struct group){.gr_gid = __VERIFIER_nondet_uint(), .gr_mem = members};
+  __world_members[0] = __VERIFIER_nondet_bool() ? KEPT_TEXT() : 0;
+  __world_members[1] = __world_members[0] && __VERIFIER_nondet_bool() ? KEPT_TEXT() : 0;
+  entry = (struct group){.gr_gid = __VERIFIER_nondet_uint(), .gr_mem = __world_members};
   entry.gr_name = KEPT_TEXT(), entry.gr_passwd = KEPT_TEXT();
   return &entry;
 }
@@ -75,12 +75,12 @@ static int group_into(struct group *to, char *texts, size_t size, struct group *
     return size < pointers + 4 ? ERANGE : __world_natural();
   const size_t rest = (size_t)texts % sizeof(char *), begin = rest ? sizeof(char *) - rest : 0;
   const size_t room = (size - pointers) / 4;
-  char **members = (char **)(texts + begin), *at = texts + begin + 3 * sizeof(char *);
-  *to = (struct group){.gr_gid = __VERIFIER_nondet_uint(), .gr_mem = members};
+  char **__world_members = (char **)(texts + begin), *at = texts + begin + 3 * sizeof(char *);
+  *to = (struct group){.gr_gid = __VERIFIER_nondet_uint(), .gr_mem = __world_members};
   to->gr_name = text(at, room), to->gr_passwd = text(at + room, room);
-  members[0] = __VERIFIER_nondet_bool() ? text(at + 2 * room, room) : 0;
-  members[1] = members[0] && __VERIFIER_nondet_bool() ? text(at + 3 * room, room) : 0;
-  members[2] = 0;
+  __world_members[0] = __VERIFIER_nondet_bool() ? text(at + 2 * room, room) : 0;
+  __world_members[1] = __world_members[0] && __VERIFIER_nondet_bool() ? text(at + 3 * room, room) : 0;
+  __world_members[2] = 0;
   *result = to;
   return 0;
 }

@@ -40,9 +40,9 @@ FILE *stdin = (FILE *)&standard[0], *stdout = (FILE *)&standard[1],
      *stderr = (FILE *)&standard[2];
 
 /* A process may have so many files open. They are taken in turn, so which one is
- * next is known without looking. */
-enum { most_files = 64 };
-static struct stream files[most_files];
+ * next is known without looking. (A verdict says how many.) */
+enum { __world_most_streams = 64 };
+static struct stream files[__world_most_streams];
 static unsigned opened;
 
 static void begin(struct stream *s, const char *name, const char *mode) {
@@ -52,7 +52,7 @@ static void begin(struct stream *s, const char *name, const char *mode) {
 }
 /* A stream for the file NAME, which is null if it has none. */
 static FILE *open_stream(const char *name, const char *mode) {
-  struct stream *s = &files[opened++ % most_files];
+  struct stream *s = &files[opened++ % __world_most_streams];
   if (s->is_open || __VERIFIER_nondet_bool()) {
     __world_fail(0);
     return 0;

@@ -60,6 +60,7 @@ int clearenv(void) { return REQUIRE(0), 0; }
 
 static char *name_of_locale(void) { PASSING_TEXT(4095); }
 char *setlocale(int category, const char *name) {
+  enum { __world_one_locale }; /* (A verdict says so.) */
   if (name)
     __shape_length(name);
   return MAYBE() ? name_of_locale() : 0;
