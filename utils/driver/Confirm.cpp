@@ -18,6 +18,7 @@ static std::string describeFault(StringRef Fault) {
       {"SEGV", "there is no memory at this address"},
       {"heap-buffer-overflow", "this is outside of the block of memory"},
       {"buffer-overflow", "this is outside of the variable"},
+      {"negative-size", "no memory has so many bytes"},
       {"use-after-free", "this block of memory was released before"},
       {"use-after", "this variable is gone"},
       {"attempting", "this is no block of memory that can be released"},
