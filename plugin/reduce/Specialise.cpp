@@ -18,6 +18,22 @@ using namespace clang;
 namespace transver {
 namespace {
 
+/// What a parameter of type `va_list` decays to has no name that can be written.
+QualType typeAsWritten(const FunctionDecl &F) {
+  const auto *Proto = F.getType()->getAs<FunctionProtoType>();
+  if (!Proto)
+    return F.getType();
+  llvm::SmallVector<QualType, 8> Parameters(Proto->param_types().begin(),
+                                            Proto->param_types().end());
+  for (QualType &T : Parameters)
+    if (const auto *Decayed = T->getAs<DecayedType>();
+        Decayed && !T->isVariablyModifiedType() &&
+        Decayed->getOriginalType()->getAs<TypedefType>())
+      T = Decayed->getOriginalType();
+  return F.getASTContext().getFunctionType(Proto->getReturnType(), Parameters,
+                                           Proto->getExtProtoInfo());
+}
+
 class Specialiser {
 public:
   explicit Specialiser(Reduction &R) : R(R) {
@@ -230,8 +246,8 @@ private:
       Copies.push_back(Piece::text("}"));
       // Callers may come before the definition.
       std::string Prototype = Name;
-      firstOf(I)->getType().getAsStringInternal(Prototype,
-                                                R.Context.getPrintingPolicy());
+      typeAsWritten(*firstOf(I))
+          .getAsStringInternal(Prototype, R.Context.getPrintingPolicy());
       R.Edits.insertLine(
           externalStart(R.Tokens, R.Tokens.indexOf(firstOf(I)->getBeginLoc())),
           "static " + R.Fresh.renamed(Prototype) + ";");

@@ -87,10 +87,10 @@ struct Sizes {
   uint64_t WholeBytes = 0, LeftBytes = 0;
 
   /// Copies of a loop cost a verifier more than the cuts in them save: where they
-  /// meet again, its counter is no constant any more. The bytes count what a
-  /// variable for the state is compared with.
-  bool pays() const {
-    return Left <= Whole + Whole / 2 && LeftBytes <= 2 * WholeBytes + 20000;
+  /// meet again, its counter is no constant any more. A variable for the state
+  /// leaves the loops as they are, and costs what it is compared with.
+  bool pays(StringRef By) const {
+    return By == "ghost" ? LeftBytes <= 2 * WholeBytes + 20000 : Left < Whole;
   }
 };
 
@@ -202,12 +202,14 @@ std::string Chain::reduceBy(const std::string &Condition,
   std::optional<Sizes> Size;
   const auto By = find_if(Tried, [&](StringRef Name) {
     Size = reduceOne(Condition, About, Name, Output);
-    return !Size || Size->pays() || !Reducer.empty();
+    return !Size || Size->pays(Name) || !Reducer.empty();
   });
   if (!Size)
     return "; no residual program could be made of it" + firstError();
   if (By == Tried.end())
     return "; its residual program would be too large to pay";
+  if (!runPlugin({"output=" + Output + ".read"}, Output))
+    return "; its residual program cannot be read" + firstError();
   keep(Output, "residual-" + Twine(I + 1) + ".c");
   // Where the testers' program is another, it keeps what it has.
   if (!IsVerified || ForVerifiers == ForTesters)
