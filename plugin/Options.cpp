@@ -286,7 +286,8 @@ public:
     if (!Opts.With.empty() &&
         (Opts.Emit == EmitKind::Object || !Opts.Condition.empty()))
       return fail("a program of several units becomes text, without a "
-                  "condition; leave out 'emit=object' or 'condition'");
+                  "condition; leave out 'emit=object' or 'condition', 'base' "
+                  "and 'part'");
     if (!Opts.With.empty() && Opts.IsPart)
       return fail("'with' makes a whole program; leave out 'program=parts'");
     if (Given.count("bound") && Opts.Reducer != ReducerKind::FoldBound)

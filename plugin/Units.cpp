@@ -309,14 +309,16 @@ bool readBase(CompilerInstance &CI, const FrontendInputFile &Input,
   const InputKind Kind(Input.getKind().getLanguage(),
                        Input.getKind().getFormat(),
                        compat::endsWith(Runs.Base, ".i"));
-  if (Runs.Base != "-" && llvm::sys::fs::is_regular_file(Runs.Base) &&
-      parseBeside(CI, FrontendInputFile(Runs.Base, Kind),
-                  [&](CompilerInstance &Nested) {
-                    return std::make_unique<Outliner>(Nested, Runs);
-                  }))
+  const bool IsThere =
+      Runs.Base != "-" && llvm::sys::fs::is_regular_file(Runs.Base);
+  if (IsThere && parseBeside(CI, FrontendInputFile(Runs.Base, Kind),
+                             [&](CompilerInstance &Nested) {
+                               return std::make_unique<Outliner>(Nested, Runs);
+                             }))
     return true;
   error(CI.getDiagnostics(),
-        "the base '" + Runs.Base + "' is no file with a program in C");
+        "the base '" + Runs.Base +
+            (IsThere ? "' cannot be compiled" : "' is no file"));
   return false;
 }
 

@@ -2,6 +2,7 @@
 
 #include "reduce/Bounds.h"
 #include "product/CallTargets.h"
+#include "reduce/Remaining.h"
 #include "support/Library.h"
 #include "llvm/ADT/SetVector.h"
 
@@ -15,14 +16,10 @@ bool mayCallItself(UnitCFAs &Unit, unsigned Function) {
   Entered.insert(Function);
   for (size_t I = 0; I < Entered.size(); ++I)
     for (const Edge &E : Unit.get(Entered[I]).Edges) {
-      if (E.Op.K != Operation::Kind::Call)
-        continue;
-      bool Unknown;
-      const auto Targets =
-          Unit.calls().targets(cast<CallExpr>(E.Op.Node), Unknown);
-      if (llvm::is_contained(Targets, Function))
+      const llvm::ArrayRef<unsigned> To = targetsOf(Unit, E).Defined;
+      if (llvm::is_contained(To, Function))
         return true;
-      Entered.insert(Targets.begin(), Targets.end());
+      Entered.insert(To.begin(), To.end());
     }
   return false;
 }

@@ -85,7 +85,8 @@ bool writeGhost(Reduction &R) {
     for (const auto &[Id, ByState] : movesOf(R, Values, I)) {
       Site S;
       S.E = &C.Edges[Id];
-      S.Before = !R.Steps.of(C)[Id].After;
+      // The steps of an initialiser come first, and a declaration does no more.
+      S.Before = !R.Steps.of(C)[Id].After && !S.E->Op.Var;
       std::map<Residual::State, std::vector<unsigned>> ByTarget;
       bool SomeStay = false;
       for (const auto &[From, To] : ByState)

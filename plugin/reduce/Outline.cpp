@@ -8,6 +8,7 @@
 #include "clang/AST/TypeOrdering.h"
 #include "llvm/ADT/DenseSet.h"
 #include "llvm/ADT/SetVector.h"
+#include <array>
 #include <deque>
 
 using namespace clang;
@@ -25,20 +26,30 @@ public:
     const Scope *Outer;
   };
 
+  explicit LivingVariables(const ASTContext &Context) : Context(Context) {}
+
   void add(const FunctionDecl &F) {
     Current = nullptr;
     Jumps.clear();
     Statics.clear();
+    IsTangled = false;
+    VariableTypes = llvm::count_if(F.parameters(), [](const ParmVarDecl *P) {
+      return P->getType()->isVariablyModifiedType();
+    });
     walk(F.getBody());
     for (const auto &[From, To] : Jumps)
-      if (!To || !encloses(at(To), at(From)))
-        Entered.insert(&F);
+      IsTangled |= !To || !encloses(at(To), at(From));
+    if (IsTangled || VariableTypes > 1)
+      Tangled.insert(&F);
   }
   const Scope *at(const Stmt *S) const { return At.lookup(S); }
   /// Tells a variable from the others of its name and function.
   unsigned numberOf(const VarDecl *V) const { return Numbers.lookup(V); }
-  /// Whether a jump of F may lead to where a variable is alive that was not.
-  bool jumpsIntoScope(const FunctionDecl &F) const { return Entered.count(&F); }
+  /// Whether the edges of F do not tell when its variables begin and end their lives,
+  /// or at which time the size of a type was computed.
+  bool isTangled(const FunctionDecl &F) const { return Tangled.count(&F); }
+  /// Whether some function has assembly code, which may do anything.
+  bool HasAssembly = false;
 
 private:
   static bool encloses(const Scope *Outer, const Scope *Inner) {
@@ -50,6 +61,7 @@ private:
     Current = &Scopes.emplace_back(Scope{V, Current});
   }
   void declare(const VarDecl &V) {
+    VariableTypes += V.getType()->isVariablyModifiedType();
     if (V.isStaticLocal())
       Numbers[&V] = ++Statics[V.getName()];
     if (!V.hasLocalStorage())
@@ -64,13 +76,22 @@ private:
       return;
     const Scope *Before = At[S] = Current;
     if (const auto *D = dyn_cast<DeclStmt>(S))
-      for (const Decl *One : D->decls())
+      for (const Decl *One : D->decls()) {
         if (const auto *V = dyn_cast<VarDecl>(One))
           declare(*V);
+        if (const auto *Name = dyn_cast<TypedefNameDecl>(One))
+          VariableTypes += Name->getUnderlyingType()->isVariablyModifiedType();
+      }
+    if (const auto *Asm = dyn_cast<AsmStmt>(S))
+      HasAssembly |= !Asm->generateAsmString(Context).empty();
     if (isa<CompoundLiteralExpr>(S))
       begin(nullptr);
-    if (const auto *Goto = dyn_cast<GotoStmt>(S))
-      Jumps.push_back({S, Goto->getLabel()->getStmt()});
+    if (const auto *Goto = dyn_cast<GotoStmt>(S)) {
+      const Stmt *To = Goto->getLabel()->getStmt();
+      Jumps.push_back({S, To});
+      // A jump back before a declaration may stay in its block, or leave it.
+      IsTangled |= At.count(To) && at(To) != Current;
+    }
     if (const auto *Address = dyn_cast<AddrLabelExpr>(S))
       Jumps.push_back({Address, nullptr});
     if (const auto *Switch = dyn_cast<SwitchStmt>(S))
@@ -83,13 +104,16 @@ private:
       Current = Before;
   }
 
+  const ASTContext &Context;
   std::deque<Scope> Scopes;
   const Scope *Current = nullptr;
   llvm::DenseMap<const Stmt *, const Scope *> At;
   llvm::DenseMap<const VarDecl *, unsigned> Numbers;
   llvm::StringMap<unsigned> Statics;
   std::vector<std::pair<const Stmt *, const Stmt *>> Jumps;
-  llvm::DenseSet<const FunctionDecl *> Entered;
+  bool IsTangled = false;
+  unsigned VariableTypes = 0;
+  llvm::DenseSet<const FunctionDecl *> Tangled;
 };
 
 /// Makes prints. Records and lasting variables may refer to each other in
@@ -168,17 +192,20 @@ private:
     hash_code Print = hash_combine(of(F.getType()), attributes(F));
     for (const ParmVarDecl *P : F.parameters())
       Print = hash_combine(Print, P->getName(), declared(*P));
-    // Its edges do not tell where variables begin their lives then.
-    return hash_combine(Print,
-                        of(Alive.jumpsIntoScope(F) ? F.getBody() : nullptr));
+    return hash_combine(Print, of(Alive.isTangled(F) ? F.getBody() : nullptr));
   }
 
   hash_code of(QualType Sugared) {
     const QualType T = Sugared.getCanonicalType();
-    return cached(OfTypes, T, [&] {
+    hash_code Print = cached(OfTypes, T, [&] {
       return hash_combine(T.getQualifiers().getAsOpaqueValue(),
                           T->getTypeClass(), parts(*T));
     });
+    for (const auto *Name = Sugared->getAs<TypedefType>(); Name;
+         Name = Name->desugar()->getAs<TypedefType>())
+      if (Name->getDecl()->hasAttrs())
+        Print = hash_combine(Print, attributes(*Name->getDecl()));
+    return Print;
   }
 
   hash_code parts(const Type &T) {
@@ -211,7 +238,7 @@ private:
   /// What the declaration of V says, but for its name.
   hash_code declared(const VarDecl &V) {
     return hash_combine(
-        of(V.getType()), attributes(V), V.getTLSKind(),
+        of(V.getType()), attributes(V), V.getTLSKind(), V.isExternallyVisible(),
         Context.getDeclAlign(&V).getQuantity(),
         V.hasDefinition(Context) != VarDecl::DeclarationOnly,
         of(isa<ParmVarDecl>(V) ? nullptr : V.getAnyInitializer()));
@@ -309,7 +336,10 @@ private:
     if (const auto *Constant = dyn_cast<EnumConstantDecl>(&D))
       return llvm::hash_value(Constant->getInitVal());
     const auto *F = dyn_cast<FunctionDecl>(&D);
-    return hash_combine(D.getName(), attributes(D), F && F->isDefined());
+    return hash_combine(
+        D.getName(), attributes(D), F && F->isDefined(),
+        F && F->isDefined() && F->getDefinition()->isInlined() &&
+            F->getDefinition()->isInlineDefinitionExternallyVisible());
   }
 
   /// What S is besides its class, its type and its children.
@@ -383,10 +413,38 @@ LocationId behindBlankEdges(const CFA &C, LocationId L) {
   return L;
 }
 
+/// Whether the library, or code that the compiler makes, uses the definition D.
+bool isUsedByLibrary(const NamedDecl &D) {
+  if (!D.getIdentifier() || !D.isExternallyVisible())
+    return false;
+  if (const auto *F = dyn_cast<FunctionDecl>(&D))
+    return F->doesThisDeclarationHaveABody() && !F->isInlined() &&
+           llvm::any_of(std::array{External::Allocates, External::Frees,
+                                   External::Resizes, External::Fills},
+                        [&](External E) { return has(F->getName(), E); });
+  const auto *V = dyn_cast<VarDecl>(&D);
+  return V && V->isThisDeclarationADefinition() &&
+         (D.getASTContext().getSourceManager().isInSystemHeader(
+              V->getFirstDecl()->getLocation()) ||
+          V->getName() == "optind" || V->getName() == "opterr");
+}
+
 std::string unseenCode(UnitCFAs &Unit) {
-  for (const Decl *D : Unit.Context.getTranslationUnitDecl()->decls())
+  for (const Decl *D : Unit.Context.getTranslationUnitDecl()->decls()) {
     if (isa<FileScopeAsmDecl>(D) || D->hasAttr<SectionAttr>())
       return "what assembly code and sections do is not known";
+    const auto *Named = dyn_cast<NamedDecl>(D);
+    if (!Named)
+      continue;
+    if (D->hasAttr<AliasAttr>() ||
+        (D->hasBody() && !D->hasAttr<GNUInlineAttr>() &&
+         (D->hasAttr<AsmLabelAttr>() || D->hasAttr<OverloadableAttr>())))
+      return "'" + Named->getNameAsString() +
+             "' is not known by its name alone";
+    if (isUsedByLibrary(*Named))
+      return "the library may use this program's '" + Named->getNameAsString() +
+             "'";
+  }
   return whyNoOrder(Unit);
 }
 
@@ -394,12 +452,13 @@ std::string unseenCode(UnitCFAs &Unit) {
 
 Outline outlineOf(UnitCFAs &Unit) {
   Unit.Wanted.Loads = Unit.Wanted.Conversions = true;
-  LivingVariables Alive;
+  LivingVariables Alive(Unit.Context);
   for (const UnitCFAs::Function &F : Unit.Functions)
     Alive.add(*F.Decl);
   Fingerprints Prints(Unit.Context, Alive);
   Outline All;
-  All.Unseen = unseenCode(Unit);
+  All.Unseen = Alive.HasAssembly ? "what assembly code does is not known"
+                                 : unseenCode(Unit);
   for (unsigned I = 0; I < Unit.Functions.size(); ++I) {
     const CFA &C = Unit.get(I);
     Outline::Function &F = All.Functions[C.Function->getName()];

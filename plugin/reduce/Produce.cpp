@@ -27,6 +27,12 @@ struct NamedStep {
   std::string Doubted; ///< of a doubt: what it is about
 };
 
+bool isCallOf(const Operation &Op, StringRef Name) {
+  const auto *Call = dyn_cast_or_null<CallExpr>(Op.Node);
+  const FunctionDecl *Callee = Call ? Call->getDirectCallee() : nullptr;
+  return Callee && Callee->getIdentifier() && Callee->getName() == Name;
+}
+
 class Producer {
 public:
   Producer(const Findings &F, ASTContext &Context, const TokenBuffer &Tokens)
@@ -183,7 +189,7 @@ bool Producer::mayCall(const Operation &Op, StringRef Name) {
     return false;
   const auto *Call = cast<CallExpr>(Op.Node);
   const FunctionDecl *Callee = Call->getDirectCallee();
-  if (Callee && Callee->getIdentifier() && Callee->getName() == Name)
+  if (isCallOf(Op, Name))
     return true;
   if (!Unit.calls().takesAddressOf(Name))
     return false;
@@ -293,10 +299,13 @@ Producer::EdgeSet Producer::pendingOf(const EdgeSet &Met) {
         const Edge &E = C.Edges[Id];
         bool Comes = false;
         if (E.Op.K == Operation::Kind::Call) {
-          bool Unknown;
-          Comes = llvm::any_of(
-              Unit.calls().targets(cast<CallExpr>(E.Op.Node), Unknown),
-              [&](unsigned T) { return Pending[T][Unit.get(T).Exit]; });
+          const Targets To = targetsOf(Unit, E);
+          Comes = llvm::any_of(To.Defined, [&](unsigned T) {
+            return Pending[T][Unit.get(T).Exit];
+          });
+          for (unsigned T : To.Defined)
+            if (Comes && To.Unknown && !Pending[T][Unit.get(T).Entry])
+              Changed = Pending[T][Unit.get(T).Entry] = true;
         } else {
           Comes = !isStep(I, Id) && (Met[I][Id] || Pending[I][E.From]);
         }
@@ -321,9 +330,10 @@ void Producer::dropIdleDoubts() {
 
 void Producer::classify() {
   const EdgeSet InDoubt = pendingOf(Doubt), InRound = pendingOf(Round);
-  // What is proved is not executed.
+  // What is proved is not executed; a call that only may be the error is.
   auto IsDead = [&](unsigned I, EdgeId E) -> bool {
-    return !F.AreExecuted && Goal[I][E] && Done[I][E];
+    return !F.AreExecuted && Goal[I][E] && Done[I][E] &&
+           isCallOf(Unit.get(I).Edges[E].Op, "reach_error");
   };
   auto IsOpen = [&](unsigned I, EdgeId E) -> bool {
     return (Goal[I][E] && !Done[I][E]) || Doubt[I][E] || Round[I][E];
@@ -381,11 +391,7 @@ void Producer::findOpenLocations() {
       if (Classes[I][Id] != Class::Plain && Classes[I][Id] != Class::Round)
         continue;
       Come(I, E.To);
-      if (E.Op.K != Operation::Kind::Call)
-        continue;
-      bool Unknown;
-      for (unsigned T :
-           Unit.calls().targets(cast<CallExpr>(E.Op.Node), Unknown))
+      for (unsigned T : targetsOf(Unit, E).Defined)
         Come(T, Unit.get(T).Entry);
     }
   }

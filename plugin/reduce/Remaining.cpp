@@ -7,21 +7,17 @@
 using namespace clang;
 
 namespace transver {
-namespace {
-
-struct Targets {
-  llvm::ArrayRef<unsigned> Defined;
-  bool Unknown = false;
-};
-
 Targets targetsOf(UnitCFAs &Unit, const Edge &E) {
   Targets T;
-  if (E.Op.K == Operation::Kind::Call)
-    T.Defined = Unit.calls().targets(cast<CallExpr>(E.Op.Node), T.Unknown);
+  if (E.Op.K != Operation::Kind::Call)
+    return T;
+  const auto *Call = cast<CallExpr>(E.Op.Node);
+  T.Defined = Unit.calls().targets(Call, T.Unknown);
+  // A pointer may lead to the library, and that anywhere.
+  if (!Call->getDirectCallee() && !Unit.calls().takenExternals().empty())
+    return {Unit.calls().calledBack(), true};
   return T;
 }
-
-} // namespace
 
 Remaining::Remaining(UnitCFAs &Unit, EdgeTest IsOpen, EdgeTest IsDead)
     : Unit(Unit), IsOpen(IsOpen), IsDead(IsDead) {
@@ -121,9 +117,10 @@ void Remaining::openBehind(unsigned I) {
     const CFA &C = Unit.get(Caller);
     for (EdgeId Id = 0; Id < C.Edges.size(); ++Id) {
       const Edge &E = C.Edges[Id];
-      if (E.Op.K == Operation::Kind::Call && !IsDead(Caller, Id) &&
-          from(Caller, E.To) &&
-          llvm::is_contained(targetsOf(Unit, E).Defined, I)) {
+      const Targets To = targetsOf(Unit, E);
+      // Who calls back may do so again.
+      if (llvm::is_contained(To.Defined, I) && !IsDead(Caller, Id) &&
+          (from(Caller, E.To) || (To.Unknown && isOpenCall(E)))) {
         Functions[I].OpenBehind = true;
         return;
       }

@@ -15,6 +15,14 @@
 
 namespace transver {
 
+/// The functions of the unit that an edge may enter. Unknown: code outside may run,
+/// and enter them any number of times.
+struct Targets {
+  llvm::ArrayRef<unsigned> Defined;
+  bool Unknown = false;
+};
+Targets targetsOf(UnitCFAs &Unit, const Edge &E);
+
 class Remaining {
 public:
   /// An edge of function I.

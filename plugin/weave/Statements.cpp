@@ -499,7 +499,11 @@ void FunctionWeaver::visitDeclStmt(const DeclStmt *S, Frame &Fr) {
       std::string Text = siteStatement(*At, nullptr);
       if (Text.empty())
         continue;
-      (At->Before ? Fr.Before : Fr.After).push_back(Text);
+      // Before a declaration is behind its initialiser.
+      const bool IsFirst =
+          At->Before && (At->Upkeep || !V->getInit() ||
+                         !V->getInit()->HasSideEffects(Context));
+      (IsFirst ? Fr.Before : Fr.After).push_back(Text);
       woven(*At, "S");
     }
   }

@@ -7,6 +7,7 @@
 #include "CompileCommands.h"
 #include "Files.h"
 #include "HtmlReport.h"
+#include "LeftOut.h"
 #include "Limits.h"
 #include "Modular.h"
 #include "OneFunction.h"
@@ -567,6 +568,9 @@ int checkFunctions(const Arguments &Args) {
     return IsError;
   if (Files.empty())
     return wrong("no input file, see 'transver check --help'");
+  if (Args.has(BaseOption.Name) || Args.has(PartOption.Name))
+    return wrong("'--base' and '--part' are about the runs of main; for "
+                 "functions there is --changed-since");
   if (Args.has("--witness"))
     return wrong(
         "'--witness' is for one program; name a function by --entry, or see "

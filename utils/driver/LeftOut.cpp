@@ -5,7 +5,7 @@
 #include "Files.h"
 #include "Texts.h"
 #include "Verdict.h"
-#include "llvm/Support/Path.h"
+#include "llvm/ADT/StringExtras.h"
 
 using namespace llvm;
 
@@ -24,6 +24,25 @@ bool leavesOut(StringRef Word) {
                       Word.split('=').first);
 }
 
+/// All that is asked, without what each machine may have of its own: engines, limits,
+/// outputs and paths. A file that an option names counts by its content.
+static std::string questionOf(const Arguments &Args) {
+  constexpr StringRef OfMachine[] = {
+      "--part",  "--engine",    "--engine-command", "--first",
+      "--then",  "--timelimit", "--memlimit",       "-j",
+      "--clang", "--reducer",   "--keep",           "--json",
+      "--sarif", "--junit",     "--report",         "--witness",
+      "-p",      "--write-test"};
+  std::vector<std::string> Words = Args.Words;
+  for (const auto &[Name, Value] : Args.Options)
+    if (!is_contained(OfMachine, Name))
+      Words.push_back(Name + "=" + hashOfFile(Value).value_or(Value));
+  for (StringRef Flag : Args.ClangFlags)
+    if (Flag.take_front(2) == "-D" || !Flag.contains('/'))
+      Words.push_back(Flag.str());
+  return join(Words, " ");
+}
+
 void printLeftOut(const Arguments &Args, json::OStream &JSON) {
   if (const std::string What = whatIsLeftOut(Args); !What.empty())
     JSON.attribute("leftOut", utf8(What));
@@ -31,19 +50,11 @@ void printLeftOut(const Arguments &Args, json::OStream &JSON) {
   const auto [Index, Count] = Args.get(PartOption.Name).split('/');
   if (Index.getAsInteger(10, Part) || Count.getAsInteger(10, Parts))
     return;
-  // Each machine has its own paths, engines and limits.
-  std::string Question;
-  for (const auto &[Name, Value] : Args.Options)
-    if (Name == "--property" || Name == "--automaton")
-      Question += " " + sys::path::filename(Value).str();
-  for (StringRef Flag : Args.ClangFlags)
-    if (!Flag.contains('/'))
-      Question += " " + Flag.str();
   JSON.attributeObject("part", [&] {
     JSON.attribute("index", Part);
     JSON.attribute("of", Parts);
     JSON.attribute("sha256", hashOfFile(Args.Files[0]).value_or(""));
-    JSON.attribute("question", utf8(StringRef(Question).ltrim()));
+    JSON.attribute("question", utf8(questionOf(Args)));
   });
 }
 
