@@ -2,7 +2,10 @@
 
 #include "merge/Macros.h"
 #include "merge/Streams.h"
+#include "support/Formats.h"
 #include "support/Sources.h"
+#include "support/Visitor.h"
+#include "llvm/ADT/DenseSet.h"
 
 using namespace clang;
 
@@ -35,6 +38,27 @@ bool returnsPointer(const ASTContext &Context, StringRef Name) {
                       });
 }
 
+/// Whether some text of the program may be a format of output that writes.
+bool mayCountOutput(ASTContext &Context) {
+  struct Finder : Visitor {
+    bool VisitCallExpr(CallExpr *Call) override {
+      const FunctionDecl *F = Call->getDirectCallee();
+      if (F && F->getIdentifier() && !F->isDefined() &&
+          F->getName().contains("scanf"))
+        for (const Expr *Argument : Call->arguments())
+          OfInput.insert(Argument->IgnoreParenImpCasts());
+      return true;
+    }
+    bool VisitStmt(Stmt *S) override {
+      const auto *Text = dyn_cast<clang::StringLiteral>(S);
+      return !Text || Text->getCharByteWidth() != 1 || OfInput.count(Text) ||
+             !countsOutput(Text->getString());
+    }
+    llvm::DenseSet<const Expr *> OfInput;
+  } Texts;
+  return !Texts.TraverseDecl(Context.getTranslationUnitDecl());
+}
+
 } // namespace
 
 bool isNamedIn(const ASTContext &Context, StringRef Name) {
@@ -54,6 +78,8 @@ std::vector<std::string> macrosForWorld(ASTContext &Context) {
       Macros.push_back(Each.Macro.str());
   if (returnsPointer(Context, "strerror_r"))
     Macros.push_back("__WORLD_GIVES_MESSAGE");
+  if (mayCountOutput(Context))
+    Macros.push_back("__WORLD_COUNTS_OUTPUT");
   const Sources Read = sourcesOf(Context);
   if (Read != Sources::Input)
     Macros.push_back("__WORLD_READS_ANY_SIZE");

@@ -1,6 +1,7 @@
 //===- Effects.cpp - What a call can do -----------------------------------===//
 
 #include "shadow/Effects.h"
+#include "support/Formats.h"
 #include "support/Visitor.h"
 #include "clang/AST/Attr.h"
 #include "clang/Basic/Builtins.h"
@@ -222,18 +223,6 @@ bool UnitEffects::callsOut(const CallExpr *Call) const {
   if (F->hasBody()) // another unit may have the definition that counts
     return Calls.isPart() && F->isWeak();
   return !F->getBuiltinID() && externalOfCall(Call) == External::Stateful;
-}
-
-/// Whether a format has a `%n`, which writes.
-static bool countsOutput(StringRef Format) {
-  for (size_t At = 0; (At = Format.find('%', At)) != StringRef::npos; ++At) {
-    At = Format.find_first_not_of("-+ #0123456789.*$hlLqjzt'", At + 1);
-    if (At == StringRef::npos)
-      return false;
-    if (Format[At] == 'n')
-      return true;
-  }
-  return false;
 }
 
 External UnitEffects::externalOfCall(const CallExpr *Call) const {

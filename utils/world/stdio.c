@@ -838,10 +838,20 @@ int __world_scan(void *file, const char *format, va_list list) {
   return __world_scan_ends(file, there, there ? scan(0, format, list) : 0);
 }
 
+#ifdef __WORLD_COUNTS_OUTPUT
+static int print_into(char *to, size_t size, const char *format, va_list list);
+#endif
 /* What printing returns: how long the text is, or that it failed. */
 static int printed(const void *stream, const char *format, va_list list) {
   const int result = __VERIFIER_nondet_int();
   IS_TEXT(format), (void)list;
+#ifdef __WORLD_COUNTS_OUTPUT /* for what `%n` stores */
+  va_list counted;
+  __builtin_va_copy(counted, list);
+  if (result >= 0 || __VERIFIER_nondet_bool())
+    print_into(0, 0, format, counted);
+  va_end(counted);
+#endif
   if (!stream)
     use_buffer(&standard[1]);
   if (result < 0)

@@ -5,17 +5,20 @@
 #include <stdlib.h>
 #include <unistd.h>
 
-/* Numbers are taken from below, as far as anybody has seen; of the first three, one that was
+/* Numbers are taken from below, as far as anybody has seen; of the first 32, the least that was
  * closed comes next. */
-static int last_file = 2, closed_standard = -1;
+static int last_file = 2;
+static unsigned closed_files;
+static unsigned bit_of_file(int file) { return file >= 0 && file < 32 && file <= last_file ? 1u << file : 0; }
 int __world_descriptor(void) {
   enum { most_files = 1 << 20 };
   if (last_file >= most_files || __VERIFIER_nondet_bool())
     return __world_fail(-1);
-  if (closed_standard >= 0) {
-    const int file = closed_standard;
-    closed_standard = -1;
-    return file;
+  if (closed_files) {
+    const unsigned least = closed_files & ~(closed_files - 1);
+    closed_files ^= least;
+    return (least & 0xaaaaaaaa ? 1 : 0) | (least & 0xcccccccc ? 2 : 0) | (least & 0xf0f0f0f0 ? 4 : 0) | (least & 0xff00ff00 ? 8 : 0) |
+           (least & 0xffff0000 ? 16 : 0);
   }
   last_file = (int)__world_within(last_file + 1, most_files);
   return last_file;
@@ -23,8 +26,7 @@ int __world_descriptor(void) {
 int close(int file) {
   if (__world_is_none(file) || __VERIFIER_nondet_bool())
     return __world_fail(-1);
-  if (file < 3)
-    closed_standard = file;
+  closed_files |= bit_of_file(file);
   return 0;
 }
 static ssize_t take(int file, void *to, size_t size) {
@@ -123,6 +125,7 @@ int isatty(int file) { return (void)file, __VERIFIER_nondet_bool() ? 1 : __world
 
 /* NEW, if it is one, is the file that has the number FILE, too. */
 static int also(int file, int new) {
+  closed_files &= ~bit_of_file(new);
   IN_RUN(if (new > 2 || new == 0) __transver_is_also(NUMBERED(new), NUMBERED(file)))
   return new;
 }
