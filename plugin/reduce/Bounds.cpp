@@ -4,6 +4,7 @@
 #include "product/CallTargets.h"
 #include "reduce/Remaining.h"
 #include "support/Library.h"
+#include "clang/Basic/SourceManager.h"
 #include "llvm/ADT/SetVector.h"
 
 using namespace clang;
