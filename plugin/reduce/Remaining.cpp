@@ -7,6 +7,7 @@
 using namespace clang;
 
 namespace transver {
+
 Targets targetsOf(UnitCFAs &Unit, const Edge &E) {
   Targets T;
   if (E.Op.K != Operation::Kind::Call)

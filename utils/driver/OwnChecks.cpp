@@ -69,9 +69,11 @@ static const json::Array *automataOf(const json::Value &Report) {
 std::vector<std::string> ownChecks(const Engine &E, const Prepared &P) {
   std::vector<std::string> Options;
   // These change what is asked.
+  if (any_of(P.Words, leavesOut))
+    return {};
   for (StringRef Word : P.Words)
     for (StringRef Key : {"assume=", "loops=", "shift=", "goal="})
-      if (Word.substr(0, Key.size()) == Key || leavesOut(Word))
+      if (Word.substr(0, Key.size()) == Key)
         return {};
   for (const json::Object *A : askedOf(P)) {
     const auto Own = nativeOf(*A, E.Name);
@@ -90,7 +92,8 @@ void prepareShapes(const Arguments &Args, const Prepared &P, Task &T) {
   for (StringRef Word : P.Words) {
     const StringRef Key = Word.split('=').first;
     IsWhole |= Key == "world";
-    IsOther |= Key == "condition" || Key == "entry" || Key == "candidate";
+    IsOther |= is_contained(
+        ArrayRef<StringRef>({"condition", "entry", "candidate"}), Key);
     if (is_contained(ArrayRef<StringRef>({"world", "models", "input-size",
                                           "allocations", "library", "with"}),
                      Key))
