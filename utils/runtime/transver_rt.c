@@ -10,6 +10,8 @@
  *   seed=N       inputs are random; equal N give equal inputs
  *   log=FILE     each input, and each violation, with the addresses of its calls
  *                (from the innermost, as offsets in the program)
+ *   report=FILE  the line of each violation is also appended to FILE, by every process: tests
+ *                may hide what their programs print
  *   explain=FILE what a violation was is written to FILE (explain.c)
  *   steps=FILE   what led to it is written to FILE (steps.h)
  *   halt=0       a violation is counted, and the program goes on (1: it aborts)
@@ -23,6 +25,7 @@
 #define _GNU_SOURCE
 #endif
 #include <errno.h>
+#include <fcntl.h>
 #include <stdarg.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -48,6 +51,7 @@ static struct {
   int is_random, is_by_name, is_endless;
   unsigned long long seed;
   FILE *replay, *log;
+  char report[1024];
   unsigned long violations;
   int guesses; /* more than 0: inputs are not shown */
   const void *places[MOST_PLACES]; /* at which a violation was told already */
@@ -58,7 +62,6 @@ static struct {
 /* (Those are explain.c's. The program compares its own.) */
 #define HAS_OWN_THREAD_VARIABLES 0
 #include "recurs.h"
-#include <fcntl.h>
 #include <sys/time.h>
 #include <sys/wait.h>
 #endif
@@ -80,12 +83,27 @@ static FILE *open_for(const char *name, const char *mode) {
  * "" if all has been said already. Null in programs for verifiers. */
 API const char *__transver_where;
 
+/* Opened each time, as a program may close what it does not know; one write, so that
+ * processes do not mix their lines. */
+static void report(const char *where) {
+  const int error = errno;
+  const int file = open(runtime.report, O_WRONLY | O_APPEND | O_CREAT | O_CLOEXEC, 0666);
+  if (file < 0 || dprintf(file, "%s\n", where) < 0)
+    fprintf(stderr, "transver: TRANSVER_OPTIONS: cannot write '%s': %s\n", runtime.report,
+            strerror(errno));
+  if (file >= 0)
+    close(file);
+  errno = error;
+}
+
 static void tell_violation(void) {
   const char *where = __transver_where;
   if (!where)
     where = "transver: the property is violated";
   if (*where)
     fprintf(stderr, "%s\n", where);
+  if (*where && *runtime.report)
+    report(where);
 }
 
 static void tell_count(void) {
@@ -115,6 +133,10 @@ static void read_options(void) {
       rewind(runtime.replay);
     } else if (strcmp(word, "log") == 0) {
       runtime.log = open_for(value, "w");
+    } else if (strcmp(word, "report") == 0) {
+      if (strlen(value) >= sizeof runtime.report)
+        complain("this name is too long:", value);
+      strcpy(runtime.report, value);
     } else if (strcmp(word, "seed") == 0) {
       char *end;
       runtime.is_random = 1;
