@@ -4,6 +4,7 @@
 #include "support/Types.h"
 #include "weave/Names.h"
 #include "weave/NativeRuntime.h"
+#include "weave/Watched.h"
 #include "llvm/ADT/StringExtras.h"
 
 using namespace clang;
@@ -379,23 +380,34 @@ bool reads(const CExpr &E, llvm::ArrayRef<Local> Locals) {
                       [&](const auto &Part) { return reads(*Part, Locals); });
 }
 
-bool asks(const Automaton &A, StringRef Word) {
-  return llvm::any_of(A.States, [&](const State &S) {
-    return llvm::any_of(S.Transitions, [&](const Transition &T) {
-      return llvm::any_of(T.Actions, [&](const Action &Act) {
-        return Act.Expr && asks(*Act.Expr, Word);
-      });
-    });
-  });
+bool asks(const CStmt &S, StringRef Word) {
+  return (S.Expr && asks(*S.Expr, Word)) ||
+         llvm::any_of(S.Children,
+                      [&](const auto &Part) { return asks(*Part, Word); });
 }
 
 } // namespace
 
+bool asks(const Action &Act, StringRef Word) {
+  return (Act.Expr && asks(*Act.Expr, Word)) ||
+         (Act.Body && asks(*Act.Body, Word));
+}
+
+bool asks(const Automaton &A, StringRef Word) {
+  return llvm::any_of(A.States, [&](const State &S) {
+    return llvm::any_of(S.Transitions, [&](const Transition &T) {
+      return llvm::any_of(T.Actions,
+                          [&](const Action &Act) { return asks(Act, Word); });
+    });
+  });
+}
+
 bool asksForLost(const Automaton &A) { return asks(A, "LOST"); }
 
 bool Blocks::forgetsAll(const Automaton &A) const {
-  return Unit.knowsValid() && !A.BlockSets.empty() && !asks(A, "LOST") &&
-         !asks(A, "HAS") && llvm::none_of(A.States, [&](const State &S) {
+  return (isWatched() || (Unit.knowsValid() && !asks(A, "HAS"))) &&
+         !A.BlockSets.empty() && !asks(A, "LOST") &&
+         llvm::none_of(A.States, [&](const State &S) {
            return llvm::any_of(S.Transitions, [&](const Transition &T) {
              return llvm::any_of(T.Actions, [&](const Action &Act) {
                return Act.K != Action::Kind::Do && Act.Expr &&
@@ -520,6 +532,8 @@ std::string Blocks::function(unsigned Automaton, StringRef Name,
 }
 
 std::string Blocks::define(unsigned Automaton, StringRef Name, StringRef Word) {
+  if (isWatched())
+    return Watched::function(Word);
   Set &S = get(Automaton, Name);
   if (HasThreads && Word == "LOST") {
     Unit.Report.addDoubt(Automaton,

@@ -18,7 +18,7 @@
 // costs a hundredth; a violation has to be seen in a run.
 //
 // A program that is run neither guesses nor chooses. There the set has all
-// blocks, grows, and is one for all units of the program.
+// blocks, and grows. For a program that is built in parts see Watched.h.
 //
 //===----------------------------------------------------------------------===//
 
@@ -28,6 +28,10 @@
 #include "weave/FunctionWeaver.h"
 
 namespace transver {
+
+/// Whether the building block Word is used in Act, or anywhere in A.
+bool asks(const Action &Act, llvm::StringRef Word);
+bool asks(const Automaton &A, llvm::StringRef Word);
 
 /// Whether some operation of A asks LOST of one of its sets.
 bool asksForLost(const Automaton &A);
@@ -65,6 +69,9 @@ public:
   /// Nothing that A does changes what it finds: the verifier knows its blocks, and
   /// no condition reads a variable of its own.
   bool forgetsAll(const Automaton &A) const;
+
+  /// The allocator answers for the sets (Watched.h).
+  bool isWatched() const { return Unit.Opts.IsPart; }
 
   /// One block is followed where all are asked for.
   bool followsOne() const;

@@ -153,17 +153,27 @@ std::string FunctionWeaver::guardTest(const Site &S, const Alternative &Alt,
   std::string Test;
   for (StringRef Name : Alt.Guards) {
     const FunctionDecl *F = functionNamed(Name);
-    if (!F || Unit.Tokens.indexOf(F->getLocation()) >
-                  Unit.RangeOf.of(Alt.GuardedCall).Begin) {
-      refuse(S,
-             ("it may call '" + Name + "', which is declared behind it").str());
+    if (!F) {
+      refuse(S, ("it may call '" + Name + "', which has no name here").str());
       return "0";
     }
+    constexpr const char *Any = "(void (*)(void))";
     std::string Pointer = Text ? Text(Callee) : textOf(Callee);
     std::string Function = Unit.Fresh.renamed(Name.str());
-    if (!Context.typesAreCompatible(Context.getCanonicalType(Type),
-                                    Context.getPointerType(F->getType()))) {
-      constexpr const char *Any = "(void (*)(void))";
+    if (Unit.Tokens.indexOf(F->getLocation()) >
+        Unit.RangeOf.of(Alt.GuardedCall).Begin) {
+      // It is declared behind the call, so it is named at the end of the unit.
+      const std::string Head =
+          "static void (*__transver_address_of_" + Name.str() + "(void))(void)";
+      if (!Unit.Shared.knows(Head + ";"))
+        Unit.Edits.insertLine(Unit.Tokens.size(),
+                              Head + " { return " + Any + Function + "; }");
+      Unit.Shared.line(Head + ";");
+      Pointer = Any + Pointer;
+      Function = "__transver_address_of_" + Name.str() + "()";
+    } else if (!Context.typesAreCompatible(
+                   Context.getCanonicalType(Type),
+                   Context.getPointerType(F->getType()))) {
       Pointer = Any + Pointer;
       Function = Any + Function;
     }

@@ -2,6 +2,7 @@
 
 #include "weave/Weave.h"
 #include "Compat.h"
+#include "automaton/Monitors.h"
 #include "output/Report.h"
 #include "product/Access.h"
 #include "product/Product.h"
@@ -26,6 +27,7 @@
 #include "weave/Shadows.h"
 #include "weave/SiteText.h"
 #include "weave/Unobserved.h"
+#include "weave/Watched.h"
 #include "clang/AST/Attr.h"
 #include "clang/Basic/TargetInfo.h"
 
@@ -476,13 +478,16 @@ WeaveResult weave(ASTContext &Context, const TokenBuffer &Tokens,
       Result.Good = false;
       break;
     }
-    if (Opts.IsPart && (!A->BlockSets.empty() || !A->ElementSets.empty())) {
+    const bool KeepsBlocks =
+        !A->BlockSets.empty() &&
+        !(IsNative && llvm::is_contained(A->Native, MonitorsHeap));
+    if (Opts.IsPart && (KeepsBlocks || !A->ElementSets.empty())) {
       Diags.Report(Diags.getCustomDiagID(
           DiagnosticsEngine::Error,
           "transver: automaton '%0' keeps %select{the blocks|a set}1 of the "
           "whole program, and this unit is one of several; 'transver "
           "transform' makes one of them"))
-          << A->Name << A->BlockSets.empty();
+          << A->Name << !KeepsBlocks;
       Result.Good = false;
       break;
     }
@@ -528,7 +533,10 @@ WeaveResult weave(ASTContext &Context, const TokenBuffer &Tokens,
                    [](const Automaton *A) { return asksAssigned(*A); }))
     Unit.Flags = &Flags;
   std::unique_ptr<Roots> RootsOf;
-  if (Sets.anyLost())
+  std::unique_ptr<Watched> Watch;
+  if (Unit.BlockSets && Sets.isWatched())
+    Watch = std::make_unique<Watched>(Unit, CFAs);
+  else if (Sets.anyLost())
     RootsOf = std::make_unique<Roots>(Unit, CFAs, Sets);
   bool EndIsWoven = false;
   const bool DefinesMain =
@@ -584,7 +592,7 @@ WeaveResult weave(ASTContext &Context, const TokenBuffer &Tokens,
           }
       },
       [&](unsigned I) {
-        return (Shadow && Shadow->concerns(I)) ||
+        return Watch || (Shadow && Shadow->concerns(I)) ||
                (RootsOf && RootsOf->concerns(I));
       },
       [&](const CFA &C, std::vector<Site> &Kept) {
@@ -618,6 +626,8 @@ WeaveResult weave(ASTContext &Context, const TokenBuffer &Tokens,
               isSilent(S, *Automata[S.Automaton], Unit.GhostsOf[S.Automaton],
                        Forgets[S.Automaton]))
             return true;
+          if (Watch && Watched::isNeedless(S, *Automata[S.Automaton]))
+            return true;
           if (!holdsAlways(S, Unit))
             return false;
           Report.add(S.Automaton, Unit.describe(S, *C.Function, "holds"));
@@ -647,7 +657,8 @@ WeaveResult weave(ASTContext &Context, const TokenBuffer &Tokens,
           });
         unsigned Index = CFAs.indexOf(*C.Function);
         bool HasRoots = RootsOf && RootsOf->concerns(Index);
-        if (Kept.empty() && !Shadow && !HasRoots && !C.Function->isMain())
+        if (Kept.empty() && !Shadow && !HasRoots && !Watch &&
+            !C.Function->isMain())
           return;
         TokenIndex Begin = Tokens.indexOf(C.Function->getBeginLoc());
         if (Begin == Tokens.size()) {
@@ -663,6 +674,8 @@ WeaveResult weave(ASTContext &Context, const TokenBuffer &Tokens,
           Shadow->prepare(Index, C, Kept);
         if (HasRoots)
           RootsOf->prepare(Index, C, Kept);
+        if (Watch)
+          Watch->prepare(Index, C, Kept);
         std::vector<Site> AtEnd;
         bool IsMain = C.Function->isMain();
         // What the end of the program tells has main's place, if that is here.
@@ -786,6 +799,10 @@ WeaveResult weave(ASTContext &Context, const TokenBuffer &Tokens,
     addNativeRuntime(
         {Unit.UsesError, Unit.UsesNondet, Unit.UsesAssume, Unit.UsesExplain},
         Context, Fresh, Result.Prologue, Result.Epilogue);
+  if (Watch) {
+    Result.Prologue.push_back(Watch->prologue());
+    Result.Epilogue.push_back(Watch->epilogue());
+  }
   if (Shadow)
     if (std::string Log = Shadow->prologue(); !Log.empty())
       Result.Prologue.push_back(std::move(Log));

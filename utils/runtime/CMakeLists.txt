@@ -6,6 +6,20 @@ set_target_properties(transver_rt PROPERTIES
   ARCHIVE_OUTPUT_DIRECTORY ${CMAKE_BINARY_DIR}/lib C_STANDARD 11 C_EXTENSIONS ON)
 install(TARGETS transver_rt ARCHIVE DESTINATION ${CMAKE_INSTALL_LIBDIR})
 
+# The allocator that answers for the memory of a program in parts: an object for programs (what an archive has a linker
+# may be told to hide), and a library to preload into those that are not woven.
+add_library(transver_memory MODULE watch/watch.c)
+add_library(transver_watch OBJECT watch/watch.c)
+foreach(target transver_memory transver_watch)
+  target_compile_options(${target} PRIVATE -O2 -fno-builtin -fno-omit-frame-pointer)
+endforeach()
+set(WATCH ${CMAKE_BINARY_DIR}/lib/transver_memory.o)
+add_custom_command(OUTPUT ${WATCH} COMMAND ${CMAKE_COMMAND} -E copy $<TARGET_OBJECTS:transver_watch> ${WATCH}
+  DEPENDS transver_watch $<TARGET_OBJECTS:transver_watch> VERBATIM)
+add_custom_target(watch ALL DEPENDS ${WATCH})
+install(TARGETS transver_memory LIBRARY DESTINATION ${CMAKE_INSTALL_LIBDIR})
+install(FILES ${WATCH} DESTINATION ${CMAKE_INSTALL_LIBDIR})
+
 # The harnesses are compiled with the program that they run.
 file(GLOB RUNTIME_SOURCES CONFIGURE_DEPENDS *.[ch])
 foreach(source ${RUNTIME_SOURCES})

@@ -96,14 +96,22 @@ static void report(const char *where) {
   errno = error;
 }
 
+static void read_options(void);
+
+/* A line for the user. */
+API void __transver_tell(const char *line) {
+  read_options();
+  fprintf(stderr, "%s\n", line);
+  if (*runtime.report)
+    report(line);
+}
+
 static void tell_violation(void) {
   const char *where = __transver_where;
   if (!where)
     where = "transver: the property is violated";
   if (*where)
-    fprintf(stderr, "%s\n", where);
-  if (*where && *runtime.report)
-    report(where);
+    __transver_tell(where);
 }
 
 static void tell_count(void) {

@@ -52,6 +52,13 @@ Invocation::Invocation(ArrayRef<const char *> Words) {
   TakesLibraries = HasObjects && !StopsBefore &&
                    !Args.hasArg(options::OPT_r, options::OPT_nostdlib,
                                 options::OPT_nodefaultlibs);
+  TakesAllocator = TakesLibraries && !Args.hasArg(options::OPT_shared) &&
+                   none_of(Args.getAllArgValues(options::OPT_fsanitize_EQ),
+                           [](StringRef Name) {
+                             return Name == "address" || Name == "hwaddress" ||
+                                    Name == "memory" || Name == "thread" ||
+                                    Name == "leak";
+                           });
   Output = Args.getLastArgValue(options::OPT_o, "a.out").str();
 }
 

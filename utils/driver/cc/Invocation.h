@@ -19,6 +19,8 @@ struct Invocation {
       false;          ///< else clang prints something (`--version`), or fails
   bool Links = false; ///< the linker runs, and makes a program or a library
   bool TakesLibraries = false; ///< of what it makes a part may be the C library
+  /// It is a program, and no sanitizer brings its own malloc().
+  bool TakesAllocator = false;
   std::string Output;          ///< what the linker makes
 
   /// Reads Words, a command line without the program's name.

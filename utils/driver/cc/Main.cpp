@@ -15,6 +15,8 @@
 #include "Invocation.h"
 #include "Options.h"
 #include "PlainUnits.h"
+#include "automaton/Monitors.h"
+#include "automaton/Parser.h"
 #include "llvm/ADT/Twine.h"
 #include "llvm/Support/FileSystem.h"
 #include "llvm/Support/Path.h"
@@ -134,6 +136,22 @@ void announceFiles(ArrayRef<std::string> Words, StringRef Plugin) {
   setenv("CCACHE_EXTRAFILES", Files.c_str(), /*overwrite=*/1);
 }
 
+/// Whether an automaton that Words name asks the program's allocator.
+bool monitorsHeap(ArrayRef<std::string> Words) {
+  return any_of(Words, [](StringRef Word) {
+    SourceText Text;
+    if (Word.consume_front("property="))
+      Text.Buffers.push_back(propertyText(Word));
+    else if (Word.consume_front("automaton="))
+      if (auto File = MemoryBuffer::getFile(Word))
+        Text.Buffers.push_back(std::move(*File));
+    return !Text.Buffers.empty() && Text.Buffers[0] &&
+           any_of(parseAutomata(Text).Automata, [](const Automaton &A) {
+             return is_contained(A.Native, MonitorsHeap);
+           });
+  });
+}
+
 } // namespace
 
 int main(int Count, const char **Argv) {
@@ -180,6 +198,11 @@ int main(int Count, const char **Argv) {
                                       std::string("--no-whole-archive")})
         Command.insert(Command.end(), {"-Xlinker", Word});
   }
+  // Libraries find it in the program, also those that are loaded later.
+  if (Weaves && What.TakesAllocator && monitorsHeap(S.Words))
+    Command.insert(Command.end(),
+                   {"-Xlinker", besideDriver("transver_memory.o"), "-Xlinker",
+                    "--export-dynamic-symbol=__transver_*"});
   Command.insert(Command.end(), S.Rest.begin(), S.Rest.end());
 
   if (Weaves && S.FallsBack && What.Links) {

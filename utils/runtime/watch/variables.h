@@ -1,0 +1,257 @@
+/* The variables that pointers may lead to, as units tell of them.
+ *
+ * A function tells when it begins, of each variable whose address it takes when that is declared, and when
+ * these end. So all that a pointer may reach in its frame is known, and the rest of the frame is as a gap
+ * between blocks: an access there has left its array, or comes after the end of a scope. (A function with an
+ * object that it cannot tell of says so, and its frame is not judged.)
+ *
+ * longjmp() and coroutines end functions without a word. So before an access is called wrong, the stack is
+ * unwound to see whether the function is still there; and once something has ended out of order, this thread's
+ * frames have no gaps any more.
+ */
+
+enum kind { FRAME, OPEN_FRAME, VARIABLE, UNTIL_RETURN };
+
+struct local {
+  word at, size;
+  word low,
+      high; /* of the stack when it was told, and the top of its function's frame */
+  const void *caller; /* to which that function returns */
+  enum kind kind;
+};
+
+enum { MOST_LOCALS = 1 << 15, RECENT = 64 };
+
+OF_THREAD struct {
+  struct local *all;
+  unsigned count;
+  int is_out_of_order;
+  unsigned short
+      recent[RECENT]; /* by some bits of an address: which one it was in */
+} locals;
+
+static pthread_key_t key_of_locals;
+static void end_locals(void *all) {
+  memset(&locals, 0, sizeof locals);
+  unmap((word)all, MOST_LOCALS * sizeof *locals.all);
+}
+static void make_key(void) { pthread_key_create(&key_of_locals, end_locals); }
+
+static int begin_locals(void) {
+  static pthread_once_t once = PTHREAD_ONCE_INIT;
+  if (!(locals.all = map(MOST_LOCALS * sizeof *locals.all)))
+    return 0;
+  pthread_once(&once, make_key);
+  pthread_setspecific(key_of_locals, locals.all);
+  return 1;
+}
+
+/* There is something new of KIND in the frame below HIGH; the answer is for __transver_memory_pop. */
+API unsigned __transver_memory_push(int kind, word at, word size, word high,
+                                    const void *caller) {
+  const word low = (word)__builtin_frame_address(0);
+  if (!locals.all && !begin_locals())
+    return MOST_LOCALS;
+  unsigned count = locals.count;
+  while (count && (locals.all[count - 1].high < high ||
+                   (locals.all[count - 1].high == high &&
+                    locals.all[count - 1].caller != caller))) {
+    count--;
+    locals.is_out_of_order = 1;
+  }
+  if (count == MOST_LOCALS) {
+    locals.is_out_of_order = 1;
+    return count;
+  }
+  /* A signal's handler may come in between: it finds an entry that says nothing. */
+  const struct local nothing = {0, 0, low, high, caller, OPEN_FRAME};
+  struct local *local = &locals.all[count];
+  *local = nothing;
+  __atomic_signal_fence(__ATOMIC_SEQ_CST);
+  locals.count = count + 1;
+  __atomic_signal_fence(__ATOMIC_SEQ_CST);
+  *local = nothing;
+  local->at = at;
+  local->size = size;
+  __atomic_signal_fence(__ATOMIC_SEQ_CST);
+  local->kind = (enum kind)kind;
+  return count;
+}
+
+API void __transver_memory_pop(unsigned which) {
+  if (which >= locals.count) {
+    locals.is_out_of_order = 1;
+    return;
+  }
+  /* What alloca() has given outlives the variables of its scope. */
+  const int is_variable = locals.all[which].kind == VARIABLE;
+  const word high = locals.all[which].high;
+  unsigned count = which;
+  for (unsigned i = which + 1; i < locals.count; i++)
+    if (locals.all[i].kind != UNTIL_RETURN || locals.all[i].high != high)
+      locals.is_out_of_order = 1;
+    else if (is_variable)
+      locals.all[count++] = locals.all[i];
+  locals.count = count;
+}
+
+static inline int is_on_stack(word at) {
+  return locals.count && at >= (word)__builtin_frame_address(0) &&
+         at < locals.all[0].high;
+}
+
+static _Unwind_Reason_Code look_for_caller(struct _Unwind_Context *frame,
+                                           void *wanted) {
+  if (_Unwind_GetIP(frame) != *(word *)wanted)
+    return _URC_NO_REASON;
+  *(word *)wanted = 0;
+  return _URC_END_OF_STACK;
+}
+
+static int is_active(const struct local *local) {
+  word caller = (word)local->caller;
+  _Unwind_Backtrace(look_for_caller, &caller);
+  return !caller;
+}
+
+/* Whether an access that is not inside of the object of LENGTH bytes at START is known to be meant for it. Its
+ * beginning may be the end of something that nobody has told of. */
+static int has_left(word start, word length, word base, word at, word size) {
+  if (is_in(start, length, at, size))
+    return 0;
+  return at - start < length || start - at < size ||
+         (base - start < length && (base > start || at > start));
+}
+
+static __attribute__((noinline)) int search_stack(word base, word at,
+                                                  word size) {
+  const word least = base < at ? base : at, most = base < at ? at : base;
+  const struct local *left = 0, *frame = 0, *from = 0;
+  int is_somewhere = 0, is_open = locals.is_out_of_order;
+  for (unsigned i = locals.count; i-- && locals.all[i].low <= most + size;) {
+    const struct local *local = &locals.all[i];
+    if (local->kind <= OPEN_FRAME) {
+      if (at >= local->low && at < local->high) {
+        frame = local;
+        is_open |= local->kind == OPEN_FRAME;
+      }
+      is_open |=
+          local->size != 0; /* that is: its callers' frames are open, too */
+    } else if (local->at + local->size < least) {
+      continue;
+    } else if (!is_in(local->at, local->size, at, size)) {
+      if (!left && has_left(local->at, local->size, base, at, size))
+        left = local;
+      if (base - local->at < local->size)
+        from = local;
+    } else if (base - local->at <= local->size) {
+      locals.recent[at / 32 % RECENT] = i;
+      return 1;
+    } else {
+      is_somewhere = 1;
+    }
+  }
+  const struct local *wrong = left ? left
+                              : frame && !is_open && (!is_somewhere || from)
+                                  ? frame
+                                  : 0;
+  return !wrong || !is_active(wrong);
+}
+
+static inline int within_stack(word base, word at, word size) {
+  const unsigned i = locals.recent[at / 32 % RECENT];
+  return (i < locals.count &&
+          is_in(locals.all[i].at, locals.all[i].size, at, size) &&
+          base - locals.all[i].at <= locals.all[i].size) ||
+         search_stack(base, at, size);
+}
+
+/* Static variables, by their addresses. Who asks while one is added may miss one, and asks again
+ * with the lock before an access is called wrong. */
+struct fixed {
+  word at, size;
+  const void *unit;
+};
+enum { MOST_STATICS = 1 << 18 };
+static struct {
+  struct fixed *all;
+  size_t count;
+} statics;
+
+/* How many begin at AT or before it. */
+static inline size_t statics_upto(word at) {
+  size_t low = 0;
+  for (size_t count = statics.count; count;) {
+    const size_t half = count / 2;
+    const int is_behind = statics.all[low + half].at <= at;
+    low += is_behind ? count - half : 0;
+    count = half;
+  }
+  return low;
+}
+
+API void __transver_memory_static(word at, word size, const void *unit) {
+  lock();
+  if (!statics.all)
+    statics.all = map(MOST_STATICS * sizeof *statics.all);
+  const size_t i = statics_upto(at);
+  if (i &&
+      statics.all[i - 1].at == at) { /* units may have one variable in common */
+    if (size > statics.all[i - 1].size)
+      statics.all[i - 1].size = size;
+  } else if (size && statics.all && statics.count < MOST_STATICS) {
+    memmove(&statics.all[i + 1], &statics.all[i],
+            (statics.count - i) * sizeof *statics.all);
+    statics.all[i] = (struct fixed){at, size, unit};
+    __atomic_store_n(&statics.count, statics.count + 1, __ATOMIC_RELEASE);
+  }
+  unlock();
+}
+
+/* UNIT ends, perhaps by dlclose(). */
+API void __transver_memory_ends(const void *unit) {
+  if (!try_lock()) { /* (exit() in a signal's handler must not wait.) */
+    statics.count = 0;
+    return;
+  }
+  size_t count = 0;
+  for (size_t i = 0; i < statics.count; i++)
+    if (statics.all[i].unit != unit)
+      statics.all[count++] = statics.all[i];
+  statics.count = count;
+  unlock();
+}
+
+static int leaves_static(word base, word at, word size) {
+  const size_t last = statics_upto(at + size - 1);
+  const struct fixed *near = last ? &statics.all[last - 1] : 0;
+  if (near && is_in(near->at, near->size, at, size) &&
+      base - near->at <= near->size)
+    return 0;
+  if (near && has_left(near->at, near->size, base, at, size))
+    return 1;
+  const size_t from = statics_upto(base);
+  return from && has_left(statics.all[from - 1].at, statics.all[from - 1].size,
+                          base, at, size);
+}
+
+static int within_statics(word base, word at, word size) {
+  OF_THREAD struct {
+    word at, size;
+  } recent[RECENT];
+  __typeof__(&recent[0]) known = &recent[base / 64 % RECENT];
+  if (is_in(known->at, known->size, at, size) &&
+      base - known->at <= known->size)
+    return 1;
+  if (!leaves_static(base, at, size)) {
+    const size_t i = statics_upto(at);
+    if (i)
+      known->at = statics.all[i - 1].at, known->size = statics.all[i - 1].size;
+    return 1;
+  }
+  if (!try_lock())
+    return 1;
+  const int leaves = leaves_static(base, at, size);
+  unlock();
+  return !leaves;
+}
