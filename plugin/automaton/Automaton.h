@@ -85,6 +85,8 @@ struct TypeTest {
                ///< (and no parameter), or a part of one
     Used,      ///< the value of capture Capture is not thrown away
     Library, ///< capture Capture calls a function that is none of the program's
+    Defined, ///< capture Capture calls a function that has a body in the unit,
+              ///< and not in a system header
     Width,   ///< compare the width in bits: Op, Value
     Not,
     And,

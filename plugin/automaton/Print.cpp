@@ -258,6 +258,9 @@ void printTypeTestLeaf(raw_ostream &OS, const TypeTest &T) {
   case TypeTest::Kind::Library:
     OS << "LIBRARY";
     break;
+  case TypeTest::Kind::Defined:
+    OS << "DEFINED";
+    break;
   default:
     OS << "WIDTH";
     break;

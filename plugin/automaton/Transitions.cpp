@@ -21,7 +21,7 @@ const StringRef MatchWords[] = {"LABEL",  "FUNCTIONCALL",   "ENTRY",
 const StringRef TestWords[] = {
     "SIGNED",   "UNSIGNED", "INTEGER",   "FLOATING", "POINTER", "ATOMIC",
     "VOLATILE", "BITFIELD", "SHARED",    "INDIRECT", "WIDTH",   "ARRAY",
-    "FUNCTION", "ACCESS",   "AUTOMATIC", "USED",     "LIBRARY"};
+    "FUNCTION", "ACCESS",   "AUTOMATIC", "USED",     "LIBRARY", "DEFINED"};
 const StringRef ActionWords[] = {"ASSERT", "ASSUME", "DO",   "PRINT", "DOUBT",
                                  "GOTO",   "ERROR",  "STOP", "BREAK", "GOAL"};
 const StringRef AfterTriggerWords[] = {"WHERE", "BEFORE", "AFTER"};
@@ -465,6 +465,7 @@ std::unique_ptr<TypeTest> AutomatonParser::parseTypeTestUnary() {
               .Case("AUTOMATIC", static_cast<int>(TypeTest::Kind::Automatic))
               .Case("USED", static_cast<int>(TypeTest::Kind::Used))
               .Case("LIBRARY", static_cast<int>(TypeTest::Kind::Library))
+              .Case("DEFINED", static_cast<int>(TypeTest::Kind::Defined))
               .Default(-1);
   if (K < 0) {
     unknownWord("type test", TestWords);

@@ -119,7 +119,7 @@ bool isIndirect(const Expr *LValue) {
     else if (Unary && Unary->getOpcode() != UO_Deref)
       LValue = Unary->getSubExpr(); // __real, __extension__
     else
-      return !isa<DeclRefExpr>(LValue);
+      return !isa<DeclRefExpr, CompoundLiteralExpr>(LValue);
   }
 }
 

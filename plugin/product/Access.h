@@ -36,7 +36,7 @@ void valuesOfStatementExpressions(const clang::Stmt *S,
 const clang::VarDecl *variableOf(const clang::Expr *LValue);
 
 /// Whether the lvalue is reached by a pointer or an index, and not only a
-/// variable or a member of one.
+/// variable, a compound literal, or a member of one.
 bool isIndirect(const clang::Expr *LValue);
 
 /// Adds the variables of which S takes the address, or of a part of them.

@@ -368,6 +368,16 @@ bool testTypes(const TypeTest &Test, const Bindings &Bound, ASTContext &Context,
     return !Bound[Test.Capture].IsPlaceOnly;
   case Kind::Indirect:
     return Captured && Captured->isLValue() && isIndirect(Captured);
+  case Kind::Defined: {
+    const auto *Call = Captured
+                           ? dyn_cast<CallExpr>(Captured->IgnoreParenImpCasts())
+                           : nullptr;
+    const FunctionDecl *F = Call ? Call->getDirectCallee() : nullptr;
+    const FunctionDecl *Body = nullptr;
+    return F && F->hasBody(Body) &&
+           (isOfWorld(*Body) ||
+            !Context.getSourceManager().isInSystemHeader(Body->getLocation()));
+  }
   case Kind::Library: {
     const auto *Call = Captured
                            ? dyn_cast<CallExpr>(Captured->IgnoreParenImpCasts())

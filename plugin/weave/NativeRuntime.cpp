@@ -204,6 +204,12 @@ std::string explainDeclarations(const ASTContext &Context) {
   return Text;
 }
 
+bool listsWovenSymbols(const ASTContext &Context) {
+  return llvm::any_of(Context.getTranslationUnitDecl()->lookup(
+                          &Context.Idents.get("__transver_violation")),
+                      [](const NamedDecl *D) { return isa<VarDecl>(D); });
+}
+
 bool isUndefined(StringRef Name, const ASTContext &Context) {
   const FunctionDecl *F = functionNamed(Name, Context);
   return F && !F->isDefined() && F->isReferenced();

@@ -49,6 +49,10 @@ std::string explainInteger(bool Signed, const clang::ASTContext &Context);
 /// functions of these names.
 llvm::ArrayRef<const char *> nativeLibraryNames();
 
+/// Whether the unit is a table of the symbols of woven objects, as libtool
+/// writes it: it declares ours as variables, and has nothing to be checked.
+bool listsWovenSymbols(const clang::ASTContext &Context);
+
 /// Whether the input calls a function of that name that it does not define.
 bool isUndefined(llvm::StringRef Name, const clang::ASTContext &Context);
 

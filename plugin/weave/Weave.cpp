@@ -372,6 +372,8 @@ WeaveResult weave(ASTContext &Context, const TokenBuffer &Tokens,
                   const std::vector<WovenAutomaton> &Given, const Options &Opts,
                   StringRef InputName, EditSet &Edits) {
   WeaveResult Result;
+  if (Opts.IsPart && listsWovenSymbols(Context))
+    return Result;
   std::vector<WovenAutomaton> Woven = Given;
   std::vector<std::unique_ptr<Automaton>> Idle;
   UnitCFAs CFAs(Context);

@@ -10,8 +10,8 @@
  *   seed=N       inputs are random; equal N give equal inputs
  *   log=FILE     each input, and each violation, with the addresses of its calls
  *                (from the innermost, as offsets in the program)
- *   report=FILE  the line of each violation is also appended to FILE, by every process: tests
- *                may hide what their programs print
+ *   report=FILE  the line of each violation is appended to FILE instead of being printed, by
+ *                every process: tests may hide what their programs print, or compare it
  *   explain=FILE what a violation was is written to FILE (explain.c)
  *   steps=FILE   what led to it is written to FILE (steps.h)
  *   halt=0       a violation is counted, and the program goes on (1: it aborts)
@@ -101,9 +101,10 @@ static void read_options(void);
 /* A line for the user. */
 API void __transver_tell(const char *line) {
   read_options();
-  fprintf(stderr, "%s\n", line);
   if (*runtime.report)
     report(line);
+  else
+    fprintf(stderr, "%s\n", line);
 }
 
 static void tell_violation(void) {
@@ -508,7 +509,7 @@ API void reach_error(void) {
     fflush(0);
     abort();
   }
-  if (runtime.violations++ == 0)
+  if (runtime.violations++ == 0 && !*runtime.report)
     atexit(tell_count);
   const void *place =
       __transver_where ? __transver_where : __builtin_return_address(0);
