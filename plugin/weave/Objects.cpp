@@ -310,6 +310,10 @@ std::string FunctionWeaver::baseText(const Expr *E, const CaptureText &Text) {
   Path P = pathOf(E, Context);
   if (!P.Pointer)
     return addressText(E, Text);
+  // A list's loop ends at a pointer that is computed from the list's head as if
+  // that were a member. The allocator would take it for one into a neighbour.
+  if (Unit.Opts.IsPart && P.IsDirect && isAskable(P.Pointer))
+    return "(" + Text(P.Pointer) + " ? " + addressText(E, Text) + " : 0)";
   if (isAskable(P.Pointer))
     return "(" + Unit.AddressType + ")" + Text(P.Pointer);
   std::string Address = addressText(E, Text);
@@ -383,7 +387,9 @@ std::string FunctionWeaver::roomText(const Expr *E, const CaptureText &Text) {
                : Any;
   }
   // What holds its value is another object.
-  const std::string Variable = Recording ? Text(Ref) : textOf(Ref),
+  const std::string Variable = Recording
+                                   ? Text(Ref)
+                                   : nameOf(cast<VarDecl>(Ref->getDecl())),
                     Size = "sizeof " + Variable;
   if (IsBeginning)
     return Size;

@@ -460,8 +460,10 @@ private:
                  : "(" + Read + "(" + expression(*E.Operands[1]) + ")))";
       return true;
     }
-    if (Callee.Text == "STRLEN" && Program.Length) {
-      Text = Program.Length() + "(" + expression(*E.Operands[1]) + ")";
+    if ((Callee.Text == "STRLEN" || Callee.Text == "WCSLEN") &&
+        Program.Length) {
+      Text = Program.Length(Callee.Text == "WCSLEN") + "(" +
+             expression(*E.Operands[1]) + ")";
       return true;
     }
     if (isBlockSetWord(Callee.Text) && Program.Blocks)

@@ -62,8 +62,8 @@ struct ProgramText {
   /// Of capture `$n`, an lvalue: ADDRESS and BASE, as numbers, SIZE, INBOUNDS;
   /// of a pointer: ROOM. Empty if it has none.
   std::function<std::string(llvm::StringRef Word, unsigned)> Object;
-  /// The function behind STRLEN.
-  std::function<std::string()> Length;
+  /// The function behind STRLEN, or WCSLEN.
+  std::function<std::string(bool IsWide)> Length;
   std::string AddressType; ///< an integer type that holds any address
   bool SaveElse = false;   ///< prefer that form of an operation
   /// The call that is made where the property is violated, e.g.

@@ -195,11 +195,14 @@ ProgramText FunctionWeaver::programText(const Site &S, const Alternative &Alt,
       return Unit.Elements->function(Index, Set, Word, Type);
     };
   }
-  P.Length = [this] {
+  P.Length = [this](bool IsWide) {
     std::string Size = typeName(Context.getSizeType(), Context);
-    return Unit.Shared.function("strlen", Size, "const char *s",
-                                "{ " + Size +
-                                    " n = 0; while (s[n]) n++; return n; }");
+    return Unit.Shared.function(
+        IsWide ? "wcslen" : "strlen", Size,
+        "const " +
+            (IsWide ? typeName(Context.getWideCharType(), Context) : "char") +
+            " *s",
+        "{ " + Size + " n = 0; while (s[n]) n++; return n; }");
   };
   P.Error = errorStatement(S);
   P.Nondet = Unit.nondet();

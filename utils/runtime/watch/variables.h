@@ -114,21 +114,12 @@ static int is_active(const struct local *local) {
   return !caller;
 }
 
-/* Whether an access that is not inside of the object of LENGTH bytes at START is known to be meant for it. Its
- * beginning may be the end of something that nobody has told of. */
-static int has_left(word start, word length, word base, word at, word size) {
-  if (is_in(start, length, at, size))
-    return 0;
-  return at - start < length || start - at < size ||
-         (base - start < length && (base > start || at > start));
-}
-
 static __attribute__((noinline)) int search_stack(word base, word at,
                                                   word size) {
-  const word least = base < at ? base : at, most = base < at ? at : base;
-  const struct local *left = 0, *frame = 0, *from = 0;
-  int is_somewhere = 0, is_open = locals.is_out_of_order;
-  for (unsigned i = locals.count; i-- && locals.all[i].low <= most + size;) {
+  const word most = (base < at ? at : base) + size;
+  const struct local *left = 0, *frame = 0;
+  int is_valid = 0, is_open = locals.is_out_of_order;
+  for (unsigned i = locals.count; i-- && locals.all[i].low <= most;) {
     const struct local *local = &locals.all[i];
     if (local->kind <= OPEN_FRAME) {
       if (at >= local->low && at < local->high) {
@@ -137,24 +128,17 @@ static __attribute__((noinline)) int search_stack(word base, word at,
       }
       is_open |=
           local->size != 0; /* that is: its callers' frames are open, too */
-    } else if (local->at + local->size < least) {
-      continue;
     } else if (!is_in(local->at, local->size, at, size)) {
       if (!left && has_left(local->at, local->size, base, at, size))
         left = local;
-      if (base - local->at < local->size)
-        from = local;
     } else if (base - local->at <= local->size) {
       locals.recent[at / 32 % RECENT] = i;
       return 1;
     } else {
-      is_somewhere = 1;
+      is_valid = 1;
     }
   }
-  const struct local *wrong = left ? left
-                              : frame && !is_open && (!is_somewhere || from)
-                                  ? frame
-                                  : 0;
+  const struct local *wrong = left ? left : is_valid || is_open ? 0 : frame;
   return !wrong || !is_active(wrong);
 }
 

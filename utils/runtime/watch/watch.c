@@ -39,6 +39,15 @@ static inline int is_in(word start, word length, word at, word size) {
   return size <= length && at - start <= length - size;
 }
 
+/* Whether SIZE bytes at AT, reached by the pointer BASE, are meant to be in the object of LENGTH bytes at START, and are
+ * not. Programs count arrays from 1 by a pointer before them, which C does not allow, and which may lead into anything:
+ * so of a pointer only the beginning of an array is believed. */
+static int has_left(word start, word length, word base, word at, word size) {
+  return !is_in(start, length, at, size) &&
+         (at - start < length || start - at < size ||
+          (base == start && at > start && length > size));
+}
+
 /* The system is asked directly: a program may have an mmap() of its own, which allocates. */
 static void *map(size_t size) {
 #ifdef SYS_mmap2
@@ -86,20 +95,23 @@ static void tell(const char *line) {
 
 /* WITHIN of docs/automata.md: whether SIZE bytes at AT may be reached by the pointer BASE. */
 API int __transver_memory_within(word base, word at, word size) {
-  if (!size)
-    return 1;
   const struct block *used = slot_at(at);
   if (used) {
     if (used->state != LIVE || !is_in(start_of(used), used->size, at, size))
-      return 0;
+      return !size;
     if (base - start_of(used) <= used->size)
       return 1;
   }
   const struct block *from = slot_at(base);
-  if (from && from->state != UNUSED && base - start_of(from) <= from->size)
-    return 0;
+  if (!size || (from && from->state != UNUSED &&
+                has_left(start_of(from), from->size, base, at, size)))
+    return !size;
   if (used)
     return 1;
+#ifdef __x86_64__
+  if (at >> 57) /* no program has such an address */
+    return 0;
+#endif
   return is_on_stack(at) || is_on_stack(base) ? within_stack(base, at, size)
                                               : within_statics(base, at, size);
 }
