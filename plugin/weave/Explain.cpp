@@ -23,6 +23,7 @@
 #include "support/OfWorld.h"
 #include "support/Types.h"
 #include "weave/Decide.h"
+#include "weave/Places.h"
 #include "weave/Shadows.h"
 #include "weave/SiteText.h"
 #include "clang/Lex/Lexer.h"
@@ -169,7 +170,7 @@ std::string FunctionWeaver::placeArguments(const Site &S) {
       Context.getSourceManager().getPresumedLoc(locationOf(S, F));
   if (Place.isInvalid())
     return "\"\", 0, 0";
-  return asLiteral(Place.getFilename()) + ", " +
+  return asLiteral(fileNameInObject(Place, Context.getLangOpts())) + ", " +
          std::to_string(Place.getLine()) + ", " +
          std::to_string(Place.getColumn());
 }
@@ -216,8 +217,9 @@ std::string FunctionWeaver::explained(const Site &S, const std::string &Values,
     StringRef Macro =
         Lexer::getImmediateMacroName(Loc, SM, Context.getLangOpts());
     if (Spelled.isValid() && !Macro.empty())
-      Before += "__transver_note(" + asLiteral(Spelled.getFilename()) + ", " +
-                std::to_string(Spelled.getLine()) + ", " +
+      Before += "__transver_note(" +
+                asLiteral(fileNameInObject(Spelled, Context.getLangOpts())) +
+                ", " + std::to_string(Spelled.getLine()) + ", " +
                 std::to_string(Spelled.getColumn()) + ", " +
                 asLiteral((SM.isMacroArgExpansion(Loc)
                                ? "written in an argument of macro '"

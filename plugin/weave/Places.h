@@ -4,6 +4,7 @@
 #define TRANSVER_WEAVE_PLACES_H
 
 #include "output/Report.h"
+#include "clang/Basic/LangOptions.h"
 #include "clang/Basic/SourceManager.h"
 
 namespace transver {
@@ -17,6 +18,15 @@ inline void setPlace(ReportBuilder::SourcePlace &P, clang::SourceLocation Loc,
   P.File = Where.getFilename();
   P.Line = Where.getLine();
   P.Column = Where.getColumn();
+}
+
+/// The file of Place for a text in the object, named as __FILE__ would name it:
+/// with -ffile-prefix-map the object is the same wherever it is built.
+inline std::string fileNameInObject(const clang::PresumedLoc &Place,
+                                    const clang::LangOptions &Options) {
+  llvm::SmallString<256> Name(Place.getFilename());
+  Options.remapPathPrefix(Name);
+  return std::string(Name);
 }
 
 } // namespace transver

@@ -84,7 +84,7 @@ std::string FunctionWeaver::where(const Site &S) {
       Context.getSourceManager().getPresumedLoc(locationOf(S, F));
   std::string Text;
   if (Place.isValid())
-    Text = std::string(Place.getFilename()) + ":" +
+    Text = fileNameInObject(Place, Context.getLangOpts()) + ":" +
            std::to_string(Place.getLine()) + ":" +
            std::to_string(Place.getColumn()) + ": ";
   Text += Unit.Names[S.Automaton];
