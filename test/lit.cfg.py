@@ -10,7 +10,7 @@
 #   %FileCheck, %split-file, %not, %python
 #   %cases, %utils, %automata, %build      folders
 # Features: llvm-14, llvm-16, llvm-19, llvm-22 (the one in use), since-llvm-19 (that or a newer one), m32 (32-bit
-# programs run here), msan (so do those with MemorySanitizer),
+# programs run here), msan (so do those with MemorySanitizer), lto (and those with -flto),
 # csmith (with its headers), ccache, distcc, meson, cmake, ninja, autoreconf (the programs), npm (by which utils/get-real fetches sqlite),
 # sandbox (bubblewrap works, by which programs are run), cbmc, frama-c, afl (engines of `transver check`), chromium (in which its reports are opened).
 
@@ -85,6 +85,8 @@ if int(config.llvm_major) >= 19:
     config.available_features.add("since-llvm-19")
 if runs("-m32", "sizeof(long) != 4"):
     config.available_features.add("m32")
+if runs("-flto", "0"):
+    config.available_features.add("lto")
 if runs("-fsanitize=memory", "0"):
     config.available_features.add("msan")
 if shutil.which("csmith") and any(map(os.path.exists, ("/usr/include/csmith/csmith.h", "/usr/include/csmith.h"))):

@@ -1,7 +1,7 @@
 # libtransver_rt: where the inputs of an instrumented program come from, and what a violation says. What an
 # instrumented object has for the case that it is linked without it is weak.
 
-add_library(transver_rt STATIC transver_rt.c explain.c files.c)
+add_library(transver_rt STATIC transver_rt.c explain.c files.c linked.c)
 set_target_properties(transver_rt PROPERTIES
   ARCHIVE_OUTPUT_DIRECTORY ${CMAKE_BINARY_DIR}/lib C_STANDARD 11 C_EXTENSIONS ON)
 install(TARGETS transver_rt ARCHIVE DESTINATION ${CMAKE_INSTALL_LIBDIR})

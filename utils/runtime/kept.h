@@ -18,8 +18,8 @@
 #include <stdlib.h>
 #include <string.h>
 
-/* The program may have functions of these names of its own. */
-#define KEEPS __attribute__((weak))
+/* The program may have functions of these names of its own, and a library is not to export them. */
+#define KEEPS __attribute__((weak, visibility("hidden")))
 
 static int are_released;
 

@@ -3,6 +3,7 @@
 #include "Invocation.h"
 #include "Compat.h"
 #include "llvm/ADT/StringSwitch.h"
+#include "llvm/Config/llvm-config.h"
 #include "llvm/Support/Allocator.h"
 #include "llvm/Support/CommandLine.h"
 #include "llvm/Support/Path.h"
@@ -22,7 +23,30 @@ static bool isHeader(StringRef File, StringRef Language) {
       .Default(false);
 }
 
-Invocation::Invocation(ArrayRef<const char *> Words) {
+/// The machine that the compiler Clang makes code for.
+static Triple targetOf(StringRef Clang, const opt::InputArgList &Args) {
+  // aarch64-linux-gnu-clang is a cross compiler by its name.
+  StringRef Name = sys::path::filename(Clang).split("-clang").first;
+  if (Triple(Name).getArch() == Triple::UnknownArch)
+    Name = LLVM_DEFAULT_TARGET_TRIPLE;
+  Triple Target(
+      Triple::normalize(Args.getLastArgValue(options::OPT_target, Name)));
+  if (const opt::Arg *A = Args.getLastArg(options::OPT_m16, options::OPT_m32,
+                                          options::OPT_mx32, options::OPT_m64))
+    return A->getOption().matches(options::OPT_m64)
+               ? Target.get64BitArchVariant()
+               : Target.get32BitArchVariant();
+  return Target;
+}
+
+static bool isThisMachine(const Triple &Target) {
+  Triple Host(Triple::normalize(LLVM_HOST_TRIPLE));
+  return Target.getArch() == Host.getArch() && Target.getOS() == Host.getOS() &&
+         (!Target.hasEnvironment() ||
+          Target.getEnvironment() == Host.getEnvironment());
+}
+
+Invocation::Invocation(StringRef Clang, ArrayRef<const char *> Words) {
   BumpPtrAllocator Allocator;
   StringSaver Saver(Allocator);
   SmallVector<const char *, 64> Expanded(Words.begin(), Words.end());
@@ -49,9 +73,14 @@ Invocation::Invocation(ArrayRef<const char *> Words) {
       options::OPT_emit_ast, options::OPT__precompile);
   Links =
       HasObjects && !StopsBefore && !Args.hasArg(options::OPT__HASH_HASH_HASH);
-  TakesLibraries = HasObjects && !StopsBefore &&
-                   !Args.hasArg(options::OPT_r, options::OPT_nostdlib,
-                                options::OPT_nodefaultlibs);
+  Triple Target = targetOf(Clang, Args);
+  MayBeDynamic = Links && Target.isOSBinFormatELF() &&
+                 !Args.hasArg(options::OPT_r, options::OPT_static);
+  TakesLibraries =
+      HasObjects && !StopsBefore && isThisMachine(Target) &&
+      !Args.hasArg(options::OPT_nolibc, options::OPT_nostartfiles) &&
+      !Args.hasArg(options::OPT_r, options::OPT_nostdlib,
+                   options::OPT_nodefaultlibs);
   Output = Args.getLastArgValue(options::OPT_o, "a.out").str();
 }
 

@@ -10,6 +10,7 @@
 #define TRANSVER_DRIVER_CC_INVOCATION_H
 
 #include "llvm/ADT/ArrayRef.h"
+#include "llvm/ADT/StringRef.h"
 #include <string>
 
 namespace transver {
@@ -18,11 +19,13 @@ struct Invocation {
   bool HasInput =
       false;          ///< else clang prints something (`--version`), or fails
   bool Links = false; ///< the linker runs, and makes a program or a library
-  bool TakesLibraries = false; ///< of what it makes a part may be the C library
+  /// What it makes runs on this machine's C library, as the run-time library does.
+  bool TakesLibraries = false;
+  bool MayBeDynamic = false;   ///< it is ELF, and not a part for another link
   std::string Output;          ///< what the linker makes
 
-  /// Reads Words, a command line without the program's name.
-  explicit Invocation(llvm::ArrayRef<const char *> Words);
+  /// Reads Words, what follows on a command line behind the compiler Clang.
+  Invocation(llvm::StringRef Clang, llvm::ArrayRef<const char *> Words);
 };
 
 } // namespace transver

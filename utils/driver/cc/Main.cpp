@@ -15,6 +15,7 @@
 #include "Invocation.h"
 #include "Options.h"
 #include "PlainUnits.h"
+#include "Sharing.h"
 #include "llvm/ADT/Twine.h"
 #include "llvm/Support/FileSystem.h"
 #include "llvm/Support/Path.h"
@@ -151,7 +152,7 @@ int main(int Count, const char **Argv) {
   bool IsFrontEnd =
       !S.Rest.empty() && StringRef(S.Rest[0]).take_front(4) == "-cc1";
   ArrayRef<const char *> ForDriver = S.Rest;
-  Invocation What(IsFrontEnd ? ForDriver.take_front(0) : ForDriver);
+  Invocation What(Program, IsFrontEnd ? ForDriver.take_front(0) : ForDriver);
   bool Weaves = What.HasInput && !S.IsPlain;
   if (Weaves && !S.Weaves)
     return fail("what is to be checked? --property, --automaton or "
@@ -181,6 +182,9 @@ int main(int Count, const char **Argv) {
         Command.insert(Command.end(), {"-Xlinker", Word});
   }
   Command.insert(Command.end(), S.Rest.begin(), S.Rest.end());
+  if (Weaves && What.MayBeDynamic && keepsState(S.Words) &&
+      !shareState(Command))
+    return 1;
 
   if (Weaves && S.FallsBack && What.Links) {
     std::vector<StringRef> Arguments(Command.begin(), Command.end());

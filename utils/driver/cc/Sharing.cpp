@@ -1,0 +1,130 @@
+//===- Sharing.cpp - One state for a program and its libraries ------------===//
+
+#include "Sharing.h"
+#include "../Arguments.h"
+#include "../Property.h"
+#include "automaton/Parser.h"
+#include "llvm/ADT/STLExtras.h"
+#include "llvm/ADT/SmallString.h"
+#include "llvm/Support/CommandLine.h"
+#include "llvm/Support/FileSystem.h"
+#include "llvm/Support/StringSaver.h"
+#include "llvm/Support/raw_ostream.h"
+#include <fcntl.h>
+
+using namespace llvm;
+
+namespace transver {
+
+static constexpr const char *Symbols = "__transver*";
+
+static bool remembers(const Automaton &A) {
+  return A.States.size() > 1 || A.ForEach != Automaton::Each::Program ||
+         !A.Locals.empty() || !A.Shadows.empty() || !A.BlockSets.empty() ||
+         !A.ElementSets.empty();
+}
+
+bool keepsState(ArrayRef<std::string> Words) {
+  return any_of(Words, [](StringRef Word) {
+    SourceText Text;
+    if (Word.consume_front("property="))
+      Text.Buffers.push_back(propertyText(Word));
+    else if (Word.consume_front("automaton="))
+      if (auto File = MemoryBuffer::getFile(Word))
+        Text.Buffers.push_back(std::move(*File));
+    return !Text.Buffers.empty() && Text.Buffers[0] &&
+           any_of(parseAutomata(Text).Automata, remembers);
+  });
+}
+
+static StringRef behindComments(StringRef Text) {
+  while (true) {
+    Text = Text.ltrim();
+    if (Text.consume_front("/*"))
+      Text = Text.split("*/").second;
+    else if (Text.consume_front("#"))
+      Text = Text.split('\n').second;
+    else
+      return Text;
+  }
+}
+
+/// The version script Script, in which our symbols are global.
+static std::string amended(StringRef Script) {
+  StringRef Rest = behindComments(Script);
+  // They have the same version in all libraries, or they would not be joined.
+  if (!Rest.consume_front("{"))
+    return (Script + "\nTRANSVER { global: " + Symbols + "; };\n").str();
+  // A node without a name has to be the only one.
+  Rest = behindComments(Rest);
+  auto [Label, Behind] = Rest.split(':');
+  if (Label.rtrim() == "global")
+    Rest = Behind;
+  return ("{ global: " + Twine(Symbols) + "; " + Rest).str();
+}
+
+/// The name of the first version script, as a part of one of Words, whose
+/// index is At; empty if there is none.
+static StringRef versionScript(ArrayRef<const char *> Words, size_t &At) {
+  bool IsNext = false;
+  for (At = 1; At < Words.size(); ++At) {
+    StringRef Word = Words[At];
+    SmallVector<StringRef, 4> ForLinker;
+    if (Word.consume_front("-Wl,"))
+      Word.split(ForLinker, ',', -1, /*KeepEmpty=*/false);
+    else if (IsNext ? Word != "-Xlinker"
+                    : StringRef(Words[At - 1]) == "-Xlinker")
+      ForLinker.push_back(Word);
+    for (StringRef Part : ForLinker) {
+      if (IsNext)
+        return Part;
+      if (!Part.consume_front("--version-script") &&
+          !Part.consume_front("-version-script"))
+        continue;
+      if (Part.consume_front("="))
+        return Part;
+      IsNext = Part.empty();
+    }
+  }
+  return {};
+}
+
+bool shareState(std::vector<std::string> &Command) {
+  Command.insert(
+      Command.begin() + 1,
+      {"-Xlinker", std::string("--export-dynamic-symbol=") + Symbols});
+
+  BumpPtrAllocator Allocator;
+  StringSaver Saver(Allocator);
+  SmallVector<const char *, 64> Words;
+  for (const std::string &Word : Command)
+    Words.push_back(Word.c_str());
+  cl::ExpandResponseFiles(Saver, cl::TokenizeGNUCommandLine, Words);
+  size_t At;
+  StringRef Name = versionScript(Words, At);
+  // What cannot be read the linker complains of.
+  auto Script = MemoryBuffer::getFile(Name);
+  if (!Script)
+    return true;
+
+  // Nobody is left to remove a file, so the linker inherits one without a name.
+  int File;
+  SmallString<128> Path;
+  if (std::error_code Error =
+          sys::fs::createTemporaryFile("transver", "map", File, Path)) {
+    fail("cannot write a version script: " + Error.message());
+    return false;
+  }
+  sys::fs::remove(Path);
+  fcntl(File, F_SETFD, 0);
+  raw_fd_ostream(File, /*shouldClose=*/false)
+      << amended((*Script)->getBuffer());
+
+  std::vector<std::string> Changed(Words.begin(), Words.end());
+  Changed[At].replace(Name.data() - Words[At], Name.size(),
+                      "/dev/fd/" + std::to_string(File));
+  Command = std::move(Changed);
+  return true;
+}
+
+} // namespace transver
