@@ -3,6 +3,7 @@
 #include "weave/Watched.h"
 #include "support/Library.h"
 #include "weave/Blocks.h"
+#include "weave/Places.h"
 #include "weave/SiteText.h"
 #include "clang/AST/Attr.h"
 #include "clang/Basic/Builtins.h"
@@ -417,10 +418,11 @@ void Watched::addSites(const Body &B, const CFA &C, std::vector<Site> &Sites) {
     S.Before = Adds.Before;
     S.Upkeep =
         [Text = "__transver_watched_place(" +
-                asLiteral((Twine(At.getFilename()) + ":" + Twine(At.getLine()) +
-                           ":" + Twine(At.getColumn()) + ": " +
-                           Unit.Names[Adds.Automaton])
-                              .str()) +
+                asLiteral(
+                    (Twine(fileNameInObject(At, Unit.Context.getLangOpts())) +
+                     ":" + Twine(At.getLine()) + ":" + Twine(At.getColumn()) +
+                     ": " + Unit.Names[Adds.Automaton])
+                        .str()) +
                 ")"](const auto &) { return Text; };
     Own.push_back(std::move(S));
   }
