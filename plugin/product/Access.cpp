@@ -114,12 +114,21 @@ bool isIndirect(const Expr *LValue) {
     LValue = LValue->IgnoreParens();
     const auto *Member = dyn_cast<MemberExpr>(LValue);
     const auto *Unary = dyn_cast<UnaryOperator>(LValue);
+    const auto *Element = dyn_cast<ArraySubscriptExpr>(LValue);
+    const auto *Lanes = dyn_cast<ExtVectorElementExpr>(LValue);
+    const auto *Vector =
+        Element ? Element->getBase()->getType()->getAs<VectorType>() : nullptr;
+    const auto *Lane = Vector ? dyn_cast<IntegerLiteral>(Element->getIdx()->IgnoreParenImpCasts()) : nullptr;
     if (Member && !Member->isArrow())
       LValue = Member->getBase();
     else if (Unary && Unary->getOpcode() != UO_Deref)
       LValue = Unary->getSubExpr(); // __real, __extension__
+    else if (Lane && Lane->getValue().ult(Vector->getNumElements()))
+      LValue = Element->getBase();
+    else if (Lanes && !Lanes->isArrow())
+      LValue = Lanes->getBase();
     else
-      return !isa<DeclRefExpr, CompoundLiteralExpr>(LValue);
+      return LValue->isLValue() && !isa<DeclRefExpr, CompoundLiteralExpr>(LValue);
   }
 }
 

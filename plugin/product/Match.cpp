@@ -322,7 +322,9 @@ bool mayHold(const CallExpr *Call, StringRef Name, ASTContext &Context) {
   for (const NamedDecl *D : Context.getTranslationUnitDecl()->lookup(
            DeclarationName(&Context.Idents.get(Name)))) {
     const auto *F = dyn_cast<FunctionDecl>(D);
+    // The library has no alloca(): it is the compiler's.
     if (!F || F->getLocation().isInvalid() ||
+        F->getBuiltinID() == Builtin::BIalloca ||
         !passesAs(Type->getReturnType(), F->getReturnType(), Context))
       continue;
     const auto *Proto = dyn_cast<FunctionProtoType>(Type);

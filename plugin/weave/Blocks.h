@@ -73,6 +73,9 @@ public:
   /// The allocator answers for the sets (Watched.h).
   bool isWatched() const { return Unit.Opts.IsPart; }
 
+  /// Whether function() was asked for one.
+  bool isUsed() const { return !Functions.empty(); }
+
   /// One block is followed where all are asked for.
   bool followsOne() const;
 

@@ -60,6 +60,13 @@ const Expr *arrayBehind(const Expr *E) {
              : nullptr;
 }
 
+/// The array, or the vector, of which S is an element; null if a pointer leads
+/// there.
+const Expr *wholeOf(const ArraySubscriptExpr &S) {
+  return S.getBase()->getType()->isVectorType() ? S.getBase()->IgnoreParens()
+                                                : arrayBehind(S.getBase());
+}
+
 /// The pointer that E adds numbers to, or converts.
 const Expr *pointerIn(const Expr *E) {
   for (;;) {
@@ -127,7 +134,7 @@ Path pathOf(const Expr *E, const ASTContext &Context) {
       E = Member->getBase();
     } else if (const auto *S = dyn_cast<ArraySubscriptExpr>(E)) {
       P.IsDirect = false;
-      const Expr *Array = arrayBehind(S->getBase());
+      const Expr *Array = wholeOf(*S);
       if (!Array) {
         P.Pointer = S->getBase();
         break;
@@ -252,7 +259,7 @@ std::string FunctionWeaver::addressAsSum(const Expr *E, uint64_t Offset,
       Sum = " + (" + Word + ")" + Text(S->getIdx()) + " * " +
             std::to_string(Context.getTypeSizeInChars(Element).getQuantity()) +
             Sum;
-      At = arrayBehind(S->getBase());
+      At = wholeOf(*S);
       Pointer = At ? nullptr : S->getBase();
     } else if (const auto *U = dyn_cast<UnaryOperator>(At);
                U && U->getOpcode() == UO_Deref) {
@@ -278,7 +285,7 @@ std::string FunctionWeaver::addressAsSum(const Expr *E, uint64_t Offset,
 
 std::string FunctionWeaver::addressText(const Expr *E,
                                         const CaptureText &Text) {
-  if (!E->isLValue() || E->refersToVectorElement() ||
+  if (!E->isLValue() || isa<ExtVectorElementExpr>(E->IgnoreParens()) ||
       E->refersToMatrixElement())
     return {};
   const MemberExpr *Member;
@@ -287,7 +294,7 @@ std::string FunctionWeaver::addressText(const Expr *E,
     return {};
   std::string Sum = addressAsSum(
       E, Field ? bytesOf(*Field->getCanonicalDecl(), Context).first : 0, Text);
-  if (!Sum.empty() || Field)
+  if (!Sum.empty() || Field || E->refersToVectorElement())
     return Sum;
   return "(" + Unit.AddressType + ")&" + Text(E);
 }

@@ -2,6 +2,7 @@
 
 #include "weave/Watched.h"
 #include "support/Library.h"
+#include "support/Types.h"
 #include "weave/Blocks.h"
 #include "weave/Places.h"
 #include "weave/SiteText.h"
@@ -18,7 +19,7 @@ namespace {
 constexpr const char *WatchedDeclarations = R"(
 WEAK __attribute__((pure)) int __transver_memory_within(WORD, WORD, WORD);
 WEAK int __transver_memory_has(WORD), __transver_memory_lost(void);
-WEAK void __transver_memory_add(WORD), __transver_memory_place(const char *), __transver_memory_main(int);
+WEAK void __transver_memory_add(WORD), __transver_memory_place(const char *), __transver_memory_main(int), __transver_tell(const char *);
 WEAK unsigned __transver_memory_push(int, WORD, WORD, WORD, const void *);
 WEAK void __transver_memory_pop(unsigned), __transver_memory_static(WORD, WORD, const void *), __transver_memory_ends(const void *);
 enum { __transver_FRAME, __transver_OPEN_FRAME, __transver_VARIABLE, __transver_UNTIL_RETURN };
@@ -39,8 +40,10 @@ INLINE int __transver_watched_static(WORD at, WORD size, const void *unit) { if 
 INLINE int __transver_watched_stays(WORD at) { __asm__ __volatile__("" : : "r"(at)); return 0; }
 __attribute__((destructor(101))) static void __transver_watched_ends(void) { if (__transver_memory_ends) __transver_memory_ends(&__transver_unit); }
 __attribute__((constructor(101))) static void __transver_watched_warns(void) {
-  static const char text[] = "transver: warning: memory is not watched: link the program with transver-cc, or preload libtransver_memory.so\n";
-  if (!__transver_memory_has && !__transver_unwatched++ && __transver_rt_write) __transver_rt_write(2, text, sizeof text - 1);
+  static const char text[] = "transver: warning: memory is not watched: link the program with transver-cc, or preload libtransver_memory.so";
+  if (__transver_memory_has || __transver_unwatched++) return;
+  if (__transver_tell) __transver_tell(text);
+  else if (__transver_rt_write) __transver_rt_write(2, text, sizeof text - 1), __transver_rt_write(2, "\n", 1);
 }
 )";
 
@@ -86,6 +89,8 @@ bool mayHoldPointer(QualType T, const ASTContext &Context) {
 bool isPlainStatic(const VarDecl &V) {
   const RecordDecl *Record = V.getType()->getAsRecordDecl();
   return V.getIdentifier() && !V.getType()->isIncompleteType() &&
+         (V.getType()->isArrayType() ||
+          mayHoldPointer(V.getType(), V.getASTContext())) &&
          (V.isUsed() || V.isExternallyVisible()) &&
          V.getStorageClass() != SC_Register && !V.isWeak() &&
          !V.hasAttr<SectionAttr>() && !V.hasAttr<AliasAttr>() &&
@@ -254,7 +259,6 @@ Watched::~Watched() = default;
 
 Watched::Watched(UnitWeave &Unit, UnitCFAs &CFAs)
     : Unit(Unit), Bodies(CFAs.Functions.size()), MayEnd(Bodies.size()) {
-  Unit.UsesError = true; // what tells of one writes our warning
   for (const Automaton *A : Unit.Automata) {
     AsksWithin |= asks(*A, "WITHIN");
     AsksLost |= asks(*A, "LOST");
@@ -287,10 +291,33 @@ std::string Watched::function(StringRef Word) {
   return ("__transver_watched_" + Word).str();
 }
 
-bool Watched::isNeedless(const Site &S, const Automaton &A) {
+/// Leaves of the functions that a pointer may hold at S those that manage the
+/// heap or that the unit names: to name others is to need them of the linker.
+static void narrow(Site &S, const ASTContext &Context) {
+  auto IsRemote = [&](StringRef Name) {
+    const FunctionDecl *F = functionNamed(Name, Context);
+    return F && !F->isReferenced() && !has(Name, External::Allocates) &&
+           !has(Name, External::Frees) && !has(Name, External::Resizes);
+  };
+  for (Reaction &R : S.Reactions)
+    llvm::erase_if(R.Alternatives, [&](const Alternative &Alt) {
+      return !Alt.Guards.empty() && llvm::all_of(Alt.Guards, IsRemote);
+    });
+  llvm::erase_if(S.Reactions,
+                 [](const Reaction &R) { return R.Alternatives.empty(); });
+  for (Reaction &R : S.Reactions)
+    for (Alternative &Alt : R.Alternatives)
+      llvm::erase_if(Alt.Guards, IsRemote);
+}
+
+bool Watched::isNeedless(Site &S) const {
+  const Automaton &A = *Unit.Automata[S.Automaton];
   const auto *Call = dyn_cast_or_null<CallExpr>(S.E->Op.Node);
   if (!Call || A.BlockSets.empty() || A.States.size() > 1)
     return false;
+  narrow(S, Unit.Context);
+  if (S.Reactions.empty())
+    return true;
   const FunctionDecl *Callee = Call->getDirectCallee();
   if (Callee && isToldByUser(Callee->getName()) &&
       anyAction(S, [](const Action &Act) {
@@ -350,8 +377,7 @@ bool Watched::unregister(const VarDecl &V) {
 void Watched::tellOfEntry(const FunctionDecl &F, const Body &B, bool MayEnd) {
   std::string Text;
   if (AsksLost && F.isMain() && B.TakesGuards)
-    Text += "int __transver_guard __attribute__((cleanup(__transver_watched_"
-            "returns))) = __transver_watched_main(1); ";
+    Text += "int __transver_guard" + std::to_string(++Count) + " __attribute__((cleanup(__transver_watched_returns))) = __transver_watched_main(1); ";
   if (AsksWithin && (B.IsOpen || !B.Addressed.empty() || !B.Allocas.empty())) {
     // A structure that is returned may lie in the caller's frame.
     const bool OpensCallers = B.IsOpen && F.getReturnType()->isRecordType();
@@ -477,9 +503,10 @@ std::string Watched::epilogue() const {
     if (isPlainStatic(*V))
       Text += noteStatic(*V) + "; ";
   }
-  return "__attribute__((constructor(101))) static void "
-         "__transver_watched_begins(void) { " +
-         Text + "}";
+  return Text.empty() ? Text
+                      : "__attribute__((constructor(101))) static void "
+                        "__transver_watched_begins(void) { " +
+                            Text + "}";
 }
 
 } // namespace transver

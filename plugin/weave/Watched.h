@@ -36,14 +36,17 @@ public:
   /// The function behind a building block of a set.
   static std::string function(llvm::StringRef Word);
 
-  /// Whether S of A says only what the allocator knows better: that somebody
-  /// keeps a block, or what a pool does within its own.
-  static bool isNeedless(const Site &S, const Automaton &A);
+  /// Whether S says only what the allocator knows better: that somebody
+  /// keeps a block, or what a pool does within its own. May take alternatives from S.
+  bool isNeedless(Site &S) const;
 
   /// Tells of the variables of function I: edits, and sites.
   void prepare(unsigned I, const CFA &C, std::vector<Site> &Sites);
 
-  /// Definitions for the top of the output, and for its end.
+  /// Whether something was told of a variable of a function.
+  bool hasTold() const { return Count != 0; }
+
+  /// Definitions for the top of the output, and for its end, which may be none.
   std::string prologue() const;
   std::string epilogue() const;
 

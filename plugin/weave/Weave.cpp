@@ -628,7 +628,7 @@ WeaveResult weave(ASTContext &Context, const TokenBuffer &Tokens,
               isSilent(S, *Automata[S.Automaton], Unit.GhostsOf[S.Automaton],
                        Forgets[S.Automaton]))
             return true;
-          if (Watch && Watched::isNeedless(S, *Automata[S.Automaton]))
+          if (Watch && Watch->isNeedless(S))
             return true;
           if (!holdsAlways(S, Unit))
             return false;
@@ -772,6 +772,13 @@ WeaveResult weave(ASTContext &Context, const TokenBuffer &Tokens,
     for (std::string &Text : Sets.epilogue(RootsOf->globals()))
       Result.Epilogue.push_back(std::move(Text));
 
+  const std::string Statics = Watch ? Watch->epilogue() : "";
+  if (!Statics.empty())
+    Result.Epilogue.push_back(Statics);
+  const bool Watches =
+      Watch && (!Statics.empty() || Watch->hasTold() || Sets.isUsed());
+  Unit.UsesError |= Watches; // what tells of one writes its warning, too
+
   if (!IsNative && Unit.UsesError) {
     Result.Prologue.push_back(
         KeepsError ? prototype(Unit.ErrorFunction, Context.VoidTy,
@@ -801,10 +808,8 @@ WeaveResult weave(ASTContext &Context, const TokenBuffer &Tokens,
     addNativeRuntime(
         {Unit.UsesError, Unit.UsesNondet, Unit.UsesAssume, Unit.UsesExplain},
         Context, Fresh, Result.Prologue, Result.Epilogue);
-  if (Watch) {
+  if (Watches)
     Result.Prologue.push_back(Watch->prologue());
-    Result.Epilogue.push_back(Watch->epilogue());
-  }
   if (Shadow)
     if (std::string Log = Shadow->prologue(); !Log.empty())
       Result.Prologue.push_back(std::move(Log));
