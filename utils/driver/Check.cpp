@@ -20,6 +20,7 @@
 #include "Question.h"
 #include "RegressionTest.h"
 #include "Sandbox.h"
+#include "Staged.h"
 #include "TaskFile.h"
 #include "Vacuity.h"
 #include "Validate.h"
@@ -501,6 +502,8 @@ int checkTask(const Arguments &Args, std::vector<Asked> &All) {
 int check(const Arguments &Given) {
   Arguments Args = Given;
   const bool IsOfOne = Args.has(EntryOption.Name);
+  if (Args.has(StagedOption.Name))
+    return checkStaged(Args);
   if (Args.has(FunctionsOption.Name) || Args.has(ChangedOption.Name) ||
       (!IsOfOne && Args.has("-p") && Args.Files.empty()))
     return checkFunctions(Args);
@@ -552,6 +555,7 @@ const OptionInfo OptionsOfCheck[] = {
     EntryOption,
     FunctionsOption,
     ChangedOption,
+    StagedOption,
     StrictOption,
     {"--malloc", "never-fails|may-fail",
      "what the engines take of it (never-fails)"},

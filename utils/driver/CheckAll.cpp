@@ -351,17 +351,17 @@ int tellItems(const Arguments &Args, const std::deque<Item> &Items) {
     outs() << left_justify(L.Finds, Width + 2);
     if (const Item *I = L.found()) {
       Status = IsFalse;
-      outs() << "FOUND: " << whatIsFound(I->V) << '\n';
+      outs() << "FOUND: " << withoutJumps(whatIsFound(I->V)) << '\n';
     } else if (const Item *I = L.open()) {
       Status = Status == IsFalse ? IsFalse : IsUnknown;
-      outs() << "unknown: " << whyOpen(*I) << '\n';
+      outs() << "unknown: " << withoutJumps(whyOpen(*I)) << '\n';
     } else {
       outs() << "none\n";
     }
     for (const Item *I : L.Of)
       for (const Need &N : I->V.Needs)
-        outs().indent(Width + 2)
-            << "it needs " << N.Condition << "; else " << N.Else << '\n';
+        outs().indent(Width + 2) << "it needs " << N.Condition << "; else "
+                                 << withoutJumps(N.Else) << '\n';
   }
   std::vector<std::string> Assumes;
   for (const Item &I : Items)

@@ -27,12 +27,6 @@ std::string absolute(StringRef Path, StringRef Folder) {
   return Full.str().str();
 }
 
-/// One file of the build.
-struct Unit {
-  std::string File; ///< absolute
-  std::vector<std::string> Flags;
-};
-
 /// Flags that say where something is written, alone or with their value.
 const StringRef OutputAlone[] = {"-c",  "-S",   "-E",  "-M", "-MM",
                                  "-MD", "-MMD", "-MP", "-MG"};
@@ -95,7 +89,7 @@ std::vector<std::string> flagsOf(ArrayRef<std::string> Words, StringRef Folder,
 }
 
 /// Reads the C files of the database at Path.
-bool readDatabase(StringRef Path, std::vector<Unit> &Units) {
+bool readDatabase(StringRef Path, std::vector<CompileCommand> &Units) {
   auto Buffer = MemoryBuffer::getFile(Path);
   if (!Buffer)
     return bad("cannot read '" + Path + "': " + Buffer.getError().message());
@@ -132,7 +126,7 @@ bool readDatabase(StringRef Path, std::vector<Unit> &Units) {
       return bad("'" + Path + "' is no compilation database: '" + *File +
                  "' has neither 'arguments' nor 'command'");
     }
-    Unit U;
+    CompileCommand U;
     U.File = absolute(*File, *Folder);
     U.Flags = flagsOf(Words, *Folder, U.File);
     Units.push_back(std::move(U));
@@ -142,12 +136,24 @@ bool readDatabase(StringRef Path, std::vector<Unit> &Units) {
 
 constexpr StringRef DatabaseName = "compile_commands.json";
 
+/// Build is the database, or its folder.
+SmallString<256> databaseOf(StringRef Build) {
+  SmallString<256> Path(Build);
+  if (sys::fs::is_directory(Path))
+    sys::path::append(Path, DatabaseName);
+  return Path;
+}
+
 bool hasBuildAsInput(const Arguments &Args) {
   return Args.Files.size() == 1 &&
          sys::path::filename(Args.Files[0]) == DatabaseName;
 }
 
 } // namespace
+
+bool readCompileCommands(StringRef Build, std::vector<CompileCommand> &Into) {
+  return readDatabase(databaseOf(Build), Into);
+}
 
 Arguments forOneFile(Arguments Args, const std::string &File) {
   if (hasBuildAsInput(Args) && !Args.has("-p"))
@@ -159,34 +165,32 @@ Arguments forOneFile(Arguments Args, const std::string &File) {
 /// Reads the database that Args name, if they do, and makes Files those that they
 /// mean; false after an error.
 static bool readBuild(const Arguments &Args, SmallVectorImpl<char> &Database,
-                      std::vector<Unit> &Units,
+                      std::vector<CompileCommand> &Units,
                       std::vector<std::string> &Files) {
   const bool IsInput = hasBuildAsInput(Args);
   if (!Args.has("-p") && !IsInput)
     return true;
-  SmallString<256> Path(Args.has("-p") ? Args.get("-p")
-                                       : StringRef(Args.Files[0]));
-  if (sys::fs::is_directory(Path))
-    sys::path::append(Path, DatabaseName);
+  const SmallString<256> Path =
+      databaseOf(Args.has("-p") ? Args.get("-p") : StringRef(Args.Files[0]));
   Database = Path;
   if (!readDatabase(Path, Units))
     return false;
   if (!IsInput && !Files.empty())
     return true;
   Files.clear();
-  for (const Unit &U : Units)
+  for (const CompileCommand &U : Units)
     Files.push_back(U.File);
   return !Files.empty() || bad("'" + Path + "' has no C file");
 }
 
 bool filesOfBuild(const Arguments &Args, std::vector<std::string> &Files) {
-  std::vector<Unit> Units;
+  std::vector<CompileCommand> Units;
   SmallString<256> Path;
   return readBuild(Args, Path, Units, Files);
 }
 
 bool useCompileCommands(Arguments &Args) {
-  std::vector<Unit> Units;
+  std::vector<CompileCommand> Units;
   std::vector<std::string> Files = Args.Files;
   SmallString<256> Path;
   if (!readBuild(Args, Path, Units, Files))
@@ -194,11 +198,11 @@ bool useCompileCommands(Arguments &Args) {
   if (Units.empty())
     return true;
   Args.Files = std::move(Files);
-  const Unit *First = nullptr;
+  const CompileCommand *First = nullptr;
   for (const std::string &File : Args.Files) {
     std::string Full = absolute(File, "");
     const auto Found =
-        find_if(Units, [&](const Unit &U) { return U.File == Full; });
+        find_if(Units, [&](const CompileCommand &U) { return U.File == Full; });
     if (Found == Units.end())
       return bad("'" + Path + "' has no command for '" + File + "'");
     if (First && First->Flags != Found->Flags)

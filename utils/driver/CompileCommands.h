@@ -14,6 +14,17 @@
 
 namespace transver {
 
+/// One C file of a build. Its name, and the paths in its flags, are absolute.
+struct CompileCommand {
+  std::string File;
+  std::vector<std::string> Flags;
+};
+
+/// Reads the database Build, or the one in that folder. Reports what is wrong,
+/// and returns false.
+bool readCompileCommands(llvm::StringRef Build,
+                         std::vector<CompileCommand> &Into);
+
 /// Puts the flags that the database of `-p` has for the files of Args before
 /// those that are given. Without files, or with the database as the only one,
 /// the files are all C files of the database. Several files, which are one

@@ -12,6 +12,8 @@
 #include "Modular.h"
 #include "OneFunction.h"
 #include "RegressionTest.h"
+#include "Sandbox.h"
+#include "Staged.h"
 #include "Suspects.h"
 #include "Texts.h"
 #include "Together.h"
@@ -38,54 +40,14 @@ namespace {
 
 /// The options that are about all functions together, and not for each.
 const StringRef OfAll[] = {
-    "--functions", "-p",      "-j",       ChangedOption.Name, "--json",
-    "--sarif",     "--junit", "--report", "--witness",        "--write-test"};
-
-struct Function {
-  std::string Name, File, Key;
-  unsigned Line = 0;
-  /// The functions that it can come to, itself included.
-  std::vector<std::pair<std::string, Lines>> Reaches;
-  const ListedUnit *Unit = nullptr; ///< that defines it
-  const json::Object *Listed = nullptr;
-
-  Status S = IsUnknown;
-  std::string What;  ///< the violation, or what is open
-  std::string Needs; ///< of its callers, `;` between them
-  std::string Files; ///< the folder with what OwnFiles are
-  std::vector<std::string> Assumes;
-  std::vector<unsigned> Ignored; ///< lines of operations
-  double Seconds = 0;
-  /// No other engine is asked: it is decided, or they would not see all that it calls.
-  bool IsDone = false;
-};
+    "--functions",    "-p",      "-j",       ChangedOption.Name, "--json",
+    "--sarif",        "--junit", "--report", "--witness",        "--write-test",
+    StagedOption.Name};
 
 /// What the check of each function writes, if it is wanted of all.
 const std::pair<StringRef, StringRef> OwnFiles[] = {{"--sarif", "found.sarif"},
                                                     {"--junit", "tests.xml"},
                                                     {"--report", "page.html"}};
-
-/// The functions of Units; one of a header only once.
-std::vector<Function> functionsOf(const std::deque<ListedUnit> &Units) {
-  std::vector<Function> All;
-  std::set<std::tuple<std::string, unsigned, std::string>> Seen;
-  for (const ListedUnit &U : Units)
-    for (const json::Object *O : objectsOf(U.List, "functions")) {
-      Function F;
-      F.Name = textOf(*O, "name");
-      F.File = textOf(*O, "file");
-      F.Key = textOf(*O, "key");
-      F.Line = numberOf(*O, "line");
-      F.Unit = &U;
-      F.Listed = O;
-      for (const json::Object *At : objectsOf(*O, "reaches"))
-        F.Reaches.push_back({textOf(*At, "file"),
-                             {numberOf(*At, "first"), numberOf(*At, "last")}});
-      if (Seen.insert({F.File, F.Line, F.Name}).second)
-        All.push_back(std::move(F));
-    }
-  return All;
-}
 
 /// Reads `-j`, which is Otherwise if it is not given; false after an error.
 bool readJobs(const Arguments &Args, unsigned Otherwise, unsigned &Jobs) {
@@ -95,7 +57,7 @@ bool readJobs(const Arguments &Args, unsigned Otherwise, unsigned &Jobs) {
 }
 
 /// One property of an answer, which may be all of it.
-void readProperty(const json::Object &O, Function &F,
+void readProperty(const json::Object &O, CheckedFunction &F,
                   std::vector<std::string> &Open,
                   std::vector<std::string> &Needs) {
   const std::string Verdict = textOf(O, "verdict");
@@ -136,7 +98,7 @@ void readProperty(const json::Object &O, Function &F,
 }
 
 /// Reads what `check --entry` said of F; false if that is no answer.
-bool readAnswer(const json::Object &O, Function &F) {
+bool readAnswer(const json::Object &O, CheckedFunction &F) {
   if (textOf(O, "verdict").empty())
     return false;
   std::vector<std::string> Open, Needs;
@@ -209,18 +171,24 @@ public:
            readReportOption(Args.get("--report"), Stem, Page);
   }
 
-  int run(const std::deque<ListedUnit> &Units, std::vector<Function> &All);
+  /// See decideFunctions.
+  bool decide(const std::deque<ListedUnit> &Units,
+              MutableArrayRef<CheckedFunction> All, double Seconds = 1e9);
+  int run(const std::deque<ListedUnit> &Units,
+          std::vector<CheckedFunction> &All);
 
 private:
   bool askNeedsFirst(const std::deque<ListedUnit> &Units,
-                     MutableArrayRef<Function> All,
+                     MutableArrayRef<CheckedFunction> All,
                      const TemporaryFolder &Folder);
-  void askOthers(MutableArrayRef<Function> All, unsigned Jobs,
-                 const TemporaryFolder &Folder);
-  void check(Function &F, StringRef Folder);
-  std::vector<Written> written(ArrayRef<Function> All, StringRef Name) const;
-  json::Array pagesOf(const Function &F, std::set<std::string> &Taken) const;
-  bool writeFiles(ArrayRef<Function> All) const;
+  void askOthers(MutableArrayRef<CheckedFunction> All, unsigned Jobs,
+                 Clock::time_point End, const TemporaryFolder &Folder);
+  void check(CheckedFunction &F, StringRef Folder);
+  std::vector<Written> written(ArrayRef<CheckedFunction> All,
+                               StringRef Name) const;
+  json::Array pagesOf(const CheckedFunction &F,
+                      std::set<std::string> &Taken) const;
+  bool writeFiles(ArrayRef<CheckedFunction> All) const;
   void tellProgress(size_t Done, size_t Of) const;
 
   const Arguments &Args;
@@ -230,30 +198,36 @@ private:
   std::string Kept;
   std::vector<std::pair<StringRef, StringRef>> Wanted; ///< of OwnFiles
   std::string Here;                                    ///< tells this folder
+  TemporaryFolder Temporary;
   std::string Page;                                    ///< over all functions
 };
 
-void FunctionChecker::check(Function &F, StringRef Folder) {
+void FunctionChecker::check(CheckedFunction &F, StringRef Folder) {
+  // (The key knows of one unit only.)
+  const bool IsKept = !Kept.empty() && F.Others.empty();
   // A function that moved has its answer still, but for the lines in it.
   const std::string Stem = Kept + "/" + F.Key + "-" + Same,
                     At = Stem + "-" + std::to_string(F.Line);
   std::vector<std::string> Known = {Stem + ".json", At + ".json"};
   if (!Wanted.empty()) {
-    F.Files = Kept.empty() ? (Folder + "/files").str() : At + "-" + Here;
+    F.Files = IsKept ? At + "-" + Here : (Folder + "/files").str();
     Known = {F.Files + "/answer.json"};
   }
   for (const std::string &Each : Known)
-    if (!Kept.empty() && readAnswer(objectIn(Each), F))
+    if (IsKept && readAnswer(objectIn(Each), F))
       return;
   const std::string Answer = (Folder + "/" + F.Name + ".json").str();
-  std::vector<std::string> Command = {DriverPath, "check",  "--entry",
-                                      F.Name,     "--json", Answer};
+  std::vector<std::string> Command = {DriverPath, "check", "--json", Answer};
+  if (!F.isMain())
+    Command.insert(Command.end(), {"--entry", F.Name});
   Command.insert(Command.end(), Options.begin(), Options.end());
   if (!Wanted.empty())
     (void)sys::fs::create_directories(F.Files);
   for (const auto &[Option, Name] : Wanted)
     Command.insert(Command.end(), {Option.str(), F.Files + "/" + Name.str()});
   Command.push_back(F.Unit->Args.Files[0]);
+  for (const ListedUnit *Other : F.Others)
+    Command.push_back(Other->Args.Files[0]);
   if (!F.Unit->Args.ClangFlags.empty())
     Command.push_back("--");
   Command.insert(Command.end(), F.Unit->Args.ClangFlags.begin(),
@@ -276,7 +250,7 @@ void FunctionChecker::check(Function &F, StringRef Folder) {
   }
   const bool HasLines = F.S == IsFalse || !F.Needs.empty();
   auto Text = MemoryBuffer::getFile(Answer);
-  if (Kept.empty() || !Text)
+  if (!IsKept || !Text)
     return;
   (void)writeWholeFile((HasLines ? At : Stem) + ".json", (*Text)->getBuffer());
   if (!Wanted.empty()) // the others are whole now
@@ -284,10 +258,10 @@ void FunctionChecker::check(Function &F, StringRef Folder) {
 }
 
 /// What the checks of all functions have written as Name.
-std::vector<Written> FunctionChecker::written(ArrayRef<Function> All,
+std::vector<Written> FunctionChecker::written(ArrayRef<CheckedFunction> All,
                                               StringRef Name) const {
   std::vector<Written> Result;
-  for (const Function &F : All)
+  for (const CheckedFunction &F : All)
     if (auto Buffer = MemoryBuffer::getFile(F.Files + "/" + Name))
       Result.emplace_back(F.Name, (*Buffer)->getBuffer().str());
   return Result;
@@ -295,7 +269,7 @@ std::vector<Written> FunctionChecker::written(ArrayRef<Function> All,
 
 /// Copies the pages of what is wrong with F beside the one over all functions.
 /// Taken: the names that are there.
-json::Array FunctionChecker::pagesOf(const Function &F,
+json::Array FunctionChecker::pagesOf(const CheckedFunction &F,
                                      std::set<std::string> &Taken) const {
   json::Array Pages;
   std::vector<std::string> Files;
@@ -326,16 +300,18 @@ json::Array FunctionChecker::pagesOf(const Function &F,
 }
 
 /// Writes what was asked for about all functions, the worst first.
-bool FunctionChecker::writeFiles(ArrayRef<Function> All) const {
-  if (Args.has("--sarif") &&
-      !writeFile(Args.get("--sarif"), joinSARIF(written(All, "found.sarif"))))
+bool FunctionChecker::writeFiles(ArrayRef<CheckedFunction> All) const {
+  std::vector<Written> Logs = written(All, "found.sarif");
+  if (Logs.empty()) // no function has changed, say
+    Logs.emplace_back("", asSARIF(Args, {}));
+  if (Args.has("--sarif") && !writeFile(Args.get("--sarif"), joinSARIF(Logs)))
     return false;
   if (Args.has("--junit") &&
       !writeFile(Args.get("--junit"), joinJUnit(written(All, "tests.xml"))))
     return false;
   json::Array Known;
   std::set<std::string> Taken;
-  for (const Function &F : All) {
+  for (const CheckedFunction &F : All) {
     json::Object O{{"function", F.Name},
                    {"file", json::fixUTF8(F.File)},
                    {"line", int64_t(F.Line)},
@@ -369,13 +345,13 @@ void FunctionChecker::tellProgress(size_t Done, size_t Of) const {
 }
 
 bool FunctionChecker::askNeedsFirst(const std::deque<ListedUnit> &Units,
-                                    MutableArrayRef<Function> All,
+                                    MutableArrayRef<CheckedFunction> All,
                                     const TemporaryFolder &Folder) {
   unsigned Jobs;
   double Seconds = 20;
   (void)parseSeconds(Args.get("--timelimit", "20s"), Seconds);
   std::vector<FunctionAnswer> Answers;
-  for (const Function &F : All)
+  for (const CheckedFunction &F : All)
     Answers.push_back({F.Unit, F.Name, IsUnknown, ""});
   if (!readJobs(Args, std::thread::hardware_concurrency(), Jobs) ||
       !askNeeds(Args, Units, Answers, Jobs, Seconds, Kept,
@@ -384,14 +360,20 @@ bool FunctionChecker::askNeedsFirst(const std::deque<ListedUnit> &Units,
   tellProgress(All.size(), All.size());
   for (size_t I = 0; I < All.size(); ++I) {
     const FunctionAnswer &A = Answers[I];
-    Function &F = All[I];
+    CheckedFunction &F = All[I];
     F.S = A.S;
     F.What = A.What;
     F.Needs = join(A.Needs, "; ");
     F.Assumes = A.Assumes;
     F.Ignored = A.Ignored;
     F.Seconds = A.Seconds;
-    F.IsDone = A.S != IsUnknown || !A.Others.empty() || !HasOthers ||
+    F.Others = A.Others;
+    const bool IsLeft =
+        A.S == IsUnknown || (F.isMain() && A.S == IsTrue && !A.Needs.empty());
+    const bool IsSeenWhole = all_of(A.Others, [&](const ListedUnit *U) {
+      return F.isMain() && U->Args.ClangFlags == F.Unit->Args.ClangFlags;
+    });
+    F.IsDone = !IsLeft || !IsSeenWhole || !HasOthers ||
                !textOf(F.Unit->List, "stated").empty();
     if (const StringRef Tests = Args.get(WriteTestOption.Name);
         !Tests.empty() && A.S == IsFalse) {
@@ -418,10 +400,11 @@ bool FunctionChecker::askNeedsFirst(const std::deque<ListedUnit> &Units,
   return true;
 }
 
-void FunctionChecker::askOthers(MutableArrayRef<Function> All, unsigned Jobs,
+void FunctionChecker::askOthers(MutableArrayRef<CheckedFunction> All,
+                                unsigned Jobs, Clock::time_point End,
                                 const TemporaryFolder &Folder) {
-  std::vector<Function *> Open;
-  for (Function &F : All)
+  std::vector<CheckedFunction *> Open;
+  for (CheckedFunction &F : All)
     if (!F.IsDone)
       Open.push_back(&F);
   std::mutex Lock;
@@ -429,12 +412,16 @@ void FunctionChecker::askOthers(MutableArrayRef<Function> All, unsigned Jobs,
   inParallel(Open.size(), Jobs, [&](size_t I) {
     const std::string Own = Folder.file(std::to_string(I));
     (void)sys::fs::create_directory(Own);
-    Function F = *Open[I];
+    CheckedFunction F = *Open[I];
     F.What.clear();
     F.Assumes.clear();
-    check(F, Own);
+    F.S = IsUnknown;
+    if (Clock::now() < End)
+      check(F, Own);
+    else
+      F.What = "no time was left";
     // The first engine knows better why it is open.
-    if (F.S != IsUnknown || Open[I]->What.empty())
+    if (F.S != IsUnknown || (Open[I]->S == IsUnknown && Open[I]->What.empty()))
       *Open[I] = std::move(F);
     const std::lock_guard<std::mutex> Held(Lock);
     tellProgress(++Done, Open.size());
@@ -442,7 +429,7 @@ void FunctionChecker::askOthers(MutableArrayRef<Function> All, unsigned Jobs,
 }
 
 /// Tells the comments of F, which has been followed to its end, that leave nothing out.
-void tellIdleComments(const Function &F) {
+void tellIdleComments(const CheckedFunction &F) {
   for (const json::Object *Rule : objectsOf(*F.Listed, "ignores"))
     if (const unsigned Line = numberOf(*Rule, "line");
         Line && !is_contained(F.Ignored, Line))
@@ -450,47 +437,46 @@ void tellIdleComments(const Function &F) {
              << ": warning: nothing is left to be ignored here\n";
 }
 
-int FunctionChecker::run(const std::deque<ListedUnit> &Units,
-                         std::vector<Function> &All) {
-  TemporaryFolder Folder;
-  if (std::error_code Error = Folder.create())
-    return wrong("cannot make a folder for what is temporary: " +
-                 Error.message());
+bool FunctionChecker::decide(const std::deque<ListedUnit> &Units,
+                             MutableArrayRef<CheckedFunction> All,
+                             double Seconds) {
+  if (std::error_code Error = Temporary.create())
+    return bad("cannot make a folder for what is temporary: " +
+               Error.message());
   // Each of the other engines' checks is several processes.
   unsigned Jobs;
-  if (!readJobs(Args, std::thread::hardware_concurrency() / 2, Jobs))
-    return IsError;
-  const TidyUp Tidy;
-  if (needsCanAnswer(Args) && !askNeedsFirst(Units, All, Folder))
-    return stopSignal() ? 128 + stopSignal() : IsError;
-  for (const Function &F : All)
-    if (F.S == IsTrue && !Args.has("--property"))
-      tellIdleComments(F);
-  askOthers(All, Jobs, Folder);
-  if (int Signal = stopSignal())
-    return 128 + Signal;
+  if (!readJobs(Args, std::thread::hardware_concurrency() / 2, Jobs) ||
+      (needsCanAnswer(Args) && !All.empty() &&
+       !askNeedsFirst(Units, All, Temporary)))
+    return false;
+  askOthers(All, Jobs, after(Seconds), Temporary);
+  // Else nothing is ever found in a container, and nobody knows why.
+  if (any_of(All, [](const CheckedFunction &F) { return F.S == IsUnknown; }) &&
+      !whyNoSandbox().empty())
+    errs() << "transver: warning: " << whyNoSandbox() << '\n';
+  return !stopSignal();
+}
 
-  std::vector<Function> Sorted; // the worst first
+int FunctionChecker::run(const std::deque<ListedUnit> &Units,
+                         std::vector<CheckedFunction> &All) {
+  if (!decide(Units, All))
+    return statusOfFailure();
+  for (const CheckedFunction &F : All)
+    if (F.S == IsTrue && F.IsDone && !Args.has("--property"))
+      tellIdleComments(F);
+
+  std::vector<CheckedFunction> Sorted; // the worst first
   for (Status S : {IsFalse, IsUnknown, IsTrue})
-    for (Function &F : All)
+    for (CheckedFunction &F : All)
       if (F.S == S)
         Sorted.push_back(std::move(F));
   All = std::move(Sorted);
   unsigned Count[3] = {0, 0, 0};
   size_t Ignored = 0;
-  for (const Function &F : All) {
+  for (const CheckedFunction &F : All) {
     ++Count[F.S];
-    outs() << F.File << ':' << F.Line << ": " << F.Name << ": "
-           << (F.S == IsTrue    ? "proved"
-               : F.S == IsFalse ? "FOUND: "
-                                : "open: ")
-           << F.What;
-    if (!F.Needs.empty() && F.S == IsTrue)
-      outs() << "; it needs " << F.Needs;
-    if (!F.Assumes.empty() && F.S == IsTrue)
-      outs() << "; " << join(F.Assumes, "; ");
+    tellFunction(F);
     Ignored += F.Ignored.size();
-    outs() << '\n';
   }
   outs() << All.size() << (All.size() == 1 ? " function: " : " functions: ")
          << Count[IsTrue] << " proved, " << Count[IsFalse]
@@ -504,43 +490,47 @@ int FunctionChecker::run(const std::deque<ListedUnit> &Units,
   return Count[IsFalse] ? IsFalse : Count[IsUnknown] ? IsUnknown : IsTrue;
 }
 
-/// Leaves out of All what has not changed since a commit. What stands in no function
-/// is around all of them.
-void keepChanged(std::vector<Function> &All, const Changes &Changed) {
-  std::map<std::string, std::string> RealOf;
-  const auto Real = [&](const std::string &File) -> const std::string & {
-    auto [Known, IsNew] = RealOf.try_emplace(File);
-    if (IsNew)
-      Known->second = realPath(File);
-    return Known->second;
-  };
-  std::map<std::string, std::vector<Lines>> Bodies;
-  for (const Function &F : All)
-    for (const auto &[File, At] : F.Reaches)
-      Bodies[Real(File)].push_back(At);
-  std::set<std::string> Around; ///< files that changed outside of functions
-  bool IsInHeader = false;
-  for (const auto &[File, Parts] : Changed)
-    for (const Lines &Part : Parts)
-      if (none_of(Bodies[File], [&](const Lines &Body) {
-            return Body.First <= Part.First && Part.Last <= Body.Last + 1;
-          })) {
-        Around.insert(File);
-        IsInHeader |= sys::path::extension(File) == ".h";
-      }
-  erase_if(All, [&](const Function &F) {
-    return !IsInHeader && !Around.count(Real(F.Unit->Args.Files[0])) &&
-           none_of(F.Reaches, [&](const auto &Each) {
-             auto Parts = Changed.find(Real(Each.first));
-             return Parts != Changed.end() &&
-                    any_of(Parts->second, [&](const Lines &Part) {
-                      return Part.meets(Each.second);
-                    });
-           });
-  });
+} // namespace
+
+std::vector<CheckedFunction> functionsOf(const std::deque<ListedUnit> &Units) {
+  std::vector<CheckedFunction> All;
+  std::set<std::tuple<std::string, unsigned, std::string>> Seen;
+  for (const ListedUnit &U : Units)
+    for (const json::Object *O : objectsOf(U.List, "functions")) {
+      CheckedFunction F;
+      F.Name = textOf(*O, "name");
+      F.File = textOf(*O, "file");
+      F.Key = textOf(*O, "key");
+      F.Line = numberOf(*O, "line");
+      F.Unit = &U;
+      F.Listed = O;
+      for (const json::Object *At : objectsOf(*O, "reaches"))
+        F.Reaches.push_back({textOf(*At, "file"),
+                             {numberOf(*At, "first"), numberOf(*At, "last")}});
+      if (Seen.insert({F.File, F.Line, F.Name}).second)
+        All.push_back(std::move(F));
+    }
+  return All;
 }
 
-} // namespace
+void tellFunction(const CheckedFunction &F, StringRef Verdict) {
+  if (Verdict.empty())
+    Verdict = F.S == IsTrue ? "proved" : F.S == IsFalse ? "FOUND: " : "open: ";
+  outs() << lineWithPlace(F.File, F.Line, F.Name + ": " + Verdict.str(),
+                          F.What);
+  if (!F.Needs.empty() && F.S == IsTrue)
+    outs() << "; it needs " << F.Needs;
+  if (!F.Assumes.empty() && F.S == IsTrue)
+    outs() << "; " << join(F.Assumes, "; ");
+  outs() << '\n';
+}
+
+int statusOfFailure() { return stopSignal() ? 128 + stopSignal() : IsError; }
+
+bool decideFunctions(const Arguments &Args, const std::deque<ListedUnit> &Units,
+                     MutableArrayRef<CheckedFunction> All, double Seconds) {
+  return FunctionChecker(Args, Units.front().Args).decide(Units, All, Seconds);
+}
 
 bool isLibrary(const Arguments &Args, const std::vector<std::string> &Files) {
   // Most files that have a main say so; only of others the compiler is asked.
@@ -558,7 +548,7 @@ bool isLibrary(const Arguments &Args, const std::vector<std::string> &Files) {
   std::deque<ListedUnit> Units;
   return listUnits(Args, Files, 1, Units) && Units.size() == Files.size() &&
          none_of(functionsOf(Units),
-                 [](const Function &F) { return F.Name == "main"; });
+                 [](const CheckedFunction &F) { return F.Name == "main"; });
 }
 
 int checkFunctions(const Arguments &Args) {
@@ -580,13 +570,14 @@ int checkFunctions(const Arguments &Args) {
   if (isAskedInVain(Args) ||
       !listUnits(Args, Files, std::thread::hardware_concurrency(), Units))
     return IsError;
-  std::vector<Function> All = functionsOf(Units);
+  std::vector<CheckedFunction> All = functionsOf(Units);
   if (Args.has(ChangedOption.Name)) {
     Changes Changed;
     if (!changedSince(Args.get(ChangedOption.Name), Files[0], Changed))
       return IsError;
     keepChanged(All, Changed);
   }
+  const TidyUp Tidy;
   FunctionChecker Each(Args, Units.front().Args);
   return Each.namePage() ? Each.run(Units, All) : IsError;
 }

@@ -11,7 +11,8 @@
 #ifndef TRANSVER_DRIVER_FUNCTIONS_H
 #define TRANSVER_DRIVER_FUNCTIONS_H
 
-#include "Arguments.h"
+#include "Changed.h"
+#include "Modular.h"
 
 namespace transver {
 
@@ -20,6 +21,44 @@ inline constexpr OptionInfo FunctionsOption = {
     "each function of the files by itself, as --entry does (what a file "
     "without "
     "main gets)"};
+
+struct CheckedFunction {
+  std::string Name, File, Key;
+  unsigned Line = 0;
+  /// The functions that it can come to, itself included.
+  std::vector<std::pair<std::string, Lines>> Reaches;
+  const ListedUnit *Unit = nullptr; ///< that defines it
+  const llvm::json::Object *Listed = nullptr;
+
+  Status S = IsUnknown;
+  std::string What;  ///< the violation, or what is open
+  std::string Needs; ///< of its callers, `;` between them
+  std::string Files; ///< the folder with what OwnFiles are
+  std::vector<std::string> Assumes;
+  std::vector<unsigned> Ignored; ///< lines of operations
+  double Seconds = 0;
+  std::vector<const ListedUnit *> Others; ///< that it can come to
+  /// No other engine is asked: it is decided, or they would not see all that it calls.
+  bool IsDone = false;
+
+  /// No caller keeps what it needs: it is checked as the program that it is.
+  bool isMain() const { return Name == "main"; }
+};
+
+/// The functions of Units; one of a header only once.
+std::vector<CheckedFunction> functionsOf(const std::deque<ListedUnit> &Units);
+
+/// Fills in the answers; false after an error or a signal. The slower engines get
+/// the functions in their order, and none after they have had Seconds.
+bool decideFunctions(const Arguments &Args, const std::deque<ListedUnit> &Units,
+                     llvm::MutableArrayRef<CheckedFunction> All,
+                     double Seconds);
+
+/// The exit status after that has failed.
+int statusOfFailure();
+
+/// Prints what is known of F, with Verdict in the place of its usual word.
+void tellFunction(const CheckedFunction &F, llvm::StringRef Verdict = "");
 
 /// Whether Files, those that Args mean, are C and have no main, so that nothing can be
 /// run.

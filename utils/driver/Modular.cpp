@@ -364,30 +364,46 @@ void inParallel(size_t Count, unsigned Jobs, function_ref<void(size_t)> Body) {
 
 bool listUnits(const Arguments &Args, ArrayRef<std::string> Files,
                unsigned Jobs, std::deque<ListedUnit> &Units) {
+  std::vector<Arguments> Each;
+  for (const std::string &File : Files) {
+    if (any_of(Each, [&](const Arguments &A) { return A.Files[0] == File; }))
+      continue;
+    Arguments &Own = Each.emplace_back(forOneFile(Args, File));
+    if (!useCompileCommands(Own) || !namePrograms(Own))
+      return false;
+  }
+  return listUnits(Each, Jobs, /*Complains=*/true, Units) && !Units.empty();
+}
+
+bool listUnits(ArrayRef<Arguments> Each, unsigned Jobs, bool Complains,
+               std::deque<ListedUnit> &Units) {
   TemporaryFolder Folder;
   if (std::error_code Error = Folder.create())
     return bad("cannot make a folder for what is temporary: " +
                Error.message());
   std::vector<std::vector<std::string>> Words;
-  for (const std::string &File : Files) {
-    if (any_of(Units,
-               [&](const ListedUnit &U) { return U.Args.Files[0] == File; }))
-      continue;
-    Units.push_back({forOneFile(Args, File)});
-    Arguments &Own = Units.back().Args;
+  for (const Arguments &Own : Each) {
+    Units.push_back({Own});
     Words.push_back({"dump-cfa=functions",
                      "output=" + Folder.file(std::to_string(Words.size()))});
-    if (!useCompileCommands(Own) || !namePrograms(Own) ||
-        !addProjectWords(Own, Words.back()))
+    if (!addProjectWords(Own, Words.back()))
       return false;
   }
   inParallel(Units.size(), Jobs, [&](size_t I) {
-    if (!runOnInput(Units[I].Args, Words[I], {"-fsyntax-only", "-w"}))
-      Units[I].List = objectIn(Folder.file(std::to_string(I)));
+    const Arguments &Own = Units[I].Args;
+    const std::string List = Folder.file(std::to_string(I));
+    const std::vector<std::string> Flags = {"-fsyntax-only", "-w"};
+    std::vector<std::string> Command;
+    if (Complains ? !runOnInput(Own, Words[I], Flags)
+                  : clangCommand(clangPath(Own.get("--clang")), Words[I],
+                                 withInput(Own, Flags), Command) &&
+                        runProcess(Command, "", List + ".log",
+                                   Limits{after(600), 0, nullptr, 0})
+                            .exitedWith(0))
+      Units[I].List = objectIn(List);
   });
-  // The compiler has told what does not compile.
   erase_if(Units, [](const ListedUnit &U) { return U.List.empty(); });
-  return !Units.empty();
+  return true;
 }
 
 bool needsCanAnswer(const Arguments &Args) {
@@ -396,7 +412,7 @@ bool needsCanAnswer(const Arguments &Args) {
                              "--entry",    "--functions", "--changed-since",
                              "--strict",   "--malloc",    "--json",
                              "--sarif",    "--junit",     "--write-test",
-                             "--report",   "--clang"};
+                             "--report",   "--clang",     "--staged"};
   return all_of(Args.Options,
                 [&](auto &O) { return is_contained(Known, O.first); }) &&
          Args.Words.empty() && !is_contained(Args.Files, "-") &&

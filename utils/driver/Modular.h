@@ -40,6 +40,11 @@ struct ListedUnit {
 bool listUnits(const Arguments &Args, llvm::ArrayRef<std::string> Files,
                unsigned Jobs, std::deque<ListedUnit> &Units);
 
+/// The same for files that have their flags. None of them need compile; the
+/// compiler tells why not if it Complains.
+bool listUnits(llvm::ArrayRef<Arguments> Each, unsigned Jobs, bool Complains,
+               std::deque<ListedUnit> &Units);
+
 /// What the engine, and a run, have found of one function.
 struct FunctionAnswer {
   const ListedUnit *Unit = nullptr;

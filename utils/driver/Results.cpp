@@ -3,8 +3,10 @@
 #include "Results.h"
 #include "llvm/ADT/STLExtras.h"
 #include "llvm/ADT/StringExtras.h"
+#include "llvm/Support/FileSystem.h"
 #include "llvm/Support/Format.h"
 #include "llvm/Support/JSON.h"
+#include "llvm/Support/Regex.h"
 
 using namespace llvm;
 
@@ -35,6 +37,39 @@ static std::vector<Result> resultsOf(ArrayRef<Asked> All) {
                            Found + " is violated, nobody has looked further"});
   }
   return Results;
+}
+
+/// The numbers behind the name of a file.
+static const char LineAndColumn[] = ":([0-9]+)(:[0-9]+)?: ";
+
+std::string withoutJumps(StringRef Text) {
+  const Regex Place(LineAndColumn);
+  std::string Result = Text.str();
+  while (Place.match(Result))
+    Result = Place.sub(", line \\1: ", Result);
+  return Result;
+}
+
+std::pair<std::string, unsigned> leadingPlace(StringRef Text) {
+  SmallVector<StringRef, 3> Numbers;
+  unsigned Line = 0;
+  if (!Regex(LineAndColumn).match(Text, &Numbers) ||
+      Numbers[1].getAsInteger(10, Line))
+    return {};
+  return {Text.take_front(Numbers[0].begin() - Text.begin()).str(), Line};
+}
+
+std::string lineWithPlace(StringRef File, unsigned Line, StringRef Words,
+                          StringRef What) {
+  const std::string Named = leadingPlace(What).first;
+  if (!sys::fs::exists(Named))
+    return (File + ":" + Twine(Line) + ": " + Words + withoutJumps(What)).str();
+  const auto [Numbers, Rest] = What.drop_front(Named.size()).split(' ');
+  // Editors look for a place with a column first, wherever it stands.
+  const bool HasColumn = Numbers.count(':') == 3;
+  return (Named + Numbers + " " + Words +
+          (HasColumn ? Rest.str() : withoutJumps(Rest)))
+      .str();
 }
 
 /// Text as XML can have it: a control character is none there.

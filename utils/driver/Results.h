@@ -27,6 +27,18 @@ struct Result {
   std::string Why; ///< for a person: who proved it, or why nobody knows
 };
 
+/// For a line that does not begin with its place: `a.c:3:9: ` in Text becomes
+/// `a.c, line 3: `. Editors would take all before it for the name of a file.
+std::string withoutJumps(llvm::StringRef Text);
+
+/// What stands before the first `:LINE: ` or `:LINE:COLUMN: ` of Text, and that line.
+std::pair<std::string, unsigned> leadingPlace(llvm::StringRef Text);
+
+/// The line of a function for people and editors, `PLACE: Words REST`. The place
+/// is that with which What begins, else the function's own.
+std::string lineWithPlace(llvm::StringRef File, unsigned Line,
+                          llvm::StringRef Words, llvm::StringRef What);
+
 /// The results as SARIF 2.1.0; violations with the steps of their runs.
 std::string asSARIF(const Arguments &Args, llvm::ArrayRef<Result> Results);
 

@@ -10,6 +10,7 @@
 #include "OwnChecks.h"
 #include "Plain.h"
 #include "RegressionTest.h"
+#include "Results.h"
 #include "Validate.h"
 #include "Witness.h"
 #include "World.h"
@@ -454,7 +455,8 @@ void printVerdict(const Verdict &V, raw_ostream &OS) {
   for (const std::string &Note : V.Notes)
     OS << "  " << Note << '\n';
   for (const Need &N : V.Needs)
-    OS << "  it needs " << N.Condition << "; else " << N.Else << '\n';
+    OS << "  it needs " << N.Condition << "; else " << withoutJumps(N.Else)
+       << '\n';
   printText(V.Alarm, OS);
   if (!V.Plainly.empty())
     OS << "  without TransVer: " << V.Plainly << '\n';
