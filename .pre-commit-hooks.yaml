@@ -1,0 +1,8 @@
+# For the pre-commit framework; TransVer itself has to be installed. See docs/ci.md.
+- id: transver
+  name: transver
+  description: Stops a commit that adds an overflow, a memory error or another violation to a C program.
+  entry: transver check --staged
+  language: system
+  pass_filenames: false
+  always_run: true
