@@ -197,7 +197,8 @@ bool writeTest(const Arguments &Args, const Prepared &P,
     return None("the program cannot be compiled with its inputs in one file");
   Session S(P.T, Folder.path(), Within(10));
   if (S.runProgram({Tried}, {}, 5, /*HasShadow=*/true).exitedWith(0))
-    return None("no sanitizer sees this violation");
+    return None(V.Plainly.empty() ? "no sanitizer sees this violation"
+                                  : "the command below shows it");
   if (std::error_code Error = sys::fs::rename(New, Path)) {
     fail("cannot write '" + Path + "': " + Error.message());
     return false;

@@ -5,8 +5,8 @@ usage: session.py FILE.md BIN-FOLDER
 
 A block whose marker is `<!-- file: NAME -->` is the file of that name, up to its first command. In an indented block a line
 `$ COMMAND` is a command, and the lines below it, up to the next one, are what it prints (standard output
-and error); the line `...` stands for any lines, and a time (`0.31 s`) for any other. Commands without lines
-below are run for their effect. A command that fails says so by its own `echo $?`, else it has to succeed.
+and error); the line `...` stands for any lines, `…` for any part of one, and a time (`0.31 s`) for any other.
+Commands without lines below are run for their effect. A command that fails says so by its own `echo $?`, else it has to succeed.
 """
 import os
 import pathlib
@@ -39,7 +39,7 @@ def pattern(expected):
         if line == "...":
             parts.append(r"(.*\n)*?")
         else:
-            parts.append(re.sub(r"\d+\\\.\d+\\ s", r"\\d+\\.\\d+\\ s", re.escape(line)) + r"\n")
+            parts.append(re.sub(r"\d+\\\.\d+\\ s", r"\\d+\\.\\d+\\ s", re.escape(line)).replace("…", ".*") + r"\n")
     return "".join(parts)
 
 
