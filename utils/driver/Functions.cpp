@@ -19,6 +19,7 @@
 #include "Together.h"
 #include "Verdict.h"
 #include "World.h"
+#include "engines/Engine.h"
 #include "llvm/ADT/STLExtras.h"
 #include "llvm/ADT/SmallString.h"
 #include "llvm/ADT/StringExtras.h"
@@ -152,6 +153,10 @@ public:
               std::to_string(
                   Status.getLastModificationTime().time_since_epoch().count()) +
               " ";
+    // So may other engines, or a sandbox that was not there.
+    Of += whyNoSandbox();
+    for (const Engine *E : allEngines())
+      Of += E->Find();
     std::vector<std::string> Words = Options;
     (void)addProjectWords(First, Words);
     Same = utohexstr(xxHash64(Of + join(Words, " ")));
@@ -206,8 +211,11 @@ void FunctionChecker::check(CheckedFunction &F, StringRef Folder) {
   // (The key knows of one unit only.)
   const bool IsKept = !Kept.empty() && F.Others.empty();
   // A function that moved has its answer still, but for the lines in it.
+  std::string Places;
+  for (const auto &[File, Part] : F.Reaches)
+    Places += File + ":" + std::to_string(Part.First) + " ";
   const std::string Stem = Kept + "/" + F.Key + "-" + Same,
-                    At = Stem + "-" + std::to_string(F.Line);
+                    At = Stem + "-" + utohexstr(xxHash64(Places));
   std::vector<std::string> Known = {Stem + ".json", At + ".json"};
   if (!Wanted.empty()) {
     F.Files = IsKept ? At + "-" + Here : (Folder + "/files").str();
@@ -451,7 +459,10 @@ bool FunctionChecker::decide(const std::deque<ListedUnit> &Units,
     return false;
   askOthers(All, Jobs, after(Seconds), Temporary);
   // Else nothing is ever found in a container, and nobody knows why.
-  if (any_of(All, [](const CheckedFunction &F) { return F.S == IsUnknown; }) &&
+  if (any_of(All,
+             [](const CheckedFunction &F) {
+               return F.S == IsUnknown || !F.IsDone;
+             }) &&
       !whyNoSandbox().empty())
     errs() << "transver: warning: " << whyNoSandbox() << '\n';
   return !stopSignal();

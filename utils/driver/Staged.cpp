@@ -235,12 +235,12 @@ struct ProjectVersion {
     Functions = functionsOf(Units);
     return !stopSignal();
   }
-  /// Somebody waits: the slower engines have the time of three functions for all.
+  /// Somebody waits: the slower engines have the time of two functions for all.
   bool decide(const Arguments &Args) {
     double Seconds = 0;
     (void)parseSeconds(Args.get("--timelimit"), Seconds);
     return Functions.empty() ||
-           (enter() && decideFunctions(Args, Units, Functions, 3 * Seconds));
+           (enter() && decideFunctions(Args, Units, Functions, 2 * Seconds));
   }
 };
 
@@ -351,7 +351,7 @@ int checkStaged(const Arguments &Given) {
       return wrong("'--staged' does not go with '" + Option + "'");
   Arguments Args = Given;
   if (!Args.has("--timelimit"))
-    Args.Options.emplace_back("--timelimit", "5s");
+    Args.Options.emplace_back("--timelimit", "10s");
   if (AskedLimits Limit; !readLimits(Args, Limit) || isAskedInVain(Args))
     return IsError;
   const TidyUp Tidy;
