@@ -8,10 +8,10 @@ install(FILES utils/cmake/TransVerConfig.cmake ${CMAKE_BINARY_DIR}/TransVerConfi
 
 set(CPACK_GENERATOR DEB)
 set(CPACK_PACKAGE_NAME transver)
-set(CPACK_PACKAGE_CONTACT "The maintainers of TransVer")
+set(CPACK_PACKAGE_CONTACT "The maintainers of TransVer <nobody@transver.invalid>" CACHE STRING "Who answers for the package")
 set(CPACK_PACKAGE_DESCRIPTION_SUMMARY "finds violations of properties in C programs, or proves that there are none")
 set(CPACK_PACKAGE_DESCRIPTION
-  "TransVer weaves a property into a C program, so that a verifier, a fuzzer or the\ncompiler can look for a violation.")
+  "TransVer weaves a property into a C program, so that a verifier, a fuzzer or\nthe compiler can look for a violation.")
 set(CPACK_PACKAGING_INSTALL_PREFIX /usr)
 set(CPACK_STRIP_FILES ON)
 set(CPACK_DEBIAN_FILE_NAME DEB-DEFAULT)
