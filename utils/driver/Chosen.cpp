@@ -7,7 +7,6 @@
 using namespace llvm;
 
 namespace transver {
-namespace {
 
 std::vector<const Engine *> allEngines() {
   std::vector<const Engine *> All = {
@@ -17,8 +16,6 @@ std::vector<const Engine *> allEngines() {
     All.push_back(&E);
   return All;
 }
-
-} // namespace
 
 std::vector<std::string> engineNames() {
   std::vector<std::string> Names = {"auto"};

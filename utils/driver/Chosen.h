@@ -24,6 +24,9 @@ struct Chosen {
   bool IsNative = false;
 };
 
+/// All engines, also those that are not on this machine.
+std::vector<const Engine *> allEngines();
+
 /// What `--engine` takes.
 std::vector<std::string> engineNames();
 

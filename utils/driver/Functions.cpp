@@ -2,6 +2,7 @@
 
 #include "Functions.h"
 #include "Changed.h"
+#include "Chosen.h"
 #include "Clang.h"
 #include "Commands.h"
 #include "CompileCommands.h"
@@ -19,7 +20,6 @@
 #include "Together.h"
 #include "Verdict.h"
 #include "World.h"
-#include "engines/Engine.h"
 #include "llvm/ADT/STLExtras.h"
 #include "llvm/ADT/SmallString.h"
 #include "llvm/ADT/StringExtras.h"
