@@ -8,10 +8,10 @@ install(FILES utils/cmake/TransVerConfig.cmake ${CMAKE_BINARY_DIR}/TransVerConfi
 
 set(CPACK_GENERATOR DEB)
 set(CPACK_PACKAGE_NAME transver)
-set(CPACK_PACKAGE_CONTACT "The maintainers of TransVer")
+set(CPACK_PACKAGE_CONTACT "The maintainers of TransVer <nobody@transver.invalid>" CACHE STRING "Who answers for the package")
 set(CPACK_PACKAGE_DESCRIPTION_SUMMARY "finds violations of properties in C programs, or proves that there are none")
 set(CPACK_PACKAGE_DESCRIPTION
-  "TransVer weaves a property into a C program, so that a verifier, a fuzzer or the\ncompiler can look for a violation.")
+  "TransVer weaves a property into a C program, so that a verifier, a fuzzer or\nthe compiler can look for a violation.")
 set(CPACK_PACKAGING_INSTALL_PREFIX /usr)
 set(CPACK_STRIP_FILES ON)
 set(CPACK_DEBIAN_FILE_NAME DEB-DEFAULT)
@@ -21,5 +21,6 @@ set(CPACK_DEBIAN_PACKAGE_DEPENDS
   "clang-${LLVM_VERSION_MAJOR}, libclang-rt-${LLVM_VERSION_MAJOR}-dev, bubblewrap")
 set(CPACK_DEBIAN_PACKAGE_SHLIBDEPS ON)
 set(CPACK_DEBIAN_PACKAGE_RECOMMENDS cbmc)
-set(CPACK_DEBIAN_PACKAGE_SUGGESTS "frama-c-base, afl++")
+set(CPACK_DEBIAN_PACKAGE_SUGGESTS "frama-c-base, afl++, git, graphviz")
+set(CPACK_PRE_BUILD_SCRIPTS ${CMAKE_CURRENT_LIST_DIR}/DebianFiles.cmake)
 include(CPack)
