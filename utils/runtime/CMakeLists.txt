@@ -11,7 +11,7 @@ install(TARGETS transver_rt ARCHIVE DESTINATION ${CMAKE_INSTALL_LIBDIR})
 add_library(transver_memory MODULE watch/watch.c)
 add_library(transver_watch OBJECT watch/watch.c)
 foreach(target transver_memory transver_watch)
-  target_compile_options(${target} PRIVATE -O2 -fno-builtin -fno-omit-frame-pointer)
+  target_compile_options(${target} PRIVATE -O2 -fno-builtin)
 endforeach()
 set(WATCH ${CMAKE_BINARY_DIR}/lib/transver_memory.o)
 add_custom_command(OUTPUT ${WATCH} COMMAND ${CMAKE_COMMAND} -E copy $<TARGET_OBJECTS:transver_watch> ${WATCH}

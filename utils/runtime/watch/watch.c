@@ -93,19 +93,15 @@ static void tell(const char *line) {
 
 #include "lost.h"
 
-/* WITHIN of docs/automata.md: whether SIZE bytes at AT may be reached by the pointer BASE. */
-API int __transver_memory_within(word base, word at, word size) {
-  const struct block *used = slot_at(at);
-  if (used) {
-    if (used->state != LIVE || !is_in(start_of(used), used->size, at, size))
-      return !size;
-    if (base - start_of(used) <= used->size)
-      return 1;
-  }
+/* All but the common case of an access to the block that its pointer leads into; USED is the slot around AT. */
+static __attribute__((noinline)) int within_other(word base, word at, word size, const struct block *used) {
+  if (!size)
+    return 1;
+  if (used && (used->state != LIVE || !is_in(start_of(used), used->size, at, size)))
+    return 0;
   const struct block *from = slot_at(base);
-  if (!size || (from && from->state != UNUSED &&
-                has_left(start_of(from), from->size, base, at, size)))
-    return !size;
+  if (from && from->state != UNUSED && has_left(start_of(from), from->size, base, at, size))
+    return 0;
   if (used)
     return 1;
 #ifdef __x86_64__
@@ -114,6 +110,17 @@ API int __transver_memory_within(word base, word at, word size) {
 #endif
   return is_on_stack(at) || is_on_stack(base) ? within_stack(base, at, size)
                                               : within_statics(base, at, size);
+}
+
+/* WITHIN of docs/automata.md: whether SIZE bytes at AT may be reached by the pointer BASE. */
+API int __transver_memory_within(word base, word at, word size) {
+  const struct block *used = slot_at(at);
+  if (__builtin_expect(used && used->state == LIVE, 1)) {
+    const word offset = at - start_of(used);
+    if (__builtin_expect(offset < used->size && size <= used->size - offset && base - start_of(used) <= used->size, 1))
+      return 1;
+  }
+  return within_other(base, at, size, used);
 }
 
 /* HAS: whether a block begins at AT. */
