@@ -175,7 +175,8 @@ static inline size_t statics_upto(word at) {
 }
 
 API void __transver_memory_static(word at, word size, const void *unit) {
-  lock();
+  if (!lock_soon())
+    return;
   if (!statics.all)
     statics.all = map(MOST_STATICS * sizeof *statics.all);
   const size_t i = statics_upto(at);
@@ -194,7 +195,7 @@ API void __transver_memory_static(word at, word size, const void *unit) {
 
 /* UNIT ends, perhaps by dlclose(). */
 API void __transver_memory_ends(const void *unit) {
-  if (!try_lock()) { /* (exit() in a signal's handler must not wait.) */
+  if (!lock_soon()) {
     statics.count = 0;
     return;
   }
@@ -233,7 +234,7 @@ static int within_statics(word base, word at, word size) {
       known->at = statics.all[i - 1].at, known->size = statics.all[i - 1].size;
     return 1;
   }
-  if (!try_lock())
+  if (!lock_soon())
     return 1;
   const int leaves = leaves_static(base, at, size);
   unlock();

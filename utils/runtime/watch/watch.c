@@ -75,6 +75,13 @@ static void lock(void) {
   while (!try_lock())
     syscall(SYS_sched_yield);
 }
+/* For what a signal's handler may do while its own thread has the lock. */
+static int lock_soon(void) {
+  for (int tries = 0; tries < 1000; tries++, syscall(SYS_sched_yield))
+    if (try_lock())
+      return 1;
+  return 0;
+}
 static void unlock(void) { __atomic_clear(&is_busy, __ATOMIC_RELEASE); }
 
 /* Of transver_rt.c; a line for the user, wherever violations go. */
