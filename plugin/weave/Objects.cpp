@@ -354,7 +354,7 @@ std::string FunctionWeaver::inBoundsText(const Expr *E,
     }
   }
   // `*(a + i)`
-  if (P.Pointer && P.Variable) {
+  if (P.Pointer && P.Variable && !P.Variable->getType()->isIncompleteType()) {
     std::string Address = addressText(E, Text), Size = sizeText(E);
     if (Address.empty() || Size.empty())
       return {};

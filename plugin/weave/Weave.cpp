@@ -11,6 +11,7 @@
 #include "shadow/Owners.h"
 #include "shadow/Values.h"
 #include "support/DataModel.h"
+#include "support/Library.h"
 #include "support/OfWorld.h"
 #include "support/RoundCount.h"
 #include "weave/AssignedFlags.h"
@@ -269,6 +270,16 @@ private:
   const std::vector<Ignored> &Rules;
   std::vector<bool> IsUsed;
 };
+
+/// Whether S is at a call by which `configure` asks the linker for a function of
+/// the library: `char strdup();`. None of them is like that, and it is not run.
+bool isProbe(const Site &S) {
+  const auto *Call = dyn_cast_or_null<CallExpr>(S.E->Op.Node);
+  const FunctionDecl *F = Call ? Call->getDirectCallee() : nullptr;
+  return F && !F->isDefined() && !Call->getNumArgs() &&
+         F->getReturnType()->isCharType() && isNamed(F->getName()) &&
+         !isToldByUser(F->getName());
+}
 
 bool isGoal(const Site &S) {
   return llvm::any_of(S.Reactions, [](const Reaction &R) {
@@ -628,7 +639,7 @@ WeaveResult weave(ASTContext &Context, const TokenBuffer &Tokens,
               isSilent(S, *Automata[S.Automaton], Unit.GhostsOf[S.Automaton],
                        Forgets[S.Automaton]))
             return true;
-          if (Watch && Watch->isNeedless(S))
+          if ((Opts.IsPart && isProbe(S)) || (Watch && Watch->isNeedless(S)))
             return true;
           if (!holdsAlways(S, Unit))
             return false;

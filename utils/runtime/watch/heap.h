@@ -101,8 +101,8 @@ static struct chunk *new_notes(unsigned count) {
 
 /* Gives CHUNK LENGTH bytes, a multiple of the grain; 0 if there are none. */
 static int fill(struct chunk *chunk, size_t length) {
-  const word got = (word)map(length + GRAIN),
-             base = (got + GRAIN - 1) & -(word)GRAIN;
+  /* As high as may be: there it touches the last one, and the kernel counts both as one mapping. */
+  const word got = (word)map(length + GRAIN), base = (got + GRAIN) & -(word)GRAIN;
   if (!got)
     return 0;
   unmap(got, base - got);
