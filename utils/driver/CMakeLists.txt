@@ -64,6 +64,13 @@ set_target_properties(transver-cc PROPERTIES
   BUILD_RPATH ${LLVM_LIBRARY_DIR} INSTALL_RPATH ${LLVM_LIBRARY_DIR})
 by_folder(transver-cc ${CC_SOURCES})
 add_dependencies(transver-cc transver-plugin)
+# CMake looks for these beside a compiler, with the beginning of its name. Those of another LLVM, which it would
+# find instead, cannot read what -flto makes.
+foreach(tool llvm-ar llvm-ranlib)
+  file(MAKE_DIRECTORY ${CMAKE_RUNTIME_OUTPUT_DIRECTORY})
+  file(CREATE_LINK ${LLVM_TOOLS_BINARY_DIR}/${tool} ${CMAKE_RUNTIME_OUTPUT_DIRECTORY}/transver-${tool} SYMBOLIC)
+  install(FILES ${CMAKE_RUNTIME_OUTPUT_DIRECTORY}/transver-${tool} DESTINATION ${CMAKE_INSTALL_BINDIR})
+endforeach()
 
 install(TARGETS transver transver-cc RUNTIME DESTINATION ${CMAKE_INSTALL_BINDIR})
 
