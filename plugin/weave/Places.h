@@ -6,6 +6,7 @@
 #include "output/Report.h"
 #include "clang/Basic/LangOptions.h"
 #include "clang/Basic/SourceManager.h"
+#include "llvm/ADT/SmallString.h"
 
 namespace transver {
 
