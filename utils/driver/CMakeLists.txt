@@ -1,6 +1,6 @@
 # The command `transver`: a driver over the plugin.
 
-file(GLOB DRIVER_SOURCES CONFIGURE_DEPENDS *.cpp engines/*.cpp proofs/*.cpp)
+file(GLOB DRIVER_SOURCES CONFIGURE_DEPENDS *.cpp engines/*.cpp proofs/*.cpp witness/*.cpp)
 find_package(Threads REQUIRED)
 include(CheckCXXSourceCompiles)
 # The page of `check --report html`.

@@ -429,7 +429,8 @@ const OptionInfo OptionsOfChain[] = {
      "what the engines take of it (never-fails)"},
     {"--keep", "FOLDER", "conditions and residual programs are left there"},
     {"--json", "FILE", "the verdict and the counterexample as JSON"},
-    {"--witness", "FILE", "the witness of a verdict (SV-COMP, YAML 2.0)"},
+    {"--witness", "FILE",
+     "the witness of a verdict (SV-COMP): YAML, or FILE.graphml"},
     {"--clang", "PATH", "the clang to run, also by TRANSVER_CLANG"},
 };
 

@@ -562,7 +562,7 @@ const OptionInfo OptionsOfCheck[] = {
     {"--report", "html[=FILE]",
      "all of it as a page to look at, one file (FILE.PROPERTY.html)"},
     {"--witness", "FILE",
-     "the witness of a verdict (SV-COMP, YAML 2.0 or 2.1)"},
+     "the witness of a verdict (SV-COMP): YAML, or FILE.graphml"},
     {"--validate", "FILE",
      "checks a witness of a proof, or of a run without end"},
     FallsOption,

@@ -81,6 +81,7 @@ public:
       At.IsGuessed = IsGuessed;
       At.Variable = Variable;
       At.IsSignal = IsSignal;
+      At.Address = Address;
       return At;
     }
     return {};

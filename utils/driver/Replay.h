@@ -32,6 +32,7 @@ struct SourceLine {
   std::string Argument = {};
   bool IsShape = false;  ///< no value, but which objects there are
   bool IsSignal = false; ///< that comes, or 0
+  uint64_t Address = 0;  ///< of the call: it tells those of one line apart
 
   bool isFailure() const { return llvm::StringRef(Variable).contains('('); }
 };

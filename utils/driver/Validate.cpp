@@ -3,7 +3,7 @@
 #include "Validate.h"
 #include "Commands.h"
 #include "Question.h"
-#include "Witness.h"
+#include "witness/Witness.h"
 #include "llvm/ADT/StringExtras.h"
 #include "llvm/Support/LineIterator.h"
 #include "llvm/Support/Path.h"

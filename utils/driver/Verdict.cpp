@@ -10,10 +10,9 @@
 #include "OwnChecks.h"
 #include "Plain.h"
 #include "RegressionTest.h"
-#include "Validate.h"
-#include "Witness.h"
 #include "World.h"
 #include "automaton/Liveness.h"
+#include "witness/Witness.h"
 #include "llvm/ADT/STLExtras.h"
 #include "llvm/ADT/StringExtras.h"
 #include "llvm/ADT/StringSet.h"
@@ -42,11 +41,6 @@ static std::vector<std::string> formulasOf(const json::Value &Report) {
         if (auto Formula = Object->getString("property"))
           Formulas.push_back(Formula->ltrim().str());
   return Formulas;
-}
-
-std::string formulaOf(const json::Value &Report) {
-  const std::vector<std::string> All = formulasOf(Report);
-  return All.empty() ? "" : All.front();
 }
 
 namespace {
@@ -407,48 +401,6 @@ bool writeReport(const Arguments &Args, const Prepared &P,
                    writeHtml(Shown, {Args, P.Words, P.T, P.Report}, Folder));
 }
 
-/// Writes the witness of a verdict, or says why there is none; false if it
-/// cannot be written.
-static bool writeWitness(const Arguments &Args, const Prepared &P,
-                         const Verdict &V) {
-  const WitnessTask Task = {Args.Files, formulaOf(P.Report), P.T.Is32};
-  std::string Witness, WhyNot;
-  raw_string_ostream OS(Witness);
-  if (V.S == IsFalse) {
-    if (!printWitness(V.Alarm, Task, OS))
-      WhyNot = "the place of the violation is not known";
-  } else if (V.S != IsTrue) {
-    WhyNot = "there is one for a verdict only";
-  } else if (const std::string What = whatIsLeftOut(Args); !What.empty()) {
-    WhyNot = What + " was not looked at";
-  } else {
-    auto Engines = MemoryBuffer::getFile(V.Proof.Witness);
-    std::vector<Invariant> Invariants = V.Proof.Invariants;
-    if (!V.Proof.Witness.empty() && Engines) {
-      Invariants =
-          readInvariants((*Engines)->getBuffer(), Task.Inputs, V.Proof.Program);
-      keepProved(Args, Invariants);
-    }
-    if (P.T.AsksForEnd && V.Engine != OneRound.Name && !Args.has("--engine") &&
-        none_of(Invariants,
-                [](const Invariant &I) { return I.isTransition(); }))
-      append_range(Invariants, findArgument(Args));
-    if (!printWitness(Invariants, Task, OS))
-      WhyNot = "an input cannot be read again";
-    else if (Invariants.empty())
-      outs() << "  the witness has no invariants: "
-             << (V.Engine.empty() ? "none was needed\n"
-                 : V.Proof.Witness.empty() || !Engines
-                     ? V.Engine + " gives none\n"
-                     : "those of " + V.Engine +
-                           " speak of the transformed program only\n");
-  }
-  if (WhyNot.empty())
-    return writeFile(Args.get("--witness"), OS.str());
-  outs() << "  no witness: " << WhyNot << '\n';
-  return true;
-}
-
 void printVerdict(const Verdict &V, raw_ostream &OS) {
   OS << V.text() << '\n';
   for (const std::string &Note : V.Notes)
@@ -486,9 +438,7 @@ int tell(const Arguments &Args, const Prepared &P,
   if (Args.has(WriteTestOption.Name) &&
       !writeTest(Args, P, Folder, Args.get(WriteTestOption.Name), V))
     return IsError;
-  if (!Args.has("--witness"))
-    return V.S;
-  return writeWitness(Args, P, V) ? V.S : IsError;
+  return writeWitnesses(Args, P, V) ? V.S : IsError;
 }
 
 } // namespace transver

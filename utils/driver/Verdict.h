@@ -91,9 +91,6 @@ struct Prepared {
   std::string Granted;
 };
 
-/// The formula of the first automaton of a report that has one.
-std::string formulaOf(const llvm::json::Value &Report);
-
 /// Adds to T.Rounds the loops of a report whose rounds can be paid for at once.
 void readRounds(const llvm::json::Value &Report, Task &T);
 

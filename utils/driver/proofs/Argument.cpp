@@ -18,13 +18,17 @@ bool isAloneOnLine(const Sketch &K, const CutPoint &P) {
          });
 }
 
+static std::string inEarlierRound(StringRef Variable) {
+  return "\\at(" + Variable.str() + ", AnyPrev)";
+}
+
 std::string sourceOf(const CutPoint &P, const Formula &F, bool Earlier) {
   bool Exists = true;
   const std::string Text = F.code([&](const Formula &Leaf, bool IsOperand) {
     const Term &T = P.Terms[Leaf.number()];
     Exists &= Leaf.op() == Op::Now && !T.Source.empty();
     std::string Value = T.source([&](StringRef V) {
-      return Earlier && T.Changes ? "\\at(" + V.str() + ", AnyPrev)" : V.str();
+      return Earlier && T.Changes ? inEarlierRound(V) : V.str();
     });
     if (T.Is != Term::Role::Variable)
       Value = "(" + Value + ")";
@@ -37,27 +41,40 @@ std::string sourceOf(const CutPoint &P, const Formula &F, bool Earlier) {
 }
 
 /// That the order has fallen since any earlier visit of the head, unless the loop ends
-/// there; empty if that cannot be said.
+/// now; empty if that cannot be said.
 static std::string transitionInvariant(const CutPoint &P, const Guess &G) {
   if (P.Guard.empty() || G.Span > 1 || !P.Recurs.empty() ||
       P.find(Term::Role::Waits) >= 0)
     return "";
   std::string Falls = "0";
   for (const Measure &M : reverse(*G.Order)) {
-    const Formula Value =
-        G.Order->size() > 1 ? Formula(Op::Max, M.Of, M.Floor - 1) : M.Of;
-    const std::string Now = sourceOf(P, Value),
-                      Then = sourceOf(P, Value, /*Earlier=*/true);
-    if (Now.empty())
+    const auto Both = [&](StringRef Relation) {
+      return "(" + sourceOf(P, M.Of) + ") " + Relation.str() + " (" +
+             sourceOf(P, M.Of, /*Earlier=*/true) + ")";
+    };
+    if (sourceOf(P, M.Of).empty())
       return "";
-    Falls = "(" + Now + ") < (" + Then + ")" +
-            (Falls == "0"
-                 ? ""
-                 : " || ((" + Now + ") == (" + Then + ") && (" + Falls + "))");
+    if (G.Order->size() == 1) {
+      Falls = Both("<");
+      break;
+    }
+    // All that is below the floor is one; said without `?:`, at which
+    // CPAchecker's validator ends.
+    const Formula Above(Op::AtLeast, M.Of, M.Floor);
+    Falls = "(" + Both("<") + " && " + sourceOf(P, Above, /*Earlier=*/true) +
+            ")" +
+            (Falls == "0" ? ""
+                          : " || ((" + Both("<=") + " || !(" +
+                                sourceOf(P, Above) + ")) && (" + Falls + "))");
   }
+  if (P.Guard == "1")
+    return Falls;
   Term Guard;
   Guard.Source = P.Guard;
-  return P.Guard == "1" ? Falls : "!(" + Guard.source() + ") || " + Falls;
+  // Without its first part a state that leaves the loop would follow itself,
+  // and the relation would not be well-founded.
+  return "(" + Guard.source(inEarlierRound) + ") && (!(" + Guard.source() +
+         ") || " + Falls + ")";
 }
 
 static std::string whyItEnds(const CutPoint &P, const Guess &G) {

@@ -1,7 +1,6 @@
 //===- Witness.h - SV-COMP's witnesses --------------------------*- C++ -*-===//
 //
-// What is exchanged of a verdict, in YAML, format 2.0, of termination 2.1.
-// A violation witness is a
+// What is exchanged of a verdict (Formats.h). A violation witness is a
 // sequence of places that a run passes. A correctness witness is a set of
 // invariants; it may be empty, and is then a task and the claim that it holds.
 //
@@ -14,10 +13,10 @@
 //
 //===----------------------------------------------------------------------===//
 
-#ifndef TRANSVER_DRIVER_WITNESS_H
-#define TRANSVER_DRIVER_WITNESS_H
+#ifndef TRANSVER_DRIVER_WITNESS_WITNESS_H
+#define TRANSVER_DRIVER_WITNESS_WITNESS_H
 
-#include "Counterexample.h"
+#include "../Verdict.h"
 #include "llvm/ADT/ArrayRef.h"
 #include "llvm/ADT/StringRef.h"
 #include "llvm/Support/raw_ostream.h"
@@ -26,19 +25,9 @@
 
 namespace transver {
 
-/// What a witness is about.
-struct WitnessTask {
-  std::vector<std::string> Inputs; ///< the program's files
-  std::string Specification;       ///< the formula: `G ! overflow`
-  bool Is32 = false;
-};
-
-/// Writes a violation witness: the inputs as returns of their functions, the
-/// violated operation as the target; of a run without end the waypoints of its cycle.
-/// Without a place of the violation there is
-/// none; then it returns false.
-bool printWitness(const Counterexample &C, const WitnessTask &Task,
-                  llvm::raw_ostream &OS);
+/// Writes the files of --witness, or says why V has none; false if one cannot
+/// be written.
+bool writeWitnesses(const Arguments &Args, const Prepared &P, const Verdict &V);
 
 struct Waypoint {
   std::string Type, Action, File;
@@ -68,10 +57,6 @@ llvm::Expected<Witness> readWitness(llvm::MemoryBufferRef Text,
 std::vector<Invariant> readInvariants(llvm::StringRef Text,
                                       llvm::ArrayRef<std::string> Inputs,
                                       llvm::StringRef Program);
-
-/// Writes a correctness witness; false if an input cannot be read.
-bool printWitness(llvm::ArrayRef<Invariant> Invariants, const WitnessTask &Task,
-                  llvm::raw_ostream &OS);
 
 } // namespace transver
 

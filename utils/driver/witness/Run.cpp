@@ -1,0 +1,100 @@
+//===- Run.cpp - The calls that gave a run its inputs ---------------------===//
+//
+// A validator keeps to a waypoint the first time that it comes to its place. So
+// of one call all returns are told, or none: a witness that says less is weaker,
+// one that names the wrong call is wrong.
+//
+//===----------------------------------------------------------------------===//
+
+#include "Formats.h"
+#include "UserText.h"
+#include "llvm/Support/Regex.h"
+#include <map>
+#include <set>
+
+using namespace llvm;
+
+namespace transver {
+namespace {
+
+struct InputCall {
+  std::string Callee;
+  unsigned Column; ///< of its closing parenthesis
+};
+
+/// The calls of input functions on a line; none if the compiler may have put
+/// them in another order.
+std::vector<InputCall> inputCallsOn(const SourceLine &Where) {
+  const std::string Code = codeOf(codeFrom(Where.File, Where.Line));
+  const StringRef Line = StringRef(Code).split('\n').first;
+  const Regex Call("([A-Za-z0-9_]*nondet[A-Za-z0-9_]*)[ \t]*\\([ \t]*\\)");
+  // The right side of an assignment comes first, the step of a `for` last.
+  const Regex Assigns("^[^;,{]*][^;,]*[^=!<>]=[^=]");
+  std::vector<InputCall> Calls;
+  SmallVector<StringRef, 2> Found;
+  for (StringRef Rest = Line; Call.match(Rest, &Found);) {
+    if (!Calls.empty() &&
+        (Assigns.match(Rest.take_front(Found[0].end() - Rest.begin())) ||
+         Regex("(^|[^A-Za-z0-9_])for *\\(").match(Line)))
+      return {};
+    Calls.push_back({Found[1].str(), unsigned(Found[0].end() - Line.begin())});
+    Rest = Line.drop_front(Calls.back().Column);
+  }
+  return Calls;
+}
+
+/// Whether C can say Value: not all floating values have a constant.
+bool isConstant(StringRef Value) {
+  return !Value.contains_insensitive("nan") &&
+         !Value.contains_insensitive("inf");
+}
+
+} // namespace
+
+WitnessRun runOf(const Counterexample &C) {
+  using Event = Counterexample::Event;
+  const auto IsReturn = [](const Event &E) {
+    return E.K == Event::Kind::Input && E.Where.Line &&
+           E.Where.Within.empty() && E.Where.Variable.empty() &&
+           E.Where.Argument.empty();
+  };
+  struct OfLine {
+    std::vector<InputCall> Written;
+    std::set<uint64_t> Executed;
+  };
+  std::map<std::pair<std::string, unsigned>, OfLine> Lines;
+  for (const Event &E : make_filter_range(C.Events, IsReturn)) {
+    OfLine &L = Lines[{E.Where.File, E.Where.Line}];
+    if (L.Executed.empty())
+      L.Written = inputCallsOn(E.Where);
+    L.Executed.insert(E.Where.Address);
+  }
+  WitnessRun Run;
+  bool IsOfCycle = false;
+  for (const Event &E : C.Events) {
+    IsOfCycle |= E.K == Event::Kind::Choice && E.Value != "0";
+    if (E.K == Event::Kind::Violation) {
+      Run.Where = E.Where;
+      Run.Column = E.Column;
+    }
+    if (!IsReturn(E))
+      continue;
+    const OfLine &L = Lines[{E.Where.File, E.Where.Line}];
+    if (L.Written.size() != L.Executed.size())
+      continue;
+    const InputCall &Call = L.Written[std::distance(
+        L.Executed.begin(), L.Executed.find(E.Where.Address))];
+    Run.Returns.push_back(
+        {E.Where, Call.Column, Call.Callee, E.Value, IsOfCycle});
+  }
+  std::set<std::pair<unsigned, unsigned>> Unsaid;
+  for (const WitnessRun::Return &R : Run.Returns)
+    if (!isConstant(R.Value))
+      Unsaid.emplace(R.Where.Line, R.Column);
+  erase_if(Run.Returns, [&](const WitnessRun::Return &R) {
+    return Unsaid.count({R.Where.Line, R.Column});
+  });
+  return Run;
+}
+
+} // namespace transver

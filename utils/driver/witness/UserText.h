@@ -1,0 +1,65 @@
+//===- UserText.h - Places in what the user has written ---------*- C++ -*-===//
+//
+// A witness speaks of the user's files as they are, of which the driver has no
+// syntax tree. What it needs of them can be seen in their text.
+//
+//===----------------------------------------------------------------------===//
+
+#ifndef TRANSVER_DRIVER_WITNESS_USERTEXT_H
+#define TRANSVER_DRIVER_WITNESS_USERTEXT_H
+
+#include "../Replay.h"
+#include "llvm/ADT/STLExtras.h"
+#include "llvm/ADT/StringSet.h"
+
+namespace transver {
+
+/// The words of a C text that may be names.
+void forEachWord(llvm::StringRef Text,
+                 llvm::function_ref<void(llvm::StringRef)> On);
+
+/// Whether Word is among Words.
+bool isOneOf(llvm::StringRef Word,
+             std::initializer_list<llvm::StringRef> Words);
+
+/// C text with blanks for comments, strings and directives, as long as before.
+std::string codeOf(llvm::StringRef Text);
+
+/// The text of File from the beginning of Line on.
+std::string codeFrom(llvm::StringRef File, unsigned Line);
+
+/// The column of the only loop that begins on a line; 0 if there is none, or
+/// more.
+unsigned loopAt(llvm::StringRef File, unsigned Line);
+
+/// Moves a place to the beginning of its statement or full expression; without
+/// a column it is that of the line's first word.
+void moveToStatement(SourceLine &Where, unsigned &Column);
+
+/// Moves the place at which a state recurs to one that each round passes. True if
+/// that is a loop whose condition has never failed before; else it is a statement.
+bool moveToRound(SourceLine &Where, unsigned &Column);
+
+/// The line of the loop whose body begins with the statement at this place; 0 if
+/// there is none.
+unsigned loopBefore(const SourceLine &Where, unsigned Column);
+
+/// The names in the files of a program.
+class UserText {
+public:
+  explicit UserText(llvm::ArrayRef<std::string> Inputs);
+
+  /// The input that File means; empty if it is none.
+  llvm::StringRef inputNamed(llvm::StringRef File) const;
+
+  /// Whether an expression names nothing but what the user names.
+  bool speaks(llvm::StringRef Expression) const;
+
+private:
+  std::vector<std::string> Files;
+  llvm::StringSet<> Words;
+};
+
+} // namespace transver
+
+#endif

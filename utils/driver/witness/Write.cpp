@@ -1,0 +1,182 @@
+//===- Write.cpp - The witnesses of a verdict -----------------------------===//
+
+#include "../Files.h"
+#include "../LeftOut.h"
+#include "../OwnChecks.h"
+#include "../Property.h"
+#include "../Validate.h"
+#include "Formats.h"
+#include "Witness.h"
+#include "automaton/Liveness.h"
+#include "automaton/Parser.h"
+#include "llvm/ADT/StringExtras.h"
+#include "llvm/Support/Path.h"
+#include "llvm/Support/Regex.h"
+#include <ctime>
+
+using namespace llvm;
+
+namespace transver {
+
+bool WitnessTask::isOfEnd() const {
+  return !Formulas.empty() && Formulas.front() == EndFormula;
+}
+
+std::string WitnessTask::specification() const {
+  return "CHECK( init(main()), LTL(" +
+         join(Formulas, ") )\nCHECK( init(main()), LTL(") + ") )";
+}
+
+namespace {
+
+/// The formulas of the automata of P that are called Name; of all if it is empty.
+std::vector<std::string> formulasCalled(StringRef Name, const Prepared &P) {
+  std::vector<std::string> Formulas;
+  for (const json::Object *A : askedOf(P))
+    if (const auto Formula = A->getString("property");
+        Formula && (Name.empty() || A->getString("name") == Name) &&
+        !is_contained(Formulas, Formula->ltrim()))
+      Formulas.push_back(Formula->ltrim().str());
+  return Formulas;
+}
+
+/// Whether Said is Message with something in the places of `$1` and `@name`.
+bool isSaidBy(StringRef Said, StringRef Message) {
+  SmallVector<StringRef, 4> Parts;
+  while (Regex("^([^$@]*)[$@][A-Za-z0-9_]*(.*)").match(Message, &Parts)) {
+    if (!Said.contains(Parts[1]))
+      return false;
+    Message = Parts[2];
+  }
+  return Said.contains(Message);
+}
+
+/// The automata of one file share its name, which is all that a run tells. Which
+/// of them is violated, and when it looks, shows in what the run has said.
+void findViolatedPart(const Verdict &V, WitnessTask &Task, WitnessRun &Run) {
+  const Counterexample::Event &Last = V.Alarm.Events.back();
+  SourceText Text;
+  Text.Buffers.push_back(propertyText(Last.Automaton));
+  if (!Text.Buffers.back())
+    return;
+  const ParsedAutomata Parsed = parseAutomata(Text);
+  for (const Automaton &A : Parsed.Automata) {
+    bool IsIt = false;
+    for (StringRef Native : A.Native)
+      if (Native.consume_front("clang "))
+        for (StringRef Word : split(Native, ' '))
+          IsIt |= !Word.empty() && StringRef(V.Run.Fault).contains(Word);
+    for (const State &S : A.States)
+      for (const Transition &T : S.Transitions)
+        for (const Action &Each : T.Actions)
+          if (Each.K == Action::Kind::Assert && !Each.Message.empty() &&
+              isSaidBy(Last.Operation, Each.Message)) {
+            IsIt = true;
+            Run.IsLate = T.When->K == Trigger::Kind::Exit;
+          }
+    if (IsIt && is_contained(Task.Formulas, A.Property))
+      Task.Formulas = {A.Property};
+    if (IsIt)
+      return;
+  }
+}
+
+std::vector<Invariant> invariantsOf(const Arguments &Args, const Prepared &P,
+                                    const Verdict &V) {
+  std::vector<Invariant> Invariants = V.Proof.Invariants;
+  if (auto Engines = MemoryBuffer::getFile(V.Proof.Witness);
+      !V.Proof.Witness.empty() && Engines) {
+    Invariants =
+        readInvariants((*Engines)->getBuffer(), Args.Files, V.Proof.Program);
+    keepProved(Args, Invariants);
+  }
+  // Which engine is the first is a matter of luck; what the witness says is not.
+  const bool WasTried = V.Engine == OneRound.Name ||
+                        V.Engine == transver::Invariants.Name ||
+                        Args.has("--engine");
+  if (!WasTried && none_of(Invariants, [&](const Invariant &I) {
+        return !P.T.AsksForEnd || I.isTransition();
+      }))
+    append_range(Invariants, findArgument(Args));
+  return Invariants;
+}
+
+/// Why a proof has left no invariants.
+std::string whyNone(const Verdict &V) {
+  if (V.Engine.empty())
+    return "none was needed";
+  return V.Proof.Witness.empty() || !MemoryBuffer::getFile(V.Proof.Witness)
+             ? V.Engine + " gives none"
+             : "those of " + V.Engine +
+                   " speak of the transformed program only";
+}
+
+/// Prints the witness of V; why there is none, or nothing.
+std::string printWitness(const Arguments &Args, const Prepared &P,
+                         const Verdict &V, bool IsGraph, raw_ostream &OS) {
+  if (V.S != IsTrue && V.S != IsFalse)
+    return "there is one for a verdict only";
+  WitnessTask Task;
+  for (const std::string &Input : Args.Files)
+    if (const std::optional<std::string> Hash = hashOfFile(Input))
+      Task.Inputs.emplace_back(Input, *Hash);
+    else
+      return "an input cannot be read again";
+  Task.Formulas = formulasCalled("", P);
+  Task.Is32 = P.T.Is32;
+  char Time[32] = "";
+  const std::time_t Now = std::time(nullptr);
+  std::strftime(Time, sizeof Time, "%Y-%m-%dT%H:%M:%SZ", std::gmtime(&Now));
+  Task.Time = Time;
+
+  if (V.S == IsTrue) {
+    if (const std::string What = whatIsLeftOut(Args); !What.empty())
+      return What + " was not looked at";
+    if (IsGraph) {
+      printGraphML(nullptr, Task, OS);
+      outs() << "  the witness in GraphML has no invariants: YAML has them\n";
+      return "";
+    }
+    const std::vector<Invariant> Invariants = invariantsOf(Args, P, V);
+    printYAML(Invariants, Task, OS);
+    if (Invariants.empty())
+      outs() << "  the witness has no invariants: " << whyNone(V) << '\n';
+    return "";
+  }
+
+  WitnessRun Run = runOf(V.Alarm);
+  if (!Run.Where.Line)
+    return "the place of the violation is not known";
+  if (auto Own = formulasCalled(V.Alarm.Events.back().Automaton, P);
+      !Own.empty())
+    Task.Formulas = std::move(Own);
+  findViolatedPart(V, Task, Run);
+  if (IsGraph && Task.isOfEnd())
+    return "a run without end is told in YAML only";
+  if (!IsGraph && Run.IsLate)
+    return "YAML needs the statement that is wrong, and this shows at the "
+           "program's end only; name a FILE.graphml";
+  IsGraph ? printGraphML(&Run, Task, OS) : printYAML(Run, Task, OS);
+  return "";
+}
+
+} // namespace
+
+bool writeWitnesses(const Arguments &Args, const Prepared &P,
+                    const Verdict &V) {
+  for (const auto &[Option, File] : Args.Options) {
+    if (Option != "--witness")
+      continue;
+    std::string Text;
+    raw_string_ostream OS(Text);
+    const std::string WhyNot =
+        printWitness(Args, P, V, sys::path::extension(File) == ".graphml", OS);
+    if (!WhyNot.empty())
+      outs() << "  no witness: " << WhyNot << '\n';
+    else if (!writeFile(File, OS.str()))
+      return false;
+  }
+  return true;
+}
+
+} // namespace transver

@@ -1,0 +1,118 @@
+//===- YAML.cpp - Witnesses in the formats 2.0 and 2.1 --------------------===//
+
+#include "Formats.h"
+#include "UserText.h"
+#include "transver/Config.h"
+#include "llvm/ADT/StringExtras.h"
+#include "llvm/Support/JSON.h"
+#include "llvm/Support/RandomNumberGenerator.h"
+
+using namespace llvm;
+
+namespace transver {
+namespace {
+
+std::string quoted(StringRef Text) {
+  std::string Result;
+  raw_string_ostream OS(Result);
+  json::OStream(OS).value(Text); // JSON's strings are YAML's
+  return OS.str();
+}
+
+StringRef usersName(StringRef Function) {
+  return Function == "main_of_program" ? "main" : Function;
+}
+
+std::string uuid() {
+  uint8_t Bytes[16] = {};
+  // Without a source of randomness it is a valid one still.
+  std::error_code Ignored = getRandomBytes(Bytes, sizeof Bytes);
+  (void)Ignored;
+  Bytes[6] = (Bytes[6] & 0x0f) | 0x40;
+  Bytes[8] = (Bytes[8] & 0x3f) | 0x80;
+  std::string Text = toHex(ArrayRef<uint8_t>(Bytes), /*LowerCase=*/true);
+  for (unsigned At : {8, 13, 18, 23})
+    Text.insert(At, "-");
+  return Text;
+}
+
+/// All that stands before the content.
+void printHead(StringRef EntryType, const WitnessTask &Task, raw_ostream &OS) {
+  std::string Files, Hashes;
+  for (const auto &[Input, Hash] : Task.Inputs) {
+    Files += "        - " + quoted(Input) + "\n";
+    Hashes += "        " + quoted(Input) + ": \"" + Hash + "\"\n";
+  }
+  OS << "- entry_type: \"" << EntryType
+     << "\"\n  metadata:\n    format_version: \""
+     << (Task.isOfEnd() ? "2.1" : "2.0") << "\"\n    uuid: \"" << uuid()
+     << "\"\n    creation_time: \"" << Task.Time
+     << "\"\n    producer:\n      name: \"TransVer\"\n      version: "
+     << quoted(TRANSVER_VERSION) << "\n    task:\n      input_files:\n"
+     << Files << "      input_file_hashes:\n"
+     << Hashes << "      specification: " << quoted(Task.specification())
+     << "\n      data_model: \"" << (Task.Is32 ? "ILP32" : "LP64")
+     << "\"\n      language: \"C\"\n";
+}
+
+void printWaypoint(StringRef Type, bool IsOfCycle, const SourceLine &Where,
+                   unsigned Column, StringRef Value, StringRef Format,
+                   raw_ostream &OS) {
+  OS << "  - segment:\n    - waypoint:\n        type: " << quoted(Type)
+     << "\n        action: " << quoted(IsOfCycle ? "cycle" : "follow")
+     << "\n        location:\n          file_name: " << quoted(Where.File)
+     << "\n          line: " << Where.Line << '\n';
+  if (Column)
+    OS << "          column: " << Column << '\n';
+  if (!Where.Function.empty())
+    OS << "          function: " << quoted(usersName(Where.Function)) << '\n';
+  if (!Value.empty())
+    OS << "        constraint:\n          value: " << quoted(Value) << '\n';
+  if (!Format.empty())
+    OS << "          format: " << quoted(Format) << '\n';
+}
+
+} // namespace
+
+void printYAML(const WitnessRun &Run, const WitnessTask &Task,
+               raw_ostream &OS) {
+  printHead("violation_sequence", Task, OS);
+  OS << "  content:\n";
+  const bool IsEndless = Task.isOfEnd();
+  for (const WitnessRun::Return &R : Run.Returns)
+    printWaypoint("function_return", IsEndless && R.IsOfCycle, R.Where,
+                  R.Column, "\\result == " + R.Value,
+                  IsEndless ? "ext_c_expression" : "acsl_expression", OS);
+  SourceLine Where = Run.Where;
+  unsigned Column = Run.Column;
+  if (!IsEndless) {
+    moveToStatement(Where, Column);
+    printWaypoint("target", false, Where, Column, "", "", OS);
+  } else if (moveToRound(Where, Column)) {
+    printWaypoint("branching", true, Where, Column, "true", "", OS);
+  } else {
+    printWaypoint("assumption", true, Where, Column, "1", "c_expression", OS);
+  }
+}
+
+void printYAML(ArrayRef<Invariant> Invariants, const WitnessTask &Task,
+               raw_ostream &OS) {
+  printHead("invariant_set", Task, OS);
+  OS << (Invariants.empty() ? "  content: []\n" : "  content:\n");
+  for (const Invariant &I : Invariants) {
+    OS << "  - invariant:\n      type: "
+       << quoted(I.isTransition() ? "loop_transition_invariant"
+                                  : "loop_invariant")
+       << "\n      location:\n        file_name: " << quoted(I.File)
+       << "\n        line: " << I.Line << '\n';
+    if (const unsigned Column = I.Column ? I.Column : loopAt(I.File, I.Line))
+      OS << "        column: " << Column << '\n';
+    if (!I.Function.empty())
+      OS << "        function: " << quoted(usersName(I.Function)) << '\n';
+    OS << "      value: " << quoted(I.Value) << "\n      format: "
+       << quoted(I.isTransition() ? "ext_c_expression" : "c_expression")
+       << '\n';
+  }
+}
+
+} // namespace transver
