@@ -1,0 +1,141 @@
+"""`evaluate --validator`: what CPAchecker's validator says of the witnesses of `transver check`.
+
+A witness is *confirmed* if the validator comes to the same verdict, *rejected* if to the other one, and else
+*unconfirmed*. It is *unsupported* instead only if the validator shows that the witness is not the reason: it says that it
+cannot read the program or validate this property, it fails in the same way without any witness, or with its own witness of
+the same program and format.
+"""
+
+import collections
+import random
+import re
+import resource
+import shutil
+
+import harness
+
+SPECIFICATIONS = {"unreach-call": "unreach-call", "no-overflow": "no-overflow", "memory-safety": "valid-memsafety",
+                  "memory-cleanup": "valid-memcleanup", "termination": "termination"}
+OUTCOMES = ["confirmed", "unconfirmed", "rejected", "unsupported", "none written"]
+FORMATS = {"yml": "YAML", "graphml": "GraphML"}
+# Test suites of verifiers have much C of this kind.
+OLD_C = ["-w", "-std=gnu11", "-Wno-error=implicit-function-declaration", "-Wno-error=implicit-int",
+         "-Wno-error=int-conversion", "-Wno-error=incompatible-function-pointer-types"]
+CANNOT = r"Parsing failed.*|Unsupported (?:C )?feature.*|Unrecognized C code.*|Verifying .* is not supported.*|Unknown and unhandled function.*"
+ERROR = r"^Error: .*?(?= line \d|$)"
+
+
+def decide(task, folder, tools, limit):
+    """Whether `transver check` comes to the task's verdict; the folder has the program and the witnesses then."""
+    flags = [*OLD_C, *(["-m32"] if task.is32 else [])]
+    # As in SV-COMP, both tools read one preprocessed file.
+    if harness.run([tools.clang, "-E", "-P", *flags, task.file, "-o", folder / "program.i"]).status:
+        return False
+    # To CPAchecker these names, which glibc declares for clang, are keywords.
+    program = folder / "program.i"
+    program.write_bytes(re.sub(rb"typedef [a-z ]+ _Float\w+;", b"", program.read_bytes()))
+
+    def check(name, *words):
+        done = harness.run([tools.transver, "check", "--timelimit", f"{limit}s", "--property", name, *words,
+                            "program.i", "--", *flags], 2 * limit + 30, cwd=folder)
+        return done or harness.Result(2, "", "")
+    # Validators let numbers wrap around; SV-COMP's tasks for termination have no overflow.
+    if task.property == "termination" and check("no-overflow").status == 1:
+        return False
+    done = check(task.property, *(word for form in FORMATS for word in ("--witness", f"witness.{form}")))
+    (folder / "check.log").write_text(f"{task.file}\n{done.out}")
+    return done.status == ["true", "false"].index(task.expected)
+
+
+def ask(args, task, folder, log, *words):
+    """CPAchecker's verdict, or "", and all that it has said."""
+    def limit():  # (Its configurations override its own option.)
+        resource.setrlimit(resource.RLIMIT_CPU, (args.validator_limit, args.validator_limit))
+    validator = args.validator.resolve()
+    done = harness.run([validator, "--spec", validator.parents[1] / f"config/properties/{SPECIFICATIONS[task.property]}.prp",
+                        "--32" if task.is32 else "--64", *words, "program.i"], 20 * args.validator_limit, cwd=folder,
+                       preexec_fn=limit)
+    text = done.out + done.err if done else ""
+    (folder / log).write_text(text)
+    found = re.search(r"^Verification result: (TRUE|FALSE)", text, re.M)
+    return found[1].lower() if found else "", text
+
+
+def validate(args, task, folder, witness):
+    return ask(args, task, folder, witness.name + ".log", "--witnessValidation", "--no-output-files", "--witness", witness)
+
+
+def excuse(args, task, folder, form, verdict, said):
+    """Why no witness of this format would have been confirmed; None if that cannot be shown."""
+    if found := re.search(CANNOT, said):
+        return "it says: " + found[0][:120]
+    own = folder / "own"
+    if not (folder / "own.log").exists():
+        ask(args, task, folder, "own.log", "--output-path", own, "--option", "counterexample.export.compressWitness=false")
+    alone = (folder / "own.log").read_text()
+    found = re.search(r"^Verification result: (TRUE|FALSE)", alone, re.M)
+    if not found:
+        error = re.search(ERROR, said, re.M)
+        return f"it says without a witness, too: {error[0][:120]}" if error and error[0] in alone else None
+    if found[1].lower() != task.expected:
+        return f"it says {found[1]} without a witness, too"
+    theirs = sorted(own.glob(("Counterexample.*." if task.expected == "false" else "witness*.") + form))
+    if theirs and validate(args, task, folder, theirs[0])[0] == verdict:
+        return "it says the same of its own witness"
+    return None
+
+
+def judge(args, task, folder, form):
+    """The outcome, and a word about it."""
+    witness = folder / f"witness.{form}"
+    if not witness.exists():
+        return "none written", ""
+    verdict, said = validate(args, task, folder, witness)
+    if verdict == task.expected:
+        return "confirmed", ""
+    if why := excuse(args, task, folder, form, verdict, said):
+        return "unsupported", f"{why} (of ours: {verdict.upper() or 'no verdict'})"
+    return ("rejected", "") if verdict else ("unconfirmed", "no verdict")
+
+
+def has_content(folder):
+    """Whether the witness has an invariant or an input: without one the validator does all the work."""
+    return any(re.search(r'^ *value: "(?!true"|1")|key="assumption"', witness.read_text(), re.M)
+               for form in FORMATS for witness in folder.glob(f"witness.{form}"))
+
+
+def measure(tasks, properties, tools, args):
+    table = ["| property | verdict | drawn | with invariants or inputs | format | " + " | ".join(OUTCOMES) + " |",
+             "|---|---|---:|---:|---|" + "---:|" * len(OUTCOMES)]
+    details = []
+    for name, expected in ((name, expected) for name in properties for expected in ("true", "false")):
+        some = [task for task in tasks if (task.property, task.expected) == (name, expected)]
+        random.Random(args.seed).shuffle(some)
+        # GraphML has neither invariants nor cycles.
+        forms = list(FORMATS) if expected == "false" and name != "termination" else ["yml"]
+        counts, drawn, filled = collections.Counter(), 0, 0
+        for task in some:
+            if drawn == args.n:
+                break
+            folder = (args.o / f"{name}-{expected}-{drawn + 1}").resolve()
+            shutil.rmtree(folder, ignore_errors=True)
+            folder.mkdir(parents=True)
+            if not decide(task, folder, tools, args.timelimit):
+                shutil.rmtree(folder)
+                continue
+            drawn += 1
+            filled += has_content(folder)
+            for form in forms:
+                outcome, why = judge(args, task, folder, form)
+                counts[form, outcome] += 1
+                line = f"- {folder.name} (`{task.name}`), {FORMATS[form]}: {outcome}" + (f", {why}" if why else "")
+                print(line, flush=True)
+                if outcome != "confirmed":
+                    details.append(line)
+        table += [(f"| {name} | {expected} | {drawn} | {filled} " if form == forms[0] else "| | | | ") +
+                  f"| {FORMATS[form]} | " + " | ".join(str(counts[form, outcome]) for outcome in OUTCOMES) + " |"
+                  for form in forms]
+    args.o.mkdir(parents=True, exist_ok=True)
+    (args.o / "witnesses.md").write_text("\n".join([f"Seed {args.seed}; {args.validator_limit} s of CPU time for each "
+                                                    "validation.", "", *table, "", *details, ""]))
+    print(args.o / "witnesses.md")
