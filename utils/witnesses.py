@@ -3,7 +3,7 @@
 A witness is *confirmed* if the validator comes to the same verdict, *rejected* if to the other one, and else
 *unconfirmed*. It is *unsupported* instead only if the validator shows that the witness is not the reason: it says that it
 cannot read the program or validate this property, it fails in the same way without any witness, or with its own witness of
-the same program and format.
+the same program and format; or if the target is a condition, of which its source says that it finds none.
 """
 
 import collections
@@ -17,7 +17,7 @@ import harness
 SPECIFICATIONS = {"unreach-call": "unreach-call", "no-overflow": "no-overflow", "memory-safety": "valid-memsafety",
                   "memory-cleanup": "valid-memcleanup", "termination": "termination"}
 OUTCOMES = ["confirmed", "unconfirmed", "rejected", "unsupported", "none written"]
-FORMATS = {"yml": "YAML", "graphml": "GraphML"}
+FORMATS = {"graphml": "GraphML", "yml": "YAML"}
 # Test suites of verifiers have much C of this kind.
 OLD_C = ["-w", "-std=gnu11", "-Wno-error=implicit-function-declaration", "-Wno-error=implicit-int",
          "-Wno-error=int-conversion", "-Wno-error=incompatible-function-pointer-types"]
@@ -65,10 +65,22 @@ def validate(args, task, folder, witness):
     return ask(args, task, folder, witness.name + ".log", "--witnessValidation", "--no-output-files", "--witness", witness)
 
 
+def targets_condition(folder):
+    """Whether the target of the witness in YAML is the condition of a statement."""
+    found = re.search(r'"target".*?line: (\d+)\s*column: (\d+)', (folder / "witness.yml").read_text(), re.S)
+    lines = (folder / "program.i").read_text(errors="replace").split("\n")
+    return found and re.search(r"\b(if|while|switch)\s*\(\s*$|\bfor\s*\([^;]*;\s*$",
+                               lines[int(found[1]) - 1][:int(found[2]) - 1])
+
+
 def excuse(args, task, folder, form, verdict, said):
     """Why no witness of this format would have been confirmed; None if that cannot be shown."""
     if found := re.search(CANNOT, said):
         return "it says: " + found[0][:120]
+    # (AutomatonWitnessViolationV2d0Parser.handleTarget: "we only deal with statements as targets")
+    graph = folder / "witness.graphml.log"
+    if form == "yml" and graph.exists() and "Verification result: FALSE" in graph.read_text() and targets_condition(folder):
+        return "it finds no target in a condition, and confirms the same run in GraphML"
     own = folder / "own"
     if not (folder / "own.log").exists():
         ask(args, task, folder, "own.log", "--output-path", own, "--option", "counterexample.export.compressWitness=false")
@@ -95,7 +107,8 @@ def judge(args, task, folder, form):
         return "confirmed", ""
     if why := excuse(args, task, folder, form, verdict, said):
         return "unsupported", f"{why} (of ours: {verdict.upper() or 'no verdict'})"
-    return ("rejected", "") if verdict else ("unconfirmed", "no verdict")
+    crash = re.search(r"^Exception in thread \S+ (.{,120})", said, re.M)
+    return ("rejected", "") if verdict else ("unconfirmed", f"it ends with {crash[1]}" if crash else "no verdict")
 
 
 def has_content(folder):

@@ -198,7 +198,10 @@ bool moveToRound(SourceLine &Where, unsigned &Column) {
     });
     IsFirst &= !Code.contains("goto") &&
                StringRef(Where.Function).take_front(4) == "main";
-    return Move(IsFirst ? Begin : bodyBehind(Code, Open), IsFirst);
+    // CPAchecker takes the wrong branch of a loop whose body is empty.
+    const size_t Body = bodyBehind(Code, Open);
+    IsFirst &= Code.substr(Body, 1).find_first_of("{;") == StringRef::npos;
+    return Move(IsFirst ? Begin : Body, IsFirst);
   }
   return Move(beginOfStatement(Code, At), false);
 }

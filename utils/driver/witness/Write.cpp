@@ -104,7 +104,10 @@ std::vector<Invariant> invariantsOf(const Arguments &Args, const Prepared &P,
 /// Why a proof has left no invariants.
 std::string whyNone(const Verdict &V) {
   if (V.Engine.empty())
-    return "none was needed";
+    return any_of(V.Notes,
+                  [](StringRef Note) { return Note.contains("falls"); })
+               ? "none was found that C can say"
+               : "none was needed";
   return V.Proof.Witness.empty() || !MemoryBuffer::getFile(V.Proof.Witness)
              ? V.Engine + " gives none"
              : "those of " + V.Engine +
