@@ -373,7 +373,8 @@ void tellAlarm(const Arguments &Args, const Prepared &P, const Finished &Alarm,
       V.Notes.push_back("called with" + Words);
     }
   }
-  if (!V.ReportFile.empty() || Args.has("--sarif")) {
+  if (!V.ReportFile.empty() || Args.has("--sarif") ||
+      (Args.has("--witness") && isEndless(V.Alarm, P.Report))) {
     Replayed Traced =
         traceAlarm({Args, asking(P, Alarm.What.Instead).Words, P.T, P.Report},
                    Alarm.What, Folder);

@@ -8,6 +8,7 @@
 
 #include "Formats.h"
 #include "UserText.h"
+#include "llvm/ADT/StringExtras.h"
 #include "llvm/Support/Regex.h"
 #include <map>
 #include <set>
@@ -84,8 +85,8 @@ WitnessRun runOf(const Counterexample &C) {
       continue;
     const InputCall &Call = L.Written[std::distance(
         L.Executed.begin(), L.Executed.find(E.Where.Address))];
-    Run.Returns.push_back(
-        {E.Where, Call.Column, Call.Callee, E.Value, IsOfCycle});
+    Run.Returns.push_back({E.Where, Call.Column, Call.Callee, E.Value,
+                           size_t(&E - C.Events.data()), IsOfCycle});
   }
   std::set<std::pair<unsigned, unsigned>> Unsaid;
   for (const WitnessRun::Return &R : Run.Returns)
@@ -95,6 +96,60 @@ WitnessRun runOf(const Counterexample &C) {
     return Unsaid.count({R.Where.Line, R.Column});
   });
   return Run;
+}
+
+void addBranches(StringRef Trace, WitnessRun &Run) {
+  using Place = std::pair<unsigned, unsigned>;
+  const std::string Code = codeOf(codeFrom(Run.Where.File, 1));
+  std::vector<WitnessRun::Branch> All;
+  std::set<Place> Unclear;
+  size_t Inputs = 0;
+  std::optional<std::pair<size_t, size_t>> Stem; // its branches and inputs
+  for (StringRef Text : split(Trace, '\n')) {
+    const auto Parsed = expectedToOptional(json::parse(Text));
+    const json::Object *Step = Parsed ? Parsed->getAsObject() : nullptr;
+    const auto TextOf = [&](StringRef Key) {
+      return Step && Step->getString(Key) ? *Step->getString(Key) : "";
+    };
+    const auto NumberOf = [&](StringRef Key) -> unsigned {
+      return Step->getInteger(Key) ? *Step->getInteger(Key) : 0;
+    };
+    const StringRef Kind = TextOf("kind");
+    if (Kind == "left-out")
+      return;
+    Inputs += Kind == "input";
+    if (TextOf("file") != Run.Where.File)
+      continue;
+    if (Kind == "saved" && NumberOf("line") == Run.Where.Line &&
+        NumberOf("column") == Run.Column)
+      Stem = {All.size(), Inputs};
+    if (Kind != "branch")
+      continue;
+    const Branching B = branchingAt(Code, NumberOf("line"), NumberOf("column"));
+    StringRef Operand = TextOf("text").drop_front().drop_back();
+    const bool Holds = !Operand.consume_front("!");
+    // What is written must be what was executed, which a macro may hide.
+    if (count(B.Operands, bareOf(Operand)) != 1)
+      Unclear.emplace(B.Line, B.Column);
+    else if (Holds == B.IsDisjunction || bareOf(Operand) == B.Operands.back())
+      All.push_back({{Run.Where.File, TextOf("function").str(), B.Line},
+                     B.Column,
+                     Inputs,
+                     Holds,
+                     false});
+  }
+  const Branching Own = branchingAt(Code, Run.Where.Line, Run.Column);
+  const auto IsOwn = [&](const WitnessRun::Branch &B) {
+    return B.Where.Line == Own.Line && B.Column == Own.Column;
+  };
+  if (!Stem || !Own.IsLoop || Unclear.count({Own.Line, Own.Column}) ||
+      none_of(drop_begin(All, Stem->first), IsOwn))
+    return;
+  for (size_t I = 0; I < All.size(); ++I)
+    if (!Unclear.count({All[I].Where.Line, All[I].Column}))
+      Run.Branches.emplace_back(All[I]).IsOfCycle = I >= Stem->first;
+  for (WitnessRun::Return &R : Run.Returns)
+    R.IsOfCycle = R.Input >= Stem->second;
 }
 
 } // namespace transver

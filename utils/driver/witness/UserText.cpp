@@ -219,6 +219,48 @@ unsigned loopBefore(const SourceLine &Where, unsigned Column) {
   return Head.take_front(Open).count('\n') + 1;
 }
 
+std::string bareOf(StringRef Text) {
+  std::string Bare;
+  copy_if(Text, std::back_inserter(Bare),
+          [](char C) { return !isSpace(C) && C != '(' && C != ')'; });
+  return Bare;
+}
+
+Branching branchingAt(StringRef Code, unsigned Line, unsigned Column) {
+  size_t Open = std::min(offsetOf(Code, Line, Column), Code.size());
+  do
+    Open = openAt(Code, Open);
+  while (Open != StringRef::npos &&
+         !isOneOf(wordBefore(Code, Open), {"if", "while", "for"}));
+  Branching B;
+  if (Open == StringRef::npos)
+    return B;
+  const StringRef Word = wordBefore(Code, Open);
+  const size_t Begin = Word.data() - Code.data(), Body = bodyBehind(Code, Open);
+  SourceLine Where;
+  moveTo(Code, Begin, Where, B.Column);
+  B.Line = Where.Line;
+  B.IsLoop = Word != "if";
+  StringRef Condition =
+      Code.slice(Open + 1, Body).rtrim(" \t\r\n{").drop_back();
+  if (Word == "for")
+    Condition = Condition.split(';').second.split(';').first;
+  B.IsDisjunction = Condition.contains("||");
+  // An empty body misleads CPAchecker (and `do` ends like one); the rest is what
+  // `check --validate` follows.
+  const StringRef Before =
+      Code.slice(Begin + 1 - B.Column, Begin).trim(" \t{}");
+  if (Code.substr(Body, 1).find_first_of("{;") != StringRef::npos ||
+      (B.IsDisjunction && Condition.contains("&&")) ||
+      (!Before.empty() && Before != "else") ||
+      Regex("[A-Za-z0-9_] *\\(|\\+\\+|--|[^=!<>]=[^=]|!([^=])")
+          .match(Condition))
+    return B;
+  for (StringRef Each : split(Condition, B.IsDisjunction ? "||" : "&&"))
+    B.Operands.push_back(bareOf(Each));
+  return B;
+}
+
 UserText::UserText(ArrayRef<std::string> Inputs) : Files(Inputs.vec()) {
   for (const std::string &Input : Inputs)
     forEachWord(codeFrom(Input, 1), [&](StringRef W) { Words.insert(W); });

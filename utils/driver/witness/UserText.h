@@ -44,6 +44,20 @@ bool moveToRound(SourceLine &Where, unsigned &Column);
 /// there is none.
 unsigned loopBefore(const SourceLine &Where, unsigned Column);
 
+/// An `if`, `while` or `for` whose condition is one conjunction or disjunction.
+struct Branching {
+  unsigned Line = 0, Column = 0; ///< of its first word; 0 if there is none
+  bool IsLoop = false, IsDisjunction = false;
+  /// Without blanks and parentheses; none if no waypoint can be there.
+  std::vector<std::string> Operands;
+};
+
+/// The one that has this place of Code in its parentheses.
+Branching branchingAt(llvm::StringRef Code, unsigned Line, unsigned Column);
+
+/// Text without blanks and parentheses.
+std::string bareOf(llvm::StringRef Text);
+
 /// The names in the files of a program.
 class UserText {
 public:

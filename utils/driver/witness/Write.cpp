@@ -154,6 +154,8 @@ std::string printWitness(const Arguments &Args, const Prepared &P,
       !Own.empty())
     Task.Formulas = std::move(Own);
   findViolatedPart(V, Task, Run);
+  if (Task.isOfEnd())
+    addBranches(V.Run.Trace, Run);
   if (IsGraph && Task.isOfEnd())
     return "a run without end is told in YAML only";
   if (!IsGraph && Run.IsLate)

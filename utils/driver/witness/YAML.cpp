@@ -79,10 +79,21 @@ void printYAML(const WitnessRun &Run, const WitnessTask &Task,
   printHead("violation_sequence", Task, OS);
   OS << "  content:\n";
   const bool IsEndless = Task.isOfEnd();
-  for (const WitnessRun::Return &R : Run.Returns)
+  ArrayRef<WitnessRun::Branch> Left = Run.Branches;
+  const auto BranchesUpTo = [&](size_t Input) {
+    for (; !Left.empty() && Left[0].Input <= Input; Left = Left.drop_front())
+      printWaypoint("branching", Left[0].IsOfCycle, Left[0].Where,
+                    Left[0].Column, Left[0].Holds ? "true" : "false", "", OS);
+  };
+  for (const WitnessRun::Return &R : Run.Returns) {
+    BranchesUpTo(R.Input);
     printWaypoint("function_return", IsEndless && R.IsOfCycle, R.Where,
                   R.Column, "\\result == " + R.Value,
                   IsEndless ? "ext_c_expression" : "acsl_expression", OS);
+  }
+  BranchesUpTo(SIZE_MAX);
+  if (!Run.Branches.empty())
+    return;
   SourceLine Where = Run.Where;
   unsigned Column = Run.Column;
   if (!IsEndless) {
