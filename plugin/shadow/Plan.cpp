@@ -725,6 +725,10 @@ void ShadowPlan::note(unsigned I, EdgeId E, std::vector<NoteAt> &Into) {
   case External::Allocates: {
     if (!Callee)
       return;
+    // Without a prototype it may be called with anything.
+    if (!F.Call->getType()->isPointerType() ||
+        F.Call->getNumArgs() < (has(*Callee, Trait::SizedByBoth) ? 2u : 1u))
+      return Add(true, Note::Drop);
     // What is after a call belongs to the edge of its return, which follows.
     const CFA &C = Unit.get(I);
     for (EdgeId Back : C.Locations[C.Edges[E].To].Out)
@@ -733,7 +737,7 @@ void ShadowPlan::note(unsigned I, EdgeId E, std::vector<NoteAt> &Into) {
     return;
   }
   case External::Frees:
-    return Add(true, Note::Free);
+    return Add(true, F.Call->getNumArgs() ? Note::Free : Note::Drop);
   case External::Fills:
     return Add(true, F.Call->getNumArgs() >= 3 ? Note::Bytes : Note::Drop);
   case External::CopiesText:
