@@ -1,6 +1,7 @@
 //===- List.cpp - The functions of a unit, for who checks each ------------===//
 
 #include "entry/List.h"
+#include "entry/Unseen.h"
 #include "support/Reached.h"
 #include "clang/AST/Attr.h"
 #include "llvm/ADT/StringExtras.h"
@@ -57,6 +58,7 @@ public:
                          Place.isValid() ? int64_t(Place.getLine()) : 0);
           JSON.attribute("key", keyOf(*F, llvm::xxHash64(Around)));
           JSON.attribute("ignores", ignoresOf(*F));
+          JSON.attribute("unseen", unseenIn(*F));
           // Whoever asks for what changed wants to know where it can come to.
           JSON.attributeArray("reaches", [&] {
             for (const Decl *D : reachedBy(*F))

@@ -429,7 +429,7 @@ bool askNeeds(const Arguments &Args, const std::deque<ListedUnit> &Units,
               function_ref<void(size_t)> Progress) {
   TemporaryFolder Folder;
   AskedLimits Limit;
-  json::Array Files, Checks, Ignored, Functions;
+  json::Array Files, Checks, Ignored, Unseen, Functions;
   if (std::error_code Error = Folder.create())
     return bad("cannot make a folder for what is temporary: " +
                Error.message());
@@ -440,8 +440,15 @@ bool askNeeds(const Arguments &Args, const std::deque<ListedUnit> &Units,
     append_range(Checks, D.Checks);
   DenseMap<const ListedUnit *, int64_t> Numbers;
   for (const ListedUnit &U : Units) {
-    for (const json::Object *F : objectsOf(U.List, "functions"))
+    for (const json::Object *F : objectsOf(U.List, "functions")) {
       addIgnored(*F, Numbers.size(), Asked, Ignored);
+      for (const json::Object *Each : objectsOf(*F, "unseen")) {
+        json::Object Rule = *Each;
+        Rule["unit"] = int64_t(Numbers.size());
+        Rule["name"] = textOf(*F, "name");
+        Unseen.push_back(std::move(Rule));
+      }
+    }
     Numbers.insert({&U, Numbers.size()});
   }
   const auto FileOf = [&](size_t I) {
@@ -455,6 +462,7 @@ bool askNeeds(const Arguments &Args, const std::deque<ListedUnit> &Units,
                     Log = Folder.file("log");
   json::Object Request{{"checks", std::move(Checks)},
                        {"ignored", std::move(Ignored)},
+                       {"unseen", std::move(Unseen)},
                        {"mallocMayFail", int(Limit.MallocMayFail)},
                        {"milliseconds", int64_t(1000 * Seconds)},
                        {"memory", int64_t(Limit.Memory)}};

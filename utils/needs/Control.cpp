@@ -129,6 +129,7 @@ void Frame::declare(const Value *Variable) {
 
 void Frame::runBlock(const BasicBlock &B) {
   const bool IsInLoop = Code.Loops.getLoopFor(&B);
+  bool Begins = &B == &F.getEntryBlock();
   for (const Instruction &I : B) {
     if (M.Left % 64 == 0 && std::chrono::steady_clock::now() > M.Until)
       M.abandon("out of time");
@@ -141,6 +142,10 @@ void Frame::runBlock(const BasicBlock &B) {
       continue;
     --M.Left;
     goTo(I);
+    if (std::exchange(Begins, false))
+      for (const auto &Each : make_range(M.Q.Unseen.equal_range(&F)))
+        if (M.asks(Each.second.first))
+          M.doubt(Each.second.second);
     if (I.isTerminator()) {
       Ended[&B] = {M.Where, Edges.size()};
       return leave(I);

@@ -136,7 +136,8 @@ void Machine::use(const Datum &Pointer, Ref Size, bool Writes) {
     if (Done.Steps.size() > First && O.What != Object::Foreign &&
         Beyond->High > 0)
       Done.Steps[First].Bound = Beyond;
-    check(MayMisuse, truth(!Writes || O.What != Object::Fixed),
+    check(MayMisuse,
+          truth(!Writes || (O.What != Object::Fixed && !O.IsReadOnly)),
           "a constant is written to");
   });
 }

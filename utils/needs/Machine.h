@@ -23,6 +23,9 @@ struct Question {
   /// By function: a line (0: all), and the check that is not wanted there.
   std::multimap<const llvm::Function *, std::pair<unsigned, std::string>>
       Ignored;
+  /// By function: a check that would miss something in its code, and what.
+  std::multimap<const llvm::Function *, std::pair<std::string, std::string>>
+      Unseen;
 };
 
 enum class Aim {

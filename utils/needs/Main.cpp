@@ -76,6 +76,9 @@ Error Engine::load() {
     Q.Ignored.insert(
         {functionOf(Rule), {integerOf(Rule, "line"), textOf(Rule, "check")}});
   }
+  for (const json::Object *Each : objectsOf(Request, "unseen"))
+    Q.Unseen.insert(
+        {functionOf(*Each), {textOf(*Each, "check"), textOf(*Each, "why")}});
   return Error::success();
 }
 

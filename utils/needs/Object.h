@@ -57,6 +57,7 @@ struct Object {
   const class Frame *Further =
       nullptr;             ///< of a va_list: whose arguments it has
   bool IsVolatile = false; ///< it holds anything, each time anew
+  bool IsReadOnly = false; ///< of what is lent
   bool IsGone = false;     ///< its function has returned
   /// Where it is handed to a function that is not followed.
   std::vector<const Path *> HandedOn;

@@ -127,9 +127,21 @@ void scanned(Frame &In, const Datum &Format, Ref Count) {
   M.fact(atMost(Count, number(Next)));
 }
 
-/// How many characters printf() makes of Format and All.
-Ref printed(Machine &M, const Datum &Format,
+/// Doubts the run if the text of Length characters at From meets that of Count at To.
+void keepApart(Machine &M, const Datum &To, Ref Count, const Datum &From,
+               Ref Length) {
+  for (const Target &T : To.Targets)
+    for (const Target &F : From.Targets)
+      if (T.Of && T.Of == F.Of)
+        M.doubt("a text is printed over itself",
+                all({T.If, F.If, atMost(T.Offset, add(F.Offset, Length)),
+                     atMost(F.Offset, add(T.Offset, Count))}));
+}
+
+/// How many characters printf() makes of Format and All, for the contract In.
+Ref printed(Frame &In, const Datum &Format,
             const std::optional<std::vector<Further>> &All) {
+  Machine &M = In.M;
   M.length(Format, nullptr);
   const std::optional<StringRef> Text = literalAt(Format);
   if (!Text || !All) {
@@ -161,6 +173,7 @@ Ref printed(Machine &M, const Datum &Format,
   };
   const Ref Zero = number(0);
   Ref Count = Zero;
+  std::vector<std::pair<Datum, Ref>> Texts; // with their lengths
   for (StringRef Rest = *Text; !Rest.empty();) {
     if (!Rest.consume_front("%") || Rest.take_front(1) == "%") {
       Rest = Rest.drop_front();
@@ -173,9 +186,10 @@ Ref printed(Machine &M, const Datum &Format,
     const Ref Precision = Amount(C.Precision.substr(1));
     if (C.Letter == 's' && C.Size.empty()) {
       // (A negative precision is none.)
-      Own = M.length(Next(true, 0), C.Precision.empty()
-                                        ? nullptr
-                                        : wrap(Precision, {32, false}));
+      const Datum From = Next(true, 0);
+      Own = M.length(From, C.Precision.empty() ? nullptr
+                                               : wrap(Precision, {32, false}));
+      Texts.push_back({From, Own});
     } else if (C.isOf("diuoxXcpgGeEaAfF")) {
       const Datum Value = Next(
           C.Letter == 'p', C.Letter == 'c'    ? 32
@@ -193,6 +207,17 @@ Ref printed(Machine &M, const Datum &Format,
       M.doubt("a format is not understood");
     }
     Count = add(Count, choice(atMost(Width, Own), Own, Width));
+  }
+  const bool HasLimit = In.F.getName().contains("snprintf");
+  if (HasLimit || In.F.getName().contains("sprintf")) {
+    const Ref Last =
+        HasLimit
+            ? add(In.Arguments[1].as({M.Layout.getPointerSizeInBits(), false}),
+                  -1)
+            : Count;
+    for (const auto &[From, Length] : Texts)
+      keepApart(M, In.Arguments[0], choice(less(Last, Count), Last, Count),
+                From, Length);
   }
   return Count;
 }
@@ -310,12 +335,12 @@ std::optional<Datum> primitive(Frame &In, const CallBase &Call, StringRef Name,
   if (Name == "length" || Name == "length_up_to")
     return Datum{M.length(A[0], A.size() > 1 ? Size(1) : nullptr)};
   if (Name == "printed_here")
-    return Datum{printed(M, A[0], furtherOf(In))};
+    return Datum{printed(In, A[0], furtherOf(In))};
   if (Name == "printed_list") {
     Object *List = A[1].Targets.size() == 1 ? A[1].Targets[0].Of : nullptr;
     if (!List || (!List->Further && !List->IsGiven))
       M.doubt("further arguments are not followed");
-    return Datum{printed(M, A[0],
+    return Datum{printed(In, A[0],
                          List && List->Further
                              ? furtherOf(*std::exchange(List->Further, nullptr))
                              : std::nullopt)};
@@ -326,6 +351,12 @@ std::optional<Datum> primitive(Frame &In, const CallBase &Call, StringRef Name,
     const Datum New = M.allocate(Object::Lent, Size(0));
     New.Targets[0].Of->IsVolatile = true;
     return New;
+  }
+  if (Name == "read_only") {
+    for (const Target &T : A[0].Targets)
+      if (T.Of)
+        T.Of->IsReadOnly = true;
+    return A[0];
   }
   if (Name == "bytes_at" || Name == "bytes_before")
     return Datum{forTargets(A[0],

@@ -38,6 +38,8 @@ void *__needs_block(size_t size);
 void __needs_free(void *block);
 /* Memory that has other values each time. */
 void *__needs_changing(size_t size);
+/* TEXT, which nobody may write to from now on. */
+char *__needs_read_only(char *text);
 /* The block TO gets all that FROM has. */
 void __needs_move(void *to, const void *from);
 /* How many characters FORMAT makes of the further arguments of the contract that asks. */
@@ -84,8 +86,9 @@ void *memset(void *to, int byte, size_t size) { return __builtin_memset(to, byte
 void bzero(void *to, size_t size) { __builtin_memset(to, 0, size); }
 void explicit_bzero(void *to, size_t size) { __builtin_memset(to, 0, size); }
 
-char *strerror(int number) { ANY_TEXT(1023); }
-char *strsignal(int number) { ANY_TEXT(1023); }
+static char *any_message(void) { ANY_TEXT(1023); }
+char *strerror(int number) { return __needs_read_only(any_message()); }
+char *strsignal(int number) { return __needs_read_only(any_message()); }
 char *getenv(const char *name) {
   if (__shape_length(name), MAYBE())
     return 0;
