@@ -3,6 +3,7 @@
 #include "weave/SiteText.h"
 #include "weave/FunctionWeaver.h"
 #include "weave/Places.h"
+#include "weave/Shadows.h"
 #include "clang/AST/Decl.h"
 #include "clang/Basic/Diagnostic.h"
 
@@ -62,6 +63,8 @@ SourceLocation locationOf(const Site &S, const FunctionDecl &F) {
   SourceLocation Loc = placeOf(S.E->Op);
   if (Loc.isValid())
     return Loc;
+  if (S.Inst && S.Inst->P->Loop) // nothing is done in it
+    return S.Inst->P->Loop->getBeginLoc();
   return S.Before ? F.getEndLoc() : F.getLocation();
 }
 

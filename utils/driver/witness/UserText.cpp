@@ -174,11 +174,9 @@ bool moveToRound(SourceLine &Where, unsigned &Column) {
     return IsLoop;
   };
   const StringRef Before = Code.take_front(At);
-  // A loop without any operation is told at its function's end.
-  if (SmallVector<StringRef, 2> Found;
-      Code[At] == '}' &&
-      Regex(".*(for[[:space:]]*\\([^;]*;[[:space:]]*;)").match(Before, &Found))
-    return Move(Found[1].data() - Code.data(), true);
+  // A loop without any operation is told at its beginning.
+  if (Regex("^for[[:space:]]*\\([^;]*;[[:space:]]*;").match(Code.substr(At)))
+    return true;
   if (Before.count('{') == Before.count('}')) // a function that calls itself
     return Move(bodyBehind(Code, Code.find('(', At)), false);
   for (size_t Open = At; (Open = openAt(Code, Open)) != StringRef::npos;) {

@@ -1,0 +1,8 @@
+// A loop in which nothing is done is told at its own line, not at its function's end.
+// RUN: %transver-cc --property termination %s -o %t && %not --crash %t 2>&1 | %FileCheck %s
+int main(void) {
+  // CHECK: empty-loop.c:[[@LINE+1]]:3: termination
+  for (;;) {
+  }
+  return 0;
+}
