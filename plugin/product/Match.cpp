@@ -8,6 +8,7 @@
 #include "support/Fits.h"
 #include "support/Library.h"
 #include "support/OfWorld.h"
+#include "clang/Basic/Builtins.h"
 #include "llvm/ADT/FoldingSet.h"
 #include "llvm/ADT/StringSwitch.h"
 #include <optional>
