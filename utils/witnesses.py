@@ -3,10 +3,14 @@
 A witness is *confirmed* if the validator comes to the same verdict, *rejected* if to the other one, and else
 *unconfirmed*. It is *unsupported* instead only if the validator shows that the witness is not the reason: it says that it
 cannot read the program or validate this property, it fails in the same way without any witness, or with its own witness of
-the same program and format; or if the target is a condition, of which its source says that it finds none.
+the same program and format; if the target is a condition, of which its source says that it finds none; or if it cannot
+confirm the smallest right witness that has the same feature (FEATURES), though it confirms that one without it.
 """
 
 import collections
+import functools
+import hashlib
+import json
 import random
 import re
 import resource
@@ -22,14 +26,29 @@ FORMATS = {"graphml": "GraphML", "yml": "YAML"}
 OLD_C = ["-w", "-std=gnu11", "-Wno-error=implicit-function-declaration", "-Wno-error=implicit-int",
          "-Wno-error=int-conversion", "-Wno-error=incompatible-function-pointer-types"]
 CANNOT = r"Parsing failed.*|Unsupported (?:C )?feature.*|Unrecognized C code.*|Verifying .* is not supported.*|Unknown and unhandled function.*"
-ERROR = r"^Error: .*?(?= line \d|$)"
+ERROR = r"^(?:Error: |Exception in thread ).*?(?= line \d|$)"
+
+# Of proofs of termination: a body for `main` with a loop in line 2, and its invariants by line.
+FALLS = r"x < \at(x, AnyPrev)"
+PLAIN = ("int x = __VERIFIER_nondet_int();\nwhile (x > 0) x--;", [(2, FALLS)])
+FEATURES = {
+    "an invariant beside the transition invariant": (
+        "int x = __VERIFIER_nondet_int(), y = 1;\nwhile (x > 0) x -= y;", [(2, FALLS), (2, "y == 1")]),
+    "a loop within a loop": (
+        "int x = __VERIFIER_nondet_int(), y;\nwhile (x > 0) { y = --x;\nwhile (y > 0) y--; }",
+        [(2, FALLS), (3, FALLS + r" || y < \at(y, AnyPrev)")]),
+    "an earlier value of what is no variable": (
+        "int x = __VERIFIER_nondet_int(), *p = &x;\nwhile (*p > 0) --*p;", [(2, r"*p < \at(*p, AnyPrev)")]),
+    "an earlier value of a name that is declared twice": (
+        "{ int x = 1; } int x = __VERIFIER_nondet_int();\nwhile (x > 0) x--;", [(2, FALLS)]),
+}
 
 
 def decide(task, folder, tools, limit):
     """Whether `transver check` comes to the task's verdict; the folder has the program and the witnesses then."""
     flags = [*OLD_C, *(["-m32"] if task.is32 else [])]
     # As in SV-COMP, both tools read one preprocessed file.
-    if harness.run([tools.clang, "-E", "-P", *flags, task.file, "-o", folder / "program.i"]).status:
+    if harness.run([tools.clang, "-E", "-P", "-xc", *flags, task.file, "-o", folder / "program.i"]).status:
         return False
     # To CPAchecker these names, which glibc declares for clang, are keywords.
     program = folder / "program.i"
@@ -73,6 +92,45 @@ def targets_condition(folder):
                                lines[int(found[1]) - 1][:int(found[2]) - 1])
 
 
+def features_of(folder, tools):
+    """Those of FEATURES that the witness in YAML has."""
+    witness, program = (folder / "witness.yml").read_text(), folder / "program.i"
+    earlier = set(re.findall(r"\\at\((.*?), AnyPrev\)", witness))
+    tree = harness.run([tools.clang, "-fsyntax-only", "-Xclang", "-ast-dump", *OLD_C, program]).out
+    used = collections.Counter(re.findall(r"VarDecl .* used (\w+) '", tree))
+    # (What is within a node stands further right.)
+    nested = re.search(r"^([ |`]*)[|`]-(?:While|For)Stmt.*\n(?:\1[ |] .*\n)*?\1[ |] [ |`]*-(?:While|For)Stmt", tree, re.M)
+    has = ['"loop_invariant"' in witness, nested,
+           any(not name.isidentifier() for name in earlier), any(used[name] > 1 for name in earlier)]
+    return [name for name, does in zip(FEATURES, has) if does]
+
+
+def write_probe(folder, body, invariants):
+    """The smallest program with a feature, and its witness."""
+    folder.mkdir(parents=True, exist_ok=True)
+    program = f"int __VERIFIER_nondet_int(void); int main(void) {{ {body} }}\n"
+    (folder / "program.i").write_text(program)
+    task = {"input_files": ["program.i"], "input_file_hashes": {"program.i": hashlib.sha256(program.encode()).hexdigest()},
+            "specification": "CHECK( init(main()), LTL(F end) )", "data_model": "LP64", "language": "C"}
+    content = [{"invariant": {
+        "type": "loop_transition_invariant" if "AnyPrev" in value else "loop_invariant", "value": value,
+        "format": "ext_c_expression" if "AnyPrev" in value else "c_expression",
+        "location": {"file_name": "program.i", "line": line, "column": 1, "function": "main"}}} for line, value in invariants]
+    (folder / "witness.yml").write_text(json.dumps([{"entry_type": "invariant_set", "content": content, "metadata": {
+        "format_version": "2.1", "uuid": "00000000-0000-4000-8000-000000000000", "creation_time": "2026-01-01T00:00:00Z",
+        "producer": {"name": "TransVer", "version": "0"}, "task": task}}], indent=1))
+
+
+def lacking(args, task):
+    """Those of FEATURES that the validator does not have; none if it does not even confirm PLAIN."""
+    @functools.cache
+    def confirms(feature):
+        folder = (args.o / "features" / feature.replace(" ", "-")).resolve()
+        write_probe(folder, *FEATURES.get(feature, PLAIN))
+        return validate(args, task._replace(is32=False), folder, folder / "witness.yml")[0] == "true"
+    return [feature for feature in FEATURES if confirms("plain") and not confirms(feature)]
+
+
 def excuse(args, task, folder, form, verdict, said):
     """Why no witness of this format would have been confirmed; None if that cannot be shown."""
     if found := re.search(CANNOT, said):
@@ -97,14 +155,16 @@ def excuse(args, task, folder, form, verdict, said):
     return None
 
 
-def judge(args, task, folder, form):
-    """The outcome, and a word about it."""
+def judge(args, task, folder, form, missing=()):
+    """The outcome, and a word about it. Missing: features of the witness that the validator lacks."""
     witness = folder / f"witness.{form}"
     if not witness.exists():
         return "none written", ""
     verdict, said = validate(args, task, folder, witness)
     if verdict == task.expected:
         return "confirmed", ""
+    if missing and not verdict:
+        return "unsupported", "it confirms no witness with " + missing[0]
     if why := excuse(args, task, folder, form, verdict, said):
         return "unsupported", f"{why} (of ours: {verdict.upper() or 'no verdict'})"
     crash = re.search(r"^Exception in thread \S+ (.{,120})", said, re.M)
@@ -126,6 +186,7 @@ def measure(tasks, properties, tools, args):
         random.Random(args.seed).shuffle(some)
         # GraphML has neither invariants nor cycles.
         forms = list(FORMATS) if expected == "false" and name != "termination" else ["yml"]
+        lacks = lacking(args, some[0]) if some and (name, expected) == ("termination", "true") else []
         counts, drawn, filled = collections.Counter(), 0, 0
         for task in some:
             if drawn == args.n:
@@ -138,8 +199,9 @@ def measure(tasks, properties, tools, args):
                 continue
             drawn += 1
             filled += has_content(folder)
+            missing = [each for each in features_of(folder, tools) if each in lacks] if lacks else []
             for form in forms:
-                outcome, why = judge(args, task, folder, form)
+                outcome, why = judge(args, task, folder, form, missing)
                 counts[form, outcome] += 1
                 line = f"- {folder.name} (`{task.name}`), {FORMATS[form]}: {outcome}" + (f", {why}" if why else "")
                 print(line, flush=True)
