@@ -39,7 +39,8 @@ constexpr const char *Keys[] = {"property",     "automaton",
                                 "values",       "other-blocks",
                                 "allocations",  "candidate",
                                 "shapes",       "needs",
-                                "base",         "part"};
+                                "base",         "part",
+                                "invariants"};
 
 class Reader {
 public:
@@ -206,6 +207,8 @@ public:
       Opts.ProfileGiven = true;
       return oneOf(Key, Value, profileNames(), Opts.Prof, /*ListsAll=*/true);
     }
+    if (Key == "explain" && Value == "ways")
+      return Opts.Explain = Opts.TellsWays = once(Key, Value);
     if (Key == "avoid")
       return readAvoided(Key, Value);
     bool Flag = false;
@@ -219,6 +222,7 @@ public:
           std::make_tuple("allocations", "succeed", "may-fail",
                           &Opts.AllocationsFail),
           std::make_tuple("values", "typed", "followed", &Opts.FollowsValues),
+          std::make_tuple("invariants", "no", "yes", &Opts.TellsInvariants),
           std::make_tuple("shadow", "live", "all", &Opts.ShadowAll),
           std::make_tuple("full-log", "silent", "error", &Opts.FullLogIsError),
           std::make_tuple("shared-shadow", "no", "yes", &Opts.SharedShadow),

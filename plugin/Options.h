@@ -97,6 +97,9 @@ struct Options {
   bool LineMarkers = true;
   /// explain=yes: where the program fails, the run-time part is told why.
   bool Explain = false;
+  /// explain=ways: and TELL of a branch tells how the whole condition of a statement
+  /// comes out, at that statement; of one that does not decide it, nothing.
+  bool TellsWays = false;
   bool AllRemarks = false; ///< remarks=all: one for each place of an instance
   // What instances FOR EACH LOOP and FUNCTION look like.
   bool SaveElse = false; ///< save=else: a state is saved or compared, not both
@@ -138,6 +141,9 @@ struct Options {
       false; ///< shift=value: FITS of a shift looks at its value only
 
   ShapesKind Shapes = ShapesKind::None;
+  /// invariants=yes: the report, or that analysis, tells what it knows of loops
+  /// (support/Heads.h).
+  bool TellsInvariants = false;
   RoundsKind Rounds = RoundsKind::All;
   std::vector<std::string> Candidates; ///< candidate=… (rounds/Candidates.h)
   /// What is asked of a text, if that is transformed once more (Stages.h).

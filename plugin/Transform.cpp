@@ -330,7 +330,8 @@ bool transform(ASTContext &Context, const TokenBuffer &Tokens,
   Result.Text.clear();
   if (Opts.Shapes != ShapesKind::None) {
     Result.Text = shape::followShapes(Context, {Opts.Shapes == ShapesKind::All,
-                                                Opts.AllocationsFail})
+                                                Opts.AllocationsFail,
+                                                Opts.TellsInvariants})
                       .asJSON();
     return true;
   }

@@ -94,6 +94,8 @@ std::string ReportBuilder::json(StringRef Input, StringRef Output) const {
                                {"line", Each.Line},
                                {"falls", json::fixUTF8(Each.Falls)}});
       });
+    if (!Heads.empty())
+      J.attribute("loops", json::Array(Heads));
     J.attributeArray("automata", [&] {
       for (const PerAutomaton &A : Automata)
         J.object([&] {

@@ -10,6 +10,7 @@
 #define TRANSVER_OUTPUT_REPORT_H
 
 #include "llvm/ADT/StringRef.h"
+#include "llvm/Support/JSON.h"
 #include <string>
 #include <vector>
 
@@ -101,6 +102,8 @@ public:
     std::string Falls;
   };
   void addEnding(Ending Loop) { Endings.push_back(std::move(Loop)); }
+  /// What is known at the heads of loops (support/Heads.h).
+  void setHeads(llvm::json::Array All) { Heads = std::move(All); }
   void addPlace(unsigned Automaton, Place P);
   /// A GOAL; its number is that of the goals before it, and one.
   void addGoal(unsigned Automaton, Operation O);
@@ -131,6 +134,7 @@ private:
   };
   std::vector<Rounds> Loops;
   std::vector<Ending> Endings;
+  llvm::json::Array Heads;
   unsigned GoalCount = 0, Bits = 0;
   bool NamesFiles = false;
   std::vector<std::string> Differences;

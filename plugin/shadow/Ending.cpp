@@ -3,6 +3,7 @@
 #include "shadow/Ending.h"
 #include "Compat.h"
 #include "shadow/Valuation.h"
+#include "support/Heads.h"
 #include "support/Library.h"
 #include "support/OfWorld.h"
 #include "support/Sources.h"
@@ -104,15 +105,15 @@ public:
       : Context(Context), Known(Known), GoesBack(GoesBack),
         OnlyInput(OnlyInput) {}
 
-  /// What falls in each round of L; empty if nothing is known to.
-  std::string whatFalls(const Parts &L) const {
+  /// Without words if it is not known that L ends.
+  PlainEnd whyItEnds(const Parts &L) const {
     const InputReader Read = read(L);
     if (Read.IsTangled)
-      return "";
+      return {};
     if (L.Condition && !GoesBack && takesInput(L.Condition, Read))
-      return "what is left to be read";
+      return {"what is left to be read"};
     if (OnlyInput)
-      return "";
+      return {};
     const UnaryOperator *Guarded =
         L.Condition ? guardedStep(L.Condition) : nullptr;
     const auto [V, Its] = moving(L, Read, [&](const Expr *E) {
@@ -121,23 +122,28 @@ public:
                                         : Way::Down;
     });
     if (!V)
-      return "";
-    const std::string Name = V->getNameAsString();
+      return {};
+    const std::string Name = V->getNameAsString(), Before = earlier(Name),
+                      Less = Name + " < " + Before,
+                      More = Name + " > " + Before;
+    if (Its == Way::Shrinks && V->getType()->isSignedIntegerType())
+      return {"|" + Name + "|", V,
+              "(" + Name + " >= 0 && " + Less + ") || (" + Name + " <= 0 && " +
+                  More + ")"};
     if (Its != Way::Up)
-      return Its == Way::Shrinks && V->getType()->isSignedIntegerType()
-                 ? "|" + Name + "|"
-                 : Name;
+      return {Name, V, Less};
     const BinaryOperator *B = comparisonOf(L.Condition, V);
     const Expr *Limit = B ? B->getRHS()->IgnoreParenImpCasts() : nullptr;
     if (!B || (B->getOpcode() != BO_LT && B->getOpcode() != BO_LE) ||
         !isKept(Limit, Read))
-      return (V->getType()->isPointerType() ? "what is left behind "
-                                            : "the room above ") +
-             Name;
+      return {(V->getType()->isPointerType() ? "what is left behind "
+                                             : "the room above ") +
+                  Name,
+              V, More};
     std::string Text;
     llvm::raw_string_ostream OS(Text);
     Limit->printPretty(OS, nullptr, Context.getPrintingPolicy());
-    return Text + " - " + Name;
+    return {Text + " - " + Name, V, More};
   }
 
   const VarDecl *counterOf(const Parts &L) const {
@@ -466,8 +472,8 @@ public:
       : Can(Context, Known, GoesBack, OnlyInput) {}
   bool VisitStmt(Stmt *S) override {
     if (const std::optional<Parts> Loop = partsOf(*S))
-      if (std::string Falls = Can.whatFalls(*Loop); !Falls.empty())
-        Found[S] = std::move(Falls);
+      if (PlainEnd Why = Can.whyItEnds(*Loop); !Why.Falls.empty())
+        Found[S] = std::move(Why);
     return true;
   }
   EndingLoops Found;
@@ -525,6 +531,22 @@ EndingLoops endingLoops(ASTContext &Unit, const KnownValues &Known) {
   EndingFinder Find(Unit, Known, Known.GoesBack, /*OnlyInput=*/false);
   Find.TraverseDecl(Unit.getTranslationUnitDecl());
   return std::move(Find.Found);
+}
+
+llvm::json::Array tellLoops(const ASTContext &Unit, const KnownValues &Known,
+                            const EndingLoops &Ending) {
+  LoopHeads Heads(Unit);
+  for (const auto &[Loop, Why] : Ending)
+    if (Why.Variable)
+      Heads.setMoves(Loop, Why.Moves, Why.Variable, /*IsSteady=*/true);
+  for (const auto &[Loop, V, Low, High] : Known.AtHeads) {
+    if (!Heads.names(Loop, *V))
+      continue;
+    Heads.addHolds(Loop, boundsOf(*V, Low, High));
+    if (Heads.restsOn(Loop, *V))
+      Heads.addHolds(Loop, boundsOf(*V, Low, High), /*IsSupport=*/true);
+  }
+  return Heads.asJSON();
 }
 
 llvm::DenseSet<const Stmt *> loopsTakingInput(const Stmt &Body,

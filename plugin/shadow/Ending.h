@@ -16,13 +16,28 @@
 #include "clang/AST/ASTContext.h"
 #include "llvm/ADT/DenseSet.h"
 #include "llvm/ADT/MapVector.h"
+#include "llvm/Support/JSON.h"
 
 namespace transver {
 
+/// Why a loop ends.
+struct PlainEnd {
+  std::string Falls; ///< in each round, in words
+  /// The variable that steps on, and how it relates to any earlier value, as C; none if
+  /// the loop takes input.
+  const clang::VarDecl *Variable = nullptr;
+  std::string Moves = {};
+};
+
 /// The loops of the unit that are known to end, if all within them do, in the order of
-/// the text; each with what falls in its rounds.
-using EndingLoops = llvm::MapVector<const clang::Stmt *, std::string>;
+/// the text.
+using EndingLoops = llvm::MapVector<const clang::Stmt *, PlainEnd>;
 EndingLoops endingLoops(clang::ASTContext &Unit, const KnownValues &Known);
+
+/// What the analysis of values and Ending say of the user's loops (support/Heads.h).
+llvm::json::Array tellLoops(const clang::ASTContext &Unit,
+                            const KnownValues &Known,
+                            const EndingLoops &Ending);
 
 /// The local variable that the condition of Loop compares, and that each round moves on
 /// by its name; null if there is none. Unless others write it, no state recurs before

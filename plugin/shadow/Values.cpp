@@ -219,9 +219,12 @@ void follow(const FunctionDecl &F, ASTContext &Context,
   });
 
   ValueState First;
+  std::vector<const VarDecl *> Followed;
   const auto Add = [&](const VarDecl *V, Range Value) {
-    if (Values.canFollow(*V) && !Shown.count(V) && Values.follow(*V))
+    if (Values.canFollow(*V) && !Shown.count(V) && Values.follow(*V)) {
       First.push_back(Value);
+      Followed.push_back(V);
+    }
   };
   for (unsigned I = 0; I < F.getNumParams(); ++I) {
     const ParmVarDecl *P = F.getParamDecl(I);
@@ -334,6 +337,14 @@ void follow(const FunctionDecl &F, ASTContext &Context,
         if ((*Next)[I].isIn((*At[L])[I]))
           (*At[L])[I] = (*Next)[I];
     }
+
+  for (LocationId L = 0; Memory && L < Count; ++L)
+    if (const Stmt *Loop = C->Locations[L].Loop;
+        Loop && !isa<DoStmt>(Loop) && At[L])
+      for (const auto &[V, Is] : llvm::zip(Followed, *At[L]))
+        if (V->getType()->isIntegerType() &&
+            !Values.rangeOf(V->getType()).isIn(Is))
+          Known.AtHeads.push_back({Loop, V, Is.Low, Is.High});
 
   std::optional<Extents> Sizes;
   if (Memory) {

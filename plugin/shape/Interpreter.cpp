@@ -287,6 +287,12 @@ std::vector<State> Interpreter::run(const Code &Of,
   const CFA &Automaton = *Of.Automaton;
   std::map<std::pair<unsigned, LocationId>, std::vector<State>> Waiting;
   std::map<LocationId, StateSet> AtHeads;
+  const auto Close = [&](LocationId Head) {
+    if (const auto Own = AtHeads.find(Head); Seen && Own != AtHeads.end())
+      for (const State &S : Own->second.states())
+        Seen->add(Automaton.Locations[Head].Loop, S);
+    AtHeads.erase(Head);
+  };
   std::vector<State> Exits;
   Waiting[{Of.Order[Automaton.Entry], Automaton.Entry}] = std::move(Entries);
   while (!Waiting.empty() && !P.isOver()) {
@@ -308,7 +314,7 @@ std::vector<State> Interpreter::run(const Code &Of,
       leave(P, At.Loop, true, Here);
       for (const auto &Inner : Of.Loops)
         if (Inner.first != L && Of.Loops.at(L).Region[Inner.first])
-          AtHeads.erase(Inner.first);
+          Close(Inner.first);
       Here = atHead(Of, L, std::move(Here),
                     AtHeads.try_emplace(L, P, /*Widens=*/false).first->second);
     } else if (At.In.size() > 1 &&
@@ -325,6 +331,8 @@ std::vector<State> Interpreter::run(const Code &Of,
         llvm::append_range(Waiting[{Of.Order[E.To], E.To}], After);
     }
   }
+  while (!AtHeads.empty())
+    Close(AtHeads.begin()->first);
   return P.isOver() ? std::vector<State>() : meet(std::move(Exits));
 }
 

@@ -10,6 +10,7 @@
 #ifndef TRANSVER_SHAPE_INTERPRETER_H
 #define TRANSVER_SHAPE_INTERPRETER_H
 
+#include "shape/Invariants.h"
 #include "shape/Path.h"
 #include "shape/Ranking.h"
 #include "shape/StateSet.h"
@@ -24,8 +25,9 @@ void enter(Path &On, const clang::FunctionDecl &F,
 
 class Interpreter {
 public:
-  /// Ranks: null if nobody asks whether runs end.
-  Interpreter(Program &P, Ranking *Ranks) : P(P), Ranks(Ranks) {}
+  /// Ranks: null if nobody asks whether runs end; Seen, if nobody asks why.
+  Interpreter(Program &P, Ranking *Ranks, Invariants *Seen)
+      : P(P), Ranks(Ranks), Seen(Seen) {}
 
   /// The states in which Of returns, from those in which its frame is the innermost.
   /// That has only its result then.
@@ -55,6 +57,7 @@ private:
 
   Program &P;
   Ranking *const Ranks;
+  Invariants *const Seen;
   std::vector<const Code *> Running;
   std::vector<Summaries *> Solving;
 };

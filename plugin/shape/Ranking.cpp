@@ -50,7 +50,7 @@ public:
       if (S.known().isWithin(To.Length - V.N, {-1, P.largestSize() + 1}))
         Found("what is left behind " + Name, To.Length - V.N);
     } else if (Depth && V.N == 0 && To.K == Node::Record) {
-      members(To, Name + "->", Depth - 1);
+      members(To, (Name[0] == '*' ? "(" + Name + ")" : Name) + "->", Depth - 1);
     } else if (Depth && V.N == 0) {
       object(V.To, "*" + Name, Depth - 1);
     }
@@ -217,7 +217,27 @@ std::string Ranking::progressIn(const State &S) {
   return Tag;
 }
 
-void Ranking::conclude() {
+/// That the measures of Order have moved on, the first one first, if C has words for them.
+void Ranking::tell(const Rounds &Of, ArrayRef<std::pair<StringRef, Move>> Order,
+                   const Stmt *Loop, LoopHeads &Heads) {
+  std::string Text;
+  std::vector<const VarDecl *> Roots;
+  for (const auto &[Name, Way] : llvm::reverse(Order)) {
+    const VarDecl *Root = Of.Names.lookup(Name.ltrim("(*").take_until(
+        [](char C) { return StringRef(".-)").contains(C); }));
+    if (!Root || Name.contains(' '))
+      return;
+    Roots.push_back(Root);
+    const auto Is = [&, Name = Name](StringRef Relation) {
+      return Name.str() + Relation.str() + earlier(Name);
+    };
+    Text = Is(Way == Falls ? " < " : " > ") +
+           (Text.empty() ? "" : " || (" + Is(" == ") + " && (" + Text + "))");
+  }
+  Heads.setMoves(Loop, std::move(Text), Roots, /*IsSteady=*/false);
+}
+
+void Ranking::conclude(LoopHeads *Told) {
   for (const auto &[At, Each] : All) {
     const CFA &Automaton = *At.first->Automaton;
     const bool IsLoop = At.first->Loops.count(At.second);
@@ -226,6 +246,7 @@ void Ranking::conclude() {
     std::vector<std::map<unsigned, uint8_t>> Left(Each.Seen.begin(),
                                                   Each.Seen.end());
     std::string Why;
+    std::vector<std::pair<StringRef, Move>> Order;
     while (!Left.empty()) {
       size_t Most = 0;
       std::pair<unsigned, Move> Best;
@@ -253,11 +274,16 @@ void Ranking::conclude() {
       llvm::erase_if(Left, [&](const auto &Moves) {
         return Moves.at(Best.first) == Best.second;
       });
+      Order.emplace_back(Name, Best.second);
       Why += Why.empty() ? "" : ", or else ";
       Why += Name.contains("__world_taken")
                  ? "input is taken"
                  : Name.str() + (Best.second == Falls ? " falls" : " rises");
     }
+    // (The head of a `do` is not where its condition is.)
+    if (const Stmt *Loop = Automaton.Locations[At.second].Loop;
+        Told && IsLoop && Loop && !isa<DoStmt>(Loop))
+      tell(Each, Order, Loop, *Told);
     if (!Why.empty() && !isOfWorld(*Automaton.Function))
       P.Found.Ending.push_back(
           Why + (IsLoop ? " in each round" : " in each call") + P.place());

@@ -15,6 +15,7 @@
 #define TRANSVER_SHAPE_RANKING_H
 
 #include "shape/Program.h"
+#include "support/Heads.h"
 #include "llvm/ADT/MapVector.h"
 #include <set>
 
@@ -38,8 +39,8 @@ public:
   /// that forgets that one of them has.
   std::string progressIn(const State &S);
 
-  /// Doubts that runs end, or says why they do.
-  void conclude();
+  /// Doubts that runs end, or says why they do; to Told too, if it is not null.
+  void conclude(LoopHeads *Told);
 
 private:
   enum Move : uint8_t { Falls = 1, Stays = 2, Rises = 4 };
@@ -51,6 +52,9 @@ private:
     std::set<std::map<unsigned, uint8_t>> Seen;
   };
 
+  static void tell(const Rounds &Of,
+                   llvm::ArrayRef<std::pair<llvm::StringRef, Move>> Order,
+                   const clang::Stmt *Loop, LoopHeads &Heads);
   /// By the slots of their ghosts.
   std::map<unsigned, Linear> measure(const State &S, Place At);
 

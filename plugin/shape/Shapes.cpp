@@ -77,15 +77,21 @@ static Shapes attempt(Program &P, const FunctionDecl &Main, size_t Steps) {
     for (State &S : Entries)
       fold(S, P, nullptr);
     Ranking Ranks(P);
-    for (State &Exit : Interpreter(P, P.Asked.AsksEnd ? &Ranks : nullptr)
+    std::optional<Invariants> Seen;
+    if (P.Asked.TellsInvariants)
+      Seen.emplace(P);
+    for (State &Exit : Interpreter(P, P.Asked.AsksEnd ? &Ranks : nullptr,
+                                   Seen ? &*Seen : nullptr)
                            .run(P.codeOf(Main), std::move(Entries))) {
       Exit.pop();
       judgeEnd(std::move(Exit), P);
     }
     if (P.Asked.AsksEnd)
-      Ranks.conclude();
+      Ranks.conclude(Seen ? &Seen->Heads : nullptr);
     else
       P.Found.Open[MayNotEnd] = "nobody asked whether runs end";
+    if (Seen)
+      P.Found.Loops = Seen->conclude();
   } while (P.IsOutdated);
   return P.Found;
 }
@@ -99,6 +105,10 @@ static Shapes better(const Shapes &One, const Shapes &Other) {
     if (Other.Open.count(Doubt.first))
       Both.Open.insert(Doubt);
   Both.Ending = One.Open.count(MayNotEnd) ? Other.Ending : One.Ending;
+  // (The second one has been more careful.)
+  Both.Loops = Other.Open.count(MayNotEnd) && !One.Open.count(MayNotEnd)
+                   ? One.Loops
+                   : Other.Loops;
   return Both;
 }
 
@@ -141,6 +151,8 @@ std::string Shapes::asJSON() const {
       for (const auto &[Word, Why] : Open)
         JSON.attribute(Word, llvm::json::fixUTF8(Why));
     });
+    if (!Loops.empty())
+      JSON.attribute("loops", llvm::json::Array(Loops));
     JSON.attributeArray("ending", [&] {
       for (const std::string &Why : Ending)
         JSON.value(llvm::json::fixUTF8(Why));

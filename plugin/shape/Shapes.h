@@ -18,6 +18,7 @@
 #define TRANSVER_SHAPE_SHAPES_H
 
 #include "clang/AST/ASTContext.h"
+#include "llvm/Support/JSON.h"
 #include <map>
 #include <string>
 #include <vector>
@@ -34,15 +35,18 @@ struct Shapes {
   std::map<std::string, std::string> Open;
   /// Why loops and recursions end, a line each.
   std::vector<std::string> Ending;
+  /// What is known of loops, if that is asked for (support/Heads.h).
+  llvm::json::Array Loops;
 
   std::string asJSON() const;
 };
 
 struct Question {
-  bool AsksEnd =
-      false; ///< else it is left open whether runs end, which takes longer
-  bool AllocationsFail =
-      false; ///< else only those do that no object is as large as
+  /// Else it is left open whether runs end, which takes longer.
+  bool AsksEnd = false;
+  /// Else only those do that no object is as large as.
+  bool AllocationsFail = false;
+  bool TellsInvariants = false;
 };
 
 /// Unit is a whole program, with bodies for the library's functions that it calls.

@@ -96,6 +96,14 @@ struct KnownValues {
   bool IsOpen = true, GoesBack = true;
   /// Operations that no run comes to.
   llvm::DenseSet<const clang::Stmt *> Dead;
+  /// Integer variables of which more is known than their type, at the head of a `while` or
+  /// a `for`.
+  struct Bounded {
+    const clang::Stmt *Loop;
+    const clang::VarDecl *Variable;
+    __extension__ __int128 Low, High;
+  };
+  std::vector<Bounded> AtHeads;
   const Interval *find(const clang::Expr *E) const {
     auto Found = Of.find(E);
     return Found == Of.end() ? nullptr : &Found->second;

@@ -166,8 +166,11 @@ std::string symbolOf(const Arith &A) {
 } // namespace
 
 std::string FunctionWeaver::placeArguments(const Site &S) {
-  PresumedLoc Place =
-      Context.getSourceManager().getPresumedLoc(locationOf(S, F));
+  return placeArguments(locationOf(S, F));
+}
+
+std::string FunctionWeaver::placeArguments(SourceLocation Where) {
+  PresumedLoc Place = Context.getSourceManager().getPresumedLoc(Where);
   if (Place.isInvalid())
     return "\"\", 0, 0";
   return asLiteral(fileNameInObject(Place, Context.getLangOpts())) + ", " +
@@ -284,11 +287,77 @@ void FunctionWeaver::explain(const Site &S, const Alternative &Alt,
       P.Step = "__transver_round(" + asLiteral(Unit.Names[S.Automaton]) + ")";
 }
 
+/// What Whole comes out as once its atomic condition Op has; nothing if that is still
+/// open, or Op is none of it.
+static std::optional<bool> outcomeOf(const Expr *Whole, const Operation &Op) {
+  if (!Whole)
+    return {};
+  Whole = Whole->IgnoreParenImpCasts();
+  if (const auto *Atom = dyn_cast<Expr>(Op.Node);
+      Atom && Atom->IgnoreParenImpCasts() == Whole)
+    return Op.Truth;
+  if (const auto *Not = dyn_cast<UnaryOperator>(Whole);
+      Not && Not->getOpcode() == UO_LNot) {
+    const std::optional<bool> Inner = outcomeOf(Not->getSubExpr(), Op);
+    return Inner ? std::optional<bool>(!*Inner) : Inner;
+  }
+  const auto *B = dyn_cast<BinaryOperator>(Whole);
+  if (!B || !B->isLogicalOp())
+    return {};
+  const std::optional<bool> Left = outcomeOf(B->getLHS(), Op);
+  return Left == (B->getOpcode() == BO_LOr) ? Left : outcomeOf(B->getRHS(), Op);
+}
+
+/// Whether each way through Whole ends with an atomic condition that outcomeOf() knows.
+static bool isThreaded(const Expr *Whole, const ASTContext &Context) {
+  Whole = Whole->IgnoreParenImpCasts();
+  if (const auto *Not = dyn_cast<UnaryOperator>(Whole);
+      Not && Not->getOpcode() == UO_LNot)
+    return isThreaded(Not->getSubExpr(), Context);
+  const auto *B = dyn_cast<BinaryOperator>(Whole);
+  if (B && B->isLogicalOp())
+    return isThreaded(B->getLHS(), Context) && isThreaded(B->getRHS(), Context);
+  return !isa<AbstractConditionalOperator, StmtExpr>(Whole) &&
+         !(B && B->isCommaOp()) && !Whole->isEvaluatable(Context);
+}
+
+static bool isEmpty(const Stmt *S) {
+  return isa_and_nonnull<NullStmt, CompoundStmt>(S) &&
+         llvm::all_of(S->children(), isEmpty);
+}
+
+/// Null if S has none, or validators could not tell its ways apart: CPAchecker knows each
+/// by the first thing that is done on it.
+static const Expr *conditionWithWays(const Stmt *S) {
+  if (const auto *If = dyn_cast_or_null<IfStmt>(S))
+    return isEmpty(If->getElse() ? If->getElse() : If->getThen())
+               ? nullptr
+               : If->getCond();
+  if (const auto *While = dyn_cast_or_null<WhileStmt>(S))
+    return isEmpty(While->getBody()) ? nullptr : While->getCond();
+  const auto *For = dyn_cast_or_null<ForStmt>(S);
+  return !For || isEmpty(For->getBody()) ? nullptr : For->getCond();
+}
+
+std::string FunctionWeaver::toldWay(const Site &S) {
+  const Stmt *const At = S.E->Statement;
+  const Expr *const Whole = conditionWithWays(At);
+  const std::optional<bool> Holds = outcomeOf(Whole, S.E->Op);
+  if (!Holds || !isThreaded(Whole, Context))
+    return "((void)0)";
+  return "__transver_step(" + placeArguments(At->getBeginLoc()) + ", " +
+         asLiteral(F.getName()) + (*Holds ? ", \"holds\", " : ", \"fails\", ") +
+         asLiteral(Unit.Tokens.text(Unit.RangeOf.of(Whole->IgnoreImplicit()))) +
+         ")";
+}
+
 std::string FunctionWeaver::told(const Site &S, const Alternative &Alt,
                                  const CaptureText &Text, const ProgramText &P,
                                  std::optional<unsigned> Number) {
   Unit.UsesExplain = true;
   const Operation &Op = S.E->Op;
+  if (Unit.Opts.TellsWays && Op.K == Operation::Kind::Assume)
+    return toldWay(S);
   std::string Values;
   auto Add = [&](const std::string &Call) {
     Values += Call.empty() ? "" : Call + ", ";

@@ -433,6 +433,9 @@ private:
                         llvm::StringRef Text, llvm::StringRef Error);
   /// `"file", line, column` of S.
   std::string placeArguments(const Site &S);
+  std::string placeArguments(clang::SourceLocation Where);
+  /// TELL of the branch S, with explain=ways.
+  std::string toldWay(const Site &S);
   /// E as the user wrote it, cut where it is long.
   std::string sourceOf(const clang::Expr *E) const;
   /// True if the value of E, which no operation asks for, can be shown at S.

@@ -65,6 +65,8 @@ SourceLocation locationOf(const Site &S, const FunctionDecl &F) {
     return Loc;
   if (S.Inst && S.Inst->P->Loop) // nothing is done in it
     return S.Inst->P->Loop->getBeginLoc();
+  if (S.Inst && S.Inst->P->IsLoop && S.E->Statement)
+    return S.E->Statement->getBeginLoc();
   return S.Before ? F.getEndLoc() : F.getLocation();
 }
 

@@ -439,21 +439,24 @@ WeaveResult weave(ASTContext &Context, const TokenBuffer &Tokens,
   ReportBuilder Report(!Opts.Report.empty());
   UnitWeave Unit{Context, Tokens, Edits,  Opts,    Automata, {},
                  {},      Fresh,  Shared, RangeOf, Report};
+  const EndingLoops Plain = Opts.FollowsValues && !Opts.EnvironmentRepeats
+                                ? endingLoops(Context, Known)
+                                : EndingLoops();
   llvm::DenseSet<const Stmt *> Ending;
+  for (const auto &[Loop, Why] : Plain) {
+    Ending.insert(Loop);
+    const PresumedLoc At =
+        Context.getSourceManager().getPresumedLoc(Loop->getBeginLoc());
+    if (At.isValid() &&
+        !Context.getSourceManager().isInSystemHeader(Loop->getBeginLoc()))
+      Report.addEnding({At.getFilename(), At.getLine(), Why.Falls});
+  }
   if (Opts.FollowsValues) {
     Unit.Known = &Known;
-    for (const auto &[Loop, Falls] : Opts.EnvironmentRepeats
-                                         ? EndingLoops()
-                                         : endingLoops(Context, Known)) {
-      Ending.insert(Loop);
-      const PresumedLoc At =
-          Context.getSourceManager().getPresumedLoc(Loop->getBeginLoc());
-      if (At.isValid() &&
-          !Context.getSourceManager().isInSystemHeader(Loop->getBeginLoc()))
-        Report.addEnding({At.getFilename(), At.getLine(), Falls});
-    }
     Unit.Ending = &Ending;
   }
+  if (Opts.TellsInvariants)
+    Report.setHeads(tellLoops(Context, Known, Plain));
   bool IsNative = Opts.Prof == Profile::Native;
 
   DataModel Model = dataModelOf(Context);

@@ -1,6 +1,12 @@
 // A loop in which nothing is done is told at its own line, not at its function's end.
 // RUN: %transver-cc --property termination %s -o %t && %not --crash %t 2>&1 | %FileCheck %s
+// RUN: %transver-cc --property termination -DJUMPS %s -o %t && %not --crash %t 2>&1 | %FileCheck --check-prefix=JUMPS %s
 int main(void) {
+#ifdef JUMPS
+// JUMPS: empty-loop.c:[[@LINE+1]]:{{[0-9]+}}: termination
+again:
+  goto again;
+#endif
   // CHECK: empty-loop.c:[[@LINE+1]]:3: termination
   for (;;) {
   }

@@ -1,7 +1,7 @@
 # Writes OUTPUT, a C++ file with the texts that utils/driver/HtmlReport.cpp declares, from the files in FOLDER.
 
 set(TEXT "// Made by cmake/EmbedReport.cmake from utils/driver/report.\n\nnamespace transver {\n")
-foreach(FILE frame.html common.js page.html page.css page.js index.html index.js steps.ia)
+foreach(FILE frame.html common.js page.html page.css page.js index.html index.js steps.ia ways.ia)
   string(REPLACE "." "_" NAME "${FILE}")
   file(READ "${FOLDER}/${FILE}" HEX HEX)
   string(REGEX REPLACE "(..)" "\\\\x\\1" HEX "${HEX}")

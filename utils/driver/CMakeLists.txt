@@ -6,7 +6,7 @@ include(CheckCXXSourceCompiles)
 # The page of `check --report html`.
 set(REPORT ${CMAKE_BINARY_DIR}/EmbeddedReport.cpp)
 set(REPORT_FILES report/frame.html report/common.js report/page.html report/page.css report/page.js report/index.html report/index.js
-  report/steps.ia)
+  report/steps.ia report/ways.ia)
 add_custom_command(OUTPUT ${REPORT}
   COMMAND ${CMAKE_COMMAND} "-DOUTPUT=${REPORT}" "-DFOLDER=${CMAKE_CURRENT_SOURCE_DIR}/report"
           -P ${PROJECT_SOURCE_DIR}/utils/cmake/EmbedReport.cmake

@@ -251,6 +251,8 @@ int askOnce(const Arguments &Args, Wanted W, Limits Within,
   bool HasWorld = false;
   worldWords(Args, /*Otherwise=*/true, P.Words, HasWorld);
   followValues(Args, P.Words);
+  if (Args.has("--witness"))
+    P.Words.push_back("invariants=yes");
   if (int Status = prepare(Args, W.Limits.MallocMayFail, Folder, P))
     return Status;
   // (Told with whatever becomes of the rest.)

@@ -45,10 +45,13 @@ struct ReportedProgram {
   const llvm::json::Value &Report;
 };
 
-/// Replays the alarm A once more, with a program that tells its steps. Not
+/// All that a run does, or only the way that it takes at each `if` and loop.
+enum class Traced { Steps, Ways };
+
+/// Replays the alarm A once more, with a program that tells What. Not
 /// confirmed if that is not to be had.
 Replayed traceAlarm(const ReportedProgram &P, const Answer &A,
-                    const TemporaryFolder &Folder);
+                    const TemporaryFolder &Folder, Traced What);
 
 /// The text of the page. What cannot be found out is left out of it.
 std::string writeHtml(const HtmlReport &Shown, const ReportedProgram &P,

@@ -94,9 +94,10 @@ void prepareShapes(const Arguments &Args, const Prepared &P, Task &T) {
     IsWhole |= Key == "world";
     IsOther |= is_contained(
         ArrayRef<StringRef>({"condition", "entry", "candidate"}), Key);
-    if (is_contained(ArrayRef<StringRef>({"world", "models", "input-size",
-                                          "allocations", "library", "with"}),
-                     Key))
+    if (is_contained(
+            ArrayRef<StringRef>({"world", "models", "input-size", "allocations",
+                                 "library", "with", "invariants"}),
+            Key))
       Words.push_back(Word.str());
   }
   if (T.MallocMayFail)

@@ -3,6 +3,7 @@
 #include "Validate.h"
 #include "Commands.h"
 #include "Question.h"
+#include "witness/UserText.h"
 #include "witness/Witness.h"
 #include "llvm/ADT/StringExtras.h"
 #include "llvm/Support/LineIterator.h"
@@ -119,9 +120,7 @@ std::string passing(const Waypoint &W) {
   if (W.Type == "branching" && W.IsAtLoop)
     return (Value == "false" ? "MATCH !cond" : "MATCH cond") + Here +
            "AFTER ->";
-  const bool HasEffects =
-      Regex("[A-Za-z0-9_] *\\(|\\+\\+|--|[^=!<>]=[^=]").match(Value);
-  if ((W.Type != "branching" && W.Type != "assumption") || HasEffects)
+  if ((W.Type != "branching" && W.Type != "assumption") || hasEffects(Value))
     return "";
   return "MATCH .*" + Here + "BEFORE -> ASSUME {" + W.Value + "}";
 }

@@ -374,14 +374,20 @@ void tellAlarm(const Arguments &Args, const Prepared &P, const Finished &Alarm,
       V.Notes.push_back("called with" + Words);
     }
   }
-  if (!V.ReportFile.empty() || Args.has("--sarif") ||
-      (Args.has("--witness") && isEndless(V.Alarm, P.Report))) {
-    Replayed Traced =
-        traceAlarm({Args, asking(P, Alarm.What.Instead).Words, P.T, P.Report},
-                   Alarm.What, Folder);
+  const auto Trace = [&](Traced What) {
+    return traceAlarm(
+        {Args, asking(P, Alarm.What.Instead).Words, P.T, P.Report}, Alarm.What,
+        Folder, What);
+  };
+  if (Args.has("--witness"))
+    if (Replayed Seen = Trace(Traced::Ways);
+        Seen.Confirmed && Seen.Steps.size() == V.Run.Steps.size())
+      V.Ways = std::move(Seen.Trace);
+  if (!V.ReportFile.empty() || Args.has("--sarif")) {
+    Replayed Seen = Trace(Traced::Steps);
     // What is shown is told by one run: addresses differ from run to run.
-    if (Traced.Confirmed && Traced.Steps.size() == V.Run.Steps.size()) {
-      V.Run = std::move(Traced);
+    if (Seen.Confirmed && Seen.Steps.size() == V.Run.Steps.size()) {
+      V.Run = std::move(Seen);
       V.Alarm = explain(V.Run, P.Report);
     }
   }

@@ -65,6 +65,7 @@ struct Verdict {
   bool IsSilent = false; ///< some engine finds no violation in the program
   Counterexample Alarm;  ///< of a violation
   Replayed Run;          ///< that shows it
+  std::string Ways;      ///< that it takes, as its trace; only for a witness
   /// Of a violation: a line for the shell that shows it in the program as it is;
   /// may be empty.
   std::string Plainly;

@@ -6,6 +6,7 @@
 //
 //===----------------------------------------------------------------------===//
 
+#include "../witness/Loops.h"
 #include "Engine.h"
 #include "llvm/ADT/STLExtras.h"
 #include "llvm/Support/JSON.h"
@@ -56,6 +57,7 @@ std::optional<json::Object> analyse(Session &S, bool AsksEnd, Answer &Failure) {
 Answer runShapes(StringRef, Session &S) {
   Answer A;
   std::vector<std::string> Proved, Notes;
+  std::vector<Invariant> Shown;
   const auto AsksEnd = [](const Task::Described &Each) {
     return is_contained(Each.Words, MayNotEnd);
   };
@@ -85,6 +87,7 @@ Answer runShapes(StringRef, Session &S) {
       else if (A.Reason.empty())
         A.Reason = Open.getString(*Doubt)->str();
     }
+    append_range(Shown, invariantsIn(*Found, WithEnd));
     for (const json::Value &Why : *Found->getArray("ending"))
       Notes.push_back("ends: " + Why.getAsString()->str());
     if (WithEnd && Notes.empty())
@@ -94,6 +97,7 @@ Answer runShapes(StringRef, Session &S) {
     A = Answer::proof();
     A.JudgesAll = true;
     A.Notes = std::move(Notes);
+    A.Invariants = std::move(Shown);
   }
   A.Proved = std::move(Proved);
   A.IsAside = true;

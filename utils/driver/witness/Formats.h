@@ -44,7 +44,7 @@ struct WitnessRun {
     size_t Input; ///< so many inputs and choices come before it
     bool Holds, IsOfCycle;
   };
-  std::vector<Branch> Branches; ///< if any, then some of the cycle
+  std::vector<Branch> Branches;
   SourceLine Where;    ///< of the violation; line 0 if it is not known
   unsigned Column = 0; ///< 0 if it is not known
   /// The violation is seen at the program's end, and may have happened at any
@@ -55,9 +55,9 @@ struct WitnessRun {
 /// The run of C, but for inputs of which it is not clear what call gave them.
 WitnessRun runOf(const Counterexample &C);
 
-/// Adds to a run without end the branches of its trace (runtime/steps.h), without
-/// which a validator goes round its loops on ways that no run takes.
-void addBranches(llvm::StringRef Trace, WitnessRun &Run);
+/// Adds to a run the ways of its trace (runtime/steps.h), without which a validator goes
+/// round its loops on ways that no run takes.
+void addBranches(llvm::StringRef Trace, bool IsEndless, WitnessRun &Run);
 
 /// Writes a violation sequence: the inputs as returns of their functions, the
 /// statement of the violation as the target; of a run without end the waypoints

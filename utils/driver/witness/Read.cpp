@@ -142,8 +142,7 @@ Waypoint readWaypoint(Part From, const UserText &User) {
 }
 
 /// What an engine says of the innermost saved state, as said of any earlier round; if
-/// Plainly, as if of the present one.
-std::string withoutCopies(StringRef Value, StringRef Whole, bool Plainly) {
+std::string withoutCopies(StringRef Value, StringRef Whole) {
   unsigned Instance = 0;
   forEachWord(Whole, [&](StringRef Word) {
     if (unsigned N = 0;
@@ -158,9 +157,9 @@ std::string withoutCopies(StringRef Value, StringRef Whole, bool Plainly) {
         !(Name == "saving" || Name.consume_back("_" + utostr(Instance))))
       return;
     Text.append(std::exchange(Done, Word.end()), Word.begin());
-    Text += Name == "saved" || Name == "saving" ? "1"
-            : Plainly                           ? Name.str()
-                      : "\\at(" + Name.str() + ", AnyPrev)";
+    Text += Name == "saved" || Name == "saving"
+                ? "1"
+                : "\\at(" + Name.str() + ", AnyPrev)";
   });
   return Text.append(Done, Value.end());
 }
@@ -256,11 +255,10 @@ std::vector<Invariant> readInvariants(StringRef Text,
     for (StringRef Each : Conjuncts)
       if (Each.empty() || Each == "1")
         continue;
-      else if (User.speaks(Each))
+      else if (!Each.contains('\\') && User.speaks(Each))
         Plain.push_back(Each.str());
-      else if (std::string Value = withoutCopies(Each, I.Value, false);
-               StringRef(Value).contains("\\at") &&
-               User.speaks(withoutCopies(Each, I.Value, true)))
+      else if (std::string Value = withoutCopies(Each, I.Value);
+               StringRef(Value).contains("\\at") && User.speaks(Value))
         Earlier.push_back(std::move(Value));
     for (const std::vector<std::string> &Parts : {Plain, Earlier})
       if (!Parts.empty())

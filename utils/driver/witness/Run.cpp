@@ -44,6 +44,12 @@ std::vector<InputCall> inputCallsOn(const SourceLine &Where) {
   return Calls;
 }
 
+std::vector<std::string> wordsOf(StringRef Code) {
+  std::vector<std::string> Words;
+  forEachWord(Code, [&](StringRef Word) { Words.push_back(Word.str()); });
+  return Words;
+}
+
 /// Whether C can say Value: not all floating values have a constant.
 bool isConstant(StringRef Value) {
   return !Value.contains_insensitive("nan") &&
@@ -98,11 +104,10 @@ WitnessRun runOf(const Counterexample &C) {
   return Run;
 }
 
-void addBranches(StringRef Trace, WitnessRun &Run) {
-  using Place = std::pair<unsigned, unsigned>;
+void addBranches(StringRef Trace, bool IsEndless, WitnessRun &Run) {
   const std::string Code = codeOf(codeFrom(Run.Where.File, 1));
+  std::map<std::pair<unsigned, unsigned>, bool> CanSay;
   std::vector<WitnessRun::Branch> All;
-  std::set<Place> Unclear;
   size_t Inputs = 0;
   std::optional<std::pair<size_t, size_t>> Stem; // its branches and inputs
   for (StringRef Text : split(Trace, '\n')) {
@@ -120,34 +125,39 @@ void addBranches(StringRef Trace, WitnessRun &Run) {
     Inputs += Kind == "input";
     if (TextOf("file") != Run.Where.File)
       continue;
-    if (Kind == "saved" && NumberOf("line") == Run.Where.Line &&
-        NumberOf("column") == Run.Column)
+    const unsigned Line = NumberOf("line"), Column = NumberOf("column");
+    if (Kind == "saved" && Line == Run.Where.Line && Column == Run.Column)
       Stem = {All.size(), Inputs};
-    if (Kind != "branch")
+    if (Kind != "holds" && Kind != "fails")
       continue;
-    const Branching B = branchingAt(Code, NumberOf("line"), NumberOf("column"));
-    StringRef Operand = TextOf("text").drop_front().drop_back();
-    const bool Holds = !Operand.consume_front("!");
-    // What is written must be what was executed, which a macro may hide.
-    if (count(B.Operands, bareOf(Operand)) != 1)
-      Unclear.emplace(B.Line, B.Column);
-    else if (Holds == B.IsDisjunction || bareOf(Operand) == B.Operands.back())
-      All.push_back({{Run.Where.File, TextOf("function").str(), B.Line},
-                     B.Column,
+    const auto [Known, IsNew] = CanSay.try_emplace({Line, Column});
+    if (IsNew) {
+      const std::string Written = conditionAt(Code, Line, Column);
+      // `check --validate` reads what is written, and knows no macros.
+      Known->second =
+          !Written.empty() &&
+          (!IsEndless || wordsOf(Written) == wordsOf(codeOf(TextOf("text"))));
+    }
+    if (Known->second)
+      All.push_back({{Run.Where.File, TextOf("function").str(), Line},
+                     Column,
                      Inputs,
-                     Holds,
+                     Kind == "holds",
                      false});
   }
-  const Branching Own = branchingAt(Code, Run.Where.Line, Run.Column);
-  const auto IsOwn = [&](const WitnessRun::Branch &B) {
-    return B.Where.Line == Own.Line && B.Column == Own.Column;
-  };
-  if (!Stem || !Own.IsLoop || Unclear.count({Own.Line, Own.Column}) ||
-      none_of(drop_begin(All, Stem->first), IsOwn))
+  if (IsEndless && !Stem)
     return;
-  for (size_t I = 0; I < All.size(); ++I)
-    if (!Unclear.count({All[I].Where.Line, All[I].Column}))
-      Run.Branches.emplace_back(All[I]).IsOfCycle = I >= Stem->first;
+  // To a validator the library calls nothing back, and threads take other turns.
+  StringSet<> Functions;
+  for (const WitnessRun::Branch &B : All)
+    Functions.insert(B.Where.Function);
+  if (passesFunction(Code, Functions))
+    return;
+  Run.Branches = std::move(All);
+  if (!IsEndless)
+    return;
+  for (WitnessRun::Branch &B : drop_begin(Run.Branches, Stem->first))
+    B.IsOfCycle = true;
   for (WitnessRun::Return &R : Run.Returns)
     R.IsOfCycle = R.Input >= Stem->second;
 }

@@ -152,6 +152,17 @@ void moveToStatement(SourceLine &Where, unsigned &Column) {
     moveTo(Code, beginOfStatement(Code, At), Where, Column);
 }
 
+bool isInCondition(const SourceLine &Where, unsigned Column) {
+  const std::string Text = codeOf(codeFrom(Where.File, 1));
+  const StringRef Code = Text;
+  const size_t At = offsetOf(Code, Where.Line, Column);
+  if (At >= Code.size())
+    return false;
+  const size_t Begin = beginOfStatement(Code, At), Open = openAt(Code, Begin);
+  return Open != StringRef::npos && Code.slice(Open, Begin).count(';') ==
+                                        (wordBefore(Code, Open) == "for");
+}
+
 /// The first statement of the body behind the parenthesis Open.
 static size_t bodyBehind(StringRef Code, size_t Open) {
   size_t At = Open;
@@ -217,46 +228,36 @@ unsigned loopBefore(const SourceLine &Where, unsigned Column) {
   return Head.take_front(Open).count('\n') + 1;
 }
 
-std::string bareOf(StringRef Text) {
-  std::string Bare;
-  copy_if(Text, std::back_inserter(Bare),
-          [](char C) { return !isSpace(C) && C != '(' && C != ')'; });
-  return Bare;
-}
-
-Branching branchingAt(StringRef Code, unsigned Line, unsigned Column) {
-  size_t Open = std::min(offsetOf(Code, Line, Column), Code.size());
-  do
-    Open = openAt(Code, Open);
-  while (Open != StringRef::npos &&
-         !isOneOf(wordBefore(Code, Open), {"if", "while", "for"}));
-  Branching B;
-  if (Open == StringRef::npos)
-    return B;
-  const StringRef Word = wordBefore(Code, Open);
-  const size_t Begin = Word.data() - Code.data(), Body = bodyBehind(Code, Open);
-  SourceLine Where;
-  moveTo(Code, Begin, Where, B.Column);
-  B.Line = Where.Line;
-  B.IsLoop = Word != "if";
+std::string conditionAt(StringRef Code, unsigned Line, unsigned Column) {
+  const size_t Begin = std::min(offsetOf(Code, Line, Column), Code.size());
+  SmallVector<StringRef, 2> Head;
+  if (!Regex("^(if|while|for)[[:space:]]*\\(")
+           .match(Code.substr(Begin, 80), &Head))
+    return "";
+  const size_t Open = Begin + Head[0].size() - 1, Body = bodyBehind(Code, Open);
   StringRef Condition =
       Code.slice(Open + 1, Body).rtrim(" \t\r\n{").drop_back();
-  if (Word == "for")
+  if (Head[1] == "for")
     Condition = Condition.split(';').second.split(';').first;
-  B.IsDisjunction = Condition.contains("||");
-  // An empty body misleads CPAchecker (and `do` ends like one); the rest is what
-  // `check --validate` follows.
-  const StringRef Before =
-      Code.slice(Begin + 1 - B.Column, Begin).trim(" \t{}");
-  if (Code.substr(Body, 1).find_first_of("{;") != StringRef::npos ||
-      (B.IsDisjunction && Condition.contains("&&")) ||
-      (!Before.empty() && Before != "else") ||
-      Regex("[A-Za-z0-9_] *\\(|\\+\\+|--|[^=!<>]=[^=]|!([^=])")
-          .match(Condition))
-    return B;
-  for (StringRef Each : split(Condition, B.IsDisjunction ? "||" : "&&"))
-    B.Operands.push_back(bareOf(Each));
-  return B;
+  // That is what `check --validate` follows.
+  const StringRef Before = Code.slice(Begin + 1 - Column, Begin).trim(" \t{}");
+  return (Before.empty() || Before == "else") && !hasEffects(Condition)
+             ? Condition.str()
+             : "";
+}
+
+bool passesFunction(StringRef Code, const StringSet<> &Functions) {
+  bool Does = false;
+  forEachWord(Code, [&](StringRef Word) {
+    Does |= Functions.count(Word) &&
+            Code.substr(Word.end() - Code.begin()).ltrim().take_front() != "(";
+  });
+  return Does;
+}
+
+bool hasEffects(StringRef Expression) {
+  return Regex("[A-Za-z0-9_] *\\(|\\+\\+|--|[^=!<>]=[^=]|<<=|>>=")
+      .match(Expression);
 }
 
 UserText::UserText(ArrayRef<std::string> Inputs) : Files(Inputs.vec()) {
@@ -278,15 +279,17 @@ StringRef UserText::inputNamed(StringRef File) const {
 bool UserText::speaks(StringRef Expression) const {
   bool Known = true;
   forEachWord(Expression, [&](StringRef Word) {
-    constexpr const char *CWords[] = {"int",      "char",   "short", "long",
-                                      "unsigned", "signed", "float", "double",
-                                      "_Bool",    "sizeof"};
-    Known &= Words.count(Word) || is_contained(CWords, Word);
+    constexpr const char *CWords[] = {"int",      "char",   "short",   "long",
+                                      "unsigned", "signed", "float",   "double",
+                                      "_Bool",    "sizeof", "__int128"};
+    Known &= Words.count(Word) || is_contained(CWords, Word) ||
+             isOneOf(Word, {"at", "AnyPrev"});
     // Of the transformation or of an engine.
     Known &= !Word.contains("__transver") && !Word.contains("__VERIFIER") &&
              !Word.contains("__CPAchecker");
   });
-  return Known && !Expression.contains('\\') && !Expression.contains('@');
+  return Known && Expression.count('\\') == Expression.count("\\at(") &&
+         !Expression.contains('@');
 }
 
 } // namespace transver

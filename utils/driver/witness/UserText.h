@@ -36,6 +36,9 @@ unsigned loopAt(llvm::StringRef File, unsigned Line);
 /// a column it is that of the line's first word.
 void moveToStatement(SourceLine &Where, unsigned &Column);
 
+/// Whether the full expression at a place is the condition of a statement.
+bool isInCondition(const SourceLine &Where, unsigned Column);
+
 /// Moves the place at which a state recurs to one that each round passes. True if
 /// that is a loop whose condition has never failed before; else it is a statement.
 bool moveToRound(SourceLine &Where, unsigned &Column);
@@ -44,19 +47,15 @@ bool moveToRound(SourceLine &Where, unsigned &Column);
 /// there is none.
 unsigned loopBefore(const SourceLine &Where, unsigned Column);
 
-/// An `if`, `while` or `for` whose condition is one conjunction or disjunction.
-struct Branching {
-  unsigned Line = 0, Column = 0; ///< of its first word; 0 if there is none
-  bool IsLoop = false, IsDisjunction = false;
-  /// Without blanks and parentheses; none if no waypoint can be there.
-  std::vector<std::string> Operands;
-};
+/// The condition of the `if`, `while` or `for` that is written at this place of Code;
+/// empty if there is none, or validators cannot follow which way it takes.
+std::string conditionAt(llvm::StringRef Code, unsigned Line, unsigned Column);
 
-/// The one that has this place of Code in its parentheses.
-Branching branchingAt(llvm::StringRef Code, unsigned Line, unsigned Column);
+/// Whether Code names one of Functions otherwise than to call or declare it.
+bool passesFunction(llvm::StringRef Code, const llvm::StringSet<> &Functions);
 
-/// Text without blanks and parentheses.
-std::string bareOf(llvm::StringRef Text);
+/// Whether an expression may call or assign.
+bool hasEffects(llvm::StringRef Expression);
 
 /// The names in the files of a program.
 class UserText {

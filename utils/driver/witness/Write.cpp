@@ -6,6 +6,8 @@
 #include "../Property.h"
 #include "../Validate.h"
 #include "Formats.h"
+#include "Loops.h"
+#include "UserText.h"
 #include "Witness.h"
 #include "automaton/Liveness.h"
 #include "automaton/Parser.h"
@@ -90,24 +92,52 @@ std::vector<Invariant> invariantsOf(const Arguments &Args, const Prepared &P,
         readInvariants((*Engines)->getBuffer(), Args.Files, V.Proof.Program);
     keepProved(Args, Invariants);
   }
-  // Which engine is the first is a matter of luck; what the witness says is not.
+  // What comes first is closest to the proof.
+  const auto Add = [&](std::vector<Invariant> More) {
+    erase_if(More, [&](const Invariant &New) {
+      return any_of(Invariants, [&](const Invariant &I) {
+        return I.Line == New.Line && I.File == New.File &&
+               (I.isTransition() || I.Value == New.Value);
+      });
+    });
+    append_range(Invariants, More);
+  };
+  const bool HasOwn = V.Engine.empty() || !Invariants.empty();
+  // The analysis of shapes proves all by itself; others get what the plugin has left.
+  const json::Object &Report = *P.Report.getAsObject();
+  if (V.Engine != Shapes.Name || P.T.AsksForEnd)
+    Add(invariantsIn(Report, P.T.AsksForEnd));
+  erase_if(Invariants, [&](const Invariant &I) {
+    return I.isTransition() && !P.T.AsksForEnd;
+  });
+  // An engine that unwinds has no argument, and one about memory is no C.
   const bool WasTried = V.Engine == OneRound.Name ||
                         V.Engine == transver::Invariants.Name ||
                         Args.has("--engine");
-  if (!WasTried && none_of(Invariants, [&](const Invariant &I) {
-        return !P.T.AsksForEnd || I.isTransition();
-      }))
-    append_range(Invariants, findArgument(Args));
+  const size_t Ending =
+      count_if(Invariants, [](const Invariant &I) { return I.isTransition(); });
+  if (const json::Array *Loops = Report.getArray("loops");
+      Loops && !WasTried && (P.T.AsksForEnd ? Ending < Loops->size() : !HasOwn))
+    Add(findArgument(Args));
+  lookBackFurther(Invariants, Report);
+  // A place without a column is none to validators; units have had names changed.
+  const UserText Text(Args.Files);
+  erase_if(Invariants, [&](Invariant &I) {
+    I.File = Text.inputNamed(I.File).str();
+    I.Column = I.Column ? I.Column : loopAt(I.File, I.Line);
+    return !I.Column || !Text.speaks(I.Value);
+  });
   return Invariants;
 }
 
 /// Why a proof has left no invariants.
-std::string whyNone(const Verdict &V) {
-  if (V.Engine.empty())
-    return any_of(V.Notes,
-                  [](StringRef Note) { return Note.contains("falls"); })
-               ? "none was found that C can say"
-               : "none was needed";
+std::string whyNone(const Prepared &P, const Verdict &V) {
+  if (!P.Report.getAsObject()->get("loops"))
+    return "the program has no loop";
+  if (V.Engine.empty() || V.Engine == Shapes.Name)
+    return V.Engine.empty() && !P.T.AsksForEnd
+               ? "none was needed"
+               : "none was found that C can say";
   return V.Proof.Witness.empty() || !MemoryBuffer::getFile(V.Proof.Witness)
              ? V.Engine + " gives none"
              : "those of " + V.Engine +
@@ -143,7 +173,7 @@ std::string printWitness(const Arguments &Args, const Prepared &P,
     const std::vector<Invariant> Invariants = invariantsOf(Args, P, V);
     printYAML(Invariants, Task, OS);
     if (Invariants.empty())
-      outs() << "  the witness has no invariants: " << whyNone(V) << '\n';
+      outs() << "  the witness has no invariants: " << whyNone(P, V) << '\n';
     return "";
   }
 
@@ -154,14 +184,17 @@ std::string printWitness(const Arguments &Args, const Prepared &P,
       !Own.empty())
     Task.Formulas = std::move(Own);
   findViolatedPart(V, Task, Run);
-  if (Task.isOfEnd())
-    addBranches(V.Run.Trace, Run);
+  addBranches(V.Ways, Task.isOfEnd(), Run);
   if (IsGraph && Task.isOfEnd())
     return "a run without end is told in YAML only";
   if (!IsGraph && Run.IsLate)
     return "YAML needs the statement that is wrong, and this shows at the "
            "program's end only; name a FILE.graphml";
   IsGraph ? printGraphML(&Run, Task, OS) : printYAML(Run, Task, OS);
+  if (!IsGraph && !Task.isOfEnd() && isInCondition(Run.Where, Run.Column))
+    outs()
+        << "  CPAchecker 4.2 finds no violation in a condition by a witness in "
+           "YAML; for it name a FILE.graphml\n";
   return "";
 }
 

@@ -92,7 +92,7 @@ void printYAML(const WitnessRun &Run, const WitnessTask &Task,
                   IsEndless ? "ext_c_expression" : "acsl_expression", OS);
   }
   BranchesUpTo(SIZE_MAX);
-  if (!Run.Branches.empty())
+  if (!Run.Branches.empty() && Run.Branches.back().IsOfCycle)
     return;
   SourceLine Where = Run.Where;
   unsigned Column = Run.Column;
@@ -115,9 +115,8 @@ void printYAML(ArrayRef<Invariant> Invariants, const WitnessTask &Task,
        << quoted(I.isTransition() ? "loop_transition_invariant"
                                   : "loop_invariant")
        << "\n      location:\n        file_name: " << quoted(I.File)
-       << "\n        line: " << I.Line << '\n';
-    if (const unsigned Column = I.Column ? I.Column : loopAt(I.File, I.Line))
-      OS << "        column: " << Column << '\n';
+       << "\n        line: " << I.Line << "\n        column: " << I.Column
+       << '\n';
     if (!I.Function.empty())
       OS << "        function: " << quoted(usersName(I.Function)) << '\n';
     OS << "      value: " << quoted(I.Value) << "\n      format: "

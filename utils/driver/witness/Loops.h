@@ -1,0 +1,34 @@
+//===- Loops.h - The invariants of a proof, for a witness -------*- C++ -*-===//
+//
+// A proof has up to two parts: what the plugin has seen for itself, and did not weave;
+// and what an engine has shown of the rest. Each says why one entry of a loop ends. But
+// `\at(j, AnyPrev)` is j at *any* earlier visit, so a loop within another one has that
+// one's argument, too:
+//
+//     for (i = 0; i < n; i++)          i > \at(i, AnyPrev)
+//       for (j = 0; j < i; j++)        i > \at(i, AnyPrev) || j > \at(j, AnyPrev)
+//
+// What may be false there is left out: a witness that says less is only weaker.
+//
+//===----------------------------------------------------------------------===//
+
+#ifndef TRANSVER_DRIVER_WITNESS_LOOPS_H
+#define TRANSVER_DRIVER_WITNESS_LOOPS_H
+
+#include "../engines/Engine.h"
+#include "llvm/Support/JSON.h"
+
+namespace transver {
+
+/// What `loops` of a report, or of the analysis of shapes, says of each loop by itself:
+/// why it ends, or what holds.
+std::vector<Invariant> invariantsIn(const llvm::json::Object &Found,
+                                    bool OfEnd);
+
+/// Makes transition invariants of one entry true of all visits, or removes them.
+void lookBackFurther(std::vector<Invariant> &All,
+                     const llvm::json::Object &Report);
+
+} // namespace transver
+
+#endif
