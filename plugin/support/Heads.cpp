@@ -98,8 +98,8 @@ private:
     else if (const auto *Declares = dyn_cast<DeclStmt>(S))
       for (const Decl *D : Declares->decls())
         declare(D);
-    const bool IsBlockOfLoop =
-        !Around.empty() && isa<CompoundStmt>(S) && Around.back().second == S;
+    const bool IsBlockOfLoop = isa<CompoundStmt>(S) && !Around.empty() &&
+                               roundOf(Around.back().first).second == S;
     forEachChild(S, [&](const Stmt *Child) {
       if (Body || IsBlockOfLoop)
         Around.back().second = Body && Child != Body ? nullptr : Child;
