@@ -16,20 +16,20 @@
 #include "support/RoundCount.h"
 #include "weave/AssignedFlags.h"
 #include "weave/Blocks.h"
-#include "weave/Decide.h"
 #include "weave/ElementSets.h"
 #include "weave/FunctionWeaver.h"
 #include "weave/Helpers.h"
 #include "weave/Inviolable.h"
 #include "weave/Names.h"
 #include "weave/NativeRuntime.h"
+#include "weave/NotHere.h"
 #include "weave/ProgramLog.h"
 #include "weave/Roots.h"
 #include "weave/Shadows.h"
+#include "weave/SiteKinds.h"
 #include "weave/SiteText.h"
 #include "weave/Unobserved.h"
 #include "weave/Watched.h"
-#include "clang/AST/Attr.h"
 #include "clang/Basic/TargetInfo.h"
 
 using namespace clang;
@@ -74,120 +74,6 @@ const char *whyNoSet(const Automaton &A) {
   return "";
 }
 
-/// A site whose assertions hold for all values is no site; nor is one that no run comes
-/// to.
-bool holdsAlways(const Site &S, const UnitWeave &Unit) {
-  if (Unit.Known && S.E->Op.Node) {
-    const Stmt *Node = S.E->Op.Node;
-    if (S.E->Op.K == Operation::Kind::Load)
-      Node = cast<CastExpr>(Node)->getSubExpr()->IgnoreParens();
-    if (Unit.Known->Dead.count(Node))
-      return true;
-  }
-  if (S.Dynamic || S.Reactions.size() != 1 ||
-      S.Reactions[0].Alternatives.size() != 1)
-    return false;
-  const Alternative &Alt = S.Reactions[0].Alternatives[0];
-  if (Alt.T->Actions.empty() || Alt.T->To != Transition::Target::State ||
-      Alt.T->ToState != S.Reactions[0].States[0])
-    return false;
-  return llvm::all_of(Alt.T->Actions, [&](const Action &Act) {
-    return Act.K == Action::Kind::Assert && Act.Expr &&
-           holdsForAll(
-               *Act.Expr, Alt.Bound, Unit.Context,
-               [&](const Expr *Operation, Arith &A) {
-                 return Unit.arithOf(Operation, A);
-               },
-               S.Before ? Unit.Known : nullptr);
-  });
-}
-
-/// True if T is an error where a function of that name is called.
-bool forbids(const Transition &T, StringRef Name) {
-  const Trigger &When = *T.When;
-  return T.To == Transition::Target::Error && T.Actions.empty() &&
-         When.K == Trigger::Kind::Pattern &&
-         When.Pattern.K == CPattern::Kind::Expression &&
-         When.Pattern.Expr->K == CExpr::Kind::Call &&
-         When.Pattern.Expr->Operands[0]->K == CExpr::Kind::Name &&
-         When.Pattern.Expr->Operands[0]->Text == Name;
-}
-
-/// True if an automaton asks whether the input's own error function is called:
-/// then that is the property, and its calls stay as they are (design D6).
-bool isProperty(ArrayRef<const Automaton *> Automata, StringRef Name) {
-  return llvm::any_of(Automata, [&](const Automaton *A) {
-    return llvm::any_of(A->States, [&](const State &S) {
-      return llvm::any_of(
-          S.Transitions, [&](const Transition &T) { return forbids(T, Name); });
-    });
-  });
-}
-
-/// A call of the error function that is an error needs no second one.
-bool isErrorItself(const Site &S, StringRef Name) {
-  const auto *Call = dyn_cast_or_null<CallExpr>(S.E->Op.Node);
-  const FunctionDecl *Callee = Call ? Call->getDirectCallee() : nullptr;
-  return !S.Dynamic && S.Before &&
-         (!Callee || nameInUnit(*Callee) == Callee->getName()) &&
-         llvm::all_of(S.Reactions, [&](const Reaction &R) {
-           return llvm::all_of(R.Alternatives, [&](const Alternative &Alt) {
-             return forbids(*Alt.T, Name) && !Alt.OutermostOnly;
-           });
-         });
-}
-
-/// Whether S is only a step of a state that nobody keeps, as every site before
-/// it knows that state: nothing is to be written there. Forgets: what its
-/// operations do is not asked for.
-bool isSilent(const Site &S, const Automaton &A, const Ghosts &G,
-              bool Forgets) {
-  if (S.Upkeep || !G.State.empty() || A.isPerPlace())
-    return false;
-  return llvm::all_of(S.Reactions, [&](const Reaction &R) {
-    return llvm::all_of(R.Alternatives, [&](const Alternative &Alt) {
-      return llvm::all_of(Alt.T->Actions,
-                          [&](const Action &Act) {
-                            return Act.K == Action::Kind::Doubt ||
-                                   (Forgets && Act.K == Action::Kind::Do);
-                          }) &&
-             Alt.T->To == Transition::Target::State &&
-             !(Alt.T->ToState < A.States.size() &&
-               A.States[Alt.T->ToState].IsTarget);
-    });
-  });
-}
-
-/// Whether S does nothing but to note which blocks there are, in the sets of A.
-bool onlyNotes(const Site &S, const Automaton &A) {
-  return !S.Upkeep && !S.AtProgramEnd && !S.Inst && !A.BlockSets.empty() &&
-         A.States.size() == 1 &&
-         llvm::all_of(S.Reactions, [](const Reaction &R) {
-           return llvm::all_of(R.Alternatives, [](const Alternative &Alt) {
-             return Alt.T->To == Transition::Target::State &&
-                    llvm::all_of(Alt.T->Actions, [](const Action &Act) {
-                      return Act.K == Action::Kind::Doubt ||
-                             (Act.K == Action::Kind::Do &&
-                              !StringRef(Act.Text).contains("rror"));
-                    });
-           });
-         });
-}
-
-/// Whether S does nothing but to judge its operation.
-bool onlyJudges(const Site &S) {
-  return !S.Upkeep && !S.AtProgramEnd && !S.Inst &&
-         llvm::all_of(S.Reactions, [](const Reaction &R) {
-           return llvm::all_of(R.Alternatives, [](const Alternative &Alt) {
-             return Alt.T->To != Transition::Target::Stop &&
-                    llvm::all_of(Alt.T->Actions, [](const Action &Act) {
-                      return Act.K == Action::Kind::Doubt ||
-                             Act.K == Action::Kind::Assert;
-                    });
-           });
-         });
-}
-
 /// Whether F is the main that was written around a function (entry/Entry.h): what it
 /// does is right.
 bool isEntry(const FunctionDecl &F) {
@@ -210,83 +96,6 @@ const FunctionDecl *findSample(const UnitCFAs &CFAs) {
           return F.Decl;
       }
   return nullptr;
-}
-
-/// What the program's author wants to be left alone.
-class NotHere {
-public:
-  NotHere(const ASTContext &Context, const std::vector<Ignored> &Rules)
-      : SM(Context.getSourceManager()), Rules(Rules), IsUsed(Rules.size()) {}
-
-  /// Whether A, which the user calls Name, is not to judge S in F.
-  bool covers(const Site &S, const FunctionDecl &F, const Automaton &A,
-              StringRef Name) {
-    if (!onlyJudges(S))
-      return false;
-    bool Covers = isUnsanitized(F, A);
-    if (Rules.empty())
-      return Covers;
-    const PresumedLoc Place = SM.getPresumedLoc(locationOf(S, F)),
-                      Begin = SM.getPresumedLoc(F.getBeginLoc()),
-                      Body = SM.getPresumedLoc(F.getBody()->getBeginLoc());
-    for (size_t I = 0; I < Rules.size(); ++I)
-      if (Rules[I].covers(Name, Place, F.getNameAsString(),
-                          Begin.isValid() ? Begin.getLine() : 0,
-                          Body.isValid() ? Body.getLine() : 0))
-        Covers = IsUsed[I] = true;
-    return Covers;
-  }
-
-  /// Calls Tell for each rule of a line that is about one of Names and that nothing
-  /// stands there for.
-  void forEachUnused(llvm::ArrayRef<std::string> Names,
-                     llvm::function_ref<void(const Ignored &)> Tell) const {
-    for (size_t I = 0; I < Rules.size(); ++I)
-      if (!IsUsed[I] && Rules[I].Line &&
-          llvm::any_of(Rules[I].Properties, [&](const std::string &Name) {
-            return llvm::is_contained(Names, Name);
-          }))
-        Tell(Rules[I]);
-  }
-
-private:
-  /// `__attribute__((no_sanitize("signed-integer-overflow")))`
-  static bool isUnsanitized(const FunctionDecl &F, const Automaton &A) {
-    for (const auto *Attribute : F.specific_attrs<NoSanitizeAttr>())
-      for (const std::string &Own : A.Native) {
-        StringRef Words = Own;
-        llvm::SmallVector<StringRef, 4> Names;
-        if (Words.consume_front("sanitizer "))
-          Words.split(Names, ' ', -1, false);
-        if (llvm::any_of(Attribute->sanitizers(), [&](StringRef Name) {
-              return llvm::is_contained(Names, Name);
-            }))
-          return true;
-      }
-    return false;
-  }
-
-  const SourceManager &SM;
-  const std::vector<Ignored> &Rules;
-  std::vector<bool> IsUsed;
-};
-
-/// Whether S is at a call by which `configure` asks the linker for a function of
-/// the library: `char strdup();`. None of them is like that, and it is not run.
-bool isProbe(const Site &S) {
-  const auto *Call = dyn_cast_or_null<CallExpr>(S.E->Op.Node);
-  const FunctionDecl *F = Call ? Call->getDirectCallee() : nullptr;
-  return F && !F->isDefined() && !Call->getNumArgs() &&
-         F->getReturnType()->isCharType() && isNamed(F->getName()) &&
-         !isToldByUser(F->getName());
-}
-
-bool isGoal(const Site &S) {
-  return llvm::any_of(S.Reactions, [](const Reaction &R) {
-    return llvm::any_of(R.Alternatives, [](const Alternative &Alt) {
-      return Alt.T->To == Transition::Target::Goal;
-    });
-  });
 }
 
 /// Who observes: each automaton once, one FOR EACH ALLOCATION once for each
@@ -330,16 +139,6 @@ std::vector<Site> sitesAtEnd(const UnitCFAs &CFAs, const CFA &C,
   return Sites;
 }
 
-bool asksForOutermost(llvm::ArrayRef<Site> Sites) {
-  return llvm::any_of(Sites, [](const Site &S) {
-    return llvm::any_of(S.Reactions, [](const Reaction &R) {
-      return llvm::any_of(R.Alternatives, [](const Alternative &Alt) {
-        return Alt.OutermostOnly;
-      });
-    });
-  });
-}
-
 /// Adds to Sites, those of main, what counts its returns.
 void countReturns(const CFA &C, const std::string &Depth,
                   std::vector<Site> &Sites) {
@@ -352,29 +151,6 @@ void countReturns(const CFA &C, const std::string &Depth,
     S.Upkeep = [Depth](const auto &) { return Depth + "--"; };
     Sites.push_back(std::move(S));
   }
-}
-
-const Action *doubtOf(const Transition &T) {
-  const auto Found = llvm::find_if(T.Actions, [](const Action &Act) {
-    return Act.K == Action::Kind::Doubt;
-  });
-  return Found == T.Actions.end() ? nullptr : &*Found;
-}
-
-/// Whether some transition of A says what it leaves open.
-bool hasDoubts(const Automaton &A) {
-  return llvm::any_of(A.States, [](const State &S) {
-    return llvm::any_of(S.Transitions, doubtOf);
-  });
-}
-
-void tellDoubts(const Site &S, const UnitWeave &Unit, ReportBuilder &Report) {
-  for (const Reaction &R : S.Reactions)
-    for (const Alternative &Alt : R.Alternatives)
-      if (const Action *Doubt = doubtOf(*Alt.T);
-          Doubt && !(Doubt->IfTexts && S.E->Op.K == Operation::Kind::Call &&
-                     printsTexts(*cast<CallExpr>(S.E->Op.Node), Unit.Known)))
-        Report.addUnseen(S.Automaton, Doubt->Message);
 }
 
 } // namespace

@@ -379,9 +379,8 @@ int chain(const Arguments &Args) {
                    "': " + Error.message());
   const TidyUp Tidy;
   TemporaryFolder Folder;
-  if (std::error_code Error = Folder.create())
-    return wrong("cannot make a folder for what is temporary: " +
-                 Error.message());
+  if (!Folder.createOrTell())
+    return IsError;
   Limits Within;
   Within.Memory = Asked.Memory;
   Within.Deadline = after(Asked.Seconds);

@@ -445,9 +445,8 @@ int checkProgram(const Arguments &Args, std::vector<Asked> &All) {
     return IsError;
   const TidyUp Tidy;
   TemporaryFolder Folder;
-  if (std::error_code Error = Folder.create())
-    return wrong("cannot make a folder for what is temporary: " +
-                 Error.message());
+  if (!Folder.createOrTell())
+    return IsError;
   Limits Within;
   Within.Memory = W.Limits.Memory;
   Within.Deadline = after(W.Limits.Seconds);

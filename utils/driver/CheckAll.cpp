@@ -166,9 +166,8 @@ int Checker::askFor(const Group &Of, double Seconds,
     if (!IsFirst)
       Each.ClangFlags.insert(Each.ClangFlags.begin(), "-w");
     TemporaryFolder Folder;
-    if (std::error_code Error = Folder.create())
-      return wrong("cannot make a folder for what is temporary: " +
-                   Error.message());
+    if (!Folder.createOrTell())
+      return IsError;
     if (!addLibrary(Each, Folder.file("library.txt")))
       return IsError;
     if (!transformWords(Each, P.Words, Names))

@@ -103,9 +103,8 @@ int condition(const Arguments &Args) {
 
   const TidyUp Tidy;
   TemporaryFolder Folder;
-  if (std::error_code Error = Folder.create())
-    return fail("cannot make a folder for what is temporary: " +
-                Error.message());
+  if (!Folder.createOrTell())
+    return 1;
   Limits Within;
   Within.Deadline = after(Asked.Seconds);
   Findings Found;

@@ -448,9 +448,8 @@ void tellIdleComments(const CheckedFunction &F) {
 bool FunctionChecker::decide(const std::deque<ListedUnit> &Units,
                              MutableArrayRef<CheckedFunction> All,
                              double Seconds) {
-  if (std::error_code Error = Temporary.create())
-    return bad("cannot make a folder for what is temporary: " +
-               Error.message());
+  if (!Temporary.createOrTell())
+    return false;
   // Each of the other engines' checks is several processes.
   unsigned Jobs;
   if (!readJobs(Args, std::thread::hardware_concurrency() / 2, Jobs) ||

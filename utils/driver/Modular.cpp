@@ -378,9 +378,8 @@ bool listUnits(const Arguments &Args, ArrayRef<std::string> Files,
 bool listUnits(ArrayRef<Arguments> Each, unsigned Jobs, bool Complains,
                std::deque<ListedUnit> &Units) {
   TemporaryFolder Folder;
-  if (std::error_code Error = Folder.create())
-    return bad("cannot make a folder for what is temporary: " +
-               Error.message());
+  if (!Folder.createOrTell())
+    return false;
   std::vector<std::vector<std::string>> Words;
   for (const Arguments &Own : Each) {
     Units.push_back({Own});
@@ -430,9 +429,8 @@ bool askNeeds(const Arguments &Args, const std::deque<ListedUnit> &Units,
   TemporaryFolder Folder;
   AskedLimits Limit;
   json::Array Files, Checks, Ignored, Unseen, Functions;
-  if (std::error_code Error = Folder.create())
-    return bad("cannot make a folder for what is temporary: " +
-               Error.message());
+  if (!Folder.createOrTell())
+    return false;
   if (!readLimits(Args, Limit) || !compileAll(Units, Jobs, Folder, Files))
     return false;
   const std::vector<Described> Asked = describedProperties(Args);

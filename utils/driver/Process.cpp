@@ -1,6 +1,7 @@
 //===- Process.cpp - Running other programs -------------------------------===//
 
 #include "Process.h"
+#include "Arguments.h"
 #include "llvm/ADT/SmallString.h"
 #include "llvm/ADT/Twine.h"
 #include "llvm/Support/FileSystem.h"
@@ -148,6 +149,12 @@ std::error_code TemporaryFolder::create() {
   if (!Error)
     Path = Made.str().str();
   return Error;
+}
+
+bool TemporaryFolder::createOrTell() {
+  const std::error_code Error = create();
+  return !Error ||
+         bad("cannot make a folder for what is temporary: " + Error.message());
 }
 
 TemporaryFolder::~TemporaryFolder() {

@@ -72,6 +72,8 @@ public:
   TemporaryFolder &operator=(const TemporaryFolder &) = delete;
   /// Makes it; an error names what could not be made.
   std::error_code create();
+  /// The same; false if it has told the user that it could not.
+  bool createOrTell();
   const std::string &path() const { return Path; }
   /// The path of a file in it.
   std::string file(llvm::StringRef Name) const;

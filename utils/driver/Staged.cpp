@@ -356,9 +356,8 @@ int checkStaged(const Arguments &Given) {
     return IsError;
   const TidyUp Tidy;
   TemporaryFolder Folder;
-  if (std::error_code Error = Folder.create())
-    return wrong("cannot make a folder for what is temporary: " +
-                 Error.message());
+  if (!Folder.createOrTell())
+    return IsError;
   NextCommit Commit;
   if (!CommitReader(Args, Folder, Commit).read())
     return statusOfFailure();

@@ -291,9 +291,8 @@ int tasks(const Arguments &Args) {
 
   const TidyUp Tidy;
   TemporaryFolder Folder;
-  if (std::error_code Error = Folder.create())
-    return fail("cannot make a folder for what is temporary: " +
-                Error.message());
+  if (!Folder.createOrTell())
+    return 1;
   std::string Why;
   if (std::error_code Error = sys::fs::create_directories(Output))
     return fail("cannot make the folder '" + Output + "': " + Error.message());

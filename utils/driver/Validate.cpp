@@ -75,9 +75,8 @@ struct Attempt {
     std::vector<std::string> Names;
     if (!transformWords(Args, P.Words, Names) || !readWanted(Args, W))
       return IsError;
-    if (std::error_code Error = Folder.create())
-      return wrong("cannot make a folder for what is temporary: " +
-                   Error.message());
+    if (!Folder.createOrTell())
+      return IsError;
     V.Property = join(Names, "+");
     W.NeedsEngine = Args.has(HoldsOption.Name);
     return askOnce(Args, W, {after(W.Limits.Seconds * Share), W.Limits.Memory},
@@ -169,7 +168,7 @@ int validateEndless(const Arguments &Args, const Witness &W) {
                  "witness has no cycle that can be followed");
   TemporaryFolder Own;
   Prepared Asked;
-  if (Own.create() || !transformWords(Args, Asked.Words, Names) ||
+  if (!Own.createOrTell() || !transformWords(Args, Asked.Words, Names) ||
       prepare(Args, false, Own, Asked))
     return IsError;
   if (!Asked.T.AsksOnlyForEnd)
