@@ -375,6 +375,9 @@ int askOnce(const Arguments &Args, Wanted W, Limits Within,
       T.Parts = transformParts(Args, P, More, T.Program);
     return T;
   };
+  // All that follows a late finding has to be done by then.
+  const Clock::time_point Last =
+      std::max(Within.Deadline, W.End) + std::chrono::seconds(1);
   std::vector<Finished> Done;
   std::atomic<bool> IsSilent(false), IsNativelySilent(false);
   if (!stopSignal())
@@ -382,7 +385,7 @@ int askOnce(const Arguments &Args, Wanted W, Limits Within,
         W.Engines, TaskFor, Folder, Within, W.AtOnce,
         [&](Finished &F, const Limits &Its) {
           const Prepared &Own = For(F.Who);
-          confirm(Args, Own, Folder, Its, F);
+          confirm(Args, Own, Folder, Its, F, Last);
           if (&Own != &P)
             weaken(F.What, Own, F.NoProof.value_or(Own.Proofs.WhyNot));
         },
@@ -415,8 +418,7 @@ int askOnce(const Arguments &Args, Wanted W, Limits Within,
   tellAssumptions(Args, P.T.Program, V);
   doubtCut(P.T.Program, V);
   if (Alarm)
-    tellAlarm(Args, For(Alarm->Who), *Alarm, Folder, V,
-              std::max(Within.Deadline, W.End));
+    tellAlarm(Args, For(Alarm->Who), *Alarm, Folder, V, Last);
   if (V.S == IsTrue || V.Run.Confirmed)
     return 0;
   // An alarm whose run was stopped for a bad call says less than that.

@@ -81,7 +81,8 @@ bool isBeyondRuns(const Answer &A, const Prepared &P, StringRef Telling) {
 } // namespace
 
 void confirm(const Arguments &Args, const Prepared &P,
-             const TemporaryFolder &Folder, const Limits &Within, Finished &F) {
+             const TemporaryFolder &Folder, const Limits &Within, Finished &F,
+             Clock::time_point Last) {
   Answer &A = F.What;
   if (A.K != Answer::Kind::False || !P.Alarms.WhyNot.empty())
     return;
@@ -105,9 +106,10 @@ void confirm(const Arguments &Args, const Prepared &P,
   if (transformAgain(Args, asking(P, A.Instead), Words, Program))
     Telling.Program = Program;
   // What is found at the last moment has a little more time.
-  Session S(Telling, Own,
-            Limits{std::clamp(Within.Deadline, after(5), after(20)), 0,
-                   Within.Stop, 0});
+  Session S(
+      Telling, Own,
+      Limits{std::min(std::clamp(Within.Deadline, after(5), after(20)), Last),
+             0, Within.Stop, 0});
   Replay Run(S);
   Replayed &R = F.Run = Run.run(A);
   takeFault(P, R);
@@ -125,7 +127,9 @@ void confirm(const Arguments &Args, const Prepared &P,
   std::string Doubt;
   const auto Assumed =
       find_if(R.Steps, [](const Step &S) { return S.Where.IsAssumed; });
-  if (Assumed != R.Steps.end()) {
+  if (!R.Confirmed && Clock::now() >= Last) {
+    Doubt = "no time was left to confirm it; a larger --timelimit may help";
+  } else if (Assumed != R.Steps.end()) {
     Doubt = "nothing is known of '" + Assumed->Where.Within + "', called at " +
             Assumed->Where.File + ":" + std::to_string(Assumed->Where.Line);
   } else if (!R.Confirmed && !assumedFunctions(P.T.Program).empty()) {

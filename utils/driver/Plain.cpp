@@ -13,9 +13,6 @@ using namespace llvm;
 namespace transver {
 namespace {
 
-/// Further ways to show it are tried so long behind the time limit.
-constexpr std::chrono::seconds LateTries(3);
-
 /// Whether Log names a line of the violation.
 bool namesIt(StringRef Log, const Counterexample &C) {
   auto Names = [&](const SourceLine &Where) {
@@ -79,7 +76,8 @@ std::string showPlainly(const Arguments &Args, const Given &G,
     Compile.insert(Compile.end(), Words.begin(), Words.end());
     Compile.insert(Compile.end(), {"-o", Program});
     // Where the user is: names of files are relative to that.
-    Limits L{Clock::now() + std::chrono::seconds(20), 0, nullptr, 0};
+    Limits L{std::min(Clock::now() + std::chrono::seconds(20), End), 0, nullptr,
+             0};
     if (!runProcess(Compile, "", S.file("log"), L).exitedWith(0)) {
       // Not each target has each sanitizer; but a program may be for verifiers.
       auto Log = MemoryBuffer::getFile(S.file("log"));
@@ -96,6 +94,8 @@ std::string showPlainly(const Arguments &Args, const Given &G,
     // What does not end needs nobody who complains. But another program just waits
     // for somebody, and will do so again.
     const bool Waits = E.What == Ended::How::TimedOut;
+    if (Waits && Clock::now() >= End)
+      break;
     if (Waits && IsEndless) {
       Words.erase(Words.begin() + 1, Words.begin() + 1 + Own.size());
       return lineWith(Words);
@@ -108,7 +108,7 @@ std::string showPlainly(const Arguments &Args, const Given &G,
     if (Other.empty() && !Summary.empty() &&
         Summary.contains(" leaked in ") == IsLeak)
       Other = lineWith(Words);
-    if ((Waits && HasWaited) || Clock::now() - LateTries > End)
+    if (Waits && HasWaited)
       break;
     HasWaited |= Waits;
   }

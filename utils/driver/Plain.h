@@ -15,8 +15,7 @@ namespace transver {
 /// it, or the program does not end, or else a sanitizer complains of something,
 /// as of a block whose loss is the violation. It was tried, in the folder of S;
 /// empty if nothing shows it. IsLeak: a block that is never freed is the violation;
-/// IsEndless: that the program does not end. End is that of the time limit; one way is
-/// tried in any case.
+/// IsEndless: that the program does not end. Nothing is tried behind End.
 std::string showPlainly(const Arguments &Args, const Given &G,
                         const Counterexample &C, bool IsLeak, bool IsEndless,
                         Clock::time_point End, Session &S);

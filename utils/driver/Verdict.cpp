@@ -361,7 +361,8 @@ void tellAlarm(const Arguments &Args, const Prepared &P, const Finished &Alarm,
   });
   if (V.Run.Confirmed && !HasInputs && !Args.has(EntryOption.Name)) {
     (void)sys::fs::create_directory(Folder.file("plainly"));
-    Session S(P.T, Folder.file("plainly"), Limits{after(40), 0, nullptr, 0});
+    Session S(P.T, Folder.file("plainly"),
+              Limits{std::min(after(40), End), 0, nullptr, 0});
     Given World = Alarm.What.World.value_or(V.Run.Was.value_or(Given()));
     World.NeedsFolder = P.T.NamesFiles;
     V.Plainly =

@@ -121,7 +121,7 @@ std::vector<std::string> transformParts(const Arguments &Args,
 Verdict decide(llvm::ArrayRef<Finished> Done, llvm::StringRef NoAlarm,
                llvm::StringRef NoProof, const Finished *&Alarm);
 
-/// Puts what the run of an alarm tells into V. End is that of the time limit.
+/// Puts what the run of an alarm tells into V. Nothing is tried behind End.
 void tellAlarm(const Arguments &Args, const Prepared &P, const Finished &Alarm,
                const TemporaryFolder &Folder, Verdict &V,
                Clock::time_point End = Clock::time_point::max());
