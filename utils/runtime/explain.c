@@ -27,6 +27,7 @@
 #endif
 #include "explain.h"
 #include "kept.h"
+#include "printed.h"
 #include <errno.h>
 #include <fcntl.h>
 #include <math.h>

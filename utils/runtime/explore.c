@@ -24,6 +24,7 @@
  */
 #define _GNU_SOURCE
 #include "kept.h"
+#include "printed.h"
 #include <signal.h>
 #include <stdio.h>
 #include <stdlib.h>

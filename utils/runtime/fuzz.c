@@ -30,6 +30,7 @@
 #endif
 #include "alone.h"
 #include "kept.h"
+#include "printed.h"
 #include <fcntl.h>
 #include <limits.h>
 #include <sched.h>

@@ -41,8 +41,12 @@ std::vector<std::string> keepingBlocks() {
 }
 
 std::vector<std::string> followingValues() {
-  return {"-fsanitize=memory", "-ftrivial-auto-var-init=uninitialized",
-          "-Dscandir=transver_scandir"};
+  std::vector<std::string> Flags = {
+      "-fsanitize=memory", "-ftrivial-auto-var-init=uninitialized",
+      "-Dscandir=transver_scandir", "-DTRANSVER_SHOWS_PRINTED"};
+  for (const std::string Kind : {"", "f", "d", "s", "sn", "as"})
+    Flags.push_back("-Wl,--wrap=" + Kind + "printf,--wrap=v" + Kind + "printf");
+  return Flags;
 }
 
 Session::Session(const Task &T, const Session &Outer, double Seconds)

@@ -204,7 +204,8 @@ std::vector<std::string> underHarness();
 std::vector<std::string> watchingJumps();
 /// Flags for a program whose blocks stay when it releases them (runtime/kept.h).
 std::vector<std::string> keepingBlocks();
-/// Flags with which MemorySanitizer sees what has no value (the same file).
+/// Flags with which MemorySanitizer sees what has no value (the same file, and
+/// runtime/printed.h).
 std::vector<std::string> followingValues();
 
 /// Why one run of a program, compiled to the file Object, does not speak for all

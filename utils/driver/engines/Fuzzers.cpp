@@ -159,10 +159,9 @@ bool buildWatched(Session &S) {
   const std::vector<std::string> Checks =
       T.UnsetIsError ? followingValues()
                      : std::vector<std::string>{"-fsanitize=address"};
-  const std::string &Check = Checks.front();
   std::vector<std::string> Harness = {"-DTRANSVER_AFL", "-DTRANSVER_WATCHED"};
   if (T.UnsetIsError) // all that writes memory has to tell it
-    Harness.push_back(Check);
+    append_range(Harness, Checks);
   Answer Ignored;
   if (!compileHarness(S, T.Clang, Harness, Ignored))
     return false;
@@ -171,7 +170,8 @@ bool buildWatched(Session &S) {
   Own.insert(Own.end(), {"-O0", "-fwrapv"});
   if (!S.compile(T.Clang, Own, Checks, "watched.o", Ignored))
     return false;
-  std::vector<std::string> Link = {T.Clang, "-w", Check};
+  std::vector<std::string> Link = {T.Clang, "-w"};
+  append_range(Link, Checks);
   for (const std::string &Flag : harnessFlags(T))
     Link.push_back(Flag);
   Link.insert(Link.end(), {S.file("watched.o"), S.file("harness.o"), "-lm",
