@@ -410,4 +410,29 @@ bool missesAtomics(const Automaton &A, ASTContext &Context) {
          !Finder().TraverseDecl(Context.getTranslationUnitDecl());
 }
 
+bool missesComplex(const Automaton &A, ASTContext &Context) {
+  struct Finder : Visitor {
+    bool VisitBinaryOperator(BinaryOperator *E) override {
+      return E->getOpcode() == BO_Assign || E->isCommaOp() ||
+             !(E->getType()->isComplexIntegerType() ||
+               E->getRHS()->getType()->isComplexIntegerType());
+    }
+    bool VisitUnaryOperator(UnaryOperator *E) override {
+      return E->getOpcode() == UO_Deref ||
+             !E->getType()->isComplexIntegerType();
+    }
+  };
+  const auto AsksIntegers = [](const Transition &T) {
+    return T.Where &&
+           (mentions(*T.Where, TypeTest::Kind::Signed) ||
+            mentions(*T.Where, TypeTest::Kind::Integer)) &&
+           calleeOf(*T.When).empty() && T.When->K == Trigger::Kind::Pattern;
+  };
+  return llvm::any_of(A.States,
+                      [&](const State &S) {
+                        return llvm::any_of(S.Transitions, AsksIntegers);
+                      }) &&
+         !Finder().TraverseDecl(Context.getTranslationUnitDecl());
+}
+
 } // namespace transver

@@ -53,6 +53,10 @@ bool expectsOperations(const Automaton &A);
 /// Whether A asks what threads share, and the unit has an atomic builtin: that is no edge.
 bool missesAtomics(const Automaton &A, clang::ASTContext &Context);
 
+/// Whether A asks for operations on integers, and the program has some on complex ones,
+/// which no pattern matches.
+bool missesComplex(const Automaton &A, clang::ASTContext &Context);
+
 } // namespace transver
 
 #endif

@@ -513,6 +513,8 @@ WeaveResult weave(ASTContext &Context, const TokenBuffer &Tokens,
   for (unsigned I = 0; I < Automata.size(); ++I)
     if (missesAtomics(*Automata[I], Context))
       Report.addDoubt(I, "what atomic builtins access is not looked at");
+    else if (missesComplex(*Automata[I], Context))
+      Report.addUnseen(I, "operations on complex integers are not looked at");
   if (const Expr *Bits = CFAs.calls().addressBits()) {
     const SourceManager &SM = Context.getSourceManager();
     PresumedLoc At = SM.getPresumedLoc(SM.getExpansionLoc(Bits->getExprLoc()));
