@@ -378,6 +378,16 @@ bool weaveWithWorld(CompilerInstance &CI, ASTContext &Context,
   std::vector<std::string> Macros = Given.Macros;
   compat::runOnThread(
       StackBytes, [&] { llvm::append_range(Macros, macrosForWorld(Context)); });
+  if (!Given.HasLibrary && !llvm::is_contained(Macros, WorldRuns))
+    Macros.push_back("__WORLD_HAS_BOUNDS");
+  if (const RoundsKind Rounds =
+          Automata->Then ? Automata->Then->Rounds : Opts.Rounds;
+      Rounds == RoundsKind::One || Rounds == RoundsKind::Search ||
+      Rounds == RoundsKind::Exact)
+    Macros.push_back("__WORLD_IN_ROUNDS");
+  if (Opts.Shapes == ShapesKind::All &&
+      has("__VERIFIER_nondet", External::Stateful))
+    Macros.push_back("__WORLD_COUNTS_INPUT");
   const auto IsNamed = [&](StringRef Name) { return isNamedIn(Context, Name); };
   // Who asks for variables without a value shall find them.
   AroundProgram Always;
@@ -487,7 +497,7 @@ bool weaveWithWorld(CompilerInstance &CI, ASTContext &Context,
     Program.OwnMain = OwnMain;
     Always.Behind += mainWithArguments(*Main);
     Needed.push_back("__world_arguments");
-    if (Main->getNumParams() > 2)
+    if (readsVariables(*Main))
       Needed.push_back("__world_variables");
   }
   if (HasSignals)

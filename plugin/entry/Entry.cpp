@@ -544,9 +544,14 @@ bool readsArguments(const FunctionDecl &Main) {
          });
 }
 
+bool readsVariables(const FunctionDecl &Main) {
+  return Main.getNumParams() > 2 && Main.getParamDecl(2)->isReferenced();
+}
+
 std::string mainWithArguments(const FunctionDecl &Main) {
   const std::string Values[] = {"count", "__world_words",
-                                "__world_variables()"};
+                                readsVariables(Main) ? "__world_variables()"
+                                                     : "0"};
   std::string List;
   for (unsigned I = 0; I < Main.getNumParams(); ++I)
     List +=
@@ -557,8 +562,8 @@ std::string mainWithArguments(const FunctionDecl &Main) {
   return "# 1 \"" + std::string(WorldPrefix) +
          "main.c\" 3\nextern int __world_arguments(void);\n"
          "extern char *__world_words[];\n" +
-         (Main.getNumParams() > 2 ? "extern char **__world_variables(void);\n"
-                                  : "") +
+         (readsVariables(Main) ? "extern char **__world_variables(void);\n"
+                               : "") +
          "int main(void) { int count = __world_arguments(); " +
          (Main.getReturnType()->isVoidType() ? "" : "return ") + OwnMain + "(" +
          List + ");" +

@@ -64,6 +64,8 @@ std::string entryMain(const clang::FunctionDecl &F, const Entry &E,
 
 /// Whether Main, the program's, looks at what it is called with.
 bool readsArguments(const clang::FunctionDecl &Main);
+/// Whether it has a third parameter, and looks at it.
+bool readsVariables(const clang::FunctionDecl &Main);
 /// The text of a main that calls it with words and variables of the world
 /// (utils/world/main.c).
 std::string mainWithArguments(const clang::FunctionDecl &Main);

@@ -10,6 +10,7 @@
 #include "Compat.h"
 #include "rounds/Values.h"
 #include "shadow/Literals.h"
+#include "support/Beyond.h"
 #include "support/OfWorld.h"
 
 using namespace clang;
@@ -37,7 +38,7 @@ static bool releasesMemory(const DeclContext &Scope) {
 
 Pieces Values::harmlessCall(const CallExpr &Call) {
   const FunctionDecl *F = Call.getDirectCallee();
-  if (!F || takesInput(*F))
+  if (!F || takesInput(*F) || !whatIsBeyond(F->getNameAsString()).empty())
     return never();
   if (hasOwnBody(*F))
     return {};

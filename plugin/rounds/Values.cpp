@@ -3,6 +3,7 @@
 #include "rounds/Values.h"
 #include "Compat.h"
 #include "output/Profile.h"
+#include "support/Beyond.h"
 #include "support/Children.h"
 #include "support/Inputs.h"
 #include "support/OfWorld.h"
@@ -405,6 +406,10 @@ void Values::callOutside(const CallExpr *Call, const FunctionDecl &F) {
   if (Says.ForSafety && Name == "reach_error")
     return End(Says.check(Says.HasIndex ? "__transver_other" : "0", "e") +
                ", " + Says.assume("0"));
+  // (Who looks for one run without end needs none that gets there.)
+  if (compat::startsWith(Name, BeyondPrefix))
+    return End((Says.ForClosed ? "" : Says.check("0", "e") + ", ") +
+               Says.assume("0"));
   if (Says.ForSafety && Name == ValidMemory) {
     for (const Expr *Argument : Call->arguments())
       value(Argument);

@@ -147,6 +147,9 @@ public:
   bool TakesInput = false;
 };
 
+/// Linux has no room for more arguments of a program (utils/world/main.c).
+constexpr Wide MostArguments = 1 << 21;
+
 /// The most bytes that the world gives in one file; 0 if it gives none.
 Wide inputSizeOf(ASTContext &Context) {
   for (const NamedDecl *D : Context.getTranslationUnitDecl()->lookup(
@@ -630,6 +633,8 @@ KnownValues valuesOf(ASTContext &Context, Callers Here,
         });
     if (IsStart && From.empty())
       From = {{0, AnyValue.High}, {1, AnyValue.High}};
+    else if (IsStart) // (The world's main may have a bound, support/Beyond.h.)
+      From[0].High = std::max<Wide>(From[0].High, MostArguments);
     const auto Pass = [&](const CallExpr &Call, ArrayRef<Range> Arguments,
                           PassedBounds Bounds) {
       const FunctionDecl *Callee = Call.getDirectCallee();

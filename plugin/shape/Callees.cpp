@@ -3,6 +3,7 @@
 #include "shape/Callees.h"
 #include "Compat.h"
 #include "shape/Primitives.h"
+#include "support/Beyond.h"
 #include "support/Library.h"
 #include "support/OfWorld.h"
 #include "clang/AST/Attr.h"
@@ -72,6 +73,8 @@ std::string whyNotFollowed(const FunctionDecl &F, const CallExpr &Call,
                            const Code &Caller) {
   const StringRef Name = F.getName();
   const bool IsPrimitive = isPrimitive(F);
+  if (std::string Why = whatIsBeyond(Name); !Why.empty())
+    return Why;
   if (!F.hasBody() && !IsPrimitive)
     return ("nothing is known of '" + Name + "'").str();
   const bool IsUnlike =

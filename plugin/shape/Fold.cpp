@@ -4,6 +4,9 @@
 #include "shape/Describe.h"
 #include "shape/Patterns.h"
 #include "shape/Tidy.h"
+#include "clang/Basic/SourceManager.h"
+
+using namespace clang;
 
 namespace transver::shape {
 namespace {
@@ -212,7 +215,19 @@ bool Folder::isAtHand(NodeId Row, const Linear &Index) const {
   return false;
 }
 
+/// Whether Row is a table for getopt_long(), where it counts which letter has an argument.
+bool isOfOptions(const Node &Row) {
+  constexpr Int MostOptions = 32;
+  const RecordDecl *const Each = Row.T->getAsRecordDecl();
+  return Each && Each->getIdentifier() && Each->getName() == "option" &&
+         Row.Length.isConstant() && Row.Length.Constant <= MostOptions &&
+         Each->getASTContext().getSourceManager().isInSystemHeader(
+             Each->getLocation());
+}
+
 bool Folder::toRuns(NodeId Row) {
+  if (isOfOptions(S[Row]))
+    return false;
   for (size_t I = 0; I < S[Row].Runs.size(); ++I) {
     const NodeId Single = S[Row].Runs[I].Single;
     if (!Single || Refs->to(Single).Within)

@@ -238,6 +238,10 @@ const Primitive *primitiveOf(const FunctionDecl &F) {
   if (!F.getIdentifier() || hasOwnBody(F))
     return nullptr;
   StringRef Name = F.getName();
+  // Each file of the world has its own helpers, by names with a number.
+  if (StringRef Stem = Name.rtrim("0123456789");
+      compat::startsWith(Name, "__world_") && Stem.consume_back("__"))
+    Name = Stem;
   Name.consume_front("__builtin_");
   const auto *Found = llvm::find_if(
       Primitives, [&](const Primitive &P) { return P.Name == Name; });

@@ -4,6 +4,7 @@
 #include "Compat.h"
 #include "automaton/DiagnosticSink.h"
 #include "automaton/Embedded.h"
+#include "support/Beyond.h"
 #include "support/Inputs.h"
 #include "support/OfWorld.h"
 #include "support/Visitor.h"
@@ -134,6 +135,8 @@ Table &table() {
 StringRef withoutBuiltin(StringRef Name) {
   Name.consume_front("__builtin_");
   StringRef Plain = Name;
+  if (compat::startsWith(Name, BeyondPrefix))
+    return BeyondPrefix.drop_back();
   if (Plain.consume_front(ByFormat))
     return Plain.rtrim("0123456789").rtrim('_');
   if (Plain.consume_front("__world_real_") ||

@@ -191,9 +191,12 @@ void inspect(StringRef Text, Task &T) {
   for (StringRef Name : {"mutex_lock", "spin_lock", "cond_wait", "barrier_wait",
                          "rwlock_rdlock", "rwlock_wrlock", "join"})
     T.MayLock |= Text.contains(("pthread_" + Name).str());
+  T.HasThreads = startsThreads(Text);
+}
+
+bool startsThreads(StringRef Text) {
   // (A header only declares it.)
-  T.HasThreads =
-      Text.count("pthread_create") > Text.count("int pthread_create");
+  return Text.count("pthread_create") > Text.count("int pthread_create");
 }
 
 } // namespace transver

@@ -18,6 +18,9 @@ namespace transver {
 /// asks for, its constants and literals, threads, assembly code, and what varies.
 void inspect(llvm::StringRef Text, Task &T);
 
+/// Whether the program with this text may start a thread.
+bool startsThreads(llvm::StringRef Text);
+
 } // namespace transver
 
 #endif

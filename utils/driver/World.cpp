@@ -2,6 +2,7 @@
 
 #include "World.h"
 #include "Clang.h"
+#include "Inspect.h"
 #include "Limits.h"
 #include "Verdict.h"
 #include "llvm/ADT/STLExtras.h"
@@ -113,25 +114,25 @@ void tellAssumptions(const Arguments &Args, StringRef Program, Verdict &V,
     (void)parseBytes(Args.get(InputSizeOption.Name), Size);
     V.Assumes.push_back("for inputs of up to " + sizeText(Size));
   }
-  // What bodies leave out; the contracts of `shapes` have some of it.
+  // What is up to the machine and its user; the contracts of `shapes` need less.
   constexpr struct {
     StringRef Name, Text;
     bool HasContract;
-  } LeftOut[] = {
-      {"__world_arguments", "for up to 62 arguments", true},
-      {"__world_variables", "for up to 4 variables in main's third argument",
-       true},
-      {"__world_most_streams", "for up to 64 streams that are opened", true},
-      {"__world_members", "for groups of up to 2 members", false},
-      {"__world_one_locale", "for locales that are like \"C\"", false},
-      {"__world_now", "for clocks that do not go back, up to the year 9999",
-       false},
-      {"__world_most_in_variable",
-       "for variables of the environment of up to 4095 characters", true}};
-  for (const auto &Each : LeftOut)
+  } Granted[] = {
+      {"__world_one_locale", "for a user's locale that is like \"C\"", false},
+      {"__world_files_stay",
+       "for files that can be read again, and that others leave as long", true},
+      {"__world_short_entries",
+       "for entries of users and groups whose texts are short", false},
+      {"__world_most_seconds", "for up to 34 years of processor time", true},
+      {"__world_ignores_no_signal",
+       "for a program that is started with no signal ignored", false}};
+  for (const auto &Each : Granted)
     if (HasEngine && !(Each.HasContract && V.Engine == Shapes.Name) &&
         Code.contains(Each.Name))
       V.Assumes.push_back(Each.Text.str());
+  if (HasEngine && startsThreads(Code))
+    V.Assumes.push_back("for threads that can be started");
   tellAssumed(Args, Program, V);
 }
 

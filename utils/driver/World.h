@@ -50,7 +50,7 @@ std::vector<std::string> assumedFunctions(llvm::StringRef Program);
 
 /// Says in the verdict what a proof for Program assumes: of functions of which nothing is
 /// known, for which it is none with --strict, and how much there is to read at most.
-/// HasEngine: it was run or unwound, for so many arguments.
+/// HasEngine: it was run or unwound, with all that bodies take for granted.
 void tellAssumptions(const Arguments &Args, llvm::StringRef Program,
                      struct Verdict &V, bool HasEngine = true);
 

@@ -11,6 +11,7 @@ struct folder {
 
 static DIR *open_folder(void) {
   struct folder *f = __VERIFIER_nondet_bool() ? __world_nothing() : malloc(sizeof(struct folder));
+  __world_has_gaps = 1;
   if (f)
     f->file = 0;
   return (DIR *)f;
@@ -27,6 +28,7 @@ static struct dirent *next(DIR *d) {
   (void)*(char *)f;
   if (__VERIFIER_nondet_bool())
     return 0;
+  __world_took();
   fill(&f->entry);
   return &f->entry;
 }
@@ -37,6 +39,7 @@ int readdir_r(DIR *__restrict d, struct dirent *__restrict to, struct dirent **_
   *result = 0;
   if (__VERIFIER_nondet_bool())
     return __world_natural();
+  __world_took();
   fill(to);
   *result = to;
   return 0;

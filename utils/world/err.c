@@ -8,13 +8,8 @@ unsigned error_message_count;
 int error_one_per_line;
 void (*error_print_progname)(void);
 
-/* The program is called so. */
-static char own_name[] = "program";
-#undef program_invocation_name
-#undef program_invocation_short_name
-char *program_invocation_name = own_name, *program_invocation_short_name = own_name, *__progname = own_name, *__progname_full = own_name;
-
 static void told(const char *format) {
+  STORES_NO_COUNT();
   if (format)
     IS_TEXT(format);
 }

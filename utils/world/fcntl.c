@@ -26,6 +26,7 @@ static int control(int file, int command, va_list list) {
   if (command == F_GETOWN) /* groups are negative */
     return __VERIFIER_nondet_int();
 #endif
+  __world_has_gaps |= command == F_DUPFD || command == F_DUPFD_CLOEXEC; /* from some number on */
   return command == F_DUPFD || command == F_DUPFD_CLOEXEC ? __world_descriptor() : __world_number();
 }
 #define CONTROLS(name)                                                         \

@@ -120,12 +120,27 @@ JUDGED_BY_CALL static int one_letter(int count, char *const *words, const char *
   return *found ? letter : '?';
 }
 
-/* Whether the word behind `--` is an option's name, or the beginning of one. */
-JUDGED_BY_CALL static _Bool is_named(const char *word, const char *name) {
+/* 2 if the word behind `--` is an option's name, 1 if it is the beginning of it, else 0. */
+JUDGED_BY_CALL static int likeness(const char *word, const char *name) {
   while (*word && *word != '=')
     if (*word++ != *name++)
       return 0;
-  return 1;
+  return *name ? 1 : 2;
+}
+/* The option that has this name, or the only one that begins so; -1: none. */
+JUDGED_BY_CALL static int option_of(const char *word, const struct option *names) {
+  int first = -1;
+  _Bool are_several = 0;
+  for (int i = 0; names[i].name; i++) {
+    const int like = likeness(word, names[i].name);
+    if (like == 2)
+      return i;
+    if (like && first < 0)
+      first = i;
+    else if (like)
+      are_several |= names[i].has_arg != names[first].has_arg || names[i].flag != names[first].flag || names[i].val != names[first].val;
+  }
+  return are_several ? -1 : first;
 }
 
 JUDGED_BY_CALL static int any(int count, char *const *words, const char *letters, const struct option *names, int *which) {
@@ -138,36 +153,35 @@ JUDGED_BY_CALL static int any(int count, char *const *words, const char *letters
     return one_letter(count, words, letters);
   const char *word = words[optind++] + 2;
   optarg = 0;
-  for (int i = 0; names[i].name; i++)
-    if (is_named(word, names[i].name)) {
-      while (*word && *word != '=')
-        word++;
-      if (*word)
-        optarg = (char *)word + 1;
-      else if (names[i].has_arg == required_argument) {
-        if (optind >= count)
-          return *letters == ':' ? ':' : '?';
-        optarg = words[optind++];
-      }
-      if (optarg && names[i].has_arg == no_argument)
-        return '?';
-      if (which)
-        *which = i;
-      if (!names[i].flag)
-        return names[i].val;
-      *names[i].flag = names[i].val;
-      return 0;
-    }
-  optopt = 0;
-  return '?';
+  const int i = option_of(word, names);
+  optopt = i < 0 ? 0 : optopt;
+  if (i < 0)
+    return '?';
+  while (*word && *word != '=')
+    word++;
+  if (*word ? names[i].has_arg == no_argument : names[i].has_arg == required_argument && optind >= count) {
+    optopt = names[i].val;
+    return !*word && *letters == ':' ? ':' : '?';
+  }
+  if (*word)
+    optarg = (char *)word + 1;
+  else if (names[i].has_arg == required_argument)
+    optarg = words[optind++];
+  if (which)
+    *which = i;
+  if (!names[i].flag)
+    return names[i].val;
+  *names[i].flag = names[i].val;
+  return 0;
 }
 
 int getopt(int count, char *const *words, const char *letters) {
   return (void)*letters, (void)words[count], any(count, words, letters, 0, 0);
 }
-#define LONG(name)                                                                                     \
-  int name(int count, char *const *words, const char *letters, const struct option *names, int *which) { \
-    return (void)*letters, (void)words[count], any(count, words, letters, names, which);               \
-  }
-LONG(getopt_long)
-LONG(getopt_long_only)
+int getopt_long(int count, char *const *words, const char *letters, const struct option *names, int *which) {
+  return (void)*letters, (void)words[count], any(count, words, letters, names, which);
+}
+int getopt_long_only(int count, char *const *words, const char *letters, const struct option *names, int *which) {
+  BEYOND(count > 1, long_options_with_one_dash);
+  return (void)*letters, (void)words[count], any(count, words, letters, names, which);
+}

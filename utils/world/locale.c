@@ -5,7 +5,6 @@
 #include <stdlib.h>
 
 char *setlocale(int category, const char *name) {
-  enum { __world_one_locale }; /* (A verdict says so.) */
   static char now[32] = "C";
   (void)category;
   if (!name)
@@ -13,6 +12,8 @@ char *setlocale(int category, const char *name) {
   IS_TEXT(name);
   if (__VERIFIER_nondet_bool())
     return 0;
+  if (name != now)
+    TAKES_LOCALE(name);
   __world_bytes(now, sizeof now - 1);
   return now;
 }
@@ -23,7 +24,6 @@ struct lconv *localeconv(void) {
                            .n_cs_precedes = CHAR_MAX, .n_sep_by_space = CHAR_MAX, .p_sign_posn = CHAR_MAX, .n_sign_posn = CHAR_MAX};
   return &c;
 }
-/* There is one locale, by any name. */
 #ifdef __GLIBC__
 /* Macros like isalpha_l() read its tables. */
 const unsigned short **__ctype_b_loc(void);
@@ -39,6 +39,7 @@ static locale_t make(void) { return __VERIFIER_nondet_bool() ? __world_nothing()
 #endif
 locale_t newlocale(int mask, const char *name, locale_t base) {
   IS_TEXT(name);
+  TAKES_LOCALE(name);
   locale_t new = make();
   return new && base ? base : new;
 }

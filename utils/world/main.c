@@ -23,7 +23,6 @@ static void tell(char **words, int count) {
 #define tell(words, count) ((void)0)
 #endif
 
-/* The last arguments are one text, but in a run, where they may be written. */
 #ifdef __WORLD_RUNS
 static char *another(const char *text) {
   const size_t size = __builtin_strlen(text) + 1;
@@ -32,19 +31,28 @@ static char *another(const char *text) {
     new[i] = text[i];
   return new ? new : none;
 }
-#else
-#define another(text) text
 #endif
 
-/* The arguments of main, and how many there are: a program has at least its name. Those
- * from the seventh on are alike. */
-enum { most = 62 };
-char *__world_words[most + 1];
+/* The arguments of main, and how many there are: a program has at least its name, and Linux has no
+ * room for more than `most`. The first seven are any texts (plugin/merge/Macros.cpp knows that number). */
+#ifdef __WORLD_RUNS
+enum { room = 4096 };
+#else
+enum { room = 62 };
+#endif
+enum { own = 7, some = 62, most = 1 << 21 };
+char *__world_words[room + 1];
 int __world_arguments(void) {
   char **const all = __world_words;
   GUESSES(1);
-  const int any = __VERIFIER_nondet_int(), count = any < 1 ? 1 : any > most ? most : any;
-  int i = 0;
+  const int any = __VERIFIER_nondet_int();
+  int count = any < 1 ? 1 : any > some ? some : any, i = 0;
+#if defined __WORLD_NAMES_FIRST_WORDS || defined __WORLD_IN_ROUNDS
+  if (count == some) /* (An alarm has so many only if it needs them.) */
+    count = (int)__world_within(some, most);
+#else
+  BEYOND(count > own, more_than_6_arguments);
+#endif
   all[i++] = any_text();
 #define ANOTHER_FOR(text)                                                      \
   if (i < count)                                                               \
@@ -54,21 +62,29 @@ int __world_arguments(void) {
   ANOTHER_FOR(any_text())
   ANOTHER_FOR(any_text())
   ANOTHER_FOR(any_text())
-  if (i < count) {
-    char *last = any_text();
-#define LAST ANOTHER_FOR(another(last))
-    EIGHT_TIMES(LAST LAST LAST LAST LAST LAST LAST)
-  }
+  ANOTHER_FOR(any_text())
+#if defined __WORLD_RUNS
+  for (count = count < room ? count : room; i < count; i++)
+    all[i] = another(all[own - 1]);
+#elif defined __WORLD_NAMES_FIRST_WORDS
+#elif defined __WORLD_IN_ROUNDS /* Of what a loop writes nothing is known, nor of what it leads to. */
+  for (; i < count; i++)
+    all[i % room] = any_text();
+#else
+#define LAST ANOTHER_FOR(all[own - 1])
+  EIGHT_TIMES(LAST LAST LAST LAST LAST LAST LAST)
+#endif
   GUESSES(0);
   tell(all, count);
   return count;
 }
 
-/* `NAME=VALUE`, up to four of them. */
+/* `NAME=VALUE` */
 char **__world_variables(void) {
   static char *all[5];
   const long count = __world_within(0, 4);
   long i = 0;
+  BEYOND(count == 4, more_than_3_variables_in_the_third_argument_of_main);
   ANOTHER_FOR(any_text())
   ANOTHER_FOR(any_text())
   ANOTHER_FOR(any_text())

@@ -5,6 +5,12 @@
 #include <netdb.h>
 #include <stdlib.h>
 
+static char *name(void) {
+  static char text[256];
+  __world_text(text, sizeof text);
+  return text;
+}
+
 int getaddrinfo(const char *__restrict host, const char *__restrict service, const struct addrinfo *__restrict hints, struct addrinfo **__restrict to) {
   if (host)
     IS_TEXT(host);
@@ -22,6 +28,10 @@ int getaddrinfo(const char *__restrict host, const char *__restrict service, con
     a->ai_addrlen = a->ai_family == AF_INET ? 16 : 28;
     __world_bytes(a->ai_addr, sizeof(struct sockaddr_storage));
     a->ai_addr->sa_family = (sa_family_t)a->ai_family;
+    if (hints && hints->ai_flags & AI_CANONNAME) /* of the first one */
+      a->ai_canonname = name();
+    if (first)
+      first->ai_canonname = 0;
     first = a;
   } while (__VERIFIER_nondet_bool());
   if (!first) {
@@ -53,10 +63,10 @@ const char *hstrerror(int error) { return COMPUTED(hstrerror, (error), message()
 void herror(const char *s) {}
 
 /* An entry lies in memory of the library, or for functions with `_r` in the caller's. */
-static char text[256], *none[1];
-static char *name(void) {
-  __world_text(text, sizeof text);
-  return text;
+static char **aliases(void) {
+  static char *none[1];
+  HAS_SHORT_LISTS();
+  return none;
 }
 static struct hostent *host(int family) {
   enum { most = 48 };
@@ -71,7 +81,7 @@ static struct hostent *host(int family) {
   for (long i = 0; i < count; i++)
     addresses[i] = all[i];
   addresses[count] = 0;
-  entry = (struct hostent){name(), none, family, family == AF_INET6 ? 16 : 4, addresses};
+  entry = (struct hostent){name(), aliases(), family, family == AF_INET6 ? 16 : 4, addresses};
   return &entry;
 }
 struct hostent *gethostbyname(const char *name) { return IS_TEXT(name), host(AF_INET); }
@@ -84,7 +94,7 @@ static struct servent *service(void) {
   static struct servent entry;
   if (__VERIFIER_nondet_bool())
     return 0;
-  entry = (struct servent){name(), none, (int)__world_within(0, 65535), (char *)(__VERIFIER_nondet_bool() ? "tcp" : "udp")};
+  entry = (struct servent){name(), aliases(), (int)__world_within(0, 65535), (char *)(__VERIFIER_nondet_bool() ? "tcp" : "udp")};
   return &entry;
 }
 struct servent *getservbyname(const char *name, const char *protocol) { return IS_TEXT(name), service(); }
@@ -96,7 +106,7 @@ static struct protoent *protocol(void) {
   static struct protoent entry;
   if (__VERIFIER_nondet_bool())
     return 0;
-  entry = (struct protoent){name(), none, (int)__world_within(0, 255)};
+  entry = (struct protoent){name(), aliases(), (int)__world_within(0, 255)};
   return &entry;
 }
 struct protoent *getprotobyname(const char *name) { return IS_TEXT(name), protocol(); }
@@ -108,7 +118,7 @@ static struct netent *net(void) {
   static struct netent entry;
   if (__VERIFIER_nondet_bool())
     return 0;
-  entry = (struct netent){name(), none, AF_INET, __VERIFIER_nondet_uint()};
+  entry = (struct netent){name(), aliases(), AF_INET, __VERIFIER_nondet_uint()};
   return &entry;
 }
 struct netent *getnetbyname(const char *name) { return IS_TEXT(name), net(); }
@@ -130,7 +140,7 @@ static int host_into(int family, struct hostent *to, char *texts, size_t size, s
   __world_bytes(address, 16);
   all[0] = address, all[1] = 0;
   __world_text(address + 16, size - addresses - begin);
-  *to = (struct hostent){address + 16, all + 1, family, family == AF_INET6 ? 16 : 4, all};
+  *to = (struct hostent){address + 16, aliases(), family, family == AF_INET6 ? 16 : 4, all};
   *result = to;
   return 0;
 }
@@ -149,7 +159,7 @@ int gethostbyaddr_r(const void *__restrict address, socklen_t length, int family
   if (size < 1 || __VERIFIER_nondet_bool())                                    \
     return size < 1 ? ERANGE : __world_natural();                              \
   __world_text(texts, size);                                                   \
-  *to = (struct type){texts, none, __VA_ARGS__};                               \
+  *to = (struct type){texts, aliases(), __VA_ARGS__};                               \
   *result = to;                                                                \
   return 0
 static int service_into(struct servent *to, char *texts, size_t size, struct servent **result) {
@@ -187,6 +197,7 @@ struct if_nameindex *if_nameindex(void) {
   struct if_nameindex *all = __VERIFIER_nondet_bool() ? __world_nothing() : malloc((size_t)(count + 1) * sizeof *all + IF_NAMESIZE);
   if (!all)
     return 0;
+  BEYOND(count > 1, more_than_one_interface);
   char *text = (char *)(all + count + 1);
   __world_text(text, IF_NAMESIZE);
   for (long i = 0; i < count; i++)

@@ -5,10 +5,10 @@
 #include <pwd.h>
 #include <shadow.h>
 
-/* No text is longer, but one in a buffer of the caller's. */
 enum { longest = 4096 };
 /* A text of any length at TO, where there is ROOM for it. (Verifiers take it at once.) */
 static char *text(char *to, size_t room) {
+  enum { __world_short_entries }; /* (A verdict says so.) */
   __world_bytes(to, room - 1);
   to[room - 1] = 0;
   return to;
@@ -50,15 +50,15 @@ int getpwuid_r(uid_t id, struct passwd *__restrict to, char *__restrict texts, s
   return user_into(to, texts, size, result);
 }
 
-/* A group has up to two members here. (A verdict says so.) */
 static struct group *group(void) {
   static struct group entry;
-  static char *__world_members[3];
+  static char *members[3];
   if (__VERIFIER_nondet_bool())
     return __world_nothing();
-  __world_members[0] = __VERIFIER_nondet_bool() ? KEPT_TEXT() : 0;
-  __world_members[1] = __world_members[0] && __VERIFIER_nondet_bool() ? KEPT_TEXT() : 0;
-  entry = (struct group){.gr_gid = __VERIFIER_nondet_uint(), .gr_mem = __world_members};
+  HAS_SHORT_LISTS();
+  members[0] = __VERIFIER_nondet_bool() ? KEPT_TEXT() : 0;
+  members[1] = members[0] && __VERIFIER_nondet_bool() ? KEPT_TEXT() : 0;
+  entry = (struct group){.gr_gid = __VERIFIER_nondet_uint(), .gr_mem = members};
   entry.gr_name = KEPT_TEXT(), entry.gr_passwd = KEPT_TEXT();
   return &entry;
 }
@@ -73,14 +73,15 @@ static int group_into(struct group *to, char *texts, size_t size, struct group *
   const size_t pointers = 4 * sizeof(char *); /* one for where they begin */
   if (size < pointers + 4 || __VERIFIER_nondet_bool())
     return size < pointers + 4 ? ERANGE : __world_natural();
+  HAS_SHORT_LISTS();
   const size_t rest = (size_t)texts % sizeof(char *), begin = rest ? sizeof(char *) - rest : 0;
   const size_t room = (size - pointers) / 4;
-  char **__world_members = (char **)(texts + begin), *at = texts + begin + 3 * sizeof(char *);
-  *to = (struct group){.gr_gid = __VERIFIER_nondet_uint(), .gr_mem = __world_members};
+  char **members = (char **)(texts + begin), *at = texts + begin + 3 * sizeof(char *);
+  *to = (struct group){.gr_gid = __VERIFIER_nondet_uint(), .gr_mem = members};
   to->gr_name = text(at, room), to->gr_passwd = text(at + room, room);
-  __world_members[0] = __VERIFIER_nondet_bool() ? text(at + 2 * room, room) : 0;
-  __world_members[1] = __world_members[0] && __VERIFIER_nondet_bool() ? text(at + 3 * room, room) : 0;
-  __world_members[2] = 0;
+  members[0] = __VERIFIER_nondet_bool() ? text(at + 2 * room, room) : 0;
+  members[1] = members[0] && __VERIFIER_nondet_bool() ? text(at + 3 * room, room) : 0;
+  members[2] = 0;
   *result = to;
   return 0;
 }

@@ -116,6 +116,7 @@ int sigaction(int number, const struct sigaction *__restrict next, struct sigact
 }
 
 static int send(int number) {
+  enum { __world_ignores_no_signal }; /* (A verdict says so.) */
   if (number < 0 || number > last_signal) {
     errno = EINVAL;
     return -1;

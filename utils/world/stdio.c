@@ -24,7 +24,8 @@ struct stream {
   _Bool is_pipe;     /* it has no beginning to go back to */
   _Bool has_number;
   int number;
-  unsigned char back[8], backs; /* given back by ungetc */
+  unsigned char back[8];        /* given back by ungetc; further ones are any */
+  long backs;
   char **text;                  /* of open_memstream: where the block goes, */
   size_t *length;               /* and its length */
   char *buffer;                 /* of setvbuf: the program's */
@@ -39,20 +40,27 @@ static struct stream standard[3] = {{.is_open = 1, .is_pipe = 1}, {.is_open = 1,
 FILE *stdin = (FILE *)&standard[0], *stdout = (FILE *)&standard[1],
      *stderr = (FILE *)&standard[2];
 
-/* A process may have so many files open. They are taken in turn, so which one is
- * next is known without looking. (A verdict says how many.) */
-enum { __world_most_streams = 64 };
-static struct stream files[__world_most_streams];
+/* Streams are taken in turn, so which one is next is known without looking. */
+enum { most_streams = 64 };
+static struct stream files[most_streams];
 static unsigned opened;
 
 static void begin(struct stream *s, const char *name, const char *mode) {
   const _Bool is_new = mode[0] == 'w';
+  __world_has_gaps = 1;
   *s = (struct stream){.is_open = 1, .is_measured = is_new, .is_output = mode[0] != 'r' || mode[1] == '+' || (mode[1] && mode[2] == '+')};
   IN_RUN(__transver_opens(s, name, is_new, mode[0] == 'a'))
 }
 /* A stream for the file NAME, which is null if it has none. */
 static FILE *open_stream(const char *name, const char *mode) {
-  struct stream *s = &files[opened++ % __world_most_streams];
+#ifdef __WORLD_IN_ROUNDS /* where nobody knows how many there were */
+  struct stream *s = opened < most_streams ? &files[opened++] : __world_pages(sizeof *s);
+  if (!s)
+    return __world_nothing();
+#else
+  BEYOND(opened >= most_streams, more_than_64_streams);
+  struct stream *s = &files[opened++ % most_streams];
+#endif
   if (s->is_open || __VERIFIER_nondet_bool()) {
     __world_fail(0);
     return 0;
@@ -120,11 +128,20 @@ static int end(struct stream *s) {
   return EOF;
 }
 
+/* What was given back last. */
+static unsigned char last_back(const struct stream *s) {
+  const size_t at = (size_t)s->backs - 1;
+  return at < sizeof s->back ? s->back[at % sizeof s->back] : __VERIFIER_nondet_uchar();
+}
+static int take_back(struct stream *s) {
+  const unsigned char c = last_back(s);
+  __world_took();
+  s->backs--;
+  return c;
+}
 static int get(struct stream *s) {
-  if (s->backs) {
-    __world_took();
-    return s->back[--s->backs % sizeof s->back];
-  }
+  if (s->backs)
+    return take_back(s);
   if (rest(s) == 0)
     return end(s);
   s->at++;
@@ -154,10 +171,8 @@ static size_t read_new(struct stream *s, char *to, size_t size) {
 #else
 static size_t read_bytes(struct stream *s, char *to, size_t size) {
   size_t count = 0;
-  while (s->backs && count < size) {
-    __world_took();
-    to[count++] = (char)s->back[--s->backs % sizeof s->back];
-  }
+  while (s->backs && count < size)
+    to[count++] = (char)take_back(s);
   return count + read_new(s, to + count, size - count);
 }
 #endif
@@ -260,7 +275,7 @@ static int close_stream(FILE *f) {
     free(s);
 #endif
   s->is_open = 0;
-  has_closed = 1;
+  has_closed = __world_has_gaps = 1;
   return give_text(s) ? EOF : __world_status();
 }
 int fclose(FILE *f) { return close_stream(f); }
@@ -302,10 +317,13 @@ int getc_unlocked(FILE *f) { return get((struct stream *)f); }
 int fgetc_unlocked(FILE *f) { return get((struct stream *)f); }
 int getchar_unlocked(void) { return get((struct stream *)stdin); }
 static int unget(int c, struct stream *s) {
-  if (c == EOF || s->backs == sizeof s->back)
+  /* One character is promised. */
+  if (c == EOF || s->backs == INT_MAX || (s->backs >= (long)sizeof s->back && __VERIFIER_nondet_bool()))
     return EOF;
   s->has_ended = 0;
-  s->back[s->backs++ % sizeof s->back] = (unsigned char)c;
+  if (s->backs < (long)sizeof s->back)
+    s->back[(size_t)s->backs % sizeof s->back] = (unsigned char)c;
+  s->backs++;
   return (unsigned char)c;
 }
 int __world_unread(int c, void *f) { return unget(c, f); }
@@ -369,7 +387,7 @@ static ssize_t get_line(char **line, size_t *size, int last, FILE *f) {
   const long there = rest(s) + s->backs;
   if (there == 0)
     return end(s);
-  const unsigned char backs = s->backs;
+  const long backs = s->backs;
   IN_RUN(__transver_goes(KEY(s), __transver_at(KEY(s)) - backs))
   const long guess = __world_within(1, there), longest = LINE(0, KEY(s), there, guess, last);
   const size_t needed = (size_t)(longest < guess ? guess : longest) + 1;
@@ -385,7 +403,7 @@ static ssize_t get_line(char **line, size_t *size, int last, FILE *f) {
     return -1;
   __world_bytes(to, (size_t)guess);
   if (backs)
-    to[0] = (char)s->back[backs - 1];
+    to[0] = (char)last_back(s);
   if (guess < there)
     to[guess - 1] = (char)last;
   __world_took();
@@ -412,9 +430,7 @@ size_t fread(void *to, size_t size, size_t count, FILE *f) { return read_all(to,
 size_t fread_unlocked(void *to, size_t size, size_t count, FILE *f) { return read_all(to, size, count, f); }
 
 int feof(FILE *f) { return ((struct stream *)f)->has_ended; }
-int ferror(FILE *f) { return ((struct stream *)f)->has_failed; }
 int feof_unlocked(FILE *f) { return ((struct stream *)f)->has_ended; }
-int ferror_unlocked(FILE *f) { return ((struct stream *)f)->has_failed; }
 static void clear(struct stream *s) {
   s->is_measured &= !s->has_ended; /* a terminal goes on */
   s->has_ended = s->has_failed = 0;
@@ -442,6 +458,7 @@ static long place(struct stream *s) {
   return s->at - s->backs;
 }
 static int seek(struct stream *s, long offset, int whence, _Bool may_fail) {
+  enum { __world_files_stay }; /* (A verdict says so.) */
   long base = whence == SEEK_SET ? 0 : place(s);
   if (whence == SEEK_END)
     base += s->backs + rest(s);
@@ -470,15 +487,35 @@ __off64_t ftello64(FILE *f) { return tell((struct stream *)f); }
 
 /* Output. */
 
-/* Of the standard output, if nobody says of what. */
-static int written(int result) {
-  use_buffer(&standard[1]);
-  return __VERIFIER_nondet_bool() ? __world_fail(EOF) : result;
+/* Writing to F has failed, if IS_SO; null stands for all streams. */
+#ifdef __WORLD_ASKS_FOR_NO_ERROR
+#define note_failure(f, is_so) ((void)0)
+#define has_any_failed 0
+#else
+static _Bool has_any_failed;
+static void note_failure(void *f, _Bool is_so) {
+  if (is_so)
+    *(f ? &((struct stream *)f)->has_failed : &has_any_failed) = 1;
 }
+#endif
+static int has_failed(struct stream *s) {
+  if (has_any_failed && (s->is_output || s == &standard[1] || s == &standard[2]) && __VERIFIER_nondet_bool())
+    s->has_failed = 1;
+  return s->has_failed;
+}
+int ferror(FILE *f) { return has_failed((struct stream *)f); }
+int ferror_unlocked(FILE *f) { return has_failed((struct stream *)f); }
+static int written_on(FILE *f, int result) {
+  use_buffer(&standard[1]);
+  const _Bool fails = __VERIFIER_nondet_bool();
+  note_failure(f, fails);
+  return fails ? __world_fail(EOF) : result;
+}
+#define written(result) written_on(stdout, result)
 /* The same, and a run keeps SIZE bytes in F. (What goes to the standard streams nobody reads.) */
 static int written_to(FILE *f, const void *from, size_t size, int result) {
   look((struct stream *)f);
-  result = written(result);
+  result = written_on(f, result);
   IN_RUN(if (result >= 0 && f != stdout && f != stderr) __transver_writes(f, from, (long)size))
   fill_block((struct stream *)f);
   return result;
@@ -502,14 +539,17 @@ static size_t write_all(const void *from, size_t size, size_t count, FILE *f) {
   look((struct stream *)f);
   size_t done = (size_t)__VERIFIER_nondet_long();
   done = done < count ? done : count;
+  note_failure(f, done < count);
+  if (done < count)
+    __world_fail(0);
   IN_RUN(if (f != stdout && f != stderr) __transver_writes(f, from, (long)(done * size)))
   fill_block((struct stream *)f);
   return done;
 }
 size_t fwrite(const void *from, size_t size, size_t count, FILE *f) { return write_all(from, size, count, f); }
 size_t fwrite_unlocked(const void *from, size_t size, size_t count, FILE *f) { return write_all(from, size, count, f); }
-int fflush(FILE *f) { return f && give_text((struct stream *)f) ? EOF : written(0); }
-int fflush_unlocked(FILE *f) { return f && give_text((struct stream *)f) ? EOF : written(0); }
+int fflush(FILE *f) { return f && give_text((struct stream *)f) ? EOF : written_on(f, 0); }
+int fflush_unlocked(FILE *f) { return f && give_text((struct stream *)f) ? EOF : written_on(f, 0); }
 int putw(int word, FILE *f) { return written_to(f, &word, sizeof word, 0); }
 int getw(FILE *f) {
   int word = 0;
@@ -853,7 +893,7 @@ static int printed(const void *stream, const char *format, va_list list) {
   va_end(counted);
 #endif
   if (!stream)
-    use_buffer(&standard[1]);
+    use_buffer(&standard[1]), note_failure(stdout, result < 0);
   if (result < 0)
     __world_fail(0);
 #ifdef __WORLD_RUNS
@@ -884,6 +924,7 @@ int printf(const char *format, ...) { LISTED(printed(0, format, list)); }
 static int printed_to(FILE *f, const char *format, va_list list) {
   look((struct stream *)f);
   const int result = printed(f, format, list);
+  note_failure(f, result < 0);
   fill_block((struct stream *)f);
   return result;
 }
@@ -898,7 +939,20 @@ int vdprintf(int file, const char *format, va_list list) { return printed(NUMBER
 struct out {
   char *to;
   size_t room, length; /* length goes on where there is no room any more */
+  size_t free_of_texts; /* so many bytes at TO belong to no text that was printed */
 };
+/* Where one round stands for all, the format is any, and so is what is printed. */
+#ifdef __WORLD_IN_ROUNDS
+#define NOT_PRINTED(is_so, what) ((void)0)
+#define note_text(o, s, size) ((void)0)
+#else
+#define NOT_PRINTED BEYOND
+static void note_text(struct out *o, const char *s, size_t size) {
+  const size_t ahead = (size_t)o->to - (size_t)s < size ? 0 : (size_t)s - (size_t)o->to;
+  if (size && ahead < o->free_of_texts)
+    o->free_of_texts = ahead;
+}
+#endif
 struct directive {
   _Bool is_left, has_zeros, is_alternate, has_precision;
   char sign; /* of what is not negative; 0: none */
@@ -921,6 +975,7 @@ static void put_text(struct out *o, const struct directive *d, const char *s) {
   for (;;) {
     EIGHT_TIMES(if ((d->has_precision && size == d->precision) || !s[size]) break; size++;)
   }
+  note_text(o, s, (size_t)size + !(d->has_precision && size == d->precision));
   if (!d->is_left)
     put_times(o, ' ', d->width - size);
   for (long i = 0;;) {
@@ -1094,6 +1149,7 @@ static int print(struct out *o, const char *f, va_list list) {
     }
     f = read_length(f, &d.length);
     d.kind = *f;
+    NOT_PRINTED(d.width >= 1 << 24 || d.precision >= 1 << 24, so_wide_a_field);
     if (!*f)
       return -1;
     f++;
@@ -1126,6 +1182,7 @@ static int print(struct out *o, const char *f, va_list list) {
       break;
     }
     case 'a': case 'A': case 'e': case 'E': case 'f': case 'F': case 'g': case 'G':
+      NOT_PRINTED(d.length == 'L' && (d.kind | 32) != 'g', a_long_double_that_is_printed);
       put_floating(o, &d, d.length == 'L' ? (double)va_arg(list, long double) : va_arg(list, double));
       break;
     case 'C': case 'c':
@@ -1140,6 +1197,7 @@ static int print(struct out *o, const char *f, va_list list) {
       break;
     case 's': case 'S': {
       const void *s = va_arg(list, const void *);
+      NOT_PRINTED((d.kind == 'S' || d.length == 'l') && (d.has_precision || d.width), a_wide_text_in_a_field);
       if (s && (d.kind == 'S' || d.length == 'l'))
         for (const wchar_t *w = s; *w && !d.has_precision; w++)
           put_wide(o, (wint_t)*w);
@@ -1157,6 +1215,7 @@ static int print(struct out *o, const char *f, va_list list) {
       put(o, '%');
       break;
     default:
+      NOT_PRINTED(1, this_conversion_of_a_format);
       return -1;
     }
   }
@@ -1164,7 +1223,7 @@ static int print(struct out *o, const char *f, va_list list) {
 }
 
 static int print_into(char *to, size_t size, const char *format, va_list list) {
-  struct out o = {.to = to, .room = size ? size - 1 : 0};
+  struct out o = {.to = to, .room = size ? size - 1 : 0, .free_of_texts = (size_t)-1};
 #ifdef __WORLD_RUNS
   /* What the library prints is written here, so checks of memory see it. */
   struct out guess = {0};
@@ -1184,6 +1243,7 @@ static int print_into(char *to, size_t size, const char *format, va_list list) {
 #else
   const int result = print(&o, format, list);
 #endif
+  NOT_PRINTED(size && o.free_of_texts <= (o.length < o.room ? o.length : o.room), a_text_that_is_printed_onto_itself);
   if (size)
     to[o.length < o.room ? o.length : o.room] = 0;
   return result;

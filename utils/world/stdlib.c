@@ -11,12 +11,12 @@ int rand_r(unsigned *seed) { return *seed = __VERIFIER_nondet_uint(), __world_na
 void srandom(unsigned seed) { (void)seed; }
 long random(void) { return __world_natural(); }
 
-/* Variables of the environment: unknown, and the same each time. The first names
- * that are asked for are remembered. */
-enum { __world_most_in_variable = 4095 }; /* (A verdict says so.) */
+/* Variables of the environment: unknown, and the same each time. Of the first names
+ * that are asked for that is remembered; the others may be anything each time. */
+enum { most_in_variable = 131071 }; /* Linux takes no more */
 static struct variable {
-  char name[64], value[__world_most_in_variable + 1];
-  _Bool is_set;
+  char name[64];
+  char *value; /* null: it is not set */
 } variables[16], other;
 static unsigned variable_count;
 static _Bool is_empty; /* there are no others */
@@ -44,50 +44,61 @@ static struct variable *variable_of(const char *name) {
     else
       v->name[i] = 0, variable_count++;
   }
-  v->is_set = !is_empty && __VERIFIER_nondet_bool();
-  if (v->is_set)
-    __VERIFIER_nondet_memory(v->value, sizeof v->value - 1);
-  GIVEN(v != &other, 'v', v, sizeof v->name + (v->is_set ? 1 + __builtin_strlen(v->value) : 0));
+  v->value = 0;
+  if ((!is_empty || v == &other) && __VERIFIER_nondet_bool()) {
+    const size_t length = (size_t)__world_within(0, most_in_variable);
+    char *const text = v->value = __world_pages(length + 1);
+    if (text)
+      __VERIFIER_nondet_memory(text, length);
+  }
+#ifdef __WORLD_RUNS
+  const size_t size = sizeof v->name + (v->value ? __builtin_strlen(v->value) + 1 : 0);
+  char told[size];
+  for (size_t i = 0; i < size; i++)
+    told[i] = i < sizeof v->name ? v->name[i] : v->value[i - sizeof v->name];
+  GIVEN(v != &other, 'v', told, size);
+#endif
   return v;
 }
-static void set(struct variable *v, const char *value) {
-  unsigned i = 0;
-  for (; i < sizeof v->value - 1 && value[i]; i++)
-    v->value[i] = value[i];
-  v->value[i] = 0;
-  v->is_set = 1;
-}
-char *getenv(const char *name) {
-  struct variable *v = variable_of(name);
-  return v->is_set ? &v->value[0] : 0;
-}
+char *getenv(const char *name) { return variable_of(name)->value; }
 char *secure_getenv(const char *name) {
-  struct variable *v = variable_of(name);
-  return v->is_set && __VERIFIER_nondet_bool() ? &v->value[0] : 0;
+  char *const value = variable_of(name)->value;
+  return value && __VERIFIER_nondet_bool() ? value : 0;
 }
 int setenv(const char *name, const char *value, int overwrites) {
-  if (!*name || __VERIFIER_nondet_bool())
+  if (!*name)
     return __world_fail(-1);
-  struct variable *v = variable_of(name);
-  if (!v->is_set || overwrites)
-    set(v, value);
+  struct variable *v = variable_of(name); /* (first: a verifier knows then which one is next) */
+  if (__VERIFIER_nondet_bool())
+    return __world_fail(-1);
+  if (v->value && !overwrites)
+    return 0;
+  size_t length = 0;
+  while (value[length])
+    length++;
+  char *const text = __world_pages(length + 1);
+  if (!text)
+    return __world_fail(-1);
+  for (size_t i = 0; i < length; i++)
+    text[i] = value[i];
+  v->value = text;
   return 0;
 }
 int unsetenv(const char *name) {
   if (!*name)
     return __world_fail(-1);
-  variable_of(name)->is_set = 0;
+  variable_of(name)->value = 0;
   return 0;
 }
+/* The caller's text becomes a part of the environment. */
 int putenv(char *text) {
-  const char *value = text;
+  char *value = text;
   while (*value && *value != '=')
     value++;
   struct variable *v = variable_of(text);
-  if (*value)
-    set(v, value + 1);
-  else
-    v->is_set = 0;
+  if (__VERIFIER_nondet_bool())
+    return __world_fail(-1);
+  v->value = *value ? value + 1 : 0;
   return 0;
 }
 

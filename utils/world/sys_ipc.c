@@ -44,7 +44,7 @@ int semctl(int set, int number, int command, ...) {
 int semop(int set, struct sembuf *what, size_t count) { return __world_reads(what, count * sizeof *what), __world_took(), __world_status(); }
 
 /* Memory of several processes. Of the last segments it is known how large they are; one that
- * somebody else made has a page at least. (What others write later is not followed.) */
+ * somebody else made has a page at least. */
 static struct segment {
   int number;
   size_t size;
@@ -64,6 +64,7 @@ void *shmat(int number, const void *wish, int flags) {
   char *new = __VERIFIER_nondet_bool() ? 0 : __world_block(size);
   if (!new)
     return (void *)(long)__world_fail(-1);
+  BEYOND(1, memory_that_processes_share);
   __world_bytes(new, size);
   return new;
 }

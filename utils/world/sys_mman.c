@@ -11,16 +11,9 @@ static struct mapping {
 } mappings[8];
 static unsigned mapping_count;
 
-/* A verifier that comes to a function without a body proves nothing. */
-#ifndef __WORLD_RUNS
-extern void __pages_change_by_themselves(void) __attribute__((weak));
-#define NOT_FOLLOWED(is_so) ((is_so) ? __pages_change_by_themselves() : (void)0)
-#else
-#define NOT_FOLLOWED(is_so) ((void)0)
-#endif
-
 static void *mapped(size_t size, int flags) {
-  NOT_FOLLOWED(flags & MAP_FIXED || (flags & MAP_SHARED && flags & MAP_ANONYMOUS));
+  BEYOND(flags & MAP_FIXED, pages_at_a_fixed_address);
+  BEYOND(flags & MAP_SHARED && flags & MAP_ANONYMOUS, memory_that_processes_share);
   char *new = WHOLE_PAGES(size) && !(flags & MAP_FIXED) && !__VERIFIER_nondet_bool() ? __world_pages(WHOLE_PAGES(size)) : 0;
   if (!new)
     return (void *)(long)__world_fail(-1);
@@ -58,7 +51,10 @@ void *mremap(void *old, size_t old_size, size_t size, int flags, ...) {
 int munmap(void *block, size_t size) { return !size || __VERIFIER_nondet_bool() ? __world_fail(-1) : (unmap(block, size), 0); }
 STATUS(mprotect, void *block, size_t size, int protection)
 STATUS(msync, void *block, size_t size, int flags)
-int madvise(void *block, size_t size, int advice) { return NOT_FOLLOWED(advice >= MADV_DONTNEED), __world_status(); }
+int madvise(void *block, size_t size, int advice) {
+  BEYOND(advice >= MADV_DONTNEED, pages_that_are_given_up);
+  return __world_status();
+}
 int posix_madvise(void *block, size_t size, int advice) { return __world_natural(); }
 STATUS(mlock, const void *block, size_t size)
 STATUS(munlock, const void *block, size_t size)

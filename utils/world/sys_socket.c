@@ -77,8 +77,9 @@ static ssize_t receive(struct msghdr *m) {
   }
   if (m->msg_name)
     address(m->msg_name, &m->msg_namelen);
-  if (m->msg_control && m->msg_controllen >= sizeof(struct cmsghdr) && __VERIFIER_nondet_bool()) { /* one thing comes along */
+  if (m->msg_control && m->msg_controllen >= sizeof(struct cmsghdr) && __VERIFIER_nondet_bool()) { /* things come along */
     struct cmsghdr *with = m->msg_control;
+    m->msg_controllen = (size_t)__world_within(sizeof *with, (long)m->msg_controllen);
     __world_bytes(with, m->msg_controllen);
     with->cmsg_len = (size_t)__world_within(sizeof *with, (long)m->msg_controllen);
   } else {
@@ -87,7 +88,10 @@ static ssize_t receive(struct msghdr *m) {
   m->msg_flags = __world_natural();
   return got;
 }
-ssize_t recvmsg(int s, struct msghdr *m, int flags) { return receive(m); }
+ssize_t recvmsg(int s, struct msghdr *m, int flags) {
+  const ssize_t got = receive(m);
+  return flags & MSG_TRUNC && got >= 0 ? __world_within(got, INT_MAX) : got;
+}
 static ssize_t deliver(const struct msghdr *m) {
   size_t size = 0;
   for (size_t i = 0; i < m->msg_iovlen; i++) {

@@ -5,9 +5,8 @@
 int gettimeofday(struct timeval *__restrict to, void *__restrict zone) {
   if (zone)
     __world_bytes(zone, sizeof(struct timezone));
-  const struct __world_moment now = __world_now(1000);
-  to->tv_sec = now.seconds;
-  to->tv_usec = now.units;
+  to->tv_sec = __world_now();
+  to->tv_usec = __world_within(0, 999999);
   return 0;
 }
 STATUS(settimeofday, const struct timeval *time, const struct timezone *zone)

@@ -8,7 +8,11 @@ void openlog(const char *name, int options, int facility) {
 }
 void closelog(void) {}
 int setlogmask(int mask) { return __world_natural(); }
-void syslog(int priority, const char *format, ...) { IS_TEXT(format); }
-void vsyslog(int priority, const char *format, va_list list) { IS_TEXT(format); }
-void __syslog_chk(int priority, int flag, const char *format, ...) { IS_TEXT(format); }
-void __vsyslog_chk(int priority, int flag, const char *format, va_list list) { IS_TEXT(format); }
+static void tell(const char *format) {
+  STORES_NO_COUNT();
+  IS_TEXT(format);
+}
+void syslog(int priority, const char *format, ...) { tell(format); }
+void vsyslog(int priority, const char *format, va_list list) { tell(format); }
+void __syslog_chk(int priority, int flag, const char *format, ...) { tell(format); }
+void __vsyslog_chk(int priority, int flag, const char *format, va_list list) { tell(format); }

@@ -3,29 +3,19 @@
 #include <stdio.h>
 #include <time.h>
 
-/* The end of the year 9999, and of 2033 where seconds have 32 bits. */
-#define LAST_SECOND (sizeof(long) == 8 ? (long)253402300799 : 2019686399)
-
-struct __world_moment __world_now(long unit) {
-  static long seconds, rest;
-  const long before = seconds, most = 1000000000 / unit - 1;
-  seconds = __world_within(before, LAST_SECOND);
-  const long least = seconds == before ? rest / unit + (rest % unit != 0) : 0;
-  const long units = __world_within(least < most ? least : most, most);
-  rest = units * unit;
-  return (struct __world_moment){seconds, units};
-}
 time_t time(time_t *to) {
-  const time_t now = __world_now(1000000000).seconds;
+  const time_t now = __world_now();
   if (to)
     *to = now;
   return now;
 }
-/* More than a program can use. */
-enum { most_ticks = 1 << 30 };
+/* 32 bits wrap around within the hour. */
 clock_t clock(void) {
   static clock_t used;
-  used = __world_within(used, most_ticks * (sizeof(long) == 8 ? 1000000L : 1));
+  enum { __world_most_seconds = 1 << 30 }; /* (A verdict says so.) */
+  if (sizeof used < 8)
+    return __VERIFIER_nondet_long();
+  used = __world_within(used, (long)(__world_most_seconds * 1000000LL));
   return used;
 }
 double difftime(time_t a, time_t b) { return (double)a - (double)b; }
@@ -187,17 +177,34 @@ size_t strftime_l(char *__restrict to, size_t size, const char *__restrict forma
   return IS_TEXT(format), READS_DATE(from), COMPUTED(strftime, (to, size, format, from), print_any(to, size));
 }
 
-static int read_clock(struct timespec *to) {
+/* A clock that has shown LAST, and does not go back. */
+static int read_steady(struct timespec *last, struct timespec *to) {
   if (__VERIFIER_nondet_bool())
     return __world_fail(-1);
-  if (to) {
-    const struct __world_moment now = __world_now(1);
-    to->tv_sec = now.seconds;
-    to->tv_nsec = now.units;
-  }
+  const long seconds = __world_within(last->tv_sec, LAST_SECOND);
+  last->tv_nsec = __world_within(seconds == last->tv_sec ? last->tv_nsec : 0, 999999999);
+  last->tv_sec = seconds;
+  if (to)
+    to->tv_sec = seconds, to->tv_nsec = last->tv_nsec;
   return 0;
 }
-int clock_gettime(clockid_t id, struct timespec *to) { return (void)id, read_clock(to); }
+static int read_clock(struct timespec *to) {
+  struct timespec first = {0, 0};
+  return read_steady(&first, to);
+}
+int clock_gettime(clockid_t id, struct timespec *to) {
+  static struct timespec steady, of_process, raw, coarse, since_boot;
+  static _Thread_local struct timespec of_thread;
+  switch (id) {
+  case CLOCK_MONOTONIC: return read_steady(&steady, to);
+  case CLOCK_PROCESS_CPUTIME_ID: return read_steady(&of_process, to);
+  case CLOCK_THREAD_CPUTIME_ID: return read_steady(&of_thread, to);
+  case CLOCK_MONOTONIC_RAW: return read_steady(&raw, to);
+  case CLOCK_MONOTONIC_COARSE: return read_steady(&coarse, to);
+  case CLOCK_BOOTTIME: return read_steady(&since_boot, to);
+  default: return read_clock(to);
+  }
+}
 int clock_getres(clockid_t id, struct timespec *to) {
   if (__VERIFIER_nondet_bool())
     return __world_fail(-1);

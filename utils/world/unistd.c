@@ -6,28 +6,46 @@
 #include <unistd.h>
 
 /* Numbers are taken from below, as far as anybody has seen; of the first 32, the least that was
- * closed comes next. */
-static int last_file = 2;
+ * closed comes next. Of the others one is remembered. Where nobody knows which are free, any number is
+ * guessed, which a run does not take. */
+static int last_file = 2, closed_high;
 static unsigned closed_files;
 static unsigned bit_of_file(int file) { return file >= 0 && file < 32 && file <= last_file ? 1u << file : 0; }
 int __world_descriptor(void) {
   enum { most_files = 1 << 20 };
   if (last_file >= most_files || __VERIFIER_nondet_bool())
     return __world_fail(-1);
+  const int next = (int)__world_within(last_file + 1, most_files);
+  GUESSES(1);
+  const int guess = (int)__world_within(0, most_files); /* 0: none */
+  GUESSES(0);
+#ifndef __WORLD_RUNS
+  if (__world_has_gaps && guess)
+    return guess - 1;
+#endif
+  (void)guess;
   if (closed_files) {
     const unsigned least = closed_files & ~(closed_files - 1);
     closed_files ^= least;
     return (least & 0xaaaaaaaa ? 1 : 0) | (least & 0xcccccccc ? 2 : 0) | (least & 0xf0f0f0f0 ? 4 : 0) | (least & 0xff00ff00 ? 8 : 0) |
            (least & 0xffff0000 ? 16 : 0);
   }
-  last_file = (int)__world_within(last_file + 1, most_files);
-  return last_file;
+  if (closed_high) {
+    const int high = closed_high;
+    closed_high = 0;
+    return high;
+  }
+  return last_file = next;
 }
 int close(int file) {
-  if (__world_is_none(file) || __VERIFIER_nondet_bool())
-    return __world_fail(-1);
-  closed_files |= bit_of_file(file);
-  return 0;
+  if (__world_is_none(file))
+    return -1;
+  closed_files |= bit_of_file(file); /* also if it fails */
+  if (file >= 32 && file <= last_file) {
+    __world_has_gaps |= closed_high != 0;
+    closed_high = file;
+  }
+  return __world_status();
 }
 static ssize_t take(int file, void *to, size_t size) {
   if (__world_is_none(file))
@@ -118,14 +136,15 @@ STATUS(fdatasync, int file)
 STATUS(syncfs, int file)
 STATUS(lockf, int file, int command, off_t size)
 STATUS(lockf64, int file, int command, __off64_t size)
-void closefrom(int first) {}
-STATUS(close_range, unsigned first, unsigned last, int flags)
+void closefrom(int first) { __world_has_gaps = 1; }
+int close_range(unsigned first, unsigned last, int flags) { return __world_has_gaps = 1, __world_status(); }
 void sync(void) {}
 int isatty(int file) { return (void)file, __VERIFIER_nondet_bool() ? 1 : __world_fail(0); }
 
 /* NEW, if it is one, is the file that has the number FILE, too. */
 static int also(int file, int new) {
   closed_files &= ~bit_of_file(new);
+  closed_high = new == closed_high ? 0 : closed_high;
   IN_RUN(if (new > 2 || new == 0) __transver_is_also(NUMBERED(new), NUMBERED(file)))
   return new;
 }

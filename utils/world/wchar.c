@@ -215,6 +215,7 @@ static void narrow(const wchar_t *s, char *to) {
   int i = 0;
   for (; i < most_digits - 1 && s[i] > 0 && s[i] < 128; i++)
     to[i] = (char)s[i];
+  BEYOND(i == most_digits - 1, so_long_a_wide_text);
   to[i] = 0;
 }
 #define NUMBER(type, name, read, ...)                                          \
@@ -394,6 +395,7 @@ int fwide(FILE *f, int mode) { return __VERIFIER_nondet_int(); }
 /* Formatted output and input. What is printed is any text of some length; a format is
  * read as the same one of bytes. */
 static int printed(const wchar_t *format) {
+  STORES_NO_COUNT();
   (void)*format;
   return __VERIFIER_nondet_bool() ? __world_fail(-1) : __world_natural();
 }
@@ -402,6 +404,7 @@ int fwprintf(FILE *__restrict f, const wchar_t *__restrict format, ...) { return
 int vwprintf(const wchar_t *__restrict format, va_list list) { return printed(format); }
 int vfwprintf(FILE *__restrict f, const wchar_t *__restrict format, va_list list) { return printed(format); }
 static int print_into(wchar_t *to, size_t size, const wchar_t *format) {
+  STORES_NO_COUNT();
   (void)*format;
   if (size == 0)
     return -1;

@@ -56,6 +56,40 @@ extern void __VERIFIER_nondet_memory(void *block, size_t size);
   __VA_ARGS__ __VA_ARGS__ __VA_ARGS__ __VA_ARGS__ __VA_ARGS__ __VA_ARGS__      \
       __VA_ARGS__ __VA_ARGS__
 
+/* A bound. Where IS_SO the function may do what its body does not say, so nothing is proved
+ * of a program that gets there; WHAT are the words for it (plugin/support/Beyond.h). The run
+ * goes on, and may show a violation. */
+#ifdef __WORLD_HAS_BOUNDS
+#define BEYOND(is_so, what)                                                    \
+  {                                                                            \
+    extern void __world_beyond_##what(void) __attribute__((weak));             \
+    if (is_so)                                                                 \
+      __world_beyond_##what();                                                 \
+  }
+#else
+#define BEYOND(is_so, what) ((void)0)
+#endif
+
+/* In a body that takes a format and does not look into it. */
+#ifdef __WORLD_COUNTS_OUTPUT
+#define STORES_NO_COUNT() BEYOND(1, what_this_format_may_store)
+#else
+#define STORES_NO_COUNT() ((void)0)
+#endif
+/* In one whose result has a list of names or addresses, of which it makes some. */
+#ifdef __WORLD_READS_LISTS
+#define HAS_SHORT_LISTS() BEYOND(1, lists_of_members_aliases_and_addresses)
+#else
+#define HAS_SHORT_LISTS() ((void)0)
+#endif
+
+/* There is one locale. Which one "" stands for is the user's choice, and a verdict says so. */
+#define TAKES_LOCALE(name)                                                     \
+  {                                                                            \
+    enum { __world_one_locale };                                               \
+    BEYOND(name[0] && (name[0] != 'C' || name[1]), a_locale_that_the_program_names); \
+  }
+
 /* Any number from LOW to HIGH. What is outside is moved to the border and not
  * cut off, so a run with any answer goes on. */
 static __inline__ long __world_within(long low, long high) {
@@ -179,7 +213,12 @@ static __inline__ int __world_status(void) {
 
 /* The program has read something, or waited for it: who does so again and again is not
  * endless. */
+#if defined __WORLD_COUNTS_INPUT && __SIZEOF_LONG__ == 8 /* for the analysis of shapes, where it asks only that */
+void __world_count_input(void);
+#define __world_took() __world_count_input()
+#else
 static __inline__ void __world_took(void) {}
+#endif
 
 /* Null, and errno says why. */
 static __inline__ void *__world_nothing(void) {
@@ -210,6 +249,8 @@ static __inline__ void *__world_nothing(void) {
 /* A file or the like that was opened, or -1 and errno. No two that are open have one
  * number. */
 int __world_descriptor(void);
+/* Numbers were taken or given up that nobody has seen, as those of streams. */
+extern _Bool __world_has_gaps;
 
 /* A number, or -1 and errno. */
 static __inline__ int __world_number(void) { return __VERIFIER_nondet_bool() ? __world_fail(-1) : __world_natural(); }
@@ -239,11 +280,10 @@ static __inline__ long __world_take(void *to, size_t size) {
   return got;
 }
 
-/* The time, which never goes back: seconds, and behind them units of UNIT nanoseconds. */
-struct __world_moment {
-  long seconds, units;
-};
-struct __world_moment __world_now(long unit);
+/* The time of the calendar, in seconds: somebody may set it, also back. No clock of Linux goes
+ * as far as the end of the year 9999. */
+#define LAST_SECOND (sizeof(long) == 8 ? (long)253402300799 : __LONG_MAX__)
+#define __world_now() __world_within(0, LAST_SECOND)
 
 /* A text of up to SIZE - 1 characters at TO. */
 static __inline__ size_t __world_text(char *to, size_t size) {

@@ -458,7 +458,7 @@ CASE(names_in_messages) {
  * ulckpwdf), waits for somebody
  * (pause sigsuspend cnd_wait getpass), ends it (err errx verr verrx thrd_exit) or begins another one (vfork forkpty), or asks a server (gethostbyname gethostbyname2
  * gethostbyaddr gethostbyaddr_r __res_init res_query res_search res_querydomain res_send res_mkquery). Some write where the tests cannot stop them: syslog __syslog_chk vsyslog __vsyslog_chk herror psiginfo malloc_stats. Variables: h_errno
- * error_message_count error_one_per_line error_print_progname program_invocation_name program_invocation_short_name __progname __progname_full. */
+ * error_message_count error_one_per_line error_print_progname. */
 
 #undef OF_NET
 #undef OF_HOST

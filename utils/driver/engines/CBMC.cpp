@@ -8,6 +8,7 @@
 
 #include "Complaint.h"
 #include "Skipped.h"
+#include "support/Beyond.h"
 #include "llvm/ADT/STLExtras.h"
 #include "llvm/ADT/SmallString.h"
 #include "llvm/ADT/StringExtras.h"
@@ -166,8 +167,8 @@ bool readTrace(StringRef Log, StringRef Violated, Answer &A) {
 }
 
 /// A function that is called and has no body, and is no input; empty if there
-/// is none.
-StringRef withoutBody(StringRef Log) {
+/// is none. IsBound: one that stands for a bound of the world, instead of another.
+StringRef withoutBody(StringRef Log, bool IsBound = false) {
   SmallVector<StringRef, 64> Lines;
   Log.split(Lines, '\n', -1, false);
   for (StringRef Line : Lines) {
@@ -175,7 +176,8 @@ StringRef withoutBody(StringRef Log) {
     StringRef Name = Line.split("no body for function ").second.rtrim();
     if (Name.empty() && Line.contains(": FAILURE"))
       Name = Line.split("no body for callee ").second.split(':').first;
-    if (!Name.empty() && !Name.consume_front("__VERIFIER_nondet_"))
+    if (!Name.empty() && !Name.consume_front("__VERIFIER_nondet_") &&
+        Name.contains(BeyondPrefix) == IsBound)
       return Name;
   }
   return {};
@@ -331,6 +333,7 @@ Answer runCBMC(StringRef Program, Session &S) {
             F.Text.str());
     return Answer::proof();
   };
+  std::string Beyond;
   do {
     // The trace costs little beside the search for it, which nobody may have
     // the time to repeat.
@@ -339,7 +342,7 @@ Answer runCBMC(StringRef Program, Session &S) {
     Ended E = S.run(With(Options));
     StringRef Log = S.log();
     if (E.What != Ended::How::Exited)
-      return S.ended("cbmc", E);
+      return Beyond.empty() ? S.ended("cbmc", E) : Answer::unknown(Beyond);
     if (StringRef Violated = violated(T, Log); !Violated.empty()) {
       Answer A = Answer::alarm();
       // Once more, with all that there is.
@@ -375,6 +378,12 @@ Answer runCBMC(StringRef Program, Session &S) {
     if (!Missing.empty())
       return Answer::unknown("cbmc knows nothing of the function '" +
                              Missing.str() + "'");
+    // No proof comes of it, but there may be a violation in later rounds.
+    if (const std::string Why = whatIsBeyond(withoutBody(Log, true));
+        !Why.empty()) {
+      Beyond = Why;
+      continue;
+    }
     if (Log.contains("VERIFICATION SUCCESSFUL") || holdsAsAsked(Log) ||
         (!T.OwnChecks.empty() && Log.contains("VERIFICATION FAILED") &&
          failures(Log).empty()))
@@ -390,6 +399,8 @@ Answer runCBMC(StringRef Program, Session &S) {
         unlessSkipped(Answer::proof(), &CBMC, S).K == Answer::Kind::True)
       Loops.note(Log, S.Done);
   } while (Loops.goFurther(S.log()));
+  if (!Beyond.empty())
+    return Answer::unknown(Beyond);
   // What its library asks of its callers is an assertion, too.
   for (const Failure &F : failures(S.log()))
     if (!F.isAboutBound())

@@ -2,6 +2,7 @@
 
 #include "Skipped.h"
 #include "../Inspect.h"
+#include "support/Beyond.h"
 #include "llvm/Support/MemoryBuffer.h"
 #include "llvm/Support/Regex.h"
 
@@ -49,6 +50,11 @@ static std::string whatWasSkipped(const Engine *E, const Task &T,
       return "verifiers skip functions that attributes call, and the program "
              "has some";
   }
+  // Only our own engines and CBMC tell whether a run gets there.
+  if (!E || (E->Find != CBMC.Find && !E->Word))
+    if (const auto Text = MemoryBuffer::getFile(T.Program))
+      if (std::string Why = whatIsBeyond((*Text)->getBuffer()); !Why.empty())
+        return Why;
   if (T.HasAssembly)
     return "verifiers skip assembly code, and the program has some";
   SmallVector<StringRef, 64> Lines;

@@ -28,6 +28,14 @@ FILE *stdin = (FILE *)&standard_input, *stdout = (FILE *)&standard_output,
 #define NEW_STREAM() (MAYBE() ? (FILE *)(source *)__shape_open(sizeof(source)) : 0)
 #define STATUS_OF(f) ((void)OPEN(f), (int)__shape_between(-1, 0))
 
+void __world_count_input(void) {
+  static long __world_taken;
+  AT_MOST(__world_taken, LONG_MAX / 2);
+  __world_taken++;
+}
+
+int __world_descriptor(void) { return (int)__shape_between(-1, 1 << 20); }
+
 FILE *fopen(const char *path, const char *mode) {
   __shape_length(path), __shape_length(mode);
   return NEW_STREAM();

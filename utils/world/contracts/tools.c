@@ -60,9 +60,10 @@ int clearenv(void) { return REQUIRE(0), 0; }
 
 static char *name_of_locale(void) { PASSING_TEXT(4095); }
 char *setlocale(int category, const char *name) {
-  enum { __world_one_locale }; /* (A verdict says so.) */
-  if (name)
+  if (name) {
     __shape_length(name);
+    TAKES_LOCALE(name);
+  }
   return MAYBE() ? name_of_locale() : 0;
 }
 
@@ -101,8 +102,9 @@ void *bsearch(const void *key, const void *base, size_t count, size_t size,
 char *optarg;
 int optind = 1, opterr = 1, optopt;
 
-/* Of the words that are left, any may be the next; some letters of one may come first. */
-int getopt(int count, char *const words[], const char *letters) {
+/* Of the words that are left, any may be the next; some letters of one may come first. Null
+ * at their end. */
+static char *next_word(int count, char *const words[]) {
   static int index_before = 1;
   static unsigned letters_left = UINT_MAX;
   static char *word_before; /* it may go on in that */
@@ -118,15 +120,47 @@ int getopt(int count, char *const words[], const char *letters) {
   optopt = __VERIFIER_nondet_int();
   if (optind == count || !letters_left || MAYBE()) {
     index_before = optind = (int)__shape_between(1, count);
-    return -1;
+    return 0;
   }
   letters_left--;
   if (!word || MAYBE())
     word = words[__shape_between(1, count - 1)];
-  const size_t length = __shape_length(word_before = word);
+  __shape_length(word_before = word);
   index_before = optind = (int)__shape_between(optind, count);
+  return word;
+}
+#define ARGUMENT_IN(word) (optarg = word + UP_TO(__shape_length(word)))
+static int next_letter(char *word, const char *letters) {
   const int option = __shape_option(letters);
   if (option >= 256 && (option < 512 || MAYBE()))
-    optarg = word + UP_TO(length);
+    ARGUMENT_IN(word);
   return option % 256;
+}
+int getopt(int count, char *const words[], const char *letters) {
+  char *const word = next_word(count, words);
+  return word ? next_letter(word, letters) : -1;
+}
+/* (Step by step: of a loop's index nobody knows that the table goes on there.) */
+static int any_name(const struct option *names) {
+  int i = 0;
+#define NEXT_NAME if (!names[i].name) return -1; if (MAYBE()) return i; i++;
+  EIGHT_TIMES(NEXT_NAME NEXT_NAME NEXT_NAME NEXT_NAME)
+  return REQUIRE(0), -1;
+}
+int getopt_long(int count, char *const words[], const char *letters, const struct option *names, int *which) {
+  char *const word = next_word(count, words);
+  if (!word)
+    return -1;
+  const int i = names ? any_name(names) : -1;
+  if (i < 0)
+    return next_letter(word, letters);
+  __shape_length(names[i].name);
+  if (names[i].has_arg == required_argument || (names[i].has_arg != no_argument && MAYBE()))
+    ARGUMENT_IN(word);
+  if (which)
+    *which = i;
+  if (!names[i].flag)
+    return names[i].val;
+  *names[i].flag = names[i].val;
+  return 0;
 }

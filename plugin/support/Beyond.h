@@ -1,0 +1,36 @@
+//===- Beyond.h - Where the world's bodies do not follow a run --*- C++ -*-===//
+//
+// A body of a library function that cannot say all that the function may do has a
+// bound (BEYOND in utils/world/world.h): a run that goes further calls a function
+// that nobody defines, and whose name says why. That is like a loop that is not
+// unwound far enough: who cannot exclude the call has proved nothing.
+//
+//===----------------------------------------------------------------------===//
+
+#ifndef TRANSVER_SUPPORT_BEYOND_H
+#define TRANSVER_SUPPORT_BEYOND_H
+
+#include "llvm/ADT/StringExtras.h"
+#include "llvm/ADT/StringRef.h"
+#include <algorithm>
+#include <string>
+
+namespace transver {
+
+/// What the names of these functions begin with.
+constexpr llvm::StringLiteral BeyondPrefix = "__world_beyond_";
+
+/// Why there is no proof, by the first of these names in Text; empty if it has none.
+inline std::string whatIsBeyond(llvm::StringRef Text) {
+  std::string What =
+      Text.split(BeyondPrefix)
+          .second
+          .take_while([](char C) { return llvm::isAlnum(C) || C == '_'; })
+          .str();
+  std::replace(What.begin(), What.end(), '_', ' ');
+  return What.empty() ? "" : "the library's bodies do not follow " + What;
+}
+
+} // namespace transver
+
+#endif
