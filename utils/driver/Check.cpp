@@ -456,6 +456,8 @@ int checkProgram(const Arguments &Args, std::vector<Asked> &All) {
   V.Property = join(Names, "+");
   if (int Status = ask(Args, W, Within, Folder, P, V))
     return Status;
+  if (V.S == IsUnknown && !whyFewProofs(Args).empty())
+    V.Notes.push_back(whyFewProofs(Args));
   const int Status = tell(Args, P, Folder, V);
   All.push_back({std::move(Names), std::move(V)});
   return Status;

@@ -371,6 +371,8 @@ int tellItems(const Arguments &Args, const std::deque<Item> &Items) {
     outs() << Each << '\n';
   if (const std::string What = whatIsLeftOut(Args); !What.empty())
     outs() << "not looked at: " << What << '\n';
+  if (Status == IsUnknown && !whyFewProofs(Args).empty())
+    outs() << whyFewProofs(Args) << '\n';
   for (const Line &L : Lines)
     for (const Item *I : L.Of)
       if (I->V.S == IsFalse) {

@@ -46,6 +46,14 @@ bool chooseEngine(StringRef Name, std::vector<std::string> Others,
          bad("the engine '" + Name + "' runs the program: " + whyNoSandbox());
 }
 
+std::string whyFewProofs(const Arguments &Args) {
+  return !Args.has("--engine") && !Args.has("--engine-command") &&
+                 CBMC.Find().empty()
+             ? "cbmc is not there, which proves more: utils/get-engines of "
+               "TransVer's sources brings it"
+             : "";
+}
+
 bool chooseEngines(const Arguments &Args, std::vector<Chosen> &Found) {
   for (const auto &[Name, Value] : Args.Options)
     if (Name == "--engine-command")

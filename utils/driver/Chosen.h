@@ -39,6 +39,10 @@ bool chooseEngine(llvm::StringRef Name, std::vector<std::string> Others,
 /// there, and returns false.
 bool chooseEngines(const Arguments &Args, std::vector<Chosen> &Found);
 
+/// A line for a verdict that stays open where CBMC would be asked and is not there; else
+/// empty.
+std::string whyFewProofs(const Arguments &Args);
+
 } // namespace transver
 
 #endif

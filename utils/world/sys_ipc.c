@@ -30,6 +30,7 @@ int semget(key_t key, int count, int flags) { return semaphores = count > 0 ? co
 int semctl(int set, int number, int command, ...) {
   if (__VERIFIER_nondet_bool())
     return __world_fail(-1);
+  BEYOND(command == GETALL || command == SETALL, how_many_semaphores_a_set_has);
   va_list list;
   va_start(list, command);
   if (command == IPC_STAT)

@@ -74,12 +74,14 @@ static ssize_t send_file(off_t *at, size_t size) {
 }
 ssize_t sendfile(int to, int from, off_t *at, size_t size) { return send_file(at, size); }
 ssize_t sendfile64(int to, int from, __off64_t *at, size_t size) { return send_file((off_t *)at, size); }
-ssize_t getxattr(const char *path, const char *name, void *to, size_t size) { return IS_TEXT(path), IS_TEXT(name), __world_take(to, size); }
-ssize_t lgetxattr(const char *path, const char *name, void *to, size_t size) { return IS_TEXT(path), IS_TEXT(name), __world_take(to, size); }
-ssize_t fgetxattr(int file, const char *name, void *to, size_t size) { return IS_TEXT(name), __world_take(to, size); }
-ssize_t listxattr(const char *path, char *to, size_t size) { return IS_TEXT(path), __world_take(to, size); }
-ssize_t llistxattr(const char *path, char *to, size_t size) { return IS_TEXT(path), __world_take(to, size); }
-ssize_t flistxattr(int file, char *to, size_t size) { return __world_take(to, size); }
+/* Without room it is told how much there is. */
+static ssize_t attribute(void *to, size_t size) { return size ? __world_take(to, size) : __world_number(); }
+ssize_t getxattr(const char *path, const char *name, void *to, size_t size) { return IS_TEXT(path), IS_TEXT(name), attribute(to, size); }
+ssize_t lgetxattr(const char *path, const char *name, void *to, size_t size) { return IS_TEXT(path), IS_TEXT(name), attribute(to, size); }
+ssize_t fgetxattr(int file, const char *name, void *to, size_t size) { return IS_TEXT(name), attribute(to, size); }
+ssize_t listxattr(const char *path, char *to, size_t size) { return IS_TEXT(path), attribute(to, size); }
+ssize_t llistxattr(const char *path, char *to, size_t size) { return IS_TEXT(path), attribute(to, size); }
+ssize_t flistxattr(int file, char *to, size_t size) { return attribute(to, size); }
 ON_PATH(setxattr, const char *name, const void *from, size_t size, int flags)
 ON_PATH(lsetxattr, const char *name, const void *from, size_t size, int flags)
 STATUS(fsetxattr, int file, const char *name, const void *from, size_t size, int flags)
@@ -158,6 +160,7 @@ int backtrace(void **to, int size) {
 }
 char **backtrace_symbols(void *const *addresses, int count) {
   static char text[256];
+  BEYOND(count > 0, the_names_of_a_backtrace);
   char **all = __VERIFIER_nondet_bool() ? 0 : malloc((size_t)(count > 0 ? count : 1) * sizeof *all);
   __world_text(text, sizeof text);
   for (int i = 0; all && i < count; i++)
