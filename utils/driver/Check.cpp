@@ -106,7 +106,8 @@ runAll(const std::vector<Chosen> &Engines,
       }
       Finished F;
       F.Who = Who;
-      const Task T = TaskFor(Who, F.What);
+      Task T = TaskFor(Who, F.What);
+      failAtBounds(Who.E, T, Own + "/with-bounds.c");
       F.NoProof = T.NoProof;
       Session S(T, Own, Mine);
       if (std::string Unlike = whyNotAsked(Who.E, T); !Unlike.empty())

@@ -48,6 +48,7 @@ struct Task {
   std::optional<std::string> NoProof;
   /// Not empty: an alarm of this engine may be none, and has to be seen in a run.
   std::string NoAlarm;
+  bool FailsAtBounds = false; ///< of the world, too (Skipped.h)
   /// A run that goes on for ever is no proof.
   bool MustEnd = false;
   /// The property is that runs end, and one that overflows need not: C leaves it

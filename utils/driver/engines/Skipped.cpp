@@ -1,10 +1,12 @@
 //===- Skipped.cpp - What an engine did not look at -----------------------===//
 
 #include "Skipped.h"
+#include "../Files.h"
 #include "../Inspect.h"
 #include "support/Beyond.h"
 #include "llvm/Support/MemoryBuffer.h"
 #include "llvm/Support/Regex.h"
+#include <set>
 
 using namespace llvm;
 
@@ -35,7 +37,31 @@ const Warning Warnings[] = {
      "it calls itself unsound"},
 };
 
+/// Only our own engines and CBMC tell whether a run gets beyond a bound of the world.
+bool seesBounds(const Engine *E) {
+  return E && (E->Find == CBMC.Find || E->Word || E->Tests || E == &Shapes);
+}
+
 } // namespace
+
+void failAtBounds(const Engine *E, Task &T, StringRef Copy) {
+  if (seesBounds(E) || !T.OwnChecks.empty() || !T.Parts.empty())
+    return;
+  const auto Read = MemoryBuffer::getFile(T.Program);
+  const StringRef Text = Read ? (*Read)->getBuffer() : "";
+  std::set<StringRef> Names;
+  for (size_t At = 0; (At = Text.find(BeyondPrefix, At)) != StringRef::npos; ++At)
+    Names.insert(Text.substr(At).take_while([](char C) { return isAlnum(C) || C == '_'; }));
+  std::string Defined = Text.str();
+  for (StringRef Name : Names)
+    Defined += "\nvoid " + Name.str() + "(void) { reach_error(); }\n";
+  if (Names.empty() || !Text.contains("reach_error") || !writeFile(Copy, Defined))
+    return;
+  T.Program = Copy.str();
+  T.FailsAtBounds = true;
+  if (T.NoAlarm.empty())
+    T.NoAlarm = "it may be where the library's bodies do not follow a run";
+}
 
 static std::string whatWasSkipped(const Engine *E, const Task &T,
                                   StringRef Log) {
@@ -50,8 +76,7 @@ static std::string whatWasSkipped(const Engine *E, const Task &T,
       return "verifiers skip functions that attributes call, and the program "
              "has some";
   }
-  // Only our own engines and CBMC tell whether a run gets there.
-  if (!E || (E->Find != CBMC.Find && !E->Word))
+  if (!seesBounds(E) && !T.FailsAtBounds)
     if (const auto Text = MemoryBuffer::getFile(T.Program))
       if (std::string Why = whatIsBeyond((*Text)->getBuffer()); !Why.empty())
         return Why;

@@ -16,6 +16,11 @@ namespace transver {
 /// skipped something.
 Answer unlessSkipped(Answer A, const Engine *E, const Session &S);
 
+/// For an engine (null: the user's command) that would take a bound of the world
+/// (support/Beyond.h) for a function that does nothing, makes it a violation: in the file
+/// Copy, which is the program of T then. Only a run can confirm an alarm in that.
+void failAtBounds(const Engine *E, Task &T, llvm::StringRef Copy);
+
 } // namespace transver
 
 #endif
