@@ -61,6 +61,9 @@ include_directories(plugin ${CMAKE_BINARY_DIR}/include)
 include_directories(SYSTEM ${CLANG_INCLUDE_DIRS} ${LLVM_INCLUDE_DIRS})
 
 configure_file(utils/cmake/Config.h.in include/transver/Config.h)
+file(READ plugin/threads/turns.c TURNS)
+file(CONFIGURE OUTPUT include/transver/turns.inc CONTENT "R\"C(@TURNS@)C\"\n" @ONLY)
+set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS plugin/threads/turns.c)
 
 # What most units of a target include is most of what they cost: read it once for all. (A compiler cache does
 # better without.)

@@ -40,7 +40,7 @@ constexpr const char *Keys[] = {"property",     "automaton",
                                 "allocations",  "candidate",
                                 "shapes",       "needs",
                                 "base",         "part",
-                                "invariants"};
+                                "invariants",   "threads"};
 
 class Reader {
 public:
@@ -109,9 +109,11 @@ public:
       Opts.Loops = Value.str();
       return once(Key, Value);
     }
-    if (Key == "log" || Key == "blocks") {
+    if (Key == "log" || Key == "blocks" || Key == "threads") {
       constexpr unsigned Most = 1000;
-      unsigned &Cells = Key == "log" ? Opts.LogCells : Opts.Blocks;
+      unsigned &Cells = Key == "log"      ? Opts.LogCells
+                        : Key == "blocks" ? Opts.Blocks
+                                          : Opts.Threads;
       if (Value.getAsInteger(10, Cells) || Cells == 0 || Cells > Most)
         return fail("invalid value '" + Value + "' for option '" + Key +
                     "'; it takes a number from 1 to " + Twine(Most));
@@ -314,6 +316,8 @@ public:
     if (Opts.Emit == EmitKind::Object && !Opts.ProfileGiven)
       Opts.Prof = Profile::Native;
     Opts.Avoids |= tableRow(Opts.Prof).Avoids;
+    if (Opts.Avoids & AvoidThreads) // a handler runs in the thread that exits
+      Opts.Avoids |= AvoidExitHandlers;
     if (Opts.Avoids & AvoidLineMarkers)
       Opts.LineMarkers = false;
     if (Opts.Emit == EmitKind::Object && needsLowering(Opts.Prof, Opts.Avoids))

@@ -105,6 +105,8 @@ struct Options {
   bool SaveElse = false; ///< save=else: a state is saved or compared, not both
   std::string Loops;     ///< loops=function:NAME|line:N: only these; empty: all
   unsigned Blocks = 16;  ///< blocks=N: the length of a table of blocks
+  /// threads=N: of avoid=threads, the most that one call starts; 0: as many as it says.
+  unsigned Threads = 0;
   bool IsQuiet = false;  ///< `-w`, which is not asked for warnings of our own
   /// What the program's author says to be left alone: ignore=, and its comments.
   std::vector<Ignored> NotHere;

@@ -146,21 +146,21 @@ private:
     DiagnosticsEngine &Diags = CI.getDiagnostics();
     const OutputProfile &P = tableRow(Opts.Prof);
     std::vector<Kept> Left;
-    if (!lower(CI, Input == "-" ? "<stdin>" : Input, Opts.Avoids, P.Says,
-               Opts.LineMarkers, New.Text, Left)) {
+    if (!lower(CI, Input == "-" ? "<stdin>" : Input, Opts, New.Text, Left)) {
       error(Diags,
             Twine("the unit cannot be written for profile '") + P.Name + "'");
       return false;
     }
     for (const Kept &K : Left)
-      if (!Diags.getIgnoreAllWarnings())
+      if (K.Kind == Kept::Refused && !Opts.SkipIsRemark)
+        error(Diags, K.text() + "; 'skip=remark' accepts that");
+      else if (!Diags.getIgnoreAllWarnings())
         Diags.Report(
-            Diags.getCustomDiagID(DiagnosticsEngine::Remark,
-                                  "transver: %0:%1:%2: %3 stays as it is: %4"))
-            << K.File << K.Line << K.Column << K.What << K.Why;
+            Diags.getCustomDiagID(DiagnosticsEngine::Remark, "transver: %0"))
+            << K.text();
     if (!New.Report.empty())
       addToReport(New.Report, P.Name, Left);
-    return true;
+    return !Diags.hasErrorOccurred();
   }
 
   /// Writes what the options ask for.

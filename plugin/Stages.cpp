@@ -38,6 +38,12 @@ bool planStages(Options &Opts, LoadedAutomata &Automata,
       Lasso->Property = E->Property.empty() ? A.Name : E->Property;
     }
   const bool HasRounds = Opts.Rounds != RoundsKind::All;
+  if (Opts.Avoids & AvoidThreads && (HasRounds || Then.Woven.AsksEnd)) {
+    error(Diags, "threads that take turns keep what can be reached, not which "
+                 "runs end; leave out 'avoid=threads', or 'rounds' and what "
+                 "asks about runs without end");
+    return false;
+  }
   if (HasRounds ? all_of(Automata.Entries, AsksEnd) : Waiting.Turns.empty())
     return true;
   Automata.ThenWoven = std::make_shared<LoadedAutomata>();

@@ -376,6 +376,8 @@ bool weaveWithWorld(CompilerInstance &CI, ASTContext &Context,
   if (Opts.Rounds != RoundsKind::All)
     Without.append(std::begin(FormattedInput), std::end(FormattedInput));
   std::vector<std::string> Macros = Given.Macros;
+  if (Opts.Avoids & AvoidThreads)
+    Macros.push_back("__WORLD_TAKES_TURNS");
   compat::runOnThread(
       StackBytes, [&] { llvm::append_range(Macros, macrosForWorld(Context)); });
   if (!Given.HasLibrary && !llvm::is_contained(Macros, WorldRuns))

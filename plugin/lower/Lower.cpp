@@ -28,6 +28,11 @@ void LoweredUnit::keep(SourceLocation Loc, StringRef What, StringRef Why) {
   Left.push_back(std::move(K));
 }
 
+std::string Kept::text() const {
+  return File + ":" + std::to_string(Line) + ":" + std::to_string(Column) +
+         ": " + What + (Kind == Stays ? " stays as it is: " : ": ") + Why;
+}
+
 bool isStatementOf(const Expr *E, const Stmt *Parent) {
   if (const auto *If = dyn_cast<IfStmt>(Parent))
     return E != If->getCond();
@@ -51,6 +56,7 @@ struct Step {
 };
 constexpr Step Steps[] = {
     {runHandlers, AvoidExitHandlers},
+    {takeTurns, AvoidThreads},
     {dropWords, AvoidExtensions},
     {splitSequences, AvoidSequences | AvoidHelpers},
     {dropHelpers, AvoidHelpers},
@@ -103,11 +109,11 @@ std::string enteredOnce(StringRef Text, StringRef Name) {
 /// Watches one parse, and runs one pass on what it read.
 class PassConsumer : public ASTConsumer {
 public:
-  PassConsumer(CompilerInstance &CI, Pass Run, unsigned Avoids,
-               const Primitives &Says, PrintOptions Print, std::string &Text,
-               std::vector<Kept> &Left, bool &Again)
-      : CI(CI), Run(Run), Avoids(Avoids), Says(Says), Print(std::move(Print)),
-        Text(Text), Left(Left), Again(Again),
+  PassConsumer(CompilerInstance &CI, Pass Run, const Options &Opts,
+               PrintOptions Print, std::string &Text, std::vector<Kept> &Left,
+               bool &Again)
+      : CI(CI), Run(Run), Opts(Opts), Print(std::move(Print)), Text(Text),
+        Left(Left), Again(Again),
         Tokens(TokenBuffer::attach(CI.getPreprocessor())) {}
 
   void HandleTranslationUnit(ASTContext &Context) override {
@@ -116,8 +122,17 @@ public:
       return;
     Tokens->finish();
     dropTemporaries(Context);
-    LoweredUnit Unit{Context, *Tokens,        Avoids, Says, Names(*Tokens),
-                     {},      Print.Prologue, {},     {},   false};
+    LoweredUnit Unit{Context,
+                     *Tokens,
+                     Opts.Avoids,
+                     Opts.Threads,
+                     tableRow(Opts.Prof).Says,
+                     Names(*Tokens),
+                     {},
+                     Print.Prologue,
+                     {},
+                     {},
+                     false};
     Run(Unit);
     Print.Prologue = std::move(Unit.Prologue);
     Print.Epilogue = std::move(Unit.Epilogue);
@@ -130,8 +145,7 @@ public:
 private:
   CompilerInstance &CI;
   Pass Run;
-  unsigned Avoids;
-  const Primitives &Says;
+  const Options &Opts;
   PrintOptions Print;
   std::string &Text;
   std::vector<Kept> &Left;
@@ -141,25 +155,23 @@ private:
 
 } // namespace
 
-bool lower(CompilerInstance &CI, StringRef Name, unsigned Avoids,
-           const Primitives &Says, bool LineMarkers, std::string &Text,
-           std::vector<Kept> &Left) {
+bool lower(CompilerInstance &CI, StringRef Name, const Options &Opts,
+           std::string &Text, std::vector<Kept> &Left) {
   for (const Step &S : Steps) {
-    if (S.For && !(S.For & Avoids))
+    if (S.For && !(S.For & Opts.Avoids))
       continue;
     std::vector<Kept> Here;
     bool Again = true;
     for (unsigned Round = 0; Again && Round < MostRounds; ++Round) {
       PrintOptions Print;
       Print.Prologue = undefinitionsOf(Text);
-      Print.LineMarkers = LineMarkers || S.Run != writePrimitives;
+      Print.LineMarkers = Opts.LineMarkers || S.Run != writePrimitives;
       std::string New;
       Here.clear();
       Again = false;
       if (!parseText(CI, Text, Name, [&](CompilerInstance &Nested) {
-            return std::make_unique<PassConsumer>(Nested, S.Run, Avoids, Says,
-                                                  std::move(Print), New, Here,
-                                                  Again);
+            return std::make_unique<PassConsumer>(
+                Nested, S.Run, Opts, std::move(Print), New, Here, Again);
           }))
         return false;
       Text = std::move(New);
@@ -167,7 +179,7 @@ bool lower(CompilerInstance &CI, StringRef Name, unsigned Avoids,
     Left.insert(Left.end(), std::make_move_iterator(Here.begin()),
                 std::make_move_iterator(Here.end()));
   }
-  if (LineMarkers)
+  if (Opts.LineMarkers)
     Text = enteredOnce(tidyLineMarkers(Text), Name);
   return true;
 }
@@ -188,6 +200,13 @@ void addToReport(std::string &Report, StringRef Profile,
                            {"what", llvm::json::fixUTF8(K.What)},
                            {"reason", llvm::json::fixUTF8(K.Why)}});
   if (llvm::json::Object *Object = Root->getAsObject()) {
+    const auto Doubt = llvm::find_if(
+        Left, [](const Kept &K) { return K.Kind != Kept::Stays; });
+    if (Doubt != Left.end())
+      for (llvm::json::Value &A : *Object->getArray("automata"))
+        (*A.getAsObject()->getObject("claims"))["silenceIsProof"] =
+            llvm::json::Object{{"holds", false},
+                               {"reason", llvm::json::fixUTF8(Doubt->text())}};
     (*Object)["profile"] = Profile;
     (*Object)["kept"] = std::move(Places);
   }

@@ -277,7 +277,9 @@ private:
         dyn_cast_or_null<RecordDecl>(E.getType()->getAsTagDecl());
     const TypedefNameDecl *Name =
         Record ? Record->getTypedefNameForAnonDecl() : nullptr;
-    return Name && Name->getName() == "pthread_mutex_t" && !isZero(E);
+    // (Where threads take turns, the program has its own functions for them.)
+    return Name && Name->getName() == "pthread_mutex_t" && !isZero(E) &&
+           !functionNamed("__transver_pthread_mutex_lock", Context);
   }
   bool isZero(const Expr &E) const {
     if (const auto *List = dyn_cast<InitListExpr>(&E))

@@ -29,6 +29,14 @@ struct Kept {
   std::string File;
   unsigned Line = 0, Column = 0;
   std::string What, Why;
+  enum {
+    Stays,
+    Doubt,  ///< it is written otherwise, and silence is no proof then
+    Refused ///< the same, and only with skip=remark
+  } Kind = Stays;
+
+  /// All of it, for a person.
+  std::string text() const;
 };
 
 /// The unit that a pass works on.
@@ -36,6 +44,7 @@ struct LoweredUnit {
   clang::ASTContext &Context;
   const TokenBuffer &Tokens;
   unsigned Avoids;
+  unsigned Threads; ///< as in Options
   const Primitives &Says;
   Names Fresh;
   EditSet Edits;
@@ -76,6 +85,8 @@ void keepOrder(clang::ASTContext &Context, const TokenBuffer &Tokens,
                Names &Fresh, EditSet &Edits);
 /// The program calls its exit handlers itself (Handlers.cpp).
 void runHandlers(LoweredUnit &Unit);
+/// Threads take turns in one (threads/Turns.cpp).
+void takeTurns(LoweredUnit &Unit);
 /// Words that say nothing to a verifier go (Words.cpp).
 void dropWords(LoweredUnit &Unit);
 /// What a declaration converts by itself is converted in words

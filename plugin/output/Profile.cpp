@@ -139,7 +139,8 @@ constexpr AvoidedWord Words[] = {{"line-markers", AvoidLineMarkers},
                                  {"late-reads", AvoidLateReads},
                                  {"layouts", AvoidLayouts},
                                  {"misread", AvoidMisread},
-                                 {"conversions", AvoidConversions}};
+                                 {"conversions", AvoidConversions},
+                                 {"threads", AvoidThreads}};
 
 } // namespace
 

@@ -45,7 +45,8 @@ enum Avoided : unsigned {
   AvoidLayouts = 256,     ///< structures whose members do not lie as usual
   AvoidMisread =
       512, ///< what CBMC takes for something else (lower/Misread.cpp)
-  AvoidConversions = 1024 ///< `char *s = "abc";`: of the type of what begins
+  AvoidConversions = 1024, ///< `char *s = "abc";`: of the type of what begins
+  AvoidThreads = 2048      ///< they take turns in one (threads/Turns.cpp)
 };
 
 /// How the three primitives are written. In these texts $O is the name behind
@@ -80,6 +81,13 @@ struct Primitives {
 
 /// The function that woven code asks, where the verifier can answer.
 constexpr const char *ValidMemory = "__transver_valid_memory";
+
+/// Where threads are to take turns, each reaction of an automaton is one step. It begins
+/// with one of these texts, cast to void: it changes what other threads' reactions see,
+/// it only looks, or it is no step of its own.
+constexpr const char *StepChanges = "transver changes",
+                     *StepLooks = "transver looks",
+                     *StepNotes = "transver notes";
 
 struct OutputProfile {
   const char *Name;

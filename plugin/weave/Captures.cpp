@@ -95,6 +95,13 @@ bool FunctionWeaver::isPrivate(const VarDecl *V) {
          !V->getType().isVolatileQualified();
 }
 
+bool FunctionWeaver::changesByTurns(const Expr *LValue) {
+  if (!(Unit.Opts.Avoids & AvoidThreads))
+    return false;
+  const VarDecl *V = baseVariable(LValue);
+  return !V || !(isPrivate(V) || V->getType().isConstant(Context));
+}
+
 void FunctionWeaver::requestCaptures(const Site &S) {
   const Operation &Op = S.E->Op;
   const auto *Whole = Op.K == Operation::Kind::Declare
@@ -151,6 +158,7 @@ void FunctionWeaver::requestCaptures(const Site &S) {
       W.Anything |= !V || !isPrivate(V);
     }
   }
+  W.Anything |= (Unit.Opts.Avoids & AvoidThreads) != 0;
   auto Request = [&](const Expr *E) {
     const Expr *Bare = E->IgnoreParenImpCasts();
     if (isLiteral(Bare) ||

@@ -128,8 +128,9 @@ bool FunctionWeaver::weaveTypedHelper(const Expr *E, const Site &S,
 }
 
 void FunctionWeaver::weaveOperation(const Expr *E, Use U,
-                                    const SiteList &Before,
+                                    const SiteList &AsGiven,
                                     const SiteList &After, Info &I) {
+  SiteList Before = AsGiven;
   TokenRange R = Unit.RangeOf.of(E);
   if (R.empty() && !InClause) {
     refuse(Before, "the operation has no tokens of its own");
@@ -182,10 +183,39 @@ void FunctionWeaver::weaveOperation(const Expr *E, Use U,
   } else if (Unary) {
     Operands.push_back(Unary->getSubExpr());
   }
+  // Who reads the object that is updated comes behind those who ask whether it can be
+  // read, and who computes its new value behind all that ask about that.
+  enum { Nothing, ItsValue, NewValue };
+  const auto Needs = [&](const Site *S, bool *IsLocated = nullptr) {
+    int Most = Nothing;
+    for (const Reaction &R : S->Reactions)
+      for (const Alternative &Alt : R.Alternatives) {
+        const UsedCaptures &Used = Unit.capturesOf(*Alt.T);
+        const auto IsIt = [&](unsigned N) {
+          return N < Alt.Bound.size() && Alt.Bound[N].E &&
+                 Alt.Bound[N].E->IgnoreParenImpCasts() ==
+                     LValue->IgnoreParens();
+        };
+        if (Used.Fits && !Alt.Bound.empty() && Alt.Bound[0].IsConversion)
+          Most = NewValue;
+        else if (Used.Fits || llvm::any_of(Used.Read, IsIt))
+          Most = std::max<int>(Most, ItsValue);
+        if (IsLocated)
+          *IsLocated |= llvm::any_of(Used.Located, IsIt);
+      }
+    return Most;
+  };
+  if (LValue && Before.size() > 1) {
+    Before.clear();
+    for (const int Rank : {Nothing, ItsValue, NewValue})
+      llvm::copy_if(AsGiven, std::back_inserter(Before),
+                    [&](const Site *S) { return Needs(S) == Rank; });
+  }
   // An atomic update stays one, whatever else it is.
-  bool LValueVolatile = LValue && !IsAddress &&
-                        LValue->getType().isVolatileQualified() &&
-                        !LValue->getType()->isAtomicType();
+  bool LValueVolatile =
+      LValue && !IsAddress &&
+      (LValue->getType().isVolatileQualified() || changesByTurns(LValue)) &&
+      !LValue->getType()->isAtomicType();
   bool AllRepeatable = !LValueVolatile;
   for (const Expr *Operand : Operands)
     AllRepeatable &=
@@ -330,6 +360,16 @@ void FunctionWeaver::weaveOperation(const Expr *E, Use U,
         LValueText = holdLValue(LValue, U, false, F.Prelude);
       Held[LValue] = LValueText;
       if (LValueVolatile && !(Binary && Binary->getOpcode() == BO_Assign)) {
+        bool IsLocated = false;
+        while (!Before.empty() && Needs(Before[0]) == Nothing) {
+          addCalls(F, {Before[0]}, FormName, TextOf);
+          Before.erase(Before.begin());
+        }
+        for (const Site *S : llvm::concat<const Site *const>(Before, After))
+          Needs(S, &IsLocated);
+        if (IsLocated)
+          return refuse(AsGiven, "it is read once, and both its value and its "
+                                 "place are asked for");
         OldValue = temporary(valueType(LValue, Context), U);
         F.Prelude.push_back(Piece::text(OldValue + " = " + LValueText + ", "));
         Held[LValue] = OldValue;

@@ -100,7 +100,7 @@ FunctionWeaver::Info FunctionWeaver::visit(const Expr *E, Use U) {
     if (Cast &&
         (Cast->getCastKind() == CK_LValueToRValue ||
          Cast->getCastKind() == CK_AtomicToNonAtomic) &&
-        isAtomicOrVolatile(Inner->getType())) {
+        (isAtomicOrVolatile(Inner->getType()) || changesByTurns(Inner))) {
       I.Volatile = true;
       if (U.F)
         U.F->ImpureSeen = true;

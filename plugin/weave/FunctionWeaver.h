@@ -397,6 +397,11 @@ private:
   std::string partText(const clang::Expr *E, const CaptureText &Text);
   /// True if the value of E can be written: it has no side effect, or is held.
   bool isAskable(const clang::Expr *E) const;
+  /// Whether another thread may write LValue between two reads of it, where that counts:
+  /// then it is read once, as what is volatile.
+  bool changesByTurns(const clang::Expr *LValue);
+  /// Text, which is that of S, marked as one step if threads are to take turns.
+  std::string asStep(const Site &S, std::string Text, bool IsCall) const;
   std::string errorStatement(const Site &S);
   /// What stands at S, a GOAL; empty if another one is asked for.
   std::string goalStatement(const Site &S);

@@ -1,6 +1,7 @@
 //===- Sites.cpp - Sites as text ------------------------------------------===//
 
 #include "support/Convert.h"
+#include "support/OfWorld.h"
 #include "support/Types.h"
 #include "weave/Shadows.h"
 #include "weave/SiteText.h"
@@ -102,16 +103,43 @@ FunctionWeaver::placeForHelper(const Site &S, const Arith *Operands) {
   return H;
 }
 
+std::string FunctionWeaver::asStep(const Site &S, std::string Text,
+                                   bool IsCall) const {
+  if (!(Unit.Opts.Avoids & AvoidThreads) || Text.empty())
+    return Text;
+  const Automaton &A = *Unit.Automata[S.Automaton];
+  const bool HasState = !Unit.GhostsOf[S.Automaton].State.empty();
+  bool Changes = HasState;
+  for (const Reaction &R : S.Reactions)
+    for (const Alternative &Alt : R.Alternatives)
+      Changes |=
+          Alt.T->To == Transition::Target::Stop ||
+          llvm::any_of(Alt.T->Actions, [](const Action &Its) {
+            return Its.K == Action::Kind::Do || Its.K == Action::Kind::Assume;
+          });
+  // A function of the library is one step, with the blocks that it hands out.
+  const bool IsInStep = isOfWorld(F) && !HasState && A.ElementSets.empty() &&
+                        llvm::all_of(A.Locals, isOfThread);
+  const std::string Mark =
+      "(void)" + asLiteral(S.Upkeep || (Changes && IsInStep) ? StepNotes
+                           : Changes                         ? StepChanges
+                                                             : StepLooks);
+  return IsCall ? "(" + Mark + ", " + Text + ")"
+                : "{ " + Mark + "; " + Text + " }";
+}
+
 std::string FunctionWeaver::siteStatement(const Site &S,
                                           const CaptureText &Text) {
   if (S.Upkeep)
-    return upkeep(S, Text) + ";";
+    return asStep(S, upkeep(S, Text) + ";", /*IsCall=*/false);
   if (Handled.count(&S))
     return {}; // refused
   if (S.Goal && isPlain(S) && !Unit.Opts.Explain)
     return plainGoal(S);
-  return writeByShape(S, Text, /*IsCall=*/false,
-                      [&] { return writeStatement(S, Text); });
+  return asStep(S,
+                writeByShape(S, Text, /*IsCall=*/false,
+                             [&] { return writeStatement(S, Text); }),
+                /*IsCall=*/false);
 }
 
 std::string FunctionWeaver::writeStatement(const Site &S,
@@ -188,11 +216,13 @@ std::string FunctionWeaver::upkeep(const Site &S, const CaptureText &Text) {
 
 std::string FunctionWeaver::siteCall(const Site &S, const CaptureText &Text) {
   if (S.Upkeep)
-    return upkeep(S, Text);
+    return asStep(S, upkeep(S, Text), /*IsCall=*/true);
   if (Handled.count(&S))
     return {}; // refused
-  return writeByShape(S, Text, /*IsCall=*/true,
-                      [&] { return writeCall(S, Text); });
+  return asStep(S,
+                writeByShape(S, Text, /*IsCall=*/true,
+                             [&] { return writeCall(S, Text); }),
+                /*IsCall=*/true);
 }
 
 std::string FunctionWeaver::writeCall(const Site &S, const CaptureText &Text) {

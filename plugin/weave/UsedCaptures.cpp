@@ -12,8 +12,10 @@ bool isOfType(StringRef Block) {
          Block == "LENGTH";
 }
 
-static void addCaptures(const CExpr &E, UsedCaptures &Into) {
+static void addCaptures(const CExpr &E, UsedCaptures &Into,
+                        bool IsLocated = false) {
   if (E.K == CExpr::Kind::Capture) {
+    (IsLocated ? Into.Located : Into.Read).push_back(E.Number);
     if (!is_contained(Into.Numbers, E.Number))
       Into.Numbers.push_back(E.Number);
     return;
@@ -25,9 +27,11 @@ static void addCaptures(const CExpr &E, UsedCaptures &Into) {
     Into.Fits |= Block == "FITS";
     if (Block == "FITS" || Block == "ASSIGNED" || isOfType(Block))
       return;
+    IsLocated = Block == "ADDRESS" || Block == "SIZE" || Block == "BASE" ||
+                Block == "INBOUNDS";
   }
   for (const auto &Operand : E.Operands)
-    addCaptures(*Operand, Into);
+    addCaptures(*Operand, Into, IsLocated);
 }
 
 static void addCaptures(const CStmt &S, UsedCaptures &Into) {

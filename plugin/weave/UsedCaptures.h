@@ -23,6 +23,8 @@ bool isOfType(llvm::StringRef Block);
 struct UsedCaptures {
   llvm::SmallVector<unsigned, 2> Numbers;
   llvm::SmallVector<unsigned, 2> Assumed; ///< those of them in an ASSUME
+  /// Those that are read, and those of which ADDRESS or its like is asked.
+  llvm::SmallVector<unsigned, 2> Read, Located;
   bool Fits = false;
 };
 UsedCaptures capturesOf(const Transition &T);

@@ -356,6 +356,17 @@ int askOnce(const Arguments &Args, Wanted W, Limits Within,
       More.push_back("automaton=" + unlike(Folder));
     if (Who.IsForProof)
       More.push_back(FullLog);
+    if (Who.E == &Turns) {
+      T.Analyse = [&Args, &P, More](std::vector<std::string> Words) {
+        append_range(Words, concat<const std::string>(P.Words, More));
+        std::vector<std::string> Command;
+        clangCommand(P.T.Clang, Words, withInput(Args, {"-fsyntax-only", "-w"}),
+                     Command);
+        return Command;
+      };
+      T.Program = P.T.Program;
+      return T;
+    }
     std::vector<std::string> Once = More;
     Once.push_back("report=" + T.Program + ".json");
     if (!transformAgain(Args, P, Once, T.Program)) {
@@ -546,7 +557,7 @@ const OptionInfo OptionsOfCheck[] = {
     {"--engine", "NAME,...",
      "auto, or some of shapes, needs, explore, libfuzzer, afl++, one-round, "
      "invariants, "
-     "closed-set, cbmc, "
+     "closed-set, cbmc, turns, "
      "frama-c, "
      "esbmc, klee, cpachecker, uautomizer, theta, 2ls, symbiotic (auto: all "
      "that are "

@@ -10,7 +10,7 @@ namespace transver {
 
 std::vector<const Engine *> allEngines() {
   std::vector<const Engine *> All = {
-      &Shapes,    &Explore, &LibFuzzer, &OneRound, &Invariants, &CBMC,
+      &Shapes,    &Explore, &LibFuzzer, &OneRound, &Invariants, &CBMC, &Turns,
       &ClosedSet, &FramaC,  &AFL,       &ESBMC,    &CPAchecker, &KLEE};
   for (const Engine &E : externalEngines())
     All.push_back(&E);

@@ -172,7 +172,7 @@ Counterexample explain(const Replayed &Run, const json::Value &Report) {
       // The weave asks for truth values and addresses, on lines that ask for
       // nothing in the user's text.
       StringRef Line = S.Where.Line ? Files.line(S.Where) : StringRef();
-      if (S.Where.IsShape)
+      if (S.Where.IsShape || S.Where.IsTurn)
         E.K = Counterexample::Event::Kind::Choice;
       else if (!S.Where.Argument.empty())
         ;
@@ -259,6 +259,9 @@ void printText(const Counterexample &C, raw_ostream &OS) {
   using Kind = Counterexample::Event::Kind;
   for (size_t I = 0; I < C.Events.size(); ++I) {
     const Counterexample::Event &E = C.Events[I];
+    if (E.Where.IsTurn && E.Where.Line && E.Value != "0")
+      OS << E.Where.File << ':' << E.Where.Line
+         << ": note: another thread has a turn here\n";
     // What is watched is the checker's own affair.
     if (E.K == Kind::Choice || (E.Where.isFailure() && E.Value == "0") ||
         (E.Where.IsSignal && !signalAt(C.Events, I)))

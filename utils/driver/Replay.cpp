@@ -31,7 +31,7 @@ public:
   SourceLine find(ArrayRef<StringRef> Calls) {
     std::string Within;
     std::string Variable;
-    bool IsAssumed = false, IsGuessed = false, IsSignal = false;
+    bool IsAssumed = false, IsGuessed = false, IsSignal = false, IsTurn = false;
     for (StringRef Call : Calls) {
       uint64_t Address;
       if (Call.getAsInteger(0, Address) || Address == 0)
@@ -44,7 +44,10 @@ public:
         continue;
       }
       StringRef Function = Info->FunctionName;
-      if (Info->Line == 0 || Function.substr(0, 11) == "__transver_" ||
+      IsTurn |= Function == "__transver_yields" ||
+                Function == "__transver_takes_turn";
+      if (Info->Line == 0 || sys::path::filename(Info->FileName) == "<turns>" ||
+          Function.substr(0, 11) == "__transver_" ||
           sys::path::filename(Info->FileName) == "transver_rt.c" ||
           (Function.contains("transver_") && Function.contains("longjmp")))
         continue;
@@ -81,10 +84,13 @@ public:
       At.IsGuessed = IsGuessed;
       At.Variable = Variable;
       At.IsSignal = IsSignal;
+      At.IsTurn = IsTurn;
       At.Address = Address;
       return At;
     }
-    return {};
+    SourceLine Nowhere;
+    Nowhere.IsTurn = IsTurn;
+    return Nowhere;
   }
 
 private:

@@ -32,6 +32,8 @@ struct SourceLine {
   std::string Argument = {};
   bool IsShape = false;  ///< no value, but which objects there are
   bool IsSignal = false; ///< that comes, or 0
+  /// Whether a thread is put off there; or who comes next, if the line is 0.
+  bool IsTurn = false;
   uint64_t Address = 0;  ///< of the call: it tells those of one line apart
 
   bool isFailure() const { return llvm::StringRef(Variable).contains('('); }

@@ -60,6 +60,9 @@ static const OptionInfo PluginOptions[] = {
     {"--blocks", "N",
      "how many blocks a verifier's table of blocks has; 1: none, one is "
      "followed (16)"},
+    {"--threads", "N",
+     "how many threads one pthread_create can start where they take turns (as "
+     "many as its loop says, else 3)"},
 };
 
 ArrayRef<OptionInfo> transformOptions() { return PluginOptions; }

@@ -7,7 +7,7 @@
 /* (A mutex also tells whoever asks whether the program ends that it may wait.) */
 static pthread_mutex_t __world_turn __attribute__((unused)) = PTHREAD_MUTEX_INITIALIZER;
 
-#ifdef __WORLD_RUNS
+#if defined __WORLD_RUNS && !defined __WORLD_TAKES_TURNS
 static pthread_cond_t __world_news = PTHREAD_COND_INITIALIZER;
 #define ALONE pthread_mutex_lock(&__world_turn)
 #define TOGETHER (pthread_cond_broadcast(&__world_news), pthread_mutex_unlock(&__world_turn))

@@ -75,7 +75,7 @@ struct Task {
   };
   std::vector<Described> ForShapes;
   /// The command that gives the program without automata to the plugin, with these
-  /// words; empty if there is none.
+  /// words; empty if there is none. (For the engine `turns` it has the automata.)
   std::function<std::vector<std::string>(std::vector<std::string> Words)>
       Analyse;
   /// Memory that is not there is the violation, or one of them.
@@ -323,7 +323,7 @@ struct Engine {
 };
 
 extern const Engine Explore, LibFuzzer, AFL, CBMC, FramaC, ESBMC, CPAchecker,
-    KLEE, OneRound, Invariants, ClosedSet, Shapes;
+    KLEE, OneRound, Invariants, ClosedSet, Shapes, Turns;
 /// Those that need a command line only.
 llvm::ArrayRef<Engine> externalEngines();
 /// Runs a user's command line, in which `{file}` is the program.

@@ -1,0 +1,652 @@
+//===- Resumable.cpp - A function that can be left in the middle ----------===//
+
+#include "threads/Resumable.h"
+#include "Compat.h"
+#include "cfa/EvaluationOrder.h"
+#include "support/Children.h"
+#include "support/Library.h"
+#include "support/OfWorld.h"
+#include "support/Visitor.h"
+
+using namespace clang;
+
+namespace transver::threads {
+namespace {
+
+constexpr const char *Self = "[__transver_self]", *Nothing = "(void)0";
+
+class Writer : public Visitor {
+public:
+  Writer(LoweredUnit &Unit, const Plan &P, const Plan::Function &F,
+         Spelling &Spelled)
+      : Unit(Unit), P(P), F(F), Spelled(Spelled), IsLibrary(isOfWorld(*F.Decl)),
+        // What runs in main's thread only needs one of each.
+        Each(F.OfOthers ? "[__transver_threads]" : "[1]") {}
+
+  bool UsesHeap = false;
+
+  void run() {
+    const auto *Body = cast<CompoundStmt>(F.Decl->getBody());
+    for (const ParmVarDecl *V : F.Decl->parameters())
+      nameOf(*V);
+    TraverseStmt(const_cast<CompoundStmt *>(Body));
+    const QualType Result = F.Decl->getReturnType();
+    const StringRef Name = F.Decl->getName();
+    IsMain = F.Decl->isMain() || Name == OwnMain ||
+             (compat::startsWith(Name, "__transver_") &&
+              compat::endsWith(Name, "main"));
+    At = Unit.rangeOf(*Body).Begin;
+    add("{ static unsigned __transver_pc" + Each + ";");
+    if (!Result->isVoidType()) {
+      add("static " + Spelled.declare(Result, "__transver_none") + ";");
+      Leave = "return __transver_none;";
+    }
+    const size_t Dispatch = Out.size();
+    add("");
+    Scopes.push_back({Unit.rangeOf(*Body), {}, 0});
+    for (const ParmVarDecl *V : F.Decl->parameters())
+      if (V->isReferenced())
+        define(V, V->getType(), nameOf(*V), V->getName().str());
+    unsigned Top = 0;
+    for (const Stmt *S : Body->body()) {
+      IsActive = Top++ >= F.Begin;
+      Scopes.back().Statement = Out.size();
+      statement(S);
+    }
+    At = Unit.rangeOf(*Body).End - 1;
+    leave(Leave);
+    add("}");
+    std::string &Jumps = Out[Dispatch].second;
+    for (unsigned I = 1; I <= Places; ++I)
+      Jumps += (I == 1 ? "if (__transver_away) { " : "") +
+               (I < Places ? "if (" + pc() + " == " + std::to_string(I) + ") "
+                           : "") +
+               "goto " + place(I) + (I < Places ? "; " : "; }");
+    Pieces All;
+    for (auto &[Token, Text] : Out)
+      append(All, {Piece::lineOf(Token), Piece::text(Text + " ")});
+    Unit.Edits.replace(Unit.rangeOf(*Body), std::move(All));
+  }
+
+  bool VisitNamedDecl(NamedDecl *D) override { return Spelled.name(D), true; }
+  bool VisitDeclRefExpr(DeclRefExpr *E) override {
+    if (const VarDecl *V = namedVariable(E); V && V->hasLocalStorage())
+      Spelled.set(E->getLocation(), use(V, nameOf(*V)));
+    return true;
+  }
+
+private:
+  /// A block, and the variables on the heap that it has declared so far.
+  struct Scope {
+    TokenRange Tokens;
+    std::vector<std::string> Blocks;
+    size_t Statement; ///< where the text of its current one begins
+  };
+  /// Where `break` or `continue` goes.
+  struct Target {
+    size_t Scopes;
+    std::string Label;
+  };
+
+  void add(std::string Text) { Out.emplace_back(At, std::move(Text)); }
+  std::string text(const Stmt *S) const { return Spelled.of(Unit.rangeOf(*S)); }
+  static std::string pc() { return std::string("__transver_pc") + Self; }
+  static std::string place(unsigned N) {
+    return "__transver_at" + std::to_string(N);
+  }
+
+  // Steps, and the turns between them.
+
+  /// Lets others have a turn, if they have had none since the last step.
+  void turn() {
+    if (!std::exchange(IsDue, false))
+      return;
+    ++Places;
+    add("if (__transver_yields()) { " + pc() + " = " + std::to_string(Places) +
+        "; __transver_away = 1; " + Leave + " " + place(Places) +
+        ": __transver_away = 0; }");
+  }
+  /// Adds what leads control, or may never come back.
+  void control(std::string Text) { turn(), add(std::move(Text)); }
+  void step(std::string Text, Notice How) {
+    if (How == Notice::Takes || How == Notice::Both)
+      turn();
+    add(std::move(Text));
+    IsDue |= IsActive && (How == Notice::Gives || How == Notice::Both);
+  }
+  Notice noticeOf(const Expr *LValue) const {
+    return !IsLibrary && P.isShared(LValue) ? Notice::Both : Notice::None;
+  }
+
+  // Variables.
+
+  const std::string &nameOf(const VarDecl &V) {
+    std::string &Name = Names[&V];
+    return Name.empty() ? Name = Unit.Fresh.fresh("v_" + V.getName().str())
+                        : Name;
+  }
+  bool isOnHeap(const void *Object) const { return P.escapes(Object); }
+  std::string use(const void *Object, const std::string &Name) const {
+    return isOnHeap(Object) ? "(*" + Name + Self + ")" : Name + Self;
+  }
+  static std::string allocate(const std::string &Block) {
+    return "{ " + Block + " = (void *)malloc(sizeof *" + Block +
+           "); __VERIFIER_assume(" + Block + " != 0); }";
+  }
+
+  /// Declares a variable or a literal, and gives it Init, or no value.
+  void define(const void *Object, QualType T, const std::string &Name,
+              const std::optional<std::string> &Init, bool IsDeclared = false) {
+    if (!IsDeclared)
+      declare(Object, T, Name);
+    const std::string To = use(Object, Name);
+    if (!Init && (isOnHeap(Object) || StringRef(Name).contains("___transver_")))
+      return;
+    if (Init && T->isScalarType() && Init->front() != '{')
+      return add(To + " = " + *Init + ";");
+    // An array can be assigned as a member.
+    const std::string Whole = "struct __transver_whole";
+    if (T->isArrayType())
+      add("{ " + Whole + " { " + Spelled.declare(T, "all") +
+          "; } __transver_new" + (Init ? " = { " + *Init + " }" : "") + "; *(" +
+          Whole + " *)&" + To + " = __transver_new; }");
+    else
+      add("{ " + Spelled.declare(T, "__transver_new") +
+          (Init ? " = " + *Init : "") + "; " + To + " = __transver_new; }");
+  }
+  void declare(const void *Object, QualType T, const std::string &Name,
+               bool IsAhead = false) {
+    const bool Lasts = IsMain && Scopes.size() == 1 && !F.Exits;
+    const std::string Block = Name + Self;
+    std::string Text =
+        "static " +
+        Spelled.declare(T, isOnHeap(Object) ? "(*" + Name + Each + ")"
+                                            : Name + Each) +
+        ";";
+    if (isOnHeap(Object) && Lasts)
+      Text += " static " + Spelled.declare(T, Name + "_itself") + ";";
+    // A literal outlives the braces that are written around a part of its statement.
+    if (IsAhead)
+      Out.insert(Out.begin() + Scopes.back().Statement, {At, Text});
+    else
+      add(Text);
+    if (!isOnHeap(Object))
+      return;
+    if (Lasts)
+      return add(Block + " = &" + Name + "_itself;");
+    UsesHeap = true;
+    add((IsAhead || F.FirstLabel != Plan::Many ? "if (!" + Block + ") " : "") +
+        allocate(Block));
+    Scopes.back().Blocks.push_back(Block);
+  }
+  /// What ends the variables of all scopes but the first Staying.
+  std::string release(size_t Staying) const {
+    std::string Text;
+    for (const Scope &S : llvm::drop_begin(Scopes, Staying))
+      for (const std::string &Block : S.Blocks)
+        Text += "free((void *)" + Block + "); " + Block + " = 0; ";
+    return Text;
+  }
+  void endScopes(size_t Staying) {
+    if (std::string Text = release(Staying); !Text.empty())
+      step(std::move(Text), IsLibrary ? Notice::None : Notice::Both);
+  }
+  void leave(const std::string &Return) {
+    // (Behind main's return nobody has a turn any more.)
+    if (!IsMain)
+      endScopes(0);
+    // The end of a thread only gives.
+    IsDue &= F.IsCalled || IsMain;
+    control(Return);
+  }
+
+  /// A new variable for the value of E.
+  std::string temporary(const Expr *E, QualType T = {}) {
+    if (T.isNull())
+      T = Unit.Context.isPromotableBitField(const_cast<Expr *>(E));
+    if (T.isNull())
+      T = E->getType();
+    if (const auto *Atomic = T->getAs<AtomicType>())
+      T = Atomic->getValueType();
+    const std::string Name = Unit.Fresh.fresh("s");
+    add("static " + Spelled.declare(T, Name + Each) + ";");
+    return Name + Self;
+  }
+  /// Does Operation, which is E, as a step; its value.
+  std::string perform(const Expr *E, const std::string &Operation, Notice How,
+                      bool IsUsed) {
+    IsUsed &= !E->getType()->isVoidType();
+    const std::string Result = IsUsed ? temporary(E) : Nothing;
+    step(IsUsed ? Result + " = (" + Operation + ");" : Operation + ";", How);
+    return Result;
+  }
+
+  // Expressions (the value of each is a text without effects, of which nobody else can
+  // change anything).
+
+  /// Whether that text is not all there is to S.
+  bool hasParts(const Stmt *S) {
+    if (!S || isa<UnaryExprOrTypeTraitExpr>(S))
+      return false;
+    if (const auto Known = HasParts.find(S); Known != HasParts.end())
+      return Known->second;
+    const auto *B = dyn_cast<BinaryOperator>(S);
+    const auto *U = dyn_cast<UnaryOperator>(S);
+    const auto *List = dyn_cast<InitListExpr>(S);
+    const bool Has =
+        isa<CallExpr, StmtExpr, AtomicExpr>(S) || (B && B->isAssignmentOp()) ||
+        (U && U->isIncrementDecrementOp()) || isOnHeap(S) || loaded(S) ||
+        !markOf(S).empty() ||
+        (List && List->getSemanticForm()
+             ? hasParts(List->getSemanticForm())
+             : llvm::any_of(S->children(),
+                            [&](const Stmt *Part) { return hasParts(Part); }));
+    return HasParts[S] = Has;
+  }
+  /// What S reads, unless only this activation can change that; else null.
+  const Expr *loaded(const Stmt *S) const {
+    const auto *Cast = dyn_cast<ImplicitCastExpr>(S);
+    if (!Cast || Cast->getCastKind() != CK_LValueToRValue)
+      return nullptr;
+    const Expr *Root = rootOf(Cast->getSubExpr());
+    const VarDecl *V = Root ? namedVariable(Root) : nullptr;
+    return !Root || (V && (!V->hasLocalStorage() || isOnHeap(V))) ||
+                   isOnHeap(Root) ||
+                   Cast->getSubExpr()->getType().isVolatileQualified()
+               ? Cast->getSubExpr()
+               : nullptr;
+  }
+
+  /// The operands of S that have tokens of their own, by the first of these.
+  void operandsOf(const Stmt *S, std::map<TokenIndex, const Expr *> &All) {
+    if (const auto *List = dyn_cast<InitListExpr>(S);
+        List && List->getSemanticForm())
+      S = List->getSemanticForm();
+    for (const Stmt *Part : S->children()) {
+      const auto *M = dyn_cast_or_null<MemberExpr>(Part);
+      if (!hasParts(Part))
+        continue;
+      if (isa<InitListExpr, DesignatedInitUpdateExpr>(Part) ||
+          (M && !M->getMemberDecl()->getIdentifier()))
+        operandsOf(Part, All);
+      else
+        All[Unit.rangeOf(*Part).Begin] = cast<Expr>(Part);
+    }
+  }
+  /// The tokens of E, with the values of its operands.
+  std::string withOperands(const Expr *E) {
+    std::map<TokenIndex, const Expr *> Operands;
+    operandsOf(E, Operands);
+    TokenRange Rest = Unit.rangeOf(*E);
+    std::string Text;
+    for (const auto &[Begin, Operand] : Operands) {
+      Text += Spelled.of({Rest.Begin, Begin}) + " ";
+      Text += value(Operand) + " ";
+      Rest.Begin = Unit.rangeOf(*Operand).End;
+    }
+    return StringRef(Text + Spelled.of(Rest)).trim().str();
+  }
+
+  std::string value(const Expr *E, bool IsUsed = true) {
+    if (!hasParts(E))
+      return text(E);
+    if (!markOf(E).empty())
+      return react(E), Nothing;
+    if (const Expr *Inner = E->IgnoreParens(); Inner != E)
+      return "(" + value(Inner, IsUsed) + ")";
+    if (const Expr *Object = loaded(E))
+      return perform(E, value(Object), noticeOf(Object), true);
+    if (const auto *Cast = dyn_cast<CastExpr>(E)) {
+      if (Cast->getType()->isVoidType())
+        return value(Cast->getSubExpr(), false), Nothing;
+      if (isa<ImplicitCastExpr>(Cast))
+        return value(Cast->getSubExpr(), IsUsed);
+    }
+    if (const auto *Full = dyn_cast<FullExpr>(E))
+      return value(Full->getSubExpr(), IsUsed);
+    const auto *B = dyn_cast<BinaryOperator>(E);
+    const auto *U = dyn_cast<UnaryOperator>(E);
+    if (B && B->isCommaOp())
+      return value(B->getLHS(), false), value(B->getRHS(), IsUsed);
+    if (B && B->isLogicalOp() && hasParts(B->getRHS()))
+      return logical(B);
+    if (B && B->isAssignmentOp())
+      return assignment(B, IsUsed);
+    if (U && U->isIncrementDecrementOp())
+      return update(U, U->getSubExpr(), value(U->getSubExpr()),
+                    U->isIncrementOp() ? "+" : "-", "1", IsUsed);
+    if (const auto *C = dyn_cast<AbstractConditionalOperator>(E))
+      return conditional(C, IsUsed);
+    if (const auto *Call = dyn_cast<CallExpr>(E))
+      return call(Call, IsUsed);
+    if (isa<AtomicExpr>(E))
+      return perform(E, withOperands(E), Notice::Both, IsUsed);
+    if (const auto *Block = dyn_cast<StmtExpr>(E)) {
+      IsUsed &= !E->getType()->isVoidType();
+      const std::string Result = IsUsed ? temporary(E) : Nothing;
+      block(Block->getSubStmt(), IsUsed ? Result : "");
+      return Result;
+    }
+    if (const auto *Literal = dyn_cast<CompoundLiteralExpr>(E);
+        Literal && isOnHeap(E)) {
+      const std::string Name = Unit.Fresh.fresh("literal"),
+                        Init = value(Literal->getInitializer());
+      declare(E, E->getType(), Name, /*IsAhead=*/true);
+      define(E, E->getType(), Name, Init, /*IsDeclared=*/true);
+      return use(E, Name);
+    }
+    return withOperands(E);
+  }
+
+  void react(const Stmt *S) {
+    const StringRef Mark = markOf(S);
+    if (Mark != StepNotes)
+      turn();
+    step(text(S) + (isa<Expr>(S) ? ";" : ""),
+         Mark == StepChanges ? Notice::Both : Notice::None);
+  }
+
+  std::string logical(const BinaryOperator *B) {
+    const std::string Left = value(B->getLHS()), Result = temporary(B);
+    control("if (" + std::string(B->getOpcode() == BO_LOr ? "!" : "") + "(" +
+            Result + " = !!(" + Left + "))) {");
+    add(Result + " = !!(" + value(B->getRHS()) + ");");
+    control("}");
+    return Result;
+  }
+
+  std::string conditional(const AbstractConditionalOperator *C, bool IsUsed) {
+    const auto *Short = dyn_cast<BinaryConditionalOperator>(C);
+    const std::string Test = value(Short ? Short->getCommon() : C->getCond());
+    IsUsed &= !C->getType()->isVoidType();
+    const std::string Result = IsUsed ? temporary(C) : Nothing;
+    const auto Give = [&](const std::string &Value) {
+      add(IsUsed ? Result + " = (" + Value + ");" : "");
+    };
+    control("if (" + Test + ") {");
+    Give(Short ? Test : value(C->getTrueExpr(), IsUsed));
+    control("} else {");
+    Give(value(C->getFalseExpr(), IsUsed));
+    control("}");
+    return Result;
+  }
+
+  std::string assignment(const BinaryOperator *B, bool IsUsed) {
+    std::string Left = takesRightFirst(*B) ? "" : value(B->getLHS());
+    const std::string Right = "(" + value(B->getRHS()) + ")";
+    if (Left.empty())
+      Left = value(B->getLHS());
+    if (B->isCompoundAssignmentOp())
+      return update(B, B->getLHS(), Left, B->getOpcodeStr().drop_back().str(),
+                    Right, IsUsed);
+    return perform(B, Left + " = " + Right, noticeOf(B->getLHS()), IsUsed);
+  }
+
+  /// E is `Object Op= By`, or its like with `++`: a read and a write, unless it is atomic.
+  std::string update(const Expr *E, const Expr *Object, const std::string &Left,
+                     const std::string &Op, const std::string &By,
+                     bool IsUsed) {
+    const auto *U = dyn_cast<UnaryOperator>(E);
+    const Notice How = noticeOf(Object);
+    if (How == Notice::None || Object->getType()->isAtomicType())
+      return perform(E,
+                     !U               ? Left + " " + Op + "= " + By
+                     : U->isPostfix() ? "(" + Left + ")" + Op + Op
+                                      : Op + Op + "(" + Left + ")",
+                     How, IsUsed);
+    const std::string Old = perform(Object, Left, How, true);
+    const bool GivesOld = U && U->isPostfix();
+    const std::string New = perform(E, Left + " = " + Old + " " + Op + " " + By,
+                                    How, IsUsed && !GivesOld);
+    return GivesOld ? Old : New;
+  }
+
+  std::string call(const CallExpr *E, bool IsUsed) {
+    const StringRef Primitive = primitiveOf(*E);
+    const Notice How = IsLibrary && Primitive.empty() && !P.isWhole(*E)
+                           ? Notice::None
+                           : P.noticeOf(*E);
+    if (Primitive == "pthread_cond_wait" && E->getNumArgs() == 2) {
+      value(E->getArg(0), false);
+      const std::string Mutex = "(" + value(E->getArg(1)) + ")";
+      step("__transver_pthread_mutex_unlock" + Mutex + ";", How);
+      return perform(E, "__transver_pthread_mutex_lock" + Mutex, How, IsUsed);
+    }
+    const std::string Text = withOperands(E);
+    if (Primitive.empty() || P.resumes(*E))
+      turn();
+    if (P.isWhole(*E))
+      add("__transver_atomic++;");
+    if (!P.resumes(*E)) {
+      const std::string Result = perform(E, Text, How, IsUsed);
+      return add(P.isWhole(*E) ? "__transver_atomic--;" : ""), Result;
+    }
+    IsUsed &= !E->getType()->isVoidType();
+    const std::string Result = IsUsed ? temporary(E) : Nothing,
+                      Ends = F.Exits ? release(0) : "";
+    ++Places;
+    step(place(Places) + ": " + (IsUsed ? Result + " = " : "") + Text +
+             "; if (__transver_away) { " +
+             (Ends.empty() ? "" : "if (__transver_ending) { " + Ends + "} ") +
+             pc() + " = " + std::to_string(Places) + "; " + Leave + " }",
+         How);
+    return Result;
+  }
+
+  // Statements.
+
+  /// Result, if not empty, gets the value of the last statement.
+  void block(const Stmt *S, const std::string &Result = "") {
+    const auto *Block = dyn_cast<CompoundStmt>(S);
+    add("{");
+    Scopes.push_back({Unit.rangeOf(*S), {}, Out.size()});
+    if (!Block || !markOf(S).empty())
+      statement(S);
+    else
+      for (const Stmt *Each : Block->body()) {
+        Scopes.back().Statement = Out.size();
+        statement(Each, Each == Block->body_back() ? Result : "");
+      }
+    endBlock();
+  }
+  void endBlock() {
+    endScopes(Scopes.size() - 1);
+    Scopes.pop_back();
+    add("}");
+  }
+
+  void declaration(const DeclStmt *S) {
+    if (llvm::none_of(S->decls(), [](const Decl *D) {
+          return isa<VarDecl>(D) && cast<VarDecl>(D)->hasLocalStorage();
+        }))
+      return add(text(S));
+    for (const Decl *D : S->decls())
+      if (const auto *V = dyn_cast<VarDecl>(D)) {
+        declare(V, V->getType(), nameOf(*V));
+        define(V, V->getType(), nameOf(*V),
+               V->getInit() ? std::make_optional(value(V->getInit()))
+                            : std::nullopt,
+               /*IsDeclared=*/true);
+      } else if (const auto *G = dyn_cast<FunctionDecl>(D)) {
+        add(Spelled.declare(G->getType(), G->getNameAsString()) + ";");
+      } else if (const auto *Tag = dyn_cast<TagDecl>(D)) {
+        // Its attributes may stand behind it.
+        TokenRange Range = Unit.rangeOf(*Tag);
+        for (unsigned Open = 0;
+             Open || Unit.Tokens[Range.End].is(tok::kw___attribute) ||
+             Unit.Tokens[Range.End - 1].is(tok::kw___attribute);
+             ++Range.End)
+          Open += Unit.Tokens[Range.End].is(tok::l_paren) -
+                  Unit.Tokens[Range.End].is(tok::r_paren);
+        add(Spelled.of(Range) + ";");
+      }
+  }
+
+  /// Whether a round with S leaves nothing behind, and so does no more than wait.
+  bool waits(const Stmt *S) const {
+    if (!S || !markOf(S).empty())
+      return !S || markOf(S) == StepLooks;
+    const auto *B = dyn_cast<BinaryOperator>(S);
+    const auto *U = dyn_cast<UnaryOperator>(S);
+    const auto *Call = dyn_cast<CallExpr>(S);
+    const auto *Atomic = dyn_cast<AtomicExpr>(S);
+    const auto IsHeld = [](const Decl *D) {
+      return isa_and_nonnull<VarDecl>(D) &&
+             compat::startsWith(cast<VarDecl>(D)->getName(), "__transver_t") &&
+             cast<VarDecl>(D)->hasLocalStorage();
+    };
+    if (const auto *D = dyn_cast<DeclStmt>(S))
+      return llvm::all_of(D->decls(), IsHeld);
+    return (isa<Expr, CompoundStmt, NullStmt>(S) && !isa<StmtExpr>(S)) &&
+           !(B && B->isAssignmentOp() && !IsHeld(namedVariable(B->getLHS()))) &&
+           !(U && U->isIncrementDecrementOp()) &&
+           (!Atomic || Atomic->getOp() == AtomicExpr::AO__c11_atomic_load ||
+            Atomic->getOp() == AtomicExpr::AO__atomic_load_n) &&
+           (!Call || primitiveOf(*Call) == "pthread_cond_wait" ||
+            primitiveOf(*Call) == "sched_yield") &&
+           llvm::all_of(S->children(),
+                        [&](const Stmt *Part) { return waits(Part); });
+  }
+
+  void loop(const Stmt *S, const Stmt *First, const Expr *Test,
+            const Stmt *Body, const Expr *Next) {
+    const TokenIndex Head = At;
+    add("{");
+    Scopes.push_back({Unit.rangeOf(*S), {}, Out.size()});
+    statement(First);
+    // Of the rounds that only wait one is enough, and then a verifier sees the loop end.
+    const bool Waits = Test && !Next && waits(Test) && waits(Body),
+               IsDo = isa<DoStmt>(S);
+    const auto Ask = [&](const char *Before, const char *Behind) {
+      At = Unit.rangeOf(*Test).Begin;
+      control(Before + value(Test) + Behind);
+    };
+    control(Waits ? "do {" : "for (;;) {");
+    Breaks.push_back({Scopes.size(), "break"});
+    Continues.push_back({Scopes.size(), ""});
+    if (Test && !IsDo)
+      Ask("if (!(", ")) break;");
+    block(Body);
+    if (!Continues.back().Label.empty())
+      control(Continues.back().Label + ": ;");
+    Continues.pop_back();
+    statement(Next);
+    if (Waits)
+      Ask("__VERIFIER_assume(!(", "));");
+    else if (IsDo)
+      Ask("if (!(", ")) break;");
+    Breaks.pop_back();
+    At = Head;
+    control(Waits ? "} while (0);" : "}");
+    endBlock();
+  }
+
+  void jump(size_t Staying, const std::string &Text) {
+    endScopes(Staying);
+    control(Text);
+  }
+
+  /// Who jumps here may not have come by the declarations before it.
+  void label(const Stmt *S, const Stmt *Inner, const std::string &Result) {
+    control(Spelled.of({At, Unit.rangeOf(*Inner).Begin}) + " ;");
+    for (const Scope &Open :
+         llvm::drop_begin(Scopes, isa<SwitchCase>(S) ? Switches.back() : 0))
+      for (const std::string &Block : Open.Blocks)
+        add("if (!" + Block + ") " + allocate(Block));
+    statement(Inner, Result);
+  }
+
+  void statement(const Stmt *S, const std::string &Result = "") {
+    if (!S)
+      return;
+    At = Unit.rangeOf(*S).Begin;
+    if (!markOf(S).empty()) {
+      react(S);
+    } else if (const auto *E = dyn_cast<Expr>(S)) {
+      const std::string Value = value(E, !Result.empty());
+      add(Result.empty() ? "" : Result + " = (" + Value + ");");
+    } else if (isa<CompoundStmt>(S)) {
+      block(S);
+    } else if (const auto *D = dyn_cast<DeclStmt>(S)) {
+      declaration(D);
+    } else if (const auto *If = dyn_cast<IfStmt>(S)) {
+      control("if (" + value(If->getCond()) + ") {");
+      block(If->getThen());
+      if (If->getElse())
+        control("} else {"), block(If->getElse());
+      control("}");
+    } else if (const auto *While = dyn_cast<WhileStmt>(S)) {
+      loop(S, nullptr, While->getCond(), While->getBody(), nullptr);
+    } else if (const auto *Do = dyn_cast<DoStmt>(S)) {
+      loop(S, nullptr, Do->getCond(), Do->getBody(), nullptr);
+    } else if (const auto *For = dyn_cast<ForStmt>(S)) {
+      loop(S, For->getInit(), For->getCond(), For->getBody(), For->getInc());
+    } else if (const auto *Switch = dyn_cast<SwitchStmt>(S)) {
+      control("switch (" + value(Switch->getCond()) + ") {");
+      Breaks.push_back({Scopes.size(), "break"});
+      Switches.push_back(Scopes.size());
+      block(Switch->getBody());
+      Switches.pop_back();
+      Breaks.pop_back();
+      control("}");
+    } else if (const auto *Case = dyn_cast<SwitchCase>(S)) {
+      label(S, Case->getSubStmt(), Result);
+    } else if (const auto *Label = dyn_cast<LabelStmt>(S)) {
+      label(S, Label->getSubStmt(), Result);
+    } else if (const auto *Goto = dyn_cast<GotoStmt>(S)) {
+      const TokenIndex To = Unit.rangeOf(*Goto->getLabel()->getStmt()).Begin;
+      jump(llvm::count_if(Scopes,
+                          [&](const Scope &Open) {
+                            return Open.Tokens.Begin <= To &&
+                                   To < Open.Tokens.End;
+                          }),
+           text(S) + ";");
+    } else if (isa<BreakStmt>(S)) {
+      jump(Breaks.back().Scopes, "break;");
+    } else if (isa<ContinueStmt>(S)) {
+      if (Continues.back().Label.empty())
+        Continues.back().Label = Unit.Fresh.fresh("next");
+      jump(Continues.back().Scopes, "goto " + Continues.back().Label + ";");
+    } else if (const auto *Return = dyn_cast<ReturnStmt>(S)) {
+      const Expr *Its = Return->getRetValue();
+      const bool HasValue = Its && !F.Decl->getReturnType()->isVoidType();
+      std::string Value = Its ? value(Its, HasValue) : "";
+      if (HasValue && !release(0).empty())
+        Value = perform(Its, Value, Notice::None, true);
+      leave(HasValue ? "return " + Value + ";" : Leave);
+    } else if (const auto *Attributed = dyn_cast<AttributedStmt>(S)) {
+      statement(Attributed->getSubStmt(), Result);
+    } else if (!isa<NullStmt>(S)) {
+      control(text(S) + ";");
+    }
+  }
+
+  LoweredUnit &Unit;
+  const Plan &P;
+  const Plan::Function &F;
+  Spelling &Spelled;
+  const bool IsLibrary;
+  const std::string Each;
+  std::string Leave = "return;";
+  std::vector<std::pair<TokenIndex, std::string>> Out; ///< on the token's line
+  TokenIndex At = 0;
+  unsigned Places = 0; ///< at which it can be entered again
+  bool IsMain = false, IsActive = false;
+  bool IsDue = false; ///< there has been a step since the last turn
+  std::vector<Scope> Scopes;
+  std::vector<Target> Breaks, Continues;
+  std::vector<size_t> Switches; ///< how many scopes are around each
+  std::map<const VarDecl *, std::string> Names;
+  llvm::DenseMap<const Stmt *, bool> HasParts;
+};
+
+} // namespace
+
+bool makeResumable(LoweredUnit &Unit, const Plan &P, const Plan::Function &F,
+                   Spelling &Spelled) {
+  Writer W(Unit, P, F, Spelled);
+  W.run();
+  return W.UsesHeap;
+}
+
+} // namespace transver::threads

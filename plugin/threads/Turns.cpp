@@ -1,0 +1,319 @@
+//===- Turns.cpp - Threads take turns in one ------------------------------===//
+//
+// Writes a program without threads whose runs are the interleavings of one with them,
+// under sequential consistency (Inverso et al., "Bounded model checking of multi-threaded
+// C programs via lazy sequentialization", CAV 2014). Each thread is a function that can
+// be left and entered again (Resumable.h) wherever another one could tell (Plan.h), and a
+// new main calls them, round after round:
+//
+//     for (;;) {
+//       if (takes_turn(1)) { begin_turn(1); end_turn(count(thread[1].argument)); }
+//       if (takes_turn(0)) { begin_turn(0); status = main_thread(); if (!away) return status; }
+//     }
+//
+// Who runs is a constant at each call, so for a bounded model checker each thread has
+// variables of its own, and what it unwinds of this loop is a number of rounds. turns.c has
+// what stands for <pthread.h>.
+//
+//===----------------------------------------------------------------------===//
+
+#include "Compat.h"
+#include "support/OfWorld.h"
+#include "support/Types.h"
+#include "support/Visitor.h"
+#include "threads/Resumable.h"
+#include "llvm/ADT/StringExtras.h"
+
+using namespace clang;
+
+namespace transver {
+namespace threads {
+
+void Spelling::set(SourceLocation Loc, std::string Text) {
+  if (const TokenIndex At = Unit.Tokens.indexOf(Loc); At < Unit.Tokens.size())
+    Tokens[At] = std::move(Text);
+}
+
+std::string Spelling::of(TokenRange Range) const {
+  return Unit.Tokens.text(Range, [&](TokenIndex At) {
+    const auto Found = Tokens.find(At);
+    return Found == Tokens.end() ? nullptr : &Found->second;
+  });
+}
+
+void Spelling::name(const Decl *D) {
+  const auto *Tag = dyn_cast_or_null<TagDecl>(D);
+  const auto *Record = dyn_cast_or_null<RecordDecl>(D);
+  if (!Tag || Tag->getIdentifier() || Tag->getTypedefNameForAnonDecl() ||
+      (Record && Record->isAnonymousStructOrUnion()))
+    return;
+  const std::string Name = Unit.Fresh.fresh("tag");
+  set(Tag->getBraceRange().getBegin(), Name + " {");
+  // Nobody reads this tree but Clang's printer of types.
+  const_cast<TagDecl *>(Tag)->setDeclName(&Unit.Context.Idents.get(Name));
+}
+
+std::string Spelling::declare(QualType T, std::string Name) {
+  ASTContext &Context = Unit.Context;
+  for (; const auto *Array = Context.getAsVariableArrayType(T);
+       T = Array->getElementType())
+    Name += "[" +
+            std::to_string(Array->getSizeExpr()
+                               ->EvaluateKnownConstInt(Context)
+                               .getZExtValue()) +
+            "]";
+  Qualifiers Dropped;
+  T = Context.getUnqualifiedArrayType(T.getCanonicalType(), Dropped);
+  name(namedBy(T));
+  PrintingPolicy Policy = Context.getPrintingPolicy();
+  Policy.Bool = false;
+  T.getAsStringInternal(Name, Policy);
+  return Name;
+}
+
+namespace {
+
+class Sequencer : public Visitor {
+public:
+  explicit Sequencer(LoweredUnit &Unit)
+      : Unit(Unit), Context(Unit.Context), P(Unit), Spelled(Unit) {}
+
+  void run() {
+    if (Context.getDiagnostics().hasErrorOccurred())
+      return;
+    for (MainName = "main_thread"; Unit.Fresh.isUsed(MainName);)
+      MainName += '_';
+    HasTurns = P.Main && P.Main->IsNoticed;
+    TraverseDecl(Context.getTranslationUnitDecl());
+    for (const CallExpr *Call : P.Primitives)
+      Spelled.set(Call->getCallee()->IgnoreParenCasts()->getExprLoc(),
+                  Used.emplace_back("__transver_" + primitiveOf(*Call).str()));
+    for (const Plan::Start &S : P.Starts)
+      writeStart(S);
+    bool UsesHeap = false;
+    std::vector<TokenRange> Bodies;
+    for (const auto &[Decl, F] : P.Functions)
+      if (F->Resumes) {
+        UsesHeap |= makeResumable(Unit, P, *F, Spelled);
+        Bodies.push_back(Unit.rangeOf(*Decl->getBody()));
+      }
+    if (HasTurns)
+      writeMain();
+    for (const auto &[At, Text] : Spelled.Tokens)
+      if (llvm::none_of(Bodies, [At = At](TokenRange Body) {
+            return Body.Begin <= At && At < Body.End;
+          }))
+        Unit.Edits.replace({At, At + 1}, {Piece::text(Text)});
+    if (!Spelled.Tokens.empty())
+      writeRuntime(UsesHeap);
+  }
+
+  bool VisitFunctionDecl(FunctionDecl *F) override {
+    if (F->isMain() && HasTurns)
+      Spelled.set(F->getLocation(), MainName);
+    if (!F->hasAttrs() && !F->isNoReturn())
+      return true;
+    // It returns when its thread is put off, and gives each thread something else.
+    const auto Its = P.Functions.find(F->getDefinition());
+    if (Its == P.Functions.end() || !HasTurns)
+      return true;
+    const TokenBuffer &Tokens = Unit.Tokens;
+    TokenIndex At = Tokens.indexOf(F->getLocation());
+    while (At && At < Tokens.size() &&
+           !Tokens[At - 1].isOneOf(tok::semi, tok::l_brace, tok::r_brace))
+      --At;
+    for (bool InAttribute = false;
+         At < Tokens.size() && !Tokens[At].isOneOf(tok::semi, tok::l_brace);
+         ++At) {
+      const std::string Word = StringRef(Tokens.spelling(At)).trim('_').str();
+      InAttribute =
+          Word == "attribute" ||
+          (InAttribute && !(Word == ")" && Tokens[At - 1].is(tok::r_paren)));
+      if ((Its->second->Resumes &&
+           StringRef(Word).equals_insensitive("noreturn")) ||
+          (InAttribute && (Word == "pure" || Word == "const")))
+        Spelled.Tokens[At] = " ";
+    }
+    return true;
+  }
+
+  /// A variable of threads becomes an array.
+  bool VisitVarDecl(VarDecl *V) override {
+    if (!V->getTLSKind())
+      return true;
+    TokenIndex At = Unit.Tokens.indexOf(V->getLocation());
+    Spelled.Tokens[At] = V->getNameAsString() + "[__transver_threads]";
+    while (At &&
+           !Unit.Tokens[At].isOneOf(tok::kw__Thread_local, tok::kw_thread_local,
+                                    tok::kw___thread))
+      --At;
+    Spelled.Tokens[At] = " ";
+    if (V->isReferenced() && !V->hasDefinition())
+      refuse(Unit, V->getLocation(), "another unit defines this variable");
+    if (V->getInit() && V->getTypeSourceInfo()->getType()->isIncompleteType())
+      refuse(Unit, V->getLocation(), "the length of this array is not written");
+    if (P.escapes(V->getCanonicalDecl()) && !isOfWorld(*V) &&
+        functionNamed(ValidMemory, Context)) {
+      Unit.keep(V->getLocation(), "pointers may lead to this variable",
+                "those of all threads are one object, which never ends");
+      Unit.Left.back().Kind = Kept::Doubt;
+    }
+    if (const Expr *Init = V->getInit()) {
+      const TokenRange Range = Unit.rangeOf(*Init);
+      const std::vector<std::string> Copies(P.Threads, Spelled.of(Range));
+      for (At = Range.Begin; At < Range.End; ++At)
+        Spelled.Tokens[At] =
+            At == Range.Begin ? "{" + llvm::join(Copies, ", ") + "}" : " ";
+    }
+    return true;
+  }
+
+  bool VisitDeclRefExpr(DeclRefExpr *E) override {
+    const auto *V = dyn_cast<VarDecl>(E->getDecl());
+    const auto *F = dyn_cast<FunctionDecl>(E->getDecl());
+    if (V && V->getTLSKind())
+      Spelled.set(E->getLocation(), V->getNameAsString() + "[__transver_self]");
+    if (F && F->isMain() && HasTurns)
+      Spelled.set(E->getLocation(), MainName);
+    return true;
+  }
+
+private:
+  /// Each call that starts threads has a function of its own, which knows their numbers.
+  void writeStart(const Plan::Start &S) {
+    const std::string Name = Unit.Fresh.fresh("create");
+    Spelled.set(S.E->getCallee()->IgnoreParenCasts()->getExprLoc(), Name);
+    std::string Any;
+    for (unsigned T = S.First; T < S.First + S.Count; ++T)
+      Any += "__transver_start(" + std::to_string(T) + ", id, f, argument) || ";
+    Own += "static int " + Name +
+           "(void *id, const void *attributes, void *(*f)(void *), void "
+           "*argument) { (void)attributes; __VERIFIER_assume(" +
+           Any + "0); return 0; }\n";
+  }
+
+  /// What gives thread T a turn, and has its result.
+  std::string callOf(const Plan::Start &S, const std::string &T) {
+    const std::string Thread = "__transver_thread[" + T + "].";
+    if (!S.IsNamed)
+      return Thread + "start(" + Thread + "argument)";
+    if (S.Targets.empty())
+      return refuse(Unit, S.E->getArg(2)->getExprLoc(), "it has no body"), "";
+    // It may have been cast to the type that is asked for.
+    const FunctionDecl &F = *S.Targets[0]->Decl;
+    std::string Call = Spelled.at(F.getLocation()) + "(";
+    for (const ParmVarDecl *V : F.parameters())
+      Call += (V == F.getParamDecl(0) ? "(" : ", (") +
+              Spelled.declare(V->getType(), "") +
+              (V->getType()->isPointerType() ? ")" : ")(long)") + Thread +
+              "argument";
+    const QualType Result = F.getReturnType();
+    return Result->isPointerType()   ? "(void *)" + Call + ")"
+           : Result->isIntegerType() ? "(void *)(long)" + Call + ")"
+                                     : "(" + Call + "), (void *)0)";
+  }
+
+  void writeMain() {
+    const FunctionDecl &Main = *P.Main->Decl;
+    std::string Parameters, Arguments;
+    for (const ParmVarDecl *V : Main.parameters()) {
+      const std::string Name = Unit.Fresh.fresh("given"),
+                        Comma = Arguments.empty() ? "" : ", ";
+      Parameters += Comma + Spelled.declare(V->getType(), Name);
+      Arguments += Comma + Name;
+    }
+    const std::string Turn =
+        (Main.getReturnType()->isVoidType() ? "" : "__transver_status = ") +
+        MainName + "(" + Arguments +
+        "); if (!__transver_away) return __transver_status; "
+        "__transver_end_turn(0);";
+    std::vector<std::string> Lines = {
+        "# 1 \"<turns>\"",
+        "int main(" + (Parameters.empty() ? "void" : Parameters) + ") {",
+        "  int __transver_status = 0;",
+        (P.Main->IsWhole ? "  __transver_atomic++; " : "  ") + Turn,
+        "  while (__transver_living) {",
+        "    __transver_moved = 0;"};
+    for (const Plan::Start &S : P.Starts)
+      for (unsigned I = S.First; I < S.First + S.Count; ++I) {
+        const std::string T = std::to_string(I);
+        const bool IsWhole = llvm::any_of(
+            S.Targets, [](const Plan::Function *F) { return F->IsWhole; });
+        Lines.push_back("    if (__transver_takes_turn(" + T +
+                        ")) { __transver_begin_turn(" + T + "); " +
+                        (IsWhole ? "__transver_atomic++; " : "") +
+                        "__transver_end_turn(" + callOf(S, T) +
+                        // It may have ended between begin and end.
+                        "); __transver_atomic = 0; }");
+      }
+    Lines.insert(Lines.end(), {"    if (__transver_takes_turn(0)) { "
+                               "__transver_begin_turn(0); " +
+                                   Turn + " }",
+                               "    __VERIFIER_assume(__transver_moved);",
+                               "  }", "  return 0;", "}"});
+    llvm::append_range(Unit.Epilogue, Lines);
+    llvm::append_range(Used, Lines);
+    Used.push_back("__transver_yields");
+  }
+
+  /// Which int of a mutex has its kind.
+  unsigned placeOfKind() const {
+    const unsigned Place = Context.getTypeSize(Context.VoidPtrTy) == 64 ? 4 : 3;
+    for (const NamedDecl *D : Context.getTranslationUnitDecl()->lookup(
+             &Context.Idents.get("pthread_mutex_t")))
+      if (const auto *T = dyn_cast<TypedefNameDecl>(D);
+          T && !T->getUnderlyingType()->isIncompleteType() &&
+          Context.getTypeSize(T->getUnderlyingType()) >
+              Place * Context.getTypeSize(Context.IntTy))
+        return Place;
+    return 0;
+  }
+
+  void writeRuntime(bool UsesHeap) {
+    const auto Declare = [&](StringRef Name, QualType Result, QualType Takes) {
+      Unit.Prologue.push_back(
+          prototype(Name, Result, Takes, Unit.Fresh, Context));
+      const FunctionDecl *F = functionNamed(Name, Context);
+      if (F && hasOwnBody(*F) && Name != "__VERIFIER_assume")
+        refuse(Unit, F->getLocation(),
+               "the program has its own '" + Name + "'");
+    };
+    Declare("__VERIFIER_nondet_bool", Context.BoolTy, Context.VoidTy);
+    Declare("__VERIFIER_assume", Context.VoidTy, Context.IntTy);
+    if (UsesHeap) {
+      Declare("malloc", Context.VoidPtrTy, Context.getSizeType());
+      Declare("free", Context.VoidTy, Context.VoidPtrTy);
+    }
+    SmallVector<StringRef, 64> Paragraphs;
+    runtimeText().split(Paragraphs, "\n\n");
+    std::string Text = Own;
+    const std::string Names = llvm::join(Used, " ");
+    for (StringRef Paragraph : llvm::reverse(Paragraphs)) {
+      const StringRef Head =
+                          Paragraph.split("static ").second.split('\n').first,
+                      Name = Head.split('(').first.rsplit(' ').second;
+      if (!Head.contains('(') || StringRef(Names + Text).contains(Name))
+        Text = (Paragraph.trim() + "\n" + Text).str();
+    }
+    Unit.Prologue.push_back("# 1 \"<turns>\"\nenum { __transver_threads = " +
+                            std::to_string(P.Threads) + ", __transver_kind = " +
+                            std::to_string(placeOfKind()) + " };\n" +
+                            StringRef(Text).trim().str());
+  }
+
+  LoweredUnit &Unit;
+  ASTContext &Context;
+  const Plan P;
+  Spelling Spelled;
+  bool HasTurns = false;
+  std::string MainName;
+  std::string Own;               ///< functions behind those of turns.c
+  std::vector<std::string> Used; ///< texts that name some of those
+};
+
+} // namespace
+} // namespace threads
+
+void takeTurns(LoweredUnit &Unit) { threads::Sequencer(Unit).run(); }
+
+} // namespace transver

@@ -1,0 +1,71 @@
+//===- Turns.cpp - Threads take turns, and CBMC sees none -----------------===//
+//
+// CBMC's own threads give up where they share pointers, and know few ways to wait. Here it
+// gets the program without threads (plugin/threads), whose turns are inputs: so an alarm is
+// one that a run can repeat, and when the rounds are unwound to their end, all
+// interleavings have been seen.
+//
+//===----------------------------------------------------------------------===//
+
+#include "../Claims.h"
+#include "Engine.h"
+
+using namespace llvm;
+
+namespace transver {
+namespace {
+
+Answer runTurns(StringRef Program, Session &S) {
+  const std::vector<std::string> InTurns = {"avoid=threads", "skip=remark"};
+  Task T = S.T;
+  T.Program = S.file("program.c");
+  T.Rounds.clear();
+  for (const auto &[Loop, Rounds] : S.T.Rounds)
+    T.Rounds[{Loop.first == "main" ? "main_thread" : Loop.first, Loop.second}] =
+        Rounds;
+  std::vector<std::string> Words = InTurns;
+  Words.insert(Words.end(),
+               {"output=" + T.Program, "report=" + S.file("report.json")});
+  const Ended E = S.runHere(T.Analyse(Words));
+  if (E.What != Ended::How::Exited)
+    return S.ended("clang", E);
+  Claim Alarm, Silence;
+  std::string Why;
+  if (!E.exitedWith(0) ||
+      !readClaims(S.file("report.json"), Alarm, Silence, Why))
+    return Answer::unknown(StringRef(S.log()).split('\n').first.str());
+  Session Own(T, S, S.left());
+  Answer A = CBMC.Run(Program, Own);
+  if (A.K == Answer::Kind::True && !Silence.WhyNot.empty())
+    return Answer::unknown("finds no violation, but that is no proof: " +
+                           Silence.WhyNot);
+  if (A.K == Answer::Kind::True) {
+    A.JudgesAll = true;
+    A.Notes.push_back("for all turns of its threads, which see memory in one "
+                      "order (sequential consistency)");
+  } else if (A.K == Answer::Kind::False) {
+    A.Instead = InTurns;
+    if (A.Reason.empty())
+      A.Reason = "a run has to take these turns";
+  }
+  return A;
+}
+
+} // namespace
+
+const Engine Turns = {
+    "turns",
+    "threads take turns in one, for CBMC",
+    [] { return CBMC.Find(); },
+    runTurns,
+    /*Profile=*/"cbmc",
+    /*IsDefault=*/true,
+    /*Proves=*/true,
+    /*Tests=*/false,
+    /*Knows=*/CharIsUnsigned,
+    /*SeesEnds=*/false,
+    /*InParts=*/false,
+    /*Word=*/nullptr,
+    [](const Task &T) { return T.HasThreads && !T.AsksForProgress; }};
+
+} // namespace transver
