@@ -130,7 +130,7 @@ public:
     Found.HasPlain |= HasPriority || !Found.Destructors.empty();
     if (!Found.HasPlain && !Found.HasQuick)
       return;
-    Stem = Unit.Fresh.fresh("at_exit") + "_";
+    Stem = Unit.Fresh.fresh(HandlersStem) + "_";
     for (auto [E, F] : Found.OfLibrary)
       if (const char *Own =
               standsFor(F->getName(), Found.HasPlain, Found.HasQuick))

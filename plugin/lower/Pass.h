@@ -83,7 +83,12 @@ void keepOrder(LoweredUnit &Unit);
 /// The same, for a text that no further pass writes otherwise.
 void keepOrder(clang::ASTContext &Context, const TokenBuffer &Tokens,
                Names &Fresh, EditSet &Edits);
-/// The program calls its exit handlers itself (Handlers.cpp).
+/// The program calls its exit handlers itself (Handlers.cpp), by a function of this name
+/// that takes the status.
+constexpr const char
+    *HandlersStem = "at_exit",
+    *RunsHandlers = "__transver_at_exit_run",
+    *HandlersMain = "__transver_at_exit_main"; ///< what main is called then
 void runHandlers(LoweredUnit &Unit);
 /// Threads take turns in one (threads/Turns.cpp).
 void takeTurns(LoweredUnit &Unit);

@@ -34,8 +34,10 @@ UnitCFAs::UnitCFAs(ASTContext &Context) : Context(Context) {
                                        [](const Decl *Local) {
                                          return Local->hasAttr<CleanupAttr>();
                                        })) ||
-          (F->getIdentifier() && has(*F, Trait::RegistersExitHandler) &&
-           F->isReferenced() && !F->hasBody());
+          (F->getIdentifier() && F->isReferenced() && !F->hasBody() &&
+           // (Then the program may end where no edge is an end.)
+           (has(*F, Trait::RegistersExitHandler) ||
+            has(*F, Trait::EndsThread)));
     }
 }
 

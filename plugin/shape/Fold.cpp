@@ -173,6 +173,11 @@ bool Folder::takeNext(NodeId Chain) {
       Refs->to(Next.To).AtFirst != 1 || Refs->to(Chain).AtLast != LinksBack ||
       (LinksBack && !S.resolved(Behind.Back).isAt(Chain, AtLast)))
     return false;
+  // A last node whose link is anything is known by its data.
+  if (const Value End = S.resolved(Behind.V);
+      Behind.Length == 1 &&
+      (End.K == Value::Any || (End.K == Value::Number && !End.isNull())))
+    return false;
   std::optional<Pattern> Both =
       either(Own.Runs[0].Each, Behind.Runs[0].Each, S.known());
   if (!Both)

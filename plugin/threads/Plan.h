@@ -22,17 +22,32 @@
 #include "llvm/ADT/MapVector.h"
 #include "llvm/ADT/SetVector.h"
 #include <map>
+#include <memory>
 
 namespace transver::threads {
 
 /// The text of turns.c.
 llvm::StringRef runtimeText();
 
+/// Empty if F is null.
+llvm::StringRef nameOf(const clang::FunctionDecl *F);
+/// The function that E names, also behind casts and `&`; else null.
+const clang::FunctionDecl *functionIn(const clang::Expr *E);
+/// What E is the address of, as it is written; else null.
+const clang::Expr *pointeeOf(const clang::Expr *E);
+/// The root of LValue (below) as escapes() knows it.
+const void *objectOf(const clang::Expr *LValue);
+
+/// Whether turns.c stands for F.
+bool isPrimitive(const clang::FunctionDecl &F);
 /// The name of what Call calls, if turns.c stands for it; else empty.
 llvm::StringRef primitiveOf(const clang::CallExpr &Call);
 
 /// StepChanges or its like, if S is the reaction of an automaton; else empty.
 llvm::StringRef markOf(const clang::Stmt *S);
+
+/// The length of V, if that is an array whose length is not constant; else null.
+const clang::Expr *lengthOf(const clang::VarDecl &V);
 
 /// The variable, or the literal, that the lvalue E is a part of; null if a pointer leads
 /// to it.
@@ -102,9 +117,12 @@ public:
   std::vector<Start> Starts;
   unsigned Threads = 1; ///< with main
   std::vector<const clang::CallExpr *> Primitives;
+  bool Tries = false; ///< somebody may see that a lock is taken
 
 private:
   class Walker;
+  /// Notes what the body of F does, or an initialiser outside of functions (Facts.cpp).
+  void walk(Function &F, const clang::Expr *Initialiser = nullptr);
   Function *functionOf(const clang::FunctionDecl *F) const;
   std::vector<Function *> targetsOf(const clang::Expr *Callee,
                                     unsigned Arguments) const;
@@ -119,7 +137,6 @@ private:
   llvm::DenseSet<const void *> Escaping, Written, OfOthers;
   llvm::SetVector<const clang::FunctionDecl *> Taken; ///< by address
   llvm::DenseMap<const clang::CallExpr *, const Call *> CallOf;
-  bool Tries = false; ///< somebody may see that a lock is taken
 };
 
 /// Reports an error at Loc.

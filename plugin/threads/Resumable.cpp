@@ -4,26 +4,20 @@
 #include "Compat.h"
 #include "cfa/EvaluationOrder.h"
 #include "support/Children.h"
-#include "support/Library.h"
 #include "support/OfWorld.h"
 #include "support/Visitor.h"
+#include "threads/Frame.h"
 
 using namespace clang;
 
 namespace transver::threads {
 namespace {
 
-constexpr const char *Self = "[__transver_self]", *Nothing = "(void)0";
-
-class Writer : public Visitor {
+class Writer : public Frame, public Visitor {
 public:
   Writer(LoweredUnit &Unit, const Plan &P, const Plan::Function &F,
          Spelling &Spelled)
-      : Unit(Unit), P(P), F(F), Spelled(Spelled), IsLibrary(isOfWorld(*F.Decl)),
-        // What runs in main's thread only needs one of each.
-        Each(F.OfOthers ? "[__transver_threads]" : "[1]") {}
-
-  bool UsesHeap = false;
+      : Frame(Unit, P, F, Spelled) {}
 
   void run() {
     const auto *Body = cast<CompoundStmt>(F.Decl->getBody());
@@ -31,10 +25,6 @@ public:
       nameOf(*V);
     TraverseStmt(const_cast<CompoundStmt *>(Body));
     const QualType Result = F.Decl->getReturnType();
-    const StringRef Name = F.Decl->getName();
-    IsMain = F.Decl->isMain() || Name == OwnMain ||
-             (compat::startsWith(Name, "__transver_") &&
-              compat::endsWith(Name, "main"));
     At = Unit.rangeOf(*Body).Begin;
     add("{ static unsigned __transver_pc" + Each + ";");
     if (!Result->isVoidType()) {
@@ -70,155 +60,40 @@ public:
 
   bool VisitNamedDecl(NamedDecl *D) override { return Spelled.name(D), true; }
   bool VisitDeclRefExpr(DeclRefExpr *E) override {
-    if (const VarDecl *V = namedVariable(E); V && V->hasLocalStorage())
-      Spelled.set(E->getLocation(), use(V, nameOf(*V)));
+    if (const VarDecl *V = namedVariable(E);
+        V && V->hasLocalStorage() && Spelled.at(E->getLocation()) != " ")
+      Spelled.set(E->getLocation(),
+                  lengthOf(*V) ? nameOf(*V) + Self : use(V, nameOf(*V)));
+    return true;
+  }
+  bool VisitUnaryExprOrTypeTraitExpr(UnaryExprOrTypeTraitExpr *E) override {
+    const VarDecl *V =
+        E->isArgumentType() ? nullptr : namedVariable(E->getArgumentExpr());
+    if (V && lengthOf(*V) && E->getKind() == UETT_SizeOf)
+      Spelled.set(Unit.rangeOf(*E), nameOf(*V) + "_size" + Self);
     return true;
   }
 
 private:
-  /// A block, and the variables on the heap that it has declared so far.
-  struct Scope {
-    TokenRange Tokens;
-    std::vector<std::string> Blocks;
-    size_t Statement; ///< where the text of its current one begins
-  };
   /// Where `break` or `continue` goes.
   struct Target {
     size_t Scopes;
     std::string Label;
   };
 
-  void add(std::string Text) { Out.emplace_back(At, std::move(Text)); }
-  std::string text(const Stmt *S) const { return Spelled.of(Unit.rangeOf(*S)); }
-  static std::string pc() { return std::string("__transver_pc") + Self; }
-  static std::string place(unsigned N) {
-    return "__transver_at" + std::to_string(N);
-  }
-
-  // Steps, and the turns between them.
-
-  /// Lets others have a turn, if they have had none since the last step.
-  void turn() {
-    if (!std::exchange(IsDue, false))
-      return;
-    ++Places;
-    add("if (__transver_yields()) { " + pc() + " = " + std::to_string(Places) +
-        "; __transver_away = 1; " + Leave + " " + place(Places) +
-        ": __transver_away = 0; }");
-  }
-  /// Adds what leads control, or may never come back.
-  void control(std::string Text) { turn(), add(std::move(Text)); }
-  void step(std::string Text, Notice How) {
-    if (How == Notice::Takes || How == Notice::Both)
-      turn();
-    add(std::move(Text));
-    IsDue |= IsActive && (How == Notice::Gives || How == Notice::Both);
-  }
-  Notice noticeOf(const Expr *LValue) const {
-    return !IsLibrary && P.isShared(LValue) ? Notice::Both : Notice::None;
-  }
-
-  // Variables.
-
-  const std::string &nameOf(const VarDecl &V) {
-    std::string &Name = Names[&V];
-    return Name.empty() ? Name = Unit.Fresh.fresh("v_" + V.getName().str())
-                        : Name;
-  }
-  bool isOnHeap(const void *Object) const { return P.escapes(Object); }
-  std::string use(const void *Object, const std::string &Name) const {
-    return isOnHeap(Object) ? "(*" + Name + Self + ")" : Name + Self;
-  }
-  static std::string allocate(const std::string &Block) {
-    return "{ " + Block + " = (void *)malloc(sizeof *" + Block +
-           "); __VERIFIER_assume(" + Block + " != 0); }";
-  }
-
-  /// Declares a variable or a literal, and gives it Init, or no value.
-  void define(const void *Object, QualType T, const std::string &Name,
-              const std::optional<std::string> &Init, bool IsDeclared = false) {
-    if (!IsDeclared)
-      declare(Object, T, Name);
-    const std::string To = use(Object, Name);
-    if (!Init && (isOnHeap(Object) || StringRef(Name).contains("___transver_")))
-      return;
-    if (Init && T->isScalarType() && Init->front() != '{')
-      return add(To + " = " + *Init + ";");
-    // An array can be assigned as a member.
-    const std::string Whole = "struct __transver_whole";
-    if (T->isArrayType())
-      add("{ " + Whole + " { " + Spelled.declare(T, "all") +
-          "; } __transver_new" + (Init ? " = { " + *Init + " }" : "") + "; *(" +
-          Whole + " *)&" + To + " = __transver_new; }");
-    else
-      add("{ " + Spelled.declare(T, "__transver_new") +
-          (Init ? " = " + *Init : "") + "; " + To + " = __transver_new; }");
-  }
-  void declare(const void *Object, QualType T, const std::string &Name,
-               bool IsAhead = false) {
-    const bool Lasts = IsMain && Scopes.size() == 1 && !F.Exits;
-    const std::string Block = Name + Self;
-    std::string Text =
-        "static " +
-        Spelled.declare(T, isOnHeap(Object) ? "(*" + Name + Each + ")"
-                                            : Name + Each) +
-        ";";
-    if (isOnHeap(Object) && Lasts)
-      Text += " static " + Spelled.declare(T, Name + "_itself") + ";";
-    // A literal outlives the braces that are written around a part of its statement.
-    if (IsAhead)
-      Out.insert(Out.begin() + Scopes.back().Statement, {At, Text});
-    else
-      add(Text);
-    if (!isOnHeap(Object))
-      return;
-    if (Lasts)
-      return add(Block + " = &" + Name + "_itself;");
+  /// Declares an array whose length is not constant: its first element, and its size.
+  void declareBlock(const VarDecl &V) {
+    const std::string Name = nameOf(V), Block = Name + Self,
+                      Size = Name + "_size" + Self, Length = value(lengthOf(V));
+    add("static " +
+        Spelled.declare(V.getType()->getAsArrayTypeUnsafe()->getElementType(),
+                        "(*" + Name + Each + ")") +
+        "; static " +
+        Spelled.declare(Unit.Context.getSizeType(), Name + "_size" + Each) +
+        "; " + Size + " = (" + Length + ") * sizeof *" + Block + "; " +
+        allocate(Block, "(" + Length + ") * "));
     UsesHeap = true;
-    add((IsAhead || F.FirstLabel != Plan::Many ? "if (!" + Block + ") " : "") +
-        allocate(Block));
     Scopes.back().Blocks.push_back(Block);
-  }
-  /// What ends the variables of all scopes but the first Staying.
-  std::string release(size_t Staying) const {
-    std::string Text;
-    for (const Scope &S : llvm::drop_begin(Scopes, Staying))
-      for (const std::string &Block : S.Blocks)
-        Text += "free((void *)" + Block + "); " + Block + " = 0; ";
-    return Text;
-  }
-  void endScopes(size_t Staying) {
-    if (std::string Text = release(Staying); !Text.empty())
-      step(std::move(Text), IsLibrary ? Notice::None : Notice::Both);
-  }
-  void leave(const std::string &Return) {
-    // (Behind main's return nobody has a turn any more.)
-    if (!IsMain)
-      endScopes(0);
-    // The end of a thread only gives.
-    IsDue &= F.IsCalled || IsMain;
-    control(Return);
-  }
-
-  /// A new variable for the value of E.
-  std::string temporary(const Expr *E, QualType T = {}) {
-    if (T.isNull())
-      T = Unit.Context.isPromotableBitField(const_cast<Expr *>(E));
-    if (T.isNull())
-      T = E->getType();
-    if (const auto *Atomic = T->getAs<AtomicType>())
-      T = Atomic->getValueType();
-    const std::string Name = Unit.Fresh.fresh("s");
-    add("static " + Spelled.declare(T, Name + Each) + ";");
-    return Name + Self;
-  }
-  /// Does Operation, which is E, as a step; its value.
-  std::string perform(const Expr *E, const std::string &Operation, Notice How,
-                      bool IsUsed) {
-    IsUsed &= !E->getType()->isVoidType();
-    const std::string Result = IsUsed ? temporary(E) : Nothing;
-    step(IsUsed ? Result + " = (" + Operation + ");" : Operation + ";", How);
-    return Result;
   }
 
   // Expressions (the value of each is a text without effects, of which nobody else can
@@ -461,7 +336,9 @@ private:
         }))
       return add(text(S));
     for (const Decl *D : S->decls())
-      if (const auto *V = dyn_cast<VarDecl>(D)) {
+      if (const auto *V = dyn_cast<VarDecl>(D); V && lengthOf(*V)) {
+        declareBlock(*V);
+      } else if (V) {
         declare(V, V->getType(), nameOf(*V));
         define(V, V->getType(), nameOf(*V),
                V->getInit() ? std::make_optional(value(V->getInit()))
@@ -502,7 +379,7 @@ private:
            !(U && U->isIncrementDecrementOp()) &&
            (!Atomic || Atomic->getOp() == AtomicExpr::AO__c11_atomic_load ||
             Atomic->getOp() == AtomicExpr::AO__atomic_load_n) &&
-           (!Call || primitiveOf(*Call) == "pthread_cond_wait" ||
+           (!Call || (primitiveOf(*Call) == "pthread_cond_wait" && !P.Tries) ||
             primitiveOf(*Call) == "sched_yield") &&
            llvm::all_of(S->children(),
                         [&](const Stmt *Part) { return waits(Part); });
@@ -621,22 +498,8 @@ private:
     }
   }
 
-  LoweredUnit &Unit;
-  const Plan &P;
-  const Plan::Function &F;
-  Spelling &Spelled;
-  const bool IsLibrary;
-  const std::string Each;
-  std::string Leave = "return;";
-  std::vector<std::pair<TokenIndex, std::string>> Out; ///< on the token's line
-  TokenIndex At = 0;
-  unsigned Places = 0; ///< at which it can be entered again
-  bool IsMain = false, IsActive = false;
-  bool IsDue = false; ///< there has been a step since the last turn
-  std::vector<Scope> Scopes;
   std::vector<Target> Breaks, Continues;
   std::vector<size_t> Switches; ///< how many scopes are around each
-  std::map<const VarDecl *, std::string> Names;
   llvm::DenseMap<const Stmt *, bool> HasParts;
 };
 

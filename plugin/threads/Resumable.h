@@ -31,6 +31,8 @@ public:
 
   /// Text stands for the token at Loc.
   void set(clang::SourceLocation Loc, std::string Text);
+  /// The same for all of Range.
+  void set(TokenRange Range, const std::string &Text);
   std::string of(TokenRange Range) const;
   std::string at(clang::SourceLocation Loc) const {
     return of(Unit.Tokens.rangeOf(Loc));

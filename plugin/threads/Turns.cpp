@@ -34,6 +34,11 @@ void Spelling::set(SourceLocation Loc, std::string Text) {
     Tokens[At] = std::move(Text);
 }
 
+void Spelling::set(TokenRange Range, const std::string &Text) {
+  for (TokenIndex At = Range.Begin; At < Range.End; ++At)
+    Tokens[At] = At == Range.Begin ? Text : " ";
+}
+
 std::string Spelling::of(TokenRange Range) const {
   return Unit.Tokens.text(Range, [&](TokenIndex At) {
     const auto Found = Tokens.find(At);
@@ -161,9 +166,7 @@ public:
     if (const Expr *Init = V->getInit()) {
       const TokenRange Range = Unit.rangeOf(*Init);
       const std::vector<std::string> Copies(P.Threads, Spelled.of(Range));
-      for (At = Range.Begin; At < Range.End; ++At)
-        Spelled.Tokens[At] =
-            At == Range.Begin ? "{" + llvm::join(Copies, ", ") + "}" : " ";
+      Spelled.set(Range, "{" + llvm::join(Copies, ", ") + "}");
     }
     return true;
   }
@@ -246,11 +249,16 @@ private:
                         // It may have ended between begin and end.
                         "); __transver_atomic = 0; }");
       }
-    Lines.insert(Lines.end(), {"    if (__transver_takes_turn(0)) { "
-                               "__transver_begin_turn(0); " +
-                                   Turn + " }",
-                               "    __VERIFIER_assume(__transver_moved);",
-                               "  }", "  return 0;", "}"});
+    Lines.insert(Lines.end(),
+                 {"    if (__transver_takes_turn(0)) { "
+                  "__transver_begin_turn(0); " +
+                      Turn + " }",
+                  "    __VERIFIER_assume(__transver_moved);", "  }"});
+    // Here is who has left main by pthread_exit.
+    if (P.Main->Exits && functionNamed(RunsHandlers, Context))
+      Lines.push_back(std::string("  __transver_self = 0; ") + RunsHandlers +
+                      "(0);");
+    Lines.push_back("  return 0; }");
     llvm::append_range(Unit.Epilogue, Lines);
     llvm::append_range(Used, Lines);
     Used.push_back("__transver_yields");

@@ -33,7 +33,8 @@ Answer runTurns(StringRef Program, Session &S) {
   std::string Why;
   if (!E.exitedWith(0) ||
       !readClaims(S.file("report.json"), Alarm, Silence, Why))
-    return Answer::unknown(StringRef(S.log()).split('\n').first.str());
+    return Answer::unknown(
+        StringRef(S.log()).split("error: ").second.split('\n').first.str());
   Session Own(T, S, S.left());
   Answer A = CBMC.Run(Program, Own);
   if (A.K == Answer::Kind::True && !Silence.WhyNot.empty())
