@@ -33,6 +33,8 @@ Plan::Plan(LoweredUnit &Unit) : Unit(Unit) {
         Starts.push_back({C.E, targetsOf(C.E->getArg(2), 1),
                           functionIn(C.E->getArg(2)) != nullptr});
     }
+  if (Unit.Context.getLangOpts().OpenMP)
+    refuse(Unit, SourceLocation(), "those of OpenMP are not known");
   if (!Main) {
     if (!Starts.empty())
       refuse(Unit, Starts[0].E->getBeginLoc(), "the program has no main");
@@ -288,7 +290,8 @@ void Plan::decide() {
   for (auto &[Decl, F] : Functions)
     for (const Call &C : F->Calls)
       if (const FunctionDecl *G = C.E->getDirectCallee();
-          G && !G->hasBody() && !isPrimitive(*G) && !Starts.empty() &&
+          G && !G->hasBody() && !isPrimitive(*G) &&
+          (!Starts.empty() || has(*G, Trait::StartsThreads)) &&
           (has(*G, Trait::OrdersThreads) || has(*G, Trait::Waits) ||
            has(*G, Trait::StartsOthers) || nameOf(G) == "__errno_location" ||
            (compat::startsWith(nameOf(G), "pthread_") &&
