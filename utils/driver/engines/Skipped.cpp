@@ -55,7 +55,8 @@ void failAtBounds(const Engine *E, Task &T, StringRef Copy) {
   std::string Defined = Text.str();
   for (StringRef Name : Names)
     Defined += "\nvoid " + Name.str() + "(void) { reach_error(); }\n";
-  if (Names.empty() || !Text.contains("reach_error") || !writeFile(Copy, Defined))
+  if (Names.empty() || !Text.contains("reach_error") ||
+      writeWholeFile(Copy, Defined))
     return;
   T.Program = Copy.str();
   T.FailsAtBounds = true;
