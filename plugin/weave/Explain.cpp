@@ -330,7 +330,7 @@ static bool isEmpty(const Stmt *S) {
 /// by the first thing that is done on it.
 static const Expr *conditionWithWays(const Stmt *S) {
   if (const auto *If = dyn_cast_or_null<IfStmt>(S))
-    return isEmpty(If->getElse() ? If->getElse() : If->getThen())
+    return isEmpty(If->getThen()) && (!If->getElse() || isEmpty(If->getElse()))
                ? nullptr
                : If->getCond();
   if (const auto *While = dyn_cast_or_null<WhileStmt>(S))
@@ -345,8 +345,12 @@ std::string FunctionWeaver::toldWay(const Site &S) {
   const std::optional<bool> Holds = outcomeOf(Whole, S.E->Op);
   if (!Holds || !isThreaded(Whole, Context))
     return "((void)0)";
+  const char *const Kind =
+      *Holds                                                    ? "holds"
+      : isa<IfStmt>(At) && isEmpty(cast<IfStmt>(At)->getElse()) ? "idles"
+                                                                : "fails";
   return "__transver_step(" + placeArguments(At->getBeginLoc()) + ", " +
-         asLiteral(F.getName()) + (*Holds ? ", \"holds\", " : ", \"fails\", ") +
+         asLiteral(F.getName()) + ", " + asLiteral(Kind) + ", " +
          asLiteral(Unit.Tokens.text(Unit.RangeOf.of(Whole->IgnoreImplicit()))) +
          ")";
 }

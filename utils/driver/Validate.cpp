@@ -108,8 +108,9 @@ struct Attempt {
 std::string passing(const Waypoint &W) {
   const std::string Here = " && COVERS_LINES(" + utostr(W.Line) + ") ";
   StringRef Value = W.Value;
-  if (W.Action == "avoid" || W.File.empty() || Value.empty() ||
-      Value.find_first_of("{};") != StringRef::npos)
+  const bool Avoids = W.Action == "avoid";
+  if ((Avoids && (W.Type != "branching" || W.IsAtLoop)) || W.File.empty() ||
+      Value.empty() || Value.find_first_of("{};") != StringRef::npos)
     return "";
   if (W.Type == "function_return")
     return !W.Callee.empty() && Value.consume_front("\\result")
@@ -121,7 +122,8 @@ std::string passing(const Waypoint &W) {
            "AFTER ->";
   if ((W.Type != "branching" && W.Type != "assumption") || hasEffects(Value))
     return "";
-  return "MATCH .*" + Here + "BEFORE -> ASSUME {" + W.Value + "}";
+  return "MATCH .*" + Here + "BEFORE -> ASSUME {" + (Avoids ? "!" : "") +
+         W.Value + "}";
 }
 
 /// An automaton that passes Stem, and then Cycle again and again.
@@ -138,6 +140,8 @@ std::string guide(StringRef Name, ArrayRef<Waypoint> Stem,
             "STATE USEFIRST W" + utostr(I) + " :\n  MATCH EXIT -> STOP;\n  " +
             passing(W) + " GOTO W" + utostr(IsLast ? Stem.size() : I + 1) +
             ";\n";
+    for (const std::string &Each : W.Avoiding)
+      Text += "  " + Each + " GOTO W" + utostr(I) + ";\n";
     ++I;
   }
   return Text + (Cycle.empty() ? "STATE W" + utostr(I) + " :\n" : "") +
@@ -158,11 +162,16 @@ bool keepsTo(const Counterexample &C, ArrayRef<Waypoint> Stem,
 int validateEndless(const Arguments &Args, const Witness &W) {
   std::vector<Waypoint> Stem, Cycle;
   std::vector<std::string> Left, Names;
-  for (const Waypoint &Each : W.Waypoints)
-    if (passing(Each).empty())
+  std::vector<std::string> Avoiding;
+  for (Waypoint Each : W.Waypoints)
+    if (passing(Each).empty()) {
       Left.push_back("the " + Each.Type + " of line " + utostr(Each.Line));
-    else
-      (Each.Action == "cycle" ? Cycle : Stem).push_back(Each);
+    } else if (Each.Action == "avoid") {
+      Avoiding.push_back(passing(Each));
+    } else {
+      Each.Avoiding = std::exchange(Avoiding, {});
+      (Each.Action == "cycle" ? Cycle : Stem).push_back(std::move(Each));
+    }
   if (Cycle.empty())
     return wrong("of violations only runs without end are validated, and the "
                  "witness has no cycle that can be followed");
@@ -181,7 +190,8 @@ int validateEndless(const Arguments &Args, const Witness &W) {
       !writeFile(OfStem, guide("Stem", Stem, {})))
     return IsError;
   const bool MayBeClosed = Cycle.size() == 1 && Cycle[0].IsAtLoop &&
-                           Cycle[0].Value == "true" && !CBMC.Find().empty();
+                           Cycle[0].Value == "true" &&
+                           Cycle[0].Avoiding.empty() && !CBMC.Find().empty();
   if (Attempt Closed(Args); MayBeClosed) {
     Closed.set("--engine", ClosedSet.Name);
     Closed.P.T.Guide = OfStem;

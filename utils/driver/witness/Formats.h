@@ -43,6 +43,8 @@ struct WitnessRun {
     unsigned Column;
     size_t Input; ///< so many inputs and choices come before it
     bool Holds, IsOfCycle;
+    /// Into an empty `else`, where validators never arrive: the other way is avoided.
+    bool Idles;
   };
   std::vector<Branch> Branches;
   SourceLine Where;    ///< of the violation; line 0 if it is not known

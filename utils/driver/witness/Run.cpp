@@ -50,6 +50,31 @@ std::vector<std::string> wordsOf(StringRef Code) {
   return Words;
 }
 
+/// A way cannot be avoided on the way to it. Drops the places at which a run idles and then
+/// takes the other way, unless a waypoint that is sure to stay lies between.
+void dropContradictions(std::vector<WitnessRun::Branch> &All) {
+  using Place = std::pair<unsigned, unsigned>;
+  const auto At = [](const WitnessRun::Branch &B) {
+    return Place(B.Where.Line, B.Column);
+  };
+  std::set<Place> Idle, Avoided, Dropped;
+  for (const WitnessRun::Branch &B : All)
+    if (B.Idles)
+      Idle.insert(At(B));
+  for (const bool IsAgain : {false, true})
+    for (const WitnessRun::Branch &B : All)
+      if (IsAgain && !B.IsOfCycle)
+        continue;
+      else if (B.Idles)
+        Avoided.insert(At(B));
+      else if (!Idle.count(At(B)))
+        Avoided.clear();
+      else if (Avoided.count(At(B)))
+        Dropped.insert(At(B));
+  erase_if(All,
+           [&](const WitnessRun::Branch &B) { return Dropped.count(At(B)); });
+}
+
 /// Whether C can say Value: not all floating values have a constant.
 bool isConstant(StringRef Value) {
   return !Value.contains_insensitive("nan") &&
@@ -128,7 +153,7 @@ void addBranches(StringRef Trace, bool IsEndless, WitnessRun &Run) {
     const unsigned Line = NumberOf("line"), Column = NumberOf("column");
     if (Kind == "saved" && Line == Run.Where.Line && Column == Run.Column)
       Stem = {All.size(), Inputs};
-    if (Kind != "holds" && Kind != "fails")
+    if (!isOneOf(Kind, {"holds", "fails", "idles"}))
       continue;
     const auto [Known, IsNew] = CanSay.try_emplace({Line, Column});
     if (IsNew) {
@@ -143,7 +168,8 @@ void addBranches(StringRef Trace, bool IsEndless, WitnessRun &Run) {
                      Column,
                      Inputs,
                      Kind == "holds",
-                     false});
+                     false,
+                     Kind == "idles"});
   }
   if (IsEndless && !Stem)
     return;
@@ -153,11 +179,13 @@ void addBranches(StringRef Trace, bool IsEndless, WitnessRun &Run) {
     Functions.insert(B.Where.Function);
   if (passesFunction(Code, Functions))
     return;
+  if (IsEndless)
+    for (WitnessRun::Branch &B : drop_begin(All, Stem->first))
+      B.IsOfCycle = true;
+  dropContradictions(All);
   Run.Branches = std::move(All);
   if (!IsEndless)
     return;
-  for (WitnessRun::Branch &B : drop_begin(Run.Branches, Stem->first))
-    B.IsOfCycle = true;
   for (WitnessRun::Return &R : Run.Returns)
     R.IsOfCycle = R.Input >= Stem->second;
 }

@@ -36,6 +36,8 @@ struct Waypoint {
   unsigned Line = 0;
   bool IsAtLoop = false;
   std::string Callee; ///< of a return, if the program's text tells
+  /// Transitions, without their target, that keep from what its segment avoids.
+  std::vector<std::string> Avoiding = {};
 };
 
 /// What a witness says.

@@ -6,6 +6,7 @@
 #include "llvm/ADT/StringExtras.h"
 #include "llvm/Support/JSON.h"
 #include "llvm/Support/RandomNumberGenerator.h"
+#include <set>
 
 using namespace llvm;
 
@@ -55,11 +56,13 @@ void printHead(StringRef EntryType, const WitnessTask &Task, raw_ostream &OS) {
      << "\"\n      language: \"C\"\n";
 }
 
-void printWaypoint(StringRef Type, bool IsOfCycle, const SourceLine &Where,
-                   unsigned Column, StringRef Value, StringRef Format,
-                   raw_ostream &OS) {
-  OS << "  - segment:\n    - waypoint:\n        type: " << quoted(Type)
-     << "\n        action: " << quoted(IsOfCycle ? "cycle" : "follow")
+std::string waypoint(StringRef Type, StringRef Action, const SourceLine &Where,
+                     unsigned Column, StringRef Value = "",
+                     StringRef Format = "") {
+  std::string Text;
+  raw_string_ostream OS(Text);
+  OS << "    - waypoint:\n        type: " << quoted(Type)
+     << "\n        action: " << quoted(Action)
      << "\n        location:\n          file_name: " << quoted(Where.File)
      << "\n          line: " << Where.Line << '\n';
   if (Column)
@@ -70,40 +73,64 @@ void printWaypoint(StringRef Type, bool IsOfCycle, const SourceLine &Where,
     OS << "        constraint:\n          value: " << quoted(Value) << '\n';
   if (!Format.empty())
     OS << "          format: " << quoted(Format) << '\n';
+  return OS.str();
 }
+
+StringRef actionOf(bool IsOfCycle) { return IsOfCycle ? "cycle" : "follow"; }
 
 } // namespace
 
 void printYAML(const WitnessRun &Run, const WitnessTask &Task,
                raw_ostream &OS) {
-  printHead("violation_sequence", Task, OS);
-  OS << "  content:\n";
+  struct Segment {
+    std::set<std::string> Avoided;
+    std::string Last;
+  };
+  std::vector<Segment> All(1);
+  const auto End = [&](std::string Last) {
+    All.back().Last = std::move(Last);
+    All.emplace_back();
+  };
   const bool IsEndless = Task.isOfEnd();
+  bool HasCycle = false;
   ArrayRef<WitnessRun::Branch> Left = Run.Branches;
   const auto BranchesUpTo = [&](size_t Input) {
-    for (; !Left.empty() && Left[0].Input <= Input; Left = Left.drop_front())
-      printWaypoint("branching", Left[0].IsOfCycle, Left[0].Where,
-                    Left[0].Column, Left[0].Holds ? "true" : "false", "", OS);
+    for (; !Left.empty() && Left[0].Input <= Input; Left = Left.drop_front()) {
+      const WitnessRun::Branch &B = Left[0];
+      if (B.Idles)
+        All.back().Avoided.insert(
+            waypoint("branching", "avoid", B.Where, B.Column, "true"));
+      else
+        End(waypoint("branching", actionOf(B.IsOfCycle), B.Where, B.Column,
+                     B.Holds ? "true" : "false"));
+      HasCycle |= B.IsOfCycle && !B.Idles;
+    }
   };
   for (const WitnessRun::Return &R : Run.Returns) {
     BranchesUpTo(R.Input);
-    printWaypoint("function_return", IsEndless && R.IsOfCycle, R.Where,
-                  R.Column, "\\result == " + R.Value,
-                  IsEndless ? "ext_c_expression" : "acsl_expression", OS);
+    const bool IsOfCycle = IsEndless && R.IsOfCycle;
+    End(waypoint("function_return", actionOf(IsOfCycle), R.Where, R.Column,
+                 "\\result == " + R.Value,
+                 IsEndless ? "ext_c_expression" : "acsl_expression"));
   }
   BranchesUpTo(SIZE_MAX);
-  if (!Run.Branches.empty() && Run.Branches.back().IsOfCycle)
-    return;
   SourceLine Where = Run.Where;
   unsigned Column = Run.Column;
   if (!IsEndless) {
     moveToStatement(Where, Column);
-    printWaypoint("target", false, Where, Column, "", "", OS);
-  } else if (moveToRound(Where, Column)) {
-    printWaypoint("branching", true, Where, Column, "true", "", OS);
-  } else {
-    printWaypoint("assumption", true, Where, Column, "1", "c_expression", OS);
+    End(waypoint("target", "follow", Where, Column));
+  } else if (!HasCycle || !All.back().Avoided.empty()) {
+    const bool IsLoop = moveToRound(Where, Column);
+    End(IsLoop ? waypoint("branching", "cycle", Where, Column, "true")
+               : waypoint("assumption", "cycle", Where, Column, "1",
+                          "c_expression"));
   }
+
+  printHead("violation_sequence", Task, OS);
+  OS << "  content:\n";
+  All.pop_back();
+  for (const Segment &S : All)
+    OS << "  - segment:\n" << join(S.Avoided, "") << S.Last;
 }
 
 void printYAML(ArrayRef<Invariant> Invariants, const WitnessTask &Task,
