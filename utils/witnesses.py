@@ -25,8 +25,8 @@ FORMATS = {"graphml": "GraphML", "yml": "YAML"}
 # Test suites of verifiers have much C of this kind.
 OLD_C = ["-w", "-std=gnu11", "-Wno-error=implicit-function-declaration", "-Wno-error=implicit-int",
          "-Wno-error=int-conversion", "-Wno-error=incompatible-function-pointer-types"]
-CANNOT = r"Parsing failed.*|Unsupported (?:C )?feature.*|Unrecognized C code.*|Verifying .* is not supported.*|Unknown and unhandled function.*"
-ERROR = r"^(?:Error: |Exception in thread ).*?(?= line \d|$)"
+CANNOT = r"Parsing failed.*|Unsupported (?:C )?feature.*|Unrecognized C code.*|Verifying .* is not supported.*|Unknown and unhandled function.*|Unhandled __VERIFIER_nondet_X.*"
+ERROR = r"^(?:Error: |Exception in thread ).*?(?= line \d| \(|$)"
 
 # Of proofs of termination: a body for `main` with a loop in line 2, and its invariants by line.
 FALLS = r"x < \at(x, AnyPrev)"
