@@ -38,6 +38,7 @@ INLINE unsigned __transver_watched_push(int kind, WORD at, WORD size, void *fram
 INLINE void __transver_watched_pop(unsigned *guard) { if (__transver_memory_pop) __transver_memory_pop(*guard); }
 INLINE int __transver_watched_static(WORD at, WORD size, const void *unit) { if (__transver_memory_static) __transver_memory_static(at, size, unit); return 1; }
 INLINE int __transver_watched_stays(WORD at) { __asm__ __volatile__("" : : "r"(at)); return 0; }
+__attribute__((noinline, unused)) static void __transver_watched_clears(void) { volatile WORD dead[512]; int i; for (i = 0; i < 512; i++) dead[i] = 0; (void)dead[0]; }
 __attribute__((destructor(101))) static void __transver_watched_ends(void) { if (__transver_memory_ends) __transver_memory_ends(&__transver_unit); }
 __attribute__((constructor(101))) static void __transver_watched_warns(void) {
   static const char text[] = "transver: warning: memory is not watched: link the program with transver-cc, or preload libtransver_memory.so";
@@ -464,6 +465,21 @@ void Watched::addSites(const Body &B, const CFA &C, std::vector<Site> &Sites) {
       return pushText("UNTIL_RETURN", Word + Text(Call) + ", " + Word + "(" +
                                           Text(Call->getArg(0)) + ")");
     };
+    Own.push_back(std::move(S));
+  }
+  // What functions that have returned left on the stack would lie in the gaps of the
+  // frames of exit(), and keep lost blocks from being called so.
+  for (const Edge &E : C.Edges) {
+    const FunctionDecl *Callee =
+        AsksLost && E.Op.K == Operation::Kind::Call
+            ? cast<CallExpr>(E.Op.Node)->getDirectCallee()
+            : nullptr;
+    if (!Callee || !Callee->getIdentifier() || Callee->getName() != "exit")
+      continue;
+    Site S;
+    S.E = &E;
+    S.Before = true;
+    S.Upkeep = [](const auto &) { return function("clears()"); };
     Own.push_back(std::move(S));
   }
   Sites.insert(Sites.begin(), Own.begin(), Own.end());

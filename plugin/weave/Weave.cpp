@@ -365,9 +365,14 @@ WeaveResult weave(ASTContext &Context, const TokenBuffer &Tokens,
       return Context.getTargetInfo().isTLSSupported() &&
              (Opts.IsPart || CFAs.calls().startsOthers());
     };
-    for (const Local &L : Automata[A]->Locals)
-      Shared.line(Linkage + (isOfThread(L) && HasThreads() ? "__thread " : "") +
-                  defineLocal(L, G.Locals.lookup(L.Name)));
+    for (Local L : Automata[A]->Locals) {
+      const std::string Name = G.Locals.lookup(L.Name);
+      const bool IsOwn = isOfThread(L) && HasThreads();
+      // libtool declares each symbol without a dot as a plain variable.
+      if (IsOwn && Opts.IsPart)
+        L.Suffix += " __asm__(\"" + Name + ".thread\")";
+      Shared.line(Linkage + (IsOwn ? "__thread " : "") + defineLocal(L, Name));
+    }
   };
   // The names of state variables are known before it is known which are needed.
   std::vector<std::string> StateNames;
