@@ -3,8 +3,8 @@
 // RUN: %transver-cc --property termination -DJUMPS %s -o %t && %not --crash %t 2>&1 | %FileCheck --check-prefix=JUMPS %s
 int main(void) {
 #ifdef JUMPS
-// JUMPS: empty-loop.c:[[@LINE+1]]:{{[0-9]+}}: termination
 again:
+  // JUMPS: empty-loop.c:[[@LINE+1]]:3: termination
   goto again;
 #endif
   // CHECK: empty-loop.c:[[@LINE+1]]:3: termination
