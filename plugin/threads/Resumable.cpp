@@ -89,7 +89,8 @@ private:
         Spelled.declare(V.getType()->getAsArrayTypeUnsafe()->getElementType(),
                         "(*" + Name + Each + ")") +
         "; static " +
-        Spelled.declare(Unit.Context.getSizeType(), Name + "_size" + Each) +
+        Spelled.declare(QualType(Unit.Context.getSizeType()).getCanonicalType(),
+                        Name + "_size" + Each) +
         "; " + Size + " = (" + Length + ") * sizeof *" + Block + "; " +
         allocate(Block, "(" + Length + ") * "));
     UsesHeap = true;

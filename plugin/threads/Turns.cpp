@@ -289,7 +289,8 @@ private:
     Declare("__VERIFIER_nondet_bool", Context.BoolTy, Context.VoidTy);
     Declare("__VERIFIER_assume", Context.VoidTy, Context.IntTy);
     if (UsesHeap) {
-      Declare("malloc", Context.VoidPtrTy, Context.getSizeType());
+      Declare("malloc", Context.VoidPtrTy,
+              QualType(Context.getSizeType()).getCanonicalType());
       Declare("free", Context.VoidTy, Context.VoidPtrTy);
     }
     SmallVector<StringRef, 64> Paragraphs;
