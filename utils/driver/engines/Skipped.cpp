@@ -52,11 +52,12 @@ void failAtBounds(const Engine *E, Task &T, StringRef Copy) {
   std::set<StringRef> Names;
   for (size_t At = 0; (At = Text.find(BeyondPrefix, At)) != StringRef::npos; ++At)
     Names.insert(Text.substr(At).take_while([](char C) { return isAlnum(C) || C == '_'; }));
+  if (Names.empty() || !Text.contains("reach_error"))
+    return;
   std::string Defined = Text.str();
   for (StringRef Name : Names)
     Defined += "\nvoid " + Name.str() + "(void) { reach_error(); }\n";
-  if (Names.empty() || !Text.contains("reach_error") ||
-      writeWholeFile(Copy, Defined))
+  if (writeWholeFile(Copy, Defined))
     return;
   T.Program = Copy.str();
   T.FailsAtBounds = true;

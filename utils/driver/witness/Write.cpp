@@ -184,14 +184,18 @@ std::string printWitness(const Arguments &Args, const Prepared &P,
       !Own.empty())
     Task.Formulas = std::move(Own);
   findViolatedPart(V, Task, Run);
-  addBranches(V.Ways, Task.isOfEnd(), Run);
   if (IsGraph && Task.isOfEnd())
     return "a run without end is told in YAML only";
   if (!IsGraph && Run.IsLate)
     return "YAML needs the statement that is wrong, and this shows at the "
            "program's end only; name a FILE.graphml";
-  IsGraph ? printGraphML(&Run, Task, OS) : printYAML(Run, Task, OS);
-  if (!IsGraph && !Task.isOfEnd() && isInCondition(Run.Where, Run.Column))
+  if (IsGraph) {
+    printGraphML(&Run, Task, OS);
+    return "";
+  }
+  addBranches(V.Ways, Task.isOfEnd(), Run);
+  printYAML(Run, Task, OS);
+  if (!Task.isOfEnd() && isInCondition(Run.Where, Run.Column))
     outs()
         << "  CPAchecker 4.2 finds no violation in a condition by a witness in "
            "YAML; for it name a FILE.graphml\n";
