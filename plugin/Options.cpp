@@ -40,7 +40,8 @@ constexpr const char *Keys[] = {"property",     "automaton",
                                 "allocations",  "candidate",
                                 "shapes",       "needs",
                                 "base",         "part",
-                                "invariants",   "threads"};
+                                "invariants",   "threads",
+                                "bounds"};
 
 class Reader {
 public:
@@ -209,6 +210,9 @@ public:
       Opts.ProfileGiven = true;
       return oneOf(Key, Value, profileNames(), Opts.Prof, /*ListsAll=*/true);
     }
+    if (Key == "bounds")
+      return oneOf(Key, Value, {"open", "pass", "error"}, Opts.Bounds,
+                   /*ListsAll=*/true);
     if (Key == "explain" && Value == "ways")
       return Opts.Explain = Opts.TellsWays = once(Key, Value);
     if (Key == "avoid")

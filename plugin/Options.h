@@ -56,6 +56,9 @@ enum class RoundsKind {
 enum class ShapesKind { None, Safety, All };
 
 /// How a path ends that the condition covers.
+/// What a bound of the world is in the text (weave/WorldBounds.h).
+enum class BoundsKind { Open, Pass, Error };
+
 enum class CutKind { Assume, Abort, Exit };
 
 struct Outline;
@@ -125,6 +128,7 @@ struct Options {
   /// values=followed: an operation is not woven either if the values that its
   /// operands can have there keep it from going wrong (shadow/Values.h).
   bool FollowsValues = false;
+  BoundsKind Bounds = BoundsKind::Open; ///< bounds=open|pass|error
   unsigned LogCells = 4; ///< log=N: cells of the log of memory for each write
   bool FullLogIsError =
       false; ///< full-log=error: so that silence is a proof all the same

@@ -90,6 +90,34 @@ bool mayCountOutput(ASTContext &Context) {
   return !Texts.TraverseDecl(Context.getTranslationUnitDecl());
 }
 
+/// Whether the program may ask for another locale than "" and "C".
+bool namesLocales(ASTContext &Context) {
+  struct Finder : Visitor {
+    explicit Finder(ASTContext &Context) : Context(Context) {}
+    bool VisitCallExpr(CallExpr *Call) override {
+      if (Call->getNumArgs() < 2)
+        return true;
+      const Expr *Name = Call->getArg(1)->IgnoreParenImpCasts();
+      const auto *Text = dyn_cast<clang::StringLiteral>(Name);
+      if (Text ? Text->getBytes().empty() || Text->getBytes() == "C"
+               : Name->isNullPointerConstant(Context,
+                                             Expr::NPC_ValueDependentIsNotNull))
+        Plain.insert(Call->getCallee()->IgnoreParenImpCasts());
+      return true;
+    }
+    bool VisitStmt(Stmt *S) override {
+      const auto *Use = dyn_cast<DeclRefExpr>(S);
+      const IdentifierInfo *Name =
+          Use ? Use->getDecl()->getIdentifier() : nullptr;
+      return !Name || Plain.count(Use) ||
+             !(Name->isStr("setlocale") || Name->isStr("newlocale"));
+    }
+    ASTContext &Context;
+    llvm::DenseSet<const Expr *> Plain;
+  } Uses(Context);
+  return !Uses.TraverseDecl(Context.getTranslationUnitDecl());
+}
+
 /// Finds an array that is used otherwise than by reading one of its first elements.
 class FirstElements : public Visitor {
 public:
@@ -178,6 +206,8 @@ std::vector<std::string> macrosForWorld(ASTContext &Context) {
     Macros.push_back("__WORLD_COUNTS_OUTPUT");
   if (namesFirstWords(Context))
     Macros.push_back("__WORLD_NAMES_FIRST_WORDS");
+  if (namesLocales(Context))
+    Macros.push_back("__WORLD_NAMES_LOCALES");
   if (readsLists(Context))
     Macros.push_back("__WORLD_READS_LISTS");
   const Sources Read = sourcesOf(Context);

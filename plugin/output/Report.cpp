@@ -77,6 +77,8 @@ std::string ReportBuilder::json(StringRef Input, StringRef Output) const {
       });
     if (NamesFiles)
       J.attribute("namesFiles", true);
+    if (!Beyond.empty())
+      J.attribute("beyond", Beyond);
     if (!Loops.empty())
       J.attributeArray("rounds", [&] {
         for (const Rounds &Each : Loops)

@@ -82,10 +82,12 @@ public:
     addDoubt(Automaton, Why);
     Automata[Automaton].IsUnseen = true;
   }
-  /// What the unit was compiled for: the width of a pointer, and what is
-  /// otherwise than on x86 (support/DataModel.h).
   /// What the program does depends on the folder that it is started in.
   void setNamesFiles() { NamesFiles = true; }
+  /// A run may get to a bound of the world (support/Beyond.h).
+  void setBeyond(llvm::StringRef What) { Beyond = What.str(); }
+  /// What the unit was compiled for: the width of a pointer, and what is
+  /// otherwise than on x86 (support/DataModel.h).
   void setDataModel(unsigned Bits, std::vector<std::string> Differences) {
     this->Bits = Bits;
     this->Differences = std::move(Differences);
@@ -137,6 +139,7 @@ private:
   llvm::json::Array Heads;
   unsigned GoalCount = 0, Bits = 0;
   bool NamesFiles = false;
+  std::string Beyond;
   std::vector<std::string> Differences;
   bool Keep;
   std::vector<PerAutomaton> Automata;

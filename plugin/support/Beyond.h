@@ -20,13 +20,22 @@ namespace transver {
 /// What the names of these functions begin with.
 constexpr llvm::StringLiteral BeyondPrefix = "__world_beyond_";
 
+/// What they end with if the bound is only for those who follow the body value by value.
+/// Who knows nothing of what its memory holds has all runs in it.
+constexpr llvm::StringLiteral UnwindingSuffix = "__unwinding";
+
+inline bool isOfUnwinding(llvm::StringRef Name) {
+  return Name.consume_back(UnwindingSuffix);
+}
+
 /// Why there is no proof, by the first of these names in Text; empty if it has none.
 inline std::string whatIsBeyond(llvm::StringRef Text) {
   std::string What =
       Text.split(BeyondPrefix)
           .second
           .take_while([](char C) { return llvm::isAlnum(C) || C == '_'; })
-          .str();
+          .split(UnwindingSuffix)
+          .first.str();
   std::replace(What.begin(), What.end(), '_', ' ');
   return What.empty() ? "" : "the library's bodies do not follow " + What;
 }

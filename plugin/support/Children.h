@@ -58,6 +58,16 @@ bool forEachChild(const clang::Stmt *S, Function Do) {
   }
 }
 
+/// Calls Do for S, if it is not null, and all within it.
+inline void forEachIn(const clang::Stmt *S,
+                      llvm::function_ref<void(const clang::Stmt *)> Do) {
+  if (!S)
+    return;
+  Do(S);
+  forEachChild(
+      S, [&](const clang::Stmt *Child) { return forEachIn(Child, Do), true; });
+}
+
 /// The variable that E is, canonical, or null.
 inline const clang::VarDecl *namedVariable(const clang::Expr *E) {
   const auto *Name = llvm::dyn_cast<clang::DeclRefExpr>(E->IgnoreParens());

@@ -12,15 +12,6 @@ using namespace clang;
 namespace transver {
 namespace {
 
-/// Calls Do for S and all within it.
-void forEachIn(const Stmt *S, llvm::function_ref<void(const Stmt *)> Do) {
-  if (!S)
-    return;
-  Do(S);
-  forEachChild(S,
-               [&](const Stmt *Child) { return forEachIn(Child, Do), true; });
-}
-
 /// Canonical.
 llvm::SetVector<const VarDecl *> variablesIn(const Stmt *S) {
   llvm::SetVector<const VarDecl *> Found;

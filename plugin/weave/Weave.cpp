@@ -30,6 +30,7 @@
 #include "weave/SiteText.h"
 #include "weave/Unobserved.h"
 #include "weave/Watched.h"
+#include "weave/WorldBounds.h"
 #include "clang/Basic/TargetInfo.h"
 
 using namespace clang;
@@ -561,6 +562,7 @@ WeaveResult weave(ASTContext &Context, const TokenBuffer &Tokens,
     Unit.Failed = true;
   }
   Result.Good = !Unit.Failed;
+  defineBounds(Unit, Result.Epilogue);
   if (Shadow)
     for (std::string &Line : Shadow->epilogue())
       Result.Epilogue.push_back(std::move(Line));

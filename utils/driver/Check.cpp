@@ -107,7 +107,6 @@ runAll(const std::vector<Chosen> &Engines,
       Finished F;
       F.Who = Who;
       Task T = TaskFor(Who, F.What);
-      failAtBounds(Who.E, T, Own + "/with-bounds.c");
       F.NoProof = T.NoProof;
       Session S(T, Own, Mine);
       if (std::string Unlike = whyNotAsked(Who.E, T); !Unlike.empty())
@@ -334,18 +333,27 @@ int askOnce(const Arguments &Args, Wanted W, Limits Within,
         Failure = Answer::failed("the program cannot be written for it");
       return T;
     }
+    std::vector<std::string> More;
+    if (Who.IsForProof)
+      More.push_back(FullLog);
+    if (mustFailAtBounds(Who.E, T))
+      More.push_back("bounds=error");
+    const std::string Own = Folder.file(
+        Who.Name + (Who.IsForProof ? "-program-for-proofs.c" : "-program.c"));
     if (!Who.E || !Who.E->Profile) {
       T.NoProof = leftOpen(Who.E, T, For(Who).Proofs);
-      if (Who.E && Who.E->followsAll() && !T.Nondet.empty()) {
-        const std::string Own = Folder.file(Who.Name + "-program.c");
-        if (transformAgain(Args, For(Who), {"choices=none"}, Own))
-          T.Program = Own;
+      if (T.FailsAtBounds) {
+        T.Program = Own;
+        if (!transformAgain(Args, P, More, Own))
+          Failure = Answer::failed("the program cannot be written for it");
+      } else if (Who.E && Who.E->followsAll() && !T.Nondet.empty() &&
+                 transformAgain(Args, For(Who), {"choices=none"}, Own)) {
+        T.Program = Own;
       }
       return T;
     }
-    T.Program = Folder.file(
-        Who.Name + (Who.IsForProof ? "-program-for-proofs.c" : "-program.c"));
-    std::vector<std::string> More = {std::string("profile=") + Who.E->Profile};
+    T.Program = Own;
+    More.push_back(std::string("profile=") + Who.E->Profile);
     // What costs little for a verifier may say too much: runs tell. (They need the
     // inputs without the choices, which only this profile keeps apart.)
     if (StringRef(Who.E->Profile) == "cbmc" &&
@@ -354,8 +362,6 @@ int askOnce(const Arguments &Args, Wanted W, Limits Within,
       More.push_back("blocks=1");
     if (StringRef(Who.E->Profile) == "cbmc" && T.Frees)
       More.push_back("automaton=" + unlike(Folder));
-    if (Who.IsForProof)
-      More.push_back(FullLog);
     if (Who.E == &Turns) {
       T.Analyse = [&Args, &P, More](std::vector<std::string> Words) {
         append_range(Words, concat<const std::string>(P.Words, More));
@@ -379,7 +385,7 @@ int askOnce(const Arguments &Args, Wanted W, Limits Within,
     std::string Why;
     if (readClaims(T.Program + ".json", Alarm, Silence, Why)) {
       T.NoProof = leftOpen(Who.E, T, Silence);
-      if (P.Alarms.WhyNot.empty() && P.Granted.empty() &&
+      if (!T.FailsAtBounds && P.Alarms.WhyNot.empty() && P.Granted.empty() &&
           !(Alarm.IfUnboundedMemory && !T.MallocMayFail))
         T.NoAlarm = Alarm.WhyNot;
     }

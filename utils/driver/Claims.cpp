@@ -76,6 +76,7 @@ bool hasNothingWoven(const json::Value &Report, StringRef Name) {
 
 bool isInviolable(const json::Value &Report, StringRef Name) {
   return hasNothingWoven(Report, Name) &&
+         !Report.getAsObject()->get("beyond") &&
          readClaim(Report, "silenceIsProof", Name).WhyNot.empty();
 }
 

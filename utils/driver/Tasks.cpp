@@ -141,7 +141,7 @@ public:
     for (const OptionInfo &O : transformOptions())
       Give(O.Name);
     for (StringRef Name : {ProfileOption.Name, AvoidOption.Name,
-                           InputSizeOption.Name, "--clang"})
+                           InputSizeOption.Name, BoundsOption.Name, "--clang"})
       Give(Name);
     for (const auto &[Name, Value] : Args.Options)
       if (Name == WorldOption.Name)
@@ -342,6 +342,7 @@ const OptionInfo OptionsOfTasks[] = {
      "only tasks with a property file of this name, NAME.prp"},
     WorldOption,
     InputSizeOption,
+    BoundsOption,
     ProfileOption,
     AvoidOption,
     {"--clang", "PATH", "the clang to run, also by TRANSVER_CLANG"},

@@ -149,6 +149,10 @@ static int transform(const Arguments &Args) {
     return fail("candidates are for '--rounds one'");
   bool HasWorld;
   worldWords(Args, /*Otherwise=*/false, PluginWords, HasWorld);
+  if (HasWorld)
+    PluginWords.push_back(("bounds=" + Args.get("--bounds", "pass")).str());
+  else if (Args.has("--bounds"))
+    return fail("--bounds is for the bodies of '--world yes'");
   std::string Suffix;
   for (const std::string &Name : Names)
     Suffix += "." + Name;
@@ -199,6 +203,7 @@ static const OptionInfo OptionsOfTransform[] = {
     CandidatesOption,
     WorldOption,
     InputSizeOption,
+    BoundsOption,
     EntryOption,
     ProfileOption,
     AvoidOption,

@@ -128,7 +128,7 @@ void tellAssumptions(const Arguments &Args, StringRef Program, Verdict &V,
       {"__world_ignores_no_signal",
        "for a program that is started with no signal ignored", false}};
   for (const auto &Each : Granted)
-    if (HasEngine && !(Each.HasContract && V.Engine == Shapes.Name) &&
+    if (!(Each.HasContract && V.Engine == Shapes.Name) &&
         Code.contains(Each.Name))
       V.Assumes.push_back(Each.Text.str());
   if (HasEngine && startsThreads(Code))

@@ -27,6 +27,11 @@ inline constexpr OptionInfo InputSizeOption = {
     "--input-size", "SIZE",
     "how much a program reads from a file or its input at most: 64K, 1G (1G)"};
 
+inline constexpr OptionInfo BoundsOption = {
+    "--bounds", "pass|error",
+    "where a library's body does not follow a run: it goes on, and silence is "
+    "no proof; or it is a violation, and an alarm may be none (pass)"};
+
 inline constexpr OptionInfo StrictOption = {
     "--strict", nullptr,
     "no proof that rests on what a function does of which nothing is known"};
@@ -50,7 +55,7 @@ std::vector<std::string> assumedFunctions(llvm::StringRef Program);
 
 /// Says in the verdict what a proof for Program assumes: of functions of which nothing is
 /// known, for which it is none with --strict, and how much there is to read at most.
-/// HasEngine: it was run or unwound, with all that bodies take for granted.
+/// HasEngine: it was run or unwound, and threads were started then.
 void tellAssumptions(const Arguments &Args, llvm::StringRef Program,
                      struct Verdict &V, bool HasEngine = true);
 

@@ -51,7 +51,7 @@ int __world_arguments(void) {
   if (count == some) /* (An alarm has so many only if it needs them.) */
     count = (int)__world_within(some, most);
 #else
-  BEYOND(count > own, more_than_6_arguments);
+  BEYOND_UNWINDING(count > own, more_than_6_arguments);
 #endif
   all[i++] = any_text();
 #define ANOTHER_FOR(text)                                                      \

@@ -58,7 +58,7 @@ static FILE *open_stream(const char *name, const char *mode) {
   if (!s)
     return __world_nothing();
 #else
-  BEYOND(opened >= most_streams, more_than_64_streams);
+  BEYOND_UNWINDING(opened >= most_streams, more_than_64_streams);
   struct stream *s = &files[opened++ % most_streams];
 #endif
   if (s->is_open || __VERIFIER_nondet_bool()) {
@@ -946,7 +946,7 @@ struct out {
 #define NOT_PRINTED(is_so, what) ((void)0)
 #define note_text(o, s, size) ((void)0)
 #else
-#define NOT_PRINTED BEYOND
+#define NOT_PRINTED BEYOND_UNWINDING
 static void note_text(struct out *o, const char *s, size_t size) {
   const size_t ahead = (size_t)o->to - (size_t)s < size ? 0 : (size_t)s - (size_t)o->to;
   if (size && ahead < o->free_of_texts)

@@ -69,6 +69,8 @@ extern void __VERIFIER_nondet_memory(void *block, size_t size);
 #else
 #define BEYOND(is_so, what) ((void)0)
 #endif
+/* One that is none where nothing is known of what memory holds (__WORLD_IN_ROUNDS). */
+#define BEYOND_UNWINDING(is_so, what) BEYOND(is_so, what##__unwinding)
 
 /* In a body that takes a format and does not look into it. */
 #ifdef __WORLD_COUNTS_OUTPUT
@@ -84,11 +86,15 @@ extern void __VERIFIER_nondet_memory(void *block, size_t size);
 #endif
 
 /* There is one locale. Which one "" stands for is the user's choice, and a verdict says so. */
+#ifdef __WORLD_NAMES_LOCALES
 #define TAKES_LOCALE(name)                                                     \
   {                                                                            \
     enum { __world_one_locale };                                               \
     BEYOND(name[0] && (name[0] != 'C' || name[1]), a_locale_that_the_program_names); \
   }
+#else
+#define TAKES_LOCALE(name) { enum { __world_one_locale }; }
+#endif
 
 /* Any number from LOW to HIGH. What is outside is moved to the border and not
  * cut off, so a run with any answer goes on. */

@@ -1,12 +1,10 @@
 //===- Skipped.cpp - What an engine did not look at -----------------------===//
 
 #include "Skipped.h"
-#include "../Files.h"
 #include "../Inspect.h"
 #include "support/Beyond.h"
 #include "llvm/Support/MemoryBuffer.h"
 #include "llvm/Support/Regex.h"
-#include <set>
 
 using namespace llvm;
 
@@ -39,30 +37,20 @@ const Warning Warnings[] = {
 
 /// Only our own engines and CBMC tell whether a run gets beyond a bound of the world.
 bool seesBounds(const Engine *E) {
-  return E && (E->Find == CBMC.Find || E->Word || E->Tests || E == &Shapes);
+  return E && (E->Find == CBMC.Find || E->Word || E->Tests || E == &Shapes ||
+               E == &Turns);
 }
 
 } // namespace
 
-void failAtBounds(const Engine *E, Task &T, StringRef Copy) {
-  if (seesBounds(E) || !T.OwnChecks.empty() || !T.Parts.empty())
-    return;
-  const auto Read = MemoryBuffer::getFile(T.Program);
-  const StringRef Text = Read ? (*Read)->getBuffer() : "";
-  std::set<StringRef> Names;
-  for (size_t At = 0; (At = Text.find(BeyondPrefix, At)) != StringRef::npos; ++At)
-    Names.insert(Text.substr(At).take_while([](char C) { return isAlnum(C) || C == '_'; }));
-  if (Names.empty() || !Text.contains("reach_error"))
-    return;
-  std::string Defined = Text.str();
-  for (StringRef Name : Names)
-    Defined += "\nvoid " + Name.str() + "(void) { reach_error(); }\n";
-  if (writeWholeFile(Copy, Defined))
-    return;
-  T.Program = Copy.str();
-  T.FailsAtBounds = true;
-  if (T.NoAlarm.empty())
+bool mustFailAtBounds(const Engine *E, Task &T) {
+  if (seesBounds(E))
+    return false;
+  const auto Text = MemoryBuffer::getFile(T.Program);
+  T.FailsAtBounds = Text && (*Text)->getBuffer().contains(BeyondPrefix);
+  if (T.FailsAtBounds)
     T.NoAlarm = "it may be where the library's bodies do not follow a run";
+  return T.FailsAtBounds;
 }
 
 static std::string whatWasSkipped(const Engine *E, const Task &T,

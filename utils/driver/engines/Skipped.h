@@ -16,10 +16,10 @@ namespace transver {
 /// skipped something.
 Answer unlessSkipped(Answer A, const Engine *E, const Session &S);
 
-/// For an engine (null: the user's command) that would take a bound of the world
-/// (support/Beyond.h) for a function that does nothing, makes it a violation: in the file
-/// Copy, which is the program of T then. Only a run can confirm an alarm in that.
-void failAtBounds(const Engine *E, Task &T, llvm::StringRef Copy);
+/// Whether E (null: the user's command) would take a bound of the world (support/Beyond.h)
+/// in the program of T for a function that does nothing. Then it is to get the program with
+/// `bounds=error`, of whose alarms only a run can tell; T is told so.
+bool mustFailAtBounds(const Engine *E, Task &T);
 
 } // namespace transver
 

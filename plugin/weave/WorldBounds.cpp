@@ -1,0 +1,64 @@
+//===- WorldBounds.cpp - What the text says at a bound of a body ----------===//
+
+#include "weave/WorldBounds.h"
+#include "Compat.h"
+#include "support/Beyond.h"
+#include "support/Children.h"
+#include "support/OfWorld.h"
+#include "llvm/ADT/MapVector.h"
+
+using namespace clang;
+
+namespace transver {
+
+/// The names of the unit's bounds, and of each whether a run may get there.
+static llvm::MapVector<StringRef, bool> boundsOf(const UnitWeave &Unit) {
+  llvm::MapVector<StringRef, bool> Bounds;
+  for (const Decl *D : Unit.Context.getTranslationUnitDecl()->decls()) {
+    const auto *F = dyn_cast<FunctionDecl>(D);
+    if (!F || !F->doesThisDeclarationHaveABody() || !isOfWorld(*F))
+      continue;
+    forEachIn(F->getBody(), [&](const Stmt *S) {
+      const auto *Call = dyn_cast<CallExpr>(S);
+      const FunctionDecl *Callee = Call ? Call->getDirectCallee() : nullptr;
+      if (Callee && Callee->getIdentifier() &&
+          compat::startsWith(Callee->getName(), BeyondPrefix))
+        Bounds[Callee->getName()] |= !Unit.Known || !Unit.Known->Dead.count(S);
+    });
+  }
+  return Bounds;
+}
+
+void defineBounds(UnitWeave &Unit, std::vector<std::string> &Epilogue) {
+  const BoundsKind Kind = Unit.Opts.Bounds;
+  std::string Why;
+  for (const auto &[Name, IsLive] : boundsOf(Unit)) {
+    if (IsLive && Why.empty() &&
+        (Kind != BoundsKind::Open || !isOfUnwinding(Name)))
+      Why = whatIsBeyond(Name);
+    if (Kind == BoundsKind::Open)
+      continue;
+    const bool Fails = Kind == BoundsKind::Error;
+    Unit.UsesError |= Fails;
+    Epilogue.push_back(("void " + Name + "(void) { " +
+                        (Fails ? Unit.ErrorFunction + "(); }" : "}"))
+                           .str());
+  }
+  if (Why.empty())
+    return;
+  Unit.Report.setBeyond(Why);
+  for (unsigned I = 0; I < Unit.Automata.size(); ++I)
+    if (Kind == BoundsKind::Pass)
+      Unit.Report.addDoubt(I, Why);
+    else if (Kind == BoundsKind::Error)
+      Unit.Report.addAlarmDoubt(I, "its run stays within the bounds: " + Why);
+  DiagnosticsEngine &Diags = Unit.Context.getDiagnostics();
+  if (Kind == BoundsKind::Pass && !Unit.Opts.IsQuiet)
+    Diags.Report(Diags.getCustomDiagID(
+        DiagnosticsEngine::Remark,
+        "transver: silence is no proof: %0 ('bounds=error' makes a violation "
+        "of a run that goes further)"))
+        << Why;
+}
+
+} // namespace transver

@@ -1,0 +1,25 @@
+//===- WorldBounds.h - What the text says at a bound of a body --*- C++ -*-===//
+//
+// A bound of the world (support/Beyond.h) is a call of a function without a body.
+// Our own engines know what that means. Any other verifier takes it for a call that
+// does nothing, so for these it is defined, and the report says which claim suffers:
+//
+//   bounds=pass    the run goes on       silence is no proof
+//   bounds=error   it is a violation     an alarm may be none
+//
+//===----------------------------------------------------------------------===//
+
+#ifndef TRANSVER_WEAVE_WORLDBOUNDS_H
+#define TRANSVER_WEAVE_WORLDBOUNDS_H
+
+#include "weave/FunctionWeaver.h"
+
+namespace transver {
+
+/// Adds to Epilogue the definitions that Unit's options ask for, and to its report what
+/// the bounds that a run may get to mean for the claims.
+void defineBounds(UnitWeave &Unit, std::vector<std::string> &Epilogue);
+
+} // namespace transver
+
+#endif
