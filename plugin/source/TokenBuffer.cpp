@@ -399,12 +399,18 @@ std::string TokenBuffer::text(
     llvm::function_ref<const std::string *(TokenIndex)> NameOf) const {
   std::string Text;
   SmallString<64> Storage;
+  tok::TokenKind Last = tok::unknown;
   for (TokenIndex I = Range.Begin; I < Range.End; ++I) {
     const std::string *Name = NameOf ? NameOf(I) : nullptr;
     StringRef Spelling = Name ? StringRef(*Name) : spelling(I, Storage);
+    // People read this: a dot beside a name is no part of a number.
+    const tok::TokenKind Now = Name ? tok::unknown : Tokens[I].getKind();
+    const bool IsMember = (Last == tok::identifier && Now == tok::period) ||
+                          (Last == tok::period && Now == tok::identifier);
+    Last = Now;
     if (!Text.empty() && !Spelling.empty() &&
         (Tokens[I].hasLeadingSpace() || Tokens[I].isAtStartOfLine() ||
-         wouldJoin(Text.back(), Spelling[0])))
+         (!IsMember && wouldJoin(Text.back(), Spelling[0]))))
       Text += ' ';
     Text += Spelling;
   }

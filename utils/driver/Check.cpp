@@ -92,10 +92,15 @@ runAll(const std::vector<Chosen> &Engines,
     (void)sys::fs::create_directory(Own);
     Threads.emplace_back([&, Who, Own] {
       // What testers find they find soon; then they must not keep the provers
-      // from their work.
+      // from their work. Among themselves they would only give way to strangers.
       Limits Mine = Within;
       if (Who.E && Who.E->Tests)
-        Mine.Nice = 10;
+        Mine.Nice = all_of(Engines,
+                           [](const Chosen &C) {
+                             return C.E && (C.E->Tests || C.E == &Shapes);
+                           })
+                        ? 2
+                        : 10;
       // Most endless loops have a state that recurs, which others find sooner.
       if (Who.E == &ClosedSet && Engines.size() > 1) {
         Mine.Nice = 3;

@@ -61,10 +61,12 @@ std::string showPlainly(const Arguments &Args, const Given &G,
     return Line + " -o " + shellWord(Kept) + " && " + shellLine(G, Kept);
   };
   // (Without optimisation a pointer that is gone may still lie around, so a block
-  // that it led to is not lost for a sanitizer.)
+  // that it led to is not lost for a sanitizer. None looks whether a text that
+  // is printed has a value; but filled with a pattern it has no end.)
   for (StringRef Sanitizer :
        {"-fsanitize=address,undefined", "-O1 -fsanitize=address,undefined",
-        "-fsanitize=memory", ""}) {
+        "-fsanitize=memory",
+        "-ftrivial-auto-var-init=pattern -fsanitize=address", ""}) {
     std::vector<std::string> Words = {"-g"};
     SmallVector<StringRef, 2> Own;
     Sanitizer.split(Own, ' ', -1, /*KeepEmpty=*/false);
