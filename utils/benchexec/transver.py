@@ -18,6 +18,8 @@ class Tool(BaseTool2):
 
     def cmdline(self, executable, options, task, rlimits):
         words = [executable, "check", *options]
+        if task.single_input_file.endswith(".work"):  # it says itself what is asked, and for how long
+            return [*words, task.single_input_file]
         if task.property_file:
             words += ["--property", task.property_file]
         if rlimits.walltime or rlimits.cputime:
@@ -29,10 +31,10 @@ class Tool(BaseTool2):
 
     def determine_result(self, run):
         for line in run.output:
-            if line.strip() == "true":
+            if line.strip() == "true" or line.startswith("1 function: 1 proved"):
                 return result.RESULT_TRUE_PROP
-            if line.startswith("false("):
+            if line.startswith(("false(", "1 function: 0 proved, 1 with violations")):
                 return result.RESULT_FALSE_PROP
-            if line.strip() == "unknown":
+            if line.strip() == "unknown" or line.startswith("1 function: 0 proved"):
                 return result.RESULT_UNKNOWN
         return result.RESULT_ERROR

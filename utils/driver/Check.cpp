@@ -25,6 +25,7 @@
 #include "Vacuity.h"
 #include "Validate.h"
 #include "Verdict.h"
+#include "Work.h"
 #include "World.h"
 #include "engines/Engine.h"
 #include "engines/Skipped.h"
@@ -532,7 +533,10 @@ int check(const Arguments &Given) {
   const bool IsOfOne = Args.has(EntryOption.Name);
   if (Args.has(StagedOption.Name))
     return checkStaged(Args);
+  if (any_of(Args.Files, isWork))
+    return checkWork(Args);
   if (Args.has(FunctionsOption.Name) || Args.has(ChangedOption.Name) ||
+      Args.has(WriteWorkOption.Name) ||
       (!IsOfOne && Args.has("-p") && Args.Files.empty()))
     return checkFunctions(Args);
   if (IsOfOne && !Args.has("--validate"))
@@ -584,6 +588,7 @@ const OptionInfo OptionsOfCheck[] = {
     FunctionsOption,
     ChangedOption,
     StagedOption,
+    WriteWorkOption,
     StrictOption,
     {"--malloc", "never-fails|may-fail",
      "what the engines take of it (never-fails)"},

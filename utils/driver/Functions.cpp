@@ -19,6 +19,7 @@
 #include "Texts.h"
 #include "Together.h"
 #include "Verdict.h"
+#include "Work.h"
 #include "World.h"
 #include "llvm/ADT/STLExtras.h"
 #include "llvm/ADT/SmallString.h"
@@ -131,6 +132,8 @@ std::string folderOfAnswers() {
 
 class FunctionChecker {
 public:
+  /// One that only tells.
+  explicit FunctionChecker(const Arguments &Args) : Args(Args) {}
   /// First: one of the units.
   FunctionChecker(const Arguments &Args, const Arguments &First) : Args(Args) {
     // Other words, or another TransVer, may have another answer.
@@ -170,8 +173,9 @@ public:
   }
   /// Where the page over all functions goes; false after an error.
   bool namePage() {
-    const StringRef Stem =
-        Args.Files.size() == 1 ? sys::path::stem(Args.Files[0]) : "functions";
+    const StringRef Stem = Args.Files.size() == 1 && !isWork(Args.Files[0])
+                               ? sys::path::stem(Args.Files[0])
+                               : "functions";
     return !Args.has("--report") ||
            readReportOption(Args.get("--report"), Stem, Page);
   }
@@ -179,8 +183,8 @@ public:
   /// See decideFunctions.
   bool decide(const std::deque<ListedUnit> &Units,
               MutableArrayRef<CheckedFunction> All, double Seconds = 1e9);
-  int run(const std::deque<ListedUnit> &Units,
-          std::vector<CheckedFunction> &All);
+  /// See tellFunctions.
+  int tell(std::vector<CheckedFunction> &All) const;
 
 private:
   bool askNeedsFirst(const std::deque<ListedUnit> &Units,
@@ -320,20 +324,7 @@ bool FunctionChecker::writeFiles(ArrayRef<CheckedFunction> All) const {
   json::Array Known;
   std::set<std::string> Taken;
   for (const CheckedFunction &F : All) {
-    json::Object O{{"function", F.Name},
-                   {"file", json::fixUTF8(F.File)},
-                   {"line", int64_t(F.Line)},
-                   {"verdict", F.S == IsTrue    ? "true"
-                               : F.S == IsFalse ? "false"
-                                                : "unknown"}};
-    if (!F.What.empty())
-      O["what"] = json::fixUTF8(F.What);
-    if (!F.Needs.empty())
-      O["needs"] = json::fixUTF8(F.Needs);
-    if (!F.Assumes.empty())
-      O["assumes"] = json::fixUTF8(join(F.Assumes, "; "));
-    if (F.Seconds > 0)
-      O["seconds"] = F.Seconds;
+    json::Object O = asJSON(F);
     if (!Page.empty())
       O["pages"] = pagesOf(F, Taken);
     Known.push_back(std::move(O));
@@ -467,14 +458,7 @@ bool FunctionChecker::decide(const std::deque<ListedUnit> &Units,
   return !stopSignal();
 }
 
-int FunctionChecker::run(const std::deque<ListedUnit> &Units,
-                         std::vector<CheckedFunction> &All) {
-  if (!decide(Units, All))
-    return statusOfFailure();
-  for (const CheckedFunction &F : All)
-    if (F.S == IsTrue && F.IsDone && !Args.has("--property"))
-      tellIdleComments(F);
-
+int FunctionChecker::tell(std::vector<CheckedFunction> &All) const {
   std::vector<CheckedFunction> Sorted; // the worst first
   for (Status S : {IsFalse, IsUnknown, IsTrue})
     for (CheckedFunction &F : All)
@@ -502,37 +486,9 @@ int FunctionChecker::run(const std::deque<ListedUnit> &Units,
 
 } // namespace
 
-std::vector<CheckedFunction> functionsOf(const std::deque<ListedUnit> &Units) {
-  std::vector<CheckedFunction> All;
-  std::set<std::tuple<std::string, unsigned, std::string>> Seen;
-  for (const ListedUnit &U : Units)
-    for (const json::Object *O : objectsOf(U.List, "functions")) {
-      CheckedFunction F;
-      F.Name = textOf(*O, "name");
-      F.File = textOf(*O, "file");
-      F.Key = textOf(*O, "key");
-      F.Line = numberOf(*O, "line");
-      F.Unit = &U;
-      F.Listed = O;
-      for (const json::Object *At : objectsOf(*O, "reaches"))
-        F.Reaches.push_back({textOf(*At, "file"),
-                             {numberOf(*At, "first"), numberOf(*At, "last")}});
-      if (Seen.insert({F.File, F.Line, F.Name}).second)
-        All.push_back(std::move(F));
-    }
-  return All;
-}
-
-void tellFunction(const CheckedFunction &F, StringRef Verdict) {
-  if (Verdict.empty())
-    Verdict = F.S == IsTrue ? "proved" : F.S == IsFalse ? "FOUND: " : "open: ";
-  outs() << lineWithPlace(F.File, F.Line, F.Name + ": " + Verdict.str(),
-                          F.What);
-  if (!F.Needs.empty() && F.S == IsTrue)
-    outs() << "; it needs " << F.Needs;
-  if (!F.Assumes.empty() && F.S == IsTrue)
-    outs() << "; " << join(F.Assumes, "; ");
-  outs() << '\n';
+int tellFunctions(const Arguments &Args, std::vector<CheckedFunction> &All) {
+  FunctionChecker Each(Args);
+  return Each.namePage() ? Each.tell(All) : IsError;
 }
 
 int statusOfFailure() { return stopSignal() ? 128 + stopSignal() : IsError; }
@@ -588,8 +544,17 @@ int checkFunctions(const Arguments &Args) {
     keepChanged(All, Changed);
   }
   const TidyUp Tidy;
+  if (Args.has(WriteWorkOption.Name))
+    return writeWork(Args, Units, All);
   FunctionChecker Each(Args, Units.front().Args);
-  return Each.namePage() ? Each.run(Units, All) : IsError;
+  if (!Each.namePage())
+    return IsError;
+  if (!Each.decide(Units, All))
+    return statusOfFailure();
+  for (const CheckedFunction &F : All)
+    if (F.S == IsTrue && F.IsDone && !Args.has("--property"))
+      tellIdleComments(F);
+  return Each.tell(All);
 }
 
 } // namespace transver

@@ -60,6 +60,16 @@ int statusOfFailure();
 /// Prints what is known of F, with Verdict in the place of its usual word.
 void tellFunction(const CheckedFunction &F, llvm::StringRef Verdict = "");
 
+/// Prints that of All, which it sorts by the worst, and their sum, and writes the files that
+/// Args name; returns the exit status.
+int tellFunctions(const Arguments &Args, std::vector<CheckedFunction> &All);
+
+/// F as `--json` has it.
+llvm::json::Object asJSON(const CheckedFunction &F);
+
+/// Fills in the answer of F from that; false if O is none about F.
+bool readJSON(const llvm::json::Object &O, CheckedFunction &F);
+
 /// Whether Files, those that Args mean, are C and have no main, so that nothing can be
 /// run.
 bool isLibrary(const Arguments &Args, const std::vector<std::string> &Files);

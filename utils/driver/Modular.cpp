@@ -406,12 +406,13 @@ bool listUnits(ArrayRef<Arguments> Each, unsigned Jobs, bool Complains,
 }
 
 bool needsCanAnswer(const Arguments &Args) {
-  const StringRef Known[] = {"--property", "--engine",    "--timelimit",
-                             "--memlimit", "-j",          "-p",
-                             "--entry",    "--functions", "--changed-since",
-                             "--strict",   "--malloc",    "--json",
-                             "--sarif",    "--junit",     "--write-test",
-                             "--report",   "--clang",     "--staged"};
+  const StringRef Known[] = {"--property",  "--engine",    "--timelimit",
+                             "--memlimit",  "-j",          "-p",
+                             "--entry",     "--functions", "--changed-since",
+                             "--strict",    "--malloc",    "--json",
+                             "--sarif",     "--junit",     "--write-test",
+                             "--report",    "--clang",     "--staged",
+                             "--write-work"};
   return all_of(Args.Options,
                 [&](auto &O) { return is_contained(Known, O.first); }) &&
          Args.Words.empty() && !is_contained(Args.Files, "-") &&

@@ -35,7 +35,7 @@ json::Array *notificationsOf(json::Object &Run) {
              : nullptr;
 }
 
-std::string textOf(const json::Value &V) { return formatv("{0}", V).str(); }
+std::string printed(const json::Value &V) { return formatv("{0}", V).str(); }
 
 } // namespace
 
@@ -86,8 +86,8 @@ std::string joinSARIF(ArrayRef<Written> All) {
       // Its steps begin in another function each time.
       const json::Value *Message = O.get("message"),
                         *Where = O.get("locations");
-      if (Told.insert(textOf(*O.get("ruleId")) + textOf(*Message) +
-                      textOf(*Where))
+      if (Told.insert(printed(*O.get("ruleId")) + printed(*Message) +
+                      printed(*Where))
               .second)
         Into->getArray("results")->push_back(std::move(Result));
     }
