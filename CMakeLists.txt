@@ -119,7 +119,7 @@ install(TARGETS transver-plugin LIBRARY DESTINATION ${CMAKE_INSTALL_LIBDIR})
 install(FILES ${AUTOMATA} automata/library.txt DESTINATION ${CMAKE_INSTALL_DATADIR}/transver/automata)
 install(DIRECTORY docs/ DESTINATION ${CMAKE_INSTALL_DOCDIR} PATTERN "*.1" EXCLUDE)
 install(PROGRAMS utils/hooks/pre-commit utils/get-engines DESTINATION ${CMAKE_INSTALL_DATADIR}/transver)
-install(FILES utils/benchexec/transver.py utils/benchexec/transver.xml DESTINATION ${CMAKE_INSTALL_DATADIR}/transver/benchexec)
+install(DIRECTORY utils/benchexec DESTINATION ${CMAKE_INSTALL_DATADIR}/transver PATTERN __pycache__ EXCLUDE)
 install(FILES LICENSE DESTINATION ${CMAKE_INSTALL_DOCDIR} RENAME copyright)
 
 add_subdirectory(utils/runtime)

@@ -77,7 +77,7 @@ summary: $(patsubst %.work,%.answer,$(wildcard *.work))
 std::string benchmark(double Seconds) {
   return formatv(R"(<?xml version="1.0"?>
 <!DOCTYPE benchmark PUBLIC "+//IDN sosy-lab.org//DTD BenchExec benchmark 2.3//EN" "https://www.sosy-lab.org/benchexec/benchmark-2.3.dtd">
-<benchmark tool="transver" timelimit="{0} s">
+<benchmark tool="toolinfo.transver" timelimit="{0} s">
   <rundefinition/>
   <tasks><include>*.work</include></tasks>
 </benchmark>

@@ -1,6 +1,7 @@
 """BenchExec's tool-info module for `transver check`.
 
-Put this folder on PYTHONPATH and say `tool="transver"` in the run definition (transver.xml).
+Put the folder above this one on PYTHONPATH and say `tool="toolinfo.transver"` in the run definition
+(transver.xml): a name without a dot BenchExec looks for only among its own modules.
 """
 import benchexec.result as result
 from benchexec.tools.template import BaseTool2
