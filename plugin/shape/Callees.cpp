@@ -49,6 +49,10 @@ static bool isList(QualType T, const ASTContext &Context) {
 static bool saysTooLittle(const FunctionDecl &F, const CallExpr &Call) {
   if (isOpaque(F) || has(F, Trait::GoesBack))
     return true;
+  // (What follows the condition of a verifier's word is for people.)
+  if (StringRef Word = F.getName();
+      Word.consume_front("__world_") && has(Word, Trait::Asserts))
+    return false;
   for (unsigned I = 0; I < Call.getNumArgs(); ++I)
     if (I < F.getNumParams()
             ? isList(F.getParamDecl(I)->getOriginalType(), F.getASTContext())

@@ -2,6 +2,7 @@
 
 #include "shape/Program.h"
 #include "Compat.h"
+#include "support/Children.h"
 #include "support/Visitor.h"
 #include "clang/Basic/SourceManager.h"
 
@@ -57,6 +58,60 @@ private:
   Constants &Found;
 };
 
+/// Finds the variables and members to which nothing but constants is assigned.
+class ModeFinder : public Visitor {
+public:
+  explicit ModeFinder(const ASTContext &Context) : Context(Context) {}
+
+  bool VisitVarDecl(VarDecl *V) override {
+    if (V->getInit())
+      note(V, V->getInit());
+    else if (V->hasGlobalStorage())
+      Values[V->getCanonicalDecl()].push_back(0);
+    return true;
+  }
+  bool VisitBinaryOperator(BinaryOperator *E) override {
+    if (E->isAssignmentOp())
+      note(nameOf(E->getLHS()),
+           E->isCompoundAssignmentOp() ? nullptr : E->getRHS());
+    return true;
+  }
+  bool VisitUnaryOperator(UnaryOperator *E) override {
+    if (E->isIncrementDecrementOp())
+      note(nameOf(E->getSubExpr()), nullptr);
+    return true;
+  }
+
+  ComparisonFinder::Constants Values;
+  llvm::DenseSet<const ValueDecl *> Varying;
+
+private:
+  static const ValueDecl *nameOf(const Expr *Target) {
+    const auto *Member = dyn_cast<MemberExpr>(Target->IgnoreParens());
+    return Member ? Member->getMemberDecl() : namedVariable(Target);
+  }
+  void note(const ValueDecl *Name, const Expr *Value) {
+    if (!Name || !Name->getType()->isIntegerType())
+      return;
+    Name = cast<ValueDecl>(Name->getCanonicalDecl());
+    llvm::APSInt Constant;
+    if (const auto *Choice = dyn_cast_or_null<ConditionalOperator>(
+            Value ? Value->IgnoreParenImpCasts() : nullptr)) {
+      note(Name, Choice->getTrueExpr());
+      note(Name, Choice->getFalseExpr());
+    } else if (Value && compat::evaluateInt(*Value, Context, Constant) &&
+               Constant.getBitWidth() <= 64) {
+      Values[Name].push_back(Constant.isSigned()
+                                 ? Int(Constant.getSExtValue())
+                                 : Int(Constant.getZExtValue()));
+    } else if (!Name->getType()->isEnumeralType()) {
+      Varying.insert(Name);
+    }
+  }
+
+  const ASTContext &Context;
+};
+
 class StaticsFinder : public Visitor {
 public:
   Variables Found;
@@ -93,6 +148,37 @@ Program::Program(ASTContext &Context, Question Asked)
                        Int(1) << 57)) {
   ComparisonFinder(Context, Compared)
       .TraverseDecl(Context.getTranslationUnitDecl());
+}
+
+bool Program::keepModes() {
+  ModeFinder Find(Context);
+  for (Decl *D : Context.getTranslationUnitDecl()->decls())
+    if (!Context.getSourceManager().isInSystemHeader(D->getLocation()))
+      Find.TraverseDecl(D);
+  for (auto &[Name, Values] : Find.Values) {
+    // One of an enumeration also takes what a function returns, or a table has.
+    if (const auto *Kind =
+            dyn_cast_or_null<EnumDecl>(Name->getType()->getAsTagDecl()))
+      for (const EnumConstantDecl *Each : Kind->enumerators())
+        if (Each->getInitVal().getBitWidth() <= 32)
+          Values.push_back(Each->getInitVal().getExtValue());
+    // (A member may be 0 by its initialiser.)
+    if (isa<FieldDecl>(Name))
+      Values.push_back(0);
+    if (!Find.Varying.count(Name) &&
+        llvm::count(Values, Values[0]) < ptrdiff_t(Values.size())) {
+      OfModes.insert(Values.begin(), Values.end());
+      Modes[Name] = std::move(Values);
+    }
+  }
+  return !Modes.empty();
+}
+
+bool Program::isMode(const ValueDecl *Name, Int Value) const {
+  if (Modes.empty() || !Name)
+    return false;
+  const auto Found = Modes.find(cast<ValueDecl>(Name->getCanonicalDecl()));
+  return Found != Modes.end() && llvm::is_contained(Found->second, Value);
 }
 
 const Code &Program::codeOf(const FunctionDecl &Definition) {

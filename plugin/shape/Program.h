@@ -12,6 +12,7 @@
 #include "shape/Shapes.h"
 #include "shape/State.h"
 #include "llvm/ADT/SetVector.h"
+#include <set>
 
 namespace transver::shape {
 
@@ -64,6 +65,14 @@ public:
   /// The constants that the program compares a variable or member with.
   llvm::ArrayRef<Int> comparedWith(const clang::ValueDecl *Name) const;
 
+  /// From now on states are kept apart by their *modes*: the values of those variables and
+  /// members to which only constants are assigned, as to the state of a machine. False if
+  /// the program has none.
+  bool keepModes();
+  bool isMode(const clang::ValueDecl *Name, Int Value) const;
+  /// Whether a result, which has no name yet, may become one.
+  bool mayBeMode(Int Value) const { return OfModes.count(Value); }
+
   /// The members of a record that point to its own type, by their numbers.
   struct Links {
     llvm::SmallVector<unsigned, 2> Forward;
@@ -110,7 +119,9 @@ private:
   const Int Largest;
   llvm::DenseMap<const clang::FunctionDecl *, std::unique_ptr<Code>> Codes;
   std::map<const clang::FunctionDecl *, Variables> Named;
-  llvm::DenseMap<const clang::ValueDecl *, llvm::SmallVector<Int, 4>> Compared;
+  llvm::DenseMap<const clang::ValueDecl *, llvm::SmallVector<Int, 4>> Compared,
+      Modes;
+  std::set<Int> OfModes;
   std::map<const clang::Type *, Links> LinksOf;
 };
 

@@ -7,6 +7,7 @@
 #include "shape/Memory.h"
 #include "shape/Objects.h"
 #include "shape/Tidy.h"
+#include "support/Library.h"
 #include "support/OfWorld.h"
 #include "clang/AST/Attr.h"
 #include "llvm/Support/JSON.h"
@@ -112,6 +113,17 @@ static Shapes better(const Shapes &One, const Shapes &Other) {
   return Both;
 }
 
+/// Whether more care may prove what somebody asks. Of calls, these are those that tell an error.
+static bool isOpen(const Shapes &Found, const Question &Asked) {
+  return !Found.Stopped.empty() ||
+         llvm::any_of(Found.Open, [&](const auto &Doubt) {
+           StringRef Word = Doubt.first;
+           if (Word.consume_front(MayCall))
+             return has(Word, Trait::Aborts) && Word != "abort";
+           return !Word.contains(':') && (Asked.AsksEnd || Word != MayNotEnd);
+         });
+}
+
 Shapes followShapes(ASTContext &Unit, Question Asked) {
   Program P(Unit, Asked);
   const FunctionDecl *const Main = mainOf(P);
@@ -123,15 +135,15 @@ Shapes followShapes(ASTContext &Unit, Question Asked) {
   // Steps, and not time: the answer is the same on each machine.
   constexpr size_t MostSteps = 2'000'000, FewSteps = 60'000;
   const Shapes First = attempt(P, *Main, MostSteps);
-  const bool IsOpen = !First.Stopped.empty() ||
-                      llvm::any_of(First.Open, [&](const auto &Doubt) {
-                        return !StringRef(Doubt.first).contains(':') &&
-                               (Asked.AsksEnd || Doubt.first != MayNotEnd);
-                      });
-  if (IsOpen && MostSteps - P.StepsLeft < FewSteps) {
+  const size_t Spent = MostSteps - P.StepsLeft;
+  if (isOpen(First, Asked) && Spent < FewSteps) {
     P.Care = 2;
     P.Found = better(First, attempt(P, *Main, 4 * FewSteps));
+    P.Care = 1;
   }
+  if (const Shapes SoFar = P.Found;
+      isOpen(SoFar, Asked) && Spent < 4 * FewSteps && P.keepModes())
+    P.Found = better(SoFar, attempt(P, *Main, 8 * FewSteps));
   // Their calls have become others (merge/Scans.h).
   for (const StringRef Name : {"scanf", "fscanf", "sscanf"})
     P.Found.Open[(MayCall + Name).str()] = "calls of it are not told apart";

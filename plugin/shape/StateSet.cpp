@@ -10,7 +10,8 @@ namespace {
 using Stops = llvm::SmallVector<Int, 8>;
 
 /// All of S but its numbers; and those that are mere signals, as flags and results.
-std::string shapeOf(const State &S, llvm::ArrayRef<NodeId> Order) {
+std::string shapeOf(const State &S, llvm::ArrayRef<NodeId> Order,
+                    const Program &P) {
   std::vector<unsigned> Numbers(S.end());
   for (unsigned I = 0; I < Order.size(); ++I)
     Numbers[Order[I]] = I;
@@ -29,10 +30,13 @@ std::string shapeOf(const State &S, llvm::ArrayRef<NodeId> Order) {
       Append(2 * Numbers[V.To] + (S[V.To].K == Node::Chain && V.N == AtLast));
   };
   const auto AppendSignal = [&](const Value &V) {
-    constexpr int Most = 1;
-    const bool IsSignal = V.N.isConstant() && magnitude(V.N.Constant) <= Most;
-    if (V.K == Value::Number)
-      Append(static_cast<char>(IsSignal ? V.N.Constant : Most + 1));
+    const bool IsSignal = V.N.isConstant() && (magnitude(V.N.Constant) <= 1 ||
+                                               P.mayBeMode(V.N.Constant));
+    if (V.K != Value::Number)
+      return;
+    Append(IsSignal);
+    if (IsSignal)
+      Append(V.N.Constant);
   };
   for (size_t I = 0; I < S.depth(); ++I) {
     const Frame &F = S.frame(I);
@@ -62,6 +66,12 @@ std::string shapeOf(const State &S, llvm::ArrayRef<NodeId> Order) {
                              Own.Sides.has_value() << 3));
     Append(static_cast<unsigned>(Own.Members.size() + Own.Runs.size()));
     forEachValue(Own, AppendValue);
+    const bool IsMode = Own.K == Node::Cell && Own.V.K == Value::Number &&
+                        Own.V.N.isConstant() &&
+                        P.isMode(Own.Name, Own.V.N.Constant);
+    Append(IsMode);
+    if (IsMode)
+      Append(Own.V.N.Constant);
     for (const Run &R : Own.Runs) {
       Append(R.Single != 0);
       if (!R.Single)
@@ -190,7 +200,7 @@ StateSet::Added StateSet::add(State New, llvm::StringRef Tag) {
   if (Entries.size() > MostShapes || Order.size() > MostNodesInState)
     P.giveUp("memory has too many shapes");
   const auto [Known, IsNew] =
-      ByShape.try_emplace(shapeOf(New, Order) + Tag.str(), Entries.size());
+      ByShape.try_emplace(shapeOf(New, Order, P) + Tag.str(), Entries.size());
   if (IsNew) {
     Entries.push_back({std::move(New)});
     return {Known->second, true, Solution()};

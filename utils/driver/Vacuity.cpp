@@ -30,6 +30,7 @@ static bool endsNever(const Arguments &Args, const Prepared &P,
   const std::string Own = Folder.file("vacuity"), Automaton = Own + "/ends.spc";
   Task T = P.T;
   T.Program = Own + "/program.c";
+  T.MustEnd = true; // who stays in `while (1);` is stopped by no assumption
   Words.insert(Words.end(), {"automaton=" + Automaton, "abort=ignore",
                              std::string("profile=") + CBMC.Profile});
   if (Program.empty() || Seconds <= 0 || sys::fs::create_directory(Own) ||
