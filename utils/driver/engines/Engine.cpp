@@ -56,7 +56,10 @@ Session::Session(const Task &T, const Session &Outer, double Seconds)
 
 Ended Session::run(ArrayRef<std::string> Command,
                    ArrayRef<std::string> Environment, double Seconds) {
-  return runWithin(Command, Environment, Within, Seconds);
+  // A tester that steps back far while it compiles a large program never gets to run it.
+  Limits L = Within;
+  L.Nice = std::min(L.Nice, 3);
+  return runWithin(Command, Environment, L, Seconds);
 }
 
 Ended Session::runHere(ArrayRef<std::string> Command) {
