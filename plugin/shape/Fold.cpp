@@ -342,6 +342,8 @@ void Folder::joinRuns(NodeId Row) {
 } // namespace
 
 void fold(State &S, Program &P, const llvm::BitVector *For) {
+  if (P.Unrolls)
+    return;
   for (Folder Steps(S, P, For);;) {
     for (NodeId N = 1; N < S.end(); ++N)
       if (S.has(N) && S[N].K == Node::Row)

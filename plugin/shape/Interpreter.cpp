@@ -20,6 +20,8 @@ namespace transver::shape {
 /// A few states are cheaper to keep apart than to join, and know more. Of many, those are
 /// joined that look alike when they are folded.
 constexpr size_t FewStates = 3, ManyStates = 32;
+/// That a loop is unrolled for.
+constexpr unsigned FewRounds = 12;
 
 /// A variable of type T with the value V.
 static NodeId holding(Path &On, const Value &V, QualType T,
@@ -287,7 +289,9 @@ std::vector<State> Interpreter::run(const Code &Of,
   const CFA &Automaton = *Of.Automaton;
   std::map<std::pair<unsigned, LocationId>, std::vector<State>> Waiting;
   std::map<LocationId, StateSet> AtHeads;
+  std::map<LocationId, unsigned> Rounds;
   const auto Close = [&](LocationId Head) {
+    Rounds.erase(Head);
     if (const auto Own = AtHeads.find(Head); Seen && Own != AtHeads.end())
       for (const State &S : Own->second.states())
         Seen->add(Automaton.Locations[Head].Loop, S);
@@ -315,6 +319,8 @@ std::vector<State> Interpreter::run(const Code &Of,
       for (const auto &Inner : Of.Loops)
         if (Inner.first != L && Of.Loops.at(L).Region[Inner.first])
           Close(Inner.first);
+      if (P.Unrolls && ++Rounds[L] > FewRounds)
+        P.giveUp("a loop has many rounds");
       Here = atHead(Of, L, std::move(Here),
                     AtHeads.try_emplace(L, P, /*Widens=*/false).first->second);
     } else if (At.In.size() > 1 &&

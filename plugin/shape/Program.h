@@ -88,6 +88,9 @@ public:
   bool IsOutdated = false;
   /// 2: more states are kept apart, and for more rounds.
   unsigned Care = 1;
+  /// Nothing is folded, and states with other constants are kept apart: exact where loops
+  /// have few rounds, and without an end elsewhere.
+  bool Unrolls = false;
   size_t StepsLeft = 0; ///< an operation on a state is one
   void spend(size_t Steps) {
     if (Steps > StepsLeft)

@@ -139,7 +139,14 @@ Shapes followShapes(ASTContext &Unit, Question Asked) {
   if (isOpen(First, Asked) && Spent < FewSteps) {
     P.Care = 2;
     P.Found = better(First, attempt(P, *Main, 4 * FewSteps));
+    // What no pattern describes may be small enough to need none.
+    if (const Shapes Second = P.Found;
+        !Second.Stopped.empty() || Second.Open.count(MayLose)) {
+      P.Unrolls = true;
+      P.Found = better(Second, attempt(P, *Main, 4 * FewSteps));
+    }
     P.Care = 1;
+    P.Unrolls = false;
   }
   if (const Shapes SoFar = P.Found;
       isOpen(SoFar, Asked) && Spent < 4 * FewSteps && P.keepModes())

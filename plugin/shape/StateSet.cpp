@@ -199,8 +199,18 @@ StateSet::Added StateSet::add(State New, llvm::StringRef Tag) {
   constexpr unsigned BeforeWidening = 2, BeforeLast = 10, MostHulls = 200;
   if (Entries.size() > MostShapes || Order.size() > MostNodesInState)
     P.giveUp("memory has too many shapes");
-  const auto [Known, IsNew] =
-      ByShape.try_emplace(shapeOf(New, Order, P) + Tag.str(), Entries.size());
+  // What is never folded nor widened grows, and each step costs more.
+  constexpr size_t FewRelations = 8;
+  if (P.Unrolls && New.known().relations().size() > FewRelations)
+    P.giveUp("its numbers have many relations");
+  P.spend(P.Unrolls ? Order.size() / 8 : 0);
+  std::string Key = shapeOf(New, Order, P) + Tag.str();
+  for (NodeId N : Order)
+    if (const Node &Own = New[N]; P.Unrolls && Own.K == Node::Cell)
+      Key += Own.V.N.isConstant()
+                 ? std::to_string(int64_t(Own.V.N.Constant)) + ","
+                 : ",";
+  const auto [Known, IsNew] = ByShape.try_emplace(Key, Entries.size());
   if (IsNew) {
     Entries.push_back({std::move(New)});
     return {Known->second, true, Solution()};
