@@ -26,10 +26,14 @@ extern void *__libc_stack_end __attribute__((weak));
 
 static struct block *to_search;
 
+/* From one word to the next. Packed structures have pointers anywhere, but few programs need that look. */
+static word stride;
+
 static void search(word from, word to) {
-  for (from = (from + sizeof(word) - 1) & -sizeof(word);
-       from + sizeof(word) <= to; from += sizeof(word)) {
-    const word at = *(const volatile word *)from;
+  typedef word __attribute__((aligned(1))) any_word;
+  for (from = (from + stride - 1) & -stride; from + sizeof(word) <= to;
+       from += stride) {
+    const word at = *(const volatile any_word *)from;
     struct block *block = slot_at(at);
     if (block && block->state == LIVE && !block->is_reached &&
         at - start_of(block) <= block->size) {
@@ -152,15 +156,44 @@ static unsigned count_losses(struct loss *losses) {
   return count;
 }
 
+static int is_any_lost(void) {
+  for (struct chunk *chunk = heap.all; chunk; chunk = chunk->next)
+    for (struct block *block = chunk->blocks;
+         block < chunk->blocks + chunk->used; block++)
+      if (block->state == LIVE && block->place && !block->is_reached)
+        return 1;
+  return 0;
+}
+
+/* Searches again the blocks that are reached. */
+static void search_reached(void) {
+  for (struct chunk *chunk = heap.all; chunk; chunk = chunk->next)
+    for (struct block *block = chunk->blocks;
+         block < chunk->blocks + chunk->used; block++)
+      if (block->is_reached)
+        search(start_of(block), start_of(block) + block->size);
+}
+
+static void search_on(void) {
+  for (const struct block *block; (block = to_search);) {
+    to_search = block->next;
+    search(start_of(block), start_of(block) + block->size);
+  }
+}
+
 static __attribute__((noinline)) int find_lost(void) {
   const word top = (word)__builtin_frame_address(0);
   if (has_threads() || !try_lock())
     return 0;
+  stride = sizeof(word);
   search((word)&top, (word)(&top + 1)); /* a coroutine's stack may be a block */
   const int is_known = search_outside(top);
-  for (const struct block *block; (block = to_search);) {
-    to_search = block->next;
-    search(start_of(block), start_of(block) + block->size);
+  search_on();
+  if (is_known && is_any_lost()) {
+    stride = 1;
+    search_reached();
+    search_outside(top);
+    search_on();
   }
   struct loss losses[MOST_LOSSES];
   const unsigned count = is_known ? count_losses(losses) : 0;
