@@ -147,16 +147,17 @@ struct AroundProgram {
 /// have one, or shall have none.
 void addAssumedBodies(const DeclContext &Scope,
                       llvm::ArrayRef<std::string> Names,
-                      llvm::StringSet<> &Done, AroundProgram &Text) {
+                      const PointerUses &Uses, llvm::StringSet<> &Done,
+                      AroundProgram &Text) {
   for (const Decl *D : Scope.decls()) {
     const auto *F = dyn_cast<FunctionDecl>(D);
     if (!F || !F->getIdentifier())
       continue;
     if (F->doesThisDeclarationHaveABody())
-      addAssumedBodies(*F, Names, Done, Text);
+      addAssumedBodies(*F, Names, Uses, Done, Text);
     else if (std::binary_search(Names.begin(), Names.end(), F->getName()) &&
              isAssumed(*F) && Done.insert(F->getName()).second)
-      Text.add(*F, assumedBody(*F));
+      addAssumedBody(*F, Uses, Text.Before, Text.Behind);
   }
 }
 
@@ -378,6 +379,8 @@ bool weaveWithWorld(CompilerInstance &CI, ASTContext &Context,
   std::vector<std::string> Macros = Given.Macros;
   if (Opts.Avoids & AvoidThreads)
     Macros.push_back("__WORLD_TAKES_TURNS");
+  if (Given.AllMayFail)
+    Macros.push_back("__WORLD_MAY_FAIL");
   compat::runOnThread(
       StackBytes, [&] { llvm::append_range(Macros, macrosForWorld(Context)); });
   if (!Given.HasLibrary && !llvm::is_contained(Macros, WorldRuns))
@@ -526,13 +529,14 @@ bool weaveWithWorld(CompilerInstance &CI, ASTContext &Context,
     return true;
   for (const FunctionDecl *Word : Program.Words)
     Always.add(*Word, wordBody(*Word));
+  const PointerUses Uses(Context);
   llvm::StringSet<> NotAssumed;
   for (;;) {
     std::vector<UnitText> Units = W.join(Program, Needed);
     std::string Text;
     AroundProgram Around = Always;
     llvm::StringSet<> Done = NotAssumed;
-    addAssumedBodies(*Context.getTranslationUnitDecl(), W.missing(), Done,
+    addAssumedBodies(*Context.getTranslationUnitDecl(), W.missing(), Uses, Done,
                      Around);
     bool NeedsMore = false;
     const std::string Assumed = Around.Before + Around.Behind;
@@ -545,7 +549,7 @@ bool weaveWithWorld(CompilerInstance &CI, ASTContext &Context,
     };
     llvm::for_each(OpaqueNames, Need);
     llvm::for_each(ScanHelpers, Need);
-    Need("__world_object");
+    llvm::for_each(AssumedHelpers, Need);
     if (NeedsMore)
       continue;
     if (Own.empty() && Program.Rewritten.empty() && W.joined().empty() &&

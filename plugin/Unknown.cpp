@@ -8,6 +8,8 @@
 #include "support/OfWorld.h"
 #include "support/Types.h"
 #include "clang/AST/ASTContext.h"
+#include "llvm/ADT/StringExtras.h"
+#include <set>
 
 using namespace clang;
 
@@ -32,7 +34,8 @@ bool isInputByAnotherName(const FunctionDecl &F) {
 }
 
 /// How the definition of F begins, under the name Name.
-std::string heading(const FunctionDecl &F, const std::string &Name) {
+std::string heading(const FunctionDecl &F, const std::string &Name,
+                    QualType Result) {
   const ASTContext &Context = F.getASTContext();
   std::string Head = Name + "(";
   for (unsigned I = 0; I < F.getNumParams(); ++I)
@@ -43,7 +46,7 @@ std::string heading(const FunctionDecl &F, const std::string &Name) {
   Head += F.hasPrototype() && !F.getNumParams() ? "void)" : ")";
   PrintingPolicy Policy = Context.getPrintingPolicy();
   Policy.Bool = false;
-  F.getReturnType().getAsStringInternal(Head, Policy);
+  Result.getAsStringInternal(Head, Policy);
   return Head;
 }
 
@@ -58,22 +61,37 @@ bool isGoodFor(QualType To, QualType From, const ASTContext &Context) {
                                         From->getPointeeType());
 }
 
-/// Writes the body of a function from its type. What has no end, as a list, is
-/// followed for MostDepth pointers.
+/// Writes the body of a function from its type. What it is given is followed for
+/// MostDepth pointers. What it gives is made for Reach pointers, and has any bytes from
+/// there on: who follows those is not proved.
 class Body {
 public:
-  explicit Body(const FunctionDecl &F)
-      : F(F), Context(F.getASTContext()), IsTold(isToldByUser(F.getName())) {}
+  Body(const FunctionDecl &F, const PointerUses &Uses, unsigned Reach)
+      : F(F), Context(F.getASTContext()), Uses(Uses), Reach(Reach),
+        IsTold(isToldByUser(F.getName())),
+        IsGuess(!IsTold && !isInputByAnotherName(F)),
+        Wanted(IsGuess && sizeArgument() < 0 ? Uses.wantedOf(F) : QualType()) {}
+
+  static constexpr unsigned MostReach = 3;
+  /// Whether write() wanted more objects than engines can take.
+  bool isTooLarge() const { return Objects > MostObjects; }
+  /// Whether the body returns `void *` for the `int` of a function that is not declared.
+  bool isRetyped() const { return !Wanted.isNull() && isOnlyUsed(F); }
 
   std::string write() {
     std::string Text;
     const External Effect = externalOf(F);
     const int Freed = freedArgument(F);
     const bool Changes = !IsTold || (Effect == External::Stateful && Freed < 0);
-    bool HasPointers = false;
+    const QualType Result = isRetyped() ? Context.VoidPtrTy : F.getReturnType();
+    std::string Given;
     for (unsigned I = 0; Changes && I < F.getNumParams(); ++I) {
       const QualType T = F.getParamDecl(I)->getType();
-      HasPointers |= T->isPointerType();
+      // That it was given something shall be seen. (A result is seen anyway.)
+      if (T->isPointerType() && !Result->isPointerType())
+        Given = " " + any() + ";";
+      else if (T->isPointerType() && !T->getPointeeType().isConstQualified())
+        Given += " if (" + parameter(I) + ") " + any() + ";";
       if (isHandedOut(I))
         continue;
       if (T->isFunctionPointerType())
@@ -87,10 +105,7 @@ public:
         handOut(F.getParamDecl(I)->getType(), parameter(I), New);
     if (!New.empty())
       Text += " const _Bool fails = " + any() + ";" + New;
-    // That it was given something shall be seen.
-    if (HasPointers)
-      Text = " " + any() + ";" + Text;
-    const QualType Result = F.getReturnType();
+    Text = Given + Text;
     if (unsigned(Freed) < F.getNumParams()) {
       declareOnce("extern void __world_release(void *);\n");
       Text += " __world_release((void *)" + parameter(Freed) + ");";
@@ -114,16 +129,33 @@ public:
     }
     if (Fails)
       return "";
-    return "# 1 \"" + std::string(WorldPrefix) + F.getNameAsString() +
-           (isInputByAnotherName(F) ? ""
-            : IsTold                ? GuessedAsTold
-                                    : Guessed) +
-           "\" 3\n" + Declarations + heading(F, F.getNameAsString()) + " {\n " +
-           Text + "\n}\n";
+    const std::string Name = F.getNameAsString(),
+                      Own = marker(Name + (IsGuess ? Guessed
+                                           : IsTold && !isInputByAnotherName(F)
+                                               ? GuessedAsTold
+                                               : ""));
+    if (IsGuess && GivesPointers)
+      Text = "\n" + marker("+" + Name + llvm::join(Trusted, "")) +
+             "(void)0;\n" + Own + Text;
+    return Own + Declarations + heading(F, Name, Result) + " {\n " + Text +
+           "\n}\n";
   }
 
 private:
   static constexpr unsigned MostDepth = 2, MostElements = 64, MostObjects = 32;
+
+  static std::string marker(const std::string &File) {
+    return "# 1 \"" + (WorldPrefix + File) + "\" 3\n";
+  }
+  /// Who returns any memory, and is told a size, allocates. Which argument that is; -1: none.
+  int sizeArgument() const {
+    for (unsigned I = 0;
+         F.getReturnType()->isVoidPointerType() && I < F.getNumParams(); ++I)
+      if (Context.hasSameUnqualifiedType(F.getParamDecl(I)->getType(),
+                                         Context.getSizeType()))
+        return I;
+    return -1;
+  }
 
   /// Whether a new block is put where parameter I points to.
   bool isHandedOut(unsigned I) const {
@@ -174,20 +206,22 @@ private:
                                ";";
   }
 
-  /// Calls Each for the parts of LValue, of type T, which is no number or pointer.
+  /// Calls Each for the parts of LValue, of type T, which is no number or pointer; also
+  /// with whether the program may read them.
   template <typename Function>
   void forParts(QualType T, const std::string &LValue, Function Each) {
     if (const ConstantArrayType *Array = Context.getAsConstantArrayType(T)) {
       const uint64_t Size = Array->getSize().getLimitedValue();
       Fails |= Size > MostElements;
       for (uint64_t I = 0; I < Size && I < MostElements; ++I)
-        Each(Array->getElementType(), LValue + "[" + std::to_string(I) + "]");
+        Each(Array->getElementType(), LValue + "[" + std::to_string(I) + "]",
+             true);
     } else if (const RecordDecl *Record = T->getAsRecordDecl()) {
       for (const FieldDecl *Field : Record->fields())
         if (Field->getIdentifier())
           Each(Field->getType().withCVRQualifiers(
                    Field->getType().getCVRQualifiers() | T.getCVRQualifiers()),
-               LValue + "." + Field->getNameAsString());
+               LValue + "." + Field->getNameAsString(), Uses.mayRead(*Field));
     }
   }
 
@@ -224,7 +258,7 @@ private:
           !T.isConstQualified())
         Text += bytesOf(LValue);
     } else if (!IsNumber) {
-      forParts(T, LValue, [&](QualType Part, const std::string &Name) {
+      forParts(T, LValue, [&](QualType Part, const std::string &Name, bool) {
         see(Part, Name, Depth, Text);
       });
     } else if (!T.isConstQualified()) {
@@ -237,23 +271,28 @@ private:
             std::string &Text) {
     T = T.getUnqualifiedType();
     if (T->isPointerType()) {
-      Text += " " + LValue + " = 0;";
-      if (Depth <= MostDepth) {
-        Text += " if (" + any() + ") {";
-        make(T, LValue, Depth, Text);
-        Text += " }";
-      }
+      const bool IsTrusted =
+          IsGuess && Uses.isTrusted(T) && !T->isFunctionPointerType();
+      if (IsTrusted)
+        Trusted.insert(":" + declare(T, "", Context));
+      Text += IsTrusted ? " {" : " " + LValue + " = 0; if (" + any() + ") {";
+      make(T, LValue, Depth, Text);
+      Text += " }";
     } else if (Context.getBaseElementType(T)->isArithmeticType() &&
                T->isArrayType()) {
       Text += bytesOf(LValue);
     } else if (T->isArithmeticType() || T->isEnumeralType()) {
       number(T, LValue, Text);
     } else {
-      forParts(T, LValue, [&](QualType Part, const std::string &Name) {
-        if (Part.isConstQualified())
-          Fails = true;
-        fill(Part, Name, Depth, Text);
-      });
+      forParts(T, LValue,
+               [&](QualType Part, const std::string &Name, bool IsRead) {
+                 if (Part.isConstQualified())
+                   Fails = true;
+                 if (Part->isPointerType() && !IsRead)
+                   Text += " " + Name + " = 0;";
+                 else
+                   fill(Part, Name, Depth, Text);
+               });
     }
   }
 
@@ -262,13 +301,14 @@ private:
             std::string &Text) {
     const QualType To = T->getPointeeType().getUnqualifiedType();
     if (To->isFunctionType() || ++Objects > MostObjects) {
-      Text += " " + LValue + " = 0;";
+      Text += bytesOf(LValue);
       return;
     }
+    GivesPointers = true;
     if (To->isIncompleteType() && !To->isVoidType()) {
       // Who has a pointer to what nobody can look into has a name for it.
-      Text +=
-          " static char object; " + LValue + " = " + cast(T, "&object") + ";";
+      Text += " { static char names[256]; " + LValue + " = " +
+              cast(T, "&names[" + ask("uchar", "unsigned char") + "]") + "; }";
       return;
     }
     if (To->isVoidType() || To->isArithmeticType()) {
@@ -283,9 +323,13 @@ private:
             LValue + ") {";
     const std::string Object =
         "(*" + cast(Context.getPointerType(To), LValue) + ")";
-    fill(To,
-         T->getPointeeType().isConstQualified() ? Object : "(*" + LValue + ")",
-         Depth + 1, Text);
+    if (Depth >= Reach)
+      Text += bytesOf(Object);
+    else
+      fill(To,
+           T->getPointeeType().isConstQualified() ? Object
+                                                  : "(*" + LValue + ")",
+           Depth + 1, Text);
     Text += " }";
   }
 
@@ -381,28 +425,44 @@ private:
       return;
     }
     Fails |= T->isFunctionPointerType();
-    Text += " " + declare(T, "result", Context) + ";";
-    fill(T, "result", 0, Text);
-    if (T->isPointerType())
-      chooseArgument(T, "result", Text);
-    // Who returns any memory, and is told a size, allocates.
-    for (unsigned I = 0; T->isVoidPointerType() && I < F.getNumParams(); ++I)
-      if (Context.hasSameUnqualifiedType(F.getParamDecl(I)->getType(),
-                                         Context.getSizeType())) {
-        Text +=
-            " if (result) { result = " + memory("__world_block", parameter(I)) +
-            "; if (result)" + " __VERIFIER_nondet_memory(result, " +
-            parameter(I) + "); }";
-        declareOnce("extern void __VERIFIER_nondet_memory(void *, " +
-                    typeName(Context.getSizeType(), Context) + ");\n");
-        break;
-      }
-    Text += " return result;";
+    const QualType Made = Wanted.isNull() ? T : Wanted;
+    Text += " " + declare(Made, "result", Context) + ";";
+    if (!T->isPointerType()) {
+      fill(T, "result", 0, Text);
+      Text += " return result;";
+      return;
+    }
+    declareOnce(
+        "extern void __world_makes(void), __world_hands(const void *);\n");
+    Text += " __world_makes();";
+    fill(Made, "result", 0, Text);
+    if (const int Size = sizeArgument(); Size >= 0) {
+      declareOnce("extern void __VERIFIER_nondet_memory(void *, " +
+                  typeName(Context.getSizeType(), Context) + ");\n");
+      Text += " if (result) { result = " +
+              memory("__world_block", parameter(Size)) +
+              "; if (result) __VERIFIER_nondet_memory((void *)result, " +
+              parameter(Size) +
+              "); }"
+              " __world_hands((void *)result);";
+    } else {
+      Text += " void *const made = (void *)result;";
+      chooseArgument(Made, "result", Text);
+      Text += " __world_hands(result == made ? made : (void *)0);";
+    }
+    Text += " return " + cast(T, "result") + ";";
   }
 
   const FunctionDecl &F;
   const ASTContext &Context;
-  const bool IsTold; ///< the user says what it does
+  const PointerUses &Uses;
+  const unsigned Reach;
+  const bool IsTold;  ///< the user says what it does
+  const bool IsGuess; ///< nobody does
+  const QualType
+      Wanted; ///< what its result is made as, if not as its type says
+  bool GivesPointers = false;
+  std::set<std::string> Trusted; ///< `:TYPE`
   std::string Declarations;
   unsigned Objects = 0;
   bool Fails = false; ///< it would have to change more than it can
@@ -428,7 +488,21 @@ bool isAssumed(const FunctionDecl &F) {
                        F.getLocation());
 }
 
-std::string assumedBody(const FunctionDecl &F) { return Body(F).write(); }
+void addAssumedBody(const FunctionDecl &F, const PointerUses &Uses,
+                    std::string &Before, std::string &Behind) {
+  for (unsigned Reach = Body::MostReach;; --Reach) {
+    Body Attempt(F, Uses, Reach);
+    const std::string Text = Attempt.write();
+    if (Attempt.isTooLarge() && Reach > 1)
+      continue;
+    // The types that it makes are the program's.
+    if (Attempt.isRetyped() && !Text.empty())
+      Before += StringRef(Text).split('\n').first.str() + "\nvoid *" +
+                F.getNameAsString() + "();\n";
+    (isOnlyUsed(F) && !Attempt.isRetyped() ? Before : Behind) += Text;
+    return;
+  }
+}
 
 std::string wordBody(const FunctionDecl &F) {
   const std::string Name = nameInWorld(F);
@@ -438,7 +512,7 @@ std::string wordBody(const FunctionDecl &F) {
   if (isOnlyUsed(F))
     Head = "void " + Name + "(_Bool p0, ...)";
   else if (Last.getNumParams())
-    Head = heading(Last, Name);
+    Head = heading(Last, Name, Result);
   else
     Head = declare(Result, Name + "(int p0)", F.getASTContext());
   std::string Text =

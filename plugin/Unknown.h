@@ -3,7 +3,7 @@
 // A function that has a body neither in the program nor in the world
 // (merge/World.h), and of which the library's table says nothing, is given one
 // that does what such functions do mostly. It returns, with any result: a pointer is
-// null, or leads to memory of any content. It may have changed all that its arguments
+// null, or leads to a new object of any content, and so do the pointers in that. It may have changed all that its arguments
 // lead to, called functions that it was handed, and kept or released blocks, so none
 // of these is lost. What it leaves alone, other variables above all, is an assumption,
 // and whoever draws conclusions says so.
@@ -20,6 +20,7 @@
 #ifndef TRANSVER_UNKNOWN_H
 #define TRANSVER_UNKNOWN_H
 
+#include "PointerUses.h"
 #include "clang/AST/Decl.h"
 #include <string>
 
@@ -29,10 +30,16 @@ namespace transver {
 /// another name.
 bool isAssumed(const clang::FunctionDecl &F);
 
-/// A definition of F, under a line marker `<world>/F()` that names it, or
-/// `<world>/F` for an input; empty if none can be
-/// written.
-std::string assumedBody(const clang::FunctionDecl &F);
+/// Adds a definition of F to the text Before the program or to that Behind it, if one can
+/// be written. It stands under a line marker `<world>/F()` that names it, or `<world>/F`
+/// for an input. If it gives pointers it has a marker `<world>/+F`, with `:TYPE` for each
+/// type of which none is null.
+void addAssumedBody(const clang::FunctionDecl &F, const PointerUses &Uses,
+                    std::string &Before, std::string &Behind);
+
+/// What these call of the world (utils/world/memory.c), beside OpaqueNames.
+inline const llvm::StringRef AssumedHelpers[] = {
+    "__world_object", "__world_makes", "__world_hands"};
 
 /// A definition of a verifier's word (support/Library.h) as the program declares
 /// it, with the name that it has in the world (support/OfWorld.h).

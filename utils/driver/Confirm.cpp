@@ -129,7 +129,11 @@ void confirm(const Arguments &Args, const Prepared &P,
       find_if(R.Steps, [](const Step &S) { return S.Where.IsAssumed; });
   if (!R.Confirmed && Clock::now() >= Last) {
     Doubt = "no time was left to confirm it; a larger --timelimit may help";
-  } else if (Assumed != R.Steps.end()) {
+  } else if (Assumed != R.Steps.end() &&
+             !(R.Confirmed &&
+               is_contained(pointerGivers(P.T.Program),
+                            Assumed->Where.Within) &&
+               Run.isProgramsOwn(A, R.Steps.back().Where))) {
     Doubt = "nothing is known of '" + Assumed->Where.Within + "', called at " +
             Assumed->Where.File + ":" + std::to_string(Assumed->Where.Line);
   } else if (!R.Confirmed && !assumedFunctions(P.T.Program).empty()) {

@@ -127,6 +127,7 @@ void readLog(StringRef Log, Places &Find, Replayed &R) {
   SmallVector<StringRef, 64> Lines;
   Log.split(Lines, '\n', -1, false);
   for (StringRef Line : Lines) {
+    R.IsMisused |= Line == "misused";
     if (Line.consume_front("need ")) {
       auto [Holds, Rest] = Line.split(' ');
       auto [Cost, Text] = Rest.split(' ');
@@ -193,7 +194,8 @@ struct Undefined {
   bool Overlaps = false; ///< a function wrote where it read
 };
 
-Undefined readReports(StringRef Folder, StringRef Prefix, Places &Find) {
+Undefined readReports(StringRef Folder, StringRef Prefix, Places &Find,
+                      bool SkipsPoison) {
   Undefined U;
   std::error_code Error;
   for (sys::fs::directory_iterator I(Folder, Error), End; !Error && I != End;
@@ -219,6 +221,8 @@ Undefined readReports(StringRef Folder, StringRef Prefix, Places &Find) {
         U.Overlaps = true;
         Kind.clear();
       }
+      if (Kind == "use-after-poison" && SkipsPoison)
+        Kind.clear();
       // The first stack is that of the access. `#0 0x… (PROGRAM+0x…)`.
       StringRef Address = Line.rsplit("+0x").second.split(')').first;
       uint64_t Offset;
@@ -289,7 +293,7 @@ bool build(Session &S, ArrayRef<std::string> Checks,
 /// what it told. GoesOn: the first fault does not end it.
 Ended runIn(Session &S, StringRef Name, const std::optional<Given> &World,
             double Seconds, Replayed &Seen, Undefined &U, bool GoesOn = false,
-            bool IsEndless = false) {
+            bool IsEndless = false, bool IsUnread = false) {
   auto File = [&](const char *What) { return S.written((Name + What).str()); };
   // An earlier run has said what it had to.
   (void)sys::fs::remove_directories(S.written(""));
@@ -300,19 +304,20 @@ Ended runIn(Session &S, StringRef Name, const std::optional<Given> &World,
   std::vector<std::string> Command = {S.file(Name)};
   if (World)
     Command = {"/bin/sh", "-c", shellLine(*World, S.file(Name))};
-  Ended E = S.runProgram(
-      Command,
-      {"TRANSVER_OPTIONS=replay=" + S.file("inputs") +
-           (IsEndless ? ":endless=1" : "") + ":log=" + File("-log") +
-           ":explain=" + File("-why") + ":steps=" + File("-steps"),
-       // (Older ones look for it only if they are told to.)
-       "ASAN_OPTIONS=detect_stack_use_after_return=1:" + Checks,
-       "UBSAN_OPTIONS=" + Checks, "MSAN_OPTIONS=" + Checks},
-      Seconds, /*HasShadow=*/true);
+  Ended E =
+      S.runProgram(Command,
+                   {"TRANSVER_OPTIONS=replay=" + S.file("inputs") +
+                        (IsEndless ? ":endless=1" : "") +
+                        (IsUnread ? ":unread=1" : "") + ":log=" + File("-log") +
+                        ":explain=" + File("-why") + ":steps=" + File("-steps"),
+                    // (Older ones look for it only if they are told to.)
+                    "ASAN_OPTIONS=detect_stack_use_after_return=1:" + Checks,
+                    "UBSAN_OPTIONS=" + Checks, "MSAN_OPTIONS=" + Checks},
+                   Seconds, /*HasShadow=*/true);
   Places Find(S.file(Name), S.file(""));
   if (auto Buffer = MemoryBuffer::getFile(File("-log")))
     readLog((*Buffer)->getBuffer(), Find, Seen);
-  U = readReports(S.written(""), (Name + "-checks").str(), Find);
+  U = readReports(S.written(""), (Name + "-checks").str(), Find, IsUnread);
   Seen.Confirmed = !Seen.Steps.empty() && Seen.Steps.back().isViolation();
   if (!Seen.Confirmed)
     return E;
@@ -343,6 +348,19 @@ bool Replay::has(StringRef Name, ArrayRef<std::string> Checks,
   else if (IsNew)
     build(S, Checks, Runtime, Name, Known->second);
   return Known->second.empty();
+}
+
+bool Replay::isProgramsOwn(const Answer &A, const SourceLine &At) {
+  if (!has("unread", {"-fsanitize=address", "-fsanitize-recover=address"},
+           Runtime))
+    return false;
+  Replayed Seen;
+  Undefined U;
+  runIn(S, "unread", A.World, std::min(5.0, S.left() / 2), Seen, U,
+        /*GoesOn=*/true, /*IsEndless=*/false, /*IsUnread=*/true);
+  return Seen.IsMisused && U.FatalAt.File == At.File &&
+         U.FatalAt.Line == At.Line &&
+         none_of(Seen.Steps, [](const Step &S) { return S.Where.IsAssumed; });
 }
 
 Replayed Replay::run(const Answer &A, bool IsGuess) {

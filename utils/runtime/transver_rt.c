@@ -15,6 +15,7 @@
  *   explain=FILE what a violation was is written to FILE (explain.c)
  *   steps=FILE   what led to it is written to FILE (steps.h)
  *   halt=0       a violation is counted, and the program goes on (1: it aborts)
+ *   unread=1     see handed.h
  *   endless=1    behind the last input a state is saved when the whole process has been in it
  *                before (recurs.h), if this is compiled with TRANSVER_ENDS; nothing is printed
  *
@@ -48,7 +49,7 @@ enum { MOST_FRAMES = 32, MOST_PLACES = 256 };
 
 static struct {
   int is_read, goes_on;
-  int is_random, is_by_name, is_endless;
+  int is_random, is_by_name, is_endless, is_unread;
   unsigned long long seed;
   FILE *replay, *log;
   char report[1024];
@@ -154,6 +155,8 @@ static void read_options(void) {
         complain("this is no number:", value);
     } else if (strcmp(word, "endless") == 0) {
       runtime.is_endless = 1;
+    } else if (strcmp(word, "unread") == 0) {
+      runtime.is_unread = 1;
     } else if (strcmp(word, "halt") == 0) {
       runtime.goes_on = strcmp(value, "0") == 0;
     } else if (strcmp(word, "explain") != 0 &&
@@ -201,6 +204,8 @@ static void log_place(void) {
 /* Between a call with 1 and one with 0 a verifier's guesses are asked for, which the
  * world's bodies replace by what the library computes: not to be shown. */
 API void __transver_guesses(int begins) { runtime.guesses += begins ? 1 : -1; }
+
+#include "handed.h"
 
 /* splitmix64 */
 static unsigned long long draw(void) {
@@ -498,6 +503,8 @@ API void __VERIFIER_atomic_end(void) {}
 
 API void reach_error(void) {
   read_options();
+  if (runtime.is_unread)
+    return; /* the fault itself is waited for */
   if (runtime.log) {
     fprintf(runtime.log, "reach_error");
     log_calls();

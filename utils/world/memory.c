@@ -3,8 +3,8 @@
 #include "world.h"
 #include <stdlib.h>
 
-void *__world_block(size_t size) { return malloc(size); }
-void *__world_pages(size_t size) { return calloc(size, 1); }
+void *__world_block(size_t size) { return (malloc)(size); }
+void *__world_pages(size_t size) { return (calloc)(size, 1); }
 
 /* Elements of SIZE bytes, any number of them with any content, of which the last one is
  * zero: so do texts end. */
@@ -19,6 +19,20 @@ void *__world_object(size_t size) {
     new[rest + i] = 0;
   return new;
 }
+
+/* A function of which nothing is known begins to make its result; that is the new BLOCK, or
+ * with null something else (utils/runtime/handed.h). */
+#ifdef __WORLD_RUNS
+extern void __transver_makes(void) __attribute__((weak));
+extern void __transver_hands(const void *block) __attribute__((weak));
+void __world_makes(void) { __transver_makes ? __transver_makes() : (void)0; }
+void __world_hands(const void *block) {
+  __transver_hands ? __transver_hands(block) : (void)0;
+}
+#else
+void __world_makes(void) {}
+void __world_hands(const void *block) { (void)block; }
+#endif
 
 /* Somebody may keep or release BLOCK, so it is not lost. */
 void __world_keeps(const void *block) { (void)block; }

@@ -30,6 +30,17 @@
 #include <stdarg.h>
 #include <stddef.h>
 
+/* Where allocations may fail, those of the bodies ask whether they do, as the program's own. */
+#ifdef __WORLD_MAY_FAIL
+#include <malloc.h>
+#include <stdlib.h>
+#define OR_FAILS(call)                                                         \
+  (__VERIFIER_nondet_bool() ? (errno = ENOMEM, (void *)0) : (call))
+#define malloc(size) OR_FAILS(malloc(size))
+#define calloc(count, size) OR_FAILS(calloc(count, size))
+#define realloc(block, size) OR_FAILS(realloc(block, size))
+#endif
+
 extern _Bool __VERIFIER_nondet_bool(void);
 extern char __VERIFIER_nondet_char(void);
 extern unsigned char __VERIFIER_nondet_uchar(void);
