@@ -32,22 +32,25 @@ constexpr std::pair<StringRef, External> Effects[] = {
     {"jumps", External::Jumps},
     {"stateful", External::Stateful}};
 
-constexpr std::pair<StringRef, Trait> Traits[] = {
-#define TRAIT(NAME, WORD) {WORD, Trait::NAME},
+/// The traits that the plugin itself asks for.
+constexpr StringRef OwnTraits[] = {
+#define TRAIT(NAME, WORD) WORD,
 #include "support/Traits.def"
 };
-static_assert(std::size(Traits) <= 64, "each has a bit of one word");
 
 struct Table {
   llvm::StringMap<External> EffectOf;
-  llvm::StringMap<uint64_t> TraitsOf; ///< a bit for each
+  /// The words for them, by their numbers. Behind the plugin's own come those that
+  /// only automata ask for: a line of the first text makes one.
+  std::vector<StringRef> Traits{std::begin(OwnTraits), std::end(OwnTraits)};
+  llvm::StringMap<llvm::SmallVector<Trait, 4>> TraitsOf;
   std::vector<std::string> ByEffect[std::size(Effects)];
-  std::vector<std::string> ByTrait[std::size(Traits)];
+  std::vector<std::vector<std::string>> ByTrait{Traits.size()};
   std::vector<std::string> ProgramEnds; ///< empty until they are asked for
   llvm::StringSet<> OfUser;             ///< that more than the first text names
 
   Table() {
-    add(EmbeddedLibrary);
+    add(EmbeddedLibrary, /*IsFirst=*/true);
     OfUser.clear();
   }
 
@@ -62,7 +65,7 @@ struct Table {
     ByEffect[unsigned(E)].push_back(Name.str());
   }
 
-  LibraryError add(StringRef Text) {
+  LibraryError add(StringRef Text, bool IsFirst = false) {
     std::optional<External> Effect;
     std::optional<Trait> Which;
     ProgramEnds.clear();
@@ -91,11 +94,13 @@ struct Table {
           if (Name == Word)
             Effect = E;
         }
-        for (const auto &[Name, T] : Traits) {
-          Known.push_back(Name);
-          if (Name == Word)
-            Which = T;
+        if (IsFirst && !Effect && !llvm::is_contained(Traits, Word)) {
+          Traits.push_back(Word);
+          ByTrait.emplace_back();
         }
+        llvm::append_range(Known, Traits);
+        if (auto Found = llvm::find(Traits, Word); Found != Traits.end())
+          Which = Trait(Found - Traits.begin());
         if (!Effect && !Which)
           return Error(Word, "unknown class '" + Word.str() + "'" +
                                  didYouMean(nearestWord(Word, Known)));
@@ -114,10 +119,10 @@ struct Table {
           setEffect(Word, *Effect);
           continue;
         }
-        uint64_t &Bits = TraitsOf[Word], Bit = uint64_t(1) << unsigned(*Which);
-        if (!(Bits & Bit))
+        if (auto &Its = TraitsOf[Word]; !llvm::is_contained(Its, *Which)) {
+          Its.push_back(*Which);
           ByTrait[unsigned(*Which)].push_back(Word.str());
-        Bits |= Bit;
+        }
       }
     }
     return {};
@@ -148,6 +153,13 @@ StringRef withoutBuiltin(StringRef Name) {
       compat::startsWith(Name, "__world_") && Stem.consume_back("__"))
     return Stem;
   return Name;
+}
+
+llvm::ArrayRef<Trait> traitsOf(StringRef Name) {
+  const auto Found = table().TraitsOf.find(withoutBuiltin(Name));
+  if (Found == table().TraitsOf.end())
+    return {};
+  return Found->second;
 }
 
 } // namespace
@@ -188,16 +200,17 @@ bool isKnown(StringRef Name) {
 }
 
 bool isNamed(StringRef Name) {
-  return isKnown(Name) || table().TraitsOf.count(withoutBuiltin(Name));
+  return isKnown(Name) || llvm::any_of(traitsOf(Name), [](Trait T) {
+           return unsigned(T) < std::size(OwnTraits);
+         });
 }
 
 bool isToldByUser(StringRef Name) { return table().OfUser.count(Name); }
 
 bool has(StringRef Name, Trait T) {
-  uint64_t Wanted = uint64_t(1) << unsigned(T);
-  if (T == Trait::Forgets)
-    Wanted |= uint64_t(1) << unsigned(Trait::Computes);
-  return table().TraitsOf.lookup(withoutBuiltin(Name)) & Wanted;
+  return llvm::any_of(traitsOf(Name), [&](Trait Its) {
+    return Its == T || (T == Trait::Forgets && Its == Trait::Computes);
+  });
 }
 
 bool has(const FunctionDecl &F, Trait T) {
@@ -251,10 +264,10 @@ std::optional<Trait> traitNamed(StringRef Word) {
     return Here == (Told == '-' ? '_' : llvm::toUpper(Told));
   };
   if (Word.contains('_') && Word[0] >= 'A' && Word[0] <= 'Z')
-    for (const auto &[Name, T] : Traits)
+    for (const StringRef &Name : table().Traits)
       if (std::equal(Name.begin(), Name.end(), Word.begin(), Word.end(),
                      IsSame))
-        return T;
+        return Trait(&Name - table().Traits.data());
   return std::nullopt;
 }
 

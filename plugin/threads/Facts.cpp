@@ -114,6 +114,7 @@ public:
     for (const ParmVarDecl *V : F.Decl->parameters())
       declare(*V);
     for (const Stmt *S : F.Decl->getBody()->children()) {
+      Discarded = S;
       walk(S);
       ++Top;
     }
@@ -130,8 +131,11 @@ public:
     if (isa<ForStmt, WhileStmt, DoStmt>(S))
       Times = llvm::SaturatingMultiply(Times, roundsOf(*S));
     if (look(S))
-      for (const Stmt *Child : S->children())
+      for (const Stmt *Child : S->children()) {
+        if (isa<CompoundStmt>(S) && Child != cast<CompoundStmt>(S)->body_back())
+          Discarded = Child;
         walk(Child);
+      }
     InStep = WasInStep;
     Times = Before;
   }
@@ -235,7 +239,9 @@ private:
 
   void name(const DeclRefExpr &Name) {
     const auto *G = dyn_cast<FunctionDecl>(Name.getDecl());
-    if (G && isPrimitive(*G) && !InStep)
+    if (!G && Name.getDecl()->getMostRecentDecl()->hasAttr<AliasAttr>())
+      refuse(P.Unit, Name.getLocation(), "this variable has two names");
+    else if (G && isPrimitive(*G) && !InStep)
       refuse(P.Unit, Name.getLocation(),
              "the address of '" + G->getName() + "' is taken");
     else if (G && !InStep)
@@ -253,7 +259,8 @@ private:
       hinder(E.getBeginLoc(), "what this call gives ends with the activation");
     if (!Name.empty())
       P.Primitives.push_back(&E);
-    P.Tries |= Name.contains("trylock") || Name.contains("timedlock");
+    P.Tries |= Name.contains("trylock") || Name.contains("timedlock") ||
+               (Name == "pthread_mutex_destroy" && &E != Discarded);
     const bool Starts = Name == "pthread_create";
     for (unsigned I = 0; I < E.getNumArgs(); ++I) {
       const Expr *Argument = E.getArg(I), *Object = pointeeOf(Argument);
@@ -320,6 +327,7 @@ private:
   ASTContext &Context;
   unsigned Top = 0, Times = 1;
   bool InStep = false;
+  const Stmt *Discarded = nullptr; ///< nobody has its value
 };
 
 void Plan::walk(Function &F, const Expr *Initialiser) {

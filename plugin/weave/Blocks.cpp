@@ -1,7 +1,9 @@
 //===- Blocks.cpp - Sets of blocks of memory as C text --------------------===//
 
 #include "weave/Blocks.h"
+#include "automaton/Monitors.h"
 #include "support/Types.h"
+#include "weave/Arrays.h"
 #include "weave/Names.h"
 #include "weave/NativeRuntime.h"
 #include "weave/Watched.h"
@@ -177,6 +179,23 @@ constexpr const char *OwnedLost = R"(
 static int @_globals(void);
 static int @_LOST(void) { return @_at && !@_kept && !@_globals(); }
 )";
+
+/// What functions give of which nothing is known may point to that block: the first few
+/// that are kept as soon as they are added. (Who is not among them holds nothing.)
+constexpr unsigned MostHolders = 8;
+constexpr const char *Holders = R"(
+static struct { void **at; WORD size; } @_last, @_holder[8]; static unsigned @_holders = 0;
+)";
+constexpr const char *HolderAdd =
+    "static void @_ADD_TOO(void *at, WORD size) { @_last.at = (void **)at; "
+    "@_last.size = size; @_ADD(at, size); }";
+constexpr const char *HolderKeep =
+    "static void @_KEEP_TOO(WORD at) { if (at && at == (WORD)@_last.at && "
+    "@_holders < 8) @_holder[@_holders++] = @_last; @_last.at = 0; @_KEEP(at); "
+    "}";
+constexpr const char *HolderRemove =
+    "static void @_drop(WORD at);\n"
+    "static void @_REMOVE_TOO(WORD at) { @_drop(at); @_REMOVE(at); }";
 
 /// For execution.
 constexpr const char *Hash = R"(
@@ -468,18 +487,31 @@ std::string Blocks::fill(StringRef Text, const Set &S) const {
   return Out;
 }
 
+Blocks::Kind Blocks::kindOf(const Automaton &A) const {
+  return asksForLost(A) ? followsOne() ? Kind::Owned : Kind::Table
+         : asks(A, "WITHIN") && Unit.knowsValid() ? Kind::Known
+         : Unit.Opts.ChoosesNothing               ? Kind::EachBlock
+         : asks(A, "WITHIN")                      ? Kind::OneBlock
+                                                  : Kind::OneGuess;
+}
+
+bool Blocks::missesArrays(const Automaton &A) const {
+  return Unit.Opts.Prof != Profile::Native && !isWatched() &&
+         kindOf(A) == Kind::OneBlock &&
+         llvm::is_contained(A.Native, MonitorsHeap);
+}
+
+bool Blocks::hasHolders() const {
+  return functionNamed("__world_hands", Unit.Context);
+}
+
 Blocks::Set &Blocks::get(unsigned Index, StringRef Name) {
   for (Set &S : Sets)
     if (S.Automaton == Index && S.Name == Name)
       return S;
   const Automaton &A = *Unit.Automata[Index];
   Sets.push_back({Index, Name.str(),
-                  Unit.Fresh.fresh(A.Name + "_" + Name.str()),
-                  asksForLost(A) ? followsOne() ? Kind::Owned : Kind::Table
-                  : asks(A, "WITHIN") && Unit.knowsValid() ? Kind::Known
-                  : Unit.Opts.ChoosesNothing               ? Kind::EachBlock
-                  : asks(A, "WITHIN")                      ? Kind::OneBlock
-                                                           : Kind::OneGuess});
+                  Unit.Fresh.fresh(A.Name + "_" + Name.str()), kindOf(A)});
   return Sets.back();
 }
 
@@ -514,6 +546,8 @@ void Blocks::declare(Set &S) {
                           : S.K == Kind::EachBlock ? EachBlock
                                                    : OneGuess,
                           S);
+  if (S.K == Kind::Owned && hasHolders())
+    Text += fill(Holders, S).substr(1);
   if (S.K == Kind::OneGuess && Unit.Opts.OthersAllocate)
     Text += fill(LateGuess, S).substr(1);
   StringRef(Text).trim().split(Lines, '\n');
@@ -557,6 +591,13 @@ std::string Blocks::define(unsigned Automaton, StringRef Name, StringRef Word) {
       Unit.Shared.line(Line);
     return Function;
   };
+  if (S.K == Kind::Owned && hasHolders() && Word != "LOST") {
+    Define(Word == "ADD" ? OwnedAdd : Word == "KEEP" ? OwnedKeep : OwnedRemove);
+    Define(Word == "ADD"    ? HolderAdd
+           : Word == "KEEP" ? HolderKeep
+                            : HolderRemove);
+    return Function + "_TOO";
+  }
   if (S.K == Kind::Owned)
     return Define(Word == "ADD"      ? OwnedAdd
                   : Word == "REMOVE" ? OwnedRemove
@@ -593,6 +634,8 @@ std::string Blocks::define(unsigned Automaton, StringRef Name, StringRef Word) {
   if (!Text)
     return {}; // nobody asks
   Unit.Shared.line(fill(Text, S));
+  if (Word == "WITHIN" && Beside && missesArrays(*Unit.Automata[Automaton]))
+    return Beside->beside(Function);
   return Function;
 }
 
@@ -629,7 +672,19 @@ std::vector<std::string> Blocks::epilogue(llvm::ArrayRef<Global> Globals) {
         for (uint64_t I = 0; I < std::min(G.Words, WordsLookedAt); ++I)
           Body += " || (WORD)((void *const volatile *)&" + G.Name + ")[" +
                   std::to_string(I) + "] - @_at <= @_size";
+      std::string Drop = "static void @_drop(WORD at) { if (at == "
+                         "(WORD)@_last.at) @_last.at = 0;";
+      for (unsigned H = 0; hasHolders() && H < MostHolders; ++H) {
+        const std::string Own = "@_holder[" + std::to_string(H) + "]";
+        Drop += " if ((WORD)" + Own + ".at == at) " + Own + ".size = 0;";
+        for (uint64_t I = 0; I < WordsLookedAt; ++I)
+          Body += " || (" + Own + ".size >= " + std::to_string(I + 1) +
+                  " * sizeof(void *) && (WORD)" + Own + ".at[" +
+                  std::to_string(I) + "] - @_at <= @_size)";
+      }
       Texts.push_back(fill(Body + "; }", S));
+      if (Unit.Shared.knows(fill("static void @_drop(WORD at);", S)))
+        Texts.push_back(fill(Drop + " }", S));
     }
     if (S.K != Kind::Table)
       continue;

@@ -36,6 +36,8 @@ bool asks(const Automaton &A, llvm::StringRef Word);
 /// Whether some operation of A asks LOST of one of its sets.
 bool asksForLost(const Automaton &A);
 
+class Arrays;
+
 class Blocks {
 public:
   explicit Blocks(UnitWeave &Unit) : Unit(Unit) {}
@@ -82,6 +84,12 @@ public:
   /// Not all variables are known then, so no table tells of a block that it is lost.
   bool HasThreads = false;
 
+  /// Whether a verifier follows one block of A's for WITHIN, and its sets are meant to be the
+  /// program's memory.
+  bool missesArrays(const Automaton &A) const;
+  /// What WITHIN looks at then, too; may be null.
+  Arrays *Beside = nullptr;
+
 private:
   /// What a verifier follows of a set.
   enum class Kind {
@@ -98,11 +106,15 @@ private:
     Kind K;
     bool Declared = false;
   };
+  Kind kindOf(const Automaton &A) const;
   Set &get(unsigned Index, llvm::StringRef Name);
   void declare(Set &S);
   std::string fill(llvm::StringRef Text, const Set &S) const;
   std::string define(unsigned Automaton, llvm::StringRef Set,
                      llvm::StringRef Word);
+
+  /// Whether blocks that the library keeps are looked into, where one block is followed.
+  bool hasHolders() const;
 
   UnitWeave &Unit;
   std::vector<Set> Sets;

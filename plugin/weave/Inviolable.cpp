@@ -200,7 +200,13 @@ bool onlyAsksForFreed(const Automaton &A) {
     if (traitNamed(Callee) == Trait::Frees2 ||
         traitNamed(Callee) == Trait::Frees3)
       continue;
-    const bool Lends = has(Callee, Trait::AllocatesAt1);
+    const auto IsLender = [](StringRef Name) {
+      return has(Name, Trait::AllocatesAt1);
+    };
+    const std::optional<Trait> Class = traitNamed(Callee);
+    const bool Lends =
+        Class ? llvm::all_of(functionsOf(*Class), IsLender) : IsLender(Callee);
+    const bool IsOfAll = !T.Where || T.Where->K == TypeTest::Kind::Library;
     for (const Action &Each : T.Actions) {
       const StringRef Text = Each.Text;
       if (Each.K == Action::Kind::Do) {
@@ -214,7 +220,7 @@ bool onlyAsksForFreed(const Automaton &A) {
         continue;
       const CExpr *Block = Each.Expr ? heldBlock(*Each.Expr) : nullptr;
       const bool IsBehind = Block && Block->K == CExpr::Kind::Prefix;
-      if (!Block || T.Where || IsBehind != Lends ||
+      if (!Block || !IsOfAll || IsBehind != Lends ||
           (!Lends && Callee != "DEALLOCATOR" && Callee != "REALLOCATOR"))
         return false;
       Asks.insert(Callee);

@@ -375,6 +375,14 @@ private:
         return false;
       Text = "(" + effect(E) + ")";
       return true;
+    case CExpr::Kind::Prefix: {
+      // Of the type that it is passed as: the argument's own may be `void *`.
+      const CExpr &Of = *E.Operands[0];
+      if (E.Text == "sizeof" && Of.K == CExpr::Kind::Prefix && Of.Text == "*" &&
+          Of.Operands[0]->K == CExpr::Kind::Capture && Program.OfType)
+        Text = Program.OfType("*", Of.Operands[0]->Number);
+      return !Text.empty();
+    }
     case CExpr::Kind::Element:
       Text = element(E, nullptr);
       return true;

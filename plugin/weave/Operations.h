@@ -36,7 +36,8 @@ struct ProgramText {
   /// FITS of the matched operation; empty if it is none.
   std::function<std::string()> Fits;
   /// MAX, MIN, WIDTH or LENGTH of the type of capture `$n`; empty if it has
-  /// none. For a name in quotes: what MEMBER writes before the capture and a `)`.
+  /// none. For a name in quotes: what MEMBER writes before the capture and a `)`. For `*`:
+  /// the size of what it points to, 1 if that has none.
   std::function<std::string(llvm::StringRef Block, unsigned)> OfType;
   /// SAVE (as statements) and DIFFERS (as an expression) of a shadow, NONDET,
   /// CHOICE: NONDET where it decides about a save, and DUE: in a program that

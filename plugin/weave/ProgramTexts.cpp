@@ -154,6 +154,16 @@ ProgramText FunctionWeaver::programText(const Site &S, const Alternative &Alt,
                  ? lengthText(A->Bound[N].E, *H)
                  : std::string();
     QualType T = typeOfCapture(N, A->Bound, Context);
+    if (Block == "*") {
+      if (T.isNull() || !T->isPointerType() || T->isVariablyModifiedType())
+        return {};
+      const QualType To = T->getPointeeType();
+      return To->isIncompleteType() || To->isFunctionType()
+                 ? "1u"
+                 : std::to_string(
+                       Context.getTypeSizeInChars(To).getQuantity()) +
+                       "u";
+    }
     if (Block.front() == '"')
       return T.isNull() || !T->isPointerType()
                  ? ""

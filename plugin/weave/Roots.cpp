@@ -6,6 +6,7 @@
 #include "shadow/Facts.h"
 #include "support/Library.h"
 #include "weave/Names.h"
+#include "weave/Watched.h"
 
 using namespace clang;
 
@@ -24,6 +25,11 @@ bool mayEnd(UnitCFAs &CFAs, const CallExpr *Call) {
   });
 }
 
+const Stmt *behindLabel(const Stmt *S) {
+  return isa<LabelStmt>(S) ? cast<LabelStmt>(S)->getSubStmt()
+                           : cast<SwitchCase>(S)->getSubStmt();
+}
+
 } // namespace
 
 /// The calls of a function, its declarations of variables, and its jumps.
@@ -37,6 +43,8 @@ struct Roots::Body {
   /// Where control jumps from, which is anywhere for a label whose address is
   /// taken, and to.
   std::vector<std::pair<SourceLocation, SourceLocation>> Jumps;
+  /// Labels and cases that stand in a block, so that a statement may follow them.
+  std::vector<const Stmt *> Labels;
   std::vector<const DeclRefExpr *> Threads; ///< where they are started
   bool HasStatics = false;
 };
@@ -107,9 +115,8 @@ public:
 
 private:
   void add(const Stmt *S, const Stmt &Parent) {
-    while (S && (isa<LabelStmt>(S) || isa<SwitchCase>(S)))
-      S = isa<LabelStmt>(S) ? cast<LabelStmt>(S)->getSubStmt()
-                            : cast<SwitchCase>(S)->getSubStmt();
+    for (; isa_and_nonnull<LabelStmt, SwitchCase>(S); S = behindLabel(S))
+      Current->Labels.push_back(S);
     if (const auto *D = dyn_cast_or_null<DeclStmt>(S))
       Current->Declarations.push_back({D, &Parent});
   }
@@ -205,22 +212,49 @@ void Roots::refuse(const VarDecl &V, StringRef Why) {
                               "' points to a block is not known: " + Why);
 }
 
-/// Whether control can come into the scope behind the declaration S, by a jump
-/// over it.
-bool Roots::isJumpedOver(const DeclStmt &S, const Stmt *Parent,
-                         llvm::ArrayRef<Jump> Jumps,
-                         const TokenBuffer &Tokens) {
-  if (Jumps.empty())
-    return false;
-  TokenIndex Begin = Tokens.indexOf(S.getBeginLoc());
-  TokenIndex End = Tokens.indexOf(Parent->getEndLoc());
-  auto IsIn = [&](TokenIndex At) { return At > Begin && At < End; };
-  return llvm::any_of(
-      Jumps, [&](const Jump &J) { return IsIn(J.To) && !IsIn(J.From); });
+/// Control that jumps over the declaration D does not note V there, so Text stands behind
+/// the labels at which it arrives, too. False if that cannot be.
+bool Roots::noteAtLabels(const VarDecl &V, const DeclStmt &S,
+                         const Stmt *Parent, const Body &Of,
+                         const std::string &Text) {
+  const TokenBuffer &Tokens = Unit.Tokens;
+  const TokenIndex Begin = Tokens.indexOf(S.getBeginLoc()),
+                   End = Tokens.indexOf(Parent->getEndLoc());
+  const auto IsIn = [&](SourceLocation Loc) {
+    const TokenIndex At = Tokens.indexOf(Loc);
+    return At > Begin && At < End;
+  };
+  llvm::SmallSetVector<const Stmt *, 4> Arrivals;
+  for (const auto &Jump : Of.Jumps) {
+    if (!IsIn(Jump.second) || IsIn(Jump.first))
+      continue;
+    const auto Label = llvm::find_if(Of.Labels, [&](const Stmt *L) {
+      return L->getBeginLoc() == Jump.second;
+    });
+    if (Label == Of.Labels.end())
+      return false;
+    const Stmt *Next = *Label;
+    while (isa<LabelStmt, SwitchCase>(Next))
+      Next = behindLabel(Next);
+    Arrivals.insert(Next);
+  }
+  for (const Body::Declared &Inner : Of.Declarations)
+    if (!Arrivals.empty() && IsIn(Inner.S->getBeginLoc()))
+      for (const Decl *D : Inner.S->decls())
+        if (const auto *Named = dyn_cast<NamedDecl>(D);
+            Named && Named->getDeclName() == V.getDeclName())
+          return false;
+  for (const Stmt *Next : Arrivals) {
+    const TokenRange Range = Unit.RangeOf.ofStatement(Next);
+    if (Range.empty() || !Tokens[Range.Begin - 1].is(tok::colon))
+      return false;
+    Unit.Edits.insertLineAfter(Range.Begin - 1, Text);
+  }
+  return true;
 }
 
 void Roots::noteBehind(const DeclStmt &S, const Stmt *Parent, bool WithLocals,
-                       llvm::function_ref<bool()> IsJumpedOver) {
+                       const Body &Of) {
   std::string Text;
   std::vector<const VarDecl *> Variables;
   for (const Decl *D : S.decls())
@@ -228,19 +262,17 @@ void Roots::noteBehind(const DeclStmt &S, const Stmt *Parent, bool WithLocals,
       if (!V->hasExternalStorage() && counts(*V) &&
           (V->isStaticLocal() || WithLocals))
         Variables.push_back(V);
-  if (Variables.empty())
-    return;
-  // Control that jumps over the declaration would not note it.
-  bool JumpedOver = IsJumpedOver();
   for (const VarDecl *V : Variables) {
-    if (V->getStorageClass() == SC_Register)
+    std::string Own;
+    for (const std::string &Word :
+         Sets.rootFunctions(V->isStaticLocal() ? "ROOT" : "PUSH"))
+      Own += (Own.empty() ? "" : " ") + note(Word, *V) + ";";
+    if (!unregister(*V, Unit))
       refuse(*V, "it is declared 'register'");
-    else if (JumpedOver)
+    else if (!noteAtLabels(*V, S, Parent, Of, Own))
       refuse(*V, "a jump may skip its declaration");
     else
-      for (const std::string &Word :
-           Sets.rootFunctions(V->isStaticLocal() ? "ROOT" : "PUSH"))
-        Text += (Text.empty() ? "" : " ") + note(Word, *V) + ";";
+      Text += (Text.empty() ? "" : " ") + Own;
   }
   if (Text.empty())
     return;
@@ -266,14 +298,8 @@ void Roots::prepare(unsigned I, const CFA &C, std::vector<Site> &Sites) {
     return;
   const FunctionDecl &F = *C.Function;
   std::unique_ptr<Body> Found = std::move(Bodies[I]);
-  std::vector<Jump> Jumps;
-  if (!Found->Declarations.empty())
-    for (auto [From, To] : Found->Jumps)
-      Jumps.push_back({Unit.Tokens.indexOf(From), Unit.Tokens.indexOf(To)});
   for (const Body::Declared &D : Found->Declarations)
-    noteBehind(*D.S, D.Parent, Noted[I], [&] {
-      return isJumpedOver(*D.S, D.Parent, Jumps, Unit.Tokens);
-    });
+    noteBehind(*D.S, D.Parent, Noted[I], *Found);
   if (!Noted[I])
     return;
   std::string Enter, Leave;
@@ -281,7 +307,7 @@ void Roots::prepare(unsigned I, const CFA &C, std::vector<Site> &Sites) {
     Enter += (Enter.empty() ? "" : ", ") + Word + "(0, 0)";
     for (const ParmVarDecl *P : F.parameters())
       if (P->getIdentifier() && counts(*P)) {
-        if (P->getStorageClass() == SC_Register)
+        if (!unregister(*P, Unit))
           refuse(*P, "it is declared 'register'");
         else
           Enter += ", " + note(Word, *P);

@@ -39,15 +39,12 @@ public:
 private:
   struct Body;
   class Scan;
-  struct Jump {
-    TokenIndex From, To; ///< the end of the unit: not known from where
-  };
-  static bool isJumpedOver(const clang::DeclStmt &S, const clang::Stmt *Parent,
-                           llvm::ArrayRef<Jump> Jumps,
-                           const TokenBuffer &Tokens);
+  bool noteAtLabels(const clang::VarDecl &V, const clang::DeclStmt &S,
+                    const clang::Stmt *Parent, const Body &Of,
+                    const std::string &Text);
   bool counts(const clang::VarDecl &V) const;
   void noteBehind(const clang::DeclStmt &S, const clang::Stmt *Parent,
-                  bool WithLocals, llvm::function_ref<bool()> IsJumpedOver);
+                  bool WithLocals, const Body &Of);
   std::string note(const std::string &Word, const clang::VarDecl &V) const;
   void report(clang::SourceLocation Loc, const llvm::Twine &Why);
   void refuse(const clang::VarDecl &V, llvm::StringRef Why);

@@ -357,8 +357,7 @@ std::string Watched::noteStatic(const VarDecl &V) const {
          ", &__transver_unit)";
 }
 
-/// Makes V a variable that has an address; false if it must have none.
-bool Watched::unregister(const VarDecl &V) {
+bool unregister(const VarDecl &V, UnitWeave &Unit) {
   if (V.getStorageClass() != SC_Register)
     return true;
   const auto *Parameter = dyn_cast<ParmVarDecl>(&V);
@@ -390,7 +389,7 @@ void Watched::tellOfEntry(const FunctionDecl &F, const Body &B, bool MayEnd) {
       Text += guard("VARIABLE", address(*P) + ", sizeof " +
                                     Unit.Fresh.renamed(P->getName().str()));
     else if (MayEnd && P->getIdentifier() &&
-             mayHoldPointer(P->getType(), Unit.Context) && unregister(*P))
+             mayHoldPointer(P->getType(), Unit.Context) && unregister(*P, Unit))
       Text += evaluated("__transver_watched_stays(" + address(*P) + ")");
   if (Text.empty())
     return;
@@ -422,7 +421,7 @@ void Watched::tellOfDeclarations(const Body &B, bool MayEnd, bool HasStatics) {
         Text += guard("VARIABLE", address(*V) + ", sizeof " +
                                       Unit.Fresh.renamed(V->getName().str()));
       } else if (MayEnd && mayHoldPointer(V->getType(), Unit.Context) &&
-                 unregister(*V)) {
+                 unregister(*V, Unit)) {
         Text += evaluated("__transver_watched_stays(" + address(*V) + ")");
       }
     }

@@ -28,6 +28,9 @@
 
 namespace transver {
 
+/// Makes V a variable that has an address; false if it must have none.
+bool unregister(const clang::VarDecl &V, UnitWeave &Unit);
+
 class Watched {
 public:
   Watched(UnitWeave &Unit, UnitCFAs &CFAs);
@@ -55,7 +58,6 @@ private:
   void tellOfEntry(const clang::FunctionDecl &F, const Body &B, bool MayEnd);
   void tellOfDeclarations(const Body &B, bool MayEnd, bool HasStatics);
   void addSites(const Body &B, const CFA &C, std::vector<Site> &Sites);
-  bool unregister(const clang::VarDecl &V);
   std::string address(const clang::VarDecl &V) const;
   std::string guard(llvm::StringRef Kind, llvm::StringRef Object);
   std::string evaluated(const llvm::Twine &Expression);

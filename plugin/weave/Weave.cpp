@@ -14,6 +14,7 @@
 #include "support/Library.h"
 #include "support/OfWorld.h"
 #include "support/RoundCount.h"
+#include "weave/Arrays.h"
 #include "weave/AssignedFlags.h"
 #include "weave/Blocks.h"
 #include "weave/ElementSets.h"
@@ -331,6 +332,11 @@ WeaveResult weave(ASTContext &Context, const TokenBuffer &Tokens,
     Watch = std::make_unique<Watched>(Unit, CFAs);
   else if (Sets.anyLost())
     RootsOf = std::make_unique<Roots>(Unit, CFAs, Sets);
+  std::optional<Arrays> Pointed;
+  if (llvm::any_of(Automata,
+                   [&](const Automaton *A) { return Sets.missesArrays(*A); }) &&
+      !Pointed.emplace(Unit, CFAs).empty())
+    Sets.Beside = &*Pointed;
   bool EndIsWoven = false;
   const bool DefinesMain =
       llvm::any_of(CFAs.Functions, [](const UnitCFAs::Function &F) {
@@ -391,7 +397,8 @@ WeaveResult weave(ASTContext &Context, const TokenBuffer &Tokens,
       },
       [&](unsigned I) {
         return Watch || (Shadow && Shadow->concerns(I)) ||
-               (RootsOf && RootsOf->concerns(I));
+               (RootsOf && RootsOf->concerns(I)) ||
+               (Pointed && Pointed->concerns(I));
       },
       [&](const CFA &C, std::vector<Site> &Kept) {
         if (isOpaque(*C.Function))
@@ -455,7 +462,8 @@ WeaveResult weave(ASTContext &Context, const TokenBuffer &Tokens,
           });
         unsigned Index = CFAs.indexOf(*C.Function);
         bool HasRoots = RootsOf && RootsOf->concerns(Index);
-        if (Kept.empty() && !Shadow && !HasRoots && !Watch &&
+        const bool HasArrays = Pointed && Pointed->concerns(Index);
+        if (Kept.empty() && !Shadow && !HasRoots && !Watch && !HasArrays &&
             !C.Function->isMain())
           return;
         TokenIndex Begin = Tokens.indexOf(C.Function->getBeginLoc());
@@ -472,6 +480,8 @@ WeaveResult weave(ASTContext &Context, const TokenBuffer &Tokens,
           Shadow->prepare(Index, C, Kept);
         if (HasRoots)
           RootsOf->prepare(Index, C, Kept);
+        if (HasArrays)
+          Pointed->prepare(Index, C, Kept);
         if (Watch)
           Watch->prepare(Index, C, Kept);
         std::vector<Site> AtEnd;

@@ -192,6 +192,8 @@ void inspect(StringRef Text, Task &T) {
                          "rwlock_rdlock", "rwlock_wrlock", "join"})
     T.MayLock |= Text.contains(("pthread_" + Name).str());
   T.HasThreads = startsThreads(Text);
+  T.HasKindsOfMutexes = StringRef(Text).count("pthread_mutexattr_settype") >
+                        StringRef(Text).count("int pthread_mutexattr_settype");
 }
 
 bool startsThreads(StringRef Text) {

@@ -83,6 +83,7 @@ struct Task {
   /// The same, or what is released without being there.
   bool KnowsBlocks = false;
   bool HasThreads = false, HasAssembly = false, HasVolatile = false;
+  bool HasKindsOfMutexes = false; ///< which verifiers do not know
   /// Attributes call functions: before and behind main, at the end of a scope.
   bool RunsAroundMain = false, HasCleanups = false;
   bool MallocMayFail = false;

@@ -54,19 +54,21 @@ Answer runTurns(StringRef Program, Session &S) {
 
 } // namespace
 
-const Engine Turns = {
-    "turns",
-    "threads take turns in one, for CBMC",
-    [] { return CBMC.Find(); },
-    runTurns,
-    /*Profile=*/"cbmc",
-    /*IsDefault=*/true,
-    /*Proves=*/true,
-    /*Tests=*/false,
-    /*Knows=*/CharIsUnsigned,
-    /*SeesEnds=*/false,
-    /*InParts=*/false,
-    /*Word=*/nullptr,
-    [](const Task &T) { return T.HasThreads && !T.AsksForProgress; }};
+const Engine Turns = {"turns",
+                      "threads take turns in one, for CBMC",
+                      [] { return CBMC.Find(); },
+                      runTurns,
+                      /*Profile=*/"cbmc",
+                      /*IsDefault=*/true,
+                      /*Proves=*/true,
+                      /*Tests=*/false,
+                      /*Knows=*/CharIsUnsigned,
+                      /*SeesEnds=*/false,
+                      /*InParts=*/false,
+                      /*Word=*/nullptr,
+                      [](const Task &T) {
+                        return (T.HasThreads || T.HasKindsOfMutexes) &&
+                               !T.AsksForProgress;
+                      }};
 
 } // namespace transver

@@ -1,0 +1,10 @@
+// case: The getline of Kernighan and Ritchie is not the one of POSIX.
+// property: valid-free
+// verdict: true
+extern void *malloc(__SIZE_TYPE__), free(void *);
+static int getline(char *line, int room) { return room > 0 ? line[0] = 0 : 0; }
+int main(void) {
+  char line[8] = "text";
+  free(malloc(1));
+  return getline(line, sizeof line);
+}
