@@ -134,6 +134,8 @@ public:
                                            : IsTold && !isInputByAnotherName(F)
                                                ? GuessedAsTold
                                                : ""));
+    if (IsGuess && IsCut)
+      Text = "\n" + marker("-" + Name) + "(void)0;\n" + Own + Text;
     if (IsGuess && GivesPointers)
       Text = "\n" + marker("+" + Name + llvm::join(Trusted, "")) +
              "(void)0;\n" + Own + Text;
@@ -242,6 +244,9 @@ private:
       }
       if (Depth <= MostDepth)
         see(To, "(*" + LValue + ")", Depth + 1, Inner);
+      else
+        IsCut |= !To->isIncompleteType() &&
+                 (!To.isConstQualified() || To->isRecordType());
       if (!Inner.empty())
         Text += " if (" + LValue + " && " + any() + ") {" + Inner + " }";
       if (Depth && Depth <= MostDepth && !T.isConstQualified()) {
@@ -462,6 +467,7 @@ private:
   const QualType
       Wanted; ///< what its result is made as, if not as its type says
   bool GivesPointers = false;
+  bool IsCut = false;            ///< its arguments lead further than it looks
   std::set<std::string> Trusted; ///< `:TYPE`
   std::string Declarations;
   unsigned Objects = 0;

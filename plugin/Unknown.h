@@ -33,7 +33,7 @@ bool isAssumed(const clang::FunctionDecl &F);
 /// Adds a definition of F to the text Before the program or to that Behind it, if one can
 /// be written. It stands under a line marker `<world>/F()` that names it, or `<world>/F`
 /// for an input. If it gives pointers it has a marker `<world>/+F`, with `:TYPE` for each
-/// type of which none is null.
+/// type of which none is null; `<world>/-F` if it does not change all that it could reach.
 void addAssumedBody(const clang::FunctionDecl &F, const PointerUses &Uses,
                     std::string &Before, std::string &Behind);
 
