@@ -154,7 +154,9 @@ bool PointerUses::mayRead(const FieldDecl &Member) const {
 }
 
 bool PointerUses::isTrusted(QualType T) const {
-  return Followed.count(pointeeOf(T)) && !Tested.count(pointeeOf(T));
+  // (Under another type it may be tested, too.)
+  return Followed.count(pointeeOf(T)) && !Tested.count(pointeeOf(T)) &&
+         !Disguised.count(pointeeOf(T));
 }
 
 } // namespace transver

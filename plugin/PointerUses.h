@@ -27,7 +27,7 @@ public:
   clang::QualType wantedOf(const clang::FunctionDecl &F) const;
   /// Whether the program may read Member, by its name or as a part of something else.
   bool mayRead(const clang::FieldDecl &Member) const;
-  /// Whether pointers of type T are followed, and none is compared or tested.
+  /// Whether pointers of type T are followed, and none is compared, tested, or given another type.
   bool isTrusted(clang::QualType T) const;
 
 private:
