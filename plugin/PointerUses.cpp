@@ -38,6 +38,8 @@ public:
       test(For->getCond());
     else if (const auto *Choice = dyn_cast<AbstractConditionalOperator>(S))
       test(Choice->getCond());
+    else if (const auto *List = dyn_cast<InitListExpr>(S))
+      initialise(*List);
     return true;
   }
   bool VisitUnaryOperator(UnaryOperator *E) override {
@@ -111,6 +113,21 @@ private:
       const auto *Cast = dyn_cast<CastExpr>(E->IgnoreParens());
       E = Cast ? Cast->getSubExpr() : nullptr;
     }
+  }
+  /// A member that is given an address is as good as named.
+  void initialise(const InitListExpr &Written) {
+    const InitListExpr &List =
+        Written.isSemanticForm() ? Written : *Written.getSemanticForm();
+    const RecordDecl *Record = List.getType()->getAsRecordDecl();
+    for (const Expr *Value : List.inits())
+      if (const auto *Inner = dyn_cast_or_null<InitListExpr>(Value))
+        initialise(*Inner); // (Its braces may be left out.)
+    if (Record && llvm::any_of(List.inits(), [&](const Expr *Value) {
+          return Value && !Value->getType()->isArithmeticType() &&
+                 !isa<ImplicitValueInitExpr>(Value) &&
+                 !isa<IntegerLiteral>(Value->IgnoreParenCasts());
+        }))
+      Found.Named.insert(Record->field_begin(), Record->field_end());
   }
   void follow(const Expr *E) {
     Found.Followed.insert(pointeeOf(E->IgnoreParenImpCasts()->getType()));

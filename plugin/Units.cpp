@@ -147,17 +147,17 @@ struct AroundProgram {
 /// have one, or shall have none.
 void addAssumedBodies(const DeclContext &Scope,
                       llvm::ArrayRef<std::string> Names,
-                      const PointerUses &Uses, llvm::StringSet<> &Done,
-                      AroundProgram &Text) {
+                      const PointerUses &Uses, bool HasBounds,
+                      llvm::StringSet<> &Done, AroundProgram &Text) {
   for (const Decl *D : Scope.decls()) {
     const auto *F = dyn_cast<FunctionDecl>(D);
     if (!F || !F->getIdentifier())
       continue;
     if (F->doesThisDeclarationHaveABody())
-      addAssumedBodies(*F, Names, Uses, Done, Text);
+      addAssumedBodies(*F, Names, Uses, HasBounds, Done, Text);
     else if (std::binary_search(Names.begin(), Names.end(), F->getName()) &&
              isAssumed(*F) && Done.insert(F->getName()).second)
-      addAssumedBody(*F, Uses, Text.Before, Text.Behind);
+      addAssumedBody(*F, Uses, HasBounds, Text.Before, Text.Behind);
   }
 }
 
@@ -383,7 +383,9 @@ bool weaveWithWorld(CompilerInstance &CI, ASTContext &Context,
     Macros.push_back("__WORLD_MAY_FAIL");
   compat::runOnThread(
       StackBytes, [&] { llvm::append_range(Macros, macrosForWorld(Context)); });
-  if (!Given.HasLibrary && !llvm::is_contained(Macros, WorldRuns))
+  const bool HasBounds =
+      !Given.HasLibrary && !llvm::is_contained(Macros, WorldRuns);
+  if (HasBounds)
     Macros.push_back("__WORLD_HAS_BOUNDS");
   if (const RoundsKind Rounds =
           Automata->Then ? Automata->Then->Rounds : Opts.Rounds;
@@ -536,8 +538,8 @@ bool weaveWithWorld(CompilerInstance &CI, ASTContext &Context,
     std::string Text;
     AroundProgram Around = Always;
     llvm::StringSet<> Done = NotAssumed;
-    addAssumedBodies(*Context.getTranslationUnitDecl(), W.missing(), Uses, Done,
-                     Around);
+    addAssumedBodies(*Context.getTranslationUnitDecl(), W.missing(), Uses,
+                     HasBounds, Done, Around);
     bool NeedsMore = false;
     const std::string Assumed = Around.Before + Around.Behind;
     const auto Need = [&](StringRef Name) {

@@ -3,6 +3,7 @@
 #include "Unknown.h"
 #include "Compat.h"
 #include "product/Match.h"
+#include "support/Beyond.h"
 #include "support/Inputs.h"
 #include "support/Library.h"
 #include "support/OfWorld.h"
@@ -66,9 +67,10 @@ bool isGoodFor(QualType To, QualType From, const ASTContext &Context) {
 /// there on: who follows those is not proved.
 class Body {
 public:
-  Body(const FunctionDecl &F, const PointerUses &Uses, unsigned Reach)
+  Body(const FunctionDecl &F, const PointerUses &Uses, unsigned Reach,
+       bool HasBounds)
       : F(F), Context(F.getASTContext()), Uses(Uses), Reach(Reach),
-        IsTold(isToldByUser(F.getName())),
+        HasBounds(HasBounds), IsTold(isToldByUser(F.getName())),
         IsGuess(!IsTold && !isInputByAnotherName(F)),
         Wanted(IsGuess && sizeArgument() < 0 ? Uses.wantedOf(F) : QualType()) {}
 
@@ -134,8 +136,6 @@ public:
                                            : IsTold && !isInputByAnotherName(F)
                                                ? GuessedAsTold
                                                : ""));
-    if (IsGuess && IsCut)
-      Text = "\n" + marker("-" + Name) + "(void)0;\n" + Own + Text;
     if (IsGuess && GivesPointers)
       Text = "\n" + marker("+" + Name + llvm::join(Trusted, "")) +
              "(void)0;\n" + Own + Text;
@@ -227,6 +227,14 @@ private:
     }
   }
 
+  /// What is further away is not changed: that is a bound (support/Beyond.h).
+  std::string beyond() {
+    const std::string Name =
+        (BeyondPrefix + "more_than_three_pointers_from_an_argument").str();
+    declareOnce("extern void " + Name + "(void) __attribute__((weak));\n");
+    return " " + Name + "();";
+  }
+
   /// F can see the object LValue, of type T: it may change all of it that is not
   /// constant, and what it leads to.
   void see(QualType T, const std::string &LValue, unsigned Depth,
@@ -244,9 +252,9 @@ private:
       }
       if (Depth <= MostDepth)
         see(To, "(*" + LValue + ")", Depth + 1, Inner);
-      else
-        IsCut |= !To->isIncompleteType() &&
-                 (!To.isConstQualified() || To->isRecordType());
+      else if (HasBounds && MayBeLinked && !To->isIncompleteType() &&
+               (!To.isConstQualified() || To->isRecordType()))
+        Inner = beyond();
       if (!Inner.empty())
         Text += " if (" + LValue + " && " + any() + ") {" + Inner + " }";
       if (Depth && Depth <= MostDepth && !T.isConstQualified()) {
@@ -263,9 +271,13 @@ private:
           !T.isConstQualified())
         Text += bytesOf(LValue);
     } else if (!IsNumber) {
-      forParts(T, LValue, [&](QualType Part, const std::string &Name, bool) {
-        see(Part, Name, Depth, Text);
-      });
+      forParts(T, LValue,
+               [&](QualType Part, const std::string &Name, bool IsRead) {
+                 const bool Was = MayBeLinked;
+                 MayBeLinked &= IsRead;
+                 see(Part, Name, Depth, Text);
+                 MayBeLinked = Was;
+               });
     } else if (!T.isConstQualified()) {
       number(T, LValue, Text);
     }
@@ -462,12 +474,14 @@ private:
   const ASTContext &Context;
   const PointerUses &Uses;
   const unsigned Reach;
+  const bool HasBounds;
   const bool IsTold;  ///< the user says what it does
   const bool IsGuess; ///< nobody does
   const QualType
       Wanted; ///< what its result is made as, if not as its type says
   bool GivesPointers = false;
-  bool IsCut = false;            ///< its arguments lead further than it looks
+  bool MayBeLinked =
+      true; ///< the program may have made the way to where see() is
   std::set<std::string> Trusted; ///< `:TYPE`
   std::string Declarations;
   unsigned Objects = 0;
@@ -495,9 +509,9 @@ bool isAssumed(const FunctionDecl &F) {
 }
 
 void addAssumedBody(const FunctionDecl &F, const PointerUses &Uses,
-                    std::string &Before, std::string &Behind) {
+                    bool HasBounds, std::string &Before, std::string &Behind) {
   for (unsigned Reach = Body::MostReach;; --Reach) {
-    Body Attempt(F, Uses, Reach);
+    Body Attempt(F, Uses, Reach, HasBounds);
     const std::string Text = Attempt.write();
     if (Attempt.isTooLarge() && Reach > 1)
       continue;

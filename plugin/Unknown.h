@@ -33,9 +33,9 @@ bool isAssumed(const clang::FunctionDecl &F);
 /// Adds a definition of F to the text Before the program or to that Behind it, if one can
 /// be written. It stands under a line marker `<world>/F()` that names it, or `<world>/F`
 /// for an input. If it gives pointers it has a marker `<world>/+F`, with `:TYPE` for each
-/// type of which none is null; `<world>/-F` if it does not change all that it could reach.
+/// type of which none is null. HasBounds: it is for proofs, and says where it stops.
 void addAssumedBody(const clang::FunctionDecl &F, const PointerUses &Uses,
-                    std::string &Before, std::string &Behind);
+                    bool HasBounds, std::string &Before, std::string &Behind);
 
 /// What these call of the world (utils/world/memory.c), beside OpaqueNames.
 inline const llvm::StringRef AssumedHelpers[] = {

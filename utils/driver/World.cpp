@@ -68,13 +68,13 @@ std::vector<std::string> assumedFunctions(StringRef Program) {
   return Names;
 }
 
-/// The functions in line markers that Begin so; Trusted gets the words behind them.
-static std::vector<std::string> marked(StringRef Program, StringRef Begin,
+std::vector<std::string> pointerGivers(StringRef Program,
                                        std::vector<std::string> *Trusted) {
   std::vector<std::string> Names;
   auto Text = MemoryBuffer::getFile(Program);
   StringRef Rest = Text ? (*Text)->getBuffer() : "";
-  while (Rest.contains(Begin)) {
+  // Line markers: `# 1 "<world>/+f:TYPE:TYPE" 3`.
+  for (constexpr StringRef Begin = "\"<world>/+"; Rest.contains(Begin);) {
     Rest = Rest.split(Begin).second;
     SmallVector<StringRef, 4> Words;
     Rest.split('"').first.split(Words, ':');
@@ -83,11 +83,6 @@ static std::vector<std::string> marked(StringRef Program, StringRef Begin,
         To->push_back(Words[I].str());
   }
   return Names;
-}
-
-std::vector<std::string> pointerGivers(StringRef Program,
-                                       std::vector<std::string> *Trusted) {
-  return marked(Program, "\"<world>/+", Trusted); // `+f:TYPE:TYPE`
 }
 
 /// `64 KiB`
@@ -114,9 +109,6 @@ static void tellAssumed(const Arguments &Args, StringRef Program, Verdict &V) {
   const std::vector<std::string> Names = assumedFunctions(Program);
   if (!Names.empty())
     V.Assumes.push_back(assumptionAbout(Names));
-  if (const auto Cut = marked(Program, "\"<world>/-", nullptr); !Cut.empty())
-    V.Assumes.push_back("assuming that nothing is changed by " + listOf(Cut) +
-                        " that is more than three pointers away");
   std::vector<std::string> Trusted;
   if (const auto Givers = pointerGivers(Program, &Trusted); !Givers.empty())
     V.Assumes.push_back(
