@@ -139,7 +139,7 @@ private:
   llvm::DenseSet<const Expr *> Harmless;
 };
 
-PointerUses::PointerUses(ASTContext &Unit) {
+PointerUses::PointerUses(ASTContext &Unit) : Extent(Unit) {
   Finder(*this, Unit.getSourceManager())
       .TraverseDecl(Unit.getTranslationUnitDecl());
 }

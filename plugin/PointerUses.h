@@ -11,6 +11,7 @@
 #ifndef TRANSVER_POINTERUSES_H
 #define TRANSVER_POINTERUSES_H
 
+#include "Surroundings.h"
 #include "clang/AST/Decl.h"
 #include "llvm/ADT/DenseMap.h"
 #include "llvm/ADT/DenseSet.h"
@@ -29,6 +30,8 @@ public:
   bool mayRead(const clang::FieldDecl &Member) const;
   /// Whether pointers of type T are followed, and none is compared, tested, or given another type.
   bool isTrusted(clang::QualType T) const;
+
+  const Surroundings Extent;
 
 private:
   class Finder;

@@ -99,8 +99,11 @@ public:
       if (T->isFunctionPointerType())
         callBack(T, parameter(I), Text);
       else if (T->isPointerType() || T->isRecordType())
-        see(T.withConst(), parameter(I), 0, Text);
+        see(T.withConst(), parameter(I), 0, Text, Uses.Extent.objectAt(F, I));
     }
+    if (Changes && Uses.Extent.hasFurther(F))
+      Text += beyond(BeyondPrefix +
+                     "pointers_for_which_an_unknown_function_has_no_parameter");
     std::string New;
     for (unsigned I = 0; I < F.getNumParams(); ++I)
       if (isHandedOut(I))
@@ -227,34 +230,64 @@ private:
     }
   }
 
-  /// What is further away is not changed: that is a bound (support/Beyond.h).
-  std::string beyond() {
-    const std::string Name =
-        (BeyondPrefix + "more_than_three_pointers_from_an_argument").str();
-    declareOnce("extern void " + Name + "(void) __attribute__((weak));\n");
-    return " " + Name + "();";
+  /// F may do more here than the body does: that is a bound (support/Beyond.h). With an input
+  /// that no tester can exhaust, so that no runs are all runs either.
+  std::string beyond(const llvm::Twine &Name, const std::string &Pointer = "") {
+    if (!MayBeLinked)
+      return "";
+    const std::string Input = " (void)" + ask("int", "int") + ";";
+    if (!HasBounds)
+      return Input;
+    declareOnce(("extern void " + Name +
+                 (Pointer.empty() ? "(void)" : "(void *)") +
+                 " __attribute__((weak));\n")
+                    .str());
+    return (Input + " " + Name + "(" + Pointer + ");").str();
+  }
+
+  /// F can see more at Pointer than one object of type To.
+  std::string seeAround(QualType To, const std::string &Pointer) {
+    const Surroundings::More Is = Uses.Extent.of(To);
+    if (Is == Surroundings::More::Pointers)
+      return beyond(
+          BeyondPrefix +
+          "pointers_that_lie_around_the_argument_of_an_unknown_function");
+    return Is == Surroundings::More::Nothing || To.isConstQualified()
+               ? ""
+               : beyond(BeyondOneObject, "(void *)" + Pointer);
   }
 
   /// F can see the object LValue, of type T: it may change all of it that is not
-  /// constant, and what it leads to.
+  /// constant, and what it leads to. Whole: the type of that, if it is known.
   void see(QualType T, const std::string &LValue, unsigned Depth,
-           std::string &Text) {
-    if (T->isIncompleteType() || T.isVolatileQualified())
+           std::string &Text, QualType Whole = {}) {
+    if (T->isIncompleteType())
       return;
     if (T->isPointerType()) {
       const QualType To = T->getPointeeType();
-      if (To->isFunctionType())
+      if (To->isFunctionType()) {
+        if (const std::string Call =
+                beyond(BeyondPrefix +
+                       "calls_of_what_an_unknown_function_finds_in_memory");
+            !Call.empty())
+          Text += " if (" + LValue + ") {" + Call + " }";
         return;
+      }
       std::string Inner;
       if (!To.isConstQualified() && !IsTold) {
         declareOnce("extern void __world_keeps(const void *);\n");
         Text += " __world_keeps(" + LValue + ");";
       }
-      if (Depth <= MostDepth)
+      if (!Whole.isNull() && Whole != To) {
+        see(Whole, "(*" + cast(Context.getPointerType(Whole), LValue) + ")",
+            Depth + 1, Inner);
+      } else if (Depth <= MostDepth) {
         see(To, "(*" + LValue + ")", Depth + 1, Inner);
-      else if (HasBounds && MayBeLinked && !To->isIncompleteType() &&
-               (!To.isConstQualified() || To->isRecordType()))
-        Inner = beyond();
+        Inner += !Whole.isNull() ? "" : seeAround(To, LValue);
+      } else if (!To.isConstQualified() || To->isRecordType()) {
+        Inner =
+            beyond(BeyondPrefix + "more_than_three_pointers_from_an_argument");
+      }
       if (!Inner.empty())
         Text += " if (" + LValue + " && " + any() + ") {" + Inner + " }";
       if (Depth && Depth <= MostDepth && !T.isConstQualified()) {

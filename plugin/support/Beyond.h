@@ -20,6 +20,11 @@ namespace transver {
 /// What the names of these functions begin with.
 constexpr llvm::StringLiteral BeyondPrefix = "__world_beyond_";
 
+/// The one that takes a pointer: all of the object that it leads into may be changed here.
+/// Who knows objects does that instead.
+constexpr llvm::StringLiteral BeyondOneObject =
+    "__world_beyond_what_an_unknown_function_writes_around_its_argument";
+
 /// What they end with if the bound is only for those who follow the body value by value.
 /// Who knows nothing of what its memory holds has all runs in it.
 constexpr llvm::StringLiteral UnwindingSuffix = "__unwinding";

@@ -33,6 +33,13 @@ void defineBounds(UnitWeave &Unit, std::vector<std::string> &Epilogue) {
   const BoundsKind Kind = Unit.Opts.Bounds;
   std::string Why;
   for (const auto &[Name, IsLive] : boundsOf(Unit)) {
+    const bool HasPointer = Name == BeyondOneObject;
+    if (HasPointer && Unit.Opts.Prof == Profile::CBMC) {
+      Epilogue.push_back(("extern void __CPROVER_havoc_object(void *); void " +
+                          Name + "(void *p) { __CPROVER_havoc_object(p); }")
+                             .str());
+      continue;
+    }
     if (IsLive && Why.empty() &&
         (Kind != BoundsKind::Open || !isOfUnwinding(Name)))
       Why = whatIsBeyond(Name);
@@ -40,7 +47,8 @@ void defineBounds(UnitWeave &Unit, std::vector<std::string> &Epilogue) {
       continue;
     const bool Fails = Kind == BoundsKind::Error;
     Unit.UsesError |= Fails;
-    Epilogue.push_back(("void " + Name + "(void) { " +
+    Epilogue.push_back(("void " + Name +
+                        (HasPointer ? "(void *p) { (void)p; " : "(void) { ") +
                         (Fails ? Unit.ErrorFunction + "(); }" : "}"))
                            .str());
   }
