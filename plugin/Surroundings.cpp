@@ -1,6 +1,8 @@
 //===- Surroundings.cpp - What lies around a pointer's object -------------===//
 
 #include "Surroundings.h"
+#include "support/Children.h"
+#include "support/Library.h"
 #include "support/Visitor.h"
 #include "clang/AST/ASTContext.h"
 #include "clang/Basic/SourceManager.h"
@@ -54,6 +56,8 @@ public:
           isa<clang::StringLiteral, PredefinedExpr>(
               Argument.IgnoreParenCasts()))
         continue;
+      Its.HasEffects |= Argument.getType()->isFunctionPointerType() &&
+                        !leavesNoTrace(Argument);
       if (I >= Last.getNumParams()) {
         Its.HasFurther |= !onlyReads(Last, Argument.getType());
         continue;
@@ -111,6 +115,27 @@ public:
 private:
   bool isOfSystem(const FunctionDecl &F) const {
     return Unit.getSourceManager().isInSystemHeader(F.getLocation());
+  }
+  /// Whether Handed names a function that writes only its own variables, and calls only
+  /// those of the library that read or print.
+  static bool leavesNoTrace(const Expr &Handed) {
+    const auto *F =
+        dyn_cast_or_null<FunctionDecl>(Handed.getReferencedDeclOfCallee());
+    bool IsPlain = F && F->hasBody();
+    forEachIn(IsPlain ? F->getBody() : nullptr, [&](const Stmt *S) {
+      if (const Expr *Target = targetOf(S)) {
+        const VarDecl *V = namedVariable(Target);
+        IsPlain &= V && V->hasLocalStorage();
+      } else if (const auto *Call = dyn_cast<CallExpr>(S)) {
+        const FunctionDecl *Callee = Call->getDirectCallee();
+        const External Does = Callee && !Callee->hasBody() ? externalOf(*Callee)
+                                                           : External::Stateful;
+        IsPlain &= Does == External::Pure || Does == External::Output ||
+                   Does == External::Ends;
+      }
+      IsPlain &= !isa<AtomicExpr, AsmStmt>(S);
+    });
+    return IsPlain;
   }
   /// Memory that has had no other type.
   static bool isNew(const Expr &E) {
@@ -206,6 +231,11 @@ QualType Surroundings::objectAt(const FunctionDecl &F, unsigned I) const {
     return To;
   return Object->second ? QualType(Object->second, To.getCVRQualifiers())
                         : QualType();
+}
+
+bool Surroundings::handsOnEffects(const FunctionDecl &F) const {
+  const auto Its = Functions.find(F.getCanonicalDecl());
+  return Its == Functions.end() || Its->second.Others || Its->second.HasEffects;
 }
 
 bool Surroundings::hasFurther(const FunctionDecl &F) const {

@@ -33,12 +33,14 @@ public:
   clang::QualType objectAt(const clang::FunctionDecl &F, unsigned I) const;
   /// Whether F may be given something to change for which it has no parameter.
   bool hasFurther(const clang::FunctionDecl &F) const;
+  /// Whether a function that F is handed may leave a trace, so that it counts how often it is called.
+  bool handsOnEffects(const clang::FunctionDecl &F) const;
 
 private:
   class Finder;
   struct Calls {
     int Others = 0; ///< uses of the function but calls
-    bool HasFurther = false;
+    bool HasFurther = false, HasEffects = false;
     llvm::DenseMap<unsigned, const clang::Type *> Objects;
   };
   llvm::DenseMap<const clang::Decl *, Calls> Functions;

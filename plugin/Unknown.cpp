@@ -443,7 +443,7 @@ private:
                 cast(T, parameter(I)) + ";";
   }
 
-  /// F may call the function that Callee, of type T, leads to, once and again.
+  /// F may call the function that Callee, of type T, leads to, any number of times.
   void callBack(QualType T, const std::string &Callee, std::string &Text) {
     const auto *Type = T->getPointeeType()->getAs<FunctionProtoType>();
     if (!Type) {
@@ -463,9 +463,10 @@ private:
       }
       List += (I ? ", " : "") + Name;
     }
-    Call = " if (" + Callee + " && " + any() + ") {" + Call + " " + Callee +
-           "(" + List + "); }";
-    Text += Call + Call;
+    Call = " (" + Callee + " && " + any() + ") {" + Call + " " + Callee + "(" +
+           List + "); }";
+    Text +=
+        " if" + Call + (Uses.Extent.handsOnEffects(F) ? " while" + Call : "");
   }
 
   /// Appends the return of any result.

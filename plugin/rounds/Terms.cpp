@@ -26,14 +26,6 @@ static const VarDecl *variableOf(const Stmt *S) {
   return V ? V->getCanonicalDecl() : nullptr;
 }
 
-/// What S assigns to; null if it is no assignment.
-static const Expr *targetOf(const Stmt *S) {
-  if (const auto *U = dyn_cast<UnaryOperator>(S))
-    return U->isIncrementDecrementOp() ? U->getSubExpr() : nullptr;
-  const auto *B = dyn_cast<BinaryOperator>(S);
-  return B && B->isAssignmentOp() ? B->getLHS() : nullptr;
-}
-
 /// The first element of an array in S, or null.
 static const ArraySubscriptExpr *elementIn(const Stmt *S) {
   const auto *Found = dyn_cast_or_null<ArraySubscriptExpr>(S);

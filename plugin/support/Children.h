@@ -68,6 +68,14 @@ inline void forEachIn(const clang::Stmt *S,
       S, [&](const clang::Stmt *Child) { return forEachIn(Child, Do), true; });
 }
 
+/// What S assigns to; null if it is no assignment.
+inline const clang::Expr *targetOf(const clang::Stmt *S) {
+  if (const auto *U = llvm::dyn_cast<clang::UnaryOperator>(S))
+    return U->isIncrementDecrementOp() ? U->getSubExpr() : nullptr;
+  const auto *B = llvm::dyn_cast<clang::BinaryOperator>(S);
+  return B && B->isAssignmentOp() ? B->getLHS() : nullptr;
+}
+
 /// The variable that E is, canonical, or null.
 inline const clang::VarDecl *namedVariable(const clang::Expr *E) {
   const auto *Name = llvm::dyn_cast<clang::DeclRefExpr>(E->IgnoreParens());
