@@ -51,6 +51,10 @@ public:
     const FunctionDecl &Last = *F->getMostRecentDecl();
     for (unsigned I = 0; I < E->getNumArgs(); ++I) {
       const Expr &Argument = *E->getArg(I);
+      Its.HasWideNumber |= Argument.getType()->isIntegerType() &&
+                           Unit.getTypeSize(Argument.getType()) >=
+                               Unit.getTypeSize(Unit.VoidPtrTy) &&
+                           !Argument.isIntegerConstantExpr(Unit);
       if (contentOf(canonical(Argument.getType())) != More::Pointers ||
           Argument.isNullPointerConstant(Unit, Expr::NPC_NeverValueDependent) ||
           isa<clang::StringLiteral, PredefinedExpr>(
@@ -97,6 +101,7 @@ public:
   }
   bool VisitCastExpr(CastExpr *E) override {
     const QualType From = E->getSubExpr()->getType(), To = E->getType();
+    Found.HasAddressesAsNumbers |= E->getCastKind() == CK_PointerToIntegral;
     if (!To->isPointerType() || OfLibrary.count(E) ||
         isa<clang::StringLiteral, PredefinedExpr>(E->IgnoreParenCasts()))
       return true;
@@ -217,7 +222,19 @@ Surroundings::Surroundings(ASTContext &Unit) {
 }
 
 Surroundings::More Surroundings::of(QualType To) const {
-  return Wider.lookup(canonical(To));
+  // A record may go on behind its last member.
+  QualType Last = To;
+  while (const RecordDecl *Record = Last->getAsRecordDecl()) {
+    if (Record->field_empty())
+      break;
+    for (const FieldDecl *Member : Record->fields())
+      Last = Member->getType();
+  }
+  const auto *Array = dyn_cast<ConstantArrayType>(canonical(Last));
+  const bool GoesOn = Last != To && (Last->isIncompleteArrayType() ||
+                                     (Array && Array->getSize().ule(1)));
+  return std::max(Wider.lookup(canonical(To)),
+                  GoesOn ? contentOf(canonical(Last)) : More::Nothing);
 }
 
 QualType Surroundings::objectAt(const FunctionDecl &F, unsigned I) const {
@@ -243,6 +260,7 @@ bool Surroundings::hasFurther(const FunctionDecl &F) const {
   const FunctionDecl &Last = *F.getMostRecentDecl();
   return Its != Functions.end() &&
          (Its->second.HasFurther ||
+          (Its->second.HasWideNumber && HasAddressesAsNumbers) ||
           (Its->second.Others && (Last.isVariadic() || !Last.hasPrototype())));
 }
 

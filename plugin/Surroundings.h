@@ -31,7 +31,7 @@ public:
   /// The type of all that is at parameter I of F, if all calls show the same one: what it points
   /// to, or an array of that. Else null.
   clang::QualType objectAt(const clang::FunctionDecl &F, unsigned I) const;
-  /// Whether F may be given something to change for which it has no parameter.
+  /// Whether F may be given something to change for which it has no parameter, or as a number.
   bool hasFurther(const clang::FunctionDecl &F) const;
   /// Whether a function that F is handed may leave a trace, so that it counts how often it is called.
   bool handsOnEffects(const clang::FunctionDecl &F) const;
@@ -40,11 +40,12 @@ private:
   class Finder;
   struct Calls {
     int Others = 0; ///< uses of the function but calls
-    bool HasFurther = false, HasEffects = false;
+    bool HasFurther = false, HasEffects = false, HasWideNumber = false;
     llvm::DenseMap<unsigned, const clang::Type *> Objects;
   };
   llvm::DenseMap<const clang::Decl *, Calls> Functions;
   llvm::DenseMap<const clang::Type *, More> Wider; ///< by canonical types
+  bool HasAddressesAsNumbers = false;
   /// From, to: the types that a converted pointer leads to.
   std::vector<std::pair<const clang::Type *, const clang::Type *>> Casts;
 };

@@ -222,11 +222,15 @@ private:
         Each(Array->getElementType(), LValue + "[" + std::to_string(I) + "]",
              true);
     } else if (const RecordDecl *Record = T->getAsRecordDecl()) {
-      for (const FieldDecl *Field : Record->fields())
+      for (const FieldDecl *Field : Record->fields()) {
+        const QualType Part = Field->getType().withCVRQualifiers(
+            Field->getType().getCVRQualifiers() | T.getCVRQualifiers());
         if (Field->getIdentifier())
-          Each(Field->getType().withCVRQualifiers(
-                   Field->getType().getCVRQualifiers() | T.getCVRQualifiers()),
-               LValue + "." + Field->getNameAsString(), Uses.mayRead(*Field));
+          Each(Part, LValue + "." + Field->getNameAsString(),
+               Uses.mayRead(*Field));
+        else if (Field->isAnonymousStructOrUnion())
+          forParts(Part, LValue, Each);
+      }
     }
   }
 
@@ -303,6 +307,13 @@ private:
       if (!Context.getBaseElementType(T).isConstQualified() &&
           !T.isConstQualified())
         Text += bytesOf(LValue);
+    } else if (!IsNumber && !T->isRecordType() && !T->isArrayType()) {
+      // An atomic object, a vector.
+      Text += T.isConstQualified() ? "" : bytesOf(LValue);
+      if (T->isAtomicType() &&
+          !T.getAtomicUnqualifiedType()->isArithmeticType())
+        Text += beyond(BeyondPrefix +
+                       "what_an_unknown_function_finds_in_an_atomic_object");
     } else if (!IsNumber) {
       forParts(T, LValue,
                [&](QualType Part, const std::string &Name, bool IsRead) {
