@@ -42,6 +42,13 @@ public:
       ++Found.Functions[E->getDecl()->getCanonicalDecl()].Others;
     return true;
   }
+  bool VisitCompoundStmt(CompoundStmt *S) override {
+    // (The last one may be the value of a statement expression.)
+    for (const Stmt *Each : S->body())
+      if (isa<CallExpr>(Each) && Each != S->body_back())
+        Statements.insert(Each);
+    return true;
+  }
   bool VisitCallExpr(CallExpr *E) override {
     const FunctionDecl *F = E->getDirectCallee();
     if (!F || F->hasBody())
@@ -70,11 +77,11 @@ public:
       if (const auto [Known, IsNew] = Its.Objects.try_emplace(I, Object);
           !IsNew && Known->second != Object)
         Known->second = nullptr;
-      // The library hands nothing on under this type, but it may fill all of it.
+      // What the library does not return, nobody else gets under this type.
       if (const auto *Cast = dyn_cast<CastExpr>(&Argument);
           Cast && Cast->getCastKind() == CK_BitCast &&
           (F->getBuiltinID() || isOfSystem(*F)) &&
-          !F->getReturnType()->isPointerType())
+          (!F->getReturnType()->isPointerType() || Statements.count(E)))
         OfLibrary.insert(Cast);
     }
     return true;
@@ -204,6 +211,7 @@ private:
   Surroundings &Found;
   ASTContext &Unit;
   llvm::DenseSet<const Expr *> OfLibrary;
+  llvm::DenseSet<const Stmt *> Statements; ///< calls whose result is dropped
 };
 
 Surroundings::Surroundings(ASTContext &Unit) {
