@@ -28,42 +28,18 @@ public:
            Visitor::TraverseFunctionDecl(F);
   }
   bool VisitStmt(Stmt *S) override {
-    if (const auto *If = dyn_cast<IfStmt>(S))
-      test(If->getCond());
-    else if (const auto *While = dyn_cast<WhileStmt>(S))
-      test(While->getCond());
-    else if (const auto *Do = dyn_cast<DoStmt>(S))
-      test(Do->getCond());
-    else if (const auto *For = dyn_cast<ForStmt>(S))
-      test(For->getCond());
-    else if (const auto *Choice = dyn_cast<AbstractConditionalOperator>(S))
-      test(Choice->getCond());
-    else if (const auto *List = dyn_cast<InitListExpr>(S))
+    if (const auto *List = dyn_cast<InitListExpr>(S))
       initialise(*List);
-    return true;
-  }
-  bool VisitUnaryOperator(UnaryOperator *E) override {
-    if (E->getOpcode() == UO_LNot)
-      test(E->getSubExpr());
-    else if (E->getOpcode() == UO_Deref)
-      follow(E->getSubExpr());
     return true;
   }
   bool VisitBinaryOperator(BinaryOperator *E) override {
     if (E->isComparisonOp() || E->isLogicalOp())
-      for (const Expr *Side : {E->getLHS(), E->getRHS()}) {
-        test(Side);
+      for (const Expr *Side : {E->getLHS(), E->getRHS()})
         Harmless.insert(Side);
-      }
-    return true;
-  }
-  bool VisitArraySubscriptExpr(ArraySubscriptExpr *E) override {
-    follow(E->getBase());
     return true;
   }
   bool VisitMemberExpr(MemberExpr *E) override {
     Found.Named.insert(E->getMemberDecl());
-    follow(E->getBase());
     return true;
   }
   bool VisitDeclRefExpr(DeclRefExpr *E) override {
@@ -80,15 +56,11 @@ public:
     for (const Expr *Argument : E->arguments())
       if (freedArgument(*F) >= 0 || (!IsOfSystem && isUnknown(*F)))
         Harmless.insert(Argument);
-      else
-        follow(Argument);
     return true;
   }
   bool VisitCastExpr(CastExpr *E) override {
     const Expr *From = E->getSubExpr();
     const CastKind Kind = E->getCastKind();
-    if (Kind == CK_PointerToBoolean || Kind == CK_PointerToIntegral)
-      test(From);
     if ((Kind == CK_BitCast || Kind == CK_PointerToIntegral) &&
         !Harmless.count(E))
       Found.Disguised.insert(pointeeOf(From->getType()));
@@ -106,14 +78,6 @@ public:
   }
 
 private:
-  /// E is tested, under each type that it is given on the way.
-  void test(const Expr *E) {
-    while (E) {
-      Found.Tested.insert(pointeeOf(E->getType()));
-      const auto *Cast = dyn_cast<CastExpr>(E->IgnoreParens());
-      E = Cast ? Cast->getSubExpr() : nullptr;
-    }
-  }
   /// A member that is given an address is as good as named.
   void initialise(const InitListExpr &Written) {
     const InitListExpr &List =
@@ -128,9 +92,6 @@ private:
                  !isa<IntegerLiteral>(Value->IgnoreParenCasts());
         }))
       Found.Named.insert(Record->field_begin(), Record->field_end());
-  }
-  void follow(const Expr *E) {
-    Found.Followed.insert(pointeeOf(E->IgnoreParenImpCasts()->getType()));
   }
 
   PointerUses &Found;
@@ -168,12 +129,6 @@ bool PointerUses::mayRead(const FieldDecl &Member) const {
          llvm::any_of(Disguised, [&](const Type *T) {
            return T && T->getAsRecordDecl() == Record;
          });
-}
-
-bool PointerUses::isTrusted(QualType T) const {
-  // (Under another type it may be tested, too.)
-  return Followed.count(pointeeOf(T)) && !Tested.count(pointeeOf(T)) &&
-         !Disguised.count(pointeeOf(T));
 }
 
 } // namespace transver

@@ -2,9 +2,7 @@
 //
 // What a function without a body gives (Unknown.h) is made as far as the program can
 // tell: members that it never names need no objects, and the type that it gives a
-// `void *` says what is there. Where it follows the pointers of a type and never asks one
-// whether it is null, its author takes for granted that none is (Engler et al., SOSP
-// 2001). So does a proof then, and says so.
+// `void *` says what is there.
 //
 //===----------------------------------------------------------------------===//
 
@@ -28,8 +26,6 @@ public:
   clang::QualType wantedOf(const clang::FunctionDecl &F) const;
   /// Whether the program may read Member, by its name or as a part of something else.
   bool mayRead(const clang::FieldDecl &Member) const;
-  /// Whether pointers of type T are followed, and none is compared, tested, or given another type.
-  bool isTrusted(clang::QualType T) const;
 
   const Surroundings Extent;
 
@@ -43,7 +39,7 @@ private:
   llvm::DenseMap<const clang::Decl *, Results> Functions;
   llvm::DenseSet<const clang::Decl *> Named;
   /// By what they point to.
-  llvm::DenseSet<const clang::Type *> Followed, Tested, Disguised;
+  llvm::DenseSet<const clang::Type *> Disguised;
 };
 
 } // namespace transver

@@ -10,7 +10,6 @@
 #include "support/Types.h"
 #include "clang/AST/ASTContext.h"
 #include "llvm/ADT/StringExtras.h"
-#include <set>
 
 using namespace clang;
 
@@ -140,8 +139,7 @@ public:
                                                ? GuessedAsTold
                                                : ""));
     if (IsGuess && GivesPointers)
-      Text = "\n" + marker("+" + Name + llvm::join(Trusted, "")) +
-             "(void)0;\n" + Own + Text;
+      Text = "\n" + marker("+" + Name) + "(void)0;\n" + Own + Text;
     return Own + Declarations + heading(F, Name, Result) + " {\n " + Text +
            "\n}\n";
   }
@@ -332,11 +330,7 @@ private:
             std::string &Text) {
     T = T.getUnqualifiedType();
     if (T->isPointerType()) {
-      const bool IsTrusted =
-          IsGuess && Uses.isTrusted(T) && !T->isFunctionPointerType();
-      if (IsTrusted)
-        Trusted.insert(":" + declare(T, "", Context));
-      Text += IsTrusted ? " {" : " " + LValue + " = 0; if (" + any() + ") {";
+      Text += " " + LValue + " = 0; if (" + any() + ") {";
       make(T, LValue, Depth, Text);
       Text += " }";
     } else if (Context.getBaseElementType(T)->isArithmeticType() &&
@@ -527,7 +521,6 @@ private:
   bool GivesPointers = false;
   bool MayBeLinked =
       true; ///< the program may have made the way to where see() is
-  std::set<std::string> Trusted; ///< `:TYPE`
   std::string Declarations;
   unsigned Objects = 0;
   bool Fails = false; ///< it would have to change more than it can

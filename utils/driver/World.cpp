@@ -68,19 +68,16 @@ std::vector<std::string> assumedFunctions(StringRef Program) {
   return Names;
 }
 
-std::vector<std::string> pointerGivers(StringRef Program,
-                                       std::vector<std::string> *Trusted) {
+std::vector<std::string> pointerGivers(StringRef Program) {
   std::vector<std::string> Names;
   auto Text = MemoryBuffer::getFile(Program);
   StringRef Rest = Text ? (*Text)->getBuffer() : "";
-  // Line markers: `# 1 "<world>/+f:TYPE:TYPE" 3`.
+  // Line markers: `# 1 "<world>/+f" 3`.
   for (constexpr StringRef Begin = "\"<world>/+"; Rest.contains(Begin);) {
-    Rest = Rest.split(Begin).second;
-    SmallVector<StringRef, 4> Words;
-    Rest.split('"').first.split(Words, ':');
-    for (size_t I = 0; I < Words.size(); ++I)
-      if (auto *To = I ? Trusted : &Names; To && !is_contained(*To, Words[I]))
-        To->push_back(Words[I].str());
+    StringRef Name;
+    std::tie(Name, Rest) = Rest.split(Begin).second.split('"');
+    if (!is_contained(Names, Name))
+      Names.push_back(Name.str());
   }
   return Names;
 }
@@ -109,15 +106,11 @@ static void tellAssumed(const Arguments &Args, StringRef Program, Verdict &V) {
   const std::vector<std::string> Names = assumedFunctions(Program);
   if (!Names.empty())
     V.Assumes.push_back(assumptionAbout(Names));
-  std::vector<std::string> Trusted;
-  if (const auto Givers = pointerGivers(Program, &Trusted); !Givers.empty())
+  if (const auto Givers = pointerGivers(Program); !Givers.empty())
     V.Assumes.push_back(
         "assuming that each pointer from " + listOf(Givers) +
         " is null, an argument, or leads to a new object of its "
         "type, and so do the pointers in that");
-  if (!Trusted.empty())
-    V.Assumes.push_back("assuming that of these no " + listOf(Trusted) +
-                        " is null: the program follows them and never asks");
   if (V.S == IsTrue && !V.Assumes.empty())
     V.Notes.insert(V.Notes.begin(), V.Assumes.begin(), V.Assumes.end());
   if (Names.empty() || !Args.has("--strict"))

@@ -53,11 +53,8 @@ bool hasWorld(llvm::StringRef Program);
 /// given bodies that do what such functions do mostly.
 std::vector<std::string> assumedFunctions(llvm::StringRef Program);
 
-/// Those of them that give pointers. Trusted gets the types of which none is taken to be
-/// null.
-std::vector<std::string>
-pointerGivers(llvm::StringRef Program,
-              std::vector<std::string> *Trusted = nullptr);
+/// Those of them that give pointers.
+std::vector<std::string> pointerGivers(llvm::StringRef Program);
 
 /// Says in the verdict what a proof for Program assumes: of functions of which nothing is
 /// known, for which it is none with --strict, and how much there is to read at most.
