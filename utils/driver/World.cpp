@@ -53,33 +53,31 @@ bool hasWorld(StringRef Program) {
   return Text && (*Text)->getBuffer().contains("\"<world>/");
 }
 
-std::vector<std::string> assumedFunctions(StringRef Program) {
+/// What stands between Before and After in the line markers of the world that have both
+/// (`# 1 "<world>/f()" 3`), each once.
+static std::vector<std::string> marked(StringRef Program, StringRef Before,
+                                       StringRef After = "") {
   std::vector<std::string> Names;
   auto Text = MemoryBuffer::getFile(Program);
   StringRef Rest = Text ? (*Text)->getBuffer() : "";
-  // Line markers: `# 1 "<world>/f()" 3`.
   for (constexpr StringRef Begin = "\"<world>/"; Rest.contains(Begin);) {
     StringRef File;
     std::tie(File, Rest) = Rest.split(Begin).second.split('"');
-    if (File.consume_back("()") && !File.consume_front("=") &&
+    if (File.consume_front(Before) && File.consume_back(After) &&
         !is_contained(Names, File))
       Names.push_back(File.str());
   }
   return Names;
 }
 
-std::vector<std::string> pointerGivers(StringRef Program) {
-  std::vector<std::string> Names;
-  auto Text = MemoryBuffer::getFile(Program);
-  StringRef Rest = Text ? (*Text)->getBuffer() : "";
-  // Line markers: `# 1 "<world>/+f" 3`.
-  for (constexpr StringRef Begin = "\"<world>/+"; Rest.contains(Begin);) {
-    StringRef Name;
-    std::tie(Name, Rest) = Rest.split(Begin).second.split('"');
-    if (!is_contained(Names, Name))
-      Names.push_back(Name.str());
-  }
+std::vector<std::string> assumedFunctions(StringRef Program) {
+  std::vector<std::string> Names = marked(Program, "", "()");
+  erase_if(Names, [](StringRef Name) { return Name.consume_front("="); });
   return Names;
+}
+
+std::vector<std::string> pointerGivers(StringRef Program) {
+  return marked(Program, "+");
 }
 
 /// `64 KiB`
@@ -156,13 +154,8 @@ void tellAssumptions(const Arguments &Args, StringRef Program, Verdict &V,
 }
 
 std::string whatIsCut(StringRef Program) {
-  auto Text = MemoryBuffer::getFile(Program);
-  return Text ? (*Text)
-                    ->getBuffer()
-                    .split("\"<world>/!")
-                    .second.split('"')
-                    .first.str()
-              : "";
+  const std::vector<std::string> Reasons = marked(Program, "!");
+  return Reasons.empty() ? "" : Reasons.front();
 }
 
 void doubtCut(StringRef Program, Verdict &V) {
