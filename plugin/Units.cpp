@@ -144,20 +144,24 @@ struct AroundProgram {
 
 /// Adds bodies for those of Names that are functions of which nothing is known,
 /// and are declared in Scope or within, perhaps by their use. Done are those that
-/// have one, or shall have none.
+/// have one, or shall have none. Uses is made when the first one needs it.
 void addAssumedBodies(const DeclContext &Scope,
                       llvm::ArrayRef<std::string> Names,
-                      const PointerUses &Uses, bool HasBounds,
+                      std::optional<PointerUses> &Uses, bool HasBounds,
                       llvm::StringSet<> &Done, AroundProgram &Text) {
   for (const Decl *D : Scope.decls()) {
     const auto *F = dyn_cast<FunctionDecl>(D);
     if (!F || !F->getIdentifier())
       continue;
-    if (F->doesThisDeclarationHaveABody())
+    if (F->doesThisDeclarationHaveABody()) {
       addAssumedBodies(*F, Names, Uses, HasBounds, Done, Text);
-    else if (std::binary_search(Names.begin(), Names.end(), F->getName()) &&
-             isAssumed(*F) && Done.insert(F->getName()).second)
-      addAssumedBody(*F, Uses, HasBounds, Text.Before, Text.Behind);
+    } else if (std::binary_search(Names.begin(), Names.end(), F->getName()) &&
+               isAssumed(*F) && Done.insert(F->getName()).second) {
+      if (!Uses)
+        compat::runOnThread(StackBytes,
+                            [&] { Uses.emplace(F->getASTContext()); });
+      addAssumedBody(*F, *Uses, HasBounds, Text.Before, Text.Behind);
+    }
   }
 }
 
@@ -531,7 +535,7 @@ bool weaveWithWorld(CompilerInstance &CI, ASTContext &Context,
     return true;
   for (const FunctionDecl *Word : Program.Words)
     Always.add(*Word, wordBody(*Word));
-  const PointerUses Uses(Context);
+  std::optional<PointerUses> Uses;
   llvm::StringSet<> NotAssumed;
   for (;;) {
     std::vector<UnitText> Units = W.join(Program, Needed);
