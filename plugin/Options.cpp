@@ -41,7 +41,7 @@ constexpr const char *Keys[] = {"property",     "automaton",
                                 "shapes",       "needs",
                                 "base",         "part",
                                 "invariants",   "threads",
-                                "bounds"};
+                                "bounds",       "waits"};
 
 class Reader {
 public:
@@ -231,6 +231,7 @@ public:
           std::make_tuple("invariants", "no", "yes", &Opts.TellsInvariants),
           std::make_tuple("shadow", "live", "all", &Opts.ShadowAll),
           std::make_tuple("full-log", "silent", "error", &Opts.FullLogIsError),
+          std::make_tuple("waits", "silent", "error", &Opts.WaitsAreErrors),
           std::make_tuple("shared-shadow", "no", "yes", &Opts.SharedShadow),
           std::make_tuple("environment", "advances", "repeats",
                           &Opts.EnvironmentRepeats),

@@ -108,6 +108,9 @@ struct Options {
   bool SaveElse = false; ///< save=else: a state is saved or compared, not both
   std::string Loops;     ///< loops=function:NAME|line:N: only these; empty: all
   unsigned Blocks = 16;  ///< blocks=N: the length of a table of blocks
+  /// waits=error: of avoid=threads, the error is also reached where threads may wait for
+  /// ever, so that silence says that all runs end.
+  bool WaitsAreErrors = false;
   /// threads=N: of avoid=threads, the most that one call starts; 0: as many as it says.
   unsigned Threads = 0;
   bool IsQuiet = false;  ///< `-w`, which is not asked for warnings of our own

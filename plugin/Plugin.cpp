@@ -141,8 +141,9 @@ private:
 
   /// Writes the new unit otherwise where its reader cannot take it.
   bool writeForReader(Transformed &New) {
-    if (Opts.isDump() || !needsLowering(Opts.Prof, Opts.Avoids))
+    if (Opts.isDump() || !needsLowering(Opts.Prof, New.Avoids))
       return true;
+    Opts.Avoids = New.Avoids;
     DiagnosticsEngine &Diags = CI.getDiagnostics();
     const OutputProfile &P = tableRow(Opts.Prof);
     std::vector<Kept> Left;

@@ -7,6 +7,7 @@
 #include "automaton/Print.h"
 #include "cfa/CFA.h"
 #include "entry/List.h"
+#include "lower/Lower.h"
 #include "lower/Pass.h"
 #include "output/Input.h"
 #include "product/ObservedEdges.h"
@@ -365,8 +366,13 @@ bool transform(ASTContext &Context, const TokenBuffer &Tokens,
       llvm::make_scope_exit([&] { llvm::BuryPointer(std::move(Owned)); });
   PrintOptions Print;
   bool AddsLines = false;
-  // What writes it otherwise asks where things stand.
-  Print.LineMarkers = Opts.LineMarkers || needsLowering(Opts.Prof, Opts.Avoids);
+  const auto Avoid = [&](unsigned More) {
+    Result.Avoids |= withCause(More, Context);
+    // What writes it otherwise asks where things stand.
+    Print.LineMarkers =
+        Opts.LineMarkers || needsLowering(Opts.Prof, Result.Avoids);
+  };
+  Avoid(Opts.Avoids);
   Print.Prologue = undefinitions(Tokens);
   Print.Prologue.insert(Print.Prologue.end(), Opts.Undefinitions.begin(),
                         Opts.Undefinitions.end());
@@ -389,6 +395,14 @@ bool transform(ASTContext &Context, const TokenBuffer &Tokens,
     Print.Epilogue = Woven.Epilogue;
     AddsLines = !Woven.Prologue.empty() || !Woven.Epilogue.empty();
     Result.Report = std::move(Woven.Report);
+    // A second stage wants main as it is, and may have to declare what the text uses.
+    if (Automata.Then)
+      Woven.Avoids &= Automata.Then->Woven.Waiting.Declarations.empty()
+                          ? ~AvoidConstructors
+                          : 0u;
+    if (Opts.Prof != Profile::Native && Opts.Emit == EmitKind::Text &&
+        !Opts.IsPart)
+      Avoid(Woven.Avoids & ~Opts.Avoids);
   }
   if (!Opts.Condition.empty()) {
     ReduceResult Reduced = reduce(Context, Tokens, Opts, Edits);

@@ -51,6 +51,7 @@ bool loadAutomata(const Options &Opts, clang::DiagnosticsEngine &Diags,
 struct Transformed {
   std::string Text;       ///< the new unit, or the dumps
   std::string Report;     ///< JSON; empty if none was asked for
+  unsigned Avoids = 0;    ///< what is still to be written otherwise (Avoided)
   bool Unchanged = false; ///< nothing is woven: Text says what the input says
 };
 

@@ -4,9 +4,14 @@
 // nobody looks. Verifiers refuse such a call. The arguments go; what evaluating
 // one does stands before the call, `(i++, f())`.
 //
+// The opposite, `va_arg` behind the last argument, no sanitizer sees. For a run that is to
+// confirm it each call gets two more, a number and a floating one of the same bits (they
+// may travel apart), and who is about to take one of these crashes.
+//
 //===----------------------------------------------------------------------===//
 
 #include "lower/Pass.h"
+#include "support/OfWorld.h"
 #include "support/Visitor.h"
 
 using namespace clang;
@@ -46,7 +51,67 @@ private:
   LoweredUnit &Unit;
 };
 
+/// Finds the calls that may lead to the program's own `va_arg`, and these.
+struct ArgumentFinder : Visitor {
+  explicit ArgumentFinder(ASTContext &Context) {
+    TraverseDecl(Context.getTranslationUnitDecl());
+  }
+  bool TraverseFunctionDecl(FunctionDecl *F) override {
+    return isOfWorld(*F) || Visitor::TraverseFunctionDecl(F);
+  }
+  bool VisitStmt(Stmt *S) override {
+    if (const auto *Argument = dyn_cast<VAArgExpr>(S))
+      Taken.insert(Argument);
+    return true;
+  }
+  bool VisitCallExpr(CallExpr *Call) override {
+    const FunctionDecl *F = Call->getDirectCallee();
+    const QualType Callee = Call->getCallee()->getType()->getPointeeType();
+    const auto *Typed =
+        Callee.isNull() ? nullptr : Callee->getAs<FunctionProtoType>();
+    if (Typed && Typed->isVariadic() && Call->getNumArgs() &&
+        (!F || hasOwnBody(*F)))
+      Calls.insert(Call);
+    return true;
+  }
+  llvm::SetVector<const VAArgExpr *> Taken;
+  llvm::SetVector<const CallExpr *> Calls;
+};
+
 } // namespace
+
+bool takesArguments(ASTContext &Context) {
+  return !ArgumentFinder(Context).Taken.empty();
+}
+
+void guardArguments(LoweredUnit &Unit) {
+  const std::string Whole = "0x6585a49c3e7b1d2full",
+                    Floating = "0x1.5a49c3e7b1d2fp+601";
+  const ArgumentFinder Found(Unit.Context);
+  for (const CallExpr *Call : Found.Calls)
+    if (const TokenRange Range = Unit.rangeOf(*Call); !Range.empty())
+      Unit.Edits.replace({Range.End - 1, Range.End},
+                         {Piece::text(", " + Whole + ", " + Floating + ")")});
+  for (const VAArgExpr *E : Found.Taken) {
+    const QualType T = E->getType();
+    const TokenRange All = Unit.rangeOf(*E),
+                     List = Unit.rangeOf(*E->getSubExpr());
+    if (All.empty() || List.empty() || !T->isScalarType() ||
+        T->isAnyComplexType() || Unit.Context.getTypeSize(T) > 64 ||
+        E->getSubExpr()->HasSideEffects(Unit.Context))
+      continue;
+    const std::string Next = Unit.Fresh.fresh("next");
+    Unit.Edits.replace(
+        All,
+        {Piece::text(
+             "({ __builtin_va_list " + Next + "; __builtin_va_copy(" + Next +
+             ", " + Unit.Tokens.text(List) + "); if (__builtin_va_arg(" + Next +
+             (T->isFloatingType() ? ", double) == " + Floating
+                                  : ", unsigned long long) == " + Whole) +
+             ") *(volatile char *)" + std::to_string(NoArgument) + "; "),
+         Piece::tokens(All), Piece::text("; })")});
+  }
+}
 
 void dropSurplusArguments(LoweredUnit &Unit) {
   ArgumentDropper(Unit).TraverseDecl(Unit.Context.getTranslationUnitDecl());

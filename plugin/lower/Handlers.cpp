@@ -127,7 +127,8 @@ public:
         llvm::any_of(Found.Constructors, [](const HandlerFinder::Around &Each) {
           return Each.Priority != ConstructorAttr::DefaultPriority;
         });
-    Found.HasPlain |= HasPriority || !Found.Destructors.empty();
+    Found.HasPlain |= HasPriority || !Found.Destructors.empty() ||
+                      Unit.Avoids & AvoidConstructors;
     if (!Found.HasPlain && !Found.HasQuick)
       return;
     Stem = Unit.Fresh.fresh(HandlersStem) + "_";
@@ -234,6 +235,19 @@ private:
 };
 
 } // namespace
+
+bool hasConstructors(ASTContext &Context) {
+  bool Has = false;
+  for (const Decl *D : Context.getTranslationUnitDecl()->decls())
+    if (const auto *F = dyn_cast<FunctionDecl>(D);
+        F && (F->hasAttr<ConstructorAttr>() || F->hasAttr<DestructorAttr>())) {
+      if (F->getNumParams() || !F->getReturnType()->isVoidType())
+        return false;
+      Has |= F->hasAttr<ConstructorAttr>();
+    }
+  const FunctionDecl *Main = functionNamed("main", Context);
+  return Has && Main && Main->hasBody();
+}
 
 void runHandlers(LoweredUnit &Unit) { HandlerWriter(Unit).run(); }
 

@@ -55,7 +55,9 @@ struct Step {
   unsigned For; ///< 0: always
 };
 constexpr Step Steps[] = {
-    {runHandlers, AvoidExitHandlers},
+    {nameLiterals, AvoidLiterals},
+    {writeOffsets, AvoidOffsets},
+    {runHandlers, AvoidExitHandlers | AvoidConstructors},
     {takeTurns, AvoidThreads},
     {dropWords, AvoidExtensions},
     {splitSequences, AvoidSequences | AvoidHelpers},
@@ -64,6 +66,7 @@ constexpr Step Steps[] = {
     {replaceBools, AvoidBool},
     {keepOrder, AvoidLateReads},
     {writeConversions, AvoidConversions},
+    {guardArguments, AvoidLostArguments},
     {writePrimitives, 0},
 };
 /// What a pass writes may hold what it replaces; helpers call helpers.
@@ -126,6 +129,7 @@ public:
                      *Tokens,
                      Opts.Avoids,
                      Opts.Threads,
+                     Opts.WaitsAreErrors,
                      tableRow(Opts.Prof).Says,
                      Names(*Tokens),
                      {},
@@ -154,6 +158,18 @@ private:
 };
 
 } // namespace
+
+unsigned withCause(unsigned Avoids, ASTContext &Context) {
+  const std::pair<unsigned, bool (*)(ASTContext &)> Rare[] = {
+      {AvoidLiterals, hasInnerLiterals},
+      {AvoidOffsets, hasOffsets},
+      {AvoidConstructors, hasConstructors},
+      {AvoidLostArguments, takesArguments}};
+  for (const auto &[Bit, Has] : Rare)
+    if (Avoids & Bit && !Has(Context))
+      Avoids &= ~Bit;
+  return Avoids;
+}
 
 bool lower(CompilerInstance &CI, StringRef Name, const Options &Opts,
            std::string &Text, std::vector<Kept> &Left) {

@@ -8,6 +8,9 @@
 
 namespace transver {
 
+/// Avoids without those rare things of which the unit has none: each costs a parse.
+unsigned withCause(unsigned Avoids, clang::ASTContext &Context);
+
 /// Writes Text, a unit as it is woven, with line markers, for the reader that
 /// Opts names, without what it is to be spared. Name is that of its main file. Returns
 /// false after an error, which has been reported; what stays is in Left.

@@ -44,7 +44,8 @@ struct LoweredUnit {
   clang::ASTContext &Context;
   const TokenBuffer &Tokens;
   unsigned Avoids;
-  unsigned Threads; ///< as in Options
+  unsigned Threads;    ///< as in Options
+  bool WaitsAreErrors; ///< the same
   const Primitives &Says;
   Names Fresh;
   EditSet Edits;
@@ -90,6 +91,17 @@ constexpr const char
     *RunsHandlers = "__transver_at_exit_run",
     *HandlersMain = "__transver_at_exit_main"; ///< what main is called then
 void runHandlers(LoweredUnit &Unit);
+/// Whether functions run before main, and all of them can be called there.
+bool hasConstructors(clang::ASTContext &Context);
+/// Compound literals that end before their function become variables (Literals.cpp).
+void nameLiterals(LoweredUnit &Unit);
+bool hasInnerLiterals(clang::ASTContext &Context);
+/// `&((T *)0)->m` becomes a number (Literals.cpp).
+void writeOffsets(LoweredUnit &Unit);
+bool hasOffsets(clang::ASTContext &Context);
+/// A run crashes where it asks for an argument behind the last (Arguments.cpp).
+void guardArguments(LoweredUnit &Unit);
+bool takesArguments(clang::ASTContext &Context);
 /// Threads take turns in one (threads/Turns.cpp).
 void takeTurns(LoweredUnit &Unit);
 /// Words that say nothing to a verifier go (Words.cpp).

@@ -113,8 +113,11 @@ constexpr OutputProfile Table[] = {
     {"svcomp", "a verifier that knows SV-COMP's functions", 0, AsTheyAre},
     {"native", "a compiler, to be run", 0, AsTheyAre},
     {"cbmc", "CBMC",
-     AvoidExitHandlers | AvoidLateReads | AvoidLayouts | AvoidMisread, ForCBMC},
-    {"esbmc", "ESBMC", AvoidExitHandlers | AvoidLateReads, ForESBMC},
+     AvoidExitHandlers | AvoidLateReads | AvoidLayouts | AvoidMisread |
+         AvoidLiterals,
+     ForCBMC},
+    {"esbmc", "ESBMC", AvoidExitHandlers | AvoidLateReads | AvoidLiterals,
+     ForESBMC},
     {"cpachecker", "CPAchecker",
      AvoidExtensions | AvoidExitHandlers | AvoidLateReads | AvoidConversions,
      ForSvCompOfToday},
@@ -140,7 +143,10 @@ constexpr AvoidedWord Words[] = {{"line-markers", AvoidLineMarkers},
                                  {"layouts", AvoidLayouts},
                                  {"misread", AvoidMisread},
                                  {"conversions", AvoidConversions},
-                                 {"threads", AvoidThreads}};
+                                 {"threads", AvoidThreads},
+                                 {"literals", AvoidLiterals},
+                                 {"offsets", AvoidOffsets},
+                                 {"constructors", AvoidConstructors}};
 
 } // namespace
 

@@ -46,8 +46,16 @@ enum Avoided : unsigned {
   AvoidMisread =
       512, ///< what CBMC takes for something else (lower/Misread.cpp)
   AvoidConversions = 1024, ///< `char *s = "abc";`: of the type of what begins
-  AvoidThreads = 2048      ///< they take turns in one (threads/Turns.cpp)
+  AvoidThreads = 2048,     ///< they take turns in one (threads/Turns.cpp)
+  AvoidLiterals = 4096,    ///< compound literals that end before their function
+  AvoidOffsets = 8192,     ///< `&((T *)0)->m`
+  AvoidConstructors = 16384, ///< functions that run before main
+  /// `va_arg` behind the last argument, in a text that is run: it reads NoArgument.
+  AvoidLostArguments = 32768
 };
+
+/// An address at which no program has memory.
+constexpr unsigned NoArgument = 0xfa49;
 
 /// How the three primitives are written. In these texts $O is the name behind
 /// `__VERIFIER_nondet_`, $N the same so that `nondet_$N` is free, $T the type
@@ -88,6 +96,9 @@ constexpr const char *ValidMemory = "__transver_valid_memory";
 constexpr const char *StepChanges = "transver changes",
                      *StepLooks = "transver looks",
                      *StepNotes = "transver notes";
+
+/// What woven code asks there whether no other thread has anything.
+constexpr const char *IsAlone = "__transver_is_alone";
 
 struct OutputProfile {
   const char *Name;

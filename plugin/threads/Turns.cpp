@@ -18,6 +18,7 @@
 //===----------------------------------------------------------------------===//
 
 #include "Compat.h"
+#include "support/Library.h"
 #include "support/OfWorld.h"
 #include "support/Types.h"
 #include "support/Visitor.h"
@@ -95,6 +96,10 @@ public:
                   Used.emplace_back("__transver_" + primitiveOf(*Call).str()));
     for (const Plan::Start &S : P.Starts)
       writeStart(S);
+    if (functionNamed(IsAlone, Context))
+      Used.push_back(IsAlone);
+    if (Unit.WaitsAreErrors)
+      doubtOtherWaits();
     bool UsesHeap = false;
     std::vector<TokenRange> Bodies;
     for (const auto &[Decl, F] : P.Functions)
@@ -182,6 +187,22 @@ public:
   }
 
 private:
+  /// The world's bodies wait by assumptions of their own.
+  void doubtOtherWaits() {
+    for (const auto &[Decl, F] : P.Functions)
+      for (const Plan::Call &C : F->Calls)
+        for (const Plan::Function *G : C.Targets)
+          if (StringRef Name = nameOf(G->Decl);
+              Name.consume_front("__world_"),
+              isOfWorld(*G->Decl) && (has(Name, Trait::Waits) ||
+                                      has(Name, Trait::OrdersThreads))) {
+            Unit.keep(C.E->getBeginLoc(),
+                      ("'" + Name + "' may wait for ever").str(),
+                      "runs that do not end are not judged");
+            Unit.Left.back().Kind = Kept::Doubt;
+          }
+  }
+
   /// Each call that starts threads has a function of its own, which knows their numbers.
   void writeStart(const Plan::Start &S) {
     const std::string Name = Unit.Fresh.fresh("create");
@@ -304,10 +325,17 @@ private:
       if (!Head.contains('(') || StringRef(Names + Text).contains(Name))
         Text = (Paragraph.trim() + "\n" + Text).str();
     }
-    Unit.Prologue.push_back("# 1 \"<turns>\"\nenum { __transver_threads = " +
-                            std::to_string(P.Threads) + ", __transver_kind = " +
-                            std::to_string(placeOfKind()) + " };\n" +
-                            StringRef(Text).trim().str());
+    const std::string Hangs =
+        !StringRef(Text).contains("__transver_may_hang()") ? ""
+        : Unit.WaitsAreErrors ? "extern void reach_error(void);\nstatic void "
+                                "__transver_may_hang(void) { reach_error(); }\n"
+                              : "static void __transver_may_hang(void) {}\n";
+    Unit.Prologue.push_back(
+        "# 1 \"<turns>\"\nenum { __transver_threads = " +
+        std::to_string(P.Threads) +
+        ", __transver_kind = " + std::to_string(placeOfKind()) +
+        ", __transver_wary = " + (Unit.WaitsAreErrors ? "1" : "0") + " };\n" +
+        Hangs + StringRef(Text).trim().str());
   }
 
   LoweredUnit &Unit;

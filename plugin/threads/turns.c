@@ -2,9 +2,13 @@
  * whose function it names, and those without one. Before them stand
  *
  *   enum { __transver_threads = how many there can be, main as number 0,
- *          __transver_kind = which int of a mutex has its kind; 0: none };
+ *          __transver_kind = which int of a mutex has its kind; 0: none,
+ *          __transver_wary = whether it is an error if threads may wait for ever };
+ *   static void __transver_may_hang(void) { that error }
  *
- * Who has to wait has the same run by coming later, so waiting is an assumption. */
+ * Who has to wait has the same run by coming later, so waiting is an assumption, and a
+ * deadlock no run. There is none if nobody waits or ends while holding a lock, and threads
+ * are joined only by those that were there before: that is what the wary ask. */
 
 /* Who runs; `away` is set from where a thread is put off until it is there again, and
  * `ending` beside it if it leaves for good. */
@@ -14,7 +18,39 @@ static struct {
   int exists, has_begun, has_ended;
   void *(*start)(void *);
   void *argument, *result;
-} __transver_thread[__transver_threads] = {{1, 1, 0, 0, 0, 0}};
+  int locks; /* how many it holds; counted by the wary */
+} __transver_thread[__transver_threads] = {{1, 1, 0, 0, 0, 0, 0}};
+static int __transver_results; /* that are not null, and wait to be fetched */
+
+/* Whether no other thread has anything, so that an automaton knows all variables. */
+static int __transver_is_alone(void) {
+  return __transver_wary ||
+         (__transver_living == !__transver_thread[__transver_self].has_ended &&
+          !__transver_results);
+}
+
+/* The running thread may have to wait now. */
+static void __transver_needs_others(void) {
+  if (__transver_wary &&
+      (__transver_thread[__transver_self].locks || __transver_atomic))
+    __transver_may_hang();
+}
+
+/* It is about to wait for the lock that HOLDER has, counted from 1. */
+static void __transver_needs_lock(unsigned holder) {
+  __transver_needs_others();
+  if (__transver_wary && holder &&
+      (holder > __transver_threads || !__transver_thread[holder - 1].locks))
+    __transver_may_hang();
+}
+
+/* It has taken a lock, or gives back the one that HOLDER has. */
+static void __transver_count_lock(int more, int holder) {
+  if (__transver_wary && holder != __transver_self + 1)
+    __transver_may_hang();
+  if (__transver_wary)
+    __transver_thread[__transver_self].locks += more;
+}
 
 /* Whether the running thread is put off here. */
 static int __transver_yields(void) {
@@ -45,6 +81,9 @@ static void __transver_end_turn(void *result) {
   if (!__transver_away || __transver_ending) {
     __transver_thread[__transver_self].has_ended = 1;
     __transver_living--;
+    __transver_results += __transver_thread[__transver_self].result != 0;
+    if (__transver_wary && __transver_thread[__transver_self].locks)
+      __transver_may_hang();
   }
   __transver_away = __transver_ending = 0;
 }
@@ -66,9 +105,14 @@ static int __transver_pthread_join(unsigned long id, void *result) {
     return 3; /* ESRCH */
   if (id - 1 == (unsigned long)__transver_self)
     return 35; /* EDEADLK */
+  __transver_needs_others();
+  if (__transver_wary && id - 1 < (unsigned long)__transver_self)
+    __transver_may_hang();
   __VERIFIER_assume(__transver_thread[id - 1].has_ended);
   if (result)
     *(void **)result = __transver_thread[id - 1].result;
+  __transver_results -= __transver_thread[id - 1].result != 0;
+  __transver_thread[id - 1].result = 0;
   return 0;
 }
 
@@ -108,7 +152,7 @@ static int __transver_pthread_mutex_trylock(void *mutex) {
     return m[1]++, 0;
   if (m[0])
     return 16; /* EBUSY */
-  m[0] = __transver_self + 1;
+  __transver_count_lock(1, m[0] = __transver_self + 1);
   return 0;
 }
 
@@ -116,6 +160,8 @@ static int __transver_pthread_mutex_lock(void *mutex) {
   int *m = mutex;
   if (m[0] == __transver_self + 1 && __transver_kind_of(m) == 2)
     return 35; /* EDEADLK */
+  if (m[0] != __transver_self + 1 || __transver_kind_of(m) != 1)
+    __transver_needs_lock(m[0]);
   __VERIFIER_assume(!__transver_pthread_mutex_trylock(m));
   return 0;
 }
@@ -132,7 +178,7 @@ static int __transver_pthread_mutex_unlock(void *mutex) {
   if (kind == 1 && m[1])
     m[1]--;
   else
-    m[0] = 0;
+    __transver_count_lock(-1, m[0]), m[0] = 0;
   return 0;
 }
 
@@ -155,15 +201,22 @@ static int __transver_pthread_spin_init(volatile void *lock, int is_shared) {
 }
 
 static int __transver_pthread_spin_trylock(volatile void *lock) {
-  return *(volatile int *)lock ? 16 /* EBUSY */ : (*(volatile int *)lock = 1, 0);
+  if (*(volatile int *)lock)
+    return 16; /* EBUSY */
+  __transver_count_lock(1, *(volatile int *)lock = __transver_self + 1);
+  return 0;
 }
 
 static int __transver_pthread_spin_lock(volatile void *lock) {
+  __transver_needs_lock(*(volatile int *)lock);
   __VERIFIER_assume(!__transver_pthread_spin_trylock(lock));
   return 0;
 }
 
-static int __transver_pthread_spin_unlock(volatile void *lock) { return *(volatile int *)lock = 0; }
+static int __transver_pthread_spin_unlock(volatile void *lock) {
+  __transver_count_lock(-1, *(volatile int *)lock);
+  return *(volatile int *)lock = 0;
+}
 
 static int __transver_pthread_spin_destroy(volatile void *lock) { return (void)lock, 0; }
 

@@ -6,6 +6,7 @@
 #include "weave/Arrays.h"
 #include "weave/Names.h"
 #include "weave/NativeRuntime.h"
+#include "weave/Strays.h"
 #include "weave/Watched.h"
 #include "llvm/ADT/StringExtras.h"
 
@@ -17,6 +18,7 @@ namespace {
 // In all texts `@` is the name of the set, `WORD` the type of an address as a
 // number, `ROOM` the length of a table, and `CHOICE` a function that returns any
 // truth value; `ASKED(block)` says which one is lost, if somebody wants to know.
+// Of what is `OWN` each thread has one.
 
 /// What was never added may be a block of somebody else's, as of the C library, if it
 /// is neither on the stack nor in a variable. (Only programs that run ask.)
@@ -123,7 +125,9 @@ constexpr const char *TableKeep =
 /// The places where the search begins: those for good (static variables of
 /// functions), and those of activations, each with a null before it.
 constexpr const char *TableRoots = R"(
-static struct { const volatile void *at; WORD size; } @_root[ROOM], @_frame[ROOM]; static unsigned @_roots = 0, @_frames = 0;
+static struct @_range { const volatile void *at; WORD size; } @_root[ROOM]; static unsigned @_roots = 0;
+static OWN struct @_range @_frame[ROOM];
+static OWN unsigned @_frames;
 static void @_scan(const volatile void *p, WORD size);
 static void @_globals(void);
 )";
@@ -377,11 +381,6 @@ __attribute__((weak)) int @_WITHIN(WORD base, WORD at, WORD size) {
 }
 )";
 
-/// What WITHIN leaves open where blocks are followed.
-constexpr const char *NotFollowed =
-    "of a pointer that was moved out of its block, and of variables whose "
-    "scope has ended, nothing is known";
-
 bool asks(const CExpr &E, StringRef Word) {
   if (E.K == CExpr::Kind::Call && E.Operands[0]->K == CExpr::Kind::Name &&
       E.Operands[0]->Text == Word)
@@ -424,6 +423,9 @@ bool asks(const Automaton &A, StringRef Word) {
 bool asksForLost(const Automaton &A) { return asks(A, "LOST"); }
 
 bool Blocks::forgetsAll(const Automaton &A) const {
+  // Each reaction is a step then, and the run that repeats an alarm must count the same.
+  if (Unit.Opts.Avoids & AvoidThreads)
+    return false;
   return (isWatched() || (Unit.knowsValid() && !asks(A, "HAS"))) &&
          !A.BlockSets.empty() && !asks(A, "LOST") &&
          llvm::none_of(A.States, [&](const State &S) {
@@ -456,6 +458,8 @@ std::string Blocks::fill(StringRef Text, const Set &S) const {
       Out += S.Stem;
     } else if (Text.consume_front("WORD")) {
       Out += word();
+    } else if (Text.consume_front("OWN ")) {
+      Out += takesTurns() ? "__thread " : "";
     } else if (Text.consume_front("SIZE")) {
       Out += typeName(Unit.Context.getSizeType(), Unit.Context);
     } else if (Text.consume_front("ASKED")) {
@@ -479,7 +483,7 @@ std::string Blocks::fill(StringRef Text, const Set &S) const {
       Out += Unit.Opts.Prof == Profile::CBMC ? CBMCChoice
                                              : "__VERIFIER_nondet_bool";
     } else {
-      size_t Next = std::min(Text.find_first_of("@WSRAC", 1), Text.size());
+      size_t Next = std::min(Text.find_first_of("@WSRACO", 1), Text.size());
       Out += Text.take_front(Next);
       Text = Text.drop_front(Next);
     }
@@ -569,16 +573,30 @@ std::string Blocks::define(unsigned Automaton, StringRef Name, StringRef Word) {
   if (isWatched())
     return Watched::function(Word);
   Set &S = get(Automaton, Name);
-  if (HasThreads && Word == "LOST") {
+  if (Word != "LOST" || !(neverLoses() || takesTurns()))
+    return define(S, Word);
+  if (!Unit.Opts.WaitsAreErrors || neverLoses())
     Unit.Report.addDoubt(Automaton,
                          "what the variables of threads point to is not known");
+  if (neverLoses()) {
     Unit.Shared.line(fill("static int @_never(void) { return 0; }", S));
     return S.Stem + "_never";
   }
+  define(S, Word);
+  Unit.Shared.line(fill("extern int __transver_is_alone(void); static int "
+                        "@_at_last(void) { return __transver_is_alone() && "
+                        "@_LOST(); }",
+                        S));
+  return S.Stem + "_at_last";
+}
+
+std::string Blocks::define(Set &S, StringRef Word) {
+  const unsigned Automaton = S.Automaton;
   declare(S);
   std::string Function = S.Stem + "_" + Word.str();
   if (Word == "WITHIN" && S.K == Kind::OneBlock)
-    Unit.Report.addDoubt(Automaton, NotFollowed);
+    if (const std::string Why = whyStray(Unit.Context); !Why.empty())
+      Unit.Report.addDoubt(Automaton, Why);
   if (Unit.Opts.Prof == Profile::Native)
     return Function;
   if (Word == "WITHIN" && S.K == Kind::Known)

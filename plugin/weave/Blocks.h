@@ -81,8 +81,15 @@ public:
   /// One block is followed where all are asked for.
   bool followsOne() const;
 
-  /// Not all variables are known then, so no table tells of a block that it is lost.
+  /// The program starts threads. What their variables hold is not known, so a block is
+  /// lost only when they have ended, and only who lets them take turns knows that.
   bool HasThreads = false;
+  bool takesTurns() const {
+    return HasThreads && Unit.Opts.Avoids & AvoidThreads;
+  }
+  bool neverLoses() const {
+    return HasThreads && !takesTurns() && !followsOne();
+  }
 
   /// Whether a verifier follows one block of A's for WITHIN, and its sets are meant to be the
   /// program's memory.
@@ -112,6 +119,7 @@ private:
   std::string fill(llvm::StringRef Text, const Set &S) const;
   std::string define(unsigned Automaton, llvm::StringRef Set,
                      llvm::StringRef Word);
+  std::string define(Set &S, llvm::StringRef Word);
 
   /// Whether blocks that the library keeps are looked into, where one block is followed.
   bool hasHolders() const;

@@ -6,6 +6,7 @@
 #include "shadow/Facts.h"
 #include "support/Library.h"
 #include "weave/Names.h"
+#include "weave/SiteText.h"
 #include "weave/Watched.h"
 
 using namespace clang;
@@ -144,14 +145,15 @@ Roots::Roots(UnitWeave &Unit, UnitCFAs &CFAs, Blocks &Sets)
   for (unsigned I = 0; I < Count; ++I) {
     const Body &Found = *Bodies[I];
     HasStatics[I] = Found.HasStatics;
-    if (!Found.Threads.empty() && !Sets.followsOne() &&
-        !std::exchange(Sets.HasThreads, true))
+    if (!Found.Threads.empty() && !std::exchange(Sets.HasThreads, true) &&
+        Sets.neverLoses() && !Unit.Opts.IsQuiet && Unit.Opts.Report.empty())
       Unit.Context.getDiagnostics().Report(
           Found.Threads[0]->getLocation(),
           Unit.Context.getDiagnostics().getCustomDiagID(
               DiagnosticsEngine::Warning,
               "transver: lost blocks are not looked for: variables of a "
-              "running thread may point to them"));
+              "running thread may point to them ('avoid=threads' knows when "
+              "none is left)"));
     for (const CallExpr *Call : Found.Calls) {
       Noted[I] = Noted[I] || mayEnd(CFAs, Call);
       bool Unknown;
@@ -267,6 +269,8 @@ void Roots::noteBehind(const DeclStmt &S, const Stmt *Parent, bool WithLocals,
     for (const std::string &Word :
          Sets.rootFunctions(V->isStaticLocal() ? "ROOT" : "PUSH"))
       Own += (Own.empty() ? "" : " ") + note(Word, *V) + ";";
+    if (Sets.takesTurns())
+      Own = "{ (void)" + asLiteral(StepNotes) + "; " + Own + " }";
     if (!unregister(*V, Unit))
       refuse(*V, "it is declared 'register'");
     else if (!noteAtLabels(*V, S, Parent, Of, Own))

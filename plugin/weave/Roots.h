@@ -26,7 +26,7 @@ public:
 
   /// Whether variables of function I must be noted.
   bool concerns(unsigned I) const {
-    return !Sets.followsOne() && !Sets.HasThreads &&
+    return !Sets.followsOne() && !Sets.neverLoses() &&
            (Noted[I] || HasStatics[I]);
   }
 

@@ -521,11 +521,17 @@ WeaveResult weave(ASTContext &Context, const TokenBuffer &Tokens,
       if (std::string Why = notAsked(Context, Unit.Known); !Why.empty())
         Report.addDoubt(I, Why);
   if (llvm::any_of(Automata,
-                   [](const Automaton *A) { return asksForAccess(*A); }))
+                   [](const Automaton *A) { return asksForAccess(*A); })) {
     if (const std::string Why = unseenAccess(Context); !Why.empty())
       for (unsigned I = 0; I < Automata.size(); ++I)
         if (asksForAccess(*Automata[I]))
           Report.addDoubt(I, Why);
+    Result.Avoids |=
+        AvoidLiterals | AvoidOffsets | (Opts.Explain ? AvoidLostArguments : 0u);
+  }
+  // Who answers questions may not be ready before main.
+  if (Unit.UsesNondet || Unit.UsesNondetAddress)
+    Result.Avoids |= AvoidConstructors;
   for (unsigned I = 0; I < Automata.size(); ++I)
     if (missesAtomics(*Automata[I], Context))
       Report.addDoubt(I, "what atomic builtins access is not looked at");

@@ -31,6 +31,8 @@ struct WeaveResult {
   std::vector<std::string> Prologue; ///< declarations for the top of the output
   std::vector<std::string> Epilogue; ///< definitions for its end
   std::string Report;                ///< JSON
+  /// What no reader may be given as it is, if the automata are to see all (Avoided).
+  unsigned Avoids = 0;
 };
 
 /// Weaves Automata in the order given into the unit, as edits.

@@ -24,6 +24,8 @@ static std::string describeFault(StringRef Fault) {
       {"attempting", "this is no block of memory that can be released"},
       {"use-of-uninitialized-value",
        "this depends on a variable without a value"}};
+  if (Fault.contains("no-argument"))
+    return "the function was called without this argument";
   for (const auto &[Part, Text] : Words)
     if (Fault.contains(Part))
       return (Text + " (" + Fault + ")").str();

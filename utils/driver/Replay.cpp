@@ -6,6 +6,7 @@
 #include "World.h"
 #include "engines/Complaint.h"
 #include "engines/Native.h"
+#include "output/Profile.h"
 #include "llvm/ADT/SmallVector.h"
 #include "llvm/ADT/StringExtras.h"
 #include "llvm/DebugInfo/Symbolize/Symbolize.h"
@@ -216,6 +217,8 @@ Undefined readReports(StringRef Folder, StringRef Prefix, Places &Find,
            {"ERROR: AddressSanitizer: ", "WARNING: MemorySanitizer: "})
         if (Kind.empty())
           Kind = Line.split(Begin).second.split(" on ").first;
+      if (Kind == "SEGV" && Line.contains("0000" + utohexstr(NoArgument, true)))
+        Kind = "SEGV no-argument";
       // A text that is written over its own end is told for that first.
       if (StringRef(Kind).contains("param-overlap")) {
         U.Overlaps = true;

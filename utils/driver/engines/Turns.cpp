@@ -15,28 +15,49 @@ using namespace llvm;
 namespace transver {
 namespace {
 
-Answer runTurns(StringRef Program, Session &S) {
-  const std::vector<std::string> InTurns = {"avoid=threads", "skip=remark"};
+/// The words of the text without threads.
+std::vector<std::string> inTurns() { return {"avoid=threads", "skip=remark"}; }
+
+/// What CBMC says of the text that Words make, and what that claims of Silence.
+Answer askInTurns(StringRef Program, Session &S, std::vector<std::string> Words,
+                  Claim &Silence) {
   Task T = S.T;
   T.Program = S.file("program.c");
   T.Rounds.clear();
   for (const auto &[Loop, Rounds] : S.T.Rounds)
     T.Rounds[{Loop.first == "main" ? "main_thread" : Loop.first, Loop.second}] =
         Rounds;
-  std::vector<std::string> Words = InTurns;
   Words.insert(Words.end(),
                {"output=" + T.Program, "report=" + S.file("report.json")});
   const Ended E = S.runHere(T.Analyse(Words));
   if (E.What != Ended::How::Exited)
     return S.ended("clang", E);
-  Claim Alarm, Silence;
+  Claim Alarm;
   std::string Why;
   if (!E.exitedWith(0) ||
       !readClaims(S.file("report.json"), Alarm, Silence, Why))
     return Answer::unknown(
         StringRef(S.log()).split("error: ").second.split('\n').first.str());
   Session Own(T, S, S.left());
-  Answer A = CBMC.Run(Program, Own);
+  return CBMC.Run(Program, Own);
+}
+
+Answer runTurns(StringRef Program, Session &S) {
+  Claim Silence;
+  Answer A = askInTurns(Program, S, inTurns(), Silence);
+  // What is judged at the end is judged of all runs if none can wait for ever. That is
+  // asked apart: its alarms are no violations, and would hide those that are.
+  if (A.K == Answer::Kind::True && !Silence.WhyNot.empty() && S.T.MustEnd) {
+    std::vector<std::string> Words = inTurns();
+    Words.push_back("waits=error");
+    A = askInTurns(Program, S, Words, Silence);
+    if (A.K == Answer::Kind::False)
+      return Answer::unknown(
+          "finds no violation, but that is no proof: threads may wait for each "
+          "other for ever, or still run at the end");
+    if (Silence.IfRunsEnd)
+      Silence = {};
+  }
   if (A.K == Answer::Kind::True && !Silence.WhyNot.empty())
     return Answer::unknown("finds no violation, but that is no proof: " +
                            Silence.WhyNot);
@@ -45,7 +66,7 @@ Answer runTurns(StringRef Program, Session &S) {
     A.Notes.push_back("for all turns of its threads, which see memory in one "
                       "order (sequential consistency)");
   } else if (A.K == Answer::Kind::False) {
-    A.Instead = InTurns;
+    A.Instead = inTurns();
     if (A.Reason.empty())
       A.Reason = "a run has to take these turns";
   }

@@ -1,0 +1,24 @@
+//===- Strays.h - Pointers that lead to no block ----------------*- C++ -*-===//
+//
+// Who follows one block (Blocks.h) judges the accesses whose pointer leads into it. That is
+// all of them if each pointer that the program follows is null or came from an allocator,
+// unchanged: so it is with lists, trees and most records. Else silence says nothing of the
+// others, and the report names where the first such pointer is made.
+//
+//===----------------------------------------------------------------------===//
+
+#ifndef TRANSVER_WEAVE_STRAYS_H
+#define TRANSVER_WEAVE_STRAYS_H
+
+#include "clang/AST/ASTContext.h"
+#include <string>
+
+namespace transver {
+
+/// Why the program may follow a pointer that is not the beginning of a block, with the
+/// place; empty if it cannot.
+std::string whyStray(clang::ASTContext &Context);
+
+} // namespace transver
+
+#endif
