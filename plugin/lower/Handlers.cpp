@@ -12,6 +12,7 @@
 
 #include "Compat.h"
 #include "lower/Pass.h"
+#include "support/Library.h"
 #include "support/Types.h"
 #include "support/Visitor.h"
 #include "llvm/ADT/StringSwitch.h"
@@ -54,6 +55,8 @@ public:
     HasPlain |= !F->hasBody() &&
                 (F->getName() == "atexit" || F->getName() == "on_exit");
     HasFull |= !F->hasBody() && F->getName() == "on_exit";
+    if (!F->hasBody() && has(*F, Trait::EndsThread))
+      EndsThread = E;
     HasQuick |= !F->hasBody() && F->getName() == "at_quick_exit";
     return true;
   }
@@ -62,6 +65,7 @@ public:
   llvm::SmallVector<const DeclRefExpr *, 2> OfMain;
   llvm::SmallVector<std::pair<const DeclRefExpr *, const FunctionDecl *>, 8>
       OfLibrary;
+  const DeclRefExpr *EndsThread = nullptr;
   bool HasPlain = false, HasFull = false, HasQuick = false;
 
   /// A function that runs around main, with its priority.
@@ -141,6 +145,13 @@ public:
     if (Found.HasPlain) {
       define(Found.HasFull ? Full : Plain, "extern void exit(int);");
       callMain(Found);
+      // Who lets them take turns knows which is the last.
+      if (Found.EndsThread && !(Unit.Avoids & AvoidThreads)) {
+        Unit.keep(Found.EndsThread->getLocation(),
+                  "the last thread may end here",
+                  "what is done at the end of the program is not done then");
+        Unit.Left.back().Kind = Kept::Doubt;
+      }
     }
     if (Found.HasQuick)
       define(Quick, "extern void quick_exit(int);");

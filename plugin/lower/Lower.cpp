@@ -56,6 +56,7 @@ struct Step {
 };
 constexpr Step Steps[] = {
     {nameLiterals, AvoidLiterals},
+    {copyParameters, AvoidParameters},
     {writeOffsets, AvoidOffsets},
     {runHandlers, AvoidExitHandlers | AvoidConstructors},
     {takeTurns, AvoidThreads},
@@ -162,6 +163,7 @@ private:
 unsigned withCause(unsigned Avoids, ASTContext &Context) {
   const std::pair<unsigned, bool (*)(ASTContext &)> Rare[] = {
       {AvoidLiterals, hasInnerLiterals},
+      {AvoidParameters, hasPointedParameters},
       {AvoidOffsets, hasOffsets},
       {AvoidConstructors, hasConstructors},
       {AvoidLostArguments, takesArguments}};
@@ -219,10 +221,12 @@ void addToReport(std::string &Report, StringRef Profile,
     const auto Doubt = llvm::find_if(
         Left, [](const Kept &K) { return K.Kind != Kept::Stays; });
     if (Doubt != Left.end())
-      for (llvm::json::Value &A : *Object->getArray("automata"))
+      for (llvm::json::Value &A : *Object->getArray("automata")) {
+        (*A.getAsObject())["unseen"] = true;
         (*A.getAsObject()->getObject("claims"))["silenceIsProof"] =
             llvm::json::Object{{"holds", false},
                                {"reason", llvm::json::fixUTF8(Doubt->text())}};
+      }
     (*Object)["profile"] = Profile;
     (*Object)["kept"] = std::move(Places);
   }

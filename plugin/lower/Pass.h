@@ -96,6 +96,9 @@ bool hasConstructors(clang::ASTContext &Context);
 /// Compound literals that end before their function become variables (Literals.cpp).
 void nameLiterals(LoweredUnit &Unit);
 bool hasInnerLiterals(clang::ASTContext &Context);
+/// Parameters whose address is taken are copied to variables (Parameters.cpp).
+void copyParameters(LoweredUnit &Unit);
+bool hasPointedParameters(clang::ASTContext &Context);
 /// `&((T *)0)->m` becomes a number (Literals.cpp).
 void writeOffsets(LoweredUnit &Unit);
 bool hasOffsets(clang::ASTContext &Context);

@@ -145,6 +145,7 @@ constexpr AvoidedWord Words[] = {{"line-markers", AvoidLineMarkers},
                                  {"conversions", AvoidConversions},
                                  {"threads", AvoidThreads},
                                  {"literals", AvoidLiterals},
+                                 {"parameters", AvoidParameters},
                                  {"offsets", AvoidOffsets},
                                  {"constructors", AvoidConstructors}};
 

@@ -51,7 +51,8 @@ enum Avoided : unsigned {
   AvoidOffsets = 8192,     ///< `&((T *)0)->m`
   AvoidConstructors = 16384, ///< functions that run before main
   /// `va_arg` behind the last argument, in a text that is run: it reads NoArgument.
-  AvoidLostArguments = 32768
+  AvoidLostArguments = 32768,
+  AvoidParameters = 65536 ///< that pointers lead to
 };
 
 /// An address at which no program has memory.

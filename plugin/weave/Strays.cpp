@@ -1,11 +1,15 @@
 //===- Strays.cpp - Pointers that lead to no block ------------------------===//
 
 #include "weave/Strays.h"
+#include "product/Access.h"
 #include "support/Children.h"
 #include "support/Library.h"
+#include "support/OfWorld.h"
 #include "support/Types.h"
 #include "clang/AST/Attr.h"
+#include "clang/Basic/Builtins.h"
 #include "llvm/ADT/SetVector.h"
+#include "llvm/Support/FormatVariadic.h"
 
 using namespace clang;
 
@@ -263,7 +267,112 @@ private:
   llvm::SetVector<const ValueDecl *> Reached; ///< definitions
 };
 
+/// The labels and cases in some statements, and the jumps from there.
+struct Jumps {
+  llvm::DenseSet<const Stmt *> Targets;
+  llvm::DenseMap<const Stmt *, unsigned> Sources; ///< how many, by target
+  bool IsComputed = false;
+
+  void add(const Stmt *Whole) {
+    forEachIn(Whole, [&](const Stmt *S) {
+      IsComputed |= isa<IndirectGotoStmt>(S);
+      if (isa<LabelStmt, SwitchCase>(S))
+        Targets.insert(S);
+      else if (const auto *Goto = dyn_cast<GotoStmt>(S))
+        ++Sources[Goto->getLabel()->getStmt()];
+      else if (const auto *Switch = dyn_cast<SwitchStmt>(S))
+        for (const SwitchCase *C = Switch->getSwitchCaseList(); C;
+             C = C->getNextSwitchCase())
+          ++Sources[C];
+    });
+  }
+};
+
+/// Whether that may be so with V, whose scope is Rest. All: the jumps of its function.
+bool endsUnseen(const VarDecl &V, ArrayRef<const Stmt *> Rest, const Jumps &All,
+                bool IsOutermost) {
+  Jumps Own;
+  llvm::DenseSet<const VarDecl *> Taken, BehindLabel;
+  for (const Stmt *S : Rest) {
+    Own.add(S);
+    addressesTakenIn(S, Own.Targets.empty() ? Taken : BehindLabel);
+  }
+  const bool IsSkipped = llvm::any_of(Own.Targets, [&](const Stmt *Label) {
+    return All.IsComputed ||
+           Own.Sources.lookup(Label) != All.Sources.lookup(Label);
+  });
+  return (IsSkipped && BehindLabel.count(&V)) ||
+         (Own.IsComputed && !IsOutermost &&
+          (Taken.count(&V) || BehindLabel.count(&V)));
+}
+
+/// Where the first such variable of F is, or a list of arguments that is not its own.
+SourceLocation findUnseenEnd(const FunctionDecl &F) {
+  Jumps All;
+  All.add(F.getBody());
+  llvm::DenseSet<const VarDecl *> Taken;
+  if (!All.Targets.empty())
+    addressesTakenIn(F.getBody(), Taken);
+  SourceLocation Found;
+  const auto Look = [&](const Stmt *First, ArrayRef<const Stmt *> Rest,
+                        bool IsOutermost) {
+    while (isa_and_nonnull<LabelStmt, SwitchCase>(First))
+      First = isa<LabelStmt>(First) ? cast<LabelStmt>(First)->getSubStmt()
+                                    : cast<SwitchCase>(First)->getSubStmt();
+    if (const auto *Declaration = dyn_cast_or_null<DeclStmt>(First))
+      for (const Decl *D : Declaration->decls())
+        if (const auto *V = dyn_cast<VarDecl>(D);
+            V && Found.isInvalid() && V->hasLocalStorage() && Taken.count(V) &&
+            !(IsOutermost && F.isMain()) &&
+            endsUnseen(*V, Rest, All, IsOutermost))
+          Found = V->getLocation();
+  };
+  forEachIn(F.getBody(), [&](const Stmt *S) {
+    if (const auto *Block = dyn_cast<CompoundStmt>(S);
+        Block && !Taken.empty()) {
+      const std::vector<const Stmt *> Parts(Block->body_begin(),
+                                            Block->body_end());
+      for (size_t I = 0; I < Parts.size(); ++I)
+        Look(Parts[I], ArrayRef<const Stmt *>(Parts).drop_front(I + 1),
+             S == F.getBody());
+    } else if (const auto *For = dyn_cast<ForStmt>(S)) {
+      Look(For->getInit(), {For->getBody(), For->getCond(), For->getInc()},
+           false);
+    } else if (const auto *Call = dyn_cast<CallExpr>(S);
+               Call &&
+               (Call->getBuiltinCallee() == Builtin::BI__builtin_va_start ||
+                Call->getBuiltinCallee() == Builtin::BI__builtin_va_copy)) {
+      const VarDecl *List = variableOf(Call->getArg(0)->IgnoreParenImpCasts());
+      if (!List || !List->hasLocalStorage() || isa<ParmVarDecl>(List))
+        Found = Call->getExprLoc();
+    }
+  });
+  return Found;
+}
+
+/// Why, with the place.
+std::string withPlace(const char *Why, SourceLocation Loc,
+                      const ASTContext &Context) {
+  const SourceManager &SM = Context.getSourceManager();
+  const PresumedLoc At = SM.getPresumedLoc(SM.getExpansionLoc(Loc));
+  return At.isValid() ? llvm::formatv("{0} ({1}:{2})", Why, At.getFilename(),
+                                      At.getLine())
+                            .str()
+                      : Why;
+}
+
 } // namespace
+
+std::string whyEndUnseen(ASTContext &Context) {
+  for (const Decl *D : Context.getTranslationUnitDecl()->decls())
+    if (const auto *F = dyn_cast<FunctionDecl>(D);
+        F && F->doesThisDeclarationHaveABody() && !isOfWorld(*F))
+      if (const SourceLocation At = findUnseenEnd(*F); At.isValid())
+        return withPlace("verifiers do not see where this ends, and a pointer "
+                         "may outlive it",
+                         At, Context);
+  return "";
+}
 
 std::string whyStray(ASTContext &Context) {
   const FunctionDecl *Main = functionNamed("main", Context);
@@ -271,14 +380,7 @@ std::string whyStray(ASTContext &Context) {
     return FromElsewhere;
   StrayFinder Finder(Context);
   Finder.run(*Main->getDefinition());
-  if (!Finder.Why)
-    return "";
-  const SourceManager &SM = Context.getSourceManager();
-  const PresumedLoc At = SM.getPresumedLoc(SM.getExpansionLoc(Finder.At));
-  return Finder.Why + (At.isValid()
-                           ? std::string(" (") + At.getFilename() + ":" +
-                                 std::to_string(At.getLine()) + ")"
-                           : "");
+  return Finder.Why ? withPlace(Finder.Why, Finder.At, Context) : "";
 }
 
 } // namespace transver

@@ -19,6 +19,11 @@ namespace transver {
 /// place; empty if it cannot.
 std::string whyStray(clang::ASTContext &Context);
 
+/// Why a pointer may outlive a variable although a verifier that knows the object of each
+/// pointer is silent: it notes where variables end only if control passes their
+/// declaration and leaves their block plainly. Empty if that is so.
+std::string whyEndUnseen(clang::ASTContext &Context);
+
 } // namespace transver
 
 #endif

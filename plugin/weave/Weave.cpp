@@ -29,6 +29,7 @@
 #include "weave/Shadows.h"
 #include "weave/SiteKinds.h"
 #include "weave/SiteText.h"
+#include "weave/Strays.h"
 #include "weave/Unobserved.h"
 #include "weave/Watched.h"
 #include "weave/WorldBounds.h"
@@ -526,9 +527,14 @@ WeaveResult weave(ASTContext &Context, const TokenBuffer &Tokens,
       for (unsigned I = 0; I < Automata.size(); ++I)
         if (asksForAccess(*Automata[I]))
           Report.addDoubt(I, Why);
-    Result.Avoids |=
-        AvoidLiterals | AvoidOffsets | (Opts.Explain ? AvoidLostArguments : 0u);
+    Result.Avoids |= AvoidLiterals | AvoidOffsets |
+                     (Opts.Explain ? AvoidLostArguments : 0u) |
+                     (Unit.knowsValid() ? AvoidParameters : 0u);
   }
+  for (unsigned I = 0; I < Automata.size() && !IsNative; ++I)
+    if (asks(*Automata[I], "WITHIN"))
+      if (const std::string Why = whyEndUnseen(Context); !Why.empty())
+        Report.addUnseen(I, Why);
   // Who answers questions may not be ready before main.
   if (Unit.UsesNondet || Unit.UsesNondetAddress)
     Result.Avoids |= AvoidConstructors;

@@ -30,7 +30,8 @@ inline constexpr OptionInfo AvoidOption = {
     "--avoid", "WORD,...",
     "what the reader cannot take: some of line-markers, sequences, helpers, "
     "struct-copies, bool, extensions, exit-handlers, late-reads, layouts, "
-    "misread, conversions, threads (what the profile says)"};
+    "misread, conversions, literals, parameters, offsets, constructors, "
+    "threads (what the profile says)"};
 
 /// Adds what the file `.transver` of the project says, which is the nearest one at
 /// the first input or above; false after an error, which has been reported.

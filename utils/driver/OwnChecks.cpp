@@ -77,7 +77,8 @@ std::vector<std::string> ownChecks(const Engine &E, const Prepared &P) {
         return {};
   for (const json::Object *A : askedOf(P)) {
     const auto Own = nativeOf(*A, E.Name);
-    if (!Own || A->getBoolean("unseen"))
+    // (Nobody's own check waits for the last thread.)
+    if (!Own || A->getBoolean("unseen") || (P.T.HasThreads && P.T.MustEnd))
       return {};
     for (StringRef Option : *Own)
       if (!is_contained(Options, Option))
@@ -162,6 +163,8 @@ bool transformPlainly(const Arguments &Args, const Prepared &P,
   copy_if(P.Words, std::back_inserter(Plain.Words),
           [](StringRef Word) { return !isAboutAutomaton(Word); });
   Plain.Words.push_back("automaton=" + Automaton);
+  if (P.T.FaultIsError && &For == &CBMC)
+    Plain.Words.push_back("avoid=parameters");
   if (!transformAgain(Args, Plain, {std::string("profile=") + For.Profile},
                       Output))
     return false;

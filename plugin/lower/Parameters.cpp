@@ -1,0 +1,62 @@
+//===- Parameters.cpp - Parameters that pointers lead to ------------------===//
+//
+// To CBMC a parameter never ends, so it proves `int *f(int x) { return &x; }` safe to
+// use. Of variables it knows better. Where the address of a parameter is taken, the body
+// begins with a copy, and names only that.
+//
+//===----------------------------------------------------------------------===//
+
+#include "lower/Pass.h"
+#include "product/Access.h"
+#include "support/Children.h"
+#include "clang/Basic/Builtins.h"
+
+using namespace clang;
+
+namespace transver {
+
+/// Calls Do for each such parameter, with its function.
+static void forEachPointedParameter(
+    ASTContext &Context,
+    llvm::function_ref<void(const FunctionDecl &, const ParmVarDecl &)> Do) {
+  for (const Decl *D : Context.getTranslationUnitDecl()->decls()) {
+    const auto *F = dyn_cast<FunctionDecl>(D);
+    if (!F || !F->doesThisDeclarationHaveABody() || F->param_empty())
+      continue;
+    llvm::DenseSet<const VarDecl *> Taken;
+    addressesTakenIn(F->getBody(), Taken);
+    for (const ParmVarDecl *P : F->parameters())
+      if (Taken.count(P))
+        Do(*F, *P);
+  }
+}
+
+bool hasPointedParameters(ASTContext &Context) {
+  bool Has = false;
+  forEachPointedParameter(Context, [&](auto &, auto &) { Has = true; });
+  return Has;
+}
+
+void copyParameters(LoweredUnit &Unit) {
+  forEachPointedParameter(Unit.Context, [&](const FunctionDecl &F,
+                                            const ParmVarDecl &P) {
+    const std::string Name = P.getNameAsString(), Copy = Unit.Fresh.fresh(Name);
+    // Where the other arguments begin is told by the parameter itself.
+    llvm::DenseSet<const Stmt *> Stay;
+    forEachIn(F.getBody(), [&](const Stmt *S) {
+      const auto *Name = dyn_cast<DeclRefExpr>(S);
+      if (const auto *Call = dyn_cast<CallExpr>(S);
+          Call && Call->getBuiltinCallee() == Builtin::BI__builtin_va_start)
+        Stay.insert(
+            Call->getArg(Call->getNumArgs() - 1)->IgnoreParenImpCasts());
+      else if (Name && Name->getDecl() == &P && Stay.insert(Name).second)
+        if (const TokenRange Range = Unit.rangeOf(*Name); !Range.empty())
+          Unit.Edits.replace(Range, {Piece::text(Copy)});
+    });
+    Unit.Edits.insertLineAfter(Unit.Tokens.indexOf(F.getBody()->getBeginLoc()),
+                               "__typeof__(" + Name + ") " + Copy + " = " +
+                                   Name + ";");
+  });
+}
+
+} // namespace transver
