@@ -41,7 +41,8 @@ constexpr const char *Keys[] = {"property",     "automaton",
                                 "shapes",       "needs",
                                 "base",         "part",
                                 "invariants",   "threads",
-                                "bounds",       "waits"};
+                                "bounds",       "waits",
+                                "proved"};
 
 class Reader {
 public:
@@ -159,7 +160,8 @@ public:
     }
     for (auto [Name, File] : {std::make_pair("condition", &Opts.Condition.File),
                               {"base", &Opts.Condition.Base},
-                              {"findings", &Opts.Findings}})
+                              {"findings", &Opts.Findings},
+                              {"proved", &Opts.Proved}})
       if (Key == Name) {
         *File = Value.str();
         return once(Key, Value);

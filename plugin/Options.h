@@ -184,6 +184,8 @@ struct Options {
   /// findings=FILE: instead of the program, the condition of what FILE says
   /// that a verifier or a test suite has done (reduce/Findings.h).
   std::string Findings;
+  /// proved=FILE: the program assumes the invariants of such a file (reduce/Invariants.h).
+  std::string Proved;
   unsigned FoldBound = 2; ///< bound=K: of reducer=fold-bound
   bool Stats = false;     ///< stats=yes: the sizes, on the standard error
 

@@ -11,6 +11,7 @@
 #include "lower/Pass.h"
 #include "output/Input.h"
 #include "product/ObservedEdges.h"
+#include "reduce/Invariants.h"
 #include "reduce/PlainVariables.h"
 #include "reduce/Produce.h"
 #include "reduce/Reduce.h"
@@ -382,6 +383,9 @@ bool transform(ASTContext &Context, const TokenBuffer &Tokens,
   if (Opts.Rounds != RoundsKind::All)
     return transformRounds(Context, Tokens, Opts, InputName, std::move(Print),
                            Result);
+  if (!Opts.Proved.empty() &&
+      !assumeInvariants(Opts.Proved, Context, Tokens, Edits, Print.Prologue))
+    return false;
   if (!Automata.Entries.empty()) {
     for (const WovenAutomaton &W : Automata.all())
       if (W.A->isOfCPAchecker() && !Opts.IsQuiet)

@@ -28,6 +28,7 @@ static bool fromJSON(const json::Value &V, Findings &F, json::Path P) {
   int64_t Rounds = 0;
   if (!Map || !Map.map("kind", Kind) || !Map.map("goals", F.Goals) ||
       !Map.map("doubts", F.Doubts) || !Map.mapOptional("bounds", F.Bounds) ||
+      !Map.mapOptional("invariants", F.Invariants) ||
       !Map.mapOptional("rounds", Rounds))
     return false;
   constexpr int64_t MostRounds = 10000;
@@ -77,6 +78,8 @@ std::string printFindings(const Findings &F) {
     J.attribute("kind", F.AreExecuted ? "executed" : "verified");
     List("goals", F.Goals);
     List("doubts", F.Doubts);
+    if (!F.Invariants.empty())
+      List("invariants", F.Invariants);
     if (F.Bounds.empty())
       return;
     List("bounds", F.Bounds);

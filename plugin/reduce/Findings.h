@@ -21,6 +21,10 @@
 //
 // A bound without a function is that of all loops and all recursion.
 //
+// Who has proved what holds at the heads of loops says so in C (Invariants.h):
+//
+//    "invariants": [{"file": …, "line": …, "function": …, "text": …}, …]
+//
 // Lines are those that the program's own line markers say. A goal of a test
 // suite has a column and the text of the outcome as well.
 //
@@ -50,7 +54,7 @@ struct Finding {
 struct Findings {
   /// The goals were executed: nothing of it is a proof.
   bool AreExecuted = false;
-  std::vector<Finding> Goals, Doubts, Bounds;
+  std::vector<Finding> Goals, Doubts, Bounds, Invariants;
   unsigned Rounds = 0; ///< of Bounds
 };
 

@@ -6,7 +6,8 @@
 // tester works on that; and so on, until one of them decides.
 //
 // CPAchecker writes a condition itself. Of others it is made of what they say:
-// goals that are proved, bounds that were reached, branches that were executed.
+// goals that are proved, bounds that were reached, branches that were executed. Who
+// says nothing but a verdict is asked for each goal by itself, if all are too much.
 //
 // What tests executed is not verified. So there are two residual programs: one
 // for engines that can prove something, made of what was proved, and one for
@@ -24,6 +25,7 @@
 #include "LeftOut.h"
 #include "Limits.h"
 #include "Process.h"
+#include "Texts.h"
 #include "Vacuity.h"
 #include "Verdict.h"
 #include "World.h"
@@ -34,11 +36,21 @@
 #include "llvm/Support/FormatVariadic.h"
 #include "llvm/Support/MemoryBuffer.h"
 #include "llvm/Support/raw_ostream.h"
+#include <set>
 
 using namespace llvm;
 
 namespace transver {
 namespace {
+
+/// The plugin's word for all calls of reach_error(), and an automaton for those of a line.
+constexpr const char *AllGoals = "property=unreach-call", *OneGoal = R"(
+INSTRUMENTATION AUTOMATON Goal
+INITIAL STATE Run;
+STATE USEFIRST Run :
+  MATCH {{reach_error($?)} && COVERS_LINES({0}) BEFORE -> ERROR("it is called");
+END AUTOMATON
+)";
 
 /// An engine of the chain, and its time.
 struct Link {
@@ -112,6 +124,12 @@ private:
   }
   Answer ask(const Link &L, unsigned I, Task &T, const Limits &Its,
              Achieved &Done);
+  Answer askFor(const std::string &Question, const Engine &E, StringRef Program,
+                Task &T, const std::string &Own, const Limits &Its,
+                Achieved &Done);
+  Answer askByGoals(const Link &L, unsigned I, Task &T, const Limits &Its,
+                    Findings &Found);
+  std::vector<Finding> goalsOf(const std::string &Program, unsigned I);
   std::string passOn(unsigned I, const std::string &Given, Achieved &Done,
                      ArrayRef<Link> Rest);
   std::string reduceBy(const std::string &Condition, const std::string &About,
@@ -234,74 +252,166 @@ std::string Chain::passOn(unsigned I, const std::string &Given, Achieved &Done,
   std::string Note;
   if (!Found.Bounds.empty())
     Note = "; verified " + summaryOf(Found);
-  if (!Done.Corpora.empty() &&
+  if ((!Done.Corpora.empty() || !Done.Tests.empty()) &&
       any_of(Rest, [](const Link &L) { return !L.Who.E->Proves; })) {
     Arguments Its = Args;
     Its.Files = {ForTesters};
     TemporaryFolder Own;
     if (Own.create() ||
-        !findByCorpus(Its, "cover-branches", Done.Corpora, Own, Within, Found))
+        !(Done.Tests.empty() ? findByCorpus(Its, "cover-branches", Done.Corpora,
+                                            Own, Within, Found)
+                             : findByTests(Its, "cover-branches", Done.Tests,
+                                           Own, Within, Found)))
       return {};
     Note = "; executed " + doneOfAll(Found) + " branches";
   }
   if (Found.Goals.empty() && Found.Bounds.empty())
     return {};
-  const std::string About = Found.AreExecuted ? ForTesters : ForVerifiers,
-                    In = folderOf(I) + "/findings.json",
+  std::string About = Found.AreExecuted ? ForTesters : ForVerifiers;
+  const std::string In = folderOf(I) + "/findings.json",
+                    Assuming = folderOf(I) + "/assuming.c",
                     Condition = folderOf(I) + "/condition.txt";
-  if (writeWholeFile(In, printFindings(Found)) ||
+  const bool IsWritten = !writeWholeFile(In, printFindings(Found));
+  // Its line markers keep the places of the goals.
+  if (!Found.Invariants.empty() &&
+      runPlugin({"proved=" + In, "output=" + Assuming}, About) &&
+      runPlugin({"line-markers=no", "output=" + Assuming + ".c"}, Assuming)) {
+    Note = "; invariants passed on: " + utostr(Found.Invariants.size());
+    if (ForTesters == ForVerifiers)
+      ForTesters = Assuming + ".c";
+    ForVerifiers = Assuming + ".c";
+    About = Assuming;
+  }
+  if (!IsWritten ||
       !runPlugin({"findings=" + In, "output=" + Condition}, About))
     return Note + "; no condition could be made of it" + firstError();
   return Note + reduceBy(Condition, About, I, !Found.AreExecuted);
 }
 
+/// The calls of reach_error() in Program.
+std::vector<Finding> Chain::goalsOf(const std::string &Program, unsigned I) {
+  const std::string Report = folderOf(I) + "/goals.json";
+  std::vector<Finding> Goals;
+  if (!runPlugin({AllGoals, "output=" + Report + ".c", "report=" + Report},
+                 Program))
+    return Goals;
+  const json::Object Root = objectIn(Report);
+  for (const json::Object *Automaton : objectsOf(Root, "automata"))
+    for (const json::Object *Call : objectsOf(*Automaton, "operations")) {
+      Finding &Goal = Goals.emplace_back();
+      Goal.File = Call->getString("file")->str();
+      Goal.Function = Call->getString("function")->str();
+      Goal.Line = *Call->getInteger("line");
+    }
+  return Goals;
+}
+
+/// Asks for all goals in half of the time, and then for those of each line. The other
+/// calls end a run meanwhile: a run that comes to one of them is theirs.
+Answer Chain::askByGoals(const Link &L, unsigned I, Task &T, const Limits &Its,
+                         Findings &Found) {
+  std::vector<Finding> Goals = goalsOf(T.Program, I);
+  std::set<unsigned> Lines;
+  for (const Finding &Goal : Goals)
+    Lines.insert(Goal.Line);
+  const auto Ask = [&](const std::string &Question, const std::string &Own,
+                       size_t Shares) {
+    Limits Share = Its;
+    Share.Deadline = Clock::now() + (Its.Deadline - Clock::now()) / Shares;
+    Task One = T;
+    Achieved Nothing;
+    return askFor(Question, *L.Who.E, L.Who.Program, One, Own, Share, Nothing);
+  };
+  const Answer Whole = Ask(AllGoals, folderOf(I), Lines.size() > 1 ? 2 : 1);
+  if (Whole.K != Answer::Kind::Unknown || Lines.size() < 2)
+    return Whole;
+  size_t Left = Lines.size();
+  for (const unsigned Line : Lines) {
+    const std::string Own = folderOf(I) + "/goal-" + utostr(Line);
+    if (Clock::now() >= Its.Deadline || stopSignal() ||
+        writeWholeFile(Own + ".ia", formatv(OneGoal, Line).str()))
+      break;
+    const Answer A = Ask("automaton=" + Own + ".ia", Own, Left--);
+    if (A.K == Answer::Kind::False)
+      return A;
+    if (A.K != Answer::Kind::True)
+      continue;
+    for (Finding &Goal : Goals)
+      Goal.IsDone |= Goal.Line == Line;
+    for (const Invariant &Each : A.Invariants)
+      if (!Each.isTransition() &&
+          none_of(Found.Invariants, [&](const Finding &F) {
+            return F.Line == Each.Line && F.Text == Each.Value;
+          }))
+        Found.Invariants.push_back(
+            {Each.File, Each.Function, Each.Line, 0, "", Each.Value});
+  }
+  Found.Goals = std::move(Goals);
+  const size_t Proved = countDone(Found);
+  if (!Proved)
+    Found = {};
+  return Proved && Proved == Found.Goals.size() ? Answer::proof() : Whole;
+}
+
 /// T.Program is the text that the engine got, afterwards.
 Answer Chain::ask(const Link &L, unsigned I, Task &T, const Limits &Its,
                   Achieved &Done) {
+  const Engine &E = *L.Who.E;
   (void)sys::fs::create_directory(folderOf(I));
-  if (const std::string Unlike = whyNotAsked(L.Who.E, T); !Unlike.empty())
+  if (const std::string Unlike = whyNotAsked(&E, T); !Unlike.empty())
     return Answer::unknown(Unlike);
-  T.Program = L.Who.E->Proves ? ForVerifiers : ForTesters;
-  // Goal by goal the program is asked about as it is; else it is in the
-  // engine's own profile.
-  bool IsByGoal = L.Who.E == &FramaC;
-  std::string Own = folderOf(I) + "/program.c";
-  if (L.Who.E->Profile && !IsByGoal) {
-    if (!runPlugin({"property=unreach-call", "output=" + Own,
-                    "report=" + Own + ".json",
-                    std::string("profile=") + L.Who.E->Profile},
-                   T.Program))
-      return Answer::failed(std::string("the program cannot be written in "
-                                        "profile ") +
-                            L.Who.E->Profile);
-    T.Program = Own;
-    // Its loops stand on other lines than the user's.
-    T.Rounds.clear();
-    readRounds(objectIn(Own + ".json"), T);
-  }
-  if (L.Who.E->Word) {
-    if (!L.Who.E->IsFor(T))
-      return Answer::unknown("it has nothing to say of this property");
-    T.Transform = [this, Given = T.Program](std::vector<std::string> Words,
-                                            StringRef Output) {
-      Words.insert(Words.end(),
-                   {"property=unreach-call", ("output=" + Output).str()});
-      return runPlugin(Words, Given);
-    };
-    T.Program = folderOf(I) + "/sketch";
-    if (!T.Transform({L.Who.E->Word}, T.Program))
-      return Answer::failed("the program cannot be written for it");
-  }
-  Session S(T, folderOf(I), Its);
-  if (IsByGoal)
+  T.Program = E.Proves ? ForVerifiers : ForTesters;
+  if (&E == &FramaC) {
+    Session S(T, folderOf(I), Its);
     return findWithEva(L.Who.Program, S, T.Program, Done.Found);
-  Answer A = unlessSkipped(L.Who.E->Run(L.Who.Program, S), L.Who.E, S);
+  }
+  const bool SaysMore = E.Tests || &E == &CBMC || &E == &ESBMC ||
+                        &E == &CPAchecker || &E == &KLEE;
+  Answer A =
+      T.IsFollowed && !SaysMore && Reducer != "identity"
+          ? askByGoals(L, I, T, Its, Done.Found)
+          : askFor(AllGoals, E, L.Who.Program, T, folderOf(I), Its, Done);
   // Its argument is about another text, and perhaps about some runs only.
   A.Invariants.clear();
   A.Witness.clear();
   A.Notes.clear();
+  return A;
+}
+
+/// Asks E, in the folder Own, for the automaton that the word Question names.
+Answer Chain::askFor(const std::string &Question, const Engine &E,
+                     StringRef Program, Task &T, const std::string &Own,
+                     const Limits &Its, Achieved &Done) {
+  (void)sys::fs::create_directory(Own);
+  if (E.Profile || (Question != AllGoals && !E.Word)) {
+    const std::string Text = Own + "/program.c",
+                      Profile = E.Profile ? E.Profile : "svcomp";
+    if (!runPlugin({Question, "output=" + Text, "report=" + Text + ".json",
+                    "profile=" + Profile},
+                   T.Program))
+      return Answer::failed("the program cannot be written in profile " +
+                            Profile);
+    T.Program = Text;
+    // Its loops stand on other lines than the user's.
+    T.Rounds.clear();
+    readRounds(objectIn(Text + ".json"), T);
+  }
+  if (E.Word) {
+    if (!E.IsFor(T))
+      return Answer::unknown("it has nothing to say of this property");
+    T.Transform = [this, Question, Given = T.Program](
+                      std::vector<std::string> Words, StringRef Output) {
+      Words.insert(Words.end(), {Question, ("output=" + Output).str()});
+      return runPlugin(Words, Given);
+    };
+    T.Program = Own + "/sketch";
+    if (!T.Transform({E.Word}, T.Program))
+      return Answer::failed("the program cannot be written for it");
+  }
+  Session S(T, Own, Its);
+  const Answer A = unlessSkipped(E.Run(Program, S), &E, S);
   // What would be no proof of all runs is none of some.
-  if (unlessSkipped(Answer::proof(), L.Who.E, S).K == Answer::Kind::True)
+  if (unlessSkipped(Answer::proof(), &E, S).K == Answer::Kind::True)
     Done = std::move(S.Done);
   return A;
 }

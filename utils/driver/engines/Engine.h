@@ -222,6 +222,7 @@ struct Achieved {
   Findings Found;
   std::string Condition;            ///< a file, about the text that it got
   std::vector<std::string> Corpora; ///< folders with a fuzzer's inputs
+  std::vector<std::string> Tests;   ///< files for replay
 
   /// No run violates the property that unwinds each of Bounds at most Unwound
   /// times, as CBMC counts.

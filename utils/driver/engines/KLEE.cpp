@@ -6,7 +6,11 @@
 //===----------------------------------------------------------------------===//
 
 #include "Complaint.h"
+#include "llvm/Support/Endian.h"
 #include "llvm/Support/FileSystem.h"
+#include "llvm/Support/MemoryBuffer.h"
+#include "llvm/Support/Path.h"
+#include <bitset>
 
 using namespace llvm;
 
@@ -38,6 +42,59 @@ std::string clangFor(unsigned Version, Session &S) {
                                         : std::string();
 }
 
+/// The inputs of one of its tests: `KTEST`, a version, the command line, two numbers, and
+/// the objects that were made symbolic, in their order, each as a name and bytes. Numbers
+/// have 32 bits, the highest first. False if Bytes is no such test.
+bool readTest(StringRef Bytes, std::vector<Input> &Inputs) {
+  bool IsGood = Bytes.consume_front("KTEST");
+  const auto Take = [&](size_t Count) {
+    IsGood &= Bytes.size() >= Count;
+    return std::exchange(Bytes, Bytes.substr(Count)).take_front(Count);
+  };
+  const auto Number = [&]() -> uint32_t {
+    const StringRef Four = Take(4);
+    return IsGood ? support::endian::read32be(Four.data()) : 0;
+  };
+  IsGood &= Number() >= 2;
+  for (uint32_t Words = Number(); IsGood && Words; --Words)
+    Take(Number());
+  Take(8);
+  for (uint32_t Objects = Number(); IsGood && Objects; --Objects) {
+    const StringRef Name = Take(Number()), Value = Take(Number()),
+                    Type = typeOfNondet(Name == "memory" ? "uchar" : Name);
+    std::string Bits;
+    for (const unsigned char Byte : reverse(Value))
+      Bits += std::bitset<8>(Byte).to_string();
+    IsGood &= !Type.empty() && !Bits.empty();
+    if (IsGood)
+      Inputs.push_back({Type.str(), valueFromBits(Type, Bits.substr(7), Bits)});
+  }
+  return IsGood;
+}
+
+/// Its tests say what the alarm A is called with, and what has been executed.
+void readTests(Session &S, Answer &A) {
+  std::error_code Error;
+  for (sys::fs::directory_iterator At(S.file("out"), Error), End;
+       At != End && !Error; At.increment(Error)) {
+    StringRef Stem = At->path();
+    if (!Stem.consume_back(".ktest"))
+      continue;
+    const auto Buffer = MemoryBuffer::getFile(At->path());
+    std::vector<Input> Inputs;
+    if (!Buffer || !readTest((*Buffer)->getBuffer(), Inputs))
+      continue;
+    const std::string Name = (sys::path::filename(Stem) + ".inputs").str();
+    if (sys::fs::exists(Stem + ".assert.err")) {
+      A.Inputs = std::move(Inputs);
+      A.HasInputs = true;
+    } else if (Answer Failure;
+               S.T.IsFollowed && S.write(Name, replayText(Inputs), Failure)) {
+      S.Done.Tests.push_back(S.file(Name));
+    }
+  }
+}
+
 Answer runKLEE(StringRef Program, Session &S) {
   unsigned Version = majorVersion(Program, "LLVM version", S);
   std::string Clang = clangFor(Version, S);
@@ -56,12 +113,15 @@ Answer runKLEE(StringRef Program, Session &S) {
   Ended E = S.run(
       // Else it executes the functions that it does not know.
       {Program.str(), "--external-calls=none", "--output-dir=" + S.file("out"),
-       "--max-time=" + std::to_string(std::max(1, static_cast<int>(S.left()))) +
-           "s",
+       "--exit-on-error-type=Assert", "--only-output-states-covering-new",
+       // It needs some of the time to write its tests.
+       "--max-time=" + std::to_string(std::max(1, int(S.left() * 0.8))) + "s",
        S.file("program.bc")});
   StringRef Log = S.log();
+  Answer Alarm = Answer::alarm();
+  readTests(S, Alarm);
   if (Log.contains("ASSERTION FAIL"))
-    return Answer::alarm();
+    return Alarm;
   bool IsDone = E.exitedWith(0) && Log.contains("KLEE: done: completed paths");
   if (IsDone && Log.contains("KLEE: done: partially completed paths = 0") &&
       !Log.contains("WARNING") && !Log.contains("HaltTimer"))

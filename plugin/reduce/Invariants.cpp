@@ -1,0 +1,65 @@
+//===- Invariants.cpp - What a verifier has proved of loops ---------------===//
+
+#include "reduce/Invariants.h"
+#include "reduce/Findings.h"
+#include "source/Ranges.h"
+#include "support/Children.h"
+#include "support/Types.h"
+#include "weave/Names.h"
+#include "llvm/Support/MemoryBuffer.h"
+
+using namespace clang;
+
+namespace transver {
+
+/// The loop that Claim speaks of, if only one begins on its line.
+static const Stmt *loopOf(const Finding &Claim, const ASTContext &Context) {
+  const FunctionDecl *F = functionNamed(Claim.Function, Context);
+  llvm::SmallVector<const Stmt *, 1> Loops;
+  forEachIn(F ? F->getBody() : nullptr, [&](const Stmt *S) {
+    if (!isa<WhileStmt, ForStmt, DoStmt, LabelStmt>(S))
+      return;
+    const PresumedLoc At =
+        Context.getSourceManager().getPresumedLoc(S->getBeginLoc());
+    if (At.isValid() && At.getLine() == Claim.Line &&
+        At.getFilename() == Claim.File)
+      Loops.push_back(S);
+  });
+  return Loops.size() == 1 ? Loops[0] : nullptr;
+}
+
+bool assumeInvariants(StringRef File, ASTContext &Context,
+                      const TokenBuffer &Tokens, EditSet &Edits,
+                      std::vector<std::string> &Prologue) {
+  const auto Buffer = llvm::MemoryBuffer::getFile(File);
+  llvm::Expected<Findings> Found =
+      Buffer ? parseFindings((*Buffer)->getBuffer())
+             : llvm::errorCodeToError(Buffer.getError());
+  if (!Found) {
+    DiagnosticsEngine &Diags = Context.getDiagnostics();
+    Diags.Report(Diags.getCustomDiagID(DiagnosticsEngine::Error,
+                                       "transver: cannot read '%0': %1"))
+        << File << toString(Found.takeError());
+    return false;
+  }
+  Ranges RangeOf(Tokens);
+  for (const Finding &Claim : Found->Invariants) {
+    const Stmt *Loop = loopOf(Claim, Context);
+    const auto *While = dyn_cast_or_null<WhileStmt>(Loop);
+    const auto *For = dyn_cast_or_null<ForStmt>(Loop);
+    // (The head of the others is not where each verifier takes it to be.)
+    const Expr *Guard = While ? While->getCond()
+                        : For ? For->getCond()
+                              : nullptr;
+    if (const TokenRange Range = Guard ? RangeOf.of(Guard) : TokenRange();
+        !Range.empty())
+      Edits.insertAfter(Range.Begin - 1,
+                        "__VERIFIER_assume(!!(" + Claim.Text + ")), ");
+  }
+  Names Fresh(Tokens);
+  Prologue.push_back(prototype("__VERIFIER_assume", Context.VoidTy,
+                               Context.IntTy, Fresh, Context));
+  return true;
+}
+
+} // namespace transver
