@@ -125,7 +125,7 @@ constexpr OutputProfile Table[] = {
      AvoidLineMarkers | AvoidSequences | AvoidHelpers | AvoidStructCopies |
          AvoidBool | AvoidExtensions | AvoidExitHandlers,
      ForSvCompOfToday},
-    {"klee", "KLEE, by Clang", 0, ForKLEE},
+    {"klee", "KLEE, by Clang", AvoidExitHandlers, ForKLEE},
     {"frama-c", "Frama-C with Eva", AvoidExtensions | AvoidExitHandlers,
      ForFramaC},
     {"ultimate", "UltimateAutomizer", AvoidExtensions | AvoidExitHandlers,
