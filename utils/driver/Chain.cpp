@@ -88,6 +88,21 @@ bool readLinks(const Arguments &Args, std::vector<Link> &Links) {
   return !Links.empty();
 }
 
+/// The seconds of the first of Links: its own, or as many as the others without have of
+/// what the rest leaves. (So the time of one that gives up early is not lost.)
+double shareOf(ArrayRef<Link> Links, const Limits &Within) {
+  if (Links[0].Seconds > 0)
+    return Links[0].Seconds;
+  const double Left =
+      std::chrono::duration<double>(Within.Deadline - Clock::now()).count();
+  double Free = Left, Sharers = 0;
+  for (const Link &L : Links) {
+    Free -= L.Seconds;
+    Sharers += L.Seconds == 0;
+  }
+  return Free > 0 ? Free / Sharers : Left / Links.size();
+}
+
 /// "5 of 6".
 std::string doneOfAll(const Findings &F) {
   return std::to_string(countDone(F)) + " of " + std::to_string(F.Goals.size());
@@ -421,11 +436,8 @@ Verdict Chain::run(ArrayRef<Link> Links, bool IsStrict) {
   Verdict V;
   for (unsigned I = 0; I < Links.size() && !stopSignal(); ++I) {
     Limits Its = Within;
-    double Left =
-        std::chrono::duration<double>(Within.Deadline - Clock::now()).count();
-    double Mine =
-        Links[I].Seconds > 0 ? Links[I].Seconds : Left / (Links.size() - I);
-    Its.Deadline = std::min(Within.Deadline, after(Mine));
+    Its.Deadline =
+        std::min(Within.Deadline, after(shareOf(Links.drop_front(I), Within)));
     const Clock::time_point Begin = Clock::now();
     const bool HasNext = I + 1 < Links.size();
     Task T = P.T;
