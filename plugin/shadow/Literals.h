@@ -14,7 +14,8 @@
 
 namespace transver {
 
-/// An lvalue that is written and may lie in a string literal of the program's own;
+/// An lvalue that is written, or a pointer by which the library writes, that may lead to
+/// a string literal of the program's own, or to a constant whose `const` it casts away;
 /// null if there is none.
 const clang::Expr *findWrittenLiteral(UnitCFAs &Unit);
 

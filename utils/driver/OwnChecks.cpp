@@ -24,6 +24,7 @@ LOCAL int asked = 1;   // that is all
 INITIAL STATE Run;
 STATE USEFIRST Run :
   MATCH ENTRY -> GOTO Run;
+  MATCH {DEALLOCATOR($?)} BEFORE -> GOTO Run;
   MATCH {REALLOCATOR($?, $1)} BEFORE -> ASSERT {$1} GOTO Run;
   MATCH {$? == 0} || MATCH {$? != 0} BEFORE -> GOTO Run;
   MATCH {$1 == $2} || MATCH {$1 != $2} WHERE POINTER($1) && POINTER($2) BEFORE ->

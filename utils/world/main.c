@@ -7,7 +7,7 @@ enum { most_characters = 131071 };
 static char none[1]; /* where there is no memory */
 static char *any_text(void) {
   const size_t length = (size_t)__world_within(0, most_characters);
-  char *text = __world_block(length + 1);
+  char *text = __world_pages(length + 1);
   if (!text)
     return none;
   __VERIFIER_nondet_memory(text, length);
@@ -26,7 +26,7 @@ static void tell(char **words, int count) {
 #ifdef __WORLD_RUNS
 static char *another(const char *text) {
   const size_t size = __builtin_strlen(text) + 1;
-  char *new = __world_block(size);
+  char *new = __world_pages(size);
   for (size_t i = 0; new && i < size; i++)
     new[i] = text[i];
   return new ? new : none;

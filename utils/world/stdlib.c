@@ -30,8 +30,11 @@ static _Bool is_named(const struct variable *v, const char *name) {
 }
 static struct variable *variable_of(const char *name) {
   for (unsigned i = 0; i < variable_count; i++)
-    if (is_named(&variables[i], name))
+    if (is_named(&variables[i], name)) {
+      if (variables[i].value) /* it may be the caller's, from putenv() */
+        (void)*(volatile char *)variables[i].value;
       return &variables[i];
+    }
   struct variable *v = &other;
   if (variable_count < sizeof variables / sizeof variables[0]) {
     v = &variables[variable_count];
