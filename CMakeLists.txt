@@ -61,9 +61,13 @@ include_directories(plugin ${CMAKE_BINARY_DIR}/include)
 include_directories(SYSTEM ${CLANG_INCLUDE_DIRS} ${LLVM_INCLUDE_DIRS})
 
 configure_file(utils/cmake/Config.h.in include/transver/Config.h)
-file(READ plugin/threads/turns.c TURNS)
-file(CONFIGURE OUTPUT include/transver/turns.inc CONTENT "R\"C(@TURNS@)C\"\n" @ONLY)
-set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS plugin/threads/turns.c)
+# C that comes along with woven programs, as string literals.
+foreach(TEXT threads/turns weave/all-blocks weave/sorted-blocks)
+  cmake_path(GET TEXT FILENAME NAME)
+  file(READ plugin/${TEXT}.c CONTENT)
+  file(CONFIGURE OUTPUT include/transver/${NAME}.inc CONTENT "R\"C(@CONTENT@)C\"\n" @ONLY)
+  set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS plugin/${TEXT}.c)
+endforeach()
 
 # What most units of a target include is most of what they cost: read it once for all. (A compiler cache does
 # better without.)

@@ -78,26 +78,6 @@ private:
   std::unique_ptr<TokenBuffer> Tokens;
 };
 
-class Outliner : public ASTConsumer {
-public:
-  Outliner(CompilerInstance &CI, Covered &Runs) : Runs(Runs) {
-    CI.getDiagnostics().setIgnoreAllWarnings(true);
-  }
-
-  void HandleTranslationUnit(ASTContext &Context) override {
-    if (Context.getDiagnostics().hasErrorOccurred())
-      return;
-    dropTemporaries(Context);
-    compat::runOnThread(StackBytes, [&] {
-      UnitCFAs Unit(Context);
-      Runs.OfBase = std::make_shared<Outline>(outlineOf(Unit));
-    });
-  }
-
-private:
-  Covered &Runs;
-};
-
 /// Passes on what the transformation says, and keeps the place of the first
 /// error in C: the program alone had none, so what joined it does not fit.
 class MisfitFinder : public DiagnosticConsumer {
@@ -305,26 +285,6 @@ std::unique_ptr<PPCallbacks> noteUntextual(TokenBuffer &Tokens) {
 std::unique_ptr<ASTConsumer> createNameOpener(CompilerInstance &CI,
                                               UnitText &Unit) {
   return std::make_unique<NameOpener>(CI, Unit);
-}
-
-bool readBase(CompilerInstance &CI, const FrontendInputFile &Input,
-              Covered &Runs) {
-  if (Runs.Base.empty())
-    return true;
-  const InputKind Kind(Input.getKind().getLanguage(),
-                       Input.getKind().getFormat(),
-                       compat::endsWith(Runs.Base, ".i"));
-  const bool IsThere =
-      Runs.Base != "-" && llvm::sys::fs::is_regular_file(Runs.Base);
-  if (IsThere && parseBeside(CI, FrontendInputFile(Runs.Base, Kind),
-                             [&](CompilerInstance &Nested) {
-                               return std::make_unique<Outliner>(Nested, Runs);
-                             }))
-    return true;
-  error(CI.getDiagnostics(),
-        "the base '" + Runs.Base +
-            (IsThere ? "' cannot be compiled" : "' is no file"));
-  return false;
 }
 
 bool takeWorldWords(std::vector<std::string> &Words, DiagnosticsEngine &Diags,

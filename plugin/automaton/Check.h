@@ -35,6 +35,10 @@ void checkAutomaton(Automaton &A, const PendingNames &Pending,
 /// Reports what is wrong between the automata of one run.
 void checkFile(const std::vector<Automaton> &Automata, DiagnosticSink &Diags);
 
+/// The part of checkAutomaton that is about captures and operations.
+void checkTransitions(Automaton &A, const PendingNames &Pending,
+                      ParseOptions Options, DiagnosticSink &Diags);
+
 } // namespace transver
 
 #endif

@@ -16,9 +16,8 @@
 using namespace clang;
 
 namespace transver {
-namespace {
 
-const Expr *strip(const Expr *E) {
+const Expr *asMatched(const Expr *E) {
   for (;;) {
     const Expr *Next = E->IgnoreParenImpCasts();
     if (const auto *U = dyn_cast<UnaryOperator>(Next))
@@ -30,10 +29,12 @@ const Expr *strip(const Expr *E) {
   }
 }
 
+namespace {
+
 bool sameExpr(const Expr *A, const Expr *B, const ASTContext &Context) {
   llvm::FoldingSetNodeID First, Second;
-  strip(A)->Profile(First, Context, /*Canonical=*/true);
-  strip(B)->Profile(Second, Context, /*Canonical=*/true);
+  asMatched(A)->Profile(First, Context, /*Canonical=*/true);
+  asMatched(B)->Profile(Second, Context, /*Canonical=*/true);
   return First == Second;
 }
 
@@ -74,37 +75,38 @@ public:
     case CExpr::Kind::Capture:
       return bind(P.Number, E);
     case CExpr::Kind::Name: {
-      const auto *Ref = dyn_cast<DeclRefExpr>(strip(E));
+      const auto *Ref = dyn_cast<DeclRefExpr>(asMatched(E));
       return Ref && Ref->getDecl()->getName() == P.Text;
     }
     case CExpr::Kind::Number: {
       llvm::APSInt Value;
       uint64_t Wanted;
-      if (!isa<IntegerLiteral>(strip(E)) && !isa<CharacterLiteral>(strip(E)))
+      if (!isa<IntegerLiteral>(asMatched(E)) &&
+          !isa<CharacterLiteral>(asMatched(E)))
         return false;
       StringRef Digits = StringRef(P.Text).rtrim("uUlL");
       return !Digits.getAsInteger(0, Wanted) &&
-             compat::evaluateInt(*strip(E), Context, Value) &&
+             compat::evaluateInt(*asMatched(E), Context, Value) &&
              Value.getZExtValue() == Wanted;
     }
     case CExpr::Kind::String: {
-      const auto *Literal = dyn_cast<StringLiteral>(strip(E));
+      const auto *Literal = dyn_cast<StringLiteral>(asMatched(E));
       return Literal && Literal->getCharByteWidth() == 1 &&
              ("\"" + Literal->getString() + "\"").str() == P.Text;
     }
     case CExpr::Kind::Prefix:
-      return matchPrefix(P, strip(E));
+      return matchPrefix(P, asMatched(E));
     case CExpr::Kind::Postfix: {
-      const auto *U = dyn_cast<UnaryOperator>(strip(E));
+      const auto *U = dyn_cast<UnaryOperator>(asMatched(E));
       return U && U->isPostfix() &&
              UnaryOperator::getOpcodeStr(U->getOpcode()) == P.Text &&
              match(*P.Operands[0], U->getSubExpr());
     }
     case CExpr::Kind::Binary: {
-      const auto *B = dyn_cast<BinaryOperator>(strip(E));
+      const auto *B = dyn_cast<BinaryOperator>(asMatched(E));
       // `x = $?` is any write to x: `x += 2` and `x++` assign `x + 2`, `x + 1`.
       if (P.Text == "=" && P.Operands[1]->K == CExpr::Kind::Any) {
-        const auto *U = dyn_cast<UnaryOperator>(strip(E));
+        const auto *U = dyn_cast<UnaryOperator>(asMatched(E));
         if (U && U->isIncrementDecrementOp())
           return match(*P.Operands[0], U->getSubExpr());
         return B && B->isAssignmentOp() && match(*P.Operands[0], B->getLHS());
@@ -114,33 +116,33 @@ public:
              match(*P.Operands[1], B->getRHS());
     }
     case CExpr::Kind::Conditional: {
-      const auto *C = dyn_cast<ConditionalOperator>(strip(E));
+      const auto *C = dyn_cast<ConditionalOperator>(asMatched(E));
       return C && P.Operands.size() == 3 &&
              match(*P.Operands[0], C->getCond()) &&
              match(*P.Operands[1], C->getTrueExpr()) &&
              match(*P.Operands[2], C->getFalseExpr());
     }
     case CExpr::Kind::Call:
-      return matchCall(P, dyn_cast<CallExpr>(strip(E)));
+      return matchCall(P, dyn_cast<CallExpr>(asMatched(E)));
     case CExpr::Kind::Subscript: {
-      const auto *S = dyn_cast<ArraySubscriptExpr>(strip(E));
+      const auto *S = dyn_cast<ArraySubscriptExpr>(asMatched(E));
       return S && match(*P.Operands[0], S->getBase()) &&
              match(*P.Operands[1], S->getIdx());
     }
     case CExpr::Kind::Member: {
-      const auto *M = dyn_cast<MemberExpr>(strip(E));
+      const auto *M = dyn_cast<MemberExpr>(asMatched(E));
       return M && M->isArrow() == (P.Text == "->") &&
              (P.MemberName == "$?" ||
               M->getMemberDecl()->getName() == P.MemberName) &&
              match(*P.Operands[0], M->getBase());
     }
     case CExpr::Kind::Cast: {
-      const auto *C = dyn_cast<CStyleCastExpr>(strip(E));
+      const auto *C = dyn_cast<CStyleCastExpr>(asMatched(E));
       return C && sameType(P.Text, C->getTypeAsWritten()) &&
              match(*P.Operands[0], C->getSubExpr());
     }
     case CExpr::Kind::SizeofType: {
-      const auto *S = dyn_cast<UnaryExprOrTypeTraitExpr>(strip(E));
+      const auto *S = dyn_cast<UnaryExprOrTypeTraitExpr>(asMatched(E));
       return S && S->getKind() == UETT_SizeOf && S->isArgumentType() &&
              sameType(P.Text, S->getArgumentType());
     }
@@ -245,11 +247,11 @@ QualType typeOfCapture(unsigned Capture, const Bindings &Bound,
   if (Bound[Capture].IsConversion)
     return Bound[Capture].E->getType();
   Arith A;
-  if (Capture == 0 && getArith(strip(Bound[0].E), Context, A))
+  if (Capture == 0 && getArith(asMatched(Bound[0].E), Context, A))
     return A.Type;
   // `int i; i += 1.5` computes in double.
   if (const auto *Compound =
-          dyn_cast<CompoundAssignOperator>(strip(Bound[Capture].E)))
+          dyn_cast<CompoundAssignOperator>(asMatched(Bound[Capture].E)))
     if (Capture == 0)
       return Compound->getComputationResultType();
   return Bound[Capture].E->getType();
@@ -341,126 +343,6 @@ bool mayHold(const CallExpr *Call, StringRef Name, ASTContext &Context) {
       return true;
   }
   return false;
-}
-
-bool testTypes(const TypeTest &Test, const Bindings &Bound, ASTContext &Context,
-               llvm::function_ref<bool(const VarDecl *)> IsAddressTaken) {
-  using Kind = TypeTest::Kind;
-  auto Operand = [&](unsigned I) {
-    return testTypes(*Test.Operands[I], Bound, Context, IsAddressTaken);
-  };
-  switch (Test.K) {
-  case Kind::Not:
-    return !Operand(0);
-  case Kind::And:
-    return Operand(0) && Operand(1);
-  case Kind::Or:
-    return Operand(0) || Operand(1);
-  default:
-    break;
-  }
-  if (Test.Capture >= Bound.size() ||
-      (!Bound[Test.Capture].E && !Bound[Test.Capture].Variable))
-    return false;
-  // What is asked most needs no type.
-  const Expr *Captured = Bound[Test.Capture].E;
-  switch (Test.K) {
-  case Kind::Used:
-    return !Bound[Test.Capture].IsDiscarded;
-  case Kind::Access:
-    return !Bound[Test.Capture].IsPlaceOnly;
-  case Kind::Indirect:
-    return Captured && Captured->isLValue() && isIndirect(Captured);
-  case Kind::Defined: {
-    const auto *Call = Captured
-                           ? dyn_cast<CallExpr>(Captured->IgnoreParenImpCasts())
-                           : nullptr;
-    const FunctionDecl *F = Call ? Call->getDirectCallee() : nullptr;
-    const FunctionDecl *Body = nullptr;
-    return F && F->hasBody(Body) &&
-           (isOfWorld(*Body) ||
-            !Context.getSourceManager().isInSystemHeader(Body->getLocation()));
-  }
-  case Kind::Library: {
-    const auto *Call = Captured
-                           ? dyn_cast<CallExpr>(Captured->IgnoreParenImpCasts())
-                           : nullptr;
-    if (Captured && !Call) {
-      const PresumedLoc At =
-          Context.getSourceManager().getPresumedLoc(Captured->getExprLoc());
-      return At.isValid() && compat::startsWith(At.getFilename(), WorldPrefix);
-    }
-    const FunctionDecl *F = Call ? Call->getDirectCallee() : nullptr;
-    const FunctionDecl *Body = nullptr;
-    return Call &&
-           (!F || !F->hasBody(Body) || isOfWorld(*Body) ||
-            Context.getSourceManager().isInSystemHeader(Body->getLocation()));
-  }
-  default:
-    break;
-  }
-  QualType Type = typeOfCapture(Test.Capture, Bound, Context);
-  if (Type.isNull())
-    return false;
-  switch (Test.K) {
-  case Kind::Signed:
-    return Type->isSignedIntegerOrEnumerationType();
-  case Kind::Unsigned:
-    return Type->isUnsignedIntegerOrEnumerationType();
-  case Kind::Integer:
-    return Type->isIntegralOrEnumerationType();
-  case Kind::Floating:
-    return Type->isRealFloatingType();
-  case Kind::Pointer:
-    return Type->isAnyPointerType();
-  case Kind::Atomic:
-    return Type->isAtomicType();
-  case Kind::Volatile:
-    return Type.isVolatileQualified();
-  case Kind::Automatic: {
-    const VarDecl *V =
-        Captured && Captured->isLValue() ? variableOf(Captured) : nullptr;
-    return V && V->hasLocalStorage() && !isa<ParmVarDecl>(V);
-  }
-  case Kind::Shared: {
-    if (!Captured || !Captured->isLValue())
-      return false;
-    const VarDecl *V = variableOf(Captured);
-    if (!V)
-      return !isa<CompoundLiteralExpr, StringLiteral>(Captured->IgnoreParens());
-    bool OfThread =
-        V->hasLocalStorage() || V->getTLSKind() != VarDecl::TLS_None;
-    return !OfThread || IsAddressTaken(V);
-  }
-  case Kind::Bitfield:
-    return Captured && Captured->getSourceBitField();
-  case Kind::Array:
-  case Kind::Function: {
-    if (!Captured)
-      return false;
-    QualType Named = strip(Captured)->getType();
-    return Test.K == Kind::Array
-               ? Named->isArrayType()
-               : Named->isFunctionType() ||
-                     Named->isSpecificPlaceholderType(BuiltinType::BuiltinFn);
-  }
-  case Kind::Width: {
-    if (Type->isIncompleteType() || Type->isFunctionType())
-      return false;
-    unsigned Width = Type->isIntegralOrEnumerationType()
-                         ? Context.getIntWidth(Type)
-                         : Context.getTypeSize(Type);
-    StringRef Op = Test.Op;
-    return Op == "=="   ? Width == Test.Value
-           : Op == "!=" ? Width != Test.Value
-           : Op == "<"  ? Width < Test.Value
-           : Op == "<=" ? Width <= Test.Value
-           : Op == ">"  ? Width > Test.Value
-                        : Width >= Test.Value;
-  }
-  default:
-    return false;
-  }
 }
 
 bool sameText(StringRef A, StringRef B) {

@@ -105,6 +105,9 @@ bool testTypes(const TypeTest &Test, const Bindings &Bound,
                clang::ASTContext &Context,
                llvm::function_ref<bool(const clang::VarDecl *)> IsAddressTaken);
 
+/// E without what hides no match: parentheses, implicit conversions, `__extension__`.
+const clang::Expr *asMatched(const clang::Expr *E);
+
 } // namespace transver
 
 #endif

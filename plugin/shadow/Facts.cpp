@@ -3,6 +3,7 @@
 #include "shadow/Facts.h"
 #include "support/Children.h"
 #include "support/Fits.h"
+#include "support/Parents.h"
 #include "support/Visitor.h"
 #include "clang/AST/Attr.h"
 #include "clang/AST/ParentMap.h"
@@ -20,31 +21,6 @@ bool isVariableLength(const VarDecl *V) {
 bool isMemory(const VarDecl *V) {
   return isVariableLength(V) || V->isStaticLocal() || V->hasAttr<AliasAttr>() ||
          V->hasAttr<WeakRefAttr>();
-}
-
-/// E without what neither evaluates nor converts.
-const Expr *peel(const Expr *E) {
-  for (;;) {
-    if (const auto *P = dyn_cast<ParenExpr>(E))
-      E = P->getSubExpr();
-    else if (const auto *C = dyn_cast<ConstantExpr>(E))
-      E = C->getSubExpr();
-    else if (const auto *G = dyn_cast<GenericSelectionExpr>(E);
-             G && !G->isResultDependent())
-      E = G->getResultExpr();
-    else if (const auto *Ch = dyn_cast<ChooseExpr>(E);
-             Ch && !Ch->isConditionDependent())
-      E = Ch->getChosenSubExpr();
-    else if (const auto *U = dyn_cast<UnaryOperator>(E);
-             U && (U->getOpcode() == UO_Extension ||
-                   U->getOpcode() == UO_Real || U->getOpcode() == UO_Imag))
-      E = U->getSubExpr();
-    else if (const auto *B = dyn_cast<BinaryOperator>(E);
-             B && B->getOpcode() == BO_Comma)
-      E = B->getRHS();
-    else
-      return E;
-  }
 }
 
 /// The last expression of a statement expression, its value; null if it has
@@ -96,7 +72,7 @@ void leavesOfBounds(QualType T,
 void leaves(const Expr *E, llvm::function_ref<void(const VarDecl *)> Found) {
   if (!E)
     return;
-  E = peel(E);
+  E = peeled(E);
   if (const auto *Ref = dyn_cast<DeclRefExpr>(E)) {
     if (const auto *V = dyn_cast<VarDecl>(Ref->getDecl()))
       Found(V);
@@ -108,7 +84,7 @@ void leaves(const Expr *E, llvm::function_ref<void(const VarDecl *)> Found) {
     // The address of an array is none of its elements, but those of a literal
     // are given with it.
     if (Cast->getCastKind() == CK_ArrayToPointerDecay) {
-      if (isa<CompoundLiteralExpr>(peel(Cast->getSubExpr())))
+      if (isa<CompoundLiteralExpr>(peeled(Cast->getSubExpr())))
         leaves(Cast->getSubExpr(), Found);
       return;
     }
@@ -118,7 +94,7 @@ void leaves(const Expr *E, llvm::function_ref<void(const VarDecl *)> Found) {
   }
   if (const auto *U = dyn_cast<UnaryOperator>(E);
       U && U->getOpcode() == UO_AddrOf &&
-      isa<CompoundLiteralExpr>(peel(U->getSubExpr())))
+      isa<CompoundLiteralExpr>(peeled(U->getSubExpr())))
     return leaves(U->getSubExpr(), Found);
   if (hasEdge(E))
     return;
@@ -138,48 +114,6 @@ void leaves(const Expr *E, llvm::function_ref<void(const VarDecl *)> Found) {
   for (const Stmt *Child : E->children())
     leaves(dyn_cast_or_null<Expr>(Child), Found);
 }
-
-/// What clang::ParentMap tells, for a function's body. Takes half its time: it
-/// builds a ParentMap of those parts only in which a node has two parents.
-class Parents {
-public:
-  Parents(const Stmt *Body, size_t Expected) {
-    Of.reserve(Expected);
-    add(Body);
-  }
-  const Stmt *of(const Stmt *S) const {
-    auto Found = Of.find(S);
-    if (Found != Of.end())
-      return Found->second;
-    for (const std::unique_ptr<ParentMap> &Part : Odd)
-      if (const Stmt *P = Part->getParent(const_cast<Stmt *>(S)))
-        return P;
-    return nullptr;
-  }
-
-private:
-  void add(const Stmt *S) {
-    switch (S->getStmtClass()) {
-    case Stmt::BinaryConditionalOperatorClass:
-    case Stmt::CapturedStmtClass:
-    case Stmt::OpaqueValueExprClass:
-    case Stmt::PseudoObjectExprClass:
-      Odd.push_back(std::make_unique<ParentMap>(const_cast<Stmt *>(S)));
-      return;
-    default:
-      forEachChild(S, [&](const Stmt *Child) {
-        if (Child) {
-          Of[Child] = S;
-          add(Child);
-        }
-        return true;
-      });
-    }
-  }
-
-  llvm::DenseMap<const Stmt *, const Stmt *> Of;
-  std::vector<std::unique_ptr<ParentMap>> Odd;
-};
 
 } // namespace
 
@@ -350,17 +284,17 @@ private:
   /// Whether E's value is the address of a compound literal, of a block and not
   /// static.
   static bool isLiteralAddress(const Expr *E) {
-    E = peel(E->IgnoreParenCasts());
+    E = peeled(E->IgnoreParenCasts());
     if (const auto *U = dyn_cast<UnaryOperator>(E);
         U && U->getOpcode() == UO_AddrOf)
-      E = peel(U->getSubExpr());
+      E = peeled(U->getSubExpr());
     else if (!E->getType()->isArrayType())
       return false;
     while (true) {
       if (const auto *M = dyn_cast<MemberExpr>(E); M && !M->isArrow())
-        E = peel(M->getBase());
+        E = peeled(M->getBase());
       else if (const auto *S = dyn_cast<ArraySubscriptExpr>(E))
-        E = peel(S->getBase()->IgnoreParenImpCasts());
+        E = peeled(S->getBase()->IgnoreParenImpCasts());
       else
         break;
     }
@@ -446,7 +380,7 @@ private:
 
   void write(const Expr *LValue, const Expr *Node) {
     const VarDecl *V = baseVariable(LValue);
-    // Not through peel: `__imag__ z` is a part.
+    // Not through peeled: `__imag__ z` is a part.
     bool Whole =
         V && isa<DeclRefExpr>(LValue->IgnoreParens()) && !isUsedAround(V, Node);
     addWrite({V, LValue, Whole});
@@ -540,7 +474,7 @@ private:
       }
       if (U->getOpcode() == UO_AddrOf) {
         // The address of a pointee is the pointer itself.
-        const Expr *Operand = peel(U->getSubExpr());
+        const Expr *Operand = peeled(U->getSubExpr());
         if (const auto *Star = dyn_cast<UnaryOperator>(Operand);
             Star && Star->getOpcode() == UO_Deref)
           read(Star->getSubExpr(), valueSink(U));
@@ -602,42 +536,6 @@ private:
   FunctionFacts Result;
 };
 
-void AddressesTaken::add(const Expr *LValue) {
-  if (const VarDecl *V = baseVariable(LValue))
-    Into.insert(V->getCanonicalDecl());
-}
-
-void AddressesTaken::finish() {
-  // `a[i]` is an element; any other use of an array's address lets it go.
-  for (const CastExpr *Cast : Decays)
-    if (!Indexed.count(Cast))
-      add(Cast->getSubExpr());
-  Decays.clear();
-  Indexed.clear();
-}
-
-void addressesIn(const Stmt *S, llvm::SetVector<const VarDecl *> &Into) {
-  struct Finder : Visitor {
-    AddressesTaken *Taken;
-    bool VisitUnaryOperator(UnaryOperator *U) override {
-      Taken->visit(*U);
-      return true;
-    }
-    bool VisitCastExpr(CastExpr *Cast) override {
-      Taken->visit(*Cast);
-      return true;
-    }
-    bool VisitArraySubscriptExpr(ArraySubscriptExpr *E) override {
-      Taken->visit(*E);
-      return true;
-    }
-  } Walk;
-  AddressesTaken Taken(Into);
-  Walk.Taken = &Taken;
-  Walk.TraverseStmt(const_cast<Stmt *>(S));
-  Taken.finish();
-}
-
 EdgeFacts FunctionFacts::edge(EdgeId E) const {
   EdgeFacts F;
   unsigned Begin = E ? Edges[E - 1].ReadsEnd : 0;
@@ -659,7 +557,7 @@ EdgeFacts FunctionFacts::edge(EdgeId E) const {
 
 const VarDecl *baseVariable(const Expr *LValue) {
   for (;;) {
-    LValue = peel(LValue);
+    LValue = peeled(LValue);
     if (const auto *Ref = dyn_cast<DeclRefExpr>(LValue)) {
       const auto *V = dyn_cast<VarDecl>(Ref->getDecl());
       return V && !isMemory(V) ? V : nullptr;
@@ -675,7 +573,7 @@ const VarDecl *baseVariable(const Expr *LValue) {
         LValue = Subscript->getBase();
         continue;
       }
-      const auto *Decay = dyn_cast<CastExpr>(peel(Subscript->getBase()));
+      const auto *Decay = dyn_cast<CastExpr>(peeled(Subscript->getBase()));
       if (!Decay || Decay->getCastKind() != CK_ArrayToPointerDecay)
         return nullptr;
       LValue = Decay->getSubExpr();

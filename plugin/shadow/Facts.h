@@ -127,6 +127,9 @@ void addressesIn(const clang::Stmt *S,
 
 FunctionFacts factsOf(const CFA &C, clang::ASTContext &Context);
 
+/// E without what neither evaluates nor converts.
+const clang::Expr *peeled(const clang::Expr *E);
+
 } // namespace transver
 
 #endif

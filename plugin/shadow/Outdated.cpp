@@ -13,13 +13,13 @@ namespace transver {
 namespace {
 
 /// What an expression may change.
-struct Changes {
+struct Changed {
   llvm::SmallVector<const VarDecl *, 2> Variables;
   bool Memory = false;   ///< what pointers lead to
   bool Releases = false; ///< some of it
 
   bool isNone() const { return Variables.empty() && !Memory; }
-  void add(const Changes &O) {
+  void add(const Changed &O) {
     for (const VarDecl *V : O.Variables)
       write(V);
     Memory |= O.Memory;
@@ -38,9 +38,9 @@ public:
 
   /// Finds what is outdated in S, and says what S changes; of statements only if they
   /// are a part of an expression.
-  Changes visit(const Stmt *S) {
-    Changes All;
-    llvm::SmallVector<std::pair<const Stmt *, Changes>, 4> Operands;
+  Changed visit(const Stmt *S) {
+    Changed All;
+    llvm::SmallVector<std::pair<const Stmt *, Changed>, 4> Operands;
     IsInExpression += isa<StmtExpr>(S);
     forEachChild(S, [&](const Stmt *Child) {
       if (Child)
@@ -75,7 +75,7 @@ public:
   llvm::DenseSet<const Expr *> Those;
 
 private:
-  void addCall(const CallExpr &Call, Changes &All) const {
+  void addCall(const CallExpr &Call, Changed &All) const {
     const FunctionDecl *F = libraryCallee(Call), *Own = Call.getDirectCallee();
     All.Releases |= F ? mayRelease(*F)
                       : !Own || !Own->hasBody() || !Rules ||
@@ -86,13 +86,13 @@ private:
   }
 
   /// (A call may write to each variable of file scope.)
-  static bool isChanged(const VarDecl *V, const Changes &By) {
+  static bool isChanged(const VarDecl *V, const Changed &By) {
     return V && (llvm::is_contained(By.Variables, V) ||
                  (By.Memory && V->hasGlobalStorage()));
   }
 
   /// By is changed after S was evaluated.
-  void mark(const Stmt *S, const Changes &By) {
+  void mark(const Stmt *S, const Changed &By) {
     // (Once is enough, but for other variables.)
     if (By.Variables.empty() && !By.Releases && !HasMemory.insert(S).second)
       return;

@@ -8,6 +8,7 @@
 #include "shadow/RecursionPlaces.h"
 #include "support/Inputs.h"
 #include "support/OfWorld.h"
+#include "support/Types.h"
 #include "clang/AST/Attr.h"
 #include "clang/Basic/SourceManager.h"
 
@@ -15,18 +16,6 @@ using namespace clang;
 
 namespace transver {
 namespace {
-
-bool containsVolatile(QualType T, const ASTContext &Context) {
-  T = Context.getBaseElementType(T);
-  if (T.isVolatileQualified() || T->isAtomicType())
-    return true;
-  if (const RecordDecl *R = T->getAsRecordDecl())
-    if (const RecordDecl *D = R->getDefinition())
-      for (const FieldDecl *F : D->fields())
-        if (containsVolatile(F->getType(), Context))
-          return true;
-  return false;
-}
 
 /// Whether a value of type T can hold an address.
 bool holdsPointer(QualType T, const ASTContext &Context) {
@@ -568,188 +557,6 @@ void ShadowPlan::planFunction(unsigned I) {
       addCallees(I, E);
   }
   addPlace(std::move(P));
-}
-
-bool ShadowPlan::isLogged(unsigned I, const VarDecl *V) const {
-  return UsesLog && (WholeFunctions.test(I) || Regions.count(I)) &&
-         V->hasLocalStorage() && V->getIdentifier() &&
-         Effects.isAddressTaken(V) && V->getStorageClass() != SC_Register &&
-         !V->getType()->isVariablyModifiedType() &&
-         !containsVolatile(V->getType(), Unit.Context);
-}
-
-bool ShadowPlan::hasNotes(unsigned I) const {
-  return Flagged.count(I) || Mirrored.count(I) ||
-         (UsesLog && (WholeFunctions.test(I) || Regions.count(I)));
-}
-
-std::vector<NoteAt> ShadowPlan::notes(unsigned I) {
-  std::vector<NoteAt> Notes;
-  if (!hasNotes(I))
-    return Notes;
-  const CFA &C = Unit.get(I);
-  for (const VarDecl *V : Flagged.lookup(I))
-    for (EdgeId E = 0; E < C.Edges.size(); ++E)
-      if (const WriteFact *W = Effects.facts(I).edge(E).Write; W && W->Var == V)
-        Notes.push_back({E, false,
-                         W->LValue ? Note::Assigned : Note::Unassigned, nullptr,
-                         V});
-  for (const VarDecl *V : Mirrored.lookup(I))
-    for (EdgeId E = 0; E < C.Edges.size(); ++E)
-      if (const WriteFact *W = Effects.facts(I).edge(E).Write;
-          W && W->Var == V && (W->LValue || V->getInit()))
-        Notes.push_back(
-            {E, false, Note::Mirror,
-             W->LValue ? cast<Expr>(C.Edges[E].Op.Node) : V->getInit(), V});
-  if (!UsesLog)
-    return Notes;
-  auto Region = Regions.find(I);
-  for (EdgeId E = 0; E < C.Edges.size(); ++E)
-    if (WholeFunctions.test(I) ||
-        (Region != Regions.end() && Region->second.test(C.Edges[E].From)))
-      note(I, E, Notes);
-  return Notes;
-}
-
-/// How a write to LValue is logged.
-Note ShadowPlan::noteOfWrite(const Expr *LValue) const {
-  const ASTContext &Context = Unit.Context;
-  QualType T = LValue->getType();
-  if (!LValue->isLValue() || containsVolatile(T, Context) ||
-      LValue->refersToVectorElement())
-    return Note::Drop;
-  if (LValue->refersToBitField()) {
-    // The bytes of the structure that it is in.
-    const auto *Member = dyn_cast<MemberExpr>(LValue->IgnoreParens());
-    return Member && !Member->getBase()->HasSideEffects(Context)
-               ? Note::WriteBytes
-               : Note::Drop;
-  }
-  if (!T->isScalarType())
-    return T->isIncompleteType() ? Note::Drop : Note::WriteBytes;
-  // A member of a packed structure, a type with less alignment than its own.
-  bool Aligned = Context.getTypeAlign(T) >=
-                 Context.getTypeAlign(Context.getCanonicalType(T));
-  for (const Expr *E = LValue->IgnoreParens(); Aligned;) {
-    const auto *Member = dyn_cast<MemberExpr>(E);
-    if (!Member)
-      break;
-    const auto *Field = dyn_cast<FieldDecl>(Member->getMemberDecl());
-    if (Field && (Field->getParent()->hasAttr<PackedAttr>() ||
-                  Field->hasAttr<PackedAttr>() ||
-                  Field->getParent()->hasAttr<MaxFieldAlignmentAttr>()))
-      Aligned = false;
-    if (Member->isArrow())
-      break;
-    E = Member->getBase()->IgnoreParens();
-  }
-  return Aligned ? Note::Write : Note::WriteBytes;
-}
-
-bool ShadowPlan::passesStarters() const {
-  return llvm::any_of(Unit.calls().takenExternals(), [](const FunctionDecl *F) {
-    return has(*F, Trait::StartsOthers);
-  });
-}
-
-/// Whether code outside the unit may call function I. (main it may not.)
-bool ShadowPlan::isEntered(unsigned I) const {
-  return !Unit.Functions[I].Decl->isMain() &&
-         Unit.calls().isEnteredFromOutside(I);
-}
-
-/// What else is noted for places of other units.
-void ShadowPlan::noteWholeProgram(unsigned I, EdgeId E,
-                                  std::vector<NoteAt> &Into) {
-  auto Add = [&](bool Before, Note What, const Expr *Subject = nullptr) {
-    Into.push_back({E, Before, What, Subject, nullptr});
-  };
-  EdgeFacts F = Effects.facts(I).edge(E);
-  if (Unit.get(I).Edges[E].Op.K == Operation::Kind::FunctionEntry) {
-    if (isEntered(I))
-      Add(false, Note::Enter);
-    if (Effects.usesOwnAddresses(I))
-      Add(false, Note::OwnAddresses);
-  }
-  if (F.IsAsm || F.KeepsLiteral || F.HasCleanup || F.ReadsVolatile)
-    Add(true, Note::Drop);
-  if (const WriteFact *W = F.Write;
-      W && W->LValue && W->Var && !W->Var->hasLocalStorage() &&
-      !Hidden.count(W->Var->getCanonicalDecl()) &&
-      !Effects.isAddressTaken(W->Var) && Effects.isRead(W->Var)) {
-    Note What = noteOfWrite(W->LValue);
-    Add(true,
-        What == Note::Write        ? Note::WriteWide
-        : What == Note::WriteBytes ? Note::WriteBytesWide
-                                   : What,
-        W->LValue);
-  }
-}
-
-void ShadowPlan::note(unsigned I, EdgeId E, std::vector<NoteAt> &Into) {
-  if (Wanted.WholeProgram)
-    noteWholeProgram(I, E, Into);
-  const Operation &Op = Unit.get(I).Edges[E].Op;
-  if (Op.K == Operation::Kind::FunctionReturn && Op.Node &&
-      llvm::any_of(Effects.facts(I).AddressTaken,
-                   [&](const VarDecl *V) { return isLogged(I, V); }))
-    Into.push_back({E, true, Note::Leave, nullptr, nullptr});
-  EdgeFacts F = Effects.facts(I).edge(E);
-  if (const WriteFact *W = F.Write;
-      W && W->LValue &&
-      // A write by name that the log may meet by a pointer, too: both count.
-      (!W->Var || Hidden.count(W->Var->getCanonicalDecl()) ||
-       Effects.isAddressTaken(W->Var))) {
-    Into.push_back({E, true, noteOfWrite(W->LValue), W->LValue, nullptr});
-  }
-  if (!F.Call)
-    return;
-  const FunctionDecl *Callee = F.Call->getDirectCallee();
-  auto Add = [&](bool Before, Note What) {
-    Into.push_back({E, Before, What, F.Call, nullptr});
-  };
-  if (Wanted.WholeProgram && Callee && has(*Callee, Trait::StartsOthers))
-    Add(true, Note::Others);
-  // What has begun does not go on in a handler.
-  if (Wanted.WholeProgram && Callee && has(*Callee, Trait::RunsExitHandlers))
-    return Add(true, Note::Drop);
-  // A function that is declared by its call has no name before it.
-  if (Wanted.WholeProgram && Effects.callsOut(F.Call))
-    return Add(true, Callee && Callee->isImplicit() ? Note::Drop : Note::GoOut);
-  switch (Effects.externalOfCall(F.Call)) {
-  case External::Pure:
-  case External::Output:
-  case External::Fresh:
-  case External::Ends:
-    return;
-  case External::Allocates: {
-    if (!Callee)
-      return;
-    // Without a prototype it may be called with anything.
-    if (!F.Call->getType()->isPointerType() ||
-        F.Call->getNumArgs() < (has(*Callee, Trait::SizedByBoth) ? 2u : 1u))
-      return Add(true, Note::Drop);
-    // What is after a call belongs to the edge of its return, which follows.
-    const CFA &C = Unit.get(I);
-    for (EdgeId Back : C.Locations[C.Edges[E].To].Out)
-      if (C.Edges[Back].Op.K == Operation::Kind::Return)
-        Into.push_back({Back, false, Note::Born, F.Call, nullptr});
-    return;
-  }
-  case External::Frees:
-    return Add(true, F.Call->getNumArgs() ? Note::Free : Note::Drop);
-  case External::Fills:
-    return Add(true, F.Call->getNumArgs() >= 3 ? Note::Bytes : Note::Drop);
-  case External::CopiesText:
-    return Add(true, F.Call->getNumArgs() == 2 ? Note::Text : Note::Drop);
-  case External::Stateful:
-    if (Wanted.Repeats)
-      return;
-    return Add(true, Note::Drop);
-  case External::Resizes:
-  case External::Jumps:
-    return Add(true, Note::Drop);
-  }
 }
 
 } // namespace transver

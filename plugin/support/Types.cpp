@@ -157,4 +157,16 @@ const FunctionDecl *functionNamed(StringRef Name, const ASTContext &Context) {
   return nullptr;
 }
 
+bool containsVolatile(QualType T, const ASTContext &Context) {
+  T = Context.getBaseElementType(T);
+  if (T.isVolatileQualified() || T->isAtomicType())
+    return true;
+  if (const RecordDecl *R = T->getAsRecordDecl())
+    if (const RecordDecl *D = R->getDefinition())
+      for (const FieldDecl *F : D->fields())
+        if (containsVolatile(F->getType(), Context))
+          return true;
+  return false;
+}
+
 } // namespace transver

@@ -56,6 +56,9 @@ clang::QualType bare(clang::QualType T, const clang::ASTContext &Context);
 const clang::FunctionDecl *functionNamed(llvm::StringRef Name,
                                          const clang::ASTContext &Context);
 
+/// Whether an object of type T is volatile, or a part of it.
+bool containsVolatile(clang::QualType T, const clang::ASTContext &Context);
+
 } // namespace transver
 
 #endif

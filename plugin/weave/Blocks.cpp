@@ -201,185 +201,14 @@ constexpr const char *HolderRemove =
     "static void @_drop(WORD at);\n"
     "static void @_REMOVE_TOO(WORD at) { @_drop(at); @_REMOVE(at); }";
 
-/// For execution.
-constexpr const char *Hash = R"(
-extern void *__transver_rt_malloc(SIZE) __asm__("malloc");
-extern void *__transver_rt_realloc(void *, SIZE) __asm__("realloc");
-extern void __transver_rt_free(void *) __asm__("free");
-extern void __transver_rt_sort(void *, SIZE, SIZE, int (*)(const void *, const void *)) __asm__("qsort");
-struct @_block { struct @_block *next, *work; const volatile char *at; WORD size; int kept, reached; };
-struct @_range { const volatile void *at; WORD size; };
-struct @_unit { struct @_unit *next; void (*globals)(void); };
-__attribute__((weak)) struct @_block *@_table[8192], **@_sorted, *@_work;
-__attribute__((weak)) struct @_range *@_root, *@_frame;
-__attribute__((weak)) struct @_unit *@_units;
-__attribute__((weak)) SIZE @_n, @_roots, @_root_room, @_frames, @_frame_room;
-__attribute__((weak)) char @_busy;
-__attribute__((weak)) void @_lock(void) { while (__atomic_test_and_set(&@_busy, 2)); }
-__attribute__((weak)) void @_unlock(void) { __atomic_clear(&@_busy, 3); }
-__attribute__((weak)) struct @_block **@_find(WORD at) {
-  struct @_block **b = &@_table[(at >> 4) % 8192];
-  while (*b && (WORD)(*b)->at != at) b = &(*b)->next;
-  return b;
-}
-__attribute__((weak)) void @_ADD(void *at, WORD size) {
-  struct @_block **b;
-  @_lock();
-  b = @_find((WORD)at);
-  if (!*b) {
-    *b = (struct @_block *)__transver_rt_malloc(sizeof **b);
-    (*b)->next = 0;
-    @_n++;
-  }
-  (*b)->at = (const volatile char *)at;
-  (*b)->size = size;
-  (*b)->kept = (*b)->reached = 0;
-  @_unlock();
-}
-__attribute__((weak)) void @_REMOVE(WORD at) {
-  struct @_block **b, *old;
-  @_lock();
-  b = @_find(at);
-  if ((old = *b)) {
-    *b = old->next;
-    @_n--;
-    __transver_rt_free(old);
-  }
-  @_unlock();
-}
-__attribute__((weak)) int @_HAS(WORD at) {
-  int found;
-  @_lock();
-  found = *@_find(at) != 0;
-  @_unlock();
-  return found;
-}
-__attribute__((weak)) void @_KEEP(WORD at) {
-  SIZE i;
-  struct @_block *b;
-  @_lock();
-  for (i = 0; i < 8192; i++)
-    for (b = @_table[i]; b; b = b->next)
-      if (at - (WORD)b->at <= b->size) b->kept = 1;
-  @_unlock();
-}
-__attribute__((weak)) int @_order(const void *a, const void *b) {
-  WORD x = (WORD)(*(struct @_block *const *)a)->at, y = (WORD)(*(struct @_block *const *)b)->at;
-  return (x > y) - (x < y);
-}
-__attribute__((weak)) void @_reach(struct @_block *b) {
-  if (!b->reached) { b->reached = 1; b->work = @_work; @_work = b; }
-}
-__attribute__((weak)) void @_scan(const volatile void *p, WORD size) {
-  WORD k, v;
-  for (k = 0; k + sizeof v <= size; k += sizeof v) {
-    SIZE low = 0, high = @_n;
-    __builtin_memcpy(&v, (const char *)p + k, sizeof v);
-    while (low < high) {
-      SIZE middle = (low + high) / 2;
-      if ((WORD)@_sorted[middle]->at <= v) low = middle + 1; else high = middle;
-    }
-    for (; low > 0 && v - (WORD)@_sorted[low - 1]->at <= @_sorted[low - 1]->size; low--) @_reach(@_sorted[low - 1]);
-  }
-}
-__attribute__((weak)) int @_LOST(void) {
-  SIZE i, n = 0;
-  int lost = 0;
-  struct @_block *b;
-  struct @_unit *u;
-  @_lock();
-  @_sorted = (struct @_block **)__transver_rt_malloc((@_n + 1) * sizeof *@_sorted);
-  for (i = 0; i < 8192; i++)
-    for (b = @_table[i]; b; b = b->next) { @_sorted[n++] = b; b->reached = 0; }
-  __transver_rt_sort(@_sorted, n, sizeof *@_sorted, @_order);
-  @_work = 0;
-  for (i = 0; i < n; i++) if (@_sorted[i]->kept) @_reach(@_sorted[i]);
-  for (u = @_units; u; u = u->next) u->globals();
-  for (i = 0; i < @_roots; i++) @_scan(@_root[i].at, @_root[i].size);
-  for (i = 0; i < @_frames; i++) if (@_frame[i].at) @_scan(@_frame[i].at, @_frame[i].size);
-  while ((b = @_work)) { @_work = b->work; @_scan(b->at, b->size); }
-  for (i = 0; i < n; i++) if (!@_sorted[i]->reached) { ASKED(@_sorted[i]->at)lost = 1; }
-  __transver_rt_free(@_sorted);
-  @_unlock();
-  return lost;
-}
-__attribute__((weak)) void @_ROOT(const volatile void *p, WORD size) {
-  SIZE i;
-  for (i = 0; i < @_roots; i++) if (@_root[i].at == p) return;
-  if (@_roots == @_root_room) @_root = (struct @_range *)__transver_rt_realloc(@_root, (@_root_room = 2 * @_root_room + 64) * sizeof *@_root);
-  @_root[@_roots].at = p;
-  @_root[@_roots++].size = size;
-}
-__attribute__((weak)) void @_PUSH(const volatile void *p, WORD size) {
-  SIZE i;
-  for (i = @_frames; p && i > 0 && @_frame[i - 1].at; i--) if (@_frame[i - 1].at == p) { @_frame[i - 1].size = size; return; }
-  if (@_frames == @_frame_room) @_frame = (struct @_range *)__transver_rt_realloc(@_frame, (@_frame_room = 2 * @_frame_room + 64) * sizeof *@_frame);
-  @_frame[@_frames].at = p;
-  @_frame[@_frames++].size = size;
-}
-__attribute__((weak)) void @_LEAVE(void) {
-  while (@_frames > 0 && @_frame[@_frames - 1].at) @_frames--;
-  if (@_frames > 0) @_frames--;
-}
-)";
+/// For execution; `SET` is `@` there.
+constexpr const char *Hash =
+#include "transver/all-blocks.inc"
+    ;
 
-/// For execution: blocks by address, with those that were removed.
-constexpr const char *Sorted = R"(
-extern void *__transver_rt_realloc(void *, SIZE) __asm__("realloc");
-struct @_block { WORD at, size; int gone; };
-__attribute__((weak)) struct @_block *@_all;
-__attribute__((weak)) SIZE @_n, @_room;
-__attribute__((weak)) char @_busy;
-__attribute__((weak)) void @_lock(void) { while (__atomic_test_and_set(&@_busy, 2)); }
-__attribute__((weak)) void @_unlock(void) { __atomic_clear(&@_busy, 3); }
-__attribute__((weak)) SIZE @_above(WORD at) {
-  SIZE low = 0, high = @_n;
-  while (low < high) {
-    SIZE middle = (low + high) / 2;
-    if (@_all[middle].at <= at) low = middle + 1; else high = middle;
-  }
-  return low;
-}
-__attribute__((weak)) void @_ADD(void *at, WORD size) {
-  SIZE i, first, last;
-  @_lock();
-  first = last = @_above((WORD)at);
-  while (first > 0 && ((WORD)at - @_all[first - 1].at < @_all[first - 1].size || @_all[first - 1].at == (WORD)at)) first--;
-  while (last < @_n && @_all[last].at - (WORD)at < size) last++;
-  if (@_n == @_room) @_all = (struct @_block *)__transver_rt_realloc(@_all, (@_room = 2 * @_room + 256) * sizeof *@_all);
-  if (first == last) {
-    for (i = @_n++; i > first; i--) @_all[i] = @_all[i - 1];
-  } else {
-    for (i = last; i < @_n; i++) @_all[first + 1 + i - last] = @_all[i];
-    @_n -= last - first - 1;
-  }
-  @_all[first].at = (WORD)at;
-  @_all[first].size = size;
-  @_all[first].gone = 0;
-  @_unlock();
-}
-__attribute__((weak)) void @_REMOVE(WORD at) {
-  SIZE i;
-  @_lock();
-  i = @_above(at);
-  if (i > 0 && @_all[i - 1].at == at) @_all[i - 1].gone = 1;
-  @_unlock();
-}
-__attribute__((weak)) int @_WITHIN(WORD base, WORD at, WORD size) {
-  WORD of[3];
-  SIZE i, k;
-  int good = 1;
-  of[0] = base; of[1] = at; of[2] = at + size - 1;
-  @_lock();
-  for (k = 0; k < 3; k++) {
-    i = @_above(of[k]);
-    if (i > 0 && of[k] - @_all[i - 1].at < @_all[i - 1].size + (k == 0))
-      good &= !@_all[i - 1].gone && size <= @_all[i - 1].size && at - @_all[i - 1].at <= @_all[i - 1].size - size;
-  }
-  @_unlock();
-  return good;
-}
-)";
+constexpr const char *Sorted =
+#include "transver/sorted-blocks.inc"
+    ;
 
 bool asks(const CExpr &E, StringRef Word) {
   if (E.K == CExpr::Kind::Call && E.Operands[0]->K == CExpr::Kind::Name &&
@@ -454,7 +283,7 @@ std::string Blocks::fill(StringRef Text, const Set &S) const {
   std::string Out;
   while (!Text.empty()) {
     // The words are looked up where they stand only.
-    if (Text.consume_front("@")) {
+    if (Text.consume_front("@") || Text.consume_front("SET")) {
       Out += S.Stem;
     } else if (Text.consume_front("WORD")) {
       Out += word();
@@ -671,9 +500,13 @@ std::vector<std::string> Blocks::prologue() {
   std::vector<std::string> Texts;
   if (Unit.Opts.Prof == Profile::Native)
     for (const Set &S : Sets)
-      Texts.push_back(StringRef(fill(S.K == Kind::OneBlock ? Sorted : Hash, S))
-                          .trim()
-                          .str());
+      Texts.push_back(
+          StringRef(fill(StringRef(S.K == Kind::OneBlock ? Sorted : Hash)
+                             .split("*/")
+                             .second,
+                         S))
+              .trim()
+              .str());
   return Texts;
 }
 

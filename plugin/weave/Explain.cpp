@@ -218,7 +218,7 @@ std::string FunctionWeaver::explained(const Site &S, const std::string &Values,
   if (Loc.isMacroID()) {
     PresumedLoc Spelled = SM.getPresumedLoc(SM.getSpellingLoc(Loc));
     StringRef Macro =
-        Lexer::getImmediateMacroName(Loc, SM, Context.getLangOpts());
+        clang::Lexer::getImmediateMacroName(Loc, SM, Context.getLangOpts());
     if (Spelled.isValid() && !Macro.empty())
       Before += "__transver_note(" +
                 asLiteral(fileNameInObject(Spelled, Context.getLangOpts())) +

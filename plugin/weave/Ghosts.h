@@ -35,6 +35,12 @@ inline bool isOfThread(const Local &L) {
   return !L.Storage.empty() && !isAuto(L);
 }
 
+/// A state of which several transitions may be taken.
+bool hasForks(const Automaton &A);
+
+/// Why a monitor cannot follow all branches of A's forks; empty if it can.
+const char *whyNoSet(const Automaton &A);
+
 } // namespace transver
 
 #endif

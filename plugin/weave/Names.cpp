@@ -55,7 +55,7 @@ std::string Names::nameTag(const TagDecl &Tag, EditSet &Edits) {
     return {};
   // Behind `struct` and its attributes.
   for (; At + 1 < Tokens.size();) {
-    const Token &Next = Tokens[At + 1];
+    const clang::Token &Next = Tokens[At + 1];
     if (Next.isOneOf(tok::l_brace, tok::colon))
       break;
     if (!Next.isOneOf(tok::kw___attribute, tok::l_square))

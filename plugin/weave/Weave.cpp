@@ -29,7 +29,7 @@
 #include "weave/Shadows.h"
 #include "weave/SiteKinds.h"
 #include "weave/SiteText.h"
-#include "weave/Strays.h"
+#include "weave/UnitDoubts.h"
 #include "weave/Unobserved.h"
 #include "weave/Watched.h"
 #include "weave/WorldBounds.h"
@@ -55,26 +55,6 @@ Ghosts makeGhosts(const Automaton &A, Names &Fresh) {
   for (const Local &L : A.Locals)
     G.Locals[L.Name] = Fresh.fresh(A.Name + "_" + L.Name);
   return G;
-}
-
-/// A state of which several transitions may be taken.
-bool hasForks(const Automaton &A) {
-  return llvm::any_of(A.States, [](const State &S) {
-    return !S.UseFirst && S.Transitions.size() > 1;
-  });
-}
-
-/// Why a monitor cannot follow all branches of A's forks; empty if it can.
-const char *whyNoSet(const Automaton &A) {
-  constexpr size_t Bits = 32;
-  if (A.States.size() > Bits)
-    return "it has more than 32 states";
-  for (const State &S : A.States)
-    for (const Transition &T : S.Transitions)
-      for (const Action &Act : T.Actions)
-        if (Act.K == Action::Kind::Do || Act.K == Action::Kind::Assume)
-          return "its branches have variables or assumptions of their own";
-  return "";
 }
 
 /// Whether F is the main that was written around a function (entry/Entry.h): what it
@@ -513,45 +493,12 @@ WeaveResult weave(ASTContext &Context, const TokenBuffer &Tokens,
         FunctionWeaver(Unit, C, Kept).run(AtEnd);
         RangeOf.forget();
       });
-  if (std::string Why = Shadow ? Shadow->whyNoProof() : ""; !Why.empty())
-    for (unsigned I = 0; I < Automata.size(); ++I)
-      if (!Automata[I]->Shadows.empty())
-        Report.addDoubt(I, Why);
-  for (unsigned I = 0; I < Automata.size(); ++I)
-    if (asksAssigned(*Automata[I]))
-      if (std::string Why = notAsked(Context, Unit.Known); !Why.empty())
-        Report.addDoubt(I, Why);
+  tellDoubtsOfUnit(Unit, CFAs);
   if (llvm::any_of(Automata,
-                   [](const Automaton *A) { return asksForAccess(*A); })) {
-    if (const std::string Why = unseenAccess(Context); !Why.empty())
-      for (unsigned I = 0; I < Automata.size(); ++I)
-        if (asksForAccess(*Automata[I]))
-          Report.addDoubt(I, Why);
+                   [](const Automaton *A) { return asksForAccess(*A); }))
     Result.Avoids |= AvoidLiterals | AvoidOffsets |
                      (Opts.Explain ? AvoidLostArguments : 0u) |
                      (Unit.knowsValid() ? AvoidParameters : 0u);
-  }
-  for (unsigned I = 0; I < Automata.size() && !IsNative; ++I)
-    if (asks(*Automata[I], "WITHIN"))
-      if (const std::string Why = whyEndUnseen(Context); !Why.empty())
-        Report.addUnseen(I, Why);
-  // Who answers questions may not be ready before main.
-  if (Unit.UsesNondet || Unit.UsesNondetAddress)
-    Result.Avoids |= AvoidConstructors;
-  for (unsigned I = 0; I < Automata.size(); ++I)
-    if (missesAtomics(*Automata[I], Context))
-      Report.addDoubt(I, "what atomic builtins access is not looked at");
-    else if (missesComplex(*Automata[I], Context))
-      Report.addUnseen(I, "operations on complex integers are not looked at");
-  if (const Expr *Bits = CFAs.calls().addressBits()) {
-    const SourceManager &SM = Context.getSourceManager();
-    PresumedLoc At = SM.getPresumedLoc(SM.getExpansionLoc(Bits->getExprLoc()));
-    for (unsigned I = 0; At.isValid() && I < Automata.size(); ++I)
-      Report.addDoubt(I, std::string("the last bits of an address count, and "
-                                     "no engine knows them: ") +
-                             At.getFilename() + ":" +
-                             std::to_string(At.getLine()));
-  }
   // Of several units another may have what this one has not.
   for (unsigned I = 0; I < Automata.size() && !Opts.IsPart && !Opts.IsPared;
        ++I) {

@@ -1,0 +1,486 @@
+//===- CheckOperations.cpp - What operations may read, write and call -----===//
+
+#include "automaton/Check.h"
+#include "automaton/Sets.h"
+#include "llvm/ADT/SmallBitVector.h"
+#include "llvm/ADT/StringExtras.h"
+#include "llvm/ADT/StringSwitch.h"
+
+using namespace llvm;
+
+namespace transver {
+namespace {
+
+constexpr unsigned CaptureCount = 100; // $0 to $99, see Lexer.cpp
+
+const StringRef BlockWords[] = {
+#define BLOCK(WORD, ARGUMENTS) #WORD,
+#include "automaton/BuildingBlocks.def"
+};
+
+//===----------------------------------------------------------------------===//
+// Captures
+//===----------------------------------------------------------------------===//
+
+/// The captures that a trigger binds whenever it fires.
+class Captures {
+public:
+  explicit Captures(DiagnosticSink &Diags) : Diags(Diags) {}
+
+  SmallBitVector boundBy(const Trigger &T, bool Negated = false) {
+    SmallBitVector Bound(CaptureCount);
+    switch (T.K) {
+    case Trigger::Kind::Pattern:
+      collect(T.Pattern, Negated, Bound);
+      break;
+    case Trigger::Kind::Not:
+      boundBy(*T.Operands.front(), /*Negated=*/true);
+      break;
+    case Trigger::Kind::And:
+      for (const auto &Operand : T.Operands)
+        Bound |= boundBy(*Operand, Negated);
+      break;
+    case Trigger::Kind::Or:
+      Bound.set();
+      for (const auto &Operand : T.Operands)
+        Bound &= boundBy(*Operand, Negated);
+      break;
+    default:
+      break;
+    }
+    return Bound;
+  }
+
+private:
+  void collect(const CPattern &P, bool Negated, SmallBitVector &Bound) {
+    if (P.K == CPattern::Kind::Expression && !Negated)
+      Bound.set(0);
+    if (P.Expr)
+      collect(*P.Expr, Negated, Bound);
+    if (P.Init)
+      collect(*P.Init, Negated, Bound);
+  }
+
+  void collect(const CExpr &E, bool Negated, SmallBitVector &Bound) {
+    if (E.K == CExpr::Kind::Capture) {
+      if (E.Number == 0)
+        Diags.error(
+            E.Range,
+            "'$0' is the whole matched expression; captures begin with '$1'");
+      else if (Negated)
+        Diags.error(E.Range,
+                    "'" + Twine(E.Text) +
+                        "' in a negated trigger binds nothing; use '$?'");
+      else if (Bound.test(E.Number))
+        Diags.error(E.Range,
+                    "'" + Twine(E.Text) + "' is bound twice in one pattern");
+      Bound.set(E.Number);
+    }
+    for (const auto &Operand : E.Operands)
+      collect(*Operand, Negated, Bound);
+  }
+
+  DiagnosticSink &Diags;
+};
+
+//===----------------------------------------------------------------------===//
+// Operations
+//===----------------------------------------------------------------------===//
+
+class OperationChecker {
+public:
+  OperationChecker(const Automaton &A, DiagnosticSink &Diags)
+      : A(A), Diags(Diags) {}
+
+  /// Initialisers and conditions outside transitions have no captures.
+  void setTrigger(const Trigger *T, const SmallBitVector &Captures) {
+    When = T;
+    Bound = Captures;
+  }
+
+  SmallBitVector setBound(SmallBitVector Captures) {
+    std::swap(Bound, Captures);
+    return Captures;
+  }
+
+  /// A test in a trigger: it speaks of the automaton, and changes nothing.
+  void checkTest(const CExpr &E) {
+    if (E.K == CExpr::Kind::Call ||
+        (E.K == CExpr::Kind::Binary && isAssignmentOperator(E.Text)) ||
+        E.K == CExpr::Kind::Postfix ||
+        (E.K == CExpr::Kind::Prefix && (E.Text == "++" || E.Text == "--"))) {
+      Diags.error(E.Range, "a trigger only compares; operations stand behind "
+                           "the arrow");
+      return;
+    }
+    if (E.K == CExpr::Kind::Capture)
+      checkCapture(E.Number, E.Range);
+    if (E.K == CExpr::Kind::Name && !findLocal(E.Text))
+      noVariable(E, "a trigger tests only automaton variables");
+    for (const auto &Operand : E.Operands)
+      checkTest(*Operand);
+  }
+
+  void check(const CExpr &E) {
+    switch (E.K) {
+    case CExpr::Kind::Capture:
+      checkCapture(E.Number, E.Range);
+      break;
+    case CExpr::Kind::Binary: {
+      if (isAssignmentOperator(E.Text) &&
+          E.Operands[0]->K != CExpr::Kind::Element) // see Sets.cpp
+        checkWritten(*E.Operands[0]);
+      break;
+    }
+    case CExpr::Kind::Prefix:
+      if (E.Text == "++" || E.Text == "--" || E.Text == "&")
+        checkWritten(*E.Operands[0]);
+      break;
+    case CExpr::Kind::Postfix:
+      checkWritten(*E.Operands[0]);
+      break;
+    case CExpr::Kind::Call:
+      return checkCall(E);
+    default:
+      break;
+    }
+    bool Was = Negated;
+    Negated |=
+        !(E.K == CExpr::Kind::Binary && (E.Text == "&&" || E.Text == "||"));
+    for (const auto &Operand : E.Operands)
+      check(*Operand);
+    Negated = Was;
+  }
+
+  void checkAssertion(const CExpr &E) {
+    InAssertion = true;
+    check(E);
+    InAssertion = false;
+  }
+
+  void check(const CStmt &S) {
+    OwnStatement = S.K == CStmt::Kind::Expression ? S.Expr.get() : nullptr;
+    if (S.Expr)
+      check(*S.Expr);
+    if (S.K == CStmt::Kind::Expression && S.Expr && !hasEffect(*S.Expr))
+      Diags.warning(S.Expr->Range, "the expression has no effect");
+    for (const auto &Child : S.Children)
+      check(*Child);
+  }
+
+  /// A sentence about the program: `$1` is what was matched, `@x` the place
+  /// where the automaton's variable or set x got what it has.
+  void checkMessage(StringRef Text, TextRange Range) {
+    for (size_t At = 0; (At = Text.find_first_of("$@", At)) != Text.npos;) {
+      bool IsPlace = Text[At++] == '@';
+      StringRef Word = Text.substr(At).take_while([&](char C) {
+        return IsPlace ? isAlnum(C) || C == '_' : isDigit(C);
+      });
+      unsigned Number;
+      if (!IsPlace && !Word.getAsInteger(10, Number) && Number < CaptureCount)
+        checkCapture(Number, Range);
+      if (IsPlace && !findLocal(Word) &&
+          none_of(A.BlockSets, [&](const auto &B) { return B.Name == Word; }))
+        Diags.error(Range, "'@' names a variable or a set of blocks, and '" +
+                               Word + "' is none");
+    }
+  }
+
+  void check(const TypeTest &T) {
+    if (T.Operands.empty())
+      checkCapture(T.Capture, T.Range);
+    for (const auto &Operand : T.Operands)
+      check(*Operand);
+  }
+
+private:
+  void checkCapture(unsigned Number, TextRange Range) {
+    if (Bound.test(Number))
+      return;
+    if (Number == 0)
+      Diags.error(Range, "'$0' needs a trigger that matches an expression");
+    else
+      Diags.error(Range,
+                  "'$" + Twine(Number) + "' is not bound by the trigger");
+    if (!When)
+      return;
+    std::string Names;
+    for (int I = Bound.find_first(); I != -1; I = Bound.find_next(I))
+      Names += (Names.empty() ? "'$" : ", '$") + std::to_string(I) + "'";
+    Diags.note(When->Range, Names.empty()
+                                ? Twine("the trigger binds nothing")
+                                : "the trigger binds " + Twine(Names));
+  }
+
+  const Local *findLocal(StringRef Name) const {
+    for (const Local &Variable : A.Locals)
+      if (Variable.Name == Name)
+        return &Variable;
+    return nullptr;
+  }
+
+  void noVariable(const CExpr &Name, StringRef Rule) {
+    std::vector<StringRef> Names;
+    for (const Local &V : A.Locals)
+      Names.push_back(V.Name);
+    for (const ElementSet &Set : A.ElementSets)
+      Names.push_back(Set.Name);
+    StringRef Nearest = nearestWord(Name.Text, Names);
+    Diags.error(Name.Range,
+                Rule + ", and '" + Twine(Name.Text) + "' is none" +
+                    didYouMean(Nearest),
+                Nearest);
+  }
+
+  /// An automaton variable, a field of one or an element of one that is an
+  /// array. What is behind a pointer belongs to the program, even if the
+  /// pointer does not.
+  void checkWritten(const CExpr &E) {
+    const CExpr *Root = &E;
+    unsigned Subscripts = 0;
+    for (;;) {
+      if (Root->K == CExpr::Kind::Subscript) {
+        ++Subscripts;
+      } else if (Root->K == CExpr::Kind::Member && Root->Text == ".") {
+        // Elements of a member may lie behind a pointer; the type is not known
+        // here.
+        if (Subscripts > 0)
+          break;
+      } else {
+        break;
+      }
+      Root = Root->Operands[0].get();
+    }
+    if (Root->K != CExpr::Kind::Name) {
+      Diags.error(E.Range, "operations write only automaton variables");
+      return;
+    }
+    const Local *Variable = findLocal(Root->Text);
+    if (!Variable)
+      return noVariable(*Root, "operations write only automaton variables");
+    bool IsArray = hasPrefix(Variable->Suffix, "[");
+    if (Subscripts > StringRef(Variable->Suffix).count('[') ||
+        (Subscripts > 0 && !IsArray)) {
+      Diags.error(E.Range, "operations write only automaton variables, and '" +
+                               Twine(Variable->Name) +
+                               "' may point to one of the program");
+      Diags.note(Variable->Range,
+                 "'" + Twine(Variable->Name) + "' is declared here");
+    }
+  }
+
+  void checkCall(const CExpr &Call) {
+    const CExpr &Callee = *Call.Operands[0];
+    size_t Arguments = Call.Operands.size() - 1;
+    int Wanted = Callee.K != CExpr::Kind::Name
+                     ? -1
+                     : StringSwitch<int>(Callee.Text)
+                           .Case("TELL", Arguments == 0 ? 0 : 1)
+#define BLOCK(WORD, ARGUMENTS) .Case(#WORD, ARGUMENTS)
+#include "automaton/BuildingBlocks.def"
+                           .Default(-1);
+    if (Wanted < 0) {
+      StringRef Name =
+          Callee.K == CExpr::Kind::Name ? StringRef(Callee.Text) : StringRef();
+      // Names in capitals look like building blocks, all others like functions.
+      StringRef Nearest =
+          Name == Name.upper() ? nearestWord(Name, BlockWords) : StringRef();
+      Diags.error(Callee.Range,
+                  "a call in an operation could change the program" +
+                      didYouMean(Nearest),
+                  Nearest);
+      return;
+    }
+    if (Arguments != static_cast<size_t>(Wanted)) {
+      Diags.error(Call.Range, "'" + Twine(Callee.Text) + "' takes " +
+                                  (Wanted == 0   ? "no argument"
+                                   : Wanted == 1 ? "one argument"
+                                   : Wanted == 2 ? "two arguments"
+                                   : Wanted == 3 ? "three arguments"
+                                                 : "four arguments") +
+                                  ", not " + Twine(Arguments));
+      return;
+    }
+    if (Callee.Text == "TELL" && &Call != OwnStatement) {
+      Diags.error(Call.Range, "'TELL' has no value; it is a statement of a DO");
+      return;
+    }
+    if (Callee.Text == "SAVE" || Callee.Text == "DIFFERS")
+      return checkShadow(*Call.Operands[1], Callee.Text);
+    if (Callee.Text == "MEMBER" && Call.Operands[2]->K != CExpr::Kind::String) {
+      Diags.error(Call.Operands[2]->Range, "'MEMBER' takes a name in quotes");
+      return;
+    }
+    if ((isObjectWord(Callee.Text) || Callee.Text == "MEMBER" ||
+         (Callee.Text == "TELL" && Arguments == 1)) &&
+        Call.Operands[1]->K != CExpr::Kind::Capture) {
+      Diags.error(Call.Operands[1]->Range,
+                  "'" + Twine(Callee.Text) + "' takes a capture, as in '$1'");
+      return;
+    }
+    if (isBlockSetWord(Callee.Text) && !checkBlockSet(Call))
+      return;
+    if (Callee.Text == "FITS" && (Call.Operands[1]->K != CExpr::Kind::Capture ||
+                                  Call.Operands[1]->Number != 0)) {
+      Diags.error(Call.Operands[1]->Range,
+                  "'FITS' takes '$0', the matched operation");
+      return;
+    }
+    // The name of a set is no variable.
+    for (size_t I = isBlockSetWord(Callee.Text) ? 2 : 1;
+         I != Call.Operands.size(); ++I)
+      check(*Call.Operands[I]);
+  }
+
+  /// A set is changed by DO, and asked in an ASSERT: only there is an answer
+  /// for one block an answer for all (HAS must not be negated for that).
+  bool checkBlockSet(const CExpr &Call) {
+    StringRef Word = Call.Operands[0]->Text;
+    const CExpr &Set = *Call.Operands[1];
+    bool Asks = Word == "HAS" || Word == "WITHIN" || Word == "LOST";
+    if (Asks && (!InAssertion || (Word != "LOST" && Negated))) {
+      Diags.error(
+          Call.Range,
+          "'" + Word + "' can only stand in an ASSERT" +
+              (Word != "LOST" ? ", and not in what is negated there" : ""));
+      return false;
+    }
+    if (!Asks && InAssertion) {
+      Diags.error(Call.Range, "'" + Word + "' can only stand in a DO");
+      return false;
+    }
+    std::vector<StringRef> Names;
+    for (const BlockSet &B : A.BlockSets) {
+      if (Set.K == CExpr::Kind::Name && B.Name == Set.Text)
+        return true;
+      Names.push_back(B.Name);
+    }
+    StringRef Nearest =
+        Set.K == CExpr::Kind::Name ? nearestWord(Set.Text, Names) : StringRef();
+    Diags.error(Set.Range,
+                "'" + Word + "' takes the name of a set that BLOCKS declares" +
+                    didYouMean(Nearest),
+                Nearest);
+    return false;
+  }
+
+  void checkShadow(const CExpr &Argument, StringRef Block) {
+    if (Argument.K != CExpr::Kind::Name) {
+      Diags.error(Argument.Range, "'" + Block + "' takes the name of a SHADOW");
+      return;
+    }
+    std::vector<StringRef> Names;
+    for (const Shadow &S : A.Shadows) {
+      if (S.Name == Argument.Text)
+        return;
+      Names.push_back(S.Name);
+    }
+    StringRef Nearest = nearestWord(Argument.Text, Names);
+    Diags.error(Argument.Range,
+                "unknown shadow '" + Twine(Argument.Text) + "'" +
+                    didYouMean(Nearest),
+                Nearest);
+  }
+
+  static bool hasEffect(const CExpr &E) {
+    switch (E.K) {
+    case CExpr::Kind::Call:
+    case CExpr::Kind::Postfix:
+      return true;
+    case CExpr::Kind::Prefix:
+      return E.Text == "++" || E.Text == "--";
+    case CExpr::Kind::Binary:
+      if (isAssignmentOperator(E.Text))
+        return true;
+      return (E.Text == "," || E.Text == "&&" || E.Text == "||") &&
+             hasEffect(*E.Operands[1]);
+    case CExpr::Kind::Conditional:
+      return hasEffect(*E.Operands.back());
+    case CExpr::Kind::Cast:
+      return E.Text == "void" || hasEffect(*E.Operands[0]);
+    default:
+      return false;
+    }
+  }
+
+  const Automaton &A;
+  DiagnosticSink &Diags;
+  const Trigger *When = nullptr;
+  const CExpr *OwnStatement = nullptr; ///< the whole of one in a DO
+  bool InAssertion = false;
+  bool Negated = false; ///< an operand of anything but `&&` and `||`
+  SmallBitVector Bound{CaptureCount};
+};
+
+/// What T binds, without complaints about it.
+SmallBitVector quietlyBoundBy(const Trigger &T, DiagnosticSink &Diags) {
+  DiagnosticSink::Mark M = Diags.mark();
+  SmallBitVector Bound = Captures(Diags).boundBy(T);
+  Diags.rollback(M);
+  return Bound;
+}
+
+/// Tests in a trigger speak of the automaton's variables and of what the
+/// patterns that must hold with them bind. Outer: by those around T.
+void checkTests(const Trigger &T, SmallBitVector Outer, const Automaton &A,
+                OperationChecker &Operations, DiagnosticSink &Diags) {
+  if (T.K == Trigger::Kind::Test) {
+    SmallBitVector Whole = Operations.setBound(Outer);
+    Operations.checkTest(*T.Expr);
+    Operations.setBound(Whole);
+    return;
+  }
+  if (T.K == Trigger::Kind::And)
+    for (const auto &Operand : T.Operands)
+      Outer |= quietlyBoundBy(*Operand, Diags);
+  for (const auto &Operand : T.Operands)
+    checkTests(*Operand, Outer, A, Operations, Diags);
+}
+
+} // namespace
+
+void checkTransitions(Automaton &A, const PendingNames &Pending,
+                      ParseOptions Options, DiagnosticSink &Diags) {
+  resolveSets(A, Diags);
+  OperationChecker Operations(A, Diags);
+  for (const auto &Value : Pending.Initialisers)
+    Operations.check(*Value);
+  Captures Captures(Diags);
+  for (State &S : A.States) {
+    for (Transition &T : S.Transitions) {
+      Operations.setTrigger(T.When.get(), Captures.boundBy(*T.When));
+      checkTests(*T.When, SmallBitVector(CaptureCount), A, Operations, Diags);
+      if (T.Where)
+        Operations.check(*T.Where);
+      for (Action &Act : T.Actions) {
+        // A condition file's formulas are no operations, whatever they look
+        // like.
+        bool Formula = (Options.UndefinedStateIsResidual ||
+                        A.K == Automaton::Kind::Condition) &&
+                       Act.K == Action::Kind::Assume;
+        DiagnosticSink::Mark M = Diags.mark();
+        if (Act.Expr && Act.K == Action::Kind::Assert)
+          Operations.checkAssertion(*Act.Expr);
+        else if (Act.Expr)
+          Operations.check(*Act.Expr);
+        if (Act.Body)
+          Operations.check(*Act.Body);
+        const bool HasOwn = !Act.Message.empty();
+        if (Act.K == Action::Kind::Assert)
+          Operations.checkMessage(HasOwn ? Act.Message : A.Says,
+                                  HasOwn ? Act.MessageRange : A.SaysRange);
+        if (!Formula || Diags.mark().Errors == M.Errors)
+          continue;
+        Diags.rollback(M);
+        Act.Expr = nullptr;
+      }
+      // CPAchecker's rule: what observes does not cut paths.
+      if (A.K == Automaton::Kind::Observer && T.To == Transition::Target::Stop)
+        Diags.error(
+            T.TargetRange,
+            "an OBSERVER automaton cannot end paths with STOP; use CONTROL");
+    }
+  }
+}
+
+} // namespace transver

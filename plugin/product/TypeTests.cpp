@@ -1,0 +1,137 @@
+//===- TypeTests.cpp - What stands behind WHERE ---------------------------===//
+
+#include "product/Match.h"
+
+#include "Compat.h"
+#include "product/Access.h"
+#include "support/Convert.h"
+#include "support/Fits.h"
+#include "support/Library.h"
+#include "support/OfWorld.h"
+#include <optional>
+
+using namespace clang;
+
+namespace transver {
+
+bool testTypes(const TypeTest &Test, const Bindings &Bound, ASTContext &Context,
+               llvm::function_ref<bool(const VarDecl *)> IsAddressTaken) {
+  using Kind = TypeTest::Kind;
+  auto Operand = [&](unsigned I) {
+    return testTypes(*Test.Operands[I], Bound, Context, IsAddressTaken);
+  };
+  switch (Test.K) {
+  case Kind::Not:
+    return !Operand(0);
+  case Kind::And:
+    return Operand(0) && Operand(1);
+  case Kind::Or:
+    return Operand(0) || Operand(1);
+  default:
+    break;
+  }
+  if (Test.Capture >= Bound.size() ||
+      (!Bound[Test.Capture].E && !Bound[Test.Capture].Variable))
+    return false;
+  // What is asked most needs no type.
+  const Expr *Captured = Bound[Test.Capture].E;
+  switch (Test.K) {
+  case Kind::Used:
+    return !Bound[Test.Capture].IsDiscarded;
+  case Kind::Access:
+    return !Bound[Test.Capture].IsPlaceOnly;
+  case Kind::Indirect:
+    return Captured && Captured->isLValue() && isIndirect(Captured);
+  case Kind::Defined: {
+    const auto *Call = Captured
+                           ? dyn_cast<CallExpr>(Captured->IgnoreParenImpCasts())
+                           : nullptr;
+    const FunctionDecl *F = Call ? Call->getDirectCallee() : nullptr;
+    const FunctionDecl *Body = nullptr;
+    return F && F->hasBody(Body) &&
+           (isOfWorld(*Body) ||
+            !Context.getSourceManager().isInSystemHeader(Body->getLocation()));
+  }
+  case Kind::Library: {
+    const auto *Call = Captured
+                           ? dyn_cast<CallExpr>(Captured->IgnoreParenImpCasts())
+                           : nullptr;
+    if (Captured && !Call) {
+      const PresumedLoc At =
+          Context.getSourceManager().getPresumedLoc(Captured->getExprLoc());
+      return At.isValid() && compat::startsWith(At.getFilename(), WorldPrefix);
+    }
+    const FunctionDecl *F = Call ? Call->getDirectCallee() : nullptr;
+    const FunctionDecl *Body = nullptr;
+    return Call &&
+           (!F || !F->hasBody(Body) || isOfWorld(*Body) ||
+            Context.getSourceManager().isInSystemHeader(Body->getLocation()));
+  }
+  default:
+    break;
+  }
+  QualType Type = typeOfCapture(Test.Capture, Bound, Context);
+  if (Type.isNull())
+    return false;
+  switch (Test.K) {
+  case Kind::Signed:
+    return Type->isSignedIntegerOrEnumerationType();
+  case Kind::Unsigned:
+    return Type->isUnsignedIntegerOrEnumerationType();
+  case Kind::Integer:
+    return Type->isIntegralOrEnumerationType();
+  case Kind::Floating:
+    return Type->isRealFloatingType();
+  case Kind::Pointer:
+    return Type->isAnyPointerType();
+  case Kind::Atomic:
+    return Type->isAtomicType();
+  case Kind::Volatile:
+    return Type.isVolatileQualified();
+  case Kind::Automatic: {
+    const VarDecl *V =
+        Captured && Captured->isLValue() ? variableOf(Captured) : nullptr;
+    return V && V->hasLocalStorage() && !isa<ParmVarDecl>(V);
+  }
+  case Kind::Shared: {
+    if (!Captured || !Captured->isLValue())
+      return false;
+    const VarDecl *V = variableOf(Captured);
+    if (!V)
+      return !isa<CompoundLiteralExpr, StringLiteral>(Captured->IgnoreParens());
+    bool OfThread =
+        V->hasLocalStorage() || V->getTLSKind() != VarDecl::TLS_None;
+    return !OfThread || IsAddressTaken(V);
+  }
+  case Kind::Bitfield:
+    return Captured && Captured->getSourceBitField();
+  case Kind::Array:
+  case Kind::Function: {
+    if (!Captured)
+      return false;
+    QualType Named = asMatched(Captured)->getType();
+    return Test.K == Kind::Array
+               ? Named->isArrayType()
+               : Named->isFunctionType() ||
+                     Named->isSpecificPlaceholderType(BuiltinType::BuiltinFn);
+  }
+  case Kind::Width: {
+    if (Type->isIncompleteType() || Type->isFunctionType())
+      return false;
+    unsigned Width = Type->isIntegralOrEnumerationType()
+                         ? Context.getIntWidth(Type)
+                         : Context.getTypeSize(Type);
+    StringRef Op = Test.Op;
+    return Op == "=="   ? Width == Test.Value
+           : Op == "!=" ? Width != Test.Value
+           : Op == "<"  ? Width < Test.Value
+           : Op == "<=" ? Width <= Test.Value
+           : Op == ">"  ? Width > Test.Value
+                        : Width >= Test.Value;
+  }
+  default:
+    return false;
+  }
+}
+
+} // namespace transver
