@@ -88,8 +88,64 @@ unsigned by_table(int c) { extern unsigned table[256]; return 1 / table[(unsigne
 unsigned table[256];
 // proved: a % (INT_MAX - 18) != 0
 int rest(int a) { return 1 / (a % 2147483629); }
+// proved: length != INT_MIN
+unsigned reverse(unsigned code, int length) {
+  unsigned r = 0;
+  do
+    r = r << 1 | (code & 1), code >>= 1;
+  while (--length > 0);
+  return r;
+}
+// proved: p != NULL if n == 2 || n == 3; 2 or more elements at p if n == 2 || n == 3; 3 or more elements at p if (n == 2 || n == 3) && n >= 3
+int few(const char *p, unsigned long n) {
+  int v = 0;
+  if (n != 2 && n != 3)
+    return 0;
+  for (unsigned long i = 0; i < n; i++)
+    v = v * 64 + (p[i] & 63);
+  return v;
+}
+// proved: kind != NULL if n > 0; n <= the number of elements at kind; kind[i] == 1 || kind[i] == 2 if n > 0 for each i
+int kinds(const int *kind, int n) {
+  int s = 0;
+  for (int i = 0; i < n; i++)
+    switch (kind[i]) {
+    case 1:
+      s = 1;
+      break;
+    case 2:
+      break;
+    default:
+      assert(0);
+    }
+  return s;
+}
 
 // open: 'depth' is recursive
-int depth(struct node *l) { return l ? depth(l->next) : 0; }
+int depth(int n) { return n > 0 ? depth(n - 1) : 0; }
 // open: perhaps a signed result does not fit
 int total(const int *a, int n) { int sum = 0; for (int i = 0; i < n; i++) sum += a[i]; return sum; }
+struct stack {
+  int *start, *top, *end;
+};
+// proved: s != NULL; a block of malloc() at s->start if s->top == s->end; s->end != s->start if s->top == s->end; s->top != NULL if s->top != s->end
+int stack_up(struct stack *s, int x) {
+  if (s->top == s->end) {
+    const size_t count = s->end - s->start;
+    int *more = realloc(s->start, count ? 2 * count * sizeof x : 1);
+    if (!more)
+      return 0;
+    s->start = more, s->top = more + count, s->end = more + 2 * count;
+  }
+  return *s->top++ = x, 1;
+}
+// proved: key != NULL if n >= 3; n - 1 <= the number of elements at key; table != NULL; 8 or more elements at table
+unsigned mix(const unsigned char *key, size_t n, const unsigned *table) {
+  unsigned a = 1, b = 2;
+  for (; n > 2; n -= 2, key += 2) {
+    a += key[0], b += key[1];
+    a -= b, a ^= b << 4 | b >> 28, b += a, b ^= a << 6 | a >> 26, a -= b,
+        a ^= b << 8 | b >> 24;
+  }
+  return table[a & 7];
+}

@@ -70,3 +70,11 @@ static void rets(void){}
 void false_noreturn(void){ typedef void(*N)(void) __attribute__((noreturn)); ((N)rets)(); *(volatile int*)0=0; }
 // wrong
 int empty_asm(void){ int x; void*p=malloc(1); __asm__(""::"r"(&x),"r"(p)); return x; }
+// wrong
+int not_few(unsigned long n) { int v = 1; if (n != 2 && n != 9) return 0; for (unsigned long i = 0; i < n; i++) v *= 64; return n == 9 ? v : 1 / (v - 4096); }
+// wrong
+int shared_default(int k) { switch (k & 1) { case 0: default: assert(0); case 2: return 1; } }
+// wrong
+int two_cases(int k) { int d = 1; if (k == 1) d = 0; if (k + 1 == 2) return 1 / d; return 1 / (d - 1); }
+// wrong
+int second_round(int n) { int d = 1, s = 0; for (int i = 0; i < 100; i++) { s = 1 / d; d = n - n; } return s; }

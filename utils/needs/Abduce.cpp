@@ -12,7 +12,7 @@ namespace {
 constexpr unsigned MostWays = 10;    ///< for one check to fail
 constexpr unsigned MostBounds = 4;   ///< put in, one after the other
 constexpr unsigned MostSize = 24;    ///< of a need, as a tree
-constexpr unsigned MostPremises = 2; ///< that it could do without
+constexpr unsigned MostPremises = 4; ///< that it could do without
 
 /// The numbers that Literal says are 0 or less.
 SmallVector<Ref, 2> inequalitiesOf(Ref Literal) {
@@ -73,6 +73,7 @@ private:
   DenseSet<Ref> Noted;
   SetVector<Ref>
       Unwrapped; ///< that nothing wraps around, where it does in the model
+  Ref Choice = nullptr; ///< the last one in the goal that callers make
   bool IsInGoal = false, IsInLemmas = false;
   unsigned Work = 0;
 };
@@ -83,7 +84,10 @@ Ref Way::plainNumber(Ref T) {
   for (auto [Part, Factor] : partsOf(T)) {
     if (Part->Kind == Op::Choice) {
       const bool IsThen = K.S.holds((*Part)[0]);
-      note(IsThen ? (*Part)[0] : negate((*Part)[0]), truth(true), IsInGoal);
+      const Ref Made = IsThen ? (*Part)[0] : negate((*Part)[0]);
+      note(Made, truth(true), IsInGoal);
+      if (IsInGoal && Premises.count(Made))
+        Choice = Made;
       Part = plainNumber((*Part)[IsThen ? 1 : 2]);
     } else if (Part->Kind == Op::Wrap &&
                (Part->Type.Bits >= 32 || !Part->IsGiven)) {
@@ -183,10 +187,10 @@ void Way::propose(Ref Holds, std::vector<Ref> Requires, bool IsEliminated) {
   if (Holds->Kind == Op::AtMost && partsOf((*Holds)[0]).size() == 1)
     if (const Ref Room = partsOf((*Holds)[0])[0].first;
         plays(Room, Meaning::Room))
-      for (const auto &[Type, Begin] : Room->Means->Of->Views)
-        if (isStructure(Type) && constantOf((*Holds)[0]) > Begin &&
-            constantOf((*Holds)[0]) <= Begin + sizeOf(Type))
-          Holds = atMost(number(Begin + sizeOf(Type)), Room);
+      if (const auto *View =
+              viewUpTo(*Room->Means->Of, constantOf((*Holds)[0]));
+          View && isStructure(View->first))
+        Holds = atMost(number(View->second + sizeOf(View->first)), Room);
   // Of those that differ by a constant only the weakest is of interest.
   for (Candidate &C : Candidates) {
     const Ref More = C.Holds->Kind == Op::AtMost && Holds->Kind == Op::AtMost
@@ -290,10 +294,13 @@ void Way::derive(Ref Goal) {
   }
   const size_t Before = Premises.size();
   IsInGoal = true;
+  Choice = nullptr;
   const Ref Plain = plain(Goal);
   IsInGoal = false;
-  if (Premises.size() > Before && !K.S.holds(Plain) && Plain->IsGiven)
-    Otherwise = negate(Premises.back());
+  if (Premises.size() > Before)
+    Choice = Premises.back();
+  if (Choice && !K.S.holds(Plain) && Plain->IsGiven)
+    Otherwise = negate(Choice);
   if (Plain->IsGiven && !isFalse(Plain))
     return propose(Plain, {});
   for (Ref Each : inequalitiesOf(Plain))
@@ -338,24 +345,50 @@ bool isOnTheWay(Ref Literal, Ref Holds) {
   bool Is = false;
   visit(Holds, [&](Ref T) {
     for (const Object *O = T->Means ? T->Means->Of : nullptr; O; O = O->Parent)
-      Is |= O->Address == (*(*Literal)[0])[0] && O->Address != T;
+      Is |= O->Address == (*(*Literal)[0])[0] && O->Address != T &&
+            !(plays(T, Meaning::Descends) && O == T->Means->Of);
   });
   return Is;
+}
+
+/// Low for a premise that keeps a need from many calls: a case before a limit, and that before an
+/// exception.
+unsigned rankOf(Ref Literal) {
+  if (Literal->Kind == Op::All || Literal->Kind == Op::Any) {
+    unsigned Rank = 0;
+    for (Ref Each : Literal->Operands)
+      Rank = std::max(Rank, rankOf(Each));
+    return Rank;
+  }
+  const Ref Test = Literal->Kind == Op::Not ? (*Literal)[0] : Literal;
+  if (Test->Kind == Op::Flag)
+    return 2;
+  const bool IsPlain =
+      all_of(partsOf((*Test)[0]), [](auto &P) { return P.first->Means; });
+  return !IsPlain                                           ? 2
+         : Literal->Kind == Op::Zero                        ? 0
+         : Literal->Kind == Op::AtMost || (*Test)[0]->Means ? 1
+                                                            : 2;
 }
 
 /// Holds as a need, with those of Premises that are worth telling.
 Need needOf(Knowledge &K, const Step &Check, Ref Holds,
             ArrayRef<Ref> Premises) {
-  Need N = {{}, Holds, {}, Check.At, Check.Word, Check.Else};
+  Need N = {{}, Holds, {}, Check.At, Check.Word, Check.Else, all(Premises)};
   unsigned Asked = 0;
-  for (Ref Literal : reverse(Premises)) {
+  std::vector<Ref> Best;
+  for (unsigned Rank = 0; Rank <= 2; ++Rank)
+    copy_if(reverse(Premises), std::back_inserter(Best),
+            [&](Ref C) { return rankOf(C) == Rank; });
+  for (Ref Literal : Best) {
     if (isOnTheWay(Literal, Holds) || Literal->Birth > Holds->Birth ||
         Literal == negate(Holds))
       continue;
     const bool IsRelated = shareSymbols(Literal, Holds);
-    const bool IsWelcome = isSimple(Literal) &&
-                           N.If.size() - N.Essential.size() < MostPremises &&
-                           Asked++ < 2 * MostPremises;
+    const bool IsWelcome =
+        isSimple(Literal) &&
+        (IsRelated || (N.If.size() - N.Essential.size() < MostPremises &&
+                       Asked++ < 2 * MostPremises));
     if ((!IsRelated && !IsWelcome) ||
         K.excludes({negate(Literal), negate(Holds)}))
       continue;
@@ -364,8 +397,11 @@ Need needOf(Knowledge &K, const Step &Check, Ref Holds,
     if (IsEssential)
       N.Essential.push_back(Literal);
     if (IsEssential || IsWelcome)
-      N.If.insert(N.If.begin(), Literal);
+      N.If.push_back(Literal);
   }
+  llvm::sort(N.If, [&](Ref A, Ref B) {
+    return find(Premises, A) < find(Premises, B);
+  });
   return N;
 }
 
@@ -387,8 +423,9 @@ void weaken(Knowledge &K, const Step &Check, Candidate &C) {
   }
 }
 
-/// Adds New, or lets one that asks for the same ask it more often; that need.
-const Need &addNeed(std::vector<Need> &Needs, Need New) {
+/// Adds New, or lets one that asks for the same ask it more often; that need. IsRough: then it
+/// has only the premises that both have.
+const Need &addNeed(std::vector<Need> &Needs, Need New, bool IsRough = false) {
   for (Need &Old : Needs) {
     std::vector<Ref> Both = Old.If;
     erase_if(Both, [&](Ref C) { return !is_contained(New.If, C); });
@@ -396,23 +433,60 @@ const Need &addNeed(std::vector<Need> &Needs, Need New) {
     if (Old.Holds == New.Holds && all_of(Old.Essential, IsKept) &&
         all_of(New.Essential, IsKept)) {
       // It is asked where one or the other was, if that is soon said.
-      const auto Rest = [&](std::vector<Ref> All) {
-        erase_if(All, IsKept);
-        return all(All);
-      };
-      if (const Ref Either = any({Rest(Old.If), Rest(New.If)});
-          isSimple(Either) && !isTrue(Either))
+      for (const unsigned Rank : {2, 1, 0}) {
+        const auto Rest = [&](std::vector<Ref> All) {
+          erase_if(All, [&](Ref C) { return IsKept(C) || rankOf(C) > Rank; });
+          return all(All);
+        };
+        const Ref Either = any({Rest(Old.If), Rest(New.If)});
+        if (IsRough || isTrue(Either) ||
+            Either->Size > (Rank ? 12 : 2 * MostSize))
+          continue;
         Both.push_back(Either);
+        break;
+      }
       Old.If = std::move(Both);
+      Old.Occasion = any({Old.Occasion, New.Occasion});
       return Old;
     }
   }
   return Needs.emplace_back(std::move(New));
 }
 
-} // namespace
+/// Guesses that one of the numbers on the way to Check counts the elements of its object; whether
+/// one suffices. Then it is a need. IsKnown: it has to be one for other calls already.
+bool guessCount(Knowledge &K, const Step &Check, bool IsKnown) {
+  const Ref Reached = Check.Where->Condition;
+  std::vector<Ref> Rooms, Counts, Premises;
+  visit(all({Reached, Check.Condition}), [&](Ref T) {
+    if (T->IsGiven && !T->Birth && T->Kind == Op::Symbol && T->High > 255 &&
+        (plays(T, Meaning::Named) || plays(T, Meaning::Cell)))
+      Counts.push_back(T);
+  });
+  visit(Check.Condition, [&](Ref T) {
+    if (T->IsGiven && plays(T, Meaning::Room))
+      Rooms.push_back(T);
+  });
+  copy_if(Check.Where->literals(), std::back_inserter(Premises),
+          [](Ref C) { return C->IsGiven; });
+  if (Rooms.size() != 1)
+    return false;
+  const Int Size = std::max<Int>(sizeOf(Rooms[0]->Means->Of->Type), 1);
+  for (Ref Count : ArrayRef<Ref>(Counts).take_front(6))
+    if (const Ref Holds = atMost(times(Count, Size), Rooms[0]);
+        (!IsKnown ||
+         any_of(K.Needs, [&](const Need &N) { return N.Holds == Holds; })) &&
+        K.excludes({Reached, Holds, negate(Check.Condition)}) &&
+        !K.excludes({Reached, Holds})) {
+      K.S.assume(implies(
+          K.Switches[0],
+          addNeed(K.Needs, needOf(K, Check, Holds, Premises)).condition()));
+      return true;
+    }
+  return false;
+}
 
-Abduced abduce(Knowledge &K, const Step &Check) {
+Abduced abduceByWays(Knowledge &K, const Step &Check) {
   const Ref Trial = flag(), Reached = Check.Where->Condition;
   std::vector<Need> Needs = K.Needs;
   K.Switches.push_back(Trial);
@@ -422,7 +496,7 @@ Abduced abduce(Knowledge &K, const Step &Check) {
     if (Fails == Solver::NotKnown)
       break;
     if (Fails == Solver::Impossible) {
-      if (Count && K.excludes({Reached}))
+      if (Count && K.excludes({Check.Whole ? Check.Whole->Condition : Reached}))
         break;
       K.S.assume(implies(K.Switches[0], Trial));
       K.Needs = std::move(Needs);
@@ -448,11 +522,42 @@ Abduced abduce(Knowledge &K, const Step &Check) {
       if (Each->Kind == Op::Flag || !K.excludes({Reached, negate(Each)}))
         K.S.assume(implies(
             Trial,
-            addNeed(Needs, needOf(K, Check, Each, W.Premises.getArrayRef()))
+            addNeed(Needs, needOf(K, Check, Each, W.Premises.getArrayRef()),
+                    /*IsRough=*/Count >= MostWays / 3)
                 .condition()));
   }
   K.S.assume(negate(Trial));
   return Abduced::Nothing;
+}
+
+} // namespace
+
+Abduced abduce(Knowledge &K, const Step &Check) {
+  if (guessCount(K, Check, /*IsKnown=*/true))
+    return Abduced::Needs;
+  const Abduced Result = abduceByWays(K, Check);
+  return Result == Abduced::Nothing && guessCount(K, Check, false)
+             ? Abduced::Needs
+             : Result;
+}
+
+bool dropHasty(std::vector<Need> &Needs, Deadline Until) {
+  Solver S(Until);
+  bool AsksLess = false;
+  for (size_t I = 0; I < Needs.size();) {
+    std::vector<Ref> Against = {negate(Needs[I].Holds), all(Needs[I].If)};
+    for (const Need &N : Needs)
+      if (&N != &Needs[I] && shareSymbols(N.Holds, Needs[I].Holds))
+        Against.push_back(N.condition());
+    Against.push_back(Needs[I].Occasion);
+    if (Against.size() == 3 || !S.excludes(Against)) {
+      ++I;
+      continue;
+    }
+    AsksLess |= !S.excludes(ArrayRef<Ref>(Against).drop_back());
+    Needs.erase(Needs.begin() + I);
+  }
+  return AsksLess;
 }
 
 void simplify(std::vector<Need> &Needs, Deadline Until) {
@@ -471,8 +576,12 @@ void simplify(std::vector<Need> &Needs, Deadline Until) {
       Needs.erase(Needs.begin() + I);
       continue;
     }
-    erase_if(N.If,
-             [&](Ref C) { return Follows(&N, {negate(C), negate(N.Holds)}); });
+    for (size_t J = 0; J < N.If.size();) {
+      std::vector<Ref> Against = N.If;
+      Against[J] = negate(Against[J]);
+      Against.push_back(negate(N.Holds));
+      Follows(&N, Against) ? void(N.If.erase(N.If.begin() + J)) : void(++J);
+    }
     ++I;
   }
 }

@@ -1,5 +1,6 @@
 //===- Calls.cpp - Calls, and the first of them ---------------------------===//
 
+#include "Descent.h"
 #include "Frame.h"
 #include "Phrase.h"
 #include "llvm/IR/InlineAsm.h"
@@ -18,7 +19,7 @@ constexpr int64_t MostSmall = 400, MostNear = 2000;
 /// A callee that does not return is followed if it is as small as this.
 constexpr uint64_t MostFatal = 300;
 /// One that may come to a recursion is followed so deep.
-constexpr unsigned MostDepth = 5;
+constexpr unsigned MostDepth = 8;
 
 /// What Call returns if nothing is known of the function. Type: its result's, if known.
 Datum anyResult(Frame &In, const CallBase &Call, CType Type) {
@@ -233,6 +234,8 @@ Datum callFunction(Frame &In, const CallBase &Call, const Function &Named,
     M.stop();
     return In.anything(Call.getType());
   }
+  if (M.For == Aim::Proof && fitsCall(F, Call) && descend(M, F, Arguments))
+    return In.anything(Call.getType());
   const std::string Why = fitsCall(F, Call) ? whyNotFollowed(In, F, Arguments)
                                             : "is called with other types";
   if (Why.empty())

@@ -249,6 +249,11 @@ void Frame::leave(const Instruction &Last) {
       Others.push_back(negate(Is));
     }
     Ways[Switch->getDefaultDest()].push_back(all(Others));
+    // `default: assert(0)` says which values there are.
+    if (const CallBase *Complaint = complaintOf(*Switch->getDefaultDest(), M);
+        Complaint && Complaint->doesNotReturn())
+      avoid(*this, *Complaint, On, negate(any(Ways[Switch->getDefaultDest()])),
+            *From);
     for (const auto &[To, Each] : Ways)
       addEdge(From, To, any(Each));
   } else if (const auto *Branch = dyn_cast<BranchInst>(&Last)) {

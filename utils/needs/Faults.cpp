@@ -83,7 +83,7 @@ class Search {
 public:
   Search(Project &Units, const Question &Q, const Function &F, Aim For,
          Deadline Until)
-      : M(Units, Q, F, Apart::All, halfWayTo(Until), For), K(Until) {
+      : M(Units, Q, F, {}, halfWayTo(Until), For), K(Until) {
     execute(M);
   }
   /// Suspects: those that are known; it adds its own.

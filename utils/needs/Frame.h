@@ -77,6 +77,36 @@ private:
   Datum Result;
 };
 
+/// Takes back all that is executed from now on.
+class Attempt {
+public:
+  explicit Attempt(Frame &In)
+      : In(In), Where(In.M.Where), Variables(In.Variables),
+        FirstStep(In.M.Done.Steps.size()), FirstEdge(In.Edges.size()),
+        FirstBlock(In.M.Blocks.size()), FirstEvent(In.M.Store.Events.size()),
+        FirstPair(In.M.Store.TakenApart.size()) {}
+
+  void takeBack() {
+    Machine &M = In.M;
+    M.Where = Where;
+    In.Variables = Variables;
+    M.Store.rewind(FirstEvent, FirstPair);
+    M.Done.Steps.erase(M.Done.Steps.begin() + FirstStep, M.Done.Steps.end());
+    In.Edges.erase(In.Edges.begin() + FirstEdge, In.Edges.end());
+    M.Blocks.resize(FirstBlock);
+  }
+
+  Frame &In;
+  const Path *const Where;
+  const std::vector<Datum> Variables;
+  const size_t FirstStep, FirstEdge, FirstBlock, FirstEvent, FirstPair;
+};
+
+/// Executes the rounds of L one after the other, if they are few; whether it did.
+bool unroll(Frame &In, const llvm::Loop &L);
+/// Executes the first rounds of L, and more as long as nothing has to be decided for them; no
+/// run goes on behind these.
+void runFirstRounds(Frame &In, const llvm::Loop &L);
 /// Executes one round of L from any state that its rounds lead to; control is at its head.
 void runLoop(Frame &In, const llvm::Loop &L);
 

@@ -158,18 +158,24 @@ bool dropBroken(Knowledge &K, const Round &R, std::vector<Ref> &Kept,
 Invariants::Invariants(Knowledge &K, ArrayRef<Step> Steps)
     : K(K), Steps(Steps) {
   std::vector<Ref> Left;
+  DenseMap<Ref, const Changed *> ByHead;
   for (const Step &S : Steps) {
     Left.insert(Left.end(), {S.Where->Condition, S.Condition});
-    if (S.What == Step::Begin)
-      for (const Changed &C : S.Loop->Numbers)
-        Left.insert(Left.end(), {C.Entry ? C.Entry : truth(true),
-                                 subtract(C.Next, C.Head)});
+    if (S.What != Step::Begin || !S.Loop->Back)
+      continue;
+    Left.push_back(S.Loop->Back->Condition);
+    for (const Changed &C : S.Loop->Numbers)
+      ByHead[C.Head] = &C;
   }
   while (!Left.empty()) {
     const Ref T = Left.back();
     Left.pop_back();
     if (!Used.insert(T).second)
       continue;
+    if (const Changed *C = ByHead.lookup(T))
+      Left.insert(Left.end(), {C->Entry ? C->Entry : T, C->Next});
+    if (T->Means && T->Means->Axiom)
+      Left.push_back(T->Means->Axiom);
     append_range(Left, T->Operands);
     append_range(Left, make_first_range(T->Parts));
   }
@@ -205,11 +211,22 @@ std::vector<Ref> Invariants::candidates(size_t Begin) const {
         addPaired(*X, *Y, All);
   if (R.Back)
     addCompared(R, R.Back->Condition, Branches);
+  // What is tested at the end of a round holds in all but the first.
+  for (const Changed &C : R.Numbers)
+    if (R.Back && C.Entry && !C.IsAddress && stepOf(C)->isConstant())
+      for (Ref Literal : R.Back->literals())
+        if (Literal->Kind == Op::AtMost && factorOf(C.Head, (*Literal)[0]) &&
+            isOfHead(R, (*Literal)[0]))
+          All.insert(
+              any({equal(C.Head, C.Entry),
+                   atMost((*Literal)[0],
+                          times(stepOf(C), factorOf(C.Head, (*Literal)[0])))}));
   std::vector<Ref> Rest;
   for (const Step &S : Steps.slice(Begin, R.Length))
     Rest.insert(Rest.end(), {S.Where->Condition, negate(S.Condition)});
   for (const Changed &C : R.Numbers)
-    Rest.push_back(C.Next);
+    if (Used.count(C.Head))
+      Rest.push_back(C.Next);
   for (Ref Each : SetVector<Ref>(Rest.begin(), Rest.end()))
     if (Branches.size() < MostCompared)
       addCompared(R, Each, Branches);

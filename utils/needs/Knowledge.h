@@ -16,6 +16,8 @@ struct Need {
   std::vector<Ref> Essential;
   const Site *At;
   std::string Word, Else; ///< the check that fails without it
+  /// All that is known of the calls for which it was found; If is a part of it.
+  Ref Occasion = truth(true);
 
   Ref condition() const { return implies(all(If), Holds); }
 };

@@ -8,6 +8,7 @@
 //===----------------------------------------------------------------------===//
 
 #include "Frame.h"
+#include "Phrase.h"
 #include "llvm/Support/SaveAndRestore.h"
 
 using namespace llvm;
@@ -16,8 +17,6 @@ namespace transver::needs {
 namespace {
 
 constexpr unsigned MostTries = 12;
-/// A loop is unrolled if it ends within so many rounds, and instructions.
-constexpr unsigned MostRounds = 8, MostUnrolled = 1500;
 /// Loops in loops are tried again and again: so many instructions beyond all that are allowed.
 constexpr int64_t MostOverdraft = 30000;
 
@@ -65,93 +64,9 @@ Ref wayOf(const Carried &C) {
 bool isAlike(const Event &A, const Event &B) {
   const auto Of = [](const Event &E) {
     return std::tie(E.What, E.Of, E.Offset, E.Size, E.Does, E.Stride, E.Width,
-                    E.IsDeep, E.IsEarlier, E.IsEachAnother);
+                    E.IsDeep, E.IsDescent, E.IsEarlier, E.IsEachAnother);
   };
   return Of(A) == Of(B);
-}
-
-/// Takes back all that is executed from now on.
-class Attempt {
-public:
-  explicit Attempt(Frame &In)
-      : In(In), Where(In.M.Where), Variables(In.Variables),
-        FirstStep(In.M.Done.Steps.size()), FirstEdge(In.Edges.size()),
-        FirstBlock(In.M.Blocks.size()), FirstEvent(In.M.Store.Events.size()),
-        FirstPair(In.M.Store.TakenApart.size()) {}
-
-  void takeBack() {
-    Machine &M = In.M;
-    M.Where = Where;
-    In.Variables = Variables;
-    M.Store.rewind(FirstEvent, FirstPair);
-    M.Done.Steps.erase(M.Done.Steps.begin() + FirstStep, M.Done.Steps.end());
-    In.Edges.erase(In.Edges.begin() + FirstEdge, In.Edges.end());
-    M.Blocks.resize(FirstBlock);
-  }
-
-  Frame &In;
-  const Path *const Where;
-  const std::vector<Datum> Variables;
-  const size_t FirstStep, FirstEdge, FirstBlock, FirstEvent, FirstPair;
-};
-
-/// Executes the rounds of L one after the other, if they are plainly few; whether it did.
-bool unroll(Frame &In, const Loop &L) {
-  Machine &M = In.M;
-  const auto Key = std::pair(&L, In.calledAt() ? In.calledAt()->At : nullptr);
-  if (M.LongLoops.count(Key))
-    return false;
-  Attempt All(In);
-  const int64_t Before = M.Left;
-  // It is left by a comparison of numbers that are near to each other.
-  const auto IsNarrow = [&](const Edge &E) {
-    const auto *Branch = dyn_cast<BranchInst>(E.From->getTerminator());
-    const auto *Test = Branch && Branch->isConditional()
-                           ? dyn_cast<ICmpInst>(Branch->getCondition())
-                           : nullptr;
-    if (!Test || !L.isLoopExiting(E.From) || Test->isEquality())
-      return false;
-    const Ref A = In.valueOf(Test->getOperand(0)).Number,
-              B = In.valueOf(Test->getOperand(1)).Number;
-    return A && B && subtract(A, B)->High - subtract(A, B)->Low <= MostRounds &&
-           magnitude(subtract(A, B)->Low) <= 4 * MostRounds;
-  };
-  for (unsigned Count = 0;
-       Count <= MostRounds && Before - M.Left < MostUnrolled; ++Count) {
-    const Path *Begin = M.Where;
-    const size_t First = In.Edges.size();
-    In.runBlocks(&L);
-    const bool MayLeave =
-        any_of(drop_begin(In.Edges, First), [&](const Edge &E) {
-          return E.From == L.getHeader() && !L.contains(E.To);
-        });
-    if (!In.arrive(L.getHeader(), First))
-      return true;
-    if (Count && M.Where != Begin &&
-        none_of(drop_begin(In.Edges, First), IsNarrow) &&
-        (MayLeave || !L.isLoopExiting(L.getHeader())))
-      break;
-  }
-  All.takeBack();
-  M.Left = (M.Left + Before) / 2;
-  M.LongLoops.insert(Key);
-  return false;
-}
-
-/// Executes the first rounds of L, and more as long as nothing has to be decided for them; no
-/// run goes on behind these.
-void runFirstRounds(Frame &In, const Loop &L) {
-  Machine &M = In.M;
-  const int64_t Before = M.Left;
-  for (unsigned Decided = 0; Decided < 3 && Before - M.Left < MostUnrolled;) {
-    const Path *Begin = M.Where;
-    const size_t First = In.Edges.size();
-    In.runBlocks(&L);
-    if (!In.arrive(L.getHeader(), First))
-      return;
-    Decided += M.Where != Begin;
-  }
-  M.stop();
 }
 
 class LoopRunner {
@@ -168,6 +83,7 @@ private:
   bool carryCell(const Event &E);
   const Carried *stepping(Ref Offset, Int &Step) const;
   bool walksList(const Carried &C) const;
+  Ref endOfList(const Carried &C, size_t Begin);
   std::optional<Changed> changeOf(const Carried &C) const;
   Event summarise(const Event &E);
   bool learn(size_t FirstEvent);
@@ -362,11 +278,50 @@ bool LoopRunner::walksList(const Carried &C) const {
          C.Next.Targets[0].Of->Offset->isConstant();
 }
 
+/// The claim that the list which C walks has the end that the loop looks for: a null pointer, or
+/// a certain node. Null if it looks for none. The loop begins with the step Begin.
+Ref LoopRunner::endOfList(const Carried &C, size_t Begin) {
+  const Ref Link = C.Next.Targets[0].Of->Offset, Here = C.Node->Address;
+  if (Back->has(negate(isZero(Here))) ||
+      Back->has(negate(isZero(addressOf(C.Next)))))
+    return M.Store.listEnds(C.Node->First, Link);
+  for (Ref Literal : Back->literals()) {
+    const Ref Test = negate(Literal);
+    if (Test->Kind != Op::Zero || partsOf((*Test)[0]).size() != 2)
+      continue;
+    // (The node is the younger part.)
+    const Ref Other = partsOf((*Test)[0])[0].first;
+    Object *Of = Other->Means && Other->IsGiven && isOld(Other)
+                     ? const_cast<Object *>(Other->Means->Of)
+                     : nullptr;
+    const Target Last = {nullptr, Of, number(constantOf((*Test)[0]))};
+    if (!Of || Test != isZero(distance({nullptr, C.Node, number(0)}, Last)))
+      continue;
+    const Ref There = add(Of->Address, Last.Offset);
+    const Ref Ends =
+        flag({Meaning::Ends,
+              Last.Offset == number(0) && Of->What == Object::Foreign
+                  ? phrase(*Of)
+                  : phrase(There),
+              C.Node->First, Link},
+             true, std::max(C.Node->First->Birth, Other->Birth));
+    // No node before that one is null.
+    const Ref IsNode = choice(Test, equal(Here, There), negate(isZero(Here)));
+    M.Done.Steps.insert(M.Done.Steps.begin() + Begin + 1,
+                        {{Step::Check, EnteredOn, Ends, M.At, MayMisuse.str(),
+                          "a loop passes the end of a list"},
+                         {Step::Fact, EnteredOn, IsNode}});
+    return Ends;
+  }
+  return nullptr;
+}
+
 /// What E, in all rounds before this one, has done.
 Event LoopRunner::summarise(const Event &E) {
   Event Sum = {E.What == Event::Free ? Event::Free : Event::Havoc, EnteredOn,
                E.Of};
   Sum.IsDeep = E.IsDeep;
+  Sum.IsDescent = E.IsDescent;
   Sum.Member = E.Member;
   if (M.Store.mayUnset(E))
     Sum.Does = Event::MayUnset;
@@ -443,6 +398,8 @@ Event LoopRunner::summarise(const Event &E) {
 /// Lets the guess cover the round that has been executed; whether it did not.
 bool LoopRunner::learn(size_t FirstEvent) {
   bool IsMore = false;
+  const auto HasNode = [](const Carried &C) { return C.Node; };
+  const auto Nodes = count_if(All, HasNode);
   for (Carried &C : All) {
     C.IsWritten = !C.Of || Tries > MostTries / 2;
     const bool WasSet = isFalse(C.Next.Unset);
@@ -455,6 +412,9 @@ bool LoopRunner::learn(size_t FirstEvent) {
       C.Next.Unset = truth(true);
     IsMore |= widen(C) || (WasSet && !isFalse(C.Next.Unset));
   }
+  // What this round has done to the first node says little of the others.
+  if (count_if(All, HasNode) > Nodes)
+    return true;
   const size_t Count = All.size();
   std::vector<Event> Now;
   Provisos.clear();
@@ -551,12 +511,9 @@ void LoopRunner::run() {
   for (const Carried &C : All) {
     if (std::optional<Changed> Change = changeOf(C))
       R.Numbers.push_back(*Change);
-    // (A ring has no end, and who walks one does not look for it.)
-    if (walksList(C) && C.Node->First && Back &&
-        (Back->has(negate(isZero(C.Node->Address))) ||
-         Back->has(negate(isZero(addressOf(C.Next))))))
-      R.ListEnds =
-          M.Store.listEnds(C.Node->First, C.Next.Targets[0].Of->Offset);
+    if (walksList(C) && C.Node->First && Back)
+      if (const Ref Ends = endOfList(C, One.FirstStep))
+        R.ListEnds = Ends;
   }
   R.Length = M.Done.Steps.size() - One.FirstStep;
   R.HasToEnd = M.asks(MayNotEnd);

@@ -113,6 +113,7 @@ void Machine::use(const Datum &Pointer, Ref Size, bool Writes) {
     return;
   const SaveAndRestore<const Path *> Whole(Where,
                                            Where->then(less(number(0), Size)));
+  const Path *ToAll = Where;
   for (const Target &T : Pointer.Targets)
     if (!T.Of && !T.IsUnknown)
       check(MayMisuse, negate(T.If), "a null pointer is used");
@@ -136,6 +137,8 @@ void Machine::use(const Datum &Pointer, Ref Size, bool Writes) {
     if (Done.Steps.size() > First && O.What != Object::Foreign &&
         Beyond->High > 0)
       Done.Steps[First].Bound = Beyond;
+    for (Step &S : drop_begin(Done.Steps, First))
+      S.Whole = ToAll;
     check(MayMisuse,
           truth(!Writes || (O.What != Object::Fixed && !O.IsReadOnly)),
           "a constant is written to");

@@ -35,13 +35,23 @@ enum class Aim {
   LongRuns   ///< the same, through as many calls as can be afforded
 };
 
+/// What differs from one attempt at a function to the next.
+struct Manner {
+  Apart Taken = Apart::All;
+  /// A loop is also unrolled if it takes the solver to see that its rounds are few, and a
+  /// recursive function is followed until it passes on something that it has found.
+  bool IsThorough = false;
+  /// The calls that are Descents change memory.
+  bool DescentsChange = false;
+};
+
 class Machine {
 public:
   Machine(Project &Units, const Question &Q, const llvm::Function &Entry,
-          Apart Taken, Deadline Until, Aim For)
+          Manner How, Deadline Until, Aim For)
       : Units(Units), Q(Q), Entry(Entry),
-        Layout(Entry.getParent()->getDataLayout()), Store(Units, Layout, Taken),
-        Until(Until), For(For) {}
+        Layout(Entry.getParent()->getDataLayout()),
+        Store(Units, Layout, How.Taken), Until(Until), For(For), How(How) {}
 
   /// Whether the check Word is wanted here.
   bool asks(llvm::StringRef Word) const;
@@ -99,6 +109,7 @@ public:
   int64_t Left = 0;
   const Deadline Until;
   const Aim For;
+  const Manner How;
   /// Loops that are not unrolled, with the call of their function.
   std::set<std::pair<const llvm::Loop *, const llvm::Instruction *>> LongLoops;
 

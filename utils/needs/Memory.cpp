@@ -34,6 +34,24 @@ bool mayBeOne(const Object *A, const Object *B, bool InOtherRounds) {
                  InOtherRounds ? gcd(strideOf(Own), strideOf(Other)) : 0);
 }
 
+/// Whether the way to O may lead through Root; one of them is that of E, in its rounds.
+bool mayBeBelow(const Object *O, const Object *Root, const Event &E) {
+  for (; O; O = O->Parent) {
+    if (O == Root)
+      return O->IsNode || O != E.Of || !E.IsEachAnother;
+    if (mayBeOne(O, Root, E.IsEarlier))
+      return true;
+    if (!O->IsNode)
+      continue;
+    // A node may be anywhere, but not below what hangs from one of the same list.
+    const Object *Top = Root;
+    while (Top->Parent)
+      Top = Top->Parent;
+    return Top != O || (E.IsEarlier && !E.IsEachAnother);
+  }
+  return false;
+}
+
 bool isBytes(CType T) { return sizeOf(elementOf(T)) <= 1; }
 
 /// Whether a pointer to the type of Inner may lead into Outer, where a member of Size bytes is used
@@ -113,6 +131,9 @@ Memory::Relation Memory::relate(const Event &E, const Object *O, Int Size) {
                ? Relation::MayOverlap
                : Relation::Distinct;
   }
+  if (E.IsDescent)
+    return !O->IsGiven || mayBeBelow(O, E.Of, E) ? Relation::MayOverlap
+                                                 : Relation::Distinct;
   if (E.IsDeep) {
     for (const Object *Above = O->Parent; Above; Above = Above->Parent)
       if (mayBeOne(Above, E.Of, E.IsEarlier))
@@ -356,6 +377,17 @@ std::vector<std::pair<Object *, Ref>> Memory::placesOf(Finder Finds) const {
       Moved(At);
   }
   return {Places.begin(), Places.end()};
+}
+
+bool Memory::isPristine(const Object *Root, const Path *Where) const {
+  return none_of(Events, [&](const Event &E) {
+    if (E.What == Event::Note || (E.Of && !E.Of->isShared()) ||
+        isFalse(E.Where->given(Where)))
+      return false;
+    return !E.Of || E.Of->What == Object::Global || !E.Of->IsGiven ||
+           mayBeBelow(E.Of, Root, E) ||
+           ((E.IsDeep || E.IsDescent) && mayBeBelow(Root, E.Of, E));
+  });
 }
 
 bool Memory::isUntouched(const Object *O) {

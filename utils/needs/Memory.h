@@ -53,6 +53,8 @@ struct Event {
   /// By a function that is not followed: it reaches what pointers there lead to, and leaves
   /// pointers that are null or lead to something.
   bool IsDeep = false;
+  /// By a descent (Descent.h): it happens to Of and to all that is found from there.
+  bool IsDescent = false;
   /// It stands for what earlier rounds of a loop did, to whatever Of was in those.
   bool IsEarlier = false;
   bool IsEachAnother =
@@ -94,6 +96,9 @@ public:
   using Finder = llvm::function_ref<Ref(const Event &)>;
   std::vector<std::pair<Object *, Ref>> placesOf(Finder Finds) const;
   bool isUntouched(const Object *O);
+  /// Whether Root, and all that is found from there, is as it was at first, if that is apart from
+  /// what is reached by other ways.
+  bool isPristine(const Object *Root, const Path *Where) const;
   void record(const Event &E);
   /// Whether E may leave bytes without a value; whether O may have some.
   bool mayUnset(const Event &E) const;

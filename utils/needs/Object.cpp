@@ -111,6 +111,19 @@ Ref distance(const Target &A, const Target &B) {
   return subtract(addressOf(A), addressOf(B));
 }
 
+const std::pair<CType, Int> *viewUpTo(const Object &O, Int End) {
+  const auto EndOf = [](const auto &V) { return V.second + sizeOf(V.first); };
+  const std::pair<CType, Int> *Found = nullptr;
+  for (const auto &View : O.Views) {
+    if (End <= View.second || End > EndOf(View))
+      continue;
+    if (Found && EndOf(*Found) != EndOf(View))
+      return nullptr;
+    Found = Found ? Found : &View;
+  }
+  return Found;
+}
+
 Member memberAt(const Object &O, Ref Offset, Int Size, bool IsPointer,
                 std::pair<CType, Int> *View) {
   // (An address wraps around, too.)

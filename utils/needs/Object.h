@@ -114,6 +114,9 @@ Ref distance(const Target &A, const Target &B);
 Ref forTargets(const Datum &Pointer,
                llvm::function_ref<Ref(const Target &)> Of);
 
+/// The view of O that has the byte before End; null if none has, or several that end differently.
+const std::pair<CType, Int> *viewUpTo(const Object &O, Int End);
+
 /// What is at Offset in O, by its own type or by a view, which is set to that then.
 Member memberAt(const Object &O, Ref Offset, Int Size, bool IsPointer,
                 std::pair<CType, Int> *View = nullptr);

@@ -9,6 +9,8 @@ using namespace llvm;
 namespace transver::needs {
 namespace {
 
+constexpr unsigned MostMixed = 12; ///< the size of a term of `^`
+
 /// Whether the bytes of a T are all that is known of it.
 bool isScalar(const Type *T) { return !T->isAggregateType(); }
 
@@ -204,10 +206,13 @@ Datum arithmetic(Machine &M, const BinaryOperator &I, const Datum &A,
                         Mask)};
     }
     return {operation(Op::BitAnd, A.as(Unsigned), B.as(Unsigned))};
-  case Instruction::Xor:
+  case Instruction::Xor: {
     if (B.Number == number(-1))
       return {subtract(B.Number, A.Number)};
-    return {operation(Op::BitXor, A.as(Unsigned), B.as(Unsigned))};
+    // Nothing that follows from how a hash is made is worth what it costs the solver.
+    const Ref Mixed = operation(Op::BitXor, A.as(Unsigned), B.as(Unsigned));
+    return {Mixed->Size > MostMixed ? symbol(Mixed->Low, Mixed->High) : Mixed};
+  }
   case Instruction::Or:
     return {operation(Op::BitOr, A.as(Unsigned), B.as(Unsigned))};
   default:

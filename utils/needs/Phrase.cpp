@@ -74,8 +74,9 @@ std::string roomFor(Ref Needed, Ref Room) {
   if (!IsBefore && Needed == add(O.Length, 1))
     return "a string at " + phrase(O);
   if (!IsBefore && Needed->isConstant())
-    for (const auto &[Type, Begin] : O.Views)
-      if (Needed->Constant == Begin + sizeOf(Type))
+    if (const auto *View = viewUpTo(O, Needed->Constant))
+      if (const auto [Type, Begin] = *View;
+          Needed->Constant == Begin + sizeOf(Type))
         return "a " + nameOf(Type) + " at " +
                (Begin ? "(char *)" + phrase(O) + (Begin < 0 ? " - " : " + ") +
                             decimal(magnitude(Begin))
@@ -104,6 +105,9 @@ std::string comparison(Ref T, StringRef Relation) {
   for (const auto &[Part, Factor] : partsOf(T))
     (Factor > 0 ? Left : Right).push_back({Part, magnitude(Factor)});
   Int Constant = constantOf(T);
+  if (Relation == "!=" && T->Low == 0 &&
+      plays(add(T, -Constant), Meaning::Room))
+    return roomFor(number(1 - Constant), add(T, -Constant));
   if (Relation != "<=") {
     if (!Constant && Right.empty() && plays(T, Meaning::Address))
       return phrase(*T->Means->Of) + " " + Relation.str() + " NULL";
@@ -142,6 +146,7 @@ std::string symbolText(const Meaning &M) {
   case Meaning::Unknown:
     return "i";
   case Meaning::Named:
+  case Meaning::Descends:
     return M.Name;
   case Meaning::Cell:
     return phrase(*M.Of, M.Offset, M.Size, false);
@@ -164,7 +169,8 @@ std::string symbolText(const Meaning &M) {
                                   : phrase(add(M.Of->Address, M.Offset)));
   case Meaning::Ends:
     return "an end of the list " + phrase(*M.Of) + ", " +
-           phrase(*M.Of, M.Offset, pointerSize(*M.Of), true) + ", ...";
+           phrase(*M.Of, M.Offset, pointerSize(*M.Of), true) + ", ..." +
+           (M.Name.empty() ? "" : " at " + M.Name);
   }
   return "";
 }

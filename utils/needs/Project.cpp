@@ -170,18 +170,35 @@ SetVector<const Module *> Project::reachedBy(const Function &F) const {
   return Reached;
 }
 
+const Function *Project::calledBy(const Instruction &I) const {
+  const auto *Call = dyn_cast<CallBase>(&I);
+  const Function *Named = Call ? calleeOf(*Call) : nullptr;
+  return Named ? dyn_cast<Function>(&resolve(*Named)) : nullptr;
+}
+
 uint64_t Project::costOf(const Function &F) {
   if (auto [Known, IsNew] = Costs.try_emplace(&F, Endless); !IsNew)
     return Known->second;
   uint64_t Cost = 0;
   for (const Instruction &I : instructions(F)) {
     Cost += !isa<DbgInfoIntrinsic>(I);
-    const auto *Call = dyn_cast<CallBase>(&I);
-    if (const Function *Named = Call ? calleeOf(*Call) : nullptr)
-      if (const auto *Callee = dyn_cast<Function>(&resolve(*Named)))
-        Cost += costOf(*Callee);
+    if (const Function *Callee = calledBy(I))
+      Cost += costOf(*Callee);
   }
   return Costs[&F] = std::min(Cost, Endless);
+}
+
+bool Project::leadsTo(const Function &From, const Function &To) {
+  SetVector<const Function *> Called;
+  const auto AddCallees = [&](const Function &F) {
+    for (const Instruction &I : instructions(F))
+      if (const Function *Callee = calledBy(I))
+        Called.insert(Callee);
+  };
+  AddCallees(From);
+  for (size_t I = 0; I < Called.size() && !Called.count(&To); ++I)
+    AddCallees(*Called[I]);
+  return Called.count(&To);
 }
 
 bool Project::neverReturns(const Function &F) {
@@ -190,9 +207,7 @@ bool Project::neverReturns(const Function &F) {
   if (auto [Known, IsNew] = Fatal.try_emplace(&F, false); !IsNew)
     return Known->second;
   const auto Ends = [&](const Instruction &I) {
-    const auto *Call = dyn_cast<CallBase>(&I);
-    const Function *Named = Call ? calleeOf(*Call) : nullptr;
-    const auto *Callee = Named ? dyn_cast<Function>(&resolve(*Named)) : nullptr;
+    const Function *Callee = calledBy(I);
     return Callee && neverReturns(*Callee);
   };
   SetVector<const BasicBlock *> Reached;

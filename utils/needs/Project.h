@@ -75,10 +75,14 @@ public:
   /// may come to a recursion.
   uint64_t costOf(const llvm::Function &F);
   static constexpr uint64_t Endless = uint64_t(1) << 40;
+  /// Whether From calls To by name, or through others.
+  bool leadsTo(const llvm::Function &From, const llvm::Function &To);
   /// Whether each way through F leads to a call that does not return, said or not.
   bool neverReturns(const llvm::Function &F);
 
 private:
+  /// What I calls, resolved; may be null.
+  const llvm::Function *calledBy(const llvm::Instruction &I) const;
   const llvm::StringMap<CType> &recordsOf(const llvm::Module &In);
 
   llvm::LLVMContext Context;

@@ -115,6 +115,11 @@ Ref compare(Op Kind, Ref T) {
     return choice((*Only)[0],
                   compare(Kind, add(times((*Only)[1], Factor), Constant)),
                   compare(Kind, add(times((*Only)[2], Factor), Constant)));
+  // `(size_t)(n - 1) == 0` is `n == 1`.
+  if (IsEqual && T->Kind == Op::Wrap && !T->Type.IsSigned)
+    if (const Ref N = add((*T)[0], -constantOf((*T)[0]));
+        N->Low >= 0 && N->High <= T->High)
+      return equal(N, number(modulo(-constantOf((*T)[0]), T->High + 1)));
   for (const auto &Part : Parts)
     Common = gcd(Common, Part.second);
   if (IsEqual && Constant % Common)

@@ -70,13 +70,14 @@ struct Meaning {
     Unknown,
     Named, ///< an argument, a variable at the head of a loop, a claim in words
     Cell,  ///< what Of has at Offset when the function is called
-    Address, ///< of Of, in bytes; 0 for a null pointer
-    Index,   ///< the same in elements, to compare it with its like
-    Room,    ///< bytes from there on
-    Before,  ///< bytes before it
-    Length,  ///< where its first zero is when the function is called
-    IsBlock, ///< a block of the heap begins at Offset
-    Ends     ///< the list that begins there and has its links at Offset ends
+    Address,  ///< of Of, in bytes; 0 for a null pointer
+    Index,    ///< the same in elements, to compare it with its like
+    Room,     ///< bytes from there on
+    Before,   ///< bytes before it
+    Length,   ///< where its first zero is when the function is called
+    IsBlock,  ///< a block of the heap begins at Offset
+    Descends, ///< Name says it, of Of (Descent.h)
+    Ends ///< the list that begins there and has its links at Offset ends, at Name or null
   } What = Unknown;
   std::string Name = {};
   const Object *Of = nullptr;

@@ -44,8 +44,15 @@ const Path *Path::then(Ref Next) const {
 }
 
 bool Path::has(Ref Literal) const {
+  // One case of a switch is none of the others.
+  const Ref Differs =
+      Literal->Kind == Op::Not && (*Literal)[0]->Kind == Op::Zero
+          ? (*(*Literal)[0])[0]
+          : nullptr;
   for (const Path *P = this; P; P = P->Before)
-    if (P->Last == Literal)
+    if (P->Last == Literal ||
+        (Differs && P->Last->Kind == Op::Zero && (*P->Last)[0] != Differs &&
+         partsOf((*P->Last)[0]) == partsOf(Differs)))
       return true;
   return false;
 }
@@ -62,9 +69,13 @@ Ref Path::given(const Path *Known) const {
   Ref &Answer = Answers[{this, Known}];
   if (Answer)
     return Answer;
+  for (const Path *P = Known; P != Common; P = P->Before)
+    if (P->Last->Kind == Op::Any && !then(P->Last))
+      return Answer = truth(false);
   std::vector<Ref> Rest;
   for (const Path *P = this; P != Common; P = P->Before)
-    if (Known->has(negate(P->Last)))
+    if (P->Last->Kind == Op::Any ? !Known->then(P->Last)
+                                 : Known->has(negate(P->Last)))
       return Answer = truth(false);
     else if (!Known->has(P->Last))
       Rest.push_back(P->Last);

@@ -17,6 +17,7 @@
 #include <set>
 
 namespace llvm {
+class Function;
 class Instruction;
 }
 
@@ -89,6 +90,8 @@ struct Step {
   bool IsOwn = false;
   /// Of an access to an object that is made here: by how much it is too long.
   Ref Bound = nullptr;
+  /// Of an access that may be to one of several objects: the path to all; may be null.
+  const Path *Whole = nullptr;
 };
 
 struct Trace {
@@ -98,6 +101,8 @@ struct Trace {
   const Path *Returns = nullptr;
   std::optional<Step> Abandoned; ///< why the steps end before the function does
   bool LeavesOutCall = false;
+  /// The recursive functions whose needs stand for a call of them (Descent.h), with these needs.
+  std::vector<std::pair<const llvm::Function *, Ref>> Descents;
   /// What all this takes for granted, in words.
   std::set<std::string> Assumes;
   /// The functions that are called and have no body anywhere.

@@ -209,7 +209,10 @@ int fstat(int file, struct stat *to) {
 int open(const char *path, int flags, ...) { return __shape_length(path), GOES_BACK(), (int)__shape_between(-1, INT_MAX); }
 int open64(const char *path, int flags, ...) { return open(path, flags); }
 off_t lseek(int file, off_t by, int from) { return GOES_BACK(), __shape_between(-1, LONG_MAX); }
-off64_t lseek64(int file, off64_t by, int from) { return GOES_BACK(), __VERIFIER_nondet_longlong(); }
+off64_t lseek64(int file, off64_t by, int from) {
+  const off64_t at = __VERIFIER_nondet_longlong();
+  return GOES_BACK(), at < 0 ? -1 : at;
+}
 ssize_t read(int file, void *to, size_t size) {
   __shape_may_write(to, size);
   const long got = take((long)size);
