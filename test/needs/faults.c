@@ -39,3 +39,10 @@ size_t each_freed(struct box *b, char **all, const int *order, int n) {
 }
 // proved: b != NULL; b->name != NULL; a string at b->name
 size_t passes_on(const struct box *b) { return size_of(b); }
+static int either(const int *first, const int *second) {
+  return first ? *first : *second;
+}
+// proved: p != NULL
+int hands_through(const int *p) { return either(p, NULL); }
+// found: a null pointer is used
+int has_asked(const int *p) { return p ? 0 : either(p, NULL); }

@@ -33,6 +33,10 @@ std::vector<std::string> sanitizing(const ListedUnit &U) {
   return Command;
 }
 
+/// What a test has to be run with to fail as the trial did.
+constexpr StringLiteral RunOptions =
+    "detect_stack_use_after_return=1:allocator_may_return_null=1";
+
 /// What a test never calls need not be there.
 const std::array<const char *, 5> LinkFlags = {
     "-lm", "-no-pie", "-Wl,--unresolved-symbols=ignore-all",
@@ -75,6 +79,10 @@ std::set<std::pair<std::string, unsigned>> linesIn(StringRef Report,
 bool isOfKind(StringRef Report, StringRef What) {
   const bool IsNull =
       Report.contains("null pointer") || Report.contains("zero page");
+  // An assertion in a callee may end the run on the same lines.
+  if (Report.contains("Sanitizer: ABRT") && !What.contains("assertion") &&
+      !What.contains("() is called"))
+    return false;
   return IsNull == What.contains("null pointer") &&
          (Report.contains("use-after-free") ||
           Report.contains("double-free")) ==
@@ -96,7 +104,9 @@ std::string testOf(const FunctionAnswer &A, StringRef Path) {
   return Text +
          " && ./a.out\n//\n// fails as long as that is so.\n#undef main\n"
          "#define main main_of_program\n" +
-         programWith(*A.Unit, A.Main, Path);
+         programWith(*A.Unit, A.Main, Path) +
+         "\nconst char *__asan_default_options(void) { return \"" +
+         RunOptions.str() + "\"; }\n";
 }
 
 std::string Trials::objectOf(const ListedUnit &U) {
@@ -129,14 +139,12 @@ bool Trials::fails(const FunctionAnswer &A, const json::Object &Suspect,
   const bool IsLeak = textOf(Suspect, "check") == "lost";
   const Task None;
   Session S(None, Own, Limits{after(10), 0, nullptr, 0});
-  const Ended E =
-      S.runProgram({Program},
-                   {std::string("ASAN_OPTIONS=symbolize=0:handle_abort=1:"
-                                "detect_stack_use_after_return=1:"
-                                "allocator_may_return_null=1:detect_leaks=") +
-                        (IsLeak ? "1" : "0"),
-                    "UBSAN_OPTIONS=symbolize=0:print_stacktrace=1"},
-                   0, /*HasShadow=*/true);
+  const Ended E = S.runProgram(
+      {Program},
+      {"ASAN_OPTIONS=symbolize=0:handle_abort=1:" + RunOptions.str() +
+           ":detect_leaks=" + (IsLeak ? "1" : "0"),
+       "UBSAN_OPTIONS=symbolize=0:print_stacktrace=1"},
+      0, /*HasShadow=*/true);
   // (Behind the first stack is told where the memory came from.)
   const StringRef Report = S.log();
   const auto Lines = linesIn(IsLeak ? Report.split("Direct leak").second

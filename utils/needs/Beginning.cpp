@@ -30,6 +30,7 @@ Object *Memory::make(Object::Kind What, Ref Room) {
 Object *Memory::foreign(CType Type, bool IsGiven, unsigned Birth,
                         bool MayBeNull) {
   Object &O = Objects.emplace_back();
+  O.IsOpaque = isRecord(Type) && !sizeOf(Type);
   O.Type = Type = Units.completed(Type);
   O.IsGiven = IsGiven;
   O.Birth = Birth;

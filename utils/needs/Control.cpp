@@ -37,7 +37,7 @@ Datum Frame::run() {
 }
 
 void Frame::goTo(const Instruction &I) {
-  M.At = &M.Done.Sites.emplace_back(Site{&I, CalledAt});
+  M.At = &M.Done.Sites.emplace_back(Site{&I, CalledAt, M.Where});
 }
 
 /// The path on which one of In is taken.

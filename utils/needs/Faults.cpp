@@ -113,7 +113,7 @@ Ref Search::whenAtFault(const Step &S, bool IsKnown) {
   const bool IsInOwn =
       any_of(ArrayRef<Step>(&S, &M.Done.Steps.back() + 1).take_front(3),
              [](const Step &Each) { return Each.Bound; });
-  return IsKnown || S.IsOwn || K.isDoomed(S) ||
+  return IsKnown || S.IsOwn || (K.isDoomed(S) && !nullPassedOn(S)) ||
                  (IsInOwn && !S.Condition->IsGiven &&
                   abduce(K, S) == Abduced::Refuted)
              ? negate(S.Condition)
@@ -166,6 +166,20 @@ json::Object told(const Site *At, StringRef Word, StringRef What) {
   return json::Object{{"check", Word.str()},
                       {"what", json::fixUTF8(What)},
                       {"at", placesOf(At)}};
+}
+
+std::optional<Step> nullPassedOn(const Step &Check) {
+  const Site *Call = Check.At;
+  while (Call && Call->Caller)
+    Call = Call->Caller;
+  if (Call == Check.At || !Call->On)
+    return std::nullopt;
+  for (const Path *P = Check.Where; P->Depth > Call->On->Depth; P = P->Before)
+    if (P->Last->Kind == Op::Zero && P->Last->IsGiven &&
+        plays((*P->Last)[0], Meaning::Address))
+      return Step{Step::Check, P->Before,  negate(P->Last),
+                  Check.At,    Check.Word, Check.Else};
+  return std::nullopt;
 }
 
 Ref passesTooMuch(Knowledge &K, const Step &Check) {

@@ -29,6 +29,10 @@ void findSuspects(Project &Units, const Question &Q, const llvm::Function &F,
 /// function's own at Check; null if there is none.
 Ref passesTooMuch(Knowledge &K, const Step &Check);
 
+/// If a callee comes to Check only because a pointer is null that the function has merely passed on:
+/// the check that it is not. Whatever goes wrong there is for callers to avoid.
+std::optional<Step> nullPassedOn(const Step &Check);
+
 /// A check, what is wrong there, and the places from the function itself down to At.
 llvm::json::Object told(const Site *At, llvm::StringRef Word,
                         llvm::StringRef What);

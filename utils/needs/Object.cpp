@@ -135,7 +135,7 @@ Member memberAt(const Object &O, Ref Offset, Int Size, bool IsPointer,
                          constantOf(Offset) < sizeOf(O.Type) &&
                          isRecord(O.Type);
   const Member Own = memberAt(O.Type, IsArray, Offset, Size, IsPointer);
-  if (Own.IsFound && (IsInFirst || !IsArray))
+  if (Own.IsFound && (IsInFirst || !IsArray) && !O.IsOpaque)
     return Own;
   for (const auto &[Type, Begin] : reverse(O.Views)) {
     Member Seen = memberAt(Type, false, add(Offset, -Begin), Size, IsPointer);

@@ -33,6 +33,8 @@ struct Object {
   CType Type = nullptr;
   /// Other types that it is used with, and where they begin.
   std::vector<std::pair<CType, Int>> Views;
+  /// Type is only declared where the pointer is: a view says more than another unit's definition.
+  bool IsOpaque = false;
 
   /// Its content and size are those that the function was called with.
   bool IsGiven = false;

@@ -40,6 +40,7 @@ private:
   /// Goes through the steps, with the needs that are Known to begin with.
   void pass(std::vector<Need> Known);
   void check(const Step &S);
+  void avoid(const Step &S);
   void checkEnd(const Step &S);
   void needFirstRound(const Step &S);
   bool hasBase();
@@ -74,6 +75,13 @@ void Prover::needFirstRound(const Step &S) {
     abduce(*K, Early);
 }
 
+/// S fails whenever control comes there.
+void Prover::avoid(const Step &S) {
+  if (const std::optional<Step> NotNull = nullPassedOn(S);
+      !NotNull || abduce(*K, *NotNull) != Abduced::Needs)
+    Open = told(S.At, S.Word, "if it comes there, " + S.Else);
+}
+
 void Prover::check(const Step &S) {
   std::vector<const Path *> &Before = Checked[S.Condition];
   if (any_of(Before, [&](const Path *P) { return S.Where->beginsWith(P); }))
@@ -84,7 +92,7 @@ void Prover::check(const Step &S) {
   if (Fails == Solver::NotKnown)
     Open = told(S.At, S.Word, "it is too hard to see whether " + S.Else);
   else if (Fails == Solver::Possible && !S.IsOwn && K->isDoomed(S))
-    Open = told(S.At, S.Word, "if it comes there, " + S.Else);
+    avoid(S);
   else if (Fails == Solver::Possible &&
            (S.IsOwn || passesTooMuch(*K, S) || abduce(*K, S) != Abduced::Needs))
     Open = told(S.At, S.Word, "perhaps " + S.Else);

@@ -45,6 +45,7 @@ const Path *commonStart(const Path *A, const Path *B);
 struct Site {
   const llvm::Instruction *At = nullptr;
   const Site *Caller = nullptr;
+  const Path *On = nullptr; ///< when it begins
 };
 
 #define CHECK(NAME, WORD) inline constexpr llvm::StringLiteral NAME = WORD;
