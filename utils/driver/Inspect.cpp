@@ -3,12 +3,21 @@
 #include "Inspect.h"
 #include "llvm/ADT/STLExtras.h"
 #include "llvm/ADT/StringExtras.h"
+#include "llvm/Support/Regex.h"
 #include <climits>
 #include <cstring>
 
 using namespace llvm;
 
 namespace transver {
+
+/// Whether all assembly code of Line is glibc's name for a function, as `__isoc99_scanf` or
+/// `open64`. (Files without line markers do not say that this is a header's.)
+static bool onlyRenames(StringRef Line) {
+  static const Regex Renames(
+      R"re(__asm__ *\("" *"(__[a-z0-9_]+|[a-z_]+64)"\))re");
+  return Renames.match(Line) && Line.count("asm") == 1;
+}
 namespace {
 
 /// Calls Do with each line of Text that is the user's and not of the headers of
@@ -97,7 +106,7 @@ void findWhatVaries(StringRef Text, Task &T) {
       if (T.Waiting.empty() && HasWord(Line, Word))
         T.Waiting = Word;
     for (const char *Word : {"asm", "__asm__", "__asm"})
-      T.HasAssembly |= HasWord(Line, Word);
+      T.HasAssembly |= HasWord(Line, Word) && !onlyRenames(Line);
     for (const char *Word :
          {"constructor", "__constructor__", "destructor", "__destructor__"})
       T.RunsAroundMain |= MayHave && HasWord(Line, Word);

@@ -191,7 +191,7 @@ Answer askForCondition(StringRef Config, StringRef Program, Session &S) {
   const std::string Seconds =
       std::to_string(std::max(1, int((S.left() - ToBegin) * Share)));
   // (Its analysis of pointers to functions knows as little of memory.)
-  const Answer A = askBy(
+  Answer A = askBy(
       "--config '" + Config + "' --option limits.time.cpu=" + Seconds +
           "s --option limits.time.wall=" + Seconds +
           "s --option CompositeCPA.cpas=cpa.location.LocationCPA,"
@@ -201,8 +201,11 @@ Answer askForCondition(StringRef Config, StringRef Program, Session &S) {
           "--option report.export=false" +
           plainValuesOnly(Variables),
       Program, S, S.T.Program);
-  if (A.K == Answer::Kind::False)
+  if (A.K == Answer::Kind::False) {
+    if (A.Reason.empty())
+      A.Reason = "its value analysis knows nothing of memory";
     return A;
+  }
   const std::string File = S.file("out") + "/AssumptionAutomaton.txt";
   const auto Buffer = MemoryBuffer::getFile(File);
   const StringRef Text = Buffer ? (*Buffer)->getBuffer().rtrim() : "";
