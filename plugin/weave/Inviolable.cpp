@@ -196,9 +196,9 @@ bool onlyAsksForFreed(const Automaton &A) {
     const StringRef Callee = calleeOf(*T.When);
     if (T.To == Transition::Target::Error)
       return false;
-    // (Where these are called, nobody asks: shadow/Owners.cpp.)
+    // (Where these are called, nobody asks, and pages are no blocks: shadow/Owners.cpp.)
     if (traitNamed(Callee) == Trait::Frees2 ||
-        traitNamed(Callee) == Trait::Frees3)
+        traitNamed(Callee) == Trait::Frees3 || Callee == "__world_pages")
       continue;
     const auto IsLender = [](StringRef Name) {
       return has(Name, Trait::AllocatesAt1);
