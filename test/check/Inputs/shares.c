@@ -10,6 +10,6 @@ int main(void) {
   if (!p)
     return 1;
   p->cents = people < 4 ? 100 / people : 25;
-  p = 0;
+  p++, p = 0; /* (moved: so runs prove nothing about accesses) */
   return 0;
 }
