@@ -13,6 +13,7 @@
 #include "lower/Pass.h"
 #include "support/OfWorld.h"
 #include "support/Visitor.h"
+#include "weave/Inviolable.h"
 
 using namespace clang;
 
@@ -51,18 +52,10 @@ private:
   LoweredUnit &Unit;
 };
 
-/// Finds the calls that may lead to the program's own `va_arg`, and these.
-struct ArgumentFinder : Visitor {
-  explicit ArgumentFinder(ASTContext &Context) {
-    TraverseDecl(Context.getTranslationUnitDecl());
-  }
+/// Finds the calls that may lead to the program's own `va_arg`.
+struct VariadicCalls : Visitor {
   bool TraverseFunctionDecl(FunctionDecl *F) override {
     return isOfWorld(*F) || Visitor::TraverseFunctionDecl(F);
-  }
-  bool VisitStmt(Stmt *S) override {
-    if (const auto *Argument = dyn_cast<VAArgExpr>(S))
-      Taken.insert(Argument);
-    return true;
   }
   bool VisitCallExpr(CallExpr *Call) override {
     const FunctionDecl *F = Call->getDirectCallee();
@@ -74,25 +67,25 @@ struct ArgumentFinder : Visitor {
       Calls.insert(Call);
     return true;
   }
-  llvm::SetVector<const VAArgExpr *> Taken;
   llvm::SetVector<const CallExpr *> Calls;
 };
 
 } // namespace
 
 bool takesArguments(ASTContext &Context) {
-  return !ArgumentFinder(Context).Taken.empty();
+  return !argumentsTakenIn(Context).empty();
 }
 
 void guardArguments(LoweredUnit &Unit) {
   const std::string Whole = "0x6585a49c3e7b1d2full",
                     Floating = "0x1.5a49c3e7b1d2fp+601";
-  const ArgumentFinder Found(Unit.Context);
+  VariadicCalls Found;
+  Found.TraverseDecl(Unit.Context.getTranslationUnitDecl());
   for (const CallExpr *Call : Found.Calls)
     if (const TokenRange Range = Unit.rangeOf(*Call); !Range.empty())
       Unit.Edits.replace({Range.End - 1, Range.End},
                          {Piece::text(", " + Whole + ", " + Floating + ")")});
-  for (const VAArgExpr *E : Found.Taken) {
+  for (const VAArgExpr *E : argumentsTakenIn(Unit.Context)) {
     const QualType T = E->getType();
     const TokenRange All = Unit.rangeOf(*E),
                      List = Unit.rangeOf(*E->getSubExpr());

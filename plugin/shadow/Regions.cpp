@@ -110,6 +110,15 @@ void Changes::findRegions(unsigned I) {
     return !llvm::is_contained(Unwound, Loop->getBeginLoc()) &&
            !Entries.isEnteredInside(Loop);
   };
+  const auto Add = [&](const Stmt *Head, const Names &Here,
+                       const Region *Outer) {
+    Region &R = Regions.emplace_back();
+    R.Function = I;
+    R.Head = Head;
+    R.Outer = Outer;
+    R.Scope = Here;
+    return &R;
+  };
   std::function<void(const Stmt *, Names &, const Region *)> Walk =
       [&](const Stmt *S, Names &Here, const Region *Outer) {
         if (!S)
@@ -123,45 +132,25 @@ void Changes::findRegions(unsigned I) {
         if (const auto *For = dyn_cast<ForStmt>(S)) {
           Names Inner = Here;
           Walk(For->getInit(), Inner, Outer);
-          Region *R = nullptr;
-          if (IsCut(S)) {
-            Regions.emplace_back();
-            R = &Regions.back();
-            R->Function = I;
-            R->Head = S;
-            R->Outer = Outer;
-            R->Scope = Inner;
-          } else {
+          if (IsCut(S))
+            Outer = Add(S, Inner, Outer);
+          else
             LeftAlone.push_back(S);
-          }
           for (const Stmt *Part :
                {static_cast<const Stmt *>(For->getCond()),
                 static_cast<const Stmt *>(For->getInc()), For->getBody()})
-            Walk(Part, Inner, R ? R : Outer);
+            Walk(Part, Inner, Outer);
           return;
         }
         if (isa<WhileStmt>(S) || isa<DoStmt>(S)) {
-          if (IsCut(S)) {
-            Regions.emplace_back();
-            Region &R = Regions.back();
-            R.Function = I;
-            R.Head = S;
-            R.Outer = Outer;
-            R.Scope = Here;
-            Outer = &R;
-          } else {
+          if (IsCut(S))
+            Outer = Add(S, Here, Outer);
+          else
             LeftAlone.push_back(S);
-          }
         }
         if (const auto *L = dyn_cast<LabelStmt>(S);
-            L && Entries.isJumpedBackTo(L->getDecl())) {
-          Regions.emplace_back();
-          Region &R = Regions.back();
-          R.Function = I;
-          R.Head = S;
-          R.Outer = Outer;
-          R.Scope = Here;
-        }
+            L && Entries.isJumpedBackTo(L->getDecl()))
+          Add(S, Here, Outer);
         const bool IsScope = isa<CompoundStmt>(S);
         Names Own;
         if (IsScope)

@@ -68,6 +68,13 @@ inline void forEachIn(const clang::Stmt *S,
       S, [&](const clang::Stmt *Child) { return forEachIn(Child, Do), true; });
 }
 
+/// The statement that S, a label or a case, stands before.
+inline const clang::Stmt *behindLabel(const clang::Stmt *S) {
+  const auto *Label = llvm::dyn_cast<clang::LabelStmt>(S);
+  return Label ? Label->getSubStmt()
+               : llvm::cast<clang::SwitchCase>(S)->getSubStmt();
+}
+
 /// What S assigns to; null if it is no assignment.
 inline const clang::Expr *targetOf(const clang::Stmt *S) {
   if (const auto *U = llvm::dyn_cast<clang::UnaryOperator>(S))

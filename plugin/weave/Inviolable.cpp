@@ -334,22 +334,26 @@ bool asksForAccess(const Automaton &A) {
   });
 }
 
-std::string unseenAccess(ASTContext &Context) {
-  // Behind the last argument of a call is no object.
+llvm::SetVector<const VAArgExpr *> argumentsTakenIn(ASTContext &Context) {
   struct Finder : Visitor {
     bool TraverseFunctionDecl(FunctionDecl *F) override {
       return isOfWorld(*F) || Visitor::TraverseFunctionDecl(F);
     }
     bool VisitStmt(Stmt *S) override {
       if (const auto *Argument = dyn_cast<VAArgExpr>(S))
-        Found.push_back(Argument);
+        Found.insert(Argument);
       return true;
     }
-    std::vector<const Expr *> Found;
+    llvm::SetVector<const VAArgExpr *> Found;
   } Arguments;
   Arguments.TraverseDecl(Context.getTranslationUnitDecl());
+  return std::move(Arguments.Found);
+}
+
+std::string unseenAccess(ASTContext &Context) {
   std::vector<const Expr *> Hidden = hiddenAccesses(Context);
-  llvm::append_range(Hidden, Arguments.Found);
+  // Behind the last argument of a call is no object.
+  llvm::append_range(Hidden, argumentsTakenIn(Context));
   if (Hidden.empty())
     return "";
   const SourceManager &SM = Context.getSourceManager();

@@ -13,6 +13,7 @@
 #include "automaton/Automaton.h"
 #include "support/Fits.h"
 #include "clang/AST/ASTContext.h"
+#include "llvm/ADT/SetVector.h"
 #include <memory>
 #include <string>
 
@@ -45,6 +46,10 @@ bool asksForAccess(const Automaton &A);
 /// Where the unit accesses memory of no variable in a way that A does not see, as an
 /// atomic operation: "… is not looked at". Empty if it does not.
 std::string unseenAccess(clang::ASTContext &Context);
+
+/// The program's own uses of `va_arg`.
+llvm::SetVector<const clang::VAArgExpr *>
+argumentsTakenIn(clang::ASTContext &Context);
 
 /// Whether A has a pattern of an operation whose absence is suspicious. That of
 /// `abort` or of a failing assertion is not.

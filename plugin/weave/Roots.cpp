@@ -4,6 +4,7 @@
 #include "product/CallTargets.h"
 #include "product/Candidates.h"
 #include "shadow/Facts.h"
+#include "support/Children.h"
 #include "support/Library.h"
 #include "weave/Names.h"
 #include "weave/SiteText.h"
@@ -24,11 +25,6 @@ bool mayEnd(UnitCFAs &CFAs, const CallExpr *Call) {
   return llvm::any_of(programEnds(), [&](StringRef Name) {
     return IsEnd(Name) && CFAs.mayHold(Call, Name);
   });
-}
-
-const Stmt *behindLabel(const Stmt *S) {
-  return isa<LabelStmt>(S) ? cast<LabelStmt>(S)->getSubStmt()
-                           : cast<SwitchCase>(S)->getSubStmt();
 }
 
 } // namespace

@@ -148,21 +148,19 @@ private:
       Reached.insert(Initialised);
   }
 
-  /// The call that E is, if it hands out a block and nothing else.
-  static const CallExpr *allocationIn(const Expr *E) {
+  /// Whether E is a call that hands out a block and nothing else.
+  static bool isAllocation(const Expr *E) {
     const auto *Call = dyn_cast<CallExpr>(E->IgnoreParenCasts());
     const FunctionDecl *F = Call ? Call->getDirectCallee() : nullptr;
     return F && !F->hasBody() && !has(*F, Trait::ReturnsObject) &&
-                   (has(*F, Trait::SizedBy1) || has(*F, Trait::SizedByBoth))
-               ? Call
-               : nullptr;
+           (has(*F, Trait::SizedBy1) || has(*F, Trait::SizedByBoth));
   }
 
   /// A function without a body may free, end the program, and print a text that is
   /// written there.
   void walkLibraryCall(const CallExpr &Call, const FunctionDecl &F) {
     const External Does = externalOf(F);
-    if (holdsPointer(Call.getType(), Context) && !allocationIn(&Call))
+    if (holdsPointer(Call.getType(), Context) && !isAllocation(&Call))
       note(Call.getExprLoc(), FromElsewhere);
     for (const Expr *Argument : Call.arguments()) {
       if (Does == External::Frees)
@@ -198,7 +196,7 @@ private:
       return note(E.getExprLoc(), FromElsewhere);
     case CK_BitCast:
       // What was written as a number could be read as a pointer.
-      if (!allocationIn(From) &&
+      if (!isAllocation(From) &&
           !From->isNullPointerConstant(Context, Expr::NPC_NeverValueDependent))
         note(E.getExprLoc(), FromElsewhere);
       break;
@@ -318,8 +316,7 @@ SourceLocation findUnseenEnd(const FunctionDecl &F) {
   const auto Look = [&](const Stmt *First, ArrayRef<const Stmt *> Rest,
                         bool IsOutermost) {
     while (isa_and_nonnull<LabelStmt, SwitchCase>(First))
-      First = isa<LabelStmt>(First) ? cast<LabelStmt>(First)->getSubStmt()
-                                    : cast<SwitchCase>(First)->getSubStmt();
+      First = behindLabel(First);
     if (const auto *Declaration = dyn_cast_or_null<DeclStmt>(First))
       for (const Decl *D : Declaration->decls())
         if (const auto *V = dyn_cast<VarDecl>(D);
