@@ -61,12 +61,13 @@ include_directories(plugin ${CMAKE_BINARY_DIR}/include)
 include_directories(SYSTEM ${CLANG_INCLUDE_DIRS} ${LLVM_INCLUDE_DIRS})
 
 configure_file(utils/cmake/Config.h.in include/transver/Config.h)
-# C that comes along with woven programs, as string literals.
-foreach(TEXT threads/turns weave/all-blocks weave/sorted-blocks)
-  cmake_path(GET TEXT FILENAME NAME)
-  file(READ plugin/${TEXT}.c CONTENT)
+# C that comes along with woven programs, as string literals (plugin/code/Fixed.h).
+file(GLOB_RECURSE FIXED_C CONFIGURE_DEPENDS plugin/*.c)
+foreach(TEXT ${FIXED_C})
+  cmake_path(GET TEXT STEM NAME)
+  file(READ ${TEXT} CONTENT)
   file(CONFIGURE OUTPUT include/transver/${NAME}.inc CONTENT "R\"C(@CONTENT@)C\"\n" @ONLY)
-  set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS plugin/${TEXT}.c)
+  set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS ${TEXT})
 endforeach()
 
 # What most units of a target include is most of what they cost: read it once for all. (A compiler cache does
@@ -101,7 +102,7 @@ add_custom_command(OUTPUT ${EMBEDDED}
   COMMENT "Embedding the automata" VERBATIM)
 
 # What knows nothing of Clang, shared by the plugin and the driver.
-file(GLOB AUTOMATON_SOURCES CONFIGURE_DEPENDS plugin/automaton/*.cpp plugin/sketch/*.cpp)
+file(GLOB AUTOMATON_SOURCES CONFIGURE_DEPENDS plugin/automaton/*.cpp plugin/code/*.cpp plugin/sketch/*.cpp)
 add_library(automaton OBJECT ${AUTOMATON_SOURCES} ${EMBEDDED})
 precompile(automaton ${LLVM_HEADERS})
 by_folder(automaton ${AUTOMATON_SOURCES})
@@ -110,7 +111,7 @@ by_folder(automaton ${AUTOMATON_SOURCES})
 # loads it, whose command line options must not be registered a second time. `now` makes a
 # symbol that this clang lacks an error when the plugin is loaded.
 file(GLOB_RECURSE PLUGIN_SOURCES CONFIGURE_DEPENDS plugin/*.cpp)
-list(FILTER PLUGIN_SOURCES EXCLUDE REGEX "/plugin/(automaton|sketch)/")
+list(FILTER PLUGIN_SOURCES EXCLUDE REGEX "/plugin/(automaton|code|sketch)/")
 add_library(transver-plugin MODULE ${PLUGIN_SOURCES} $<TARGET_OBJECTS:automaton>)
 set_target_properties(transver-plugin PROPERTIES OUTPUT_NAME transver)
 target_link_options(transver-plugin PRIVATE -Wl,-z,now)

@@ -163,26 +163,26 @@ StatementText::editsOf(const Evaluation &V) {
   return Edits;
 }
 
-Code StatementText::cut() {
+ResidualCode StatementText::cut() {
   Result.UsesCut = true;
-  Code Out;
-  Out.K = Code::Kind::Ends;
+  ResidualCode Out;
+  Out.K = ResidualCode::Kind::Ends;
   Out.IsCut = true;
   Out.Head = {Piece::text(Names.Cut + ";")};
   return Out;
 }
 
-Code StatementText::label(CodeLabel L) {
-  Code Out;
-  Out.K = Code::Kind::Label;
+ResidualCode StatementText::label(CodeLabel L) {
+  ResidualCode Out;
+  Out.K = ResidualCode::Kind::Label;
   Out.Target = L;
   return Out;
 }
 
-Code StatementText::text(TokenRange R, const Evaluation *V,
-                         const std::string &Before, const std::string &After,
-                         const Stmt *Around) {
-  Code Out;
+ResidualCode StatementText::text(TokenRange R, const Evaluation *V,
+                                 const std::string &Before,
+                                 const std::string &After, const Stmt *Around) {
+  ResidualCode Out;
   if (!R.empty())
     Out.Head.push_back(Around ? lineOf(Around) : Piece::lineOf(R.Begin));
   if (!Before.empty())
@@ -202,10 +202,10 @@ Pieces StatementText::header(const Stmt *Whole, const Expr *Cond,
   return Head;
 }
 
-Code StatementText::branch(const Expr *Cond, const Stmt *Whole,
-                           const Evaluation &V) {
-  Code Out;
-  Out.K = Code::Kind::If;
+ResidualCode StatementText::branch(const Expr *Cond, const Stmt *Whole,
+                                   const Evaluation &V) {
+  ResidualCode Out;
+  Out.K = ResidualCode::Kind::If;
   Out.Head = header(Whole, Cond, V, "if (", ")");
   Out.Negated = header(Whole, Cond, V, "if (!(", "))");
   return Out;

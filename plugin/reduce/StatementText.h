@@ -10,8 +10,8 @@
 #ifndef TRANSVER_REDUCE_STATEMENTTEXT_H
 #define TRANSVER_REDUCE_STATEMENTTEXT_H
 
-#include "reduce/Code.h"
 #include "reduce/Evaluation.h"
+#include "reduce/ResidualCode.h"
 #include "reduce/Unfold.h"
 
 namespace transver {
@@ -27,19 +27,21 @@ public:
       : Tokens(Tokens), RangeOf(RangeOf), Names(Names), Result(Result) {}
 
   /// The end of a path.
-  Code cut();
+  ResidualCode cut();
   /// A label.
-  static Code label(CodeLabel L);
+  static ResidualCode label(CodeLabel L);
   /// The tokens of R as V evaluates them (null: as they are), between two
   /// texts, on their own line or on that of Around.
-  Code text(TokenRange R, const Evaluation *V, const std::string &Before = "",
-            const std::string &After = "", const clang::Stmt *Around = nullptr);
+  ResidualCode text(TokenRange R, const Evaluation *V,
+                    const std::string &Before = "",
+                    const std::string &After = "",
+                    const clang::Stmt *Around = nullptr);
   /// `while (…)` and its like: Cond between two texts, on the line of Whole.
   Pieces header(const clang::Stmt *Whole, const clang::Expr *Cond,
                 const Evaluation &V, const char *Before, const char *After);
   /// `if (…)` with the condition in both senses.
-  Code branch(const clang::Expr *Cond, const clang::Stmt *Whole,
-              const Evaluation &V);
+  ResidualCode branch(const clang::Expr *Cond, const clang::Stmt *Whole,
+                      const Evaluation &V);
   /// The line of S.
   Piece lineOf(const clang::Stmt *S) {
     return Piece::lineOf(RangeOf.of(S).Begin);

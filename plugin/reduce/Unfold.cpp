@@ -79,8 +79,8 @@ Unfolded Unfolder::run() {
   // compiler does not know that, and asks for a value to return.
   if (!F.getReturnType()->isVoidType() && !mentions(All, EndLabel) &&
       mayFallOff(All)) {
-    Code Stay;
-    Stay.K = Code::Kind::Ends;
+    ResidualCode Stay;
+    Stay.K = ResidualCode::Kind::Ends;
     Stay.Head = {Piece::text("for (;;) ;")};
     All.push_back(Stay);
   }
@@ -134,9 +134,9 @@ CodeLabel Unfolder::target(Copy &In, ControlPoint P, State S) {
   return label(*At, P, S);
 }
 
-Code Unfolder::jump(Copy &In, ControlPoint P, State S) {
-  Code G;
-  G.K = Code::Kind::Goto;
+ResidualCode Unfolder::jump(Copy &In, ControlPoint P, State S) {
+  ResidualCode G;
+  G.K = ResidualCode::Kind::Goto;
   G.Target = target(In, P, S);
   return G;
 }
@@ -161,8 +161,8 @@ Unfolder::State Unfolder::goOn(const Evaluation::End &End, ControlPoint P,
     ByState[S == Residual::Cut ? S : normal(P, S)].push_back(Variable);
   Result.UsesState |= ByState.size() > 1;
   for (auto At = ByState.begin(); std::next(At) != ByState.end(); ++At) {
-    Code If;
-    If.K = Code::Kind::If;
+    ResidualCode If;
+    If.K = ResidualCode::Kind::If;
     std::string Test;
     for (State V : At->second)
       Test += (Test.empty() ? "" : " || ") + Names.State +
@@ -252,8 +252,8 @@ bool Unfolder::continueAt(Copy &In, ControlPoint Next, ControlPoint &P,
 
 bool Unfolder::fallOff(State S, CodeList &Out) {
   handBack(S, Out);
-  Code G;
-  G.K = Code::Kind::Goto;
+  ResidualCode G;
+  G.K = ResidualCode::Kind::Goto;
   G.Target = EndLabel;
   Out.push_back(G);
   return false;
@@ -320,8 +320,8 @@ void Unfolder::finish(Copy &In, CodeList &Out) {
         continue;
       Copy &Inner = *Copies.back();
       countStatics(D);
-      Code Block;
-      Block.K = Code::Kind::Block;
+      ResidualCode Block;
+      Block.K = ResidualCode::Kind::Block;
       Block.Compound = Where.parent(D);
       Block.First.push_back(Text.text(RangeOf.ofStatement(D), nullptr));
       finish(Inner, Block.First);

@@ -15,8 +15,8 @@
 #ifndef TRANSVER_REDUCE_UNFOLD_H
 #define TRANSVER_REDUCE_UNFOLD_H
 
-#include "reduce/Code.h"
 #include "reduce/Evaluation.h"
+#include "reduce/ResidualCode.h"
 #include "source/Ranges.h"
 #include "clang/AST/Stmt.h"
 

@@ -62,14 +62,14 @@ bool Unfolder::loop(Copy &In, ControlPoint &P, State &S, CodeList &Out,
         chain(In, Head, *T, Round, Behind);
         --Nesting;
       }
-    Code If = Text.branch(Cond, Loop, *V);
+    ResidualCode If = Text.branch(Cond, Loop, *V);
     If.First = std::move(Round);
     Leave(If.Second);
     Out.push_back(std::move(If));
     return continueAt(In, Next, P, S, Stop);
   }
-  Code While;
-  While.K = Code::Kind::While;
+  ResidualCode While;
+  While.K = ResidualCode::Kind::While;
   While.Target = Again;
   While.First = std::move(Round);
   While.Head = Cond ? Text.header(Loop, Cond, *V, "while (", ")")
@@ -92,8 +92,8 @@ bool Unfolder::settles(Copy &In, const Stmt *Loop, const Expr *Cond,
       V.Ends[0].isCut() ||
       normal(First, V.Ends[0].States.begin()->second) != Inside)
     return false;
-  Code Do;
-  Do.K = Code::Kind::Do;
+  ResidualCode Do;
+  Do.K = ResidualCode::Kind::Do;
   Do.Target = label(In, Head, Inside);
   chain(In, First, Inside, Do.First, Own);
   if (!mentions(Do.First, Do.Target)) {
@@ -133,8 +133,8 @@ bool Unfolder::doLoop(Copy &In, const DoStmt *Do, ControlPoint &P, State &S,
                      !V.Ends[0].isDynamic() && !V.Ends[0].isCut() &&
                      normal(Head, V.Ends[0].States.begin()->second) == Here;
     if (ComesBack) {
-      Code Loop;
-      Loop.K = Code::Kind::Do;
+      ResidualCode Loop;
+      Loop.K = ResidualCode::Kind::Do;
       Loop.Target = label(In, Test, At);
       In.Written.insert({Test, At});
       Loop.First = std::move(Round);
@@ -165,8 +165,8 @@ bool Unfolder::switchStatement(Copy &In, const SwitchStmt *S, ControlPoint &P,
   }
   State At = End.States.begin()->second;
   const size_t Before = In.Asked.size();
-  Code Switch;
-  Switch.K = Code::Kind::Switch;
+  ResidualCode Switch;
+  Switch.K = ResidualCode::Kind::Switch;
   Switch.Head = Text.header(S, S->getCond(), V, "switch (", ")");
   for (EdgeId Id = 0; Id < C.Edges.size(); ++Id) {
     const Edge &E = C.Edges[Id];

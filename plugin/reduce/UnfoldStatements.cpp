@@ -35,7 +35,7 @@ void Unfolder::condition(const Expr *E, const Stmt *Whole, State S, Copy &In,
     if (V->Problem)
       return Text.problem(V->Problem, E->getBeginLoc());
   }
-  Code If = Text.branch(E, Whole, *V);
+  ResidualCode If = Text.branch(E, Whole, *V);
   for (int End = 0; End < 2; ++End) {
     CodeList &List = End == 0 ? If.First : If.Second;
     State T = goOn(V->Ends[End], End == 0 ? IfTrue : IfFalse, In, List);
@@ -143,7 +143,7 @@ void Unfolder::expression(const Expr *E, const Evaluation &V, CodeList &Out) {
     if (Text.operandsOf(*Cut, Operands)) {
       if (!Operands.empty()) {
         TokenRange R = RangeOf.of(E);
-        Code T;
+        ResidualCode T;
         T.Head = {Piece::lineOf(R.Begin),
                   Piece::text(StringRef(Operands).drop_back(2).str() + ";")};
         Out.push_back(std::move(T));
@@ -176,8 +176,8 @@ bool Unfolder::declaration(Copy &In, const DeclStmt *D, ControlPoint &P,
   Copy Inner;
   Inner.Region = D;
   Inner.Outer = &In;
-  Code Block;
-  Block.K = Code::Kind::Block;
+  ResidualCode Block;
+  Block.K = ResidualCode::Kind::Block;
   Block.Compound = Parent;
   ControlPoint Next = Where.behind(D);
   // A declaration that is cut is made, and nothing after it.
@@ -228,8 +228,8 @@ void Unfolder::returnStatement(const ReturnStmt *R, State S, CodeList &Out) {
   for (const auto &[Variable, To] : End.States)
     IsSame &= Variable == Product.at(I, Entry, C.Exit, To);
   if (!HandsBack || IsSame || !End.isReached()) {
-    Code T = Text.text(Whole, &V);
-    T.K = Code::Kind::Ends;
+    ResidualCode T = Text.text(Whole, &V);
+    T.K = ResidualCode::Kind::Ends;
     Out.push_back(std::move(T));
     return;
   }
@@ -258,11 +258,11 @@ void Unfolder::returnStatement(const ReturnStmt *R, State S, CodeList &Out) {
                      ("if (" + Names.State + " == " + std::to_string(Variable) +
                       ") " + Names.State + " = " + std::to_string(Exit) + "; ");
     }
-    Code T;
+    ResidualCode T;
     T.Head = {Piece::text(Translation)};
     Out.push_back(std::move(T));
   }
-  Code T;
+  ResidualCode T;
   if (!Temporary.empty()) {
     T.Head = {Piece::text("return " + Temporary + "; }")};
   } else if (Calls) {
@@ -270,7 +270,7 @@ void Unfolder::returnStatement(const ReturnStmt *R, State S, CodeList &Out) {
   } else {
     T = Text.text(Whole, &V);
   }
-  T.K = Code::Kind::Ends;
+  T.K = ResidualCode::Kind::Ends;
   Out.push_back(std::move(T));
 }
 

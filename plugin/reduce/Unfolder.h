@@ -59,7 +59,7 @@ private:
   /// The label of a place for a jump from In.
   CodeLabel target(Copy &In, ControlPoint P, State S);
 
-  Code jump(Copy &In, ControlPoint P, State S);
+  ResidualCode jump(Copy &In, ControlPoint P, State S);
 
   /// Goes on at P in the states of an end: by the place, or by the variable.
   /// The last one is left to the caller, which goes on there; Cut if nothing is

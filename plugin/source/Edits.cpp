@@ -25,6 +25,24 @@ void EditSet::replace(TokenRange Range, Pieces NewPieces) {
   S.insert(Position, {Range.End, std::move(NewPieces)});
 }
 
+void EditSet::replace(TokenRange Range, const Code &New) {
+  Pieces All;
+  std::string Text;
+  const auto Flush = [&] {
+    if (!Text.empty())
+      All.push_back(Piece::text(std::exchange(Text, {})));
+  };
+  c::print(New, Text, [&](const Code &Leaf) {
+    Flush();
+    All.push_back(Leaf.is(c::Kind::Tokens) ? Piece::tokens(Leaf.tokens())
+                  : Leaf.is(c::Kind::LineOf)
+                      ? Piece::lineOf(Leaf.tokens().Begin)
+                      : Piece::endOfLine());
+  });
+  Flush();
+  replace(Range, std::move(All));
+}
+
 bool EditSet::take(TokenRange Range, Pieces &Taken) {
   auto Found = Replacements.find(Range.Begin);
   if (Found == Replacements.end() || Found->second.empty())
@@ -50,22 +68,22 @@ Pieces *EditSet::outermost(TokenRange Range) {
   return nullptr;
 }
 
-void EditSet::insertLine(TokenIndex At, std::string Text, bool BeforePragmas) {
+void EditSet::insertLine(TokenIndex At, const Code &Text, bool BeforePragmas) {
   touch(At);
   auto [Known, IsNew] = LinesOf.try_emplace(At, Lines.size());
   if (IsNew)
     Lines.emplace_back();
-  Lines[Known->second].push_back({std::move(Text), BeforePragmas});
+  Lines[Known->second].push_back({Text.str(), BeforePragmas});
 }
 
-void EditSet::insertAfter(TokenIndex At, std::string Text) {
+void EditSet::insertAfter(TokenIndex At, const Code &Text) {
   touch(At);
-  Behind[At].push_back({std::move(Text), false});
+  Behind[At].push_back({Text.str(), false});
 }
 
-void EditSet::insertLineAfter(TokenIndex At, std::string Text) {
+void EditSet::insertLineAfter(TokenIndex At, const Code &Text) {
   touch(At);
-  Behind[At].push_back({std::move(Text), true});
+  Behind[At].push_back({Text.str(), true});
 }
 
 const EditSet::Stack *EditSet::startingAt(TokenIndex At) const {

@@ -14,6 +14,7 @@
 #ifndef TRANSVER_SOURCE_EDITS_H
 #define TRANSVER_SOURCE_EDITS_H
 
+#include "code/Code.h"
 #include "source/TokenBuffer.h"
 #include "llvm/ADT/ArrayRef.h"
 #include "llvm/ADT/BitVector.h"
@@ -52,6 +53,7 @@ public:
   /// disjoint, inside or around. Of two edits of the same range the later one
   /// is outside.
   void replace(TokenRange Range, Pieces NewPieces);
+  void replace(TokenRange Range, const Code &New);
 
   /// Takes the outermost replacement of exactly Range out again and returns it
   /// in Taken; false if there is none.
@@ -64,13 +66,13 @@ public:
   /// same token come in the order of the calls. BeforePragmas: also before the
   /// pragmas that stand right before the token, for a statement that they
   /// belong to.
-  void insertLine(TokenIndex At, std::string Text, bool BeforePragmas = false);
+  void insertLine(TokenIndex At, const Code &Text, bool BeforePragmas = false);
 
   /// Inserts Text behind token At, in the order of the calls.
-  void insertAfter(TokenIndex At, std::string Text);
+  void insertAfter(TokenIndex At, const Code &Text);
 
   /// Inserts a line of its own behind token At, in order with insertAfter.
-  void insertLineAfter(TokenIndex At, std::string Text);
+  void insertLineAfter(TokenIndex At, const Code &Text);
 
   bool empty() const {
     return Replacements.empty() && Lines.empty() && Behind.empty();

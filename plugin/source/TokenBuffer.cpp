@@ -44,38 +44,6 @@ PragmaFate fateOf(StringRef First, StringRef Second) {
 
 } // namespace
 
-bool wouldJoin(char Left, char Right) {
-  // Asked for each token.
-  auto IsOperator = [](char C) {
-    switch (C) {
-    case '+':
-    case '-':
-    case '<':
-    case '>':
-    case '=':
-    case '&':
-    case '|':
-    case '*':
-    case '/':
-    case '%':
-    case '!':
-    case '^':
-    case ':':
-    case '.':
-    case '#':
-      return true;
-    default:
-      return false;
-    }
-  };
-  if (isWordCharacter(Left))
-    return isWordCharacter(Right) || Right == '"' || Right == '\'' ||
-           Right == '.';
-  if (isWordCharacter(Right))
-    return Left == '.' || Left == '\\';
-  return IsOperator(Left) && IsOperator(Right);
-}
-
 class TokenBuffer::Callbacks : public PPCallbacks {
 public:
   explicit Callbacks(TokenBuffer &Buffer) : Buffer(Buffer) {}

@@ -14,6 +14,7 @@
 #ifndef TRANSVER_SOURCE_TOKENBUFFER_H
 #define TRANSVER_SOURCE_TOKENBUFFER_H
 
+#include "code/Tokens.h"
 #include "clang/Basic/SourceManager.h"
 #include "clang/Lex/Preprocessor.h"
 #include "clang/Lex/Token.h"
@@ -25,15 +26,6 @@
 #include <vector>
 
 namespace transver {
-
-using TokenIndex = unsigned;
-
-/// The tokens Begin, …, End - 1. Empty if both are equal.
-struct TokenRange {
-  TokenIndex Begin = 0, End = 0;
-  bool empty() const { return Begin >= End; }
-  unsigned size() const { return End - Begin; }
-};
 
 /// What stands between two tokens.
 struct LayoutEvent {
@@ -137,15 +129,6 @@ inline const clang::IdentifierInfo *nameOf(const clang::Token &Tok) {
     return Tok.getIdentifierInfo();
   return nullptr;
 }
-
-/// True if C may stand in an identifier or a number.
-inline bool isWordCharacter(char C) {
-  return llvm::isAlnum(C) || C == '_' || C == '$' || (C & 0x80);
-}
-
-/// True if Text needs a blank between Left and Right, the last character
-/// written and the first to come, in order to stay two tokens.
-bool wouldJoin(char Left, char Right);
 
 } // namespace transver
 

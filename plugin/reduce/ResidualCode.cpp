@@ -1,6 +1,6 @@
 //===- Code.cpp - Residual code as text -----------------------------------===//
 
-#include "reduce/Code.h"
+#include "reduce/ResidualCode.h"
 #include "llvm/ADT/STLExtras.h"
 
 namespace transver {
@@ -60,7 +60,7 @@ private:
   static Labels behind(const CodeList &List, size_t I, const Labels &Follow) {
     Labels Next;
     for (++I; I < List.size(); ++I) {
-      if (List[I].K != Code::Kind::Label)
+      if (List[I].K != ResidualCode::Kind::Label)
         return Next;
       Next.insert(List[I].Target);
     }
@@ -68,7 +68,7 @@ private:
     return Next;
   }
 
-  void jump(const Code &C, const Labels &Next, const Loop &In) {
+  void jump(const ResidualCode &C, const Labels &Next, const Loop &In) {
     if (Next.count(C.Target))
       return;
     if (In.Is && C.Target == In.Continue)
@@ -82,9 +82,9 @@ private:
   /// True if List writes nothing.
   bool isEmpty(const CodeList &List, const Labels &Next) const {
     for (size_t I = 0; I < List.size(); ++I) {
-      if (List[I].K == Code::Kind::Label && !Used.count(List[I].Target))
+      if (List[I].K == ResidualCode::Kind::Label && !Used.count(List[I].Target))
         continue;
-      if (List[I].K == Code::Kind::Goto &&
+      if (List[I].K == ResidualCode::Kind::Goto &&
           behind(List, I, Next).count(List[I].Target))
         continue;
       return false;
@@ -103,33 +103,33 @@ private:
 
   void list(const CodeList &List, const Labels &Follow, const Loop &In) {
     for (size_t I = 0; I < List.size(); ++I) {
-      const Code &C = List[I];
+      const ResidualCode &C = List[I];
       Labels Next = behind(List, I, Follow);
       switch (C.K) {
-      case Code::Kind::Text:
-      case Code::Kind::Ends:
+      case ResidualCode::Kind::Text:
+      case ResidualCode::Kind::Ends:
         head(C.Head);
         line();
         break;
-      case Code::Kind::Label:
+      case ResidualCode::Kind::Label:
         if (Used.count(C.Target))
           indented(nameOf(C.Target) + ": ;");
         break;
-      case Code::Kind::Goto:
+      case ResidualCode::Kind::Goto:
         jump(C, Next, In);
         break;
-      case Code::Kind::If:
+      case ResidualCode::Kind::If:
         branch(C, Next, In);
         break;
-      case Code::Kind::While:
-      case Code::Kind::Do: {
+      case ResidualCode::Kind::While:
+      case ResidualCode::Kind::Do: {
         Loop Own;
         Own.Is = true;
         Own.Continue = C.Target;
         Own.Break = Next;
         Labels Round;
         Round.insert(C.Target);
-        if (C.K == Code::Kind::While)
+        if (C.K == ResidualCode::Kind::While)
           head(C.Head);
         else
           text(std::string(2 * Depth, ' ') + "do");
@@ -137,14 +137,14 @@ private:
         line();
         braces(C.First, Round, Own);
         text(std::string(2 * Depth, ' ') + "}");
-        if (C.K == Code::Kind::Do) {
+        if (C.K == ResidualCode::Kind::Do) {
           line();
           head(C.Head);
         }
         line();
         break;
       }
-      case Code::Kind::Switch: {
+      case ResidualCode::Kind::Switch: {
         head(C.Head);
         text(" {");
         line();
@@ -158,13 +158,13 @@ private:
         indented("}");
         break;
       }
-      case Code::Kind::Block: {
+      case ResidualCode::Kind::Block: {
         // Nothing behind it, and nothing before it in the same braces, can mean
         // another variable of the same name.
         bool IsLast = true;
         for (size_t J = I + 1; J < List.size(); ++J)
-          IsLast &=
-              List[J].K == Code::Kind::Label && !Used.count(List[J].Target);
+          IsLast &= List[J].K == ResidualCode::Kind::Label &&
+                    !Used.count(List[J].Target);
         if (IsLast && (!Compound || Compound == C.Compound)) {
           Compound = C.Compound;
           list(C.First, Next, In);
@@ -179,7 +179,7 @@ private:
     }
   }
 
-  void branch(const Code &C, const Labels &Next, const Loop &In) {
+  void branch(const ResidualCode &C, const Labels &Next, const Loop &In) {
     bool NoFirst = isEmpty(C.First, Next), NoSecond = isEmpty(C.Second, Next);
     head(NoFirst && !NoSecond ? C.Negated : C.Head);
     text(" {");
@@ -205,9 +205,9 @@ private:
 } // namespace
 
 bool mentions(const CodeList &List, CodeLabel L) {
-  return llvm::any_of(List, [&](const Code &C) {
-    return (C.K == Code::Kind::Goto && C.Target == L) || mentions(C.First, L) ||
-           mentions(C.Second, L) ||
+  return llvm::any_of(List, [&](const ResidualCode &C) {
+    return (C.K == ResidualCode::Kind::Goto && C.Target == L) ||
+           mentions(C.First, L) || mentions(C.Second, L) ||
            llvm::any_of(C.Cases, [&](const auto &Case) {
              return mentions(Case.second, L);
            });
@@ -215,17 +215,17 @@ bool mentions(const CodeList &List, CodeLabel L) {
 }
 
 bool mayFallOff(const CodeList &List) {
-  for (const Code &C : llvm::reverse(List)) {
+  for (const ResidualCode &C : llvm::reverse(List)) {
     switch (C.K) {
-    case Code::Kind::Label:
+    case ResidualCode::Kind::Label:
       continue;
-    case Code::Kind::Ends:
+    case ResidualCode::Kind::Ends:
       return C.IsCut;
-    case Code::Kind::Goto:
+    case ResidualCode::Kind::Goto:
       return false;
-    case Code::Kind::If:
+    case ResidualCode::Kind::If:
       return mayFallOff(C.First) || mayFallOff(C.Second);
-    case Code::Kind::Block:
+    case ResidualCode::Kind::Block:
       return mayFallOff(C.First);
     default:
       return true;

@@ -1,4 +1,4 @@
-//===- Code.h - Residual code as a tree -------------------------*- C++ -*-===//
+//===- ResidualCode.h - Residual code as a tree -----------------*- C++ -*-===//
 //
 // The body of a specialised function before it is text: statements of the
 // program with their edits, and jumps between them. Jumps to what comes next
@@ -8,21 +8,21 @@
 //
 //===----------------------------------------------------------------------===//
 
-#ifndef TRANSVER_REDUCE_CODE_H
-#define TRANSVER_REDUCE_CODE_H
+#ifndef TRANSVER_REDUCE_RESIDUALCODE_H
+#define TRANSVER_REDUCE_RESIDUALCODE_H
 
 #include "source/Edits.h"
 #include "llvm/ADT/DenseSet.h"
 
 namespace transver {
 
-struct Code;
-using CodeList = std::vector<Code>;
+struct ResidualCode;
+using CodeList = std::vector<ResidualCode>;
 
 /// A label of the residual code.
 using CodeLabel = unsigned;
 
-struct Code {
+struct ResidualCode {
   enum class Kind {
     Text,  ///< Head: a whole statement
     Ends,  ///< Head: a statement behind which control does not go on

@@ -1,0 +1,268 @@
+//===- Print.cpp - A tree as C --------------------------------------------===//
+//
+// The one place where pieces of C are put side by side. It knows the two ways
+// to write control (as statements, and with `?:` and `,`), and which
+// parentheses nobody needs.
+//
+//===----------------------------------------------------------------------===//
+
+#include "code/Nodes.h"
+#include "llvm/ADT/STLExtras.h"
+#include "llvm/ADT/StringExtras.h"
+#include <cstring>
+
+using llvm::ArrayRef;
+using llvm::StringRef;
+
+namespace transver::c {
+namespace {
+
+/// What the holes stand for where a tree is printed, and in these values.
+struct Filling {
+  ArrayRef<Code> Values;
+  const Filling *Outer;
+};
+
+/// A tree with the meaning of its holes.
+struct Closure {
+  const Code *Tree;
+  const Filling *In;
+
+  Closure part(size_t I) const { return {&Tree->parts()[I], In}; }
+  size_t size() const { return Tree->parts().size(); }
+  /// What stands here: the value of a hole.
+  Closure value() const {
+    Closure C = *this;
+    while (C.In && C.Tree->is(Kind::Hole))
+      C = {&C.In->Values[C.Tree->tokens().Begin], C.In->Outer};
+    return C;
+  }
+};
+
+class TreePrinter {
+public:
+  TreePrinter(std::string &Out, llvm::function_ref<void(const Code &)> Layout)
+      : Out(Out), Layout(Layout) {}
+
+  void expression(Closure C) {
+    C = C.value();
+    if (C.Tree->empty())
+      return;
+    switch (Nodes::kind(*C.Tree)) {
+    case Kind::Text:
+      return write(C.Tree->text());
+    case Kind::Tokens:
+    case Kind::LineEnd:
+    case Kind::LineOf:
+      return Layout(*C.Tree);
+    case Kind::Hole: // as templates are told apart
+      write("@");
+      return write(llvm::utostr(C.Tree->tokens().Begin));
+    case Kind::Filled: {
+      const Filling In{C.Tree->parts().drop_front(), C.In};
+      return expression({&C.Tree->parts()[0], &In});
+    }
+    case Kind::Quote:
+    case Kind::Statements:
+      return quotation(Nodes::form(*C.Tree), C);
+    case Kind::Paste:
+    case Kind::List:
+      return items(C, 0, Nodes::form(*C.Tree));
+    case Kind::Parens:
+      return quotation("($0)", C);
+    case Kind::Primary:
+      return quotation(isWord(C.part(0).value()) ? "$0" : "($0)", C);
+    case Kind::Negated:
+      return negation(C.part(0));
+    case Kind::Call:
+      quotation("$0(", C);
+      items(C, 1, ", ");
+      return write(")");
+    case Kind::Assign:
+      return quotation("$0 = $1", C);
+    case Kind::Statement:
+      return statement(C.part(0));
+    case Kind::Sequence:
+      return commas(C);
+    case Kind::Block:
+      items(C, 0, ", ");
+      return write(C.size() ? ", (void)0" : "(void)0");
+    case Kind::If:
+      quotation("($0 ? ", C);
+      arm(C.part(1));
+      write(" : ");
+      arm(C.part(2));
+      return write(")");
+    case Kind::Cases:
+      return casesAsExpression(C);
+    case Kind::Check:
+      return quotation("($0 ? (void)0 : $1)", C);
+    case Kind::Using:
+      return expression(C.part(0));
+    }
+  }
+
+private:
+  /// C acts.
+  void statement(Closure C) {
+    C = C.value();
+    switch (Nodes::kind(*C.Tree)) {
+    case Kind::Statement:
+    case Kind::Statements:
+      return expression(C);
+    case Kind::Filled: {
+      const Filling In{C.Tree->parts().drop_front(), C.In};
+      return statement({&C.Tree->parts()[0], &In});
+    }
+    case Kind::Sequence:
+    case Kind::Block:
+      for (size_t I = 0, Written = 0; I < C.size(); ++I)
+        if (C.part(I).Tree->acts()) {
+          write(Written++ ? " " : "");
+          statement(C.part(I));
+        }
+      return;
+    case Kind::If:
+      guarded("if (", C.part(0), C.part(1));
+      if (!C.part(2).Tree->acts())
+        return;
+      write(" else ");
+      return body(C.part(2));
+    case Kind::Cases:
+      for (size_t I = 0; I < C.size(); I += 2)
+        guarded(I ? " else if (" : "if (", C.part(I), C.part(I + 1));
+      return;
+    case Kind::Check:
+      write("if (");
+      negation(C.part(0));
+      write(") ");
+      return statement(C.part(1));
+    default:
+      expression(C);
+      return write(";");
+    }
+  }
+
+  void guarded(StringRef Begin, Closure Condition, Closure Then) {
+    write(Begin);
+    expression(Condition);
+    write(") ");
+    body(Then);
+  }
+
+  void body(Closure C) {
+    if (!C.Tree->acts())
+      return write("{ }");
+    write("{ ");
+    statement(C);
+    write(" }");
+  }
+
+  /// An operand of `?:` that has no value.
+  void arm(Closure C) {
+    write("(");
+    expression(C);
+    write(C.Tree->empty() ? "(void)0)" : ", (void)0)");
+  }
+
+  void casesAsExpression(Closure C) {
+    for (size_t I = 0; I < C.size(); I += 2) {
+      write("(");
+      expression(C.part(I));
+      write(" ? ");
+      arm(C.part(I + 1));
+      write(" : ");
+    }
+    write("(void)0");
+    Out.append(C.size() / 2, ')');
+  }
+
+  void negation(Closure C) {
+    for (C = C.value(); C.Tree->is(Kind::Parens);)
+      C = C.part(0).value();
+    write("!(");
+    expression(C);
+    write(")");
+  }
+
+  static bool isWord(Closure C) {
+    return C.Tree->is(Kind::Text) && llvm::all_of(C.Tree->text(), [](char Ch) {
+             return llvm::isAlnum(Ch) || Ch == '_';
+           });
+  }
+
+  static void addSteps(Closure C, llvm::SmallVectorImpl<Closure> &Steps) {
+    if (!C.Tree->is(Kind::Sequence))
+      return Steps.push_back(C);
+    for (size_t I = 0; I < C.size(); ++I)
+      addSteps(C.part(I), Steps);
+  }
+
+  /// Thousands of comma operators are nested too deeply for a compiler: they
+  /// are written in groups. The last step, the value, is in none.
+  void commas(Closure C) {
+    constexpr size_t Longest = 1000, GroupSize = 500;
+    llvm::SmallVector<Closure, 8> Steps;
+    addSteps(C, Steps);
+    const size_t Grouped = Steps.size() > Longest ? Steps.size() - 1 : 0;
+    for (size_t I = 0; I < Steps.size(); ++I) {
+      write(I ? ", " : "");
+      write(I < Grouped && I % GroupSize == 0 ? "(" : "");
+      expression(Steps[I]);
+      if (I < Grouped && (I + 1 == Grouped || (I + 1) % GroupSize == 0))
+        write(")");
+    }
+  }
+
+  void items(Closure C, size_t First, StringRef Between) {
+    for (size_t I = First; I < C.size(); ++I) {
+      if (I > First) {
+        write(Between);
+        KeepsApart = Between.empty() && C.Tree->is(Kind::List);
+      }
+      expression(C.part(I));
+    }
+  }
+
+  void quotation(const char *Form, Closure C) {
+    while (const char *At = std::strchr(Form, '$')) {
+      write({Form, size_t(At - Form)});
+      if (At[1] == '$')
+        write("$");
+      else
+        expression(C.part(At[1] - '0'));
+      Form = At + 2;
+    }
+    write(Form);
+  }
+
+  void write(StringRef Text) {
+    if (Text.empty())
+      return;
+    if (std::exchange(KeepsApart, false) && !Out.empty() &&
+        wouldJoin(Out.back(), Text.front()))
+      Out += ' ';
+    Out.append(Text.data(), Text.size());
+  }
+
+  std::string &Out;
+  llvm::function_ref<void(const Code &)> Layout;
+  bool KeepsApart = false; ///< what comes next begins a token
+};
+
+} // namespace
+
+void print(const Code &Tree, std::string &Out,
+           llvm::function_ref<void(const Code &)> Layout) {
+  TreePrinter(Out, Layout).expression({&Tree, nullptr});
+}
+
+std::string Code::str() const {
+  std::string Out;
+  print(*this, Out, [](const Code &) {
+    llvm::report_fatal_error("transver: tokens outside of an edit");
+  });
+  return Out;
+}
+
+} // namespace transver::c
