@@ -84,7 +84,8 @@ option(TRANSVER_UNITY "Compile each folder at once: half the time for all, more 
 function(by_folder TARGET)
   set_target_properties(${TARGET} PROPERTIES UNITY_BUILD ${TRANSVER_UNITY} UNITY_BUILD_MODE GROUP)
   foreach(source ${ARGN})
-    cmake_path(GET source PARENT_PATH folder)
+    string(REGEX REPLACE "/weave/.*" "/weave/" folder ${source}) # with its rooms
+    cmake_path(GET folder PARENT_PATH folder)
     cmake_path(GET folder FILENAME folder)
     set_source_files_properties(${source} PROPERTIES UNITY_GROUP ${folder})
   endforeach()

@@ -121,6 +121,9 @@ Code block(ArrayRef<Code> Steps) {
 Code ifThen(const Code &Condition, const Code &Then, const Code &Else) {
   return Nodes::make(Kind::If, &Condition, {Then, Else});
 }
+Code when(const Code &Condition, const Code &Step) {
+  return Nodes::make(Kind::When, &Condition, Step);
+}
 Code cases(ArrayRef<Code> ConditionsAndBodies) {
   assert(ConditionsAndBodies.size() % 2 == 0 && "a condition has no body");
   return ConditionsAndBodies.empty()

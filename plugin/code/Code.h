@@ -56,6 +56,7 @@ enum class Kind : unsigned char {
   Sequence,
   Block,
   If,
+  When,
   Cases,
   Check,
   Using
@@ -67,7 +68,8 @@ enum Use : unsigned char {
   UsesChoice = 2, ///< any truth value
   UsesNumber = 4, ///< any number
   UsesAssume = 8,
-  UsesStop = 16 ///< it ends a path
+  UsesStop = 16,   ///< it ends a path
+  UsesExplain = 32 ///< it calls utils/runtime/explain.h
 };
 
 /// A tree, or nothing. Copies are cheap; they are not for several threads.
@@ -102,6 +104,7 @@ public:
   /// The same tree, and not only one that is printed alike.
   bool isSame(const Code &Other) const { return N == Other.N; }
   bool uses(Use What) const { return N && N->Uses & What; }
+  unsigned uses() const { return N ? N->Uses : 0; }
   /// False if it is no statement at all, as a block of empty blocks.
   bool acts() const { return N && N->Acts; }
   /// Of a Text; else empty.
@@ -191,6 +194,8 @@ Code sequence(llvm::ArrayRef<Code> Steps);
 /// The same without a value: as an expression it ends with `(void)0`.
 Code block(llvm::ArrayRef<Code> Steps);
 Code ifThen(const Code &Condition, const Code &Then, const Code &Else = {});
+/// The same without `else` and braces, for a Step that is one statement.
+Code when(const Code &Condition, const Code &Step);
 /// `if … else if …`, of conditions and their bodies in turn.
 Code cases(llvm::ArrayRef<Code> ConditionsAndBodies);
 /// Failure, unless Condition holds.

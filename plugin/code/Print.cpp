@@ -93,6 +93,7 @@ public:
       write(" : ");
       arm(C.part(2));
       return write(")");
+    case Kind::When:
     case Kind::Cases:
       return casesAsExpression(C);
     case Kind::Check:
@@ -128,6 +129,9 @@ private:
         return;
       write(" else ");
       return body(C.part(2));
+    case Kind::When:
+      quotation("if ($0) ", C);
+      return statement(C.part(1));
     case Kind::Cases:
       for (size_t I = 0; I < C.size(); I += 2)
         guarded(I ? " else if (" : "if (", C.part(I), C.part(I + 1));

@@ -13,7 +13,7 @@
 #include "lower/Pass.h"
 #include "support/OfWorld.h"
 #include "support/Visitor.h"
-#include "weave/Inviolable.h"
+#include "weave/decide/Inviolable.h"
 
 using namespace clang;
 

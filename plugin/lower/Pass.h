@@ -17,7 +17,7 @@
 #include "output/Profile.h"
 #include "source/Edits.h"
 #include "source/TokenBuffer.h"
-#include "weave/Names.h"
+#include "weave/unit/Names.h"
 #include "clang/AST/ASTContext.h"
 #include <string>
 #include <vector>

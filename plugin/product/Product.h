@@ -18,6 +18,7 @@
 #include "automaton/Automaton.h"
 #include "cfa/CFA.h"
 #include "cfa/Flow.h"
+#include "code/Code.h"
 #include "product/Match.h"
 #include "clang/AST/ASTContext.h"
 #include "llvm/ADT/DenseMap.h"
@@ -60,7 +61,7 @@ struct Reaction {
   std::vector<Alternative> Alternatives;
 };
 
-struct Instance; // weave/Shadows.h
+struct Instance; // weave/unit/Instance.h
 class CallTargets;
 class UnitListener;
 
@@ -73,6 +74,9 @@ struct Observation {
 
 /// No loop's head.
 constexpr LocationId NoLoop = ~LocationId(0);
+
+/// How an operand is written where a site stands.
+using OperandText = std::function<Code(const clang::Expr *)>;
 
 /// Something to weave: the reactions of one automaton at one event of one edge.
 struct Site {
@@ -94,12 +98,10 @@ struct Site {
   Instance *Inst = nullptr;
   /// Not empty: no reaction of the automaton, but what keeps its shadows; gives
   /// the operation, an expression, where Text writes an operand.
-  std::function<std::string(
-      const std::function<std::string(const clang::Expr *)> &Text)>
-      Upkeep;
-  /// The same as what stands around the lvalue that is written: `(*log(&` and
-  /// `))`. May be empty.
-  std::function<std::pair<std::string, std::string>()> Wrap;
+  std::function<Code(const OperandText &Text)> Upkeep;
+  /// The same as the lvalue that is written, wrapped: `(*log(&x))`; nothing if
+  /// it cannot be. May be empty.
+  std::function<Code(const Code &LValue)> Wrap;
   unsigned Goal = 0;       ///< its number, if it is a GOAL
   bool NeedsValue = false; ///< Upkeep writes the value of the edge's expression
 };

@@ -10,8 +10,8 @@
 //===----------------------------------------------------------------------===//
 
 #include "reduce/StateValues.h"
-#include "weave/FunctionWeaver.h"
-#include "weave/Helpers.h"
+#include "weave/place/FunctionWeave.h"
+#include "weave/unit/Helpers.h"
 #include "llvm/ADT/SetVector.h"
 
 using namespace clang;
@@ -127,7 +127,8 @@ bool writeGhost(Reduction &R) {
                  {},        R.Fresh,  Shared,  R.RangeOf, Report};
   Unit.Names.push_back("condition");
   Unit.GhostsOf.emplace_back();
-  Unit.StopStatement = R.CutFunction + "();";
+  Unit.Says.stopBy(c::call(R.CutFunction));
+  SiteTemplates Templates;
   if (NeedsState)
     Unit.GhostsOf[0].State = R.Fresh.fresh("state");
   bool Defined = false;
@@ -138,13 +139,13 @@ bool writeGhost(Reduction &R) {
     Shared.moveTo(
         externalStart(R.Tokens, R.Tokens.indexOf(C.Function->getBeginLoc())));
     if (NeedsState && !Defined)
-      Shared.line("static int " + Unit.GhostsOf[0].State + " = " +
-                  std::to_string(Values.initial()) + ";");
+      Shared.line(c::statements("static int $0 = $1;", Unit.GhostsOf[0].State,
+                                Values.initial()));
     Defined = true;
-    FunctionWeaver(Unit, C, Sites[I]).run();
+    weaveFunction(Unit, Templates, C, Sites[I]);
     R.Sites += Sites[I].size();
   }
-  R.UsesCut |= Unit.UsesStop;
+  R.UsesCut |= Unit.Says.needs(c::UsesStop);
   return !Unit.Failed;
 }
 

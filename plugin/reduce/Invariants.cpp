@@ -5,7 +5,7 @@
 #include "source/Ranges.h"
 #include "support/Children.h"
 #include "support/Types.h"
-#include "weave/Names.h"
+#include "weave/unit/Names.h"
 #include "llvm/Support/MemoryBuffer.h"
 
 using namespace clang;

@@ -7,7 +7,7 @@
 #include "reduce/Reduce.h"
 #include "reduce/Remaining.h"
 #include "reduce/Steps.h"
-#include "weave/SiteText.h"
+#include "weave/unit/SiteText.h"
 #include "llvm/ADT/StringSet.h"
 #include <map>
 

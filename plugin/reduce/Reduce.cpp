@@ -6,7 +6,7 @@
 #include "product/EdgeText.h"
 #include "reduce/Produce.h"
 #include "reduce/Split.h"
-#include "weave/NativeRuntime.h"
+#include "weave/runtime/NativeRuntime.h"
 #include "llvm/ADT/StringExtras.h"
 #include "llvm/Support/Format.h"
 #include "llvm/Support/SHA256.h"

@@ -21,7 +21,7 @@
 #include "product/Product.h"
 #include "reduce/Residual.h"
 #include "source/Edits.h"
-#include "weave/Names.h"
+#include "weave/unit/Names.h"
 
 namespace transver {
 

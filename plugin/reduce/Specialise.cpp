@@ -10,7 +10,7 @@
 
 #include "reduce/Reduce.h"
 #include "reduce/Unfold.h"
-#include "weave/FunctionWeaver.h"
+#include "weave/unit/UnitWeave.h"
 #include "clang/AST/Attr.h"
 
 using namespace clang;

@@ -12,7 +12,7 @@
 #include "support/RoundCount.h"
 #include "support/Types.h"
 #include "support/Visitor.h"
-#include "weave/FunctionWeaver.h"
+#include "weave/unit/UnitWeave.h"
 #include "llvm/Support/JSON.h"
 
 using namespace clang;

@@ -4,7 +4,6 @@
 #include "support/Children.h"
 #include "support/OfWorld.h"
 #include "support/Types.h"
-#include "weave/Helpers.h"
 #include "llvm/ADT/StringExtras.h"
 #include "llvm/Support/SaveAndRestore.h"
 
@@ -259,7 +258,8 @@ int Terms::Finder::add(Role Is, const std::string &Source, QualType Type) {
     T.Words += C == IndexMark ? "\\k" : std::string(1, C);
   }
   T.Code = All.Fresh.renamed(T.Code);
-  replaceAll(T.Words, "__transver_", "");
+  for (size_t At; (At = T.Words.find("__transver_")) != std::string::npos;)
+    T.Words.erase(At, strlen("__transver_"));
   if (!T.OfIndex && !StringRef(Source).contains("__transver_"))
     T.Source = Source;
   if (T.OfIndex && Is != Role::AnyIndex &&

@@ -19,7 +19,7 @@
 #include "shadow/Changes.h"
 #include "source/Edits.h"
 #include "source/Ranges.h"
-#include "weave/Names.h"
+#include "weave/unit/Names.h"
 #include <map>
 #include <optional>
 

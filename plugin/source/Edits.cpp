@@ -14,7 +14,7 @@ void append(Pieces &To, Pieces From) {
             std::make_move_iterator(From.end()));
 }
 
-void EditSet::replace(TokenRange Range, Pieces NewPieces) {
+void EditSet::replace(TokenRange Range, const Code &New) {
   assert(!Range.empty() && "an edit must replace something");
   touch(Range.Begin);
   Stack &S = Replacements[Range.Begin];
@@ -22,50 +22,36 @@ void EditSet::replace(TokenRange Range, Pieces NewPieces) {
   auto Position = S.end();
   while (Position != S.begin() && std::prev(Position)->first > Range.End)
     --Position;
-  S.insert(Position, {Range.End, std::move(NewPieces)});
+  S.insert(Position, {Range.End, New});
 }
 
-void EditSet::replace(TokenRange Range, const Code &New) {
-  Pieces All;
-  std::string Text;
-  const auto Flush = [&] {
-    if (!Text.empty())
-      All.push_back(Piece::text(std::exchange(Text, {})));
-  };
-  c::print(New, Text, [&](const Code &Leaf) {
-    Flush();
-    All.push_back(Leaf.is(c::Kind::Tokens) ? Piece::tokens(Leaf.tokens())
-                  : Leaf.is(c::Kind::LineOf)
-                      ? Piece::lineOf(Leaf.tokens().Begin)
-                      : Piece::endOfLine());
-  });
-  Flush();
-  replace(Range, std::move(All));
+void EditSet::replace(TokenRange Range, Pieces NewPieces) {
+  Codes All;
+  for (const Piece &P : NewPieces)
+    All.push_back(P.EndsLine     ? c::endOfLine()
+                  : P.GoesToLine ? c::lineOf(P.Tokens.Begin)
+                  : P.IsText     ? Code(P.Text)
+                                 : c::tokens(P.Tokens));
+  replace(Range, c::list(All, ""));
 }
 
-bool EditSet::take(TokenRange Range, Pieces &Taken) {
-  auto Found = Replacements.find(Range.Begin);
-  if (Found == Replacements.end() || Found->second.empty())
-    return false;
-  Stack &S = Found->second;
-  for (auto I = S.rbegin(); I != S.rend(); ++I) {
-    if (I->first != Range.End)
-      continue;
-    Taken = std::move(I->second);
-    S.erase(std::next(I).base());
-    return true;
-  }
-  return false;
-}
-
-Pieces *EditSet::outermost(TokenRange Range) {
+bool EditSet::take(TokenRange Range, const Code &Which) {
   auto Found = Replacements.find(Range.Begin);
   if (Found == Replacements.end())
-    return nullptr;
-  for (auto I = Found->second.rbegin(); I != Found->second.rend(); ++I)
-    if (I->first == Range.End)
-      return &I->second;
-  return nullptr;
+    return false;
+  Stack &S = Found->second;
+  const auto Outermost = llvm::find_if(
+      llvm::reverse(S), [&](const auto &E) { return E.first == Range.End; });
+  if (Outermost == S.rend() || !Outermost->second.isSame(Which))
+    return false;
+  S.erase(std::next(Outermost).base());
+  return true;
+}
+
+bool EditSet::isReplaced(TokenRange Range) const {
+  const Stack *S = startingAt(Range.Begin);
+  return S &&
+         llvm::any_of(*S, [&](const auto &E) { return E.first == Range.End; });
 }
 
 void EditSet::insertLine(TokenIndex At, const Code &Text, bool BeforePragmas) {

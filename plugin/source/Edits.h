@@ -1,10 +1,10 @@
 //===- Edits.h - Edits of a token sequence ----------------------*- C++ -*-===//
 //
-// An edit replaces a range of tokens by pieces: text, or ranges of tokens,
-// which are printed with their own edits applied. So wrapping an expression,
-// moving operands into temporaries and inserting before or after it are one
-// operation, edits nest as the expressions do, and the printer alone decides
-// about lines.
+// An edit replaces a range of tokens by code, in which ranges of tokens may stand
+// again; these are printed with their own edits applied. So wrapping an
+// expression, moving operands into temporaries and inserting before or after it
+// are one operation, edits nest as the expressions do, and the printer alone
+// decides about lines.
 //
 // Beside the replacements, whole lines can be inserted before a token and text
 // behind one; these are the statements of the weave.
@@ -55,12 +55,11 @@ public:
   void replace(TokenRange Range, Pieces NewPieces);
   void replace(TokenRange Range, const Code &New);
 
-  /// Takes the outermost replacement of exactly Range out again and returns it
-  /// in Taken; false if there is none.
-  bool take(TokenRange Range, Pieces &Taken);
+  /// Takes Which out again, if it is the outermost replacement of exactly Range.
+  bool take(TokenRange Range, const Code &Which);
 
-  /// The outermost replacement of exactly Range, or null.
-  Pieces *outermost(TokenRange Range);
+  /// Whether exactly Range is replaced.
+  bool isReplaced(TokenRange Range) const;
 
   /// Inserts a line of its own before token At (or at the end). Lines for the
   /// same token come in the order of the calls. BeforePragmas: also before the
@@ -94,7 +93,7 @@ public:
     bool OwnLine;
   };
   /// The edits that start at At, outermost first.
-  using Stack = std::vector<std::pair<TokenIndex /*End*/, Pieces>>;
+  using Stack = std::vector<std::pair<TokenIndex /*End*/, Code>>;
   const Stack *startingAt(TokenIndex At) const;
   llvm::ArrayRef<Line> linesAt(TokenIndex At) const;
   llvm::ArrayRef<Tail> behind(TokenIndex At) const;

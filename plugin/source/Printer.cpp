@@ -215,11 +215,7 @@ private:
         // Outermost first; the stack keeps the innermost first.
         const auto &Edit = (*Stack)[Stack->size() - 1 - Skip];
         if (Edit.first <= Range.End) {
-          if (!Edit.second.empty() && Edit.second.front().IsText)
-            position(I, Edit.second.front().Text.empty()
-                            ? ' '
-                            : Edit.second.front().Text[0]);
-          printPieces(Edit.second, I, Skip + 1);
+          printCode(Edit.second, I, Skip + 1);
           closeToken(Edit.first - 1);
           I = Edit.first;
           continue;
@@ -231,21 +227,30 @@ private:
     }
   }
 
-  void printPieces(const Pieces &Ps, TokenIndex Start, unsigned Level) {
-    for (const Piece &P : Ps) {
-      if (P.EndsLine) {
-        endLine();
-      } else if (P.GoesToLine) {
-        unsigned Column;
-        unsigned At =
-            Lines.lineOf(Tokens[P.Tokens.Begin].getLocation(), Column);
-        if (At != Line || !Known)
-          moveTo(At);
-      } else if (P.IsText)
-        writeText(P.Text);
-      else if (!P.Tokens.empty())
-        printRange(P.Tokens, P.Tokens.Begin == Start ? Level : 0);
-    }
+  /// Prints what replaces the tokens from Start, as their edit number Level.
+  void printCode(const Code &Tree, TokenIndex Start, unsigned Level) {
+    std::string Text;
+    bool IsFirst = true;
+    const auto Flush = [&] {
+      if (std::exchange(IsFirst, false) && !Text.empty())
+        position(Start, Text[0]);
+      writeText(Text);
+      Text.clear();
+    };
+    c::print(Tree, Text, [&](const Code &Leaf) {
+      Flush();
+      const TokenRange Range = Leaf.tokens();
+      if (Leaf.is(c::Kind::Tokens))
+        return printRange(Range, Range.Begin == Start ? Level : 0);
+      if (Leaf.is(c::Kind::LineEnd))
+        return endLine();
+      unsigned Column;
+      const unsigned At =
+          Lines.lineOf(Tokens[Range.Begin].getLocation(), Column);
+      if (At != Line || !Known)
+        moveTo(At);
+    });
+    Flush();
   }
 
   /// Copies what follows the token before I as it stands in the file, as far as

@@ -17,13 +17,13 @@ std::string decimal(const APInt &Value) {
 }
 
 /// An integer constant as C text.
-std::string constant(const APInt &Value, const ASTContext &Context) {
+Code constant(const APInt &Value, const ASTContext &Context) {
   if (Value.isSignedIntN(64))
     return Value == APInt::getSignedMinValue(64).sext(Interval::IntervalBits)
-               ? "(-" + decimal(APInt::getSignedMaxValue(64)) + " - 1)"
+               ? c::quote("(-$0 - 1)", decimal(APInt::getSignedMaxValue(64)))
                : decimal(Value);
   if (Value.isIntN(64))
-    return decimal(Value) + "U";
+    return c::quote("$0U", decimal(Value));
   // Wider ones are limits of the wide types.
   for (QualType Wide : {Context.Int128Ty, Context.UnsignedInt128Ty}) {
     Interval OfType = intervalOfType(Wide, Context);
@@ -50,17 +50,14 @@ Interval keptBy(const Expr *E, const ASTContext &Context) {
           APInt::getMaxValue(Width).zext(Interval::IntervalBits)};
 }
 
-std::string keepsFloating(const Conversion &C, const std::string &Value,
-                          const ASTContext &Context) {
+Code keepsFloating(const Conversion &C, const Code &Value) {
   // Both bounds are powers of two, or next to one; a NaN is in no range. Where
   // the value below the lowest has too many digits for a double, the floating
   // types have no value between the two.
-  std::string Above = decimal(C.Kept.High + 1) + ".0";
-  bool IsShort = (C.Kept.Low - 1).getSignificantBits() <= 53;
-  std::string Below = IsShort ? Value + " > " + decimal(C.Kept.Low - 1) + ".0"
-                              : Value + " >= " + decimal(C.Kept.Low) + ".0";
-  (void)Context;
-  return Below + " && " + Value + " < " + Above;
+  const bool IsShort = (C.Kept.Low - 1).getSignificantBits() <= 53;
+  return c::quote(
+      IsShort ? "$0 > $1.0 && $0 < $2.0" : "$0 >= $1.0 && $0 < $2.0", Value,
+      decimal(C.Kept.Low - IsShort), decimal(C.Kept.High + 1));
 }
 
 } // namespace
@@ -126,28 +123,27 @@ bool alwaysKeeps(const Conversion &C, const ASTContext &Context) {
          inside(Value, C.Kept);
 }
 
-std::string keepsExpression(const Conversion &C, const std::string &Left,
-                            const std::string &Right,
-                            const ASTContext &Context) {
-  std::string Value = Left;
-  if (!C.Operator.empty())
-    Value = "(" + Left + " " + C.Operator + " " + (C.Right ? Right : "1") + ")";
+Code keepsExpression(const Conversion &C, const Code &Left, const Code &Right,
+                     const ASTContext &Context) {
+  const Code Value = C.Operator.empty()
+                         ? Left
+                         : c::parens(c::quote("$0 $1 $2", Left, C.Operator,
+                                              C.Right ? Right : "1"));
   if (!C.From->isIntegerType())
-    return keepsFloating(C, Value, Context);
+    return keepsFloating(C, Value);
   // Compilers warn of a comparison that the type alone decides.
   Interval From = intervalOfType(C.From, Context);
-  std::string Text;
+  Codes All;
   for (bool IsLow : {true, false}) {
     const APInt &Limit = IsLow ? C.Kept.Low : C.Kept.High;
     if (IsLow ? From.Low.sge(Limit) : From.High.sle(Limit))
       continue;
-    std::string Number = constant(Limit, Context);
+    const Code Number = constant(Limit, Context);
     if (Number.empty())
       return {};
-    Text += (Text.empty() ? "" : " && ") + Value + (IsLow ? " >= " : " <= ") +
-            Number;
+    All.push_back(c::quote(IsLow ? "$0 >= $1" : "$0 <= $1", Value, Number));
   }
-  return Text.empty() ? "1" : Text;
+  return All.empty() ? "1" : c::list(All, " && ");
 }
 
 } // namespace transver

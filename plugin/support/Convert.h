@@ -40,9 +40,8 @@ bool alwaysKeeps(const Conversion &C, const clang::ASTContext &Context);
 
 /// FITS of a conversion as a C expression. Left and Right are the texts of its
 /// operands, primary expressions.
-std::string keepsExpression(const Conversion &C, const std::string &Left,
-                            const std::string &Right,
-                            const clang::ASTContext &Context);
+Code keepsExpression(const Conversion &C, const Code &Left, const Code &Right,
+                     const clang::ASTContext &Context);
 
 } // namespace transver
 

@@ -11,6 +11,7 @@
 #ifndef TRANSVER_SUPPORT_FITS_H
 #define TRANSVER_SUPPORT_FITS_H
 
+#include "code/Code.h"
 #include "clang/AST/ASTContext.h"
 #include "clang/AST/Expr.h"
 #include "llvm/ADT/APSInt.h"
@@ -125,16 +126,16 @@ bool alwaysFits(const Arith &A, const clang::ASTContext &Context,
 
 /// What the text of an expansion is written with.
 struct FitsText {
-  std::string Left, Right;      ///< primary expressions of the operands' types
+  Code Left, Right;             ///< primary expressions of the operands' types
   bool LeftIsConverted = false; ///< Left has A.Type already
   bool RightIsConverted = false;
 };
 
 /// FITS as a C expression over the two operand texts. A point interval of an
 /// operand, if known, makes the text shorter.
-std::string fitsExpression(const Arith &A, const FitsText &Operands,
-                           const clang::ASTContext &Context,
-                           const Interval *Left, const Interval *Right);
+Code fitsExpression(const Arith &A, const FitsText &Operands,
+                    const clang::ASTContext &Context, const Interval *Left,
+                    const Interval *Right);
 
 /// The largest and the smallest value of an integer type as C expressions,
 /// valid in the input's dialect on the target.

@@ -41,7 +41,9 @@ std::string maxOf(QualType Type, const ASTContext &Context) {
     std::string Name = typeName(Type, Context);
     std::string Unsigned = typeName(
         Signed ? Context.getCorrespondingUnsignedType(Type) : Type, Context);
-    return "(" + Name + ")(~(" + Unsigned + ")0" + (Signed ? " >> 1)" : ")");
+    return c::quote(Signed ? "($0)(~($1)0 >> 1)" : "($0)(~($1)0)", Name,
+                    Unsigned)
+        .str();
   }
   APInt Max =
       Signed ? APInt::getSignedMaxValue(Width) : APInt::getMaxValue(Width);
@@ -74,15 +76,14 @@ std::string maxOf(QualType Type, const ASTContext &Context) {
 std::string minOf(QualType Type, const ASTContext &Context) {
   if (!bare(Type, Context)->isSignedIntegerType())
     return "0";
-  return "(-" + maxOf(Type, Context) + " - 1)";
+  return c::quote("(-$0 - 1)", maxOf(Type, Context)).str();
 }
 
 /// `<<` without bits lost, where only the value counts: the left operand lies
 /// between the limits shifted down by the amount, or the amount is none.
-static std::string shiftKeepsValue(const Arith &A, const std::string &Left,
-                                   const std::string &Amount,
-                                   const std::string &Max, unsigned Width,
-                                   const Interval *L, const Interval *R) {
+static Code shiftKeepsValue(const Arith &A, const Code &Left,
+                            const Code &Amount, const Code &Max, unsigned Width,
+                            const Interval *L, const Interval *R) {
   constexpr unsigned Bits = Interval::IntervalBits;
   bool IsPoint = R && R->isPoint();
   APInt All(Bits, Width);
@@ -92,83 +93,84 @@ static std::string shiftKeepsValue(const Arith &A, const std::string &Left,
   APInt Most = APInt::getSignedMaxValue(Width).zext(Bits);
   if (IsPoint)
     Most.ashrInPlace(R->Low.getZExtValue());
-  std::string Limit = Max + " >> " + Amount, Value;
+  Codes Both, None;
   if (!(L && IsPoint && L->High.sle(Most)))
-    Value = Left + " <= " + Limit;
+    Both.push_back(c::quote("$0 <= $1 >> $2", Left, Max, Amount));
   if (!(L && (L->Low.isNonNegative() || (IsPoint && L->Low.sge(-Most - 1)))))
-    Value += (Value.empty() ? "" : " && ") + Left + " >= -(" + Limit + ") - 1";
-  if (Value.empty())
+    Both.push_back(c::quote("$0 >= -($1 >> $2) - 1", Left, Max, Amount));
+  if (Both.empty())
     return "1";
-  std::string None;
   if (A.AmountType->isSignedIntegerType() && !(R && R->Low.isNonNegative()))
-    None = Amount + " < 0 || ";
+    None.push_back(c::quote("$0 < 0", Amount));
   if (!(R && R->High.slt(All)))
-    None += Amount + " >= " + std::to_string(Width) + " || ";
-  return None.empty() ? Value : None + "(" + Value + ")";
+    None.push_back(c::quote("$0 >= $1", Amount, Width));
+  const Code Value = c::list(Both, " && ");
+  None.push_back(None.empty() ? Value : c::parens(Value));
+  return c::list(None, " || ");
 }
 
-/// The amount of a shift as text, and what keeps it in the width, each part
-/// with `&&` behind it.
+/// The amount of a shift, and the condition that keeps it in the width, if one is
+/// needed.
 struct ShiftAmount {
-  std::string Text, IsInside;
+  Code Text, IsInside;
   bool IsNever = false; ///< it is outside for all values
 };
-static ShiftAmount shiftAmount(const Arith &A, const std::string &R,
-                               unsigned Width, const Interval *Right) {
+static ShiftAmount shiftAmount(const Arith &A, const Code &R, unsigned Width,
+                               const Interval *Right) {
   APInt All(Interval::IntervalBits, Width);
   if (Right && Right->isPoint())
-    return {number(Right->Low), "",
-            Right->Low.isNegative() || Right->Low.sge(All)};
-  ShiftAmount Amount{R, "", false};
+    return {
+        number(Right->Low), {}, Right->Low.isNegative() || Right->Low.sge(All)};
+  Codes Inside;
   if (A.AmountType->isSignedIntegerType() &&
       !(Right && Right->Low.isNonNegative()))
-    Amount.IsInside = R + " >= 0 && ";
+    Inside.push_back(c::quote("$0 >= 0", R));
   if (!(Right && Right->High.slt(All)))
-    Amount.IsInside += R + " < " + std::to_string(Width) + " && ";
-  return Amount;
+    Inside.push_back(c::quote("$0 < $1", R, Width));
+  return {R, c::list(Inside, " && "), false};
 }
 
 /// FITS of an unsigned operation, over operands that have its type (of `<<`,
 /// the amount has its own): nothing is borrowed, carried or shifted out.
-static std::string unsignedFits(const Arith &A, const std::string &L,
-                                const std::string &R, const ASTContext &Context,
-                                const Interval *Left, const Interval *Right) {
+static Code unsignedFits(const Arith &A, const Code &L, const Code &R,
+                         const ASTContext &Context, const Interval *Left,
+                         const Interval *Right) {
   unsigned Width = Context.getIntWidth(A.Type);
-  std::string Max = maxOf(A.Type, Context);
+  const Code Max = maxOf(A.Type, Context);
+  // $0 and $1 are the operands, $2 is the largest value.
+  const auto Of = [&](const char *Form, const Code &More = {}) {
+    return c::quote(Form, L, R, Max, More);
+  };
   switch (A.Kind) {
   case ArithKind::Add:
-    return L + " <= " + Max + " - " + R;
+    return Of("$0 <= $2 - $1");
   case ArithKind::Sub:
-    return L + " >= " + R;
+    return Of("$0 >= $1");
   case ArithKind::Neg:
-    return L + " == 0";
+    return Of("$0 == 0");
   case ArithKind::Mul: {
     WiderType Twice = Width <= 32 && !A.Type->isBitIntType()
                           ? widerThan32(Context)
                           : WiderType();
     if (Twice.Unsigned)
-      return std::string("(") + Twice.Unsigned + ")" + L + " * " + R +
-             " <= " + Max;
+      return Of("($3)$0 * $1 <= $2", Twice.Unsigned);
     if (Right && Right->isPoint() && !Right->Low.isZero())
-      return L + " <= " + Max + " / " + R;
+      return Of("$0 <= $2 / $1");
     if (Left && Left->isPoint() && !Left->Low.isZero())
-      return R + " <= " + Max + " / " + L;
-    std::string Full = L + " == 0 || " + R + " <= " + Max + " / " + L;
+      return Of("$1 <= $2 / $0");
     if (Width % 2 || Width < 8)
-      return Full;
+      return Of("$0 == 0 || $1 <= $2 / $0");
     // Both factors in half the width is the common case, and cheap to see.
-    return "((" + L + " | " + R + ") >> " + std::to_string(Width / 2) +
-           ") == 0 || " + Full;
+    return Of("(($0 | $1) >> $3) == 0 || $0 == 0 || $1 <= $2 / $0", Width / 2);
   }
   case ArithKind::Shl: {
     ShiftAmount Amount = shiftAmount(A, R, Width, Right);
     if (Amount.IsNever)
       return A.ShiftIsValue ? "1" : "0";
-    std::string Value = L + " <= " + Max + " >> " + Amount.Text;
+    const Code Value = Of("$0 <= $2 >> $3", Amount.Text);
     if (!A.ShiftIsValue || Amount.IsInside.empty())
-      return Amount.IsInside + Value;
-    return "!(" + StringRef(Amount.IsInside).drop_back(4).str() + ") || " +
-           Value;
+      return c::list({Amount.IsInside, Value}, " && ");
+    return c::list({c::negated(Amount.IsInside), Value}, " || ");
   }
   case ArithKind::Div:
   case ArithKind::Rem:
@@ -177,17 +179,15 @@ static std::string unsignedFits(const Arith &A, const std::string &L,
   return "1";
 }
 
-std::string fitsExpression(const Arith &A, const FitsText &Operands,
-                           const ASTContext &Context, const Interval *Left,
-                           const Interval *Right) {
+Code fitsExpression(const Arith &A, const FitsText &Operands,
+                    const ASTContext &Context, const Interval *Left,
+                    const Interval *Right) {
   QualType T = A.Type;
   unsigned Width = Context.getIntWidth(T);
-  std::string Name = typeName(T, Context);
-  std::string Max = maxOf(T, Context), Min = minOf(T, Context);
-  std::string L = Operands.Left, R = Operands.Right;
+  const Code &L = Operands.Left, &R = Operands.Right;
   // Comparisons need both sides in the operation's type.
-  std::string LC = Operands.LeftIsConverted ? L : "(" + Name + ")" + L;
-  std::string RC = Operands.RightIsConverted ? R : "(" + Name + ")" + R;
+  Code LC = Operands.LeftIsConverted ? L : c::cast(typeName(T, Context), L);
+  Code RC = Operands.RightIsConverted ? R : c::cast(typeName(T, Context), R);
   bool LPoint = Left && Left->isPoint(), RPoint = Right && Right->isPoint();
   if (!T->isSignedIntegerType()) {
     if (LPoint && Left->High.getActiveBits() < 32)
@@ -197,96 +197,80 @@ std::string fitsExpression(const Arith &A, const FitsText &Operands,
     return unsignedFits(A, LC, A.Kind == ArithKind::Shl ? R : RC, Context, Left,
                         Right);
   }
+  // $0 and $1 are the operands, $2 and $3 the smallest and the largest value.
+  const auto Of = [&](const char *Form, const Code &More = {}) {
+    const Code Max = maxOf(T, Context);
+    return c::quote(Form, LC, RC, c::quote("(-$0 - 1)", Max), Max, More);
+  };
   WiderType Wider =
       Width <= 32 && !T->isBitIntType() ? widerThan32(Context) : WiderType();
   auto Widened = [&](const char *Operator) {
-    APInt Bias = APInt(64, 1).shl(Width - 1);
-    APInt Limit = APInt::getMaxValue(Width).zext(64);
-    std::string Suffix = Wider.Suffix;
-    llvm::SmallString<40> BiasText, LimitText;
-    Bias.toString(BiasText, 10, false);
-    Limit.toString(LimitText, 10, false);
-    return std::string("(") + Wider.Unsigned + ")((" + Wider.Signed + ")" + L +
-           " " + Operator + " " + R + " + " + BiasText.str().str() + Suffix +
-           ") <= " + LimitText.str().str() + "U" + Suffix;
+    const uint64_t Bias = uint64_t(1) << (Width - 1);
+    return c::quote("($0)(($1)$2 $3 $4 + $5$7) <= $6U$7", Wider.Unsigned,
+                    Wider.Signed, L, Operator, R, Bias, 2 * Bias - 1,
+                    Wider.Suffix);
   };
   switch (A.Kind) {
   case ArithKind::Add:
     if (RPoint)
-      return Right->Low.isNegative() ? LC + " >= " + Min + " - " + RC
-                                     : LC + " <= " + Max + " - " + RC;
+      return Of(Right->Low.isNegative() ? "$0 >= $2 - $1" : "$0 <= $3 - $1");
     if (LPoint)
-      return Left->Low.isNegative() ? RC + " >= " + Min + " - " + LC
-                                    : RC + " <= " + Max + " - " + LC;
-    if (Wider.Signed)
-      return Widened("+");
-    return RC + " >= 0 ? " + LC + " <= " + Max + " - " + RC + " : " + LC +
-           " >= " + Min + " - " + RC;
+      return Of(Left->Low.isNegative() ? "$1 >= $2 - $0" : "$1 <= $3 - $0");
+    return Wider.Signed ? Widened("+")
+                        : Of("$1 >= 0 ? $0 <= $3 - $1 : $0 >= $2 - $1");
   case ArithKind::Sub:
     if (RPoint)
-      return Right->Low.isNegative() ? LC + " <= " + Max + " + " + RC
-                                     : LC + " >= " + Min + " + " + RC;
-    if (Wider.Signed)
-      return Widened("-");
-    return RC + " >= 0 ? " + LC + " >= " + Min + " + " + RC + " : " + LC +
-           " <= " + Max + " + " + RC;
+      return Of(Right->Low.isNegative() ? "$0 <= $3 + $1" : "$0 >= $2 + $1");
+    return Wider.Signed ? Widened("-")
+                        : Of("$1 >= 0 ? $0 >= $2 + $1 : $0 <= $3 + $1");
   case ArithKind::Mul: {
-    if (Wider.Signed) {
-      // Two comparisons: a bounded verifier needs a hundred times as long for a
-      // product that something is added to.
-      const std::string Product =
-          std::string("(") + Wider.Signed + ")" + L + " * " + R;
-      const std::string Limit =
-          std::to_string(uint64_t(1) << (Width - 1)) + Wider.Suffix;
-      return Product + " < " + Limit + " && " + Product + " >= -" + Limit;
-    }
-    // Both factors in half the width is the common case, and cheap to see.
-    std::string Full = "(" + LC + " > 0 ? (" + RC + " > 0 ? " + LC +
-                       " <= " + Max + " / " + RC + " : " + RC + " >= " + Min +
-                       " / " + LC + ") : (" + RC + " > 0 ? " + LC +
-                       " >= " + Min + " / " + RC + " : " + LC + " == 0 || " +
-                       RC + " >= " + Max + " / " + LC + "))";
+    // Two comparisons: a bounded verifier needs a hundred times as long for a
+    // product that something is added to.
+    if (Wider.Signed)
+      return c::quote("($0)$1 * $2 < $3$4 && ($0)$1 * $2 >= -$3$4",
+                      Wider.Signed, L, R, uint64_t(1) << (Width - 1),
+                      Wider.Suffix);
+    const Code Full =
+        Of("($0 > 0 ? ($1 > 0 ? $0 <= $3 / $1 : $1 >= $2 / $0) : "
+           "($1 > 0 ? $0 >= $2 / $1 : $0 == 0 || $1 >= $3 / $0))");
     if (Width % 2 || Width < 8)
       return Full;
-    unsigned Half = Width / 2;
-    std::string Unsigned =
+    // Both factors in half the width is the common case, and cheap to see.
+    const Code Unsigned =
         typeName(Context.getCorrespondingUnsignedType(T), Context);
-    std::string Shift =
-        "((" + Unsigned + ")1 << " + std::to_string(Half - 1) + ")";
-    std::string Limit = "((" + Unsigned + ")1 << " + std::to_string(Half) + ")";
-    auto IsSmall = [&](const std::string &X) {
-      return "(" + Unsigned + ")" + X + " + " + Shift + " < " + Limit;
+    auto IsSmall = [&](const Code &X) {
+      return c::quote("($0)$1 + (($0)1 << $2) < (($0)1 << $3)", Unsigned, X,
+                      Width / 2 - 1, Width / 2);
     };
-    return "(" + IsSmall(L) + " && " + IsSmall(R) + ") || " + Full;
+    return c::quote("($0 && $1) || $2", IsSmall(L), IsSmall(R), Full);
   }
   case ArithKind::Div:
   case ArithKind::Rem:
-    if (RPoint)
-      return LC + " != " + Min; // by -1, else it would always fit
-    if (LPoint)
-      return RC + " != -1";
-    return LC + " != " + Min + " || " + RC + " != -1";
+    // A constant divisor is -1, else it would always fit.
+    return Of(RPoint   ? "$0 != $2"
+              : LPoint ? "$1 != -1"
+                       : "$0 != $2 || $1 != -1");
   case ArithKind::Neg:
-    return LC + " != " + Min;
+    return Of("$0 != $2");
   case ArithKind::Shl: {
     ShiftAmount Amount = shiftAmount(A, R, Width, Right);
     if (A.ShiftIsValue)
-      return shiftKeepsValue(A, LC, Amount.Text, Max, Width, Left, Right);
+      return shiftKeepsValue(A, LC, Amount.Text, maxOf(T, Context), Width, Left,
+                             Right);
     if (Amount.IsNever)
       return "0";
-    std::string Value =
-        LC + " >= 0 && " + LC + " <= " + Max + " >> " + Amount.Text;
+    const char *Form = "$0 >= 0 && $0 <= $3 >> $4";
     // Compilers warn of a comparison that the type alone decides.
     if (RPoint && Left) {
       APInt Most = APInt::getSignedMaxValue(Width)
                        .zext(Interval::IntervalBits)
                        .ashr(Right->Low);
       if (Left->Low.isNonNegative())
-        Value = LC + " <= " + Max + " >> " + Amount.Text;
+        Form = "$0 <= $3 >> $4";
       else if (Left->High.sle(Most))
-        Value = LC + " >= 0";
+        Form = "$0 >= 0";
     }
-    return Amount.IsInside + Value;
+    return c::list({Amount.IsInside, Of(Form, Amount.Text)}, " && ");
   }
   }
   return "1";

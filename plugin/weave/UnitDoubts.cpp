@@ -2,11 +2,11 @@
 
 #include "weave/UnitDoubts.h"
 #include "output/Report.h"
-#include "weave/AssignedFlags.h"
-#include "weave/Blocks.h"
-#include "weave/Inviolable.h"
-#include "weave/Shadows.h"
-#include "weave/Strays.h"
+#include "weave/decide/Inviolable.h"
+#include "weave/decide/Strays.h"
+#include "weave/upkeep/AssignedFlags.h"
+#include "weave/upkeep/Blocks.h"
+#include "weave/upkeep/Shadows.h"
 
 using namespace clang;
 

@@ -3,7 +3,7 @@
 #ifndef TRANSVER_WEAVE_UNITDOUBTS_H
 #define TRANSVER_WEAVE_UNITDOUBTS_H
 
-#include "weave/FunctionWeaver.h"
+#include "weave/unit/UnitWeave.h"
 
 namespace transver {
 

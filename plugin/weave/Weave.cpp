@@ -14,38 +14,30 @@
 #include "support/Library.h"
 #include "support/OfWorld.h"
 #include "support/RoundCount.h"
-#include "weave/Arrays.h"
-#include "weave/AssignedFlags.h"
-#include "weave/Blocks.h"
-#include "weave/ElementSets.h"
-#include "weave/FunctionWeaver.h"
-#include "weave/Helpers.h"
-#include "weave/Inviolable.h"
-#include "weave/Names.h"
-#include "weave/NativeRuntime.h"
-#include "weave/NotHere.h"
-#include "weave/ProgramLog.h"
-#include "weave/Roots.h"
-#include "weave/Shadows.h"
-#include "weave/SiteKinds.h"
-#include "weave/SiteText.h"
 #include "weave/UnitDoubts.h"
-#include "weave/Unobserved.h"
-#include "weave/Watched.h"
 #include "weave/WorldBounds.h"
+#include "weave/decide/Inviolable.h"
+#include "weave/decide/NotHere.h"
+#include "weave/decide/SiteKinds.h"
+#include "weave/decide/Unobserved.h"
+#include "weave/place/FunctionWeave.h"
+#include "weave/runtime/NativeRuntime.h"
+#include "weave/runtime/ProgramLog.h"
+#include "weave/unit/Helpers.h"
+#include "weave/unit/Names.h"
+#include "weave/unit/SiteText.h"
+#include "weave/upkeep/Arrays.h"
+#include "weave/upkeep/AssignedFlags.h"
+#include "weave/upkeep/Blocks.h"
+#include "weave/upkeep/ElementSets.h"
+#include "weave/upkeep/Roots.h"
+#include "weave/upkeep/Shadows.h"
+#include "weave/upkeep/Watched.h"
 #include "clang/Basic/TargetInfo.h"
 
 using namespace clang;
 
 namespace transver {
-
-TokenIndex externalStart(const TokenBuffer &Tokens, TokenIndex At) {
-  // Attributes may stand before what the AST calls the beginning. The previous
-  // external declaration ends with `;` or `}`.
-  while (At > 0 && !Tokens[At - 1].isOneOf(tok::semi, tok::r_brace))
-    --At;
-  return At;
-}
 
 namespace {
 
@@ -123,17 +115,67 @@ std::vector<Site> sitesAtEnd(const UnitCFAs &CFAs, const CFA &C,
 }
 
 /// Adds to Sites, those of main, what counts its returns.
-void countReturns(const CFA &C, const std::string &Depth,
-                  std::vector<Site> &Sites) {
+void countReturns(const CFA &C, const Code &Depth, std::vector<Site> &Sites) {
   for (const Edge &E : C.Edges) {
     if (E.Op.K != Operation::Kind::FunctionReturn)
       continue;
     Site S;
     S.E = &E;
     S.Before = true;
-    S.Upkeep = [Depth](const auto &) { return Depth + "--"; };
+    S.Upkeep = [Depth](const auto &) { return c::quote("$0--", Depth); };
     Sites.push_back(std::move(S));
   }
+}
+
+/// Defines the variables of automaton number I, and its state.
+void defineGhosts(UnitWeave &Unit, UnitCFAs &CFAs, unsigned I) {
+  const Automaton &A = *Unit.Automata[I];
+  const Ghosts &G = Unit.GhostsOf[I];
+  const bool IsPart = Unit.Opts.IsPart;
+  // Of several units each defines them, and the linker takes one.
+  const Code Linkage = IsPart ? WeakVariable : "static";
+  if (!G.State.empty())
+    Unit.Shared.line(
+        G.IsSet
+            ? c::statements("$0 unsigned long $1 = $2ul;", Linkage, G.State,
+                            1ull << A.Initial)
+            : c::statements("$0 int $1 = $2;", Linkage, G.State, A.Initial));
+  for (Local L : A.Locals) {
+    const Code Name = G.Locals.lookup(L.Name);
+    // Not every verifier knows variables of threads: where there is one thread
+    // only, they are as any.
+    const bool IsOwn = isOfThread(L) &&
+                       Unit.Context.getTargetInfo().isTLSSupported() &&
+                       (IsPart || CFAs.calls().startsOthers());
+    // libtool declares each symbol without a dot as a plain variable.
+    if (IsOwn && IsPart)
+      L.Suffix = c::quote("$0 __asm__(\"$1.thread\")", L.Suffix, Name).str();
+    Unit.Shared.line(
+        c::list({Linkage, IsOwn ? "__thread" : "", defineLocal(L, Name)}, " "));
+  }
+}
+
+/// What the text calls, and its reader supplies. KeepsError: the input declares the error.
+Codes declarationsForReader(const UnitWeave &Unit, bool KeepsError) {
+  const ASTContext &Context = Unit.Context;
+  Codes Lines;
+  const auto Declare = [&](StringRef Name, QualType Result,
+                           QualType Parameter) {
+    Lines.push_back(prototype(Name, Result, Parameter, Unit.Fresh, Context));
+  };
+  if (KeepsError && Unit.Says.needs(c::UsesError))
+    Declare(ReachError, Context.VoidTy, Context.VoidTy);
+  else if (!Unit.isNative() && Unit.Says.needs(c::UsesError))
+    Lines.push_back(c::statements("extern void $0(void);", ReachError));
+  for (const std::string &Name : Unit.End.Registers)
+    Lines.push_back(c::statements("extern int $0(void (*)(void));", Name));
+  if (Unit.Says.needs(c::UsesAssume))
+    Declare("__VERIFIER_assume", Context.VoidTy, Context.IntTy);
+  if (!Unit.isNative() && Unit.Says.needs(c::UsesChoice))
+    Declare("__VERIFIER_nondet_bool", Context.BoolTy, Context.VoidTy);
+  if (Unit.Says.needs(c::UsesNumber))
+    Declare("__VERIFIER_nondet_ulong", Context.UnsignedLongTy, Context.VoidTy);
+  return Lines;
 }
 
 } // namespace
@@ -285,11 +327,11 @@ WeaveResult weave(ASTContext &Context, const TokenBuffer &Tokens,
     return Result;
   if (!IsNative)
     renameForeignKeywords(Context, Tokens, Fresh, Edits);
-  bool KeepsError = !IsNative && isProperty(Automata, Unit.ErrorFunction) &&
-                    canStandForError(Unit.ErrorFunction, Context);
+  bool KeepsError = !IsNative && isProperty(Automata, ReachError) &&
+                    canStandForError(ReachError, Context);
   renameOwnErrors(Context, Tokens, Fresh, IsNative, Opts.IsPart,
-                  KeepsError ? StringRef(Unit.ErrorFunction) : StringRef(),
-                  Edits, Result.Epilogue);
+                  KeepsError ? StringRef(ReachError) : StringRef(), Edits,
+                  Result.Epilogue);
 
   std::unique_ptr<Shadows> Shadow;
   if (HasPlaces)
@@ -318,6 +360,7 @@ WeaveResult weave(ASTContext &Context, const TokenBuffer &Tokens,
                    [&](const Automaton *A) { return Sets.missesArrays(*A); }) &&
       !Pointed.emplace(Unit, CFAs).empty())
     Sets.Beside = &*Pointed;
+  SiteTemplates Templates;
   bool EndIsWoven = false;
   const bool DefinesMain =
       llvm::any_of(CFAs.Functions, [](const UnitCFAs::Function &F) {
@@ -331,36 +374,11 @@ WeaveResult weave(ASTContext &Context, const TokenBuffer &Tokens,
   std::vector<unsigned> Matched(Automata.size(), 0);
   NotHere Ignores(Context, Opts.NotHere);
   if (CFAs.CallsMain)
-    Unit.MainDepth = Fresh.fresh("main_depth");
+    Unit.End.MainDepth = Fresh.fresh("main_depth");
   auto DefineGhosts = [&](unsigned A) {
-    if (Defined[A])
-      return;
+    if (!Defined[A])
+      defineGhosts(Unit, CFAs, A);
     Defined[A] = true;
-    const Ghosts &G = Unit.GhostsOf[A];
-    // Of several units each defines them, and the linker takes one.
-    std::string Linkage =
-        Opts.IsPart ? "__attribute__((weak, visibility(\"default\"))) "
-                    : "static ";
-    if (!G.State.empty())
-      Shared.line(G.IsSet
-                      ? Linkage + "unsigned long " + G.State + " = " +
-                            std::to_string(1ull << Automata[A]->Initial) + "ul;"
-                      : Linkage + "int " + G.State + " = " +
-                            std::to_string(Automata[A]->Initial) + ";");
-    // Not every verifier knows variables of threads: where there is one thread
-    // only, they are as any.
-    auto HasThreads = [&] {
-      return Context.getTargetInfo().isTLSSupported() &&
-             (Opts.IsPart || CFAs.calls().startsOthers());
-    };
-    for (Local L : Automata[A]->Locals) {
-      const std::string Name = G.Locals.lookup(L.Name);
-      const bool IsOwn = isOfThread(L) && HasThreads();
-      // libtool declares each symbol without a dot as a plain variable.
-      if (IsOwn && Opts.IsPart)
-        L.Suffix += " __asm__(\"" + Name + ".thread\")";
-      Shared.line(Linkage + (IsOwn ? "__thread " : "") + defineLocal(L, Name));
-    }
   };
   // The names of state variables are known before it is known which are needed.
   std::vector<std::string> StateNames;
@@ -399,10 +417,10 @@ WeaveResult weave(ASTContext &Context, const TokenBuffer &Tokens,
           });
         auto IsDecided = [&](Site &S) {
           if (isGoal(S)) {
-            S.Goal = ++Unit.GoalCount;
+            S.Goal = ++Unit.AllGoals.Count;
             Report.addGoal(S.Automaton, Unit.describe(S, *C.Function, ""));
           }
-          if (KeepsError && isErrorItself(S, Unit.ErrorFunction)) {
+          if (KeepsError && isErrorItself(S, ReachError)) {
             ReportBuilder::Operation O = Unit.describe(S, *C.Function, "woven");
             O.Form = "K";
             Report.add(S.Automaton, std::move(O));
@@ -478,9 +496,10 @@ WeaveResult weave(ASTContext &Context, const TokenBuffer &Tokens,
         if (IsMain) {
           if (asksForOutermost(Kept) ||
               (!AtEnd.empty() && CFAs.CallsMain && !Opts.IsPart)) {
-            Unit.CountsMain = true;
-            Shared.line("static int " + Unit.MainDepth + " = 0;");
-            countReturns(C, Unit.MainDepth, Kept);
+            Unit.End.CountsMain = true;
+            Shared.line(
+                c::statements("static int $0 = 0;", Unit.End.MainDepth));
+            countReturns(C, Unit.End.MainDepth, Kept);
           }
         }
         if (Kept.empty() && AtEnd.empty())
@@ -490,7 +509,7 @@ WeaveResult weave(ASTContext &Context, const TokenBuffer &Tokens,
             DefineGhosts(S.Automaton);
         for (const Site &S : AtEnd)
           DefineGhosts(S.Automaton);
-        FunctionWeaver(Unit, C, Kept).run(AtEnd);
+        weaveFunction(Unit, Templates, C, Kept, AtEnd);
         RangeOf.forget();
       });
   tellDoubtsOfUnit(Unit, CFAs);
@@ -523,64 +542,45 @@ WeaveResult weave(ASTContext &Context, const TokenBuffer &Tokens,
           "transver: %0:%1: nothing is left to be ignored here"))
           << Rule.File << Rule.Line;
     });
-  if (Opts.Goal > Unit.GoalCount) {
+  if (Opts.Goal > Unit.AllGoals.Count) {
     Diags.Report(Diags.getCustomDiagID(
         DiagnosticsEngine::Error,
         "transver: there is no goal %0; this unit has %1 of them"))
-        << Opts.Goal << Unit.GoalCount;
+        << Opts.Goal << Unit.AllGoals.Count;
     Unit.Failed = true;
   }
   Result.Good = !Unit.Failed;
+  const auto Add = [](std::vector<std::string> &To, ArrayRef<Code> Lines) {
+    for (const Code &Line : Lines)
+      if (!Line.empty())
+        To.push_back(Line.str());
+  };
   defineBounds(Unit, Result.Epilogue);
   if (Shadow)
-    for (std::string &Line : Shadow->epilogue())
-      Result.Epilogue.push_back(std::move(Line));
-
+    Add(Result.Epilogue, Shadow->epilogue());
   if (RootsOf)
-    for (std::string &Text : Sets.epilogue(RootsOf->globals()))
-      Result.Epilogue.push_back(std::move(Text));
-
-  const std::string Statics = Watch ? Watch->epilogue() : "";
-  if (!Statics.empty())
-    Result.Epilogue.push_back(Statics);
+    Add(Result.Epilogue, Sets.epilogue(RootsOf->globals()));
+  const Code Statics = Watch ? Watch->epilogue() : Code();
+  Add(Result.Epilogue, Statics);
   const bool Watches =
       Watch && (!Statics.empty() || Watch->hasTold() || Sets.isUsed());
-  Unit.UsesError |= Watches; // what tells of one writes its warning, too
-
-  if (!IsNative && Unit.UsesError) {
-    Result.Prologue.push_back(
-        KeepsError ? prototype(Unit.ErrorFunction, Context.VoidTy,
-                               Context.VoidTy, Fresh, Context)
-                   : "extern void " + Unit.ErrorFunction + "(void);");
-  }
-  for (const std::string &Name : Unit.Registers)
-    Result.Prologue.push_back("extern int " + Name + "(void (*)(void));");
-  if (Unit.UsesAssume)
-    Result.Prologue.push_back(prototype("__VERIFIER_assume", Context.VoidTy,
-                                        Context.IntTy, Fresh, Context));
-  if (!IsNative && Unit.UsesNondet)
-    Result.Prologue.push_back(prototype("__VERIFIER_nondet_bool",
-                                        Context.BoolTy, Context.VoidTy, Fresh,
-                                        Context));
-  if (Unit.UsesNondetAddress)
-    Result.Prologue.push_back(prototype("__VERIFIER_nondet_ulong",
-                                        Context.UnsignedLongTy, Context.VoidTy,
-                                        Fresh, Context));
-  for (std::string &Text : Sets.prologue())
-    Result.Prologue.push_back(std::move(Text));
-  for (std::string &Text : Elements.prologue())
-    Result.Prologue.push_back(std::move(Text));
-  if (Unit.UsesExplain && !IsNative)
-    Result.Prologue.push_back(explainDeclarations(Context));
-  if (IsNative)
-    addNativeRuntime(
-        {Unit.UsesError, Unit.UsesNondet, Unit.UsesAssume, Unit.UsesExplain},
-        Context, Fresh, Result.Prologue, Result.Epilogue);
   if (Watches)
-    Result.Prologue.push_back(Watch->prologue());
+    Unit.Says.need(c::UsesError); // what tells of one writes its warning, too
+
+  Add(Result.Prologue, declarationsForReader(Unit, KeepsError));
+  Add(Result.Prologue, Sets.prologue());
+  Add(Result.Prologue, Elements.prologue());
+  const Reader &Says = Unit.Says;
+  if (IsNative)
+    addNativeRuntime({Says.needs(c::UsesError), Says.needs(c::UsesChoice),
+                      Says.needs(c::UsesAssume), Says.needs(c::UsesExplain)},
+                     Context, Fresh, Result.Prologue, Result.Epilogue);
+  else if (Says.needs(c::UsesExplain))
+    Add(Result.Prologue, explainDeclarations(Context));
+  if (Watches)
+    Add(Result.Prologue, Watch->prologue());
   if (Shadow)
-    if (std::string Log = Shadow->prologue(); !Log.empty())
-      Result.Prologue.push_back(std::move(Log));
+    Add(Result.Prologue, Shadow->prologue());
   if (!Opts.Report.empty())
     Result.Report = Report.json(InputName, Opts.Output);
   return Result;

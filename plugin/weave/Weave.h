@@ -2,7 +2,7 @@
 //
 // The instrumentation operator (TransVer, section 4): takes what the product
 // says must happen at which edge and turns it into edits of the program's
-// tokens, in the first form that is exact (design D5).
+// tokens, in the first form that is exact (place/FunctionWeave.h).
 //
 //===----------------------------------------------------------------------===//
 

@@ -35,9 +35,11 @@ void defineBounds(UnitWeave &Unit, std::vector<std::string> &Epilogue) {
   for (const auto &[Name, IsLive] : boundsOf(Unit)) {
     const bool HasPointer = Name == BeyondOneObject;
     if (HasPointer && Unit.Opts.Prof == Profile::CBMC) {
-      Epilogue.push_back(("extern void __CPROVER_havoc_object(void *); void " +
-                          Name + "(void *p) { __CPROVER_havoc_object(p); }")
-                             .str());
+      Epilogue.push_back(
+          c::statements("extern void __CPROVER_havoc_object(void *); "
+                        "void $0(void *p) { __CPROVER_havoc_object(p); }",
+                        Name)
+              .str());
       continue;
     }
     if (IsLive && Why.empty() &&
@@ -45,11 +47,13 @@ void defineBounds(UnitWeave &Unit, std::vector<std::string> &Epilogue) {
       Why = whatIsBeyond(Name);
     if (Kind == BoundsKind::Open)
       continue;
-    const bool Fails = Kind == BoundsKind::Error;
-    Unit.UsesError |= Fails;
-    Epilogue.push_back(("void " + Name +
-                        (HasPointer ? "(void *p) { (void)p; " : "(void) { ") +
-                        (Fails ? Unit.ErrorFunction + "(); }" : "}"))
+    const Code Body = c::sequence(
+        {HasPointer ? "(void)p" : "",
+         Kind == BoundsKind::Error ? c::error(c::call(ReachError)) : Code()});
+    Unit.Says.need(Body.uses());
+    Epilogue.push_back(c::statements("void $0($1) $2", Name,
+                                     HasPointer ? "void *p" : "void",
+                                     c::braces(Body))
                            .str());
   }
   if (Why.empty())

@@ -12,7 +12,7 @@
 #ifndef TRANSVER_WEAVE_WORLDBOUNDS_H
 #define TRANSVER_WEAVE_WORLDBOUNDS_H
 
-#include "weave/FunctionWeaver.h"
+#include "weave/unit/UnitWeave.h"
 
 namespace transver {
 

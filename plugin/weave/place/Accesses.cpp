@@ -1,0 +1,208 @@
+//===- Accesses.cpp - Checks of pointers, objects and conversions ---------===//
+//
+// What is checked here is not an operation as a whole, but a part that it
+// needs: the pointer or the index of an lvalue, the object that is read, the
+// value that is converted. The part is what gets wrapped, so the expression
+// around it keeps its form: an lvalue stays one, an implicit conversion stays
+// implicit.
+//
+//===----------------------------------------------------------------------===//
+
+#include "weave/place/FunctionWeave.h"
+
+using namespace clang;
+
+namespace transver {
+namespace {
+
+StringRef whyNoTemporary(Use U) {
+  return U.hasBlock()
+             ? "the type of an operand has no name here"
+             : "the operand has side effects, and there is no block for a "
+               "temporary";
+}
+
+bool isSameValue(const Expr *A, const Expr *B) {
+  return A->IgnoreParenImpCasts() == B->IgnoreParenImpCasts();
+}
+
+/// The pointer, or the index, that an lvalue is made of; null if it is another
+/// kind of lvalue.
+const Expr *pointerOrIndex(const Expr *E) {
+  if (const auto *Unary = dyn_cast<UnaryOperator>(E))
+    return Unary->getSubExpr();
+  if (const auto *Subscript = dyn_cast<ArraySubscriptExpr>(E))
+    return Subscript->getIdx();
+  const auto *Member = dyn_cast<MemberExpr>(E);
+  return Member && Member->isArrow() ? Member->getBase() : nullptr;
+}
+
+} // namespace
+
+void writeBefore(FunctionWeave &W, const SiteList &Sites, Frame &F) {
+  for (const Site *S : Sites)
+    for (const Code &Line : W.Write.statements(S)) {
+      // `p->a + p->b` asks for p once, if nobody counts.
+      const bool Counts = !W.Unit.Automata[S->Automaton]->Locals.empty() ||
+                          !W.Unit.GhostsOf[S->Automaton].State.empty();
+      if (Counts || F.Before.empty()) {
+        F.Before.push_back(Line);
+        continue;
+      }
+      for (; F.SaidCount < F.Before.size(); ++F.SaidCount)
+        F.Said.insert(F.Before[F.SaidCount].str());
+      if (F.Said.insert(Line.str()).second) {
+        F.Before.push_back(Line);
+        ++F.SaidCount;
+      }
+    }
+}
+
+void weaveConversion(FunctionWeave &W, const Expr *E, const Expr *Operand,
+                     Use U, const SiteList &Sites, ExprInfo &I) {
+  const bool IsRepeatable = W.Program.isRepeatable(Operand);
+  if (IsRepeatable && U.isFirst()) {
+    I.Woven = true;
+    return writeBefore(W, Sites, *U.F);
+  }
+  const TokenRange R = W.Unit.RangeOf.of(Operand);
+  if (R.empty() || U.AheadOnly ||
+      isa<OpaqueValueExpr>(Operand->IgnoreImplicit()))
+    return W.Book.refuse(Sites, "the converted value has no place of its own");
+  if (!IsRepeatable && !W.Temps.canDeclare(Operand->getType(), U))
+    return W.Book.refuse(Sites, whyNoTemporary(U));
+  // The value is what is wrapped; the conversion of the whole stays.
+  Form F;
+  F.Value = W.Made.hold(Operand, U, !IsRepeatable, F.Steps);
+  F.Steps.append(
+      W.Write.calls(Sites, IsRepeatable ? "C" : "T", [&](const Expr *X) {
+        return isSameValue(X, Operand) ? F.Value : W.Program.textOf(X);
+      }));
+  if (F.Steps.empty())
+    return;
+  W.Unit.Edits.replace(R, c::parens(F.whole()));
+  W.Made.seal(E);
+  W.Made.seal(E->IgnoreParenImpCasts());
+  I.Woven = I.Replaced = true;
+  ++I.Depth;
+}
+
+void weaveChosen(FunctionWeave &W, const BinaryConditionalOperator &E, Use U,
+                 const SiteList &Sites, ExprInfo &I) {
+  const Expr *Common = E.getCommon();
+  const TokenRange R = W.Unit.RangeOf.of(Common);
+  if (R.empty() || U.AheadOnly || !W.Temps.canDeclare(Common->getType(), U))
+    return W.Book.refuse(Sites, "the converted value cannot be held");
+  const KeptValue K = W.Temps.keep(Common, Common->getType(), U);
+  const Codes Checks =
+      W.Write.calls(Sites, "T", [&](const Expr *) { return K.Value; });
+  if (Checks.empty())
+    return;
+  W.Unit.Edits.replace(R, c::quote("($0, $1 ? ($2) : (void)0, $1)",
+                                   K.store(c::tokens(R)), K.Value,
+                                   c::block(Checks)));
+  I.Woven = I.Replaced = true;
+  ++I.Depth;
+}
+
+void weaveAccess(FunctionWeave &W, const Expr *E, Use U, const SiteList &Sites,
+                 bool MayBeAhead, ExprInfo &I) {
+  // An lvalue stays one: what is wrapped is the pointer, or the index.
+  const Expr *Pointer = pointerOrIndex(E);
+  const auto *Subscript = dyn_cast<ArraySubscriptExpr>(E);
+  const Expr *Base = Subscript ? Subscript->getBase() : nullptr;
+  I.Woven = true;
+  if (MayBeAhead && U.isFirst() && Pointer && W.Program.isRepeatable(Pointer) &&
+      (!Base || W.Program.isRepeatable(Base)))
+    return writeBefore(W, Sites, *U.F);
+  I.Replaced = true;
+  if (!Pointer || U.AheadOnly)
+    return W.Book.refuse(
+        Sites, Pointer ? "the value of a range designator can be checked "
+                         "before the statement only"
+                       : "this kind of lvalue cannot be wrapped");
+  const auto Asks = [&](const Expr *Part) {
+    return llvm::any_of(Sites, [&](const Site *S) {
+      return namesCapture(W.Unit, *S, [&](unsigned, const Expr *X) {
+        return X && isSameValue(X, Part);
+      });
+    });
+  };
+  // `p[i]` is unsequenced: what asks for p is wrapped around p, and if i counts
+  // as well, around both.
+  bool AsksBase = Base && Asks(Base);
+  bool IsWhole =
+      AsksBase && (Asks(Pointer) || W.Program.InfoOf.lookup(Pointer).Writes);
+  if (AsksBase && !IsWhole)
+    Pointer = Base;
+  llvm::SmallVector<const Expr *, 2> Parts = {Pointer};
+  if (IsWhole) {
+    bool IsReversed = Subscript->getLHS() != Base;
+    Parts.insert(IsReversed ? Parts.end() : Parts.begin(), Base);
+  }
+  for (const Expr *Part : Parts)
+    if ((IsWhole || !W.Program.isRepeatable(Part)) &&
+        !W.Temps.canDeclare(Part->getType(), U))
+      return W.Book.refuse(Sites, whyNoTemporary(U));
+  Form F;
+  Codes Held;
+  for (const Expr *Part : Parts)
+    Held.push_back(W.Made.hold(Part, U, IsWhole, F.Steps));
+  const OperandText TextOf = [&](const Expr *X) {
+    for (size_t N = 0; N < Parts.size(); ++N)
+      if (isSameValue(X, Parts[N]))
+        return Held[N];
+    return W.Program.textOf(X);
+  };
+  for (const Site *S : Sites)
+    F.Steps.append(W.Write.calls(S, F.Steps.empty() ? "C" : "T", TextOf));
+  if (F.Steps.empty())
+    return;
+  F.Value = c::list(Held, " + ");
+  // Who takes the lvalue apart later must not repeat the bare tokens.
+  ExprInfo &OfPointer = W.Program.InfoOf[Pointer];
+  OfPointer.Woven = OfPointer.Replaced = true;
+  for (const Expr *Inner :
+       {Pointer, stripWithoutTokens(Pointer), Pointer->IgnoreParenImpCasts()})
+    W.Made.seal(Inner);
+  W.Unit.Edits.replace(W.Unit.RangeOf.of(IsWhole ? E : Pointer),
+                       c::quote(IsWhole ? "(*($0))" : "($0)", F.whole()));
+}
+
+void weaveLoad(FunctionWeave &W, const Expr *LValue, Use U,
+               const SiteList &Sites, ExprInfo &I) {
+  if (W.Unit.RangeOf.of(LValue).empty() || U.AheadOnly)
+    return W.Book.refuse(Sites,
+                         "the object that is read has no place of its own");
+  const bool Pure = W.Program.isRepeatable(LValue);
+  if (Pure && U.isFirst()) {
+    writeBefore(W, Sites, *U.F);
+    I.Woven = true;
+    W.Program.InfoOf[LValue] = I;
+    return;
+  }
+  if (!Pure && (!U.hasBlock() || !W.Temps.canHold(LValue, U)))
+    return W.Book.refuse(
+        Sites, U.hasBlock() ? "the object that is read cannot be held"
+                            : "the object that is read has side effects, and "
+                              "there is no block for a temporary");
+  Form F;
+  F.Value = W.Made.holdLValue(LValue, U, false, F.Steps);
+  F.Steps.append(W.Write.calls(Sites, Pure ? "C" : "T", [&](const Expr *X) {
+    return X->IgnoreParens() == LValue->IgnoreParens() ? F.Value
+                                                       : W.Program.textOf(X);
+  }));
+  if (F.Steps.empty())
+    return;
+  I.Woven = true;
+  I.Replaced |= !Pure;
+  ++I.Depth;
+  if (Pure)
+    W.Made.ChecksIn[LValue] = F.Steps;
+  else
+    W.Made.ChecksIn.erase(LValue);
+  W.Program.InfoOf[LValue] = I;
+  W.Made.place(LValue, F);
+}
+
+} // namespace transver

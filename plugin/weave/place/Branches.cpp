@@ -1,0 +1,235 @@
+//===- Branches.cpp - Sites at the outcomes of conditions and switches ----===//
+
+#include "Compat.h"
+#include "product/LoopOutcome.h"
+#include "weave/place/FunctionWeave.h"
+#include <map>
+
+using namespace clang;
+
+namespace transver {
+namespace {
+
+/// True if S, a loop's body, contains a `break` that leaves that loop.
+bool containsBreak(const Stmt *S) {
+  if (!S || isa<Expr>(S))
+    return false; // a break inside a statement expression leaves no outer loop
+                  // in C
+  if (isa<BreakStmt>(S))
+    return true;
+  if (isa<WhileStmt>(S) || isa<ForStmt>(S) || isa<DoStmt>(S) ||
+      isa<SwitchStmt>(S))
+    return false;
+  for (const Stmt *Child : S->children())
+    if (containsBreak(Child))
+      return true;
+  return false;
+}
+
+/// The atomic conditions of Cond that decide its outcome.
+void collectAtoms(const Expr *Cond,
+                  llvm::SmallVectorImpl<const Expr *> &Atoms) {
+  // Casts that keep the truth value do not hide what the CFA has threaded.
+  const Expr *Whole = Cond->IgnoreParenImpCasts();
+  Cond = Cond->IgnoreParenCasts();
+  if (const auto *U = dyn_cast<UnaryOperator>(Cond))
+    if (U->getOpcode() == UO_LNot || U->getOpcode() == UO_Extension)
+      return collectAtoms(U->getSubExpr(), Atoms);
+  if (const auto *C = dyn_cast<BinaryConditionalOperator>(Cond)) {
+    collectAtoms(C->getCommon(), Atoms);
+    return collectAtoms(C->getFalseExpr(), Atoms);
+  }
+  if (const auto *G = dyn_cast<GenericSelectionExpr>(Cond))
+    if (!G->isResultDependent())
+      return collectAtoms(G->getResultExpr(), Atoms);
+  if (const auto *Ch = dyn_cast<ChooseExpr>(Cond))
+    if (!Ch->isConditionDependent())
+      return collectAtoms(Ch->getChosenSubExpr(), Atoms);
+  if (const auto *B = dyn_cast<BinaryOperator>(Cond)) {
+    if (B->getOpcode() == BO_Comma)
+      return collectAtoms(B->getRHS(), Atoms);
+    if (B->isLogicalOp()) {
+      collectAtoms(B->getLHS(), Atoms);
+      return collectAtoms(B->getRHS(), Atoms);
+    }
+  }
+  if (const auto *C = dyn_cast<ConditionalOperator>(Cond)) {
+    collectAtoms(C->getCond(), Atoms);
+    collectAtoms(C->getTrueExpr(), Atoms);
+    return collectAtoms(C->getFalseExpr(), Atoms);
+  }
+  Atoms.push_back(Whole);
+}
+
+/// True if two sites are the same operations in the same states.
+bool reactAlike(const Site &A, const Site &B) {
+  if (A.Dynamic != B.Dynamic || A.Reactions.size() != B.Reactions.size())
+    return false;
+  for (size_t I = 0; I < A.Reactions.size(); ++I) {
+    const Reaction &X = A.Reactions[I], &Y = B.Reactions[I];
+    if (X.States != Y.States || X.Alternatives.size() != Y.Alternatives.size())
+      return false;
+    for (size_t J = 0; J < X.Alternatives.size(); ++J)
+      if (X.Alternatives[J].T != Y.Alternatives[J].T ||
+          X.Alternatives[J].Tests != Y.Alternatives[J].Tests)
+        return false;
+  }
+  return true;
+}
+
+/// `case 1:`, `case 1 ... 3:`, or, also for null, `default:`.
+Code labelOf(const SwitchCase *Label, const ASTContext &Context) {
+  const auto Value = [&](const Expr *E) -> Code {
+    llvm::APSInt Number;
+    compat::evaluateInt(*E, Context, Number);
+    // The smallest number has no literal of its own.
+    if (Number.isSigned() && Number.isMinSignedValue())
+      return minOf(E->getType(), Context);
+    return c::quote(Number.isUnsigned() ? "$0u" : "$0",
+                    llvm::toString(Number, 10));
+  };
+  const auto *Case = dyn_cast_or_null<CaseStmt>(Label);
+  if (!Case)
+    return "default:";
+  return Case->getRHS() ? c::quote("case $0 ... $1:", Value(Case->getLHS()),
+                                   Value(Case->getRHS()))
+                        : c::quote("case $0:", Value(Case->getLHS()));
+}
+
+} // namespace
+
+void weaveCondition(FunctionWeave &W, const Expr *E, Use U,
+                    const SiteList &Sites, bool ValueCounts) {
+  const QualType Type = decayed(E->getType().getUnqualifiedType(), W.Context);
+  if (ValueCounts && !W.Temps.canDeclare(Type, U))
+    return W.Book.refuse(Sites, "the value of the condition cannot be held");
+  Codes WhenTrue, WhenFalse;
+  for (const Site *S : Sites)
+    (S->E->Op.Truth ? WhenTrue : WhenFalse).append(W.Write.calls(S, "C"));
+  if (WhenTrue.empty() && WhenFalse.empty())
+    return;
+  const TokenRange R = W.Unit.RangeOf.of(E);
+  if (ValueCounts)
+    return W.Unit.Edits.replace(R, c::quote("($0 = $1, $0 ? ($2) : ($3), $0)",
+                                            W.Temps.temporary(Type, U),
+                                            c::tokens(R), c::block(WhenTrue),
+                                            c::block(WhenFalse)));
+  const bool IsPrimary =
+      !W.Made.isPlaced(E) &&
+      isa<DeclRefExpr, CallExpr, MemberExpr, ArraySubscriptExpr>(E);
+  W.Unit.Edits.replace(
+      R, c::quote(WhenFalse.empty()  ? "($0 && ($1, 1))"
+                  : WhenTrue.empty() ? "($0 || ($2, 0))"
+                                     : "($0 ? ($1, 1) : ($2, 0))",
+                  IsPrimary ? c::tokens(R) : c::parens(c::tokens(R)),
+                  c::sequence(WhenTrue), c::sequence(WhenFalse)));
+}
+
+void weaveSwitch(FunctionWeave &W, const SwitchStmt *S, Frame &Fr) {
+  // The chosen case is not where control falls into its statement: a helper
+  // with the same cases is told the value.
+  Codes Cases;
+  llvm::DenseSet<const SwitchCase *> Told;
+  bool TellsDefault = false;
+  for (const Site *At : W.Sites.OnSwitch.lookup(S)) {
+    const Code Text = W.Write.statement(*At);
+    if (Text.empty())
+      continue;
+    const SwitchCase *C = At->E->Op.Case;
+    Told.insert(C);
+    TellsDefault |= !isa_and_nonnull<CaseStmt>(C);
+    Cases.push_back(c::statements("$0 $1 break;", labelOf(C, W.Context), Text));
+    W.Book.woven(*At, "C");
+  }
+  if (Cases.empty())
+    return;
+  // What has a label of its own is no default.
+  for (const SwitchCase *C = S->getSwitchCaseList(); C && TellsDefault;
+       C = C->getNextSwitchCase())
+    if (isa<CaseStmt>(C) && !Told.count(C))
+      Cases.push_back(c::statements("$0 break;", labelOf(C, W.Context)));
+  const Expr *Cond = S->getCond();
+  const Code Name = W.Unit.Shared.function(
+      "switch", "void",
+      c::quote("$0 value", typeName(Cond->getType(), W.Context)),
+      c::statements("{ switch (value) $0 }", c::braces(c::sequence(Cases))));
+  const Use U{&Fr, false, true};
+  if (W.Program.isRepeatable(Cond) && U.isFirst())
+    return Fr.Before.push_back(
+        c::statement(c::call(Name, W.Program.textOf(Cond))));
+  Form F;
+  F.Value = W.Made.hold(Cond, U, /*MustHold=*/true, F.Steps);
+  F.Steps.push_back(c::call(Name, F.Value));
+  W.Made.place(Cond->IgnoreImplicit(), F);
+}
+
+void takeConditionLines(FunctionWeave &W, const Expr *Cond, const Stmt *S,
+                        Frame &Fr) {
+  if (W.Sites.OnCondition.empty())
+    return;
+  const Stmt *Body = nullptr, *Else = nullptr;
+  if (const auto *If = dyn_cast<IfStmt>(S)) {
+    Body = If->getThen();
+    Else = If->getElse();
+  } else {
+    Body = loopBody(S);
+  }
+  bool IsLoop = !isa<IfStmt>(S);
+  llvm::SmallVector<const Expr *, 4> Atoms;
+  collectAtoms(Cond, Atoms);
+  bool IsAtomic = Atoms.size() == 1 && Atoms[0] == Cond->IgnoreParenImpCasts();
+
+  // Where several atomic conditions decide, each has its site; they are one
+  // statement if all of them do the same. The sites of one outcome and one
+  // automaton:
+  std::map<std::pair<bool, unsigned>, SiteList> Groups;
+  for (const Expr *Atom : Atoms) {
+    auto Found = W.Sites.OnCondition.find(Atom);
+    if (Found == W.Sites.OnCondition.end())
+      continue;
+    for (const Site *At : Found->second) {
+      bool GoesOn = At->E->Op.Truth;
+      if (!IsAtomic) {
+        Trigger::Kind Kind = At->Reactions[0].Alternatives[0].T->When->K;
+        if (Kind != Trigger::Kind::Cond && Kind != Trigger::Kind::NotCond)
+          continue;
+        GoesOn = Kind == Trigger::Kind::Cond;
+      }
+      Groups[{GoesOn, At->Automaton}].push_back(At);
+    }
+  }
+  llvm::DenseSet<const Site *> Taken;
+  for (auto &[Key, Group] : Groups) {
+    Codes *Lines = nullptr;
+    if (Key.first)
+      Lines = &W.Sites.BodyLines[Body];
+    else if (IsLoop && !containsBreak(Body) && Fr.TempOwner == &Fr)
+      Lines = &Fr.After;
+    else if (!IsLoop && Else && !isa<IfStmt>(Else))
+      Lines = &W.Sites.BodyLines[Else];
+    bool Alike = true;
+    for (const Site *At : Group)
+      Alike &= reactAlike(*At, *Group[0]);
+    if (!Lines || !Alike)
+      continue;
+    const Codes Written = W.Write.statements(Group[0]);
+    if (Written.empty())
+      continue;
+    Lines->append(Written);
+    for (const Site *At : Group) {
+      Taken.insert(At);
+      W.Book.settle(*At);
+    }
+  }
+  for (const Expr *Atom : Atoms) {
+    auto Found = W.Sites.OnCondition.find(Atom);
+    if (Found == W.Sites.OnCondition.end())
+      continue;
+    llvm::erase_if(Found->second,
+                   [&](const Site *At) { return Taken.count(At); });
+    if (Found->second.empty())
+      W.Sites.OnCondition.erase(Found);
+  }
+}
+
+} // namespace transver

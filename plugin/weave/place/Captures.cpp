@@ -1,0 +1,248 @@
+//===- Captures.cpp - Values that an operation asks for later -------------===//
+//
+// An operation names what its pattern captured: `{$1 = malloc($2)} AFTER ->
+// DO {size = $2;}`. Where it stands, the text of the operand would be evaluated
+// a second time, after what has happened in between. Such an operand is held in
+// a temporary where the program evaluates it: `p = malloc((t = n++))`.
+//
+//===----------------------------------------------------------------------===//
+
+#include "shadow/Facts.h"
+#include "weave/place/FunctionWeave.h"
+
+using namespace clang;
+
+namespace transver {
+namespace {
+
+/// What an operation writes.
+struct Written {
+  bool Anything = false; ///< it calls, or writes through a pointer
+  const VarDecl *Variable = nullptr;
+};
+
+/// True if E reads what W writes. IsPrivate: only code that names the variable
+/// changes it.
+bool reads(const Expr *E, const Written &W,
+           llvm::function_ref<bool(const VarDecl *)> IsPrivate) {
+  if (!W.Anything && !W.Variable)
+    return false;
+  if (const auto *Ref = dyn_cast<DeclRefExpr>(E))
+    if (const auto *V = dyn_cast<VarDecl>(Ref->getDecl()))
+      return V->getCanonicalDecl() == W.Variable ||
+             (W.Anything && !IsPrivate(V));
+  bool IsMemory = false;
+  if (const auto *U = dyn_cast<UnaryOperator>(E))
+    IsMemory = U->getOpcode() == UO_Deref;
+  else if (isa<ArraySubscriptExpr>(E) ||
+           (isa<MemberExpr>(E) && cast<MemberExpr>(E)->isArrow()))
+    IsMemory = !baseVariable(E);
+  if (IsMemory && (W.Anything || !IsPrivate(W.Variable)))
+    return true;
+  return llvm::any_of(E->children(), [&](const Stmt *Child) {
+    const auto *Sub = dyn_cast_or_null<Expr>(Child);
+    return Sub && reads(Sub, W, IsPrivate);
+  });
+}
+
+/// Whether the value of E is written in the program.
+bool isLiteral(const Expr *E) {
+  E = E->IgnoreParenCasts();
+  if (const auto *Ref = dyn_cast<DeclRefExpr>(E))
+    return !isa<VarDecl>(Ref->getDecl());
+  if (const auto *U = dyn_cast<UnaryOperator>(E))
+    return isLiteral(U->getSubExpr()) && !U->isIncrementDecrementOp() &&
+           U->getOpcode() != UO_Deref;
+  return isa<IntegerLiteral>(E) || isa<CharacterLiteral>(E) ||
+         isa<FloatingLiteral>(E) || isa<clang::StringLiteral>(E) ||
+         isa<UnaryExprOrTypeTraitExpr>(E) || isa<InitListExpr>(E);
+}
+
+/// Whether Whole takes its operand E in another type than E has.
+bool isConvertedBy(const Expr &Whole, const Expr &E) {
+  return isa<CallExpr>(Whole) &&
+         llvm::any_of(cast<CallExpr>(Whole).arguments(),
+                      [&](const Expr *Given) {
+                        return Given != &E && Given->getType() != E.getType() &&
+                               Given->IgnoreImpCasts() == E.IgnoreImpCasts();
+                      });
+}
+
+/// Whether E computes from variables only, so that it has a value at any time.
+bool isOfVariables(const Expr *E) {
+  E = E->IgnoreParenCasts();
+  if (const auto *B = dyn_cast<BinaryOperator>(E))
+    return (B->isAdditiveOp() || B->isBitwiseOp() || B->isComparisonOp() ||
+            B->getOpcode() == BO_Mul) &&
+           isOfVariables(B->getLHS()) && isOfVariables(B->getRHS());
+  if (const auto *U = dyn_cast<UnaryOperator>(E))
+    return U->isArithmeticOp() && isOfVariables(U->getSubExpr());
+  if (const auto *Member = dyn_cast<MemberExpr>(E))
+    return !Member->isArrow() && isOfVariables(Member->getBase());
+  return !E->getType().isVolatileQualified() &&
+         (isa<DeclRefExpr>(E) || isLiteral(E));
+}
+
+} // namespace
+
+void requestCaptures(FunctionWeave &W, const Site &S) {
+  const Operation &Op = S.E->Op;
+  const auto *Whole = Op.K == Operation::Kind::Declare
+                          ? Op.Var->getInit()
+                          : dyn_cast_or_null<Expr>(Op.Node);
+  bool IsCall =
+      Op.K == Operation::Kind::Call || Op.K == Operation::Kind::Return;
+  if (!Whole || S.Upkeep ||
+      !(IsCall || Op.K == Operation::Kind::Evaluate ||
+        Op.K == Operation::Kind::Declare))
+    return;
+  Whole = Whole->IgnoreParenImpCasts();
+  if (isa<ArraySubscriptExpr>(Whole) || Whole->isLValue())
+    return; // its operands are held with it
+  llvm::SmallVector<std::pair<const Alternative *, UsedCaptures>, 2> Asking;
+  for (const Reaction &R : S.Reactions)
+    for (const Alternative &Alt : R.Alternatives)
+      if (const UsedCaptures &Used = W.Unit.capturesOf(*Alt.T);
+          Alt.GuardedCall || Used.Fits || !Used.Numbers.empty())
+        Asking.push_back({&Alt, Used});
+  if (Asking.empty())
+    return;
+  // Before an operation, the form that is woven there holds its operands; what
+  // is in them can change until then.
+  llvm::SmallPtrSet<const Expr *, 4> Own;
+  Written Writes;
+  bool IsDeclaration = Op.K == Operation::Kind::Declare;
+  if (!IsDeclaration)
+    for (const Stmt *Child : Whole->children())
+      if (const auto *Operand = dyn_cast_or_null<Expr>(Child))
+        Own.insert(Operand->IgnoreParenImpCasts());
+  // Asked only where a capture is not decided otherwise: all operands are
+  // walked.
+  auto OperandsWrite = [&] {
+    return IsDeclaration ? Whole->HasSideEffects(W.Context)
+                         : llvm::any_of(Own, [&](const Expr *Operand) {
+                             return Operand->HasSideEffects(W.Context);
+                           });
+  };
+  if (!S.Before) {
+    Writes.Anything = IsCall;
+    if (IsDeclaration)
+      Writes.Variable = Op.Var->getCanonicalDecl();
+    const Expr *LValue = nullptr;
+    if (const auto *B = dyn_cast<BinaryOperator>(Whole);
+        B && B->isAssignmentOp() && !IsDeclaration)
+      LValue = B->getLHS();
+    if (const auto *U = dyn_cast<UnaryOperator>(Whole);
+        U && U->isIncrementDecrementOp() && !IsDeclaration)
+      LValue = U->getSubExpr();
+    if (LValue) {
+      const VarDecl *V = baseVariable(LValue);
+      Writes.Variable = V ? V->getCanonicalDecl() : nullptr;
+      Writes.Anything |= !V || !W.Program.isPrivate(V);
+    }
+  }
+  Writes.Anything |= (W.Unit.Opts.Avoids & AvoidThreads) != 0;
+  auto Request = [&](const Expr *E) {
+    const Expr *Bare = E->IgnoreParenImpCasts();
+    if (isLiteral(Bare) ||
+        (S.Before && Own.count(Bare) && !isConvertedBy(*Whole, *E)) ||
+        (Bare == Whole && !IsDeclaration))
+      return;
+    bool IsLValue = E->isLValue();
+    bool IsStable =
+        (IsLValue && isa<DeclRefExpr>(Bare)) ||
+        ((IsLValue || W.Unit.RangeOf.of(Bare).size() <= MostRepeatedTokens) &&
+         !E->HasSideEffects(W.Context) && !OperandsWrite() &&
+         (IsLValue || !reads(Bare, Writes, [&](const VarDecl *V) {
+            return W.Program.isPrivate(V);
+          })));
+    if (IsStable)
+      return;
+    Operands::Capture &C = W.Program.Captured[Bare];
+    C.IsLValue = IsLValue;
+    C.Sites.push_back(&S);
+  };
+  // CPAchecker puts a capture's text into an assumption about what is after the
+  // edge.
+  auto IsReadLater = [&](const Alternative &Alt, const UsedCaptures &Used,
+                         unsigned N) {
+    return W.Unit.Automata[S.Automaton]->isOfCPAchecker() &&
+           Alt.T->Place == Placement::Default &&
+           llvm::is_contained(Used.Assumed, N) && isOfVariables(Alt.Bound[N].E);
+  };
+  for (const auto &[Alt, Used] : Asking) {
+    if (Alt->GuardedCall)
+      Request(Alt->GuardedCall->getCallee());
+    for (unsigned N : Used.Numbers)
+      if (N && N < Alt->Bound.size() && Alt->Bound[N].E &&
+          !IsReadLater(*Alt, Used, N))
+        Request(Alt->Bound[N].E);
+    Arith A;
+    if (Used.Fits && W.Unit.arithOf(Whole, A)) {
+      if (!A.WritesLeft)
+        Request(A.Left);
+      if (A.Right)
+        Request(A.Right);
+    }
+  }
+}
+
+bool namesCapture(UnitWeave &Unit, const Site &S,
+                  llvm::function_ref<bool(unsigned, const Expr *)> Is) {
+  for (const Reaction &R : S.Reactions)
+    for (const Alternative &Alt : R.Alternatives)
+      for (const unsigned N : Unit.capturesOf(*Alt.T).Numbers)
+        if (Is(N, N < Alt.Bound.size() ? Alt.Bound[N].E : nullptr))
+          return true;
+  return false;
+}
+
+void holdCapture(FunctionWeave &W, const Expr *E, Use U, ExprInfo &I) {
+  auto Found = W.Program.Captured.find(E);
+  if (Found == W.Program.Captured.end() || !Found->second.Text.empty())
+    return;
+  Operands::Capture &C = Found->second;
+  TokenRange R = W.Unit.RangeOf.of(E);
+  QualType Type = E->getType().getUnqualifiedType();
+  if (C.IsLValue) {
+    Type = W.Context.getPointerType(E->getType());
+  } else if (Type->isFunctionType()) {
+    Type = W.Context.getPointerType(Type);
+  } else if (Type->isArrayType()) {
+    Type = W.Context.getDecayedType(Type);
+  } else if (QualType Promoted =
+                 W.Context.isPromotableBitField(const_cast<Expr *>(E));
+             !Promoted.isNull()) {
+    Type = Promoted;
+  } else if (const auto *Atomic = Type->getAs<AtomicType>()) {
+    Type = Atomic->getValueType();
+  }
+  StringRef Problem;
+  if (R.empty() || U.AheadOnly)
+    Problem = "a captured operand has no place where it can be held";
+  else if (C.IsLValue && (E->refersToBitField() || E->refersToVectorElement()))
+    Problem = "a captured lvalue has side effects, and no address";
+  else if (!W.Temps.canDeclare(Type, U))
+    Problem =
+        U.hasBlock()
+            ? "the type of a captured operand has no name here"
+            : "a captured operand must be held, and there is no block for "
+              "a temporary";
+  if (!Problem.empty())
+    return W.Book.refuse(C.Sites, Problem);
+  if (C.IsLValue) {
+    const Code Name = W.Temps.temporary(Type, U);
+    W.Unit.Edits.replace(R, c::quote("(*($0 = &$1))", Name, c::tokens(R)));
+    C.Text = c::quote("(*$0)", Name);
+  } else {
+    const KeptValue K = W.Temps.keep(E, Type, U);
+    W.Unit.Edits.replace(
+        R, c::quote(K.IsPointer ? "(*($0))" : "($0)", K.store(c::tokens(R))));
+    C.Text = K.Value;
+  }
+  W.Made.seal(E);
+  I.Woven = I.Replaced = true;
+  ++I.Depth;
+}
+
+} // namespace transver

@@ -1,0 +1,461 @@
+//===- CheckedOperations.cpp - What is written around an operation --------===//
+//
+// The walk comes to an operation when its operands are woven. Here it gets the checks and
+// steps of the sites before and behind it, in the first of the forms V, S, C and T that is exact.
+//
+//===----------------------------------------------------------------------===//
+
+#include "cfa/EvaluationOrder.h"
+#include "weave/place/FunctionWeave.h"
+
+using namespace clang;
+
+namespace transver {
+namespace {
+
+constexpr unsigned MostNestedParentheses = 60;
+
+/// The type in which a ghost copy of an lvalue's value is held.
+QualType valueType(const Expr *E, const ASTContext &Context) {
+  QualType Field = Context.isPromotableBitField(const_cast<Expr *>(E));
+  return Field.isNull() ? E->getType().getUnqualifiedType() : Field;
+}
+
+/// The tokens of Operand as an argument, which needs no parentheses of its own.
+Code asArgument(const FunctionWeave &W, const Expr *Operand) {
+  while (const auto *Paren = dyn_cast<ParenExpr>(Operand->IgnoreImplicit())) {
+    const Expr *Inside = Paren->getSubExpr()->IgnoreImplicit();
+    const auto *B = dyn_cast<BinaryOperator>(Inside);
+    if (W.Made.isPlaced(Inside) || (B && B->isCommaOp()))
+      break;
+    Operand = Inside;
+  }
+  return c::tokens(W.Unit.RangeOf.of(Operand));
+}
+
+/// V for a program that is run: a builtin computes the value, and with it whether it fits.
+/// Nothing if there is none.
+Code byBuiltin(FunctionWeave &W, const Expr *E, const Site &S, const Arith &A) {
+  const bool IsNeg = A.Kind == ArithKind::Neg;
+  const StringRef Word = A.Kind == ArithKind::Add            ? "add"
+                         : A.Kind == ArithKind::Mul          ? "mul"
+                         : A.Kind == ArithKind::Sub || IsNeg ? "sub"
+                                                             : "";
+  // The builtins take no wide multiplication of __int128 on every target.
+  if (Word.empty() || A.Type->isBitIntType() ||
+      W.Context.getIntWidth(A.Type) > 64)
+    return {};
+  const auto *Unary = dyn_cast<UnaryOperator>(E);
+  if (A.WritesLeft &&
+      (!W.Program.isRepeatable(A.Left) || A.Left->getType()->isAtomicType() ||
+       (Unary && Unary->isPostfix())))
+    return {};
+  const SiteWriter::HelperPlace Place = W.Write.placeForHelper(S, A);
+  const Code Type = typeName(A.Type, W.Context);
+  const Code Name = W.Unit.Shared.function(
+      ((IsNeg ? "neg" : Word) + "_" + typeSuffix(A.Type, W.Context)).str(),
+      c::quote("__inline__ __attribute__((always_inline, unused)) $0", Type),
+      c::quote(IsNeg ? "$0 a, $1" : "$0 a, $0 b, $1", Type, Place.Parameter),
+      c::statements(
+          "{ $0 r; if (__builtin_expect(__builtin_$1_overflow($2, &r), 0)) $3; "
+          "return r; }",
+          Type, Word, IsNeg ? c::quote("($0)0, a", Type) : "a, b",
+          Place.Error));
+  const Code Left = asArgument(W, A.Left), Right = A.Right
+                                                       ? asArgument(W, A.Right)
+                                                   : A.WritesLeft ? "1"
+                                                                  : Code();
+  if (!A.WritesLeft)
+    return c::call(Name, {Left, Right, Place.Argument});
+  return c::parens(c::assign(
+      Left, c::call(Name, {W.Program.textOf(A.Left), Right, Place.Argument})));
+}
+
+/// V where there is no block: the check and the operation over two parameters.
+Code byHelper(FunctionWeave &W, const Site &S, const Arith &A) {
+  const ASTContext &Context = W.Context;
+  const char *const Results[] = {"a + b", "a - b",  "a * b", "a / b",
+                                 "a % b", "a << b", "-a"};
+  const Code Type = typeName(A.Type, Context),
+             Second = typeName(A.Kind == ArithKind::Shl ? A.AmountType : A.Type,
+                               Context);
+  const SiteWriter::HelperPlace Place = W.Write.placeForHelper(S, A);
+  const Code Fits =
+      fitsExpression(A, {"a", "b", true, true}, Context, nullptr, nullptr);
+  const Code Name = W.Unit.Shared.function(
+      "value_" + typeSuffix(A.Type, Context), Type,
+      c::quote(A.Right ? "$0 a, $1 b, $2" : "$0 a, $2", Type, Second,
+               Place.Parameter),
+      c::braces(c::sequence(
+          {Place.Use, c::check(Fits, Place.Error),
+           c::quote("return $0", Results[static_cast<unsigned>(A.Kind)])})));
+  const auto Tokens = [&](const Expr *X) {
+    return X ? c::tokens(W.Unit.RangeOf.of(X)) : Code();
+  };
+  return c::call(Name, {Tokens(A.Left), Tokens(A.Right), Place.Argument});
+}
+
+/// True if an operation of S writes the value of its expression.
+bool needsResult(UnitWeave &Unit, const Site &S) {
+  // In `{$1 = f()}` of `if (f())` the result is `$1`, too.
+  return S.NeedsValue || (S.E->Op.K != Operation::Kind::Declare &&
+                          namesCapture(Unit, S, [&](unsigned N, const Expr *E) {
+                            return !N || (E && E == S.E->Op.Node);
+                          }));
+}
+
+/// An operation that is no lvalue, with the sites before and behind it.
+class CheckedOperation {
+public:
+  CheckedOperation(FunctionWeave &W, const Expr *E, Use U,
+                   const SiteList &Before, const SiteList &After);
+  void weave(ExprInfo &I);
+
+private:
+  /// What a site reads of the object that is updated.
+  enum class Reads { Nothing, ItsValue, NewValue };
+  Reads readsOf(const Site *S, bool *IsLocated = nullptr) const;
+  /// Whether there is one site, which form V can take, of the operation A.
+  bool plainFits(Arith &A) const;
+  bool asStatements(ExprInfo &I);
+  bool asWrapper(ExprInfo &I);
+  bool holdOperands(Form &F);
+  bool readOnce(Form &F);
+  Code rebuilt(Form &F) const;
+  bool addAfter(Form &F);
+  Code textOf(const Expr *X) const;
+  bool refuse(StringRef Why) {
+    W.Book.refuse(Before, Why);
+    W.Book.refuse(After, Why);
+    return false;
+  }
+
+  FunctionWeave &W;
+  const Expr *E;
+  Use U;
+  SiteList Before;
+  const SiteList &After;
+  SmallVector<const Expr *, 4>
+      Values;                   ///< its operands, in the order of evaluation
+  const Expr *LValue = nullptr; ///< what it writes, or takes the address of
+  bool IsVolatile = false;      ///< that must be read once
+  bool AllRepeatable = true;
+  bool ValueIsUsed = U.ValueUsed && !E->getType()->isVoidType();
+  bool TookForm = false; ///< over from the first operand
+  llvm::SmallDenseMap<const Expr *, Code, 4> Held;
+  Code Target, OldValue; ///< LValue as it is held, and what it had
+  const OperandText Text = [this](const Expr *X) { return textOf(X); };
+};
+
+CheckedOperation::CheckedOperation(FunctionWeave &W, const Expr *E, Use U,
+                                   const SiteList &Given, const SiteList &After)
+    : W(W), E(E), U(U), Before(Given), After(After) {
+  const auto *Unary = dyn_cast<UnaryOperator>(E);
+  const auto *Binary = dyn_cast<BinaryOperator>(E);
+  const auto *Call = dyn_cast<CallExpr>(E);
+  const bool IsAddress = Unary && Unary->getOpcode() == UO_AddrOf;
+  if (Call) {
+    Values.push_back(Call->getCallee());
+    Values.append(Call->arg_begin(), Call->arg_end());
+  } else if (Binary && Binary->isAssignmentOp()) {
+    Values.push_back(Binary->getRHS());
+    LValue = Binary->getLHS();
+  } else if (Unary && (Unary->isIncrementDecrementOp() || IsAddress)) {
+    LValue = Unary->getSubExpr();
+  } else if (Binary) {
+    Values.append({Binary->getLHS(), Binary->getRHS()});
+  } else if (Unary) {
+    Values.push_back(Unary->getSubExpr());
+  }
+  // Who reads the object that is updated comes behind those who ask whether it can be
+  // read, and who computes its new value behind all that ask about that.
+  if (LValue && Given.size() > 1) {
+    Before.clear();
+    for (const Reads Rank : {Reads::Nothing, Reads::ItsValue, Reads::NewValue})
+      llvm::copy_if(Given, std::back_inserter(Before),
+                    [&](const Site *S) { return readsOf(S) == Rank; });
+  }
+  // An atomic update stays one, whatever else it is.
+  IsVolatile = LValue && !IsAddress &&
+               (LValue->getType().isVolatileQualified() ||
+                W.Program.changesByTurns(LValue)) &&
+               !LValue->getType()->isAtomicType();
+  AllRepeatable = !IsVolatile && (!LValue || W.Program.isRepeatable(LValue));
+  for (const Expr *Operand : Values)
+    AllRepeatable &= W.Program.isRepeatable(Operand) ||
+                     (Call && Operand == Call->getCallee() &&
+                      W.Program.InfoOf.lookup(Operand).isPure());
+}
+
+CheckedOperation::Reads CheckedOperation::readsOf(const Site *S,
+                                                  bool *IsLocated) const {
+  Reads Most = Reads::Nothing;
+  for (const Reaction &R : S->Reactions)
+    for (const Alternative &Alt : R.Alternatives) {
+      const UsedCaptures &Used = W.Unit.capturesOf(*Alt.T);
+      const auto IsIt = [&](unsigned N) {
+        return N < Alt.Bound.size() && Alt.Bound[N].E &&
+               Alt.Bound[N].E->IgnoreParenImpCasts() == LValue->IgnoreParens();
+      };
+      if (Used.Fits && !Alt.Bound.empty() && Alt.Bound[0].IsConversion)
+        Most = Reads::NewValue;
+      else if (Used.Fits || llvm::any_of(Used.Read, IsIt))
+        Most = std::max(Most, Reads::ItsValue);
+      if (IsLocated)
+        *IsLocated |= llvm::any_of(Used.Located, IsIt);
+    }
+  return Most;
+}
+
+bool CheckedOperation::plainFits(Arith &A) const {
+  return After.empty() && Before.size() == 1 && !isExternalInline(W.F) &&
+         isPlainFits(*Before[0], W.Unit) && W.Unit.arithOf(E, A);
+}
+
+/// S: before the statement; or behind it, if this is all that it evaluates.
+bool CheckedOperation::asStatements(ExprInfo &I) {
+  if (After.empty() && U.isFirst() && AllRepeatable) {
+    // What is longer is a helper that sites share.
+    constexpr size_t Longest = 180;
+    for (const Site *S : Before) {
+      Code Line = W.Write.statement(*S);
+      if (!W.Unit.Opts.Explain && Line.str().size() > Longest)
+        if (const Code Call = W.Write.call(*S); !Call.empty())
+          Line = c::statement(Call);
+      if (Line.empty())
+        continue;
+      U.F->Before.push_back(Line);
+      W.Book.woven(*S, "S");
+    }
+    return I.Woven = true;
+  }
+  const auto *Whole = U.isOnce() ? dyn_cast_or_null<Expr>(U.F->S) : nullptr;
+  if (!Before.empty() || U.AheadOnly || !Whole || U.F->IsValue ||
+      Whole->IgnoreParenCasts() != E || llvm::any_of(After, [&](const Site *S) {
+        return needsResult(W.Unit, *S);
+      }))
+    return false;
+  U.F->After.append(W.Write.statements(After));
+  return I.Woven = I.Replaced = true;
+}
+
+/// What keeps a shadow asks for the lvalue only: `*log(&a[i++]) = f()`.
+bool CheckedOperation::asWrapper(ExprInfo &I) {
+  if (!LValue || !After.empty() || U.AheadOnly || Before.size() != 1 ||
+      !Before[0]->Wrap)
+    return false;
+  const TokenRange R = W.Unit.RangeOf.of(LValue);
+  const Code Wrapped = Before[0]->Wrap(c::tokens(R));
+  if (Wrapped.empty() || R.empty())
+    return false;
+  W.Unit.Edits.replace(R, Wrapped);
+  W.Book.woven(*Before[0], "C");
+  I.Depth += 2;
+  return I.Woven = I.Replaced = true;
+}
+
+Code CheckedOperation::textOf(const Expr *X) const {
+  for (const Expr *Key : {X, X->IgnoreParenImpCasts()})
+    if (const auto Found = Held.find(Key); Found != Held.end())
+      return Found->second;
+  // An argument that is captured as it was before its conversion is held so.
+  for (const auto &[Operand, Value] : Held)
+    if (Operand->IgnoreParenImpCasts() == X->IgnoreParenImpCasts() &&
+        (!isa<CallExpr>(E) || Operand->getType() == X->getType() ||
+         !W.Program.Captured.count(X->IgnoreParenImpCasts())))
+      return Value;
+  return W.Program.textOf(X);
+}
+
+/// T: evaluates the operands in steps of F. False if it has refused.
+bool CheckedOperation::holdOperands(Form &F) {
+  constexpr const char *NoName = "the type of an operand has no name here";
+  if (LValue && !W.Temps.canHold(LValue, U))
+    return refuse(NoName);
+  const auto Writes = [&](const Expr *X) {
+    return W.Program.InfoOf.lookup(X).Writes;
+  };
+  const auto *Binary = dyn_cast<BinaryOperator>(E);
+  const bool LValueFirst = LValue && Binary && !takesRightFirst(*Binary);
+  if (LValueFirst)
+    Target = W.Made.holdLValue(LValue, U, Writes(Values[0]), F.Steps);
+  for (size_t N = 0; N < Values.size(); ++N) {
+    const Expr *Operand = Values[N];
+    if (const auto *Ref = dyn_cast<DeclRefExpr>(Operand->IgnoreParenImpCasts());
+        isa<CallExpr>(E) && N == 0 && Ref &&
+        isa<FunctionDecl>(Ref->getDecl())) {
+      Held[Operand] = W.Program.textOf(Ref);
+      continue;
+    }
+    if (!W.Program.isRepeatable(Operand) &&
+        !W.Temps.canDeclare(decayed(Operand->getType(), W.Context), U))
+      return refuse(NoName);
+    // An operand keeps its own tokens if nothing that is evaluated later can
+    // change it.
+    const bool LaterWrites =
+        (LValue && !LValueFirst && Writes(LValue)) ||
+        llvm::any_of(llvm::drop_begin(Values, N + 1), Writes);
+    TookForm |= N == 0 && W.Made.isPlaced(Operand->IgnoreImplicit());
+    Held[Operand] = W.Made.hold(Operand, U, LaterWrites, F.Steps);
+  }
+  if (!LValue)
+    return true;
+  if (!LValueFirst)
+    Target = W.Made.holdLValue(LValue, U, false, F.Steps);
+  Held[LValue] = Target;
+  return !IsVolatile || (Binary && Binary->getOpcode() == BO_Assign) ||
+         readOnce(F);
+}
+
+/// Reads LValue into OldValue, behind the sites that do not ask for that.
+bool CheckedOperation::readOnce(Form &F) {
+  while (!Before.empty() && readsOf(Before[0]) == Reads::Nothing) {
+    F.Steps.append(W.Write.calls(Before[0], "T", Text));
+    Before.erase(Before.begin());
+  }
+  bool IsLocated = false;
+  for (const Site *S : llvm::concat<const Site *const>(Before, After))
+    readsOf(S, &IsLocated);
+  if (IsLocated)
+    return refuse(
+        "it is read once, and both its value and its place are asked for");
+  Held[LValue] = OldValue = W.Temps.temporary(valueType(LValue, W.Context), U);
+  F.Steps.push_back(c::assign(OldValue, Target));
+  return true;
+}
+
+/// The operation over the operands that are held.
+Code CheckedOperation::rebuilt(Form &F) const {
+  Codes Of;
+  for (const Expr *Operand : Values)
+    Of.push_back(Held.lookup(Operand));
+  if (isa<CallExpr>(E))
+    return c::call(Of[0], ArrayRef<Code>(Of).drop_front());
+  if (const auto *B = dyn_cast<BinaryOperator>(E)) {
+    if (!OldValue.empty())
+      return c::quote(
+          "$0 = $1 $2 $3", Target, OldValue,
+          BinaryOperator::getOpcodeStr(
+              BinaryOperator::getOpForCompoundAssignment(B->getOpcode())),
+          Of[0]);
+    if (LValue)
+      return c::quote("$0 $1 $2", Target, B->getOpcodeStr(), Of[0]);
+    // The operator stays on its line.
+    const TokenIndex At = W.Unit.Tokens.indexOf(B->getOperatorLoc());
+    return c::quote("$0 $1 $2", Of[0],
+                    At < W.Unit.Tokens.size() ? c::tokens({At, At + 1})
+                                              : B->getOpcodeStr(),
+                    Of[1]);
+  }
+  const auto *Unary = cast<UnaryOperator>(E);
+  if (OldValue.empty())
+    return c::quote(Unary->isPostfix() ? "$1$0" : "$0$1",
+                    UnaryOperator::getOpcodeStr(Unary->getOpcode()),
+                    LValue ? Target : Of[0]);
+  const Code Assign = c::quote(
+      Unary->isIncrementOp() ? "$0 = $1 + 1" : "$0 = $1 - 1", Target, OldValue);
+  if (!Unary->isPostfix() || !ValueIsUsed || !After.empty())
+    return Assign;
+  F.Steps.push_back(Assign);
+  return OldValue;
+}
+
+/// Makes the value of F a step, and the sites behind it further ones. False if it has refused.
+bool CheckedOperation::addAfter(Form &F) {
+  const bool IsKept = ValueIsUsed || llvm::any_of(After, [&](const Site *S) {
+                        return needsResult(W.Unit, *S);
+                      });
+  if (IsKept && !W.Temps.canDeclare(E->getType(), U))
+    return refuse(U.hasBlock() ? "the type of the result has no name here"
+                               : "there is no block for a temporary");
+  KeptValue Result;
+  if (IsKept) {
+    Result = W.Temps.keep(E, E->getType(), U);
+    Held[E] = Result.Value;
+  }
+  F.Steps.push_back(IsKept ? Result.store(F.Value) : F.Value);
+  F.Steps.append(W.Write.calls(After, IsKept ? "T" : "C", Text));
+  F.Value = ValueIsUsed ? Result.Value : Code();
+  return true;
+}
+
+void CheckedOperation::weave(ExprInfo &I) {
+  const TokenRange R = W.Unit.RangeOf.of(E);
+  Arith A;
+  const auto AsValue = [&](const Code &Call) {
+    W.Unit.Edits.replace(R, Call);
+    W.Book.woven(*Before[0], "V");
+    I.Woven = I.Replaced = true;
+  };
+  // Nested calls of helpers nest their parentheses; compilers allow some 250.
+  if (W.Unit.isNative() && !U.AheadOnly &&
+      (I.Depth < MostNestedParentheses || !U.hasBlock()) && plainFits(A))
+    if (const Code Call = byBuiltin(W, E, *Before[0], A); !Call.empty()) {
+      I.Depth += A.WritesLeft ? 2 : 1;
+      return AsValue(Call);
+    }
+  if (asStatements(I) || asWrapper(I))
+    return;
+  if (U.AheadOnly)
+    return (void)refuse(
+        "the value of a range designator can be checked before the "
+        "statement only");
+  const bool Rebuild = !Before.empty() && !AllRepeatable;
+  if (Rebuild && !U.hasBlock()) {
+    if (plainFits(A) && !A.WritesLeft)
+      return AsValue(byHelper(W, *Before[0], A));
+    return (void)refuse(
+        "an operand has side effects, and there is no block for a "
+        "temporary");
+  }
+  Form F;
+  if (Rebuild) {
+    if (!holdOperands(F))
+      return;
+    F.Steps.append(W.Write.calls(Before, "T", Text));
+    F.Value = rebuilt(F);
+  } else {
+    // What the operands check comes first, and their tokens then stand as they were.
+    SmallVector<const Expr *, 4> Parts = Values;
+    if (LValue)
+      Parts.push_back(LValue);
+    W.Made.passChecks(E, Parts);
+    F.Steps = W.Made.ChecksIn.lookup(E);
+    F.Value = F.Steps.empty() ? c::tokens(R) : W.Unit.Fresh.text(R);
+    F.Steps.append(W.Write.calls(Before, "C", Text));
+  }
+  // Clang 14 gives an atomic assignment the atomic type, and then takes it as
+  // an operand of arithmetic only.
+  if (const auto *Atomic = E->getType()->getAs<AtomicType>();
+      Atomic && ValueIsUsed)
+    F.Value = c::quote("(($0)(($1) - 0))",
+                       declare(Atomic->getValueType(), "", W.Context), F.Value);
+  if ((!After.empty() && !addAfter(F)) || (F.Steps.empty() && !Rebuild))
+    return;
+  // A form that took over that of its first operand is no deeper.
+  I.Depth += !W.Made.InParens.count(E) && !TookForm;
+  I.Woven = true;
+  I.Replaced |= Rebuild || !After.empty();
+  if (I.Replaced)
+    W.Made.ChecksIn.erase(E);
+  else
+    W.Made.ChecksIn[E] = F.Steps;
+  W.Made.place(E, F);
+}
+
+} // namespace
+
+void weaveOperation(FunctionWeave &W, const Expr *E, Use U,
+                    const SiteList &Before, const SiteList &After,
+                    ExprInfo &I) {
+  SiteList Both = Before;
+  Both.append(After);
+  if (W.Unit.RangeOf.of(E).empty() && !W.Program.InClause)
+    W.Book.refuse(Both, "the operation has no tokens of its own");
+  else if (E->isLValue() || isa<ArraySubscriptExpr>(E))
+    weaveAccess(W, E, U, Both, After.empty(), I);
+  else
+    CheckedOperation(W, E, U, Before, After).weave(I);
+}
+
+} // namespace transver

@@ -1,0 +1,137 @@
+//===- Ends.cpp - Where functions and the program begin and end -----------===//
+
+#include "code/Fixed.h"
+#include "weave/place/FunctionWeave.h"
+#include "weave/upkeep/AssignedFlags.h"
+#include "weave/upkeep/Shadows.h"
+#include "clang/AST/Attr.h"
+
+using namespace clang;
+
+namespace transver {
+namespace {
+
+constexpr c::Fixed EndOfParts{
+#include "transver/end-of-parts.inc"
+};
+
+/// Where the unit is one of several, what S does, the function End, is done by the last of
+/// them that ends. (Shared libraries end after what uses them.)
+void weavePartEnd(FunctionWeave &W, const Site &S, const Code &End,
+                  bool HasQuickExit) {
+  UnitWeave &Unit = W.Unit;
+  const std::string Stem = Unit.Automata[S.Automaton]->Name;
+  SmallVector<c::Word, 8> Words = {
+      {"END", End},
+      {"UNITS", Unit.Fresh.fresh(Stem + "_units")},
+      {"OFMAIN", Unit.Fresh.fresh(Stem + "_end_of_main")}};
+  Unit.Shared.line(EndOfParts.lines("variables", Words));
+  Codes Steps;
+  if (W.F.isMain())
+    Steps.push_back(c::assign(Words[2].second, End));
+  if (HasQuickExit) {
+    if (!llvm::is_contained(Unit.End.Registers, "at_quick_exit"))
+      Unit.End.Registers.push_back("at_quick_exit");
+    Steps.push_back(
+        c::call("at_quick_exit",
+                Unit.Shared.function(Stem + "_quick_end", "void", "void",
+                                     EndOfParts.body("quick", Words))));
+  }
+  Words.append({{"MORE", c::statement(c::sequence(Steps))},
+                {"FIRST", Unit.Fresh.fresh(Stem + "_begin")},
+                {"LAST", Unit.Fresh.fresh(Stem + "_end")}});
+  Unit.Shared.line(EndOfParts.lines("count", Words));
+}
+
+} // namespace
+
+Codes weaveProgramEnd(FunctionWeave &W, ArrayRef<Site> AtEnd) {
+  UnitWeave &Unit = W.Unit;
+  const TranslationUnitDecl &All = *W.Context.getTranslationUnitDecl();
+  const auto HasQuickExit = [&] {
+    return llvm::any_of(All.lookup(&W.Context.Idents.get("quick_exit")),
+                        [](const NamedDecl *D) { return D->isReferenced(); });
+  };
+  const auto AsFunction = [&](ArrayRef<Code> Steps) {
+    return Unit.Shared.function("end", "void", "void",
+                                c::braces(c::sequence(Steps)));
+  };
+  Codes Steps;
+  for (const Site &S : AtEnd)
+    for (const Code &Step : W.Write.statements(&S))
+      if (Unit.Opts.IsPart)
+        weavePartEnd(W, S, AsFunction(Step), HasQuickExit());
+      else
+        Steps.push_back(Step);
+  if (Steps.empty())
+    return {};
+  const Code End = AsFunction(Steps);
+  // A destructor runs after what atexit was told; the last of them has the
+  // smallest number that a program may use.
+  if (llvm::any_of(All.decls(),
+                   [](const Decl *D) { return D->hasAttr<DestructorAttr>(); }))
+    Unit.Shared.line(c::statements(
+        "__attribute__((destructor(101))) static void $0(void) { $1(); }",
+        Unit.Fresh.fresh("at_end"), End));
+  else
+    Unit.End.Registers.push_back("atexit");
+  if (HasQuickExit())
+    Unit.End.Registers.push_back("at_quick_exit");
+  // The handler that is registered first runs last.
+  Codes Lines;
+  for (const std::string &Register : Unit.End.Registers) {
+    const Code Call = c::call(Register, End);
+    Lines.push_back(c::statement(
+        Unit.End.CountsMain
+            ? c::when(c::quote("$0 == 1", Unit.End.MainDepth), Call)
+            : Call));
+  }
+  return Lines;
+}
+
+bool weaveEntry(FunctionWeave &W, const CompoundStmt *Body, Codes First) {
+  UnitWeave &Unit = W.Unit;
+  const auto Insert = [&](ArrayRef<Code> Lines) {
+    for (const Code &Line : Lines)
+      Unit.Edits.insertLineAfter(Unit.Tokens.indexOf(Body->getLBracLoc()),
+                                 Line);
+  };
+  if (Unit.Shadow)
+    Insert(Unit.Shadow->Lines.AtEntry);
+  if (Unit.Flags)
+    Insert(Unit.Flags->declarations());
+  First.append(W.Write.statements(W.Sites.OnEntry));
+  // In C89 a statement may not stand before a declaration: these get a block.
+  const bool NeedsBlock = !First.empty() && !W.Context.getLangOpts().C99 &&
+                          !Body->body_empty() &&
+                          isa<DeclStmt>(Body->body_front());
+  if (NeedsBlock)
+    First.push_back("{");
+  Insert(First);
+  return NeedsBlock;
+}
+
+void weaveReturn(FunctionWeave &W, const ReturnStmt *S, bool IsPure,
+                 Frame &Fr) {
+  const SiteList Sites = W.Sites.OnReturn.lookup(S);
+  if (IsPure || Sites.empty())
+    return Fr.Before.append(W.Write.statements(Sites));
+  // `return (t = value, action(), t);`
+  const Expr *Value = S->getRetValue();
+  const TokenRange R = W.Unit.RangeOf.of(Value);
+  Form F{{c::tokens(R)}, {}};
+  if (!Value->getType()->isVoidType()) {
+    const KeptValue K =
+        W.Temps.keep(Value, Value->getType(), {&Fr, false, true});
+    F = {{K.store(c::tokens(R))}, K.Value};
+  }
+  F.Steps.append(W.Write.calls(Sites, "T", [&](const Expr *E) {
+    return E->IgnoreParenImpCasts() == Value->IgnoreParenImpCasts() &&
+                   !F.Value.empty()
+               ? F.Value
+               : W.Program.textOf(E);
+  }));
+  W.Unit.Edits.replace(R, c::parens(F.whole()));
+}
+
+} // namespace transver

@@ -1,0 +1,295 @@
+//===- Expressions.cpp - Weaving expressions ------------------------------===//
+
+#include "cfa/EvaluationOrder.h"
+#include "weave/place/Walk.h"
+
+using namespace clang;
+
+namespace transver {
+namespace {
+
+bool isAtomicOrVolatile(QualType T) {
+  return T.isVolatileQualified() || T->isAtomicType();
+}
+
+} // namespace
+
+ExprInfo ExpressionWalk::visitChildren(const Expr *E, Use U) {
+  ExprInfo I;
+  for (const Stmt *Child : E->children())
+    if (const auto *Sub = dyn_cast_or_null<Expr>(Child))
+      I.join(visit(Sub, U.used(true)));
+  return I;
+}
+
+/// Whether T is written as the name of a typedef; some versions of Clang say how
+/// the name is written around it.
+static bool isTypedef(QualType T, const ASTContext &Context) {
+  for (QualType Next; !isa<TypedefType>(T); T = Next) {
+    Next = T.getSingleStepDesugaredType(Context);
+    if (Next == T || isa<TypeOfExprType>(T))
+      return false;
+  }
+  return true;
+}
+
+ExprInfo ExpressionWalk::visitType(QualType T, Use U) {
+  ExprInfo I;
+  // Bounds that a typedef hides were evaluated at the typedef.
+  for (;;) {
+    if (isTypedef(T, W.Context))
+      return I;
+    if (const auto *Array =
+            dyn_cast_or_null<VariableArrayType>(W.Context.getAsArrayType(T))) {
+      if (Array->getSizeExpr())
+        I.join(visit(Array->getSizeExpr(), U.used(true)));
+      T = Array->getElementType();
+    } else if (const clang::ArrayType *Other = W.Context.getAsArrayType(T)) {
+      T = Other->getElementType();
+    } else if (const auto *Pointer = T->getAs<clang::PointerType>()) {
+      T = Pointer->getPointeeType();
+    } else if (const auto *Function = T->getAs<clang::FunctionType>()) {
+      T = Function->getReturnType();
+    } else if (const auto *TypeOf = dyn_cast<TypeOfExprType>(T.getTypePtr())) {
+      if (TypeOf->getUnderlyingExpr()->getType()->isVariablyModifiedType())
+        I.join(visit(TypeOf->getUnderlyingExpr(), U.used(true)));
+      return I;
+    } else {
+      return I;
+    }
+  }
+}
+
+ExprInfo ExpressionWalk::visitThrough(const Expr *E, const Expr *Inner, Use U) {
+  if (isa<ParenExpr>(E))
+    W.Made.InParens.insert(Inner->IgnoreImplicit());
+  const auto *Cast = dyn_cast<ImplicitCastExpr>(E);
+  auto Sites = W.Sites.BeforeNode.find(E);
+  bool IsWoven = Sites != W.Sites.BeforeNode.end() && Done.insert(E).second;
+  bool IsLoad = IsWoven && Cast && Cast->getCastKind() == CK_LValueToRValue;
+  // The value of what is read is held outside of the check of the read, whose
+  // text takes the place of the lvalue's.
+  const Expr *Bare = IsLoad ? Inner->IgnoreParenImpCasts() : nullptr;
+  std::optional<Operands::Capture> Later;
+  if (auto Found =
+          Bare ? W.Program.Captured.find(Bare) : W.Program.Captured.end();
+      Found != W.Program.Captured.end()) {
+    Later = std::move(Found->second);
+    W.Program.Captured.erase(Found);
+  }
+  ExprInfo I = visit(Inner, U);
+  I.Depth += isa<ParenExpr>(E);
+  if (IsLoad)
+    weaveLoad(W, Inner, U, Sites->second, I);
+  if (Later) {
+    W.Program.Captured[Inner] = std::move(*Later);
+    holdCapture(W, Inner, U, I);
+    W.Program.InfoOf[Inner] = W.Program.InfoOf[Bare] = I;
+    Operands::Capture Held = W.Program.Captured[Inner];
+    W.Program.Captured[Bare] = std::move(Held);
+  }
+  if (Cast &&
+      (Cast->getCastKind() == CK_LValueToRValue ||
+       Cast->getCastKind() == CK_AtomicToNonAtomic) &&
+      (isAtomicOrVolatile(Inner->getType()) ||
+       W.Program.changesByTurns(Inner))) {
+    I.Volatile = true;
+    if (U.F)
+      U.F->ImpureSeen = true;
+  }
+  W.Made.passChecks(E, {Inner});
+  if (IsWoven && !IsLoad)
+    weaveConversion(W, E, Inner, U, Sites->second, I);
+  return W.Program.InfoOf[E] = I;
+}
+
+ExprInfo ExpressionWalk::visit(const Expr *E, Use U) {
+  if (const auto *Cast = dyn_cast<ImplicitCastExpr>(E))
+    return visitThrough(E, Cast->getSubExpr(), U);
+  if (const auto *Paren = dyn_cast<ParenExpr>(E))
+    return visitThrough(E, Paren->getSubExpr(), U);
+  if (const auto *Full = dyn_cast<FullExpr>(E))
+    return visitThrough(E, Full->getSubExpr(), U);
+  if (const auto *Opaque = dyn_cast<OpaqueValueExpr>(E)) {
+    ExprInfo I;
+    if (Opaque->getSourceExpr())
+      I = W.Program.InfoOf.lookup(Opaque->getSourceExpr());
+    return W.Program.InfoOf[E] = I;
+  }
+  if (auto [Known, IsNew] = W.Program.InfoOf.try_emplace(E); !IsNew)
+    return Known->second;
+
+  bool Effect = false;
+  ExprInfo I = visitParts(E, U, Effect);
+  I.Writes |= Effect;
+
+  auto Before = W.Sites.BeforeNode.find(E), After = W.Sites.AfterNode.find(E);
+  if (Before != W.Sites.BeforeNode.end() || After != W.Sites.AfterNode.end() ||
+      W.Sites.OnCondition.count(E) || W.Program.Captured.count(E))
+    W.Program.InfoOf[E] = I;
+  if (const auto *Cast = dyn_cast<ExplicitCastExpr>(E);
+      Cast && Before != W.Sites.BeforeNode.end()) {
+    weaveConversion(W, E, Cast->getSubExpr(), U, Before->second, I);
+    if (!I.Replaced)
+      W.Made.passChecks(E, {Cast->getSubExpr()});
+  } else if (Before != W.Sites.BeforeNode.end() ||
+             After != W.Sites.AfterNode.end()) {
+    static const SiteList None;
+    weaveOperation(W, E, U,
+                   Before == W.Sites.BeforeNode.end() ? None : Before->second,
+                   After == W.Sites.AfterNode.end() ? None : After->second, I);
+  } else if (I.Woven && !I.Replaced) {
+    llvm::SmallVector<const Expr *, 4> Parts;
+    for (const Stmt *Child : E->children())
+      if (const auto *Sub = dyn_cast_or_null<Expr>(Child))
+        Parts.push_back(Sub);
+    W.Made.passChecks(E, Parts);
+  }
+  auto Condition = W.Sites.OnCondition.find(E);
+  if (Condition != W.Sites.OnCondition.end()) {
+    weaveCondition(W, E, U, Condition->second, ValueCounts.count(E));
+    I.Woven = I.Replaced = true;
+  }
+  holdCapture(W, E, U, I);
+  if (Effect && U.F)
+    U.F->ImpureSeen = true;
+  return W.Program.InfoOf[E] = I;
+}
+
+/// Whether the tokens of R define a structure, union or enumeration.
+static bool definesType(TokenRange R, const TokenBuffer &Tokens) {
+  for (TokenIndex I = R.Begin; I < R.End; ++I)
+    if (Tokens[I].isOneOf(tok::kw_struct, tok::kw_union, tok::kw_enum))
+      for (unsigned Depth = 0; ++I < R.End;) {
+        if (Tokens[I].is(tok::l_brace))
+          return true;
+        Depth += Tokens[I].is(tok::l_paren);
+        // Attributes and a name stand in between.
+        if (!Depth && !Tokens[I].isOneOf(tok::kw___attribute, tok::identifier))
+          break;
+        Depth -= Tokens[I].is(tok::r_paren);
+      }
+  return false;
+}
+
+ExprInfo ExpressionWalk::visitParts(const Expr *E, Use U, bool &Effect) {
+  ExprInfo I;
+  if (isa<DeclRefExpr, IntegerLiteral, clang::StringLiteral>(E))
+    return I; // as most are
+  // What is written in it can define a type: once, and for what comes behind.
+  if (const auto *Cast = dyn_cast<CStyleCastExpr>(E))
+    Effect = definesType(
+        W.Unit.Tokens.rangeOf({Cast->getLParenLoc(), Cast->getRParenLoc()}),
+        W.Unit.Tokens);
+  else if (isa<UnaryExprOrTypeTraitExpr, CompoundLiteralExpr, VAArgExpr,
+               OffsetOfExpr>(E))
+    Effect = definesType(W.Unit.RangeOf.of(E), W.Unit.Tokens);
+  if (const auto *Member = dyn_cast<MemberExpr>(E)) {
+    I = visit(Member->getBase(), U.used(true));
+  } else if (const auto *B = dyn_cast<BinaryOperator>(E)) {
+    if (B->getOpcode() == BO_Comma) {
+      I = visit(B->getLHS(), U.used(false));
+      I.join(visit(B->getRHS(), U));
+    } else if (B->isLogicalOp()) {
+      I = visit(B->getLHS(), U.used(true));
+      I.joinConditional(visit(B->getRHS(), U.used(true).conditional()));
+    } else if (B->isAssignmentOp()) {
+      bool RightFirst = takesRightFirst(*B);
+      I = visit(RightFirst ? B->getRHS() : B->getLHS(), U.used(true));
+      I.join(visit(RightFirst ? B->getLHS() : B->getRHS(), U.used(true)));
+      Effect = true;
+    } else {
+      I = visit(B->getLHS(), U.used(true));
+      I.join(visit(B->getRHS(), U.used(true)));
+    }
+  } else if (const auto *Cond = dyn_cast<ConditionalOperator>(E)) {
+    I = visit(Cond->getCond(), U.used(true));
+    I.joinConditional(visit(Cond->getTrueExpr(), U.conditional()));
+    I.joinConditional(visit(Cond->getFalseExpr(), U.conditional()));
+  } else if (const auto *Cond = dyn_cast<BinaryConditionalOperator>(E)) {
+    ValueCounts.insert(Cond->getCommon()->IgnoreParenImpCasts());
+    I = visit(Cond->getCommon(), U.used(true));
+    if (auto Found = W.Sites.BeforeNode.find(Cond->getTrueExpr());
+        Found != W.Sites.BeforeNode.end())
+      weaveChosen(W, *Cond, U, Found->second, I);
+    I.joinConditional(visit(Cond->getFalseExpr(), U.conditional()));
+    I.Replaced |= I.Woven; // its tokens stand in no list of operands
+  } else if (const auto *Unary = dyn_cast<UnaryOperator>(E)) {
+    bool Passes = Unary->getOpcode() == UO_Extension;
+    I = visit(Unary->getSubExpr(), Passes ? U : U.used(true));
+    Effect = Unary->isIncrementDecrementOp();
+  } else if (const auto *Cast = dyn_cast<CStyleCastExpr>(E)) {
+    I = visitType(Cast->getTypeAsWritten(), U);
+    I.Replaced |= I.Woven;
+    I.join(visit(Cast->getSubExpr(), U.used(!Cast->getType()->isVoidType())));
+  } else if (const auto *Trait = dyn_cast<UnaryExprOrTypeTraitExpr>(E)) {
+    if (Trait->getTypeOfArgument()->isVariablyModifiedType()) {
+      if (Trait->isArgumentType())
+        I = visitType(Trait->getArgumentType(), U);
+      else
+        I = visit(Trait->getArgumentExpr(), U.used(true));
+      I.Replaced |= I.Woven;
+    }
+  } else if (const auto *Generic = dyn_cast<GenericSelectionExpr>(E)) {
+    I = visit(Generic->getResultExpr(), U);
+    I.Replaced |= I.Woven;
+  } else if (const auto *Choose = dyn_cast<ChooseExpr>(E)) {
+    I = visit(Choose->getChosenSubExpr(), U);
+    I.Replaced |= I.Woven;
+  } else if (const auto *Statement = dyn_cast<StmtExpr>(E)) {
+    // Statements of its own: frames of their own, so U's does not matter
+    // inside. What is after it in the full expression comes after effects.
+    Statements.visitCompound(Statement->getSubStmt(),
+                             /*IsStatementExpression=*/true);
+    Effect = true;
+  } else if (const auto *List = dyn_cast<InitListExpr>(E)) {
+    const InitListExpr *Semantic =
+        List->isSemanticForm() ? List : List->getSemanticForm();
+    if (!Semantic)
+      Semantic = List;
+    const InitListExpr *Written =
+        Semantic->isSyntacticForm() ? Semantic : Semantic->getSyntacticForm();
+    for (const Expr *Init : (Written ? Written : Semantic)->inits())
+      if (const auto *D = dyn_cast_or_null<DesignatedInitExpr>(Init))
+        if (llvm::any_of(D->designators(), [](const auto &Designator) {
+              return Designator.isArrayRangeDesignator();
+            }))
+          RangeInits.insert(D->getInit()->IgnoreImplicit());
+    auto IsInRange = [&](const Expr *Init) {
+      Init = Init->IgnoreImplicit();
+      if (const auto *Inner = dyn_cast<InitListExpr>(Init))
+        if (Inner->isSemanticForm() && Inner->getSyntacticForm())
+          Init = Inner->getSyntacticForm();
+      return RangeInits.count(Init) != 0;
+    };
+    for (const Expr *Init : Semantic->inits())
+      if (Init)
+        I.join(visit(Init, !RangeInits.empty() && IsInRange(Init)
+                               ? U.used(true).aheadOnly()
+                               : U.used(true)));
+    if (Semantic->hasArrayFiller())
+      I.join(visit(Semantic->getArrayFiller(), U.used(true)));
+    I.Replaced |= I.Woven;
+  } else if (const auto *Literal = dyn_cast<CompoundLiteralExpr>(E)) {
+    I = visitType(Literal->getType(), U);
+    I.join(visit(Literal->getInitializer(), U.used(true)));
+    I.Writes = true; // a new object each time
+  } else if (const auto *Pseudo = dyn_cast<PseudoObjectExpr>(E)) {
+    I = visit(Pseudo->getSyntacticForm(), U);
+  } else if (const auto *Argument = dyn_cast<VAArgExpr>(E)) {
+    I = visit(Argument->getSubExpr(), U.used(true));
+    Effect = true;
+  } else if (const auto *Call = dyn_cast<CallExpr>(E)) {
+    I = visit(Call->getCallee(), U.used(true));
+    for (const Expr *Arg : Call->arguments())
+      I.join(visit(Arg, U.used(true)));
+    ++I.Depth;
+    Effect = true;
+  } else {
+    I = visitChildren(E, U);
+    Effect = isa<AtomicExpr>(E);
+  }
+  return I;
+}
+
+} // namespace transver

@@ -1,0 +1,151 @@
+//===- FunctionWeave.cpp - Where a site may stand -------------------------===//
+
+#include "product/LoopOutcome.h"
+#include "weave/place/Walk.h"
+#include "weave/upkeep/Shadows.h"
+
+using namespace clang;
+
+namespace transver {
+namespace {
+
+/// True if S stands for the place of a label, and not for what is done there.
+bool isOfLabel(const Site &S) {
+  auto AsksForIt = [](const Reaction &R) {
+    return llvm::all_of(R.Alternatives, [](const Alternative &Alt) {
+      return Alt.T->When->K == Trigger::Kind::Label;
+    });
+  };
+  return S.AtLabel ||
+         (llvm::all_of(S.Reactions, AsksForIt) && !S.Reactions.empty());
+}
+
+/// Whether the operations of S can stand in a function of their own, and need no arguments.
+bool namesNoLocals(const Site &S) {
+  return !S.Inst && !S.Upkeep &&
+         llvm::all_of(S.Reactions, [](const Reaction &R) {
+           return llvm::all_of(R.Alternatives, [](const Alternative &Alt) {
+             return !Alt.isGuarded() && Alt.Bound.empty();
+           });
+         });
+}
+
+/// What stands behind the label at Place.
+const Stmt *statementAt(const Location &Place) {
+  const Stmt *First = Place.Label->getStmt()->getSubStmt();
+  while (const auto *Attributed = dyn_cast<AttributedStmt>(First))
+    First = Attributed->getSubStmt();
+  return First;
+}
+
+/// The statement with which a round begins; null if there is none.
+const Stmt *statementOfHead(const Location &Head) {
+  // The head of a `while` begins with its condition, and has no statement.
+  const Stmt *First =
+      Head.Loop && isa<WhileStmt>(Head.Loop) ? nullptr : loopBody(Head.Loop);
+  if (!First && Head.Label && Head.Label->getStmt())
+    First = Head.Label->getStmt()->getSubStmt();
+  return First;
+}
+
+void sortByPlace(FunctionWeave &W, const CFA &C, ArrayRef<Site> Sites) {
+  SitesByPlace &By = W.Sites;
+  By.HasStatementExpressions = C.HasStatementExpressions;
+  // The labels, and of which automaton, that have their line.
+  llvm::DenseSet<std::pair<const LabelDecl *, unsigned>> Labels;
+  for (const Site &S : Sites) {
+    const Operation &Op = S.E->Op;
+    if (S.Statement) {
+      By.OnStatement[S.Statement].push_back(&S);
+      continue;
+    }
+    By.Interesting.insert(S.E->Statement);
+    requestCaptures(W, S);
+    const Location &From = C.Locations[S.E->From];
+    if (isOfLabel(S)) {
+      // One line behind the label, whatever edges leave it.
+      if (Labels.insert({From.Label, S.Automaton}).second)
+        By.BodyLines[statementAt(From)].append(W.Write.statements(&S));
+      else
+        W.Book.settle(S);
+      continue;
+    }
+    if (S.AtLoopEntry || Op.K == Operation::Kind::Blank) {
+      if (const Stmt *First = statementOfHead(From))
+        By.BodyLines[First].append(W.Write.statements(&S));
+      else
+        W.Book.refuse(&S, "this place has no statement");
+      continue;
+    }
+    switch (Op.K) {
+    case Operation::Kind::FunctionEntry:
+      By.OnEntry.push_back(&S);
+      break;
+    case Operation::Kind::FunctionReturn:
+      if (Op.Node)
+        By.OnReturn[Op.Node].push_back(&S);
+      else
+        By.OnFallOff.push_back(&S);
+      break;
+    case Operation::Kind::Declare:
+      By.OnDeclaration[Op.Var].push_back(&S);
+      break;
+    case Operation::Kind::Assume:
+      if (const auto *E = dyn_cast_or_null<Expr>(Op.Node))
+        By.OnCondition[E->IgnoreParenImpCasts()].push_back(&S);
+      else if (namesNoLocals(S))
+        By.OnSwitch[Op.Node].push_back(&S);
+      else
+        W.Book.refuse(&S,
+                      "the outcome of a switch has no place for an operation");
+      break;
+    default:
+      (S.Before ? By.BeforeNode : By.AfterNode)[Op.Node].push_back(&S);
+    }
+  }
+}
+
+} // namespace
+
+void weaveFunction(UnitWeave &Unit, SiteTemplates &Templates, const CFA &C,
+                   ArrayRef<Site> Sites, ArrayRef<Site> AtEnd) {
+  const FunctionDecl &F = *C.Function;
+  FunctionWeave W{Unit, F, Templates};
+  // Growing means hashing all again; so many nodes are visited for one site.
+  constexpr unsigned Nodes = 8;
+  W.Program.InfoOf.reserve(Nodes * Sites.size());
+  Unit.RangeOf.expect(Nodes * Sites.size());
+  sortByPlace(W, C, Sites);
+  const auto *Body = dyn_cast<CompoundStmt>(F.getBody());
+  if (!Body)
+    return;
+  Codes First;
+  if (F.isMain() && Unit.End.CountsMain)
+    First.push_back(c::statements("$0++;", Unit.End.MainDepth));
+  First.append(weaveProgramEnd(W, AtEnd));
+  StatementWalk Walk(W);
+  for (const ParmVarDecl *Parameter : F.parameters()) {
+    W.Program.Scope.push_back(Parameter);
+    // Bounds of array parameters; there is no block around them.
+    Walk.Expressions.visitType(Parameter->getOriginalType(), Use());
+  }
+  if (Unit.Shadow) {
+    Unit.Shadow->Scope = &W.Program.Scope;
+    for (const auto &[Statement, Lines] : Unit.Shadow->Lines.AtBody) {
+      // Before a check that stands there, too.
+      Codes &Own = W.Sites.BodyLines[Statement];
+      Own.insert(Own.begin(), Lines.begin(), Lines.end());
+    }
+  }
+  const bool HasBlock = weaveEntry(W, Body, std::move(First));
+  Walk.visitCompound(Body, /*IsStatementExpression=*/false);
+  const TokenIndex Close = Unit.Tokens.indexOf(Body->getRBracLoc());
+  for (const Code &Line : W.Write.statements(W.Sites.OnFallOff))
+    Unit.Edits.insertLine(Close, Line);
+  if (HasBlock)
+    Unit.Edits.insertLine(Close, "}");
+  for (const Site &S : Sites)
+    W.Book.refuse(&S, "the place of the operation was not found");
+}
+
+} // namespace transver

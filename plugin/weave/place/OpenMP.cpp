@@ -1,0 +1,142 @@
+//===- OpenMP.cpp - Weaving directives and their loops --------------------===//
+
+#include "weave/place/Walk.h"
+#include "llvm/ADT/ScopeExit.h"
+
+using namespace clang;
+
+namespace transver {
+
+void StatementWalk::visitOpenMP(const OMPExecutableDirective *S, Frame &Fr) {
+  // The clauses are text of a pragma; what they compute is checked before it.
+  W.Program.InClause = true;
+  for (const OMPClause *Clause : S->clauses())
+    if (Clause)
+      for (const Stmt *Child : const_cast<OMPClause *>(Clause)->children())
+        if (const auto *E = dyn_cast_or_null<Expr>(Child)) {
+          bool Seen = Fr.ImpureSeen;
+          // Clang's own helper expressions of a clause are no part of the
+          // program.
+          if (!Expressions.visit(E, Use{&Fr, false, true}.aheadOnly()).Woven)
+            Fr.ImpureSeen = Seen;
+        }
+  W.Program.InClause = false;
+  const Stmt *Body = S->hasAssociatedStmt() ? S->getRawStmt() : nullptr;
+  if (!Body)
+    return;
+  if (const auto *Loop = dyn_cast<OMPLoopBasedDirective>(S)) {
+    // The loops of the directive keep their headers, and nothing stands between
+    // them.
+    const Stmt *Parent = S;
+    Codes Around;
+    for (unsigned Count = Loop->getLoopsNumber(); Count; --Count) {
+      for (const Stmt *Inner = nullptr; Inner != Body;) {
+        Inner = Body;
+        if (const auto *Captured = dyn_cast<CapturedStmt>(Body))
+          Body = Captured->getCapturedStmt();
+        else if (const auto *Canonical = dyn_cast<OMPCanonicalLoop>(Body))
+          Body = Canonical->getLoopStmt();
+        else if (const auto *Block = dyn_cast<CompoundStmt>(Body);
+                 Block && Block->size() == 1 &&
+                 isa<ForStmt>(Block->body_front()))
+          Body = Block->body_front();
+      }
+      const auto *For = dyn_cast<ForStmt>(Body);
+      if (!For)
+        break;
+      visitCanonicalLoop(For, Fr, Around);
+      Parent = For;
+      Body = For->getBody();
+    }
+    return visitStmt(Body, Parent);
+  }
+  if (isa<OMPAtomicDirective>(S)) {
+    // `x += e` keeps its form: its operands and its update are checked before
+    // it.
+    Use Ahead = Use{&Fr, false, false}.aheadOnly();
+    if (const auto *Block = dyn_cast<CompoundStmt>(Body)) {
+      for (const Stmt *Child : Block->body())
+        if (const auto *E = dyn_cast<Expr>(Child))
+          Expressions.visit(E, Ahead);
+    } else if (const auto *E = dyn_cast<Expr>(Body)) {
+      Expressions.visit(E, Ahead);
+    }
+    return;
+  }
+  if (isa<OMPSectionsDirective>(S) || isa<OMPParallelSectionsDirective>(S)) {
+    // Only the first section may be without its pragma; it stays one statement.
+    if (const auto *Block = dyn_cast<CompoundStmt>(Body)) {
+      for (const Stmt *Child : Block->body())
+        visitStmt(Child, S);
+      return;
+    }
+  }
+  visitStmt(Body, S);
+}
+
+/// `for (…)` with a variable of its own, if it is not declared there.
+static Code headerText(FunctionWeave &W, const ForStmt &S) {
+  TokenIndex For = W.Unit.Tokens.indexOf(S.getForLoc()),
+             Close = W.Unit.Tokens.indexOf(S.getRParenLoc());
+  Code Type;
+  if (const auto *B = dyn_cast_or_null<BinaryOperator>(S.getInit()))
+    Type = declare(B->getLHS()->getType(), "", W.Context);
+  return c::quote(
+      "for ($0", c::list({Type, W.Unit.Fresh.text({For + 2, Close + 1})}, " "));
+}
+
+void StatementWalk::visitCanonicalLoop(const ForStmt *S, Frame &Outer,
+                                       Codes &Around) {
+  // The bounds and the step are evaluated once, before the loop; the variable
+  // itself is computed from the number of the round. Those of an inner loop can
+  // name the variables of the loops around it (`collapse`): they are checked for
+  // each value, ahead of all.
+  Frame Own;
+  Own.S = Outer.S;
+  Own.CanInsert = Outer.CanInsert;
+  Own.ImpureSeen = Outer.ImpureSeen;
+  Frame &Fr = Around.empty() ? Outer : Own;
+  auto End = llvm::make_scope_exit([&] {
+    if (!Own.Before.empty())
+      Outer.Before.push_back(c::statements("$0 $1", c::list(Around, " "),
+                                           c::braces(c::sequence(Own.Before))));
+    Around.push_back(headerText(W, *S));
+  });
+  Use Ahead = Use{&Fr, false, true}.aheadOnly();
+  if (const auto *Decls = dyn_cast_or_null<DeclStmt>(S->getInit())) {
+    for (const Decl *D : Decls->decls())
+      if (const auto *V = dyn_cast<VarDecl>(D)) {
+        if (V->getInit())
+          Expressions.visit(V->getInit(), Ahead);
+        W.Program.Scope.push_back(V);
+      }
+  } else if (const auto *B = dyn_cast_or_null<BinaryOperator>(S->getInit())) {
+    Expressions.visit(B->getRHS(), Ahead);
+  }
+  if (S->getCond())
+    Expressions.visit(S->getCond(), Ahead);
+  const auto *Step = S->getInc() ? S->getInc()->IgnoreParenImpCasts() : nullptr;
+  if (!Step)
+    return;
+  llvm::SmallVector<const Stmt *, 2> OfVariable = {Step};
+  if (const auto *B = dyn_cast<BinaryOperator>(Step)) {
+    const Expr *Right = B->getRHS()->IgnoreParenImpCasts();
+    const auto *Sum = dyn_cast<BinaryOperator>(Right);
+    if (B->getOpcode() == BO_Assign && Sum) { // i = i + step
+      OfVariable.push_back(Sum);
+      Expressions.visit(Sum->getLHS(), Ahead);
+      Expressions.visit(Sum->getRHS(), Ahead);
+    } else {
+      Expressions.visit(B->getRHS(), Ahead);
+    }
+  }
+  for (const Stmt *Node : OfVariable)
+    for (auto *Sites : {&W.Sites.BeforeNode, &W.Sites.AfterNode}) {
+      auto Found = Sites->find(Node);
+      if (Found != Sites->end())
+        for (const Site *At : Found->second)
+          W.Book.holds(*At, "OpenMP computes the variable of the loop");
+    }
+}
+
+} // namespace transver

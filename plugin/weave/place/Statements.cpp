@@ -1,0 +1,248 @@
+//===- Statements.cpp - Weaving statements --------------------------------===//
+
+#include "weave/place/Walk.h"
+#include "weave/upkeep/Shadows.h"
+#include "clang/AST/Attr.h"
+
+using namespace clang;
+
+namespace transver {
+namespace {
+
+/// What makes the log of memory forget the variables in scope from First on; may be
+/// no line.
+Codes forgetFrom(FunctionWeave &W, size_t First) {
+  const ArrayRef<const VarDecl *> Scope = W.Program.Scope;
+  const Code Forget =
+      W.Unit.Shadow->forget(Scope.drop_front(std::min(First, Scope.size())));
+  return Forget.empty() ? Codes() : Codes{c::statement(Forget)};
+}
+
+/// What is done where the `if` of an `else if` begins. Long chains stay flat: it stands in
+/// the condition.
+void beginElseIf(FunctionWeave &W, const IfStmt *S, const SiteList &Begins) {
+  const TokenRange R = W.Unit.RangeOf.of(S->getCond());
+  const Form F{W.Write.calls(Begins, "C"), c::tokens(R)};
+  if (!F.Steps.empty() && !R.empty())
+    W.Unit.Edits.replace(R, c::parens(F.whole()));
+}
+
+/// Inserts what has gathered around the statement of Fr.
+void finish(FunctionWeave &W, Frame &Fr) {
+  if (Fr.Temps.empty() && Fr.Before.empty() && Fr.After.empty())
+    return;
+  TokenRange R = W.Unit.RangeOf.ofStatement(Fr.S);
+  if (R.empty()) {
+    DiagnosticsEngine &Diags = W.Context.getDiagnostics();
+    Diags.Report(Fr.S->getBeginLoc(),
+                 Diags.getCustomDiagID(
+                     DiagnosticsEngine::Error,
+                     "transver: this statement has no tokens of its own"));
+    W.Unit.Failed = true;
+    return;
+  }
+  bool IsDeclaration = isa<DeclStmt>(Fr.S);
+  bool InBlock = isa<CompoundStmt>(Fr.Parent);
+  bool C99 = W.Context.getLangOpts().C99;
+  bool Braces = !InBlock && !IsDeclaration && !Fr.IsValue;
+  // A declaration stands behind no label before C23, and before C99 only at the
+  // beginning of a block.
+  if (InBlock && (!C99 || Fr.Labels) && !Fr.Temps.empty() && !IsDeclaration &&
+      !Fr.IsValue)
+    Braces = true;
+  TokenIndex First = R.Begin, Last = R.End - 1;
+  // One line for what opens the block; a declaration behind a label is as good
+  // as the labelled declaration that it stands before.
+  const Code Opening =
+      c::list({Braces ? "{" : "", c::list(Fr.Temps, " ")}, " ");
+  const auto *Block = dyn_cast<CompoundStmt>(Fr.Parent);
+  if (!Opening.empty() && Fr.IsValue && !C99 && Block)
+    // The value of a statement expression cannot be put into a block.
+    W.Unit.Edits.insertLineAfter(W.Unit.Tokens.indexOf(Block->getLBracLoc()),
+                                 Opening);
+  else if (!Opening.empty() && Fr.IsValue && Fr.Labels)
+    W.Unit.Edits.insertLine(W.Unit.RangeOf.of(Fr.Labels).Begin, Opening);
+  else if (!Opening.empty())
+    W.Unit.Edits.insertLine(First, Opening, Fr.WithPragmas);
+  for (const Code &Line : Fr.Before)
+    W.Unit.Edits.insertLine(First, Line, Fr.WithPragmas);
+  for (const Code &Line : Fr.After)
+    W.Unit.Edits.insertLineAfter(Last, Line);
+  if (Braces)
+    W.Unit.Edits.insertAfter(Last, " }");
+}
+
+} // namespace
+
+void StatementWalk::visitCompound(const CompoundStmt *S,
+                                  bool IsStatementExpression) {
+  size_t Outside = W.Program.Scope.size();
+  auto Lines = W.Sites.BodyLines.find(S);
+  if (Lines != W.Sites.BodyLines.end()) {
+    TokenIndex Open = W.Unit.Tokens.indexOf(S->getLBracLoc());
+    for (const Code &Line : Lines->second)
+      W.Unit.Edits.insertLineAfter(Open, Line);
+  }
+  for (const Stmt *Child : S->body())
+    visitStmt(Child, S, nullptr, nullptr,
+              IsStatementExpression && Child == S->body_back());
+  bool Leaves =
+      !S->body_empty() &&
+      (isa<ReturnStmt>(S->body_back()) || isa<BreakStmt>(S->body_back()) ||
+       isa<ContinueStmt>(S->body_back()) || isa<GotoStmt>(S->body_back()));
+  if (W.Unit.Shadow && !IsStatementExpression && !Leaves)
+    for (const Code &Line : forgetFrom(W, Outside))
+      W.Unit.Edits.insertLine(W.Unit.Tokens.indexOf(S->getRBracLoc()), Line);
+  W.Program.Scope.resize(Outside);
+}
+
+void StatementWalk::visitStmt(const Stmt *S, const Stmt *Parent,
+                              const Stmt *Outer, Frame *ElseOf, bool IsValue) {
+  if (!S)
+    return;
+  if (!Outer)
+    Outer = S;
+  if (const auto *Compound = dyn_cast<CompoundStmt>(S)) {
+    FirstLabel = nullptr;
+    return visitCompound(Compound, false);
+  }
+  // Lines before a label. Where the labelled statement is a body without
+  // braces, both become a block.
+  if (isa<LabelStmt>(S) || isa<SwitchCase>(S)) {
+    auto Between = W.Sites.BodyLines.find(S);
+    if (Between != W.Sites.BodyLines.end() && !Between->second.empty()) {
+      TokenRange R = W.Unit.RangeOf.ofStatement(S);
+      bool Braces = !isa<CompoundStmt>(Parent);
+      if (Braces)
+        W.Unit.Edits.insertLine(R.Begin, "{");
+      for (const Code &Line : Between->second)
+        W.Unit.Edits.insertLine(R.Begin, Line);
+      if (Braces)
+        W.Unit.Edits.insertAfter(R.End - 1, " }");
+    }
+    if (!FirstLabel)
+      FirstLabel = S;
+    const auto *Label = dyn_cast<LabelStmt>(S);
+    return visitStmt(Label ? Label->getSubStmt()
+                           : cast<SwitchCase>(S)->getSubStmt(),
+                     Parent, nullptr, nullptr, IsValue);
+  }
+  if (const auto *Attributed = dyn_cast<AttributedStmt>(S))
+    return visitStmt(Attributed->getSubStmt(), Parent, Outer, nullptr, IsValue);
+
+  Frame Fr;
+  Fr.S = S;
+  Fr.Parent = Parent;
+  Fr.Labels = std::exchange(FirstLabel, nullptr);
+  Fr.TempOwner = ElseOf ? ElseOf->TempOwner : &Fr;
+  Fr.CanInsert = !ElseOf;
+  Fr.IsValue = IsValue;
+  Fr.WithPragmas = Outer != S || isa<ForStmt>(S) || isa<WhileStmt>(S) ||
+                   isa<DoStmt>(S) || isa<OMPExecutableDirective>(S);
+  auto Lines = W.Sites.BodyLines.find(S);
+  if (Lines != W.Sites.BodyLines.end())
+    Fr.Before = Lines->second;
+  auto Begins = W.Sites.OnStatement.find(S);
+  if (Begins != W.Sites.OnStatement.end() && !ElseOf)
+    writeBefore(W, Begins->second, Fr);
+  if (W.Unit.Shadow) {
+    Fr.Temps.append(W.Unit.Shadow->Lines.BeforeLoop.lookup(S));
+    Fr.Before.append(W.Unit.Shadow->Lines.AtEntries.lookup(S));
+  }
+
+  bool Visit = W.Sites.isInteresting(S);
+  bool IsLoop = isa<WhileStmt>(S) || isa<ForStmt>(S) || isa<DoStmt>(S);
+  if (IsLoop)
+    ContinueScopes.push_back(W.Program.Scope.size());
+  if (IsLoop || isa<SwitchStmt>(S))
+    BreakScopes.push_back(W.Program.Scope.size());
+  if (W.Unit.Shadow && (isa<BreakStmt>(S) || isa<ContinueStmt>(S))) {
+    const std::vector<size_t> &Left =
+        isa<BreakStmt>(S) ? BreakScopes : ContinueScopes;
+    if (!Left.empty())
+      Fr.Before.append(forgetFrom(W, Left.back()));
+  }
+  if (const auto *E = dyn_cast<Expr>(S)) {
+    if (Visit)
+      Expressions.visit(E, {&Fr, false, IsValue});
+  } else if (const auto *Decls = dyn_cast<DeclStmt>(S)) {
+    visitDeclStmt(Decls, Fr);
+  } else if (const auto *Return = dyn_cast<ReturnStmt>(S)) {
+    if (const Expr *Value = Return->getRetValue();
+        Visit || W.Sites.OnReturn.count(S))
+      weaveReturn(
+          W, Return,
+          !Value || Expressions.visit(Value, {&Fr, false, true}).isPure(), Fr);
+  } else if (const auto *If = dyn_cast<IfStmt>(S)) {
+    if (Visit) {
+      takeConditionLines(W, If->getCond(), If, Fr);
+      Expressions.visit(If->getCond(), {&Fr, false, true});
+    }
+    if (ElseOf && Begins != W.Sites.OnStatement.end())
+      beginElseIf(W, If, Begins->second);
+    Fr.CanInsert = false;
+    visitStmt(If->getThen(), If);
+    if (If->getElse())
+      visitStmt(If->getElse(), If, nullptr,
+                isa<IfStmt>(If->getElse()) ? &Fr : nullptr);
+  } else if (const auto *While = dyn_cast<WhileStmt>(S)) {
+    Fr.CanInsert = false;
+    if (Visit) {
+      takeConditionLines(W, While->getCond(), While, Fr);
+      Expressions.visit(While->getCond(), {&Fr, false, true});
+    }
+    visitStmt(While->getBody(), While);
+  } else if (const auto *For = dyn_cast<ForStmt>(S)) {
+    visitFor(For, Fr);
+  } else if (const auto *Do = dyn_cast<DoStmt>(S)) {
+    Fr.CanInsert = false;
+    visitStmt(Do->getBody(), Do);
+    if (Visit)
+      Expressions.visit(Do->getCond(), {&Fr, false, true});
+  } else if (const auto *Switch = dyn_cast<SwitchStmt>(S)) {
+    if (Visit) {
+      Expressions.visit(Switch->getCond(), {&Fr, false, true});
+      weaveSwitch(W, Switch, Fr);
+    }
+    Fr.CanInsert = false;
+    visitStmt(Switch->getBody(), Switch);
+  } else if (const auto *OpenMP = dyn_cast<OMPExecutableDirective>(S)) {
+    visitOpenMP(OpenMP, Fr);
+  } else if (const auto *Captured = dyn_cast<CapturedStmt>(S)) {
+    return visitStmt(Captured->getCapturedStmt(), Parent, Outer);
+  } else {
+    for (const Stmt *Child : S->children()) {
+      if (const auto *E = dyn_cast_or_null<Expr>(Child))
+        Expressions.visit(E, {&Fr, false, true});
+      else if (Child)
+        visitStmt(Child, S);
+      Fr.CanInsert = false;
+    }
+  }
+  if (IsLoop)
+    ContinueScopes.pop_back();
+  if (IsLoop || isa<SwitchStmt>(S))
+    BreakScopes.pop_back();
+  Fr.S = Outer;
+  finish(W, Fr);
+}
+
+void StatementWalk::visitFor(const ForStmt *S, Frame &Fr) {
+  size_t Outside = W.Program.Scope.size();
+  if (const auto *Decls = dyn_cast_or_null<DeclStmt>(S->getInit()))
+    visitDeclStmt(Decls, Fr);
+  else if (const auto *E = dyn_cast_or_null<Expr>(S->getInit());
+           E && W.Sites.isInteresting(S))
+    Expressions.visit(E, {&Fr, false, false});
+  Fr.CanInsert = false;
+  if (S->getCond() && W.Sites.isInteresting(S)) {
+    takeConditionLines(W, S->getCond(), S, Fr);
+    Expressions.visit(S->getCond(), {&Fr, false, true});
+  }
+  if (S->getInc() && W.Sites.isInteresting(S))
+    Expressions.visit(S->getInc(), {&Fr, false, false});
+  visitStmt(S->getBody(), S);
+  W.Program.Scope.resize(Outside);
+}
+
+} // namespace transver

@@ -1,0 +1,194 @@
+//===- Temporaries.cpp - Variables of our own in a block of the program ---===//
+
+#include "weave/place/Temporaries.h"
+
+using namespace clang;
+
+namespace transver {
+
+bool isWrittenConstant(const Expr *E) {
+  E = E->IgnoreParenImpCasts();
+  if (const auto *Ref = dyn_cast<DeclRefExpr>(E))
+    return isa<EnumConstantDecl>(Ref->getDecl()) ||
+           isa<FunctionDecl>(Ref->getDecl());
+  if (const auto *U = dyn_cast<UnaryOperator>(E))
+    return (U->getOpcode() == UO_Minus || U->getOpcode() == UO_Plus) &&
+           isWrittenConstant(U->getSubExpr());
+  return isa<IntegerLiteral>(E) || isa<CharacterLiteral>(E) ||
+         isa<FloatingLiteral>(E) || isa<clang::StringLiteral>(E);
+}
+
+Code BlockTemporaries::temporary(QualType Type, Use U) {
+  const std::string Name = Unit.Fresh.local("t" + std::to_string(++Count));
+  if (!U.hasBlock())
+    return Name;
+  const TypeDecl *Named = namedBy(Type);
+  TokenRange Statement = Unit.RangeOf.of(U.F->TempOwner->S);
+  Code Declared;
+  if (Named && Named->getIdentifier() && isOutOfSight(*Named, Statement)) {
+    // What a typedef stands for can be in sight. Else the type gets a name where
+    // it is.
+    QualType Plain = Context.getCanonicalType(Type);
+    Named = namedBy(Plain);
+    Declared = !Named || !isOutOfSight(*Named, Statement)
+                   ? declareValue(Plain, Name, Unit)
+                   : c::list({typedefOf(Type), Name}, " ");
+  } else {
+    Declared = declareValue(Type, Name, Unit);
+  }
+  U.F->TempOwner->Temps.push_back(c::statement(Declared));
+  return Name;
+}
+
+/// The `;` behind the declaration in a block that begins before token At.
+static TokenIndex endOfDeclaration(TokenIndex At, const TokenBuffer &Tokens) {
+  for (int Depth = 0; At < Tokens.size() && Depth >= 0; ++At) {
+    Depth += Tokens[At].isOneOf(tok::l_brace, tok::l_paren, tok::l_square);
+    Depth -= Tokens[At].isOneOf(tok::r_brace, tok::r_paren, tok::r_square);
+    if (!Depth && Tokens[At].is(tok::semi))
+      return At;
+  }
+  return Tokens.size();
+}
+
+Code BlockTemporaries::typedefOf(QualType Type) {
+  const auto Declare = [&](StringRef Name) {
+    return declareValue(Type, Name, Unit);
+  };
+  if (isVisibleAtFileScope(Type))
+    return Unit.Shared.type(Declare);
+  Code &Name = Typedefs[Declare("type")];
+  if (Name.empty()) {
+    Name = Unit.Fresh.fresh("type");
+    Unit.Edits.insertAfter(
+        endOfDeclaration(Unit.Tokens.indexOf(definitionOf(Type)), Unit.Tokens),
+        c::statements(" typedef $0;", Declare(Name.text())));
+  }
+  return Name;
+}
+
+bool BlockTemporaries::isOutOfSight(const TypeDecl &Named,
+                                    TokenRange Statement) const {
+  const TypeDecl *Definition = &Named;
+  if (const auto *Tag = dyn_cast<TagDecl>(&Named)) {
+    if (const TypedefNameDecl *Name = Tag->getTypedefNameForAnonDecl())
+      return isOutOfSight(*Name, Statement);
+    if (Tag->getDefinition())
+      Definition = Tag->getDefinition();
+  }
+  TokenIndex At = Unit.Tokens.indexOf(Definition->getLocation());
+  if (At >= Statement.Begin && At < Statement.End)
+    return true;
+  if (!Locals)
+    Locals.emplace(Program.F, Unit.RangeOf, Unit.Tokens);
+  return Named.getIdentifier() && Locals->hide(&Named, At, Statement.Begin);
+}
+
+/// The type in which an argument is written: of a transparent union the compiler makes an
+/// object by itself, and `accept(s, 0, 0)` has a 0 there.
+static QualType writtenType(const Expr *E, QualType Type) {
+  const auto *L = dyn_cast<CompoundLiteralExpr>(E);
+  const auto *Made = L && L->getLParenLoc().isInvalid()
+                         ? dyn_cast<InitListExpr>(L->getInitializer())
+                         : nullptr;
+  return Made && Made->getNumInits() == 1
+             ? Made->getInit(0)->getType().getUnqualifiedType()
+             : Type;
+}
+
+KeptValue BlockTemporaries::keep(const Expr *E, QualType Type, Use U) {
+  Type = writtenType(E, Type);
+  // An object with constant members cannot be assigned, but initialised.
+  const auto *Record = Type->getAs<RecordType>();
+  if (Record && Record->hasConstFields() && !tagless(Type)) {
+    const QualType Plain = Type.getUnqualifiedType();
+    const Code Name = temporary(Context.getPointerType(Plain), U);
+    return {c::quote("(*$0)", Name),
+            c::assign(Name, c::quote("($0[1]){($1)}", typeName(Plain, Context),
+                                     c::hole(0))),
+            /*IsPointer=*/true};
+  }
+  const Code Name = temporary(Type, U);
+  // `t = a, b` would keep a.
+  return {Name,
+          c::assign(Name, isComma(*E) ? c::parens(c::hole(0)) : c::hole(0))};
+}
+
+bool BlockTemporaries::canDeclare(QualType Type, Use U) const {
+  if (!U.hasBlock() || Type->isVariablyModifiedType())
+    return false;
+  if (Type->isArithmeticType() && !Type->isEnumeralType())
+    return true;
+  const TagDecl *Tag = tagless(Type);
+  if (!isNameable(Type) && !Tag)
+    return false;
+  std::string Text = declare(Type, "t", Context);
+  if (!Tag && (StringRef(Text).contains("(unnamed") ||
+               StringRef(Text).contains("(anonymous")))
+    return false; // in the parameters of a function, for example
+  // The temporaries stand before the statement, which may define the type
+  // itself.
+  TokenRange Statement = Unit.RangeOf.of(U.F->TempOwner->S);
+  if (Tag) {
+    if (Tag->getDefinition())
+      Tag = Tag->getDefinition();
+    TokenIndex Defined = Unit.Tokens.indexOf(Tag->getInnerLocStart());
+    return Defined < Statement.Begin ||
+           (Defined >= Statement.End && Defined < Unit.Tokens.size());
+  }
+  const TypeDecl *Named = namedBy(Type);
+  if (!Named || !isOutOfSight(*Named, Statement) || isVisibleAtFileScope(Type))
+    return true;
+  Named = namedBy(Context.getCanonicalType(Type));
+  if (!Named || !isOutOfSight(*Named, Statement))
+    return true;
+  TokenIndex Defined = Unit.Tokens.indexOf(definitionOf(Type));
+  return Defined < Statement.Begin &&
+         endOfDeclaration(Defined, Unit.Tokens) < Statement.Begin;
+}
+
+bool BlockTemporaries::canHoldParts(const Expr *E, Use U) const {
+  auto Value = [&](const Expr *X) {
+    QualType Type = X->getType();
+    return Program.isRepeatable(X) || isWrittenConstant(X) ||
+           canDeclare(Type->isArrayType() ? Context.getDecayedType(Type) : Type,
+                      U);
+  };
+  const Expr *Bare = E->IgnoreParens();
+  if (Program.isRepeatable(E) || isa<DeclRefExpr>(Bare))
+    return true;
+  if (const auto *Unary = dyn_cast<UnaryOperator>(Bare))
+    return Unary->getOpcode() == UO_Deref ? Value(Unary->getSubExpr())
+                                          : canHold(Unary->getSubExpr(), U);
+  if (const auto *Subscript = dyn_cast<ArraySubscriptExpr>(Bare)) {
+    const Expr *Array = stripWithoutTokens(Subscript->getBase());
+    bool IsArray = Array->getType()->isArrayType() && Array->isLValue();
+    return (IsArray ? canHold(Array, U) : Value(Subscript->getBase())) &&
+           Value(Subscript->getIdx());
+  }
+  if (const auto *Member = dyn_cast<MemberExpr>(Bare))
+    return Member->isArrow() ? Value(Member->getBase())
+                             : canHold(Member->getBase(), U);
+  if (const auto *Generic = dyn_cast<GenericSelectionExpr>(Bare))
+    return canHold(Generic->getResultExpr(), U);
+  if (const auto *Choose = dyn_cast<ChooseExpr>(Bare))
+    return canHold(Choose->getChosenSubExpr(), U);
+  return canDeclare(Context.getPointerType(E->getType()), U);
+}
+
+bool BlockTemporaries::canHold(const Expr *E, Use U) const {
+  return canHoldParts(E, U) || hasHoldableAddress(E, U);
+}
+
+bool BlockTemporaries::hasHoldableAddress(const Expr *E, Use U) const {
+  // A pointer to an array of variable length has no type that can be repeated,
+  // but its elements have. (An element of a vector has no address.)
+  const Expr *Bare = E->IgnoreParens();
+  const auto *Unary = dyn_cast<UnaryOperator>(Bare);
+  return ((Unary && Unary->getOpcode() == UO_Deref) ||
+          isa<ArraySubscriptExpr>(Bare)) &&
+         E->getObjectKind() == OK_Ordinary && !E->getType()->isArrayType() &&
+         canDeclare(Context.getPointerType(E->getType()), U);
+}
+
+} // namespace transver

@@ -1,0 +1,189 @@
+//===- NativeRuntime.cpp - What an instrumented object brings along -------===//
+
+#include "weave/runtime/NativeRuntime.h"
+#include "Compat.h"
+#include "code/Fixed.h"
+#include "support/Types.h"
+#include "weave/unit/UnitWeave.h"
+#include "clang/AST/Decl.h"
+
+using namespace clang;
+
+namespace transver {
+namespace {
+
+constexpr c::Fixed NativeC{
+#include "transver/native.inc"
+};
+
+/// Before a function: one in the program, seen by no instrumentation of the compiler.
+constexpr const char *Weak =
+    "__attribute__((weak, visibility(\"default\"), noinline, cold, "
+    "no_instrument_function))";
+
+Code nativePart(StringRef Part, const ASTContext &Context) {
+  const auto IfBare = [&](const char *Text) {
+    return Context.getLangOpts().Freestanding ? Text : "";
+  };
+  return NativeC.part(Part, {{"WEAK", Weak},
+                             {"SHARED", WeakVariable},
+                             {"OPTIONAL", IfBare("__attribute__((weak))")},
+                             {"IFWRITE", IfBare("if (__transver_rt_write)")},
+                             {"IFGETENV", IfBare("if (__transver_rt_getenv)")},
+                             {"IFABORT", IfBare("if (__transver_rt_abort)")}});
+}
+
+/// A function that explains (utils/runtime/explain.h). Parameters have the
+/// names a, b, …; `$0` and `$1` are the signed and the unsigned integer.
+struct ExplainFunction {
+  const char *Result, *Name, *Parameters;
+};
+constexpr ExplainFunction ExplainFunctions[] = {
+    {"int", "explain",
+     "const char *a, int b, int c, const char *d, const char *e"},
+    {"void", "note", "const char *a, int b, int c, const char *d"},
+    {"void", "value_signed", "const char *a, $0 b"},
+    {"void", "value_unsigned", "const char *a, $1 b"},
+    {"void", "value_wide", "const char *a, int b, $1 c, $1 d"},
+    {"void", "value_double", "const char *a, double b"},
+    {"void", "value_pointer", "const char *a, const volatile void *b"},
+    {"void", "assigned",
+     "const char *a, const char *b, const char *c, int d, int e"},
+    {"void", "entered",
+     "const char *a, const char *b, const char *c, int d, int e"},
+    {"void", "saved", "const char *a, const char *b, int c, int d"},
+    {"void", "added",
+     "const char *a, const char *b, $1 c, $1 d, const char *e, "
+     "int f, int g"},
+    {"void", "removed",
+     "const char *a, const char *b, $1 c, const char *d, int e, int f"},
+    {"void", "asked", "$1 a"},
+    {"void", "round", "const char *a"},
+    {"void", "step",
+     "const char *a, int b, int c, const char *d, const char *e, "
+     "const char *f"},
+};
+
+/// All of them: declared, or, unless the unit has them, Defined to do nothing.
+Code explainFunctions(bool Defined, const ASTContext &Context) {
+  Codes Lines;
+  if (!Context.getLangOpts().C99)
+    Lines.push_back(nativePart("integers", Context));
+  for (const ExplainFunction &F : ExplainFunctions) {
+    const std::string Name = std::string("__transver_") + F.Name;
+    const Code Head =
+        c::quote("$0 $1($2)", F.Result, Name,
+                 c::quote(F.Parameters, explainInteger(true, Context),
+                          explainInteger(false, Context)));
+    const FunctionDecl *Own = functionNamed(Name, Context);
+    if (!Defined || (Own && Own->isDefined())) {
+      Lines.push_back(c::statements("extern $0;", Head));
+      continue;
+    }
+    Codes Steps;
+    for (size_t I = 0; I <= StringRef(F.Parameters).count(','); ++I)
+      Steps.push_back(c::cast("void", std::string(1, char('a' + I))));
+    if (StringRef(F.Result) == "int")
+      Steps.push_back("return 0");
+    Lines.push_back(c::list({Weak, Head, c::braces(c::sequence(Steps))}, " "));
+  }
+  return c::list(Lines, "\n");
+}
+
+/// Whether the answer 0 can be given as a value of type T.
+bool takesZero(QualType T) { return T->isVoidType() || T->isScalarType(); }
+
+} // namespace
+
+void reserveExplainNames(Names &Fresh) {
+  for (const ExplainFunction &F : ExplainFunctions)
+    Fresh.fresh(F.Name);
+}
+
+const char *explainInteger(bool Signed, const ASTContext &Context) {
+  if (!Context.getLangOpts().C99)
+    return Signed ? "__transver_signed" : "__transver_unsigned";
+  return Signed ? "long long" : "unsigned long long";
+}
+
+Code explainDeclarations(const ASTContext &Context) {
+  return explainFunctions(/*Defined=*/false, Context);
+}
+
+bool listsWovenSymbols(const ASTContext &Context) {
+  return llvm::any_of(Context.getTranslationUnitDecl()->lookup(
+                          &Context.Idents.get("__transver_violation")),
+                      [](const NamedDecl *D) { return isa<VarDecl>(D); });
+}
+
+bool isUndefined(StringRef Name, const ASTContext &Context) {
+  const FunctionDecl *F = functionNamed(Name, Context);
+  return F && !F->isDefined() && F->isReferenced();
+}
+
+void addNativeRuntime(const NativeNeeds &Needs, const ASTContext &Context,
+                      const Names &Fresh, std::vector<std::string> &Prologue,
+                      std::vector<std::string> &Epilogue) {
+  if (Needs.Error)
+    Prologue.push_back(nativePart("error", Context).str());
+  if (Needs.Explain)
+    Prologue.push_back(explainFunctions(/*Defined=*/true, Context).str());
+  if (Needs.Choose) {
+    const FunctionDecl *Choose = functionNamed(ChooseFunction, Context);
+    Prologue.push_back(nativePart("unchosen", Context).str());
+    Prologue.push_back(Choose && Choose->isDefined()
+                           ? "extern int __transver_choose(void);"
+                           : nativePart("choose", Context).str());
+  }
+  constexpr const char *Assume = "__VERIFIER_assume";
+  bool DefinesAssume = false, NeedsExit = false;
+  llvm::StringMap<const FunctionDecl *> Last;
+  std::vector<StringRef> Order;
+  for (const Decl *D : Context.getTranslationUnitDecl()->decls()) {
+    const auto *F = dyn_cast<FunctionDecl>(D);
+    if (!F || !F->getIdentifier() || Fresh.isRenamed(F->getName()) ||
+        !F->isExternallyVisible())
+      continue;
+    if (F->getName() == Assume ||
+        compat::startsWith(F->getName(), "__VERIFIER_nondet_"))
+      if (Last.insert_or_assign(F->getName(), F).second)
+        Order.push_back(F->getName());
+  }
+  const Code Ends =
+      c::statements(Context.getLangOpts().Freestanding
+                        ? "if (!__transver_p0) { if (__transver_rt__exit) "
+                          "__transver_rt__exit(0); "
+                          "__builtin_trap(); }"
+                        : "if (!__transver_p0) __transver_rt__exit(0);");
+  for (StringRef Name : Order) {
+    const FunctionDecl &F = *Last[Name];
+    bool IsAssume = Name == Assume;
+    if (IsAssume)
+      DefinesAssume = true; // by the input, or below
+    if (F.isDefined() || !takesZero(F.getReturnType()) ||
+        (!F.isReferenced() && !(IsAssume && Needs.Assume)))
+      continue;
+    if (IsAssume && F.hasPrototype() &&
+        (F.getNumParams() != 1 ||
+         !F.getParamDecl(0)->getType()->isScalarType()))
+      continue;
+    NeedsExit |= IsAssume;
+    const Code Body =
+        c::sequence({IsAssume ? Ends : Code(),
+                     F.getReturnType()->isVoidType() ? "" : "return 0"});
+    const Code Defined = defineAsDeclared(
+        F, Name, Body, IsAssume ? "int __transver_p0" : "void");
+    Epilogue.push_back(Fresh.renamed(c::list({Weak, Defined}, " ").str()));
+  }
+  if (Needs.Assume && !DefinesAssume) {
+    NeedsExit = true;
+    Epilogue.push_back(c::statements("$0 void $1(int __transver_p0) { $2 }",
+                                     Weak, Assume, Ends)
+                           .str());
+  }
+  if (NeedsExit)
+    Epilogue.insert(Epilogue.begin(),
+                    c::quote("$0\n", nativePart("exit", Context)).str());
+}
+
+} // namespace transver

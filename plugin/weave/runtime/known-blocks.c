@@ -1,0 +1,12 @@
+/* Nothing is followed, as the verifier knows what is valid: it is asked. */
+#include "holes.h"
+#define VALID is_valid
+
+/*- state */
+extern int VALID(const void *, WORD);
+
+/*- ADD */
+static void SET_ADD(void *at, WORD size) { (void)at; (void)size; }
+
+/*- REMOVE */
+static void SET_REMOVE(WORD at) { (void)at; }

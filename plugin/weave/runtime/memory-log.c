@@ -1,0 +1,73 @@
+/* The log of first writes since a state was saved, for a unit that is the whole program (upkeep/MemoryLog.h).
+ * There is one for each type of cells; LOG begins its names. */
+#include "holes.h"
+#define STORAGE static
+#define SAVING saving /* whether a state is saved */
+#define CELLS 4       /* the room for each type */
+#define BLOCKS 8      /* and for blocks that are born since */
+#define WHENFULL __transver_log_full = 1;
+#define IFMET         /* what is done with a cell that overlaps another one */
+#define UNSAVED if (!SAVING) return;
+#define BYTE LOG_add  /* the log of single bytes */
+static int saving;
+static unsigned char *LOG_at[CELLS], LOG_old[CELLS];
+static unsigned LOG_n;
+
+/*- declarations */
+STORAGE int __transver_log_full = 0;
+static int __transver_log_differs(void);
+static void __transver_log_reset(void);
+
+/*- meets */
+static int __transver_log_meets(WORD from, WORD size);
+
+/*- forget */
+static void __transver_log_forget(WORD from, WORD size);
+
+/*- add: a program that is run asks before the call whether a state is saved. */
+static void LOG_add(unsigned char *__transver_p) {
+  unsigned i;
+  UNSAVED
+  for (i = 0; i < LOG_n; i++) if (LOG_at[i] == __transver_p) return;
+  IFMET
+  if (LOG_n == CELLS) { WHENFULL return; }
+  LOG_at[LOG_n] = __transver_p;
+  LOG_old[LOG_n] = *__transver_p;
+  LOG_n++;
+}
+
+/*- bytes */
+static void bytes(void *p, SIZE n) {
+  SIZE i;
+  if (!SAVING) return;
+  if (n > CELLS) { WHENFULL return; }
+  for (i = 0; i < n; i++) BYTE((unsigned char *)p + i);
+}
+
+/*- blocks: those that are born while the state is saved. */
+STORAGE void *__transver_born_at[BLOCKS];
+STORAGE WORD __transver_born_size[BLOCKS];
+STORAGE unsigned __transver_born_n = 0;
+
+/*- born */
+static void born(void *p, WORD size) {
+  if (!SAVING || !p) return;
+  if (__transver_born_n == BLOCKS) { WHENFULL return; }
+  __transver_born_at[__transver_born_n] = p;
+  __transver_born_size[__transver_born_n++] = size;
+}
+
+/*- free: a block that was there at the save is gone for good. */
+static void freed(void *p) {
+  unsigned i;
+  if (!SAVING || !p) return;
+  for (i = 0; i < __transver_born_n; i++)
+    if (__transver_born_at[i] == p) {
+      __transver_log_forget((WORD)p, __transver_born_size[i]);
+      __transver_born_n--;
+      __transver_born_at[i] = __transver_born_at[__transver_born_n];
+      __transver_born_size[i] = __transver_born_size[__transver_born_n];
+      return;
+    }
+  __transver_log_full = 1;
+}

@@ -1,0 +1,18 @@
+/* A set of blocks of which one address is followed, that is guessed before anything is added. */
+#include "holes.h"
+
+/*- state */
+static WORD SET_guess; static int SET_guessed = 0, SET_has_it = 0;
+static int SET_is(WORD at) {
+  if (!SET_guessed) { SET_guessed = 1; SET_guess = (WORD)ADDRESS(); }
+  return at == SET_guess;
+}
+
+/*- ADD */
+static void SET_ADD(void *at, WORD size) { (void)size; if (SET_is((WORD)at)) SET_has_it = 1; }
+
+/*- REMOVE */
+static void SET_REMOVE(WORD at) { if (SET_is(at)) SET_has_it = 0; }
+
+/*- HAS */
+static int SET_HAS(WORD at) { return !SET_is(at) || SET_has_it; }

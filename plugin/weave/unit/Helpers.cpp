@@ -1,0 +1,39 @@
+//===- Helpers.cpp - File-scope definitions of the weave ------------------===//
+
+#include "weave/unit/Helpers.h"
+
+using namespace llvm;
+
+namespace transver {
+
+Code Helpers::function(StringRef Stem, const Code &ResultType,
+                       const Code &Parameters, const Code &Body) {
+  const auto Named = [&](const Code &Name) {
+    return c::statements("static $0 $1($2) $3", ResultType, Name,
+                         Parameters.empty() ? "void" : Parameters, Body);
+  };
+  // No definition has a stem for its name.
+  Code &Name = Known[Named(Stem).str()];
+  if (Name.empty()) {
+    Name = Fresh.fresh(Stem);
+    newLine(Named(Name));
+  }
+  return Name;
+}
+
+Code Helpers::type(function_ref<std::string(StringRef)> Declare) {
+  Code &Name = Known[Declare("type")];
+  if (Name.empty()) {
+    Name = Fresh.fresh("type");
+    newLine(c::statements("typedef $0;", Declare(Name.text())));
+  }
+  return Name;
+}
+
+void Helpers::line(ArrayRef<Code> Declarations) {
+  for (const Code &Each : Declarations)
+    if (const std::string Text = Each.str(); Known.try_emplace(Text).second)
+      newLine(Text);
+}
+
+} // namespace transver

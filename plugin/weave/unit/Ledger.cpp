@@ -1,0 +1,65 @@
+//===- Ledger.cpp - What has become of each site --------------------------===//
+
+#include "weave/unit/Ledger.h"
+#include "weave/unit/SiteText.h"
+#include "clang/Basic/Diagnostic.h"
+
+using namespace clang;
+
+namespace transver {
+
+/// What is told of a run may have gaps; nothing is concluded from it.
+static bool onlyTells(const Site &S) {
+  return !S.Upkeep && llvm::all_of(S.Reactions, [](const Reaction &R) {
+    return llvm::all_of(R.Alternatives, [](const Alternative &Alt) {
+      return onlyTells(*Alt.T);
+    });
+  });
+}
+
+void Ledger::refuse(ArrayRef<const Site *> Sites, StringRef Reason) {
+  DiagnosticsEngine &Diags = Unit.Context.getDiagnostics();
+  for (const Site *S : Sites) {
+    if (!Settled.insert(S).second)
+      continue;
+    if (!onlyTells(*S)) {
+      Diags.Report(locationOf(*S, F),
+                   Diags.getCustomDiagID(
+                       Unit.Opts.SkipIsRemark ? DiagnosticsEngine::Remark
+                                              : DiagnosticsEngine::Error,
+                       "transver: '%0' cannot be checked here: %1"))
+          << Unit.Names[S->Automaton] << Reason;
+      Unit.Failed |= !Unit.Opts.SkipIsRemark;
+    }
+    ReportBuilder::Operation O = Unit.describe(*S, F, "skipped");
+    O.Reason = Reason.str();
+    Unit.Report.add(S->Automaton, std::move(O));
+  }
+}
+
+void Ledger::holds(const Site &S, StringRef Reason) {
+  if (!Settled.insert(&S).second)
+    return;
+  ReportBuilder::Operation O = Unit.describe(S, F, "holds");
+  O.Reason = Reason.str();
+  Unit.Report.add(S.Automaton, std::move(O));
+}
+
+void Ledger::woven(const Site &S, const char *Form) {
+  Settled.insert(&S);
+  if (S.Upkeep)
+    return;
+  const auto *E = dyn_cast_or_null<Expr>(S.E->Op.Node);
+  Arith A;
+  bool IsWeakened = E && Unit.arithOf(E, A) && A.WritesLeft &&
+                    A.Left->getType()->isAtomicType();
+  if (!Unit.Report.keepsOperations())
+    return Unit.Report.countWoven(S.Automaton, IsWeakened);
+  ReportBuilder::Operation O = Unit.describe(S, F, "woven");
+  O.Form = Form;
+  if (IsWeakened)
+    O.Reason = "the check and the update are not one atomic step";
+  Unit.Report.add(S.Automaton, std::move(O));
+}
+
+} // namespace transver

@@ -1,0 +1,53 @@
+//===- UnitWeave.cpp - What all parts of the weave share ------------------===//
+
+#include "weave/unit/UnitWeave.h"
+#include "clang/AST/Decl.h"
+
+using namespace clang;
+
+namespace transver {
+
+Code Reader::error(const Code &Where) const {
+  return c::error(IsRun ? c::call("__transver_violation", Where)
+                        : c::call(ReachError));
+}
+
+Code Reader::choice() const {
+  return c::choice(c::call(IsRun ? ChooseFunction : "__VERIFIER_nondet_bool"));
+}
+
+Code Reader::stop() const {
+  return c::withUse(c::UsesStop, Stop.empty() ? c::assume(0) : Stop);
+}
+
+TokenIndex externalStart(const TokenBuffer &Tokens, TokenIndex At) {
+  // Attributes may stand before what the AST calls the beginning. The previous
+  // external declaration ends with `;` or `}`.
+  while (At > 0 && !Tokens[At - 1].isOneOf(tok::semi, tok::r_brace))
+    --At;
+  return At;
+}
+
+std::string declareValue(QualType Type, StringRef Name, UnitWeave &Unit) {
+  std::string Text = Unit.Fresh.renamed(declare(Type, Name, Unit.Context));
+  if (const TagDecl *Tag = tagless(Type)) {
+    // Clang prints `struct (unnamed) *t`.
+    size_t Open = std::min(Text.find("(unnamed"), Text.find("(anonymous"));
+    size_t Close = Text.find(')', Open);
+    if (Close != std::string::npos)
+      Text.replace(Open, Close + 1 - Open,
+                   Unit.Fresh.nameTag(*Tag, Unit.Edits));
+  }
+  return Text;
+}
+
+Code lengthFunction(UnitWeave &Unit, StringRef Stem, const Code &Character,
+                    const Code &Extra) {
+  const Code Size = typeName(Unit.Context.getSizeType(), Unit.Context);
+  return Unit.Shared.function(
+      Stem, Size, c::quote("const $0 *s", Character),
+      c::statements("{ $0 n = 0; while (s[n]) n++; return $1; }", Size,
+                    c::list({"n", Extra}, " + ")));
+}
+
+} // namespace transver

@@ -1,0 +1,204 @@
+//===- Actions.cpp - The actions of a transition, as a tree ---------------===//
+
+#include "automaton/CParser.h"
+#include "weave/unit/Instance.h"
+#include "weave/write/Explain.h"
+#include "weave/write/Reactions.h"
+
+using namespace clang;
+
+namespace transver {
+namespace {
+
+bool isSave(const Firing &F, const CExpr &E) {
+  return isBlock(E, "SAVE") && F.shadowed();
+}
+
+bool saves(const Firing &F, const CStmt &S) {
+  return S.K == CStmt::Kind::Expression
+             ? isSave(F, *S.Expr)
+             : llvm::any_of(S.Children, [&](const auto &Child) {
+                 return saves(F, *Child);
+               });
+}
+
+bool chooses(const CExpr &E) {
+  return isBlock(E, "NONDET") || llvm::any_of(E.Operands, [](const auto &Part) {
+           return chooses(*Part);
+         });
+}
+
+void addConjuncts(const CExpr &E, SmallVectorImpl<const CExpr *> &Into) {
+  if (E.K != CExpr::Kind::Binary || E.Text != "&&")
+    return Into.push_back(&E);
+  for (const auto &Child : E.Operands)
+    addConjuncts(*Child, Into);
+}
+
+/// The condition under which Then is executed. A verifier chooses whether to
+/// save; in a program that is run it is time to, now and then.
+Code conditionOf(Firing &F, const CExpr &E, const CStmt &Then) {
+  if (!chooses(E) || !saves(F, Then))
+    return F.expression(E);
+  addConjuncts(E, F.WhetherToSave);
+  const Code Text = F.expression(E), &Due = F.shadowed()->Due;
+  F.WhetherToSave.clear();
+  return Due.empty() ? Text : c::quote("($0) || $1", Text, Due);
+}
+
+/// The variable of the automaton that E assigns; empty if there is none.
+StringRef assignedBy(const CExpr &E, const Ghosts &G) {
+  const bool Assigns =
+      (E.K == CExpr::Kind::Binary && isAssignmentOperator(E.Text)) ||
+      ((E.K == CExpr::Kind::Prefix || E.K == CExpr::Kind::Postfix) &&
+       (E.Text == "++" || E.Text == "--"));
+  return Assigns && E.Operands[0]->K == CExpr::Kind::Name &&
+                 G.Locals.count(E.Operands[0]->Text)
+             ? E.Operands[0]->Text
+             : StringRef();
+}
+
+Code stepOf(Firing &F, const CStmt &S) {
+  switch (S.K) {
+  case CStmt::Kind::Expression: {
+    if (!isSave(F, *S.Expr))
+      return c::sequence(
+          {F.effect(*S.Expr), toldAssigned(F, assignedBy(*S.Expr, F.G))});
+    const Code Save = c::sequence({F.effect(*S.Expr), toldSaved(F)});
+    return Save.empty() ? c::block({}) : Save;
+  }
+  case CStmt::Kind::Block: {
+    Codes Steps;
+    for (const auto &Child : S.Children)
+      Steps.push_back(stepOf(F, *Child));
+    return c::block(Steps);
+  }
+  case CStmt::Kind::If: {
+    const Code Condition = conditionOf(F, *S.Expr, *S.Children[0]);
+    const Code Then = stepOf(F, *S.Children[0]);
+    return c::ifThen(Condition, Then,
+                     S.Children.size() > 1 ? stepOf(F, *S.Children[1])
+                                           : Code());
+  }
+  }
+  llvm_unreachable("a statement of no kind");
+}
+
+/// ASSERT or ASSUME of E.
+Code claimOf(Firing &F, const Action &Act, const CExpr &E) {
+  const Code Condition = F.expression(E);
+  if (Act.K == Action::Kind::Assert)
+    return c::check(Condition, violation(F, &Act));
+  // A pointer, or a number of another type, is no argument for an int.
+  return c::assume(isTruthValue(E) ? Condition
+                                   : c::quote("($0) != 0", Condition));
+}
+
+Code actionOf(Firing &F, const Action &Act) {
+  switch (Act.K) {
+  case Action::Kind::Assert:
+  case Action::Kind::Assume:
+    if (Act.Expr)
+      return claimOf(F, Act, *Act.Expr);
+    return F.problem(Act.K == Action::Kind::Assert
+                         ? "an assertion cannot be read"
+                         : "an assumption cannot be read");
+  case Action::Kind::Do:
+    return stepOf(F, *Act.Body);
+  case Action::Kind::Print:
+  case Action::Kind::Doubt:
+    break;
+  }
+  return c::block({});
+}
+
+/// `ASSERT {!x || e} DO {if (!x && c) { ... }}` as `if (x) { check } else if
+/// (c) { ... }`: the second form of state recording (T2R, Figure 14). Nothing if
+/// Actions are not like that.
+Code asElse(Firing &F, ArrayRef<Action> Actions) {
+  auto IsNot = [](const CExpr &E) {
+    return E.K == CExpr::Kind::Prefix && E.Text == "!" &&
+           E.Operands[0]->K == CExpr::Kind::Name;
+  };
+  auto IsPair = [&](const CExpr *E, StringRef Operator) {
+    return E && E->K == CExpr::Kind::Binary && E->Text == Operator &&
+           IsNot(*E->Operands[0]);
+  };
+  if (Actions.size() != 2 || Actions[1].K != Action::Kind::Do ||
+      (Actions[0].K != Action::Kind::Assert &&
+       Actions[0].K != Action::Kind::Assume) ||
+      !IsPair(Actions[0].Expr.get(), "||"))
+    return {};
+  const CStmt *Do = Actions[1].Body.get();
+  while (Do && Do->K == CStmt::Kind::Block && Do->Children.size() == 1)
+    Do = Do->Children[0].get();
+  if (!Do || Do->K != CStmt::Kind::If || Do->Children.size() != 1 ||
+      !IsPair(Do->Expr.get(), "&&"))
+    return {};
+  const CExpr &Flag = *Actions[0].Expr->Operands[0]->Operands[0];
+  if (Flag.Text != Do->Expr->Operands[0]->Operands[0]->Text)
+    return {};
+  const Code Check = claimOf(F, Actions[0], *Actions[0].Expr->Operands[1]);
+  return c::cases({F.expression(Flag), Check,
+                   conditionOf(F, *Do->Expr->Operands[1], *Do->Children[0]),
+                   stepOf(F, *Do->Children[0])});
+}
+
+/// The move to the state To from one of From.
+Code moveOf(Firing &F, unsigned To, ArrayRef<unsigned> From) {
+  const bool IsState = To < F.A.States.size();
+  Codes Steps;
+  if (IsState && F.A.States[To].IsTarget)
+    Steps.push_back(violation(F));
+  if (F.G.IsSet || (From.size() == 1 && From[0] == To))
+    return c::sequence(Steps);
+  const Code &State = F.G.State;
+  const Code Told = IsState ? toldEntered(F, F.A.States[To].Name) : Code();
+  if (!llvm::is_contained(From, To))
+    Steps.push_back(Told);
+  else if (!Told.empty() && !State.empty())
+    Steps.push_back(c::quote("($0 != $1 ? $2 : (void)0)", State, To, Told));
+  if (!State.empty())
+    Steps.push_back(c::assign(State, To));
+  return c::sequence(Steps);
+}
+
+} // namespace
+
+Code violation(Firing &F, const Action *Assertion) {
+  return F.Unit.Opts.Explain ? explainedViolation(F, Assertion)
+                             : F.Unit.Says.error(F.where());
+}
+
+Code actionsOf(Firing &F, ArrayRef<unsigned> From) {
+  const Transition &T = *F.Alt->T;
+  Codes Steps = {toldRound(F)};
+  // Who saves again both compares and saves.
+  const bool SavesAgain = F.shadowed() && !F.shadowed()->Due.empty();
+  Steps.push_back(F.Unit.Opts.SaveElse && !SavesAgain ? asElse(F, T.Actions)
+                                                      : Code());
+  if (Steps.back().empty())
+    for (const Action &Act : T.Actions)
+      Steps.push_back(actionOf(F, Act));
+  switch (T.To) {
+  case Transition::Target::Error:
+    Steps.push_back(violation(F));
+    break;
+  case Transition::Target::Stop:
+    if (!F.G.IsSet) // else the other branches go on
+      Steps.push_back(F.Unit.Says.stop());
+    break;
+  case Transition::Target::Break:
+    break;
+  case Transition::Target::Goal:
+    Steps.push_back(F.Goal);
+    break;
+  case Transition::Target::State:
+    Steps.push_back(moveOf(F, T.ToState, From));
+    break;
+  }
+  const Code All = c::sequence(Steps);
+  return All.empty() ? c::block({}) : All;
+}
+
+} // namespace transver

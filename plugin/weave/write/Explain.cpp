@@ -1,0 +1,467 @@
+//===- Explain.cpp - Why an operation fails -------------------------------===//
+
+#include "weave/write/Explain.h"
+#include "automaton/Print.h"
+#include "support/OfWorld.h"
+#include "weave/decide/Decide.h"
+#include "weave/runtime/NativeRuntime.h"
+#include "weave/unit/Instance.h"
+#include "weave/unit/Places.h"
+#include "weave/unit/SiteText.h"
+#include "clang/Lex/Lexer.h"
+#include "llvm/ADT/SmallBitVector.h"
+#include "llvm/ADT/StringExtras.h"
+
+using namespace clang;
+
+namespace transver {
+namespace {
+
+/// Text as a part of the text of an explanation, where `%1` is the first value.
+std::string escaped(StringRef Text) {
+  std::string Result;
+  for (char C : Text)
+    Result += C == '%' ? "%%" : std::string(1, C);
+  return Result;
+}
+
+/// The part `Block(…)` of an assertion that is false whenever the assertion is;
+/// null if there is none.
+const CExpr *failingBlock(const CExpr &E, StringRef Block) {
+  if (isBlock(E, Block))
+    return &E;
+  if (E.K == CExpr::Kind::Binary && E.Text == "||")
+    for (const auto &Operand : E.Operands)
+      if (const CExpr *Found = failingBlock(*Operand, Block))
+        return Found;
+  return nullptr;
+}
+
+void addNames(const CExpr &E, llvm::SmallVectorImpl<StringRef> &Names) {
+  if (E.K == CExpr::Kind::Name && !llvm::is_contained(Names, E.Text))
+    Names.push_back(E.Text);
+  for (const auto &Operand : E.Operands)
+    if (E.K != CExpr::Kind::Call || Operand != E.Operands.front())
+      addNames(*Operand, Names);
+}
+
+/// A call of the run-time part.
+Code telling(Firing &F, StringRef Function, ArrayRef<Code> Arguments) {
+  F.Unit.Says.need(c::UsesExplain);
+  return c::call(("__transver_" + Function).str(), Arguments);
+}
+
+Code placeOfSite(const Firing &F) {
+  return placeArguments(locationOf(F.S, F.Program.F), F.Context);
+}
+
+Code nameOfAutomaton(const Firing &F) {
+  return c::literal(F.Unit.Names[F.S.Automaton]);
+}
+
+/// Name, which may be empty, of the automaton has happened here.
+Code toldEvent(Firing &F, StringRef Function, StringRef Name) {
+  if (!F.Unit.Opts.Explain)
+    return {};
+  return telling(F, Function,
+                 {nameOfAutomaton(F), Name.empty() ? Code() : c::literal(Name),
+                  placeOfSite(F)});
+}
+
+/// E as the operation takes it, if that converts it.
+Code convertedOperand(const Firing &F, const Expr *E) {
+  const ASTContext &Context = F.Context;
+  QualType T = Context.getCanonicalType(E->getType()).getUnqualifiedType();
+  if (Context.hasSameUnqualifiedType(T, E->IgnoreParenImpCasts()->getType()) ||
+      !T->isArithmeticType() || T->isEnumeralType() || T->isAnyComplexType())
+    return F.operand(E);
+  return c::cast(typeName(T, Context), c::parens(F.operand(E)));
+}
+
+/// toldValue for an automaton's variable, whose type is text.
+Code toldLocal(Firing &F, const Local &L, const Code &Ghost) {
+  if (!L.Suffix.empty() || StringRef(L.Prefix).contains('('))
+    return {};
+  const auto As = [&](StringRef Function, const Code &Type) {
+    return telling(F, Function, {c::literal(L.Name), c::cast(Type, Ghost)});
+  };
+  if (StringRef(L.Prefix).contains('*'))
+    return As("value_pointer", "const volatile void *");
+  const StringRef Known[] = {"static",   "const", "volatile", "char",
+                             "short",    "int",   "long",     "signed",
+                             "unsigned", "_Bool", "float",    "double"};
+  bool IsUnsigned = false, IsFloating = false;
+  llvm::SmallVector<StringRef, 4> Words;
+  StringRef(L.Prefix).split(Words, ' ', -1, /*KeepEmpty=*/false);
+  for (StringRef Word : Words) {
+    IsUnsigned |= Word == "unsigned" || Word == "_Bool";
+    IsFloating |= Word == "double" || Word == "float";
+    if (!llvm::is_contained(Known, Word))
+      return {}; // perhaps a structure
+  }
+  if (IsFloating)
+    return As("value_double", "double");
+  return As(IsUnsigned ? "value_unsigned" : "value_signed",
+            explainInteger(!IsUnsigned, F.Context));
+}
+
+std::string symbolOf(const Arith &A) {
+  const char *Operators[] = {" + ", " - ", " * ", " / ", " %% ", " << "};
+  return A.Kind == ArithKind::Neg
+             ? "-(%1)"
+             : std::string("%1") + Operators[static_cast<unsigned>(A.Kind)] +
+                   (A.Right ? "%2" : "1");
+}
+
+/// sourceOf without the parentheses that it adds.
+std::string bareSourceOf(const Expr *E, const UnitWeave &Unit) {
+  const std::string Source = sourceOf(E->IgnoreParens(), Unit);
+  StringRef Bare = Source;
+  return (Bare.consume_front("(") ? Bare.drop_back() : Bare).str();
+}
+
+/// True if the value of E, which no operation asks for, can be shown.
+bool isAtHand(Firing &F, const Expr *E) {
+  // The operation reads it itself, so that it has a value, and a second read is
+  // not seen.
+  bool IsRead = false;
+  E = E->IgnoreParens();
+  while (const auto *Cast = dyn_cast<ImplicitCastExpr>(E)) {
+    IsRead |= Cast->getCastKind() == CK_LValueToRValue;
+    E = Cast->getSubExpr()->IgnoreParens();
+  }
+  const auto *Ref = dyn_cast<DeclRefExpr>(E);
+  const auto *V = Ref ? dyn_cast<VarDecl>(Ref->getDecl()) : nullptr;
+  return IsRead && V && !V->getType().isVolatileQualified() &&
+         !V->getType()->isAtomicType() &&
+         (F.S.Before || F.Program.isPrivate(V));
+}
+
+/// The phrase of one violation, and the values that go with it.
+class Explanation {
+public:
+  explicit Explanation(Firing &F)
+      : F(F), Matched(matchedExpr(*F.Alt)), Named(F.Alt->Bound.size()) {
+    if (!Matched)
+      Matched = dyn_cast_or_null<Expr>(F.S.E->Op.Node);
+  }
+
+  /// The phrase where the target of the transition is the error.
+  std::string ofTarget();
+  std::string ofAssertion(const Action &Assertion);
+
+  Codes Values;
+
+private:
+  void add(StringRef Name, const Code &Told);
+  void addLocal(const Local &L);
+  void addCaptures();
+  std::string sentence(StringRef Message);
+  std::string ofOverflow(const Arith &A);
+  std::string ofCondition(const CExpr &E);
+
+  Firing &F;
+  const Expr *Matched;
+  llvm::SmallBitVector Named;             ///< captures, by the sentence
+  llvm::SmallVector<std::string, 4> Told; ///< the names of Values
+};
+
+void Explanation::add(StringRef Name, const Code &Value) {
+  if (Value.empty() || llvm::is_contained(Told, Name))
+    return;
+  Told.push_back(Name.str());
+  Values.push_back(Value);
+}
+
+void Explanation::addLocal(const Local &L) {
+  if (const Code Ghost = F.G.Locals.lookup(L.Name);
+      !Ghost.empty() && !countsTurns(L.Name))
+    add(L.Name, toldLocal(F, L, Ghost));
+}
+
+void Explanation::addCaptures() {
+  const UsedCaptures &Used = F.Unit.capturesOf(*F.Alt->T);
+  for (unsigned N = 1; N < F.Alt->Bound.size(); ++N) {
+    const Expr *E = F.Alt->Bound[N].E;
+    if (!E || Named.test(N) || E->isEvaluatable(F.Context))
+      continue;
+    const bool IsAsked = llvm::is_contained(Used.Numbers, N) && !E->isLValue();
+    if (!IsAsked && !isAtHand(F, E))
+      continue;
+    const std::string Name = bareSourceOf(E, F.Unit);
+    add(Name, toldValue(F, Name, convertedOperand(F, E), E->getType()));
+  }
+}
+
+/// Message of the automaton as a phrase.
+std::string Explanation::sentence(StringRef Message) {
+  const Alternative &Alt = *F.Alt;
+  std::string Text;
+  while (!Message.empty()) {
+    size_t Plain = std::min(Message.find_first_of("$@"), Message.size());
+    Text += escaped(Message.take_front(Plain));
+    Message = Message.drop_front(Plain);
+    if (Message.empty())
+      break;
+    // CPAchecker's words.
+    if (const bool IsLocation = Message.consume_front_insensitive("$location");
+        IsLocation || Message.consume_front_insensitive("$line")) {
+      Text += IsLocation ? "line " : "";
+      Text += std::to_string(F.Context.getSourceManager().getPresumedLineNumber(
+          locationOf(F.S, F.Program.F)));
+      continue;
+    }
+    if (Message.consume_front_insensitive("$rawstatement")) {
+      Text += escaped(Matched ? sourceOf(Matched, F.Unit)
+                              : F.Program.F.getNameAsString());
+      continue;
+    }
+    bool IsPlace = Message.front() == '@';
+    StringRef Word = Message.drop_front().take_while([&](char C) {
+      return llvm::isDigit(C) || (IsPlace && (llvm::isAlnum(C) || C == '_'));
+    });
+    StringRef Whole = Message.take_front(Word.size() + 1);
+    Message = Message.drop_front(Whole.size());
+    unsigned N;
+    if (IsPlace && !Word.empty()) {
+      Text += "%{" + Word.str() + "}";
+    } else if (!IsPlace && !Word.getAsInteger(10, N) && N < Alt.Bound.size() &&
+               (Alt.Bound[N].E || Alt.Bound[N].Variable)) {
+      Named.set(N);
+      Text +=
+          escaped(Alt.Bound[N].E ? bareSourceOf(Alt.Bound[N].E, F.Unit)
+                                 : Alt.Bound[N].Variable->getNameAsString());
+    } else {
+      Text += escaped(Whole);
+    }
+  }
+  return Text;
+}
+
+std::string Explanation::ofTarget() {
+  const Transition &T = *F.Alt->T;
+  addCaptures();
+  for (const Local &L : F.A.Locals)
+    addLocal(L);
+  if (!T.ErrorMessage.empty())
+    return sentence(T.ErrorMessage);
+  const std::string What =
+      Matched ? escaped(sourceOf(Matched, F.Unit)) + ": " : "";
+  if (T.To == Transition::Target::State && T.ToState < F.A.States.size())
+    return What + "the state '" + F.A.States[T.ToState].Name + "' is an error";
+  return What + "this is an error";
+}
+
+std::string Explanation::ofOverflow(const Arith &A) {
+  // The operands by their numbers: both, even if they are the same.
+  const auto Operand = [&](const Expr *X) {
+    Values.push_back(toldValue(F, sourceOf(X, F.Unit), convertedOperand(F, X),
+                               X->getType()));
+    return !Values.back().empty();
+  };
+  const bool Shown = Operand(A.Left) && (!A.Right || Operand(A.Right));
+  return (Shown ? symbolOf(A) : escaped(sourceOf(Matched, F.Unit))) +
+         " does not fit " + escaped(typeName(A.Type, F.Context));
+}
+
+std::string Explanation::ofCondition(const CExpr &E) {
+  addCaptures();
+  llvm::SmallVector<StringRef, 4> Mentioned;
+  addNames(E, Mentioned);
+  for (StringRef Name : Mentioned) {
+    const auto L = llvm::find_if(
+        F.A.Locals, [&](const Local &Each) { return Each.Name == Name; });
+    if (L != F.A.Locals.end()) {
+      addLocal(*L);
+      continue;
+    }
+    const VarDecl *V;
+    const Code Text = F.Program.variableHere(Name, V);
+    if (V && !V->getType().isVolatileQualified())
+      add(Name, toldValue(F, Name, Text, V->getType()));
+  }
+  std::string Condition;
+  llvm::raw_string_ostream OS(Condition);
+  printExpr(OS, E, [&](const CExpr &Leaf) {
+    if (Leaf.K == CExpr::Kind::Capture) {
+      const Binding B = F.bound(Leaf.Number);
+      OS << (B.E          ? sourceOf(B.E, F.Unit)
+             : B.Variable ? B.Variable->getNameAsString()
+                          : Leaf.Text);
+      return true;
+    }
+    if (Leaf.K != CExpr::Kind::Call || !isOfType(Leaf.Operands[0]->Text))
+      return false;
+    // A limit that is a plain number is shown as that.
+    Firing AtSite = F;
+    AtSite.Helper = nullptr;
+    const std::string Limit = AtSite.expression(Leaf).str();
+    if (Limit.empty() || !llvm::isDigit(Limit.front()))
+      return false;
+    OS << Limit;
+    return true;
+  });
+  return (Matched ? escaped(sourceOf(Matched->IgnoreParens(), F.Unit)) + ": "
+                  : "") +
+         escaped(OS.str()) + " does not hold";
+}
+
+std::string Explanation::ofAssertion(const Action &Assertion) {
+  const CExpr &E = *Assertion.Expr;
+  if (const StringRef Message =
+          Assertion.Message.empty() ? F.A.Says : Assertion.Message;
+      !Message.empty()) {
+    std::string Text = sentence(Message);
+    addCaptures();
+    return Text;
+  }
+  if (failingBlock(E, "DIFFERS") && F.S.Inst) {
+    for (const Instance::Shown &Part : F.S.Inst->State) {
+      const Code Value = toldValue(F, Part.Name, Part.Text, Part.Type);
+      add(Part.Name,
+          Value.empty() || Part.IfAssigned.empty()
+              ? Value
+              : c::quote("($0 ? $1 : (void)0)", Part.IfAssigned, Value));
+    }
+    return "state recurs";
+  }
+  Arith A;
+  return Matched && failingBlock(E, "FITS") &&
+                 F.Unit.arithOf(Matched->IgnoreParenImpCasts(), A)
+             ? ofOverflow(A)
+             : ofCondition(E);
+}
+
+} // namespace
+
+Code placeArguments(SourceLocation Where, const ASTContext &Context) {
+  const PresumedLoc Place = Context.getSourceManager().getPresumedLoc(Where);
+  if (Place.isInvalid())
+    return c::list({c::literal(""), 0, 0});
+  return c::list({c::literal(fileNameInObject(Place, Context.getLangOpts())),
+                  Place.getLine(), Place.getColumn()});
+}
+
+std::string sourceOf(const Expr *E, const UnitWeave &Unit) {
+  const Expr *Bare = E->IgnoreImplicit();
+  TokenRange R = Unit.RangeOf.of(Bare);
+  bool Short = R.size() <= MostShownTokens;
+  if (!Short)
+    R.End = R.Begin + MostShownTokens;
+  std::string Text =
+      withoutPassing(Unit.Tokens.text(R) + (Short ? "" : " ..."));
+  return isPrimary(*Bare) ? Text : c::parens(Text).str();
+}
+
+Code toldValue(Firing &F, StringRef Name, const Code &Value, QualType T) {
+  const ASTContext &Context = F.Context;
+  if (T.isNull() || Value.empty())
+    return {};
+  T = Context.getCanonicalType(T).getUnqualifiedType();
+  if (const auto *Atomic = T->getAs<AtomicType>())
+    T = Context.getCanonicalType(Atomic->getValueType()).getUnqualifiedType();
+  if (const auto *Enum = dyn_cast_or_null<EnumDecl>(T->getAsTagDecl())) {
+    if (!Enum->isComplete())
+      return {};
+    T = Context.getCanonicalType(Enum->getIntegerType());
+  }
+  const auto As = [&](StringRef Function, const Code &Arguments) {
+    return telling(F, Function, {c::literal(Name), Arguments});
+  };
+  if (T->isIntegerType()) {
+    const unsigned Width = Context.getIntWidth(T);
+    const bool Signed = T->isSignedIntegerType();
+    if (Width > 128)
+      return {};
+    const Code Number = c::parens(F.pass(Value, T));
+    if (Width <= 64)
+      return As(Signed ? "value_signed" : "value_unsigned",
+                c::cast(explainInteger(Signed, Context), Number));
+    return As("value_wide",
+              c::quote("$0, ($1)(($2)$3 >> 64), ($1)$3", int(Signed),
+                       explainInteger(false, Context), typeName(T, Context),
+                       Number));
+  }
+  if (T->isRealFloatingType())
+    return As("value_double", c::quote("(double)($0)", F.pass(Value, T)));
+  if (!T->isPointerType())
+    return {};
+  return As("value_pointer",
+            F.pass(c::quote("(const volatile void *)($0)($1)",
+                            F.Unit.AddressType, Value),
+                   Context.getPointerType(
+                       Context.VoidTy.withConst().withVolatile())));
+}
+
+Code explainedError(Firing &F, Codes Values, StringRef Phrase) {
+  const SourceManager &SM = F.Context.getSourceManager();
+  if (const SourceLocation Loc = locationOf(F.S, F.Program.F);
+      Loc.isMacroID()) {
+    const SourceLocation Spelled = SM.getSpellingLoc(Loc);
+    const StringRef Macro =
+        clang::Lexer::getImmediateMacroName(Loc, SM, F.Context.getLangOpts());
+    if (SM.getPresumedLoc(Spelled).isValid() && !Macro.empty())
+      Values.push_back(
+          telling(F, "note",
+                  {placeArguments(Spelled, F.Context),
+                   c::literal((SM.isMacroArgExpansion(Loc)
+                                   ? "written in an argument of macro '"
+                                   : "expanded from macro '") +
+                              Macro.str() + "'")}));
+  }
+  const Code Why = telling(
+      F, "explain", {placeOfSite(F), nameOfAutomaton(F), c::literal(Phrase)});
+  const Reader &Says = F.Unit.Says;
+  // Who has explained it does not say it again.
+  if (F.Unit.isNative())
+    Values.push_back(Says.error(c::quote("$0 ? \"\" : $1", Why, F.where())));
+  else
+    Values.append({Why, Says.error({})});
+  return c::parens(c::list(Values));
+}
+
+Code explainedViolation(Firing &F, const Action *Assertion) {
+  Explanation Why(F);
+  const std::string Phrase =
+      Assertion ? Why.ofAssertion(*Assertion) : Why.ofTarget();
+  return explainedError(F, std::move(Why.Values), Phrase);
+}
+
+Code toldAssigned(Firing &F, StringRef Variable) {
+  return Variable.empty() || countsTurns(Variable)
+             ? Code()
+             : toldEvent(F, "assigned", Variable);
+}
+
+Code toldEntered(Firing &F, StringRef State) {
+  return toldEvent(F, "entered", State);
+}
+
+Code toldSaved(Firing &F) { return toldEvent(F, "saved", ""); }
+
+Code toldRound(Firing &F) {
+  const bool Compares = F.Unit.Opts.Explain && F.shadowed() &&
+                        llvm::any_of(F.Alt->T->Actions, [](const Action &Act) {
+                          return Act.Expr && failingBlock(*Act.Expr, "DIFFERS");
+                        });
+  return Compares ? telling(F, "round", nameOfAutomaton(F)) : Code();
+}
+
+Code toldOfSet(Firing &F, const CExpr &Call) {
+  if (!F.Unit.Opts.Explain || Call.Operands.size() <= 2)
+    return {};
+  const Code Number = explainInteger(false, F.Context),
+             At = c::quote("($0)($1)($2)", Number, F.Unit.AddressType,
+                           F.expression(*Call.Operands[2]));
+  const bool Adds = isBlock(Call, "ADD");
+  if (!Adds && !isBlock(Call, "REMOVE"))
+    return telling(F, "asked", At);
+  return telling(
+      F, Adds ? "added" : "removed",
+      {nameOfAutomaton(F), c::literal(Call.Operands[1]->Text), At,
+       Adds ? c::cast(Number, c::parens(F.expression(*Call.Operands[3])))
+            : Code(),
+       placeOfSite(F)});
+}
+
+} // namespace transver

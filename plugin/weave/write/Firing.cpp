@@ -1,0 +1,276 @@
+//===- Firing.cpp - A transition fires at a site --------------------------===//
+
+#include "weave/write/Firing.h"
+#include "automaton/CParser.h"
+#include "automaton/Lexer.h"
+#include "automaton/Print.h"
+#include "weave/unit/SiteText.h"
+#include "weave/upkeep/ElementSets.h"
+#include "weave/write/Templates.h"
+#include "llvm/ADT/StringSwitch.h"
+
+using namespace clang;
+
+namespace transver {
+
+const FunctionDecl *firstDeclaration(StringRef Name, ASTContext &Context) {
+  for (const NamedDecl *D :
+       Context.getTranslationUnitDecl()->lookup(&Context.Idents.get(Name)))
+    if (const auto *F = dyn_cast<FunctionDecl>(D))
+      return F->getFirstDecl();
+  return nullptr;
+}
+
+namespace {
+
+/// Through a pointer of another type, an argument (and the result) is for the
+/// operation what it is for the functions that the automaton names. Null if
+/// that is the type of E.
+QualType typeAsCalled(const Alternative &Alt, const Expr *E,
+                      ASTContext &Context) {
+  const CallExpr *Call = Alt.GuardedCall;
+  if (!Call || !E->getType()->isPointerType())
+    return {};
+  const Expr *Bare = E->IgnoreParenImpCasts();
+  bool IsResult = Bare == Call;
+  unsigned Index = 0;
+  while (!IsResult && Index < Call->getNumArgs() &&
+         Call->getArg(Index)->IgnoreParenImpCasts() != Bare)
+    ++Index;
+  QualType Expected;
+  for (StringRef Name : Alt.Guards) {
+    const FunctionDecl *F = firstDeclaration(Name, Context);
+    if (!F || (!IsResult && Index >= F->getNumParams()))
+      return {};
+    QualType Type =
+        IsResult ? F->getReturnType() : F->getParamDecl(Index)->getType();
+    if (!Expected.isNull() && !Context.hasSameUnqualifiedType(Expected, Type))
+      return {};
+    Expected = Type.getUnqualifiedType();
+  }
+  return Expected.isNull() ||
+                 Context.hasSameUnqualifiedType(Expected, E->getType())
+             ? QualType()
+             : Expected;
+}
+
+Code captureText(Firing &F, unsigned Number) {
+  const Binding B = F.bound(Number);
+  if (B.Variable)
+    return F.pass(F.Program.nameOf(B.Variable), B.Variable->getType());
+  if (!B.E)
+    return F.problem("'$" + Twine(Number) + "' has no value here");
+  const Code Value = F.pass(F.operand(B.E), B.E->getType());
+  const QualType Type = typeAsCalled(*F.Alt, B.E, F.Context);
+  return Type.isNull() || !isVisibleAtFileScope(Type)
+             ? Value
+             : c::parens(c::cast(declare(Type, "", F.Context), Value));
+}
+
+/// A helper gets variables of the function by address, so that reading them is
+/// sequenced.
+Code variableText(Firing &F, StringRef Name) {
+  if (const auto Ghost = F.G.Locals.find(Name); Ghost != F.G.Locals.end())
+    return Ghost->second;
+  const VarDecl *V;
+  const Code Text = F.Program.variableHere(Name, V);
+  if (Text.empty())
+    return F.problem("'" + Name + "' is no variable that is visible here");
+  if (!V || !F.Helper)
+    return Text;
+  const QualType Type = V->getType();
+  if (V->getStorageClass() == SC_Register || Type->isArrayType())
+    return F.pass(Text,
+                  Type->isArrayType() ? F.Context.getDecayedType(Type) : Type);
+  return c::quote("(*$0)", F.pass(c::quote("&$0", Text),
+                                  F.Context.getPointerType(Type.withConst())));
+}
+
+/// `sizeof(*$n)`, of the type that it is passed as: the argument's own may be `void *`.
+/// Nothing if E is no such thing.
+Code pointeeSize(Firing &F, const CExpr &E) {
+  if (!isPointeeSize(E))
+    return {};
+  const QualType T = typeOfCapture(E.Operands[0]->Operands[0]->Number,
+                                   F.Alt->Bound, F.Context);
+  if (T.isNull() || !T->isPointerType() || T->isVariablyModifiedType())
+    return {};
+  const QualType To = T->getPointeeType();
+  return c::quote("$0u", To->isIncompleteType() || To->isFunctionType()
+                             ? 1
+                             : F.Context.getTypeSizeInChars(To).getQuantity());
+}
+
+/// The type in which the value of a capture is looked for in a set<int>.
+StringRef elementType(const Binding &B, const ASTContext &Context) {
+  QualType Type = B.Variable ? B.Variable->getType()
+                  : B.E      ? B.E->getType()
+                             : QualType();
+  constexpr unsigned Width = 64;
+  if (Type.isNull() || !Type->isIntegralOrEnumerationType() ||
+      Context.getIntWidth(Type) > Width)
+    return {};
+  return Type->isUnsignedIntegerOrEnumerationType() ? "unsigned long long"
+                                                    : "long long";
+}
+
+/// `set[e]`, or an assignment of it: Put is the value.
+Code elementText(Firing &F, const CExpr &Place, const CExpr *Put) {
+  ElementSets &Sets = *F.Unit.Elements;
+  const CExpr &Which = *Place.Operands[0];
+  const bool IsCapture = Which.K == CExpr::Kind::Capture;
+  const Binding B = IsCapture && Which.Number < F.Alt->Bound.size()
+                        ? F.Alt->Bound[Which.Number]
+                        : Binding();
+  const std::string Known =
+      Which.K == CExpr::Kind::String   ? unescape(withoutQuotes(Which.Text))
+      : Which.K == CExpr::Kind::Number ? Which.Text
+                                       : Sets.element(B, Place.OfTexts);
+  if (!Known.empty()) {
+    const Code Flag = Sets.flag(F.S.Automaton, Place.Text, Known);
+    return Put ? c::assign(Flag, Put->Text) : Flag;
+  }
+  if (Put && Put->Text == "1")
+    return F.problem("what is added to the set '" + Place.Text +
+                     "' is not known before the program runs");
+  const StringRef Type = IsCapture ? elementType(B, F.Context) : "long long";
+  if (Type.empty() || Place.OfTexts)
+    return F.problem("an element of the set '" + Place.Text +
+                     "' has no value here");
+  const Code Function =
+      Sets.function(F.S.Automaton, Place.Text, Put ? "remove" : "has", Type);
+  return c::call(Function, c::cast(Type, c::parens(F.expression(Which))));
+}
+
+bool changesElement(const CExpr &E) {
+  return E.K == CExpr::Kind::Binary &&
+         E.Operands[0]->K == CExpr::Kind::Element &&
+         isAssignmentOperator(E.Text);
+}
+
+Code blockText(Firing &F, const CExpr &Call) {
+  const StringRef Word = Call.Operands[0]->Text;
+  const auto Expand =
+      llvm::StringSwitch<Code (*)(Firing &, const CExpr &)>(Word)
+#define BLOCK(WORD, ...) .Case(#WORD, expand##WORD)
+#include "automaton/BuildingBlocks.def"
+          .Default(nullptr);
+  return Expand ? Expand(F, Call)
+                : F.problem("the building block '" + Word +
+                            "' has no meaning here");
+}
+
+/// What stands for E; none if it is C as it is.
+std::optional<Code> substitute(Firing &F, const CExpr &E) {
+  if (F.Template && dependsOnSite(E, F.G))
+    return F.Template->holeFor(&E);
+  switch (E.K) {
+  case CExpr::Kind::Binary:
+    if (changesElement(E))
+      return c::parens(F.effect(E));
+    return {};
+  case CExpr::Kind::Prefix:
+    if (Code Size = pointeeSize(F, E); !Size.empty())
+      return Size;
+    return {};
+  case CExpr::Kind::Element:
+    return elementText(F, E, nullptr);
+  case CExpr::Kind::Empty:
+    return c::call(
+        F.Unit.Elements->function(F.S.Automaton, E.Text, "empty", ""));
+  case CExpr::Kind::Capture:
+    return captureText(F, E.Number);
+  case CExpr::Kind::Name:
+    return variableText(F, E.Text);
+  case CExpr::Kind::Call:
+    return blockText(F, E);
+  default:
+    return {};
+  }
+}
+
+} // namespace
+
+Code Firing::expression(const CExpr &E) {
+  if (std::optional<Code> Whole = substitute(*this, E))
+    return *Whole;
+  // The automaton's own printer knows where its operators need parentheses.
+  Codes Parts;
+  llvm::SmallString<64> Between;
+  llvm::raw_svector_ostream OS(Between);
+  printExpr(OS, E, [&](const CExpr &Part) {
+    const std::optional<Code> Own =
+        &Part == &E ? std::nullopt : substitute(*this, Part);
+    if (Own) {
+      Parts.append({Between.str(), *Own});
+      Between.clear();
+    }
+    return Own.has_value();
+  });
+  Parts.push_back(Between.str());
+  return c::paste(Parts);
+}
+
+Code Firing::effect(const CExpr &E) {
+  return changesElement(E)
+             ? elementText(*this, *E.Operands[0], E.Operands[1].get())
+             : expression(E);
+}
+
+Binding Firing::bound(unsigned Number) const {
+  if (Number >= Alt->Bound.size())
+    return {};
+  Binding B = Alt->Bound[Number];
+  if (Number == 0 && S.E->Op.K == Operation::Kind::Declare)
+    B.Variable = S.E->Op.Var;
+  return B;
+}
+
+Code Firing::pass(const Code &Value, QualType Type) {
+  return Helper ? Helper->pass(Value, Type, *this) : Value;
+}
+
+Code Firing::where() {
+  return !Unit.isNative() ? Code()
+         : Template       ? Template->holeFor(nullptr)
+         : !Where.empty() ? Where
+         : Shape          ? ShapeHoles::place()
+                          : c::literal(whereText(S, Program.F, Unit));
+}
+
+Code Firing::problem(const Twine &Why) {
+  if (Problem.empty())
+    Problem = Why.str();
+  return {};
+}
+
+Code HelperCall::pass(const Code &Argument, QualType Type, Firing &F) {
+  std::string Text = Argument.str();
+  for (const auto &[Known, Name] : Passed)
+    if (Known == Text)
+      return Name;
+  constexpr unsigned Letters = 26;
+  std::string Name(1, char('a' + Passed.size() % Letters));
+  if (Passed.size() >= Letters)
+    Name += std::to_string(Passed.size());
+  if (Type->isPointerType() && !isVisibleAtFileScope(Type))
+    Type =
+        F.Context.getPointerType(F.Context.VoidTy.withConst().withVolatile());
+  if (!isVisibleAtFileScope(Type))
+    F.problem("the type of an operand has no name at file scope");
+  add(F.Unit.Fresh.renamed(declare(Type, Name, F.Context)), Argument);
+  return Passed.emplace_back(std::move(Text), Name).second;
+}
+
+void HelperCall::add(const Code &Parameter, const Code &Argument) {
+  Parameters.push_back(Parameter);
+  Arguments.push_back(Argument);
+}
+
+Code HelperCall::finish(const Code &Body, Helpers &Shared) const {
+  return c::call(
+      Shared.function(Stem, "void", c::list(Parameters), c::braces(Body)),
+      Arguments);
+}
+
+} // namespace transver

@@ -1,0 +1,139 @@
+//===- LValuePath.cpp - How an lvalue is reached --------------------------===//
+
+#include "weave/write/LValuePath.h"
+#include "Compat.h"
+#include "clang/AST/RecordLayout.h"
+
+using namespace clang;
+
+namespace transver {
+namespace {
+
+/// The bytes of the structure that F, a bit-field, shares with its neighbours
+/// (C11, 3.14: they are one memory location): the first, and how many.
+std::pair<uint64_t, uint64_t> bytesOf(const FieldDecl &F,
+                                      const ASTContext &Context) {
+  const ASTRecordLayout &Layout = Context.getASTRecordLayout(F.getParent());
+  uint64_t First = ~uint64_t(0), End = 0;
+  bool Found = false;
+  for (const FieldDecl *Field : F.getParent()->fields()) {
+    uint64_t Bits = Field->isBitField() ? compat::bitWidth(*Field, Context) : 0;
+    if (!Bits) { // `int : 0;` ends the memory location, too
+      if (Found)
+        break;
+      First = ~uint64_t(0);
+      End = 0;
+      continue;
+    }
+    uint64_t At = Layout.getFieldOffset(Field->getFieldIndex());
+    First = std::min(First, At);
+    End = std::max(End, At + Bits);
+    Found |= Field == &F;
+  }
+  return {First / 8, (End + 7) / 8 - First / 8};
+}
+
+/// Whether Array is the last member of a structure, which may go on behind it.
+bool isTrailing(const Expr *Array) {
+  const auto *Member = dyn_cast<MemberExpr>(Array);
+  const auto *Field =
+      Member ? dyn_cast<FieldDecl>(Member->getMemberDecl()) : nullptr;
+  if (!Field)
+    return false;
+  unsigned Count = 0;
+  for ([[maybe_unused]] const FieldDecl *F : Field->getParent()->fields())
+    ++Count;
+  return Field->getParent()->isUnion() || Field->getFieldIndex() + 1 == Count;
+}
+
+std::optional<uint64_t> constantSize(QualType T, const ASTContext &Context) {
+  if (T->isIncompleteType() || T->isFunctionType() || !T->isConstantSizeType())
+    return {};
+  return Context.getTypeSizeInChars(T).getQuantity();
+}
+
+} // namespace
+
+const Expr *arrayBehind(const Expr *E) {
+  E = E->IgnoreParens();
+  const auto *Cast = dyn_cast<ImplicitCastExpr>(E);
+  return Cast && Cast->getCastKind() == CK_ArrayToPointerDecay
+             ? Cast->getSubExpr()->IgnoreParens()
+             : nullptr;
+}
+
+const Expr *pointerIn(const Expr *E) {
+  for (;;) {
+    E = E->IgnoreParens();
+    if (arrayBehind(E))
+      return E;
+    const auto *B = dyn_cast<BinaryOperator>(E);
+    const auto *Cast = dyn_cast<CastExpr>(E);
+    if (B && B->isAdditiveOp() && B->getType()->isPointerType())
+      E = B->getLHS()->getType()->isPointerType() ? B->getLHS() : B->getRHS();
+    else if (Cast && Cast->getCastKind() != CK_LValueToRValue &&
+             Cast->getSubExpr()->getType()->isPointerType())
+      E = Cast->getSubExpr();
+    else
+      return E;
+  }
+}
+
+LValuePath::LValuePath(const Expr *E, const ASTContext &Context) {
+  if (E->isLValue())
+    Size = constantSize(E->getType(), Context);
+  while (!IsPointer) {
+    E = E->IgnoreParens();
+    if (const auto *Member = dyn_cast<MemberExpr>(E)) {
+      const auto *Field = cast<FieldDecl>(Member->getMemberDecl());
+      IsBitField |= Field->isBitField();
+      if (Field->isBitField())
+        std::tie(Offset, Size) = bytesOf(*Field->getCanonicalDecl(), Context);
+      else
+        Offset += Context.getFieldOffset(Field) / 8;
+      IsPointer = Member->isArrow();
+      E = Member->getBase();
+    } else if (const auto *S = dyn_cast<ArraySubscriptExpr>(E)) {
+      const bool IsVector = S->getBase()->getType()->isVectorType();
+      const Expr *Whole = IsVector ? S->getBase() : arrayBehind(S->getBase());
+      Indices.push_back({S, constantSize(S->getType(), Context), {}});
+      if (const auto *Array =
+              Whole ? Context.getAsConstantArrayType(Whole->getType())
+                    : nullptr;
+          Array && !isTrailing(Whole))
+        Indices.back().Length = Array->getSize().getZExtValue();
+      IsOfVector |= IsVector;
+      IsPointer = !Whole;
+      E = Whole ? Whole : S->getBase();
+    } else if (const auto *U = dyn_cast<UnaryOperator>(E);
+               U && U->getOpcode() == UO_Deref) {
+      IsPointer = true;
+      E = U->getSubExpr();
+    } else {
+      break;
+    }
+  }
+  From = E;
+}
+
+const Expr *LValuePath::base() const {
+  return IsPointer ? pointerIn(From) : nullptr;
+}
+
+const Expr *LValuePath::variable() const {
+  return dyn_cast_or_null<DeclRefExpr>(IsPointer ? arrayBehind(base()) : From);
+}
+
+bool LValuePath::isDirect() const {
+  return IsPointer && Indices.empty() && !IsBitField &&
+         base() == From->IgnoreParens();
+}
+
+bool isKnownInside(const LValuePath::Index &I, const ASTContext &Context) {
+  Expr::EvalResult Known;
+  return I.Length && I.S->getIdx()->EvaluateAsInt(Known, Context) &&
+         Known.Val.getInt().isNonNegative() &&
+         Known.Val.getInt().getLimitedValue() < *I.Length;
+}
+
+} // namespace transver

@@ -1,0 +1,96 @@
+//===- Operands.cpp - A function's own text, for who repeats it -----------===//
+
+#include "weave/write/Operands.h"
+#include "shadow/Facts.h"
+
+using namespace clang;
+
+namespace transver {
+
+/// An operand that is itself checked is computed again in each check: only if it is
+/// so short.
+constexpr unsigned MostRecomputedTokens = 8;
+
+bool isPrimary(const Expr &E) {
+  return isa<DeclRefExpr, ParenExpr, IntegerLiteral, CharacterLiteral,
+             FloatingLiteral, clang::StringLiteral, MemberExpr,
+             ArraySubscriptExpr, CallExpr>(E);
+}
+
+bool Operands::isRepeatable(const Expr *E) const {
+  auto Found = InfoOf.find(E);
+  if (Found == InfoOf.end())
+    return false;
+  const ExprInfo &I = Found->second;
+  if (I.Writes || I.Volatile || I.Replaced)
+    return false;
+  TokenRange R = Unit.RangeOf.of(E);
+  if (R.empty())
+    return InClause;
+  return R.size() <= (I.Woven ? MostRecomputedTokens : MostRepeatedTokens);
+}
+
+Code Operands::textOf(const Expr *E) const {
+  if (auto Found = Captured.find(E->IgnoreParenImpCasts());
+      Found != Captured.end() && !Found->second.Text.empty())
+    return Found->second.Text;
+  const Expr *Bare = stripWithoutTokens(E);
+  TokenRange R = Unit.RangeOf.of(Bare);
+  std::string Text = Unit.Fresh.text(R);
+  if (R.empty()) {
+    llvm::raw_string_ostream OS(Text);
+    Bare->printPretty(OS, nullptr, Unit.Context.getPrintingPolicy());
+    OS.flush();
+    Text = Unit.Fresh.renamed(std::move(Text));
+  }
+  return isPrimary(*Bare) ? Text : c::parens(Text);
+}
+
+Code Operands::partText(const Expr *E, const OperandText &Text) const {
+  const Code Held = HeldParts.lookup(E->IgnoreParenImpCasts());
+  return Held.empty() ? textOf(E, Text) : Held;
+}
+
+Code Operands::nameOf(const VarDecl *V) const {
+  return V == Initialised.first ? Initialised.second
+                                : Unit.Fresh.renamed(V->getName().str());
+}
+
+Code Operands::variableHere(StringRef Name, const VarDecl *&Local) const {
+  Local = nullptr;
+  for (const VarDecl *V : llvm::reverse(Scope))
+    if (V->getIdentifier() && V->getName() == Name) {
+      Local = V;
+      return Unit.Fresh.renamed(Name.str());
+    }
+  const auto Found = Unit.Context.getTranslationUnitDecl()->lookup(
+      &Unit.Context.Idents.get(Name));
+  for (const NamedDecl *D : Found)
+    if (isa<VarDecl>(D))
+      return D->getLocation().isValid() ? Unit.Fresh.renamed(Name.str()) : "";
+  for (const NamedDecl *D : Found)
+    if (isa<EnumConstantDecl>(D))
+      return Name;
+  return {};
+}
+
+bool Operands::isAskable(const Expr *E) const {
+  return HeldParts.count(E->IgnoreParenImpCasts()) ||
+         !E->HasSideEffects(Unit.Context);
+}
+
+bool Operands::isPrivate(const VarDecl *V) {
+  if (!AddressTaken)
+    addressesIn(F.getBody(), AddressTaken.emplace());
+  return V->hasLocalStorage() && !AddressTaken->count(V->getCanonicalDecl()) &&
+         !V->getType().isVolatileQualified();
+}
+
+bool Operands::changesByTurns(const Expr *LValue) {
+  if (!(Unit.Opts.Avoids & AvoidThreads))
+    return false;
+  const VarDecl *V = baseVariable(LValue);
+  return !V || !(isPrivate(V) || V->getType().isConstant(Unit.Context));
+}
+
+} // namespace transver

@@ -1,0 +1,232 @@
+//===- Reactions.cpp - Which alternative is taken -------------------------===//
+
+#include "weave/write/Reactions.h"
+#include "automaton/Print.h"
+
+using namespace clang;
+
+namespace transver {
+namespace {
+
+/// The condition under which the call of F.Alt's guard is one of its functions.
+Code guardOf(Firing &F) {
+  UnitWeave &Unit = F.Unit;
+  const Alternative &Alt = *F.Alt;
+  if (Alt.OutermostOnly)
+    return c::quote("$0 == 1", Unit.End.MainDepth);
+  const Expr *Callee = Alt.GuardedCall->getCallee();
+  QualType Type = Callee->getType();
+  if (Type->isFunctionType())
+    Type = F.Context.getPointerType(Type);
+  const auto AsAny = [](const Code &E) { return c::cast("void (*)(void)", E); };
+  Codes Tests;
+  for (StringRef Name : Alt.Guards) {
+    const FunctionDecl *Named = firstDeclaration(Name, F.Context);
+    if (!Named)
+      return F.problem("it may call '" + Name + "', which has no name here");
+    Code Pointer = F.operand(Callee), Function = Unit.Fresh.renamed(Name.str());
+    if (Unit.Tokens.indexOf(Named->getLocation()) >
+        Unit.RangeOf.of(Alt.GuardedCall).Begin) {
+      // It is declared behind the call, so it is named at the end of the unit.
+      const Code Getter = ("__transver_address_of_" + Name).str(),
+                 Head = c::quote("static void (*$0(void))(void)", Getter);
+      if (!Unit.Shared.knows(c::statement(Head)))
+        Unit.Edits.insertLine(
+            Unit.Tokens.size(),
+            c::statements("$0 { return $1; }", Head, AsAny(Function)));
+      Unit.Shared.line(c::statement(Head));
+      Pointer = AsAny(Pointer);
+      Function = c::call(Getter);
+    } else if (!F.Context.typesAreCompatible(
+                   F.Context.getCanonicalType(Type),
+                   F.Context.getPointerType(Named->getType()))) {
+      Pointer = AsAny(Pointer);
+      Function = AsAny(Function);
+    }
+    Tests.push_back(c::quote("$0 == $1", Pointer, Function));
+  }
+  return c::list(Tests, " || ");
+}
+
+/// Of each alternative, the condition under which it matches; nothing if it always does.
+Codes conditionsOf(Firing &F, const Reaction &R) {
+  Codes All;
+  for (const Alternative &Alt : R.Alternatives) {
+    F.Alt = &Alt;
+    Codes Parts;
+    if (!Alt.Guards.empty() || Alt.OutermostOnly) {
+      const Code Guard = F.pass(guardOf(F), F.Context.IntTy);
+      Parts.push_back(Alt.Tests.empty() ? Guard : c::parens(Guard));
+    }
+    const bool IsAlone = Parts.empty() && Alt.Tests.size() == 1;
+    for (const auto &[Test, Outcome] : Alt.Tests) {
+      const Code One = F.expression(*Test->Expr);
+      Parts.push_back(!Outcome  ? c::negated(One)
+                      : IsAlone ? One
+                                : c::parens(One));
+    }
+    All.push_back(c::list(Parts, " && "));
+  }
+  return All;
+}
+
+/// Whether two alternatives never match together: calls of different functions
+/// through one pointer, or tests that contradict each other.
+bool excludeEachOther(const Alternative &X, const Alternative &Y) {
+  if (!X.Guards.empty() && !Y.Guards.empty() &&
+      X.GuardedCall == Y.GuardedCall &&
+      llvm::none_of(X.Guards, [&](StringRef Name) {
+        return llvm::is_contained(Y.Guards, Name);
+      }))
+    return true;
+  // `a != b` is `!(a == b)`.
+  auto Literal = [](const std::pair<const Trigger *, bool> &Test) {
+    const CExpr &E = *Test.first->Expr;
+    bool IsNot = (E.K == CExpr::Kind::Binary && E.Text == "!=") ||
+                 (E.K == CExpr::Kind::Prefix && E.Text == "!");
+    std::string Text;
+    llvm::raw_string_ostream OS(Text);
+    if (E.K == CExpr::Kind::Binary && (E.Text == "!=" || E.Text == "==")) {
+      printExpr(OS, *E.Operands[0], nullptr);
+      OS << " == ";
+      printExpr(OS, *E.Operands[1], nullptr);
+    } else {
+      printExpr(OS, IsNot ? *E.Operands[0] : E, nullptr);
+    }
+    OS.flush();
+    return std::make_pair(Text, Test.second != IsNot);
+  };
+  // A capture may be another value in the other one.
+  if (X.Bound.size() != Y.Bound.size())
+    return false;
+  for (size_t I = 0; I < X.Bound.size(); ++I)
+    if (X.Bound[I].E != Y.Bound[I].E ||
+        X.Bound[I].Variable != Y.Bound[I].Variable)
+      return false;
+  for (const auto &One : X.Tests)
+    for (const auto &Other : Y.Tests) {
+      auto P = Literal(One), Q = Literal(Other);
+      if (P.first == Q.first && P.second != Q.second)
+        return true;
+    }
+  return false;
+}
+
+/// The condition under which alternative I of a fork is taken if none before it was.
+Code takes(const Reaction &R, ArrayRef<Code> When, size_t I, const Code &May) {
+  Codes Others;
+  bool OthersCertain = false;
+  for (size_t J = I + 1; J < When.size(); ++J)
+    if (!excludeEachOther(R.Alternatives[I], R.Alternatives[J])) {
+      OthersCertain |= When[J].empty();
+      Others.push_back(c::parens(When[J]));
+    }
+  if (Others.empty())
+    return When[I];
+  const Code Choice =
+      OthersCertain ? May
+                    : c::parens(c::list(
+                          {c::negated(c::list(Others, " || ")), May}, " || "));
+  return When[I].empty() ? Choice : c::quote("($0) && $1", When[I], Choice);
+}
+
+/// The first of Bodies whose condition holds, else Otherwise. Nothing is a condition that
+/// always does.
+Code firstOf(ArrayRef<Code> When, ArrayRef<Code> Bodies, Code Otherwise) {
+  for (size_t I = Bodies.size(); I-- > 0;)
+    Otherwise =
+        When[I].empty() ? Bodies[I] : c::ifThen(When[I], Bodies[I], Otherwise);
+  return Otherwise;
+}
+
+/// Each of Bodies whose condition holds.
+Code eachOf(ArrayRef<Code> When, ArrayRef<Code> Bodies) {
+  Codes All;
+  for (size_t I = 0; I < Bodies.size(); ++I)
+    All.push_back(When[I].empty() ? Bodies[I] : c::ifThen(When[I], Bodies[I]));
+  return c::sequence(All);
+}
+
+Code reactionOf(Firing &F, const Reaction &R) {
+  const bool IsFork = !F.A.States[R.States[0]].UseFirst;
+  const Codes When = conditionsOf(F, R);
+  Codes Taken = When, Bodies;
+  for (size_t I = 0; I < When.size(); ++I) {
+    F.Alt = &R.Alternatives[I];
+    Bodies.push_back(actionsOf(F, R.States));
+    if (IsFork && F.G.IsSet)
+      continue;
+    if (IsFork)
+      Taken[I] = takes(R, When, I, F.Unit.Says.choice());
+    if (Taken[I].empty())
+      break;
+  }
+  // A monitor takes all branches.
+  return IsFork && F.G.IsSet ? eachOf(When, Bodies)
+                             : firstOf(Taken, Bodies, {});
+}
+
+Code maskOf(ArrayRef<unsigned> States) {
+  unsigned long long Bits = 0;
+  for (unsigned Q : States)
+    Bits |= 1ull << Q;
+  return c::quote("$0ul", Bits);
+}
+
+/// The same for an automaton that is in a set of states: all branches of a fork
+/// go on together. What a state does is done once for it; then the set is that
+/// of all targets.
+Code reactionsInSet(Firing &F) {
+  const Code &State = F.G.State;
+  Codes All;
+  std::vector<unsigned> Reacting;
+  for (const Reaction &R : F.S.Reactions) {
+    llvm::append_range(Reacting, R.States);
+    const Code Present = c::quote("$0 & $1", State, maskOf(R.States)),
+               Stays = c::quote("next |= $0", Present);
+    const Codes When = conditionsOf(F, R);
+    Codes Bodies, None;
+    for (size_t I = 0; I < When.size(); ++I) {
+      F.Alt = &R.Alternatives[I];
+      const Transition &T = *F.Alt->T;
+      Bodies.push_back(c::sequence(
+          {actionsOf(F, {}), T.To == Transition::Target::State
+                                 ? c::quote("next |= $0", maskOf(T.ToState))
+                             : T.To == Transition::Target::Stop ? Code()
+                                                                : Stays}));
+      None.push_back(c::negated(When[I]));
+    }
+    const bool IsCertain =
+        llvm::any_of(When, [](const Code &Own) { return Own.empty(); });
+    All.push_back(c::ifThen(
+        Present, F.A.States[R.States[0]].UseFirst
+                     ? firstOf(When, Bodies, Stays)
+                     : c::sequence({eachOf(When, Bodies),
+                                    IsCertain ? Code()
+                                              : c::ifThen(c::list(None, " && "),
+                                                          Stays)})));
+  }
+  return c::braces(c::sequence(
+      {c::quote("unsigned long next = $0 & ~$1", State, maskOf(Reacting)),
+       c::sequence(All), c::assign(State, "next")}));
+}
+
+} // namespace
+
+Code reactionsOf(Firing &F) {
+  if (F.G.IsSet && !F.G.State.empty())
+    return reactionsInSet(F);
+  Codes All;
+  for (const Reaction &R : F.S.Reactions) {
+    if (F.S.Dynamic) {
+      Codes IsIn;
+      for (unsigned Q : R.States)
+        IsIn.push_back(c::quote("$0 == $1", F.G.State, Q));
+      All.push_back(c::list(IsIn, " || "));
+    }
+    All.push_back(reactionOf(F, R));
+  }
+  return F.S.Dynamic ? c::cases(All) : c::sequence(All);
+}
+
+} // namespace transver

@@ -1,0 +1,264 @@
+//===- SiteWriter.cpp - What is written at a site -------------------------===//
+
+#include "weave/write/SiteWriter.h"
+#include "support/OfWorld.h"
+#include "weave/unit/Instance.h"
+#include "weave/unit/SiteText.h"
+#include "weave/write/Explain.h"
+#include "weave/write/Reactions.h"
+
+using namespace clang;
+
+namespace transver {
+namespace {
+
+/// The only alternative of S, if it is taken in any case; else null.
+const Alternative *certainAlternative(const Site &S) {
+  return !S.Dynamic && S.Reactions.size() == 1 &&
+                 S.Reactions[0].Alternatives.size() == 1 &&
+                 !S.Reactions[0].Alternatives[0].isGuarded()
+             ? &S.Reactions[0].Alternatives[0]
+             : nullptr;
+}
+
+/// Text, which is that of S in F, marked as one step if threads are to take turns.
+Code asStep(const Site &S, const Code &Text, bool IsCall, const FunctionDecl &F,
+            const UnitWeave &Unit) {
+  if (!(Unit.Opts.Avoids & AvoidThreads) || Text.empty())
+    return Text;
+  const Automaton &A = *Unit.Automata[S.Automaton];
+  const bool HasState = !Unit.GhostsOf[S.Automaton].State.empty();
+  bool Changes = HasState;
+  for (const Reaction &R : S.Reactions)
+    for (const Alternative &Alt : R.Alternatives)
+      Changes |=
+          Alt.T->To == Transition::Target::Stop ||
+          llvm::any_of(Alt.T->Actions, [](const Action &Its) {
+            return Its.K == Action::Kind::Do || Its.K == Action::Kind::Assume;
+          });
+  // A function of the library is one step, with the blocks that it hands out.
+  const bool IsInStep = isOfWorld(F) && !HasState && A.ElementSets.empty() &&
+                        llvm::all_of(A.Locals, isOfThread);
+  const Code Mark =
+      c::cast("void", c::literal(S.Upkeep || (Changes && IsInStep) ? StepNotes
+                                 : Changes                         ? StepChanges
+                                           : StepLooks));
+  const Code Both = c::sequence({Mark, Text});
+  return IsCall ? c::parens(Both) : c::braces(Both);
+}
+
+} // namespace
+
+bool isPlainFits(const Site &S, const UnitWeave &Unit) {
+  const Alternative *Alt = certainAlternative(S);
+  if (!Alt || Alt->Bound.empty() || Alt->Bound[0].IsConversion)
+    return false;
+  const Transition &T = *Alt->T;
+  return T.Actions.size() == 1 && T.Actions[0].K == Action::Kind::Assert &&
+         T.Actions[0].Expr && isBlock(*T.Actions[0].Expr, "FITS") &&
+         T.To == Transition::Target::State &&
+         Unit.GhostsOf[S.Automaton].State.empty() &&
+         !Unit.Automata[S.Automaton]->States[T.ToState].IsTarget;
+}
+
+Code SiteWriter::statement(const Site &S) { return write(S, nullptr, false); }
+
+Code SiteWriter::call(const Site &S, const OperandText &Text) {
+  return write(S, Text, true);
+}
+
+Codes SiteWriter::statements(ArrayRef<const Site *> Sites) {
+  Codes All;
+  for (const Site *S : Sites)
+    if (Code Text = statement(*S); !Text.empty()) {
+      All.push_back(std::move(Text));
+      Book.woven(*S, "S");
+    }
+  return All;
+}
+
+Codes SiteWriter::calls(ArrayRef<const Site *> Sites, const char *Form,
+                        const OperandText &Text) {
+  Codes All;
+  for (const Site *S : Sites)
+    if (Code Call = call(*S, Text); !Call.empty()) {
+      All.push_back(std::move(Call));
+      Book.woven(*S, Form);
+    }
+  return All;
+}
+
+Code SiteWriter::write(const Site &S, const OperandText &Text, bool IsCall) {
+  const auto AsAsked = [&](const Code &Tree) {
+    return IsCall ? Tree : c::statement(Tree);
+  };
+  if (S.Upkeep)
+    return asStep(S, AsAsked(S.Upkeep([&](const Expr *E) {
+                    return Program.textOf(E, Text);
+                  })),
+                  IsCall, Program.F, Unit);
+  if (Book.isSettled(S))
+    return {}; // refused
+  // Who looks for goals, or for errors, looks for the declaration.
+  Unit.Says.need(c::UsesError);
+  Firing F{Program, S, S.Inst ? S.Inst->G : Unit.GhostsOf[S.Automaton], Text};
+  F.Goal = goal(F);
+  const Alternative *Certain = S.Goal ? certainAlternative(S) : nullptr;
+  // A goal is a call already, and nothing that a helper could share.
+  const bool IsOnlyGoal =
+      Certain && Certain->T->Actions.empty() && (IsCall || !Unit.Opts.Explain);
+  const Code Tree = IsOnlyGoal ? F.Goal : writeByShape(F, IsCall);
+  if (!F.Problem.empty())
+    Book.refuse(&S, F.Problem);
+  else if (!Tree.acts())
+    Book.settle(S); // it moves the automaton only, whose state nobody asks
+  if (Book.isSettled(S))
+    return {};
+  Unit.Says.need(Tree.uses());
+  if (IsOnlyGoal && !IsCall)
+    return c::statement(Tree);
+  return asStep(S, AsAsked(Tree), IsCall, Program.F, Unit);
+}
+
+/// What stands at F.S if it is a GOAL; nothing if another one is asked for.
+Code SiteWriter::goal(Firing &F) {
+  const unsigned Number = F.S.Goal;
+  if (!Number || (Unit.Opts.Goal && Unit.Opts.Goal != Number))
+    return {};
+  if (Unit.Opts.Goal)
+    return Unit.Opts.Explain
+               ? explainedError(
+                     F, {}, "goal " + std::to_string(Number) + " is reached")
+               : Unit.Says.error(F.where());
+  const std::string Name = "__transver_goal_" + std::to_string(Number);
+  llvm::BitVector &Defined = Unit.AllGoals.Defined;
+  if (Number >= Defined.size())
+    Defined.resize(2 * Number);
+  if (!Defined.test(Number)) {
+    Defined.set(Number);
+    if (Unit.Fresh.isUsed(Name))
+      F.problem("the unit uses the name of the goal's function");
+    Unit.Shared.newLine(c::statements("static void $0(void) {}", Name));
+  }
+  return c::call(Name);
+}
+
+Code SiteWriter::reactions(Firing &F) {
+  const Alternative *Only = templateOf(F.S, Unit);
+  if (!Only)
+    return reactionsOf(F);
+  F.Alt = Only;
+  return Templates.OfTransitions
+      .try_emplace({F.S.Automaton, Only->T}, F, reactionsOf)
+      .first->second.fill(F);
+}
+
+Code SiteWriter::writeByShape(Firing &F, bool IsCall) {
+  const auto Write = [&] { return IsCall ? writeCall(F) : reactions(F); };
+  const Alternative *Only = templateOf(F.S, Unit);
+  const auto Found =
+      Templates.OfTransitions.find({F.S.Automaton, Only ? Only->T : nullptr});
+  if (Found == Templates.OfTransitions.end() || !Found->second.IsOfLValue)
+    return Write();
+  F.Alt = Only;
+  ShapeHoles Shape(IsCall);
+  Shape.Key = {reinterpret_cast<uintptr_t>(Only->T), F.S.Automaton, IsCall};
+  if (const std::optional<unsigned> Number = Found->second.LValue)
+    if (const Expr *E = F.bound(*Number).E; !E || !Shape.take(E, Program))
+      return Write();
+  const auto [Known, IsNew] = Templates.OfShapes.try_emplace(
+      StringRef(reinterpret_cast<const char *>(Shape.Key.data()),
+                Shape.Key.size_in_bytes()));
+  if (IsNew) {
+    F.Shape = &Shape;
+    Code Template = Write();
+    F.Shape = nullptr;
+    if (!F.Problem.empty())
+      return {};
+    if (!Shape.Missed)
+      Known->second = std::move(Template);
+  }
+  if (Known->second.empty())
+    return Write();
+  return Shape.fill(Known->second,
+                    IsCall || Unit.isNative() ? placeArgument(F.S) : Code(),
+                    Program, F.Text);
+}
+
+Code SiteWriter::writeCall(Firing &F) {
+  // Shadows are variables of this function, which no helper sees.
+  if (F.shadowed() || (isExternalInline(Program.F) && isPlainFits(F.S, Unit)))
+    return reactions(F);
+  // Ghosts of the function go by address.
+  Ghosts G = F.G;
+  SmallVector<std::pair<Code, const Local *>, 2> Pointed;
+  const auto PointerAt = [](size_t I) {
+    return c::quote("__transver_ghost$0", I);
+  };
+  for (const Local &Ghost :
+       F.S.Inst ? ArrayRef<Local>(F.S.Inst->OfFunction) : ArrayRef<Local>()) {
+    const Code Text = c::quote("(*$0)", PointerAt(Pointed.size()));
+    Pointed.push_back({Text, &Ghost});
+    if (G.State.text() == Ghost.Name)
+      G.State = Text;
+    for (auto &Entry : G.Locals)
+      if (Entry.second.text() == Ghost.Name)
+        Entry.second = Text;
+  }
+  HelperCall Helper(F.A.Name);
+  Firing Inside{Program, F.S, G, F.Text};
+  Inside.Helper = &Helper;
+  Inside.Where = "where";
+  Inside.Shape = F.Shape;
+  Inside.Goal = F.Goal;
+  Code Body = reactions(Inside);
+  if (!Inside.Problem.empty())
+    return F.problem(Inside.Problem);
+  if (!Body.acts())
+    return {};
+  Unit.Says.need(Body.uses());
+  for (size_t I = 0; I < Pointed.size(); ++I)
+    if (const auto &[Text, Ghost] = Pointed[I]; c::contains(Body, Text))
+      Helper.add(definePointer(*Ghost, PointerAt(I)),
+                 c::quote("&$0", Ghost->Name));
+  if (Body.uses(c::UsesError)) {
+    const HelperPlace Place =
+        helperPlace(F.Shape ? ShapeHoles::place() : placeArgument(F.S));
+    Helper.add(Place.Parameter, Place.Argument);
+    Body = c::sequence({Place.Use, Body});
+  }
+  return Helper.finish(Body, Unit.Shared);
+}
+
+Code SiteWriter::placeArgument(const Site &S) const {
+  if (Unit.isNative())
+    return c::literal(whereText(S, Program.F, Unit));
+  const PresumedLoc Place =
+      Unit.Context.getSourceManager().getPresumedLoc(locationOf(S, Program.F));
+  return Place.isValid() ? Place.getLine() : 0;
+}
+
+SiteWriter::HelperPlace SiteWriter::helperPlace(const Code &Argument) const {
+  const Code Error = Unit.Says.error("where");
+  return Unit.isNative()
+             ? HelperPlace{"const char *where", Argument, {}, Error}
+             : HelperPlace{"int line", Argument, "(void)line", Error};
+}
+
+SiteWriter::HelperPlace SiteWriter::placeForHelper(const Site &S,
+                                                   const Arith &A) {
+  Unit.Says.need(c::UsesError);
+  HelperPlace Place = helperPlace(placeArgument(S));
+  if (!Unit.Opts.Explain)
+    return Place;
+  const OperandText Parameters = [&](const Expr *E) {
+    return E == A.Left ? "a" : "b";
+  };
+  Firing F{Program, S, Unit.GhostsOf[S.Automaton], Parameters,
+           certainAlternative(S)};
+  F.Where = "where";
+  Place.Error = violation(F, &F.Alt->T->Actions[0]);
+  return Place;
+}
+
+} // namespace transver

@@ -1,0 +1,140 @@
+//===- Templates.cpp - Sites that differ in their operands ----------------===//
+
+#include "weave/write/Templates.h"
+#include "automaton/CParser.h"
+#include "automaton/Print.h"
+
+using namespace clang;
+
+namespace transver {
+
+bool isPointeeSize(const CExpr &E) {
+  const auto Is = [](const CExpr &X, StringRef Operator) {
+    return X.K == CExpr::Kind::Prefix && X.Text == Operator;
+  };
+  return Is(E, "sizeof") && Is(*E.Operands[0], "*") &&
+         E.Operands[0]->Operands[0]->K == CExpr::Kind::Capture;
+}
+
+bool dependsOnSite(const CExpr &E, const Ghosts &G) {
+  if (E.K == CExpr::Kind::Call)
+    return !isBlockSetWord(E.Operands[0]->Text) && !isBlock(E, "NONDET");
+  return E.K == CExpr::Kind::Capture || isPointeeSize(E) ||
+         (E.K == CExpr::Kind::Name && !G.Locals.count(E.Text));
+}
+
+const Alternative *templateOf(const Site &S, const UnitWeave &Unit) {
+  const Automaton &A = *Unit.Automata[S.Automaton];
+  if (Unit.Opts.Explain || A.States.size() != 1 || !A.ElementSets.empty() ||
+      S.Inst || S.Reactions.size() != 1 ||
+      S.Reactions[0].Alternatives.size() != 1)
+    return nullptr;
+  const Alternative &Alt = S.Reactions[0].Alternatives[0];
+  return Alt.isGuarded() || Alt.T->To == Transition::Target::Goal ? nullptr
+                                                                  : &Alt;
+}
+
+SiteTemplate::SiteTemplate(Firing F, llvm::function_ref<Code(Firing &)> Write) {
+  F.Template = this;
+  Tree = Write(F);
+  Problem = F.Problem;
+  for (const auto &[E, Text] : Holes)
+    if (E)
+      noteWhatIsAsked(*E, F.G);
+}
+
+void SiteTemplate::noteWhatIsAsked(const CExpr &E, const Ghosts &G) {
+  if (isBlock(E, "ADDRESS") || isBlock(E, "SIZE") || isBlock(E, "BASE") ||
+      isBlock(E, "INBOUNDS")) {
+    IsOfLValue &= !LValue || *LValue == E.Operands[1]->Number;
+    LValue = E.Operands[1]->Number;
+  } else if (isBlock(E, "BELOW")) {
+    noteWhatIsAsked(*E.Operands[1], G);
+  } else {
+    IsOfLValue &= !dependsOnSite(E, G) && E.Operands.empty();
+  }
+}
+
+Code SiteTemplate::holeFor(const CExpr *E) {
+  std::string Text;
+  llvm::raw_string_ostream OS(Text);
+  if (E)
+    printExpr(OS, *E, nullptr);
+  for (unsigned I = 0; I < Holes.size(); ++I)
+    if (Holes[I].second == OS.str())
+      return c::hole(I);
+  Holes.push_back({E, OS.str()});
+  return c::hole(Holes.size() - 1);
+}
+
+Code SiteTemplate::fill(Firing &F) const {
+  if (!Problem.empty())
+    return F.problem(Problem);
+  Codes Values;
+  for (const auto &[E, Text] : Holes)
+    Values.push_back(E ? F.expression(*E) : F.where());
+  return c::fill(Tree, Values);
+}
+
+namespace {
+enum ShapeHole : unsigned { PlaceHole, OffsetHole, SizeHole, FirstValueHole };
+} // namespace
+
+bool ShapeHoles::take(const Expr *E, const Operands &Program) {
+  const ASTContext &Context = Program.Unit.Context;
+  const LValuePath Path(E, Context);
+  // Not what is added to a pointer, or comes of an array with a name.
+  const bool IsPlain = Path.IsPointer
+                           ? Path.From->getType()->isPointerType() &&
+                                 Path.base() == Path.From->IgnoreParens() &&
+                                 !arrayBehind(Path.From)
+                           : isa<DeclRefExpr>(Path.From);
+  if (!IsPlain || !Path.Size || Path.IsOfVector)
+    return false;
+  Offset = Path.Offset;
+  Size = *Path.Size;
+  for (const LValuePath::Index &I : Path.Indices) {
+    if (!I.Stride)
+      return false;
+    Key.append({*I.Stride,
+                I.Length && !isKnownInside(I, Context) ? *I.Length + 1 : 0});
+    Values.push_back(I.S->getIdx());
+  }
+  Values.push_back(Path.From);
+  // Nothing is added for no offset.
+  Key.append(
+      {Path.IsPointer, Path.IsBitField, Offset != 0, isOfOneSize() ? Size : 0});
+  return llvm::all_of(Values,
+                      [&](const Expr *V) { return Program.isAskable(V); });
+}
+
+Code ShapeHoles::value(const Expr *E) {
+  for (unsigned I = 0; I < Values.size(); ++I)
+    if (Values[I]->IgnoreParenImpCasts() == E->IgnoreParenImpCasts())
+      return c::hole(FirstValueHole + I);
+  Missed = true;
+  return c::hole(FirstValueHole);
+}
+
+Code ShapeHoles::offset(uint64_t Bytes) {
+  Missed |= Bytes != Offset;
+  return c::hole(OffsetHole);
+}
+
+Code ShapeHoles::size(uint64_t Bytes) {
+  Missed |= Bytes != Size;
+  return isOfOneSize() ? Code(Bytes) : c::hole(SizeHole);
+}
+
+Code ShapeHoles::place() { return c::hole(PlaceHole); }
+
+Code ShapeHoles::fill(const Code &Template, const Code &Place,
+                      const Operands &Program, const OperandText &Text) const {
+  llvm::SmallVector<Code, 8> All = {Place, Offset ? Code(Offset) : Code(),
+                                    isOfOneSize() ? Code() : Code(Size)};
+  for (const Expr *V : Values)
+    All.push_back(Program.partText(V, Text));
+  return c::fill(Template, All);
+}
+
+} // namespace transver

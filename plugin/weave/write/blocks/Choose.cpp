@@ -1,0 +1,29 @@
+//===- Choose.cpp - NONDET and BELOW --------------------------------------===//
+
+#include "weave/upkeep/Shadows.h"
+#include "weave/write/Firing.h"
+
+using namespace clang;
+
+namespace transver {
+
+Code expandNONDET(Firing &F, const CExpr &Call) {
+  const Instance *Inst = F.shadowed();
+  if (!Inst)
+    return F.Unit.Says.choice();
+  if (!llvm::is_contained(F.WhetherToSave, &Call))
+    return c::parens(F.Unit.Shadow->choice());
+  return c::choice(Inst->Choice.empty() ? F.Unit.Shadow->choice()
+                                        : Inst->Choice);
+}
+
+Code expandBELOW(Firing &F, const CExpr &Call) {
+  const Code Limit = F.expression(*Call.Operands[1]);
+  return Limit.text() == "1"
+             ? "0"
+             : c::parens(c::withUse(
+                   c::UsesNumber,
+                   c::quote("__VERIFIER_nondet_ulong() % ($0)", Limit)));
+}
+
+} // namespace transver

@@ -1,0 +1,80 @@
+//===- Fits.cpp - FITS ----------------------------------------------------===//
+
+#include "support/Convert.h"
+#include "weave/unit/SiteText.h"
+#include "weave/write/Firing.h"
+
+using namespace clang;
+
+namespace transver {
+namespace {
+
+/// In a helper the operands are parameters of the operation's own types.
+Code fitsInHelper(Firing &F, const Arith &A) {
+  const char *const Words[] = {"add", "sub", "mul", "div", "rem", "shl", "neg"};
+  F.Helper->Stem = std::string(Words[static_cast<unsigned>(A.Kind)]) + "_" +
+                   typeSuffix(A.Type, F.Context);
+  FitsText Texts;
+  Texts.Left = F.pass(F.operand(A.Left), A.Type);
+  if (A.Kind != ArithKind::Neg)
+    Texts.Right = F.pass(A.Right ? F.operand(A.Right) : "1",
+                         A.Kind == ArithKind::Shl ? A.AmountType : A.Type);
+  Texts.LeftIsConverted = Texts.RightIsConverted = true;
+  return fitsExpression(A, Texts, F.Context, nullptr, nullptr);
+}
+
+/// At the site what is known of the operands makes it shorter.
+Code fitsAtSite(Firing &F, const Arith &A) {
+  const ASTContext &Context = F.Context;
+  const auto IsConverted = [&](const Expr *Operand, QualType Type) {
+    return !Operand->getSourceBitField() &&
+           Context.hasSameType(
+               Operand->IgnoreParenImpCasts()->getType().getUnqualifiedType(),
+               Type);
+  };
+  FitsText Texts{F.operand(A.Left), A.Right ? F.operand(A.Right) : "1",
+                 IsConverted(A.Left, A.Type),
+                 !A.Right || IsConverted(A.Right, A.Kind == ArithKind::Shl
+                                                      ? A.AmountType
+                                                      : A.Type)};
+  const llvm::APInt One(Interval::IntervalBits, 1);
+  Interval L, R{One, One};
+  if (A.WritesLeft)
+    L = intervalOfType(A.Left->getType(), Context);
+  const bool HasL = A.WritesLeft || intervalOf(A.Left, Context, L),
+             HasR = !A.Right || intervalOf(A.Right, Context, R);
+  return fitsExpression(A, Texts, Context, HasL ? &L : nullptr,
+                        HasR ? &R : nullptr);
+}
+
+Code keepsValue(Firing &F, const Conversion &C) {
+  const auto Operand = [&](const Expr *E) {
+    return F.pass(F.operand(E), E->getType().getAtomicUnqualifiedType());
+  };
+  Code Left = Operand(C.Left);
+  const auto *Cast = dyn_cast<ImplicitCastExpr>(C.Left);
+  if (F.Helper)
+    F.Helper->Stem = "keeps_" + typeSuffix(C.To, F.Context);
+  // Its text has the type from before the conversions in between.
+  else if (C.Operator.empty() && Cast && Cast->getCastKind() == CK_IntegralCast)
+    Left = c::cast(typeName(C.From, F.Context), Left);
+  return keepsExpression(C, Left, C.Right ? Operand(C.Right) : Code(),
+                         F.Context);
+}
+
+} // namespace
+
+Code expandFITS(Firing &F, const CExpr &) {
+  const Expr *E = matchedExpr(*F.Alt);
+  Conversion C;
+  Arith A;
+  Code Fits;
+  if (E && F.Alt->Bound[0].IsConversion && getConversion(E, F.Context, C))
+    Fits = keepsValue(F, C);
+  else if (E && F.Unit.arithOf(E->IgnoreParenImpCasts(), A))
+    Fits = F.Helper ? fitsInHelper(F, A) : fitsAtSite(F, A);
+  return Fits.empty() ? F.problem("FITS needs an operation on integers")
+                      : c::parens(Fits);
+}
+
+} // namespace transver

@@ -1,0 +1,196 @@
+//===- Objects.cpp - ADDRESS, SIZE, BASE, INBOUNDS, ROOM, ASSIGNED --------===//
+//
+// The building blocks that ask for the memory of an lvalue: its address and size, the
+// pointer by which it is reached, and the room of the object with a name that it is a part
+// of. Each gives nothing if a part of the lvalue cannot be asked again.
+//
+//===----------------------------------------------------------------------===//
+
+#include "weave/upkeep/AssignedFlags.h"
+#include "weave/write/Templates.h"
+
+using namespace clang;
+
+namespace transver {
+namespace {
+
+Code partOf(Firing &F, const Expr *Part) {
+  return F.Shape ? F.Shape->value(Part) : F.Program.partText(Part, F.Text);
+}
+
+Code asNumber(const Firing &F, const Code &E) {
+  return c::cast(F.Unit.AddressType, E);
+}
+
+Code addressAsNumber(Firing &F, const Expr *Object) {
+  return asNumber(F, c::quote("&$0", partOf(F, Object)));
+}
+
+/// Addresses are computed as numbers: the pointers may be null, or point
+/// anywhere, and then C has no sum of them. (A verifier that knows of each
+/// pointer its object needs one, and has the sum.)
+Code addressAsSum(Firing &F, const LValuePath &Path) {
+  if (!F.Program.isAskable(Path.From))
+    return {};
+  const bool IsPointer = F.Unit.knowsValid();
+  Codes Sum = {c::quote(Path.IsPointer ? "($0)$1" : "($0)&$1",
+                        IsPointer ? "char *" : F.Unit.AddressType,
+                        partOf(F, Path.From))};
+  for (const LValuePath::Index &I : llvm::reverse(Path.Indices)) {
+    if (!I.Stride || !F.Program.isAskable(I.S->getIdx()))
+      return {};
+    Sum.push_back(
+        c::quote("$0 * $1", asNumber(F, partOf(F, I.S->getIdx())), *I.Stride));
+  }
+  if (Path.Offset)
+    Sum.push_back(F.Shape ? F.Shape->offset(Path.Offset) : Path.Offset);
+  const Code All = c::list(Sum, " + ");
+  return IsPointer         ? asNumber(F, c::parens(All))
+         : Sum.size() == 1 ? All
+                           : c::parens(All);
+}
+
+Code addressOf(Firing &F, const Expr *E, const LValuePath &Path) {
+  if (!E->isLValue() || isa<ExtVectorElementExpr>(E->IgnoreParens()) ||
+      E->refersToMatrixElement() || (!Path.IsBitField && E->refersToBitField()))
+    return {};
+  const Code Sum = addressAsSum(F, Path);
+  return !Sum.empty() || Path.IsBitField || E->refersToVectorElement()
+             ? Sum
+             : addressAsNumber(F, E);
+}
+
+Code sizeOf(Firing &F, const Expr *, const LValuePath &Path) {
+  return !Path.Size ? Code() : F.Shape ? F.Shape->size(*Path.Size) : *Path.Size;
+}
+
+/// The pointer by which E is reached, or the address of E.
+Code baseOf(Firing &F, const Expr *E, const LValuePath &Path) {
+  const Expr *Pointer = Path.base();
+  if (!Pointer)
+    return addressOf(F, E, Path);
+  if (F.Program.isAskable(Pointer)) {
+    // A list's loop ends at a pointer that is computed from the list's head as if
+    // that were a member. The allocator would take it for one into a neighbour.
+    if (F.Unit.Opts.IsPart && Path.isDirect())
+      return c::parens(
+          c::quote("$0 ? $1 : 0", partOf(F, Pointer), addressOf(F, E, Path)));
+    return asNumber(F, partOf(F, Pointer));
+  }
+  const Code Address = addressOf(F, E, Path);
+  if (!Path.isDirect() || Address.empty())
+    return Address; // it is not known from where that was reached
+  return c::parens(c::quote("$0 - $1", Address, Path.Offset));
+}
+
+/// A condition: the indices in E are less than the lengths of the arrays.
+Code isInBounds(Firing &F, const Expr *E, const LValuePath &Path) {
+  Codes All;
+  for (const LValuePath::Index &I : llvm::reverse(Path.Indices)) {
+    if (!I.Length || isKnownInside(I, F.Context))
+      continue;
+    const Expr *Array = arrayBehind(I.S->getBase()), *Index = I.S->getIdx();
+    if (F.Program.isAskable(Index))
+      All.push_back(
+          c::quote("$0 < $1", asNumber(F, partOf(F, Index)), *I.Length));
+    else if (I.S == E->IgnoreParens() && !Array->HasSideEffects(F.Context))
+      All.push_back(c::quote("$0 - $1 < sizeof $2", addressAsNumber(F, E),
+                             addressAsNumber(F, Array), partOf(F, Array)));
+    else
+      return {};
+  }
+  // `*(a + i)`
+  if (const Expr *Array = Path.IsPointer ? Path.variable() : nullptr;
+      Array && !Array->getType()->isIncompleteType()) {
+    const Code Address = addressOf(F, E, Path), Size = sizeOf(F, E, Path);
+    if (Address.empty() || Size.empty())
+      return {};
+    All.push_back(c::quote("$0 - $1 <= sizeof $2 - $3", Address,
+                           addressAsNumber(F, Array), partOf(F, Array), Size));
+  }
+  return All.empty() ? "1" : c::parens(c::list(All, " && "));
+}
+
+/// The bytes from the pointer E to the end of the variable that it is
+/// computed from; the largest number if there is none.
+Code roomAt(Firing &F, const Expr *E, const LValuePath &) {
+  const Expr *Pointer = pointerIn(E), *Object = arrayBehind(Pointer);
+  const auto *Of = dyn_cast<UnaryOperator>(Pointer);
+  if (!Object && Of && Of->getOpcode() == UO_AddrOf)
+    Object = Of->getSubExpr()->IgnoreParens();
+  const Expr *From = E->IgnoreParens();
+  while (From != Pointer && isa<CastExpr>(From))
+    From = cast<CastExpr>(From)->getSubExpr()->IgnoreParens();
+  const bool IsBeginning =
+      Object && isa<DeclRefExpr>(Object) && From == Pointer;
+  while (Object && !isa<DeclRefExpr>(Object)) {
+    const LValuePath Path(Object, F.Context);
+    if (Path.IsPointer || !Path.variable()) {
+      Pointer = Path.base();
+      break;
+    }
+    Object = Path.variable();
+  }
+  const auto *Ref = dyn_cast_or_null<DeclRefExpr>(Object);
+  if (!Ref || !isa<VarDecl>(Ref->getDecl()) ||
+      Ref->getType()->isIncompleteType()) {
+    // Behind a null pointer there is nothing, however far.
+    const Code Any = asNumber(F, "-1");
+    return Pointer && Pointer != From && Pointer->getType()->isPointerType() &&
+                   F.Program.isAskable(Pointer)
+               ? c::parens(c::quote("$0 ? $1 : 0", partOf(F, Pointer), Any))
+               : Any;
+  }
+  // What holds its value is another object.
+  const Code Variable = F.Program.nameOf(cast<VarDecl>(Ref->getDecl())),
+             Size = c::quote("sizeof $0", Variable);
+  if (IsBeginning)
+    return Size;
+  const Code Room = c::quote("($0)&$1 + $2 - ($0)$3", F.Unit.AddressType,
+                             Variable, Size, partOf(F, E));
+  return c::parens(c::quote("$0 <= $1 ? $0 : 0", Room, Size));
+}
+
+Code isAssigned(Firing &F, const Expr *E, const LValuePath &) {
+  return F.Unit.Flags ? F.Unit.Flags->textOf(E) : "1";
+}
+
+/// What Ask says of the capture of Call. IsTruth: that is a condition, and no number.
+Code ofObject(Firing &F, const CExpr &Call,
+              Code (*Ask)(Firing &, const Expr *, const LValuePath &),
+              bool IsTruth = false) {
+  const Expr *E = F.bound(Call.Operands[1]->Number).E;
+  const Code Value = E ? Ask(F, E, LValuePath(E, F.Context)) : Code();
+  if (Value.empty())
+    return F.problem(Call.Operands[0]->Text +
+                     " needs an object that has an address, and no side effect "
+                     "where that would be asked twice");
+  const bool IsConstant =
+      Value.is(c::Kind::Text) && llvm::isDigit(Value.text().front());
+  return IsConstant ? Value
+                    : F.pass(Value, IsTruth ? QualType(F.Context.IntTy)
+                                            : F.Context.getUIntPtrType());
+}
+
+} // namespace
+
+Code expandADDRESS(Firing &F, const CExpr &Call) {
+  return ofObject(F, Call, addressOf);
+}
+Code expandSIZE(Firing &F, const CExpr &Call) {
+  return ofObject(F, Call, sizeOf);
+}
+Code expandBASE(Firing &F, const CExpr &Call) {
+  return ofObject(F, Call, baseOf);
+}
+Code expandROOM(Firing &F, const CExpr &Call) {
+  return ofObject(F, Call, roomAt);
+}
+Code expandINBOUNDS(Firing &F, const CExpr &Call) {
+  return ofObject(F, Call, isInBounds, /*IsTruth=*/true);
+}
+Code expandASSIGNED(Firing &F, const CExpr &Call) {
+  return ofObject(F, Call, isAssigned, /*IsTruth=*/true);
+}
+
+} // namespace transver

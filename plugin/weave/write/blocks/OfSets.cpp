@@ -1,0 +1,38 @@
+//===- OfSets.cpp - ADD, REMOVE, KEEP, HAS, WITHIN and LOST ---------------===//
+
+#include "weave/upkeep/Blocks.h"
+#include "weave/write/Explain.h"
+
+using namespace clang;
+
+namespace transver {
+
+/// A call of the set's function. Addresses go as numbers, but the one that is added stays
+/// a pointer.
+static Code callOfSet(Firing &F, const CExpr &Call) {
+  const StringRef Word = Call.Operands[0]->Text, Set = Call.Operands[1]->Text;
+  const Code Function = F.Unit.BlockSets->function(F.S.Automaton, Set, Word);
+  if (Function.empty())
+    return "(void)0";
+  const Code Told = toldOfSet(F, Call);
+  // Who knows what is valid knows the base, too.
+  const bool IsKnown = Function.text() == ValidMemory;
+  Codes Arguments;
+  for (const auto &Each : llvm::drop_begin(Call.Operands, IsKnown ? 3 : 2))
+    Arguments.push_back(c::cast(!Arguments.empty() ? F.Unit.AddressType
+                                : IsKnown          ? "const void *"
+                                : Word == "ADD"    ? "void *"
+                                                   : F.Unit.AddressType,
+                                c::primary(F.expression(*Each))));
+  const Code Whole = c::call(Function, Arguments);
+  return Told.empty() ? Whole : c::parens(c::list({Told, Whole}));
+}
+
+Code expandADD(Firing &F, const CExpr &Call) { return callOfSet(F, Call); }
+Code expandREMOVE(Firing &F, const CExpr &Call) { return callOfSet(F, Call); }
+Code expandKEEP(Firing &F, const CExpr &Call) { return callOfSet(F, Call); }
+Code expandHAS(Firing &F, const CExpr &Call) { return callOfSet(F, Call); }
+Code expandWITHIN(Firing &F, const CExpr &Call) { return callOfSet(F, Call); }
+Code expandLOST(Firing &F, const CExpr &Call) { return callOfSet(F, Call); }
+
+} // namespace transver

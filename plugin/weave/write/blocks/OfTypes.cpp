@@ -1,0 +1,107 @@
+//===- OfTypes.cpp - MAX, MIN, WIDTH, LENGTH and MEMBER -------------------===//
+
+#include "weave/decide/Decide.h"
+#include "weave/write/Firing.h"
+
+using namespace clang;
+
+namespace transver {
+namespace {
+
+/// What Of says of the integer type of the capture that Call is given.
+Code ofInteger(Firing &F, const CExpr &Call,
+               llvm::function_ref<Code(QualType, const ASTContext &)> Of) {
+  const CExpr &Argument = *Call.Operands[1];
+  const QualType T =
+      Argument.K == CExpr::Kind::Capture
+          ? typeOfCapture(Argument.Number, F.Alt->Bound, F.Context)
+          : QualType();
+  if (T.isNull() || !T->isIntegralOrEnumerationType())
+    return F.problem(Call.Operands[0]->Text + " needs an integer capture");
+  return c::primary(Of(T, F.Context));
+}
+
+/// Of an array of variable length; nothing if it cannot be read.
+Code variableLength(Firing &F, const Expr *Array) {
+  if (!F.Context.getAsVariableArrayType(Array->getType()))
+    return {};
+  // sizeof evaluates an array of variable length; all rows are as long.
+  unsigned Rows = 0;
+  for (; !F.Program.isRepeatable(Array); ++Rows) {
+    const auto *Row = dyn_cast<ArraySubscriptExpr>(Array);
+    if (!Row)
+      return {};
+    Array = Row->getBase()->IgnoreParenImpCasts();
+  }
+  Code Name = F.operand(Array);
+  for (; Rows; --Rows)
+    Name = c::quote("$0[0]", Name);
+  return F.pass(c::quote("sizeof($0) / sizeof($0[0])", Name),
+                F.Context.getSizeType());
+}
+
+/// The integer member Name at any depth in a T, and how many bits into it it lies.
+std::pair<const FieldDecl *, uint64_t> findMember(QualType T, StringRef Name,
+                                                  const ASTContext &Context) {
+  const RecordDecl *Record = T->getAsRecordDecl();
+  if (!Record || !Record->getDefinition())
+    return {};
+  for (const FieldDecl *F : Record->getDefinition()->fields()) {
+    const uint64_t At = Context.getFieldOffset(F);
+    if (F->getName() == Name && F->getType()->isIntegerType() &&
+        !F->isBitField())
+      return {F, At};
+    if (const auto [Inner, Further] = findMember(F->getType(), Name, Context);
+        Inner)
+      return {Inner, At + Further};
+  }
+  return {};
+}
+
+} // namespace
+
+Code expandMAX(Firing &F, const CExpr &Call) {
+  return ofInteger(F, Call, maxOf);
+}
+Code expandMIN(Firing &F, const CExpr &Call) {
+  return ofInteger(F, Call, minOf);
+}
+Code expandWIDTH(Firing &F, const CExpr &Call) {
+  return ofInteger(F, Call, [](QualType T, const ASTContext &Context) {
+    return Code(Context.getIntWidth(T));
+  });
+}
+
+Code expandLENGTH(Firing &F, const CExpr &Call) {
+  const CExpr &Argument = *Call.Operands[1];
+  Code Length;
+  if (const Expr *Array = Argument.K == CExpr::Kind::Capture
+                              ? F.bound(Argument.Number).E
+                              : nullptr) {
+    const std::optional<llvm::APInt> Fixed = lengthOf(Array, F.Context);
+    Length = Fixed ? Code(Fixed->getZExtValue())
+                   : variableLength(F, Array->IgnoreParenImpCasts());
+  }
+  return Length.empty()
+             ? F.problem("LENGTH needs the capture of an array whose "
+                         "length can be read here")
+             : c::primary(Length);
+}
+
+Code expandMEMBER(Firing &F, const CExpr &Call) {
+  const QualType T =
+      typeOfCapture(Call.Operands[1]->Number, F.Alt->Bound, F.Context);
+  if (T.isNull() || !T->isPointerType())
+    return "0";
+  const auto [Field, Bits] =
+      findMember(T->getPointeeType(),
+                 StringRef(Call.Operands[2]->Text).trim('"'), F.Context);
+  if (!Field)
+    return "0";
+  return c::parens(
+      c::quote("*(const $0 *)(const void *)($1 + (const char *)($2))",
+               typeName(bare(Field->getType(), F.Context), F.Context), Bits / 8,
+               F.expression(*Call.Operands[1])));
+}
+
+} // namespace transver

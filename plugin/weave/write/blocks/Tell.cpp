@@ -1,0 +1,122 @@
+//===- Tell.cpp - TELL ----------------------------------------------------===//
+
+#include "weave/unit/SiteText.h"
+#include "weave/write/Explain.h"
+
+using namespace clang;
+
+namespace transver {
+namespace {
+
+/// What Whole comes out as once its atomic condition Op has; nothing if that is still
+/// open, or Op is none of it.
+std::optional<bool> outcomeOf(const Expr *Whole, const Operation &Op) {
+  if (!Whole)
+    return {};
+  Whole = Whole->IgnoreParenImpCasts();
+  if (const auto *Atom = dyn_cast<Expr>(Op.Node);
+      Atom && Atom->IgnoreParenImpCasts() == Whole)
+    return Op.Truth;
+  if (const auto *Not = dyn_cast<UnaryOperator>(Whole);
+      Not && Not->getOpcode() == UO_LNot) {
+    const std::optional<bool> Inner = outcomeOf(Not->getSubExpr(), Op);
+    return Inner ? std::optional<bool>(!*Inner) : Inner;
+  }
+  const auto *B = dyn_cast<BinaryOperator>(Whole);
+  if (!B || !B->isLogicalOp())
+    return {};
+  const std::optional<bool> Left = outcomeOf(B->getLHS(), Op);
+  return Left == (B->getOpcode() == BO_LOr) ? Left : outcomeOf(B->getRHS(), Op);
+}
+
+/// Whether each way through Whole ends with an atomic condition that outcomeOf() knows.
+bool isThreaded(const Expr *Whole, const ASTContext &Context) {
+  Whole = Whole->IgnoreParenImpCasts();
+  if (const auto *Not = dyn_cast<UnaryOperator>(Whole);
+      Not && Not->getOpcode() == UO_LNot)
+    return isThreaded(Not->getSubExpr(), Context);
+  const auto *B = dyn_cast<BinaryOperator>(Whole);
+  if (B && B->isLogicalOp())
+    return isThreaded(B->getLHS(), Context) && isThreaded(B->getRHS(), Context);
+  return !isa<AbstractConditionalOperator, StmtExpr>(Whole) &&
+         !(B && B->isCommaOp()) && !Whole->isEvaluatable(Context);
+}
+
+bool isEmpty(const Stmt *S) {
+  return isa_and_nonnull<NullStmt, CompoundStmt>(S) &&
+         llvm::all_of(S->children(), isEmpty);
+}
+
+/// Null if S has none, or validators could not tell its ways apart: CPAchecker knows each
+/// by the first thing that is done on it.
+const Expr *conditionWithWays(const Stmt *S) {
+  if (const auto *If = dyn_cast_or_null<IfStmt>(S))
+    return isEmpty(If->getThen()) && (!If->getElse() || isEmpty(If->getElse()))
+               ? nullptr
+               : If->getCond();
+  if (const auto *While = dyn_cast_or_null<WhileStmt>(S))
+    return isEmpty(While->getBody()) ? nullptr : While->getCond();
+  const auto *For = dyn_cast_or_null<ForStmt>(S);
+  return !For || isEmpty(For->getBody()) ? nullptr : For->getCond();
+}
+
+Code toldStep(Firing &F, SourceLocation Where, StringRef Kind, StringRef Text) {
+  return c::call("__transver_step", {placeArguments(Where, F.Context),
+                                     c::literal(F.Program.F.getName()),
+                                     c::literal(Kind), c::literal(Text)});
+}
+
+/// TELL of a branch, with explain=ways.
+Code toldWay(Firing &F) {
+  const Stmt *const At = F.S.E->Statement;
+  const Expr *const Whole = conditionWithWays(At);
+  const std::optional<bool> Holds = outcomeOf(Whole, F.S.E->Op);
+  if (!Holds || !isThreaded(Whole, F.Context))
+    return "((void)0)";
+  const char *const Kind =
+      *Holds                                                    ? "holds"
+      : isa<IfStmt>(At) && isEmpty(cast<IfStmt>(At)->getElse()) ? "idles"
+                                                                : "fails";
+  return toldStep(
+      F, At->getBeginLoc(), Kind,
+      F.Unit.Tokens.text(F.Unit.RangeOf.of(Whole->IgnoreImplicit())));
+}
+
+} // namespace
+
+Code expandTELL(Firing &F, const CExpr &Call) {
+  if (!F.Unit.Opts.Explain)
+    return "(void)0";
+  F.Unit.Says.need(c::UsesExplain);
+  const Operation &Op = F.S.E->Op;
+  if (F.Unit.Opts.TellsWays && Op.K == Operation::Kind::Assume)
+    return toldWay(F);
+  Codes Calls;
+  const auto AddVariable = [&](const VarDecl *V) {
+    if (!V->getType().isVolatileQualified() && V->getIdentifier())
+      Calls.push_back(
+          toldValue(F, V->getName(), F.Program.nameOf(V), V->getType()));
+  };
+  const bool IsEntry = Op.K == Operation::Kind::FunctionEntry,
+             IsExit = Op.K == Operation::Kind::FunctionReturn;
+  if (IsEntry)
+    llvm::for_each(F.Program.F.parameters(), AddVariable);
+  const Binding Bound =
+      Call.Operands.size() == 2 ? F.bound(Call.Operands[1]->Number) : Binding();
+  if (Bound.Variable)
+    AddVariable(Bound.Variable);
+  else if (Bound.E && !Bound.E->getType().isVolatileQualified())
+    Calls.push_back(toldValue(
+        F, IsExit ? "return value" : sourceOf(Bound.E->IgnoreParens(), F.Unit),
+        F.operand(Bound.E), Bound.E->getType()));
+  Calls.push_back(toldStep(F, locationOf(F.S, F.Program.F),
+                           IsEntry                           ? "entry"
+                           : IsExit                          ? "exit"
+                           : Op.K == Operation::Kind::Assume ? "branch"
+                           : Op.K == Operation::Kind::Call   ? "call"
+                                                             : "operation",
+                           textOf(Op, F.Context)));
+  return c::parens(c::list(Calls));
+}
+
+} // namespace transver
