@@ -102,7 +102,8 @@ add_custom_command(OUTPUT ${EMBEDDED}
   COMMENT "Embedding the automata" VERBATIM)
 
 # What knows nothing of Clang, shared by the plugin and the driver.
-file(GLOB AUTOMATON_SOURCES CONFIGURE_DEPENDS plugin/automaton/*.cpp plugin/code/*.cpp plugin/sketch/*.cpp)
+file(GLOB AUTOMATON_SOURCES CONFIGURE_DEPENDS plugin/automaton/*.cpp plugin/code/*.cpp plugin/shared/*.cpp
+  plugin/sketch/*.cpp)
 add_library(automaton OBJECT ${AUTOMATON_SOURCES} ${EMBEDDED})
 precompile(automaton ${LLVM_HEADERS})
 by_folder(automaton ${AUTOMATON_SOURCES})
@@ -111,7 +112,7 @@ by_folder(automaton ${AUTOMATON_SOURCES})
 # loads it, whose command line options must not be registered a second time. `now` makes a
 # symbol that this clang lacks an error when the plugin is loaded.
 file(GLOB_RECURSE PLUGIN_SOURCES CONFIGURE_DEPENDS plugin/*.cpp)
-list(FILTER PLUGIN_SOURCES EXCLUDE REGEX "/plugin/(automaton|code|sketch)/")
+list(FILTER PLUGIN_SOURCES EXCLUDE REGEX "/plugin/(automaton|code|shared|sketch)/")
 add_library(transver-plugin MODULE ${PLUGIN_SOURCES} $<TARGET_OBJECTS:automaton>)
 set_target_properties(transver-plugin PROPERTIES OUTPUT_NAME transver)
 target_link_options(transver-plugin PRIVATE -Wl,-z,now)

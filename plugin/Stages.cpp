@@ -2,7 +2,7 @@
 
 #include "Stages.h"
 #include "Units.h"
-#include "llvm/Support/JSON.h"
+#include "shared/Reported.h"
 
 using namespace llvm;
 
@@ -67,19 +67,13 @@ bool planStages(Options &Opts, LoadedAutomata &Automata,
 }
 
 std::string joinReports(StringRef First, StringRef Second) {
-  json::Value All = cantFail(json::parse(First)),
-              More = cantFail(json::parse(Second));
-  json::Object &Root = *All.getAsObject();
-  if (More.getAsObject()->get("oneRound"))
-    for (json::Value &A : *Root.getArray("automata"))
-      (*A.getAsObject()->getObject("claims"))["alarmIsReal"] = json::Object{
-          {"holds", false}, {"reason", "rounds begin in any state"}};
-  for (auto &[Key, Value] : *More.getAsObject())
-    if (Key == "automata")
-      append_range(*Root.getArray(Key), *Value.getAsArray());
-    else
-      Root.try_emplace(Key, std::move(Value));
-  return formatv("{0:2}\n", All);
+  reported::Report All = cantFail(reported::parse(First)),
+                   More = cantFail(reported::parse(Second));
+  if (More.OneRound)
+    for (reported::Automaton &A : All.Automata)
+      A.Claims.AlarmIsReal = {false, "rounds begin in any state"};
+  append(All, std::move(More));
+  return printSorted(All);
 }
 
 } // namespace transver

@@ -3,7 +3,7 @@
 #include "Unknown.h"
 #include "Compat.h"
 #include "product/Match.h"
-#include "support/Beyond.h"
+#include "shared/Beyond.h"
 #include "support/Inputs.h"
 #include "support/Library.h"
 #include "support/OfWorld.h"
@@ -232,7 +232,7 @@ private:
     }
   }
 
-  /// F may do more here than the body does: that is a bound (support/Beyond.h). With an input
+  /// F may do more here than the body does: that is a bound (shared/Beyond.h). With an input
   /// that no tester can exhaust, so that no runs are all runs either.
   std::string beyond(const llvm::Twine &Name, const std::string &Pointer = "") {
     if (!MayBeLinked)

@@ -6,7 +6,7 @@
 // null, or leads to a new object of any content, and so do the pointers in that. It may
 // have changed all that its arguments lead to (Surroundings.h), called functions that it
 // was handed, and kept or released blocks, so none of these is lost. Where the body cannot
-// do all of that it has a bound (support/Beyond.h). What it leaves alone, other variables
+// do all of that it has a bound (shared/Beyond.h). What it leaves alone, other variables
 // above all, is an assumption, and whoever draws conclusions says so.
 //
 // Where the user says by a word what the function does (support/Library.h), the body

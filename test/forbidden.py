@@ -1,6 +1,6 @@
 """Finds in a text what the front end of a profile cannot take.
 
-The table is written down here once more, apart from the one in plugin/output/Profile.cpp: a test must
+The table is written down here once more, apart from the one in plugin/shared/Profile.cpp: a test must
 not take from what it tests what is right.
 """
 

@@ -74,19 +74,20 @@ bool isActionKeyword(StringRef Word) {
       .Default(false);
 }
 
-bool isBlockSetWord(StringRef Word) {
-  return StringSwitch<bool>(Word)
-      .Cases("ADD", "REMOVE", "KEEP", "HAS", "WITHIN", true)
-      .Case("LOST", true)
-      .Default(false);
+namespace {
+enum class About { Set, Object, Other };
+} // namespace
+
+static About aboutWhat(StringRef Word) {
+  return StringSwitch<About>(Word)
+#define BLOCK(WORD, ARGUMENTS, ABOUT) .Case(#WORD, About::ABOUT)
+#include "automaton/BuildingBlocks.def"
+      .Default(About::Other);
 }
 
-bool isObjectWord(StringRef Word) {
-  return StringSwitch<bool>(Word)
-      .Cases("ADDRESS", "SIZE", "BASE", "INBOUNDS", "ROOM", true)
-      .Case("ASSIGNED", true)
-      .Default(false);
-}
+bool isBlockSetWord(StringRef Word) { return aboutWhat(Word) == About::Set; }
+
+bool isObjectWord(StringRef Word) { return aboutWhat(Word) == About::Object; }
 
 bool isAssignmentOperator(StringRef Op) {
   return StringSwitch<bool>(Op)

@@ -14,7 +14,7 @@ namespace {
 constexpr unsigned CaptureCount = 100; // $0 to $99, see Lexer.cpp
 
 const StringRef BlockWords[] = {
-#define BLOCK(WORD, ARGUMENTS) #WORD,
+#define BLOCK(WORD, ARGUMENTS, ABOUT) #WORD,
 #include "automaton/BuildingBlocks.def"
 };
 
@@ -276,7 +276,7 @@ private:
                      ? -1
                      : StringSwitch<int>(Callee.Text)
                            .Case("TELL", Arguments == 0 ? 0 : 1)
-#define BLOCK(WORD, ARGUMENTS) .Case(#WORD, ARGUMENTS)
+#define BLOCK(WORD, ARGUMENTS, ABOUT) .Case(#WORD, ARGUMENTS)
 #include "automaton/BuildingBlocks.def"
                            .Default(-1);
     if (Wanted < 0) {

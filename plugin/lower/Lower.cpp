@@ -3,12 +3,11 @@
 #include "lower/Lower.h"
 #include "Compat.h"
 #include "output/Object.h"
+#include "shared/Reported.h"
 #include "source/LineMarkers.h"
 #include "source/Printer.h"
 #include "support/Temporaries.h"
 #include "clang/AST/ASTConsumer.h"
-#include "llvm/Support/FormatVariadic.h"
-#include "llvm/Support/JSON.h"
 
 using namespace clang;
 
@@ -204,34 +203,19 @@ bool lower(CompilerInstance &CI, StringRef Name, const Options &Opts,
 
 void addToReport(std::string &Report, StringRef Profile,
                  const std::vector<Kept> &Left) {
-  llvm::Expected<llvm::json::Value> Root = llvm::json::parse(Report);
-  if (!Root) {
-    consumeError(Root.takeError());
-    return;
-  }
-  llvm::json::Array Places;
+  reported::Report R = cantFail(reported::parse(Report));
+  R.Profile = Profile.str();
+  R.Kept.emplace();
   for (const Kept &K : Left)
-    Places.push_back(
-        llvm::json::Object{{"file", llvm::json::fixUTF8(K.File)},
-                           {"line", static_cast<int64_t>(K.Line)},
-                           {"column", static_cast<int64_t>(K.Column)},
-                           {"what", llvm::json::fixUTF8(K.What)},
-                           {"reason", llvm::json::fixUTF8(K.Why)}});
-  if (llvm::json::Object *Object = Root->getAsObject()) {
-    const auto Doubt = llvm::find_if(
-        Left, [](const Kept &K) { return K.Kind != Kept::Stays; });
-    if (Doubt != Left.end())
-      for (llvm::json::Value &A : *Object->getArray("automata")) {
-        (*A.getAsObject())["unseen"] = true;
-        (*A.getAsObject()->getObject("claims"))["silenceIsProof"] =
-            llvm::json::Object{{"holds", false},
-                               {"reason", llvm::json::fixUTF8(Doubt->text())}};
-      }
-    (*Object)["profile"] = Profile;
-    (*Object)["kept"] = std::move(Places);
-  }
-  Report.clear();
-  llvm::raw_string_ostream(Report) << llvm::formatv("{0:2}\n", *Root);
+    R.Kept->push_back({K.File, K.Line, K.Column, K.What, K.Why});
+  const auto Doubt =
+      llvm::find_if(Left, [](const Kept &K) { return K.Kind != Kept::Stays; });
+  if (Doubt != Left.end())
+    for (reported::Automaton &A : R.Automata) {
+      A.IsUnseen = true;
+      A.Claims.SilenceIsProof = {false, Doubt->text()};
+    }
+  Report = printSorted(R);
 }
 
 } // namespace transver

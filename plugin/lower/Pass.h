@@ -14,7 +14,7 @@
 #ifndef TRANSVER_LOWER_PASS_H
 #define TRANSVER_LOWER_PASS_H
 
-#include "output/Profile.h"
+#include "shared/Profile.h"
 #include "source/Edits.h"
 #include "source/TokenBuffer.h"
 #include "weave/Names.h"

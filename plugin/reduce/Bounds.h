@@ -11,7 +11,7 @@
 #define TRANSVER_REDUCE_BOUNDS_H
 
 #include "product/Product.h"
-#include "reduce/Findings.h"
+#include "shared/Findings.h"
 
 namespace transver {
 

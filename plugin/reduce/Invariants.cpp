@@ -1,7 +1,7 @@
 //===- Invariants.cpp - What a verifier has proved of loops ---------------===//
 
 #include "reduce/Invariants.h"
-#include "reduce/Findings.h"
+#include "shared/Findings.h"
 #include "source/Ranges.h"
 #include "support/Children.h"
 #include "support/Types.h"

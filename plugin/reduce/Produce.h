@@ -24,8 +24,8 @@
 #ifndef TRANSVER_REDUCE_PRODUCE_H
 #define TRANSVER_REDUCE_PRODUCE_H
 
-#include "reduce/Findings.h"
 #include "reduce/Outline.h"
+#include "shared/Findings.h"
 #include "source/TokenBuffer.h"
 #include "clang/AST/ASTContext.h"
 

@@ -2,18 +2,18 @@
 
 #include "rounds/OneRound.h"
 #include "automaton/Liveness.h"
-#include "output/Profile.h"
 #include "product/LoopOutcome.h"
 #include "rounds/Candidates.h"
 #include "rounds/Terms.h"
 #include "shadow/LateReads.h"
+#include "shared/Profile.h"
+#include "shared/Reported.h"
 #include "support/Children.h"
 #include "support/OfWorld.h"
 #include "support/RoundCount.h"
 #include "support/Types.h"
 #include "support/Visitor.h"
 #include "weave/FunctionWeaver.h"
-#include "llvm/Support/JSON.h"
 
 using namespace clang;
 
@@ -518,36 +518,25 @@ Filling givenClaims(const Sketch &K) {
 
 std::string reportClaims(const Sketch &K, const Filling &With,
                          StringRef InputName) {
-  using namespace llvm::json;
-  Array Places;
+  reported::Report R{reported::ThisVersion, InputName.str()};
+  R.OneRound = {"a candidate: no run may come to that state",
+                K.AsksError ? "a proof, as far as it is one of each automaton"
+                            : "a proof: every run ends",
+                K.Trusted};
   for (size_t I = 0; I < K.Places.size(); ++I) {
     const CutPoint &P = K.Places[I];
-    Array Falls, Holds;
+    reported::Round Round{P.Is == CutPoint::Kind::Function ? "function"
+                                                           : "loop",
+                          P.Function, P.File, unsigned(P.Line)};
     for (const Measure &M :
          With.Guesses[I].Order.value_or(std::vector<Measure>()))
-      Falls.push_back(fixUTF8(P.words(M.Of)));
+      Round.Falls.push_back(P.words(M.Of));
     for (const Formula &F : With.Guesses[I].Facts)
-      Holds.push_back(fixUTF8(P.words(F)));
+      Round.Holds.push_back(P.words(F));
     if (P.Is != CutPoint::Kind::Result)
-      Places.push_back(Object{
-          {"kind", P.Is == CutPoint::Kind::Function ? "function" : "loop"},
-          {"function", P.Function},
-          {"file", fixUTF8(P.File)},
-          {"line", P.Line},
-          {"falls", std::move(Falls)},
-          {"holds", std::move(Holds)}});
+      R.OneRound->Places.push_back(std::move(Round));
   }
-  Object Rounds{
-      {"alarm", "a candidate: no run may come to that state"},
-      {"silence", K.AsksError ? "a proof, as far as it is one of each automaton"
-                              : "a proof: every run ends"},
-      {"takenToReturn", K.Trusted},
-      {"places", std::move(Places)}};
-  return llvm::formatv(
-      "{0:2}\n", llvm::json::Value(Object{{"version", 1},
-                                          {"input", fixUTF8(InputName)},
-                                          {"automata", Array()},
-                                          {"oneRound", std::move(Rounds)}}));
+  return printSorted(R);
 }
 
 } // namespace transver

@@ -10,7 +10,7 @@
 #include "Compat.h"
 #include "rounds/Values.h"
 #include "shadow/Literals.h"
-#include "support/Beyond.h"
+#include "shared/Beyond.h"
 #include "support/OfWorld.h"
 
 using namespace clang;

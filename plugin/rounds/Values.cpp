@@ -2,8 +2,8 @@
 
 #include "rounds/Values.h"
 #include "Compat.h"
-#include "output/Profile.h"
-#include "support/Beyond.h"
+#include "shared/Beyond.h"
+#include "shared/Profile.h"
 #include "support/Children.h"
 #include "support/Inputs.h"
 #include "support/OfWorld.h"

@@ -533,8 +533,9 @@ EndingLoops endingLoops(ASTContext &Unit, const KnownValues &Known) {
   return std::move(Find.Found);
 }
 
-llvm::json::Array tellLoops(const ASTContext &Unit, const KnownValues &Known,
-                            const EndingLoops &Ending) {
+std::vector<reported::Loop> tellLoops(const ASTContext &Unit,
+                                      const KnownValues &Known,
+                                      const EndingLoops &Ending) {
   LoopHeads Heads(Unit);
   for (const auto &[Loop, Why] : Ending)
     if (Why.Variable)
@@ -546,7 +547,7 @@ llvm::json::Array tellLoops(const ASTContext &Unit, const KnownValues &Known,
     if (Heads.restsOn(Loop, *V))
       Heads.addHolds(Loop, boundsOf(*V, Low, High), /*IsSupport=*/true);
   }
-  return Heads.asJSON();
+  return Heads.told();
 }
 
 llvm::DenseSet<const Stmt *> loopsTakingInput(const Stmt &Body,

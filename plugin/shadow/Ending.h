@@ -12,11 +12,11 @@
 #ifndef TRANSVER_SHADOW_ENDING_H
 #define TRANSVER_SHADOW_ENDING_H
 
+#include "shared/Reported.h"
 #include "support/Fits.h"
 #include "clang/AST/ASTContext.h"
 #include "llvm/ADT/DenseSet.h"
 #include "llvm/ADT/MapVector.h"
-#include "llvm/Support/JSON.h"
 
 namespace transver {
 
@@ -35,9 +35,9 @@ using EndingLoops = llvm::MapVector<const clang::Stmt *, PlainEnd>;
 EndingLoops endingLoops(clang::ASTContext &Unit, const KnownValues &Known);
 
 /// What the analysis of values and Ending say of the user's loops (support/Heads.h).
-llvm::json::Array tellLoops(const clang::ASTContext &Unit,
-                            const KnownValues &Known,
-                            const EndingLoops &Ending);
+std::vector<reported::Loop> tellLoops(const clang::ASTContext &Unit,
+                                      const KnownValues &Known,
+                                      const EndingLoops &Ending);
 
 /// The local variable that the condition of Loop compares, and that each round moves on
 /// by its name; null if there is none. Unless others write it, no state recurs before

@@ -552,7 +552,7 @@ KnownValues valuesOf(ASTContext &Context, Callers Here,
         });
     if (IsStart && From.empty())
       From = {{0, AnyValue.High}, {1, AnyValue.High}};
-    else if (IsStart) // (The world's main may have a bound, support/Beyond.h.)
+    else if (IsStart) // (The world's main may have a bound, shared/Beyond.h.)
       From[0].High = std::max<Wide>(From[0].High, MostArguments);
     const auto Pass = [&](const CallExpr &Call, ArrayRef<Range> Arguments,
                           PassedBounds Bounds) {

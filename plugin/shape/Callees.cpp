@@ -3,7 +3,7 @@
 #include "shape/Callees.h"
 #include "Compat.h"
 #include "shape/Primitives.h"
-#include "support/Beyond.h"
+#include "shared/Beyond.h"
 #include "support/Library.h"
 #include "support/OfWorld.h"
 #include "clang/AST/Attr.h"

@@ -149,11 +149,11 @@ void Invariants::tell(const Stmt *Loop, const OfLoop &Own, bool IsSupport) {
                    IsSupport);
 }
 
-llvm::json::Array Invariants::conclude() {
+std::vector<reported::Loop> Invariants::conclude() {
   for (const auto &[Loop, Own] : All)
     for (const bool IsSupport : {false, true})
       tell(Loop, Own, IsSupport);
-  return Heads.asJSON();
+  return Heads.told();
 }
 
 } // namespace transver::shape

@@ -22,7 +22,7 @@ public:
   /// S is at the head of Loop, which may be null, in its innermost function.
   void add(const clang::Stmt *Loop, const State &S);
   /// All that is known, once all states are added.
-  llvm::json::Array conclude();
+  std::vector<reported::Loop> conclude();
 
   LoopHeads Heads;
 

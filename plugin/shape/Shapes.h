@@ -17,8 +17,8 @@
 #ifndef TRANSVER_SHAPE_SHAPES_H
 #define TRANSVER_SHAPE_SHAPES_H
 
+#include "shared/Reported.h"
 #include "clang/AST/ASTContext.h"
-#include "llvm/Support/JSON.h"
 #include <map>
 #include <string>
 #include <vector>
@@ -26,7 +26,7 @@
 namespace transver::shape {
 
 #define CHECK(NAME, WORD) constexpr char NAME[] = WORD; // NOLINT
-#include "shape/Checks.def"
+#include "shared/Checks.def"
 
 struct Shapes {
   /// Not empty: why not all runs were followed. Then nothing is proved.
@@ -36,7 +36,7 @@ struct Shapes {
   /// Why loops and recursions end, a line each.
   std::vector<std::string> Ending;
   /// What is known of loops, if that is asked for (support/Heads.h).
-  llvm::json::Array Loops;
+  std::vector<reported::Loop> Loops;
 
   std::string asJSON() const;
 };

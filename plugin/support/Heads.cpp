@@ -182,8 +182,8 @@ bool LoopHeads::restsOn(const Stmt *Loop, const VarDecl &V) const {
 
 /// The integers that Outer names and that are at the head of Inner what they were at its
 /// own; and what only moves on. UpTo: as in Head::Around.
-llvm::json::Array LoopHeads::kept(const Stmt *Outer, const Stmt *UpTo,
-                                  const Stmt *Inner) const {
+std::vector<std::string> LoopHeads::kept(const Stmt *Outer, const Stmt *UpTo,
+                                         const Stmt *Inner) const {
   const Head &Own = All.find(Outer)->second;
   llvm::SetVector<const VarDecl *> Kept = variablesIn(Outer), Shown;
   Kept.remove_if([&](const VarDecl *V) {
@@ -218,15 +218,15 @@ llvm::json::Array LoopHeads::kept(const Stmt *Outer, const Stmt *UpTo,
     forEachChild(Body,
                  [&](const Stmt *S) { return forEachIn(S, Pass), S != UpTo; });
   Kept.insert(Own.Steady.begin(), Own.Steady.end());
-  llvm::json::Array Names;
+  std::vector<std::string> Names;
   for (const VarDecl *V : Kept)
     if (names(Inner, *V))
       Names.push_back(V->getNameAsString());
   return Names;
 }
 
-llvm::json::Array LoopHeads::asJSON() const {
-  llvm::json::Array Loops;
+std::vector<reported::Loop> LoopHeads::told() const {
+  std::vector<reported::Loop> Loops;
   const auto Place = [&](const Stmt *S) {
     return Context.getSourceManager().getPresumedLoc(S->getBeginLoc());
   };
@@ -234,19 +234,16 @@ llvm::json::Array LoopHeads::asJSON() const {
     const PresumedLoc At = Place(Loop);
     if (At.isInvalid())
       continue;
-    llvm::json::Array Around;
+    reported::Loop &Told = Loops.emplace_back();
+    Told.File = At.getFilename();
+    Told.Line = At.getLine();
+    Told.Function = nameInUnit(*Own.Function).str();
+    Told.Holds = Own.Holds;
+    Told.Moves = Own.Moves;
+    Told.Supports = Own.Supports;
+    Told.ComesAgain = Own.ComesAgain;
     for (const auto &[Outer, UpTo] : Own.Around)
-      Around.push_back(llvm::json::Object{{"line", Place(Outer).getLine()},
-                                          {"kept", kept(Outer, UpTo, Loop)}});
-    Loops.push_back(
-        llvm::json::Object{{"file", llvm::json::fixUTF8(At.getFilename())},
-                           {"line", At.getLine()},
-                           {"function", nameInUnit(*Own.Function).str()},
-                           {"holds", llvm::json::Array(Own.Holds)},
-                           {"moves", Own.Moves},
-                           {"supports", llvm::json::Array(Own.Supports)},
-                           {"around", std::move(Around)},
-                           {"comesAgain", Own.ComesAgain}});
+      Told.Around.push_back({kept(Outer, UpTo, Loop), Place(Outer).getLine()});
   }
   return Loops;
 }

@@ -15,10 +15,10 @@
 #ifndef TRANSVER_SUPPORT_HEADS_H
 #define TRANSVER_SUPPORT_HEADS_H
 
+#include "shared/Reported.h"
 #include "clang/AST/ASTContext.h"
 #include "llvm/ADT/MapVector.h"
 #include "llvm/ADT/StringMap.h"
-#include "llvm/Support/JSON.h"
 
 namespace transver {
 
@@ -41,8 +41,8 @@ public:
   void addHolds(const clang::Stmt *Loop, std::string Condition,
                 bool IsSupport = false);
 
-  /// `loops` of docs/report.schema.json.
-  llvm::json::Array asJSON() const;
+  /// All of it, for a report.
+  std::vector<reported::Loop> told() const;
 
 private:
   struct Head {
@@ -57,8 +57,9 @@ private:
   };
   class Finder;
 
-  llvm::json::Array kept(const clang::Stmt *Outer, const clang::Stmt *UpTo,
-                         const clang::Stmt *Inner) const;
+  std::vector<std::string> kept(const clang::Stmt *Outer,
+                                const clang::Stmt *UpTo,
+                                const clang::Stmt *Inner) const;
 
   const clang::ASTContext &Context;
   llvm::MapVector<const clang::Stmt *, Head> All;

@@ -4,7 +4,7 @@
 #include "Compat.h"
 #include "automaton/DiagnosticSink.h"
 #include "automaton/Embedded.h"
-#include "support/Beyond.h"
+#include "shared/Beyond.h"
 #include "support/Inputs.h"
 #include "support/OfWorld.h"
 #include "support/Visitor.h"
@@ -19,32 +19,13 @@ using namespace clang;
 namespace transver {
 namespace {
 
-constexpr std::pair<StringRef, External> Effects[] = {
-    {"pure", External::Pure},
-    {"output", External::Output},
-    {"fresh", External::Fresh},
-    {"ends", External::Ends},
-    {"allocates", External::Allocates},
-    {"frees", External::Frees},
-    {"resizes", External::Resizes},
-    {"fills", External::Fills},
-    {"copies-text", External::CopiesText},
-    {"jumps", External::Jumps},
-    {"stateful", External::Stateful}};
-
-/// The traits that the plugin itself asks for.
-constexpr StringRef OwnTraits[] = {
-#define TRAIT(NAME, WORD) WORD,
-#include "support/Traits.def"
-};
-
 struct Table {
   llvm::StringMap<External> EffectOf;
   /// The words for them, by their numbers. Behind the plugin's own come those that
   /// only automata ask for: a line of the first text makes one.
-  std::vector<StringRef> Traits{std::begin(OwnTraits), std::end(OwnTraits)};
+  std::vector<StringRef> Traits{std::begin(TraitWords), std::end(TraitWords)};
   llvm::StringMap<llvm::SmallVector<Trait, 4>> TraitsOf;
-  std::vector<std::string> ByEffect[std::size(Effects)];
+  std::vector<std::string> ByEffect[std::size(EffectWords)];
   std::vector<std::vector<std::string>> ByTrait{Traits.size()};
   std::vector<std::string> ProgramEnds; ///< empty until they are asked for
   llvm::StringSet<> OfUser;             ///< that more than the first text names
@@ -89,10 +70,10 @@ struct Table {
         Effect.reset();
         Which.reset();
         std::vector<StringRef> Known;
-        for (const auto &[Name, E] : Effects) {
-          Known.push_back(Name);
+        for (StringRef Name : EffectWords) {
           if (Name == Word)
-            Effect = E;
+            Effect = External(Known.size());
+          Known.push_back(Name);
         }
         if (IsFirst && !Effect && !llvm::is_contained(Traits, Word)) {
           Traits.push_back(Word);
@@ -201,7 +182,7 @@ bool isKnown(StringRef Name) {
 
 bool isNamed(StringRef Name) {
   return isKnown(Name) || llvm::any_of(traitsOf(Name), [](Trait T) {
-           return unsigned(T) < std::size(OwnTraits);
+           return unsigned(T) < std::size(TraitWords);
          });
 }
 

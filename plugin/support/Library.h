@@ -11,6 +11,7 @@
 #ifndef TRANSVER_SUPPORT_LIBRARY_H
 #define TRANSVER_SUPPORT_LIBRARY_H
 
+#include "shared/Traits.h"
 #include "clang/AST/Decl.h"
 #include "llvm/ADT/ArrayRef.h"
 #include <optional>
@@ -18,27 +19,6 @@
 #include <vector>
 
 namespace transver {
-
-/// What a call does to the state that the program can see.
-enum class External {
-  Pure,
-  Output,
-  Fresh,
-  Ends,
-  Allocates,
-  Frees,
-  Resizes,
-  Fills,
-  CopiesText,
-  Jumps,
-  Stateful,
-};
-
-/// What else is known of a function.
-enum class Trait {
-#define TRAIT(NAME, WORD) NAME,
-#include "support/Traits.def"
-};
 
 /// A mistake in a file of the library: where, and what.
 struct LibraryError {

@@ -4,7 +4,7 @@
 #include "automaton/CParser.h"
 #include "automaton/Lexer.h"
 #include "automaton/Print.h"
-#include "output/Profile.h"
+#include "shared/Profile.h"
 #include "weave/Operations.h"
 #include "weave/SiteTemplate.h"
 #include "llvm/ADT/StringExtras.h"

@@ -4,7 +4,7 @@
 #include "automaton/CParser.h"
 #include "automaton/Lexer.h"
 #include "automaton/Print.h"
-#include "output/Profile.h"
+#include "shared/Profile.h"
 #include "weave/ActionText.h"
 #include "weave/Choices.h"
 #include "weave/SiteTemplate.h"

@@ -11,8 +11,9 @@
 namespace transver {
 
 /// Where Loc is for the user; as it was if Loc has no such place.
-inline void setPlace(ReportBuilder::SourcePlace &P, clang::SourceLocation Loc,
-                     const clang::SourceManager &SM) {
+template <typename Reported>
+void setPlace(Reported &P, clang::SourceLocation Loc,
+              const clang::SourceManager &SM) {
   clang::PresumedLoc Where = SM.getPresumedLoc(Loc);
   if (Where.isInvalid())
     return;

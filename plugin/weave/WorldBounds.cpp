@@ -2,7 +2,7 @@
 
 #include "weave/WorldBounds.h"
 #include "Compat.h"
-#include "support/Beyond.h"
+#include "shared/Beyond.h"
 #include "support/Children.h"
 #include "support/OfWorld.h"
 #include "llvm/ADT/MapVector.h"

@@ -1,6 +1,6 @@
 //===- WorldBounds.h - What the text says at a bound of a body --*- C++ -*-===//
 //
-// A bound of the world (support/Beyond.h) is a call of a function without a body.
+// A bound of the world (shared/Beyond.h) is a call of a function without a body.
 // Our own engines know what that means. Any other verifier takes it for a call that
 // does nothing, so for these it is defined, and the report says which claim suffers:
 //

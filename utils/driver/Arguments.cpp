@@ -99,15 +99,35 @@ std::string listOf(ArrayRef<std::string> Names) {
   return List;
 }
 
-std::vector<OptionInfo> allOptions(const CommandInfo &Command) {
-  std::vector<OptionInfo> All = Command.Options.vec();
-  if (Command.MoreOptions)
-    for (const OptionInfo &Option : Command.MoreOptions())
-      All.push_back(Option);
-  if (Command.ReadsProgram)
-    All.push_back({"-p", "FOLDER|FILE",
-                   "clang's flags are those of this compile_commands.json"});
+std::string OptionInfo::help() const {
+  std::string Text = Help;
+  const size_t At = Text.find("{}");
+  return At == Text.npos ? Text : Text.replace(At, 2, Default);
+}
+
+std::vector<OptionInfo> optionsOf(unsigned Groups) {
+  static constexpr std::pair<unsigned, OptionInfo> Table[] = {
+#define WORD(W, VALUES, DEFAULT, FOR, HELP)                                    \
+  {FOR, {"--" W, VALUES, HELP, DEFAULT, /*IsWord=*/true}},
+#define SHOWN(W, VALUES, FOR, HELP) WORD(W, VALUES, "", FOR, HELP)
+#define ALSO(NAME, FOR) {FOR, NAME##Option},
+#define OPTION(NAME, W, VALUES, FOR, HELP) ALSO(NAME, FOR)
+#include "shared/Options.def"
+  };
+  std::vector<OptionInfo> All;
+  for (unsigned Group = 1; Group <= Groups; Group <<= 1)
+    for (const auto &[For, Option] : Table)
+      if (For & Group & Groups)
+        All.push_back(Option);
   return All;
+}
+
+void addWordsOf(OptionGroup Group, const Arguments &Args,
+                std::vector<std::string> &Words) {
+  for (const OptionInfo &O : optionsOf(Group))
+    if (O.IsWord && Args.has(O.Name))
+      Words.push_back(
+          (O.Name + 2 + ("=" + (O.Value ? Args.get(O.Name) : "yes"))).str());
 }
 
 static void showHelp(const CommandInfo &Command) {
@@ -116,10 +136,10 @@ static void showHelp(const CommandInfo &Command) {
   auto Show = [](StringRef Words, StringRef Help) {
     outs() << "  " << left_justify(Words, 24) << ' ' << Help << '\n';
   };
-  for (const OptionInfo &Option : allOptions(Command))
+  for (const OptionInfo &Option : optionsOf(Command.Groups))
     Show(Option.Value ? (Twine(Option.Name) + " " + Option.Value).str()
                       : Option.Name,
-         Option.Help);
+         Option.help());
   if (Command.PassesWordsOn)
     Show("--WORD=VALUE", "a further option of the plugin");
   Show("-h, --help", "this help");
@@ -127,7 +147,7 @@ static void showHelp(const CommandInfo &Command) {
 
 Parsed parseArguments(const CommandInfo &Command, ArrayRef<const char *> Words,
                       Arguments &Result) {
-  const std::vector<OptionInfo> Options = allOptions(Command);
+  const std::vector<OptionInfo> Options = optionsOf(Command.Groups);
   std::vector<std::string> Names = {"--help"};
   for (const OptionInfo &Option : Options)
     Names.push_back(Option.Name);

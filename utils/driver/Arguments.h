@@ -18,13 +18,42 @@
 
 namespace transver {
 
-/// An option that a command takes.
+/// Who has an option: a command, or all commands that do something.
+enum OptionGroup : unsigned {
+  ForPlugin = 0, ///< no command lists it
+  ForTransform = 1 << 0,
+  ForCheck = 1 << 1,
+  ForTasks = 1 << 2,
+  ForReduce = 1 << 3,
+  ForCondition = 1 << 4,
+  ForChain = 1 << 5,
+  ForDumpCFA = 1 << 6,
+  ForAutomata = 1 << 7,
+  ForCC = 1 << 8,      ///< transver-cc
+  ForWeaving = 1 << 9, ///< who transforms a program
+  ForProgram = 1 << 10 ///< who reads one: `-p` may say how it is compiled
+};
+
+/// An option that a command takes: a row of shared/Options.def.
 struct OptionInfo {
   const char *Name; ///< with its dashes
-  const char
-      *Value; ///< what its value is called in the help, null if it takes none
+  /// What its value is called in the help, null if it takes none.
+  const char *Value;
   const char *Help;
+  const char *Default = ""; ///< for `{}` in Help
+  bool IsWord = false;      ///< the plugin takes it as it is
+
+  std::string help() const;
 };
+
+// Those that the code asks for by name: EntryOption, PartOption, ...
+#define OPTION(NAME, W, VALUES, FOR, HELP)                                     \
+  inline constexpr OptionInfo NAME##Option = {W, VALUES, HELP};
+#define OWN(NAME, W, VALUES, FOR, HELP) OPTION(NAME, "--" W, VALUES, FOR, HELP)
+#include "shared/Options.def"
+
+/// The options of these groups, one group after the other.
+std::vector<OptionInfo> optionsOf(unsigned Groups);
 
 struct Arguments;
 
@@ -33,15 +62,11 @@ struct CommandInfo {
   const char *Name;
   const char *Usage;
   const char *Help;
-  llvm::ArrayRef<OptionInfo> Options;
-  /// `--word=value` that is none of Options is a word for the plugin.
+  unsigned Groups; ///< of its options
+  /// `--word=value` that is none of them is a word for the plugin.
   bool PassesWordsOn;
   /// Runs it; returns the exit status.
   int (*Run)(const Arguments &);
-  /// Options that it has in common with another command; may be null.
-  llvm::ArrayRef<OptionInfo> (*MoreOptions)() = nullptr;
-  /// It reads a program, so `-p` may say how that is compiled.
-  bool ReadsProgram = false;
   int ErrorStatus = 1; ///< if its words are wrong
 };
 
@@ -58,8 +83,9 @@ struct Arguments {
   bool has(llvm::StringRef Name) const;
 };
 
-/// Options and MoreOptions of Command.
-std::vector<OptionInfo> allOptions(const CommandInfo &Command);
+/// Adds the words for the plugin that the options of Group in Args are.
+void addWordsOf(OptionGroup Group, const Arguments &Args,
+                std::vector<std::string> &Words);
 
 /// What parseArguments() found: words to go on with, or an exit status.
 enum class Parsed { Arguments, HelpShown, Error };

@@ -89,18 +89,13 @@ static int automata(const Arguments &Args) {
   return 0;
 }
 
-static const OptionInfo OptionsOfAutomata[] = {
-    {"--dump", "text|dot",
-     "the automaton as the parser read it, or as a Graphviz graph"},
-};
-
 const CommandInfo AutomataCommand = {
     "automata",
     "[NAME | FILE] [--dump text|dot]",
     "Lists the built-in properties; prints the automaton of one; checks an "
     "automaton file.",
-    OptionsOfAutomata,
-    false,
+    ForAutomata,
+    /*PassesWordsOn=*/false,
     automata};
 
 } // namespace transver

@@ -12,9 +12,7 @@ add_custom_command(OUTPUT ${REPORT}
           -P ${PROJECT_SOURCE_DIR}/utils/cmake/EmbedReport.cmake
   DEPENDS ${REPORT_FILES} ${PROJECT_SOURCE_DIR}/utils/cmake/EmbedReport.cmake
   COMMENT "Embedding the report's page" VERBATIM)
-# What the driver and the plugin say to each other has one home.
-add_executable(transver ${DRIVER_SOURCES} ${REPORT} $<TARGET_OBJECTS:automaton>
-  ${PROJECT_SOURCE_DIR}/plugin/reduce/Findings.cpp)
+add_executable(transver ${DRIVER_SOURCES} ${REPORT} $<TARGET_OBJECTS:automaton>)
 # To load all of LLVM takes longer than most of what a command does. So it has the few parts that it needs, if they are
 # there with what they need themselves (which LLVM's own targets insist on having the headers of).
 set(LLVM_PARTS support object symbolize)

@@ -310,13 +310,12 @@ std::vector<Finding> Chain::goalsOf(const std::string &Program, unsigned I) {
   if (!runPlugin({AllGoals, "output=" + Report + ".c", "report=" + Report},
                  Program))
     return Goals;
-  const json::Object Root = objectIn(Report);
-  for (const json::Object *Automaton : objectsOf(Root, "automata"))
-    for (const json::Object *Call : objectsOf(*Automaton, "operations")) {
+  for (const reported::Automaton &A : readReport(Report).Automata)
+    for (const reported::Operation &Call : A.Operations) {
       Finding &Goal = Goals.emplace_back();
-      Goal.File = Call->getString("file")->str();
-      Goal.Function = Call->getString("function")->str();
-      Goal.Line = *Call->getInteger("line");
+      Goal.File = Call.File;
+      Goal.Function = Call.Function;
+      Goal.Line = Call.Line;
     }
   return Goals;
 }
@@ -409,7 +408,7 @@ Answer Chain::askFor(const std::string &Question, const Engine &E,
     T.Program = Text;
     // Its loops stand on other lines than the user's.
     T.Rounds.clear();
-    readRounds(objectIn(Text + ".json"), T);
+    readRounds(readReport(Text + ".json"), T);
   }
   if (E.Word) {
     if (!E.IsFor(T))
@@ -531,30 +530,6 @@ int chain(const Arguments &Args) {
   return tell(Given, P, Folder, V);
 }
 
-const OptionInfo OptionsOfChain[] = {
-    {"--first", "ENGINE[:TIME]", "the engine that begins, see 'check --help'"},
-    {"--then", "ENGINE[:TIME]",
-     "the next, on what is left; may be repeated (an equal share of the time "
-     "each)"},
-    {"--property", "NAME|FILE.prp",
-     "a built-in property, or a property file of SV-COMP (the program's own "
-     "calls of reach_error)"},
-    {"--automaton", "FILE",
-     "an automaton of your own; both options may be repeated"},
-    {"--timelimit", "TIME", "for all of it: 10s, 5m (60s)"},
-    {"--memlimit", "SIZE", "of each program that an engine runs: 2G (none)"},
-    WorldOption,
-    InputSizeOption,
-    StrictOption,
-    {"--malloc", "never-fails|may-fail",
-     "what the engines take of it (never-fails)"},
-    {"--keep", "FOLDER", "conditions and residual programs are left there"},
-    {"--json", "FILE", "the verdict and the counterexample as JSON"},
-    {"--witness", "FILE",
-     "the witness of a verdict (SV-COMP): YAML, or FILE.graphml"},
-    {"--clang", "PATH", "the clang to run, also by TRANSVER_CLANG"},
-};
-
 } // namespace
 
 const CommandInfo ChainCommand = {
@@ -562,11 +537,9 @@ const CommandInfo ChainCommand = {
     "--first ENGINE --then ENGINE... [OPTION]... FILE [-- CLANG-FLAG...]",
     "Lets engines work one after the other, each on what is left of FILE.\n"
     "The exit status is as for 'check'.",
-    OptionsOfChain,
-    true,
+    ForChain | ForWeaving | ForProgram,
+    /*PassesWordsOn=*/true,
     chain,
-    transformOptions,
-    /*ReadsProgram=*/true,
     IsError};
 
 } // namespace transver

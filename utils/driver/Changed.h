@@ -12,10 +12,6 @@
 
 namespace transver {
 
-inline constexpr OptionInfo ChangedOption = {
-    "--changed-since", "COMMIT",
-    "only functions that can come to code which git says has changed since"};
-
 /// Lines from the first to the last.
 struct Lines {
   unsigned First = 0, Last = 0;

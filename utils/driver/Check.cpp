@@ -564,50 +564,6 @@ int check(const Arguments &Given) {
   return Status >= IsError || writeResults(Args, All) ? Status : IsError;
 }
 
-const OptionInfo OptionsOfCheck[] = {
-    {"--property", "NAME|FILE.prp",
-     "a built-in property, or a property file of SV-COMP"},
-    {"--automaton", "FILE",
-     "an automaton of your own; both options may be repeated"},
-    {"--engine", "NAME,...",
-     "auto, or some of shapes, needs, explore, libfuzzer, afl++, one-round, "
-     "invariants, "
-     "closed-set, cbmc, turns, "
-     "frama-c, "
-     "esbmc, klee, cpachecker, uautomizer, theta, 2ls, symbiotic (auto: all "
-     "that are "
-     "there)"},
-    {"--engine-command", "COMMAND",
-     "an engine of your own: {file} is the program, {prp} the property file"},
-    {"--timelimit", "TIME", "for all of it: 10s, 5m (60s)"},
-    {"--memlimit", "SIZE", "of each program that an engine runs: 2G (none)"},
-    {"-j", "N", "how many engines run at the same time (all)"},
-    WorldOption,
-    InputSizeOption,
-    EntryOption,
-    FunctionsOption,
-    ChangedOption,
-    StagedOption,
-    WriteWorkOption,
-    StrictOption,
-    {"--malloc", "never-fails|may-fail",
-     "what the engines take of it (never-fails)"},
-    {"--json", "FILE", "the verdict and the counterexample as JSON"},
-    {"--sarif", "FILE", "all violations for editors and code scanning"},
-    {"--junit", "FILE", "each property as a test case"},
-    WriteTestOption,
-    {"--report", "html[=FILE]",
-     "all of it as a page to look at, one file (FILE.PROPERTY.html)"},
-    {"--witness", "FILE",
-     "the witness of a verdict (SV-COMP): YAML, or FILE.graphml"},
-    {"--validate", "FILE",
-     "checks a witness of a proof, or of a run without end"},
-    FallsOption,
-    HoldsOption,
-    CandidatesOption,
-    {"--clang", "PATH", "the clang to run, also by TRANSVER_CLANG"},
-};
-
 } // namespace
 
 const CommandInfo CheckCommand = {
@@ -617,11 +573,9 @@ const CommandInfo CheckCommand = {
     "Says whether FILE violates the property: true, false(NAME) or unknown.\n"
     "Without one it looks for all that 'transver automata' lists as default.\n"
     "The exit status is 0, 1 or 2; 3 and more mean an error.",
-    OptionsOfCheck,
-    true,
+    ForCheck | ForWeaving | ForProgram,
+    /*PassesWordsOn=*/true,
     check,
-    transformOptions,
-    /*ReadsProgram=*/true,
     IsError};
 
 } // namespace transver

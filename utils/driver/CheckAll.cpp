@@ -8,6 +8,7 @@
 #include "Question.h"
 #include "RegressionTest.h"
 #include "World.h"
+#include "shared/Traits.h"
 #include "llvm/ADT/STLExtras.h"
 #include "llvm/ADT/SmallString.h"
 #include "llvm/ADT/StringExtras.h"
@@ -100,7 +101,7 @@ void Checker::noteProved(const Group &Of, const Prepared &P, const Verdict &V) {
 
 void Checker::note(const Group &Of, const Prepared &P, Verdict V) {
   for (Item *I : Of) {
-    I->NoProof = readClaim(P.Report, "silenceIsProof", I->Of.Name).WhyNot;
+    I->NoProof = silenceClaim(P.Report, I->Of.Name).WhyNot;
     I->HasNothingWoven = hasNothingWoven(P.Report, I->Of.Name);
   }
   noteProved(Of, P, V);
@@ -142,7 +143,8 @@ bool addLibrary(Arguments &Args, const std::string &Path) {
     Text = (*Own)->getBuffer().str();
   }
   Args.Options.emplace_back("--library", Path);
-  return writeFile(Path, Text + "\nstateful: __VERIFIER_nondet\n");
+  return writeFile(Path, Text + "\n" + wordOf(External::Stateful).str() +
+                             ": __VERIFIER_nondet\n");
 }
 
 int Checker::askFor(const Group &Of, double Seconds,

@@ -9,48 +9,33 @@ using namespace llvm;
 
 namespace transver {
 
-/// Whether the entry A of a report is that of the automaton Name; empty: any.
-static bool isAbout(const json::Value &A, StringRef Name) {
-  const json::Object *Object = A.getAsObject();
-  if (Name.empty() || !Object)
-    return true;
-  auto Its = Object->getString("name");
-  return Its && *Its == Name;
+/// The automata of Report that are called Name; empty: all.
+static auto automataCalled(const reported::Report &Report, StringRef Name) {
+  return make_filter_range(Report.Automata,
+                           [Name](const reported::Automaton &A) {
+                             return Name.empty() || A.Name == Name;
+                           });
 }
 
-Claim readClaim(const json::Value &Report, StringRef Name, StringRef Of) {
+static Claim claimOfAll(const reported::Report &Report, StringRef Of,
+                        reported::Claim reported::BothClaims::*Which) {
+  if (!Report.Version)
+    return {"the report of the transformation cannot be read"};
   Claim Result;
-  auto Broken = [&] {
-    Result = {"the report of the transformation cannot be read"};
-    return Result;
-  };
-  const json::Object *Root = Report.getAsObject();
-  const json::Array *Automata = Root ? Root->getArray("automata") : nullptr;
-  if (!Automata)
-    return Broken();
-  for (const json::Value &A : *Automata) {
-    const json::Object *Object = A.getAsObject();
-    if (!isAbout(A, Of))
+  for (const reported::Automaton &A : automataCalled(Report, Of)) {
+    const reported::Claim &C = A.Claims.*Which;
+    if (C.Holds)
       continue;
-    const json::Object *Claims = Object ? Object->getObject("claims") : nullptr;
-    const json::Object *C = Claims ? Claims->getObject(Name) : nullptr;
-    if (!C)
-      return Broken();
-    auto Holds = C->getBoolean("holds");
-    if (Holds && *Holds)
-      continue;
-    auto Reason = C->getString("reason");
-    auto If = C->getString("if");
-    bool Unbounded = If && *If == "unbounded-memory";
-    bool Log = If && *If == "log-suffices";
-    bool Ends = Log || (If && *If == "runs-end");
+    const std::string Why = C.Reason.empty() ? "no reason is given" : C.Reason;
+    const bool Unbounded = C.If == reported::IfUnboundedMemory,
+               Log = C.If == reported::IfLogSuffices,
+               Ends = Log || C.If == reported::IfRunsEnd;
     // The first reason that is none on this condition says most.
     if (Result.WhyNot.empty()) {
-      Result = {Reason ? Reason->str() : "no reason is given", Unbounded, Log,
-                Ends};
+      Result = {Why, Unbounded, Log, Ends};
     } else {
-      if (Result.IfRunsEnd && !Ends && Reason)
-        Result.WhyNot = Reason->str();
+      if (Result.IfRunsEnd && !Ends)
+        Result.WhyNot = Why;
       Result.IfUnboundedMemory &= Unbounded;
       Result.IfLogSuffices &= Log;
       Result.IfRunsEnd &= Ends;
@@ -59,67 +44,63 @@ Claim readClaim(const json::Value &Report, StringRef Name, StringRef Of) {
   return Result;
 }
 
-bool hasNothingWoven(const json::Value &Report, StringRef Name) {
-  const json::Object *Root = Report.getAsObject();
-  const json::Array *Automata = Root ? Root->getArray("automata") : nullptr;
-  return Automata && all_of(*Automata, [&](const json::Value &A) {
-           const json::Object *Object = A.getAsObject();
-           const auto IsNone = [&](StringRef Key) {
-             auto Count = Object->getInteger(Key);
-             return Count && *Count == 0;
-           };
-           return !isAbout(A, Name) ||
-                  (Object && IsNone("skipped") &&
-                   (IsNone("woven") || Object->getBoolean("harmless")));
+Claim alarmClaim(const reported::Report &Report, StringRef Of) {
+  return claimOfAll(Report, Of, &reported::BothClaims::AlarmIsReal);
+}
+
+Claim silenceClaim(const reported::Report &Report, StringRef Of) {
+  return claimOfAll(Report, Of, &reported::BothClaims::SilenceIsProof);
+}
+
+bool hasNothingWoven(const reported::Report &Report, StringRef Name) {
+  return Report.Version &&
+         all_of(automataCalled(Report, Name), [](const reported::Automaton &A) {
+           return !A.Skipped && (!A.Woven || A.IsHarmless);
          });
 }
 
-bool isInviolable(const json::Value &Report, StringRef Name) {
-  return hasNothingWoven(Report, Name) &&
-         !Report.getAsObject()->get("beyond") &&
-         readClaim(Report, "silenceIsProof", Name).WhyNot.empty();
+bool isInviolable(const reported::Report &Report, StringRef Name) {
+  return hasNothingWoven(Report, Name) && Report.Beyond.empty() &&
+         silenceClaim(Report, Name).WhyNot.empty();
 }
 
-std::vector<std::string> whyLoopsEnd(const json::Value &Report) {
+std::vector<std::string> whyLoopsEnd(const reported::Report &Report) {
   std::vector<std::string> Lines;
-  if (const json::Array *All = Report.getAsObject()->getArray("ending"))
-    for (const json::Value &Each : *All) {
-      const json::Object &Loop = *Each.getAsObject();
-      Lines.push_back(("ends: " + *Loop.getString("falls") +
-                       " falls in each round (" +
-                       sys::path::filename(*Loop.getString("file")) + ":" +
-                       Twine(*Loop.getInteger("line")) + ")")
-                          .str());
-    }
+  for (const reported::EndingLoop &Loop : Report.Ending)
+    Lines.push_back(("ends: " + Loop.Falls + " falls in each round (" +
+                     sys::path::filename(Loop.File) + ":" + Twine(Loop.Line) +
+                     ")")
+                        .str());
   return Lines;
 }
 
-unsigned countIgnored(const json::Value &Report) {
+unsigned countIgnored(const reported::Report &Report) {
   unsigned Count = 0;
-  const json::Object *Root = Report.getAsObject();
-  if (const json::Array *All = Root ? Root->getArray("automata") : nullptr)
-    for (const json::Value &A : *All)
-      if (const json::Object *Object = A.getAsObject())
-        if (auto Ignored = Object->getInteger("ignored"))
-          Count += unsigned(*Ignored);
+  for (const reported::Automaton &A : Report.Automata)
+    Count += A.Ignored;
   return Count;
+}
+
+reported::Report readReport(StringRef Path, std::string *Why) {
+  std::string Unheard, &Failure = Why ? *Why : Unheard;
+  auto Buffer = MemoryBuffer::getFile(Path);
+  if (!Buffer) {
+    Failure = "the report cannot be read: " + Buffer.getError().message();
+    return {};
+  }
+  Expected<reported::Report> Parsed = reported::parse((*Buffer)->getBuffer());
+  if (Parsed)
+    return std::move(*Parsed);
+  Failure = "the report is broken: " + toString(Parsed.takeError());
+  return {};
 }
 
 bool readClaims(StringRef Path, Claim &Alarm, Claim &Silence,
                 std::string &Why) {
-  auto Buffer = MemoryBuffer::getFile(Path);
-  if (!Buffer) {
-    Why = "the report cannot be read: " + Buffer.getError().message();
-    return false;
-  }
-  Expected<json::Value> Parsed = json::parse((*Buffer)->getBuffer());
-  if (!Parsed) {
-    Why = "the report is broken: " + toString(Parsed.takeError());
-    return false;
-  }
-  Alarm = readClaim(*Parsed, "alarmIsReal");
-  Silence = readClaim(*Parsed, "silenceIsProof");
-  return true;
+  const reported::Report Report = readReport(Path, &Why);
+  Alarm = alarmClaim(Report);
+  Silence = silenceClaim(Report);
+  return Report.Version;
 }
 
 } // namespace transver

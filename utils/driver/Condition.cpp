@@ -132,22 +132,6 @@ int condition(const Arguments &Args) {
   return 0;
 }
 
-const OptionInfo OptionsOfCondition[] = {
-    {"--from", "frama-c|coverage",
-     "Eva's proofs, goal by goal; or what tests execute"},
-    {"--tests", "FILE|FOLDER",
-     "of coverage: lists of inputs, or test cases of Test-Comp; may be "
-     "repeated"},
-    {"--goals", "NAME",
-     "of coverage: the property whose goals count (cover-branches)"},
-    {"--timelimit", "TIME", "for the tool: 10s, 5m (60s)"},
-    {"--malloc", "never-fails|may-fail", "what Eva takes of it (never-fails)"},
-    {"--findings", "FILE", "what the tool said, goal by goal, as JSON"},
-    {"-o", "FILE",
-     "the condition, '-' for the standard output (FILE.condition.txt)"},
-    {"--clang", "PATH", "the clang to run, also by TRANSVER_CLANG"},
-};
-
 } // namespace
 
 const CommandInfo ConditionCommand = {
@@ -155,10 +139,8 @@ const CommandInfo ConditionCommand = {
     "--from frama-c|coverage [OPTION]... FILE [-- CLANG-FLAG...]",
     "Writes what a verifier has proved of FILE, or tests have executed, as a "
     "condition.",
-    OptionsOfCondition,
-    false,
-    condition,
-    nullptr,
-    /*ReadsProgram=*/true};
+    ForCondition | ForProgram,
+    /*PassesWordsOn=*/false,
+    condition};
 
 } // namespace transver

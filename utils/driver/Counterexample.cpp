@@ -36,36 +36,17 @@ unsigned endOfCall(StringRef Line) {
 
 /// Puts in the operation of the report that was woven on the line, if it is the
 /// only one.
-void findOperation(const json::Value &Report, Counterexample::Event &E) {
-  const json::Object *Root = Report.getAsObject();
-  const json::Array *Automata = Root ? Root->getArray("automata") : nullptr;
-  if (!Automata)
-    return;
+void findOperation(const reported::Report &Report, Counterexample::Event &E) {
   unsigned Count = 0;
-  for (const json::Value &A : *Automata) {
-    const json::Object *Object = A.getAsObject();
-    const json::Array *All = Object ? Object->getArray("operations") : nullptr;
-    if (!All)
-      continue;
-    for (const json::Value &Each : *All) {
-      const json::Object *O = Each.getAsObject();
-      auto Text = [&](const json::Object *Of, StringRef Key) {
-        auto Found = Of ? Of->getString(Key) : decltype(Of->getString(Key))();
-        return Found ? Found->str() : std::string();
-      };
-      auto Number = [&](StringRef Key) -> int64_t {
-        auto Found = O ? O->getInteger(Key) : decltype(O->getInteger(Key))();
-        return Found ? *Found : 0;
-      };
-      if (Number("line") != E.Where.Line || Text(O, "file") != E.Where.File ||
-          Text(O, "outcome") != "woven")
-        continue;
-      ++Count;
-      E.Column = Number("column");
-      E.Operation = Text(O, "operation");
-      E.Automaton = Text(Object, "name");
-    }
-  }
+  for (const reported::Automaton &A : Report.Automata)
+    for (const reported::Operation &O : A.Operations)
+      if (O.Line == E.Where.Line && O.File == E.Where.File &&
+          O.Outcome == "woven") {
+        ++Count;
+        E.Column = O.Column;
+        E.Operation = O.Text;
+        E.Automaton = A.Name;
+      }
   if (Count == 1)
     return;
   E.Column = 0;
@@ -156,7 +137,7 @@ static bool readExplanation(StringRef Text, Counterexample::Event &E) {
   return true;
 }
 
-Counterexample explain(const Replayed &Run, const json::Value &Report) {
+Counterexample explain(const Replayed &Run, const reported::Report &Report) {
   Counterexample C;
   Sources Files;
   for (const Step &S : Run.Steps) {

@@ -12,6 +12,7 @@
 #define TRANSVER_DRIVER_COUNTEREXAMPLE_H
 
 #include "Replay.h"
+#include "shared/Reported.h"
 #include "llvm/ADT/StringMap.h"
 #include "llvm/Support/JSON.h"
 #include "llvm/Support/MemoryBuffer.h"
@@ -47,7 +48,7 @@ struct Counterexample {
 
 /// The steps of a run, with what it said of the violation or else what the
 /// report of the transformation and the program's own text say of their places.
-Counterexample explain(const Replayed &Run, const llvm::json::Value &Report);
+Counterexample explain(const Replayed &Run, const reported::Report &Report);
 
 /// A line for each event, as compilers write theirs: editors jump to the place.
 void printText(const Counterexample &C, llvm::raw_ostream &OS);

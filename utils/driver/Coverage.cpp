@@ -1,6 +1,7 @@
 //===- Coverage.cpp - Which goals a test suite executes -------------------===//
 
 #include "Coverage.h"
+#include "Claims.h"
 #include "Clang.h"
 #include "Inspect.h"
 #include "llvm/ADT/StringExtras.h"
@@ -112,45 +113,12 @@ struct GoalProgram {
 
 /// Reads the goals of a report; false if it is none.
 bool readGoals(StringRef Path, std::vector<Finding> &Goals) {
-  auto Buffer = MemoryBuffer::getFile(Path);
-  if (!Buffer)
-    return false;
-  Expected<json::Value> Report = json::parse((*Buffer)->getBuffer());
-  if (!Report) {
-    consumeError(Report.takeError());
-    return false;
-  }
-  const json::Object *Root = Report->getAsObject();
-  const json::Array *Automata = Root ? Root->getArray("automata") : nullptr;
-  if (!Automata)
-    return false;
-  for (const json::Value &A : *Automata) {
-    const json::Object *Object = A.getAsObject();
-    const json::Array *List = Object ? Object->getArray("goals") : nullptr;
-    if (!List)
-      continue;
-    for (const json::Value &G : *List) {
-      const json::Object *Goal = G.getAsObject();
-      if (!Goal)
-        return false;
-      auto Text = [&](const char *Name) {
-        auto Value = Goal->getString(Name);
-        return Value ? Value->str() : std::string();
-      };
-      auto Number = [&](const char *Name) {
-        auto Value = Goal->getInteger(Name);
-        return Value ? static_cast<unsigned>(*Value) : 0;
-      };
-      Finding F;
-      F.File = Text("file");
-      F.Line = Number("line");
-      F.Column = Number("column");
-      F.Function = Text("function");
-      F.Text = Text("operation");
-      Goals.push_back(std::move(F));
-    }
-  }
-  return true;
+  const reported::Report Report = readReport(Path);
+  for (const reported::Automaton &A : Report.Automata)
+    for (const reported::Goal &G : A.Goals)
+      Goals.push_back(
+          {G.File, G.Function, G.Line, G.Column, /*Callee=*/"", G.Text});
+  return Report.Version;
 }
 
 /// Instruments the program and compiles its objects into the folder of S; Why

@@ -12,7 +12,7 @@
 #include "Arguments.h"
 #include "Process.h"
 #include "engines/Engine.h"
-#include "reduce/Findings.h"
+#include "shared/Findings.h"
 
 namespace transver {
 

@@ -19,20 +19,12 @@ static int dumpCFA(const Arguments &Args) {
                     {"-fsyntax-only"});
 }
 
-static const OptionInfo OptionsOfDumpCFA[] = {
-    {"--dot", nullptr, "as a Graphviz graph"},
-    {"--json", nullptr, "as JSON, with the place of each operation"},
-    {"--clang", "PATH", "the clang to run, also by TRANSVER_CLANG"},
-};
-
 const CommandInfo DumpCFACommand = {
     "dump-cfa",
     "[--dot | --json] FILE [-- CLANG-FLAG...]",
     "Prints the control-flow automata of the functions in FILE.",
-    OptionsOfDumpCFA,
-    false,
-    dumpCFA,
-    nullptr,
-    /*ReadsProgram=*/true};
+    ForDumpCFA | ForProgram,
+    /*PassesWordsOn=*/false,
+    dumpCFA};
 
 } // namespace transver

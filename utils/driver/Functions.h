@@ -16,12 +16,6 @@
 
 namespace transver {
 
-inline constexpr OptionInfo FunctionsOption = {
-    "--functions", nullptr,
-    "each function of the files by itself, as --entry does (what a file "
-    "without "
-    "main gets)"};
-
 struct CheckedFunction {
   std::string Name, File, Key;
   unsigned Line = 0;

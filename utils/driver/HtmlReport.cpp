@@ -206,28 +206,18 @@ json::Array automata(ArrayRef<std::string> Words) {
 }
 
 /// Of the transformation's report: the claims, and what could not be woven.
-json::Array claims(const json::Value &Report) {
+json::Array claims(const reported::Report &Report) {
   json::Array Result;
-  const json::Object *Root = Report.getAsObject();
-  const json::Array *Automata = Root ? Root->getArray("automata") : nullptr;
-  if (!Automata)
-    return Result;
-  for (const json::Value &Each : *Automata) {
-    const json::Object *A = Each.getAsObject();
-    if (!A)
-      continue;
-    json::Object Shown;
-    for (StringRef Key :
-         {"name", "property", "woven", "holds", "skipped", "claims"})
-      if (const json::Value *Value = A->get(Key))
-        Shown[Key] = *Value;
+  for (const reported::Automaton &A : Report.Automata) {
     json::Array Skipped;
-    if (const json::Array *Operations = A->getArray("operations"))
-      for (const json::Value &Operation : *Operations)
-        if (const json::Object *O = Operation.getAsObject();
-            O && O->getString("outcome") == StringRef("skipped"))
-          Skipped.push_back(Operation);
-    Shown["notWoven"] = std::move(Skipped);
+    for (const reported::Operation &O : A.Operations)
+      if (O.Outcome == "skipped")
+        Skipped.push_back(O);
+    json::Object Shown{{"name", A.Name},     {"woven", A.Woven},
+                       {"holds", A.Holds},   {"skipped", A.Skipped},
+                       {"claims", A.Claims}, {"notWoven", std::move(Skipped)}};
+    if (!A.Property.empty())
+      Shown["property"] = A.Property;
     Result.push_back(std::move(Shown));
   }
   return Result;

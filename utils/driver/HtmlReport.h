@@ -42,7 +42,7 @@ struct ReportedProgram {
   const Arguments &Args;
   llvm::ArrayRef<std::string> Words;
   const Task &T;
-  const llvm::json::Value &Report;
+  const reported::Report &Report;
 };
 
 /// All that a run does, or only the way that it takes at each `if` and loop.

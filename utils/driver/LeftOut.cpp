@@ -133,11 +133,9 @@ const CommandInfo JoinCommand = {
     "Joins what 'check --part I/N --json FILE' has written into the verdict of "
     "the program.\n"
     "The exit status is as for 'check'.",
-    {},
-    false,
+    /*Groups=*/0,
+    /*PassesWordsOn=*/false,
     joinParts,
-    nullptr,
-    /*ReadsProgram=*/false,
     IsError};
 
 } // namespace transver

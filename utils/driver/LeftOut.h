@@ -14,13 +14,6 @@
 
 namespace transver {
 
-inline constexpr OptionInfo BaseOption = {
-    "--base", "FILE",
-    "an earlier version that is right: only the runs that differ from it"};
-inline constexpr OptionInfo PartOption = {
-    "--part", "I/N",
-    "only the runs of one of N parts, for one of N machines; see 'join'"};
-
 /// Which runs Args leaves out, for a person; empty if none.
 std::string whatIsLeftOut(const Arguments &Args);
 

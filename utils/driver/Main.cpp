@@ -71,7 +71,7 @@ int main(int Count, const char **Words) {
         return Command->ErrorStatus;
       case Parsed::Arguments:
         // (`check` may take each file of a build by itself.)
-        if (Command->ReadsProgram && Command != &CheckCommand &&
+        if (Command->Groups & ForProgram && Command != &CheckCommand &&
             (!useCompileCommands(Args) || !namePrograms(Args)))
           return Command->ErrorStatus;
         return Command->Run(Args);

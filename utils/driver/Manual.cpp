@@ -2,7 +2,6 @@
 
 #include "Manual.h"
 #include "Commands.h"
-#include "cc/Options.h"
 #include "llvm/ADT/STLExtras.h"
 #include "llvm/Support/MemoryBuffer.h"
 #include "llvm/Support/raw_ostream.h"
@@ -29,7 +28,7 @@ void printOptions(ArrayRef<OptionInfo> Options, raw_ostream &OS) {
     OS << ".It Fl " << Option.Name + 1;
     if (Option.Value)
       OS << " Ar \"" << text(Option.Value) << '"';
-    OS << '\n' << text(Option.Help) << '\n';
+    OS << '\n' << text(Option.help()) << '\n';
   }
   OS << ".El\n";
 }
@@ -45,9 +44,9 @@ std::string synopsis(CommandList Commands) {
 std::string commands(CommandList Commands) {
   std::string Result;
   raw_string_ostream OS(Result);
-  const ArrayRef<OptionInfo> Shared = transformOptions();
+  const std::vector<OptionInfo> Shared = optionsOf(ForWeaving);
   for (const CommandInfo *C : Commands) {
-    std::vector<OptionInfo> Own = allOptions(*C);
+    std::vector<OptionInfo> Own = optionsOf(C->Groups);
     const size_t Count = Own.size();
     erase_if(Own, [&](const OptionInfo &O) {
       return any_of(Shared, [&](const OptionInfo &S) {
@@ -78,7 +77,7 @@ int printManual(StringRef Path, CommandList Commands) {
     else if (Line == "@COMMANDS@")
       outs() << commands(Commands);
     else if (Line == "@CC@")
-      printOptions(CCOptions, outs());
+      printOptions(optionsOf(ForCC), outs());
     else
       outs() << Line << '\n';
   }

@@ -47,24 +47,17 @@ static std::string withChecks(StringRef Program) {
 
 /// What the automaton A of a report says of Tool: its options, if Tool looks for
 /// the same by itself.
-static std::optional<SmallVector<StringRef, 4>> nativeOf(const json::Object &A,
-                                                         StringRef Tool) {
-  const json::Array *Native = A.getArray("native");
-  for (size_t I = 0, Count = Native ? Native->size() : 0; I != Count; ++I) {
+static std::optional<SmallVector<StringRef, 4>>
+nativeOf(const reported::Automaton &A, StringRef Tool) {
+  for (StringRef Text : A.Native) {
     SmallVector<StringRef, 4> Words;
-    if (auto Text = (*Native)[I].getAsString())
-      Text->split(Words, ' ', -1, false);
+    Text.split(Words, ' ', -1, false);
     if (!Words.empty() && Words[0] == Tool) {
       Words.erase(Words.begin());
       return Words;
     }
   }
   return std::nullopt;
-}
-
-static const json::Array *automataOf(const json::Value &Report) {
-  const json::Object *Root = Report.getAsObject();
-  return Root ? Root->getArray("automata") : nullptr;
 }
 
 std::vector<std::string> ownChecks(const Engine &E, const Prepared &P) {
@@ -76,10 +69,10 @@ std::vector<std::string> ownChecks(const Engine &E, const Prepared &P) {
     for (StringRef Key : {"assume=", "loops=", "shift=", "goal="})
       if (Word.substr(0, Key.size()) == Key)
         return {};
-  for (const json::Object *A : askedOf(P)) {
+  for (const reported::Automaton *A : askedOf(P)) {
     const auto Own = nativeOf(*A, E.Name);
     // (Nobody's own check waits for the last thread.)
-    if (!Own || A->getBoolean("unseen") || (P.T.HasThreads && P.T.MustEnd))
+    if (!Own || A->IsUnseen || (P.T.HasThreads && P.T.MustEnd))
       return {};
     for (StringRef Option : *Own)
       if (!is_contained(Options, Option))
@@ -106,9 +99,8 @@ void prepareShapes(const Arguments &Args, const Prepared &P, Task &T) {
     Words.push_back("allocations=may-fail");
   // (A property may have several automata.)
   std::map<std::string, std::optional<std::vector<std::string>>> ByName;
-  for (const json::Object *A : askedOf(P)) {
-    auto &Own = ByName.try_emplace(A->getString("name")->str(), std::in_place)
-                    .first->second;
+  for (const reported::Automaton *A : askedOf(P)) {
+    auto &Own = ByName.try_emplace(A->Name, std::in_place).first->second;
     if (const auto Said = nativeOf(*A, Shapes.Name);
         Said && Own && IsWhole && !IsOther)
       for (StringRef Word : *Said)
@@ -129,23 +121,19 @@ void prepareShapes(const Arguments &Args, const Prepared &P, Task &T) {
   };
 }
 
-std::vector<const json::Object *> askedOf(const Prepared &P) {
-  std::vector<const json::Object *> Asked;
-  if (const json::Array *Automata = automataOf(P.Report))
-    for (const json::Value &A : *Automata)
-      if (const json::Object *Object = A.getAsObject())
-        if (auto Name = Object->getString("name");
-            !Name || !is_contained(P.Words, "assume=" + Name->str()))
-          Asked.push_back(Object);
+std::vector<const reported::Automaton *> askedOf(const Prepared &P) {
+  std::vector<const reported::Automaton *> Asked;
+  for (const reported::Automaton &A : P.Report.Automata)
+    if (!is_contained(P.Words, "assume=" + A.Name))
+      Asked.push_back(&A);
   return Asked;
 }
 
 std::string describes(StringRef Fault, const Prepared &P) {
-  for (const json::Object *A : askedOf(P))
+  for (const reported::Automaton *A : askedOf(P))
     if (const auto Own = nativeOf(*A, "clang");
         Own && any_of(*Own, [&](StringRef W) { return Fault.contains(W); }))
-      if (auto Name = A->getString("name"))
-        return Name->str();
+      return A->Name;
   return {};
 }
 

@@ -27,7 +27,7 @@ void prepareShapes(const Arguments &Args, const Prepared &P, Task &T);
 
 /// What the report of P says of each automaton but those whose violations are
 /// assumed away: they are not looked for.
-std::vector<const llvm::json::Object *> askedOf(const Prepared &P);
+std::vector<const reported::Automaton *> askedOf(const Prepared &P);
 
 /// The name of the automaton of P that describes what AddressSanitizer calls
 /// Fault: its file has a part of that (`NATIVE "clang use-after"`). Empty if none

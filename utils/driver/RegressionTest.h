@@ -13,11 +13,6 @@
 
 namespace transver {
 
-inline constexpr OptionInfo WriteTestOption = {
-    "--write-test", "FILE.c",
-    "a violation as a C file that fails when it is compiled with sanitizers "
-    "and run"};
-
 /// File as an `#include` in the folder of Test names it.
 std::string includeFrom(llvm::StringRef Test, llvm::StringRef File);
 

@@ -6,7 +6,7 @@
 #include "World.h"
 #include "engines/Complaint.h"
 #include "engines/Native.h"
-#include "output/Profile.h"
+#include "shared/Profile.h"
 #include "llvm/ADT/SmallVector.h"
 #include "llvm/ADT/StringExtras.h"
 #include "llvm/DebugInfo/Symbolize/Symbolize.h"

@@ -14,11 +14,6 @@
 
 namespace transver {
 
-inline constexpr OptionInfo StagedOption = {
-    "--staged", nullptr,
-    "for a pre-commit hook: the functions that git's index changes; the exit "
-    "status is 1 if it adds a violation, else 0"};
-
 /// Checks the functions that the next commit changes, prints what is new, and returns
 /// the exit status.
 int checkStaged(const Arguments &Args);

@@ -138,7 +138,7 @@ public:
       if (Args.has(Name))
         Given.insert(Given.end(), {Name.str(), Args.get(Name).str()});
     };
-    for (const OptionInfo &O : transformOptions())
+    for (const OptionInfo &O : optionsOf(ForWeaving))
       Give(O.Name);
     for (StringRef Name : {ProfileOption.Name, AvoidOption.Name,
                            InputSizeOption.Name, BoundsOption.Name, "--clang"})
@@ -335,19 +335,6 @@ int tasks(const Arguments &Args) {
   return !IsGood || Broken || Count[2] ? 1 : 0;
 }
 
-const OptionInfo OptionsOfTasks[] = {
-    {"-o", "FOLDER", "where the new tasks belong"},
-    {"-j", "N", "how many programs at the same time (one for each core)"},
-    {"--property", "NAME",
-     "only tasks with a property file of this name, NAME.prp"},
-    WorldOption,
-    InputSizeOption,
-    BoundsOption,
-    ProfileOption,
-    AvoidOption,
-    {"--clang", "PATH", "the clang to run, also by TRANSVER_CLANG"},
-};
-
 } // namespace
 
 const CommandInfo TasksCommand = {
@@ -358,9 +345,8 @@ const CommandInfo TasksCommand = {
     "a program, its task file, and the verdict that is right. What is there "
     "and\n"
     "newer than its task is kept, if it was made with the same options.",
-    OptionsOfTasks,
-    true,
-    tasks,
-    transformOptions};
+    ForTasks | ForWeaving,
+    /*PassesWordsOn=*/true,
+    tasks};
 
 } // namespace transver

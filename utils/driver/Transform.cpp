@@ -16,57 +16,6 @@ using namespace llvm;
 
 namespace transver {
 
-// Those that are words for the plugin as they are.
-static const OptionInfo PluginOptions[] = {
-    {"--skip", "error|remark",
-     "what becomes of what cannot be transformed exactly (error)"},
-    {"--shift", "strict|value",
-     "whether a negative operand and the amount of << count, too (strict)"},
-    {"--remarks", "summary|all",
-     "one remark in all, or one for each loop: what is saved, what is claimed"},
-    {"--loops", "all|function:NAME|line:N",
-     "the loops that are transformed (all)"},
-    {"--save", "assert-first|else",
-     "the two published forms of saving a state (assert-first)"},
-    {"--shadow", "live|all",
-     "what of the state is saved: what decides, or all that is used (live)"},
-    {"--shared-shadow", "no|yes",
-     "whether all loops share one set of copies (no)"},
-    {"--log", "N", "the cells of the log of memory, for each write to it (4)"},
-    {"--full-log", "silent|error",
-     "whether it is an error when the log has no room left (silent)"},
-    {"--environment", "advances|repeats",
-     "whether functions with a state may answer as before (advances)"},
-    {"--fairness", "assumed|none",
-     "whether threads and handlers are taken to run some time (assumed)"},
-    {"--rank", "EXPRESSION", "what RANK in an automaton stands for"},
-    {"--function", "NAME",
-     "what FUNCTION_NAME in an automaton stands for (reach_error)"},
-    {"--label", "NAME", "what LABEL_NAME in an automaton stands for"},
-    {"--goal", "N",
-     "the GOAL that reach_error() stands for; by default each has a call"},
-    {"--abort", "end|ignore",
-     "whether abort, a failed assertion and reach_error are ends of the "
-     "program "
-     "(end)"},
-    {"--library", "FILE",
-     "what functions without a body do, added to automata/library.txt"},
-    {"--condition", "FILE",
-     "what is verified already: transforms the residual program"},
-    BaseOption,
-    PartOption,
-    {"--reducer", "NAME",
-     "how a residual program is written, see 'transver reduce --help'"},
-    {"--blocks", "N",
-     "how many blocks a verifier's table of blocks has; 1: none, one is "
-     "followed (16)"},
-    {"--threads", "N",
-     "how many threads one pthread_create can start where they take turns (as "
-     "many as its loop says, else 3)"},
-};
-
-ArrayRef<OptionInfo> transformOptions() { return PluginOptions; }
-
 bool addProjectWords(const Arguments &Args, std::vector<std::string> &Words) {
   SmallString<256> Folder(Args.Files.empty() ? "." : Args.Files[0]), Path;
   if (sys::fs::make_absolute(Folder))
@@ -101,7 +50,7 @@ bool addProjectWords(const Arguments &Args, std::vector<std::string> &Words) {
 
 bool transformWords(const Arguments &Args, std::vector<std::string> &Words,
                     std::vector<std::string> &Names) {
-  // The instances of several automata run in the order given (D4).
+  // The instances of several automata run in the order given.
   for (const auto &[Name, Value] : Args.Options) {
     if (Name == "--property") {
       size_t First = Names.size();
@@ -129,9 +78,7 @@ bool transformWords(const Arguments &Args, std::vector<std::string> &Words,
     }
     Words.push_back("with=" + Other);
   }
-  for (const OptionInfo &O : transformOptions())
-    if (Args.has(O.Name))
-      Words.push_back((O.Name + Twine("=") + Args.get(O.Name)).str().substr(2));
+  addWordsOf(ForWeaving, Args, Words);
   Words.insert(Words.end(), Args.Words.begin(), Args.Words.end());
   return true;
 }
@@ -170,47 +117,14 @@ static int transform(const Arguments &Args) {
 
   std::vector<std::string> Flags;
   if (Object) {
-    PluginWords.push_back("emit=object");
     Flags = {"-c", "-o", Output};
   } else {
     PluginWords.push_back("output=" + Output);
     Flags = {"-fsyntax-only"};
   }
-  for (const char *Name : {"--report", "--profile", "--avoid", "--rounds"})
-    if (Args.has(Name))
-      PluginWords.push_back(
-          (Name + Twine("=") + Args.get(Name)).str().substr(2));
-  if (Args.has("--explain"))
-    PluginWords.push_back("explain=yes");
+  addWordsOf(ForTransform, Args, PluginWords);
   return runOnInput(Args, PluginWords, std::move(Flags));
 }
-
-static const OptionInfo OptionsOfTransform[] = {
-    {"--property", "NAME|FILE.prp",
-     "a built-in property, or a property file of SV-COMP"},
-    {"--automaton", "FILE",
-     "an automaton of your own; both options may be repeated"},
-    {"-o", "FILE", "the output, '-' for the standard output (FILE.PROPERTY.c)"},
-    {"--emit", "text|object",
-     "C text, or the compiled instrumented program (text)"},
-    {"--report", "FILE",
-     "what was matched, woven and skipped, and what it proves (JSON)"},
-    {"--rounds", "all|one",
-     "one: one round of each loop from any state, whose silence proves that "
-     "the property holds (all)"},
-    FallsOption,
-    HoldsOption,
-    CandidatesOption,
-    WorldOption,
-    InputSizeOption,
-    BoundsOption,
-    EntryOption,
-    ProfileOption,
-    AvoidOption,
-    {"--explain", nullptr,
-     "where the program fails, say why: what, where, with which values"},
-    {"--clang", "PATH", "the clang to run, also by TRANSVER_CLANG"},
-};
 
 const CommandInfo TransformCommand = {
     "transform",
@@ -218,10 +132,8 @@ const CommandInfo TransformCommand = {
     "CLANG-FLAG...]",
     "Writes FILE with calls of reach_error() where it violates the property; "
     "several FILEs, one program, become one.",
-    OptionsOfTransform,
-    true,
-    transform,
-    transformOptions,
-    /*ReadsProgram=*/true};
+    ForTransform | ForWeaving | ForProgram,
+    /*PassesWordsOn=*/true,
+    transform};
 
 } // namespace transver

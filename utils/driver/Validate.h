@@ -14,17 +14,6 @@
 
 namespace transver {
 
-constexpr OptionInfo
-    FallsOption =
-        {"--falls", "[LINE:]EXPRESSION",
-         "may fall in each round of that loop; several make an order"},
-    HoldsOption =
-        {"--holds", "[LINE:]CONDITION",
-         "may hold at its head; \\at(x, AnyPrev) is x in an earlier round"},
-    CandidatesOption = {
-        "--candidates", "FILE",
-        "lines like '9: falls n - i' and '9: holds i <= n', or a witness"};
-
 /// Adds the words of --falls, --holds and --candidates; reports what is wrong, and
 /// returns false.
 bool candidateWords(const Arguments &Args, std::vector<std::string> &Words);

@@ -31,54 +31,17 @@ int wrong(const Twine &Message) {
   return IsError;
 }
 
-/// What each of the automata says that holds, where it says so.
-static std::vector<std::string> formulasOf(const json::Value &Report) {
-  const json::Object *Root = Report.getAsObject();
-  const json::Array *Automata = Root ? Root->getArray("automata") : nullptr;
-  std::vector<std::string> Formulas;
-  if (Automata)
-    for (const json::Value &A : *Automata)
-      if (const json::Object *Object = A.getAsObject())
-        if (auto Formula = Object->getString("property"))
-          Formulas.push_back(Formula->ltrim().str());
-  return Formulas;
-}
-
-namespace {
-
-/// What the program was compiled for.
-void readDataModel(const json::Value &Report, Task &T) {
-  const json::Object *Root = Report.getAsObject();
-  const json::Object *Model = Root ? Root->getObject("dataModel") : nullptr;
-  if (!Model)
-    return;
-  auto Bits = Model->getInteger("bits");
-  T.Is32 = Bits && *Bits == 32;
-  if (const json::Array *Unlike = Model->getArray("differences"))
-    for (const json::Value &Each : *Unlike)
-      if (auto Text = Each.getAsString())
-        T.Unlike.push_back(Text->str());
-}
-
-} // namespace
-
-void readRounds(const json::Value &Report, Task &T) {
+void readRounds(const reported::Report &Report, Task &T) {
   constexpr int64_t Most = 3000;
-  const json::Object *Root = Report.getAsObject();
-  const json::Array *All = Root ? Root->getArray("rounds") : nullptr;
-  if (!All)
-    return;
-  for (const json::Value &Each : *All) {
-    const json::Object &Loop = *Each.getAsObject();
-    if (*Loop.getInteger("altogether") > Most)
+  for (const reported::CountedLoop &Loop : Report.Rounds) {
+    if (Loop.Altogether > Most)
       continue;
     // (A main that gets its arguments from the world has another name.)
-    const std::string Function = Loop.getString("function")->str();
     for (const std::string &Name :
-         {Function,
-          Function == "main" ? std::string("main_of_program") : Function}) {
-      unsigned &Rounds = T.Rounds[{Name, *Loop.getInteger("line")}];
-      Rounds = std::max<unsigned>(Rounds, *Loop.getInteger("rounds"));
+         {Loop.Function,
+          Loop.Function == "main" ? "main_of_program" : Loop.Function}) {
+      unsigned &Rounds = T.Rounds[{Name, Loop.Line}];
+      Rounds = std::max<unsigned>(Rounds, Loop.Rounds);
     }
   }
 }
@@ -122,25 +85,15 @@ void printAttributes(const Verdict &V, json::OStream &JSON) {
   }
 }
 
-static bool asksForEnd(StringRef Formula) { return Formula == EndFormula; }
-
 /// Whether C is a run without end.
-static bool isEndless(const Counterexample &C, const json::Value &Report) {
-  const json::Object *Root = Report.getAsObject();
-  const json::Array *Automata = Root ? Root->getArray("automata") : nullptr;
-  return Automata && any_of(C.Events, [&](const Counterexample::Event &E) {
-           return E.K == Counterexample::Event::Kind::Violation &&
-                  any_of(*Automata, [&](const json::Value &A) {
-                    const json::Object *Object = A.getAsObject();
-                    if (!Object)
-                      return false;
-                    const auto Name = Object->getString("name"),
-                               Says = Object->getString("property");
-                    return Says && asksForEnd(*Says) &&
-                           (E.Automaton.empty() ||
-                            (Name && *Name == E.Automaton));
-                  });
-         });
+static bool isEndless(const Counterexample &C, const reported::Report &Report) {
+  return any_of(C.Events, [&](const Counterexample::Event &E) {
+    return E.K == Counterexample::Event::Kind::Violation &&
+           any_of(Report.Automata, [&](const reported::Automaton &A) {
+             return A.Property == EndFormula &&
+                    (E.Automaton.empty() || A.Name == E.Automaton);
+           });
+  });
 }
 
 static std::string asJSON(const Arguments &Args, const Verdict &V) {
@@ -288,17 +241,20 @@ int prepare(const Arguments &Args, bool MallocMayFail,
   auto ProgramText = MemoryBuffer::getFile(T.Program);
   if (!ReportText || !ProgramText)
     return wrong("the transformed program cannot be read");
-  Expected<json::Value> Parsed = json::parse((*ReportText)->getBuffer());
+  Expected<reported::Report> Parsed =
+      reported::parse((*ReportText)->getBuffer());
   if (!Parsed)
     return wrong("the report of the transformation is broken: " +
                  toString(Parsed.takeError()));
   P.Report = std::move(*Parsed);
-  readDataModel(P.Report, T);
+  if (const auto &Model = P.Report.DataModel) {
+    T.Is32 = Model->Bits == 32;
+    append_range(T.Unlike, Model->Differences);
+  }
   readRounds(P.Report, T);
-  if (const json::Object *Root = P.Report.getAsObject())
-    T.NamesFiles = Root->get("namesFiles") != nullptr;
-  P.Alarms = readClaim(P.Report, "alarmIsReal");
-  P.Proofs = readClaim(P.Report, "silenceIsProof");
+  T.NamesFiles = P.Report.NamesFiles;
+  P.Alarms = alarmClaim(P.Report);
+  P.Proofs = silenceClaim(P.Report);
   // Who says so has granted what such alarms rest on.
   const bool IsUnfair = Args.get("--environment") == "repeats" ||
                         Args.get("--fairness") == "none";
@@ -308,26 +264,26 @@ int prepare(const Arguments &Args, bool MallocMayFail,
     P.Alarms.WhyNot.clear();
   inspect((*ProgramText)->getBuffer(), T);
   // (Beside others it would answer for them, too.)
-  const json::Object *Root = P.Report.getAsObject();
-  const json::Array *Automata = Root ? Root->getArray("automata") : nullptr;
   T.UnsetIsError = askedOf(P).size() == 1 &&
                    !describes("use-of-uninitialized-value", P).empty();
   T.FaultIsError = !describes("SEGV", P).empty();
   T.KnowsBlocks = T.FaultIsError || !describes("attempting", P).empty();
   // (A property may have several automata, of which one has the formula.)
   StringSet<> Asked, Ending;
-  for (const json::Object *A : askedOf(P)) {
-    const StringRef Name = *A->getString("name");
+  for (const reported::Automaton *A : askedOf(P)) {
+    const StringRef Name = A->Name;
     Asked.insert(Name);
-    if (const auto Formula = A->getString("property");
-        Formula && asksForEnd(*Formula) && Ending.insert(Name).second)
+    if (A->Property == EndFormula && Ending.insert(Name).second)
       T.Property =
           Name.take_while([](char C) { return isAlnum(C) || C == '_'; }).str();
   }
   T.AsksForEnd = !Ending.empty();
   T.AsksOnlyForEnd = T.AsksForEnd && Ending.size() == Asked.size();
   T.AsksForProgress =
-      T.AsksForEnd || is_contained(formulasOf(P.Report), ServedFormula);
+      T.AsksForEnd ||
+      any_of(P.Report.Automata, [](const reported::Automaton &A) {
+        return StringRef(A.Property).ltrim() == ServedFormula;
+      });
   T.OverflowMayNotEnd =
       (T.AsksOnlyForEnd || (T.AsksForProgress && !T.AsksForEnd)) &&
       !definesOverflow(T.Flags);
@@ -335,10 +291,8 @@ int prepare(const Arguments &Args, bool MallocMayFail,
   T.HasCandidates = any_of(
       P.Words, [](StringRef W) { return W.consume_front("candidate="); });
   T.MustEnd = T.AsksForProgress ||
-              (Automata && any_of(*Automata, [](const json::Value &A) {
-                 const json::Object *Object = A.getAsObject();
-                 return Object && Object->getBoolean("mustEnd");
-               }));
+              any_of(P.Report.Automata,
+                     [](const reported::Automaton &A) { return A.MustEnd; });
   return 0;
 }
 

@@ -1,7 +1,7 @@
 //===- Verdict.h - What answers mean for the property -----------*- C++ -*-===//
 //
 // What an engine says of reach_error() is an answer about the property only if
-// the transformation claims so (design D7): where an alarm may be none, or
+// the transformation claims so: where an alarm may be none, or
 // silence no proof, the verdict is `unknown` with the transformation's reason.
 // An alarm is replayed, and told in the user's terms.
 //
@@ -86,14 +86,14 @@ struct Verdict {
 struct Prepared {
   std::vector<std::string> Words; ///< for the plugin, but for outputs
   Task T;
-  llvm::json::Value Report = nullptr;
+  reported::Report Report;
   Claim Alarms, Proofs;
   /// What alarms rest on that an option allows, and no run need show; may be empty.
   std::string Granted;
 };
 
 /// Adds to T.Rounds the loops of a report whose rounds can be paid for at once.
-void readRounds(const llvm::json::Value &Report, Task &T);
+void readRounds(const reported::Report &Report, Task &T);
 
 /// Transforms the program of Args, as P.Words say, into Folder; an exit status
 /// that is not 0 if there is nothing to go on with.

@@ -17,11 +17,6 @@
 
 namespace transver {
 
-inline constexpr OptionInfo WriteWorkOption = {
-    "--write-work", "FOLDER",
-    "checks nothing, but writes a file for each function that make, GNU "
-    "parallel or BenchExec let 'transver check' answer"};
-
 /// Writes the units of work for All, which Args ask about; returns the exit status.
 int writeWork(const Arguments &Args, const std::deque<ListedUnit> &Units,
               llvm::ArrayRef<CheckedFunction> All);

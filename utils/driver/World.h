@@ -14,28 +14,6 @@
 
 namespace transver {
 
-inline constexpr OptionInfo WorldOption = {
-    "--world", "yes|no|FILE.c",
-    "whether library functions get the bodies that TransVer has for them; a "
-    "FILE has more, and may be repeated"};
-
-inline constexpr OptionInfo EntryOption = {
-    "--entry", "FUNCTION",
-    "this function alone, called in all the ways that its types allow"};
-
-inline constexpr OptionInfo InputSizeOption = {
-    "--input-size", "SIZE",
-    "how much a program reads from a file or its input at most: 64K, 1G (1G)"};
-
-inline constexpr OptionInfo BoundsOption = {
-    "--bounds", "pass|error",
-    "where a library's body does not follow a run: it goes on, and silence is "
-    "no proof; or it is a violation, and an alarm may be none (pass)"};
-
-inline constexpr OptionInfo StrictOption = {
-    "--strict", nullptr,
-    "no proof that rests on what a function does of which nothing is known"};
-
 /// Adds to Words, for the plugin, what --world, --input-size and --entry say;
 /// Otherwise: whether there is a world if they say nothing.
 /// IsThere says whether there is a world then.

@@ -49,7 +49,7 @@ struct Site {
 };
 
 #define CHECK(NAME, WORD) inline constexpr llvm::StringLiteral NAME = WORD;
-#include "shape/Checks.def"
+#include "shared/Checks.def"
 
 /// A number that a loop changes.
 struct Changed {

@@ -68,7 +68,7 @@ extern void __VERIFIER_nondet_memory(void *block, size_t size);
       __VA_ARGS__ __VA_ARGS__
 
 /* A bound. Where IS_SO the function may do what its body does not say, so nothing is proved
- * of a program that gets there; WHAT are the words for it (plugin/support/Beyond.h). The run
+ * of a program that gets there; WHAT are the words for it (plugin/shared/Beyond.h). The run
  * goes on, and may show a violation. */
 #ifdef __WORLD_HAS_BOUNDS
 #define BEYOND(is_so, what)                                                    \

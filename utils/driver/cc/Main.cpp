@@ -13,7 +13,6 @@
 #include "../Clang.h"
 #include "../Property.h"
 #include "Invocation.h"
-#include "Options.h"
 #include "PlainUnits.h"
 #include "Sharing.h"
 #include "llvm/ADT/Twine.h"
@@ -87,9 +86,10 @@ struct Settings {
 
 /// Takes our options out of Words, and adds what the environment says.
 bool read(ArrayRef<const char *> Words, Settings &S) {
+  const std::vector<OptionInfo> Ours = optionsOf(ForCC);
   for (size_t I = 0; I != Words.size(); ++I) {
     auto [Name, Value] = StringRef(Words[I]).split('=');
-    if (none_of(CCOptions, [&, &Name = Name](const OptionInfo &O) {
+    if (none_of(Ours, [&, &Name = Name](const OptionInfo &O) {
           return Name == O.Name;
         })) {
       S.Rest.push_back(Words[I]);

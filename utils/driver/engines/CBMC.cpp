@@ -8,7 +8,7 @@
 
 #include "Complaint.h"
 #include "Skipped.h"
-#include "support/Beyond.h"
+#include "shared/Beyond.h"
 #include "llvm/ADT/STLExtras.h"
 #include "llvm/ADT/SmallString.h"
 #include "llvm/ADT/StringExtras.h"

@@ -201,25 +201,8 @@ std::string findProgram(ArrayRef<StringRef> Names, const char *Variable) {
 
 StringRef typeOfNondet(StringRef Name) {
   return StringSwitch<StringRef>(Name)
-      .Case("bool", "_Bool")
-      .Case("char", "char")
-      .Case("schar", "signed char")
-      .Cases("uchar", "u8", "unsigned char")
-      .Case("short", "short")
-      .Cases("ushort", "u16", "unsigned short")
-      .Case("int", "int")
-      .Cases("uint", "u32", "unsigned", "unsigned int")
-      .Case("long", "long")
-      .Cases("ulong", "sector_t", "unsigned long")
-      .Cases("longlong", "loff_t", "long long")
-      .Case("ulonglong", "unsigned long long")
-      .Case("int128", "__int128")
-      .Case("uint128", "unsigned __int128")
-      .Case("size_t", "__SIZE_TYPE__")
-      .Case("float", "float")
-      .Case("double", "double")
-      .Cases("charp", "pchar", "char *")
-      .Case("pointer", "void *")
+#define NONDET(NAME, TYPE) .Case(NAME, TYPE)
+#include "shared/Nondet.def"
       .Default("");
 }
 

@@ -17,7 +17,7 @@
 
 #include "../Given.h"
 #include "../Process.h"
-#include "reduce/Findings.h"
+#include "shared/Findings.h"
 #include "llvm/ADT/ArrayRef.h"
 #include "llvm/ADT/StringRef.h"
 #include <map>

@@ -13,6 +13,7 @@
 #include "Native.h"
 #include "Reached.h"
 #include "automaton/Embedded.h"
+#include "shared/Traits.h"
 #include "llvm/ADT/StringExtras.h"
 #include "llvm/ADT/StringSwitch.h"
 #include <tuple>
@@ -44,12 +45,14 @@ bool isSteady(StringRef Name, bool HasInput) {
     if (!Line.empty() && !isSpace(Line[0])) {
       StringRef Class;
       std::tie(Class, Line) = Line.split(':');
-      Counts = StringSwitch<bool>(Class)
-                   .Cases("pure", "output", "ends", "allocates", "frees", true)
-                   .Cases("resizes", "fills", "copies-text", "computes", true)
-                   .Case("registers-exit-handler", true)
-                   .Cases("repeats", "jumps", HasInput)
-                   .Default(false);
+      const auto IsAny = [&](auto... Each) {
+        return ((Class == wordOf(Each)) || ...);
+      };
+      Counts = IsAny(External::Pure, External::Output, External::Ends,
+                     External::Allocates, External::Frees, External::Resizes,
+                     External::Fills, External::CopiesText, Trait::Computes,
+                     Trait::RegistersExitHandler) ||
+               (HasInput && IsAny(Trait::Repeats, External::Jumps));
     }
     SmallVector<StringRef, 16> Names;
     Line.split(Names, ' ', -1, false);

@@ -4,7 +4,7 @@
 #define TRANSVER_DRIVER_FRAMAC_H
 
 #include "Engine.h"
-#include "reduce/Findings.h"
+#include "shared/Findings.h"
 
 namespace transver {
 

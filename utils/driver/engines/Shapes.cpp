@@ -18,12 +18,12 @@ namespace transver {
 namespace {
 
 #define CHECK(NAME, WORD) [[maybe_unused]] constexpr StringLiteral NAME = WORD;
-#include "shape/Checks.def"
+#include "shared/Checks.def"
 
 bool isCheck(StringRef Word) {
   const StringRef All[] = {
 #define CHECK(NAME, WORD) NAME,
-#include "shape/Checks.def"
+#include "shared/Checks.def"
   };
   return any_of(All, [&](StringRef Own) {
     return Own.back() == ':' ? Word.take_front(Own.size()) == Own : Word == Own;
@@ -87,7 +87,11 @@ Answer runShapes(StringRef, Session &S) {
       else if (A.Reason.empty())
         A.Reason = Open.getString(*Doubt)->str();
     }
-    append_range(Shown, invariantsIn(*Found, WithEnd));
+    std::vector<reported::Loop> Loops;
+    json::Path::Root Root;
+    if (const json::Value *Told = Found->get("loops");
+        Told && fromJSON(*Told, Loops, Root))
+      append_range(Shown, invariantsIn(Loops, WithEnd));
     for (const json::Value &Why : *Found->getArray("ending"))
       Notes.push_back("ends: " + Why.getAsString()->str());
     if (WithEnd && Notes.empty())

@@ -2,7 +2,7 @@
 
 #include "Skipped.h"
 #include "../Inspect.h"
-#include "support/Beyond.h"
+#include "shared/Beyond.h"
 #include "llvm/Support/MemoryBuffer.h"
 #include "llvm/Support/Regex.h"
 

@@ -7,64 +7,52 @@ using namespace llvm;
 
 namespace transver {
 
-static std::vector<const json::Object *> loopsIn(const json::Object &Found) {
-  std::vector<const json::Object *> All;
-  if (const json::Array *Loops = Found.getArray("loops"))
-    for (const json::Value &Each : *Loops)
-      All.push_back(Each.getAsObject());
-  return All;
-}
-
-std::vector<Invariant> invariantsIn(const json::Object &Found, bool OfEnd) {
+std::vector<Invariant> invariantsIn(ArrayRef<reported::Loop> Loops,
+                                    bool OfEnd) {
   std::vector<Invariant> All;
-  for (const json::Object *Loop : loopsIn(Found)) {
-    json::Array Values = *Loop->getArray(OfEnd ? "supports" : "holds");
+  for (const reported::Loop &Loop : Loops) {
+    std::vector<std::string> Values = OfEnd ? Loop.Supports : Loop.Holds;
     if (OfEnd)
-      Values.push_back(*Loop->get("moves"));
-    for (const json::Value &Value : Values)
-      if (!Value.getAsString()->empty())
-        All.push_back({Loop->getString("file")->str(),
-                       unsigned(*Loop->getInteger("line")), 0,
-                       Loop->getString("function")->str(),
-                       Value.getAsString()->str()});
+      Values.push_back(Loop.Moves);
+    for (const std::string &Value : Values)
+      if (!Value.empty())
+        All.push_back({Loop.File, Loop.Line, 0, Loop.Function, Value});
   }
   return All;
 }
 
 /// Whether Relation speaks of no variable but these.
-static bool speaksOnlyOf(StringRef Relation, const json::Array &Names) {
+static bool speaksOnlyOf(StringRef Relation, ArrayRef<std::string> Names) {
   bool Does = true;
   forEachWord(Relation, [&](StringRef Word) {
     Does &= isOneOf(Word, {"at", "AnyPrev", "long", "__int128"}) ||
-            is_contained(Names, json::Value(Word));
+            is_contained(Names, Word);
   });
   return Does;
 }
 
-void lookBackFurther(std::vector<Invariant> &All, const json::Object &Report) {
+void lookBackFurther(std::vector<Invariant> &All,
+                     ArrayRef<reported::Loop> Loops) {
   // (The plugin's own argument holds anywhere in the loop, and comes first.)
-  std::vector<Invariant> Own = invariantsIn(Report, /*OfEnd=*/true);
+  std::vector<Invariant> Own = invariantsIn(Loops, /*OfEnd=*/true);
   append_range(Own, All);
-  for (const json::Object *Loop : loopsIn(Report)) {
-    const auto IsAt = [&](const Invariant &I, const json::Object &Place) {
-      return I.isTransition() && Place.getInteger("line") == int64_t(I.Line) &&
-             Loop->getString("file") == StringRef(I.File);
+  for (const reported::Loop &Loop : Loops) {
+    const auto IsAt = [&](const Invariant &I, unsigned Line) {
+      return I.isTransition() && I.Line == Line && I.File == Loop.File;
     };
-    bool IsSaid = !*Loop->getBoolean("comesAgain");
+    bool IsSaid = !Loop.ComesAgain;
     std::string Earlier;
-    for (const json::Value &Each : *Loop->getArray("around")) {
-      const json::Object &Outer = *Each.getAsObject();
+    for (const reported::OuterLoop &Outer : Loop.Around) {
       const auto Its =
-          find_if(Own, [&](const Invariant &I) { return IsAt(I, Outer); });
-      IsSaid &=
-          Its != Own.end() && speaksOnlyOf(Its->Value, *Outer.getArray("kept"));
+          find_if(Own, [&](const Invariant &I) { return IsAt(I, Outer.Line); });
+      IsSaid &= Its != Own.end() && speaksOnlyOf(Its->Value, Outer.Kept);
       if (IsSaid)
         Earlier += "(" + Its->Value + ") || ";
     }
     erase_if(All,
-             [&](const Invariant &I) { return !IsSaid && IsAt(I, *Loop); });
+             [&](const Invariant &I) { return !IsSaid && IsAt(I, Loop.Line); });
     for (Invariant &I : All)
-      if (IsAt(I, *Loop) && !Earlier.empty())
+      if (IsAt(I, Loop.Line) && !Earlier.empty())
         I.Value = Earlier + "(" + I.Value + ")";
   }
 }

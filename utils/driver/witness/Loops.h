@@ -16,18 +16,18 @@
 #define TRANSVER_DRIVER_WITNESS_LOOPS_H
 
 #include "../engines/Engine.h"
-#include "llvm/Support/JSON.h"
+#include "shared/Reported.h"
 
 namespace transver {
 
-/// What `loops` of a report, or of the analysis of shapes, says of each loop by itself:
+/// What a report, or the analysis of shapes, says of each loop by itself:
 /// why it ends, or what holds.
-std::vector<Invariant> invariantsIn(const llvm::json::Object &Found,
+std::vector<Invariant> invariantsIn(llvm::ArrayRef<reported::Loop> Loops,
                                     bool OfEnd);
 
 /// Makes transition invariants of one entry true of all visits, or removes them.
 void lookBackFurther(std::vector<Invariant> &All,
-                     const llvm::json::Object &Report);
+                     llvm::ArrayRef<reported::Loop> Loops);
 
 } // namespace transver
 

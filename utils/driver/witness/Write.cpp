@@ -34,11 +34,11 @@ namespace {
 /// The formulas of the automata of P that are called Name; of all if it is empty.
 std::vector<std::string> formulasCalled(StringRef Name, const Prepared &P) {
   std::vector<std::string> Formulas;
-  for (const json::Object *A : askedOf(P))
-    if (const auto Formula = A->getString("property");
-        Formula && (Name.empty() || A->getString("name") == Name) &&
-        !is_contained(Formulas, Formula->ltrim()))
-      Formulas.push_back(Formula->ltrim().str());
+  for (const reported::Automaton *A : askedOf(P))
+    if (const StringRef Formula = StringRef(A->Property).ltrim();
+        !Formula.empty() && (Name.empty() || A->Name == Name) &&
+        !is_contained(Formulas, Formula))
+      Formulas.push_back(Formula.str());
   return Formulas;
 }
 
@@ -104,9 +104,9 @@ std::vector<Invariant> invariantsOf(const Arguments &Args, const Prepared &P,
   };
   const bool HasOwn = V.Engine.empty() || !Invariants.empty();
   // The analysis of shapes proves all by itself; others get what the plugin has left.
-  const json::Object &Report = *P.Report.getAsObject();
+  const ArrayRef<reported::Loop> Loops = P.Report.Loops;
   if (V.Engine != Shapes.Name || P.T.AsksForEnd)
-    Add(invariantsIn(Report, P.T.AsksForEnd));
+    Add(invariantsIn(Loops, P.T.AsksForEnd));
   erase_if(Invariants, [&](const Invariant &I) {
     return I.isTransition() && !P.T.AsksForEnd;
   });
@@ -116,10 +116,10 @@ std::vector<Invariant> invariantsOf(const Arguments &Args, const Prepared &P,
                         Args.has("--engine");
   const size_t Ending =
       count_if(Invariants, [](const Invariant &I) { return I.isTransition(); });
-  if (const json::Array *Loops = Report.getArray("loops");
-      Loops && !WasTried && (P.T.AsksForEnd ? Ending < Loops->size() : !HasOwn))
+  if (!Loops.empty() && !WasTried &&
+      (P.T.AsksForEnd ? Ending < Loops.size() : !HasOwn))
     Add(findArgument(Args));
-  lookBackFurther(Invariants, Report);
+  lookBackFurther(Invariants, Loops);
   // A place without a column is none to validators; units have had names changed.
   const UserText Text(Args.Files);
   erase_if(Invariants, [&](Invariant &I) {
@@ -132,7 +132,7 @@ std::vector<Invariant> invariantsOf(const Arguments &Args, const Prepared &P,
 
 /// Why a proof has left no invariants.
 std::string whyNone(const Prepared &P, const Verdict &V) {
-  if (!P.Report.getAsObject()->get("loops"))
+  if (P.Report.Loops.empty())
     return "the program has no loop";
   if (V.Engine.empty() || V.Engine == Shapes.Name)
     return V.Engine.empty() && !P.T.AsksForEnd

@@ -30,8 +30,8 @@
 //
 //===----------------------------------------------------------------------===//
 
-#ifndef TRANSVER_REDUCE_FINDINGS_H
-#define TRANSVER_REDUCE_FINDINGS_H
+#ifndef TRANSVER_SHARED_FINDINGS_H
+#define TRANSVER_SHARED_FINDINGS_H
 
 #include "llvm/ADT/StringRef.h"
 #include "llvm/Support/Error.h"

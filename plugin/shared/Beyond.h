@@ -7,8 +7,8 @@
 //
 //===----------------------------------------------------------------------===//
 
-#ifndef TRANSVER_SUPPORT_BEYOND_H
-#define TRANSVER_SUPPORT_BEYOND_H
+#ifndef TRANSVER_SHARED_BEYOND_H
+#define TRANSVER_SHARED_BEYOND_H
 
 #include "llvm/ADT/StringExtras.h"
 #include "llvm/ADT/StringRef.h"

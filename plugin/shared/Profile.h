@@ -9,8 +9,8 @@
 //
 //===----------------------------------------------------------------------===//
 
-#ifndef TRANSVER_OUTPUT_PROFILE_H
-#define TRANSVER_OUTPUT_PROFILE_H
+#ifndef TRANSVER_SHARED_PROFILE_H
+#define TRANSVER_SHARED_PROFILE_H
 
 #include "llvm/ADT/ArrayRef.h"
 #include "llvm/ADT/StringRef.h"

@@ -5,7 +5,7 @@
 //
 //===----------------------------------------------------------------------===//
 
-#include "output/Profile.h"
+#include "shared/Profile.h"
 
 namespace transver {
 namespace {

@@ -1,6 +1,6 @@
 //===- Findings.cpp - What a verifier or a test suite has done ------------===//
 
-#include "reduce/Findings.h"
+#include "shared/Findings.h"
 #include "llvm/Support/JSON.h"
 
 using namespace llvm;
