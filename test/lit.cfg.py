@@ -8,10 +8,10 @@
 #   %transver    the driver;  %transver-cc  the compiler
 #   %explore     Inputs/explore, which executes a C file exhaustively: %explore --expect false %t.c
 #   %FileCheck, %split-file, %not, %python
-#   %cases, %utils, %automata, %build      folders
+#   %cases, %utils, %tools, %automata, %build      folders
 # Features: llvm-14, llvm-16, llvm-19, llvm-22 (the one in use), since-llvm-19 (that or a newer one), m32 (32-bit
 # programs run here), msan (so do those with MemorySanitizer), lto (and those with -flto),
-# csmith (with its headers), ccache, distcc, meson, cmake, ninja, autoreconf (the programs), npm (by which utils/get-real fetches sqlite),
+# csmith (with its headers), ccache, distcc, meson, cmake, ninja, autoreconf (the programs), npm (by which utils/real get fetches sqlite),
 # sandbox (bubblewrap works, by which programs are run), cbmc, frama-c, afl (engines of `transver check`), chromium (in which its reports are opened).
 
 import os
@@ -57,12 +57,13 @@ config.substitutions += [
     ("%python", sys.executable),
     ("%cases", os.path.join(config.test_source_root, "cases")),
     ("%utils", os.path.join(root, "utils")),
+    ("%tools", os.path.join(config.test_source_root, "tools")),
     ("%build", config.build_dir),
     ("%automata", os.path.join(root, "automata")),
 ]
 
 config.environment["LC_ALL"] = "C"
-for name in ("HOME", "XDG_CACHE_HOME", "TRANSVER_CACHE"):  # where utils/get-real keeps what it fetched
+for name in ("HOME", "XDG_CACHE_HOME", "TRANSVER_CACHE"):  # where utils/real get keeps what it fetched
     if name in os.environ:
         config.environment[name] = os.environ[name]
 

@@ -1,19 +1,17 @@
-#!/usr/bin/env python3
 """Builds real programs with their own build systems and CC=transver-cc, and runs their own tests.
 
-The programs are in utils/real/packages.txt. Each is built with plain clang first; what that gave is kept
+The programs are in utils/real-programs/packages.txt. Each is built with plain clang first; what that gave is kept
 until its entry, the flags or clang change. Then for each property: does configuring find the same, does
 the build succeed without a new warning, are there monitors in what it linked, do the tests end as they
 do with the plain one, and how much longer does the build take (user and system time)? Violations, also
 those of programs that the build itself runs, are listed and are no difference (TRANSVER_OPTIONS=halt=0).
-A memory monitor follows the block that utils/real/choose.c chooses.
+A memory monitor follows the block that utils/real-programs/choose.c chooses.
 
 With --sanitize the programs are built with plain clang and that sanitizer instead, and what it says
 is listed: the confirmation of what monitors met, or that there was nothing to meet.
 
 CFLAGS (-g -O2), CPPFLAGS and LDFLAGS of the environment go to the builds.
 """
-import argparse
 import collections
 import hashlib
 import itertools
@@ -29,7 +27,7 @@ import tempfile
 
 import harness
 
-HERE = harness.ROOT / "utils/real"
+HERE = harness.ROOT / "utils/real-programs"
 # The commands of an entry that does not name its own. Building includes the programs of the tests.
 SYSTEMS = {
     "autotools": dict(prepare="autoreconf -fi", configure="./configure --disable-dependency-tracking $OPTIONS",
@@ -153,7 +151,7 @@ def once(entry, source, kept, compiler, env, args):
 
 
 def cached(name, *parts):
-    """Where that is kept, beside what utils/get-real fetched, which depends on the parts."""
+    """Where that is kept, beside what utils/real get fetched, which depends on the parts."""
     home = os.environ.get("XDG_CACHE_HOME") or pathlib.Path.home() / ".cache"
     folder = pathlib.Path(os.environ.get("TRANSVER_CACHE") or f"{home}/transver") / "build-real"
     folder.mkdir(parents=True, exist_ok=True)
@@ -162,7 +160,7 @@ def cached(name, *parts):
 
 def prepared(name, entry, env, args):
     """The sources, after what needs no compiler."""
-    source = pathlib.Path(harness.must([harness.ROOT / "utils/get-real", name]).out.strip())
+    source = harness.real_program(name)
     if not entry["prepare"]:
         return source
     folder = cached(name, entry["prepare"])
@@ -214,8 +212,7 @@ def chooser(tools, work):
 
 def main():
     table = read_table()
-    parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
-    parser.add_argument("--build", default=harness.ROOT / "build", help="the build's folder (build)")
+    parser = harness.parser(__doc__)
     parser.add_argument("-j", type=int, default=1, help="jobs of make (1)")
     parser.add_argument("--property", action="append", help="default: no-overflow, memory-cleanup and termination")
     parser.add_argument("--sanitize", help="-fsanitize= of plain clang, instead of monitors")
@@ -278,6 +275,3 @@ def main():
                 shutil.rmtree(work)
     print(f"{failed} failed")
     return failed > 0
-
-
-sys.exit(main())

@@ -1,7 +1,6 @@
-#!/usr/bin/env python3
 """Runs `transver check` on cases with known verdicts, and says which engine decided what.
 
-usage: check-cases [--build FOLDER] [--engine E | --chain E,E...] [--timelimit T] [-j N] [-v] [FILE|FOLDER]...
+usage: measure cases [--build FOLDER] [--engine E | --chain E,E...] [--timelimit T] [-j N] [-v] [FILE|FOLDER]...
 
 With --chain, `transver chain` is run instead, with these engines one after the other.
 
@@ -9,7 +8,6 @@ A case is a C file whose first lines are `// key: value`, as those of test/cases
 `property` or `automaton`; the name of its folder is its property otherwise. The output is a Markdown table; the
 exit status is 1 if a verdict is wrong.
 """
-import argparse
 import collections
 import concurrent.futures
 import pathlib
@@ -23,22 +21,18 @@ import harness
 def check(case, keys, args, tools):
     command = [tools.transver, "check", "--engine", args.engine]
     if args.chain:
-        first, *others = args.chain.split(",")
-        command = [tools.transver, "chain", "--first", first] + [w for o in others for w in ("--then", o)]
+        command = [tools.transver, *harness.chain(args.chain)]
     command += ["--timelimit", args.timelimit, *harness.question(case, keys)]
     begin = time.monotonic()
     done = harness.run(command, timeout=600)
     if done is None:
         return "hangs", "", time.monotonic() - begin, ""
-    first = (done.out.splitlines() or ["error"])[0]
-    verdict = first.split("(")[0] if done.status < 3 else "error"
     found = re.search(r"(?:proved|found) by (\S+) in", done.out)
-    return verdict, found[1] if found else "", time.monotonic() - begin, done.out + done.err
+    return harness.verdict(done), found[1] if found else "", time.monotonic() - begin, done.out + done.err
 
 
 def main():
-    parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
-    parser.add_argument("--build", default=harness.ROOT / "build")
+    parser = harness.parser(__doc__)
     parser.add_argument("--engine", default="auto")
     parser.add_argument("--chain")
     parser.add_argument("--timelimit", default="10s")
@@ -48,11 +42,10 @@ def main():
     args = parser.parse_args()
     tools = harness.Tools(args.build)
     cases = []
-    for path in args.files or [harness.ROOT / "test/cases"]:
-        for case in sorted(path.rglob("*.c")) if path.is_dir() else [path]:
-            keys = harness.header(case)
-            if keys.get("verdict") in ("true", "false") and "condition" not in keys:
-                cases.append((case, keys))
+    for case in harness.c_files(args.files or [harness.ROOT / "test/cases"]):
+        keys = harness.header(case)
+        if keys.get("verdict") in ("true", "false") and "condition" not in keys:
+            cases.append((case, keys))
     rows = collections.defaultdict(collections.Counter)
     wrong = 0
     with concurrent.futures.ThreadPoolExecutor(args.j) as pool:
@@ -79,8 +72,4 @@ def main():
     for folder, row in rows.items():
         print(f"| {folder} | {row['cases']} | {100 * row['right'] / row['cases']:.0f} % | "
               + " | ".join(str(row[column] or "") for column in columns) + f" | {row['seconds'] / row['cases']:.1f} |")
-    sys.exit(wrong > 0)
-
-
-if __name__ == "__main__":
-    main()
+    return wrong > 0

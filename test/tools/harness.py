@@ -1,7 +1,9 @@
-"""What the test harnesses share: the build's tools, random programs, and the final count."""
+"""What the scripts here, utils/measure and utils/real share: the build's tools, cases, random programs, the final count."""
 
 import argparse
 import concurrent.futures
+import importlib.machinery
+import importlib.util
 import os
 import pathlib
 import random
@@ -11,7 +13,7 @@ import subprocess
 import sys
 import tempfile
 
-ROOT = pathlib.Path(__file__).resolve().parent.parent
+ROOT = pathlib.Path(__file__).resolve().parents[2]
 PLUGIN_ARG = ["-Xclang", "-plugin-arg-transver", "-Xclang"]
 
 
@@ -61,6 +63,22 @@ def header(path):
     return keys
 
 
+def c_files(paths):
+    """These files, and the C files below these folders."""
+    return [file for path in paths for file in (sorted(path.rglob("*.c")) if path.is_dir() else [path])]
+
+
+def chain(engines):
+    """The words of `transver chain` for ENGINE,ENGINE..."""
+    first, *others = engines.split(",")
+    return ["chain", "--first", first] + [word for engine in others for word in ("--then", engine)]
+
+
+def verdict(done):
+    """What a run of `transver check` or `chain` has said: true, false, unknown; error or hangs."""
+    return "hangs" if done is None else "error" if done.status > 2 or not done.out else re.split(r"[(\n]", done.out)[0]
+
+
 def question(case, keys):
     """What a case asks of `transver check` or `chain`, as the end of a command line."""
     words = ["--automaton", case.parent / keys["automaton"]] if "automaton" in keys else [
@@ -89,16 +107,50 @@ class Tools:
         return command
 
 
+def load(path):
+    """A script as a module."""
+    loader = importlib.machinery.SourceFileLoader(path.stem.replace("-", "_"), str(path))
+    module = sys.modules[loader.name] = importlib.util.module_from_spec(importlib.util.spec_from_loader(loader.name, loader))
+    loader.exec_module(module)
+    return module
+
+
+def dispatch(description, folder, commands):
+    """The whole of a tool with sub-commands: runs main() of the file in the folder that the first word names."""
+    tool, word = pathlib.Path(sys.argv[0]).name, "".join(sys.argv[1:2])
+    if word not in commands:
+        asks = word in ("-h", "--help")
+        print(description.strip(), file=sys.stdout if asks else sys.stderr)
+        sys.exit(0 if asks else 2)
+    sys.argv[:2] = [f"{tool} {word}"]
+    sys.path.insert(0, str(folder))
+    try:
+        sys.exit(load(folder / f"{word}.py").main())
+    except Fail as why:
+        sys.exit(f"{sys.argv[0]}: {why}")
+
+
+def real_program(name):
+    """The folder with its sources, which are fetched if need be."""
+    return pathlib.Path(must([ROOT / "utils/real-programs/get", name]).out.strip())
+
+
+def parser(description):
+    """A parser that has --build."""
+    made = argparse.ArgumentParser(description=description, formatter_class=argparse.RawDescriptionHelpFormatter)
+    made.add_argument("--build", default=ROOT / "build", help="the build's folder (build)")
+    return made
+
+
 def arguments(description, count):
     """A parser with the options that all harnesses over random programs have."""
-    parser = argparse.ArgumentParser(description=description)
-    parser.add_argument("--build", default=ROOT / "build", help="the build's folder (build)")
-    parser.add_argument("-n", type=int, default=count, help=f"how many programs ({count})")
-    parser.add_argument("--seed", type=int, default=1, help="seed of the first program (1)")
-    parser.add_argument("-j", type=int, default=os.cpu_count(), help="how many at the same time")
-    parser.add_argument("--keep", type=pathlib.Path, help="put what fails into this folder")
-    parser.add_argument("-v", action="store_true", help="tell what passed and was skipped, too")
-    return parser
+    made = parser(description)
+    made.add_argument("-n", type=int, default=count, help=f"how many programs ({count})")
+    made.add_argument("--seed", type=int, default=1, help="seed of the first program (1)")
+    made.add_argument("-j", type=int, default=os.cpu_count(), help="how many at the same time")
+    made.add_argument("--keep", type=pathlib.Path, help="put what fails into this folder")
+    made.add_argument("-v", action="store_true", help="tell what passed and was skipped, too")
+    return made
 
 
 def csmith_include():

@@ -1,4 +1,3 @@
-#!/usr/bin/env python3
 """Measures what TransVer costs, as Markdown tables.
 
   transform     sqlite3.c: clang -fsyntax-only, and the plugin without and with a property, in turn
@@ -10,9 +9,6 @@
 
 Times are medians of --runs runs, memory is the largest resident set.
 """
-import argparse
-import importlib.machinery
-import importlib.util
 import os
 import pathlib
 import re
@@ -65,7 +61,7 @@ def versus(rows, names):
 
 
 def real(name):
-    return pathlib.Path(harness.must([harness.ROOT / "utils/get-real", name]).out.strip())
+    return harness.real_program(name)
 
 
 def transformations(tools, args, folder):
@@ -182,11 +178,11 @@ def run(tools, args, folder):
                      f"{text:.2f} s", f"{text / ubsan:.2f}"])
 
     for kind in ("int", "long"):
-        ways = builds(tools, args, folder, f"kernels-{kind}", [harness.ROOT / "utils/real/kernels.c"], [f"-DT={kind}"])
+        ways = builds(tools, args, folder, f"kernels-{kind}", [harness.ROOT / "utils/real-programs/kernels.c"], [f"-DT={kind}"])
         for kernel in KERNELS:
             add(f"{kernel}, {kind}", ways, [kernel])
     source = real("sqlite")
-    ways = builds(tools, args, folder, "sqlite", [source / "sqlite3.c", harness.ROOT / "utils/real/sqlrun.c"],
+    ways = builds(tools, args, folder, "sqlite", [source / "sqlite3.c", harness.ROOT / "utils/real-programs/sqlrun.c"],
                   ["-DSQLITE_THREADSAFE=0", "-DSQLITE_OMIT_LOAD_EXTENSION", f"-I{source}"])
     script = folder / "script.sql"
     script.write_text("CREATE TABLE t(a INTEGER PRIMARY KEY, b INT, c TEXT); CREATE INDEX i ON t(c, b);\n"
@@ -202,7 +198,7 @@ def run(tools, args, folder):
 
 def monitors(tools, args, folder):
     print("### Monitors of termination at -O2\n")
-    source, ways = harness.ROOT / "utils/real/kernels.c", [folder / "plain", folder / "monitored"]
+    source, ways = harness.ROOT / "utils/real-programs/kernels.c", [folder / "plain", folder / "monitored"]
     measure([tools.clang, "-O2", source, "-o", ways[0]])
     measure([pathlib.Path(args.build) / "bin/transver-cc", "--property", "termination", "-O2", source, "-o", ways[1]])
     rows = []
@@ -224,10 +220,7 @@ def shadows(tools, args, folder):
     cbmc = harness.must([harness.ROOT / "utils/get-engines"]).out.strip().splitlines()[-1]
     (folder / "harness.c").write_text(HARNESS)
     sources = {"cases": sorted((harness.ROOT / "test/cases/termination").glob("*.c"))[::4]}
-    loader = importlib.machinery.SourceFileLoader("generator", str(harness.ROOT / "utils/compare-termination"))
-    spec = importlib.util.spec_from_loader("generator", loader)
-    generator = importlib.util.module_from_spec(spec)
-    loader.exec_module(generator)
+    generator = harness.load(harness.ROOT / "test/tools/compare-termination")
     sources["random programs"] = []
     for seed in range(1, 41):
         program = generator.Program(seed)
@@ -262,8 +255,7 @@ def shadows(tools, args, folder):
 
 
 def main():
-    parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
-    parser.add_argument("--build", default=harness.ROOT / "build", help="the build's folder (build)")
+    parser = harness.parser(__doc__)
     parser.add_argument("--property", default="no-overflow",
                         help="for transform several with options, as in shift,cover-branches+goal=1,mutex+skip=remark")
     parser.add_argument("--runs", type=int, default=5, help="runs of each (5)")
@@ -278,10 +270,3 @@ def main():
             parser.error(f"there is no part '{part}': " + ", ".join(parts))
         with tempfile.TemporaryDirectory() as name:
             parts[part](tools, args, pathlib.Path(name))
-
-
-if __name__ == "__main__":
-    try:
-        main()
-    except harness.Fail as why:
-        sys.exit(f"bench: {why}")

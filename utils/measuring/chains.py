@@ -1,14 +1,12 @@
-#!/usr/bin/env python3
 """Measures what a chain decides that its engines alone do not.
 
-usage: compare-chains [OPTION]... [FILE|FOLDER]... [-- CLANG-FLAG...]
+usage: measure chains [OPTION]... [FILE|FOLDER]... [-- CLANG-FLAG...]
 
-Each case (as those of check-cases; test/chain/Inputs unless others are named) is given to the chain of --chain,
+Each case (as those of `measure cases`; test/chain/Inputs unless others are named) is given to the chain of --chain,
 --runs times; to the same chain with `--reducer identity`, once; to each engine of --alone by itself, once; and so to
 each --command. Each has --seconds of time. The output is a Markdown table of verdicts with the processor's seconds, all
 processes together. The exit status is 1 if a verdict is wrong or an error, or if the chain's runs do not agree.
 """
-import argparse
 import concurrent.futures
 import os
 import pathlib
@@ -26,16 +24,14 @@ def processor():
 def ask(command):
     """The verdict of the command, and the seconds of the processor."""
     begin = processor()
-    done = harness.run(command, timeout=1200)
-    verdict = "hangs" if done is None else "error" if done.status > 2 else done.out.split("\n")[0].split("(")[0]
+    verdict = harness.verdict(harness.run(command, timeout=1200))
     return verdict, processor() - begin
 
 
 def main():
     words = sys.argv[1:] + ["--"]
     flags = words[words.index("--") + 1:-1]
-    parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
-    parser.add_argument("--build", default=harness.ROOT / "build")
+    parser = harness.parser(__doc__)
     parser.add_argument("--chain", default="frama-c,cbmc", help="ENGINE[:TIME],...")
     parser.add_argument("--alone", default="frama-c,cbmc,explore,libfuzzer")
     parser.add_argument("--command", action="append", default=[], metavar="NAME=COMMAND",
@@ -46,11 +42,9 @@ def main():
     parser.add_argument("files", nargs="*", type=pathlib.Path)
     args = parser.parse_args(words[:words.index("--")])
     transver = harness.Tools(args.build).transver
-    cases = [case for path in args.files or [harness.ROOT / "test/chain/Inputs"]
-             for case in (sorted(path.rglob("*.c")) if path.is_dir() else [path])]
+    cases = harness.c_files(args.files or [harness.ROOT / "test/chain/Inputs"])
     limit = ["--timelimit", f"{args.seconds}s"]
-    first, *others = args.chain.split(",")
-    chain = [transver, "chain", *limit, "--first", first] + [word for e in others for word in ("--then", e)]
+    chain = [transver, *harness.chain(args.chain), *limit]
     columns = [(f"chain, run {run + 1}", chain) for run in range(args.runs)]
     columns.append(("chain, identity", [*chain, "--reducer", "identity"]))
     columns += [(engine, [transver, "check", *limit, "--engine", engine]) for engine in args.alone.split(",") if engine]
@@ -78,7 +72,3 @@ def main():
                   + " |" + (" WRONG" if wrong else ""), flush=True)
     print(f"| solved, of {len(cases)} | | " + " | ".join(map(str, solved)) + " |")
     return fault
-
-
-if __name__ == "__main__":
-    sys.exit(main())

@@ -1,4 +1,4 @@
-/* Compute kernels for utils/bench, in the type T (int, long). No operation overflows.
+/* Compute kernels for utils/measure bench, in the type T (int, long). No operation overflows.
  * usage: kernels matrix|sort|scan|mod|grid|dot|tally */
 #include <stdio.h>
 #include <string.h>

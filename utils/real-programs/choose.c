@@ -1,4 +1,4 @@
-/* What a monitor chooses in utils/build-real: one choice in five is "yes", the
+/* What a monitor chooses in utils/real build: one choice in five is "yes", the
  * same ones in each run with the same CHOICES. */
 #include <stdlib.h>
 

@@ -1,8 +1,7 @@
-#!/usr/bin/env python3
 """Compares what an engine can do by itself with what it can do after the transformation.
 
-usage: evaluate [--build FOLDER] [--timelimit T] [-o FOLDER] [-j N] [--engine E]... [--property P]... [FILE|FOLDER]...
-       evaluate --validator CPACHECKER [-n N] [--seed K] [--validator-limit T] ... [FILE|FOLDER]...
+usage: measure evaluate [--build FOLDER] [--timelimit T] [-o FOLDER] [-j N] [--engine E]... [--property P]... [FILE|FOLDER]...
+       measure evaluate --validator CPACHECKER [-n N] [--seed K] [--validator-limit T] ... [FILE|FOLDER]...
 
 Each task is checked by CBMC's and Frama-C's own checks for the property, and by the same engine on the
 transformed program (transver check). A task is a C file with a header as in test/cases (`verdict`, `property`)
@@ -12,13 +11,13 @@ two plots for each engine (SVG).
 With --validator the witnesses of `transver check` are given to CPAchecker instead: of each property N proofs and
 N violations, drawn by the seed. The folder gets witnesses.md, and each program with its witnesses and what was said of them.
 """
-import argparse
 import collections
 import concurrent.futures
 import math
 import os
 import pathlib
 import re
+import shutil
 import subprocess
 import sys
 import tempfile
@@ -178,8 +177,7 @@ def table(results, properties):
 
 
 def main():
-    parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
-    parser.add_argument("--build", default=harness.ROOT / "build")
+    parser = harness.parser(__doc__)
     parser.add_argument("--timelimit", type=int, default=10, help="seconds for each run")
     parser.add_argument("--property", action="append", help=f"only these ({', '.join(PROPERTIES)})")
     parser.add_argument("--engine", action="append", help="only these (cbmc, frama-c)")
@@ -200,7 +198,7 @@ def main():
     for name, word, itself in (("cbmc", "TRANSVER_CBMC", cbmc_itself), ("frama-c", "TRANSVER_FRAMA_C", frama_c_itself)):
         if args.engine and name not in args.engine:
             continue
-        path = os.environ.get(word) or harness.shutil.which(name)
+        path = os.environ.get(word) or shutil.which(name)
         if name == "cbmc" and not path:
             done = subprocess.run([harness.ROOT / "utils/get-engines"], stdout=subprocess.PIPE, text=True)
             path = done.stdout.strip() if done.returncode == 0 else None
@@ -230,7 +228,3 @@ def main():
         lines.append("")
     (args.o / "evaluation.md").write_text("\n".join(lines))
     print(args.o / "evaluation.md")
-
-
-if __name__ == "__main__":
-    main()

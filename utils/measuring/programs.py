@@ -1,7 +1,6 @@
-#!/usr/bin/env python3
 """Runs `transver check` on small programs as people write them, and says what it finds, proves, and leaves open.
 
-usage: check-programs [--build FOLDER] [--timelimit T] [-j N] [-v] [--property P]... [--proved N] [NAME.c|FOLDER]...
+usage: measure programs [--build FOLDER] [--timelimit T] [-j N] [-v] [--property P]... [--proved N] [NAME.c|FOLDER]...
 
 The programs are those of test/programs. Half of them have one flaw, on the line with `// FLAW PROPERTY`; the others
 have none. For each program one word is printed:
@@ -13,13 +12,11 @@ have none. For each program one word is printed:
 
 The exit status is 1 if something is wrong; with --proved also if a flaw is not found, or fewer than N are proved.
 """
-import argparse
 import collections
 import concurrent.futures
 import json
 import pathlib
 import re
-import sys
 import tempfile
 import time
 
@@ -79,8 +76,7 @@ def judge_twice(program, args, tools):
 
 
 def main():
-    parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
-    parser.add_argument("--build", default=harness.ROOT / "build")
+    parser = harness.parser(__doc__)
     parser.add_argument("--timelimit", default="20s")
     parser.add_argument("-j", type=int, default=1)
     parser.add_argument("-v", action="store_true", help="what was said of each program")
@@ -104,7 +100,3 @@ def main():
     flaws = sum(flaw_of(program) is not None for program in programs)
     return counts["wrong"] > 0 or (args.proved is not None and
                                    (counts["found"] < flaws or counts["proved"] < args.proved))
-
-
-if __name__ == "__main__":
-    sys.exit(main())

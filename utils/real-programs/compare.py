@@ -1,4 +1,3 @@
-#!/usr/bin/env python3
 """Builds real programs plain and transformed and compares what they print.
 
 sqlite runs a script of some hundred generated SQL statements, Lua a script that uses all of the
@@ -6,19 +5,17 @@ language (Debian's source package has no tests), zlib its example, its coverage 
 bzip2 the samples of its own `make test`. Each program is built plain, as transformed text, and with
 emit=object, each unit by itself; or whole, as one transformed text of all its units. Violations of the property are no difference: they are listed.
 """
-import argparse
 import collections
 import concurrent.futures
 import os
 import pathlib
 import random
 import re
-import sys
 import tempfile
 
 import harness
 
-HERE = harness.ROOT / "utils/real"
+HERE = harness.ROOT / "utils/real-programs"
 
 
 def sql_script():
@@ -188,8 +185,7 @@ def outcomes(program, built, folder, source):
 
 
 def main():
-    parser = argparse.ArgumentParser(description=__doc__)
-    parser.add_argument("--build", default=harness.ROOT / "build", help="the build's folder (build)")
+    parser = harness.parser(__doc__)
     parser.add_argument("-j", type=int, default=os.cpu_count())
     parser.add_argument("-O", dest="level", default="0", help="level of optimization (0)")
     parser.add_argument("--property", default="no-overflow")
@@ -203,7 +199,7 @@ def main():
     tools = harness.Tools(args.build)
     failed = passed = 0
     for name in args.programs or ["sqlite", "lua", "zlib", "bzip2"]:
-        source = pathlib.Path(harness.must([harness.ROOT / "utils/get-real", name]).out.strip())
+        source = harness.real_program(name)
         program = programs(name, source)
         with tempfile.TemporaryDirectory() as work:
             work = pathlib.Path(work)
@@ -224,6 +220,3 @@ def main():
                     print(f"failed: {name} as {way}: {why}", flush=True)
     print(f"{passed} passed, {failed} failed")
     return failed > 0
-
-
-sys.exit(main())
