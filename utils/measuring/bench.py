@@ -1,0 +1,272 @@
+"""Measures what TransVer costs, as Markdown tables.
+
+  transform     sqlite3.c: clang -fsyntax-only, and the plugin without and with a property, in turn
+  instructions  the same as numbers of instructions, by valgrind: what else the machine does, does not count
+  linear        1 to 10 copies of a generated program of 100,000 lines
+  run           instrumented programs at -O2 beside -fsanitize=signed-integer-overflow
+  monitors      the same programs, and two that write through pointers, with monitors of termination
+  shadows       CBMC's time for termination with shadow=live and shadow=all
+
+Times are medians of --runs runs, memory is the largest resident set.
+"""
+import os
+import pathlib
+import re
+import statistics
+import subprocess
+import sys
+import tempfile
+import time
+
+import harness
+
+KERNELS = ("matrix", "sort", "scan", "mod", "grid")
+
+
+def measure(command, stdin=None):
+    """Processor seconds, and the peak of the resident set in MiB, of a command and its children."""
+    with open(stdin or os.devnull) as given:
+        process = subprocess.Popen([str(word) for word in command], stdin=given, stdout=subprocess.DEVNULL,
+                                   stderr=subprocess.PIPE)
+        error = process.stderr.read()
+        _, status, usage = os.wait4(process.pid, 0)
+        seconds = usage.ru_utime + usage.ru_stime
+        process.returncode = os.waitstatus_to_exitcode(status)
+    if process.returncode:
+        sys.exit(f"exit status {process.returncode}: {' '.join(map(str, command))}\n{error.decode()[-2000:]}")
+    return seconds, usage.ru_maxrss / 1024
+
+
+def in_turn(commands, runs):
+    """Runs the commands one after the other, so often; the median time and the largest memory of each."""
+    seen = [[] for _ in commands]
+    for _ in range(runs):
+        for command, measured in zip(commands, seen):
+            measured.append(measure(*command) if isinstance(command, tuple) else measure(command))
+    return [(statistics.median(time for time, _ in one), max(memory for _, memory in one)) for one in seen]
+
+
+def table(head, rows):
+    print("| " + " | ".join(head) + " |")
+    print("|" + "|".join(" --- " if i == 0 else " ---: " for i in range(len(head))) + "|")
+    for row in rows:
+        print("| " + " | ".join(row) + " |")
+    print(flush=True)
+
+
+def versus(rows, names):
+    base_time, base_memory = rows[0]
+    for name, (seconds, memory) in zip(names, rows):
+        yield [name, f"{seconds:.2f} s", f"{seconds / base_time:.2f}", f"{memory:.0f} MiB", f"{memory / base_memory:.2f}"]
+
+
+def real(name):
+    return harness.real_program(name)
+
+
+def transformations(tools, args, folder):
+    """The file, and by name the commands that read it, print it unchanged and weave each property into it."""
+    file = pathlib.Path(args.file) if args.file else real("sqlite") / "sqlite3.c"
+    flags = ["-w", "-fsyntax-only", file]
+    commands = {"clang -fsyntax-only": [tools.clang, *flags],
+                "printed unchanged": [*tools.with_plugin(f"output={folder}/identity.c"), *flags]}
+    for name in args.property.split(","):
+        commands[name] = [*tools.with_plugin(*name.split("+"), f"output={folder}/woven.c"), *flags]
+    return file, commands
+
+
+def transform(tools, args, folder):
+    file, commands = transformations(tools, args, folder)
+    print(f"### Transforming {file.name}\n")
+    table(["", "time", "ratio", "memory", "ratio"], versus(in_turn(list(commands.values()), args.runs), list(commands)))
+
+
+def instructions(tools, args, folder):
+    file, commands = transformations(tools, args, folder)
+    print(f"### Instructions for transforming {file.name}\n")
+    rows, base = [], None
+    for name, command in commands.items():
+        done = harness.must(["valgrind", "--tool=cachegrind", "--cache-sim=no", "--cachegrind-out-file=/dev/null",
+                             *command], 900)
+        count = int(re.search(r"I +refs: +([0-9,]+)", done.err)[1].replace(",", ""))
+        base = base or count
+        rows.append([name, f"{count / 1e6:.0f} M", f"{count / base:.2f}"])
+    table(["", "instructions", "ratio"], rows)
+
+
+FUNCTION = """struct s_NAME { int a, b[8]; long c; };
+static int g_NAME = NUMBER;
+int NAME(struct s_NAME *s, int n, long m)
+{
+  int i, sum = g_NAME;
+  for (i = 0; i < n; i++) {
+    sum += s->b[i % 8] * (n - i);
+    if (sum > 1000 && m < 5)
+      sum -= s->a << 2;
+    else if (s->c)
+      m = m * 3 + sum / (n + 1);
+  }
+  switch (sum % 4) {
+  case 0:
+    s->a++;
+    break;
+  case 1:
+    s->c += m - 1;
+  default:
+    sum = -sum;
+  }
+  while (n-- > 0 || sum < 0)
+    sum = sum * 2 + n;
+  return sum + (int)m;
+}
+"""
+
+
+def generated(copies):
+    """A program of 100,000 lines for each copy."""
+    for number in range(copies * 100000 // FUNCTION.count("\n")):
+        yield FUNCTION.replace("NAME", f"f{number}").replace("NUMBER", str(number))
+
+
+def linear(tools, args, folder):
+    print("### Copies of a generated program of 100,000 lines\n")
+    rows = []
+    for copies in (1, 2, 5, 10):
+        file = folder / f"copies{copies}.c"
+        file.write_text("".join(generated(copies)))
+        flags = ["-w", "-fsyntax-only", file]
+        (base, base_memory), (woven, memory) = in_turn(
+            [[tools.clang, *flags], [*tools.with_plugin(args.property, f"output={folder}/woven.c"), *flags]],
+            max(1, args.runs // 2) if copies > 2 else args.runs)
+        rows.append([str(copies), f"{base:.2f} s", f"{woven:.2f} s", f"{woven / base:.2f}", f"{woven / copies:.2f} s",
+                     f"{memory:.0f} MiB", f"{memory / base_memory:.2f}"])
+    table(["copies", "clang -fsyntax-only", args.property, "ratio", "for each copy", "memory", "ratio"], rows)
+
+
+def builds(tools, args, folder, name, files, flags):
+    """The program plain, with UBSan, and instrumented as object and as text."""
+    ways = {"plain": None, "UBSan": None, "object": None, "text": None}
+    for way in ways:
+        objects = []
+        for file in files:
+            out = folder / f"{name}-{way}-{file.stem}.o"
+            command, source, given = [tools.clang], file, flags
+            if way == "UBSan":
+                command.append("-fsanitize=signed-integer-overflow")
+            elif way == "object":
+                command = tools.with_plugin(args.property, "emit=object")
+            elif way == "text":
+                source, given = out.with_suffix(".c"), []
+                harness.must([*tools.with_plugin(args.property, "profile=native", f"output={source}"), "-w",
+                              "-fsyntax-only", *flags, file])
+            harness.must([*command, "-w", "-O2", *given, "-c", source, "-o", out], 900)
+            objects.append(out)
+        ways[way] = folder / f"{name}-{way}"
+        link = ["-fsanitize=signed-integer-overflow"] if way == "UBSan" else []
+        harness.must([tools.clang, *link, *objects, "-lm", "-o", ways[way]])
+    return ways
+
+
+def run(tools, args, folder):
+    print("### Running at -O2\n")
+    rows = []
+
+    def add(title, ways, words, stdin=None):
+        plain, ubsan, as_object, text = (seconds for seconds, _ in in_turn(
+            [([path, *words], stdin) for path in ways.values()], args.runs))
+        rows.append([title, f"{plain:.2f} s", f"{ubsan:.2f} s", f"{as_object:.2f} s", f"{as_object / ubsan:.2f}",
+                     f"{text:.2f} s", f"{text / ubsan:.2f}"])
+
+    for kind in ("int", "long"):
+        ways = builds(tools, args, folder, f"kernels-{kind}", [harness.ROOT / "utils/real-programs/kernels.c"], [f"-DT={kind}"])
+        for kernel in KERNELS:
+            add(f"{kernel}, {kind}", ways, [kernel])
+    source = real("sqlite")
+    ways = builds(tools, args, folder, "sqlite", [source / "sqlite3.c", harness.ROOT / "utils/real-programs/sqlrun.c"],
+                  ["-DSQLITE_THREADSAFE=0", "-DSQLITE_OMIT_LOAD_EXTENSION", f"-I{source}"])
+    script = folder / "script.sql"
+    script.write_text("CREATE TABLE t(a INTEGER PRIMARY KEY, b INT, c TEXT); CREATE INDEX i ON t(c, b);\n"
+                      "WITH RECURSIVE n(i) AS (SELECT 1 UNION ALL SELECT i + 1 FROM n WHERE i < 150000)\n"
+                      "INSERT INTO t SELECT i, i * 7919 % 10007, printf('%x', i * 104729 % 65537) FROM n;\n"
+                      "SELECT b % 100, count(*), sum(a * b % 97), max(c) FROM t GROUP BY 1 ORDER BY 3;\n"
+                      "SELECT count(*) FROM t x JOIN t y ON x.c = y.c AND x.b < y.b;\n"
+                      "UPDATE t SET b = b + 1 WHERE a % 3 = 0; DELETE FROM t WHERE b % 5 = 2; PRAGMA integrity_check;\n"
+                      "SELECT sum(length(c)), group_concat(substr(c, 2, 1), '') FROM (SELECT c FROM t ORDER BY b, c LIMIT 50000);\n")
+    add("sqlite", ways, [], script)
+    table(["program", "plain", "UBSan", "emit=object", "to UBSan", "text", "to UBSan"], rows)
+
+
+def monitors(tools, args, folder):
+    print("### Monitors of termination at -O2\n")
+    source, ways = harness.ROOT / "utils/real-programs/kernels.c", [folder / "plain", folder / "monitored"]
+    measure([tools.clang, "-O2", source, "-o", ways[0]])
+    measure([pathlib.Path(args.build) / "bin/transver-cc", "--property", "termination", "-O2", source, "-o", ways[1]])
+    rows = []
+    for kernel in (*KERNELS, "dot", "tally"):
+        plain, watched = (seconds for seconds, _ in in_turn([[way, kernel] for way in ways], args.runs))
+        rows.append([kernel, f"{plain:.2f} s", f"{watched:.2f} s", f"{watched / plain:.2f}"])
+    table(["program", "plain", "termination", "ratio"], rows)
+
+
+HARNESS = """void reach_error(void) { __CPROVER_assert(0, "reach_error"); }
+void __VERIFIER_assume(int c) { __CPROVER_assume(c); }
+"""
+
+
+def shadows(tools, args, folder):
+    """What a verifier saves if only the variables that decide are saved: CBMC on the cases of
+    termination and on programs of compare-termination."""
+    print("### CBMC on termination: shadows of what decides, and of all that a loop uses\n")
+    cbmc = harness.must([harness.ROOT / "utils/get-engines"]).out.strip().splitlines()[-1]
+    (folder / "harness.c").write_text(HARNESS)
+    sources = {"cases": sorted((harness.ROOT / "test/cases/termination").glob("*.c"))[::4]}
+    generator = harness.load(harness.ROOT / "test/tools/compare-termination")
+    sources["random programs"] = []
+    for seed in range(1, 41):
+        program = generator.Program(seed)
+        file = folder / f"random{seed}.c"
+        file.write_text(program.lasso() if seed % 2 else program.terminating())
+        sources["random programs"].append(file)
+    rows = []
+    for name, files in sources.items():
+        spent, decided, both = {"live": 0.0, "all": 0.0}, {"live": 0, "all": 0}, 0
+        for file in files:
+            times = {}
+            for kind in spent:
+                text = folder / f"{kind}.c"
+                done = harness.run([tools.transver, "transform", "--property", "termination", "--shadow", kind, file,
+                                    "-o", text])
+                if not done or done.status:
+                    continue
+                begin = time.monotonic()
+                done = harness.run([cbmc, "--no-standard-checks", "--unwinding-assertions", "--object-bits", "11",
+                                    "--unwind", "12", text, folder / "harness.c"], 20)
+                seconds = time.monotonic() - begin
+                if done and ("reach_error: FAILURE" in done.out or "VERIFICATION SUCCESSFUL" in done.out):
+                    times[kind] = seconds
+                    decided[kind] += 1
+            if len(times) == 2:
+                both += 1
+                for kind in spent:
+                    spent[kind] += times[kind]
+        rows.append([name, str(len(files)), str(decided["live"]), str(decided["all"]), f"{spent['live']:.1f} s",
+                     f"{spent['all']:.1f} s", f"{spent['all'] / max(spent['live'], 1e-9):.2f}"])
+    table(["programs", "number", "decided, live", "decided, all", "time, live", "time, all", "ratio"], rows)
+
+
+def main():
+    parser = harness.parser(__doc__)
+    parser.add_argument("--property", default="no-overflow",
+                        help="for transform several with options, as in shift,cover-branches+goal=1,mutex+skip=remark")
+    parser.add_argument("--runs", type=int, default=5, help="runs of each (5)")
+    parser.add_argument("--file", help="another file than sqlite3.c, for transform")
+    parser.add_argument("parts", nargs="*",
+                        help="transform, instructions, linear, run, monitors, shadows; transform, linear and run without one")
+    args = parser.parse_args()
+    tools = harness.Tools(args.build)
+    parts = dict(transform=transform, instructions=instructions, linear=linear, run=run, monitors=monitors, shadows=shadows)
+    for part in args.parts or ["transform", "linear", "run"]:
+        if part not in parts:
+            parser.error(f"there is no part '{part}': " + ", ".join(parts))
+        with tempfile.TemporaryDirectory() as name:
+            parts[part](tools, args, pathlib.Path(name))

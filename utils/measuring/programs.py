@@ -1,0 +1,102 @@
+"""Runs `transver check` on small programs as people write them, and says what it finds, proves, and leaves open.
+
+usage: measure programs [--build FOLDER] [--timelimit T] [-j N] [-v] [--property P]... [--proved N] [NAME.c|FOLDER]...
+
+The programs are those of test/programs. Half of them have one flaw, on the line with `// FLAW PROPERTY`; the others
+have none. For each program one word is printed:
+
+    found   the flaw was found on its line, and the command that is printed shows it in the program as it is
+    proved  the program has no flaw, and all that was asked is proved
+    open    neither, with what was said
+    wrong   something was found on another line
+
+The exit status is 1 if something is wrong; with --proved also if a flaw is not found, or fewer than N are proved.
+"""
+import collections
+import concurrent.futures
+import json
+import pathlib
+import re
+import tempfile
+import time
+
+import harness
+
+
+def flaw_of(program):
+    """The line and the property of the planted flaw, or None."""
+    for number, line in enumerate(program.read_text().splitlines(), 1):
+        if found := re.search(r"// FLAW (\S+)", line):
+            return number, found[1]
+    return None
+
+
+def places(violation):
+    """The lines that a violation names."""
+    events = violation.get("counterexample", [])[-1:]
+    return ({place["line"] for event in events for place in [event, *event.get("notes", [])] if "line" in place} |
+            {int(line) for event in events for line in re.findall(r"\.c:(\d+) ", event.get("text", ""))})
+
+
+def shows(command, folder):
+    """Whether a command `… -o /tmp/NAME && … /tmp/NAME …` ends with an error, tells of one, or does not end."""
+    done = harness.run(["bash", "-c", command.replace("/tmp/", f"{folder}/")], timeout=10)
+    return done is None or done.status != 0 or "runtime error:" in done.err
+
+
+def judge(program, args, tools):
+    flaw = flaw_of(program)
+    begin = time.monotonic()
+    verdicts, said = [], ""
+    with tempfile.TemporaryDirectory() as folder:
+        for name in args.property or [flaw[1] if flaw else "no-overflow"]:
+            result = pathlib.Path(folder, name + ".json")
+            done = harness.run([tools.transver, "check", "--property", name, "--timelimit", args.timelimit,
+                                "--json", result, program], timeout=600)
+            said += done.out + done.err if done else "hangs\n"
+            verdicts.append(json.loads(result.read_text()) if result.exists() else {"verdict": "error"})
+        violations = [v for v in verdicts if v["verdict"].startswith("false")]
+        found = [v for v in violations if flaw and flaw[0] in places(v)]
+        is_shown = any(shows(v.get("command", "true"), folder) for v in found)
+    if found:
+        word = "found" if is_shown else "open"
+    elif violations:
+        word = "wrong"
+    elif not flaw and all(v["verdict"] == "true" for v in verdicts):
+        word = "proved"
+    else:
+        word = "open"
+    return word, time.monotonic() - begin, said
+
+
+def judge_twice(program, args, tools):
+    """What is found first differs from run to run: a flaw may have a second one."""
+    result = judge(program, args, tools)
+    return judge(program, args, tools) if flaw_of(program) and result[0] != "found" else result
+
+
+def main():
+    parser = harness.parser(__doc__)
+    parser.add_argument("--timelimit", default="20s")
+    parser.add_argument("-j", type=int, default=1)
+    parser.add_argument("-v", action="store_true", help="what was said of each program")
+    parser.add_argument("--property", action="append", help="(that of the flaw)")
+    parser.add_argument("--proved", type=int)
+    parser.add_argument("files", nargs="*", type=pathlib.Path)
+    args = parser.parse_args()
+    tools = harness.Tools(args.build)
+    programs = []
+    for path in args.files or [harness.ROOT / "test/programs"]:
+        programs += sorted(path.glob("*.c")) if path.is_dir() else [path]
+    counts = collections.Counter()
+    with concurrent.futures.ThreadPoolExecutor(args.j) as pool:
+        for program, (word, seconds, said) in zip(programs, pool.map(lambda p: judge_twice(p, args, tools), programs)):
+            flaw = flaw_of(program)
+            counts[word] += 1
+            print(f"{word:7} {seconds:5.1f} s  {program.name:20} {flaw[1] if flaw else ''}".rstrip(), flush=True)
+            if args.v or word == "wrong":
+                print("".join("    " + line + "\n" for line in said.splitlines()), end="", flush=True)
+    print(", ".join(f"{counts[word]} {word}" for word in ("found", "proved", "open", "wrong")))
+    flaws = sum(flaw_of(program) is not None for program in programs)
+    return counts["wrong"] > 0 or (args.proved is not None and
+                                   (counts["found"] < flaws or counts["proved"] < args.proved))
