@@ -74,20 +74,12 @@ bool isActionKeyword(StringRef Word) {
       .Default(false);
 }
 
-namespace {
-enum class About { Set, Object, Other };
-} // namespace
-
-static About aboutWhat(StringRef Word) {
+About aboutWhat(StringRef Word) {
   return StringSwitch<About>(Word)
 #define BLOCK(WORD, ARGUMENTS, ABOUT) .Case(#WORD, About::ABOUT)
 #include "automaton/BuildingBlocks.def"
       .Default(About::Other);
 }
-
-bool isBlockSetWord(StringRef Word) { return aboutWhat(Word) == About::Set; }
-
-bool isObjectWord(StringRef Word) { return aboutWhat(Word) == About::Object; }
 
 bool isAssignmentOperator(StringRef Op) {
   return StringSwitch<bool>(Op)

@@ -120,12 +120,17 @@ bool isActionKeyword(llvm::StringRef Word);
 /// for the comma to 13 for `*`; 0 if Op is none.
 unsigned binaryPrecedence(llvm::StringRef Op);
 /// Whether Op is `=` or a compound assignment.
-/// True for the building blocks of a set of blocks: ADD, REMOVE, KEEP, HAS,
-/// WITHIN, LOST.
-bool isBlockSetWord(llvm::StringRef Word);
-/// True for the building blocks that ask where an object lies.
-bool isObjectWord(llvm::StringRef Word);
 bool isAssignmentOperator(llvm::StringRef Op);
+
+/// What a building block is about (BuildingBlocks.def).
+enum class About { Set, Place, Object, Type, Other };
+About aboutWhat(llvm::StringRef Word);
+inline bool isBlockSetWord(llvm::StringRef Word) {
+  return aboutWhat(Word) == About::Set;
+}
+inline bool isObjectWord(llvm::StringRef Word) {
+  return aboutWhat(Word) == About::Place || aboutWhat(Word) == About::Object;
+}
 
 /// A part of the text with each white space and comment between tokens as one
 /// space.

@@ -1,16 +1,12 @@
 //===- UsedCaptures.cpp - What a transition asks for ---------------------===//
 
 #include "weave/unit/UsedCaptures.h"
+#include "automaton/CParser.h"
 #include "llvm/ADT/STLExtras.h"
 
 using namespace llvm;
 
 namespace transver {
-
-bool isOfType(StringRef Block) {
-  return Block == "MAX" || Block == "MIN" || Block == "WIDTH" ||
-         Block == "LENGTH";
-}
 
 static void addCaptures(const CExpr &E, UsedCaptures &Into,
                         bool IsLocated = false) {
@@ -25,10 +21,10 @@ static void addCaptures(const CExpr &E, UsedCaptures &Into,
   if (E.K == CExpr::Kind::Call && E.Operands[0]->K == CExpr::Kind::Name) {
     StringRef Block = E.Operands[0]->Text;
     Into.Fits |= Block == "FITS";
-    if (Block == "FITS" || Block == "ASSIGNED" || isOfType(Block))
+    if (Block == "FITS" || Block == "ASSIGNED" ||
+        aboutWhat(Block) == About::Type)
       return;
-    IsLocated = Block == "ADDRESS" || Block == "SIZE" || Block == "BASE" ||
-                Block == "INBOUNDS";
+    IsLocated = aboutWhat(Block) == About::Place;
   }
   for (const auto &Operand : E.Operands)
     addCaptures(*Operand, Into, IsLocated);

@@ -14,10 +14,6 @@
 
 namespace transver {
 
-/// Whether Block is a building block that asks for a capture's type only: MAX,
-/// MIN, WIDTH, LENGTH.
-bool isOfType(llvm::StringRef Block);
-
 /// The captures whose values the actions of T ask for. FITS asks for the
 /// operands of the operation, what is of a type for none.
 struct UsedCaptures {

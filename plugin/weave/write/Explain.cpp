@@ -1,6 +1,7 @@
 //===- Explain.cpp - Why an operation fails -------------------------------===//
 
 #include "weave/write/Explain.h"
+#include "automaton/CParser.h"
 #include "automaton/Print.h"
 #include "support/OfWorld.h"
 #include "weave/decide/Decide.h"
@@ -290,7 +291,8 @@ std::string Explanation::ofCondition(const CExpr &E) {
                           : Leaf.Text);
       return true;
     }
-    if (Leaf.K != CExpr::Kind::Call || !isOfType(Leaf.Operands[0]->Text))
+    if (Leaf.K != CExpr::Kind::Call ||
+        aboutWhat(Leaf.Operands[0]->Text) != About::Type)
       return false;
     // A limit that is a plain number is shown as that.
     Firing AtSite = F;

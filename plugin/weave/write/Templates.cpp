@@ -44,8 +44,8 @@ SiteTemplate::SiteTemplate(Firing F, llvm::function_ref<Code(Firing &)> Write) {
 }
 
 void SiteTemplate::noteWhatIsAsked(const CExpr &E, const Ghosts &G) {
-  if (isBlock(E, "ADDRESS") || isBlock(E, "SIZE") || isBlock(E, "BASE") ||
-      isBlock(E, "INBOUNDS")) {
+  if (E.K == CExpr::Kind::Call &&
+      aboutWhat(E.Operands[0]->Text) == About::Place) {
     IsOfLValue &= !LValue || *LValue == E.Operands[1]->Number;
     LValue = E.Operands[1]->Number;
   } else if (isBlock(E, "BELOW")) {
