@@ -1,6 +1,7 @@
 /* All blocks of a set, by their addresses, and the search for those that are lost.
  * For a program that is run. */
 #include "holes.h"
+#define ASKED /* says which block is lost, if somebody wants to know */
 void SET_globals(void);
 
 /*- all */
@@ -99,7 +100,7 @@ __attribute__((weak)) int SET_LOST(void) {
   for (i = 0; i < SET_roots; i++) SET_scan(SET_root[i].at, SET_root[i].size);
   for (i = 0; i < SET_frames; i++) if (SET_frame[i].at) SET_scan(SET_frame[i].at, SET_frame[i].size);
   while ((b = SET_work)) { SET_work = b->work; SET_scan(b->at, b->size); }
-  for (i = 0; i < n; i++) if (!SET_sorted[i]->reached) { ASKED(SET_sorted[i]->at)lost = 1; }
+  for (i = 0; i < n; i++) if (!SET_sorted[i]->reached) { ASKED lost = 1; }
   __transver_rt_free(SET_sorted);
   SET_unlock();
   return lost;

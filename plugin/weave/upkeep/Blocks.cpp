@@ -77,9 +77,10 @@ SmallVector<c::Word, 12> holesOfSet(const std::string &Stem, bool TakesTurns,
       {"ASKED",
        Opts.Explain
            ? c::statements("extern void __transver_asked($0); "
-                           "__transver_asked(($0)($1)($2_block[i].at));",
+                           "__transver_asked(($0)($1)($2_$3));",
                            explainInteger(false, Unit.Context),
-                           Unit.AddressType, Stem)
+                           Unit.AddressType, Stem,
+                           Unit.isNative() ? "sorted[i]->at" : "block[i].at")
            : Code()}};
   Words.push_back({"OTHERS", c::list(LateGuessC.lines("others", Words), " ")});
   return Words;
