@@ -47,32 +47,35 @@ size_t usualLocations(const Stmt &Body) {
 // Locations and edges
 //===----------------------------------------------------------------------===//
 
-CFABuilder::CFABuilder(const FunctionDecl &F, ASTContext &Context,
-                       CFADetail Wanted, Flow &Control)
-    : F(F), Context(Context), Wanted(Wanted), G(std::make_unique<CFA>()),
-      Control(Control) {
+CFADraft::CFADraft(const FunctionDecl &F, bool NotesPlaces, CFA *Old,
+                   size_t Room)
+    : G(std::make_unique<CFA>()), NotesPlaces(NotesPlaces) {
   G->Function = &F;
+  if (Old) {
+    Old->Locations.clear();
+    Old->Edges.clear();
+    G->Locations = std::move(Old->Locations);
+    G->Edges = std::move(Old->Edges);
+  }
+  G->Locations.reserve(Room);
+  G->Edges.reserve(Room);
+  Forest.Innermost.reserve(Room);
+  Cur = G->Entry = newLocation();
+  G->Exit = newLocation();
 }
 
-void CFABuilder::takeMemory(CFA &Old) {
-  Old.Locations.clear();
-  Old.Edges.clear();
-  G->Locations = std::move(Old.Locations);
-  G->Edges = std::move(Old.Edges);
-}
-
-LocationId CFABuilder::newLocation() {
+LocationId CFADraft::newLocation() {
   G->Locations.emplace_back();
   Forest.Innermost.push_back(CurrentLoop);
   return G->Locations.size() - 1;
 }
 
-void CFABuilder::standAt(LocationId L) {
+void CFADraft::standAt(LocationId L) {
   Cur = L;
   Forest.Innermost[L] = CurrentLoop;
 }
 
-void CFABuilder::connect(LocationId From, LocationId To, Operation Op) {
+void CFADraft::connect(LocationId From, LocationId To, Operation Op) {
   EdgeId Id = G->Edges.size();
   G->Edges.push_back({From, To, Op, Statement});
   Location &L = G->Locations[From];
@@ -82,100 +85,60 @@ void CFABuilder::connect(LocationId From, LocationId To, Operation Op) {
     L.Where = locationOf(Op.Node);
 }
 
-void CFABuilder::markPlace(SourceLocation Where) {
+void CFADraft::markPlace(SourceLocation Where) {
   Location &L = G->Locations[Cur];
   if (L.Where.isInvalid())
     L.Where = Where;
 }
 
-void CFABuilder::step(Operation Op) {
+void CFADraft::step(Operation Op) {
   LocationId Next = newLocation();
   connect(Cur, Next, Op);
   Cur = Next;
 }
 
-void CFABuilder::evaluate(const Stmt *Node) {
-  step({Operation::Kind::Evaluate, Node});
+LocationId CFADraft::enterLoop(const Stmt *S) {
+  unsigned Parent = CurrentLoop;
+  CurrentLoop = Forest.Loops.size();
+  LocationId Head = newLocation();
+  Forest.Loops.push_back({Head, Parent});
+  Heads[S] = Head;
+  G->Locations[Head].Loop = S;
+  G->Locations[Head].Where = S->getBeginLoc();
+  notePlace(S, ControlPoint::Kind::Head, Head);
+  link(Head);
+  standAt(Head);
+  return Head;
 }
 
-void CFABuilder::link(LocationId To) { connect(Cur, To, Operation()); }
-
-std::unique_ptr<CFA> CFABuilder::run() {
-  NotesPlaces = Wanted.Places;
-  const Stmt *Body = F.getBody();
-  const size_t Usual = usualLocations(*Body);
-  G->Locations.reserve(Usual);
-  G->Edges.reserve(Usual);
-  Forest.Innermost.reserve(Usual);
-  G->Entry = newLocation();
-  G->Exit = newLocation();
-  G->Locations[G->Entry].Where = F.getLocation();
-  G->Locations[G->Exit].Where = Body->getEndLoc();
-
-  Cur = G->Entry;
-  step({Operation::Kind::FunctionEntry});
-  for (const ParmVarDecl *P : F.parameters())
-    bounds(P->getOriginalType());
-  body(Body);
-  markPlace(Body->getEndLoc());
-  notePlace(nullptr, ControlPoint::Kind::End, Cur);
-  LocationId End = Cur;
-  if (Wanted.Joins)
-    connect(End, G->Exit, {Operation::Kind::FunctionReturn});
-  connectBlocks();
-  if (Wanted.Loops)
-    findLoopHeads(*G, Forest, HasDispatch, Dispatch, Context);
-  if (Wanted.Joins)
-    simplify();
-  else if (isEntered(End))
-    connect(End, G->Exit, {Operation::Kind::FunctionReturn});
-  // What Clang's CFG lacks is not looked for where it is known.
-  if (Control.Parts > 1)
-    Control = Flow();
-  return std::move(G);
+void CFADraft::leaveLoop() {
+  CurrentLoop = Forest.Loops[CurrentLoop].Parent;
+  standAt(Cur);
 }
 
-CFA::Part CFABuilder::runPart(const Expr *E, const Stmt *Whole,
-                              bool IsCondition) {
-  G->Entry = newLocation();
-  G->Exit = newLocation();
-  Cur = G->Entry;
-  Statement = Whole;
-  if (E && IsCondition) {
-    Other = newLocation();
-    HasOther = true;
-    condition(E, G->Exit, Other);
-  } else {
-    if (E)
-      value(E);
-    else if (const auto *D = dyn_cast<DeclStmt>(Whole))
-      declaration(D);
-    else
-      statement(Whole);
-    link(G->Exit);
+LocationId CFADraft::labelLocation(const Stmt *Label) {
+  auto [Found, IsNew] = Labels.try_emplace(Label, 0);
+  if (IsNew) {
+    Found->second = newLocation();
+    if (const auto *L = dyn_cast<LabelStmt>(Label))
+      G->Locations[Found->second].Label = L->getDecl();
   }
-  connectBlocks();
-  findLoopHeads(*G, Forest, HasDispatch, Dispatch, Context);
-  simplify();
-  CFA::Part Result;
-  Result.IfFalse = Other;
-  Result.Automaton = std::move(G);
-  return Result;
+  return Found->second;
 }
 
 //===----------------------------------------------------------------------===//
 // Simplification
 //===----------------------------------------------------------------------===//
 
-bool CFABuilder::isKept(const Location &Loc, LocationId L) const {
-  if (L == G->Entry || L == G->Exit || (HasOther && L == Other) || Loc.Label ||
-      Loc.IsLoopHead || (HasDispatch && L == Dispatch) || Loc.Out.size() != 1)
+bool CFADraft::isKept(const Location &Loc, LocationId L) const {
+  if (L == G->Entry || L == G->Exit || L == Other || Loc.Label ||
+      Loc.IsLoopHead || L == Dispatch || Loc.Out.size() != 1)
     return true;
   const Edge &E = G->Edges[Loc.Out[0]];
-  return E.Op.K != Operation::Kind::Blank || (HasDispatch && E.To == Dispatch);
+  return E.Op.K != Operation::Kind::Blank || E.To == Dispatch;
 }
 
-bool CFABuilder::isEntered(LocationId L) const {
+bool CFADraft::isEntered(LocationId L) const {
   llvm::SmallVector<LocationId, 8> Work = {L};
   llvm::DenseSet<LocationId> Seen;
   while (!Work.empty()) {
@@ -196,7 +159,7 @@ bool CFABuilder::isEntered(LocationId L) const {
 /// target of that edge, drops locations without edges, and numbers the others
 /// in the order of the text. Labels and loop heads stay: they are places that
 /// automata ask for.
-void CFABuilder::simplify() {
+void CFADraft::simplify() {
   llvm::SmallVector<Location, 0> Old = std::move(G->Locations);
   std::vector<LocationId> Target(Old.size());
   std::iota(Target.begin(), Target.end(), 0);
@@ -257,7 +220,7 @@ void CFABuilder::simplify() {
   for (const Edge &E : G->Edges)
     if (E.To != G->Exit)
       Renumber(E.To);
-  if (HasOther) {
+  if (Other != NoLocation) {
     Renumber(Other);
     Other = Number[Other];
   }
@@ -288,34 +251,56 @@ void CFABuilder::simplify() {
 std::unique_ptr<CFA> CFA::build(const FunctionDecl &F, ASTContext &Context,
                                 CFADetail Wanted, std::unique_ptr<CFA> Old,
                                 Flow *Known) {
-  Flow Own;
-  CFABuilder Builder(F, Context, Wanted, Known ? *Known : Own);
-  if (Old)
-    Builder.takeMemory(*Old);
-  return Builder.run();
+  const Stmt *Body = F.getBody();
+  CFADraft Draft(F, Wanted.Places, Old.get(), usualLocations(*Body));
+  CFA &G = *Draft.G;
+  G.Locations[G.Entry].Where = F.getLocation();
+  G.Locations[G.Exit].Where = Body->getEndLoc();
+  Flow Own, &Control = Known ? *Known : Own;
+  StatementEdges Walk(Draft, Control, Context, Wanted);
+
+  Draft.step({Operation::Kind::FunctionEntry});
+  for (const ParmVarDecl *P : F.parameters())
+    Walk.Values.bounds(P->getOriginalType());
+  Walk.body(Body);
+  Draft.markPlace(Body->getEndLoc());
+  const LocationId End = Draft.Cur;
+  Draft.notePlace(nullptr, ControlPoint::Kind::End, End);
+  if (Wanted.Joins)
+    Draft.connect(End, G.Exit, {Operation::Kind::FunctionReturn});
+  Walk.Blocks.connectBlocks();
+  if (Wanted.Loops)
+    findLoopHeads(Draft, Context);
+  if (Wanted.Joins)
+    Draft.simplify();
+  else if (Draft.isEntered(End))
+    Draft.connect(End, G.Exit, {Operation::Kind::FunctionReturn});
+  // What Clang's CFG lacks is not looked for where it is known.
+  if (Control.Parts > 1)
+    Control = Flow();
+  return std::move(Draft.G);
 }
 
 CFA::Part CFA::ofPart(const FunctionDecl &F, const Expr *E, const Stmt *Whole,
                       bool IsCondition, ASTContext &Context) {
+  CFADraft Draft(F, /*NotesPlaces=*/false);
   Flow Control;
-  return CFABuilder(F, Context, CFADetail(), Control)
-      .runPart(E, Whole, IsCondition);
-}
-
-std::vector<bool> transver::reachableLocations(const CFA &C) {
-  std::vector<bool> Reached(C.Locations.size());
-  std::vector<LocationId> Work{C.Entry};
-  Reached[C.Entry] = true;
-  while (!Work.empty()) {
-    LocationId L = Work.back();
-    Work.pop_back();
-    for (EdgeId E : C.Locations[L].Out) {
-      LocationId To = C.Edges[E].To;
-      if (Reached[To])
-        continue;
-      Reached[To] = true;
-      Work.push_back(To);
-    }
+  StatementEdges Walk(Draft, Control, Context, CFADetail());
+  Draft.Statement = Whole;
+  if (E && IsCondition) {
+    Draft.Other = Draft.newLocation();
+    Walk.Values.condition(E, Draft.G->Exit, Draft.Other);
+  } else {
+    if (E)
+      Walk.Values.value(E);
+    else if (const auto *D = dyn_cast<DeclStmt>(Whole))
+      Walk.declaration(D);
+    else
+      Walk.statement(Whole);
+    Draft.link(Draft.G->Exit);
   }
-  return Reached;
+  Walk.Blocks.connectBlocks();
+  findLoopHeads(Draft, Context);
+  Draft.simplify();
+  return {std::move(Draft.G), Draft.Other == NoLocation ? 0 : Draft.Other};
 }

@@ -86,8 +86,8 @@ struct LocationInfo {
   const clang::LabelDecl *Label = nullptr; ///< if a label stands here
   clang::SourceLocation Where; ///< of what happens next, for line numbers
   bool IsLoopHead = false;
-  unsigned short LoopDepth =
-      0; ///< of a loop head: the number of loops around it
+  /// Of a loop head: the number of loops around it.
+  unsigned short LoopDepth = 0;
 };
 
 /// A location with its edges.
@@ -164,8 +164,10 @@ public:
 };
 
 /// For each location, whether control can get there from the entry when every
-/// condition can have either outcome. Unreachable code keeps its edges.
-std::vector<bool> reachableLocations(const CFA &C);
+/// condition can have either outcome; with Constants, every one that is no constant
+/// there. Unreachable code keeps its edges.
+llvm::BitVector reachableLocations(const CFA &C,
+                                   clang::ASTContext *Constants = nullptr);
 
 /// The locations of the loop whose head is Head, with those of the loops nested
 /// in it: from each of them control can come to the head again without passing

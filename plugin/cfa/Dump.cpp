@@ -162,7 +162,7 @@ SourceLocation transver::placeOf(const Operation &Op) {
 }
 
 void transver::dumpCFA(raw_ostream &OS, const CFA &C, ASTContext &Context) {
-  std::vector<bool> Reachable = reachableLocations(C);
+  const llvm::BitVector Reachable = reachableLocations(C);
   OS << "function " << C.Function->getName() << ":\n";
   for (LocationId L = 0; L < C.Locations.size(); ++L) {
     OS << "  l" << L;
@@ -195,7 +195,7 @@ void transver::dumpCFAsAsJSON(raw_ostream &OS, ArrayRef<const CFA *> Automata,
   JSON.array([&] {
     for (const CFA *C : Automata)
       JSON.object([&] {
-        std::vector<bool> Reachable = reachableLocations(*C);
+        const llvm::BitVector Reachable = reachableLocations(*C);
         JSON.attribute("function", C->Function->getName());
         AddPlace(C->Function->getLocation(), /*WithFile=*/true);
         JSON.attribute("entry", static_cast<int64_t>(C->Entry));
@@ -231,7 +231,7 @@ void transver::dumpCFAsAsDot(raw_ostream &OS, ArrayRef<const CFA *> Automata,
   OS << "digraph CFA {\n  node [shape=circle];\n";
   for (size_t I = 0; I < Automata.size(); ++I) {
     const CFA &C = *Automata[I];
-    std::vector<bool> Reachable = reachableLocations(C);
+    const llvm::BitVector Reachable = reachableLocations(C);
     OS << "  subgraph cluster_" << I << " {\n    label=\""
        << C.Function->getName() << "\";\n";
     for (LocationId L = 0; L < C.Locations.size(); ++L) {

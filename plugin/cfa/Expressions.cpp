@@ -28,11 +28,9 @@
 #include "cfa/EvaluationOrder.h"
 
 #include "clang/Basic/Builtins.h"
-#include "llvm/Support/SaveAndRestore.h"
 
 using namespace clang;
 using namespace transver;
-using llvm::SaveAndRestore;
 
 namespace {
 
@@ -98,7 +96,7 @@ bool evaluatesArguments(const CallExpr *E, const ASTContext &Context) {
 // Values
 //===----------------------------------------------------------------------===//
 
-void CFABuilder::value(const Expr *E, bool IsAccessed) {
+void ExpressionEdges::value(const Expr *E, bool IsAccessed) {
   if (!E)
     return;
   E = stripTransparent(E);
@@ -111,7 +109,7 @@ void CFABuilder::value(const Expr *E, bool IsAccessed) {
     value(C->getSubExpr(),
           IsAccessed && C->getCastKind() != CK_PointerToIntegral);
     if (Wanted.Loads && C->getCastKind() == CK_LValueToRValue)
-      step({Operation::Kind::Load, C});
+      Draft.step({Operation::Kind::Load, C});
     if (C->getCastKind() == CK_IntegralCast ||
         C->getCastKind() == CK_FloatingToIntegral)
       convert(C);
@@ -129,32 +127,25 @@ void CFABuilder::value(const Expr *E, bool IsAccessed) {
     const auto *S = cast<ArraySubscriptExpr>(E);
     value(S->getLHS(), /*IsAccessed=*/true);
     value(S->getRHS(), /*IsAccessed=*/true);
-    return evaluate(E);
+    return Draft.evaluate(E);
   }
   case Stmt::MatrixSubscriptExprClass:
     children(E);
-    return evaluate(E);
+    return Draft.evaluate(E);
   case Stmt::MemberExprClass:
     value(cast<MemberExpr>(E)->getBase(), /*IsAccessed=*/true);
     if (cast<MemberExpr>(E)->isArrow())
-      evaluate(E);
+      Draft.evaluate(E);
     return;
   case Stmt::ConditionalOperatorClass:
     return choice(cast<ConditionalOperator>(E));
   case Stmt::BinaryConditionalOperatorClass:
     return choice(cast<BinaryConditionalOperator>(E));
-  case Stmt::StmtExprClass: {
-    G->HasStatementExpressions = true;
-    SaveAndRestore<LocationId> Saved(Begin);
-    statement(cast<StmtExpr>(E)->getSubStmt());
-    // Control may come to its end from several places; one in it can end there
-    // as well, and is met before.
-    auto Block = Control.Inner.find(E);
-    if (Begin != Saved.get() && Block != Control.Inner.end() &&
-        Places[Block->second].Resume == None)
-      Places[Block->second].Resume = Begin;
-    return;
-  }
+  case Stmt::StmtExprClass:
+    Draft.G->HasStatementExpressions = true;
+    return Statements.Blocks.inside(cast<StmtExpr>(E), [&] {
+      Statements.statement(cast<StmtExpr>(E)->getSubStmt());
+    });
   case Stmt::InitListExprClass: {
     ExprSet Seen;
     return initializers(cast<InitListExpr>(E), Seen);
@@ -169,7 +160,7 @@ void CFABuilder::value(const Expr *E, bool IsAccessed) {
   case Stmt::VAArgExprClass:
     bounds(E->getType());
     value(cast<VAArgExpr>(E)->getSubExpr());
-    return evaluate(E);
+    return Draft.evaluate(E);
   case Stmt::AtomicExprClass:
     return atomic(cast<AtomicExpr>(E));
   case Stmt::PseudoObjectExprClass:
@@ -185,28 +176,28 @@ void CFABuilder::value(const Expr *E, bool IsAccessed) {
   }
 }
 
-void CFABuilder::convert(const Expr *E) {
+void ExpressionEdges::convert(const Expr *E) {
   if (Wanted.Conversions)
-    step({Operation::Kind::Convert, E});
+    Draft.step({Operation::Kind::Convert, E});
 }
 
-void CFABuilder::children(const Stmt *S) {
+void ExpressionEdges::children(const Stmt *S) {
   for (const Stmt *Child : S->children()) {
     if (!Child)
       continue;
     if (const auto *E = dyn_cast<Expr>(Child))
       value(E);
     else
-      statement(Child);
+      Statements.statement(Child);
   }
 }
 
-void CFABuilder::binary(const BinaryOperator *E, bool IsAccessed) {
+void ExpressionEdges::binary(const BinaryOperator *E, bool IsAccessed) {
   if (E->isLogicalOp()) {
-    LocationId Joined = newLocation();
+    LocationId Joined = Draft.newLocation();
     condition(E, Joined, Joined);
-    standAt(Joined);
-    return evaluate(E);
+    Draft.standAt(Joined);
+    return Draft.evaluate(E);
   }
   bool RightFirst = takesRightFirst(*E);
   // `*(p->a + i)` accesses what `p->a[i]` does.
@@ -216,38 +207,38 @@ void CFABuilder::binary(const BinaryOperator *E, bool IsAccessed) {
   if (E->getOpcode() == BO_Comma)
     return;
   if (E->isCompoundAssignmentOp())
-    step({Operation::Kind::Read, E});
+    Draft.step({Operation::Kind::Read, E});
   if (E->isAssignmentOp())
     convert(E);
-  evaluate(E);
+  Draft.evaluate(E);
 }
 
-void CFABuilder::unary(const UnaryOperator *E, bool IsAccessed) {
+void ExpressionEdges::unary(const UnaryOperator *E, bool IsAccessed) {
   switch (E->getOpcode()) {
   case UO_AddrOf:
     // `(&p->a)->b` accesses what `p->a.b` does.
     place(E->getSubExpr(), /*IsOperand=*/true, IsAccessed);
-    return evaluate(E);
+    return Draft.evaluate(E);
   case UO_Deref:
     value(E->getSubExpr(), /*IsAccessed=*/true);
-    return evaluate(E);
+    return Draft.evaluate(E);
   case UO_Real:
   case UO_Imag:
     return value(E->getSubExpr());
   default:
     value(E->getSubExpr());
     if (E->isIncrementDecrementOp()) {
-      step({Operation::Kind::Read, E});
+      Draft.step({Operation::Kind::Read, E});
       convert(E);
     }
-    return evaluate(E);
+    return Draft.evaluate(E);
   }
 }
 
 /// The lvalue E of which only the address is wanted. IsAccessed: what is there
 /// is, too, by that address. IsOperand: as the operand of `&` itself, which
 /// takes a `*` or `[]` away.
-void CFABuilder::place(const Expr *E, bool IsOperand, bool IsAccessed) {
+void ExpressionEdges::place(const Expr *E, bool IsOperand, bool IsAccessed) {
   E = stripTransparent(E);
   if (const auto *Member = dyn_cast<MemberExpr>(E)) {
     if (!Member->isArrow())
@@ -268,51 +259,51 @@ void CFABuilder::place(const Expr *E, bool IsOperand, bool IsAccessed) {
   }
   Operation Op{Operation::Kind::Evaluate, E};
   Op.IsPlaceOnly = !IsAccessed;
-  step(Op);
+  Draft.step(Op);
 }
 
-void CFABuilder::call(const CallExpr *E) {
+void ExpressionEdges::call(const CallExpr *E) {
   if (evaluatesArguments(E, Context)) {
     value(E->getCallee());
     for (const Expr *Argument : E->arguments())
       value(Argument);
   }
-  step({Operation::Kind::Call, E});
-  markPlace(E->getRParenLoc());
+  Draft.step({Operation::Kind::Call, E});
+  Draft.markPlace(E->getRParenLoc());
   if (neverReturns(E))
-    Cur = newLocation();
+    Draft.Cur = Draft.newLocation();
   else
-    step({Operation::Kind::Return, E});
+    Draft.step({Operation::Kind::Return, E});
 }
 
-void CFABuilder::choice(const ConditionalOperator *E) {
-  LocationId True = newLocation(), False = newLocation();
-  LocationId Joined = newLocation();
+void ExpressionEdges::choice(const ConditionalOperator *E) {
+  LocationId True = Draft.newLocation(), False = Draft.newLocation();
+  LocationId Joined = Draft.newLocation();
   condition(E->getCond(), True, False);
-  standAt(True);
+  Draft.standAt(True);
   value(E->getTrueExpr());
-  link(Joined);
-  standAt(False);
+  Draft.link(Joined);
+  Draft.standAt(False);
   value(E->getFalseExpr());
-  link(Joined);
-  standAt(Joined);
-  evaluate(E);
+  Draft.link(Joined);
+  Draft.standAt(Joined);
+  Draft.evaluate(E);
 }
 
-void CFABuilder::choice(const BinaryConditionalOperator *E) {
-  LocationId False = newLocation(), Joined = newLocation();
+void ExpressionEdges::choice(const BinaryConditionalOperator *E) {
+  LocationId False = Draft.newLocation(), Joined = Draft.newLocation();
   value(E->getCommon());
   branchConverted(E, Joined, False);
-  standAt(False);
+  Draft.standAt(False);
   value(E->getFalseExpr());
-  link(Joined);
-  standAt(Joined);
-  evaluate(E);
+  Draft.link(Joined);
+  Draft.standAt(Joined);
+  Draft.evaluate(E);
 }
 
 /// `[0 ... 9] = a + b` repeats one expression, perhaps below lists and casts
 /// that are made anew for each element. Seen has those that were evaluated.
-void CFABuilder::initializers(const InitListExpr *E, ExprSet &Seen) {
+void ExpressionEdges::initializers(const InitListExpr *E, ExprSet &Seen) {
   if (const InitListExpr *Semantic = E->getSemanticForm())
     E = Semantic;
   const Expr *Last = nullptr;
@@ -331,7 +322,7 @@ void CFABuilder::initializers(const InitListExpr *E, ExprSet &Seen) {
   }
 }
 
-void CFABuilder::pseudoObject(const PseudoObjectExpr *E) {
+void ExpressionEdges::pseudoObject(const PseudoObjectExpr *E) {
   for (const Expr *Semantic : E->semantics()) {
     if (const auto *Value = dyn_cast<OpaqueValueExpr>(Semantic))
       value(Value->getSourceExpr());
@@ -340,7 +331,7 @@ void CFABuilder::pseudoObject(const PseudoObjectExpr *E) {
   }
 }
 
-void CFABuilder::atomic(const AtomicExpr *E) {
+void ExpressionEdges::atomic(const AtomicExpr *E) {
   // Stored as pointer, order, value, failure order, desired value, weak; the
   // desired value is evaluated before the failure order.
   SmallVector<const Expr *, 6> Operands;
@@ -350,7 +341,7 @@ void CFABuilder::atomic(const AtomicExpr *E) {
     std::swap(Operands[3], Operands[4]);
   for (const Expr *Operand : Operands)
     value(Operand);
-  evaluate(E);
+  Draft.evaluate(E);
 }
 
 //===----------------------------------------------------------------------===//
@@ -378,7 +369,8 @@ const Expr *transver::stripConditionCasts(const Expr *E) {
   return SameTruth && isa<AbstractConditionalOperator>(Inner) ? Inner : E;
 }
 
-void CFABuilder::condition(const Expr *E, LocationId True, LocationId False) {
+void ExpressionEdges::condition(const Expr *E, LocationId True,
+                                LocationId False) {
   for (;;) {
     E = stripConditionCasts(E);
     if (const auto *U = dyn_cast<UnaryOperator>(E);
@@ -394,30 +386,30 @@ void CFABuilder::condition(const Expr *E, LocationId True, LocationId False) {
         continue;
       }
       if (B->isLogicalOp()) {
-        LocationId Right = newLocation();
+        LocationId Right = Draft.newLocation();
         if (B->getOpcode() == BO_LAnd)
           condition(B->getLHS(), Right, False);
         else
           condition(B->getLHS(), True, Right);
-        standAt(Right);
+        Draft.standAt(Right);
         E = B->getRHS();
         continue;
       }
     }
     if (const auto *C = dyn_cast<ConditionalOperator>(E)) {
-      LocationId Then = newLocation(), Else = newLocation();
+      LocationId Then = Draft.newLocation(), Else = Draft.newLocation();
       condition(C->getCond(), Then, Else);
-      standAt(Then);
+      Draft.standAt(Then);
       condition(C->getTrueExpr(), True, False);
-      standAt(Else);
+      Draft.standAt(Else);
       E = C->getFalseExpr();
       continue;
     }
     if (const auto *C = dyn_cast<BinaryConditionalOperator>(E)) {
-      LocationId Else = newLocation();
+      LocationId Else = Draft.newLocation();
       value(C->getCommon());
       branchConverted(C, True, Else);
-      standAt(Else);
+      Draft.standAt(Else);
       E = C->getFalseExpr();
       continue;
     }
@@ -427,26 +419,27 @@ void CFABuilder::condition(const Expr *E, LocationId True, LocationId False) {
 }
 
 /// The two outcomes of an atomic condition, whose value has been computed.
-void CFABuilder::branch(const Expr *Atom, LocationId True, LocationId False) {
+void ExpressionEdges::branch(const Expr *Atom, LocationId True,
+                             LocationId False) {
   Operation Op;
   Op.K = Operation::Kind::Assume;
   Op.Node = Atom->IgnoreParens();
-  connect(Cur, True, Op);
+  Draft.connect(Draft.Cur, True, Op);
   Op.Truth = false;
-  connect(Cur, False, Op);
+  Draft.connect(Draft.Cur, False, Op);
 }
 
 /// The outcomes of the first operand of `a ?: b`, whose value is converted to
 /// the type of the whole where it counts.
-void CFABuilder::branchConverted(const BinaryConditionalOperator *E,
-                                 LocationId True, LocationId False) {
+void ExpressionEdges::branchConverted(const BinaryConditionalOperator *E,
+                                      LocationId True, LocationId False) {
   if (!Wanted.Conversions || !isa<CastExpr>(E->getTrueExpr()))
     return branch(E->getCommon(), True, False);
-  LocationId Chosen = newLocation();
+  LocationId Chosen = Draft.newLocation();
   branch(E->getCommon(), Chosen, False);
-  standAt(Chosen);
+  Draft.standAt(Chosen);
   value(E->getTrueExpr());
-  link(True);
+  Draft.link(True);
 }
 
 //===----------------------------------------------------------------------===//
@@ -456,7 +449,7 @@ void CFABuilder::branchConverted(const BinaryConditionalOperator *E,
 /// sizeof evaluates its operand, or the bounds of its type, if the type is a
 /// variable-length array. The bounds behind a pointer do not matter to the
 /// size, and Clang does not evaluate them.
-void CFABuilder::sizeOf(const UnaryExprOrTypeTraitExpr *E) {
+void ExpressionEdges::sizeOf(const UnaryExprOrTypeTraitExpr *E) {
   if (!compat::evaluatesOperand(*E, Context))
     return;
   if (E->isArgumentType())
@@ -467,7 +460,7 @@ void CFABuilder::sizeOf(const UnaryExprOrTypeTraitExpr *E) {
 
 /// Evaluates the bounds that T's spelling contains, from the outside in. Those
 /// of a typedef were evaluated where it was declared.
-void CFABuilder::bounds(QualType T) {
+void ExpressionEdges::bounds(QualType T) {
   while (T->isVariablyModifiedType()) {
     const Type *Ty = T.getTypePtr();
     if (isa<TypedefType>(Ty) || isa<AutoType>(Ty))

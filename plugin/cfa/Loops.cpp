@@ -36,9 +36,8 @@ constexpr unsigned MaxDepth = 100;
 
 class LoopFinder {
 public:
-  LoopFinder(CFA &G, const LoopForest &Forest, bool HasDispatch,
-             LocationId Dispatch, ASTContext &Context)
-      : G(G), Forest(Forest), HasDispatch(HasDispatch), Dispatch(Dispatch),
+  LoopFinder(CFADraft &Draft, ASTContext &Context)
+      : G(*Draft.G), Forest(Draft.Forest), Dispatch(Draft.Dispatch),
         Context(Context) {}
 
   void run();
@@ -57,7 +56,6 @@ private:
 
   CFA &G;
   const LoopForest &Forest;
-  bool HasDispatch;
   LocationId Dispatch;
   ASTContext &Context;
 
@@ -68,8 +66,8 @@ private:
   /// none.
   std::vector<unsigned> TagOf;
   unsigned LastTag = 0;
-  std::vector<unsigned>
-      SeenAt; ///< per loop statement: the last part that asked
+  /// Per loop statement: the last part that asked.
+  std::vector<unsigned> SeenAt;
 
   // Tarjan's numbers; 0: not visited.
   std::vector<unsigned> Number, Low;
@@ -237,7 +235,7 @@ LoopFinder::Region LoopFinder::chooseHeads(const Region &Component) {
       return {Forest.Loops[Outermost].Head};
   }
 
-  if (HasDispatch && TagOf[Dispatch] == Tag) {
+  if (Dispatch != NoLocation && TagOf[Dispatch] == Tag) {
     Region Targets;
     for (EdgeId E : G.Locations[Dispatch].Out)
       if (TagOf[G.Edges[E].To] == Tag)
@@ -348,38 +346,46 @@ void LoopFinder::run() {
       L.Loop = nullptr;
 }
 
-void transver::findLoopHeads(CFA &G, const LoopForest &Forest, bool HasDispatch,
-                             LocationId Dispatch, ASTContext &Context) {
-  LoopFinder(G, Forest, HasDispatch, Dispatch, Context).run();
+void transver::findLoopHeads(CFADraft &Draft, ASTContext &Context) {
+  LoopFinder(Draft, Context).run();
+}
+
+/// The locations that From leads to, or those that lead to it, by edges that pass.
+template <typename Test>
+static llvm::BitVector closure(const CFA &C, LocationId From, bool Forward,
+                               Test Passes) {
+  llvm::BitVector Seen(C.Locations.size());
+  std::vector<LocationId> Work{From};
+  Seen.set(From);
+  while (!Work.empty()) {
+    const Location &L = C.Locations[Work.back()];
+    Work.pop_back();
+    for (EdgeId E : Forward ? L.Out : L.In) {
+      LocationId Next = Forward ? C.Edges[E].To : C.Edges[E].From;
+      if (Seen.test(Next) || !Passes(C.Edges[E], Next))
+        continue;
+      Seen.set(Next);
+      Work.push_back(Next);
+    }
+  }
+  return Seen;
+}
+
+llvm::BitVector transver::reachableLocations(const CFA &C,
+                                             ASTContext *Constants) {
+  return closure(C, C.Entry, /*Forward=*/true, [&](const Edge &E, LocationId) {
+    return !Constants || !isNeverTaken(E, *Constants);
+  });
 }
 
 llvm::BitVector transver::loopRegion(const CFA &C, LocationId Head,
                                      ASTContext &Context) {
   unsigned Depth = C.Locations[Head].LoopDepth;
-  auto IsOutside = [&](LocationId L) {
-    return L != Head && C.Locations[L].IsLoopHead &&
-           C.Locations[L].LoopDepth < Depth;
+  const auto Passes = [&](const Edge &E, LocationId Next) {
+    const Location &L = C.Locations[Next];
+    return !(L.IsLoopHead && L.LoopDepth < Depth) && !isNeverTaken(E, Context);
   };
-  auto Closure = [&](bool Forward) {
-    llvm::BitVector Seen(C.Locations.size());
-    std::vector<LocationId> Work{Head};
-    Seen.set(Head);
-    while (!Work.empty()) {
-      LocationId L = Work.back();
-      Work.pop_back();
-      const auto &Edges = Forward ? C.Locations[L].Out : C.Locations[L].In;
-      for (EdgeId E : Edges) {
-        LocationId Next = Forward ? C.Edges[E].To : C.Edges[E].From;
-        if (Seen.test(Next) || IsOutside(Next) ||
-            isNeverTaken(C.Edges[E], Context))
-          continue;
-        Seen.set(Next);
-        Work.push_back(Next);
-      }
-    }
-    return Seen;
-  };
-  llvm::BitVector Region = Closure(true);
-  Region &= Closure(false);
+  llvm::BitVector Region = closure(C, Head, /*Forward=*/true, Passes);
+  Region &= closure(C, Head, /*Forward=*/false, Passes);
   return Region;
 }

@@ -22,20 +22,17 @@ using llvm::SaveAndRestore;
 // Blocks
 //===----------------------------------------------------------------------===//
 
-void CFABuilder::body(const Stmt *S) {
+BlockId BlockLinks::enter(const Stmt *S, ASTContext &Context) {
   const BlockId Exit = Places.size();
   if (Exit == Control.Blocks.size())
-    Control.read(F, S, Context);
+    Control.read(*Draft.G->Function, S, Context);
   Places.resize(Control.Blocks.size());
   fallInto(Places.size() - 1);
   startBlock();
-  statement(S);
-  standAt(top(Exit));
+  return Exit;
 }
 
-void CFABuilder::startBlock() { Cur = Begin = newLocation(); }
-
-BlockId CFABuilder::endBlock(const void *Step) {
+BlockId BlockLinks::endBlock(const void *Step) {
   auto Found = Control.Ends.find(Step);
   if (Found == Control.Ends.end())
     return NoBlock;
@@ -43,61 +40,72 @@ BlockId CFABuilder::endBlock(const void *Step) {
   return Found->second;
 }
 
-void CFABuilder::end(const void *Step) {
+void BlockLinks::end(const void *Step) {
   BlockId B = endBlock(Step);
   if (B == NoBlock)
     return;
   if (const Stmt *Loop = Control.Blocks[B].Round)
-    link(Heads.lookup(Loop));
+    Draft.link(Draft.headOf(Loop));
   else
     fallInto(Control.Blocks[B].Next);
   startBlock();
 }
 
-void CFABuilder::fallInto(BlockId B) {
-  // The head of a loop keeps its own place, and so does a label, but for the
-  // last of a function.
-  const Location &Here = G->Locations[Cur];
-  if (Places[B].Top != None || Here.Loop || (Here.Label && !isExit(B)))
-    return link(top(B));
-  Places[B].Top = Cur;
+void BlockLinks::inside(const StmtExpr *E, llvm::function_ref<void()> Walk) {
+  SaveAndRestore<LocationId> Saved(Begin);
+  Walk();
+  // Control may come to its end from several places; one in it can end there
+  // as well, and is met before.
+  auto Block = Control.Inner.find(E);
+  if (Begin != Saved.get() && Block != Control.Inner.end() &&
+      Places[Block->second].Resume == NoLocation)
+    Places[Block->second].Resume = Begin;
 }
 
-LocationId CFABuilder::top(BlockId B) {
-  if (Places[B].Top == None)
-    Places[B].Top = newLocation();
+void BlockLinks::fallInto(BlockId B) {
+  // The head of a loop keeps its own place, and so does a label, but for the
+  // last of a function.
+  const Location &Here = Draft.G->Locations[Draft.Cur];
+  if (Places[B].Top != NoLocation || Here.Loop || (Here.Label && !isExit(B)))
+    return Draft.link(top(B));
+  Places[B].Top = Draft.Cur;
+}
+
+LocationId BlockLinks::top(BlockId B) {
+  if (Places[B].Top == NoLocation)
+    Places[B].Top = Draft.newLocation();
   return Places[B].Top;
 }
 
 /// Where what control does first stands that comes to the top of B.
-LocationId CFABuilder::find(BlockId B) {
+LocationId BlockLinks::find(BlockId B) {
   while (B != NoBlock && !isExit(B)) {
-    if (Places[B].Resume != None)
+    if (Places[B].Resume != NoLocation)
       return Places[B].Resume;
-    if (Places[B].Start != None)
+    if (Places[B].Start != NoLocation)
       return Places[B].Start;
     if (const Stmt *Loop = Control.Blocks[B].Round)
-      return Heads.lookup(Loop);
+      return Draft.headOf(Loop);
     B = Control.Blocks[B].Otherwise;
   }
-  return B == NoBlock ? newLocation() : top(B);
+  return B == NoBlock ? Draft.newLocation() : top(B);
 }
 
-void CFABuilder::connectBlocks() {
-  Statement = nullptr;
+void BlockLinks::connectBlocks() {
+  Draft.Statement = nullptr;
   for (BlockId B = Places.size(); B-- > 0;) {
     LocationId From = Places[B].Top;
-    if (From == None || isExit(B))
+    if (From == NoLocation || isExit(B))
       continue;
     if (B == Control.Meeting) {
-      Forest.Innermost[From] = LoopForest::NoLoop;
+      Draft.Forest.Innermost[From] = LoopForest::NoLoop;
       for (const Stmt *Label : Control.Addressed)
-        connect(From, labelLocation(Label), Operation());
+        Draft.connect(From, Draft.labelLocation(Label), Operation());
       continue;
     }
     LocationId To = find(B);
-    Forest.Innermost[From] = Forest.Innermost[To];
-    connect(From, To, Operation());
+    Draft.Forest.Innermost[From] = Draft.Forest.Innermost[To];
+    Draft.connect(From, To, Operation());
   }
 }
 
@@ -105,13 +113,19 @@ void CFABuilder::connectBlocks() {
 // Statements
 //===----------------------------------------------------------------------===//
 
-void CFABuilder::statement(const Stmt *S) {
-  SaveAndRestore<const Stmt *> Saved(Statement);
+void StatementEdges::body(const Stmt *S) {
+  const BlockId Exit = Blocks.enter(S, Context);
+  statement(S);
+  Draft.standAt(Blocks.top(Exit));
+}
+
+void StatementEdges::statement(const Stmt *S) {
+  SaveAndRestore<const Stmt *> Saved(Draft.Statement);
 
   // Labels can be stacked by the thousand, so this is no recursion.
   while (S) {
     if (!isa<LabelStmt>(S))
-      notePlace(S, ControlPoint::Kind::Before, Cur);
+      Draft.notePlace(S, ControlPoint::Kind::Before, Draft.Cur);
     const Stmt *Inner;
     if (const auto *L = dyn_cast<LabelStmt>(S))
       Inner = L->getSubStmt();
@@ -122,26 +136,26 @@ void CFABuilder::statement(const Stmt *S) {
     else
       break;
     if (!isa<AttributedStmt>(S)) {
-      LocationId Here = labelLocation(S);
-      link(Here);
-      standAt(Here);
+      LocationId Here = Draft.labelLocation(S);
+      Draft.link(Here);
+      Draft.standAt(Here);
     }
     if (const auto *L = dyn_cast<LabelStmt>(S)) {
-      G->Locations[Cur].Where = L->getIdentLoc();
-      notePlace(S, ControlPoint::Kind::Before, Cur);
+      Draft.G->Locations[Draft.Cur].Where = L->getIdentLoc();
+      Draft.notePlace(S, ControlPoint::Kind::Before, Draft.Cur);
       // Passing the label is an edge of its own.
-      if (NotesPlaces) {
-        link(newLocation());
-        standAt(G->Locations.size() - 1);
+      if (Draft.NotesPlaces) {
+        Draft.link(Draft.newLocation());
+        Draft.standAt(Draft.G->Locations.size() - 1);
       }
     }
-    end(S);
+    Blocks.end(S);
     S = Inner;
   }
   if (!S)
     return;
 
-  Statement = S;
+  Draft.Statement = S;
   if (const auto *E = dyn_cast<Expr>(S))
     return whole(E);
   if (const auto *D = dyn_cast<OMPExecutableDirective>(S))
@@ -181,67 +195,68 @@ void CFABuilder::statement(const Stmt *S) {
   case Stmt::MSAsmStmtClass:
     return assembly(cast<AsmStmt>(S));
   case Stmt::GotoStmtClass:
-    return jump(S, labelLocation(cast<GotoStmt>(S)->getLabel()->getStmt()));
+    return jump(S,
+                Draft.labelLocation(cast<GotoStmt>(S)->getLabel()->getStmt()));
   case Stmt::IndirectGotoStmtClass:
     if (const LabelDecl *L = cast<IndirectGotoStmt>(S)->getConstantTarget())
-      return jump(S, labelLocation(L->getStmt()));
-    value(cast<IndirectGotoStmt>(S)->getTarget());
-    markPlace(S->getBeginLoc());
-    Dispatch = top(Control.Meeting);
-    if (!HasDispatch)
-      G->Locations[Dispatch].Where = S->getBeginLoc();
-    HasDispatch = true;
-    return jump(S, Dispatch);
+      return jump(S, Draft.labelLocation(L->getStmt()));
+    Values.value(cast<IndirectGotoStmt>(S)->getTarget());
+    Draft.markPlace(S->getBeginLoc());
+    if (Draft.Dispatch == NoLocation) {
+      Draft.Dispatch = Blocks.top(Control.Meeting);
+      Draft.G->Locations[Draft.Dispatch].Where = S->getBeginLoc();
+    }
+    return jump(S, Draft.Dispatch);
   case Stmt::BreakStmtClass:
-    return BreakTo == NoBlock ? end(S) : jump(S, top(BreakTo));
+    return BreakTo == NoBlock ? Blocks.end(S) : jump(S, Blocks.top(BreakTo));
   case Stmt::ContinueStmtClass:
-    return ContinueTo == None ? end(S) : jump(S, ContinueTo);
+    return ContinueTo == NoLocation ? Blocks.end(S) : jump(S, ContinueTo);
   default:
     // Not C; at least nothing that is evaluated gets lost.
-    return children(S);
+    return Values.children(S);
   }
 }
 
-void CFABuilder::whole(const Expr *E) {
-  value(E);
-  end(E->IgnoreParens());
+void StatementEdges::whole(const Expr *E) {
+  Values.value(E);
+  Blocks.end(E->IgnoreParens());
 }
 
 /// `break` and `continue` inside a statement expression in the condition of a
 /// loop belong to the loop itself. Again is where the latter leads.
-void CFABuilder::decide(const Stmt *S, const Expr *Condition,
-                        LocationId Again) {
-  const Flow::Block B = Control.Blocks[endBlock(S)];
-  SaveAndRestore<BlockId> SavedBreak(BreakTo,
-                                     Again == None ? BreakTo : B.Otherwise);
-  SaveAndRestore<LocationId> SavedContinue(ContinueTo,
-                                           Again == None ? ContinueTo : Again);
-  LocationId True = top(B.Next);
-  condition(Condition, True, top(B.Otherwise));
-  startBlock();
+void StatementEdges::decide(const Stmt *S, const Expr *Condition,
+                            LocationId Again) {
+  const Flow::Block B = Control.Blocks[Blocks.endBlock(S)];
+  SaveAndRestore<BlockId> SavedBreak(
+      BreakTo, Again == NoLocation ? BreakTo : B.Otherwise);
+  SaveAndRestore<LocationId> SavedContinue(
+      ContinueTo, Again == NoLocation ? ContinueTo : Again);
+  LocationId True = Blocks.top(B.Next);
+  Values.condition(Condition, True, Blocks.top(B.Otherwise));
+  Blocks.startBlock();
 }
 
 //===----------------------------------------------------------------------===//
 // Declarations
 //===----------------------------------------------------------------------===//
 
-void CFABuilder::declaration(const DeclStmt *S) {
+void StatementEdges::declaration(const DeclStmt *S) {
   for (const Decl *D : S->decls()) {
     if (const auto *T = dyn_cast<TypedefNameDecl>(D)) {
-      bounds(T->getUnderlyingType());
+      Values.bounds(T->getUnderlyingType());
     } else if (const auto *V = dyn_cast<VarDecl>(D);
                V && !V->hasExternalStorage()) {
-      bounds(V->getType());
+      Values.bounds(V->getType());
       // Static variables are initialised before the program starts.
       if (!V->hasGlobalStorage()) {
         if (V->getInit() && !V->isConstexpr())
-          value(V->getInit());
+          Values.value(V->getInit());
         Operation Op{Operation::Kind::Declare, S};
         Op.Var = V;
-        step(Op);
+        Draft.step(Op);
       }
     }
-    end(D);
+    Blocks.end(D);
   }
 }
 
@@ -249,14 +264,14 @@ void CFABuilder::declaration(const DeclStmt *S) {
 // Branches and loops
 //===----------------------------------------------------------------------===//
 
-void CFABuilder::ifStatement(const IfStmt *S) {
+void StatementEdges::ifStatement(const IfStmt *S) {
   // `else if` chains can be long: a loop instead of recursion.
   for (const Stmt *Next = S; Next; Next = S->getElse()) {
     S = dyn_cast<IfStmt>(Next);
     if (!S)
       return statement(Next);
-    Statement = S;
-    notePlace(S, ControlPoint::Kind::Before, Cur);
+    Draft.Statement = S;
+    Draft.notePlace(S, ControlPoint::Kind::Before, Draft.Cur);
     if (S->getInit())
       statement(S->getInit());
     if (S->getConditionVariableDeclStmt())
@@ -266,75 +281,61 @@ void CFABuilder::ifStatement(const IfStmt *S) {
   }
 }
 
-LocationId CFABuilder::enterLoop(const Stmt *S) {
-  unsigned Parent = CurrentLoop;
-  CurrentLoop = Forest.Loops.size();
-  LocationId Head = newLocation();
-  Forest.Loops.push_back({Head, Parent});
-  Heads[S] = Head;
-  G->Locations[Head].Loop = S;
-  G->Locations[Head].Where = S->getBeginLoc();
-  notePlace(S, ControlPoint::Kind::Head, Head);
-  link(Head);
-  standAt(Head);
+LocationId StatementEdges::enterLoop(const Stmt *S) {
   BreakTo = NoBlock;
-  ContinueTo = None;
-  return Head;
+  ContinueTo = NoLocation;
+  return Draft.enterLoop(S);
 }
 
-void CFABuilder::leaveLoop() {
-  CurrentLoop = Forest.Loops[CurrentLoop].Parent;
-  standAt(Cur);
-}
-
-void CFABuilder::whileStatement(const WhileStmt *S) {
+void StatementEdges::whileStatement(const WhileStmt *S) {
   LocationId Head = enterLoop(S);
   if (S->getConditionVariableDeclStmt())
     declaration(S->getConditionVariableDeclStmt());
   decide(S, S->getCond(), Head);
   statement(S->getBody());
-  leaveLoop();
+  Draft.leaveLoop();
 }
 
-void CFABuilder::forStatement(const ForStmt *S) {
+void StatementEdges::forStatement(const ForStmt *S) {
   if (const auto *D = dyn_cast_or_null<DeclStmt>(S->getInit()))
     declaration(D);
   else if (const auto *E = dyn_cast_or_null<Expr>(S->getInit()))
     whole(E);
-  LocationId Head = enterLoop(S), Next = S->getInc() ? newLocation() : Head;
+  LocationId Head = enterLoop(S),
+             Next = S->getInc() ? Draft.newLocation() : Head;
   if (S->getConditionVariableDeclStmt())
     declaration(S->getConditionVariableDeclStmt());
   if (S->getCond())
     decide(S, S->getCond(), Next);
   else
-    endBlock(S);
+    Blocks.endBlock(S);
   statement(S->getBody());
   if (S->getInc()) {
-    link(Next);
-    standAt(Next);
-    notePlace(S, ControlPoint::Kind::Increment, Next);
+    Draft.link(Next);
+    Draft.standAt(Next);
+    Draft.notePlace(S, ControlPoint::Kind::Increment, Next);
     whole(S->getInc());
-  } else if (Cur == Head) {
-    link(Head);
-    startBlock();
+  } else if (Draft.Cur == Head) {
+    Draft.link(Head);
+    Blocks.startBlock();
   }
-  leaveLoop();
+  Draft.leaveLoop();
 }
 
-void CFABuilder::doStatement(const DoStmt *S) {
+void StatementEdges::doStatement(const DoStmt *S) {
   enterLoop(S);
   statement(S->getBody());
-  step(Operation());
-  notePlace(S, ControlPoint::Kind::Condition, Cur);
-  decide(S, S->getCond(), Cur);
-  leaveLoop();
+  Draft.step(Operation());
+  Draft.notePlace(S, ControlPoint::Kind::Condition, Draft.Cur);
+  decide(S, S->getCond(), Draft.Cur);
+  Draft.leaveLoop();
 }
 
-void CFABuilder::switchStatement(const SwitchStmt *S) {
-  const Flow::Block B = Control.Blocks[endBlock(S)];
+void StatementEdges::switchStatement(const SwitchStmt *S) {
+  const Flow::Block B = Control.Blocks[Blocks.endBlock(S)];
   if (S->getConditionVariableDeclStmt())
     declaration(S->getConditionVariableDeclStmt());
-  value(S->getCond());
+  Values.value(S->getCond());
 
   // Clang chains the labels from the last to the first.
   SmallVector<const SwitchCase *, 16> Labels;
@@ -343,15 +344,15 @@ void CFABuilder::switchStatement(const SwitchStmt *S) {
     Labels.push_back(C);
 
   Operation Op{Operation::Kind::Assume, S};
-  markPlace(S->getBeginLoc());
+  Draft.markPlace(S->getBeginLoc());
   for (const SwitchCase *C : llvm::reverse(Labels)) {
     Op.Case = C;
-    connect(Cur, labelLocation(C), Op);
+    Draft.connect(Draft.Cur, Draft.labelLocation(C), Op);
   }
   Op.Case = nullptr;
   if (llvm::none_of(Labels, [](auto *C) { return isa<DefaultStmt>(C); }))
-    connect(Cur, top(B.Otherwise), Op);
-  startBlock();
+    Draft.connect(Draft.Cur, Blocks.top(B.Otherwise), Op);
+  Blocks.startBlock();
   BreakTo = NoBlock;
   statement(S->getBody());
 }
@@ -360,42 +361,32 @@ void CFABuilder::switchStatement(const SwitchStmt *S) {
 // Jumps
 //===----------------------------------------------------------------------===//
 
-/// Of a LabelStmt or a SwitchCase.
-LocationId CFABuilder::labelLocation(const Stmt *Label) {
-  auto [Found, IsNew] = Labels.try_emplace(Label, 0);
-  if (IsNew) {
-    Found->second = newLocation();
-    if (const auto *L = dyn_cast<LabelStmt>(Label))
-      G->Locations[Found->second].Label = L->getDecl();
-  }
-  return Found->second;
+void StatementEdges::jump(const Stmt *S, LocationId To) {
+  Blocks.endBlock(S);
+  Draft.link(To);
+  Blocks.startBlock();
 }
 
-void CFABuilder::jump(const Stmt *S, LocationId To) {
-  endBlock(S);
-  link(To);
-  startBlock();
-}
-
-void CFABuilder::assembly(const AsmStmt *S) {
-  children(S);
-  evaluate(S);
+void StatementEdges::assembly(const AsmStmt *S) {
+  Values.children(S);
+  Draft.evaluate(S);
   const auto *Asm = dyn_cast<GCCAsmStmt>(S);
   if (!Asm || !Asm->isAsmGoto())
-    return end(S);
-  markPlace(S->getAsmLoc());
-  link(top(Control.Blocks[endBlock(S)].Next));
+    return Blocks.end(S);
+  Draft.markPlace(S->getAsmLoc());
+  Draft.link(Blocks.top(Control.Blocks[Blocks.endBlock(S)].Next));
   for (unsigned I = 0; I < Asm->getNumLabels(); ++I)
-    link(labelLocation(Asm->getLabelExpr(I)->getLabel()->getStmt()));
-  startBlock();
+    Draft.link(
+        Draft.labelLocation(Asm->getLabelExpr(I)->getLabel()->getStmt()));
+  Blocks.startBlock();
 }
 
-void CFABuilder::returnStatement(const ReturnStmt *S) {
+void StatementEdges::returnStatement(const ReturnStmt *S) {
   if (S->getRetValue())
-    value(S->getRetValue());
-  endBlock(S);
-  connect(Cur, G->Exit, {Operation::Kind::FunctionReturn, S});
-  startBlock();
+    Values.value(S->getRetValue());
+  Blocks.endBlock(S);
+  Draft.connect(Draft.Cur, Draft.G->Exit, {Operation::Kind::FunctionReturn, S});
+  Blocks.startBlock();
 }
 
 //===----------------------------------------------------------------------===//
@@ -405,7 +396,7 @@ void CFABuilder::returnStatement(const ReturnStmt *S) {
 /// What the clauses evaluate, and then the associated statement, as if by one
 /// thread. The helper expressions that Clang attaches to loop directives are no
 /// part of the program.
-void CFABuilder::directive(const OMPExecutableDirective *S) {
+void StatementEdges::directive(const OMPExecutableDirective *S) {
   for (const OMPClause *C : S->clauses()) {
     if (!C)
       continue;
@@ -416,15 +407,15 @@ void CFABuilder::directive(const OMPExecutableDirective *S) {
       for (const Decl *Capture : D->decls())
         if (const auto *V = dyn_cast<VarDecl>(Capture))
           if (V->getInit())
-            value(V->getInit());
+            Values.value(V->getInit());
       continue;
     }
     for (const Stmt *Child : C->children())
       if (const auto *E = dyn_cast_or_null<Expr>(Child))
-        value(E);
+        Values.value(E);
   }
   if (S->hasAssociatedStmt())
     statement(S->getAssociatedStmt());
   // Clang has the directive behind what it applies to.
-  end(S);
+  Blocks.end(S);
 }

@@ -142,7 +142,7 @@ ShadowPlan::ShadowPlan(UnitCFAs &Unit, const PlanOptions &Wanted)
     if (!Wanted.Loops || Unit.Functions[I].HasNoLoop)
       continue;
     const CFA &C = Unit.get(I);
-    std::vector<bool> Reachable = reachableLocations(C);
+    llvm::BitVector Reachable = reachableLocations(C);
     llvm::BitVector Live = reached(C, Unit.Context);
     for (LocationId L = 0; L < C.Locations.size(); ++L)
       if (C.Locations[L].IsLoopHead && Reachable[L] && isWanted(I, &L))
