@@ -2,6 +2,7 @@
 
 #include "automaton/AutomatonParser.h"
 #include "llvm/ADT/StringSwitch.h"
+#include <optional>
 
 using namespace llvm;
 
@@ -13,10 +14,148 @@ const StringRef ActionWords[] = {"ASSERT", "ASSUME", "DO",   "PRINT", "DOUBT",
 
 } // namespace
 
-bool AutomatonParser::parseActions(Transition &T) {
-  if (!parseActionsAsWritten(T))
+/// The condition of ASSERT or ASSUME, with or without braces.
+static bool parseCondition(AutomatonReader &In, Action &A) {
+  if (!In.isPunct("{")) {
+    if (refuseQuery(In))
+      return false;
+    if (In.isWord("MATCH")) {
+      In.Diags.error(In.token().Range,
+                     "an assertion is a C expression; it cannot match");
+      return false;
+    }
+    TextRange Begin = In.token().Range;
+    CParser P(In.L, In.Diags, CParser::Mode::Operation);
+    A.Expr = P.parseExpression();
+    if (!A.Expr)
+      return false;
+    A.Text = In.L.text(In.since(Begin)).str();
+    In.noteDollars(P);
+    return true;
+  }
+  TextRange Body;
+  if (!In.scanBraces(Body))
     return false;
-  if (!Current->isOfCPAchecker())
+  A.Text = In.L.text(Body).trim().str();
+  DiagnosticSink::Mark M = In.Diags.mark();
+  Lexer Part(In.L.source(), In.Diags, Body);
+  CParser P(Part, In.Diags, CParser::Mode::Operation);
+  // CPAchecker's ASSUME is a block of conditions, its ASSERT is one.
+  A.Expr = A.K == Action::Kind::Assume
+               ? P.parseConditions(In.Current->isOfCPAchecker() &&
+                                   !In.Options.UndefinedStateIsResidual)
+               : P.parseWholeExpression();
+  if (A.Expr)
+    In.noteDollars(P);
+  if (A.Expr || A.K != Action::Kind::Assume ||
+      (In.Current->K != Automaton::Kind::Observer &&
+       In.Current->K != Automaton::Kind::Condition))
+    return A.Expr != nullptr;
+  // The formulas in condition files are a verifier's own text. They are never
+  // evaluated; what matters is that they are not `true`.
+  In.Diags.rollback(M);
+  if (!In.Options.UndefinedStateIsResidual &&
+      In.Current->K != Automaton::Kind::Condition)
+    In.Diags.warning(
+        Body, "the assumption is not a C expression; it is kept as text");
+  return true;
+}
+
+static bool parseDo(AutomatonReader &In, Action &A) {
+  if (In.isPunct("{")) {
+    TextRange Body;
+    if (!In.scanBraces(Body))
+      return false;
+    A.Text = In.L.text(Body).trim().str();
+    Lexer Part(In.L.source(), In.Diags, Body);
+    CParser P(Part, In.Diags, CParser::Mode::Operation);
+    A.Body = parseStatements(P, Body);
+    In.noteDollars(P);
+    return A.Body != nullptr;
+  }
+  TextRange Begin = In.token().Range;
+  CParser P(In.L, In.Diags, CParser::Mode::Operation);
+  std::unique_ptr<CExpr> E = P.parseAssignment();
+  if (!E)
+    return false;
+  In.noteDollars(P);
+  TextRange Range = In.since(Begin);
+  A.Text = In.L.text(Range).str();
+  A.Body = std::make_unique<CStmt>(CStmt::Kind::Block, Range);
+  A.Body->Children.push_back(
+      std::make_unique<CStmt>(CStmt::Kind::Expression, Range));
+  A.Body->Children.back()->Expr = std::move(E);
+  return true;
+}
+
+/// The words up to the next action or target. They have no effect on the
+/// program.
+static bool parsePrint(AutomatonReader &In, Action &A) {
+  std::vector<Token> Words;
+  while (!In.is(Token::Kind::Eof) && !In.isPunct(";") &&
+         !(In.is(Token::Kind::Word) && isActionKeyword(In.token().Text))) {
+    if (In.is(Token::Kind::Bad))
+      return false;
+    Words.push_back(In.token());
+    In.advance();
+  }
+  if (Words.empty())
+    return In.expected("what to print");
+  A.Text = joinTokens(Words);
+  return true;
+}
+
+static bool parseActionsAsWritten(AutomatonReader &In, Transition &T) {
+  for (;;) {
+    if (!In.is(Token::Kind::Word))
+      return true;
+    if (refuseQuery(In))
+      return false;
+    const std::optional<Action::Kind> K =
+        StringSwitch<std::optional<Action::Kind>>(In.token().Text)
+            .Case("ASSERT", Action::Kind::Assert)
+            .Case("ASSUME", Action::Kind::Assume)
+            .Case("DO", Action::Kind::Do)
+            .Case("PRINT", Action::Kind::Print)
+            .Case("PRINTONCE", Action::Kind::Print)
+            .Case("DOUBT", Action::Kind::Doubt)
+            .Default(std::nullopt);
+    if (!K)
+      return true;
+    Action A;
+    A.K = *K;
+    A.Range = In.token().Range;
+    In.advance();
+    // What is wrong between braces does not hide what comes after them.
+    bool Braces = In.isPunct("{");
+    bool Ok =
+        A.K == Action::Kind::Do      ? parseDo(In, A)
+        : A.K == Action::Kind::Print ? parsePrint(In, A)
+        : A.K == Action::Kind::Doubt
+            ? In.is(Token::Kind::String) || In.expected("the doubt as a string")
+            : parseCondition(In, A);
+    if (!Ok && (!Braces || In.isPunct("{")))
+      return false;
+    if ((A.K == Action::Kind::Assert || A.K == Action::Kind::Doubt) &&
+        In.is(Token::Kind::String)) {
+      A.MessageRange = In.token().Range;
+      A.Message = unescape(withoutQuotes(In.token().Text));
+      In.advance();
+    }
+    if (A.K == Action::Kind::Doubt && In.isWord("TEXTS")) {
+      A.IfTexts = true;
+      In.advance();
+    }
+    A.Range = In.since(A.Range);
+    if (Ok)
+      T.Actions.push_back(std::move(A));
+  }
+}
+
+bool parseActions(AutomatonReader &In, Transition &T) {
+  if (!parseActionsAsWritten(In, T))
+    return false;
+  if (!In.Current->isOfCPAchecker())
     return true;
   // CPAchecker writes assumptions first and evaluates them last: they speak of
   // the variables that the transition leaves behind.
@@ -28,184 +167,42 @@ bool AutomatonParser::parseActions(Transition &T) {
   return true;
 }
 
-bool AutomatonParser::parseActionsAsWritten(Transition &T) {
-  for (;;) {
-    if (!token().is(Kind::Word))
-      return true;
-    if (refuseQuery())
-      return false;
-    int K = StringSwitch<int>(token().Text)
-                .Case("ASSERT", static_cast<int>(Action::Kind::Assert))
-                .Case("ASSUME", static_cast<int>(Action::Kind::Assume))
-                .Case("DO", static_cast<int>(Action::Kind::Do))
-                .Case("PRINT", static_cast<int>(Action::Kind::Print))
-                .Case("PRINTONCE", static_cast<int>(Action::Kind::Print))
-                .Case("DOUBT", static_cast<int>(Action::Kind::Doubt))
-                .Default(-1);
-    if (K < 0)
-      return true;
-    Action A;
-    A.K = static_cast<Action::Kind>(K);
-    A.Range = token().Range;
-    L.advance();
-    // What is wrong between braces does not hide what comes after them.
-    bool Braces = token().isPunct("{");
-    bool Ok =
-        A.K == Action::Kind::Do      ? parseDo(A)
-        : A.K == Action::Kind::Print ? parsePrint(A)
-        : A.K == Action::Kind::Doubt
-            ? token().is(Kind::String) || expected("the doubt as a string")
-            : parseCondition(A);
-    if (!Ok && (!Braces || token().isPunct("{")))
-      return false;
-    if ((A.K == Action::Kind::Assert || A.K == Action::Kind::Doubt) &&
-        token().is(Kind::String)) {
-      A.MessageRange = token().Range;
-      A.Message = unescape(withoutQuotes(token().Text));
-      L.advance();
-    }
-    if (A.K == Action::Kind::Doubt && token().isWord("TEXTS")) {
-      A.IfTexts = true;
-      L.advance();
-    }
-    A.Range = since(A.Range);
-    if (Ok)
-      T.Actions.push_back(std::move(A));
-  }
-}
-
-/// The condition of ASSERT or ASSUME, with or without braces.
-bool AutomatonParser::parseCondition(Action &A) {
-  if (!token().isPunct("{")) {
-    if (refuseQuery())
-      return false;
-    if (token().isWord("MATCH")) {
-      Diags.error(token().Range,
-                  "an assertion is a C expression; it cannot match");
-      return false;
-    }
-    TextRange Begin = token().Range;
-    CParser P(L, Diags, CParser::Mode::Operation);
-    A.Expr = P.parseExpression();
-    if (!A.Expr)
-      return false;
-    A.Text = L.text(since(Begin)).str();
-    Pending.Dollars.insert(Pending.Dollars.end(), P.dollarNames().begin(),
-                           P.dollarNames().end());
-    return true;
-  }
-  TextRange Body;
-  if (!scanBraces(Body))
-    return false;
-  A.Text = L.text(Body).trim().str();
-  DiagnosticSink::Mark M = Diags.mark();
-  Lexer Part(L.source(), Diags, Body);
-  CParser P(Part, Diags, CParser::Mode::Operation);
-  // CPAchecker's ASSUME is a block of conditions, its ASSERT is one.
-  A.Expr = A.K == Action::Kind::Assume
-               ? P.parseConditions(Current->isOfCPAchecker() &&
-                                   !Options.UndefinedStateIsResidual)
-               : P.parseWholeExpression();
-  if (A.Expr)
-    Pending.Dollars.insert(Pending.Dollars.end(), P.dollarNames().begin(),
-                           P.dollarNames().end());
-  if (A.Expr || A.K != Action::Kind::Assume ||
-      (Current->K != Automaton::Kind::Observer &&
-       Current->K != Automaton::Kind::Condition))
-    return A.Expr != nullptr;
-  // The formulas in condition files are a verifier's own text. They are never
-  // evaluated; what matters is that they are not `true`.
-  Diags.rollback(M);
-  if (!Options.UndefinedStateIsResidual &&
-      Current->K != Automaton::Kind::Condition)
-    Diags.warning(Body,
-                  "the assumption is not a C expression; it is kept as text");
-  return true;
-}
-
-bool AutomatonParser::parseDo(Action &A) {
-  if (token().isPunct("{")) {
-    TextRange Body;
-    if (!scanBraces(Body))
-      return false;
-    A.Text = L.text(Body).trim().str();
-    Lexer Part(L.source(), Diags, Body);
-    CParser P(Part, Diags, CParser::Mode::Operation);
-    A.Body = P.parseStatements(Body);
-    Pending.Dollars.insert(Pending.Dollars.end(), P.dollarNames().begin(),
-                           P.dollarNames().end());
-    return A.Body != nullptr;
-  }
-  TextRange Begin = token().Range;
-  CParser P(L, Diags, CParser::Mode::Operation);
-  std::unique_ptr<CExpr> E = P.parseAssignment();
-  if (!E)
-    return false;
-  Pending.Dollars.insert(Pending.Dollars.end(), P.dollarNames().begin(),
-                         P.dollarNames().end());
-  TextRange Range = since(Begin);
-  A.Text = L.text(Range).str();
-  A.Body = std::make_unique<CStmt>(CStmt::Kind::Block, Range);
-  A.Body->Children.push_back(
-      std::make_unique<CStmt>(CStmt::Kind::Expression, Range));
-  A.Body->Children.back()->Expr = std::move(E);
-  return true;
-}
-
-/// The words up to the next action or target. They have no effect on the
-/// program.
-bool AutomatonParser::parsePrint(Action &A) {
-  std::vector<Token> Words;
-  while (!token().is(Kind::Eof) && !token().isPunct(";") &&
-         !(token().is(Kind::Word) && isActionKeyword(token().Text))) {
-    if (token().is(Kind::Bad))
-      return false;
-    Words.push_back(token());
-    L.advance();
-  }
-  if (Words.empty())
-    return expected("what to print");
-  A.Text = joinTokens(Words);
-  return true;
-}
-
-bool AutomatonParser::parseTarget(Transition &T, unsigned StateIndex,
-                                  unsigned TransitionIndex) {
-  T.TargetRange = token().Range;
-  if (token().isWord("GOTO")) {
-    L.advance();
-    if (!token().is(Kind::Word))
-      return expected("the name of a state");
+bool parseTarget(AutomatonReader &In, Transition &T, unsigned StateIndex,
+                 unsigned TransitionIndex) {
+  T.TargetRange = In.token().Range;
+  if (In.isWord("GOTO")) {
+    In.advance();
+    if (!In.is(Token::Kind::Word))
+      return In.expected("the name of a state");
     T.To = Transition::Target::State;
-    Pending.Gotos.push_back(
-        {StateIndex, TransitionIndex, token().Range, token().Text.str()});
-    L.advance();
-  } else if (token().isWord("ERROR")) {
+    In.Pending.Gotos.push_back(
+        {StateIndex, TransitionIndex, In.token().Range, In.token().Text.str()});
+    In.advance();
+  } else if (In.isWord("ERROR")) {
     T.To = Transition::Target::Error;
-    L.advance();
-    if (token().isPunct("(")) {
-      L.advance();
-      if (!token().is(Kind::String))
-        return expected("the message as a string");
-      T.ErrorMessage = unescape(withoutQuotes(token().Text));
-      L.advance();
-      if (!expectPunct(")"))
+    In.advance();
+    if (In.skipPunct("(")) {
+      if (!In.is(Token::Kind::String))
+        return In.expected("the message as a string");
+      T.ErrorMessage = unescape(withoutQuotes(In.token().Text));
+      In.advance();
+      if (!In.expectPunct(")"))
         return false;
     }
-  } else if (token().isWord("GOAL")) {
+  } else if (In.isWord("GOAL")) {
     T.To = Transition::Target::Goal;
-    L.advance();
-  } else if (token().isWord("STOP") || token().isWord("BREAK")) {
-    T.To = token().isWord("STOP") ? Transition::Target::Stop
-                                  : Transition::Target::Break;
-    L.advance();
+    In.advance();
+  } else if (In.isWord("STOP") || In.isWord("BREAK")) {
+    T.To = In.isWord("STOP") ? Transition::Target::Stop
+                             : Transition::Target::Break;
+    In.advance();
   } else {
-    if (token().is(Kind::Word) &&
-        !nearestWord(token().Text, ActionWords).empty())
-      return unknownWord("keyword", ActionWords);
-    return expected("'GOTO', 'ERROR', 'GOAL', 'STOP' or 'BREAK'");
+    if (In.is(Token::Kind::Word) &&
+        !nearestWord(In.token().Text, ActionWords).empty())
+      return In.unknownWord("keyword", ActionWords);
+    return In.expected("'GOTO', 'ERROR', 'GOAL', 'STOP' or 'BREAK'");
   }
-  T.TargetRange = since(T.TargetRange);
+  T.TargetRange = In.since(T.TargetRange);
   return true;
 }
 

@@ -86,7 +86,7 @@ struct TypeTest {
     Used,      ///< the value of capture Capture is not thrown away
     Library, ///< capture Capture calls a function that is none of the program's
     Defined, ///< capture Capture calls a function that has a body in the unit,
-              ///< and not in a system header
+             ///< and not in a system header
     Width,   ///< compare the width in bits: Op, Value
     Not,
     And,
@@ -176,11 +176,11 @@ struct State {
   TextRange Range;          ///< of the name
   bool IsTarget = false;    ///< `TARGET STATE`: to enter it is the error
   bool IsAccepting = false; ///< `ACCEPTING STATE`: what comes to it is covered
-  bool IsPending =
-      false;           ///< `PENDING STATE`: no run may stay there (Liveness.h)
+  /// `PENDING STATE`: no run may stay there (Liveness.h).
+  bool IsPending = false;
   bool IsFair = false; ///< `FAIR STATE`: pending, and entered again and again
-  bool UseFirst =
-      false; ///< else all matching transitions: a nondeterministic choice
+  /// Else all matching transitions: a nondeterministic choice.
+  bool UseFirst = false;
   At Where = At::True;
   std::vector<Transition> Transitions;
 };
@@ -192,10 +192,10 @@ struct Local {
   /// `auto`: each activation has its own. `_Thread_local`, `__thread`: each
   /// thread. Else empty.
   std::string Storage;
-  std::string
-      Prefix; ///< the declaration's text before the name ("int ", "int (*")
-  std::string
-      Suffix; ///< between the name and the initialiser ("", "[3]", ")(void)")
+  /// The declaration's text before the name ("int ", "int (*").
+  std::string Prefix;
+  /// Between the name and the initialiser ("", "[3]", ")(void)").
+  std::string Suffix;
   std::string Init; ///< the initialiser's text, empty if none
 };
 

@@ -68,16 +68,16 @@ struct CExpr {
   CExpr(Kind K, TextRange Range) : K(K), Range(Range) {}
 };
 
-/// A statement of an operation. D5 of the design: no loops, no jumps, no
-/// declarations.
+/// A statement of an operation. It may be woven into any expression: so no loops,
+/// no jumps, no declarations.
 struct CStmt {
   enum class Kind { Expression, If, Block };
   Kind K;
   TextRange Range;
-  std::unique_ptr<CExpr>
-      Expr; ///< Expression: the expression; If: the condition
-  std::vector<std::unique_ptr<CStmt>>
-      Children; ///< If: then and, if any, else; Block: all
+  /// Expression: the expression; If: the condition.
+  std::unique_ptr<CExpr> Expr;
+  /// If: then and, if any, else; Block: all.
+  std::vector<std::unique_ptr<CStmt>> Children;
 
   CStmt(Kind K, TextRange Range) : K(K), Range(Range) {}
 };

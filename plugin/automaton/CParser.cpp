@@ -14,11 +14,22 @@ constexpr unsigned MaxDepth = 256;
 /// Bounds the depth of left-deep trees, which need no nesting in the text.
 constexpr unsigned MaxNodes = 4096;
 
-/// What the reader sees of a token in `expected X before Y`.
-std::string describe(const Token &T) {
-  if (T.is(Token::Kind::Eof))
-    return "the end";
-  return ("'" + T.Text + "'").str();
+/// After `(name)`: a token that begins an operand and continues no expression
+/// makes the parentheses a cast.
+bool startsCastOperand(const Token &T) {
+  switch (T.K) {
+  case Token::Kind::Word:
+    return !isActionKeyword(T.Text);
+  case Token::Kind::Number:
+  case Token::Kind::Char:
+  case Token::Kind::String:
+  case Token::Kind::Capture:
+    return true;
+  case Token::Kind::Punct:
+    return T.Text == "!" || T.Text == "~";
+  default:
+    return false;
+  }
 }
 
 } // namespace
@@ -166,7 +177,7 @@ std::unique_ptr<CExpr> CParser::unexpected(StringRef Expected) {
   if (T.is(Token::Kind::Eof))
     Diags.error(L.endOfPrevious(), "expected " + Expected);
   else
-    Diags.error(T.Range, "expected " + Expected + " before " + describe(T));
+    Diags.error(T.Range, "expected " + Expected + " before '" + T.Text + "'");
   return nullptr;
 }
 
@@ -304,7 +315,7 @@ std::unique_ptr<CExpr> CParser::parseSizeof() {
     // Only the token after the parenthesis tells a type from an expression.
     Lexer Saved = L;
     L.advance();
-    if (startsType()) {
+    if (startsType(L.token())) {
       std::string Type;
       if (!parseTypeName(Type) || !expectPunct(")", "("))
         return nullptr;
@@ -467,7 +478,7 @@ std::unique_ptr<CExpr> CParser::parseParenthesised() {
   }
   // `(T *)x`: nothing but a type ends in a star. `(T)x` where x begins an
   // operand.
-  bool IsType = startsType();
+  bool IsType = startsType(L.token());
   if (!IsType && L.token().is(Token::Kind::Word)) {
     StringRef Inside =
         Rest.take_until([](char C) { return C == ')' || C == '('; });
@@ -480,7 +491,7 @@ std::unique_ptr<CExpr> CParser::parseParenthesised() {
     L.advance();
     if (L.token().isPunct(")")) {
       L.advance();
-      IsType = startsCastOperand();
+      IsType = startsCastOperand(L.token());
     }
     L = Saved;
   }
@@ -507,29 +518,6 @@ std::unique_ptr<CExpr> CParser::parseParenthesised() {
   if (E)
     E->Operands.push_back(std::move(Operand));
   return E;
-}
-
-bool CParser::startsType() const {
-  return L.token().is(Token::Kind::Word) && isTypeKeyword(L.token().Text);
-}
-
-/// After `(name)`: a token that begins an operand and continues no expression
-/// makes the parentheses a cast.
-bool CParser::startsCastOperand() const {
-  const Token &T = L.token();
-  switch (T.K) {
-  case Token::Kind::Word:
-    return !isActionKeyword(T.Text);
-  case Token::Kind::Number:
-  case Token::Kind::Char:
-  case Token::Kind::String:
-  case Token::Kind::Capture:
-    return true;
-  case Token::Kind::Punct:
-    return T.Text == "!" || T.Text == "~";
-  default:
-    return false;
-  }
 }
 
 /// The tokens up to the `)` that closes the type. What they mean is left to the

@@ -25,6 +25,7 @@ struct DollarName {
   std::string Name;
 };
 
+/// Reads expressions; statements and patterns are read with one (CStatements.cpp).
 class CParser {
 public:
   enum class Mode {
@@ -33,6 +34,9 @@ public:
   };
 
   CParser(Lexer &L, DiagnosticSink &Diags, Mode M) : L(L), Diags(Diags), M(M) {}
+
+  Lexer &L;
+  DiagnosticSink &Diags;
 
   // Each returns null or false after an error, which has then been reported.
 
@@ -47,14 +51,8 @@ public:
   /// All that is left of the text: conditions separated by `;`, each of which
   /// must hold. AssignmentsCompare: `x = 1` is the condition `x == 1`.
   std::unique_ptr<CExpr> parseConditions(bool AssignmentsCompare);
-  /// All that is left of the text: statements, as a block.
-  std::unique_ptr<CStmt> parseStatements(TextRange Body);
-  /// All that is left of the text: a pattern.
-  bool parsePattern(CPattern &Pattern);
-
   const std::vector<DollarName> &dollarNames() const { return DollarNames; }
 
-private:
   /// Counts the levels of recursion for as long as it lives.
   class Nesting {
   public:
@@ -69,8 +67,15 @@ private:
     CParser &P;
   };
   using ExprPtr = std::unique_ptr<CExpr>;
-  using StmtPtr = std::unique_ptr<CStmt>;
 
+  /// A node, unless there are too many.
+  ExprPtr make(CExpr::Kind K, TextRange Range, llvm::StringRef Text = "");
+  /// Reports that something else should stand here. Always null.
+  ExprPtr unexpected(llvm::StringRef Expected);
+  bool expectPunct(llvm::StringRef P, llvm::StringRef Opened = "");
+  TextRange since(TextRange Begin) const;
+
+private:
   ExprPtr parseBinary(unsigned MinPrecedence);
   ExprPtr parseConditionalTail(ExprPtr Condition);
   ExprPtr parseUnary();
@@ -80,24 +85,9 @@ private:
   ExprPtr parseSizeof();
   ExprPtr parseArguments(ExprPtr Callee);
   bool parseTypeName(std::string &Spelling);
-  StmtPtr parseStatement();
-  StmtPtr parseIf();
-  StmtPtr parseBlock();
-  bool parseDeclaration(CPattern &Pattern);
-  bool startsType() const;
-  bool startsDeclaration() const;
-  bool startsCastOperand() const;
-  bool refuseStatement();
-
-  ExprPtr make(CExpr::Kind K, TextRange Range, llvm::StringRef Text = "");
   ExprPtr makeBinary(llvm::StringRef Op, ExprPtr Left, ExprPtr Right);
-  ExprPtr unexpected(llvm::StringRef Expected);
-  bool expectPunct(llvm::StringRef P, llvm::StringRef Opened = "");
   bool expectEnd();
-  TextRange since(TextRange Begin) const;
 
-  Lexer &L;
-  DiagnosticSink &Diags;
   Mode M;
   unsigned Depth = 0;
   unsigned Nodes = 0;
@@ -105,8 +95,16 @@ private:
   std::vector<DollarName> DollarNames;
 };
 
+/// All that is left of P's text: statements, as a block.
+std::unique_ptr<CStmt> parseStatements(CParser &P, TextRange Body);
+/// All that is left of P's text: a pattern.
+bool parsePattern(CParser &P, CPattern &Pattern);
+
 /// Keywords that begin a type or continue it (`int`, `const`, `struct`).
 bool isTypeKeyword(llvm::StringRef Word);
+inline bool startsType(const Token &T) {
+  return T.is(Token::Kind::Word) && isTypeKeyword(T.Text);
+}
 /// Qualifiers and storage classes: part of a type, but no type by themselves.
 bool isTypeQualifier(llvm::StringRef Word);
 /// The storage class of variables that each thread has for itself.
@@ -119,12 +117,12 @@ bool isActionKeyword(llvm::StringRef Word);
 /// The precedence of a binary, conditional or assignment operator in C, from 1
 /// for the comma to 13 for `*`; 0 if Op is none.
 unsigned binaryPrecedence(llvm::StringRef Op);
-/// Whether Op is `=` or a compound assignment.
 /// True for the building blocks of a set of blocks: ADD, REMOVE, KEEP, HAS,
 /// WITHIN, LOST.
 bool isBlockSetWord(llvm::StringRef Word);
 /// True for the building blocks that ask where an object lies.
 bool isObjectWord(llvm::StringRef Word);
+/// Whether Op is `=` or a compound assignment.
 bool isAssignmentOperator(llvm::StringRef Op);
 
 /// A part of the text with each white space and comment between tokens as one

@@ -17,12 +17,12 @@ struct PendingNames {
     std::string Name;
   };
   std::vector<Goto> Gotos;
-  std::string
-      Initial; ///< the name after INITIAL STATE, empty if that is missing
+  /// The name after INITIAL STATE, empty if that is missing.
+  std::string Initial;
   TextRange InitialRange;
   std::vector<DollarName> Dollars;
-  std::vector<std::unique_ptr<CExpr>>
-      Initialisers; ///< of LOCALs, where they are expressions
+  /// Of LOCALs, where they are expressions.
+  std::vector<std::unique_ptr<CExpr>> Initialisers;
   /// The header of a state could not be read: its name is unknown, and
   /// complaints about states that do not exist would be noise.
   bool StateLost = false;

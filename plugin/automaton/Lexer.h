@@ -36,8 +36,8 @@ struct Token {
   llvm::StringRef Text;
   unsigned Number = 0;      ///< Capture: n
   bool SpaceBefore = false; ///< white space or a comment stands before it
-  bool InAutomaton =
-      false; ///< written `$$x`: CPAchecker's name for an automaton variable
+  /// Written `$$x`: CPAchecker's name for an automaton variable.
+  bool InAutomaton = false;
 
   bool is(Kind Which) const { return K == Which; }
   bool isPunct(llvm::StringRef P) const {

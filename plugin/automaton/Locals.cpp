@@ -7,89 +7,6 @@ using namespace llvm;
 
 namespace transver {
 
-bool AutomatonParser::parseLocal() {
-  TextRange Begin = token().Range;
-  L.advance();
-  if (token().isWord("set")) {
-    // It may also be the name of a type of the program.
-    Lexer Ahead = L;
-    Ahead.advance();
-    if (Ahead.token().is(Kind::Word))
-      Ahead.advance();
-    if (Ahead.token().isPunct("<"))
-      return parseSet();
-  }
-  std::vector<Token> Tokens;
-  size_t Equals = 0; // the index of the `=` at the outermost level, 0 if none
-  unsigned Open = 0;
-  while (!token().is(Kind::Eof) && !(token().isPunct(";") && Open == 0)) {
-    // Capital keywords at the outermost level: the `;` was forgotten.
-    if (atItemStart() && !Tokens.empty())
-      break;
-    if (token().is(Kind::Bad))
-      return false;
-    if (token().isPunct("(") || token().isPunct("[") || token().isPunct("{"))
-      ++Open;
-    else if (Open > 0 && (token().isPunct(")") || token().isPunct("]") ||
-                          token().isPunct("}")))
-      --Open;
-    else if (token().isPunct("=") && Open == 0 && Equals == 0)
-      Equals = Tokens.size();
-    else if (token().isPunct(",") && Open == 0 && Equals == 0 &&
-             !Tokens.empty()) {
-      Diags.error(token().Range, "a LOCAL declares one variable");
-      return false;
-    }
-    Tokens.push_back(token());
-    L.advance();
-  }
-  if (!expectPunct(";"))
-    return false;
-
-  ArrayRef<Token> All(Tokens);
-  ArrayRef<Token> Declaration = Equals ? All.take_front(Equals) : All;
-  Local Variable;
-  size_t NameIndex = 0;
-  if (!splitDeclaration(Declaration, Variable, NameIndex)) {
-    if (!Declaration.empty() && NameIndex == 0)
-      Diags.error(
-          since(Begin),
-          "expected the declaration of a variable, as in 'LOCAL int n = 0;'");
-    else if (Declaration.empty())
-      Diags.error(Begin, "expected a declaration after LOCAL");
-    return false;
-  }
-  if (Equals) {
-    if (Equals + 1 == Tokens.size()) {
-      Diags.error(Tokens[Equals].Range, "expected a value after '='");
-      return false;
-    }
-    ArrayRef<Token> Init = All.drop_front(Equals + 1);
-    Variable.Init = joinTokens(Init);
-    if (!Init.front().isPunct("{") &&
-        Init.front().Range.Buffer == Init.back().Range.Buffer) {
-      Lexer Part(L.source(), Diags,
-                 {Init.front().Range.Buffer, Init.front().Range.Begin,
-                  Init.back().Range.End});
-      CParser P(Part, Diags, CParser::Mode::Operation);
-      std::unique_ptr<CExpr> Value = P.parseAssignment();
-      if (!Value)
-        return false;
-      if (!Part.token().is(Kind::Eof)) {
-        Diags.error(Part.token().Range,
-                    "unexpected '" + Part.token().Text + "' after the value");
-        return false;
-      }
-      // Canonical constants: CPAchecker's TRUE and FALSE are no C.
-      if (Value->K == CExpr::Kind::Number)
-        Variable.Init = Value->Text;
-      Pending.Initialisers.push_back(std::move(Value));
-    }
-  }
-  Current->Locals.push_back(std::move(Variable));
-  return true;
-}
-
 /// True if a variable with that storage class can be one of an automaton with
 /// such instances. Those of loops and functions have variables of their own.
 static bool canHaveOwn(StringRef Storage, Automaton::Each ForEach) {
@@ -101,8 +18,8 @@ static bool canHaveOwn(StringRef Storage, Automaton::Each ForEach) {
 /// Finds the declared name: the first word that is neither a keyword of a type
 /// nor what follows `struct`, nor (if no type was seen yet) a typedef's name.
 /// NameIndex is nonzero on failure if the mistake was already reported.
-bool AutomatonParser::splitDeclaration(ArrayRef<Token> Tokens, Local &Variable,
-                                       size_t &NameIndex) {
+static bool splitDeclaration(AutomatonReader &In, ArrayRef<Token> Tokens,
+                             Local &Variable, size_t &NameIndex) {
   bool TypeSeen = false;
   size_t I = 0;
   auto SkipParentheses = [&] {
@@ -122,9 +39,9 @@ bool AutomatonParser::splitDeclaration(ArrayRef<Token> Tokens, Local &Variable,
     const Token &T = Tokens[I];
     if (T.isPunct("*") || (T.isPunct("(") && TypeSeen))
       continue;
-    if (!T.is(Kind::Word))
+    if (!T.is(Token::Kind::Word))
       return false;
-    if (I == 0 && Current && canHaveOwn(T.Text, Current->ForEach)) {
+    if (I == 0 && In.Current && canHaveOwn(T.Text, In.Current->ForEach)) {
       Variable.Storage = T.Text.str();
       continue;
     }
@@ -133,7 +50,8 @@ bool AutomatonParser::splitDeclaration(ArrayRef<Token> Tokens, Local &Variable,
                               "inline", true)
                        .Default(isPerThread(T.Text));
     if (Storage) {
-      Diags.error(T.Range, "an automaton variable cannot be '" + T.Text + "'");
+      In.Diags.error(T.Range,
+                     "an automaton variable cannot be '" + T.Text + "'");
       NameIndex = 1;
       return false;
     }
@@ -143,8 +61,8 @@ bool AutomatonParser::splitDeclaration(ArrayRef<Token> Tokens, Local &Variable,
       if (I < Tokens.size() &&
           (Tokens[I].isPunct("{") ||
            (I + 1 < Tokens.size() && Tokens[I + 1].isPunct("{")))) {
-        Diags.error(Tokens[I].Range,
-                    "a LOCAL cannot define a type; name one of the program");
+        In.Diags.error(Tokens[I].Range,
+                       "a LOCAL cannot define a type; name one of the program");
         NameIndex = 1;
         return false;
       }
@@ -180,13 +98,95 @@ bool AutomatonParser::splitDeclaration(ArrayRef<Token> Tokens, Local &Variable,
       Rest.empty() || Rest.front().isPunct("[") || Rest.front().isPunct(")");
   if (Declarator)
     return true;
-  Diags.error(Rest.front().Range,
-              Rest.front().isPunct("(")
-                  ? "an automaton variable cannot be a function"
-                  : "unexpected '" + Rest.front().Text.str() +
-                        "' after the name of the variable");
+  In.Diags.error(Rest.front().Range,
+                 Rest.front().isPunct("(")
+                     ? "an automaton variable cannot be a function"
+                     : "unexpected '" + Rest.front().Text.str() +
+                           "' after the name of the variable");
   NameIndex = 1;
   return false;
+}
+
+bool parseLocal(AutomatonReader &In) {
+  TextRange Begin = In.token().Range;
+  In.advance();
+  if (In.isWord("set")) {
+    // It may also be the name of a type of the program.
+    Lexer Ahead = In.L;
+    Ahead.advance();
+    if (Ahead.token().is(Token::Kind::Word))
+      Ahead.advance();
+    if (Ahead.token().isPunct("<"))
+      return parseSet(In);
+  }
+  std::vector<Token> Tokens;
+  size_t Equals = 0; // the index of the `=` at the outermost level, 0 if none
+  unsigned Open = 0;
+  while (!In.is(Token::Kind::Eof) && !(In.isPunct(";") && Open == 0)) {
+    // Capital keywords at the outermost level: the `;` was forgotten.
+    if (In.atItemStart() && !Tokens.empty())
+      break;
+    if (In.is(Token::Kind::Bad))
+      return false;
+    if (In.isPunct("(") || In.isPunct("[") || In.isPunct("{"))
+      ++Open;
+    else if (Open > 0 &&
+             (In.isPunct(")") || In.isPunct("]") || In.isPunct("}")))
+      --Open;
+    else if (In.isPunct("=") && Open == 0 && Equals == 0)
+      Equals = Tokens.size();
+    else if (In.isPunct(",") && Open == 0 && Equals == 0 && !Tokens.empty()) {
+      In.Diags.error(In.token().Range, "a LOCAL declares one variable");
+      return false;
+    }
+    Tokens.push_back(In.token());
+    In.advance();
+  }
+  if (!In.expectPunct(";"))
+    return false;
+
+  ArrayRef<Token> All(Tokens);
+  ArrayRef<Token> Declaration = Equals ? All.take_front(Equals) : All;
+  Local Variable;
+  size_t NameIndex = 0;
+  if (!splitDeclaration(In, Declaration, Variable, NameIndex)) {
+    if (!Declaration.empty() && NameIndex == 0)
+      In.Diags.error(
+          In.since(Begin),
+          "expected the declaration of a variable, as in 'LOCAL int n = 0;'");
+    else if (Declaration.empty())
+      In.Diags.error(Begin, "expected a declaration after LOCAL");
+    return false;
+  }
+  if (Equals) {
+    if (Equals + 1 == Tokens.size()) {
+      In.Diags.error(Tokens[Equals].Range, "expected a value after '='");
+      return false;
+    }
+    ArrayRef<Token> Init = All.drop_front(Equals + 1);
+    Variable.Init = joinTokens(Init);
+    if (!Init.front().isPunct("{") &&
+        Init.front().Range.Buffer == Init.back().Range.Buffer) {
+      Lexer Part(In.L.source(), In.Diags,
+                 {Init.front().Range.Buffer, Init.front().Range.Begin,
+                  Init.back().Range.End});
+      CParser P(Part, In.Diags, CParser::Mode::Operation);
+      std::unique_ptr<CExpr> Value = P.parseAssignment();
+      if (!Value)
+        return false;
+      if (!Part.token().is(Token::Kind::Eof)) {
+        In.Diags.error(Part.token().Range, "unexpected '" + Part.token().Text +
+                                               "' after the value");
+        return false;
+      }
+      // Canonical constants: CPAchecker's TRUE and FALSE are no C.
+      if (Value->K == CExpr::Kind::Number)
+        Variable.Init = Value->Text;
+      In.Pending.Initialisers.push_back(std::move(Value));
+    }
+  }
+  In.Current->Locals.push_back(std::move(Variable));
+  return true;
 }
 
 } // namespace transver

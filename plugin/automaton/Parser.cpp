@@ -28,12 +28,7 @@ const StringRef AtWords[] = {"TRUE", "FALSE",          "LOOP_HEAD",
                              "INIT", "FUNCTION_ENTRY", "FUNCTION_EXIT",
                              "EXIT"};
 
-bool isItemWord(StringRef Word) {
-  for (StringRef W : ItemWords)
-    if (W == Word)
-      return true;
-  return false;
-}
+bool isItemWord(StringRef Word) { return is_contained(ItemWords, Word); }
 
 /// Checks run after parsing, so that the messages are out of order. Notes stay
 /// with what they explain.
@@ -82,23 +77,15 @@ bool ParsedAutomata::hasErrors() const {
   return false;
 }
 
-ParsedAutomata parseAutomata(SourceText &Text, ParseOptions Options) {
-  ParsedAutomata Result;
-  AutomatonParser(Text, Result.Diagnostics, Options).parseFile(Result.Automata);
-  sortByPlace(Result.Diagnostics);
-  return Result;
-}
-
 //===----------------------------------------------------------------------===//
-// Shared by both files
+// The reader
 //===----------------------------------------------------------------------===//
 
-/// Reports that What is missing at the current token. Always false.
-bool AutomatonParser::expected(const Twine &What) {
+bool AutomatonReader::expected(const Twine &What) {
   const Token &T = token();
-  if (T.is(Kind::Bad))
+  if (T.is(Token::Kind::Bad))
     return false;
-  if (T.is(Kind::Eof))
+  if (T.is(Token::Kind::Eof))
     Diags.error(L.endOfPrevious(),
                 "expected " + What + " before the end of the file");
   else
@@ -106,31 +93,35 @@ bool AutomatonParser::expected(const Twine &What) {
   return false;
 }
 
-bool AutomatonParser::expectPunct(StringRef P) {
-  if (token().isPunct(P)) {
-    L.advance();
+bool AutomatonReader::skipPunct(StringRef P) {
+  if (!isPunct(P))
+    return false;
+  advance();
+  return true;
+}
+
+bool AutomatonReader::expectPunct(StringRef P) {
+  if (skipPunct(P))
     return true;
-  }
   // A missing `;` is best shown where it should stand.
-  if (P == ";" && !token().is(Kind::Bad)) {
+  if (P == ";" && !is(Token::Kind::Bad)) {
     Diags.error(L.endOfPrevious(), "expected ';'", ";");
     return false;
   }
   return expected("'" + P + "'");
 }
 
-bool AutomatonParser::expectWord(StringRef W) {
-  if (token().isWord(W)) {
-    L.advance();
+bool AutomatonReader::expectWord(StringRef W) {
+  if (isWord(W)) {
+    advance();
     return true;
   }
-  if (token().is(Kind::Word) && !nearestWord(token().Text, W).empty())
+  if (is(Token::Kind::Word) && !nearestWord(token().Text, W).empty())
     return unknownWord("keyword", W);
   return expected("'" + W + "'");
 }
 
-/// Reports the current word as unknown. Always false.
-bool AutomatonParser::unknownWord(StringRef What,
+bool AutomatonReader::unknownWord(StringRef What,
                                   ArrayRef<StringRef> Candidates) {
   StringRef Nearest = nearestWord(token().Text, Candidates);
   Diags.error(token().Range,
@@ -140,36 +131,32 @@ bool AutomatonParser::unknownWord(StringRef What,
   return false;
 }
 
-bool AutomatonParser::atItemStart() const {
-  return token().is(Kind::Eof) ||
-         (token().is(Kind::Word) && isItemWord(token().Text));
+bool AutomatonReader::atItemStart() const {
+  return is(Token::Kind::Eof) ||
+         (is(Token::Kind::Word) && isItemWord(token().Text));
 }
 
-/// After a mistake: to behind the next `;`, or to where a new item starts.
-void AutomatonParser::skipToNextItem() {
+void AutomatonReader::skipToNextItem() {
   DiagnosticSink::Mark M = Diags.mark();
   bool Skipped = false, Operator = false;
   while (!atItemStart()) {
-    if (token().isPunct(";")) {
-      L.advance();
+    if (skipPunct(";"))
       break;
-    }
     // A transition on a line of its own: the `;` before it is what was
     // forgotten.
-    if (token().isWord("MATCH") && Skipped && L.startsLine() && !Operator)
+    if (isWord("MATCH") && Skipped && L.startsLine() && !Operator)
       break;
     Skipped = true;
-    Operator = token().isPunct("||") || token().isPunct("&&") ||
-               token().isPunct("!") || token().isPunct("(");
+    Operator = isPunct("||") || isPunct("&&") || isPunct("!") || isPunct("(");
     TextRange Body;
-    if (!token().isPunct("{") || !L.scanBraces(Body))
-      L.advance();
+    if (!isPunct("{") || !L.scanBraces(Body))
+      advance();
   }
   // What is skipped is not judged.
   Diags.rollback(M);
 }
 
-TextRange AutomatonParser::since(TextRange Begin) const {
+TextRange AutomatonReader::since(TextRange Begin) const {
   TextRange End = L.endOfPrevious();
   // A construct that began in another file than it ends in is shown by its
   // beginning.
@@ -178,384 +165,392 @@ TextRange AutomatonParser::since(TextRange Begin) const {
   return {Begin.Buffer, Begin.Begin, End.End};
 }
 
+bool AutomatonReader::scanBraces(TextRange &Body) {
+  TextRange Open = token().Range;
+  if (L.scanBraces(Body))
+    return true;
+  Diags.error(Open, "expected '}' to match this '{'");
+  return false;
+}
+
 //===----------------------------------------------------------------------===//
-// Files and automata
+// What an automaton declares
 //===----------------------------------------------------------------------===//
-
-void AutomatonParser::parseFile(std::vector<Automaton> &Automata) {
-  bool Lost = false;
-  while (!token().is(Kind::Eof) && !Diags.full()) {
-    bool Starts = token().isWord("OBSERVER") || token().isWord("CONTROL") ||
-                  token().isWord("INSTRUMENTATION") ||
-                  token().isWord("CONDITION") || token().isWord("AUTOMATON");
-    if (!Starts) {
-      if (!Lost && token().isWord("ASSERT"))
-        Diags.error(token().Range, "an assertion must stand in an automaton");
-      else if (!Lost && token().is(Kind::Word))
-        unknownWord("keyword", FileWords);
-      else if (!Lost)
-        expected("an automaton");
-      Lost = true;
-      L.advance();
-      continue;
-    }
-    Automata.emplace_back();
-    Pending = PendingNames();
-    Current = &Automata.back();
-    Lost = !parseAutomaton(Automata.back());
-    checkAutomaton(Automata.back(), Pending, Options, Diags);
-  }
-  if (Automata.empty() && !Diags.mark().Errors)
-    Diags.error(L.endOfPrevious(), "the file contains no automaton");
-  checkFile(Automata, Diags);
-}
-
-bool AutomatonParser::parseAutomaton(Automaton &A) {
-  if (!parseHeader(A)) {
-    Pending.StateLost = true;
-    skipToNextItem();
-  }
-  while (!token().isWord("END") && !Diags.full()) {
-    if (token().is(Kind::Eof)) {
-      Diags.error(L.endOfPrevious(),
-                  "expected 'END AUTOMATON' before the end of the file");
-      if (!A.Name.empty())
-        Diags.note(A.NameRange,
-                   "automaton '" + Twine(A.Name) + "' begins here");
-      Pending.StateLost = true; // the missing rest may define it
-      return false;
-    }
-    if (!parseItem())
-      skipToNextItem();
-  }
-  if (Diags.full())
-    return false;
-  L.advance();
-  if (!expectWord("AUTOMATON"))
-    return false;
-  if (token().isPunct(";")) // harmless, and easily written
-    L.advance();
-  return true;
-}
-
-bool AutomatonParser::parseHeader(Automaton &A) {
-  // The bare form is CPAchecker's, where CONTROL is the default.
-  A.K = Automaton::Kind::Control;
-  if (!token().isWord("AUTOMATON")) {
-    A.K = StringSwitch<Automaton::Kind>(token().Text)
-              .Case("OBSERVER", Automaton::Kind::Observer)
-              .Case("CONTROL", Automaton::Kind::Control)
-              .Case("CONDITION", Automaton::Kind::Condition)
-              .Default(Automaton::Kind::Instrumentation);
-    L.advance();
-  }
-  if (!expectWord("AUTOMATON"))
-    return false;
-  if (!token().is(Kind::Word))
-    return expected("the automaton's name");
-  A.Name = token().Text.str();
-  A.NameRange = token().Range;
-  L.advance();
-  return !token().isWord("FOR") || parseForEach(A);
-}
-
-bool AutomatonParser::parseForEach(Automaton &A) {
-  TextRange Begin = token().Range;
-  L.advance();
-  if (!expectWord("EACH"))
-    return false;
-  if (!token().is(Kind::Word))
-    return expected("'LOOP', 'FUNCTION' or 'ALLOCATION'");
-  A.ForEach = StringSwitch<Automaton::Each>(token().Text)
-                  .Case("LOOP", Automaton::Each::Loop)
-                  .Case("FUNCTION", Automaton::Each::Function)
-                  .Case("ALLOCATION", Automaton::Each::Allocation)
-                  .Default(Automaton::Each::Program);
-  if (A.ForEach == Automaton::Each::Program)
-    return unknownWord("place", EachWords);
-  L.advance();
-  if (A.K != Automaton::Kind::Instrumentation)
-    Diags.error(since(Begin), "FOR EACH needs an INSTRUMENTATION automaton");
-  return true;
-}
-
-/// One declaration, or one state with its transitions.
-bool AutomatonParser::parseItem() {
-  if (token().isWord("PROPERTY") || token().isWord("DOUBT") ||
-      token().isWord("SAYS"))
-    return parseText();
-  if (token().isWord("DEFAULT"))
-    return parseDefault();
-  if (token().isWord("NATIVE"))
-    return parseNative();
-  if (token().isWord("SOURCE"))
-    return parseProgram();
-  if (token().isWord("EXECUTED"))
-    return parseExecuted();
-  if (token().isWord("LOCAL"))
-    return parseLocal();
-  if (token().isWord("SHADOW"))
-    return parseShadow();
-  if (token().isWord("BLOCKS"))
-    return parseBlocks();
-  if (token().isWord("INITIAL"))
-    return parseInitial();
-  if (token().isWord("STATE") || token().isWord("TARGET") ||
-      token().isWord("ACCEPTING") || token().isWord("PENDING") ||
-      token().isWord("FAIR"))
-    return parseState();
-  if (!token().is(Kind::Word))
-    return expected("a state");
-  if (token().isWord("MATCH") || token().isWord("TRUE")) {
-    if (!InLostState)
-      Diags.error(token().Range, "a transition must stand in a state");
-    return false;
-  }
-  Pending.StateLost = true;
-  InLostState = true;
-  return unknownWord("keyword", ItemWords);
-}
 
 /// `PROPERTY`, `DOUBT` or `SAYS`, and a string.
-bool AutomatonParser::parseText() {
-  const StringRef Word = token().Text;
-  std::string &Text = Word == "DOUBT"  ? Current->Doubt
-                      : Word == "SAYS" ? Current->Says
-                                       : Current->Property;
-  L.advance();
-  if (!token().is(Kind::String))
-    return expected(Word == "DOUBT"  ? "the doubt as a string"
-                    : Word == "SAYS" ? "the sentence as a string"
-                                     : "the property as a string");
+static bool parseText(AutomatonReader &In) {
+  const StringRef Word = In.token().Text;
+  std::string &Text = Word == "DOUBT"  ? In.Current->Doubt
+                      : Word == "SAYS" ? In.Current->Says
+                                       : In.Current->Property;
+  In.advance();
+  if (!In.is(Token::Kind::String))
+    return In.expected(Word == "DOUBT"  ? "the doubt as a string"
+                       : Word == "SAYS" ? "the sentence as a string"
+                                        : "the property as a string");
   if (!Text.empty()) {
-    Diags.error(token().Range, "an automaton has one " + Word);
+    In.Diags.error(In.token().Range, "an automaton has one " + Word);
     return false;
   }
   if (Word == "SAYS")
-    Current->SaysRange = token().Range;
-  Text = unescape(withoutQuotes(token().Text));
-  L.advance();
-  if (Word == "DOUBT" && token().isWord("ENDLESS")) {
-    Current->IfEndless = true;
-    L.advance();
-  } else if (Word == "DOUBT" && token().isWord("LITERALS")) {
-    Current->IfLiterals = true;
-    L.advance();
+    In.Current->SaysRange = In.token().Range;
+  Text = unescape(withoutQuotes(In.token().Text));
+  In.advance();
+  if (Word == "DOUBT" && In.isWord("ENDLESS")) {
+    In.Current->IfEndless = true;
+    In.advance();
+  } else if (Word == "DOUBT" && In.isWord("LITERALS")) {
+    In.Current->IfLiterals = true;
+    In.advance();
   }
-  if (token().isPunct(";"))
-    L.advance();
+  In.skipPunct(";");
   return true;
 }
 
 /// `DEFAULT 4 "signed overflow"`.
-bool AutomatonParser::parseDefault() {
-  TextRange Begin = token().Range;
-  L.advance();
+static bool parseDefault(AutomatonReader &In) {
+  TextRange Begin = In.token().Range;
+  In.advance();
   unsigned Rank = 0;
-  if (!token().is(Kind::Number) || token().Text.getAsInteger(10, Rank) || !Rank)
-    return expected("its rank, a number from 1 on");
-  L.advance();
-  if (!token().is(Kind::String) || withoutQuotes(token().Text).empty())
-    return expected("what is looked for, as a string");
-  if (Current->Rank) {
-    Diags.error(Begin, "an automaton has one DEFAULT");
+  if (!In.is(Token::Kind::Number) || In.token().Text.getAsInteger(10, Rank) ||
+      !Rank)
+    return In.expected("its rank, a number from 1 on");
+  In.advance();
+  if (!In.is(Token::Kind::String) || withoutQuotes(In.token().Text).empty())
+    return In.expected("what is looked for, as a string");
+  if (In.Current->Rank) {
+    In.Diags.error(Begin, "an automaton has one DEFAULT");
     return false;
   }
-  Current->Rank = Rank;
-  Current->Finds = unescape(withoutQuotes(token().Text));
-  L.advance();
-  if (token().isPunct(";"))
-    L.advance();
+  In.Current->Rank = Rank;
+  In.Current->Finds = unescape(withoutQuotes(In.token().Text));
+  In.advance();
+  In.skipPunct(";");
   return true;
 }
 
 /// `NATIVE "cbmc --signed-overflow-check"`.
-bool AutomatonParser::parseNative() {
-  L.advance();
-  if (!token().is(Kind::String) || withoutQuotes(token().Text).trim().empty())
-    return expected("an engine and its options as a string");
-  Current->Native.push_back(unescape(withoutQuotes(token().Text)));
-  L.advance();
-  if (token().isPunct(";"))
-    L.advance();
+static bool parseNative(AutomatonReader &In) {
+  In.advance();
+  if (!In.is(Token::Kind::String) ||
+      withoutQuotes(In.token().Text).trim().empty())
+    return In.expected("an engine and its options as a string");
+  In.Current->Native.push_back(unescape(withoutQuotes(In.token().Text)));
+  In.advance();
+  In.skipPunct(";");
   return true;
 }
 
 /// `SOURCE "sha256:..."`.
-bool AutomatonParser::parseProgram() {
-  TextRange Begin = token().Range;
-  L.advance();
-  if (!token().is(Kind::String))
-    return expected("the program's hash as a string");
-  StringRef Hash = withoutQuotes(token().Text);
+static bool parseProgram(AutomatonReader &In) {
+  TextRange Begin = In.token().Range;
+  In.advance();
+  if (!In.is(Token::Kind::String))
+    return In.expected("the program's hash as a string");
+  StringRef Hash = withoutQuotes(In.token().Text);
   constexpr size_t Digits = 64;
   StringRef Hex = Hash;
-  if (Current->K != Automaton::Kind::Condition)
-    Diags.error(Begin, "only a CONDITION automaton is about one SOURCE");
+  if (In.Current->K != Automaton::Kind::Condition)
+    In.Diags.error(Begin, "only a CONDITION automaton is about one SOURCE");
   else if (!Hex.consume_front("sha256:") || Hex.size() != Digits ||
            !llvm::all_of(Hex, llvm::isHexDigit))
-    Diags.error(token().Range,
-                "the hash is 'sha256:' and 64 hexadecimal digits");
-  Current->Program = Hash.lower();
-  Current->ProgramRange = token().Range;
-  L.advance();
-  if (token().isPunct(";"))
-    L.advance();
+    In.Diags.error(In.token().Range,
+                   "the hash is 'sha256:' and 64 hexadecimal digits");
+  In.Current->Program = Hash.lower();
+  In.Current->ProgramRange = In.token().Range;
+  In.advance();
+  In.skipPunct(";");
   return true;
 }
 
 /// `EXECUTED;`
-bool AutomatonParser::parseExecuted() {
-  if (Current->K != Automaton::Kind::Condition)
-    Diags.error(token().Range,
-                "only what a CONDITION automaton covers can be EXECUTED");
-  Current->IsExecuted = true;
-  L.advance();
-  return expectPunct(";");
+static bool parseExecuted(AutomatonReader &In) {
+  if (In.Current->K != Automaton::Kind::Condition)
+    In.Diags.error(In.token().Range,
+                   "only what a CONDITION automaton covers can be EXECUTED");
+  In.Current->IsExecuted = true;
+  In.advance();
+  return In.expectPunct(";");
 }
 
-bool AutomatonParser::parseShadow() {
-  L.advance();
-  if (!token().is(Kind::Word))
-    return expected("the shadow's name");
-  Current->Shadows.push_back({token().Range, token().Text.str()});
-  L.advance();
-  return expectPunct(";");
+/// `SHADOW name;` or `BLOCKS name;`.
+template <class Named>
+static bool parseName(AutomatonReader &In, StringRef What,
+                      std::vector<Named> &Into) {
+  In.advance();
+  if (!In.is(Token::Kind::Word))
+    return In.expected(What);
+  Into.push_back({In.token().Range, In.token().Text.str()});
+  In.advance();
+  return In.expectPunct(";");
 }
 
-bool AutomatonParser::parseBlocks() {
-  L.advance();
-  if (!token().is(Kind::Word))
-    return expected("the name of the set of blocks");
-  Current->BlockSets.push_back({token().Range, token().Text.str()});
-  L.advance();
-  return expectPunct(";");
-}
-
-bool AutomatonParser::parseInitial() {
-  TextRange Begin = token().Range;
-  L.advance();
-  if (!expectWord("STATE")) {
-    Pending.StateLost = true;
+static bool parseInitial(AutomatonReader &In) {
+  TextRange Begin = In.token().Range;
+  In.advance();
+  if (!In.expectWord("STATE")) {
+    In.Pending.StateLost = true;
     return false;
   }
-  if (!token().is(Kind::Word)) {
-    Pending.StateLost = true;
-    return expected("the name of the initial state");
+  if (!In.is(Token::Kind::Word)) {
+    In.Pending.StateLost = true;
+    return In.expected("the name of the initial state");
   }
-  if (!Pending.Initial.empty()) {
-    Diags.error(Begin, "an automaton has one initial state");
-    Diags.note(Pending.InitialRange,
-               "the initial state is '" + Twine(Pending.Initial) + "'");
+  if (!In.Pending.Initial.empty()) {
+    In.Diags.error(Begin, "an automaton has one initial state");
+    In.Diags.note(In.Pending.InitialRange,
+                  "the initial state is '" + Twine(In.Pending.Initial) + "'");
     return false;
   }
-  Pending.Initial = token().Text.str();
-  Pending.InitialRange = token().Range;
-  L.advance();
-  return expectPunct(";");
+  In.Pending.Initial = In.token().Text.str();
+  In.Pending.InitialRange = In.token().Range;
+  In.advance();
+  return In.expectPunct(";");
 }
 
 //===----------------------------------------------------------------------===//
 // States
 //===----------------------------------------------------------------------===//
 
-bool AutomatonParser::parseState() {
-  State S;
-  if (token().isWord("TARGET")) {
-    S.IsTarget = true;
-    L.advance();
-  } else if (token().isWord("ACCEPTING")) {
-    S.IsAccepting = true;
-    if (Current->K != Automaton::Kind::Condition)
-      Diags.error(token().Range,
-                  "only a CONDITION automaton has accepting states");
-    L.advance();
-  } else if (token().isWord("PENDING") || token().isWord("FAIR")) {
-    S.IsPending = true;
-    S.IsFair = token().isWord("FAIR");
-    if (Current->K == Automaton::Kind::Condition ||
-        Current->ForEach != Automaton::Each::Program)
-      Diags.error(token().Range, "only an automaton that observes the whole "
-                                 "program has pending states");
-    L.advance();
-  }
-  // Whatever is wrong with the header, the state's name stays unknown, and its
-  // transitions are not complained about.
-  bool SavedLost = Pending.StateLost;
-  Pending.StateLost = InLostState = true;
-  if (!expectWord("STATE"))
-    return false;
-  if (token().isWord("USEFIRST") || token().isWord("USEALL")) {
-    S.UseFirst = token().isWord("USEFIRST");
-    L.advance();
-  }
-  if (!token().is(Kind::Word))
-    return expected("the state's name");
-  S.Name = token().Text.str();
-  S.Range = token().Range;
-  L.advance();
-  if (token().is(Kind::Word) && !token().isWord("AT")) {
-    // `STATE USEFRST Head :`
-    StringRef Nearest = nearestWord(S.Name, {"USEFIRST", "USEALL"});
-    if (!Nearest.empty()) {
-      Diags.error(S.Range,
-                  "unknown keyword '" + Twine(S.Name) + "'" +
-                      didYouMean(Nearest),
-                  Nearest);
-      return false;
-    }
-  }
-  if (token().isWord("AT") && !parseAt(S))
-    return false;
-  if (!expectPunct(":"))
-    return false;
-  Pending.StateLost = SavedLost;
-  InLostState = false;
-
-  Current->States.push_back(std::move(S));
-  while (startsTransition(token()) && !Diags.full()) {
-    if (token().isWord("INVARIANT")) {
-      Diags.error(token().Range,
-                  "a state invariant cannot be woven; write it as an ASSERT");
-      skipToNextItem();
-      continue;
-    }
-    bool Known = token().isPunct("(") || token().isPunct("!") ||
-                 is_contained(TransitionWords, token().Text) ||
-                 token().isWord("true") || token().isWord("false");
-    Known |= startsTest() || token().isWord("CHECK");
-    if (!Known && !refuseQuery()) {
-      StringRef Nearest = nearestWord(token().Text, TransitionWords);
-      if (isItemWord(Nearest))
-        Pending.StateLost = true;
-      if (Nearest.empty())
-        expected("a transition");
-      else
-        unknownWord("keyword", TransitionWords);
-      Known = false;
-    }
-    if (!Known || !parseTransition(Current->States.back()))
-      skipToNextItem();
-  }
-  if (!atItemStart())
-    return expected("a transition");
+static bool parseAt(AutomatonReader &In, State &S) {
+  In.advance();
+  if (!In.is(Token::Kind::Word))
+    return In.expected("a location after AT");
+  const StringRef *Found = find(AtWords, In.token().Text);
+  if (Found == std::end(AtWords))
+    return In.unknownWord("location", AtWords);
+  S.Where = static_cast<At>(Found - AtWords); // they are in the order of At
+  In.advance();
   return true;
 }
 
-bool AutomatonParser::parseAt(State &S) {
-  L.advance();
-  if (!token().is(Kind::Word))
-    return expected("a location after AT");
-  int Index = -1;
-  for (int I = 0; I != static_cast<int>(sizeof(AtWords) / sizeof(*AtWords));
-       ++I)
-    if (token().Text == AtWords[I])
-      Index = I;
-  if (Index < 0)
-    return unknownWord("location", AtWords);
-  S.Where = static_cast<At>(Index); // AtWords is in the order of At
-  L.advance();
+static bool parseState(AutomatonReader &In) {
+  State S;
+  if (In.isWord("TARGET")) {
+    S.IsTarget = true;
+    In.advance();
+  } else if (In.isWord("ACCEPTING")) {
+    S.IsAccepting = true;
+    if (In.Current->K != Automaton::Kind::Condition)
+      In.Diags.error(In.token().Range,
+                     "only a CONDITION automaton has accepting states");
+    In.advance();
+  } else if (In.isWord("PENDING") || In.isWord("FAIR")) {
+    S.IsPending = true;
+    S.IsFair = In.isWord("FAIR");
+    if (In.Current->K == Automaton::Kind::Condition ||
+        In.Current->ForEach != Automaton::Each::Program)
+      In.Diags.error(In.token().Range,
+                     "only an automaton that observes the whole "
+                     "program has pending states");
+    In.advance();
+  }
+  // Whatever is wrong with the header, the state's name stays unknown, and its
+  // transitions are not complained about.
+  bool SavedLost = In.Pending.StateLost;
+  In.Pending.StateLost = In.InLostState = true;
+  if (!In.expectWord("STATE"))
+    return false;
+  if (In.isWord("USEFIRST") || In.isWord("USEALL")) {
+    S.UseFirst = In.isWord("USEFIRST");
+    In.advance();
+  }
+  if (!In.is(Token::Kind::Word))
+    return In.expected("the state's name");
+  S.Name = In.token().Text.str();
+  S.Range = In.token().Range;
+  In.advance();
+  if (In.is(Token::Kind::Word) && !In.isWord("AT")) {
+    // `STATE USEFRST Head :`
+    StringRef Nearest = nearestWord(S.Name, {"USEFIRST", "USEALL"});
+    if (!Nearest.empty()) {
+      In.Diags.error(S.Range,
+                     "unknown keyword '" + Twine(S.Name) + "'" +
+                         didYouMean(Nearest),
+                     Nearest);
+      return false;
+    }
+  }
+  if (In.isWord("AT") && !parseAt(In, S))
+    return false;
+  if (!In.expectPunct(":"))
+    return false;
+  In.Pending.StateLost = SavedLost;
+  In.InLostState = false;
+
+  In.Current->States.push_back(std::move(S));
+  while (startsTransition(In.token()) && !In.Diags.full()) {
+    if (In.isWord("INVARIANT")) {
+      In.Diags.error(
+          In.token().Range,
+          "a state invariant cannot be woven; write it as an ASSERT");
+      In.skipToNextItem();
+      continue;
+    }
+    bool Known = In.isPunct("(") || In.isPunct("!") ||
+                 is_contained(TransitionWords, In.token().Text) ||
+                 In.isWord("true") || In.isWord("false");
+    Known |= startsTest(In) || In.isWord("CHECK");
+    if (!Known && !refuseQuery(In)) {
+      StringRef Nearest = nearestWord(In.token().Text, TransitionWords);
+      if (isItemWord(Nearest))
+        In.Pending.StateLost = true;
+      if (Nearest.empty())
+        In.expected("a transition");
+      else
+        In.unknownWord("keyword", TransitionWords);
+      Known = false;
+    }
+    if (!Known || !parseTransition(In, In.Current->States.back()))
+      In.skipToNextItem();
+  }
+  if (!In.atItemStart())
+    return In.expected("a transition");
   return true;
+}
+
+//===----------------------------------------------------------------------===//
+// Files and automata
+//===----------------------------------------------------------------------===//
+
+static bool parseForEach(AutomatonReader &In, Automaton &A) {
+  TextRange Begin = In.token().Range;
+  In.advance();
+  if (!In.expectWord("EACH"))
+    return false;
+  if (!In.is(Token::Kind::Word))
+    return In.expected("'LOOP', 'FUNCTION' or 'ALLOCATION'");
+  A.ForEach = StringSwitch<Automaton::Each>(In.token().Text)
+                  .Case("LOOP", Automaton::Each::Loop)
+                  .Case("FUNCTION", Automaton::Each::Function)
+                  .Case("ALLOCATION", Automaton::Each::Allocation)
+                  .Default(Automaton::Each::Program);
+  if (A.ForEach == Automaton::Each::Program)
+    return In.unknownWord("place", EachWords);
+  In.advance();
+  if (A.K != Automaton::Kind::Instrumentation)
+    In.Diags.error(In.since(Begin),
+                   "FOR EACH needs an INSTRUMENTATION automaton");
+  return true;
+}
+
+static bool parseHeader(AutomatonReader &In, Automaton &A) {
+  // The bare form is CPAchecker's, where CONTROL is the default.
+  A.K = Automaton::Kind::Control;
+  if (!In.isWord("AUTOMATON")) {
+    A.K = StringSwitch<Automaton::Kind>(In.token().Text)
+              .Case("OBSERVER", Automaton::Kind::Observer)
+              .Case("CONTROL", Automaton::Kind::Control)
+              .Case("CONDITION", Automaton::Kind::Condition)
+              .Default(Automaton::Kind::Instrumentation);
+    In.advance();
+  }
+  if (!In.expectWord("AUTOMATON"))
+    return false;
+  if (!In.is(Token::Kind::Word))
+    return In.expected("the automaton's name");
+  A.Name = In.token().Text.str();
+  A.NameRange = In.token().Range;
+  In.advance();
+  return !In.isWord("FOR") || parseForEach(In, A);
+}
+
+/// One declaration, or one state with its transitions.
+static bool parseItem(AutomatonReader &In) {
+  if (In.isWord("PROPERTY") || In.isWord("DOUBT") || In.isWord("SAYS"))
+    return parseText(In);
+  if (In.isWord("DEFAULT"))
+    return parseDefault(In);
+  if (In.isWord("NATIVE"))
+    return parseNative(In);
+  if (In.isWord("SOURCE"))
+    return parseProgram(In);
+  if (In.isWord("EXECUTED"))
+    return parseExecuted(In);
+  if (In.isWord("LOCAL"))
+    return parseLocal(In);
+  if (In.isWord("SHADOW"))
+    return parseName(In, "the shadow's name", In.Current->Shadows);
+  if (In.isWord("BLOCKS"))
+    return parseName(In, "the name of the set of blocks",
+                     In.Current->BlockSets);
+  if (In.isWord("INITIAL"))
+    return parseInitial(In);
+  if (In.isWord("STATE") || In.isWord("TARGET") || In.isWord("ACCEPTING") ||
+      In.isWord("PENDING") || In.isWord("FAIR"))
+    return parseState(In);
+  if (!In.is(Token::Kind::Word))
+    return In.expected("a state");
+  if (In.isWord("MATCH") || In.isWord("TRUE")) {
+    if (!In.InLostState)
+      In.Diags.error(In.token().Range, "a transition must stand in a state");
+    return false;
+  }
+  In.Pending.StateLost = true;
+  In.InLostState = true;
+  return In.unknownWord("keyword", ItemWords);
+}
+
+static bool parseAutomaton(AutomatonReader &In, Automaton &A) {
+  if (!parseHeader(In, A)) {
+    In.Pending.StateLost = true;
+    In.skipToNextItem();
+  }
+  while (!In.isWord("END") && !In.Diags.full()) {
+    if (In.is(Token::Kind::Eof)) {
+      In.Diags.error(In.L.endOfPrevious(),
+                     "expected 'END AUTOMATON' before the end of the file");
+      if (!A.Name.empty())
+        In.Diags.note(A.NameRange,
+                      "automaton '" + Twine(A.Name) + "' begins here");
+      In.Pending.StateLost = true; // the missing rest may define it
+      return false;
+    }
+    if (!parseItem(In))
+      In.skipToNextItem();
+  }
+  if (In.Diags.full())
+    return false;
+  In.advance();
+  if (!In.expectWord("AUTOMATON"))
+    return false;
+  In.skipPunct(";"); // harmless, and easily written
+  return true;
+}
+
+static void parseFile(AutomatonReader &In, std::vector<Automaton> &Automata) {
+  bool Lost = false;
+  while (!In.is(Token::Kind::Eof) && !In.Diags.full()) {
+    if (!In.is(Token::Kind::Word) ||
+        !is_contained(FileWords, In.token().Text)) {
+      if (!Lost && In.isWord("ASSERT"))
+        In.Diags.error(In.token().Range,
+                       "an assertion must stand in an automaton");
+      else if (!Lost && In.is(Token::Kind::Word))
+        In.unknownWord("keyword", FileWords);
+      else if (!Lost)
+        In.expected("an automaton");
+      Lost = true;
+      In.advance();
+      continue;
+    }
+    Automata.emplace_back();
+    In.Pending = PendingNames();
+    In.Current = &Automata.back();
+    Lost = !parseAutomaton(In, Automata.back());
+    checkAutomaton(Automata.back(), In.Pending, In.Options, In.Diags);
+  }
+  if (Automata.empty() && !In.Diags.mark().Errors)
+    In.Diags.error(In.L.endOfPrevious(), "the file contains no automaton");
+  checkFile(Automata, In.Diags);
+}
+
+ParsedAutomata parseAutomata(SourceText &Text, ParseOptions Options) {
+  ParsedAutomata Result;
+  AutomatonReader In(Text, Result.Diagnostics, Options);
+  parseFile(In, Result.Automata);
+  sortByPlace(Result.Diagnostics);
+  return Result;
 }
 
 } // namespace transver

@@ -305,13 +305,7 @@ void printState(raw_ostream &OS, const Automaton &A, const State &S) {
   OS << " :\n";
   for (const Transition &T : S.Transitions) {
     OS << "  ";
-    printTrigger(OS, *T.When);
-    if (T.Where) {
-      OS << " WHERE ";
-      printTypeTest(OS, *T.Where);
-    }
-    if (T.Place != Placement::Default)
-      OS << (T.Place == Placement::Before ? " BEFORE" : " AFTER");
+    printHead(OS, T);
     OS << " -> ";
     for (const Action &Act : T.Actions) {
       printAction(OS, Act);
@@ -359,6 +353,16 @@ void printTrigger(raw_ostream &OS, const Trigger &T) {
 
 void printTypeTest(raw_ostream &OS, const TypeTest &T) {
   printTree(OS, T, [&](const TypeTest &Leaf) { printTypeTestLeaf(OS, Leaf); });
+}
+
+void printHead(raw_ostream &OS, const Transition &T) {
+  printTrigger(OS, *T.When);
+  if (T.Where) {
+    OS << " WHERE ";
+    printTypeTest(OS, *T.Where);
+  }
+  if (T.Place != Placement::Default)
+    OS << (T.Place == Placement::Before ? " BEFORE" : " AFTER");
 }
 
 void printAction(raw_ostream &OS, const Action &A) {

@@ -52,13 +52,7 @@ std::string targetNode(const Automaton &A, const Transition &T) {
 std::string transitionLabel(const Transition &T) {
   std::string Label;
   raw_string_ostream OS(Label);
-  printTrigger(OS, *T.When);
-  if (T.Where) {
-    OS << " WHERE ";
-    printTypeTest(OS, *T.Where);
-  }
-  if (T.Place != Placement::Default)
-    OS << (T.Place == Placement::Before ? " BEFORE" : " AFTER");
+  printHead(OS, T);
   for (const Action &A : T.Actions) {
     OS << '\n';
     printAction(OS, A);

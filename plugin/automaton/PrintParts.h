@@ -13,6 +13,8 @@ namespace transver {
 
 void printTrigger(llvm::raw_ostream &OS, const Trigger &T);
 void printTypeTest(llvm::raw_ostream &OS, const TypeTest &T);
+/// What stands before the arrow.
+void printHead(llvm::raw_ostream &OS, const Transition &T);
 void printAction(llvm::raw_ostream &OS, const Action &A);
 /// What a picture says of a transition, a line for its trigger and for each
 /// action.

@@ -24,78 +24,78 @@ namespace transver {
 // Declarations
 //===----------------------------------------------------------------------===//
 
-/// `set<string> held = ["a", "b"];` and CPAchecker's other spelling, `set held
-/// <string> = […];`.
-bool AutomatonParser::parseSet() {
-  ElementSet Set;
-  L.advance(); // set
-  auto ParseName = [&] {
-    if (!token().is(Kind::Word))
-      return expected("the set's name");
-    Set.Range = token().Range;
-    Set.Name = token().Text.str();
-    L.advance();
-    return true;
-  };
-  bool NameFirst = token().is(Kind::Word);
-  if ((NameFirst && !ParseName()) || !expectPunct("<"))
-    return false;
-  if (!token().isWord("string") && !token().isWord("int")) {
-    Diags.error(token().Range, "the elements of a set are 'int' or 'string'");
-    return false;
-  }
-  Set.OfTexts = token().isWord("string");
-  L.advance();
-  if (!expectPunct(">") || (!NameFirst && !ParseName()))
-    return false;
-  // Known from now on, whatever is wrong with its elements.
-  Current->ElementSets.push_back(std::move(Set));
-  if (token().isPunct("=")) {
-    L.advance();
-    if (!parseElements(Current->ElementSets.back()))
-      return false;
-  }
-  return expectPunct(";");
-}
-
 /// `[1, -2]` or `["a", b]`; the text of an element without quotes is what
 /// stands there.
-bool AutomatonParser::parseElements(ElementSet &Set) {
-  if (!expectPunct("["))
+static bool parseElements(AutomatonReader &In, ElementSet &Set) {
+  if (!In.expectPunct("["))
     return false;
-  while (!token().isPunct("]")) {
+  while (!In.isPunct("]")) {
     std::vector<Token> Tokens;
     for (unsigned Open = 0;
-         !token().is(Kind::Eof) && !token().isPunct(";") &&
-         (Open > 0 || (!token().isPunct(",") && !token().isPunct("]")));
-         L.advance()) {
-      if (token().is(Kind::Bad))
+         !In.is(Token::Kind::Eof) && !In.isPunct(";") &&
+         (Open > 0 || (!In.isPunct(",") && !In.isPunct("]")));
+         In.advance()) {
+      if (In.is(Token::Kind::Bad))
         return false;
-      Open += token().isPunct("(") || token().isPunct("[");
-      Open -= Open > 0 && (token().isPunct(")") || token().isPunct("]"));
-      Tokens.push_back(token());
+      Open += In.isPunct("(") || In.isPunct("[");
+      Open -= Open > 0 && (In.isPunct(")") || In.isPunct("]"));
+      Tokens.push_back(In.token());
     }
     if (Tokens.empty())
-      return expected("an element");
+      return In.expected("an element");
     std::string Text = joinTokens(Tokens);
     long long Value;
-    bool IsText = Tokens.front().is(Kind::String);
+    bool IsText = Tokens.front().is(Token::Kind::String);
     if (Set.OfTexts) {
       Set.Init.push_back(IsText ? unescape(withoutQuotes(Text)) : Text);
     } else if (IsText || StringRef(Text).getAsInteger(0, Value)) {
-      Diags.error(Tokens.front().Range,
-                  "an element of a set<int> is an integer");
+      In.Diags.error(Tokens.front().Range,
+                     "an element of a set<int> is an integer");
       return false;
     } else {
       Set.Init.push_back(std::to_string(Value));
     }
-    if (token().isPunct(","))
-      L.advance();
-    else if (!token().isPunct("]"))
-      return expected("',' or ']'");
+    if (In.isPunct(","))
+      In.advance();
+    else if (!In.isPunct("]"))
+      return In.expected("',' or ']'");
   }
-  L.advance();
+  In.advance();
   return true;
+}
+
+/// `set<string> held = ["a", "b"];` and CPAchecker's other spelling, `set held
+/// <string> = […];`.
+bool parseSet(AutomatonReader &In) {
+  ElementSet Set;
+  In.advance(); // set
+  auto ParseName = [&] {
+    if (!In.is(Token::Kind::Word))
+      return In.expected("the set's name");
+    Set.Range = In.token().Range;
+    Set.Name = In.token().Text.str();
+    In.advance();
+    return true;
+  };
+  bool NameFirst = In.is(Token::Kind::Word);
+  if ((NameFirst && !ParseName()) || !In.expectPunct("<"))
+    return false;
+  if (!In.isWord("string") && !In.isWord("int")) {
+    In.Diags.error(In.token().Range,
+                   "the elements of a set are 'int' or 'string'");
+    return false;
+  }
+  Set.OfTexts = In.isWord("string");
+  In.advance();
+  if (!In.expectPunct(">") || (!NameFirst && !ParseName()))
+    return false;
+  // Known from now on, whatever is wrong with its elements.
+  In.Current->ElementSets.push_back(std::move(Set));
+  if (In.skipPunct("=")) {
+    if (!parseElements(In, In.Current->ElementSets.back()))
+      return false;
+  }
+  return In.expectPunct(";");
 }
 
 //===----------------------------------------------------------------------===//
