@@ -81,29 +81,88 @@ bool isGivenNone(const FunctionDecl &F) {
   });
 }
 
+/// Whether T asks for a line, a branch or a value, as a user may do of the
+/// program's own code only. OnlyCalls: nothing else that the function does can be wrong.
+bool isOfCode(const Trigger &T, bool OnlyCalls) {
+  switch (T.K) {
+  case Trigger::Kind::Pattern:
+    return !isForCaller(T.Pattern) ||
+           (OnlyCalls && (T.Pattern.Expr->K != CExpr::Kind::Call ||
+                          isAccessPattern(*T.Pattern.Expr)));
+  case Trigger::Kind::Not:
+  case Trigger::Kind::And:
+  case Trigger::Kind::Or:
+  case Trigger::Kind::FunctionCall:
+  case Trigger::Kind::Exit:
+  case Trigger::Kind::Test:
+    return false;
+  default:
+    return true;
+  }
+}
+
+/// What CPAchecker would have as an edge: the text of a whole statement, a
+/// condition.
+bool isStep(const Edge &E, bool InWorld) {
+  if (InWorld && E.Op.K != Operation::Kind::Call)
+    return false;
+  switch (E.Op.K) {
+  case Operation::Kind::Assume:
+  case Operation::Kind::Declare:
+  case Operation::Kind::FunctionReturn:
+    return true;
+  case Operation::Kind::Evaluate:
+  case Operation::Kind::Call:
+  case Operation::Kind::Return: {
+    const auto *Node = dyn_cast<Expr>(E.Op.Node);
+    if (!Node)
+      return true; // an asm statement
+    const auto *Whole = dyn_cast_or_null<Expr>(E.Statement);
+    return Whole && Whole->IgnoreParenCasts() == Node;
+  }
+  default:
+    return false;
+  }
+}
+
+/// Which values a function computes for nobody.
+class Discards {
+public:
+  explicit Discards(const FunctionDecl &F) : F(F) {}
+
+  /// Whether nobody uses the value of E's expression.
+  bool isThrownAway(const Edge &E) {
+    if (!isDiscarded(cast<Expr>(E.Op.Node), E.Statement))
+      return false;
+    if (!KnowsValues)
+      valuesOfStatementExpressions(F.getBody(), Values);
+    KnowsValues = true;
+    return !Values.count(E.Statement);
+  }
+
+private:
+  const FunctionDecl &F;
+  bool KnowsValues = false;
+  llvm::DenseSet<const Stmt *> Values; ///< of statement expressions
+};
+
 /// Matches the triggers of one automaton against the edges of one function.
 class EdgeMatcher {
 public:
   EdgeMatcher(UnitCFAs &Unit, const Observation &O, const Candidates &Possible,
               const CFA &C)
-      : Unit(Unit), Context(Unit.Context), A(*O.A),
-        OwnAllocation(O.OwnAllocation), C(C), Text(Context),
+      : Instance(C, Unit.Wanted.Loops), Unit(Unit), Context(Unit.Context),
+        A(*O.A), OwnAllocation(O.OwnAllocation), C(C), Text(Context),
         Asked(Possible.asked()), InWorld(isOfWorld(*C.Function)),
-        OnlyCalls(InWorld && isGivenNone(*C.Function)) {
+        OnlyCalls(InWorld && isGivenNone(*C.Function)), Values(*C.Function) {
     if (A.isOfCPAchecker())
       Observed.emplace(A, *C.Function, Context);
-    if (!Unit.Wanted.Loops)
-      return;
-    for (const Location &L : C.Locations)
-      if (L.IsLoopHead && L.Loop)
-        Loops.insert(L.Loop);
   }
 
   /// The statement that begins; null for what an edge does.
   const Stmt *Beginning = nullptr;
 
-  /// The head of the loop whose instance matches; NoLoop if it is one for all.
-  LocationId Loop = NoLoop;
+  LoopInstance Instance; ///< that matches
 
   /// The alternatives of state Q at the event At of E. Among: the transitions
   /// that could match.
@@ -112,18 +171,17 @@ public:
                                         const Edge &E, Event At) {
     std::vector<Alternative> Found;
     const State &S = A.States[Q];
-    AtLabel = At == Event::Label;
-    RoundBegins = At == Event::RoundBegins;
-    ProgramEnds = At == Event::ProgramEnds;
+    Now = At;
     if (Among.empty() || !annotationHolds(S.Where, E))
       return Found;
     for (unsigned I : Among) {
       const Transition &T = S.Transitions[I];
-      if ((RoundBegins && !mentions(*T.When, Trigger::Kind::Cond)) ||
-          (ProgramEnds && S.Where != At::Exit &&
+      if ((Now == Event::RoundBegins &&
+           !mentions(*T.When, Trigger::Kind::Cond)) ||
+          (Now == Event::ProgramEnds && S.Where != At::Exit &&
            !mentions(*T.When, Trigger::Kind::Exit)) ||
           (Beginning && !mentions(*T.When, Trigger::Kind::Statement)) ||
-          (AtLabel && !mentions(*T.When, Trigger::Kind::Label)))
+          (Now == Event::Label && !mentions(*T.When, Trigger::Kind::Label)))
         continue;
       SeesEdges = Observed && T.Place == Placement::Default;
       bool Certain = false;
@@ -187,8 +245,8 @@ private:
 
   /// Whether `TRUE` matches the edge of Op.
   bool isAnyEdge(const Operation &Op) const {
-    if (AtLabel || SeesEdges)
-      return AtLabel || Observed->has(Op);
+    if (Now == Event::Label || SeesEdges)
+      return Now == Event::Label || Observed->has(Op);
     return Op.K != Operation::Kind::Blank && Op.K != Operation::Kind::Read &&
            Op.K != Operation::Kind::Load && Op.K != Operation::Kind::Convert &&
            Op.K != Operation::Kind::Return;
@@ -196,15 +254,16 @@ private:
 
   /// Whether a trigger with `!` can match E.
   bool mayNegate(const Edge &E) const {
-    return AtLabel || (SeesEdges && !InWorld ? Observed->has(E.Op) : isStep(E));
+    return Now == Event::Label ||
+           (SeesEdges && !InWorld ? Observed->has(E.Op) : isStep(E, InWorld));
   }
 
-  /// Whether the operation of T stands before E; a call is two events (D4).
+  /// Whether the operation of T stands before E; a call is two events.
   bool isBefore(const Transition &T, const Edge &E,
                 const Alternative &Alt) const {
-    if (Beginning || AtLabel || Alt.AtLoopEntry || ProgramEnds ||
-        T.When->K == Trigger::Kind::Exit || T.When->K == Trigger::Kind::Label ||
-        E.Op.K == Operation::Kind::Convert)
+    if (Beginning || Now == Event::Label || Alt.AtLoopEntry ||
+        Now == Event::ProgramEnds || T.When->K == Trigger::Kind::Exit ||
+        T.When->K == Trigger::Kind::Label || E.Op.K == Operation::Kind::Convert)
       // Nothing comes after; a label is before its statement, and what is to
       // be known of a conversion is its value before.
       return true;
@@ -227,31 +286,11 @@ private:
     }
   }
 
-  /// Whether T asks for a line, a branch or a value, as a user may do of the
-  /// program's own code only.
-  bool isOfCode(const Trigger &T) const {
-    switch (T.K) {
-    case Trigger::Kind::Pattern:
-      return !isForCaller(T.Pattern) ||
-             (OnlyCalls && (T.Pattern.Expr->K != CExpr::Kind::Call ||
-                            isAccessPattern(*T.Pattern.Expr)));
-    case Trigger::Kind::Not:
-    case Trigger::Kind::And:
-    case Trigger::Kind::Or:
-    case Trigger::Kind::FunctionCall:
-    case Trigger::Kind::Exit:
-    case Trigger::Kind::Test:
-      return false;
-    default:
-      return true;
-    }
-  }
-
   bool matches(const Trigger &T, const Edge &E, Alternative &Alt) {
     using Kind = Trigger::Kind;
     const Operation &Op = E.Op;
-    if ((InWorld && isOfCode(T)) ||
-        (AtLabel && T.Operands.empty() && T.K != Kind::Label &&
+    if ((InWorld && isOfCode(T, OnlyCalls)) ||
+        (Now == Event::Label && T.Operands.empty() && T.K != Kind::Label &&
          T.K != Kind::Place && T.K != Kind::True))
       return false;
     switch (T.K) {
@@ -291,7 +330,7 @@ private:
       return matchesWritten(T, E);
     case Kind::Label: {
       const LabelDecl *Label = C.Locations[E.From].Label;
-      if (!Label || (Observed && !AtLabel))
+      if (!Label || (Observed && Now != Event::Label))
         return false;
       return T.IsRegex ? llvm::Regex(posixRegex(T.Text)).match(Label->getName())
                        : Label->getName() == T.Text;
@@ -310,12 +349,14 @@ private:
     case Kind::FunctionExit:
       return Op.K == Operation::Kind::FunctionReturn;
     case Kind::Cond:
-      if (RoundBegins)
-        return Alt.AtLoopEntry = isOwnHead(E.From);
-      return !(isOwnHead(E.From) && beginsRound(C.Locations[E.From])) &&
-             outcome(E) == LoopOutcome::GoesOn && !isa<DoStmt>(E.Statement);
+      if (Now == Event::RoundBegins)
+        return Alt.AtLoopEntry = Instance.isOwnHead(E.From);
+      return !(Instance.isOwnHead(E.From) &&
+               beginsRound(C.Locations[E.From])) &&
+             Instance.outcome(E) == LoopOutcome::GoesOn &&
+             !isa<DoStmt>(E.Statement);
     case Kind::NotCond:
-      return outcome(E) == LoopOutcome::Leaves;
+      return Instance.outcome(E) == LoopOutcome::Leaves;
     case Kind::Statement:
       return Beginning != nullptr;
     case Kind::Branch: {
@@ -345,7 +386,7 @@ private:
   /// A trigger that asks for the text or the line of a step.
   bool matchesWritten(const Trigger &T, const Edge &E) const {
     const std::optional<Edge> Step = SeesEdges ? Observed->writtenAt(E) : E;
-    if (!Step || !isStep(*Step))
+    if (!Step || !isStep(*Step, InWorld))
       return false;
     if (T.K == Trigger::Kind::CoversLines)
       return llvm::is_contained(T.Lines, lineOf(*Step));
@@ -364,7 +405,7 @@ private:
     case At::False:
       return false;
     case At::LoopHead:
-      return isAtHead(E);
+      return Instance.isAtHead(E);
     case At::Init:
       return E.Op.K == Operation::Kind::FunctionEntry && C.Function->isMain();
     case At::FunctionEntry:
@@ -380,7 +421,8 @@ private:
   /// What is observed is the end of the program, which E brings. To CPAchecker
   /// it is no event of its own.
   bool isProgramEnd(const Edge &E) {
-    return ProgramEnds == (A.K == Automaton::Kind::Instrumentation) &&
+    return (Now == Event::ProgramEnds) ==
+               (A.K == Automaton::Kind::Instrumentation) &&
            endAt(E).Is;
   }
 
@@ -390,64 +432,15 @@ private:
     return End.second;
   }
 
-  bool isOwnHead(LocationId L) const { return Loop == NoLoop || Loop == L; }
-
-  /// E leaves a loop head, or decides whether a loop goes on.
-  bool isAtHead(const Edge &E) const {
-    return (C.Locations[E.From].IsLoopHead && isOwnHead(E.From)) ||
-           outcome(E) != LoopOutcome::Open;
-  }
-
-  LoopOutcome outcome(const Edge &E) const {
-    if (!Loops.count(E.Statement) ||
-        (Loop != NoLoop && C.Locations[Loop].Loop != E.Statement))
-      return LoopOutcome::Open;
-    return loopOutcome(E);
-  }
-
   /// OfLoop: that of the loop which goes on, or ends, by E.
   unsigned lineOf(const Edge &E, bool OfLoop = false) const {
     const SourceManager &SM = Context.getSourceManager();
-    const Stmt *Node = !OfLoop       ? E.Op.Node
-                       : RoundBegins ? C.Locations[E.From].Loop
-                                     : E.Statement;
+    const Stmt *Node = !OfLoop                     ? E.Op.Node
+                       : Now == Event::RoundBegins ? C.Locations[E.From].Loop
+                                                   : E.Statement;
     SourceLocation Loc = Node ? Node->getBeginLoc() : C.Locations[E.From].Where;
     PresumedLoc Place = SM.getPresumedLoc(Loc);
     return Place.isValid() ? Place.getLine() : 0;
-  }
-
-  /// What CPAchecker would have as an edge: the text of a whole statement, a
-  /// condition.
-  bool isStep(const Edge &E) const {
-    if (InWorld && E.Op.K != Operation::Kind::Call)
-      return false;
-    switch (E.Op.K) {
-    case Operation::Kind::Assume:
-    case Operation::Kind::Declare:
-    case Operation::Kind::FunctionReturn:
-      return true;
-    case Operation::Kind::Evaluate:
-    case Operation::Kind::Call:
-    case Operation::Kind::Return: {
-      const auto *Node = dyn_cast<Expr>(E.Op.Node);
-      if (!Node)
-        return true; // an asm statement
-      const auto *Whole = dyn_cast_or_null<Expr>(E.Statement);
-      return Whole && Whole->IgnoreParenCasts() == Node;
-    }
-    default:
-      return false;
-    }
-  }
-
-  /// Whether nobody uses the value of E's expression.
-  bool isThrownAway(const Edge &E) {
-    if (!isDiscarded(cast<Expr>(E.Op.Node), E.Statement))
-      return false;
-    if (!KnowsValues)
-      valuesOfStatementExpressions(C.Function->getBody(), Values);
-    KnowsValues = true;
-    return !Values.count(E.Statement);
   }
 
   bool matchPattern(const CPattern &P, const Edge &E, Alternative &Alt) {
@@ -458,7 +451,7 @@ private:
       Alt.Bound.clear();
       Alt.Bound.resize(1);
       Alt.Bound[0].E = cast<Expr>(E.Op.Node);
-      Alt.Bound[0].IsDiscarded = Asked.Use && isThrownAway(E);
+      Alt.Bound[0].IsDiscarded = Asked.Use && Values.isThrownAway(E);
       return matchBound(*P.Expr->Operands[1], LValue, Context, Alt.Bound);
     }
     CallGuard Guard;
@@ -486,17 +479,14 @@ private:
   EdgeText Text;
   const Candidates::Questions Asked;
   const bool InWorld;
-  const bool OnlyCalls; ///< of what it does something can be wrong
+  const bool OnlyCalls;                    ///< see isOfCode
   std::pair<const Edge *, ProgramEnd> End; ///< of the edge that is looked at
-  /// The event that is looked at is of that kind.
-  bool AtLabel = false, RoundBegins = false, ProgramEnds = false;
-  std::optional<ObservedEdges> Observed; ///< by an automaton of CPAchecker
+  Event Now = Event::Before;               ///< that is looked at
+  std::optional<ObservedEdges> Observed;   ///< by an automaton of CPAchecker
   /// The transition that is looked at speaks of these: BEFORE and AFTER are
   /// said of operations.
   bool SeesEdges = false;
-  bool KnowsValues = false;
-  llvm::DenseSet<const Stmt *> Values; ///< of statement expressions
-  llvm::DenseSet<const Stmt *> Loops;  ///< the statements that are loops
+  Discards Values;
 };
 
 } // namespace
@@ -524,7 +514,7 @@ EventReactions reactionsOf(UnitCFAs &Unit, const Observation &O,
       if (Found.empty())
         continue;
       if (!Any)
-        All.push_back({I, At, Matcher.Loop, Matcher.Beginning, {}});
+        All.push_back({I, At, Matcher.Instance.Head, Matcher.Beginning, {}});
       Any = true;
       All.back().ByState.resize(A.States.size());
       All.back().ByState[Q] = std::move(Found);
@@ -558,7 +548,7 @@ EventReactions reactionsOf(UnitCFAs &Unit, const Observation &O,
       LoopsOf->of(E, Loops);
     auto AddForLoops = [&](const Candidates::ByState &Own, Event At) {
       for (LocationId Loop : Loops) {
-        Matcher.Loop = Loop;
+        Matcher.Instance.Head = Loop;
         AddReactions(Own, I, At);
       }
     };

@@ -2,7 +2,7 @@
 //
 // Which transitions of an automaton fire at an edge, for each of its states,
 // and on which side of the edge. A call has two edges: the call holds what is
-// before it, the return what is after it (design D4).
+// before it, the return what is after it.
 //
 //===----------------------------------------------------------------------===//
 

@@ -60,4 +60,18 @@ void LoopsOfEdges::of(const Edge &E,
     Into.push_back(Found->second);
 }
 
+LoopInstance::LoopInstance(const CFA &C, bool HasLoops) : C(C) {
+  if (HasLoops)
+    for (const Location &L : C.Locations)
+      if (L.IsLoopHead && L.Loop)
+        Loops.insert(L.Loop);
+}
+
+LoopOutcome LoopInstance::outcome(const Edge &E) const {
+  if (!Loops.count(E.Statement) ||
+      (Head != NoLoop && C.Locations[Head].Loop != E.Statement))
+    return LoopOutcome::Open;
+  return loopOutcome(E);
+}
+
 } // namespace transver

@@ -31,6 +31,14 @@ const Expr *asMatched(const Expr *E) {
 
 namespace {
 
+std::string squeezed(StringRef S) {
+  std::string Out;
+  for (char C : S)
+    if (!isspace(static_cast<unsigned char>(C)))
+      Out += C;
+  return Out;
+}
+
 bool sameExpr(const Expr *A, const Expr *B, const ASTContext &Context) {
   llvm::FoldingSetNodeID First, Second;
   asMatched(A)->Profile(First, Context, /*Canonical=*/true);
@@ -216,17 +224,10 @@ private:
   }
 
   bool sameType(StringRef Text, QualType Type) {
-    auto Squeeze = [](StringRef S) {
-      std::string Out;
-      for (char C : S)
-        if (!isspace(static_cast<unsigned char>(C)))
-          Out += C;
-      return Out;
-    };
-    return Squeeze(Text) ==
-               Squeeze(Type.getAsString(Context.getPrintingPolicy())) ||
-           Squeeze(Text) == Squeeze(Type.getCanonicalType().getAsString(
-                                Context.getPrintingPolicy()));
+    return squeezed(Text) ==
+               squeezed(Type.getAsString(Context.getPrintingPolicy())) ||
+           squeezed(Text) == squeezed(Type.getCanonicalType().getAsString(
+                                 Context.getPrintingPolicy()));
   }
 
   ASTContext &Context;
@@ -346,16 +347,7 @@ bool mayHold(const CallExpr *Call, StringRef Name, ASTContext &Context) {
 }
 
 bool sameText(StringRef A, StringRef B) {
-  auto Squeeze = [](StringRef S) {
-    std::string Out;
-    for (char C : S)
-      if (!isspace(static_cast<unsigned char>(C)))
-        Out += C;
-    while (!Out.empty() && Out.back() == ';')
-      Out.pop_back();
-    return Out;
-  };
-  return Squeeze(A) == Squeeze(B);
+  return StringRef(squeezed(A)).rtrim(';') == StringRef(squeezed(B)).rtrim(';');
 }
 
 bool bindVariable(const CExpr &P, const VarDecl *V, Bindings &Bound) {

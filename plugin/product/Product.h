@@ -1,7 +1,7 @@
 //===- Product.h - Program times automaton ----------------------*- C++ -*-===//
 //
-// The sequentialization operator (TransVer, section 4, Algorithm 1) in the
-// reading of the design's D4: the automaton observes executions. For each edge
+// The sequentialization operator (TransVer, section 4, Algorithm 1), read in
+// this way: the automaton observes executions. For each edge
 // of the program's control-flow automata the product knows in which states of
 // the automaton the edge can be reached (across calls, recursion and function
 // pointers), and for each of these states the transitions that match.
