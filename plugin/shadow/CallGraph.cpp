@@ -21,6 +21,14 @@ bool givesAddress(const CallExpr &Call) {
   return F && F->getIdentifier() && F->getName() == "__builtin_addressof";
 }
 
+/// Other names by which somebody may mean what D says.
+static void noteNames(const Decl &D, llvm::StringSet<> &Aliased) {
+  if (const auto *A = D.getAttr<AliasAttr>())
+    Aliased.insert(A->getAliasee());
+  if (const auto *A = D.getAttr<AsmLabelAttr>())
+    Aliased.insert(A->getLabel());
+}
+
 bool CallGraph::TraverseFunctionDecl(FunctionDecl *F) {
   if (!F->doesThisDeclarationHaveABody())
     return Visitor::TraverseFunctionDecl(F);
@@ -32,7 +40,7 @@ bool CallGraph::TraverseFunctionDecl(FunctionDecl *F) {
 }
 
 bool CallGraph::VisitFunctionDecl(FunctionDecl *F) {
-  noteNames(*F);
+  noteNames(*F, Aliased);
   if (const auto *A = F->getAttr<IFuncAttr>())
     Aliased.insert(A->getResolver());
   return true;
@@ -43,7 +51,7 @@ bool CallGraph::VisitCallExpr(CallExpr *E) {
     write(namedVariable(E->getArg(0)->IgnoreParenImpCasts()));
     Addressed.insert(namedVariable(E->getArg(0)->IgnoreParenImpCasts()));
   }
-  OptionCalls += isCallOf(E, Trait::FindsOption);
+  Getopt.Calls += isCallOf(E, Trait::FindsOption);
   if (!E->getDirectCallee() ||
       llvm::any_of(E->arguments(), [](const Expr *Argument) {
         return Argument->getType()->isFunctionPointerType();
@@ -64,7 +72,7 @@ bool CallGraph::VisitCallExpr(CallExpr *E) {
 }
 
 bool CallGraph::VisitVarDecl(VarDecl *V) {
-  noteNames(*V);
+  noteNames(*V, Aliased);
   if (const auto *A = V->getAttr<CleanupAttr>())
     Shown.insert(A->getFunctionDecl()->getCanonicalDecl());
   if (V->hasGlobalStorage() && V->isFileVarDecl() &&
@@ -78,7 +86,7 @@ bool CallGraph::VisitBinaryOperator(BinaryOperator *E) {
     write(namedVariable(E->getLHS()));
   if (E->getOpcode() == BO_Assign &&
       isCallOf(E->getRHS()->IgnoreParenImpCasts(), Trait::FindsOption))
-    Options = E;
+    Getopt.Last = E;
   return true;
 }
 
@@ -134,14 +142,13 @@ CallGraph::mayWrite(const VarDecl *V) const {
   return {All.begin(), All.end()};
 }
 
-const BinaryOperator *CallGraph::onlyOptions() const {
-  if (!Options || OptionCalls != 1 || WritesWord || CallsOutside ||
-      HasAssembly ||
-      cast<CallExpr>(Options->getRHS()->IgnoreParenImpCasts())->getNumArgs() !=
-          3)
+const BinaryOperator *
+GetoptUses::only(const llvm::DenseSet<const VarDecl *> &WrittenAgain) const {
+  if (!Last || Calls != 1 || WritesWord ||
+      cast<CallExpr>(Last->getRHS()->IgnoreParenImpCasts())->getNumArgs() != 3)
     return nullptr;
-  const VarDecl *Letter = namedVariable(Options->getLHS());
-  return Letter && !Letter->getInit() && !WrittenAgain.count(Letter) ? Options
+  const VarDecl *Letter = namedVariable(Last->getLHS());
+  return Letter && !Letter->getInit() && !WrittenAgain.count(Letter) ? Last
                                                                      : nullptr;
 }
 
@@ -152,15 +159,8 @@ void CallGraph::write(const VarDecl *V) {
     Writers[V].insert(Caller);
   if (!V || (Caller && isOfWorld(*Caller->getDefinition())))
     return;
-  WritesWord |= isOptarg(*V);
-  WritesCount |= isOptind(*V);
-}
-
-void CallGraph::noteNames(const Decl &D) {
-  if (const auto *A = D.getAttr<AliasAttr>())
-    Aliased.insert(A->getAliasee());
-  if (const auto *A = D.getAttr<AsmLabelAttr>())
-    Aliased.insert(A->getLabel());
+  Getopt.WritesWord |= isOptarg(*V);
+  Getopt.WritesCount |= isOptind(*V);
 }
 
 } // namespace transver

@@ -19,6 +19,18 @@
 
 namespace transver {
 
+/// What a unit does with getopt() and its variables.
+struct GetoptUses {
+  unsigned Calls = 0;
+  const clang::BinaryOperator *Last = nullptr; ///< `letter = getopt(…)`
+  /// To optarg, and to optind, but in getopt() itself.
+  bool WritesWord = false, WritesCount = false;
+
+  /// That assignment if, in this unit, it alone says what is in optarg.
+  const clang::BinaryOperator *
+  only(const llvm::DenseSet<const clang::VarDecl *> &WrittenAgain) const;
+};
+
 /// Who calls whom by name, and which functions are called otherwise, too.
 class CallGraph : public Visitor {
 public:
@@ -39,8 +51,8 @@ public:
       Of;
   llvm::DenseSet<const clang::Expr *> Named;
   llvm::DenseSet<const clang::FunctionDecl *> Shown;
-  llvm::DenseSet<const clang::FunctionDecl *>
-      Sorting; ///< by whom something is sorted
+  /// By whom something is sorted.
+  llvm::DenseSet<const clang::FunctionDecl *> Sorting;
   llvm::StringSet<> Aliased;
   std::vector<const clang::VarDecl *> Defined;
   llvm::DenseSet<const clang::VarDecl *> Written, WrittenAgain; ///< canonical
@@ -52,10 +64,7 @@ public:
       Writers;
   /// Who calls by pointers, or lets others do it.
   llvm::SetVector<const clang::FunctionDecl *> PointerCallers;
-  const clang::BinaryOperator *Options = nullptr; ///< the last of OptionCalls
-  unsigned OptionCalls = 0;
-  /// To optarg, and to optind, but in getopt() itself.
-  bool WritesWord = false, WritesCount = false;
+  GetoptUses Getopt;
   /// How often each is named but to read an element of it, or to ask for its size.
   llvm::DenseMap<const clang::VarDecl *, int> Uses;
   bool HasAssembly = false;
@@ -66,13 +75,9 @@ public:
   /// The functions whose call may write V.
   llvm::DenseSet<const clang::FunctionDecl *>
   mayWrite(const clang::VarDecl *V) const;
-  /// The call if it alone says what is in optarg.
-  const clang::BinaryOperator *onlyOptions() const;
 
 private:
   void write(const clang::VarDecl *V);
-  /// Other names by which somebody may mean what D says.
-  void noteNames(const clang::Decl &D);
 };
 
 /// Whether Call is another word for `&`.

@@ -31,6 +31,11 @@ bool countLeaves(QualType T, const ASTContext &Context, unsigned &Left) {
   return true;
 }
 
+bool writesArguments(External What) {
+  return What == External::Fills || What == External::CopiesText ||
+         What == External::Stateful;
+}
+
 } // namespace
 
 bool canBeAny(QualType T, const ASTContext &Context) {
@@ -91,14 +96,40 @@ const VarDecl *Changes::pointerOfCell(const Expr *E) {
   }
 }
 
-void Changes::summarise(const Stmt *S, Summary &Into) {
+ProgramWrites::ProgramWrites(UnitCFAs &Unit) : Calls(Unit.calls()) {
+  const unsigned Count = Unit.Functions.size();
+  for (unsigned I = 0; I < Count; ++I) {
+    Summaries.emplace_back();
+    summarise(Unit.Functions[I].Decl->getBody(), Summaries[I]);
+    if (Unit.Functions[I].Decl->isMain())
+      Main = I;
+  }
+  Recursive.resize(Count);
+  for (unsigned I = 0; I < Count; ++I) {
+    llvm::BitVector Seen(Count);
+    Seen.set(I);
+    std::vector<unsigned> Work = {I};
+    while (!Work.empty()) {
+      unsigned At = Work.back();
+      Work.pop_back();
+      for (unsigned Callee : Summaries[At].Callees) {
+        if (Callee == I)
+          Recursive.set(I);
+        if (!Seen.test(Callee)) {
+          Seen.set(Callee);
+          Work.push_back(Callee);
+        }
+      }
+    }
+    Reaches.push_back(std::move(Seen));
+  }
+}
+
+void ProgramWrites::summarise(const Stmt *S, Summary &Into) const {
   if (!S || isa<UnaryExprOrTypeTraitExpr>(S))
     return;
-  if (const auto *B = dyn_cast<BinaryOperator>(S); B && B->isAssignmentOp())
-    Into.Writes.push_back({B->getLHS(), nullptr});
-  if (const auto *U = dyn_cast<UnaryOperator>(S);
-      U && U->isIncrementDecrementOp())
-    Into.Writes.push_back({U->getSubExpr(), nullptr});
+  if (const Expr *Target = targetOf(S))
+    Into.Writes.push_back({Target, nullptr});
   if (const auto *D = dyn_cast<DeclStmt>(S))
     for (const Decl *Each : D->decls())
       if (const auto *V = dyn_cast<VarDecl>(Each);
@@ -119,7 +150,7 @@ void Changes::summarise(const Stmt *S, Summary &Into) {
   });
 }
 
-Changes::Summary Changes::summaryOf(const Region &R) {
+ProgramWrites::Summary ProgramWrites::summaryOf(const Region &R) const {
   if (!R.Head || R.isLabel())
     return Summaries[R.Function];
   Summary Own;
@@ -127,8 +158,7 @@ Changes::Summary Changes::summaryOf(const Region &R) {
   return Own;
 }
 
-llvm::BitVector Changes::calledIn(const Region &R) {
-  const Summary Own = summaryOf(R);
+llvm::BitVector ProgramWrites::calledBy(const Summary &Own) const {
   llvm::BitVector Called(Summaries.size());
   for (unsigned Callee : Own.Callees)
     Called |= Reaches[Callee];
@@ -136,7 +166,7 @@ llvm::BitVector Changes::calledIn(const Region &R) {
 }
 
 const CallExpr *Changes::releaseIn(const Region &R) {
-  const Summary Own = summaryOf(R);
+  const Summary Own = Code.summaryOf(R);
   const auto In = [](const Summary &S) -> const CallExpr * {
     for (const Write &W : S.Writes) {
       if (!W.Call)
@@ -150,9 +180,9 @@ const CallExpr *Changes::releaseIn(const Region &R) {
   };
   if (const CallExpr *Call = In(Own))
     return Call;
-  const llvm::BitVector Called = calledIn(R);
+  const llvm::BitVector Called = Code.calledBy(Own);
   for (unsigned I : Called.set_bits())
-    if (const CallExpr *Call = In(Summaries[I]))
+    if (const CallExpr *Call = In(Code.Summaries[I]))
       return Call;
   return nullptr;
 }
@@ -184,8 +214,8 @@ bool Changes::leavesMemory() {
       return false;
     }
   };
-  for (unsigned I = 0; I < Summaries.size(); ++I)
-    if (isReached(I) && llvm::any_of(Summaries[I].Writes, WritesOutside))
+  for (unsigned I = 0; I < Code.Summaries.size(); ++I)
+    if (isReached(I) && llvm::any_of(Code.Summaries[I].Writes, WritesOutside))
       return false;
   const auto Writes = [&](const Write &W) {
     if (W.Call) {
@@ -196,48 +226,18 @@ bool Changes::leavesMemory() {
     return !V || isAny(V);
   };
   for (const Region &R : Regions) {
-    const Summary Own = summaryOf(R);
-    const llvm::BitVector Called = calledIn(R);
+    const Summary Own = Code.summaryOf(R);
+    const llvm::BitVector Called = Code.calledBy(Own);
     if (llvm::any_of(Own.Writes, Writes))
       return false;
     for (unsigned I : Called.set_bits())
-      if (llvm::any_of(Summaries[I].Writes, Writes))
+      if (llvm::any_of(Code.Summaries[I].Writes, Writes))
         return false;
   }
   return true;
 }
 
-void Changes::findReached() {
-  const unsigned Count = Unit.Functions.size();
-  for (unsigned I = 0; I < Count; ++I) {
-    Summaries.emplace_back();
-    summarise(Unit.Functions[I].Decl->getBody(), Summaries[I]);
-    Callees.push_back(Summaries[I].Callees);
-    if (Unit.Functions[I].Decl->isMain())
-      Main = I;
-  }
-  Recursive.resize(Count);
-  for (unsigned I = 0; I < Count; ++I) {
-    llvm::BitVector Seen(Count);
-    Seen.set(I);
-    std::vector<unsigned> Work = {I};
-    while (!Work.empty()) {
-      unsigned At = Work.back();
-      Work.pop_back();
-      for (unsigned Callee : Callees[At]) {
-        if (Callee == I)
-          Recursive.set(I);
-        if (!Seen.test(Callee)) {
-          Seen.set(Callee);
-          Work.push_back(Callee);
-        }
-      }
-    }
-    Reaches.push_back(std::move(Seen));
-  }
-}
-
-unsigned Changes::functionOf(const VarDecl *V) const {
+static unsigned functionOf(const VarDecl *V, const UnitCFAs &Unit) {
   const auto *F =
       dyn_cast_or_null<FunctionDecl>(V->getParentFunctionOrMethod());
   const FunctionDecl *Definition = F ? F->getDefinition() : nullptr;
@@ -264,7 +264,7 @@ void Changes::dropAll(const PointsTo::Objects &Set) {
 }
 
 /// Whether V is declared within R: then it is another one in each round.
-bool Changes::isInside(const Region &R, const VarDecl *V) const {
+static bool isInside(const Region &R, const VarDecl *V) {
   if (!R.Head)
     return false;
   // What is not in scope at a label is dead there, if it is not hidden.
@@ -332,7 +332,7 @@ void Changes::change(Region &R, PointsTo::Object O, bool IsOwn, const Write &W,
   if (!V) // a block or a literal
     return changeByPointer(R, O, IsOwn, W);
   if (V->hasLocalStorage()) {
-    unsigned Of = functionOf(V);
+    unsigned Of = functionOf(V, Unit);
     if (IsDirect) {
       // A call has its own, and so has a round.
       if (!IsOwn || Of != R.Function || isInside(R, V) ||
@@ -343,11 +343,11 @@ void Changes::change(Region &R, PointsTo::Object O, bool IsOwn, const Write &W,
         return drop(O);
       // Is it of an activation that goes on while the region runs?
       if (Of != R.Function) {
-        if (!Reaches[Of].test(R.Function))
+        if (!Code.Reaches[Of].test(R.Function))
           return;
         return IsOwn ? Unnamed.push_back({O, W}) : drop(O);
       }
-      if (Recursive.test(Of))
+      if (Code.Recursive.test(Of))
         return drop(O);
       if (isInside(R, V))
         return;
@@ -369,19 +369,19 @@ void Changes::plan(Region &R) {
   Summary Own;
   if (R.Head) {
     if (R.isLabel()) {
-      Own = Summaries[R.Function];
+      Own = Code.Summaries[R.Function];
       // Control may pass their declarations again.
       for (const VarDecl *V : Own.Initialised)
         change(R, Pointers.objectOf(V), true, {}, true);
     } else if (const auto *For = dyn_cast<ForStmt>(R.Head)) {
-      summarise(For->getCond(), Own);
-      summarise(For->getInc(), Own);
-      summarise(For->getBody(), Own);
+      Code.summarise(For->getCond(), Own);
+      Code.summarise(For->getInc(), Own);
+      Code.summarise(For->getBody(), Own);
     } else {
-      summarise(R.Head, Own);
+      Code.summarise(R.Head, Own);
     }
   } else {
-    Own = Summaries[R.Function];
+    Own = Code.Summaries[R.Function];
     for (const ParmVarDecl *P : Unit.Functions[R.Function].Decl->parameters()) {
       PointsTo::Object O = Pointers.objectOf(P);
       if (Any.test(O))
@@ -395,22 +395,12 @@ void Changes::plan(Region &R) {
     }
     dropAll(Pointers.returned(Unit.Functions[R.Function].Decl));
   }
-  llvm::BitVector Called(Unit.Functions.size());
-  for (unsigned Callee : Own.Callees)
-    Called |= Reaches[Callee];
+  const llvm::BitVector Called = Code.calledBy(Own);
   auto Apply = [&](const Write &W, bool IsOwn, bool Cells) {
     if (W.Call) {
       // What a function without a body writes can be named as a variable only.
       const FunctionDecl *F = W.Call->getDirectCallee();
-      switch (F ? effectOutside(*F) : External::Stateful) {
-      case External::Fills:
-      case External::CopiesText:
-      case External::Stateful:
-        break;
-      default:
-        return;
-      }
-      if (Cells)
+      if (Cells || !writesArguments(F ? effectOutside(*F) : External::Stateful))
         return;
       const bool Remembers = !F || !has(*F, Trait::Forgets);
       for (const Expr *Argument : W.Call->arguments())
@@ -436,7 +426,7 @@ void Changes::plan(Region &R) {
     for (const Write &W : Own.Writes)
       Apply(W, true, Cells);
     for (unsigned I : Called.set_bits())
-      for (const Write &W : Summaries[I].Writes)
+      for (const Write &W : Code.Summaries[I].Writes)
         Apply(W, false, Cells);
   }
   for (const auto &[O, W] : std::exchange(Unnamed, {}))
@@ -461,14 +451,8 @@ void Changes::dropWritten(const CallExpr &Call) {
   // Its result is any value.
   if (What != External::Allocates || !keepsCall(*F))
     dropAll(Pointers.targets(&Call));
-  switch (What) {
-  case External::Fills:
-  case External::CopiesText:
-  case External::Stateful:
-    break;
-  default:
+  if (!writesArguments(What))
     return;
-  }
   for (const Expr *Argument : Call.arguments()) {
     const Expr *LValue = givenAway(Argument);
     if (!LValue || !canBeAny(LValue->getType(), Unit.Context))
@@ -504,14 +488,10 @@ bool Changes::leadsToAny(const VarDecl *V) {
 
 Changes::Changes(UnitCFAs &Unit, PointsTo &Pointers, bool FollowsArrays,
                  ArrayRef<SourceLocation> Unwound)
-    : Unit(Unit), Pointers(Pointers), Calls(Unit.calls()),
-      FollowsArrays(FollowsArrays), Unwound(Unwound) {
-  findReached();
-  for (unsigned I = 0; I < Unit.Functions.size(); ++I)
-    if (isReached(I))
-      findRegions(I);
-  findRecursions();
+    : Unit(Unit), Pointers(Pointers), Code(Unit), FollowsArrays(FollowsArrays) {
+  Regions = regionsOf(Unit, Code, Unwound, LeftAlone);
 
+  std::vector<const Expr *> Accesses; // through pointers
   std::function<void(const Stmt *)> FindAccesses = [&](const Stmt *S) {
     if (!S || isa<UnaryExprOrTypeTraitExpr>(S))
       return;
@@ -539,7 +519,7 @@ Changes::Changes(UnitCFAs &Unit, PointsTo &Pointers, bool FollowsArrays,
       drop(Pointers.objectOf(V));
   for (unsigned I = 0; I < Unit.Functions.size(); ++I)
     if (isReached(I))
-      for (const Write &W : Summaries[I].Writes) {
+      for (const Write &W : Code.Summaries[I].Writes) {
         if (W.Call)
           dropWritten(*W.Call);
         else if (W.LValue->getType().isVolatileQualified())

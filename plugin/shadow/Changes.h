@@ -47,6 +47,43 @@ struct Region {
   bool sees(const clang::VarDecl *V) const;
 };
 
+/// What the text of each function writes and calls, and whom that reaches.
+class ProgramWrites {
+public:
+  /// A write, or a call of a function without a body that may write.
+  struct Write {
+    const clang::Expr *LValue = nullptr;
+    const clang::CallExpr *Call = nullptr;
+  };
+  struct Summary {
+    std::vector<Write> Writes;
+    std::vector<const clang::VarDecl *> Initialised;
+    std::vector<unsigned> Callees;
+  };
+
+  explicit ProgramWrites(UnitCFAs &Unit);
+
+  std::vector<Summary> Summaries;       ///< by function
+  std::vector<llvm::BitVector> Reaches; ///< by function, with itself
+  llvm::BitVector Recursive;
+
+  bool isReached(unsigned I) const { return Reaches[Main].test(I); }
+  /// The functions that may run by the calls of Own.
+  llvm::BitVector calledBy(const Summary &Own) const;
+  void summarise(const clang::Stmt *S, Summary &Into) const;
+  /// What the code of R does itself, and perhaps what stands before a loop.
+  Summary summaryOf(const Region &R) const;
+
+private:
+  const CallTargets &Calls;
+  unsigned Main = 0;
+};
+
+/// See Changes::Regions and Changes::LeftAlone. What may change in them is still open.
+std::deque<Region> regionsOf(const UnitCFAs &Unit, const ProgramWrites &Code,
+                             llvm::ArrayRef<clang::SourceLocation> Unwound,
+                             std::vector<const clang::Stmt *> &LeftAlone);
+
 /// SV-COMP's function that gives memory any content.
 constexpr const char *AnyMemory = "__VERIFIER_nondet_memory";
 
@@ -71,9 +108,11 @@ public:
   bool leavesMemory();
 
   /// True if function I can be called, by main or what it calls.
-  bool isReached(unsigned I) const { return Reaches[Main].test(I); }
+  bool isReached(unsigned I) const { return Code.isReached(I); }
   /// The functions that may run while R does.
-  llvm::BitVector calledIn(const Region &R);
+  llvm::BitVector calledIn(const Region &R) {
+    return Code.calledBy(Code.summaryOf(R));
+  }
   /// True if something that V leads to is not followed.
   bool leadsToAny(const clang::VarDecl *V);
   /// True if the blocks that Call allocates are not followed.
@@ -96,22 +135,9 @@ public:
   static const clang::VarDecl *pointerOfCell(const clang::Expr *E);
 
 private:
-  /// A write, or a call of a function without a body that may write.
-  struct Write {
-    const clang::Expr *LValue = nullptr;
-    const clang::CallExpr *Call = nullptr;
-  };
-  struct Summary {
-    std::vector<Write> Writes;
-    std::vector<const clang::VarDecl *> Initialised;
-    std::vector<unsigned> Callees;
-  };
-  void summarise(const clang::Stmt *S, Summary &Into);
-  /// What the code of R does itself, and perhaps what stands before a loop.
-  Summary summaryOf(const Region &R);
-  void findReached();
-  void findRegions(unsigned I);
-  void findRecursions();
+  using Write = ProgramWrites::Write;
+  using Summary = ProgramWrites::Summary;
+
   void plan(Region &R);
   void change(Region &R, PointsTo::Object O, bool IsOwn, const Write &W,
               bool IsDirect);
@@ -120,22 +146,13 @@ private:
   void dropWritten(const clang::CallExpr &Call);
   void drop(PointsTo::Object O);
   void dropAll(const PointsTo::Objects &Set);
-  bool isInside(const Region &R, const clang::VarDecl *V) const;
-  unsigned functionOf(const clang::VarDecl *V) const;
 
   UnitCFAs &Unit;
   PointsTo &Pointers;
-  const CallTargets &Calls;
+  const ProgramWrites Code;
   const bool FollowsArrays;
-  const std::vector<clang::SourceLocation> Unwound;
   /// Variables that the region which is planned writes, and cannot name.
   std::vector<std::pair<PointsTo::Object, Write>> Unnamed;
-  unsigned Main = 0;
-  std::vector<Summary> Summaries;             ///< by function
-  std::vector<std::vector<unsigned>> Callees; ///< by function
-  std::vector<llvm::BitVector> Reaches;       ///< by function, with itself
-  llvm::BitVector Recursive;
-  std::vector<const clang::Expr *> Accesses; ///< through pointers
   PointsTo::Objects Any;
   bool Settled = false;
 };

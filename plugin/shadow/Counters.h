@@ -81,8 +81,8 @@ private:
   Wide MostRounds = 0;
   ValueState Narrowed;
   llvm::MapVector<int, llvm::SmallVector<Write, 2>> Writes; ///< by variables
-  std::optional<std::vector<Loop>>
-      Loops; ///< inner ones first; if somebody has asked
+  /// Inner ones first; if somebody has asked.
+  std::optional<std::vector<Loop>> Loops;
 };
 
 } // namespace transver

@@ -85,23 +85,155 @@ static bool computesWithOwnAddresses(const FunctionDecl &F) {
   return Addresses.Found;
 }
 
-UnitEffects::UnitEffects(UnitCFAs &Unit) : Calls(Unit.calls()) {
+//===----------------------------------------------------------------------===//
+// Calls
+//===----------------------------------------------------------------------===//
+
+UnitCalls::UnitCalls(UnitCFAs &Unit)
+    : Targets(Unit.calls()), GoesOut(Unit.Functions.size()) {
+  llvm::append_range(CalledBack, Targets.calledBack());
+  llvm::sort(CalledBack);
+}
+
+void UnitCalls::add(llvm::ArrayRef<const CallExpr *> Own) {
+  const unsigned I = Callees.size();
+  Callees.emplace_back();
+  Inside.emplace_back();
+  // Some functions are called at many places, and some calls may go anywhere.
+  llvm::BitVector Set(GoesOut.size());
+  for (const CallExpr *Call : Own) {
+    CallInfo &Info = CallInfos[Call];
+    findCallees(Call, Info.Callees);
+    if (callsOut(Call))
+      GoesOut.set(I);
+    // (What a function without a body calls, it calls back.)
+    const FunctionDecl *F = Call->getDirectCallee();
+    if (bool Unknown; !F || F->hasBody())
+      llvm::append_range(Inside[I], Targets.targets(Call, Unknown));
+    for (unsigned Callee : Info.Callees)
+      Set.set(Callee);
+  }
+  for (unsigned Callee : Set.set_bits())
+    Callees[I].push_back(Callee);
+}
+
+void UnitCalls::findCallees(const CallExpr *Call,
+                            std::vector<unsigned> &Into) const {
+  const FunctionDecl *F = Call->getDirectCallee();
+  if (F && !F->hasBody() && externalOf(*F) != External::Stateful)
+    return;
+  if (!F && !Targets.hasMain()) {
+    // What a pointer can hold, and code of another unit, which calls back: that
+    // is all of the former, too.
+    Into = CalledBack;
+    return;
+  }
+  bool Unknown;
+  llvm::append_range(Into, Targets.targets(Call, Unknown));
+  if (!F || !F->hasBody() || !callsOut(Call))
+    return;
+  llvm::append_range(Into, CalledBack);
+  llvm::sort(Into);
+  Into.erase(std::unique(Into.begin(), Into.end()), Into.end());
+}
+
+bool UnitCalls::callsOut(const CallExpr *Call) const {
+  const FunctionDecl *F = Call->getDirectCallee();
+  if (!F)
+    return !Targets.hasMain() || externalOfCall(Call) != External::Pure;
+  if (F->hasBody()) // another unit may have the definition that counts
+    return Targets.isPart() && F->isWeak();
+  return !F->getBuiltinID() && externalOfCall(Call) == External::Stateful;
+}
+
+External UnitCalls::externalOfCall(const CallExpr *Call) const {
+  const FunctionDecl *F = Call->getDirectCallee();
+  if (F && F->hasBody())
+    return External::Pure;
+  if (!F) {
+    for (const FunctionDecl *Taken : Targets.takenExternals())
+      if (Taken->getNumParams() == Call->getNumArgs() || Taken->isVariadic() ||
+          !Taken->hasPrototype())
+        return External::Stateful;
+    return External::Pure;
+  }
+  External What = externalOf(*F);
+  if (What != External::Output)
+    return What;
+  // `%n` writes; and who knows what a format holds that is no literal.
+  for (const Expr *Argument : Call->arguments())
+    if (const auto *Text =
+            dyn_cast<StringLiteral>(Argument->IgnoreParenCasts());
+        Text && Text->getCharByteWidth() == 1)
+      return countsOutput(Text->getString()) ? External::Stateful : What;
+  return F->isVariadic() ? External::Stateful : What;
+}
+
+/// Tarjan's algorithm with an explicit stack; a component is finished after all
+/// that it reaches.
+unsigned UnitCalls::findComponents() {
+  unsigned N = Callees.size(), Counter = 0, Count = 0;
+  ComponentOf.assign(N, ~0u);
+  Recursive.assign(N, false);
+  std::vector<unsigned> Number(N, 0), Low(N, 0), Stack;
+  std::vector<std::pair<unsigned, unsigned>> Frames;
+  for (unsigned Root = 0; Root < N; ++Root) {
+    if (Number[Root])
+      continue;
+    Frames.push_back({Root, 0});
+    Number[Root] = Low[Root] = ++Counter;
+    Stack.push_back(Root);
+    while (!Frames.empty()) {
+      unsigned I = Frames.back().first;
+      if (Frames.back().second < Callees[I].size()) {
+        unsigned To = Callees[I][Frames.back().second++];
+        if (To == I)
+          Recursive[I] = true;
+        if (!Number[To]) {
+          Number[To] = Low[To] = ++Counter;
+          Stack.push_back(To);
+          Frames.push_back({To, 0});
+        } else if (ComponentOf[To] == ~0u) {
+          Low[I] = std::min(Low[I], Number[To]);
+        }
+        continue;
+      }
+      Frames.pop_back();
+      if (!Frames.empty())
+        Low[Frames.back().first] = std::min(Low[Frames.back().first], Low[I]);
+      if (Low[I] != Number[I])
+        continue;
+      bool Several = Stack.back() != I;
+      for (unsigned Member = ~0u; Member != I;) {
+        Member = Stack.back();
+        Stack.pop_back();
+        ComponentOf[Member] = Count;
+        if (Several)
+          Recursive[Member] = true;
+      }
+      ++Count;
+    }
+  }
+  llvm::BitVector Set(N);
+  for (auto &[Call, Info] : CallInfos) {
+    for (unsigned Callee : Info.Callees)
+      Set.set(ComponentOf[Callee]);
+    for (unsigned K : Set.set_bits())
+      Info.Components.push_back(K);
+    Set.reset();
+  }
+  return Count;
+}
+
+//===----------------------------------------------------------------------===//
+// Effects
+//===----------------------------------------------------------------------===//
+
+UnitEffects::UnitEffects(UnitCFAs &Unit) : Calls(Unit) {
   unsigned N = Unit.Functions.size();
   Facts.resize(N);
-  Callees.resize(N);
-  Inside.resize(N);
   OwnAddresses.resize(N);
-  GoesOut.resize(N);
   std::vector<Effect> Own(N);
-  llvm::append_range(CalledBack, Calls.calledBack());
-  llvm::sort(CalledBack);
-  // Some functions are called at many places, and some calls may go anywhere.
-  llvm::BitVector Set(N);
-  auto TakeSet = [&](std::vector<unsigned> &Into) {
-    for (int I = Set.find_first(); I >= 0; I = Set.find_next(I))
-      Into.push_back(I);
-    Set.reset();
-  };
   auto VariableBit = [&](const VarDecl *V) {
     auto [Found, New] =
         BitOf.try_emplace(V->getCanonicalDecl(), Variables.size());
@@ -120,6 +252,7 @@ UnitEffects::UnitEffects(UnitCFAs &Unit) : Calls(Unit.calls()) {
       if (EdgeFacts F = Facts[I].edge(E);
           F.Write && F.Assignment && F.OwnValue.K == Sink::Kind::Never)
         Updates[F.Assignment] = F.Write->Var;
+    std::vector<const CallExpr *> Made;
     for (EdgeId E = 0; E < C.Edges.size(); ++E) {
       EdgeFacts F = Facts[I].edge(E);
       if (F.isNothing())
@@ -134,27 +267,16 @@ UnitEffects::UnitEffects(UnitCFAs &Unit) : Calls(Unit.calls()) {
       if (F.Write && F.Write->Var && !F.Write->Var->hasLocalStorage())
         setBit(Own[I].Mods, VariableBit(F.Write->Var));
       Own[I].join(ownEffect(I, E));
-      if (!F.Call)
-        continue;
-      CallInfo &Info = CallInfos[F.Call];
-      findCallees(F.Call, Info.Callees);
-      bool Unknown;
-      if (callsOut(F.Call))
-        GoesOut.set(I);
-      // (What a function without a body calls, it calls back.)
-      const FunctionDecl *Callee = F.Call->getDirectCallee();
-      if (!Callee || Callee->hasBody())
-        llvm::append_range(Inside[I], Calls.targets(F.Call, Unknown));
-      for (unsigned Callee : Info.Callees)
-        Set.set(Callee);
+      if (F.Call)
+        Made.push_back(F.Call);
     }
-    TakeSet(Callees[I]);
+    Calls.add(Made);
     Own[I].UsesOwnAddresses = computesWithOwnAddresses(*C.Function);
     OwnAddresses[I] = Own[I].UsesOwnAddresses;
     if (Unit.Functions[I].HasNoLoop)
       Unit.release(I); // few are asked again
   }
-  Others = Calls.startsOthers();
+  Others = Calls.Targets.startsOthers();
   // Addresses that initialise file-scope variables.
   for (const Decl *D : Unit.Context.getTranslationUnitDecl()->decls()) {
     const auto *V = dyn_cast<VarDecl>(D);
@@ -163,110 +285,44 @@ UnitEffects::UnitEffects(UnitCFAs &Unit) : Calls(Unit.calls()) {
     if (V && V->getInit())
       addressesIn(V->getInit(), AddressTaken);
   }
-  findComponents();
+  Effects.resize(Calls.findComponents());
   for (unsigned I = 0; I < N; ++I)
-    Effects[ComponentOf[I]].join(Own[I]);
-  // Components are numbered callees first.
+    Effects[Calls.componentOf(I)].join(Own[I]);
   std::vector<std::vector<unsigned>> Members(Effects.size());
   for (unsigned I = 0; I < N; ++I)
-    Members[ComponentOf[I]].push_back(I);
+    Members[Calls.componentOf(I)].push_back(I);
   for (unsigned K = 0; K < Effects.size(); ++K)
     for (unsigned I : Members[K])
-      for (unsigned Callee : Callees[I])
-        if (ComponentOf[Callee] != K)
-          Effects[K].join(Effects[ComponentOf[Callee]]);
-  for (auto &[Call, Info] : CallInfos) {
-    for (unsigned Callee : Info.Callees)
-      Set.set(ComponentOf[Callee]);
-    TakeSet(Info.Components);
-  }
-}
-
-const std::vector<unsigned> &UnitEffects::callees(const CallExpr *Call) const {
-  return CallInfos.find(Call)->second.Callees;
-}
-
-const std::vector<unsigned> &
-UnitEffects::components(const CallExpr *Call) const {
-  return CallInfos.find(Call)->second.Components;
-}
-
-void UnitEffects::findCallees(const CallExpr *Call,
-                              std::vector<unsigned> &Into) const {
-  const FunctionDecl *F = Call->getDirectCallee();
-  if (F && !F->hasBody() && externalOf(*F) != External::Stateful)
-    return;
-  if (!F && !Calls.hasMain()) {
-    // What a pointer can hold, and code of another unit, which calls back: that
-    // is all of the former, too.
-    Into = CalledBack;
-    return;
-  }
-  bool Unknown;
-  llvm::append_range(Into, Calls.targets(Call, Unknown));
-  if (!F || !F->hasBody() || !callsOut(Call))
-    return;
-  llvm::append_range(Into, CalledBack);
-  llvm::sort(Into);
-  Into.erase(std::unique(Into.begin(), Into.end()), Into.end());
+      for (unsigned Callee : Calls.callees(I))
+        if (Calls.componentOf(Callee) != K)
+          Effects[K].join(Effects[Calls.componentOf(Callee)]);
 }
 
 bool UnitEffects::isRead(const VarDecl *V) const {
   return Wanted.count(V->getCanonicalDecl()) || isAddressTaken(V) ||
-         (V->isExternallyVisible() && !Calls.hasMain());
+         (V->isExternallyVisible() && !Calls.Targets.hasMain());
 }
 
-bool UnitEffects::callsOut(const CallExpr *Call) const {
+void UnitEffects::callEffect(const CallExpr *Call, Effect &Into) const {
   const FunctionDecl *F = Call->getDirectCallee();
-  if (!F)
-    return !Calls.hasMain() || externalOfCall(Call) != External::Pure;
-  if (F->hasBody()) // another unit may have the definition that counts
-    return Calls.isPart() && F->isWeak();
-  return !F->getBuiltinID() && externalOfCall(Call) == External::Stateful;
-}
-
-External UnitEffects::externalOfCall(const CallExpr *Call) const {
-  const FunctionDecl *F = Call->getDirectCallee();
-  if (F && F->hasBody())
-    return External::Pure;
-  if (!F) {
-    for (const FunctionDecl *Taken : Calls.takenExternals())
-      if (Taken->getNumParams() == Call->getNumArgs() || Taken->isVariadic() ||
-          !Taken->hasPrototype())
-        return External::Stateful;
-    return External::Pure;
-  }
-  External What = externalOf(*F);
-  if (What != External::Output)
-    return What;
-  // `%n` writes; and who knows what a format holds that is no literal.
-  for (const Expr *Argument : Call->arguments())
-    if (const auto *Text =
-            dyn_cast<StringLiteral>(Argument->IgnoreParenCasts());
-        Text && Text->getCharByteWidth() == 1)
-      return countsOutput(Text->getString()) ? External::Stateful : What;
-  return F->isVariadic() ? External::Stateful : What;
-}
-
-void UnitEffects::callEffect(const CallExpr *Call, Effect &Into) {
-  const FunctionDecl *F = Call->getDirectCallee();
-  Into.CallsOut |= callsOut(Call);
+  Into.CallsOut |= Calls.callsOut(Call);
   if (F && F->hasBody())
     return;
   if (!F) {
     bool Unknown = false;
-    bool Outside = externalOfCall(Call) != External::Pure;
+    bool Outside = Calls.externalOfCall(Call) != External::Pure;
     // Who calls this unit from outside may hand it a function.
     Into.CallsUnknown |=
-        (Calls.targets(Call, Unknown).empty() && !Outside) || !Calls.hasMain();
+        (Calls.Targets.targets(Call, Unknown).empty() && !Outside) ||
+        !Calls.Targets.hasMain();
     if (!Outside)
       return;
-    F = Calls.takenExternals().front();
+    F = Calls.Targets.takenExternals().front();
   }
   bool HasPointer = llvm::any_of(Call->arguments(), [](const Expr *E) {
     return E->getType()->isPointerType();
   });
-  switch (externalOfCall(Call)) {
+  switch (Calls.externalOfCall(Call)) {
   case External::Pure:
   case External::Output:
     Into.ReadsMemory |= HasPointer;
@@ -317,54 +373,6 @@ Effect UnitEffects::ownEffect(unsigned I, EdgeId E) const {
   if (F.Call)
     callEffect(F.Call, Result);
   return Result;
-}
-
-/// Tarjan's algorithm with an explicit stack; a component is finished after all
-/// that it reaches.
-void UnitEffects::findComponents() {
-  unsigned N = Callees.size(), Counter = 0, Count = 0;
-  ComponentOf.assign(N, ~0u);
-  Recursive.assign(N, false);
-  std::vector<unsigned> Number(N, 0), Low(N, 0), Stack;
-  std::vector<std::pair<unsigned, unsigned>> Frames;
-  for (unsigned Root = 0; Root < N; ++Root) {
-    if (Number[Root])
-      continue;
-    Frames.push_back({Root, 0});
-    Number[Root] = Low[Root] = ++Counter;
-    Stack.push_back(Root);
-    while (!Frames.empty()) {
-      unsigned I = Frames.back().first;
-      if (Frames.back().second < Callees[I].size()) {
-        unsigned To = Callees[I][Frames.back().second++];
-        if (To == I)
-          Recursive[I] = true;
-        if (!Number[To]) {
-          Number[To] = Low[To] = ++Counter;
-          Stack.push_back(To);
-          Frames.push_back({To, 0});
-        } else if (ComponentOf[To] == ~0u) {
-          Low[I] = std::min(Low[I], Number[To]);
-        }
-        continue;
-      }
-      Frames.pop_back();
-      if (!Frames.empty())
-        Low[Frames.back().first] = std::min(Low[Frames.back().first], Low[I]);
-      if (Low[I] != Number[I])
-        continue;
-      bool Several = Stack.back() != I;
-      for (unsigned Member = ~0u; Member != I;) {
-        Member = Stack.back();
-        Stack.pop_back();
-        ComponentOf[Member] = Count;
-        if (Several)
-          Recursive[Member] = true;
-      }
-      ++Count;
-    }
-  }
-  Effects.resize(Count);
 }
 
 } // namespace transver

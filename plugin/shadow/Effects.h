@@ -26,12 +26,12 @@ struct Effect {
   bool ReadsMemory = false, WritesMemory = false;
   bool HasAsm = false, Jumps = false;
   bool ReadsVolatile = false; ///< memory that changes by itself
-  bool KeepsLiteral =
-      false;               ///< of a compound literal: its evaluation is a write
+  /// Of a compound literal: its evaluation is a write.
+  bool KeepsLiteral = false;
   bool HasCleanup = false; ///< calls that no expression makes
   bool Allocates = false;
-  bool CallsUnknown =
-      false; ///< through a pointer that may lead outside the unit
+  /// Through a pointer that may lead outside the unit.
+  bool CallsUnknown = false;
   /// Other units may run, and call what they can see of this one.
   bool CallsOut = false;
   bool UsesOwnAddresses = false; ///< as numbers
@@ -39,36 +39,71 @@ struct Effect {
   void join(const Effect &Other);
 };
 
-class UnitEffects {
+/// Which functions of a unit, by their numbers, a call can enter, and whether it leaves
+/// the unit. A *component* is a set of functions that call each other; components are
+/// numbered callees first.
+class UnitCalls {
 public:
-  explicit UnitEffects(UnitCFAs &Unit);
+  explicit UnitCalls(UnitCFAs &Unit);
+  /// Notes the calls of the next function.
+  void add(llvm::ArrayRef<const clang::CallExpr *> Own);
+  /// When all have been added. Returns how many there are.
+  unsigned findComponents();
 
-  const FunctionFacts &facts(unsigned I) const { return Facts[I]; }
-  /// Of function I and all that it calls.
-  const Effect &of(unsigned I) const { return Effects[ComponentOf[I]]; }
-  /// True if function I itself computes with the addresses of its variables.
-  bool usesOwnAddresses(unsigned I) const { return OwnAddresses.test(I); }
-  /// True if function I can be entered again before it returns.
-  bool isRecursive(unsigned I) const { return Recursive[I]; }
-  /// What edge E of function I does itself, but for variables that it names.
-  Effect ownEffect(unsigned I, EdgeId E) const;
-  /// The functions of the unit that Call can enter.
-  const std::vector<unsigned> &callees(const clang::CallExpr *Call) const;
+  const CallTargets &Targets;
+
+  const std::vector<unsigned> &callees(const clang::CallExpr *Call) const {
+    return CallInfos.find(Call)->second.Callees;
+  }
   const std::vector<unsigned> &callees(unsigned I) const { return Callees[I]; }
   /// Those that function I calls without a way through other units.
   const std::vector<unsigned> &calleesInside(unsigned I) const {
     return Inside[I];
   }
+  /// The components of Call's callees.
+  const std::vector<unsigned> &components(const clang::CallExpr *Call) const {
+    return CallInfos.find(Call)->second.Components;
+  }
+  unsigned componentOf(unsigned I) const { return ComponentOf[I]; }
+  /// True if function I can be entered again before it returns.
+  bool isRecursive(unsigned I) const { return Recursive[I]; }
   /// True if function I itself calls what may be in another unit.
   bool callsOut(unsigned I) const { return GoesOut.test(I); }
-  /// True if code that is not in the unit may enter function I.
-  bool isEnteredFromOutside(unsigned I) const {
-    return Calls.isEnteredFromOutside(I);
-  }
-  /// The same, one function for each set of functions that call each other.
-  const std::vector<unsigned> &components(const clang::CallExpr *Call) const;
+  /// Whether Call may run code that is not in the unit, other than what the
+  /// library is known to do.
+  bool callsOut(const clang::CallExpr *Call) const;
+  /// What Call does to memory if it leaves the unit: Pure if it does not.
+  External externalOfCall(const clang::CallExpr *Call) const;
+
+private:
+  struct CallInfo {
+    std::vector<unsigned> Callees, Components;
+  };
+  void findCallees(const clang::CallExpr *Call,
+                   std::vector<unsigned> &Into) const;
+
+  std::vector<unsigned> CalledBack; ///< what other units can call, in order
+  std::vector<std::vector<unsigned>> Callees, Inside; ///< by function
+  llvm::BitVector GoesOut;
+  llvm::DenseMap<const clang::CallExpr *, CallInfo> CallInfos;
+  std::vector<unsigned> ComponentOf;
+  std::vector<bool> Recursive;
+};
+
+class UnitEffects {
+public:
+  explicit UnitEffects(UnitCFAs &Unit);
+
+  const UnitCalls &calls() const { return Calls; }
+  const FunctionFacts &facts(unsigned I) const { return Facts[I]; }
+  /// Of function I and all that it calls.
+  const Effect &of(unsigned I) const { return Effects[Calls.componentOf(I)]; }
   const Effect &ofComponent(unsigned K) const { return Effects[K]; }
   unsigned componentCount() const { return Effects.size(); }
+  /// True if function I itself computes with the addresses of its variables.
+  bool usesOwnAddresses(unsigned I) const { return OwnAddresses.test(I); }
+  /// What edge E of function I does itself, but for variables that it names.
+  Effect ownEffect(unsigned I, EdgeId E) const;
 
   /// The variables of file scope that the bits of Mods and Refs stand for.
   const std::vector<const clang::VarDecl *> &variables() const {
@@ -87,47 +122,24 @@ public:
   }
   /// Threads or handlers run beside the program.
   bool hasOthers() const { return Others; }
-  /// A return whose call must not grow the stack.
-  bool isTailCall(const clang::ReturnStmt *R) const {
-    return Calls.isTailCall(R);
-  }
   /// Some variable has a second name.
   bool hasAliases() const { return Aliases; }
   /// Whether something comes of the value of V, of file scope, where it is
   /// read. What other units see, they may read.
   bool isRead(const clang::VarDecl *V) const;
-  /// Whether Call may run code that is not in the unit, other than what the
-  /// library is known to do.
-  bool callsOut(const clang::CallExpr *Call) const;
-  /// What Call does to memory if it leaves the unit: Pure if it does not.
-  External externalOfCall(const clang::CallExpr *Call) const;
 
 private:
-  struct CallInfo {
-    std::vector<unsigned> Callees, Components;
-  };
-  void callEffect(const clang::CallExpr *Call, Effect &Into);
-  void callEffect(const clang::CallExpr *Call, Effect &Into) const {
-    const_cast<UnitEffects *>(this)->callEffect(Call, Into);
-  }
-  void findCallees(const clang::CallExpr *Call,
-                   std::vector<unsigned> &Into) const;
-  void findComponents();
+  void callEffect(const clang::CallExpr *Call, Effect &Into) const;
 
-  const CallTargets &Calls;
-  std::vector<unsigned> CalledBack; ///< what other units can call, in order
+  UnitCalls Calls;
   std::vector<FunctionFacts> Facts;
-  std::vector<std::vector<unsigned>> Callees, Inside; ///< by function
-  llvm::BitVector GoesOut;
-  llvm::DenseMap<const clang::CallExpr *, CallInfo> CallInfos;
-  std::vector<unsigned> ComponentOf;
   std::vector<Effect> Effects; ///< by component
-  std::vector<bool> Recursive;
   llvm::BitVector OwnAddresses;
   llvm::SetVector<const clang::VarDecl *> AddressTaken;
   std::vector<const clang::VarDecl *> Variables;
-  std::vector<const clang::FunctionDecl *> Externals;
-  llvm::DenseMap<const clang::Decl *, unsigned> BitOf;
+  // (A function gets its bit when a call of it is first asked for.)
+  mutable std::vector<const clang::FunctionDecl *> Externals;
+  mutable llvm::DenseMap<const clang::Decl *, unsigned> BitOf;
   llvm::DenseSet<const clang::VarDecl *> Wanted; ///< variables that are read
   bool Others = false, Aliases = false;
 };

@@ -8,10 +8,22 @@ using namespace clang;
 
 namespace transver {
 
-Extents::Extents(const CFA &C, ASTContext &Context, const Valuation &Values,
-                 llvm::ArrayRef<std::optional<ValueState>> At,
-                 const MemoryRules &Rules)
-    : C(C), Context(Context), Values(Values), At(At), Rules(Rules) {
+void PassedBounds::join(const PassedBounds &O) {
+  if (Relations.size() != O.Relations.size())
+    Relations.clear();
+  for (size_t I = 0; I < Relations.size(); ++I)
+    Relations[I] &= O.Relations[I];
+  if (Behind.size() != O.Behind.size())
+    Behind.clear();
+  for (size_t I = 0; I < Behind.size(); ++I)
+    Behind[I] = Behind[I].with(O.Behind[I]);
+}
+
+namespace extents {
+
+Followed::Followed(const CFA &C, ASTContext &Context, const Valuation &Values,
+                   const MemoryRules &Rules)
+    : Context(Context), Values(Values), Rules(Rules) {
   const llvm::DenseSet<const VarDecl *> Arrays =
       privateArrays(C.Function->getBody());
   const auto Add = [&](const VarDecl *V) {
@@ -50,45 +62,58 @@ Extents::Extents(const CFA &C, ASTContext &Context, const Valuation &Values,
             Outermost.insert(V->getCanonicalDecl());
 }
 
+Extents::Extents(const CFA &C, ASTContext &Context, const Valuation &Values,
+                 llvm::ArrayRef<std::optional<ValueState>> At,
+                 const MemoryRules &Rules)
+    : C(C), At(At),
+      Vars(std::make_unique<Followed>(C, Context, Values, Rules)) {}
+
 Extents::~Extents() = default;
+
+/// Where E, which control comes to, starts.
+Now Extents::before(const Edge &E, bool IsPassed) const {
+  return {*Vars, *Reached[E.From], *At[E.From], IsPassed};
+}
 
 void Extents::run(const PassedBounds &From, bool IsStart) {
   constexpr size_t Most = 1 << 23;
-  const size_t Size = Rows * (Pointers.size() + 1);
+  const size_t Size = Vars->Rows * (Vars->Pointers.size() + 1);
   Reached.assign(C.Locations.size(), std::nullopt);
-  if (Rules.IsOpen || Pointers.empty() || Size * C.Locations.size() > Most)
+  if (Vars->Rules.IsOpen || Vars->Pointers.empty() ||
+      Size * C.Locations.size() > Most)
     return;
-  State First = {std::vector<Bounds>(Size),
-                 std::vector<Measure>(Pointers.size())};
+  State First = {Vars->Rows, std::vector<Bounds>(Size),
+                 std::vector<Measure>(Vars->Pointers.size())};
   const auto Parameters = C.Function->parameters();
   const size_t Each = FirstNumber + Parameters.size();
   for (unsigned P = 0; P < Parameters.size(); ++P) {
-    const auto Column = ColumnOf.find(Parameters[P]->getCanonicalDecl());
-    if (Column == ColumnOf.end())
+    const auto Column = Vars->ColumnOf.find(Parameters[P]->getCanonicalDecl());
+    if (Column == Vars->ColumnOf.end())
       continue;
     if (IsStart && P == 1) { // argv[argc] is there, too
-      cell(First, Flags, Column->second) = Stays;
-      cell(First, Zero, Column->second) = BelowSize;
-      if (const int Row = rowOf(Parameters[0]); Row >= 0)
-        cell(First, Row, Column->second) = BelowSize;
+      First.cell(Flags, Column->second) = Stays;
+      First.cell(Zero, Column->second) = BelowSize;
+      if (const int Row = Vars->rowOf(Parameters[0]); Row >= 0)
+        First.cell(Row, Column->second) = BelowSize;
     }
     if (P < From.Behind.size()) {
       const Extent &Behind = From.Behind[P];
-      setMeasure(Column->second,
-                 {Behind.Room, 0, Behind.Length, {Whole::Earlier}}, First);
+      Vars->setMeasure(Column->second,
+                       {Behind.Room, 0, Behind.Length, {Whole::Earlier}},
+                       First);
     }
     if (From.Relations.size() != Each * Parameters.size())
       continue;
     const uint8_t *Its = &From.Relations[P * Each];
-    cell(First, Flags, Column->second) = Its[Flags];
-    cell(First, Zero, Column->second) = Its[Zero];
+    First.cell(Flags, Column->second) = Its[Flags];
+    First.cell(Zero, Column->second) = Its[Zero];
     for (unsigned Other = 0; Other < Parameters.size(); ++Other)
-      if (const int Row = rowOf(Parameters[Other]); Row >= 0)
-        cell(First, Row, Column->second) = Its[FirstNumber + Other];
+      if (const int Row = Vars->rowOf(Parameters[Other]); Row >= 0)
+        First.cell(Row, Column->second) = Its[FirstNumber + Other];
   }
-  for (unsigned Column = 0; Column < Pointers.size(); ++Column)
-    if (!Pointers[Column]->getType()->isPointerType())
-      declare(Column, First);
+  for (unsigned Column = 0; Column < Vars->Pointers.size(); ++Column)
+    if (!Vars->Pointers[Column]->getType()->isPointerType())
+      Vars->declare(Column, First);
 
   std::priority_queue<LocationId, std::vector<LocationId>, std::greater<>> Work;
   std::vector<bool> Waits(C.Locations.size());
@@ -108,7 +133,7 @@ void Extents::run(const PassedBounds &From, bool IsStart) {
     }
     constexpr unsigned MostTimes = 4; // a loop that counts goes on for long
     bool IsLess = false;
-    for (size_t I = 0; I < Pointers.size(); ++I) {
+    for (size_t I = 0; I < Vars->Pointers.size(); ++I) {
       Measure &Its = Old->Numbers[I];
       const Measure Both = Its.with(S.Numbers[I]);
       if (Both == Its)
@@ -132,12 +157,11 @@ void Extents::run(const PassedBounds &From, bool IsStart) {
       const Edge &E = C.Edges[Id];
       if (E.Op.K == Operation::Kind::Assume) {
         ValueState Narrowed = *At[L];
-        if (!Values.apply(E, Narrowed))
+        if (!Vars->Values.apply(E, Narrowed))
           continue;
       }
-      const State &Before = *Reached[L];
-      State After = Before;
-      apply(E, {Before, *At[L], Values}, After);
+      State After = *Reached[L];
+      Step(before(E), After).apply(E);
       Reach(E.To, After);
     }
   }
@@ -147,9 +171,10 @@ void Extents::note(KnownValues &Known) const {
   llvm::DenseMap<const Expr *, bool> Inside, Measured, Valued;
   // Whether Pointer is an array in which all before an end has a value.
   const auto IsWholeAt = [&](const Expr *Pointer, const Edge &E) {
-    const auto Its = ColumnOf.find(decayedArray(asPointer(Pointer, Context)));
-    return Its != ColumnOf.end() &&
-           knows(cell(*Reached[E.From], Flags, Its->second), IsWhole);
+    const auto Its =
+        Vars->ColumnOf.find(decayedArray(asPointer(Pointer, Vars->Context)));
+    return Its != Vars->ColumnOf.end() &&
+           knows(Reached[E.From]->cell(Flags, Its->second), IsWhole);
   };
   const auto Note = [](auto &Into, const Expr *E, bool Is) {
     const auto [At, IsNew] = Into.try_emplace(E, Is);
@@ -158,14 +183,15 @@ void Extents::note(KnownValues &Known) const {
   for (const Edge &E : C.Edges) {
     if (!Reached[E.From])
       continue;
-    const Now N = {*Reached[E.From], *At[E.From], Values};
+    const Now N = before(E);
     if (E.Op.K == Operation::Kind::Call) {
       for (const Expr *Argument : cast<CallExpr>(E.Op.Node)->arguments())
         if (Argument->getType()->isPointerType()) {
-          const Expr *Key = asPointer(Argument, Context)->IgnoreParenImpCasts();
+          const Expr *Key =
+              asPointer(Argument, Vars->Context)->IgnoreParenImpCasts();
           Note(Measured, Key, isText(*Argument, E));
           Note(Valued, Key, isText(*Argument, E) && IsWholeAt(Argument, E));
-          const Extent Behind = measure(Argument, N).behind();
+          const Extent Behind = N.measure(Argument).behind();
           const auto [At, IsNew] = Known.Behind.try_emplace(Key, Behind);
           At->second = At->second.with(Behind);
         }
@@ -178,14 +204,13 @@ void Extents::note(KnownValues &Known) const {
     const auto *U = LValue ? dyn_cast<UnaryOperator>(LValue) : nullptr;
     if (LValue && (isa<ArraySubscriptExpr, MemberExpr>(LValue) ||
                    (U && U->getOpcode() == UO_Deref)))
-      Note(Inside, LValue, isInside(LValue, N));
+      Note(Inside, LValue, N.isInside(LValue));
     if (const auto *Element = dyn_cast_or_null<ArraySubscriptExpr>(LValue);
         Element && Element->getType()->isCharType())
-      Note(Valued, Element,
-           IsWholeAt(Element->getBase(), E) &&
-               isNatural(Element->getIdx(), N) &&
-               knows(at(Element->getBase(), Element->getIdx(), N),
-                     AtMostLength));
+      Note(
+          Valued, Element,
+          IsWholeAt(Element->getBase(), E) && N.isNatural(Element->getIdx()) &&
+              knows(N.at(Element->getBase(), Element->getIdx()), AtMostLength));
   }
   for (const auto &[E, Is] : Inside)
     if (Is)
@@ -201,31 +226,29 @@ void Extents::note(KnownValues &Known) const {
 bool Extents::isText(const Expr &Pointer, const Edge &E) const {
   if (!Reached[E.From] || !Pointer.getType()->isPointerType())
     return false;
-  const Now N = {*Reached[E.From], *At[E.From], Values, /*IsPassed=*/true};
-  if (isCall(asPointer(&Pointer, Context), Trait::ReturnsText))
+  const Now N = before(E, /*IsPassed=*/true);
+  if (Vars->isCall(asPointer(&Pointer, Vars->Context), Trait::ReturnsText))
     return true;
   return N.range(&Pointer).Low > 0 &&
-         knows(at(&Pointer, nullptr, N), AtMostLength);
+         knows(N.at(&Pointer, nullptr), AtMostLength);
 }
 
 Wide Extents::most(const Expr &Number, const Edge &E) const {
-  return Reached[E.From]
-             ? most(&Number, {*Reached[E.From], *At[E.From], Values})
-             : AnyValue.High;
+  return Reached[E.From] ? before(E).most(&Number) : AnyValue.High;
 }
 
 bool Extents::isRight(const CallExpr &Call, const Edge &E) const {
   const FunctionDecl *F = libraryCallee(Call);
   if (!F || !Reached[E.From])
     return false;
-  const Now N = {*Reached[E.From], *At[E.From], Values, /*IsPassed=*/true};
+  const Now N = before(E, /*IsPassed=*/true);
   if (!F->isVariadic())
-    return copiesRight(Call, N);
+    return N.copiesRight(Call);
   if (!has(*F, Trait::WritesText) || F->getNumParams() != 3 ||
       !Call.getArg(1)->getType()->isIntegerType() || formatMayHave(Call, "CSn"))
     return false;
   return N.range(Call.getArg(0)).Low > 0 &&
-         knows(at(Call.getArg(0), Call.getArg(1), N), AtMostSize) &&
+         knows(N.at(Call.getArg(0), Call.getArg(1)), AtMostSize) &&
          llvm::all_of(llvm::drop_begin(Call.arguments(), 3),
                       [&](const Expr *Argument) {
                         return !Argument->getType()->isPointerType() ||
@@ -237,23 +260,24 @@ PassedBounds Extents::passed(const CallExpr &Call, const Edge &E) const {
   const FunctionDecl *F = Call.getDirectCallee();
   if (!F || !Reached[E.From] || F->getNumParams() != Call.getNumArgs())
     return {};
-  const Now N = {*Reached[E.From], *At[E.From], Values, /*IsPassed=*/true};
+  const Now N = before(E, /*IsPassed=*/true);
   PassedBounds Result;
   for (const Expr *Pointer : Call.arguments()) {
     const bool Is = Pointer->getType()->isPointerType();
     const bool IsNull = Is && N.range(Pointer).isNull();
-    Result.Behind.push_back(Is ? measure(Pointer, N).behind() : Extent());
+    Result.Behind.push_back(Is ? N.measure(Pointer).behind() : Extent());
     const auto Add = [&](Bounds Its) {
       Result.Relations.push_back(IsNull ? Bounds(All) : Is ? Its : Bounds(0));
     };
-    Add(Is ? flagsOf(Pointer, N) : 0);
-    Add(Is ? at(Pointer, nullptr, N) : 0);
+    Add(Is ? N.flagsOf(Pointer) : 0);
+    Add(Is ? N.at(Pointer, nullptr) : 0);
     for (const Expr *Number : Call.arguments())
       Add(Is && Number->getType()->isIntegralOrEnumerationType()
-              ? at(Pointer, Number, N)
+              ? N.at(Pointer, Number)
               : 0);
   }
   return Result;
 }
 
+} // namespace extents
 } // namespace transver

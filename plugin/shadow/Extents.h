@@ -48,6 +48,12 @@ struct PassedBounds {
   void join(const PassedBounds &O);
 };
 
+namespace extents {
+
+class Followed;
+class Now;
+struct State;
+
 class Extents {
 public:
   /// All have to stay. At: the values at each location of C, none where control
@@ -76,92 +82,17 @@ public:
   PassedBounds passed(const clang::CallExpr &Call, const Edge &E) const;
 
 private:
-  using Bounds = uint8_t;
-  struct Whole;   ///< the array or block that a pointer leads into
-  struct Measure; ///< that, and what follows there
-  struct State;
-  struct Now; ///< a state with the values there
-
-  Bounds &cell(State &S, unsigned Row, unsigned Column) const;
-  Bounds cell(const State &S, unsigned Row, unsigned Column) const;
-  /// The variable whose value the lvalue E, which was read, still has.
-  const clang::VarDecl *variableAt(const clang::Expr *E) const {
-    return Values.isOutdated(E) ? nullptr : namedVariable(E);
-  }
-  /// Whether E is a call of such a function whose result is still right.
-  bool isCall(const clang::Expr *E, Trait T) const {
-    return !Values.isOutdated(E) && isCallOf(E, T);
-  }
-  int columnOf(const clang::Expr *Pointer) const;
-  int rowOf(const clang::VarDecl *V) const;
-
-  // ExtentsValues.cpp: what expressions are for a pointer.
-  const clang::Expr *asNumber(const clang::Expr *E, const Now &N) const;
-  /// Whether E is not negative, if no signed operation before it overflows.
-  bool isNatural(const clang::Expr *E, const Now &N) const;
-  bool overflowsFirst(clang::QualType T) const;
-  uint8_t signOf(const clang::Expr *E, const Now &N) const;
-  Bounds ofNumber(const clang::Expr *E, unsigned Column, const Now &N) const;
-  Bounds at(const clang::Expr *Pointer, const clang::Expr *Index,
-            const Now &N) const;
-  Bounds flagsOf(const clang::Expr *Pointer, const Now &N) const;
-  bool isElement(const clang::Expr *Pointer, const clang::Expr *Index,
-                 const Now &N) const;
-  bool isInside(const clang::Expr *LValue, const Now &N) const;
-
-  // ExtentsNumbers.cpp: what follows at a pointer, in numbers.
-  Whole wholeOf(const clang::VarDecl &V) const;
-  Whole wholeAt(const clang::Expr *LValue, const Now &N) const;
-  Measure advanced(const Measure &From, const Range &By, uint64_t Size) const;
-  Measure ofCall(const clang::CallExpr &Call, const Now &N) const;
-  Measure measure(const clang::Expr *Pointer, const Now &N) const;
-  Wide most(const clang::Expr *Number, const Now &N) const;
-  bool copiesRight(const clang::CallExpr &Call, const Now &N) const;
-  bool isWithEnd(const clang::Expr *Size, const clang::Expr *Text,
-                 const Now &N) const;
-  uint64_t lengthAfter(const clang::CallExpr &Call, const Now &N) const;
-
-  // ExtentsSteps.cpp, ExtentsCalls.cpp: what operations and conditions change.
-  void setNumber(unsigned Row, const clang::Expr *Value, const Now &N,
-                 State &To) const;
-  bool namesInner(const clang::Stmt *E) const;
-  void allocate(unsigned Column, const clang::Expr *Bytes, uint64_t Size,
-                const Now &N, State &To) const;
-  void setPointer(unsigned Column, const clang::Expr *Value, const Now &N,
-                  State &To) const;
-  bool mayWrap(clang::QualType T, const Range &Before, Wide By) const;
-  void isLess(const clang::Expr *Less, const clang::Expr *More, bool Strictly,
-              const Now &N, State &To) const;
-  void isNotEnd(const clang::Expr *Character, const Now &N, State &To) const;
-  void isGiven(const clang::Expr *Pointer, const Now &N, State &To) const;
-  void assume(const clang::Expr *Condition, bool Truth, const Now &N,
-              State &To) const;
-
-  void declare(unsigned Column, State &S) const;
-  void setMeasure(unsigned Column, Measure Its, State &S) const;
-  void learnEnd(unsigned Column, uint64_t Last, State &S) const;
-  void overwrite(State &S, const Whole &Where, bool KeepsEnds = false) const;
-  void release(State &S) const;
-  void clear(State &S, unsigned Column) const;
-  void store(const clang::Expr *LValue, const clang::Expr *Value, const Now &N,
-             State &To) const;
-  void call(const clang::CallExpr &Call, const Now &N, State &To) const;
-  void apply(const Edge &E, const Now &N, State &To) const;
+  Now before(const Edge &E, bool IsPassed = false) const;
 
   const CFA &C;
-  clang::ASTContext &Context;
-  const Valuation &Values;
   llvm::ArrayRef<std::optional<ValueState>> At;
-  const MemoryRules &Rules;
-  std::vector<const clang::VarDecl *> Pointers; ///< with arrays of characters
-  llvm::DenseMap<const clang::VarDecl *, unsigned> ColumnOf, RowOf;
-  /// Arrays to which no pointer leads.
-  llvm::DenseSet<const void *> Private;
-  llvm::DenseSet<const clang::VarDecl *> Outermost; ///< that live until the end
-  bool HasVariableLength = false;                   ///< some array
-  unsigned Rows = 2;
+  const std::unique_ptr<const Followed> Vars;
   std::vector<std::optional<State>> Reached; ///< by location
 };
+
+} // namespace extents
+
+using extents::Extents;
 
 } // namespace transver
 

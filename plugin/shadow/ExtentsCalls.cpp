@@ -5,7 +5,7 @@
 
 using namespace clang;
 
-namespace transver {
+namespace transver::extents {
 
 /// Whether a function that prints to a text may give up: for wide characters.
 static bool mayFail(const CallExpr &Call) {
@@ -22,18 +22,19 @@ static bool mayFail(const CallExpr &Call) {
                       IsWide);
 }
 
-void Extents::call(const CallExpr &Call, const Now &N, State &To) const {
+void Step::call(const CallExpr &Call) {
   for (const VarDecl *V : Values.shared())
-    if (const int Row = rowOf(V); Row >= 0 && Values.mayChange(Call, *V))
-      setNumber(Row, nullptr, N, To);
+    if (const int Row = Vars.rowOf(V); Row >= 0 && Values.mayChange(Call, *V))
+      setNumber(Row, nullptr);
   const FunctionDecl *F = libraryCallee(Call);
   if (!F) {
     const FunctionDecl *Own = Call.getDirectCallee();
     if (!Own || !Own->hasBody() ||
-        Rules.MayWrite.count(Own->getCanonicalDecl()))
-      overwrite(To, {});
-    if (!Own || !Own->hasBody() || Rules.MayFree.count(Own->getCanonicalDecl()))
-      release(To);
+        Vars.Rules.MayWrite.count(Own->getCanonicalDecl()))
+      overwrite({});
+    if (!Own || !Own->hasBody() ||
+        Vars.Rules.MayFree.count(Own->getCanonicalDecl()))
+      release();
     return;
   }
   switch (externalOf(*F)) {
@@ -43,24 +44,25 @@ void Extents::call(const CallExpr &Call, const Now &N, State &To) const {
   case External::Allocates:
     return;
   case External::Output: // (It may tell how much it has written.)
-    if (Rules.KeepsBuffers || (F->isVariadic() && formatMayHave(Call, "n")))
-      overwrite(To, {});
+    if (Vars.Rules.KeepsBuffers ||
+        (F->isVariadic() && formatMayHave(Call, "n")))
+      overwrite({});
     return;
   default:
     break;
   }
   if (mayRelease(*F))
-    release(To);
-  if (Rules.KeepsBuffers)
-    overwrite(To, {});
+    release();
+  if (Vars.Rules.KeepsBuffers)
+    overwrite({});
   for (unsigned I = 0; I < Call.getNumArgs(); ++I) {
     const Expr *Given = Call.getArg(I);
     if (const VarDecl *V = lentVariable(Given)) {
-      if (const int Row = rowOf(V); Row >= 0)
-        setNumber(Row, nullptr, N, To);
-      if (const auto Found = ColumnOf.find(V);
-          Found != ColumnOf.end() && V->getType()->isPointerType())
-        clear(To, Found->second);
+      if (const int Row = Vars.rowOf(V); Row >= 0)
+        setNumber(Row, nullptr);
+      if (const auto Found = Vars.ColumnOf.find(V);
+          Found != Vars.ColumnOf.end() && V->getType()->isPointerType())
+        To.clear(Found->second);
     }
     const QualType T = I < F->getNumParams() ? F->getParamDecl(I)->getType()
                                              : Given->getType();
@@ -69,49 +71,51 @@ void Extents::call(const CallExpr &Call, const Now &N, State &To) const {
                                 !T->getPointeeType()->isRecordType()))
       continue;
     if (T->isFunctionPointerType()) { // which it may call
-      overwrite(To, {});
-      release(To);
+      overwrite({});
+      release();
       continue;
     }
     if ((T->getPointeeType()->isScalarType() &&
-         !T->getPointeeType()->isCharType() && Rules.KeepsTypes) ||
+         !T->getPointeeType()->isCharType() && Vars.Rules.KeepsTypes) ||
         has(*F, Trait::CutsText))
       continue;
     // (What is no text may hold pointers to where something is written.)
     const bool StaysThere =
         has(*F, Trait::WritesBytes) || has(*F, Trait::CopiesPart) ||
         asPointer(Given, Context)->getType()->getPointeeType()->isCharType();
-    overwrite(To, StaysThere ? measure(Given, N).In : Whole());
+    overwrite(StaysThere ? N.measure(Given).In : Whole());
   }
   if (const VarDecl *End = toldEnd(Call); // it leads into the text
       End && Values.isEndTold(Call, N.V))
-    if (const auto Found = ColumnOf.find(End); Found != ColumnOf.end()) {
-      clear(To, Found->second);
-      if (!namesInner(Call.getArg(0)) &&
-          knows(at(Call.getArg(0), nullptr, N), AtMostLength)) {
-        cell(To, Zero, Found->second) = AtMostLength;
-        cell(To, Flags, Found->second) = flagsOf(Call.getArg(0), N);
+    if (const auto Found = Vars.ColumnOf.find(End);
+        Found != Vars.ColumnOf.end()) {
+      To.clear(Found->second);
+      if (!Vars.namesInner(Call.getArg(0)) &&
+          knows(N.at(Call.getArg(0), nullptr), AtMostLength)) {
+        To.cell(Zero, Found->second) = AtMostLength;
+        To.cell(Flags, Found->second) = N.flagsOf(Call.getArg(0));
       }
     }
-  const int Column =
-      Call.getNumArgs() ? columnOf(asPointer(Call.getArg(0), Context)) : -1;
+  const int Column = Call.getNumArgs()
+                         ? Vars.columnOf(asPointer(Call.getArg(0), Context))
+                         : -1;
   if (Column < 0 || mayFail(Call))
     return;
   const bool HasSize = Call.getNumArgs() > 1 &&
                        Call.getArg(1)->getType()->isIntegralOrEnumerationType();
-  const uint64_t Length = lengthAfter(Call, N);
+  const uint64_t Length = N.lengthAfter(Call);
   if (Length != Extent::Unbounded ||
       (has(*F, Trait::WritesText) &&
        (!HasSize || N.range(Call.getArg(1)).Low > 0))) {
-    learnEnd(Column, Length, To);
+    learnEnd(Column, Length);
     const bool IsNew =
         has(*F, Trait::WritesText) && !has(*F, Trait::AppendsText);
     if (IsNew || (has(*F, Trait::AppendsText) &&
-                  knows(cell(N.S, Flags, Column), IsWhole)))
-      cell(To, Flags, Column) |= IsWhole;
+                  knows(N.S.cell(Flags, Column), IsWhole)))
+      To.cell(Flags, Column) |= IsWhole;
     else
-      cell(To, Flags, Column) &= ~IsWhole;
+      To.cell(Flags, Column) &= ~IsWhole;
   }
 }
 
-} // namespace transver
+} // namespace transver::extents

@@ -1,7 +1,8 @@
 //===- ExtentsState.h - What is known at one place --------------*- C++ -*-===//
 //
-// For the files of Extents only: the statements of Extents.h as bits, and a state
-// together with the intervals that hold there.
+// For the files of Extents only. A State has the statements of Extents.h as bits in a
+// table, whose rows and columns Followed gives to variables. Now says what expressions
+// are in a state, and a Step makes the next state of it.
 //
 //===----------------------------------------------------------------------===//
 
@@ -10,9 +11,10 @@
 
 #include "shadow/Extents.h"
 
-namespace transver {
+namespace transver::extents {
 
 /// What x is for p, with what follows from it.
+using Bounds = uint8_t;
 enum : uint8_t {
   AtMostSize = 1,
   BelowSize = 2 | AtMostSize,
@@ -56,7 +58,7 @@ inline uint8_t moved(uint8_t X, Wide By) {
 
 /// What a pointer leads into. What a function made or named itself is apart from all
 /// that was there before it began, and from what something else is.
-struct Extents::Whole {
+struct Whole {
   enum Kind : uint8_t {
     Nothing, ///< of a null pointer
     Any,
@@ -77,7 +79,7 @@ struct Extents::Whole {
 
 /// A pointer in numbers: Room bytes follow at least, and an end of a text is at First,
 /// at Last or between them.
-struct Extents::Measure {
+struct Measure {
   uint64_t Room = 0, First = 0, Last = Extent::Unbounded;
   Whole In;
 
@@ -108,33 +110,137 @@ struct Extents::Measure {
   }
 };
 
-struct Extents::State {
+struct State {
+  unsigned Rows;
   /// By pointers: for each its flags, 0, and each number; and the signs of numbers.
   std::vector<Bounds> Relations;
   std::vector<Measure> Numbers; ///< of each pointer
-};
 
-inline Extents::Bounds &Extents::cell(State &S, unsigned Row,
-                                      unsigned Column) const {
-  return S.Relations[Column * Rows + Row];
-}
-inline Extents::Bounds Extents::cell(const State &S, unsigned Row,
-                                     unsigned Column) const {
-  return S.Relations[Column * Rows + Row];
-}
-
-/// A state where something is evaluated.
-struct Extents::Now {
-  const State &S;
-  const ValueState &V;
-  const Valuation &Values;
-  /// To a function, which ends before the caller's variables do.
-  bool IsPassed = false;
-  Range range(const clang::Expr *E) const {
-    return IsPassed ? Values.passed(E, V) : Values.valueOf(E, V);
+  Bounds &cell(unsigned Row, unsigned Column) {
+    return Relations[Column * Rows + Row];
+  }
+  Bounds cell(unsigned Row, unsigned Column) const {
+    return Relations[Column * Rows + Row];
+  }
+  /// Nothing is known of that pointer.
+  void clear(unsigned Column) {
+    std::fill_n(Relations.begin() + Column * Rows, Rows, 0);
+    Numbers[Column] = {};
   }
 };
 
-} // namespace transver
+/// The variables of a function that are followed: pointers are columns, numbers rows.
+class Followed {
+public:
+  Followed(const CFA &C, clang::ASTContext &Context, const Valuation &Values,
+           const MemoryRules &Rules);
+
+  clang::ASTContext &Context;
+  const Valuation &Values;
+  const MemoryRules &Rules;
+  std::vector<const clang::VarDecl *> Pointers; ///< with arrays of characters
+  llvm::DenseMap<const clang::VarDecl *, unsigned> ColumnOf, RowOf;
+  unsigned Rows = FirstNumber;
+  llvm::DenseSet<const void *> Private; ///< arrays to which no pointer leads
+  llvm::DenseSet<const clang::VarDecl *> Outermost; ///< that live until the end
+  bool HasVariableLength = false;                   ///< some array
+
+  /// The variable whose value the lvalue E, which was read, still has.
+  const clang::VarDecl *variableAt(const clang::Expr *E) const {
+    return Values.isOutdated(E) ? nullptr : namedVariable(E);
+  }
+  /// Whether E is a call of such a function whose result is still right.
+  bool isCall(const clang::Expr *E, Trait T) const {
+    return !Values.isOutdated(E) && isCallOf(E, T);
+  }
+  // -1: it has none.
+  int columnOf(const clang::Expr *Pointer) const;
+  int rowOf(const clang::VarDecl *V) const;
+  int rowAt(const clang::Expr *E) const { return rowOf(variableAt(E)); }
+
+  Whole wholeOf(const clang::VarDecl &V) const;
+  bool namesInner(const clang::Stmt *E) const;
+  bool overflowsFirst(clang::QualType T) const;
+  bool mayWrap(clang::QualType T, const Range &Before, Wide By) const;
+  void declare(unsigned Column, State &S) const;
+  void setMeasure(unsigned Column, Measure Its, State &S) const;
+};
+
+/// A state with the values there: what expressions are in it.
+class Now {
+public:
+  /// IsPassed: to a function, which ends before the caller's variables do.
+  Now(const Followed &Vars, const State &S, const ValueState &V,
+      bool IsPassed = false)
+      : Vars(Vars), S(S), V(V), IsPassed(IsPassed) {}
+
+  const Followed &Vars;
+  const State &S;
+  const ValueState &V;
+
+  Range range(const clang::Expr *E) const {
+    return IsPassed ? Values.passed(E, V) : Values.valueOf(E, V);
+  }
+
+  // ExtentsValues.cpp: what expressions are for a pointer.
+  const clang::Expr *asNumber(const clang::Expr *E) const;
+  /// Whether E is not negative, if no signed operation before it overflows.
+  bool isNatural(const clang::Expr *E) const;
+  uint8_t signOf(const clang::Expr *E) const;
+  Bounds ofNumber(const clang::Expr *E, unsigned Column) const;
+  Bounds at(const clang::Expr *Pointer, const clang::Expr *Index) const;
+  Bounds flagsOf(const clang::Expr *Pointer) const;
+  bool isInside(const clang::Expr *LValue) const;
+
+  // ExtentsNumbers.cpp: what follows at a pointer, in numbers.
+  Whole wholeAt(const clang::Expr *LValue) const;
+  Measure measure(const clang::Expr *Pointer) const;
+  Wide most(const clang::Expr *Number) const;
+  bool copiesRight(const clang::CallExpr &Call) const;
+  uint64_t lengthAfter(const clang::CallExpr &Call) const;
+
+private:
+  bool isElement(const clang::Expr *Pointer, const clang::Expr *Index) const;
+  Measure ofCall(const clang::CallExpr &Call) const;
+  bool isWithEnd(const clang::Expr *Size, const clang::Expr *Text) const;
+
+  const bool IsPassed;
+  clang::ASTContext &Context = Vars.Context;
+  const Valuation &Values = Vars.Values;
+};
+
+/// From, the value of a pointer, moved by as many objects of Size bytes as By says.
+Measure advanced(const Measure &From, const Range &By, uint64_t Size);
+
+/// What an operation or a condition changes (ExtentsSteps.cpp, ExtentsCalls.cpp).
+class Step {
+public:
+  /// To is a copy of N's state.
+  Step(const Now &N, State &To) : N(N), To(To) {}
+
+  void apply(const Edge &E);
+  void assume(const clang::Expr *Condition, bool Truth);
+
+private:
+  void setNumber(unsigned Row, const clang::Expr *Value);
+  void allocate(unsigned Column, const clang::Expr *Bytes, uint64_t Size);
+  void setPointer(unsigned Column, const clang::Expr *Value);
+  void isLess(const clang::Expr *Less, const clang::Expr *More, bool Strictly);
+  void isNotEnd(const clang::Expr *Character);
+  void isGiven(const clang::Expr *Pointer);
+  void learnEnd(unsigned Column, uint64_t Last);
+  void overwrite(const Whole &Where, bool KeepsEnds = false);
+  void release();
+  void store(const clang::Expr *LValue, const clang::Expr *Value);
+  void call(const clang::CallExpr &Call);
+
+  const Now &N;
+  State &To;
+  const Followed &Vars = N.Vars;
+  clang::ASTContext &Context = Vars.Context;
+  const Valuation &Values = Vars.Values;
+};
+
+} // namespace transver::extents
 
 #endif

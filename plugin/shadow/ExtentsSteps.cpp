@@ -6,11 +6,11 @@
 
 using namespace clang;
 
-namespace transver {
+namespace transver::extents {
 
 /// Whether E names an array, or takes the address of a variable, that ends before the
 /// function does.
-bool Extents::namesInner(const Stmt *E) const {
+bool Followed::namesInner(const Stmt *E) const {
   const auto IsInner = [&](const VarDecl *V) {
     return V && V->hasLocalStorage() && !Outermost.count(V) &&
            !isa<ParmVarDecl>(V);
@@ -35,20 +35,18 @@ bool Extents::namesInner(const Stmt *E) const {
          });
 }
 
-void Extents::setNumber(unsigned Row, const Expr *Value, const Now &N,
-                        State &To) const {
-  for (unsigned Column = 0; Column < Pointers.size(); ++Column)
-    cell(To, Row, Column) = Value ? ofNumber(Value, Column, N) : 0;
-  cell(To, Row, Pointers.size()) = Value ? signOf(Value, N) : 0;
+void Step::setNumber(unsigned Row, const Expr *Value) {
+  for (unsigned Column = 0; Column < Vars.Pointers.size(); ++Column)
+    To.cell(Row, Column) = Value ? N.ofNumber(Value, Column) : 0;
+  To.cell(Row, Vars.Pointers.size()) = Value ? N.signOf(Value) : 0;
 }
 
 /// Adds what the numbers are for a new block of Bytes for objects of Size bytes.
-void Extents::allocate(unsigned Column, const Expr *Bytes, uint64_t Size,
-                       const Now &N, State &To) const {
-  const Expr *E = asNumber(Bytes, N);
+void Step::allocate(unsigned Column, const Expr *Bytes, uint64_t Size) {
+  const Expr *E = N.asNumber(Bytes);
   const Range Count = N.range(Bytes);
   if (Count.Low >= Wide(Size))
-    cell(To, Zero, Column) |= BelowSize;
+    To.cell(Zero, Column) |= BelowSize;
   const auto *B = dyn_cast<BinaryOperator>(E);
   if (Size > 1) {
     // `n * sizeof *p`, if that fits
@@ -59,13 +57,13 @@ void Extents::allocate(unsigned Column, const Expr *Bytes, uint64_t Size,
       const Range Its = N.range(Other), Number = N.range(Factor);
       if (Its.Low == Its.High && Its.Low >= Wide(Size) && Number.Low >= 0 &&
           Number.High * Its.Low <= Values.rangeOf(B->getType()).High)
-        allocate(Column, Factor, 1, N, To);
+        allocate(Column, Factor, 1);
     }
     return;
   }
-  const int Row = rowOf(variableAt(E));
+  const int Row = Vars.rowAt(E);
   if (Row >= 0 && N.range(E).Low >= 0)
-    cell(To, Row, Column) |= AtMostSize;
+    To.cell(Row, Column) |= AtMostSize;
   if (!B || B->getOpcode() != BO_Add)
     return;
   const Range Left = N.range(B->getLHS()), Right = N.range(B->getRHS());
@@ -74,15 +72,10 @@ void Extents::allocate(unsigned Column, const Expr *Bytes, uint64_t Size,
     return;
   for (auto [Part, Other] : {std::make_pair(B->getLHS(), Right),
                              std::make_pair(B->getRHS(), Left)}) {
-    const int Row = rowOf(variableAt(asNumber(Part, N)));
+    const int Row = Vars.rowAt(N.asNumber(Part));
     if (Row >= 0)
-      cell(To, Row, Column) |= Other.Low > 0 ? BelowSize : AtMostSize;
+      To.cell(Row, Column) |= Other.Low > 0 ? BelowSize : AtMostSize;
   }
-}
-
-void Extents::clear(State &S, unsigned Column) const {
-  std::fill_n(S.Relations.begin() + Column * Rows, Rows, 0);
-  S.Numbers[Column] = {};
 }
 
 /// Whether Pointer leads to characters, or is an array of them. (What is written as
@@ -91,38 +84,37 @@ static bool hasTexts(const VarDecl &Pointer) {
   const QualType T = Pointer.getType();
   return !T->isPointerType() || T->getPointeeType()->isCharType();
 }
-void Extents::setMeasure(unsigned Column, Measure Its, State &S) const {
+void Followed::setMeasure(unsigned Column, Measure Its, State &S) const {
   if (!hasTexts(*Pointers[Column]))
     Its.forgetEnd();
   S.Numbers[Column] = Its;
 }
 /// A text ends there, behind Last characters at most; or, if that is Unbounded, somewhere.
-void Extents::learnEnd(unsigned Column, uint64_t Last, State &S) const {
-  if (!hasTexts(*Pointers[Column]))
+void Step::learnEnd(unsigned Column, uint64_t Last) {
+  if (!hasTexts(*Vars.Pointers[Column]))
     return;
-  cell(S, Zero, Column) |= AtMostLength;
-  S.Numbers[Column].learnEnd(0, Last);
+  To.cell(Zero, Column) |= AtMostLength;
+  To.Numbers[Column].learnEnd(0, Last);
 }
 
 /// The array of characters of that column begins.
-void Extents::declare(unsigned Column, State &S) const {
-  clear(S, Column);
-  cell(S, Zero, Column) = BelowSize;
+void Followed::declare(unsigned Column, State &S) const {
+  S.clear(Column);
+  S.cell(Zero, Column) = BelowSize;
   S.Numbers[Column].Room = sizeInBytes(Pointers[Column]->getType(), Context);
   S.Numbers[Column].In = wholeOf(*Pointers[Column]);
 }
 
-void Extents::setPointer(unsigned Column, const Expr *Value, const Now &N,
-                         State &To) const {
-  clear(To, Column);
+void Step::setPointer(unsigned Column, const Expr *Value) {
+  To.clear(Column);
   if (!Value)
     return;
   if (N.range(Value).isNull()) {
-    std::fill_n(To.Relations.begin() + Column * Rows, Rows, All);
+    std::fill_n(To.Relations.begin() + Column * Vars.Rows, Vars.Rows, All);
     To.Numbers[Column] = Measure::ofNull();
     return;
   }
-  const uint64_t Size = stepOf(Pointers[Column]->getType(), Context);
+  const uint64_t Size = stepOf(Vars.Pointers[Column]->getType(), Context);
   const Expr *From = Value->IgnoreParens();
   while (const auto *Cast = dyn_cast<CastExpr>(From)) {
     if (Cast->getCastKind() != CK_BitCast && Cast->getCastKind() != CK_NoOp)
@@ -134,52 +126,51 @@ void Extents::setPointer(unsigned Column, const Expr *Value, const Now &N,
     const bool IsNew = F && (externalOf(*F) == External::Allocates ||
                              externalOf(*F) == External::Resizes);
     if (F && (IsNew || has(*F, Trait::SizedBy1))) {
-      if (!IsNew && HasVariableLength) // with which it may end
+      if (!IsNew && Vars.HasVariableLength) // with which it may end
         return;
-      setMeasure(Column, measure(Call, N), To);
+      Vars.setMeasure(Column, N.measure(Call), To);
       for (auto [By, Argument] :
            {std::make_pair(Trait::SizedBy1, 0u), {Trait::SizedBy2, 1u}})
         if (has(*F, By) && Argument < Call->getNumArgs())
-          allocate(Column, Call->getArg(Argument), Size, N, To);
+          allocate(Column, Call->getArg(Argument), Size);
       if (has(*F, Trait::SizedByBoth) && Call->getNumArgs() > 1)
         for (unsigned Argument : {0, 1}) {
           // (If the product does not fit, the result is null.)
           const Range Each = N.range(Call->getArg(1 - Argument));
           if (Each.Low > 0)
             allocate(Column, Call->getArg(Argument),
-                     Each.Low >= Wide(Size) ? 1 : Size, N, To);
+                     Each.Low >= Wide(Size) ? 1 : Size);
         }
       if (To.Numbers[Column].isText() || has(*F, Trait::HandsOutText))
-        learnEnd(Column, Extent::Unbounded, To);
+        learnEnd(Column, Extent::Unbounded);
       if (!IsNew) // until the function returns
-        cell(To, Flags, Column) = Stays;
+        To.cell(Flags, Column) = Stays;
       return;
     }
   }
   From = asPointer(Value, Context);
-  if (namesInner(From))
+  if (Vars.namesInner(From))
     return;
-  setMeasure(Column, measure(Value, N), To);
-  cell(To, Flags, Column) = flagsOf(From, N);
+  Vars.setMeasure(Column, N.measure(Value), To);
+  To.cell(Flags, Column) = N.flagsOf(From);
   if (stepOf(From->getType(), Context) != Size)
     return;
-  cell(To, Zero, Column) = at(From, nullptr, N);
-  if (const int Same = columnOf(From); Same >= 0)
-    for (unsigned Row = FirstNumber; Row < Rows; ++Row)
-      cell(To, Row, Column) = cell(N.S, Row, Same);
+  To.cell(Zero, Column) = N.at(From, nullptr);
+  if (const int Same = Vars.columnOf(From); Same >= 0)
+    for (unsigned Row = FirstNumber; Row < Vars.Rows; ++Row)
+      To.cell(Row, Column) = N.S.cell(Row, Same);
 }
 
 /// Whether a variable of type T that holds Before may become more when By is taken away:
 /// without a sign, and where an int does not fit.
-bool Extents::mayWrap(QualType T, const Range &Before, Wide By) const {
+bool Followed::mayWrap(QualType T, const Range &Before, Wide By) const {
   return Before.Low - By < Values.rangeOf(T).Low &&
          !(T->isSignedIntegerOrEnumerationType() &&
            Context.getIntWidth(T) >= Context.getIntWidth(Context.IntTy));
 }
 
 /// The numbers Less and More compare so.
-void Extents::isLess(const Expr *Less, const Expr *More, bool Strictly,
-                     const Now &N, State &To) const {
+void Step::isLess(const Expr *Less, const Expr *More, bool Strictly) {
   Wide Added = 0; ///< Less is so much more than the variable
   int Row = -1;
   for (;;) {
@@ -187,7 +178,7 @@ void Extents::isLess(const Expr *Less, const Expr *More, bool Strictly,
     if (const auto *Cast = dyn_cast<CastExpr>(Less)) {
       const Expr *Sub = Cast->getSubExpr();
       if (Cast->getCastKind() == CK_LValueToRValue) {
-        Row = rowOf(variableAt(Sub));
+        Row = Vars.rowAt(Sub);
         break;
       }
       // (What is negative becomes more where there is no sign.)
@@ -202,22 +193,23 @@ void Extents::isLess(const Expr *Less, const Expr *More, bool Strictly,
     } else if (const auto *U = dyn_cast<UnaryOperator>(Less)) {
       if (!U->isIncrementDecrementOp() ||
           (U->getOpcode() == UO_PostDec &&
-           mayWrap(U->getType(), N.range(U), 1)))
+           Vars.mayWrap(U->getType(), N.range(U), 1)))
         return;
-      Row = rowOf(variableAt(U->getSubExpr()));
+      Row = Vars.rowAt(U->getSubExpr());
       if (U->isPostfix())
         Added += U->isIncrementOp() ? -1 : 1;
       break;
     } else if (const auto *B = dyn_cast<BinaryOperator>(Less)) {
       if (B->getOpcode() == BO_Assign) {
-        Row = rowOf(variableAt(B->getLHS()));
+        Row = Vars.rowAt(B->getLHS());
         break;
       }
       const Range By = N.range(B->getRHS()), From = N.range(B->getLHS());
       // `i * i`, which is no less than i
-      if (const VarDecl *V = variableAt(B->getLHS()->IgnoreParenImpCasts());
+      if (const VarDecl *V =
+              Vars.variableAt(B->getLHS()->IgnoreParenImpCasts());
           B->getOpcode() == BO_Mul && V &&
-          V == variableAt(B->getRHS()->IgnoreParenImpCasts()) &&
+          V == Vars.variableAt(B->getRHS()->IgnoreParenImpCasts()) &&
           std::max(From.High, -From.Low) < (Wide)1 << 32 &&
           std::max(From.High * From.High, From.Low * From.Low) <=
               Values.rangeOf(B->getType()).High) {
@@ -236,9 +228,9 @@ void Extents::isLess(const Expr *Less, const Expr *More, bool Strictly,
   }
   if (Row < 0)
     return;
-  for (unsigned Column = 0; Column < Pointers.size(); ++Column) {
-    const Bounds OfMore = ofNumber(More, Column, N);
-    cell(To, Row, Column) |=
+  for (unsigned Column = 0; Column < Vars.Pointers.size(); ++Column) {
+    const Bounds OfMore = N.ofNumber(More, Column);
+    To.cell(Row, Column) |=
         moved(Strictly ? previous(OfMore) | OfMore : OfMore, -Added);
   }
 }
@@ -252,13 +244,13 @@ static bool names(const Stmt &S, const VarDecl *V) {
 }
 
 /// The value of Character, which was read from somewhere, is not 0.
-void Extents::isNotEnd(const Expr *Character, const Now &N, State &To) const {
+void Step::isNotEnd(const Expr *Character) {
   const Expr *E = Character->IgnoreParens();
   if (const auto *Cast = dyn_cast<CastExpr>(E)) {
     if (Cast->getCastKind() == CK_IntegralCast ||
         Cast->getCastKind() == CK_NoOp ||
         Cast->getCastKind() == CK_IntegralToBoolean)
-      return isNotEnd(Cast->getSubExpr(), N, To);
+      return isNotEnd(Cast->getSubExpr());
     if (Cast->getCastKind() != CK_LValueToRValue)
       return;
     E = Cast->getSubExpr()->IgnoreParens();
@@ -267,7 +259,7 @@ void Extents::isNotEnd(const Expr *Character, const Now &N, State &To) const {
     if (B->getOpcode() == BO_Comma ||
         (B->getOpcode() == BO_Assign &&
          !names(*B->getRHS(), namedVariable(B->getLHS()))))
-      return isNotEnd(B->getRHS(), N, To);
+      return isNotEnd(B->getRHS());
     // `(*__ctype_b_loc())[c] & mask`: the end of a text is a control character, which
     // is the bit 2, and nothing else.
     if (B->getOpcode() != BO_And)
@@ -281,9 +273,9 @@ void Extents::isNotEnd(const Expr *Character, const Now &N, State &To) const {
             : nullptr;
     if (Table && Table->getOpcode() == UO_Deref && Mask.Low == Mask.High &&
         !(Mask.Low & 2) &&
-        isCall(Table->getSubExpr()->IgnoreParenImpCasts(),
-               Trait::CharacterTable))
-      isNotEnd(Element->getIdx(), N, To);
+        Vars.isCall(Table->getSubExpr()->IgnoreParenImpCasts(),
+                    Trait::CharacterTable))
+      isNotEnd(Element->getIdx());
     return;
   }
   if (!E->getType()->isCharType() || Values.isOutdated(E))
@@ -304,60 +296,58 @@ void Extents::isNotEnd(const Expr *Character, const Now &N, State &To) const {
     if (HasGoneOn ? knows(Known, AtMostBehind) : knows(Known, AtMostLength))
       Known |= HasGoneOn ? AtMostLength : BelowLength;
   };
-  if (const int Column = columnOf(Pointer); Column >= 0) {
+  if (const int Column = Vars.columnOf(Pointer); Column >= 0) {
     const auto *U = Index ? dyn_cast<UnaryOperator>(Index) : nullptr;
     if (U && !U->isIncrementOp())
       return;
     const Range By = Index ? N.range(Index) : Range{0, 0};
-    const int Row = rowOf(variableAt(U ? U->getSubExpr() : Index ? Index : E));
+    const int Row = Vars.rowAt(U ? U->getSubExpr() : Index ? Index : E);
     if (By.isNull())
-      Learn(cell(To, Zero, Column), false);
+      Learn(To.cell(Zero, Column), false);
     if (Row >= 0)
-      Learn(cell(To, Row, Column), U && U->isPostfix());
+      Learn(To.cell(Row, Column), U && U->isPostfix());
     return;
   }
   const auto *U = dyn_cast<UnaryOperator>(Pointer);
   if (!U || !U->isIncrementOp() || Index)
     return;
-  const auto Found = ColumnOf.find(variableAt(U->getSubExpr()));
-  if (Found != ColumnOf.end())
-    Learn(cell(To, Zero, Found->second), U->isPostfix());
+  const auto Found = Vars.ColumnOf.find(Vars.variableAt(U->getSubExpr()));
+  if (Found != Vars.ColumnOf.end())
+    Learn(To.cell(Zero, Found->second), U->isPostfix());
 }
 
 /// Pointer is not null: if a function gave it that had a line for its argument, there
 /// is one.
-void Extents::isGiven(const Expr *Pointer, const Now &N, State &To) const {
+void Step::isGiven(const Expr *Pointer) {
   const Expr *E = Pointer->IgnoreParenCasts();
   if (const auto *B = dyn_cast<BinaryOperator>(E);
       B && B->getOpcode() == BO_Assign)
     E = B->getRHS()->IgnoreParenCasts();
-  if (!isCall(E, Trait::ReadsLine) || !cast<CallExpr>(E)->getNumArgs())
+  if (!Vars.isCall(E, Trait::ReadsLine) || !cast<CallExpr>(E)->getNumArgs())
     return;
   const auto *Call = cast<CallExpr>(E);
-  const int Column = columnOf(asPointer(Call->getArg(0), Context));
+  const int Column = Vars.columnOf(asPointer(Call->getArg(0), Context));
   if (Column < 0)
     return;
   const Range Size =
       Call->getNumArgs() > 1 ? N.range(Call->getArg(1)) : AnyValue;
-  learnEnd(Column,
-           Size.Low > 0 && Size.High < AnyValue.High ? uint64_t(Size.High) - 1
-                                                     : Extent::Unbounded,
-           To);
-  cell(To, Flags, Column) |= IsWhole;
+  learnEnd(Column, Size.Low > 0 && Size.High < AnyValue.High
+                       ? uint64_t(Size.High) - 1
+                       : Extent::Unbounded);
+  To.cell(Flags, Column) |= IsWhole;
 }
 
-void Extents::assume(const Expr *E, bool Truth, const Now &N, State &To) const {
+void Step::assume(const Expr *E, bool Truth) {
   E = E->IgnoreParens();
   if (const auto *Cast = dyn_cast<CastExpr>(E);
       Cast && (Cast->getCastKind() == CK_IntegralToBoolean ||
                Cast->getCastKind() == CK_PointerToBoolean))
-    return assume(Cast->getSubExpr(), Truth, N, To);
+    return assume(Cast->getSubExpr(), Truth);
   const auto *B = dyn_cast<BinaryOperator>(E);
   if (!B || !B->isComparisonOp()) {
     if (!Truth)
       return;
-    return E->getType()->isPointerType() ? isGiven(E, N, To)
-                                         : isNotEnd(E, N, To);
+    return E->getType()->isPointerType() ? isGiven(E) : isNotEnd(E);
   }
   const Expr *L = B->getLHS(), *R = B->getRHS();
   const BinaryOperatorKind K =
@@ -366,16 +356,16 @@ void Extents::assume(const Expr *E, bool Truth, const Now &N, State &To) const {
   const Range Left = N.range(L), Right = N.range(R);
   if (L->getType()->isPointerType() || R->getType()->isPointerType()) {
     if (K == BO_NE && (Left.isNull() || Right.isNull()))
-      isGiven(Left.isNull() ? R : L, N, To);
+      isGiven(Left.isNull() ? R : L);
     return;
   }
   if (!L->getType()->isIntegralOrEnumerationType() ||
       !R->getType()->isIntegralOrEnumerationType())
     return;
   if (K == BO_LT || K == BO_LE || K == BO_EQ)
-    isLess(L, R, K == BO_LT, N, To);
+    isLess(L, R, K == BO_LT);
   if (K == BO_GT || K == BO_GE || K == BO_EQ)
-    isLess(R, L, K == BO_GT, N, To);
+    isLess(R, L, K == BO_GT);
   const auto MayBeZero = [](BinaryOperatorKind K, const Range &Other) {
     switch (K) {
     case BO_EQ:
@@ -393,51 +383,46 @@ void Extents::assume(const Expr *E, bool Truth, const Now &N, State &To) const {
     }
   };
   if (!MayBeZero(K, Right))
-    isNotEnd(L, N, To);
-  const BinaryOperatorKind Other = K == BO_LT   ? BO_GT
-                                   : K == BO_GT ? BO_LT
-                                   : K == BO_LE ? BO_GE
-                                   : K == BO_GE ? BO_LE
-                                                : K;
-  if (!MayBeZero(Other, Left))
-    isNotEnd(R, N, To);
+    isNotEnd(L);
+  if (!MayBeZero(BinaryOperator::reverseComparisonOp(K), Left))
+    isNotEnd(R);
 }
 
 /// Something is written there over what may be the end of a text. KeepsEnds: there is
 /// one behind it.
-void Extents::overwrite(State &S, const Whole &Where, bool KeepsEnds) const {
-  const bool IsPrivate = Where.K == Whole::Own && Private.count(Where.Which);
-  for (unsigned Column = 0; Column < Pointers.size(); ++Column) {
-    const VarDecl *V = Pointers[Column];
-    if (IsPrivate || Private.count(V)
+void Step::overwrite(const Whole &Where, bool KeepsEnds) {
+  const bool IsPrivate =
+      Where.K == Whole::Own && Vars.Private.count(Where.Which);
+  for (unsigned Column = 0; Column < Vars.Pointers.size(); ++Column) {
+    const VarDecl *V = Vars.Pointers[Column];
+    if (IsPrivate || Vars.Private.count(V)
             ? V != Where.Which
-            : S.Numbers[Column].In.isApartFrom(Where) ||
-                  knows(cell(S, Flags, Column), IsGivenText))
+            : To.Numbers[Column].In.isApartFrom(Where) ||
+                  knows(To.cell(Flags, Column), IsGivenText))
       continue;
-    S.Numbers[Column].forgetEnd();
-    for (unsigned Row = Zero; Row < Rows && !KeepsEnds; ++Row)
-      cell(S, Row, Column) &= BelowSize;
+    To.Numbers[Column].forgetEnd();
+    for (unsigned Row = Zero; Row < Vars.Rows && !KeepsEnds; ++Row)
+      To.cell(Row, Column) &= BelowSize;
     if (!KeepsEnds)
-      cell(S, Flags, Column) &= ~IsWhole;
+      To.cell(Flags, Column) &= ~IsWhole;
   }
 }
 
 /// Some block may be released.
-void Extents::release(State &S) const {
-  for (unsigned Column = 0; Column < Pointers.size(); ++Column)
-    if (Pointers[Column]->getType()->isPointerType() &&
-        !knows(cell(S, Flags, Column), Stays))
-      clear(S, Column);
+void Step::release() {
+  for (unsigned Column = 0; Column < Vars.Pointers.size(); ++Column)
+    if (Vars.Pointers[Column]->getType()->isPointerType() &&
+        !knows(To.cell(Flags, Column), Stays))
+      To.clear(Column);
 }
 
 /// LValue, which is no variable that is followed, gets Value; null: anything.
-void Extents::store(const Expr *LValue, const Expr *Value, const Now &N,
-                    State &To) const {
+void Step::store(const Expr *LValue, const Expr *Value) {
   LValue = LValue->IgnoreParens();
   const QualType T = LValue->getType();
   if (!T->isCharType()) {
-    if (T->isRecordType() || !Rules.KeepsTypes || isInUnion(LValue))
-      overwrite(To, wholeAt(LValue, N));
+    if (T->isRecordType() || !Vars.Rules.KeepsTypes || isInUnion(LValue))
+      overwrite(N.wholeAt(LValue));
     return;
   }
   const Expr *Pointer = nullptr, *Index = nullptr;
@@ -447,42 +432,41 @@ void Extents::store(const Expr *LValue, const Expr *Value, const Now &N,
   } else if (const auto *U = dyn_cast<UnaryOperator>(LValue)) {
     Pointer = U->getSubExpr();
   }
-  const Bounds Where = Pointer ? at(Pointer, Index, N) : 0;
+  const Bounds Where = Pointer ? N.at(Pointer, Index) : 0;
   const bool IsEnd = Value && N.range(Value).isNull();
   if (!IsEnd)
-    overwrite(To, wholeAt(LValue, N), knows(Where, BelowLength));
-  const int Column = Pointer ? columnOf(asPointer(Pointer, Context)) : -1;
+    overwrite(N.wholeAt(LValue), knows(Where, BelowLength));
+  const int Column = Pointer ? Vars.columnOf(asPointer(Pointer, Context)) : -1;
   if (!IsEnd || Column < 0 || !knows(Where, BelowSize) ||
-      (Index && !isNatural(Index, N)))
+      (Index && !N.isNatural(Index)))
     return;
   if (!knows(Where, AtMostLength)) // behind what has a value, perhaps
-    cell(To, Flags, Column) &= ~IsWhole;
-  cell(To, Zero, Column) |= AtMostLength;
+    To.cell(Flags, Column) &= ~IsWhole;
+  To.cell(Zero, Column) |= AtMostLength;
   const Range By = Index ? N.range(Index) : Range{0, 0};
   if (By.Low >= 0 && By.High < AnyValue.High)
     To.Numbers[Column].learnEnd(By.Low, By.High);
-  if (const int Row =
-          Index ? rowOf(variableAt(Index->IgnoreParenImpCasts())) : -1;
+  if (const int Row = Index ? Vars.rowAt(Index->IgnoreParenImpCasts()) : -1;
       Row >= 0)
-    cell(To, Row, Column) |= AtMostLength;
+    To.cell(Row, Column) |= AtMostLength;
 }
 
-void Extents::apply(const Edge &E, const Now &N, State &To) const {
+void Step::apply(const Edge &E) {
   const Operation &Op = E.Op;
   switch (Op.K) {
   case Operation::Kind::Declare: {
     const VarDecl *V = Op.Var->getCanonicalDecl();
     if (!V->getType()->isScalarType()) // where control may have come before
-      overwrite(To, wholeOf(*V));
+      overwrite(Vars.wholeOf(*V));
     const Expr *Init = Op.Var->getInit();
-    if (const int Row = rowOf(V); Row >= 0)
-      return setNumber(Row, Init, N, To);
-    const auto Found = ColumnOf.find(V);
-    if (Found == ColumnOf.end())
+    if (const int Row = Vars.rowOf(V); Row >= 0)
+      return setNumber(Row, Init);
+    const auto Found = Vars.ColumnOf.find(V);
+    if (Found == Vars.ColumnOf.end())
       return;
     if (V->getType()->isPointerType())
-      return setPointer(Found->second, Init, N, To);
-    declare(Found->second, To);
+      return setPointer(Found->second, Init);
+    Vars.declare(Found->second, To);
     const auto *Array =
         cast<ConstantArrayType>(V->getType()->getAsArrayTypeUnsafe());
     const uint64_t Size = Array->getSize().getLimitedValue();
@@ -495,22 +479,22 @@ void Extents::apply(const Edge &E, const Now &N, State &To) const {
                          : List ? List->getNumInits()
                                 : Size;
     if (End < Size) {
-      cell(To, Zero, Found->second) = AtMostLength;
-      cell(To, Flags, Found->second) |= IsWhole;
+      To.cell(Zero, Found->second) = AtMostLength;
+      To.cell(Flags, Found->second) |= IsWhole;
       To.Numbers[Found->second].learnEnd(End, End);
     }
     return;
   }
   case Operation::Kind::Assume:
     if (const auto *Condition = dyn_cast<Expr>(Op.Node))
-      return assume(Condition, Op.Truth, N, To);
+      return assume(Condition, Op.Truth);
     if (const auto *Chosen = dyn_cast_or_null<CaseStmt>(Op.Case);
         Chosen && !Chosen->getRHS() && !N.range(Chosen->getLHS()).isNull() &&
         N.range(Chosen->getLHS()).Low == N.range(Chosen->getLHS()).High)
-      isNotEnd(cast<SwitchStmt>(Op.Node)->getCond(), N, To);
+      isNotEnd(cast<SwitchStmt>(Op.Node)->getCond());
     return;
   case Operation::Kind::Call:
-    return call(*cast<CallExpr>(Op.Node), N, To);
+    return call(*cast<CallExpr>(Op.Node));
   case Operation::Kind::Evaluate:
     break;
   default:
@@ -523,34 +507,34 @@ void Extents::apply(const Edge &E, const Now &N, State &To) const {
   const Expr *LValue = B ? B->getLHS() : U->getSubExpr();
   const VarDecl *V = namedVariable(LValue);
   const bool IsSimple = B && B->getOpcode() == BO_Assign;
-  if (const int Row = rowOf(V); Row >= 0) {
+  if (const int Row = Vars.rowOf(V); Row >= 0) {
     if (IsSimple)
-      return setNumber(Row, B->getRHS(), N, To);
+      return setNumber(Row, B->getRHS());
     const Range By = B ? N.range(B->getRHS()) : Range{1, 1};
     const BinaryOperatorKind K =
         B ? BinaryOperator::getOpForCompoundAssignment(B->getOpcode())
         : U->isIncrementOp() ? BO_Add
                              : BO_Sub;
-    const Range Before = N.Values.heldBy(LValue, N.V);
+    const Range Before = Values.heldBy(LValue, N.V);
     const auto *Compound = dyn_cast_or_null<CompoundAssignOperator>(B);
-    for (unsigned Column = 0; Column < Pointers.size(); ++Column) {
-      Bounds &Its = cell(To, Row, Column);
+    for (unsigned Column = 0; Column < Vars.Pointers.size(); ++Column) {
+      Bounds &Its = To.cell(Row, Column);
       if (K == BO_Add && By.Low == By.High && By.Low >= 0)
         Its = moved(Its, By.Low);
       else if (K == BO_Sub && By.Low >= 0 &&
-               !mayWrap(V->getType(), Before, By.High) &&
-               !(Compound && mayWrap(Compound->getComputationResultType(),
-                                     Before, By.High)))
+               !Vars.mayWrap(V->getType(), Before, By.High) &&
+               !(Compound && Vars.mayWrap(Compound->getComputationResultType(),
+                                          Before, By.High)))
         Its |= By.Low > 0 ? previous(Its) : 0;
       else if (!((K == BO_Div || K == BO_Shr) && Before.Low >= 0 &&
                  By.Low >= (K == BO_Div ? 1 : 0)))
         Its = 0;
     }
     // An int that is counted up overflows before it is negative.
-    Bounds &Sign = cell(To, Row, Pointers.size());
-    if (K != BO_Add || By.Low < 0 || !overflowsFirst(V->getType()) ||
+    Bounds &Sign = To.cell(Row, Vars.Pointers.size());
+    if (K != BO_Add || By.Low < 0 || !Vars.overflowsFirst(V->getType()) ||
         (Compound &&
-         (!overflowsFirst(Compound->getComputationResultType()) ||
+         (!Vars.overflowsFirst(Compound->getComputationResultType()) ||
           Context.getIntWidth(Compound->getComputationResultType()) !=
               Context.getIntWidth(V->getType()))))
       Sign = K == BO_Sub && By.isIn({0, 1}) && knows(Sign, IsPositive)
@@ -560,30 +544,30 @@ void Extents::apply(const Edge &E, const Now &N, State &To) const {
       Sign = IsPositive;
     return;
   }
-  const auto Found = V ? ColumnOf.find(V) : ColumnOf.end();
-  if (Found == ColumnOf.end() || !V->getType()->isPointerType())
-    return store(LValue, IsSimple ? B->getRHS() : nullptr, N, To);
+  const auto Found = V ? Vars.ColumnOf.find(V) : Vars.ColumnOf.end();
+  if (Found == Vars.ColumnOf.end() || !V->getType()->isPointerType())
+    return store(LValue, IsSimple ? B->getRHS() : nullptr);
   if (IsSimple)
-    return setPointer(Found->second, B->getRHS(), N, To);
+    return setPointer(Found->second, B->getRHS());
   const unsigned Column = Found->second;
   const Range By = B ? N.range(B->getRHS()) : Range{1, 1};
   const bool GoesOn = B ? B->getOpcode() == BO_AddAssign : U->isIncrementOp();
-  const Bounds Its = cell(N.S, Flags, Column);
-  if (!GoesOn || By.Low < 0 || N.Values.heldBy(LValue, N.V).Low <= 0)
-    return clear(To, Column);
+  const Bounds Its = N.S.cell(Flags, Column);
+  if (!GoesOn || By.Low < 0 || Values.heldBy(LValue, N.V).Low <= 0)
+    return To.clear(Column);
   To.Numbers[Column] =
       advanced(N.S.Numbers[Column], By, stepOf(V->getType(), Context));
   if (By.Low == By.High) {
-    for (unsigned Row = Zero; Row < Rows; ++Row)
-      cell(To, Row, Column) = moved(cell(To, Row, Column), By.Low);
+    for (unsigned Row = Zero; Row < Vars.Rows; ++Row)
+      To.cell(Row, Column) = moved(To.cell(Row, Column), By.Low);
     return;
   }
-  const Bounds Where = ofNumber(B->getRHS(), Column, N);
+  const Bounds Where = N.ofNumber(B->getRHS(), Column);
   const Measure Rest = To.Numbers[Column];
-  clear(To, Column);
+  To.clear(Column);
   To.Numbers[Column] = Rest;
-  cell(To, Flags, Column) = Its;
-  cell(To, Zero, Column) = Where;
+  To.cell(Flags, Column) = Its;
+  To.cell(Zero, Column) = Where;
 }
 
-} // namespace transver
+} // namespace transver::extents

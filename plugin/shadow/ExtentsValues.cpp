@@ -4,9 +4,9 @@
 
 using namespace clang;
 
-namespace transver {
+namespace transver::extents {
 
-int Extents::columnOf(const Expr *Pointer) const {
+int Followed::columnOf(const Expr *Pointer) const {
   const auto *Cast = dyn_cast<ImplicitCastExpr>(Pointer->IgnoreParens());
   if (!Cast || (Cast->getCastKind() != CK_LValueToRValue &&
                 Cast->getCastKind() != CK_ArrayToPointerDecay))
@@ -14,13 +14,13 @@ int Extents::columnOf(const Expr *Pointer) const {
   const auto Found = ColumnOf.find(variableAt(Cast->getSubExpr()));
   return Found == ColumnOf.end() ? -1 : int(Found->second);
 }
-int Extents::rowOf(const VarDecl *V) const {
+int Followed::rowOf(const VarDecl *V) const {
   const auto Found = V ? RowOf.find(V) : RowOf.end();
   return Found == RowOf.end() ? -1 : int(Found->second);
 }
 
 /// E without the casts that keep its value.
-const Expr *Extents::asNumber(const Expr *E, const Now &N) const {
+const Expr *Now::asNumber(const Expr *E) const {
   for (;;) {
     E = E->IgnoreParens();
     const auto *Cast = dyn_cast<CastExpr>(E);
@@ -29,50 +29,50 @@ const Expr *Extents::asNumber(const Expr *E, const Now &N) const {
                   Cast->getCastKind() != CK_IntegralCast))
       return E;
     const Expr *Sub = Cast->getSubExpr();
-    if (!N.range(Sub).isIn(Values.rangeOf(E->getType())))
+    if (!range(Sub).isIn(Values.rangeOf(E->getType())))
       return E;
     E = Sub;
   }
 }
 
 /// Whether an overflow of a number of type T is undefined.
-bool Extents::overflowsFirst(QualType T) const {
+bool Followed::overflowsFirst(QualType T) const {
   return T->isSignedIntegerOrEnumerationType() &&
          Context.getIntWidth(T) >= Context.getIntWidth(Context.IntTy) &&
          !Context.getLangOpts().isSignedOverflowDefined();
 }
 
-uint8_t Extents::signOf(const Expr *E, const Now &N) const {
+uint8_t Now::signOf(const Expr *E) const {
   E = E->IgnoreParens();
-  const Range Value = N.range(E);
+  const Range Value = range(E);
   if (Value.Low >= 0)
     return Value.Low > 0 ? IsPositive : IsNatural;
   if (const auto *Cast = dyn_cast<CastExpr>(E)) {
     const Expr *Sub = Cast->getSubExpr();
     if (Cast->getCastKind() == CK_LValueToRValue) {
-      const int Row = rowOf(variableAt(Sub));
-      return Row < 0 ? 0 : cell(N.S, Row, Pointers.size());
+      const int Row = Vars.rowAt(Sub);
+      return Row < 0 ? 0 : S.cell(Row, Vars.Pointers.size());
     }
     return Cast->getCastKind() == CK_IntegralCast &&
                    Sub->getType()->isSignedIntegerOrEnumerationType() &&
                    Context.getIntWidth(E->getType()) >=
                        Context.getIntWidth(Sub->getType())
-               ? signOf(Sub, N)
+               ? signOf(Sub)
                : 0;
   }
   if (const auto *U = dyn_cast<UnaryOperator>(E)) {
     const int Row =
-        U->isIncrementDecrementOp() ? rowOf(variableAt(U->getSubExpr())) : -1;
-    const Bounds After = Row < 0 ? 0 : cell(N.S, Row, Pointers.size());
+        U->isIncrementDecrementOp() ? Vars.rowAt(U->getSubExpr()) : -1;
+    const Bounds After = Row < 0 ? 0 : S.cell(Row, Vars.Pointers.size());
     return U->isPrefix()                                    ? After
            : U->isIncrementOp() && knows(After, IsPositive) ? IsNatural
                                                             : 0;
   }
   const auto *B = dyn_cast<BinaryOperator>(E);
-  if (!B || !overflowsFirst(E->getType()))
+  if (!B || !Vars.overflowsFirst(E->getType()))
     return 0;
   const auto Both = [&] { // at least what the weaker one is
-    return uint8_t(signOf(B->getLHS(), N) & signOf(B->getRHS(), N));
+    return uint8_t(signOf(B->getLHS()) & signOf(B->getRHS()));
   };
   switch (B->getOpcode()) {
   case BO_Add:
@@ -87,76 +87,71 @@ uint8_t Extents::signOf(const Expr *E, const Now &N) const {
   }
 }
 
-bool Extents::isNatural(const Expr *E, const Now &N) const {
-  return knows(signOf(E, N), IsNatural);
-}
+bool Now::isNatural(const Expr *E) const { return knows(signOf(E), IsNatural); }
 
 /// What the number E is for a pointer.
-uint8_t Extents::ofNumber(const Expr *E, unsigned Column, const Now &N) const {
+uint8_t Now::ofNumber(const Expr *E, unsigned Column) const {
   E = E->IgnoreParens();
-  const Range Value = N.range(E);
+  const Range Value = range(E);
   Bounds Known = 0;
   if (Value.High < 8) // what holds for a number holds for all that are less
-    Known = moved(cell(N.S, Zero, Column), std::max<Wide>(Value.High, -1));
-  const QualType To = Pointers[Column]->getType();
-  const Wide Count = N.S.Numbers[Column].Room /
-                     (To->isPointerType() ? stepOf(To, Context) : 1);
-  const Wide Most = Count ? most(E, N) : 0;
+    Known = moved(S.cell(Zero, Column), std::max<Wide>(Value.High, -1));
+  const QualType To = Vars.Pointers[Column]->getType();
+  const Wide Count =
+      S.Numbers[Column].Room / (To->isPointerType() ? stepOf(To, Context) : 1);
+  const Wide Most = Count ? most(E) : 0;
   if (Count)
     Known |= Most < Count ? BelowSize : Most == Count ? AtMostSize : 0;
-  const auto OfVariable = [&](const Expr *LValue) -> int {
-    return rowOf(variableAt(LValue));
-  };
   if (const auto *Cast = dyn_cast<CastExpr>(E)) {
     const Expr *Sub = Cast->getSubExpr();
     if (Cast->getCastKind() == CK_LValueToRValue) {
-      const int Row = OfVariable(Sub);
-      return Row < 0 ? Known : Known | cell(N.S, Row, Column);
+      const int Row = Vars.rowAt(Sub);
+      return Row < 0 ? Known : Known | S.cell(Row, Column);
     }
     // What is not negative only becomes less where its type has no room for it.
     if ((Cast->getCastKind() == CK_IntegralCast ||
          Cast->getCastKind() == CK_NoOp) &&
-        (N.range(Sub).Low >= 0 ||
+        (range(Sub).Low >= 0 ||
          (E->getType()->isSignedIntegerOrEnumerationType() &&
           Context.getIntWidth(E->getType()) >=
               Context.getIntWidth(Sub->getType()))))
-      return Known | ofNumber(Sub, Column, N);
+      return Known | ofNumber(Sub, Column);
     return Known;
   }
   if (const auto *U = dyn_cast<UnaryOperator>(E)) {
     const int Row =
-        U->isIncrementDecrementOp() ? OfVariable(U->getSubExpr()) : -1;
+        U->isIncrementDecrementOp() ? Vars.rowAt(U->getSubExpr()) : -1;
     if (Row < 0)
       return Known;
-    const Bounds After = cell(N.S, Row, Column);
+    const Bounds After = S.cell(Row, Column);
     if (U->isPrefix())
       return Known | After;
     if (U->isDecrementOp())
       return Known | next(After);
     return E->getType()->isSignedIntegerOrEnumerationType() ||
-                   N.range(E).High < Values.rangeOf(E->getType()).High
+                   range(E).High < Values.rangeOf(E->getType()).High
                ? Known | previous(After)
                : Known;
   }
   if (const auto *Choice = dyn_cast<ConditionalOperator>(E)) {
-    State True = N.S, False = N.S;
+    State True = S, False = S;
     if (!Choice->HasSideEffects(Context)) {
-      assume(Choice->getCond(), true, N, True);
-      assume(Choice->getCond(), false, N, False);
+      Step(*this, True).assume(Choice->getCond(), true);
+      Step(*this, False).assume(Choice->getCond(), false);
     }
-    const Now IfTrue = {True, N.V, Values}, IfFalse = {False, N.V, Values};
-    return Known | (ofNumber(Choice->getTrueExpr(), Column, IfTrue) &
-                    ofNumber(Choice->getFalseExpr(), Column, IfFalse));
+    return Known |
+           (Now(Vars, True, V).ofNumber(Choice->getTrueExpr(), Column) &
+            Now(Vars, False, V).ofNumber(Choice->getFalseExpr(), Column));
   }
   if (const auto *Call = dyn_cast<CallExpr>(E)) {
-    if (isCall(E, Trait::MeasuresText) && Call->getNumArgs() &&
-        columnOf(asPointer(Call->getArg(0), Context)) == int(Column))
-      Known |= knows(cell(N.S, Zero, Column), AtMostLength) ? AtMostLength : 0;
-    if (isCall(E, Trait::Between) && Call->getNumArgs() == 2)
-      Known |= ofNumber(Call->getArg(0), Column, N) &
-               ofNumber(Call->getArg(1), Column, N);
+    if (Vars.isCall(E, Trait::MeasuresText) && Call->getNumArgs() &&
+        Vars.columnOf(asPointer(Call->getArg(0), Context)) == int(Column))
+      Known |= knows(S.cell(Zero, Column), AtMostLength) ? AtMostLength : 0;
+    if (Vars.isCall(E, Trait::Between) && Call->getNumArgs() == 2)
+      Known |=
+          ofNumber(Call->getArg(0), Column) & ofNumber(Call->getArg(1), Column);
     if (const Expr *Most = Values.isOutdated(E) ? nullptr : mostOf(*Call))
-      Known |= ofNumber(Most, Column, N);
+      Known |= ofNumber(Most, Column);
     return Known;
   }
   const auto *B = dyn_cast<BinaryOperator>(E);
@@ -165,17 +160,17 @@ uint8_t Extents::ofNumber(const Expr *E, unsigned Column, const Now &N) const {
     return Known;
   const Expr *L = B->getLHS(), *R = B->getRHS();
   if (B->getOpcode() == BO_Comma || B->getOpcode() == BO_Assign) {
-    const int Row = B->getOpcode() == BO_Assign ? OfVariable(L) : -1;
-    return Known | (Row < 0 ? ofNumber(R, Column, N) : cell(N.S, Row, Column));
+    const int Row = B->getOpcode() == BO_Assign ? Vars.rowAt(L) : -1;
+    return Known | (Row < 0 ? ofNumber(R, Column) : S.cell(Row, Column));
   }
   if (B->isAssignmentOp() || B->isComparisonOp() || B->isLogicalOp())
     return Known;
   // (What was measured may have changed where the other operand was evaluated.)
   const Bounds Lasts = B->HasSideEffects(Context) ? BelowSize : All;
   const auto OfPart = [&](const Expr *Part) -> Bounds {
-    return ofNumber(Part, Column, N) & Lasts;
+    return ofNumber(Part, Column) & Lasts;
   };
-  const Range Left = N.range(L), Right = N.range(R);
+  const Range Left = range(L), Right = range(R);
   const bool IsSigned = E->getType()->isSignedIntegerOrEnumerationType();
   switch (B->getOpcode()) {
   case BO_Add:
@@ -183,7 +178,7 @@ uint8_t Extents::ofNumber(const Expr *E, unsigned Column, const Now &N) const {
       Known |= moved(OfPart(L), Right.Low);
     if (Left.Low == Left.High && Left.Low >= 0)
       Known |= moved(OfPart(R), Left.Low);
-    if (const Expr *Other = Values.otherEnd(*B, N.V))
+    if (const Expr *Other = Values.otherEnd(*B, V))
       Known |= OfPart(L) & previous(OfPart(Other));
     return Known;
   case BO_Sub: {
@@ -214,15 +209,14 @@ uint8_t Extents::ofNumber(const Expr *E, unsigned Column, const Now &N) const {
 }
 
 /// What Index, or 0 if it is null, is for the value of Pointer.
-uint8_t Extents::at(const Expr *Pointer, const Expr *Index,
-                    const Now &N) const {
+uint8_t Now::at(const Expr *Pointer, const Expr *Index) const {
   Pointer = asPointer(Pointer, Context);
   const uint64_t Size = stepOf(Pointer->getType(), Context);
   if (!Size)
     return 0;
-  const Range Where = N.range(Pointer);
-  const Range By = Index ? N.range(Index) : Range{0, 0};
-  const Measure Its = measure(Pointer, N);
+  const Range Where = range(Pointer);
+  const Range By = Index ? range(Index) : Range{0, 0};
+  const Measure Its = measure(Pointer);
   const Wide Count = Its.Room / Size;
   Bounds Known = By.High < Count             ? BelowSize
                  : Count && By.High == Count ? AtMostSize
@@ -231,26 +225,25 @@ uint8_t Extents::at(const Expr *Pointer, const Expr *Index,
       Pointer->getType()->getPointeeType()->isCharType())
     Known |= AtMostLength;
   const auto OfSum = [&](const Expr *From, const Expr *Step) -> Bounds {
-    const Range Steps = N.range(Step);
+    const Range Steps = range(Step);
     if (Steps.Low < 0)
       return 0;
     if (!Index)
-      return at(From, Step, N);
+      return at(From, Step);
     // `to + n` and `size - n`
-    if (const auto *Rest = dyn_cast<BinaryOperator>(asNumber(Index, N));
+    if (const auto *Rest = dyn_cast<BinaryOperator>(asNumber(Index));
         Rest && Rest->getOpcode() == BO_Sub && By.Low >= 0 &&
-        N.range(Rest->getLHS()).Low >= N.range(Rest->getRHS()).High &&
-        rowOf(variableAt(asNumber(Step, N))) >= 0 &&
-        variableAt(asNumber(Step, N)) ==
-            variableAt(asNumber(Rest->getRHS(), N)))
-      return at(From, Rest->getLHS(), N);
-    return By.Low == By.High && By.Low >= 0 ? moved(at(From, Step, N), By.Low)
-           : Steps.Low == Steps.High ? moved(at(From, Index, N), Steps.Low)
-                                     : 0;
+        range(Rest->getLHS()).Low >= range(Rest->getRHS()).High &&
+        Vars.rowAt(asNumber(Step)) >= 0 &&
+        Vars.variableAt(asNumber(Step)) ==
+            Vars.variableAt(asNumber(Rest->getRHS())))
+      return at(From, Rest->getLHS());
+    return By.Low == By.High && By.Low >= 0 ? moved(at(From, Step), By.Low)
+           : Steps.Low == Steps.High        ? moved(at(From, Index), Steps.Low)
+                                            : 0;
   };
-  if (const int Column = columnOf(Pointer); Column >= 0)
-    return Known |
-           (Index ? ofNumber(Index, Column, N) : cell(N.S, Zero, Column));
+  if (const int Column = Vars.columnOf(Pointer); Column >= 0)
+    return Known | (Index ? ofNumber(Index, Column) : S.cell(Zero, Column));
   if (const auto *U = dyn_cast<UnaryOperator>(Pointer)) {
     if (U->getOpcode() == UO_AddrOf) {
       const auto *Element =
@@ -258,10 +251,10 @@ uint8_t Extents::at(const Expr *Pointer, const Expr *Index,
       return Element ? Known | OfSum(Element->getBase(), Element->getIdx())
                      : Known;
     }
-    const auto Found = ColumnOf.find(variableAt(U->getSubExpr()));
-    if (!U->isIncrementOp() || Found == ColumnOf.end() || Index)
+    const auto Found = Vars.ColumnOf.find(Vars.variableAt(U->getSubExpr()));
+    if (!U->isIncrementOp() || Found == Vars.ColumnOf.end() || Index)
       return Known;
-    const Bounds After = cell(N.S, Zero, Found->second);
+    const Bounds After = S.cell(Zero, Found->second);
     return Known | (U->isPrefix() ? After : previous(After));
   }
   if (const auto *B = dyn_cast<BinaryOperator>(Pointer)) {
@@ -270,84 +263,82 @@ uint8_t Extents::at(const Expr *Pointer, const Expr *Index,
                           ? OfSum(B->getLHS(), B->getRHS())
                           : OfSum(B->getRHS(), B->getLHS()));
     if (B->getOpcode() == BO_Comma)
-      return Known | at(B->getRHS(), Index, N);
+      return Known | at(B->getRHS(), Index);
     const auto Found = B->getOpcode() == BO_Assign
-                           ? ColumnOf.find(variableAt(B->getLHS()))
-                           : ColumnOf.end();
-    return Found == ColumnOf.end() ? Known
-           : Index                 ? Known | ofNumber(Index, Found->second, N)
-                                   : Known | cell(N.S, Zero, Found->second);
+                           ? Vars.ColumnOf.find(Vars.variableAt(B->getLHS()))
+                           : Vars.ColumnOf.end();
+    return Found == Vars.ColumnOf.end() ? Known
+           : Index                      ? Known | ofNumber(Index, Found->second)
+                                        : Known | S.cell(Zero, Found->second);
   }
   if (const auto *Choice = dyn_cast<ConditionalOperator>(Pointer)) {
     // (Null leads nowhere, which is another question.)
     const auto Of = [&](const Expr *E) -> Bounds {
-      return N.range(E).isNull() ? All : at(E, Index, N);
+      return range(E).isNull() ? All : at(E, Index);
     };
     return Known | (Of(Choice->getTrueExpr()) & Of(Choice->getFalseExpr()));
   }
-  if (isCall(Pointer, Trait::FindsInText) && !Index) {
+  if (Vars.isCall(Pointer, Trait::FindsInText) && !Index) {
     const auto *Call = cast<CallExpr>(Pointer);
-    if (!knows(at(Call->getArg(0), nullptr, N), AtMostLength))
+    if (!knows(at(Call->getArg(0), nullptr), AtMostLength))
       return Known;
     const Range Found =
         Call->getNumArgs() > 1 && Call->getArg(1)->getType()->isIntegerType()
-            ? N.range(Call->getArg(1))
+            ? range(Call->getArg(1))
             : AnyValue;
     // (Some search by what the character is as a char.)
-    Known |= Found.isIn({1, 127}) && !isCall(Pointer, Trait::ReturnsObject)
+    Known |= Found.isIn({1, 127}) && !Vars.isCall(Pointer, Trait::ReturnsObject)
                  ? BelowLength
                  : AtMostLength;
   }
   return Known;
 }
 
-uint8_t Extents::flagsOf(const Expr *Pointer, const Now &N) const {
+uint8_t Now::flagsOf(const Expr *Pointer) const {
   Pointer = asPointer(Pointer, Context);
-  const Range Where = N.range(Pointer);
+  const Range Where = range(Pointer);
   if (Where.isNull())
     return All;
   Bounds Known = Where.IsText ? Stays | IsGivenText : Where.Room ? Stays : 0;
   if (const VarDecl *Array = decayedArray(Pointer))
-    return Array->hasGlobalStorage() || N.IsPassed || Outermost.count(Array)
+    return Array->hasGlobalStorage() || IsPassed || Vars.Outermost.count(Array)
                ? Stays
                : 0;
-  if (const int Column = columnOf(Pointer); Column >= 0)
-    return Known | cell(N.S, Flags, Column);
+  if (const int Column = Vars.columnOf(Pointer); Column >= 0)
+    return Known | S.cell(Flags, Column);
   if (const auto *U = dyn_cast<UnaryOperator>(Pointer)) {
     if (U->isIncrementDecrementOp()) {
-      const auto Found = ColumnOf.find(variableAt(U->getSubExpr()));
-      return Found == ColumnOf.end() ? 0 : cell(N.S, Flags, Found->second);
+      const auto Found = Vars.ColumnOf.find(Vars.variableAt(U->getSubExpr()));
+      return Found == Vars.ColumnOf.end() ? 0 : S.cell(Flags, Found->second);
     }
     const auto *Element =
         dyn_cast<ArraySubscriptExpr>(U->getSubExpr()->IgnoreParens());
-    return U->getOpcode() == UO_AddrOf && Element
-               ? flagsOf(Element->getBase(), N)
-               : Known;
+    return U->getOpcode() == UO_AddrOf && Element ? flagsOf(Element->getBase())
+                                                  : Known;
   }
   if (const auto *B = dyn_cast<BinaryOperator>(Pointer); B && B->isAdditiveOp())
-    return flagsOf(
-        B->getLHS()->getType()->isPointerType() ? B->getLHS() : B->getRHS(), N);
-  if (isCall(Pointer, Trait::FindsInText))
-    return flagsOf(cast<CallExpr>(Pointer)->getArg(0), N);
+    return flagsOf(B->getLHS()->getType()->isPointerType() ? B->getLHS()
+                                                           : B->getRHS());
+  if (Vars.isCall(Pointer, Trait::FindsInText))
+    return flagsOf(cast<CallExpr>(Pointer)->getArg(0));
   return Known;
 }
 
-bool Extents::isElement(const Expr *Pointer, const Expr *Index,
-                        const Now &N) const {
-  return N.range(Pointer).Low > 0 && (!Index || isNatural(Index, N)) &&
-         knows(at(Pointer, Index, N), BelowSize);
+bool Now::isElement(const Expr *Pointer, const Expr *Index) const {
+  return range(Pointer).Low > 0 && (!Index || isNatural(Index)) &&
+         knows(at(Pointer, Index), BelowSize);
 }
 
 /// Whether LValue is an object that is alive, or a part of one.
-bool Extents::isInside(const Expr *LValue, const Now &N) const {
+bool Now::isInside(const Expr *LValue) const {
   LValue = LValue->IgnoreParens();
   if (LValue->getType()->isRecordType() && Values.isOutdated(LValue))
     return false;
   if (const auto *Member = dyn_cast<MemberExpr>(LValue))
-    return Member->isArrow() ? isElement(Member->getBase(), nullptr, N)
-                             : isInside(Member->getBase(), N);
+    return Member->isArrow() ? isElement(Member->getBase(), nullptr)
+                             : isInside(Member->getBase());
   if (const auto *U = dyn_cast<UnaryOperator>(LValue))
-    return U->getOpcode() == UO_Deref && isElement(U->getSubExpr(), nullptr, N);
+    return U->getOpcode() == UO_Deref && isElement(U->getSubExpr(), nullptr);
   const auto *Element = dyn_cast<ArraySubscriptExpr>(LValue);
   if (!Element) {
     const auto *Name = dyn_cast<DeclRefExpr>(LValue);
@@ -355,24 +346,25 @@ bool Extents::isInside(const Expr *LValue, const Now &N) const {
            (Name && isa<VarDecl>(Name->getDecl()) &&
             !Name->getDecl()->isWeak());
   }
-  const Range Index = N.range(Element->getIdx());
+  const Range Index = range(Element->getIdx());
   const Expr *Base = Element->getBase()->IgnoreParens();
   const auto *Decay = dyn_cast<ImplicitCastExpr>(Base);
   if (Decay && Decay->getCastKind() == CK_ArrayToPointerDecay) {
     const auto *Array = dyn_cast_or_null<ConstantArrayType>(
         Decay->getSubExpr()->getType()->getAsArrayTypeUnsafe());
-    if (Array && Index.Low >= 0 && isInside(Decay->getSubExpr(), N) &&
+    if (Array && Index.Low >= 0 && isInside(Decay->getSubExpr()) &&
         Index.High < Wide(Array->getSize().getLimitedValue()))
       return true;
-    if (columnOf(Base) < 0)
+    if (Vars.columnOf(Base) < 0)
       return false;
   }
   // `(*__ctype_b_loc())[c]`
   if (const auto *Table = dyn_cast<UnaryOperator>(Base->IgnoreParenImpCasts());
       Table && Table->getOpcode() == UO_Deref &&
-      isCall(Table->getSubExpr()->IgnoreParenImpCasts(), Trait::CharacterTable))
+      Vars.isCall(Table->getSubExpr()->IgnoreParenImpCasts(),
+                  Trait::CharacterTable))
     return Index.isIn({-128, 255});
-  return isElement(Base, Element->getIdx(), N);
+  return isElement(Base, Element->getIdx());
 }
 
-} // namespace transver
+} // namespace transver::extents

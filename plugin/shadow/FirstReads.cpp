@@ -1,7 +1,8 @@
 //===- FirstReads.cpp - Is a variable written before it is read? ----------===//
 
 #include "shadow/FirstReads.h"
-#include "shadow/ReadFlow.h"
+#include "shadow/ReadNotes.h"
+#include "shadow/Unassigned.h"
 #include "shadow/Valuation.h"
 #include "support/Library.h"
 #include "support/OfWorld.h"
@@ -31,6 +32,41 @@ bool leavesOut(const Expr *Init) {
          });
 }
 
+/// Which parts of a function's variables are without a value, location by location.
+class ReadFlow {
+public:
+  ReadFlow(const FunctionDecl &F, ReadSummaries &All, ReadSummary &Result)
+      : F(F), Context(All.Context), Result(Result), Notes(F, All, Result) {}
+  void run();
+
+private:
+  struct State {
+    llvm::BitVector Unwritten;
+    /// By number: what a variable was given last.
+    std::vector<const Expr *> Held;
+    bool IsReached = false;
+  };
+
+  Outcomes outcomesOf(const Expr *E, const State *S) const;
+  void check(const void *Owner, const State &S);
+  void hold(const VarDecl *V, const Expr *Value, State &S) const;
+  void numberHolder(const Edge &E);
+  void take(const VarDecl &V, State &S) const;
+  void apply(const Edge &E, State &S);
+
+  const FunctionDecl &F;
+  ASTContext &Context;
+  ReadSummary &Result;
+  ReadNotes Notes;
+  const VariableUses &Uses = Notes.Uses;
+  const Leaves &Parts = Notes.Parts;
+  std::unique_ptr<CFA> C;
+  std::optional<Unassigned> Cells; ///< once they are asked for
+  /// Of who can hold a result.
+  llvm::DenseMap<const VarDecl *, unsigned> Numbers;
+  std::vector<State> At; ///< by location
+};
+
 } // namespace
 
 //===----------------------------------------------------------------------===//
@@ -38,7 +74,7 @@ bool leavesOut(const Expr *Init) {
 //===----------------------------------------------------------------------===//
 
 /// Whether E is computed from what calls return, and no variables.
-bool ReadFlow::isOfCalls(const Expr *E, const ASTContext &Context) {
+static bool isOfCalls(const Expr *E, const ASTContext &Context) {
   E = E->IgnoreParenCasts();
   int64_t Value;
   if (const auto *B = dyn_cast<BinaryOperator>(E);
@@ -91,8 +127,8 @@ Outcomes ReadFlow::outcomesOf(const Expr *E, const State *S) const {
     return converted(outcomesOf(Inner, S), E->getType(), Context);
   }
   if (const auto *Call = dyn_cast<CallExpr>(E)) {
-    const auto Known = Results.find(Call);
-    return Known == Results.end() ? Any : Known->second;
+    const auto Known = Notes.Results.find(Call);
+    return Known == Notes.Results.end() ? Any : Known->second;
   }
   if (const auto *U = dyn_cast<UnaryOperator>(E))
     return U->getOpcode() == UO_LNot
@@ -130,8 +166,8 @@ Outcomes ReadFlow::outcomesOf(const Expr *E, const State *S) const {
 //===----------------------------------------------------------------------===//
 
 void ReadFlow::check(const void *Owner, const State &S) {
-  const auto Its = Needs.find(Owner);
-  if (Its == Needs.end())
+  const auto Its = Notes.Needs.find(Owner);
+  if (Its == Notes.Needs.end())
     return;
   const auto IsSkipped = [&](const VarDecl *V) {
     return llvm::any_of(Uses.Skipped, [&](const auto &Switch) {
@@ -140,24 +176,24 @@ void ReadFlow::check(const void *Owner, const State &S) {
       });
     });
   };
-  for (const Need &Each : Its->second) {
+  for (const ReadNotes::Need &Each : Its->second) {
     const ReadPlace &What = Each.What;
     if (S.Unwritten.find_first_in(What.Begin, What.End) < 0)
       continue;
     if (Parts.isPointee(What.V)) {
-      reportBehind(*What.V);
+      Notes.reportBehind(*What.V);
       continue;
     }
     if (!Result.Problem.empty())
       continue;
     // Unassigned.h follows it.
-    if (Each.Read && !Shown.count(What.V) && !IsSkipped(What.V)) {
+    if (Each.Read && !Notes.Shown.count(What.V) && !IsSkipped(What.V)) {
       if (!Cells)
         Cells.emplace(*C, Context);
       if (Cells->cellOf(Each.Read) != Unassigned::None)
         continue;
     }
-    report(*What.V);
+    Notes.report(*What.V);
   }
 }
 
@@ -194,7 +230,7 @@ void ReadFlow::apply(const Edge &E, State &S) {
     if (!Init || leavesOut(Init))
       return take(*Op.Var, S);
     hold(Op.Var, Init, S);
-    if (Blocks.count(Op.Var->getCanonicalDecl()))
+    if (Notes.Blocks.count(Op.Var->getCanonicalDecl()))
       return take(*Op.Var, S);
     if (const std::optional<ReadPlace> Whole = Parts.all(Op.Var))
       S.Unwritten.reset(Whole->Begin, Whole->End);
@@ -205,8 +241,8 @@ void ReadFlow::apply(const Edge &E, State &S) {
     const FunctionDecl *Callee = Call->getDirectCallee();
     if (Callee && has(*Callee, Trait::ReturnsAnywhere))
       std::fill(S.Held.begin(), S.Held.end(), nullptr);
-    const auto Known = Results.find(Call);
-    if (Known == Results.end())
+    const auto Known = Notes.Results.find(Call);
+    if (Known == Notes.Results.end())
       return;
     llvm::BitVector Always(Parts.size(), true);
     for (const Outcome &O : Known->second)
@@ -225,15 +261,15 @@ void ReadFlow::apply(const Edge &E, State &S) {
     return;
   case Operation::Kind::Evaluate: {
     check(Op.Node, S);
-    const auto Its = Gives.find(Op.Node);
-    if (Its != Gives.end())
+    const auto Its = Notes.Gives.find(Op.Node);
+    if (Its != Notes.Gives.end())
       for (const ReadPlace &What : Its->second)
         if (What.IsWhole)
           S.Unwritten.reset(What.Begin, What.End);
     if (const auto *B = dyn_cast<BinaryOperator>(Op.Node);
         B && B->isAssignmentOp()) {
       const VarDecl *V = namedVariable(B->getLHS());
-      if (V && Blocks.count(V))
+      if (V && Notes.Blocks.count(V))
         return take(*V, S);
       hold(V, B->getOpcode() == BO_Assign ? B->getRHS() : nullptr, S);
     }
@@ -267,7 +303,6 @@ void ReadFlow::numberHolder(const Edge &E) {
 }
 
 void ReadFlow::run() {
-  addVariables();
   CFADetail Wanted;
   Wanted.Loads = true;
   Wanted.Loops = false;
@@ -278,27 +313,16 @@ void ReadFlow::run() {
       P.IsFollowed = false;
     Result.Exits = {{INT64_MIN, INT64_MAX, llvm::BitVector(Parts.size())}};
     for (const VarDecl *V : Uses.Others)
-      report(*V);
+      Notes.report(*V);
     return;
   }
   for (const VarDecl *V : Uses.JumpedInto)
-    report(*V);
+    Notes.report(*V);
   for (const VarDecl *V : Uses.Others)
     if (V->hasAttr<CleanupAttr>() && !V->getInit())
-      report(*V);
+      Notes.report(*V);
 
-  for (const Edge &E : C->Edges)
-    HasEdge.insert(E.Op.K == Operation::Kind::Declare
-                       ? static_cast<const void *>(E.Op.Var)
-                       : E.Op.Node);
-  visit(F.getBody(), nullptr);
-  // Bounds of types are read, too.
-  for (const Edge &E : C->Edges)
-    if (E.Op.K == Operation::Kind::Load && !Seen.count(E.Op.Node)) {
-      const Expr *Read = cast<CastExpr>(E.Op.Node)->getSubExpr();
-      if (const std::optional<ReadPlace> What = Parts.at(Read))
-        need(*What, E.Op.Node, Read);
-    }
+  Notes.walk(*C);
   for (const Edge &E : C->Edges)
     numberHolder(E);
 
@@ -329,8 +353,8 @@ void ReadFlow::run() {
       }
     }
 
-  for (const auto &[V, Call] : Blocks)
-    if (!Unproved.count(V))
+  for (const auto &[V, Call] : Notes.Blocks)
+    if (!Notes.Unproved.count(V))
       Result.Allocators.push_back(Call->getCallee()->IgnoreParenImpCasts());
 
   for (const Edge &E : C->Edges) {

@@ -92,7 +92,7 @@ private:
     if (F.Call) {
       CallReads &Reads = Calls[E];
       Reads.Memory = Effects.ownEffect(I, E).ReadsMemory;
-      for (unsigned K : Effects.components(F.Call)) {
+      for (unsigned K : Effects.calls().components(F.Call)) {
         const Effect &Callee = Effects.ofComponent(K);
         Reads.Memory |= Callee.ReadsMemory;
         for (unsigned V : Callee.Refs.set_bits())

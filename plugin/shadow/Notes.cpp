@@ -8,7 +8,29 @@ using namespace clang;
 
 namespace transver {
 
-bool ShadowPlan::isLogged(unsigned I, const VarDecl *V) const {
+NotePlan::NotePlan(UnitCFAs &Unit, const UnitEffects &Effects,
+                   const PlanOptions &Wanted)
+    : UsesLog(Wanted.WholeProgram),
+      WholeFunctions(Unit.Functions.size(), Wanted.WholeProgram), Unit(Unit),
+      Effects(Effects), Wanted(Wanted) {}
+
+void NotePlan::addCallees(unsigned I, EdgeId E) {
+  EdgeFacts F = Effects.facts(I).edge(E);
+  if (!F.Call)
+    return;
+  std::vector<unsigned> Work = Effects.calls().callees(F.Call);
+  while (!Work.empty()) {
+    unsigned Callee = Work.back();
+    Work.pop_back();
+    if (WholeFunctions.test(Callee))
+      continue;
+    WholeFunctions.set(Callee);
+    const std::vector<unsigned> &Next = Effects.calls().callees(Callee);
+    Work.insert(Work.end(), Next.begin(), Next.end());
+  }
+}
+
+bool NotePlan::isLogged(unsigned I, const VarDecl *V) const {
   return UsesLog && (WholeFunctions.test(I) || Regions.count(I)) &&
          V->hasLocalStorage() && V->getIdentifier() &&
          Effects.isAddressTaken(V) && V->getStorageClass() != SC_Register &&
@@ -16,12 +38,12 @@ bool ShadowPlan::isLogged(unsigned I, const VarDecl *V) const {
          !containsVolatile(V->getType(), Unit.Context);
 }
 
-bool ShadowPlan::hasNotes(unsigned I) const {
+bool NotePlan::hasNotes(unsigned I) const {
   return Flagged.count(I) || Mirrored.count(I) ||
          (UsesLog && (WholeFunctions.test(I) || Regions.count(I)));
 }
 
-std::vector<NoteAt> ShadowPlan::notes(unsigned I) {
+std::vector<NoteAt> NotePlan::notes(unsigned I) {
   std::vector<NoteAt> Notes;
   if (!hasNotes(I))
     return Notes;
@@ -50,7 +72,7 @@ std::vector<NoteAt> ShadowPlan::notes(unsigned I) {
 }
 
 /// How a write to LValue is logged.
-Note ShadowPlan::noteOfWrite(const Expr *LValue) const {
+Note NotePlan::noteOfWrite(const Expr *LValue) const {
   const ASTContext &Context = Unit.Context;
   QualType T = LValue->getType();
   if (!LValue->isLValue() || containsVolatile(T, Context) ||
@@ -84,21 +106,15 @@ Note ShadowPlan::noteOfWrite(const Expr *LValue) const {
   return Aligned ? Note::Write : Note::WriteBytes;
 }
 
-bool ShadowPlan::passesStarters() const {
-  return llvm::any_of(Unit.calls().takenExternals(), [](const FunctionDecl *F) {
-    return has(*F, Trait::StartsOthers);
-  });
-}
-
 /// Whether code outside the unit may call function I. (main it may not.)
-bool ShadowPlan::isEntered(unsigned I) const {
+bool NotePlan::isEntered(unsigned I) const {
   return !Unit.Functions[I].Decl->isMain() &&
          Unit.calls().isEnteredFromOutside(I);
 }
 
 /// What else is noted for places of other units.
-void ShadowPlan::noteWholeProgram(unsigned I, EdgeId E,
-                                  std::vector<NoteAt> &Into) {
+void NotePlan::noteWholeProgram(unsigned I, EdgeId E,
+                                std::vector<NoteAt> &Into) {
   auto Add = [&](bool Before, Note What, const Expr *Subject = nullptr) {
     Into.push_back({E, Before, What, Subject, nullptr});
   };
@@ -124,7 +140,7 @@ void ShadowPlan::noteWholeProgram(unsigned I, EdgeId E,
   }
 }
 
-void ShadowPlan::note(unsigned I, EdgeId E, std::vector<NoteAt> &Into) {
+void NotePlan::note(unsigned I, EdgeId E, std::vector<NoteAt> &Into) {
   if (Wanted.WholeProgram)
     noteWholeProgram(I, E, Into);
   const Operation &Op = Unit.get(I).Edges[E].Op;
@@ -152,9 +168,9 @@ void ShadowPlan::note(unsigned I, EdgeId E, std::vector<NoteAt> &Into) {
   if (Wanted.WholeProgram && Callee && has(*Callee, Trait::RunsExitHandlers))
     return Add(true, Note::Drop);
   // A function that is declared by its call has no name before it.
-  if (Wanted.WholeProgram && Effects.callsOut(F.Call))
+  if (Wanted.WholeProgram && Effects.calls().callsOut(F.Call))
     return Add(true, Callee && Callee->isImplicit() ? Note::Drop : Note::GoOut);
-  switch (Effects.externalOfCall(F.Call)) {
+  switch (Effects.calls().externalOfCall(F.Call)) {
   case External::Pure:
   case External::Output:
   case External::Fresh:

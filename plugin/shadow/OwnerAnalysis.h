@@ -55,27 +55,65 @@ struct Function {
   OwnerUses Uses;
   std::unique_ptr<CFA> C;
   llvm::DenseSet<const clang::Expr *> Outdated;
-  // Anew for each round:
-  std::vector<const clang::VarDecl *> Owners;
-  llvm::DenseMap<const clang::VarDecl *, int> NumberOf;
-  std::vector<Source> Sources;
 };
 
-class OwnerAnalysis {
+/// The functions that may run, and what they do with pointers as far as their text tells.
+class Program {
 public:
-  OwnerAnalysis(clang::ASTContext &Context, const KnownValues &Known,
-                bool MayFail)
-      : Context(Context), Known(Known), MayFail(MayFail) {}
-  Ownership run();
+  /// False if others may run.
+  bool collect(clang::ASTContext &Context);
+
+  std::vector<std::unique_ptr<Function>> Functions;
+  /// Those that pointers may have.
+  llvm::SetVector<const clang::FunctionDecl *> Shown;
+  llvm::DenseSet<const clang::VarDecl *> Addressed, Released;
+  /// Parameters whose block is freed.
+  llvm::DenseSet<const clang::VarDecl *> Takes;
+  llvm::DenseSet<const clang::VarDecl *> Seen; ///< by whom the library may call
+  bool IsMainCalled = false;                   ///< by the program itself
 
 private:
-  bool collect();
-  void findSeen();
   void add(const clang::FunctionDecl &F);
-  bool isOwner(const Function &In, const clang::VarDecl &V) const;
-  bool prepare(Function &In);
+  void findSeen();
+
+  /// Of Functions, canonical.
+  llvm::DenseSet<const clang::FunctionDecl *> Names;
+};
+
+/// What all functions are followed with, in rounds, and what a round finds.
+struct Findings {
+  /// Assumptions that do not hold: functions that return something else, too; variables
+  /// of file scope that have something else when others may look.
+  llvm::DenseSet<Source> Dropped;
+  /// By where it went. Null: it is lost.
+  llvm::DenseMap<Source, llvm::SetVector<Source>> WentInto;
+  bool IsNew = false;     ///< something was dropped
+  bool IsUnknown = false; ///< somebody may do anything
+  bool IsWrong = false;   ///< something else may be freed
+
+  void drop(Source What) { IsNew |= Dropped.insert(What).second; }
+  /// Whether all that F returns is assumed to be new.
+  bool isFresh(const clang::FunctionDecl &F) const {
+    return F.getReturnType()->isPointerType() &&
+           !Dropped.count(F.getCanonicalDecl());
+  }
+};
+
+/// One function in one round.
+class OwnerAnalysis {
+public:
+  /// MayFail: allocations.
+  OwnerAnalysis(const Program &All, Function &Now, Findings &Found,
+                const KnownValues &Known, bool MayFail)
+      : Context(Now.F->getASTContext()), All(All), Now(Now), Found(Found),
+        Known(Known), MayFail(MayFail) {}
+
+  /// Finds its owners and sources; false if they are too many.
+  bool prepare();
   void follow();
 
+private:
+  bool isOwner(const clang::VarDecl &V) const;
   bool apply(const Edge &E, State &S);
   bool assume(const clang::Expr *Condition, bool Truth, State &S);
   void call(const clang::CallExpr &Call, State &S);
@@ -89,65 +127,43 @@ private:
   void leave(const clang::ReturnStmt *Return, State &S);
 
   int numberOf(const clang::VarDecl *V) const {
-    const auto Found = Now->NumberOf.find(V);
-    return Found == Now->NumberOf.end() ? -1 : Found->second;
+    const auto Its = NumberOf.find(V);
+    return Its == NumberOf.end() ? -1 : Its->second;
   }
   /// The number of the variable whose value the pointer E still has, or -1.
   int ownerIn(const clang::Expr *E) const {
-    return Now->Outdated.count(samePointer(E)) ? -1
-                                               : numberOf(pointerVariable(E));
+    return Now.Outdated.count(samePointer(E)) ? -1
+                                              : numberOf(pointerVariable(E));
   }
   SourceSet setOf(Source One) const {
-    const auto At = llvm::find(Now->Sources, One);
-    return At == Now->Sources.end()
-               ? 0
-               : SourceSet(1) << (At - Now->Sources.begin());
+    const auto At = llvm::find(Sources, One);
+    return At == Sources.end() ? 0 : SourceSet(1) << (At - Sources.begin());
   }
   /// Notes that those are in Into now: what it loses, they lose.
   void flow(SourceSet Those, Source Into) {
-    for (unsigned I = 0; I < Now->Sources.size(); ++I)
+    for (unsigned I = 0; I < Sources.size(); ++I)
       if (Those >> I & 1)
-        WentInto[Into].insert(Now->Sources[I]);
+        Found.WentInto[Into].insert(Sources[I]);
   }
   void lose(SourceSet Those) { flow(Those, nullptr); }
   void lose(Held &H) {
     lose(H.From);
     H.From = 0;
   }
-  /// An assumption does not hold.
-  void drop(Source What) { IsNew |= Dropped.insert(What).second; }
   bool isNull(const clang::Expr *E) const {
     return E->IgnoreParenCasts()->isNullPointerConstant(
         Context, clang::Expr::NPC_NeverValueDependent);
   }
-  /// Whether all that F returns is assumed to be new.
-  bool isFresh(const clang::FunctionDecl &F) const {
-    return F.getReturnType()->isPointerType() &&
-           !Dropped.count(F.getCanonicalDecl());
-  }
 
   clang::ASTContext &Context;
+  const Program &All;
+  Function &Now;
+  Findings &Found;
   const KnownValues &Known;
-  const bool MayFail;                                ///< allocations
-  std::vector<std::unique_ptr<Function>> Functions;  ///< that may run
-  llvm::DenseSet<const clang::FunctionDecl *> Names; ///< of them, canonical
-  llvm::SetVector<const clang::FunctionDecl *>
-      Shown; ///< those that pointers may have
-  llvm::DenseSet<const clang::VarDecl *> Addressed, Released;
-  llvm::DenseSet<const clang::VarDecl *>
-      Takes; ///< parameters whose block is freed
-  llvm::DenseSet<const clang::VarDecl *> Seen; ///< by whom the library may call
-  bool IsMainCalled = false;                   ///< by the program itself
-
-  /// Functions that return something else, too; variables of file scope that have
-  /// something else when others may look.
-  llvm::DenseSet<Source> Dropped;
-  /// By where it went. Null: it is lost.
-  llvm::DenseMap<Source, llvm::SetVector<Source>> WentInto;
-  bool IsNew = false;     ///< something was dropped
-  bool IsUnknown = false; ///< somebody may do anything
-  bool IsWrong = false;   ///< something else may be freed
-  Function *Now = nullptr;
+  const bool MayFail;
+  std::vector<const clang::VarDecl *> Owners;
+  llvm::DenseMap<const clang::VarDecl *, int> NumberOf;
+  std::vector<Source> Sources;
 };
 
 } // namespace transver::owners

@@ -16,14 +16,14 @@ using namespace clang;
 namespace transver::owners {
 
 void OwnerAnalysis::follow() {
-  const CFA &C = *Now->C;
-  if (Shown.count(Now->F)) // nobody knows who gets what it returns
-    WentInto[nullptr].insert(Now->F->getCanonicalDecl());
-  for (const ParmVarDecl *P : Now->F->parameters())
+  const CFA &C = *Now.C;
+  if (All.Shown.count(Now.F)) // nobody knows who gets what it returns
+    Found.WentInto[nullptr].insert(Now.F->getCanonicalDecl());
+  for (const ParmVarDecl *P : Now.F->parameters())
     if (const VarDecl *V = P->getCanonicalDecl(); numberOf(V) < 0)
-      WentInto[nullptr].insert(V); // nobody follows what it gets
+      Found.WentInto[nullptr].insert(V); // nobody follows what it gets
   State First;
-  for (const VarDecl *V : Now->Owners)
+  for (const VarDecl *V : Owners)
     First.push_back(V->hasGlobalStorage() || isa<ParmVarDecl>(V)
                         ? Held::block(setOf(V))
                         : Held::other());
@@ -57,7 +57,7 @@ void OwnerAnalysis::follow() {
 /// What E makes of S; false if control does not go there.
 bool OwnerAnalysis::apply(const Edge &E, State &S) {
   // (In the library that means: nothing goes wrong there.)
-  if (E.Op.Node && Known.Dead.count(E.Op.Node) && !isOfWorld(*Now->F))
+  if (E.Op.Node && Known.Dead.count(E.Op.Node) && !isOfWorld(*Now.F))
     return false;
   switch (E.Op.K) {
   case Operation::Kind::Declare:
@@ -65,15 +65,10 @@ bool OwnerAnalysis::apply(const Edge &E, State &S) {
       assign(E.Op.Var->getCanonicalDecl(), E.Op.Var->getInit(), S);
     return true;
   case Operation::Kind::Evaluate: {
-    const Expr *LValue = nullptr, *Value = nullptr;
-    if (const auto *B = dyn_cast<BinaryOperator>(E.Op.Node);
-        B && B->isAssignmentOp()) {
-      LValue = B->getLHS();
-      Value = B->getOpcode() == BO_Assign ? B->getRHS() : nullptr;
-    } else if (const auto *U = dyn_cast<UnaryOperator>(E.Op.Node);
-               U && U->isIncrementDecrementOp()) {
-      LValue = U->getSubExpr();
-    }
+    const Expr *LValue = targetOf(E.Op.Node);
+    const auto *B = dyn_cast<BinaryOperator>(E.Op.Node);
+    const Expr *Value =
+        B && B->getOpcode() == BO_Assign ? B->getRHS() : nullptr;
     if (LValue && LValue->getType()->isPointerType())
       if (const VarDecl *To = namedVariable(LValue))
         assign(To, Value, S);
@@ -133,8 +128,8 @@ bool OwnerAnalysis::assume(const Expr *Condition, bool Truth, State &S) {
 /// they are only those that the library may call.
 void OwnerAnalysis::publish(State &S, bool IsAll) {
   for (size_t I = 0; I < S.size(); ++I) {
-    const VarDecl *V = Now->Owners[I];
-    if (V->hasLocalStorage() || (!IsAll && !Seen.count(V)))
+    const VarDecl *V = Owners[I];
+    if (V->hasLocalStorage() || (!IsAll && !All.Seen.count(V)))
       continue;
     for (Held &H : S)
       if (H.Until == int(I)) {
@@ -142,7 +137,7 @@ void OwnerAnalysis::publish(State &S, bool IsAll) {
         H.IsOther = true;
       }
     if (!S[I].isRight())
-      drop(V);
+      Found.drop(V);
     flow(S[I].From, V);
     S[I] = Held::block(setOf(V));
   }
@@ -154,7 +149,7 @@ void OwnerAnalysis::take(const Expr *Pointer, Source To, State &S) {
     return;
   const int V = ownerIn(Pointer);
   if (V < 0 || !S[V].isRight()) {
-    IsWrong = true;
+    Found.IsWrong = true;
     return;
   }
   if (To)
@@ -166,9 +161,9 @@ void OwnerAnalysis::take(const Expr *Pointer, Source To, State &S) {
 void OwnerAnalysis::call(const CallExpr &Call, State &S) {
   // The program may end there, and then only what has a name leads anywhere.
   for (size_t I = 0; I < S.size(); ++I)
-    if (S[I].From && !Now->Uses.isInScope(Now->Owners[I], &Call))
+    if (S[I].From && !Now.Uses.isInScope(Owners[I], &Call))
       lose(S[I]);
-  const bool IsConsumed = Now->Uses.Consumed.count(&Call);
+  const bool IsConsumed = Now.Uses.Consumed.count(&Call);
   const BlockWord Word = blockWordOf(Call);
   if (Word != BlockWord::None && Word != BlockWord::Frees && !IsConsumed &&
       Word != BlockWord::ResizesAt1)
@@ -180,7 +175,7 @@ void OwnerAnalysis::call(const CallExpr &Call, State &S) {
     return take(Call.getArg(0), nullptr, S);
   case BlockWord::Resizes: {
     const int V = ownerIn(Call.getArg(0));
-    IsWrong |= !isNull(Call.getArg(0)) && (V < 0 || !S[V].isRight());
+    Found.IsWrong |= !isNull(Call.getArg(0)) && (V < 0 || !S[V].isRight());
     if (V >= 0 && !IsConsumed) {
       lose(S[V]);
       S[V] = Held::other();
@@ -190,7 +185,7 @@ void OwnerAnalysis::call(const CallExpr &Call, State &S) {
   case BlockWord::ResizesAt1: {
     const int V = numberOf(lentVariable(Call.getArg(0)));
     if (V < 0 || !S[V].isRight()) {
-      IsWrong = true;
+      Found.IsWrong = true;
       return lose(setOf(&Call));
     }
     S[V].IsBlock = true;
@@ -203,18 +198,19 @@ void OwnerAnalysis::call(const CallExpr &Call, State &S) {
   const FunctionDecl *F = Call.getDirectCallee();
   const StringRef Name = F && F->getIdentifier() ? F->getName() : "";
   // Automata go by the word, whatever the body of a pool does.
-  IsUnknown |=
+  Found.IsUnknown |=
       F && (freedArgument(*F) >= 0 || (isToldByUser(Name) && hasOwnBody(*F)));
   if (const FunctionDecl *Body = enteredBody(Call))
     return enter(Call, *Body, S);
-  IsUnknown |= F && !isOpaque(*F) && !F->getBuiltinID() && !isNamed(Name) &&
-               !compat::startsWith(Name, "__VERIFIER_nondet");
+  Found.IsUnknown |= F && !isOpaque(*F) && !F->getBuiltinID() &&
+                     !isNamed(Name) &&
+                     !compat::startsWith(Name, "__VERIFIER_nondet");
   publish(S, !F);
   // Somebody may free what he is given.
   if (!F || (!isProgramEnd(Name) && mayRelease(*F)))
     for (const Expr *Argument : Call.arguments())
       if (const int V = ownerIn(Argument); V >= 0 && S[V].IsBlock) {
-        IsWrong = true;
+        Found.IsWrong = true;
         lose(S[V]);
       }
 }
@@ -224,11 +220,11 @@ void OwnerAnalysis::enter(const CallExpr &Call, const FunctionDecl &Body,
   for (unsigned I = 0; I < std::min(Call.getNumArgs(), Body.getNumParams());
        ++I)
     if (const VarDecl *P = Body.getParamDecl(I)->getCanonicalDecl();
-        Takes.count(P))
+        All.Takes.count(P))
       take(Call.getArg(I), P, S);
-  if (isFresh(Body)) {
-    WentInto[&Call].insert(Body.getCanonicalDecl());
-    if (!Now->Uses.Consumed.count(&Call))
+  if (Found.isFresh(Body)) {
+    Found.WentInto[&Call].insert(Body.getCanonicalDecl());
+    if (!Now.Uses.Consumed.count(&Call))
       lose(setOf(&Call));
   }
   publish(S, !isOfWorld(Body));
@@ -266,7 +262,7 @@ Held OwnerAnalysis::valueOf(const Expr *Value, const VarDecl *To, State &S) {
   }
   // Who never frees it only looks at it.
   const int From = ownerIn(Value);
-  if (From < 0 || !To || !Released.count(To) ||
+  if (From < 0 || !To || !All.Released.count(To) ||
       (!To->hasLocalStorage() && numberOf(To) < 0))
     return Held::other();
   const Held Moved = S[From];
@@ -306,7 +302,7 @@ Held OwnerAnalysis::resultOf(const CallExpr &Call, int To, State &S) {
     break;
   }
   if (const FunctionDecl *Body = enteredBody(Call))
-    return isFresh(*Body) ? Held::block(setOf(&Call)) : Held::other();
+    return Found.isFresh(*Body) ? Held::block(setOf(&Call)) : Held::other();
   // What the world hands out so, nobody has to free.
   const FunctionDecl *F = Call.getDirectCallee();
   return F && F->getIdentifier() && F->getName() == "__world_block"
@@ -315,25 +311,25 @@ Held OwnerAnalysis::resultOf(const CallExpr &Call, int To, State &S) {
 }
 
 void OwnerAnalysis::leave(const ReturnStmt *Return, State &S) {
-  const FunctionDecl *Name = Now->F->getCanonicalDecl();
+  const FunctionDecl *Name = Now.F->getCanonicalDecl();
   const Expr *Value = Return ? Return->getRetValue() : nullptr;
   if (Value && Value->getType()->isPointerType()) {
     Held Given = Held::other();
     if (const int V = ownerIn(Value); V < 0)
       Given = valueOf(Value, nullptr, S);
-    else if (Now->Owners[V]->hasLocalStorage())
+    else if (Owners[V]->hasLocalStorage())
       std::swap(Given, S[V]);
     if (!Given.isRight())
-      drop(Name);
-    flow(Given.From, isFresh(*Now->F) ? Source(Name) : nullptr);
-  } else if (Now->F->getReturnType()->isPointerType()) {
-    drop(Name);
+      Found.drop(Name);
+    flow(Given.From, Found.isFresh(*Now.F) ? Source(Name) : nullptr);
+  } else if (Now.F->getReturnType()->isPointerType()) {
+    Found.drop(Name);
   }
   for (size_t I = 0; I < S.size(); ++I)
-    if (Now->Owners[I]->hasLocalStorage())
+    if (Owners[I]->hasLocalStorage())
       lose(S[I]);
-  publish(S,
-          IsMainCalled || (!Now->F->isMain() && Now->F->getName() != OwnMain));
+  publish(S, All.IsMainCalled ||
+                 (!Now.F->isMain() && Now.F->getName() != OwnMain));
 }
 
 } // namespace transver::owners

@@ -18,11 +18,7 @@ using namespace clang;
 namespace transver {
 namespace owners {
 
-//===----------------------------------------------------------------------===//
-// The program
-//===----------------------------------------------------------------------===//
-
-void OwnerAnalysis::add(const FunctionDecl &F) {
+void Program::add(const FunctionDecl &F) {
   if (!Names.insert(F.getCanonicalDecl()).second)
     return;
   Functions.push_back(std::make_unique<Function>());
@@ -30,8 +26,7 @@ void OwnerAnalysis::add(const FunctionDecl &F) {
   Functions.back()->Uses = ownerUsesIn(F);
 }
 
-/// Finds the functions that may run; false if there may be others.
-bool OwnerAnalysis::collect() {
+bool Program::collect(ASTContext &Context) {
   for (const Decl *D : Context.getTranslationUnitDecl()->decls()) {
     if (D->hasAttr<AliasAttr>() || D->hasAttr<IFuncAttr>())
       return false;
@@ -89,7 +84,7 @@ bool OwnerAnalysis::collect() {
 
 /// Finds the variables of file scope that functions name which the library may call, at
 /// any time.
-void OwnerAnalysis::findSeen() {
+void Program::findSeen() {
   llvm::SetVector<const FunctionDecl *> Called = Shown;
   for (size_t I = 0; I < Called.size(); ++I)
     for (const std::unique_ptr<Function> &Each : Functions)
@@ -105,36 +100,32 @@ void OwnerAnalysis::findSeen() {
                     });
 }
 
-bool OwnerAnalysis::isOwner(const Function &In, const VarDecl &V) const {
-  if (Addressed.count(&V))
+bool OwnerAnalysis::isOwner(const VarDecl &V) const {
+  if (All.Addressed.count(&V))
     return false;
   if (isa<ParmVarDecl>(V))
-    return Takes.count(&V) && !Shown.count(In.F);
+    return All.Takes.count(&V) && !All.Shown.count(Now.F);
   const Expr *Init = V.getAnyInitializer();
   const bool IsHere = llvm::any_of(V.redecls(), [](const VarDecl *Each) {
     return Each->isThisDeclarationADefinition() != VarDecl::DeclarationOnly;
   });
   return !V.hasGlobalStorage() ||
-         (!Dropped.count(&V) && IsHere && (!Init || isNull(Init)));
+         (!Found.Dropped.count(&V) && IsHere && (!Init || isNull(Init)));
 }
 
-/// False if that is too much.
-bool OwnerAnalysis::prepare(Function &In) {
-  if (!In.C) {
-    In.C = CFA::build(*In.F, Context);
-    In.Outdated = outdatedIn(*In.F->getBody(), nullptr);
+bool OwnerAnalysis::prepare() {
+  if (!Now.C) {
+    Now.C = CFA::build(*Now.F, Context);
+    Now.Outdated = outdatedIn(*Now.F->getBody(), nullptr);
   }
-  In.Owners.clear();
-  In.NumberOf.clear();
-  In.Sources.clear();
-  for (const VarDecl *V : In.Uses.Variables)
-    if (isOwner(In, *V)) {
-      In.NumberOf[V] = In.Owners.size();
-      In.Owners.push_back(V);
+  for (const VarDecl *V : Now.Uses.Variables)
+    if (isOwner(*V)) {
+      NumberOf[V] = Owners.size();
+      Owners.push_back(V);
       if (!V->hasLocalStorage() || isa<ParmVarDecl>(V))
-        In.Sources.push_back(V);
+        Sources.push_back(V);
     }
-  for (const Edge &E : In.C->Edges) {
+  for (const Edge &E : Now.C->Edges) {
     const auto *Call =
         E.Op.K == Operation::Kind::Call ? cast<CallExpr>(E.Op.Node) : nullptr;
     if (!Call)
@@ -142,32 +133,38 @@ bool OwnerAnalysis::prepare(Function &In) {
     const BlockWord Word = blockWordOf(*Call);
     const FunctionDecl *Body = enteredBody(*Call);
     if ((Word != BlockWord::None && Word != BlockWord::Frees) ||
-        (Body && isFresh(*Body)))
-      In.Sources.push_back(Call);
+        (Body && Found.isFresh(*Body)))
+      Sources.push_back(Call);
   }
   constexpr size_t Most = 1 << 22;
-  return In.Sources.size() <= MostSources &&
-         In.Owners.size() * In.C->Locations.size() <= Most;
+  return Sources.size() <= MostSources &&
+         Owners.size() * Now.C->Locations.size() <= Most;
 }
 
-Ownership OwnerAnalysis::run() {
-  if (Known.IsOpen || !collect())
+} // namespace owners
+
+Ownership ownershipIn(ASTContext &Unit, const KnownValues &Known,
+                      bool MayFail) {
+  using namespace owners;
+  owners::Program All;
+  if (Known.IsOpen || !All.collect(Unit))
     return {};
+  owners::Findings Found;
   do {
-    IsNew = IsWrong = false;
-    WentInto.clear();
-    for (const std::unique_ptr<Function> &Each : Functions) {
-      if (!prepare(*Each))
+    Found.IsNew = Found.IsWrong = false;
+    Found.WentInto.clear();
+    for (const auto &Each : All.Functions) {
+      OwnerAnalysis Round(All, *Each, Found, Known, MayFail);
+      if (!Round.prepare())
         return {};
-      Now = Each.get();
-      follow();
-      if (IsUnknown)
+      Round.follow();
+      if (Found.IsUnknown)
         return {};
     }
-  } while (IsNew);
+  } while (Found.IsNew);
 
   Ownership Result;
-  Result.FreesRight = !IsWrong;
+  Result.FreesRight = !Found.IsWrong;
   // What became of what was lost? Only calls hand out blocks.
   std::vector<Source> Work = {nullptr};
   llvm::DenseSet<Source> Seen = {nullptr};
@@ -175,22 +172,15 @@ Ownership OwnerAnalysis::run() {
   while (!Work.empty()) {
     const Source At = Work.back();
     Work.pop_back();
-    for (const Source From : WentInto[At])
+    for (const Source From : Found.WentInto[At])
       if (Seen.insert(From).second)
         Work.push_back(From);
   }
-  for (const std::unique_ptr<Function> &Each : Functions)
+  for (const auto &Each : All.Functions)
     for (const Edge &E : Each->C->Edges)
       if (E.Op.K == Operation::Kind::Call && Seen.count(E.Op.Node))
         Result.LosesNone = false;
   return Result;
-}
-
-} // namespace owners
-
-Ownership ownershipIn(ASTContext &Unit, const KnownValues &Known,
-                      bool MayFail) {
-  return owners::OwnerAnalysis(Unit, Known, MayFail).run();
 }
 
 } // namespace transver

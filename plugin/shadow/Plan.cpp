@@ -17,19 +17,6 @@ using namespace clang;
 namespace transver {
 namespace {
 
-/// Whether a value of type T can hold an address.
-bool holdsPointer(QualType T, const ASTContext &Context) {
-  T = Context.getBaseElementType(T);
-  if (T->isAnyPointerType())
-    return true;
-  if (const auto *R = T->getAs<RecordType>())
-    if (const RecordDecl *D = R->getDecl()->getDefinition())
-      return llvm::any_of(D->fields(), [&](const FieldDecl *F) {
-        return holdsPointer(F->getType(), Context);
-      });
-  return false;
-}
-
 /// Whether V, of file scope, can be named with its whole type in F.
 bool isVisibleIn(const FunctionDecl &F, const VarDecl *V,
                  const SourceManager &SM) {
@@ -44,26 +31,6 @@ bool isVisibleIn(const FunctionDecl &F, const VarDecl *V,
 bool hasFlexibleMember(QualType T) {
   const RecordDecl *R = T->getAsRecordDecl();
   return R && R->hasFlexibleArrayMember();
-}
-
-/// The locations that control can come to, where constant conditions have one
-/// outcome.
-llvm::BitVector reached(const CFA &C, ASTContext &Context) {
-  llvm::BitVector Seen(C.Locations.size());
-  std::vector<LocationId> Work{C.Entry};
-  Seen.set(C.Entry);
-  while (!Work.empty()) {
-    LocationId L = Work.back();
-    Work.pop_back();
-    for (EdgeId E : C.Locations[L].Out) {
-      LocationId To = C.Edges[E].To;
-      if (Seen.test(To) || isNeverTaken(C.Edges[E], Context))
-        continue;
-      Seen.set(To);
-      Work.push_back(To);
-    }
-  }
-  return Seen;
 }
 
 /// An instance has static ghosts, which such a function cannot use.
@@ -127,23 +94,23 @@ bool ShadowPlan::isWanted(unsigned I, const LocationId *Head) {
 }
 
 ShadowPlan::ShadowPlan(UnitCFAs &Unit, const PlanOptions &Wanted)
-    : Unit(Unit), Effects(Unit), Wanted(Wanted) {
-  WholeFunctions.resize(Unit.Functions.size(), Wanted.WholeProgram);
-  UsesLog = Wanted.WholeProgram;
+    : Unit(Unit), Effects(Unit), Wanted(Wanted),
+      Notes(Unit, Effects, this->Wanted) {
   llvm::BitVector Chosen(Unit.Functions.size(), true);
   if (Wanted.WholeProgram && !Wanted.AllFunctions && Wanted.Only.empty())
     Chosen = recursionPlaces(Unit, Effects, [&](unsigned I) {
       return !mayBeExpandedElsewhere(*Unit.Functions[I].Decl);
     });
   for (unsigned I = 0; I < Unit.Functions.size(); ++I) {
-    if (Wanted.Functions && (Wanted.AllFunctions || Effects.isRecursive(I)) &&
+    if (Wanted.Functions &&
+        (Wanted.AllFunctions || Effects.calls().isRecursive(I)) &&
         Chosen.test(I) && isWanted(I, nullptr))
       planFunction(I);
     if (!Wanted.Loops || Unit.Functions[I].HasNoLoop)
       continue;
     const CFA &C = Unit.get(I);
     llvm::BitVector Reachable = reachableLocations(C);
-    llvm::BitVector Live = reached(C, Unit.Context);
+    llvm::BitVector Live = reachableLocations(C, &Unit.Context);
     for (LocationId L = 0; L < C.Locations.size(); ++L)
       if (C.Locations[L].IsLoopHead && Reachable[L] && isWanted(I, &L))
         planLoop(I, L, Live);
@@ -158,23 +125,6 @@ const Place *ShadowPlan::loopAt(unsigned Function, LocationId Head) const {
 const Place *ShadowPlan::functionAt(unsigned Function) const {
   auto Found = FunctionIndex.find(Function);
   return Found == FunctionIndex.end() ? nullptr : &Places[Found->second];
-}
-
-/// What a call at edge E of function I can run is watched as a whole.
-void ShadowPlan::addCallees(unsigned I, EdgeId E) {
-  EdgeFacts F = Effects.facts(I).edge(E);
-  if (!F.Call)
-    return;
-  std::vector<unsigned> Work = Effects.callees(F.Call);
-  while (!Work.empty()) {
-    unsigned Callee = Work.back();
-    Work.pop_back();
-    if (WholeFunctions.test(Callee))
-      continue;
-    WholeFunctions.set(Callee);
-    const std::vector<unsigned> &Next = Effects.callees(Callee);
-    Work.insert(Work.end(), Next.begin(), Next.end());
-  }
 }
 
 /// Whether a function of the program handles signals: who waits for one is taken to get
@@ -235,11 +185,17 @@ bool ShadowPlan::passesOwnAddresses() {
     PassesOwnAddresses = false;
     for (unsigned I = 0; I < Unit.Functions.size(); ++I)
       *PassesOwnAddresses |=
-          Effects.isRecursive(I) &&
+          Effects.calls().isRecursive(I) &&
           llvm::any_of(Effects.facts(I).AddressTaken,
                        [](const VarDecl *V) { return V->hasLocalStorage(); });
   }
   return *PassesOwnAddresses;
+}
+
+bool ShadowPlan::passesStarters() const {
+  return llvm::any_of(Unit.calls().takenExternals(), [](const FunctionDecl *F) {
+    return has(*F, Trait::StartsOthers);
+  });
 }
 
 std::string ShadowPlan::whyNotAll() const {
@@ -311,13 +267,12 @@ void ShadowPlan::finishPlace(Place &P, const Effect &Whole) {
   P.OnlyLog = P.UsesLog && P.Doubts.size() == 1;
   if (Whole.Stateful.any() && !Wanted.Repeats)
     P.UsesLog = true;
-  UsesLog |= P.UsesLog && P.Refusal.empty();
+  Notes.UsesLog |= P.UsesLog && P.Refusal.empty();
 }
 
 /// Where the loop P is entered.
-void ShadowPlan::findEntries(Place &P, const CFA &C,
-                             const llvm::BitVector &Region,
-                             const llvm::BitVector &Reached) {
+static void findEntries(Place &P, const CFA &C, const llvm::BitVector &Region,
+                        const llvm::BitVector &Reached) {
   P.Loop = C.Locations[P.Head].Loop;
   bool EnteredFromNowhere = false;
   for (const Edge &E : C.Edges) {
@@ -387,7 +342,7 @@ void ShadowPlan::planLoop(unsigned I, LocationId Head,
     Whole.join(Effects.ownEffect(I, E));
     EdgeFacts F = Effects.facts(I).edge(E);
     if (F.Call)
-      for (unsigned K : Effects.components(F.Call))
+      for (unsigned K : Effects.calls().components(F.Call))
         if (!Joined.test(K)) {
           Joined.set(K);
           Whole.join(Effects.ofComponent(K));
@@ -439,7 +394,7 @@ void ShadowPlan::planLoop(unsigned I, LocationId Head,
       continue;
     }
     if (!V->hasLocalStorage() && !isVisibleIn(*C.Function, V, SM)) {
-      Hidden.insert(V->getCanonicalDecl());
+      Notes.Hidden.insert(V->getCanonicalDecl());
       P.UsesLog = true;
       refuseVolatile(P, V);
       continue;
@@ -463,14 +418,14 @@ void ShadowPlan::planLoop(unsigned I, LocationId Head,
         S.MaybeUnassigned |= !Assigned.test(L);
     }
     if (S.MaybeUnassigned)
-      Flagged[I].insert(V);
+      Notes.Flagged[I].insert(V);
     QualType Plain = V->getType();
     if (Plain.isVolatileQualified() && Plain->isScalarType() &&
         !Plain->isAtomicType() && V->hasLocalStorage() &&
         !isa<ParmVarDecl>(V) && !Effects.isAddressTaken(V) &&
         (!V->getInit() || V->getInit()->isEvaluatable(Unit.Context))) {
       S.IsMirrored = true;
-      Mirrored[I].insert(V);
+      Notes.Mirrored[I].insert(V);
     }
     P.Shadow.push_back(S);
   }
@@ -481,11 +436,11 @@ void ShadowPlan::planLoop(unsigned I, LocationId Head,
     P.Refusal = P.NoInstance;
   finishPlace(P, Whole);
   if (P.UsesLog && P.Refusal.empty()) {
-    llvm::BitVector &All = Regions[I];
+    llvm::BitVector &All = Notes.Regions[I];
     All.resize(C.Locations.size());
     All |= Region;
     for (EdgeId E : Edges)
-      addCallees(I, E);
+      Notes.addCallees(I, E);
   }
   addPlace(std::move(P));
 }
@@ -503,7 +458,7 @@ void ShadowPlan::planFunction(unsigned I) {
   Place P;
   P.Function = I;
   P.IsLoop = false;
-  P.IsRecursive = Effects.isRecursive(I);
+  P.IsRecursive = Effects.calls().isRecursive(I);
   if (mayBeExpandedElsewhere(*C.Function))
     P.NoInstance = P.Refusal = "other units may expand it";
   if (!Wanted.Shadows || !P.IsRecursive)
@@ -511,7 +466,7 @@ void ShadowPlan::planFunction(unsigned I) {
   const Effect &Whole = Effects.of(I);
   for (const Edge &E : C.Edges)
     if (const auto *Return = dyn_cast_or_null<ReturnStmt>(E.Op.Node);
-        Return && Effects.isTailCall(Return))
+        Return && Effects.calls().Targets.isTailCall(Return))
       P.Refusal = "it returns by a call that must be a jump";
   if (!P.Refusal.empty() || refuses(P, Whole))
     return addPlace(std::move(P));
@@ -541,7 +496,7 @@ void ShadowPlan::planFunction(unsigned I) {
     if (!Read || Bit >= Whole.Mods.size() || !Whole.Mods.test(Bit))
       continue;
     if (!isVisibleIn(*C.Function, V, SM)) {
-      Hidden.insert(V);
+      Notes.Hidden.insert(V);
       P.UsesLog = true;
       refuseVolatile(P, V);
       continue;
@@ -552,9 +507,9 @@ void ShadowPlan::planFunction(unsigned I) {
     P.UsesLog = true;
   finishPlace(P, Whole);
   if (P.UsesLog && P.Refusal.empty()) {
-    WholeFunctions.set(I);
+    Notes.WholeFunctions.set(I);
     for (EdgeId E = 0; E < C.Edges.size(); ++E)
-      addCallees(I, E);
+      Notes.addCallees(I, E);
   }
   addPlace(std::move(P));
 }

@@ -38,8 +38,8 @@ struct Place {
   unsigned Function = 0; ///< index into the unit's functions
   bool IsLoop = true;
   LocationId Head = 0; ///< of a loop
-  const clang::Stmt *Loop =
-      nullptr; ///< its statement, if it is entered at its head only
+  /// Its statement, if it is entered at its head only.
+  const clang::Stmt *Loop = nullptr;
   std::vector<ShadowVariable> Shadow;
   bool UsesLog = false; ///< memory is a part of the state
   /// Not empty: why no instance can tell whether a state recurs here.
@@ -47,8 +47,8 @@ struct Place {
   /// Not empty: why there can be no instance at all, not even one without a
   /// shadow.
   std::string NoInstance;
-  bool IsRecursive =
-      false;              ///< a function that can be entered before it returns
+  /// A function that can be entered before it returns.
+  bool IsRecursive = false;
   std::string AlarmDoubt; ///< not empty: on what condition an alarm is real
   /// Not empty: why silence is no proof.
   std::vector<std::string> Doubts;
@@ -118,21 +118,60 @@ struct PlanOptions {
   std::string Only;          ///< `function:NAME` or `line:N`; empty: all places
 };
 
+/// What places need to have noted while they are active, and the notes that follow from it.
+class NotePlan {
+public:
+  /// All have to stay.
+  NotePlan(UnitCFAs &Unit, const UnitEffects &Effects,
+           const PlanOptions &Wanted);
+
+  bool UsesLog;
+  /// Whole functions in which memory is written while a place watches it, and
+  /// regions of others.
+  llvm::BitVector WholeFunctions;
+  llvm::DenseMap<unsigned, llvm::BitVector> Regions;
+  /// Variables of file scope that are declared too late to be named at some place.
+  llvm::DenseSet<const clang::VarDecl *> Hidden;
+  /// By function; see ShadowVariable.
+  llvm::DenseMap<unsigned, llvm::SetVector<const clang::VarDecl *>> Flagged,
+      Mirrored;
+  /// What a call at edge E of function I can run is watched as a whole.
+  void addCallees(unsigned I, EdgeId E);
+
+  // See ShadowPlan.
+  bool hasNotes(unsigned I) const;
+  std::vector<NoteAt> notes(unsigned I);
+  bool isLogged(unsigned I, const clang::VarDecl *V) const;
+
+private:
+  void note(unsigned I, EdgeId E, std::vector<NoteAt> &Into);
+  void noteWholeProgram(unsigned I, EdgeId E, std::vector<NoteAt> &Into);
+  Note noteOfWrite(const clang::Expr *LValue) const;
+  bool isEntered(unsigned I) const;
+
+  UnitCFAs &Unit;
+  const UnitEffects &Effects;
+  const PlanOptions &Wanted;
+};
+
 class ShadowPlan {
 public:
   ShadowPlan(UnitCFAs &Unit, const PlanOptions &Wanted);
+  ShadowPlan(const ShadowPlan &) = delete;
 
   std::vector<Place> Places; ///< in the order of the unit
   /// Null if there is none.
   const Place *loopAt(unsigned Function, LocationId Head) const;
   const Place *functionAt(unsigned Function) const;
   /// Whether anything else has to stand in function I …
-  bool hasNotes(unsigned I) const;
+  bool hasNotes(unsigned I) const { return Notes.hasNotes(I); }
   /// … and what.
-  std::vector<NoteAt> notes(unsigned I);
-  bool usesLog() const { return UsesLog; }
+  std::vector<NoteAt> notes(unsigned I) { return Notes.notes(I); }
+  bool usesLog() const { return Notes.UsesLog; }
   /// Whether the log may know V, a variable of function I, when it dies.
-  bool isLogged(unsigned I, const clang::VarDecl *V) const;
+  bool isLogged(unsigned I, const clang::VarDecl *V) const {
+    return Notes.isLogged(I, V);
+  }
   bool isAddressTaken(const clang::VarDecl *V) const {
     return Effects.isAddressTaken(V);
   }
@@ -146,8 +185,6 @@ private:
   /// Reached: the locations of function I that control can come to.
   void planLoop(unsigned I, LocationId Head, const llvm::BitVector &Reached);
   void planFunction(unsigned I);
-  static void findEntries(Place &P, const CFA &C, const llvm::BitVector &Region,
-                          const llvm::BitVector &Reached);
   bool refuses(Place &P, const Effect &Whole);
   void refuseVolatile(Place &P, const clang::VarDecl *V) const;
   void refusePolled(Place &P, const clang::VarDecl *V) const;
@@ -155,30 +192,15 @@ private:
   bool passesOwnAddresses();
   void finishPlace(Place &P, const Effect &Whole);
   void addPlace(Place P);
-  void noteWholeProgram(unsigned I, EdgeId E, std::vector<NoteAt> &Into);
-  void addCallees(unsigned I, EdgeId E);
-  Note noteOfWrite(const clang::Expr *LValue) const;
-  bool isEntered(unsigned I) const;
-  void note(unsigned I, EdgeId E, std::vector<NoteAt> &Into);
-
   bool isWanted(unsigned I, const LocationId *Head);
 
   UnitCFAs &Unit;
   UnitEffects Effects;
   PlanOptions Wanted;
-  bool UsesLog = false;
+  NotePlan Notes;
   std::optional<bool> PassesOwnAddresses; ///< once it was asked
   llvm::DenseMap<std::pair<unsigned, unsigned>, unsigned> LoopIndex;
   llvm::DenseMap<unsigned, unsigned> FunctionIndex;
-  /// Whole functions in which memory is written while a place watches it, and
-  /// regions of others.
-  llvm::BitVector WholeFunctions;
-  llvm::DenseMap<unsigned, llvm::BitVector> Regions;
-  /// Variables of file scope that are declared too late to be named at some
-  /// place.
-  llvm::DenseSet<const clang::VarDecl *> Hidden;
-  llvm::DenseMap<unsigned, llvm::SetVector<const clang::VarDecl *>> Flagged,
-      Mirrored;
 };
 
 } // namespace transver

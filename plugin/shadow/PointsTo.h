@@ -29,11 +29,73 @@ namespace transver {
 /// allocates, too.
 External effectOutside(const clang::FunctionDecl &F);
 
-class PointsTo {
+/// Objects, sets of them, and which set includes which; solve() finds the least sets.
+class Inclusions {
 public:
   using Object = unsigned;
   using Objects = llvm::SparseBitVector<>;
+  using Node = unsigned; ///< stands for a set
   static constexpr Object Unknown = 0;
+  static constexpr Node Nothing = 0;
+
+  Inclusions();
+
+  Object objectOf(const clang::VarDecl *V);
+  /// What is made at Site.
+  Object objectOf(const clang::Stmt *Site);
+  /// By object: the variable that it is, or null; the set of itself; that of what it holds.
+  std::vector<const clang::VarDecl *> Variables;
+  std::vector<Node> AddressOf, ContentOf;
+
+  Node newNode();
+  void include(Node From, Node To);
+  Node join(Node A, Node B);
+  /// What the objects of Address hold.
+  Node load(Node Address);
+  void store(Node Address, Node Value);
+  /// False if that takes too long.
+  bool solve();
+  const Objects &setOf(Node N) const { return Sets[sameAs(N)]; }
+
+private:
+  Object newObject(const clang::VarDecl *V);
+  /// The node whose set is N's, too.
+  Node sameAs(Node N) const {
+    while (N < Same.size() && Same[N] != N)
+      N = Same[N];
+    return N;
+  }
+
+  llvm::DenseMap<const void *, Object> Known;
+  std::deque<Objects> Sets; ///< by node
+  std::vector<Node> Same;   ///< by node: one with which it shares its set
+  std::vector<llvm::SmallVector<Node, 2>> Into, LoadsInto, StoresOf;
+  std::vector<Object> IsAddressOf; ///< 1 + the object, of its address' node
+};
+
+/// A stack of numbers below a bound, on which none comes twice.
+class OnceEach {
+public:
+  explicit OnceEach(unsigned Bound) : Seen(Bound) {}
+  void push(unsigned I) {
+    if (!Seen.test(I))
+      Waiting.push_back(I);
+    Seen.set(I);
+  }
+  bool empty() const { return Waiting.empty(); }
+  unsigned pop() { return Waiting.pop_back_val(); }
+
+private:
+  llvm::BitVector Seen;
+  llvm::SmallVector<unsigned, 0> Waiting;
+};
+
+/// Says what the program does as inclusions, and answers by them.
+class PointsTo {
+public:
+  using Object = Inclusions::Object;
+  using Objects = Inclusions::Objects;
+  static constexpr Object Unknown = Inclusions::Unknown;
 
   explicit PointsTo(UnitCFAs &Unit);
 
@@ -42,40 +104,24 @@ public:
   clang::SourceLocation ProblemAt;
 
   /// The objects to which the value of E, of any type, may point.
-  const Objects &targets(const clang::Expr *E) { return setOf(value(E)); }
+  const Objects &targets(const clang::Expr *E) { return Sets.setOf(value(E)); }
   /// Those in which the lvalue E may lie.
-  const Objects &places(const clang::Expr *E) { return setOf(place(E)); }
+  const Objects &places(const clang::Expr *E) { return Sets.setOf(place(E)); }
   /// Those whose addresses O may hold.
-  const Objects &held(Object O) const { return setOf(ContentOf[O]); }
+  const Objects &held(Object O) const { return Sets.setOf(Sets.ContentOf[O]); }
   /// Those whose addresses F may return.
   const Objects &returned(const clang::FunctionDecl *F);
-  Object objectOf(const clang::VarDecl *V);
+  Object objectOf(const clang::VarDecl *V) { return Sets.objectOf(V); }
   /// The variable that O is; null if it has no name.
-  const clang::VarDecl *variable(Object O) const { return Variables[O]; }
-
-  /// By object; null for those without a name.
+  const clang::VarDecl *variable(Object O) const { return Sets.Variables[O]; }
+  /// The same by object.
   const std::vector<const clang::VarDecl *> &variables() const {
-    return Variables;
+    return Sets.Variables;
   }
 
 private:
-  using Node = unsigned;
-  static constexpr Node Nothing = 0;
+  using Node = Inclusions::Node;
 
-  Node newNode();
-  Object newObject(const clang::VarDecl *V);
-  Object objectOf(const clang::Stmt *Site);
-  /// The node whose set is N's, too.
-  Node sameAs(Node N) const {
-    while (N < Same.size() && Same[N] != N)
-      N = Same[N];
-    return N;
-  }
-  const Objects &setOf(Node N) const { return Sets[sameAs(N)]; }
-  void include(Node From, Node To);
-  Node join(Node A, Node B);
-  Node load(Node Address);
-  void store(Node Address, Node Value);
   Node value(const clang::Expr *E);
   Node computeValue(const clang::Expr *E);
   Node place(const clang::Expr *E);
@@ -83,28 +129,18 @@ private:
   Node call(const clang::CallExpr *Call);
   Node callOutside(const clang::CallExpr *Call, const clang::FunctionDecl *F,
                    llvm::ArrayRef<Node> Arguments);
-  /// Function I can be called, so it is walked, too.
-  void reach(unsigned I);
   void walk(const clang::Stmt *S);
   void declare(const clang::VarDecl *V);
   void problem(const char *What, clang::SourceLocation At);
-  void solve();
 
   const CallTargets &Calls;
   const UnitCFAs &Unit;
-  unsigned Current = 0; ///< the function that is walked
-  llvm::BitVector Reached;
-  std::vector<unsigned> Waiting;
-  std::vector<const clang::VarDecl *> Variables; ///< by object
-  std::vector<Node> AddressOf, ContentOf;        ///< by object
-  std::deque<Objects> Sets;                      ///< by node
-  std::vector<Node> Same; ///< by node: one with which it shares its set
-  std::vector<llvm::SmallVector<Node, 2>> Into, LoadsInto, StoresOf;
-  std::vector<Object> IsAddressOf; ///< 1 + the object, of its address' node
-  std::vector<Node> Results;       ///< by function
+  Inclusions Sets;
+  OnceEach Reached;     ///< functions that can be called, so they are walked
+  unsigned Current = 0; ///< the one that is walked
+  std::vector<Node> Results; ///< by function
   Node Variadic;
   llvm::DenseMap<const clang::Stmt *, Node> Values, Places;
-  llvm::DenseMap<const void *, Object> Known;
 };
 
 } // namespace transver

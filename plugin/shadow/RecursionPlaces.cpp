@@ -7,17 +7,20 @@ namespace transver {
 llvm::BitVector recursionPlaces(const UnitCFAs &Unit,
                                 const UnitEffects &Effects,
                                 llvm::function_ref<bool(unsigned)> MayBe) {
+  const UnitCalls &Calls = Effects.calls();
   unsigned N = Unit.Functions.size();
   llvm::BitVector Places(N);
   for (unsigned I = 0; I < N; ++I)
-    if (Effects.isEnteredFromOutside(I) && Effects.of(I).CallsOut && MayBe(I))
+    if (Calls.Targets.isEnteredFromOutside(I) && Effects.of(I).CallsOut &&
+        MayBe(I))
       Places.set(I);
   // A function that others enter and that cannot be a place: each one that
   // leaves the unit is.
   for (unsigned I = 0; I < N; ++I)
-    if (Effects.isEnteredFromOutside(I) && Effects.of(I).CallsOut && !MayBe(I))
+    if (Calls.Targets.isEnteredFromOutside(I) && Effects.of(I).CallsOut &&
+        !MayBe(I))
       for (unsigned K = 0; K < N; ++K)
-        if (Effects.callsOut(K) && MayBe(K))
+        if (Calls.callsOut(K) && MayBe(K))
           Places.set(K);
   enum : char { Unseen, Open, Left };
   std::vector<char> State(N, Unseen);
@@ -32,7 +35,7 @@ llvm::BitVector recursionPlaces(const UnitCFAs &Unit,
     State[Root] = Open;
     while (!Path.empty()) {
       auto [I, Next] = Path.back();
-      const std::vector<unsigned> &Callees = Effects.calleesInside(I);
+      const std::vector<unsigned> &Callees = Calls.calleesInside(I);
       if (Next == Callees.size()) {
         State[I] = Left;
         Path.pop_back();

@@ -23,7 +23,9 @@ bool contains(const Stmt *Whole, const Stmt *Part) {
 /// head: by a label or a case inside that is jumped to from outside.
 class MiddleEntries {
 public:
-  explicit MiddleEntries(const Stmt *Body) { find(Body); }
+  explicit MiddleEntries(const Stmt *Body) {
+    forEachIn(Body, [&](const Stmt *S) { note(S); });
+  }
 
   bool isEnteredInside(const Stmt *Loop) const {
     llvm::SmallPtrSet<const LabelDecl *, 4> Labels;
@@ -47,9 +49,7 @@ private:
   llvm::SmallVector<const GotoStmt *, 8> Gotos;
   llvm::SmallPtrSet<const LabelDecl *, 4> Passed, JumpedBack;
 
-  void find(const Stmt *S) {
-    if (!S)
-      return;
+  void note(const Stmt *S) {
     if (const auto *L = dyn_cast<LabelStmt>(S))
       Passed.insert(L->getDecl());
     if (const auto *G = dyn_cast<GotoStmt>(S)) {
@@ -58,10 +58,6 @@ private:
         JumpedBack.insert(G->getLabel());
     }
     HasComputedGoto |= isa<IndirectGotoStmt>(S);
-    forEachChild(S, [&](const Stmt *Child) {
-      find(Child);
-      return true;
-    });
   }
   /// Own: cases of a switch around Loop.
   static void count(const Stmt *S,
@@ -83,7 +79,10 @@ private:
 
 } // namespace
 
-void Changes::findRegions(unsigned I) {
+static void findRegions(const UnitCFAs &Unit, unsigned I, bool IsCutItself,
+                        ArrayRef<SourceLocation> Unwound,
+                        std::deque<Region> &Regions,
+                        std::vector<const Stmt *> &LeftAlone) {
   const FunctionDecl *F = Unit.Functions[I].Decl;
   using Names = llvm::DenseMap<const IdentifierInfo *, const NamedDecl *>;
   Names Scope;
@@ -99,11 +98,11 @@ void Changes::findRegions(unsigned I) {
   for (const ParmVarDecl *P : F->parameters())
     if (P->getIdentifier())
       Scope[P->getIdentifier()] = P;
-  if (Recursive.test(I)) {
+  if (IsCutItself) {
     Region R;
     R.Function = I;
     R.Scope = Scope;
-    Regions.push_back(std::move(R)); // see findRecursions
+    Regions.push_back(std::move(R));
   }
   const MiddleEntries Entries(F->getBody());
   const auto IsCut = [&](const Stmt *Loop) {
@@ -164,18 +163,18 @@ void Changes::findRegions(unsigned I) {
 }
 
 /// Of the functions that call themselves, those without which none would.
-void Changes::findRecursions() {
-  llvm::BitVector Cut(Unit.Functions.size());
-  for (unsigned I = 0; I < Unit.Functions.size(); ++I) {
-    if (!Recursive.test(I) || !isReached(I))
+static llvm::BitVector recursionsToCut(const ProgramWrites &Code) {
+  llvm::BitVector Cut(Code.Summaries.size());
+  for (unsigned I : Code.Recursive.set_bits()) {
+    if (!Code.isReached(I))
       continue;
-    llvm::BitVector Seen(Unit.Functions.size());
+    llvm::BitVector Seen(Cut.size());
     std::vector<unsigned> Work = {I};
     bool Comes = false;
     while (!Work.empty() && !Comes) {
       unsigned At = Work.back();
       Work.pop_back();
-      for (unsigned Callee : Callees[At]) {
+      for (unsigned Callee : Code.Summaries[At].Callees) {
         Comes |= Callee == I;
         if (!Seen.test(Callee) && !Cut.test(Callee)) {
           Seen.set(Callee);
@@ -186,18 +185,19 @@ void Changes::findRecursions() {
     if (Comes)
       Cut.set(I);
   }
-  // Regions stay where they are, since inner ones point to outer ones.
-  std::deque<Region> Kept;
-  llvm::DenseMap<const Region *, const Region *> New;
-  for (Region &R : Regions) {
-    if (R.isRecursion() && !Cut.test(R.Function))
-      continue;
-    Kept.push_back(std::move(R));
-    New[&R] = &Kept.back();
-  }
-  for (Region &R : Kept)
-    R.Outer = New.lookup(R.Outer);
-  Regions = std::move(Kept);
+  return Cut;
+}
+
+std::deque<Region> regionsOf(const UnitCFAs &Unit, const ProgramWrites &Code,
+                             ArrayRef<SourceLocation> Unwound,
+                             std::vector<const Stmt *> &LeftAlone) {
+  const llvm::BitVector Cut = recursionsToCut(Code);
+  // They stay where they are, since inner ones point to outer ones.
+  std::deque<Region> Regions;
+  for (unsigned I = 0; I < Unit.Functions.size(); ++I)
+    if (Code.isReached(I))
+      findRegions(Unit, I, Cut.test(I), Unwound, Regions, LeftAlone);
+  return Regions;
 }
 
 } // namespace transver

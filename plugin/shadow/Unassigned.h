@@ -55,8 +55,8 @@ private:
   void addGiven(const clang::Expr *LValue, Effect &Into) const;
 
   std::vector<Cell> Cells; ///< those of a variable behind each other
-  llvm::DenseMap<const clang::VarDecl *, std::pair<unsigned, unsigned>>
-      CellsOf; ///< begin and end
+  /// Begin and end.
+  llvm::DenseMap<const clang::VarDecl *, std::pair<unsigned, unsigned>> CellsOf;
   /// Variables whose declaration takes no value away.
   llvm::DenseSet<const clang::VarDecl *> Kept;
   /// For each location the set of cells that may have no value, and that of

@@ -16,14 +16,6 @@ namespace {
 /// outermost block, which is entered once.
 using Scope = std::vector<const VarDecl *>;
 
-/// The lvalue that S, an assignment or `++`, writes.
-const Expr *writtenBy(const Stmt &S) {
-  if (const auto *B = dyn_cast<BinaryOperator>(&S))
-    return B->isAssignmentOp() ? B->getLHS() : nullptr;
-  const auto *U = dyn_cast<UnaryOperator>(&S);
-  return U && U->isIncrementDecrementOp() ? U->getSubExpr() : nullptr;
-}
-
 class UseReader {
 public:
   explicit UseReader(VariableUses &Uses) : Uses(Uses) {}
@@ -81,7 +73,7 @@ private:
       ReturnsAnywhere |= F && has(*F, Trait::ReturnsAnywhere);
       return;
     }
-    if (const Expr *Written = writtenBy(*S))
+    if (const Expr *Written = targetOf(S))
       if (const auto *Ref = dyn_cast<DeclRefExpr>(Written->IgnoreParens()))
         if (const auto *V = dyn_cast<VarDecl>(Ref->getDecl())) {
           Uses.OnlyRead.erase(V->getCanonicalDecl());

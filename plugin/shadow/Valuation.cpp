@@ -89,43 +89,95 @@ int Valuation::numberOf(const Expr *E) const {
   return numberOf(namedVariable(E));
 }
 
-const Expr *Valuation::argumentAt(const Expr *E) const {
+const Expr *CommandLine::indexOf(const Expr *E) const {
   const auto *Element = dyn_cast<ArraySubscriptExpr>(E->IgnoreParens());
-  return Arguments && Element &&
+  return Words && Element &&
                  namedVariable(Element->getBase()->IgnoreParenImpCasts()) ==
-                     Arguments
+                     Words
              ? Element->getIdx()
              : nullptr;
+}
+
+const VarDecl *FixedValues::letterOf(const Expr *E) const {
+  const VarDecl *V = Options ? namedVariable(E) : nullptr;
+  return V && isOptarg(*V) ? namedVariable(Options->getLHS()) : nullptr;
+}
+
+bool FixedValues::isCountOfOptions(const Expr *E) const {
+  const VarDecl *V = CountsOptions ? namedVariable(E) : nullptr;
+  return V && isOptind(*V);
+}
+
+/// Adds to All the numbers, or the pointers, that a constant with the initialiser
+/// Init has; false if they are not known.
+static bool addHeld(const Valuation &Values, const Expr *Init, bool OfPointers,
+                    std::optional<Range> &All) {
+  const auto Add = [&](Range R) {
+    All = All ? All->with(R) : R;
+    return true;
+  };
+  const QualType T = Init->getType();
+  if (const auto *Text = dyn_cast<StringLiteral>(Init)) {
+    if (OfPointers)
+      return true;
+    for (unsigned I = 0; I < Text->getLength(); ++I) {
+      const Wide Value = Text->getCharByteWidth() == 1
+                             ? (signed char)Text->getCodeUnit(I)
+                             : Wide(Text->getCodeUnit(I));
+      if (Value < 0)
+        return false;
+      Add({Value, Value});
+    }
+    return Add({0, 0});
+  }
+  if (const auto *List = dyn_cast<InitListExpr>(Init)) {
+    if (const InitListExpr *Semantic = List->getSemanticForm())
+      List = Semantic;
+    if (T->isUnionType())
+      return false;
+    if (List->hasArrayFiller() || !List->getNumInits())
+      Add({0, 0});
+    return llvm::all_of(List->inits(), [&](const Expr *Each) {
+      return Each ? addHeld(Values, Each, OfPointers, All) : Add({0, 0});
+    });
+  }
+  if (isa<ImplicitValueInitExpr>(Init))
+    return Add({0, 0});
+  if (T->isRecordType() || T->isArrayType())
+    return false;
+  if (OfPointers ? T->isPointerType() : T->isIntegralOrEnumerationType())
+    Add(Values.valueOf(Init, {}));
+  return true;
 }
 
 Range Valuation::heldBy(const Expr *E, const ValueState &S) const {
   const int Number = valueNumberOf(E);
   if (Number >= 0) // (The initialiser of a constant has no state.)
     return S.empty() ? rangeOf(E->getType()) : S[Number];
-  if (const Expr *Index = argumentAt(E)) {
+  if (const Expr *Index = Arguments.indexOf(E)) {
     const Range At = valueOf(Index, S);
-    const Range &Count = S[Numbers.lookup(ArgumentCount)];
+    const Range &Count = S[Numbers.lookup(Arguments.Count)];
     Range Word = {At.Low >= 0 && (At.High < Count.Low || At.IsBelowCount),
                   AnyValue.High};
-    Word.IsText = Word.Low && TextsStay;
+    Word.IsText = Word.Low && Arguments.TextsStay;
     return Word;
   }
-  if (isWordOfOption(E) && !S.empty()) {
-    const Range &Letter = S[numberOf(Fixed.Options->getLHS())];
+  if (const int Its = numberOf(Fixed.letterOf(E)); Its >= 0 && !S.empty()) {
+    const Range &Letter = S[Its];
     if (Letter.Low == Letter.High &&
         wantsWord(Fixed.Options->getRHS(), Letter.Low)) {
       Range Word = {1, AnyValue.High};
-      Word.IsText = TextsStay;
+      Word.IsText = Arguments.TextsStay;
       return Word;
     }
   }
-  if (isCountOfOptions(E))
+  if (Fixed.isCountOfOptions(E))
     return {0, rangeOf(E->getType()).High};
   const auto Value = Fixed.find(namedVariable(E));
   if (Value != Fixed.end())
     return Value->second;
   const Range All = rangeOf(E->getType());
-  const VarDecl *Table = tableOf(E);
+  const VarDecl *Table = Fixed.tableOf(E);
   if (!Table)
     return All;
   const bool OfPointers = E->getType()->isPointerType();
@@ -134,7 +186,7 @@ Range Valuation::heldBy(const Expr *E, const ValueState &S) const {
     std::optional<Range> Held = Range{0, 0};
     if (const Expr *Init = Table->getInit()) {
       Held.reset();
-      if (!addHeld(Init, OfPointers, Held))
+      if (!addHeld(*this, Init, OfPointers, Held))
         Held.reset();
     }
     if (Held) // (The others that it names have come in meanwhile.)
@@ -165,15 +217,15 @@ const VarDecl *elementOf(const Expr *E) {
   }
 }
 
-const VarDecl *Valuation::tableOf(const Expr *E) const {
+const VarDecl *FixedValues::tableOf(const Expr *E) const {
   if (!E->getType()->isIntegralOrEnumerationType() &&
       !E->getType()->isPointerType())
     return nullptr;
   const VarDecl *V = elementOf(E);
-  const bool IsOnlyRead = V && Fixed.OnlyRead.count(V);
+  const bool IsOnlyRead = V && OnlyRead.count(V);
   V = V ? V->getInitializingDeclaration() : nullptr;
   const QualType Element =
-      V ? Context.getBaseElementType(V->getType()) : QualType();
+      V ? V->getASTContext().getBaseElementType(V->getType()) : QualType();
   return V && V->hasGlobalStorage() && !V->isWeak() &&
                  (IsOnlyRead || Element.isConstQualified()) &&
                  (V->getInit() || !V->isExternallyVisible()) &&
@@ -182,49 +234,7 @@ const VarDecl *Valuation::tableOf(const Expr *E) const {
              : nullptr;
 }
 
-/// Adds to All the numbers, or the pointers, that a constant with the initialiser
-/// Init has; false if they are not known.
-bool Valuation::addHeld(const Expr *Init, bool OfPointers,
-                        std::optional<Range> &All) const {
-  const auto Add = [&](Range R) {
-    All = All ? All->with(R) : R;
-    return true;
-  };
-  const QualType T = Init->getType();
-  if (const auto *Text = dyn_cast<StringLiteral>(Init)) {
-    if (OfPointers)
-      return true;
-    for (unsigned I = 0; I < Text->getLength(); ++I) {
-      const Wide Value = Text->getCharByteWidth() == 1
-                             ? (signed char)Text->getCodeUnit(I)
-                             : Wide(Text->getCodeUnit(I));
-      if (Value < 0)
-        return false;
-      Add({Value, Value});
-    }
-    return Add({0, 0});
-  }
-  if (const auto *List = dyn_cast<InitListExpr>(Init)) {
-    if (const InitListExpr *Semantic = List->getSemanticForm())
-      List = Semantic;
-    if (T->isUnionType())
-      return false;
-    if (List->hasArrayFiller() || !List->getNumInits())
-      Add({0, 0});
-    return llvm::all_of(List->inits(), [&](const Expr *Each) {
-      return Each ? addHeld(Each, OfPointers, All) : Add({0, 0});
-    });
-  }
-  if (isa<ImplicitValueInitExpr>(Init))
-    return Add({0, 0});
-  if (T->isRecordType() || T->isArrayType())
-    return false;
-  if (OfPointers ? T->isPointerType() : T->isIntegralOrEnumerationType())
-    Add(valueOf(Init, {}));
-  return true;
-}
-
-Range Valuation::rangeOf(QualType T) const {
+Range valuesOfType(QualType T, const ASTContext &Context) {
   T = Context.getCanonicalType(T).getUnqualifiedType();
   if (T->isAnyPointerType())
     return {0, AnyValue.High};
@@ -238,6 +248,16 @@ Range Valuation::rangeOf(QualType T) const {
                                                : Range{0, 2 * Half - 1};
 }
 
+Range fitted(Range R, QualType T, const ASTContext &Context) {
+  const Range All = valuesOfType(T, Context);
+  return R.isIn(All) ? R : All;
+}
+
+/// Whether numbers of type T may be beyond all that an interval here has.
+static bool isWide(QualType T, const ASTContext &Context) {
+  return T->isIntegralOrEnumerationType() && Context.getIntWidth(T) > 64;
+}
+
 bool Valuation::canFollow(const VarDecl &V) const {
   const QualType T = V.getType();
   return (V.hasLocalStorage() || Fixed.Shared.count(&V)) &&
@@ -246,11 +266,10 @@ bool Valuation::canFollow(const VarDecl &V) const {
           (T->isIntegralOrEnumerationType() && Context.getIntWidth(T) <= 64));
 }
 
-/// The mathematical result, or all that T has if it may not fit.
-Range Valuation::compute(BinaryOperatorKind K, Range L, Range R,
-                         QualType T) const {
-  const Range All = rangeOf(T);
-  if (isWide(T))
+Range computed(BinaryOperatorKind K, Range L, Range R, QualType T,
+               const ASTContext &Context) {
+  const Range All = valuesOfType(T, Context);
+  if (isWide(T, Context))
     return All;
   const auto IsSmall = [](const Range &X) {
     constexpr Wide Most = (Wide)1 << 62;
@@ -258,31 +277,31 @@ Range Valuation::compute(BinaryOperatorKind K, Range L, Range R,
   };
   switch (K) {
   case BO_Add:
-    return fit({L.Low + R.Low, L.High + R.High}, T);
+    return fitted({L.Low + R.Low, L.High + R.High}, T, Context);
   case BO_Sub:
-    return fit({L.Low - R.High, L.High - R.Low}, T);
+    return fitted({L.Low - R.High, L.High - R.Low}, T, Context);
   case BO_Mul: {
     if (!IsSmall(L) || !IsSmall(R))
       return All;
     const Wide Products[] = {L.Low * R.Low, L.Low * R.High, L.High * R.Low,
                              L.High * R.High};
-    return fit({*std::min_element(std::begin(Products), std::end(Products)),
-                *std::max_element(std::begin(Products), std::end(Products))},
-               T);
+    return fitted({*std::min_element(std::begin(Products), std::end(Products)),
+                   *std::max_element(std::begin(Products), std::end(Products))},
+                  T, Context);
   }
   case BO_Div:
     if (R.Low > 0) // the sign stays, and nothing grows
-      return fit({L.Low < 0 ? L.Low / R.Low : L.Low / R.High,
-                  L.High < 0 ? L.High / R.High : L.High / R.Low},
-                 T);
+      return fitted({L.Low < 0 ? L.Low / R.Low : L.Low / R.High,
+                     L.High < 0 ? L.High / R.High : L.High / R.Low},
+                    T, Context);
     return All;
   case BO_Rem: {
     const Wide Most = std::max(R.High, -R.Low) - 1;
     if (Most < 0)
       return All;
-    return fit({L.Low < 0 ? std::max(L.Low, -Most) : 0,
-                L.High > 0 ? std::min(L.High, Most) : 0},
-               T);
+    return fitted({L.Low < 0 ? std::max(L.Low, -Most) : 0,
+                   L.High > 0 ? std::min(L.High, Most) : 0},
+                  T, Context);
   }
   case BO_And:
     if (L.Low >= 0 || R.Low >= 0)
@@ -297,7 +316,8 @@ Range Valuation::compute(BinaryOperatorKind K, Range L, Range R,
     Wide Most = 1;
     while (Most <= std::max(L.High, R.High))
       Most *= 2;
-    return fit({K == BO_Or ? std::max(L.Low, R.Low) : 0, Most - 1}, T);
+    return fitted({K == BO_Or ? std::max(L.Low, R.Low) : 0, Most - 1}, T,
+                  Context);
   }
   case BO_Shr:
     if (L.Low >= 0 && R.Low >= 0 && R.High < 64)
@@ -305,7 +325,7 @@ Range Valuation::compute(BinaryOperatorKind K, Range L, Range R,
     return All;
   case BO_Shl:
     if (L.Low >= 0 && R.Low >= 0 && R.High < 32 && IsSmall(L))
-      return fit({L.Low << int(R.Low), L.High << int(R.High)}, T);
+      return fitted({L.Low << int(R.Low), L.High << int(R.High)}, T, Context);
     return All;
   default:
     return All;
@@ -374,11 +394,10 @@ Range Valuation::placeOf(const Expr *LValue, const ValueState &S) const {
   return Unknown;
 }
 
-/// The value of E, whose effects have happened.
 Range Valuation::valueOf(const Expr *E, const ValueState &S) const {
   const QualType T = E->getType();
   const Range All = rangeOf(T);
-  if (isWide(T))
+  if (isWide(T, Context))
     return All;
   if (const auto *P = dyn_cast<ParenExpr>(E))
     return valueOf(P->getSubExpr(), S);
@@ -387,18 +406,18 @@ Range Valuation::valueOf(const Expr *E, const ValueState &S) const {
   if (const auto *I = dyn_cast<IntegerLiteral>(E)) {
     if (I->getValue().getActiveBits() > 64)
       return All;
-    return fit({(Wide)I->getValue().getZExtValue(),
-                (Wide)I->getValue().getZExtValue()},
-               T);
+    return fitted({(Wide)I->getValue().getZExtValue(),
+                   (Wide)I->getValue().getZExtValue()},
+                  T, Context);
   }
   if (const auto *C = dyn_cast<CharacterLiteral>(E)) {
     const Wide Value = static_cast<int32_t>(C->getValue());
-    return fit({Value, Value}, T);
+    return fitted({Value, Value}, T, Context);
   }
   if (const auto *Name = dyn_cast<DeclRefExpr>(E)) {
     if (const auto *Constant = dyn_cast<EnumConstantDecl>(Name->getDecl())) {
       const Wide Value = Constant->getInitVal().getExtValue();
-      return fit({Value, Value}, T);
+      return fitted({Value, Value}, T, Context);
     }
     return heldBy(E, S);
   }
@@ -409,7 +428,9 @@ Range Valuation::valueOf(const Expr *E, const ValueState &S) const {
       return heldBy(Sub, S);
     case CK_NoOp:
     case CK_IntegralCast:
-      return isWide(Sub->getType()) ? All : fit(valueOf(Sub, S), T);
+      return isWide(Sub->getType(), Context)
+                 ? All
+                 : fitted(valueOf(Sub, S), T, Context);
     case CK_BitCast: {
       if (!T->isPointerType() || !Sub->getType()->isPointerType())
         return All;
@@ -438,7 +459,8 @@ Range Valuation::valueOf(const Expr *E, const ValueState &S) const {
       return valueOf(U->getSubExpr(), S);
     case UO_Minus: {
       const Range Sub = valueOf(U->getSubExpr(), S);
-      return T->isIntegerType() ? fit({-Sub.High, -Sub.Low}, T) : All;
+      return T->isIntegerType() ? fitted({-Sub.High, -Sub.Low}, T, Context)
+                                : All;
     }
     case UO_LNot:
       return {0, 1};
@@ -471,9 +493,10 @@ Range Valuation::valueOf(const Expr *E, const ValueState &S) const {
       const int Number = valueNumberOf(B->getLHS());
       if (B->getLHS()->refersToBitField()) // which may keep less of it
         return All;
-      return Number >= 0                   ? S[Number]
-             : B->getOpcode() == BO_Assign ? fit(valueOf(B->getRHS(), S), T)
-                                           : All;
+      return Number >= 0 ? S[Number]
+             : B->getOpcode() == BO_Assign
+                 ? fitted(valueOf(B->getRHS(), S), T, Context)
+                 : All;
     }
     if (T->isPointerType()) { // who counts on from an object stays there
       const bool IsLeft = B->getLHS()->getType()->isPointerType();
@@ -486,9 +509,10 @@ Range Valuation::valueOf(const Expr *E, const ValueState &S) const {
         !B->getLHS()->getType()->isIntegralOrEnumerationType())
       return All;
     if (const Expr *Other = otherEnd(*B, S))
-      return fit(valueOf(B->getLHS(), S).with(valueOf(Other, S)), T);
-    return compute(B->getOpcode(), valueOf(B->getLHS(), S),
-                   valueOf(B->getRHS(), S), T);
+      return fitted(valueOf(B->getLHS(), S).with(valueOf(Other, S)), T,
+                    Context);
+    return computed(B->getOpcode(), valueOf(B->getLHS(), S),
+                    valueOf(B->getRHS(), S), T, Context);
   }
   if (const auto *C = dyn_cast<ConditionalOperator>(E)) {
     // `a < b ? a : b`, where nothing has changed since the comparison.
@@ -497,8 +521,8 @@ Range Valuation::valueOf(const Expr *E, const ValueState &S) const {
         dyn_cast<BinaryOperator>(C->getCond()->IgnoreParenImpCasts());
     const bool IsSimple =
         Condition && Condition->isComparisonOp() && !C->HasSideEffects(Context);
-    const bool MayHold = !IsSimple || assume(Condition, true, True),
-               MayFail = !IsSimple || assume(Condition, false, False);
+    const bool MayHold = !IsSimple || assume(*this, Condition, true, True),
+               MayFail = !IsSimple || assume(*this, Condition, false, False);
     if (!MayHold || !MayFail)
       return valueOf(MayHold ? C->getTrueExpr() : C->getFalseExpr(), S);
     return valueOf(C->getTrueExpr(), True)
@@ -508,7 +532,7 @@ Range Valuation::valueOf(const Expr *E, const ValueState &S) const {
     const FunctionDecl *Callee = Call->getDirectCallee();
     const auto Its =
         Callee ? Returned.find(Callee->getCanonicalDecl()) : Returned.end();
-    Range Value = Its != Returned.end() ? fit(Its->second, T) : All;
+    Range Value = Its != Returned.end() ? fitted(Its->second, T, Context) : All;
     if (const Expr *Most = mostOf(*Call))
       Value.High =
           std::min(Value.High, std::max<Wide>(valueOf(Most, S).High, 0));

@@ -85,6 +85,24 @@ struct FixedValues : llvm::DenseMap<const clang::VarDecl *, Range> {
   bool HasCallbacks = false;
   /// The bytes that can be read from a file at most, once; 0 if that is not known.
   Wide InputSize = 0;
+
+  /// The variable that holds the option's letter if the lvalue E is optarg, else null.
+  const clang::VarDecl *letterOf(const clang::Expr *E) const;
+  /// Whether the lvalue E is optind, and CountsOptions.
+  bool isCountOfOptions(const clang::Expr *E) const;
+  /// The constant variable with static storage of which the lvalue E, a number or a
+  /// pointer, is an element; null if it is none.
+  const clang::VarDecl *tableOf(const clang::Expr *E) const;
+};
+
+/// The parameters of main, if they keep what they are given, as do the texts: so many
+/// words are not null.
+struct CommandLine {
+  const clang::VarDecl *Count = nullptr, *Words = nullptr;
+  bool TextsStay = false; ///< they are texts until the program ends
+
+  /// The index if the lvalue E is one of the words, else null.
+  const clang::Expr *indexOf(const clang::Expr *E) const;
 };
 
 /// What functions return, whatever they are called with, canonical.
@@ -119,6 +137,14 @@ const clang::VarDecl *toldEnd(const clang::CallExpr &Call);
 /// The bytes of an object of type T; 0 if that is not known.
 uint64_t sizeInBytes(clang::QualType T, const clang::ASTContext &Context);
 
+/// All that an object of type T can hold.
+Range valuesOfType(clang::QualType T, const clang::ASTContext &Context);
+/// R, or all that T has if it may not fit.
+Range fitted(Range R, clang::QualType T, const clang::ASTContext &Context);
+/// The mathematical result of `L K R`, or all that T has if it may not fit.
+Range computed(clang::BinaryOperatorKind K, Range L, Range R, clang::QualType T,
+               const clang::ASTContext &Context);
+
 class Valuation {
 public:
   /// Fixed and Returned have to stay. InWorld: of a body of a library function, which
@@ -132,14 +158,7 @@ public:
   /// Gives V the next number; false if it has one.
   bool follow(const clang::VarDecl &V);
 
-  /// Count and Words are the parameters of main, and keep what they are given, as do
-  /// the texts: so many words are not null.
-  void setArguments(const clang::VarDecl &Count, const clang::VarDecl &Words) {
-    ArgumentCount = &Count;
-    Arguments = &Words;
-  }
-  /// They are texts until the program ends.
-  void keepTexts() { TextsStay = true; }
+  CommandLine Arguments;
 
   /// Those operands are something else by now than they were (Outdated.h).
   void setOutdated(llvm::DenseSet<const clang::Expr *> Those) {
@@ -162,13 +181,18 @@ public:
     return Found == Numbers.end() ? -1 : int(Found->second);
   }
   int numberOf(const clang::Expr *E) const;
-  Range rangeOf(clang::QualType T) const;
+  /// The same if E is read, and still holds what was read.
+  int valueNumberOf(const clang::Expr *E) const {
+    return isOutdated(E) ? -1 : numberOf(E);
+  }
+  Range rangeOf(clang::QualType T) const { return valuesOfType(T, Context); }
   Range rangeOf(unsigned Number) const { return rangeOf(Types[Number]); }
 
   /// Whether more is known of the lvalue E than its type.
   bool isFollowed(const clang::Expr *E) const {
-    return numberOf(E) >= 0 || Fixed.count(namedVariable(E)) || tableOf(E) ||
-           argumentAt(E) || isWordOfOption(E) || isCountOfOptions(E);
+    return numberOf(E) >= 0 || Fixed.count(namedVariable(E)) ||
+           Fixed.tableOf(E) || Arguments.indexOf(E) ||
+           numberOf(Fixed.letterOf(E)) >= 0 || Fixed.isCountOfOptions(E);
   }
   /// The value of the variable that the lvalue E is, or of an element of a table.
   Range heldBy(const clang::Expr *E, const ValueState &S) const;
@@ -195,47 +219,9 @@ public:
   bool apply(const Edge &E, ValueState &S) const;
 
 private:
-  /// The same if E is read, and still holds what was read.
-  int valueNumberOf(const clang::Expr *E) const {
-    return isOutdated(E) ? -1 : numberOf(E);
-  }
-  /// Whether the lvalue E is optarg, where a variable holds the option's letter.
-  bool isWordOfOption(const clang::Expr *E) const {
-    const clang::VarDecl *V = Fixed.Options ? namedVariable(E) : nullptr;
-    return V && isOptarg(*V) && numberOf(Fixed.Options->getLHS()) >= 0;
-  }
-  bool isCountOfOptions(const clang::Expr *E) const {
-    const clang::VarDecl *V = Fixed.CountsOptions ? namedVariable(E) : nullptr;
-    return V && isOptind(*V);
-  }
-  /// The index if the lvalue E is one of the program's arguments, else null.
-  const clang::Expr *argumentAt(const clang::Expr *E) const;
-  /// The constant variable with static storage of which the lvalue E, a number or a
-  /// pointer, is an element; null if it is none.
-  const clang::VarDecl *tableOf(const clang::Expr *E) const;
-  bool addHeld(const clang::Expr *Init, bool OfPointers,
-               std::optional<Range> &All) const;
-  /// Whether numbers of type T may be beyond all that an interval here has.
-  bool isWide(clang::QualType T) const {
-    return T->isIntegralOrEnumerationType() && Context.getIntWidth(T) > 64;
-  }
-  Range fit(Range R, clang::QualType T) const {
-    const Range All = rangeOf(T);
-    return R.isIn(All) ? R : All;
-  }
-  Range compute(clang::BinaryOperatorKind K, Range L, Range R,
-                clang::QualType T) const;
   /// P, a pointer, moved by as many objects of the type T as By says.
   Range moved(Range P, Range By, clang::QualType T) const;
   Range placeOf(const clang::Expr *LValue, const ValueState &S) const;
-  bool narrow(const clang::Expr *E, Range Allowed, ValueState &S) const;
-  bool assume(const clang::Expr *E, bool Truth, ValueState &S) const;
-  /// Pointer leads to an object. (If it is null the run goes on: it is judged with the
-  /// operation that reads or writes there.)
-  bool leads(const clang::Expr *Pointer, ValueState &S) const {
-    return valueOf(Pointer, S).isNull() ||
-           narrow(Pointer, {1, AnyValue.High}, S);
-  }
 
   clang::ASTContext &Context;
   const FixedValues &Fixed;
@@ -244,13 +230,15 @@ private:
   mutable llvm::DenseMap<std::pair<const clang::VarDecl *, unsigned>, Range>
       Tables;                       ///< and whether it is of their pointers
   mutable bool CallerLives = false; ///< as long as the value is used
-  const clang::VarDecl *ArgumentCount = nullptr, *Arguments = nullptr;
-  bool TextsStay = false;
   llvm::DenseSet<const clang::Expr *> Outdated;
   llvm::DenseMap<const clang::VarDecl *, unsigned> Numbers;
   std::vector<const clang::VarDecl *> Shared;
   std::vector<clang::QualType> Types;
 };
+
+/// Takes the atomic condition E for true, or for false; returns false if it cannot be.
+bool assume(const Valuation &Values, const clang::Expr *E, bool Truth,
+            ValueState &S);
 
 } // namespace transver
 

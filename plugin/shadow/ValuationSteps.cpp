@@ -11,7 +11,8 @@ using namespace clang;
 namespace transver {
 
 /// Takes for known that the value of E is in Allowed; false if it cannot be.
-bool Valuation::narrow(const Expr *E, Range Allowed, ValueState &S) const {
+static bool narrow(const Valuation &Values, const Expr *E, Range Allowed,
+                   ValueState &S) {
   if (Allowed.Low > Allowed.High)
     return false;
   const auto Keep = [&](int Number, Range Allowed) {
@@ -30,21 +31,22 @@ bool Valuation::narrow(const Expr *E, Range Allowed, ValueState &S) const {
           K == CK_LValueToRValue || K == CK_NoOp ||
           (K == CK_BitCast && Sub->getType()->isPointerType()) ||
           (K == CK_IntegralCast &&
-           valueOf(Sub, S).isIn(rangeOf(Cast->getType())));
+           Values.valueOf(Sub, S).isIn(Values.rangeOf(Cast->getType())));
       if (!IsSame)
         return true;
       E = Sub;
       continue;
     }
     if (const auto *U = dyn_cast<UnaryOperator>(E)) {
-      const int Number =
-          U->isIncrementDecrementOp() ? valueNumberOf(U->getSubExpr()) : -1;
+      const int Number = U->isIncrementDecrementOp()
+                             ? Values.valueNumberOf(U->getSubExpr())
+                             : -1;
       if (Number < 0)
         return true;
       if (U->isPrefix())
         return Keep(Number, Allowed);
       // It has gone on since; at an end of the type perhaps round.
-      const Range All = rangeOf(U->getType());
+      const Range All = Values.rangeOf(U->getType());
       if (U->getType()->isPointerType() ||
           (U->isIncrementOp() ? Allowed.High >= All.High
                               : Allowed.Low <= All.Low))
@@ -54,15 +56,17 @@ bool Valuation::narrow(const Expr *E, Range Allowed, ValueState &S) const {
     }
     if (const auto *B = dyn_cast<BinaryOperator>(E)) {
       if (B->isAssignmentOp())
-        return Keep(valueNumberOf(B->getLHS()), Allowed);
+        return Keep(Values.valueNumberOf(B->getLHS()), Allowed);
       // `i * i <= n`, where it does not go round
       if (B->getOpcode() == BO_Mul) {
-        const int Number = valueNumberOf(B->getLHS()->IgnoreParenImpCasts());
+        const int Number =
+            Values.valueNumberOf(B->getLHS()->IgnoreParenImpCasts());
         if (Number < 0 || Allowed.High < 0 ||
-            Number != valueNumberOf(B->getRHS()->IgnoreParenImpCasts()))
+            Number != Values.valueNumberOf(B->getRHS()->IgnoreParenImpCasts()))
           return true;
         const Wide Most = std::max(S[Number].High, -S[Number].Low);
-        if (Most >= (Wide)1 << 32 || Most * Most > rangeOf(B->getType()).High)
+        if (Most >= (Wide)1 << 32 ||
+            Most * Most > Values.rangeOf(B->getType()).High)
           return true;
         Wide Root = 0;
         for (Wide Bit = (Wide)1 << 32; Bit; Bit >>= 1)
@@ -73,30 +77,36 @@ bool Valuation::narrow(const Expr *E, Range Allowed, ValueState &S) const {
       // `i + 1 < n`
       if (B->getOpcode() != BO_Add && B->getOpcode() != BO_Sub)
         return true;
-      const Range Right = valueOf(B->getRHS(), S),
-                  Left = valueOf(B->getLHS(), S);
+      const Range Right = Values.valueOf(B->getRHS(), S),
+                  Left = Values.valueOf(B->getLHS(), S);
       if (!B->getType()->isIntegerType() || Right.Low != Right.High)
         return true;
       const Wide By = B->getOpcode() == BO_Add ? Right.Low : -Right.Low;
-      if (!Range{Left.Low + By, Left.High + By}.isIn(rangeOf(B->getType())))
+      if (!Range{Left.Low + By, Left.High + By}.isIn(
+              Values.rangeOf(B->getType())))
         return true;
       Allowed = {Allowed.Low - By, Allowed.High - By};
       E = B->getLHS();
       continue;
     }
-    return Keep(valueNumberOf(E), Allowed);
+    return Keep(Values.valueNumberOf(E), Allowed);
   }
 }
 
-/// Takes the atomic condition E for true, or for false; returns false if it cannot
-/// be.
-bool Valuation::assume(const Expr *E, bool Truth, ValueState &S) const {
+/// Pointer leads to an object. (If it is null the run goes on: it is judged with the
+/// operation that reads or writes there.)
+static bool leads(const Valuation &Values, const Expr *Pointer, ValueState &S) {
+  return Values.valueOf(Pointer, S).isNull() ||
+         narrow(Values, Pointer, {1, AnyValue.High}, S);
+}
+
+bool assume(const Valuation &Values, const Expr *E, bool Truth, ValueState &S) {
   E = E->IgnoreParens();
   if (const auto *Cast = dyn_cast<CastExpr>(E))
     if (Cast->getCastKind() == CK_IntegralToBoolean ||
         Cast->getCastKind() == CK_PointerToBoolean ||
         Cast->getCastKind() == CK_NoOp)
-      return assume(Cast->getSubExpr(), Truth, S);
+      return assume(Values, Cast->getSubExpr(), Truth, S);
   const auto IsNumber = [](const Expr *E) {
     return E->getType()->isIntegralOrEnumerationType() ||
            E->getType()->isPointerType();
@@ -105,14 +115,14 @@ bool Valuation::assume(const Expr *E, bool Truth, ValueState &S) const {
   if (!B || !B->isComparisonOp()) {
     if (!IsNumber(E))
       return true;
-    const Range Value = valueOf(E, S);
+    const Range Value = Values.valueOf(E, S);
     if (!Truth)
-      return Value.Low <= 0 && Value.High >= 0 && narrow(E, {0, 0}, S);
+      return Value.Low <= 0 && Value.High >= 0 && narrow(Values, E, {0, 0}, S);
     if (Value.Low == 0 && Value.High == 0)
       return false;
     return narrow(
-        E, {Value.Low == 0 ? 1 : Value.Low, Value.High == 0 ? -1 : Value.High},
-        S);
+        Values, E,
+        {Value.Low == 0 ? 1 : Value.Low, Value.High == 0 ? -1 : Value.High}, S);
   }
   const Expr *L = B->getLHS(), *R = B->getRHS();
   if (!IsNumber(L) || !IsNumber(R))
@@ -121,23 +131,24 @@ bool Valuation::assume(const Expr *E, bool Truth, ValueState &S) const {
   if (!Truth)
     K = BinaryOperator::negateComparisonOp(K);
   // Of two pointers only whether they are null is known.
-  const Range A = valueOf(L, S), C = valueOf(R, S);
+  const Range A = Values.valueOf(L, S), C = Values.valueOf(R, S);
   if (L->getType()->isPointerType() && K != BO_EQ && K != BO_NE)
     return true;
   const auto Both = [&](Range OfLeft, Range OfRight) {
     if (std::max(OfLeft.Low, A.Low) >= 0)
-      if (const auto Line = Numbers.find(lineIn(L)); Line != Numbers.end())
-        S[Line->second].Low = std::max<Wide>(S[Line->second].Low, 1);
+      if (const int Line = Values.numberOf(lineIn(L)); Line >= 0)
+        S[Line].Low = std::max<Wide>(S[Line].Low, 1);
     return OfLeft.Low <= A.High && OfLeft.High >= A.Low &&
            OfRight.Low <= C.High && OfRight.High >= C.Low &&
-           narrow(L, OfLeft, S) && narrow(R, OfRight, S);
+           narrow(Values, L, OfLeft, S) && narrow(Values, R, OfRight, S);
   };
   // `i < argc`
   const Expr *Less = K == BO_LT ? L : K == BO_GT ? R : nullptr;
   const Expr *More = K == BO_LT ? R : L;
-  if (const int Number = Less ? valueNumberOf(Less->IgnoreParenImpCasts()) : -1;
-      Number >= 0 && ArgumentCount &&
-      namedVariable(More->IgnoreParenImpCasts()) == ArgumentCount)
+  if (const int Number =
+          Less ? Values.valueNumberOf(Less->IgnoreParenImpCasts()) : -1;
+      Number >= 0 && Values.Arguments.Count &&
+      namedVariable(More->IgnoreParenImpCasts()) == Values.Arguments.Count)
     S[Number].IsBelowCount = true;
   switch (K) {
   case BO_LT:
@@ -165,7 +176,6 @@ bool Valuation::assume(const Expr *E, bool Truth, ValueState &S) const {
   }
 }
 
-/// What S is behind E; false if control cannot pass it.
 bool Valuation::apply(const Edge &E, ValueState &S) const {
   const Operation &Op = E.Op;
   switch (Op.K) {
@@ -174,21 +184,22 @@ bool Valuation::apply(const Edge &E, ValueState &S) const {
     if (Found == Numbers.end())
       return true;
     const Expr *Init = Op.Var->getInit();
-    S[Found->second] = Init && !isa<InitListExpr>(Init)
-                           ? fit(valueOf(Init, S), Op.Var->getType())
-                           : rangeOf(Op.Var->getType());
+    S[Found->second] =
+        Init && !isa<InitListExpr>(Init)
+            ? fitted(valueOf(Init, S), Op.Var->getType(), Context)
+            : rangeOf(Op.Var->getType());
     return true;
   }
   case Operation::Kind::Assume: {
     if (const auto *Condition = dyn_cast<Expr>(Op.Node))
-      return assume(Condition, Op.Truth, S);
+      return assume(*this, Condition, Op.Truth, S);
     const auto *Chosen = dyn_cast_or_null<CaseStmt>(Op.Case);
     if (!Chosen)
       return true;
     const Range Low = valueOf(Chosen->getLHS(), S),
                 High = Chosen->getRHS() ? valueOf(Chosen->getRHS(), S) : Low;
-    return narrow(cast<SwitchStmt>(Op.Node)->getCond(), {Low.Low, High.High},
-                  S);
+    return narrow(*this, cast<SwitchStmt>(Op.Node)->getCond(),
+                  {Low.Low, High.High}, S);
   }
   case Operation::Kind::Call: {
     const auto *Call = cast<CallExpr>(Op.Node);
@@ -222,7 +233,7 @@ bool Valuation::apply(const Edge &E, ValueState &S) const {
         B->getOpcode() == BO_DivAssign || B->getOpcode() == BO_RemAssign)
       if (B->getRHS()->getType()->isIntegerType() &&
           valueOf(B->getRHS(), S).Low == 0 &&
-          !narrow(B->getRHS(), {1, AnyValue.High}, S))
+          !narrow(*this, B->getRHS(), {1, AnyValue.High}, S))
         return false;
     const int Number = B->isAssignmentOp() ? numberOf(B->getLHS()) : -1;
     if (Number < 0)
@@ -230,7 +241,7 @@ bool Valuation::apply(const Edge &E, ValueState &S) const {
     const QualType T = Types[Number];
     const auto *Compound = dyn_cast<CompoundAssignOperator>(B);
     if (!Compound) {
-      S[Number] = fit(valueOf(B->getRHS(), S), T);
+      S[Number] = fitted(valueOf(B->getRHS(), S), T, Context);
     } else if (T->isPointerType()) {
       S[Number] = moved(S[Number], AnyValue, T->getPointeeType());
     } else {
@@ -238,18 +249,20 @@ bool Valuation::apply(const Edge &E, ValueState &S) const {
       S[Number] =
           In->isIntegralOrEnumerationType() &&
                   B->getRHS()->getType()->isIntegralOrEnumerationType()
-              ? fit(compute(BinaryOperator::getOpForCompoundAssignment(
-                                B->getOpcode()),
-                            fit(S[Number], Compound->getComputationLHSType()),
-                            valueOf(B->getRHS(), S), In),
-                    T)
+              ? fitted(
+                    computed(BinaryOperator::getOpForCompoundAssignment(
+                                 B->getOpcode()),
+                             fitted(S[Number],
+                                    Compound->getComputationLHSType(), Context),
+                             valueOf(B->getRHS(), S), In, Context),
+                    T, Context)
               : rangeOf(T);
     }
     return true;
   }
   if (const auto *U = dyn_cast<UnaryOperator>(Op.Node)) {
     if (U->getOpcode() == UO_Deref && !Op.IsPlaceOnly &&
-        !U->getType()->isFunctionType() && !leads(U->getSubExpr(), S))
+        !U->getType()->isFunctionType() && !leads(*this, U->getSubExpr(), S))
       return false;
     const int Number =
         U->isIncrementDecrementOp() ? numberOf(U->getSubExpr()) : -1;
@@ -260,16 +273,16 @@ bool Valuation::apply(const Edge &E, ValueState &S) const {
     if (T->isPointerType())
       S[Number] = moved(S[Number], AnyValue, T->getPointeeType());
     else
-      S[Number] = fit({S[Number].Low + By, S[Number].High + By}, T);
+      S[Number] = fitted({S[Number].Low + By, S[Number].High + By}, T, Context);
     return true;
   }
   if (Op.IsPlaceOnly)
     return true;
   if (const auto *Member = dyn_cast<MemberExpr>(Op.Node);
       Member && Member->isArrow())
-    return leads(Member->getBase(), S);
+    return leads(*this, Member->getBase(), S);
   if (const auto *Element = dyn_cast<ArraySubscriptExpr>(Op.Node))
-    return leads(Element->getBase(), S);
+    return leads(*this, Element->getBase(), S);
   return true;
 }
 

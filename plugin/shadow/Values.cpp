@@ -160,9 +160,8 @@ void follow(const FunctionDecl &F, ASTContext &Context,
   if (IsStart && F.getNumParams() > 1) {
     const VarDecl *Count = F.getParamDecl(0)->getCanonicalDecl();
     if (onlyReadsArguments(F) && Values.isFollowed(*Count))
-      Values.setArguments(*Count, *F.getParamDecl(1)->getCanonicalDecl());
-    if (TextsStay)
-      Values.keepTexts();
+      Values.Arguments = {Count, F.getParamDecl(1)->getCanonicalDecl()};
+    Values.Arguments.TextsStay = TextsStay;
   }
   for (const Edge &E : C->Edges)
     if (E.Op.K == Operation::Kind::Declare)
@@ -332,11 +331,10 @@ void followShared(const CallGraph &Who, ASTContext &Context,
                   const ReturnedValues &Returned, FixedValues &Fixed) {
   llvm::DenseMap<const VarDecl *, Range> First;
   llvm::DenseSet<const FunctionDecl *> Writers;
-  const Valuation Types(Context, Fixed, Returned, /*InWorld=*/false);
   for (auto &[V, Its] : Fixed.Shared) {
     Its.Holds = First[V] = {Its.Begins.Low, Its.Begins.High};
     if (isOptind(*V)) { // as getopt() promises
-      Its.Holds = First[V] = {0, Types.rangeOf(V->getType()).High};
+      Its.Holds = First[V] = {0, valuesOfType(V->getType(), Context).High};
       continue;
     }
     const auto Those = Who.Writers.find(V);
@@ -364,7 +362,7 @@ void followShared(const CallGraph &Who, ASTContext &Context,
       }
     bool IsNew = false;
     for (auto &[V, Its] : Fixed.Shared) {
-      const Range Type = Types.rangeOf(V->getType());
+      const Range Type = valuesOfType(V->getType(), Context);
       Range Next = GivesUp ? Type : Its.Holds;
       if (const auto Now = Told.find(V); Now != Told.end())
         Next = Next.with(Now->second);
@@ -410,9 +408,11 @@ KnownValues valuesOf(ASTContext &Context, Callers Here,
   const ReturnedValues Nothing;
   const Valuation Begins(Context, None, Nothing, /*InWorld=*/false);
   FixedValues Fixed;
-  Fixed.Options = Who.onlyOptions();
+  Fixed.Options = Who.CallsOutside || Who.HasAssembly
+                      ? nullptr
+                      : Who.Getopt.only(Who.WrittenAgain);
   Fixed.CountsOptions =
-      !Who.WritesCount && !Who.CallsOutside && !Who.HasAssembly;
+      !Who.Getopt.WritesCount && !Who.CallsOutside && !Who.HasAssembly;
   for (const VarDecl *V : Who.Defined) {
     const QualType T = V->getType();
     if (!Who.HasAssembly && !Who.Written.count(V->getCanonicalDecl()) &&

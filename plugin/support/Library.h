@@ -1,10 +1,9 @@
 //===- Library.h - What functions outside the unit do -----------*- C++ -*-===//
 //
 // All that is known of functions without a body, by their names: what a call of
-// one does to the state that a program can see (design, section 5, "Hidden
-// state"), and which end the program, allocate, or make the order of calls
-// unknown. The table is a text file, automata/library.txt, which says what each
-// word means; a user's file adds to it.
+// one does to the state that a program can see, and which end the program, allocate,
+// or make the order of calls unknown. The table is a text file, automata/library.txt,
+// which says what each word means; a user's file adds to it.
 //
 //===----------------------------------------------------------------------===//
 

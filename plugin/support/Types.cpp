@@ -169,4 +169,16 @@ bool containsVolatile(QualType T, const ASTContext &Context) {
   return false;
 }
 
+bool holdsPointer(QualType T, const ASTContext &Context) {
+  T = bare(Context.getBaseElementType(T), Context);
+  const RecordDecl *Record = T->getAsRecordDecl();
+  if (!Record)
+    return T->isPointerType();
+  return !Record->getDefinition() ||
+         llvm::any_of(Record->getDefinition()->fields(),
+                      [&](const FieldDecl *F) {
+                        return holdsPointer(F->getType(), Context);
+                      });
+}
+
 } // namespace transver

@@ -59,6 +59,9 @@ const clang::FunctionDecl *functionNamed(llvm::StringRef Name,
 /// Whether an object of type T is volatile, or a part of it.
 bool containsVolatile(clang::QualType T, const clang::ASTContext &Context);
 
+/// Whether an object of type T has a pointer in it, or may have.
+bool holdsPointer(clang::QualType T, const clang::ASTContext &Context);
+
 } // namespace transver
 
 #endif

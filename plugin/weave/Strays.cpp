@@ -23,19 +23,6 @@ constexpr const char
                     "nothing is known",
     *FromElsewhere = "of a pointer that no allocator gave nothing is known";
 
-/// Whether an object of type T has a pointer to data in it.
-bool holdsPointer(QualType T, const ASTContext &Context) {
-  T = bare(Context.getBaseElementType(T), Context);
-  const RecordDecl *Record = T->getAsRecordDecl();
-  if (!Record)
-    return T->isPointerType();
-  return !Record->getDefinition() ||
-         llvm::any_of(Record->getDefinition()->fields(),
-                      [&](const FieldDecl *F) {
-                        return holdsPointer(F->getType(), Context);
-                      });
-}
-
 /// Whether a case of S may be reached with a variable declared or assigned before it.
 bool passesDeclarations(const SwitchStmt &S) {
   unsigned Cases = 0;

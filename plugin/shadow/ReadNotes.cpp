@@ -1,6 +1,6 @@
-//===- ReadFlow.cpp - What operations read and write ----------------------===//
+//===- ReadNotes.cpp - What operations read and write ---------------------===//
 
-#include "shadow/ReadFlow.h"
+#include "shadow/ReadNotes.h"
 #include "Compat.h"
 #include "shadow/Memory.h"
 #include "shadow/Scanned.h"
@@ -41,7 +41,7 @@ llvm::BitVector bitsOf(const FlowPlace &What, unsigned Size) {
   return Bits;
 }
 
-void ReadFlow::report(const VarDecl &V) {
+void ReadNotes::report(const VarDecl &V) {
   if (Result.Problem.empty())
     Result.Problem =
         "'" + V.getNameAsString() + "'" +
@@ -50,8 +50,7 @@ void ReadFlow::report(const VarDecl &V) {
              : "");
 }
 
-/// What V leads to may be read before it is written.
-void ReadFlow::reportBehind(const VarDecl &V) {
+void ReadNotes::reportBehind(const VarDecl &V) {
   if (const auto *P = dyn_cast<ParmVarDecl>(&V))
     Result.Parameters[P->getFunctionScopeIndex()].IsRead = true;
   else
@@ -59,7 +58,8 @@ void ReadFlow::reportBehind(const VarDecl &V) {
 }
 
 /// The call that gives V all that it ever has: the memory for one object.
-const CallExpr *ReadFlow::allocationOf(const VarDecl &V) const {
+static const CallExpr *allocationOf(const VarDecl &V, const VariableUses &Uses,
+                                    const ASTContext &Context) {
   const auto Its = Uses.Once.find(&V);
   const auto *Call = Its == Uses.Once.end() || !Its->second
                          ? nullptr
@@ -76,7 +76,9 @@ const CallExpr *ReadFlow::allocationOf(const VarDecl &V) const {
              : nullptr;
 }
 
-void ReadFlow::addVariables() {
+ReadNotes::ReadNotes(const FunctionDecl &F, ReadSummaries &All,
+                     ReadSummary &Result)
+    : Uses(usesIn(F)), F(F), All(All), Context(All.Context), Result(Result) {
   for (const VarDecl *V : Uses.Others)
     Parts.add(*V, /*IsPointee=*/false);
   // Whether these are read too soon is asked for each time that they are; but what they
@@ -85,7 +87,7 @@ void ReadFlow::addVariables() {
     for (const VarDecl *V : Switch.second)
       Parts.add(*V, /*IsPointee=*/false);
   for (const VarDecl *V : Uses.Plain)
-    if (const CallExpr *Call = allocationOf(*V);
+    if (const CallExpr *Call = allocationOf(*V, Uses, Context);
         Call && !Parts.all(V) && !Uses.JumpedInto.count(V)) {
       Parts.add(*V, /*IsPointee=*/true);
       Blocks[V->getCanonicalDecl()] = Call;
@@ -103,7 +105,22 @@ void ReadFlow::addVariables() {
   }
 }
 
-void ReadFlow::need(FlowPlace What, const void *Owner, const Expr *Read) {
+void ReadNotes::walk(const CFA &C) {
+  for (const Edge &E : C.Edges)
+    HasEdge.insert(E.Op.K == Operation::Kind::Declare
+                       ? static_cast<const void *>(E.Op.Var)
+                       : E.Op.Node);
+  visit(F.getBody(), nullptr);
+  // Bounds of types are read, too.
+  for (const Edge &E : C.Edges)
+    if (E.Op.K == Operation::Kind::Load && !Seen.count(E.Op.Node)) {
+      const Expr *Read = cast<CastExpr>(E.Op.Node)->getSubExpr();
+      if (const std::optional<Place> What = Parts.at(Read))
+        need(*What, E.Op.Node, Read);
+    }
+}
+
+void ReadNotes::need(FlowPlace What, const void *Owner, const Expr *Read) {
   if (What.IsBeyond) {
     What = *Parts.all(What.V);
     if (const auto *P = dyn_cast<ParmVarDecl>(What.V))
@@ -118,7 +135,7 @@ void ReadFlow::need(FlowPlace What, const void *Owner, const Expr *Read) {
 }
 
 /// What is evaluated to find the place that is behind, or at, E.
-void ReadFlow::visitInside(const Expr *E, const void *Owner) {
+void ReadNotes::visitInside(const Expr *E, const void *Owner) {
   for (;;) {
     E = E->IgnoreParens();
     if (const auto *S = dyn_cast<ArraySubscriptExpr>(E)) {
@@ -140,7 +157,7 @@ void ReadFlow::visitInside(const Expr *E, const void *Owner) {
 }
 
 /// Of E only matters whether it is null, or 0.
-void ReadFlow::visitTested(const Expr *E, const void *Owner) {
+void ReadNotes::visitTested(const Expr *E, const void *Owner) {
   if (E && E->getType()->isPointerType() && Parts.behind(E))
     return visitInside(E, Owner);
   if (E)
@@ -148,7 +165,7 @@ void ReadFlow::visitTested(const Expr *E, const void *Owner) {
   visit(E, Owner);
 }
 
-void ReadFlow::visit(const Stmt *S, const void *Owner) {
+void ReadNotes::visit(const Stmt *S, const void *Owner) {
   if (!S)
     return;
   // (The edges of a switch are before its body.)
@@ -264,7 +281,8 @@ void ReadFlow::visit(const Stmt *S, const void *Owner) {
 }
 
 /// Whether Call writes all of To, to which its first argument points.
-bool ReadFlow::fills(const CallExpr *Call, const FlowPlace &To) const {
+static bool fills(const CallExpr *Call, const FlowPlace &To,
+                  const ASTContext &Context) {
   const FunctionDecl *Callee = Call->getDirectCallee();
   const unsigned Size = std::min(Call->getNumArgs(), 3u) - 1;
   int64_t Bytes = 0;
@@ -276,8 +294,8 @@ bool ReadFlow::fills(const CallExpr *Call, const FlowPlace &To) const {
 
 /// Whether Call, of the library, only reads To, its argument I, as a text that has all
 /// its characters, or only writes one there.
-bool ReadFlow::isText(const CallExpr *Call, unsigned I,
-                      const FlowPlace &To) const {
+bool ReadNotes::isText(const CallExpr *Call, unsigned I,
+                       const FlowPlace &To) const {
   const FunctionDecl &F = *Call->getDirectCallee();
   // (What it returns may lead there.)
   if (!All.Known || !To.T->isArrayType() ||
@@ -313,8 +331,8 @@ static unsigned countToFormat(const FunctionDecl &F) {
                                              : 2;
 }
 
-void ReadFlow::scan(const CallExpr *Call,
-                    const std::vector<std::optional<FlowPlace>> &Passed) {
+void ReadNotes::scan(const CallExpr *Call,
+                     const std::vector<std::optional<FlowPlace>> &Passed) {
   const unsigned First = countToFormat(*Call->getDirectCallee());
   const auto *Format =
       First
@@ -342,8 +360,8 @@ void ReadFlow::scan(const CallExpr *Call,
 }
 
 /// Takes what Body does with its parameters for what Call does with Passed.
-void ReadFlow::summarise(const CallExpr *Call, const FunctionDecl &Body,
-                         const std::vector<std::optional<FlowPlace>> &Passed) {
+void ReadNotes::summarise(const CallExpr *Call, const FunctionDecl &Body,
+                          const std::vector<std::optional<FlowPlace>> &Passed) {
   const ReadSummary *Its = All.of(Body);
   Outcomes &Out = Results[Call];
   // Where the leaves of a parameter are those of a place here.
@@ -395,7 +413,7 @@ void ReadFlow::summarise(const CallExpr *Call, const FunctionDecl &Body,
   }
 }
 
-void ReadFlow::visitCall(const CallExpr *Call, const void *Owner) {
+void ReadNotes::visitCall(const CallExpr *Call, const void *Owner) {
   const FunctionDecl *Callee = Call->getDirectCallee(), *Body = nullptr;
   visit(Call->getCallee(), Owner);
   const bool IsLibrarys = Callee &&
@@ -434,7 +452,7 @@ void ReadFlow::visitCall(const CallExpr *Call, const void *Owner) {
     VisitOthers(1);
     return NeedFrom(1);
   }
-  if (IsKnown && IsLibrarys && Passed[0] && fills(Call, *Passed[0])) {
+  if (IsKnown && IsLibrarys && Passed[0] && fills(Call, *Passed[0], Context)) {
     Results[Call].push_back({1, INT64_MAX, bitsOf(*Passed[0], Parts.size())});
     VisitOthers(1);
     return NeedFrom(1);

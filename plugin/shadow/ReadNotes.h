@@ -1,18 +1,17 @@
-//===- ReadFlow.h - The parts without a value, in one function --*- C++ -*-===//
+//===- ReadNotes.h - What the operations of a function read and write -*- C++ -*-===//
 //
-// The analysis behind FirstReads.h, for one function. First it walks over the syntax
-// and notes for each operation what has to have a value then, and what it writes
-// (ReadFlow.cpp); then it goes along the control-flow automaton (FirstReads.cpp).
+// The first half of the analysis behind FirstReads.h, for one function: a walk over the
+// syntax notes for each operation what has to have a value then, and what it writes.
+// FirstReads.cpp goes along the control-flow automaton with these notes.
 //
 //===----------------------------------------------------------------------===//
 
-#ifndef TRANSVER_SHADOW_READFLOW_H
-#define TRANSVER_SHADOW_READFLOW_H
+#ifndef TRANSVER_SHADOW_READNOTES_H
+#define TRANSVER_SHADOW_READNOTES_H
 
 #include "cfa/CFA.h"
 #include "shadow/Leaves.h"
 #include "shadow/Outcomes.h"
-#include "shadow/Unassigned.h"
 #include "shadow/Uses.h"
 #include "support/Fits.h"
 
@@ -51,32 +50,37 @@ private:
   unsigned Depth = 0;
 };
 
-/// One function.
-class ReadFlow {
+/// Of one function. An operation is named by its node, a declaration by its variable.
+class ReadNotes {
 public:
-  ReadFlow(const clang::FunctionDecl &F, ReadSummaries &All,
-           ReadSummary &Result)
-      : F(F), All(All), Context(All.Context), Result(Result), Uses(usesIn(F)) {}
-  void run();
+  /// Finds the variables that are followed.
+  ReadNotes(const clang::FunctionDecl &F, ReadSummaries &All,
+            ReadSummary &Result);
+  /// Takes the notes; C is F's automaton, with loads.
+  void walk(const CFA &C);
 
-private:
+  /// V, or what it leads to, may be read before it is written.
+  void report(const clang::VarDecl &V);
+  void reportBehind(const clang::VarDecl &V);
+
   using Place = Leaves::Place;
   /// A part has to have a value when an operation happens.
   struct Need {
     Place What;
     const clang::Expr *Read; ///< the lvalue, if that is all that is done
   };
-  struct State {
-    llvm::BitVector Unwritten;
-    std::vector<const clang::Expr *>
-        Held; ///< by number: what a variable was given last
-    bool IsReached = false;
-  };
+  const VariableUses Uses;
+  Leaves Parts;
+  llvm::DenseMap<const void *, std::vector<Need>> Needs;
+  llvm::DenseMap<const clang::Stmt *, std::vector<Place>> Gives;
+  llvm::DenseMap<const clang::CallExpr *, Outcomes> Results;
+  llvm::DenseSet<const clang::VarDecl *> Shown; ///< their address is taken
+  /// Variables that lead to a block of their own, and those of which it may be read
+  /// too soon.
+  llvm::DenseMap<const clang::VarDecl *, const clang::CallExpr *> Blocks;
+  llvm::DenseSet<const clang::VarDecl *> Unproved;
 
-  void report(const clang::VarDecl &V);
-  void reportBehind(const clang::VarDecl &V);
-  const clang::CallExpr *allocationOf(const clang::VarDecl &V) const;
-  void addVariables();
+private:
   void need(Place What, const void *Owner, const clang::Expr *Read = nullptr);
   void needAll(Place What, const void *Owner) {
     What.IsBeyond = true;
@@ -89,41 +93,17 @@ private:
   void summarise(const clang::CallExpr *Call, const clang::FunctionDecl &Body,
                  const std::vector<std::optional<Place>> &Passed);
   bool isText(const clang::CallExpr *Call, unsigned I, const Place &To) const;
-  bool fills(const clang::CallExpr *Call, const Place &To) const;
   void scan(const clang::CallExpr *Call,
             const std::vector<std::optional<Place>> &Passed);
-
-  Outcomes outcomesOf(const clang::Expr *E, const State *S) const;
-  static bool isOfCalls(const clang::Expr *E, const clang::ASTContext &Context);
-  void check(const void *Owner, const State &S);
-  void hold(const clang::VarDecl *V, const clang::Expr *Value, State &S) const;
-  void numberHolder(const Edge &E);
-  void take(const clang::VarDecl &V, State &S) const;
-  void apply(const Edge &E, State &S);
 
   const clang::FunctionDecl &F;
   ReadSummaries &All;
   clang::ASTContext &Context;
   ReadSummary &Result;
-  const VariableUses Uses;
-  std::unique_ptr<CFA> C;
-  std::optional<Unassigned> Cells; ///< once they are asked for
-  Leaves Parts;
   llvm::DenseSet<const void *> HasEdge;
-  llvm::DenseMap<const void *, std::vector<Need>> Needs;
-  llvm::DenseMap<const clang::Stmt *, std::vector<Place>> Gives;
-  llvm::DenseMap<const clang::CallExpr *, Outcomes> Results;
-  llvm::DenseMap<const clang::VarDecl *, unsigned>
-      Numbers;                                  ///< of who can hold a result
-  llvm::DenseSet<const clang::VarDecl *> Shown; ///< their address is taken
-  llvm::DenseSet<const clang::Stmt *> Seen;     ///< what reads a variable
-  /// Variables that lead to a block of their own, and those of which it may be read
-  /// too soon.
-  llvm::DenseMap<const clang::VarDecl *, const clang::CallExpr *> Blocks;
-  llvm::DenseSet<const clang::VarDecl *> Unproved;
+  llvm::DenseSet<const clang::Stmt *> Seen; ///< what reads a variable
   llvm::DenseSet<const clang::Stmt *> Kept; ///< values of statement expressions
   llvm::DenseSet<const clang::Expr *> Dropped; ///< nobody keeps their values
-  std::vector<State> At;                       ///< by location
 };
 
 llvm::BitVector bitsOf(const Leaves::Place &What, unsigned Size);
