@@ -348,7 +348,7 @@ std::optional<Solution> includes(const Polyhedron &Old, const Polyhedron &New,
     if (HasMore)
       continue;
     const auto *Same = llvm::find_if(Old.symbols(), [&](const Bounded &B) {
-      return !Values.count(B.S) && New.knows(B.S);
+      return !Values.count(B.S) && New.find(B.S);
     });
     if (Same == Old.symbols().end())
       break;

@@ -179,7 +179,7 @@ void Polyhedron::assumeNotZero(const Linear &L) {
 void Polyhedron::meet(const Polyhedron &Other) {
   IsEmpty |= Other.IsEmpty;
   for (const Bounded &B : Other.Symbols) {
-    if (!knows(B.S))
+    if (!find(B.S))
       declare(B.S, B.Is);
     const_cast<Bounded *>(find(B.S))->IsNotZero |= B.IsNotZero;
     note(Linear::symbol(B.S), B.Is);
@@ -188,11 +188,11 @@ void Polyhedron::meet(const Polyhedron &Other) {
     note({R.Of, 0}, R.Is);
 }
 
-std::optional<std::pair<Symbol, Linear>> Polyhedron::solved() const {
-  for (const Bounded &B : Symbols)
+std::optional<std::pair<Symbol, Linear>> solvedIn(const Polyhedron &P) {
+  for (const Bounded &B : P.symbols())
     if (B.Is.Lo == B.Is.Hi)
       return {{B.S, B.Is.Lo}};
-  for (const Relation &R : Relations)
+  for (const Relation &R : P.relations())
     if (R.Is.Lo == R.Is.Hi)
       // The older symbol stays: others may know it, too.
       for (const Term &T : llvm::reverse(R.Of))
@@ -203,7 +203,7 @@ std::optional<std::pair<Symbol, Linear>> Polyhedron::solved() const {
 }
 
 std::pair<Symbol, Linear> Polyhedron::takeSolved() {
-  const std::pair<Symbol, Linear> Solved = *solved();
+  const std::pair<Symbol, Linear> Solved = *solvedIn(*this);
   const Symbol S = Solved.first;
   const Linear &Value = Solved.second;
   const Bounded Old = *find(S);

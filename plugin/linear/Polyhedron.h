@@ -26,13 +26,11 @@ public:
   Linear any(Range Is);
   /// S is new here, and lies in Is.
   void declare(Symbol S, Range Is);
-  bool knows(Symbol S) const { return find(S); }
+  /// Null if S is not known here.
+  const Bounded *find(Symbol S) const;
 
   /// Keeps to the numbers for which L lies in Is.
   void assume(const Linear &L, Range Is);
-  void assumeAtMost(const Linear &A, const Linear &B) {
-    assume(B - A, {0, Infinite});
-  }
   /// Says something only at the border of L's range, and of a symbol itself.
   void assumeNotZero(const Linear &L);
   /// Adds all that Other knows.
@@ -60,9 +58,7 @@ public:
   }
   bool isNotZero(const Linear &L) const;
 
-  /// Whether an equation determines a symbol.
-  bool hasSolved() const { return solved().has_value(); }
-  /// Such a symbol and its value; it is gone here then.
+  /// What solvedIn() has found; that symbol is gone here then.
   std::pair<Symbol, Linear> takeSolved();
   /// Forgets the other symbols, and keeps most of what follows by them (Fourier and
   /// Motzkin).
@@ -77,8 +73,6 @@ public:
   llvm::ArrayRef<Relation> relations() const { return Relations; }
 
 private:
-  const Bounded *find(Symbol S) const;
-  std::optional<std::pair<Symbol, Linear>> solved() const;
   Simplex &tableau() const;
   void roundBounds();
   void eliminate(Symbol S);
@@ -89,6 +83,9 @@ private:
   /// Of the symbols that Relations have; copies share it until they change.
   mutable std::shared_ptr<Simplex> Tableau;
 };
+
+/// A symbol that an equation of P determines, and its value.
+std::optional<std::pair<Symbol, Linear>> solvedIn(const Polyhedron &P);
 
 } // namespace transver::linear
 

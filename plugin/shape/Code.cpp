@@ -32,18 +32,88 @@ static const Decl *named(const Expr *E) {
   return Name ? Name->getDecl() : nullptr;
 }
 
+ValueUses::ValueUses(const CFA &C) : Parents(C.Function->getBody()) {
+  for (const Edge &E : C.Edges)
+    if (E.Op.K == Operation::Kind::Evaluate ||
+        E.Op.K == Operation::Kind::Load || E.Op.K == Operation::Kind::Call)
+      Computed.insert(E.Op.Node);
+}
+
+bool ValueUses::isUsed(const Expr *E) const {
+  const Stmt *Parent = Parents.getParent(E);
+  if (const auto *Block = dyn_cast_or_null<CompoundStmt>(Parent)) {
+    const auto *Whole = dyn_cast_or_null<StmtExpr>(Parents.getParent(Block));
+    return Whole && Block->body_back() == E && isUsed(Whole);
+  }
+  const auto *Around = dyn_cast_or_null<Expr>(Parent);
+  if (!Around)
+    return Parents.isConsumedExpr(E);
+  const auto *Cast = dyn_cast<CastExpr>(Around);
+  const auto *B = dyn_cast<BinaryOperator>(Around);
+  if ((Cast && Cast->getCastKind() == CK_ToVoid) ||
+      (B && B->isCommaOp() && B->getLHS() == E))
+    return false;
+  if (const auto *Choice = dyn_cast<ConditionalOperator>(Around))
+    return !Choice->getType()->isVoidType() || Choice->getCond() == E;
+  return hasEdge(Around) || isUsed(Around);
+}
+
+bool ValueUses::decidesValue(const Expr *E) const {
+  const Stmt *Parent = Parents.getParent(E);
+  for (; Parent && isa<Expr>(Parent); Parent = Parents.getParent(Parent))
+    if (Computed.count(Parent))
+      return true;
+  return false;
+}
+
+/// See Code::Order.
+static std::vector<unsigned>
+orderOf(const CFA &C, const std::map<LocationId, Code::Loop> &Loops) {
+  const size_t Count = C.Locations.size();
+  std::vector<unsigned> Finished(Count, 0);
+  std::vector<bool> IsSeen(Count);
+  unsigned Next = Count;
+  std::vector<std::pair<LocationId, unsigned>> Way = {{C.Entry, 0}};
+  while (!Way.empty()) {
+    const auto [L, Done] = Way.back();
+    IsSeen[L] = true;
+    ++Way.back().second;
+    const auto &Out = C.Locations[L].Out;
+    if (Done == Out.size()) {
+      Finished[L] = --Next;
+      Way.pop_back();
+    } else if (const LocationId To = C.Edges[Out[Done]].To; !IsSeen[To]) {
+      Way.emplace_back(To, 0);
+    }
+  }
+  // The numbers of the heads around a location, and its own.
+  std::vector<llvm::SmallVector<unsigned, 4>> Keys(Count);
+  for (const auto &[Head, Each] : Loops)
+    for (unsigned L : Each.Region.set_bits())
+      Keys[L].push_back(Finished[Head]);
+  for (LocationId L = 0; L < Count; ++L) {
+    llvm::sort(Keys[L]);
+    Keys[L].push_back(Loops.count(L) ? Count : Finished[L]);
+  }
+  std::vector<LocationId> Sorted(Count);
+  std::iota(Sorted.begin(), Sorted.end(), 0);
+  llvm::sort(Sorted, [&](LocationId A, LocationId B) {
+    return std::tie(Keys[A], A) < std::tie(Keys[B], B);
+  });
+  std::vector<unsigned> Order(Count);
+  for (unsigned I = 0; I < Count; ++I)
+    Order[Sorted[I]] = I;
+  return Order;
+}
+
 Code::Code(const FunctionDecl &F, ASTContext &Context)
     : Function(F), IsOfLibrary(isOfWorld(F)),
-      Automaton(automatonOf(F, Context)), Parents(F.getBody()) {
+      Automaton(automatonOf(F, Context)), Uses(*Automaton) {
   for (const ParmVarDecl *P : F.parameters()) {
     Slots[P] = Variables.size();
     Variables.push_back({P, nullptr, false});
   }
   walk(F.getBody(), F.getBody());
-  for (const Edge &E : Automaton->Edges)
-    if (E.Op.K == Operation::Kind::Evaluate ||
-        E.Op.K == Operation::Kind::Load || E.Op.K == Operation::Kind::Call)
-      Computed.insert(E.Op.Node);
   std::vector<llvm::BitVector> Used;
   findLive(Used);
   for (LocationId L = 0; L < Automaton->Locations.size(); ++L) {
@@ -56,7 +126,7 @@ Code::Code(const FunctionDecl &F, ASTContext &Context)
       if (New.Region[Automaton->Edges[I].From])
         New.Names |= Used[I];
   }
-  findOrder();
+  Order = orderOf(*Automaton, Loops);
 }
 
 void Code::walk(const Stmt *S, const Stmt *Scope) {
@@ -100,7 +170,7 @@ void Code::walk(const Stmt *S, const Stmt *Scope) {
     const auto *E = dyn_cast_or_null<Expr>(Child);
     const bool IsGoverned = Scope == S && !isa<CompoundStmt>(S) &&
                             !(For && Child == For->getInit()) &&
-                            !(E && Parents.isConsumedExpr(E));
+                            !(E && Uses.Parents.isConsumedExpr(E));
     walk(Child, IsGoverned ? Child : Scope);
   }
   Extents[S].second = Extents.size() - 1;
@@ -125,37 +195,10 @@ bool Code::isInScope(unsigned Slot, const Stmt *S, bool IsBefore) const {
   return Begin <= Here->second.first && Here->second.first <= End;
 }
 
-bool Code::isUsed(const Expr *E) const {
-  const Stmt *Parent = Parents.getParent(E);
-  if (const auto *Block = dyn_cast_or_null<CompoundStmt>(Parent)) {
-    const auto *Whole = dyn_cast_or_null<StmtExpr>(Parents.getParent(Block));
-    return Whole && Block->body_back() == E && isUsed(Whole);
-  }
-  const auto *Around = dyn_cast_or_null<Expr>(Parent);
-  if (!Around)
-    return Parents.isConsumedExpr(E);
-  const auto *Cast = dyn_cast<CastExpr>(Around);
-  const auto *B = dyn_cast<BinaryOperator>(Around);
-  if ((Cast && Cast->getCastKind() == CK_ToVoid) ||
-      (B && B->isCommaOp() && B->getLHS() == E))
-    return false;
-  if (const auto *Choice = dyn_cast<ConditionalOperator>(Around))
-    return !Choice->getType()->isVoidType() || Choice->getCond() == E;
-  return hasEdge(Around) || isUsed(Around);
-}
-
-bool Code::decidesValue(const Expr *E) const {
-  const Stmt *Parent = Parents.getParent(E);
-  for (; Parent && isa<Expr>(Parent); Parent = Parents.getParent(Parent))
-    if (Computed.count(Parent))
-      return true;
-  return false;
-}
-
 /// The variables that the operation S names, and what it uses that has no edge.
 void Code::noteUses(const Stmt *S, bool IsOperation,
                     llvm::BitVector &Used) const {
-  if (!S || (!IsOperation && Computed.count(S)))
+  if (!S || (!IsOperation && Uses.hasEdge(S)))
     return;
   const auto *Name = dyn_cast<DeclRefExpr>(S);
   if (const std::optional<unsigned> Slot =
@@ -195,44 +238,6 @@ void Code::findLive(std::vector<llvm::BitVector> &Used) {
       HasChanged |= Before.test(Live[Edges[I].From]);
       Live[Edges[I].From] |= Before;
     }
-}
-
-void Code::findOrder() {
-  const size_t Count = Automaton->Locations.size();
-  std::vector<unsigned> Finished(Count, 0);
-  std::vector<bool> IsSeen(Count);
-  unsigned Next = Count;
-  std::vector<std::pair<LocationId, unsigned>> Way = {{Automaton->Entry, 0}};
-  while (!Way.empty()) {
-    const auto [L, Done] = Way.back();
-    IsSeen[L] = true;
-    ++Way.back().second;
-    const auto &Out = Automaton->Locations[L].Out;
-    if (Done == Out.size()) {
-      Finished[L] = --Next;
-      Way.pop_back();
-    } else if (const LocationId To = Automaton->Edges[Out[Done]].To;
-               !IsSeen[To]) {
-      Way.emplace_back(To, 0);
-    }
-  }
-  // The numbers of the heads around a location, and its own.
-  std::vector<llvm::SmallVector<unsigned, 4>> Keys(Count);
-  for (const auto &[Head, Each] : Loops)
-    for (unsigned L : Each.Region.set_bits())
-      Keys[L].push_back(Finished[Head]);
-  for (LocationId L = 0; L < Count; ++L) {
-    llvm::sort(Keys[L]);
-    Keys[L].push_back(Loops.count(L) ? Count : Finished[L]);
-  }
-  std::vector<LocationId> Sorted(Count);
-  std::iota(Sorted.begin(), Sorted.end(), 0);
-  llvm::sort(Sorted, [&](LocationId A, LocationId B) {
-    return std::tie(Keys[A], A) < std::tie(Keys[B], B);
-  });
-  Order.resize(Count);
-  for (unsigned I = 0; I < Count; ++I)
-    Order[Sorted[I]] = I;
 }
 
 } // namespace transver::shape

@@ -15,6 +15,23 @@
 
 namespace transver::shape {
 
+/// Who computes the values of a function's expressions, and who needs them.
+class ValueUses {
+public:
+  explicit ValueUses(const CFA &C);
+
+  /// Whether an edge computes E; else who uses it does.
+  bool hasEdge(const clang::Stmt *E) const { return Computed.count(E); }
+  bool isUsed(const clang::Expr *E) const;
+  /// Whether the value of some expression depends on how the condition E came out.
+  bool decidesValue(const clang::Expr *E) const;
+
+  const clang::ParentMap Parents;
+
+private:
+  llvm::DenseSet<const clang::Stmt *> Computed;
+};
+
 class Code {
 public:
   /// F has a body.
@@ -23,6 +40,7 @@ public:
   const clang::FunctionDecl &Function;
   const bool IsOfLibrary;
   const std::unique_ptr<CFA> Automaton;
+  const ValueUses Uses;
 
   bool HasLabels = false, HasVaryingArrays = false;
 
@@ -40,11 +58,6 @@ public:
   unsigned slotOf(const clang::Expr *E, bool AsCondition = false) const {
     return Values + 2 * Extents.lookup(E).first + AsCondition;
   }
-  /// Whether an edge computes E; else who uses it does.
-  bool hasEdge(const clang::Expr *E) const { return Computed.count(E); }
-  bool isUsed(const clang::Expr *E) const;
-  /// Whether the value of some expression depends on how the condition E came out.
-  bool decidesValue(const clang::Expr *E) const;
 
   const llvm::BitVector &liveAt(LocationId At) const { return Live[At]; }
   bool isLive(unsigned Slot, LocationId At) const {
@@ -78,15 +91,12 @@ private:
   void noteUses(const clang::Stmt *S, bool IsOperation,
                 llvm::BitVector &Used) const;
   void findLive(std::vector<llvm::BitVector> &Used);
-  void findOrder();
 
-  clang::ParentMap Parents;
   std::vector<Variable> Variables;
   llvm::DenseMap<const void *, unsigned> Slots;
   /// Statements and expressions in the order of the text: a node, and the last one
   /// within it.
   llvm::DenseMap<const clang::Stmt *, std::pair<unsigned, unsigned>> Extents;
-  llvm::DenseSet<const clang::Stmt *> Computed;
   std::vector<llvm::BitVector> Live;
 };
 

@@ -13,7 +13,7 @@ static bool isOfElement(const State &S, NodeId N, Program &P) {
     if (Whole.K == Node::Row)
       return true;
     if (!Whole.Parent && Whole.Lives == Storage::Heap &&
-        !P.linksOf(Whole.T).Forward.empty())
+        !P.Records.linksOf(Whole.T).Forward.empty())
       return plain(S[N].T->getPointeeType()) != Whole.T;
   }
   return false;
@@ -115,7 +115,7 @@ bool References::describePointer(const Value &V, Pattern &Like,
   if (IsBlock && Refs.Within == 1) {
     // (A record with links is a chain first.)
     if (!V.isAt(Root) ||
-        (To.K == Node::Record && !P.linksOf(To.T).Forward.empty()))
+        (To.K == Node::Record && !P.Records.linksOf(To.T).Forward.empty()))
       return false;
     std::optional<Pattern> Block = describe(Root, false, Owned);
     if (!Block)
@@ -156,7 +156,7 @@ std::optional<Pattern> References::describe(NodeId N, bool IsOfChain,
     return describeFlat(Own, 0);
   case Node::Record: {
     Like.K = Pattern::Record;
-    const Program::Links &Links = P.linksOf(Own.T);
+    const RecordLinks::Links &Links = P.Records.linksOf(Own.T);
     for (unsigned I = 0; I < Own.Members.size(); ++I) {
       std::optional<Pattern> Member = Pattern();
       Member->K = Pattern::Link;

@@ -102,7 +102,7 @@ Value evaluateCast(Path &On, const CastExpr &E) {
     const Value At = take(On, Inner);
     // `(void)*(char *)p` asks whether there is memory, of whatever type.
     if (const Code *Of = On.S.top().Of;
-        To->isCharType() && Of && !Of->isUsed(&E)) {
+        To->isCharType() && Of && !Of->Uses.isUsed(&E)) {
       requireBytes(On, At, 1, /*IsRead=*/false);
       return Value();
     }
@@ -183,7 +183,7 @@ Value evaluateBinary(Path &On, const BinaryOperator &E) {
     return Value::any();
   if (E.isAssignmentOp()) {
     const Value Stored = store(On, A, plain(Left->getType()), B);
-    return E.getType()->isRecordType() && On.S.top().Of->isUsed(&E)
+    return E.getType()->isRecordType() && On.S.top().Of->Uses.isUsed(&E)
                ? load(On, A, plain(E.getType()))
                : Stored;
   }
@@ -371,7 +371,7 @@ Value take(Path &On, const Expr *E) {
   const Code *const Of = On.S.top().Of;
   if (On.isOver())
     return Value::any();
-  if (!Of || !Of->hasEdge(E))
+  if (!Of || !Of->Uses.hasEdge(E))
     return evaluate(On, E);
   const std::optional<Value> V = On.S.editTop().take(Of->slotOf(E));
   if (!V)
@@ -384,7 +384,7 @@ Value take(Path &On, const Expr *E) {
 
 void offer(Path &On, const Expr *E, Value V) {
   const Code &Of = *On.S.top().Of;
-  if (!On.isOver() && Of.isUsed(E) &&
+  if (!On.isOver() && Of.Uses.isUsed(E) &&
       (V.K != Value::Unset || !E->getType()->isVoidType()))
     On.S.editTop().set(Of.slotOf(E), std::move(V));
 }
@@ -422,7 +422,7 @@ void execute(Path &On, const Edge &E) {
       return assumeCase(On, *cast<SwitchStmt>(Op.Node), Op.Case);
     if (decideTrue(On, take(On, Own), Own->getType()) != Op.Truth)
       return On.end();
-    if (Of.decidesValue(Own))
+    if (Of.Uses.decidesValue(Own))
       On.S.editTop().set(Of.slotOf(Own, true), Value::number(Op.Truth));
     return;
   case Operation::Kind::FunctionReturn: {

@@ -48,7 +48,7 @@ public:
       const Node &Own = S[N];
       const bool IsLinked = Own.K == Node::Record && !Own.Parent &&
                             Own.Lives == Storage::Heap &&
-                            !P.linksOf(Own.T).Forward.empty();
+                            !P.Records.linksOf(Own.T).Forward.empty();
       if (!IsLinked && Own.K != Node::Chain && Own.K != Node::Row)
         continue;
       if (!Now)
@@ -86,7 +86,7 @@ private:
 
 void Folder::lookForBackLink(NodeId Record) {
   const clang::Type *const T = S[Record].T;
-  const Program::Links Links = P.linksOf(T);
+  const RecordLinks::Links Links = P.Records.linksOf(T);
   if (Links.Back)
     return;
   for (unsigned One : Links.Forward) {
@@ -97,8 +97,10 @@ void Folder::lookForBackLink(NodeId Record) {
     for (unsigned Other : Links.Forward)
       if (One != Other && linkOf(Next.To, Other).isAt(Record) &&
           // In a ring of two all links lead back.
-          !P.linksOf(T).Back)
-        P.learnBackLink(T, One, Other);
+          !P.Records.linksOf(T).Back) {
+        P.Records.learnBackLink(T, One, Other);
+        P.IsOutdated = true; // the analysis begins anew
+      }
   }
 }
 
@@ -111,7 +113,7 @@ bool Folder::toChain(NodeId Record) {
       }))
     return false;
   const clang::Type *const T = S[Record].T;
-  const Program::Links &Links = P.linksOf(T);
+  const RecordLinks::Links &Links = P.Records.linksOf(T);
   std::vector<NodeId> Described = {Record};
   std::optional<Pattern> Each = Refs->describe(Record, true, Described);
   Node New;
@@ -168,7 +170,7 @@ bool Folder::takeNext(NodeId Chain) {
   if (!Next.isAt(Next.To, AtFirst) || Next.To == Chain)
     return false;
   const Node Behind = S[Next.To];
-  const bool LinksBack = P.linksOf(Own.T).Back.has_value();
+  const bool LinksBack = P.Records.linksOf(Own.T).Back.has_value();
   if (Behind.K != Node::Chain || Behind.T != Own.T ||
       Refs->to(Next.To).AtFirst != 1 || Refs->to(Chain).AtLast != LinksBack ||
       (LinksBack && !S.resolved(Behind.Back).isAt(Chain, AtLast)))

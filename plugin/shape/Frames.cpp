@@ -12,9 +12,9 @@ Split::Split(State Whole, Program &P) : Reached(Whole), Rest(std::move(Whole)) {
   Rest.pop();
   while (Reached.depth() > 1)
     Reached.pop();
-  const Variables &Named = P.staticsOf(Callee.Of->Function);
-  for (unsigned Slot = 0; Slot < P.Statics.size(); ++Slot)
-    (Named.count(P.Statics[Slot]) ? Rest : Reached).editFrame(0).take(Slot);
+  const Variables &Named = P.Statics.namedBy(Callee.Of->Function);
+  for (unsigned Slot = 0; Slot < P.Statics.All.size(); ++Slot)
+    (Named.count(P.Statics.All[Slot]) ? Rest : Reached).editFrame(0).take(Slot);
   Reached.push({});
   Reached.push(Callee);
 
@@ -34,16 +34,16 @@ Split::Split(State Whole, Program &P) : Reached(Whole), Rest(std::move(Whole)) {
   };
   for (size_t I = 0; I < Rest.depth(); ++I)
     for (const auto &[Slot, V] : Rest.frame(I).Slots)
-      Look(V,
-           I ? Rest.frame(I).Of || Slot < FirstUnsure : !P.IsOfLibrary[Slot]);
+      Look(V, I ? Rest.frame(I).Of || Slot < FirstUnsure
+                : !P.Statics.IsOfLibrary[Slot]);
   for (NodeId N = 1; N < Rest.end(); ++N)
     if (Rest.has(N)) {
       // (The library's variables are cells.)
       const auto *Static = llvm::dyn_cast_or_null<clang::VarDecl>(Rest[N].Name);
       const std::optional<unsigned> Slot =
-          Static ? P.slotOf(*Static) : std::nullopt;
+          Static ? P.Statics.slotOf(*Static) : std::nullopt;
       forEachValue(Rest[N], [&](const Value &V) {
-        Look(V, !Slot || !P.IsOfLibrary[*Slot]);
+        Look(V, !Slot || !P.Statics.IsOfLibrary[*Slot]);
       });
       forEachInto(Rest[N], [&](const Pattern &Into) {
         Look(Value::pointer(Into.To), false);

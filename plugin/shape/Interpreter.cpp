@@ -95,7 +95,7 @@ static void endCall(Path &On, const CallExpr &Call) {
   const Value Result = *On.S.top().find(Code::Result);
   const QualType Returned = On.S.top().Of->Function.getReturnType();
   On.S.pop();
-  if (On.S.top().Of->isUsed(&Call) && !Call.getType()->isVoidType())
+  if (On.S.top().Of->Uses.isUsed(&Call) && !Call.getType()->isVoidType())
     offer(On, &Call, pass(On, Result, Returned, Call.getType()));
 }
 

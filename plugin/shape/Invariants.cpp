@@ -83,7 +83,7 @@ Invariants::Case Invariants::caseOf(const Stmt *Loop, const State &S) const {
   for (const auto &[Slot, V] : S.top().Slots)
     Add(S.top().Of->variableAt(Slot), V);
   for (const auto &[Slot, V] : S.frame(0).Slots)
-    Add(P.Statics[Slot], V);
+    Add(P.Statics.All[Slot], V);
   Known.keepOnly([&](Symbol Each) { return Named.count(Each) != 0; });
   for (const Relation &R : Known.relations()) {
     auto &[Terms, Is] = New.Sums.emplace_back(Sum(), R.Is);

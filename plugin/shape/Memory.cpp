@@ -248,7 +248,7 @@ static void open(Path &On, NodeId C, bool IsLast) {
     }
     return Become(Out, Back);
   }
-  const Program::Links &Links = On.P.linksOf(Old.T);
+  const RecordLinks::Links &Links = On.P.Records.linksOf(Old.T);
   const Pattern &Each = Old.Runs[0].Each;
   const bool Leads = Links.Forward.size() == 1 || IsLast || hasWayOut(On.S, C);
   const unsigned Way =

@@ -109,7 +109,8 @@ static NodeId makeInitialised(Path &On, QualType T, const Expr *Init,
 
 Value objectOf(Path &On, const VarDecl &V) {
   const Frame &Own = V.hasGlobalStorage() ? On.S.frame(0) : On.S.top();
-  const std::optional<unsigned> Slot = V.hasGlobalStorage() ? On.P.slotOf(V)
+  const std::optional<unsigned> Slot = V.hasGlobalStorage()
+                                           ? On.P.Statics.slotOf(V)
                                        : Own.Of ? Own.Of->variable(&V)
                                                 : std::nullopt;
   if (const Value *Known = Slot ? Own.find(*Slot) : nullptr)
@@ -184,8 +185,8 @@ void declare(Path &On, const VarDecl &V) {
 
 void makeStatics(Path &On) {
   std::vector<std::pair<NodeId, const VarDecl *>> All;
-  for (unsigned Slot = 0; Slot < On.P.Statics.size(); ++Slot) {
-    const VarDecl *const Named = On.P.Statics[Slot];
+  for (unsigned Slot = 0; Slot < On.P.Statics.All.size(); ++Slot) {
+    const VarDecl *const Named = On.P.Statics.All[Slot];
     const VarDecl *V = Named->getDefinition();
     for (const VarDecl *Each : Named->redecls())
       if (!V)

@@ -34,7 +34,7 @@ unsigned Path::choose(unsigned Count) {
 void Path::assumeAtMost(const Linear &A, const Linear &B) {
   if (known().roughly(B - A).Lo >= 0)
     return;
-  S.learn().assumeAtMost(A, B);
+  S.learn().assume(B - A, {0, Infinite});
   IsOver |= known().isEmpty();
 }
 

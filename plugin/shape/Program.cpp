@@ -141,16 +141,17 @@ private:
 
 } // namespace
 
-Program::Program(ASTContext &Context, Question Asked)
-    : Context(Context), Asked(Asked),
-      // No processor has more than 57 bits of address.
-      Largest(std::min(rangeOf(plain(Context.getPointerDiffType())).Hi,
-                       Int(1) << 57)) {
+NamedConstants::NamedConstants(ASTContext &Context) : Context(Context) {
   ComparisonFinder(Context, Compared)
       .TraverseDecl(Context.getTranslationUnitDecl());
 }
 
-bool Program::keepModes() {
+llvm::ArrayRef<Int> NamedConstants::comparedWith(const ValueDecl *Name) const {
+  const auto Found = Compared.find(Name);
+  return Found == Compared.end() ? llvm::ArrayRef<Int>() : Found->second;
+}
+
+bool NamedConstants::keepModes() {
   ModeFinder Find(Context);
   for (Decl *D : Context.getTranslationUnitDecl()->decls())
     if (!Context.getSourceManager().isInSystemHeader(D->getLocation()))
@@ -174,37 +175,72 @@ bool Program::keepModes() {
   return !Modes.empty();
 }
 
-bool Program::isMode(const ValueDecl *Name, Int Value) const {
+bool NamedConstants::isMode(const ValueDecl *Name, Int Value) const {
   if (Modes.empty() || !Name)
     return false;
   const auto Found = Modes.find(cast<ValueDecl>(Name->getCanonicalDecl()));
   return Found != Modes.end() && llvm::is_contained(Found->second, Value);
 }
 
-const Code &Program::codeOf(const FunctionDecl &Definition) {
-  std::unique_ptr<Code> &Known = Codes[&Definition];
-  if (!Known)
-    Known = std::make_unique<Code>(Definition, Context);
-  return *Known;
-}
-
-const Variables &Program::staticsOf(const FunctionDecl &F) {
+const Variables &StaticVariables::namedBy(const FunctionDecl &F) {
   const auto [Known, IsNew] = Named.try_emplace(&F);
   if (IsNew) {
     StaticsFinder Find;
     Find.reach(F);
     Known->second = std::move(Find.Found);
     if (Find.CallsPointers)
-      Known->second.insert(Statics.begin(), Statics.end());
+      Known->second.insert(All.begin(), All.end());
   }
   return Known->second;
 }
 
-std::optional<unsigned> Program::slotOf(const VarDecl &Static) const {
-  const auto Found = llvm::find(Statics, Static.getCanonicalDecl());
-  return Found == Statics.end()
-             ? std::nullopt
-             : std::optional<unsigned>(Found - Statics.begin());
+std::optional<unsigned> StaticVariables::slotOf(const VarDecl &Static) const {
+  const auto Found = llvm::find(All, Static.getCanonicalDecl());
+  return Found == All.end() ? std::nullopt
+                            : std::optional<unsigned>(Found - All.begin());
+}
+
+const RecordLinks::Links &RecordLinks::linksOf(const Type *Record) {
+  const auto [Known, IsNew] = LinksOf.try_emplace(Record);
+  Links &Own = Known->second;
+  if (IsNew && (Own.Of = recordOf(Record)) && !Own.Of->isUnion())
+    for (const FieldDecl *Field : Own.Of->fields())
+      if (Field->getType()->isPointerType() &&
+          plain(Field->getType()->getPointeeType()) == Record)
+        Own.Forward.push_back(Field->getFieldIndex());
+  return Own;
+}
+
+void RecordLinks::learnBackLink(const Type *Record, unsigned One,
+                                unsigned Other) {
+  Links &Own = LinksOf[Record];
+  // Either choice is right. In a tree only one leads anywhere, and names tell which.
+  const auto LooksBack = [&](unsigned Member) {
+    const std::string Name =
+        std::next(Own.Of->field_begin(), Member)->getName().lower();
+    return Name == "p" ||
+           llvm::any_of(
+               llvm::ArrayRef<StringRef>(
+                   {"prev", "pred", "par", "back", "up", "father"}),
+               [&](StringRef Word) { return StringRef(Name).contains(Word); });
+  };
+  Own.Back = LooksBack(One) == LooksBack(Other) ? std::max(One, Other)
+             : LooksBack(One)                   ? One
+                                                : Other;
+  Own.Forward.erase(llvm::find(Own.Forward, *Own.Back));
+}
+
+Program::Program(ASTContext &Context, Question Asked)
+    : Context(Context), Asked(Asked), Constants(Context),
+      // No processor has more than 57 bits of address.
+      Largest(std::min(rangeOf(plain(Context.getPointerDiffType())).Hi,
+                       Int(1) << 57)) {}
+
+const Code &Program::codeOf(const FunctionDecl &Definition) {
+  std::unique_ptr<Code> &Known = Codes[&Definition];
+  if (!Known)
+    Known = std::make_unique<Code>(Definition, Context);
+  return *Known;
 }
 
 int64_t Program::sizeOf(const Type *T) const {
@@ -237,41 +273,6 @@ bool Program::isAlike(const Type *A, const Type *B) const {
                           *Other = dyn_cast<ConstantArrayType>(B);
   return One && Other && sizeOf(A) == sizeOf(B) &&
          isAlike(plain(One->getElementType()), plain(Other->getElementType()));
-}
-
-llvm::ArrayRef<Int> Program::comparedWith(const ValueDecl *Name) const {
-  const auto Found = Compared.find(Name);
-  return Found == Compared.end() ? llvm::ArrayRef<Int>() : Found->second;
-}
-
-const Program::Links &Program::linksOf(const Type *Record) {
-  const auto [Known, IsNew] = LinksOf.try_emplace(Record);
-  Links &Own = Known->second;
-  if (IsNew && (Own.Of = recordOf(Record)) && !Own.Of->isUnion())
-    for (const FieldDecl *Field : Own.Of->fields())
-      if (Field->getType()->isPointerType() &&
-          plain(Field->getType()->getPointeeType()) == Record)
-        Own.Forward.push_back(Field->getFieldIndex());
-  return Own;
-}
-
-void Program::learnBackLink(const Type *Record, unsigned One, unsigned Other) {
-  Links &Own = LinksOf[Record];
-  // Either choice is right. In a tree only one leads anywhere, and names tell which.
-  const auto LooksBack = [&](unsigned Member) {
-    const std::string Name =
-        std::next(Own.Of->field_begin(), Member)->getName().lower();
-    return Name == "p" ||
-           llvm::any_of(
-               llvm::ArrayRef<StringRef>(
-                   {"prev", "pred", "par", "back", "up", "father"}),
-               [&](StringRef Word) { return StringRef(Name).contains(Word); });
-  };
-  Own.Back = LooksBack(One) == LooksBack(Other) ? std::max(One, Other)
-             : LooksBack(One)                   ? One
-                                                : Other;
-  Own.Forward.erase(llvm::find(Own.Forward, *Own.Back));
-  IsOutdated = true;
 }
 
 std::string Program::place() const {

@@ -35,6 +35,59 @@ inline bool isUnion(const Node &N) {
   return N.K == Node::Record && N.T->isUnionType();
 }
 
+/// The variables of static storage.
+class StaticVariables {
+public:
+  /// Those of the program; their places are their slots in the first frame.
+  Variables All;
+  llvm::BitVector IsOfLibrary; ///< by these slots
+  std::optional<unsigned> slotOf(const clang::VarDecl &Static) const;
+  /// Those that F, or what it may call, names.
+  const Variables &namedBy(const clang::FunctionDecl &F);
+
+private:
+  std::map<const clang::FunctionDecl *, Variables> Named;
+};
+
+/// The constants that the text of the program has for its variables and members.
+class NamedConstants {
+public:
+  explicit NamedConstants(clang::ASTContext &Context);
+
+  /// Those that it compares Name with.
+  llvm::ArrayRef<Int> comparedWith(const clang::ValueDecl *Name) const;
+  /// From now on states are kept apart by their *modes*: the values of those variables and
+  /// members to which only constants are assigned, as to the state of a machine. False if
+  /// the program has none.
+  bool keepModes();
+  bool isMode(const clang::ValueDecl *Name, Int Value) const;
+  /// Whether a result, which has no name yet, may become one.
+  bool mayBeMode(Int Value) const { return OfModes.count(Value); }
+
+private:
+  clang::ASTContext &Context;
+  llvm::DenseMap<const clang::ValueDecl *, llvm::SmallVector<Int, 4>> Compared,
+      Modes;
+  std::set<Int> OfModes;
+};
+
+/// What has been learnt of how records lead to their like.
+class RecordLinks {
+public:
+  /// The members of a record that point to its own type, by their numbers.
+  struct Links {
+    llvm::SmallVector<unsigned, 2> Forward;
+    std::optional<unsigned> Back; ///< leads to the node that links to this one
+    const clang::RecordDecl *Of = nullptr;
+  };
+  const Links &linksOf(const clang::Type *Record);
+  /// Two nodes lead to each other by these members.
+  void learnBackLink(const clang::Type *Record, unsigned One, unsigned Other);
+
+private:
+  std::map<const clang::Type *, Links> LinksOf;
+};
+
 class Program {
 public:
   Program(clang::ASTContext &Context, Question Asked);
@@ -43,12 +96,9 @@ public:
   const Question Asked;
   const Code &codeOf(const clang::FunctionDecl &Definition);
 
-  /// The variables of static storage that F, or what it may call, names.
-  const Variables &staticsOf(const clang::FunctionDecl &F);
-  /// Those of the program; their places are their slots in the first frame.
-  Variables Statics;
-  llvm::BitVector IsOfLibrary; ///< by these slots
-  std::optional<unsigned> slotOf(const clang::VarDecl &Static) const;
+  StaticVariables Statics;
+  NamedConstants Constants;
+  RecordLinks Records;
 
   /// In bytes; 0 if it is not known, or varies.
   int64_t sizeOf(const clang::Type *T) const;
@@ -62,26 +112,7 @@ public:
   Int mostNodes() const { return Int(1) << (Asked.AsksEnd ? 76 : 57); }
   /// Whether an object of one type can be used as one of the other.
   bool isAlike(const clang::Type *A, const clang::Type *B) const;
-  /// The constants that the program compares a variable or member with.
-  llvm::ArrayRef<Int> comparedWith(const clang::ValueDecl *Name) const;
 
-  /// From now on states are kept apart by their *modes*: the values of those variables and
-  /// members to which only constants are assigned, as to the state of a machine. False if
-  /// the program has none.
-  bool keepModes();
-  bool isMode(const clang::ValueDecl *Name, Int Value) const;
-  /// Whether a result, which has no name yet, may become one.
-  bool mayBeMode(Int Value) const { return OfModes.count(Value); }
-
-  /// The members of a record that point to its own type, by their numbers.
-  struct Links {
-    llvm::SmallVector<unsigned, 2> Forward;
-    std::optional<unsigned> Back; ///< leads to the node that links to this one
-    const clang::RecordDecl *Of = nullptr;
-  };
-  const Links &linksOf(const clang::Type *Record);
-  /// Two nodes lead to each other by these members. The analysis begins anew then.
-  void learnBackLink(const clang::Type *Record, unsigned One, unsigned Other);
   /// Functions that were met while they ran.
   llvm::DenseSet<const clang::FunctionDecl *> Recursive;
   /// Something has been learnt that the states so far do not know.
@@ -121,11 +152,6 @@ public:
 private:
   const Int Largest;
   llvm::DenseMap<const clang::FunctionDecl *, std::unique_ptr<Code>> Codes;
-  std::map<const clang::FunctionDecl *, Variables> Named;
-  llvm::DenseMap<const clang::ValueDecl *, llvm::SmallVector<Int, 4>> Compared,
-      Modes;
-  std::set<Int> OfModes;
-  std::map<const clang::Type *, Links> LinksOf;
 };
 
 } // namespace transver::shape

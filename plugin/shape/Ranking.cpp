@@ -32,13 +32,13 @@ public:
     const Type *const T = plain(Own.T->getPointeeType());
     if (V.isNull() || (V.K == Value::Pointer && S[V.To].K != Node::Chain))
       Found("(" + Name + " != NULL)", !V.isNull());
-    if (!P.linksOf(T).Forward.empty() &&
+    if (!P.Records.linksOf(T).Forward.empty() &&
         (V.K != Value::Pointer || S[V.To].T == T)) {
       inRing(V, T, Name);
       if (const std::optional<Linear> Count = count(V, T, false))
         Found("the number of nodes that " + Name + " leads to", *Count);
       if (const std::optional<Linear> Count =
-              P.linksOf(T).Back ? count(V, T, true) : std::nullopt)
+              P.Records.linksOf(T).Back ? count(V, T, true) : std::nullopt)
         Found("the number of nodes before " + Name, *Count);
       return;
     }
@@ -69,8 +69,8 @@ private:
     for (const auto &[Node, Other] : Marked)
       for (const bool IsBack : {false, true})
         for (const bool GoesAround : {false, true}) {
-          if (S[Node].T != T || P.linksOf(T).Forward.size() != 1 ||
-              (IsBack && !P.linksOf(T).Back))
+          if (S[Node].T != T || P.Records.linksOf(T).Forward.size() != 1 ||
+              (IsBack && !P.Records.linksOf(T).Back))
             continue;
           Goal = Node;
           FirstToGoal = GoesAround;
@@ -92,7 +92,7 @@ private:
     if (Goal && V.isAt(Goal) && Steps >= FirstToGoal)
       return 0;
     const Node &To = S[V.To];
-    const Program::Links &Links = P.linksOf(T);
+    const RecordLinks::Links &Links = P.Records.linksOf(T);
     constexpr unsigned MostSteps = 24; // else it is a ring
     if (V.K != Value::Pointer || To.T != T || Steps > MostSteps)
       return std::nullopt;
@@ -165,9 +165,9 @@ std::map<unsigned, Linear> Ranking::measure(const State &S, Place At) {
         (Loop == Of.Loops.end() || Loop->second.Names[Slot]))
       Add(*Of.variableAt(Slot), V);
   for (const auto &[Slot, V] : S.frame(0).Slots)
-    if (P.staticsOf(Of.Function).count(P.Statics[Slot]) &&
+    if (P.Statics.namedBy(Of.Function).count(P.Statics.All[Slot]) &&
         !S[S.resolved(V).To].IsReadOnly)
-      Add(*P.Statics[Slot], V);
+      Add(*P.Statics.All[Slot], V);
   for (const auto &[N, Name] : Variables)
     Measurer(S, P, Marked, Note).object(N, Name, 2);
   return Values;

@@ -129,9 +129,9 @@ Shapes followShapes(ASTContext &Unit, Question Asked) {
   const FunctionDecl *const Main = mainOf(P);
   if (!Main)
     return P.Found;
-  P.Statics = P.staticsOf(*Main);
-  for (const VarDecl *V : P.Statics)
-    P.IsOfLibrary.push_back(isOfWorld(*V));
+  P.Statics.All = P.Statics.namedBy(*Main);
+  for (const VarDecl *V : P.Statics.All)
+    P.Statics.IsOfLibrary.push_back(isOfWorld(*V));
   // Steps, and not time: the answer is the same on each machine.
   constexpr size_t MostSteps = 2'000'000, FewSteps = 60'000;
   const Shapes First = attempt(P, *Main, MostSteps);
@@ -149,7 +149,7 @@ Shapes followShapes(ASTContext &Unit, Question Asked) {
     P.Unrolls = false;
   }
   if (const Shapes SoFar = P.Found;
-      isOpen(SoFar, Asked) && Spent < 4 * FewSteps && P.keepModes())
+      isOpen(SoFar, Asked) && Spent < 4 * FewSteps && P.Constants.keepModes())
     P.Found = better(SoFar, attempt(P, *Main, 8 * FewSteps));
   // Their calls have become others (merge/Scans.h).
   for (const StringRef Name : {"scanf", "fscanf", "sscanf"})

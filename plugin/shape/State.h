@@ -110,8 +110,8 @@ struct Pattern {
   std::optional<Linear> Bound;
   std::vector<const clang::FunctionDecl *> Functions;
   std::vector<Pattern> Parts;
-  std::vector<Range>
-      Ties; ///< of a record (Ties.h); none: those that its parts imply
+  /// Of a record (Ties.h); none: those that its parts imply.
+  std::vector<Range> Ties;
 
   /// Whether blocks are lost with it.
   bool owns() const;
@@ -152,8 +152,8 @@ struct Node {
   Kind K = Gone;
   Storage Lives = Storage::Variable; ///< of a node without a parent
   bool IsReadOnly = false;
-  bool WillGrow =
-      false; ///< a blob is an array also if it has room for one element only
+  /// A blob is an array also if it has room for one element only.
+  bool WillGrow = false;
   NodeId Parent = 0; ///< the record or row that it is a part of
   /// Canonical, and without qualifiers; of an array that of its elements.
   const clang::Type *T = nullptr;

@@ -30,8 +30,9 @@ std::string shapeOf(const State &S, llvm::ArrayRef<NodeId> Order,
       Append(2 * Numbers[V.To] + (S[V.To].K == Node::Chain && V.N == AtLast));
   };
   const auto AppendSignal = [&](const Value &V) {
-    const bool IsSignal = V.N.isConstant() && (magnitude(V.N.Constant) <= 1 ||
-                                               P.mayBeMode(V.N.Constant));
+    const bool IsSignal =
+        V.N.isConstant() &&
+        (magnitude(V.N.Constant) <= 1 || P.Constants.mayBeMode(V.N.Constant));
     if (V.K != Value::Number)
       return;
     Append(IsSignal);
@@ -68,7 +69,7 @@ std::string shapeOf(const State &S, llvm::ArrayRef<NodeId> Order,
     forEachValue(Own, AppendValue);
     const bool IsMode = Own.K == Node::Cell && Own.V.K == Value::Number &&
                         Own.V.N.isConstant() &&
-                        P.isMode(Own.Name, Own.V.N.Constant);
+                        P.Constants.isMode(Own.Name, Own.V.N.Constant);
     Append(IsMode);
     if (IsMode)
       Append(Own.V.N.Constant);
@@ -165,7 +166,7 @@ private:
     if (Own.K == Node::Cell && Own.T->isIntegerType()) {
       const Range Limits = P.rangeOf(Own.T, Own.Name);
       All.append({Limits.Lo, Limits.Hi});
-      for (Int Constant : P.comparedWith(Own.Name))
+      for (Int Constant : P.Constants.comparedWith(Own.Name))
         All.append({Constant - 1, Constant, Constant + 1});
       All.append(Lengths);
       if (const auto Was = AtFirst.find(Own.Name); Was != AtFirst.end())

@@ -23,8 +23,8 @@ public:
   struct Added {
     size_t Index;    ///< of the state that stands for it now
     bool HasChanged; ///< that one is new, or weaker than it was
-    Solution
-        Values; ///< if not: what its symbols are in the state that was added
+    /// If not: what its symbols are in the state that was added.
+    Solution Values;
   };
   /// New is tidy. States with another Tag are kept apart.
   Added add(State New, llvm::StringRef Tag = {});

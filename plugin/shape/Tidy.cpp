@@ -59,7 +59,7 @@ public:
             llvm::function_ref<bool(const Frame &, unsigned Slot)> Counts) {
     for (size_t I = 0; I < S.depth(); ++I)
       for (const auto &[Slot, V] : S.frame(I).Slots)
-        if (!I              ? !P.IsOfLibrary[Slot]
+        if (!I              ? !P.Statics.IsOfLibrary[Slot]
             : S.frame(I).Of ? Counts(S.frame(I), Slot)
                             : Slot < FirstUnsure)
           add(V);
@@ -241,7 +241,7 @@ void simplify(State &S, const Program &P) {
   S.Recent = {};
   recall(S, P);
   const auto Solve = [&] {
-    while (S.known().hasSolved()) {
+    while (solvedIn(S.known())) {
       const auto Solved = S.learn().takeSolved();
       S.changeTerms([&](const Linear &L) { return L.factorOf(Solved.first); },
                     [&](Linear &L) { L.replace(Solved.first, Solved.second); });
