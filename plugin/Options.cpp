@@ -256,8 +256,6 @@ bool finish(const Word &Last, Options &Opts) {
        Opts.ProfileGiven || Opts.Avoids))
     return Fail(
         "'shapes' writes its findings to 'output', instead of all else");
-  if (Opts.FallsBack && Opts.Emit != EmitKind::Object)
-    return Fail("'on-error=plain' needs 'emit=object'");
   if (!Opts.With.empty() &&
       (Opts.Emit == EmitKind::Object || !Opts.Condition.empty()))
     return Fail("a program of several units becomes text, without a "

@@ -82,6 +82,26 @@ std::string defaultOutput(const CompilerInstance &CI, const Options &Opts,
   return (Path + ".c").str();
 }
 
+/// Keeps the first error of a compiler, with its place in the user's files.
+struct FirstError : DiagnosticConsumer {
+  void HandleDiagnostic(DiagnosticsEngine::Level Level,
+                        const Diagnostic &Info) override {
+    if (Level < DiagnosticsEngine::Error || !Message.empty())
+      return;
+    Info.FormatDiagnostic(Message);
+    if (Info.getLocation().isInvalid())
+      return;
+    const PresumedLoc Place =
+        Info.getSourceManager().getPresumedLoc(Info.getLocation());
+    File = Place.getFilename();
+    Line = std::max(1u, Place.getLine());
+  }
+
+  SmallString<128> Message;
+  std::string File;
+  unsigned Line = 1;
+};
+
 /// Watches one parse and transforms what it read.
 class Consumer : public ASTConsumer {
 public:
@@ -113,7 +133,7 @@ public:
     bool Good = false;
     compat::runOnThread(StackBytes, [&] {
       Good = transform(Context, *Tokens, *Automata, Opts, Input, New) &&
-             writeForReader(New);
+             verify(Context, New) && writeForReader(New);
     });
     if (Good && Automata->Then)
       return transformAgain(New);
@@ -137,6 +157,51 @@ private:
                    }))
       error(CI.getDiagnostics(),
             "the woven unit cannot be transformed further");
+  }
+
+  /// Parses the new unit, unless somebody else is about to. If it is no C, that is an
+  /// error, or New becomes the unit as it was.
+  bool verify(ASTContext &Context, Transformed &New) {
+    const bool IsC =
+        !Opts.isDump() && Opts.Shapes == ShapesKind::None &&
+        (Opts.Rounds == RoundsKind::All || Opts.Rounds == RoundsKind::One);
+    const bool IsParsedAnyway =
+        Result || Automata->Then || needsLowering(Opts.Prof, New.Avoids);
+    FirstError Found;
+    if (!IsC || New.Unchanged ||
+        !(Opts.FallsBack || (Opts.Verifies && !IsParsedAnyway)) ||
+        parseText(
+            CI, New.Text, Input == "-" ? "<stdin>" : Input,
+            [](CompilerInstance &) { return std::make_unique<ASTConsumer>(); },
+            &Found))
+      return true;
+    // What makes objects falls back by itself, after any error of ours.
+    const bool FallsBack = Opts.FallsBack && !Result;
+    DiagnosticsEngine &Diags = CI.getDiagnostics();
+    SourceManager &SM = CI.getSourceManager();
+    const auto File = CI.getFileManager().getOptionalFileRef(Found.File);
+    const SourceLocation Loc =
+        File ? SM.translateFileLineCol(&File->getFileEntry(), Found.Line, 1)
+             : SourceLocation();
+    Diags.Report(
+        Loc,
+        Diags.getCustomDiagID(
+            FallsBack ? DiagnosticsEngine::Warning : DiagnosticsEngine::Error,
+            "transver: internal error: what is written here does not "
+            "compile: %0%select{|; the program is handed out as it is}1"))
+        << Found.Message << FallsBack;
+    if (!FallsBack)
+      return false;
+    Options Plain;
+    Plain.Prof = Profile::Native;
+    Plain.LineMarkers = Opts.LineMarkers;
+    Plain.Undefinitions = Opts.Undefinitions;
+    // Nothing is claimed of it, and nothing more is done to it.
+    Plain.Output = Opts.Output;
+    Opts = std::move(Plain);
+    Automata = std::make_shared<LoadedAutomata>();
+    New = {};
+    return transform(Context, *Tokens, *Automata, Opts, Input, New);
   }
 
   /// Writes the new unit otherwise where its reader cannot take it.

@@ -232,8 +232,9 @@ private:
     std::string Text;
     bool IsFirst = true;
     const auto Flush = [&] {
-      if (std::exchange(IsFirst, false) && !Text.empty())
-        position(Start, Text[0]);
+      // Also nothing takes the place of its tokens.
+      if (std::exchange(IsFirst, false) && (!Text.empty() || Tree.empty()))
+        position(Start, Text.empty() ? ' ' : Text[0]);
       writeText(Text);
       Text.clear();
     };

@@ -68,10 +68,14 @@ bool clangCommand(StringRef Clang, ArrayRef<std::string> Words,
   if (!findClang(Clang, Program) || !findPlugin(Plugin))
     return false;
   Command = {Program, "-fplugin=" + Plugin};
-  for (const std::string &Word : Words)
-    for (const char *Part :
-         {"-Xclang", "-plugin-arg-transver", "-Xclang", Word.c_str()})
-      Command.push_back(Part);
+  const auto Add = [&](const std::string &Word) {
+    Command.insert(Command.end(),
+                   {"-Xclang", "-plugin-arg-transver", "-Xclang", Word});
+  };
+  // What the driver makes for itself, an engine parses next. A later word decides.
+  if (!Words.empty())
+    Add("verify=no");
+  for_each(Words, Add);
   Command.insert(Command.end(), Flags.begin(), Flags.end());
   return true;
 }

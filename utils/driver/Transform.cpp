@@ -123,6 +123,7 @@ static int transform(const Arguments &Args) {
     Flags = {"-fsyntax-only"};
   }
   addWordsOf(ForTransform, Args, PluginWords);
+  PluginWords.insert(PluginWords.begin(), "verify=yes");
   return runOnInput(Args, PluginWords, std::move(Flags));
 }
 

@@ -69,9 +69,9 @@ def transformations(tools, args, folder):
     file = pathlib.Path(args.file) if args.file else real("sqlite") / "sqlite3.c"
     flags = ["-w", "-fsyntax-only", file]
     commands = {"clang -fsyntax-only": [tools.clang, *flags],
-                "printed unchanged": [*tools.with_plugin(f"output={folder}/identity.c"), *flags]}
+                "printed unchanged": [*tools.with_plugin("verify=no", f"output={folder}/identity.c"), *flags]}
     for name in args.property.split(","):
-        commands[name] = [*tools.with_plugin(*name.split("+"), f"output={folder}/woven.c"), *flags]
+        commands[name] = [*tools.with_plugin(*name.split("+"), "verify=no", f"output={folder}/woven.c"), *flags]
     return file, commands
 
 
@@ -136,7 +136,7 @@ def linear(tools, args, folder):
         file.write_text("".join(generated(copies)))
         flags = ["-w", "-fsyntax-only", file]
         (base, base_memory), (woven, memory) = in_turn(
-            [[tools.clang, *flags], [*tools.with_plugin(args.property, f"output={folder}/woven.c"), *flags]],
+            [[tools.clang, *flags], [*tools.with_plugin(args.property, "verify=no", f"output={folder}/woven.c"), *flags]],
             max(1, args.runs // 2) if copies > 2 else args.runs)
         rows.append([str(copies), f"{base:.2f} s", f"{woven:.2f} s", f"{woven / base:.2f}", f"{woven / copies:.2f} s",
                      f"{memory:.0f} MiB", f"{memory / base_memory:.2f}"])

@@ -85,6 +85,16 @@ static Code headerText(FunctionWeave &W, const ForStmt &S) {
       "for ($0", c::list({Type, W.Unit.Fresh.text({For + 2, Close + 1})}, " "));
 }
 
+/// The condition of a directive's loop is not evaluated in its rounds, whose number is
+/// computed from it: such a loop ends, and nothing can wait for an outcome.
+static void keepCondition(FunctionWeave &W, const Expr *Cond) {
+  for (const Site *At : W.Sites.OnCondition.lookup(Cond->IgnoreParenImpCasts()))
+    if (W.Unit.Automata[At->Automaton]->Property == EndFormula)
+      W.Book.holds(*At, "OpenMP computes the number of rounds");
+    else
+      W.Book.refuse(At, "the condition of this OpenMP loop keeps its form");
+}
+
 void StatementWalk::visitCanonicalLoop(const ForStmt *S, Frame &Outer,
                                        Codes &Around) {
   // The bounds and the step are evaluated once, before the loop; the variable
@@ -113,8 +123,10 @@ void StatementWalk::visitCanonicalLoop(const ForStmt *S, Frame &Outer,
   } else if (const auto *B = dyn_cast_or_null<BinaryOperator>(S->getInit())) {
     Expressions.visit(B->getRHS(), Ahead);
   }
-  if (S->getCond())
+  if (S->getCond()) {
+    keepCondition(W, S->getCond());
     Expressions.visit(S->getCond(), Ahead);
+  }
   const auto *Step = S->getInc() ? S->getInc()->IgnoreParenImpCasts() : nullptr;
   if (!Step)
     return;
