@@ -39,7 +39,9 @@ void EditSet::replace(TokenRange Range, const Code &New) {
                       ? Piece::lineOf(Leaf.tokens().Begin)
                       : Piece::endOfLine());
   });
-  Flush();
+  // Also nothing takes the place of its tokens.
+  if (!Text.empty() || All.empty())
+    All.push_back(Piece::text(std::move(Text)));
   replace(Range, std::move(All));
 }
 
