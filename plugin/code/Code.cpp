@@ -68,6 +68,12 @@ Code Nodes::withUse(Use What, const Code &E) {
   return Tree;
 }
 
+Code Nodes::withParts(const Code &Tree, ArrayRef<Code> Parts) {
+  Code New = make(kind(Tree), &Parts[0], Parts.drop_front(), false, form(Tree));
+  New.N->Uses |= Tree.N->Uses;
+  return New;
+}
+
 Code tokens(TokenRange Range) { return Nodes::leaf(Kind::Tokens, Range); }
 Code endOfLine() { return Nodes::leaf(Kind::LineEnd, {}); }
 Code lineOf(TokenIndex At) { return Nodes::leaf(Kind::LineOf, {At, At + 1}); }
@@ -152,6 +158,15 @@ bool contains(const Code &Tree, const Code &Part) {
   return Tree.isSame(Part) || llvm::any_of(Tree.parts(), [&](const Code &Each) {
            return contains(Each, Part);
          });
+}
+
+Code replaceTokens(const Code &Tree, llvm::function_ref<Code(TokenRange)> By) {
+  if (Tree.is(Kind::Tokens))
+    return By(Tree.tokens());
+  Codes Parts;
+  for (const Code &Part : Tree.parts())
+    Parts.push_back(replaceTokens(Part, By));
+  return Parts.empty() ? Tree : Nodes::withParts(Tree, Parts);
 }
 
 } // namespace transver::c

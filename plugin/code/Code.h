@@ -218,6 +218,9 @@ Code fill(const Code &Template, llvm::ArrayRef<Code> Values);
 /// Whether Part itself is somewhere in Tree.
 bool contains(const Code &Tree, const Code &Part);
 
+/// Tree with what By gives for each of its Tokens.
+Code replaceTokens(const Code &Tree, llvm::function_ref<Code(TokenRange)> By);
+
 /// Appends Tree to Out as C. Layout gets what only the printer of a unit knows:
 /// Tokens, LineEnd and LineOf. It may take from Out what has been written.
 void print(const Code &Tree, std::string &Out,

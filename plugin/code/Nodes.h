@@ -13,6 +13,8 @@ struct Nodes {
   static Code make(Kind K, const Code *First, llvm::ArrayRef<Code> Rest,
                    bool SkipsEmpty = false, const char *Form = nullptr);
   static Code leaf(Kind K, TokenRange Range);
+  /// Tree, which has parts, with others.
+  static Code withParts(const Code &Tree, llvm::ArrayRef<Code> Parts);
   static Code withUse(Use What, const Code &E);
   static Kind kind(const Code &Tree) { return Tree.N->K; }
   static const char *form(const Code &Tree) { return Tree.N->Form; }
