@@ -35,16 +35,14 @@ public:
                                   : Unit.rangeOf(*Call->getCallee());
     if (All.empty() || Last.empty())
       return true;
-    Pieces New = {Piece::text("(")};
+    Codes Steps;
     for (unsigned I = Taken; I < Call->getNumArgs(); ++I)
       if (TokenRange Argument = Unit.rangeOf(*Call->getArg(I));
           !Argument.empty() && Call->getArg(I)->HasSideEffects(Unit.Context))
-        append(New, {Piece::text("(void)("), Piece::tokens(Argument),
-                     Piece::text("), ")});
+        Steps.push_back(c::quote("(void)($0)", c::tokens(Argument)));
     // Without arguments the parenthesis belongs to what stays.
-    append(New, {Piece::tokens({All.Begin, Last.End + (Taken ? 0 : 1)}),
-                 Piece::text("))")});
-    Unit.Edits.replace(All, std::move(New));
+    Steps.push_back(c::quote("$0)", c::tokens({All.Begin, Last.End + !Taken})));
+    Unit.Edits.replace(All, c::parens(c::list(Steps)));
     return true;
   }
 
@@ -77,14 +75,14 @@ bool takesArguments(ASTContext &Context) {
 }
 
 void guardArguments(LoweredUnit &Unit) {
-  const std::string Whole = "0x6585a49c3e7b1d2full",
-                    Floating = "0x1.5a49c3e7b1d2fp+601";
+  const Code Whole = "0x6585a49c3e7b1d2full",
+             Floating = "0x1.5a49c3e7b1d2fp+601";
   VariadicCalls Found;
   Found.TraverseDecl(Unit.Context.getTranslationUnitDecl());
   for (const CallExpr *Call : Found.Calls)
     if (const TokenRange Range = Unit.rangeOf(*Call); !Range.empty())
       Unit.Edits.replace({Range.End - 1, Range.End},
-                         {Piece::text(", " + Whole + ", " + Floating + ")")});
+                         c::quote(", $0, $1)", Whole, Floating));
   for (const VAArgExpr *E : argumentsTakenIn(Unit.Context)) {
     const QualType T = E->getType();
     const TokenRange All = Unit.rangeOf(*E),
@@ -93,16 +91,15 @@ void guardArguments(LoweredUnit &Unit) {
         T->isAnyComplexType() || Unit.Context.getTypeSize(T) > 64 ||
         E->getSubExpr()->HasSideEffects(Unit.Context))
       continue;
-    const std::string Next = Unit.Fresh.fresh("next");
+    const bool IsFloating = T->isFloatingType();
     Unit.Edits.replace(
         All,
-        {Piece::text(
-             "({ __builtin_va_list " + Next + "; __builtin_va_copy(" + Next +
-             ", " + Unit.Tokens.text(List) + "); if (__builtin_va_arg(" + Next +
-             (T->isFloatingType() ? ", double) == " + Floating
-                                  : ", unsigned long long) == " + Whole) +
-             ") *(volatile char *)" + std::to_string(NoArgument) + "; "),
-         Piece::tokens(All), Piece::text("; })")});
+        c::quote(
+            "({ __builtin_va_list $0; __builtin_va_copy($0, $1); "
+            "if (__builtin_va_arg($0, $2) == $3) *(volatile char *)$4; $5; })",
+            Unit.Fresh.fresh("next"), Unit.Tokens.text(List),
+            IsFloating ? "double" : "unsigned long long",
+            IsFloating ? Floating : Whole, NoArgument, c::tokens(All)));
   }
 }
 

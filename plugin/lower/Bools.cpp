@@ -75,22 +75,18 @@ public:
     if (!isa<DeclRefExpr>(L) || L->getType().isVolatileQualified() ||
         All.empty() || Left.empty() || Right.empty())
       return refuse(E, "its object would be named twice");
-    std::string Operator =
-        BinaryOperator::getOpcodeStr(
-            BinaryOperator::getOpForCompoundAssignment(E->getOpcode()))
-            .str();
-    std::string Name = Unit.Tokens.text(Left);
+    const StringRef Operator = BinaryOperator::getOpcodeStr(
+        BinaryOperator::getOpForCompoundAssignment(E->getOpcode()));
     Edits.push_back(
-        {All,
-         {Piece::text("(" + Name + " = ((" + Name + " " + Operator + " ("),
-          Piece::tokens(Right), Piece::text(")) != 0))")}});
+        {All, c::quote("($0 = (($0 $1 ($2)) != 0))", Unit.Tokens.text(Left),
+                       Operator, c::tokens(Right))});
     return true;
   }
 
   bool VisitCXXBoolLiteralExpr(CXXBoolLiteralExpr *E) override {
     TokenRange Range = Unit.rangeOf(*E);
     if (!Range.empty())
-      Edits.push_back({Range, {Piece::text(E->getValue() ? "1" : "0")}});
+      Edits.push_back({Range, E->getValue() ? "1" : "0"});
     return true;
   }
 
@@ -110,9 +106,9 @@ public:
   void apply() {
     for (TokenIndex I = 0; I < Unit.Tokens.size(); ++I)
       if (Unit.Tokens[I].isOneOf(tok::kw__Bool, tok::kw_bool))
-        Unit.Edits.replace({I, I + 1}, {Piece::text("unsigned char")});
+        Unit.Edits.replace({I, I + 1}, "unsigned char");
     for (auto &[Range, New] : Edits)
-      Unit.Edits.replace(Range, std::move(New));
+      Unit.Edits.replace(Range, New);
   }
 
 private:
@@ -120,9 +116,7 @@ private:
     TokenRange Range = Unit.rangeOf(*E);
     if (Range.empty())
       return refuse(E, "a conversion to it has no tokens of its own");
-    Edits.push_back(
-        {Range,
-         {Piece::text("(("), Piece::tokens(Range), Piece::text(") != 0)")}});
+    Edits.push_back({Range, c::quote("(($0) != 0)", c::tokens(Range))});
     return true;
   }
   bool refuse(const Expr *E, const char *Reason) {
@@ -137,7 +131,7 @@ private:
   }
 
   LoweredUnit &Unit;
-  std::vector<std::pair<TokenRange, Pieces>> Edits;
+  std::vector<std::pair<TokenRange, Code>> Edits;
 };
 
 } // namespace

@@ -38,6 +38,14 @@ public:
     Globals.push_back(T.getType()->getAsTagDecl());
     return true;
   }
+  bool VisitCompoundStmt(CompoundStmt *S) override {
+    for (const Stmt *Child : S->body())
+      if (const auto *Cast = dyn_cast<CStyleCastExpr>(Child))
+        if (const auto *Name = dyn_cast<DeclRefExpr>(Cast->IgnoreCasts());
+            Name && isa<ParmVarDecl>(Name->getDecl()))
+          Mentions.push_back(Cast);
+    return true;
+  }
   bool VisitVarDecl(VarDecl *V) override {
     IsSimple &= !V->isStaticLocal();
     return true;
@@ -48,6 +56,7 @@ public:
 
   std::vector<const ReturnStmt *> Returns;
   std::vector<std::pair<SourceLocation, const ParmVarDecl *>> Uses;
+  std::vector<const Expr *> Mentions; ///< statements `(void)parameter`
   std::vector<const NamedDecl *> Globals;
   bool IsSimple = true;
 };
@@ -55,32 +64,15 @@ public:
 /// Longer functions stay functions: each call would get a copy of the text.
 constexpr unsigned MostTokens = 160;
 
-} // namespace
-
-const FunctionDecl *PartFinder::helper(const CallExpr *Call) {
-  if (!(Unit.Avoids & AvoidHelpers))
-    return nullptr;
-  const FunctionDecl *Callee = Call->getDirectCallee(), *Definition = nullptr;
-  if (!Callee || !isOwnFunction(*Callee) || !Callee->hasBody(Definition) ||
-      Definition == &F || Call->getNumArgs() != Definition->getNumParams())
-    return nullptr;
-  auto Known = StandsForCalls.find(Definition);
-  if (Known == StandsForCalls.end())
-    Known =
-        StandsForCalls.try_emplace(Definition, canStandForCalls(*Definition))
-            .first;
-  return Known->second ? Definition : nullptr;
-}
-
-/// Whether D is declared before this function, so that it can be named in it.
-bool PartFinder::isDeclaredBefore(const NamedDecl &D) const {
-  SourceLocation First = D.getCanonicalDecl()->getLocation();
-  return First.isInvalid() ||
-         Unit.Context.getSourceManager().isBeforeInTranslationUnit(
-             First, F.getLocation());
-}
-
-bool PartFinder::canStandForCalls(const FunctionDecl &Helper) {
+/// Whether the body of Helper can stand in F, which declares Names; says why not.
+bool canStandIn(LoweredUnit &Unit, const FunctionDecl &Helper,
+                const FunctionDecl &F, const llvm::StringSet<> &Names) {
+  const auto IsDeclaredBefore = [&](const NamedDecl &D) {
+    SourceLocation First = D.getCanonicalDecl()->getLocation();
+    return First.isInvalid() ||
+           Unit.Context.getSourceManager().isBeforeInTranslationUnit(
+               First, F.getLocation());
+  };
   TokenRange Body = Unit.rangeOf(*Helper.getBody());
   HelperFinder Found;
   Found.TraverseDecl(const_cast<FunctionDecl *>(&Helper));
@@ -90,12 +82,11 @@ bool PartFinder::canStandForCalls(const FunctionDecl &Helper) {
   else if (!Found.IsSimple || Helper.isVariadic())
     Reason = "it has a label or a variable of its own that stays";
   for (const NamedDecl *D : Found.Globals) {
-    if (D == Helper.getCanonicalDecl() ||
-        D->getCanonicalDecl() == Helper.getCanonicalDecl())
+    if (D->getCanonicalDecl() == Helper.getCanonicalDecl())
       Reason = "it calls itself";
-    else if (!isDeclaredBefore(*D))
+    else if (!IsDeclaredBefore(*D))
       Reason = "it uses what is declared behind the call";
-    else if (D->getIdentifier() && Own.Names.count(D->getName()))
+    else if (D->getIdentifier() && Names.count(D->getName()))
       Reason = "a name in it means something else where it is called";
   }
   if (!Helper.getReturnType()->isVoidType() &&
@@ -108,6 +99,21 @@ bool PartFinder::canStandForCalls(const FunctionDecl &Helper) {
         ("a call of '" + Helper.getName() + "' in '" + F.getName() + "'").str(),
         Reason);
   return !Reason;
+}
+
+} // namespace
+
+const FunctionDecl *PartFinder::helper(const CallExpr *Call) {
+  if (!(Unit.Avoids & AvoidHelpers))
+    return nullptr;
+  const FunctionDecl *Callee = Call->getDirectCallee(), *Definition = nullptr;
+  if (!Callee || !isOwnFunction(*Callee) || !Callee->hasBody(Definition) ||
+      Definition == &F || Call->getNumArgs() != Definition->getNumParams())
+    return nullptr;
+  const auto [Known, IsNew] = StandsForCalls.try_emplace(Definition);
+  if (IsNew)
+    Known->second = canStandIn(Unit, *Definition, F, Own.Names);
+  return Known->second ? Definition : nullptr;
 }
 
 /// Whether Argument itself can stand where Parameter stands: a constant, or a
@@ -130,15 +136,14 @@ bool PartFinder::canBeParameter(const Expr *Argument,
 /// The body of Helper as a block: parameters are variables of new names, or the
 /// arguments, and `return` goes to its end.
 void PartFinder::writeOut(const FunctionDecl &Helper, const CallExpr &Call,
-                          ArrayRef<std::string> Arguments, Parts &P,
-                          bool Used) {
+                          ArrayRef<Code> Arguments, Parts &P, bool Used) {
   Locals Inside(*Helper.getBody());
   HelperFinder Found;
   Found.TraverseStmt(Helper.getBody());
-  std::string Result;
+  Code Result;
   if (!Helper.getReturnType()->isVoidType() && Used)
     variable(Helper.getReturnType(), Result);
-  std::string Block = "{ ";
+  Codes Parameters;
   llvm::DenseMap<const ParmVarDecl *, std::string> NewNames;
   for (unsigned I = 0; I < Helper.getNumParams(); ++I) {
     const ParmVarDecl *Parameter = Helper.getParamDecl(I);
@@ -146,18 +151,25 @@ void PartFinder::writeOut(const FunctionDecl &Helper, const CallExpr &Call,
     if (!Inside.AddressTaken.count(Parameter) &&
         !writes(Helper.getBody(), Parameter) &&
         canBeParameter(Call.getArg(I), *Parameter, Inside.Names)) {
-      Name = Arguments[I];
+      Name = Arguments[I].str();
       continue;
     }
     Name = Unit.Fresh.fresh("arg");
-    Block += declare(Parameter->getType(), Name, Unit.Context) + " = " +
-             Arguments[I] + "; ";
+    Parameters.push_back(
+        c::quote("$0 = $1; ", declare(Parameter->getType(), Name, Unit.Context),
+                 Arguments[I]));
   }
   llvm::DenseMap<TokenIndex, std::string> Renamed;
   for (const auto &[Loc, Parameter] : Found.Uses) {
     auto New = NewNames.find(Parameter);
     if (New != NewNames.end())
       Renamed[Unit.Tokens.indexOf(Loc)] = New->second;
+  }
+  // That a parameter is not used needs no saying any more.
+  for (const Expr *Mention : Found.Mentions) {
+    const TokenRange Range = Unit.rangeOf(*Mention);
+    for (TokenIndex I = Range.Begin; I <= Range.End; ++I)
+      Renamed[I] = "";
   }
   auto Text = [&](TokenRange Range) {
     return Range.empty()
@@ -170,34 +182,32 @@ void PartFinder::writeOut(const FunctionDecl &Helper, const CallExpr &Call,
   };
   TokenRange Body = Unit.rangeOf(*Helper.getBody());
   TokenIndex At = Body.Begin;
-  std::string Label;
+  Code Label;
+  Codes Stretches; // each up to a `return`
   for (const ReturnStmt *Return : Found.Returns) {
-    TokenRange Range = Unit.rangeOf(*Return);
-    Block += Text({At, Range.Begin}) + " { ";
-    const Expr *Value = Return->getRetValue();
-    if (Value && !Result.empty())
-      Block += Result + (isComma(*Value) ? " = (" : " = ") +
-               Text(Unit.rangeOf(*Value)) + (isComma(*Value) ? "); " : "; ");
-    else if (Value)
-      Block += "(void)(" + Text(Unit.rangeOf(*Value)) + "); ";
-    At = Range.End + 1; // behind the `;`
-    bool IsLast = At + 1 == Body.End;
-    if (!IsLast) {
+    const TokenRange Range = Unit.rangeOf(*Return);
+    const TokenIndex Behind = Range.End + 1; // the `;`
+    Codes Instead;
+    if (const Expr *E = Return->getRetValue()) {
+      const Code Value = Text(Unit.rangeOf(*E));
+      Instead.push_back(
+          Result.empty()
+              ? c::quote("(void)($0)", Value)
+              : c::assign(Result, isComma(*E) ? c::parens(Value) : Value));
+    }
+    if (Behind + 1 != Body.End) {
       if (Label.empty())
         Label = Unit.Fresh.fresh("done");
-      Block += "goto " + Label + "; ";
+      Instead.push_back(c::quote("goto $0", Label));
     }
-    Block += "}";
+    Stretches.push_back(c::quote("$0 $1", Text({At, Range.Begin}),
+                                 c::braces(c::sequence(Instead))));
+    At = Behind;
   }
-  Block += Text({At, Body.End});
-  if (!Label.empty())
-    Block += " " + Label + ": ;";
-  // That a parameter is not used needs no saying any more.
-  for (const auto &[Parameter, Name] : NewNames)
-    for (size_t I;
-         (I = Block.find("(void)" + Name + "; ")) != std::string::npos;)
-      Block.erase(I, Name.size() + strlen("(void); "));
-  P.Before.push_back(Block + " }");
+  Stretches.push_back(Text({At, Body.End}));
+  P.Before.push_back(
+      c::statements(Label.empty() ? "{ $0$1 }" : "{ $0$1 $2: ; }",
+                    c::paste(Parameters), c::paste(Stretches), Label));
   P.Value = Result;
   Unit.Again = true;
 }

@@ -9,6 +9,7 @@
 //
 //===----------------------------------------------------------------------===//
 
+#include "cfa/EvaluationOrder.h"
 #include "lower/Locals.h"
 #include "lower/Pass.h"
 #include "support/Types.h"
@@ -58,13 +59,23 @@ public:
       Unit.keep(B->getExprLoc(), ACopy, "its value is used");
       return true;
     }
-    std::string Text;
-    if (!copy(B->getLHS(), B->getRHS(), Text))
+    Codes Steps;
+    Code Target, Source;
+    if (!isObject(B->getRHS()->IgnoreParens())) {
+      Unit.keep(B->getRHS()->getExprLoc(), ACopy,
+                "what is copied is no object");
+      return true;
+    }
+    for (const bool IsRight : {takesRightFirst(*B), !takesRightFirst(*B)})
+      (IsRight ? Source : Target) =
+          object((IsRight ? B->getRHS() : B->getLHS())->IgnoreParens(), Steps);
+    if (!copy(B->getLHS()->getType(), Target, Source, *B->getRHS(), Steps))
       return true;
     // With the `;`, which an `else` may follow.
     TokenRange Range = Unit.rangeOf(*B);
     if (!Range.empty() && Unit.Tokens[Range.End].is(tok::semi))
-      Unit.Edits.replace({Range.Begin, Range.End + 1}, {Piece::text(Text)});
+      Unit.Edits.replace({Range.Begin, Range.End + 1},
+                         c::braces(c::sequence(Steps)));
     return true;
   }
 
@@ -80,12 +91,13 @@ public:
         Unit.keep(Init->getExprLoc(), ACopy, "it is a part of a declaration");
         continue;
       }
-      std::string Text;
-      if (!copy(*V, Init, Text))
+      Codes Steps;
+      if (!copy(V->getType(), V->getName(), object(Init, Steps), *Init, Steps))
         continue;
       // `= b` goes; the copy comes behind the declaration.
-      Unit.Edits.replace({Range.Begin - 1, Range.End}, {Piece::text("")});
-      Unit.Edits.insertAfter(Whole.End - 1, " " + Text + ";");
+      Unit.Edits.replace({Range.Begin - 1, Range.End}, Code());
+      Unit.Edits.insertAfter(Whole.End - 1,
+                             c::quote(" $0;", c::braces(c::sequence(Steps))));
     }
     return true;
   }
@@ -115,84 +127,57 @@ private:
 
   /// The object E as text that can be named again and again; what has to be
   /// done first goes to Before.
-  std::string object(const Expr *E, std::string &Before) {
+  Code object(const Expr *E, Codes &Before) {
     while (const auto *Cast = dyn_cast<ImplicitCastExpr>(E))
       E = Cast->getSubExpr();
-    std::string Text = Unit.Tokens.text(Unit.rangeOf(*E));
+    const Code Text = Unit.Tokens.text(Unit.rangeOf(*E));
     if (isFixed(E) || Text.empty())
       return Text;
     QualType Type = E->getType();
     if (!isNameable(Type))
       return {};
-    std::string Name = Unit.Fresh.fresh("at"), Declared = "*" + Name;
+    const std::string Name = Unit.Fresh.fresh("at");
+    std::string Declared = c::quote("*$0", Name).str();
     Type.getAsStringInternal(Declared, Unit.Context.getPrintingPolicy());
-    Before += Declared + " = &(" + Text + "); ";
-    return "(*" + Name + ")";
+    Before.push_back(c::quote("$0 = &($1)", Declared, Text));
+    return c::quote("(*$0)", Name);
   }
 
-  bool copy(const Expr *To, const Expr *From, std::string &Text) {
-    std::string Before, Source;
-    const Expr *Bare = From->IgnoreParens();
-    if (!isObject(Bare)) {
-      Unit.keep(From->getExprLoc(), ACopy, "what is copied is no object");
-      return false;
-    }
-    // Where both have effects, Clang begins with the one on the left.
-    std::string Target = object(To->IgnoreParens(), Before);
-    Source = object(Bare, Before);
-    return copy(To->getType(), Target, Source, Before, From->getExprLoc(),
-                Text);
-  }
-  bool copy(const VarDecl &V, const Expr *From, std::string &Text) {
-    std::string Before;
-    std::string Source = object(From, Before);
-    return copy(V.getType(), V.getName().str(), Source, Before,
-                From->getExprLoc(), Text);
-  }
-  bool copy(QualType Type, const std::string &Target, const std::string &Source,
-            const std::string &Before, SourceLocation Loc, std::string &Text) {
-    std::vector<std::string> Copies;
+  /// Adds to Steps the copy of Source, which is what Written names.
+  bool copy(QualType Type, const Code &Target, const Code &Source,
+            const Expr &Written, Codes &Steps) {
     unsigned Members = 0;
-    if (Target.empty() || Source.empty() ||
-        !copyMembers(Type, Target, Source, Copies, Members)) {
-      Unit.keep(Loc, ACopy, "its members cannot be named");
-      return false;
-    }
-    Text = "{ " + Before;
-    for (const std::string &Copy : Copies)
-      Text += Copy + " ";
-    Text += "}";
-    return true;
+    if (!Target.empty() && !Source.empty() &&
+        copyMembers(Type, Target, Source, Steps, Members))
+      return true;
+    Unit.keep(Written.getExprLoc(), ACopy, "its members cannot be named");
+    return false;
   }
 
   /// All bytes of an object that has more than a list of members.
-  void copyBytes(const std::string &To, const std::string &From,
-                 std::vector<std::string> &Copies) {
-    std::string I = Unit.Fresh.fresh("byte");
-    Copies.push_back("{ unsigned long " + I + "; for (" + I + " = 0; " + I +
-                     " < sizeof " + To + "; " + I + "++) ((unsigned char *)&" +
-                     To + ")[" + I + "] = ((const unsigned char *)&" + From +
-                     ")[" + I + "]; }");
+  void copyBytes(const Code &To, const Code &From, Codes &Copies) {
+    Copies.push_back(c::statements(
+        "{ unsigned long $0; for ($0 = 0; $0 < sizeof $1; $0++) "
+        "((unsigned char *)&$1)[$0] = ((const unsigned char *)&$2)[$0]; }",
+        Unit.Fresh.fresh("byte"), To, From));
   }
 
-  bool copyMembers(QualType T, const std::string &To, const std::string &From,
-                   std::vector<std::string> &Copies, unsigned &Count) {
+  bool copyMembers(QualType T, const Code &To, const Code &From, Codes &Copies,
+                   unsigned &Count) {
     if (const auto *Array = Unit.Context.getAsConstantArrayType(T)) {
       if (Array->getSize().ugt(MostCopied)) {
         copyBytes(To, From, Copies);
         return true;
       }
-      for (uint64_t I = 0; I < Array->getSize().getZExtValue(); ++I) {
-        std::string Index = "[" + std::to_string(I) + "]";
-        if (!copyMembers(Array->getElementType(), To + Index, From + Index,
-                         Copies, Count))
+      for (uint64_t I = 0; I < Array->getSize().getZExtValue(); ++I)
+        if (!copyMembers(Array->getElementType(), c::quote("$0[$1]", To, I),
+                         c::quote("$0[$1]", From, I), Copies, Count))
           return false;
-      }
       return true;
     }
     const RecordDecl *Record = recordOf(T);
     if (!Record) {
-      Copies.push_back(To + " = " + From + ";");
+      Copies.push_back(c::assign(To, From));
       return ++Count <= MostMembers;
     }
     bool HasNameless = llvm::any_of(Record->fields(), [](const FieldDecl *F) {
@@ -205,8 +190,8 @@ private:
     for (const FieldDecl *F : Record->fields()) {
       if (!F->getIdentifier() || F->getType()->isIncompleteArrayType())
         continue;
-      if (!copyMembers(F->getType(), To + "." + F->getName().str(),
-                       From + "." + F->getName().str(), Copies, Count))
+      if (!copyMembers(F->getType(), c::quote("$0.$1", To, F->getName()),
+                       c::quote("$0.$1", From, F->getName()), Copies, Count))
         return false;
     }
     return true;

@@ -11,6 +11,7 @@
 //===----------------------------------------------------------------------===//
 
 #include "Compat.h"
+#include "code/Fixed.h"
 #include "lower/Pass.h"
 #include "support/Library.h"
 #include "support/Types.h"
@@ -22,9 +23,9 @@ using namespace clang;
 namespace transver {
 namespace {
 
-/// The function that stands for one of the library, without `@`, which begins all
-/// names that are made here; null if it may stay. (`exit` does if there is no
-/// handler for it.)
+/// The function that stands for one of the library, without the stem of all names
+/// that are made here; null if it may stay. (`exit` does if there is no handler
+/// for it.)
 const char *standsFor(StringRef Name, bool HasPlain, bool HasQuick) {
   return llvm::StringSwitch<const char *>(Name)
       .Case("atexit", "atexit")
@@ -89,35 +90,9 @@ private:
   }
 };
 
-/// `@` is the beginning of each name. C promises 32 handlers; one more is refused.
-constexpr const char *Declarations[] = {
-    "extern int @atexit(void (*)(void));",
-    "extern int @at_quick_exit(void (*)(void));",
-    "extern int @on_exit(void (*)(int, void *), void *);",
-    "extern void @exit(int);", "extern void @quick_exit(int);"};
-constexpr const char *Plain = R"(
-static void (*@handlers[32])(void);
-static unsigned @count = 0;
-int @atexit(void (*handler)(void)) { if (@count == 32) return -1; @handlers[@count] = handler; @count++; return 0; }
-static void @run(int status) { while (@count > 0) { @count--; @handlers[@count](); } }
-void @exit(int status) { @run(status); exit(status); }
-)";
-// With some that get the status. (A call through a pointer for which the program has no
-// function is one that verifiers warn of.)
-constexpr const char *Full = R"(
-static struct { void (*plain)(void); void (*full)(int, void *); void *what; } @handlers[32];
-static unsigned @count = 0;
-int @atexit(void (*handler)(void)) { if (@count == 32) return -1; @handlers[@count].plain = handler; @count++; return 0; }
-int @on_exit(void (*handler)(int, void *), void *what) { if (@count == 32) return -1; @handlers[@count].plain = 0; @handlers[@count].full = handler; @handlers[@count].what = what; @count++; return 0; }
-static void @run(int status) { while (@count > 0) { @count--; if (@handlers[@count].plain) @handlers[@count].plain(); else @handlers[@count].full(status, @handlers[@count].what); } }
-void @exit(int status) { @run(status); exit(status); }
-)";
-constexpr const char *Quick = R"(
-static void (*@quick_handlers[32])(void);
-static unsigned @quick_count = 0;
-int @at_quick_exit(void (*handler)(void)) { if (@quick_count == 32) return -1; @quick_handlers[@quick_count] = handler; @quick_count++; return 0; }
-void @quick_exit(int status) { while (@quick_count > 0) { @quick_count--; @quick_handlers[@quick_count](); } quick_exit(status); }
-)";
+constexpr c::Fixed HandlersText{
+#include "transver/handlers.inc"
+};
 
 class HandlerWriter {
 public:
@@ -135,15 +110,14 @@ public:
                       Unit.Avoids & AvoidConstructors;
     if (!Found.HasPlain && !Found.HasQuick)
       return;
-    Stem = Unit.Fresh.fresh(HandlersStem) + "_";
+    Stem = Unit.Fresh.fresh(HandlersStem);
     for (auto [E, F] : Found.OfLibrary)
       if (const char *Own =
               standsFor(F->getName(), Found.HasPlain, Found.HasQuick))
-        rename(*E, Stem + Own);
-    for (const char *Line : Declarations)
-      Unit.Prologue.push_back(named(Line));
+        rename(*E, Stem + "_" + Own);
+    Unit.Prologue.append(named("declarations"));
     if (Found.HasPlain) {
-      define(Found.HasFull ? Full : Plain, "extern void exit(int);");
+      define(Found.HasFull ? "full" : "plain", "exit");
       callMain(Found);
       // Who lets them take turns knows which is the last.
       if (Found.EndsThread && !(Unit.Avoids & AvoidThreads)) {
@@ -154,44 +128,37 @@ public:
       }
     }
     if (Found.HasQuick)
-      define(Quick, "extern void quick_exit(int);");
+      define("quick", "quick_exit");
   }
 
 private:
-  std::string named(StringRef Text) const {
-    std::string Result;
-    for (char C : Text)
-      if (C == '@')
-        Result += Stem;
-      else
-        Result += C;
-    return Result;
+  Codes named(StringRef Part) const {
+    return HandlersText.lines(Part, {{"EXIT", Stem}, {"FULL", Stem}});
   }
 
-  void rename(const DeclRefExpr &E, std::string Name) {
+  void rename(const DeclRefExpr &E, const Code &Name) {
     if (TokenRange Range = Unit.rangeOf(E); !Range.empty())
-      Unit.Edits.replace(Range, {Piece::text(std::move(Name))});
+      Unit.Edits.replace(Range, Name);
   }
 
-  /// Declared: what the text calls, which the program may not declare.
-  void define(const char *Text, const char *Declared) {
-    StringRef Name = StringRef(Declared).split('(').first.rsplit(' ').second;
+  /// Called: what Part calls, which the program may not declare.
+  void define(StringRef Part, StringRef Called) {
     if (Unit.Context.getTranslationUnitDecl()
-            ->lookup(DeclarationName(&Unit.Context.Idents.get(Name)))
+            ->lookup(DeclarationName(&Unit.Context.Idents.get(Called)))
             .empty())
-      Unit.Epilogue.push_back(Declared);
-    Unit.Epilogue.push_back(StringRef(named(Text)).trim().str());
+      Unit.Epilogue.append(named(Called));
+    Unit.Epilogue.append(named(Part));
   }
 
   /// Main gets another name, and one of that name calls it.
   void callMain(const HandlerFinder &Found) {
     const FunctionDecl *Main = nullptr;
-    const std::string Own = Stem + "main";
+    const Code Own = Stem + "_main";
     for (const FunctionDecl *F : Found.Mains) {
       TokenIndex Name = Unit.Tokens.indexOf(F->getLocation());
       if (Name == Unit.Tokens.size())
         return;
-      Unit.Edits.replace({Name, Name + 1}, {Piece::text(Own)});
+      Unit.Edits.replace({Name, Name + 1}, Own);
       if (F->doesThisDeclarationHaveABody())
         Main = F;
     }
@@ -199,30 +166,30 @@ private:
       rename(*E, Own);
     if (!Main)
       return;
-    std::string Parameters, Arguments;
+    Codes Parameters, Arguments;
     const char *Names[] = {"argc", "argv", "envp"};
     for (unsigned I = 0; I < Main->getNumParams() && I < std::size(Names);
          ++I) {
-      const char *Comma = I ? ", " : "";
-      Parameters += Comma + transver::declare(Main->getParamDecl(I)->getType(),
-                                              Names[I], Unit.Context);
-      Arguments += std::string(Comma) + Names[I];
+      Parameters.push_back(transver::declare(Main->getParamDecl(I)->getType(),
+                                             Names[I], Unit.Context));
+      Arguments.push_back(Names[I]);
     }
-    const std::string Call = Own + "(" + Arguments + ")",
-                      Begin = callsAround(Found);
-    const bool IsVoid = Main->getReturnType()->isVoidType();
+    Codes Steps = callsAround(Found);
+    Steps.push_back(c::quote(Main->getReturnType()->isVoidType()
+                                 ? "$0; int status = 0"
+                                 : "int status = $0",
+                             c::call(Own, Arguments)));
     Unit.Epilogue.push_back(
-        "int main(" + (Parameters.empty() ? "void" : Parameters) + ") { " +
-        Begin +
-        (IsVoid ? Call + "; int status = 0; " : "int status = " + Call + "; ") +
-        Stem + "run(status); return status; }");
+        c::statements("int main($0) { $1 $2_run(status); return status; }",
+                      Parameters.empty() ? "void" : c::list(Parameters),
+                      c::statement(c::sequence(Steps)), Stem));
   }
 
   /// What main does first for the functions that run around it. The attributes go.
-  std::string callsAround(const HandlerFinder &Found) {
+  Codes callsAround(const HandlerFinder &Found) {
     for (const Attr *A : Found.Attributes)
       if (TokenRange Range = Unit.Tokens.rangeOf(A->getRange()); !Range.empty())
-        Unit.Edits.replace(Range, {Piece::text("__unused__")});
+        Unit.Edits.replace(Range, "__unused__");
     // The smaller a priority, the earlier a constructor and the later a destructor
     // runs; what is registered first runs last.
     const auto InOrder = [](std::vector<HandlerFinder::Around> All) {
@@ -233,12 +200,12 @@ private:
       });
       return All;
     };
-    std::string Text;
+    Codes Calls;
     for (const HandlerFinder::Around &Each : InOrder(Found.Destructors))
-      Text += Stem + "atexit(" + Each.F->getNameAsString() + "); ";
+      Calls.push_back(c::quote("$0_atexit($1)", Stem, Each.F->getName()));
     for (const HandlerFinder::Around &Each : InOrder(Found.Constructors))
-      Text += Each.F->getNameAsString() + "(); ";
-    return Text;
+      Calls.push_back(c::call(Each.F->getName()));
+    return Calls;
   }
 
   LoweredUnit &Unit;

@@ -37,7 +37,7 @@ void dropHelpers(LoweredUnit &Unit) {
       continue;
     if (!F->doesThisDeclarationHaveABody())
       ++Range.End; // its `;`
-    Unit.Edits.replace(Range, {Piece::text("")});
+    Unit.Edits.replace(Range, Code());
     Unit.Again = true; // what it used may be of no use, too
   }
 }

@@ -38,7 +38,7 @@ public:
     const auto *F = dyn_cast<FunctionDecl>(E->getDecl());
     if (F && F->isImplicit() && !F->getBuiltinID() &&
         Declared.insert(F->getCanonicalDecl()).second)
-      Unit.Prologue.push_back("extern int " + F->getNameAsString() + "();");
+      Unit.Prologue.push_back(c::statements("extern int $0();", F->getName()));
     return true;
   }
 
@@ -49,8 +49,7 @@ public:
     TokenRange Range = Unit.rangeOf(*Value);
     std::string Type = conversionTo(V->getType(), *Value);
     if (!Type.empty() && !Range.empty())
-      Unit.Edits.replace(Range, {Piece::text("(" + Type + ")("),
-                                 Piece::tokens(Range), Piece::text(")")});
+      Unit.Edits.replace(Range, c::quote("($0)($1)", Type, c::tokens(Range)));
     return true;
   }
 

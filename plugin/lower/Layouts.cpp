@@ -90,22 +90,22 @@ private:
     const TypedefNameDecl *Alias = R.getTypedefNameForAnonDecl();
     if (!R.getDeclContext()->isFileContext() || (!R.getIdentifier() && !Alias))
       return;
-    const std::string Name =
-        Alias ? Alias->getNameAsString()
-              : R.getKindName().str() + " " + R.getNameAsString();
-    std::string Text =
-        "_Static_assert(sizeof(" + Name + ") == " +
-        std::to_string(Context.getTypeSizeInChars(compat::typeOf(R, Context))
-                           .getQuantity());
+    const Code Name = Alias ? Alias->getName()
+                            : c::quote("$0 $1", R.getKindName(), R.getName());
+    Codes Facts = {c::quote(
+        "sizeof($0) == $1", Name,
+        Context.getTypeSizeInChars(compat::typeOf(R, Context)).getQuantity())};
     const ASTRecordLayout &Layout = Context.getASTRecordLayout(&R);
     for (const FieldDecl *F : R.fields())
       if (!F->isBitField() && F->getIdentifier())
-        Text += " && __builtin_offsetof(" + Name + ", " + F->getNameAsString() +
-                ") == " +
-                std::to_string(Layout.getFieldOffset(F->getFieldIndex()) /
-                               Context.getCharWidth());
-    Unit.Epilogue.push_back(Text + ", \"the members of '" + Name +
-                            "' lie elsewhere for the compiler\");");
+        Facts.push_back(c::quote("__builtin_offsetof($0, $1) == $2", Name,
+                                 F->getName(),
+                                 Layout.getFieldOffset(F->getFieldIndex()) /
+                                     Context.getCharWidth()));
+    Unit.Epilogue.push_back(
+        c::statements("_Static_assert($0, \"the members of '$1' lie elsewhere "
+                      "for the compiler\");",
+                      c::list(Facts, " && "), Name));
   }
 
   LoweredUnit &Unit;

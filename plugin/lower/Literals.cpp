@@ -97,8 +97,8 @@ std::vector<InnerLiteral> innerLiterals(ASTContext &Context) {
 
 /// What stands for one literal.
 struct Variable {
-  std::string Declaration;
-  Pieces Use; ///< empty: it cannot be written
+  Code Declaration;
+  Code Use; ///< empty: it cannot be written
 };
 
 Variable variableFor(LoweredUnit &Unit, const CompoundLiteralExpr &E,
@@ -120,18 +120,16 @@ Variable variableFor(LoweredUnit &Unit, const CompoundLiteralExpr &E,
                     Pointer = declare(Context.getPointerType(E.getType()), "",
                                       Context);
   if (!T->isArrayType())
-    return {declare(T, Name, Context) + ";",
-            {Piece::text("(*(" + Name + " = "), Piece::tokens(All),
-             Piece::text(", (" + Pointer + ")&" + Name + "))")}};
+    return {c::statements("$0;", declare(T, Name, Context)),
+            c::quote("(*($0 = $1, ($2)&$0))", Name, c::tokens(All), Pointer)};
   // Only in a structure can an array be assigned.
-  const std::string Tag = "struct " + Name;
   TokenIndex Open = Values.Begin;
   while (!Unit.Tokens[Open].is(tok::l_brace))
     --Open;
-  return {Tag + " { " + declare(T, "all", Context) + "; } " + Name + ";",
-          {Piece::text("(*(" + Name + " = (" + Tag + "){"),
-           Piece::tokens({Open, All.End}),
-           Piece::text("}, (" + Pointer + ")&" + Name + ".all))")}};
+  return {
+      c::statements("struct $0 { $1; } $0;", Name, declare(T, "all", Context)),
+      c::quote("(*($0 = (struct $0){$1}, ($2)&$0.all))", Name,
+               c::tokens({Open, All.End}), Pointer)};
 }
 
 /// The number of `&((T *)0)->m`, if S is such.
@@ -175,10 +173,10 @@ void nameLiterals(LoweredUnit &Unit) {
   Ranges RangeOf(Unit.Tokens);
   struct Edit {
     TokenRange Range;
-    Pieces New;
+    Code New;
   };
   std::vector<Edit> Edits;
-  llvm::MapVector<const Stmt *, std::string> Blocks;
+  llvm::MapVector<const Stmt *, Codes> Blocks;
   for (const InnerLiteral &L : innerLiterals(Unit.Context)) {
     const TokenRange In = RangeOf.ofStatement(L.In);
     Variable V = In.empty() || Unit.Context.getLangOpts().OpenMP
@@ -192,21 +190,20 @@ void nameLiterals(LoweredUnit &Unit) {
     }
     Edits.push_back({Unit.rangeOf(*L.E), std::move(V.Use)});
     if (L.IsBlock)
-      Blocks[L.In] += V.Declaration + " ";
+      Blocks[L.In].push_back(V.Declaration);
     else
       Unit.Edits.insertLine(In.Begin, V.Declaration, /*BeforePragmas=*/true);
   }
   for (auto &[S, Declarations] : Blocks) {
     const TokenRange In = RangeOf.ofStatement(S);
-    Edits.push_back({In,
-                     {Piece::text("{ " + Declarations), Piece::tokens(In),
-                      Piece::text(" }")}});
+    Edits.push_back({In, c::statements("{ $0 $1 }", c::list(Declarations, " "),
+                                       c::tokens(In))});
   }
   llvm::sort(Edits, [](const Edit &A, const Edit &B) {
     return A.Range.End - A.Range.Begin < B.Range.End - B.Range.Begin;
   });
   for (Edit &E : Edits)
-    Unit.Edits.replace(E.Range, std::move(E.New));
+    Unit.Edits.replace(E.Range, E.New);
 }
 
 bool hasOffsets(ASTContext &Context) {
@@ -223,9 +220,9 @@ void writeOffsets(LoweredUnit &Unit) {
       if (Unit.Tokens[At].is(tok::l_brace))
         return;
     if (!Range.empty())
-      Unit.Edits.replace(
-          Range, {Piece::text("((" + declare(E.getType(), "", Unit.Context) +
-                              ")" + std::to_string(Offset) + "l)")});
+      Unit.Edits.replace(Range, c::quote("(($0)$1l)",
+                                         declare(E.getType(), "", Unit.Context),
+                                         Offset));
   });
 }
 

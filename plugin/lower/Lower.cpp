@@ -134,13 +134,15 @@ public:
                      tableRow(Opts.Prof).Says,
                      Names(*Tokens),
                      {},
-                     Print.Prologue,
+                     {},
                      {},
                      {},
                      false};
     Run(Unit);
-    Print.Prologue = std::move(Unit.Prologue);
-    Print.Epilogue = std::move(Unit.Epilogue);
+    for (const Code &Line : Unit.Prologue)
+      Print.Prologue.push_back(Line.str());
+    for (const Code &Line : Unit.Epilogue)
+      Print.Epilogue.push_back(Line.str());
     Left = std::move(Unit.Left);
     Again = Unit.Again;
     Text.clear();

@@ -99,10 +99,9 @@ public:
            !Argument->IgnoreParenImpCasts()->refersToBitField() &&
            !isTruth(Argument)))
         continue;
-      Edits.replace(
-          Range,
-          {Piece::text("(" + typeName(Argument->getType(), Context) + ")("),
-           Piece::tokens(Range), Piece::text(")")});
+      Edits.replace(Range,
+                    c::quote("($0)($1)", typeName(Argument->getType(), Context),
+                             c::tokens(Range)));
     }
     return true;
   }
@@ -131,11 +130,10 @@ public:
     if (Range.empty() || !isMisspelled(Tokens.text(Range)))
       return true;
     if (const auto *Text = dyn_cast<StringLiteral>(S))
-      Edits.replace(Range, {Piece::text(spelled(*Text))});
+      Edits.replace(Range, spelled(*Text));
     else if (const auto *C = dyn_cast<CharacterLiteral>(S))
-      Edits.replace(Range,
-                    {Piece::text("((" + typeName(C->getType(), Context) + ")" +
-                                 std::to_string(int(C->getValue())) + ")")});
+      Edits.replace(Range, c::quote("(($0)$1)", typeName(C->getType(), Context),
+                                    int(C->getValue())));
     return true;
   }
 
@@ -185,11 +183,11 @@ private:
       Edits.insertAfter(Tokens.indexOf(E.getOrder()->getBeginLoc()) - 1,
                         IsWeak ? "1," : "0,");
     if (const TokenIndex End = Tokens.indexOf(E.getRParenLoc()); IsFirst)
-      Edits.replace({End, End + 1}, {Piece::text(", 5)")});
-    Edits.replace({At, At + 1},
-                  {Piece::text(("__atomic_" + (IsFirst ? "store" : What) +
-                                (What.contains("fetch") ? "" : "_n"))
-                                   .str())});
+      Edits.replace({End, End + 1}, ", 5)");
+    Edits.replace(
+        {At, At + 1},
+        c::quote(What.contains("fetch") ? "__atomic_$0" : "__atomic_$0_n",
+                 IsFirst ? "store" : What));
   }
 
   /// Has E, if it is of an enumeration without a sign, converted to a number.
@@ -202,8 +200,8 @@ private:
     if (Number.isNull() || !Number->isUnsignedIntegerType() || Range.empty() ||
         !Signed.insert(Value).second)
       return;
-    Edits.replace(Range, {Piece::text("((" + typeName(Number, Context) + ")("),
-                          Piece::tokens(Range), Piece::text("))")});
+    Edits.replace(Range, c::quote("(($0)($1))", typeName(Number, Context),
+                                  c::tokens(Range)));
   }
 
   /// `{'c', "ab"}` for a structure that ends in `char text[]` has each character of
@@ -219,25 +217,27 @@ private:
         Text ? Tokens.rangeOf(Text->getSourceRange()) : TokenRange();
     if (Range.empty() || !Seen.insert(Text->getBeginLoc()).second)
       return;
-    std::string Each = "{";
+    Codes Each;
     for (unsigned I = 0; I < Text->getLength(); ++I)
-      Each += std::to_string(Text->getCodeUnit(I)) + ", ";
-    Edits.replace(Range, {Piece::text(Each + "0}")});
+      Each.push_back(Text->getCodeUnit(I));
+    Each.push_back(0);
+    Edits.replace(Range, c::quote("{$0}", c::list(Each)));
   }
 
   /// A text by its values.
-  static std::string spelled(const StringLiteral &E) {
-    const std::string Prefix = E.isWide()    ? "L"
-                               : E.isUTF16() ? "u"
-                               : E.isUTF32() ? "U"
-                                             : "";
-    std::string Text = Prefix + "\"";
+  static Code spelled(const StringLiteral &E) {
+    const char *Form = E.isWide()    ? "L\"$0\""
+                       : E.isUTF16() ? "u\"$0\""
+                       : E.isUTF32() ? "U\"$0\""
+                                     : "\"$0\"";
+    Codes Literals;
+    std::string Text;    // the characters of the next
     bool IsOpen = false; // what follows could belong to the last escape
     for (unsigned I = 0; I < E.getLength(); ++I) {
       const uint32_t C = E.getCodeUnit(I);
       const bool IsPlain = C >= ' ' && C < 127 && !strchr("\"\\?", int(C));
       if (IsOpen && (!IsPlain || isHexDigit(char(C))))
-        Text += "\" " + Prefix + "\"";
+        Literals.push_back(c::quote(Form, std::exchange(Text, {})));
       if (IsPlain)
         Text += char(C);
       else if (E.getCharByteWidth() == 1)
@@ -247,7 +247,8 @@ private:
         Text += "\\x" + llvm::utohexstr(C);
       IsOpen = !IsPlain;
     }
-    return Text + "\"";
+    Literals.push_back(c::quote(Form, Text));
+    return c::list(Literals, " ");
   }
 
   /// Whether Text, literals as they are written, has an escape that is read otherwise,
@@ -310,11 +311,11 @@ private:
                      Value = Tokens.rangeOf(E.getInit()->getSourceRange());
     if (All.empty() || Value.empty() || E.getInit()->HasSideEffects(Context))
       return false;
-    std::vector<Pieces> Each(1);
+    Codes Each(1);
     for (const DesignatedInitExpr::Designator &D : E.designators()) {
       if (!isRange(D)) {
-        for (Pieces &One : Each)
-          One.push_back(Piece::tokens(Tokens.rangeOf(D.getSourceRange())));
+        for (Code &One : Each)
+          One = c::paste({One, c::tokens(Tokens.rangeOf(D.getSourceRange()))});
         continue;
       }
       const uint64_t First = numberOf(*E.getArrayRangeStart(D)),
@@ -322,23 +323,16 @@ private:
       if (Last - First >= MostElements ||
           Each.size() * (Last - First + 1) > MostElements - Written)
         return false;
-      std::vector<Pieces> Next;
-      for (const Pieces &Before : Each)
-        for (uint64_t At = First; At <= Last; ++At) {
-          Next.push_back(Before);
-          Next.back().push_back(Piece::text("[" + std::to_string(At) + "]"));
-        }
+      Codes Next;
+      for (const Code &Before : Each)
+        for (uint64_t At = First; At <= Last; ++At)
+          Next.push_back(c::quote("$0[$1]", Before, At));
       Each = std::move(Next);
     }
     Written += Each.size();
-    Pieces New;
-    for (Pieces &One : Each) {
-      if (!New.empty())
-        New.push_back(Piece::text(", "));
-      append(New, std::move(One));
-      append(New, {Piece::text(" = "), Piece::tokens(Value)});
-    }
-    Edits.replace(All, std::move(New));
+    for (Code &One : Each)
+      One = c::assign(One, c::tokens(Value));
+    Edits.replace(All, c::list(Each));
     return true;
   }
 
@@ -361,9 +355,8 @@ private:
       return false;
     constexpr const char *Name = "__transver_whole";
     Edits.replace(Range,
-                  {Piece::text("({ " + declare(T, Name, Context) + " = "),
-                   Piece::tokens(Range),
-                   Piece::text(std::string("; ") + Name + "; })")});
+                  c::quote("({ $0 = $1; $2; })", declare(T, Name, Context),
+                           c::tokens(Range), Name));
     return true;
   }
 
@@ -381,8 +374,10 @@ std::string spellMisread(ASTContext &Context, const TokenBuffer &Tokens,
                          EditSet &Edits) {
   Speller S(Context, Tokens, Edits);
   S.TraverseDecl(Context.getTranslationUnitDecl());
-  return S.Refused ? std::string("_Static_assert(0, \"") + S.Refused +
-                         " would be read otherwise than it is meant\");"
+  return S.Refused ? c::statements("_Static_assert(0, \"$0 would be read "
+                                   "otherwise than it is meant\");",
+                                   S.Refused)
+                         .str()
                    : std::string();
 }
 

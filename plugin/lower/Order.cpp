@@ -33,11 +33,10 @@ struct OrderWriter {
       return;
     // A field of few bits has its promoted type; an array is its address.
     const bool IsArray = E->IgnoreParenImpCasts()->getType()->isArrayType();
-    const char *Begin = IsArray                 ? "({ &("
-                        : T->isArithmeticType() ? "({ +("
-                                                : "({ (";
-    Edits.replace(Range, {Piece::text(Begin), Piece::tokens(Range),
-                          Piece::text(IsArray ? ")[0]; })" : "); })")});
+    const char *Form = IsArray                 ? "({ &($0)[0]; })"
+                       : T->isArithmeticType() ? "({ +($0); })"
+                                               : "({ ($0); })";
+    Edits.replace(Range, c::quote(Form, c::tokens(Range)));
   }
 
   void takeRightFirst(const BinaryOperator *B) {
@@ -48,10 +47,9 @@ struct OrderWriter {
         Right.empty())
       return;
     const std::string Name = Fresh.fresh("right");
-    Edits.replace(All, {Piece::text("({ " + declare(T, Name, Context) + " = ("),
-                        Piece::tokens(Right), Piece::text("); "),
-                        Piece::tokens(Left),
-                        Piece::text(" = " + Name + "; " + Name + "; })")});
+    Edits.replace(All, c::quote("({ $0 = ($1); $2 = $3; $3; })",
+                                declare(T, Name, Context), c::tokens(Right),
+                                c::tokens(Left), Name));
   }
 };
 

@@ -51,11 +51,11 @@ void copyParameters(LoweredUnit &Unit) {
             Call->getArg(Call->getNumArgs() - 1)->IgnoreParenImpCasts());
       else if (Name && Name->getDecl() == &P && Stay.insert(Name).second)
         if (const TokenRange Range = Unit.rangeOf(*Name); !Range.empty())
-          Unit.Edits.replace(Range, {Piece::text(Copy)});
+          Unit.Edits.replace(Range, Copy);
     });
-    Unit.Edits.insertLineAfter(Unit.Tokens.indexOf(F.getBody()->getBeginLoc()),
-                               "__typeof__(" + Name + ") " + Copy + " = " +
-                                   Name + ";");
+    Unit.Edits.insertLineAfter(
+        Unit.Tokens.indexOf(F.getBody()->getBeginLoc()),
+        c::statements("__typeof__($0) $1 = $0;", Name, Copy));
   });
 }
 

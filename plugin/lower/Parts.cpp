@@ -4,28 +4,17 @@
 #include "Compat.h"
 #include "cfa/EvaluationOrder.h"
 #include "support/Types.h"
-#include "llvm/ADT/StringExtras.h"
 
 using namespace clang;
 
 namespace transver {
-namespace {
-
-std::string joined(StringRef Left, StringRef Right) {
-  bool Blank =
-      !Left.empty() && !Right.empty() && wouldJoin(Left.back(), Right.front());
-  return (Left + Twine(Blank ? " " : "") + Right).str();
-}
-
-} // namespace
 
 PartFinder::PartFinder(LoweredUnit &Unit, const FunctionDecl &F)
     : Unit(Unit), F(F), Own(F) {}
 
-bool PartFinder::asksFor(const Expr *E) { return E && contains(E); }
-
-/// Whether E has parts.
-bool PartFinder::contains(const Expr *E) {
+bool PartFinder::asksFor(const Expr *E) {
+  if (!E)
+    return false;
   auto Known = Contains.find(E);
   if (Known != Contains.end())
     return Known->second;
@@ -46,19 +35,19 @@ bool PartFinder::contains(const Expr *E) {
   if (!Found && IsEvaluated)
     for (const Stmt *Child : E->children())
       if (const auto *Sub = dyn_cast_or_null<Expr>(Child))
-        if (contains(Sub)) {
+        if (asksFor(Sub)) {
           Found = true;
           break;
         }
   return Contains[E] = Found;
 }
 
-bool PartFinder::variable(QualType Type, std::string &Name) {
+bool PartFinder::variable(QualType Type, Code &Name) {
   Type = Type.getUnqualifiedType();
   if (!Type->isScalarType() || !isNameable(Type))
     return fail("a value would have to be kept whose type cannot be written");
   Name = Unit.Fresh.fresh("part");
-  Declarations.push_back(declare(Type, Name, Unit.Context) + ";");
+  Declarations.push_back(declare(Type, Name.text(), Unit.Context));
   return true;
 }
 
@@ -88,60 +77,57 @@ bool PartFinder::holdsItsValue(const Expr *E,
       return isa<DeclRefExpr>(U->getSubExpr()->IgnoreParens());
     return U->isArithmeticOp() && holdsItsValue(U->getSubExpr(), Meanwhile);
   }
-  return isa<UnaryExprOrTypeTraitExpr>(E) && !contains(E);
+  return isa<UnaryExprOrTypeTraitExpr>(E) && !asksFor(E);
 }
 
 /// The parts of operands that are evaluated one after the other.
-bool PartFinder::splitInOrder(ArrayRef<const Expr *> InOrder,
-                              std::vector<std::string> &Before,
-                              MutableArrayRef<std::string> Values) {
+bool PartFinder::splitInOrder(ArrayRef<const Expr *> InOrder, Codes &Before,
+                              MutableArrayRef<Code> Values) {
   size_t Last = 0;
   for (size_t I = 0; I < InOrder.size(); ++I)
-    if (contains(InOrder[I]))
+    if (asksFor(InOrder[I]))
       Last = I;
   for (size_t I = 0; I < InOrder.size(); ++I) {
     Parts P;
     if (!split(InOrder[I], P, /*Used=*/true))
       return false;
-    Before.insert(Before.end(), P.Before.begin(), P.Before.end());
+    Before.append(P.Before);
     Values[I] = std::move(P.Value);
     bool CanStay =
-        I >= Last || (!contains(InOrder[I]) &&
+        I >= Last || (!asksFor(InOrder[I]) &&
                       holdsItsValue(InOrder[I], InOrder.slice(I + 1)));
     if (CanStay)
       continue;
-    std::string Name;
+    Code Name;
     if (InOrder[I]->isGLValue())
       return fail("the place of an object would have to be kept");
     if (!variable(InOrder[I]->getType(), Name))
       return false;
-    Before.push_back(Name + " = " + Values[I] + ";");
+    Before.push_back(c::assign(Name, Values[I]));
     Values[I] = Name;
   }
   return true;
 }
 
-bool PartFinder::splitStatement(const Expr *E, std::vector<std::string> &Into) {
+bool PartFinder::splitStatement(const Expr *E, Codes &Into) {
   Parts P;
   if (!split(E, P, /*Used=*/false))
     return false;
-  Into.insert(Into.end(), P.Before.begin(), P.Before.end());
+  Into.append(P.Before);
   const Expr *Bare = E->IgnoreParens();
   const auto *Cast = dyn_cast<CStyleCastExpr>(Bare);
   bool SaysNothing = P.Value.empty() ||
                      (Cast && Cast->getType()->isVoidType() &&
                       isa<IntegerLiteral>(Cast->getSubExpr()->IgnoreParens()));
   if (!SaysNothing)
-    Into.push_back(
-        (E->getType()->isVoidType() || E->HasSideEffects(Unit.Context)
-             ? P.Value
-             : "(void)(" + P.Value + ")") +
-        ";");
+    Into.push_back(E->getType()->isVoidType() || E->HasSideEffects(Unit.Context)
+                       ? P.Value
+                       : c::quote("(void)($0)", P.Value));
   return true;
 }
 
 bool PartFinder::split(const Expr *E, Parts &P, bool Used) {
-  if (!contains(E)) {
+  if (!asksFor(E)) {
     P.Value = text(E);
     return !P.Value.empty() || fail("it has no tokens of its own");
   }
@@ -149,7 +135,7 @@ bool PartFinder::split(const Expr *E, Parts &P, bool Used) {
     if (!split(Parens->getSubExpr(), P, Used))
       return false;
     if (!P.Value.empty())
-      P.Value = "(" + P.Value + ")";
+      P.Value = c::parens(P.Value);
     return true;
   }
   if (const auto *Cast = dyn_cast<ImplicitCastExpr>(E))
@@ -159,9 +145,9 @@ bool PartFinder::split(const Expr *E, Parts &P, bool Used) {
     if (!split(Cast->getSubExpr(), P, Used && !DropsValue))
       return false;
     if (!P.Value.empty())
-      P.Value = Unit.Tokens.text(Unit.Tokens.rangeOf(
-                    {Cast->getLParenLoc(), Cast->getRParenLoc()})) +
-                P.Value;
+      P.Value = c::paste({Unit.Tokens.text(Unit.Tokens.rangeOf(
+                              {Cast->getLParenLoc(), Cast->getRParenLoc()})),
+                          P.Value});
     return true;
   }
   if (const auto *B = dyn_cast<BinaryOperator>(E))
@@ -177,10 +163,10 @@ bool PartFinder::split(const Expr *E, Parts &P, bool Used) {
   if (const auto *M = dyn_cast<MemberExpr>(E))
     return splitMember(M, P);
   if (const auto *S = dyn_cast<ArraySubscriptExpr>(E)) {
-    std::string Values[2];
+    Code Values[2];
     if (!splitInOrder({S->getLHS(), S->getRHS()}, P.Before, Values))
       return false;
-    P.Value = Values[0] + "[" + Values[1] + "]";
+    P.Value = c::quote("$0[$1]", Values[0], Values[1]);
     return true;
   }
   if (const auto *List = dyn_cast<InitListExpr>(E))
@@ -198,19 +184,19 @@ bool PartFinder::splitList(const InitListExpr *List, Parts &P) {
         return isa<DesignatedInitExpr>(E) || isa<ImplicitValueInitExpr>(E);
       }))
     return fail("it stands in an initialiser with designators");
-  std::vector<std::string> Values(InOrder.size());
+  Codes Values(InOrder.size());
   if (!splitInOrder(InOrder, P.Before, Values))
     return false;
-  P.Value = "{" + llvm::join(Values, ", ") + "}";
+  P.Value = c::quote("{$0}", c::list(Values));
   return true;
 }
 
 bool PartFinder::splitUnary(const UnaryOperator *U, Parts &P) {
   if (!split(U->getSubExpr(), P, /*Used=*/true))
     return false;
-  std::string Operator = UnaryOperator::getOpcodeStr(U->getOpcode()).str();
-  P.Value =
-      U->isPostfix() ? joined(P.Value, Operator) : joined(Operator, P.Value);
+  const Code Operator = UnaryOperator::getOpcodeStr(U->getOpcode());
+  P.Value = U->isPostfix() ? c::list({P.Value, Operator}, "")
+                           : c::list({Operator, P.Value}, "");
   return true;
 }
 
@@ -219,9 +205,9 @@ bool PartFinder::splitMember(const MemberExpr *M, Parts &P) {
     return false;
   // What has no name is not written.
   if (M->getMemberDecl()->getIdentifier())
-    P.Value += std::string(M->isArrow() ? "->" : ".") +
-               Unit.Fresh.text(
-                   Unit.Tokens.rangeOf({M->getMemberLoc(), M->getMemberLoc()}));
+    P.Value = c::quote(M->isArrow() ? "$0->$1" : "$0.$1", P.Value,
+                       Unit.Fresh.text(Unit.Tokens.rangeOf(
+                           {M->getMemberLoc(), M->getMemberLoc()})));
   return true;
 }
 
@@ -231,31 +217,26 @@ bool PartFinder::splitBinary(const BinaryOperator *B, Parts &P, bool Used) {
     if (!splitStatement(B->getLHS(), P.Before) ||
         !split(B->getRHS(), Right, Used))
       return false;
-    P.Before.insert(P.Before.end(), Right.Before.begin(), Right.Before.end());
+    P.Before.append(Right.Before);
     P.Value = std::move(Right.Value);
     return true;
   }
   if (B->isLogicalOp())
     return splitLogical(B, P);
-  std::string Values[2];
-  std::string Operator =
-      (" " + BinaryOperator::getOpcodeStr(B->getOpcode()) + " ").str();
-  if (!B->isAssignmentOp()) {
-    if (!splitInOrder({B->getLHS(), B->getRHS()}, P.Before, Values))
-      return false;
-    P.Value = Values[0] + Operator + Values[1];
-    return true;
-  }
   // Where a variable is does not change.
-  bool RightFirst = takesRightFirst(*B) || isFixed(B->getLHS());
-  if (!B->getType()->isScalarType() &&
-      contains(RightFirst ? B->getLHS() : B->getRHS()))
+  const bool Assigns = B->isAssignmentOp(),
+             RightFirst =
+                 takesRightFirst(*B) || (Assigns && isFixed(B->getLHS()));
+  Code Values[2];
+  if (Assigns && !B->getType()->isScalarType() &&
+      asksFor(RightFirst ? B->getLHS() : B->getRHS()))
     return fail("a structure would have to be kept");
   const Expr *First = RightFirst ? B->getRHS() : B->getLHS();
   const Expr *Second = RightFirst ? B->getLHS() : B->getRHS();
   if (!splitInOrder({First, Second}, P.Before, Values))
     return false;
-  P.Value = Values[RightFirst] + Operator + Values[!RightFirst];
+  P.Value = c::quote("$0 $1 $2", Values[RightFirst], B->getOpcodeStr(),
+                     Values[!RightFirst]);
   return true;
 }
 
@@ -267,18 +248,17 @@ bool PartFinder::splitLogical(const BinaryOperator *B, Parts &P) {
     return false;
   P.Before = std::move(Left.Before);
   bool IsAnd = B->getOpcode() == BO_LAnd;
-  if (!contains(B->getRHS())) {
-    P.Value = Left.Value + (IsAnd ? " && " : " || ") + Right.Value;
+  if (!asksFor(B->getRHS())) {
+    P.Value = c::quote("$0 $1 $2", Left.Value, B->getOpcodeStr(), Right.Value);
     return true;
   }
-  std::string Name;
+  Code Name;
   if (!variable(Unit.Context.IntTy, Name))
     return false;
-  P.Before.push_back((IsAnd ? "if (" : "if (!(") + Left.Value +
-                     (IsAnd ? ") {" : ")) {"));
-  P.Before.insert(P.Before.end(), Right.Before.begin(), Right.Before.end());
-  P.Before.push_back(Name + " = !!(" + Right.Value + "); } else " + Name +
-                     (IsAnd ? " = 0;" : " = 1;"));
+  Right.Before.push_back(c::quote("$0 = !!($1)", Name, Right.Value));
+  P.Before.push_back(c::statements(
+      IsAnd ? "if ($0) $1 else $2 = 0;" : "if (!($0)) $1 else $2 = 1;",
+      Left.Value, c::braces(c::sequence(Right.Before)), Name));
   P.Value = Name;
   return true;
 }
@@ -290,34 +270,25 @@ bool PartFinder::splitConditional(const ConditionalOperator *C, Parts &P,
     return false;
   P.Before = std::move(Cond.Before);
   bool HasValue = Used && !C->getType()->isVoidType();
-  if (HasValue && !contains(C->getTrueExpr()) && !contains(C->getFalseExpr())) {
-    P.Value = Cond.Value + " ? " + text(C->getTrueExpr()) + " : " +
-              text(C->getFalseExpr());
+  if (HasValue && !asksFor(C->getTrueExpr()) && !asksFor(C->getFalseExpr())) {
+    P.Value = c::quote("$0 ? $1 : $2", Cond.Value, text(C->getTrueExpr()),
+                       text(C->getFalseExpr()));
     return true;
   }
-  std::string Name;
+  Code Name;
   if (HasValue && !variable(C->getType(), Name))
     return false;
-  P.Before.push_back("if (" + Cond.Value + ") {");
+  Codes Arms;
   for (const Expr *Arm : {C->getTrueExpr(), C->getFalseExpr()}) {
     Parts Of;
-    std::vector<std::string> Statements;
-    if (HasValue) {
-      if (!split(Arm, Of, /*Used=*/true))
-        return false;
-      Statements = std::move(Of.Before);
-      Statements.push_back(Name + " = " + Of.Value + ";");
-    } else if (!splitStatement(Arm, Statements)) {
+    if (!(HasValue ? split(Arm, Of, /*Used=*/true)
+                   : splitStatement(Arm, Of.Before)))
       return false;
-    }
-    bool IsFirst = Arm == C->getTrueExpr();
-    if (!IsFirst && Statements.empty())
-      break;
-    if (!IsFirst)
-      P.Before.back() += " else {";
-    P.Before.insert(P.Before.end(), Statements.begin(), Statements.end());
-    P.Before.push_back("}");
+    if (HasValue)
+      Of.Before.push_back(c::assign(Name, Of.Value));
+    Arms.push_back(c::sequence(Of.Before));
   }
+  P.Before.push_back(c::ifThen(Cond.Value, Arms[0], Arms[1]));
   P.Value = Name;
   return true;
 }
@@ -325,22 +296,22 @@ bool PartFinder::splitConditional(const ConditionalOperator *C, Parts &P,
 /// GNU's `a ?: b`, as `c ? c : b` where c is the value of a.
 bool PartFinder::splitElvis(const BinaryConditionalOperator *C, Parts &P) {
   Parts Common, Other;
-  std::string Cond, Name;
+  Code Cond, Name;
   if (!split(C->getCommon(), Common, /*Used=*/true) ||
       !split(C->getFalseExpr(), Other, /*Used=*/true) ||
       !variable(C->getCommon()->getType(), Cond))
     return false;
   P.Before = std::move(Common.Before);
-  P.Before.push_back(Cond + " = " + Common.Value + ";");
-  if (!contains(C->getFalseExpr())) {
-    P.Value = "(" + Cond + " ? " + Cond + " : " + Other.Value + ")";
+  P.Before.push_back(c::assign(Cond, Common.Value));
+  if (!asksFor(C->getFalseExpr())) {
+    P.Value = c::quote("($0 ? $0 : $1)", Cond, Other.Value);
     return true;
   }
   if (!variable(C->getType(), Name))
     return false;
-  P.Before.push_back("if (" + Cond + ") " + Name + " = " + Cond + "; else {");
-  P.Before.insert(P.Before.end(), Other.Before.begin(), Other.Before.end());
-  P.Before.push_back(Name + " = " + Other.Value + "; }");
+  Other.Before.push_back(c::assign(Name, Other.Value));
+  P.Before.push_back(c::statements("if ($0) $1 = $0; else $2", Cond, Name,
+                                   c::braces(c::sequence(Other.Before))));
   P.Value = Name;
   return true;
 }
@@ -349,18 +320,14 @@ bool PartFinder::splitCall(const CallExpr *Call, Parts &P, bool Used) {
   // Clang evaluates arguments in their order, and the function before them.
   std::vector<const Expr *> InOrder = {Call->getCallee()};
   InOrder.insert(InOrder.end(), Call->arg_begin(), Call->arg_end());
-  std::vector<std::string> Values(InOrder.size());
+  Codes Values(InOrder.size());
   if (!splitInOrder(InOrder, P.Before, Values))
     return false;
-  if (const FunctionDecl *Helper = helper(Call)) {
-    writeOut(*Helper, *Call, ArrayRef<std::string>(Values).drop_front(), P,
-             Used);
-    return true;
-  }
-  P.Value = Values[0] + "(";
-  for (size_t I = 1; I < Values.size(); ++I)
-    P.Value += (I > 1 ? ", " : "") + Values[I];
-  P.Value += ")";
+  const ArrayRef<Code> Arguments = ArrayRef<Code>(Values).drop_front();
+  if (const FunctionDecl *Helper = helper(Call))
+    writeOut(*Helper, *Call, Arguments, P, Used);
+  else
+    P.Value = c::call(Values[0], Arguments);
   return true;
 }
 

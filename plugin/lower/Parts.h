@@ -27,8 +27,8 @@
 namespace transver {
 
 struct Parts {
-  std::vector<std::string> Before; ///< statements
-  std::string Value;               ///< an expression; empty: there is none
+  Codes Before; ///< steps
+  Code Value;   ///< an expression; empty: there is none
 };
 
 /// Finds the parts of the full expressions of one function.
@@ -36,26 +36,22 @@ class PartFinder {
 public:
   PartFinder(LoweredUnit &Unit, const clang::FunctionDecl &F);
 
-  /// Whether the reader cannot take E as it is.
+  /// Whether E, which may be null, has parts: the reader cannot take it as it is.
   bool asksFor(const clang::Expr *E);
   /// The parts of E; false, with Why, if there are none that do the same. Not
   /// Used: nobody wants the value.
   bool split(const clang::Expr *E, Parts &P, bool Used);
   /// The same of what is a statement, or an operand whose value is dropped.
-  bool splitStatement(const clang::Expr *E, std::vector<std::string> &Into);
+  bool splitStatement(const clang::Expr *E, Codes &Into);
 
-  /// Declarations of the variables since the last call, as statements.
-  std::vector<std::string> takeDeclarations() {
-    return std::exchange(Declarations, {});
-  }
+  /// Declarations of the variables since the last call, as steps.
+  Codes takeDeclarations() { return std::exchange(Declarations, {}); }
   /// Why the last split failed.
   std::string Why;
 
 private:
-  bool contains(const clang::Expr *E);
-  bool splitInOrder(llvm::ArrayRef<const clang::Expr *> InOrder,
-                    std::vector<std::string> &Before,
-                    llvm::MutableArrayRef<std::string> Values);
+  bool splitInOrder(llvm::ArrayRef<const clang::Expr *> InOrder, Codes &Before,
+                    llvm::MutableArrayRef<Code> Values);
   bool splitBinary(const clang::BinaryOperator *B, Parts &P, bool Used);
   bool splitLogical(const clang::BinaryOperator *B, Parts &P);
   bool splitConditional(const clang::ConditionalOperator *C, Parts &P,
@@ -69,22 +65,20 @@ private:
   /// The function of the weave that Call calls, if its body can stand for the
   /// call; else null.
   const clang::FunctionDecl *helper(const clang::CallExpr *Call);
-  bool isDeclaredBefore(const clang::NamedDecl &D) const;
-  bool canStandForCalls(const clang::FunctionDecl &Helper);
   void writeOut(const clang::FunctionDecl &Helper, const clang::CallExpr &Call,
-                llvm::ArrayRef<std::string> Arguments, Parts &P, bool Used);
+                llvm::ArrayRef<Code> Arguments, Parts &P, bool Used);
   bool canBeParameter(const clang::Expr *Argument,
                       const clang::ParmVarDecl &Parameter,
                       const llvm::StringSet<> &Names);
 
   bool holdsItsValue(const clang::Expr *E,
                      llvm::ArrayRef<const clang::Expr *> Meanwhile);
-  bool variable(clang::QualType Type, std::string &Name);
+  bool variable(clang::QualType Type, Code &Name);
   bool fail(const char *Reason) {
     Why = Reason;
     return false;
   }
-  std::string text(const clang::Stmt *S) const {
+  Code text(const clang::Stmt *S) const {
     return Unit.Tokens.text(Unit.rangeOf(*S));
   }
 
@@ -93,7 +87,7 @@ private:
   llvm::DenseMap<const clang::Expr *, bool> Contains;
   llvm::DenseMap<const clang::FunctionDecl *, bool> StandsForCalls;
   Locals Own;
-  std::vector<std::string> Declarations;
+  Codes Declarations;
 };
 
 } // namespace transver

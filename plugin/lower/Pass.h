@@ -49,7 +49,7 @@ struct LoweredUnit {
   const Primitives &Says;
   Names Fresh;
   EditSet Edits;
-  std::vector<std::string> Prologue, Epilogue;
+  Codes Prologue, Epilogue; ///< lines for the top of the text, and for its end
   std::vector<Kept> Left;
   bool Again = false; ///< this pass has more to do in the text that it made
 

@@ -23,20 +23,19 @@ constexpr const char *Assume = "__VERIFIER_assume", *Error = "reach_error",
                      *NondetPrefix = "__VERIFIER_nondet_";
 
 /// Text with each `$LETTER` replaced by what is given for it.
-std::string filledIn(StringRef Text,
-                     llvm::ArrayRef<std::pair<char, std::string>> Values) {
-  std::string Result;
+Code filledIn(StringRef Text, llvm::ArrayRef<std::pair<char, Code>> Values) {
+  Codes Parts;
   while (!Text.empty()) {
     auto [Before, Rest] = Text.split('$');
-    Result += Before;
+    Parts.push_back(Before);
     if (Rest.empty())
       break;
     for (const auto &[Letter, Value] : Values)
       if (Letter == Rest.front())
-        Result += Value;
+        Parts.push_back(Value);
     Text = Rest.drop_front();
   }
-  return Result;
+  return c::paste(Parts);
 }
 
 /// Whether Name ends the program at once, without what `exit` does before: verifiers
@@ -45,13 +44,13 @@ bool endsAtOnce(StringRef Name) {
   return Name == "_exit" || Name == "_Exit" || Name == "quick_exit";
 }
 
-/// `int f(void)` as the program declares F, with names p0, … for parameters.
-std::string heading(const FunctionDecl &F, const ASTContext &Context) {
-  std::string Text = F.getNameAsString() + "(";
-  for (unsigned I = 0; I < F.getNumParams(); ++I)
-    Text += (I ? ", " : "") +
-            transver::declare(F.getParamDecl(I)->getType(), "c", Context);
-  Text += F.getNumParams() ? ")" : "void)";
+/// `int f(void)` as the program declares F; a parameter is called `c`.
+Code heading(const FunctionDecl &F, const ASTContext &Context) {
+  Codes Parameters;
+  for (const ParmVarDecl *P : F.parameters())
+    Parameters.push_back(transver::declare(P->getType(), "c", Context));
+  std::string Text =
+      c::call(F.getName(), F.param_empty() ? Codes{"void"} : Parameters).str();
   PrintingPolicy Policy = Context.getPrintingPolicy();
   Policy.Bool = false;
   F.getReturnType().getAsStringInternal(Text, Policy);
@@ -114,7 +113,7 @@ public:
         writeInput(*F);
     if (Says.Valid)
       for (const DeclRefExpr *E : Found.AsksValid)
-        Unit.Edits.replace(Unit.rangeOf(*E), {Piece::text(Says.Valid)});
+        Unit.Edits.replace(Unit.rangeOf(*E), Says.Valid);
     AsksValid = !Found.AsksValid.empty();
     if (Says.Stop)
       for (const CallExpr *Call : Found.Assumptions)
@@ -133,8 +132,7 @@ private:
       if ((Of.consume_front(NondetPrefix) || Of.consume_front("nondet_")) &&
           Of != "memory" && Of != inputName(F->getReturnType()))
         Unit.Prologue.push_back(
-            ("#define " + F->getName() + " " + F->getName() + "_of_program")
-                .str());
+            c::quote("#define $0 $0_of_program", F->getName()));
     }
   }
 
@@ -144,15 +142,16 @@ private:
     StringRef(Says.Declarations).split(Lines, '\n', -1, false);
     if (Says.Valid)
       Lines.push_back(AsksValid ? Says.WithValid : Says.WithoutValid);
-    std::string Comment;
+    Code Comment;
     for (StringRef Line : Lines) {
       StringRef Name = Line.split('(').first.rsplit(' ').second;
+      const auto Calls = [&](StringRef Form) { return Form.contains(Name); };
       if (compat::startsWith(Line, "#"))
-        Unit.Prologue.push_back(Line.str());
+        Unit.Prologue.push_back(Line);
       else if (compat::startsWith(Line, "/*"))
-        Comment = Line.str() + "\n";
-      else if (StringRef(Written).contains(Name) && !isDeclared(Name))
-        Unit.Prologue.push_back(Comment + Line.str());
+        Comment = Line;
+      else if (llvm::any_of(Said, Calls) && !isDeclared(Name))
+        Unit.Prologue.push_back(c::list({Comment, Line}, "\n"));
     }
   }
 
@@ -177,18 +176,22 @@ private:
     return false;
   }
 
-  void define(std::string Text) {
-    Written += Text;
-    Unit.Epilogue.push_back(std::move(Text));
+  /// Form, one of the profile's, with Values.
+  Code say(StringRef Form, ArrayRef<std::pair<char, Code>> Values = {}) {
+    Said.push_back(Form);
+    return filledIn(Form, Values);
   }
+  void define(const Code &Text) { Unit.Epilogue.push_back(Text); }
 
   void writeError(const FunctionDecl &F) {
     if (!Says.Error)
       return;
     const FunctionDecl *Definition = nullptr;
     if (!F.hasBody(Definition)) {
-      define(heading(F, Unit.Context) + " { " + Says.Error +
-             (F.getReturnType()->isVoidType() ? " }" : " for (;;) ; }"));
+      define(c::statements(F.getReturnType()->isVoidType()
+                               ? "$0 { $1 }"
+                               : "$0 { $1 for (;;) ; }",
+                           heading(F, Unit.Context), say(Says.Error)));
       return;
     }
     // That it is called is the error, whatever it does.
@@ -196,8 +199,7 @@ private:
         Unit.Tokens.indexOf(Definition->getBody()->getBeginLoc());
     if (Brace == Unit.Tokens.size())
       return;
-    Unit.Edits.insertAfter(Brace, std::string(" ") + Says.Error);
-    Written += Says.Error;
+    Unit.Edits.insertAfter(Brace, c::quote(" $0", say(Says.Error)));
   }
 
   void writeAssume(const FunctionDecl &F) {
@@ -210,24 +212,24 @@ private:
                 "it is declared with other parameters");
       return;
     }
-    std::string Body = Says.Assume
-                           ? std::string(Says.Assume)
-                           : "{ if (!c) " + std::string(Says.Stop) + " }";
-    std::string Head = heading(F, Unit.Context);
+    const Code Body = Says.Assume
+                          ? say(Says.Assume, {{'C', "c"}})
+                          : c::statements("{ if (!c) $0 }", say(Says.Stop));
+    Code Head = heading(F, Unit.Context);
     // Who calls it without a declaration has made it return an int.
     if (!Fits)
       Head = transver::declare(F.getReturnType(), "__VERIFIER_assume(int c)",
                                Unit.Context);
-    if (F.getReturnType()->isScalarType())
-      Body = "{ " + Body + " return 0; }";
-    define(Head + " " + Body);
+    define(c::statements(
+        F.getReturnType()->isScalarType() ? "$0 { $1 return 0; }" : "$0 $1",
+        Head, Body));
   }
 
   void writeEnd(const FunctionDecl &F) {
     if (!Says.Assume || F.hasBody() || !F.isReferenced())
       return;
-    const auto [Before, After] = StringRef(Says.Assume).split("(c)");
-    define(heading(F, Unit.Context) + " " + (Before + "(0)" + After).str());
+    define(c::statements("$0 $1", heading(F, Unit.Context),
+                         say(Says.Assume, {{'C', 0}})));
   }
 
   /// `void __VERIFIER_nondet_memory(void *block, size_t size)`; false if F is
@@ -238,12 +240,11 @@ private:
         !F.getParamDecl(0)->getType()->isPointerType() ||
         !F.getParamDecl(1)->getType()->isIntegerType())
       return false;
-    std::string Head = "void __VERIFIER_nondet_memory(";
-    for (unsigned I = 0; I < 2; ++I)
-      Head += (I ? ", " : "") + transver::declare(F.getParamDecl(I)->getType(),
-                                                  I ? "size" : "block",
-                                                  Unit.Context);
-    define(filledIn(Says.NondetMemory, {{'N', "memory"}, {'F', Head + ")"}}));
+    const Code Head = c::quote(
+        "void __VERIFIER_nondet_memory($0, $1)",
+        transver::declare(F.getParamDecl(0)->getType(), "block", Unit.Context),
+        transver::declare(F.getParamDecl(1)->getType(), "size", Unit.Context));
+    define(say(Says.NondetMemory, {{'N', "memory"}, {'F', Head}}));
     return true;
   }
 
@@ -265,7 +266,7 @@ private:
       Suffix = (Name + "_" + std::to_string(Number)).str();
       Own = "nondet_" + Suffix;
     }
-    define(filledIn(
+    define(say(
         IsBool ? Says.NondetBool : Says.Nondet,
         {{'N', Suffix},
          {'O', Name.str()},
@@ -284,16 +285,14 @@ private:
     if (All.End == Unit.Tokens.size() || !Unit.Tokens[All.End].is(tok::semi))
       return;
     ++All.End; // with the `;`, which an `else` may follow
-    Written += Says.Stop;
-    Unit.Edits.replace(All,
-                       {Piece::text("{ if (!("), Piece::tokens(Argument),
-                        Piece::text(std::string(")) ") + Says.Stop + " }")});
+    Unit.Edits.replace(All, c::statements("{ if (!($0)) $1 }",
+                                          c::tokens(Argument), say(Says.Stop)));
   }
 
   LoweredUnit &Unit;
   const Primitives &Says;
   bool AsksValid = false;
-  std::string Written; ///< all that may name what Declarations declare
+  std::vector<StringRef> Said; ///< the forms that are used
 };
 
 } // namespace

@@ -15,7 +15,6 @@
 #include "Compat.h"
 #include "lower/Parts.h"
 #include "support/Visitor.h"
-#include "llvm/ADT/StringExtras.h"
 
 using namespace clang;
 
@@ -67,13 +66,13 @@ private:
   /// What is written before a statement, and behind it.
   struct Frame {
     const Stmt *S;
-    std::vector<std::string> Before;
+    Codes Before;
     bool IsBlock = false; ///< Before has begun a block
   };
 
   /// Puts the parts of E, which S evaluates first, in place: what is before
   /// goes to Into, and the value to where E stands. False if nothing changes.
-  bool place(const Expr *E, std::vector<std::string> &Into);
+  bool place(const Expr *E, Codes &Into);
   /// Says that E stays, and looks at the statements in it.
   void stays(const Expr *E);
   /// The same of all in a statement that is not looked at.
@@ -89,13 +88,20 @@ private:
   void visitFor(const ForStmt *S);
   /// Whether Body can be left for what comes next; then its `continue`s go to
   /// Label, which is new if there are any.
-  bool redirect(const Stmt *Body, std::string &Label);
+  bool redirect(const Stmt *Body, Code &Label);
 
   /// The last token of a statement, with its `;`.
   TokenIndex endOf(const Stmt *S) const;
   TokenIndex beginOf(const Stmt *S) const { return Unit.rangeOf(*S).Begin; }
-  static std::string line(const std::vector<std::string> &Statements) {
-    return llvm::join(Statements, " ");
+  static Code line(ArrayRef<Code> Steps) {
+    return c::statement(c::sequence(Steps));
+  }
+  /// What a `continue` goes to, if there is such a Label.
+  static Code target(const Code &Label) {
+    return Label.empty() ? Code() : c::statements("$0: ; ", Label);
+  }
+  static Code leaveUnless(const Code &Condition) {
+    return c::statements("if (!($0)) break;", Condition);
   }
 
   LoweredUnit &Unit;
@@ -165,7 +171,7 @@ void Splitter::stays(const Expr *E) {
   visitInside(E);
 }
 
-bool Splitter::place(const Expr *E, std::vector<std::string> &Into) {
+bool Splitter::place(const Expr *E, Codes &Into) {
   if (!Finder.asksFor(E)) {
     visitInside(E);
     return false;
@@ -176,19 +182,19 @@ bool Splitter::place(const Expr *E, std::vector<std::string> &Into) {
     stays(E);
     return false;
   }
-  Into.insert(Into.end(), P.Before.begin(), P.Before.end());
-  Unit.Edits.replace(Unit.rangeOf(*E), {Piece::text(P.Value)});
+  Into.append(P.Before);
+  Unit.Edits.replace(Unit.rangeOf(*E), P.Value);
   return true;
 }
 
 void Splitter::open(Frame &F) {
-  std::vector<std::string> Declared = Finder.takeDeclarations();
+  Codes Declared = Finder.takeDeclarations();
   if (Declared.empty() && F.Before.empty())
     return;
   F.IsBlock = true;
   Unit.Edits.insertLine(beginOf(F.S),
-                        "{ " + line(Declared) + (Declared.empty() ? "" : " ") +
-                            line(F.Before),
+                        c::quote(Declared.empty() ? "{ $1" : "{ $0 $1",
+                                 line(Declared), line(F.Before)),
                         /*BeforePragmas=*/true);
 }
 
@@ -251,30 +257,28 @@ void Splitter::visitExpr(const Expr *E, bool InBlock) {
     visitInside(E);
     return;
   }
-  std::vector<std::string> Statements;
+  Codes Statements;
   if (!Finder.splitStatement(E, Statements)) {
     (void)Finder.takeDeclarations();
     stays(E);
     return;
   }
-  // The last one takes the `;` that is there.
-  std::string Last;
-  if (!Statements.empty() && Statements.back().back() == ';') {
-    Last = std::move(Statements.back());
-    Last.pop_back();
-    Statements.pop_back();
-  }
+  // The last one takes the `;` that is there, if it needs one.
+  Code Last;
+  if (!Statements.empty() && !Statements.back().is(c::Kind::Statements) &&
+      !Statements.back().is(c::Kind::If))
+    Last = Statements.pop_back_val();
   bool NeedsBlock = !InBlock;
   Frame F{E, std::move(Statements), false};
-  std::vector<std::string> Declared = Finder.takeDeclarations();
+  Codes Declared = Finder.takeDeclarations();
   NeedsBlock |= !Declared.empty();
-  std::string Text =
-      line(Declared) + (Declared.empty() ? "" : " ") + line(F.Before);
-  if (NeedsBlock)
-    Text = "{ " + Text;
+  const Code Text = c::quote(!Declared.empty() ? "{ $0 $1"
+                             : NeedsBlock      ? "{ $1"
+                                               : "$1",
+                             line(Declared), line(F.Before));
   if (!F.Before.empty() || NeedsBlock)
     Unit.Edits.insertLine(beginOf(E), Text, /*BeforePragmas=*/true);
-  Unit.Edits.replace(Unit.rangeOf(*E), {Piece::text(Last)});
+  Unit.Edits.replace(Unit.rangeOf(*E), Last);
   F.IsBlock = NeedsBlock;
   close(F);
 }
@@ -344,39 +348,38 @@ void Splitter::visitDecl(const DeclStmt *S, bool InBlock) {
     return;
   }
 
-  std::vector<std::string> Before;
+  Codes Before;
   Parts Ahead;
   bool Splits = !CanBeAhead || Finder.split(Variables[First]->getInit(), Ahead,
                                             /*Used=*/true);
-  std::vector<std::string> Declared = Finder.takeDeclarations();
+  Codes Declared = Finder.takeDeclarations();
   for (const VarDecl *V : Moved) {
     Parts P;
     Splits = Splits && Finder.split(V->getInit(), P, /*Used=*/true);
-    Before.insert(Before.end(), P.Before.begin(), P.Before.end());
-    Before.push_back(V->getName().str() + " = " + P.Value + ";");
+    Before.append(P.Before);
+    Before.push_back(c::assign(V->getName(), P.Value));
   }
-  std::vector<std::string> DeclaredBehind = Finder.takeDeclarations();
+  Codes DeclaredBehind = Finder.takeDeclarations();
   if (!Splits) {
     Stays(nullptr);
     return;
   }
   if (CanBeAhead) {
-    Unit.Edits.replace(Unit.rangeOf(*Variables[First]->getInit()),
-                       {Piece::text(Ahead.Value)});
-    Declared.insert(Declared.end(), Ahead.Before.begin(), Ahead.Before.end());
+    Unit.Edits.replace(Unit.rangeOf(*Variables[First]->getInit()), Ahead.Value);
+    Declared.append(Ahead.Before);
     if (!Declared.empty())
       Unit.Edits.insertLine(beginOf(S), line(Declared), true);
   }
   for (const VarDecl *V : Moved) {
     TokenRange Init = Unit.rangeOf(*V->getInit());
-    Unit.Edits.replace({Init.Begin - 1, Init.End}, {Piece::text("")}); // `=`
+    Unit.Edits.replace({Init.Begin - 1, Init.End}, Code()); // `=`
   }
-  DeclaredBehind.insert(DeclaredBehind.end(), Before.begin(), Before.end());
+  DeclaredBehind.append(Before);
   if (!Moved.empty())
-    Unit.Edits.insertAfter(endOf(S), " " + line(DeclaredBehind));
+    Unit.Edits.insertAfter(endOf(S), c::quote(" $0", line(DeclaredBehind)));
 }
 
-bool Splitter::redirect(const Stmt *Body, std::string &Label) {
+bool Splitter::redirect(const Stmt *Body, Code &Label) {
   ContinueFinder Finder;
   Finder.TraverseStmt(const_cast<Stmt *>(Body));
   if (Finder.Found.empty())
@@ -385,7 +388,7 @@ bool Splitter::redirect(const Stmt *Body, std::string &Label) {
     return false;
   Label = Unit.Fresh.fresh("next");
   for (const ContinueStmt *C : Finder.Found)
-    Unit.Edits.replace(Unit.rangeOf(*C), {Piece::text("goto " + Label)});
+    Unit.Edits.replace(Unit.rangeOf(*C), c::quote("goto $0", Label));
   return true;
 }
 
@@ -400,11 +403,11 @@ void Splitter::visitWhile(const WhileStmt *S) {
     return;
   }
   open(F);
-  Unit.Edits.replace(Unit.rangeOf(*Cond), {Piece::text("1")});
-  Unit.Edits.insertLine(beginOf(S->getBody()),
-                        "{ " + line(P.Before) + " if (!(" + P.Value +
-                            ")) break;",
-                        /*BeforePragmas=*/true);
+  Unit.Edits.replace(Unit.rangeOf(*Cond), "1");
+  Unit.Edits.insertLine(
+      beginOf(S->getBody()),
+      c::quote("{ $0 $1", line(P.Before), leaveUnless(P.Value)),
+      /*BeforePragmas=*/true);
   visit(S->getBody());
   Unit.Edits.insertAfter(endOf(S->getBody()), " }");
   close(F);
@@ -413,7 +416,7 @@ void Splitter::visitWhile(const WhileStmt *S) {
 void Splitter::visitDo(const DoStmt *S) {
   Frame F{S, {}, false};
   Parts P;
-  std::string Next;
+  Code Next;
   const Expr *Cond = S->getCond();
   bool Splits = Finder.asksFor(Cond) && Finder.split(Cond, P, /*Used=*/true);
   if (Splits && !redirect(S->getBody(), Next)) {
@@ -430,9 +433,8 @@ void Splitter::visitDo(const DoStmt *S) {
   Unit.Edits.insertLine(beginOf(S->getBody()), "{", /*BeforePragmas=*/true);
   visit(S->getBody());
   Unit.Edits.insertAfter(endOf(S->getBody()),
-                         (Next.empty() ? " " : " " + Next + ": ; ") +
-                             line(P.Before) + " }");
-  Unit.Edits.replace(Unit.rangeOf(*Cond), {Piece::text(P.Value)});
+                         c::quote(" $0$1 }", target(Next), line(P.Before)));
+  Unit.Edits.replace(Unit.rangeOf(*Cond), P.Value);
   close(F);
 }
 
@@ -440,10 +442,10 @@ void Splitter::visitFor(const ForStmt *S) {
   Frame F{S, {}, false};
   // What is evaluated once.
   if (const auto *Init = dyn_cast_or_null<Expr>(S->getInit())) {
-    std::vector<std::string> Statements;
+    Codes Statements;
     if (Finder.asksFor(Init) && Finder.splitStatement(Init, Statements)) {
       F.Before = std::move(Statements);
-      Unit.Edits.replace(Unit.rangeOf(*Init), {Piece::text(" ")});
+      Unit.Edits.replace(Unit.rangeOf(*Init), " ");
     } else {
       stays(Init);
     }
@@ -460,8 +462,8 @@ void Splitter::visitFor(const ForStmt *S) {
         }
   }
   // What is evaluated in each round.
-  std::vector<std::string> First, Last;
-  std::string Next;
+  Codes First, Last;
+  Code Next;
   Parts P;
   const Expr *Cond = S->getCond(), *Inc = S->getInc();
   bool SplitsCond = Cond && Finder.asksFor(Cond);
@@ -483,19 +485,19 @@ void Splitter::visitFor(const ForStmt *S) {
   open(F);
   if (SplitsCond) {
     First = std::move(P.Before);
-    First.push_back("if (!(" + P.Value + ")) break;");
-    Unit.Edits.replace(Unit.rangeOf(*Cond), {Piece::text(" ")});
+    First.push_back(leaveUnless(P.Value));
+    Unit.Edits.replace(Unit.rangeOf(*Cond), " ");
   }
   if (SplitsInc)
-    Unit.Edits.replace(Unit.rangeOf(*Inc), {Piece::text(" ")});
+    Unit.Edits.replace(Unit.rangeOf(*Inc), " ");
   if (SplitsCond || SplitsInc)
-    Unit.Edits.insertLine(beginOf(S->getBody()), "{ " + line(First) + " {",
+    Unit.Edits.insertLine(beginOf(S->getBody()),
+                          c::quote("{ $0 {", line(First)),
                           /*BeforePragmas=*/true);
   visit(S->getBody());
   if (SplitsCond || SplitsInc)
     Unit.Edits.insertAfter(endOf(S->getBody()),
-                           (Next.empty() ? " } " : " } " + Next + ": ; ") +
-                               line(Last) + " }");
+                           c::quote(" } $0$1 }", target(Next), line(Last)));
   close(F);
 }
 

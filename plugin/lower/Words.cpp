@@ -66,7 +66,7 @@ public:
     // declaration.
     if (Range.End < Unit.Tokens.size() && Unit.Tokens[Range.End].is(tok::semi))
       ++Range.End;
-    Unit.Edits.replace(Range, {Piece::text("")});
+    Unit.Edits.replace(Range, Code());
     return true;
   }
 
@@ -77,8 +77,7 @@ public:
     TokenRange All = Unit.rangeOf(*E),
                Result = Unit.rangeOf(*E->getResultExpr());
     if (!All.empty() && !Result.empty())
-      Unit.Edits.replace(
-          All, {Piece::text("("), Piece::tokens(Result), Piece::text(")")});
+      Unit.Edits.replace(All, c::parens(c::tokens(Result)));
     return true;
   }
 
@@ -90,8 +89,7 @@ public:
       return true;
     TokenRange All = Unit.rangeOf(*E), Value = Unit.rangeOf(*E->getArg(0));
     if (!All.empty() && !Value.empty())
-      Unit.Edits.replace(All, {Piece::text("((long)("), Piece::tokens(Value),
-                               Piece::text("))")});
+      Unit.Edits.replace(All, c::quote("((long)($0))", c::tokens(Value)));
     return true;
   }
 
@@ -150,13 +148,13 @@ void dropWords(LoweredUnit &Unit) {
   for (TokenIndex I = 0; I < Tokens.size(); ++I) {
     const Token &Tok = Tokens[I];
     if (Tok.is(tok::kw___extension__)) {
-      Unit.Edits.replace({I, I + 1}, {Piece::text("")});
+      Unit.Edits.replace({I, I + 1}, Code());
     } else if (Tok.is(tok::kw___attribute)) {
       bool IsEmpty;
       std::string Names;
       TokenIndex End = endOfAttribute(Tokens, I, IsEmpty, Names);
       if (IsEmpty)
-        Unit.Edits.replace({I, End}, {Piece::text("")});
+        Unit.Edits.replace({I, End}, Code());
       else if (Names != "noreturn" && Names != "__noreturn__" &&
                !SM.isInSystemHeader(Tok.getLocation()))
         Unit.keep(Tok.getLocation(), "attribute '" + Names + "'",
@@ -164,7 +162,7 @@ void dropWords(LoweredUnit &Unit) {
       I = End - 1;
     } else if (const char *Standard =
                    standardSpelling(Tok, Tokens.spelling(I))) {
-      Unit.Edits.replace({I, I + 1}, {Piece::text(Standard)});
+      Unit.Edits.replace({I, I + 1}, Standard);
     }
   }
   WordDropper Dropper(Unit);
@@ -172,7 +170,7 @@ void dropWords(LoweredUnit &Unit) {
   for (TokenIndex I = 0; !Dropper.HasThreads && I < Tokens.size(); ++I)
     if (Tokens[I].isOneOf(tok::kw__Thread_local, tok::kw_thread_local,
                           tok::kw___thread))
-      Unit.Edits.replace({I, I + 1}, {Piece::text("")});
+      Unit.Edits.replace({I, I + 1}, Code());
 }
 
 } // namespace transver

@@ -28,7 +28,7 @@ constexpr Primitives ForCBMC = {
     "#pragma CPROVER check disable \"undefined-shift\"",
     "__CPROVER_assert(0, \"reach_error\");",
     nullptr,
-    "{ __CPROVER_assume(c); }",
+    "{ __CPROVER_assume($C); }",
     "extern $T nondet_$N(void);\n"
     "$F { $V = nondet_$N(); __CPROVER_input(\"$T\", value); return value; }",
     "extern unsigned char nondet_$N(void);\n"
@@ -48,7 +48,7 @@ constexpr Primitives ForESBMC = {
     "extern void __ESBMC_assume(_Bool);",
     "__ESBMC_assert(0, \"reach_error\");",
     nullptr,
-    "{ __ESBMC_assume(c); }",
+    "{ __ESBMC_assume($C); }",
     "extern $T nondet_transver_$O(void);\n"
     "$T __transver_input_$O;\n"
     "$F { __transver_input_$O = nondet_transver_$O(); return "

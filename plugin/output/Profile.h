@@ -60,8 +60,8 @@ constexpr unsigned NoArgument = 0xfa49;
 
 /// How the three primitives are written. In these texts $O is the name behind
 /// `__VERIFIER_nondet_`, $N the same so that `nondet_$N` is free, $T the type
-/// of its values, $V a declaration of `value`, and $F the beginning of a
-/// definition: `int f(void)`.
+/// of its values, $V a declaration of `value`, $F the beginning of a
+/// definition: `int f(void)`, and $C the condition of an assumption.
 struct Primitives {
   /// What all of them need, for the top of the output; may be empty.
   const char *Declarations;

@@ -21,12 +21,6 @@ void refuse(LoweredUnit &Unit, SourceLocation Loc, const Twine &Why) {
       << Why.str();
 }
 
-StringRef runtimeText() {
-  return
-#include "transver/turns.inc"
-      ;
-}
-
 StringRef nameOf(const FunctionDecl *F) {
   return F && F->getIdentifier() ? F->getName() : "";
 }

@@ -1,7 +1,7 @@
 //===- Frame.h - The variables and the turns of one function ----*- C++ -*-===//
 //
-// The part of Resumable.cpp that knows nothing of expressions and statements: the text so
-// far, where a turn is due, and what each thread keeps of its activation.
+// The parts of Resumable.cpp that know nothing of expressions and statements: the text so
+// far, with where a turn is due, and what each thread keeps of its activation.
 //
 //===----------------------------------------------------------------------===//
 
@@ -10,12 +10,93 @@
 
 #include "support/OfWorld.h"
 #include "threads/Resumable.h"
-#include <optional>
 
 namespace transver::threads {
 
-constexpr const char *Self = "[__transver_self]", *Nothing = "(void)0";
+constexpr const char *Nothing = "(void)0";
 
+/// What the running thread has of Name.
+inline Code mine(const Code &Name) {
+  return c::quote("$0[__transver_self]", Name);
+}
+/// Lets Block lead to Times objects; to one if that is nothing.
+inline Code allocate(const Code &Block, const Code &Times = {}) {
+  return c::statements(
+      "{ $0 = (void *)malloc($1); __VERIFIER_assume($0 != 0); }", Block,
+      c::list({Times, c::quote("sizeof *$0", Block)}, " * "));
+}
+
+/// The new body of a function, line by line: its steps, and between them the places
+/// at which it is left and entered again.
+class Steps {
+public:
+  /// Adds Text on the line of At.
+  void add(const Code &Text) { Lines.emplace_back(At, Text); }
+  size_t size() const { return Lines.size(); }
+  /// The same where size() was Before.
+  void insert(size_t Before, const Code &Text) {
+    Lines.insert(Lines.begin() + Before, {At, Text});
+  }
+
+  /// Lets others have a turn, if they have had none since the last step.
+  void turn() {
+    if (std::exchange(IsDue, false))
+      add(c::statements(
+          "if (__transver_yields()) { __transver_pc[__transver_self] = $0; "
+          "__transver_away = 1; $1 __transver_at$0: __transver_away = 0; }",
+          ++Places, Leave));
+  }
+  /// Adds what leads control, or may never come back.
+  void control(const Code &Text) { turn(), add(Text); }
+  void step(const Code &Text, Notice How) {
+    if (How == Notice::Takes || How == Notice::Both)
+      turn();
+    add(Text);
+    IsDue |= IsActive && (How == Notice::Gives || How == Notice::Both);
+  }
+  /// A step with a Call in which the thread may be put off. Ends: what is done if it
+  /// never comes back.
+  void resumable(const Code &Call, const Code &Ends, Notice How) {
+    step(c::statements("__transver_at$0: $1; if (__transver_away) { $2 "
+                       "__transver_pc[__transver_self] = $0; $3 }",
+                       ++Places, Call,
+                       Ends.empty()
+                           ? Code()
+                           : c::statement(c::ifThen("__transver_ending", Ends)),
+                       Leave),
+         How);
+  }
+  /// What goes back to where the thread was put off.
+  Code dispatch() const {
+    Codes Jumps;
+    for (unsigned I = 1; I <= Places; ++I)
+      Jumps.push_back(c::quote(
+          I < Places
+              ? "if (__transver_pc[__transver_self] == $0) goto __transver_at$0"
+              : "goto __transver_at$0",
+          I));
+    return Places
+               ? c::statement(c::ifThen("__transver_away", c::sequence(Jumps)))
+               : Code();
+  }
+  Code text() const {
+    Codes All;
+    for (const auto &[Token, Text] : Lines)
+      All.push_back(c::quote("$0$1 ", c::lineOf(Token), Text));
+    return c::paste(All);
+  }
+
+  TokenIndex At = 0;
+  Code Leave = c::statements("return;");
+  bool IsActive = false; ///< there may be other threads
+  bool IsDue = false;    ///< there has been a step since the last turn
+
+private:
+  std::vector<std::pair<TokenIndex, Code>> Lines;
+  unsigned Places = 0; ///< at which it can be entered again
+};
+
+/// The variables of an activation.
 class Frame {
 public:
   bool UsesHeap = false;
@@ -26,48 +107,18 @@ protected:
       : Unit(Unit), P(P), F(F), Spelled(Spelled), IsLibrary(isOfWorld(*F.Decl)),
         IsMain(F.Decl->isMain() || F.Decl->getName() == OwnMain ||
                F.Decl->getName() == HandlersMain),
-        Each(IsMain && !F.OfOthers ? "[1]" : "[__transver_threads]") {}
+        Each(IsMain && !F.OfOthers ? "1" : "__transver_threads") {}
 
   /// A block, and the variables on the heap that it has declared so far.
   struct Scope {
     TokenRange Tokens;
-    std::vector<std::string> Blocks;
+    Codes Blocks;
     size_t Statement; ///< where the text of its current one begins
   };
 
-  void add(std::string Text) { Out.emplace_back(At, std::move(Text)); }
-  std::string text(const clang::Stmt *S) const {
-    return Spelled.of(Unit.rangeOf(*S));
-  }
-  static std::string pc() { return std::string("__transver_pc") + Self; }
-  static std::string place(unsigned N) {
-    return "__transver_at" + std::to_string(N);
-  }
-
-  // Steps, and the turns between them.
-
-  /// Lets others have a turn, if they have had none since the last step.
-  void turn() {
-    if (!std::exchange(IsDue, false))
-      return;
-    ++Places;
-    add("if (__transver_yields()) { " + pc() + " = " + std::to_string(Places) +
-        "; __transver_away = 1; " + Leave + " " + place(Places) +
-        ": __transver_away = 0; }");
-  }
-  /// Adds what leads control, or may never come back.
-  void control(std::string Text) { turn(), add(std::move(Text)); }
-  void step(std::string Text, Notice How) {
-    if (How == Notice::Takes || How == Notice::Both)
-      turn();
-    add(std::move(Text));
-    IsDue |= IsActive && (How == Notice::Gives || How == Notice::Both);
-  }
   Notice noticeOf(const clang::Expr *LValue) const {
     return !IsLibrary && P.isShared(LValue) ? Notice::Both : Notice::None;
   }
-
-  // Variables.
 
   const std::string &nameOf(const clang::VarDecl &V) {
     std::string &Name = Names[&V];
@@ -75,100 +126,96 @@ protected:
                         : Name;
   }
   bool isOnHeap(const void *Object) const { return P.escapes(Object); }
-  std::string use(const void *Object, const std::string &Name) const {
-    return isOnHeap(Object) ? "(*" + Name + Self + ")" : Name + Self;
+  Code use(const void *Object, const Code &Name) const {
+    return isOnHeap(Object) ? c::quote("(*$0)", mine(Name)) : mine(Name);
   }
-  static std::string allocate(const std::string &Block,
-                              const std::string &Times = "") {
-    return "{ " + Block + " = (void *)malloc(" + Times + "sizeof *" + Block +
-           "); __VERIFIER_assume(" + Block + " != 0); }";
+  /// Declares Name for each thread, as a T or as a pointer to one.
+  Code forEach(clang::QualType T, const Code &Name, bool IsPointer = false) {
+    return c::statements(
+        "static $0;",
+        Spelled.declare(
+            T, c::quote(IsPointer ? "(*$0[$1])" : "$0[$1]", Name, Each)));
   }
 
-  /// Declares a variable or a literal, and gives it Init, or no value.
-  void define(const void *Object, clang::QualType T, const std::string &Name,
-              const std::optional<std::string> &Init, bool IsDeclared = false) {
-    if (!IsDeclared)
-      declare(Object, T, Name);
-    const std::string To = use(Object, Name);
-    if (!Init &&
-        (isOnHeap(Object) || llvm::StringRef(Name).contains("___transver_")))
+  /// Gives a variable or a literal Init, which may be a list in braces; or no value.
+  void initialise(const void *Object, clang::QualType T, llvm::StringRef Name,
+                  const Code &Init, bool IsList) {
+    const Code To = use(Object, Name);
+    if (Init.empty() && (isOnHeap(Object) || Name.contains("___transver_")))
       return;
-    if (Init && T->isScalarType() && Init->front() != '{')
-      return add(To + " = " + *Init + ";");
+    if (!Init.empty() && T->isScalarType() && !IsList)
+      return Out.add(c::statements("$0 = $1;", To, Init));
     // An array can be assigned as a member.
-    const std::string Whole = "struct __transver_whole";
     if (T->isArrayType())
-      add("{ " + Whole + " { " + Spelled.declare(T, "all") +
-          "; } __transver_new" + (Init ? " = { " + *Init + " }" : "") + "; *(" +
-          Whole + " *)&" + To + " = __transver_new; }");
+      Out.add(
+          c::statements("{ struct __transver_whole { $0; } __transver_new$1; "
+                        "*(struct __transver_whole *)&$2 = __transver_new; }",
+                        Spelled.declare(T, "all"),
+                        Init.empty() ? Init : c::quote(" = { $0 }", Init), To));
     else
-      add("{ " + Spelled.declare(T, "__transver_new") +
-          (Init ? " = " + *Init : "") + "; " + To + " = __transver_new; }");
+      Out.add(c::statements(
+          "{ $0; $1 = __transver_new; }",
+          c::list({Spelled.declare(T, "__transver_new"), Init}, " = "), To));
   }
-  void declare(const void *Object, clang::QualType T, const std::string &Name,
+  void declare(const void *Object, clang::QualType T, const Code &Name,
                bool IsAhead = false) {
     const bool Lasts = IsMain && Scopes.size() == 1 && !F.Exits;
-    const std::string Block = Name + Self;
-    std::string Text =
-        "static " +
-        Spelled.declare(T, isOnHeap(Object) ? "(*" + Name + Each + ")"
-                                            : Name + Each) +
-        ";";
+    const Code Block = mine(Name), Itself = c::quote("$0_itself", Name);
+    Code Text = forEach(T, Name, isOnHeap(Object));
     if (isOnHeap(Object) && Lasts)
-      Text += " static " + Spelled.declare(T, Name + "_itself") + ";";
+      Text = c::statements("$0 static $1;", Text, Spelled.declare(T, Itself));
     // A literal outlives the braces that are written around a part of its statement.
-    if (IsAhead)
-      Out.insert(Out.begin() + Scopes.back().Statement, {At, Text});
-    else
-      add(Text);
+    Out.insert(IsAhead ? Scopes.back().Statement : Out.size(), Text);
     if (!isOnHeap(Object))
       return;
     if (Lasts)
-      return add(Block + " = &" + Name + "_itself;");
+      return Out.add(c::statements("$0 = &$1;", Block, Itself));
     UsesHeap = true;
-    add((IsAhead || F.FirstLabel != Plan::Many ? "if (!" + Block + ") " : "") +
-        allocate(Block));
+    Out.add(IsAhead || F.FirstLabel != Plan::Many
+                ? c::statements("if (!$0) $1", Block, allocate(Block))
+                : allocate(Block));
     Scopes.back().Blocks.push_back(Block);
   }
   /// What ends the variables of all scopes but the first Staying.
-  std::string release(size_t Staying) const {
-    std::string Text;
+  Code release(size_t Staying) const {
+    Codes All;
     for (const Scope &S : llvm::drop_begin(Scopes, Staying))
-      for (const std::string &Block : S.Blocks)
-        Text += "free((void *)" + Block + "); " + Block + " = 0; ";
-    return Text;
+      for (const Code &Block : S.Blocks)
+        All.push_back(c::statements("free((void *)$0); $0 = 0;", Block));
+    return c::statement(c::sequence(All));
   }
   void endScopes(size_t Staying) {
-    if (std::string Text = release(Staying); !Text.empty())
-      step(std::move(Text), IsLibrary ? Notice::None : Notice::Both);
+    if (const Code Text = release(Staying); !Text.empty())
+      Out.step(Text, IsLibrary ? Notice::None : Notice::Both);
   }
-  void leave(const std::string &Return) {
+  void leave(const Code &Return) {
     // (Behind main's return nobody has a turn any more.)
     if (!IsMain)
       endScopes(0);
     // The end of a thread only gives.
-    IsDue &= F.IsCalled || IsMain;
-    control(Return);
+    Out.IsDue &= F.IsCalled || IsMain;
+    Out.control(Return);
   }
 
   /// A new variable for the value of E.
-  std::string temporary(const clang::Expr *E, clang::QualType T = {}) {
+  Code temporary(const clang::Expr *E, clang::QualType T = {}) {
     if (T.isNull())
       T = Unit.Context.isPromotableBitField(const_cast<clang::Expr *>(E));
     if (T.isNull())
       T = E->getType();
     if (const auto *Atomic = T->getAs<clang::AtomicType>())
       T = Atomic->getValueType();
-    const std::string Name = Unit.Fresh.fresh("s");
-    add("static " + Spelled.declare(T, Name + Each) + ";");
-    return Name + Self;
+    const Code Name = Unit.Fresh.fresh("s");
+    Out.add(forEach(T, Name));
+    return mine(Name);
   }
   /// Does Operation, which is E, as a step; its value.
-  std::string perform(const clang::Expr *E, const std::string &Operation,
-                      Notice How, bool IsUsed) {
+  Code perform(const clang::Expr *E, const Code &Operation, Notice How,
+               bool IsUsed) {
     IsUsed &= !E->getType()->isVoidType();
-    const std::string Result = IsUsed ? temporary(E) : Nothing;
-    step(IsUsed ? Result + " = (" + Operation + ");" : Operation + ";", How);
+    const Code Result = IsUsed ? temporary(E) : Nothing;
+    Out.step(c::statements(IsUsed ? "$0 = ($1);" : "$1;", Result, Operation),
+             How);
     return Result;
   }
 
@@ -177,13 +224,8 @@ protected:
   const Plan::Function &F;
   Spelling &Spelled;
   const bool IsLibrary, IsMain;
-  const std::string Each;
-  std::string Leave = "return;";
-  std::vector<std::pair<TokenIndex, std::string>> Out; ///< on the token's line
-  TokenIndex At = 0;
-  unsigned Places = 0;   ///< at which it can be entered again
-  bool IsActive = false; ///< there may be other threads
-  bool IsDue = false;    ///< there has been a step since the last turn
+  const Code Each; ///< how many threads have its variables
+  Steps Out;
   std::vector<Scope> Scopes;
   std::map<const clang::VarDecl *, std::string> Names;
 };

@@ -25,37 +25,33 @@ public:
       nameOf(*V);
     TraverseStmt(const_cast<CompoundStmt *>(Body));
     const QualType Result = F.Decl->getReturnType();
-    At = Unit.rangeOf(*Body).Begin;
-    add("{ static unsigned __transver_pc" + Each + ";");
+    const TokenRange All = Unit.rangeOf(*Body);
+    Out.At = All.Begin;
+    Out.add(c::quote("{ static unsigned __transver_pc[$0];", Each));
     if (!Result->isVoidType()) {
-      add("static " + Spelled.declare(Result, "__transver_none") + ";");
-      Leave = "return __transver_none;";
+      Out.add(c::statements("static $0;",
+                            Spelled.declare(Result, "__transver_none")));
+      Out.Leave = c::statements("return __transver_none;");
     }
     const size_t Dispatch = Out.size();
-    add("");
-    Scopes.push_back({Unit.rangeOf(*Body), {}, 0});
+    Scopes.push_back({All, {}, 0});
     for (const ParmVarDecl *V : F.Decl->parameters())
-      if (V->isReferenced())
-        define(V, V->getType(), nameOf(*V), V->getName().str());
+      if (V->isReferenced()) {
+        declare(V, V->getType(), nameOf(*V));
+        initialise(V, V->getType(), nameOf(*V), V->getName(), /*IsList=*/false);
+      }
     unsigned Top = 0;
     for (const Stmt *S : Body->body()) {
-      IsActive = Top++ >= F.Begin;
+      Out.IsActive = Top++ >= F.Begin;
       Scopes.back().Statement = Out.size();
       statement(S);
     }
-    At = Unit.rangeOf(*Body).End - 1;
-    leave(Leave);
-    add("}");
-    std::string &Jumps = Out[Dispatch].second;
-    for (unsigned I = 1; I <= Places; ++I)
-      Jumps += (I == 1 ? "if (__transver_away) { " : "") +
-               (I < Places ? "if (" + pc() + " == " + std::to_string(I) + ") "
-                           : "") +
-               "goto " + place(I) + (I < Places ? "; " : "; }");
-    Pieces All;
-    for (auto &[Token, Text] : Out)
-      append(All, {Piece::lineOf(Token), Piece::text(Text + " ")});
-    Unit.Edits.replace(Unit.rangeOf(*Body), std::move(All));
+    Out.At = All.End - 1;
+    leave(Out.Leave);
+    Out.add("}");
+    Out.At = All.Begin;
+    Out.insert(Dispatch, Out.dispatch());
+    Unit.Edits.replace(All, Out.text());
   }
 
   bool VisitNamedDecl(NamedDecl *D) override { return Spelled.name(D), true; }
@@ -63,14 +59,14 @@ public:
     if (const VarDecl *V = namedVariable(E);
         V && V->hasLocalStorage() && Spelled.at(E->getLocation()) != " ")
       Spelled.set(E->getLocation(),
-                  lengthOf(*V) ? nameOf(*V) + Self : use(V, nameOf(*V)));
+                  lengthOf(*V) ? mine(nameOf(*V)) : use(V, nameOf(*V)));
     return true;
   }
   bool VisitUnaryExprOrTypeTraitExpr(UnaryExprOrTypeTraitExpr *E) override {
     const VarDecl *V =
         E->isArgumentType() ? nullptr : namedVariable(E->getArgumentExpr());
     if (V && lengthOf(*V) && E->getKind() == UETT_SizeOf)
-      Spelled.set(Unit.rangeOf(*E), nameOf(*V) + "_size" + Self);
+      Spelled.set(Unit.rangeOf(*E), mine(nameOf(*V) + "_size"));
     return true;
   }
 
@@ -78,21 +74,21 @@ private:
   /// Where `break` or `continue` goes.
   struct Target {
     size_t Scopes;
-    std::string Label;
+    Code Label;
   };
+
+  Code text(const Stmt *S) const { return Spelled.of(Unit.rangeOf(*S)); }
 
   /// Declares an array whose length is not constant: its first element, and its size.
   void declareBlock(const VarDecl &V) {
-    const std::string Name = nameOf(V), Block = Name + Self,
-                      Size = Name + "_size" + Self, Length = value(lengthOf(V));
-    add("static " +
-        Spelled.declare(V.getType()->getAsArrayTypeUnsafe()->getElementType(),
-                        "(*" + Name + Each + ")") +
-        "; static " +
-        Spelled.declare(QualType(Unit.Context.getSizeType()).getCanonicalType(),
-                        Name + "_size" + Each) +
-        "; " + Size + " = (" + Length + ") * sizeof *" + Block + "; " +
-        allocate(Block, "(" + Length + ") * "));
+    const Code Name = nameOf(V), Block = mine(Name), Size = nameOf(V) + "_size",
+               Length = c::parens(value(lengthOf(V)));
+    Out.add(c::statements(
+        "$0 $1 $2 = $3 * sizeof *$4; $5",
+        forEach(V.getType()->getAsArrayTypeUnsafe()->getElementType(), Name,
+                /*IsPointer=*/true),
+        forEach(QualType(Unit.Context.getSizeType()).getCanonicalType(), Size),
+        mine(Size), Length, Block, allocate(Block, Length)));
     UsesHeap = true;
     Scopes.back().Blocks.push_back(Block);
   }
@@ -150,26 +146,27 @@ private:
     }
   }
   /// The tokens of E, with the values of its operands.
-  std::string withOperands(const Expr *E) {
+  Code withOperands(const Expr *E) {
     std::map<TokenIndex, const Expr *> Operands;
     operandsOf(E, Operands);
     TokenRange Rest = Unit.rangeOf(*E);
-    std::string Text;
+    Codes Parts;
     for (const auto &[Begin, Operand] : Operands) {
-      Text += Spelled.of({Rest.Begin, Begin}) + " ";
-      Text += value(Operand) + " ";
+      Parts.push_back(Spelled.of({Rest.Begin, Begin}));
+      Parts.push_back(value(Operand));
       Rest.Begin = Unit.rangeOf(*Operand).End;
     }
-    return StringRef(Text + Spelled.of(Rest)).trim().str();
+    Parts.push_back(Spelled.of(Rest));
+    return c::list(Parts, " ");
   }
 
-  std::string value(const Expr *E, bool IsUsed = true) {
+  Code value(const Expr *E, bool IsUsed = true) {
     if (!hasParts(E))
       return text(E);
     if (!markOf(E).empty())
       return react(E), Nothing;
     if (const Expr *Inner = E->IgnoreParens(); Inner != E)
-      return "(" + value(Inner, IsUsed) + ")";
+      return c::parens(value(Inner, IsUsed));
     if (const Expr *Object = loaded(E))
       return perform(E, value(Object), noticeOf(Object), true);
     if (const auto *Cast = dyn_cast<CastExpr>(E)) {
@@ -199,16 +196,17 @@ private:
       return perform(E, withOperands(E), Notice::Both, IsUsed);
     if (const auto *Block = dyn_cast<StmtExpr>(E)) {
       IsUsed &= !E->getType()->isVoidType();
-      const std::string Result = IsUsed ? temporary(E) : Nothing;
-      block(Block->getSubStmt(), IsUsed ? Result : "");
+      const Code Result = IsUsed ? temporary(E) : Nothing;
+      block(Block->getSubStmt(), IsUsed ? Result : Code());
       return Result;
     }
     if (const auto *Literal = dyn_cast<CompoundLiteralExpr>(E);
         Literal && isOnHeap(E)) {
-      const std::string Name = Unit.Fresh.fresh("literal"),
-                        Init = value(Literal->getInitializer());
+      const std::string Name = Unit.Fresh.fresh("literal");
+      const Code Init = value(Literal->getInitializer());
       declare(E, E->getType(), Name, /*IsAhead=*/true);
-      define(E, E->getType(), Name, Init, /*IsDeclared=*/true);
+      initialise(E, E->getType(), Name, Init,
+                 isa<InitListExpr>(Literal->getInitializer()));
       return use(E, Name);
     }
     return withOperands(E);
@@ -217,136 +215,133 @@ private:
   void react(const Stmt *S) {
     const StringRef Mark = markOf(S);
     if (Mark != StepNotes)
-      turn();
-    step(text(S) + (isa<Expr>(S) ? ";" : ""),
-         Mark == StepChanges ? Notice::Both : Notice::None);
+      Out.turn();
+    Out.step(isa<Expr>(S) ? c::statement(text(S)) : text(S),
+             Mark == StepChanges ? Notice::Both : Notice::None);
   }
 
-  std::string logical(const BinaryOperator *B) {
-    const std::string Left = value(B->getLHS()), Result = temporary(B);
-    control("if (" + std::string(B->getOpcode() == BO_LOr ? "!" : "") + "(" +
-            Result + " = !!(" + Left + "))) {");
-    add(Result + " = !!(" + value(B->getRHS()) + ");");
-    control("}");
+  Code logical(const BinaryOperator *B) {
+    const Code Left = value(B->getLHS()), Result = temporary(B);
+    Out.control(c::quote(B->getOpcode() == BO_LOr ? "if (!($0 = !!($1))) {"
+                                                  : "if (($0 = !!($1))) {",
+                         Result, Left));
+    Out.add(c::statements("$0 = !!($1);", Result, value(B->getRHS())));
+    Out.control("}");
     return Result;
   }
 
-  std::string conditional(const AbstractConditionalOperator *C, bool IsUsed) {
+  Code conditional(const AbstractConditionalOperator *C, bool IsUsed) {
     const auto *Short = dyn_cast<BinaryConditionalOperator>(C);
-    const std::string Test = value(Short ? Short->getCommon() : C->getCond());
+    const Code Test = value(Short ? Short->getCommon() : C->getCond());
     IsUsed &= !C->getType()->isVoidType();
-    const std::string Result = IsUsed ? temporary(C) : Nothing;
-    const auto Give = [&](const std::string &Value) {
-      add(IsUsed ? Result + " = (" + Value + ");" : "");
+    const Code Result = IsUsed ? temporary(C) : Nothing;
+    const auto Give = [&](const Code &Value) {
+      Out.add(IsUsed ? c::statements("$0 = ($1);", Result, Value) : Code());
     };
-    control("if (" + Test + ") {");
+    Out.control(c::quote("if ($0) {", Test));
     Give(Short ? Test : value(C->getTrueExpr(), IsUsed));
-    control("} else {");
+    Out.control("} else {");
     Give(value(C->getFalseExpr(), IsUsed));
-    control("}");
+    Out.control("}");
     return Result;
   }
 
-  std::string assignment(const BinaryOperator *B, bool IsUsed) {
-    std::string Left = takesRightFirst(*B) ? "" : value(B->getLHS());
-    const std::string Right = "(" + value(B->getRHS()) + ")";
+  Code assignment(const BinaryOperator *B, bool IsUsed) {
+    Code Left = takesRightFirst(*B) ? Code() : value(B->getLHS());
+    const Code Right = c::parens(value(B->getRHS()));
     if (Left.empty())
       Left = value(B->getLHS());
     if (B->isCompoundAssignmentOp())
-      return update(B, B->getLHS(), Left, B->getOpcodeStr().drop_back().str(),
-                    Right, IsUsed);
-    return perform(B, Left + " = " + Right, noticeOf(B->getLHS()), IsUsed);
+      return update(B, B->getLHS(), Left, B->getOpcodeStr().drop_back(), Right,
+                    IsUsed);
+    return perform(B, c::assign(Left, Right), noticeOf(B->getLHS()), IsUsed);
   }
 
   /// E is `Object Op= By`, or its like with `++`: a read and a write, unless it is atomic.
-  std::string update(const Expr *E, const Expr *Object, const std::string &Left,
-                     const std::string &Op, const std::string &By,
-                     bool IsUsed) {
+  Code update(const Expr *E, const Expr *Object, const Code &Left,
+              const Code &Op, const Code &By, bool IsUsed) {
     const auto *U = dyn_cast<UnaryOperator>(E);
     const Notice How = noticeOf(Object);
     if (How == Notice::None || Object->getType()->isAtomicType())
       return perform(E,
-                     !U               ? Left + " " + Op + "= " + By
-                     : U->isPostfix() ? "(" + Left + ")" + Op + Op
-                                      : Op + Op + "(" + Left + ")",
+                     c::quote(!U               ? "$0 $1= $2"
+                              : U->isPostfix() ? "($0)$1$1"
+                                               : "$1$1($0)",
+                              Left, Op, By),
                      How, IsUsed);
-    const std::string Old = perform(Object, Left, How, true);
+    const Code Old = perform(Object, Left, How, true);
     const bool GivesOld = U && U->isPostfix();
-    const std::string New = perform(E, Left + " = " + Old + " " + Op + " " + By,
-                                    How, IsUsed && !GivesOld);
+    const Code New = perform(E, c::quote("$0 = $1 $2 $3", Left, Old, Op, By),
+                             How, IsUsed && !GivesOld);
     return GivesOld ? Old : New;
   }
 
-  std::string call(const CallExpr *E, bool IsUsed) {
+  Code call(const CallExpr *E, bool IsUsed) {
     const StringRef Primitive = primitiveOf(*E);
     const Notice How = IsLibrary && Primitive.empty() && !P.isWhole(*E)
                            ? Notice::None
                            : P.noticeOf(*E);
     if (Primitive == "pthread_cond_wait" && E->getNumArgs() == 2) {
       value(E->getArg(0), false);
-      const std::string Mutex = "(" + value(E->getArg(1)) + ")";
-      step("__transver_pthread_mutex_unlock" + Mutex + ";", How);
-      return perform(E, "__transver_pthread_mutex_lock" + Mutex, How, IsUsed);
+      const Code Mutex = value(E->getArg(1));
+      Out.step(c::statements("__transver_pthread_mutex_unlock($0);", Mutex),
+               How);
+      return perform(E, c::call("__transver_pthread_mutex_lock", Mutex), How,
+                     IsUsed);
     }
-    const std::string Text = withOperands(E);
+    const Code Text = withOperands(E);
     if (Primitive.empty() || P.resumes(*E))
-      turn();
+      Out.turn();
     if (P.isWhole(*E))
-      add("__transver_atomic++;");
+      Out.add("__transver_atomic++;");
     if (!P.resumes(*E)) {
-      const std::string Result = perform(E, Text, How, IsUsed);
-      return add(P.isWhole(*E) ? "__transver_atomic--;" : ""), Result;
+      const Code Result = perform(E, Text, How, IsUsed);
+      return Out.add(P.isWhole(*E) ? "__transver_atomic--;" : ""), Result;
     }
     IsUsed &= !E->getType()->isVoidType();
-    const std::string Result = IsUsed ? temporary(E) : Nothing,
-                      Ends = F.Exits ? release(0) : "";
-    ++Places;
-    step(place(Places) + ": " + (IsUsed ? Result + " = " : "") + Text +
-             "; if (__transver_away) { " +
-             (Ends.empty() ? "" : "if (__transver_ending) { " + Ends + "} ") +
-             pc() + " = " + std::to_string(Places) + "; " + Leave + " }",
-         How);
+    const Code Result = IsUsed ? temporary(E) : Nothing;
+    Out.resumable(IsUsed ? c::assign(Result, Text) : Text,
+                  F.Exits ? release(0) : Code(), How);
     return Result;
   }
 
   // Statements.
 
   /// Result, if not empty, gets the value of the last statement.
-  void block(const Stmt *S, const std::string &Result = "") {
+  void block(const Stmt *S, const Code &Result = {}) {
     const auto *Block = dyn_cast<CompoundStmt>(S);
-    add("{");
+    Out.add("{");
     Scopes.push_back({Unit.rangeOf(*S), {}, Out.size()});
     if (!Block || !markOf(S).empty())
       statement(S);
     else
       for (const Stmt *Each : Block->body()) {
         Scopes.back().Statement = Out.size();
-        statement(Each, Each == Block->body_back() ? Result : "");
+        statement(Each, Each == Block->body_back() ? Result : Code());
       }
     endBlock();
   }
   void endBlock() {
     endScopes(Scopes.size() - 1);
     Scopes.pop_back();
-    add("}");
+    Out.add("}");
   }
 
   void declaration(const DeclStmt *S) {
     if (llvm::none_of(S->decls(), [](const Decl *D) {
           return isa<VarDecl>(D) && cast<VarDecl>(D)->hasLocalStorage();
         }))
-      return add(text(S));
+      return Out.add(text(S));
     for (const Decl *D : S->decls())
       if (const auto *V = dyn_cast<VarDecl>(D); V && lengthOf(*V)) {
         declareBlock(*V);
       } else if (V) {
         declare(V, V->getType(), nameOf(*V));
-        define(V, V->getType(), nameOf(*V),
-               V->getInit() ? std::make_optional(value(V->getInit()))
-                            : std::nullopt,
-               /*IsDeclared=*/true);
+        const Expr *Init = V->getInit();
+        initialise(V, V->getType(), nameOf(*V), Init ? value(Init) : Code(),
+                   Init && isa<InitListExpr>(Init->IgnoreImplicit()));
       } else if (const auto *G = dyn_cast<FunctionDecl>(D)) {
-        add(Spelled.declare(G->getType(), G->getNameAsString()) + ";");
+        Out.add(c::statement(Spelled.declare(G->getType(), G->getName())));
       } else if (const auto *Tag = dyn_cast<TagDecl>(D)) {
         // Its attributes may stand behind it.
         TokenRange Range = Unit.rangeOf(*Tag);
@@ -356,7 +351,7 @@ private:
              ++Range.End)
           Open += Unit.Tokens[Range.End].is(tok::l_paren) -
                   Unit.Tokens[Range.End].is(tok::r_paren);
-        add(Spelled.of(Range) + ";");
+        Out.add(c::statements("$0;", Spelled.of(Range)));
       }
   }
 
@@ -388,71 +383,73 @@ private:
 
   void loop(const Stmt *S, const Stmt *First, const Expr *Test,
             const Stmt *Body, const Expr *Next) {
-    const TokenIndex Head = At;
-    add("{");
+    const TokenIndex Head = Out.At;
+    Out.add("{");
     Scopes.push_back({Unit.rangeOf(*S), {}, Out.size()});
     statement(First);
     // Of the rounds that only wait one is enough, and then a verifier sees the loop end.
     const bool Waits = Test && !Next && waits(Test) && waits(Body),
                IsDo = isa<DoStmt>(S);
-    const auto Ask = [&](const char *Before, const char *Behind) {
-      At = Unit.rangeOf(*Test).Begin;
-      control(Before + value(Test) + Behind);
+    const auto Ask = [&](const char *Form) {
+      Out.At = Unit.rangeOf(*Test).Begin;
+      Out.control(c::statements(Form, value(Test)));
     };
-    control(Waits ? "do {" : "for (;;) {");
+    Out.control(Waits ? "do {" : "for (;;) {");
     Breaks.push_back({Scopes.size(), "break"});
     Continues.push_back({Scopes.size(), ""});
     if (Test && !IsDo)
-      Ask("if (!(", ")) break;");
+      Ask("if (!($0)) break;");
     block(Body);
     if (!Continues.back().Label.empty())
-      control(Continues.back().Label + ": ;");
+      Out.control(c::statements("$0: ;", Continues.back().Label));
     Continues.pop_back();
     statement(Next);
     if (Waits)
-      Ask("__VERIFIER_assume(!(", "));");
+      Ask("__VERIFIER_assume(!($0));");
     else if (IsDo)
-      Ask("if (!(", ")) break;");
+      Ask("if (!($0)) break;");
     Breaks.pop_back();
-    At = Head;
-    control(Waits ? "} while (0);" : "}");
+    Out.At = Head;
+    Out.control(Waits ? "} while (0);" : "}");
     endBlock();
   }
 
-  void jump(size_t Staying, const std::string &Text) {
+  void jump(size_t Staying, const Code &Text) {
     endScopes(Staying);
-    control(Text);
+    Out.control(Text);
   }
 
   /// Who jumps here may not have come by the declarations before it.
-  void label(const Stmt *S, const Stmt *Inner, const std::string &Result) {
-    control(Spelled.of({At, Unit.rangeOf(*Inner).Begin}) + " ;");
+  void label(const Stmt *S, const Stmt *Inner, const Code &Result) {
+    Out.control(c::statements(
+        "$0 ;", Spelled.of({Out.At, Unit.rangeOf(*Inner).Begin})));
     for (const Scope &Open :
          llvm::drop_begin(Scopes, isa<SwitchCase>(S) ? Switches.back() : 0))
-      for (const std::string &Block : Open.Blocks)
-        add("if (!" + Block + ") " + allocate(Block));
+      for (const Code &Block : Open.Blocks)
+        Out.add(c::statements("if (!$0) $1", Block, allocate(Block)));
     statement(Inner, Result);
   }
 
-  void statement(const Stmt *S, const std::string &Result = "") {
+  void statement(const Stmt *S, const Code &Result = {}) {
     if (!S)
       return;
-    At = Unit.rangeOf(*S).Begin;
+    Out.At = Unit.rangeOf(*S).Begin;
     if (!markOf(S).empty()) {
       react(S);
     } else if (const auto *E = dyn_cast<Expr>(S)) {
-      const std::string Value = value(E, !Result.empty());
-      add(Result.empty() ? "" : Result + " = (" + Value + ");");
+      const Code Value = value(E, !Result.empty());
+      Out.add(Result.empty() ? Code()
+                             : c::statements("$0 = ($1);", Result, Value));
     } else if (isa<CompoundStmt>(S)) {
       block(S);
     } else if (const auto *D = dyn_cast<DeclStmt>(S)) {
       declaration(D);
     } else if (const auto *If = dyn_cast<IfStmt>(S)) {
-      control("if (" + value(If->getCond()) + ") {");
+      Out.control(c::quote("if ($0) {", value(If->getCond())));
       block(If->getThen());
       if (If->getElse())
-        control("} else {"), block(If->getElse());
-      control("}");
+        Out.control("} else {"), block(If->getElse());
+      Out.control("}");
     } else if (const auto *While = dyn_cast<WhileStmt>(S)) {
       loop(S, nullptr, While->getCond(), While->getBody(), nullptr);
     } else if (const auto *Do = dyn_cast<DoStmt>(S)) {
@@ -460,13 +457,13 @@ private:
     } else if (const auto *For = dyn_cast<ForStmt>(S)) {
       loop(S, For->getInit(), For->getCond(), For->getBody(), For->getInc());
     } else if (const auto *Switch = dyn_cast<SwitchStmt>(S)) {
-      control("switch (" + value(Switch->getCond()) + ") {");
+      Out.control(c::quote("switch ($0) {", value(Switch->getCond())));
       Breaks.push_back({Scopes.size(), "break"});
       Switches.push_back(Scopes.size());
       block(Switch->getBody());
       Switches.pop_back();
       Breaks.pop_back();
-      control("}");
+      Out.control("}");
     } else if (const auto *Case = dyn_cast<SwitchCase>(S)) {
       label(S, Case->getSubStmt(), Result);
     } else if (const auto *Label = dyn_cast<LabelStmt>(S)) {
@@ -478,24 +475,25 @@ private:
                             return Open.Tokens.Begin <= To &&
                                    To < Open.Tokens.End;
                           }),
-           text(S) + ";");
+           c::statement(text(S)));
     } else if (isa<BreakStmt>(S)) {
       jump(Breaks.back().Scopes, "break;");
     } else if (isa<ContinueStmt>(S)) {
       if (Continues.back().Label.empty())
         Continues.back().Label = Unit.Fresh.fresh("next");
-      jump(Continues.back().Scopes, "goto " + Continues.back().Label + ";");
+      jump(Continues.back().Scopes,
+           c::statements("goto $0;", Continues.back().Label));
     } else if (const auto *Return = dyn_cast<ReturnStmt>(S)) {
       const Expr *Its = Return->getRetValue();
       const bool HasValue = Its && !F.Decl->getReturnType()->isVoidType();
-      std::string Value = Its ? value(Its, HasValue) : "";
+      Code Value = Its ? value(Its, HasValue) : Code();
       if (HasValue && !release(0).empty())
         Value = perform(Its, Value, Notice::None, true);
-      leave(HasValue ? "return " + Value + ";" : Leave);
+      leave(HasValue ? c::statements("return $0;", Value) : Out.Leave);
     } else if (const auto *Attributed = dyn_cast<AttributedStmt>(S)) {
       statement(Attributed->getSubStmt(), Result);
     } else if (!isa<NullStmt>(S)) {
-      control(text(S) + ";");
+      Out.control(c::statement(text(S)));
     }
   }
 

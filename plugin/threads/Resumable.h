@@ -30,15 +30,15 @@ public:
   explicit Spelling(LoweredUnit &Unit) : Unit(Unit) {}
 
   /// Text stands for the token at Loc.
-  void set(clang::SourceLocation Loc, std::string Text);
+  void set(clang::SourceLocation Loc, const Code &Text);
   /// The same for all of Range.
-  void set(TokenRange Range, const std::string &Text);
+  void set(TokenRange Range, const Code &Text);
   std::string of(TokenRange Range) const;
   std::string at(clang::SourceLocation Loc) const {
     return of(Unit.Tokens.rangeOf(Loc));
   }
   /// A declaration of Name, which may be assigned, with the type T.
-  std::string declare(clang::QualType T, std::string Name);
+  Code declare(clang::QualType T, Code Name);
   /// Gives D a name, if it is a structure, union or enumeration without one.
   void name(const clang::Decl *D);
 

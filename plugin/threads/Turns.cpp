@@ -18,26 +18,34 @@
 //===----------------------------------------------------------------------===//
 
 #include "Compat.h"
+#include "code/Fixed.h"
 #include "support/Library.h"
 #include "support/OfWorld.h"
 #include "support/Types.h"
 #include "support/Visitor.h"
 #include "threads/Resumable.h"
-#include "llvm/ADT/StringExtras.h"
 
 using namespace clang;
 
 namespace transver {
 namespace threads {
 
-void Spelling::set(SourceLocation Loc, std::string Text) {
-  if (const TokenIndex At = Unit.Tokens.indexOf(Loc); At < Unit.Tokens.size())
-    Tokens[At] = std::move(Text);
+static constexpr c::Fixed TurnsText{
+#include "transver/turns.inc"
+};
+
+StringRef runtimeText() {
+  return StringRef(TurnsText.Text).split("/*- paragraphs */\n").second;
 }
 
-void Spelling::set(TokenRange Range, const std::string &Text) {
+void Spelling::set(SourceLocation Loc, const Code &Text) {
+  if (const TokenIndex At = Unit.Tokens.indexOf(Loc); At < Unit.Tokens.size())
+    Tokens[At] = Text.str();
+}
+
+void Spelling::set(TokenRange Range, const Code &Text) {
   for (TokenIndex At = Range.Begin; At < Range.End; ++At)
-    Tokens[At] = At == Range.Begin ? Text : " ";
+    Tokens[At] = At == Range.Begin ? Text.str() : " ";
 }
 
 std::string Spelling::of(TokenRange Range) const {
@@ -54,27 +62,26 @@ void Spelling::name(const Decl *D) {
       (Record && Record->isAnonymousStructOrUnion()))
     return;
   const std::string Name = Unit.Fresh.fresh("tag");
-  set(Tag->getBraceRange().getBegin(), Name + " {");
+  set(Tag->getBraceRange().getBegin(), c::quote("$0 {", Name));
   // Nobody reads this tree but Clang's printer of types.
   const_cast<TagDecl *>(Tag)->setDeclName(&Unit.Context.Idents.get(Name));
 }
 
-std::string Spelling::declare(QualType T, std::string Name) {
+Code Spelling::declare(QualType T, Code Name) {
   ASTContext &Context = Unit.Context;
   for (; const auto *Array = Context.getAsVariableArrayType(T);
        T = Array->getElementType())
-    Name += "[" +
-            std::to_string(Array->getSizeExpr()
-                               ->EvaluateKnownConstInt(Context)
-                               .getZExtValue()) +
-            "]";
+    Name = c::quote(
+        "$0[$1]", Name,
+        Array->getSizeExpr()->EvaluateKnownConstInt(Context).getZExtValue());
   Qualifiers Dropped;
   T = Context.getUnqualifiedArrayType(T.getCanonicalType(), Dropped);
   name(namedBy(T));
   PrintingPolicy Policy = Context.getPrintingPolicy();
   Policy.Bool = false;
-  T.getAsStringInternal(Name, Policy);
-  return Name;
+  std::string Declared = Name.str();
+  T.getAsStringInternal(Declared, Policy);
+  return Declared;
 }
 
 namespace {
@@ -113,7 +120,7 @@ public:
       if (llvm::none_of(Bodies, [At = At](TokenRange Body) {
             return Body.Begin <= At && At < Body.End;
           }))
-        Unit.Edits.replace({At, At + 1}, {Piece::text(Text)});
+        Unit.Edits.replace({At, At + 1}, Text);
     if (!Spelled.Tokens.empty())
       writeRuntime(UsesHeap);
   }
@@ -152,7 +159,8 @@ public:
     if (!V->getTLSKind())
       return true;
     TokenIndex At = Unit.Tokens.indexOf(V->getLocation());
-    Spelled.Tokens[At] = V->getNameAsString() + "[__transver_threads]";
+    Spelled.set(V->getLocation(),
+                c::quote("$0[__transver_threads]", V->getName()));
     while (At &&
            !Unit.Tokens[At].isOneOf(tok::kw__Thread_local, tok::kw_thread_local,
                                     tok::kw___thread))
@@ -170,8 +178,8 @@ public:
     }
     if (const Expr *Init = V->getInit()) {
       const TokenRange Range = Unit.rangeOf(*Init);
-      const std::vector<std::string> Copies(P.Threads, Spelled.of(Range));
-      Spelled.set(Range, "{" + llvm::join(Copies, ", ") + "}");
+      Spelled.set(Range, c::quote("{$0}", c::list(Codes(P.Threads,
+                                                        Spelled.of(Range)))));
     }
     return true;
   }
@@ -180,7 +188,8 @@ public:
     const auto *V = dyn_cast<VarDecl>(E->getDecl());
     const auto *F = dyn_cast<FunctionDecl>(E->getDecl());
     if (V && V->getTLSKind())
-      Spelled.set(E->getLocation(), V->getNameAsString() + "[__transver_self]");
+      Spelled.set(E->getLocation(),
+                  c::quote("$0[__transver_self]", V->getName()));
     if (F && F->isMain() && HasTurns)
       Spelled.set(E->getLocation(), MainName);
     return true;
@@ -207,82 +216,92 @@ private:
   void writeStart(const Plan::Start &S) {
     const std::string Name = Unit.Fresh.fresh("create");
     Spelled.set(S.E->getCallee()->IgnoreParenCasts()->getExprLoc(), Name);
-    std::string Any;
+    Codes Any;
     for (unsigned T = S.First; T < S.First + S.Count; ++T)
-      Any += "__transver_start(" + std::to_string(T) + ", id, f, argument) || ";
-    Own += "static int " + Name +
-           "(void *id, const void *attributes, void *(*f)(void *), void "
-           "*argument) { (void)attributes; __VERIFIER_assume(" +
-           Any + "0); return 0; }\n";
+      Any.push_back(c::quote("__transver_start($0, id, f, argument)", T));
+    if (S.Count)
+      Used.push_back("__transver_start");
+    Any.push_back(0);
+    Own.push_back(
+        c::statements("static int $0(void *id, const void *attributes, void "
+                      "*(*f)(void *), void *argument) "
+                      "{ (void)attributes; __VERIFIER_assume($1); return 0; }",
+                      Name, c::list(Any, " || ")));
   }
 
   /// What gives thread T a turn, and has its result.
-  std::string callOf(const Plan::Start &S, const std::string &T) {
-    const std::string Thread = "__transver_thread[" + T + "].";
+  Code callOf(const Plan::Start &S, unsigned T) {
+    const Code Argument = c::quote("__transver_thread[$0].argument", T);
     if (!S.IsNamed)
-      return Thread + "start(" + Thread + "argument)";
+      return c::quote("__transver_thread[$0].start($1)", T, Argument);
     if (S.Targets.empty())
-      return refuse(Unit, S.E->getArg(2)->getExprLoc(), "it has no body"), "";
+      return refuse(Unit, S.E->getArg(2)->getExprLoc(), "it has no body"),
+             Code();
     // It may have been cast to the type that is asked for.
     const FunctionDecl &F = *S.Targets[0]->Decl;
-    std::string Call = Spelled.at(F.getLocation()) + "(";
+    const Code Callee = Spelled.at(F.getLocation());
+    Codes Arguments;
     for (const ParmVarDecl *V : F.parameters())
-      Call += (V == F.getParamDecl(0) ? "(" : ", (") +
-              Spelled.declare(V->getType(), "") +
-              (V->getType()->isPointerType() ? ")" : ")(long)") + Thread +
-              "argument";
+      Arguments.push_back(
+          c::quote(V->getType()->isPointerType() ? "($0)$1" : "($0)(long)$1",
+                   Spelled.declare(V->getType(), {}), Argument));
     const QualType Result = F.getReturnType();
-    return Result->isPointerType()   ? "(void *)" + Call + ")"
-           : Result->isIntegerType() ? "(void *)(long)" + Call + ")"
-                                     : "(" + Call + "), (void *)0)";
+    return c::quote(Result->isPointerType()   ? "(void *)$0"
+                    : Result->isIntegerType() ? "(void *)(long)$0"
+                                              : "($0, (void *)0)",
+                    c::call(Callee, Arguments));
   }
 
   void writeMain() {
     const FunctionDecl &Main = *P.Main->Decl;
-    std::string Parameters, Arguments;
+    Codes Parameters, Arguments;
     for (const ParmVarDecl *V : Main.parameters()) {
-      const std::string Name = Unit.Fresh.fresh("given"),
-                        Comma = Arguments.empty() ? "" : ", ";
-      Parameters += Comma + Spelled.declare(V->getType(), Name);
-      Arguments += Comma + Name;
+      Arguments.push_back(Unit.Fresh.fresh("given"));
+      Parameters.push_back(Spelled.declare(V->getType(), Arguments.back()));
     }
-    const std::string Turn =
-        (Main.getReturnType()->isVoidType() ? "" : "__transver_status = ") +
-        MainName + "(" + Arguments +
-        "); if (!__transver_away) return __transver_status; "
-        "__transver_end_turn(0);";
-    std::vector<std::string> Lines = {
-        "# 1 \"<turns>\"",
-        "int main(" + (Parameters.empty() ? "void" : Parameters) + ") {",
-        "  int __transver_status = 0;",
-        (P.Main->IsWhole ? "  __transver_atomic++; " : "  ") + Turn,
-        "  while (__transver_living) {",
-        "    __transver_moved = 0;"};
+    const Code Call = c::call(MainName, Arguments);
+    const Code Turn =
+        c::statements("$0; if (!__transver_away) return __transver_status; "
+                      "__transver_end_turn(0);",
+                      Main.getReturnType()->isVoidType()
+                          ? Call
+                          : c::assign("__transver_status", Call));
+    const auto AsOne = [](bool IsWhole) {
+      return IsWhole ? "__transver_atomic++; " : "";
+    };
+    Codes Others;
     for (const Plan::Start &S : P.Starts)
-      for (unsigned I = S.First; I < S.First + S.Count; ++I) {
-        const std::string T = std::to_string(I);
+      for (unsigned T = S.First; T < S.First + S.Count; ++T) {
         const bool IsWhole = llvm::any_of(
             S.Targets, [](const Plan::Function *F) { return F->IsWhole; });
-        Lines.push_back("    if (__transver_takes_turn(" + T +
-                        ")) { __transver_begin_turn(" + T + "); " +
-                        (IsWhole ? "__transver_atomic++; " : "") +
-                        "__transver_end_turn(" + callOf(S, T) +
-                        // It may have ended between begin and end.
-                        "); __transver_atomic = 0; }");
+        // It may have ended between begin and end.
+        Others.push_back(c::statements(
+            "    if (__transver_takes_turn($0)) { __transver_begin_turn($0); "
+            "$1__transver_end_turn($2); __transver_atomic = 0; }\n",
+            T, AsOne(IsWhole), callOf(S, T)));
       }
-    Lines.insert(Lines.end(),
-                 {"    if (__transver_takes_turn(0)) { "
-                  "__transver_begin_turn(0); " +
-                      Turn + " }",
-                  "    __VERIFIER_assume(__transver_moved);", "  }"});
-    // Here is who has left main by pthread_exit.
-    if (P.Main->Exits && functionNamed(RunsHandlers, Context))
-      Lines.push_back(std::string("  __transver_self = 0; ") + RunsHandlers +
-                      "(0);");
-    Lines.push_back("  return 0; }");
-    llvm::append_range(Unit.Epilogue, Lines);
-    llvm::append_range(Used, Lines);
-    Used.push_back("__transver_yields");
+    // Behind the loop is who has left main by pthread_exit.
+    const Code Last =
+        P.Main->Exits && functionNamed(RunsHandlers, Context)
+            ? c::statements("  __transver_self = 0; $0(0);\n", RunsHandlers)
+            : Code();
+    Unit.Epilogue.push_back(c::statements(
+        "# 1 \"<turns>\"\n"
+        "int main($0) {\n"
+        "  int __transver_status = 0;\n"
+        "  $1$2\n"
+        "  while (__transver_living) {\n"
+        "    __transver_moved = 0;\n"
+        "$3"
+        "    if (__transver_takes_turn(0)) { __transver_begin_turn(0); $2 }\n"
+        "    __VERIFIER_assume(__transver_moved);\n"
+        "  }\n"
+        "$4"
+        "  return 0; }",
+        Parameters.empty() ? "void" : c::list(Parameters),
+        AsOne(P.Main->IsWhole), Turn, c::paste(Others), Last));
+    Used.insert(Used.end(), {"__transver_takes_turn", "__transver_begin_turn",
+                             "__transver_end_turn", "__transver_yields"});
   }
 
   /// Which int of a mutex has its kind.
@@ -316,26 +335,32 @@ private:
     }
     SmallVector<StringRef, 64> Paragraphs;
     runtimeText().split(Paragraphs, "\n\n");
-    std::string Text = Own;
-    const std::string Names = llvm::join(Used, " ");
+    const auto IsUsed = [&](StringRef Name) {
+      return llvm::any_of(Used,
+                          [&](StringRef By) { return By.contains(Name); });
+    };
+    Codes Lines = Own;
     for (StringRef Paragraph : llvm::reverse(Paragraphs)) {
       const StringRef Head =
-                          Paragraph.split("static ").second.split('\n').first,
-                      Name = Head.split('(').first.rsplit(' ').second;
-      if (!Head.contains('(') || StringRef(Names + Text).contains(Name))
-        Text = (Paragraph.trim() + "\n" + Text).str();
+          Paragraph.split("static ").second.split('\n').first;
+      if (Head.contains('(') &&
+          !IsUsed(Head.split('(').first.rsplit(' ').second))
+        continue;
+      Lines.insert(Lines.begin(), Paragraph.trim());
+      Used.push_back(Paragraph.str());
     }
-    const std::string Hangs =
-        !StringRef(Text).contains("__transver_may_hang()") ? ""
-        : Unit.WaitsAreErrors ? "extern void reach_error(void);\nstatic void "
-                                "__transver_may_hang(void) { reach_error(); }\n"
-                              : "static void __transver_may_hang(void) {}\n";
-    Unit.Prologue.push_back(
-        "# 1 \"<turns>\"\nenum { __transver_threads = " +
-        std::to_string(P.Threads) +
-        ", __transver_kind = " + std::to_string(placeOfKind()) +
-        ", __transver_wary = " + (Unit.WaitsAreErrors ? "1" : "0") + " };\n" +
-        Hangs + StringRef(Text).trim().str());
+    const bool IsWary = Unit.WaitsAreErrors;
+    Unit.Prologue.append({"# 1 \"<turns>\"",
+                          TurnsText.part("numbers", {{"THREADS", P.Threads},
+                                                     {"KIND", placeOfKind()},
+                                                     {"WARY", int(IsWary)}})});
+    if (IsUsed("__transver_may_hang()")) {
+      if (IsWary)
+        Unit.Prologue.push_back("extern void reach_error(void);");
+      Unit.Prologue.push_back(TurnsText.part(
+          "may_hang", {{"HANG", IsWary ? " reach_error(); " : ""}}));
+    }
+    Unit.Prologue.append(Lines);
   }
 
   LoweredUnit &Unit;
@@ -344,8 +369,9 @@ private:
   Spelling Spelled;
   bool HasTurns = false;
   std::string MainName;
-  std::string Own;               ///< functions behind those of turns.c
-  std::vector<std::string> Used; ///< texts that name some of those
+  Codes Own; ///< functions behind those of turns.c
+  std::vector<std::string>
+      Used; ///< names of those, and paragraphs that name more
 };
 
 } // namespace

@@ -1,3 +1,18 @@
+/* What stands for <pthread.h>. The paragraphs are handed out with their comments. */
+#define THREADS 2
+#define KIND 4
+#define WARY 1
+#define HANG
+extern _Bool __VERIFIER_nondet_bool(void);
+extern void __VERIFIER_assume(int);
+
+/*- numbers */
+enum { __transver_threads = THREADS, __transver_kind = KIND, __transver_wary = WARY };
+
+/*- may_hang */
+static void __transver_may_hang(void) {HANG}
+
+/*- paragraphs */
 /* What stands at the top of a text whose threads take turns (Turns.cpp): the paragraphs
  * whose function it names, and those without one. Before them stand
  *
