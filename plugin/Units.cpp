@@ -535,15 +535,15 @@ bool weaveWithWorld(CompilerInstance &CI, ASTContext &Context,
          {llvm::ArrayRef<std::string>(W.joined()),
           llvm::ArrayRef<std::string>(Own)})
       for (const std::string &Name : Names)
-        Then.Undefinitions.push_back("#pragma redefine_extname " + Name +
-                                     " __world_" + Name);
+        Then.Undefinitions.push_back(
+            c::quote("#pragma redefine_extname $0 __world_$0", Name).str());
     for (const auto &[Macro, IsUndef] : CI.getPreprocessorOpts().Macros)
       if (StringRef Name = StringRef(Macro).take_until(
               [](char C) { return C == '=' || C == '('; });
           !IsUndef && llvm::any_of(llvm::drop_begin(Units), [&](const auto &U) {
             return U.Identifiers.count(Name);
           }))
-        Then.Undefinitions.push_back(("#undef " + Name).str());
+        Then.Undefinitions.push_back(c::quote("#undef $0", Name).str());
     Then.IsPared = Program.Alone;
     MisfitFinder Misfit(*Diags.getClient());
     parseText(

@@ -6,10 +6,9 @@
 #include "support/Beyond.h"
 #include "support/Inputs.h"
 #include "support/Library.h"
-#include "support/OfWorld.h"
-#include "support/Types.h"
+#include "support/WorldText.h"
 #include "clang/AST/ASTContext.h"
-#include "llvm/ADT/StringExtras.h"
+#include "llvm/Support/SaveAndRestore.h"
 
 using namespace clang;
 
@@ -33,17 +32,19 @@ bool isInputByAnotherName(const FunctionDecl &F) {
   return !Usual.empty() && (IsShort || Usual != Name);
 }
 
+std::string parameter(unsigned I) { return "p" + std::to_string(I); }
+
 /// How the definition of F begins, under the name Name.
-std::string heading(const FunctionDecl &F, const std::string &Name,
-                    QualType Result) {
+Code heading(const FunctionDecl &F, StringRef Name, QualType Result) {
   const ASTContext &Context = F.getASTContext();
-  std::string Head = Name + "(";
+  Codes Parameters;
   for (unsigned I = 0; I < F.getNumParams(); ++I)
-    Head += (I ? ", " : "") + declare(F.getParamDecl(I)->getType(),
-                                      "p" + std::to_string(I), Context);
-  if (F.isVariadic())
-    Head += ", ...";
-  Head += F.hasPrototype() && !F.getNumParams() ? "void)" : ")";
+    Parameters.push_back(
+        declare(F.getParamDecl(I)->getType(), parameter(I), Context));
+  Parameters.push_back(F.isVariadic()                        ? "..."
+                       : F.hasPrototype() && F.param_empty() ? "void"
+                                                             : "");
+  std::string Head = c::call(Name, Parameters).str();
   PrintingPolicy Policy = Context.getPrintingPolicy();
   Policy.Bool = false;
   Result.getAsStringInternal(Head, Policy);
@@ -61,95 +62,312 @@ bool isGoodFor(QualType To, QualType From, const ASTContext &Context) {
                                         From->getPointeeType());
 }
 
-/// Writes the body of a function from its type. What it is given is followed for
-/// MostDepth pointers. What it gives is made for Reach pointers, and has any bytes from
-/// there on: who follows those is not proved.
-class Body {
+Code converted(QualType T, const Code &Value, const ASTContext &Context) {
+  return c::cast(declare(T.getUnqualifiedType(), "", Context), Value);
+}
+/// The object of type T that Pointer, of whatever type, leads to.
+Code objectAs(QualType T, const Code &Pointer, const ASTContext &Context) {
+  return c::quote("(*$0)",
+                  converted(Context.getPointerType(T), Pointer, Context));
+}
+
+/// Writes what gives objects any value of their types. What pointers lead to is made for
+/// Reach of them, and has any bytes from there on: who follows those is not proved.
+class ValueMaker {
 public:
-  Body(const FunctionDecl &F, const PointerUses &Uses, unsigned Reach,
-       bool HasBounds)
-      : F(F), Context(F.getASTContext()), Uses(Uses), Reach(Reach),
-        HasBounds(HasBounds), IsTold(isToldByUser(F.getName())),
-        IsGuess(!IsTold && !isInputByAnotherName(F)),
-        Wanted(IsGuess && sizeArgument() < 0 ? Uses.wantedOf(F) : QualType()) {}
+  ValueMaker(const ASTContext &Context, const PointerUses &Uses, unsigned Reach)
+      : Before(Context), Context(Context), Uses(Uses), Reach(Reach) {}
 
   static constexpr unsigned MostReach = 3;
-  /// Whether write() wanted more objects than engines can take.
+  /// Whether more objects were wanted than engines can take.
   bool isTooLarge() const { return Objects > MostObjects; }
-  /// Whether the body returns `void *` for the `int` of a function that is not declared.
-  bool isRetyped() const { return !Wanted.isNull() && isOnlyUsed(F); }
 
-  std::string write() {
-    std::string Text;
-    const External Effect = externalOf(F);
-    const int Freed = freedArgument(F);
-    const bool Changes = !IsTold || (Effect == External::Stateful && Freed < 0);
-    const QualType Result = isRetyped() ? Context.VoidPtrTy : F.getReturnType();
-    std::string Given;
-    for (unsigned I = 0; Changes && I < F.getNumParams(); ++I) {
-      const QualType T = F.getParamDecl(I)->getType();
-      // That it was given something shall be seen. (A result is seen anyway.)
-      if (T->isPointerType() && !Result->isPointerType())
-        Given = " " + any() + ";";
-      else if (T->isPointerType() && !T->getPointeeType().isConstQualified())
-        Given += " if (" + parameter(I) + ") " + any() + ";";
-      if (isHandedOut(I))
-        continue;
-      if (T->isFunctionPointerType())
-        callBack(T, parameter(I), Text);
-      else if (T->isPointerType() || T->isRecordType())
-        see(T.withConst(), parameter(I), 0, Text, Uses.Extent.objectAt(F, I));
+  /// Gives all bytes of LValue any value.
+  Code bytesOf(const Code &LValue) {
+    return Before.anyBytes(c::quote("&$0", LValue),
+                           c::quote("sizeof $0", LValue));
+  }
+
+  /// Gives the number LValue, of type T, any value.
+  Code number(QualType T, const Code &LValue) {
+    if (const auto *Enum = dyn_cast_or_null<EnumDecl>(T->getAsTagDecl()))
+      T = Enum->getIntegerType();
+    StringRef Name = T.isNull() ? StringRef() : inputName(T);
+    return Name.empty()
+               ? bytesOf(LValue)
+               : c::assign(LValue,
+                           Before.input(Name, typeName(T.getUnqualifiedType(),
+                                                       Context)));
+  }
+
+  /// What Each makes of the parts of LValue, of type T, which is no number or pointer. It
+  /// is told whether the program may read them.
+  Code forParts(QualType T, const Code &LValue,
+                llvm::function_ref<Code(QualType, const Code &, bool)> Each) {
+    Codes Steps;
+    if (const ConstantArrayType *Array = Context.getAsConstantArrayType(T)) {
+      const uint64_t Size = Array->getSize().getLimitedValue();
+      Fails |= Size > MostElements;
+      for (uint64_t I = 0; I < Size && I < MostElements; ++I)
+        Steps.push_back(
+            Each(Array->getElementType(), c::quote("$0[$1]", LValue, I), true));
+    } else if (const RecordDecl *Record = T->getAsRecordDecl()) {
+      for (const FieldDecl *Field : Record->fields()) {
+        const QualType Part = Field->getType().withCVRQualifiers(
+            Field->getType().getCVRQualifiers() | T.getCVRQualifiers());
+        if (Field->getIdentifier())
+          Steps.push_back(Each(Part,
+                               c::quote("$0.$1", LValue, Field->getName()),
+                               Uses.mayRead(*Field)));
+        else if (Field->isAnonymousStructOrUnion())
+          Steps.push_back(forParts(Part, LValue, Each));
+      }
     }
-    if (Changes && Uses.Extent.hasFurther(F))
-      Text += beyond(BeyondPrefix +
-                     "pointers_for_which_an_unknown_function_has_no_parameter");
-    std::string New;
-    for (unsigned I = 0; I < F.getNumParams(); ++I)
-      if (isHandedOut(I))
-        handOut(F.getParamDecl(I)->getType(), parameter(I), New);
-    if (!New.empty())
-      Text += " const _Bool fails = " + any() + ";" + New;
-    Text = Given + Text;
-    if (unsigned(Freed) < F.getNumParams()) {
-      declareOnce("extern void __world_release(void *);\n");
-      Text += " __world_release((void *)" + parameter(Freed) + ");";
-    }
-    if ((Effect == External::Allocates || Effect == External::Resizes) &&
-        Result->isPointerType()) {
-      Text += " " + declare(Result, "result", Context) + ";";
-      allocate(Result, "result",
-               Effect == External::Resizes ? "__world_resize((void *)p0, "
-                                           : "malloc(",
-               Text);
-      Text += " return result;";
-    } else if (!New.empty() && Result->isIntegerType()) {
-      // Most say by 0 that there is something to free; nobody has to after an error.
-      Text += " " + declare(Result.getUnqualifiedType(), "result", Context) +
-              " = 0; if (fails) {";
-      number(Result.getUnqualifiedType(), "result", Text);
-      Text += " } return result;";
-    } else if (!Result->isVoidType()) {
-      giveResult(Result.getUnqualifiedType(), Text);
-    }
-    if (Fails)
-      return "";
-    const std::string Name = F.getNameAsString(),
-                      Own = marker(Name + (IsGuess ? Guessed
-                                           : IsTold && !isInputByAnotherName(F)
-                                               ? GuessedAsTold
-                                               : ""));
-    if (IsGuess && GivesPointers)
-      Text = "\n" + marker("+" + Name) + "(void)0;\n" + Own + Text;
-    return Own + Declarations + heading(F, Name, Result) + " {\n " + Text +
-           "\n}\n";
+    return c::sequence(Steps);
+  }
+
+  /// Gives LValue, of type T, which has no value yet, any one.
+  Code fill(QualType T, const Code &LValue, unsigned Depth) {
+    T = T.getUnqualifiedType();
+    if (T->isPointerType())
+      return c::sequence({c::assign(LValue, 0), mayMake(T, LValue, Depth)});
+    if (Context.getBaseElementType(T)->isArithmeticType() && T->isArrayType())
+      return bytesOf(LValue);
+    if (T->isArithmeticType() || T->isEnumeralType())
+      return number(T, LValue);
+    return forParts(
+        T, LValue, [&](QualType Part, const Code &Name, bool IsRead) {
+          Fails |= Part.isConstQualified();
+          return Part->isPointerType() && !IsRead ? c::assign(Name, 0)
+                                                  : fill(Part, Name, Depth);
+        });
+  }
+
+  /// Lets the pointer LValue, of type T, lead to something new, or nowhere.
+  Code make(QualType T, const Code &LValue, unsigned Depth) {
+    const QualType To = T->getPointeeType().getUnqualifiedType();
+    if (To->isFunctionType() || ++Objects > MostObjects)
+      return bytesOf(LValue);
+    GivesPointers = true;
+    const auto Set = [&](const Code &Value) {
+      return c::assign(LValue, converted(T, Value, Context));
+    };
+    // Who has a pointer to what nobody can look into has a name for it.
+    if (To->isIncompleteType() && !To->isVoidType())
+      return c::statements(
+          "{ static char names[256]; $0; }",
+          Set(c::quote("&names[$0]", Before.input("uchar", "unsigned char"))));
+    // (The functions of the world are in utils/world/memory.c.)
+    const Code Size = To->isVoidType() ? "1" : c::quote("sizeof *$0", LValue);
+    if (To->isVoidType() || To->isArithmeticType())
+      return Set(Before.memory("__world_object", Size));
+    const Code Block = Set(Before.memory("__world_block", Size)),
+               Object = objectAs(To, LValue, Context);
+    return c::sequence(
+        {Block,
+         c::ifThen(LValue, Depth >= Reach
+                               ? bytesOf(Object)
+                               : fill(To,
+                                      T->getPointeeType().isConstQualified()
+                                          ? Object
+                                          : c::quote("(*$0)", LValue),
+                                      Depth + 1))});
+  }
+  /// The same, or nothing.
+  Code mayMake(QualType T, const Code &LValue, unsigned Depth) {
+    const Code Choice = Before.choice();
+    return c::ifThen(Choice, make(T, LValue, Depth));
+  }
+
+  WorldDeclarations Before;
+  bool GivesPointers = false;
+  bool Fails = false; ///< it would have to change more than it can
+
+private:
+  static constexpr unsigned MostElements = 64, MostObjects = 32;
+  const ASTContext &Context;
+  const PointerUses &Uses;
+  const unsigned Reach;
+  unsigned Objects = 0;
+};
+
+/// Writes what a function may do to all that it can see, for MostDepth pointers from its
+/// arguments.
+class Changer {
+public:
+  /// IsTold: the user says what the function does.
+  Changer(const ASTContext &Context, const PointerUses &Uses, ValueMaker &Any,
+          bool HasBounds, bool IsTold)
+      : Context(Context), Uses(Uses), Any(Any), HasBounds(HasBounds),
+        IsTold(IsTold) {}
+
+  static constexpr unsigned MostDepth = 2;
+
+  /// It may do more here than the body does: that is a bound (support/Beyond.h). With an
+  /// input that no tester can exhaust, so that no runs are all runs either.
+  Code beyond(const llvm::Twine &Bound, const Code &Pointer = {}) {
+    if (!MayBeLinked)
+      return {};
+    const Code Input = c::cast("void", Any.Before.input("int", "int")),
+               Name = Bound.str();
+    if (!HasBounds)
+      return Input;
+    Any.Before.add(c::statements("extern void $0($1) __attribute__((weak));",
+                                 Name, Pointer.empty() ? "void" : "void *"));
+    return c::sequence({Input, c::call(Name, Pointer)});
+  }
+
+  /// The world shall know that it may keep Pointer.
+  Code keep(const Code &Pointer) {
+    Any.Before.add("extern void __world_keeps(const void *);");
+    return c::call("__world_keeps", Pointer);
+  }
+
+  /// It can see the object LValue, of type T: it may change all of it that is not
+  /// constant, and what it leads to. Whole: the type of that, if it is known.
+  Code see(QualType T, const Code &LValue, unsigned Depth,
+           QualType Whole = {}) {
+    if (T->isIncompleteType())
+      return {};
+    if (T->isPointerType())
+      return follow(T, LValue, Depth, Whole);
+    const bool IsConstant = T.isConstQualified();
+    if (const QualType Element = Context.getBaseElementType(T);
+        T->isArrayType() && Element->isArithmeticType())
+      return IsConstant || Element.isConstQualified() ? Code()
+                                                      : Any.bytesOf(LValue);
+    if (T->isArithmeticType() || T->isEnumeralType())
+      return IsConstant ? Code() : Any.number(T, LValue);
+    if (T->isRecordType() || T->isArrayType())
+      return Any.forParts(T, LValue,
+                          [&](QualType Part, const Code &Name, bool IsRead) {
+                            const llvm::SaveAndRestore<bool> Was(
+                                MayBeLinked, MayBeLinked && IsRead);
+                            return see(Part, Name, Depth);
+                          });
+    // An atomic object, a vector.
+    Codes Steps = {IsConstant ? Code() : Any.bytesOf(LValue)};
+    if (T->isAtomicType() && !T.getAtomicUnqualifiedType()->isArithmeticType())
+      Steps.push_back(beyond(
+          BeyondPrefix + "what_an_unknown_function_finds_in_an_atomic_object"));
+    return c::sequence(Steps);
   }
 
 private:
-  static constexpr unsigned MostDepth = 2, MostElements = 64, MostObjects = 32;
-
-  static std::string marker(const std::string &File) {
-    return "# 1 \"" + (WorldPrefix + File) + "\" 3\n";
+  /// It can see more at Pointer than one object of type To.
+  Code seeAround(QualType To, const Code &Pointer) {
+    const Surroundings::More Is = Uses.Extent.of(To);
+    if (Is == Surroundings::More::Pointers)
+      return beyond(
+          BeyondPrefix +
+          "pointers_that_lie_around_the_argument_of_an_unknown_function");
+    return Is == Surroundings::More::Nothing || To.isConstQualified()
+               ? Code()
+               : beyond(BeyondOneObject, c::cast("void *", Pointer));
   }
+
+  /// see(), of a pointer.
+  Code follow(QualType T, const Code &LValue, unsigned Depth, QualType Whole) {
+    const QualType To = T->getPointeeType();
+    if (To->isFunctionType()) {
+      const Code Call = beyond(
+          BeyondPrefix + "calls_of_what_an_unknown_function_finds_in_memory");
+      return Call.empty() ? Code() : c::ifThen(LValue, Call);
+    }
+    Codes Steps;
+    if (!To.isConstQualified() && !IsTold)
+      Steps.push_back(keep(LValue));
+    Code Inner;
+    if (!Whole.isNull() && Whole != To)
+      Inner = see(Whole, objectAs(Whole, LValue, Context), Depth + 1);
+    else if (Depth <= MostDepth)
+      Inner = c::sequence({see(To, c::quote("(*$0)", LValue), Depth + 1),
+                           Whole.isNull() ? seeAround(To, LValue) : Code()});
+    else if (!To.isConstQualified() || To->isRecordType())
+      Inner =
+          beyond(BeyondPrefix + "more_than_three_pointers_from_an_argument");
+    if (!Inner.empty())
+      Steps.push_back(
+          c::ifThen(c::quote("$0 && $1", LValue, Any.Before.choice()), Inner));
+    if (Depth && Depth <= MostDepth && !T.isConstQualified())
+      Steps.push_back(Any.mayMake(T, LValue, Depth));
+    return c::sequence(Steps);
+  }
+
+  const ASTContext &Context;
+  const PointerUses &Uses;
+  ValueMaker &Any;
+  const bool HasBounds, IsTold;
+  bool MayBeLinked =
+      true; ///< the program may have made the way to where see() is
+};
+
+/// Writes the body of a function from its type, and from what the user tells of it.
+class Body {
+public:
+  Body(const FunctionDecl &F, const PointerUses &Uses, ValueMaker &Any,
+       bool HasBounds)
+      : F(F), Context(F.getASTContext()), Uses(Uses), Any(Any),
+        IsTold(isToldByUser(F.getName())),
+        IsGuess(!IsTold && !isInputByAnotherName(F)),
+        Wanted(IsGuess && sizeArgument() < 0 ? Uses.wantedOf(F) : QualType()),
+        Change(Context, Uses, Any, HasBounds, IsTold) {}
+
+  /// Whether the body returns `void *` for the `int` of a function that is not declared.
+  bool isRetyped() const { return !Wanted.isNull() && isOnlyUsed(F); }
+  /// Says whose body follows, and how much of it is guessed.
+  Code marker() const {
+    return worldMarker(F.getName() + (IsGuess ? Guessed
+                                      : IsTold && !isInputByAnotherName(F)
+                                          ? GuessedAsTold
+                                          : ""));
+  }
+
+  /// Nothing if it cannot be written.
+  Code write() {
+    const External Effect = externalOf(F);
+    const int Freed = freedArgument(F);
+    const QualType Result = isRetyped() ? Context.VoidPtrTy : F.getReturnType();
+    Codes Steps, New;
+    if (!IsTold || (Effect == External::Stateful && Freed < 0))
+      Steps.push_back(changeArguments(Result));
+    for (unsigned I = 0; I < F.getNumParams(); ++I)
+      if (isHandedOut(I))
+        New.push_back(handOut(F.getParamDecl(I)->getType(), parameter(I)));
+    if (!New.empty())
+      Steps.append({c::assign("const _Bool fails", Any.Before.choice()),
+                    c::sequence(New)});
+    if (unsigned(Freed) < F.getNumParams()) {
+      Any.Before.add("extern void __world_release(void *);");
+      Steps.push_back(
+          c::quote("__world_release((void *)$0)", parameter(Freed)));
+    }
+    const QualType Plain = Result.getUnqualifiedType();
+    if ((Effect == External::Allocates || Effect == External::Resizes) &&
+        Result->isPointerType())
+      Steps.append({declare(Result, "result", Context),
+                    allocate(Result, "result", Effect == External::Resizes),
+                    "return result"});
+    else if (!New.empty() && Result->isIntegerType())
+      // Most say by 0 that there is something to free; nobody has to after an error.
+      Steps.push_back(c::statements("$0 = 0; if (fails) { $1; } return result;",
+                                    declare(Plain, "result", Context),
+                                    Any.number(Plain, "result")));
+    else if (!Result->isVoidType())
+      Steps.push_back(giveResult(Plain));
+    if (Any.Fails)
+      return {};
+    const Code Guesses =
+        IsGuess && Any.GivesPointers
+            ? c::statements("\n$0(void)0;\n$1", worldMarker("+" + F.getName()),
+                            marker())
+            : Code();
+    return c::statements("$0$1$2 {\n $3 $4\n}\n", marker(), Any.Before.text(),
+                         heading(F, F.getName(), Result), Guesses,
+                         c::statement(c::sequence(Steps)));
+  }
+
+private:
   /// Who returns any memory, and is told a size, allocates. Which argument that is; -1: none.
   int sizeArgument() const {
     for (unsigned I = 0;
@@ -167,363 +385,151 @@ private:
            F.getParamDecl(I)->getType()->isPointerType() &&
            F.getParamDecl(I)->getType()->getPointeeType()->isPointerType();
   }
-  static std::string parameter(unsigned I) { return "p" + std::to_string(I); }
 
-  void declareOnce(const std::string &Line) {
-    if (Declarations.find(Line) == std::string::npos)
-      Declarations += Line;
-  }
-  std::string ask(const std::string &Name, const std::string &Type) {
-    declareOnce("extern " + Type + " " + InputPrefix + Name + "(void);\n");
-    return InputPrefix + Name + "()";
-  }
-  /// A choice.
-  std::string any() { return ask("bool", "_Bool"); }
-  /// A call of a function of the world (utils/world/memory.c) that returns memory.
-  std::string memory(const std::string &Name, const std::string &Size) {
-    declareOnce("extern void *" + Name + "(" +
-                typeName(Context.getSizeType(), Context) + ");\n");
-    return Name + "(" + Size + ")";
-  }
-  std::string cast(QualType T, const std::string &Value) const {
-    return "(" + declare(T.getUnqualifiedType(), "", Context) + ")" + Value;
-  }
-
-  /// Gives all bytes of LValue any value.
-  std::string bytesOf(const std::string &LValue) {
-    declareOnce("extern void __VERIFIER_nondet_memory(void *, " +
-                typeName(Context.getSizeType(), Context) + ");\n");
-    return " __VERIFIER_nondet_memory((void *)&" + LValue + ", sizeof " +
-           LValue + ");";
-  }
-
-  /// Appends what gives the number LValue, of type T, any value.
-  void number(QualType T, const std::string &LValue, std::string &Text) {
-    if (const auto *Enum = dyn_cast_or_null<EnumDecl>(T->getAsTagDecl()))
-      T = Enum->getIntegerType();
-    StringRef Name = T.isNull() ? StringRef() : inputName(T);
-    Text += Name.empty() ? bytesOf(LValue)
-                         : " " + LValue + " = " +
-                               ask(Name.str(),
-                                   typeName(T.getUnqualifiedType(), Context)) +
-                               ";";
-  }
-
-  /// Calls Each for the parts of LValue, of type T, which is no number or pointer; also
-  /// with whether the program may read them.
-  template <typename Function>
-  void forParts(QualType T, const std::string &LValue, Function Each) {
-    if (const ConstantArrayType *Array = Context.getAsConstantArrayType(T)) {
-      const uint64_t Size = Array->getSize().getLimitedValue();
-      Fails |= Size > MostElements;
-      for (uint64_t I = 0; I < Size && I < MostElements; ++I)
-        Each(Array->getElementType(), LValue + "[" + std::to_string(I) + "]",
-             true);
-    } else if (const RecordDecl *Record = T->getAsRecordDecl()) {
-      for (const FieldDecl *Field : Record->fields()) {
-        const QualType Part = Field->getType().withCVRQualifiers(
-            Field->getType().getCVRQualifiers() | T.getCVRQualifiers());
-        if (Field->getIdentifier())
-          Each(Part, LValue + "." + Field->getNameAsString(),
-               Uses.mayRead(*Field));
-        else if (Field->isAnonymousStructOrUnion())
-          forParts(Part, LValue, Each);
-      }
+  Code changeArguments(QualType Result) {
+    Codes Given, Steps;
+    for (unsigned I = 0; I < F.getNumParams(); ++I) {
+      const QualType T = F.getParamDecl(I)->getType();
+      // That it was given something shall be seen. (A result is seen anyway.)
+      if (T->isPointerType() && !Result->isPointerType())
+        Given = {Any.Before.choice()};
+      else if (T->isPointerType() && !T->getPointeeType().isConstQualified())
+        Given.push_back(
+            c::statements("if ($0) $1;", parameter(I), Any.Before.choice()));
+      if (isHandedOut(I))
+        continue;
+      if (T->isFunctionPointerType())
+        Steps.push_back(callBack(T, parameter(I)));
+      else if (T->isPointerType() || T->isRecordType())
+        Steps.push_back(Change.see(T.withConst(), parameter(I), 0,
+                                   Uses.Extent.objectAt(F, I)));
     }
-  }
-
-  /// F may do more here than the body does: that is a bound (support/Beyond.h). With an input
-  /// that no tester can exhaust, so that no runs are all runs either.
-  std::string beyond(const llvm::Twine &Name, const std::string &Pointer = "") {
-    if (!MayBeLinked)
-      return "";
-    const std::string Input = " (void)" + ask("int", "int") + ";";
-    if (!HasBounds)
-      return Input;
-    declareOnce(("extern void " + Name +
-                 (Pointer.empty() ? "(void)" : "(void *)") +
-                 " __attribute__((weak));\n")
-                    .str());
-    return (Input + " " + Name + "(" + Pointer + ");").str();
-  }
-
-  /// F can see more at Pointer than one object of type To.
-  std::string seeAround(QualType To, const std::string &Pointer) {
-    const Surroundings::More Is = Uses.Extent.of(To);
-    if (Is == Surroundings::More::Pointers)
-      return beyond(
+    if (Uses.Extent.hasFurther(F))
+      Steps.push_back(Change.beyond(
           BeyondPrefix +
-          "pointers_that_lie_around_the_argument_of_an_unknown_function");
-    return Is == Surroundings::More::Nothing || To.isConstQualified()
-               ? ""
-               : beyond(BeyondOneObject, "(void *)" + Pointer);
-  }
-
-  /// F can see the object LValue, of type T: it may change all of it that is not
-  /// constant, and what it leads to. Whole: the type of that, if it is known.
-  void see(QualType T, const std::string &LValue, unsigned Depth,
-           std::string &Text, QualType Whole = {}) {
-    if (T->isIncompleteType())
-      return;
-    if (T->isPointerType()) {
-      const QualType To = T->getPointeeType();
-      if (To->isFunctionType()) {
-        if (const std::string Call =
-                beyond(BeyondPrefix +
-                       "calls_of_what_an_unknown_function_finds_in_memory");
-            !Call.empty())
-          Text += " if (" + LValue + ") {" + Call + " }";
-        return;
-      }
-      std::string Inner;
-      if (!To.isConstQualified() && !IsTold) {
-        declareOnce("extern void __world_keeps(const void *);\n");
-        Text += " __world_keeps(" + LValue + ");";
-      }
-      if (!Whole.isNull() && Whole != To) {
-        see(Whole, "(*" + cast(Context.getPointerType(Whole), LValue) + ")",
-            Depth + 1, Inner);
-      } else if (Depth <= MostDepth) {
-        see(To, "(*" + LValue + ")", Depth + 1, Inner);
-        Inner += !Whole.isNull() ? "" : seeAround(To, LValue);
-      } else if (!To.isConstQualified() || To->isRecordType()) {
-        Inner =
-            beyond(BeyondPrefix + "more_than_three_pointers_from_an_argument");
-      }
-      if (!Inner.empty())
-        Text += " if (" + LValue + " && " + any() + ") {" + Inner + " }";
-      if (Depth && Depth <= MostDepth && !T.isConstQualified()) {
-        Text += " if (" + any() + ") {";
-        make(T, LValue, Depth, Text);
-        Text += " }";
-      }
-      return;
-    }
-    const bool IsNumber = T->isArithmeticType() || T->isEnumeralType();
-    if (const clang::ArrayType *Array = Context.getAsArrayType(T);
-        Array && Context.getBaseElementType(T)->isArithmeticType()) {
-      if (!Context.getBaseElementType(T).isConstQualified() &&
-          !T.isConstQualified())
-        Text += bytesOf(LValue);
-    } else if (!IsNumber && !T->isRecordType() && !T->isArrayType()) {
-      // An atomic object, a vector.
-      Text += T.isConstQualified() ? "" : bytesOf(LValue);
-      if (T->isAtomicType() &&
-          !T.getAtomicUnqualifiedType()->isArithmeticType())
-        Text += beyond(BeyondPrefix +
-                       "what_an_unknown_function_finds_in_an_atomic_object");
-    } else if (!IsNumber) {
-      forParts(T, LValue,
-               [&](QualType Part, const std::string &Name, bool IsRead) {
-                 const bool Was = MayBeLinked;
-                 MayBeLinked &= IsRead;
-                 see(Part, Name, Depth, Text);
-                 MayBeLinked = Was;
-               });
-    } else if (!T.isConstQualified()) {
-      number(T, LValue, Text);
-    }
-  }
-
-  /// Gives LValue, of type T, which has no value yet, any one.
-  void fill(QualType T, const std::string &LValue, unsigned Depth,
-            std::string &Text) {
-    T = T.getUnqualifiedType();
-    if (T->isPointerType()) {
-      Text += " " + LValue + " = 0; if (" + any() + ") {";
-      make(T, LValue, Depth, Text);
-      Text += " }";
-    } else if (Context.getBaseElementType(T)->isArithmeticType() &&
-               T->isArrayType()) {
-      Text += bytesOf(LValue);
-    } else if (T->isArithmeticType() || T->isEnumeralType()) {
-      number(T, LValue, Text);
-    } else {
-      forParts(T, LValue,
-               [&](QualType Part, const std::string &Name, bool IsRead) {
-                 if (Part.isConstQualified())
-                   Fails = true;
-                 if (Part->isPointerType() && !IsRead)
-                   Text += " " + Name + " = 0;";
-                 else
-                   fill(Part, Name, Depth, Text);
-               });
-    }
-  }
-
-  /// Lets the pointer LValue, of type T, lead to something new, or nowhere.
-  void make(QualType T, const std::string &LValue, unsigned Depth,
-            std::string &Text) {
-    const QualType To = T->getPointeeType().getUnqualifiedType();
-    if (To->isFunctionType() || ++Objects > MostObjects) {
-      Text += bytesOf(LValue);
-      return;
-    }
-    GivesPointers = true;
-    if (To->isIncompleteType() && !To->isVoidType()) {
-      // Who has a pointer to what nobody can look into has a name for it.
-      Text += " { static char names[256]; " + LValue + " = " +
-              cast(T, "&names[" + ask("uchar", "unsigned char") + "]") + "; }";
-      return;
-    }
-    if (To->isVoidType() || To->isArithmeticType()) {
-      Text += " " + LValue + " = " +
-              cast(T, memory("__world_object",
-                             To->isVoidType() ? "1" : "sizeof *" + LValue)) +
-              ";";
-      return;
-    }
-    Text += " " + LValue + " = " +
-            cast(T, memory("__world_block", "sizeof *" + LValue)) + "; if (" +
-            LValue + ") {";
-    const std::string Object =
-        "(*" + cast(Context.getPointerType(To), LValue) + ")";
-    if (Depth >= Reach)
-      Text += bytesOf(Object);
-    else
-      fill(To,
-           T->getPointeeType().isConstQualified() ? Object
-                                                  : "(*" + LValue + ")",
-           Depth + 1, Text);
-    Text += " }";
+          "pointers_for_which_an_unknown_function_has_no_parameter"));
+    return c::sequence({c::sequence(Given), c::sequence(Steps)});
   }
 
   /// The argument that tells how many bytes are wanted; else those of what T points
   /// to.
-  std::string sizeFor(QualType T, const std::string &LValue) const {
+  Code sizeFor(QualType T, const Code &LValue) const {
     if (has(F, Trait::SizedBy1) || has(F, Trait::SizedBy2))
       return parameter(has(F, Trait::SizedBy2));
-    std::string Size;
+    Codes Factors;
     for (unsigned I = 0; I < F.getNumParams(); ++I)
       if (Context.hasSameUnqualifiedType(F.getParamDecl(I)->getType(),
                                          Context.getSizeType()))
-        Size += (Size.empty() ? "" : " * ") + parameter(I);
-    return !Size.empty()                             ? Size
-           : T->getPointeeType()->isIncompleteType() ? "1"
-                                                     : "sizeof *" + LValue;
+        Factors.push_back(parameter(I));
+    return !Factors.empty() ? c::list(Factors, " * ")
+           : T->getPointeeType()->isIncompleteType()
+               ? "1"
+               : c::quote("sizeof *$0", LValue);
   }
 
-  /// Lets LValue, of type T, lead to a new block of any content, or to none; Call: the
-  /// beginning of the call that makes it.
-  void allocate(QualType T, const std::string &LValue, StringRef Call,
-                std::string &Text) {
-    const std::string Type = typeName(Context.getSizeType(), Context),
-                      Size = sizeFor(T, LValue);
-    const StringRef Name = Call.take_until([](char C) { return C == '('; });
-    const bool IsNew = Call.size() == Name.size() + 1;
-    declareOnce(
-        ("extern void *" + Name + (IsNew ? "(" : "(void *, ") + Type + ");\n")
-            .str());
-    Text += " " + LValue + " = " + cast(T, Call.str() + Size + ")") + ";";
-    if (!IsNew)
-      return;
-    const QualType To = T->getPointeeType().getUnqualifiedType();
-    Text += " if (" + LValue + ") {";
-    if (To->isRecordType() && !To->isIncompleteType()) {
-      // Its pointers lead somewhere.
-      fill(To, "(*" + cast(Context.getPointerType(To), LValue) + ")", 1, Text);
-    } else {
-      declareOnce("extern void __VERIFIER_nondet_memory(void *, " + Type +
-                  ");\n");
-      Text +=
-          " __VERIFIER_nondet_memory((void *)" + LValue + ", " + Size + ");";
+  /// Lets LValue, of type T, lead to a new block of any content, or to none. Resizes: to
+  /// what becomes of the first argument.
+  Code allocate(QualType T, const Code &LValue, bool Resizes = false) {
+    const Code Size = sizeFor(T, LValue);
+    if (Resizes) {
+      Any.Before.add(c::statements("extern void *__world_resize(void *, $0);",
+                                   Any.Before.Size));
+      return c::assign(
+          LValue, converted(T, c::quote("__world_resize((void *)p0, $0)", Size),
+                            Context));
     }
-    Text += " }";
+    const Code Block = converted(T, Any.Before.memory("malloc", Size), Context);
+    const QualType To = T->getPointeeType().getUnqualifiedType();
+    // The pointers of a structure lead somewhere.
+    return c::sequence(
+        {c::assign(LValue, Block),
+         c::ifThen(LValue, To->isRecordType() && !To->isIncompleteType()
+                               ? Any.fill(To, objectAs(To, LValue, Context), 1)
+                               : Any.Before.anyBytes(LValue, Size))});
   }
 
   /// The parameter Name, of type T, points to where a new block is put.
-  void handOut(QualType T, const std::string &Name, std::string &Text) {
-    Text += " if (" + Name + ") {";
-    allocate(T->getPointeeType(), "(*" + Name + ")", "malloc(", Text);
-    declareOnce("extern void __world_keeps(const void *);\n");
-    Text += " if (fails) __world_keeps(*" + Name + "); }";
+  Code handOut(QualType T, const Code &Name) {
+    return c::ifThen(
+        Name,
+        c::sequence({allocate(T->getPointeeType(), c::quote("(*$0)", Name)),
+                     c::statements("if (fails) $0;",
+                                   Change.keep(c::quote("*$0", Name)))}));
   }
 
-  /// Appends the choice of one of F's arguments for LValue, of type T.
-  void chooseArgument(QualType T, const std::string &LValue,
-                      std::string &Text) {
+  /// The choice of one of F's arguments for LValue, of type T.
+  Code chooseArgument(QualType T, const Code &LValue) {
+    Codes Steps;
     for (unsigned I = 0; I < F.getNumParams(); ++I)
       if (isGoodFor(T, F.getParamDecl(I)->getType(), Context))
-        Text += " if (" + any() + ") " + LValue + " = " +
-                cast(T, parameter(I)) + ";";
+        Steps.push_back(c::statements("if ($0) $1 = $2;", Any.Before.choice(),
+                                      LValue,
+                                      converted(T, parameter(I), Context)));
+    return c::sequence(Steps);
   }
 
   /// F may call the function that Callee, of type T, leads to, any number of times.
-  void callBack(QualType T, const std::string &Callee, std::string &Text) {
+  Code callBack(QualType T, const Code &Callee) {
     const auto *Type = T->getPointeeType()->getAs<FunctionProtoType>();
-    if (!Type) {
-      Fails = true;
-      return;
-    }
-    std::string Call, List;
+    Any.Fails |= !Type;
+    if (!Type)
+      return {};
+    Codes Steps, Arguments;
     for (unsigned I = 0; I < Type->getNumParams(); ++I) {
       const QualType Each = Type->getParamType(I).getUnqualifiedType();
       const std::string Name = "a" + std::to_string(I);
-      Call += " " + declare(Each, Name, Context) + ";";
-      if (Each->isPointerType()) {
-        make(Each, Name, MostDepth, Call);
-        chooseArgument(Each, Name, Call);
-      } else {
-        fill(Each, Name, MostDepth, Call);
-      }
-      List += (I ? ", " : "") + Name;
+      Steps.push_back(declare(Each, Name, Context));
+      if (Each->isPointerType())
+        Steps.append({Any.make(Each, Name, Changer::MostDepth),
+                      chooseArgument(Each, Name)});
+      else
+        Steps.push_back(Any.fill(Each, Name, Changer::MostDepth));
+      Arguments.push_back(Name);
     }
-    Call = " (" + Callee + " && " + any() + ") {" + Call + " " + Callee + "(" +
-           List + "); }";
-    Text +=
-        " if" + Call + (Uses.Extent.handsOnEffects(F) ? " while" + Call : "");
+    Steps.push_back(c::call(Callee, Arguments));
+    return c::statements(
+        Uses.Extent.handsOnEffects(F) ? "if ($0 && $1) $2 while ($0 && $1) $2"
+                                      : "if ($0 && $1) $2",
+        Callee, Any.Before.choice(), c::braces(c::sequence(Steps)));
   }
 
-  /// Appends the return of any result.
-  void giveResult(QualType T, std::string &Text) {
-    if (T->isPointerType() && isInputByAnotherName(F)) {
-      Text += " return " + cast(T, ask("ulong", "unsigned long")) + ";";
-      return;
-    }
-    Fails |= T->isFunctionPointerType();
+  /// The return of any result.
+  Code giveResult(QualType T) {
+    if (T->isPointerType() && isInputByAnotherName(F))
+      return c::quote("return $0", converted(T, Any.Before.count(), Context));
+    Any.Fails |= T->isFunctionPointerType();
     const QualType Made = Wanted.isNull() ? T : Wanted;
-    Text += " " + declare(Made, "result", Context) + ";";
-    if (!T->isPointerType()) {
-      fill(T, "result", 0, Text);
-      Text += " return result;";
-      return;
-    }
-    declareOnce(
-        "extern void __world_makes(void), __world_hands(const void *);\n");
-    Text += " __world_makes();";
-    fill(Made, "result", 0, Text);
+    const Code Declaration = declare(Made, "result", Context);
+    if (!T->isPointerType())
+      return c::sequence(
+          {Declaration, Any.fill(T, "result", 0), "return result"});
+    Any.Before.add(
+        "extern void __world_makes(void), __world_hands(const void *);");
+    Codes Steps = {Declaration, "__world_makes()", Any.fill(Made, "result", 0)};
     if (const int Size = sizeArgument(); Size >= 0) {
-      declareOnce("extern void __VERIFIER_nondet_memory(void *, " +
-                  typeName(Context.getSizeType(), Context) + ");\n");
-      Text += " if (result) { result = " +
-              memory("__world_block", parameter(Size)) +
-              "; if (result) __VERIFIER_nondet_memory((void *)result, " +
-              parameter(Size) +
-              "); }"
-              " __world_hands((void *)result);";
+      const Code Bytes = Any.Before.anyBytes("result", parameter(Size));
+      Steps.push_back(c::statements(
+          "if (result) { result = $0; if (result) $1; } __world_hands((void "
+          "*)result);",
+          Any.Before.memory("__world_block", parameter(Size)), Bytes));
     } else {
-      Text += " void *const made = (void *)result;";
-      chooseArgument(Made, "result", Text);
-      Text += " __world_hands(result == made ? made : (void *)0);";
+      Steps.append({"void *const made = (void *)result",
+                    chooseArgument(Made, "result"),
+                    "__world_hands(result == made ? made : (void *)0)"});
     }
-    Text += " return " + cast(T, "result") + ";";
+    Steps.push_back(c::quote("return $0", converted(T, "result", Context)));
+    return c::sequence(Steps);
   }
 
   const FunctionDecl &F;
   const ASTContext &Context;
   const PointerUses &Uses;
-  const unsigned Reach;
-  const bool HasBounds;
+  ValueMaker &Any;
   const bool IsTold;  ///< the user says what it does
   const bool IsGuess; ///< nobody does
-  const QualType
-      Wanted; ///< what its result is made as, if not as its type says
-  bool GivesPointers = false;
-  bool MayBeLinked =
-      true; ///< the program may have made the way to where see() is
-  std::string Declarations;
-  unsigned Objects = 0;
-  bool Fails = false; ///< it would have to change more than it can
+  /// What its result is made as, if not as its type says.
+  const QualType Wanted;
+  Changer Change;
 };
 
 } // namespace
@@ -548,16 +554,17 @@ bool isAssumed(const FunctionDecl &F) {
 
 void addAssumedBody(const FunctionDecl &F, const PointerUses &Uses,
                     bool HasBounds, std::string &Before, std::string &Behind) {
-  for (unsigned Reach = Body::MostReach;; --Reach) {
-    Body Attempt(F, Uses, Reach, HasBounds);
-    const std::string Text = Attempt.write();
-    if (Attempt.isTooLarge() && Reach > 1)
+  for (unsigned Reach = ValueMaker::MostReach;; --Reach) {
+    ValueMaker Any(F.getASTContext(), Uses, Reach);
+    Body Attempt(F, Uses, Any, HasBounds);
+    const Code Text = Attempt.write();
+    if (Any.isTooLarge() && Reach > 1)
       continue;
     // The types that it makes are the program's.
     if (Attempt.isRetyped() && !Text.empty())
-      Before += StringRef(Text).split('\n').first.str() + "\nvoid *" +
-                F.getNameAsString() + "();\n";
-    (isOnlyUsed(F) && !Attempt.isRetyped() ? Before : Behind) += Text;
+      Before +=
+          c::statements("$0void *$1();\n", Attempt.marker(), F.getName()).str();
+    (isOnlyUsed(F) && !Attempt.isRetyped() ? Before : Behind) += Text.str();
     return;
   }
 }
@@ -566,27 +573,24 @@ std::string wordBody(const FunctionDecl &F) {
   const std::string Name = nameInWorld(F);
   const FunctionDecl &Last = *F.getMostRecentDecl();
   const QualType Result = Last.getReturnType();
-  std::string Head;
-  if (isOnlyUsed(F))
-    Head = "void " + Name + "(_Bool p0, ...)";
-  else if (Last.getNumParams())
-    Head = heading(Last, Name, Result);
-  else
-    Head = declare(Result, Name + "(int p0)", F.getASTContext());
-  std::string Text =
+  const Code Head = isOnlyUsed(F) ? c::quote("void $0(_Bool p0, ...)", Name)
+                    : Last.getNumParams()
+                        ? heading(Last, Name, Result)
+                        : declare(Result, c::call(Name, Code("int p0")).str(),
+                                  F.getASTContext());
+  const char *Form =
       has(F, Trait::Asserts)
-          ? "extern void __assert_fail(const char *, const char *, unsigned "
-            "int, const char *) __attribute__((noreturn));\n" +
-                Head +
-                " {\n  if (!p0)\n    __assert_fail(\"its argument\", "
-                "\"\", 0, \"" +
-                F.getNameAsString() + "\");\n"
-          : "extern void __VERIFIER_assume(int);\n" + Head +
-                " {\n  __VERIFIER_assume(!!p0);\n";
-  if (!isOnlyUsed(F) && !Result->isVoidType())
-    Text += "  return 0;\n";
-  return "# 1 \"" + (WorldPrefix + F.getNameAsString()) + "\" 3\n" + Text +
-         "}\n";
+          ? "$0extern void __assert_fail(const char *, const char *, unsigned "
+            "int, const char *) __attribute__((noreturn));\n"
+            "$1 {\n  if (!p0)\n    __assert_fail(\"its argument\", \"\", 0, "
+            "\"$3\");\n$2}\n"
+          : "$0extern void __VERIFIER_assume(int);\n"
+            "$1 {\n  __VERIFIER_assume(!!p0);\n$2}\n";
+  return c::statements(Form, worldMarker(F.getName()), Head,
+                       isOnlyUsed(F) || Result->isVoidType() ? ""
+                                                             : "  return 0;\n",
+                       F.getName())
+      .str();
 }
 
 bool isOnlyUsed(const FunctionDecl &F) {

@@ -2,6 +2,7 @@
 
 #include "automaton/Liveness.h"
 #include "automaton/Parser.h"
+#include "code/Code.h"
 #include "llvm/ADT/STLExtras.h"
 #include "llvm/ADT/StringExtras.h"
 
@@ -10,13 +11,14 @@ using namespace llvm;
 namespace transver {
 
 /// State recording as for termination. What the first step has woven stays an error.
+/// $0 is the formula, $1 what is asserted, $2 when the state may be saved, $3 how.
 constexpr char Lasso[] = R"(INSTRUMENTATION AUTOMATON Waits FOR EACH LOOP
-PROPERTY "<formula>"
+PROPERTY "$0"
 LOCAL int saved = 0; LOCAL unsigned long long turn = 0; LOCAL unsigned long long lap = 0;
 SHADOW state;
 INITIAL STATE Head;
 STATE USEFIRST Head AT LOOP_HEAD :
-  MATCH cond AFTER -> <asserts> DO {if (<may save>) { <saves> }} GOTO Head;
+  MATCH cond AFTER -> $1 DO {if ($2) { $3 }} GOTO Head;
 END AUTOMATON
 INSTRUMENTATION AUTOMATON WaitsInCalls FOR EACH FUNCTION
 LOCAL int saved = 0; LOCAL unsigned long long turn = 0; LOCAL unsigned long long lap = 0;
@@ -24,7 +26,7 @@ LOCAL auto int mine = 0;
 SHADOW state;
 INITIAL STATE Run;
 STATE USEFIRST Run :
-  MATCH FUNCTION_ENTRY AFTER -> <asserts> DO {if (<may save>) { <saves> mine = 1; }} GOTO Run;
+  MATCH FUNCTION_ENTRY AFTER -> $1 DO {if ($2) { $3 mine = 1; }} GOTO Run;
   MATCH FUNCTION_EXIT BEFORE -> DO {if (mine) saved = 0;} GOTO Run;
 END AUTOMATON
 INSTRUMENTATION AUTOMATON Woven
@@ -39,18 +41,22 @@ bool hasPendingStates(const Automaton &A) {
 }
 
 /// An automaton with both counters and this transition.
-static Automaton withTransition(const std::string &Text) {
+static Automaton withTransition(const Code &Text) {
   SourceText Source;
   Source.Buffers.push_back(MemoryBuffer::getMemBufferCopy(
-      "INSTRUMENTATION AUTOMATON A LOCAL unsigned long long pending_turns = 0; "
-      "LOCAL unsigned long long fair_turns = 0; INITIAL STATE S; STATE S : " +
-      Text + "; END AUTOMATON"));
+      c::quote("INSTRUMENTATION AUTOMATON A LOCAL unsigned long long "
+               "pending_turns = 0; "
+               "LOCAL unsigned long long fair_turns = 0; INITIAL STATE S; "
+               "STATE S : $0; END AUTOMATON",
+               Text)
+          .str()));
   return std::move(parseAutomata(Source).Automata.front());
 }
 
 Liveness countTurns(Automaton &A) {
-  const auto Count = [](Transition &T, const std::string &Counter) {
-    Automaton Step = withTransition("TRUE -> DO {" + Counter + "++;} GOTO S");
+  const auto Count = [](Transition &T, StringRef Counter) {
+    Automaton Step =
+        withTransition(c::quote("TRUE -> DO {$0++;} GOTO S", Counter));
     T.Actions.push_back(std::move(Step.States[0].Transitions[0].Actions[0]));
   };
   std::vector<std::string> Names;
@@ -66,9 +72,9 @@ Liveness countTurns(Automaton &A) {
     if (!S.IsPending)
       continue;
     Names.push_back("'" + S.Name + "'");
-    Automaton End = withTransition(
-        "MATCH EXIT -> ERROR(\"the program ends in the pending state " +
-        Names.back() + "\")");
+    Automaton End = withTransition(c::quote(
+        "MATCH EXIT -> ERROR(\"the program ends in the pending state $0\")",
+        Names.back()));
     const auto BehindOwn =
         find_if(reverse(S.Transitions), [](const Transition &T) {
           return mentions(*T.When, Trigger::Kind::Exit);
@@ -82,24 +88,25 @@ Liveness countTurns(Automaton &A) {
   const std::string Laps = "__transver_" + A.Name + "_fair_turns";
   P.Turns = "__transver_" + A.Name + "_pending_turns";
   P.Condition =
-      "(" + P.Turns + " & 1) == " + (A.States[A.Initial].IsPending ? "0" : "1");
-  P.Declarations = "static unsigned long long " + P.Turns + ", " + Laps + ";\n";
+      c::quote("($0 & 1) == $1", P.Turns, int(!A.States[A.Initial].IsPending))
+          .str();
+  P.Declarations =
+      c::statements("static unsigned long long $0, $1;\n", P.Turns, Laps).str();
   const bool AsksFair =
       any_of(A.States, [](const State &S) { return S.IsFair; });
-  const std::pair<std::string, std::string> Parts[] = {
-      {"<formula>", ServedFormula},
-      {"<asserts>", "ASSERT {!saved || turn != " + P.Turns +
-                        (AsksFair ? " || lap == " + Laps : "") +
-                        " || DIFFERS(state)} \"the run can go round here for "
-                        "ever, in the pending state " +
-                        join(Names, " or ") + "\""},
-      {"<may save>", "!saved && " + P.Condition + " && NONDET()"},
-      {"<saves>",
-       "SAVE(state); saved = 1; turn = " + P.Turns + "; lap = " + Laps + ";"}};
-  P.Lasso = Lasso;
-  for (const auto &[Word, Text] : Parts)
-    for (size_t At; (At = P.Lasso.find(Word)) != std::string::npos;)
-      P.Lasso.replace(At, Word.size(), Text);
+  const Code Differs = c::list({"!saved", c::quote("turn != $0", P.Turns),
+                                AsksFair ? c::quote("lap == $0", Laps) : Code(),
+                                "DIFFERS(state)"},
+                               " || ");
+  P.Lasso =
+      c::quote(Lasso, ServedFormula,
+               c::quote("ASSERT {$0} \"the run can go round here for ever, in "
+                        "the pending state $1\"",
+                        Differs, join(Names, " or ")),
+               c::quote("!saved && $0 && NONDET()", P.Condition),
+               c::statements("SAVE(state); saved = 1; turn = $0; lap = $1;",
+                             P.Turns, Laps))
+          .str();
   return P;
 }
 

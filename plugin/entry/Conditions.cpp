@@ -11,15 +11,16 @@ namespace {
 
 constexpr size_t MostPaired = 4; ///< numbers that are compared
 
-std::string both(const std::string &A, const std::string &B) {
-  return A.empty() || A == B ? B : B.empty() ? A : A + " && " + B;
+Code both(const Code &A, const Code &B) {
+  return A.str() == B.str() ? A : c::list({A, B}, " && ");
 }
 
-/// That the number S, of type T, is not negative and Less than Limit.
-std::string fits(const Spot &S, QualType T, const std::string &Less,
-                 const std::string &Limit) {
-  return (T->isSignedIntegerType() ? "" + S.Code + " < 0 || " : "") +
-         "(unsigned long long)" + S.Code + Less + Limit;
+/// That the number S, of type T, is negative or Less than Limit.
+Code fits(const Spot &S, QualType T, StringRef Less, const Code &Limit) {
+  return c::quote(T->isSignedIntegerType()
+                      ? "$0 < 0 || (unsigned long long)$0$1$2"
+                      : "(unsigned long long)$0$1$2",
+                  S.LValue, Less, Limit);
 }
 
 } // namespace
@@ -27,25 +28,25 @@ std::string fits(const Spot &S, QualType T, const std::string &Less,
 std::vector<Precondition> conditionsOn(const Arguments &Made,
                                        const ASTContext &Context) {
   std::vector<Precondition> All;
-  // Text holds if Code does, wherever the pointers of Where lead to it.
-  const auto Add = [&](unsigned Cost, const std::string &Text,
-                       const std::string &Code, const std::string &Where = "") {
-    All.push_back({Cost, Text,
-                   Where.empty() ? "(" + Code + ")"
-                                 : "(!(" + Where + ") || (" + Code + "))"});
+  // That S stands in Relation, such as " != 0".
+  const auto Compare = [&](unsigned Cost, const Spot &S, const char *Relation) {
+    All.emplace_back(Cost, S.Text + Relation, c::paste({S.LValue, Relation}),
+                     S.If);
   };
   for (const auto &[S, Count, To, Ahead] : Made.Pointers)
-    Add(1, S.Text + " != NULL", S.Code + " != 0", S.If);
+    All.emplace_back(1, S.Text + " != NULL", c::quote("$0 != 0", S.LValue),
+                     S.If);
   for (const Pointer &P : Made.Pointers)
     if (!P.Ahead.empty())
-      for (const char *Least : {"1", "2", "4", "8", "16", "32"})
-        Add(2, std::string(Least) + " or more elements before " + P.S.Text,
-            P.Ahead + " >= " + Least, both(P.S.If, P.S.Code));
+      for (const unsigned Least : {1, 2, 4, 8, 16, 32})
+        All.emplace_back(2,
+                         Twine(Least) + " or more elements before " + P.S.Text,
+                         c::quote("$0 >= $1", P.Ahead, Least), P.S.leads());
   for (const auto &[S, T] : Made.Numbers)
-    Add(1, S.Text + " != 0", S.Code + " != 0", S.If);
+    Compare(1, S, " != 0");
   for (const auto &[S, T] : Made.Numbers)
     if (T->isSignedIntegerType())
-      Add(1, S.Text + " != -1", S.Code + " != -1", S.If);
+      Compare(1, S, " != -1");
   for (const auto &[S, T] : Made.Numbers)
     if (const unsigned Width = Context.getIntWidth(T);
         T->isSignedIntegerType() &&
@@ -56,38 +57,42 @@ std::vector<Precondition> conditionsOn(const Arguments &Made,
                                : Context.hasSameType(T, Context.LongTy)
                                    ? "LONG_"
                                    : "LLONG_";
-      Add(1, S.Text + " != " + Name + "MAX", S.Code + " != " + Max, S.If);
-      Add(1, S.Text + " != " + Name + "MIN", S.Code + " != -" + Max + " - 1",
-          S.If);
+      All.emplace_back(1, S.Text + " != " + Name + "MAX",
+                       c::quote("$0 != $1", S.LValue, Max), S.If);
+      All.emplace_back(1, S.Text + " != " + Name + "MIN",
+                       c::quote("$0 != -$1 - 1", S.LValue, Max), S.If);
     }
   for (const auto &[S, T] : Made.Numbers)
     for (const auto &[P, Count, To, Ahead] : Made.Pointers)
       if (!Count.empty()) {
-        const std::string Where = both(S.If, both(P.If, P.Code));
+        const Code Where = both(S.If, P.leads());
         for (const char *Less : {" <= ", " < "})
-          Add(2, S.Text + Less + "the number of elements at " + P.Text,
+          All.emplace_back(
+              2, S.Text + Less + "the number of elements at " + P.Text,
               fits(S, T, Less, Count), Where);
         // Who writes a few behind it.
         for (const char *More : {"1", "3", "7"})
-          Add(3,
+          All.emplace_back(
+              3,
               S.Text + " + " + More + " < the number of elements at " + P.Text,
-              Count + " > " + More + " && (" +
-                  fits(S, T, " < ", Count + " - " + More) + ")",
+              c::quote("$0 > $1 && ($2)", Count, More,
+                       fits(S, T, " < ", c::quote("$0 - $1", Count, More))),
               Where);
       }
   for (const auto &[S, T] : Made.Numbers)
     for (uint64_t Length : Made.Lengths)
       for (const char *Less : {" <= ", " < "})
-        Add(2, S.Text + Less + std::to_string(Length),
-            fits(S, T, Less, std::to_string(Length) + "ul"), S.If);
+        All.emplace_back(2, S.Text + Less + std::to_string(Length),
+                         fits(S, T, Less, c::quote("$0ul", Length)), S.If);
   for (size_t I = 0; I < Made.Numbers.size() && I < MostPaired; ++I)
     for (size_t J = 0; J < Made.Numbers.size() && J < MostPaired; ++J) {
       const auto &[A, T] = Made.Numbers[I];
       const auto &[B, U] = Made.Numbers[J];
       if (I != J && Context.hasSameType(T, U))
         for (const char *Less : {" <= ", " < "})
-          Add(5, A.Text + Less + B.Text, A.Code + Less + B.Code,
-              both(A.If, B.If));
+          All.emplace_back(5, A.Text + Less + B.Text,
+                           c::paste({A.LValue, Less, B.LValue}),
+                           both(A.If, B.If));
     }
   for (size_t I = 0; I < Made.Numbers.size() && I < MostPaired; ++I)
     for (size_t J = 0; J < Made.Numbers.size() && J < MostPaired; ++J) {
@@ -98,25 +103,27 @@ std::vector<Precondition> conditionsOn(const Arguments &Made,
         continue;
       for (const char *Operator : {" + ", " - ", " * "})
         if (StringRef(Operator) == " - " ? I != J : I <= J) {
-          const std::string Wide =
-              "((long long)" + A.Code + Operator + "(long long)" + B.Code + ")";
-          Add(3,
-              A.Text + Operator + B.Text + " fits into " + typeName(T, Context),
-              Wide + " == (int)" + Wide, both(A.If, B.If));
+          const Code Wide = c::quote("((long long)$0$1(long long)$2)", A.LValue,
+                                     Operator, B.LValue);
+          All.emplace_back(3,
+                           A.Text + Operator + B.Text + " fits into " +
+                               typeName(T, Context),
+                           c::quote("$0 == (int)$0", Wide), both(A.If, B.If));
         }
     }
   for (const auto &[S, T] : Made.Numbers)
     if (T->isSignedIntegerType())
-      Add(2, S.Text + " >= 0", S.Code + " >= 0", S.If);
+      Compare(2, S, " >= 0");
   for (const auto &[S, T] : Made.Numbers)
     if (T->isSignedIntegerType())
-      Add(3, S.Text + " > 0", S.Code + " > 0", S.If);
+      Compare(3, S, " > 0");
   for (const auto &[P, Count, To, Ahead] : Made.Pointers)
     if (!Count.empty() && To->isCharType())
-      Add(2, "a string at " + P.Text, P.Code + "[" + Count + " - 1] == 0",
-          both(P.If, P.Code));
+      All.emplace_back(2, "a string at " + P.Text,
+                       c::quote("$0[$1 - 1] == 0", P.LValue, Count), P.leads());
   if (Made.Shares)
-    Add(3, "no two pointers to the same object", "!__entry_shares");
+    All.emplace_back(3, "no two pointers to the same object", "!__entry_shares",
+                     Code());
   return All;
 }
 

@@ -9,6 +9,7 @@
 #ifndef TRANSVER_ENTRY_CONDITIONS_H
 #define TRANSVER_ENTRY_CONDITIONS_H
 
+#include "code/Code.h"
 #include "clang/AST/ASTContext.h"
 #include <set>
 #include <string>
@@ -18,28 +19,32 @@ namespace transver {
 
 /// An lvalue: as main writes it, and as the function's author would.
 struct Spot {
-  std::string Code, Text;
-  /// The pointers that lead there, each `&&` the next; empty if none does.
-  std::string If = {};
+  Code LValue;
+  std::string Text;
+  /// The pointers that lead there, each `&&` the next; nothing if none does.
+  Code If = {};
   unsigned Depth = 0;
   /// Not empty: it is what this pointer leads to.
-  std::string CodeOf = {}, TextOf = {};
+  Code Through = {};
+  std::string TextOf = {};
 
   Spot member(llvm::StringRef Name) const {
-    const auto Of = [&](const std::string &Whole, const std::string &Pointer) {
-      return (Pointer.empty() ? Whole + "." : Pointer + "->") + Name.str();
-    };
-    return {Of(Code, CodeOf), Of(Text, TextOf), If, Depth};
+    return {Through.empty() ? c::quote("$0.$1", LValue, Name)
+                            : c::quote("$0->$1", Through, Name),
+            (TextOf.empty() ? Text + "." : TextOf + "->") + Name.str(), If,
+            Depth};
   }
   Spot element(unsigned I) const {
-    const std::string Index = "[" + std::to_string(I) + "]";
-    return {Code + Index, Text + Index, If, Depth};
+    return {c::quote("$0[$1]", LValue, I), Text + "[" + std::to_string(I) + "]",
+            If, Depth};
   }
+  /// That it can be reached, and is not null.
+  Code leads() const { return c::list({If, LValue}, " && "); }
   /// What it leads to. Pointer: the same as a pointer to what can be written.
-  Spot pointee(const std::string &Pointer) const {
-    return {"(*" + Pointer + ")",
+  Spot pointee(const Code &Pointer) const {
+    return {c::quote("(*$0)", Pointer),
             "*" + Text,
-            If.empty() ? Code : If + " && " + Code,
+            leads(),
             Depth + 1,
             Pointer,
             Text};
@@ -49,10 +54,10 @@ struct Spot {
 /// A pointer, and the variable that says how many objects it leads to; empty: one.
 struct Pointer {
   Spot S;
-  std::string Count;
+  Code Count;
   clang::QualType To;
   /// The variable that says how many are before it; empty: none.
-  std::string Ahead = {};
+  Code Ahead = {};
 };
 
 /// What a function is called with, as far as conditions speak of it.
@@ -65,7 +70,15 @@ struct Arguments {
 
 struct Precondition {
   unsigned Cost; ///< how much it asks of callers
-  std::string Text, Code;
+  std::string Text;
+  Code Holds;
+
+  /// Says is true if Test is, wherever the pointers of Where lead to it.
+  Precondition(unsigned Cost, const llvm::Twine &Says, const Code &Test,
+               const Code &Where)
+      : Cost(Cost), Text(Says.str()),
+        Holds(Where.empty() ? c::parens(Test)
+                            : c::quote("(!($0) || ($1))", Where, Test)) {}
 };
 
 std::vector<Precondition> conditionsOn(const Arguments &Made,

@@ -73,10 +73,10 @@ public:
       below(*E->getRHS(), Context.getIntWidth(E->getLHS()->getType()));
     else if (E->getOpcode() == BO_Div || E->getOpcode() == BO_Rem ||
              E->getOpcode() == BO_DivAssign || E->getOpcode() == BO_RemAssign)
-      add(*E->getRHS(), " != 0", " != 0");
+      add(*E->getRHS(), " != 0");
     else if (E->isAdditiveOp() || E->getOpcode() == BO_Mul)
       if (T->isSpecificBuiltinType(BuiltinType::Int))
-        add(*E, " fits into int", " == (int)", /*IsTwice=*/true);
+        add(*E, " fits into int", /*Fits=*/true);
     return true;
   }
 
@@ -84,9 +84,9 @@ public:
 
 private:
   void below(const Expr &E, uint64_t Limit) {
-    add(E, " < " + std::to_string(Limit), " < " + std::to_string(Limit));
+    add(E, " < " + std::to_string(Limit));
     if (E.getType()->isSignedIntegerType())
-      add(E, " >= 0", " >= 0");
+      add(E, " >= 0");
   }
 
   /// Whether E has the same value where the function is called, or is a pointer
@@ -124,31 +124,28 @@ private:
     return OS.str();
   }
 
-  /// Asks `E Asks`, as a person says it, of the caller; IsTwice: the value is
-  /// compared to itself.
-  void add(const Expr &Any, const std::string &Says, const std::string &Asks,
-           bool IsTwice = false) {
+  /// Asks `E Says` of the caller. That is C as well, unless E is said to fit into an int.
+  void add(const Expr &Any, const std::string &Says, bool Fits = false) {
     const Expr &E = *Any.IgnoreParenImpCasts();
     std::vector<const Expr *> Guards;
     bool HasParameter = false, IsComputed = false;
     if (Found.size() == Most || !E.getType()->isIntegerType() ||
         !isOfCaller(&E, Guards, HasParameter, IsComputed) || !HasParameter ||
-        !(IsComputed || !IsTwice))
+        (Fits && !IsComputed))
       return;
     // What is wide enough for all products of two numbers overflows with more.
     const bool IsWide = IsComputed && E.getType()->isSignedIntegerType();
     if (IsWide && Context.getIntWidth(E.getType()) > 32)
       return;
     Renamer Names(Prefix, IsWide), Pointers(Prefix, false);
-    std::string Code = "(" + text(E, &Names) + ")";
-    Code += Asks + (IsTwice ? Code : "");
-    std::string If;
+    Codes If;
     for (const Expr *Guard : Guards)
-      If += (If.empty() ? "" : " && ") + text(*Guard, &Pointers);
+      If.push_back(text(*Guard, &Pointers));
     Plain ForPeople;
-    Precondition C{3, text(E, &ForPeople) + Says,
-                   If.empty() ? "(" + Code + ")"
-                              : "(!(" + If + ") || (" + Code + "))"};
+    Precondition C(
+        3, text(E, &ForPeople) + Says,
+        c::quote(Fits ? "($0) == (int)($0)" : "($0)$1", text(E, &Names), Says),
+        c::list(If, " && "));
     if (llvm::none_of(Found,
                       [&](const Precondition &O) { return O.Text == C.Text; }))
       Found.push_back(std::move(C));

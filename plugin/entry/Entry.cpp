@@ -7,8 +7,7 @@
 #include "entry/Demands.h"
 #include "entry/Reach.h"
 #include "support/Inputs.h"
-#include "support/OfWorld.h"
-#include "support/Types.h"
+#include "support/WorldText.h"
 #include "clang/AST/ASTContext.h"
 #include "clang/AST/Attr.h"
 #include "llvm/ADT/StringExtras.h"
@@ -24,34 +23,88 @@ constexpr unsigned MostDepth = 3, MostObjects = 24, MostElements = 2;
 /// Of the pointers to the same type, with how many one may share its object.
 constexpr unsigned MostShared = 3;
 
-std::string quoted(StringRef Text) {
-  std::string Result;
-  llvm::raw_string_ostream(Result).write_escaped(Text);
-  return Result;
-}
-
 /// The type of a parameter; `int a[n]` is a pointer.
 QualType typeOf(const ParmVarDecl &P) {
   const auto *Decayed = dyn_cast<DecayedType>(P.getType());
   return Decayed ? Decayed->getDecayedType() : P.getType();
 }
 
+/// The text of main. Its line markers tell what each input is the value of, and where
+/// something is left out.
+class MainText {
+public:
+  explicit MainText(const FunctionDecl &F) : Before(F.getASTContext()) {
+    const PresumedLoc Place =
+        F.getASTContext().getSourceManager().getPresumedLoc(F.getLocation());
+    File = Place.isValid() ? Place.getFilename() : "";
+    Line = Place.isValid() ? Place.getLine() : 1;
+  }
+
+  void variable(const Code &Declaration) {
+    Variables.push_back(c::statements("  $0;\n", Declaration));
+  }
+  /// Adds a quotation to the line that has been begun.
+  template <typename... Ts> void add(const char *Form, const Ts &...Parts) {
+    Body.append({c::statements(Form, Parts...), " "});
+    IsInLine = true;
+  }
+  /// Adds a statement that ends its line.
+  void line(const Code &Step) {
+    Body.push_back(c::statements("  $0;\n", Step));
+    IsInLine = false;
+  }
+  Code assumption(const Code &Condition) {
+    Before.add("extern void __VERIFIER_assume(int);");
+    return c::assume(Condition);
+  }
+  void assume(const Code &Condition) { add("$0;", assumption(Condition)); }
+
+  void mark(const Twine &Name, unsigned At = 1) {
+    Body.append(
+        {std::exchange(IsInLine, false) ? "\n" : "", worldMarker(Name, At)});
+  }
+  /// What is asked for now is the value of Text; if that is empty, a choice of
+  /// main's own.
+  void asksFor(StringRef Text) { mark(":" + Text + "@" + File, Line); }
+  /// Step gives what is called Text its value.
+  void gives(StringRef Text, const Code &Step) {
+    asksFor(Text);
+    add("$0;", Step);
+    asksFor("");
+  }
+  /// Something is left out from here on.
+  void cut(const Twine &Why) {
+    mark("!" + Why);
+    line({});
+    asksFor("");
+  }
+
+  Code text() const {
+    return c::statements("$0$1int main(void) {\n$2$3  return 0;\n}\n",
+                         worldMarker("entry"), Before.text(),
+                         c::paste(Variables), c::paste(Body));
+  }
+
+  WorldDeclarations Before;
+
+private:
+  std::string File; ///< of the function
+  unsigned Line;
+  Codes Variables, Body;
+  bool IsInLine = false;
+};
+
 class Main {
 public:
   Main(const FunctionDecl &F, const Entry &E)
-      : F(F), E(E), Context(F.getASTContext()), Can(F) {
+      : F(F), E(E), Context(F.getASTContext()), Can(F), Out(F) {
     Made.Lengths = Can.Lengths;
   }
 
-  std::string write() {
-    PresumedLoc Place =
-        Context.getSourceManager().getPresumedLoc(F.getLocation());
-    File = Place.isValid() ? Place.getFilename() : "";
-    Line = Place.isValid() ? Place.getLine() : 1;
-
+  Code write() {
     for (const VarDecl *V : Can.Changing)
       addVariable(*V);
-    std::string Call = F.getNameAsString() + "(";
+    Codes Given;
     for (unsigned I = 0; I < F.getNumParams(); ++I) {
       const ParmVarDecl &P = *F.getParamDecl(I);
       const std::string Name = "__entry_" + std::to_string(I + 1);
@@ -62,106 +115,71 @@ public:
       const QualType Meant = Can.meantBy(P);
       const QualType Type = Meant.isNull() ? typeOf(P).getUnqualifiedType()
                                            : Context.getPointerType(Meant);
-      Call += (I ? ", " : "") + Name;
+      Given.push_back(Name);
       if (Context.hasSameType(P.getOriginalType(),
                               Context.getBuiltinVaListType())) {
-        Variables += "  __builtin_va_list " + Name + ";\n";
-        cut("'" + Text + "' has no arguments");
-        assume("0");
+        Out.variable(c::quote("__builtin_va_list $0", Name));
+        Out.cut("'" + Text + "' has no arguments");
+        Out.assume("0");
         continue;
       }
-      variable(Type, Name);
-      asksFor("");
+      Out.variable(declare(Type, Name, Context));
+      Out.asksFor("");
       give(Type, {Name, Text}, isNeverNull(P, I));
     }
     for (const VarDecl *V : Can.Changing) {
       const std::string Name = V->getNameAsString();
       if (!V->hasDefinition() && V->isFileVarDecl() &&
           !V->getType()->isIncompleteType())
-        Before += transver::declare(V->getType(), Name, Context) + ";\n";
-      asksFor("");
+        Out.Before.add(c::statement(declare(V->getType(), Name, Context)));
+      Out.asksFor("");
       give(V->getType(), {Name, Name});
     }
     if (Can.Hidden)
-      cut("'" + Can.Hidden->getNameAsString() + "' of '" +
+      Out.cut(
+          "'" + Can.Hidden->getNameAsString() + "' of '" +
           cast<FunctionDecl>(Can.Hidden->getDeclContext())->getNameAsString() +
           "' has its first value");
     if (F.isVariadic())
-      cut("no more arguments are passed than have names");
+      Out.cut("no more arguments are passed than have names");
 
-    mark("entry", 1);
+    Out.mark("entry");
     writeNeeds();
     QualType Result = F.getReturnType();
-    Call += ")";
+    Code Call = c::call(F.getName(), Given);
     if (!Result->isVoidType() && isVisibleAtFileScope(Result)) {
       // What it returns is in the hands of its caller.
-      Before += "static " +
-                transver::declare(Result, "__entry_result", Context) + ";\n";
-      Call = "__entry_result = " + Call;
+      Out.Before.add(c::statements("static $0;",
+                                   declare(Result, "__entry_result", Context)));
+      Call = c::assign("__entry_result", Call);
     }
     if (!E.LeavesOutCall)
-      Body += "  " + Call + ";\n";
+      Out.line(Call);
     if (E.AsksEnd && Can.MayFree && !Blocks.empty()) {
       // What it was given and left alone is its caller's to release.
-      cut("what it leaves behind is not looked at");
-      assume("0");
+      Out.cut("what it leaves behind is not looked at");
+      Out.assume("0");
     }
-    for (const std::string &Block : Blocks)
+    for (const Code &Block : Blocks)
       if (!Can.MayFree)
-        Body += "  free(" + Block + ");\n";
+        Out.line(c::call("free", Block));
     if (!Blocks.empty())
-      Before += "extern void free(void *);\n";
-    return "# 1 \"" + std::string(WorldPrefix) + "entry\" 3\n" + Before +
-           "int main(void) {\n" + Variables + Body + "  return 0;\n}\n";
+      Out.Before.add("extern void free(void *);");
+    return Out.text();
   }
 
 private:
-  //===- What stands where -------------------------------------------------===//
-
-  void mark(const std::string &Name, unsigned At) {
-    if (!Body.empty() && Body.back() != '\n')
-      Body += '\n';
-    Body += "# " + std::to_string(At) + " \"" + WorldPrefix + quoted(Name) +
-            "\" 3\n";
-  }
-  /// What is asked for now is the value of Text; if that is empty, a choice of
-  /// main's own.
-  void asksFor(const std::string &Text) { mark(":" + Text + "@" + File, Line); }
-  /// Something is left out from here on.
-  void cut(const std::string &Why) {
-    mark("!" + Why, 1);
-    Body += "  ;\n";
-    asksFor("");
-  }
-  void variable(QualType T, const std::string &Name) {
-    Variables += "  " + transver::declare(T, Name, Context) + ";\n";
-  }
-  void declareOnce(const std::string &Text) {
-    if (Before.find(Text) == std::string::npos)
-      Before += Text;
-  }
-  std::string ask(const std::string &Function, const std::string &Type) {
-    declareOnce("extern " + Type + " " + Function + "(void);\n");
-    return Function + "()";
-  }
-  std::string maybe() { return ask("__VERIFIER_nondet_bool", "_Bool"); }
-  void assume(const std::string &Condition) {
-    declareOnce("extern void __VERIFIER_assume(int);\n");
-    Body += "__VERIFIER_assume(" + Condition + "); ";
-  }
-
   //===- Values ------------------------------------------------------------===//
 
-  /// The pointer S, of type T, as one to what can be written.
-  std::string writable(QualType T, const Spot &S) const {
-    const QualType To = T->getPointeeType();
+  Code as(QualType T, const Code &Value) const {
+    return c::cast(declare(T, "", Context), Value);
+  }
+  /// Pointer, which leads to a To, as one to what can be written.
+  Code writable(QualType To, const Code &Pointer) const {
     return To.isConstQualified()
-               ? "((" +
-                     transver::declare(
-                         Context.getPointerType(To.getUnqualifiedType()), "",
-                         Context) +
-                     ")" + S.Code + ")"
-               : S.Code;
+               ? c::parens(as(Context.getPointerType(To.getUnqualifiedType()),
+                              Pointer))
+               : Pointer;
   }
 
   bool isNeverNull(const ParmVarDecl &P, unsigned I) const {
@@ -188,28 +206,23 @@ private:
     return T->isArithmeticType() && !T->isBooleanType();
   }
 
-  /// Gives Size bytes At a place, which are Text, any value.
-  void bytes(const std::string &At, const std::string &Size,
-             const std::string &Text) {
-    declareOnce("extern void __VERIFIER_nondet_memory(void *, " +
-                typeName(Context.getSizeType(), Context) + ");\n");
-    asksFor(Text);
-    Body += "__VERIFIER_nondet_memory((void *)" + At + ", " + Size + "); ";
-    asksFor("");
+  /// Gives all bytes of S any value.
+  void bytes(const Spot &S, bool IsArray = false) {
+    Out.gives(S.Text, Out.Before.anyBytes(IsArray ? S.LValue
+                                                  : c::quote("&$0", S.LValue),
+                                          c::quote("sizeof $0", S.LValue)));
   }
 
   /// Pointers may lead to V, a variable of the program.
   void addVariable(const VarDecl &V) {
-    const std::string Name = V.getNameAsString();
-    QualType T = V.getType();
-    std::string Code = "&" + Name, Count = "1ul";
-    if (const ConstantArrayType *Array = Context.getAsConstantArrayType(T)) {
-      T = Array->getElementType();
-      Code = Name;
-      Count = std::to_string(Array->getSize().getLimitedValue()) + "ul";
-    }
+    const ConstantArrayType *Array =
+        Context.getAsConstantArrayType(V.getType());
+    const QualType T = Array ? Array->getElementType() : V.getType();
+    const Code Address = c::quote(Array ? "$0" : "&$0", V.getName());
     ByType[T.getCanonicalType().getTypePtr()].push_back(
-        {{"(" + Code + ")", Code}, Count, T});
+        {{c::parens(Address), Address.str()},
+         c::quote("$0ul", Array ? Array->getSize().getLimitedValue() : 1),
+         T});
   }
 
   /// Gives the object S, of type T, any value that it can have.
@@ -217,13 +230,9 @@ private:
     if (const auto *Atomic = T->getAs<AtomicType>())
       T = Atomic->getValueType();
     if (T.isConstQualified() && !T->isArrayType()) {
-      S.CodeOf =
-          "((" +
-          transver::declare(Context.getPointerType(T.getUnqualifiedType()), "",
-                            Context) +
-          ")&" + S.Code + ")";
+      S.Through = writable(T, c::quote("&$0", S.LValue));
       S.TextOf.clear();
-      S.Code = "(*" + S.CodeOf + ")";
+      S.LValue = c::quote("(*$0)", S.Through);
     }
     if (T->isPointerType())
       return givePointer(T, S, IsNeverNull);
@@ -231,27 +240,25 @@ private:
       return giveRecord(*Record->getDecl(), S);
     if (const ConstantArrayType *Array = Context.getAsConstantArrayType(T)) {
       if (isBytes(T))
-        return bytes(S.Code, "sizeof " + S.Code, S.Text);
+        return bytes(S, /*IsArray=*/true);
       const uint64_t Size = Array->getSize().getLimitedValue();
       for (unsigned I = 0; I < Size && I < MostElements; ++I)
         give(Array->getElementType(), S.element(I));
       if (Size > MostElements)
-        cut("of '" + S.Text + "' only the first elements have a value");
+        Out.cut("of '" + S.Text + "' only the first elements have a value");
       return;
     }
     if (!T->isArithmeticType() && !T->isEnumeralType())
-      return cut("'" + S.Text + "' has no value");
+      return Out.cut("'" + S.Text + "' has no value");
     QualType Number = T;
     if (const auto *Enum = dyn_cast_or_null<EnumDecl>(T->getAsTagDecl()))
       Number = Enum->getIntegerType();
     StringRef Name = Number.isNull() ? StringRef() : inputName(Number);
     if (Name.empty())
-      return bytes("&" + S.Code, "sizeof " + S.Code, S.Text);
-    asksFor(S.Text);
-    Body += S.Code + " = " +
-            ask("__VERIFIER_nondet_" + Name.str(), typeName(Number, Context)) +
-            "; ";
-    asksFor("");
+      return bytes(S);
+    Out.gives(
+        S.Text,
+        c::assign(S.LValue, Out.Before.input(Name, typeName(Number, Context))));
     if (S.Depth < 2 && Number->isIntegerType() && !Number->isBooleanType())
       Made.Numbers.push_back({S, Number});
   }
@@ -259,10 +266,10 @@ private:
   void giveRecord(const RecordDecl &Any, const Spot &S) {
     const RecordDecl *R = Any.getDefinition();
     if (!R)
-      return cut("'" + S.Text + "' has no value");
+      return Out.cut("'" + S.Text + "' has no value");
     if (isBytes(compat::typeOf(*R, Context)) &&
         (Can.countsOn(compat::typeOf(*R, Context)) || R->isUnion()))
-      return bytes("&" + S.Code, "sizeof " + S.Code, S.Text);
+      return bytes(S);
     for (const FieldDecl *Member : R->fields()) {
       if (!Member->getIdentifier()) {
         // Its members are those of the whole.
@@ -274,64 +281,65 @@ private:
         continue;
       give(Member->getType(), S.member(Member->getName()));
       if (R->isUnion())
-        return cut("'" + S.Text + "' always holds '" +
-                   Member->getNameAsString() + "'");
+        return Out.cut("'" + S.Text + "' always holds '" +
+                       Member->getNameAsString() + "'");
     }
   }
 
   void givePointer(QualType T, const Spot &S, bool IsNeverNull) {
     const QualType To = T->getPointeeType();
-    Body += S.Code + " = 0; ";
+    Out.add("$0 = 0;", S.LValue);
     if (S.Depth < 2)
       Made.Pointers.push_back({S, "", To});
     if (S.Depth >= MostDepth || Objects >= MostObjects)
-      return cut("'" + S.Text + "' is null");
+      return Out.cut("'" + S.Text + "' is null");
     const bool IsCounted = Can.countsOn(To) && !To->isFunctionType();
-    std::string Count;
+    Code Count;
     if (IsCounted) {
-      Count = "__entry_size_" + std::to_string(++Sizes);
-      Variables += "  unsigned long " + Count + " = 0;\n";
+      Count = c::quote("__entry_size_$0", ++Sizes);
+      Out.variable(c::quote("unsigned long $0 = 0", Count));
       if (S.Depth < 2)
         Made.Pointers.back().Count = Count;
     }
     if (!IsNeverNull)
-      Body += "if (!" + maybe() + ") { ";
+      Out.add("if (!$0) {", Out.Before.choice());
     const Type *Key = To.getCanonicalType().getTypePtr();
     std::vector<Pointer> Others;
     if (!T.isRestrictQualified() && !To->isFunctionType())
       Others = ByType[Key];
     if (Others.size() > MostShared) {
-      cut("'" + S.Text + "' leads to an object of few others");
+      Out.cut("'" + S.Text + "' leads to an object of few others");
       Others.erase(Others.begin(), Others.end() - MostShared);
     }
     for (const auto &[Other, OtherCount, OtherTo, OtherAhead] : Others) {
-      Body += "if (" +
-              (Other.If.empty() ? Other.Code : Other.If + " && " + Other.Code) +
-              " && " + maybe() + ") { " + S.Code + " = (" +
-              transver::declare(T, "", Context) + ")" + Other.Code + "; ";
+      Out.add("if ($0 && $1) { $2 = $3;", Other.leads(), Out.Before.choice(),
+              S.LValue, as(T, Other.LValue));
       if (IsCounted) {
-        Body += Count + " = " +
-                ask("__VERIFIER_nondet_ulong", "unsigned long") + "; ";
-        assume(Count + " >= 1 && " + Count + " <= " + OtherCount);
-        Body += S.Code + " += " + OtherCount + " - " + Count + "; ";
+        chooseCount(Count, OtherCount);
+        Out.add("$0 += $1 - $2;", S.LValue, OtherCount, Count);
       }
-      Body += "__entry_shares = 1; } else ";
+      Out.add("__entry_shares = 1; } else");
     }
     if (!Others.empty()) {
-      Body += "{ ";
+      Out.add("{");
       Made.Shares = true;
     }
     ByType[Key].push_back({S, Count, To});
     makeObject(T, S, Count);
     if (!Others.empty())
-      Body += "} ";
+      Out.add("}");
     if (!IsNeverNull)
-      Body += "} ";
+      Out.add("}");
+  }
+
+  void chooseCount(const Code &Count, const Code &Most) {
+    Out.add("$0 = $1;", Count, Out.Before.count());
+    Out.assume(c::quote("$0 >= 1 && $0 <= $1", Count, Most));
   }
 
   /// Lets the pointer S, of type T, lead to an object of its own; to one of Count
   /// that follow each other, if that is not empty.
-  void makeObject(QualType T, const Spot &S, const std::string &Count) {
+  void makeObject(QualType T, const Spot &S, const Code &Count) {
     const QualType To = T->getPointeeType();
     ++Objects;
     if (const auto *Function = To->getAs<FunctionType>())
@@ -339,78 +347,67 @@ private:
     // (What is released has to be a block.)
     if (To->isIncompleteType() &&
         !(To->isVoidType() && (!Count.empty() || Can.MayFree))) {
-      const std::string Name = "__entry_opaque_" + std::to_string(Objects);
-      Variables += "  static char " + Name + ";\n";
-      Body += S.Code + " = (" + transver::declare(T, "", Context) + ")&" +
-              Name + "; ";
-      return;
+      Out.variable(c::quote("static char __entry_opaque_$0", Objects));
+      return Out.add("$0 = $1;", S.LValue,
+                     as(T, c::quote("&__entry_opaque_$0", Objects)));
     }
-    const std::string Size = To->isVoidType() ? "1" : "sizeof *" + S.Code;
+    const Code Size = To->isVoidType() ? "1" : c::quote("sizeof *$0", S.LValue);
+    const Spot Object = S.pointee(writable(To, S.LValue));
     if (Count.empty() && !Can.MayFree && isVisibleAtFileScope(To)) {
       const std::string Name = "__entry_object_" + std::to_string(Objects);
-      variable(To, Name + " = {0}");
-      Body += S.Code + " = &" + Name + "; ";
-      return give(To.getUnqualifiedType(), S.pointee(writable(T, S)));
+      Out.variable(declare(To, c::assign(Name, "{0}").str(), Context));
+      Out.add("$0 = &$1;", S.LValue, Name);
+      return give(To.getUnqualifiedType(), Object);
     }
     const bool IsBytes = To->isVoidType() || isBytes(To);
-    if (!Count.empty()) {
-      Body += Count + " = " + ask("__VERIFIER_nondet_ulong", "unsigned long") +
-              "; ";
-      assume(Count + " >= 1 && " + Count + " <= " +
-             (!IsBytes            ? std::to_string(MostElements)
-              : E.NeedsAreChoices ? "64" // what is wrong is wrong with few, too
-                                  : "(1ul << 30) / " + Size));
-    }
-    const std::string Block = "__entry_block_" + std::to_string(Objects);
-    Before += "static void *" + Block + ";\n";
+    if (!Count.empty())
+      chooseCount(Count, !IsBytes ? Code(MostElements)
+                         : E.NeedsAreChoices
+                             ? Code(64) // what is wrong is wrong with few, too
+                             : c::quote("(1ul << 30) / $0", Size));
+    const Code Block = c::quote("__entry_block_$0", Objects);
+    Out.Before.add(c::statements("static void *$0;", Block));
     Blocks.push_back(Block);
-    const std::string SizeType = typeName(Context.getSizeType(), Context);
-    declareOnce("extern void *calloc(" + SizeType + ", " + SizeType + ");\n");
+    Out.Before.add(
+        c::statements("extern void *calloc($0, $0);", Out.Before.Size));
     // Who looks before it is given something that begins there.
-    std::string Ahead;
+    Code Ahead;
     if (IsBytes && !Count.empty() && Can.countsBack(To)) {
-      Ahead = "__entry_ahead_" + std::to_string(Objects);
-      Variables += "  unsigned long " + Ahead + " = 0;\n";
+      Ahead = c::quote("__entry_ahead_$0", Objects);
+      Out.variable(c::quote("unsigned long $0 = 0", Ahead));
       for (Pointer &Known : Made.Pointers)
-        if (Known.Count == Count)
+        if (Known.Count.isSame(Count))
           Known.Ahead = Ahead;
-      Body += Ahead + " = " + ask("__VERIFIER_nondet_ulong", "unsigned long") +
-              "; ";
-      assume(Ahead + " <= 64");
+      Out.add("$0 = $1;", Ahead, Out.Before.count());
+      Out.assume(c::quote("$0 <= 64", Ahead));
     }
-    const std::string All = Count.empty() ? Size
-                            : Ahead.empty()
-                                ? Count + " * " + Size
-                                : "(" + Ahead + " + " + Count + ") * " + Size;
+    const Code All = c::list(
+        {Ahead.empty() ? Count : c::quote("($0 + $1)", Ahead, Count), Size},
+        " * ");
     // What has no value yet may be led to already.
-    Body += Block + " = calloc(1, " + All + "); ";
-    assume(Block + " != 0");
-    Body += S.Code + " = (" + transver::declare(T, "", Context) + ")" + Block +
-            "; ";
+    Out.add("$0 = calloc(1, $1);", Block, All);
+    Out.assume(c::quote("$0 != 0", Block));
+    Out.add("$0 = $1;", S.LValue, as(T, Block));
     if (IsBytes && !Count.empty()) {
-      bytes(S.Code, All, "*" + S.Text);
+      Out.gives(Object.Text, Out.Before.anyBytes(S.LValue, All));
       if (!Ahead.empty())
-        Body += S.Code + " += " + Ahead + "; ";
+        Out.add("$0 += $1;", S.LValue, Ahead);
       return;
     }
     if (To->isVoidType())
       return;
     if (Count.empty())
-      return give(To.getUnqualifiedType(), S.pointee(writable(T, S)));
+      return give(To.getUnqualifiedType(), Object);
     for (unsigned I = 0; I < MostElements; ++I) {
-      Body += "if (" + Count + " > " + std::to_string(I) + ") { ";
-      Spot Element = S.pointee(writable(T, S));
-      const std::string Index = "[" + std::to_string(I) + "]";
-      Element.Code = Element.CodeOf + Index;
-      Element.Text = S.Text + Index;
-      Element.CodeOf.clear();
-      Element.TextOf.clear();
-      Element.If += " && " + Count + " > " + std::to_string(I);
-      give(To.getUnqualifiedType(), Element);
-      Body += "} ";
+      const Code IsThere = c::quote("$0 > $1", Count, I);
+      const Spot Array{Object.Through, S.Text,
+                       c::list({Object.If, IsThere}, " && "), Object.Depth};
+      Out.add("if ($0) {", IsThere);
+      give(To.getUnqualifiedType(), Array.element(I));
+      Out.add("}");
     }
-    cut("'" + S.Text + "' leads to at most " + std::to_string(MostElements) +
-        " elements");
+    Out.cut("'" + S.Text + "' leads to at most " +
+            std::to_string(MostElements) + " elements");
   }
 
   /// Lets the pointer S lead to a function that returns anything.
@@ -420,60 +417,54 @@ private:
     const bool IsVoid = Result->isVoidType();
     StringRef Input = IsVoid ? StringRef() : inputName(Result);
     if (!isa<FunctionProtoType>(Type))
-      return cut("'" + S.Text + "' is null");
-    std::string Head = Name + "(";
+      return Out.cut("'" + S.Text + "' is null");
     const auto &Prototype = cast<FunctionProtoType>(Type);
     // Who returns any memory, and is told a size, allocates.
-    const std::string SizeType = typeName(Context.getSizeType(), Context);
-    std::string Size;
+    Code Size;
     if (Result->isVoidPointerType())
       for (unsigned I = 0; I < Prototype.getNumParams(); ++I)
         if (Context.hasSameUnqualifiedType(Prototype.getParamType(I),
                                            Context.getSizeType()))
-          Size = "p" + std::to_string(I);
+          Size = c::quote("p$0", I);
     if (!IsVoid && Input.empty() && Size.empty())
-      return cut("'" + S.Text + "' is null");
+      return Out.cut("'" + S.Text + "' is null");
+    Codes Parameters;
     for (unsigned I = 0; I < Prototype.getNumParams(); ++I)
-      Head +=
-          (I ? ", " : "") + transver::declare(Prototype.getParamType(I),
-                                              "p" + std::to_string(I), Context);
-    Head += Prototype.isVariadic()      ? ", ...)"
-            : !Prototype.getNumParams() ? "void)"
-                                        : ")";
-    if (!Size.empty())
-      declareOnce("extern void *malloc(" + SizeType + ");\n");
-    const std::string Value = IsVoid ? ""
-                              : !Size.empty()
-                                  ? "return malloc(" + Size + "); "
-                                  : "return " +
-                                        ask("__VERIFIER_nondet_" + Input.str(),
-                                            typeName(Result, Context)) +
-                                        "; ";
-    Before += "# 1 \"" + std::string(WorldPrefix) + quoted(S.Text) +
-              "()\" 3\nstatic " + transver::declare(Result, Head, Context) +
-              " { " + Value + "}\n# 1 \"" + WorldPrefix + "entry\" 3\n";
-    Body += S.Code + " = " + Name + "; ";
+      Parameters.push_back(
+          declare(Prototype.getParamType(I), "p" + std::to_string(I), Context));
+    Parameters.push_back(Prototype.isVariadic() ? "..."
+                         : Parameters.empty()   ? "void"
+                                                : "");
+    const Code Value =
+        IsVoid
+            ? Code()
+            : c::quote("return $0",
+                       !Size.empty() ? Out.Before.memory("malloc", Size)
+                                     : Out.Before.input(
+                                           Input, typeName(Result, Context)));
+    Out.Before.add(
+        c::statements("$0static $1 $2\n$3", worldMarker(S.Text + "()"),
+                      declare(Result, c::call(Name, Parameters).str(), Context),
+                      c::braces(Value), worldMarker("entry")));
+    Out.add("$0 = $1;", S.LValue, Name);
   }
 
   //===- Conditions that callers can keep ----------------------------------===//
 
   void need(const Precondition &C) {
     if (llvm::is_contained(E.Needs, C.Text)) {
-      Body += "  ";
-      assume(C.Code);
-      Body += "\n";
+      Out.line(Out.assumption(C.Holds));
     } else if (E.TellsNeeds) {
-      declareOnce("extern void __transver_need(int, const char *, int) "
-                  "__attribute__((weak));\n");
-      Body += "  if (__transver_need) __transver_need(" +
-              std::to_string(C.Cost) + ", \"" + quoted(C.Text) + "\", " +
-              C.Code + ");\n";
+      Out.Before.add("extern void __transver_need(int, const char *, int) "
+                     "__attribute__((weak));");
+      Out.line(c::quote("if (__transver_need) __transver_need($0, $1, $2)",
+                        C.Cost, c::literal(C.Text), C.Holds));
     }
   }
 
   void writeNeeds() {
     if (Made.Shares)
-      Variables += "  _Bool __entry_shares = 0;\n";
+      Out.variable("_Bool __entry_shares = 0");
     std::vector<Precondition> All = conditionsOn(Made, Context);
     for (Precondition &C : demandsOf(F, "__entry_"))
       if (llvm::none_of(
@@ -486,12 +477,10 @@ private:
     }
     for (size_t I = 0; I < All.size(); ++I) {
       const std::string Name = NeedChoice + std::to_string(I);
-      Before += "enum { " + Name +
-                (llvm::is_contained(E.Needs, All[I].Text) ? " = 1" : " = 0") +
-                " };\n";
-      Body += "  ";
-      assume("!" + Name + " || " + All[I].Code);
-      Body += "\n";
+      Out.Before.add(
+          c::statements("enum { $0 = $1 };", Name,
+                        int(llvm::is_contained(E.Needs, All[I].Text))));
+      Out.line(Out.assumption(c::quote("!$0 || $1", Name, All[I].Holds)));
     }
   }
 
@@ -499,11 +488,9 @@ private:
   const Entry &E;
   const ASTContext &Context;
   const Reach Can;
-  std::string File;
-  unsigned Line = 1;
-  std::string Before, Variables, Body;
+  MainText Out;
   unsigned Objects = 0, Sizes = 0;
-  std::vector<std::string> Blocks;
+  Codes Blocks;
   Arguments Made;
   /// The pointers to a type so far.
   llvm::DenseMap<const Type *, std::vector<Pointer>> ByType;
@@ -534,7 +521,7 @@ std::string entryMain(const FunctionDecl &F, const Entry &E,
               "' has no name outside";
       return "";
     }
-  return Main(F, E).write();
+  return Main(F, E).write().str();
 }
 
 bool readsArguments(const FunctionDecl &Main) {
@@ -549,25 +536,25 @@ bool readsVariables(const FunctionDecl &Main) {
 }
 
 std::string mainWithArguments(const FunctionDecl &Main) {
-  const std::string Values[] = {"count", "__world_words",
-                                readsVariables(Main) ? "__world_variables()"
-                                                     : "0"};
-  std::string List;
+  const Code Values[] = {"count", "__world_words",
+                         readsVariables(Main) ? "__world_variables()" : "0"};
+  Codes Given;
   for (unsigned I = 0; I < Main.getNumParams(); ++I)
-    List +=
-        (I ? ", (" : "(") +
-        transver::declare(typeOf(*Main.getParamDecl(I)).getUnqualifiedType(),
-                          "", Main.getASTContext()) +
-        ")" + Values[I];
-  return "# 1 \"" + std::string(WorldPrefix) +
-         "main.c\" 3\nextern int __world_arguments(void);\n"
-         "extern char *__world_words[];\n" +
-         (readsVariables(Main) ? "extern char **__world_variables(void);\n"
-                               : "") +
-         "int main(void) { int count = __world_arguments(); " +
-         (Main.getReturnType()->isVoidType() ? "" : "return ") + OwnMain + "(" +
-         List + ");" +
-         (Main.getReturnType()->isVoidType() ? " return 0;" : "") + " }\n";
+    Given.push_back(
+        c::cast(declare(typeOf(*Main.getParamDecl(I)).getUnqualifiedType(), "",
+                        Main.getASTContext()),
+                Values[I]));
+  return c::statements(
+             "$0extern int __world_arguments(void);\n"
+             "extern char *__world_words[];\n"
+             "$1int main(void) { int count = __world_arguments(); $2 }\n",
+             worldMarker("main.c"),
+             readsVariables(Main) ? "extern char **__world_variables(void);\n"
+                                  : "",
+             c::statements(Main.getReturnType()->isVoidType() ? "$0; return 0;"
+                                                              : "return $0;",
+                           c::call(OwnMain, Given)))
+      .str();
 }
 
 } // namespace transver

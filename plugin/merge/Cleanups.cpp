@@ -34,7 +34,7 @@ private:
 
   void declare(const DeclStmt &S, const Stmt &Scope);
   /// The calls for those that a jump to the token To leaves.
-  Pieces leave(TokenIndex To);
+  Code leave(TokenIndex To);
   void jump(const Stmt &S, TokenIndex To);
   void endScope(const Stmt &S);
 
@@ -57,13 +57,13 @@ void CleanupWriter::declare(const DeclStmt &S, const Stmt &Scope) {
       const TokenRange Word = Tokens.rangeOf(A->getRange());
       IsExact &= ++Count == 1 && Word.size() >= 4 && !Fixed.count(&Scope) &&
                  cast<VarDecl>(D)->getStorageClass() != SC_Register;
-      Made.push_back({Word, {Piece::text("")}});
+      Made.push_back({Word, Code()});
     }
   }
 }
 
-Pieces CleanupWriter::leave(TokenIndex To) {
-  Pieces Calls;
+Code CleanupWriter::leave(TokenIndex To) {
+  Codes Calls;
   for (auto At = Visible.rbegin(); IsExact && At != Visible.rend(); ++At) {
     const auto *A = At->D->getAttr<CleanupAttr>();
     if (!A || (At->Scope.Begin <= To && To < At->Scope.End))
@@ -73,61 +73,52 @@ Pieces CleanupWriter::leave(TokenIndex To) {
              Later.D->getDeclName() == A->getFunctionDecl()->getDeclName();
     });
     const TokenIndex Name = Tokens.rangeOf(A->getRange()).End - 2;
-    append(Calls, {Piece::tokens({Name, Name + 1}),
-                   Piece::text("(&" + At->D->getNameAsString() + "); ")});
+    Calls.push_back(c::statements("$0(&$1); ", c::tokens({Name, Name + 1}),
+                                  At->D->getName()));
   }
-  return Calls;
+  return c::paste(Calls);
 }
 
 void CleanupWriter::jump(const Stmt &S, TokenIndex To) {
-  const Pieces Calls = leave(To);
+  const Code Calls = leave(To);
   if (Calls.empty())
     return;
   const TokenRange All = RangeOf.ofStatement(&S);
   const bool HasValue = isa<ReturnStmt>(S) && cast<ReturnStmt>(S).getRetValue();
   const QualType Result = F.getReturnType();
-  Pieces New = {Piece::text("{ ")};
-  if (HasValue) {
-    const TypeDecl *Type = namedBy(Result);
-    IsExact &= (Result->isVoidType() || isNameable(Result)) &&
-               llvm::none_of(Visible, [&](const Declared &Each) {
-                 return Type && Each.D->getDeclName() == Type->getDeclName();
-               });
-    append(New,
-           {Piece::text(Result->isVoidType()
-                            ? "("
-                            : transver::declare(Result, "__world_result",
-                                                F.getASTContext()) +
-                                  " = ("),
-            Piece::tokens({All.Begin + 1, All.End - 1}), Piece::text("); ")});
-  }
-  append(New, Calls);
-  append(New,
-         {Piece::tokens(HasValue ? TokenRange{All.Begin, All.Begin + 1} : All),
-          Piece::text(!HasValue              ? " }"
-                      : Result->isVoidType() ? "; }"
-                                             : " __world_result; }")});
-  Made.push_back({All, std::move(New)});
+  if (!HasValue)
+    return Made.push_back(
+        {All, c::statements("{ $0$1 }", Calls, c::tokens(All))});
+  const TypeDecl *Type = namedBy(Result);
+  const bool IsVoid = Result->isVoidType();
+  IsExact &= (IsVoid || isNameable(Result)) &&
+             llvm::none_of(Visible, [&](const Declared &Each) {
+               return Type && Each.D->getDeclName() == Type->getDeclName();
+             });
+  Made.push_back(
+      {All,
+       c::statements(
+           IsVoid ? "{ ($1); $2$3; }" : "{ $0 = ($1); $2$3 __world_result; }",
+           transver::declare(Result, "__world_result", F.getASTContext()),
+           c::tokens({All.Begin + 1, All.End - 1}), Calls,
+           c::tokens({All.Begin, All.Begin + 1}))});
 }
 
 void CleanupWriter::endScope(const Stmt &S) {
   const TokenRange All = RangeOf.ofStatement(&S);
-  Pieces Calls = leave(All.Begin);
+  const Code Calls = leave(All.Begin);
   if (Calls.empty())
     return;
   if (const auto *For = dyn_cast<ForStmt>(&S)) {
     // `{ T v; for (; …) … f(&v); }`
     const TokenIndex Rest = RangeOf.ofStatement(For->getInit()).End;
-    Calls.insert(Calls.begin(),
-                 {Piece::text("{ "), Piece::tokens({All.Begin + 2, Rest}),
-                  Piece::text(" for (;"), Piece::tokens({Rest, All.End})});
-    Calls.push_back(Piece::text("}"));
-    Made.push_back({All, std::move(Calls)});
+    Made.push_back({All, c::statements("{ $0 for (;$1$2}",
+                                       c::tokens({All.Begin + 2, Rest}),
+                                       c::tokens({Rest, All.End}), Calls)});
     return;
   }
   const TokenRange Brace = {All.End - 1, All.End};
-  Calls.push_back(Piece::tokens(Brace));
-  Made.push_back({Brace, std::move(Calls)});
+  Made.push_back({Brace, c::paste({Calls, c::tokens(Brace)})});
 }
 
 void CleanupWriter::walk(const Stmt *S, const Stmt *Scope, const Stmt *Broken,

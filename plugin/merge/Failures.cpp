@@ -2,9 +2,8 @@
 
 #include "merge/Failures.h"
 #include "Compat.h"
+#include "merge/Added.h"
 #include "support/Library.h"
-#include "support/OfWorld.h"
-#include "support/Types.h"
 #include "support/Visitor.h"
 #include "clang/Analysis/CFG.h"
 #include "clang/Basic/Builtins.h"
@@ -137,13 +136,12 @@ void find(const FunctionDecl &F, ASTContext &Context,
 /// Writes a function for each of Calls that asks first whether it fails.
 OtherCallees letFail(llvm::ArrayRef<const CallExpr *> Calls,
                      const ASTContext &Context, std::string &Functions) {
-  llvm::raw_string_ostream OS(Functions);
   OtherCallees All;
   llvm::StringSet<> Declared;
   const FunctionDecl *Errno = functionNamed("__errno_location", Context);
   const StringRef SaysWhy =
       Errno && Errno->isReferenced()
-          ? "extern int *__errno_location(void); *__errno_location() = 12; "
+          ? "extern int *__errno_location(void); *__errno_location() = 12;"
           : ""; // ENOMEM
   for (const CallExpr *Call : Calls) {
     const FunctionDecl &F = *Call->getDirectCallee();
@@ -152,30 +150,29 @@ OtherCallees letFail(llvm::ArrayRef<const CallExpr *> Calls,
                                        Context),
                       Name = "__world_" + Real + "_" +
                              std::to_string(All.size() + 1);
-    std::string Parameters, Arguments;
+    const Code Fails = "__world_fails_" + Real;
+    Codes Parameters, Arguments;
     for (unsigned I = 0; I < Call->getNumArgs(); ++I) {
       const std::string Each = "p" + std::to_string(I);
-      Parameters +=
-          (I ? ", " : "") +
-          declare(Call->getArg(I)->getType().getCanonicalType(), Each, Context);
-      Arguments += (I ? ", " : "") + Each;
+      Parameters.push_back(declare(
+          Call->getArg(I)->getType().getCanonicalType(), Each, Context));
+      Arguments.push_back(Each);
     }
     if (Declared.insert(Real).second)
-      OS << "# 1 \"" << WorldPrefix << '=' << Real
-         << "()\" 3\nextern _Bool __VERIFIER_nondet_bool(void);\nstatic _Bool "
-            "__world_fails_"
-         << Real << "(void) { if (!__VERIFIER_nondet_bool()) return 0; { "
-         << SaysWhy << "return 1; } }\nextern " << Result << Real << '('
-         << Parameters << ");\n";
+      Functions +=
+          c::statements("$0$1extern $2$3;\n", worldMarker("=" + Real + "()"),
+                        added("fails", {{"FAILS", Fails}, {"ERRNO", SaysWhy}}),
+                        Result, c::call(Real, Parameters))
+              .str();
     // What happens there happens on the user's line.
     const SourceLocation At =
         Call->getCallee()->IgnoreParenImpCasts()->getBeginLoc();
     const PresumedLoc Place = Context.getSourceManager().getPresumedLoc(At);
-    OS << "# " << Place.getLine() << " \"";
-    OS.write_escaped(Place.getFilename())
-        << "\"\nstatic " << Result << Name << '(' << Parameters
-        << ") { return __world_fails_" << Real << "() ? (void *)0 : " << Real
-        << '(' << Arguments << "); }\n";
+    Functions += c::statements(
+                     "# $0 $1\nstatic $2$3 { return $4() ? (void *)0 : $5; }\n",
+                     Place.getLine(), c::literal(Place.getFilename()), Result,
+                     c::call(Name, Parameters), Fails, c::call(Real, Arguments))
+                     .str();
     All.emplace_back(At, Name);
   }
   return All;

@@ -59,7 +59,7 @@ private:
     const std::string &Name = NameOf[U][Use.Entity];
     const std::string &Own = Units[U].Entities[Use.Entity].Name;
     if (Use.IsQuoted)
-      return Name == Own ? Use.Spelling : "\"" + Own + "\"";
+      return Name == Own ? Use.Spelling : c::literal(Own).str();
     return Name;
   }
 

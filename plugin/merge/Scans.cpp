@@ -2,8 +2,8 @@
 
 #include "merge/Scans.h"
 #include "Compat.h"
+#include "merge/Added.h"
 #include "support/Inputs.h"
-#include "support/OfWorld.h"
 #include "support/Visitor.h"
 #include "clang/AST/FormatString.h"
 
@@ -36,23 +36,24 @@ public:
     if (Kind == Conversion::PercentArg || FS.getSuppressAssignment())
       return true;
     if (!Counts || MayFail)
-      Body += "  if (wanted <= " + std::to_string(Done) +
-              (Counts ? " && __VERIFIER_nondet_bool()" : "") + ") return " +
-              (Done ? std::to_string(Done) : "wanted < 0 ? -1 : 0") + ";\n";
+      Body.push_back(c::statements(
+          Counts ? "  if (wanted <= $0 && __VERIFIER_nondet_bool()) $1\n"
+                 : "  if (wanted <= $0) $1\n",
+          Done, leave()));
     MayFail = false;
     if (Used == Given)
       return fail();
-    const std::string To = "a" + std::to_string(Used++);
+    const Code To = c::quote("a$0", Used++);
     if (!Counts)
       ++Done;
-    const auto Number = [&](StringRef Type, StringRef Value) {
-      Body += ("  *(" + Type + " *)" + To + " = (" + Type + ")" + Value + ";\n")
-                  .str();
+    const auto Number = [&](StringRef Type, const Code &Value) {
+      Body.push_back(c::statements("  *($0 *)$1 = ($0)$2;\n", Type, To, Value));
       return !Type.empty() || fail();
     };
     const Length::Kind L = FS.getLengthModifier().getKind();
     switch (Kind) {
     case Conversion::nArg:
+      UsesCount = true;
       return Number(integer(L), "__world_scan_count()");
     case Conversion::dArg:
     case Conversion::iArg:
@@ -60,11 +61,13 @@ public:
     case Conversion::xArg:
     case Conversion::XArg:
     case Conversion::oArg:
-      return Number(integer(L), isLong(L)
-                                    ? "(sizeof(" + integer(L).str() +
-                                          ") == 8 ? __VERIFIER_nondet_longlong("
-                                          ") : __VERIFIER_nondet_int())"
-                                    : "__VERIFIER_nondet_int()");
+      return Number(
+          integer(L),
+          isLong(L)
+              ? c::quote("(sizeof($0) == 8 ? __VERIFIER_nondet_longlong() : "
+                         "__VERIFIER_nondet_int())",
+                         integer(L))
+              : "__VERIFIER_nondet_int()");
     case Conversion::pArg:
       return Number("void *", "__VERIFIER_nondet_long()");
     case Conversion::aArg:
@@ -89,13 +92,12 @@ public:
           Width.getHowSpecified() ==
               analyze_format_string::OptionalAmount::Invalid)
         return fail();
-      Body +=
-          "  __world_scan_letters(" + To + ", " +
-          std::to_string(Width.getHowSpecified() ==
-                                 analyze_format_string::OptionalAmount::Constant
-                             ? Width.getConstantAmount()
-                             : 0) +
-          ", " + (Kind == Conversion::cArg ? "0" : "1") + ");\n";
+      UsesLetters = true;
+      const bool HasWidth = Width.getHowSpecified() ==
+                            analyze_format_string::OptionalAmount::Constant;
+      Body.push_back(c::statements("  __world_scan_letters($0, $1, $2);\n", To,
+                                   HasWidth ? Width.getConstantAmount() : 0,
+                                   int(Kind != Conversion::cArg)));
       return true;
     }
     default:
@@ -118,16 +120,18 @@ public:
   void HandlePosition(const char *, unsigned) override { fail(); }
 
   /// The statements; empty if the format has something else.
-  std::string body() const {
-    // (What stands before the first value may not be there.)
-    return !IsKnown
-               ? ""
-               : Body + "  return " +
-                     (Done ? std::to_string(Done) : "wanted < 0 ? -1 : 0") +
-                     ";\n";
+  Code body() const {
+    return IsKnown ? c::statements("$0  $1\n", c::paste(Body), leave())
+                   : Code();
   }
+  bool UsesCount = false, UsesLetters = false; ///< functions of the world
 
 private:
+  /// (What stands before the first value may not be there.)
+  Code leave() const {
+    return c::statements("return $0;",
+                         Done ? Code(Done) : "wanted < 0 ? -1 : 0");
+  }
   bool fail() { return IsKnown = false; }
   static bool isLong(Length::Kind L) {
     return L == Length::AsLong || L == Length::AsLongLong ||
@@ -161,7 +165,7 @@ private:
   bool IsKnown = true;
   /// Since the last value; the result does not tell.
   bool MayFail = false;
-  std::string Body;
+  Codes Body;
 };
 
 class ScanFinder : public Visitor {
@@ -197,63 +201,62 @@ public:
     analyze_format_string::ParseScanfString(Statements, Text.begin(),
                                             Text.end(), Context.getLangOpts(),
                                             Context.getTargetInfo());
-    const std::string Body = Statements.body();
-    if (!Body.empty())
-      write(*Name, Plain, Given, Body);
+    if (!Statements.body().empty())
+      write(*Name, Plain, Given, Statements);
     return true;
   }
 
 private:
   void write(const DeclRefExpr &Name, StringRef Plain, unsigned Given,
-             const std::string &Body) {
+             const Writer &Statements) {
     const bool IsInput = Plain == "scanf", IsText = Plain == "sscanf";
-    llvm::raw_string_ostream OS(Functions);
+    Codes Before;
     if (Count == 0)
-      OS << "# 1 \"" << WorldPrefix
-         << "stdio.c\" 3\n"
-            "extern _Bool __VERIFIER_nondet_bool(void);\n"
-            "extern int __VERIFIER_nondet_int(void);\n"
-            "extern long __VERIFIER_nondet_long(void);\n"
-            "extern long long __VERIFIER_nondet_longlong(void);\n"
-            "extern double __VERIFIER_nondet_double(void);\n";
-    if (!IsText && !ReadsFiles)
-      OS << "extern void *__world_input(void);\n"
-            "extern long __world_scan_begins(void *);\n"
-            "extern int __world_scan_ends(void *, long, int);\n";
-    ReadsFiles |= !IsText;
+      Before = {worldMarker("stdio.c"), added("scans")};
     if (IsText)
-      OS << "extern void __world_reads_text(const char *);\n";
-    for (StringRef Helper : {"int __world_scan_count(void)",
-                             "void __world_scan_letters(void *, long, int)"})
-      if (Body.find(Helper.split(' ').second.split('(').first.str()) !=
-          std::string::npos)
-        OS << "extern " << Helper << ";\n";
+      Before.push_back("extern void __world_reads_text(const char *);\n");
+    else if (!std::exchange(ReadsFiles, true))
+      Before.push_back(added("scans_files"));
+    if (Statements.UsesCount)
+      Before.push_back("extern int __world_scan_count(void);\n");
+    if (Statements.UsesLetters)
+      Before.push_back(
+          "extern void __world_scan_letters(void *, long, int);\n");
     const std::string Function =
         (ByFormat + Plain + "_" + std::to_string(++Count)).str();
-    std::string Parameters, Arguments;
+    Codes Parameters, Arguments;
     for (unsigned I = 0; I < Given; ++I) {
-      const std::string A = "a" + std::to_string(I);
-      Parameters += (I ? ", void *" : "void *") + A;
-      Arguments += (I ? ", " : "") + A;
+      Arguments.push_back(c::quote("a$0", I));
+      Parameters.push_back(c::quote("void *a$0", I));
     }
-    OS << "static int " << Function << "_reads("
-       << (Given ? Parameters : "void")
-       << ") {\n  int wanted = __VERIFIER_nondet_int();\n  (void)wanted;\n"
-       << Body << "}\nstatic int " << Function << '('
-       << (IsInput  ? ""
-           : IsText ? "const char *from, "
-                    : "void *from, ")
-       << "const char *format" << (Given ? ", " : "") << Parameters << ") {\n";
-    const std::string Read = Function + "_reads(" + Arguments + ")";
-    if (IsText)
-      OS << "  (void)*from, __world_reads_text(from);\n  return " << Read
-         << ";\n}\n";
-    else
-      OS << (IsInput ? "  void *from = __world_input();\n"
-                     : "  (void)*(const char *)from;\n")
-         << "  const long there = __world_scan_begins(from);\n"
-            "  return __world_scan_ends(from, there, there ? "
-         << Read << " : 0);\n}\n";
+    const Code Read = c::call(Function + "_reads", Arguments);
+    const Code Around =
+        IsText
+            ? c::statements("  (void)*from, __world_reads_text(from);\n"
+                            "  return $0;\n",
+                            Read)
+            : c::statements(
+                  "  $0;\n"
+                  "  const long there = __world_scan_begins(from);\n"
+                  "  return __world_scan_ends(from, there, there ? $1 : 0);\n",
+                  IsInput ? "void *from = __world_input()"
+                          : "(void)*(const char *)from",
+                  Read);
+    Functions +=
+        c::statements("$0static int $1_reads($2) {\n"
+                      "  int wanted = __VERIFIER_nondet_int();\n"
+                      "  (void)wanted;\n"
+                      "$3}\n"
+                      "static int $1($4) {\n"
+                      "$5}\n",
+                      c::paste(Before), Function,
+                      Given ? c::list(Parameters) : "void", Statements.body(),
+                      c::list({IsInput  ? ""
+                               : IsText ? "const char *from"
+                                        : "void *from",
+                               "const char *format", c::list(Parameters)}),
+                      Around)
+            .str();
     Calls.emplace_back(Name.getLocation(), Function);
   }
 

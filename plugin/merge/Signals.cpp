@@ -1,6 +1,7 @@
 //===- Signals.cpp - Handlers that run at any time ------------------------===//
 
 #include "merge/Signals.h"
+#include "merge/Added.h"
 #include "support/Children.h"
 #include "support/Library.h"
 #include "support/OfWorld.h"
@@ -397,19 +398,17 @@ private:
 } // namespace
 
 std::string callOfHandlers(llvm::ArrayRef<const FunctionDecl *> Handlers) {
-  std::string Text = "# 1 \"" + std::string(WorldPrefix) +
-                     "signals\" 3\nvoid " + CallOfHandlers +
-                     "(void (*by)(int), int number, void *about) { (void)by, "
-                     "(void)number, (void)about;";
-  for (const FunctionDecl *F : Handlers) {
-    const std::string Name = F->getNameAsString();
-    Text += " if (by == (void (*)(int))" + Name + ") { " + Name +
-            (F->getNumParams() == 3   ? "(number, about, about)"
-             : F->getNumParams() == 1 ? "(number)"
-                                      : "()") +
-            "; return; }";
-  }
-  return Text + " }\n";
+  Codes Cases;
+  for (const FunctionDecl *F : Handlers)
+    Cases.push_back(c::statements(
+        " if (by == (void (*)(int))$0) { $0($1); return; }", F->getName(),
+        F->getNumParams() == 3   ? "number, about, about"
+        : F->getNumParams() == 1 ? "number"
+                                 : ""));
+  return c::statements("$0void $1(void (*by)(int), int number, void *about) "
+                       "{ (void)by, (void)number, (void)about;$2 }\n",
+                       worldMarker("signals"), CallOfHandlers, c::paste(Cases))
+      .str();
 }
 
 Signals followSignals(ASTContext &Context, const TokenBuffer &Tokens,
@@ -469,13 +468,13 @@ Signals followSignals(ASTContext &Context, const TokenBuffer &Tokens,
     Written += IsWritten;
     const std::string Name = PassedTo + typeSuffix(T, Context);
     if (Known.insert(Name).second) {
-      const std::string Type = typeName(T, Context);
-      Text += (Known.size() == 1
-                   ? "# 1 \"" + std::string(WorldPrefix) +
-                         "signals\" 3\nextern void " + SignalsCome + "(void);\n"
-                   : "") +
-              "static " + Type + " " + Name + "(" + Type + " value) { " +
-              SignalsCome + "(); return value; }\n";
+      const c::Word Words[] = {{"COME", SignalsCome},
+                               {"TYPE", typeName(T, Context)},
+                               {"PASS", Name}};
+      if (Known.size() == 1)
+        Text +=
+            c::paste({worldMarker("signals"), added("signals", Words)}).str();
+      Text += added("passes", Words).str();
     }
     const auto Pass = [&](const llvm::SetVector<const Expr *> &Each) {
       for (const Expr *E : Each) {

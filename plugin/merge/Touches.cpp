@@ -1,9 +1,8 @@
 //===- Touches.cpp - What builtins access ---------------------------------===//
 
 #include "merge/Touches.h"
+#include "merge/Added.h"
 #include "support/HiddenAccesses.h"
-#include "support/OfWorld.h"
-#include "support/Types.h"
 
 using namespace clang;
 
@@ -22,12 +21,11 @@ void showAccesses(ASTContext &Context, std::string &Functions,
             Context.getTypeSizeInChars(T->getPointeeType()).getQuantity() - 1),
         Name = ShowsAccess + Last;
     if (Written.insert(Name).second)
-      Functions += std::string("# 1 \"") + WorldPrefix +
-                   "builtin\" 3\nstatic void *" + Name +
-                   "(const volatile void *p) { const char *operand = (const "
-                   "char *)p; (void)operand[0], (void)operand[" +
-                   Last + "]; return (void *)p; }\n";
-    Passed.emplace_back(Pointer, "(" + declare(T, "", Context) + ")" + Name);
+      Functions +=
+          c::paste({worldMarker("builtin"),
+                    added("touches", {{"TOUCH", Name}, {"LAST", Last}})})
+              .str();
+    Passed.emplace_back(Pointer, c::cast(declare(T, "", Context), Name));
   }
 }
 

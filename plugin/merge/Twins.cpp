@@ -37,7 +37,8 @@ public:
     if (!Known.empty() && !isa<FunctionDecl>(*Known.begin()))
       return true;
     if (Known.empty() && Declared.insert(Name).second)
-      Functions += declarationOf(*F, Name, Context) + "\n";
+      Functions +=
+          c::statements("$0\n", declarationOf(*F, Name, Context)).str();
     Calls.emplace_back(Call->getCallee()->IgnoreParenImpCasts()->getBeginLoc(),
                        Name.str());
     return true;

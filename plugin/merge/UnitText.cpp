@@ -41,16 +41,92 @@ bool isOnlyAlternative(const FunctionDecl &F) {
          F.isInlined() && !F.isInlineDefinitionExternallyVisible();
 }
 
+/// The mark of a Kind (UnitText.h), with the character that it ends in.
+Code mark(const char *Kind, unsigned Number, const char *End) {
+  return c::paste({StringRef(&Mark, 1), Kind, Number, End});
+}
+
+/// Whether E is a call of `sqrt` whose result is known: no verifier computes a root in time.
+/// (It is the same everywhere: IEEE 754 says how it is rounded.)
+bool isKnownRoot(const CallExpr &E, double &Root) {
+  const FunctionDecl *F = E.getDirectCallee();
+  Expr::EvalResult Argument;
+  if (!F || !F->getIdentifier() || F->getName() != "sqrt" || F->hasBody() ||
+      E.getNumArgs() != 1 ||
+      !E.getArg(0)->getType()->isSpecificBuiltinType(BuiltinType::Double) ||
+      !E.getArg(0)->EvaluateAsRValue(Argument, F->getASTContext()) ||
+      !Argument.Val.isFloat() || Argument.HasSideEffects)
+    return false;
+  Root = std::sqrt(Argument.Val.getFloat().convertToDouble());
+  return Root > 0 && Root < 1e300;
+}
+
+/// The entities of a unit, and the tokens that stand for them.
+class EntityTable {
+public:
+  EntityTable(const TokenBuffer &Tokens, UnitText &Unit)
+      : Tokens(Tokens), Unit(Unit) {}
+
+  /// Whether D gets a name of the world's.
+  bool isWord(const NamedDecl *D) const {
+    const auto *F = dyn_cast<FunctionDecl>(D);
+    return Unit.IsWhole && F &&
+           (isVerifiersWord(*F) || (!Unit.OwnMain.empty() && F->isMain()));
+  }
+
+  unsigned entityOf(const NamedDecl *D) {
+    bool IsTag = isa<TagDecl>(D);
+    auto [At, New] =
+        Index.try_emplace({IsTag, D->getName().str()}, Unit.Entities.size());
+    if (New) {
+      UnitText::Entity &E = Unit.Entities.emplace_back();
+      E.IsTag = IsTag;
+      E.Name = D->getName().str();
+      E.IsStatic = isa<VarDecl>(D) || isa<FunctionDecl>(D);
+      E.IsType = isa<TypedefNameDecl>(D);
+      if (const auto *F = dyn_cast<FunctionDecl>(D); F && isWord(D)) {
+        E.Called = F->isMain() ? Unit.OwnMain : nameInWorld(*F);
+        if (!F->isMain())
+          Unit.Words.push_back(F);
+      }
+    }
+    return At->second;
+  }
+  /// The entity of that name; null if there is none.
+  const unsigned *find(bool IsTag, StringRef Name) const {
+    auto Found = Index.find({IsTag, Name.str()});
+    return Found == Index.end() ? nullptr : &Found->second;
+  }
+
+  void use(unsigned Entity, TokenIndex I, bool IsQuoted) {
+    // A tag without a name has the place of its keyword.
+    if (I >= Tokens.size() ||
+        (!IsQuoted && !(Tokens[I].getIdentifierInfo() &&
+                        Tokens[I].getIdentifierInfo()->getName() ==
+                            Unit.Entities[Entity].Name)))
+      return;
+    if (Uses.try_emplace(I, Unit.Uses.size()).second)
+      Unit.Uses.push_back({Entity, Tokens.spelling(I), IsQuoted});
+  }
+
+  std::map<TokenIndex, unsigned> Uses; ///< by token, into Unit.Uses
+
+private:
+  const TokenBuffer &Tokens;
+  UnitText &Unit;
+  std::map<std::pair<bool, std::string>, unsigned> Index;
+};
+
 /// Finds what each identifier of the unit means.
 class NameFinder : public Visitor {
 public:
   NameFinder(const TokenBuffer &Tokens, UnitText &Unit)
-      : Tokens(Tokens), Unit(Unit) {}
+      : Table(Tokens, Unit), Tokens(Tokens), Unit(Unit) {}
 
   bool VisitNamedDecl(NamedDecl *D) override {
     if (TokenIndex I = Tokens.indexOf(D->getLocation());
         isOwn(D) && I < Tokens.size())
-      Introduced.emplace_back(I, entityOf(D));
+      Introduced.emplace_back(I, Table.entityOf(D));
     return meet(D, D->getLocation());
   }
   bool VisitDeclRefExpr(DeclRefExpr *E) override {
@@ -65,19 +141,9 @@ public:
       Externals.emplace_back(I, Cleanup->getFunctionDecl()->getName());
     return true;
   }
-  /// No verifier computes a root in time. (It is the same everywhere: IEEE 754
-  /// says how it is rounded.)
   bool VisitCallExpr(CallExpr *E) override {
-    const FunctionDecl *F = E->getDirectCallee();
-    Expr::EvalResult Argument;
-    if (!Unit.IsWhole || Unit.RoundsOtherwise || !F || !F->getIdentifier() ||
-        F->getName() != "sqrt" || F->hasBody() || E->getNumArgs() != 1 ||
-        !E->getArg(0)->getType()->isSpecificBuiltinType(BuiltinType::Double) ||
-        !E->getArg(0)->EvaluateAsRValue(Argument, F->getASTContext()) ||
-        !Argument.Val.isFloat() || Argument.HasSideEffects)
-      return true;
-    const double Root = std::sqrt(Argument.Val.getFloat().convertToDouble());
-    if (Root > 0 && Root < 1e300)
+    if (double Root;
+        Unit.IsWhole && !Unit.RoundsOtherwise && isKnownRoot(*E, Root))
       Constants.emplace_back(Tokens.rangeOf(E->getSourceRange()),
                              llvm::formatv("{0:E17}", Root).str());
     return true;
@@ -113,7 +179,8 @@ public:
   }
   bool VisitPredefinedExpr(PredefinedExpr *E) override {
     if (Function && isOwn(Function))
-      use(entityOf(Function), Tokens.indexOf(E->getLocation()), true);
+      Table.use(Table.entityOf(Function), Tokens.indexOf(E->getLocation()),
+                true);
     return true;
   }
   bool TraverseFunctionDecl(FunctionDecl *F) override {
@@ -130,9 +197,9 @@ public:
     for (TokenRange Range : Attributes)
       for (TokenIndex I = Range.Begin; I < Range.End; ++I)
         if (const IdentifierInfo *II = Tokens[I].getIdentifierInfo()) {
-          auto Found = Index.find({false, II->getName().str()});
-          if (Found != Index.end() && !Known.count(I))
-            use(Found->second, I, false);
+          if (const unsigned *Entity = Table.find(false, II->getName());
+              Entity && !Known.count(I))
+            Table.use(*Entity, I, false);
           Known.insert(I);
         }
     for (TokenIndex I = 0; I < Tokens.size(); ++I) {
@@ -142,35 +209,13 @@ public:
       Unit.Identifiers.insert(II->getName());
       if (Known.count(I) || Tokens[I].isNot(tok::identifier))
         continue;
-      for (bool IsTag : {false, true}) {
-        auto Found = Index.find({IsTag, II->getName().str()});
-        if (Found != Index.end())
-          Unit.Entities[Found->second].IsFixed = true;
-      }
+      for (bool IsTag : {false, true})
+        if (const unsigned *Entity = Table.find(IsTag, II->getName()))
+          Unit.Entities[*Entity].IsFixed = true;
     }
   }
 
-  unsigned entityOf(const NamedDecl *D) {
-    bool IsTag = isa<TagDecl>(D);
-    auto [At, New] =
-        Index.try_emplace({IsTag, D->getName().str()}, Unit.Entities.size());
-    if (New) {
-      Unit.Entities.emplace_back();
-      Unit.Entities.back().IsTag = IsTag;
-      Unit.Entities.back().Name = D->getName().str();
-      Unit.Entities.back().IsStatic = isa<VarDecl>(D) || isa<FunctionDecl>(D);
-      Unit.Entities.back().IsType = isa<TypedefNameDecl>(D);
-      if (const auto *F = dyn_cast<FunctionDecl>(D); F && isWord(D)) {
-        Unit.Entities.back().Called =
-            F->isMain() ? Unit.OwnMain : nameInWorld(*F);
-        if (!F->isMain())
-          Unit.Words.push_back(F);
-      }
-    }
-    return At->second;
-  }
-
-  std::map<TokenIndex, unsigned> Uses; ///< by token, into Unit.Uses
+  EntityTable Table;
   /// Names with external linkage, by token.
   std::vector<std::pair<TokenIndex, StringRef>> Externals;
   /// Calls whose result is known.
@@ -179,11 +224,6 @@ public:
   std::vector<std::pair<TokenIndex, unsigned>> Introduced;
 
 private:
-  bool isWord(const NamedDecl *D) const {
-    const auto *F = dyn_cast<FunctionDecl>(D);
-    return Unit.IsWhole && F &&
-           (isVerifiersWord(*F) || (!Unit.OwnMain.empty() && F->isMain()));
-  }
   bool known(SourceLocation Loc) {
     Known.insert(Tokens.indexOf(Loc));
     return true;
@@ -193,9 +233,9 @@ private:
     Known.insert(I);
     if (isa<ParmVarDecl>(D) && D->getIdentifier())
       Unit.Parameters.insert(D->getName());
-    if (isOwn(D) || isWord(D)) {
+    if (isOwn(D) || Table.isWord(D)) {
       if (I < Tokens.size())
-        use(entityOf(D), I, false);
+        Table.use(Table.entityOf(D), I, false);
     } else if (D->getIdentifier() &&
                (isa<VarDecl>(D) || isa<FunctionDecl>(D)) && D->hasLinkage()) {
       Unit.External.insert(D->getName());
@@ -204,21 +244,10 @@ private:
     }
     return true;
   }
-  void use(unsigned Entity, TokenIndex I, bool IsQuoted) {
-    // A tag without a name has the place of its keyword.
-    if (I >= Tokens.size() ||
-        (!IsQuoted && !(Tokens[I].getIdentifierInfo() &&
-                        Tokens[I].getIdentifierInfo()->getName() ==
-                            Unit.Entities[Entity].Name)))
-      return;
-    if (Uses.try_emplace(I, Unit.Uses.size()).second)
-      Unit.Uses.push_back({Entity, Tokens.spelling(I), IsQuoted});
-  }
 
   const TokenBuffer &Tokens;
   UnitText &Unit;
   const FunctionDecl *Function = nullptr;
-  std::map<std::pair<bool, std::string>, unsigned> Index;
   llvm::DenseSet<TokenIndex> Known;
   std::vector<TokenRange> Attributes;
 };
@@ -376,7 +405,7 @@ bool openNames(ASTContext &Context, const TokenBuffer &Tokens, UnitText &Unit) {
   auto Declare = [&](const NamedDecl *D, unsigned At, bool Defines) {
     if (!isOwn(D) || Tokens.indexOf(D->getLocation()) >= Tokens.size())
       return;
-    unsigned E = F.entityOf(D);
+    unsigned E = F.Table.entityOf(D);
     UnitText::Entity &Entity = Unit.Entities[E];
     Unit.Declarations[At].Entities.push_back(E);
     if (Defines && !Entity.IsStatic && !Entity.IsDefined) {
@@ -389,11 +418,10 @@ bool openNames(ASTContext &Context, const TokenBuffer &Tokens, UnitText &Unit) {
                      TokenRange Range) {
     if (Range.empty())
       return;
-    std::string Number = std::to_string(Unit.Parts.size());
+    const unsigned Number = Unit.Parts.size();
     Unit.Parts.push_back({Of.getName().str(), Otherwise});
-    Edits.replace(Range, {Piece::text(Mark + ("p" + Number) + "("),
-                          Piece::tokens(Range),
-                          Piece::text(Mark + ("q" + Number) + ")")});
+    Edits.replace(Range, c::paste({mark("p", Number, "("), c::tokens(Range),
+                                   mark("q", Number, ")")}));
   };
   auto DeclarationAt = [&](TokenIndex I) -> unsigned {
     return llvm::partition_point(Ranges,
@@ -450,7 +478,7 @@ bool openNames(ASTContext &Context, const TokenBuffer &Tokens, UnitText &Unit) {
     if (unsigned At = DeclarationAt(I);
         At < Ranges.size() && !Replaced.count(I))
       Unit.Declarations[At].Named.push_back(Name.str());
-  for (const auto &[I, Use] : F.Uses)
+  for (const auto &[I, Use] : F.Table.Uses)
     if (unsigned At = DeclarationAt(I); At < Ranges.size())
       Unit.Declarations[At].Used.push_back(Unit.Uses[Use].Entity);
   for (const auto &[I, Entity] : F.Introduced)
@@ -471,29 +499,27 @@ bool openNames(ASTContext &Context, const TokenBuffer &Tokens, UnitText &Unit) {
 
   for (const auto &[V, Value] : Unit.Initialised)
     if (TokenIndex I = declaratorEnd(*V, Tokens); I + 1 < Tokens.size())
-      Edits.insertAfter(I, " = " + Value);
+      Edits.insertAfter(I, c::quote(" = $0", Value));
   for (const auto &[Callee, Name] : Unit.Recalled)
     if (TokenIndex I = Tokens.indexOf(Callee); I < Tokens.size())
-      Edits.replace({I, I + 1}, {Piece::text(Name)});
+      Edits.replace({I, I + 1}, Name);
   for (const auto &[Range, Value] : F.Constants)
     if (!Range.empty())
-      Edits.replace(Range, {Piece::text(Value)});
-  for (const auto &[I, Use] : F.Uses)
-    Edits.replace({I, I + 1}, {Piece::text(Unit.Uses[Use].Spelling + Mark +
-                                           "n" + std::to_string(Use) + "_")});
+      Edits.replace(Range, Value);
+  for (const auto &[I, Use] : F.Table.Uses)
+    Edits.replace({I, I + 1},
+                  c::paste({Unit.Uses[Use].Spelling, mark("n", Use, "_")}));
   for (const auto &[E, Through] : Unit.Passed)
     if (const TokenRange Range = Tokens.rangeOf(E->getSourceRange());
         !Range.empty())
-      Edits.replace(Range, {Piece::text(Through + "("), Piece::tokens(Range),
-                            Piece::text(")")});
+      Edits.replace(Range, c::call(Through, c::tokens(Range)));
   for (const auto &[Range, New] : Unit.Rewritten)
     Edits.replace(Range, New);
   for (unsigned I = 0; I < Ranges.size(); ++I)
     if (Seen[I])
       Edits.replace(Ranges[I],
-                    {Piece::text(Mark + ("b" + std::to_string(I)) + "("),
-                     Piece::tokens(Ranges[I]),
-                     Piece::text(Mark + ("e" + std::to_string(I)) + ";")});
+                    c::paste({mark("b", I, "("), c::tokens(Ranges[I]),
+                              mark("e", I, ";")}));
   printUnit(Unit.Text, Tokens, Edits, PrintOptions());
   // The main file is not entered from the one of the unit before.
   StringRef First = StringRef(Unit.Text).split('\n').first;

@@ -32,17 +32,16 @@ constexpr char Mark = '\1';
 constexpr unsigned NoDeclaration = ~0u;
 
 /// Variables, and the initialisers that they get.
-using Initialisers =
-    std::vector<std::pair<const clang::VarDecl *, std::string>>;
+using Initialisers = std::vector<std::pair<const clang::VarDecl *, Code>>;
 
 /// Calls, by where the name of the function stands, and what they call instead.
 using OtherCallees = std::vector<std::pair<clang::SourceLocation, std::string>>;
 
 /// Expressions, and the functions that their values go through.
-using PassedValues = std::vector<std::pair<const clang::Expr *, std::string>>;
+using PassedValues = std::vector<std::pair<const clang::Expr *, Code>>;
 
 /// Tokens, and what stands in their place.
-using Replacements = std::vector<std::pair<TokenRange, Pieces>>;
+using Replacements = std::vector<std::pair<TokenRange, Code>>;
 
 struct UnitText {
   /// What has a name at file scope that no other unit can mean.

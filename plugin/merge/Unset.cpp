@@ -1,9 +1,8 @@
 //===- Unset.cpp - Variables that are read without a value ----------------===//
 
 #include "merge/Unset.h"
+#include "merge/Added.h"
 #include "support/Inputs.h"
-#include "support/OfWorld.h"
-#include "support/Types.h"
 #include "clang/AST/Attr.h"
 #include "clang/Analysis/Analyses/UninitializedValues.h"
 #include "clang/Analysis/AnalysisDeclContext.h"
@@ -78,11 +77,12 @@ Initialisers readUnset(ASTContext &Context, std::string &Functions) {
       continue;
     const std::string Name = "__world_" + V->getNameAsString() + "_" +
                              std::to_string(All.size() + 1);
-    const std::string Type = typeName(T, Context);
-    Functions += "# 1 \"" + (WorldPrefix + ("=" + V->getNameAsString())) +
-                 "\" 3\nextern " + Type + " " + Ask + "(void);\nstatic " +
-                 Type + " " + Name + "(void) { return " + Ask + "(); }\n";
-    All.emplace_back(V, Name + "()");
+    Functions += c::paste({worldMarker("=" + V->getName()),
+                           added("unset", {{"TYPE", typeName(T, Context)},
+                                           {"INPUT", Ask},
+                                           {"UNSET", Name}})})
+                     .str();
+    All.emplace_back(V, c::call(Name));
   }
   return All;
 }

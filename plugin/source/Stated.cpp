@@ -1,6 +1,7 @@
 //===- Stated.cpp - Needs that a function's author states -----------------===//
 
 #include "source/Stated.h"
+#include "code/Fixed.h"
 #include "clang/Basic/SourceManager.h"
 #include "llvm/ADT/MapVector.h"
 #include "llvm/Support/Regex.h"
@@ -10,11 +11,15 @@ using namespace clang;
 namespace transver {
 namespace {
 
+constexpr c::Fixed StatedText{
+#include "transver/stated.inc"
+};
+
 /// Condition with C for its words.
-std::string needAsC(StringRef Condition) {
+Code needAsC(StringRef Condition) {
   const auto [Holds, If] = Condition.split(" if ");
   if (!If.empty())
-    return "!(" + needAsC(If) + ") || (" + needAsC(Holds) + ")";
+    return c::quote("!($0) || ($1)", needAsC(If), needAsC(Holds));
   const std::string Pointer =
       R"((\*?[[:alnum:]_]+(->[[:alnum:]_]+|\.[[:alnum:]_]+|\[[^]]*\])*))";
   const std::pair<std::string, const char *> Words[] = {
@@ -59,7 +64,7 @@ const FunctionDecl *declarationFor(const StatedNeed &N, ASTContext &Context) {
 
 std::string writeStated(ASTContext &Context, llvm::ArrayRef<StatedNeed> Needs) {
   const SourceManager &SM = Context.getSourceManager();
-  llvm::MapVector<const FunctionDecl *, std::string> Bodies;
+  llvm::MapVector<const FunctionDecl *, Codes> Bodies;
   for (const StatedNeed &N : Needs) {
     const FunctionDecl *F = declarationFor(N, Context);
     if (!F && N.Function.empty())
@@ -69,42 +74,40 @@ std::string writeStated(ASTContext &Context, llvm::ArrayRef<StatedNeed> Needs) {
                     "transver: a need has to stand before a function"));
     if (!F)
       continue;
-    llvm::raw_string_ostream OS(Bodies[F->getMostRecentDecl()]);
     const PresumedLoc Place =
         SM.getPresumedLoc(N.At.isValid() ? N.At : F->getLocation());
     // Each declaration has its own names for the parameters.
-    OS << "  {";
+    Codes Copies;
     for (const ParmVarDecl *P : F->parameters())
       if (P->getIdentifier())
-        OS << " __typeof__(__need_" << P->getFunctionScopeIndex() << ") "
-           << P->getName() << " = __need_" << P->getFunctionScopeIndex() << ";";
-    OS << " __needs_about(\"";
-    OS.write_escaped(F->getNameAsString() + "() needs " + N.Condition, true);
-    OS << "\"); __needs_require(!!(\n#line " << Place.getLine() << " \"";
-    OS.write_escaped(Place.getFilename());
-    OS << "\"\n" << needAsC(N.Condition) << ")); }\n";
+        Copies.push_back(c::statements(" __typeof__(__need_$0) $1 = __need_$0;",
+                                       P->getFunctionScopeIndex(),
+                                       P->getName()));
+    Bodies[F->getMostRecentDecl()].push_back(c::statements(
+        "  {$0 __needs_about($1); __needs_require(!!(\n#line $2 $3\n$4)); }\n",
+        c::paste(Copies),
+        c::literal(F->getNameAsString() + "() needs " + N.Condition),
+        Place.getLine(), c::literal(Place.getFilename()),
+        needAsC(N.Condition)));
   }
   if (Bodies.empty())
     return "";
-  std::string Text;
-  llvm::raw_string_ostream OS(Text);
-  OS << "#include <limits.h>\n#include <stddef.h>\n#include <stdint.h>\n"
-        "void __needs_about(const char *), __needs_require(int);\n"
-        "long __needs_bytes_at(const void *), __needs_bytes_before(const void "
-        "*);\n"
-        "size_t __needs_length(const char *);\n_Bool __needs_is_block(const "
-        "void *);\n";
+  Codes Functions;
   for (const auto &[F, Body] : Bodies) {
-    OS << "void __transver_needs_" << F->getName() << "("
-       << (F->param_empty() ? "void" : "");
+    Codes Parameters = {F->param_empty() ? "void" : ""};
     for (const ParmVarDecl *P : F->parameters()) {
-      OS << (P->getFunctionScopeIndex() ? ", " : "");
-      P->getType().print(OS, Context.getPrintingPolicy(),
-                         "__need_" + Twine(P->getFunctionScopeIndex()));
+      std::string Declared =
+          "__need_" + std::to_string(P->getFunctionScopeIndex());
+      P->getType().getAsStringInternal(Declared, Context.getPrintingPolicy());
+      Parameters.push_back(Declared);
     }
-    OS << ") {\n" << Body << "}\n";
+    Functions.push_back(c::statements("void __transver_needs_$0($1) {\n$2}\n",
+                                      F->getName(), c::list(Parameters),
+                                      c::paste(Body)));
   }
-  return OS.str();
+  return c::statements("$0\n$1", StatedText.part("declarations"),
+                       c::paste(Functions))
+      .str();
 }
 
 } // namespace transver

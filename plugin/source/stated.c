@@ -1,0 +1,10 @@
+/* What stated needs are written with (Stated.cpp); utils/needs/library.c defines it. */
+
+/*- declarations */
+#include <limits.h>
+#include <stddef.h>
+#include <stdint.h>
+void __needs_about(const char *), __needs_require(int);
+long __needs_bytes_at(const void *), __needs_bytes_before(const void *);
+size_t __needs_length(const char *);
+_Bool __needs_is_block(const void *);
