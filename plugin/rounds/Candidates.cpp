@@ -26,8 +26,7 @@ struct Speller {
   const ASTContext &Context;
   std::string Problem = {};
   bool LooksBack = false;
-  /// What has to hold for the copies to lose nothing, each with `&&` behind it.
-  std::string Fits = {};
+  Codes Fits = {}; ///< what has to hold for the copies to lose nothing
 
   /// Marked: as Term::Source has it.
   std::string spell(const CExpr &E, bool Marked = false) {
@@ -39,7 +38,7 @@ struct Speller {
                             Part.K == CExpr::Kind::Subscript ||
                             (Part.K == CExpr::Kind::Prefix && Part.Text == "*");
       if (Part.K == CExpr::Kind::Call)
-        OS << earlier(Part);
+        OS << earlier(Part).str();
       else if (Marked && IsLValue)
         OS << '`' << spell(Part) << '\'';
       else
@@ -82,10 +81,10 @@ struct Speller {
     }
   }
 
-  void addCondition(const std::string &Code, const std::string &Words) {
+  void addCondition(const Code &Condition, const std::string &Words) {
     Term T;
     T.Is = Term::Role::Condition;
-    T.Code = Code;
+    T.Code = Condition.str();
     T.Words = Words;
     T.Bits = 1;
     T.Changes = true;
@@ -93,36 +92,42 @@ struct Speller {
   }
 
   /// The copy of x for `at(x, AnyPrev)`.
-  std::string earlier(const CExpr &Call) {
+  Code earlier(const CExpr &Call) {
     LooksBack = true;
     const CExpr &Of = *Call.Operands[1];
     const std::string Value = spell(Of),
                       Copy = Saved + "_" + llvm::toHex(Value);
     const bool IsTyped = named(Of) && named(Of)->getType()->isIntegerType() &&
                          named(Of)->getType()->isBuiltinType();
-    const std::string Back = IsTyped ? "" : "(__typeof__((" + Value + ") + 0))",
-                      Result = "(" + Back + Copy + ")";
+    const Code Back =
+                   IsTyped ? Code() : c::quote("(__typeof__(($0) + 0))", Value),
+               Result = c::quote("($0$1)", Back, Copy), Saves = Saved + "s";
     if (!IsTyped)
-      Fits += Back + "(long long)(" + Value + ") == (" + Value + ") && ";
-    if (StringRef(P.Copies).contains(Copy + " "))
+      Fits.push_back(c::quote("$0(long long)($1) == ($1)", Back, Value));
+    const std::string NeverGrows = Value + " never grows";
+    if (llvm::any_of(P.Terms,
+                     [&](const Term &T) { return T.Words == NeverGrows; }))
       return Result;
     if (P.Recurs.empty()) {
-      P.Copies = "_Bool " + Saved + " = 0, " + Saved + "s; ";
-      P.Forget = Saved + " = 0, ";
-      P.Havoc += Says.setAny(Saved, Context.BoolTy, Context);
-      P.MaySave = Says.setAny(Saved + "s", Context.BoolTy, Context) + Saved +
-                  " |= " + Saved + "s, ";
+      P.Copies = c::statements("_Bool $0 = 0, $1; ", Saved, Saves).str();
+      writeDown(c::assign(Saved, 0), P.Forget);
+      writeDown(Says.setAny(Saved, Context.BoolTy, Context), P.Havoc);
+      writeDown(c::quote("$0, $1 |= $2",
+                         Says.setAny(Saves, Context.BoolTy, Context), Saved,
+                         Saves),
+                P.MaySave);
       P.Recurs = Saved;
     }
     const QualType Type = IsTyped ? named(Of)->getType() : Context.LongLongTy;
-    const std::string Now = "(" + typeName(Type, Context) + ")(" + Value + ")";
-    P.Copies += typeName(Type, Context) + " " + Copy + " = 0; ";
-    P.Havoc += Says.setAny(Copy, Type, Context);
-    P.MaySave += Copy + " = " + Saved + "s ? " + Now + " : " + Copy + ", ";
-    P.Recurs += " && " + Copy + " == " + Now;
-    addCondition("!" + Saved + " || " + Now + " <= " + Copy,
-                 Value + " never grows");
-    addCondition("!" + Saved + " || " + Now + " >= " + Copy,
+    const Code Now = c::quote("($0)($1)", typeName(Type, Context), Value);
+    P.Copies =
+        c::statements("$0$1 $2 = 0; ", P.Copies, typeName(Type, Context), Copy)
+            .str();
+    writeDown(Says.setAny(Copy, Type, Context), P.Havoc);
+    writeDown(c::quote("$0 = $1 ? $2 : $0", Copy, Saves, Now), P.MaySave);
+    P.Recurs = c::quote("$0 && $1 == $2", P.Recurs, Copy, Now).str();
+    addCondition(c::quote("!$0 || $1 <= $2", Saved, Now, Copy), NeverGrows);
+    addCondition(c::quote("!$0 || $1 >= $2", Saved, Now, Copy),
                  Value + " never falls");
     return Result;
   }
@@ -131,24 +136,25 @@ struct Speller {
     judge(E);
     if (!Problem.empty())
       return;
-    const std::string Code = spell(E);
+    const std::string Value = spell(E);
     if (Falls && LooksBack)
       Problem = "what falls is a value of one round";
-    addCondition(LooksBack ? Fits + "(!" + Saved + " || (" + Code + "))"
-                           : "!!(" + Code + ")",
-                 Words);
+    Fits.push_back(
+        c::quote(LooksBack ? "(!$0 || ($1))" : "!!($1)", Saved, Value));
+    addCondition(c::list(Fits, " && "), Words);
     Term &T = P.Terms.back();
     T.IsGiven = true;
-    if (!LooksBack && !StringRef(Code).contains('\''))
+    // (A character constant would be taken for a mark.)
+    if (!LooksBack && !StringRef(Value).contains('\''))
       T.Source = spell(E, /*Marked=*/true);
     if (!Falls)
       return;
     T.Is = Term::Role::Measure;
     T.Bits = 64;
-    T.Code = "(" + (T.Source.empty() ? Code : T.source([](StringRef V) {
-               return ("(0LL + " + V + ")").str();
-             })) +
-             ")";
+    const auto Wide = [](StringRef V) {
+      return c::quote("(0LL + $0)", V).str();
+    };
+    T.Code = c::parens(T.Source.empty() ? Value : T.source(Wide)).str();
   }
 };
 

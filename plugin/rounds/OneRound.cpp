@@ -142,15 +142,15 @@ public:
 private:
   void refuse(const std::string &Why, SourceLocation At);
   void chooseSpeech(Changes &Known);
-  std::string havocOf(const Region &R);
+  Code havocOf(const Region &R);
   void addPlaces(const Region &R, const Terms &Said);
   void addCandidates(Changes &Known);
   void hideLengths();
   void writeLoop(unsigned I);
   void writeLabel(unsigned I);
   void writeFunction(const FunctionDecl &F, ArrayRef<unsigned> Places);
-  void writeReturns(const Stmt *S, QualType Type, const std::string &Before,
-                    const std::string &Behind);
+  void writeReturns(const Stmt *S, QualType Type, const Code &Before,
+                    const Code &Behind);
 
   ASTContext &Context;
   const TokenBuffer &Tokens;
@@ -195,13 +195,11 @@ void Writer::writeLoop(unsigned I) {
   const TokenRange Whole = RangeOf.ofStatement(S);
   if (Whole.empty())
     return refuse("it has no tokens of its own", S->getBeginLoc());
-  const std::string Head = hole(I, Hole::Head), Begin = hole(I, Hole::Begin);
+  const Code Head = hole(I, Hole::Head), Begin = hole(I, Hole::Begin);
   if (Condition) {
-    Edits.replace(RangeOf.of(Condition),
-                  {Piece::text("(" + Head + ", 0 != ("),
-                   Piece::tokens(RangeOf.of(Condition)),
-                   Piece::text(")) ? (" + Begin + ", 1) : (" +
-                               hole(I, Hole::Leave) + ", 0)")});
+    const TokenRange Test = RangeOf.of(Condition);
+    Edits.replace(Test, c::quote("($0, 0 != ($1)) ? ($2, 1) : ($3, 0)", Head,
+                                 c::tokens(Test), Begin, hole(I, Hole::Leave)));
   } else {
     // Behind the first of the two semicolons.
     TokenIndex At = Tokens.indexOf(For->getLParenLoc()) + 1;
@@ -213,11 +211,10 @@ void Writer::writeLoop(unsigned I) {
       else if (Depth == 0 && Tokens[At].is(tok::semi))
         break;
     }
-    Edits.insertAfter(At, " (" + Head + ", " + Begin + ", 1)");
+    Edits.insertAfter(At, c::quote(" ($0, $1, 1)", Head, Begin));
   }
-  Edits.replace(Whole, {Piece::text("{ " + hole(I, Hole::Reset) + "; "),
-                        Piece::tokens(Whole),
-                        Piece::text(" " + hole(I, Hole::Behind) + "; }")});
+  Edits.replace(Whole, c::statements("{ $0; $1 $2; }", hole(I, Hole::Reset),
+                                     c::tokens(Whole), hole(I, Hole::Behind)));
 }
 
 /// `L: { HEAD, BEGIN; statement }`; it is entered anew in each round of a loop around it.
@@ -226,9 +223,8 @@ void Writer::writeLabel(unsigned I) {
   const TokenRange Whole = RangeOf.ofStatement(Sub);
   if (Whole.empty() || isa<DeclStmt>(Sub))
     return refuse("a label has no statement of its own", Sub->getBeginLoc());
-  Edits.replace(Whole, {Piece::text("{ " + hole(I, Hole::Head) + ", " +
-                                    hole(I, Hole::Begin) + "; "),
-                        Piece::tokens(Whole), Piece::text(" }")});
+  Edits.replace(Whole, c::statements("{ $0, $1; $2 }", hole(I, Hole::Head),
+                                     hole(I, Hole::Begin), c::tokens(Whole)));
   const Region *Outer = RegionOf[I]->Outer;
   if (!Outer)
     return;
@@ -237,13 +233,12 @@ void Writer::writeLabel(unsigned I) {
     return refuse("a loop of `goto` within a loop without braces",
                   Sub->getBeginLoc());
   Edits.insertAfter(Tokens.indexOf(Body->getLBracLoc()),
-                    " " + hole(I, Hole::Reset) + ";");
+                    c::statements(" $0;", hole(I, Hole::Reset)));
 }
 
 /// Before and Behind stand around the evaluation of what S returns, `__transver_v`.
-void Writer::writeReturns(const Stmt *S, QualType Type,
-                          const std::string &Before,
-                          const std::string &Behind) {
+void Writer::writeReturns(const Stmt *S, QualType Type, const Code &Before,
+                          const Code &Behind) {
   if (!S)
     return;
   forEachChild(S, [&](const Stmt *Child) {
@@ -257,15 +252,14 @@ void Writer::writeReturns(const Stmt *S, QualType Type,
   if (Whole.empty())
     return refuse("a return has no tokens of its own", R->getBeginLoc());
   const bool HasValue = !Type->isVoidType();
-  Pieces New = {
-      Piece::text("{ " + Before +
-                  (HasValue ? declare(Type, "__transver_v", Context) : ""))};
-  if (const Expr *Value = R->getRetValue())
-    append(New, {Piece::text(HasValue ? " = (" : "("),
-                 Piece::tokens(RangeOf.of(Value)), Piece::text(")")});
-  New.push_back(Piece::text(
-      "; " + Behind + (HasValue ? "return __transver_v; }" : "return; }")));
-  Edits.replace(Whole, std::move(New));
+  const Expr *Value = R->getRetValue();
+  const Code Evaluation =
+      c::list({HasValue ? declare(Type, "__transver_v", Context) : "",
+               Value ? c::parens(c::tokens(RangeOf.of(Value))) : Code()},
+              " = ");
+  Edits.replace(Whole, c::braces(c::sequence(
+                           {Before, c::statements("$0;", Evaluation), Behind,
+                            HasValue ? "return __transver_v" : "return"})));
 }
 
 /// The ghosts stand before all else: CBMC forgets the variables of a block that `goto`
@@ -276,64 +270,72 @@ void Writer::writeFunction(const FunctionDecl &F, ArrayRef<unsigned> Places) {
   if (Body.empty() || Begin >= Body.Begin)
     return refuse("a function has no tokens of its own", F.getLocation());
   const QualType Type = F.getReturnType();
-  std::string Entry, Leaves, Returns, AtEnd;
+  Codes Entry, Leaves;
+  Code Returns, AtEnd;
   for (unsigned I : Places) {
-    Entry += hole(I, Hole::Ghosts) + " ";
+    Entry.push_back(c::statements("$0", hole(I, Hole::Ghosts)));
     if (Says.ForClosed)
-      Leaves += hole(I, Hole::Behind) + "; ";
+      Leaves.push_back(hole(I, Hole::Behind));
   }
   if (const unsigned I = Places[0]; RegionOf[I]->isRecursion()) {
     Edits.insertLine(externalStart(Tokens, Begin), hole(I, Hole::Statics));
-    std::string Summary = "return;";
-    Returns = AtEnd = hole(I, Hole::Leave) + "; ";
+    Code Summary = "return";
+    Returns = AtEnd = hole(I, Hole::Leave);
     if (const std::string Ghost = resultOf(F); !Ghost.empty()) {
-      Entry += declare(Type, Ghost, Context) + " = 0; ";
-      Summary = "return " + Ghost + ";";
-      Returns = Ghost + " = __transver_v; " + Returns;
-      AtEnd = Says.setAny(Ghost, Type, Context) + AtEnd;
+      Entry.push_back(c::assign(declare(Type, Ghost, Context), 0));
+      Summary = c::quote("return $0", Ghost);
+      Returns = c::sequence({c::assign(Ghost, "__transver_v"), Returns});
+      AtEnd = c::list({Says.setAny(Ghost, Type, Context), AtEnd});
     } else if (!Type->isVoidType()) {
-      const std::string Any = Says.any(Type, Context);
-      Summary = declare(Type, "__transver_v", Context) +
-                (Any.empty() ? "" : " = " + Any) + "; return __transver_v;";
+      Summary = c::statements("$0; return __transver_v;",
+                              c::list({declare(Type, "__transver_v", Context),
+                                       Says.any(Type, Context)},
+                                      " = "));
     }
-    Entry += "if (!" + hole(I, Hole::Head) + ") { " + hole(I, Hole::Begin) +
-             "; " + Summary + " } " + hole(I, Hole::Reset) + "; ";
+    Entry.append({c::ifThen(c::quote("!$0", hole(I, Hole::Head)),
+                            c::sequence({hole(I, Hole::Begin), Summary})),
+                  hole(I, Hole::Reset)});
   }
   if (!Leaves.empty() || !Returns.empty())
-    writeReturns(F.getBody(), Type, Leaves, Returns);
+    writeReturns(F.getBody(), Type, c::sequence(Leaves), Returns);
   // Inner loops first: their text is a part of the outer ones'.
   for (unsigned I : llvm::reverse(Places))
     if (RegionOf[I]->isLabel())
       writeLabel(I);
     else if (!RegionOf[I]->isRecursion())
       writeLoop(I);
-  Edits.replace(Body, {Piece::text("{ " + Entry), Piece::tokens(Body),
-                       Piece::text(" " + Leaves + AtEnd + "}")});
+  Edits.replace(Body,
+                c::braces(c::sequence({c::sequence(Entry),
+                                       c::statements("$0", c::tokens(Body)),
+                                       c::sequence(Leaves), AtEnd})));
 }
 
-std::string Writer::havocOf(const Region &R) {
-  std::string Havoc = std::string(Says.Links ? "__transver_later(), " : "") +
-                      (Says.InputsEnd ? "__transver_read_on(), " : "") +
-                      (Says.HasIndex ? "__transver_other = 0, " : "");
+Code Writer::havocOf(const Region &R) {
+  Codes Steps = {Says.Links ? "__transver_later()" : "",
+                 Says.InputsEnd ? "__transver_read_on()" : "",
+                 Says.HasIndex ? "__transver_other = 0" : ""};
   for (const VarDecl *V : R.Variables) {
-    std::string Name = Fresh.renamed(V->getNameAsString());
+    Code Name = Fresh.renamed(V->getNameAsString());
     if (V->getType().isConstQualified() && V->getType()->isScalarType())
-      Name = "*(" +
-             declare(Context.getPointerType(V->getType().getUnqualifiedType()),
-                     "", Context) +
-             ")&" + Name;
-    Havoc += Says.KeepsMemory && V->getType()->isObjectPointerType()
-                 ? Name + " = __transver_from((char *)" + Name +
-                       ", __transver_any_pointer()), "
-                 : Says.setAny(Name, V->getType(), Context);
+      Name = c::quote(
+          "*($0)&$1",
+          declare(Context.getPointerType(V->getType().getUnqualifiedType()), "",
+                  Context),
+          Name);
+    Steps.push_back(
+        Says.KeepsMemory && V->getType()->isObjectPointerType()
+            ? c::quote(
+                  "$0 = __transver_from((char *)$0, __transver_any_pointer())",
+                  Name)
+            : Says.setAny(Name, V->getType(), Context));
   }
   for (const Expr *Cell : R.Cells)
-    Havoc += Says.setAny("(" + Fresh.text(RangeOf.of(Cell)) + ")",
-                         Cell->getType(), Context);
+    Steps.push_back(Says.setAny(c::parens(Fresh.text(RangeOf.of(Cell))),
+                                Cell->getType(), Context));
   for (const VarDecl *V : R.Arrays)
-    Havoc +=
-        "__CPROVER_havoc_object(" + Fresh.renamed(V->getNameAsString()) + "), ";
-  return Havoc;
+    Steps.push_back(c::quote("__CPROVER_havoc_object($0)",
+                             Fresh.renamed(V->getNameAsString())));
+  return c::list(Steps);
 }
 
 void Writer::addPlaces(const Region &R, const Terms &Said) {
@@ -347,7 +349,7 @@ void Writer::addPlaces(const Region &R, const Terms &Said) {
   P.Function = F.getNameAsString();
   P.File = At.isValid() ? At.getFilename() : "";
   P.Line = At.isValid() ? At.getLine() : 0;
-  P.Havoc = havocOf(R);
+  writeDown(havocOf(R), P.Havoc);
   CutPoint Returns = P;
   if (const Liveness &Waiting = Opts.Woven.Waiting; !Waiting.Turns.empty()) {
     P.Terms.push_back(
@@ -362,7 +364,8 @@ void Writer::addPlaces(const Region &R, const Terms &Said) {
     return;
   Returns.Is = CutPoint::Kind::Result;
   if (!resultOf(F).empty())
-    Returns.Havoc += Says.setAny(resultOf(F), F.getReturnType(), Context);
+    writeDown(Says.setAny(resultOf(F), F.getReturnType(), Context),
+              Returns.Havoc);
   Said.addAtReturn(R, resultOf(F), K.Places.back(), Returns);
   K.Places.push_back(std::move(Returns));
   RegionOf.push_back(nullptr);
@@ -394,8 +397,7 @@ void Writer::hideLengths() {
           !Length.empty())
         Edits.replace(
             Length,
-            {Piece::text(hole(Written.getTypePtr()->getSize().getZExtValue(),
-                              Hole::Length))});
+            hole(Written.getTypePtr()->getSize().getZExtValue(), Hole::Length));
 }
 
 void Writer::chooseSpeech(Changes &Known) {
@@ -464,12 +466,13 @@ void Writer::run() {
                                  !Says.PointersAreNumbers
                              ? Order.members().size()
                              : 0;
-  Values Rewriter(Context, Tokens, RangeOf, Edits, Unit, Known, Order, Says);
+  Expressions Text(Context, Tokens, RangeOf, Edits, Known, Says);
+  Values Rewriter(Text, Unit, Known, Order, Says);
   for (unsigned I = 0; I < Unit.Functions.size(); ++I)
     if (Known.isReached(I))
       Rewriter.rewriteBody(*Unit.Functions[I].Decl);
-  if (!Rewriter.Problem.empty())
-    return refuse(Rewriter.Problem, Rewriter.ProblemAt);
+  if (!Text.Problem.empty())
+    return refuse(Text.Problem, Text.ProblemAt);
   K.Trusted = Rewriter.Trusted;
   if (Says.ForClosed && namesAny(Context, Trait::EndsLater))
     return refuse("the program may be ended from outside", {});

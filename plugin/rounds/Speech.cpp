@@ -1,5 +1,6 @@
 //===- Speech.cpp - How a sketch says "any value" -------------------------===//
 
+#include "code/Fixed.h"
 #include "rounds/Values.h"
 #include "support/Inputs.h"
 #include "support/Types.h"
@@ -10,7 +11,11 @@ using namespace clang;
 
 namespace transver {
 
-std::string Speech::any(QualType T, const ASTContext &Context) {
+static constexpr c::Fixed SpeechText{
+#include "transver/speech.inc"
+};
+
+Code Speech::any(QualType T, const ASTContext &Context) {
   T = Context.getCanonicalType(T).getUnqualifiedType();
   if (const auto *Enum = dyn_cast_or_null<EnumDecl>(T->getAsTagDecl()))
     T = Enum->getIntegerType().isNull()
@@ -24,71 +29,67 @@ std::string Speech::any(QualType T, const ASTContext &Context) {
   }
   StringRef Name = inputName(T);
   if (Name.empty())
-    return "";
+    return {};
   Used[Name.str()] = T;
-  return ("__transver_any_" + Name + "()").str();
+  return c::quote("__transver_any_$0()", Name);
 }
 
-std::string Speech::setAny(const std::string &Text, QualType T,
-                           const ASTContext &Context) {
+Code Speech::setAny(const Code &LValue, QualType T, const ASTContext &Context) {
   if (const auto *Record = T->getAs<RecordType>()) {
-    std::string All;
-    for (const FieldDecl *F : Record->getDecl()->getDefinition()->fields()) {
-      if (F->isBitField() && !F->getDeclName())
-        continue;
-      // The members of a struct without a name are members of this one.
-      std::string Member =
-          F->getDeclName() ? Text + "." + F->getNameAsString() : Text;
-      All += setAny(Member, F->getType(), Context);
-    }
-    return All;
+    Codes All;
+    // The members of a struct without a name are members of this one.
+    for (const FieldDecl *F : Record->getDecl()->getDefinition()->fields())
+      if (!F->isBitField() || F->getDeclName())
+        All.push_back(setAny(c::list({LValue, F->getName()}, "."), F->getType(),
+                             Context));
+    return c::list(All);
   }
-  std::string Any = any(T, Context);
-  if (Any.empty())
-    Any = "({ __typeof__(" + Text + ") __transver_v; __transver_v; })";
-  return Text + " = " + Any + ", ";
+  const Code Any = any(T, Context);
+  return c::quote(Any.empty()
+                      ? "$0 = ({ __typeof__($0) __transver_v; __transver_v; })"
+                      : "$0 = $1",
+                  LValue, Any);
 }
 
 std::vector<std::string> Speech::prologue(const Names &Fresh,
                                           ASTContext &Context) const {
   std::vector<std::string> Lines;
+  const auto Add = [&](const Code &Line) { Lines.push_back(Line.str()); };
   for (unsigned I = 0; I < Links; ++I) {
-    const std::string N = std::to_string(I), Down = std::to_string(2 * I),
-                      Up = std::to_string(2 * I + 1),
-                      Older = "!__transver_link" + Down +
-                              " || (unsigned long)v < (unsigned long)of",
-                      Younger =
-                          "!__transver_link" + Up +
-                          " || !v || (unsigned long)v > (unsigned long)of";
-    Lines.push_back("static void *__transver_get" + N +
-                    "(const void *of) { void *v = __transver_any_older(); " +
-                    assume(Older) + "; " + assume(Younger) + "; return v; }");
-    Lines.push_back("static void *__transver_set" + N +
-                    "(const void *of, void *v) { " + check(Older, "l" + Down) +
-                    "; " + check(Younger, "l" + Up) + "; return v; }");
+    const unsigned Down = 2 * I, Up = Down + 1;
+    const Code
+        Older = c::quote(
+            "!__transver_link$0 || (unsigned long)v < (unsigned long)of", Down),
+        Younger = c::quote(
+            "!__transver_link$0 || !v || (unsigned long)v > (unsigned long)of",
+            Up);
+    Add(c::statements("static void *__transver_get$0(const void *of) "
+                      "{ void *v = __transver_any_older(); $1; $2; return v; }",
+                      I, assume(Older), assume(Younger)));
+    Add(c::statements("static void *__transver_set$0(const void *of, void *v) "
+                      "{ $1; $2; return v; }",
+                      I, check(Older, "l" + std::to_string(Down)),
+                      check(Younger, "l" + std::to_string(Up))));
   }
   if (ForSearch) // has the rest in utils/runtime/rounds-*.h
     return Lines;
-  Lines.push_back(std::string("typedef ") + (Is32 ? "long long" : "__int128") +
-                  " __transver_wide;");
-  Lines.push_back(
-      prototype("reach_error", Context.VoidTy, Context.VoidTy, Fresh, Context));
-  Lines.push_back(prototype("__VERIFIER_assume", Context.VoidTy, Context.IntTy,
-                            Fresh, Context));
+  Add(SpeechText.part("wide", {{"WIDE", Is32 ? "long long" : "__int128"}}));
+  Add(prototype("reach_error", Context.VoidTy, Context.VoidTy, Fresh, Context));
+  Add(prototype("__VERIFIER_assume", Context.VoidTy, Context.IntTy, Fresh,
+                Context));
   std::map<std::string, QualType> Inputs = Used;
   Inputs["bool"] = Context.BoolTy;
   if (UsesPointers)
     Inputs["ulong"] = Context.UnsignedLongTy;
   for (const auto &[Name, T] : Inputs) {
-    Lines.push_back(prototype("__VERIFIER_nondet_" + Name, T, Context.VoidTy,
-                              Fresh, Context));
-    Lines.push_back("static " + typeName(T, Context) + " __transver_any_" +
-                    Name + "(void) { return __VERIFIER_nondet_" + Name +
-                    "(); }");
+    const std::string Input = "__VERIFIER_nondet_" + Name;
+    Add(prototype(Input, T, Context.VoidTy, Fresh, Context));
+    Add(SpeechText.part("any", {{"TYPE", typeName(T, Context)},
+                                {"ANY", "__transver_any_" + Name},
+                                {"INPUT", Input}}));
   }
   if (UsesPointers)
-    Lines.push_back("static void *__transver_any_pointer(void) { return (void "
-                    "*)__transver_any_ulong(); }");
+    Add(SpeechText.part("pointer"));
   return Lines;
 }
 

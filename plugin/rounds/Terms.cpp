@@ -1,10 +1,10 @@
 //===- Terms.cpp - What can be said at the head of a loop -----------------===//
 
 #include "rounds/Terms.h"
+#include "rounds/TermSpeller.h"
 #include "support/Children.h"
 #include "support/OfWorld.h"
 #include "support/Types.h"
-#include "weave/Helpers.h"
 #include "llvm/ADT/StringExtras.h"
 #include "llvm/Support/SaveAndRestore.h"
 
@@ -17,14 +17,6 @@ using Role = Term::Role;
 /// What a place has at most: a verifier is asked for the value of each.
 constexpr unsigned MostVariables = 16, MostTerms = 56, MostConstants = 40,
                    LongestTerm = 160;
-/// What stands for the one index while a term is spelled.
-constexpr char IndexMark = '@';
-
-static const VarDecl *variableOf(const Stmt *S) {
-  const auto *Ref = dyn_cast<DeclRefExpr>(S);
-  const auto *V = Ref ? dyn_cast<VarDecl>(Ref->getDecl()) : nullptr;
-  return V ? V->getCanonicalDecl() : nullptr;
-}
 
 /// The first element of an array in S, or null.
 static const ArraySubscriptExpr *elementIn(const Stmt *S) {
@@ -51,7 +43,7 @@ static const Expr *conditionOf(const Stmt *S) {
 void Terms::read(const Stmt *S, const VarDecl *For, bool IsUsers) {
   if (!S)
     return;
-  if (const VarDecl *V = variableOf(S))
+  if (const VarDecl *V = variableIn(S))
     Sources[For].push_back(V);
   if (const auto *B = dyn_cast<BinaryOperator>(S); IsUsers)
     ComparesElements |= Says.ForSafety
@@ -93,138 +85,44 @@ Terms::Terms(UnitCFAs &Unit, Changes &Known, const Speech &Says,
 class Terms::Finder {
 public:
   Finder(const Terms &All, const Region &R, CutPoint &P)
-      : All(All), Says(All.Says), Context(All.Unit.Context), R(R), P(P) {}
+      : Say(All.Unit.Context, All.Known, R), All(All), Says(All.Says),
+        Context(All.Unit.Context), R(R), P(P) {}
+
+  TermSpeller Say;
 
   /// Adds the lvalue Name, which changes; of a structure its members.
-  void addChanged(const std::string &Name, QualType Type);
+  void addChanged(const Code &Name, QualType Type, bool IsPrimary = true);
   /// Adds what S compares. IsOwn: it runs within the region.
   void addCompared(const Stmt *S, bool IsOwn);
   /// Adds the variables that S reads.
   void addRead(const Stmt *S);
-  /// E as Term::Source has it; empty if it cannot be said at the head.
-  std::string spell(const Expr *E);
-  /// The same of an lvalue, without marks.
-  std::string spellPlace(const Expr *E);
   /// The index of the term Source, which was spelled last; -1 if it has no room.
-  int add(Role Is, const std::string &Source, QualType Type);
+  int add(Role Is, const Code &Source, QualType Type);
+  /// What a term asks CBMC about a pointer.
+  enum Asks { Nothing, Address, Place };
   /// The same of one that only CBMC can compute.
-  int addOfPointer(Role Is, std::string Code, std::string Words, int Bits = 56);
+  int addOfPointer(Role Is, const Code &Value, std::string Words, int Bits = 56,
+                   Asks What = Place);
 
 private:
   int add(Term T);
   int addSide(const Expr *E);
-  void addPointer(const std::string &Name);
+  void addPointer(const Code &Pointer);
   void addComparison(int Left, BinaryOperatorKind K, int Right, bool IsOwn);
   void addCondition(const Expr *E, bool IsOwn);
   void addAtom(const Expr *E, bool IsOwn);
   void addRoomBelowInput(const BinaryOperator &B);
   void addElement(const ArraySubscriptExpr &E);
-  std::string spellConstant(const Expr *E) const;
 
   const Terms &All;
   const Speech &Says;
   ASTContext &Context;
   const Region &R;
   CutPoint &P;
-  const VarDecl *AsIndex = nullptr; ///< is spelled as the one index
-  bool SawChange = false; ///< in what was spelled since the last add()
 };
 
-static std::string withoutMarks(std::string Source) {
-  llvm::erase_if(Source, [](char C) { return C == '`' || C == '\''; });
-  return Source;
-}
-
-static std::string offsetOf(const std::string &Pointer) {
-  return "(long)__CPROVER_POINTER_OFFSET(" + Pointer + ")";
-}
-
-/// Parts as one text; empty if one of them is.
-static std::string whole(std::initializer_list<std::string> Parts) {
-  return llvm::is_contained(Parts, "") ? "" : llvm::join(Parts, "");
-}
-
-std::string Terms::Finder::spellConstant(const Expr *E) const {
-  const QualType Type = E->getType();
-  if (const auto *L = dyn_cast<FloatingLiteral>(E);
-      L && L->getValue().isFinite()) {
-    SmallString<32> Digits;
-    L->getValue().toString(Digits);
-    return ("(" + typeName(Type, Context) + ")" + Digits).str();
-  }
-  Expr::EvalResult Value;
-  if (!Type->isIntegerType() || Context.getIntWidth(Type) > 64 ||
-      !E->EvaluateAsInt(Value, Context))
-    return "";
-  const unsigned Width = Context.getIntWidth(Type);
-  const std::string Digits =
-      llvm::toString(Value.Val.getInt(), 10) +
-      (Width >= 32 && Type->isUnsignedIntegerType() ? "u" : "") +
-      (Width > 32 ? "LL" : "");
-  return Digits[0] == '-' ? "(" + Digits + ")" : Digits;
-}
-
-std::string Terms::Finder::spellPlace(const Expr *E) {
-  const auto Value = [&](const Expr *Of) { return withoutMarks(spell(Of)); };
-  if (const auto *Paren = dyn_cast<ParenExpr>(E))
-    return whole({"(", spellPlace(Paren->getSubExpr()), ")"});
-  if (All.Known.isAny(E))
-    return "";
-  if (const VarDecl *V = variableOf(E)) {
-    const auto IsIt = [&](const VarDecl *Each) {
-      return Each->getCanonicalDecl() == V;
-    };
-    SawChange |=
-        llvm::any_of(R.Variables, IsIt) || llvm::any_of(R.Arrays, IsIt);
-    return R.sees(V) ? V->getNameAsString() : "";
-  }
-  if (const VarDecl *Pointer = Changes::pointerOfCell(E))
-    SawChange |= llvm::any_of(R.Cells, [&](const Expr *Cell) {
-      return Changes::pointerOfCell(Cell) == Pointer;
-    });
-  if (const auto *M = dyn_cast<MemberExpr>(E))
-    return whole({Value(M->getBase()), M->isArrow() ? "->" : ".",
-                  M->getMemberDecl()->getNameAsString()});
-  if (const auto *S = dyn_cast<ArraySubscriptExpr>(E))
-    return whole({Value(S->getLHS()), "[", Value(S->getRHS()), "]"});
-  const auto *U = dyn_cast<UnaryOperator>(E);
-  return U && U->getOpcode() == UO_Deref ? whole({"*", Value(U->getSubExpr())})
-                                         : "";
-}
-
-std::string Terms::Finder::spell(const Expr *E) {
-  E = E->IgnoreImpCasts();
-  if (E->getType()->isPointerType() &&
-      E->isNullPointerConstant(Context, Expr::NPC_NeverValueDependent))
-    return "0";
-  if (std::string Digits = spellConstant(E); !Digits.empty())
-    return Digits;
-  if (AsIndex && variableOf(E->IgnoreParens()) == AsIndex)
-    return {IndexMark};
-  if (const auto *Paren = dyn_cast<ParenExpr>(E))
-    return whole({"(", spell(Paren->getSubExpr()), ")"});
-  if (E->isLValue())
-    return whole({"`", spellPlace(E), "'"});
-  if (const auto *Cast = dyn_cast<CStyleCastExpr>(E))
-    return E->getType()->isBuiltinType() &&
-                   Cast->getSubExpr()->getType()->isArithmeticType()
-               ? whole({"(", typeName(E->getType(), Context), ")",
-                        spell(Cast->getSubExpr())})
-               : "";
-  if (const auto *U = dyn_cast<UnaryOperator>(E); U && U->isArithmeticOp()) {
-    // `- -x` is no `--x`.
-    const std::string Sign = UnaryOperator::getOpcodeStr(U->getOpcode()).str(),
-                      Operand = spell(U->getSubExpr());
-    return whole({Sign + (Operand[0] == Sign[0] ? " " : ""), Operand});
-  }
-  const auto *B = dyn_cast<BinaryOperator>(E);
-  // (A divisor may be zero at the head.)
-  if (!B || B->isAssignmentOp() || B->isCommaOp() ||
-      ((B->getOpcode() == BO_Div || B->getOpcode() == BO_Rem) &&
-       !B->getRHS()->isEvaluatable(Context)))
-    return "";
-  return whole({spell(B->getLHS()), (" " + B->getOpcodeStr() + " ").str(),
-                spell(B->getRHS())});
+static Code offsetOf(const Code &Pointer) {
+  return c::quote("(long)__CPROVER_POINTER_OFFSET($0)", Pointer);
 }
 
 int Terms::Finder::add(Term T) {
@@ -244,84 +142,89 @@ int Terms::Finder::add(Term T) {
   return P.Terms.size() - 1;
 }
 
-int Terms::Finder::add(Role Is, const std::string &Source, QualType Type) {
+int Terms::Finder::add(Role Is, const Code &Source, QualType Type) {
   Term T;
   T.Is = Is;
-  T.Changes = std::exchange(SawChange, false);
+  T.Changes = std::exchange(Say.SawChange, false);
   if (Source.empty() || !Type->isIntegerType() ||
       Context.getIntWidth(Type) > 64)
     return -1;
   T.Bits = Is == Role::Condition ? 1 : Context.getIntWidth(Type);
   T.IsUnsigned = Type->isUnsignedIntegerType();
-  for (char C : withoutMarks(Source)) {
-    T.OfIndex |= C == IndexMark;
-    T.Code += C == IndexMark ? "__transver_index" : std::string(1, C);
-    T.Words += C == IndexMark ? "\\k" : std::string(1, C);
-  }
-  T.Code = All.Fresh.renamed(T.Code);
-  replaceAll(T.Words, "__transver_", "");
-  if (!T.OfIndex && !StringRef(Source).contains("__transver_"))
-    T.Source = Source;
+  T.OfIndex = c::contains(Source, Say.TheIndex);
+  T.Code = All.Fresh.renamed(withIndex(Source, "__transver_index"));
+  // People read the names of the weave without their prefix.
+  const std::string Words = withIndex(Source, "\\k");
+  SmallVector<StringRef, 2> Between;
+  StringRef(Words).split(Between, "__transver_");
+  T.Words = llvm::join(Between, "");
+  if (!T.OfIndex && Between.size() == 1)
+    T.Source = asSource(Source);
   if (T.OfIndex && Is != Role::AnyIndex &&
-      add(Role::AnyIndex, {IndexMark}, Context.LongTy) < 0)
+      add(Role::AnyIndex, Say.TheIndex, Context.LongTy) < 0)
     return -1;
   return add(std::move(T));
 }
 
-int Terms::Finder::addOfPointer(Role Is, std::string Code, std::string Words,
-                                int Bits) {
-  SawChange = false;
+int Terms::Finder::addOfPointer(Role Is, const Code &Value, std::string Words,
+                                int Bits, Asks What) {
+  Say.SawChange = false;
   // CBMC's block and offset of a number are not always those of its bits.
-  if (!Says.ForSearch || StringRef(Code).contains(IndexMark) ||
-      (Says.PointersAreNumbers && StringRef(Code).contains("__CPROVER_")))
+  if (!Says.ForSearch || c::contains(Value, Say.TheIndex) ||
+      (Says.PointersAreNumbers && What == Place))
     return -1;
   Term T;
   T.Is = Is;
-  T.Code = All.Fresh.renamed(std::move(Code));
+  T.Code = All.Fresh.renamed(Value.str());
   T.Words = std::move(Words);
   T.Bits = Bits;
   T.IsUnsigned = Bits == 64;
   T.Changes = true;
-  T.OfPointer = StringRef(T.Code).contains("__CPROVER") ||
-                StringRef(T.Code).contains("(unsigned long)");
+  T.OfPointer = What != Nothing;
   return add(std::move(T));
 }
 
-void Terms::Finder::addPointer(const std::string &Name) {
-  const std::string Offset = offsetOf(Name), Address = "(unsigned long)" + Name;
+void Terms::Finder::addPointer(const Code &Pointer) {
+  const Code Offset = offsetOf(Pointer),
+             Age = c::cast("unsigned long", Pointer);
+  const std::string Name = Pointer.str();
   if (Says.Links) {
-    addOfPointer(Role::Measure, Address, "the age of " + Name, 64);
-    addOfPointer(Role::Measure, "__transver_clock + 0xffffffff - " + Address,
-                 "what is younger than " + Name, 64);
+    addOfPointer(Role::Measure, Age, "the age of " + Name, 64, Address);
+    addOfPointer(Role::Measure,
+                 c::quote("__transver_clock + 0xffffffff - $0", Age),
+                 "what is younger than " + Name, 64, Address);
   }
   // It stays within its object, which has an end.
   if (Says.ForEnd)
-    addOfPointer(Role::Measure, Says.behindFarthest() + (" - " + Offset),
+    addOfPointer(Role::Measure,
+                 c::quote("$0 - $1", Says.behindFarthest(), Offset),
                  "what is left behind " + Name);
   addOfPointer(Role::Offset, Offset, "the offset of " + Name);
   if (!Says.ForSafety)
     return;
-  addOfPointer(Role::Object, "__CPROVER_POINTER_OBJECT(" + Name + ")",
+  addOfPointer(Role::Object, c::call("__CPROVER_POINTER_OBJECT", Pointer),
                "the block of " + Name);
   if (Says.AsksValid)
-    addOfPointer(Role::Condition,
-                 Offset + " < (long)__CPROVER_OBJECT_SIZE(" + Name + ")",
-                 Name + " stays before the end of its block", 1);
+    addOfPointer(
+        Role::Condition,
+        c::quote("$0 < (long)__CPROVER_OBJECT_SIZE($1)", Offset, Pointer),
+        Name + " stays before the end of its block", 1);
 }
 
-void Terms::Finder::addChanged(const std::string &Name, QualType Type) {
+void Terms::Finder::addChanged(const Code &Name, QualType Type,
+                               bool IsPrimary) {
   if (const RecordDecl *Record = Type->getAsRecordDecl()) {
     for (const FieldDecl *F : Record->getDefinition()->fields())
       if (F->getDeclName())
-        addChanged((Name[0] == '*' ? "(" + Name + ")." : Name + ".") +
-                       F->getNameAsString(),
-                   F->getType());
+        addChanged(
+            c::quote(IsPrimary ? "$0.$1" : "($0).$1", Name, F->getName()),
+            F->getType());
     return;
   }
   if (Type->isObjectPointerType())
     return addPointer(Name);
-  SawChange = true;
-  add(Role::Variable, "`" + Name + "'", Type);
+  Say.SawChange = true;
+  add(Role::Variable, marked(Name), Type);
 }
 
 int Terms::Finder::addSide(const Expr *E) {
@@ -335,19 +238,18 @@ int Terms::Finder::addSide(const Expr *E) {
   E = E->IgnoreParenImpCasts();
   if (const Expr *Target = targetOf(E)) // `i-- > 0` compares i
     E = Target->IgnoreParens();
-  SawChange = false;
-  const std::string Source = spell(E);
+  Say.SawChange = Say.SawLimit = false;
+  const Code Source = Say.spell(E, /*Marks=*/!Compared->isPointerType());
   // (The checks of overflows that are woven say nothing that limits do not.)
-  if (Source.empty() || StringRef(Source).contains("+ 2147483648LL"))
+  if (Source.empty() || Say.SawLimit)
     return -1;
   if (Compared->isPointerType())
-    return Source == "0"
-               ? -1
-               : addOfPointer(Role::Offset, offsetOf(withoutMarks(Source)),
-                              "the offset of " + withoutMarks(Source));
+    return Source.text() == "0" ? -1
+                                : addOfPointer(Role::Offset, offsetOf(Source),
+                                               "the offset of " + Source.str());
   if (Compared->isUnsignedIntegerType() && E->getType()->isSignedIntegerType())
     return add(Role::Side,
-               "(" + typeName(Compared, Context) + ")(" + Source + ")",
+               c::quote("($0)($1)", typeName(Compared, Context), Source),
                Compared);
   return add(E->isLValue() ? Role::Variable : Role::Side, Source, E->getType());
 }
@@ -373,7 +275,7 @@ static bool onlyFetches(const Stmt *S, const VarDecl *V) {
   if (!S)
     return true;
   if (const Expr *Target = targetOf(S);
-      Target && variableOf(Target->IgnoreParens()) == V) {
+      Target && variableIn(Target->IgnoreParens()) == V) {
     const auto *B = dyn_cast<BinaryOperator>(S);
     const auto *Call =
         B && B->getOpcode() == BO_Assign
@@ -391,23 +293,24 @@ static bool onlyFetches(const Stmt *S, const VarDecl *V) {
 void Terms::Finder::addRoomBelowInput(const BinaryOperator &B) {
   for (const bool IsLeft : {true, false}) {
     const VarDecl *Input =
-        variableOf((IsLeft ? B.getLHS() : B.getRHS())->IgnoreParenImpCasts());
+        variableIn((IsLeft ? B.getLHS() : B.getRHS())->IgnoreParenImpCasts());
     const Expr *Other =
         (IsLeft ? B.getRHS() : B.getLHS())->IgnoreParenImpCasts();
     if (const auto *Sum = dyn_cast<BinaryOperator>(Other);
         Sum && Sum->isAdditiveOp() && isa<IntegerLiteral>(Sum->getRHS()))
       Other = Sum->getLHS()->IgnoreParenImpCasts();
-    if (!Input || !Input->hasLocalStorage() || !variableOf(Other) ||
+    if (!Input || !Input->hasLocalStorage() || !variableIn(Other) ||
         Input->getType() != Context.IntTy ||
         Other->getType() != Context.IntTy ||
         !llvm::is_contained(R.Variables, Input) ||
-        !llvm::is_contained(R.Variables, variableOf(Other)) ||
+        !llvm::is_contained(R.Variables, variableIn(Other)) ||
         !onlyFetches(R.Head, Input))
       continue;
     const bool Rises =
         IsLeft == (B.getOpcode() == BO_GT || B.getOpcode() == BO_GE);
     add(Role::Measure,
-        whole({Rises ? "2147483647LL - " : "2147483648LL + ", spell(Other)}),
+        whole(Rises ? "2147483647LL - $0" : "2147483648LL + $0",
+              Say.spell(Other)),
         Context.LongLongTy);
   }
 }
@@ -416,16 +319,16 @@ void Terms::Finder::addAtom(const Expr *E, bool IsOwn) {
   const auto *B = dyn_cast<BinaryOperator>(E);
   const bool Compares = B && B->isComparisonOp();
   const Expr *First = Compares ? B->getLHS() : E;
-  SawChange = false;
-  const std::string Source = spell(E);
-  const bool Changes = std::exchange(SawChange, false);
-  if (!IsOwn && !Changes && !(AsIndex && !Source.empty()))
+  Say.SawChange = false;
+  const Code Source = Say.spell(E);
+  const bool Changes = std::exchange(Say.SawChange, false);
+  if (!IsOwn && !Changes && !(Say.AsIndex && !Source.empty()))
     return;
   if (!First->getType()->isIntegerType() || (B && B->isLogicalOp())) {
-    SawChange = Changes;
+    Say.SawChange = Changes;
     add(Role::Condition,
         B && (Compares || B->isLogicalOp()) ? Source
-                                            : whole({"(", Source, ") != 0"}),
+                                            : whole("($0) != 0", Source),
         Context.IntTy);
     if (!Compares)
       return;
@@ -454,8 +357,8 @@ void Terms::Finder::addCondition(const Expr *E, bool IsOwn) {
   }
   const ArraySubscriptExpr *Element = Says.HasIndex ? elementIn(E) : nullptr;
   const llvm::SaveAndRestore<const VarDecl *> Index(
-      AsIndex,
-      Element ? variableOf(Element->getIdx()->IgnoreParenImpCasts()) : nullptr);
+      Say.AsIndex,
+      Element ? variableIn(Element->getIdx()->IgnoreParenImpCasts()) : nullptr);
   addAtom(E, IsOwn);
   if (B && B->isRelationalOp() && IsOwn && Says.ForEnd && Says.ForSearch &&
       R.Head && !R.isLabel())
@@ -465,26 +368,27 @@ void Terms::Finder::addCondition(const Expr *E, bool IsOwn) {
 void Terms::Finder::addElement(const ArraySubscriptExpr &E) {
   const Expr *Index = E.getIdx()->IgnoreParenImpCasts(),
              *Base = E.getBase()->IgnoreParenImpCasts();
-  SawChange = false;
-  const std::string Array = withoutMarks(spell(Base));
+  Say.SawChange = false;
+  const Code Array = Say.spell(Base, /*Marks=*/false);
   if (Says.HasIndex && !All.Known.isAny(&E))
-    add(Role::Variable, whole({Array, {'[', IndexMark, ']'}}), E.getType());
-  SawChange = false;
-  const std::string At = Index->isLValue() ? spellPlace(Index) : "";
-  if (At.empty() || !SawChange)
+    add(Role::Variable, whole("$0[$1]", {Array, Say.TheIndex}), E.getType());
+  Say.SawChange = false;
+  const Code At = Index->isLValue() ? Say.spellPlace(Index) : Code();
+  if (At.empty() || !Say.SawChange)
     return;
-  if (const int Moves = add(Role::Variable, "`" + At + "'", Index->getType());
+  if (const int Moves = add(Role::Variable, marked(At), Index->getType());
       Moves >= 0)
     P.Terms[Moves].IsIndex = true;
   if (Says.ForEnd && Says.ForSearch)
-    addOfPointer(Role::Measure, Says.behindFarthest() + (" - (long long)" + At),
-                 "what is left behind " + At, 63);
+    addOfPointer(Role::Measure,
+                 c::quote("$0 - (long long)$1", Says.behindFarthest(), At),
+                 "what is left behind " + At.str(), 63, Nothing);
   if (Says.AsksValid && !Array.empty() && Base->getType()->isPointerType())
     addOfPointer(Role::Condition,
-                 At + " < ((long long)__CPROVER_OBJECT_SIZE(" + Array + ") - " +
-                     offsetOf(Array) + ") / (long long)sizeof(*(" + Array +
-                     "))",
-                 At + " stays within " + Array, 1);
+                 c::quote("$0 < ((long long)__CPROVER_OBJECT_SIZE($1) - $2) / "
+                          "(long long)sizeof(*($1))",
+                          At, Array, offsetOf(Array)),
+                 At.str() + " stays within " + Array.str(), 1);
 }
 
 void Terms::Finder::addCompared(const Stmt *S, bool IsOwn) {
@@ -502,8 +406,8 @@ void Terms::Finder::addCompared(const Stmt *S, bool IsOwn) {
               ? dyn_cast<ArraySubscriptExpr>(B->getLHS()->IgnoreParens())
               : nullptr) {
     const llvm::SaveAndRestore<const VarDecl *> Index(
-        AsIndex, variableOf(Element->getIdx()->IgnoreParenImpCasts()));
-    if (const int Left = AsIndex ? addSide(Element) : -1; Left >= 0)
+        Say.AsIndex, variableIn(Element->getIdx()->IgnoreParenImpCasts()));
+    if (const int Left = Say.AsIndex ? addSide(Element) : -1; Left >= 0)
       addComparison(Left, BO_EQ, addSide(B->getRHS()), IsOwn);
   }
   forEachChild(S, [&](const Stmt *Child) {
@@ -535,18 +439,20 @@ void Terms::addAtHead(const Region &R, CutPoint &P) const {
   const bool IsLoop = R.Head && !R.isLabel();
   const Stmt *Own = IsLoop ? R.Head : F.getBody();
   const Expr *Guard = IsLoop ? conditionOf(Own) : nullptr;
-  P.Guard = Guard ? Find.spell(Guard) : "1";
+  P.Guard = Guard ? asSource(Find.Say.spell(Guard)) : "1";
   if (Says.InputsEnd)
-    Find.addOfPointer(Role::Measure, InputsLeft, "what is left to be read");
+    Find.addOfPointer(Role::Measure, InputsLeft, "what is left to be read", 56,
+                      Finder::Nothing);
   Find.addCompared(Guard, /*IsOwn=*/true);
   for (const VarDecl *V : R.Variables)
     if (Deciding.count(V->getCanonicalDecl()))
       Find.addChanged(V->getNameAsString(), V->getType());
   for (const Expr *Cell : R.Cells)
-    if (const std::string Name = Find.spellPlace(Cell->IgnoreParens());
+    if (const Code Name = Find.Say.spellPlace(Cell->IgnoreParens());
         !Name.empty() &&
         Deciding.count(Changes::pointerOfCell(Cell)->getCanonicalDecl()))
-      Find.addChanged(Name, Cell->getType());
+      Find.addChanged(Name, Cell->getType(),
+                      !isa<UnaryOperator>(Cell->IgnoreParens()));
   Find.addCompared(Own, /*IsOwn=*/true);
   Find.addRead(Own);
   // What is asked behind the loop is what it has to keep.
@@ -582,8 +488,10 @@ void Terms::addAtReturn(const Region &R, const std::string &Result,
     } else if (const int At = Find.add(Role::Variable, Copy, V->getType());
                At >= 0) {
       P.Terms[At].Words = Name;
-      Entry.Copies += typeName(V->getType(), Unit.Context) + " " + Copy + "; ";
-      Entry.MaySave += Copy + " = " + Fresh.renamed(Name) + ", ";
+      Entry.Copies = c::statements("$0$1 $2; ", Entry.Copies,
+                                   typeName(V->getType(), Unit.Context), Copy)
+                         .str();
+      writeDown(c::assign(Copy, Fresh.renamed(Name)), Entry.MaySave);
     }
   }
 }

@@ -17,7 +17,7 @@ using namespace clang;
 
 namespace transver {
 
-static Pieces never() { return {Piece::text("0")}; }
+static Code never() { return 0; }
 
 /// Whether Call is given nothing but numbers and literals.
 static bool passesNoMemory(const CallExpr &Call) {
@@ -36,9 +36,9 @@ static bool releasesMemory(const DeclContext &Scope) {
   });
 }
 
-Pieces Values::harmlessCall(const CallExpr &Call) {
+Code Traps::harmlessCall(const CallExpr &Call) {
   const FunctionDecl *F = Call.getDirectCallee();
-  if (!F || takesInput(*F) || !whatIsBeyond(F->getNameAsString()).empty())
+  if (!F || Text.takesInput(*F) || !whatIsBeyond(F->getNameAsString()).empty())
     return never();
   if (hasOwnBody(*F))
     return {};
@@ -49,23 +49,22 @@ Pieces Values::harmlessCall(const CallExpr &Call) {
     return (What == External::Pure || What == External::Fresh ||
             What == External::Output) &&
                    !F->getName().contains("assume")
-               ? Pieces()
+               ? Code()
                : never();
   if (isGuessed(*F->getDefinition()))
     return never();
   if (What == External::Output) { // its body has nothing to add
-    Pieces New = {Piece::text("(__transver_inside ? (")};
+    Codes Instead;
     for (const Expr *Argument : Call.arguments())
-      append(New, {Piece::text("(void)("), Piece::tokens(RangeOf.of(Argument)),
-                   Piece::text("), ")});
-    append(New, {Piece::text(anyText(&Call) + ") : "),
-                 Piece::tokens(RangeOf.of(&Call)), Piece::text(")")});
-    replace(&Call, std::move(New));
+      Instead.push_back(c::quote("(void)($0)", Text.of(Argument)));
+    Instead.push_back(Text.anyLike(&Call));
+    Text.replace(&Call, c::quote("(__transver_inside ? ($0) : $1)",
+                                 c::list(Instead), Text.of(&Call)));
   }
   return {};
 }
 
-Pieces Values::harmlessAccess(const Expr *LValue) {
+Code Traps::harmlessAccess(const Expr *LValue) {
   const Expr *E = LValue->IgnoreParens();
   for (const MemberExpr *M; (M = dyn_cast<MemberExpr>(E)) && !M->isArrow();)
     E = M->getBase()->IgnoreParens();
@@ -78,45 +77,43 @@ Pieces Values::harmlessAccess(const Expr *LValue) {
     const auto *Array = Context.getAsConstantArrayType(Base->getType());
     if (!Array || !isa<DeclRefExpr>(Base))
       return never();
-    return {Piece::text("(unsigned long long)("),
-            Piece::tokens(RangeOf.of(S->getIdx())),
-            Piece::text(") < " +
-                        std::to_string(Array->getSize().getLimitedValue()))};
+    return c::quote("(unsigned long long)($0) < $1", Text.of(S->getIdx()),
+                    Array->getSize().getLimitedValue());
   }
   if (!KnowsValid)
     KnowsValid = !releasesMemory(*Context.getTranslationUnitDecl()) &&
                  !findWrittenLiteral(Unit);
-  const std::string Text = simple(LValue);
-  if (!*KnowsValid || Text.empty() || isAny(LValue) ||
+  const Code Object = Text.simple(LValue);
+  if (!*KnowsValid || Object.empty() || Text.isAny(LValue) ||
       LValue->refersToBitField())
     return never();
-  return {Piece::text("__CPROVER_rw_ok(&" + Text + ", sizeof(" + Text + "))")};
+  return c::quote("__CPROVER_rw_ok(&$0, sizeof($0))", Object);
 }
 
-Pieces Values::harmless(const Expr *E) {
+Code Traps::harmless(const Expr *E) {
   if (const auto *Call = dyn_cast<CallExpr>(E))
     return harmlessCall(*Call);
   if (const auto *Cast = dyn_cast<CastExpr>(E))
     return Cast->getCastKind() == CK_LValueToRValue
                ? harmlessAccess(Cast->getSubExpr())
            : Cast->getCastKind() == CK_FloatingToIntegral ? never()
-                                                          : Pieces();
+                                                          : Code();
   // (Overflows are seen in what has a simple text only.)
   const auto Updates = [&](const Expr *LValue) {
     return LValue->getType()->isPointerType() ||
-                   (!isAny(LValue) && simple(LValue).empty())
+                   (!Text.isAny(LValue) && Text.simple(LValue).empty())
                ? never()
                : harmlessAccess(LValue);
   };
   if (const auto *U = dyn_cast<UnaryOperator>(E))
-    return U->isIncrementDecrementOp() ? Updates(U->getSubExpr()) : Pieces();
+    return U->isIncrementDecrementOp() ? Updates(U->getSubExpr()) : Code();
   const auto *B = dyn_cast<BinaryOperator>(E);
   if (!B)
-    return isa<VAArgExpr>(E) ? never() : Pieces();
+    return isa<VAArgExpr>(E) ? never() : Code();
   BinaryOperatorKind K = B->getOpcode();
-  Pieces Access = K == BO_Assign        ? harmlessAccess(B->getLHS())
-                  : B->isAssignmentOp() ? Updates(B->getLHS())
-                                        : Pieces();
+  Code Access = K == BO_Assign        ? harmlessAccess(B->getLHS())
+                : B->isAssignmentOp() ? Updates(B->getLHS())
+                                      : Code();
   if (!Access.empty() && B->getRHS()->HasSideEffects(Context))
     return never();
   if (B->isCompoundAssignmentOp())
@@ -130,22 +127,17 @@ Pieces Values::harmless(const Expr *E) {
       (K == BO_Shl && B->getType()->isSignedIntegerType() &&
        !B->isIntegerConstantExpr(Context)))
     return never();
-  return {Piece::text(Divides ? "(" : "(unsigned long long)("),
-          Piece::tokens(RangeOf.of(B->getRHS())),
-          Piece::text(Divides ? ") > 0"
-                              : ") < " + std::to_string(Context.getIntWidth(
-                                             B->getType())))};
+  return Divides
+             ? c::quote("($0) > 0", Text.of(B->getRHS()))
+             : c::quote("(unsigned long long)($0) < $1", Text.of(B->getRHS()),
+                        Context.getIntWidth(B->getType()));
 }
 
-void Values::assertHarmless(const Expr *E) {
-  Pieces Condition = harmless(E);
-  if (Condition.empty())
-    return;
-  Pieces New = {Piece::text("(__CPROVER_assert(!__transver_inside || ")};
-  append(New, std::move(Condition));
-  append(New, {Piece::text(", \"w\"), "), Piece::tokens(RangeOf.of(E)),
-               Piece::text(")")});
-  replace(E, std::move(New));
+void Traps::assertHarmless(const Expr *E) {
+  if (const Code Condition = harmless(E); !Condition.empty())
+    Text.replace(
+        E, c::quote("(__CPROVER_assert(!__transver_inside || $0, \"w\"), $1)",
+                    Condition, Text.of(E)));
 }
 
 } // namespace transver

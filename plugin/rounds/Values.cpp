@@ -19,27 +19,47 @@ namespace transver {
 // Expressions
 //===----------------------------------------------------------------------===//
 
-void Values::problem(const std::string &What, SourceLocation At) {
+void Expressions::problem(const std::string &What, SourceLocation At) {
   if (!Problem.empty())
     return;
   Problem = What;
   ProblemAt = At;
 }
 
-void Values::replace(const Expr *E, Pieces New) {
+void Expressions::replace(const Expr *E, const Code &New) {
   TokenRange R = RangeOf.of(E);
   if (R.empty())
     return problem("an expression without tokens of its own", E->getExprLoc());
-  Edits.replace(R, std::move(New));
+  Edits.replace(R, New);
 }
 
-bool Values::isAny(const Expr *E) {
+bool Expressions::isAny(const Expr *E) {
   return Known.isAny(E) && !(Says.KeepsMemory && !Changes::named(E) &&
                              !E->getType().isVolatileQualified());
 }
 
-/// An expression of any value, of the type of Like.
-std::string Values::anyText(const Expr *Like) {
+Code Expressions::simple(const Expr *LValue) {
+  const Expr *E = LValue->IgnoreParens();
+  while (const auto *M = dyn_cast<MemberExpr>(E)) {
+    if (M->isArrow())
+      break;
+    E = M->getBase()->IgnoreParens();
+  }
+  const VarDecl *P = Changes::pointerOfCell(E);
+  return !isa<DeclRefExpr>(E) && (!P || Known.isAny(P)) ? Code()
+                                                        : written(LValue);
+}
+
+bool Expressions::takesInput(const FunctionDecl &F) const {
+  // (The world's functions ask for results, too, and say what is read.)
+  return Says.InputsEnd && F.getIdentifier() &&
+         (F.getName() == InputTaken ||
+          llvm::is_contained(FormattedInput, F.getName()) ||
+          (compat::startsWith(F.getName(), "__VERIFIER_nondet") &&
+           !isOfWorld(*Current)));
+}
+
+Code Expressions::anyLike(const Expr *Like) {
   QualType T = Like->getType();
   if (T->isVoidType())
     return "(void)0";
@@ -47,64 +67,65 @@ std::string Values::anyText(const Expr *Like) {
           Context.isPromotableBitField(const_cast<Expr *>(Like));
       !Promoted.isNull())
     T = Promoted;
-  std::string Any = Says.any(T, Context);
+  const Code Any = Says.any(T, Context);
   if (!Any.empty() && !T->isPointerType())
     return Any;
   // The tokens are not evaluated there.
-  TokenRange R = RangeOf.of(Like);
-  std::string Type = "__typeof__(" + Tokens.text(R) + ")";
-  return Any.empty() ? "({ " + Type + " __transver_v; __transver_v; })"
-                     : "(" + Type + ")" + Any;
+  return c::quote(Any.empty()
+                      ? "({ __typeof__($0) __transver_v; __transver_v; })"
+                      : "(__typeof__($0))$1",
+                  written(Like), Any);
 }
+
+//===----------------------------------------------------------------------===//
+// The walk
+//===----------------------------------------------------------------------===//
 
 /// Even a function that is called `pure` may never return.
 static bool hasCall(const Stmt *S) {
   return S && (isa<CallExpr>(S) || llvm::any_of(S->children(), hasCall));
 }
 
-void Values::addEffect(const Expr *E, Pieces &Into) {
+Code Values::effect(const Expr *E) {
   if (!E->HasSideEffects(Context) && !hasCall(E) && !Says.ForClosed)
-    return;
+    return {};
   value(E);
-  Into.push_back(Piece::text("(void)("));
-  Into.push_back(Piece::tokens(RangeOf.of(E)));
-  Into.push_back(Piece::text("), "));
+  return c::quote("(void)($0)", Text.of(E));
 }
 
-Pieces Values::effectsOf(const Expr *E) {
-  Pieces Out;
+Code Values::effectsOf(const Expr *E) {
+  Codes Out;
   for (;;) {
     E = E->IgnoreParens();
     if (const auto *M = dyn_cast<MemberExpr>(E)) {
       E = M->getBase();
       if (!M->isArrow() && E->isLValue())
         continue;
-      addEffect(E, Out);
+      Out.push_back(effect(E));
     } else if (const auto *S = dyn_cast<ArraySubscriptExpr>(E)) {
-      addEffect(S->getRHS(), Out);
+      Out.push_back(effect(S->getRHS()));
       // An object has an end, and who looks behind it has another problem.
       const auto *Index =
           dyn_cast<DeclRefExpr>(S->getIdx()->IgnoreParenImpCasts());
-      if (seesOverflow() && !Says.ForClosed && Index && !isAny(Index))
-        Out.push_back(Piece::text(Says.assume(Tokens.text(RangeOf.of(Index)) +
-                                              " <= " + Says.farthest()) +
-                                  ", "));
+      if (seesOverflow() && !Says.ForClosed && Index && !Text.isAny(Index))
+        Out.push_back(Says.assume(
+            c::quote("$0 <= $1", Text.written(Index), Says.farthest())));
       const auto *Decay = dyn_cast<ImplicitCastExpr>(S->getLHS());
       if (Decay && Decay->getCastKind() == CK_ArrayToPointerDecay) {
         E = Decay->getSubExpr();
         continue;
       }
-      addEffect(S->getLHS(), Out);
+      Out.push_back(effect(S->getLHS()));
     } else if (const auto *U = dyn_cast<UnaryOperator>(E)) {
-      addEffect(U->getSubExpr(), Out);
+      Out.push_back(effect(U->getSubExpr()));
     } else if (E->HasSideEffects(Context) || hasCall(E)) {
-      problem("an object whose making has effects", E->getExprLoc());
+      Text.problem("an object whose making has effects", E->getExprLoc());
     }
-    return Out;
+    return c::list(Out);
   }
 }
 
-Pieces Values::linkOf(const Expr *E, const char *Stem) {
+Code Values::linkOf(const Expr *E, const Code &To) {
   const int Number = Says.Links ? Order.memberOf(E) : -1;
   if (Number < 0)
     return {};
@@ -113,21 +134,15 @@ Pieces Values::linkOf(const Expr *E, const char *Stem) {
   if (!M->isArrow() && !Base->isLValue())
     return {};
   M->isArrow() ? value(Base) : place(Base);
-  return {Piece::text("((__typeof__(" + Tokens.text(RangeOf.of(E)) +
-                      "))__transver_" + Stem + std::to_string(Number) +
-                      (M->isArrow() ? "(" : "(&")),
-          Piece::tokens(RangeOf.of(Base))};
+  return c::quote(To.empty()
+                      ? "((__typeof__($0))__transver_get$1($2))"
+                      : "((__typeof__($0))__transver_set$1($2, (void *)($3)))",
+                  Text.written(E), Number,
+                  c::quote(M->isArrow() ? "$0" : "&$0", Text.of(Base)), To);
 }
 
-void Values::replaceByAny(const Expr *E) {
-  if (Pieces Link = linkOf(E, "get"); !Link.empty()) {
-    Link.push_back(Piece::text("))"));
-    return replace(E, std::move(Link));
-  }
-  Pieces New = {Piece::text("(")};
-  append(New, effectsOf(E));
-  New.push_back(Piece::text(anyText(E) + ")"));
-  replace(E, std::move(New));
+Code Values::anyFor(const Expr *E) {
+  return c::parens(c::list({effectsOf(E), Text.anyLike(E)}));
 }
 
 void Values::place(const Expr *E) {
@@ -152,19 +167,6 @@ void Values::place(const Expr *E) {
     value(E);
 }
 
-std::string Values::simple(const Expr *LValue) {
-  const Expr *E = LValue->IgnoreParens();
-  while (const auto *M = dyn_cast<MemberExpr>(E)) {
-    if (M->isArrow())
-      break;
-    E = M->getBase()->IgnoreParens();
-  }
-  const VarDecl *P = Changes::pointerOfCell(E);
-  if (!isa<DeclRefExpr>(E) && (!P || Known.isAny(P)))
-    return "";
-  return Tokens.text(RangeOf.of(LValue));
-}
-
 static const char *checkedBuiltin(BinaryOperatorKind K) {
   switch (K) {
   case BO_Add:
@@ -181,20 +183,20 @@ static const char *checkedBuiltin(BinaryOperatorKind K) {
   }
 }
 
-Pieces Values::checked(const char *Builtin, QualType T, Piece Left,
-                       Piece Right) {
-  const std::string Any = Says.ForClosed ? Says.any(T, Context) : "";
+Code Values::checked(const char *Builtin, QualType T, const Code &Left,
+                     const Code &Right) {
+  const Code Any = Says.ForClosed ? Says.any(T, Context) : Code();
   // (CBMC takes no `_Bool` as an operand.)
-  return {Piece::text("({ " + typeName(T, Context) +
-                      " __transver_v; _Bool __transver_o = " + Builtin + "(+("),
-          std::move(Left), Piece::text("), +("), std::move(Right),
-          Piece::text(
-              "), &__transver_v); " +
-              Says.assume("__transver_overflows || !__transver_o") + "; " +
-              (Any.empty() ? ""
-                           : "__transver_overflows == 2 && __transver_o ? " +
-                                 Any + " : ") +
-              "__transver_v; })")};
+  return c::quote(
+      "({ $0 __transver_v; _Bool __transver_o = $1(+($2), +($3), "
+      "&__transver_v); $4; $5; })",
+      typeName(T, Context), Builtin, Left, Right,
+      Says.assume("__transver_overflows || !__transver_o"),
+      Any.empty()
+          ? "__transver_v"
+          : c::quote(
+                "__transver_overflows == 2 && __transver_o ? $0 : __transver_v",
+                Any));
 }
 
 void Values::arithmetic(const BinaryOperator *B) {
@@ -205,37 +207,25 @@ void Values::arithmetic(const BinaryOperator *B) {
       !B->getLHS()->getType()->isIntegerType() ||
       B->isIntegerConstantExpr(Context))
     return;
-  replace(B,
-          checked(Builtin, B->getType(), Piece::tokens(RangeOf.of(B->getLHS())),
-                  Piece::tokens(RangeOf.of(B->getRHS()))));
+  Text.replace(B, checked(Builtin, B->getType(), Text.of(B->getLHS()),
+                          Text.of(B->getRHS())));
 }
 
 void Values::assignment(const BinaryOperator *B) {
   const Expr *Left = B->getLHS(), *Right = B->getRHS();
   if (Known.isAny(Left) && !Says.KeepsMemory) {
     value(Right);
-    if (Pieces Link = linkOf(Left, "set"); !Link.empty()) {
-      Link.push_back(Piece::text(", (void *)("));
-      Link.push_back(Piece::tokens(RangeOf.of(Right)));
-      Link.push_back(Piece::text(")))"));
-      return replace(B, std::move(Link));
-    }
-    Pieces New = {Piece::text("(")};
-    append(New, effectsOf(Left));
-    if (B->isCompoundAssignmentOp() || Left->refersToBitField()) {
-      New.push_back(Piece::text("(void)("));
-      New.push_back(Piece::tokens(RangeOf.of(Right)));
-      New.push_back(Piece::text("), " + anyText(Left) + ")"));
-    } else {
-      // What the assignment gives is converted as if it had been stored.
-      bool Casts = Left->getType()->isScalarType();
-      New.push_back(Piece::text(
-          Casts ? "(__typeof__(" + Tokens.text(RangeOf.of(Left)) + "))("
-                : "("));
-      New.push_back(Piece::tokens(RangeOf.of(Right)));
-      New.push_back(Piece::text("))"));
-    }
-    return replace(B, std::move(New));
+    if (const Code Link = linkOf(Left, Text.of(Right)); !Link.empty())
+      return Text.replace(B, Link);
+    Codes New = {effectsOf(Left)};
+    if (B->isCompoundAssignmentOp() || Left->refersToBitField())
+      New.push_back(
+          c::quote("(void)($0), $1", Text.of(Right), Text.anyLike(Left)));
+    else // What the assignment gives is converted as if it had been stored.
+      New.push_back(c::quote(
+          Left->getType()->isScalarType() ? "(__typeof__($0))($1)" : "($1)",
+          Text.written(Left), Text.of(Right)));
+    return Text.replace(B, c::parens(c::list(New)));
   }
   place(Left);
   value(Right);
@@ -244,54 +234,36 @@ void Values::assignment(const BinaryOperator *B) {
   if (!Builtin || !seesOverflow() ||
       !C->getComputationResultType()->isSignedIntegerType())
     return;
-  std::string Text = simple(Left);
-  if (Text.empty())
-    return;
-  Pieces New = {Piece::text("(" + Text + " = ")};
-  append(New, checked(Builtin, C->getComputationResultType(), Piece::text(Text),
-                      Piece::tokens(RangeOf.of(Right))));
-  New.push_back(Piece::text(")"));
-  replace(B, std::move(New));
+  if (const Code Object = Text.simple(Left); !Object.empty())
+    Text.replace(B, c::quote("($0 = $1)", Object,
+                             checked(Builtin, C->getComputationResultType(),
+                                     Object, Text.of(Right))));
 }
 
 void Values::step(const UnaryOperator *U) {
   const Expr *Sub = U->getSubExpr();
-  if (Known.isAny(Sub) && !Says.KeepsMemory) {
-    Pieces New = {Piece::text("(")};
-    append(New, effectsOf(Sub));
-    New.push_back(Piece::text(anyText(Sub) + ")"));
-    return replace(U, std::move(New));
-  }
+  if (Known.isAny(Sub) && !Says.KeepsMemory)
+    return Text.replace(U, anyFor(Sub));
   place(Sub);
   QualType T = Sub->getType();
   if (!seesOverflow() || !T->isSignedIntegerType() ||
       Context.getIntWidth(T) < Context.getIntWidth(Context.IntTy))
     return;
-  std::string Text = simple(Sub);
-  if (Text.empty())
-    return;
+  const Code Object = Text.simple(Sub), Old = "__transver_w";
   // CBMC takes no `x++` as the value of a statement expression.
-  Pieces New = {Piece::text("({ " + typeName(T, Context) +
-                            " __transver_w = " + Text + "; " + Text + " = ")};
-  append(New, checked(checkedBuiltin(U->isIncrementOp() ? BO_Add : BO_Sub), T,
-                      Piece::text("__transver_w"), Piece::text("1")));
-  New.push_back(
-      Piece::text("; +" + (U->isPostfix() ? "__transver_w" : Text) + "; })"));
-  replace(U, std::move(New));
+  if (!Object.empty())
+    Text.replace(
+        U,
+        c::quote("({ $0 $1 = $2; $2 = $3; +$4; })", typeName(T, Context), Old,
+                 Object,
+                 checked(checkedBuiltin(U->isIncrementOp() ? BO_Add : BO_Sub),
+                         T, Old, 1),
+                 U->isPostfix() ? Old : Object));
 }
 
 void Values::rewriteBody(const FunctionDecl &F) {
-  Current = &F;
-  IsInWorld = isOfWorld(F);
+  Text.Current = &F;
   rewrite(F.getBody());
-}
-
-bool Values::takesInput(const FunctionDecl &F) const {
-  // (The world's functions ask for results, too, and say what is read.)
-  return Says.InputsEnd && F.getIdentifier() &&
-         (F.getName() == InputTaken ||
-          llvm::is_contained(FormattedInput, F.getName()) ||
-          (!IsInWorld && compat::startsWith(F.getName(), "__VERIFIER_nondet")));
 }
 
 /// `n` of `malloc(n * sizeof *p)`; null if it is written otherwise.
@@ -312,69 +284,63 @@ void Values::callOutside(const CallExpr *Call, const FunctionDecl &F) {
   StringRef Plain = Name;
   Plain.consume_front("__builtin_");
   const External What = effectOutside(F);
-  Pieces New = {Piece::text("(")};
-  auto End = [&](const std::string &Text) {
-    New.push_back(Piece::text(Text + ")"));
-    replace(Call, std::move(New));
+  Codes New;
+  auto End = [&](const Code &Last) {
+    Text.replace(Call, c::parens(c::list({c::list(New), Last})));
   };
+  const Code Stop = Says.assume(0);
   if (Says.ForSafety && Name == "reach_error")
-    return End(Says.check(Says.HasIndex ? "__transver_other" : "0", "e") +
-               ", " + Says.assume("0"));
+    return End(c::list(
+        {Says.check(Says.HasIndex ? "__transver_other" : "0", "e"), Stop}));
   // (Who looks for one run without end needs none that gets there.)
   if (compat::startsWith(Name, BeyondPrefix))
-    return End((Says.ForClosed ? "" : Says.check("0", "e") + ", ") +
-               Says.assume("0"));
+    return End(c::list({Says.ForClosed ? Code() : Says.check(0, "e"), Stop}));
   if (Says.ForSafety && Name == ValidMemory) {
     for (const Expr *Argument : Call->arguments())
       value(Argument);
-    return replace(Call->getCallee(),
-                   {Piece::text(tableRow(Profile::CBMC).Says.Valid)});
+    return Text.replace(Call->getCallee(), tableRow(Profile::CBMC).Says.Valid);
   }
   if (Says.KeepsMemory && Name == AnyMemory) {
     for (const Expr *Argument : Call->arguments())
       value(Argument);
-    return replace(Call->getCallee(), {Piece::text("__transver_any_memory")});
+    return Text.replace(Call->getCallee(), "__transver_any_memory");
   }
   if (has(F, Trait::StartsOthers) || has(F, Trait::ReturnsAnywhere) ||
       What == External::Jumps || has(F, Trait::RegistersExitHandler))
-    return problem("a call of '" + Name.str() + "'", Call->getExprLoc());
+    return Text.problem("a call of '" + Name.str() + "'", Call->getExprLoc());
   if (Says.ForEnd && has(F, Trait::Waits))
-    return problem("a call of '" + Name.str() + "', which may wait for ever",
-                   Call->getExprLoc());
+    return Text.problem("a call of '" + Name.str() +
+                            "', which may wait for ever",
+                        Call->getExprLoc());
   if (What == External::Ends || isProgramEnd(Name)) {
     for (const Expr *Argument : Call->arguments())
-      addEffect(Argument, New);
-    New.push_back(Piece::text(Says.assume("0")));
-    return Call->getType()->isVoidType() ? End("") : End(", " + anyText(Call));
+      New.push_back(effect(Argument));
+    New.push_back(Stop);
+    return End(Call->getType()->isVoidType() ? Code() : Text.anyLike(Call));
   }
   if (Call->getNumArgs() == 1 &&
       (Plain == "__VERIFIER_assume" || Plain == "assume" ||
        Plain == "__CPROVER_assume")) {
     value(Call->getArg(0));
-    New.push_back(Piece::text(Says.assume("0 != (")));
-    New.back().Text.pop_back();
-    New.push_back(Piece::tokens(RangeOf.of(Call->getArg(0))));
-    return End("))");
+    return End(Says.assume(c::quote("0 != ($0)", Text.of(Call->getArg(0)))));
   }
   if ((Plain == "expect" || Plain == "expect_with_probability") &&
       F.getBuiltinID()) {
     value(Call->getArg(0));
-    addEffect(Call->getArg(1), New);
-    New.push_back(Piece::text("(long)("));
-    New.push_back(Piece::tokens(RangeOf.of(Call->getArg(0))));
-    return End(")");
+    New.push_back(effect(Call->getArg(1)));
+    return End(c::quote("(long)($0)", Text.of(Call->getArg(0))));
   }
   if (Plain == "constant_p" || Plain == "object_size")
     return;
   if (Plain == "unreachable" || Plain == "trap")
-    return End(Says.assume("0"));
+    return End(Stop);
   if (Says.Links && What == External::Allocates && Known.isAnyBlock(Call)) {
     for (const Expr *Argument : Call->arguments())
-      addEffect(Argument, New);
+      New.push_back(effect(Argument));
     return End("__transver_new()");
   }
   if (Says.AsksValid && What == External::Resizes)
-    return problem("a block that may move", Call->getExprLoc());
+    return Text.problem("a block that may move", Call->getExprLoc());
   if (Says.AsksValid && What == External::Frees) {
     for (const Expr *Argument : Call->arguments())
       value(Argument);
@@ -388,14 +354,13 @@ void Values::callOutside(const CallExpr *Call, const FunctionDecl &F) {
             Says.ForSearch && !Says.AsksValid && What == External::Allocates
                 ? countOf(*Call)
                 : nullptr)
-      replace(Count, {Piece::text("__transver_some("),
-                      Piece::tokens(RangeOf.of(Count)), Piece::text(")")});
+      Text.replace(Count, c::call("__transver_some", Text.of(Count)));
     return;
   }
   if (What == External::Stateful && CallTargets::mayCallBack(F) &&
       !Unit.calls().calledBack().empty())
-    return problem("a call of '" + Name.str() + "', which may call back",
-                   Call->getExprLoc());
+    return Text.problem("a call of '" + Name.str() + "', which may call back",
+                        Call->getExprLoc());
   if (What == External::Stateful && !has(F, Trait::Forgets) &&
       !compat::startsWith(Name, "__VERIFIER_nondet") &&
       !llvm::is_contained(Trusted, Name.str()))
@@ -403,62 +368,55 @@ void Values::callOutside(const CallExpr *Call, const FunctionDecl &F) {
   const bool Writes = What == External::Stateful || What == External::Fills ||
                       What == External::CopiesText;
   for (const Expr *Argument : Call->arguments()) {
-    addEffect(Argument, New);
+    New.push_back(effect(Argument));
     const Expr *Given = Writes ? Changes::givenAway(Argument) : nullptr;
     if (Given && !Known.isAny(Given))
-      New.push_back(Piece::text(Says.setAny(Tokens.text(RangeOf.of(Given)),
-                                            Given->getType(), Context)));
+      New.push_back(
+          Says.setAny(Text.written(Given), Given->getType(), Context));
   }
-  if (!takesInput(F))
-    return End(anyText(Call));
+  if (!Text.takesInput(F))
+    return End(Text.anyLike(Call));
   // What does not fit to a format stays, and is read again for ever.
   if (llvm::is_contained(FormattedInput, Name))
-    return End("({ int __transver_v = " + anyText(Call) +
-               "; if (__transver_v > 0) " + InputsLeft +
-               "--; __transver_v; })");
-  New.push_back(Piece::text(std::string(InputsLeft) + "--, "));
-  End(anyText(Call));
+    return End(c::quote("({ int __transver_v = $0; if (__transver_v > 0) $1--; "
+                        "__transver_v; })",
+                        Text.anyLike(Call), InputsLeft));
+  End(c::quote("$0--, $1", InputsLeft, Text.anyLike(Call)));
 }
 
 void Values::callThroughPointer(const CallExpr *Call) {
   bool Outside = false;
-  Pieces New = {Piece::text("(")};
-  addEffect(Call->getCallee(), New);
+  const Code First = effect(Call->getCallee());
   for (const Expr *Argument : Call->arguments())
     value(Argument);
   auto Targets = Unit.calls().targets(Call, Outside);
   const bool IsVoid = Call->getType()->isVoidType();
   if (!Unit.calls().takenExternals().empty())
-    return problem("a call through a pointer that may leave the program",
-                   Call->getExprLoc());
-  unsigned Open = 0;
+    return Text.problem("a call through a pointer that may leave the program",
+                        Call->getExprLoc());
+  Codes Arguments, Calls;
+  for (const Expr *Argument : Call->arguments())
+    Arguments.push_back(Text.of(Argument));
   for (unsigned I : Targets) {
     const FunctionDecl *F = Unit.Functions[I].Decl;
     if (!Context.typesAreCompatible(
             Context.getCanonicalType(F->getReturnType()).getUnqualifiedType(),
             Context.getCanonicalType(Call->getType()).getUnqualifiedType()))
       continue;
-    for (const Decl *D : Current->decls())
+    for (const Decl *D : Text.Current->decls())
       if (isa<VarDecl>(D) &&
           cast<VarDecl>(D)->getDeclName() == F->getDeclName())
-        return problem("a variable hides a function that a pointer leads to",
-                       D->getLocation());
-    Pieces One = {Piece::text(Says.any(Context.IntTy, Context) + " ? " +
-                              F->getNameAsString() + "(")};
-    for (unsigned A = 0; A < Call->getNumArgs(); ++A) {
-      if (A)
-        One.push_back(Piece::text(", "));
-      One.push_back(Piece::tokens(RangeOf.of(Call->getArg(A))));
-    }
-    One.push_back(Piece::text(") : ("));
-    append(New, std::move(One));
-    ++Open;
+        return Text.problem(
+            "a variable hides a function that a pointer leads to",
+            D->getLocation());
+    Calls.push_back(c::call(F->getName(), Arguments));
   }
   // It is one of them.
-  New.push_back(Piece::text(Says.assume("0") +
-                            (IsVoid ? "" : ", " + anyText(Call)) +
-                            std::string(Open + 1, ')')));
-  replace(Call, std::move(New));
+  Code Rest = c::list({Says.assume(0), IsVoid ? Code() : Text.anyLike(Call)});
+  for (const Code &One : llvm::reverse(Calls))
+    Rest =
+        c::quote("$0 ? $1 : ($2)", Says.any(Context.IntTy, Context), One, Rest);
+  Text.replace(Call, c::parens(c::list({First, Rest})));
 }
 
 void Values::call(const CallExpr *Call) {
@@ -467,9 +425,8 @@ void Values::call(const CallExpr *Call) {
     return callThroughPointer(Call);
   if (!F->hasBody())
     return callOutside(Call, *F);
-  if (F->getIdentifier() && F->getName() == InputTaken && takesInput(*F))
-    return replace(Call,
-                   {Piece::text(std::string("(void)") + InputsLeft + "--")});
+  if (F->getIdentifier() && F->getName() == InputTaken && Text.takesInput(*F))
+    return Text.replace(Call, c::quote("(void)$0--", InputsLeft));
   for (const Expr *Argument : Call->arguments())
     value(Argument);
 }
@@ -479,7 +436,7 @@ void Values::value(const Expr *E) {
     return;
   operation(E);
   if (Says.ForClosed)
-    assertHarmless(E);
+    Ends.assertHarmless(E);
 }
 
 void Values::operation(const Expr *E) {
@@ -487,14 +444,15 @@ void Values::operation(const Expr *E) {
     const Expr *Sub = Cast->getSubExpr();
     if (Cast->getCastKind() != CK_LValueToRValue)
       return Sub->isLValue() ? place(Sub) : value(Sub);
-    if (isAny(Sub))
-      return replaceByAny(Sub);
+    if (Text.isAny(Sub)) {
+      const Code Link = linkOf(Sub);
+      return Text.replace(Sub, Link.empty() ? anyFor(Sub) : Link);
+    }
     place(Sub);
     if (const auto *S = dyn_cast<ArraySubscriptExpr>(Sub->IgnoreParens());
         S && Says.HasIndex)
-      replace(S->getIdx(),
-              {Piece::text("__transver_element(("),
-               Piece::tokens(RangeOf.of(S->getIdx())), Piece::text("))")});
+      Text.replace(S->getIdx(),
+                   c::quote("__transver_element(($0))", Text.of(S->getIdx())));
     return;
   }
   if (const auto *B = dyn_cast<BinaryOperator>(E))
@@ -507,19 +465,19 @@ void Values::operation(const Expr *E) {
     if (U->getOpcode() == UO_Minus && seesOverflow() &&
         U->getType()->isSignedIntegerType() &&
         !U->isIntegerConstantExpr(Context))
-      replace(U, checked(checkedBuiltin(BO_Sub), U->getType(), Piece::text("0"),
-                         Piece::tokens(RangeOf.of(U->getSubExpr()))));
+      Text.replace(U, checked(checkedBuiltin(BO_Sub), U->getType(), 0,
+                              Text.of(U->getSubExpr())));
     return;
   }
   if (const auto *Call = dyn_cast<CallExpr>(E))
     return call(Call);
   // The arguments that a round began with are those of another call.
   if (isa<VAArgExpr>(E))
-    return replace(
-        E, {Piece::text("({ " + declare(E->getType(), "__transver_v", Context) +
-                        "; __transver_v; })")});
+    return Text.replace(
+        E, c::quote("({ $0; __transver_v; })",
+                    declare(E->getType(), "__transver_v", Context)));
   if (isa<AtomicExpr>(E) || isa<AddrLabelExpr>(E))
-    return problem("an expression of a rare kind", E->getExprLoc());
+    return Text.problem("an expression of a rare kind", E->getExprLoc());
   if (const auto *G = dyn_cast<GenericSelectionExpr>(E))
     return value(G->getResultExpr());
   if (const auto *S = dyn_cast<StmtExpr>(E))
@@ -558,16 +516,16 @@ void Values::rewrite(const Stmt *S) {
   if (const auto *E = dyn_cast<Expr>(S))
     return value(E);
   if (isa<AsmStmt>(S))
-    return problem("assembly code", S->getBeginLoc());
+    return Text.problem("assembly code", S->getBeginLoc());
   if (isa<IndirectGotoStmt>(S))
-    return problem("a computed goto", S->getBeginLoc());
+    return Text.problem("a computed goto", S->getBeginLoc());
   if (const auto *Case = dyn_cast<SwitchCase>(S))
     return rewrite(Case->getSubStmt());
   if (const auto *D = dyn_cast<DeclStmt>(S)) {
     for (const Decl *Each : D->decls()) {
       if (Each->hasAttr<CleanupAttr>())
-        return problem("a function that is called at the end of a scope",
-                       Each->getLocation());
+        return Text.problem("a function that is called at the end of a scope",
+                            Each->getLocation());
       const auto *V = dyn_cast<VarDecl>(Each);
       if (!V || !V->hasLocalStorage())
         continue;

@@ -54,19 +54,19 @@ struct Speech {
     return Is32 ? "0xfffff" : "0x1ffffffffff";
   }
   /// An expression that ends the path if Condition does not hold.
-  std::string assume(const std::string &Condition) const {
-    return (ForSearch ? "__CPROVER_assume(" : "__VERIFIER_assume(") +
-           Condition + ")";
+  Code assume(const Code &Condition) const {
+    return ForSearch ? c::call("__CPROVER_assume", Condition)
+                     : c::assume(Condition);
   }
-  /// An expression of any value of a scalar type that needs no cast.
-  std::string any(clang::QualType T, const clang::ASTContext &Context);
-  /// A statement that gives the lvalue Text, of type T, any value.
-  std::string setAny(const std::string &Text, clang::QualType T,
-                     const clang::ASTContext &Context);
+  /// An expression of any value of a scalar type that needs no cast; else nothing.
+  Code any(clang::QualType T, const clang::ASTContext &Context);
+  /// Steps that give LValue, of type T, any value.
+  Code setAny(const Code &LValue, clang::QualType T,
+              const clang::ASTContext &Context);
   /// An expression that reports an error, of the name Id, if Condition fails.
-  std::string check(const std::string &Condition, const std::string &Id) const {
-    return ForSearch ? "__CPROVER_assert(" + Condition + ", \"" + Id + "\")"
-                     : "((" + Condition + ") ? (void)0 : reach_error())";
+  Code check(const Code &Condition, llvm::StringRef Id) const {
+    return ForSearch ? c::call("__CPROVER_assert", {Condition, c::literal(Id)})
+                     : c::check(c::parens(Condition), "reach_error()");
   }
   /// What the text has to begin with.
   std::vector<std::string> prologue(const Names &Fresh,
@@ -77,40 +77,83 @@ private:
   bool UsesPointers = false;
 };
 
-class Values {
+/// The expressions of the program, each by itself: what it is to a text of one round,
+/// and what can stand for it.
+class Expressions {
 public:
-  Values(clang::ASTContext &Context, const TokenBuffer &Tokens, Ranges &RangeOf,
-         EditSet &Edits, UnitCFAs &Unit, Changes &Known, const Links &Order,
-         Speech &Says)
+  Expressions(clang::ASTContext &Context, const TokenBuffer &Tokens,
+              Ranges &RangeOf, EditSet &Edits, Changes &Known, Speech &Says)
       : Context(Context), Tokens(Tokens), RangeOf(RangeOf), Edits(Edits),
-        Unit(Unit), Known(Known), Order(Order), Says(Says) {}
+        Known(Known), Says(Says) {}
 
-  /// Rewrites what the body of F evaluates.
-  void rewriteBody(const clang::FunctionDecl &F);
+  /// E with what is rewritten in it; and as the program has it.
+  Code of(const clang::Expr *E) { return c::tokens(RangeOf.of(E)); }
+  Code written(const clang::Expr *E) { return Tokens.text(RangeOf.of(E)); }
+  /// The text of an lvalue that can be written twice; nothing if it cannot.
+  Code simple(const clang::Expr *LValue);
+  /// Whether the lvalue E is read as any value.
+  bool isAny(const clang::Expr *E);
+  /// An expression of any value, of the type of Like.
+  Code anyLike(const clang::Expr *Like);
+  /// Whether a call of F takes an input, or waits for something.
+  bool takesInput(const clang::FunctionDecl &F) const;
+  void replace(const clang::Expr *E, const Code &New);
+  void problem(const std::string &What, clang::SourceLocation At);
 
+  const clang::FunctionDecl *Current = nullptr; ///< what is rewritten
   /// Not empty: why the text cannot be written, and where.
   std::string Problem;
   clang::SourceLocation ProblemAt;
+
+private:
+  clang::ASTContext &Context;
+  const TokenBuffer &Tokens;
+  Ranges &RangeOf;
+  EditSet &Edits;
+  Changes &Known;
+  Speech &Says;
+};
+
+/// Asserts that the run goes on behind an operation (Traps.cpp).
+class Traps {
+public:
+  Traps(UnitCFAs &Unit, Expressions &Text)
+      : Unit(Unit), Context(Unit.Context), Text(Text) {}
+  void assertHarmless(const clang::Expr *E);
+
+private:
+  // Conditions under which it does; none if it always does.
+  Code harmless(const clang::Expr *E);
+  Code harmlessAccess(const clang::Expr *LValue);
+  Code harmlessCall(const clang::CallExpr &Call);
+
+  UnitCFAs &Unit;
+  clang::ASTContext &Context;
+  Expressions &Text;
+  std::optional<bool> KnowsValid; ///< of followed memory, once that was asked
+};
+
+/// Walks what functions evaluate, and rewrites it.
+class Values {
+public:
+  Values(Expressions &Text, UnitCFAs &Unit, Changes &Known, const Links &Order,
+         Speech &Says)
+      : Text(Text), Context(Unit.Context), Unit(Unit), Known(Known),
+        Order(Order), Says(Says), Ends(Unit, Text) {}
+
+  void rewriteBody(const clang::FunctionDecl &F);
+
   /// Functions without a body of which nothing is known, but that they return.
   std::vector<std::string> Trusted;
 
 private:
   void rewrite(const clang::Stmt *S);
-  /// Whether a call of F takes an input, or waits for something.
-  bool takesInput(const clang::FunctionDecl &F) const;
-  /// Whether the lvalue E is read as any value.
-  bool isAny(const clang::Expr *E);
   void value(const clang::Expr *E);
   void operation(const clang::Expr *E);
   /// An expression for `Left Op Right` in the signed type T, whose overflow is seen.
-  Pieces checked(const char *Builtin, clang::QualType T, Piece Left,
-                 Piece Right);
+  Code checked(const char *Builtin, clang::QualType T, const Code &Left,
+               const Code &Right);
   bool seesOverflow() const { return Says.ForSearch && !Says.ForSafety; }
-  // Traps.cpp: conditions under which the run goes on behind E; none if it always does.
-  void assertHarmless(const clang::Expr *E);
-  Pieces harmless(const clang::Expr *E);
-  Pieces harmlessAccess(const clang::Expr *LValue);
-  Pieces harmlessCall(const clang::CallExpr &Call);
   void place(const clang::Expr *E);
   void assignment(const clang::BinaryOperator *B);
   void arithmetic(const clang::BinaryOperator *B);
@@ -118,31 +161,23 @@ private:
   void call(const clang::CallExpr *Call);
   void callThroughPointer(const clang::CallExpr *Call);
   void callOutside(const clang::CallExpr *Call, const clang::FunctionDecl &F);
-  /// The parts of the lvalue or call E that have effects, each as `(void)(…),
-  /// `.
-  Pieces effectsOf(const clang::Expr *E);
-  void addEffect(const clang::Expr *E, Pieces &Into);
-  std::string anyText(const clang::Expr *Like);
-  void replaceByAny(const clang::Expr *E);
-  /// `get3(p`: the beginning of a call that reads or writes the member E, which
-  /// has an order; empty if E has none.
-  Pieces linkOf(const clang::Expr *E, const char *Stem);
-  void replace(const clang::Expr *E, Pieces New);
-  void problem(const std::string &What, clang::SourceLocation At);
-  /// The text of an lvalue that can be written twice; empty if it cannot.
-  std::string simple(const clang::Expr *LValue);
+  /// The parts of the lvalue or call E that have effects, each as `(void)(…)`.
+  Code effectsOf(const clang::Expr *E);
+  /// E in the same way; nothing if it has none.
+  Code effect(const clang::Expr *E);
+  /// Any value for the lvalue E, behind its effects.
+  Code anyFor(const clang::Expr *E);
+  /// A call that reads the member E, which has an order, or sets it To something;
+  /// nothing if E has none.
+  Code linkOf(const clang::Expr *E, const Code &To = {});
 
+  Expressions &Text;
   clang::ASTContext &Context;
-  const TokenBuffer &Tokens;
-  Ranges &RangeOf;
-  EditSet &Edits;
   UnitCFAs &Unit;
   Changes &Known;
   const Links &Order;
   Speech &Says;
-  std::optional<bool> KnowsValid; ///< of followed memory, once that was asked
-  const clang::FunctionDecl *Current = nullptr; ///< what is rewritten
-  bool IsInWorld = false; ///< what is rewritten is no code of the user's
+  Traps Ends;
 };
 
 /// What is left to be read, in a text where that ends.

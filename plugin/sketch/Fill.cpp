@@ -12,19 +12,20 @@ namespace {
 using Reader = Filling::Reader;
 using Kind = CutPoint::Kind;
 
-/// Steps are expressions, each with a comma behind it; this makes one of them.
-std::string all(const std::string &Steps) { return "(" + Steps + "(void)0)"; }
-std::string when(const std::string &Condition, const std::string &Then,
-                 const std::string &Else = "") {
-  return "(" + Condition + " ? " + all(Then) + " : " + all(Else) + "), ";
+/// Steps as one expression without a value.
+Code all(ArrayRef<Code> Steps) { return c::parens(c::block(Steps)); }
+Code when(const Code &Condition, ArrayRef<Code> Then,
+          ArrayRef<Code> Else = {}) {
+  return c::ifThen(Condition, c::sequence(Then), c::sequence(Else));
 }
+const char *const AnyBool = "__transver_any_bool()";
 
 /// Each bit more in a ghost is paid for at each join.
-std::string typeOf(const Term &T) {
-  return T.Bits == 1   ? "char "
-         : T.Bits > 64 ? "__transver_wide "
-                       : std::string(T.IsUnsigned ? "unsigned " : "") +
-                             (T.Bits > 32 ? "long long " : "int ");
+Code typeOf(const Term &T) {
+  return T.Bits == 1   ? "char"
+         : T.Bits > 64 ? "__transver_wide"
+                       : c::quote(T.IsUnsigned ? "unsigned $0" : "$0",
+                                  T.Bits > 32 ? "long long" : "int");
 }
 
 /// Fills the holes of one place. Its ghosts are r, the number of the round, and
@@ -32,54 +33,52 @@ std::string typeOf(const Term &T) {
 class Filler {
 public:
   Filler(const Sketch &K, const Filling &With, unsigned Index);
-  std::string text(Hole Which) const;
+  Code text(Hole Which) const;
 
 private:
-  std::string ghost(char Stem, int Term = -1) const {
-    return std::string("__transver_r") + Stem + utostr(Index) +
-           (Term < 0 ? "" : "_" + itostr(Term));
+  Code ghost(char Stem, int Term = -1) const {
+    return c::quote(Term < 0 ? "__transver_r$0$1" : "__transver_r$0$1_$2",
+                    StringRef(&Stem, 1), Index, Term);
   }
-  std::string code(const Formula &F, char Now = 'v') const {
+  Code code(const Formula &F, char Now = 'v') const {
     return F.code([&](const Formula &Leaf, bool) {
-      return (P.Terms[Leaf.number()].Bits > 56 ? "(__transver_wide)"
-                                               : "(long long)") +
-             ghost(Leaf.op() == Formula::Op::Now ? Now : 'e', Leaf.number());
+      return c::cast(
+          P.Terms[Leaf.number()].Bits > 56 ? "__transver_wide" : "long long",
+          ghost(Leaf.op() == Formula::Op::Now ? Now : 'e', Leaf.number()));
     });
   }
-  std::string name(Told What) const {
-    return '"' + (char(What) + utostr(Index)) + '"';
-  }
-  std::string check(const std::string &Condition, Told What) const {
+  Code name(Told What) const { return c::literal(char(What) + utostr(Index)); }
+  Code check(const Code &Condition, Told What) const {
     return With.For == Reader::Verifier
-               ? when("!(" + Condition + ")", "reach_error(), ")
-               : "__CPROVER_assert(" + Condition + ", " + name(What) + "), ";
+               ? c::ifThen(c::quote("!($0)", Condition), "reach_error()")
+               : c::call("__CPROVER_assert", {Condition, name(What)});
   }
-  std::string assume(const std::string &Condition) const {
-    return (With.For == Reader::Verifier ? "__VERIFIER_assume("
-                                         : "__CPROVER_assume(") +
-           Condition + "), ";
+  Code assume(const Code &Condition) const {
+    return With.For == Reader::Verifier
+               ? c::assume(Condition)
+               : c::call("__CPROVER_assume", Condition);
   }
-  std::string declare(StringRef Storage, StringRef Stems) const;
-  std::string look() const;
-  std::string copy(char To, char From = 'v') const;
-  std::string tell(Told What, char Earlier = 'e') const;
-  std::string checkFacts() const;
-  std::string anyState() const;
-  Formula moving(const Formula &F, std::string &Stays) const;
-  std::string checkOrder() const;
-  std::string enter() const;
-  std::string staysInside() const;
-  std::string begin() const;
-  std::string ofLoop(Hole Which) const;
-  std::string ofCall(Hole Which) const;
-  std::string ofRun(Hole Which) const;
+  Code declare(StringRef Storage, StringRef Stems) const;
+  Code look() const;
+  Code copy(char To, char From = 'v') const;
+  Code tell(Told What, char Earlier = 'e') const;
+  Code checkFacts() const;
+  Code anyState() const;
+  Formula moving(const Formula &F, Codes &Stays) const;
+  Code checkOrder() const;
+  Code enter() const;
+  Code staysInside() const;
+  Code begin() const;
+  Code ofLoop(Hole Which) const;
+  Code ofCall(Hole Which) const;
+  Code ofRun(Hole Which) const;
 
   const Sketch &K;
   const Filling &With;
   const unsigned Index;
   const CutPoint &P;
   const Guess &G;
-  const std::string Round = ghost('r');
+  const Code Round = ghost('r');
   const bool AsksClosed; ///< of some place
   BitVector Used;        ///< terms
 };
@@ -109,224 +108,246 @@ Filler::Filler(const Sketch &K, const Filling &With, unsigned Index)
   }
 }
 
-std::string Filler::declare(StringRef Storage, StringRef Stems) const {
-  std::string Text;
+Code Filler::declare(StringRef Storage, StringRef Stems) const {
+  Codes All;
   for (char Stem : Stems)
     for (unsigned I : Used.set_bits())
-      Text += Storage.str() + typeOf(P.Terms[I]) + ghost(Stem, I) + " = 0; ";
-  return Text;
+      All.push_back(c::statements("$0$1 $2 = 0; ", Storage, typeOf(P.Terms[I]),
+                                  ghost(Stem, I)));
+  return c::paste(All);
 }
 
-std::string Filler::look() const {
-  std::string Text;
+Code Filler::look() const {
+  Codes Steps;
   for (unsigned I : Used.set_bits())
-    Text += ghost('v', I) + " = " + P.Terms[I].Code + ", ";
-  return Text;
+    Steps.push_back(c::assign(ghost('v', I), P.Terms[I].Code));
+  return c::sequence(Steps);
 }
 
-std::string Filler::copy(char To, char From) const {
-  std::string Text;
+Code Filler::copy(char To, char From) const {
+  Codes Steps;
   for (unsigned I : Used.set_bits())
-    Text += ghost(To, I) + " = " + ghost(From, I) + ", ";
-  return Text;
+    Steps.push_back(c::assign(ghost(To, I), ghost(From, I)));
+  return c::sequence(Steps);
 }
 
-std::string Filler::tell(Told What, char Earlier) const {
+Code Filler::tell(Told What, char Earlier) const {
   if (!With.Tells ||
       (!With.TellsHeads && (What == Told::Checked || What == Told::Assumed)))
-    return "";
-  std::string Values = "0", Needed = "__transver_any_bool()";
+    return {};
+  Codes Values = {0}, Needed = {AnyBool};
   for (char Stem : {'v', Earlier})
     for (unsigned I = 0; I < P.Terms.size(); ++I) {
-      Values += ", " + (Used[I] ? ghost(Stem, I) : "0");
+      Values.push_back(Used[I] ? ghost(Stem, I) : 0);
       if (Used[I])
-        Needed += " | (char)" + ghost(Stem, I);
+        Needed.push_back(c::cast("char", ghost(Stem, I)));
     }
   if (With.For == Reader::Run)
-    return "__transver_tell('" + std::string(1, char(What)) + "', " +
-           utostr(Index) + ", " + utostr(2 * P.Terms.size()) +
-           ", (long long[]){" + Values + "} + 1), ";
+    return c::quote("__transver_tell('$0', $1, $2, (long long[]){$3} + 1)",
+                    std::string(1, char(What)), Index, 2 * P.Terms.size(),
+                    c::list(Values));
   // CBMC solves only for what an assertion or an assumption depends on.
-  return assume("(" + Needed + ") & 1") + "__CPROVER_output(" + name(What) +
-         ", " + Values + "), ";
+  return c::sequence(
+      {assume(c::quote("($0) & 1", c::list(Needed, " | "))),
+       c::call("__CPROVER_output", {name(What), c::list(Values)})});
 }
 
-std::string Filler::checkFacts() const {
-  std::string Text = tell(Told::Checked);
+Code Filler::checkFacts() const {
+  Codes Steps = {tell(Told::Checked)};
   for (const Formula &F : G.Facts)
-    Text += check(code(F), Told::Checked);
-  return Text;
+    Steps.push_back(check(code(F), Told::Checked));
+  return c::sequence(Steps);
 }
 
-std::string Filler::anyState() const {
-  std::string Text = P.Havoc + look();
+Code Filler::anyState() const {
+  Codes Steps = {stepsOf(P.Havoc), look()};
   for (const Formula &F : G.Facts)
-    Text += assume(code(F));
-  return Text + tell(Told::Assumed);
+    Steps.push_back(assume(code(F)));
+  Steps.push_back(tell(Told::Assumed));
+  return c::sequence(Steps);
 }
 
 /// The sum F without what does not change, and in Stays that it does not: a solver
 /// sees much sooner that i grows than that n - i falls.
-Formula Filler::moving(const Formula &F, std::string &Stays) const {
+Formula Filler::moving(const Formula &F, Codes &Stays) const {
   if (F.op() == Formula::Op::Plus || F.op() == Formula::Op::Minus) {
     const Formula Left = moving(F.left(), Stays),
                   Right = moving(F.right(), Stays);
     return F.op() == Formula::Op::Plus ? Left + Right : Left - Right;
   }
   if (F.op() == Formula::Op::Now && !P.Terms[F.number()].Changes)
-    Stays += ghost('v', F.number()) + " == " + ghost('q', F.number()) + " && ";
+    Stays.push_back(
+        c::quote("$0 == $1", ghost('v', F.number()), ghost('q', F.number())));
   else if (F.op() != Formula::Op::Constant)
     return F;
   return 0;
 }
 
-std::string Filler::checkOrder() const {
+Code Filler::checkOrder() const {
   if (!G.Order)
-    return "";
-  std::string Falls = P.Recurs.empty() ? "0" : "!" + ghost('s');
+    return {};
+  Code Falls = P.Recurs.empty() ? Code() : c::quote("!$0", ghost('s'));
   for (const Measure &M : reverse(*G.Order)) {
-    std::string Stays;
+    Codes Stays;
     const Formula Part = moving(M.Of, Stays),
                   Above(Formula::Op::AtLeast, M.Of, M.Floor);
     const auto Is = [&](const char *Sign) {
-      return "(" + Stays + "(" + code(Part) + ") " + Sign + " (" +
-             code(Part, 'q') + "))";
+      return c::list(
+          {c::list(Stays, " && "),
+           c::quote("($0) $1 ($2)", code(Part), Sign, code(Part, 'q'))},
+          " && ");
     };
-    Falls = "(" + Is("<") + " && " + code(Above, 'q') + ")" +
-            (Falls == "0" ? ""
-                          : " || ((" + Is("<=") + " || !(" + code(Above) +
-                                ")) && (" + Falls + "))");
+    Falls =
+        c::quote(Falls.empty() ? "(($0) && $1)"
+                               : "(($0) && $1) || ((($2) || !($3)) && ($4))",
+                 Is("<"), code(Above, 'q'), Is("<="), code(Above), Falls);
   }
+  if (Falls.empty())
+    Falls = 0;
   if (const int Turns = P.find(Term::Role::Turns); Turns >= 0)
-    Falls += " || !" + ghost('q', P.find(Term::Role::Waits)) + " || " +
-             ghost('q', Turns) + " != " + ghost('v', Turns);
-  return tell(Told::Pair, 'q') + check(Falls, Told::Pair);
+    Falls = c::quote("$0 || !$1 || $2 != $3", Falls,
+                     ghost('q', P.find(Term::Role::Waits)), ghost('q', Turns),
+                     ghost('v', Turns));
+  return c::sequence({tell(Told::Pair, 'q'), check(Falls, Told::Pair)});
 }
 
-std::string Filler::enter() const {
-  return copy('e') + checkFacts() +
-         (AsksClosed ? ghost('i') + " = __transver_inside, " : "");
+Code Filler::enter() const {
+  return c::sequence(
+      {copy('e'), checkFacts(),
+       AsksClosed ? c::assign(ghost('i'), "__transver_inside") : Code()});
 }
 
 /// A path from a closed set may end in a later round of what it has entered itself:
 /// that is another one from any state. Else it has left its loop.
-std::string Filler::staysInside() const {
-  return AsksClosed ? check("!__transver_inside || " + ghost('i'), Told::Way)
-                    : "";
+Code Filler::staysInside() const {
+  return AsksClosed ? check(c::quote("!__transver_inside || $0", ghost('i')),
+                            Told::Way)
+                    : Code();
 }
 
-std::string Filler::begin() const {
-  std::string First = copy('q'), Last = checkOrder() + staysInside();
+Code Filler::begin() const {
+  Codes First = {copy('q')}, Last = {checkOrder(), staysInside()};
   if (G.Closed) {
-    std::string Inside = "!__transver_inside && __transver_any_bool()",
-                Again = tell(Told::Pair, 'q');
+    Codes Inside = {"!__transver_inside", AnyBool},
+          Again = {tell(Told::Pair, 'q')};
     for (const Formula &F : *G.Closed) {
-      Inside += " && (" + code(F) + ")";
-      Again += check(code(F), Told::Pair);
+      Inside.push_back(c::parens(code(F)));
+      Again.push_back(check(code(F), Told::Pair));
     }
-    First += when(Inside, "__transver_inside = " + ghost('m') + " = 1, " +
-                              tell(Told::Inside));
-    Last = when(ghost('m'), Again, Last);
+    First.push_back(when(c::list(Inside, " && "),
+                         {c::quote("__transver_inside = $0 = 1", ghost('m')),
+                          tell(Told::Inside)}));
+    Last = {when(ghost('m'), Again, Last)};
   }
-  return (G.Order || G.Closed ? look() : "") + when(Round + " == 1", First) +
-         when(Round + " > " + utostr(G.Span), Last + assume("0"));
+  Last.push_back(assume(0));
+  return all({G.Order || G.Closed ? look() : Code(),
+              when(c::quote("$0 == 1", Round), First),
+              when(c::quote("$0 > $1", Round, G.Span), Last)});
 }
 
-std::string Filler::ofLoop(Hole Which) const {
-  const std::string IsOutside =
-      G.Closed ? check("!" + ghost('m'), Told::Way) : "";
+Code Filler::ofLoop(Hole Which) const {
+  const Code IsOutside =
+      G.Closed ? check(c::quote("!$0", ghost('m')), Told::Way) : Code();
   // Who leaves at once has just entered: in any other state a round came before.
-  const std::string Later = ghost('h');
+  const Code Later = ghost('h');
   switch (Which) {
-  case Hole::Ghosts:
-    return "int " + Round + " = 0, " + Later + " = 0" +
-           (AsksClosed ? ", " + ghost('i') + " = 0, " + ghost('m') + " = 0"
-                       : "") +
-           (P.Recurs.empty() ? "" : ", " + ghost('s') + " = 0") + "; " +
-           declare("", "veq") + P.Copies;
+  case Hole::Ghosts: {
+    Codes Flags;
+    for (char Stem : StringRef(AsksClosed ? "rhims" : "rhs"))
+      if (Stem != 's' || !P.Recurs.empty())
+        Flags.push_back(c::assign(ghost(Stem), 0));
+    return c::statements("int $0; $1$2", c::list(Flags), declare("", "veq"),
+                         P.Copies);
+  }
   case Hole::Reset:
-    return all(IsOutside + P.Forget + Round + " = 0, ");
+    return all({IsOutside, stepsOf(P.Forget), c::assign(Round, 0)});
   case Hole::Head: {
     // (Counted on all paths alike, the round is a constant to a verifier that unwinds.)
-    const std::string Any = G.IsExact ? ""
-                                      : Later + " = __transver_any_bool(), " +
-                                            when(Later, anyState());
-    return all(look() + when(Round + " == 0", enter() + Any, checkFacts()) +
-               Round + "++, " +
-               (P.Recurs.empty()
-                    ? ""
-                    : ghost('s') + " = " + P.Recurs + ", " + P.MaySave));
+    Codes First = {enter()};
+    if (!G.IsExact)
+      First.append({c::assign(Later, AnyBool), when(Later, anyState())});
+    Codes Steps = {look(),
+                   when(c::quote("$0 == 0", Round), First, checkFacts()),
+                   c::quote("$0++", Round)};
+    if (!P.Recurs.empty())
+      Steps.append({c::assign(ghost('s'), P.Recurs), stepsOf(P.MaySave)});
+    return all(Steps);
   }
   case Hole::Begin:
-    return all(begin());
+    return begin();
   case Hole::Leave:
-    return all(IsOutside + when(Round + " == 1", assume("!" + Later)));
+    return all({IsOutside, when(c::quote("$0 == 1", Round),
+                                assume(c::quote("!$0", Later)))});
   case Hole::Behind:
     return all(IsOutside);
   default:
-    return "";
+    return {};
   }
 }
 
 /// The outermost call may run its body, from any state, and then the path ends.
-std::string Filler::ofCall(Hole Which) const {
+Code Filler::ofCall(Hole Which) const {
   const Filler Result(K, With, Index + 1);
-  const std::string Called = P.MaySave + Result.look() + Result.copy('e'),
-                    Runs = ghost('h');
+  const Code Called = c::sequence(
+                 {stepsOf(P.MaySave), Result.look(), Result.copy('e')}),
+             Runs = ghost('h');
   switch (Which) {
   case Hole::Statics:
-    return "static int " + Round + ", " + ghost('i') + "; " +
-           declare("static ", "eq");
+    return c::statements("static int $0, $1; $2", Round, ghost('i'),
+                         declare("static ", "eq"));
   case Hole::Ghosts:
-    return "int " + Runs + " = 0; " + declare("", "v") +
-           Result.declare("", "ve") + P.Copies;
+    return c::statements("int $0 = 0; $1$2$3", Runs, declare("", "v"),
+                         Result.declare("", "ve"), P.Copies);
   case Hole::Head:
-    return "(" + look() +
-           when(Round, checkFacts() + checkOrder() + staysInside(),
-                enter() + Runs + " = __transver_any_bool(), ") +
-           Runs + ")";
+    return c::parens(
+        c::sequence({look(),
+                     when(Round, {checkFacts(), checkOrder(), staysInside()},
+                          {enter(), c::assign(Runs, AnyBool)}),
+                     Runs}));
   case Hole::Reset:
-    return all(anyState() + copy('q') + Round + " = 1, " + Called);
+    return all({anyState(), copy('q'), c::assign(Round, 1), Called});
   case Hole::Begin:
-    return all(Called + Result.anyState());
+    return all({Called, Result.anyState()});
   case Hole::Leave:
-    return all(Result.look() + Result.checkFacts() + staysInside() +
-               assume("0"));
+    return all({Result.look(), Result.checkFacts(), staysInside(), assume(0)});
   default:
-    return all("");
+    return all({});
   }
 }
 
-std::string Filler::ofRun(Hole Which) const {
-  const std::string State = look() + when("!" + Round, copy('e')) +
-                            tell(Told::Checked),
-                    Pair = K.AsksEnd
-                               ? look() + when(Round, tell(Told::Pair, 'q')) +
-                                     copy('q')
-                               : "";
+Code Filler::ofRun(Hole Which) const {
+  const Code State =
+                 c::sequence({look(), when(c::quote("!$0", Round), copy('e')),
+                              tell(Told::Checked)}),
+             Pair =
+                 K.AsksEnd
+                     ? c::sequence({look(), when(Round, tell(Told::Pair, 'q')),
+                                    copy('q')})
+                     : Code();
   if (P.Is != Kind::Function)
-    return Which == Hole::Head    ? all(State + P.MaySave)
-           : Which == Hole::Begin ? all(Pair + Round + " = 1, ")
+    return Which == Hole::Head    ? all({State, stepsOf(P.MaySave)})
+           : Which == Hole::Begin ? all({Pair, c::assign(Round, 1)})
                                   : ofLoop(Which);
   const Filler Result(K, With, Index + 1);
   switch (Which) {
   case Hole::Ghosts:
-    return ofCall(Which) + declare("", "o");
+    return c::paste({ofCall(Which), declare("", "o")});
   case Hole::Head:
-    return "(" + State + copy('o', 'q') + Pair + P.MaySave + Result.look() +
-           Result.copy('e') + "++" + Round + ")";
+    return c::parens(c::sequence({State, copy('o', 'q'), Pair,
+                                  stepsOf(P.MaySave), Result.look(),
+                                  Result.copy('e'), c::quote("++$0", Round)}));
   case Hole::Reset:
   case Hole::Begin:
-    return all("");
+    return all({});
   case Hole::Leave:
-    return all(Result.look() + Result.tell(Told::Checked) + copy('q', 'o') +
-               Round + "--, ");
+    return all({Result.look(), Result.tell(Told::Checked), copy('q', 'o'),
+                c::quote("$0--", Round)});
   default:
     return ofCall(Which);
   }
 }
 
-std::string Filler::text(Hole Which) const {
+Code Filler::text(Hole Which) const {
   return With.For == Reader::Run  ? ofRun(Which)
          : P.Is == Kind::Function ? ofCall(Which)
                                   : ofLoop(Which);
@@ -357,19 +378,18 @@ Guess firstGuess(const Sketch &K, const CutPoint &P) {
 }
 
 std::string settings(const Filling &With) {
-  std::string Text =
-      "enum { __transver_overflows = " + itostr(int(With.Overflows)) +
-      ", __transver_fails = " + itostr(With.MallocMayFail);
+  Codes All = {c::assign("__transver_overflows", int(With.Overflows)),
+               c::assign("__transver_fails", int(With.MallocMayFail))};
   for (size_t I = 0; I < With.Links.size(); ++I)
-    Text += ", __transver_link" + utostr(I) + " = " + itostr(With.Links[I]);
-  return Text + " };\n";
+    All.push_back(c::quote("__transver_link$0 = $1", I, int(With.Links[I])));
+  return c::statements("enum { $0 };\n", c::list(All)).str();
 }
 
 std::string fill(const Sketch &K, const Filling &With) {
-  std::string Text;
+  Codes Parts;
   for (StringRef Rest = K.Text; !Rest.empty();) {
     const size_t At = std::min(Rest.find(HolePrefix), Rest.size());
-    Text += Rest.take_front(At);
+    Parts.push_back(Rest.take_front(At));
     Rest = Rest.drop_front(At);
     uint64_t Index = 0;
     if (!Rest.consume_front(HolePrefix) || Rest.consumeInteger(10, Index) ||
@@ -379,12 +399,13 @@ std::string fill(const Sketch &K, const Filling &With) {
     Rest = Rest.drop_front();
     // (A trace has each element of an array whose length CBMC knows.)
     if (Which == Hole::Length)
-      Text += With.For == Reader::CBMC ? "__CPROVER_constant_infinity_uint"
-                                       : utostr(Index);
+      Parts.push_back(With.For == Reader::CBMC
+                          ? "__CPROVER_constant_infinity_uint"
+                          : Code(Index));
     else if (Index < K.Places.size())
-      Text += Filler(K, With, Index).text(Which);
+      Parts.push_back(Filler(K, With, Index).text(Which));
   }
-  return Text;
+  return c::paste(Parts).str();
 }
 
 } // namespace transver

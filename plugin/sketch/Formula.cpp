@@ -98,7 +98,7 @@ static std::pair<const char *, unsigned> infix(Op K) {
   }
 }
 
-std::string Formula::print(Spelling Leaf, bool IsCode, unsigned Around) const {
+Code Formula::print(Spelling Leaf, bool IsCode, unsigned Around) const {
   constexpr unsigned Unary = 8;
   const auto L = [&](unsigned Binds) {
     return left().print(Leaf, IsCode, Binds);
@@ -106,8 +106,8 @@ std::string Formula::print(Spelling Leaf, bool IsCode, unsigned Around) const {
   const auto R = [&](unsigned Binds) {
     return right().print(Leaf, IsCode, Binds);
   };
-  const auto Within = [&](unsigned Binds, const std::string &Text) {
-    return Binds < Around ? "(" + Text + ")" : Text;
+  const auto Within = [&](unsigned Binds, const Code &Text) {
+    return Binds < Around ? c::parens(Text) : Text;
   };
   switch (K) {
   case Op::Constant:
@@ -116,25 +116,26 @@ std::string Formula::print(Spelling Leaf, bool IsCode, unsigned Around) const {
   case Op::AtEntry:
     return Leaf(*this, Around > 0);
   case Op::Not:
-    return "!" + L(Unary);
+    return c::quote("!$0", L(Unary));
   case Op::Abs:
     return IsCode ? Formula(Op::Max, left(), Formula() - left()).code(Leaf)
-                  : "|" + L(0) + "|";
+                  : c::quote("|$0|", L(0));
   case Op::Min:
   case Op::Max:
     if (!IsCode)
-      return (K == Op::Min ? "min(" : "max(") + L(0) + ", " + R(0) + ")";
-    return "(" + L(6) + (K == Op::Min ? " < " : " > ") + R(6) + " ? " + L(1) +
-           " : " + R(1) + ")";
+      return c::call(K == Op::Min ? "min" : "max", {L(0), R(0)});
+    return c::quote("($0 $1 $2 ? $3 : $4)", L(6), K == Op::Min ? "<" : ">",
+                    R(6), L(1), R(1));
   case Op::Implies:
     return IsCode ? either(negation(left()), right()).print(Leaf, true, Around)
-                  : Within(0, R(0) + " if " + L(0));
+                  : Within(0, c::quote("$0 if $1", R(0), L(0)));
   default:
     if (K == Op::Minus && left().is(0))
-      return Within(Unary - 1, "-" + R(Unary));
+      return Within(Unary - 1, c::quote("-$0", R(Unary)));
     const auto [Sign, Binds] = infix(K);
-    return Within(Binds, L(K == Op::Mask ? Unary : Binds) + Sign +
-                             R(Binds + (K != Op::And && K != Op::Or)));
+    return Within(Binds, c::list({L(K == Op::Mask ? Unary : Binds),
+                                  R(Binds + (K != Op::And && K != Op::Or))},
+                                 Sign));
   }
 }
 

@@ -11,6 +11,7 @@
 #ifndef TRANSVER_SKETCH_FORMULA_H
 #define TRANSVER_SKETCH_FORMULA_H
 
+#include "code/Code.h"
 #include "llvm/ADT/ArrayRef.h"
 #include "llvm/ADT/STLFunctionalExtras.h"
 #include <memory>
@@ -74,12 +75,11 @@ public:
   void forEachTerm(llvm::function_ref<void(const Formula &)> Do) const;
 
   /// How a leaf that is no constant is written; IsOperand: so that it binds like a name.
-  using Spelling =
-      llvm::function_ref<std::string(const Formula &, bool IsOperand)>;
+  using Spelling = llvm::function_ref<Code(const Formula &, bool IsOperand)>;
   /// As an expression of C.
-  std::string code(Spelling Leaf) const { return print(Leaf, true, 0); }
+  Code code(Spelling Leaf) const { return print(Leaf, true, 0); }
   /// As a person writes it.
-  std::string words(Spelling Leaf) const { return print(Leaf, false, 0); }
+  std::string words(Spelling Leaf) const { return print(Leaf, false, 0).str(); }
 
 private:
   static Formula leaf(Op K, unsigned Term) {
@@ -87,7 +87,7 @@ private:
     F.K = K;
     return F;
   }
-  std::string print(Spelling Leaf, bool IsCode, unsigned Around) const;
+  Code print(Spelling Leaf, bool IsCode, unsigned Around) const;
 
   Op K = Op::Constant;
   Number Value = 0;

@@ -16,6 +16,7 @@
 #ifndef TRANSVER_SKETCH_SKETCH_H
 #define TRANSVER_SKETCH_SKETCH_H
 
+#include "code/Code.h"
 #include "sketch/Formula.h"
 #include "llvm/ADT/StringRef.h"
 #include "llvm/Support/Error.h"
@@ -62,6 +63,15 @@ struct Comparison {
   bool IsOwn = false;                 ///< within the loop
 };
 
+/// A sketch is written down as text, and so are steps in it: each with a comma behind it.
+inline void writeDown(const Code &Steps, std::string &Written) {
+  if (!Steps.empty())
+    Written += c::quote("$0, ", Steps).str();
+}
+inline Code stepsOf(llvm::StringRef Written) {
+  return Written.empty() ? Written : Written.drop_back(2);
+}
+
 /// Where a proof cuts the program's cycles.
 struct CutPoint {
   enum class Kind {
@@ -73,7 +83,7 @@ struct CutPoint {
   Kind Is = Kind::Loop;
   std::string Function, File;
   int Line = 0;
-  /// Expressions, each with a comma, that give all it may change any value.
+  /// Steps (above) that give all it may change any value.
   std::string Havoc;
   /// The loop's condition as Term::Source has it; "1" for a label.
   std::string Guard;

@@ -19,25 +19,24 @@ bool isAloneOnLine(const Sketch &K, const CutPoint &P) {
 }
 
 static std::string inEarlierRound(StringRef Variable) {
-  return "\\at(" + Variable.str() + ", AnyPrev)";
+  return c::quote("\\at($0, AnyPrev)", Variable).str();
 }
 
 std::string sourceOf(const CutPoint &P, const Formula &F, bool Earlier) {
   bool Exists = true;
-  const std::string Text = F.code([&](const Formula &Leaf, bool IsOperand) {
+  const Code Text = F.code([&](const Formula &Leaf, bool IsOperand) {
     const Term &T = P.Terms[Leaf.number()];
     Exists &= Leaf.op() == Op::Now && !T.Source.empty();
-    std::string Value = T.source([&](StringRef V) {
+    Code Value = T.source([&](StringRef V) {
       return Earlier && T.Changes ? inEarlierRound(V) : V.str();
     });
     if (T.Is != Term::Role::Variable)
-      Value = "(" + Value + ")";
-    return (!IsOperand || T.Bits == 1 ? ""
-            : T.Bits > 32             ? "(__int128)"
-                                      : "(long long)") +
-           Value;
+      Value = c::parens(Value);
+    return !IsOperand || T.Bits == 1
+               ? Value
+               : c::cast(T.Bits > 32 ? "__int128" : "long long", Value);
   });
-  return Exists ? Text : "";
+  return Exists ? Text.str() : "";
 }
 
 /// That the order has fallen since any earlier visit of the head, unless the loop ends
@@ -46,11 +45,11 @@ static std::string transitionInvariant(const CutPoint &P, const Guess &G) {
   if (P.Guard.empty() || G.Span > 1 || !P.Recurs.empty() ||
       P.find(Term::Role::Waits) >= 0)
     return "";
-  std::string Falls = "0";
+  Code Falls;
   for (const Measure &M : reverse(*G.Order)) {
     const auto Both = [&](StringRef Relation) {
-      return "(" + sourceOf(P, M.Of) + ") " + Relation.str() + " (" +
-             sourceOf(P, M.Of, /*Earlier=*/true) + ")";
+      return c::quote("($0) $1 ($2)", sourceOf(P, M.Of), Relation,
+                      sourceOf(P, M.Of, /*Earlier=*/true));
     };
     if (sourceOf(P, M.Of).empty())
       return "";
@@ -61,20 +60,22 @@ static std::string transitionInvariant(const CutPoint &P, const Guess &G) {
     // All that is below the floor is one; said without `?:`, at which
     // CPAchecker's validator ends.
     const Formula Above(Op::AtLeast, M.Of, M.Floor);
-    Falls = "(" + Both("<") + " && " + sourceOf(P, Above, /*Earlier=*/true) +
-            ")" +
-            (Falls == "0" ? ""
-                          : " || ((" + Both("<=") + " || !(" +
-                                sourceOf(P, Above) + ")) && (" + Falls + "))");
+    Falls = c::quote(Falls.empty() ? "($0 && $1)"
+                                   : "($0 && $1) || (($2 || !($3)) && ($4))",
+                     Both("<"), sourceOf(P, Above, /*Earlier=*/true),
+                     Both("<="), sourceOf(P, Above), Falls);
   }
+  if (Falls.empty())
+    Falls = 0;
   if (P.Guard == "1")
-    return Falls;
+    return Falls.str();
   Term Guard;
   Guard.Source = P.Guard;
   // Without its first part a state that leaves the loop would follow itself,
   // and the relation would not be well-founded.
-  return "(" + Guard.source(inEarlierRound) + ") && (!(" + Guard.source() +
-         ") || " + Falls + ")";
+  return c::quote("($0) && (!($1) || $2)", Guard.source(inEarlierRound),
+                  Guard.source(), Falls)
+      .str();
 }
 
 static std::string whyItEnds(const CutPoint &P, const Guess &G) {
