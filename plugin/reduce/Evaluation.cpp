@@ -90,7 +90,7 @@ Evaluation Evaluator::evaluate(const CFA::Part &Part, bool IsCondition,
         continue;
       }
       const auto *Call = cast<CallExpr>(E.Op.Node);
-      Residual::Callees Callees = Product.calleesOf(Call);
+      CallWays Callees = waysOf(Unit, Call);
       std::set<State> Back;
       if (Callees.CallsBack)
         Back.insert(0);

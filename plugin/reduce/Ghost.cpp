@@ -56,7 +56,7 @@ movesOf(Reduction &R, const StateValues &Values, unsigned I) {
     for (const auto &[L, States] : In.At)
       for (EdgeId Id : C.Locations[L].Out) {
         const Edge &E = C.Edges[Id];
-        if (R.Steps.of(C)[Id].Steps.empty() || !R.Product.isTaken(E))
+        if (R.Steps.of(C)[Id].Steps.empty() || isNeverTaken(E, R.Unit.Context))
           continue;
         for (Residual::State S : States) {
           Residual::State To = R.Product.after(S, I, Id);

@@ -54,7 +54,7 @@ bool assumeInvariants(StringRef File, ASTContext &Context,
     if (const TokenRange Range = Guard ? RangeOf.of(Guard) : TokenRange();
         !Range.empty())
       Edits.insertAfter(Range.Begin - 1,
-                        "__VERIFIER_assume(!!(" + Claim.Text + ")), ");
+                        c::quote("__VERIFIER_assume(!!($0)), ", Claim.Text));
   }
   Names Fresh(Tokens);
   Prologue.push_back(prototype("__VERIFIER_assume", Context.VoidTy,

@@ -33,28 +33,48 @@ bool isCallOf(const Operation &Op, StringRef Name) {
   return Callee && Callee->getIdentifier() && Callee->getName() == Name;
 }
 
+PresumedLoc presumed(const ASTContext &Context, SourceLocation Loc) {
+  const SourceManager &SM = Context.getSourceManager();
+  return SM.getPresumedLoc(SM.getExpansionLoc(Loc));
+}
+
+/// By function, and edge or location.
+using EdgeSet = std::vector<std::vector<bool>>;
+
+/// What findings say of the edges of a program. Each search says in Why what keeps it
+/// from finding all.
+class EdgeMarks {
+public:
+  EdgeMarks(const Findings &F, UnitCFAs &Unit);
+
+  bool findGoals(const TokenBuffer &Tokens, Ranges &RangeOf, std::string &Why);
+  bool findDoubts(std::string &Why);
+  bool findRounds(std::string &Why);
+  void findDifferences(const Outline &Base, std::string &Why);
+  void dropIdleDoubts();
+
+  EdgeSet Goal, Done, Doubt, Round;
+  std::vector<std::vector<const Finding *>> DoubtAbout;
+
+private:
+  bool mayCall(const Operation &Op, llvm::StringRef Name);
+  bool spans(const Edge &E, const Finding &Where) const;
+
+  const Findings &F;
+  UnitCFAs &Unit;
+};
+
+/// Finds what is covered by these marks, and names the steps that lead there.
 class Producer {
 public:
   Producer(const Findings &F, ASTContext &Context, const TokenBuffer &Tokens)
-      : F(F), Context(Context), SM(Context.getSourceManager()), Tokens(Tokens),
-        Unit(Context), RangeOf(Tokens),
-        Steps(Unit, Tokens, RangeOf, /*For=*/nullptr) {}
+      : F(F), Context(Context), Tokens(Tokens), Unit(Context), RangeOf(Tokens),
+        Steps(Unit, Tokens, RangeOf, /*For=*/nullptr), Marks(F, Unit) {}
 
   /// With Base, which may be null, what differs from it is in doubt.
   std::string run(const Outline *Base);
 
 private:
-  /// By function, and edge or location.
-  using EdgeSet = std::vector<std::vector<bool>>;
-
-  void findDifferences(const Outline &Base, std::string &Why);
-  bool findRounds(std::string &Why);
-  void dropIdleDoubts();
-  void sizeSets();
-  bool findGoals(std::string &Why);
-  bool findDoubts(std::string &Why);
-  bool mayCall(const Operation &Op, llvm::StringRef Name);
-  bool spans(const Edge &E, const Finding &Where) const;
   EdgeSet pendingOf(const EdgeSet &Met);
   void classify();
   void nameSteps();
@@ -63,9 +83,6 @@ private:
   void indexSteps();
   bool dropShared();
   std::string text(bool AcceptsAtOnce, llvm::StringRef Why) const;
-  PresumedLoc presumed(SourceLocation Loc) const {
-    return SM.getPresumedLoc(SM.getExpansionLoc(Loc));
-  }
   bool isStep(unsigned I, EdgeId E) {
     const EdgeSteps &S = Steps.of(Unit.get(I))[E];
     return !S.Steps.empty() && !S.Steps.front().IsOptional;
@@ -73,15 +90,12 @@ private:
 
   const Findings &F;
   ASTContext &Context;
-  SourceManager &SM;
   const TokenBuffer &Tokens;
   UnitCFAs Unit;
   Ranges RangeOf;
   ProgramSteps Steps;
 
-  // By function and edge.
-  EdgeSet Goal, Done, Doubt, Round;
-  std::vector<std::vector<const Finding *>> DoubtAbout;
+  EdgeMarks Marks;
   EdgeSet IsOpenAt;
   std::vector<std::vector<Class>> Classes;
   std::vector<NamedStep> Named;
@@ -93,7 +107,8 @@ private:
 
 /// Which goals there are: every call of reach_error(), and those that were not
 /// mentioned are open; of a test suite also the outcomes that it lists.
-bool Producer::findGoals(std::string &Why) {
+bool EdgeMarks::findGoals(const TokenBuffer &Tokens, Ranges &RangeOf,
+                          std::string &Why) {
   struct Count {
     unsigned Listed = 0, Done = 0, Edges = 0;
   };
@@ -118,7 +133,7 @@ bool Producer::findGoals(std::string &Why) {
       bool IsError = mayCall(Op, "reach_error");
       if (!IsError && !(F.AreExecuted && Op.K == Operation::Kind::Assume))
         continue;
-      PresumedLoc P = presumed(placeOf(Op));
+      PresumedLoc P = presumed(Unit.Context, placeOf(Op));
       std::string Name =
           P.isInvalid()
               ? std::string()
@@ -149,10 +164,11 @@ bool Producer::findGoals(std::string &Why) {
 
 /// Whether the operation of E, or the statement that it belongs to, lies on the
 /// line of Where. Verifiers name any line of a statement.
-bool Producer::spans(const Edge &E, const Finding &Where) const {
+bool EdgeMarks::spans(const Edge &E, const Finding &Where) const {
   unsigned First = 0, Last = 0;
   auto Add = [&](SourceLocation Begin, SourceLocation End) {
-    PresumedLoc From = presumed(Begin), To = presumed(End);
+    PresumedLoc From = presumed(Unit.Context, Begin),
+                To = presumed(Unit.Context, End);
     if (From.isInvalid() || To.isInvalid() ||
         From.getFilename() != llvm::StringRef(Where.File))
       return;
@@ -184,7 +200,7 @@ bool Producer::spans(const Edge &E, const Finding &Where) const {
 
 /// Whether an operation may call the function of that name: directly, through a
 /// pointer, or by giving code outside the unit a chance to.
-bool Producer::mayCall(const Operation &Op, StringRef Name) {
+bool EdgeMarks::mayCall(const Operation &Op, StringRef Name) {
   if (Op.K != Operation::Kind::Call)
     return false;
   const auto *Call = cast<CallExpr>(Op.Node);
@@ -198,7 +214,7 @@ bool Producer::mayCall(const Operation &Op, StringRef Name) {
 
 /// Finds the edges at which the verifier was in doubt; false if some doubt is
 /// at no known place.
-bool Producer::findDoubts(std::string &Why) {
+bool EdgeMarks::findDoubts(std::string &Why) {
   std::vector<bool> IsPlaced(F.Doubts.size());
   for (unsigned I = 0; I < Unit.Functions.size(); ++I) {
     const CFA &C = Unit.get(I);
@@ -242,7 +258,7 @@ bool Producer::findDoubts(std::string &Why) {
 
 /// Finds the edges that begin a round which the verifier has counted; false if
 /// it has counted what is not in the program.
-bool Producer::findRounds(std::string &Why) {
+bool EdgeMarks::findRounds(std::string &Why) {
   for (const Finding &Bound : F.Bounds) {
     bool IsPlaced = Bound.Function.empty() && Bound.Callee.empty();
     for (unsigned I = 0; I < Unit.Functions.size(); ++I) {
@@ -262,11 +278,10 @@ bool Producer::findRounds(std::string &Why) {
   return true;
 }
 
-void Producer::findDifferences(const Outline &Base, std::string &Why) {
+void EdgeMarks::findDifferences(const Outline &Base, std::string &Why) {
   static const Finding Differs = {"", "", 0, 0, "", "as in the base"};
   const Outline Own = outlineOf(Unit);
   Why = Own.Unseen.empty() ? Base.Unseen : Own.Unseen;
-  sizeSets();
   for (unsigned I = 0; I < Unit.Functions.size(); ++I)
     for (EdgeId Id :
          differingEdges(Base, Own, Unit.Functions[I].Decl->getName())) {
@@ -275,7 +290,7 @@ void Producer::findDifferences(const Outline &Base, std::string &Why) {
     }
 }
 
-void Producer::sizeSets() {
+EdgeMarks::EdgeMarks(const Findings &F, UnitCFAs &Unit) : F(F), Unit(Unit) {
   for (unsigned I = 0; I < Unit.Functions.size(); ++I) {
     const size_t Count = Unit.get(I).Edges.size();
     for (EdgeSet *Set : {&Goal, &Done, &Doubt, &Round})
@@ -286,7 +301,7 @@ void Producer::sizeSets() {
 
 /// An edge of Met that is no step is met by the next step: the locations at
 /// which that is still to happen.
-Producer::EdgeSet Producer::pendingOf(const EdgeSet &Met) {
+EdgeSet Producer::pendingOf(const EdgeSet &Met) {
   EdgeSet Pending;
   const unsigned Count = Unit.Functions.size();
   for (unsigned I = 0; I < Count; ++I)
@@ -318,7 +333,7 @@ Producer::EdgeSet Producer::pendingOf(const EdgeSet &Met) {
 }
 
 /// A doubt that no goal follows does not matter.
-void Producer::dropIdleDoubts() {
+void EdgeMarks::dropIdleDoubts() {
   auto IsGoal = [&](unsigned I, EdgeId E) -> bool { return Goal[I][E]; };
   auto Never = [](unsigned, EdgeId) { return false; };
   const Remaining Goals(Unit, IsGoal, Never);
@@ -329,14 +344,16 @@ void Producer::dropIdleDoubts() {
 }
 
 void Producer::classify() {
-  const EdgeSet InDoubt = pendingOf(Doubt), InRound = pendingOf(Round);
+  const EdgeSet InDoubt = pendingOf(Marks.Doubt),
+                InRound = pendingOf(Marks.Round);
   // What is proved is not executed; a call that only may be the error is.
   auto IsDead = [&](unsigned I, EdgeId E) -> bool {
-    return !F.AreExecuted && Goal[I][E] && Done[I][E] &&
+    return !F.AreExecuted && Marks.Goal[I][E] && Marks.Done[I][E] &&
            isCallOf(Unit.get(I).Edges[E].Op, "reach_error");
   };
   auto IsOpen = [&](unsigned I, EdgeId E) -> bool {
-    return (Goal[I][E] && !Done[I][E]) || Doubt[I][E] || Round[I][E];
+    return (Marks.Goal[I][E] && !Marks.Done[I][E]) || Marks.Doubt[I][E] ||
+           Marks.Round[I][E];
   };
   Remaining Rest(Unit, IsOpen, IsDead);
   for (unsigned I = 0; I < Unit.Functions.size(); ++I) {
@@ -347,9 +364,9 @@ void Producer::classify() {
     for (EdgeId E = 0; E < C.Edges.size(); ++E) {
       if (!isStep(I, E))
         continue;
-      if (Doubt[I][E] || InDoubt[I][C.Edges[E].From])
+      if (Marks.Doubt[I][E] || InDoubt[I][C.Edges[E].From])
         Classes[I][E] = Class::Doubt;
-      else if (Round[I][E] || InRound[I][C.Edges[E].From])
+      else if (Marks.Round[I][E] || InRound[I][C.Edges[E].From])
         Classes[I][E] = Class::Round;
       else if (IsDead(I, E) || !Rest.by(I, E))
         Classes[I][E] = Class::Covered;
@@ -411,7 +428,7 @@ bool Producer::nameOnce() {
       S.In = &All[Id];
       S.Is = Classes[I][Id];
       S.Trigger = triggerOf(All[Id]);
-      if (const Finding *D = DoubtAbout[I][Id])
+      if (const Finding *D = Marks.DoubtAbout[I][Id])
         S.Doubted = D->Text;
       Named.push_back(std::move(S));
     }
@@ -436,7 +453,7 @@ void Producer::indexSteps() {
         continue;
       ClassOf[&All[Id]] = &Classes[I][Id];
       ProgramSteps::forEachPlace(All[Id], [&](SourceLocation Loc) {
-        PresumedLoc P = presumed(Loc);
+        PresumedLoc P = presumed(Unit.Context, Loc);
         if (P.isInvalid())
           return;
         std::vector<const EdgeSteps *> &Here = ByLine[P.getLine()];
@@ -500,7 +517,7 @@ std::string Producer::text(bool AcceptsAtOnce, llvm::StringRef Why) const {
   if (!Why.empty())
     OS << "// Nothing is covered: " << Why << ".\n";
   OS << "CONDITION AUTOMATON " << Means << "\n\n";
-  OS << "SOURCE " << quoted(hashOfInput(SM)) << ";\n";
+  OS << "SOURCE " << quoted(hashOfInput(Context.getSourceManager())) << ";\n";
   if (F.AreExecuted)
     OS << "EXECUTED;\n";
   OS << "INITIAL STATE " << (AcceptsAtOnce ? "Covered" : "Run") << ";\n\n";
@@ -538,12 +555,12 @@ std::string Producer::run(const Outline *Base) {
   std::string Why;
   if (Base) {
     Summary = "the runs that the base has, too";
-    findDifferences(*Base, Why);
+    Marks.findDifferences(*Base, Why);
   } else {
     Summary = summaryOf(F);
-    sizeSets();
-    if (findGoals(Why) && findDoubts(Why) && findRounds(Why))
-      dropIdleDoubts();
+    if (Marks.findGoals(Tokens, RangeOf, Why) && Marks.findDoubts(Why) &&
+        Marks.findRounds(Why))
+      Marks.dropIdleDoubts();
   }
   if (const std::string NoOrder = whyNoOrder(Unit); !NoOrder.empty())
     Why = NoOrder;

@@ -130,12 +130,12 @@ std::string percent(unsigned Part, unsigned Whole) {
 void printStats(Reduction &R, const ConditionRun &Run) {
   raw_ostream &OS = llvm::errs();
   const Condition &C = Run.condition();
-  Residual::Size Before = R.Product.programSize(), After = R.Product.size();
+  Residual::Size Before = programSize(R.Unit), After = R.Product.size();
   if (R.Opts.Reducer == ReducerKind::Identity || R.Product.initial() == 0) {
     After = Before; // nothing is cut
   } else if (R.KeepsState) {
     // Each site is a location more.
-    After.Locations = R.Product.distinctLocations() + R.Sites;
+    After.Locations = distinctLocations(R.Unit, R.Product) + R.Sites;
     After.Edges = Before.Edges + R.Sites;
   }
   unsigned All = 0, Leading = 0;
@@ -311,7 +311,7 @@ void cutAtMain(Reduction &R) {
       continue;
     const auto *Body = cast<CompoundStmt>(F.Decl->getBody());
     R.Edits.insertLineAfter(R.Tokens.indexOf(Body->getLBracLoc()),
-                            R.CutFunction + "();");
+                            c::statement(c::call(R.CutFunction)));
     R.UsesCut = true;
     ++R.Sites;
   }
@@ -380,7 +380,7 @@ ReduceResult reduce(ASTContext &Context, const TokenBuffer &Tokens,
   reportUnlisted(Run, Context);
   reportShare(Run, Context);
   if (Opts.Reducer != ReducerKind::Identity) {
-    if (Product.cutsAll())
+    if (Product.initial() == Residual::Cut)
       cutAtMain(R);
     else
       Result.Good = write(R, Run);
@@ -397,8 +397,10 @@ ReduceResult reduce(ASTContext &Context, const TokenBuffer &Tokens,
     Result.Prologue.push_back(
         prototype(Exits ? "exit" : "abort", Context.VoidTy,
                   Exits ? Context.IntTy : Context.VoidTy, Fresh, Context));
-    Result.Prologue.push_back("static void " + R.CutFunction + "(void) { " +
-                              Body + (Exits ? "exit(0); }" : "abort(); }"));
+    Result.Prologue.push_back(c::statements("static void $0(void) { $1$2; }",
+                                            R.CutFunction, Body,
+                                            Exits ? "exit(0)" : "abort()")
+                                  .str());
   }
   if (Opts.Prof == Profile::Native)
     addNativeRuntime({isUndefined("reach_error", Context), /*Choose=*/false,

@@ -22,8 +22,10 @@
 
 #include "product/CallTargets.h"
 #include "reduce/Steps.h"
+#include "llvm/ADT/BitVector.h"
 #include "llvm/ADT/DenseSet.h"
 #include <map>
+#include <optional>
 #include <set>
 
 namespace transver {
@@ -109,12 +111,83 @@ enum class Fold {
   ExceptLoops, ///< all of one location that lies in no loop
 };
 
+/// The states of the residual program, by their numbers: sets of the condition's
+/// determinised states. 0 is the residual state.
+class UnitedStates {
+public:
+  using State = unsigned;
+  static constexpr State Cut = ~0u;
+  using Members = std::vector<ConditionRun::Id>; ///< sorted
+  /// Of Fold::Context: in which state each loop around was entered.
+  using Context = std::vector<std::pair<LocationId, State>>;
+
+  explicit UnitedStates(ConditionRun &Run);
+
+  State intern(Members M, Context Around = {});
+  const Members &members(State S) const { return Sets[S].first; }
+  const Context &context(State S) const { return Sets[S].second; }
+  /// The state behind the steps of an edge.
+  State after(State From, const EdgeSteps &Edge);
+  std::string describe(State S) const;
+
+private:
+  ConditionRun &Run;
+  std::vector<std::pair<Members, Context>> Sets;
+  std::map<std::pair<Members, Context>, State> Index;
+};
+
+/// Unites the states that come to the same place, as far as a Fold says so.
+class Folder {
+public:
+  using State = UnitedStates::State;
+
+  Folder(UnitCFAs &Unit, UnitedStates &States, Fold Folding, unsigned Bound);
+
+  /// S united with what came before to location L of function I, entered in Entry.
+  State folded(unsigned I, State Entry, LocationId L, State S);
+  /// Ends an exploration; whether a union has grown in it, so that another is needed.
+  bool hasGrown();
+
+private:
+  /// Of each place where states are united: those that stay apart, and the
+  /// union of the others (0 if there is none yet).
+  struct Union {
+    std::vector<State> Apart;
+    State United = 0;
+    unsigned Growths = 0;
+    /// Of the union, and of what is to join it before the next exploration.
+    std::set<ConditionRun::Id> Members;
+  };
+  void complete(Union &U);
+  bool isFolded(unsigned I, LocationId L) const;
+
+  UnitCFAs &Unit;
+  UnitedStates &States;
+  const Fold Folding;
+  const unsigned Bound;
+  std::map<std::tuple<unsigned, State, LocationId>, Union> Unions;
+  bool Grown = false;
+  /// By function: the loops, by their heads, with their locations.
+  std::vector<std::vector<std::pair<LocationId, llvm::BitVector>>> LoopsOf;
+};
+
+/// The functions that a call can enter, and whether it can come back in the
+/// same state without having entered one, and whether code outside the unit
+/// may call back.
+struct CallWays {
+  llvm::ArrayRef<unsigned> Defined;
+  bool PassesThrough = false, CallsBack = false;
+};
+CallWays waysOf(UnitCFAs &Unit, const clang::CallExpr *Call);
+/// Whether other code goes on where function I returns.
+bool leavesToOutside(UnitCFAs &Unit, unsigned I);
+
 /// The residual program as a graph. Its states are numbers; 0 is the residual
 /// state.
 class Residual {
 public:
-  using State = unsigned;
-  static constexpr State Cut = ~0u;
+  using State = UnitedStates::State;
+  static constexpr State Cut = UnitedStates::Cut;
 
   struct Options {
     Fold Folding = Fold::None;
@@ -127,8 +200,7 @@ public:
   Residual(UnitCFAs &Unit, ProgramSteps &Steps, ConditionRun &Run,
            Options Opts);
 
-  /// Everything is covered: main is cut at its entry.
-  bool cutsAll() const { return Initial == Cut; }
+  /// Cut if everything is covered.
   State initial() const { return Initial; }
 
   /// One function entered in one state.
@@ -142,7 +214,9 @@ public:
   }
 
   /// The state behind the steps of an edge, before it is folded.
-  State after(State From, const EdgeSteps &Edge);
+  State after(State From, const EdgeSteps &Edge) {
+    return States.after(From, Edge);
+  }
   State after(State From, unsigned I, EdgeId E);
   /// What a state is at location L of function I that was entered in Entry. At
   /// a place between two evaluations it is united with others, and residual if
@@ -159,16 +233,6 @@ public:
   State resume(State Calling, State Exit);
   /// The states in which function I returns that was entered in Entry.
   const std::set<State> &exits(unsigned I, State Entry) const;
-  /// The functions that a call can enter, and whether it can come back in the
-  /// same state without having entered one, and whether code outside the unit
-  /// may call back.
-  struct Callees {
-    llvm::ArrayRef<unsigned> Defined;
-    bool PassesThrough = false, CallsBack = false;
-  };
-  Callees calleesOf(const clang::CallExpr *Call) const;
-  /// Whether control can follow an edge: conditions may be constant.
-  bool isTaken(const Edge &E) const;
   /// The states that the program's other code may run in.
   const std::set<State> &outside() const { return Outside; }
   /// The calls, by function and edge, behind which the state is residual because
@@ -176,41 +240,27 @@ public:
   const std::set<std::pair<unsigned, EdgeId>> &callsThatForget() const {
     return Forgetting;
   }
-  /// Whether other code goes on where function I returns.
-  bool leavesToOutside(unsigned I) const;
-  /// Whether something is cut behind a place, if the state is kept while the
-  /// program runs.
-  bool isLive(unsigned I, LocationId L, State S) const {
-    return isLive(Node{I, 0, L, S});
+  /// Whether something is cut behind a place. Entry does not matter if the state is
+  /// kept while the program runs.
+  bool isLive(unsigned I, LocationId L, State S, State Entry = 0) const {
+    return !Live || Live->count({I, Opts.Dynamic ? 0 : Entry, L, S});
   }
-  /// Nobody knows when what runs: every state can be met everywhere.
-  bool anyOrder() const { return AnyOrder; }
 
-  std::string describe(State S) const;
+  std::string describe(State S) const { return States.describe(S); }
 
   struct Size {
     unsigned Locations = 0, Edges = 0, Cuts = 0;
   };
   Size size() const { return Measured; }
-  /// The locations that are reached in some state.
-  unsigned distinctLocations() const;
-  /// The same for the program alone, as far as it can be reached.
-  Size programSize();
 
   /// Calls Visit with each node and edge, for pictures.
   void
   forEachEdge(llvm::function_ref<void(unsigned I, State Entry, LocationId From,
                                       State, EdgeId, LocationId To, State)>
-                  Visit) const;
+                  Visit);
 
 private:
-  using Members = std::vector<ConditionRun::Id>; ///< sorted
-  /// Of Fold::Context: in which state each loop around was entered.
-  using Context = std::vector<std::pair<LocationId, State>>;
-  struct Union;
-  State intern(Members M, Context Around = {});
-  void complete(Union &U);
-  State folded(unsigned I, State Entry, LocationId L, State S);
+  class Explorer;
   struct Node {
     unsigned Function;
     State Entry;
@@ -221,68 +271,27 @@ private:
              std::tie(O.Function, O.Entry, O.At, O.S);
     }
   };
-  struct Caller {
-    Node From;     ///< where the call is made
-    State Calling; ///< the state behind its steps
-    EdgeId Call;
-    bool operator<(const Caller &O) const {
-      return std::tie(From, Calling, Call) <
-             std::tie(O.From, O.Calling, O.Call);
-    }
-  };
-
-  void explore();
-  void enter(unsigned I, State S);
-  void reach(unsigned I, State Entry, LocationId L, State S);
-  void expand(const Node &N);
-  void call(const Node &N, EdgeId Id, State S);
-  void comeBack(const Caller &Call, State Exit, const Node &From);
-  /// The node of all code that is not in the unit.
-  static Node outside(State S) { return {~0u, 0, 0, S}; }
-  void fromOutside(State S);
-  /// The states in which a call that is made in S comes back.
-  std::set<State> returnsOf(const clang::CallExpr *Call, State S);
-  void prune();
-  bool isLive(Node N) const;
-  void measure();
-  bool isFolded(unsigned I, LocationId L) const;
 
   UnitCFAs &Unit;
   ProgramSteps &Steps;
-  ConditionRun &Run;
-  Options Opts;
-  std::vector<std::pair<Members, Context>> Sets;
-  std::map<std::pair<Members, Context>, State> Index;
+  const Options Opts;
+  UnitedStates States;
+  Folder Folds;
   State Initial = 0;
-  bool AnyOrder = false;
 
   std::vector<std::map<State, Instance>> Functions;
-  std::map<std::pair<unsigned, State>, std::set<Caller>> Callers;
-  std::set<Caller> CallingBack; ///< calls that may enter functions of the unit
   std::set<std::pair<unsigned, EdgeId>> Forgetting;
-  std::vector<Node> Work;
   std::set<State> Outside;
-  /// Of each place where states are united: those that stay apart, and the
-  /// union of the others (0 if there is none yet).
-  struct Union {
-    std::vector<State> Apart;
-    State United = 0;
-    unsigned Growths = 0;
-    /// Of the union, and of what is to join it before the next exploration.
-    std::set<ConditionRun::Id> Members;
-  };
-  std::map<std::tuple<unsigned, State, LocationId>, Union> Unions;
-  bool Grown = false;  ///< a union has since the exploration began
-  std::set<Node> Live; ///< from these something is cut; used once HasLive
-  bool HasLive = false;
-  std::vector<std::pair<Node, Node>> Graph;
-  std::vector<Node> Cutting;
+  /// From these something is cut; nothing as long as that is not known.
+  std::optional<std::set<Node>> Live;
   Size Measured;
-  /// By function: the loops, by their heads, with their locations.
-  std::vector<std::vector<std::pair<LocationId, llvm::BitVector>>> LoopsOf;
   std::vector<llvm::BitVector> IsPlace; ///< by function and location
-  std::set<State> None;
 };
+
+/// How many locations of the program are reached in some state.
+unsigned distinctLocations(UnitCFAs &Unit, const Residual &Product);
+/// The size of the program alone, as far as it can be reached.
+Residual::Size programSize(UnitCFAs &Unit);
 
 } // namespace transver
 

@@ -1,4 +1,4 @@
-//===- Code.cpp - Residual code as text -----------------------------------===//
+//===- ResidualCode.cpp - Residual code as C ------------------------------===//
 
 #include "reduce/ResidualCode.h"
 #include "llvm/ADT/STLExtras.h"
@@ -11,14 +11,15 @@ using Labels = llvm::DenseSet<CodeLabel>;
 /// Walks the tree twice: first to see which labels are needed.
 class Writer {
 public:
-  Writer(llvm::StringRef Stem, Pieces &Out) : Stem(Stem), Out(Out) {}
+  explicit Writer(llvm::StringRef Stem) : Stem(Stem) {}
 
-  void run(const CodeList &List) {
+  Code run(const CodeList &List) {
     Counting = true;
     list(List, {}, {});
     Counting = false;
     Compound = nullptr;
     list(List, {}, {});
+    return c::paste(Out);
   }
 
 private:
@@ -29,31 +30,13 @@ private:
     Labels Break;
   };
 
-  void text(std::string Text) {
+  /// A line with Text, which is on Line of the program if that is something.
+  void line(const Code &Text, const Code &Line = {}) {
     if (!Counting)
-      Out.push_back(Piece::text(std::move(Text)));
+      Out.append({Line, std::string(2 * Depth, ' '), Text, c::endOfLine()});
   }
-  void pieces(const Pieces &Ps) {
-    if (!Counting)
-      Out.insert(Out.end(), Ps.begin(), Ps.end());
-  }
-  void head(const Pieces &Ps) {
-    // Behind the piece that goes to the line, if there is one.
-    size_t At = !Ps.empty() && Ps.front().GoesToLine;
-    pieces(Pieces(Ps.begin(), Ps.begin() + At));
-    text(std::string(2 * Depth, ' '));
-    pieces(Pieces(Ps.begin() + At, Ps.end()));
-  }
-  void line() {
-    if (!Counting)
-      Out.push_back(Piece::endOfLine());
-  }
-  void indented(const std::string &Line) {
-    text(std::string(2 * Depth, ' ') + Line);
-    line();
-  }
-  std::string nameOf(CodeLabel L) const {
-    return (Stem + llvm::Twine(L)).str();
+  void open(const Code &Head, const Code &Line) {
+    line(c::quote("$0 {", Head), Line);
   }
 
   /// The labels that stand right behind item I of List.
@@ -72,11 +55,11 @@ private:
     if (Next.count(C.Target))
       return;
     if (In.Is && C.Target == In.Continue)
-      return indented("continue;");
+      return line("continue;");
     if (In.Is && In.Break.count(C.Target))
-      return indented("break;");
+      return line("break;");
     Used.insert(C.Target);
-    indented("goto " + nameOf(C.Target) + ";");
+    line(c::statements("goto $0$1;", Stem, C.Target));
   }
 
   /// True if List writes nothing.
@@ -108,12 +91,11 @@ private:
       switch (C.K) {
       case ResidualCode::Kind::Text:
       case ResidualCode::Kind::Ends:
-        head(C.Head);
-        line();
+        line(C.Head, C.Line);
         break;
       case ResidualCode::Kind::Label:
         if (Used.count(C.Target))
-          indented(nameOf(C.Target) + ": ;");
+          line(c::statements("$0$1: ;", Stem, C.Target));
         break;
       case ResidualCode::Kind::Goto:
         jump(C, Next, In);
@@ -130,32 +112,25 @@ private:
         Labels Round;
         Round.insert(C.Target);
         if (C.K == ResidualCode::Kind::While)
-          head(C.Head);
+          open(C.Head, C.Line);
         else
-          text(std::string(2 * Depth, ' ') + "do");
-        text(" {");
-        line();
+          line("do {");
         braces(C.First, Round, Own);
-        text(std::string(2 * Depth, ' ') + "}");
-        if (C.K == ResidualCode::Kind::Do) {
-          line();
-          head(C.Head);
-        }
-        line();
+        line("}");
+        if (C.K == ResidualCode::Kind::Do)
+          line(C.Head, C.Line);
         break;
       }
       case ResidualCode::Kind::Switch: {
-        head(C.Head);
-        text(" {");
-        line();
+        open(C.Head, C.Line);
         // Within a switch `break` means something else.
         Loop Own = In;
         Own.Break.clear();
         for (const auto &[Case, Then] : C.Cases) {
-          indented(Case + ":");
+          line(c::quote("$0:", Case));
           braces(Then, {}, Own);
         }
-        indented("}");
+        line("}");
         break;
       }
       case ResidualCode::Kind::Block: {
@@ -170,9 +145,9 @@ private:
           list(C.First, Next, In);
           break;
         }
-        indented("{");
+        line("{");
         braces(C.First, Next, In);
-        indented("}");
+        line("}");
         break;
       }
       }
@@ -181,21 +156,19 @@ private:
 
   void branch(const ResidualCode &C, const Labels &Next, const Loop &In) {
     bool NoFirst = isEmpty(C.First, Next), NoSecond = isEmpty(C.Second, Next);
-    head(NoFirst && !NoSecond ? C.Negated : C.Head);
-    text(" {");
-    line();
+    open(NoFirst && !NoSecond ? C.Negated : C.Head, C.Line);
     braces(NoFirst && !NoSecond ? C.Second : C.First, Next, In);
     if (NoFirst || NoSecond) {
-      indented("}");
+      line("}");
       return;
     }
-    indented("} else {");
+    line("} else {");
     braces(C.Second, Next, In);
-    indented("}");
+    line("}");
   }
 
   llvm::StringRef Stem;
-  Pieces &Out;
+  Codes Out;
   Labels Used;
   bool Counting = false;
   unsigned Depth = 1;
@@ -239,8 +212,8 @@ void append(CodeList &To, CodeList From) {
             std::make_move_iterator(From.end()));
 }
 
-void writeCode(const CodeList &List, llvm::StringRef LabelStem, Pieces &Out) {
-  Writer(LabelStem, Out).run(List);
+Code writeCode(const CodeList &List, llvm::StringRef LabelStem) {
+  return Writer(LabelStem).run(List);
 }
 
 } // namespace transver

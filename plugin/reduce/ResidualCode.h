@@ -11,8 +11,9 @@
 #ifndef TRANSVER_REDUCE_RESIDUALCODE_H
 #define TRANSVER_REDUCE_RESIDUALCODE_H
 
-#include "source/Edits.h"
+#include "code/Code.h"
 #include "llvm/ADT/DenseSet.h"
+#include <vector>
 
 namespace transver {
 
@@ -36,7 +37,8 @@ struct ResidualCode {
             ///< matters
   };
   Kind K = Kind::Text;
-  Pieces Head, Negated;
+  Code Head, Negated;
+  Code Line;          ///< c::lineOf, if it stands on a line of the program
   bool IsCut = false; ///< of what ends: the call that ends a path
   CodeLabel Target = 0;
   /// Of a block: the compound statement that its declaration stands in. Two of
@@ -44,7 +46,7 @@ struct ResidualCode {
   const void *Compound = nullptr;
   CodeList First, Second;
   /// Of a switch: the label as text, and what it does.
-  std::vector<std::pair<std::string, CodeList>> Cases;
+  std::vector<std::pair<Code, CodeList>> Cases;
 };
 
 /// Whether something in List jumps to L.
@@ -57,8 +59,8 @@ bool mayFallOff(const CodeList &List);
 /// Appends From to To.
 void append(CodeList &To, CodeList From);
 
-/// Appends List to Out as C. LabelStem and a number name the labels.
-void writeCode(const CodeList &List, llvm::StringRef LabelStem, Pieces &Out);
+/// List as C. LabelStem and a number name the labels.
+Code writeCode(const CodeList &List, llvm::StringRef LabelStem);
 
 } // namespace transver
 

@@ -37,7 +37,7 @@ QualType typeAsWritten(const FunctionDecl &F) {
 class Specialiser {
 public:
   explicit Specialiser(Reduction &R) : R(R) {
-    Names.Cut = R.CutFunction + "()";
+    Names.Cut = c::call(R.CutFunction);
     Names.State = R.Fresh.fresh("state");
     Names.LabelStem = R.Fresh.fresh("l");
     Names.HandsBack = [this](unsigned I, Residual::State S) {
@@ -86,7 +86,7 @@ public:
         R.Edits.insertLine(
             externalStart(R.Tokens,
                           R.Tokens.indexOf(firstOf(I)->getBeginLoc())),
-            "static int " + Names.State + ";");
+            c::statements("static int $0;", Names.State));
       First = false;
       write(I, std::move(Texts[I]));
     }
@@ -178,34 +178,27 @@ private:
         R.Edits.insertLine(
             externalStart(R.Tokens,
                           R.Tokens.indexOf(firstOf(I)->getBeginLoc())),
-            "static const char " + Variable + "[] = \"" + Text + "\";");
+            c::statements("static const char $0[] = \"$1\";", Variable, Text));
       }
       Text = Variable;
     }
     return Found;
   }
 
-  /// The same pieces with other text for the tokens of With.
-  static Pieces replaced(Pieces In,
-                         const std::map<TokenIndex, std::string> &With) {
-    Pieces Out;
-    for (Piece &P : In) {
-      if (P.IsText || P.GoesToLine) {
-        Out.push_back(std::move(P));
-        continue;
-      }
-      TokenRange Rest = P.Tokens;
+  /// Tree with other text for the tokens of With.
+  static Code replaced(const Code &Tree,
+                       const std::map<TokenIndex, std::string> &With) {
+    return c::replaceTokens(Tree, [&](TokenRange Rest) {
+      Codes Out;
       for (auto At = With.lower_bound(Rest.Begin);
            At != With.end() && At->first < Rest.End; ++At) {
-        if (Rest.Begin < At->first)
-          Out.push_back(Piece::tokens({Rest.Begin, At->first}));
-        Out.push_back(Piece::text(" " + At->second));
+        Out.push_back(
+            c::quote("$0 $1", c::tokens({Rest.Begin, At->first}), At->second));
         Rest.Begin = At->first + 1;
       }
-      if (!Rest.empty())
-        Out.push_back(Piece::tokens(Rest));
-    }
-    return Out;
+      Out.push_back(c::tokens(Rest));
+      return c::paste(Out);
+    });
   }
 
   void write(unsigned I,
@@ -217,7 +210,8 @@ private:
     TokenIndex Begin =
         externalStart(R.Tokens, R.Tokens.indexOf(F->getBeginLoc()));
     TokenIndex NameAt = R.Tokens.indexOf(F->getLocation());
-    Pieces Here, Copies;
+    Code Here;
+    Codes Copies;
     bool KnowsNames = false;
     std::map<TokenIndex, std::string> Copied; // names of the function in it
     for (auto &[Entry, Text] : Texts) {
@@ -227,44 +221,34 @@ private:
         Here = std::move(Text.Body);
         continue;
       }
-      Copies.push_back(Piece::endOfLine());
-      Copies.push_back(Piece::lineOf(Begin));
-      Copies.push_back(Piece::text("static "));
+      Codes Head;
       for (TokenIndex At = Begin; At < Open; ++At) {
         if (At == NameAt)
-          Copies.push_back(Piece::text(Name));
+          Head.push_back(Name);
         else if (!R.Tokens[At].isOneOf(tok::kw_static, tok::kw_extern,
                                        tok::kw_inline))
-          Copies.push_back(Piece::tokens({At, At + 1}));
+          Head.push_back(c::tokens({At, At + 1}));
       }
-      Copies.push_back(Piece::text(" {"));
-      Copies.push_back(Piece::endOfLine());
-      if (Copied.empty() && !KnowsNames)
+      if (!std::exchange(KnowsNames, true))
         Copied = functionNames(I);
-      KnowsNames = true;
-      append(Copies, replaced(std::move(Text.Body), Copied));
-      Copies.push_back(Piece::text("}"));
+      Copies.push_back(c::statements("$0$1static $2 {$0$3}", c::endOfLine(),
+                                     c::lineOf(Begin), c::paste(Head),
+                                     replaced(Text.Body, Copied)));
       // Callers may come before the definition.
       std::string Prototype = Name;
       typeAsWritten(*firstOf(I))
           .getAsStringInternal(Prototype, R.Context.getPrintingPolicy());
       R.Edits.insertLine(
           externalStart(R.Tokens, R.Tokens.indexOf(firstOf(I)->getBeginLoc())),
-          "static " + R.Fresh.renamed(Prototype) + ";");
+          c::statements("static $0;", R.Fresh.renamed(Prototype)));
     }
-    if (inPlace(I) == 0) {
-      if (Copies.empty())
-        return;
-      Pieces End = {Piece::tokens({Close, Close + 1})};
-      append(End, std::move(Copies));
-      R.Edits.replace({Close, Close + 1}, std::move(End));
-      return;
-    }
-    Pieces All = {Piece::tokens({Open, Open + 1}), Piece::endOfLine()};
-    append(All, std::move(Here));
-    All.push_back(Piece::tokens({Close, Close + 1}));
-    append(All, std::move(Copies));
-    R.Edits.replace({Open, Close + 1}, std::move(All));
+    const Code End =
+        c::paste({c::tokens({Close, Close + 1}), c::paste(Copies)});
+    if (inPlace(I) != 0)
+      R.Edits.replace({Open, Close + 1}, c::paste({c::tokens({Open, Open + 1}),
+                                                   c::endOfLine(), Here, End}));
+    else if (!Copies.empty())
+      R.Edits.replace({Close, Close + 1}, End);
   }
 
   Reduction &R;

@@ -89,13 +89,13 @@ void StateValues::connect(Reduction &R) {
       // does, or as other code leaves the state.
       if (IsEntered(I) || C.Function->isMain())
         unite(At(C.Entry, Entry), Outside(Entry));
-      if (Product.leavesToOutside(I))
+      if (leavesToOutside(R.Unit, I))
         for (State S : Instance.Exits)
           unite(At(C.Exit, S), Outside(S));
       for (const auto &[L, States] : Instance.At)
         for (EdgeId Id : C.Locations[L].Out) {
           const Edge &E = C.Edges[Id];
-          if (!Product.isTaken(E))
+          if (isNeverTaken(E, R.Unit.Context))
             continue;
           bool HasStep = !R.Steps.of(C)[Id].Steps.empty();
           for (State S : States) {
@@ -120,8 +120,7 @@ void StateValues::connect(Reduction &R) {
               return At(E.To,
                         Product.behind(I, Entry, Id, Product.resume(To, Exit)));
             };
-            Residual::Callees Callees =
-                Product.calleesOf(cast<CallExpr>(E.Op.Node));
+            CallWays Callees = waysOf(R.Unit, cast<CallExpr>(E.Op.Node));
             if (Callees.PassesThrough)
               unite(Next, Returns(To));
             if (Callees.CallsBack) {
@@ -146,7 +145,7 @@ void StateValues::connect(Reduction &R) {
     for (auto &Edge : Own)
       Moves.push_back(std::move(Edge.second));
   }
-  if (Product.anyOrder())
+  if (R.Unit.calls().anyOrder())
     for (const auto &[Node, Id] : std::map(Nodes))
       unite(Id, Outside(Node.second));
 }

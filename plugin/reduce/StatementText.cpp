@@ -1,6 +1,7 @@
 //===- StatementText.cpp - Statements of the product as text --------------===//
 
 #include "reduce/StatementText.h"
+#include "cfa/EvaluationOrder.h"
 #include "llvm/ADT/STLExtras.h"
 
 using namespace clang;
@@ -29,12 +30,12 @@ void StatementText::problem(const char *Why, SourceLocation At) {
   Result.ProblemAt = At;
 }
 
-Pieces StatementText::edited(TokenRange R, std::vector<TokenEdit> Edits) {
+Code StatementText::edited(TokenRange R, std::vector<TokenEdit> Edits) {
   llvm::sort(Edits, [](const TokenEdit &A, const TokenEdit &B) {
     return std::make_pair(A.R.Begin, ~A.R.End) <
            std::make_pair(B.R.Begin, ~B.R.End);
   });
-  Pieces Out;
+  Codes Out;
   TokenIndex At = R.Begin;
   for (size_t I = 0; I < Edits.size();) {
     const TokenEdit &Outer = Edits[I];
@@ -43,37 +44,35 @@ Pieces StatementText::edited(TokenRange R, std::vector<TokenEdit> Edits) {
       continue;
     }
     if (At < Outer.R.Begin)
-      Out.push_back(Piece::tokens({At, Outer.R.Begin}));
+      Out.push_back(c::tokens({At, Outer.R.Begin}));
     size_t J = I + 1;
     std::vector<TokenEdit> Inner;
     for (; J < Edits.size() && Edits[J].R.Begin < Outer.R.End; ++J)
       Inner.push_back(Edits[J]);
-    Pieces New = Outer.Make(edited(Outer.R, std::move(Inner)));
-    if (Outer.R.Begin > R.Begin && !New.empty() && New.front().IsText &&
-        Tokens[Outer.R.Begin].hasLeadingSpace())
-      New.front().Text.insert(0, " ");
-    append(Out, std::move(New));
+    if (Outer.R.Begin > R.Begin && Tokens[Outer.R.Begin].hasLeadingSpace())
+      Out.push_back(" ");
+    Out.push_back(c::fill(Outer.Template, edited(Outer.R, std::move(Inner))));
     At = Outer.R.End;
     I = J;
   }
   if (At < R.End)
-    Out.push_back(Piece::tokens({At, R.End}));
-  return Out;
+    Out.push_back(c::tokens({At, R.End}));
+  return c::paste(Out);
 }
 
-std::string StatementText::tokens(const Stmt *S) {
+Code StatementText::tokens(const Stmt *S) {
   TokenRange R = RangeOf.of(S);
   return R.empty() ? std::string() : Tokens.text(R);
 }
 
-bool StatementText::operandsOf(const Edge &E, std::string &Text) {
+bool StatementText::operandsOf(const Edge &E, Codes &Steps) {
   auto Add = [&](const Expr *Operand) {
     if (!isPure(Operand))
       return false;
-    std::string Own = tokens(Operand);
+    const Code Own = tokens(Operand);
     if (!isa<DeclRefExpr>(Operand->IgnoreParenImpCasts()) &&
         !isa<IntegerLiteral>(Operand->IgnoreParenImpCasts()) && !Own.empty())
-      Text += "(void)(" + Own + "), ";
+      Steps.push_back(c::quote("(void)($0)", Own));
     return true;
   };
   auto AddLValue = [&](const Expr *LValue) {
@@ -92,26 +91,17 @@ bool StatementText::operandsOf(const Edge &E, std::string &Text) {
     return isPure(Call->getCallee());
   }
   if (const auto *B = dyn_cast_or_null<BinaryOperator>(E.Op.Node))
-    return Add(B->getRHS()) && AddLValue(B->getLHS());
+    return takesRightFirst(*B) ? Add(B->getRHS()) && AddLValue(B->getLHS())
+                               : AddLValue(B->getLHS()) && Add(B->getRHS());
   if (const auto *U = dyn_cast_or_null<UnaryOperator>(E.Op.Node))
     return AddLValue(U->getSubExpr());
   return isa_and_nonnull<AsmStmt>(E.Op.Node);
 }
 
-/// An edit that leaves the text, and writes Before and Behind around it.
-static std::function<Pieces(Pieces)> between(std::string Before,
-                                             std::string Behind) {
-  return [=](Pieces Inner) {
-    Pieces P = {Piece::text(Before)};
-    append(P, std::move(Inner));
-    P.push_back(Piece::text(Behind));
-    return P;
-  };
-}
-
 std::vector<StatementText::TokenEdit>
 StatementText::editsOf(const Evaluation &V) {
   std::vector<TokenEdit> Edits;
+  const Code Inner = c::hole(0);
   for (const auto &[Call, Callee] : V.Enters) {
     std::string Name = Names.FunctionName(Callee.first, Callee.second);
     if (Name.empty())
@@ -121,10 +111,10 @@ StatementText::editsOf(const Evaluation &V) {
       problem("a call has no tokens of its own", Call->getBeginLoc());
       continue;
     }
-    Edits.push_back({R, [Name](Pieces) { return Pieces{Piece::text(Name)}; }});
+    Edits.push_back({R, Name});
   }
   for (const Edge *E : V.Cuts) {
-    std::string Operands;
+    Codes Operands;
     const auto *Node = dyn_cast_or_null<Expr>(E->Op.Node);
     if (!Node || E->Op.K == Operation::Kind::Declare)
       continue; // stands as a statement
@@ -134,41 +124,44 @@ StatementText::editsOf(const Evaluation &V) {
     }
     Result.UsesCut = true;
     // A call that returns nothing can stand behind a comma as well.
-    Edits.push_back(
-        {RangeOf.of(Node), between("(" + Operands + Names.Cut + ", ", ")")});
+    Operands.append({Names.Cut, Inner});
+    Edits.push_back({RangeOf.of(Node), c::parens(c::list(Operands))});
   }
   for (const Edge *E : V.CutOutcomes) {
     const auto *Atom = cast<Expr>(E->Op.Node);
     Result.UsesCut = true;
-    std::string Behind = E->Op.Truth ? ") && (" + Names.Cut + ", 1))"
-                                     : ") || (" + Names.Cut + ", 0))";
     Edits.push_back(
-        {RangeOf.of(Atom->IgnoreParenImpCasts()), between("((", Behind)});
+        {RangeOf.of(Atom->IgnoreParenImpCasts()),
+         c::quote(E->Op.Truth ? "(($0) && ($1, 1))" : "(($0) || ($1, 0))",
+                  Inner, Names.Cut)});
   }
   for (const auto &[Atom, States] : V.Marks) {
     Result.UsesState = true;
     // The outcome that is missing is cut, or leads on without a test.
     auto Say = [&, &States = States](bool Truth) {
       auto S = States.find(Truth);
-      std::string Value = Truth ? "1" : "0";
-      return S == States.end()
-                 ? Value
-                 : "(" + Names.State + " = " + std::to_string(S->second) +
-                       ", " + Value + ")";
+      return S == States.end() ? Code(int(Truth))
+                               : c::quote("($0 = $1, $2)", Names.State,
+                                          S->second, int(Truth));
     };
-    std::string Behind = ") ? " + Say(true) + " : " + Say(false) + ")";
     Edits.push_back(
-        {RangeOf.of(Atom->IgnoreParenImpCasts()), between("((", Behind)});
+        {RangeOf.of(Atom->IgnoreParenImpCasts()),
+         c::quote("(($0) ? $1 : $2)", Inner, Say(true), Say(false))});
   }
   return Edits;
 }
 
+ResidualCode StatementText::added(const Code &Statement, ResidualCode::Kind K) {
+  ResidualCode Out;
+  Out.K = K;
+  Out.Head = Statement;
+  return Out;
+}
+
 ResidualCode StatementText::cut() {
   Result.UsesCut = true;
-  ResidualCode Out;
-  Out.K = ResidualCode::Kind::Ends;
+  ResidualCode Out = added(c::statement(Names.Cut), ResidualCode::Kind::Ends);
   Out.IsCut = true;
-  Out.Head = {Piece::text(Names.Cut + ";")};
   return Out;
 }
 
@@ -179,35 +172,31 @@ ResidualCode StatementText::label(CodeLabel L) {
   return Out;
 }
 
+Code StatementText::evaluated(TokenRange R, const Evaluation *V) {
+  return edited(R, V ? editsOf(*V) : std::vector<TokenEdit>());
+}
+
 ResidualCode StatementText::text(TokenRange R, const Evaluation *V,
-                                 const std::string &Before,
-                                 const std::string &After, const Stmt *Around) {
-  ResidualCode Out;
+                                 const char *Form, const Stmt *Around) {
+  ResidualCode Out = added(c::statements(Form, evaluated(R, V)));
   if (!R.empty())
-    Out.Head.push_back(Around ? lineOf(Around) : Piece::lineOf(R.Begin));
-  if (!Before.empty())
-    Out.Head.push_back(Piece::text(Before));
-  append(Out.Head, edited(R, V ? editsOf(*V) : std::vector<TokenEdit>()));
-  if (!After.empty())
-    Out.Head.push_back(Piece::text(After));
+    Out.Line = Around ? lineOf(Around) : c::lineOf(R.Begin);
   return Out;
 }
 
-Pieces StatementText::header(const Stmt *Whole, const Expr *Cond,
-                             const Evaluation &V, const char *Before,
-                             const char *After) {
-  Pieces Head = {lineOf(Whole), Piece::text(Before)};
-  append(Head, edited(RangeOf.of(Cond), editsOf(V)));
-  Head.push_back(Piece::text(After));
-  return Head;
+void StatementText::header(ResidualCode &Into, const Stmt *Whole,
+                           const Expr *Cond, const Evaluation &V,
+                           const char *Form) {
+  Into.Line = lineOf(Whole);
+  Into.Head = c::quote(Form, evaluated(RangeOf.of(Cond), &V));
 }
 
 ResidualCode StatementText::branch(const Expr *Cond, const Stmt *Whole,
                                    const Evaluation &V) {
   ResidualCode Out;
   Out.K = ResidualCode::Kind::If;
-  Out.Head = header(Whole, Cond, V, "if (", ")");
-  Out.Negated = header(Whole, Cond, V, "if (!(", "))");
+  header(Out, Whole, Cond, V, "if ($0)");
+  Out.Negated = c::quote("if (!($0))", evaluated(RangeOf.of(Cond), &V));
   return Out;
 }
 

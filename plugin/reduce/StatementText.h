@@ -30,35 +30,35 @@ public:
   ResidualCode cut();
   /// A label.
   static ResidualCode label(CodeLabel L);
-  /// The tokens of R as V evaluates them (null: as they are), between two
-  /// texts, on their own line or on that of Around.
-  ResidualCode text(TokenRange R, const Evaluation *V,
-                    const std::string &Before = "",
-                    const std::string &After = "",
+  /// A statement that the program has not.
+  static ResidualCode added(const Code &Statement,
+                            ResidualCode::Kind K = ResidualCode::Kind::Text);
+  /// The tokens of R as V evaluates them (null: as they are).
+  Code evaluated(TokenRange R, const Evaluation *V);
+  /// The same as `$0` of Form, on their own line or on that of Around.
+  ResidualCode text(TokenRange R, const Evaluation *V, const char *Form = "$0",
                     const clang::Stmt *Around = nullptr);
-  /// `while (…)` and its like: Cond between two texts, on the line of Whole.
-  Pieces header(const clang::Stmt *Whole, const clang::Expr *Cond,
-                const Evaluation &V, const char *Before, const char *After);
+  /// Gives Into its head, `while (…)` or its like: Cond in Form, on the line of Whole.
+  void header(ResidualCode &Into, const clang::Stmt *Whole,
+              const clang::Expr *Cond, const Evaluation &V, const char *Form);
   /// `if (…)` with the condition in both senses.
   ResidualCode branch(const clang::Expr *Cond, const clang::Stmt *Whole,
                       const Evaluation &V);
   /// The line of S.
-  Piece lineOf(const clang::Stmt *S) {
-    return Piece::lineOf(RangeOf.of(S).Begin);
-  }
-  std::string tokens(const clang::Stmt *S);
-  /// Appends the operands of a step to Text, evaluated for nothing but what
-  /// goes wrong in them, each with a comma. False if they have effects.
-  bool operandsOf(const Edge &E, std::string &Text);
+  Code lineOf(const clang::Stmt *S) { return c::lineOf(RangeOf.of(S).Begin); }
+  Code tokens(const clang::Stmt *S);
+  /// Appends the operands of a step to Steps, evaluated for nothing but what
+  /// goes wrong in them. False if they have effects.
+  bool operandsOf(const Edge &E, Codes &Steps);
   /// Notes the first problem.
   void problem(const char *Why, clang::SourceLocation At);
 
 private:
   struct TokenEdit {
     TokenRange R;
-    std::function<Pieces(Pieces Inner)> Make;
+    Code Template; ///< its hole is what R is without it
   };
-  Pieces edited(TokenRange R, std::vector<TokenEdit> Edits);
+  Code edited(TokenRange R, std::vector<TokenEdit> Edits);
   /// The edits of an evaluation within its text.
   std::vector<TokenEdit> editsOf(const Evaluation &V);
 

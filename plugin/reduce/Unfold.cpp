@@ -10,6 +10,8 @@ using namespace clang;
 namespace transver {
 namespace {
 
+constexpr unsigned MostChains = 100000;
+
 /// What makes a function's text more than statements and jumps between them.
 const char *whyNotPlain(const Stmt *S, SourceLocation &Where) {
   if (!S)
@@ -55,7 +57,7 @@ const char *whyNotPlain(const Stmt *S, SourceLocation &Where) {
 
 } // namespace
 
-Unfolded Unfolder::run() {
+Unfolded Unfolder::run(State Entry, StringRef LabelStem) {
   SourceLocation At;
   if (const char *Why = whyNotPlain(F.getBody(), At))
     Text.problem(Why, At);
@@ -64,126 +66,23 @@ Unfolded Unfolder::run() {
       Text.problem("bounds of parameters are not unfolded", P->getLocation());
   if (Result.Problem)
     return std::move(Result);
-  HandsBack = Names.HandsBack(I, Entry);
   Copy Root;
   CodeList All;
-  State S = Product.after(Entry, I, C.Locations[C.Entry].Out.front());
+  State S = Places.after(Entry, C.Locations[C.Entry].Out.front());
   if (S == Residual::Cut) {
     All.push_back(Text.cut());
   } else {
     chain(Root, {F.getBody(), ControlPoint::Kind::Before}, S, All, {});
     finish(Root, All);
   }
-  All.push_back(StatementText::label(EndLabel));
+  All.push_back(StatementText::label(Jumps::EndLabel));
   // Behind a cut, or a callee that ends in one, nothing happens, but a
   // compiler does not know that, and asks for a value to return.
-  if (!F.getReturnType()->isVoidType() && !mentions(All, EndLabel) &&
-      mayFallOff(All)) {
-    ResidualCode Stay;
-    Stay.K = ResidualCode::Kind::Ends;
-    Stay.Head = {Piece::text("for (;;) ;")};
-    All.push_back(Stay);
-  }
-  writeCode(All, Names.LabelStem, Result.Body);
+  if (!F.getReturnType()->isVoidType() && !mentions(All, Jumps::EndLabel) &&
+      mayFallOff(All))
+    All.push_back(StatementText::added("for (;;) ;", ResidualCode::Kind::Ends));
+  Result.Body = writeCode(All, LabelStem);
   return std::move(Result);
-}
-
-Unfolder::State Unfolder::normal(ControlPoint P, State S) {
-  auto Found = C.Places.find(P);
-  return Found == C.Places.end() ? S : Product.at(I, Entry, Found->second, S);
-}
-
-CodeLabel Unfolder::label(Copy &In, ControlPoint P, State S) {
-  auto [Known, New] = In.Labels.try_emplace({P, S}, NextLabel);
-  if (New) {
-    ++NextLabel;
-    In.Asked.push_back({P, S});
-    In.Waiting[P].push_back(S);
-  }
-  return Known->second;
-}
-
-CodeLabel Unfolder::target(Copy &In, ControlPoint P, State S) {
-  S = normal(P, S);
-  const DeclStmt *Region = Where.regionOf(P);
-  // The copy that is open here and has the place, or is around it.
-  Copy *At = &In;
-  auto Contains = [&](const DeclStmt *Outer) {
-    for (const DeclStmt *R = Region;; R = Where.around(R)) {
-      if (R == Outer)
-        return true;
-      if (!R)
-        return false;
-    }
-  };
-  while (!Contains(At->Region))
-    At = At->Outer;
-  // Regions between, from the outside in, are entered by a jump.
-  std::vector<const DeclStmt *> Between;
-  for (const DeclStmt *R = Region; R != At->Region; R = Where.around(R))
-    Between.push_back(R);
-  for (const DeclStmt *R : llvm::reverse(Between)) {
-    std::vector<std::unique_ptr<Copy>> &Inner = At->Entered[R];
-    if (Inner.empty() || Inner.back()->IsFinished) {
-      Inner.push_back(std::make_unique<Copy>());
-      Inner.back()->Region = R;
-      Inner.back()->Outer = At;
-    }
-    At = Inner.back().get();
-  }
-  return label(*At, P, S);
-}
-
-ResidualCode Unfolder::jump(Copy &In, ControlPoint P, State S) {
-  ResidualCode G;
-  G.K = ResidualCode::Kind::Goto;
-  G.Target = target(In, P, S);
-  return G;
-}
-
-Unfolder::State Unfolder::goOn(const Evaluation::End &End, ControlPoint P,
-                               Copy &In, CodeList &Out) {
-  if (!End.isReached())
-    return Residual::Cut;
-  if (!End.isDynamic()) {
-    State Only = End.States.begin()->second;
-    if (Only == Residual::Cut)
-      Out.push_back(Text.cut());
-    return Only;
-  }
-  if (!P.S && P.K == ControlPoint::Kind::Before) {
-    Text.problem("an operand comes back in several states", F.getLocation());
-    return Residual::Cut;
-  }
-  // States that become the same need no test.
-  std::map<State, std::vector<State>> ByState;
-  for (const auto &[Variable, S] : End.States)
-    ByState[S == Residual::Cut ? S : normal(P, S)].push_back(Variable);
-  Result.UsesState |= ByState.size() > 1;
-  for (auto At = ByState.begin(); std::next(At) != ByState.end(); ++At) {
-    ResidualCode If;
-    If.K = ResidualCode::Kind::If;
-    std::string Test;
-    for (State V : At->second)
-      Test += (Test.empty() ? "" : " || ") + Names.State +
-              " == " + std::to_string(V);
-    If.Head = {Piece::text("if (" + Test + ")")};
-    If.Negated = {Piece::text("if (!(" + Test + "))")};
-    If.First.push_back(At->first == Residual::Cut ? Text.cut()
-                                                  : jump(In, P, At->first));
-    Out.push_back(std::move(If));
-  }
-  State Last = ByState.rbegin()->first;
-  if (Last == Residual::Cut)
-    Out.push_back(Text.cut());
-  return Last;
-}
-
-void Unfolder::leave(const Evaluation::End &End, ControlPoint P, Copy &In,
-                     CodeList &Out) {
-  State S = goOn(End, P, In, Out);
-  if (S != Residual::Cut)
-    Out.push_back(jump(In, P, S));
 }
 
 void Unfolder::chain(Copy &In, ControlPoint P, State S, CodeList &Out,
@@ -191,13 +90,13 @@ void Unfolder::chain(Copy &In, ControlPoint P, State S, CodeList &Out,
   for (;;) {
     if (Result.Problem)
       return;
-    S = normal(P, S);
+    S = Places.normal(P, S);
     if (Stop.count(P) || Where.regionOf(P) != In.Region ||
         In.Written.count({P, S})) {
-      Out.push_back(jump(In, P, S));
+      Out.push_back(Places.jump(In, P, S));
       return;
     }
-    CodeLabel Here = label(In, P, S);
+    CodeLabel Here = Places.label(In, P, S);
     In.Written.insert({P, S});
     Out.push_back(StatementText::label(Here));
     if (!step(In, P, S, Out, Stop))
@@ -209,15 +108,15 @@ bool Unfolder::step(Copy &In, ControlPoint &P, State &S, CodeList &Out,
                     const Stops &Stop) {
   switch (P.K) {
   case ControlPoint::Kind::End:
-    return fallOff(S, Out);
+    return Simple.fallOff(S, Out);
   case ControlPoint::Kind::Head:
     return loop(In, P, S, Out, Stop);
   case ControlPoint::Kind::Increment: {
     const auto *For = cast<ForStmt>(P.S);
-    const Evaluation &V = evaluate(For->getInc(), For, false, S);
-    Out.push_back(Text.text(RangeOf.of(For->getInc()), &V, "", ";", For));
+    const Evaluation &V = Simple.evaluate(For->getInc(), For, false, S);
+    Out.push_back(Text.text(RangeOf.of(For->getInc()), &V, "$0;", For));
     P = {For, ControlPoint::Kind::Head};
-    S = goOn(V.Ends[0], P, In, Out);
+    S = Simple.goOn(V.Ends[0], P, In, Out);
     return S != Residual::Cut;
   }
   case ControlPoint::Kind::Condition: {
@@ -226,76 +125,18 @@ bool Unfolder::step(Copy &In, ControlPoint &P, State &S, CodeList &Out,
     condition(
         Do->getCond(), Do, S, In, Out,
         [&](State T, CodeList &List) {
-          List.push_back(jump(In, {Do, ControlPoint::Kind::Head}, T));
+          List.push_back(Places.jump(In, {Do, ControlPoint::Kind::Head}, T));
         },
-        [&](State T, CodeList &List) { List.push_back(jump(In, Next, T)); },
+        [&](State T, CodeList &List) {
+          List.push_back(Places.jump(In, Next, T));
+        },
         {Do, ControlPoint::Kind::Head}, Next);
-    return continueAt(In, Next, P, S, Stop);
+    return Places.continueAt(In, Next, P, S, Stop);
   }
   case ControlPoint::Kind::Before:
     return statement(In, P, S, Out, Stop);
   }
   return false;
-}
-
-bool Unfolder::continueAt(Copy &In, ControlPoint Next, ControlPoint &P,
-                          State &S, const Stops &Stop) {
-  if (Stop.count(Next) || Where.regionOf(Next) != In.Region)
-    return false;
-  const std::optional<State> Asked = takeAsked(In, Next);
-  if (!Asked)
-    return false;
-  P = Next;
-  S = *Asked;
-  return true;
-}
-
-bool Unfolder::fallOff(State S, CodeList &Out) {
-  handBack(S, Out);
-  ResidualCode G;
-  G.K = ResidualCode::Kind::Goto;
-  G.Target = EndLabel;
-  Out.push_back(G);
-  return false;
-}
-
-void Unfolder::handBack(State S, CodeList &Out) {
-  if (!HandsBack)
-    return;
-  Result.UsesState = true;
-  Out.emplace_back();
-  Out.back().Head = {
-      Piece::text(Names.State + " = " +
-                  std::to_string(Product.at(I, Entry, C.Exit, S)) + ";")};
-}
-
-const Evaluation &Unfolder::evaluate(const Expr *E, const Stmt *Whole,
-                                     bool IsCondition, State S) {
-  const Evaluation &V = Eval.of(E, Whole, IsCondition, S);
-  if (!V.Problem || IsCondition)
-    return V;
-  const Evaluation &Marked = Eval.of(E, Whole, IsCondition, S, true);
-  if (Marked.Problem)
-    Text.problem(V.Problem, E ? E->getBeginLoc() : Whole->getBeginLoc());
-  return Marked;
-}
-
-std::optional<Unfolder::State> Unfolder::takeAsked(Copy &In, ControlPoint P) {
-  for (std::deque<State> &Waiting = In.Waiting[P]; !Waiting.empty();) {
-    const State S = Waiting.front();
-    Waiting.pop_front();
-    if (!In.Written.count({P, S}))
-      return S;
-  }
-  return std::nullopt;
-}
-
-void Unfolder::countStatics(const DeclStmt *D) {
-  for (const Decl *One : D->decls())
-    if (const auto *Variable = dyn_cast<VarDecl>(One))
-      if (Variable->isStaticLocal() && ++StaticCopies[Variable] > 1)
-        Text.problem("a static variable would become several",
-                     Variable->getLocation());
 }
 
 void Unfolder::finish(Copy &In, CodeList &Out) {
@@ -319,7 +160,7 @@ void Unfolder::finish(Copy &In, CodeList &Out) {
       if (Copies.back()->IsFinished)
         continue;
       Copy &Inner = *Copies.back();
-      countStatics(D);
+      Simple.countStatics(D);
       ResidualCode Block;
       Block.K = ResidualCode::Kind::Block;
       Block.Compound = Where.parent(D);
@@ -335,7 +176,8 @@ void Unfolder::finish(Copy &In, CodeList &Out) {
 Unfolded unfold(UnitCFAs &Unit, ProgramSteps &Steps, Residual &Product,
                 const TokenBuffer &Tokens, Ranges &RangeOf, unsigned I,
                 Residual::State Entry, const UnfoldNames &Names) {
-  return Unfolder(Unit, Steps, Product, Tokens, RangeOf, I, Entry, Names).run();
+  return Unfolder(Unit, Steps, Product, Tokens, RangeOf, I, Entry, Names)
+      .run(Entry, Names.LabelStem);
 }
 
 } // namespace transver

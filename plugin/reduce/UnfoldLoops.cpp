@@ -7,6 +7,16 @@ using namespace clang;
 
 namespace transver {
 
+constexpr unsigned MostNesting = 30;
+
+static bool isLabelOf(const SwitchCase *C, const SwitchStmt *S) {
+  for (const SwitchCase *Own = S->getSwitchCaseList(); Own;
+       Own = Own->getNextSwitchCase())
+    if (Own == C)
+      return true;
+  return false;
+}
+
 bool Unfolder::loop(Copy &In, ControlPoint &P, State &S, CodeList &Out,
                     const Stops &Stop) {
   const Stmt *Loop = P.S;
@@ -27,18 +37,20 @@ bool Unfolder::loop(Copy &In, ControlPoint &P, State &S, CodeList &Out,
   Stops Own = Stop;
   Own.insert(Head);
   Own.insert(Next);
-  CodeLabel Again = label(In, Head, Here);
-  const Evaluation *V = Cond ? &evaluate(Cond, Loop, true, S) : nullptr;
+  CodeLabel Again = Places.label(In, Head, Here);
+  const Evaluation *V = Cond ? &Simple.evaluate(Cond, Loop, true, S) : nullptr;
   if (V && V->Problem) {
     condition(
         Cond, Loop, S, In, Out,
         [&](State T, CodeList &List) { chain(In, First, T, List, Own); },
-        [&](State T, CodeList &List) { List.push_back(jump(In, Next, T)); },
+        [&](State T, CodeList &List) {
+          List.push_back(Places.jump(In, Next, T));
+        },
         First, Next);
-    return continueAt(In, Next, P, S, Stop);
+    return Places.continueAt(In, Next, P, S, Stop);
   }
   CodeList Round;
-  State Inside = V ? goOn(V->Ends[0], First, In, Round) : S;
+  State Inside = V ? Simple.goOn(V->Ends[0], First, In, Round) : S;
   if (Inside != Residual::Cut &&
       !(Cond && settles(In, Loop, Cond, First, Inside, Here, Round, Own)))
     chain(In, First, Inside, Round, Own);
@@ -46,18 +58,18 @@ bool Unfolder::loop(Copy &In, ControlPoint &P, State &S, CodeList &Out,
   // Behind the loop, if the condition is what ends it.
   auto Leave = [&](CodeList &List) {
     if (V)
-      leave(V->Ends[1], Next, In, List);
+      Simple.leave(V->Ends[1], Next, In, List);
   };
   if (!Returns) {
     if (!Cond) {
       append(Out, std::move(Round));
-      return continueAt(In, Next, P, S, Stop);
+      return Places.continueAt(In, Next, P, S, Stop);
     }
     // The next round, unfolded as well, follows this one.
     Stops Behind = Stop;
     Behind.insert(Next);
     if (Nesting < MostNesting)
-      while (const std::optional<State> T = takeAsked(In, Head)) {
+      while (const std::optional<State> T = In.takeAsked(Head)) {
         ++Nesting;
         chain(In, Head, *T, Round, Behind);
         --Nesting;
@@ -66,35 +78,37 @@ bool Unfolder::loop(Copy &In, ControlPoint &P, State &S, CodeList &Out,
     If.First = std::move(Round);
     Leave(If.Second);
     Out.push_back(std::move(If));
-    return continueAt(In, Next, P, S, Stop);
+    return Places.continueAt(In, Next, P, S, Stop);
   }
   ResidualCode While;
   While.K = ResidualCode::Kind::While;
   While.Target = Again;
   While.First = std::move(Round);
-  While.Head = Cond ? Text.header(Loop, Cond, *V, "while (", ")")
-                    : Pieces{Text.lineOf(Loop), Piece::text("for (;;)")};
+  While.Line = Text.lineOf(Loop);
+  While.Head = Cond
+                   ? c::quote("while ($0)", Text.evaluated(RangeOf.of(Cond), V))
+                   : "for (;;)";
   Out.push_back(std::move(While));
   Leave(Out);
-  return continueAt(In, Next, P, S, Stop);
+  return Places.continueAt(In, Next, P, S, Stop);
 }
 
 bool Unfolder::settles(Copy &In, const Stmt *Loop, const Expr *Cond,
                        ControlPoint First, State Inside, State Here,
                        CodeList &Round, const Stops &Own) {
   ControlPoint Head = {Loop, ControlPoint::Kind::Head};
-  Inside = normal(First, Inside);
+  Inside = Places.normal(First, Inside);
   if (Inside == Here || In.Written.count({First, Inside}) ||
-      In.Written.count({Head, Inside}) || normal(Head, Inside) != Inside)
+      In.Written.count({Head, Inside}) || Places.normal(Head, Inside) != Inside)
     return false;
   const Evaluation &V = Eval.of(Cond, Loop, true, Inside);
   if (V.Problem || V.Ends[0].isDynamic() || !V.Ends[0].isReached() ||
       V.Ends[0].isCut() ||
-      normal(First, V.Ends[0].States.begin()->second) != Inside)
+      Places.normal(First, V.Ends[0].States.begin()->second) != Inside)
     return false;
   ResidualCode Do;
   Do.K = ResidualCode::Kind::Do;
-  Do.Target = label(In, Head, Inside);
+  Do.Target = Places.label(In, Head, Inside);
   chain(In, First, Inside, Do.First, Own);
   if (!mentions(Do.First, Do.Target)) {
     append(Round, std::move(Do.First));
@@ -102,9 +116,9 @@ bool Unfolder::settles(Copy &In, const Stmt *Loop, const Expr *Cond,
   }
   In.Written.insert({Head, Inside});
   Do.First.push_back(StatementText::label(Do.Target));
-  Do.Head = Text.header(Loop, Cond, V, "while (", ");");
+  Text.header(Do, Loop, Cond, V, "while ($0);");
   Round.push_back(std::move(Do));
-  leave(V.Ends[1], Where.behind(Loop), In, Round);
+  Simple.leave(V.Ends[1], Where.behind(Loop), In, Round);
   return true;
 }
 
@@ -113,7 +127,7 @@ bool Unfolder::doLoop(Copy &In, const DoStmt *Do, ControlPoint &P, State &S,
   ControlPoint Head = P, Next = Where.behind(Do),
                Test = {Do, ControlPoint::Kind::Condition};
   State Here = S;
-  label(In, Head, Here);
+  Places.label(In, Head, Here);
   Stops Own = Stop;
   Own.insert(Head);
   Own.insert(Test);
@@ -128,33 +142,34 @@ bool Unfolder::doLoop(Copy &In, const DoStmt *Do, ControlPoint &P, State &S,
       Asked.insert(T);
   if (Asked.size() == 1) {
     State At = *Asked.begin();
-    const Evaluation &V = evaluate(Do->getCond(), Do, true, At);
-    bool ComesBack = !V.Problem && V.Ends[0].isReached() &&
-                     !V.Ends[0].isDynamic() && !V.Ends[0].isCut() &&
-                     normal(Head, V.Ends[0].States.begin()->second) == Here;
+    const Evaluation &V = Simple.evaluate(Do->getCond(), Do, true, At);
+    bool ComesBack =
+        !V.Problem && V.Ends[0].isReached() && !V.Ends[0].isDynamic() &&
+        !V.Ends[0].isCut() &&
+        Places.normal(Head, V.Ends[0].States.begin()->second) == Here;
     if (ComesBack) {
       ResidualCode Loop;
       Loop.K = ResidualCode::Kind::Do;
-      Loop.Target = label(In, Test, At);
+      Loop.Target = Places.label(In, Test, At);
       In.Written.insert({Test, At});
       Loop.First = std::move(Round);
       Loop.First.push_back(StatementText::label(Loop.Target));
-      Loop.Head = Text.header(Do->getCond(), Do->getCond(), V, "while (", ");");
+      Text.header(Loop, Do->getCond(), Do->getCond(), V, "while ($0);");
       Out.push_back(std::move(Loop));
-      leave(V.Ends[1], Next, In, Out);
-      return continueAt(In, Next, P, S, Stop);
+      Simple.leave(V.Ends[1], Next, In, Out);
+      return Places.continueAt(In, Next, P, S, Stop);
     }
   }
   append(Out, std::move(Round));
-  if (continueAt(In, Test, P, S, Stop))
+  if (Places.continueAt(In, Test, P, S, Stop))
     return true;
-  return continueAt(In, Next, P, S, Stop);
+  return Places.continueAt(In, Next, P, S, Stop);
 }
 
 bool Unfolder::switchStatement(Copy &In, const SwitchStmt *S, ControlPoint &P,
                                State &From, CodeList &Out, const Stops &Stop) {
   ControlPoint Next = Where.behind(S);
-  const Evaluation &V = evaluate(S->getCond(), S, false, From);
+  const Evaluation &V = Simple.evaluate(S->getCond(), S, false, From);
   if (Result.Problem)
     return false;
   const Evaluation::End &End = V.Ends[0];
@@ -167,27 +182,27 @@ bool Unfolder::switchStatement(Copy &In, const SwitchStmt *S, ControlPoint &P,
   const size_t Before = In.Asked.size();
   ResidualCode Switch;
   Switch.K = ResidualCode::Kind::Switch;
-  Switch.Head = Text.header(S, S->getCond(), V, "switch (", ")");
+  Text.header(Switch, S, S->getCond(), V, "switch ($0)");
   for (EdgeId Id = 0; Id < C.Edges.size(); ++Id) {
     const Edge &E = C.Edges[Id];
     if (E.Op.K != Operation::Kind::Assume || E.Op.Node != S)
       continue;
-    State T = Product.after(At, I, Id);
+    State T = Places.after(At, Id);
     CodeList Then;
     if (T == Residual::Cut)
       Then.push_back(Text.cut());
     else
-      Then.push_back(
-          jump(In,
-               E.Op.Case ? ControlPoint{E.Op.Case, ControlPoint::Kind::Before}
-                         : Next,
-               T));
-    std::string Label = "default";
-    if (const auto *Case = dyn_cast_or_null<CaseStmt>(E.Op.Case)) {
-      Label = "case " + Text.tokens(Case->getLHS());
-      if (Case->getRHS())
-        Label += " ... " + Text.tokens(Case->getRHS());
-    }
+      Then.push_back(Places.jump(
+          In,
+          E.Op.Case ? ControlPoint{E.Op.Case, ControlPoint::Kind::Before}
+                    : Next,
+          T));
+    Code Label = "default";
+    if (const auto *Case = dyn_cast_or_null<CaseStmt>(E.Op.Case))
+      Label = Case->getRHS()
+                  ? c::quote("case $0 ... $1", Text.tokens(Case->getLHS()),
+                             Text.tokens(Case->getRHS()))
+                  : c::quote("case $0", Text.tokens(Case->getLHS()));
     Switch.Cases.push_back({Label, std::move(Then)});
   }
   Out.push_back(std::move(Switch));
@@ -201,15 +216,7 @@ bool Unfolder::switchStatement(Copy &In, const SwitchStmt *S, ControlPoint &P,
         !In.Written.count({First, T}) && isLabelOf(Case, S))
       chain(In, First, T, Out, Own);
   }
-  return continueAt(In, Next, P, From, Stop);
-}
-
-bool Unfolder::isLabelOf(const SwitchCase *C, const SwitchStmt *S) {
-  for (const SwitchCase *Own = S->getSwitchCaseList(); Own;
-       Own = Own->getNextSwitchCase())
-    if (Own == C)
-      return true;
-  return false;
+  return Places.continueAt(In, Next, P, From, Stop);
 }
 
 } // namespace transver

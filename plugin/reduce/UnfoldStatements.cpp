@@ -1,7 +1,6 @@
 //===- UnfoldStatements.cpp - Statements in one state ---------------------===//
 
 #include "reduce/Unfolder.h"
-#include "support/Types.h"
 #include "llvm/ADT/STLExtras.h"
 
 using namespace clang;
@@ -11,7 +10,7 @@ namespace transver {
 void Unfolder::condition(const Expr *E, const Stmt *Whole, State S, Copy &In,
                          CodeList &Out, const GoOn &True, const GoOn &False,
                          ControlPoint IfTrue, ControlPoint IfFalse) {
-  const Evaluation *V = &evaluate(E, Whole, true, S);
+  const Evaluation *V = &Simple.evaluate(E, Whole, true, S);
   const Expr *Plain = E->IgnoreParenImpCasts();
   const auto *U = dyn_cast<UnaryOperator>(Plain);
   const auto *B = dyn_cast<BinaryOperator>(Plain);
@@ -38,7 +37,7 @@ void Unfolder::condition(const Expr *E, const Stmt *Whole, State S, Copy &In,
   ResidualCode If = Text.branch(E, Whole, *V);
   for (int End = 0; End < 2; ++End) {
     CodeList &List = End == 0 ? If.First : If.Second;
-    State T = goOn(V->Ends[End], End == 0 ? IfTrue : IfFalse, In, List);
+    State T = Simple.goOn(V->Ends[End], End == 0 ? IfTrue : IfFalse, In, List);
     if (T != Residual::Cut)
       (End == 0 ? True : False)(T, List);
   }
@@ -53,17 +52,17 @@ bool Unfolder::statement(Copy &In, ControlPoint &P, State &S, CodeList &Out,
     return true;
   };
   if (const auto *E = dyn_cast<Expr>(St)) {
-    const Evaluation &V = evaluate(E, E, false, S);
-    expression(E, V, Out);
+    const Evaluation &V = Simple.evaluate(E, E, false, S);
+    Simple.expression(E, V, Out);
     P = Where.behind(St);
-    S = goOn(V.Ends[0], P, In, Out);
+    S = Simple.goOn(V.Ends[0], P, In, Out);
     return S != Residual::Cut;
   }
   switch (St->getStmtClass()) {
   case Stmt::NullStmtClass:
     return Continue(Where.behind(St));
   case Stmt::LabelStmtClass:
-    S = Product.after(S, I, C.Locations[C.Places.at(P)].Out.front());
+    S = Places.after(S, C.Locations[C.Places.at(P)].Out.front());
     if (S == Residual::Cut) {
       Out.push_back(Text.cut());
       return false;
@@ -93,7 +92,7 @@ bool Unfolder::statement(Copy &In, ControlPoint &P, State &S, CodeList &Out,
   case Stmt::DeclStmtClass:
     return declaration(In, cast<DeclStmt>(St), P, S, Out, Stop);
   case Stmt::ReturnStmtClass:
-    returnStatement(cast<ReturnStmt>(St), S, Out);
+    Simple.returnStatement(cast<ReturnStmt>(St), S, Out);
     return false;
   case Stmt::IfStmtClass:
     return ifStatement(In, cast<IfStmt>(St), P, S, Out, Stop);
@@ -105,10 +104,10 @@ bool Unfolder::statement(Copy &In, ControlPoint &P, State &S, CodeList &Out,
     if (const auto *D = dyn_cast_or_null<DeclStmt>(For->getInit()))
       return declaration(In, D, P, S, Out, Stop);
     if (const auto *E = dyn_cast_or_null<Expr>(For->getInit())) {
-      const Evaluation &V = evaluate(E, For, false, S);
-      Out.push_back(Text.text(RangeOf.of(E), &V, "", ";", For));
+      const Evaluation &V = Simple.evaluate(E, For, false, S);
+      Out.push_back(Text.text(RangeOf.of(E), &V, "$0;", For));
       P = {For, ControlPoint::Kind::Head};
-      S = goOn(V.Ends[0], P, In, Out);
+      S = Simple.goOn(V.Ends[0], P, In, Out);
       return S != Residual::Cut;
     }
     return Continue({For, ControlPoint::Kind::Head});
@@ -116,14 +115,14 @@ bool Unfolder::statement(Copy &In, ControlPoint &P, State &S, CodeList &Out,
   case Stmt::SwitchStmtClass:
     return switchStatement(In, cast<SwitchStmt>(St), P, S, Out, Stop);
   case Stmt::GCCAsmStmtClass: {
-    const Evaluation &V = evaluate(nullptr, St, false, S);
+    const Evaluation &V = Simple.evaluate(nullptr, St, false, S);
     if (!V.Cuts.empty()) {
       Out.push_back(Text.cut());
       return false;
     }
     Out.push_back(Text.text(RangeOf.ofStatement(St), &V));
     P = Where.behind(St);
-    S = goOn(V.Ends[0], P, In, Out);
+    S = Simple.goOn(V.Ends[0], P, In, Out);
     return S != Residual::Cut;
   }
   default:
@@ -133,46 +132,16 @@ bool Unfolder::statement(Copy &In, ControlPoint &P, State &S, CodeList &Out,
   }
 }
 
-void Unfolder::expression(const Expr *E, const Evaluation &V, CodeList &Out) {
-  const auto *Root = E->IgnoreParenImpCasts();
-  for (const Edge *Cut : V.Cuts) {
-    if (Cut->Op.Node != Root)
-      continue;
-    std::string Operands;
-    const auto *B = dyn_cast<BinaryOperator>(Root);
-    if (Text.operandsOf(*Cut, Operands)) {
-      if (!Operands.empty()) {
-        TokenRange R = RangeOf.of(E);
-        ResidualCode T;
-        T.Head = {Piece::lineOf(R.Begin),
-                  Piece::text(StringRef(Operands).drop_back(2).str() + ";")};
-        Out.push_back(std::move(T));
-      }
-      Out.push_back(Text.cut());
-      return;
-    }
-    // The value with its effects, for nothing.
-    if (B && isPure(B->getLHS())) {
-      Evaluation Rest = V;
-      Rest.Cuts.clear();
-      Out.push_back(Text.text(RangeOf.of(B->getRHS()), &Rest, "(void)(", ");"));
-      Out.push_back(Text.cut());
-      return;
-    }
-  }
-  Out.push_back(Text.text(RangeOf.ofStatement(E), &V));
-}
-
 bool Unfolder::declaration(Copy &In, const DeclStmt *D, ControlPoint &P,
                            State &S, CodeList &Out, const Stops &Stop) {
-  const Evaluation &V = evaluate(nullptr, D, false, S);
+  const Evaluation &V = Simple.evaluate(nullptr, D, false, S);
   const Stmt *Parent = Where.parent(D);
   if (!isa<CompoundStmt>(Parent) && !isa<ForStmt>(Parent))
     Text.problem("a declaration with a label cannot be unfolded",
                  D->getBeginLoc());
   if (Result.Problem)
     return false;
-  countStatics(D);
+  Simple.countStatics(D);
   Copy Inner;
   Inner.Region = D;
   Inner.Outer = &In;
@@ -190,7 +159,7 @@ bool Unfolder::declaration(Copy &In, const DeclStmt *D, ControlPoint &P,
       R.End = Own.End;
   }
   bool Shortened = R.End != RangeOf.ofStatement(D).End;
-  Block.First.push_back(Text.text(R, &V, "", Shortened ? ";" : "",
+  Block.First.push_back(Text.text(R, &V, Shortened ? "$0;" : "$0",
                                   isa<ForStmt>(Parent) ? Parent : nullptr));
   bool CutsDeclared = llvm::any_of(V.Cuts, [](const Edge *E) {
     return E->Op.K == Operation::Kind::Declare;
@@ -200,78 +169,13 @@ bool Unfolder::declaration(Copy &In, const DeclStmt *D, ControlPoint &P,
     Out.push_back(std::move(Block));
     return false;
   }
-  State T = goOn(V.Ends[0], Next, Inner, Block.First);
+  State T = Simple.goOn(V.Ends[0], Next, Inner, Block.First);
   if (T != Residual::Cut)
     chain(Inner, Next, T, Block.First, Stop);
   finish(Inner, Block.First);
   Out.push_back(std::move(Block));
   // Control can leave the region for behind its block.
-  return continueAt(In, Where.behind(Parent), P, S, Stop);
-}
-
-void Unfolder::returnStatement(const ReturnStmt *R, State S, CodeList &Out) {
-  const Evaluation &V = evaluate(nullptr, R, false, S);
-  if (Result.Problem)
-    return;
-  TokenRange Whole = RangeOf.ofStatement(R);
-  const Expr *Value = R->getRetValue();
-  if (V.CutsReturn) {
-    if (Value &&
-        !(isPure(Value) && isa<IntegerLiteral>(Value->IgnoreParenImpCasts())))
-      Out.push_back(Text.text(RangeOf.of(Value), &V, "(void)(", ");"));
-    Out.push_back(Text.cut());
-    return;
-  }
-  const Evaluation::End &End = V.Ends[0];
-  // What the callee has said is what is to be said.
-  bool IsSame = End.isDynamic();
-  for (const auto &[Variable, To] : End.States)
-    IsSame &= Variable == Product.at(I, Entry, C.Exit, To);
-  if (!HandsBack || IsSame || !End.isReached()) {
-    ResidualCode T = Text.text(Whole, &V);
-    T.K = ResidualCode::Kind::Ends;
-    Out.push_back(std::move(T));
-    return;
-  }
-  bool Calls = Value && !isPure(Value);
-  std::string Temporary;
-  if (Calls && !F.getReturnType()->isVoidType()) {
-    Temporary = Names.Temporary();
-    QualType Type = F.getReturnType().getUnqualifiedType();
-    std::string Declared = Temporary;
-    Type.getAsStringInternal(Declared, Unit.Context.getPrintingPolicy());
-    bool IsComma = isComma(*Value);
-    Out.push_back(Text.text(RangeOf.of(Value), &V,
-                            "{ " + Declared + (IsComma ? " = (" : " = "),
-                            IsComma ? ");" : ";"));
-  } else if (Calls) {
-    Out.push_back(Text.text(RangeOf.of(Value), &V, "", ";"));
-  }
-  if (!End.isDynamic()) {
-    handBack(End.States.begin()->second, Out);
-  } else {
-    Result.UsesState = true;
-    std::string Translation;
-    for (const auto &[Variable, To] : End.States) {
-      State Exit = Product.at(I, Entry, C.Exit, To);
-      Translation += (Translation.empty() ? "" : "else ") +
-                     ("if (" + Names.State + " == " + std::to_string(Variable) +
-                      ") " + Names.State + " = " + std::to_string(Exit) + "; ");
-    }
-    ResidualCode T;
-    T.Head = {Piece::text(Translation)};
-    Out.push_back(std::move(T));
-  }
-  ResidualCode T;
-  if (!Temporary.empty()) {
-    T.Head = {Piece::text("return " + Temporary + "; }")};
-  } else if (Calls) {
-    T.Head = {Piece::text("return;")};
-  } else {
-    T = Text.text(Whole, &V);
-  }
-  T.K = ResidualCode::Kind::Ends;
-  Out.push_back(std::move(T));
+  return Places.continueAt(In, Where.behind(Parent), P, S, Stop);
 }
 
 bool Unfolder::ifStatement(Copy &In, const IfStmt *S, ControlPoint &P,
@@ -290,10 +194,10 @@ bool Unfolder::ifStatement(Copy &In, const IfStmt *S, ControlPoint &P,
         if (S->getElse())
           chain(In, Else, T, List, Own);
         else
-          List.push_back(jump(In, Next, T));
+          List.push_back(Places.jump(In, Next, T));
       },
       Then, Else);
-  return continueAt(In, Next, P, From, Stop);
+  return Places.continueAt(In, Next, P, From, Stop);
 }
 
 } // namespace transver
