@@ -1,6 +1,7 @@
 //===- Invariants.cpp - The states at a loop's head, as C -----------------===//
 
 #include "shape/Invariants.h"
+#include "code/Code.h"
 #include "clang/Basic/TargetInfo.h"
 #include "llvm/ADT/StringExtras.h"
 #include <set>
@@ -26,18 +27,19 @@ static std::string compared(ArrayRef<std::pair<const VarDecl *, int64_t>> Sum,
   if (magnitude(Limit) > INT64_MAX ||
       (IsWide && !IsPlain && !Context.getTargetInfo().hasInt128Type()))
     return "";
-  llvm::SmallVector<std::string, 4> Sides[2];
+  Codes Sides[2];
   for (const auto &[V, Times] : Sum)
-    Sides[Times < 0].push_back(
-        (magnitude(Times) == 1 ? "" : llvm::itostr(magnitude(Times)) + " * ") +
-        (IsPlain  ? ""
-         : IsWide ? "(__int128)"
-                  : "(long long)") +
-        V->getNameAsString());
+    Sides[Times < 0].push_back(c::quote(
+        magnitude(Times) == 1 ? "$1$2" : "$0 * $1$2", int64_t(magnitude(Times)),
+        IsPlain  ? ""
+        : IsWide ? "(__int128)"
+                 : "(long long)",
+        V->getName()));
   if (Limit || Sides[1].empty())
-    Sides[Limit >= 0].push_back(llvm::itostr(magnitude(Limit)));
-  return llvm::join(Sides[0], " + ") + Relation.str() +
-         (Sides[1].empty() ? "0" : llvm::join(Sides[1], " + "));
+    Sides[Limit >= 0].push_back(int64_t(magnitude(Limit)));
+  return c::paste({c::list(Sides[0], " + "), Relation,
+                   Sides[1].empty() ? "0" : c::list(Sides[1], " + ")})
+      .str();
 }
 
 bool Invariants::Case::implies(const Case &Other) const {
@@ -127,7 +129,7 @@ void Invariants::tell(const Stmt *Loop, const OfLoop &Own, bool IsSupport) {
   for (const Case &Each : Own.Cases.size() > MostCases
                               ? ArrayRef<Case>(Own.All)
                               : ArrayRef<Case>(Own.Cases)) {
-    std::vector<std::string> Texts;
+    Codes Texts;
     for (const auto &Bound : Each.Bounds)
       if (Matters(Bound) && HasValue(Bound))
         Texts.push_back(
@@ -139,14 +141,13 @@ void Invariants::tell(const Stmt *Loop, const OfLoop &Own, bool IsSupport) {
       if (Is.Lo != Is.Hi)
         Texts.push_back(compared(Terms, " <= ", Is.Hi));
     }
-    llvm::erase_if(Texts, [](StringRef Text) { return Text.empty(); });
-    Cases.insert(llvm::join(Texts, " && "));
+    Cases.insert(c::list(Texts, " && ").str());
   }
+  Codes Any;
+  for (const std::string &Each : Cases)
+    Any.push_back(Cases.size() == 1 ? Each : c::parens(Each));
   if (!Cases.count(""))
-    Heads.addHolds(Loop,
-                   Cases.size() == 1 ? *Cases.begin()
-                                     : "(" + llvm::join(Cases, ") || (") + ")",
-                   IsSupport);
+    Heads.addHolds(Loop, c::list(Any, " || ").str(), IsSupport);
 }
 
 llvm::json::Array Invariants::conclude() {

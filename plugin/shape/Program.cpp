@@ -70,15 +70,11 @@ public:
       Values[V->getCanonicalDecl()].push_back(0);
     return true;
   }
-  bool VisitBinaryOperator(BinaryOperator *E) override {
-    if (E->isAssignmentOp())
-      note(nameOf(E->getLHS()),
-           E->isCompoundAssignmentOp() ? nullptr : E->getRHS());
-    return true;
-  }
-  bool VisitUnaryOperator(UnaryOperator *E) override {
-    if (E->isIncrementDecrementOp())
-      note(nameOf(E->getSubExpr()), nullptr);
+  bool VisitStmt(Stmt *S) override {
+    const auto *B = dyn_cast<BinaryOperator>(S);
+    if (const Expr *Target = targetOf(S))
+      note(nameOf(Target),
+           B && B->getOpcode() == BO_Assign ? B->getRHS() : nullptr);
     return true;
   }
 

@@ -1,6 +1,7 @@
 //===- Ranking.cpp - Why loops and recursions end -------------------------===//
 
 #include "shape/Ranking.h"
+#include "code/Code.h"
 #include "support/OfWorld.h"
 
 using namespace clang;
@@ -220,7 +221,7 @@ std::string Ranking::progressIn(const State &S) {
 /// That the measures of Order have moved on, the first one first, if C has words for them.
 void Ranking::tell(const Rounds &Of, ArrayRef<std::pair<StringRef, Move>> Order,
                    const Stmt *Loop, LoopHeads &Heads) {
-  std::string Text;
+  c::Code Text;
   std::vector<const VarDecl *> Roots;
   for (const auto &[Name, Way] : llvm::reverse(Order)) {
     const VarDecl *Root = Of.Names.lookup(Name.ltrim("(*").take_until(
@@ -228,13 +229,11 @@ void Ranking::tell(const Rounds &Of, ArrayRef<std::pair<StringRef, Move>> Order,
     if (!Root || Name.contains(' '))
       return;
     Roots.push_back(Root);
-    const auto Is = [&, Name = Name](StringRef Relation) {
-      return Name.str() + Relation.str() + earlier(Name);
-    };
-    Text = Is(Way == Falls ? " < " : " > ") +
-           (Text.empty() ? "" : " || (" + Is(" == ") + " && (" + Text + "))");
+    Text =
+        c::quote(Text.empty() ? "$0 $1 $2" : "$0 $1 $2 || ($0 == $2 && ($3))",
+                 Name, Way == Falls ? "<" : ">", earlier(Name), Text);
   }
-  Heads.setMoves(Loop, std::move(Text), Roots, /*IsSteady=*/false);
+  Heads.setMoves(Loop, Text.str(), Roots, /*IsSteady=*/false);
 }
 
 void Ranking::conclude(LoopHeads *Told) {

@@ -1,6 +1,7 @@
 //===- Heads.cpp - What a proof says of loops, as C -----------------------===//
 
 #include "support/Heads.h"
+#include "code/Code.h"
 #include "support/Children.h"
 #include "support/OfWorld.h"
 #include "clang/Basic/SourceManager.h"
@@ -252,7 +253,7 @@ llvm::json::Array LoopHeads::asJSON() const {
 }
 
 std::string earlier(StringRef LValue) {
-  return "\\at(" + LValue.str() + ", AnyPrev)";
+  return c::quote("\\at($0, AnyPrev)", LValue).str();
 }
 
 std::string boundsOf(const VarDecl &V, __int128 Low, __int128 High) {
@@ -264,20 +265,18 @@ std::string boundsOf(const VarDecl &V, __int128 Low, __int128 High) {
   const bool IsSigned = T->isSignedIntegerOrEnumerationType();
   const __int128 Most = (__int128(1) << (Width - IsSigned)) - 1,
                  Least = IsSigned ? -Most - 1 : 0;
-  const auto Say = [&](StringRef Relation, __int128 N) {
-    return V.getNameAsString() + Relation.str() +
-           (N == INT64_MIN  ? "-9223372036854775807 - 1"
-            : N > INT64_MAX ? llvm::utostr(N) + "U"
-                            : llvm::itostr(N));
+  const auto Say = [&](const char *Relation, __int128 N) {
+    return c::list({V.getName(), N == INT64_MIN  ? "-9223372036854775807 - 1"
+                                 : N > INT64_MAX ? c::quote("$0U", uint64_t(N))
+                                                 : Code(int64_t(N))},
+                   Relation);
   };
   if (Low == High)
-    return Say(" == ", Low);
-  llvm::SmallVector<std::string, 2> Both;
-  if (Low > Least)
-    Both.push_back(Say(" >= ", Low));
-  if (High < Most)
-    Both.push_back(Say(" <= ", High));
-  return llvm::join(Both, " && ");
+    return Say(" == ", Low).str();
+  return c::list({Low > Least ? Say(" >= ", Low) : Code(),
+                  High < Most ? Say(" <= ", High) : Code()},
+                 " && ")
+      .str();
 }
 
 } // namespace transver
