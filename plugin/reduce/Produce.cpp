@@ -10,6 +10,7 @@
 #include "weave/SiteText.h"
 #include "llvm/ADT/StringSet.h"
 #include <map>
+#include <optional>
 
 using namespace clang;
 
@@ -50,7 +51,8 @@ public:
   bool findGoals(const TokenBuffer &Tokens, Ranges &RangeOf, std::string &Why);
   bool findDoubts(std::string &Why);
   bool findRounds(std::string &Why);
-  void findDifferences(const Outline &Base, std::string &Why);
+  void findDifferences(const Outline &Base, const Outline &Own,
+                       std::string &Why);
   void dropIdleDoubts();
 
   EdgeSet Goal, Done, Doubt, Round;
@@ -69,7 +71,7 @@ class Producer {
 public:
   Producer(const Findings &F, ASTContext &Context, const TokenBuffer &Tokens)
       : F(F), Context(Context), Tokens(Tokens), Unit(Context), RangeOf(Tokens),
-        Steps(Unit, Tokens, RangeOf, /*For=*/nullptr), Marks(F, Unit) {}
+        Steps(Unit, Tokens, RangeOf, /*For=*/nullptr) {}
 
   /// With Base, which may be null, what differs from it is in doubt.
   std::string run(const Outline *Base);
@@ -95,7 +97,7 @@ private:
   Ranges RangeOf;
   ProgramSteps Steps;
 
-  EdgeMarks Marks;
+  std::optional<EdgeMarks> Marks;
   EdgeSet IsOpenAt;
   std::vector<std::vector<Class>> Classes;
   std::vector<NamedStep> Named;
@@ -278,9 +280,9 @@ bool EdgeMarks::findRounds(std::string &Why) {
   return true;
 }
 
-void EdgeMarks::findDifferences(const Outline &Base, std::string &Why) {
+void EdgeMarks::findDifferences(const Outline &Base, const Outline &Own,
+                                std::string &Why) {
   static const Finding Differs = {"", "", 0, 0, "", "as in the base"};
-  const Outline Own = outlineOf(Unit);
   Why = Own.Unseen.empty() ? Base.Unseen : Own.Unseen;
   for (unsigned I = 0; I < Unit.Functions.size(); ++I)
     for (EdgeId Id :
@@ -344,16 +346,16 @@ void EdgeMarks::dropIdleDoubts() {
 }
 
 void Producer::classify() {
-  const EdgeSet InDoubt = pendingOf(Marks.Doubt),
-                InRound = pendingOf(Marks.Round);
+  const EdgeSet InDoubt = pendingOf(Marks->Doubt),
+                InRound = pendingOf(Marks->Round);
   // What is proved is not executed; a call that only may be the error is.
   auto IsDead = [&](unsigned I, EdgeId E) -> bool {
-    return !F.AreExecuted && Marks.Goal[I][E] && Marks.Done[I][E] &&
+    return !F.AreExecuted && Marks->Goal[I][E] && Marks->Done[I][E] &&
            isCallOf(Unit.get(I).Edges[E].Op, "reach_error");
   };
   auto IsOpen = [&](unsigned I, EdgeId E) -> bool {
-    return (Marks.Goal[I][E] && !Marks.Done[I][E]) || Marks.Doubt[I][E] ||
-           Marks.Round[I][E];
+    return (Marks->Goal[I][E] && !Marks->Done[I][E]) || Marks->Doubt[I][E] ||
+           Marks->Round[I][E];
   };
   Remaining Rest(Unit, IsOpen, IsDead);
   for (unsigned I = 0; I < Unit.Functions.size(); ++I) {
@@ -364,9 +366,9 @@ void Producer::classify() {
     for (EdgeId E = 0; E < C.Edges.size(); ++E) {
       if (!isStep(I, E))
         continue;
-      if (Marks.Doubt[I][E] || InDoubt[I][C.Edges[E].From])
+      if (Marks->Doubt[I][E] || InDoubt[I][C.Edges[E].From])
         Classes[I][E] = Class::Doubt;
-      else if (Marks.Round[I][E] || InRound[I][C.Edges[E].From])
+      else if (Marks->Round[I][E] || InRound[I][C.Edges[E].From])
         Classes[I][E] = Class::Round;
       else if (IsDead(I, E) || !Rest.by(I, E))
         Classes[I][E] = Class::Covered;
@@ -428,7 +430,7 @@ bool Producer::nameOnce() {
       S.In = &All[Id];
       S.Is = Classes[I][Id];
       S.Trigger = triggerOf(All[Id]);
-      if (const Finding *D = Marks.DoubtAbout[I][Id])
+      if (const Finding *D = Marks->DoubtAbout[I][Id])
         S.Doubted = D->Text;
       Named.push_back(std::move(S));
     }
@@ -553,14 +555,17 @@ std::string Producer::text(bool AcceptsAtOnce, llvm::StringRef Why) const {
 
 std::string Producer::run(const Outline *Base) {
   std::string Why;
+  // An outline asks for more edges, so it comes before any automaton is built.
+  const Outline Own = Base ? outlineOf(Unit) : Outline();
+  Marks.emplace(F, Unit);
   if (Base) {
     Summary = "the runs that the base has, too";
-    Marks.findDifferences(*Base, Why);
+    Marks->findDifferences(*Base, Own, Why);
   } else {
     Summary = summaryOf(F);
-    if (Marks.findGoals(Tokens, RangeOf, Why) && Marks.findDoubts(Why) &&
-        Marks.findRounds(Why))
-      Marks.dropIdleDoubts();
+    if (Marks->findGoals(Tokens, RangeOf, Why) && Marks->findDoubts(Why) &&
+        Marks->findRounds(Why))
+      Marks->dropIdleDoubts();
   }
   if (const std::string NoOrder = whyNoOrder(Unit); !NoOrder.empty())
     Why = NoOrder;
