@@ -8,7 +8,7 @@
 // a log of the first write to each cell since the copy was made.
 //
 // Here it is decided what belongs to each instance; how it is written, in
-// weave/Shadows.h.
+// weave/upkeep/Shadows.h.
 //
 //===----------------------------------------------------------------------===//
 

@@ -5,15 +5,6 @@
 
 namespace transver {
 
-void append(Pieces &To, Pieces From) {
-  if (To.empty()) {
-    To = std::move(From);
-    return;
-  }
-  To.insert(To.end(), std::make_move_iterator(From.begin()),
-            std::make_move_iterator(From.end()));
-}
-
 void EditSet::replace(TokenRange Range, const Code &New) {
   assert(!Range.empty() && "an edit must replace something");
   touch(Range.Begin);
@@ -23,16 +14,6 @@ void EditSet::replace(TokenRange Range, const Code &New) {
   while (Position != S.begin() && std::prev(Position)->first > Range.End)
     --Position;
   S.insert(Position, {Range.End, New});
-}
-
-void EditSet::replace(TokenRange Range, Pieces NewPieces) {
-  Codes All;
-  for (const Piece &P : NewPieces)
-    All.push_back(P.EndsLine     ? c::endOfLine()
-                  : P.GoesToLine ? c::lineOf(P.Tokens.Begin)
-                  : P.IsText     ? Code(P.Text)
-                                 : c::tokens(P.Tokens));
-  replace(Range, c::list(All, ""));
 }
 
 bool EditSet::take(TokenRange Range, const Code &Which) {

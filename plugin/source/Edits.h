@@ -25,34 +25,11 @@
 
 namespace transver {
 
-/// A part of a replacement.
-struct Piece {
-  bool IsText = true;
-  std::string Text;
-  TokenRange Tokens;
-  /// What follows stands on a line of its own; if Tokens are given, on theirs.
-  bool EndsLine = false, GoesToLine = false;
-
-  static Piece text(std::string T) {
-    return {true, std::move(T), {}, false, false};
-  }
-  static Piece tokens(TokenRange R) { return {false, {}, R, false, false}; }
-  static Piece endOfLine() { return {true, {}, {}, true, false}; }
-  static Piece lineOf(TokenIndex At) {
-    return {true, {}, {At, At + 1}, false, true};
-  }
-};
-using Pieces = std::vector<Piece>;
-
-/// Appends From to To.
-void append(Pieces &To, Pieces From);
-
 class EditSet {
 public:
   /// Replaces Range, which must not be empty and must nest with all others:
   /// disjoint, inside or around. Of two edits of the same range the later one
   /// is outside.
-  void replace(TokenRange Range, Pieces NewPieces);
   void replace(TokenRange Range, const Code &New);
 
   /// Takes Which out again, if it is the outermost replacement of exactly Range.

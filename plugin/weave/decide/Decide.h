@@ -7,8 +7,8 @@
 //
 //===----------------------------------------------------------------------===//
 
-#ifndef TRANSVER_WEAVE_DECIDE_H
-#define TRANSVER_WEAVE_DECIDE_H
+#ifndef TRANSVER_WEAVE_DECIDE_DECIDE_H
+#define TRANSVER_WEAVE_DECIDE_DECIDE_H
 
 #include "product/Product.h"
 #include "support/Fits.h"

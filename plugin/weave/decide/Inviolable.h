@@ -7,8 +7,8 @@
 //
 //===----------------------------------------------------------------------===//
 
-#ifndef TRANSVER_WEAVE_INVIOLABLE_H
-#define TRANSVER_WEAVE_INVIOLABLE_H
+#ifndef TRANSVER_WEAVE_DECIDE_INVIOLABLE_H
+#define TRANSVER_WEAVE_DECIDE_INVIOLABLE_H
 
 #include "automaton/Automaton.h"
 #include "support/Fits.h"

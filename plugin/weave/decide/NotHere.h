@@ -5,8 +5,8 @@
 //
 //===----------------------------------------------------------------------===//
 
-#ifndef TRANSVER_WEAVE_NOTHERE_H
-#define TRANSVER_WEAVE_NOTHERE_H
+#ifndef TRANSVER_WEAVE_DECIDE_NOTHERE_H
+#define TRANSVER_WEAVE_DECIDE_NOTHERE_H
 
 #include "product/Product.h"
 #include "source/Ignored.h"

@@ -6,8 +6,8 @@
 //
 //===----------------------------------------------------------------------===//
 
-#ifndef TRANSVER_WEAVE_SITEKINDS_H
-#define TRANSVER_WEAVE_SITEKINDS_H
+#ifndef TRANSVER_WEAVE_DECIDE_SITEKINDS_H
+#define TRANSVER_WEAVE_DECIDE_SITEKINDS_H
 
 #include "weave/unit/UnitWeave.h"
 

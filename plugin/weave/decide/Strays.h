@@ -7,8 +7,8 @@
 //
 //===----------------------------------------------------------------------===//
 
-#ifndef TRANSVER_WEAVE_STRAYS_H
-#define TRANSVER_WEAVE_STRAYS_H
+#ifndef TRANSVER_WEAVE_DECIDE_STRAYS_H
+#define TRANSVER_WEAVE_DECIDE_STRAYS_H
 
 #include "clang/AST/ASTContext.h"
 #include <string>

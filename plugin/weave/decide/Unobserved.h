@@ -7,8 +7,8 @@
 //
 //===----------------------------------------------------------------------===//
 
-#ifndef TRANSVER_WEAVE_UNOBSERVED_H
-#define TRANSVER_WEAVE_UNOBSERVED_H
+#ifndef TRANSVER_WEAVE_DECIDE_UNOBSERVED_H
+#define TRANSVER_WEAVE_DECIDE_UNOBSERVED_H
 
 #include "automaton/Automaton.h"
 #include "output/Report.h"

@@ -18,8 +18,8 @@
 //
 //===----------------------------------------------------------------------===//
 
-#ifndef TRANSVER_WEAVE_NATIVERUNTIME_H
-#define TRANSVER_WEAVE_NATIVERUNTIME_H
+#ifndef TRANSVER_WEAVE_RUNTIME_NATIVERUNTIME_H
+#define TRANSVER_WEAVE_RUNTIME_NATIVERUNTIME_H
 
 #include "weave/unit/Names.h"
 

@@ -17,8 +17,8 @@
 //
 //===----------------------------------------------------------------------===//
 
-#ifndef TRANSVER_WEAVE_PROGRAMLOG_H
-#define TRANSVER_WEAVE_PROGRAMLOG_H
+#ifndef TRANSVER_WEAVE_RUNTIME_PROGRAMLOG_H
+#define TRANSVER_WEAVE_RUNTIME_PROGRAMLOG_H
 
 #include "weave/unit/Names.h"
 #include "clang/AST/ASTContext.h"

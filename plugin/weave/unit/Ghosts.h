@@ -5,8 +5,8 @@
 //
 //===----------------------------------------------------------------------===//
 
-#ifndef TRANSVER_WEAVE_GHOSTS_H
-#define TRANSVER_WEAVE_GHOSTS_H
+#ifndef TRANSVER_WEAVE_UNIT_GHOSTS_H
+#define TRANSVER_WEAVE_UNIT_GHOSTS_H
 
 #include "automaton/Automaton.h"
 #include "code/Code.h"

@@ -7,8 +7,8 @@
 //
 //===----------------------------------------------------------------------===//
 
-#ifndef TRANSVER_WEAVE_HELPERS_H
-#define TRANSVER_WEAVE_HELPERS_H
+#ifndef TRANSVER_WEAVE_UNIT_HELPERS_H
+#define TRANSVER_WEAVE_UNIT_HELPERS_H
 
 #include "source/Edits.h"
 #include "weave/unit/Names.h"

@@ -1,7 +1,7 @@
 //===- LocalNames.h - The names that a function declares --------*- C++ -*-===//
 
-#ifndef TRANSVER_WEAVE_LOCALNAMES_H
-#define TRANSVER_WEAVE_LOCALNAMES_H
+#ifndef TRANSVER_WEAVE_UNIT_LOCALNAMES_H
+#define TRANSVER_WEAVE_UNIT_LOCALNAMES_H
 
 #include "source/Ranges.h"
 #include "clang/AST/Decl.h"

@@ -6,8 +6,8 @@
 //
 //===----------------------------------------------------------------------===//
 
-#ifndef TRANSVER_WEAVE_NAMES_H
-#define TRANSVER_WEAVE_NAMES_H
+#ifndef TRANSVER_WEAVE_UNIT_NAMES_H
+#define TRANSVER_WEAVE_UNIT_NAMES_H
 
 #include "Options.h"
 #include "source/Edits.h"

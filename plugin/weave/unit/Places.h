@@ -1,7 +1,7 @@
 //===- Places.h - Source locations in the report ----------------*- C++ -*-===//
 
-#ifndef TRANSVER_WEAVE_PLACES_H
-#define TRANSVER_WEAVE_PLACES_H
+#ifndef TRANSVER_WEAVE_UNIT_PLACES_H
+#define TRANSVER_WEAVE_UNIT_PLACES_H
 
 #include "output/Report.h"
 #include "clang/Basic/LangOptions.h"

@@ -5,8 +5,8 @@
 //
 //===----------------------------------------------------------------------===//
 
-#ifndef TRANSVER_WEAVE_SITETEXT_H
-#define TRANSVER_WEAVE_SITETEXT_H
+#ifndef TRANSVER_WEAVE_UNIT_SITETEXT_H
+#define TRANSVER_WEAVE_UNIT_SITETEXT_H
 
 #include "weave/unit/UnitWeave.h"
 

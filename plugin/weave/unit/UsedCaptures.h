@@ -5,8 +5,8 @@
 //
 //===----------------------------------------------------------------------===//
 
-#ifndef TRANSVER_WEAVE_USEDCAPTURES_H
-#define TRANSVER_WEAVE_USEDCAPTURES_H
+#ifndef TRANSVER_WEAVE_UNIT_USEDCAPTURES_H
+#define TRANSVER_WEAVE_UNIT_USEDCAPTURES_H
 
 #include "automaton/Automaton.h"
 #include "llvm/ADT/SmallVector.h"

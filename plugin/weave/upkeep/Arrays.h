@@ -12,8 +12,8 @@
 //
 //===----------------------------------------------------------------------===//
 
-#ifndef TRANSVER_WEAVE_ARRAYS_H
-#define TRANSVER_WEAVE_ARRAYS_H
+#ifndef TRANSVER_WEAVE_UPKEEP_ARRAYS_H
+#define TRANSVER_WEAVE_UPKEEP_ARRAYS_H
 
 #include "weave/unit/UnitWeave.h"
 

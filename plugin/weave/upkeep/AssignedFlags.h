@@ -7,8 +7,8 @@
 //
 //===----------------------------------------------------------------------===//
 
-#ifndef TRANSVER_WEAVE_ASSIGNEDFLAGS_H
-#define TRANSVER_WEAVE_ASSIGNEDFLAGS_H
+#ifndef TRANSVER_WEAVE_UPKEEP_ASSIGNEDFLAGS_H
+#define TRANSVER_WEAVE_UPKEEP_ASSIGNEDFLAGS_H
 
 #include "shadow/Unassigned.h"
 #include "weave/unit/UnitWeave.h"

@@ -22,8 +22,8 @@
 //
 //===----------------------------------------------------------------------===//
 
-#ifndef TRANSVER_WEAVE_BLOCKS_H
-#define TRANSVER_WEAVE_BLOCKS_H
+#ifndef TRANSVER_WEAVE_UPKEEP_BLOCKS_H
+#define TRANSVER_WEAVE_UPKEEP_BLOCKS_H
 
 #include "code/Fixed.h"
 #include "weave/unit/UnitWeave.h"

@@ -8,8 +8,8 @@
 //
 //===----------------------------------------------------------------------===//
 
-#ifndef TRANSVER_WEAVE_ELEMENTSETS_H
-#define TRANSVER_WEAVE_ELEMENTSETS_H
+#ifndef TRANSVER_WEAVE_UPKEEP_ELEMENTSETS_H
+#define TRANSVER_WEAVE_UPKEEP_ELEMENTSETS_H
 
 #include "product/ElementText.h"
 #include "product/Match.h"

@@ -12,8 +12,8 @@
 //
 //===----------------------------------------------------------------------===//
 
-#ifndef TRANSVER_WEAVE_ROOTS_H
-#define TRANSVER_WEAVE_ROOTS_H
+#ifndef TRANSVER_WEAVE_UPKEEP_ROOTS_H
+#define TRANSVER_WEAVE_UPKEEP_ROOTS_H
 
 #include "weave/upkeep/Blocks.h"
 

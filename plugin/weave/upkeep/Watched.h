@@ -21,8 +21,8 @@
 //
 //===----------------------------------------------------------------------===//
 
-#ifndef TRANSVER_WEAVE_WATCHED_H
-#define TRANSVER_WEAVE_WATCHED_H
+#ifndef TRANSVER_WEAVE_UPKEEP_WATCHED_H
+#define TRANSVER_WEAVE_UPKEEP_WATCHED_H
 
 #include "weave/unit/UnitWeave.h"
 
