@@ -1,6 +1,6 @@
 //===- World.h - What a program needs of the world --------------*- C++ -*-===//
 //
-// The C library and the system are C, too (design D8): files whose functions
+// The C library and the system are C, too: files whose functions
 // say what the real ones may do. Of these a program gets what it reaches, as
 // further units: a function that it calls and nobody defines, what that one
 // calls, and the types that they name.

@@ -2,6 +2,7 @@
 
 #include "shadow/Ending.h"
 #include "Compat.h"
+#include "code/Code.h"
 #include "shadow/Valuation.h"
 #include "support/Heads.h"
 #include "support/Library.h"
@@ -124,12 +125,12 @@ public:
     if (!V)
       return {};
     const std::string Name = V->getNameAsString(), Before = earlier(Name),
-                      Less = Name + " < " + Before,
-                      More = Name + " > " + Before;
+                      Less = c::quote("$0 < $1", Name, Before).str(),
+                      More = c::quote("$0 > $1", Name, Before).str();
     if (Its == Way::Shrinks && V->getType()->isSignedIntegerType())
       return {"|" + Name + "|", V,
-              "(" + Name + " >= 0 && " + Less + ") || (" + Name + " <= 0 && " +
-                  More + ")"};
+              c::quote("($0 >= 0 && $1) || ($0 <= 0 && $2)", Name, Less, More)
+                  .str()};
     if (Its != Way::Up)
       return {Name, V, Less};
     const BinaryOperator *B = comparisonOf(L.Condition, V);

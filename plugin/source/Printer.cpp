@@ -173,257 +173,58 @@ bool areAdjacent(const Token &Left, const Token &Right) {
          Left.getEndLoc() == Right.getLocation();
 }
 
-class Printer {
+/// So many line ends are as good as a marker.
+constexpr unsigned MostLineEnds = 8;
+/// Longer indentations are not compared blank by blank.
+constexpr unsigned MostIndented = 200;
+
+/// How many line ends Text has from Begin to End, if position() would write
+/// what stands there: a few of them, and an indentation of blanks. Else 0.
+unsigned lineEnds(StringRef Text, size_t Begin, size_t End) {
+  if (End > Text.size() || End - Begin > MostIndented)
+    return 0;
+  size_t At = Begin;
+  while (At < End && Text[At] == '\n')
+    ++At;
+  unsigned Count = At - Begin;
+  if (Count > MostLineEnds)
+    return 0;
+  while (At < End && Text[At] == ' ')
+    ++At;
+  return At == End ? Count : 0;
+}
+
+/// A block comment (-C) or a raw string may.
+bool mayHoldLineEnds(const Token &Tok) {
+  return tok::isStringLiteral(Tok.getKind()) || Tok.is(tok::comment);
+}
+
+/// Whether Tok is in a file, and its spelling is what stands there.
+bool isAsWritten(const Token &Tok) {
+  return Tok.getLocation().isFileID() && !Tok.needsCleaning() &&
+         !Tok.hasUCN() && Tok.getLength();
+}
+
+/// The output, and which line of which file a compiler takes its end for.
+class LineWriter {
 public:
-  Printer(std::string &Out, const TokenBuffer &Tokens, const EditSet &Edits,
-          const PrintOptions &Options)
-      : Out(Out), Tokens(Tokens), Edits(Edits), Options(Options),
-        SM(Tokens.preprocessor().getSourceManager()), Lines(SM),
-        Concat(Tokens.preprocessor()) {}
+  LineWriter(std::string &Out, bool HasMarkers)
+      : Out(Out), HasMarkers(HasMarkers) {}
 
-  void run() {
-    for (const std::string &Line : Options.Prologue)
-      writeLine(Line);
-    Known = false;
-    printRange({0, Tokens.size()}, 0);
-    eventsUpTo(Tokens.size());
-    endLine();
-    for (const EditSet::Line &L : Edits.linesAt(Tokens.size()))
-      writeLine(L.Text);
-    for (const std::string &Line : Options.Epilogue)
-      writeLine(Line);
-  }
-
-private:
-  /// Prints Range, where the first Level edits of its first token are already
-  /// applied.
-  void printRange(TokenRange Range, unsigned Level) {
-    for (TokenIndex I = Range.Begin; I < Range.End;) {
-      if (!Edits.touches(I)) {
-        eventsUpTo(I);
-        printToken(I);
-        I = copiedFrom(I + 1, Range.End);
-        continue;
-      }
-      unsigned Skip = I == Range.Begin ? Level : 0;
-      if (!Opened.test(I)) {
-        Opened.set(I);
-        openToken(I);
-      }
-      const EditSet::Stack *Stack = Edits.startingAt(I);
-      if (Stack && Skip < Stack->size()) {
-        // Outermost first; the stack keeps the innermost first.
-        const auto &Edit = (*Stack)[Stack->size() - 1 - Skip];
-        if (Edit.first <= Range.End) {
-          printCode(Edit.second, I, Skip + 1);
-          closeToken(Edit.first - 1);
-          I = Edit.first;
-          continue;
-        }
-      }
-      printToken(I);
-      closeToken(I);
-      I = copiedFrom(I + 1, Range.End);
-    }
-  }
-
-  /// Prints what replaces the tokens from Start, as their edit number Level.
-  void printCode(const Code &Tree, TokenIndex Start, unsigned Level) {
-    std::string Text;
-    bool IsFirst = true;
-    const auto Flush = [&] {
-      // Also nothing takes the place of its tokens.
-      if (std::exchange(IsFirst, false) && (!Text.empty() || Tree.empty()))
-        position(Start, Text.empty() ? ' ' : Text[0]);
-      writeText(Text);
-      Text.clear();
-    };
-    c::print(Tree, Text, [&](const Code &Leaf) {
-      Flush();
-      const TokenRange Range = Leaf.tokens();
-      if (Leaf.is(c::Kind::Tokens))
-        return printRange(Range, Range.Begin == Start ? Level : 0);
-      if (Leaf.is(c::Kind::LineEnd))
-        return endLine();
-      unsigned Column;
-      const unsigned At =
-          Lines.lineOf(Tokens[Range.Begin].getLocation(), Column);
-      if (At != Line || !Known)
-        moveTo(At);
-    });
-    Flush();
-  }
-
-  /// Copies what follows the token before I as it stands in the file, as far as
-  /// it stands there as it is to be printed; the first token behind that.
-  TokenIndex copiedFrom(TokenIndex I, TokenIndex End) {
-    End = std::min(End, NextEventAt);
-    return I < End && PreviousIsToken && Previous + 1 == I &&
-                   isAsWritten(Tokens[I - 1])
-               ? copyRun(I, End)
-               : I;
-  }
-  /// The same where the token before I stands in the file as it was printed,
-  /// and no event comes before End.
-  TokenIndex copyRun(TokenIndex I, TokenIndex End) {
-    SourceLocation Begin =
-        Tokens[I - 1].getLocation().getLocWithOffset(Tokens[I - 1].getLength());
-    StringRef Text = Lines.textAt(Begin);
-    size_t Length = 0, LineBegin = 0;
-    unsigned LineEnds = 0;
-    for (; I < End; ++I) {
-      const Token &Tok = Tokens[I];
-      size_t At = Tok.getLocation().getRawEncoding() - Begin.getRawEncoding();
-      unsigned EndsHere = 0;
-      if (Tok.isAtStartOfLine()) {
-        EndsHere = lineEnds(Text, Length, At);
-        if (!EndsHere)
-          break;
-      } else if (At != Length + Tok.hasLeadingSpace() ||
-                 (Tok.hasLeadingSpace() &&
-                  (At >= Text.size() || Text[Length] != ' '))) {
-        break;
-      }
-      size_t NewLength = At + Tok.getLength();
-      if (!isAsWritten(Tok) || Edits.touches(I) || NewLength > Text.size() ||
-          (mayHoldLineEnds(Tok) && Text.slice(At, NewLength).contains('\n')))
-        break;
-      if (EndsHere) {
-        LineEnds += EndsHere;
-        LineBegin = Length + EndsHere;
-      }
-      Length = NewLength;
-    }
-    if (!Length)
-      return I;
-    StringRef Run = Text.take_front(Length);
-    Out.append(Run.data(), Run.size());
-    Last = Run.back();
-    Line += LineEnds;
-    Lines.advance(Begin, Length, LineBegin, LineEnds);
-    Previous = I - 1;
-    return I;
-  }
-
-  /// How many line ends Text has from Begin to End, if position() would write
-  /// what stands there: a few of them, and an indentation of blanks. Else 0.
-  static unsigned lineEnds(StringRef Text, size_t Begin, size_t End) {
-    if (End > Text.size() || End - Begin > MostIndented)
-      return 0;
-    size_t At = Begin;
-    while (At < End && Text[At] == '\n')
-      ++At;
-    unsigned Count = At - Begin;
-    if (Count > MostLineEnds)
-      return 0;
-    while (At < End && Text[At] == ' ')
-      ++At;
-    return At == End ? Count : 0;
-  }
-
-  /// A block comment (-C) or a raw string may.
-  static bool mayHoldLineEnds(const Token &Tok) {
-    return tok::isStringLiteral(Tok.getKind()) || Tok.is(tok::comment);
-  }
-
-  /// Whether Tok is in a file, and its spelling is what stands there.
-  static bool isAsWritten(const Token &Tok) {
-    return Tok.getLocation().isFileID() && !Tok.needsCleaning() &&
-           !Tok.hasUCN() && Tok.getLength();
-  }
-
-  /// What stands before token I in the new unit: pragmas, changes of file,
-  /// inserted lines.
-  void openToken(TokenIndex I) {
-    ArrayRef<EditSet::Line> Inserted = Edits.linesAt(I);
-    for (const EditSet::Line &L : Inserted)
-      if (L.BeforePragmas) {
-        fileEventsUpTo(I);
-        insertLine(I, L.Text);
-      }
-    eventsUpTo(I);
-    for (const EditSet::Line &L : Inserted)
-      if (!L.BeforePragmas)
-        insertLine(I, L.Text);
-  }
-
-  void closeToken(TokenIndex I) {
-    if (!Edits.touches(I) || Closed.test(I))
-      return;
-    Closed.set(I);
-    for (const EditSet::Tail &T : Edits.behind(I)) {
-      if (!T.OwnLine) {
-        writeText(T.Text);
-        continue;
-      }
-      unsigned At = Line;
-      endLine();
-      moveTo(At);
-      writeText(T.Text);
-      endLine();
-    }
-  }
-
-  void insertLine(TokenIndex I, StringRef Text) {
-    unsigned Column;
-    unsigned At = Lines.lineOf(Tokens[I].getLocation(), Column);
-    endLine();
-    moveTo(At);
-    if (Tokens[I].isAtStartOfLine())
-      indent(Column);
-    Out += Text;
+  /// Text as it is. IsToken: it ends with a token of the input.
+  void append(StringRef Text, bool IsToken) {
+    Out.append(Text.data(), Text.size());
     Last = Text.empty() ? Last : Text.back();
     AtLineStart = false;
+    PreviousIsToken = IsToken;
+  }
+
+  void changeFile(PresumedLoc Place, SrcMgr::CharacteristicKind Kind,
+                  unsigned EnterOrExit) {
     endLine();
-  }
-
-  /// Goes to the line of token I, and leaves the space before it that the input
-  /// has.
-  void position(TokenIndex I, char First) {
-    const Token &Tok = Tokens[I];
-    unsigned Column;
-    unsigned At = Lines.lineOf(Tok.getLocation(), Column);
-    if (At != Line || !Known)
-      moveTo(At);
-    if (AtLineStart) {
-      indent(Tok.isAtStartOfLine() || AfterPragma ? Column : 1);
-      AfterPragma = false;
-      return;
-    }
-    bool Space;
-    if (Tok.hasLeadingSpace() || Tok.isAtStartOfLine())
-      Space = PreviousIsToken || (Last != ' ' && Last != '(');
-    else if (PreviousIsToken && Previous + 1 == I)
-      Space =
-          mayJoin(Tokens[I - 1], First) && !areAdjacent(Tokens[I - 1], Tok) &&
-          Concat.AvoidConcat(I >= 2 ? Tokens[I - 2] : None, Tokens[I - 1], Tok);
-    else
-      Space = wouldJoin(Last, First);
-    if (Space) {
-      Out += ' ';
-      Last = ' ';
-    }
-  }
-
-  /// False if it takes no TokenConcatenation to see that Left, which was
-  /// printed last, and what begins with First stay two tokens.
-  bool mayJoin(const Token &Left, char First) const {
-    return wouldJoin(Last, First) || First == '\\' || First == '@' ||
-           (Left.is(tok::numeric_constant) && (First == '+' || First == '-'));
-  }
-
-  void printToken(TokenIndex I) {
-    SmallString<64> Storage;
-    StringRef Spelling = Tokens.spelling(I, Storage);
-    position(I, Spelling.empty() ? ' ' : Spelling[0]);
-    Out += Spelling;
-    if (!Spelling.empty())
-      Last = Spelling.back();
-    if (mayHoldLineEnds(Tokens[I]))
-      Line += Spelling.count('\n');
-    AtLineStart = false;
-    Previous = I;
-    PreviousIsToken = true;
+    QuotedName = c::quote(" $0", c::literal(Place.getFilename())).str();
+    FileKind = Kind;
+    marker(Place.getLine(), EnterOrExit);
   }
 
   void writeText(StringRef Text) {
@@ -480,10 +281,17 @@ private:
     marker(At, 0);
   }
 
+  unsigned Line = 1;
+  bool Known = false; ///< whether a marker has said so
+  bool AtLineStart = true;
+  char Last = '\n';
+  bool PreviousIsToken = false;
+
+private:
   void marker(unsigned At, unsigned EnterOrExit) {
     Line = At;
     Known = true;
-    if (!Options.LineMarkers)
+    if (!HasMarkers)
       return;
     Out += "# ";
     Out += std::to_string(At);
@@ -495,6 +303,228 @@ private:
     else if (FileKind == SrcMgr::C_ExternCSystem)
       Out += " 3 4";
     Out += '\n';
+  }
+
+  std::string &Out;
+  const bool HasMarkers;
+  std::string QuotedName = " \"\""; ///< of the file, for markers
+  SrcMgr::CharacteristicKind FileKind = SrcMgr::C_User;
+};
+
+class Printer {
+public:
+  Printer(std::string &Out, const TokenBuffer &Tokens, const EditSet &Edits,
+          const PrintOptions &Options)
+      : To(Out, Options.LineMarkers), Tokens(Tokens), Edits(Edits),
+        Options(Options), SM(Tokens.preprocessor().getSourceManager()),
+        Lines(SM), Concat(Tokens.preprocessor()) {}
+
+  void run() {
+    for (const std::string &Line : Options.Prologue)
+      To.writeLine(Line);
+    To.Known = false;
+    printRange({0, Tokens.size()}, 0);
+    eventsUpTo(Tokens.size());
+    To.endLine();
+    for (const EditSet::Line &L : Edits.linesAt(Tokens.size()))
+      To.writeLine(L.Text);
+    for (const std::string &Line : Options.Epilogue)
+      To.writeLine(Line);
+  }
+
+private:
+  /// Prints Range, where the first Level edits of its first token are already
+  /// applied.
+  void printRange(TokenRange Range, unsigned Level) {
+    for (TokenIndex I = Range.Begin; I < Range.End;) {
+      if (!Edits.touches(I)) {
+        eventsUpTo(I);
+        printToken(I);
+        I = copiedFrom(I + 1, Range.End);
+        continue;
+      }
+      unsigned Skip = I == Range.Begin ? Level : 0;
+      if (!Opened.test(I)) {
+        Opened.set(I);
+        openToken(I);
+      }
+      const EditSet::Stack *Stack = Edits.startingAt(I);
+      if (Stack && Skip < Stack->size()) {
+        // Outermost first; the stack keeps the innermost first.
+        const auto &Edit = (*Stack)[Stack->size() - 1 - Skip];
+        if (Edit.first <= Range.End) {
+          printCode(Edit.second, I, Skip + 1);
+          closeToken(Edit.first - 1);
+          I = Edit.first;
+          continue;
+        }
+      }
+      printToken(I);
+      closeToken(I);
+      I = copiedFrom(I + 1, Range.End);
+    }
+  }
+
+  /// Prints what replaces the tokens from Start, as their edit number Level.
+  void printCode(const Code &Tree, TokenIndex Start, unsigned Level) {
+    std::string Text;
+    bool IsFirst = true;
+    const auto Flush = [&] {
+      // Also nothing takes the place of its tokens.
+      if (std::exchange(IsFirst, false) && (!Text.empty() || Tree.empty()))
+        position(Start, Text.empty() ? ' ' : Text[0]);
+      To.writeText(Text);
+      Text.clear();
+    };
+    c::print(Tree, Text, [&](const Code &Leaf) {
+      Flush();
+      const TokenRange Range = Leaf.tokens();
+      if (Leaf.is(c::Kind::Tokens))
+        return printRange(Range, Range.Begin == Start ? Level : 0);
+      if (Leaf.is(c::Kind::LineEnd))
+        return To.endLine();
+      unsigned Column;
+      const unsigned At =
+          Lines.lineOf(Tokens[Range.Begin].getLocation(), Column);
+      if (At != To.Line || !To.Known)
+        To.moveTo(At);
+    });
+    Flush();
+  }
+
+  /// Copies what follows the token before I as it stands in the file, as far as
+  /// it stands there as it is to be printed; the first token behind that.
+  TokenIndex copiedFrom(TokenIndex I, TokenIndex End) {
+    End = std::min(End, NextEventAt);
+    return I < End && To.PreviousIsToken && Previous + 1 == I &&
+                   isAsWritten(Tokens[I - 1])
+               ? copyRun(I, End)
+               : I;
+  }
+  /// The same where the token before I stands in the file as it was printed,
+  /// and no event comes before End.
+  TokenIndex copyRun(TokenIndex I, TokenIndex End) {
+    SourceLocation Begin =
+        Tokens[I - 1].getLocation().getLocWithOffset(Tokens[I - 1].getLength());
+    StringRef Text = Lines.textAt(Begin);
+    size_t Length = 0, LineBegin = 0;
+    unsigned LineEnds = 0;
+    for (; I < End; ++I) {
+      const Token &Tok = Tokens[I];
+      size_t At = Tok.getLocation().getRawEncoding() - Begin.getRawEncoding();
+      unsigned EndsHere = 0;
+      if (Tok.isAtStartOfLine()) {
+        EndsHere = lineEnds(Text, Length, At);
+        if (!EndsHere)
+          break;
+      } else if (At != Length + Tok.hasLeadingSpace() ||
+                 (Tok.hasLeadingSpace() &&
+                  (At >= Text.size() || Text[Length] != ' '))) {
+        break;
+      }
+      size_t NewLength = At + Tok.getLength();
+      if (!isAsWritten(Tok) || Edits.touches(I) || NewLength > Text.size() ||
+          (mayHoldLineEnds(Tok) && Text.slice(At, NewLength).contains('\n')))
+        break;
+      if (EndsHere) {
+        LineEnds += EndsHere;
+        LineBegin = Length + EndsHere;
+      }
+      Length = NewLength;
+    }
+    if (!Length)
+      return I;
+    To.append(Text.take_front(Length), /*IsToken=*/true);
+    To.Line += LineEnds;
+    Lines.advance(Begin, Length, LineBegin, LineEnds);
+    Previous = I - 1;
+    return I;
+  }
+
+  /// What stands before token I in the new unit: pragmas, changes of file,
+  /// inserted lines.
+  void openToken(TokenIndex I) {
+    ArrayRef<EditSet::Line> Inserted = Edits.linesAt(I);
+    for (const EditSet::Line &L : Inserted)
+      if (L.BeforePragmas) {
+        fileEventsUpTo(I);
+        insertLine(I, L.Text);
+      }
+    eventsUpTo(I);
+    for (const EditSet::Line &L : Inserted)
+      if (!L.BeforePragmas)
+        insertLine(I, L.Text);
+  }
+
+  void closeToken(TokenIndex I) {
+    if (!Edits.touches(I) || Closed.test(I))
+      return;
+    Closed.set(I);
+    for (const EditSet::Tail &T : Edits.behind(I)) {
+      if (!T.OwnLine) {
+        To.writeText(T.Text);
+        continue;
+      }
+      unsigned At = To.Line;
+      To.endLine();
+      To.moveTo(At);
+      To.writeText(T.Text);
+      To.endLine();
+    }
+  }
+
+  void insertLine(TokenIndex I, StringRef Text) {
+    unsigned Column;
+    unsigned At = Lines.lineOf(Tokens[I].getLocation(), Column);
+    To.endLine();
+    To.moveTo(At);
+    if (Tokens[I].isAtStartOfLine())
+      To.indent(Column);
+    To.append(Text, /*IsToken=*/false);
+    To.endLine();
+  }
+
+  /// Goes to the line of token I, and leaves the space before it that the input
+  /// has.
+  void position(TokenIndex I, char First) {
+    const Token &Tok = Tokens[I];
+    unsigned Column;
+    unsigned At = Lines.lineOf(Tok.getLocation(), Column);
+    if (At != To.Line || !To.Known)
+      To.moveTo(At);
+    if (To.AtLineStart) {
+      To.indent(Tok.isAtStartOfLine() || AfterPragma ? Column : 1);
+      AfterPragma = false;
+      return;
+    }
+    bool Space;
+    if (Tok.hasLeadingSpace() || Tok.isAtStartOfLine())
+      Space = To.PreviousIsToken || (To.Last != ' ' && To.Last != '(');
+    else if (To.PreviousIsToken && Previous + 1 == I)
+      Space =
+          mayJoin(Tokens[I - 1], First) && !areAdjacent(Tokens[I - 1], Tok) &&
+          Concat.AvoidConcat(I >= 2 ? Tokens[I - 2] : None, Tokens[I - 1], Tok);
+    else
+      Space = wouldJoin(To.Last, First);
+    if (Space)
+      To.append(" ", To.PreviousIsToken);
+  }
+
+  /// False if it takes no TokenConcatenation to see that Left, which was
+  /// printed last, and what begins with First stay two tokens.
+  bool mayJoin(const Token &Left, char First) const {
+    return wouldJoin(To.Last, First) || First == '\\' || First == '@' ||
+           (Left.is(tok::numeric_constant) && (First == '+' || First == '-'));
+  }
+
+  void printToken(TokenIndex I) {
+    SmallString<64> Storage;
+    StringRef Spelling = Tokens.spelling(I, Storage);
+    position(I, Spelling.empty() ? ' ' : Spelling[0]);
+    To.append(Spelling, /*IsToken=*/true);
+    if (mayHoldLineEnds(Tokens[I]))
+      To.Line += Spelling.count('\n');
+    Previous = I;
   }
 
   void fileEventsUpTo(TokenIndex I) {
@@ -521,35 +551,18 @@ private:
       PresumedLoc Place = SM.getPresumedLoc(E.Where);
       if (Place.isInvalid())
         return;
-      endLine();
-      QuotedName = " \"";
-      llvm::raw_string_ostream OS(QuotedName);
-      OS.write_escaped(Place.getFilename());
-      OS << '"';
-      OS.flush();
-      FileKind = E.FileKind;
-      marker(Place.getLine(), E.EnterOrExit);
+      To.changeFile(Place, E.FileKind, E.EnterOrExit);
       return;
     }
     unsigned Column;
     unsigned At = Lines.lineOf(E.Where, Column);
-    endLine();
-    moveTo(At);
-    Out += "#pragma ";
-    Out += E.Text;
-    Out += '\n';
+    To.endLine();
+    To.moveTo(At);
+    To.writeLine("#pragma " + E.Text);
     AfterPragma = true;
-    ++Line;
-    Last = '\n';
-    AtLineStart = true;
   }
 
-  /// So many line ends are as good as a marker.
-  static constexpr unsigned MostLineEnds = 8;
-  /// Longer indentations are not compared blank by blank.
-  static constexpr unsigned MostIndented = 200;
-
-  std::string &Out;
+  LineWriter To;
   const TokenBuffer &Tokens;
   const EditSet &Edits;
   const PrintOptions &Options;
@@ -567,15 +580,8 @@ private:
   /// twice.
   llvm::BitVector Opened = llvm::BitVector(Tokens.size() + 1);
   llvm::BitVector Closed = llvm::BitVector(Tokens.size() + 1);
-  std::string QuotedName = " \"\""; ///< of the file, for markers
-  SrcMgr::CharacteristicKind FileKind = SrcMgr::C_User;
-  unsigned Line = 1;
-  bool Known = false;
-  bool AtLineStart = true;
   bool AfterPragma =
       false; ///< Clang tells of no token there that it begins a line
-  char Last = '\n';
-  bool PreviousIsToken = false;
   TokenIndex Previous = 0;
 };
 

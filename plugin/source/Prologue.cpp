@@ -82,7 +82,7 @@ std::string declarationOf(const FunctionDecl &F, StringRef Name,
     T = Context.getFunctionType(SpelledOut(Typed->getReturnType()), Parameters,
                                 Typed->getExtProtoInfo());
   }
-  return "extern " + declare(T, Name, Context) + ";";
+  return c::statements("extern $0;", declare(T, Name, Context)).str();
 }
 
 std::vector<std::string> leftOutDeclarations(ASTContext &Context) {

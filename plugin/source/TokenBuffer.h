@@ -3,7 +3,7 @@
 // The parser's input, kept: every token of the translation unit after macro
 // expansion, in order, with what -E would print between them (changes of file,
 // pragmas). Every edit of the program is an edit of this sequence, so an
-// operation that a macro produced is as easy to reach as any other (design D1).
+// operation that a macro produced is as easy to reach as any other.
 //
 // A token is named by its index. Nodes of the AST name tokens by
 // SourceLocation; one index finds them, since each expanded token has a

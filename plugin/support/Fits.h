@@ -2,7 +2,7 @@
 //
 // The building block FITS($0): the mathematical result of an operation on
 // integers is a value of the type that the operation is computed in. The plugin
-// expands it by width (design section 4): up to 32 bits in a wider type, else
+// expands it by width: up to 32 bits in a wider type, else
 // by comparisons that cannot overflow themselves. What a simple interval
 // analysis proves is never woven.
 //

@@ -3,7 +3,7 @@
 // The function is executed once, on symbols, along all its branches; where they meet,
 // their values become choices. What is left is a list of steps, each with the path on
 // which it happens: things that are known from there on, and things that have to hold.
-// Of a loop it has one round, from any state (design D9).
+// Of a loop it has one round, from any state.
 //
 //===----------------------------------------------------------------------===//
 

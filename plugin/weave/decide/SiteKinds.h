@@ -18,7 +18,7 @@ namespace transver {
 bool holdsAlways(const Site &S, const UnitWeave &Unit);
 
 /// True if an automaton asks whether the input's own error function is called:
-/// then that is the property, and its calls stay as they are (design D6).
+/// then that is the property, and its calls stay as they are.
 bool isProperty(llvm::ArrayRef<const Automaton *> Automata,
                 llvm::StringRef Name);
 

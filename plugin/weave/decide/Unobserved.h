@@ -3,7 +3,7 @@
 // The product sees a program through the edges of its CFAs. Two things that
 // Clang compiles have none: the body of a block (`^{ ... }`), and the call that
 // `__attribute__((cleanup(f)))` makes at the end of a scope. An automaton that
-// could have met an event there would be silent, so it is said (design D7).
+// could have met an event there would be silent, so it is said.
 //
 //===----------------------------------------------------------------------===//
 
