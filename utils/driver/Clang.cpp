@@ -61,6 +61,14 @@ bool findPlugin(std::string &Path) {
   return false;
 }
 
+std::vector<std::string> withVerify(std::vector<std::string> Words,
+                                    bool Verifies) {
+  if (none_of(Words,
+              [](StringRef Word) { return Word.split('=').first == "verify"; }))
+    Words.push_back(Verifies ? "verify=yes" : "verify=no");
+  return Words;
+}
+
 bool clangCommand(StringRef Clang, ArrayRef<std::string> Words,
                   ArrayRef<std::string> Flags,
                   std::vector<std::string> &Command) {
@@ -68,14 +76,11 @@ bool clangCommand(StringRef Clang, ArrayRef<std::string> Words,
   if (!findClang(Clang, Program) || !findPlugin(Plugin))
     return false;
   Command = {Program, "-fplugin=" + Plugin};
-  const auto Add = [&](const std::string &Word) {
+  // What the driver makes for itself, an engine parses next.
+  for (const std::string &Word :
+       Words.empty() ? Words.vec() : withVerify(Words, false))
     Command.insert(Command.end(),
                    {"-Xclang", "-plugin-arg-transver", "-Xclang", Word});
-  };
-  // What the driver makes for itself, an engine parses next. A later word decides.
-  if (!Words.empty())
-    Add("verify=no");
-  for_each(Words, Add);
   Command.insert(Command.end(), Flags.begin(), Flags.end());
   return true;
 }

@@ -30,6 +30,10 @@ std::string runtimeFolder();
 /// Where the plugin is; reports it if it is not there.
 bool findPlugin(std::string &Path);
 
+/// Words with `verify=`, unless the user has said that.
+std::vector<std::string> withVerify(std::vector<std::string> Words,
+                                    bool Verifies);
+
 /// The command line of clang with the plugin, Words for it, and Flags. Reports
 /// what cannot be found, and returns false.
 bool clangCommand(llvm::StringRef Clang, llvm::ArrayRef<std::string> Words,

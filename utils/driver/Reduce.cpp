@@ -30,8 +30,7 @@ static int reduce(const Arguments &Args) {
   addWordsOf(ForReduce, Args, PluginWords);
   PluginWords.insert(PluginWords.end(), Args.Words.begin(), Args.Words.end());
 
-  PluginWords.insert(PluginWords.begin(), "verify=yes");
-  return runOnInput(Args, PluginWords, {"-fsyntax-only"});
+  return runOnInput(Args, withVerify(PluginWords, true), {"-fsyntax-only"});
 }
 
 const CommandInfo ReduceCommand = {

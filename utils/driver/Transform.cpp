@@ -123,8 +123,7 @@ static int transform(const Arguments &Args) {
     Flags = {"-fsyntax-only"};
   }
   addWordsOf(ForTransform, Args, PluginWords);
-  PluginWords.insert(PluginWords.begin(), "verify=yes");
-  return runOnInput(Args, PluginWords, std::move(Flags));
+  return runOnInput(Args, withVerify(PluginWords, true), std::move(Flags));
 }
 
 const CommandInfo TransformCommand = {
