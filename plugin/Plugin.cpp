@@ -19,6 +19,7 @@
 #include "clang/Frontend/MultiplexConsumer.h"
 #include "clang/Lex/Preprocessor.h"
 #include "clang/Lex/PreprocessorOptions.h"
+#include "llvm/ADT/ScopeExit.h"
 #include "llvm/ADT/StringExtras.h"
 #include "llvm/Support/FileSystem.h"
 #include "llvm/Support/Path.h"
@@ -122,6 +123,13 @@ public:
       return;
     Tokens->finish();
     dropTemporaries(Context);
+    // Clang prints `bool` once it has seen that macro; the new unit has no macros.
+    const PrintingPolicy Theirs = Context.getPrintingPolicy();
+    PrintingPolicy Ours = Theirs;
+    Ours.Bool = Context.getLangOpts().Bool;
+    Context.setPrintingPolicy(Ours);
+    const auto Restore =
+        llvm::make_scope_exit([&] { Context.setPrintingPolicy(Theirs); });
     if (Tokens->size() == 0 && sawDeclaration(Context)) {
       error(Diags, "another plugin of this compilation watches the tokens");
       return;

@@ -14,8 +14,8 @@ using Kind = CutPoint::Kind;
 
 /// Steps as one expression without a value.
 Code all(ArrayRef<Code> Steps) { return c::parens(c::block(Steps)); }
-Code when(const Code &Condition, ArrayRef<Code> Then,
-          ArrayRef<Code> Else = {}) {
+Code onlyIf(const Code &Condition, ArrayRef<Code> Then,
+            ArrayRef<Code> Else = {}) {
   return c::ifThen(Condition, c::sequence(Then), c::sequence(Else));
 }
 const char *const AnyBool = "__transver_any_bool()";
@@ -234,15 +234,15 @@ Code Filler::begin() const {
       Inside.push_back(c::parens(code(F)));
       Again.push_back(check(code(F), Told::Pair));
     }
-    First.push_back(when(c::list(Inside, " && "),
-                         {c::quote("__transver_inside = $0 = 1", ghost('m')),
-                          tell(Told::Inside)}));
-    Last = {when(ghost('m'), Again, Last)};
+    First.push_back(onlyIf(c::list(Inside, " && "),
+                           {c::quote("__transver_inside = $0 = 1", ghost('m')),
+                            tell(Told::Inside)}));
+    Last = {onlyIf(ghost('m'), Again, Last)};
   }
   Last.push_back(assume(0));
   return all({G.Order || G.Closed ? look() : Code(),
-              when(c::quote("$0 == 1", Round), First),
-              when(c::quote("$0 > $1", Round, G.Span), Last)});
+              onlyIf(c::quote("$0 == 1", Round), First),
+              onlyIf(c::quote("$0 > $1", Round, G.Span), Last)});
 }
 
 Code Filler::ofLoop(Hole Which) const {
@@ -265,9 +265,9 @@ Code Filler::ofLoop(Hole Which) const {
     // (Counted on all paths alike, the round is a constant to a verifier that unwinds.)
     Codes First = {enter()};
     if (!G.IsExact)
-      First.append({c::assign(Later, AnyBool), when(Later, anyState())});
+      First.append({c::assign(Later, AnyBool), onlyIf(Later, anyState())});
     Codes Steps = {look(),
-                   when(c::quote("$0 == 0", Round), First, checkFacts()),
+                   onlyIf(c::quote("$0 == 0", Round), First, checkFacts()),
                    c::quote("$0++", Round)};
     if (!P.Recurs.empty())
       Steps.append({c::assign(ghost('s'), P.Recurs), stepsOf(P.MaySave)});
@@ -276,8 +276,8 @@ Code Filler::ofLoop(Hole Which) const {
   case Hole::Begin:
     return begin();
   case Hole::Leave:
-    return all({IsOutside, when(c::quote("$0 == 1", Round),
-                                assume(c::quote("!$0", Later)))});
+    return all({IsOutside, onlyIf(c::quote("$0 == 1", Round),
+                                  assume(c::quote("!$0", Later)))});
   case Hole::Behind:
     return all(IsOutside);
   default:
@@ -301,8 +301,8 @@ Code Filler::ofCall(Hole Which) const {
   case Hole::Head:
     return c::parens(
         c::sequence({look(),
-                     when(Round, {checkFacts(), checkOrder(), staysInside()},
-                          {enter(), c::assign(Runs, AnyBool)}),
+                     onlyIf(Round, {checkFacts(), checkOrder(), staysInside()},
+                            {enter(), c::assign(Runs, AnyBool)}),
                      Runs}));
   case Hole::Reset:
     return all({anyState(), copy('q'), c::assign(Round, 1), Called});
@@ -317,13 +317,13 @@ Code Filler::ofCall(Hole Which) const {
 
 Code Filler::ofRun(Hole Which) const {
   const Code State =
-                 c::sequence({look(), when(c::quote("!$0", Round), copy('e')),
+                 c::sequence({look(), onlyIf(c::quote("!$0", Round), copy('e')),
                               tell(Told::Checked)}),
-             Pair =
-                 K.AsksEnd
-                     ? c::sequence({look(), when(Round, tell(Told::Pair, 'q')),
-                                    copy('q')})
-                     : Code();
+             Pair = K.AsksEnd
+                        ? c::sequence({look(),
+                                       onlyIf(Round, tell(Told::Pair, 'q')),
+                                       copy('q')})
+                        : Code();
   if (P.Is != Kind::Function)
     return Which == Hole::Head    ? all({State, stepsOf(P.MaySave)})
            : Which == Hole::Begin ? all({Pair, c::assign(Round, 1)})

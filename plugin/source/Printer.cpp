@@ -369,15 +369,15 @@ private:
   void printCode(const Code &Tree, TokenIndex Start, unsigned Level) {
     std::string Text;
     bool IsFirst = true;
-    const auto Flush = [&] {
+    const auto Flush = [&](bool TokensFollow) {
       // Also nothing takes the place of its tokens.
-      if (std::exchange(IsFirst, false) && (!Text.empty() || Tree.empty()))
+      if (std::exchange(IsFirst, false) && (!Text.empty() || !TokensFollow))
         position(Start, Text.empty() ? ' ' : Text[0]);
       To.writeText(Text);
       Text.clear();
     };
     c::print(Tree, Text, [&](const Code &Leaf) {
-      Flush();
+      Flush(Leaf.is(c::Kind::Tokens));
       const TokenRange Range = Leaf.tokens();
       if (Leaf.is(c::Kind::Tokens))
         return printRange(Range, Range.Begin == Start ? Level : 0);
@@ -389,7 +389,7 @@ private:
       if (At != To.Line || !To.Known)
         To.moveTo(At);
     });
-    Flush();
+    Flush(/*TokensFollow=*/false);
   }
 
   /// Copies what follows the token before I as it stands in the file, as far as

@@ -162,10 +162,10 @@ Codes Blocks::linesOf(const c::Fixed &File, StringRef Part, const Set &S,
 
 Blocks::Kind Blocks::kindOf(const Automaton &A) const {
   return asksForLost(A) ? followsOne() ? Kind::Owned : Kind::Table
-         : asks(A, "WITHIN") && Unit.knowsValid() ? Kind::Known
-         : Unit.Opts.ChoosesNothing               ? Kind::EachBlock
-         : asks(A, "WITHIN")                      ? Kind::OneBlock
-                                                  : Kind::OneGuess;
+         : asks(A, "WITHIN") && Unit.knowsValid()       ? Kind::Known
+         : Unit.Opts.ChoosesNothing && !Unit.isNative() ? Kind::EachBlock
+         : asks(A, "WITHIN")                            ? Kind::OneBlock
+                                                        : Kind::OneGuess;
 }
 
 bool Blocks::missesArrays(const Automaton &A) const {

@@ -1,0 +1,8 @@
+// A program that is run follows all blocks anyway: choices=none changes nothing there.
+// RUN: %transver transform --property valid-deref --profile native --choices=none %s -o %t.c && %clang -w %t.c -o %t
+// RUN: %t && %not --crash %t behind
+#include <stdlib.h>
+int main(int argc, char **argv) {
+  char *p = calloc(2, 1);
+  return p[argc];
+}
