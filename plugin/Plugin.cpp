@@ -14,6 +14,7 @@
 #include "merge/Merge.h"
 #include "output/Files.h"
 #include "output/Object.h"
+#include "output/OfGCC.h"
 #include "support/Temporaries.h"
 #include "clang/Frontend/FrontendPluginRegistry.h"
 #include "clang/Frontend/MultiplexConsumer.h"
@@ -318,7 +319,8 @@ public:
     if (Opts.LeavesOthers && otherLanguage(CI, Input))
       return std::make_unique<ASTConsumer>();
     auto Automata = std::make_shared<LoadedAutomata>();
-    if (!checkLanguage(CI, Input) || !readBase(CI, Input, Opts.Condition) ||
+    if (!checkLanguage(CI, Input) || !checkCoverage(CI) ||
+        !readBase(CI, Input, Opts.Condition) ||
         !loadAutomata(Opts, CI.getDiagnostics(), CI.getSourceManager(),
                       *Automata) ||
         !planStages(Opts, *Automata, CI.getDiagnostics())) {
@@ -327,6 +329,7 @@ public:
         compileNothing(CI);
       return std::make_unique<ASTConsumer>();
     }
+    acceptWordsOfGCC(CI);
     std::string Name = nameOf(Input).str();
     if (Opts.Emit == EmitKind::Object)
       return compileTransformed(
@@ -449,6 +452,17 @@ private:
       return true;
     error(CI.getDiagnostics(),
           Twine("the input is ") + Name + ", and only C can be transformed");
+    return false;
+  }
+
+  /// Clang's own coverage counts by places in the text that it compiles, whatever its line
+  /// markers say.
+  bool checkCoverage(const CompilerInstance &CI) const {
+    if (Opts.Emit != EmitKind::Object || !CI.getCodeGenOpts().CoverageMapping)
+      return true;
+    error(CI.getDiagnostics(),
+          "'-fcoverage-mapping' would count the lines of the "
+          "instrumented text; '--coverage' counts yours");
     return false;
   }
 

@@ -11,7 +11,7 @@
 #   %cases, %utils, %tools, %automata, %build      folders
 # Features: llvm-14, llvm-16, llvm-19, llvm-22 (the one in use), since-llvm-19 (that or a newer one), m32 (32-bit
 # programs run here), msan (so do those with MemorySanitizer), lto (and those with -flto),
-# csmith (with its headers), ccache, distcc, meson, cmake, ninja, autoreconf (the programs), npm (by which utils/real get fetches sqlite),
+# csmith (with its headers), gcc, ccache, distcc, meson, cmake, ninja, autoreconf (the programs), npm (by which utils/real get fetches sqlite),
 # sandbox (bubblewrap works, by which programs are run), cbmc, frama-c, afl (engines of `transver check`), chromium (in which its reports are opened).
 
 import os
@@ -92,7 +92,7 @@ if runs("-fsanitize=memory", "0"):
     config.available_features.add("msan")
 if shutil.which("csmith") and any(map(os.path.exists, ("/usr/include/csmith/csmith.h", "/usr/include/csmith.h"))):
     config.available_features.add("csmith")
-for tool in ("ccache", "distcc", "meson", "cmake", "ninja", "autoreconf"):
+for tool in ("gcc", "ccache", "distcc", "meson", "cmake", "ninja", "autoreconf"):
     if shutil.which(tool):
         config.available_features.add(tool)
 # The engines of `transver check` that are here; CBMC may be what utils/get-engines has fetched.

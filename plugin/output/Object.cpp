@@ -2,6 +2,7 @@
 
 #include "output/Object.h"
 #include "Compat.h"
+#include "output/OfGCC.h"
 #include "clang/Basic/TargetInfo.h"
 #include "clang/Frontend/FrontendActions.h"
 #include "clang/Frontend/Utils.h"
@@ -48,6 +49,7 @@ protected:
   void ExecuteAction() override {
     CompilerInstance &CI = getCompilerInstance();
     Files.attachToPreprocessor(CI.getPreprocessor());
+    acceptWordsOfGCC(CI);
     CI.createASTContext();
     CI.setASTConsumer(Transformer(CI));
     CI.createSema(TU_Complete, nullptr);

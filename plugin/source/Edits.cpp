@@ -35,12 +35,13 @@ bool EditSet::isReplaced(TokenRange Range) const {
          llvm::any_of(*S, [&](const auto &E) { return E.first == Range.End; });
 }
 
-void EditSet::insertLine(TokenIndex At, const Code &Text, bool BeforePragmas) {
+void EditSet::insertLine(TokenIndex At, const Code &Text, bool BeforePragmas,
+                         unsigned Events) {
   touch(At);
   auto [Known, IsNew] = LinesOf.try_emplace(At, Lines.size());
   if (IsNew)
     Lines.emplace_back();
-  Lines[Known->second].push_back({Text.str(), BeforePragmas});
+  Lines[Known->second].push_back({Text.str(), BeforePragmas, Events});
 }
 
 void EditSet::insertAfter(TokenIndex At, const Code &Text) {

@@ -41,8 +41,9 @@ public:
   /// Inserts a line of its own before token At (or at the end). Lines for the
   /// same token come in the order of the calls. BeforePragmas: also before the
   /// pragmas that stand right before the token, for a statement that they
-  /// belong to.
-  void insertLine(TokenIndex At, const Code &Text, bool BeforePragmas = false);
+  /// belong to; but behind the first Events of the unit.
+  void insertLine(TokenIndex At, const Code &Text, bool BeforePragmas = false,
+                  unsigned Events = 0);
 
   /// Inserts Text behind token At, in the order of the calls.
   void insertAfter(TokenIndex At, const Code &Text);
@@ -64,6 +65,7 @@ public:
   struct Line {
     std::string Text;
     bool BeforePragmas;
+    unsigned Events;
   };
   struct Tail {
     std::string Text;

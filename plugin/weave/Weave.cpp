@@ -325,7 +325,7 @@ WeaveResult weave(ASTContext &Context, const TokenBuffer &Tokens,
   Result.Good &= reportUnobserved(Context, Automata, Opts.SkipIsRemark, Report);
   if (!Result.Good)
     return Result;
-  if (!IsNative)
+  if (!IsNative || (Opts.Emit == EmitKind::Text && !Opts.IsPart))
     renameForeignKeywords(Context, Tokens, Fresh, Edits);
   bool KeepsError = !IsNative && isProperty(Automata, ReachError) &&
                     canStandForError(ReachError, Context);

@@ -118,9 +118,7 @@ void weaveAccess(FunctionWeave &W, const Expr *E, Use U, const SiteList &Sites,
   I.Replaced = true;
   if (!Pointer || U.AheadOnly)
     return W.Book.refuse(
-        Sites, Pointer ? "the value of a range designator can be checked "
-                         "before the statement only"
-                       : "this kind of lvalue cannot be wrapped");
+        Sites, Pointer ? OnlyAhead : "this kind of lvalue cannot be wrapped");
   const auto Asks = [&](const Expr *Part) {
     return llvm::any_of(Sites, [&](const Site *S) {
       return namesCapture(W.Unit, *S, [&](unsigned, const Expr *X) {

@@ -397,9 +397,7 @@ void CheckedOperation::weave(ExprInfo &I) {
   if (asStatements(I) || asWrapper(I))
     return;
   if (U.AheadOnly)
-    return (void)refuse(
-        "the value of a range designator can be checked before the "
-        "statement only");
+    return (void)refuse(OnlyAhead);
   const bool Rebuild = !Before.empty() && !AllRepeatable;
   if (Rebuild && !U.hasBlock()) {
     if (plainFits(A) && !A.WritesLeft)

@@ -21,11 +21,19 @@ struct Frame {
   bool ImpureSeen = false;    ///< something with an effect was evaluated before
   bool IsValue = false;       ///< its value is that of a statement expression
   bool WithPragmas = false;   ///< pragmas right before it belong to it
+  /// How many events of the unit (source/TokenBuffer.h) are not its own: pragmas that are
+  /// statements by themselves.
+  unsigned EventsBefore = 0;
   Codes Temps, Before, After; ///< whole lines
   /// Those of Before that have been compared with a new one, as text, and how many.
   llvm::StringSet<> Said;
   size_t SaidCount = 0;
 };
+
+/// Why what is Use::AheadOnly is refused.
+constexpr const char *OnlyAhead =
+    "the value of a range designator can be checked before the statement only, "
+    "as can what OpenMP evaluates";
 
 /// How an expression is evaluated.
 struct Use {

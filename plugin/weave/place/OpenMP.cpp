@@ -21,9 +21,9 @@ void StatementWalk::visitOpenMP(const OMPExecutableDirective *S, Frame &Fr) {
             Fr.ImpureSeen = Seen;
         }
   W.Program.InClause = false;
-  const Stmt *Body = S->hasAssociatedStmt() ? S->getRawStmt() : nullptr;
-  if (!Body)
-    return;
+  if (S->isStandaloneDirective())
+    return finishAlone(S, Fr);
+  const Stmt *Body = S->getRawStmt();
   if (const auto *Loop = dyn_cast<OMPLoopBasedDirective>(S)) {
     // The loops of the directive keep their headers, and nothing stands between
     // them.
@@ -56,8 +56,16 @@ void StatementWalk::visitOpenMP(const OMPExecutableDirective *S, Frame &Fr) {
     Use Ahead = Use{&Fr, false, false}.aheadOnly();
     if (const auto *Block = dyn_cast<CompoundStmt>(Body)) {
       for (const Stmt *Child : Block->body())
-        if (const auto *E = dyn_cast<Expr>(Child))
+        if (const auto *E = dyn_cast<Expr>(Child)) {
+          const bool Seen = Fr.ImpureSeen;
           Expressions.visit(E, Ahead);
+          // Of `v = x; x += e;` the update must not depend on v.
+          if (const auto *Read = dyn_cast<BinaryOperator>(E->IgnoreParens());
+              Read && Read->getOpcode() == BO_Assign &&
+              Read->getLHS()->IgnoreParenImpCasts() ==
+                  cast<OMPAtomicDirective>(S)->getV())
+            Fr.ImpureSeen = Seen;
+        }
     } else if (const auto *E = dyn_cast<Expr>(Body)) {
       Expressions.visit(E, Ahead);
     }
@@ -72,6 +80,20 @@ void StatementWalk::visitOpenMP(const OMPExecutableDirective *S, Frame &Fr) {
     }
   }
   visitStmt(Body, S);
+}
+
+void StatementWalk::finishAlone(const OMPExecutableDirective *S, Frame &Fr) {
+  const ArrayRef<LayoutEvent> Events = W.Unit.Tokens.events();
+  const auto *Own = std::find_if(
+      Events.begin() + EventsBefore, Events.end(), [&](const LayoutEvent &E) {
+        return E.K == LayoutEvent::Kind::Pragma && E.Where == S->getBeginLoc();
+      });
+  if (Own == Events.end())
+    return;
+  for (const Code &Line : std::exchange(Fr.Before, {}))
+    W.Unit.Edits.insertLine(Own->At, Line, /*BeforePragmas=*/true,
+                            Own - Events.begin());
+  EventsBefore = Own - Events.begin() + 1;
 }
 
 /// `for (…)` with a variable of its own, if it is not declared there.

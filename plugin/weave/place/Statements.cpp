@@ -63,9 +63,9 @@ void finish(FunctionWeave &W, Frame &Fr) {
   else if (!Opening.empty() && Fr.IsValue && Fr.Labels)
     W.Unit.Edits.insertLine(W.Unit.RangeOf.of(Fr.Labels).Begin, Opening);
   else if (!Opening.empty())
-    W.Unit.Edits.insertLine(First, Opening, Fr.WithPragmas);
+    W.Unit.Edits.insertLine(First, Opening, Fr.WithPragmas, Fr.EventsBefore);
   for (const Code &Line : Fr.Before)
-    W.Unit.Edits.insertLine(First, Line, Fr.WithPragmas);
+    W.Unit.Edits.insertLine(First, Line, Fr.WithPragmas, Fr.EventsBefore);
   for (const Code &Line : Fr.After)
     W.Unit.Edits.insertLineAfter(Last, Line);
   if (Braces)
@@ -137,6 +137,7 @@ void StatementWalk::visitStmt(const Stmt *S, const Stmt *Parent,
   Fr.TempOwner = ElseOf ? ElseOf->TempOwner : &Fr;
   Fr.CanInsert = !ElseOf;
   Fr.IsValue = IsValue;
+  Fr.EventsBefore = EventsBefore;
   Fr.WithPragmas = Outer != S || isa<ForStmt>(S) || isa<WhileStmt>(S) ||
                    isa<DoStmt>(S) || isa<OMPExecutableDirective>(S);
   auto Lines = W.Sites.BodyLines.find(S);

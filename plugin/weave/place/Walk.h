@@ -53,6 +53,8 @@ private:
   void visitDeclStmt(const clang::DeclStmt *S, Frame &F);
   void visitFor(const clang::ForStmt *S, Frame &F);
   void visitOpenMP(const clang::OMPExecutableDirective *S, Frame &F);
+  /// Inserts what has gathered before S, a directive without a statement.
+  void finishAlone(const clang::OMPExecutableDirective *S, Frame &F);
   /// Around: the headers of the loops around it that belong to the same
   /// directive; that of S is added.
   void visitCanonicalLoop(const clang::ForStmt *S, Frame &F, Codes &Around);
@@ -61,6 +63,7 @@ private:
   /// How many locals were visible where the loops (and switches) around this place
   /// begin.
   std::vector<size_t> ContinueScopes, BreakScopes;
+  unsigned EventsBefore = 0; ///< of the next frame
   /// The first label of the next statement, if it has any.
   const clang::Stmt *FirstLabel = nullptr;
 

@@ -96,9 +96,10 @@ Code pointeeSize(Firing &F, const CExpr &E) {
   if (T.isNull() || !T->isPointerType() || T->isVariablyModifiedType())
     return {};
   const QualType To = T->getPointeeType();
-  return c::quote("$0u", To->isIncompleteType() || To->isFunctionType()
-                             ? 1
-                             : F.Context.getTypeSizeInChars(To).getQuantity());
+  return std::to_string(To->isIncompleteType() || To->isFunctionType()
+                            ? 1
+                            : F.Context.getTypeSizeInChars(To).getQuantity()) +
+         "u";
 }
 
 /// The type in which the value of a capture is looked for in a set<int>.

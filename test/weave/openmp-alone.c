@@ -1,0 +1,36 @@
+// A directive that is a statement by itself has the checks of its clauses right before it, and none of what follows.
+// RUN: %transver transform --property no-overflow %s -o %t.c -- -fopenmp && grep -v '^# ' %t.c | %FileCheck %s
+// RUN: %explore --expect true %t.c
+// RUN: %transver transform --property no-overflow %s -o %t.bad.c -- -fopenmp -DSTEP=2147483647 && %explore --expect false %t.bad.c
+// RUN: %transver transform --property cover-statements %s -o %t.goals.c --skip remark -- -fopenmp
+#ifndef STEP
+#define STEP 1
+#endif
+int main(void) {
+  int x = 0, v, a[4] = {0}, step = STEP;
+#pragma omp task shared(x)
+  x = 1;
+  // CHECK: x = 1;
+  // CHECK: #pragma omp taskwait{{$}}
+  // CHECK-NEXT: if (!(x <= 2147483647 - 1))
+  // CHECK-NEXT: #pragma omp task depend
+#pragma omp taskwait
+#pragma omp task depend(out : a[x + 1])
+  a[2] = 1;
+  // CHECK: #pragma omp barrier
+  // CHECK-NEXT: if (!(x <= 2147483647 - 2))
+  // CHECK-NEXT: #pragma omp target update
+  // CHECK-NEXT: if (!(x <= 2147483647 - 3))
+  // CHECK-NEXT: for (v = x + 3
+#pragma omp barrier
+#pragma omp target update to(a[x + 2])
+  for (v = x + 3; v; v = 0)
+    ;
+  // What is captured first is nothing that the update reads.
+#pragma omp atomic capture
+  {
+    v = x;
+    x += step;
+  }
+  return 0;
+}
