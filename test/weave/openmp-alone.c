@@ -1,5 +1,5 @@
 // A directive that is a statement by itself has the checks of its clauses right before it, and none of what follows.
-// RUN: %transver transform --property no-overflow %s -o %t.c -- -fopenmp && grep -v '^# ' %t.c | %FileCheck %s
+// RUN: %transver transform --property no-overflow %s -o %t.c -- -fopenmp && grep -v '^# \|^ *$' %t.c | %FileCheck %s
 // RUN: %explore --expect true %t.c
 // RUN: %transver transform --property no-overflow %s -o %t.bad.c -- -fopenmp -DSTEP=2147483647 && %explore --expect false %t.bad.c
 // RUN: %transver transform --property cover-statements %s -o %t.goals.c --skip remark -- -fopenmp

@@ -117,8 +117,9 @@ void weaveAccess(FunctionWeave &W, const Expr *E, Use U, const SiteList &Sites,
     return writeBefore(W, Sites, *U.F);
   I.Replaced = true;
   if (!Pointer || U.AheadOnly)
-    return W.Book.refuse(
-        Sites, Pointer ? OnlyAhead : "this kind of lvalue cannot be wrapped");
+    return W.Book.refuse(Sites, Pointer
+                                    ? U.whyAhead()
+                                    : "this kind of lvalue cannot be wrapped");
   const auto Asks = [&](const Expr *Part) {
     return llvm::any_of(Sites, [&](const Site *S) {
       return namesCapture(W.Unit, *S, [&](unsigned, const Expr *X) {

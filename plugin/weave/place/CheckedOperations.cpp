@@ -397,7 +397,7 @@ void CheckedOperation::weave(ExprInfo &I) {
   if (asStatements(I) || asWrapper(I))
     return;
   if (U.AheadOnly)
-    return (void)refuse(OnlyAhead);
+    return (void)refuse(U.whyAhead());
   const bool Rebuild = !Before.empty() && !AllRepeatable;
   if (Rebuild && !U.hasBlock()) {
     if (plainFits(A) && !A.WritesLeft)

@@ -4,6 +4,7 @@
 #define TRANSVER_WEAVE_PLACE_FRAME_H
 
 #include "weave/write/Operands.h"
+#include "clang/AST/StmtOpenMP.h"
 #include "llvm/ADT/StringSet.h"
 
 namespace transver {
@@ -30,11 +31,6 @@ struct Frame {
   size_t SaidCount = 0;
 };
 
-/// Why what is Use::AheadOnly is refused.
-constexpr const char *OnlyAhead =
-    "the value of a range designator can be checked before the statement only, "
-    "as can what OpenMP evaluates";
-
 /// How an expression is evaluated.
 struct Use {
   Frame *F = nullptr;
@@ -47,6 +43,14 @@ struct Use {
   Use conditional() const { return {F, true, ValueUsed, AheadOnly}; }
   Use used(bool B) const { return {F, Conditional, B, AheadOnly}; }
   Use aheadOnly() const { return {F, Conditional, ValueUsed, true}; }
+  /// Why what cannot be checked ahead is refused there.
+  const char *whyAhead() const {
+    return F && llvm::isa<clang::OMPExecutableDirective>(F->S)
+               ? "what OpenMP evaluates can be checked before the directive "
+                 "only"
+               : "the value of a range designator can be checked before the "
+                 "statement only";
+  }
   /// Whether there is a block for temporaries.
   bool hasBlock() const { return F && F->TempOwner; }
   /// Whether it is evaluated once whenever its statement is, so that a statement before
