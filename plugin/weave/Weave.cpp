@@ -26,13 +26,7 @@
 #include "weave/unit/Helpers.h"
 #include "weave/unit/Names.h"
 #include "weave/unit/SiteText.h"
-#include "weave/upkeep/Arrays.h"
-#include "weave/upkeep/AssignedFlags.h"
-#include "weave/upkeep/Blocks.h"
-#include "weave/upkeep/ElementSets.h"
-#include "weave/upkeep/Roots.h"
-#include "weave/upkeep/Shadows.h"
-#include "weave/upkeep/Watched.h"
+#include "weave/upkeep/Upkeep.h"
 #include "clang/Basic/TargetInfo.h"
 
 using namespace clang;
@@ -178,6 +172,335 @@ Codes declarationsForReader(const UnitWeave &Unit, bool KeepsError) {
   return Lines;
 }
 
+/// Gives each of Woven that can find no fault in this program no transitions; Idle owns these.
+void dropNeedless(UnitCFAs &CFAs, const Options &Opts, const KnownValues &Known,
+                  std::vector<WovenAutomaton> &Woven,
+                  std::vector<std::unique_ptr<Automaton>> &Idle) {
+  ASTContext &Context = CFAs.Context;
+  // What of blocks is right as the program is written needs no look at them.
+  const bool KnowsAll = Opts.FollowsValues && CFAs.isWholeProgram();
+  std::optional<Ownership> Owned;
+  const auto Owns = [&](bool Ownership::*What) {
+    if (!Owned)
+      Owned = ownershipIn(Context, Known, Opts.AllocationsFail);
+    return (*Owned).*What;
+  };
+  for (WovenAutomaton &W : Woven)
+    if ((onlyAsksForLost(*W.A) &&
+         (Opts.LosesNothing || (KnowsAll && (neverAdds(*W.A, Context, Known) ||
+                                             Owns(&Ownership::LosesNone))))) ||
+        (KnowsAll && onlyAsksForFreed(*W.A) && Owns(&Ownership::FreesRight))) {
+      Idle.push_back(idle(*W.A));
+      W.A = Idle.back().get();
+    }
+}
+
+/// Tells CFAs which edges the automata need.
+void askForEdges(UnitCFAs &CFAs, const Options &Opts,
+                 ArrayRef<WovenAutomaton> Woven) {
+  CFAs.AbortIgnored = Opts.AbortIgnored;
+  CFAs.Wanted.Loops = CFAs.Wanted.Joins = false;
+  for (const WovenAutomaton &W : Woven) {
+    CFADetail Wanted = detailFor(*W.A);
+    CFAs.Wanted.Loops |= Wanted.Loops;
+    // Whether a variable is assigned follows from what leads to its use.
+    CFAs.Wanted.Joins |= Wanted.Joins || asksAssigned(*W.A);
+    CFAs.Wanted.Places |= Wanted.Places;
+    CFAs.Wanted.Loads |= Wanted.Loads;
+    CFAs.Wanted.Conversions |= Wanted.Conversions;
+  }
+  CFAs.HasExitHandlers |= Opts.IsPart;
+}
+
+/// What the report says of the program, whatever the automata are. Gives the loops that
+/// plainly end.
+llvm::DenseSet<const Stmt *> tellOfProgram(UnitWeave &Unit,
+                                           const KnownValues &Known) {
+  ASTContext &Context = Unit.Context;
+  const Options &Opts = Unit.Opts;
+  ReportBuilder &Report = Unit.Report;
+  const EndingLoops Plain = Opts.FollowsValues && !Opts.EnvironmentRepeats
+                                ? endingLoops(Context, Known)
+                                : EndingLoops();
+  llvm::DenseSet<const Stmt *> Ending;
+  for (const auto &[Loop, Why] : Plain) {
+    Ending.insert(Loop);
+    const PresumedLoc At =
+        Context.getSourceManager().getPresumedLoc(Loop->getBeginLoc());
+    if (At.isValid() &&
+        !Context.getSourceManager().isInSystemHeader(Loop->getBeginLoc()))
+      Report.addEnding({At.getFilename(), At.getLine(), Why.Falls});
+  }
+  if (Opts.TellsInvariants)
+    Report.setHeads(tellLoops(Context, Known, Plain));
+  DataModel Model = dataModelOf(Context);
+  Report.setDataModel(Model.Bits, std::move(Model.Differences));
+  if (!Opts.Report.empty() && namesAny(Context, Trait::NamesFiles))
+    Report.setNamesFiles();
+  if (!Opts.Report.empty())
+    for (const RoundCount &Each : countRounds(Context))
+      Report.addRounds(
+          Each.Function->getName(),
+          Context.getSourceManager().getPresumedLoc(Each.Where).getLine(),
+          Each.Rounds, Each.Altogether);
+  return Ending;
+}
+
+/// Enters each automaton into the report and gives it its ghosts; false after an error.
+bool admit(UnitWeave &Unit, UnitCFAs &CFAs,
+           ArrayRef<Observation> Observations) {
+  const Options &Opts = Unit.Opts;
+  ReportBuilder &Report = Unit.Report;
+  DiagnosticsEngine &Diags = Unit.Context.getDiagnostics();
+  bool Good = true;
+  for (unsigned I = 0; I < Unit.Automata.size(); ++I) {
+    const Automaton *A = Unit.Automata[I];
+    const unsigned Number = Report.addAutomaton(
+        Unit.Names[I], A->Property, A->IfLiterals ? std::string() : A->Doubt,
+        A->States.size(), A->IfEndless);
+    Report.setNative(Number, A->Native);
+    if (A->IfLiterals && findWrittenLiteral(CFAs))
+      Report.addUnseen(Number, A->Doubt);
+    Unit.GhostsOf.push_back(makeGhosts(*A, Unit.Fresh));
+    if (Opts.IsPart && A->ForEach == Automaton::Each::Allocation) {
+      Diags.Report(Observations[I].OwnAllocation->getExprLoc(),
+                   Diags.getCustomDiagID(
+                       DiagnosticsEngine::Error,
+                       "transver: automaton '%0' follows this block through "
+                       "the whole program, and this unit is one of several; "
+                       "'transver transform' makes one of them"))
+          << A->Name;
+      return false;
+    }
+    const bool KeepsBlocks =
+        !A->BlockSets.empty() &&
+        !(Unit.isNative() && llvm::is_contained(A->Native, MonitorsHeap));
+    if (Opts.IsPart && (KeepsBlocks || !A->ElementSets.empty())) {
+      Diags.Report(Diags.getCustomDiagID(
+          DiagnosticsEngine::Error,
+          "transver: automaton '%0' keeps %select{the blocks|a set}1 of the "
+          "whole program, and this unit is one of several; 'transver "
+          "transform' makes one of them"))
+          << A->Name << !KeepsBlocks;
+      return false;
+    }
+    if (!Unit.isNative() || !hasForks(*A))
+      continue;
+    Unit.GhostsOf.back().IsSet = true;
+    StringRef Why = whyNoSet(*A);
+    if (A->isPerPlace())
+      Why = "it has an instance for each place";
+    if (Why.empty())
+      continue;
+    Diags.Report(Diags.getCustomDiagID(
+        DiagnosticsEngine::Error,
+        "transver: automaton '%0' forks, and cannot be run: %1"))
+        << Unit.Names[I] << Why;
+    Good = false;
+  }
+  return Good;
+}
+
+/// Weaves one function after the other, as the product hands them out.
+class UnitWeaver {
+public:
+  /// KeepsError: the input's own error function is the property.
+  UnitWeaver(UnitWeave &Unit, UnitCFAs &CFAs, UnitUpkeep &Keeps,
+             bool KeepsError)
+      : Unit(Unit), CFAs(CFAs), Keeps(Keeps), KeepsError(KeepsError) {
+    for (const Automaton *A : Unit.Automata)
+      Of.push_back(
+          {hasDoubts(*A), Unit.BlockSets && Unit.BlockSets->forgetsAll(*A)});
+  }
+
+  void weave(const CFA &C, std::vector<Site> &Sites);
+  /// Warns of automata that can never find anything, and of rules that ignore nothing.
+  void warn(const std::vector<bool> &IsUsers);
+
+private:
+  /// Takes out the sites that need no code.
+  void decide(const CFA &C, std::vector<Site> &Sites);
+  bool isDecided(Site &S, const FunctionDecl &F);
+
+  UnitWeave &Unit;
+  UnitCFAs &CFAs;
+  UnitUpkeep &Keeps;
+  const bool KeepsError;
+  const Options &Opts = Unit.Opts;
+  ReportBuilder &Report = Unit.Report;
+  NotHere Ignores{Unit.Context, Opts.NotHere};
+  SiteTemplates Templates;
+  struct OfAutomaton {
+    bool HasDoubts, Forgets;
+    bool HasGhosts = false, HasMatched = false;
+  };
+  std::vector<OfAutomaton> Of;
+  const bool DefinesMain =
+      llvm::any_of(CFAs.Functions, [](const UnitCFAs::Function &F) {
+        return F.Decl->isMain();
+      });
+  bool EndIsWoven = false;
+};
+
+bool UnitWeaver::isDecided(Site &S, const FunctionDecl &F) {
+  if (isGoal(S)) {
+    S.Goal = ++Unit.AllGoals.Count;
+    Report.addGoal(S.Automaton, Unit.describe(S, F, ""));
+  }
+  if (KeepsError && isErrorItself(S, ReachError)) {
+    ReportBuilder::Operation O = Unit.describe(S, F, "woven");
+    O.Form = "K";
+    Report.add(S.Automaton, std::move(O));
+    return true;
+  }
+  if (!Opts.Explain &&
+      isSilent(S, *Unit.Automata[S.Automaton], Unit.GhostsOf[S.Automaton],
+               Of[S.Automaton].Forgets))
+    return true;
+  if ((Opts.IsPart && isProbe(S)) || Keeps.isNeedless(S))
+    return true;
+  if (!holdsAlways(S, Unit))
+    return false;
+  Report.add(S.Automaton, Unit.describe(S, F, "holds"));
+  return true;
+}
+
+void UnitWeaver::decide(const CFA &C, std::vector<Site> &Sites) {
+  if (isOpaque(*C.Function))
+    Sites.clear();
+  if (isGuessed(*C.Function))
+    llvm::erase_if(Sites, onlyJudges);
+  llvm::erase_if(Sites, [&](const Site &S) {
+    const bool IsIgnored = Ignores.covers(
+        S, *C.Function, *Unit.Automata[S.Automaton], Unit.Names[S.Automaton]);
+    if (IsIgnored && !isOfWorld(*C.Function))
+      Report.addIgnored(S.Automaton);
+    return IsIgnored;
+  });
+  if (isEntry(*C.Function))
+    llvm::erase_if(Sites, [&](const Site &S) {
+      return onlyJudges(S) && Unit.GhostsOf[S.Automaton].State.empty();
+    });
+  for (const Site &S : Sites) {
+    Of[S.Automaton].HasMatched = true;
+    if (Of[S.Automaton].HasDoubts)
+      tellDoubts(S, Unit, Report);
+  }
+  // (The question of std::remove_if must not change what it is asked of.)
+  auto End = Sites.begin();
+  for (Site &S : Sites) {
+    if (isDecided(S, *C.Function))
+      continue;
+    if (&*End != &S)
+      *End = std::move(S);
+    ++End;
+  }
+  Sites.erase(End, Sites.end());
+  for (const Site &S : Sites)
+    if (onlyNotes(S, *Unit.Automata[S.Automaton]))
+      Report.addNote(S.Automaton);
+  if (Unit.Flags)
+    Unit.Flags->prepare(C, Sites, [&](Site &S) {
+      Report.add(S.Automaton, Unit.describe(S, *C.Function, "holds"));
+    });
+}
+
+void UnitWeaver::weave(const CFA &C, std::vector<Site> &Sites) {
+  decide(C, Sites);
+  const unsigned Index = CFAs.indexOf(*C.Function);
+  if (Sites.empty() && !Unit.Shadow && !Keeps.concerns(Index) &&
+      !C.Function->isMain())
+    return;
+  DiagnosticsEngine &Diags = Unit.Context.getDiagnostics();
+  TokenIndex Begin = Unit.Tokens.indexOf(C.Function->getBeginLoc());
+  if (Begin == Unit.Tokens.size()) {
+    Diags.Report(C.Function->getLocation(),
+                 Diags.getCustomDiagID(
+                     DiagnosticsEngine::Error,
+                     "transver: this function has no tokens of its own"));
+    Unit.Failed = true;
+    return;
+  }
+  Unit.Shared.moveTo(externalStart(Unit.Tokens, Begin));
+  Keeps.prepare(Index, C, Sites);
+  std::vector<Site> AtEnd;
+  bool IsMain = C.Function->isMain();
+  // What the end of the program tells has main's place, if that is here.
+  bool HasEnd = IsMain || (Opts.IsPart && !DefinesMain && !Sites.empty());
+  if (HasEnd && !EndIsWoven) {
+    AtEnd = sitesAtEnd(CFAs, C, Unit.Automata);
+    for (const Site &S : AtEnd)
+      Report.addJudge(S.Automaton);
+    EndIsWoven = true;
+  }
+  if (IsMain) {
+    if (asksForOutermost(Sites) ||
+        (!AtEnd.empty() && CFAs.CallsMain && !Opts.IsPart)) {
+      Unit.End.CountsMain = true;
+      Unit.Shared.line(c::statements("static int $0 = 0;", Unit.End.MainDepth));
+      countReturns(C, Unit.End.MainDepth, Sites);
+    }
+  }
+  if (Sites.empty() && AtEnd.empty())
+    return;
+  for (const Site &S : llvm::concat<Site>(Sites, AtEnd))
+    if (!S.Inst && !S.Upkeep && !std::exchange(Of[S.Automaton].HasGhosts, true))
+      defineGhosts(Unit, CFAs, S.Automaton);
+  weaveFunction(Unit, Templates, C, Sites, AtEnd);
+  Unit.RangeOf.forget();
+}
+
+void UnitWeaver::warn(const std::vector<bool> &IsUsers) {
+  DiagnosticsEngine &Diags = Unit.Context.getDiagnostics();
+  // Of several units another may have what this one has not.
+  for (unsigned I = 0;
+       I < Unit.Automata.size() && !Opts.IsPart && !Opts.IsPared; ++I) {
+    if (!IsUsers[I] || !expectsOperations(*Unit.Automata[I]))
+      continue;
+    std::string Why = whyInviolable(*Unit.Automata[I], Unit.Context);
+    if (Of[I].HasMatched && Why.empty())
+      continue;
+    Why = (Of[I].HasMatched ? "no operation can violate it"
+                            : "0 operations matched") +
+          (Why.empty() ? Why : ": " + Why);
+    if (!Opts.IsQuiet)
+      Diags.Report(Diags.getCustomDiagID(DiagnosticsEngine::Warning,
+                                         "transver: automaton '%0': %1"))
+          << Unit.Names[I] << Why;
+    Report.addDoubt(I, Why);
+  }
+  if (!Opts.IsPared && !Opts.IsPart && !Opts.IsQuiet)
+    Ignores.forEachUnused(Unit.Names, [&](const Ignored &Rule) {
+      Diags.Report(Diags.getCustomDiagID(
+          DiagnosticsEngine::Warning,
+          "transver: %0:%1: nothing is left to be ignored here"))
+          << Rule.File << Rule.Line;
+    });
+}
+
+/// Adds what the text needs at its top and at its end.
+void addDefinitions(UnitWeave &Unit, UnitUpkeep &Keeps, bool KeepsError,
+                    WeaveResult &Result) {
+  const auto Add = [](std::vector<std::string> &To, ArrayRef<Code> Lines) {
+    for (const Code &Line : Lines)
+      if (!Line.empty())
+        To.push_back(Line.str());
+  };
+  defineBounds(Unit, Result.Epilogue);
+  Add(Result.Epilogue, Keeps.epilogue());
+  Add(Result.Prologue, declarationsForReader(Unit, KeepsError));
+  Add(Result.Prologue, Keeps.prologue());
+  const Reader &Says = Unit.Says;
+  if (Unit.isNative())
+    addNativeRuntime({Says.needs(c::UsesError), Says.needs(c::UsesChoice),
+                      Says.needs(c::UsesAssume), Says.needs(c::UsesExplain)},
+                     Unit.Context, Unit.Fresh, Result.Prologue,
+                     Result.Epilogue);
+  else if (Says.needs(c::UsesExplain))
+    Add(Result.Prologue, explainDeclarations(Unit.Context));
+  Add(Result.Prologue, Keeps.behindRuntime());
+}
+
 } // namespace
 
 WeaveResult weave(ASTContext &Context, const TokenBuffer &Tokens,
@@ -195,34 +518,8 @@ WeaveResult weave(ASTContext &Context, const TokenBuffer &Tokens,
     Known = valuesOf(Context,
                      CFAs.isWholeProgram() ? Callers::All : Callers::OfStatic,
                      findSample(CFAs));
-  // What of blocks is right as the program is written needs no look at them.
-  const bool KnowsAll = Opts.FollowsValues && CFAs.isWholeProgram();
-  std::optional<Ownership> Owned;
-  const auto Owns = [&](bool Ownership::*What) {
-    if (!Owned)
-      Owned = ownershipIn(Context, Known, Opts.AllocationsFail);
-    return (*Owned).*What;
-  };
-  for (WovenAutomaton &W : Woven)
-    if ((onlyAsksForLost(*W.A) &&
-         (Opts.LosesNothing || (KnowsAll && (neverAdds(*W.A, Context, Known) ||
-                                             Owns(&Ownership::LosesNone))))) ||
-        (KnowsAll && onlyAsksForFreed(*W.A) && Owns(&Ownership::FreesRight))) {
-      Idle.push_back(idle(*W.A));
-      W.A = Idle.back().get();
-    }
-  CFAs.AbortIgnored = Opts.AbortIgnored;
-  CFAs.Wanted.Loops = CFAs.Wanted.Joins = false;
-  for (const WovenAutomaton &W : Woven) {
-    CFADetail Wanted = detailFor(*W.A);
-    CFAs.Wanted.Loops |= Wanted.Loops;
-    // Whether a variable is assigned follows from what leads to its use.
-    CFAs.Wanted.Joins |= Wanted.Joins || asksAssigned(*W.A);
-    CFAs.Wanted.Places |= Wanted.Places;
-    CFAs.Wanted.Loads |= Wanted.Loads;
-    CFAs.Wanted.Conversions |= Wanted.Conversions;
-  }
-  CFAs.HasExitHandlers |= Opts.IsPart;
+  dropNeedless(CFAs, Opts, Known, Woven, Idle);
+  askForEdges(CFAs, Opts, Woven);
   std::vector<Observation> Observations;
   std::vector<std::string> NameOf;
   std::vector<bool> IsUsers;
@@ -238,90 +535,15 @@ WeaveResult weave(ASTContext &Context, const TokenBuffer &Tokens,
   Helpers Shared(Fresh, Edits);
   Ranges RangeOf(Tokens);
   ReportBuilder Report(!Opts.Report.empty());
-  UnitWeave Unit{Context, Tokens, Edits,  Opts,    Automata, {},
+  UnitWeave Unit{Context, Tokens, Edits,  Opts,    Automata, NameOf,
                  {},      Fresh,  Shared, RangeOf, Report};
-  const EndingLoops Plain = Opts.FollowsValues && !Opts.EnvironmentRepeats
-                                ? endingLoops(Context, Known)
-                                : EndingLoops();
-  llvm::DenseSet<const Stmt *> Ending;
-  for (const auto &[Loop, Why] : Plain) {
-    Ending.insert(Loop);
-    const PresumedLoc At =
-        Context.getSourceManager().getPresumedLoc(Loop->getBeginLoc());
-    if (At.isValid() &&
-        !Context.getSourceManager().isInSystemHeader(Loop->getBeginLoc()))
-      Report.addEnding({At.getFilename(), At.getLine(), Why.Falls});
-  }
+  const llvm::DenseSet<const Stmt *> Ending = tellOfProgram(Unit, Known);
   if (Opts.FollowsValues) {
     Unit.Known = &Known;
     Unit.Ending = &Ending;
   }
-  if (Opts.TellsInvariants)
-    Report.setHeads(tellLoops(Context, Known, Plain));
-  bool IsNative = Opts.Prof == Profile::Native;
-
-  DataModel Model = dataModelOf(Context);
-  Report.setDataModel(Model.Bits, std::move(Model.Differences));
-  if (!Opts.Report.empty() && namesAny(Context, Trait::NamesFiles))
-    Report.setNamesFiles();
-  if (!Opts.Report.empty())
-    for (const RoundCount &Each : countRounds(Context))
-      Report.addRounds(
-          Each.Function->getName(),
-          Context.getSourceManager().getPresumedLoc(Each.Where).getLine(),
-          Each.Rounds, Each.Altogether);
-
-  DiagnosticsEngine &Diags = Context.getDiagnostics();
-  bool HasPlaces = false;
-  for (unsigned I = 0; I < Automata.size(); ++I) {
-    const Automaton *A = Automata[I];
-    Unit.Names.push_back(NameOf[I]);
-    const unsigned Number = Report.addAutomaton(
-        NameOf[I], A->Property, A->IfLiterals ? std::string() : A->Doubt,
-        A->States.size(), A->IfEndless);
-    Report.setNative(Number, A->Native);
-    if (A->IfLiterals && findWrittenLiteral(CFAs))
-      Report.addUnseen(Number, A->Doubt);
-    Unit.GhostsOf.push_back(makeGhosts(*A, Fresh));
-    HasPlaces |= A->isPerPlace();
-    if (Opts.IsPart && A->ForEach == Automaton::Each::Allocation) {
-      Diags.Report(Observations[I].OwnAllocation->getExprLoc(),
-                   Diags.getCustomDiagID(
-                       DiagnosticsEngine::Error,
-                       "transver: automaton '%0' follows this block through "
-                       "the whole program, and this unit is one of several; "
-                       "'transver transform' makes one of them"))
-          << A->Name;
-      Result.Good = false;
-      break;
-    }
-    const bool KeepsBlocks =
-        !A->BlockSets.empty() &&
-        !(IsNative && llvm::is_contained(A->Native, MonitorsHeap));
-    if (Opts.IsPart && (KeepsBlocks || !A->ElementSets.empty())) {
-      Diags.Report(Diags.getCustomDiagID(
-          DiagnosticsEngine::Error,
-          "transver: automaton '%0' keeps %select{the blocks|a set}1 of the "
-          "whole program, and this unit is one of several; 'transver "
-          "transform' makes one of them"))
-          << A->Name << !KeepsBlocks;
-      Result.Good = false;
-      break;
-    }
-    if (!IsNative || !hasForks(*A))
-      continue;
-    Unit.GhostsOf.back().IsSet = true;
-    StringRef Why = whyNoSet(*A);
-    if (A->isPerPlace())
-      Why = "it has an instance for each place";
-    if (Why.empty())
-      continue;
-    Diags.Report(Diags.getCustomDiagID(
-        DiagnosticsEngine::Error,
-        "transver: automaton '%0' forks, and cannot be run: %1"))
-        << NameOf[I] << Why;
-    Result.Good = false;
-  }
+  const bool IsNative = Unit.isNative();
+  Result.Good = admit(Unit, CFAs, Observations);
   Result.Good &= reportUnobserved(Context, Automata, Opts.SkipIsRemark, Report);
   if (!Result.Good)
     return Result;
@@ -333,53 +555,10 @@ WeaveResult weave(ASTContext &Context, const TokenBuffer &Tokens,
                   KeepsError ? StringRef(ReachError) : StringRef(), Edits,
                   Result.Epilogue);
 
-  std::unique_ptr<Shadows> Shadow;
-  if (HasPlaces)
-    Shadow = std::make_unique<Shadows>(Unit, CFAs);
-  Unit.Shadow = Shadow.get();
-  Blocks Sets(Unit);
-  if (llvm::any_of(Automata,
-                   [](const Automaton *A) { return !A->BlockSets.empty(); }))
-    Unit.BlockSets = &Sets;
-  ElementSets Elements(Unit);
-  if (llvm::any_of(Automata,
-                   [](const Automaton *A) { return !A->ElementSets.empty(); }))
-    Unit.Elements = &Elements;
-  AssignedFlags Flags(Unit);
-  if (llvm::any_of(Automata,
-                   [](const Automaton *A) { return asksAssigned(*A); }))
-    Unit.Flags = &Flags;
-  std::unique_ptr<Roots> RootsOf;
-  std::unique_ptr<Watched> Watch;
-  if (Unit.BlockSets && Sets.isWatched())
-    Watch = std::make_unique<Watched>(Unit, CFAs);
-  else if (Sets.anyLost())
-    RootsOf = std::make_unique<Roots>(Unit, CFAs, Sets);
-  std::optional<Arrays> Pointed;
-  if (llvm::any_of(Automata,
-                   [&](const Automaton *A) { return Sets.missesArrays(*A); }) &&
-      !Pointed.emplace(Unit, CFAs).empty())
-    Sets.Beside = &*Pointed;
-  SiteTemplates Templates;
-  bool EndIsWoven = false;
-  const bool DefinesMain =
-      llvm::any_of(CFAs.Functions, [](const UnitCFAs::Function &F) {
-        return F.Decl->isMain();
-      });
-  std::vector<bool> Defined(Automata.size(), false), HasDoubts, Forgets;
-  for (const Automaton *A : Automata) {
-    HasDoubts.push_back(hasDoubts(*A));
-    Forgets.push_back(Sets.forgetsAll(*A));
-  }
-  std::vector<unsigned> Matched(Automata.size(), 0);
-  NotHere Ignores(Context, Opts.NotHere);
+  UnitUpkeep Keeps(Unit, CFAs);
+  UnitWeaver Weaver(Unit, CFAs, Keeps, KeepsError);
   if (CFAs.CallsMain)
     Unit.End.MainDepth = Fresh.fresh("main_depth");
-  auto DefineGhosts = [&](unsigned A) {
-    if (!Defined[A])
-      defineGhosts(Unit, CFAs, A);
-    Defined[A] = true;
-  };
   // The names of state variables are known before it is known which are needed.
   std::vector<std::string> StateNames;
   for (const Automaton *A : Automata)
@@ -394,154 +573,16 @@ WeaveResult weave(ASTContext &Context, const TokenBuffer &Tokens,
             Report.setGhostState(I);
           }
       },
-      [&](unsigned I) {
-        return Watch || (Shadow && Shadow->concerns(I)) ||
-               (RootsOf && RootsOf->concerns(I)) ||
-               (Pointed && Pointed->concerns(I));
-      },
-      [&](const CFA &C, std::vector<Site> &Kept) {
-        if (isOpaque(*C.Function))
-          Kept.clear();
-        if (isGuessed(*C.Function))
-          llvm::erase_if(Kept, onlyJudges);
-        llvm::erase_if(Kept, [&](const Site &S) {
-          const bool IsIgnored = Ignores.covers(
-              S, *C.Function, *Automata[S.Automaton], Unit.Names[S.Automaton]);
-          if (IsIgnored && !isOfWorld(*C.Function))
-            Report.addIgnored(S.Automaton);
-          return IsIgnored;
-        });
-        if (isEntry(*C.Function))
-          llvm::erase_if(Kept, [&](const Site &S) {
-            return onlyJudges(S) && Unit.GhostsOf[S.Automaton].State.empty();
-          });
-        auto IsDecided = [&](Site &S) {
-          if (isGoal(S)) {
-            S.Goal = ++Unit.AllGoals.Count;
-            Report.addGoal(S.Automaton, Unit.describe(S, *C.Function, ""));
-          }
-          if (KeepsError && isErrorItself(S, ReachError)) {
-            ReportBuilder::Operation O = Unit.describe(S, *C.Function, "woven");
-            O.Form = "K";
-            Report.add(S.Automaton, std::move(O));
-            return true;
-          }
-          if (!Opts.Explain &&
-              isSilent(S, *Automata[S.Automaton], Unit.GhostsOf[S.Automaton],
-                       Forgets[S.Automaton]))
-            return true;
-          if ((Opts.IsPart && isProbe(S)) || (Watch && Watch->isNeedless(S)))
-            return true;
-          if (!holdsAlways(S, Unit))
-            return false;
-          Report.add(S.Automaton, Unit.describe(S, *C.Function, "holds"));
-          return true;
-        };
-        for (const Site &S : Kept) {
-          ++Matched[S.Automaton];
-          if (HasDoubts[S.Automaton])
-            tellDoubts(S, Unit, Report);
-        }
-        // (The question of std::remove_if must not change what it is asked of.)
-        auto End = Kept.begin();
-        for (Site &S : Kept) {
-          if (IsDecided(S))
-            continue;
-          if (&*End != &S)
-            *End = std::move(S);
-          ++End;
-        }
-        Kept.erase(End, Kept.end());
-        for (const Site &S : Kept)
-          if (onlyNotes(S, *Automata[S.Automaton]))
-            Report.addNote(S.Automaton);
-        if (Unit.Flags)
-          Flags.prepare(C, Kept, [&](Site &S) {
-            Report.add(S.Automaton, Unit.describe(S, *C.Function, "holds"));
-          });
-        unsigned Index = CFAs.indexOf(*C.Function);
-        bool HasRoots = RootsOf && RootsOf->concerns(Index);
-        const bool HasArrays = Pointed && Pointed->concerns(Index);
-        if (Kept.empty() && !Shadow && !HasRoots && !Watch && !HasArrays &&
-            !C.Function->isMain())
-          return;
-        TokenIndex Begin = Tokens.indexOf(C.Function->getBeginLoc());
-        if (Begin == Tokens.size()) {
-          Diags.Report(C.Function->getLocation(),
-                       Diags.getCustomDiagID(
-                           DiagnosticsEngine::Error,
-                           "transver: this function has no tokens of its own"));
-          Unit.Failed = true;
-          return;
-        }
-        Shared.moveTo(externalStart(Tokens, Begin));
-        if (Shadow)
-          Shadow->prepare(Index, C, Kept);
-        if (HasRoots)
-          RootsOf->prepare(Index, C, Kept);
-        if (HasArrays)
-          Pointed->prepare(Index, C, Kept);
-        if (Watch)
-          Watch->prepare(Index, C, Kept);
-        std::vector<Site> AtEnd;
-        bool IsMain = C.Function->isMain();
-        // What the end of the program tells has main's place, if that is here.
-        bool HasEnd = IsMain || (Opts.IsPart && !DefinesMain && !Kept.empty());
-        if (HasEnd && !EndIsWoven) {
-          AtEnd = sitesAtEnd(CFAs, C, Automata);
-          for (const Site &S : AtEnd)
-            Report.addJudge(S.Automaton);
-          EndIsWoven = true;
-        }
-        if (IsMain) {
-          if (asksForOutermost(Kept) ||
-              (!AtEnd.empty() && CFAs.CallsMain && !Opts.IsPart)) {
-            Unit.End.CountsMain = true;
-            Shared.line(
-                c::statements("static int $0 = 0;", Unit.End.MainDepth));
-            countReturns(C, Unit.End.MainDepth, Kept);
-          }
-        }
-        if (Kept.empty() && AtEnd.empty())
-          return;
-        for (const Site &S : Kept)
-          if (!S.Inst && !S.Upkeep)
-            DefineGhosts(S.Automaton);
-        for (const Site &S : AtEnd)
-          DefineGhosts(S.Automaton);
-        weaveFunction(Unit, Templates, C, Kept, AtEnd);
-        RangeOf.forget();
-      });
+      [&](unsigned I) { return Keeps.concerns(I); },
+      [&](const CFA &C, std::vector<Site> &Sites) { Weaver.weave(C, Sites); });
   tellDoubtsOfUnit(Unit, CFAs);
   if (llvm::any_of(Automata,
                    [](const Automaton *A) { return asksForAccess(*A); }))
     Result.Avoids |= AvoidLiterals | AvoidOffsets |
                      (Opts.Explain ? AvoidLostArguments : 0u) |
                      (Unit.knowsValid() ? AvoidParameters : 0u);
-  // Of several units another may have what this one has not.
-  for (unsigned I = 0; I < Automata.size() && !Opts.IsPart && !Opts.IsPared;
-       ++I) {
-    if (!IsUsers[I] || !expectsOperations(*Automata[I]))
-      continue;
-    std::string Why = whyInviolable(*Automata[I], Context);
-    if (Matched[I] && Why.empty())
-      continue;
-    Why =
-        (Matched[I] ? "no operation can violate it" : "0 operations matched") +
-        (Why.empty() ? Why : ": " + Why);
-    if (!Opts.IsQuiet)
-      Diags.Report(Diags.getCustomDiagID(DiagnosticsEngine::Warning,
-                                         "transver: automaton '%0': %1"))
-          << NameOf[I] << Why;
-    Report.addDoubt(I, Why);
-  }
-  if (!Opts.IsPared && !Opts.IsPart && !Opts.IsQuiet)
-    Ignores.forEachUnused(Unit.Names, [&](const Ignored &Rule) {
-      Diags.Report(Diags.getCustomDiagID(
-          DiagnosticsEngine::Warning,
-          "transver: %0:%1: nothing is left to be ignored here"))
-          << Rule.File << Rule.Line;
-    });
+  Weaver.warn(IsUsers);
+  DiagnosticsEngine &Diags = Context.getDiagnostics();
   if (Opts.Goal > Unit.AllGoals.Count) {
     Diags.Report(Diags.getCustomDiagID(
         DiagnosticsEngine::Error,
@@ -550,37 +591,7 @@ WeaveResult weave(ASTContext &Context, const TokenBuffer &Tokens,
     Unit.Failed = true;
   }
   Result.Good = !Unit.Failed;
-  const auto Add = [](std::vector<std::string> &To, ArrayRef<Code> Lines) {
-    for (const Code &Line : Lines)
-      if (!Line.empty())
-        To.push_back(Line.str());
-  };
-  defineBounds(Unit, Result.Epilogue);
-  if (Shadow)
-    Add(Result.Epilogue, Shadow->epilogue());
-  if (RootsOf)
-    Add(Result.Epilogue, Sets.epilogue(RootsOf->globals()));
-  const Code Statics = Watch ? Watch->epilogue() : Code();
-  Add(Result.Epilogue, Statics);
-  const bool Watches =
-      Watch && (!Statics.empty() || Watch->hasTold() || Sets.isUsed());
-  if (Watches)
-    Unit.Says.need(c::UsesError); // what tells of one writes its warning, too
-
-  Add(Result.Prologue, declarationsForReader(Unit, KeepsError));
-  Add(Result.Prologue, Sets.prologue());
-  Add(Result.Prologue, Elements.prologue());
-  const Reader &Says = Unit.Says;
-  if (IsNative)
-    addNativeRuntime({Says.needs(c::UsesError), Says.needs(c::UsesChoice),
-                      Says.needs(c::UsesAssume), Says.needs(c::UsesExplain)},
-                     Context, Fresh, Result.Prologue, Result.Epilogue);
-  else if (Says.needs(c::UsesExplain))
-    Add(Result.Prologue, explainDeclarations(Context));
-  if (Watches)
-    Add(Result.Prologue, Watch->prologue());
-  if (Shadow)
-    Add(Result.Prologue, Shadow->prologue());
+  addDefinitions(Unit, Keeps, KeepsError, Result);
   if (!Opts.Report.empty())
     Result.Report = Report.json(InputName, Opts.Output);
   return Result;
