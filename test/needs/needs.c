@@ -139,7 +139,7 @@ int stack_up(struct stack *s, int x) {
   }
   return *s->top++ = x, 1;
 }
-// proved: key != NULL if n >= 3; n - 1 <= the number of elements at key; table != NULL; 8 or more elements at table
+// proved: key != NULL if n >= 3; table != NULL; 8 or more elements at table; 2 * ((n - 1) >> 1) <= the number of elements at key
 unsigned mix(const unsigned char *key, size_t n, const unsigned *table) {
   unsigned a = 1, b = 2;
   for (; n > 2; n -= 2, key += 2) {

@@ -110,7 +110,8 @@ bool compileForNeeds(const Arguments &Unit, StringRef File,
   // (The tables behind glibc's macros would say less than the functions.)
   for (const char *Flag :
        {"-w", "-O0", "-gdwarf-5", "-gcolumn-info", "-fstandalone-debug",
-        "-fdebug-compilation-dir=.", "-fno-lto", "-fno-sanitize=all",
+        "-fno-eliminate-unused-debug-types", "-fdebug-compilation-dir=.",
+        "-fno-lto", "-fno-sanitize=all",
         "-fsanitize=signed-integer-overflow,shift,array-bounds,vla-bound",
         "-fno-sanitize-recover=all", "-fno-sanitize-trap=all",
         "-U_FORTIFY_SOURCE", "-D__NO_CTYPE", "-Xclang", "-disable-llvm-passes",

@@ -2,6 +2,7 @@
 
 #include "Abduce.h"
 #include "Object.h"
+#include "Tidy.h"
 #include "llvm/ADT/ScopeExit.h"
 
 using namespace llvm;
@@ -29,12 +30,20 @@ SmallVector<Ref, 2> inequalitiesOf(Ref Literal) {
 }
 
 /// Whether a reader sees at once what Literal says.
-bool isSimple(Ref Literal) {
-  bool Is = Literal->Size <= 12;
+bool isSimple(Ref Literal, unsigned Most = 12) {
+  bool Is = Literal->Size <= Most;
   visit(Literal, [&](Ref T) {
     Is &= magnitude(constantOf(T)) < powerOfTwo(30) && T->Kind != Op::Choice;
   });
   return Is;
+}
+
+/// Whether Holds says that a text has an end.
+bool isText(Ref Holds) {
+  const auto Parts =
+      Holds->Kind == Op::AtMost ? partsOf((*Holds)[0]) : partsOf(number(0));
+  return Parts.size() == 2 && plays(Parts[0].first, Meaning::Room) &&
+         Parts[1].first == Parts[0].first->Means->Of->Length;
 }
 
 /// A condition that would keep the check from failing in this way.
@@ -85,7 +94,7 @@ Ref Way::plainNumber(Ref T) {
     if (Part->Kind == Op::Choice) {
       const bool IsThen = K.S.holds((*Part)[0]);
       const Ref Made = IsThen ? (*Part)[0] : negate((*Part)[0]);
-      note(Made, truth(true), IsInGoal);
+      note(Made, truth(true), IsInGoal || (K.IsExact && !IsInLemmas));
       if (IsInGoal && Premises.count(Made))
         Choice = Made;
       Part = plainNumber((*Part)[IsThen ? 1 : 2]);
@@ -112,8 +121,19 @@ Ref Way::plain(Ref C) {
 
 /// Notes the literals by which Holds does.
 void Way::note(Ref Holds, Ref Requires, bool IsPremise) {
+  // Cases are easier to read than `?:`.
+  if (K.IsExact && IsPremise && Holds->IsGiven && Holds->Kind < Op::All &&
+      Holds->Size <= 4 * MostSize)
+    Holds = rewrite(Holds, [&](Ref T) -> Ref {
+      if (T->Kind != Op::Choice)
+        return nullptr;
+      const bool IsThen = K.S.holds((*T)[0]);
+      note(IsThen ? (*T)[0] : negate((*T)[0]), Requires, true);
+      return (*T)[IsThen ? 1 : 2];
+    });
   if (IsPremise && Holds->IsGiven && Holds->Kind != Op::All &&
-      (Holds->Kind != Op::Any || (isSimple(Holds) && !IsInGoal))) {
+      (Holds->Kind != Op::Any ||
+       (isSimple(Holds, K.IsExact ? 2 * MostSize : 12) && !IsInGoal))) {
     Premises.insert(Holds);
     IsPremise = false;
   }
@@ -204,12 +224,7 @@ void Way::propose(Ref Holds, std::vector<Ref> Requires, bool IsEliminated) {
     return;
   }
   // That a text has an end is what its callers will think of first.
-  const auto Parts =
-      Holds->Kind == Op::AtMost ? partsOf((*Holds)[0]) : partsOf(number(0));
-  const bool IsText = Parts.size() == 2 &&
-                      plays(Parts[0].first, Meaning::Room) &&
-                      Parts[1].first == Parts[0].first->Means->Of->Length;
-  Candidates.insert(IsText ? Candidates.begin() : Candidates.end(),
+  Candidates.insert(isText(Holds) ? Candidates.begin() : Candidates.end(),
                     {Holds, std::move(Requires)});
 }
 
@@ -329,14 +344,6 @@ Way::Way(Knowledge &K, const Step &Check) : K(K) {
   }
 }
 
-bool shareSymbols(Ref A, Ref B) {
-  DenseSet<Ref> Own;
-  bool Do = false;
-  visit(A, [&](Ref T) { T->Means ? void(Own.insert(T)) : void(); });
-  visit(B, [&](Ref T) { Do |= Own.count(T); });
-  return Do;
-}
-
 /// Whether Literal says that a pointer is not null which Holds goes through anyway.
 bool isOnTheWay(Ref Literal, Ref Holds) {
   if (Literal->Kind != Op::Not || (*Literal)[0]->Kind != Op::Zero ||
@@ -384,6 +391,13 @@ Need needOf(Knowledge &K, const Step &Check, Ref Holds,
     if (isOnTheWay(Literal, Holds) || Literal->Birth > Holds->Birth ||
         Literal == negate(Holds))
       continue;
+    // (That a size is not absurd goes without saying.)
+    if (K.IsExact && Literal->Size <= 2 * MostSize &&
+        (Literal->Kind != Op::AtMost ||
+         magnitude(constantOf((*Literal)[0])) < powerOfTwo(60))) {
+      N.If.push_back(Literal);
+      continue;
+    }
     const bool IsRelated = shareSymbols(Literal, Holds);
     const bool IsWelcome =
         isSimple(Literal) &&
@@ -423,9 +437,34 @@ void weaken(Knowledge &K, const Step &Check, Candidate &C) {
   }
 }
 
+/// Who steps through an array by a power of two does not use what is behind the last step.
+void roundDown(Knowledge &K, const Step &Check, Candidate &C) {
+  if (C.Holds->Kind != Op::AtMost || Check.Condition->Kind != Op::AtMost)
+    return;
+  for (Ref Room : make_first_range((*C.Holds)[0]->Parts)) {
+    const Ref Asked = add((*C.Holds)[0], Room),
+              Used = add((*Check.Condition)[0], Room);
+    const Int By = strideOf(Used);
+    if (!plays(Room, Meaning::Room) || factorOf(Room, Asked) || By < 2 ||
+        By > 64 || !isPowerOf2_64(By) || strideOf(Asked) % By == 0)
+      continue;
+    const Int Rest = modulo(constantOf(Used), By);
+    const Ref Weaker =
+        atMost(add(times(floorOf(add(Asked, -Rest), By), By), Rest), Room);
+    if (K.excludes({Check.Where->Condition, all(C.Requires), Weaker,
+                    negate(Check.Condition)})) {
+      C.Holds = Weaker;
+      return;
+    }
+  }
+}
+
 /// Adds New, or lets one that asks for the same ask it more often; that need. IsRough: then it
 /// has only the premises that both have.
-const Need &addNeed(std::vector<Need> &Needs, Need New, bool IsRough = false) {
+const Need &addNeed(const Knowledge &K, std::vector<Need> &Needs, Need New,
+                    bool IsRough = false) {
+  if (K.IsExact && !IsRough)
+    return Needs.emplace_back(std::move(New));
   for (Need &Old : Needs) {
     std::vector<Ref> Both = Old.If;
     erase_if(Both, [&](Ref C) { return !is_contained(New.If, C); });
@@ -480,7 +519,7 @@ bool guessCount(Knowledge &K, const Step &Check, bool IsKnown) {
         !K.excludes({Reached, Holds})) {
       K.S.assume(implies(
           K.Switches[0],
-          addNeed(K.Needs, needOf(K, Check, Holds, Premises)).condition()));
+          addNeed(K, K.Needs, needOf(K, Check, Holds, Premises)).condition()));
       return true;
     }
   return false;
@@ -491,7 +530,8 @@ Abduced abduceByWays(Knowledge &K, const Step &Check) {
   std::vector<Need> Needs = K.Needs;
   K.Switches.push_back(Trial);
   const auto TurnOff = make_scope_exit([&] { K.Switches.pop_back(); });
-  for (unsigned Count = 0; Count < MostWays; ++Count) {
+  const unsigned Ways = K.IsExact ? 3 * MostWays : MostWays;
+  for (unsigned Count = 0; Count < Ways; ++Count) {
     const Solver::Answer Fails = K.ask({Reached, negate(Check.Condition)});
     if (Fails == Solver::NotKnown)
       break;
@@ -518,12 +558,23 @@ Abduced abduceByWays(Knowledge &K, const Step &Check) {
     Candidate Chosen = Best ? *Best : Candidate{W.Otherwise};
     if (Best && !Check.Condition->IsGiven)
       weaken(K, Check, Chosen);
+    if (Best && K.IsExact) {
+      roundDown(K, Check, Chosen);
+      // Who stops at the end of a text or at a count needs only one of them.
+      for (Candidate Other : W.Candidates)
+        if (isText(Chosen.Holds) && !isText(Other.Holds) &&
+            Other.Requires.empty() &&
+            K.excludes({Reached, Other.Holds, negate(Check.Condition)})) {
+          weaken(K, Check, Other);
+          Chosen.Holds = any({Chosen.Holds, Other.Holds});
+        }
+    }
     for (Ref Each : conjuncts(Whole(Chosen)))
       if (Each->Kind == Op::Flag || !K.excludes({Reached, negate(Each)}))
         K.S.assume(implies(
             Trial,
-            addNeed(Needs, needOf(K, Check, Each, W.Premises.getArrayRef()),
-                    /*IsRough=*/Count >= MostWays / 3)
+            addNeed(K, Needs, needOf(K, Check, Each, W.Premises.getArrayRef()),
+                    /*IsRough=*/Count >= Ways / 3)
                 .condition()));
   }
   K.S.assume(negate(Trial));
@@ -533,57 +584,12 @@ Abduced abduceByWays(Knowledge &K, const Step &Check) {
 } // namespace
 
 Abduced abduce(Knowledge &K, const Step &Check) {
-  if (guessCount(K, Check, /*IsKnown=*/true))
+  if (!K.IsExact && guessCount(K, Check, /*IsKnown=*/true))
     return Abduced::Needs;
   const Abduced Result = abduceByWays(K, Check);
   return Result == Abduced::Nothing && guessCount(K, Check, false)
              ? Abduced::Needs
              : Result;
-}
-
-bool dropHasty(std::vector<Need> &Needs, Deadline Until) {
-  Solver S(Until);
-  bool AsksLess = false;
-  for (size_t I = 0; I < Needs.size();) {
-    std::vector<Ref> Against = {negate(Needs[I].Holds), all(Needs[I].If)};
-    for (const Need &N : Needs)
-      if (&N != &Needs[I] && shareSymbols(N.Holds, Needs[I].Holds))
-        Against.push_back(N.condition());
-    Against.push_back(Needs[I].Occasion);
-    if (Against.size() == 3 || !S.excludes(Against)) {
-      ++I;
-      continue;
-    }
-    AsksLess |= !S.excludes(ArrayRef<Ref>(Against).drop_back());
-    Needs.erase(Needs.begin() + I);
-  }
-  return AsksLess;
-}
-
-void simplify(std::vector<Need> &Needs, Deadline Until) {
-  if (Needs.size() < 2)
-    return;
-  Solver S(Until);
-  const auto Follows = [&](const Need *Except, std::vector<Ref> Against) {
-    for (const Need &N : Needs)
-      if (&N != Except)
-        Against.push_back(N.condition());
-    return S.excludes(Against);
-  };
-  for (size_t I = 0; I < Needs.size();) {
-    Need &N = Needs[I];
-    if (Follows(&N, {negate(N.condition())})) {
-      Needs.erase(Needs.begin() + I);
-      continue;
-    }
-    for (size_t J = 0; J < N.If.size();) {
-      std::vector<Ref> Against = N.If;
-      Against[J] = negate(Against[J]);
-      Against.push_back(negate(N.Holds));
-      Follows(&N, Against) ? void(N.If.erase(N.If.begin() + J)) : void(++J);
-    }
-    ++I;
-  }
 }
 
 } // namespace transver::needs

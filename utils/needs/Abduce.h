@@ -24,13 +24,6 @@ enum class Abduced {
 };
 Abduced abduce(Knowledge &K, const Step &Check);
 
-/// Leaves out the needs that others say for the calls that they were found for; whether less is
-/// asked of other calls then. It remains to be seen whether the rest suffice.
-bool dropHasty(std::vector<Need> &Needs, Deadline Until);
-
-/// Leaves out what the others say already.
-void simplify(std::vector<Need> &Needs, Deadline Until);
-
 } // namespace transver::needs
 
 #endif

@@ -206,6 +206,11 @@ Datum Memory::first(Object *O, Ref Offset, Scalar S) {
         all({implies(equal(Offset, O->Length), isZero(D.Number)),
              implies(all({atMost(number(0), Offset), less(Offset, O->Length)}),
                      negate(isZero(D.Number)))});
+  // Texts in a table end at the latest where it does.
+  if (S.Size == 1 && !O->Length && O->What == Object::Fixed && D.Number->Means)
+    if (const Ref Last = add(O->Room, -1);
+        fixed(O, Last, S).Number == number(0))
+      D.Number->Means->Axiom = implies(equal(Offset, Last), isZero(D.Number));
   return Known[Key] = D;
 }
 

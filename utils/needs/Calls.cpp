@@ -60,16 +60,37 @@ Datum unknown(Frame &In, const CallBase &Call, ArrayRef<Datum> Arguments,
 Datum callFunction(Frame &In, const CallBase &Call, const Function &Named,
                    ArrayRef<Datum> Arguments);
 
+/// Whether the member or variable by which O is found has one of Words in its name.
+bool isNamed(const Object &O, std::initializer_list<StringRef> Words) {
+  const std::string Way = phrase(O);
+  const std::string Name =
+      StringRef(Way).substr(Way.find_last_of(".>") + 1).lower();
+  return any_of(Words,
+                [&](StringRef Word) { return StringRef(Name).contains(Word); });
+}
+
+/// Which of the Pointers that Hook is passed is the block: the last, unless that looks more than the
+/// first like what the owner of the hook keeps beside it for its own use.
+size_t blockAmong(ArrayRef<Datum> Pointers, const Object &Hook) {
+  const auto Likeness = [&](const Datum &D) {
+    const Object *O = D.Targets.size() == 1 ? D.Targets[0].Of : nullptr;
+    if (!O || O->Parent != Hook.Parent)
+      return int(O && O == Hook.Parent);
+    return isNamed(*O, {"user", "opaque"})
+               ? 2
+               : int(isNamed(*O, {"ctx", "context"}));
+  };
+  return Likeness(Pointers.back()) > Likeness(Pointers[0])
+             ? 0
+             : Pointers.size() - 1;
+}
+
 /// A hook whose name and type are those of malloc(), realloc() or free() is taken for that
 /// function, and the verdict says so.
 std::optional<Datum> allocatorHook(Frame &In, const CallBase &Call,
-                                   const std::string &Hook,
+                                   const Object &Hook,
                                    ArrayRef<Datum> Arguments) {
-  const std::string Name =
-      StringRef(Hook).substr(Hook.find_last_of(".>") + 1).lower();
-  const auto Has = [&](StringRef Part) {
-    return StringRef(Name).contains(Part);
-  };
+  const auto Has = [&](StringRef Word) { return isNamed(Hook, {Word}); };
   std::vector<Datum> Pointers, Sizes;
   for (const Use &Each : Call.args())
     if (const Datum &D = Arguments[Each.getOperandNo()];
@@ -77,16 +98,22 @@ std::optional<Datum> allocatorHook(Frame &In, const CallBase &Call,
       Sizes.push_back({D.as({bitsOf(Each->getType()), false})});
     else if (Each->getType()->isPointerTy())
       Pointers.push_back(D);
+  const auto Block = [&] {
+    return Pointers[In.M.Done.BlockOfHook[&Hook] = blockAmong(Pointers, Hook)];
+  };
   const bool Gives = Call.getType()->isPointerTy();
   StringRef Like;
   if (!Gives && (Has("free") || Has("dealloc")) && Sizes.empty() &&
       !Pointers.empty()) {
     Like = "free";
-    Sizes = {Pointers.back()};
+    Sizes = {Block()};
   } else if (Gives && Has("realloc") && Sizes.size() == 1 &&
              !Pointers.empty()) {
     Like = "realloc";
-    Sizes.insert(Sizes.begin(), Pointers.back());
+    Sizes.insert(Sizes.begin(), Block());
+  } else if (Gives && Has("calloc") && Sizes.size() == 2 &&
+             Pointers.size() <= 1) {
+    Like = "calloc";
   } else if (Gives && Has("alloc") && !Has("realloc") && !Sizes.empty() &&
              Sizes.size() <= 2 && Pointers.size() <= 1) {
     Like = "malloc";
@@ -95,8 +122,8 @@ std::optional<Datum> allocatorHook(Frame &In, const CallBase &Call,
   } else {
     return std::nullopt;
   }
-  In.M.Done.Assumes.insert("assuming that " + Hook + " works as " + Like.str() +
-                           "()");
+  In.M.Done.Assumes.insert("assuming that " + phrase(Hook) + " works as " +
+                           Like.str() + "()");
   return Frame(In.M, *In.M.Units.units().back()->getFunction(Like), Sizes, &In)
       .run();
 }
@@ -107,14 +134,14 @@ Datum callPointer(Frame &In, const CallBase &Call, const Target &T,
   if (const auto *F = dyn_cast_or_null<Function>(T.Of->Symbol))
     return callFunction(In, Call, *F, Arguments);
   M.check(MayMisuse, negate(isZero(T.Of->Address)), "a null pointer is called");
-  if (!T.Of->IsGiven || T.Of->What != Object::Foreign) {
+  const Object *Hook = T.Of->hook();
+  if (!Hook) {
     M.doubt("it is not known which function is called");
     return unknown(In, Call, Arguments, T.Of->Type);
   }
-  const std::string Hook = phrase(*T.Of);
-  if (std::optional<Datum> Result = allocatorHook(In, Call, Hook, Arguments))
+  if (std::optional<Datum> Result = allocatorHook(In, Call, *Hook, Arguments))
     return *Result;
-  M.Done.Unknown.insert(Hook);
+  M.Done.Unknown.insert(phrase(*Hook));
   return unknown(In, Call, Arguments, T.Of->Type);
 }
 

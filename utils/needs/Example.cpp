@@ -141,13 +141,14 @@ void Writer::group() {
 std::string Writer::stub(const Object &O) {
   const auto Types = cast<DISubroutineType>(plain(O.Type))->getTypeArray();
   const std::string Name = "hook_" + std::to_string(Made.size());
-  std::vector<std::string> Parameters, Sizes;
-  std::string Pointer = "0";
+  std::vector<std::string> Parameters, Pointers, Sizes;
   for (unsigned I = 1; I < Types.size() && Types[I]; ++I) {
     const std::string Each = "p" + std::to_string(I);
     Parameters.push_back("__typeof__(" + nameOf(Types[I]) + ") " + Each);
-    isPointer(Types[I]) ? void(Pointer = Each) : Sizes.push_back(Each);
+    (isPointer(Types[I]) ? Pointers : Sizes).push_back(Each);
   }
+  const size_t Block = M.Done.BlockOfHook[&O];
+  const std::string Pointer = Block < Pointers.size() ? Pointers[Block] : "0";
   const auto Is = [&](StringRef Like) {
     return M.Done.Assumes.count(
         ("assuming that " + phrase(O) + " works as " + Like + "()").str());
@@ -155,7 +156,8 @@ std::string Writer::stub(const Object &O) {
   Before +=
       "static " + (Types.size() ? nameOf(Types[0]) : "void") + " " + Name +
       "(" + (Parameters.empty() ? "void" : join(Parameters, ", ")) + ") { " +
-      (Is("malloc") ? "return __builtin_malloc(" + join(Sizes, " * ") + ");"
+      (Is("malloc")   ? "return __builtin_malloc(" + join(Sizes, " * ") + ");"
+       : Is("calloc") ? "return __builtin_calloc(" + join(Sizes, ", ") + ");"
        : Is("realloc")
            ? "return __builtin_realloc(" + Pointer + ", " + Sizes[0] + ");"
        : Is("free")               ? "__builtin_free(" + Pointer + ");"

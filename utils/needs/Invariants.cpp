@@ -369,6 +369,20 @@ bool isRanked(Knowledge &K, const Round &R, Ref If) {
   }
 }
 
+Ref aroundRing(const Round &R, Ref C) {
+  C = unwrapped(C, R.Birth);
+  const auto GoesRound = [&](const Changed &Index) {
+    const Op Kind = withoutWraps(Index.Next)->Kind;
+    return factorOf(Index.Head, (*C)[0]) &&
+           (Kind == Op::BitAnd || Kind == Op::Remainder);
+  };
+  if (!R.Back || C->Kind != Op::AtMost || !isOfHead(R, (*C)[0]) ||
+      none_of(R.Numbers, GoesRound))
+    return nullptr;
+  const Ref First = at(R, C, &Changed::Entry);
+  return First ? all({First, at(R, C, &Changed::Next)}) : nullptr;
+}
+
 std::vector<Ref> waysToEnd(const Round &R) {
   SetVector<Ref> Ways;
   if (R.ListEnds)

@@ -42,6 +42,8 @@ private:
 
 /// Whether some numbers of R fall in each round, in lexicographic order, if If holds.
 bool isRanked(Knowledge &K, const Round &R, Ref If = truth(true));
+/// C said of the first and of the next round of R, if it speaks of an index that goes round a ring there; else null.
+Ref aroundRing(const Round &R, Ref C);
 /// Conditions of which each lets R end if it holds in all rounds.
 std::vector<Ref> waysToEnd(const Round &R);
 

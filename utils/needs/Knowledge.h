@@ -59,6 +59,8 @@ struct Knowledge {
   /// Flags that turn on what is not assumed for good: the first one the needs.
   std::vector<Ref> Switches = {flag()};
   std::vector<Need> Needs;
+  /// New needs keep all their premises (Tidy.h).
+  bool IsExact = false;
   std::vector<Lemma> Lemmas;
   /// For the symbols at the heads of loops, their first values.
   llvm::DenseMap<Ref, Ref> Entries;

@@ -81,6 +81,16 @@ Datum converted(Datum D, Scalar S) {
   return D;
 }
 
+/// The one hook that D is, wherever it leads; else null.
+const Object *hookOf(const Datum &D) {
+  const Object *Hook =
+      D.Targets.empty() || !D.Targets[0].Of ? nullptr : D.Targets[0].Of->hook();
+  return all_of(D.Targets,
+                [&](auto &T) { return T.Of && T.Of->hook() == Hook; })
+             ? Hook
+             : nullptr;
+}
+
 } // namespace
 
 Int memberSize(const Object &O, Ref Offset, Scalar S) {
@@ -176,11 +186,16 @@ Datum Memory::left(size_t I, Object *O, Ref Offset, Scalar S) {
   if (!IsNew)
     return At->second;
   const Member M = memberAt(*O, Offset, S.Size, S.IsPointer);
-  if (S.IsPointer)
-    return At->second =
-               Events[I].IsDeep
-                   ? Datum::pointer(foreign(pointeeOf(M.Type), false, now()))
-                   : anything(S);
+  if (S.IsPointer && !Events[I].IsDeep)
+    return At->second = anything(S);
+  if (S.IsPointer) {
+    Object *New = foreign(pointeeOf(M.Type), false, now());
+    // (A function of the program that was there may still be.)
+    if (isa_and_nonnull<DISubroutineType>(plain(New->Type)) &&
+        !Events[I].IsDescent)
+      New->Replaces = hookOf(read(O, Offset, S, Events[I].Where, I));
+    return At->second = Datum::pointer(New);
+  }
   if (Events[I].HasNoZero && Events[I].Of == O && S.Size == 1)
     return At->second = {symbol(1, 255)};
   const Range Type = rangeOf(M.Type, S.bits());

@@ -134,7 +134,7 @@ Member memberAt(const Object &O, Ref Offset, Int Size, bool IsPointer,
   const bool IsInFirst = constantOf(Offset) >= 0 &&
                          constantOf(Offset) < sizeOf(O.Type) &&
                          isRecord(O.Type);
-  const Member Own = memberAt(O.Type, IsArray, Offset, Size, IsPointer);
+  const Member Own = memberAt(O.Type, IsArray, Offset, Size, IsPointer, O.Used);
   if (Own.IsFound && (IsInFirst || !IsArray) && !O.IsOpaque)
     return Own;
   for (const auto &[Type, Begin] : reverse(O.Views)) {

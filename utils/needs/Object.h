@@ -33,6 +33,8 @@ struct Object {
   CType Type = nullptr;
   /// Other types that it is used with, and where they begin.
   std::vector<std::pair<CType, Int>> Views;
+  /// The records that parts of it are used as: they tell which member of a union is meant.
+  std::vector<CType> Used;
   /// Type is only declared where the pointer is: a view says more than another unit's definition.
   bool IsOpaque = false;
 
@@ -46,6 +48,8 @@ struct Object {
   Ref Offset = nullptr;
   std::string Name;
   const llvm::GlobalValue *Symbol = nullptr;
+  /// The hook in whose place a function that is not followed has left this one.
+  const Object *Replaces = nullptr;
   unsigned Birth = 0; ///< as of terms
 
   /// See Meaning. Offsets count from Address.
@@ -66,6 +70,10 @@ struct Object {
 
   /// Whether others know it.
   bool isShared() const { return What == Global || What == Foreign; }
+  /// Of what is called: the callers' function that it is or stands for; null if it is none.
+  const Object *hook() const {
+    return What == Foreign && IsGiven ? this : Replaces;
+  }
 };
 
 /// One of the places where a pointer may lead.

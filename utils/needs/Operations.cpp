@@ -310,6 +310,9 @@ void Frame::store(const Datum &Pointer, Type *T, const Datum &Value) {
 /// Notes that what Pointer leads to is used as a Type.
 static void view(const Datum &Pointer, CType Type) {
   for (const Target &T : Pointer.Targets)
+    if (T.Of && isRecord(Type) && !is_contained(T.Of->Used, Type))
+      T.Of->Used.push_back(Type);
+  for (const Target &T : Pointer.Targets)
     if (T.Of && sizeOf(Type) > 1 && elementOf(Type) == Type &&
         T.Offset->isConstant() &&
         (T.Of->What == Object::Foreign || T.Of->What == Object::Block) &&
@@ -394,7 +397,9 @@ Datum Frame::evaluate(const Instruction &I) {
     Datum D = narrowed(Variables[Number->second], M.Where);
     const DILocalVariable *Name = Code.Names.lookup(Number->first);
     // (Who returns no result does no harm unless somebody takes it.)
-    if (Name || !M.At->Caller || !M.At->Caller->At->use_empty())
+    // (Nor does `(void)x`.)
+    if (!I.use_empty() &&
+        (Name || !M.At->Caller || !M.At->Caller->At->use_empty()))
       M.check(MayReadUnset, negate(D.Unset),
               (Name ? Name->getName() : "the result") + " has no value yet");
     D.Unset = truth(false);
@@ -407,7 +412,9 @@ Datum Frame::evaluate(const Instruction &I) {
     else
       Variables[Number->second] = Operand(0);
     if (!M.Units.isLibrary(F))
-      view(Operand(0), pointeeOf(Code.typeOf(Store->getPointerOperand())));
+      view(Operand(0),
+           M.Units.named(pointeeOf(Code.typeOf(Store->getPointerOperand())),
+                         *F.getParent()));
     return {};
   }
   if (isa<AtomicRMWInst>(I) || isa<AtomicCmpXchgInst>(I)) {

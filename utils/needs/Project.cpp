@@ -123,16 +123,29 @@ const StringMap<CType> &Project::recordsOf(const Module &In) {
     Finder.processModule(In);
     for (CType Each : Finder.types())
       if (isRecord(Each) && sizeOf(Each) && !Each->getName().empty())
-        Known->second.insert({Each->getName(), Each});
+        Known->second.insert(
+            {(Each == plain(Each) ? "" : "typedef ") + Each->getName().str(),
+             Each});
   }
   return Known->second;
 }
 
 CType Project::typeOf(const StructType &T, const Module &In) {
   // `struct.name`, or `struct.name.12`.
-  return T.hasName() ? recordsOf(In).lookup(
-                           T.getName().split('.').second.split('.').first)
-                     : nullptr;
+  const StringRef Name =
+      T.hasName() ? T.getName().split('.').second.split('.').first : "";
+  if (const CType Tagged = recordsOf(In).lookup(Name))
+    return Tagged;
+  const CType Other = recordsOf(In).lookup(("typedef " + Name).str());
+  return Other && plain(Other)->getName().empty() ? Other : nullptr;
+}
+
+CType Project::named(CType T, const Module &In) {
+  if (isRecord(T) && nameOf(T).back() == ' ')
+    for (const auto &Each : recordsOf(In))
+      if (plain(Each.second) == plain(T))
+        return Each.second;
+  return T;
 }
 
 CType Project::completed(CType T) {

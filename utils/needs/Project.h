@@ -64,6 +64,8 @@ public:
   bool isConstant(const llvm::GlobalVariable &V) const;
   /// The type of C for a structure of the code; may be null.
   CType typeOf(const llvm::StructType &T, const llvm::Module &In);
+  /// T by a `typedef`, if it is a record without a name.
+  CType named(CType T, const llvm::Module &In);
 
   /// The definition of a record that is only declared, from whichever unit has it; else T.
   CType completed(CType T);

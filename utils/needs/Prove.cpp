@@ -6,6 +6,7 @@
 #include "Faults.h"
 #include "Invariants.h"
 #include "Phrase.h"
+#include "Tidy.h"
 #include "llvm/ADT/MapVector.h"
 #include "llvm/ADT/StringExtras.h"
 
@@ -21,12 +22,14 @@ class Prover {
 public:
   Prover(Project &Units, const Question &Q, const Function &F, Manner How,
          Deadline Until)
-      : M(Units, Q, F, How, Until, Aim::Proof) {
+      : M(Units, Q, F, How, Until, Aim::Proof), Until(Until) {
     execute(M);
   }
 
   /// Proves the function, and all that it descends into.
   void runWithDescents();
+  /// Looks for weaker needs of what is proved, until Latest; whether it has found some.
+  bool sharpen(Deadline Latest);
   json::Object answer();
   bool isProved() const { return !Open; }
   size_t countNeeds() const { return K ? K->Needs.size() : 0; }
@@ -44,7 +47,10 @@ private:
   void checkEnd(const Step &S);
   void needFirstRound(const Step &S);
   bool hasBase();
+  void dropSpare();
 
+  Deadline Until;
+  bool IsExact = false; ///< as in Knowledge
   std::unique_ptr<Knowledge> K;
   std::optional<json::Object> Open; ///< the first thing that is
   /// What was needed when the first loop was entered.
@@ -52,13 +58,6 @@ private:
   /// For each condition, the paths on which it has been checked.
   DenseMap<Ref, std::vector<const Path *>> Checked;
 };
-
-Ref allOf(ArrayRef<Need> Needs) {
-  std::vector<Ref> Each;
-  for (const Need &N : Needs)
-    Each.push_back(N.condition());
-  return all(Each);
-}
 
 /// Asks for what S needs in the first rounds of its loops: the others may keep that.
 void Prover::needFirstRound(const Step &S) {
@@ -73,6 +72,11 @@ void Prover::needFirstRound(const Step &S) {
   Early.Condition = First(S.Condition);
   if (Early.Condition != S.Condition)
     abduce(*K, Early);
+  // An index that goes round a ring keeps it only if there is room for all of the ring.
+  for (const Step &Loop : ArrayRef<Step>(M.Done.Steps.data(), &S))
+    if (Loop.What == Step::Begin && &S < &Loop + Loop.Loop->Length)
+      if (const Ref Room = aroundRing(*Loop.Loop, S.Condition))
+        abduce(*K, {Step::Check, Loop.Where, Room, S.At, S.Word, S.Else});
 }
 
 /// S fails whenever control comes there.
@@ -121,7 +125,8 @@ void Prover::checkEnd(const Step &S) {
 }
 
 void Prover::pass(std::vector<Need> Known) {
-  K = std::make_unique<Knowledge>(M.Until);
+  K = std::make_unique<Knowledge>(Until);
+  K->IsExact = IsExact;
   K->S.assume(implies(K->Switches[0], allOf(Known)));
   K->Needs = std::move(Known);
   Open.reset();
@@ -165,7 +170,7 @@ void Prover::run() {
                            NeededAtLoop != allOf(K->Needs) && !K->S.isLate();
        ++Count)
     pass(K->Needs);
-  if (std::vector<Need> Fewer = K->Needs; !Open && dropHasty(Fewer, M.Until)) {
+  if (std::vector<Need> Fewer = K->Needs; !Open && dropHasty(Fewer, Until)) {
     std::unique_ptr<Knowledge> Proof = std::move(K);
     pass(Fewer);
     if (std::exchange(Open, std::nullopt))
@@ -176,6 +181,50 @@ void Prover::run() {
   if (isProved() && !K->Needs.empty() && M.Done.Returns &&
       K->excludes({M.Done.Returns->Condition}))
     Open = told(nullptr, "", "no call that keeps its needs returns");
+}
+
+/// Leaves out each need of room that the proof can do without, if there are others for its object:
+/// they may have been found later.
+void Prover::dropSpare() {
+  const auto RoomOf = [](const Need &N) {
+    Ref Room = nullptr;
+    visit(N.Holds, [&](Ref T) { Room = plays(T, Meaning::Room) ? T : Room; });
+    return Room;
+  };
+  simplify(K->Needs, Until);
+  for (const Need &Spare : std::vector<Need>(K->Needs)) {
+    std::vector<Need> Fewer = K->Needs;
+    erase_if(Fewer, [&](const Need &N) { return N.Holds == Spare.Holds; });
+    if (!RoomOf(Spare) || Fewer.size() == K->Needs.size() ||
+        none_of(Fewer,
+                [&](const Need &N) { return RoomOf(N) == RoomOf(Spare); }))
+      continue;
+    std::unique_ptr<Knowledge> Proof = std::move(K);
+    pass(Fewer);
+    if (std::exchange(Open, std::nullopt) || K->Needs.size() > Fewer.size())
+      K = std::move(Proof);
+  }
+}
+
+bool Prover::sharpen(Deadline Latest) {
+  // (That a recursion has an end was shown with the needs as they are.)
+  if (K->Needs.empty() || !M.Done.Descents.empty())
+    return false;
+  const std::unique_ptr<Knowledge> Rough = std::move(K);
+  Until = halfWayTo(Latest);
+  simplify(Rough->Needs, Until);
+  IsExact = true;
+  run();
+  if (Open)
+    return false;
+  if (!M.Done.Rounds.empty())
+    dropSpare();
+  Until = Latest;
+  std::optional<std::vector<Need>> Weaker =
+      between(Rough->Needs, K->Needs, !M.Done.Rounds.empty(), Until);
+  if (Weaker)
+    K->Needs = std::move(*Weaker);
+  return bool(Weaker);
 }
 
 /// Whether a call can keep the needs without keeping those of a descent.
@@ -229,7 +278,7 @@ json::Object Prover::answer() {
     M.Store.TakenApart.clear();
   else
     Own = K->Needs;
-  simplify(Own, M.Until);
+  simplify(Own, Until);
   json::Array Needs;
   for (const Need &N : Own) {
     json::Object Each = told(N.At, N.Word, N.Else);
@@ -305,15 +354,20 @@ void prove(Project &Units, const Question &Q, const Function &F, Deadline Until,
       Tell(Answer);
     });
   }
-  if (!TakesApart)
-    return;
   // That objects do not overlap is asked only if it is of use.
   for (const Apart Fewer : {Apart::None, Apart::AllButBytes}) {
+    if (!TakesApart)
+      break;
     How.Taken = Fewer;
-    const std::unique_ptr<Prover> Again = attempt(Units, Q, F, How, Until);
-    if (Again->isProved() && Again->countNeeds() <= First->countNeeds())
-      return Tell(Again->answer());
+    std::unique_ptr<Prover> Again = attempt(Units, Q, F, How, Until);
+    if (Again->isProved() && Again->countNeeds() <= First->countNeeds()) {
+      First = std::move(Again);
+      Tell(First->answer());
+      break;
+    }
   }
+  if (First->sharpen(halfWayTo(Until)))
+    Tell(First->answer());
 }
 
 } // namespace transver::needs

@@ -13,6 +13,7 @@
 #include "Term.h"
 #include "llvm/ADT/StringRef.h"
 #include <deque>
+#include <map>
 #include <optional>
 #include <set>
 
@@ -106,6 +107,8 @@ struct Trace {
   std::vector<std::pair<const llvm::Function *, Ref>> Descents;
   /// What all this takes for granted, in words.
   std::set<std::string> Assumes;
+  /// Of hooks that are taken to free a block: which of their pointers that is.
+  std::map<const Object *, size_t> BlockOfHook;
   /// The functions that are called and have no body anywhere.
   std::set<std::string> Unknown;
   /// The operations that their author wants left alone.

@@ -32,7 +32,7 @@ Ref takeIndex(Ref &Offset, Int Size) {
 
 /// Begin: where T is in the whole object.
 bool descend(CType T, Ref Offset, Int Begin, Int Size, bool IsPointer,
-             Member &Found) {
+             ArrayRef<CType> Likely, Member &Found) {
   const CType Own = plain(T);
   if (!Own)
     return false;
@@ -56,11 +56,13 @@ bool descend(CType T, Ref Offset, Int Begin, Int Size, bool IsPointer,
       Found.Way.push_back({"", takeIndex(Offset, Each)});
       Begin += constantOf(Found.Way.back().second) * Each;
     }
-    if (descend(Array->getBaseType(), Offset, Begin, Size, IsPointer, Found))
+    if (descend(Array->getBaseType(), Offset, Begin, Size, IsPointer, Likely,
+                Found))
       return true;
   } else if (isRecord(Own)) {
+    bool IsLikely = false, IsInDoubt = false;
     // `a[i - 1]` begins before `a`.
-    for (const bool MayBeBefore : {false, true})
+    for (const bool MayBeBefore : {false, true}) {
       for (const DIDerivedType *M : membersOf(Own)) {
         const Int At = M->getOffsetInBits() / 8,
                   Within = constantOf(Offset) - At,
@@ -69,14 +71,28 @@ bool descend(CType T, Ref Offset, Int Begin, Int Size, bool IsPointer,
         if (M->isBitField() || (Within >= Length && !IsLast) ||
             (Within < 0 && (!MayBeBefore || Offset->isConstant())))
           continue;
-        Found.IsInUnion |= !isStructure(Own);
+        Member One = Before;
+        One.IsInUnion |= !isStructure(Own);
         if (!M->getName().empty())
-          Found.Way.push_back({M->getName(), nullptr});
-        if (descend(M->getBaseType(), add(Offset, -At), Begin + At, Size,
-                    IsPointer, Found))
-          return true;
-        Found = Before;
+          One.Way.push_back({M->getName(), nullptr});
+        if (!descend(M->getBaseType(), add(Offset, -At), Begin + At, Size,
+                     IsPointer, Likely, One))
+          continue;
+        IsInDoubt |= Found.IsFound && IsPointer &&
+                     !isSame(pointeeOf(One.Type), pointeeOf(Found.Type));
+        const bool IsUsed = any_of(
+            Likely, [&](CType Each) { return isSame(Each, M->getBaseType()); });
+        if (!Found.IsFound || (IsUsed && !IsLikely))
+          Found = std::move(One);
+        IsLikely |= IsUsed;
+        if (isStructure(Own))
+          break;
       }
+      if (IsInDoubt)
+        Found.Type = nullptr;
+      if (Found.IsFound)
+        return true;
+    }
   } else if (Offset == number(0) && sizeOf(Own) == Size &&
              hasTag(Own, dwarf::DW_TAG_pointer_type) == IsPointer) {
     Found.Type = T;
@@ -188,16 +204,18 @@ bool contains(CType Whole, CType Part, bool Far) {
   return contains(Whole, Part, Far, Seen);
 }
 
-Member memberAt(CType T, bool IsArray, Ref Offset, Int Size, bool IsPointer) {
+Member memberAt(CType T, bool IsArray, Ref Offset, Int Size, bool IsPointer,
+                ArrayRef<CType> Likely) {
   Member Found;
   const Int Each = sizeOf(T);
   // In a record that ends with an array nobody means the next record.
   if (IsArray)
     Found.Way = {{"", number(0)}};
-  if (descend(T, Offset, 0, Size, IsPointer, Found) || !IsArray || !Each)
+  if (descend(T, Offset, 0, Size, IsPointer, Likely, Found) || !IsArray ||
+      !Each)
     return Found;
   Found.Way = {{"", takeIndex(Offset, Each)}};
-  descend(T, Offset, 0, Size, IsPointer, Found);
+  descend(T, Offset, 0, Size, IsPointer, Likely, Found);
   Found.ArrayBegin = Found.ArrayEnd = 0;
   return Found;
 }

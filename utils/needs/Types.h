@@ -45,6 +45,7 @@ bool contains(CType Whole, CType Part, bool Far = false);
 /// A number or a pointer in an object.
 struct Member {
   bool IsFound = false, IsInUnion = false;
+  /// Null, too, for a pointer in a union whose members disagree on what it leads to.
   CType Type = nullptr;
   /// The way there: names of members, and indices where the name is empty.
   std::vector<std::pair<llvm::StringRef, Ref>> Way;
@@ -53,8 +54,9 @@ struct Member {
   Int ArrayBegin = 0, ArrayEnd = 0;
 };
 /// What is Size bytes long at Offset in an object of type T, or in one of those behind it
-/// if IsArray.
-Member memberAt(CType T, bool IsArray, Ref Offset, Int Size, bool IsPointer);
+/// if IsArray. Of the members of a union it takes one of a Likely type, if it can.
+Member memberAt(CType T, bool IsArray, Ref Offset, Int Size, bool IsPointer,
+                llvm::ArrayRef<CType> Likely = {});
 
 } // namespace transver::needs
 

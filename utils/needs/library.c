@@ -29,6 +29,7 @@ void __needs_reads(const void *from, size_t size);
 #include <stdio.h>
 #include <sys/stat.h>
 #include <sys/time.h>
+#include <time.h>
 #include <unistd.h>
 
 /* The engine knows these (Primitives.cpp), besides those of contracts.h. */
@@ -107,6 +108,10 @@ struct lconv *localeconv(void) {
   type name(type x, second *to) { return __world_bytes(to, sizeof *to), __VERIFIER_nondet_double(); }
 WRITES_SECOND(double, frexp, int)
 WRITES_SECOND(double, modf, double)
+int clock_gettime(clockid_t clock, struct timespec *now) {
+  __shape_may_write(now, sizeof *now);
+  return MAYBE() ? -1 : (__world_bytes(now, sizeof *now), 0);
+}
 int gettimeofday(struct timeval *now, void *zone) { return __world_bytes(now, sizeof *now), 0; }
 
 /* Input has an end: that is why a loop ends which reads. */
