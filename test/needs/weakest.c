@@ -42,3 +42,20 @@ static int count_up_to(const char *s, int most) { int n = 0; while (n < most && 
 int in_table(int i) { static const char names[3][4] = {"Jan", "Feb", "Mar"}; return count_up_to(names[i], 20); }
 // wrong
 int table_without_end(int i) { static const char names[3][4] = {"Jan", "Feb", "Marc"}; return count_up_to(names[i == 1 ? 2 : 0], 20); }
+
+// A premise about one element or node is none about another, though both would be called `i` or `p`.
+struct node { struct node *next; int on, *value; };
+// proved: a != NULL if n > 0; n <= the number of elements at a; a[i].value != NULL if n > 0 && a[i].on == 1 for each i
+int same_element(struct node *a, int n) { int s = 0; for (int i = 0; i < n; i++) if (a[i].on == 1) s ^= *a[i].value; return s; }
+// proved: a != NULL if n > 0; n < the number of elements at a; a[i].value != NULL if n > 0 for each i
+int next_element(struct node *a, int n) { int s = 0; for (int i = 0; i < n; i++) if (a[i].on == 1) s ^= *a[i + 1].value; return s; }
+// proved: a != NULL if n > 0; n <= the number of elements at a; a[i].value != NULL if n > 0 for each i
+int all_elements(struct node *a, int n) { int s = 0; for (int i = 0; i < n; i++) if (a[i].on == 1) for (int j = 0; j < n; j++) s ^= *a[j].value; return s; }
+// proved: an end of the list a, a->next, ...; p->value != NULL for each p; an end of the list b, b->next, ...
+int other_list(struct node *a, struct node *b) {
+  int s = 0;
+  struct node *p;
+  for (p = a; p && p->on != 1; p = p->next) {}
+  if (p) for (p = b; p; p = p->next) s ^= *p->value;
+  return s;
+}

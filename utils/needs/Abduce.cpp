@@ -176,19 +176,10 @@ void Way::propose(Ref Holds, std::vector<Ref> Requires, bool IsEliminated) {
             std::move(Requires));
   unsigned Rooms = 0;
   Int Steepest = 0;
-  SmallDenseSet<Ref> Indices; // `for each i` can speak of one
   visit(Holds, [&](Ref T) {
     Rooms += plays(T, Meaning::Room);
     for (const auto &[Part, Factor] : T->Parts)
       Steepest = std::max(Steepest, magnitude(Factor));
-    const auto Note = [&](Ref Offset) {
-      if (Offset && !Offset->IsGiven)
-        Indices.insert(
-            add(Offset, -modulo(constantOf(Offset), strideOf(Offset))));
-    };
-    Note(plays(T, Meaning::Cell) ? T->Means->Offset : nullptr);
-    for (const Object *O = T->Means ? T->Means->Of : nullptr; O; O = O->Parent)
-      Note(O->Offset);
   });
   // No caller thinks of two sizes at once, nor has all memory in one object.
   const bool IsOdd =
@@ -200,7 +191,8 @@ void Way::propose(Ref Holds, std::vector<Ref> Requires, bool IsEliminated) {
   Requires.push_back(Holds);
   // (A bound on each step of a sum would allow next to no rounds.)
   if (IsOdd || (Steepest > powerOfTwo(24) && IsEliminated) ||
-      Indices.size() > 1 || Holds->Size > MostSize || K.S.holds(all(Requires)))
+      indicesIn(Holds).size() > 1 || Holds->Size > MostSize ||
+      K.S.holds(all(Requires)))
     return;
   Requires.pop_back();
   // Who uses a member of a record needs the record.
@@ -388,7 +380,7 @@ Need needOf(Knowledge &K, const Step &Check, Ref Holds,
     copy_if(reverse(Premises), std::back_inserter(Best),
             [&](Ref C) { return rankOf(C) == Rank; });
   for (Ref Literal : Best) {
-    if (isOnTheWay(Literal, Holds) || Literal->Birth > Holds->Birth ||
+    if (isOnTheWay(Literal, Holds) || !variesWith(Literal, Holds) ||
         Literal == negate(Holds))
       continue;
     // (That a size is not absurd goes without saying.)

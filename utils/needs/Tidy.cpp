@@ -20,6 +20,41 @@ bool shareSymbols(Ref A, Ref B) {
   return Do;
 }
 
+SetVector<Ref> indicesIn(Ref T) {
+  SetVector<Ref> Indices;
+  const auto Note = [&](Ref Offset) {
+    if (Offset && !Offset->IsGiven)
+      Indices.insert(
+          add(Offset, -modulo(constantOf(Offset), strideOf(Offset))));
+  };
+  visit(T, [&](Ref Each) {
+    Note(plays(Each, Meaning::Cell) ? Each->Means->Offset : nullptr);
+    for (const Object *O = Each->Means ? Each->Means->Of : nullptr; O;
+         O = O->Parent)
+      Note(O->Offset);
+  });
+  return Indices;
+}
+
+static size_t countNodes(Ref T) {
+  DenseSet<const Object *> Nodes;
+  visit(T, [&](Ref Each) {
+    for (const Object *O = Each->Means ? Each->Means->Of : nullptr; O;
+         O = O->Parent)
+      if (O->IsNode)
+        Nodes.insert(O);
+  });
+  return Nodes.size();
+}
+
+bool variesWith(Ref Premise, Ref Holds) {
+  if (!Premise->Birth || Premise->Birth > Holds->Birth)
+    return !Premise->Birth;
+  const Ref Both = implies(Premise, Holds);
+  return indicesIn(Both).size() == indicesIn(Holds).size() &&
+         countNodes(Both) == countNodes(Holds);
+}
+
 Ref allOf(ArrayRef<Need> Needs) {
   std::vector<Ref> Each;
   for (const Need &N : Needs)

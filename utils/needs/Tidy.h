@@ -15,6 +15,11 @@
 namespace transver::needs {
 
 bool shareSymbols(Ref A, Ref B);
+/// The indices in T that rounds change; `for each i` can speak of one.
+llvm::SetVector<Ref> indicesIn(Ref T);
+/// Whether Premise speaks of no element or node but those of Holds: others would be told by the
+/// same name.
+bool variesWith(Ref Premise, Ref Holds);
 Ref allOf(llvm::ArrayRef<Need> Needs);
 
 /// Leaves out the needs that others say for the calls that they were found for; whether less is
