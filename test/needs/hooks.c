@@ -17,6 +17,13 @@ char used_behind(struct heap *h) { char *p = h->calloc(2, 4, h->user_data); if (
 int zeroed(struct heap *h) { int *p = h->calloc(2, 4, h->user_data), x = p[1]; h->free(p, h->user_data); return x; }
 // wrong
 int not_zeroed(struct heap *h) { int *p = h->malloc(8, h->user_data), x = p[1]; h->free(p, h->user_data); return x; }
+// found: can no longer be freed
+void lost_behind_another(struct heap *h, void (*tell)(struct heap *)) { tell(h); if (h->malloc) h->malloc(8, h->user_data); }
+// proved: tell != NULL; h != NULL
+void freed_behind_another(struct heap *h, void (*tell)(struct heap *)) {
+  tell(h);
+  if (h->malloc && h->free) h->free(h->malloc(8, h->user_data), h->user_data);
+}
 
 struct reader { void (*warn)(struct reader *), (*fail)(int *), (*steps[4])(int *); };
 static void writes(int *p) { *p = 1; }

@@ -59,3 +59,15 @@ int other_list(struct node *a, struct node *b) {
   if (p) for (p = b; p; p = p->next) s ^= *p->value;
   return s;
 }
+
+// How many rounds there are is for callers to say, though the first rounds alone see constants.
+struct ring { int *all; size_t mask, length; };
+// open
+int *grown(struct ring *r, size_t least) {
+  size_t size = 1;
+  if (r->mask + 1 >= least) return NULL;
+  while (size < least) size <<= 1;
+  int *all = __builtin_malloc(size * sizeof *all);
+  for (size_t i = 0; i < r->length; i++) all[i] = r->all[i & r->mask];
+  return all;
+}

@@ -73,12 +73,16 @@ bool isNamed(const Object &O, std::initializer_list<StringRef> Words) {
 /// first like what the owner of the hook keeps beside it for its own use.
 size_t blockAmong(ArrayRef<Datum> Pointers, const Object &Hook) {
   const auto Likeness = [&](const Datum &D) {
-    const Object *O = D.Targets.size() == 1 ? D.Targets[0].Of : nullptr;
-    if (!O || O->Parent != Hook.Parent)
-      return int(O && O == Hook.Parent);
-    return isNamed(*O, {"user", "opaque"})
-               ? 2
-               : int(isNamed(*O, {"ctx", "context"}));
+    int Most = 0;
+    for (const Target &T : D.Targets) {
+      const bool IsBeside =
+          T.Of && (T.Of->LeftIn ? T.Of->LeftIn : T.Of->Parent) == Hook.Parent;
+      if (IsBeside && isNamed(*T.Of, {"user", "opaque"}))
+        return 2;
+      Most |= IsBeside ? isNamed(*T.Of, {"ctx", "context"})
+                       : T.Of && T.Of == Hook.Parent;
+    }
+    return Most;
   };
   return Likeness(Pointers.back()) > Likeness(Pointers[0])
              ? 0
@@ -99,7 +103,9 @@ std::optional<Datum> allocatorHook(Frame &In, const CallBase &Call,
     else if (Each->getType()->isPointerTy())
       Pointers.push_back(D);
   const auto Block = [&] {
-    return Pointers[In.M.Done.BlockOfHook[&Hook] = blockAmong(Pointers, Hook)];
+    size_t &Which =
+        In.M.Done.BlockOfHook.try_emplace(&Hook, SIZE_MAX).first->second;
+    return Pointers[Which = std::min(Which, blockAmong(Pointers, Hook))];
   };
   const bool Gives = Call.getType()->isPointerTy();
   StringRef Like;

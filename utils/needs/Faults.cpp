@@ -68,6 +68,19 @@ Ref isLargeConstant(Ref T) {
       isLargeConstant(add(times((*Choice)[2], Factor), constantOf(T))));
 }
 
+/// Whether S rests on records or pointers that callers have at computed places. No example keeps
+/// such tables in order: two of its places may be one.
+bool restsOnTable(const Step &S) {
+  bool Does = false;
+  visit(implies(S.Where->Condition, S.Condition), [&](Ref T) {
+    Does |= plays(T, Meaning::Cell) && !T->Means->Offset->isConstant() &&
+            isRecord(T->Means->Of->Type);
+    for (const Object *O = T->Means ? T->Means->Of : nullptr; O; O = O->Parent)
+      Does |= O->Offset && !O->Offset->isConstant();
+  });
+  return Does;
+}
+
 /// Which check a step is, in each execution: the calls that lead there, and what it says.
 using CheckName = std::pair<std::vector<const Instruction *>, std::string>;
 
@@ -102,10 +115,17 @@ private:
 
 /// A condition under which S fails by the function's own fault; null if none is seen.
 Ref Search::whenAtFault(const Step &S, bool IsKnown) {
-  if (const Ref TooMuch = passesTooMuch(K, S))
-    return TooMuch;
+  const bool IsGuess = M.For >= Aim::ShortRuns && !IsKnown;
+  if (S.IsOwn && !IsKnown && restsOnTable(S) && !K.isDoomed(S))
+    return nullptr;
+  // In its first rounds the counter of a loop is a constant, too, but callers say how far it goes.
+  const Instruction &At = *S.At->At;
+  if (!IsGuess ||
+      !M.Units.bodyOf(*At.getFunction()).Loops.getLoopFor(At.getParent()))
+    if (const Ref TooMuch = passesTooMuch(K, S))
+      return TooMuch;
   // What fails in all of the first rounds need not fail in all.
-  if ((M.For >= Aim::ShortRuns && !IsKnown && !S.IsOwn) ||
+  if ((IsGuess && !S.IsOwn) ||
       K.ask({S.Where->Condition, negate(S.Condition)}) != Solver::Possible)
     return nullptr;
   // How far a loop may go in what callers provide is their affair. (The check of an index

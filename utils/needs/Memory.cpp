@@ -190,6 +190,8 @@ Datum Memory::left(size_t I, Object *O, Ref Offset, Scalar S) {
     return At->second = anything(S);
   if (S.IsPointer) {
     Object *New = foreign(pointeeOf(M.Type), false, now());
+    New->LeftIn = O;
+    New->Name = M.Way.empty() ? "" : M.Way.back().first.str();
     // (A function of the program that was there may still be.)
     if (isa_and_nonnull<DISubroutineType>(plain(New->Type)) &&
         !Events[I].IsDescent)

@@ -48,8 +48,9 @@ struct Object {
   Ref Offset = nullptr;
   std::string Name;
   const llvm::GlobalValue *Symbol = nullptr;
-  /// The hook in whose place a function that is not followed has left this one.
-  const Object *Replaces = nullptr;
+  /// Of what a function that is not followed has left: the object in whose member Name it has, and
+  /// the hook that was there before.
+  const Object *LeftIn = nullptr, *Replaces = nullptr;
   unsigned Birth = 0; ///< as of terms
 
   /// See Meaning. Offsets count from Address.
