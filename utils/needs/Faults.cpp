@@ -118,12 +118,15 @@ Ref Search::whenAtFault(const Step &S, bool IsKnown) {
   const bool IsGuess = M.For >= Aim::ShortRuns && !IsKnown;
   if (S.IsOwn && !IsKnown && restsOnTable(S) && !K.isDoomed(S))
     return nullptr;
-  // In its first rounds the counter of a loop is a constant, too, but callers say how far it goes.
+  // In its first rounds the counter of a loop is a constant, too; but callers may say how far it goes.
   const Instruction &At = *S.At->At;
-  if (!IsGuess ||
-      !M.Units.bodyOf(*At.getFunction()).Loops.getLoopFor(At.getParent()))
-    if (const Ref TooMuch = passesTooMuch(K, S))
-      return TooMuch;
+  const Ref Test = S.At->On ? S.At->On->Last : truth(true);
+  const bool IsCounted =
+      M.Units.bodyOf(*At.getFunction()).Loops.getLoopFor(At.getParent()) &&
+      Test->Kind == Op::AtMost && Test->IsGiven &&
+      all_of(partsOf((*Test)[0]), [](auto &P) { return P.first->Means; });
+  if (const Ref TooMuch = IsGuess && IsCounted ? nullptr : passesTooMuch(K, S))
+    return TooMuch;
   // What fails in all of the first rounds need not fail in all.
   if ((IsGuess && !S.IsOwn) ||
       K.ask({S.Where->Condition, negate(S.Condition)}) != Solver::Possible)
