@@ -9,6 +9,17 @@ using namespace clang;
 
 namespace transver {
 
+/// Whether Text has Word, and was not preprocessed for a compiler that has it as a typedef.
+static bool isKeywordIn(StringRef Text, StringRef Word) {
+  const bool IsThere = Text.contains(Word);
+  for (size_t At; (At = Text.find(Word)) != StringRef::npos;) {
+    Text = Text.drop_front(At + Word.size()).ltrim();
+    if (Text.consume_front(";") || Text.consume_front("__attribute__"))
+      return false;
+  }
+  return IsThere;
+}
+
 void acceptWordsOfGCC(CompilerInstance &CI) {
   if (llvm::none_of(CI.getFrontendOpts().Inputs,
                     [](const FrontendInputFile &Input) {
@@ -28,8 +39,7 @@ void acceptWordsOfGCC(CompilerInstance &CI) {
   Preprocessor &PP = CI.getPreprocessor();
   Codes Lines = {PP.getPredefines()};
   for (const auto &[Word, Type] : Types)
-    // Unless it was preprocessed for a compiler that has them as typedefs.
-    if (Text.contains(Word) && !Text.contains(c::quote(" $0;", Word).str()))
+    if (isKeywordIn(Text, Word))
       Lines.push_back(c::quote("#define $0 $1\n", Word, Type));
   if (Text.contains("__malloc__ (") || Text.contains("__malloc__("))
     Lines.push_back("#define __malloc__(...)\n");
