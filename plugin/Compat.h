@@ -226,6 +226,14 @@ inline clang::QualType typeOf(const clang::TagDecl &Tag,
 #endif
 }
 
+/// Makes PP expand macros in a preprocessed file, too.
+template <typename Preprocessor>
+void expandMacros([[maybe_unused]] Preprocessor &PP) {
+#if CLANG_VERSION_MAJOR >= 22
+  PP.SetEnableMacroExpansion();
+#endif
+}
+
 /// When a constructor or destructor runs, among the others.
 template <typename Attribute>
 inline int priorityOf(const Attribute &A, const clang::ASTContext &Context) {

@@ -1,6 +1,7 @@
 //===- OfGCC.cpp - What gcc has preprocessed ------------------------------===//
 
 #include "output/OfGCC.h"
+#include "Compat.h"
 #include "code/Code.h"
 #include "clang/Basic/TargetInfo.h"
 #include "clang/Lex/Preprocessor.h"
@@ -27,8 +28,7 @@ void acceptWordsOfGCC(CompilerInstance &CI) {
                     }))
     return;
   const SourceManager &SM = CI.getSourceManager();
-  const StringRef Text =
-      SM.getBufferDataOrNone(SM.getMainFileID()).value_or("");
+  const StringRef Text = SM.getBufferData(SM.getMainFileID());
   const std::pair<StringRef, StringRef> Types[] = {
       {"_Float32", "float"},
       {"_Float64", "double"},
@@ -43,6 +43,9 @@ void acceptWordsOfGCC(CompilerInstance &CI) {
       Lines.push_back(c::quote("#define $0 $1\n", Word, Type));
   if (Text.contains("__malloc__ (") || Text.contains("__malloc__("))
     Lines.push_back("#define __malloc__(...)\n");
+  if (Lines.size() == 1)
+    return;
+  compat::expandMacros(PP);
   PP.setPredefines(c::paste(Lines).str());
 }
 
