@@ -352,8 +352,8 @@ Code CheckedOperation::rebuilt(Form &F) const {
     return c::quote(Unary->isPostfix() ? "$1$0" : "$0$1",
                     UnaryOperator::getOpcodeStr(Unary->getOpcode()),
                     LValue ? Target : Of[0]);
-  const Code Assign = c::quote(
-      Unary->isIncrementOp() ? "$0 = $1 + 1" : "$0 = $1 - 1", Target, OldValue);
+  Code Assign = c::quote(Unary->isIncrementOp() ? "$0 = $1 + 1" : "$0 = $1 - 1",
+                         Target, OldValue);
   if (!Unary->isPostfix() || !ValueIsUsed || !After.empty())
     return Assign;
   F.Steps.push_back(Assign);

@@ -73,7 +73,7 @@ Code variableText(Firing &F, StringRef Name) {
   if (const auto Ghost = F.G.Locals.find(Name); Ghost != F.G.Locals.end())
     return Ghost->second;
   const VarDecl *V;
-  const Code Text = F.Program.variableHere(Name, V);
+  Code Text = F.Program.variableHere(Name, V);
   if (Text.empty())
     return F.problem("'" + Name + "' is no variable that is visible here");
   if (!V || !F.Helper)

@@ -77,7 +77,7 @@ Code baseOf(Firing &F, const Expr *E, const LValuePath &Path) {
           c::quote("$0 ? $1 : 0", partOf(F, Pointer), addressOf(F, E, Path)));
     return asNumber(F, partOf(F, Pointer));
   }
-  const Code Address = addressOf(F, E, Path);
+  Code Address = addressOf(F, E, Path);
   if (!Path.isDirect() || Address.empty())
     return Address; // it is not known from where that was reached
   return c::parens(c::quote("$0 - $1", Address, Path.Offset));
@@ -142,8 +142,8 @@ Code roomAt(Firing &F, const Expr *E, const LValuePath &) {
                : Any;
   }
   // What holds its value is another object.
-  const Code Variable = F.Program.nameOf(cast<VarDecl>(Ref->getDecl())),
-             Size = c::quote("sizeof $0", Variable);
+  Code Variable = F.Program.nameOf(cast<VarDecl>(Ref->getDecl())),
+       Size = c::quote("sizeof $0", Variable);
   if (IsBeginning)
     return Size;
   const Code Room = c::quote("($0)&$1 + $2 - ($0)$3", F.Unit.AddressType,
