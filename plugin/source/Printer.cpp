@@ -158,6 +158,20 @@ private:
   SrcMgr::CharacteristicKind FileKind = SrcMgr::C_User;
 };
 
+/// False if it takes no TokenConcatenation to see that Left, which was
+/// printed last and ends with Last, and what begins with First stay two tokens.
+bool mayJoin(const Token &Left, char Last, char First) {
+  return wouldJoin(Last, First) || First == '\\' || First == '@' ||
+         (Left.is(tok::numeric_constant) && (First == '+' || First == '-'));
+}
+
+/// What stands before the first token.
+Token noToken() {
+  Token Tok;
+  Tok.startToken();
+  return Tok;
+}
+
 class Printer {
 public:
   Printer(std::string &Out, const TokenBuffer &Tokens, const EditSet &Edits,
@@ -350,20 +364,14 @@ private:
     if (Tok.hasLeadingSpace() || Tok.isAtStartOfLine())
       Space = To.PreviousIsToken || (To.Last != ' ' && To.Last != '(');
     else if (To.PreviousIsToken && Previous + 1 == I)
-      Space =
-          mayJoin(Tokens[I - 1], First) && !areAdjacent(Tokens[I - 1], Tok) &&
-          Concat.AvoidConcat(I >= 2 ? Tokens[I - 2] : None, Tokens[I - 1], Tok);
+      Space = mayJoin(Tokens[I - 1], To.Last, First) &&
+              !areAdjacent(Tokens[I - 1], Tok) &&
+              Concat.AvoidConcat(I >= 2 ? Tokens[I - 2] : noToken(),
+                                 Tokens[I - 1], Tok);
     else
       Space = wouldJoin(To.Last, First);
     if (Space)
       To.append(" ", To.PreviousIsToken);
-  }
-
-  /// False if it takes no TokenConcatenation to see that Left, which was
-  /// printed last, and what begins with First stay two tokens.
-  bool mayJoin(const Token &Left, char First) const {
-    return wouldJoin(To.Last, First) || First == '\\' || First == '@' ||
-           (Left.is(tok::numeric_constant) && (First == '+' || First == '-'));
   }
 
   void printToken(TokenIndex I) {
@@ -418,11 +426,6 @@ private:
   const SourceManager &SM;
   LineFinder Lines;
   TokenConcatenation Concat;
-  Token None = [] {
-    Token Tok;
-    Tok.startToken();
-    return Tok;
-  }();
   size_t NextEvent = 0;
   TokenIndex NextEventAt = placeOfNextEvent();
   /// Tokens whose surroundings are printed already: edits may print a token
