@@ -13,14 +13,6 @@ using namespace clang;
 
 namespace transver {
 
-const FunctionDecl *firstDeclaration(StringRef Name, ASTContext &Context) {
-  for (const NamedDecl *D :
-       Context.getTranslationUnitDecl()->lookup(&Context.Idents.get(Name)))
-    if (const auto *F = dyn_cast<FunctionDecl>(D))
-      return F->getFirstDecl();
-  return nullptr;
-}
-
 namespace {
 
 /// Through a pointer of another type, an argument (and the result) is for the
@@ -39,7 +31,8 @@ QualType typeAsCalled(const Alternative &Alt, const Expr *E,
     ++Index;
   QualType Expected;
   for (StringRef Name : Alt.Guards) {
-    const FunctionDecl *F = firstDeclaration(Name, Context);
+    const FunctionDecl *Latest = functionNamed(Name, Context),
+                       *F = Latest ? Latest->getFirstDecl() : nullptr;
     if (!F || (!IsResult && Index >= F->getNumParams()))
       return {};
     QualType Type =

@@ -94,10 +94,6 @@ inline bool isBlock(const CExpr &E, llvm::StringRef Word) {
 #define BLOCK(WORD, ...) Code expand##WORD(Firing &F, const CExpr &Call);
 #include "automaton/BuildingBlocks.def"
 
-/// The first declaration of that function at file scope; null if there is none.
-const clang::FunctionDecl *firstDeclaration(llvm::StringRef Name,
-                                            clang::ASTContext &Context);
-
 } // namespace transver
 
 #endif

@@ -21,9 +21,10 @@ Code guardOf(Firing &F) {
   const auto AsAny = [](const Code &E) { return c::cast("void (*)(void)", E); };
   Codes Tests;
   for (StringRef Name : Alt.Guards) {
-    const FunctionDecl *Named = firstDeclaration(Name, F.Context);
+    const FunctionDecl *Named = functionNamed(Name, F.Context);
     if (!Named)
       return F.problem("it may call '" + Name + "', which has no name here");
+    Named = Named->getFirstDecl();
     Code Pointer = F.operand(Callee), Function = Unit.Fresh.renamed(Name.str());
     if (Unit.Tokens.indexOf(Named->getLocation()) >
         Unit.RangeOf.of(Alt.GuardedCall).Begin) {

@@ -12,15 +12,6 @@ using namespace clang;
 namespace transver {
 namespace {
 
-/// The only alternative of S, if it is taken in any case; else null.
-const Alternative *certainAlternative(const Site &S) {
-  return !S.Dynamic && S.Reactions.size() == 1 &&
-                 S.Reactions[0].Alternatives.size() == 1 &&
-                 !S.Reactions[0].Alternatives[0].isGuarded()
-             ? &S.Reactions[0].Alternatives[0]
-             : nullptr;
-}
-
 /// Text, which is that of S in F, marked as one step if threads are to take turns.
 Code asStep(const Site &S, const Code &Text, bool IsCall, const FunctionDecl &F,
             const UnitWeave &Unit) {

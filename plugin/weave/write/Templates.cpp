@@ -23,15 +23,21 @@ bool dependsOnSite(const CExpr &E, const Ghosts &G) {
          (E.K == CExpr::Kind::Name && !G.Locals.count(E.Text));
 }
 
+const Alternative *certainAlternative(const Site &S) {
+  return !S.Dynamic && S.Reactions.size() == 1 &&
+                 S.Reactions[0].Alternatives.size() == 1 &&
+                 !S.Reactions[0].Alternatives[0].isGuarded()
+             ? &S.Reactions[0].Alternatives[0]
+             : nullptr;
+}
+
 const Alternative *templateOf(const Site &S, const UnitWeave &Unit) {
   const Automaton &A = *Unit.Automata[S.Automaton];
   if (Unit.Opts.Explain || A.States.size() != 1 || !A.ElementSets.empty() ||
-      S.Inst || S.Reactions.size() != 1 ||
-      S.Reactions[0].Alternatives.size() != 1)
+      S.Inst)
     return nullptr;
-  const Alternative &Alt = S.Reactions[0].Alternatives[0];
-  return Alt.isGuarded() || Alt.T->To == Transition::Target::Goal ? nullptr
-                                                                  : &Alt;
+  const Alternative *Alt = certainAlternative(S);
+  return Alt && Alt->T->To != Transition::Target::Goal ? Alt : nullptr;
 }
 
 SiteTemplate::SiteTemplate(Firing F, llvm::function_ref<Code(Firing &)> Write) {

@@ -25,6 +25,9 @@ bool isPointeeSize(const CExpr &E);
 /// Whether E itself, and not only a part of it, is written anew for each site.
 bool dependsOnSite(const CExpr &E, const Ghosts &G);
 
+/// The only alternative of S, if it is taken in any case; else null.
+const Alternative *certainAlternative(const Site &S);
+
 /// The only alternative of S if there can be a template for it: it is taken in any case,
 /// by an automaton without states, sets or instances, and nothing is explained. Else null.
 const Alternative *templateOf(const Site &S, const UnitWeave &Unit);
