@@ -7,11 +7,19 @@ using namespace llvm;
 
 namespace transver::needs {
 
+/// Whether D is a number of the caller's own making, and more than a flag.
+static bool mayBeLength(const Datum &D) {
+  return D.Number && !isCondition(D.Number) && D.Number->High > 1 &&
+         !(D.Number->IsGiven && withoutWraps(D.Number)->Kind == Op::Symbol);
+}
+
 Frame::Frame(Machine &M, const Function &F, ArrayRef<Datum> Arguments,
              Frame *Caller)
     : M(M), F(F), Code(M.Units.bodyOf(F)), Caller(Caller), CalledOn(M.Where),
       Arguments(Arguments.begin(), Arguments.end()),
       Variables(Code.Variables.size(), Datum::unset()), CalledAt(M.At) {
+  if (Caller && !Caller->Caller && none_of(Arguments, mayBeLength))
+    M.Done.Loans.try_emplace(CalledAt);
   for (const Argument &A : F.args()) {
     Values[&A] = Arguments[A.getArgNo()];
     if (!A.hasByValAttr())
@@ -166,6 +174,9 @@ void Frame::addEdge(const BasicBlock *From, const BasicBlock *To, Ref If) {
     M.doubt("a loop is entered in its middle", If);
     return M.fact(negate(If));
   }
+  if (const Loop *In = Code.Loops.getLoopFor(From);
+      !In || !In->isLoopExiting(From))
+    M.branch(If);
   Edge E = {From, To, Where, Variables};
   for (const PHINode &Phi : To->phis())
     E.Brought.push_back(valueOf(Phi.getIncomingValueForBlock(From)));

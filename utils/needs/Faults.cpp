@@ -11,6 +11,8 @@ namespace transver::needs {
 namespace {
 
 constexpr size_t MostSuspects = 4;
+/// Of those of a callee that the solver is asked about, for one check.
+constexpr unsigned MostBranches = 16;
 
 /// The places of At, from the function itself down to the operation.
 json::Array placesOf(const Site *At) {
@@ -81,6 +83,15 @@ bool restsOnTable(const Step &S) {
   return Does;
 }
 
+/// Whether C is about a number that callers give. (No need says that a pointer be null.)
+bool isOnGivenNumber(Ref C) {
+  bool Is = false;
+  visit(C, [&](Ref T) {
+    Is |= (T->IsGiven && plays(T, Meaning::Named)) || plays(T, Meaning::Cell);
+  });
+  return Is;
+}
+
 /// Which check a step is, in each execution: the calls that lead there, and what it says.
 using CheckName = std::pair<std::vector<const Instruction *>, std::string>;
 
@@ -117,6 +128,8 @@ private:
 Ref Search::whenAtFault(const Step &S, bool IsKnown) {
   const bool IsGuess = M.For >= Aim::ShortRuns && !IsKnown;
   if (S.IsOwn && !IsKnown && restsOnTable(S) && !K.isDoomed(S))
+    return nullptr;
+  if (branchOfCallee(K, M.Done, S))
     return nullptr;
   // In its first rounds the counter of a loop is a constant, too; but callers may say how far it goes.
   const Instruction &At = *S.At->At;
@@ -192,9 +205,7 @@ json::Object told(const Site *At, StringRef Word, StringRef What) {
 }
 
 std::optional<Step> nullPassedOn(const Step &Check) {
-  const Site *Call = Check.At;
-  while (Call && Call->Caller)
-    Call = Call->Caller;
+  const Site *Call = Check.At ? Check.At->outermost() : nullptr;
   if (Call == Check.At || !Call->On)
     return std::nullopt;
   for (const Path *P = Check.Where; P->Depth > Call->On->Depth; P = P->Before)
@@ -202,6 +213,44 @@ std::optional<Step> nullPassedOn(const Step &Check) {
         plays((*P->Last)[0], Meaning::Address))
       return Step{Step::Check, P->Before,  negate(P->Last),
                   Check.At,    Check.Word, Check.Else};
+  return std::nullopt;
+}
+
+std::optional<Step> branchOfCallee(Knowledge &K, const Trace &Whole,
+                                   const Step &Check) {
+  const auto Call =
+      Check.Into ? Whole.Loans.find(Check.At->outermost()) : Whole.Loans.end();
+  if (Call == Whole.Loans.end())
+    return std::nullopt;
+  const Ref Fails = all({Check.Where->Condition, negate(Check.Condition)});
+  DenseSet<Ref> Decisive;
+  const auto Note = [&](Ref T) { Decisive.insert(T); };
+  visit(Fails, Note);
+  // A branch of one round decides where the next begins.
+  for (const Round &R : Whole.Rounds)
+    for (const Changed &C : R.Numbers)
+      if (C.Next && Decisive.count(C.Head))
+        visit(C.Next, Note);
+  std::vector<Ref> Uses;
+  for (const auto &[Of, Where] : Call->second.Uses)
+    if (Of == Check.Into)
+      Uses.push_back(Where->Condition);
+  unsigned Asked = 0;
+  for (const Path *Taken : reverse(Call->second.Branches)) {
+    const Ref Other = negate(Taken->Last);
+    const auto IsDecisive = [&](Ref C) { return Decisive.count(C); };
+    if ((none_of(conjuncts(Taken->Last), IsDecisive) &&
+         none_of(conjuncts(Other), IsDecisive)) ||
+        !isOnGivenNumber(Other))
+      continue;
+    if (++Asked > MostBranches)
+      break;
+    const Ref Before = Taken->Before->Condition;
+    if (K.ask({Fails, Taken->Condition}) == Solver::Possible &&
+        K.ask({Before, Other, any(Uses), negate(Fails)}) == Solver::Possible)
+      return Step{Step::Check, Taken->Before, Other,
+                  Check.At,    Check.Word,    Check.Else};
+  }
   return std::nullopt;
 }
 

@@ -108,6 +108,18 @@ static std::string called(const Object &O) {
   return O.Name.empty() && !O.IsGiven ? "its object" : phrase(O);
 }
 
+Loan *Machine::loan() {
+  const auto Found =
+      At && At->Caller ? Done.Loans.find(At->outermost()) : Done.Loans.end();
+  return Found == Done.Loans.end() ? nullptr : &Found->second;
+}
+
+void Machine::branch(Ref If) {
+  if (Loan *L = Where ? loan() : nullptr)
+    if (const Path *Behind = Where->then(If); Behind && Behind != Where)
+      L->Branches.push_back(Behind);
+}
+
 void Machine::use(const Datum &Pointer, Ref Size, bool Writes) {
   if (!Where)
     return;
@@ -130,13 +142,17 @@ void Machine::use(const Datum &Pointer, Ref Size, bool Writes) {
     const Ref IsInside =
         all({atMost(Beyond, number(0)), atMost(times(O.Before, -1), T.Offset)});
     const size_t First = Done.Steps.size();
+    if (Loan *L = Where && O.What != Object::Foreign ? loan() : nullptr)
+      L->Uses.push_back({&O, Where});
     if (!isTrue(IsInside))
       check(MayMisuse, IsInside,
             Twine(Writes ? "a write" : "a read") + " is outside of " +
                 called(O));
     if (Done.Steps.size() > First && O.What != Object::Foreign &&
-        Beyond->High > 0)
+        Beyond->High > 0) {
       Done.Steps[First].Bound = Beyond;
+      Done.Steps[First].Into = &O;
+    }
     for (Step &S : drop_begin(Done.Steps, First))
       S.Whole = ToAll;
     check(MayMisuse,

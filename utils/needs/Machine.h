@@ -61,6 +61,8 @@ public:
   void fact(Ref Condition);
   /// Something happens that is not followed, if When holds.
   void doubt(const llvm::Twine &Why, Ref When = truth(true));
+  /// Notes that some runs go on with If and others without.
+  void branch(Ref If);
   /// No run goes on from here.
   void stop();
   /// Whether control can come here, as far as is known without invariants.
@@ -114,6 +116,8 @@ public:
   std::set<std::pair<const llvm::Loop *, const llvm::Instruction *>> LongLoops;
 
 private:
+  /// The one that control is in; may be null.
+  Loan *loan();
   Ref isHeld(Object *Block, const Datum &Result,
              std::vector<const Object *> &Asked);
   std::optional<Solver> Pruner;

@@ -438,9 +438,12 @@ Datum Frame::evaluate(const Instruction &I) {
   if (const auto *Cast = dyn_cast<CastInst>(&I))
     if (auto D = convert(*Cast, Operand(0), M.Layout.getPointerSizeInBits()))
       return *D;
-  if (isa<SelectInst>(I))
-    return choose(Operand(0).Number, Operand(1), Operand(2),
-                  bitsOf(I.getType()));
+  if (isa<SelectInst>(I)) {
+    const Ref If = Operand(0).Number;
+    M.branch(If);
+    M.branch(negate(If));
+    return choose(If, Operand(1), Operand(2), bitsOf(I.getType()));
+  }
   if (const auto *Extract = dyn_cast<ExtractValueInst>(&I)) {
     Datum D = Operand(0);
     for (unsigned Index : Extract->indices())

@@ -17,6 +17,8 @@ namespace {
 
 /// How often the steps are gone through, each time with the needs that are known by then.
 constexpr unsigned MostPasses = 8;
+/// Branches of callees, for one check.
+constexpr unsigned MostAvoided = 4;
 
 class Prover {
 public:
@@ -43,7 +45,7 @@ private:
   /// Goes through the steps, with the needs that are Known to begin with.
   void pass(std::vector<Need> Known);
   void check(const Step &S);
-  void avoid(const Step &S);
+  bool avoid(const Step &S, bool IsDoomed);
   void checkEnd(const Step &S);
   void needFirstRound(const Step &S);
   bool hasBase();
@@ -79,11 +81,18 @@ void Prover::needFirstRound(const Step &S) {
         abduce(*K, {Step::Check, Loop.Where, Room, S.At, S.Word, S.Else});
 }
 
-/// S fails whenever control comes there.
-void Prover::avoid(const Step &S) {
-  if (const std::optional<Step> NotNull = nullPassedOn(S);
-      !NotNull || abduce(*K, *NotNull) != Abduced::Needs)
-    Open = told(S.At, S.Word, "if it comes there, " + S.Else);
+/// Asks callers to keep callees from the branches on which S fails; whether that suffices.
+bool Prover::avoid(const Step &S, bool IsDoomed) {
+  for (unsigned Count = 0; Count < MostAvoided; ++Count) {
+    std::optional<Step> Instead = branchOfCallee(*K, M.Done, S);
+    if (!Instead && IsDoomed)
+      Instead = nullPassedOn(S);
+    if (!Instead || abduce(*K, *Instead) != Abduced::Needs)
+      return false;
+    if (K->excludes({S.Where->Condition, negate(S.Condition)}))
+      return true;
+  }
+  return false;
 }
 
 void Prover::check(const Step &S) {
@@ -95,11 +104,14 @@ void Prover::check(const Step &S) {
       K->ask({S.Where->Condition, negate(S.Condition)});
   if (Fails == Solver::NotKnown)
     Open = told(S.At, S.Word, "it is too hard to see whether " + S.Else);
-  else if (Fails == Solver::Possible && !S.IsOwn && K->isDoomed(S))
-    avoid(S);
-  else if (Fails == Solver::Possible &&
-           (S.IsOwn || passesTooMuch(*K, S) || abduce(*K, S) != Abduced::Needs))
-    Open = told(S.At, S.Word, "perhaps " + S.Else);
+  else if (Fails == Solver::Possible) {
+    const bool IsDoomed = !S.IsOwn && K->isDoomed(S);
+    if (S.IsOwn || ((IsDoomed || passesTooMuch(*K, S) ||
+                     abduce(*K, S) != Abduced::Needs) &&
+                    !avoid(S, IsDoomed)))
+      Open = told(S.At, S.Word,
+                  (IsDoomed ? "if it comes there, " : "perhaps ") + S.Else);
+  }
   if (!Open)
     K->assume(S.Where, S.Condition);
   else if (!S.IsOwn)

@@ -47,6 +47,9 @@ struct Site {
   const llvm::Instruction *At = nullptr;
   const Site *Caller = nullptr;
   const Path *On = nullptr; ///< when it begins
+
+  /// The operation of the function itself that it is a part of.
+  const Site *outermost() const { return Caller ? Caller->outermost() : this; }
 };
 
 #define CHECK(NAME, WORD) inline constexpr llvm::StringLiteral NAME = WORD;
@@ -92,14 +95,24 @@ struct Step {
   bool IsOwn = false;
   /// Of an access to an object that is made here: by how much it is too long.
   Ref Bound = nullptr;
+  const Object *Into = nullptr; ///< that object
   /// Of an access that may be to one of several objects: the path to all; may be null.
   const Path *Whole = nullptr;
+};
+
+/// A call of the function itself that names no length: the callee decides how far it goes.
+struct Loan {
+  /// Where it has just branched, other than at the test of a loop.
+  std::vector<const Path *> Branches;
+  /// Where it reads or writes objects that are made here.
+  std::vector<std::pair<const Object *, const Path *>> Uses;
 };
 
 struct Trace {
   std::vector<Step> Steps;
   std::deque<Round> Rounds;
   std::deque<Site> Sites;
+  std::map<const Site *, Loan> Loans;
   const Path *Returns = nullptr;
   std::optional<Step> Abandoned; ///< why the steps end before the function does
   bool LeavesOutCall = false;
