@@ -68,26 +68,8 @@ struct Trigger {
 /// `WHERE SIGNED($0) && WIDTH($1) <= 32`: a condition on the types of captures.
 struct TypeTest {
   enum class Kind {
-    Signed,
-    Unsigned,
-    Integer,
-    Floating,
-    Pointer, ///< of capture Capture's type
-    Atomic,
-    Volatile,
-    Shared,   ///< another thread may access capture Capture's lvalue
-    Indirect, ///< capture Capture's lvalue is reached by a pointer or an index
-    Bitfield, ///< of capture Capture's type or lvalue
-    Array,
-    Function,  ///< capture Capture names an array, a function
-    Access,    ///< what it names is read, written or called
-    Automatic, ///< capture Capture's lvalue is a variable of one activation
-               ///< (and no parameter), or a part of one
-    Used,      ///< the value of capture Capture is not thrown away
-    Library, ///< capture Capture calls a function that is none of the program's
-    Defined, ///< capture Capture calls a function that has a body in the unit,
-             ///< and not in a system header
-    Width,   ///< compare the width in bits: Op, Value
+#define TEST(WORD, KIND) KIND,
+#include "automaton/TypeTests.def"
     Not,
     And,
     Or ///< Operands

@@ -209,63 +209,11 @@ void printTriggerLeaf(raw_ostream &OS, const Trigger &T) {
 }
 
 void printTypeTestLeaf(raw_ostream &OS, const TypeTest &T) {
-  switch (T.K) {
-  case TypeTest::Kind::Signed:
-    OS << "SIGNED";
-    break;
-  case TypeTest::Kind::Unsigned:
-    OS << "UNSIGNED";
-    break;
-  case TypeTest::Kind::Integer:
-    OS << "INTEGER";
-    break;
-  case TypeTest::Kind::Floating:
-    OS << "FLOATING";
-    break;
-  case TypeTest::Kind::Pointer:
-    OS << "POINTER";
-    break;
-  case TypeTest::Kind::Atomic:
-    OS << "ATOMIC";
-    break;
-  case TypeTest::Kind::Volatile:
-    OS << "VOLATILE";
-    break;
-  case TypeTest::Kind::Shared:
-    OS << "SHARED";
-    break;
-  case TypeTest::Kind::Indirect:
-    OS << "INDIRECT";
-    break;
-  case TypeTest::Kind::Bitfield:
-    OS << "BITFIELD";
-    break;
-  case TypeTest::Kind::Array:
-    OS << "ARRAY";
-    break;
-  case TypeTest::Kind::Function:
-    OS << "FUNCTION";
-    break;
-  case TypeTest::Kind::Access:
-    OS << "ACCESS";
-    break;
-  case TypeTest::Kind::Automatic:
-    OS << "AUTOMATIC";
-    break;
-  case TypeTest::Kind::Used:
-    OS << "USED";
-    break;
-  case TypeTest::Kind::Library:
-    OS << "LIBRARY";
-    break;
-  case TypeTest::Kind::Defined:
-    OS << "DEFINED";
-    break;
-  default:
-    OS << "WIDTH";
-    break;
-  }
-  OS << "($" << T.Capture << ')';
+  static const char *const Words[] = {
+#define TEST(WORD, KIND) #WORD,
+#include "automaton/TypeTests.def"
+  };
+  OS << Words[static_cast<unsigned>(T.K)] << "($" << T.Capture << ')';
   if (T.K == TypeTest::Kind::Width)
     OS << ' ' << T.Op << ' ' << T.Value;
 }

@@ -22,9 +22,9 @@ const StringRef MatchWords[] = {"LABEL",  "FUNCTIONCALL",   "ENTRY",
                                 "cond",   "true",           "OTHERWISE",
                                 "ASSERT", "BRANCH",         "STATEMENT"};
 const StringRef TestWords[] = {
-    "SIGNED",   "UNSIGNED", "INTEGER",   "FLOATING", "POINTER", "ATOMIC",
-    "VOLATILE", "BITFIELD", "SHARED",    "INDIRECT", "WIDTH",   "ARRAY",
-    "FUNCTION", "ACCESS",   "AUTOMATIC", "USED",     "LIBRARY", "DEFINED"};
+#define TEST(WORD, KIND) #WORD,
+#include "automaton/TypeTests.def"
+};
 const StringRef AfterTriggerWords[] = {"WHERE", "BEFORE", "AFTER"};
 
 /// Reads the operators in the trigger and the type test of one transition, and bounds
@@ -477,23 +477,8 @@ std::unique_ptr<TypeTest> TriggerParser::parseTypeTestUnary() {
     return parseWidth(In);
   const std::optional<TypeTest::Kind> K =
       StringSwitch<std::optional<TypeTest::Kind>>(In.token().Text)
-          .Case("SIGNED", TypeTest::Kind::Signed)
-          .Case("UNSIGNED", TypeTest::Kind::Unsigned)
-          .Case("INTEGER", TypeTest::Kind::Integer)
-          .Case("FLOATING", TypeTest::Kind::Floating)
-          .Case("POINTER", TypeTest::Kind::Pointer)
-          .Case("ATOMIC", TypeTest::Kind::Atomic)
-          .Case("VOLATILE", TypeTest::Kind::Volatile)
-          .Case("SHARED", TypeTest::Kind::Shared)
-          .Case("INDIRECT", TypeTest::Kind::Indirect)
-          .Case("BITFIELD", TypeTest::Kind::Bitfield)
-          .Case("ARRAY", TypeTest::Kind::Array)
-          .Case("FUNCTION", TypeTest::Kind::Function)
-          .Case("ACCESS", TypeTest::Kind::Access)
-          .Case("AUTOMATIC", TypeTest::Kind::Automatic)
-          .Case("USED", TypeTest::Kind::Used)
-          .Case("LIBRARY", TypeTest::Kind::Library)
-          .Case("DEFINED", TypeTest::Kind::Defined)
+#define TEST(WORD, KIND) .Case(#WORD, TypeTest::Kind::KIND)
+#include "automaton/TypeTests.def"
           .Default(std::nullopt);
   if (!K) {
     In.unknownWord("type test", TestWords);

@@ -42,6 +42,8 @@ bool testTypes(const TypeTest &Test, const Bindings &Bound, ASTContext &Context,
     return !Bound[Test.Capture].IsPlaceOnly;
   case Kind::Indirect:
     return Captured && Captured->isLValue() && isIndirect(Captured);
+  case Kind::Overlays:
+    return Captured && overlaysPointer(Captured, Context);
   case Kind::Defined: {
     const auto *Call = Captured
                            ? dyn_cast<CallExpr>(Captured->IgnoreParenImpCasts())

@@ -32,6 +32,17 @@ STATE USEFIRST Run :
 END AUTOMATON
 )";
 
+/// CBMC's pointers are made of other bits than a machine's (plugin/weave/runtime/blur.c).
+static const char Overlays[] = R"(INSTRUMENTATION AUTOMATON Overlays
+INITIAL STATE Run;
+STATE USEFIRST Run :
+  MATCH ENTRY -> GOTO Run;
+  MATCH {WRITE($1)} WHERE OVERLAYS($1) && !BITFIELD($1) AFTER -> DO {BLUR(ADDRESS($1) + SIZE($1));} GOTO Run;
+  MATCH {WRITES_BYTES($1, $?, $2)} || MATCH {WRITES_BYTES($1, $2)} WHERE OVERLAYS($1) && INTEGER($2) AFTER ->
+    DO {BLUR((char *)$1 + $2);} GOTO Run;
+END AUTOMATON
+)";
+
 /// Whether a word for the plugin is about an automaton, which is left out then.
 static bool isAboutAutomaton(StringRef Word) {
   return Word.consume_front("property=") || Word.consume_front("automaton=");
@@ -137,9 +148,18 @@ std::string describes(StringRef Fault, const Prepared &P) {
   return {};
 }
 
+static std::string written(const TemporaryFolder &Folder, StringRef Name,
+                           StringRef Text) {
+  std::string Automaton = Folder.file(Name);
+  return writeWholeFile(Automaton, Text) ? std::string() : Automaton;
+}
+
 std::string unlike(const TemporaryFolder &Folder) {
-  std::string Automaton = Folder.file("unlike.ia");
-  return writeWholeFile(Automaton, Unlike) ? std::string() : Automaton;
+  return written(Folder, "unlike.ia", Unlike);
+}
+
+std::string overlays(const TemporaryFolder &Folder) {
+  return written(Folder, "overlays.ia", Overlays);
 }
 
 bool transformPlainly(const Arguments &Args, const Prepared &P,
@@ -152,6 +172,8 @@ bool transformPlainly(const Arguments &Args, const Prepared &P,
   copy_if(P.Words, std::back_inserter(Plain.Words),
           [](StringRef Word) { return !isAboutAutomaton(Word); });
   Plain.Words.push_back("automaton=" + Automaton);
+  if (&For == &CBMC)
+    Plain.Words.push_back("automaton=" + overlays(Folder));
   if (P.T.FaultIsError && &For == &CBMC)
     Plain.Words.push_back("avoid=parameters");
   if (!transformAgain(Args, Plain, {std::string("profile=") + For.Profile},

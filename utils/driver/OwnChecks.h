@@ -38,6 +38,9 @@ std::string describes(llvm::StringRef Fault, const Prepared &P);
 /// empty if it cannot be.
 std::string unlike(const TemporaryFolder &Folder);
 
+/// The same for pointers of which a part is overwritten: CBMC would go on using them.
+std::string overlays(const TemporaryFolder &Folder);
+
 /// Writes the program of P without its automata into the file Output; false if
 /// that fails. What an engine's library does unlike others is an error there.
 bool transformPlainly(const Arguments &Args, const Prepared &P,

@@ -1,0 +1,29 @@
+//===- Blur.cpp - BLUR ----------------------------------------------------===//
+
+#include "code/Fixed.h"
+#include "weave/write/Firing.h"
+
+namespace transver {
+
+static constexpr c::Fixed BlurC{
+#include "transver/blur.inc"
+};
+
+Code expandBLUR(Firing &F, const CExpr &Call) {
+  UnitWeave &Unit = F.Unit;
+  if (Unit.Opts.Prof != Profile::CBMC)
+    return "(void)0";
+  // CBMC takes any value from a function that is called so, and it is no input of the trace.
+  const c::Word Words[] = {{"WORD", Unit.AddressType},
+                           {"VALID", ValidMemory},
+                           {"BYTE", "nondet_transver_byte"}};
+  Unit.Shared.line(BlurC.lines("declarations", Words));
+  const Code Function =
+      Unit.Shared.function("blur", "void", c::quote("$0 end", Unit.AddressType),
+                           BlurC.body("blur", Words));
+  return c::call(
+      Function,
+      c::cast(Unit.AddressType, c::primary(F.expression(*Call.Operands[1]))));
+}
+
+} // namespace transver
