@@ -25,6 +25,14 @@ void freed_behind_another(struct heap *h, void (*tell)(struct heap *)) {
   if (h->malloc && h->free) h->free(h->malloc(8, h->user_data), h->user_data);
 }
 
+struct pool { void (*free_fn)(struct pool *, void *), (*free_first)(void *, struct pool *); };
+// proved: p != NULL; p->free_fn != NULL; a block of malloc() at p
+void owner_itself(struct pool *p) { struct pool copy = *p; copy.free_fn(&copy, p); }
+// proved: p != NULL; p->free_first != NULL; a block of malloc() at p
+void owner_itself_first(struct pool *p) { struct pool copy = *p; copy.free_first(p, &copy); }
+// found: what is freed is no block
+void variable(struct pool *p) { int own; p->free_fn(p, &own); }
+
 struct reader { void (*warn)(struct reader *), (*fail)(int *), (*steps[4])(int *); };
 static void writes(int *p) { *p = 1; }
 // proved: r != NULL; r->warn != NULL

@@ -69,24 +69,37 @@ bool isNamed(const Object &O, std::initializer_list<StringRef> Words) {
                 [&](StringRef Word) { return StringRef(Name).contains(Word); });
 }
 
+/// Whether the pointer with this Number among the parameters of Hook is declared to lead to a record
+/// like the one that holds Hook.
+bool takesOwner(const Object &Hook, size_t Number) {
+  const auto *Type = dyn_cast_or_null<DISubroutineType>(plain(Hook.Type));
+  if (!Type || !Hook.Parent || !isRecord(Hook.Parent->Type))
+    return false;
+  const auto Types = Type->getTypeArray();
+  for (unsigned I = 1; I < Types.size(); ++I)
+    if (isPointer(Types[I]) && !Number--)
+      return isSame(pointeeOf(Types[I]), Hook.Parent->Type);
+  return false;
+}
+
 /// Which of the Pointers that Hook is passed is the block: the last, unless that looks more than the
 /// first like what the owner of the hook keeps beside it for its own use.
 size_t blockAmong(ArrayRef<Datum> Pointers, const Object &Hook) {
-  const auto Likeness = [&](const Datum &D) {
+  const auto Likeness = [&](size_t Number) {
     int Most = 0;
-    for (const Target &T : D.Targets) {
+    for (const Target &T : Pointers[Number].Targets) {
       const bool IsBeside =
           T.Of && (T.Of->LeftIn ? T.Of->LeftIn : T.Of->Parent) == Hook.Parent;
       if (IsBeside && isNamed(*T.Of, {"user", "opaque"}))
-        return 2;
+        return 3;
       Most |= IsBeside ? isNamed(*T.Of, {"ctx", "context"})
                        : T.Of && T.Of == Hook.Parent;
     }
-    return Most;
+    // Who frees the owner itself passes a copy of it for that.
+    return takesOwner(Hook, Number) ? 2 : Most;
   };
-  return Likeness(Pointers.back()) > Likeness(Pointers[0])
-             ? 0
-             : Pointers.size() - 1;
+  const size_t Last = Pointers.size() - 1;
+  return Likeness(Last) > Likeness(0) ? 0 : Last;
 }
 
 /// A hook whose name and type are those of malloc(), realloc() or free() is taken for that
