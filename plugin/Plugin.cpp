@@ -142,7 +142,7 @@ public:
     bool Good = false;
     compat::runOnThread(StackBytes, [&] {
       Good = transform(Context, *Tokens, *Automata, Opts, Input, New) &&
-             verify(Context, New) && writeForReader(New);
+             writeChecked(Context, New);
     });
     if (Good && Automata->Then)
       return transformAgain(New);
@@ -168,22 +168,26 @@ private:
             "the woven unit cannot be transformed further");
   }
 
-  /// Parses the new unit, unless somebody else is about to. If it is no C, that is an
-  /// error, or New becomes the unit as it was.
-  bool verify(ASTContext &Context, Transformed &New) {
+  /// Writes New for its reader, and parses it unless somebody else is about to. If it is no C,
+  /// that is an error, or New becomes the unit as it was.
+  bool writeChecked(ASTContext &Context, Transformed &New) {
     const bool IsC =
-        !Opts.isDump() && Opts.Shapes == ShapesKind::None &&
+        !Opts.isDump() && !New.Unchanged && Opts.Shapes == ShapesKind::None &&
         (Opts.Rounds == RoundsKind::All || Opts.Rounds == RoundsKind::One);
     const bool IsParsedAnyway =
         Result || Automata->Then || needsLowering(Opts.Prof, New.Avoids);
     FirstError Found;
-    if (!IsC || New.Unchanged ||
-        !(Opts.FallsBack || (Opts.Verifies && !IsParsedAnyway)) ||
-        parseText(
+    if (IsC && (Opts.FallsBack || (Opts.Verifies && !IsParsedAnyway)) &&
+        !parseText(
             CI, New.Text, Input == "-" ? "<stdin>" : Input,
             [](CompilerInstance &) { return std::make_unique<ASTConsumer>(); },
             &Found))
-      return true;
+      return complain(Found) && fallBack(Context, New);
+    return writeForReader(New);
+  }
+
+  /// Tells of an error in the new unit; whether it is only a warning.
+  bool complain(const FirstError &Found) {
     // What makes objects falls back by itself, after any error of ours.
     const bool FallsBack = Opts.FallsBack && !Result;
     DiagnosticsEngine &Diags = CI.getDiagnostics();
@@ -199,8 +203,15 @@ private:
             "transver: internal error: what is written here does not "
             "compile: %0%select{|; the program is handed out as it is}1"))
         << Found.Message << FallsBack;
-    if (!FallsBack)
-      return false;
+    return FallsBack;
+  }
+
+  /// Makes New the unit as it was.
+  bool fallBack(ASTContext &Context, Transformed &New) {
+    // An older report would be taken for that of this text.
+    if (llvm::sys::fs::is_regular_file(Opts.Report) &&
+        !llvm::sys::fs::equivalent(Opts.Report, Input))
+      (void)llvm::sys::fs::remove(Opts.Report);
     Options Plain;
     Plain.Prof = Profile::Native;
     Plain.LineMarkers = Opts.LineMarkers;
@@ -210,7 +221,8 @@ private:
     Opts = std::move(Plain);
     Automata = std::make_shared<LoadedAutomata>();
     New = {};
-    return transform(Context, *Tokens, *Automata, Opts, Input, New);
+    return transform(Context, *Tokens, *Automata, Opts, Input, New) &&
+           writeForReader(New);
   }
 
   /// Writes the new unit otherwise where its reader cannot take it.
