@@ -67,6 +67,8 @@ public:
   }
   /// What the program does depends on the folder that it is started in.
   void setNamesFiles() { Unit.NamesFiles = true; }
+  /// A write may end within a pointer (product/Access.h).
+  void setHalvesPointers() { Unit.HalvesPointers = true; }
   /// A run may get to a bound of the world (shared/Beyond.h).
   void setBeyond(llvm::StringRef What) { Unit.Beyond = What.str(); }
   /// What the unit was compiled for: the width of a pointer, and what is

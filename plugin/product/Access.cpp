@@ -1,6 +1,7 @@
 //===- Access.cpp - Reads and writes of memory ----------------------------===//
 
 #include "product/Access.h"
+#include "support/Library.h"
 #include "support/Types.h"
 #include "support/Visitor.h"
 
@@ -183,6 +184,33 @@ bool overlaysPointer(const Expr *E, const ASTContext &Context) {
       return true;
   }
   return false;
+}
+
+bool mayHalvePointer(ASTContext &Context) {
+  struct Writes : Visitor {
+    explicit Writes(ASTContext &Context) : Context(Context) {}
+    bool VisitBinaryOperator(BinaryOperator *B) override {
+      return !B->isAssignmentOp() || !overlaysPointer(B->getLHS(), Context);
+    }
+    bool VisitUnaryOperator(UnaryOperator *U) override {
+      return !U->isIncrementDecrementOp() ||
+             !overlaysPointer(U->getSubExpr(), Context);
+    }
+    bool VisitCallExpr(CallExpr *Call) override {
+      const FunctionDecl *F = Call->getDirectCallee();
+      if (!F || Call->getNumArgs() < 2 || !has(*F, Trait::WritesBytes))
+        return true;
+      // Mostly it is a whole record.
+      const Expr *To = Call->getArg(0)->IgnoreParenImpCasts();
+      const auto *Size = dyn_cast<UnaryExprOrTypeTraitExpr>(
+          Call->getArg(Call->getNumArgs() - 1)->IgnoreParenImpCasts());
+      return (Size && !isa<ExplicitCastExpr>(To) &&
+              holdsPointer(Size->getTypeOfArgument(), Context)) ||
+             !overlaysPointer(Call->getArg(0), Context);
+    }
+    ASTContext &Context;
+  };
+  return !Writes(Context).TraverseDecl(Context.getTranslationUnitDecl());
 }
 
 void addressesTakenIn(const Stmt *S, llvm::DenseSet<const VarDecl *> &Into) {

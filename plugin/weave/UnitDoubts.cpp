@@ -2,6 +2,7 @@
 
 #include "weave/UnitDoubts.h"
 #include "output/Report.h"
+#include "product/Access.h"
 #include "weave/decide/Inviolable.h"
 #include "weave/decide/Strays.h"
 #include "weave/upkeep/AssignedFlags.h"
@@ -58,6 +59,8 @@ void tellDoubtsOfUnit(UnitWeave &Unit, UnitCFAs &CFAs) {
        /*IsUnseen=*/true);
   Tell([](const Automaton &) { return true; },
        [&] { return whyAddressesCount(CFAs); });
+  if (!Unit.Opts.Report.empty() && mayHalvePointer(Context))
+    Unit.Report.setHalvesPointers();
 }
 
 } // namespace transver

@@ -368,7 +368,7 @@ int askOnce(const Arguments &Args, Wanted W, Limits Within,
       More.push_back("blocks=1");
     if (StringRef(Who.E->Profile) == "cbmc" && T.Frees)
       More.push_back("automaton=" + unlike(Folder));
-    if (Who.E == &CBMC)
+    if (Who.E == &CBMC && P.Report.HalvesPointers)
       More.push_back("automaton=" + overlays(Folder));
     if (Who.E == &Turns) {
       T.Analyse = [&Args, &P, More](std::vector<std::string> Words) {

@@ -172,7 +172,7 @@ bool transformPlainly(const Arguments &Args, const Prepared &P,
   copy_if(P.Words, std::back_inserter(Plain.Words),
           [](StringRef Word) { return !isAboutAutomaton(Word); });
   Plain.Words.push_back("automaton=" + Automaton);
-  if (&For == &CBMC)
+  if (&For == &CBMC && P.Report.HalvesPointers)
     Plain.Words.push_back("automaton=" + overlays(Folder));
   if (P.T.FaultIsError && &For == &CBMC)
     Plain.Words.push_back("avoid=parameters");

@@ -2,6 +2,7 @@
 
 #include "weave/decide/Inviolable.h"
 #include "Compat.h"
+#include "product/Access.h"
 #include "product/Match.h"
 #include "shadow/Valuation.h"
 #include "support/HiddenAccesses.h"
@@ -78,7 +79,7 @@ private:
     if (E.K == CExpr::Kind::Call) {
       const CExpr &Callee = *E.Operands[0];
       if (Callee.K == CExpr::Kind::Name && !namesClass(Callee) &&
-          !isKnown(Callee.Text))
+          !isAccessPattern(E) && !isKnown(Callee.Text))
         return Callee.Text;
     }
     return firstOf(E.Operands);
