@@ -2,6 +2,7 @@
 
 #include "product/Access.h"
 #include "support/Library.h"
+#include "support/OfWorld.h"
 #include "support/Types.h"
 #include "support/Visitor.h"
 
@@ -189,6 +190,9 @@ bool overlaysPointer(const Expr *E, const ASTContext &Context) {
 bool mayHalvePointer(ASTContext &Context) {
   struct Writes : Visitor {
     explicit Writes(ASTContext &Context) : Context(Context) {}
+    bool TraverseFunctionDecl(FunctionDecl *F) override {
+      return isOfWorld(*F) || Visitor::TraverseFunctionDecl(F);
+    }
     bool VisitBinaryOperator(BinaryOperator *B) override {
       return !B->isAssignmentOp() || !overlaysPointer(B->getLHS(), Context);
     }

@@ -44,7 +44,7 @@ bool isIndirect(const clang::Expr *LValue);
 /// (Of a variable that keeps the address only the initializer is looked at.)
 bool overlaysPointer(const clang::Expr *E, const clang::ASTContext &Context);
 
-/// Whether the unit has a write that may end within a pointer, as far as that test tells.
+/// Whether the program's own code has a write that may end within a pointer, as far as that test tells.
 bool mayHalvePointer(clang::ASTContext &Context);
 
 /// Adds the variables of which S takes the address, or of a part of them.
