@@ -21,7 +21,7 @@
  * TRANSVER_ENDS is, and it goes on for ever (recurs.h).
  *
  * With TRANSVER_AFL the bytes are the standard input, and AFL++ forks by itself. With
- * TRANSVER_WATCHED, too, the files of a folder are: runs that were worth keeping are made once more
+ * TRANSVER_WATCHED, too, the files of some folders are: runs that were worth keeping are made once more
  * while AddressSanitizer looks, which sees what library functions do to the program's variables.
  */
 #define _GNU_SOURCE
@@ -172,7 +172,7 @@ static int is_one_of_many;
 #endif
 
 static void set_timer(int which, long milliseconds) {
-  const struct itimerval limit = {{0, 0}, {0, milliseconds * 1000}};
+  const struct itimerval limit = {{0, 0}, {milliseconds / 1000, milliseconds % 1000 * 1000}};
   setitimer(which, &limit, 0);
 }
 

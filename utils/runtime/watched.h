@@ -7,6 +7,16 @@ static void complain(void) {
   suspicion = "crash";
   reach_error();
 }
+/* A sanitizer begins to write its report: that takes time, which is not the run's. */
+void __sanitizer_on_print(const char *text) {
+  enum { REPORT_MILLISECONDS = 900 };
+  static int has_begun;
+  (void)text;
+  if (has_begun++)
+    return;
+  set_timer(ITIMER_PROF, REPORT_MILLISECONDS);
+  set_timer(ITIMER_REAL, 10 * REPORT_MILLISECONDS);
+}
 /* Whether a run with these bytes is a violation; it has written what it was given then. */
 static int fails(const unsigned char *data, size_t size) {
   static char folder[] = "run-XXXXXX";
@@ -32,18 +42,28 @@ static int fails(const unsigned char *data, size_t size) {
   empty(folder);
   return child > 0 && WIFEXITED(status) && WEXITSTATUS(status) == FOUND_STATUS;
 }
-int main(int count, char **words) {
+/* Whether a run with one of the files of a folder is one. */
+static int one_fails(const char *folder) {
   static unsigned char input[65536];
-  DIR *all = opendir(words[count - 1]);
+  DIR *all = opendir(folder);
   for (struct dirent *each; all && (each = readdir(all));) {
     const int file = openat(dirfd(all), each->d_name, O_RDONLY);
     const ssize_t size = file < 0 ? -1 : read(file, input, sizeof input);
     close(file);
     if (size > 0 && fails(input, (size_t)size)) {
       minimize(input, (size_t)size, fails);
-      return FOUND_STATUS;
+      return 1;
     }
   }
+  return 0;
+}
+int main(int count, char **folders) {
+  /* A fuzzer begins with the run that is given nothing, but keeps no file for it. */
+  if (fails((const unsigned char *)"", 0))
+    return FOUND_STATUS;
+  for (int i = 1; i < count; i++)
+    if (one_fails(folders[i]))
+      return FOUND_STATUS;
   return 0;
 }
 

@@ -222,7 +222,7 @@ Answer runLibFuzzer(StringRef, Session &S) {
       continue;
     const std::string Checks =
         "_OPTIONS=symbolize=0:detect_leaks=0:allocator_may_return_null=1";
-    S.runProgram({S.file("watched"), Folders.front()},
+    S.runProgram({S.file("watched"), Folders.front(), Folders.back()},
                  {Told[0], Told[1], "ASAN" + Checks, "MSAN" + Checks}, 0,
                  /*HasShadow=*/true);
     if (readFound(S, A))
