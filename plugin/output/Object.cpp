@@ -2,6 +2,7 @@
 
 #include "output/Object.h"
 #include "Compat.h"
+#include "code/Code.h"
 #include "output/OfGCC.h"
 #include "clang/Basic/TargetInfo.h"
 #include "clang/Frontend/FrontendActions.h"
@@ -163,34 +164,18 @@ void replaceMainFile(CompilerInstance &CI, StringRef Text, StringRef Name) {
   CI.getPreprocessorOpts().ImplicitPCHInclude.clear();
 }
 
-/// Text as a string literal's characters in assembler that is a string literal
-/// of C.
-std::string escaped(StringRef Text) {
-  std::string Result;
-  for (unsigned char C : Text) {
-    if (isalnum(C) || strchr(" ./-_+:,'()", C)) {
-      Result += C;
-      continue;
-    }
-    for (char Part : {'\\', '\\', static_cast<char>('0' + (C >> 6)),
-                      static_cast<char>('0' + (C >> 3 & 7)),
-                      static_cast<char>('0' + (C & 7))})
-      Result += Part;
-  }
-  return Result;
-}
-
 /// Has CI, which has not read a token yet, leave a note in the object that the
 /// unit Name is compiled as it is. The linker joins the notes of a program.
 void notePlain(CompilerInstance &CI, StringRef Name, StringRef Reason) {
   if (!CI.getTarget().getTriple().isOSBinFormatELF())
     return;
   Preprocessor &PP = CI.getPreprocessor();
-  PP.setPredefines(PP.getPredefines() +
-                   "__asm__(\".pushsection .transver.plain,\\\"\\\"\\n"
-                   ".asciz \\\"" +
-                   escaped(Name) + ": " + escaped(Reason) +
-                   "\\\"\\n.popsection\");\n");
+  const Code Note = c::quote(".pushsection .transver.plain,\"\"\n"
+                             ".asciz $0\n.popsection",
+                             c::literal((Name + ": " + Reason).str()));
+  PP.setPredefines(
+      c::quote("$0__asm__($1);\n", PP.getPredefines(), c::literal(Note.str()))
+          .str());
   // It would bring predefines of its own; they include its text.
   CI.getPreprocessorOpts().ImplicitPCHInclude.clear();
 }
@@ -386,7 +371,9 @@ bool parseOther(CompilerInstance &Outer, StringRef Path, StringRef ShownAs,
   Preprocessing.addRemappedFile(
       Path,
       llvm::MemoryBuffer::getMemBufferCopy(
-          ("# 1 \"" + ShownAs + "\" 3\n" + (*Buffer)->getBuffer()).str(), Path)
+          c::quote("# 1 $0 3\n$1", c::literal(ShownAs), (*Buffer)->getBuffer())
+              .str(),
+          Path)
           .release());
   HeaderSearchOptions &Headers = Invocation->getHeaderSearchOpts();
   llvm::erase_if(Headers.UserEntries, [](const HeaderSearchOptions::Entry &E) {
