@@ -349,8 +349,28 @@ bool canStandForError(StringRef Name, const ASTContext &Context) {
   return Found;
 }
 
+/// To gcc `__float128` is the name of a type, which `_Complex` cannot stand with. This
+/// is how the library's headers say it to such compilers.
+static void nameComplexQuadruple(const TokenBuffer &Tokens, Names &Fresh,
+                                 EditSet &Edits) {
+  std::string Name;
+  for (TokenIndex I = 0; I + 1 < Tokens.size(); ++I) {
+    if (!Tokens[I].isOneOf(tok::kw__Complex, tok::kw___float128) ||
+        !Tokens[I + 1].isOneOf(tok::kw__Complex, tok::kw___float128))
+      continue;
+    if (Name.empty()) {
+      Name = Fresh.fresh("cfloat128");
+      Edits.insertLine(0, c::statements("typedef _Complex float $0 "
+                                        "__attribute__((__mode__(__TC__)));",
+                                        Name));
+    }
+    Edits.replace({I, I + 2}, Name);
+  }
+}
+
 void renameForeignKeywords(ASTContext &Context, const TokenBuffer &Tokens,
                            Names &Fresh, EditSet &Edits) {
+  nameComplexQuadruple(Tokens, Fresh, Edits);
   llvm::StringMap<std::string> NewNames;
   for (const char *Name : {"_Float16", "_Float32", "_Float64", "_Float128",
                            "_Float32x", "_Float64x", "_Float128x"}) {

@@ -79,7 +79,7 @@ bool canStandForError(llvm::StringRef Name, const clang::ASTContext &Context);
 
 /// Renames types of the input that are keywords to other compilers: headers
 /// define `_Float32` where Clang has none, and verifiers that read as GCC does
-/// take no such definition.
+/// take no such definition. Neither do they take `_Complex __float128`.
 void renameForeignKeywords(clang::ASTContext &Context,
                            const TokenBuffer &Tokens, Names &Fresh,
                            EditSet &Edits);
