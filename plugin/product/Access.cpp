@@ -1,9 +1,6 @@
 //===- Access.cpp - Reads and writes of memory ----------------------------===//
 
 #include "product/Access.h"
-#include "support/Library.h"
-#include "support/OfWorld.h"
-#include "support/Types.h"
 #include "support/Visitor.h"
 
 using namespace clang;
@@ -133,88 +130,6 @@ bool isIndirect(const Expr *LValue) {
     else
       return LValue->isLValue() && !isa<DeclRefExpr, CompoundLiteralExpr>(LValue);
   }
-}
-
-/// The pointer or object from which E is reached in one step; null if there is none.
-static const Expr *reachedFrom(const Expr *E) {
-  if (const auto *Member = dyn_cast<MemberExpr>(E))
-    return Member->getBase();
-  if (const auto *Element = dyn_cast<ArraySubscriptExpr>(E))
-    return Element->getBase();
-  if (const auto *Cast = dyn_cast<CastExpr>(E)) {
-    if (Cast->getCastKind() != CK_LValueToRValue)
-      return Cast->getSubExpr();
-    const auto *Name = dyn_cast<DeclRefExpr>(E->IgnoreParenImpCasts());
-    const auto *V = Name ? dyn_cast<VarDecl>(Name->getDecl()) : nullptr;
-    return V ? V->getAnyInitializer() : nullptr;
-  }
-  if (const auto *Sum = dyn_cast<BinaryOperator>(E); Sum && Sum->isAdditiveOp())
-    return Sum->getRHS()->getType()->isPointerType() ? Sum->getRHS()
-                                                     : Sum->getLHS();
-  const auto *Unary = dyn_cast<UnaryOperator>(E);
-  return Unary && (Unary->getOpcode() == UO_Deref ||
-                   Unary->getOpcode() == UO_AddrOf)
-             ? Unary->getSubExpr()
-             : nullptr;
-}
-
-bool overlaysPointer(const Expr *E, const ASTContext &Context) {
-  const auto LeadsToPointer = [&](const Expr *Pointer) {
-    const QualType Target = Pointer->getType()->getPointeeType();
-    return !Target.isNull() && holdsPointer(Target, Context);
-  };
-  if (E->isLValue() && E->getType()->isPointerType())
-    return false;
-  if (!E->isLValue() && LeadsToPointer(E))
-    return true;
-  // (An initializer may name its own variable.)
-  llvm::SmallPtrSet<const Expr *, 16> Seen;
-  for (; E && Seen.insert(E).second; E = reachedFrom(E)) {
-    E = E->IgnoreParens();
-    const auto *Member = dyn_cast<MemberExpr>(E);
-    const auto *Field =
-        Member ? dyn_cast<FieldDecl>(Member->getMemberDecl()) : nullptr;
-    if (Field && Field->getParent()->isUnion() &&
-        any_of(Field->getParent()->fields(), [&](const FieldDecl *Other) {
-          return Other != Field && holdsPointer(Other->getType(), Context);
-        }))
-      return true;
-    if (const auto *Cast = dyn_cast<CastExpr>(E);
-        Cast && Cast->getCastKind() == CK_BitCast &&
-        LeadsToPointer(Cast->getSubExpr()))
-      return true;
-  }
-  return false;
-}
-
-bool mayHalvePointer(ASTContext &Context) {
-  struct Writes : Visitor {
-    explicit Writes(ASTContext &Context) : Context(Context) {}
-    bool TraverseFunctionDecl(FunctionDecl *F) override {
-      return isOfWorld(*F) || Visitor::TraverseFunctionDecl(F);
-    }
-    bool VisitBinaryOperator(BinaryOperator *B) override {
-      return !B->isAssignmentOp() || !overlaysPointer(B->getLHS(), Context);
-    }
-    bool VisitUnaryOperator(UnaryOperator *U) override {
-      return !U->isIncrementDecrementOp() ||
-             !overlaysPointer(U->getSubExpr(), Context);
-    }
-    bool VisitCallExpr(CallExpr *Call) override {
-      const FunctionDecl *F = Call->getDirectCallee();
-      if (!F || Call->getNumArgs() < 2 || !has(*F, Trait::WritesBytes))
-        return true;
-      // Mostly it is a whole record.
-      const Expr *To = Call->getArg(0)->IgnoreParenImpCasts();
-      const auto *Size = dyn_cast<UnaryExprOrTypeTraitExpr>(
-          Call->getArg(Call->getNumArgs() - 1)->IgnoreParenImpCasts());
-      return (Size && !isa<ExplicitCastExpr>(To) &&
-              holdsPointer(Size->getTypeOfArgument(), Context)) ||
-             !overlaysPointer(Call->getArg(0), Context);
-    }
-    ASTContext &Context;
-  };
-  return !Writes(Context).TraverseDecl(Context.getTranslationUnitDecl());
 }
 
 void addressesTakenIn(const Stmt *S, llvm::DenseSet<const VarDecl *> &Into) {

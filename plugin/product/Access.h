@@ -39,14 +39,6 @@ const clang::VarDecl *variableOf(const clang::Expr *LValue);
 /// variable, a compound literal, or a member of one.
 bool isIndirect(const clang::Expr *LValue);
 
-/// Whether a part of a pointer may lie in the object E, which is no pointer, or in the bytes that
-/// the pointer E leads to: it is reached through a union that has one, or by a cast from what has.
-/// (Of a variable that keeps the address only the initializer is looked at.)
-bool overlaysPointer(const clang::Expr *E, const clang::ASTContext &Context);
-
-/// Whether the program's own code has a write that may end within a pointer, as far as that test tells.
-bool mayHalvePointer(clang::ASTContext &Context);
-
 /// Adds the variables of which S takes the address, or of a part of them.
 void addressesTakenIn(const clang::Stmt *S,
                       llvm::DenseSet<const clang::VarDecl *> &Into);

@@ -220,9 +220,7 @@ private:
   /// Whether T, whose trigger matches, acts on that side of E.
   bool fires(const Transition &T, const Edge &E, bool Before,
              Alternative &Alt) {
-    if (T.Where &&
-        !testTypes(*T.Where, Alt.Bound, Context,
-                   [this](const VarDecl *V) { return Unit.isAddressTaken(V); }))
+    if (T.Where && !testTypes(*T.Where, Alt.Bound, Unit))
       return false;
     return Before == isBefore(T, E, Alt);
   }

@@ -99,11 +99,9 @@ ConversionPattern conversionPattern(const CExpr &Pattern);
 /// of the graph as much as its states and triggers look at.
 CFADetail detailFor(const Automaton &A);
 
-/// Tests `WHERE …` on the types of the captures. IsAddressTaken: some code has
-/// the address of the variable.
-bool testTypes(const TypeTest &Test, const Bindings &Bound,
-               clang::ASTContext &Context,
-               llvm::function_ref<bool(const clang::VarDecl *)> IsAddressTaken);
+class UnitCFAs;
+/// Tests `WHERE …` on the captures, which are parts of Unit.
+bool testTypes(const TypeTest &Test, const Bindings &Bound, UnitCFAs &Unit);
 
 /// E without what hides no match: parentheses, implicit conversions, `__extension__`.
 const clang::Expr *asMatched(const clang::Expr *E);

@@ -60,6 +60,10 @@ bool UnitCFAs::isAddressTaken(const VarDecl *V) {
   return AddressTaken.count(V->getCanonicalDecl());
 }
 
+const Overlays &UnitCFAs::overlays() {
+  return Overlaid ? *Overlaid : Overlaid.emplace(Context);
+}
+
 bool UnitCFAs::mayHold(const CallExpr *Call, StringRef Name) {
   const Type *Callee =
       Context.getCanonicalType(Call->getCallee()->getType()).getTypePtr();

@@ -20,6 +20,7 @@
 #include "cfa/Flow.h"
 #include "code/Code.h"
 #include "product/Match.h"
+#include "product/Overlays.h"
 #include "clang/AST/ASTContext.h"
 #include "llvm/ADT/DenseMap.h"
 #include "llvm/ADT/DenseSet.h"
@@ -137,6 +138,8 @@ public:
   bool HasExitHandlers = false;
   /// True if some code of the unit has the address of V, or of a part of it.
   bool isAddressTaken(const clang::VarDecl *V);
+  /// What of the unit may lie over a pointer.
+  const Overlays &overlays();
   const CFA &get(unsigned I);
   /// The index of a definition.
   unsigned indexOf(const clang::FunctionDecl &F) const;
@@ -155,6 +158,7 @@ private:
   bool KnowsAddresses = false;
   llvm::DenseSet<const clang::VarDecl *> AddressTaken; ///< once they are known
   std::unique_ptr<CallTargets> Calls;                  ///< built on demand
+  std::optional<Overlays> Overlaid;                    ///< the same
   llvm::DenseMap<const clang::FunctionDecl *, unsigned> Index;
   /// What mayHold has answered, by the type of the callee and by name.
   llvm::DenseMap<const clang::Type *, llvm::StringMap<bool>> MayHold;

@@ -4,6 +4,7 @@
 
 #include "Compat.h"
 #include "product/Access.h"
+#include "product/Product.h"
 #include "support/Convert.h"
 #include "support/Fits.h"
 #include "support/Library.h"
@@ -14,11 +15,11 @@ using namespace clang;
 
 namespace transver {
 
-bool testTypes(const TypeTest &Test, const Bindings &Bound, ASTContext &Context,
-               llvm::function_ref<bool(const VarDecl *)> IsAddressTaken) {
+bool testTypes(const TypeTest &Test, const Bindings &Bound, UnitCFAs &Unit) {
+  ASTContext &Context = Unit.Context;
   using Kind = TypeTest::Kind;
   auto Operand = [&](unsigned I) {
-    return testTypes(*Test.Operands[I], Bound, Context, IsAddressTaken);
+    return testTypes(*Test.Operands[I], Bound, Unit);
   };
   switch (Test.K) {
   case Kind::Not:
@@ -43,7 +44,7 @@ bool testTypes(const TypeTest &Test, const Bindings &Bound, ASTContext &Context,
   case Kind::Indirect:
     return Captured && Captured->isLValue() && isIndirect(Captured);
   case Kind::Overlays:
-    return Captured && overlaysPointer(Captured, Context);
+    return Captured && Unit.overlays().has(Captured);
   case Kind::Defined: {
     const auto *Call = Captured
                            ? dyn_cast<CallExpr>(Captured->IgnoreParenImpCasts())
@@ -103,7 +104,7 @@ bool testTypes(const TypeTest &Test, const Bindings &Bound, ASTContext &Context,
       return !isa<CompoundLiteralExpr, StringLiteral>(Captured->IgnoreParens());
     bool OfThread =
         V->hasLocalStorage() || V->getTLSKind() != VarDecl::TLS_None;
-    return !OfThread || IsAddressTaken(V);
+    return !OfThread || Unit.isAddressTaken(V);
   }
   case Kind::Bitfield:
     return Captured && Captured->getSourceBitField();

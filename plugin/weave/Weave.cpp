@@ -10,11 +10,9 @@
 #include "shadow/Literals.h"
 #include "shadow/Owners.h"
 #include "shadow/Values.h"
-#include "support/DataModel.h"
 #include "support/Library.h"
 #include "support/OfWorld.h"
-#include "support/RoundCount.h"
-#include "weave/UnitDoubts.h"
+#include "weave/OfUnit.h"
 #include "weave/WorldBounds.h"
 #include "weave/decide/Inviolable.h"
 #include "weave/decide/NotHere.h"
@@ -210,40 +208,6 @@ void askForEdges(UnitCFAs &CFAs, const Options &Opts,
     CFAs.Wanted.Conversions |= Wanted.Conversions;
   }
   CFAs.HasExitHandlers |= Opts.IsPart;
-}
-
-/// What the report says of the program, whatever the automata are. Gives the loops that
-/// plainly end.
-llvm::DenseSet<const Stmt *> tellOfProgram(UnitWeave &Unit,
-                                           const KnownValues &Known) {
-  ASTContext &Context = Unit.Context;
-  const Options &Opts = Unit.Opts;
-  ReportBuilder &Report = Unit.Report;
-  const EndingLoops Plain = Opts.FollowsValues && !Opts.EnvironmentRepeats
-                                ? endingLoops(Context, Known)
-                                : EndingLoops();
-  llvm::DenseSet<const Stmt *> Ending;
-  for (const auto &[Loop, Why] : Plain) {
-    Ending.insert(Loop);
-    const PresumedLoc At =
-        Context.getSourceManager().getPresumedLoc(Loop->getBeginLoc());
-    if (At.isValid() &&
-        !Context.getSourceManager().isInSystemHeader(Loop->getBeginLoc()))
-      Report.addEnding({At.getFilename(), At.getLine(), Why.Falls});
-  }
-  if (Opts.TellsInvariants)
-    Report.setHeads(tellLoops(Context, Known, Plain));
-  DataModel Model = dataModelOf(Context);
-  Report.setDataModel(Model.Bits, std::move(Model.Differences));
-  if (!Opts.Report.empty() && namesAny(Context, Trait::NamesFiles))
-    Report.setNamesFiles();
-  if (!Opts.Report.empty())
-    for (const RoundCount &Each : countRounds(Context))
-      Report.addRounds(
-          Each.Function->getName(),
-          Context.getSourceManager().getPresumedLoc(Each.Where).getLine(),
-          Each.Rounds, Each.Altogether);
-  return Ending;
 }
 
 /// Enters each automaton into the report and gives it its ghosts; false after an error.
@@ -537,7 +501,7 @@ WeaveResult weave(ASTContext &Context, const TokenBuffer &Tokens,
   ReportBuilder Report(!Opts.Report.empty());
   UnitWeave Unit{Context, Tokens, Edits,  Opts,    Automata, NameOf,
                  {},      Fresh,  Shared, RangeOf, Report};
-  const llvm::DenseSet<const Stmt *> Ending = tellOfProgram(Unit, Known);
+  const llvm::DenseSet<const Stmt *> Ending = tellOfProgram(Unit, CFAs, Known);
   if (Opts.FollowsValues) {
     Unit.Known = &Known;
     Unit.Ending = &Ending;

@@ -366,10 +366,12 @@ int askOnce(const Arguments &Args, Wanted W, Limits Within,
         none_of(P.Words,
                 [](StringRef W) { return W.substr(0, 7) == "blocks="; }))
       More.push_back("blocks=1");
-    if (StringRef(Who.E->Profile) == "cbmc" && T.Frees)
-      More.push_back("automaton=" + unlike(Folder));
-    if (Who.E == &CBMC && P.Report.HalvesPointers)
-      More.push_back("automaton=" + overlays(Folder));
+    if (!addCorrections(*Who.E, P,
+                        StringRef(Who.E->Profile) == "cbmc" && T.Frees, Folder,
+                        More)) {
+      Failure = Answer::failed("no file can be written for it");
+      return T;
+    }
     if (Who.E == &Turns) {
       T.Analyse = [&Args, &P, More](std::vector<std::string> Words) {
         append_range(Words, concat<const std::string>(P.Words, More));

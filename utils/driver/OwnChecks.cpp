@@ -148,32 +148,26 @@ std::string describes(StringRef Fault, const Prepared &P) {
   return {};
 }
 
-static std::string written(const TemporaryFolder &Folder, StringRef Name,
-                           StringRef Text) {
-  std::string Automaton = Folder.file(Name);
-  return writeWholeFile(Automaton, Text) ? std::string() : Automaton;
-}
-
-std::string unlike(const TemporaryFolder &Folder) {
-  return written(Folder, "unlike.ia", Unlike);
-}
-
-std::string overlays(const TemporaryFolder &Folder) {
-  return written(Folder, "overlays.ia", Overlays);
+bool addCorrections(const Engine &For, const Prepared &P, bool OfLibrary,
+                    const TemporaryFolder &Folder,
+                    std::vector<std::string> &Words) {
+  const auto Add = [&](StringRef Name, StringRef Text) {
+    Words.push_back("automaton=" + Folder.file(Name));
+    return !writeWholeFile(Folder.file(Name), Text);
+  };
+  return (!OfLibrary || Add("unlike.ia", Unlike)) &&
+         (&For != &CBMC || !P.Report.HalvesPointers ||
+          Add("overlays.ia", Overlays));
 }
 
 bool transformPlainly(const Arguments &Args, const Prepared &P,
                       const Engine &For, const TemporaryFolder &Folder,
                       StringRef Output) {
-  const std::string Automaton = unlike(Folder);
-  if (Automaton.empty())
-    return false;
   Prepared Plain;
   copy_if(P.Words, std::back_inserter(Plain.Words),
           [](StringRef Word) { return !isAboutAutomaton(Word); });
-  Plain.Words.push_back("automaton=" + Automaton);
-  if (&For == &CBMC && P.Report.HalvesPointers)
-    Plain.Words.push_back("automaton=" + overlays(Folder));
+  if (!addCorrections(For, P, /*OfLibrary=*/true, Folder, Plain.Words))
+    return false;
   if (P.T.FaultIsError && &For == &CBMC)
     Plain.Words.push_back("avoid=parameters");
   if (!transformAgain(Args, Plain, {std::string("profile=") + For.Profile},

@@ -34,12 +34,12 @@ std::vector<const reported::Automaton *> askedOf(const Prepared &P);
 /// does.
 std::string describes(llvm::StringRef Fault, const Prepared &P);
 
-/// An automaton for what an engine's library does unlike others, written to Folder;
-/// empty if it cannot be.
-std::string unlike(const TemporaryFolder &Folder);
-
-/// The same for pointers of which a part is overwritten: CBMC would go on using them.
-std::string overlays(const TemporaryFolder &Folder);
+/// Adds to Words, for the plugin, automata for what For does unlike a machine: with
+/// pointers of which a part is overwritten, and if OfLibrary in its own library. They are
+/// written to Folder; false if they cannot be.
+bool addCorrections(const Engine &For, const Prepared &P, bool OfLibrary,
+                    const TemporaryFolder &Folder,
+                    std::vector<std::string> &Words);
 
 /// Writes the program of P without its automata into the file Output; false if
 /// that fails. What an engine's library does unlike others is an error there.

@@ -1,8 +1,13 @@
-//===- UnitDoubts.cpp - What automata do not see of a unit ----------------===//
+//===- OfUnit.cpp - What the report says of a whole unit ------------------===//
 
-#include "weave/UnitDoubts.h"
+#include "weave/OfUnit.h"
 #include "output/Report.h"
 #include "product/Access.h"
+#include "shadow/Ending.h"
+#include "shadow/Values.h"
+#include "support/DataModel.h"
+#include "support/Library.h"
+#include "support/RoundCount.h"
 #include "weave/decide/Inviolable.h"
 #include "weave/decide/Strays.h"
 #include "weave/upkeep/AssignedFlags.h"
@@ -24,6 +29,41 @@ static std::string whyAddressesCount(UnitCFAs &CFAs) {
              : std::string("the last bits of an address count, and no engine "
                            "knows them: ") +
                    At.getFilename() + ":" + std::to_string(At.getLine());
+}
+
+llvm::DenseSet<const Stmt *> tellOfProgram(UnitWeave &Unit, UnitCFAs &CFAs,
+                                           const KnownValues &Known) {
+  ASTContext &Context = Unit.Context;
+  const Options &Opts = Unit.Opts;
+  ReportBuilder &Report = Unit.Report;
+  const EndingLoops Plain = Opts.FollowsValues && !Opts.EnvironmentRepeats
+                                ? endingLoops(Context, Known)
+                                : EndingLoops();
+  llvm::DenseSet<const Stmt *> Ending;
+  for (const auto &[Loop, Why] : Plain) {
+    Ending.insert(Loop);
+    const PresumedLoc At =
+        Context.getSourceManager().getPresumedLoc(Loop->getBeginLoc());
+    if (At.isValid() &&
+        !Context.getSourceManager().isInSystemHeader(Loop->getBeginLoc()))
+      Report.addEnding({At.getFilename(), At.getLine(), Why.Falls});
+  }
+  if (Opts.TellsInvariants)
+    Report.setHeads(tellLoops(Context, Known, Plain));
+  DataModel Model = dataModelOf(Context);
+  Report.setDataModel(Model.Bits, std::move(Model.Differences));
+  if (Opts.Report.empty())
+    return Ending;
+  if (namesAny(Context, Trait::NamesFiles))
+    Report.setNamesFiles();
+  if (CFAs.isWholeProgram() && CFAs.overlays().areWritten())
+    Report.setHalvesPointers();
+  for (const RoundCount &Each : countRounds(Context))
+    Report.addRounds(
+        Each.Function->getName(),
+        Context.getSourceManager().getPresumedLoc(Each.Where).getLine(),
+        Each.Rounds, Each.Altogether);
+  return Ending;
 }
 
 void tellDoubtsOfUnit(UnitWeave &Unit, UnitCFAs &CFAs) {
@@ -59,8 +99,6 @@ void tellDoubtsOfUnit(UnitWeave &Unit, UnitCFAs &CFAs) {
        /*IsUnseen=*/true);
   Tell([](const Automaton &) { return true; },
        [&] { return whyAddressesCount(CFAs); });
-  if (!Unit.Opts.Report.empty() && mayHalvePointer(Context))
-    Unit.Report.setHalvesPointers();
 }
 
 } // namespace transver
