@@ -171,6 +171,7 @@ static sigjmp_buf behind_run;
 static int is_one_of_many;
 #endif
 
+static long run_milliseconds = MILLISECONDS;
 static void set_timer(int which, long milliseconds) {
   const struct itimerval limit = {{0, 0}, {milliseconds / 1000, milliseconds % 1000 * 1000}};
   setitimer(which, &limit, 0);
@@ -219,6 +220,10 @@ static void end_by_signal(int signal, siginfo_t *about, void *none) {
     watch();
     return;
   }
+#endif
+#ifdef TRANSVER_WATCHED
+  if (signal == SIGPROF || signal == SIGALRM)
+    end_run(AGAIN_STATUS);
 #endif
 #ifdef TRANSVER_FAULTS
   /* Not where the stack has no room left, nor what somebody has sent. */
@@ -297,8 +302,8 @@ static void run_once(const unsigned char *data, size_t size) {
                              SIGSEGV, SIGUSR2, SIGPIPE, SIGALRM, SIGTERM, SIGVTALRM, SIGPROF};
   for (unsigned i = 0; i < sizeof ends / sizeof *ends; i++)
     sigaction(ends[i], &by, 0);
-  set_timer(ITIMER_PROF, MILLISECONDS);
-  set_timer(ITIMER_REAL, 10 * MILLISECONDS);
+  set_timer(ITIMER_PROF, run_milliseconds);
+  set_timer(ITIMER_REAL, 10 * run_milliseconds);
   atexit(end_by_exit);
   stack_begin = __builtin_frame_address(0);
 #ifdef TRANSVER_ENDS

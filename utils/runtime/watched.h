@@ -17,8 +17,8 @@ void __sanitizer_on_print(const char *text) {
   set_timer(ITIMER_PROF, REPORT_MILLISECONDS);
   set_timer(ITIMER_REAL, 10 * REPORT_MILLISECONDS);
 }
-/* Whether a run with these bytes is a violation; it has written what it was given then. */
-static int fails(const unsigned char *data, size_t size) {
+/* The status of a run with these bytes, which has that much time. */
+static int outcome(const unsigned char *data, size_t size, long milliseconds) {
   static char folder[] = "run-XXXXXX";
   int status;
   if (folder[4] == 'X' && !mkdtemp(folder))
@@ -29,6 +29,7 @@ static int fails(const unsigned char *data, size_t size) {
     for (int file = 0; file < 3; file++)
       dup2(null, file);
     setpgid(0, 0);
+    run_milliseconds = milliseconds;
     __sanitizer_set_death_callback(complain);
     unpack(&now, data, size);
     if (chdir(folder))
@@ -40,7 +41,16 @@ static int fails(const unsigned char *data, size_t size) {
   if (child > 0)
     kill(-child, SIGKILL); /* what it has started */
   empty(folder);
-  return child > 0 && WIFEXITED(status) && WEXITSTATUS(status) == FOUND_STATUS;
+  return child > 0 && WIFEXITED(status) ? WEXITSTATUS(status) : 0;
+}
+/* Whether such a run is a violation; it has written what it was given then. Mostly one file
+ * alone shows a fault, so a run that is cut off is made again; a few are, as others never end. */
+static int fails(const unsigned char *data, size_t size) {
+  static int chances = 3;
+  int status = outcome(data, size, MILLISECONDS);
+  if (status == AGAIN_STATUS && chances-- > 0)
+    status = outcome(data, size, 5 * MILLISECONDS);
+  return status == FOUND_STATUS;
 }
 /* Whether a run with one of the files of a folder is one. */
 static int one_fails(const char *folder) {
