@@ -25,8 +25,8 @@ Keeper keeperOf(const Expr *LValue) {
 
 /// The definition of what Call calls, if that is the program's own.
 const FunctionDecl *ownCallee(const CallExpr &Call) {
-  const FunctionDecl *F = Call.getDirectCallee(), *Body = nullptr;
-  return F && F->hasBody(Body) && !isOfWorld(*Body) ? Body : nullptr;
+  const FunctionDecl *F = Call.getDirectCallee();
+  return F && hasOwnBody(*F) ? F->getDefinition() : nullptr;
 }
 
 bool leadsToPointer(const Expr *E, const ASTContext &Context) {
