@@ -355,8 +355,9 @@ static void nameComplexQuadruple(const TokenBuffer &Tokens, Names &Fresh,
                                  EditSet &Edits) {
   std::string Name;
   for (TokenIndex I = 0; I + 1 < Tokens.size(); ++I) {
-    if (!Tokens[I].isOneOf(tok::kw__Complex, tok::kw___float128) ||
-        !Tokens[I + 1].isOneOf(tok::kw__Complex, tok::kw___float128))
+    const Token &A = Tokens[I], &B = Tokens[I + 1];
+    if (!(A.is(tok::kw__Complex) && B.is(tok::kw___float128)) &&
+        !(A.is(tok::kw___float128) && B.is(tok::kw__Complex)))
       continue;
     if (Name.empty()) {
       Name = Fresh.fresh("cfloat128");
