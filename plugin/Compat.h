@@ -33,6 +33,10 @@
 #else
 #include "clang/Driver/Options.h"
 #endif
+#if CLANG_VERSION_MAJOR < 18
+#include "llvm/Passes/PassPlugin.h"
+#include <dlfcn.h>
+#endif
 
 namespace transver::compat {
 
@@ -290,6 +294,33 @@ nestedCompiler(Compiler &Outer,
   Nested->createDiagnostics(Client, /*ShouldOwnClient=*/true);
   Nested->setFileManager(&Outer.getFileManager());
   return Nested;
+}
+
+/// Has Add called with what puts the passes of a compilation together. It must
+/// be what TRANSVER_OFFER_PASSES names, once in this library.
+template <typename Builder>
+void addPasses(clang::CodeGenOptions &Opts, void (*Add)(Builder &)) {
+#if CLANG_VERSION_MAJOR >= 18
+#define TRANSVER_OFFER_PASSES(ADD)
+  Opts.PassBuilderCallbacks.emplace_back(Add);
+#else
+#define TRANSVER_OFFER_PASSES(ADD)                                             \
+  extern "C" llvm::PassPluginLibraryInfo llvmGetPassPluginInfo() {             \
+    return {LLVM_PLUGIN_API_VERSION, "transver", "", ADD};                     \
+  }
+  if (Dl_info Library; dladdr(reinterpret_cast<void *>(Add), &Library))
+    Opts.PassPlugins.emplace_back(Library.dli_fname);
+#endif
+}
+
+/// Whether coverage also tells which conditions have decided (`-fcoverage-mcdc`).
+inline bool
+countsDecisions([[maybe_unused]] const clang::CodeGenOptions &Opts) {
+#if CLANG_VERSION_MAJOR >= 18
+  return Opts.MCDCCoverage;
+#else
+  return false;
+#endif
 }
 
 } // namespace transver::compat

@@ -12,6 +12,7 @@
 #include "Units.h"
 #include "lower/Lower.h"
 #include "merge/Merge.h"
+#include "output/Coverage.h"
 #include "output/Files.h"
 #include "output/Object.h"
 #include "output/OfGCC.h"
@@ -84,13 +85,22 @@ std::string defaultOutput(const CompilerInstance &CI, const Options &Opts,
   return (Path + ".c").str();
 }
 
-/// Keeps the first error of a compiler, with its place in the user's files.
+/// Keeps the first error of a compiler, with its place in the user's files. What
+/// this plugin says there is shown by Others.
 struct FirstError : DiagnosticConsumer {
+  FirstError(DiagnosticConsumer &Others, const char *Builtins)
+      : Others(Others), Builtins(Builtins) {}
+
   void HandleDiagnostic(DiagnosticsEngine::Level Level,
                         const Diagnostic &Info) override {
+    if (Info.getID() >= diag::DIAG_UPPER_LIMIT)
+      return Others.HandleDiagnostic(Level, Info);
     if (Level < DiagnosticsEngine::Error || !Message.empty())
       return;
     Info.FormatDiagnostic(Message);
+    if (Builtins && Message.str().contains("undeclared") &&
+        Message.str().contains((Twine("'") + Builtins).str()))
+      return Message.clear();
     if (Info.getLocation().isInvalid())
       return;
     const PresumedLoc Place =
@@ -99,6 +109,8 @@ struct FirstError : DiagnosticConsumer {
     Line = std::max(1u, Place.getLine());
   }
 
+  DiagnosticConsumer &Others;
+  const char *Builtins; ///< Primitives::Builtins
   SmallString<128> Message;
   std::string File;
   unsigned Line = 1;
@@ -139,6 +151,8 @@ public:
         weaveWithWorld(CI, Context, *Tokens, World, Opts, Automata, Input))
       return;
     Transformed New;
+    if (Opts.Emit == EmitKind::Object && CI.getCodeGenOpts().CoverageMapping)
+      New.Offsets.emplace();
     bool Good = false;
     compat::runOnThread(StackBytes, [&] {
       Good = transform(Context, *Tokens, *Automata, Opts, Input, New) &&
@@ -148,8 +162,11 @@ public:
       return transformAgain(New);
     if (Good && !Opts.Woven.Report.empty() && !New.Report.empty())
       New.Report = joinReports(Opts.Woven.Report, New.Report);
-    if (Good && write(New) && Result && !New.Unchanged)
-      *Result = std::move(New.Text);
+    if (!Good || !write(New) || !Result || New.Unchanged)
+      return;
+    if (New.Offsets)
+      noteOrigins(Context, *Tokens, New.Text, *New.Offsets);
+    *Result = std::move(New.Text);
   }
 
 private:
@@ -158,8 +175,7 @@ private:
     Then.Output = Opts.Output;
     Then.Undefinitions = Opts.Undefinitions;
     Then.Woven.Report = First.Report;
-    if (!parseText(CI, Then.Woven.Waiting.Declarations + First.Text,
-                   Input == "-" ? "<stdin>" : Input,
+    if (!parseText(CI, Then.Woven.Waiting.Declarations + First.Text, mainName(),
                    [&](CompilerInstance &Nested) {
                      return createTransformer(Nested, Then, Automata->ThenWoven,
                                               Input, Result);
@@ -168,22 +184,32 @@ private:
             "the woven unit cannot be transformed further");
   }
 
-  /// Writes New for its reader, and parses it unless somebody else is about to. If it is no C,
-  /// that is an error, or New becomes the unit as it was.
+  /// Writes New for its reader, and parses what comes of that unless somebody else is
+  /// about to. If it is no C, that is an error, or New becomes the unit as it was.
   bool writeChecked(ASTContext &Context, Transformed &New) {
+    FirstError Found(*CI.getDiagnostics().getClient(),
+                     tableRow(Opts.Prof).Says.Builtins);
+    if (writeForReader(New, Found) && verify(New, Found))
+      return true;
+    return !Found.Message.empty() && complain(Found) && fallBack(Context, New);
+  }
+
+  /// False if New is to be parsed, and has an error.
+  bool verify(const Transformed &New, FirstError &Found) {
     const bool IsC =
         !Opts.isDump() && !New.Unchanged && Opts.Shapes == ShapesKind::None &&
         (Opts.Rounds == RoundsKind::All || Opts.Rounds == RoundsKind::One);
-    const bool IsParsedAnyway =
-        Result || Automata->Then || needsLowering(Opts.Prof, New.Avoids);
-    FirstError Found;
-    if (IsC && (Opts.FallsBack || (Opts.Verifies && !IsParsedAnyway)) &&
-        !parseText(
-            CI, New.Text, Input == "-" ? "<stdin>" : Input,
-            [](CompilerInstance &) { return std::make_unique<ASTConsumer>(); },
-            &Found))
-      return complain(Found) && fallBack(Context, New);
-    return writeForReader(New);
+    const bool IsParsedAnyway = Result || Automata->Then;
+    if (IsC && (Opts.FallsBack || (Opts.Verifies && !IsParsedAnyway)))
+      parseText(
+          CI, New.Text, mainName(),
+          [](CompilerInstance &) { return std::make_unique<ASTConsumer>(); },
+          &Found);
+    return Found.Message.empty();
+  }
+
+  StringRef mainName() const {
+    return Input == "-" ? "<stdin>" : StringRef(Input);
   }
 
   /// Tells of an error in the new unit; whether it is only a warning.
@@ -221,21 +247,22 @@ private:
     Opts = std::move(Plain);
     Automata = std::make_shared<LoadedAutomata>();
     New = {};
-    return transform(Context, *Tokens, *Automata, Opts, Input, New) &&
-           writeForReader(New);
+    return transform(Context, *Tokens, *Automata, Opts, Input, New);
   }
 
-  /// Writes the new unit otherwise where its reader cannot take it.
-  bool writeForReader(Transformed &New) {
+  /// Writes the new unit otherwise where its reader cannot take it. False after an
+  /// error, which has been reported unless it is one of the text, in Found.
+  bool writeForReader(Transformed &New, FirstError &Found) {
     if (Opts.isDump() || !needsLowering(Opts.Prof, New.Avoids))
       return true;
     Opts.Avoids = New.Avoids;
     DiagnosticsEngine &Diags = CI.getDiagnostics();
     const OutputProfile &P = tableRow(Opts.Prof);
     std::vector<Kept> Left;
-    if (!lower(CI, Input == "-" ? "<stdin>" : Input, Opts, New.Text, Left)) {
-      error(Diags,
-            Twine("the unit cannot be written for profile '") + P.Name + "'");
+    if (!lower(CI, mainName(), Opts, New.Text, Left, Found)) {
+      if (Found.Message.empty())
+        error(Diags,
+              Twine("the unit cannot be written for profile '") + P.Name + "'");
       return false;
     }
     for (const Kept &K : Left)
@@ -331,11 +358,11 @@ public:
     if (Opts.LeavesOthers && otherLanguage(CI, Input))
       return std::make_unique<ASTConsumer>();
     auto Automata = std::make_shared<LoadedAutomata>();
-    if (!checkLanguage(CI, Input) || !checkCoverage(CI) ||
-        !readBase(CI, Input, Opts.Condition) ||
+    if (!checkLanguage(CI, Input) || !readBase(CI, Input, Opts.Condition) ||
         !loadAutomata(Opts, CI.getDiagnostics(), CI.getSourceManager(),
                       *Automata) ||
-        !planStages(Opts, *Automata, CI.getDiagnostics())) {
+        !planStages(Opts, *Automata, CI.getDiagnostics()) ||
+        !checkCoverage(CI, *Automata)) {
       // An AST that is there already cannot be taken away.
       if (Input.getKind().getFormat() != InputKind::Precompiled)
         compileNothing(CI);
@@ -467,15 +494,22 @@ private:
     return false;
   }
 
-  /// Clang's own coverage counts by places in the text that it compiles, whatever its line
-  /// markers say.
-  bool checkCoverage(const CompilerInstance &CI) const {
-    if (Opts.Emit != EmitKind::Object || !CI.getCodeGenOpts().CoverageMapping)
+  /// Clang's own coverage can be told of the user's text if that is woven once, and
+  /// its conditions are not numbered (output/Coverage.h).
+  bool checkCoverage(const CompilerInstance &CI,
+                     const LoadedAutomata &Automata) const {
+    const CodeGenOptions &Code = CI.getCodeGenOpts();
+    if (Opts.Emit != EmitKind::Object || !Code.CoverageMapping)
       return true;
-    error(CI.getDiagnostics(),
-          "'-fcoverage-mapping' would count the lines of the "
-          "instrumented text; '--coverage' counts yours");
-    return false;
+    if (compat::countsDecisions(Code))
+      error(CI.getDiagnostics(),
+            "'-fcoverage-mcdc' would count the conditions of the instrumented "
+            "text; '-fcoverage-mapping' alone counts your lines and branches");
+    else if (!Opts.Condition.empty() || Automata.Then)
+      error(CI.getDiagnostics(),
+            "'-fcoverage-mapping' cannot count a program that is written "
+            "anew; '--coverage' counts your lines");
+    return !CI.getDiagnostics().hasErrorOccurred();
   }
 
   Options Opts;

@@ -417,6 +417,7 @@ bool transform(ASTContext &Context, const TokenBuffer &Tokens,
     Print.Epilogue = Reduced.Epilogue;
   }
   Result.Unchanged = Edits.empty() && !AddsLines && Opts.Condition.empty();
+  Print.Offsets = Result.Offsets ? &*Result.Offsets : nullptr;
   printUnit(Result.Text, Tokens, Edits, Print);
   return true;
 }

@@ -53,6 +53,8 @@ struct Transformed {
   std::string Report;     ///< JSON; empty if none was asked for
   unsigned Avoids = 0;    ///< what is still to be written otherwise (Avoided)
   bool Unchanged = false; ///< nothing is woven: Text says what the input says
+  /// Where the tokens stand in Text, if this is not none beforehand.
+  std::optional<std::vector<size_t>> Offsets;
 };
 
 /// Runs the pipeline on a unit without errors. Tokens must be finished. Dumps

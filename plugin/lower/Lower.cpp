@@ -175,7 +175,8 @@ unsigned withCause(unsigned Avoids, ASTContext &Context) {
 }
 
 bool lower(CompilerInstance &CI, StringRef Name, const Options &Opts,
-           std::string &Text, std::vector<Kept> &Left) {
+           std::string &Text, std::vector<Kept> &Left,
+           DiagnosticConsumer &Listener) {
   for (const Step &S : Steps) {
     if (S.For && !(S.For & Opts.Avoids))
       continue;
@@ -188,10 +189,13 @@ bool lower(CompilerInstance &CI, StringRef Name, const Options &Opts,
       std::string New;
       Here.clear();
       Again = false;
-      if (!parseText(CI, Text, Name, [&](CompilerInstance &Nested) {
-            return std::make_unique<PassConsumer>(
-                Nested, S.Run, Opts, std::move(Print), New, Here, Again);
-          }))
+      if (!parseText(
+              CI, Text, Name,
+              [&](CompilerInstance &Nested) {
+                return std::make_unique<PassConsumer>(
+                    Nested, S.Run, Opts, std::move(Print), New, Here, Again);
+              },
+              &Listener))
         return false;
       Text = std::move(New);
     }

@@ -3,6 +3,7 @@
 #include "output/Object.h"
 #include "Compat.h"
 #include "code/Code.h"
+#include "output/Coverage.h"
 #include "output/OfGCC.h"
 #include "clang/Basic/TargetInfo.h"
 #include "clang/Frontend/FrontendActions.h"
@@ -244,8 +245,10 @@ std::unique_ptr<ASTConsumer> goOn(CompilerInstance &Outer, StringRef Text,
                            Kind);
     }
 
-  if (!Text.empty())
+  if (!Text.empty()) {
     replaceMainFile(Outer, Text, Name);
+    countByOrigins(Outer);
+  }
   // Woven code nests deeper than what the user wrote, which has passed this
   // check.
   Outer.getLangOpts().BracketDepth *= 8;
@@ -318,6 +321,8 @@ bool parseText(CompilerInstance &Outer, StringRef Text, StringRef Name,
                                                     InputKind(Language::C));
   // What the user wrote has been warned of.
   Invocation->getDiagnosticOpts().IgnoreWarnings = true;
+  if (Listener)
+    Invocation->getDiagnosticOpts().ErrorLimit = 0;
 
   ReadFiles Files;
   std::unique_ptr<CompilerInstance> Nested = compat::nestedCompiler(

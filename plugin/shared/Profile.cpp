@@ -39,7 +39,9 @@ constexpr Primitives ForCBMC = {
     "__CPROVER_input(\"memory\", size); } }",
     "__CPROVER_rw_ok",
     "#pragma CPROVER check enable \"pointer-primitive\"",
-    "#pragma CPROVER check disable \"pointer-primitive\""};
+    "#pragma CPROVER check disable \"pointer-primitive\"",
+    /*DeclaresInputs=*/false,
+    "__CPROVER_"};
 
 // ESBMC declares `nondet_int` and the like itself, each with its own type. The
 // variable is what the trace of an alarm tells of an input.
@@ -77,7 +79,8 @@ constexpr Primitives ForSvCompOfToday = {"extern void abort(void);",
 
 // An assumption that cannot hold is an error of the user to klee_assume.
 constexpr Primitives ForKLEE = {
-    "extern void klee_make_symbolic(void *, __SIZE_TYPE__, const char *);\n"
+    "extern void klee_make_symbolic(void *, __typeof__(sizeof 0), const char "
+    "*);\n"
     "extern void klee_silent_exit(int) __attribute__((noreturn));\n"
     "extern void __assert_fail(const char *, const char *, unsigned int, const "
     "char *) __attribute__((noreturn));",

@@ -86,6 +86,8 @@ struct Primitives {
   const char *WithValid = nullptr, *WithoutValid = nullptr;
   /// It declares `nondet_int`, `__VERIFIER_nondet_int` and their like itself.
   bool DeclaresInputs = false;
+  /// How the names begin that the text uses without declaring them; null: none.
+  const char *Builtins = nullptr;
 };
 
 /// The function that woven code asks, where the verifier can answer.

@@ -128,6 +128,8 @@ public:
     marker(At, 0);
   }
 
+  size_t size() const { return Out.size(); }
+
   unsigned Line = 1;
   bool Known = false; ///< whether a marker has said so
   bool AtLineStart = true;
@@ -181,6 +183,8 @@ public:
         Lines(SM), Concat(Tokens.preprocessor()) {}
 
   void run() {
+    if (Options.Offsets)
+      Options.Offsets->assign(Tokens.size(), NotPrinted);
     for (const std::string &Line : Options.Prologue)
       To.writeLine(Line);
     To.Known = false;
@@ -258,7 +262,7 @@ private:
   TokenIndex copiedFrom(TokenIndex I, TokenIndex End) {
     End = std::min(End, NextEventAt);
     return I < End && To.PreviousIsToken && Previous + 1 == I &&
-                   isAsWritten(Tokens[I - 1])
+                   isAsWritten(Tokens[I - 1]) && !Options.Offsets
                ? copyRun(I, End)
                : I;
   }
@@ -378,6 +382,8 @@ private:
     SmallString<64> Storage;
     StringRef Spelling = Tokens.spelling(I, Storage);
     position(I, Spelling.empty() ? ' ' : Spelling[0]);
+    if (Options.Offsets)
+      (*Options.Offsets)[I] = To.size();
     To.append(Spelling, /*IsToken=*/true);
     if (mayHoldLineEnds(Tokens[I]))
       To.Line += Spelling.count('\n');

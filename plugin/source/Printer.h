@@ -15,6 +15,9 @@
 
 namespace transver {
 
+/// The offset of a token that the output does not have.
+constexpr size_t NotPrinted = ~size_t(0);
+
 struct PrintOptions {
   /// Leave out line markers (for front ends that cannot read them); lines then
   /// do not keep their numbers.
@@ -23,6 +26,8 @@ struct PrintOptions {
   std::vector<std::string> Prologue;
   /// Lines for the end.
   std::vector<std::string> Epilogue;
+  /// If not null, gets for each token where in the output it was printed last.
+  std::vector<size_t> *Offsets = nullptr;
 };
 
 /// Appends the unit to Out.
