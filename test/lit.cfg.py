@@ -13,6 +13,8 @@
 # programs run here), msan (so do those with MemorySanitizer), lto (and those with -flto),
 # csmith (with its headers), gcc, ccache, distcc, meson, cmake, ninja, autoreconf (the programs), npm (by which utils/real get fetches sqlite),
 # sandbox (bubblewrap works, by which programs are run), cbmc, frama-c, afl (engines of `transver check`), chromium (in which its reports are opened).
+#
+# A test of more than ten seconds has a line `SLOW: why it is worth that`. With TRANSVER_QUICK in the environment it is left out.
 
 import os
 import shutil
@@ -20,12 +22,11 @@ import subprocess
 import sys
 import tempfile
 
-import lit.formats
-
 sys.path.insert(0, os.path.dirname(__file__))
+import slowformat
 
 config.name = "TransVer"
-config.test_format = lit.formats.ShTest(execute_external=True)
+config.test_format = slowformat.ShTest(execute_external=True)
 config.suffixes = [".c", ".i", ".h", ".test", ".ia", ".spc"]
 config.excludes = ["Inputs", "CMakeLists.txt"]
 config.test_source_root = os.path.dirname(__file__)

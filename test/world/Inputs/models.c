@@ -365,6 +365,8 @@ int main(int count, char **words) {
       first = strtoull(optarg, 0, 10);
     else
       return 2;
+  sigset_t none; /* whoever starts us may have blocked some */
+  sigemptyset(&none), sigprocmask(SIG_SETMASK, &none, 0);
   const int world_word = optind; /* cases change it */
   world = dlopen(words[world_word], RTLD_NOW | RTLD_LOCAL);
   if (!world) {
