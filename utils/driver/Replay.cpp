@@ -477,7 +477,8 @@ Replayed Replay::run(const Answer &A, bool IsGuess) {
     return Seen;
   R.IsRefuted = true;
   // What has no value yet was something else, and may as well be 0.
-  Plainly.push_back("-ftrivial-auto-var-init=zero");
+  // (The driver of Clang 14 would want to be asked twice.)
+  Plainly.insert(Plainly.end(), {"-Xclang", "-ftrivial-auto-var-init=zero"});
   return has("zeros", Plainly, Runtime) && Confirms("zeros") ? Seen : R;
 }
 
