@@ -14,7 +14,8 @@
  * answered "yes" once, at some time.
  *
  * A program that reads more than that (TRANSVER_WORDS is defined) is also given
- * arguments, variables, standard input and files: given.h.
+ * arguments, variables, standard input and files: given.h. If memory without a value is the
+ * error (TRANSVER_UNSET), runs count more in which it gets less than it asks for: short.h.
  *
  * A run may also be a suspect, which the last line of that file tells: `crash`, if
  * TRANSVER_FAULTS is defined and it reads or writes where there is no memory; `endless`, if
@@ -84,6 +85,7 @@ enum {
 };
 
 #if defined TRANSVER_WORDS && !defined TRANSVER_AFL
+#include "short.h"
 #include "wanted.h"
 #endif
 #ifndef TRANSVER_AFL
@@ -91,6 +93,7 @@ enum {
 static struct {
 #ifdef TRANSVER_WORDS
   struct wanted wanted;
+  struct shortfalls shortfalls;
 #endif
   int wants_variables, wants_choices; /* some run has asked for more */
   int is_running;                     /* and nobody has said what came of it */
@@ -511,6 +514,9 @@ static void serve(int from, int to) {
   if (!mkdtemp(folder)) /* each run begins in an empty one */
     _exit(2);
   wanted = &shared->wanted;
+#ifdef TRANSVER_UNSET
+  shortfalls = &shared->shortfalls;
+#endif
 #else
   *folder = 0;
 #endif
@@ -597,7 +603,7 @@ static int fails(const unsigned char *data, size_t size) {
   memcpy(shared->data, data, shared->size);
   memset(shared->counters, 0, counter_count());
 #ifdef TRANSVER_WORDS
-  shared->wanted.in_run = 0;
+  shared->wanted.in_run = shared->shortfalls.count = 0;
 #endif
   if (write(to_server, "", 1) != 1 || read(from_server, &found, 1) != 1) {
     fprintf(stderr, "transver: the process for the runs has ended\n");
@@ -616,6 +622,9 @@ int LLVMFuzzerTestOneInput(const unsigned char *data, size_t size) {
     _exit(FOUND_STATUS);
   }
   memcpy(__start___sancov_cntrs, shared->counters, counter_count());
+#if defined TRANSVER_WORDS && defined TRANSVER_UNSET
+  count_anew(&shared->shortfalls, shared->counters, counter_count());
+#endif
   return 0;
 }
 #endif

@@ -2,12 +2,13 @@
  *
  * A program that compares the word "dep" of its input with "deposit" would do something else if that
  * word stood there. So the calls by which texts are compared, searched and read as numbers come here
- * (the linker leads them: functionsWatched() in the driver), and each leaves what it saw and what it
+ * (the linker leads them: watchCalls() in the driver), and each leaves what it saw and what it
  * wants instead. The mutator (mutate.h) looks for the one in what is given, and writes the other.
  */
 #ifndef TRANSVER_WANTED_H
 #define TRANSVER_WANTED_H
 
+#include "short.h"
 #include <stdarg.h>
 #include <stdint.h>
 #include <stdio.h>
@@ -172,7 +173,7 @@ READS_NUMBER_OF(__isoc23_strtoull, unsigned long long)
       want(WANTS_FORMAT, text, begin_of(text, ~0ul), format, begin_of(format, ~0ul));              \
     const int count = vsscanf(text, format, into);                                                 \
     va_end(into);                                                                                  \
-    return count;                                                                                  \
+    return scanned(__builtin_return_address(0), format, count);                                    \
   }
 READS_FORMAT(sscanf)
 READS_FORMAT(__isoc99_sscanf)

@@ -42,6 +42,8 @@ bool compileHarness(Session &S, StringRef Compiler, ArrayRef<std::string> More,
   Harness.insert(Harness.end(), More.begin(), More.end());
   if (T.FaultIsError)
     Harness.push_back("-DTRANSVER_FAULTS");
+  if (T.UnsetIsError)
+    Harness.push_back("-DTRANSVER_UNSET");
   if (T.AsksForEnd &&
       whyOthers(T, S.file("program.o"), /*HasInput=*/true).empty())
     Harness.push_back("-DTRANSVER_ENDS");
@@ -66,15 +68,16 @@ bool compileHarness(Session &S, StringRef Compiler, ArrayRef<std::string> More,
 
 namespace {
 
-/// Lets the linker lead calls that look for something in texts to the harness
-/// (runtime/wanted.h).
-std::vector<std::string> watchSearches() {
+/// Lets the linker lead calls to the harness that look for something in texts
+/// (runtime/wanted.h), or read (runtime/short.h).
+std::vector<std::string> watchCalls() {
   constexpr StringRef Names =
       "strcmp strcasecmp strncmp strncasecmp memcmp bcmp strchr strrchr strstr "
       "strcasestr strpbrk strtok strtok_r strsep atoi atol atoll atof strtod "
       "strtol strtoll strtoul strtoull __isoc23_strtol __isoc23_strtoll "
       "__isoc23_strtoul __isoc23_strtoull sscanf __isoc99_sscanf "
-      "__isoc23_sscanf inet_pton inet_aton strptime";
+      "__isoc23_sscanf inet_pton inet_aton strptime "
+ "scanf __isoc99_scanf __isoc23_scanf fscanf __isoc99_fscanf __isoc23_fscanf fgets fread read";
   std::vector<std::string> Flags;
   for (StringRef Rest = Names, Name; !Rest.empty();) {
     std::tie(Name, Rest) = Rest.split(' ');
@@ -111,7 +114,7 @@ bool build(Session &S, StringRef Compiler, bool IsLibFuzzer, Answer &Failure) {
   if (IsLibFuzzer) {
     Link.push_back("-fsanitize=fuzzer");
     if (!whyOthers(T, S.file("program.o")).empty())
-      for (std::string &Flag : watchSearches())
+      for (std::string &Flag : watchCalls())
         Link.push_back(std::move(Flag));
   }
   Link.insert(Link.end(), {S.file("program.o"), S.file("harness.o"), "-lm",
