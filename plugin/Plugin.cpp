@@ -175,7 +175,7 @@ private:
     Then.Output = Opts.Output;
     Then.Undefinitions = Opts.Undefinitions;
     Then.Woven.Report = First.Report;
-    if (!parseText(CI, Then.Woven.Waiting.Declarations + First.Text, mainName(),
+    if (!parseText(CI, Then.Woven.Waiting.Declarations + First.Text, unitName(Input),
                    [&](CompilerInstance &Nested) {
                      return createTransformer(Nested, Then, Automata->ThenWoven,
                                               Input, Result);
@@ -202,14 +202,10 @@ private:
     const bool IsParsedAnyway = Result || Automata->Then;
     if (IsC && (Opts.FallsBack || (Opts.Verifies && !IsParsedAnyway)))
       parseText(
-          CI, New.Text, mainName(),
+          CI, New.Text, unitName(Input),
           [](CompilerInstance &) { return std::make_unique<ASTConsumer>(); },
           &Found);
     return Found.Message.empty();
-  }
-
-  StringRef mainName() const {
-    return Input == "-" ? "<stdin>" : StringRef(Input);
   }
 
   /// Tells of an error in the new unit; whether it is only a warning.
@@ -259,7 +255,7 @@ private:
     DiagnosticsEngine &Diags = CI.getDiagnostics();
     const OutputProfile &P = tableRow(Opts.Prof);
     std::vector<Kept> Left;
-    if (!lower(CI, mainName(), Opts, New.Text, Left, Found)) {
+    if (!lower(CI, unitName(Input), Opts, New.Text, Left, Found)) {
       if (Found.Message.empty())
         error(Diags,
               Twine("the unit cannot be written for profile '") + P.Name + "'");

@@ -547,7 +547,7 @@ bool weaveWithWorld(CompilerInstance &CI, ASTContext &Context,
     Then.IsPared = Program.Alone;
     MisfitFinder Misfit(*Diags.getClient());
     parseText(
-        CI, Text, Input == "-" ? "<stdin>" : Input,
+        CI, Text, unitName(Input),
         [&](CompilerInstance &Nested) {
           return createTransformer(Nested, Then, Automata, Input, nullptr);
         },

@@ -161,9 +161,10 @@ public:
     if (!Unit)
       return llvm::PreservedAnalyses::all();
     const std::string Names = readNames(*Unit);
+    const uint64_t NamesHash = llvm::MD5Hash(Names);
     for (llvm::GlobalVariable &V : llvm::make_early_inc_range(M.globals()))
       if (compat::startsWith(V.getName(), "__covrec_") &&
-          !moveFunction(V, llvm::MD5Hash(Names))) {
+          !moveFunction(V, NamesHash)) {
         // (In llvm.used, where a variable may be twice.)
         V.replaceAllUsesWith(
             llvm::ConstantExpr::getPointerCast(Unit, V.getType()));
@@ -270,13 +271,14 @@ void noteOrigins(ASTContext &Context, const TokenBuffer &Tokens, StringRef Text,
     if (IsNew)
       Found.Files.push_back(File->getKey().str());
     const auto Of = [&](TokenIndex I) {
-      return I < Body.Begin || I >= Body.End
+      return I >= Body.End
                  ? SourceRange()
                  : broughtBy(Tokens[I].getLocation(), SM.getFileID(Begin),
                              Context);
     };
+    SourceRange Here, Next = Of(Body.Begin);
     for (TokenIndex I = Body.Begin; I < Body.End; ++I) {
-      const SourceRange Here = Of(I);
+      const SourceRange Last = std::exchange(Here, std::exchange(Next, Of(I + 1)));
       if (Offsets[I] == NotPrinted || Here.isInvalid())
         continue;
       const auto Behind = llvm::upper_bound(Lines, Offsets[I]);
@@ -285,8 +287,8 @@ void noteOrigins(ASTContext &Context, const TokenBuffer &Tokens, StringRef Text,
            Written(Here.getBegin()),
            Written(Here.getEnd()),
            File->second,
-           Of(I - 1).getBegin() != Here.getBegin(),
-           Of(I + 1).getBegin() != Here.getBegin()});
+           Last.getBegin() != Here.getBegin(),
+           Next.getBegin() != Here.getBegin()});
     }
   }
   llvm::sort(Found.Tokens, [](const TokenOrigin &A, const TokenOrigin &B) {

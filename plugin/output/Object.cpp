@@ -111,6 +111,10 @@ std::shared_ptr<CompilerInvocation> nestedInvocation(CompilerInstance &Outer) {
   return Invocation;
 }
 
+StringRef nameOf(const FrontendInputFile &Input) {
+  return unitName(Input.isFile() ? Input.getFile() : "-");
+}
+
 /// Parses and transforms Input in a compiler of its own. Returns false after an
 /// error, which the client of Outer's diagnostics has shown and counted; if
 /// Reason is not null, it then says why a right unit was not transformed.
@@ -127,7 +131,7 @@ bool runNested(CompilerInstance &Outer, const FrontendInputFile &Input,
   } else {
     // Outer has read it; it cannot be read again. As a file, not a buffer, it
     // still has a folder in which its headers are looked for.
-    std::string Name = IsStdin ? "<stdin>" : Input.getFile().str();
+    const StringRef Name = nameOf(Input);
     Invocation->getPreprocessorOpts().addRemappedFile(
         Name, llvm::MemoryBuffer::getMemBufferCopy(
                   SM.getBufferData(SM.getMainFileID()), Name)
@@ -212,10 +216,6 @@ std::unique_ptr<ASTConsumer> stop(CompilerInstance &Outer) {
   }
   compileNothing(Outer);
   return std::make_unique<ASTConsumer>();
-}
-
-StringRef nameOf(const FrontendInputFile &Input) {
-  return Input.isFile() && Input.getFile() != "-" ? Input.getFile() : "<stdin>";
 }
 
 /// Lets Outer compile Text, or the unit Name as it is if Text is empty. What

@@ -57,6 +57,11 @@ bool parseBeside(clang::CompilerInstance &Outer,
                      clang::CompilerInstance &)>
                      Consumer);
 
+/// What Clang calls the file that the command line names as Input.
+inline llvm::StringRef unitName(llvm::StringRef Input) {
+  return Input == "-" ? "<stdin>" : Input;
+}
+
 /// Parses Text, a whole unit without macros as this plugin writes it, in a
 /// compiler of its own, with the options of Outer, as the file Name. Returns
 /// false after an error, which has been shown, or told to Listener, which then
