@@ -175,8 +175,8 @@ private:
     Then.Output = Opts.Output;
     Then.Undefinitions = Opts.Undefinitions;
     Then.Woven.Report = First.Report;
-    if (!parseText(CI, Then.Woven.Waiting.Declarations + First.Text, unitName(Input),
-                   [&](CompilerInstance &Nested) {
+    if (!parseText(CI, Then.Woven.Waiting.Declarations + First.Text,
+                   unitName(Input), [&](CompilerInstance &Nested) {
                      return createTransformer(Nested, Then, Automata->ThenWoven,
                                               Input, Result);
                    }))

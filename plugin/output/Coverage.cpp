@@ -271,14 +271,14 @@ void noteOrigins(ASTContext &Context, const TokenBuffer &Tokens, StringRef Text,
     if (IsNew)
       Found.Files.push_back(File->getKey().str());
     const auto Of = [&](TokenIndex I) {
-      return I >= Body.End
-                 ? SourceRange()
-                 : broughtBy(Tokens[I].getLocation(), SM.getFileID(Begin),
-                             Context);
+      return I >= Body.End ? SourceRange()
+                           : broughtBy(Tokens[I].getLocation(),
+                                       SM.getFileID(Begin), Context);
     };
     SourceRange Here, Next = Of(Body.Begin);
     for (TokenIndex I = Body.Begin; I < Body.End; ++I) {
-      const SourceRange Last = std::exchange(Here, std::exchange(Next, Of(I + 1)));
+      const SourceRange Last =
+          std::exchange(Here, std::exchange(Next, Of(I + 1)));
       if (Offsets[I] == NotPrinted || Here.isInvalid())
         continue;
       const auto Behind = llvm::upper_bound(Lines, Offsets[I]);

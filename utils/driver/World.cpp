@@ -143,7 +143,8 @@ void tellAssumptions(const Arguments &Args, StringRef Program, Verdict &V,
        "for entries of users and groups whose texts are short", false},
       {"__world_most_seconds", "for up to 34 years of processor time", true},
       {"__world_ignores_no_signal",
-       "for a program that is started with no signal ignored or blocked", false}};
+       "for a program that is started with no signal ignored or blocked",
+       false}};
   for (const auto &Each : Granted)
     if (!(Each.HasContract && V.Engine == Shapes.Name) &&
         Code.contains(Each.Name))

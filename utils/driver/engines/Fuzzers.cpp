@@ -77,7 +77,8 @@ std::vector<std::string> watchCalls() {
       "strtol strtoll strtoul strtoull __isoc23_strtol __isoc23_strtoll "
       "__isoc23_strtoul __isoc23_strtoull sscanf __isoc99_sscanf "
       "__isoc23_sscanf inet_pton inet_aton strptime "
- "scanf __isoc99_scanf __isoc23_scanf fscanf __isoc99_fscanf __isoc23_fscanf fgets fread read";
+      "scanf __isoc99_scanf __isoc23_scanf fscanf __isoc99_fscanf "
+      "__isoc23_fscanf fgets fread read";
   std::vector<std::string> Flags;
   for (StringRef Rest = Names, Name; !Rest.empty();) {
     std::tie(Name, Rest) = Rest.split(' ');
