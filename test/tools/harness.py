@@ -173,6 +173,8 @@ def csmith(seed, folder, *flags):
     made = run(["csmith", "--seed", seed, *flags, "-o", path], timeout=30, cwd=folder)
     if made is None or made.status or not path.exists():
         raise Skip("csmith made no program")
+    # It hands floats to this function as characters, which Clang 22 refuses.
+    path.write_text(path.read_text().replace("transparent_crc_bytes (&", "transparent_crc_bytes ((char *)&"))
     return path
 
 
