@@ -189,8 +189,9 @@ bool LoopFinder::goesRound(unsigned Loop, unsigned Tag) {
 
 /// Where the blank edges from L lead, up to a label: a place in the text says
 /// more than a join before it, and both lie on the same cycles.
+/// They may also lead back to L: a `continue` in the condition of a `do` does.
 LocationId LoopFinder::skipJoins(LocationId L, unsigned Tag) {
-  for (;;) {
+  for (const LocationId First = L;;) {
     const Location &Loc = G.Locations[L];
     if (Loc.Label || Loc.Loop || Loc.Out.size() != 1)
       return L;
@@ -198,6 +199,8 @@ LocationId LoopFinder::skipJoins(LocationId L, unsigned Tag) {
     if (E.Op.K != Operation::Kind::Blank || TagOf[E.To] != Tag)
       return L;
     L = E.To;
+    if (L == First) // in a component, a single way has no other end
+      return L;
   }
 }
 
