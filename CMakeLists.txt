@@ -43,7 +43,7 @@ set(CMAKE_RUNTIME_OUTPUT_DIRECTORY ${CMAKE_BINARY_DIR}/bin)
 # The tests of the older versions run with assertions (see .ci/run).
 string(REPLACE "-O3" "-O2" CMAKE_CXX_FLAGS_RELEASE "${CMAKE_CXX_FLAGS_RELEASE}")
 
-add_compile_options(-Wall -Wextra $<$<COMPILE_LANGUAGE:CXX>:-fno-exceptions> $<$<COMPILE_LANGUAGE:CXX>:-fvisibility-inlines-hidden>)
+add_compile_options(-Wall -Wextra $<$<COMPILE_LANGUAGE:CXX>:-fno-plt> $<$<COMPILE_LANGUAGE:CXX>:-fno-exceptions> $<$<COMPILE_LANGUAGE:CXX>:-fvisibility-inlines-hidden>)
 # What GCC takes for faults in LLVM's headers and in std::optional, LLVM's own build turns off, too.
 if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU")
   add_compile_options(-Wno-maybe-uninitialized -Wno-nonnull)
@@ -111,12 +111,12 @@ by_folder(automaton ${AUTOMATON_SOURCES})
 
 # The plugin. LLVM's and Clang's symbols stay undefined: they are those of the clang that
 # loads it, whose command line options must not be registered a second time. `now` makes a
-# symbol that this clang lacks an error when the plugin is loaded.
+# symbol that this clang lacks an error when the plugin is loaded. Its own functions are not looked for then.
 file(GLOB_RECURSE PLUGIN_SOURCES CONFIGURE_DEPENDS plugin/*.cpp)
 list(FILTER PLUGIN_SOURCES EXCLUDE REGEX "/plugin/(automaton|code|shared|sketch)/")
 add_library(transver-plugin MODULE ${PLUGIN_SOURCES} $<TARGET_OBJECTS:automaton>)
 set_target_properties(transver-plugin PROPERTIES OUTPUT_NAME transver)
-target_link_options(transver-plugin PRIVATE -Wl,-z,now)
+target_link_options(transver-plugin PRIVATE -Wl,-z,now -Wl,-Bsymbolic-functions)
 precompile(transver-plugin clang/AST/ASTContext.h clang/AST/Attr.h clang/AST/RecursiveASTVisitor.h
   clang/Lex/Preprocessor.h llvm/ADT/BitVector.h llvm/ADT/SetVector.h llvm/ADT/StringExtras.h llvm/ADT/StringSet.h
   llvm/Support/JSON.h functional map optional)

@@ -93,6 +93,11 @@ void Flow::read(const FunctionDecl &F, const Stmt *S, ASTContext &Context) {
   CFG::BuildOptions Options;
   Options.PruneTriviallyFalseEdges = false;
   Options.setAllAlwaysAdd();
+  // Most nodes are of these classes. As operands they end nothing, so they need no place.
+  for (Stmt::StmtClass Operand :
+       {Stmt::DeclRefExprClass, Stmt::ImplicitCastExprClass,
+        Stmt::IntegerLiteralClass, Stmt::MemberExprClass})
+    Options.setAlwaysAdd(Operand, false);
   auto *Body = const_cast<Stmt *>(S);
   const Stmt *Around = nullptr;
   auto Build = [&] {

@@ -130,6 +130,17 @@ void CallTargets::tell(const UnitCFAs &Unit, UnitListener &Listener) {
       .TraverseDecl(Unit.Context.getTranslationUnitDecl());
 }
 
+bool CallTargets::startsOthers(const UnitCFAs &Unit) {
+  struct First : Collector {
+    using Collector::Collector;
+    bool VisitDeclRefExpr(DeclRefExpr *Ref) override {
+      return Collector::VisitDeclRefExpr(Ref) && !StartsOthers;
+    }
+  } Find(Unit, nullptr);
+  Find.TraverseDecl(Unit.Context.getTranslationUnitDecl());
+  return Find.StartsOthers;
+}
+
 CallTargets::CallTargets(const UnitCFAs &Unit, UnitListener *Listener)
     : Unit(Unit), HasMain(Unit.isWholeProgram()) {
   for (unsigned I = 0; I < Unit.Functions.size(); ++I) {

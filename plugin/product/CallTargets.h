@@ -77,6 +77,8 @@ public:
 
   /// Threads or handlers run beside the program.
   bool startsOthers() const { return StartsOthers; }
+  /// The same for who wants to know no more: it looks no further than to the first.
+  static bool startsOthers(const UnitCFAs &Unit);
 
   /// Where the program computes with the last bits of an address, as in `(long)p %
   /// 16`; null if nowhere. Nobody knows them before it runs.

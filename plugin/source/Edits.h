@@ -61,6 +61,10 @@ public:
   bool touches(TokenIndex At) const {
     return At < Touched.size() && Touched.test(At);
   }
+  /// The first token from At on that it touches; the largest index if none.
+  TokenIndex nextTouched(TokenIndex At) const {
+    return At < Touched.size() ? Touched.find_first_in(At, Touched.size()) : -1;
+  }
 
   struct Line {
     std::string Text;

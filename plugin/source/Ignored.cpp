@@ -2,7 +2,6 @@
 
 #include "source/Ignored.h"
 #include "Compat.h"
-#include "clang/Lex/Lexer.h"
 #include "llvm/ADT/STLExtras.h"
 #include "llvm/ADT/StringExtras.h"
 #include "llvm/Support/GlobPattern.h"
@@ -68,8 +67,12 @@ bool readIgnored(StringRef Text, Ignored &Into) {
 
 bool SaidInComments::HandleComment(Preprocessor &PP, SourceRange At) {
   const SourceManager &SM = PP.getSourceManager();
-  StringRef Text = Lexer::getSourceText(CharSourceRange::getCharRange(At), SM,
-                                        PP.getLangOpts());
+  StringRef Text(SM.getCharacterData(At.getBegin()),
+                 At.getEnd().getRawEncoding() - At.getBegin().getRawEncoding());
+  // (There are many comments, and nearly all begin with another letter.)
+  if (const size_t First = Text.drop_front(2).find_if_not(llvm::isSpace);
+      First == StringRef::npos || Text[First + 2] != 't')
+    return false;
   const bool IsBlock = Text.consume_front("/*");
   if (IsBlock)
     Text.consume_back("*/");

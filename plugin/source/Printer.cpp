@@ -46,10 +46,14 @@ bool mayHoldLineEnds(const Token &Tok) {
   return tok::isStringLiteral(Tok.getKind()) || Tok.is(tok::comment);
 }
 
+/// Whether the spelling of Tok is the characters that it is made of.
+bool isSpelledPlainly(const Token &Tok) {
+  return !Tok.needsCleaning() && !Tok.hasUCN() && Tok.getLength();
+}
+
 /// Whether Tok is in a file, and its spelling is what stands there.
 bool isAsWritten(const Token &Tok) {
-  return Tok.getLocation().isFileID() && !Tok.needsCleaning() &&
-         !Tok.hasUCN() && Tok.getLength();
+  return Tok.getLocation().isFileID() && isSpelledPlainly(Tok);
 }
 
 /// The output, and which line of which file a compiler takes its end for.
@@ -60,7 +64,10 @@ public:
 
   /// Text as it is. IsToken: it ends with a token of the input.
   void append(StringRef Text, bool IsToken) {
-    Out.append(Text.data(), Text.size());
+    if (Text.size() == 1) // as most are; that needs no call
+      Out += Text[0];
+    else
+      Out.append(Text.data(), Text.size());
     Last = Text.empty() ? Last : Text.back();
     AtLineStart = false;
     PreviousIsToken = IsToken;
@@ -260,43 +267,46 @@ private:
   /// Copies what follows the token before I as it stands in the file, as far as
   /// it stands there as it is to be printed; the first token behind that.
   TokenIndex copiedFrom(TokenIndex I, TokenIndex End) {
-    End = std::min(End, NextEventAt);
+    if (I < Untouched.Begin || I > Untouched.End)
+      Untouched = {I, Edits.nextTouched(I)};
+    End = std::min({End, NextEventAt, Untouched.End});
     return I < End && To.PreviousIsToken && Previous + 1 == I &&
                    isAsWritten(Tokens[I - 1]) && !Options.Offsets
                ? copyRun(I, End)
                : I;
   }
   /// The same where the token before I stands in the file as it was printed,
-  /// and no event comes before End.
+  /// and no event or edit comes before End.
   TokenIndex copyRun(TokenIndex I, TokenIndex End) {
     SourceLocation Begin =
         Tokens[I - 1].getLocation().getLocWithOffset(Tokens[I - 1].getLength());
     StringRef Text = Lines.textAt(Begin);
     size_t Length = 0, LineBegin = 0;
     unsigned LineEnds = 0;
-    for (; I < End; ++I) {
-      const Token &Tok = Tokens[I];
-      size_t At = Tok.getLocation().getRawEncoding() - Begin.getRawEncoding();
-      unsigned EndsHere = 0;
-      if (Tok.isAtStartOfLine()) {
-        EndsHere = lineEnds(Text, Length, At);
+    const ArrayRef<Token> All = Tokens.all().take_front(End);
+    const Token *Tok = All.begin() + I;
+    for (; Tok != All.end(); ++Tok) {
+      // (That of a macro's token is far behind the text.)
+      const size_t At =
+          Tok->getLocation().getRawEncoding() - Begin.getRawEncoding();
+      const size_t NewLength = At + Tok->getLength();
+      if (NewLength > Text.size() || !isSpelledPlainly(*Tok) ||
+          (mayHoldLineEnds(*Tok) && Text.slice(At, NewLength).contains('\n')))
+        break;
+      if (Tok->isAtStartOfLine()) {
+        const unsigned EndsHere = lineEnds(Text, Length, At);
         if (!EndsHere)
           break;
-      } else if (At != Length + Tok.hasLeadingSpace() ||
-                 (Tok.hasLeadingSpace() &&
-                  (At >= Text.size() || Text[Length] != ' '))) {
-        break;
-      }
-      size_t NewLength = At + Tok.getLength();
-      if (!isAsWritten(Tok) || Edits.touches(I) || NewLength > Text.size() ||
-          (mayHoldLineEnds(Tok) && Text.slice(At, NewLength).contains('\n')))
-        break;
-      if (EndsHere) {
         LineEnds += EndsHere;
         LineBegin = Length + EndsHere;
+      } else if (Tok->hasLeadingSpace()
+                     ? At != Length + 1 || Text[Length] != ' '
+                     : At != Length) {
+        break;
       }
       Length = NewLength;
     }
+    I = Tok - All.begin();
     if (!Length)
       return I;
     To.append(Text.take_front(Length), /*IsToken=*/true);
@@ -439,7 +449,8 @@ private:
   llvm::BitVector Opened = llvm::BitVector(Tokens.size() + 1);
   llvm::BitVector Closed = llvm::BitVector(Tokens.size() + 1);
   bool AfterPragma =
-      false; ///< Clang tells of no token there that it begins a line
+      false;            ///< Clang tells of no token there that it begins a line
+  TokenRange Untouched; ///< the last tokens that were found to have no edit
   TokenIndex Previous = 0;
 };
 

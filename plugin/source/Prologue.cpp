@@ -36,8 +36,8 @@ std::vector<std::string> undefinitions(const TokenBuffer &Tokens) {
   const SourceManager &SM = PP.getSourceManager();
   llvm::DenseSet<const IdentifierInfo *> Seen;
   std::set<std::string> Names;
-  for (TokenIndex I = 0; I < Tokens.size(); ++I) {
-    const IdentifierInfo *II = nameOf(Tokens[I]);
+  for (const Token &Tok : Tokens.all()) {
+    const IdentifierInfo *II = nameOf(Tok);
     if (!II || !II->hadMacroDefinition() || !Seen.insert(II).second)
       continue;
     // Predefined means that its first definition stands in the predefines.

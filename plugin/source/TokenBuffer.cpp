@@ -302,9 +302,11 @@ void TokenBuffer::finish() {
 }
 
 void TokenBuffer::buildIndex() const {
-  unsigned Last = 0;
-  for (const Token &Tok : Tokens)
-    Last = std::max(Last, bucketOf(Tok.getLocation()));
+  const SourceManager &SM = PP.getSourceManager();
+  unsigned Last = SM.getNextLocalOffset() / BucketSize;
+  if (SM.loaded_sloc_entry_size()) // a precompiled header has the last places
+    for (const Token &Tok : Tokens)
+      Last = std::max(Last, bucketOf(Tok.getLocation()));
   // The tokens in the order of their buckets, and where each bucket begins.
   BucketStart.assign(Last + 2, 0);
   for (const Token &Tok : Tokens)
@@ -312,8 +314,9 @@ void TokenBuffer::buildIndex() const {
   for (unsigned B = 0; B <= Last; ++B)
     BucketStart[B + 1] += BucketStart[B];
   Buckets.resize(Tokens.size());
-  for (TokenIndex I = Tokens.size(); I-- > 0;)
-    Buckets[--BucketStart[bucketOf(Tokens[I].getLocation()) + 1]] = I;
+  TokenIndex I = Tokens.size();
+  for (const Token &Tok : llvm::reverse(Tokens))
+    Buckets[--BucketStart[bucketOf(Tok.getLocation()) + 1]] = --I;
   BucketStart.erase(BucketStart.begin());
   BucketStart.push_back(Tokens.size());
 }
@@ -346,7 +349,7 @@ std::string TokenBuffer::spelling(TokenIndex I) const {
 StringRef TokenBuffer::spelling(TokenIndex I,
                                 SmallVectorImpl<char> &Storage) const {
   const Token &Tok = Tokens[I];
-  if (const IdentifierInfo *II = Tok.getIdentifierInfo())
+  if (const IdentifierInfo *II = nameOf(Tok))
     if (!Tok.needsCleaning())
       return II->getName();
   if (Tok.isLiteral() && !Tok.needsCleaning() && Tok.getLiteralData())

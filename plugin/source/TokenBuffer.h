@@ -53,6 +53,11 @@ public:
 
   unsigned size() const { return Tokens.size(); }
   const clang::Token &operator[](TokenIndex I) const { return Tokens[I]; }
+  /// For a walk over all of them, which takes half the time of one by indices.
+  llvm::ArrayRef<clang::Token> all() const { return Tokens; }
+  TokenIndex indexOf(const clang::Token &OfAll) const {
+    return &OfAll - Tokens.data();
+  }
   const std::vector<LayoutEvent> &events() const { return Events; }
   const clang::Preprocessor &preprocessor() const { return PP; }
 

@@ -67,6 +67,8 @@ llvm::DenseSet<const Stmt *> tellOfProgram(UnitWeave &Unit, UnitCFAs &CFAs,
 }
 
 void tellDoubtsOfUnit(UnitWeave &Unit, UnitCFAs &CFAs) {
+  if (Unit.Opts.Report.empty())
+    return;
   ASTContext &Context = Unit.Context;
   // Why is asked once, if it concerns anybody. Unseen: no engine's own check sees it either.
   const auto Tell = [&](llvm::function_ref<bool(const Automaton &)> Concerns,

@@ -13,7 +13,8 @@ llvm::DenseSet<const clang::Stmt *>
 tellOfProgram(UnitWeave &Unit, UnitCFAs &CFAs, const KnownValues &Known);
 
 /// Tells the report, for each automaton, what in the unit escapes it wherever its sites
-/// stand, so that silence is no proof. All functions have been woven.
+/// stand, so that silence is no proof. All functions have been woven. Where no report is
+/// wanted, nothing is looked for.
 void tellDoubtsOfUnit(UnitWeave &Unit, UnitCFAs &CFAs);
 
 } // namespace transver

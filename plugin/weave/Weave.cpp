@@ -138,7 +138,7 @@ void defineGhosts(UnitWeave &Unit, UnitCFAs &CFAs, unsigned I) {
     // only, they are as any.
     const bool IsOwn = isOfThread(L) &&
                        Unit.Context.getTargetInfo().isTLSSupported() &&
-                       (IsPart || CFAs.calls().startsOthers());
+                       (IsPart || CallTargets::startsOthers(CFAs));
     // libtool declares each symbol without a dot as a plain variable.
     if (IsOwn && IsPart)
       L.Suffix = c::quote("$0 __asm__(\"$1.thread\")", L.Suffix, Name).str();

@@ -20,10 +20,9 @@ bool Names::isUsed(StringRef Name) const {
   auto Found = Known.find(Name);
   if (Found == Known.end())
     return false;
-  for (TokenIndex I = 0; I < Tokens.size(); ++I)
-    if (Tokens[I].getIdentifierInfo() == Found->second)
-      return true;
-  return false;
+  return llvm::any_of(Tokens.all(), [II = Found->second](const Token &Tok) {
+    return nameOf(Tok) == II;
+  });
 }
 
 std::string Names::fresh(StringRef Stem) {
@@ -244,12 +243,12 @@ void renameWords(const llvm::StringMap<std::string> &NewNames,
       NewNameOf[Found->second] = Entry.second;
       Bits |= BitOf(Found->second);
     }
-  for (TokenIndex I = 0; I < Tokens.size(); ++I) {
-    const IdentifierInfo *II = nameOf(Tokens[I]);
-    if (!II || !(BitOf(II) & Bits))
+  for (const Token &Tok : Tokens.all()) {
+    if (Tok.isNot(tok::identifier) || !(BitOf(Tok.getIdentifierInfo()) & Bits))
       continue;
-    if (auto Found = NewNameOf.find(II); Found != NewNameOf.end())
-      renameToken(I, Found->second, Fresh, Edits);
+    if (auto Found = NewNameOf.find(Tok.getIdentifierInfo());
+        Found != NewNameOf.end())
+      renameToken(Tokens.indexOf(Tok), Found->second, Fresh, Edits);
   }
 }
 
@@ -354,10 +353,13 @@ bool canStandForError(StringRef Name, const ASTContext &Context) {
 static void nameComplexQuadruple(const TokenBuffer &Tokens, Names &Fresh,
                                  EditSet &Edits) {
   std::string Name;
-  for (TokenIndex I = 0; I + 1 < Tokens.size(); ++I) {
-    const Token &A = Tokens[I], &B = Tokens[I + 1];
-    if (!(A.is(tok::kw__Complex) && B.is(tok::kw___float128)) &&
-        !(A.is(tok::kw___float128) && B.is(tok::kw__Complex)))
+  for (const Token &Tok : Tokens.all()) {
+    if (Tok.isNot(tok::kw___float128))
+      continue;
+    TokenIndex I = Tokens.indexOf(Tok);
+    if (I && Tokens[I - 1].is(tok::kw__Complex))
+      --I;
+    else if (I + 1 == Tokens.size() || Tokens[I + 1].isNot(tok::kw__Complex))
       continue;
     if (Name.empty()) {
       Name = Fresh.fresh("cfloat128");
@@ -371,7 +373,11 @@ static void nameComplexQuadruple(const TokenBuffer &Tokens, Names &Fresh,
 
 void renameForeignKeywords(ASTContext &Context, const TokenBuffer &Tokens,
                            Names &Fresh, EditSet &Edits) {
-  nameComplexQuadruple(Tokens, Fresh, Edits);
+  if (llvm::any_of(Context.getTypes(), [](const clang::Type *T) {
+        return isa<ComplexType>(T) &&
+               cast<ComplexType>(T)->getElementType()->isFloat128Type();
+      }))
+    nameComplexQuadruple(Tokens, Fresh, Edits);
   llvm::StringMap<std::string> NewNames;
   for (const char *Name : {"_Float16", "_Float32", "_Float64", "_Float128",
                            "_Float32x", "_Float64x", "_Float128x"}) {
