@@ -14,7 +14,8 @@
 # csmith (with its headers), gcc, ccache, distcc, meson, cmake, ninja, autoreconf (the programs), npm (by which utils/real get fetches sqlite),
 # sandbox (bubblewrap works, by which programs are run), cbmc, frama-c, afl (engines of `transver check`), chromium (in which its reports are opened).
 #
-# A test of more than ten seconds has a line `SLOW: why it is worth that`. With TRANSVER_QUICK in the environment it is left out.
+# A test of more than ten seconds has a line `SLOW: why it is worth that`. It says `SLOW GUARD:` if it stands
+# between users and a wrong verdict, or harm; those run for each change (utils/check --guards).
 
 import os
 import shutil

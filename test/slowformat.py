@@ -1,4 +1,4 @@
-"""lit's format for RUN lines, without the tests that say `SLOW: why` if TRANSVER_QUICK is set."""
+"""lit's format for RUN lines, without the tests that have a line `MARK: why`, for the marks in TRANSVER_WITHOUT (a|b)."""
 
 import os
 import re
@@ -9,8 +9,9 @@ import lit.Test
 
 class ShTest(lit.formats.ShTest):
     def execute(self, test, litConfig):
-        if os.environ.get("TRANSVER_QUICK"):
+        marks = os.environ.get("TRANSVER_WITHOUT")
+        if marks:
             with open(test.getSourcePath(), errors="replace") as file:
-                if re.search(r"^(# |// )?SLOW: \S", file.read(), re.M):
+                if re.search(rf"^(# |// )?({marks}): \S", file.read(), re.M):
                     return lit.Test.Result(lit.Test.EXCLUDED, "slow\n")
         return super().execute(test, litConfig)
