@@ -174,7 +174,7 @@ def csmith(seed, folder, *flags):
     if made is None or made.status or not path.exists():
         raise Skip("csmith made no program")
     # It hands floats to this function as characters, which Clang 22 refuses.
-    path.write_text(path.read_text().replace("transparent_crc_bytes (&", "transparent_crc_bytes ((char *)&"))
+    path.write_text(re.sub(r"(transparent_crc_bytes ?\()&", r"\1(char *)&", path.read_text()))
     return path
 
 
