@@ -26,7 +26,7 @@ enum class DumpKind {
   Text,
   Dot,
   Json,
-  Functions, ///< the functions only (entry/List.h)
+  Functions, ///< the functions only (harness/List.h)
   Variables  ///< those that no pointer reaches (reduce/PlainVariables.h)
 };
 
@@ -42,7 +42,7 @@ enum class ReducerKind {
   FoldExceptLoops
 };
 
-/// How the rounds of loops are written (rounds/OneRound.h).
+/// How the rounds of loops are written (induction/LoopAbstraction.h).
 enum class RoundsKind {
   All,    ///< as they are
   One,    ///< one from any state, for any verifier
@@ -52,10 +52,10 @@ enum class RoundsKind {
   Plain   ///< as they are, and nothing is woven: for CBMC to unwind
 };
 
-/// What the analysis of shapes is asked instead of a transformation (shape/Shapes.h).
+/// What the analysis of shapes is asked instead of a transformation (analysis/shape/Shapes.h).
 enum class ShapesKind { None, Safety, All };
 
-/// What a bound of the world is in the text (weave/WorldBounds.h).
+/// What a bound of the world is in the text (weave/ModelBounds.h).
 enum class BoundsKind { Open, Pass, Error };
 
 /// How a path ends that the condition covers.

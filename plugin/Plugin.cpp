@@ -11,7 +11,7 @@
 #include "Stages.h"
 #include "Units.h"
 #include "lower/Lower.h"
-#include "merge/Merge.h"
+#include "link/Link.h"
 #include "output/Coverage.h"
 #include "output/Files.h"
 #include "output/Object.h"

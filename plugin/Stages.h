@@ -2,7 +2,7 @@
 //
 // Once an automaton is woven, its state and its variables are the program's. So
 // what has to know all of the state comes second, and needs to know nothing of
-// automata: one round from any state (rounds/OneRound.h), and the search for a
+// automata: one round from any state (induction/LoopAbstraction.h), and the search for a
 // state that recurs while an automaton waits (automaton/Liveness.h).
 //
 //===----------------------------------------------------------------------===//

@@ -1,7 +1,7 @@
 //===- Units.h - Programs of more than the unit that is compiled -*- C++ -*-===//
 //
 // How the plugin comes by other units: those that the user names, and what the
-// program needs of the world (merge/World.h).
+// program needs of the world (link/Models.h).
 //
 //===----------------------------------------------------------------------===//
 
@@ -9,8 +9,8 @@
 #define TRANSVER_UNITS_H
 
 #include "Plugin.h"
-#include "entry/Entry.h"
-#include "merge/UnitText.h"
+#include "harness/Entry.h"
+#include "link/UnitText.h"
 #include "clang/Frontend/FrontendOptions.h"
 
 namespace transver {
@@ -38,7 +38,7 @@ bool readBase(clang::CompilerInstance &CI,
 /// user has others, which come before these. With `library=real` only what no
 /// library has gets one; with `library=computes` the program is to run, and what is
 /// computed from arguments alone is left to the library. `entry=f` asks about one
-/// function (entry/Entry.h), of whose callers each `need=CONDITION` is taken for
+/// function (harness/Entry.h), of whose callers each `need=CONDITION` is taken for
 /// granted; with `entry-returns` it is looked at whether f returns, and not at what is left
 /// then; with `entry-called` at whether it can be called so at all.
 struct WorldOptions {

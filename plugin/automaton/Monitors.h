@@ -11,7 +11,7 @@
 namespace transver {
 
 /// Behind NATIVE: the automaton's sets of blocks are meant to be the heap, so the
-/// allocator of a running program may answer for them (weave/upkeep/Watched.h).
+/// allocator of a running program may answer for them (weave/ghost/Watched.h).
 constexpr const char *MonitorsHeap = "monitor heap";
 
 } // namespace transver

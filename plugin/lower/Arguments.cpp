@@ -11,9 +11,9 @@
 //===----------------------------------------------------------------------===//
 
 #include "lower/Pass.h"
-#include "support/OfWorld.h"
+#include "support/ModelCode.h"
 #include "support/Visitor.h"
-#include "weave/decide/Inviolable.h"
+#include "weave/discharge/Inviolable.h"
 
 using namespace clang;
 

@@ -1,13 +1,13 @@
 //===- Order.cpp - What is read before a call -----------------------------===//
 //
-// An operand that a later one may change (shadow/LateReads.h) becomes a value of
+// An operand that a later one may change (analysis/effects/EvalOrderHazards.h) becomes a value of
 // its own, taken where it stands: `({ +(g); }) + f()`. Of an assignment both of
 // whose sides call, the right one is kept in a variable.
 //
 //===----------------------------------------------------------------------===//
 
 #include "lower/Pass.h"
-#include "shadow/LateReads.h"
+#include "analysis/effects/EvalOrderHazards.h"
 #include "support/Types.h"
 
 using namespace clang;

@@ -69,20 +69,20 @@ public:
   void setNamesFiles() { Unit.NamesFiles = true; }
   /// A write may end within a pointer (product/Access.h).
   void setHalvesPointers() { Unit.HalvesPointers = true; }
-  /// A run may get to a bound of the world (shared/Beyond.h).
+  /// A run may get to a bound of the world (shared/ModelLimits.h).
   void setBeyond(llvm::StringRef What) { Unit.Beyond = What.str(); }
   /// What the unit was compiled for: the width of a pointer, and what is
   /// otherwise than on x86 (support/DataModel.h).
   void setDataModel(unsigned Bits, std::vector<std::string> Differences) {
     Unit.DataModel = {Bits, std::move(Differences)};
   }
-  /// A loop that is likely to go round so often (support/RoundCount.h).
+  /// A loop that is likely to go round so often (support/TripCountEstimate.h).
   void addRounds(llvm::StringRef Function, unsigned Line, uint64_t Rounds,
                  uint64_t Altogether) {
     Unit.Rounds.push_back(
         {Function.str(), Line, int64_t(Rounds), int64_t(Altogether)});
   }
-  /// A loop that plainly ends (shadow/Ending.h).
+  /// A loop that plainly ends (analysis/value/SimpleTermination.h).
   struct Ending {
     std::string File;
     unsigned Line;
@@ -91,7 +91,7 @@ public:
   void addEnding(Ending Loop) {
     Unit.Ending.push_back({Loop.Falls, Loop.File, Loop.Line});
   }
-  /// What is known at the heads of loops (support/Heads.h).
+  /// What is known at the heads of loops (support/InvariantExport.h).
   void setHeads(std::vector<reported::Loop> All) {
     Unit.Loops = std::move(All);
   }

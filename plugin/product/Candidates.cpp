@@ -5,7 +5,7 @@
 #include "product/Match.h"
 #include "product/ObservedEdges.h"
 #include "support/Library.h"
-#include "support/OfWorld.h"
+#include "support/ModelCode.h"
 
 using namespace clang;
 

@@ -14,7 +14,7 @@
 #include "product/ObservedEdges.h"
 #include "support/Convert.h"
 #include "support/Library.h"
-#include "support/OfWorld.h"
+#include "support/ModelCode.h"
 #include "clang/Basic/SourceManager.h"
 #include "llvm/ADT/DenseSet.h"
 #include "llvm/Support/Regex.h"

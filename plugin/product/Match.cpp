@@ -7,7 +7,7 @@
 #include "support/Convert.h"
 #include "support/Fits.h"
 #include "support/Library.h"
-#include "support/OfWorld.h"
+#include "support/ModelCode.h"
 #include "clang/Basic/Builtins.h"
 #include "llvm/ADT/FoldingSet.h"
 #include "llvm/ADT/StringSwitch.h"

@@ -3,7 +3,7 @@
 #include "product/ObservedEdges.h"
 #include "automaton/CParser.h"
 #include "product/Access.h"
-#include "support/OfWorld.h"
+#include "support/ModelCode.h"
 #include "support/Visitor.h"
 #include "clang/Basic/SourceManager.h"
 #include "llvm/ADT/StringMap.h"

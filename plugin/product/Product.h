@@ -20,7 +20,7 @@
 #include "cfa/Flow.h"
 #include "code/Code.h"
 #include "product/Match.h"
-#include "product/Overlays.h"
+#include "product/TypePunning.h"
 #include "clang/AST/ASTContext.h"
 #include "llvm/ADT/DenseMap.h"
 #include "llvm/ADT/DenseSet.h"

@@ -8,7 +8,7 @@
 #include "support/Convert.h"
 #include "support/Fits.h"
 #include "support/Library.h"
-#include "support/OfWorld.h"
+#include "support/ModelCode.h"
 #include <optional>
 
 using namespace clang;

@@ -8,14 +8,14 @@
 // a log of the first write to each cell since the copy was made.
 //
 // Here it is decided what belongs to each instance; how it is written, in
-// weave/upkeep/Shadows.h.
+// weave/ghost/Shadows.h.
 //
 //===----------------------------------------------------------------------===//
 
 #ifndef TRANSVER_SHADOW_PLAN_H
 #define TRANSVER_SHADOW_PLAN_H
 
-#include "shadow/Effects.h"
+#include "analysis/effects/ModRef.h"
 #include "llvm/ADT/BitVector.h"
 #include "llvm/ADT/SetVector.h"
 #include <optional>

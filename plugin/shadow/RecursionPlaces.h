@@ -12,7 +12,7 @@
 #ifndef TRANSVER_SHADOW_RECURSIONPLACES_H
 #define TRANSVER_SHADOW_RECURSIONPLACES_H
 
-#include "shadow/Effects.h"
+#include "analysis/effects/ModRef.h"
 
 namespace transver {
 

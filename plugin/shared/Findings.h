@@ -7,7 +7,7 @@
 // speaks only of the runs in which nothing happened there.
 //
 // Findings are read from JSON, which `transver condition` makes of what the
-// tools print (utils/driver/Condition.cpp and Coverage.cpp):
+// tools print (utils/driver/commands/Condition.cpp and Coverage.cpp):
 //
 //   {"kind": "verified" | "executed",
 //    "goals":  [{"file": …, "line": …, "function": …, "done": true}, …],

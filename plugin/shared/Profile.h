@@ -44,7 +44,7 @@ enum Avoided : unsigned {
   AvoidLateReads = 128,   ///< `g + f()`, where g is read behind the call
   AvoidLayouts = 256,     ///< structures whose members do not lie as usual
   AvoidMisread =
-      512, ///< what CBMC takes for something else (lower/Misread.cpp)
+      512, ///< what CBMC takes for something else (lower/CBMCWorkarounds.cpp)
   AvoidConversions = 1024, ///< `char *s = "abc";`: of the type of what begins
   AvoidThreads = 2048,     ///< they take turns in one (threads/Turns.cpp)
   AvoidLiterals = 4096,    ///< compound literals that end before their function

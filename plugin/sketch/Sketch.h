@@ -128,7 +128,7 @@ struct Sketch {
   bool AsksValid = false; ///< it asks the verifier whether memory is valid
   /// `rounds=exact` gives another one, which knows more and costs more.
   bool HasMoreExact = false;
-  int Links = 0;  ///< members that may have an order (rounds/Links.h)
+  int Links = 0;  ///< members that may have an order (induction/Links.h)
   int Rounds = 0; ///< that the loops need which are left as they are
   std::vector<std::string> Constants; ///< of the program, as digits
   std::vector<std::string> Trusted;   ///< functions that are taken to return

@@ -73,7 +73,7 @@ struct Extent {
   }
 };
 
-/// What is known of variables where expressions read them (shadow/Values.h).
+/// What is known of variables where expressions read them (analysis/value/IntervalAnalysis.h).
 struct KnownValues {
   /// By the DeclRefExpr; of an element of a constant table by the subscript.
   llvm::DenseMap<const clang::Expr *, Interval> Of;
@@ -83,7 +83,7 @@ struct KnownValues {
   /// which reads none beyond its end.
   llvm::DenseSet<const clang::Expr *> Texts, InWorld;
   /// Lvalues that lie in an object that is alive, and arguments that are texts
-  /// (shadow/Extents.h), without casts.
+  /// (analysis/value/BufferBounds.h), without casts.
   llvm::DenseSet<const clang::Expr *> Inside, Measured;
   /// Texts that are passed, without casts, and characters that are read of them: what
   /// stands before the end has a value.
@@ -92,8 +92,8 @@ struct KnownValues {
   llvm::DenseMap<const clang::Expr *, Extent> Behind;
   /// Variables of file scope that functions may change, canonical.
   llvm::DenseSet<const clang::VarDecl *> Shared;
-  /// Other code may run between two operations (shadow/Memory.h); some of the input may be
-  /// taken again (shadow/Ending.h).
+  /// Other code may run between two operations (analysis/value/Memory.h); some of the input may be
+  /// taken again (analysis/value/SimpleTermination.h).
   bool IsOpen = true, GoesBack = true;
   /// Operations that no run comes to.
   llvm::DenseSet<const clang::Stmt *> Dead;

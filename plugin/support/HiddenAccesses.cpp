@@ -3,7 +3,7 @@
 #include "support/HiddenAccesses.h"
 #include "Compat.h"
 #include "support/Library.h"
-#include "support/OfWorld.h"
+#include "support/ModelCode.h"
 #include "support/Visitor.h"
 
 using namespace clang;

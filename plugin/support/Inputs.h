@@ -19,13 +19,13 @@ inline const llvm::StringRef FormattedInput[] = {
     "__isoc99_fscanf", "__isoc23_scanf", "__isoc23_fscanf"};
 
 /// What stands before the name of a function that reads by a format, and a number behind
-/// it, where another one does what one format says (merge/Scans.h).
+/// it, where another one does what one format says (link/Scans.h).
 constexpr char ByFormat[] = "__world_by_format_";
 
-/// The function of a joined text that calls the handler of a signal (merge/Signals.h).
+/// The function of a joined text that calls the handler of a signal (link/Signals.h).
 constexpr char CallOfHandlers[] = "__world_call_handler";
 
-/// The world's function (utils/world/world.h) that is called where a program has
+/// The world's function (utils/models/models.h) that is called where a program has
 /// read something, or waited for it.
 constexpr char InputTaken[] = "__world_took";
 

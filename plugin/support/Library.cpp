@@ -4,9 +4,9 @@
 #include "Compat.h"
 #include "automaton/DiagnosticSink.h"
 #include "automaton/Embedded.h"
-#include "shared/Beyond.h"
+#include "shared/ModelLimits.h"
 #include "support/Inputs.h"
-#include "support/OfWorld.h"
+#include "support/ModelCode.h"
 #include "support/Visitor.h"
 #include "clang/AST/Attr.h"
 #include "llvm/ADT/StringExtras.h"
@@ -117,7 +117,7 @@ Table &table() {
 
 /// The name in the table: without what the headers or the compiler make of it,
 /// as `__builtin___memcpy_chk` (_FORTIFY_SOURCE) and `__isoc99_scanf`, and what
-/// the world (utils/world) calls the library's own.
+/// the world (utils/models) calls the library's own.
 StringRef withoutBuiltin(StringRef Name) {
   Name.consume_front("__builtin_");
   StringRef Plain = Name;
@@ -197,7 +197,7 @@ bool has(StringRef Name, Trait T) {
 bool has(const FunctionDecl &F, Trait T) {
   if (T == Trait::ReturnsAnywhere && F.hasAttr<ReturnsTwiceAttr>())
     return true;
-  // (The world's bodies for signals hide nothing, see merge/Signals.h.)
+  // (The world's bodies for signals hide nothing, see link/Signals.h.)
   if (const FunctionDecl *Body = nullptr;
       T == Trait::StartsOthers && F.hasBody(Body) && isOfWorld(*Body))
     return false;

@@ -2,7 +2,7 @@
 
 #include "support/Sources.h"
 #include "Compat.h"
-#include "support/OfWorld.h"
+#include "support/ModelCode.h"
 #include "support/Visitor.h"
 #include "llvm/ADT/DenseSet.h"
 #include "llvm/Support/Path.h"

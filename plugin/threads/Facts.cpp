@@ -4,7 +4,7 @@
 #include "lower/Locals.h"
 #include "support/Children.h"
 #include "support/Library.h"
-#include "support/OfWorld.h"
+#include "support/ModelCode.h"
 #include "threads/Plan.h"
 #include "clang/AST/Attr.h"
 #include "clang/AST/StmtOpenMP.h"

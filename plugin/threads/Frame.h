@@ -8,7 +8,7 @@
 #ifndef TRANSVER_THREADS_FRAME_H
 #define TRANSVER_THREADS_FRAME_H
 
-#include "support/OfWorld.h"
+#include "support/ModelCode.h"
 #include "threads/Resumable.h"
 
 namespace transver::threads {

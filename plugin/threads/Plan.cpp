@@ -4,7 +4,7 @@
 #include "Compat.h"
 #include "support/Children.h"
 #include "support/Library.h"
-#include "support/OfWorld.h"
+#include "support/ModelCode.h"
 #include "llvm/ADT/StringSwitch.h"
 
 using namespace clang;

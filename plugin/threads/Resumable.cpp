@@ -4,7 +4,7 @@
 #include "Compat.h"
 #include "cfa/EvaluationOrder.h"
 #include "support/Children.h"
-#include "support/OfWorld.h"
+#include "support/ModelCode.h"
 #include "support/Visitor.h"
 #include "threads/Frame.h"
 

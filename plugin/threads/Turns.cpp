@@ -20,7 +20,7 @@
 #include "Compat.h"
 #include "code/Fixed.h"
 #include "support/Library.h"
-#include "support/OfWorld.h"
+#include "support/ModelCode.h"
 #include "support/Types.h"
 #include "support/Visitor.h"
 #include "threads/Resumable.h"

@@ -6,25 +6,25 @@
 #include "output/Report.h"
 #include "product/Access.h"
 #include "product/Product.h"
-#include "shadow/Ending.h"
-#include "shadow/Literals.h"
-#include "shadow/Owners.h"
-#include "shadow/Values.h"
+#include "analysis/value/SimpleTermination.h"
+#include "analysis/effects/Literals.h"
+#include "analysis/ownership/Owners.h"
+#include "analysis/value/IntervalAnalysis.h"
 #include "support/Library.h"
-#include "support/OfWorld.h"
+#include "support/ModelCode.h"
 #include "weave/OfUnit.h"
-#include "weave/WorldBounds.h"
-#include "weave/decide/Inviolable.h"
-#include "weave/decide/NotHere.h"
-#include "weave/decide/SiteKinds.h"
-#include "weave/decide/Unobserved.h"
+#include "weave/ModelBounds.h"
+#include "weave/discharge/Inviolable.h"
+#include "weave/discharge/Suppressions.h"
+#include "weave/discharge/SiteKinds.h"
+#include "weave/discharge/Unobserved.h"
 #include "weave/place/FunctionWeave.h"
 #include "weave/runtime/NativeRuntime.h"
 #include "weave/runtime/ProgramLog.h"
 #include "weave/unit/Helpers.h"
 #include "weave/unit/Names.h"
 #include "weave/unit/SiteText.h"
-#include "weave/upkeep/Upkeep.h"
+#include "weave/ghost/Upkeep.h"
 #include "clang/Basic/TargetInfo.h"
 
 using namespace clang;
@@ -41,7 +41,7 @@ Ghosts makeGhosts(const Automaton &A, Names &Fresh) {
   return G;
 }
 
-/// Whether F is the main that was written around a function (entry/Entry.h): what it
+/// Whether F is the main that was written around a function (harness/Entry.h): what it
 /// does is right.
 bool isEntry(const FunctionDecl &F) {
   const PresumedLoc Place =

@@ -1,4 +1,4 @@
-# Writes OUTPUT, a C++ file with the texts that utils/driver/HtmlReport.cpp declares, from the files in FOLDER.
+# Writes OUTPUT, a C++ file with the texts that utils/driver/report/HtmlReport.cpp declares, from the files in FOLDER.
 
 set(TEXT "// Made by cmake/EmbedReport.cmake from utils/driver/report.\n\nnamespace transver {\n")
 foreach(FILE frame.html common.js page.html page.css page.js index.html index.js steps.ia ways.ia)

@@ -1,6 +1,7 @@
 # The command `transver`: a driver over the plugin.
 
-file(GLOB DRIVER_SOURCES CONFIGURE_DEPENDS *.cpp engines/*.cpp proofs/*.cpp witness/*.cpp)
+file(GLOB_RECURSE DRIVER_SOURCES CONFIGURE_DEPENDS *.cpp)
+list(FILTER DRIVER_SOURCES EXCLUDE REGEX "/driver/cc/")
 find_package(Threads REQUIRED)
 include(CheckCXXSourceCompiles)
 # The page of `check --report html`.
@@ -51,7 +52,8 @@ add_dependencies(transver transver-plugin transver-needs)
 
 # transver-cc: a C compiler. It asks Clang's driver what a command line means.
 file(GLOB CC_SOURCES CONFIGURE_DEPENDS cc/*.cpp)
-add_executable(transver-cc ${CC_SOURCES} Arguments.cpp Clang.cpp Property.cpp $<TARGET_OBJECTS:automaton>)
+add_executable(transver-cc ${CC_SOURCES} support/Arguments.cpp support/Clang.cpp support/Property.cpp
+  $<TARGET_OBJECTS:automaton>)
 if(TARGET LLVM)
   target_link_libraries(transver-cc PRIVATE clang-cpp LLVM)
 else()

@@ -1,4 +1,4 @@
-/* What files have while a program runs with the bodies of utils/world.
+/* What files have while a program runs with the bodies of utils/models.
  *
  * An engine says byte by byte what a program reads. It does not know that a file that
  * is read twice, or that the program has written, has one text. Here each file has
@@ -47,7 +47,7 @@ static struct {
   unsigned files_used, opened_used;
 } *all;
 
-/* The standard input, as utils/world/world.h names it. */
+/* The standard input, as utils/models/models.h names it. */
 #define INPUT ((const void *)1)
 
 extern void __transver_given(char how, const void *from, size_t size);

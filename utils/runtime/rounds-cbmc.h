@@ -52,7 +52,7 @@ static void __transver_read_on(void) {
   __transver_inputs = v;
 }
 
-/* Where members have an order (plugin/rounds/Links.h) a new block lies behind all others, and is far shorter than the
+/* Where members have an order (plugin/induction/Links.h) a new block lies behind all others, and is far shorter than the
    way there. */
 static unsigned long __transver_clock = 0x8000000000000000;
 static void *__transver_any_older(void) {

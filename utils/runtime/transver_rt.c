@@ -452,7 +452,7 @@ API void __transver_asks(size_t size) {
   free(nowhere);
 }
 
-/* What the program was given by who started it (utils/world/world.h), in hexadecimal
+/* What the program was given by who started it (utils/models/models.h), in hexadecimal
  * digits. Nobody wants to see very much. */
 static void log_bytes(const void *from, size_t size) {
   enum { most = 4096 };

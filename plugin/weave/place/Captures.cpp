@@ -7,7 +7,7 @@
 //
 //===----------------------------------------------------------------------===//
 
-#include "shadow/Facts.h"
+#include "analysis/effects/DefUse.h"
 #include "weave/place/FunctionWeave.h"
 
 using namespace clang;

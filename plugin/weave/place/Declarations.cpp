@@ -1,7 +1,7 @@
 //===- Declarations.cpp - Sites in declarations ---------------------------===//
 
 #include "weave/place/Walk.h"
-#include "weave/upkeep/Shadows.h"
+#include "weave/ghost/Shadows.h"
 
 using namespace clang;
 

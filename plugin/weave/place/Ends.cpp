@@ -2,8 +2,8 @@
 
 #include "code/Fixed.h"
 #include "weave/place/FunctionWeave.h"
-#include "weave/upkeep/AssignedFlags.h"
-#include "weave/upkeep/Shadows.h"
+#include "weave/ghost/AssignedFlags.h"
+#include "weave/ghost/Shadows.h"
 #include "clang/AST/Attr.h"
 
 using namespace clang;

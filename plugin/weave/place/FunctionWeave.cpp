@@ -2,7 +2,7 @@
 
 #include "product/LoopOutcome.h"
 #include "weave/place/Walk.h"
-#include "weave/upkeep/Shadows.h"
+#include "weave/ghost/Shadows.h"
 
 using namespace clang;
 

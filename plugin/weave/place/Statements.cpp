@@ -1,7 +1,7 @@
 //===- Statements.cpp - Weaving statements --------------------------------===//
 
 #include "weave/place/Walk.h"
-#include "weave/upkeep/Shadows.h"
+#include "weave/ghost/Shadows.h"
 #include "clang/AST/Attr.h"
 
 using namespace clang;

@@ -2,7 +2,7 @@
 //
 // A unit that is compiled by itself does not know what the functions of other
 // units do to the state. They tell: all units of a program that is run keep one
-// log (weave/upkeep/MemoryLog.h), so a place that calls other units finds in it what
+// log (weave/ghost/MemoryLog.h), so a place that calls other units finds in it what
 // these have written, and a function that is entered again by way of another
 // unit is seen.
 //

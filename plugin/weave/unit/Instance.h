@@ -8,7 +8,7 @@
 
 namespace transver {
 
-/// The ghosts of one automaton at one place. weave/upkeep/Shadows.h makes them.
+/// The ghosts of one automaton at one place. weave/ghost/Shadows.h makes them.
 struct Instance {
   const Place *P = nullptr;
   Ghosts G;

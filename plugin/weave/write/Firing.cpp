@@ -5,7 +5,7 @@
 #include "automaton/Lexer.h"
 #include "automaton/Print.h"
 #include "weave/unit/SiteText.h"
-#include "weave/upkeep/ElementSets.h"
+#include "weave/ghost/ElementSets.h"
 #include "weave/write/Templates.h"
 #include "llvm/ADT/StringSwitch.h"
 

@@ -1,7 +1,7 @@
 //===- Operands.cpp - A function's own text, for who repeats it -----------===//
 
 #include "weave/write/Operands.h"
-#include "shadow/Facts.h"
+#include "analysis/effects/DefUse.h"
 
 using namespace clang;
 

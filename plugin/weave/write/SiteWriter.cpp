@@ -1,7 +1,7 @@
 //===- SiteWriter.cpp - What is written at a site -------------------------===//
 
 #include "weave/write/SiteWriter.h"
-#include "support/OfWorld.h"
+#include "support/ModelCode.h"
 #include "weave/unit/Instance.h"
 #include "weave/unit/SiteText.h"
 #include "weave/write/Explain.h"

@@ -1,6 +1,6 @@
 //===- Invocation.cpp - What clang will do --------------------------------===//
 
-#include "Invocation.h"
+#include "driver/cc/Invocation.h"
 #include "Compat.h"
 #include "llvm/ADT/StringSwitch.h"
 #include "llvm/Config/llvm-config.h"

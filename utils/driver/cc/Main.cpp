@@ -9,12 +9,12 @@
 //
 //===----------------------------------------------------------------------===//
 
-#include "../Arguments.h"
-#include "../Clang.h"
-#include "../Property.h"
-#include "Invocation.h"
-#include "PlainUnits.h"
-#include "Sharing.h"
+#include "driver/support/Arguments.h"
+#include "driver/support/Clang.h"
+#include "driver/support/Property.h"
+#include "driver/cc/Invocation.h"
+#include "driver/cc/PlainUnits.h"
+#include "driver/cc/Sharing.h"
 #include "llvm/ADT/Twine.h"
 #include "llvm/Support/FileSystem.h"
 #include "llvm/Support/Path.h"

@@ -1,6 +1,6 @@
 //===- PlainUnits.cpp - Units without the property ------------------------===//
 
-#include "PlainUnits.h"
+#include "driver/cc/PlainUnits.h"
 #include "llvm/ADT/STLExtras.h"
 #include "llvm/Object/ObjectFile.h"
 

@@ -1,8 +1,8 @@
 //===- Sharing.cpp - One state for a program and its libraries ------------===//
 
-#include "Sharing.h"
-#include "../Arguments.h"
-#include "../Property.h"
+#include "driver/cc/Sharing.h"
+#include "driver/support/Arguments.h"
+#include "driver/support/Property.h"
 #include "automaton/Monitors.h"
 #include "automaton/Parser.h"
 #include "llvm/ADT/STLExtras.h"

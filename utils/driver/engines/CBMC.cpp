@@ -6,9 +6,9 @@
 //
 //===----------------------------------------------------------------------===//
 
-#include "Complaint.h"
-#include "Skipped.h"
-#include "shared/Beyond.h"
+#include "driver/engines/EngineError.h"
+#include "driver/engines/Skipped.h"
+#include "shared/ModelLimits.h"
 #include "llvm/ADT/STLExtras.h"
 #include "llvm/ADT/SmallString.h"
 #include "llvm/ADT/StringExtras.h"

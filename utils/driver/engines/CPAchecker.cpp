@@ -13,10 +13,10 @@
 //
 //===----------------------------------------------------------------------===//
 
-#include "../Clang.h"
-#include "../Files.h"
-#include "../Texts.h"
-#include "CommandLine.h"
+#include "driver/support/Clang.h"
+#include "driver/support/Files.h"
+#include "driver/support/StringUtils.h"
+#include "driver/engines/CommandLine.h"
 #include "llvm/ADT/StringExtras.h"
 #include "llvm/Support/FileSystem.h"
 #include "llvm/Support/MemoryBuffer.h"

@@ -1,7 +1,7 @@
 //===- CommandLine.cpp - Verifiers that are asked by a command ------------===//
 
-#include "CommandLine.h"
-#include "Complaint.h"
+#include "driver/engines/CommandLine.h"
+#include "driver/engines/EngineError.h"
 #include "llvm/ADT/STLExtras.h"
 #include "llvm/ADT/StringExtras.h"
 #include "llvm/Support/FileSystem.h"

@@ -10,7 +10,7 @@
 #ifndef TRANSVER_DRIVER_COMMANDLINE_H
 #define TRANSVER_DRIVER_COMMANDLINE_H
 
-#include "Engine.h"
+#include "driver/engines/Engine.h"
 
 namespace transver {
 

@@ -6,7 +6,7 @@
 //
 //===----------------------------------------------------------------------===//
 
-#include "CommandLine.h"
+#include "driver/engines/CommandLine.h"
 #include "llvm/ADT/StringExtras.h"
 
 using namespace llvm;

@@ -1,11 +1,11 @@
 //===- Engine.cpp - Verifiers and testers that answer a task --------------===//
 
-#include "Engine.h"
-#include "../Files.h"
-#include "../Limits.h"
-#include "../Sandbox.h"
-#include "Complaint.h"
-#include "Native.h"
+#include "driver/engines/Engine.h"
+#include "driver/support/Files.h"
+#include "driver/support/Limits.h"
+#include "driver/support/Sandbox.h"
+#include "driver/engines/EngineError.h"
+#include "driver/engines/Native.h"
 #include "llvm/ADT/APFloat.h"
 #include "llvm/ADT/STLExtras.h"
 #include "llvm/ADT/SmallString.h"

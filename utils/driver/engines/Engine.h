@@ -15,8 +15,8 @@
 #ifndef TRANSVER_DRIVER_ENGINE_H
 #define TRANSVER_DRIVER_ENGINE_H
 
-#include "../Given.h"
-#include "../Process.h"
+#include "driver/support/ProgramInputs.h"
+#include "driver/support/Process.h"
 #include "shared/Findings.h"
 #include "llvm/ADT/ArrayRef.h"
 #include "llvm/ADT/StringRef.h"

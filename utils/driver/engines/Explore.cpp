@@ -8,10 +8,10 @@
 //
 //===----------------------------------------------------------------------===//
 
-#include "Complaint.h"
-#include "Engine.h"
-#include "Native.h"
-#include "Reached.h"
+#include "driver/engines/EngineError.h"
+#include "driver/engines/Engine.h"
+#include "driver/engines/Native.h"
+#include "driver/engines/Reached.h"
 #include "automaton/Embedded.h"
 #include "shared/Traits.h"
 #include "llvm/ADT/StringExtras.h"

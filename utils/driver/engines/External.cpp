@@ -6,8 +6,8 @@
 //
 //===----------------------------------------------------------------------===//
 
-#include "CommandLine.h"
-#include "Complaint.h"
+#include "driver/engines/CommandLine.h"
+#include "driver/engines/EngineError.h"
 #include "llvm/Support/FileSystem.h"
 
 using namespace llvm;

@@ -10,8 +10,8 @@
 //
 //===----------------------------------------------------------------------===//
 
-#include "FramaC.h"
-#include "../OriginalLines.h"
+#include "driver/engines/FramaC.h"
+#include "driver/support/OriginalLines.h"
 #include "llvm/ADT/STLExtras.h"
 #include "llvm/ADT/Twine.h"
 #include "llvm/Support/MemoryBuffer.h"

@@ -3,7 +3,7 @@
 #ifndef TRANSVER_DRIVER_FRAMAC_H
 #define TRANSVER_DRIVER_FRAMAC_H
 
-#include "Engine.h"
+#include "driver/engines/Engine.h"
 #include "shared/Findings.h"
 
 namespace transver {

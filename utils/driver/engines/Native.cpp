@@ -1,6 +1,6 @@
 //===- Native.cpp - Programs that are run mean what they say --------------===//
 
-#include "Native.h"
+#include "driver/engines/Native.h"
 #include "llvm/ADT/STLExtras.h"
 
 using namespace llvm;

@@ -11,7 +11,7 @@
 #ifndef TRANSVER_DRIVER_ENGINES_NATIVE_H
 #define TRANSVER_DRIVER_ENGINES_NATIVE_H
 
-#include "Engine.h"
+#include "driver/engines/Engine.h"
 #include <string>
 #include <vector>
 

@@ -1,6 +1,6 @@
 //===- Reached.cpp - What a compiled program may call ---------------------===//
 
-#include "Reached.h"
+#include "driver/engines/Reached.h"
 #include "llvm/ADT/DenseMap.h"
 #include "llvm/ADT/DenseSet.h"
 #include "llvm/ADT/SmallVector.h"

@@ -1,13 +1,13 @@
 //===- Shapes.cpp - Proofs for memory of any size -------------------------===//
 //
-// The plugin's own analysis (plugin/shape/Shapes.h). It gets no woven text: it looks at
+// The plugin's own analysis (plugin/analysis/shape/Shapes.h). It gets no woven text: it looks at
 // the program as it is, for all that can go wrong at once, and each automaton says which
 // of that it describes.
 //
 //===----------------------------------------------------------------------===//
 
-#include "../witness/Loops.h"
-#include "Engine.h"
+#include "driver/witness/Loops.h"
+#include "driver/engines/Engine.h"
 #include "llvm/ADT/STLExtras.h"
 #include "llvm/Support/JSON.h"
 #include "llvm/Support/MemoryBuffer.h"

@@ -1,8 +1,8 @@
 //===- Skipped.cpp - What an engine did not look at -----------------------===//
 
-#include "Skipped.h"
-#include "../Inspect.h"
-#include "shared/Beyond.h"
+#include "driver/engines/Skipped.h"
+#include "driver/portfolio/Inspect.h"
+#include "shared/ModelLimits.h"
 #include "llvm/Support/MemoryBuffer.h"
 #include "llvm/Support/Regex.h"
 

@@ -8,7 +8,7 @@
 #ifndef TRANSVER_DRIVER_ENGINES_SKIPPED_H
 #define TRANSVER_DRIVER_ENGINES_SKIPPED_H
 
-#include "Engine.h"
+#include "driver/engines/Engine.h"
 
 namespace transver {
 
@@ -16,7 +16,7 @@ namespace transver {
 /// skipped something.
 Answer unlessSkipped(Answer A, const Engine *E, const Session &S);
 
-/// Whether E (null: the user's command) would take a bound of the world (shared/Beyond.h)
+/// Whether E (null: the user's command) would take a bound of the world (shared/ModelLimits.h)
 /// in the program of T for a function that does nothing. Then it is to get the program with
 /// `bounds=error`, of whose alarms only a run can tell; T is told so.
 bool mustFailAtBounds(const Engine *E, Task &T);

@@ -8,7 +8,7 @@
 #ifndef TRANSVER_DRIVER_WITNESS_FORMATS_H
 #define TRANSVER_DRIVER_WITNESS_FORMATS_H
 
-#include "../Counterexample.h"
+#include "driver/replay/Counterexample.h"
 
 namespace transver {
 

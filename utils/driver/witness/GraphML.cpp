@@ -1,6 +1,6 @@
 //===- GraphML.cpp - Witnesses in the format 1.0 --------------------------===//
 
-#include "Formats.h"
+#include "driver/witness/Formats.h"
 #include "transver/Config.h"
 #include "llvm/ADT/StringExtras.h"
 

@@ -1,7 +1,7 @@
 //===- Loops.cpp - The invariants of a proof, for a witness ---------------===//
 
-#include "Loops.h"
-#include "UserText.h"
+#include "driver/witness/Loops.h"
+#include "driver/witness/UserText.h"
 
 using namespace llvm;
 

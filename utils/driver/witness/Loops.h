@@ -15,7 +15,7 @@
 #ifndef TRANSVER_DRIVER_WITNESS_LOOPS_H
 #define TRANSVER_DRIVER_WITNESS_LOOPS_H
 
-#include "../engines/Engine.h"
+#include "driver/engines/Engine.h"
 #include "shared/Reported.h"
 
 namespace transver {

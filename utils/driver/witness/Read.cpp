@@ -1,9 +1,9 @@
 //===- Read.cpp - What the witnesses of others say ------------------------===//
 
-#include "../Files.h"
-#include "../OriginalLines.h"
-#include "UserText.h"
-#include "Witness.h"
+#include "driver/support/Files.h"
+#include "driver/support/OriginalLines.h"
+#include "driver/witness/UserText.h"
+#include "driver/witness/Witness.h"
 #include "llvm/ADT/STLExtras.h"
 #include "llvm/ADT/SmallString.h"
 #include "llvm/ADT/StringExtras.h"

@@ -6,8 +6,8 @@
 //
 //===----------------------------------------------------------------------===//
 
-#include "Formats.h"
-#include "UserText.h"
+#include "driver/witness/Formats.h"
+#include "driver/witness/UserText.h"
 #include "llvm/ADT/StringExtras.h"
 #include "llvm/Support/Regex.h"
 #include <map>

@@ -1,6 +1,6 @@
 //===- UserText.cpp - Places in what the user has written -----------------===//
 
-#include "UserText.h"
+#include "driver/witness/UserText.h"
 #include "llvm/ADT/StringExtras.h"
 #include "llvm/Support/MemoryBuffer.h"
 #include "llvm/Support/Path.h"

@@ -8,7 +8,7 @@
 #ifndef TRANSVER_DRIVER_WITNESS_USERTEXT_H
 #define TRANSVER_DRIVER_WITNESS_USERTEXT_H
 
-#include "../Replay.h"
+#include "driver/replay/Replay.h"
 #include "llvm/ADT/STLExtras.h"
 #include "llvm/ADT/StringSet.h"
 

@@ -16,7 +16,7 @@
 #ifndef TRANSVER_DRIVER_WITNESS_WITNESS_H
 #define TRANSVER_DRIVER_WITNESS_WITNESS_H
 
-#include "../Verdict.h"
+#include "driver/portfolio/Verdict.h"
 #include "llvm/ADT/ArrayRef.h"
 #include "llvm/ADT/StringRef.h"
 #include "llvm/Support/raw_ostream.h"

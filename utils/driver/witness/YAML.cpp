@@ -1,7 +1,7 @@
 //===- YAML.cpp - Witnesses in the formats 2.0 and 2.1 --------------------===//
 
-#include "Formats.h"
-#include "UserText.h"
+#include "driver/witness/Formats.h"
+#include "driver/witness/UserText.h"
 #include "transver/Config.h"
 #include "llvm/ADT/StringExtras.h"
 #include "llvm/Support/JSON.h"

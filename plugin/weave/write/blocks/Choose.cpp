@@ -1,6 +1,6 @@
 //===- Choose.cpp - NONDET and BELOW --------------------------------------===//
 
-#include "weave/upkeep/Shadows.h"
+#include "weave/ghost/Shadows.h"
 #include "weave/write/Firing.h"
 
 using namespace clang;

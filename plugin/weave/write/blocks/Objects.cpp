@@ -6,7 +6,7 @@
 //
 //===----------------------------------------------------------------------===//
 
-#include "weave/upkeep/AssignedFlags.h"
+#include "weave/ghost/AssignedFlags.h"
 #include "weave/write/Templates.h"
 
 using namespace clang;

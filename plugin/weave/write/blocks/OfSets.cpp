@@ -1,6 +1,6 @@
 //===- OfSets.cpp - ADD, REMOVE, KEEP, HAS, WITHIN and LOST ---------------===//
 
-#include "weave/upkeep/Blocks.h"
+#include "weave/ghost/Blocks.h"
 #include "weave/write/Explain.h"
 
 using namespace clang;

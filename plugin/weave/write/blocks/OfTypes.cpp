@@ -1,6 +1,6 @@
 //===- OfTypes.cpp - MAX, MIN, WIDTH, LENGTH and MEMBER -------------------===//
 
-#include "weave/decide/Decide.h"
+#include "weave/discharge/Decide.h"
 #include "weave/write/Firing.h"
 
 using namespace clang;

@@ -1,0 +1,540 @@
+//===- LoopModSet.cpp - What a loop may change, for the whole program -----===//
+
+#include "analysis/effects/LoopModSet.h"
+#include "Compat.h"
+#include "support/Children.h"
+#include "clang/AST/ExprCXX.h"
+#include "llvm/ADT/SmallPtrSet.h"
+
+using namespace clang;
+
+namespace transver {
+namespace {
+
+/// How many members a structure may have that is given any value.
+constexpr unsigned MostMembers = 24;
+
+bool countLeaves(QualType T, const ASTContext &Context, unsigned &Left) {
+  if (T.isVolatileQualified() || T->isAtomicType())
+    return false;
+  T = Context.getCanonicalType(T);
+  if (T->isScalarType() && !T->isAnyComplexType())
+    return Left-- != 0;
+  const auto *Record = T->getAs<RecordType>();
+  if (!Record || Record->isUnionType() || !Record->getDecl()->getDefinition())
+    return false;
+  for (const FieldDecl *F : Record->getDecl()->getDefinition()->fields())
+    if (!(F->isBitField() && !F->getDeclName()) &&
+        (F->getType().isConstQualified() ||
+         !countLeaves(F->getType(), Context, Left)))
+      return false;
+  return true;
+}
+
+bool writesArguments(External What) {
+  return What == External::Fills || What == External::CopiesText ||
+         What == External::Stateful;
+}
+
+} // namespace
+
+bool canBeAny(QualType T, const ASTContext &Context) {
+  unsigned Left = MostMembers;
+  return countLeaves(T, Context, Left);
+}
+
+bool Region::isLabel() const { return isa_and_nonnull<LabelStmt>(Head); }
+
+bool Region::sees(const VarDecl *V) const {
+  const NamedDecl *Here = Scope.lookup(V->getIdentifier());
+  return Here && Here->getCanonicalDecl() == V->getCanonicalDecl();
+}
+
+const VarDecl *Changes::named(const Expr *E) {
+  for (;;) {
+    E = E->IgnoreParens();
+    if (const auto *Ref = dyn_cast<DeclRefExpr>(E))
+      return dyn_cast<VarDecl>(Ref->getDecl());
+    if (const auto *M = dyn_cast<MemberExpr>(E); M && !M->isArrow()) {
+      E = M->getBase();
+    } else if (const auto *S = dyn_cast<ArraySubscriptExpr>(E)) {
+      const auto *Decay = dyn_cast<CastExpr>(S->getBase()->IgnoreParens());
+      if (!Decay || Decay->getCastKind() != CK_ArrayToPointerDecay)
+        return nullptr;
+      E = Decay->getSubExpr();
+    } else if (const auto *U = dyn_cast<UnaryOperator>(E);
+               U && (U->getOpcode() == UO_Extension ||
+                     U->getOpcode() == UO_Real || U->getOpcode() == UO_Imag)) {
+      E = U->getSubExpr();
+    } else {
+      return nullptr;
+    }
+  }
+}
+
+const VarDecl *Changes::pointerOfCell(const Expr *E) {
+  for (;;) {
+    E = E->IgnoreParens();
+    const Expr *Pointer = nullptr;
+    if (const auto *M = dyn_cast<MemberExpr>(E)) {
+      if (!M->isArrow()) {
+        E = M->getBase();
+        continue;
+      }
+      Pointer = M->getBase();
+    } else if (const auto *U = dyn_cast<UnaryOperator>(E);
+               U && U->getOpcode() == UO_Deref) {
+      Pointer = U->getSubExpr();
+    }
+    if (!Pointer)
+      return nullptr;
+    const auto *Load = dyn_cast<ImplicitCastExpr>(Pointer->IgnoreParens());
+    if (!Load || Load->getCastKind() != CK_LValueToRValue)
+      return nullptr;
+    const auto *Ref = dyn_cast<DeclRefExpr>(Load->getSubExpr()->IgnoreParens());
+    return Ref ? dyn_cast<VarDecl>(Ref->getDecl()) : nullptr;
+  }
+}
+
+ProgramWrites::ProgramWrites(UnitCFAs &Unit) : Calls(Unit.calls()) {
+  const unsigned Count = Unit.Functions.size();
+  for (unsigned I = 0; I < Count; ++I) {
+    Summaries.emplace_back();
+    summarise(Unit.Functions[I].Decl->getBody(), Summaries[I]);
+    if (Unit.Functions[I].Decl->isMain())
+      Main = I;
+  }
+  Recursive.resize(Count);
+  for (unsigned I = 0; I < Count; ++I) {
+    llvm::BitVector Seen(Count);
+    Seen.set(I);
+    std::vector<unsigned> Work = {I};
+    while (!Work.empty()) {
+      unsigned At = Work.back();
+      Work.pop_back();
+      for (unsigned Callee : Summaries[At].Callees) {
+        if (Callee == I)
+          Recursive.set(I);
+        if (!Seen.test(Callee)) {
+          Seen.set(Callee);
+          Work.push_back(Callee);
+        }
+      }
+    }
+    Reaches.push_back(std::move(Seen));
+  }
+}
+
+void ProgramWrites::summarise(const Stmt *S, Summary &Into) const {
+  if (!S || isa<UnaryExprOrTypeTraitExpr>(S))
+    return;
+  if (const Expr *Target = targetOf(S))
+    Into.Writes.push_back({Target, nullptr});
+  if (const auto *D = dyn_cast<DeclStmt>(S))
+    for (const Decl *Each : D->decls())
+      if (const auto *V = dyn_cast<VarDecl>(Each);
+          V && V->hasLocalStorage() && V->getInit())
+        Into.Initialised.push_back(V);
+  if (const auto *Call = dyn_cast<CallExpr>(S)) {
+    bool Outside = false;
+    const FunctionDecl *F = Call->getDirectCallee();
+    for (unsigned I : Calls.targets(Call, Outside))
+      if (!llvm::is_contained(Into.Callees, I))
+        Into.Callees.push_back(I);
+    if (Outside && (F || !Calls.takenExternals().empty()))
+      Into.Writes.push_back({nullptr, Call});
+  }
+  forEachChild(S, [&](const Stmt *Child) {
+    summarise(Child, Into);
+    return true;
+  });
+}
+
+ProgramWrites::Summary ProgramWrites::summaryOf(const Region &R) const {
+  if (!R.Head || R.isLabel())
+    return Summaries[R.Function];
+  Summary Own;
+  summarise(R.Head, Own);
+  return Own;
+}
+
+llvm::BitVector ProgramWrites::calledBy(const Summary &Own) const {
+  llvm::BitVector Called(Summaries.size());
+  for (unsigned Callee : Own.Callees)
+    Called |= Reaches[Callee];
+  return Called;
+}
+
+const CallExpr *Changes::releaseIn(const Region &R) {
+  const Summary Own = Code.summaryOf(R);
+  const auto In = [](const Summary &S) -> const CallExpr * {
+    for (const Write &W : S.Writes) {
+      if (!W.Call)
+        continue;
+      const FunctionDecl *F = W.Call->getDirectCallee();
+      if (!F || effectOutside(*F) == External::Frees ||
+          effectOutside(*F) == External::Resizes)
+        return W.Call;
+    }
+    return nullptr;
+  };
+  if (const CallExpr *Call = In(Own))
+    return Call;
+  const llvm::BitVector Called = Code.calledBy(Own);
+  for (unsigned I : Called.set_bits())
+    if (const CallExpr *Call = In(Code.Summaries[I]))
+      return Call;
+  return nullptr;
+}
+
+bool Changes::leavesMemory() {
+  const auto WritesOutside = [](const Write &W) {
+    if (!W.Call)
+      return false;
+    const FunctionDecl *F = W.Call->getDirectCallee();
+    if (!F || !F->getIdentifier())
+      return true;
+    const StringRef Name = F->getName();
+    if (compat::startsWith(Name, "__transver_") ||
+        compat::startsWith(Name, "__VERIFIER_") || Name == "reach_error")
+      return false;
+    const bool Writes =
+        llvm::any_of(W.Call->arguments(), [](const Expr *Argument) {
+          return Argument->getType()->isPointerType() &&
+                 !Argument->getType()->getPointeeType().isConstQualified();
+        });
+    switch (effectOutside(*F)) {
+    case External::Fills:
+    case External::CopiesText:
+      return Writes;
+    case External::Stateful:
+      // It may write what it was given before.
+      return Writes || !has(*F, Trait::Forgets);
+    default:
+      return false;
+    }
+  };
+  for (unsigned I = 0; I < Code.Summaries.size(); ++I)
+    if (isReached(I) && llvm::any_of(Code.Summaries[I].Writes, WritesOutside))
+      return false;
+  const auto Writes = [&](const Write &W) {
+    if (W.Call) {
+      const FunctionDecl *F = W.Call->getDirectCallee();
+      return F && F->getIdentifier() && F->getName() == AnyMemory;
+    }
+    const VarDecl *V = named(W.LValue);
+    return !V || isAny(V);
+  };
+  for (const Region &R : Regions) {
+    const Summary Own = Code.summaryOf(R);
+    const llvm::BitVector Called = Code.calledBy(Own);
+    if (llvm::any_of(Own.Writes, Writes))
+      return false;
+    for (unsigned I : Called.set_bits())
+      if (llvm::any_of(Code.Summaries[I].Writes, Writes))
+        return false;
+  }
+  return true;
+}
+
+static unsigned functionOf(const VarDecl *V, const UnitCFAs &Unit) {
+  const auto *F =
+      dyn_cast_or_null<FunctionDecl>(V->getParentFunctionOrMethod());
+  const FunctionDecl *Definition = F ? F->getDefinition() : nullptr;
+  return Definition ? Unit.indexOf(*Definition) : ~0u;
+}
+
+void Changes::drop(PointsTo::Object O) {
+  std::vector<PointsTo::Object> Work = {O};
+  while (!Work.empty()) {
+    PointsTo::Object At = Work.back();
+    Work.pop_back();
+    if (Any.test(At))
+      continue;
+    Any.set(At);
+    Settled = false;
+    for (PointsTo::Object Held : Pointers.held(At))
+      Work.push_back(Held);
+  }
+}
+
+void Changes::dropAll(const PointsTo::Objects &Set) {
+  for (PointsTo::Object O : Set)
+    drop(O);
+}
+
+/// Whether V is declared within R: then it is another one in each round.
+static bool isInside(const Region &R, const VarDecl *V) {
+  if (!R.Head)
+    return false;
+  // What is not in scope at a label is dead there, if it is not hidden.
+  if (R.isLabel())
+    return !R.Scope.count(V->getIdentifier());
+  std::function<bool(const Stmt *)> Declares = [&](const Stmt *S) {
+    if (!S)
+      return false;
+    if (const auto *D = dyn_cast<DeclStmt>(S))
+      if (llvm::is_contained(D->decls(), V))
+        return true;
+    return !forEachChild(S,
+                         [&](const Stmt *Child) { return !Declares(Child); });
+  };
+  if (const auto *For = dyn_cast<ForStmt>(R.Head))
+    return Declares(For->getBody());
+  return Declares(R.Head);
+}
+
+/// The pointer of an element `p[i]`, `p[i][j]` that is a number, if it is a variable.
+static const VarDecl *pointerOfElement(const Expr *E) {
+  if (!E->getType()->isArithmeticType())
+    return nullptr;
+  while (const auto *S = dyn_cast<ArraySubscriptExpr>(E->IgnoreParens())) {
+    E = S->getBase()->IgnoreParenImpCasts();
+    if (E->getType()->isPointerType())
+      return isa<DeclRefExpr>(E) ? Changes::named(E) : nullptr;
+  }
+  return nullptr;
+}
+
+/// Any value for one member of a union is not any value for the others.
+static bool liesInUnion(const Expr *E) {
+  const auto *M = dyn_cast<MemberExpr>(E->IgnoreParens());
+  return M &&
+         (cast<RecordDecl>(M->getMemberDecl()->getDeclContext())->isUnion() ||
+          liesInUnion(M->getBase()));
+}
+
+/// What has no name at the head may have the pointer that the region writes it with.
+void Changes::changeByPointer(Region &R, PointsTo::Object O, bool IsOwn,
+                              const Write &W) {
+  if (!IsOwn || !W.LValue || R.isRecursion() || liesInUnion(W.LValue))
+    return drop(O);
+  const VarDecl *Cell = pointerOfCell(W.LValue),
+                *P = Cell || !FollowsArrays ? Cell : pointerOfElement(W.LValue);
+  const auto IsChanged = [&](const VarDecl *V) {
+    return V->getCanonicalDecl() == P->getCanonicalDecl();
+  };
+  if (!P || !R.sees(P) || isAny(P) || llvm::any_of(R.Variables, IsChanged) ||
+      !canBeAny(W.LValue->getType(), Unit.Context))
+    return drop(O);
+  if (!Cell)
+    R.Arrays.insert(P);
+  else if (!llvm::is_contained(R.Cells, W.LValue))
+    R.Cells.push_back(W.LValue);
+  dropAll(Pointers.held(O));
+}
+
+void Changes::change(Region &R, PointsTo::Object O, bool IsOwn, const Write &W,
+                     bool IsDirect) {
+  if (Any.test(O))
+    return;
+  const VarDecl *V = Pointers.variable(O);
+  if (!V) // a block or a literal
+    return changeByPointer(R, O, IsOwn, W);
+  if (V->hasLocalStorage()) {
+    unsigned Of = functionOf(V, Unit);
+    if (IsDirect) {
+      // A call has its own, and so has a round.
+      if (!IsOwn || Of != R.Function || isInside(R, V) ||
+          (R.isRecursion() && !isa<ParmVarDecl>(V)))
+        return;
+    } else {
+      if (Of == ~0u)
+        return drop(O);
+      // Is it of an activation that goes on while the region runs?
+      if (Of != R.Function) {
+        if (!Code.Reaches[Of].test(R.Function))
+          return;
+        return IsOwn ? Unnamed.push_back({O, W}) : drop(O);
+      }
+      if (Code.Recursive.test(Of))
+        return drop(O);
+      if (isInside(R, V))
+        return;
+    }
+  }
+  const QualType Element = Unit.Context.getBaseElementType(V->getType());
+  const bool IsArray = FollowsArrays && V->getType()->isArrayType() &&
+                       Element->isArithmeticType();
+  if (!R.sees(V) || !canBeAny(IsArray ? Element : V->getType(), Unit.Context))
+    return drop(O);
+  (IsArray ? R.Arrays : R.Variables).insert(V);
+  dropAll(Pointers.held(O));
+}
+
+void Changes::plan(Region &R) {
+  R.Variables.clear();
+  R.Cells.clear();
+  R.Arrays.clear();
+  Summary Own;
+  if (R.Head) {
+    if (R.isLabel()) {
+      Own = Code.Summaries[R.Function];
+      // Control may pass their declarations again.
+      for (const VarDecl *V : Own.Initialised)
+        change(R, Pointers.objectOf(V), true, {}, true);
+    } else if (const auto *For = dyn_cast<ForStmt>(R.Head)) {
+      Code.summarise(For->getCond(), Own);
+      Code.summarise(For->getInc(), Own);
+      Code.summarise(For->getBody(), Own);
+    } else {
+      Code.summarise(R.Head, Own);
+    }
+  } else {
+    Own = Code.Summaries[R.Function];
+    for (const ParmVarDecl *P : Unit.Functions[R.Function].Decl->parameters()) {
+      PointsTo::Object O = Pointers.objectOf(P);
+      if (Any.test(O))
+        continue;
+      if (!P->getIdentifier() || !canBeAny(P->getType(), Unit.Context)) {
+        drop(O);
+        continue;
+      }
+      R.Variables.insert(P);
+      dropAll(Pointers.held(O));
+    }
+    dropAll(Pointers.returned(Unit.Functions[R.Function].Decl));
+  }
+  const llvm::BitVector Called = Code.calledBy(Own);
+  auto Apply = [&](const Write &W, bool IsOwn, bool Cells) {
+    if (W.Call) {
+      // What a function without a body writes can be named as a variable only.
+      const FunctionDecl *F = W.Call->getDirectCallee();
+      if (Cells || !writesArguments(F ? effectOutside(*F) : External::Stateful))
+        return;
+      const bool Remembers = !F || !has(*F, Trait::Forgets);
+      for (const Expr *Argument : W.Call->arguments())
+        for (PointsTo::Object O : Pointers.targets(Argument))
+          change(R, O, IsOwn, W, false);
+      if (Remembers && (!F || effectOutside(*F) == External::Stateful))
+        for (PointsTo::Object O : Pointers.held(PointsTo::Unknown))
+          change(R, O, IsOwn, W, false);
+      return;
+    }
+    const VarDecl *V = named(W.LValue);
+    if (V) {
+      if (!Cells)
+        change(R, Pointers.objectOf(V), IsOwn, W, true);
+      return;
+    }
+    for (PointsTo::Object O : Pointers.places(W.LValue))
+      if (Cells == !Pointers.variable(O))
+        change(R, O, IsOwn, W, false);
+  };
+  // Cells need to know which pointers change.
+  for (bool Cells : {false, true}) {
+    for (const Write &W : Own.Writes)
+      Apply(W, true, Cells);
+    for (unsigned I : Called.set_bits())
+      for (const Write &W : Code.Summaries[I].Writes)
+        Apply(W, false, Cells);
+  }
+  for (const auto &[O, W] : std::exchange(Unnamed, {}))
+    if (!Any.test(O))
+      changeByPointer(R, O, /*IsOwn=*/true, W);
+}
+
+const Expr *Changes::givenAway(const Expr *Argument) {
+  const auto *U = dyn_cast<UnaryOperator>(Argument->IgnoreParenCasts());
+  if (!U || U->getOpcode() != UO_AddrOf)
+    return nullptr;
+  const Expr *LValue = U->getSubExpr()->IgnoreParens();
+  const auto *Ref = dyn_cast<DeclRefExpr>(LValue);
+  return Ref && isa<VarDecl>(Ref->getDecl()) ? LValue : nullptr;
+}
+
+/// What a function without a body writes gets any value there, if the call
+/// names it; else it is not followed.
+void Changes::dropWritten(const CallExpr &Call) {
+  const FunctionDecl *F = Call.getDirectCallee();
+  const External What = F ? effectOutside(*F) : External::Stateful;
+  // Its result is any value.
+  if (What != External::Allocates || !keepsCall(*F))
+    dropAll(Pointers.targets(&Call));
+  if (!writesArguments(What))
+    return;
+  for (const Expr *Argument : Call.arguments()) {
+    const Expr *LValue = givenAway(Argument);
+    if (!LValue || !canBeAny(LValue->getType(), Unit.Context))
+      dropAll(Pointers.targets(Argument));
+    else
+      for (PointsTo::Object O : Pointers.targets(Argument))
+        dropAll(Pointers.held(O));
+  }
+}
+
+bool Changes::keepsCall(const FunctionDecl &F) {
+  StringRef Name = F.getName();
+  Name.consume_front("__builtin_");
+  return Name == "malloc" || Name == "calloc" || Name == "alloca";
+}
+
+bool Changes::isAny(const Expr *E) {
+  if (E->getType().isVolatileQualified())
+    return true;
+  if (const VarDecl *V = named(E))
+    return isAny(V);
+  const PointsTo::Objects &Where = Pointers.places(E);
+  return Where.empty() || Where.intersects(Any);
+}
+
+bool Changes::leadsToAny(const VarDecl *V) {
+  PointsTo::Objects Reached = Pointers.held(Pointers.objectOf(V));
+  for (bool Grows = true; std::exchange(Grows, false);)
+    for (PointsTo::Object O : PointsTo::Objects(Reached))
+      Grows |= (Reached |= Pointers.held(O));
+  return Reached.intersects(Any);
+}
+
+Changes::Changes(UnitCFAs &Unit, PointsTo &Pointers, bool FollowsArrays,
+                 ArrayRef<SourceLocation> Unwound)
+    : Unit(Unit), Pointers(Pointers), Code(Unit), FollowsArrays(FollowsArrays) {
+  Regions = regionsOf(Unit, Code, Unwound, LeftAlone);
+
+  std::vector<const Expr *> Accesses; // through pointers
+  std::function<void(const Stmt *)> FindAccesses = [&](const Stmt *S) {
+    if (!S || isa<UnaryExprOrTypeTraitExpr>(S))
+      return;
+    if (const auto *E = dyn_cast<Expr>(S);
+        E && E->isLValue() &&
+        (isa<UnaryOperator>(E) || isa<MemberExpr>(E) ||
+         isa<ArraySubscriptExpr>(E)) &&
+        !named(E))
+      Accesses.push_back(E);
+    forEachChild(S, [&](const Stmt *Child) {
+      FindAccesses(Child);
+      return true;
+    });
+  };
+  for (unsigned I = 0; I < Unit.Functions.size(); ++I)
+    if (isReached(I))
+      FindAccesses(Unit.Functions[I].Decl->getBody());
+
+  drop(PointsTo::Unknown);
+  for (const VarDecl *V : Pointers.variables())
+    if (V && ((!FollowsArrays && V->getType()->isVariablyModifiedType() &&
+               V->getType()->isArrayType()) ||
+              // Another unit writes it.
+              (V->hasExternalStorage() && !V->getDefinition())))
+      drop(Pointers.objectOf(V));
+  for (unsigned I = 0; I < Unit.Functions.size(); ++I)
+    if (isReached(I))
+      for (const Write &W : Code.Summaries[I].Writes) {
+        if (W.Call)
+          dropWritten(*W.Call);
+        else if (W.LValue->getType().isVolatileQualified())
+          // That write is not followed, whatever type the object is read with.
+          named(W.LValue) ? drop(Pointers.objectOf(named(W.LValue)))
+                          : dropAll(Pointers.places(W.LValue));
+      }
+  do {
+    Settled = true;
+    for (Region &R : Regions)
+      plan(R);
+    for (const Expr *E : Accesses)
+      if (Pointers.places(E).intersects(Any))
+        dropAll(Pointers.places(E));
+  } while (!Settled);
+}
+
+} // namespace transver

@@ -1,0 +1,499 @@
+//===- PointsTo.cpp - What a pointer can point to -------------------------===//
+
+#include "analysis/effects/PointsTo.h"
+#include "Compat.h"
+#include "support/Children.h"
+#include "clang/AST/ExprCXX.h"
+
+using namespace clang;
+
+namespace transver {
+
+External effectOutside(const FunctionDecl &F) {
+  if (!F.getIdentifier())
+    return External::Stateful;
+  StringRef Name = F.getName();
+  Name.consume_front("__builtin_");
+  return Name == "alloca" || Name == "alloca_with_align" ? External::Allocates
+                                                         : externalOf(F);
+}
+
+//===----------------------------------------------------------------------===//
+// Inclusions
+//===----------------------------------------------------------------------===//
+
+Inclusions::Inclusions() {
+  newNode(); // Nothing
+  newObject(nullptr);
+  Node Given = ContentOf[Unknown];
+  Sets[Given].set(Unknown);
+  // Whoever has an address from outside finds there what was given away, and
+  // leaves what it likes.
+  StoresOf[Given].push_back(Given);
+  LoadsInto[Given].push_back(Given);
+}
+
+Inclusions::Node Inclusions::newNode() {
+  Sets.emplace_back();
+  Into.emplace_back();
+  LoadsInto.emplace_back();
+  StoresOf.emplace_back();
+  IsAddressOf.push_back(0);
+  return Sets.size() - 1;
+}
+
+Inclusions::Object Inclusions::newObject(const VarDecl *V) {
+  Object O = Variables.size();
+  Variables.push_back(V);
+  AddressOf.push_back(newNode());
+  ContentOf.push_back(newNode());
+  Sets[AddressOf[O]].set(O);
+  IsAddressOf[AddressOf[O]] = O + 1;
+  return O;
+}
+
+Inclusions::Object Inclusions::objectOf(const VarDecl *V) {
+  V = V->getCanonicalDecl();
+  auto [Found, New] = Known.try_emplace(V, 0);
+  if (New) {
+    Object O = newObject(V);
+    Known[V] = O;
+    // What another unit defines may hold anything.
+    if (V->hasExternalStorage() && !V->getDefinition())
+      include(ContentOf[Unknown], ContentOf[O]);
+    return O;
+  }
+  return Found->second;
+}
+
+Inclusions::Object Inclusions::objectOf(const Stmt *Site) {
+  auto [Found, New] = Known.try_emplace(Site, 0);
+  if (!New)
+    return Found->second;
+  Object O = newObject(nullptr);
+  return Known[Site] = O;
+}
+
+void Inclusions::include(Node From, Node To) {
+  if (From != Nothing && To != Nothing && From != To)
+    Into[From].push_back(To);
+}
+
+Inclusions::Node Inclusions::join(Node A, Node B) {
+  if (A == Nothing || A == B)
+    return B;
+  if (B == Nothing)
+    return A;
+  Node N = newNode();
+  include(A, N);
+  include(B, N);
+  return N;
+}
+
+Inclusions::Node Inclusions::load(Node Address) {
+  if (Address == Nothing)
+    return Nothing;
+  if (Object O = IsAddressOf[Address])
+    return ContentOf[O - 1];
+  if (!LoadsInto[Address].empty())
+    return LoadsInto[Address].front();
+  Node N = newNode();
+  LoadsInto[Address].push_back(N);
+  return N;
+}
+
+void Inclusions::store(Node Address, Node Value) {
+  if (Address == Nothing || Value == Nothing)
+    return;
+  if (Object O = IsAddressOf[Address])
+    include(Value, ContentOf[O - 1]);
+  else
+    StoresOf[Address].push_back(Value);
+}
+
+bool Inclusions::solve() {
+  std::vector<Objects> Done(Sets.size()); // what has gone on already
+  std::deque<Node> Work;
+  llvm::BitVector Waits(Sets.size());
+  Same.resize(Sets.size());
+  for (Node N = 0; N < Sets.size(); ++N)
+    Same[N] = N;
+  const Node Given = ContentOf[Unknown];
+  auto Await = [&](Node N) {
+    if (!Waits.test(N) && N != Given)
+      Work.push_back(N);
+    Waits.set(N);
+  };
+  for (Node N = 0; N < Sets.size(); ++N)
+    if (!Sets[N].empty())
+      Await(N);
+  auto Flow = [&](const Objects &What, Node To) {
+    To = sameAs(To);
+    if ((Sets[To] |= What))
+      Await(To);
+  };
+  // What was given away holds all that was, and is held by it: one set for all.
+  auto GiveAway = [&](Object O) {
+    const Node N = sameAs(ContentOf[O]);
+    if (N == Given)
+      return;
+    Same[N] = Given;
+    Sets[Given] |= Sets[N];
+    Done[Given] &= Done[N];
+    for (auto *List : {&Into, &LoadsInto, &StoresOf}) {
+      (*List)[Given].append((*List)[N].begin(), (*List)[N].end());
+      (*List)[N].clear();
+    }
+    Sets[N].clear();
+    Done[N].clear();
+    Await(Given);
+  };
+  // Steps are bounded: a program on which this takes long is refused.
+  for (uint64_t Steps = 0; !Work.empty() || Waits.test(Given); ++Steps) {
+    if (Steps > 20000000)
+      return false;
+    // What goes everywhere waits for all that comes into it.
+    const Node N = Work.empty() ? Given : Work.front();
+    if (!Work.empty())
+      Work.pop_front();
+    Waits.reset(N);
+    if (sameAs(N) != N)
+      continue;
+    Objects New = Sets[N];
+    New.intersectWithComplement(Done[N]);
+    if (New.empty())
+      continue;
+    Done[N] |= New;
+    if (N == Given)
+      for (Object O : New)
+        GiveAway(O);
+    if (!LoadsInto[N].empty() || !StoresOf[N].empty())
+      for (Object O : New) {
+        const Node Content = sameAs(ContentOf[O]);
+        for (Node To : LoadsInto[N])
+          if (sameAs(To) != Content) {
+            Into[Content].push_back(To);
+            Flow(Sets[Content], To);
+          }
+        for (Node From : StoresOf[N])
+          if (sameAs(From) != Content) {
+            Into[sameAs(From)].push_back(Content);
+            Flow(Sets[sameAs(From)], Content);
+          }
+      }
+    for (size_t I = 0; I < Into[N].size(); ++I)
+      if (sameAs(Into[N][I]) != N)
+        Flow(New, Into[N][I]);
+  }
+  return true;
+}
+
+//===----------------------------------------------------------------------===//
+// The program
+//===----------------------------------------------------------------------===//
+
+static constexpr Inclusions::Node NoObjects = Inclusions::Nothing;
+
+void PointsTo::problem(const char *What, SourceLocation At) {
+  if (!Problem.empty())
+    return;
+  Problem = What;
+  ProblemAt = At;
+}
+
+PointsTo::Node PointsTo::value(const Expr *E) {
+  if (!E)
+    return NoObjects;
+  auto Found = Values.find(E);
+  if (Found != Values.end())
+    return Found->second;
+  Node N = computeValue(E);
+  Values[E] = N;
+  return N;
+}
+
+PointsTo::Node PointsTo::computeValue(const Expr *E) {
+  if (E->isLValue())
+    return Sets.load(place(E));
+  if (const auto *P = dyn_cast<ParenExpr>(E))
+    return value(P->getSubExpr());
+  if (const auto *Cast = dyn_cast<CastExpr>(E)) {
+    const Expr *Sub = Cast->getSubExpr();
+    switch (Cast->getCastKind()) {
+    case CK_ArrayToPointerDecay:
+      return place(Sub);
+    case CK_FunctionToPointerDecay:
+    case CK_BuiltinFnToFnPtr:
+      return NoObjects; // who is called is asked elsewhere
+    default:
+      return value(Sub);
+    }
+  }
+  if (const auto *B = dyn_cast<BinaryOperator>(E)) {
+    if (B->isAssignmentOp()) {
+      Node Right = value(B->getRHS()), At = place(B->getLHS());
+      if (B->isCompoundAssignmentOp())
+        Right = Sets.join(Right, Sets.load(At));
+      Sets.store(At, Right);
+      return Right;
+    }
+    Node Left = value(B->getLHS()), Right = value(B->getRHS());
+    return B->getOpcode() == BO_Comma                ? Right
+           : B->isComparisonOp() || B->isLogicalOp() ? NoObjects
+                                                     : Sets.join(Left, Right);
+  }
+  if (const auto *U = dyn_cast<UnaryOperator>(E)) {
+    if (U->getOpcode() == UO_AddrOf)
+      return place(U->getSubExpr());
+    Node Sub = value(U->getSubExpr());
+    return U->getOpcode() == UO_LNot ? NoObjects : Sub;
+  }
+  if (const auto *C = dyn_cast<ConditionalOperator>(E)) {
+    value(C->getCond());
+    return Sets.join(value(C->getTrueExpr()), value(C->getFalseExpr()));
+  }
+  if (const auto *C = dyn_cast<BinaryConditionalOperator>(E))
+    return Sets.join(value(C->getCommon()), value(C->getFalseExpr()));
+  if (const auto *O = dyn_cast<OpaqueValueExpr>(E))
+    return value(O->getSourceExpr());
+  if (const auto *Call = dyn_cast<CallExpr>(E))
+    return call(Call);
+  if (const auto *M =
+          dyn_cast<MemberExpr>(E)) // of a structure that was returned
+    return value(M->getBase());
+  if (const auto *G = dyn_cast<GenericSelectionExpr>(E))
+    return value(G->getResultExpr());
+  if (const auto *C = dyn_cast<ChooseExpr>(E))
+    return value(C->getChosenSubExpr());
+  if (const auto *F = dyn_cast<FullExpr>(E))
+    return value(F->getSubExpr());
+  if (const auto *S = dyn_cast<StmtExpr>(E)) {
+    walk(S->getSubStmt());
+    const auto *Last = S->getSubStmt()->body_empty()
+                           ? nullptr
+                           : dyn_cast<Expr>(S->getSubStmt()->body_back());
+    return value(Last);
+  }
+  // (What is made for a transparent union is no object.)
+  if (const auto *L = dyn_cast<CompoundLiteralExpr>(E))
+    return value(L->getInitializer());
+  if (isa<VAArgExpr>(E)) {
+    value(cast<VAArgExpr>(E)->getSubExpr());
+    return Sets.join(Variadic, Sets.ContentOf[Unknown]);
+  }
+  if (const auto *List = dyn_cast<InitListExpr>(E)) {
+    if (const InitListExpr *Semantic = List->getSemanticForm())
+      List = Semantic;
+    Node All = NoObjects;
+    for (const Expr *Init : List->inits())
+      All = Sets.join(All, value(Init));
+    return All;
+  }
+  if (isa<UnaryExprOrTypeTraitExpr>(E) || isa<IntegerLiteral>(E) ||
+      isa<CharacterLiteral>(E) || isa<FloatingLiteral>(E) ||
+      isa<ImaginaryLiteral>(E) || isa<OffsetOfExpr>(E) ||
+      isa<ImplicitValueInitExpr>(E) || isa<GNUNullExpr>(E) ||
+      isa<NoInitExpr>(E) || isa<DeclRefExpr>(E) || isa<TypeTraitExpr>(E) ||
+      isa<StringLiteral>(E)) // whose characters an array begins with
+    return NoObjects;
+  problem("an expression of a rare kind", E->getExprLoc());
+  return NoObjects;
+}
+
+PointsTo::Node PointsTo::place(const Expr *E) {
+  auto Found = Places.find(E);
+  if (Found != Places.end())
+    return Found->second;
+  Node N = computePlace(E);
+  Places[E] = N;
+  return N;
+}
+
+PointsTo::Node PointsTo::computePlace(const Expr *E) {
+  E = E->IgnoreParens();
+  if (const auto *Ref = dyn_cast<DeclRefExpr>(E)) {
+    const auto *V = dyn_cast<VarDecl>(Ref->getDecl());
+    return V ? Sets.AddressOf[objectOf(V)] : NoObjects;
+  }
+  if (const auto *U = dyn_cast<UnaryOperator>(E)) {
+    if (U->getOpcode() == UO_Deref)
+      return value(U->getSubExpr());
+    if (U->getOpcode() == UO_Extension || U->getOpcode() == UO_Real ||
+        U->getOpcode() == UO_Imag)
+      return place(U->getSubExpr());
+  }
+  if (const auto *S = dyn_cast<ArraySubscriptExpr>(E))
+    return Sets.join(value(S->getLHS()), value(S->getRHS()));
+  if (const auto *M = dyn_cast<MemberExpr>(E)) {
+    if (M->isArrow())
+      return value(M->getBase());
+    if (M->getBase()->isLValue())
+      return place(M->getBase());
+    // A member of a value is an array whose address is taken for a moment.
+    Object O = Sets.objectOf(M);
+    Sets.include(value(M->getBase()), Sets.ContentOf[O]);
+    return Sets.AddressOf[O];
+  }
+  if (isa<StringLiteral>(E) || isa<PredefinedExpr>(E))
+    return Sets.AddressOf[Sets.objectOf(E)];
+  if (const auto *L = dyn_cast<CompoundLiteralExpr>(E)) {
+    Object O = Sets.objectOf(E);
+    Sets.include(value(L->getInitializer()), Sets.ContentOf[O]);
+    return Sets.AddressOf[O];
+  }
+  if (const auto *Cast = dyn_cast<CastExpr>(E))
+    return place(Cast->getSubExpr());
+  if (const auto *G = dyn_cast<GenericSelectionExpr>(E))
+    return place(G->getResultExpr());
+  if (const auto *C = dyn_cast<ChooseExpr>(E))
+    return place(C->getChosenSubExpr());
+  if (!E->isLValue()) { // a value, of which an array member is taken
+    Object O = Sets.objectOf(E);
+    Sets.include(value(E), Sets.ContentOf[O]);
+    return Sets.AddressOf[O];
+  }
+  problem("an object of a rare kind", E->getExprLoc());
+  return NoObjects;
+}
+
+PointsTo::Node PointsTo::call(const CallExpr *Call) {
+  llvm::SmallVector<Node, 8> Arguments;
+  for (const Expr *Argument : Call->arguments())
+    Arguments.push_back(value(Argument));
+  const FunctionDecl *Direct = Call->getDirectCallee();
+  if (!Direct)
+    value(Call->getCallee());
+  Node Result = NoObjects;
+  bool Outside = false;
+  for (unsigned I : Calls.targets(Call, Outside)) {
+    const FunctionDecl *F = Unit.Functions[I].Decl;
+    Reached.push(I);
+    if (Direct && !Direct->hasBody())
+      break; // it may call these back, see callOutside
+    for (unsigned A = 0; A < Arguments.size(); ++A)
+      Sets.include(Arguments[A],
+                   A < F->getNumParams()
+                       ? Sets.ContentOf[objectOf(F->getParamDecl(A))]
+                       : Variadic);
+    Result = Sets.join(Result, Results[I]);
+  }
+  // A pointer of a whole program holds what the program has put there.
+  if (!Outside ||
+      (!Direct && Unit.isWholeProgram() && Calls.takenExternals().empty()))
+    return Result;
+  return Sets.join(Result, callOutside(Call, Direct, Arguments));
+}
+
+PointsTo::Node PointsTo::callOutside(const CallExpr *Call,
+                                     const FunctionDecl *F,
+                                     llvm::ArrayRef<Node> Arguments) {
+  Node All = NoObjects;
+  for (Node A : Arguments)
+    All = Sets.join(All, A);
+  const bool IsInput = F && F->getIdentifier() &&
+                       compat::startsWith(F->getName(), "__VERIFIER_nondet_");
+  switch (IsInput ? External::Fresh
+          : F     ? effectOutside(*F)
+                  : External::Stateful) {
+  case External::Ends:
+  case External::Frees:
+  case External::Output:
+    return NoObjects;
+  case External::Pure:
+    return All;
+  case External::Allocates:
+    return Sets.AddressOf[Sets.objectOf(Call)];
+  case External::Resizes: {
+    Object O = Sets.objectOf(Call);
+    Sets.include(Sets.load(All), Sets.ContentOf[O]);
+    return Sets.join(Sets.AddressOf[O], All);
+  }
+  case External::Fills:
+  case External::CopiesText:
+    if (Arguments.size() > 1)
+      Sets.store(Arguments[0], Sets.load(Arguments[1]));
+    return Arguments.empty() ? NoObjects : Arguments[0];
+  case External::Fresh:
+    return Sets.ContentOf[Unknown];
+  case External::Jumps:
+    problem("a jump out of functions", Call->getExprLoc());
+    return NoObjects;
+  case External::Stateful:
+    break;
+  }
+  if (F && has(*F, Trait::Forgets)) {
+    Sets.store(All, Sets.load(All));
+    return Sets.join(All, Sets.ContentOf[Unknown]);
+  }
+  // It may keep them, and read and write whatever it can reach.
+  Sets.include(All, Sets.ContentOf[Unknown]);
+  if (!F || CallTargets::mayCallBack(*F))
+    for (unsigned I : Calls.calledBack())
+      for (const ParmVarDecl *P : Unit.Functions[I].Decl->parameters())
+        Sets.include(Sets.ContentOf[Unknown], Sets.ContentOf[objectOf(P)]);
+  return Sets.ContentOf[Unknown];
+}
+
+void PointsTo::declare(const VarDecl *V) {
+  if (const Expr *Init = V->getInit())
+    Sets.include(value(Init), Sets.ContentOf[objectOf(V)]);
+  for (QualType T = V->getType();
+       const ArrayType *A = T->getAsArrayTypeUnsafe(); T = A->getElementType())
+    if (const auto *Variable = dyn_cast<VariableArrayType>(A))
+      if (const Expr *Size = Variable->getSizeExpr();
+          Size && Size->HasSideEffects(Unit.Context))
+        problem("the bound of an array has effects", Size->getExprLoc());
+}
+
+void PointsTo::walk(const Stmt *S) {
+  if (!S)
+    return;
+  if (const auto *E = dyn_cast<Expr>(S)) {
+    value(E);
+    return;
+  }
+  if (isa<AsmStmt>(S))
+    problem("assembly code", S->getBeginLoc());
+  if (const auto *D = dyn_cast<DeclStmt>(S)) {
+    for (const Decl *Each : D->decls())
+      if (const auto *V = dyn_cast<VarDecl>(Each))
+        declare(V);
+    return;
+  }
+  if (const auto *R = dyn_cast<ReturnStmt>(S))
+    Sets.include(value(R->getRetValue()), Results[Current]);
+  forEachChild(S, [&](const Stmt *Child) {
+    walk(Child);
+    return true;
+  });
+}
+
+const PointsTo::Objects &PointsTo::returned(const FunctionDecl *F) {
+  return Sets.setOf(Results[Unit.indexOf(*F)]);
+}
+
+PointsTo::PointsTo(UnitCFAs &Unit)
+    : Calls(Unit.calls()), Unit(Unit), Reached(Unit.Functions.size()) {
+  Variadic = Sets.newNode();
+  for (unsigned I = 0; I < Unit.Functions.size(); ++I)
+    Results.push_back(Sets.newNode());
+  for (const Decl *D : Unit.Context.getTranslationUnitDecl()->decls())
+    if (const auto *V = dyn_cast<VarDecl>(D))
+      declare(V);
+  for (unsigned I = 0; I < Unit.Functions.size(); ++I) {
+    const FunctionDecl *F = Unit.Functions[I].Decl;
+    if (!F->isMain())
+      continue;
+    for (const ParmVarDecl *P : F->parameters())
+      Sets.include(Sets.ContentOf[Unknown], Sets.ContentOf[objectOf(P)]);
+    Reached.push(I);
+  }
+  while (!Reached.empty()) {
+    Current = Reached.pop();
+    walk(Unit.Functions[Current].Decl->getBody());
+  }
+  if (!Sets.solve())
+    problem("the program is too large", SourceLocation());
+}
+
+} // namespace transver

@@ -1,0 +1,151 @@
+//===- Uses.cpp - How a function treats its variables ---------------------===//
+
+#include "analysis/effects/Uses.h"
+#include "support/Children.h"
+#include "support/Library.h"
+#include "clang/AST/Attr.h"
+#include "clang/AST/ExprCXX.h"
+#include "clang/AST/StmtCXX.h"
+
+using namespace clang;
+
+namespace transver {
+namespace {
+
+/// The variables that are declared where a statement stands, without those of the
+/// outermost block, which is entered once.
+using Scope = std::vector<const VarDecl *>;
+
+class UseReader {
+public:
+  explicit UseReader(VariableUses &Uses) : Uses(Uses) {}
+
+  void read(const FunctionDecl &F) {
+    for (const ParmVarDecl *P : F.parameters())
+      Uses.OnlyRead.insert(P->getCanonicalDecl());
+    visit(F.getBody());
+    for (const VarDecl *V : Declared) {
+      (isPlain(*V) ? Uses.Plain : Uses.Others).insert(V);
+      const auto Given = Values.find(V->getCanonicalDecl());
+      if (V->getType()->isPointerType() && isPlain(*V) &&
+          Given != Values.end() && Given->second)
+        Uses.Once[V] = Given->second;
+    }
+    for (const auto &[Label, There] : Labels) {
+      const auto From = Gotos.find(Label);
+      if (JumpsAnywhere)
+        addJumped(There, {}, Uses.JumpedInto);
+      else if (From != Gotos.end())
+        for (const Scope &Here : From->second)
+          addJumped(There, Here, Uses.JumpedInto);
+    }
+  }
+
+private:
+  bool isPlain(const VarDecl &V) const {
+    const QualType T = V.getType().getCanonicalType();
+    return !Odd.count(V.getCanonicalDecl()) && !ReturnsAnywhere &&
+           !V.hasAttr<CleanupAttr>() &&
+           (T->isIntegralOrEnumerationType() || T->isRealFloatingType() ||
+            T->isPointerType());
+  }
+
+  static void addJumped(const Scope &There, const Scope &Here,
+                        llvm::SetVector<const VarDecl *> &Into) {
+    for (const VarDecl *V : There)
+      if (!llvm::is_contained(Here, V))
+        Into.insert(V);
+  }
+
+  void visit(const Stmt *S) {
+    if (!S)
+      return;
+    if (const auto *Cast = dyn_cast<ImplicitCastExpr>(S);
+        Cast && Cast->getCastKind() == CK_LValueToRValue &&
+        isa<DeclRefExpr>(Cast->getSubExpr()->IgnoreParens()))
+      return;
+    if (const auto *Ref = dyn_cast<DeclRefExpr>(S)) {
+      if (const auto *V = dyn_cast<VarDecl>(Ref->getDecl())) {
+        Uses.OnlyRead.erase(V->getCanonicalDecl());
+        Odd.insert(V->getCanonicalDecl());
+      }
+      const auto *F = dyn_cast<FunctionDecl>(Ref->getDecl());
+      ReturnsAnywhere |= F && has(*F, Trait::ReturnsAnywhere);
+      return;
+    }
+    if (const Expr *Written = targetOf(S))
+      if (const auto *Ref = dyn_cast<DeclRefExpr>(Written->IgnoreParens()))
+        if (const auto *V = dyn_cast<VarDecl>(Ref->getDecl())) {
+          Uses.OnlyRead.erase(V->getCanonicalDecl());
+          const auto *B = dyn_cast<BinaryOperator>(S);
+          give(*V, B && B->getOpcode() == BO_Assign ? B->getRHS() : nullptr);
+          return visit(B ? B->getRHS() : nullptr);
+        }
+    if (const auto *Block = dyn_cast<BlockExpr>(S))
+      for (const BlockDecl::Capture &C : Block->getBlockDecl()->captures())
+        Uses.OnlyRead.erase(C.getVariable()->getCanonicalDecl()),
+            Odd.insert(C.getVariable()->getCanonicalDecl());
+    if (const auto *Declaration = dyn_cast<DeclStmt>(S))
+      for (const Decl *D : Declaration->decls())
+        if (const auto *V = dyn_cast<VarDecl>(D); V && V->hasLocalStorage()) {
+          Declared.push_back(V);
+          if (V->getInit())
+            give(*V, V->getInit());
+          if (Depth > 1)
+            Open.push_back(V);
+        }
+    if (const auto *Label = dyn_cast<LabelStmt>(S))
+      Labels.push_back({Label->getDecl(), Open});
+    if (const auto *Goto = dyn_cast<GotoStmt>(S))
+      Gotos[Goto->getLabel()].push_back(Open);
+    JumpsAnywhere |= isa<IndirectGotoStmt>(S);
+    if (isa<SwitchCase>(S) && !Switches.empty())
+      addJumped(Open, Switches.back().second,
+                Uses.Skipped[Switches.back().first]);
+
+    const bool IsBlock =
+        isa<CompoundStmt, ForStmt, WhileStmt, IfStmt, SwitchStmt, DoStmt>(S);
+    const size_t Before = Open.size();
+    Depth += IsBlock;
+    if (isa<SwitchStmt>(S))
+      Switches.push_back({S, Open});
+    forEachChild(S, [this](const Stmt *Child) {
+      visit(Child);
+      return true;
+    });
+    if (isa<SwitchStmt>(S))
+      Switches.pop_back();
+    Depth -= IsBlock;
+    if (IsBlock)
+      Open.resize(Before);
+  }
+
+  VariableUses &Uses;
+  /// What each variable gets; null if there is more than one value, canonical.
+  llvm::DenseMap<const VarDecl *, const Expr *> Values;
+  void give(const VarDecl &V, const Expr *Value) {
+    const auto [Old, IsFirst] = Values.try_emplace(V.getCanonicalDecl(), Value);
+    if (!IsFirst)
+      Old->second = nullptr;
+  }
+  std::vector<const VarDecl *> Declared;
+  llvm::DenseSet<const VarDecl *> Odd; ///< used otherwise, canonical
+  bool ReturnsAnywhere = false;        ///< some call may return more than once
+  Scope Open;
+  unsigned Depth = 0;
+  /// With what is declared before them.
+  std::vector<std::pair<const Stmt *, Scope>> Switches;
+  std::vector<std::pair<const LabelDecl *, Scope>> Labels;
+  llvm::DenseMap<const LabelDecl *, std::vector<Scope>> Gotos;
+  bool JumpsAnywhere = false;
+};
+
+} // namespace
+
+VariableUses usesIn(const FunctionDecl &F) {
+  VariableUses Uses;
+  UseReader(Uses).read(F);
+  return Uses;
+}
+
+} // namespace transver

@@ -1,0 +1,210 @@
+//===- HeapInit.cpp - Blocks that begin without values --------------------===//
+
+#include "analysis/init/HeapInit.h"
+#include "support/Library.h"
+#include "support/ModelCode.h"
+#include "support/Visitor.h"
+#include "clang/AST/Attr.h"
+
+using namespace clang;
+
+namespace transver {
+namespace {
+
+/// Whether T leads to memory that may have been written for the caller alone.
+bool leadsToNew(QualType T) {
+  const QualType To = T->getPointeeType();
+  return !To.isNull() && !To.isConstQualified() && !To->isFunctionType() &&
+         (To->isVoidType() || !To->isIncompleteType());
+}
+
+/// Whether F, which is no function of the program's own, may hand out memory
+/// without values.
+bool mayGiveUnset(const FunctionDecl &F) {
+  if (!F.getIdentifier())
+    return false;
+  const StringRef Name = F.getName();
+  if (has(F, Trait::GivesUnset))
+    return true;
+  if (isToldByUser(Name) &&
+      (has(Name, External::Allocates) || has(Name, External::Resizes) ||
+       has(F, Trait::AllocatesAt1) || has(F, Trait::AllocatesAt2) ||
+       has(F, Trait::AllocatesAt3) || has(F, Trait::AllocatesAt4)))
+    return true;
+  const FunctionDecl *Body = nullptr;
+  if (F.hasBody(Body) ? !isGuessed(*Body) : F.getBuiltinID() || isNamed(Name))
+    return false;
+  return F.hasAttr<RestrictAttr>() || F.hasAttr<AllocSizeAttr>() ||
+         leadsToNew(F.getReturnType()) ||
+         llvm::any_of(F.parameters(), [](const ParmVarDecl *P) {
+           const QualType To = P->getType()->getPointeeType();
+           return !To.isNull() && !To.isConstQualified() && leadsToNew(To);
+         });
+}
+
+/// Whether an object of type T has bytes that belong to no member, or not to each.
+bool hasPadding(QualType T, const ASTContext &Context) {
+  const RecordDecl *Record = Context.getBaseElementType(T)->getAsRecordDecl();
+  if (!Record || !(Record = Record->getDefinition()) ||
+      !Context.getBaseElementType(T)->isConstantSizeType())
+    return false;
+  const uint64_t Whole = Context.getTypeSize(Context.getBaseElementType(T));
+  uint64_t Bits = 0;
+  for (const FieldDecl *Field : Record->fields()) {
+    const uint64_t Own = Context.getTypeSize(Field->getType());
+    if (Field->isBitField() || hasPadding(Field->getType(), Context) ||
+        (Record->isUnion() && Own != Whole))
+      return true;
+    Bits += Own;
+  }
+  return Bits < Whole;
+}
+
+/// Finds structures with padding that are looked at byte by byte: no assignment to a
+/// member gives that a value.
+class PaddingFinder : public Visitor {
+public:
+  explicit PaddingFinder(const ASTContext &Context) : Context(Context) {}
+  bool TraverseFunctionDecl(FunctionDecl *F) override {
+    return isOfWorld(*F) || Visitor::TraverseFunctionDecl(F);
+  }
+  bool VisitCallExpr(CallExpr *Call) override {
+    const FunctionDecl *F = Call->getDirectCallee();
+    if (!F || !F->getIdentifier() || hasOwnBody(*F))
+      return true;
+    const bool Looks = externalOf(*F) == External::Pure;
+    for (unsigned I = 0; I < Call->getNumArgs(); ++I) {
+      const Expr *Argument = Call->getArg(I);
+      const QualType From = pointee(*Argument->IgnoreParenCasts());
+      if (From.isNull())
+        continue;
+      if (I == 1 && has(*F, Trait::CopiesPart)) {
+        // What is copied to another type may be read there.
+        const QualType To = pointee(*Call->getArg(0)->IgnoreParenCasts());
+        if (To.isNull() || !Context.hasSameUnqualifiedType(From, To)) {
+          ReadsBytes |= hasPadding(From, Context) || From->isVoidType();
+          continue;
+        }
+      }
+      if (Looks)
+        ReadsBytes |= From->isVoidType() || hasPadding(From, Context);
+      else
+        Passed.insert(Argument->IgnoreParenCasts());
+    }
+    return true;
+  }
+  bool VisitCastExpr(CastExpr *E) override {
+    const Expr *Sub = E->getSubExpr()->IgnoreParenCasts();
+    const QualType From = pointee(*Sub), To = pointee(*E);
+    if (From.isNull() || To.isNull() || Passed.count(Sub) ||
+        !(To->isVoidType() || To->isIntegerType()))
+      return true;
+    const bool IsPadded = hasPadding(From, Context);
+    if (IsPadded && Type.isNull())
+      Type = From.getUnqualifiedType();
+    ReadsBytes |= To->isIntegerType() &&
+                  (IsPadded || (From->isVoidType() && To->isCharType() &&
+                                !isa<CallExpr>(Sub)));
+    return true;
+  }
+  std::string found() const {
+    return ReadsBytes && !Type.isNull()
+               ? "the padding of '" + Type.getAsString() + "'"
+               : "";
+  }
+
+private:
+  /// What E leads to, or has as elements; null if it is no pointer and no array.
+  QualType pointee(const Expr &E) const {
+    const QualType T = E.getType();
+    return T->isArrayType() ? Context.getBaseElementType(T)
+                            : T->getPointeeType();
+  }
+
+  const ASTContext &Context;
+  llvm::DenseSet<const Expr *> Passed; ///< to who does not look at them
+  QualType Type; ///< one with padding, that loses its type
+  bool ReadsBytes = false;
+};
+
+class MemoryFinder : public Visitor {
+public:
+  explicit MemoryFinder(const llvm::DenseSet<const Expr *> &Without)
+      : Without(Without) {}
+  bool TraverseFunctionDecl(FunctionDecl *F) override {
+    return isOfWorld(*F) || Visitor::TraverseFunctionDecl(F);
+  }
+  bool VisitDeclRefExpr(DeclRefExpr *E) override {
+    const auto *F = dyn_cast<FunctionDecl>(E->getDecl());
+    if (F && Block.empty() && !Without.count(E) && !hasOwnBody(*F) &&
+        mayGiveUnset(*F))
+      Block = "the memory from '" + F->getNameAsString() + "'";
+    return true;
+  }
+  bool VisitCallExpr(CallExpr *Call) override {
+    const FunctionDecl *F = Call->getDirectCallee();
+    if (F && (hasOwnBody(*F) ||
+              (F->getIdentifier() && (has(F->getName(), External::Frees) ||
+                                      has(F->getName(), External::Resizes)))))
+      return true;
+    Reads |= llvm::any_of(Call->arguments(), [](const Expr *Argument) {
+      return !Argument->getType()->isArithmeticType();
+    });
+    return true;
+  }
+  bool VisitImplicitCastExpr(ImplicitCastExpr *E) override {
+    if (E->getCastKind() == CK_LValueToRValue)
+      addRead(E->getSubExpr());
+    return true;
+  }
+  bool VisitCompoundAssignOperator(CompoundAssignOperator *E) override {
+    addRead(E->getLHS());
+    return true;
+  }
+  bool VisitUnaryOperator(UnaryOperator *E) override {
+    if (E->isIncrementDecrementOp())
+      addRead(E->getSubExpr());
+    return true;
+  }
+  bool VisitAsmStmt(AsmStmt *) override { return Reads = true; }
+  bool VisitStmt(Stmt *S) override {
+    Reads |= isa<AtomicExpr>(S);
+    if (isa<VAArgExpr>(S)) { // there may be no argument left
+      Block = "what 'va_arg' takes";
+      Reads = true;
+    }
+    return true;
+  }
+  std::string found() const { return Reads ? Block : ""; }
+
+private:
+  const llvm::DenseSet<const Expr *> &Without;
+  std::string Block;
+  bool Reads = false;
+  void addRead(const Expr *LValue) {
+    LValue = LValue->IgnoreParens();
+    while (const auto *M = dyn_cast<MemberExpr>(LValue)) {
+      if (M->isArrow())
+        break;
+      LValue = M->getBase()->IgnoreParens();
+    }
+    Reads |= !isa<DeclRefExpr>(LValue);
+  }
+};
+
+} // namespace
+
+std::string unsetMemory(const Decls &Code,
+                        const llvm::DenseSet<const Expr *> &Without) {
+  MemoryFinder Finder(Without);
+  for (const Decl *D : Code)
+    Finder.TraverseDecl(const_cast<Decl *>(D));
+  if (Code.empty() || !Finder.found().empty())
+    return Finder.found();
+  PaddingFinder Padding(Code.front()->getASTContext());
+  for (const Decl *D : Code)
+    Padding.TraverseDecl(const_cast<Decl *>(D));
+  return Padding.found();
+}
+
+} // namespace transver

@@ -1,0 +1,156 @@
+//===- Leaves.cpp - The parts of variables, numbered ----------------------===//
+
+#include "analysis/init/Leaves.h"
+#include "clang/AST/ASTContext.h"
+
+using namespace clang;
+
+namespace transver {
+namespace {
+
+/// A structure with more leaves is one.
+constexpr unsigned Most = 64;
+
+const RecordDecl *structureOf(QualType T) {
+  const RecordDecl *Record =
+      T->isStructureType() ? T->getAsRecordDecl() : nullptr;
+  return Record ? Record->getDefinition() : nullptr;
+}
+
+/// The leaves of the members of T; 0 if it is one itself.
+unsigned membersOf(QualType T);
+
+unsigned leavesOf(QualType T) { return std::max(membersOf(T), 1u); }
+
+/// Padding that is written like a member.
+bool isMember(const FieldDecl &Field) {
+  return !Field.isBitField() || Field.getIdentifier();
+}
+
+unsigned membersOf(QualType T) {
+  unsigned All = 0;
+  if (const RecordDecl *Record = structureOf(T))
+    for (const FieldDecl *Field : Record->fields())
+      if (isMember(*Field))
+        All += leavesOf(Field->getType());
+  return All > Most ? 0 : All;
+}
+
+bool isSame(QualType A, QualType B) {
+  return A.getCanonicalType().getUnqualifiedType() ==
+         B.getCanonicalType().getUnqualifiedType();
+}
+
+/// An object of type T is at There, which was found by a pointer that may have been
+/// given another type.
+Leaves::Place seenAs(QualType T, Leaves::Place There, const Leaves &All) {
+  const ArrayType *Array = There.T->getAsArrayTypeUnsafe();
+  if (!isSame(There.T, T)) {
+    // An element of it is inside.
+    if (!Array || !isSame(Array->getElementType(), T)) {
+      There = *All.all(There.V);
+      There.IsBeyond = true;
+    }
+    There.IsWhole = false;
+  }
+  There.T = T;
+  return There;
+}
+
+} // namespace
+
+void Leaves::add(const VarDecl &V, bool IsPointee) {
+  const QualType T = IsPointee ? V.getType()->getPointeeType() : V.getType();
+  if (Of.try_emplace(V.getCanonicalDecl(),
+                     Own{Count, Count + leavesOf(T), T, IsPointee})
+          .second)
+    Count += leavesOf(T);
+}
+
+std::optional<Leaves::Place> Leaves::all(const VarDecl *V) const {
+  const auto Its = V ? Of.find(V->getCanonicalDecl()) : Of.end();
+  if (Its == Of.end())
+    return std::nullopt;
+  return Place{Its->first, Its->second.Begin, Its->second.End, Its->second.T,
+               true};
+}
+
+std::optional<Leaves::Place> Leaves::at(const Expr *E) const {
+  E = E->IgnoreParens();
+  if (const auto *Ref = dyn_cast<DeclRefExpr>(E)) {
+    const auto *V = dyn_cast<VarDecl>(Ref->getDecl());
+    return V && !isPointee(V) ? all(V) : std::nullopt;
+  }
+  if (const auto *U = dyn_cast<UnaryOperator>(E);
+      U && U->getOpcode() == UO_Deref) {
+    const std::optional<Place> There = behind(U->getSubExpr());
+    return There ? std::optional(seenAs(U->getType(), *There, *this)) : There;
+  }
+  if (const auto *S = dyn_cast<ArraySubscriptExpr>(E)) {
+    std::optional<Place> There = behind(S->getBase());
+    if (There) {
+      There = seenAs(S->getType(), *There, *this);
+      There->IsBeyond |= There->IsWhole; // p[i], where p leads to one object
+      There->IsWhole = false;
+    }
+    return There;
+  }
+  const auto *Member = dyn_cast<MemberExpr>(E);
+  const auto *Field =
+      Member ? dyn_cast<FieldDecl>(Member->getMemberDecl()) : nullptr;
+  if (!Field)
+    return std::nullopt;
+  std::optional<Place> There =
+      Member->isArrow() ? behind(Member->getBase()) : at(Member->getBase());
+  if (!There)
+    return std::nullopt;
+  const QualType Whole = Member->isArrow()
+                             ? Member->getBase()->getType()->getPointeeType()
+                             : Member->getBase()->getType();
+  There = seenAs(Whole, *There, *this);
+  if (There->IsWhole && membersOf(Whole)) {
+    for (const FieldDecl *Before : Field->getParent()->fields()) {
+      if (Before == Field)
+        break;
+      if (isMember(*Before))
+        There->Begin += leavesOf(Before->getType());
+    }
+    There->End = There->Begin + leavesOf(Field->getType());
+  } else if (Whole->isUnionType() && !Field->isBitField()) {
+    const ASTContext &Context = Field->getASTContext();
+    There->IsWhole &=
+        Context.getTypeSize(Field->getType()) == Context.getTypeSize(Whole);
+  } else {
+    There->IsWhole = false;
+  }
+  There->T = Field->getType();
+  return There;
+}
+
+std::optional<Leaves::Place> Leaves::behind(const Expr *E) const {
+  E = E->IgnoreParens();
+  if (const auto *U = dyn_cast<UnaryOperator>(E);
+      U && U->getOpcode() == UO_AddrOf)
+    return at(U->getSubExpr());
+  const auto *Cast = dyn_cast<CastExpr>(E);
+  if (!Cast)
+    return std::nullopt;
+  switch (Cast->getCastKind()) {
+  case CK_ArrayToPointerDecay:
+    return at(Cast->getSubExpr());
+  case CK_BitCast:
+  case CK_NoOp:
+    return Cast->getSubExpr()->getType()->isPointerType()
+               ? behind(Cast->getSubExpr())
+               : std::nullopt;
+  case CK_LValueToRValue: {
+    const auto *Ref = dyn_cast<DeclRefExpr>(Cast->getSubExpr()->IgnoreParens());
+    const auto *V = Ref ? dyn_cast<VarDecl>(Ref->getDecl()) : nullptr;
+    return V && isPointee(V) ? all(V) : std::nullopt;
+  }
+  default:
+    return std::nullopt;
+  }
+}
+
+} // namespace transver

@@ -1,0 +1,508 @@
+//===- ReadNotes.cpp - What operations read and write ---------------------===//
+
+#include "analysis/init/ReadNotes.h"
+#include "Compat.h"
+#include "analysis/value/Memory.h"
+#include "analysis/init/Scanned.h"
+#include "analysis/value/IntervalTransfer.h"
+#include "support/Inputs.h"
+#include "support/Library.h"
+#include "support/ModelCode.h"
+#include "clang/AST/Attr.h"
+#include "clang/Basic/Builtins.h"
+
+using namespace clang;
+
+namespace transver {
+
+using FlowPlace = Leaves::Place;
+
+namespace {
+
+/// What S asks, if it only asks whether that is 0.
+const Expr *conditionOf(const Stmt &S) {
+  if (const auto *If = dyn_cast<IfStmt>(&S))
+    return If->getCond();
+  if (const auto *While = dyn_cast<WhileStmt>(&S))
+    return While->getCond();
+  if (const auto *Do = dyn_cast<DoStmt>(&S))
+    return Do->getCond();
+  if (const auto *For = dyn_cast<ForStmt>(&S))
+    return For->getCond();
+  const auto *Choice = dyn_cast<ConditionalOperator>(&S);
+  return Choice ? Choice->getCond() : nullptr;
+}
+
+} // namespace
+
+llvm::BitVector bitsOf(const FlowPlace &What, unsigned Size) {
+  llvm::BitVector Bits(Size);
+  Bits.set(What.Begin, What.End);
+  return Bits;
+}
+
+void ReadNotes::report(const VarDecl &V) {
+  if (Result.Problem.empty())
+    Result.Problem =
+        "'" + V.getNameAsString() + "'" +
+        (Shown.count(V.getCanonicalDecl()) && !V.getType()->isArrayType()
+             ? ", whose address is taken,"
+             : "");
+}
+
+void ReadNotes::reportBehind(const VarDecl &V) {
+  if (const auto *P = dyn_cast<ParmVarDecl>(&V))
+    Result.Parameters[P->getFunctionScopeIndex()].IsRead = true;
+  else
+    Unproved.insert(V.getCanonicalDecl());
+}
+
+/// The call that gives V all that it ever has: the memory for one object.
+static const CallExpr *allocationOf(const VarDecl &V, const VariableUses &Uses,
+                                    const ASTContext &Context) {
+  const auto Its = Uses.Once.find(&V);
+  const auto *Call = Its == Uses.Once.end() || !Its->second
+                         ? nullptr
+                         : dyn_cast<CallExpr>(Its->second->IgnoreParenCasts());
+  const FunctionDecl *Callee = Call ? Call->getDirectCallee() : nullptr;
+  const QualType To = V.getType()->getPointeeType();
+  int64_t Size = 0;
+  return Callee && !Callee->hasBody() && has(*Callee, Trait::GivesUnset) &&
+                 Call->getNumArgs() == 1 && !To.isNull() && !To->isVoidType() &&
+                 !To->isIncompleteType() && To->isConstantSizeType() &&
+                 isConstant(*Call->getArg(0), Context, Size) &&
+                 Size == Context.getTypeSizeInChars(To).getQuantity()
+             ? Call
+             : nullptr;
+}
+
+ReadNotes::ReadNotes(const FunctionDecl &F, ReadSummaries &All,
+                     ReadSummary &Result)
+    : Uses(usesIn(F)), F(F), All(All), Context(All.Context), Result(Result) {
+  for (const VarDecl *V : Uses.Others)
+    Parts.add(*V, /*IsPointee=*/false);
+  // Whether these are read too soon is asked for each time that they are; but what they
+  // have may be gone.
+  for (const auto &Switch : Uses.Skipped)
+    for (const VarDecl *V : Switch.second)
+      Parts.add(*V, /*IsPointee=*/false);
+  for (const VarDecl *V : Uses.Plain)
+    if (const CallExpr *Call = allocationOf(*V, Uses, Context);
+        Call && !Parts.all(V) && !Uses.JumpedInto.count(V)) {
+      Parts.add(*V, /*IsPointee=*/true);
+      Blocks[V->getCanonicalDecl()] = Call;
+    }
+  for (const ParmVarDecl *P : F.parameters()) {
+    ReadSummary::Parameter Its;
+    const QualType To = P->getType()->getPointeeType();
+    if (!To.isNull() && !To->isFunctionType() && !To->isVoidType() &&
+        !To->isIncompleteType() && Uses.OnlyRead.count(P->getCanonicalDecl())) {
+      Parts.add(*P, /*IsPointee=*/true);
+      const FlowPlace Whole = *Parts.all(P);
+      Its = {true, To, Whole.Begin, Whole.End};
+    }
+    Result.Parameters.push_back(Its);
+  }
+}
+
+void ReadNotes::walk(const CFA &C) {
+  for (const Edge &E : C.Edges)
+    HasEdge.insert(E.Op.K == Operation::Kind::Declare
+                       ? static_cast<const void *>(E.Op.Var)
+                       : E.Op.Node);
+  visit(F.getBody(), nullptr);
+  // Bounds of types are read, too.
+  for (const Edge &E : C.Edges)
+    if (E.Op.K == Operation::Kind::Load && !Seen.count(E.Op.Node)) {
+      const Expr *Read = cast<CastExpr>(E.Op.Node)->getSubExpr();
+      if (const std::optional<Place> What = Parts.at(Read))
+        need(*What, E.Op.Node, Read);
+    }
+}
+
+void ReadNotes::need(FlowPlace What, const void *Owner, const Expr *Read) {
+  if (What.IsBeyond) {
+    What = *Parts.all(What.V);
+    if (const auto *P = dyn_cast<ParmVarDecl>(What.V))
+      Result.Parameters[P->getFunctionScopeIndex()].IsBeyond = true;
+  }
+  if (Owner)
+    Needs[Owner].push_back({What, Read});
+  else if (Parts.isPointee(What.V)) // nobody knows when
+    reportBehind(*What.V);
+  else
+    report(*What.V);
+}
+
+/// What is evaluated to find the place that is behind, or at, E.
+void ReadNotes::visitInside(const Expr *E, const void *Owner) {
+  for (;;) {
+    E = E->IgnoreParens();
+    if (const auto *S = dyn_cast<ArraySubscriptExpr>(E)) {
+      visit(S->getIdx(), Owner);
+      E = S->getBase();
+    } else if (const auto *M = dyn_cast<MemberExpr>(E)) {
+      E = M->getBase();
+    } else if (const auto *U = dyn_cast<UnaryOperator>(E)) {
+      E = U->getSubExpr();
+      if (const std::optional<FlowPlace> There =
+              U->getOpcode() == UO_AddrOf ? Parts.at(E) : std::nullopt)
+        Shown.insert(There->V);
+    } else if (const auto *Cast = dyn_cast<CastExpr>(E)) {
+      E = Cast->getSubExpr();
+    } else {
+      return;
+    }
+  }
+}
+
+/// Of E only matters whether it is null, or 0.
+void ReadNotes::visitTested(const Expr *E, const void *Owner) {
+  if (E && E->getType()->isPointerType() && Parts.behind(E))
+    return visitInside(E, Owner);
+  if (E)
+    Dropped.insert(E->IgnoreParenCasts());
+  visit(E, Owner);
+}
+
+void ReadNotes::visit(const Stmt *S, const void *Owner) {
+  if (!S)
+    return;
+  // (The edges of a switch are before its body.)
+  if (!isa<Expr>(S))
+    Owner = nullptr;
+  if (HasEdge.count(S) && (isa<Expr, ReturnStmt, AsmStmt>(S)))
+    Owner = S;
+  if (const auto *Trait = dyn_cast<UnaryExprOrTypeTraitExpr>(S))
+    if (Trait->isArgumentType() ||
+        !Trait->getArgumentExpr()->getType()->isVariablyModifiedType())
+      return;
+  if (const auto *Declaration = dyn_cast<DeclStmt>(S)) {
+    // (The children have the bounds of types, too.)
+    for (const Decl *D : Declaration->decls())
+      if (const auto *V = dyn_cast<VarDecl>(D); V && V->hasLocalStorage())
+        visit(V->getInit(), HasEdge.count(V) ? V : nullptr);
+    return;
+  }
+  if (const auto *Call = dyn_cast<CallExpr>(S))
+    return visitCall(Call, Owner);
+  if (const auto *Block = dyn_cast<StmtExpr>(S))
+    if (const CompoundStmt *Body = Block->getSubStmt(); !Body->body_empty())
+      for (const Stmt *Last = Body->body_back(); Last;) {
+        Kept.insert(Last);
+        const auto *Label = dyn_cast<LabelStmt>(Last);
+        const auto *Attributed = dyn_cast<AttributedStmt>(Last);
+        Last = Label        ? Label->getSubStmt()
+               : Attributed ? Attributed->getSubStmt()
+                            : nullptr;
+      }
+  if (const auto *Return = dyn_cast<ReturnStmt>(S)) {
+    const Expr *Value = Return->getRetValue();
+    const std::optional<FlowPlace> There =
+        Value ? Parts.behind(Value) : std::nullopt;
+    if (!There)
+      return visit(Value, Owner);
+    needAll(*There, Owner);
+    return visitInside(Value, Owner);
+  }
+  if (const auto *B = dyn_cast<BinaryOperator>(S)) {
+    if (B->isAssignmentOp()) {
+      const std::optional<FlowPlace> To = Parts.at(B->getLHS());
+      if (!To) {
+        visit(B->getLHS(), Owner);
+      } else {
+        visitInside(B->getLHS(), Owner);
+        if (B->isCompoundAssignmentOp())
+          need(*To, Owner, B->getLHS());
+        Gives[B].push_back(*To);
+      }
+      const VarDecl *V = namedVariable(B->getLHS());
+      if (V && Blocks.count(V) && !Dropped.count(B))
+        reportBehind(*V);
+      return visit(B->getRHS(), Owner);
+    }
+    if (B->isEqualityOp() || B->isLogicalOp()) {
+      visitTested(B->getLHS(), Owner);
+      return visitTested(B->getRHS(), Owner);
+    }
+  }
+  if (const auto *U = dyn_cast<UnaryOperator>(S)) {
+    if (U->getOpcode() == UO_LNot)
+      return visitTested(U->getSubExpr(), Owner);
+    if (U->isIncrementDecrementOp())
+      if (const std::optional<FlowPlace> There = Parts.at(U->getSubExpr())) {
+        need(*There, Owner, U->getSubExpr());
+        Gives[U].push_back(*There);
+        return visitInside(U->getSubExpr(), Owner);
+      }
+  }
+  if (const auto *E = dyn_cast<Expr>(S)) {
+    if (const auto *Cast = dyn_cast<CastExpr>(S)) {
+      // `(void)&x`, `x;`
+      if (Cast->getCastKind() == CK_ToVoid)
+        if (Parts.behind(Cast->getSubExpr()) || Parts.at(Cast->getSubExpr()))
+          return visitInside(Cast->getSubExpr(), Owner);
+      if (Cast->getCastKind() == CK_LValueToRValue)
+        if (const std::optional<FlowPlace> There =
+                Parts.at(Cast->getSubExpr())) {
+          if (!All.Known ||
+              !All.Known->Valued.count(Cast->getSubExpr()->IgnoreParens()))
+            need(*There, Owner, Cast->getSubExpr());
+          Seen.insert(Cast);
+          return visitInside(Cast->getSubExpr(), Owner);
+        }
+    }
+    // Whatever else is done with an address, or with a name.
+    std::optional<FlowPlace> There = Parts.behind(E);
+    if (!There)
+      There = Parts.at(E);
+    if (There) {
+      needAll(*There, Owner);
+      Shown.insert(There->V);
+      return visitInside(E, Owner);
+    }
+  }
+  if (const auto *Block = dyn_cast<BlockExpr>(S))
+    for (const BlockDecl::Capture &Captured : Block->getBlockDecl()->captures())
+      if (const std::optional<FlowPlace> There =
+              Parts.all(Captured.getVariable()))
+        need(*There, nullptr);
+  const Expr *Condition = conditionOf(*S);
+  for (const Stmt *Child : S->children()) {
+    const auto *Value = dyn_cast_or_null<Expr>(Child);
+    if (Value && Value == Condition) {
+      visitTested(Condition, Owner);
+      continue;
+    }
+    if (Value && !isa<Expr>(S) && !Kept.count(Value))
+      Dropped.insert(Value->IgnoreParenCasts());
+    visit(Child, Owner);
+  }
+}
+
+/// Whether Call writes all of To, to which its first argument points.
+static bool fills(const CallExpr *Call, const FlowPlace &To,
+                  const ASTContext &Context) {
+  const FunctionDecl *Callee = Call->getDirectCallee();
+  const unsigned Size = std::min(Call->getNumArgs(), 3u) - 1;
+  int64_t Bytes = 0;
+  return To.IsWhole && has(*Callee, Trait::WritesBytes) && Size > 0 &&
+         !To.T->isIncompleteType() && To.T->isConstantSizeType() &&
+         isConstant(*Call->getArg(Size), Context, Bytes) &&
+         Bytes >= Context.getTypeSizeInChars(To.T).getQuantity();
+}
+
+/// Whether Call, of the library, only reads To, its argument I, as a text that has all
+/// its characters, or only writes one there.
+bool ReadNotes::isText(const CallExpr *Call, unsigned I,
+                       const FlowPlace &To) const {
+  const FunctionDecl &F = *Call->getDirectCallee();
+  // (What it returns may lead there.)
+  if (!All.Known || !To.T->isArrayType() ||
+      (Call->getType()->isPointerType() && !Dropped.count(Call) &&
+       !has(F, Trait::HandsOutText)))
+    return false;
+  if (!I && ((has(F, Trait::WritesText) && !has(F, Trait::AppendsText)) ||
+             has(F, Trait::ReadsLine)))
+    return true;
+  const bool IsVariadic = I >= F.getNumParams();
+  const QualType T =
+      IsVariadic ? QualType() : F.getParamDecl(I)->getType()->getPointeeType();
+  const External What = externalOf(F);
+  const bool ReadsTexts = // and not so many bytes
+      What == External::Pure || What == External::Output ||
+      What == External::CopiesText || What == External::Allocates ||
+      has(F, Trait::Computes) || has(F, Trait::NamesFiles);
+  const bool OnlyReads =
+      IsVariadic ? What == External::Output || has(F, Trait::WritesText)
+                 : (ReadsTexts && !T.isNull() && T->isCharType() &&
+                    T.isConstQualified()) ||
+                       (!I && has(F, Trait::AppendsText));
+  return OnlyReads &&
+         All.Known->Valued.count(
+             asPointer(Call->getArg(I), Context)->IgnoreParenImpCasts());
+}
+
+/// How many arguments F, which reads by a format, has up to that.
+static unsigned countToFormat(const FunctionDecl &F) {
+  StringRef Name = F.getName();
+  return !Name.consume_front(ByFormat)       ? F.getNumParams()
+         : compat::startsWith(Name, "scanf") ? 1
+                                             : 2;
+}
+
+void ReadNotes::scan(const CallExpr *Call,
+                     const std::vector<std::optional<FlowPlace>> &Passed) {
+  const unsigned First = countToFormat(*Call->getDirectCallee());
+  const auto *Format =
+      First
+          ? dyn_cast<StringLiteral>(Call->getArg(First - 1)->IgnoreParenCasts())
+          : nullptr;
+  std::optional<std::vector<uint64_t>> Sizes;
+  if (Format && Format->getCharByteWidth() == 1)
+    Sizes = scannedBytes(Format->getString(), Context);
+  Outcomes &Out = Results[Call];
+  llvm::BitVector Written(Parts.size());
+  Out.push_back({-1, 0, Written});
+  const unsigned Count = Call->getNumArgs() - First;
+  if (!Sizes || Sizes->size() > Count) {
+    Out[0] = {INT64_MIN, INT64_MAX, Written};
+    return;
+  }
+  for (unsigned I = 0; I < Sizes->size(); ++I) {
+    const std::optional<FlowPlace> &To = Passed[First + I];
+    if (To && To->IsWhole && To->T->isScalarType() &&
+        uint64_t(Context.getTypeSizeInChars(To->T).getQuantity()) ==
+            (*Sizes)[I])
+      Written.set(To->Begin, To->End);
+    Out.push_back({int64_t(I) + 1, int64_t(I) + 1, Written});
+  }
+}
+
+/// Takes what Body does with its parameters for what Call does with Passed.
+void ReadNotes::summarise(const CallExpr *Call, const FunctionDecl &Body,
+                          const std::vector<std::optional<FlowPlace>> &Passed) {
+  const ReadSummary *Its = All.of(Body);
+  Outcomes &Out = Results[Call];
+  // Where the leaves of a parameter are those of a place here.
+  std::vector<std::pair<const ReadSummary::Parameter *, FlowPlace>> Same;
+  for (unsigned I = 0; I < Passed.size(); ++I) {
+    if (!Passed[I])
+      continue;
+    const FlowPlace &What = *Passed[I];
+    if (!Its || I >= Its->Parameters.size() || !Its->Parameters[I].IsFollowed) {
+      needAll(What, Call);
+      continue;
+    }
+    const ReadSummary::Parameter &P = Its->Parameters[I];
+    const bool IsSame = What.IsWhole &&
+                        What.End - What.Begin == P.End - P.Begin &&
+                        What.T.getCanonicalType().getUnqualifiedType() ==
+                            P.T.getCanonicalType().getUnqualifiedType();
+    const FlowPlace Whole = *Parts.all(What.V);
+    const bool IsAll =
+        IsSame && What.Begin == Whole.Begin && What.End == Whole.End;
+    const auto *Own = dyn_cast<ParmVarDecl>(What.V);
+    if (P.IsBeyond && IsAll && Own)
+      Result.Parameters[Own->getFunctionScopeIndex()].IsBeyond = true;
+    else if ((P.IsBeyond && !IsAll) || (P.IsRead && !IsSame))
+      needAll(What, Call);
+    if (P.IsRead)
+      need(What, Call);
+    if (IsSame)
+      Same.push_back({&P, What});
+  }
+  if (!Its || Its->Exits.size() > 64) {
+    Out.push_back({INT64_MIN, INT64_MAX, llvm::BitVector(Parts.size())});
+    return;
+  }
+  for (const Outcome &Exit : Its->Exits) {
+    Outcome Here{Exit.Low, Exit.High, llvm::BitVector(Parts.size())};
+    for (const auto &[P, What] : Same)
+      for (unsigned I = P->Begin; I < P->End; ++I)
+        if (Exit.Written[I])
+          Here.Written.set(What.Begin + I - P->Begin);
+    int64_t Value = 0;
+    if (Exit.Parameter >= 0) {
+      Here.Low = INT64_MIN, Here.High = INT64_MAX;
+      if (unsigned(Exit.Parameter) < Call->getNumArgs() &&
+          isConstant(*Call->getArg(Exit.Parameter), Context, Value))
+        Here.Low = Here.High = Value;
+    }
+    Out.push_back(std::move(Here));
+  }
+}
+
+void ReadNotes::visitCall(const CallExpr *Call, const void *Owner) {
+  const FunctionDecl *Callee = Call->getDirectCallee(), *Body = nullptr;
+  visit(Call->getCallee(), Owner);
+  const bool IsLibrarys = Callee &&
+                          (!Callee->hasBody(Body) || isOfWorld(*Body)) &&
+                          !Callee->getMostRecentDecl()->hasAttr<AliasAttr>();
+  const bool IsKnown = Owner == Call && Call->getNumArgs();
+  std::vector<std::optional<FlowPlace>> Passed;
+  std::vector<bool> AreTexts;
+  for (const Expr *Argument : Call->arguments()) {
+    std::optional<FlowPlace> There = Parts.behind(Argument);
+    if (There)
+      visitInside(Argument, Owner);
+    AreTexts.push_back(There && IsKnown && IsLibrarys &&
+                       isText(Call, Passed.size(), *There));
+    Passed.push_back(AreTexts.back() ? std::nullopt : There);
+  }
+  const auto VisitOthers = [&](unsigned From) {
+    for (unsigned I = From; I < Passed.size(); ++I)
+      if (!Passed[I] && !AreTexts[I])
+        visit(Call->getArg(I), Owner);
+  };
+  const auto NeedFrom = [&](unsigned From) {
+    for (unsigned I = From; I < Passed.size(); ++I)
+      if (Passed[I])
+        need(*Passed[I], Owner);
+  };
+  const unsigned Builtin = Call->getBuiltinCallee();
+  if (IsKnown && (Builtin == Builtin::BI__builtin_va_start ||
+                  Builtin == Builtin::BI__builtin_va_copy)) {
+    // (A list may be an array, or not.)
+    const std::optional<FlowPlace> To =
+        Passed[0] ? Passed[0] : Parts.at(Call->getArg(0));
+    if (To && To->IsWhole)
+      Results[Call].push_back(
+          {INT64_MIN, INT64_MAX, bitsOf(*To, Parts.size())});
+    VisitOthers(1);
+    return NeedFrom(1);
+  }
+  if (IsKnown && IsLibrarys && Passed[0] && fills(Call, *Passed[0], Context)) {
+    Results[Call].push_back({1, INT64_MAX, bitsOf(*Passed[0], Parts.size())});
+    VisitOthers(1);
+    return NeedFrom(1);
+  }
+  if (IsKnown && IsLibrarys && has(*Callee, Trait::WritesLast)) {
+    const std::optional<FlowPlace> To = Passed.back();
+    if (To && To->IsWhole && To->T->isIntegerType())
+      Results[Call].push_back(
+          {INT64_MIN, INT64_MAX, bitsOf(*To, Parts.size())});
+    return VisitOthers(0);
+  }
+  if (IsKnown && IsLibrarys && has(*Callee, Trait::TellsEnd) &&
+      Call->getNumArgs() > 1 && Passed[1]) {
+    // It writes nothing if there is no such base.
+    int64_t Base = 10;
+    if (Passed[1]->IsWhole && Passed[1]->T->isPointerType() &&
+        (Call->getNumArgs() < 3 ||
+         (isConstant(*Call->getArg(2), Context, Base) &&
+          (Base == 0 || (Base >= 2 && Base <= 36)))))
+      Results[Call].push_back(
+          {INT64_MIN, INT64_MAX, bitsOf(*Passed[1], Parts.size())});
+    VisitOthers(0);
+    if (Passed[0])
+      need(*Passed[0], Owner);
+    return;
+  }
+  VisitOthers(0);
+  if (IsKnown && IsLibrarys && has(*Callee, Trait::Scans) &&
+      Callee->getNumParams()) {
+    for (unsigned I = 0; I < countToFormat(*Callee) && I < Passed.size(); ++I)
+      if (Passed[I])
+        needAll(*Passed[I], Owner);
+    return scan(Call, Passed);
+  }
+  if (IsLibrarys && Callee->getIdentifier() &&
+      has(Callee->getName(), External::Frees))
+    return;
+  // What a body of the world reads need not be what the function does.
+  if (Body && isOfWorld(*Body) && !isOfWorld(F) &&
+      !has(*Callee, Trait::OnlyWrites))
+    for (const std::optional<FlowPlace> &There : Passed)
+      if (There)
+        needAll(*There, Owner);
+  if (IsKnown && Body && !isGuessed(*Body) && !isOpaque(*Body) &&
+      !Body->hasAttr<WeakAttr>() &&
+      !Callee->getMostRecentDecl()->hasAttr<AliasAttr>())
+    return summarise(Call, *Body, Passed);
+  for (std::optional<FlowPlace> &There : Passed)
+    if (There)
+      needAll(*There, Owner);
+}
+
+} // namespace transver

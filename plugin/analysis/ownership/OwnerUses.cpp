@@ -1,0 +1,205 @@
+//===- OwnerUses.cpp - Which variables may own blocks ---------------------===//
+
+#include "analysis/ownership/OwnerUses.h"
+#include "analysis/value/Memory.h"
+#include "analysis/effects/Uses.h"
+#include "analysis/value/IntervalTransfer.h"
+#include "support/Children.h"
+#include "support/ModelCode.h"
+#include "support/Visitor.h"
+
+using namespace clang;
+
+namespace transver {
+
+BlockWord blockWordOf(const CallExpr &Call) {
+  const FunctionDecl *F = libraryCallee(Call);
+  if (!F)
+    return BlockWord::None;
+  switch (externalOf(*F)) {
+  case External::Allocates:
+    return BlockWord::Allocates;
+  case External::Frees:
+    return BlockWord::Frees;
+  case External::Resizes:
+    return BlockWord::Resizes;
+  default: // getline(), but not asprintf(), which does not look at what was there
+    return handsOutLine(&Call) ? BlockWord::ResizesAt1 : BlockWord::None;
+  }
+}
+
+const FunctionDecl *enteredBody(const CallExpr &Call) {
+  const FunctionDecl *F = Call.getDirectCallee(), *Body = nullptr;
+  return F && F->hasBody(Body) && !isOpaque(*F) &&
+                 blockWordOf(Call) == BlockWord::None
+             ? Body
+             : nullptr;
+}
+
+const Expr *samePointer(const Expr *E) {
+  for (;;) {
+    E = E->IgnoreParens();
+    const auto *Cast = dyn_cast<CastExpr>(E);
+    if (!Cast || !E->getType()->isPointerType() ||
+        !Cast->getSubExpr()->getType()->isPointerType())
+      return E;
+    E = Cast->getSubExpr();
+  }
+}
+const VarDecl *pointerVariable(const Expr *E) {
+  return E->getType()->isPointerType() ? namedVariable(samePointer(E))
+                                       : nullptr;
+}
+
+bool OwnerUses::isInScope(const VarDecl *V, const CallExpr *Call) const {
+  const auto Its = ScopeOf.find(V);
+  if (Its == ScopeOf.end()) // a parameter, or of file scope
+    return true;
+  unsigned At = ScopeOf.lookup(Call);
+  while (At && At != Its->second)
+    At = Outer[At];
+  return At == Its->second;
+}
+
+void OwnerUses::show(const FunctionDecl &F) {
+  const FunctionDecl *Body = nullptr;
+  if (F.hasBody(Body))
+    Shown.insert(Body);
+  else // who calls free() by a pointer, nobody sees
+    ShowsOthers = true;
+}
+
+namespace {
+
+class OwnerReader : public Visitor {
+public:
+  explicit OwnerReader(OwnerUses &Into) : Into(Into) {
+    Into.Outer.push_back(0);
+  }
+
+  bool TraverseCompoundStmt(CompoundStmt *S) override {
+    return within([&] { return Visitor::TraverseCompoundStmt(S); });
+  }
+  bool TraverseForStmt(ForStmt *S) override {
+    return within([&] { return Visitor::TraverseForStmt(S); });
+  }
+  bool VisitVarDecl(VarDecl *V) override {
+    add(*V);
+    if (V->hasLocalStorage())
+      Into.ScopeOf[V->getCanonicalDecl()] = Scope;
+    if (V->getInit() && V->getType()->isPointerType())
+      consume(V->getInit());
+    return true;
+  }
+  bool VisitDeclRefExpr(DeclRefExpr *E) override {
+    if (const auto *F = dyn_cast<FunctionDecl>(E->getDecl());
+        F && !Callees.count(E))
+      Into.show(*F);
+    if (const auto *V = dyn_cast<VarDecl>(E->getDecl()))
+      add(*V);
+    return true;
+  }
+  bool VisitBinaryOperator(BinaryOperator *E) override {
+    if (E->getOpcode() == BO_Assign && E->getType()->isPointerType() &&
+        namedVariable(E->getLHS()))
+      consume(E->getRHS());
+    return true;
+  }
+  bool VisitUnaryOperator(UnaryOperator *E) override {
+    if (E->getOpcode() == UO_AddrOf && !Lent.count(E))
+      Into.Addressed.insert(namedVariable(E->getSubExpr()));
+    return true;
+  }
+  bool VisitReturnStmt(ReturnStmt *S) override {
+    if (const Expr *Value = S->getRetValue();
+        Value && Value->getType()->isPointerType()) {
+      consume(Value);
+      Into.Released.insert(pointerVariable(Value));
+    }
+    return true;
+  }
+  bool VisitCallExpr(CallExpr *Call) override {
+    Into.ScopeOf[Call] = Scope;
+    if (!Call->getDirectCallee())
+      return true;
+    Callees.insert(Call->getCallee()->IgnoreParenImpCasts());
+    const BlockWord Word = blockWordOf(*Call);
+    if (Word == BlockWord::Frees || Word == BlockWord::Resizes)
+      Into.Freed.insert(pointerVariable(Call->getArg(0)));
+    if (Word == BlockWord::ResizesAt1) {
+      Lent.insert(Call->getArg(0)->IgnoreParenCasts());
+      Into.Freed.insert(lentVariable(Call->getArg(0)));
+    }
+    if (const FunctionDecl *Body = enteredBody(*Call)) {
+      Into.Calls.insert(Body);
+      for (unsigned I = 0;
+           I < std::min(Call->getNumArgs(), Body->getNumParams()); ++I)
+        if (const VarDecl *V = pointerVariable(Call->getArg(I)))
+          Into.Passed.emplace_back(V,
+                                   Body->getParamDecl(I)->getCanonicalDecl());
+    } else if (Call->getBuiltinCallee()) { // __builtin_addressof(p)
+      for (const Expr *Argument : Call->arguments())
+        if (Argument->isLValue())
+          Into.Addressed.insert(namedVariable(Argument));
+    }
+    return true;
+  }
+
+private:
+  template <typename Walk> bool within(Walk Inside) {
+    const unsigned Around = Scope;
+    Scope = Into.Outer.size();
+    Into.Outer.push_back(Around);
+    const bool GoesOn = Inside();
+    Scope = Around;
+    return GoesOn;
+  }
+  void add(const VarDecl &V) {
+    const QualType T = V.getType();
+    if (T->isPointerType() && !T.isVolatileQualified())
+      Into.Variables.insert(V.getCanonicalDecl());
+  }
+  void consume(const Expr *E) {
+    E = samePointer(E);
+    if (const auto *Call = dyn_cast<CallExpr>(E))
+      Into.Consumed.insert(Call);
+    if (const auto *Choice = dyn_cast<ConditionalOperator>(E)) {
+      consume(Choice->getTrueExpr());
+      consume(Choice->getFalseExpr());
+    }
+  }
+
+  OwnerUses &Into;
+  unsigned Scope = 0;
+  llvm::DenseSet<const Expr *> Callees, Lent;
+};
+
+} // namespace
+
+OwnerUses ownerUsesIn(const FunctionDecl &F) {
+  OwnerUses Uses;
+  for (const ParmVarDecl *P : F.parameters())
+    if (P->getType()->isPointerType() && !P->getType().isVolatileQualified())
+      Uses.Variables.insert(P->getCanonicalDecl());
+  OwnerReader Read(Uses);
+  Read.TraverseStmt(F.getBody());
+  // Where control may come by a declaration, what a variable has is not known.
+  const VariableUses Jumps = usesIn(F);
+  for (const VarDecl *V : Jumps.JumpedInto)
+    Uses.Addressed.insert(V->getCanonicalDecl());
+  for (const auto &[Where, Those] : Jumps.Skipped)
+    for (const VarDecl *V : Those)
+      Uses.Addressed.insert(V->getCanonicalDecl());
+  Uses.Freed.erase(nullptr);
+  Uses.Released.insert(Uses.Freed.begin(), Uses.Freed.end());
+  return Uses;
+}
+
+OwnerUses ownerUsesIn(const Expr &Initialiser) {
+  OwnerUses Uses;
+  OwnerReader Read(Uses);
+  Read.TraverseStmt(const_cast<Expr *>(&Initialiser));
+  return Uses;
+}
+
+} // namespace transver

@@ -1,0 +1,160 @@
+//===- Invariants.cpp - The states at a loop's head, as C -----------------===//
+
+#include "analysis/shape/Invariants.h"
+#include "code/Code.h"
+#include "clang/Basic/TargetInfo.h"
+#include "llvm/ADT/StringExtras.h"
+#include <set>
+
+using namespace clang;
+
+namespace transver::shape {
+
+/// Of more states only the bounds of each variable are told.
+constexpr size_t MostCases = 16;
+
+/// `Sum RELATION Limit`, computed so that nothing overflows; empty if C cannot.
+static std::string compared(ArrayRef<std::pair<const VarDecl *, int64_t>> Sum,
+                            StringRef Relation, Int Limit) {
+  const ASTContext &Context = Sum[0].first->getASTContext();
+  const QualType First = Sum[0].first->getType();
+  const bool IsPlain =
+      Sum.size() == 2 && !Limit && Sum[0].second == 1 && Sum[1].second == -1 &&
+      Context.hasSameUnqualifiedType(First, Sum[1].first->getType());
+  const bool IsWide = llvm::any_of(Sum, [&](const auto &Each) {
+    return Context.getIntWidth(Each.first->getType()) > 32;
+  });
+  if (magnitude(Limit) > INT64_MAX ||
+      (IsWide && !IsPlain && !Context.getTargetInfo().hasInt128Type()))
+    return "";
+  Codes Sides[2];
+  for (const auto &[V, Times] : Sum)
+    Sides[Times < 0].push_back(c::quote(
+        magnitude(Times) == 1 ? "$1$2" : "$0 * $1$2", int64_t(magnitude(Times)),
+        IsPlain  ? ""
+        : IsWide ? "(__int128)"
+                 : "(long long)",
+        V->getName()));
+  if (Limit || Sides[1].empty())
+    Sides[Limit >= 0].push_back(int64_t(magnitude(Limit)));
+  return c::paste({c::list(Sides[0], " + "), Relation,
+                   Sides[1].empty() ? "0" : c::list(Sides[1], " + ")})
+      .str();
+}
+
+bool Invariants::Case::implies(const Case &Other) const {
+  const auto Has = [&](const std::pair<Sum, Range> &Said) {
+    Range Is = {0, 0};
+    for (const auto &[V, Times] : Said.first) {
+      const Range Its = Bounds.lookup(V);
+      Is.Lo += Times * (Times > 0 ? Its.Lo : Its.Hi);
+      Is.Hi += Times * (Times > 0 ? Its.Hi : Its.Lo);
+    }
+    for (const auto &[Own, Its] : Sums)
+      if (Own == Said.first)
+        Is = Is.meet(Its);
+    return Said.second.has(Is);
+  };
+  return llvm::all_of(Other.Bounds,
+                      [&](const auto &Each) {
+                        return Each.second.has(Bounds.lookup(Each.first));
+                      }) &&
+         llvm::all_of(Other.Sums, Has);
+}
+
+Invariants::Case Invariants::caseOf(const Stmt *Loop, const State &S) const {
+  Polyhedron Known = S.known();
+  Case New;
+  llvm::DenseMap<Symbol, const VarDecl *> Named;
+  const auto Add = [&](const VarDecl *V, const Value &Where) {
+    if (!V || !V->getType()->isIntegerType() || !Heads.names(Loop, *V) ||
+        P.Context.getIntWidth(V->getType()) > 64)
+      return;
+    const Node &Own = S[S.resolved(Where).To];
+    if (Own.K != Node::Cell || Own.V.K != Value::Number)
+      return;
+    const Range Is = New.Bounds[V] =
+        S.known().range(Own.V.N).meet(P.rangeOf(plain(V->getType())));
+    if (Is.Lo >= Is.Hi)
+      return;
+    const Symbol Its = newSymbol();
+    Known.declare(Its, Is);
+    Known.note(Linear::symbol(Its) - Own.V.N, {0, 0});
+    Named[Its] = V;
+  };
+  for (const auto &[Slot, V] : S.top().Slots)
+    Add(S.top().Of->variableAt(Slot), V);
+  for (const auto &[Slot, V] : S.frame(0).Slots)
+    Add(P.Statics.All[Slot], V);
+  Known.keepOnly([&](Symbol Each) { return Named.count(Each) != 0; });
+  for (const Relation &R : Known.relations()) {
+    auto &[Terms, Is] = New.Sums.emplace_back(Sum(), R.Is);
+    for (const Term &T : R.Of)
+      Terms.emplace_back(Named[T.S], T.Times);
+    const Range Anyway = Known.roughly({R.Of, 0});
+    if (Is.Lo < Is.Hi)
+      Is = {Is.Lo > Anyway.Lo ? Is.Lo : -Infinite,
+            Is.Hi < Anyway.Hi ? Is.Hi : Infinite};
+  }
+  return New;
+}
+
+void Invariants::add(const Stmt *Loop, const State &S) {
+  // (The head of a `do` is not where its condition is.)
+  if (!Loop || isa<DoStmt>(Loop))
+    return;
+  const Case New = caseOf(Loop, S);
+  OfLoop &Own = All.insert({Loop, {{New.Bounds, {}}, {}}}).first->second;
+  Own.All.Bounds.remove_if([&](auto &Each) {
+    Each.second = Each.second.hull(New.Bounds.lookup(Each.first));
+    return !New.Bounds.count(Each.first);
+  });
+  if (Own.Cases.size() > MostCases ||
+      llvm::any_of(Own.Cases,
+                   [&](const Case &Old) { return New.implies(Old); }))
+    return;
+  llvm::erase_if(Own.Cases, [&](const Case &Old) { return Old.implies(New); });
+  Own.Cases.push_back(New);
+}
+
+void Invariants::tell(const Stmt *Loop, const OfLoop &Own, bool IsSupport) {
+  const auto Matters = [&](const auto &Term) {
+    return !IsSupport || Heads.restsOn(Loop, *Term.first);
+  };
+  // C would read a variable also in the cases in which it has no value.
+  const auto HasValue = [&](const auto &Term) {
+    return Own.All.Bounds.count(Term.first) != 0;
+  };
+  std::set<std::string> Cases;
+  for (const Case &Each : Own.Cases.size() > MostCases
+                              ? ArrayRef<Case>(Own.All)
+                              : ArrayRef<Case>(Own.Cases)) {
+    Codes Texts;
+    for (const auto &Bound : Each.Bounds)
+      if (Matters(Bound) && HasValue(Bound))
+        Texts.push_back(
+            boundsOf(*Bound.first, Bound.second.Lo, Bound.second.Hi));
+    for (const auto &[Terms, Is] : Each.Sums) {
+      if (llvm::none_of(Terms, Matters) || !llvm::all_of(Terms, HasValue))
+        continue;
+      Texts.push_back(compared(Terms, Is.Lo == Is.Hi ? " == " : " >= ", Is.Lo));
+      if (Is.Lo != Is.Hi)
+        Texts.push_back(compared(Terms, " <= ", Is.Hi));
+    }
+    Cases.insert(c::list(Texts, " && ").str());
+  }
+  Codes Any;
+  for (const std::string &Each : Cases)
+    Any.push_back(Cases.size() == 1 ? Each : c::parens(Each));
+  if (!Cases.count(""))
+    Heads.addHolds(Loop, c::list(Any, " || ").str(), IsSupport);
+}
+
+std::vector<reported::Loop> Invariants::conclude() {
+  for (const auto &[Loop, Own] : All)
+    for (const bool IsSupport : {false, true})
+      tell(Loop, Own, IsSupport);
+  return Heads.told();
+}
+
+} // namespace transver::shape

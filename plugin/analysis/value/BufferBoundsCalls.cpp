@@ -1,0 +1,121 @@
+//===- BufferBoundsCalls.cpp - What calls change of it --------------------===//
+
+#include "analysis/value/Arguments.h"
+#include "analysis/value/BufferBoundsState.h"
+
+using namespace clang;
+
+namespace transver::extents {
+
+/// Whether a function that prints to a text may give up: for wide characters.
+static bool mayFail(const CallExpr &Call) {
+  const FunctionDecl *F = Call.getDirectCallee();
+  if (!F->getName().contains("printf"))
+    return false;
+  const auto IsWide = [](const Expr *E) {
+    const QualType T = E->getType();
+    return T->isPointerType() && !T->getPointeeType()->isCharType();
+  };
+  return formatMayHave(Call, "CSn") ||
+         llvm::any_of(llvm::drop_begin(Call.arguments(),
+                                       Call.getDirectCallee()->getNumParams()),
+                      IsWide);
+}
+
+void Step::call(const CallExpr &Call) {
+  for (const VarDecl *V : Values.shared())
+    if (const int Row = Vars.rowOf(V); Row >= 0 && Values.mayChange(Call, *V))
+      setNumber(Row, nullptr);
+  const FunctionDecl *F = libraryCallee(Call);
+  if (!F) {
+    const FunctionDecl *Own = Call.getDirectCallee();
+    if (!Own || !Own->hasBody() ||
+        Vars.Rules.MayWrite.count(Own->getCanonicalDecl()))
+      overwrite({});
+    if (!Own || !Own->hasBody() ||
+        Vars.Rules.MayFree.count(Own->getCanonicalDecl()))
+      release();
+    return;
+  }
+  switch (externalOf(*F)) {
+  case External::Pure:
+  case External::Fresh:
+  case External::Ends:
+  case External::Allocates:
+    return;
+  case External::Output: // (It may tell how much it has written.)
+    if (Vars.Rules.KeepsBuffers ||
+        (F->isVariadic() && formatMayHave(Call, "n")))
+      overwrite({});
+    return;
+  default:
+    break;
+  }
+  if (mayRelease(*F))
+    release();
+  if (Vars.Rules.KeepsBuffers)
+    overwrite({});
+  for (unsigned I = 0; I < Call.getNumArgs(); ++I) {
+    const Expr *Given = Call.getArg(I);
+    if (const VarDecl *V = lentVariable(Given)) {
+      if (const int Row = Vars.rowOf(V); Row >= 0)
+        setNumber(Row, nullptr);
+      if (const auto Found = Vars.ColumnOf.find(V);
+          Found != Vars.ColumnOf.end() && V->getType()->isPointerType())
+        To.clear(Found->second);
+    }
+    const QualType T = I < F->getNumParams() ? F->getParamDecl(I)->getType()
+                                             : Given->getType();
+    // (A structure may say where else something is written.)
+    if (!T->isPointerType() || (T->getPointeeType().isConstQualified() &&
+                                !T->getPointeeType()->isRecordType()))
+      continue;
+    if (T->isFunctionPointerType()) { // which it may call
+      overwrite({});
+      release();
+      continue;
+    }
+    if ((T->getPointeeType()->isScalarType() &&
+         !T->getPointeeType()->isCharType() && Vars.Rules.KeepsTypes) ||
+        has(*F, Trait::CutsText))
+      continue;
+    // (What is no text may hold pointers to where something is written.)
+    const bool StaysThere =
+        has(*F, Trait::WritesBytes) || has(*F, Trait::CopiesPart) ||
+        asPointer(Given, Context)->getType()->getPointeeType()->isCharType();
+    overwrite(StaysThere ? N.measure(Given).In : Whole());
+  }
+  if (const VarDecl *End = toldEnd(Call); // it leads into the text
+      End && Values.isEndTold(Call, N.V))
+    if (const auto Found = Vars.ColumnOf.find(End);
+        Found != Vars.ColumnOf.end()) {
+      To.clear(Found->second);
+      if (!Vars.namesInner(Call.getArg(0)) &&
+          knows(N.at(Call.getArg(0), nullptr), AtMostLength)) {
+        To.cell(Zero, Found->second) = AtMostLength;
+        To.cell(Flags, Found->second) = N.flagsOf(Call.getArg(0));
+      }
+    }
+  const int Column = Call.getNumArgs()
+                         ? Vars.columnOf(asPointer(Call.getArg(0), Context))
+                         : -1;
+  if (Column < 0 || mayFail(Call))
+    return;
+  const bool HasSize = Call.getNumArgs() > 1 &&
+                       Call.getArg(1)->getType()->isIntegralOrEnumerationType();
+  const uint64_t Length = N.lengthAfter(Call);
+  if (Length != Extent::Unbounded ||
+      (has(*F, Trait::WritesText) &&
+       (!HasSize || N.range(Call.getArg(1)).Low > 0))) {
+    learnEnd(Column, Length);
+    const bool IsNew =
+        has(*F, Trait::WritesText) && !has(*F, Trait::AppendsText);
+    if (IsNew || (has(*F, Trait::AppendsText) &&
+                  knows(N.S.cell(Flags, Column), IsWhole)))
+      To.cell(Flags, Column) |= IsWhole;
+    else
+      To.cell(Flags, Column) &= ~IsWhole;
+  }
+}
+
+} // namespace transver::extents

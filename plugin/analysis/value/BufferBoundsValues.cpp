@@ -1,0 +1,370 @@
+//===- BufferBoundsValues.cpp - What expressions are for a pointer --------===//
+
+#include "analysis/value/BufferBoundsState.h"
+
+using namespace clang;
+
+namespace transver::extents {
+
+int Followed::columnOf(const Expr *Pointer) const {
+  const auto *Cast = dyn_cast<ImplicitCastExpr>(Pointer->IgnoreParens());
+  if (!Cast || (Cast->getCastKind() != CK_LValueToRValue &&
+                Cast->getCastKind() != CK_ArrayToPointerDecay))
+    return -1;
+  const auto Found = ColumnOf.find(variableAt(Cast->getSubExpr()));
+  return Found == ColumnOf.end() ? -1 : int(Found->second);
+}
+int Followed::rowOf(const VarDecl *V) const {
+  const auto Found = V ? RowOf.find(V) : RowOf.end();
+  return Found == RowOf.end() ? -1 : int(Found->second);
+}
+
+/// E without the casts that keep its value.
+const Expr *Now::asNumber(const Expr *E) const {
+  for (;;) {
+    E = E->IgnoreParens();
+    const auto *Cast = dyn_cast<CastExpr>(E);
+    if (!Cast || (Cast->getCastKind() != CK_LValueToRValue &&
+                  Cast->getCastKind() != CK_NoOp &&
+                  Cast->getCastKind() != CK_IntegralCast))
+      return E;
+    const Expr *Sub = Cast->getSubExpr();
+    if (!range(Sub).isIn(Values.rangeOf(E->getType())))
+      return E;
+    E = Sub;
+  }
+}
+
+/// Whether an overflow of a number of type T is undefined.
+bool Followed::overflowsFirst(QualType T) const {
+  return T->isSignedIntegerOrEnumerationType() &&
+         Context.getIntWidth(T) >= Context.getIntWidth(Context.IntTy) &&
+         !Context.getLangOpts().isSignedOverflowDefined();
+}
+
+uint8_t Now::signOf(const Expr *E) const {
+  E = E->IgnoreParens();
+  const Range Value = range(E);
+  if (Value.Low >= 0)
+    return Value.Low > 0 ? IsPositive : IsNatural;
+  if (const auto *Cast = dyn_cast<CastExpr>(E)) {
+    const Expr *Sub = Cast->getSubExpr();
+    if (Cast->getCastKind() == CK_LValueToRValue) {
+      const int Row = Vars.rowAt(Sub);
+      return Row < 0 ? 0 : S.cell(Row, Vars.Pointers.size());
+    }
+    return Cast->getCastKind() == CK_IntegralCast &&
+                   Sub->getType()->isSignedIntegerOrEnumerationType() &&
+                   Context.getIntWidth(E->getType()) >=
+                       Context.getIntWidth(Sub->getType())
+               ? signOf(Sub)
+               : 0;
+  }
+  if (const auto *U = dyn_cast<UnaryOperator>(E)) {
+    const int Row =
+        U->isIncrementDecrementOp() ? Vars.rowAt(U->getSubExpr()) : -1;
+    const Bounds After = Row < 0 ? 0 : S.cell(Row, Vars.Pointers.size());
+    return U->isPrefix()                                    ? After
+           : U->isIncrementOp() && knows(After, IsPositive) ? IsNatural
+                                                            : 0;
+  }
+  const auto *B = dyn_cast<BinaryOperator>(E);
+  if (!B || !Vars.overflowsFirst(E->getType()))
+    return 0;
+  const auto Both = [&] { // at least what the weaker one is
+    return uint8_t(signOf(B->getLHS()) & signOf(B->getRHS()));
+  };
+  switch (B->getOpcode()) {
+  case BO_Add:
+  case BO_Mul:
+    return Both();
+  case BO_Div:
+  case BO_Rem:
+  case BO_Shr:
+    return Both() & IsNatural;
+  default:
+    return 0;
+  }
+}
+
+bool Now::isNatural(const Expr *E) const { return knows(signOf(E), IsNatural); }
+
+/// What the number E is for a pointer.
+uint8_t Now::ofNumber(const Expr *E, unsigned Column) const {
+  E = E->IgnoreParens();
+  const Range Value = range(E);
+  Bounds Known = 0;
+  if (Value.High < 8) // what holds for a number holds for all that are less
+    Known = moved(S.cell(Zero, Column), std::max<Wide>(Value.High, -1));
+  const QualType To = Vars.Pointers[Column]->getType();
+  const Wide Count =
+      S.Numbers[Column].Room / (To->isPointerType() ? stepOf(To, Context) : 1);
+  const Wide Most = Count ? most(E) : 0;
+  if (Count)
+    Known |= Most < Count ? BelowSize : Most == Count ? AtMostSize : 0;
+  if (const auto *Cast = dyn_cast<CastExpr>(E)) {
+    const Expr *Sub = Cast->getSubExpr();
+    if (Cast->getCastKind() == CK_LValueToRValue) {
+      const int Row = Vars.rowAt(Sub);
+      return Row < 0 ? Known : Known | S.cell(Row, Column);
+    }
+    // What is not negative only becomes less where its type has no room for it.
+    if ((Cast->getCastKind() == CK_IntegralCast ||
+         Cast->getCastKind() == CK_NoOp) &&
+        (range(Sub).Low >= 0 ||
+         (E->getType()->isSignedIntegerOrEnumerationType() &&
+          Context.getIntWidth(E->getType()) >=
+              Context.getIntWidth(Sub->getType()))))
+      return Known | ofNumber(Sub, Column);
+    return Known;
+  }
+  if (const auto *U = dyn_cast<UnaryOperator>(E)) {
+    const int Row =
+        U->isIncrementDecrementOp() ? Vars.rowAt(U->getSubExpr()) : -1;
+    if (Row < 0)
+      return Known;
+    const Bounds After = S.cell(Row, Column);
+    if (U->isPrefix())
+      return Known | After;
+    if (U->isDecrementOp())
+      return Known | next(After);
+    return E->getType()->isSignedIntegerOrEnumerationType() ||
+                   range(E).High < Values.rangeOf(E->getType()).High
+               ? Known | previous(After)
+               : Known;
+  }
+  if (const auto *Choice = dyn_cast<ConditionalOperator>(E)) {
+    State True = S, False = S;
+    if (!Choice->HasSideEffects(Context)) {
+      Step(*this, True).assume(Choice->getCond(), true);
+      Step(*this, False).assume(Choice->getCond(), false);
+    }
+    return Known |
+           (Now(Vars, True, V).ofNumber(Choice->getTrueExpr(), Column) &
+            Now(Vars, False, V).ofNumber(Choice->getFalseExpr(), Column));
+  }
+  if (const auto *Call = dyn_cast<CallExpr>(E)) {
+    if (Vars.isCall(E, Trait::MeasuresText) && Call->getNumArgs() &&
+        Vars.columnOf(asPointer(Call->getArg(0), Context)) == int(Column))
+      Known |= knows(S.cell(Zero, Column), AtMostLength) ? AtMostLength : 0;
+    if (Vars.isCall(E, Trait::Between) && Call->getNumArgs() == 2)
+      Known |=
+          ofNumber(Call->getArg(0), Column) & ofNumber(Call->getArg(1), Column);
+    if (const Expr *Most = Values.isOutdated(E) ? nullptr : mostOf(*Call))
+      Known |= ofNumber(Most, Column);
+    return Known;
+  }
+  const auto *B = dyn_cast<BinaryOperator>(E);
+  if (!B || !B->getLHS()->getType()->isIntegralOrEnumerationType() ||
+      !B->getRHS()->getType()->isIntegralOrEnumerationType())
+    return Known;
+  const Expr *L = B->getLHS(), *R = B->getRHS();
+  if (B->getOpcode() == BO_Comma || B->getOpcode() == BO_Assign) {
+    const int Row = B->getOpcode() == BO_Assign ? Vars.rowAt(L) : -1;
+    return Known | (Row < 0 ? ofNumber(R, Column) : S.cell(Row, Column));
+  }
+  if (B->isAssignmentOp() || B->isComparisonOp() || B->isLogicalOp())
+    return Known;
+  // (What was measured may have changed where the other operand was evaluated.)
+  const Bounds Lasts = B->HasSideEffects(Context) ? BelowSize : All;
+  const auto OfPart = [&](const Expr *Part) -> Bounds {
+    return ofNumber(Part, Column) & Lasts;
+  };
+  const Range Left = range(L), Right = range(R);
+  const bool IsSigned = E->getType()->isSignedIntegerOrEnumerationType();
+  switch (B->getOpcode()) {
+  case BO_Add:
+    if (Right.Low == Right.High && Right.Low >= 0)
+      Known |= moved(OfPart(L), Right.Low);
+    if (Left.Low == Left.High && Left.Low >= 0)
+      Known |= moved(OfPart(R), Left.Low);
+    if (const Expr *Other = Values.otherEnd(*B, V))
+      Known |= OfPart(L) & previous(OfPart(Other));
+    return Known;
+  case BO_Sub: {
+    if (Right.Low < 0 || !(IsSigned || Left.Low >= Right.High))
+      return Known;
+    const Bounds From = OfPart(L);
+    return Known | From | (Right.Low > 0 ? previous(From) : 0);
+  }
+  case BO_Div:
+  case BO_Shr:
+    if (const auto *Sum = dyn_cast<BinaryOperator>(L->IgnoreParenImpCasts());
+        Sum && Sum->getOpcode() == BO_Add && Left.Low >= 0 &&
+        Right.Low >= (B->getOpcode() == BO_Div ? 2 : 1))
+      Known |= (OfPart(Sum->getLHS()) & previous(OfPart(Sum->getRHS()))) |
+               (previous(OfPart(Sum->getLHS())) & OfPart(Sum->getRHS()));
+    if (Left.Low >= 0 && Right.Low >= (B->getOpcode() == BO_Div ? 1 : 0))
+      Known |= OfPart(L);
+    return Known;
+  case BO_Rem:
+    if (Right.Low > 0)
+      Known |= previous(OfPart(R));
+    if (Left.Low >= 0)
+      Known |= OfPart(L);
+    return Known;
+  default:
+    return Known;
+  }
+}
+
+/// What Index, or 0 if it is null, is for the value of Pointer.
+uint8_t Now::at(const Expr *Pointer, const Expr *Index) const {
+  Pointer = asPointer(Pointer, Context);
+  const uint64_t Size = stepOf(Pointer->getType(), Context);
+  if (!Size)
+    return 0;
+  const Range Where = range(Pointer);
+  const Range By = Index ? range(Index) : Range{0, 0};
+  const Measure Its = measure(Pointer);
+  const Wide Count = Its.Room / Size;
+  Bounds Known = By.High < Count             ? BelowSize
+                 : Count && By.High == Count ? AtMostSize
+                                             : 0;
+  if ((Where.IsText || Its.isText()) && By.isNull() &&
+      Pointer->getType()->getPointeeType()->isCharType())
+    Known |= AtMostLength;
+  const auto OfSum = [&](const Expr *From, const Expr *Step) -> Bounds {
+    const Range Steps = range(Step);
+    if (Steps.Low < 0)
+      return 0;
+    if (!Index)
+      return at(From, Step);
+    // `to + n` and `size - n`
+    if (const auto *Rest = dyn_cast<BinaryOperator>(asNumber(Index));
+        Rest && Rest->getOpcode() == BO_Sub && By.Low >= 0 &&
+        range(Rest->getLHS()).Low >= range(Rest->getRHS()).High &&
+        Vars.rowAt(asNumber(Step)) >= 0 &&
+        Vars.variableAt(asNumber(Step)) ==
+            Vars.variableAt(asNumber(Rest->getRHS())))
+      return at(From, Rest->getLHS());
+    return By.Low == By.High && By.Low >= 0 ? moved(at(From, Step), By.Low)
+           : Steps.Low == Steps.High        ? moved(at(From, Index), Steps.Low)
+                                            : 0;
+  };
+  if (const int Column = Vars.columnOf(Pointer); Column >= 0)
+    return Known | (Index ? ofNumber(Index, Column) : S.cell(Zero, Column));
+  if (const auto *U = dyn_cast<UnaryOperator>(Pointer)) {
+    if (U->getOpcode() == UO_AddrOf) {
+      const auto *Element =
+          dyn_cast<ArraySubscriptExpr>(U->getSubExpr()->IgnoreParens());
+      return Element ? Known | OfSum(Element->getBase(), Element->getIdx())
+                     : Known;
+    }
+    const auto Found = Vars.ColumnOf.find(Vars.variableAt(U->getSubExpr()));
+    if (!U->isIncrementOp() || Found == Vars.ColumnOf.end() || Index)
+      return Known;
+    const Bounds After = S.cell(Zero, Found->second);
+    return Known | (U->isPrefix() ? After : previous(After));
+  }
+  if (const auto *B = dyn_cast<BinaryOperator>(Pointer)) {
+    if (B->getOpcode() == BO_Add)
+      return Known | (B->getLHS()->getType()->isPointerType()
+                          ? OfSum(B->getLHS(), B->getRHS())
+                          : OfSum(B->getRHS(), B->getLHS()));
+    if (B->getOpcode() == BO_Comma)
+      return Known | at(B->getRHS(), Index);
+    const auto Found = B->getOpcode() == BO_Assign
+                           ? Vars.ColumnOf.find(Vars.variableAt(B->getLHS()))
+                           : Vars.ColumnOf.end();
+    return Found == Vars.ColumnOf.end() ? Known
+           : Index                      ? Known | ofNumber(Index, Found->second)
+                                        : Known | S.cell(Zero, Found->second);
+  }
+  if (const auto *Choice = dyn_cast<ConditionalOperator>(Pointer)) {
+    // (Null leads nowhere, which is another question.)
+    const auto Of = [&](const Expr *E) -> Bounds {
+      return range(E).isNull() ? All : at(E, Index);
+    };
+    return Known | (Of(Choice->getTrueExpr()) & Of(Choice->getFalseExpr()));
+  }
+  if (Vars.isCall(Pointer, Trait::FindsInText) && !Index) {
+    const auto *Call = cast<CallExpr>(Pointer);
+    if (!knows(at(Call->getArg(0), nullptr), AtMostLength))
+      return Known;
+    const Range Found =
+        Call->getNumArgs() > 1 && Call->getArg(1)->getType()->isIntegerType()
+            ? range(Call->getArg(1))
+            : AnyValue;
+    // (Some search by what the character is as a char.)
+    Known |= Found.isIn({1, 127}) && !Vars.isCall(Pointer, Trait::ReturnsObject)
+                 ? BelowLength
+                 : AtMostLength;
+  }
+  return Known;
+}
+
+uint8_t Now::flagsOf(const Expr *Pointer) const {
+  Pointer = asPointer(Pointer, Context);
+  const Range Where = range(Pointer);
+  if (Where.isNull())
+    return All;
+  Bounds Known = Where.IsText ? Stays | IsGivenText : Where.Room ? Stays : 0;
+  if (const VarDecl *Array = decayedArray(Pointer))
+    return Array->hasGlobalStorage() || IsPassed || Vars.Outermost.count(Array)
+               ? Stays
+               : 0;
+  if (const int Column = Vars.columnOf(Pointer); Column >= 0)
+    return Known | S.cell(Flags, Column);
+  if (const auto *U = dyn_cast<UnaryOperator>(Pointer)) {
+    if (U->isIncrementDecrementOp()) {
+      const auto Found = Vars.ColumnOf.find(Vars.variableAt(U->getSubExpr()));
+      return Found == Vars.ColumnOf.end() ? 0 : S.cell(Flags, Found->second);
+    }
+    const auto *Element =
+        dyn_cast<ArraySubscriptExpr>(U->getSubExpr()->IgnoreParens());
+    return U->getOpcode() == UO_AddrOf && Element ? flagsOf(Element->getBase())
+                                                  : Known;
+  }
+  if (const auto *B = dyn_cast<BinaryOperator>(Pointer); B && B->isAdditiveOp())
+    return flagsOf(B->getLHS()->getType()->isPointerType() ? B->getLHS()
+                                                           : B->getRHS());
+  if (Vars.isCall(Pointer, Trait::FindsInText))
+    return flagsOf(cast<CallExpr>(Pointer)->getArg(0));
+  return Known;
+}
+
+bool Now::isElement(const Expr *Pointer, const Expr *Index) const {
+  return range(Pointer).Low > 0 && (!Index || isNatural(Index)) &&
+         knows(at(Pointer, Index), BelowSize);
+}
+
+/// Whether LValue is an object that is alive, or a part of one.
+bool Now::isInside(const Expr *LValue) const {
+  LValue = LValue->IgnoreParens();
+  if (LValue->getType()->isRecordType() && Values.isOutdated(LValue))
+    return false;
+  if (const auto *Member = dyn_cast<MemberExpr>(LValue))
+    return Member->isArrow() ? isElement(Member->getBase(), nullptr)
+                             : isInside(Member->getBase());
+  if (const auto *U = dyn_cast<UnaryOperator>(LValue))
+    return U->getOpcode() == UO_Deref && isElement(U->getSubExpr(), nullptr);
+  const auto *Element = dyn_cast<ArraySubscriptExpr>(LValue);
+  if (!Element) {
+    const auto *Name = dyn_cast<DeclRefExpr>(LValue);
+    return isa<StringLiteral, CompoundLiteralExpr>(LValue) ||
+           (Name && isa<VarDecl>(Name->getDecl()) &&
+            !Name->getDecl()->isWeak());
+  }
+  const Range Index = range(Element->getIdx());
+  const Expr *Base = Element->getBase()->IgnoreParens();
+  const auto *Decay = dyn_cast<ImplicitCastExpr>(Base);
+  if (Decay && Decay->getCastKind() == CK_ArrayToPointerDecay) {
+    const auto *Array = dyn_cast_or_null<ConstantArrayType>(
+        Decay->getSubExpr()->getType()->getAsArrayTypeUnsafe());
+    if (Array && Index.Low >= 0 && isInside(Decay->getSubExpr()) &&
+        Index.High < Wide(Array->getSize().getLimitedValue()))
+      return true;
+    if (Vars.columnOf(Base) < 0)
+      return false;
+  }
+  // `(*__ctype_b_loc())[c]`
+  if (const auto *Table = dyn_cast<UnaryOperator>(Base->IgnoreParenImpCasts());
+      Table && Table->getOpcode() == UO_Deref &&
+      Vars.isCall(Table->getSubExpr()->IgnoreParenImpCasts(),
+                  Trait::CharacterTable))
+    return Index.isIn({-128, 255});
+  return isElement(Base, Element->getIdx());
+}
+
+} // namespace transver::extents

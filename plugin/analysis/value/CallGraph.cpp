@@ -1,0 +1,166 @@
+//===- CallGraph.cpp - Who calls whom, and writes what --------------------===//
+
+#include "analysis/value/CallGraph.h"
+#include "Compat.h"
+#include "analysis/value/Memory.h"
+#include "analysis/value/IntervalTransfer.h"
+#include "support/Children.h"
+#include "support/Library.h"
+#include "support/ModelCode.h"
+#include "clang/AST/Attr.h"
+
+using namespace clang;
+
+namespace transver {
+
+bool isPart(const UnaryOperator &E) {
+  return E.getOpcode() == UO_Real || E.getOpcode() == UO_Imag;
+}
+bool givesAddress(const CallExpr &Call) {
+  const FunctionDecl *F = Call.getDirectCallee();
+  return F && F->getIdentifier() && F->getName() == "__builtin_addressof";
+}
+
+/// Other names by which somebody may mean what D says.
+static void noteNames(const Decl &D, llvm::StringSet<> &Aliased) {
+  if (const auto *A = D.getAttr<AliasAttr>())
+    Aliased.insert(A->getAliasee());
+  if (const auto *A = D.getAttr<AsmLabelAttr>())
+    Aliased.insert(A->getLabel());
+}
+
+bool CallGraph::TraverseFunctionDecl(FunctionDecl *F) {
+  if (!F->doesThisDeclarationHaveABody())
+    return Visitor::TraverseFunctionDecl(F);
+  Caller = F->getCanonicalDecl();
+  Definitions.push_back(F);
+  Visitor::TraverseFunctionDecl(F);
+  Caller = nullptr;
+  return true;
+}
+
+bool CallGraph::VisitFunctionDecl(FunctionDecl *F) {
+  noteNames(*F, Aliased);
+  if (const auto *A = F->getAttr<IFuncAttr>())
+    Aliased.insert(A->getResolver());
+  return true;
+}
+
+bool CallGraph::VisitCallExpr(CallExpr *E) {
+  if (givesAddress(*E) && E->getNumArgs()) {
+    write(namedVariable(E->getArg(0)->IgnoreParenImpCasts()));
+    Addressed.insert(namedVariable(E->getArg(0)->IgnoreParenImpCasts()));
+  }
+  Getopt.Calls += isCallOf(E, Trait::FindsOption);
+  if (!E->getDirectCallee() ||
+      llvm::any_of(E->arguments(), [](const Expr *Argument) {
+        return Argument->getType()->isFunctionPointerType();
+      }))
+    PointerCallers.insert(Caller);
+  if (const FunctionDecl *F = E->getDirectCallee()) {
+    Named.insert(E->getCallee()->IgnoreParenImpCasts());
+    Of[F->getCanonicalDecl()].push_back(Caller);
+    if (has(*F, Trait::SortsBy) && E->getNumArgs() && !hasOwnBody(*F))
+      if (const auto *By = dyn_cast<DeclRefExpr>(
+              E->getArg(E->getNumArgs() - 1)->IgnoreParenCasts()))
+        if (const auto *Order = dyn_cast<FunctionDecl>(By->getDecl())) {
+          Named.insert(By);
+          Sorting.insert(Order->getCanonicalDecl());
+        }
+  }
+  return true;
+}
+
+bool CallGraph::VisitVarDecl(VarDecl *V) {
+  noteNames(*V, Aliased);
+  if (const auto *A = V->getAttr<CleanupAttr>())
+    Shown.insert(A->getFunctionDecl()->getCanonicalDecl());
+  if (V->hasGlobalStorage() && V->isFileVarDecl() &&
+      V->isThisDeclarationADefinition() != VarDecl::DeclarationOnly)
+    Defined.push_back(V);
+  return true;
+}
+
+bool CallGraph::VisitBinaryOperator(BinaryOperator *E) {
+  if (E->isAssignmentOp())
+    write(namedVariable(E->getLHS()));
+  if (E->getOpcode() == BO_Assign &&
+      isCallOf(E->getRHS()->IgnoreParenImpCasts(), Trait::FindsOption))
+    Getopt.Last = E;
+  return true;
+}
+
+bool CallGraph::VisitUnaryOperator(UnaryOperator *E) {
+  if (E->isIncrementDecrementOp() || E->getOpcode() == UO_AddrOf || isPart(*E))
+    write(namedVariable(E->getSubExpr()));
+  if (!E->isIncrementDecrementOp())
+    Addressed.insert(namedVariable(E->getSubExpr()));
+  return true;
+}
+
+bool CallGraph::VisitAsmStmt(AsmStmt *) { return HasAssembly = true; }
+
+bool CallGraph::VisitImplicitCastExpr(ImplicitCastExpr *E) {
+  if (E->getCastKind() == CK_LValueToRValue)
+    --Uses[elementOf(E->getSubExpr())];
+  return true;
+}
+
+bool CallGraph::VisitUnaryExprOrTypeTraitExpr(UnaryExprOrTypeTraitExpr *E) {
+  if (!E->isArgumentType()) {
+    const Expr *Asked = E->getArgumentExpr();
+    const VarDecl *V = elementOf(Asked);
+    --Uses[V ? V : namedVariable(Asked)];
+  }
+  return true;
+}
+
+bool CallGraph::VisitDeclRefExpr(DeclRefExpr *E) {
+  ++Uses[namedVariable(E)];
+  if (const auto *F = dyn_cast<FunctionDecl>(E->getDecl())) {
+    if (!Named.count(E))
+      Shown.insert(F->getCanonicalDecl());
+    const FunctionDecl *Body = nullptr;
+    CallsOutside |= F->hasBody(Body)
+                        ? isGuessed(*Body)
+                        : F->getIdentifier() && !F->getBuiltinID() &&
+                              !isKnown(F->getName()) &&
+                              !compat::startsWith(F->getName(), "__");
+  }
+  return true;
+}
+
+llvm::DenseSet<const FunctionDecl *>
+CallGraph::mayWrite(const VarDecl *V) const {
+  llvm::SetVector<const FunctionDecl *> All = Writers.lookup(V);
+  for (size_t I = 0; I < All.size(); ++I) {
+    if (Shown.count(All[I]) || Sorting.count(All[I]))
+      All.insert(PointerCallers.begin(), PointerCallers.end());
+    if (const auto Its = Of.find(All[I]); Its != Of.end())
+      All.insert(Its->second.begin(), Its->second.end());
+  }
+  return {All.begin(), All.end()};
+}
+
+const BinaryOperator *
+GetoptUses::only(const llvm::DenseSet<const VarDecl *> &WrittenAgain) const {
+  if (!Last || Calls != 1 || WritesWord ||
+      cast<CallExpr>(Last->getRHS()->IgnoreParenImpCasts())->getNumArgs() != 3)
+    return nullptr;
+  const VarDecl *Letter = namedVariable(Last->getLHS());
+  return Letter && !Letter->getInit() && !WrittenAgain.count(Letter) ? Last
+                                                                     : nullptr;
+}
+
+void CallGraph::write(const VarDecl *V) {
+  if (!Written.insert(V).second)
+    WrittenAgain.insert(V);
+  if (V && V->hasGlobalStorage())
+    Writers[V].insert(Caller);
+  if (!V || (Caller && isOfWorld(*Caller->getDefinition())))
+    return;
+  Getopt.WritesWord |= isOptarg(*V);
+  Getopt.WritesCount |= isOptind(*V);
+}
+
+} // namespace transver

@@ -1,0 +1,128 @@
+//===- ClobberedOperands.cpp - Operands that later ones change ------------===//
+
+#include "analysis/value/ClobberedOperands.h"
+#include "cfa/EvaluationOrder.h"
+#include "support/Children.h"
+#include "clang/AST/ExprCXX.h"
+#include "llvm/ADT/STLExtras.h"
+#include "llvm/ADT/SmallVector.h"
+
+using namespace clang;
+
+namespace transver {
+namespace {
+
+/// What an expression may change.
+struct Changed {
+  llvm::SmallVector<const VarDecl *, 2> Variables;
+  bool Memory = false;   ///< what pointers lead to
+  bool Releases = false; ///< some of it
+
+  bool isNone() const { return Variables.empty() && !Memory; }
+  void add(const Changed &O) {
+    for (const VarDecl *V : O.Variables)
+      write(V);
+    Memory |= O.Memory;
+    Releases |= O.Releases;
+  }
+  void write(const VarDecl *V) {
+    if (V && !llvm::is_contained(Variables, V))
+      Variables.push_back(V);
+    Memory |= !V || !V->hasLocalStorage() || !V->getType()->isScalarType();
+  }
+};
+
+class OutdatedFinder {
+public:
+  explicit OutdatedFinder(const MemoryRules *Rules) : Rules(Rules) {}
+
+  /// Finds what is outdated in S, and says what S changes; of statements only if they
+  /// are a part of an expression.
+  Changed visit(const Stmt *S) {
+    Changed All;
+    llvm::SmallVector<std::pair<const Stmt *, Changed>, 4> Operands;
+    IsInExpression += isa<StmtExpr>(S);
+    forEachChild(S, [&](const Stmt *Child) {
+      if (Child)
+        Operands.emplace_back(Child, visit(Child));
+      return true;
+    });
+    IsInExpression -= isa<StmtExpr>(S);
+    if (!isa<Expr>(S) && !IsInExpression)
+      return All;
+    const auto *B = dyn_cast<BinaryOperator>(S);
+    const bool AreKept = isa<CallExpr, ArraySubscriptExpr>(S) ||
+                         (B && !B->isLogicalOp() && B->getOpcode() != BO_Comma);
+    if (B && takesRightFirst(*B))
+      std::reverse(Operands.begin(), Operands.end());
+    for (const auto &[Operand, Its] : llvm::reverse(Operands)) {
+      if (AreKept && !All.isNone())
+        mark(Operand, All);
+      All.add(Its);
+    }
+    if (B && B->isAssignmentOp())
+      All.write(namedVariable(B->getLHS()));
+    else if (const auto *U = dyn_cast<UnaryOperator>(S);
+             U && (U->isIncrementDecrementOp() || U->getOpcode() == UO_AddrOf))
+      All.write(namedVariable(U->getSubExpr()));
+    else if (const auto *Call = dyn_cast<CallExpr>(S))
+      addCall(*Call, All);
+    else if (isa<AtomicExpr, AsmStmt>(S))
+      All.Memory = true;
+    return All;
+  }
+
+  llvm::DenseSet<const Expr *> Those;
+
+private:
+  void addCall(const CallExpr &Call, Changed &All) const {
+    const FunctionDecl *F = libraryCallee(Call), *Own = Call.getDirectCallee();
+    All.Releases |= F ? mayRelease(*F)
+                      : !Own || !Own->hasBody() || !Rules ||
+                            Rules->MayFree.count(Own->getCanonicalDecl());
+    const External What = F ? externalOf(*F) : External::Stateful;
+    All.Memory |= What != External::Pure && What != External::Output &&
+                  What != External::Fresh && What != External::Allocates;
+  }
+
+  /// (A call may write to each variable of file scope.)
+  static bool isChanged(const VarDecl *V, const Changed &By) {
+    return V && (llvm::is_contained(By.Variables, V) ||
+                 (By.Memory && V->hasGlobalStorage()));
+  }
+
+  /// By is changed after S was evaluated.
+  void mark(const Stmt *S, const Changed &By) {
+    // (Once is enough, but for other variables.)
+    if (By.Variables.empty() && !By.Releases && !HasMemory.insert(S).second)
+      return;
+    if (const auto *E = dyn_cast<Expr>(S)) {
+      const bool IsMemory = isa<CallExpr, ArraySubscriptExpr, MemberExpr>(E) ||
+                            (isa<UnaryOperator>(E) &&
+                             cast<UnaryOperator>(E)->getOpcode() == UO_Deref);
+      if (IsMemory ? E->getType()->isRecordType() ? By.Releases : By.Memory
+                   : isa<DeclRefExpr>(E) && isChanged(namedVariable(E), By))
+        Those.insert(E);
+    }
+    forEachChild(S, [&](const Stmt *Child) {
+      if (Child)
+        mark(Child, By);
+      return true;
+    });
+  }
+
+  const MemoryRules *Rules;
+  llvm::DenseSet<const Stmt *> HasMemory; ///< where By.Memory has been seen
+  unsigned IsInExpression = 0;
+};
+
+} // namespace
+
+llvm::DenseSet<const Expr *> outdatedIn(const Stmt &Body,
+                                        const MemoryRules *Rules) {
+  OutdatedFinder Find(Rules);
+  Find.visit(&Body);
+  return std::move(Find.Those);
+}
+
+} // namespace transver

@@ -1,0 +1,223 @@
+//===- Counters.cpp - What is counted in rounds ---------------------------===//
+
+#include "analysis/value/Counters.h"
+#include "llvm/ADT/STLExtras.h"
+
+using namespace clang;
+
+namespace transver {
+
+/// No bound matters that is larger, and no product of two has no room.
+constexpr Wide MostOfAll = (Wide)1 << 62;
+
+llvm::SmallVector<Counters::Write, 2> Counters::writesOf(const Edge &E) const {
+  llvm::SmallVector<Write, 2> All;
+  const auto Add = [&](int Number, bool Adds = false, Range By = {0, 0}) {
+    if (Number >= 0)
+      All.push_back({&E, Number, Adds, By});
+  };
+  const Operation &Op = E.Op;
+  if (Op.K == Operation::Kind::Declare)
+    Add(Values.numberOf(Op.Var));
+  if (Op.K == Operation::Kind::Call) {
+    const auto &Call = *cast<CallExpr>(Op.Node);
+    for (const Expr *Argument : Call.arguments())
+      Add(Values.numberOf(lentVariable(Argument)));
+    for (const VarDecl *V : Values.shared())
+      if (Values.mayChange(Call, *V))
+        Add(Values.numberOf(V));
+  }
+  if (Op.K != Operation::Kind::Evaluate)
+    return All;
+  if (const auto *U = dyn_cast<UnaryOperator>(Op.Node);
+      U && U->isIncrementDecrementOp()) {
+    const Wide By = U->isIncrementOp() ? 1 : -1;
+    Add(Values.numberOf(U->getSubExpr()), U->getType()->isIntegerType(),
+        {By, By});
+  }
+  const auto *B = dyn_cast<BinaryOperator>(Op.Node);
+  if (!B || !B->isAssignmentOp())
+    return All;
+  const bool Adds =
+      (B->getOpcode() == BO_AddAssign || B->getOpcode() == BO_SubAssign) &&
+      At[E.From] && B->getType()->isIntegerType() &&
+      B->getRHS()->getType()->isIntegerType();
+  Range By = Adds ? Values.valueOf(B->getRHS(), *At[E.From]) : Range{0, 0};
+  if (B->getOpcode() == BO_SubAssign)
+    By = {-By.High, -By.Low};
+  Add(Values.numberOf(B->getLHS()), Adds, By);
+  return All;
+}
+
+std::optional<Range> Counters::atEntry(const Loop &L, int Number) const {
+  std::optional<Range> All;
+  for (EdgeId Id : C.Locations[L.Head].In) {
+    const Edge &E = C.Edges[Id];
+    if (L.Region.test(E.From) || !At[E.From])
+      continue;
+    ValueState S = *At[E.From];
+    if (Values.apply(E, S))
+      All = All ? All->with(S[Number]) : S[Number];
+  }
+  return All;
+}
+
+/// Finds what L counts its rounds by: a variable that is written at one place, which
+/// no round leaves out.
+void Counters::findNumber(Loop &L) const {
+  for (const auto &[Number, All] : Writes) {
+    const Write *Only = nullptr;
+    unsigned Count = 0;
+    for (const Write &Each : All)
+      if (L.Region.test(Each.At->From)) {
+        Only = &Each;
+        ++Count;
+      }
+    if (Count != 1 || !Only->Adds || !At[Only->At->From] ||
+        (Only->By.Low < 1 && Only->By.High > -1))
+      continue;
+    const Write &W = *Only;
+    const Edge &E = *W.At;
+    const Range Type = Values.rangeOf(unsigned(Number));
+    const Range Before = (*At[E.From])[Number];
+    if (Before.High + W.By.High > Type.High || Before.Low + W.By.Low < Type.Low)
+      continue; // it may go round
+    llvm::BitVector Seen(C.Locations.size());
+    llvm::SmallVector<LocationId, 32> Todo = {L.Head};
+    bool Avoids = false;
+    while (!Todo.empty() && !Avoids)
+      for (EdgeId Id : C.Locations[Todo.pop_back_val()].Out) {
+        const Edge &Next = C.Edges[Id];
+        if (&Next == &E || !L.Region.test(Next.To))
+          continue;
+        Avoids |= Next.To == L.Head;
+        if (!Seen.test(Next.To))
+          Todo.push_back(Next.To);
+        Seen.set(Next.To);
+      }
+    const std::optional<Range> First = atEntry(L, Number);
+    if (Avoids || !First)
+      continue;
+    L.Number = Number;
+    L.GoesUp = W.By.Low >= 1;
+    L.Step = L.GoesUp ? W.By.Low : -W.By.High;
+    L.First = *First;
+    return;
+  }
+}
+
+void Counters::findLoops() {
+  Loops.emplace();
+  // (That may write to any of them.)
+  if (llvm::any_of(C.Edges, [](const Edge &E) {
+        return E.Op.Node && isa<AsmStmt>(E.Op.Node);
+      }))
+    return;
+  for (const Edge &E : C.Edges)
+    for (const Write &W : writesOf(E))
+      Writes[W.Number].push_back(W);
+  for (LocationId Head = 0; Head < C.Locations.size(); ++Head) {
+    if (!C.Locations[Head].IsLoopHead || !At[Head])
+      continue;
+    Loop L = {Head, loopRegion(C, Head, Context)};
+    // Who comes in by another way has not begun with what is known of the entry.
+    if (llvm::none_of(C.Edges, [&](const Edge &E) {
+          return E.To != Head && L.Region.test(E.To) && !L.Region.test(E.From);
+        })) {
+      findNumber(L);
+      if (Bounded.count(C.Locations[Head].Loop))
+        L.Most = MostRounds;
+    }
+    Loops->push_back(std::move(L));
+  }
+  llvm::sort(*Loops, [](const Loop &X, const Loop &Y) {
+    return X.Region.count() < Y.Region.count();
+  });
+}
+
+std::optional<Wide> Counters::timesOf(const Edge &E, const Loop &L) const {
+  Wide Times = 1;
+  for (const Loop &Inner : *Loops) {
+    if (Inner.Region.test(E.From)) {
+      if (!Inner.isBounded())
+        return std::nullopt;
+      Wide Rounds = Inner.Most;
+      if (Inner.Number >= 0) {
+        // As many are over as its number has gone on since the entry.
+        const Range Now = (*At[E.From])[Inner.Number];
+        const Wide Way = Inner.GoesUp ? Now.High - Inner.First.Low
+                                      : Inner.First.High - Now.Low;
+        if (Way < 0)
+          return std::nullopt;
+        const Wide Its = Way / Inner.Step + 1;
+        Rounds = Rounds ? std::min(Rounds, Its) : Its;
+      }
+      if (Rounds > MostOfAll / Times)
+        return std::nullopt;
+      Times *= Rounds;
+    }
+    if (&Inner == &L)
+      break;
+  }
+  return Times;
+}
+
+/// Takes from Value, what the variable may hold before E, what the rounds cannot have
+/// made of it. Own is what E does to it.
+void Counters::narrow(const Edge &E, const Write &Own, Range &Value) {
+  if (!Loops)
+    findLoops();
+  for (const Loop &L : *Loops) {
+    if (!L.Region.test(E.From))
+      continue;
+    if (!L.isBounded())
+      return;
+    std::optional<Range> Bound = atEntry(L, Own.Number);
+    // (This time it is not yet added.)
+    Range Added = {-std::min<Wide>(Own.By.Low, 0),
+                   -std::max<Wide>(Own.By.High, 0)};
+    for (const Write &W : Writes[Own.Number]) {
+      const Edge &Each = *W.At;
+      if (!Bound || !L.Region.test(Each.From) || !At[Each.From])
+        continue;
+      if (!W.Adds) {
+        ValueState Behind = *At[Each.From];
+        if (Values.apply(Each, Behind))
+          Bound = Bound->with(Behind[W.Number]);
+        continue;
+      }
+      const std::optional<Wide> Times = timesOf(Each, L);
+      if (!Times || !W.By.isIn({-MostOfAll, MostOfAll}) ||
+          !Added.isIn({-MostOfAll, MostOfAll}))
+        return;
+      Added.High += std::max<Wide>(W.By.High, 0) * *Times;
+      Added.Low += std::min<Wide>(W.By.Low, 0) * *Times;
+    }
+    if (!Bound)
+      return;
+    Value.High = std::min(Value.High, Bound->High + Added.High);
+    Value.Low = std::max(Value.Low, Bound->Low + Added.Low);
+  }
+}
+
+const ValueState &Counters::before(const Edge &E) {
+  const ValueState &Known = *At[E.From];
+  // (What it reads first has an edge of its own.)
+  if (E.Op.K != Operation::Kind::Evaluate && E.Op.K != Operation::Kind::Read)
+    return Known;
+  Edge Writing = E;
+  Writing.Op.K = Operation::Kind::Evaluate;
+  const llvm::SmallVector<Write, 2> Its = writesOf(Writing);
+  if (Its.empty() || !Its.front().Adds)
+    return Known;
+  const Write &Own = Its.front();
+  const Range All = Values.rangeOf(unsigned(Own.Number));
+  const Range &Value = Known[Own.Number];
+  if (Value.High + Own.By.High <= All.High && Value.Low + Own.By.Low >= All.Low)
+    return Known;
+  Narrowed = Known;
+  narrow(E, Own, Narrowed[Own.Number]);
+  return Narrowed;
+}
+
+} // namespace transver

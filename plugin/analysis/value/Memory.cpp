@@ -1,0 +1,397 @@
+//===- Memory.cpp - What a unit does to texts and blocks ------------------===//
+
+#include "analysis/value/Memory.h"
+#include "Compat.h"
+#include "analysis/value/Arguments.h"
+#include "analysis/value/IntervalTransfer.h"
+#include "support/ModelCode.h"
+#include "support/Visitor.h"
+#include "clang/AST/Attr.h"
+
+using namespace clang;
+
+namespace transver {
+
+/// Whether the program has a function of that name.
+static bool nameOwnBody(StringRef Name, const ASTContext &Context) {
+  return llvm::any_of(Context.getTranslationUnitDecl()->lookup(
+                          DeclarationName(&Context.Idents.get(Name))),
+                      [](const NamedDecl *D) {
+                        const auto *Own = dyn_cast<FunctionDecl>(D);
+                        return Own && hasOwnBody(*Own);
+                      });
+}
+
+const FunctionDecl *libraryCallee(const CallExpr &Call) {
+  const FunctionDecl *F = Call.getDirectCallee();
+  StringRef Name = F && F->getIdentifier() ? F->getName() : "";
+  if (Name.consume_front("__builtin_") && nameOwnBody(Name, F->getASTContext()))
+    return nullptr;
+  if (!F || !F->getIdentifier() || hasOwnBody(*F) ||
+      F->getMostRecentDecl()->hasAttr<AliasAttr>() ||
+      F->getMostRecentDecl()->hasAttr<IFuncAttr>())
+    return nullptr;
+  // Another name for the linker may be that of a function of the program.
+  const auto *Label = F->getMostRecentDecl()->getAttr<AsmLabelAttr>();
+  return Label && nameOwnBody(Label->getLabel(), F->getASTContext()) ? nullptr
+                                                                     : F;
+}
+bool isCallOf(const Expr *E, Trait T) {
+  const auto *Call = dyn_cast<CallExpr>(E);
+  const FunctionDecl *F = Call ? libraryCallee(*Call) : nullptr;
+  return F && has(*F, T);
+}
+
+const Expr *mostOf(const CallExpr &Call) {
+  if (!isCallOf(&Call, Trait::AtMostThird) || Call.getNumArgs() < 3)
+    return nullptr;
+  // recv() can be asked for how much there was: MSG_TRUNC.
+  const Expr *Flags = Call.getNumArgs() > 3 ? Call.getArg(3) : nullptr;
+  return Flags && Flags->getType()->isSpecificBuiltinType(BuiltinType::Int) &&
+                 !Flags->isNullPointerConstant(
+                     Call.getDirectCallee()->getASTContext(),
+                     Expr::NPC_NeverValueDependent)
+             ? nullptr
+             : Call.getArg(2);
+}
+
+uint64_t stepOf(QualType T, const ASTContext &Context) {
+  T = T->getPointeeType();
+  return T.isNull() ? 0 : T->isVoidType() ? 1 : sizeInBytes(T, Context);
+}
+
+const VarDecl *decayedArray(const Expr *E) {
+  for (E = E->IgnoreParens(); const auto *Cast = dyn_cast<CastExpr>(E);
+       E = Cast->getSubExpr()->IgnoreParens()) {
+    if (Cast->getCastKind() == CK_ArrayToPointerDecay)
+      return namedVariable(Cast->getSubExpr());
+    if (Cast->getCastKind() != CK_BitCast && Cast->getCastKind() != CK_NoOp)
+      return nullptr;
+  }
+  return nullptr;
+}
+
+bool isInUnion(const Expr *LValue) {
+  for (;;) {
+    LValue = LValue->IgnoreParenImpCasts();
+    if (const auto *Element = dyn_cast<ArraySubscriptExpr>(LValue)) {
+      LValue = Element->getBase();
+      continue;
+    }
+    const auto *Member = dyn_cast<MemberExpr>(LValue);
+    if (!Member)
+      return false;
+    const auto *Field = dyn_cast<FieldDecl>(Member->getMemberDecl());
+    if (!Field || Field->getParent()->isUnion())
+      return true;
+    LValue = Member->getBase();
+  }
+}
+
+const Expr *asPointer(const Expr *E, const ASTContext &Context) {
+  for (;;) {
+    E = E->IgnoreParens();
+    const auto *Cast = dyn_cast<CastExpr>(E);
+    if (!Cast)
+      return E;
+    const CastKind K = Cast->getCastKind();
+    const Expr *Sub = Cast->getSubExpr();
+    if (K != CK_NoOp &&
+        (K != CK_BitCast || !Sub->getType()->isPointerType() ||
+         stepOf(Sub->getType(), Context) != stepOf(E->getType(), Context)))
+      return E;
+    E = Sub;
+  }
+}
+
+bool mayRelease(const FunctionDecl &F) {
+  const External What = externalOf(F);
+  return What == External::Frees || What == External::Resizes ||
+         has(F, Trait::AllocatesAt1) ||
+         (What == External::Stateful && !has(F, Trait::Forgets) &&
+          !has(F, Trait::Repeats));
+}
+
+namespace {
+
+/// Arrays of characters of a function of which no pointer is left anywhere: elements
+/// are used, and functions of the library that keep nothing get them.
+class ArrayReader : public Visitor {
+public:
+  bool VisitDeclRefExpr(DeclRefExpr *E) override {
+    ++Uses[namedVariable(E)];
+    return true;
+  }
+  bool VisitImplicitCastExpr(ImplicitCastExpr *E) override {
+    if (E->getCastKind() == CK_LValueToRValue)
+      if (const auto *Element =
+              dyn_cast<ArraySubscriptExpr>(E->getSubExpr()->IgnoreParens()))
+        use(Element);
+    return true;
+  }
+  bool VisitBinaryOperator(BinaryOperator *E) override {
+    if (E->isAssignmentOp())
+      use(dyn_cast<ArraySubscriptExpr>(E->getLHS()->IgnoreParens()));
+    if (E->isComparisonOp() || E->isLogicalOp()) {
+      ignore(E->getLHS());
+      ignore(E->getRHS());
+    }
+    return true;
+  }
+  bool VisitUnaryOperator(UnaryOperator *E) override {
+    if (E->isIncrementDecrementOp())
+      use(dyn_cast<ArraySubscriptExpr>(E->getSubExpr()->IgnoreParens()));
+    if (E->getOpcode() == UO_LNot)
+      ignore(E->getSubExpr());
+    return true;
+  }
+  bool VisitUnaryExprOrTypeTraitExpr(UnaryExprOrTypeTraitExpr *E) override {
+    if (!E->isArgumentType())
+      --Uses[namedVariable(E->getArgumentExpr())];
+    return true;
+  }
+  bool VisitStmt(Stmt *S) override {
+    if (const auto *Valued = dyn_cast<StmtExpr>(S))
+      Last.insert(Valued->getSubStmt()->body_back());
+    if (const auto *Block = dyn_cast<CompoundStmt>(S))
+      for (const Stmt *Each : Block->body())
+        if (!Last.count(Each))
+          ignore(dyn_cast<Expr>(Each));
+    if (const auto *If = dyn_cast<IfStmt>(S))
+      ignore(If->getCond());
+    if (const auto *While = dyn_cast<WhileStmt>(S))
+      ignore(While->getCond());
+    if (const auto *Do = dyn_cast<DoStmt>(S))
+      ignore(Do->getCond());
+    if (const auto *For = dyn_cast<ForStmt>(S))
+      ignore(For->getCond());
+    return true;
+  }
+  bool VisitCallExpr(CallExpr *Call) override {
+    const FunctionDecl *F = libraryCallee(*Call);
+    if (!F || (Call->getType()->isPointerType() && !Ignored.count(Call)))
+      return true;
+    const External What = externalOf(*F);
+    if (What == External::Output && F->isVariadic() &&
+        formatMayHave(*Call, "n"))
+      return true;
+    if (What != External::Pure && What != External::Output &&
+        What != External::Fills && What != External::CopiesText &&
+        !has(*F, Trait::Forgets) && !has(*F, Trait::ReadsLine))
+      return true;
+    // (A function that writes pointers may say where something in an array is.)
+    if (llvm::any_of(Call->arguments(), [](const Expr *Argument) {
+          const QualType T = Argument->getType();
+          return T->isPointerType() && T->getPointeeType()->isPointerType();
+        }))
+      return true;
+    if (has(*F, Trait::CutsText)) // which comes back to it
+      return true;
+    for (const Expr *Argument : Call->arguments())
+      if (const VarDecl *V = decayedArray(Argument))
+        if (staysText(Argument))
+          --Uses[V];
+    return true;
+  }
+
+  llvm::DenseSet<const VarDecl *> privates() const {
+    llvm::DenseSet<const VarDecl *> Those;
+    for (const auto &[V, Count] : Uses)
+      if (V && V->getType()->isArrayType() && Count <= 0)
+        Those.insert(V);
+    return Those;
+  }
+
+private:
+  /// Whether E, an array, is no pointer to something else but characters on the way.
+  static bool staysText(const Expr *E) {
+    for (;; E = cast<CastExpr>(E)->getSubExpr()) {
+      E = E->IgnoreParens();
+      if (!isa<CastExpr>(E))
+        return true;
+      const QualType To = E->getType()->getPointeeType();
+      if (!To.isNull() && !To->isCharType() && !To->isVoidType())
+        return false;
+    }
+  }
+  void use(const ArraySubscriptExpr *Element) {
+    if (Element && Element->getType()->isCharType())
+      --Uses[decayedArray(Element->getBase())];
+  }
+  void ignore(const Expr *E) {
+    if (E)
+      Ignored.insert(E->IgnoreParenImpCasts());
+  }
+  llvm::DenseMap<const VarDecl *, int> Uses;
+  llvm::DenseSet<const Expr *> Ignored; ///< whose values go nowhere
+  llvm::DenseSet<const Stmt *> Last;    ///< whose values are their blocks'
+};
+
+/// Who calls whom, who releases memory by itself, and whether characters are written
+/// as something else.
+class MemoryReader : public Visitor {
+public:
+  /// Whether nothing that may be a text gets another type by a cast from a pointer to
+  /// From to one to To.
+  static bool keepsType(const CastExpr &E, QualType From, QualType To) {
+    const CastKind K = E.getCastKind();
+    if (K == CK_LValueToRValue || K == CK_NullToPointer ||
+        (From->isCharType() && To->isCharType()))
+      return true;
+    // A function returns what is new, or was something else before.
+    if (From->isVoidType())
+      return isa<CallExpr>(E.getSubExpr()->IgnoreParenCasts()) ||
+             To.isConstQualified();
+    // A member of a union that is an array.
+    if (const auto *Decay =
+            dyn_cast<ImplicitCastExpr>(E.getSubExpr()->IgnoreParens());
+        Decay && Decay->getCastKind() == CK_ArrayToPointerDecay &&
+        !From->isCharType() && isInUnion(Decay->getSubExpr()))
+      return false;
+    if (K == CK_NoOp) // what was only read is written now
+      return !From.isConstQualified() || To.isConstQualified();
+    // Structures and arrays may hold texts.
+    const auto MayHold = [](QualType T) {
+      return T->isCharType() || T->isRecordType() || T->isArrayType();
+    };
+    return !MayHold(From) && !MayHold(To);
+  }
+  /// What functions of the program return may be a pointer to something else.
+  bool VisitReturnStmt(ReturnStmt *S) override {
+    const auto *Cast = dyn_cast_or_null<ImplicitCastExpr>(S->getRetValue());
+    if (!Cast || !Cast->getType()->isVoidPointerType())
+      return true;
+    const QualType From = Cast->getSubExpr()->getType();
+    ReturnsOther |= From->isPointerType() && !From->isVoidPointerType() &&
+                    !From->getPointeeType()->isCharType();
+    return true;
+  }
+  bool VisitCastExpr(CastExpr *E) override {
+    const QualType From = E->getSubExpr()->getType(), To = E->getType();
+    if (!From->isPointerType() || !To->isPointerType() ||
+        To->isVoidPointerType())
+      return true;
+    if (const auto *Call =
+            dyn_cast<CallExpr>(E->getSubExpr()->IgnoreParenCasts());
+        Call && !libraryCallee(*Call))
+      TakesText |=
+          From->isVoidPointerType() && To->getPointeeType()->isCharType();
+    KeepsTypes &= keepsType(*E, From->getPointeeType(), To->getPointeeType());
+    return true;
+  }
+  bool TraverseFunctionDecl(FunctionDecl *F) override {
+    if (isOfWorld(*F))
+      return true;
+    const FunctionDecl *Outer = Caller;
+    Caller = F->getCanonicalDecl();
+    const bool GoesOn = Visitor::TraverseFunctionDecl(F);
+    Caller = Outer;
+    return GoesOn;
+  }
+  bool VisitCallExpr(CallExpr *Call) override {
+    const FunctionDecl *F = Call->getDirectCallee();
+    if (F && libraryCallee(*Call) && mayKeep(*F))
+      for (const Expr *Argument : Call->arguments())
+        KeepsBuffers |= mayBeBuffer(*Argument);
+    const FunctionDecl *Library = libraryCallee(*Call);
+    if (!F || (Library && mayRelease(*F)))
+      Releases.insert(Caller);
+    if (!F || (Library ? mayWrite(*Call) : !F->hasBody()))
+      Writes.insert(Caller);
+    if (F)
+      Calls.emplace_back(Caller, F->getCanonicalDecl());
+    return true;
+  }
+  static bool mayWrite(const CallExpr &Call) {
+    const FunctionDecl &F = *Call.getDirectCallee();
+    const External What = externalOf(F);
+    return What == External::Output
+               ? F.isVariadic() && formatMayHave(Call, "n")
+               : What != External::Pure && What != External::Fresh &&
+                     What != External::Ends && What != External::Allocates;
+  }
+  /// (Those that are followed are local, and nobody has their addresses.)
+  void write(const Expr *LValue) {
+    const VarDecl *V = namedVariable(LValue);
+    if (!V || !V->getType()->isScalarType() || V->getType()->isCharType())
+      Writes.insert(Caller);
+  }
+  bool VisitBinaryOperator(BinaryOperator *E) override {
+    if (E->isAssignmentOp())
+      write(E->getLHS());
+    return true;
+  }
+  bool VisitUnaryOperator(UnaryOperator *E) override {
+    if (E->isIncrementDecrementOp())
+      write(E->getSubExpr());
+    KeepsTypes &= E->getOpcode() != UO_AddrOf ||
+                  E->getType()->getPointeeType()->isCharType() ||
+                  !isInUnion(E->getSubExpr());
+    return true;
+  }
+  bool VisitStmt(Stmt *S) override {
+    IsOpen |= isa<AsmStmt, BlockExpr, CapturedStmt, AtomicExpr>(S);
+    return true;
+  }
+  bool VisitVarDecl(VarDecl *V) override { // whose end may do anything
+    IsOpen |= V->hasAttr<CleanupAttr>();
+    return true;
+  }
+  bool VisitDeclRefExpr(DeclRefExpr *E) override {
+    const auto *F = dyn_cast<FunctionDecl>(E->getDecl());
+    IsOpen |=
+        F && (has(*F, Trait::StartsOthers) || has(*F, Trait::StartsThreads) ||
+              has(*F, Trait::ReturnsAnywhere));
+    return true;
+  }
+  /// Whether a function of the library may write where it was told to, later.
+  static bool mayKeep(const FunctionDecl &F) {
+    return externalOf(F) == External::Stateful && !has(F, Trait::Forgets);
+  }
+  static bool mayBeBuffer(const Expr &Argument) {
+    const QualType T = Argument.getType();
+    return T->isPointerType() && !T->getPointeeType().isConstQualified() &&
+           (T->isVoidPointerType() || T->getPointeeType()->isCharType()) &&
+           !isa<IntegerLiteral>(Argument.IgnoreParenCasts());
+  }
+  void close() {
+    KeepsTypes &= !(ReturnsOther && TakesText);
+    for (bool IsNew = true; IsNew;) {
+      IsNew = false;
+      for (const auto &[From, To] : Calls)
+        for (auto *Those : {&Releases, &Writes})
+          if (Those->count(To))
+            IsNew |= Those->insert(From).second;
+    }
+  }
+  llvm::DenseSet<const FunctionDecl *> Releases, Writes;
+  bool IsOpen = false, KeepsTypes = true, KeepsBuffers = false;
+
+private:
+  /// void * becomes, or was, something else at a call of a function of the program.
+  bool ReturnsOther = false, TakesText = false;
+  const FunctionDecl *Caller = nullptr;
+  std::vector<std::pair<const FunctionDecl *, const FunctionDecl *>> Calls;
+};
+} // namespace
+
+llvm::DenseSet<const VarDecl *> privateArrays(Stmt *Body) {
+  ArrayReader Read;
+  Read.TraverseStmt(Body);
+  return Read.privates();
+}
+
+MemoryRules memoryRulesOf(ASTContext &Unit) {
+  MemoryReader Read;
+  Read.TraverseDecl(Unit.getTranslationUnitDecl());
+  Read.close();
+  MemoryRules Rules;
+  Rules.KeepsTypes = Read.KeepsTypes;
+  Rules.KeepsBuffers = Read.KeepsBuffers;
+  Rules.MayFree = std::move(Read.Releases);
+  Rules.MayWrite = std::move(Read.Writes);
+  Rules.IsOpen = Read.IsOpen;
+  return Rules;
+}
+
+} // namespace transver

@@ -1,0 +1,563 @@
+//===- SimpleTermination.cpp - Loops that plainly end ---------------------===//
+
+#include "analysis/value/SimpleTermination.h"
+#include "Compat.h"
+#include "code/Code.h"
+#include "analysis/value/IntervalTransfer.h"
+#include "support/InvariantExport.h"
+#include "support/Library.h"
+#include "support/ModelCode.h"
+#include "support/Sources.h"
+#include "support/Visitor.h"
+#include "llvm/ADT/STLExtras.h"
+#include <optional>
+
+using namespace clang;
+using llvm::APInt;
+
+namespace transver {
+namespace {
+
+/// What a write does to a variable.
+enum class Way { Unknown, Up, Down, Shrinks };
+
+/// The writes of a loop, and what makes it hard to see through.
+class InputReader : public Visitor {
+public:
+  explicit InputReader(const SourceManager &SM) : SM(SM) {}
+
+  bool VisitBinaryOperator(BinaryOperator *E) override {
+    if (E->isAssignmentOp())
+      if (const VarDecl *V = namedVariable(E->getLHS()))
+        Writes.push_back({V, E});
+    return true;
+  }
+  bool VisitUnaryOperator(UnaryOperator *E) override {
+    if (const VarDecl *V = namedVariable(E->getSubExpr());
+        V && (E->isIncrementDecrementOp() || E->getOpcode() == UO_AddrOf))
+      Writes.push_back({V, E->getOpcode() == UO_AddrOf ? nullptr : E});
+    return true;
+  }
+  bool VisitVarDecl(VarDecl *V) override {
+    Writes.push_back({V, nullptr});
+    return true;
+  }
+  bool VisitLabelStmt(LabelStmt *) override { return !(IsTangled = true); }
+  bool VisitAsmStmt(AsmStmt *) override { return !(IsTangled = true); }
+  bool VisitStmt(Stmt *S) override {
+    return !(IsTangled |= isa<IndirectGotoStmt>(S));
+  }
+  /// Who jumps back may come to the loop again.
+  bool VisitGotoStmt(GotoStmt *S) override {
+    const LabelStmt *To = S->getLabel()->getStmt();
+    return !(IsTangled |= !To || !SM.isBeforeInTranslationUnit(
+                                     SM.getExpansionLoc(S->getGotoLoc()),
+                                     SM.getExpansionLoc(To->getIdentLoc())));
+  }
+  // A `continue` of a loop within this one is none of this.
+  bool VisitContinueStmt(ContinueStmt *) override {
+    Continues |= Depth == 0;
+    return true;
+  }
+  bool TraverseForStmt(ForStmt *S) override {
+    ++Depth;
+    const bool GoesOn = Visitor::TraverseForStmt(S);
+    return --Depth, GoesOn;
+  }
+  bool TraverseWhileStmt(WhileStmt *S) override {
+    ++Depth;
+    const bool GoesOn = Visitor::TraverseWhileStmt(S);
+    return --Depth, GoesOn;
+  }
+  bool TraverseDoStmt(DoStmt *S) override {
+    ++Depth;
+    const bool GoesOn = Visitor::TraverseDoStmt(S);
+    return --Depth, GoesOn;
+  }
+
+  std::vector<std::pair<const VarDecl *, const Expr *>> Writes;
+  bool IsTangled = false, Continues = false;
+
+private:
+  const SourceManager &SM;
+  unsigned Depth = 0;
+};
+
+struct Parts {
+  const Expr *Condition, *Increment;
+  const Stmt *Body;
+};
+
+/// Nothing if S is no loop.
+std::optional<Parts> partsOf(const Stmt &S) {
+  if (const auto *For = dyn_cast<ForStmt>(&S))
+    return Parts{For->getCond(), For->getInc(), For->getBody()};
+  if (const auto *While = dyn_cast<WhileStmt>(&S))
+    return Parts{While->getCond(), nullptr, While->getBody()};
+  if (const auto *Do = dyn_cast<DoStmt>(&S))
+    return Parts{Do->getCond(), nullptr, Do->getBody()};
+  return {};
+}
+
+class Judge {
+public:
+  Judge(ASTContext &Context, const KnownValues &Known, bool GoesBack,
+        bool OnlyInput)
+      : Context(Context), Known(Known), GoesBack(GoesBack),
+        OnlyInput(OnlyInput) {}
+
+  /// Without words if it is not known that L ends.
+  PlainEnd whyItEnds(const Parts &L) const {
+    const InputReader Read = read(L);
+    if (Read.IsTangled)
+      return {};
+    if (L.Condition && !GoesBack && takesInput(L.Condition, Read))
+      return {"what is left to be read"};
+    if (OnlyInput)
+      return {};
+    const UnaryOperator *Guarded =
+        L.Condition ? guardedStep(L.Condition) : nullptr;
+    const auto [V, Its] = moving(L, Read, [&](const Expr *E) {
+      return E != Guarded               ? wayOf(E)
+             : Guarded->isIncrementOp() ? Way::Up
+                                        : Way::Down;
+    });
+    if (!V)
+      return {};
+    const std::string Name = V->getNameAsString(), Before = earlier(Name),
+                      Less = c::quote("$0 < $1", Name, Before).str(),
+                      More = c::quote("$0 > $1", Name, Before).str();
+    if (Its == Way::Shrinks && V->getType()->isSignedIntegerType())
+      return {"|" + Name + "|", V,
+              c::quote("($0 >= 0 && $1) || ($0 <= 0 && $2)", Name, Less, More)
+                  .str()};
+    if (Its != Way::Up)
+      return {Name, V, Less};
+    const BinaryOperator *B = comparisonOf(L.Condition, V);
+    const Expr *Limit = B ? B->getRHS()->IgnoreParenImpCasts() : nullptr;
+    if (!B || (B->getOpcode() != BO_LT && B->getOpcode() != BO_LE) ||
+        !isKept(Limit, Read))
+      return {(V->getType()->isPointerType() ? "what is left behind "
+                                             : "the room above ") +
+                  Name,
+              V, More};
+    std::string Text;
+    llvm::raw_string_ostream OS(Text);
+    Limit->printPretty(OS, nullptr, Context.getPrintingPolicy());
+    return {Text + " - " + Name, V, More};
+  }
+
+  const VarDecl *counterOf(const Parts &L) const {
+    const InputReader Read = read(L);
+    return Read.IsTangled
+               ? nullptr
+               : moving(L, Read, [&](const Expr *E) {
+                   const VarDecl *V = writtenBy(E);
+                   const QualType T = V->getType();
+                   const auto *U = dyn_cast<UnaryOperator>(E);
+                   const auto *By = dyn_cast<CompoundAssignOperator>(E);
+                   const auto *Step =
+                       By ? dyn_cast<IntegerLiteral>(
+                                By->getRHS()->IgnoreParenImpCasts())
+                          : nullptr;
+                   const bool Adds =
+                       U ? U->isIncrementOp()
+                         : Step && By->getOpcode() == BO_AddAssign;
+                   const BinaryOperator *B = comparisonOf(L.Condition, V);
+                   if (!B || !V->hasLocalStorage() || T.isVolatileQualified() ||
+                       !(T->isIntegerType() || T->isPointerType()) ||
+                       (!U && !(Step && Step->getValue() != 0 &&
+                                Step->getValue().ult(1 << 16) &&
+                                (Adds || By->getOpcode() == BO_SubAssign))))
+                     return Way::Unknown;
+                   // What wraps around comes again, unless it stops before, or in no run's lifetime.
+                   const bool Stops =
+                       U && B->getLHS()->getType() == T &&
+                       B->getOpcode() == (Adds ? BO_LT : BO_GT) &&
+                       llvm::count_if(Read.Writes, [&](const auto &W) {
+                         return W.first == V;
+                       }) == 1;
+                   const bool Overflows =
+                       T->isSignedIntegerType() &&
+                       Context.getTypeSize(T) >= 32 &&
+                       !Context.getLangOpts().isSignedOverflowDefined();
+                   return !Stops && !Overflows && Context.getTypeSize(T) < 64
+                              ? Way::Unknown
+                          : Adds ? Way::Up
+                                 : Way::Down;
+                 }).first;
+  }
+
+private:
+  InputReader read(const Parts &L) const {
+    InputReader Read(Context.getSourceManager());
+    for (const Stmt *Part : {static_cast<const Stmt *>(L.Condition),
+                             static_cast<const Stmt *>(L.Increment), L.Body})
+      if (Part)
+        Read.TraverseStmt(const_cast<Stmt *>(Part));
+    return Read;
+  }
+
+  /// A comparison of V with something that has to hold if E is to; or null.
+  static const BinaryOperator *comparisonOf(const Expr *E, const VarDecl *V) {
+    const auto *B =
+        E ? dyn_cast<BinaryOperator>(E->IgnoreParenImpCasts()) : nullptr;
+    if (B && B->getOpcode() == BO_LAnd) {
+      const BinaryOperator *First = comparisonOf(B->getLHS(), V);
+      return First ? First : comparisonOf(B->getRHS(), V);
+    }
+    return B && B->isComparisonOp() &&
+                   namedVariable(B->getLHS()->IgnoreParenImpCasts()) == V
+               ? B
+               : nullptr;
+  }
+
+  /// A variable that each round of L writes, and all writes in the same way.
+  std::pair<const VarDecl *, Way>
+  moving(const Parts &L, const InputReader &Read,
+         llvm::function_ref<Way(const Expr *)> WayOf) const {
+    const auto [Condition, Increment, Body] = L;
+    llvm::SmallVector<const Expr *, 8> Always;
+    if (Condition)
+      addAlways(Condition, Always);
+    if (Increment)
+      addAlways(Increment, Always);
+    if (Body && !Read.Continues) {
+      const Stmt *Single = Body;
+      const auto *Block = dyn_cast<CompoundStmt>(Body);
+      for (const Stmt *S : Block ? ArrayRef<const Stmt *>(Block->body_begin(),
+                                                          Block->body_end())
+                                 : ArrayRef<const Stmt *>(Single))
+        if (const auto *E = dyn_cast<Expr>(S))
+          addAlways(E, Always);
+    }
+    for (const Expr *E : Always) {
+      const VarDecl *V = writtenBy(E);
+      const Way Its = V ? WayOf(E) : Way::Unknown;
+      if (Its != Way::Unknown &&
+          (Its != Way::Shrinks || (Condition && asksNotZero(Condition, V))) &&
+          llvm::all_of(Read.Writes, [&](const auto &Write) {
+            return Write.first != V ||
+                   (Write.second && WayOf(Write.second) == Its);
+          }))
+        return {V, Its};
+    }
+    return {nullptr, Way::Unknown};
+  }
+
+  /// `i` in `i-- > 0`, which goes round its type only when the loop is over. (Its
+  /// variable is one that is followed.)
+  const UnaryOperator *guardedStep(const Expr *E) const {
+    E = E->IgnoreParenImpCasts();
+    const auto *B = dyn_cast<BinaryOperator>(E);
+    if (B && B->getOpcode() == BO_LAnd)
+      return guardedStep(B->getLHS());
+    const auto *U =
+        dyn_cast<UnaryOperator>((B ? B->getLHS() : E)->IgnoreParenImpCasts());
+    if (!U || !U->isIncrementDecrementOp() || !U->isPostfix() ||
+        !Known.find(U->getSubExpr()->IgnoreParens()))
+      return nullptr;
+    const bool IsUnsigned = U->getType()->isUnsignedIntegerType();
+    const bool Holds =
+        !B ? U->isDecrementOp() && IsUnsigned
+           : B->getLHS()->IgnoreParens()->getType() == U->getType() &&
+                 B->getOpcode() == (U->isIncrementOp() ? BO_LT : BO_GT);
+    return Holds ? U : nullptr;
+  }
+
+  static const VarDecl *writtenBy(const Expr *E) {
+    if (const auto *U = dyn_cast<UnaryOperator>(E))
+      return namedVariable(U->getSubExpr());
+    return namedVariable(cast<BinaryOperator>(E)->getLHS());
+  }
+
+  /// Adds the writes that happen whenever E is evaluated.
+  static void addAlways(const Expr *E,
+                        llvm::SmallVectorImpl<const Expr *> &Into) {
+    E = E->IgnoreParenCasts();
+    if (const auto *U = dyn_cast<UnaryOperator>(E)) {
+      if (U->isIncrementDecrementOp())
+        Into.push_back(U);
+      else if (U->getOpcode() != UO_AddrOf)
+        addAlways(U->getSubExpr(), Into);
+    } else if (const auto *B = dyn_cast<BinaryOperator>(E)) {
+      if (B->isAssignmentOp())
+        Into.push_back(B);
+      addAlways(B->getLHS(), Into);
+      if (!B->isLogicalOp())
+        addAlways(B->getRHS(), Into);
+    } else if (const auto *S = dyn_cast<ArraySubscriptExpr>(E)) {
+      addAlways(S->getBase(), Into);
+      addAlways(S->getIdx(), Into);
+    }
+  }
+
+  /// What the write E does to its variable, if it never goes round its type.
+  Way wayOf(const Expr *E) const {
+    const Expr *Target, *By = nullptr;
+    bool Adds = true;
+    if (const auto *U = dyn_cast<UnaryOperator>(E)) {
+      Target = U->getSubExpr()->IgnoreParens();
+      Adds = U->isIncrementOp();
+    } else {
+      const auto *B = cast<BinaryOperator>(E);
+      Target = B->getLHS()->IgnoreParens();
+      BinaryOperatorKind K = B->getOpcode();
+      By = B->getRHS();
+      if (K == BO_Assign) { // `n = n / 10`
+        const auto *R = dyn_cast<BinaryOperator>(By->IgnoreParenImpCasts());
+        if (!R || namedVariable(R->getLHS()->IgnoreParenImpCasts()) !=
+                      namedVariable(Target))
+          return Way::Unknown;
+        K = R->getOpcode();
+        By = R->getRHS();
+      } else {
+        K = BinaryOperator::getOpForCompoundAssignment(K);
+      }
+      Interval Amount;
+      if (!intervalOf(By, Context, Amount, &Known))
+        return Way::Unknown;
+      const Interval *Before = Known.find(Target);
+      if (K == BO_Div)
+        return Before && Amount.Low.sgt(1) ? Way::Shrinks : Way::Unknown;
+      if (K == BO_Shr)
+        return Before && Before->Low.isNonNegative() &&
+                       Amount.Low.isStrictlyPositive()
+                   ? Way::Shrinks
+                   : Way::Unknown;
+      if ((K != BO_Add && K != BO_Sub) || !Amount.Low.isStrictlyPositive())
+        return Way::Unknown;
+      Adds = K == BO_Add;
+    }
+    const Interval *Before = Known.find(Target);
+    const QualType T = Target->getType();
+    if (!Before)
+      return Way::Unknown;
+    const Way Its = Adds ? Way::Up : Way::Down;
+    if (T->isPointerType()) // it leaves its object some time, at the latest
+      return Its;
+    const APInt One(Interval::IntervalBits, 1);
+    Interval Amount = {One, One};
+    if (By && !intervalOf(By, Context, Amount, &Known))
+      return Way::Unknown;
+    const Interval All = intervalOfType(T, Context);
+    const bool Fits = Adds ? (Before->High + Amount.High).sle(All.High)
+                           : (Before->Low - Amount.High).sge(All.Low);
+    return Fits ? Its : Way::Unknown;
+  }
+
+  /// Whether the loop goes on only as long as V is not 0.
+  bool asksNotZero(const Expr *E, const VarDecl *V) const {
+    E = E->IgnoreParenImpCasts();
+    if (namedVariable(E) == V)
+      return true;
+    const auto *B = dyn_cast<BinaryOperator>(E);
+    if (!B)
+      return false;
+    if (B->getOpcode() == BO_LAnd)
+      return asksNotZero(B->getLHS(), V) || asksNotZero(B->getRHS(), V);
+    Interval Limit;
+    return namedVariable(B->getLHS()->IgnoreParenImpCasts()) == V &&
+           intervalOf(B->getRHS(), Context, Limit, &Known) &&
+           ((B->getOpcode() == BO_GT && Limit.Low.isNonNegative()) ||
+            (B->getOpcode() == BO_GE && Limit.Low.isStrictlyPositive()) ||
+            (B->getOpcode() == BO_NE && Limit.isPoint() && Limit.Low.isZero()));
+  }
+
+  /// Whether the loop goes on only if a call that E makes has taken some of the
+  /// input.
+  bool takesInput(const Expr *E, const InputReader &Loop) const {
+    E = E->IgnoreParenImpCasts();
+    const auto *B = dyn_cast<BinaryOperator>(E);
+    if (B && B->getOpcode() == BO_LAnd) // the first one is always evaluated
+      return takesInput(B->getLHS(), Loop) || takesInput(B->getRHS(), Loop);
+    if (!B || !B->isComparisonOp())
+      return tells(E, Loop, [](int64_t Result) { return Result != 0; });
+    Interval Limit;
+    const bool IsPointer = B->getLHS()->getType()->isPointerType();
+    if (IsPointer ? !B->getRHS()->isNullPointerConstant(
+                        Context, Expr::NPC_ValueDependentIsNull)
+                  : !intervalOf(B->getRHS(), Context, Limit, &Known) ||
+                        !Limit.isPoint())
+      return false;
+    if (!IsPointer && !Limit.Low.isSignedIntN(62))
+      return false;
+    const int64_t K = IsPointer ? 0 : Limit.Low.getSExtValue();
+    // (Compared without a sign -1 is the largest number.)
+    const bool IsUnsigned = B->getLHS()->getType()->isUnsignedIntegerType();
+    return tells(B->getLHS(), Loop, [&](int64_t Result) {
+      if (Result < 0 && IsUnsigned)
+        return true;
+      switch (B->getOpcode()) {
+      case BO_EQ:
+        return Result == K;
+      case BO_NE:
+        return Result != K;
+      case BO_LT:
+        return Result < K;
+      case BO_GT:
+        return Result > K;
+      case BO_LE:
+        return Result <= K;
+      case BO_GE:
+        return Result >= K;
+      default:
+        return true;
+      }
+    });
+  }
+
+  static bool mayBeStream(const Expr *E) {
+    const QualType T = E->getType();
+    return T->isSpecificBuiltinType(BuiltinType::Int) ||
+           (T->isPointerType() && T->getPointeeType()->isRecordType());
+  }
+  /// Whether the variable or constant E is the same in all rounds.
+  bool isKept(const Expr *E, const InputReader &Loop) const {
+    E = E->IgnoreParenImpCasts();
+    const VarDecl *V = namedVariable(E);
+    return isa<IntegerLiteral, UnaryExprOrTypeTraitExpr>(E) ||
+           (V && Known.find(E) && !Known.Shared.count(V) &&
+            llvm::none_of(Loop.Writes,
+                          [&](const auto &Write) { return Write.first == V; }));
+  }
+
+  /// Whether E is the result of a call that takes input, and GoesOn is false for the
+  /// results that say that it has taken none.
+  bool tells(const Expr *E, const InputReader &Loop,
+             llvm::function_ref<bool(int64_t)> GoesOn) const {
+    E = E->IgnoreParenImpCasts();
+    int64_t None = -1;
+    if (const auto *B = dyn_cast<BinaryOperator>(E);
+        B && B->getOpcode() == BO_Assign) { // `(c = getchar()) != EOF`
+      const QualType T = B->getLHS()->getType();
+      if (B->getLHS()->refersToBitField())
+        return false;
+      if (T->isIntegerType() && !T->isSignedIntegerType())
+        None = T->isUnsignedIntegerType() && Context.getIntWidth(T) < 63
+                   ? (int64_t(1) << Context.getIntWidth(T)) - 1
+                   : std::numeric_limits<int64_t>::max();
+      E = B->getRHS()->IgnoreParenImpCasts();
+    }
+    const auto *Call = dyn_cast<CallExpr>(E);
+    const FunctionDecl *F = Call ? Call->getDirectCallee() : nullptr;
+    if (!F || !F->getIdentifier() || hasOwnBody(*F))
+      return false;
+    const StringRef Name = F->getName();
+    for (const Expr *Argument : Call->arguments())
+      if (mayBeStream(Argument) && !isKept(Argument, Loop))
+        return false;
+    if (has(Name, Trait::TakesUnlessEnd))
+      return !GoesOn(None);
+    if (!has(Name, Trait::TakesIfPositive) || GoesOn(0) ||
+        (F->getReturnType()->isSignedIntegerType() && GoesOn(None)))
+      return false;
+    // There is room for more than the end of the text.
+    Interval Size;
+    return !F->getReturnType()->isPointerType() ||
+           (Call->getNumArgs() > 1 &&
+            intervalOf(Call->getArg(1), Context, Size, &Known) &&
+            Size.Low.sgt(1));
+  }
+
+  ASTContext &Context;
+  const KnownValues &Known;
+  const bool GoesBack;  ///< what was read may be read again
+  const bool OnlyInput; ///< no other reason counts
+};
+
+class EndingFinder : public Visitor {
+public:
+  EndingFinder(ASTContext &Context, const KnownValues &Known, bool GoesBack,
+               bool OnlyInput)
+      : Can(Context, Known, GoesBack, OnlyInput) {}
+  bool VisitStmt(Stmt *S) override {
+    if (const std::optional<Parts> Loop = partsOf(*S))
+      if (PlainEnd Why = Can.whyItEnds(*Loop); !Why.Falls.empty())
+        Found[S] = std::move(Why);
+    return true;
+  }
+  EndingLoops Found;
+
+private:
+  const Judge Can;
+};
+
+/// Whether the program calls a function after which input is read again, or says
+/// itself which argument is the next one.
+class Rewinds : public Visitor {
+public:
+  bool TraverseFunctionDecl(FunctionDecl *F) override {
+    return isOfWorld(*F) || Visitor::TraverseFunctionDecl(F);
+  }
+  bool VisitDeclRefExpr(DeclRefExpr *E) override {
+    const auto *F = dyn_cast<FunctionDecl>(E->getDecl());
+    return !(IsFound |= F && F->getIdentifier() && has(*F, Trait::GoesBack));
+  }
+  bool VisitBinaryOperator(BinaryOperator *E) override {
+    return !E->isAssignmentOp() || noteWrite(E->getLHS());
+  }
+  bool VisitUnaryOperator(UnaryOperator *E) override {
+    return !(E->isIncrementDecrementOp() || E->getOpcode() == UO_AddrOf) ||
+           noteWrite(E->getSubExpr());
+  }
+  bool IsFound = false;
+
+private:
+  static bool isInput(const VarDecl &V) {
+    return V.hasExternalFormalLinkage() && V.getIdentifier() &&
+           V.getName() == "stdin";
+  }
+  bool noteWrite(const Expr *LValue) {
+    const VarDecl *V = namedVariable(LValue);
+    return !(IsFound |= V && (isOptind(*V) || isInput(*V)));
+  }
+};
+
+} // namespace
+
+bool goesBack(ASTContext &Unit) {
+  Rewinds Read;
+  Read.TraverseDecl(Unit.getTranslationUnitDecl());
+  return Read.IsFound || sourcesOf(Unit) == Sources::Endless;
+}
+
+const VarDecl *counterOf(const Stmt &Loop, ASTContext &Context) {
+  const std::optional<Parts> Its = partsOf(Loop);
+  return Its ? Judge(Context, KnownValues(), false, false).counterOf(*Its)
+             : nullptr;
+}
+
+EndingLoops endingLoops(ASTContext &Unit, const KnownValues &Known) {
+  EndingFinder Find(Unit, Known, Known.GoesBack, /*OnlyInput=*/false);
+  Find.TraverseDecl(Unit.getTranslationUnitDecl());
+  return std::move(Find.Found);
+}
+
+std::vector<reported::Loop> tellLoops(const ASTContext &Unit,
+                                      const KnownValues &Known,
+                                      const EndingLoops &Ending) {
+  LoopHeads Heads(Unit);
+  for (const auto &[Loop, Why] : Ending)
+    if (Why.Variable)
+      Heads.setMoves(Loop, Why.Moves, Why.Variable, /*IsSteady=*/true);
+  for (const auto &[Loop, V, Low, High] : Known.AtHeads) {
+    if (!Heads.names(Loop, *V))
+      continue;
+    Heads.addHolds(Loop, boundsOf(*V, Low, High));
+    if (Heads.restsOn(Loop, *V))
+      Heads.addHolds(Loop, boundsOf(*V, Low, High), /*IsSupport=*/true);
+  }
+  return Heads.told();
+}
+
+llvm::DenseSet<const Stmt *> loopsTakingInput(const Stmt &Body,
+                                              ASTContext &Context,
+                                              const KnownValues &Known) {
+  EndingFinder Find(Context, Known, /*GoesBack=*/false, /*OnlyInput=*/true);
+  Find.TraverseStmt(const_cast<Stmt *>(&Body));
+  const auto Loops = llvm::make_first_range(Find.Found);
+  return {Loops.begin(), Loops.end()};
+}
+
+} // namespace transver

@@ -1,0 +1,275 @@
+//===- ArgumentFootprint.cpp - What lies around a pointer's object --------===//
+
+#include "harness/ArgumentFootprint.h"
+#include "support/Children.h"
+#include "support/Library.h"
+#include "support/Visitor.h"
+#include "clang/AST/ASTContext.h"
+#include "clang/Basic/SourceManager.h"
+
+using namespace clang;
+
+namespace transver {
+
+static const clang::Type *canonical(QualType T) {
+  return T.getCanonicalType().getUnqualifiedType().getTypePtr();
+}
+
+/// What there is in an object of type T.
+static Surroundings::More contentOf(const clang::Type *T) {
+  T = T->getBaseElementTypeUnsafe();
+  const RecordDecl *Record = T->getAsRecordDecl();
+  const bool HasPointers =
+      T->isPointerType() || T->isAtomicType() ||
+      (Record && llvm::any_of(Record->fields(), [](const FieldDecl *Member) {
+         return contentOf(canonical(Member->getType())) ==
+                Surroundings::More::Pointers;
+       }));
+  return HasPointers ? Surroundings::More::Pointers
+                     : Surroundings::More::Numbers;
+}
+
+class Surroundings::Finder : public Visitor {
+public:
+  Finder(Surroundings &Found, ASTContext &Unit) : Found(Found), Unit(Unit) {}
+
+  bool TraverseFunctionDecl(FunctionDecl *F) override {
+    return (isOfSystem(*F) && !F->isReferenced()) ||
+           Visitor::TraverseFunctionDecl(F);
+  }
+  bool VisitDeclRefExpr(DeclRefExpr *E) override {
+    if (isa<FunctionDecl>(E->getDecl()))
+      ++Found.Functions[E->getDecl()->getCanonicalDecl()].Others;
+    return true;
+  }
+  bool VisitCompoundStmt(CompoundStmt *S) override {
+    // (The last one may be the value of a statement expression.)
+    for (const Stmt *Each : S->body())
+      if (isa<CallExpr>(Each) && Each != S->body_back())
+        Statements.insert(Each);
+    return true;
+  }
+  bool VisitCallExpr(CallExpr *E) override {
+    const FunctionDecl *F = E->getDirectCallee();
+    if (!F || F->hasBody())
+      return true;
+    Calls &Its = Found.Functions[F->getCanonicalDecl()];
+    --Its.Others;
+    const FunctionDecl &Last = *F->getMostRecentDecl();
+    for (unsigned I = 0; I < E->getNumArgs(); ++I) {
+      const Expr &Argument = *E->getArg(I);
+      Its.HasWideNumber |= Argument.getType()->isIntegerType() &&
+                           Unit.getTypeSize(Argument.getType()) >=
+                               Unit.getTypeSize(Unit.VoidPtrTy) &&
+                           !Argument.isIntegerConstantExpr(Unit);
+      if (contentOf(canonical(Argument.getType())) != More::Pointers ||
+          Argument.isNullPointerConstant(Unit, Expr::NPC_NeverValueDependent) ||
+          isa<clang::StringLiteral, PredefinedExpr>(
+              Argument.IgnoreParenCasts()))
+        continue;
+      Its.HasEffects |= Argument.getType()->isFunctionPointerType() &&
+                        !leavesNoTrace(Argument);
+      if (I >= Last.getNumParams()) {
+        Its.HasFurther |= !onlyReads(Last, Argument.getType());
+        continue;
+      }
+      const clang::Type *Object = objectOf(Argument);
+      if (const auto [Known, IsNew] = Its.Objects.try_emplace(I, Object);
+          !IsNew && Known->second != Object)
+        Known->second = nullptr;
+      // What the library does not return, nobody else gets under this type.
+      if (const auto *Cast = dyn_cast<CastExpr>(&Argument);
+          Cast && Cast->getCastKind() == CK_BitCast &&
+          (F->getBuiltinID() || isOfSystem(*F)) &&
+          (!F->getReturnType()->isPointerType() || Statements.count(E)))
+        OfLibrary.insert(Cast);
+    }
+    return true;
+  }
+  bool VisitArraySubscriptExpr(ArraySubscriptExpr *E) override {
+    widen(E->getType(), E->getType());
+    return true;
+  }
+  bool VisitBinaryOperator(BinaryOperator *E) override {
+    if (E->isAdditiveOp() || E->isCompoundAssignmentOp())
+      moves(E->getType());
+    return true;
+  }
+  bool VisitUnaryOperator(UnaryOperator *E) override {
+    if (E->isIncrementDecrementOp())
+      moves(E->getType());
+    if (E->getOpcode() == UO_AddrOf)
+      for (const Expr *Part = E->getSubExpr();
+           const MemberExpr *M = head(*Part); Part = M->getBase())
+        widen(E->getSubExpr()->getType(),
+              M->isArrow() ? M->getBase()->getType()->getPointeeType()
+                           : M->getBase()->getType());
+    return true;
+  }
+  bool VisitCastExpr(CastExpr *E) override {
+    const QualType From = E->getSubExpr()->getType(), To = E->getType();
+    Found.HasAddressesAsNumbers |= E->getCastKind() == CK_PointerToIntegral;
+    if (!To->isPointerType() || OfLibrary.count(E) ||
+        isa<clang::StringLiteral, PredefinedExpr>(E->IgnoreParenCasts()))
+      return true;
+    if (E->getCastKind() == CK_ArrayToPointerDecay)
+      moves(To);
+    else if (E->getCastKind() == CK_IntegralToPointer)
+      widen(To->getPointeeType(), To);
+    else if (E->getCastKind() == CK_BitCast && From->isPointerType() &&
+             !E->isNullPointerConstant(Unit, Expr::NPC_NeverValueDependent) &&
+             !isNew(*E->getSubExpr()))
+      Found.Casts.push_back(
+          {canonical(From->getPointeeType()), canonical(To->getPointeeType())});
+    return true;
+  }
+
+private:
+  bool isOfSystem(const FunctionDecl &F) const {
+    return Unit.getSourceManager().isInSystemHeader(F.getLocation());
+  }
+  /// Whether Handed names a function that writes only its own variables, and calls only
+  /// those of the library that read or print.
+  static bool leavesNoTrace(const Expr &Handed) {
+    const auto *F =
+        dyn_cast_or_null<FunctionDecl>(Handed.getReferencedDeclOfCallee());
+    bool IsPlain = F && F->hasBody();
+    forEachIn(IsPlain ? F->getBody() : nullptr, [&](const Stmt *S) {
+      if (const Expr *Target = targetOf(S)) {
+        const VarDecl *V = namedVariable(Target);
+        IsPlain &= V && V->hasLocalStorage();
+      } else if (const auto *Call = dyn_cast<CallExpr>(S)) {
+        const FunctionDecl *Callee = Call->getDirectCallee();
+        const External Does = Callee && !Callee->hasBody() ? externalOf(*Callee)
+                                                           : External::Stateful;
+        IsPlain &= Does == External::Pure || Does == External::Output ||
+                   Does == External::Ends;
+      }
+      IsPlain &= !isa<AtomicExpr, AsmStmt>(S);
+    });
+    return IsPlain;
+  }
+  /// Memory that has had no other type.
+  static bool isNew(const Expr &E) {
+    const auto *Call = dyn_cast<CallExpr>(E.IgnoreParens());
+    const FunctionDecl *F = Call ? Call->getDirectCallee() : nullptr;
+    return F && !F->hasBody() &&
+           llvm::none_of(Call->arguments(), [](const Expr *A) {
+             return A->getType()->isPointerType();
+           });
+  }
+  /// Whether F does not change what a further argument of type T leads to.
+  static bool onlyReads(const FunctionDecl &F, QualType T) {
+    const auto *Format = F.getAttr<FormatAttr>();
+    return T->isPointerType() &&
+           ((Format && Format->getType()->getName().contains("printf") &&
+             !T->getPointeeType()->isSpecificBuiltinType(BuiltinType::Int)) ||
+            (T->getPointeeType().isConstQualified() &&
+             T->getPointeeType()->isArithmeticType()));
+  }
+  /// Part, if it is a record with which another one begins, or a member of a union.
+  static const MemberExpr *head(const Expr &Part) {
+    const auto *M = dyn_cast<MemberExpr>(Part.IgnoreParens());
+    const auto *Member = M ? dyn_cast<FieldDecl>(M->getMemberDecl()) : nullptr;
+    return Member &&
+                   (Member->getType()->isRecordType() ||
+                    Member->getParent()->isUnion()) &&
+                   (!Member->getFieldIndex() || Member->getParent()->isUnion())
+               ? M
+               : nullptr;
+  }
+  /// The type of all that is at Argument; null if it does not show that.
+  const clang::Type *objectOf(const Expr &Argument) const {
+    if (!Argument.getType()->isPointerType())
+      return nullptr;
+    const clang::Type *To = canonical(Argument.getType()->getPointeeType());
+    const Expr *E = Argument.IgnoreParenCasts();
+    if (const auto *Of = dyn_cast<UnaryOperator>(E);
+        Of && Of->getOpcode() == UO_AddrOf) {
+      const Expr &One = *Of->getSubExpr()->IgnoreParens();
+      return isa<DeclRefExpr, MemberExpr>(One) && !head(One) &&
+                     canonical(One.getType()) == To
+                 ? To
+                 : nullptr;
+    }
+    // (A last member may go on behind its record, and a row behind the next one.)
+    const ConstantArrayType *Array = Unit.getAsConstantArrayType(E->getType());
+    return Array && isa<DeclRefExpr>(E) &&
+                   canonical(Array->getElementType()) == To
+               ? canonical(E->getType())
+               : nullptr;
+  }
+  void moves(QualType Pointer) {
+    if (Pointer->isPointerType())
+      widen(Pointer->getPointeeType(), Pointer->getPointeeType());
+  }
+  void widen(QualType Part, QualType Whole) {
+    More &Known = Found.Wider[canonical(Part)];
+    Known = std::max(Known, contentOf(canonical(Whole)));
+  }
+
+  Surroundings &Found;
+  ASTContext &Unit;
+  llvm::DenseSet<const Expr *> OfLibrary;
+  llvm::DenseSet<const Stmt *> Statements; ///< calls whose result is dropped
+};
+
+Surroundings::Surroundings(ASTContext &Unit) {
+  Finder(*this, Unit).TraverseDecl(Unit.getTranslationUnitDecl());
+  // Behind a converted pointer there is what was behind it before, and what the program
+  // looks at afterwards.
+  for (bool HasGrown = true; std::exchange(HasGrown, false);)
+    for (const auto &[From, To] : Casts)
+      for (const auto &[Part, Whole] : {std::pair(To, From), {From, To}}) {
+        const More Now = std::max(contentOf(Whole), Wider.lookup(Whole));
+        if (Part != Whole && Now > Wider.lookup(Part)) {
+          Wider[Part] = Now;
+          HasGrown = true;
+        }
+      }
+}
+
+Surroundings::More Surroundings::of(QualType To) const {
+  // A record may go on behind its last member.
+  QualType Last = To;
+  while (const RecordDecl *Record = Last->getAsRecordDecl()) {
+    if (Record->field_empty())
+      break;
+    for (const FieldDecl *Member : Record->fields())
+      Last = Member->getType();
+  }
+  const auto *Array = dyn_cast<ConstantArrayType>(canonical(Last));
+  const bool GoesOn = Last != To && (Last->isIncompleteArrayType() ||
+                                     (Array && Array->getSize().ule(1)));
+  return std::max(Wider.lookup(canonical(To)),
+                  GoesOn ? contentOf(canonical(Last)) : More::Nothing);
+}
+
+QualType Surroundings::objectAt(const FunctionDecl &F, unsigned I) const {
+  const auto Its = Functions.find(F.getCanonicalDecl());
+  const QualType To = F.getParamDecl(I)->getType()->getPointeeType();
+  if (To.isNull() || Its == Functions.end() || Its->second.Others)
+    return {};
+  // (There is none for who is passed nothing but null and literals.)
+  const auto Object = Its->second.Objects.find(I);
+  if (Object == Its->second.Objects.end() || Object->second == canonical(To))
+    return To;
+  return Object->second ? QualType(Object->second, To.getCVRQualifiers())
+                        : QualType();
+}
+
+bool Surroundings::handsOnEffects(const FunctionDecl &F) const {
+  const auto Its = Functions.find(F.getCanonicalDecl());
+  return Its == Functions.end() || Its->second.Others || Its->second.HasEffects;
+}
+
+bool Surroundings::hasFurther(const FunctionDecl &F) const {
+  const auto Its = Functions.find(F.getCanonicalDecl());
+  const FunctionDecl &Last = *F.getMostRecentDecl();
+  return Its != Functions.end() &&
+         (Its->second.HasFurther ||
+          (Its->second.HasWideNumber && HasAddressesAsNumbers) ||
+          (Its->second.Others && (Last.isVariadic() || !Last.hasPrototype())));
+}
+
+} // namespace transver

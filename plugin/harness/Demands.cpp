@@ -1,0 +1,166 @@
+//===- Demands.cpp - What operations ask of arguments ---------------------===//
+
+#include "harness/Demands.h"
+#include "support/Visitor.h"
+#include "clang/AST/PrettyPrinter.h"
+#include "llvm/ADT/STLExtras.h"
+
+using namespace clang;
+
+namespace transver {
+namespace {
+
+constexpr size_t Most = 40;
+
+/// Leaves out the parentheses that macros put around names.
+class Plain : public PrinterHelper {
+public:
+  bool handledStmt(Stmt *S, raw_ostream &OS) override {
+    const auto *Paren = dyn_cast<ParenExpr>(S);
+    const Expr *Inner = Paren ? Paren->IgnoreParens() : nullptr;
+    if (!Inner || !(isa<DeclRefExpr>(Inner) || isa<MemberExpr>(Inner)))
+      return false;
+    Inner->printPretty(OS, this, PrintingPolicy(LangOptions()));
+    return true;
+  }
+};
+
+/// Writes parameters by other names, and their numbers so wide that nothing made of
+/// them overflows.
+class Renamer : public PrinterHelper {
+public:
+  Renamer(StringRef Prefix, bool IsWide) : Prefix(Prefix), IsWide(IsWide) {}
+
+  bool handledStmt(Stmt *S, raw_ostream &OS) override {
+    const auto *E = dyn_cast<Expr>(S);
+    const auto *Name = dyn_cast<DeclRefExpr>(S);
+    const auto *P = Name ? dyn_cast<ParmVarDecl>(Name->getDecl()) : nullptr;
+    if (IsWide && E && !Inner && (P || isa<MemberExpr>(E)) &&
+        E->getType()->isIntegerType()) {
+      Inner = true;
+      OS << "(long long)";
+      E->printPretty(OS, this, PrintingPolicy(LangOptions()));
+      Inner = false;
+      return true;
+    }
+    if (P)
+      OS << Prefix << P->getFunctionScopeIndex() + 1;
+    return P;
+  }
+
+private:
+  const StringRef Prefix;
+  const bool IsWide;
+  bool Inner = false; ///< of what is widened as a whole
+};
+
+/// Finds what operations of a function ask.
+class Finder : public Visitor {
+public:
+  Finder(const ASTContext &Context, StringRef Prefix)
+      : Context(Context), Prefix(Prefix) {}
+
+  bool VisitArraySubscriptExpr(ArraySubscriptExpr *E) override {
+    const Expr *Base = E->getBase()->IgnoreParenImpCasts();
+    if (const ConstantArrayType *Array =
+            Context.getAsConstantArrayType(Base->getType()))
+      below(*E->getIdx(), Array->getSize().getLimitedValue());
+    return true;
+  }
+  bool VisitBinaryOperator(BinaryOperator *E) override {
+    const QualType T = E->getType();
+    if (E->isShiftOp() || E->isShiftAssignOp())
+      below(*E->getRHS(), Context.getIntWidth(E->getLHS()->getType()));
+    else if (E->getOpcode() == BO_Div || E->getOpcode() == BO_Rem ||
+             E->getOpcode() == BO_DivAssign || E->getOpcode() == BO_RemAssign)
+      add(*E->getRHS(), " != 0");
+    else if (E->isAdditiveOp() || E->getOpcode() == BO_Mul)
+      if (T->isSpecificBuiltinType(BuiltinType::Int))
+        add(*E, " fits into int", /*Fits=*/true);
+    return true;
+  }
+
+  std::vector<Precondition> Found;
+
+private:
+  void below(const Expr &E, uint64_t Limit) {
+    add(E, " < " + std::to_string(Limit));
+    if (E.getType()->isSignedIntegerType())
+      add(E, " >= 0");
+  }
+
+  /// Whether E has the same value where the function is called, or is a pointer
+  /// that leads there, which is in Guards then.
+  bool isOfCaller(const Expr *E, std::vector<const Expr *> &Guards,
+                  bool &HasParameter, bool &IsComputed) const {
+    E = E->IgnoreParenImpCasts();
+    if (isa<IntegerLiteral>(E) || isa<CharacterLiteral>(E))
+      return true;
+    if (const auto *Name = dyn_cast<DeclRefExpr>(E)) {
+      HasParameter |= isa<ParmVarDecl>(Name->getDecl());
+      return isa<ParmVarDecl>(Name->getDecl()) ||
+             isa<EnumConstantDecl>(Name->getDecl());
+    }
+    if (const auto *Member = dyn_cast<MemberExpr>(E)) {
+      if (!isOfCaller(Member->getBase(), Guards, HasParameter, IsComputed))
+        return false;
+      if (Member->isArrow())
+        Guards.push_back(Member->getBase()->IgnoreParenImpCasts());
+      return true;
+    }
+    const auto *Operation = dyn_cast<BinaryOperator>(E);
+    if (!Operation || !E->getType()->isIntegerType() ||
+        !(Operation->isAdditiveOp() || Operation->getOpcode() == BO_Mul))
+      return false;
+    IsComputed = true;
+    return isOfCaller(Operation->getLHS(), Guards, HasParameter, IsComputed) &&
+           isOfCaller(Operation->getRHS(), Guards, HasParameter, IsComputed);
+  }
+
+  std::string text(const Expr &E, PrinterHelper *Helper) const {
+    std::string Text;
+    llvm::raw_string_ostream OS(Text);
+    E.printPretty(OS, Helper, PrintingPolicy(LangOptions()));
+    return OS.str();
+  }
+
+  /// Asks `E Says` of the caller. That is C as well, unless E is said to fit into an int.
+  void add(const Expr &Any, const std::string &Says, bool Fits = false) {
+    const Expr &E = *Any.IgnoreParenImpCasts();
+    std::vector<const Expr *> Guards;
+    bool HasParameter = false, IsComputed = false;
+    if (Found.size() == Most || !E.getType()->isIntegerType() ||
+        !isOfCaller(&E, Guards, HasParameter, IsComputed) || !HasParameter ||
+        (Fits && !IsComputed))
+      return;
+    // What is wide enough for all products of two numbers overflows with more.
+    const bool IsWide = IsComputed && E.getType()->isSignedIntegerType();
+    if (IsWide && Context.getIntWidth(E.getType()) > 32)
+      return;
+    Renamer Names(Prefix, IsWide), Pointers(Prefix, false);
+    Codes If;
+    for (const Expr *Guard : Guards)
+      If.push_back(text(*Guard, &Pointers));
+    Plain ForPeople;
+    Precondition C(
+        3, text(E, &ForPeople) + Says,
+        c::quote(Fits ? "($0) == (int)($0)" : "($0)$1", text(E, &Names), Says),
+        c::list(If, " && "));
+    if (llvm::none_of(Found,
+                      [&](const Precondition &O) { return O.Text == C.Text; }))
+      Found.push_back(std::move(C));
+  }
+
+  const ASTContext &Context;
+  const StringRef Prefix;
+};
+
+} // namespace
+
+std::vector<Precondition> demandsOf(const FunctionDecl &F, StringRef Prefix) {
+  Finder Find(F.getASTContext(), Prefix);
+  Find.TraverseStmt(F.getBody());
+  return std::move(Find.Found);
+}
+
+} // namespace transver

@@ -1,0 +1,560 @@
+//===- Entry.cpp - A program around one function --------------------------===//
+
+#include "harness/Entry.h"
+#include "Compat.h"
+#include "automaton/DiagnosticSink.h"
+#include "harness/Conditions.h"
+#include "harness/Demands.h"
+#include "harness/Reach.h"
+#include "support/Inputs.h"
+#include "support/ModelSource.h"
+#include "clang/AST/ASTContext.h"
+#include "clang/AST/Attr.h"
+#include "llvm/ADT/StringExtras.h"
+
+using namespace clang;
+
+namespace transver {
+namespace {
+
+/// How far main follows pointers, how many objects it makes, and how many elements
+/// an array has whose elements are made one by one.
+constexpr unsigned MostDepth = 3, MostObjects = 24, MostElements = 2;
+/// Of the pointers to the same type, with how many one may share its object.
+constexpr unsigned MostShared = 3;
+
+/// The type of a parameter; `int a[n]` is a pointer.
+QualType typeOf(const ParmVarDecl &P) {
+  const auto *Decayed = dyn_cast<DecayedType>(P.getType());
+  return Decayed ? Decayed->getDecayedType() : P.getType();
+}
+
+/// The text of main. Its line markers tell what each input is the value of, and where
+/// something is left out.
+class MainText {
+public:
+  explicit MainText(const FunctionDecl &F) : Before(F.getASTContext()) {
+    const PresumedLoc Place =
+        F.getASTContext().getSourceManager().getPresumedLoc(F.getLocation());
+    File = Place.isValid() ? Place.getFilename() : "";
+    Line = Place.isValid() ? Place.getLine() : 1;
+  }
+
+  void variable(const Code &Declaration) {
+    Variables.push_back(c::statements("  $0;\n", Declaration));
+  }
+  /// Adds a quotation to the line that has been begun.
+  template <typename... Ts> void add(const char *Form, const Ts &...Parts) {
+    Body.append({c::statements(Form, Parts...), " "});
+    IsInLine = true;
+  }
+  /// Adds a statement that ends its line.
+  void line(const Code &Step) {
+    Body.push_back(c::statements("  $0;\n", Step));
+    IsInLine = false;
+  }
+  Code assumption(const Code &Condition) {
+    Before.add("extern void __VERIFIER_assume(int);");
+    return c::assume(Condition);
+  }
+  void assume(const Code &Condition) { add("$0;", assumption(Condition)); }
+
+  void mark(const Twine &Name, unsigned At = 1) {
+    Body.append(
+        {std::exchange(IsInLine, false) ? "\n" : "", worldMarker(Name, At)});
+  }
+  /// What is asked for now is the value of Text; if that is empty, a choice of
+  /// main's own.
+  void asksFor(StringRef Text) { mark(":" + Text + "@" + File, Line); }
+  /// Step gives what is called Text its value.
+  void gives(StringRef Text, const Code &Step) {
+    asksFor(Text);
+    add("$0;", Step);
+    asksFor("");
+  }
+  /// Something is left out from here on.
+  void cut(const Twine &Why) {
+    mark("!" + Why);
+    line({});
+    asksFor("");
+  }
+
+  Code text() const {
+    return c::statements("$0$1int main(void) {\n$2$3  return 0;\n}\n",
+                         worldMarker("entry"), Before.text(),
+                         c::paste(Variables), c::paste(Body));
+  }
+
+  WorldDeclarations Before;
+
+private:
+  std::string File; ///< of the function
+  unsigned Line;
+  Codes Variables, Body;
+  bool IsInLine = false;
+};
+
+class Main {
+public:
+  Main(const FunctionDecl &F, const Entry &E)
+      : F(F), E(E), Context(F.getASTContext()), Can(F), Out(F) {
+    Made.Lengths = Can.Lengths;
+  }
+
+  Code write() {
+    for (const VarDecl *V : Can.Changing)
+      addVariable(*V);
+    Codes Given;
+    for (unsigned I = 0; I < F.getNumParams(); ++I) {
+      const ParmVarDecl &P = *F.getParamDecl(I);
+      const std::string Name = "__entry_" + std::to_string(I + 1);
+      std::string Text = P.getNameAsString();
+      if (Text.empty())
+        Text = "argument " + std::to_string(I + 1);
+      // What code takes a `void *` for is what it is given.
+      const QualType Meant = Can.meantBy(P);
+      const QualType Type = Meant.isNull() ? typeOf(P).getUnqualifiedType()
+                                           : Context.getPointerType(Meant);
+      Given.push_back(Name);
+      if (Context.hasSameType(P.getOriginalType(),
+                              Context.getBuiltinVaListType())) {
+        Out.variable(c::quote("__builtin_va_list $0", Name));
+        Out.cut("'" + Text + "' has no arguments");
+        Out.assume("0");
+        continue;
+      }
+      Out.variable(declare(Type, Name, Context));
+      Out.asksFor("");
+      give(Type, {Name, Text}, isNeverNull(P, I));
+    }
+    for (const VarDecl *V : Can.Changing) {
+      const std::string Name = V->getNameAsString();
+      if (!V->hasDefinition() && V->isFileVarDecl() &&
+          !V->getType()->isIncompleteType())
+        Out.Before.add(c::statement(declare(V->getType(), Name, Context)));
+      Out.asksFor("");
+      give(V->getType(), {Name, Name});
+    }
+    if (Can.Hidden)
+      Out.cut(
+          "'" + Can.Hidden->getNameAsString() + "' of '" +
+          cast<FunctionDecl>(Can.Hidden->getDeclContext())->getNameAsString() +
+          "' has its first value");
+    if (F.isVariadic())
+      Out.cut("no more arguments are passed than have names");
+
+    Out.mark("entry");
+    writeNeeds();
+    QualType Result = F.getReturnType();
+    Code Call = c::call(F.getName(), Given);
+    if (!Result->isVoidType() && isVisibleAtFileScope(Result)) {
+      // What it returns is in the hands of its caller.
+      Out.Before.add(c::statements("static $0;",
+                                   declare(Result, "__entry_result", Context)));
+      Call = c::assign("__entry_result", Call);
+    }
+    if (!E.LeavesOutCall)
+      Out.line(Call);
+    if (E.AsksEnd && Can.MayFree && !Blocks.empty()) {
+      // What it was given and left alone is its caller's to release.
+      Out.cut("what it leaves behind is not looked at");
+      Out.assume("0");
+    }
+    for (const Code &Block : Blocks)
+      if (!Can.MayFree)
+        Out.line(c::call("free", Block));
+    if (!Blocks.empty())
+      Out.Before.add("extern void free(void *);");
+    return Out.text();
+  }
+
+private:
+  //===- Values ------------------------------------------------------------===//
+
+  Code as(QualType T, const Code &Value) const {
+    return c::cast(declare(T, "", Context), Value);
+  }
+  /// Pointer, which leads to a To, as one to what can be written.
+  Code writable(QualType To, const Code &Pointer) const {
+    return To.isConstQualified()
+               ? c::parens(as(Context.getPointerType(To.getUnqualifiedType()),
+                              Pointer))
+               : Pointer;
+  }
+
+  bool isNeverNull(const ParmVarDecl &P, unsigned I) const {
+    if (P.hasAttr<NonNullAttr>())
+      return true;
+    for (const auto *All : F.specific_attrs<NonNullAttr>())
+      if (All->isNonNull(I))
+        return true;
+    const auto *Array = dyn_cast<ArrayType>(P.getOriginalType());
+    return Array && compat::isStaticArray(*Array);
+  }
+
+  /// Whether values of T are given by their bytes alone.
+  bool isBytes(QualType T) const {
+    T = Context.getBaseElementType(T);
+    if (const auto *Record = T->getAs<RecordType>())
+      return Record->getDecl()->getDefinition() &&
+             llvm::all_of(Record->getDecl()->getDefinition()->fields(),
+                          [&](const FieldDecl *Member) {
+                            return isBytes(Member->getType()) ||
+                                   (!Can.sees(Member) &&
+                                    Member->getIdentifier());
+                          });
+    return T->isArithmeticType() && !T->isBooleanType();
+  }
+
+  /// Gives all bytes of S any value.
+  void bytes(const Spot &S, bool IsArray = false) {
+    Out.gives(S.Text, Out.Before.anyBytes(IsArray ? S.LValue
+                                                  : c::quote("&$0", S.LValue),
+                                          c::quote("sizeof $0", S.LValue)));
+  }
+
+  /// Pointers may lead to V, a variable of the program.
+  void addVariable(const VarDecl &V) {
+    const ConstantArrayType *Array =
+        Context.getAsConstantArrayType(V.getType());
+    const QualType T = Array ? Array->getElementType() : V.getType();
+    const Code Address = c::quote(Array ? "$0" : "&$0", V.getName());
+    ByType[T.getCanonicalType().getTypePtr()].push_back(
+        {{c::parens(Address), Address.str()},
+         c::quote("$0ul", Array ? Array->getSize().getLimitedValue() : 1),
+         T});
+  }
+
+  /// Gives the object S, of type T, any value that it can have.
+  void give(QualType T, Spot S, bool IsNeverNull = false) {
+    if (const auto *Atomic = T->getAs<AtomicType>())
+      T = Atomic->getValueType();
+    if (T.isConstQualified() && !T->isArrayType()) {
+      S.Through = writable(T, c::quote("&$0", S.LValue));
+      S.TextOf.clear();
+      S.LValue = c::quote("(*$0)", S.Through);
+    }
+    if (T->isPointerType())
+      return givePointer(T, S, IsNeverNull);
+    if (const auto *Record = T->getAs<RecordType>())
+      return giveRecord(*Record->getDecl(), S);
+    if (const ConstantArrayType *Array = Context.getAsConstantArrayType(T)) {
+      if (isBytes(T))
+        return bytes(S, /*IsArray=*/true);
+      const uint64_t Size = Array->getSize().getLimitedValue();
+      for (unsigned I = 0; I < Size && I < MostElements; ++I)
+        give(Array->getElementType(), S.element(I));
+      if (Size > MostElements)
+        Out.cut("of '" + S.Text + "' only the first elements have a value");
+      return;
+    }
+    if (!T->isArithmeticType() && !T->isEnumeralType())
+      return Out.cut("'" + S.Text + "' has no value");
+    QualType Number = T;
+    if (const auto *Enum = dyn_cast_or_null<EnumDecl>(T->getAsTagDecl()))
+      Number = Enum->getIntegerType();
+    StringRef Name = Number.isNull() ? StringRef() : inputName(Number);
+    if (Name.empty())
+      return bytes(S);
+    Out.gives(
+        S.Text,
+        c::assign(S.LValue, Out.Before.input(Name, typeName(Number, Context))));
+    if (S.Depth < 2 && Number->isIntegerType() && !Number->isBooleanType())
+      Made.Numbers.push_back({S, Number});
+  }
+
+  void giveRecord(const RecordDecl &Any, const Spot &S) {
+    const RecordDecl *R = Any.getDefinition();
+    if (!R)
+      return Out.cut("'" + S.Text + "' has no value");
+    if (isBytes(compat::typeOf(*R, Context)) &&
+        (Can.countsOn(compat::typeOf(*R, Context)) || R->isUnion()))
+      return bytes(S);
+    for (const FieldDecl *Member : R->fields()) {
+      if (!Member->getIdentifier()) {
+        // Its members are those of the whole.
+        if (const auto *Inner = Member->getType()->getAs<RecordType>())
+          giveRecord(*Inner->getDecl(), S);
+        continue;
+      }
+      if (!Can.sees(Member))
+        continue;
+      give(Member->getType(), S.member(Member->getName()));
+      if (R->isUnion())
+        return Out.cut("'" + S.Text + "' always holds '" +
+                       Member->getNameAsString() + "'");
+    }
+  }
+
+  void givePointer(QualType T, const Spot &S, bool IsNeverNull) {
+    const QualType To = T->getPointeeType();
+    Out.add("$0 = 0;", S.LValue);
+    if (S.Depth < 2)
+      Made.Pointers.push_back({S, "", To});
+    if (S.Depth >= MostDepth || Objects >= MostObjects)
+      return Out.cut("'" + S.Text + "' is null");
+    const bool IsCounted = Can.countsOn(To) && !To->isFunctionType();
+    Code Count;
+    if (IsCounted) {
+      Count = c::quote("__entry_size_$0", ++Sizes);
+      Out.variable(c::quote("unsigned long $0 = 0", Count));
+      if (S.Depth < 2)
+        Made.Pointers.back().Count = Count;
+    }
+    if (!IsNeverNull)
+      Out.add("if (!$0) {", Out.Before.choice());
+    const Type *Key = To.getCanonicalType().getTypePtr();
+    std::vector<Pointer> Others;
+    if (!T.isRestrictQualified() && !To->isFunctionType())
+      Others = ByType[Key];
+    if (Others.size() > MostShared) {
+      Out.cut("'" + S.Text + "' leads to an object of few others");
+      Others.erase(Others.begin(), Others.end() - MostShared);
+    }
+    for (const auto &[Other, OtherCount, OtherTo, OtherAhead] : Others) {
+      Out.add("if ($0 && $1) { $2 = $3;", Other.leads(), Out.Before.choice(),
+              S.LValue, as(T, Other.LValue));
+      if (IsCounted) {
+        chooseCount(Count, OtherCount);
+        Out.add("$0 += $1 - $2;", S.LValue, OtherCount, Count);
+      }
+      Out.add("__entry_shares = 1; } else");
+    }
+    if (!Others.empty()) {
+      Out.add("{");
+      Made.Shares = true;
+    }
+    ByType[Key].push_back({S, Count, To});
+    makeObject(T, S, Count);
+    if (!Others.empty())
+      Out.add("}");
+    if (!IsNeverNull)
+      Out.add("}");
+  }
+
+  void chooseCount(const Code &Count, const Code &Most) {
+    Out.add("$0 = $1;", Count, Out.Before.count());
+    Out.assume(c::quote("$0 >= 1 && $0 <= $1", Count, Most));
+  }
+
+  /// Lets the pointer S, of type T, lead to an object of its own; to one of Count
+  /// that follow each other, if that is not empty.
+  void makeObject(QualType T, const Spot &S, const Code &Count) {
+    const QualType To = T->getPointeeType();
+    ++Objects;
+    if (const auto *Function = To->getAs<FunctionType>())
+      return callBack(*Function, S);
+    // (What is released has to be a block.)
+    if (To->isIncompleteType() &&
+        !(To->isVoidType() && (!Count.empty() || Can.MayFree))) {
+      Out.variable(c::quote("static char __entry_opaque_$0", Objects));
+      return Out.add("$0 = $1;", S.LValue,
+                     as(T, c::quote("&__entry_opaque_$0", Objects)));
+    }
+    const Code Size = To->isVoidType() ? "1" : c::quote("sizeof *$0", S.LValue);
+    const Spot Object = S.pointee(writable(To, S.LValue));
+    if (Count.empty() && !Can.MayFree && isVisibleAtFileScope(To)) {
+      const std::string Name = "__entry_object_" + std::to_string(Objects);
+      Out.variable(declare(To, c::assign(Name, "{0}").str(), Context));
+      Out.add("$0 = &$1;", S.LValue, Name);
+      return give(To.getUnqualifiedType(), Object);
+    }
+    const bool IsBytes = To->isVoidType() || isBytes(To);
+    if (!Count.empty())
+      chooseCount(Count, !IsBytes ? Code(MostElements)
+                         : E.NeedsAreChoices
+                             ? Code(64) // what is wrong is wrong with few, too
+                             : c::quote("(1ul << 30) / $0", Size));
+    const Code Block = c::quote("__entry_block_$0", Objects);
+    Out.Before.add(c::statements("static void *$0;", Block));
+    Blocks.push_back(Block);
+    Out.Before.add(
+        c::statements("extern void *calloc($0, $0);", Out.Before.Size));
+    // Who looks before it is given something that begins there.
+    Code Ahead;
+    if (IsBytes && !Count.empty() && Can.countsBack(To)) {
+      Ahead = c::quote("__entry_ahead_$0", Objects);
+      Out.variable(c::quote("unsigned long $0 = 0", Ahead));
+      for (Pointer &Known : Made.Pointers)
+        if (Known.Count.isSame(Count))
+          Known.Ahead = Ahead;
+      Out.add("$0 = $1;", Ahead, Out.Before.count());
+      Out.assume(c::quote("$0 <= 64", Ahead));
+    }
+    const Code All = c::list(
+        {Ahead.empty() ? Count : c::quote("($0 + $1)", Ahead, Count), Size},
+        " * ");
+    // What has no value yet may be led to already.
+    Out.add("$0 = calloc(1, $1);", Block, All);
+    Out.assume(c::quote("$0 != 0", Block));
+    Out.add("$0 = $1;", S.LValue, as(T, Block));
+    if (IsBytes && !Count.empty()) {
+      Out.gives(Object.Text, Out.Before.anyBytes(S.LValue, All));
+      if (!Ahead.empty())
+        Out.add("$0 += $1;", S.LValue, Ahead);
+      return;
+    }
+    if (To->isVoidType())
+      return;
+    if (Count.empty())
+      return give(To.getUnqualifiedType(), Object);
+    for (unsigned I = 0; I < MostElements; ++I) {
+      const Code IsThere = c::quote("$0 > $1", Count, I);
+      const Spot Array{Object.Through, S.Text,
+                       c::list({Object.If, IsThere}, " && "), Object.Depth};
+      Out.add("if ($0) {", IsThere);
+      give(To.getUnqualifiedType(), Array.element(I));
+      Out.add("}");
+    }
+    Out.cut("'" + S.Text + "' leads to at most " +
+            std::to_string(MostElements) + " elements");
+  }
+
+  /// Lets the pointer S lead to a function that returns anything.
+  void callBack(const FunctionType &Type, const Spot &S) {
+    const std::string Name = "__entry_callback_" + std::to_string(Objects);
+    const QualType Result = Type.getReturnType();
+    const bool IsVoid = Result->isVoidType();
+    StringRef Input = IsVoid ? StringRef() : inputName(Result);
+    if (!isa<FunctionProtoType>(Type))
+      return Out.cut("'" + S.Text + "' is null");
+    const auto &Prototype = cast<FunctionProtoType>(Type);
+    // Who returns any memory, and is told a size, allocates.
+    Code Size;
+    if (Result->isVoidPointerType())
+      for (unsigned I = 0; I < Prototype.getNumParams(); ++I)
+        if (Context.hasSameUnqualifiedType(Prototype.getParamType(I),
+                                           Context.getSizeType()))
+          Size = c::quote("p$0", I);
+    if (!IsVoid && Input.empty() && Size.empty())
+      return Out.cut("'" + S.Text + "' is null");
+    Codes Parameters;
+    for (unsigned I = 0; I < Prototype.getNumParams(); ++I)
+      Parameters.push_back(
+          declare(Prototype.getParamType(I), "p" + std::to_string(I), Context));
+    Parameters.push_back(Prototype.isVariadic() ? "..."
+                         : Parameters.empty()   ? "void"
+                                                : "");
+    const Code Value =
+        IsVoid
+            ? Code()
+            : c::quote("return $0",
+                       !Size.empty() ? Out.Before.memory("malloc", Size)
+                                     : Out.Before.input(
+                                           Input, typeName(Result, Context)));
+    Out.Before.add(
+        c::statements("$0static $1 $2\n$3", worldMarker(S.Text + "()"),
+                      declare(Result, c::call(Name, Parameters).str(), Context),
+                      c::braces(Value), worldMarker("entry")));
+    Out.add("$0 = $1;", S.LValue, Name);
+  }
+
+  //===- Conditions that callers can keep ----------------------------------===//
+
+  void need(const Precondition &C) {
+    if (llvm::is_contained(E.Needs, C.Text)) {
+      Out.line(Out.assumption(C.Holds));
+    } else if (E.TellsNeeds) {
+      Out.Before.add("extern void __transver_need(int, const char *, int) "
+                     "__attribute__((weak));");
+      Out.line(c::quote("if (__transver_need) __transver_need($0, $1, $2)",
+                        C.Cost, c::literal(C.Text), C.Holds));
+    }
+  }
+
+  void writeNeeds() {
+    if (Made.Shares)
+      Out.variable("_Bool __entry_shares = 0");
+    std::vector<Precondition> All = conditionsOn(Made, Context);
+    for (Precondition &C : demandsOf(F, "__entry_"))
+      if (llvm::none_of(
+              All, [&](const Precondition &O) { return O.Text == C.Text; }))
+        All.push_back(std::move(C));
+    if (!E.NeedsAreChoices) {
+      for (const Precondition &C : All)
+        need(C);
+      return;
+    }
+    for (size_t I = 0; I < All.size(); ++I) {
+      const std::string Name = NeedChoice + std::to_string(I);
+      Out.Before.add(
+          c::statements("enum { $0 = $1 };", Name,
+                        int(llvm::is_contained(E.Needs, All[I].Text))));
+      Out.line(Out.assumption(c::quote("!$0 || $1", Name, All[I].Holds)));
+    }
+  }
+
+  const FunctionDecl &F;
+  const Entry &E;
+  const ASTContext &Context;
+  const Reach Can;
+  MainText Out;
+  unsigned Objects = 0, Sizes = 0;
+  Codes Blocks;
+  Arguments Made;
+  /// The pointers to a type so far.
+  llvm::DenseMap<const Type *, std::vector<Pointer>> ByType;
+};
+
+} // namespace
+
+const FunctionDecl *findEntry(const ASTContext &Unit, StringRef Name,
+                              std::string &Nearest) {
+  std::vector<StringRef> Others;
+  for (const Decl *D : Unit.getTranslationUnitDecl()->decls()) {
+    const auto *F = dyn_cast<FunctionDecl>(D);
+    if (!F || !F->getIdentifier() || !F->doesThisDeclarationHaveABody())
+      continue;
+    if (F->getName() == Name)
+      return F;
+    Others.push_back(F->getName());
+  }
+  Nearest = nearestWord(Name, Others).str();
+  return nullptr;
+}
+
+std::string entryMain(const FunctionDecl &F, const Entry &E,
+                      std::string &Error) {
+  for (const ParmVarDecl *P : F.parameters())
+    if (!isVisibleAtFileScope(typeOf(*P))) {
+      Error = "nobody can call it: the type of '" + P->getNameAsString() +
+              "' has no name outside";
+      return "";
+    }
+  return Main(F, E).write().str();
+}
+
+bool readsArguments(const FunctionDecl &Main) {
+  return Main.getNumParams() >= 1 && Main.getNumParams() <= 3 &&
+         llvm::any_of(Main.parameters(), [](const ParmVarDecl *P) {
+           return P->isReferenced() || P->isUsed();
+         });
+}
+
+bool readsVariables(const FunctionDecl &Main) {
+  return Main.getNumParams() > 2 && Main.getParamDecl(2)->isReferenced();
+}
+
+std::string mainWithArguments(const FunctionDecl &Main) {
+  const Code Values[] = {"count", "__world_words",
+                         readsVariables(Main) ? "__world_variables()" : "0"};
+  Codes Given;
+  for (unsigned I = 0; I < Main.getNumParams(); ++I)
+    Given.push_back(
+        c::cast(declare(typeOf(*Main.getParamDecl(I)).getUnqualifiedType(), "",
+                        Main.getASTContext()),
+                Values[I]));
+  return c::statements(
+             "$0extern int __world_arguments(void);\n"
+             "extern char *__world_words[];\n"
+             "$1int main(void) { int count = __world_arguments(); $2 }\n",
+             worldMarker("main.c"),
+             readsVariables(Main) ? "extern char **__world_variables(void);\n"
+                                  : "",
+             c::statements(Main.getReturnType()->isVoidType() ? "$0; return 0;"
+                                                              : "return $0;",
+                           c::call(OwnMain, Given)))
+      .str();
+}
+
+} // namespace transver

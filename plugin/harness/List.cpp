@@ -1,0 +1,170 @@
+//===- List.cpp - The functions of a unit, for who checks each ------------===//
+
+#include "harness/List.h"
+#include "harness/Unseen.h"
+#include "support/Reached.h"
+#include "clang/AST/Attr.h"
+#include "llvm/ADT/StringExtras.h"
+#include "llvm/Support/JSON.h"
+#include "llvm/Support/xxhash.h"
+
+using namespace clang;
+
+namespace transver {
+namespace {
+
+class Lister {
+public:
+  Lister(ASTContext &Context, const TokenBuffer &Tokens,
+         llvm::ArrayRef<Ignored> NotHere)
+      : Context(Context), Tokens(Tokens), NotHere(NotHere) {}
+
+  std::string run(const std::string &Stated) {
+    std::vector<const FunctionDecl *> Functions;
+    std::string Around;
+    TokenIndex At = 0;
+    for (const Decl *D : Context.getTranslationUnitDecl()->decls()) {
+      const auto *F = dyn_cast<FunctionDecl>(D);
+      if (!F || !F->doesThisDeclarationHaveABody())
+        continue;
+      // All that is in no body is around all functions.
+      const TokenRange Body = Tokens.rangeOf(F->getBody()->getSourceRange());
+      if (Body.Begin >= At && !Body.empty()) {
+        Around += Tokens.text({At, Body.Begin});
+        At = Body.End;
+      }
+      TextOf[F] = llvm::xxHash64(Body.empty() ? "" : Tokens.text(Body));
+      if (F->getIdentifier() &&
+          !Context.getSourceManager().isInSystemHeader(F->getLocation()))
+        Functions.push_back(F);
+    }
+    Around += Tokens.text({At, Tokens.size()});
+
+    std::string Text;
+    llvm::raw_string_ostream OS(Text);
+    llvm::json::OStream JSON(OS, 2);
+    JSON.objectBegin();
+    JSON.attribute("stated", llvm::json::fixUTF8(Stated));
+    JSON.attributeArray("functions", [&] {
+      for (const FunctionDecl *F : Functions)
+        JSON.object([&] {
+          PresumedLoc Place =
+              Context.getSourceManager().getPresumedLoc(F->getLocation());
+          JSON.attribute("name", F->getName());
+          JSON.attribute("file", Place.isValid()
+                                     ? llvm::json::fixUTF8(Place.getFilename())
+                                     : std::string());
+          JSON.attribute("line",
+                         Place.isValid() ? int64_t(Place.getLine()) : 0);
+          JSON.attribute("key", keyOf(*F, llvm::xxHash64(Around)));
+          JSON.attribute("ignores", ignoresOf(*F));
+          JSON.attribute("unseen", unseenIn(*F));
+          // Whoever asks for what changed wants to know where it can come to.
+          JSON.attributeArray("reaches", [&] {
+            for (const Decl *D : reachedBy(*F))
+              if (isa<FunctionDecl>(D))
+                addPlace(*D, JSON);
+          });
+        });
+    });
+    JSON.objectEnd();
+    OS << '\n';
+    return OS.str();
+  }
+
+private:
+  const Decls &namedBy(const Decl *D) {
+    auto [Known, IsNew] = Named.try_emplace(D);
+    if (IsNew)
+      Known->second = std::make_unique<Decls>(namedIn(*D));
+    return *Known->second;
+  }
+
+  Decls reachedBy(const FunctionDecl &F) {
+    Decls Reached;
+    Reached.insert(&F);
+    for (unsigned I = 0; I < Reached.size(); ++I) {
+      const auto &Next = namedBy(Reached[I]);
+      Reached.insert(Next.begin(), Next.end());
+    }
+    return Reached;
+  }
+
+  std::string keyOf(const FunctionDecl &F, uint64_t Around) {
+    std::string All = F.getNameAsString() + llvm::utohexstr(Around);
+    for (const Decl *D : reachedBy(F)) {
+      All += llvm::utohexstr(TextOf.lookup(D)) + " ";
+      addIgnored(*D, All);
+    }
+    return llvm::utohexstr(llvm::xxHash64(All));
+  }
+
+  void addPlace(const Decl &D, llvm::json::OStream &JSON) const {
+    const SourceManager &SM = Context.getSourceManager();
+    const PresumedLoc Begin = SM.getPresumedLoc(D.getBeginLoc()),
+                      End = SM.getPresumedLoc(D.getEndLoc());
+    if (Begin.isInvalid() || End.isInvalid())
+      return;
+    JSON.object([&] {
+      JSON.attribute("file", llvm::json::fixUTF8(Begin.getFilename()));
+      JSON.attribute("first", int64_t(Begin.getLine()));
+      JSON.attribute("last", int64_t(End.getLine()));
+    });
+  }
+
+  /// For each rule about F: its line, or 0 for all of F, and what it is about.
+  llvm::json::Array ignoresOf(const FunctionDecl &F) const {
+    llvm::json::Array Rules;
+    for (const auto *Off : F.specific_attrs<NoSanitizeAttr>())
+      for (StringRef Name : Off->sanitizers())
+        Rules.push_back(
+            llvm::json::Object{{"sanitizers", llvm::json::Array{Name}}});
+    const SourceManager &SM = Context.getSourceManager();
+    const PresumedLoc Begin = SM.getPresumedLoc(F.getBeginLoc()),
+                      Body = SM.getPresumedLoc(F.getBody()->getBeginLoc()),
+                      End = SM.getPresumedLoc(F.getEndLoc());
+    if (Begin.isInvalid() || Body.isInvalid() || End.isInvalid())
+      return Rules;
+    for (const Ignored &Rule : NotHere) {
+      const bool IsWhole =
+          Rule.covers(Rule.Properties.empty() ? "" : Rule.Properties[0], Begin,
+                      F.getName(), Begin.getLine(), Body.getLine());
+      if (IsWhole ||
+          (Rule.File == Begin.getFilename() && Begin.getLine() <= Rule.Line &&
+           Rule.Line <= End.getLine()))
+        Rules.push_back(llvm::json::Object{
+            {"line", IsWhole ? 0 : Rule.Line},
+            {"properties", llvm::json::Array(Rule.Properties)}});
+    }
+    return Rules;
+  }
+
+  /// Adds what comments in D say to ignore: they are no part of its text.
+  void addIgnored(const Decl &D, std::string &To) const {
+    const SourceManager &SM = Context.getSourceManager();
+    const PresumedLoc Begin = SM.getPresumedLoc(D.getBeginLoc()),
+                      End = SM.getPresumedLoc(D.getEndLoc());
+    for (const Ignored &Rule : NotHere)
+      if (Begin.isValid() && End.isValid() &&
+          Rule.File == Begin.getFilename() && Begin.getLine() <= Rule.Line &&
+          Rule.Line <= End.getLine())
+        To += std::to_string(Rule.Line - Begin.getLine()) + " " +
+              llvm::join(Rule.Properties, " ") + ";";
+  }
+
+  ASTContext &Context;
+  const TokenBuffer &Tokens;
+  const llvm::ArrayRef<Ignored> NotHere;
+  llvm::DenseMap<const Decl *, uint64_t> TextOf; ///< of bodies
+  llvm::DenseMap<const Decl *, std::unique_ptr<Decls>> Named;
+};
+
+} // namespace
+
+std::string listFunctions(ASTContext &Context, const TokenBuffer &Tokens,
+                          llvm::ArrayRef<Ignored> NotHere,
+                          llvm::ArrayRef<StatedNeed> Needs) {
+  return Lister(Context, Tokens, NotHere).run(writeStated(Context, Needs));
+}
+
+} // namespace transver

@@ -1,0 +1,134 @@
+//===- PointerUses.cpp - What a program expects of pointers ---------------===//
+
+#include "harness/PointerUses.h"
+#include "product/Match.h"
+#include "support/Library.h"
+#include "support/Visitor.h"
+#include "clang/AST/ASTContext.h"
+#include "clang/Basic/SourceManager.h"
+
+using namespace clang;
+
+namespace transver {
+
+/// Null if T is no pointer.
+static const Type *pointeeOf(QualType T) {
+  return T->isPointerType()
+             ? T->getPointeeType().getCanonicalType().getTypePtr()
+             : nullptr;
+}
+
+class PointerUses::Finder : public Visitor {
+public:
+  Finder(PointerUses &Found, const SourceManager &Files)
+      : Found(Found), Files(Files) {}
+
+  bool TraverseFunctionDecl(FunctionDecl *F) override {
+    return (Files.isInSystemHeader(F->getLocation()) && !F->isReferenced()) ||
+           Visitor::TraverseFunctionDecl(F);
+  }
+  bool VisitStmt(Stmt *S) override {
+    if (const auto *List = dyn_cast<InitListExpr>(S))
+      initialise(*List);
+    return true;
+  }
+  bool VisitBinaryOperator(BinaryOperator *E) override {
+    if (E->isComparisonOp() || E->isLogicalOp())
+      for (const Expr *Side : {E->getLHS(), E->getRHS()})
+        Harmless.insert(Side);
+    return true;
+  }
+  bool VisitMemberExpr(MemberExpr *E) override {
+    Found.Named.insert(E->getMemberDecl());
+    return true;
+  }
+  bool VisitDeclRefExpr(DeclRefExpr *E) override {
+    if (isa<FunctionDecl>(E->getDecl()))
+      ++Found.Functions[E->getDecl()->getCanonicalDecl()].Others;
+    return true;
+  }
+  bool VisitCallExpr(CallExpr *E) override {
+    const FunctionDecl *F = E->getDirectCallee();
+    if (!F || F->hasBody())
+      return true;
+    const bool IsOfSystem =
+        F->getBuiltinID() || Files.isInSystemHeader(F->getLocation());
+    for (const Expr *Argument : E->arguments())
+      if (freedArgument(*F) >= 0 || (!IsOfSystem && isUnknown(*F)))
+        Harmless.insert(Argument);
+    return true;
+  }
+  bool VisitCastExpr(CastExpr *E) override {
+    const Expr *From = E->getSubExpr();
+    const CastKind Kind = E->getCastKind();
+    if ((Kind == CK_BitCast || Kind == CK_PointerToIntegral) &&
+        !Harmless.count(E))
+      Found.Disguised.insert(pointeeOf(From->getType()));
+    const auto *Call = dyn_cast<CallExpr>(From->IgnoreParens());
+    if (Call && Call->getDirectCallee() && E->getType()->isPointerType() &&
+        !E->getType()->isVoidPointerType()) {
+      Results &Of =
+          Found.Functions[Call->getDirectCallee()->getCanonicalDecl()];
+      Of.Differ |= !Of.Wanted.isNull() &&
+                   pointeeOf(Of.Wanted) != pointeeOf(E->getType());
+      Of.Wanted = E->getType();
+      --Of.Others;
+    }
+    return true;
+  }
+
+private:
+  /// A member that is given an address is as good as named.
+  void initialise(const InitListExpr &Written) {
+    const InitListExpr &List =
+        Written.isSemanticForm() ? Written : *Written.getSemanticForm();
+    const RecordDecl *Record = List.getType()->getAsRecordDecl();
+    for (const Expr *Value : List.inits())
+      if (const auto *Inner = dyn_cast_or_null<InitListExpr>(Value))
+        initialise(*Inner); // (Its braces may be left out.)
+    if (Record && llvm::any_of(List.inits(), [&](const Expr *Value) {
+          return Value && !Value->getType()->isArithmeticType() &&
+                 !isa<ImplicitValueInitExpr>(Value) &&
+                 !isa<IntegerLiteral>(Value->IgnoreParenCasts());
+        }))
+      Found.Named.insert(Record->field_begin(), Record->field_end());
+  }
+
+  PointerUses &Found;
+  const SourceManager &Files;
+  /// Conversions behind which nobody reads.
+  llvm::DenseSet<const Expr *> Harmless;
+};
+
+PointerUses::PointerUses(ASTContext &Unit) : Extent(Unit) {
+  Finder(*this, Unit.getSourceManager())
+      .TraverseDecl(Unit.getTranslationUnitDecl());
+}
+
+QualType PointerUses::wantedOf(const FunctionDecl &F) const {
+  const ASTContext &Unit = F.getASTContext();
+  const Results Of = Functions.lookup(F.getCanonicalDecl());
+  if (Of.Wanted.isNull() || Of.Differ || Of.Wanted->isFunctionPointerType())
+    return {};
+  if (const TagDecl *Tag = Of.Wanted->getPointeeType()->getAsTagDecl();
+      Tag && Tag->getParentFunctionOrMethod())
+    return {};
+  // (Where an `int` is too small for it, the program has lost the address.)
+  const bool IsLeftOpen =
+      F.getReturnType()->isVoidPointerType() ||
+      (F.getMostRecentDecl()->isImplicit() && !Of.Others &&
+       Unit.getTypeSize(F.getReturnType()) == Unit.getTypeSize(Of.Wanted));
+  return IsLeftOpen ? Of.Wanted.getUnqualifiedType() : QualType();
+}
+
+bool PointerUses::mayRead(const FieldDecl &Member) const {
+  const RecordDecl *Record = Member.getParent();
+  const ASTContext &Unit = Member.getASTContext();
+  return Named.count(&Member) || Record->isUnion() ||
+         Unit.getSourceManager().isInSystemHeader(Member.getLocation()) ||
+         llvm::any_of(Disguised, [&](const Type *T) {
+           return T && T->getAsRecordDecl() == Record;
+         });
+}
+
+} // namespace transver

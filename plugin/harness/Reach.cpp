@@ -1,0 +1,199 @@
+//===- Reach.cpp - What a function can come to ----------------------------===//
+
+#include "harness/Reach.h"
+#include "support/Library.h"
+#include "support/Reached.h"
+#include "support/Visitor.h"
+#include "clang/AST/ASTContext.h"
+
+using namespace clang;
+
+namespace transver {
+namespace {
+
+const Type *plain(QualType T) {
+  return T.getCanonicalType().getUnqualifiedType().getTypePtr();
+}
+
+/// The variable that E is, or is a part of, if no pointer leads there.
+const DeclRefExpr *variableOf(const Expr *E) {
+  for (;;) {
+    E = E->IgnoreParens();
+    if (const auto *Cast = dyn_cast<ImplicitCastExpr>(E);
+        Cast && Cast->getCastKind() == CK_ArrayToPointerDecay)
+      E = Cast->getSubExpr();
+    else if (const auto *Element = dyn_cast<ArraySubscriptExpr>(E))
+      E = Element->getBase();
+    else if (const auto *Member = dyn_cast<MemberExpr>(E);
+             Member && !Member->isArrow())
+      E = Member->getBase();
+    else
+      return dyn_cast<DeclRefExpr>(E);
+  }
+}
+
+/// The variables that are more than read somewhere in the unit.
+class ChangeFinder : public Visitor {
+public:
+  bool VisitImplicitCastExpr(ImplicitCastExpr *E) override {
+    if (E->getCastKind() == CK_LValueToRValue)
+      if (const DeclRefExpr *Name = variableOf(E->getSubExpr()))
+        Reads.insert(Name);
+    return true;
+  }
+  bool VisitDeclRefExpr(DeclRefExpr *E) override {
+    // The parents of an expression are visited before it.
+    if (const auto *V = dyn_cast<VarDecl>(E->getDecl());
+        V && V->hasGlobalStorage() && !Reads.count(E))
+      Changed.insert(V->getCanonicalDecl());
+    return true;
+  }
+  bool VisitFunctionDecl(FunctionDecl *F) override {
+    HasMain |= F->isMain();
+    return true;
+  }
+  llvm::DenseSet<const DeclRefExpr *> Reads;
+  llvm::DenseSet<const VarDecl *> Changed;
+  bool HasMain = false;
+};
+
+class Walker : public Visitor {
+public:
+  bool VisitMemberExpr(MemberExpr *E) override {
+    if (const auto *Member = dyn_cast<FieldDecl>(E->getMemberDecl()))
+      Members.insert(Member->getCanonicalDecl());
+    return true;
+  }
+  bool VisitArraySubscriptExpr(ArraySubscriptExpr *E) override {
+    Expr::EvalResult Index;
+    if (E->getIdx()->EvaluateAsInt(Index, *Context) &&
+        Index.Val.getInt().isSigned() && Index.Val.getInt().isNegative())
+      countBack(E->getBase()->getType());
+    const Expr *Base = E->getBase()->IgnoreParenImpCasts();
+    if (const auto *Array =
+            dyn_cast<ConstantArrayType>(Base->getType().getCanonicalType()))
+      Lengths.insert(Array->getSize().getLimitedValue());
+    else
+      count(E->getBase()->getType());
+    return true;
+  }
+  bool VisitBinaryOperator(BinaryOperator *E) override {
+    if (E->isAdditiveOp() || E->getOpcode() == BO_AddAssign ||
+        E->getOpcode() == BO_SubAssign) {
+      count(E->getLHS()->getType());
+      count(E->getRHS()->getType());
+      if ((E->getOpcode() == BO_Sub || E->getOpcode() == BO_SubAssign) &&
+          !E->getRHS()->getType()->isPointerType())
+        countBack(E->getLHS()->getType());
+    }
+    return true;
+  }
+  bool VisitUnaryOperator(UnaryOperator *E) override {
+    if (E->isIncrementDecrementOp())
+      count(E->getType());
+    return true;
+  }
+  bool VisitCallExpr(CallExpr *E) override {
+    const FunctionDecl *F = E->getDirectCallee();
+    if (!F)
+      MayAllocate |= E->getType()->isPointerType();
+    if (!F || F->hasBody())
+      return true;
+    const External Does = externalOf(*F);
+    MayAllocate |= Does == External::Allocates || Does == External::Resizes ||
+                   (Does != External::Frees && !has(*F, Trait::Forgets) &&
+                    !has(*F, Trait::Computes) &&
+                    (!F->getBuiltinID() || E->getType()->isPointerType()));
+    const bool Frees = Does == External::Frees || Does == External::Resizes;
+    MayFree |= Frees;
+    for (const Expr *Argument : E->arguments())
+      if (Does == External::Frees)
+        Released.insert(Argument);
+      else
+        count(Argument->IgnoreParenImpCasts()->getType());
+    return true;
+  }
+  bool VisitCastExpr(CastExpr *E) override {
+    const QualType From = E->getSubExpr()->getType(), To = E->getType();
+    if (From->isVoidPointerType() && To->isPointerType() &&
+        !To->isVoidPointerType())
+      if (const auto *Name =
+              dyn_cast<DeclRefExpr>(E->getSubExpr()->IgnoreParenImpCasts()))
+        if (const auto *P = dyn_cast<ParmVarDecl>(Name->getDecl())) {
+          const QualType T = To->getPointeeType().getUnqualifiedType();
+          auto [Known, IsNew] = Meant.try_emplace(P, T);
+          if (!IsNew && plain(Known->second) != plain(T))
+            Known->second = QualType();
+        }
+    if (From->isPointerType() && To->isPointerType() && !Released.count(E) &&
+        E->getCastKind() != CK_NullToPointer &&
+        plain(From->getPointeeType()) != plain(To->getPointeeType())) {
+      count(From);
+      // A block that becomes an object is seen as that only.
+      if (!From->isVoidPointerType())
+        count(To);
+    }
+    return true;
+  }
+
+  llvm::DenseSet<const FieldDecl *> Members;
+  llvm::DenseSet<const Type *> Counted, CountedBack;
+  llvm::DenseMap<const VarDecl *, QualType> Meant;
+  std::set<uint64_t> Lengths;
+  bool MayFree = false, MayAllocate = false;
+
+  explicit Walker(const ASTContext &Context) : Context(&Context) {}
+
+private:
+  void countBack(QualType Pointer) {
+    if (const auto *P = Pointer->getAs<PointerType>())
+      CountedBack.insert(plain(P->getPointeeType()));
+  }
+  const ASTContext *Context;
+  void count(QualType Pointer) {
+    if (const auto *P = Pointer->getAs<PointerType>())
+      Counted.insert(plain(P->getPointeeType()));
+  }
+  llvm::DenseSet<const Expr *> Released;
+};
+
+} // namespace
+
+Reach::Reach(const FunctionDecl &F) {
+  Walker Walk(F.getASTContext());
+  const Decls Reached = reachedFrom(F);
+  for (const Decl *D : Reached)
+    Walk.TraverseDecl(const_cast<Decl *>(D));
+  ChangeFinder Changes;
+  Changes.TraverseDecl(F.getASTContext().getTranslationUnitDecl());
+  const SourceManager &SM = F.getASTContext().getSourceManager();
+  for (const Decl *D : Reached) {
+    const auto *V = dyn_cast<VarDecl>(D);
+    if (!V ||
+        V->getASTContext()
+            .getBaseElementType(V->getType())
+            .isConstQualified() ||
+        SM.isInSystemHeader(V->getLocation()))
+      continue;
+    // Without a main there are other units.
+    const bool IsForOthers = V->isExternallyVisible() && !Changes.HasMain;
+    if (!IsForOthers && !Changes.Changed.count(V->getCanonicalDecl()))
+      continue;
+    if (V->isStaticLocal())
+      Hidden = V;
+    else
+      Changing.insert(V);
+  }
+  Members = std::move(Walk.Members);
+  Meant = std::move(Walk.Meant);
+  Counted = std::move(Walk.Counted);
+  CountedBack = std::move(Walk.CountedBack);
+  Lengths = std::move(Walk.Lengths);
+  MayFree = Walk.MayFree;
+  MayAllocate = Walk.MayAllocate;
+}
+
+bool Reach::countsOn(QualType T) const { return Counted.count(plain(T)); }
+bool Reach::countsBack(QualType T) const { return CountedBack.count(plain(T)); }
+
+} // namespace transver

@@ -1,0 +1,94 @@
+//===- Unseen.cpp - What a function's compiled code does not show ---------===//
+
+#include "harness/Unseen.h"
+#include "clang/AST/Expr.h"
+#include "llvm/ADT/SetVector.h"
+
+using namespace clang;
+
+namespace transver {
+namespace {
+
+class UnseenFinder {
+public:
+  explicit UnseenFinder(const ASTContext &Context) : Context(Context) {}
+
+  /// By check, why.
+  llvm::SetVector<std::pair<const char *, const char *>> Found;
+
+  /// True if S may be a constant.
+  bool walk(const Stmt *S, bool IsInLoop) {
+    if (!S || isa<UnaryExprOrTypeTraitExpr>(S))
+      return true;
+    IsInLoop |= isa<WhileStmt, DoStmt, ForStmt>(S);
+    if (const auto *Element = dyn_cast<ArraySubscriptExpr>(S))
+      Indexed = Element->getBase()->IgnoreParens();
+    const bool IsIndexed = Indexed == S;
+    bool IsConstant = !isa<CallExpr>(S);
+    for (const Stmt *Child : S->children())
+      IsConstant &= walk(Child, IsInLoop);
+    if (const auto *Ref = dyn_cast<DeclRefExpr>(S))
+      return !isa<VarDecl>(Ref->getDecl()) || Ref->getType().isConstQualified();
+    if (const auto *Cast = dyn_cast<CastExpr>(S);
+        Cast && Cast->getCastKind() == CK_ArrayToPointerDecay && !IsIndexed &&
+        !Cast->getSubExpr()->isLValue())
+      Found.insert({"memory", "a pointer leads into a temporary"});
+    if (const auto *Switch = dyn_cast<SwitchStmt>(S); Switch && IsInLoop)
+      for (const Stmt *First : Switch->getBody()->children()) {
+        if (!isa_and_nonnull<DeclStmt>(First))
+          break;
+        Found.insert({"unset", "a switch jumps over a declaration"});
+      }
+    if (isa<BinaryOperator, UnaryOperator>(S))
+      lookAtOperation(*cast<Expr>(S), IsConstant);
+    return IsConstant;
+  }
+
+private:
+  void lookAtOperation(const Expr &E, bool IsConstant) {
+    const auto *Binary = dyn_cast<BinaryOperator>(&E);
+    const auto *Unary = dyn_cast<UnaryOperator>(&E);
+    if (E.getType()->isComplexIntegerType() &&
+        (Binary ? Binary->getOpcode() != BO_Assign && !Binary->isCommaOp()
+                : Unary->getOpcode() != UO_Deref)) {
+      Found.insert({"overflow", "complex integers are computed with"});
+      Found.insert({"division", "complex integers are computed with"});
+    }
+    Expr::EvalResult Value, Amount;
+    if (!IsConstant || !E.getType()->isIntegerType())
+      return;
+    constexpr const char *Folded = "a constant that does not fit is computed";
+    if (!Binary || !Binary->isShiftOp()) {
+      if (E.EvaluateAsRValue(Value, Context) && Value.HasUndefinedBehavior)
+        Found.insert({"overflow", Folded});
+      return;
+    }
+    if (!Binary->getLHS()->EvaluateAsInt(Value, Context) ||
+        !Binary->getRHS()->EvaluateAsInt(Amount, Context))
+      return;
+    const llvm::APSInt &Left = Value.Val.getInt(), &By = Amount.Val.getInt();
+    const bool IsTooFar = By.isNegative() || By.uge(Left.getBitWidth());
+    if (IsTooFar)
+      Found.insert({"shift", "a constant is shifted too far"});
+    if (Binary->getOpcode() == BO_Shl && Left.isSigned() &&
+        (IsTooFar || Left.isNegative() ||
+         Left.getActiveBits() + By.getZExtValue() >= Left.getBitWidth()))
+      Found.insert({"overflow", Folded});
+  }
+
+  const ASTContext &Context;
+  const Stmt *Indexed = nullptr; ///< the array of the element that is walked
+};
+
+} // namespace
+
+llvm::json::Array unseenIn(const FunctionDecl &F) {
+  UnseenFinder Finder(F.getASTContext());
+  Finder.walk(F.getBody(), false);
+  llvm::json::Array All;
+  for (auto [Check, Why] : Finder.Found)
+    All.push_back(llvm::json::Object{{"check", Check}, {"why", Why}});
+  return All;
+}
+
+} // namespace transver

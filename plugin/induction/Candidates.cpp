@@ -1,0 +1,209 @@
+//===- Candidates.cpp - What somebody says of a loop ----------------------===//
+
+#include "induction/Candidates.h"
+#include "automaton/CParser.h"
+#include "automaton/Print.h"
+#include "support/Types.h"
+#include "llvm/Support/Path.h"
+#include "llvm/Support/Regex.h"
+
+using namespace clang;
+
+namespace transver {
+namespace {
+
+llvm::Error mistake(const Twine &Text) {
+  return llvm::createStringError(llvm::inconvertibleErrorCode(), Text);
+}
+
+/// Writes an expression for the head of one region.
+struct Speller {
+  const Region &R;
+  CutPoint P;
+  const std::string Saved; ///< the flag that says that the copies have values
+  Changes &Known;
+  Speech &Says;
+  const ASTContext &Context;
+  std::string Problem = {};
+  bool LooksBack = false;
+  Codes Fits = {}; ///< what has to hold for the copies to lose nothing
+
+  /// Marked: as Term::Source has it.
+  std::string spell(const CExpr &E, bool Marked = false) {
+    std::string Text;
+    llvm::raw_string_ostream OS(Text);
+    printExpr(OS, E, [&](const CExpr &Part) {
+      const bool IsLValue = Part.K == CExpr::Kind::Name ||
+                            Part.K == CExpr::Kind::Member ||
+                            Part.K == CExpr::Kind::Subscript ||
+                            (Part.K == CExpr::Kind::Prefix && Part.Text == "*");
+      if (Part.K == CExpr::Kind::Call)
+        OS << earlier(Part).str();
+      else if (Marked && IsLValue)
+        OS << '`' << spell(Part) << '\'';
+      else
+        return false;
+      return true;
+    });
+    return Text;
+  }
+
+  const ValueDecl *named(const CExpr &E) const {
+    return E.K == CExpr::Kind::Name
+               ? dyn_cast_or_null<ValueDecl>(
+                     R.Scope.lookup(&Context.Idents.get(E.Text)))
+               : nullptr;
+  }
+
+  void judge(const CExpr &E) {
+    using Kind = CExpr::Kind;
+    if (E.K == Kind::Call) {
+      if (E.Operands.size() == 3 && E.Operands[0]->Text == "at" &&
+          E.Operands[2]->Text == "AnyPrev" && !R.isRecursion())
+        return judge(*E.Operands[1]);
+      Problem = "it calls a function";
+    } else if (E.Text == "++" || E.Text == "--" ||
+               (E.K == Kind::Binary && isAssignmentOperator(E.Text))) {
+      Problem = "it changes a variable";
+    } else if (E.K == Kind::Capture || E.K == Kind::Any ||
+               E.K == Kind::String) {
+      Problem = "it is no number";
+    } else if (E.K == Kind::Name && !named(E)) {
+      Problem = "there is no '" + E.Text + "' at " + P.where();
+    } else if (const auto *V = dyn_cast_or_null<VarDecl>(named(E));
+               V &&
+               (Known.isAny(V) || V->getType().isVolatileQualified() ||
+                (!V->getType()->isArithmeticType() && Known.leadsToAny(V)))) {
+      Problem = "'" + E.Text + "' is not followed through the loops";
+    } else {
+      for (const auto &Operand : E.Operands)
+        judge(*Operand);
+    }
+  }
+
+  void addCondition(const Code &Condition, const std::string &Words) {
+    Term T;
+    T.Is = Term::Role::Condition;
+    T.Code = Condition.str();
+    T.Words = Words;
+    T.Bits = 1;
+    T.Changes = true;
+    P.Terms.push_back(std::move(T));
+  }
+
+  /// The copy of x for `at(x, AnyPrev)`.
+  Code earlier(const CExpr &Call) {
+    LooksBack = true;
+    const CExpr &Of = *Call.Operands[1];
+    const std::string Value = spell(Of),
+                      Copy = Saved + "_" + llvm::toHex(Value);
+    const bool IsTyped = named(Of) && named(Of)->getType()->isIntegerType() &&
+                         named(Of)->getType()->isBuiltinType();
+    const Code Back =
+                   IsTyped ? Code() : c::quote("(__typeof__(($0) + 0))", Value),
+               Result = c::quote("($0$1)", Back, Copy), Saves = Saved + "s";
+    if (!IsTyped)
+      Fits.push_back(c::quote("$0(long long)($1) == ($1)", Back, Value));
+    const std::string NeverGrows = Value + " never grows";
+    if (llvm::any_of(P.Terms,
+                     [&](const Term &T) { return T.Words == NeverGrows; }))
+      return Result;
+    if (P.Recurs.empty()) {
+      P.Copies = c::statements("_Bool $0 = 0, $1; ", Saved, Saves).str();
+      writeDown(c::assign(Saved, 0), P.Forget);
+      writeDown(Says.setAny(Saved, Context.BoolTy, Context), P.Havoc);
+      writeDown(c::quote("$0, $1 |= $2",
+                         Says.setAny(Saves, Context.BoolTy, Context), Saved,
+                         Saves),
+                P.MaySave);
+      P.Recurs = Saved;
+    }
+    const QualType Type = IsTyped ? named(Of)->getType() : Context.LongLongTy;
+    const Code Now = c::quote("($0)($1)", typeName(Type, Context), Value);
+    P.Copies =
+        c::statements("$0$1 $2 = 0; ", P.Copies, typeName(Type, Context), Copy)
+            .str();
+    writeDown(Says.setAny(Copy, Type, Context), P.Havoc);
+    writeDown(c::quote("$0 = $1 ? $2 : $0", Copy, Saves, Now), P.MaySave);
+    P.Recurs = c::quote("$0 && $1 == $2", P.Recurs, Copy, Now).str();
+    addCondition(c::quote("!$0 || $1 <= $2", Saved, Now, Copy), NeverGrows);
+    addCondition(c::quote("!$0 || $1 >= $2", Saved, Now, Copy),
+                 Value + " never falls");
+    return Result;
+  }
+
+  void add(const CExpr &E, bool Falls, const std::string &Words) {
+    judge(E);
+    if (!Problem.empty())
+      return;
+    const std::string Value = spell(E);
+    if (Falls && LooksBack)
+      Problem = "what falls is a value of one round";
+    Fits.push_back(
+        c::quote(LooksBack ? "(!$0 || ($1))" : "!!($1)", Saved, Value));
+    addCondition(c::list(Fits, " && "), Words);
+    Term &T = P.Terms.back();
+    T.IsGiven = true;
+    // (A character constant would be taken for a mark.)
+    if (!LooksBack && !StringRef(Value).contains('\''))
+      T.Source = spell(E, /*Marked=*/true);
+    if (!Falls)
+      return;
+    T.Is = Term::Role::Measure;
+    T.Bits = 64;
+    const auto Wide = [](StringRef V) {
+      return c::quote("(0LL + $0)", V).str();
+    };
+    T.Code = c::parens(T.Source.empty() ? Value : T.source(Wide)).str();
+  }
+};
+
+} // namespace
+
+llvm::Error addCandidate(StringRef Candidate, ArrayRef<const Region *> Regions,
+                         MutableArrayRef<CutPoint> Places, Changes &Known,
+                         Speech &Says, const ASTContext &Context) {
+  SmallVector<StringRef, 8> Parts;
+  if (!llvm::Regex("^((([^:]*):)?([0-9]+): *)?(falls|holds) +(.+)$")
+           .match(Candidate, &Parts))
+    return mistake("expected '[FILE:]LINE: falls EXPRESSION' or '[FILE:]LINE: "
+                   "holds CONDITION'");
+  const StringRef File = Parts[3], Line = Parts[4];
+  std::string Text = Parts[6].str();
+  for (size_t At; (At = Text.find("\\at")) != std::string::npos;)
+    Text[At] = ' ';
+  SourceText Source;
+  Source.Buffers.push_back(llvm::MemoryBuffer::getMemBuffer(Text));
+  std::vector<AutomatonDiagnostic> Messages;
+  DiagnosticSink Sink(Messages);
+  transver::Lexer L(Source, Sink, {0, 0, unsigned(Text.size())});
+  const std::unique_ptr<CExpr> E =
+      CParser(L, Sink, CParser::Mode::Operation).parseWholeExpression();
+  if (!E || !Messages.empty())
+    return mistake(Messages.empty() ? "it is no expression"
+                                    : Messages[0].Message);
+
+  std::string Problem = "no loop and no recursive function begins there";
+  bool IsUsed = false;
+  for (size_t I = 0; I < Places.size(); ++I) {
+    if (!Regions[I] || StringRef(Places[I].File).contains("<world>/") ||
+        (!Line.empty() && Line != std::to_string(Places[I].Line)) ||
+        (!File.empty() && llvm::sys::path::filename(File) !=
+                              llvm::sys::path::filename(Places[I].File)))
+      continue;
+    Speller Try{*Regions[I], Places[I], "__transver_before" + std::to_string(I),
+                Known,       Says,      Context};
+    Try.add(*E, Parts[5] == "falls", Parts[6].str());
+    Problem = Try.Problem;
+    // Of several loops in a line any may be meant.
+    if (!Problem.empty() && !Line.empty() && !Regions[I]->isRecursion())
+      return mistake(Problem);
+    if (!Problem.empty())
+      continue;
+    Places[I] = std::move(Try.P);
+    IsUsed = true;
+  }
+  return IsUsed ? llvm::Error::success() : mistake(Problem);
+}
+
+} // namespace transver

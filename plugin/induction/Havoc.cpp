@@ -1,0 +1,546 @@
+//===- Havoc.cpp - What is not followed has any value ---------------------===//
+
+#include "induction/Havoc.h"
+#include "Compat.h"
+#include "shared/ModelLimits.h"
+#include "shared/Profile.h"
+#include "support/Children.h"
+#include "support/Inputs.h"
+#include "support/ModelCode.h"
+#include "support/Types.h"
+#include "clang/AST/Attr.h"
+#include "clang/AST/ExprCXX.h"
+
+using namespace clang;
+
+namespace transver {
+
+//===----------------------------------------------------------------------===//
+// Expressions
+//===----------------------------------------------------------------------===//
+
+void Expressions::problem(const std::string &What, SourceLocation At) {
+  if (!Problem.empty())
+    return;
+  Problem = What;
+  ProblemAt = At;
+}
+
+void Expressions::replace(const Expr *E, const Code &New) {
+  TokenRange R = RangeOf.of(E);
+  if (R.empty())
+    return problem("an expression without tokens of its own", E->getExprLoc());
+  Edits.replace(R, New);
+}
+
+bool Expressions::isAny(const Expr *E) {
+  return Known.isAny(E) && !(Says.KeepsMemory && !Changes::named(E) &&
+                             !E->getType().isVolatileQualified());
+}
+
+Code Expressions::simple(const Expr *LValue) {
+  const Expr *E = LValue->IgnoreParens();
+  while (const auto *M = dyn_cast<MemberExpr>(E)) {
+    if (M->isArrow())
+      break;
+    E = M->getBase()->IgnoreParens();
+  }
+  const VarDecl *P = Changes::pointerOfCell(E);
+  return !isa<DeclRefExpr>(E) && (!P || Known.isAny(P)) ? Code()
+                                                        : written(LValue);
+}
+
+bool Expressions::takesInput(const FunctionDecl &F) const {
+  // (The world's functions ask for results, too, and say what is read.)
+  return Says.InputsEnd && F.getIdentifier() &&
+         (F.getName() == InputTaken ||
+          llvm::is_contained(FormattedInput, F.getName()) ||
+          (compat::startsWith(F.getName(), "__VERIFIER_nondet") &&
+           !isOfWorld(*Current)));
+}
+
+Code Expressions::anyLike(const Expr *Like) {
+  QualType T = Like->getType();
+  if (T->isVoidType())
+    return "(void)0";
+  if (const QualType Promoted =
+          Context.isPromotableBitField(const_cast<Expr *>(Like));
+      !Promoted.isNull())
+    T = Promoted;
+  const Code Any = Says.any(T, Context);
+  if (!Any.empty() && !T->isPointerType())
+    return Any;
+  // The tokens are not evaluated there.
+  return c::quote(Any.empty()
+                      ? "({ __typeof__($0) __transver_v; __transver_v; })"
+                      : "(__typeof__($0))$1",
+                  written(Like), Any);
+}
+
+//===----------------------------------------------------------------------===//
+// The walk
+//===----------------------------------------------------------------------===//
+
+/// Even a function that is called `pure` may never return.
+static bool hasCall(const Stmt *S) {
+  return S && (isa<CallExpr>(S) || llvm::any_of(S->children(), hasCall));
+}
+
+Code Values::effect(const Expr *E) {
+  if (!E->HasSideEffects(Context) && !hasCall(E) && !Says.ForClosed)
+    return {};
+  value(E);
+  return c::quote("(void)($0)", Text.of(E));
+}
+
+Code Values::effectsOf(const Expr *E) {
+  Codes Out;
+  for (;;) {
+    E = E->IgnoreParens();
+    if (const auto *M = dyn_cast<MemberExpr>(E)) {
+      E = M->getBase();
+      if (!M->isArrow() && E->isLValue())
+        continue;
+      Out.push_back(effect(E));
+    } else if (const auto *S = dyn_cast<ArraySubscriptExpr>(E)) {
+      Out.push_back(effect(S->getRHS()));
+      // An object has an end, and who looks behind it has another problem.
+      const auto *Index =
+          dyn_cast<DeclRefExpr>(S->getIdx()->IgnoreParenImpCasts());
+      if (seesOverflow() && !Says.ForClosed && Index && !Text.isAny(Index))
+        Out.push_back(Says.assume(
+            c::quote("$0 <= $1", Text.written(Index), Says.farthest())));
+      const auto *Decay = dyn_cast<ImplicitCastExpr>(S->getLHS());
+      if (Decay && Decay->getCastKind() == CK_ArrayToPointerDecay) {
+        E = Decay->getSubExpr();
+        continue;
+      }
+      Out.push_back(effect(S->getLHS()));
+    } else if (const auto *U = dyn_cast<UnaryOperator>(E)) {
+      Out.push_back(effect(U->getSubExpr()));
+    } else if (E->HasSideEffects(Context) || hasCall(E)) {
+      Text.problem("an object whose making has effects", E->getExprLoc());
+    }
+    return c::list(Out);
+  }
+}
+
+Code Values::linkOf(const Expr *E, const Code &To) {
+  const int Number = Says.Links ? Order.memberOf(E) : -1;
+  if (Number < 0)
+    return {};
+  const auto *M = cast<MemberExpr>(E->IgnoreParens());
+  const Expr *Base = M->getBase();
+  if (!M->isArrow() && !Base->isLValue())
+    return {};
+  M->isArrow() ? value(Base) : place(Base);
+  return c::quote(To.empty()
+                      ? "((__typeof__($0))__transver_get$1($2))"
+                      : "((__typeof__($0))__transver_set$1($2, (void *)($3)))",
+                  Text.written(E), Number,
+                  c::quote(M->isArrow() ? "$0" : "&$0", Text.of(Base)), To);
+}
+
+Code Values::anyFor(const Expr *E) {
+  return c::parens(c::list({effectsOf(E), Text.anyLike(E)}));
+}
+
+void Values::place(const Expr *E) {
+  E = E->IgnoreParens();
+  if (const auto *M = dyn_cast<MemberExpr>(E))
+    return !M->isArrow() && M->getBase()->isLValue() ? place(M->getBase())
+                                                     : value(M->getBase());
+  if (const auto *S = dyn_cast<ArraySubscriptExpr>(E)) {
+    value(S->getLHS());
+    return value(S->getRHS());
+  }
+  if (const auto *U = dyn_cast<UnaryOperator>(E))
+    return U->getOpcode() == UO_Deref ? value(U->getSubExpr())
+                                      : place(U->getSubExpr());
+  if (const auto *L = dyn_cast<CompoundLiteralExpr>(E))
+    return value(L->getInitializer());
+  if (const auto *Cast = dyn_cast<CastExpr>(E))
+    return place(Cast->getSubExpr());
+  if (const auto *G = dyn_cast<GenericSelectionExpr>(E))
+    return place(G->getResultExpr());
+  if (!isa<DeclRefExpr>(E) && !isa<StringLiteral>(E) && !isa<PredefinedExpr>(E))
+    value(E);
+}
+
+static const char *checkedBuiltin(BinaryOperatorKind K) {
+  switch (K) {
+  case BO_Add:
+  case BO_AddAssign:
+    return "__builtin_add_overflow";
+  case BO_Sub:
+  case BO_SubAssign:
+    return "__builtin_sub_overflow";
+  case BO_Mul:
+  case BO_MulAssign:
+    return "__builtin_mul_overflow";
+  default:
+    return nullptr;
+  }
+}
+
+Code Values::checked(const char *Builtin, QualType T, const Code &Left,
+                     const Code &Right) {
+  const Code Any = Says.ForClosed ? Says.any(T, Context) : Code();
+  // (CBMC takes no `_Bool` as an operand.)
+  return c::quote(
+      "({ $0 __transver_v; _Bool __transver_o = $1(+($2), +($3), "
+      "&__transver_v); $4; $5; })",
+      typeName(T, Context), Builtin, Left, Right,
+      Says.assume("__transver_overflows || !__transver_o"),
+      Any.empty()
+          ? "__transver_v"
+          : c::quote(
+                "__transver_overflows == 2 && __transver_o ? $0 : __transver_v",
+                Any));
+}
+
+void Values::arithmetic(const BinaryOperator *B) {
+  value(B->getLHS());
+  value(B->getRHS());
+  const char *Builtin = checkedBuiltin(B->getOpcode());
+  if (!Builtin || !seesOverflow() || !B->getType()->isSignedIntegerType() ||
+      !B->getLHS()->getType()->isIntegerType() ||
+      B->isIntegerConstantExpr(Context))
+    return;
+  Text.replace(B, checked(Builtin, B->getType(), Text.of(B->getLHS()),
+                          Text.of(B->getRHS())));
+}
+
+void Values::assignment(const BinaryOperator *B) {
+  const Expr *Left = B->getLHS(), *Right = B->getRHS();
+  if (Known.isAny(Left) && !Says.KeepsMemory) {
+    value(Right);
+    if (const Code Link = linkOf(Left, Text.of(Right)); !Link.empty())
+      return Text.replace(B, Link);
+    Codes New = {effectsOf(Left)};
+    if (B->isCompoundAssignmentOp() || Left->refersToBitField())
+      New.push_back(
+          c::quote("(void)($0), $1", Text.of(Right), Text.anyLike(Left)));
+    else // What the assignment gives is converted as if it had been stored.
+      New.push_back(c::quote(
+          Left->getType()->isScalarType() ? "(__typeof__($0))($1)" : "($1)",
+          Text.written(Left), Text.of(Right)));
+    return Text.replace(B, c::parens(c::list(New)));
+  }
+  place(Left);
+  value(Right);
+  const auto *C = dyn_cast<CompoundAssignOperator>(B);
+  const char *Builtin = C ? checkedBuiltin(B->getOpcode()) : nullptr;
+  if (!Builtin || !seesOverflow() ||
+      !C->getComputationResultType()->isSignedIntegerType())
+    return;
+  if (const Code Object = Text.simple(Left); !Object.empty())
+    Text.replace(B, c::quote("($0 = $1)", Object,
+                             checked(Builtin, C->getComputationResultType(),
+                                     Object, Text.of(Right))));
+}
+
+void Values::step(const UnaryOperator *U) {
+  const Expr *Sub = U->getSubExpr();
+  if (Known.isAny(Sub) && !Says.KeepsMemory)
+    return Text.replace(U, anyFor(Sub));
+  place(Sub);
+  QualType T = Sub->getType();
+  if (!seesOverflow() || !T->isSignedIntegerType() ||
+      Context.getIntWidth(T) < Context.getIntWidth(Context.IntTy))
+    return;
+  const Code Object = Text.simple(Sub), Old = "__transver_w";
+  // CBMC takes no `x++` as the value of a statement expression.
+  if (!Object.empty())
+    Text.replace(
+        U,
+        c::quote("({ $0 $1 = $2; $2 = $3; +$4; })", typeName(T, Context), Old,
+                 Object,
+                 checked(checkedBuiltin(U->isIncrementOp() ? BO_Add : BO_Sub),
+                         T, Old, 1),
+                 U->isPostfix() ? Old : Object));
+}
+
+void Values::rewriteBody(const FunctionDecl &F) {
+  Text.Current = &F;
+  rewrite(F.getBody());
+}
+
+/// `n` of `malloc(n * sizeof *p)`; null if it is written otherwise.
+static const Expr *countOf(const CallExpr &Call) {
+  const auto *Size =
+      Call.getNumArgs() == 1
+          ? dyn_cast<BinaryOperator>(Call.getArg(0)->IgnoreParenImpCasts())
+          : nullptr;
+  if (!Size || Size->getOpcode() != BO_Mul)
+    return nullptr;
+  return isa<UnaryExprOrTypeTraitExpr>(Size->getLHS())   ? Size->getRHS()
+         : isa<UnaryExprOrTypeTraitExpr>(Size->getRHS()) ? Size->getLHS()
+                                                         : nullptr;
+}
+
+void Values::callOutside(const CallExpr *Call, const FunctionDecl &F) {
+  StringRef Name = F.getIdentifier() ? F.getName() : "";
+  StringRef Plain = Name;
+  Plain.consume_front("__builtin_");
+  const External What = effectOutside(F);
+  Codes New;
+  auto End = [&](const Code &Last) {
+    Text.replace(Call, c::parens(c::list({c::list(New), Last})));
+  };
+  const Code Stop = Says.assume(0);
+  if (Says.ForSafety && Name == "reach_error")
+    return End(c::list(
+        {Says.check(Says.HasIndex ? "__transver_other" : "0", "e"), Stop}));
+  // (Who looks for one run without end needs none that gets there.)
+  if (compat::startsWith(Name, BeyondPrefix))
+    return End(c::list({Says.ForClosed ? Code() : Says.check(0, "e"), Stop}));
+  if (Says.ForSafety && Name == ValidMemory) {
+    for (const Expr *Argument : Call->arguments())
+      value(Argument);
+    return Text.replace(Call->getCallee(), tableRow(Profile::CBMC).Says.Valid);
+  }
+  if (Says.KeepsMemory && Name == AnyMemory) {
+    for (const Expr *Argument : Call->arguments())
+      value(Argument);
+    return Text.replace(Call->getCallee(), "__transver_any_memory");
+  }
+  if (has(F, Trait::StartsOthers) || has(F, Trait::ReturnsAnywhere) ||
+      What == External::Jumps || has(F, Trait::RegistersExitHandler))
+    return Text.problem("a call of '" + Name.str() + "'", Call->getExprLoc());
+  if (Says.ForEnd && has(F, Trait::Waits))
+    return Text.problem("a call of '" + Name.str() +
+                            "', which may wait for ever",
+                        Call->getExprLoc());
+  if (What == External::Ends || isProgramEnd(Name)) {
+    for (const Expr *Argument : Call->arguments())
+      New.push_back(effect(Argument));
+    New.push_back(Stop);
+    return End(Call->getType()->isVoidType() ? Code() : Text.anyLike(Call));
+  }
+  if (Call->getNumArgs() == 1 &&
+      (Plain == "__VERIFIER_assume" || Plain == "assume" ||
+       Plain == "__CPROVER_assume")) {
+    value(Call->getArg(0));
+    return End(Says.assume(c::quote("0 != ($0)", Text.of(Call->getArg(0)))));
+  }
+  if ((Plain == "expect" || Plain == "expect_with_probability") &&
+      F.getBuiltinID()) {
+    value(Call->getArg(0));
+    New.push_back(effect(Call->getArg(1)));
+    return End(c::quote("(long)($0)", Text.of(Call->getArg(0))));
+  }
+  if (Plain == "constant_p" || Plain == "object_size")
+    return;
+  if (Plain == "unreachable" || Plain == "trap")
+    return End(Stop);
+  if (Says.Links && What == External::Allocates && Known.isAnyBlock(Call)) {
+    for (const Expr *Argument : Call->arguments())
+      New.push_back(effect(Argument));
+    return End("__transver_new()");
+  }
+  if (Says.AsksValid && What == External::Resizes)
+    return Text.problem("a block that may move", Call->getExprLoc());
+  if (Says.AsksValid && What == External::Frees) {
+    for (const Expr *Argument : Call->arguments())
+      value(Argument);
+    return;
+  }
+  if (Plain == "abs" || Plain == "labs" || Plain == "llabs" ||
+      (What == External::Allocates && Changes::keepsCall(F))) {
+    for (const Expr *Argument : Call->arguments())
+      value(Argument);
+    if (const Expr *Count =
+            Says.ForSearch && !Says.AsksValid && What == External::Allocates
+                ? countOf(*Call)
+                : nullptr)
+      Text.replace(Count, c::call("__transver_some", Text.of(Count)));
+    return;
+  }
+  if (What == External::Stateful && CallTargets::mayCallBack(F) &&
+      !Unit.calls().calledBack().empty())
+    return Text.problem("a call of '" + Name.str() + "', which may call back",
+                        Call->getExprLoc());
+  if (What == External::Stateful && !has(F, Trait::Forgets) &&
+      !compat::startsWith(Name, "__VERIFIER_nondet") &&
+      !llvm::is_contained(Trusted, Name.str()))
+    Trusted.push_back(Name.str());
+  const bool Writes = What == External::Stateful || What == External::Fills ||
+                      What == External::CopiesText;
+  for (const Expr *Argument : Call->arguments()) {
+    New.push_back(effect(Argument));
+    const Expr *Given = Writes ? Changes::givenAway(Argument) : nullptr;
+    if (Given && !Known.isAny(Given))
+      New.push_back(
+          Says.setAny(Text.written(Given), Given->getType(), Context));
+  }
+  if (!Text.takesInput(F))
+    return End(Text.anyLike(Call));
+  // What does not fit to a format stays, and is read again for ever.
+  if (llvm::is_contained(FormattedInput, Name))
+    return End(c::quote("({ int __transver_v = $0; if (__transver_v > 0) $1--; "
+                        "__transver_v; })",
+                        Text.anyLike(Call), InputsLeft));
+  End(c::quote("$0--, $1", InputsLeft, Text.anyLike(Call)));
+}
+
+void Values::callThroughPointer(const CallExpr *Call) {
+  bool Outside = false;
+  const Code First = effect(Call->getCallee());
+  for (const Expr *Argument : Call->arguments())
+    value(Argument);
+  auto Targets = Unit.calls().targets(Call, Outside);
+  const bool IsVoid = Call->getType()->isVoidType();
+  if (!Unit.calls().takenExternals().empty())
+    return Text.problem("a call through a pointer that may leave the program",
+                        Call->getExprLoc());
+  Codes Arguments, Calls;
+  for (const Expr *Argument : Call->arguments())
+    Arguments.push_back(Text.of(Argument));
+  for (unsigned I : Targets) {
+    const FunctionDecl *F = Unit.Functions[I].Decl;
+    if (!Context.typesAreCompatible(
+            Context.getCanonicalType(F->getReturnType()).getUnqualifiedType(),
+            Context.getCanonicalType(Call->getType()).getUnqualifiedType()))
+      continue;
+    for (const Decl *D : Text.Current->decls())
+      if (isa<VarDecl>(D) &&
+          cast<VarDecl>(D)->getDeclName() == F->getDeclName())
+        return Text.problem(
+            "a variable hides a function that a pointer leads to",
+            D->getLocation());
+    Calls.push_back(c::call(F->getName(), Arguments));
+  }
+  // It is one of them.
+  Code Rest = c::list({Says.assume(0), IsVoid ? Code() : Text.anyLike(Call)});
+  for (const Code &One : llvm::reverse(Calls))
+    Rest =
+        c::quote("$0 ? $1 : ($2)", Says.any(Context.IntTy, Context), One, Rest);
+  Text.replace(Call, c::parens(c::list({First, Rest})));
+}
+
+void Values::call(const CallExpr *Call) {
+  const FunctionDecl *F = Call->getDirectCallee();
+  if (!F)
+    return callThroughPointer(Call);
+  if (!F->hasBody())
+    return callOutside(Call, *F);
+  if (F->getIdentifier() && F->getName() == InputTaken && Text.takesInput(*F))
+    return Text.replace(Call, c::quote("(void)$0--", InputsLeft));
+  for (const Expr *Argument : Call->arguments())
+    value(Argument);
+}
+
+void Values::value(const Expr *E) {
+  if (!E || isa<UnaryExprOrTypeTraitExpr>(E) || isa<OffsetOfExpr>(E))
+    return;
+  operation(E);
+  if (Says.ForClosed)
+    Ends.assertHarmless(E);
+}
+
+void Values::operation(const Expr *E) {
+  if (const auto *Cast = dyn_cast<CastExpr>(E)) {
+    const Expr *Sub = Cast->getSubExpr();
+    if (Cast->getCastKind() != CK_LValueToRValue)
+      return Sub->isLValue() ? place(Sub) : value(Sub);
+    if (Text.isAny(Sub)) {
+      const Code Link = linkOf(Sub);
+      return Text.replace(Sub, Link.empty() ? anyFor(Sub) : Link);
+    }
+    place(Sub);
+    if (const auto *S = dyn_cast<ArraySubscriptExpr>(Sub->IgnoreParens());
+        S && Says.HasIndex)
+      Text.replace(S->getIdx(),
+                   c::quote("__transver_element(($0))", Text.of(S->getIdx())));
+    return;
+  }
+  if (const auto *B = dyn_cast<BinaryOperator>(E))
+    return B->isAssignmentOp() ? assignment(B) : arithmetic(B);
+  if (const auto *U = dyn_cast<UnaryOperator>(E)) {
+    if (U->isIncrementDecrementOp())
+      return step(U);
+    U->getOpcode() == UO_AddrOf ? place(U->getSubExpr())
+                                : value(U->getSubExpr());
+    if (U->getOpcode() == UO_Minus && seesOverflow() &&
+        U->getType()->isSignedIntegerType() &&
+        !U->isIntegerConstantExpr(Context))
+      Text.replace(U, checked(checkedBuiltin(BO_Sub), U->getType(), 0,
+                              Text.of(U->getSubExpr())));
+    return;
+  }
+  if (const auto *Call = dyn_cast<CallExpr>(E))
+    return call(Call);
+  // The arguments that a round began with are those of another call.
+  if (isa<VAArgExpr>(E))
+    return Text.replace(
+        E, c::quote("({ $0; __transver_v; })",
+                    declare(E->getType(), "__transver_v", Context)));
+  if (isa<AtomicExpr>(E) || isa<AddrLabelExpr>(E))
+    return Text.problem("an expression of a rare kind", E->getExprLoc());
+  if (const auto *G = dyn_cast<GenericSelectionExpr>(E))
+    return value(G->getResultExpr());
+  if (const auto *S = dyn_cast<StmtExpr>(E))
+    return rewrite(S->getSubStmt());
+  if (const auto *O = dyn_cast<OpaqueValueExpr>(E))
+    return value(O->getSourceExpr());
+  if (const auto *C = dyn_cast<BinaryConditionalOperator>(E)) {
+    value(C->getCommon());
+    return value(C->getFalseExpr());
+  }
+  if (const auto *List = dyn_cast<InitListExpr>(E)) {
+    const InitListExpr *Written =
+        List->isSemanticForm() && List->getSyntacticForm()
+            ? List->getSyntacticForm()
+            : List;
+    // Both forms share the expressions that are evaluated.
+    const InitListExpr *Meant =
+        Written->getSemanticForm() ? Written->getSemanticForm() : List;
+    for (const Expr *Init : Meant->inits())
+      if (Init && !isa<ImplicitValueInitExpr>(Init) && !isa<NoInitExpr>(Init))
+        value(Init);
+    return;
+  }
+  if (E->isLValue())
+    return place(E);
+  forEachChild(E, [&](const Stmt *Child) {
+    if (Child)
+      rewrite(Child);
+    return true;
+  });
+}
+
+void Values::rewrite(const Stmt *S) {
+  if (!S)
+    return;
+  if (const auto *E = dyn_cast<Expr>(S))
+    return value(E);
+  if (isa<AsmStmt>(S))
+    return Text.problem("assembly code", S->getBeginLoc());
+  if (isa<IndirectGotoStmt>(S))
+    return Text.problem("a computed goto", S->getBeginLoc());
+  if (const auto *Case = dyn_cast<SwitchCase>(S))
+    return rewrite(Case->getSubStmt());
+  if (const auto *D = dyn_cast<DeclStmt>(S)) {
+    for (const Decl *Each : D->decls()) {
+      if (Each->hasAttr<CleanupAttr>())
+        return Text.problem("a function that is called at the end of a scope",
+                            Each->getLocation());
+      const auto *V = dyn_cast<VarDecl>(Each);
+      if (!V || !V->hasLocalStorage())
+        continue;
+      for (QualType T = V->getType(); const auto *A = dyn_cast<ArrayType>(T);
+           T = A->getElementType())
+        if (const auto *Variable = dyn_cast<VariableArrayType>(A))
+          value(Variable->getSizeExpr());
+      value(V->getInit());
+    }
+    return;
+  }
+  forEachChild(S, [&](const Stmt *Child) {
+    rewrite(Child);
+    return true;
+  });
+}
+
+} // namespace transver

@@ -1,0 +1,156 @@
+//===- Links.cpp - Lists and trees: who is older --------------------------===//
+
+#include "induction/Links.h"
+#include "support/Children.h"
+#include "clang/AST/ExprCXX.h"
+#include "llvm/ADT/DenseSet.h"
+
+using namespace clang;
+
+namespace transver {
+namespace {
+
+const RecordDecl *recordOf(QualType T) {
+  const auto *R = T->getAs<RecordType>();
+  return R ? R->getDecl()->getDefinition() : nullptr;
+}
+
+bool calls(const Expr *E, External What) {
+  const auto *Call = dyn_cast<CallExpr>(E->IgnoreParens());
+  const FunctionDecl *F = Call ? Call->getDirectCallee() : nullptr;
+  return F && !F->hasBody() && effectOutside(*F) == What;
+}
+
+/// Finds the members that lead to structures, and the structures that are
+/// written otherwise than by their members.
+class Finder {
+public:
+  llvm::SetVector<const FieldDecl *> Written;
+  llvm::DenseSet<const FieldDecl *> Spoilt;
+  llvm::DenseSet<const RecordDecl *> SpoiltRecords;
+  bool AllSpoilt = false;
+  /// What pointers to `void` are made of, or are taken for later on.
+  llvm::SetVector<const Type *> BehindVoid;
+  bool LooksBehindVoid = false;
+
+  void walk(const Stmt *S);
+  void spoil(QualType T);
+};
+
+/// A whole structure of type T is written: with all within it.
+void Finder::spoil(QualType T) {
+  while (const ArrayType *A = T->getAsArrayTypeUnsafe())
+    T = A->getElementType();
+  const RecordDecl *R = recordOf(T);
+  if (!R || !SpoiltRecords.insert(R).second)
+    return;
+  for (const FieldDecl *F : R->fields())
+    spoil(F->getType());
+}
+
+void Finder::walk(const Stmt *S) {
+  if (!S || isa<UnaryExprOrTypeTraitExpr>(S))
+    return;
+  if (const auto *M = dyn_cast<MemberExpr>(S))
+    if (const auto *F = dyn_cast<FieldDecl>(M->getMemberDecl()))
+      if (F->getType()->isPointerType() &&
+          recordOf(F->getType()->getPointeeType()) &&
+          !F->getParent()->isUnion())
+        Written.insert(F);
+  if (const auto *B = dyn_cast<BinaryOperator>(S); B && B->isAssignmentOp())
+    spoil(B->getType());
+  if (const auto *Step = dyn_cast<UnaryOperator>(S);
+      (Step && Step->isIncrementDecrementOp()) ||
+      isa<CompoundAssignOperator>(S)) {
+    const Expr *At =
+        Step ? Step->getSubExpr() : cast<CompoundAssignOperator>(S)->getLHS();
+    if (const auto *M = dyn_cast<MemberExpr>(At->IgnoreParens()))
+      if (const auto *F = dyn_cast<FieldDecl>(M->getMemberDecl()))
+        Spoilt.insert(F);
+  }
+  if (const auto *L = dyn_cast<InitListExpr>(S))
+    spoil(L->getType());
+  if (const auto *U = dyn_cast<UnaryOperator>(S);
+      U && U->getOpcode() == UO_AddrOf)
+    if (const auto *M = dyn_cast<MemberExpr>(U->getSubExpr()->IgnoreParens()))
+      if (const auto *F = dyn_cast<FieldDecl>(M->getMemberDecl()))
+        Spoilt.insert(F);
+  if (const auto *D = dyn_cast<DeclStmt>(S))
+    for (const Decl *Each : D->decls())
+      if (const auto *V = dyn_cast<VarDecl>(Each); V && V->getInit())
+        spoil(V->getType());
+  if (const auto *Cast = dyn_cast<CastExpr>(S)) {
+    // Bytes of one structure as those of another, or of none.
+    QualType From = Cast->getSubExpr()->getType(), To = Cast->getType();
+    if (Cast->getCastKind() == CK_LValueToRValue)
+      spoil(To);
+    if (From->isPointerType() && To->isPointerType()) {
+      From = From->getPointeeType();
+      To = To->getPointeeType();
+      const RecordDecl *A = recordOf(From), *B = recordOf(To);
+      if (A != B && !From->isVoidType() && !To->isVoidType()) {
+        spoil(From);
+        spoil(To);
+      } else if (From->isVoidType() != To->isVoidType() &&
+                 Cast->getCastKind() != CK_NullToPointer &&
+                 !calls(Cast->getSubExpr(), External::Allocates)) {
+        LooksBehindVoid |= From->isVoidType();
+        BehindVoid.insert(
+            (From->isVoidType() ? To : From).getCanonicalType().getTypePtr());
+      }
+    } else if (To->isPointerType() && From->isIntegerType() &&
+               Cast->getCastKind() != CK_NullToPointer) {
+      AllSpoilt = true;
+    }
+  }
+  if (const auto *Call = dyn_cast<CallExpr>(S)) {
+    if (calls(Call, External::Frees) && Call->getNumArgs() == 1)
+      return walk(Call->getArg(0)->IgnoreParenCasts());
+    const FunctionDecl *F = Call->getDirectCallee();
+    if (F && !F->hasBody()) {
+      External What = effectOutside(*F);
+      if (What == External::Stateful || What == External::Fills ||
+          What == External::Resizes || What == External::CopiesText)
+        for (const Expr *Argument : Call->arguments()) {
+          QualType T = Argument->IgnoreParenImpCasts()->getType();
+          // Text is no structure.
+          if (T->isPointerType() && !T->getPointeeType()->isAnyCharacterType())
+            T->getPointeeType()->isVoidType() ? void(AllSpoilt = true)
+                                              : spoil(T->getPointeeType());
+        }
+    }
+  }
+  forEachChild(S, [&](const Stmt *Child) {
+    walk(Child);
+    return true;
+  });
+}
+
+} // namespace
+
+Links::Links(UnitCFAs &Unit, const Changes &Known) {
+  Finder Found;
+  for (unsigned I = 0; I < Unit.Functions.size(); ++I)
+    if (Known.isReached(I))
+      Found.walk(Unit.Functions[I].Decl->getBody());
+  for (const Decl *D : Unit.Context.getTranslationUnitDecl()->decls())
+    if (const auto *V = dyn_cast<VarDecl>(D); V && V->getInit())
+      Found.walk(V->getInit());
+  if (Found.LooksBehindVoid && Found.BehindVoid.size() > 1)
+    for (const Type *T : Found.BehindVoid)
+      Found.spoil(QualType(T, 0));
+  if (Found.AllSpoilt || Unit.Context.getTypeSize(Unit.Context.VoidPtrTy) != 64)
+    return;
+  for (const FieldDecl *F : Found.Written)
+    if (!Found.Spoilt.count(F) && !Found.SpoiltRecords.count(F->getParent()))
+      Members.insert(F);
+}
+
+int Links::memberOf(const Expr *E) const {
+  const auto *M = dyn_cast<MemberExpr>(E->IgnoreParens());
+  const auto *F = M ? dyn_cast<FieldDecl>(M->getMemberDecl()) : nullptr;
+  auto Found = llvm::find(Members, F);
+  return !F || Found == Members.end() ? -1 : int(Found - Members.begin());
+}
+
+} // namespace transver

@@ -1,0 +1,545 @@
+//===- LoopAbstraction.cpp - The sketch of a program ----------------------===//
+
+#include "induction/LoopAbstraction.h"
+#include "automaton/Liveness.h"
+#include "product/LoopOutcome.h"
+#include "induction/Candidates.h"
+#include "induction/Terms.h"
+#include "analysis/effects/EvalOrderHazards.h"
+#include "shared/Profile.h"
+#include "shared/Reported.h"
+#include "support/Children.h"
+#include "support/ModelCode.h"
+#include "support/TripCountEstimate.h"
+#include "support/Types.h"
+#include "support/Visitor.h"
+#include "weave/unit/UnitWeave.h"
+
+using namespace clang;
+
+namespace transver {
+namespace {
+
+/// A loop of no more rounds, with those of the loops around it, is rather unwound.
+constexpr uint64_t FewRounds = 20;
+
+/// Finds the long arrays whose length nobody asks for.
+struct LongArrays : Visitor {
+  llvm::SetVector<const VarDecl *> Found;
+  /// By variable: how often it is named otherwise than as a pointer to its beginning.
+  llvm::DenseMap<const Decl *, int> Whole;
+
+  bool VisitVarDecl(VarDecl *V) override {
+    const auto *Array = dyn_cast<ConstantArrayType>(V->getType());
+    if (Array && Array->getSize().ugt(64) &&
+        Array->getElementType()->isArithmeticType() && !V->getInit() &&
+        V->isFirstDecl() && V->getMostRecentDecl() == V)
+      Found.insert(V);
+    return true;
+  }
+  bool VisitDeclRefExpr(DeclRefExpr *E) override {
+    return ++Whole[E->getDecl()], true;
+  }
+  bool VisitArraySubscriptExpr(ArraySubscriptExpr *E) override {
+    return decays(E->getBase());
+  }
+  bool VisitCallExpr(CallExpr *E) override {
+    return llvm::all_of(E->arguments(),
+                        [&](const Expr *Argument) { return decays(Argument); });
+  }
+  bool decays(const Expr *E) {
+    if (const auto *Ref = dyn_cast<DeclRefExpr>(E->IgnoreParenImpCasts()))
+      --Whole[Ref->getDecl()];
+    return true;
+  }
+};
+
+/// Finds what types hide from those who look at statements.
+struct Oddities : Visitor {
+  explicit Oddities(Changes &Known) : Known(Known) {}
+
+  Changes &Known;
+  bool PointersAreNumbers = false;
+  /// A length within a type that would have to be rewritten.
+  const Expr *Length = nullptr;
+
+  /// What is only asked about is stored nowhere.
+  const Expr *Asked = nullptr;
+
+  bool VisitCallExpr(CallExpr *E) override {
+    const FunctionDecl *F = E->getDirectCallee();
+    if (F && F->getIdentifier() && F->getName() == ValidMemory &&
+        E->getNumArgs())
+      Asked = E->getArg(0)->IgnoreParenImpCasts();
+    return true;
+  }
+  bool VisitCastExpr(CastExpr *E) override {
+    PointersAreNumbers |=
+        E->getCastKind() == CK_IntegralToPointer && E != Asked;
+    return !isa<ExplicitCastExpr>(E) || lengthsOf(E->getType());
+  }
+  bool VisitMemberExpr(MemberExpr *E) override {
+    const auto *F = dyn_cast<FieldDecl>(E->getMemberDecl());
+    PointersAreNumbers |=
+        F && F->getParent()->isUnion() && F->getType()->isPointerType();
+    return true;
+  }
+  bool VisitUnaryExprOrTypeTraitExpr(UnaryExprOrTypeTraitExpr *E) override {
+    if (E->isArgumentType())
+      return lengthsOf(E->getArgumentType());
+    const Expr *Of = E->getArgumentExpr();
+    if (Of->getType()->isVariableArrayType() && !isPlain(Of, /*Reads=*/false))
+      Length = Of;
+    return true;
+  }
+  bool VisitTypedefNameDecl(TypedefNameDecl *D) override {
+    return lengthsOf(D->getUnderlyingType());
+  }
+  bool VisitVarDecl(VarDecl *V) override {
+    if (const auto *P = dyn_cast<ParmVarDecl>(V))
+      return lengthsOf(P->getOriginalType());
+    QualType T = V->getType();
+    while (const auto *A = dyn_cast<ArrayType>(T)) // Values rewrites these
+      T = A->getElementType();
+    return lengthsOf(T);
+  }
+  bool lengthsOf(QualType T) {
+    while (!T.isNull() && T->isVariablyModifiedType()) {
+      const ArrayType *A = T->getAsArrayTypeUnsafe();
+      if (const auto *V = dyn_cast_or_null<VariableArrayType>(A);
+          V && !isPlain(V->getSizeExpr(), /*Reads=*/true))
+        Length = V->getSizeExpr();
+      T = A ? A->getElementType() : T->getPointeeType();
+    }
+    return true;
+  }
+  /// Whether S has no effects and, if it Reads, only reads variables that are followed.
+  bool isPlain(const Stmt *S, bool Reads) {
+    if (!S)
+      return true;
+    const auto *B = dyn_cast<BinaryOperator>(S);
+    const auto *U = dyn_cast<UnaryOperator>(S);
+    const auto *E = dyn_cast<Expr>(S);
+    if (!E || isa<CallExpr>(S) || (B && B->isAssignmentOp()) ||
+        (U && U->isIncrementDecrementOp()) ||
+        (Reads && E->isLValue() && (!Changes::named(E) || Known.isAny(E))))
+      return false;
+    return forEachChild(
+        S, [&](const Stmt *Child) { return isPlain(Child, Reads); });
+  }
+};
+
+class Writer {
+public:
+  Writer(ASTContext &Context, const TokenBuffer &Tokens, const Options &Opts,
+         EditSet &Edits)
+      : Context(Context), Tokens(Tokens), Opts(Opts), Edits(Edits),
+        RangeOf(Tokens), Fresh(Tokens), Unit(Context) {}
+
+  void run();
+  OneRoundResult Result;
+
+private:
+  void refuse(const std::string &Why, SourceLocation At);
+  void chooseSpeech(Changes &Known);
+  Code havocOf(const Region &R);
+  void addPlaces(const Region &R, const Terms &Said);
+  void addCandidates(Changes &Known);
+  void hideLengths();
+  void writeLoop(unsigned I);
+  void writeLabel(unsigned I);
+  void writeFunction(const FunctionDecl &F, ArrayRef<unsigned> Places);
+  void writeReturns(const Stmt *S, QualType Type, const Code &Before,
+                    const Code &Behind);
+
+  ASTContext &Context;
+  const TokenBuffer &Tokens;
+  const Options &Opts;
+  EditSet &Edits;
+  Ranges RangeOf;
+  Names Fresh;
+  UnitCFAs Unit;
+  Speech Says;
+  Sketch &K = Result.Holes;
+  std::vector<const Region *> RegionOf; ///< by place; null for a result
+};
+
+/// The ghost that has the result of a recursive function F; empty if it has none.
+std::string resultOf(const FunctionDecl &F) {
+  return F.getReturnType()->isIntegerType() ? "__transver_result" : "";
+}
+
+void Writer::refuse(const std::string &Why, SourceLocation At) {
+  if (!K.Refused.empty())
+    return;
+  const PresumedLoc P = Context.getSourceManager().getPresumedLoc(At);
+  K.Refused =
+      Why + (P.isValid() ? " (line " + std::to_string(P.getLine()) + ")" : "");
+  if (Opts.Rounds !=
+      RoundsKind::One) // whoever searches goes on without this proof
+    return;
+  Result.Good = false;
+  DiagnosticsEngine &Diags = Context.getDiagnostics();
+  Diags.Report(At, Diags.getCustomDiagID(
+                       DiagnosticsEngine::Error,
+                       "transver: no round of a loop can stand for all: %0"))
+      << Why;
+}
+
+void Writer::writeLoop(unsigned I) {
+  const Stmt *S = RegionOf[I]->Head;
+  const auto *For = dyn_cast<ForStmt>(S);
+  const Expr *Condition = For                 ? For->getCond()
+                          : isa<WhileStmt>(S) ? cast<WhileStmt>(S)->getCond()
+                                              : cast<DoStmt>(S)->getCond();
+  const TokenRange Whole = RangeOf.ofStatement(S);
+  if (Whole.empty())
+    return refuse("it has no tokens of its own", S->getBeginLoc());
+  const Code Head = hole(I, Hole::Head), Begin = hole(I, Hole::Begin);
+  if (Condition) {
+    const TokenRange Test = RangeOf.of(Condition);
+    Edits.replace(Test, c::quote("($0, 0 != ($1)) ? ($2, 1) : ($3, 0)", Head,
+                                 c::tokens(Test), Begin, hole(I, Hole::Leave)));
+  } else {
+    // Behind the first of the two semicolons.
+    TokenIndex At = Tokens.indexOf(For->getLParenLoc()) + 1;
+    for (unsigned Depth = 0; At < Whole.End; ++At) {
+      if (Tokens[At].isOneOf(tok::l_paren, tok::l_brace, tok::l_square))
+        ++Depth;
+      else if (Tokens[At].isOneOf(tok::r_paren, tok::r_brace, tok::r_square))
+        --Depth;
+      else if (Depth == 0 && Tokens[At].is(tok::semi))
+        break;
+    }
+    Edits.insertAfter(At, c::quote(" ($0, $1, 1)", Head, Begin));
+  }
+  Edits.replace(Whole, c::statements("{ $0; $1 $2; }", hole(I, Hole::Reset),
+                                     c::tokens(Whole), hole(I, Hole::Behind)));
+}
+
+/// `L: { HEAD, BEGIN; statement }`; it is entered anew in each round of a loop around it.
+void Writer::writeLabel(unsigned I) {
+  const Stmt *Sub = cast<LabelStmt>(RegionOf[I]->Head)->getSubStmt();
+  const TokenRange Whole = RangeOf.ofStatement(Sub);
+  if (Whole.empty() || isa<DeclStmt>(Sub))
+    return refuse("a label has no statement of its own", Sub->getBeginLoc());
+  Edits.replace(Whole, c::statements("{ $0, $1; $2 }", hole(I, Hole::Head),
+                                     hole(I, Hole::Begin), c::tokens(Whole)));
+  const Region *Outer = RegionOf[I]->Outer;
+  if (!Outer)
+    return;
+  const auto *Body = dyn_cast<CompoundStmt>(loopBody(Outer->Head));
+  if (!Body)
+    return refuse("a loop of `goto` within a loop without braces",
+                  Sub->getBeginLoc());
+  Edits.insertAfter(Tokens.indexOf(Body->getLBracLoc()),
+                    c::statements(" $0;", hole(I, Hole::Reset)));
+}
+
+/// Before and Behind stand around the evaluation of what S returns, `__transver_v`.
+void Writer::writeReturns(const Stmt *S, QualType Type, const Code &Before,
+                          const Code &Behind) {
+  if (!S)
+    return;
+  forEachChild(S, [&](const Stmt *Child) {
+    writeReturns(Child, Type, Before, Behind);
+    return true;
+  });
+  const auto *R = dyn_cast<ReturnStmt>(S);
+  if (!R)
+    return;
+  const TokenRange Whole = RangeOf.ofStatement(R);
+  if (Whole.empty())
+    return refuse("a return has no tokens of its own", R->getBeginLoc());
+  const bool HasValue = !Type->isVoidType();
+  const Expr *Value = R->getRetValue();
+  const Code Evaluation =
+      c::list({HasValue ? declare(Type, "__transver_v", Context) : "",
+               Value ? c::parens(c::tokens(RangeOf.of(Value))) : Code()},
+              " = ");
+  Edits.replace(Whole, c::braces(c::sequence(
+                           {Before, c::statements("$0;", Evaluation), Behind,
+                            HasValue ? "return __transver_v" : "return"})));
+}
+
+/// The ghosts stand before all else: CBMC forgets the variables of a block that `goto`
+/// leaves.
+void Writer::writeFunction(const FunctionDecl &F, ArrayRef<unsigned> Places) {
+  const TokenRange Body = RangeOf.of(F.getBody());
+  const TokenIndex Begin = Tokens.indexOf(F.getBeginLoc());
+  if (Body.empty() || Begin >= Body.Begin)
+    return refuse("a function has no tokens of its own", F.getLocation());
+  const QualType Type = F.getReturnType();
+  Codes Entry, Leaves;
+  Code Returns, AtEnd;
+  for (unsigned I : Places) {
+    Entry.push_back(c::statements("$0", hole(I, Hole::Ghosts)));
+    if (Says.ForClosed)
+      Leaves.push_back(hole(I, Hole::Behind));
+  }
+  if (const unsigned I = Places[0]; RegionOf[I]->isRecursion()) {
+    Edits.insertLine(externalStart(Tokens, Begin), hole(I, Hole::Statics));
+    Code Summary = "return";
+    Returns = AtEnd = hole(I, Hole::Leave);
+    if (const std::string Ghost = resultOf(F); !Ghost.empty()) {
+      Entry.push_back(c::assign(declare(Type, Ghost, Context), 0));
+      Summary = c::quote("return $0", Ghost);
+      Returns = c::sequence({c::assign(Ghost, "__transver_v"), Returns});
+      AtEnd = c::list({Says.setAny(Ghost, Type, Context), AtEnd});
+    } else if (!Type->isVoidType()) {
+      Summary = c::statements("$0; return __transver_v;",
+                              c::list({declare(Type, "__transver_v", Context),
+                                       Says.any(Type, Context)},
+                                      " = "));
+    }
+    Entry.append({c::ifThen(c::quote("!$0", hole(I, Hole::Head)),
+                            c::sequence({hole(I, Hole::Begin), Summary})),
+                  hole(I, Hole::Reset)});
+  }
+  if (!Leaves.empty() || !Returns.empty())
+    writeReturns(F.getBody(), Type, c::sequence(Leaves), Returns);
+  // Inner loops first: their text is a part of the outer ones'.
+  for (unsigned I : llvm::reverse(Places))
+    if (RegionOf[I]->isLabel())
+      writeLabel(I);
+    else if (!RegionOf[I]->isRecursion())
+      writeLoop(I);
+  Edits.replace(Body,
+                c::braces(c::sequence({c::sequence(Entry),
+                                       c::statements("$0", c::tokens(Body)),
+                                       c::sequence(Leaves), AtEnd})));
+}
+
+Code Writer::havocOf(const Region &R) {
+  Codes Steps = {Says.Links ? "__transver_later()" : "",
+                 Says.InputsEnd ? "__transver_read_on()" : "",
+                 Says.HasIndex ? "__transver_other = 0" : ""};
+  for (const VarDecl *V : R.Variables) {
+    Code Name = Fresh.renamed(V->getNameAsString());
+    if (V->getType().isConstQualified() && V->getType()->isScalarType())
+      Name = c::quote(
+          "*($0)&$1",
+          declare(Context.getPointerType(V->getType().getUnqualifiedType()), "",
+                  Context),
+          Name);
+    Steps.push_back(
+        Says.KeepsMemory && V->getType()->isObjectPointerType()
+            ? c::quote(
+                  "$0 = __transver_from((char *)$0, __transver_any_pointer())",
+                  Name)
+            : Says.setAny(Name, V->getType(), Context));
+  }
+  for (const Expr *Cell : R.Cells)
+    Steps.push_back(Says.setAny(c::parens(Fresh.text(RangeOf.of(Cell))),
+                                Cell->getType(), Context));
+  for (const VarDecl *V : R.Arrays)
+    Steps.push_back(c::quote("__CPROVER_havoc_object($0)",
+                             Fresh.renamed(V->getNameAsString())));
+  return c::list(Steps);
+}
+
+void Writer::addPlaces(const Region &R, const Terms &Said) {
+  const FunctionDecl &F = *Unit.Functions[R.Function].Decl;
+  const PresumedLoc At = Context.getSourceManager().getPresumedLoc(
+      R.Head ? R.Head->getBeginLoc() : F.getLocation());
+  CutPoint P;
+  P.Is = R.isRecursion() ? CutPoint::Kind::Function
+         : R.isLabel()   ? CutPoint::Kind::Label
+                         : CutPoint::Kind::Loop;
+  P.Function = F.getNameAsString();
+  P.File = At.isValid() ? At.getFilename() : "";
+  P.Line = At.isValid() ? At.getLine() : 0;
+  writeDown(havocOf(R), P.Havoc);
+  CutPoint Returns = P;
+  if (const Liveness &Waiting = Opts.Woven.Waiting; !Waiting.Turns.empty()) {
+    P.Terms.push_back(
+        {Term::Role::Waits, Waiting.Condition, "waiting", "", 1, true, true});
+    P.Terms.push_back(
+        {Term::Role::Turns, Waiting.Turns, "", "", 64, true, true});
+  }
+  Said.addAtHead(R, P);
+  K.Places.push_back(std::move(P));
+  RegionOf.push_back(&R);
+  if (!R.isRecursion())
+    return;
+  Returns.Is = CutPoint::Kind::Result;
+  if (!resultOf(F).empty())
+    writeDown(Says.setAny(resultOf(F), F.getReturnType(), Context),
+              Returns.Havoc);
+  Said.addAtReturn(R, resultOf(F), K.Places.back(), Returns);
+  K.Places.push_back(std::move(Returns));
+  RegionOf.push_back(nullptr);
+}
+
+void Writer::addCandidates(Changes &Known) {
+  DiagnosticsEngine &Diags = Context.getDiagnostics();
+  for (const std::string &Each : Opts.Candidates)
+    if (llvm::Error E =
+            addCandidate(Each, RegionOf, K.Places, Known, Says, Context)) {
+      K.Unused.push_back("'" + Each + "': " + toString(std::move(E)));
+      if (Says.ForSearch)
+        continue;
+      Result.Good = false;
+      Diags.Report(Diags.getCustomDiagID(DiagnosticsEngine::Error,
+                                         "transver: candidate %0"))
+          << K.Unused.back();
+    }
+}
+
+void Writer::hideLengths() {
+  LongArrays Long;
+  Long.TraverseDecl(Context.getTranslationUnitDecl());
+  for (const VarDecl *V : Long.Found)
+    if (const auto Written =
+            V->getTypeSourceInfo()->getTypeLoc().getAs<ConstantArrayTypeLoc>();
+        Written && Written.getSizeExpr() && !Long.Whole.lookup(V))
+      if (const TokenRange Length = RangeOf.of(Written.getSizeExpr());
+          !Length.empty())
+        Edits.replace(
+            Length,
+            hole(Written.getTypePtr()->getSize().getZExtValue(), Hole::Length));
+}
+
+void Writer::chooseSpeech(Changes &Known) {
+  K.AsksError = Says.ForSafety = Opts.Woven.AsksError;
+  K.AsksEnd = Says.ForEnd = Opts.Woven.AsksEnd;
+  Says.ForSearch = Opts.Rounds != RoundsKind::One;
+  Says.ForClosed = Opts.Rounds == RoundsKind::Closed;
+  K.AsksValid = Says.AsksValid =
+      Says.ForSafety &&
+      !Context.getTranslationUnitDecl()
+           ->lookup(DeclarationName(&Context.Idents.get(ValidMemory)))
+           .empty();
+  Says.KeepsMemory = Says.AsksValid && Known.leavesMemory();
+  Says.HasIndex = Says.ForSafety && Opts.Rounds == RoundsKind::Exact;
+  // (Who gives back what was read may read it for ever.)
+  const auto GivesBack = [&](const UnitCFAs::Function &F) {
+    return F.Decl->getIdentifier() &&
+           (F.Decl->getName() == "ungetc" || F.Decl->getName() == "ungetwc");
+  };
+  Says.InputsEnd = Says.ForSearch && Says.ForEnd &&
+                   has("__VERIFIER_nondet", External::Stateful) &&
+                   (Says.ForClosed || llvm::none_of(Unit.Functions, GivesBack));
+  Says.Is32 = Context.getTypeSize(Context.VoidPtrTy) == 32;
+}
+
+void Writer::run() {
+  if (!Unit.HasMain)
+    return refuse("the program has no main here", {});
+  if (Unit.calls().anyOrder() || Unit.HasExitHandlers)
+    return refuse("functions run that nobody calls (threads, handlers, what "
+                  "runs before or after main)",
+                  {});
+  PointsTo Pointers(Unit);
+  if (!Pointers.Problem.empty())
+    return refuse(Pointers.Problem, Pointers.ProblemAt);
+  // (What others read is written for them, see plugin/lower.)
+  if (Opts.Rounds != RoundsKind::One)
+    if (const std::vector<LateRead> Late = findLateReads(Context, &Pointers);
+        !Late.empty())
+      return refuse("an operand changes what is read before it",
+                    Late[0].E->getExprLoc());
+  const bool IsExact = Opts.Rounds == RoundsKind::Exact;
+  std::vector<SourceLocation> Short;
+  for (const RoundCount &Each : countRounds(Context))
+    if (Each.Altogether <= FewRounds && Each.HasConstantLimit &&
+        !isOfWorld(*Each.Function) && Opts.Candidates.empty())
+      Short.push_back(Each.Where);
+  Changes Known(Unit, Pointers, IsExact, IsExact ? Short : decltype(Short)());
+  K.Rounds = IsExact && !Short.empty() ? FewRounds : 0;
+  Oddities Odd(Known);
+  for (Decl *D : Context.getTranslationUnitDecl()->decls())
+    if (isa<VarDecl>(D))
+      Odd.TraverseDecl(D);
+  for (unsigned I = 0; I < Unit.Functions.size(); ++I)
+    if (Known.isReached(I))
+      Odd.TraverseDecl(const_cast<FunctionDecl *>(Unit.Functions[I].Decl));
+  if (Odd.Length)
+    return refuse("a length within a type has effects, or is not followed",
+                  Odd.Length->getExprLoc());
+  Says.PointersAreNumbers = Odd.PointersAreNumbers;
+  chooseSpeech(Known);
+  renameForeignKeywords(Context, Tokens, Fresh, Edits);
+
+  const Links Order(Unit, Known);
+  K.Links = Says.Links = Says.ForSearch && !Says.ForSafety && !Says.ForClosed &&
+                                 !Says.PointersAreNumbers
+                             ? Order.members().size()
+                             : 0;
+  Expressions Text(Context, Tokens, RangeOf, Edits, Known, Says);
+  Values Rewriter(Text, Unit, Known, Order, Says);
+  for (unsigned I = 0; I < Unit.Functions.size(); ++I)
+    if (Known.isReached(I))
+      Rewriter.rewriteBody(*Unit.Functions[I].Decl);
+  if (!Text.Problem.empty())
+    return refuse(Text.Problem, Text.ProblemAt);
+  K.Trusted = Rewriter.Trusted;
+  if (Says.ForClosed && namesAny(Context, Trait::EndsLater))
+    return refuse("the program may be ended from outside", {});
+  // The run that shows a closed set finds its loop by the line.
+  if (Says.ForClosed && !Known.LeftAlone.empty())
+    return refuse("a loop is entered in the middle",
+                  Known.LeftAlone[0]->getBeginLoc());
+  if (Says.ForSearch && !Says.AsksValid && !Says.ForClosed)
+    hideLengths();
+
+  const Terms Said(Unit, Known, Says, Fresh);
+  K.Constants = Said.Constants;
+  K.HasMoreExact = Opts.Rounds == RoundsKind::Search && !Says.AsksValid &&
+                   (Said.ComparesElements ||
+                    (!Short.empty() && Short.size() < Known.Regions.size()));
+  std::map<unsigned, std::vector<unsigned>> PlacesIn; // by function
+  for (const Region &R : Known.Regions) {
+    // What was released in earlier rounds would be valid in any.
+    if (const CallExpr *Call = Says.AsksValid ? Known.releaseIn(R) : nullptr)
+      return refuse("a round releases memory", Call->getExprLoc());
+    PlacesIn[R.Function].push_back(K.Places.size());
+    addPlaces(R, Said);
+  }
+  addCandidates(Known);
+  for (const auto &[Function, Places] : PlacesIn)
+    writeFunction(*Unit.Functions[Function].Decl, Places);
+  Result.Prologue = Says.prologue(Fresh, Context);
+}
+
+} // namespace
+
+OneRoundResult writeOneRound(ASTContext &Context, const TokenBuffer &Tokens,
+                             const Options &Opts, EditSet &Edits) {
+  Writer W(Context, Tokens, Opts, Edits);
+  W.run();
+  return std::move(W.Result);
+}
+
+Filling givenClaims(const Sketch &K) {
+  Filling With;
+  With.For = Filling::Reader::Verifier;
+  for (const CutPoint &P : K.Places)
+    With.Guesses.push_back(firstGuess(K, P));
+  return With;
+}
+
+std::string reportClaims(const Sketch &K, const Filling &With,
+                         StringRef InputName) {
+  reported::Report R{reported::ThisVersion, InputName.str()};
+  R.OneRound = {"a candidate: no run may come to that state",
+                K.AsksError ? "a proof, as far as it is one of each automaton"
+                            : "a proof: every run ends",
+                K.Trusted};
+  for (size_t I = 0; I < K.Places.size(); ++I) {
+    const CutPoint &P = K.Places[I];
+    reported::Round Round{P.Is == CutPoint::Kind::Function ? "function"
+                                                           : "loop",
+                          P.Function, P.File, unsigned(P.Line)};
+    for (const Measure &M :
+         With.Guesses[I].Order.value_or(std::vector<Measure>()))
+      Round.Falls.push_back(P.words(M.Of));
+    for (const Formula &F : With.Guesses[I].Facts)
+      Round.Holds.push_back(P.words(F));
+    if (P.Is != CutPoint::Kind::Result)
+      R.OneRound->Places.push_back(std::move(Round));
+  }
+  return printSorted(R);
+}
+
+} // namespace transver

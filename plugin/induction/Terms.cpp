@@ -1,0 +1,499 @@
+//===- Terms.cpp - What can be said at the head of a loop -----------------===//
+
+#include "induction/Terms.h"
+#include "induction/TermSpeller.h"
+#include "support/Children.h"
+#include "support/ModelCode.h"
+#include "support/Types.h"
+#include "llvm/ADT/StringExtras.h"
+#include "llvm/Support/SaveAndRestore.h"
+
+using namespace clang;
+
+namespace transver {
+
+using Role = Term::Role;
+
+/// What a place has at most: a verifier is asked for the value of each.
+constexpr unsigned MostVariables = 16, MostTerms = 56, MostConstants = 40,
+                   LongestTerm = 160;
+
+/// The first element of an array in S, or null.
+static const ArraySubscriptExpr *elementIn(const Stmt *S) {
+  const auto *Found = dyn_cast_or_null<ArraySubscriptExpr>(S);
+  if (S && !Found)
+    forEachChild(
+        S, [&](const Stmt *Child) { return !(Found = elementIn(Child)); });
+  return Found;
+}
+
+static const Expr *conditionOf(const Stmt *S) {
+  if (const auto *If = dyn_cast<IfStmt>(S))
+    return If->getCond();
+  if (const auto *While = dyn_cast<WhileStmt>(S))
+    return While->getCond();
+  if (const auto *Do = dyn_cast<DoStmt>(S))
+    return Do->getCond();
+  if (const auto *For = dyn_cast<ForStmt>(S))
+    return For->getCond();
+  const auto *C = dyn_cast<ConditionalOperator>(S);
+  return C ? C->getCond() : nullptr;
+}
+
+void Terms::read(const Stmt *S, const VarDecl *For, bool IsUsers) {
+  if (!S)
+    return;
+  if (const VarDecl *V = variableIn(S))
+    Sources[For].push_back(V);
+  if (const auto *B = dyn_cast<BinaryOperator>(S); IsUsers)
+    ComparesElements |= Says.ForSafety
+                            ? B && B->isComparisonOp() && elementIn(B)
+                            : !isa<IfStmt>(S) && elementIn(conditionOf(S));
+  if (Expr::EvalResult Value;
+      IsUsers && Constants.size() < MostConstants &&
+      isa<IntegerLiteral, CharacterLiteral>(S) &&
+      cast<Expr>(S)->EvaluateAsInt(Value, Unit.Context) &&
+      Value.Val.getInt().getActiveBits() < 62)
+    if (std::string Digits = llvm::toString(Value.Val.getInt(), 10);
+        !llvm::is_contained(Constants, Digits))
+      Constants.push_back(std::move(Digits));
+  forEachChild(S, [&](const Stmt *Child) {
+    const VarDecl *Fed = isa<CallExpr>(S) ? nullptr : For;
+    if (const Expr *Target = Child && !isa<Expr>(S) && Child != conditionOf(S)
+                                 ? targetOf(Child)
+                                 : nullptr) {
+      const VarDecl *Cell = Changes::pointerOfCell(Target);
+      Fed = Cell && !isa<ParmVarDecl>(Cell) ? Cell : Changes::named(Target);
+    }
+    read(Child, Fed ? Fed->getCanonicalDecl() : nullptr, IsUsers);
+    return true;
+  });
+}
+
+Terms::Terms(UnitCFAs &Unit, Changes &Known, const Speech &Says,
+             const Names &Fresh)
+    : Unit(Unit), Known(Known), Says(Says), Fresh(Fresh) {
+  for (unsigned I = 0; I < Unit.Functions.size(); ++I)
+    if (const FunctionDecl &F = *Unit.Functions[I].Decl; Known.isReached(I))
+      read(F.getBody(), nullptr, !isOfWorld(F));
+  Deciding.insert(nullptr);
+  for (size_t I = 0; I < Deciding.size(); ++I)
+    for (const VarDecl *V : Sources.lookup(Deciding[I]))
+      Deciding.insert(V);
+}
+
+class Terms::Finder {
+public:
+  Finder(const Terms &All, const Region &R, CutPoint &P)
+      : Say(All.Unit.Context, All.Known, R), All(All), Says(All.Says),
+        Context(All.Unit.Context), R(R), P(P) {}
+
+  TermSpeller Say;
+
+  /// Adds the lvalue Name, which changes; of a structure its members.
+  void addChanged(const Code &Name, QualType Type, bool IsPrimary = true);
+  /// Adds what S compares. IsOwn: it runs within the region.
+  void addCompared(const Stmt *S, bool IsOwn);
+  /// Adds the variables that S reads.
+  void addRead(const Stmt *S);
+  /// The index of the term Source, which was spelled last; -1 if it has no room.
+  int add(Role Is, const Code &Source, QualType Type);
+  /// What a term asks CBMC about a pointer.
+  enum Asks { Nothing, Address, Place };
+  /// The same of one that only CBMC can compute.
+  int addOfPointer(Role Is, const Code &Value, std::string Words, int Bits = 56,
+                   Asks What = Place);
+
+private:
+  int add(Term T);
+  int addSide(const Expr *E);
+  void addPointer(const Code &Pointer);
+  void addComparison(int Left, BinaryOperatorKind K, int Right, bool IsOwn);
+  void addCondition(const Expr *E, bool IsOwn);
+  void addAtom(const Expr *E, bool IsOwn);
+  void addRoomBelowInput(const BinaryOperator &B);
+  void addElement(const ArraySubscriptExpr &E);
+
+  const Terms &All;
+  const Speech &Says;
+  ASTContext &Context;
+  const Region &R;
+  CutPoint &P;
+};
+
+static Code offsetOf(const Code &Pointer) {
+  return c::quote("(long)__CPROVER_POINTER_OFFSET($0)", Pointer);
+}
+
+int Terms::Finder::add(Term T) {
+  const auto Known = llvm::find_if(
+      P.Terms, [&](const Term &Each) { return Each.Code == T.Code; });
+  if (Known != P.Terms.end()) {
+    Known->Changes |= T.Changes;
+    return Known - P.Terms.begin();
+  }
+  const auto IsVariable = [](const Term &Each) {
+    return Each.Is == Role::Variable;
+  };
+  if (P.Terms.size() >= MostTerms || T.Words.size() > LongestTerm ||
+      (IsVariable(T) && llvm::count_if(P.Terms, IsVariable) >= MostVariables))
+    return -1;
+  P.Terms.push_back(std::move(T));
+  return P.Terms.size() - 1;
+}
+
+int Terms::Finder::add(Role Is, const Code &Source, QualType Type) {
+  Term T;
+  T.Is = Is;
+  T.Changes = std::exchange(Say.SawChange, false);
+  if (Source.empty() || !Type->isIntegerType() ||
+      Context.getIntWidth(Type) > 64)
+    return -1;
+  T.Bits = Is == Role::Condition ? 1 : Context.getIntWidth(Type);
+  T.IsUnsigned = Type->isUnsignedIntegerType();
+  T.OfIndex = c::contains(Source, Say.TheIndex);
+  T.Code = All.Fresh.renamed(withIndex(Source, "__transver_index"));
+  // People read the names of the weave without their prefix.
+  const std::string Words = withIndex(Source, "\\k");
+  SmallVector<StringRef, 2> Between;
+  StringRef(Words).split(Between, "__transver_");
+  T.Words = llvm::join(Between, "");
+  if (!T.OfIndex && Between.size() == 1)
+    T.Source = asSource(Source);
+  if (T.OfIndex && Is != Role::AnyIndex &&
+      add(Role::AnyIndex, Say.TheIndex, Context.LongTy) < 0)
+    return -1;
+  return add(std::move(T));
+}
+
+int Terms::Finder::addOfPointer(Role Is, const Code &Value, std::string Words,
+                                int Bits, Asks What) {
+  Say.SawChange = false;
+  // CBMC's block and offset of a number are not always those of its bits.
+  if (!Says.ForSearch || c::contains(Value, Say.TheIndex) ||
+      (Says.PointersAreNumbers && What == Place))
+    return -1;
+  Term T;
+  T.Is = Is;
+  T.Code = All.Fresh.renamed(Value.str());
+  T.Words = std::move(Words);
+  T.Bits = Bits;
+  T.IsUnsigned = Bits == 64;
+  T.Changes = true;
+  T.OfPointer = What != Nothing;
+  return add(std::move(T));
+}
+
+void Terms::Finder::addPointer(const Code &Pointer) {
+  const Code Offset = offsetOf(Pointer),
+             Age = c::cast("unsigned long", Pointer);
+  const std::string Name = Pointer.str();
+  if (Says.Links) {
+    addOfPointer(Role::Measure, Age, "the age of " + Name, 64, Address);
+    addOfPointer(Role::Measure,
+                 c::quote("__transver_clock + 0xffffffff - $0", Age),
+                 "what is younger than " + Name, 64, Address);
+  }
+  // It stays within its object, which has an end.
+  if (Says.ForEnd)
+    addOfPointer(Role::Measure,
+                 c::quote("$0 - $1", Says.behindFarthest(), Offset),
+                 "what is left behind " + Name);
+  addOfPointer(Role::Offset, Offset, "the offset of " + Name);
+  if (!Says.ForSafety)
+    return;
+  addOfPointer(Role::Object, c::call("__CPROVER_POINTER_OBJECT", Pointer),
+               "the block of " + Name);
+  if (Says.AsksValid)
+    addOfPointer(
+        Role::Condition,
+        c::quote("$0 < (long)__CPROVER_OBJECT_SIZE($1)", Offset, Pointer),
+        Name + " stays before the end of its block", 1);
+}
+
+void Terms::Finder::addChanged(const Code &Name, QualType Type,
+                               bool IsPrimary) {
+  if (const RecordDecl *Record = Type->getAsRecordDecl()) {
+    for (const FieldDecl *F : Record->getDefinition()->fields())
+      if (F->getDeclName())
+        addChanged(
+            c::quote(IsPrimary ? "$0.$1" : "($0).$1", Name, F->getName()),
+            F->getType());
+    return;
+  }
+  if (Type->isObjectPointerType())
+    return addPointer(Name);
+  Say.SawChange = true;
+  add(Role::Variable, marked(Name), Type);
+}
+
+int Terms::Finder::addSide(const Expr *E) {
+  const QualType Compared = E->getType();
+  if (Expr::EvalResult Value;
+      Compared->isIntegerType() && E->EvaluateAsInt(Value, Context))
+    return Value.Val.getInt().extend(256).isSignedIntN(63)
+               ? add(Role::Constant, llvm::toString(Value.Val.getInt(), 10),
+                     Compared)
+               : -1;
+  E = E->IgnoreParenImpCasts();
+  if (const Expr *Target = targetOf(E)) // `i-- > 0` compares i
+    E = Target->IgnoreParens();
+  Say.SawChange = Say.SawLimit = false;
+  const Code Source = Say.spell(E, /*Marks=*/!Compared->isPointerType());
+  // (The checks of overflows that are woven say nothing that limits do not.)
+  if (Source.empty() || Say.SawLimit)
+    return -1;
+  if (Compared->isPointerType())
+    return Source.text() == "0" ? -1
+                                : addOfPointer(Role::Offset, offsetOf(Source),
+                                               "the offset of " + Source.str());
+  if (Compared->isUnsignedIntegerType() && E->getType()->isSignedIntegerType())
+    return add(Role::Side,
+               c::quote("($0)($1)", typeName(Compared, Context), Source),
+               Compared);
+  return add(E->isLValue() ? Role::Variable : Role::Side, Source, E->getType());
+}
+
+void Terms::Finder::addComparison(int Left, BinaryOperatorKind K, int Right,
+                                  bool IsOwn) {
+  using Op = Formula::Op;
+  if (K == BO_GT || K == BO_GE)
+    std::swap(Left, Right);
+  const Op Is = K == BO_EQ                 ? Op::Equal
+                : K == BO_NE               ? Op::Unequal
+                : K == BO_LT || K == BO_GT ? Op::Less
+                                           : Op::AtMost;
+  if (Left >= 0 && Right >= 0 && Left != Right &&
+      llvm::none_of(P.Comparisons, [&](const Comparison &C) {
+        return C.Left == Left && C.Right == Right && C.Op == Is;
+      }))
+    P.Comparisons.push_back({Left, Right, Is, IsOwn});
+}
+
+/// Whether S gives V nothing but inputs.
+static bool onlyFetches(const Stmt *S, const VarDecl *V) {
+  if (!S)
+    return true;
+  if (const Expr *Target = targetOf(S);
+      Target && variableIn(Target->IgnoreParens()) == V) {
+    const auto *B = dyn_cast<BinaryOperator>(S);
+    const auto *Call =
+        B && B->getOpcode() == BO_Assign
+            ? dyn_cast<CallExpr>(B->getRHS()->IgnoreParenImpCasts())
+            : nullptr;
+    return Call && !Call->getNumArgs() && Call->getDirectCallee() &&
+           !hasOwnBody(*Call->getDirectCallee());
+  }
+  return llvm::all_of(S->children(),
+                      [&](const Stmt *Child) { return onlyFetches(Child, V); });
+}
+
+/// A signed number has no end to run into, but `most < input` has: no input is larger than
+/// its type allows. (`most + 1 <= input` says the same.)
+void Terms::Finder::addRoomBelowInput(const BinaryOperator &B) {
+  for (const bool IsLeft : {true, false}) {
+    const VarDecl *Input =
+        variableIn((IsLeft ? B.getLHS() : B.getRHS())->IgnoreParenImpCasts());
+    const Expr *Other =
+        (IsLeft ? B.getRHS() : B.getLHS())->IgnoreParenImpCasts();
+    if (const auto *Sum = dyn_cast<BinaryOperator>(Other);
+        Sum && Sum->isAdditiveOp() && isa<IntegerLiteral>(Sum->getRHS()))
+      Other = Sum->getLHS()->IgnoreParenImpCasts();
+    if (!Input || !Input->hasLocalStorage() || !variableIn(Other) ||
+        Input->getType() != Context.IntTy ||
+        Other->getType() != Context.IntTy ||
+        !llvm::is_contained(R.Variables, Input) ||
+        !llvm::is_contained(R.Variables, variableIn(Other)) ||
+        !onlyFetches(R.Head, Input))
+      continue;
+    const bool Rises =
+        IsLeft == (B.getOpcode() == BO_GT || B.getOpcode() == BO_GE);
+    add(Role::Measure,
+        whole(Rises ? "2147483647LL - $0" : "2147483648LL + $0",
+              Say.spell(Other)),
+        Context.LongLongTy);
+  }
+}
+
+void Terms::Finder::addAtom(const Expr *E, bool IsOwn) {
+  const auto *B = dyn_cast<BinaryOperator>(E);
+  const bool Compares = B && B->isComparisonOp();
+  const Expr *First = Compares ? B->getLHS() : E;
+  Say.SawChange = false;
+  const Code Source = Say.spell(E);
+  const bool Changes = std::exchange(Say.SawChange, false);
+  if (!IsOwn && !Changes && !(Say.AsIndex && !Source.empty()))
+    return;
+  if (!First->getType()->isIntegerType() || (B && B->isLogicalOp())) {
+    Say.SawChange = Changes;
+    add(Role::Condition,
+        B && (Compares || B->isLogicalOp()) ? Source
+                                            : whole("($0) != 0", Source),
+        Context.IntTy);
+    if (!Compares)
+      return;
+  }
+  if (const int Left = addSide(First); Left >= 0)
+    addComparison(Left, Compares ? B->getOpcode() : BO_NE,
+                  Compares ? addSide(B->getRHS())
+                           : add(Role::Constant, "0", Context.IntTy),
+                  IsOwn);
+}
+
+void Terms::Finder::addCondition(const Expr *E, bool IsOwn) {
+  E = E->IgnoreParenImpCasts();
+  if (const auto *U = dyn_cast<UnaryOperator>(E);
+      U && U->getOpcode() == UO_LNot)
+    return addCondition(U->getSubExpr(), IsOwn);
+  const auto *B = dyn_cast<BinaryOperator>(E);
+  if (B && B->isCommaOp())
+    return addCondition(B->getRHS(), IsOwn);
+  if (B && B->isLogicalOp()) {
+    addCondition(B->getLHS(), IsOwn);
+    addCondition(B->getRHS(), IsOwn);
+    // What is asserted as a whole may hold as a whole.
+    if (!Says.ForSafety || B->getOpcode() != BO_LOr)
+      return;
+  }
+  const ArraySubscriptExpr *Element = Says.HasIndex ? elementIn(E) : nullptr;
+  const llvm::SaveAndRestore<const VarDecl *> Index(
+      Say.AsIndex,
+      Element ? variableIn(Element->getIdx()->IgnoreParenImpCasts()) : nullptr);
+  addAtom(E, IsOwn);
+  if (B && B->isRelationalOp() && IsOwn && Says.ForEnd && Says.ForSearch &&
+      R.Head && !R.isLabel())
+    addRoomBelowInput(*B);
+}
+
+void Terms::Finder::addElement(const ArraySubscriptExpr &E) {
+  const Expr *Index = E.getIdx()->IgnoreParenImpCasts(),
+             *Base = E.getBase()->IgnoreParenImpCasts();
+  Say.SawChange = false;
+  const Code Array = Say.spell(Base, /*Marks=*/false);
+  if (Says.HasIndex && !All.Known.isAny(&E))
+    add(Role::Variable, whole("$0[$1]", {Array, Say.TheIndex}), E.getType());
+  Say.SawChange = false;
+  const Code At = Index->isLValue() ? Say.spellPlace(Index) : Code();
+  if (At.empty() || !Say.SawChange)
+    return;
+  if (const int Moves = add(Role::Variable, marked(At), Index->getType());
+      Moves >= 0)
+    P.Terms[Moves].IsIndex = true;
+  if (Says.ForEnd && Says.ForSearch)
+    addOfPointer(Role::Measure,
+                 c::quote("$0 - (long long)$1", Says.behindFarthest(), At),
+                 "what is left behind " + At.str(), 63, Nothing);
+  if (Says.AsksValid && !Array.empty() && Base->getType()->isPointerType())
+    addOfPointer(Role::Condition,
+                 c::quote("$0 < ((long long)__CPROVER_OBJECT_SIZE($1) - $2) / "
+                          "(long long)sizeof(*($1))",
+                          At, Array, offsetOf(Array)),
+                 At.str() + " stays within " + Array.str(), 1);
+}
+
+void Terms::Finder::addCompared(const Stmt *S, bool IsOwn) {
+  if (!S || isa<UnaryExprOrTypeTraitExpr>(S) || P.Terms.size() >= MostTerms)
+    return;
+  const auto *B = dyn_cast<BinaryOperator>(S);
+  if (const Expr *Condition =
+          B && (B->isComparisonOp() || B->isLogicalOp()) ? B : conditionOf(S))
+    addCondition(Condition, IsOwn);
+  if (const auto *Element = dyn_cast<ArraySubscriptExpr>(S); Element && IsOwn)
+    addElement(*Element);
+  // `a[i] = e` makes them equal.
+  if (const auto *Element =
+          B && IsOwn && Says.HasIndex && B->getOpcode() == BO_Assign
+              ? dyn_cast<ArraySubscriptExpr>(B->getLHS()->IgnoreParens())
+              : nullptr) {
+    const llvm::SaveAndRestore<const VarDecl *> Index(
+        Say.AsIndex, variableIn(Element->getIdx()->IgnoreParenImpCasts()));
+    if (const int Left = Say.AsIndex ? addSide(Element) : -1; Left >= 0)
+      addComparison(Left, BO_EQ, addSide(B->getRHS()), IsOwn);
+  }
+  forEachChild(S, [&](const Stmt *Child) {
+    addCompared(Child, IsOwn);
+    return true;
+  });
+}
+
+void Terms::Finder::addRead(const Stmt *S) {
+  if (!S || isa<UnaryExprOrTypeTraitExpr>(S))
+    return;
+  if (const auto *Load = dyn_cast<ImplicitCastExpr>(S);
+      Load && Load->getCastKind() == CK_LValueToRValue &&
+      Load->getType()->isIntegerType() && !elementIn(Load)) {
+    const VarDecl *V = Changes::named(Load->getSubExpr());
+    V = V ? V : Changes::pointerOfCell(Load->getSubExpr());
+    if (V && All.Deciding.count(V->getCanonicalDecl()))
+      addSide(Load);
+  }
+  forEachChild(S, [&](const Stmt *Child) {
+    addRead(Child);
+    return true;
+  });
+}
+
+void Terms::addAtHead(const Region &R, CutPoint &P) const {
+  Finder Find(*this, R, P);
+  const FunctionDecl &F = *Unit.Functions[R.Function].Decl;
+  const bool IsLoop = R.Head && !R.isLabel();
+  const Stmt *Own = IsLoop ? R.Head : F.getBody();
+  const Expr *Guard = IsLoop ? conditionOf(Own) : nullptr;
+  P.Guard = Guard ? asSource(Find.Say.spell(Guard)) : "1";
+  if (Says.InputsEnd)
+    Find.addOfPointer(Role::Measure, InputsLeft, "what is left to be read", 56,
+                      Finder::Nothing);
+  Find.addCompared(Guard, /*IsOwn=*/true);
+  for (const VarDecl *V : R.Variables)
+    if (Deciding.count(V->getCanonicalDecl()))
+      Find.addChanged(V->getNameAsString(), V->getType());
+  for (const Expr *Cell : R.Cells)
+    if (const Code Name = Find.Say.spellPlace(Cell->IgnoreParens());
+        !Name.empty() &&
+        Deciding.count(Changes::pointerOfCell(Cell)->getCanonicalDecl()))
+      Find.addChanged(Name, Cell->getType(),
+                      !isa<UnaryOperator>(Cell->IgnoreParens()));
+  Find.addCompared(Own, /*IsOwn=*/true);
+  Find.addRead(Own);
+  // What is asked behind the loop is what it has to keep.
+  Find.addCompared(F.getBody(), /*IsOwn=*/false);
+  const llvm::BitVector Called = Known.calledIn(R);
+  for (unsigned I = 0; I < Unit.Functions.size() && !isOfWorld(F); ++I)
+    if (const FunctionDecl &Other = *Unit.Functions[I].Decl;
+        &Other != &F && Known.isReached(I) && !isOfWorld(Other) &&
+        (Called[I] || Says.ForSafety))
+      Find.addCompared(Other.getBody(), Called[I]);
+}
+
+void Terms::addAtReturn(const Region &R, const std::string &Result,
+                        CutPoint &Entry, CutPoint &P) const {
+  Finder Find(*this, R, P);
+  const FunctionDecl &F = *Unit.Functions[R.Function].Decl;
+  if (!Result.empty())
+    Find.addChanged(Result, F.getReturnType());
+  if (!P.Terms.empty())
+    P.Terms.back().Words = "its result";
+  for (const VarDecl *V : R.Variables) {
+    if (!V->getType()->isIntegerType() || !V->getType()->isBuiltinType())
+      continue;
+    const std::string Name = V->getNameAsString(),
+                      Copy = "__transver_passed_" + Name;
+    const auto Hides = [&](const Decl *D) {
+      return isa<NamedDecl>(D) &&
+             cast<NamedDecl>(D)->getDeclName() == V->getDeclName();
+    };
+    if (!isa<ParmVarDecl>(V)) {
+      if (llvm::none_of(F.decls(), Hides))
+        Find.addChanged(Name, V->getType());
+    } else if (const int At = Find.add(Role::Variable, Copy, V->getType());
+               At >= 0) {
+      P.Terms[At].Words = Name;
+      Entry.Copies = c::statements("$0$1 $2; ", Entry.Copies,
+                                   typeName(V->getType(), Unit.Context), Copy)
+                         .str();
+      writeDown(c::assign(Copy, Fresh.renamed(Name)), Entry.MaySave);
+    }
+  }
+}
+
+} // namespace transver

@@ -1,0 +1,143 @@
+//===- Traps.cpp - What may end a run in the middle of a round ------------===//
+//
+// A round that ends in exit(), in an assumption that fails or in a trap never
+// comes to the assertion that it is in the closed set again, and would "prove" a
+// loop that ends. So from the beginning of such a round each operation is
+// asserted to be harmless; where that cannot be said, not to happen.
+//
+//===----------------------------------------------------------------------===//
+
+#include "Compat.h"
+#include "induction/Havoc.h"
+#include "analysis/effects/Literals.h"
+#include "shared/ModelLimits.h"
+#include "support/ModelCode.h"
+
+using namespace clang;
+
+namespace transver {
+
+static Code never() { return 0; }
+
+/// Whether Call is given nothing but numbers and literals.
+static bool passesNoMemory(const CallExpr &Call) {
+  return llvm::all_of(Call.arguments(), [](const Expr *E) {
+    return E->getType()->isArithmeticType() ||
+           isa<StringLiteral>(E->IgnoreParenImpCasts());
+  });
+}
+
+static bool releasesMemory(const DeclContext &Scope) {
+  return llvm::any_of(Scope.decls(), [](const Decl *D) {
+    const auto *F = dyn_cast<FunctionDecl>(D);
+    return F && ((F->isReferenced() && (externalOf(*F) == External::Frees ||
+                                        externalOf(*F) == External::Resizes)) ||
+                 releasesMemory(*F));
+  });
+}
+
+Code Traps::harmlessCall(const CallExpr &Call) {
+  const FunctionDecl *F = Call.getDirectCallee();
+  if (!F || Text.takesInput(*F) || !whatIsBeyond(F->getNameAsString()).empty())
+    return never();
+  if (hasOwnBody(*F))
+    return {};
+  if (!passesNoMemory(Call) || has(*F, Trait::Assumes))
+    return never();
+  const External What = effectOutside(*F);
+  if (!F->hasBody())
+    return (What == External::Pure || What == External::Fresh ||
+            What == External::Output) &&
+                   !F->getName().contains("assume")
+               ? Code()
+               : never();
+  if (isGuessed(*F->getDefinition()))
+    return never();
+  if (What == External::Output) { // its body has nothing to add
+    Codes Instead;
+    for (const Expr *Argument : Call.arguments())
+      Instead.push_back(c::quote("(void)($0)", Text.of(Argument)));
+    Instead.push_back(Text.anyLike(&Call));
+    Text.replace(&Call, c::quote("(__transver_inside ? ($0) : $1)",
+                                 c::list(Instead), Text.of(&Call)));
+  }
+  return {};
+}
+
+Code Traps::harmlessAccess(const Expr *LValue) {
+  const Expr *E = LValue->IgnoreParens();
+  for (const MemberExpr *M; (M = dyn_cast<MemberExpr>(E)) && !M->isArrow();)
+    E = M->getBase()->IgnoreParens();
+  if (isa<DeclRefExpr>(E))
+    return {};
+  if (LValue->HasSideEffects(Context))
+    return never();
+  if (const auto *S = dyn_cast<ArraySubscriptExpr>(E)) {
+    const Expr *Base = S->getBase()->IgnoreParenImpCasts();
+    const auto *Array = Context.getAsConstantArrayType(Base->getType());
+    if (!Array || !isa<DeclRefExpr>(Base))
+      return never();
+    return c::quote("(unsigned long long)($0) < $1", Text.of(S->getIdx()),
+                    Array->getSize().getLimitedValue());
+  }
+  if (!KnowsValid)
+    KnowsValid = !releasesMemory(*Context.getTranslationUnitDecl()) &&
+                 !findWrittenLiteral(Unit);
+  const Code Object = Text.simple(LValue);
+  if (!*KnowsValid || Object.empty() || Text.isAny(LValue) ||
+      LValue->refersToBitField())
+    return never();
+  return c::quote("__CPROVER_rw_ok(&$0, sizeof($0))", Object);
+}
+
+Code Traps::harmless(const Expr *E) {
+  if (const auto *Call = dyn_cast<CallExpr>(E))
+    return harmlessCall(*Call);
+  if (const auto *Cast = dyn_cast<CastExpr>(E))
+    return Cast->getCastKind() == CK_LValueToRValue
+               ? harmlessAccess(Cast->getSubExpr())
+           : Cast->getCastKind() == CK_FloatingToIntegral ? never()
+                                                          : Code();
+  // (Overflows are seen in what has a simple text only.)
+  const auto Updates = [&](const Expr *LValue) {
+    return LValue->getType()->isPointerType() ||
+                   (!Text.isAny(LValue) && Text.simple(LValue).empty())
+               ? never()
+               : harmlessAccess(LValue);
+  };
+  if (const auto *U = dyn_cast<UnaryOperator>(E))
+    return U->isIncrementDecrementOp() ? Updates(U->getSubExpr()) : Code();
+  const auto *B = dyn_cast<BinaryOperator>(E);
+  if (!B)
+    return isa<VAArgExpr>(E) ? never() : Code();
+  BinaryOperatorKind K = B->getOpcode();
+  Code Access = K == BO_Assign        ? harmlessAccess(B->getLHS())
+                : B->isAssignmentOp() ? Updates(B->getLHS())
+                                      : Code();
+  if (!Access.empty() && B->getRHS()->HasSideEffects(Context))
+    return never();
+  if (B->isCompoundAssignmentOp())
+    K = BinaryOperator::getOpForCompoundAssignment(K);
+  const bool Divides =
+      (K == BO_Div || K == BO_Rem) && B->getRHS()->getType()->isIntegerType();
+  if (!Divides && !BinaryOperator::isShiftOp(K))
+    return Access;
+  if (!Access.empty() || B->getLHS()->HasSideEffects(Context) ||
+      B->getRHS()->HasSideEffects(Context) || !B->getType()->isIntegerType() ||
+      (K == BO_Shl && B->getType()->isSignedIntegerType() &&
+       !B->isIntegerConstantExpr(Context)))
+    return never();
+  return Divides
+             ? c::quote("($0) > 0", Text.of(B->getRHS()))
+             : c::quote("(unsigned long long)($0) < $1", Text.of(B->getRHS()),
+                        Context.getIntWidth(B->getType()));
+}
+
+void Traps::assertHarmless(const Expr *E) {
+  if (const Code Condition = harmless(E); !Condition.empty())
+    Text.replace(
+        E, c::quote("(__CPROVER_assert(!__transver_inside || $0, \"w\"), $1)",
+                    Condition, Text.of(E)));
+}
+
+} // namespace transver

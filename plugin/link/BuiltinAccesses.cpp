@@ -1,0 +1,32 @@
+//===- BuiltinAccesses.cpp - What builtins access -------------------------===//
+
+#include "link/BuiltinAccesses.h"
+#include "link/Added.h"
+#include "support/HiddenAccesses.h"
+
+using namespace clang;
+
+namespace transver {
+
+void showAccesses(ASTContext &Context, std::string &Functions,
+                  PassedValues &Passed) {
+  llvm::StringSet<> Written;
+  const std::vector<const Expr *> Pointers = hiddenAccesses(Context);
+  for (const Expr *Pointer : llvm::reverse(Pointers)) { // inner ones first
+    const QualType T = Pointer->getType();
+    if (!isNameable(T) || T->getPointeeType()->isIncompleteType())
+      continue;
+    const std::string
+        Last = std::to_string(
+            Context.getTypeSizeInChars(T->getPointeeType()).getQuantity() - 1),
+        Name = ShowsAccess + Last;
+    if (Written.insert(Name).second)
+      Functions +=
+          c::paste({worldMarker("builtin"),
+                    added("touches", {{"TOUCH", Name}, {"LAST", Last}})})
+              .str();
+    Passed.emplace_back(Pointer, c::cast(declare(T, "", Context), Name));
+  }
+}
+
+} // namespace transver

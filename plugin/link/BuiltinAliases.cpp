@@ -1,0 +1,62 @@
+//===- BuiltinAliases.cpp - Functions of the library by another name ------===//
+
+#include "link/BuiltinAliases.h"
+#include "Compat.h"
+#include "source/Prologue.h"
+#include "support/Visitor.h"
+#include "clang/Basic/Builtins.h"
+
+using namespace clang;
+
+namespace transver {
+namespace {
+
+class TwinFinder : public Visitor {
+public:
+  TwinFinder(ASTContext &Context, std::string &Functions, OtherCallees &Calls)
+      : Context(Context), Functions(Functions), Calls(Calls) {}
+
+  bool VisitCallExpr(CallExpr *Call) override {
+    const FunctionDecl *F = Call->getDirectCallee();
+    const unsigned Id = F ? F->getBuiltinID() : 0;
+    // (What is known without running it may stand where C wants a constant.)
+    if (!Id || !Context.BuiltinInfo.isLibFunction(Id) ||
+        Context.BuiltinInfo.hasCustomTypechecking(Id) ||
+        Call->isEvaluatable(Context))
+      return true;
+    StringRef Name = F->getName();
+    if (!Name.consume_front("__builtin_") || compat::startsWith(Name, "va_") ||
+        Name == "alloca")
+      return true;
+    const unsigned Plain = Context.Idents.get(Name).getBuiltinID();
+    if (!Plain || !Context.BuiltinInfo.isPredefinedLibFunction(Plain))
+      return true;
+    const DeclContext::lookup_result Known =
+        Context.getTranslationUnitDecl()->lookup(
+            DeclarationName(&Context.Idents.get(Name)));
+    if (!Known.empty() && !isa<FunctionDecl>(*Known.begin()))
+      return true;
+    if (Known.empty() && Declared.insert(Name).second)
+      Functions +=
+          c::statements("$0\n", declarationOf(*F, Name, Context)).str();
+    Calls.emplace_back(Call->getCallee()->IgnoreParenImpCasts()->getBeginLoc(),
+                       Name.str());
+    return true;
+  }
+
+private:
+  ASTContext &Context;
+  std::string &Functions;
+  OtherCallees &Calls;
+  llvm::StringSet<> Declared;
+};
+
+} // namespace
+
+void findTwins(ASTContext &Context, std::string &Functions,
+               OtherCallees &Calls) {
+  TwinFinder(Context, Functions, Calls)
+      .TraverseDecl(Context.getTranslationUnitDecl());
+}
+
+} // namespace transver

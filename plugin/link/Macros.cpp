@@ -1,0 +1,221 @@
+//===- Macros.cpp - What the world's bodies know of a program -------------===//
+
+#include "link/Macros.h"
+#include "Compat.h"
+#include "link/Streams.h"
+#include "support/Formats.h"
+#include "support/Library.h"
+#include "support/Sources.h"
+#include "support/Visitor.h"
+#include "llvm/ADT/DenseSet.h"
+
+using namespace clang;
+
+namespace transver {
+namespace {
+
+/// What the world's bodies need not think of if the program names none of some
+/// functions.
+constexpr struct {
+  StringRef Macro, Names[3];
+} NotNeeded[] = {
+    {"__WORLD_NO_TEXT_STREAMS", {"open_memstream", "fmemopen"}},
+    {"__WORLD_SCANS_NO_TEXT", {"sscanf", "vsscanf", "swscanf"}},
+    {"__WORLD_GETS_NOTHING_BACK", {"ungetc", "ungetwc"}},
+    {"__WORLD_HAS_OWN_BUFFERS", {"setvbuf", "setbuf", "setbuffer"}},
+    {"__WORLD_HAS_ONE_THREAD", {"pthread_create", "thrd_create"}},
+    {"__WORLD_HAS_NO_HANDLERS", {"signal", "sigaction", "sigset"}},
+    {"__WORLD_HAS_NO_VARIABLES", {"setenv", "putenv", "getenv"}},
+    {"__WORLD_HAS_NO_ZONE", {"tzname", "__tzname"}},
+    {"__WORLD_ASKS_FOR_NO_ERROR", {"ferror", "ferror_unlocked"}},
+    {"__WORLD_HAS_ONE_ORDER", {"setlocale", "uselocale"}}};
+
+/// Of two functions of the C library that are called Name, whether the program has
+/// the one that returns a pointer.
+bool returnsPointer(const ASTContext &Context, StringRef Name) {
+  return llvm::any_of(Context.getTranslationUnitDecl()->lookup(
+                          DeclarationName(&Context.Idents.get(Name))),
+                      [](const Decl *D) {
+                        const auto *F = dyn_cast<FunctionDecl>(D);
+                        return F && F->getReturnType()->isPointerType();
+                      });
+}
+
+/// Whether some text of the program may be a format of output that writes: a literal
+/// says so, or a format is none and something is passed that a count fits into.
+bool mayCountOutput(ASTContext &Context) {
+  struct Finder : Visitor {
+    bool VisitCallExpr(CallExpr *Call) override {
+      const FunctionDecl *F = Call->getDirectCallee();
+      const StringRef Name =
+          F && F->getIdentifier() && !F->isDefined() ? F->getName() : "";
+      if (Name.contains("scanf")) {
+        for (const Expr *Argument : Call->arguments())
+          OfInput.insert(Argument->IgnoreParenImpCasts());
+        return true;
+      }
+      const auto IsLiteral = [&](unsigned I) {
+        return I < Call->getNumArgs() &&
+               isa<clang::StringLiteral>(
+                   Call->getArg(I)->IgnoreParenImpCasts());
+      };
+      // (A list of arguments stands behind the format.)
+      const unsigned Named = F ? F->getNumParams() : 0;
+      const bool IsList = F && !F->isVariadic();
+      if (!F || Name.contains("printf") || Name.contains("syslog") ||
+          Name.contains("warn") || compat::startsWith(Name.ltrim('v'), "err"))
+        MakesFormat |= !IsLiteral(Named - 1 - IsList);
+      for (unsigned I = Named; I < Call->getNumArgs(); ++I) {
+        const QualType To =
+            Call->getArg(I)->IgnoreParenCasts()->getType()->getPointeeType();
+        PassesPlace |= !To.isNull() && To->isIntegerType() &&
+                       !To.isConstQualified() &&
+                       !To->isSpecificBuiltinType(BuiltinType::Char_S) &&
+                       !To->isSpecificBuiltinType(BuiltinType::Char_U);
+      }
+      return !MakesFormat || !PassesPlace;
+    }
+    bool VisitStmt(Stmt *S) override {
+      const auto *Text = dyn_cast<clang::StringLiteral>(S);
+      if (!Text || OfInput.count(Text))
+        return true;
+      std::string Letters;
+      for (unsigned I = 0; I < Text->getLength(); ++I)
+        Letters += char(std::min<uint32_t>(Text->getCodeUnit(I), 127));
+      return !countsOutput(Letters);
+    }
+    llvm::DenseSet<const Expr *> OfInput;
+    bool MakesFormat = false, PassesPlace = false;
+  } Texts;
+  return !Texts.TraverseDecl(Context.getTranslationUnitDecl());
+}
+
+/// Whether the program may ask for another locale than "" and "C".
+bool namesLocales(ASTContext &Context) {
+  struct Finder : Visitor {
+    explicit Finder(ASTContext &Context) : Context(Context) {}
+    bool VisitCallExpr(CallExpr *Call) override {
+      if (Call->getNumArgs() < 2)
+        return true;
+      const Expr *Name = Call->getArg(1)->IgnoreParenImpCasts();
+      const auto *Text = dyn_cast<clang::StringLiteral>(Name);
+      if (Text ? Text->getBytes().empty() || Text->getBytes() == "C"
+               : Name->isNullPointerConstant(Context,
+                                             Expr::NPC_ValueDependentIsNotNull))
+        Plain.insert(Call->getCallee()->IgnoreParenImpCasts());
+      return true;
+    }
+    bool VisitStmt(Stmt *S) override {
+      const auto *Use = dyn_cast<DeclRefExpr>(S);
+      const IdentifierInfo *Name =
+          Use ? Use->getDecl()->getIdentifier() : nullptr;
+      return !Name || Plain.count(Use) ||
+             !(Name->isStr("setlocale") || Name->isStr("newlocale"));
+    }
+    ASTContext &Context;
+    llvm::DenseSet<const Expr *> Plain;
+  } Uses(Context);
+  return !Uses.TraverseDecl(Context.getTranslationUnitDecl());
+}
+
+/// Finds an array that is used otherwise than by reading one of its first elements.
+class FirstElements : public Visitor {
+public:
+  /// So many are the first; IsArray says which arrays are meant.
+  FirstElements(ASTContext &Context, int64_t Count,
+                llvm::function_ref<bool(const Expr &)> IsArray)
+      : Context(Context), Count(Count), IsArray(IsArray) {}
+
+  bool areAll() { return TraverseDecl(Context.getTranslationUnitDecl()); }
+  /// Where an array may stand, its parent says before it is visited.
+  bool VisitCastExpr(CastExpr *E) override {
+    const Expr *Sub = E->getSubExpr()->IgnoreParens();
+    if (E->getCastKind() == CK_ToVoid)
+      Allowed.insert(Sub->IgnoreParenImpCasts());
+    if (E->getCastKind() != CK_LValueToRValue)
+      return true;
+    llvm::APSInt Index;
+    if (const auto *Element = dyn_cast<ArraySubscriptExpr>(Sub);
+        Element && compat::evaluateInt(*Element->getIdx(), Context, Index) &&
+        Index < Count)
+      Allowed.insert(Element->getBase()->IgnoreParenImpCasts());
+    else if (const auto *First = dyn_cast<UnaryOperator>(Sub);
+             First && First->getOpcode() == UO_Deref && Count > 0)
+      Allowed.insert(First->getSubExpr()->IgnoreParenImpCasts());
+    return true;
+  }
+  bool VisitStmt(Stmt *S) override {
+    const auto *E = dyn_cast<Expr>(S);
+    return !E || !IsArray(*E) || Allowed.count(E);
+  }
+
+private:
+  ASTContext &Context;
+  const int64_t Count;
+  llvm::function_ref<bool(const Expr &)> IsArray;
+  llvm::DenseSet<const Expr *> Allowed;
+};
+
+/// Whether the program looks at no more of its arguments than the world has texts of their
+/// own for (utils/models/main.c).
+bool namesFirstWords(ASTContext &Context) {
+  const auto IsWords = [](const Expr &E) {
+    const auto *Name = dyn_cast<DeclRefExpr>(&E);
+    const auto *P = Name ? dyn_cast<ParmVarDecl>(Name->getDecl()) : nullptr;
+    const auto *Of = P ? dyn_cast<FunctionDecl>(P->getDeclContext()) : nullptr;
+    return Of && Of->isMain() && P->getFunctionScopeIndex() == 1;
+  };
+  return FirstElements(Context, 7, IsWords).areAll();
+}
+
+/// Whether it goes through the members of a group, the other names of a host or a
+/// service, or a host's addresses behind the first.
+bool readsLists(ASTContext &Context) {
+  const auto Reads = [&](int64_t Count, ArrayRef<StringRef> Members) {
+    const auto IsList = [&](const Expr &E) {
+      const auto *M = dyn_cast<MemberExpr>(&E);
+      return M && M->getMemberDecl()->getIdentifier() &&
+             llvm::is_contained(Members, M->getMemberDecl()->getName());
+    };
+    return !FirstElements(Context, Count, IsList).areAll();
+  };
+  return Reads(1, {"gr_mem", "h_addr_list"}) ||
+         Reads(0, {"h_aliases", "s_aliases", "p_aliases", "n_aliases"});
+}
+
+} // namespace
+
+bool isNamedIn(const ASTContext &Context, StringRef Name) {
+  return llvm::any_of(
+      Context.getTranslationUnitDecl()->lookup(
+          DeclarationName(&Context.Idents.get(Name))),
+      [](const Decl *D) { return D->isReferenced() || D->isUsed(); });
+}
+
+std::vector<std::string> macrosForWorld(ASTContext &Context) {
+  std::vector<std::string> Macros;
+  if (closesLast(Context))
+    Macros.push_back("__WORLD_CLOSES_LAST");
+  for (const auto &Each : NotNeeded)
+    if (llvm::none_of(Each.Names,
+                      [&](StringRef Name) { return isNamedIn(Context, Name); }))
+      Macros.push_back(Each.Macro.str());
+  if (returnsPointer(Context, "strerror_r"))
+    Macros.push_back("__WORLD_GIVES_MESSAGE");
+  if (mayCountOutput(Context))
+    Macros.push_back("__WORLD_COUNTS_OUTPUT");
+  if (namesFirstWords(Context))
+    Macros.push_back("__WORLD_NAMES_FIRST_WORDS");
+  if (namesLocales(Context))
+    Macros.push_back("__WORLD_NAMES_LOCALES");
+  if (readsLists(Context))
+    Macros.push_back("__WORLD_READS_LISTS");
+  const Sources Read = sourcesOf(Context);
+  if (Read != Sources::Input)
+    Macros.push_back("__WORLD_READS_ANY_SIZE");
+  if (Read == Sources::Endless)
+    Macros.push_back("__WORLD_READS_WITHOUT_END");
+  return Macros;
+}
+
+} // namespace transver

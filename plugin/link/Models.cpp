@@ -1,0 +1,252 @@
+//===- Models.cpp - What a program needs of the world ---------------------===//
+
+#include "link/Models.h"
+#include "Compat.h"
+#include "llvm/ADT/SmallString.h"
+#include "llvm/Support/FileSystem.h"
+#include "llvm/Support/MemoryBuffer.h"
+#include "llvm/Support/Path.h"
+#include <set>
+
+using namespace llvm;
+
+namespace transver {
+
+World::World(std::string Folder, ArrayRef<StringRef> Without, bool OnlyOwn,
+             Reader Read)
+    : Folder(std::move(Folder)), OnlyOwn(OnlyOwn), Read(std::move(Read)) {
+  for (StringRef Name : Without)
+    LeftOut.insert(Name);
+}
+
+bool World::open(std::string &Error) {
+  // Lines `FILE: NAME...`, which the build makes of the compiled files.
+  SmallString<256> Path(Folder);
+  sys::path::append(Path, "index");
+  auto Buffer = MemoryBuffer::getFile(Path, /*IsText=*/true);
+  if (!Buffer) {
+    Error =
+        ("cannot read '" + Path + "': " + Buffer.getError().message()).str();
+    return false;
+  }
+  SmallVector<StringRef, 64> Lines;
+  (*Buffer)->getBuffer().split(Lines, '\n', -1, false);
+  for (StringRef Line : Lines) {
+    auto [File, Names] = Line.split(':');
+    SmallVector<StringRef, 64> Each;
+    Names.split(Each, ' ', -1, false);
+    for (StringRef Name : Each)
+      if (!OnlyOwn || compat::startsWith(Name, "__world_"))
+        FileOf.try_emplace(Name, File.str());
+  }
+  return true;
+}
+
+void World::index(File &F) {
+  const UnitText &Unit = *F.Unit;
+  F.Introducing.resize(Unit.Entities.size());
+  for (unsigned D = 0; D < Unit.Declarations.size(); ++D) {
+    for (const std::string &Name : Unit.Declarations[D].Defined)
+      F.Defining[Name].push_back(D);
+    for (const std::string &Name : Unit.Declarations[D].Declared)
+      F.Declaring[Name].push_back(D);
+    for (unsigned E : Unit.Declarations[D].Introduced)
+      F.Introducing[E].push_back(D);
+  }
+}
+
+World::File *World::load(StringRef Path) {
+  for (const std::unique_ptr<File> &F : Files)
+    if (F->Path == Path)
+      return F->Unit ? F.get() : nullptr;
+  Files.push_back(std::make_unique<File>());
+  File &New = *Files.back();
+  New.Path = Path.str();
+  New.Unit = Read(Path);
+  if (!New.Unit)
+    return nullptr;
+  index(New);
+  return &New;
+}
+
+bool World::addModels(StringRef Path) {
+  SmallString<256> Whole(Path); // relative ones are the folder's
+  (void)sys::fs::make_absolute(Whole);
+  File *F = load(Whole);
+  if (!F)
+    return false;
+  for (const auto &Defined : F->Defining) {
+    FileOf[Defined.getKey()] = F->Path;
+    LeftOut.erase(Defined.getKey());
+  }
+  return true;
+}
+
+void World::keep(File &F, unsigned Declaration) {
+  F.Kept.resize(F.Unit->Declarations.size());
+  if (F.Kept[Declaration])
+    return;
+  F.Kept[Declaration] = true;
+  Work.emplace_back(&F, Declaration);
+}
+
+/// A declaration of From names a function or variable.
+void World::need(StringRef Name, File *From) {
+  auto Keep = [&](File &F, const StringMap<std::vector<unsigned>> &By) {
+    auto Found = By.find(Name);
+    if (Found == By.end())
+      return false;
+    for (unsigned D : Found->second)
+      keep(F, D);
+    return true;
+  };
+  if (From != &Whole || IsPared)
+    Keep(*From, From->Declaring);
+  if (Keep(Whole, Whole.Defining))
+    return;
+  auto Found = FileOf.find(Name);
+  if (Found != FileOf.end() && !LeftOut.count(Name)) {
+    SmallString<256> Path(Found->second);
+    if (sys::path::is_relative(Path)) {
+      Path = Folder;
+      sys::path::append(Path, Found->second);
+    }
+    if (File *F = load(Path); F && Keep(*F, F->Defining)) {
+      Joined.push_back(Name.str());
+      return;
+    }
+  }
+  // The program may have a body that is only an alternative.
+  Keep(Whole, Whole.Declaring);
+  Missing.push_back(Name.str());
+}
+
+std::vector<UnitText> World::join(const UnitText &Program,
+                                  ArrayRef<StringRef> AlsoNeeded) {
+  // Only the text of the program is not looked at.
+  Whole = File();
+  Whole.Unit = std::make_unique<UnitText>();
+  Whole.Unit->Entities = Program.Entities;
+  Whole.Unit->Declarations = Program.Declarations;
+  index(Whole);
+  IsPared = Program.Alone;
+  for (const std::unique_ptr<File> &F : Files)
+    F->Kept.clear();
+  Joined.clear();
+  Missing.clear();
+  for (unsigned D = 0; D < Program.Declarations.size(); ++D)
+    if (Program.Declarations[D].IsRoot)
+      keep(Whole, D);
+  for (StringRef Name : AlsoNeeded)
+    need(Name, &Whole);
+  while (!Work.empty()) {
+    auto [F, D] = Work.back();
+    Work.pop_back();
+    const UnitText::Declaration &At = F->Unit->Declarations[D];
+    for (const std::string &Name : At.Named)
+      need(Name, F);
+    for (unsigned E : At.Used)
+      for (unsigned Introducing : F->Introducing[E])
+        keep(*F, Introducing);
+  }
+  for (std::vector<std::string> *Names : {&Joined, &Missing}) {
+    llvm::sort(*Names);
+    Names->erase(std::unique(Names->begin(), Names->end()), Names->end());
+  }
+  std::vector<UnitText> Units = {Program};
+  for (const std::string &Name : Joined)
+    Units[0].CodeElsewhere.insert(Name);
+  if (IsPared)
+    leaveUnreached(Whole, Units[0]);
+  for (const std::unique_ptr<File> &F : Files)
+    if (!F->Kept.empty())
+      Units.push_back(select(*F, Units[0]));
+  return Units;
+}
+
+/// Leaves out of Unit, which is that of F, what nobody needs.
+void World::leaveUnreached(const File &F, UnitText &Unit) {
+  std::vector<bool> IsUsed(Unit.Entities.size());
+  for (unsigned I = 0; I < Unit.Declarations.size(); ++I) {
+    UnitText::Declaration &D = Unit.Declarations[I];
+    D.IsGone = I >= F.Kept.size() || !F.Kept[I];
+    if (!D.IsGone)
+      for (unsigned E : D.Used)
+        IsUsed[E] = true;
+  }
+  for (unsigned E = 0; E < Unit.Entities.size(); ++E)
+    if (!IsUsed[E]) {
+      Unit.Entities[E].IsOthers = true;
+      Unit.Entities[E].IsDefined = false;
+    }
+}
+
+/// The unit of F without what nobody needs or the program has.
+UnitText World::select(const File &F, const UnitText &Program) const {
+  UnitText Unit = *F.Unit;
+  Unit.IsPartial = true;
+  Unit.Parameters.clear(); // they have types
+  Unit.External.clear();
+  for (const std::string &Name : Joined)
+    Unit.CodeElsewhere.insert(Name);
+
+  std::set<std::pair<bool, std::string>> Types; ///< of the program
+  for (const UnitText::Entity &E : Program.Entities)
+    if (E.IsDefined && !E.IsStatic)
+      Types.emplace(E.IsTag, E.Name);
+  StringSet<> Declared;
+  for (const UnitText::Declaration &D : Program.Declarations)
+    if (!D.IsGone)
+      for (const std::string &Name : D.Declared)
+        Declared.insert(Name);
+
+  std::vector<bool> IsUsed(Unit.Entities.size());
+  for (unsigned I = 0; I < Unit.Declarations.size(); ++I) {
+    UnitText::Declaration &D = Unit.Declarations[I];
+    D.IsGone = !F.Kept[I];
+    if (D.IsGone)
+      continue;
+    auto IsOfProgram = [&](unsigned E) {
+      const UnitText::Entity &Entity = Unit.Entities[E];
+      return !Entity.IsStatic && Types.count({Entity.IsTag, Entity.Name});
+    };
+    bool HasTypes = !D.Introduced.empty();
+    if (D.Defined.empty() && (HasTypes || !D.Declared.empty()) &&
+        all_of(D.Introduced, IsOfProgram) &&
+        all_of(D.Declared,
+               [&](const std::string &Name) { return Declared.count(Name); })) {
+      D.IsGone = true;
+      for (unsigned E : D.Introduced)
+        Unit.Entities[E].IsOthers = true;
+      continue;
+    }
+    for (unsigned E : D.Used)
+      IsUsed[E] = true;
+    for (const std::string &Name : D.Named)
+      Unit.External.insert(Name);
+  }
+  for (unsigned E = 0; E < Unit.Entities.size(); ++E)
+    Unit.Entities[E].IsOthers |= !IsUsed[E];
+  return Unit;
+}
+
+bool World::leaveOut(StringRef File, unsigned Line) {
+  for (const std::unique_ptr<World::File> &F : Files) {
+    if (!F->Unit)
+      continue;
+    for (unsigned I = 0; I < F->Kept.size(); ++I) {
+      const UnitText::Declaration &D = F->Unit->Declarations[I];
+      if (!F->Kept[I] || D.File != File || Line < D.FirstLine ||
+          Line > D.LastLine || D.Defined.empty())
+        continue;
+      bool IsNew = false;
+      for (const std::string &Name : D.Defined)
+        IsNew |= LeftOut.insert(Name).second;
+      if (IsNew)
+        return true;
+    }
+  }
+  return false;
+}
+
+} // namespace transver

@@ -1,0 +1,278 @@
+//===- Scans.cpp - Formatted input, one function for each format ----------===//
+
+#include "link/Scans.h"
+#include "Compat.h"
+#include "link/Added.h"
+#include "support/Inputs.h"
+#include "support/Visitor.h"
+#include "clang/AST/FormatString.h"
+
+using namespace clang;
+
+namespace transver {
+namespace {
+
+/// Writes the statements for the conversions of a format.
+class Writer : public analyze_format_string::FormatStringHandler {
+  using Length = analyze_format_string::LengthModifier;
+  using Conversion = analyze_format_string::ConversionSpecifier;
+
+public:
+  /// At least so many pointers were passed behind the format.
+  Writer(StringRef Format, unsigned Given)
+      : Behind(Format.begin()), Given(Given) {}
+
+  bool HandleScanfSpecifier(const analyze_scanf::ScanfSpecifier &FS,
+                            const char *Begin, unsigned Size) override {
+    const Conversion::Kind Kind = FS.getConversionSpecifier().getKind();
+    const bool Counts = Kind == Conversion::nArg;
+    // (A run asks for the same inputs: `scan` in utils/models/stdio.c.)
+    MayFail |= !StringRef(Behind, Begin - Behind).trim().empty() ||
+               Kind == Conversion::PercentArg ||
+               (FS.getSuppressAssignment() && !Counts);
+    Behind = Begin + Size;
+    if (FS.usesPositionalArg())
+      return fail();
+    if (Kind == Conversion::PercentArg || FS.getSuppressAssignment())
+      return true;
+    if (!Counts || MayFail)
+      Body.push_back(c::statements(
+          Counts ? "  if (wanted <= $0 && __VERIFIER_nondet_bool()) $1\n"
+                 : "  if (wanted <= $0) $1\n",
+          Done, leave()));
+    MayFail = false;
+    if (Used == Given)
+      return fail();
+    const Code To = c::quote("a$0", Used++);
+    if (!Counts)
+      ++Done;
+    const auto Number = [&](StringRef Type, const Code &Value) {
+      Body.push_back(c::statements("  *($0 *)$1 = ($0)$2;\n", Type, To, Value));
+      return !Type.empty() || fail();
+    };
+    const Length::Kind L = FS.getLengthModifier().getKind();
+    switch (Kind) {
+    case Conversion::nArg:
+      UsesCount = true;
+      return Number(integer(L), "__world_scan_count()");
+    case Conversion::dArg:
+    case Conversion::iArg:
+    case Conversion::uArg:
+    case Conversion::xArg:
+    case Conversion::XArg:
+    case Conversion::oArg:
+      return Number(
+          integer(L),
+          isLong(L)
+              ? c::quote("(sizeof($0) == 8 ? __VERIFIER_nondet_longlong() : "
+                         "__VERIFIER_nondet_int())",
+                         integer(L))
+              : "__VERIFIER_nondet_int()");
+    case Conversion::pArg:
+      return Number("void *", "__VERIFIER_nondet_long()");
+    case Conversion::aArg:
+    case Conversion::AArg:
+    case Conversion::eArg:
+    case Conversion::EArg:
+    case Conversion::fArg:
+    case Conversion::FArg:
+    case Conversion::gArg:
+    case Conversion::GArg:
+      return Number(L == Length::None           ? "float"
+                    : L == Length::AsLong       ? "double"
+                    : L == Length::AsLongDouble ? "long double"
+                                                : "",
+                    "__VERIFIER_nondet_double()");
+    case Conversion::cArg:
+    case Conversion::sArg:
+    case Conversion::ScanListArg: {
+      // (Wide characters, and blocks that are allocated, are for the library.)
+      const analyze_format_string::OptionalAmount &Width = FS.getFieldWidth();
+      if (L != Length::None ||
+          Width.getHowSpecified() ==
+              analyze_format_string::OptionalAmount::Invalid)
+        return fail();
+      UsesLetters = true;
+      const bool HasWidth = Width.getHowSpecified() ==
+                            analyze_format_string::OptionalAmount::Constant;
+      Body.push_back(c::statements("  __world_scan_letters($0, $1, $2);\n", To,
+                                   HasWidth ? Width.getConstantAmount() : 0,
+                                   int(Kind != Conversion::cArg)));
+      return true;
+    }
+    default:
+      return fail();
+    }
+  }
+  void HandleNullChar(const char *) override { fail(); }
+  bool
+  HandleInvalidScanfConversionSpecifier(const analyze_scanf::ScanfSpecifier &,
+                                        const char *, unsigned) override {
+    return fail();
+  }
+  void HandleIncompleteSpecifier(const char *, unsigned) override { fail(); }
+  void HandleIncompleteScanList(const char *, const char *) override { fail(); }
+  void HandleInvalidPosition(const char *, unsigned,
+                             analyze_format_string::PositionContext) override {
+    fail();
+  }
+  void HandleZeroPosition(const char *, unsigned) override { fail(); }
+  void HandlePosition(const char *, unsigned) override { fail(); }
+
+  /// The statements; empty if the format has something else.
+  Code body() const {
+    return IsKnown ? c::statements("$0  $1\n", c::paste(Body), leave())
+                   : Code();
+  }
+  bool UsesCount = false, UsesLetters = false; ///< functions of the world
+
+private:
+  /// (What stands before the first value may not be there.)
+  Code leave() const {
+    return c::statements("return $0;",
+                         Done ? Code(Done) : "wanted < 0 ? -1 : 0");
+  }
+  bool fail() { return IsKnown = false; }
+  static bool isLong(Length::Kind L) {
+    return L == Length::AsLong || L == Length::AsLongLong ||
+           L == Length::AsIntMax || L == Length::AsSizeT ||
+           L == Length::AsPtrDiff || L == Length::AsQuad;
+  }
+  static StringRef integer(Length::Kind L) {
+    switch (L) {
+    case Length::None:
+      return "int";
+    case Length::AsChar:
+      return "signed char";
+    case Length::AsShort:
+      return "short";
+    case Length::AsLong:
+    case Length::AsSizeT:
+    case Length::AsPtrDiff:
+      return "long";
+    case Length::AsLongLong:
+    case Length::AsIntMax:
+    case Length::AsQuad:
+      return "long long";
+    default:
+      return "";
+    }
+  }
+
+  const char *Behind; ///< the last conversion
+  const unsigned Given;
+  unsigned Used = 0, Done = 0;
+  bool IsKnown = true;
+  /// Since the last value; the result does not tell.
+  bool MayFail = false;
+  Codes Body;
+};
+
+class ScanFinder : public Visitor {
+public:
+  ScanFinder(ASTContext &Context, std::string &Functions, OtherCallees &Calls)
+      : Context(Context), Functions(Functions), Calls(Calls) {}
+
+  bool VisitCallExpr(CallExpr *Call) override {
+    const auto *Name =
+        dyn_cast<DeclRefExpr>(Call->getCallee()->IgnoreImpCasts());
+    const auto *F = Name ? dyn_cast<FunctionDecl>(Name->getDecl()) : nullptr;
+    if (!F || !F->getIdentifier() || F->hasBody() || !F->isExternallyVisible())
+      return true;
+    StringRef Plain = F->getName();
+    for (StringRef Standard : {"__isoc99_", "__isoc23_"})
+      Plain.consume_front(Standard);
+    const bool IsInput = Plain == "scanf", IsText = Plain == "sscanf";
+    if (!IsInput && !IsText && Plain != "fscanf")
+      return true;
+    const unsigned At = !IsInput;
+    const auto *Format = Call->getNumArgs() > At
+                             ? dyn_cast<clang::StringLiteral>(
+                                   Call->getArg(At)->IgnoreParenImpCasts())
+                             : nullptr;
+    if (!Format || Format->getCharByteWidth() != 1)
+      return true;
+    const unsigned Given = Call->getNumArgs() - At - 1;
+    for (unsigned I = At + 1; I < Call->getNumArgs(); ++I)
+      if (!Call->getArg(I)->getType()->isPointerType())
+        return true;
+    const StringRef Text = Format->getString();
+    Writer Statements(Text, Given);
+    analyze_format_string::ParseScanfString(Statements, Text.begin(),
+                                            Text.end(), Context.getLangOpts(),
+                                            Context.getTargetInfo());
+    if (!Statements.body().empty())
+      write(*Name, Plain, Given, Statements);
+    return true;
+  }
+
+private:
+  void write(const DeclRefExpr &Name, StringRef Plain, unsigned Given,
+             const Writer &Statements) {
+    const bool IsInput = Plain == "scanf", IsText = Plain == "sscanf";
+    Codes Before;
+    if (Count == 0)
+      Before = {worldMarker("stdio.c"), added("scans")};
+    if (IsText)
+      Before.push_back("extern void __world_reads_text(const char *);\n");
+    else if (!std::exchange(ReadsFiles, true))
+      Before.push_back(added("scans_files"));
+    if (Statements.UsesCount)
+      Before.push_back("extern int __world_scan_count(void);\n");
+    if (Statements.UsesLetters)
+      Before.push_back(
+          "extern void __world_scan_letters(void *, long, int);\n");
+    const std::string Function =
+        (ByFormat + Plain + "_" + std::to_string(++Count)).str();
+    Codes Parameters, Arguments;
+    for (unsigned I = 0; I < Given; ++I) {
+      Arguments.push_back(c::quote("a$0", I));
+      Parameters.push_back(c::quote("void *a$0", I));
+    }
+    const Code Read = c::call(Function + "_reads", Arguments);
+    const Code Around =
+        IsText
+            ? c::statements("  (void)*from, __world_reads_text(from);\n"
+                            "  return $0;\n",
+                            Read)
+            : c::statements(
+                  "  $0;\n"
+                  "  const long there = __world_scan_begins(from);\n"
+                  "  return __world_scan_ends(from, there, there ? $1 : 0);\n",
+                  IsInput ? "void *from = __world_input()"
+                          : "(void)*(const char *)from",
+                  Read);
+    Functions +=
+        c::statements("$0static int $1_reads($2) {\n"
+                      "  int wanted = __VERIFIER_nondet_int();\n"
+                      "  (void)wanted;\n"
+                      "$3}\n"
+                      "static int $1($4) {\n"
+                      "$5}\n",
+                      c::paste(Before), Function,
+                      Given ? c::list(Parameters) : "void", Statements.body(),
+                      c::list({IsInput  ? ""
+                               : IsText ? "const char *from"
+                                        : "void *from",
+                               "const char *format", c::list(Parameters)}),
+                      Around)
+            .str();
+    Calls.emplace_back(Name.getLocation(), Function);
+  }
+
+  ASTContext &Context;
+  std::string &Functions;
+  OtherCallees &Calls;
+  unsigned Count = 0;
+  bool ReadsFiles = false;
+};
+
+} // namespace
+
+void findScans(ASTContext &Context, std::string &Functions,
+               OtherCallees &Calls) {
+  ScanFinder(Context, Functions, Calls)
+      .TraverseDecl(Context.getTranslationUnitDecl());
+}
+
+} // namespace transver

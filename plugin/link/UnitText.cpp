@@ -1,0 +1,532 @@
+//===- UnitText.cpp - A unit whose names are open -------------------------===//
+
+#include "link/UnitText.h"
+#include "Compat.h"
+#include "source/Edits.h"
+#include "source/Printer.h"
+#include "source/Prologue.h"
+#include "support/Library.h"
+#include "support/ModelCode.h"
+#include "support/Visitor.h"
+#include "clang/AST/Attr.h"
+#include "clang/AST/RecordLayout.h"
+#include "llvm/ADT/DenseSet.h"
+#include "llvm/Support/FormatVariadic.h"
+#include <cmath>
+#include <map>
+
+using namespace clang;
+
+namespace transver {
+namespace {
+
+/// Whether D has a name at file scope that only this unit knows.
+bool isOwn(const NamedDecl *D) {
+  if (!D->getIdentifier() || D->getLocation().isInvalid())
+    return false;
+  if (isa<VarDecl>(D) || isa<FunctionDecl>(D))
+    return D->hasLinkage() && !D->isExternallyVisible();
+  const DeclContext *Scope = D->getDeclContext();
+  if (isa<EnumConstantDecl>(D))
+    Scope = cast<EnumDecl>(Scope)->getDeclContext();
+  else if (!isa<TypedefNameDecl>(D) && !isa<TagDecl>(D))
+    return false;
+  return Scope->getRedeclContext()->isTranslationUnit();
+}
+
+/// Whether the body of F is only an alternative to the definition, which is in
+/// another unit.
+bool isOnlyAlternative(const FunctionDecl &F) {
+  return F.doesThisDeclarationHaveABody() && F.isExternallyVisible() &&
+         F.isInlined() && !F.isInlineDefinitionExternallyVisible();
+}
+
+/// The mark of a Kind (UnitText.h), with the character that it ends in.
+Code mark(const char *Kind, unsigned Number, const char *End) {
+  return c::paste({StringRef(&Mark, 1), Kind, Number, End});
+}
+
+/// Whether E is a call of `sqrt` whose result is known: no verifier computes a root in time.
+/// (It is the same everywhere: IEEE 754 says how it is rounded.)
+bool isKnownRoot(const CallExpr &E, double &Root) {
+  const FunctionDecl *F = E.getDirectCallee();
+  Expr::EvalResult Argument;
+  if (!F || !F->getIdentifier() || F->getName() != "sqrt" || F->hasBody() ||
+      E.getNumArgs() != 1 ||
+      !E.getArg(0)->getType()->isSpecificBuiltinType(BuiltinType::Double) ||
+      !E.getArg(0)->EvaluateAsRValue(Argument, F->getASTContext()) ||
+      !Argument.Val.isFloat() || Argument.HasSideEffects)
+    return false;
+  Root = std::sqrt(Argument.Val.getFloat().convertToDouble());
+  return Root > 0 && Root < 1e300;
+}
+
+/// The entities of a unit, and the tokens that stand for them.
+class EntityTable {
+public:
+  EntityTable(const TokenBuffer &Tokens, UnitText &Unit)
+      : Tokens(Tokens), Unit(Unit) {}
+
+  /// Whether D gets a name of the world's.
+  bool isWord(const NamedDecl *D) const {
+    const auto *F = dyn_cast<FunctionDecl>(D);
+    return Unit.IsWhole && F &&
+           (isVerifiersWord(*F) || (!Unit.OwnMain.empty() && F->isMain()));
+  }
+
+  unsigned entityOf(const NamedDecl *D) {
+    bool IsTag = isa<TagDecl>(D);
+    auto [At, New] =
+        Index.try_emplace({IsTag, D->getName().str()}, Unit.Entities.size());
+    if (New) {
+      UnitText::Entity &E = Unit.Entities.emplace_back();
+      E.IsTag = IsTag;
+      E.Name = D->getName().str();
+      E.IsStatic = isa<VarDecl>(D) || isa<FunctionDecl>(D);
+      E.IsType = isa<TypedefNameDecl>(D);
+      if (const auto *F = dyn_cast<FunctionDecl>(D); F && isWord(D)) {
+        E.Called = F->isMain() ? Unit.OwnMain : nameInWorld(*F);
+        if (!F->isMain())
+          Unit.Words.push_back(F);
+      }
+    }
+    return At->second;
+  }
+  /// The entity of that name; null if there is none.
+  const unsigned *find(bool IsTag, StringRef Name) const {
+    auto Found = Index.find({IsTag, Name.str()});
+    return Found == Index.end() ? nullptr : &Found->second;
+  }
+
+  void use(unsigned Entity, TokenIndex I, bool IsQuoted) {
+    // A tag without a name has the place of its keyword.
+    if (I >= Tokens.size() ||
+        (!IsQuoted && !(Tokens[I].getIdentifierInfo() &&
+                        Tokens[I].getIdentifierInfo()->getName() ==
+                            Unit.Entities[Entity].Name)))
+      return;
+    if (Uses.try_emplace(I, Unit.Uses.size()).second)
+      Unit.Uses.push_back({Entity, Tokens.spelling(I), IsQuoted});
+  }
+
+  std::map<TokenIndex, unsigned> Uses; ///< by token, into Unit.Uses
+
+private:
+  const TokenBuffer &Tokens;
+  UnitText &Unit;
+  std::map<std::pair<bool, std::string>, unsigned> Index;
+};
+
+/// Finds what each identifier of the unit means.
+class NameFinder : public Visitor {
+public:
+  NameFinder(const TokenBuffer &Tokens, UnitText &Unit)
+      : Table(Tokens, Unit), Tokens(Tokens), Unit(Unit) {}
+
+  bool VisitNamedDecl(NamedDecl *D) override {
+    if (TokenIndex I = Tokens.indexOf(D->getLocation());
+        isOwn(D) && I < Tokens.size())
+      Introduced.emplace_back(I, Table.entityOf(D));
+    return meet(D, D->getLocation());
+  }
+  bool VisitDeclRefExpr(DeclRefExpr *E) override {
+    return meet(E->getDecl(), E->getLocation());
+  }
+  bool VisitVarDecl(VarDecl *V) override {
+    // Attributes are no expressions.
+    const auto *Cleanup = V->getAttr<CleanupAttr>();
+    if (TokenIndex I = Tokens.indexOf(V->getLocation());
+        Cleanup && I < Tokens.size() &&
+        Cleanup->getFunctionDecl()->isExternallyVisible())
+      Externals.emplace_back(I, Cleanup->getFunctionDecl()->getName());
+    return true;
+  }
+  bool VisitCallExpr(CallExpr *E) override {
+    if (double Root;
+        Unit.IsWhole && !Unit.RoundsOtherwise && isKnownRoot(*E, Root))
+      Constants.emplace_back(Tokens.rangeOf(E->getSourceRange()),
+                             llvm::formatv("{0:E17}", Root).str());
+    return true;
+  }
+  bool VisitTypedefTypeLoc(TypedefTypeLoc T) override {
+    return meet(T.getTypePtr()->getDecl(), T.getNameLoc());
+  }
+  bool VisitTagTypeLoc(TagTypeLoc T) override {
+    return meet(T.getType()->getAsTagDecl(), T.getNameLoc());
+  }
+  bool VisitMemberExpr(MemberExpr *E) override {
+    return known(E->getMemberLoc());
+  }
+  bool VisitGotoStmt(GotoStmt *S) override { return known(S->getLabelLoc()); }
+  bool VisitLabelStmt(LabelStmt *S) override { return known(S->getIdentLoc()); }
+  bool VisitAddrLabelExpr(AddrLabelExpr *E) override {
+    return known(E->getLabelLoc());
+  }
+  bool VisitDesignatedInitExpr(DesignatedInitExpr *E) override {
+    for (const DesignatedInitExpr::Designator &D : E->designators())
+      if (D.isFieldDesignator())
+        known(D.getFieldLoc());
+    return true;
+  }
+  bool VisitOffsetOfExpr(OffsetOfExpr *E) override {
+    for (unsigned I = 0; I < E->getNumComponents(); ++I)
+      known(E->getComponent(I).getSourceRange().getEnd());
+    return true;
+  }
+  bool VisitAttr(Attr *A) override {
+    Attributes.push_back(Tokens.rangeOf(A->getRange()));
+    return true;
+  }
+  bool VisitPredefinedExpr(PredefinedExpr *E) override {
+    if (Function && isOwn(Function))
+      Table.use(Table.entityOf(Function), Tokens.indexOf(E->getLocation()),
+                true);
+    return true;
+  }
+  bool TraverseFunctionDecl(FunctionDecl *F) override {
+    const FunctionDecl *Outer = Function;
+    Function = F;
+    bool Result = Visitor::TraverseFunctionDecl(F);
+    Function = Outer;
+    return Result;
+  }
+
+  /// The functions that attributes name have no place in the AST; an identifier
+  /// that nothing explains may be anything.
+  void finish() {
+    for (TokenRange Range : Attributes)
+      for (TokenIndex I = Range.Begin; I < Range.End; ++I)
+        if (const IdentifierInfo *II = Tokens[I].getIdentifierInfo()) {
+          if (const unsigned *Entity = Table.find(false, II->getName());
+              Entity && !Known.count(I))
+            Table.use(*Entity, I, false);
+          Known.insert(I);
+        }
+    for (TokenIndex I = 0; I < Tokens.size(); ++I) {
+      const IdentifierInfo *II = Tokens[I].getIdentifierInfo();
+      if (!II)
+        continue;
+      Unit.Identifiers.insert(II->getName());
+      if (Known.count(I) || Tokens[I].isNot(tok::identifier))
+        continue;
+      for (bool IsTag : {false, true})
+        if (const unsigned *Entity = Table.find(IsTag, II->getName()))
+          Unit.Entities[*Entity].IsFixed = true;
+    }
+  }
+
+  EntityTable Table;
+  /// Names with external linkage, by token.
+  std::vector<std::pair<TokenIndex, StringRef>> Externals;
+  /// Calls whose result is known.
+  std::vector<std::pair<TokenRange, std::string>> Constants;
+  /// Entities, where they are declared.
+  std::vector<std::pair<TokenIndex, unsigned>> Introduced;
+
+private:
+  bool known(SourceLocation Loc) {
+    Known.insert(Tokens.indexOf(Loc));
+    return true;
+  }
+  bool meet(const NamedDecl *D, SourceLocation Loc) {
+    TokenIndex I = Tokens.indexOf(Loc);
+    Known.insert(I);
+    if (isa<ParmVarDecl>(D) && D->getIdentifier())
+      Unit.Parameters.insert(D->getName());
+    if (isOwn(D) || Table.isWord(D)) {
+      if (I < Tokens.size())
+        Table.use(Table.entityOf(D), I, false);
+    } else if (D->getIdentifier() &&
+               (isa<VarDecl>(D) || isa<FunctionDecl>(D)) && D->hasLinkage()) {
+      Unit.External.insert(D->getName());
+      if (I < Tokens.size())
+        Externals.emplace_back(I, D->getName());
+    }
+    return true;
+  }
+
+  const TokenBuffer &Tokens;
+  UnitText &Unit;
+  const FunctionDecl *Function = nullptr;
+  llvm::DenseSet<TokenIndex> Known;
+  std::vector<TokenRange> Attributes;
+};
+
+/// Whether another unit may have the same declaration, and one is enough.
+bool mayBeLeftOut(const Decl *D) {
+  if (isa<TypedefNameDecl>(D) || isa<TagDecl>(D))
+    return true;
+  if (const auto *V = dyn_cast<VarDecl>(D))
+    return V->isExternallyVisible() &&
+           V->isThisDeclarationADefinition() == VarDecl::DeclarationOnly;
+  if (const auto *F = dyn_cast<FunctionDecl>(D))
+    return F->isExternallyVisible() &&
+           (!F->doesThisDeclarationHaveABody() || F->isInlined());
+  return false;
+}
+
+/// The external declarations of the unit, as ranges of its tokens.
+std::vector<TokenRange> externalDeclarations(const ASTContext &Context,
+                                             const TokenBuffer &Tokens) {
+  // From a function's name to the end of its body: the parameters of K&R have
+  // semicolons before it.
+  llvm::DenseMap<TokenIndex, TokenIndex> BodyEnds;
+  for (const Decl *D : Context.getTranslationUnitDecl()->decls())
+    if (const auto *F = dyn_cast<FunctionDecl>(D))
+      if (F->doesThisDeclarationHaveABody())
+        BodyEnds[Tokens.indexOf(F->getLocation())] =
+            Tokens.indexOf(F->getBody()->getEndLoc());
+  std::vector<TokenRange> Ranges;
+  TokenIndex BodyEnd = 0;
+  TokenIndex Begin = 0;
+  int Depth = 0;
+  for (TokenIndex I = 0; I < Tokens.size(); ++I) {
+    if (auto Found = BodyEnds.find(I); Found != BodyEnds.end())
+      BodyEnd = Found->second;
+    if (Tokens[I].isOneOf(tok::l_brace, tok::l_paren, tok::l_square))
+      ++Depth;
+    else if (Tokens[I].isOneOf(tok::r_brace, tok::r_paren, tok::r_square))
+      --Depth;
+    if (Depth == 0 && (BodyEnd ? I == BodyEnd : Tokens[I].is(tok::semi))) {
+      BodyEnd = 0;
+      Ranges.push_back({Begin, I + 1});
+      Begin = I + 1;
+    }
+  }
+  return Ranges;
+}
+
+/// Whether D is there though nothing may name it.
+bool isRoot(const Decl *D, const FunctionDecl *Alone) {
+  if (Alone)
+    return D == Alone || isa<FileScopeAsmDecl>(D) ||
+           D->hasAttr<ConstructorAttr>() || D->hasAttr<DestructorAttr>();
+  if (const auto *V = dyn_cast<VarDecl>(D))
+    return V->isThisDeclarationADefinition() != VarDecl::DeclarationOnly;
+  const auto *F = dyn_cast<FunctionDecl>(D);
+  return F && F->doesThisDeclarationHaveABody() && !F->isInlined();
+}
+
+/// Whether D gives a name that all units know a body or a value.
+bool isDefinition(const Decl *D) {
+  const auto *F = dyn_cast<FunctionDecl>(D);
+  return F ? F->doesThisDeclarationHaveABody() && !isOnlyAlternative(*F)
+           : isRoot(D, nullptr);
+}
+
+std::string layoutOf(const Decl *D, const ASTContext &Context) {
+  const auto *R = dyn_cast<RecordDecl>(D);
+  if (!R || !R->isThisDeclarationADefinition() || R->isInvalidDecl())
+    return "";
+  const ASTRecordLayout &Layout = Context.getASTRecordLayout(R);
+  return std::to_string(Layout.getSize().getQuantity()) + "/" +
+         std::to_string(Layout.getAlignment().getQuantity()) + " ";
+}
+
+} // namespace
+
+/// The asm label of a declaration: from its keyword to its parenthesis.
+static TokenRange labelIn(TokenRange Declaration, const TokenBuffer &Tokens) {
+  int Depth = 0;
+  for (TokenIndex I = Declaration.Begin; I < Declaration.End; ++I) {
+    if (Tokens[I].is(tok::l_brace))
+      break; // its body
+    if (Tokens[I].is(tok::kw_asm) && Depth == 0) {
+      TokenIndex End = I + 1;
+      do {
+        Depth += Tokens[End].is(tok::l_paren) - Tokens[End].is(tok::r_paren);
+        ++End;
+      } while (Depth && End < Declaration.End);
+      return {I, End};
+    }
+    Depth += Tokens[I].is(tok::l_paren) - Tokens[I].is(tok::r_paren);
+  }
+  return {};
+}
+
+/// The last token of V's declarator, with its attributes.
+static TokenIndex declaratorEnd(const VarDecl &V, const TokenBuffer &Tokens) {
+  int Depth = 0;
+  TokenIndex I = Tokens.indexOf(V.getEndLoc());
+  for (; I + 1 < Tokens.size(); ++I) {
+    const Token &Next = Tokens[I + 1];
+    if (Depth == 0 && Next.isOneOf(tok::comma, tok::semi, tok::r_paren))
+      break;
+    Depth += Next.isOneOf(tok::l_paren, tok::l_square);
+    Depth -= Next.isOneOf(tok::r_paren, tok::r_square);
+  }
+  return I;
+}
+
+void scanMarks(StringRef Text, llvm::function_ref<void(StringRef)> OnText,
+               llvm::function_ref<void(char, unsigned)> OnMark) {
+  while (!Text.empty()) {
+    auto [Before, Rest] = Text.split(Mark);
+    OnText(Before);
+    if (Rest.empty())
+      return;
+    char Kind = Rest.front();
+    unsigned Number = 0;
+    Rest = Rest.drop_front();
+    Rest.consumeInteger(10, Number);
+    OnMark(Kind, Number);
+    Text = Rest.drop_front();
+  }
+}
+
+bool openNames(ASTContext &Context, const TokenBuffer &Tokens, UnitText &Unit) {
+  DiagnosticsEngine &Diags = Context.getDiagnostics();
+  if (!Tokens.Unsupported.empty()) {
+    Diags.Report(
+        Tokens.UnsupportedAt,
+        Diags.getCustomDiagID(DiagnosticsEngine::Error,
+                              "transver: %0 cannot be written as text"))
+        << Tokens.Unsupported;
+    return false;
+  }
+  for (TokenIndex I = 0; I < Tokens.size(); ++I)
+    if (Tokens[I].isLiteral() &&
+        Tokens.spelling(I).find(Mark) != std::string::npos) {
+      Diags.Report(Tokens[I].getLocation(),
+                   Diags.getCustomDiagID(
+                       DiagnosticsEngine::Error,
+                       "transver: a literal with the character 1 in a program "
+                       "of several units; write it as '\\1'"));
+      return false;
+    }
+
+  NameFinder F(Tokens, Unit);
+  F.TraverseDecl(Context.getTranslationUnitDecl());
+  F.finish();
+
+  std::vector<TokenRange> Ranges = externalDeclarations(Context, Tokens);
+  Unit.Declarations.resize(Ranges.size());
+  std::vector<bool> Seen(Ranges.size(), false);
+  auto Declare = [&](const NamedDecl *D, unsigned At, bool Defines) {
+    if (!isOwn(D) || Tokens.indexOf(D->getLocation()) >= Tokens.size())
+      return;
+    unsigned E = F.Table.entityOf(D);
+    UnitText::Entity &Entity = Unit.Entities[E];
+    Unit.Declarations[At].Entities.push_back(E);
+    if (Defines && !Entity.IsStatic && !Entity.IsDefined) {
+      Entity.IsDefined = true;
+      Entity.Declaration = At;
+    }
+  };
+  EditSet Edits;
+  auto AddPart = [&](const FunctionDecl &Of, const char *Otherwise,
+                     TokenRange Range) {
+    if (Range.empty())
+      return;
+    const unsigned Number = Unit.Parts.size();
+    Unit.Parts.push_back({Of.getName().str(), Otherwise});
+    Edits.replace(Range, c::paste({mark("p", Number, "("), c::tokens(Range),
+                                   mark("q", Number, ")")}));
+  };
+  auto DeclarationAt = [&](TokenIndex I) -> unsigned {
+    return llvm::partition_point(Ranges,
+                                 [&](TokenRange R) { return R.End <= I; }) -
+           Ranges.begin();
+  };
+  for (const Decl *D : Context.getTranslationUnitDecl()->decls()) {
+    TokenIndex Begin = Tokens.indexOf(D->getLocation());
+    unsigned At = Begin < Tokens.size() ? DeclarationAt(Begin) : Ranges.size();
+    if (At == Ranges.size())
+      continue;
+    UnitText::Declaration &Own = Unit.Declarations[At];
+    Own.IsRoot |= isRoot(D, Unit.Alone);
+    if (const auto *Alias = D->getAttr<AliasAttr>())
+      Own.Named.push_back(Alias->getAliasee().str());
+    if (const auto *Function = dyn_cast<FunctionDecl>(D);
+        Function && Function->getIdentifier()) {
+      if (isOnlyAlternative(*Function))
+        AddPart(*Function, ";",
+                Tokens.rangeOf(Function->getBody()->getSourceRange()));
+      if (Function->hasAttr<AsmLabelAttr>())
+        AddPart(*Function, "", labelIn(Ranges[At], Tokens));
+    }
+    if (const auto *Named = dyn_cast<NamedDecl>(D);
+        Named && Named->getIdentifier() && Named->isExternallyVisible() &&
+        (isa<VarDecl>(D) || isa<FunctionDecl>(D)))
+      (isDefinition(D) ? Own.Defined : Own.Declared)
+          .push_back(Named->getName().str());
+    TokenIndex End = Tokens.indexOf(D->getEndLoc());
+    bool Fits = Ranges[At].Begin <= Tokens.indexOf(D->getBeginLoc()) &&
+                End < Ranges[At].End;
+    Own.MayBeLeftOut =
+        (!Seen[At] || Own.MayBeLeftOut) && Fits && mayBeLeftOut(D);
+    Seen[At] = true;
+    Own.Layout += layoutOf(D, Context);
+    if (const auto *Tag = dyn_cast<TagDecl>(D)) {
+      Declare(Tag, At, Tag->isThisDeclarationADefinition());
+      if (const auto *Enum = dyn_cast<EnumDecl>(D))
+        for (const EnumConstantDecl *Constant : Enum->enumerators())
+          Declare(Constant, At, true);
+    } else if (const auto *Typedef = dyn_cast<TypedefNameDecl>(D)) {
+      Declare(Typedef, At, true);
+    }
+  }
+
+  llvm::DenseSet<TokenIndex> Replaced;
+  for (const auto &[Callee, Name] : Unit.Recalled) {
+    const TokenIndex I = Tokens.indexOf(Callee);
+    Replaced.insert(I);
+    if (unsigned At = DeclarationAt(I); At < Ranges.size() && isKnown(Name))
+      Unit.Declarations[At].Named.push_back(Name);
+  }
+  for (const auto &[I, Name] : F.Externals)
+    if (unsigned At = DeclarationAt(I);
+        At < Ranges.size() && !Replaced.count(I))
+      Unit.Declarations[At].Named.push_back(Name.str());
+  for (const auto &[I, Use] : F.Table.Uses)
+    if (unsigned At = DeclarationAt(I); At < Ranges.size())
+      Unit.Declarations[At].Used.push_back(Unit.Uses[Use].Entity);
+  for (const auto &[I, Entity] : F.Introduced)
+    if (unsigned At = DeclarationAt(I); At < Ranges.size())
+      Unit.Declarations[At].Introduced.push_back(Entity);
+  const SourceManager &SM = Context.getSourceManager();
+  for (unsigned I = 0; I < Ranges.size(); ++I) {
+    PresumedLoc Begin =
+                    SM.getPresumedLoc(Tokens[Ranges[I].Begin].getLocation()),
+                End =
+                    SM.getPresumedLoc(Tokens[Ranges[I].End - 1].getLocation());
+    if (Begin.isInvalid() || End.isInvalid())
+      continue;
+    Unit.Declarations[I].File = Begin.getFilename();
+    Unit.Declarations[I].FirstLine = Begin.getLine();
+    Unit.Declarations[I].LastLine = End.getLine();
+  }
+
+  for (const auto &[V, Value] : Unit.Initialised)
+    if (TokenIndex I = declaratorEnd(*V, Tokens); I + 1 < Tokens.size())
+      Edits.insertAfter(I, c::quote(" = $0", Value));
+  for (const auto &[Callee, Name] : Unit.Recalled)
+    if (TokenIndex I = Tokens.indexOf(Callee); I < Tokens.size())
+      Edits.replace({I, I + 1}, Name);
+  for (const auto &[Range, Value] : F.Constants)
+    if (!Range.empty())
+      Edits.replace(Range, Value);
+  for (const auto &[I, Use] : F.Table.Uses)
+    Edits.replace({I, I + 1},
+                  c::paste({Unit.Uses[Use].Spelling, mark("n", Use, "_")}));
+  for (const auto &[E, Through] : Unit.Passed)
+    if (const TokenRange Range = Tokens.rangeOf(E->getSourceRange());
+        !Range.empty())
+      Edits.replace(Range, c::call(Through, c::tokens(Range)));
+  for (const auto &[Range, New] : Unit.Rewritten)
+    Edits.replace(Range, New);
+  for (unsigned I = 0; I < Ranges.size(); ++I)
+    if (Seen[I])
+      Edits.replace(Ranges[I],
+                    c::paste({mark("b", I, "("), c::tokens(Ranges[I]),
+                              mark("e", I, ";")}));
+  printUnit(Unit.Text, Tokens, Edits, PrintOptions());
+  // The main file is not entered from the one of the unit before.
+  StringRef First = StringRef(Unit.Text).split('\n').first;
+  if (compat::startsWith(First, "# ") && compat::endsWith(First, " 1"))
+    Unit.Text.erase(First.size() - 2, 2);
+  Unit.Undefinitions = undefinitions(Tokens);
+  return true;
+}
+
+} // namespace transver

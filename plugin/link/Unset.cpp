@@ -1,0 +1,90 @@
+//===- Unset.cpp - Variables that are read without a value ----------------===//
+
+#include "link/Unset.h"
+#include "link/Added.h"
+#include "support/Inputs.h"
+#include "clang/AST/Attr.h"
+#include "clang/Analysis/Analyses/UninitializedValues.h"
+#include "clang/Analysis/AnalysisDeclContext.h"
+#include "clang/Analysis/CFG.h"
+#include "llvm/ADT/SetVector.h"
+
+using namespace clang;
+
+namespace transver {
+namespace {
+
+class Collector : public UninitVariablesHandler {
+public:
+  void handleUseOfUninitVariable(const VarDecl *V, const UninitUse &) override {
+    Found.insert(V);
+  }
+  llvm::SetVector<const VarDecl *> Found;
+};
+
+void collect(const FunctionDecl &F, Collector &Into) {
+  AnalysisDeclContext AC(nullptr, &F);
+  // What the analysis looks at has to be there by itself.
+  CFG::BuildOptions &Options = AC.getCFGBuildOptions();
+  Options.PruneTriviallyFalseEdges = true;
+  for (Stmt::StmtClass Class :
+       {Stmt::BinaryOperatorClass, Stmt::CompoundAssignOperatorClass,
+        Stmt::BlockExprClass, Stmt::CStyleCastExprClass, Stmt::DeclRefExprClass,
+        Stmt::ImplicitCastExprClass, Stmt::UnaryOperatorClass})
+    Options.setAlwaysAdd(Class);
+  UninitVariablesAnalysisStats Stats = {};
+  if (CFG *Graph = AC.getCFG())
+    runUninitializedVariablesAnalysis(F, *Graph, AC, Into, Stats);
+}
+
+/// Whether the unit has a function Name that gives something else than a T.
+bool isOtherwise(StringRef Name, QualType T, const ASTContext &Context) {
+  return llvm::any_of(
+      Context.getTranslationUnitDecl()->lookup(
+          DeclarationName(&Context.Idents.get(Name))),
+      [&](const NamedDecl *D) {
+        const auto *F = dyn_cast<FunctionDecl>(D);
+        return !F || !Context.hasSameUnqualifiedType(F->getReturnType(), T) ||
+               F->getNumParams();
+      });
+}
+
+/// The type of the number that V is to hold; null if it is not to.
+QualType numberIn(const VarDecl &V) {
+  if (V.getType().isConstQualified() || V.hasAttr<AsmLabelAttr>())
+    return {};
+  QualType T = V.getType().getCanonicalType().getAtomicUnqualifiedType();
+  if (const auto *Enum = dyn_cast_or_null<EnumDecl>(
+          T->getAsTagDecl())) // it may be of the function
+    T = Enum->getIntegerType();
+  return T;
+}
+
+} // namespace
+
+Initialisers readUnset(ASTContext &Context, std::string &Functions) {
+  Collector Unset;
+  for (const Decl *D : Context.getTranslationUnitDecl()->decls())
+    if (const auto *F = dyn_cast<FunctionDecl>(D);
+        F && F->doesThisDeclarationHaveABody())
+      collect(*F, Unset);
+  Initialisers All;
+  for (const VarDecl *V : Unset.Found) {
+    const QualType T = numberIn(*V);
+    const StringRef Input = T.isNull() ? StringRef() : inputName(T);
+    const std::string Ask = ("__VERIFIER_nondet_" + Input).str();
+    if (Input.empty() || isOtherwise(Ask, T, Context))
+      continue;
+    const std::string Name = "__world_" + V->getNameAsString() + "_" +
+                             std::to_string(All.size() + 1);
+    Functions += c::paste({worldMarker("=" + V->getName()),
+                           added("unset", {{"TYPE", typeName(T, Context)},
+                                           {"INPUT", Ask},
+                                           {"UNSET", Name}})})
+                     .str();
+    All.emplace_back(V, c::call(Name));
+  }
+  return All;
+}
+
+} // namespace transver

@@ -1,0 +1,384 @@
+//===- CBMCWorkarounds.cpp - What CBMC reads otherwise, without a word ----===//
+//
+// Where a front end takes C for something else and does not say so, a proof is
+// wrong. Of CBMC 6.6 these are known, found by programs that test compilers:
+//
+//     int t[9] = {[0 ... 8] = 1};       t[0] alone is 1: each element is named
+//     *p = (struct s){p->b, p->a};      p->a is read when p->a has been written:
+//                                       the structure is kept in a variable first
+//     log("%d", c); f(a == b);          of a char, a truth value, a member of few bits
+//                                       for which there is no parameter: the type that
+//                                       C gives it is written as a cast
+//     "\0002", "\e[1m", L"é"            escapes of three digits end there; others are
+//                                       not known: the text is spelled by its values
+//     enum { A, B } e; e >= 0           always holds in C, where no enumerator is
+//                                       negative: a cast says that it has no sign
+//     extern int a[]; … int a[3];       has no size between them: it gets it
+//     __c11_atomic_load(p, order)       is no function to it: GCC's word stands there
+//     (long long)v                      of a vector: its elements are converted
+//     z == 0                            of a complex number: 0 and -0 differ
+//     pthread_cancel(t)                 t goes on; and a thread that takes a lock twice
+//                                       waits for ever, of whatever kind that is
+//
+// An assertion at the end of the text makes it refuse a program with one of the last
+// three, and what cannot be written otherwise: effects in the size of a parameter, in the
+// value of a range or in what __builtin_expect() expects, and ranges that are too long.
+//
+//===----------------------------------------------------------------------===//
+
+#include "lower/Pass.h"
+#include "support/Library.h"
+#include "support/Types.h"
+#include "support/Visitor.h"
+#include "clang/Basic/Builtins.h"
+#include "clang/Basic/CharInfo.h"
+#include "llvm/ADT/StringExtras.h"
+
+using namespace clang;
+
+namespace transver {
+namespace {
+
+/// How many elements are named, in all.
+constexpr uint64_t MostElements = 1 << 17;
+
+class Speller : public Visitor {
+public:
+  Speller(ASTContext &Context, const TokenBuffer &Tokens, EditSet &Edits)
+      : Context(Context), Tokens(Tokens), Edits(Edits) {}
+
+  bool VisitDesignatedInitExpr(DesignatedInitExpr *E) override {
+    // (A list has two forms in the tree, which share what it says.)
+    if (llvm::any_of(E->designators(), isRange) &&
+        Seen.insert(E->getBeginLoc()).second && !nameElements(*E))
+      Refused = "a range in an initialiser";
+    return true;
+  }
+
+  bool VisitBinaryOperator(BinaryOperator *B) override {
+    if (B->isEqualityOp() && B->getLHS()->getType()->isAnyComplexType())
+      Refused = "a comparison of complex numbers";
+    if (B->isRelationalOp() || B->isMultiplicativeOp() || B->isShiftOp())
+      for (const Expr *Operand : {B->getLHS(), B->getRHS()})
+        takeSign(*Operand);
+    if (B->getOpcode() != BO_Assign || !B->getType()->isRecordType())
+      return true;
+    const Expr *E = B->getRHS()->IgnoreParenImpCasts();
+    while (const auto *Comma = dyn_cast<BinaryOperator>(E)) {
+      if (Comma->getOpcode() != BO_Comma)
+        break;
+      E = Comma->getRHS()->IgnoreParenImpCasts();
+    }
+    if (const auto *Literal = dyn_cast<CompoundLiteralExpr>(E);
+        Literal && readsObjects(Literal) && !keepFirst(*Literal))
+      Refused = "a structure that is written out";
+    return true;
+  }
+
+  bool VisitCallExpr(CallExpr *Call) override {
+    const FunctionDecl *F = Call->getDirectCallee(), *Body = nullptr;
+    if (F && F->getBuiltinID() == Builtin::BI__builtin_expect &&
+        Call->getArg(1)->HasSideEffects(Context))
+      Refused = "an expectation that does something";
+    if (F && has(*F, Trait::Cancels))
+      Refused = "the end of a thread that is cancelled";
+    // (Of a function without a body nobody reads them.)
+    if (F && !F->hasBody(Body))
+      return true;
+    const QualType Callee = Call->getCallee()->getType()->getPointeeType();
+    const auto *Typed =
+        Callee.isNull() ? nullptr : Callee->getAs<FunctionProtoType>();
+    if (Callee.isNull() || (Typed && !Typed->isVariadic()))
+      return true;
+    for (const Expr *Argument : llvm::drop_begin(
+             Call->arguments(),
+             std::min(Typed ? Typed->getNumParams() : 0, Call->getNumArgs()))) {
+      const TokenRange Range = Tokens.rangeOf(Argument->getSourceRange());
+      if (!Argument->getType()->isArithmeticType() || Range.empty() ||
+          (Argument->IgnoreParenImpCasts()->getType() == Argument->getType() &&
+           !Argument->IgnoreParenImpCasts()->refersToBitField() &&
+           !isTruth(Argument)))
+        continue;
+      Edits.replace(Range,
+                    c::quote("($0)($1)", typeName(Argument->getType(), Context),
+                             c::tokens(Range)));
+    }
+    return true;
+  }
+
+  bool VisitVarDecl(VarDecl *V) override {
+    const auto *Whole =
+        Context.getAsConstantArrayType(V->getMostRecentDecl()->getType());
+    if (const TokenIndex Name = Tokens.indexOf(V->getLocation());
+        Whole && V->getType()->isIncompleteArrayType() &&
+        Name + 2 < Tokens.size() && Tokens[Name + 2].is(tok::r_square))
+      Edits.insertAfter(Name + 1, llvm::toString(Whole->getSize(), 10, false));
+    return true;
+  }
+
+  bool VisitStmt(Stmt *S) override {
+    if (const auto *Atomic = dyn_cast<AtomicExpr>(S))
+      spellAsGCC(*Atomic);
+    if (const auto *List = dyn_cast<InitListExpr>(S)) {
+      listCharacters(*List);
+      if (isKindOfLock(*List))
+        Refused = "a lock of a kind of its own";
+    }
+    if (!isa<StringLiteral, CharacterLiteral>(S))
+      return true;
+    const TokenRange Range = Tokens.rangeOf(S->getSourceRange());
+    if (Range.empty() || !isMisspelled(Tokens.text(Range)))
+      return true;
+    if (const auto *Text = dyn_cast<StringLiteral>(S))
+      Edits.replace(Range, spelled(*Text));
+    else if (const auto *C = dyn_cast<CharacterLiteral>(S))
+      Edits.replace(Range, c::quote("(($0)$1)", typeName(C->getType(), Context),
+                                    int(C->getValue())));
+    return true;
+  }
+
+  bool VisitCastExpr(CastExpr *E) override {
+    const QualType From = E->getSubExpr()->getType(), To = E->getType();
+    if (E->getCastKind() == CK_BitCast &&
+        (From->isVectorType() || To->isVectorType()))
+      Refused = "a cast of a vector";
+    if (To->isRealFloatingType() ||
+        (To->isIntegerType() &&
+         Context.getTypeSize(To) > Context.getTypeSize(Context.IntTy)))
+      takeSign(*E->getSubExpr());
+    return true;
+  }
+
+  bool VisitFunctionDecl(FunctionDecl *F) override {
+    for (const ParmVarDecl *P : F->parameters())
+      if (const auto *Array =
+              Context.getAsVariableArrayType(P->getOriginalType());
+          F->doesThisDeclarationHaveABody() && Array && Array->getSizeExpr() &&
+          Array->getSizeExpr()->HasSideEffects(Context))
+        Refused = "a parameter whose size does something";
+    return true;
+  }
+
+  const char *Refused = nullptr; ///< what had to stay
+
+private:
+  static bool isRange(const DesignatedInitExpr::Designator &D) {
+    return D.isArrayRangeDesignator();
+  }
+  uint64_t numberOf(const Expr &E) const {
+    return E.EvaluateKnownConstInt(Context).getZExtValue();
+  }
+
+  void spellAsGCC(const AtomicExpr &E) {
+    const TokenIndex At = Tokens.indexOf(E.getBuiltinLoc());
+    const std::string Name = At < Tokens.size() ? Tokens.spelling(At) : "";
+    StringRef What = Name;
+    // (GCC's words add bytes to a pointer.)
+    if (!What.consume_front("__c11_atomic_") ||
+        !E.getValueType()->isIntegerType() ||
+        !Seen.insert(E.getBuiltinLoc()).second)
+      return;
+    const bool IsWeak = What.consume_back("_weak"), IsFirst = What == "init";
+    if (IsWeak || What.consume_back("_strong"))
+      Edits.insertAfter(Tokens.indexOf(E.getOrder()->getBeginLoc()) - 1,
+                        IsWeak ? "1," : "0,");
+    if (const TokenIndex End = Tokens.indexOf(E.getRParenLoc()); IsFirst)
+      Edits.replace({End, End + 1}, ", 5)");
+    Edits.replace(
+        {At, At + 1},
+        c::quote(What.contains("fetch") ? "__atomic_$0" : "__atomic_$0_n",
+                 IsFirst ? "store" : What));
+  }
+
+  /// Has E, if it is of an enumeration without a sign, converted to a number.
+  void takeSign(const Expr &E) {
+    const Expr *Value = E.IgnoreParenImpCasts();
+    const auto *Type =
+        dyn_cast_or_null<EnumDecl>(Value->getType()->getAsTagDecl());
+    const QualType Number = Type ? Type->getIntegerType() : QualType();
+    const TokenRange Range = Tokens.rangeOf(Value->getSourceRange());
+    if (Number.isNull() || !Number->isUnsignedIntegerType() || Range.empty() ||
+        !Signed.insert(Value).second)
+      return;
+    Edits.replace(Range, c::quote("(($0)($1))", typeName(Number, Context),
+                                  c::tokens(Range)));
+  }
+
+  /// `{'c', "ab"}` for a structure that ends in `char text[]` has each character of
+  /// the text.
+  void listCharacters(const InitListExpr &E) {
+    const auto *Record =
+        dyn_cast_or_null<RecordDecl>(E.getType()->getAsTagDecl());
+    const auto *Text =
+        Record && Record->hasFlexibleArrayMember() && E.getNumInits()
+            ? dyn_cast_or_null<StringLiteral>(E.getInit(E.getNumInits() - 1))
+            : nullptr;
+    const TokenRange Range =
+        Text ? Tokens.rangeOf(Text->getSourceRange()) : TokenRange();
+    if (Range.empty() || !Seen.insert(Text->getBeginLoc()).second)
+      return;
+    Codes Each;
+    for (unsigned I = 0; I < Text->getLength(); ++I)
+      Each.push_back(Text->getCodeUnit(I));
+    Each.push_back(0);
+    Edits.replace(Range, c::quote("{$0}", c::list(Each)));
+  }
+
+  /// A text by its values.
+  static Code spelled(const StringLiteral &E) {
+    const char *Form = E.isWide()    ? "L\"$0\""
+                       : E.isUTF16() ? "u\"$0\""
+                       : E.isUTF32() ? "U\"$0\""
+                                     : "\"$0\"";
+    Codes Literals;
+    std::string Text;    // the characters of the next
+    bool IsOpen = false; // what follows could belong to the last escape
+    for (unsigned I = 0; I < E.getLength(); ++I) {
+      const uint32_t C = E.getCodeUnit(I);
+      const bool IsPlain = C >= ' ' && C < 127 && !strchr("\"\\?", int(C));
+      if (IsOpen && (!IsPlain || isHexDigit(char(C))))
+        Literals.push_back(c::quote(Form, std::exchange(Text, {})));
+      if (IsPlain)
+        Text += char(C);
+      else if (E.getCharByteWidth() == 1)
+        Text += {'\\', char('0' + C / 64), char('0' + C / 8 % 8),
+                 char('0' + C % 8)};
+      else
+        Text += "\\x" + llvm::utohexstr(C);
+      IsOpen = !IsPlain;
+    }
+    Literals.push_back(c::quote(Form, Text));
+    return c::list(Literals, " ");
+  }
+
+  /// Whether Text, literals as they are written, has an escape that is read otherwise,
+  /// or a character that is none of ASCII where each has more than a byte.
+  static bool isMisspelled(StringRef Text) {
+    const bool IsWide = Text.front() != '"' && Text.front() != '\'';
+    for (size_t I = 0; I < Text.size(); ++I) {
+      if (IsWide && !isASCII(Text[I]))
+        return true;
+      if (Text[I] != '\\' || ++I == Text.size())
+        continue;
+      if (Text[I] == 'e' || Text[I] == 'E')
+        return true;
+      size_t End = I;
+      while (End < Text.size() && End < I + 3 && Text[End] >= '0' &&
+             Text[End] <= '7')
+        ++End;
+      if (End > I && End < Text.size() && isDigit(Text[End]))
+        return true;
+    }
+    return false;
+  }
+
+  /// Whether E is a lock that is not all zeros: one that a thread may take again.
+  bool isKindOfLock(const InitListExpr &E) const {
+    const auto *Record =
+        dyn_cast_or_null<RecordDecl>(E.getType()->getAsTagDecl());
+    const TypedefNameDecl *Name =
+        Record ? Record->getTypedefNameForAnonDecl() : nullptr;
+    // (Where threads take turns, the program has its own functions for them.)
+    return Name && Name->getName() == "pthread_mutex_t" && !isZero(E) &&
+           !functionNamed("__transver_pthread_mutex_lock", Context);
+  }
+  bool isZero(const Expr &E) const {
+    if (const auto *List = dyn_cast<InitListExpr>(&E))
+      return llvm::all_of(List->inits(), [this](const Expr *Part) {
+        return !Part || isZero(*Part);
+      });
+    Expr::EvalResult Value;
+    return isa<ImplicitValueInitExpr>(E) ||
+           (E.IgnoreParenCasts()->EvaluateAsInt(Value, Context) &&
+            Value.Val.getInt() == 0);
+  }
+
+  /// Whether E may be one of those operations whose result is a truth value to CBMC.
+  static bool isTruth(const Expr *E) {
+    E = E->IgnoreParenImpCasts();
+    if (const auto *Choice = dyn_cast<AbstractConditionalOperator>(E))
+      return isTruth(Choice->getTrueExpr());
+    const auto *B = dyn_cast<BinaryOperator>(E);
+    const auto *U = dyn_cast<UnaryOperator>(E);
+    return (U && U->getOpcode() == UO_LNot) ||
+           (B && (B->isComparisonOp() || B->isLogicalOp() ||
+                  (B->getOpcode() == BO_Comma && isTruth(B->getRHS()))));
+  }
+
+  /// `[0].x = 1, [1].x = 1` for `[0 ... 1].x = 1`.
+  bool nameElements(const DesignatedInitExpr &E) {
+    const TokenRange All = Tokens.rangeOf(E.getSourceRange()),
+                     Value = Tokens.rangeOf(E.getInit()->getSourceRange());
+    if (All.empty() || Value.empty() || E.getInit()->HasSideEffects(Context))
+      return false;
+    Codes Each(1);
+    for (const DesignatedInitExpr::Designator &D : E.designators()) {
+      if (!isRange(D)) {
+        for (Code &One : Each)
+          One = c::paste({One, c::tokens(Tokens.rangeOf(D.getSourceRange()))});
+        continue;
+      }
+      const uint64_t First = numberOf(*E.getArrayRangeStart(D)),
+                     Last = numberOf(*E.getArrayRangeEnd(D));
+      if (Last - First >= MostElements ||
+          Each.size() * (Last - First + 1) > MostElements - Written)
+        return false;
+      Codes Next;
+      for (const Code &Before : Each)
+        for (uint64_t At = First; At <= Last; ++At)
+          Next.push_back(c::quote("$0[$1]", Before, At));
+      Each = std::move(Next);
+    }
+    Written += Each.size();
+    for (Code &One : Each)
+      One = c::assign(One, c::tokens(Value));
+    Edits.replace(All, c::list(Each));
+    return true;
+  }
+
+  /// Whether S reads more than variables that are numbers or pointers.
+  static bool readsObjects(const Stmt *S) {
+    if (const auto *Cast = dyn_cast<ImplicitCastExpr>(S))
+      if (Cast->getCastKind() == CK_LValueToRValue &&
+          !(isa<DeclRefExpr>(Cast->getSubExpr()->IgnoreParens()) &&
+            Cast->getType()->isScalarType()))
+        return true;
+    return llvm::any_of(S->children(), [](const Stmt *Child) {
+      return Child && readsObjects(Child);
+    });
+  }
+
+  bool keepFirst(const CompoundLiteralExpr &E) {
+    const TokenRange Range = Tokens.rangeOf(E.getSourceRange());
+    const QualType T = E.getType().getUnqualifiedType();
+    if (Range.empty() || !isNameable(T))
+      return false;
+    constexpr const char *Name = "__transver_whole";
+    Edits.replace(Range,
+                  c::quote("({ $0 = $1; $2; })", declare(T, Name, Context),
+                           c::tokens(Range), Name));
+    return true;
+  }
+
+  ASTContext &Context;
+  const TokenBuffer &Tokens;
+  EditSet &Edits;
+  llvm::DenseSet<SourceLocation> Seen;
+  llvm::DenseSet<const Expr *> Signed;
+  uint64_t Written = 0;
+};
+
+} // namespace
+
+std::string spellMisread(ASTContext &Context, const TokenBuffer &Tokens,
+                         EditSet &Edits) {
+  Speller S(Context, Tokens, Edits);
+  S.TraverseDecl(Context.getTranslationUnitDecl());
+  return S.Refused ? c::statements("_Static_assert(0, \"$0 would be read "
+                                   "otherwise than it is meant\");",
+                                   S.Refused)
+                         .str()
+                   : std::string();
+}
+
+} // namespace transver

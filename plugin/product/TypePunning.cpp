@@ -1,0 +1,270 @@
+//===- TypePunning.cpp - Objects that may lie over a pointer --------------===//
+
+#include "product/TypePunning.h"
+#include "support/Library.h"
+#include "support/ModelCode.h"
+#include "support/Types.h"
+#include "support/Visitor.h"
+
+using namespace clang;
+
+namespace transver {
+namespace {
+
+/// What keeps addresses: a variable, the result of a function, or a type.
+using Keeper = const void *;
+
+Keeper anyOf(QualType Pointer) {
+  return Pointer->getPointeeType().getCanonicalType().getTypePtr();
+}
+
+Keeper keeperOf(const Expr *LValue) {
+  const auto *Name = dyn_cast<DeclRefExpr>(LValue->IgnoreParens());
+  return Name ? Name->getDecl()->getCanonicalDecl() : anyOf(LValue->getType());
+}
+
+/// The definition of what Call calls, if that is the program's own.
+const FunctionDecl *ownCallee(const CallExpr &Call) {
+  const FunctionDecl *F = Call.getDirectCallee();
+  return F && hasOwnBody(*F) ? F->getDefinition() : nullptr;
+}
+
+bool leadsToPointer(const Expr *E, const ASTContext &Context) {
+  const QualType Target = E->getType()->getPointeeType();
+  return !Target.isNull() && holdsPointer(Target, Context);
+}
+
+/// Where an address, or an object's, comes from.
+struct Derivation {
+  Derivation(const Expr *E, const ASTContext &Context) : Context(Context) {
+    for (Open = {E}; !Open.empty() && !IsOverlay;)
+      step(Open.pop_back_val()->IgnoreParens());
+  }
+
+  bool IsOverlay = false; ///< by a union or a cast on the way
+  llvm::SmallVector<Keeper, 2> From;
+
+private:
+  void step(const Expr *E) {
+    if (const auto *Member = dyn_cast<MemberExpr>(E)) {
+      const auto *Field = dyn_cast<FieldDecl>(Member->getMemberDecl());
+      IsOverlay =
+          Field && Field->getParent()->isUnion() &&
+          any_of(Field->getParent()->fields(), [&](const FieldDecl *Other) {
+            return Other != Field && holdsPointer(Other->getType(), Context);
+          });
+      Open.push_back(Member->getBase());
+    } else if (const auto *Element = dyn_cast<ArraySubscriptExpr>(E)) {
+      Open.push_back(Element->getBase());
+    } else if (const auto *Cast = dyn_cast<CastExpr>(E)) {
+      cast(*Cast);
+    } else if (const auto *B = dyn_cast<BinaryOperator>(E)) {
+      if (B->isAssignmentOp())
+        return read(B->getLHS());
+      if (B->isAdditiveOp() || B->isCommaOp())
+        Open.push_back(B->getRHS()->getType()->isPointerType() ? B->getRHS()
+                                                               : B->getLHS());
+    } else if (const auto *U = dyn_cast<UnaryOperator>(E)) {
+      if (U->isIncrementDecrementOp())
+        return read(U->getSubExpr());
+      Open.push_back(U->getSubExpr());
+    } else if (const auto *Choice = dyn_cast<AbstractConditionalOperator>(E)) {
+      Open.append({Choice->getTrueExpr(), Choice->getFalseExpr()});
+    } else if (const auto *Again = dyn_cast<OpaqueValueExpr>(E)) {
+      Open.push_back(Again->getSourceExpr());
+    } else if (const auto *Block = dyn_cast<StmtExpr>(E)) {
+      if (const auto *Last =
+              dyn_cast_or_null<Expr>(Block->getSubStmt()->body_back()))
+        Open.push_back(Last);
+    } else if (const auto *Call = dyn_cast<CallExpr>(E)) {
+      result(*Call);
+    } else if (isa<VAArgExpr>(E)) {
+      read(E);
+    }
+  }
+
+  void cast(const CastExpr &Cast) {
+    if (Cast.getCastKind() == CK_LValueToRValue)
+      return read(Cast.getSubExpr());
+    if (Cast.getCastKind() == CK_BitCast) {
+      IsOverlay = leadsToPointer(Cast.getSubExpr(), Context);
+      // A `void *` from elsewhere becomes what it was.
+      const auto *V = dyn_cast_or_null<VarDecl>(
+          Cast.getSubExpr()->getReferencedDeclOfCallee());
+      if (leadsToPointer(&Cast, Context) && !(V && V->hasInit())) {
+        IsOverlay =
+            IsOverlay || Derivation(Cast.getSubExpr(), Context).IsOverlay;
+        return;
+      }
+    }
+    Open.push_back(Cast.getSubExpr());
+  }
+
+  void read(const Expr *LValue) {
+    if (LValue->getType()->isPointerType())
+      From.push_back(keeperOf(LValue));
+  }
+
+  void result(const CallExpr &Call) {
+    if (!Call.getType()->isPointerType())
+      return;
+    const FunctionDecl *F = Call.getDirectCallee();
+    if (!F || ownCallee(Call))
+      From.push_back(F ? F->getCanonicalDecl() : anyOf(Call.getType()));
+    else if (Call.getNumArgs() && F->getIdentifier() &&
+             !has(F->getName(), External::Resizes))
+      Open.push_back(Call.getArg(0)); // as memcpy and strchr do
+  }
+
+  const ASTContext &Context;
+  llvm::SmallVector<const Expr *, 4> Open;
+};
+
+/// How addresses get from one keeper to another, and what is written.
+struct AddressFlow : Visitor {
+  explicit AddressFlow(const ASTContext &Context) : Context(Context) {}
+
+  bool TraverseFunctionDecl(FunctionDecl *F) override {
+    if (F->doesThisDeclarationHaveABody())
+      Function = F;
+    return isOfWorld(*F) || Visitor::TraverseFunctionDecl(F);
+  }
+  bool VisitVarDecl(VarDecl *V) override {
+    if (V->hasInit())
+      flow(V->getInit(), V->getCanonicalDecl(), /*OfAnyType=*/true);
+    return true;
+  }
+  bool VisitReturnStmt(ReturnStmt *S) override {
+    if (S->getRetValue() && Function)
+      flow(S->getRetValue(), Function->getCanonicalDecl());
+    return true;
+  }
+  bool VisitStmt(Stmt *S) override {
+    if (auto *List = dyn_cast<InitListExpr>(S))
+      initialise(List->isSemanticForm() ? *List : *List->getSemanticForm());
+    return true;
+  }
+  bool VisitBinaryOperator(BinaryOperator *B) override {
+    if (B->isAssignmentOp() && B->getType()->isPointerType())
+      flow(B->getRHS(), keeperOf(B->getLHS()));
+    else if (B->isAssignmentOp())
+      Written.push_back(B->getLHS());
+    return true;
+  }
+  bool VisitUnaryOperator(UnaryOperator *U) override {
+    const Expr *Operand = U->getSubExpr();
+    if (U->isIncrementDecrementOp())
+      Written.push_back(Operand);
+    else if (U->getOpcode() == UO_AddrOf && Operand->getType()->isPointerType())
+      share(keeperOf(Operand), Operand->getType());
+    return true;
+  }
+  bool VisitCastExpr(CastExpr *Cast) override {
+    // Who gets to pointers by a variable of another type has them there.
+    const Expr *Operand = Cast->getSubExpr()->IgnoreParenCasts();
+    if (Cast->getCastKind() == CK_BitCast && isa<DeclRefExpr>(Operand) &&
+        Operand->getType()->isPointerType() && leadsToPointer(Cast, Context) &&
+        !leadsToPointer(Operand, Context))
+      First.push_back(keeperOf(Operand));
+    return true;
+  }
+  bool VisitDeclRefExpr(DeclRefExpr *Name) override {
+    const auto *F = dyn_cast<FunctionDecl>(Name->getDecl());
+    if (!F || Name == Callee || !F->hasBody(F))
+      return true;
+    share(F->getCanonicalDecl(), F->getReturnType());
+    for (const ParmVarDecl *P : F->parameters())
+      share(P, P->getType());
+    return true;
+  }
+  bool VisitCallExpr(CallExpr *Call) override {
+    Callee = Call->getCallee()->IgnoreParenImpCasts();
+    const FunctionDecl *F = Call->getDirectCallee(), *Own = ownCallee(*Call);
+    const bool HandsOn =
+        !F || Own || any_of(Call->arguments(), [](const Expr *Argument) {
+          return Argument->getType()->isFunctionPointerType();
+        });
+    for (unsigned I = 0; HandsOn && I < Call->getNumArgs(); ++I)
+      flow(Call->getArg(I),
+           Own && I < Own->getNumParams() ? Own->getParamDecl(I) : nullptr);
+    if (F && Call->getNumArgs() > 1 && has(*F, Trait::WritesBytes) &&
+        !writesWholeRecord(*Call))
+      Written.push_back(Call->getArg(0));
+    return true;
+  }
+
+  llvm::DenseMap<Keeper, llvm::SmallVector<Keeper, 2>> Next;
+  std::vector<Keeper> First; ///< that get such an address at first hand
+  std::vector<const Expr *> Written;
+
+private:
+  /// To is null for the keeper of Value's type. Pointers to what has pointers are mostly
+  /// what they say, however they were made.
+  void flow(const Expr *Value, Keeper To, bool OfAnyType = false) {
+    if (!Value->getType()->isPointerType() ||
+        (!OfAnyType && leadsToPointer(Value, Context)))
+      return;
+    To = To ? To : anyOf(Value->getType());
+    const Derivation Made(Value, Context);
+    if (Made.IsOverlay)
+      First.push_back(To);
+    for (Keeper From : Made.From)
+      Next[From].push_back(To);
+  }
+
+  void initialise(const InitListExpr &List) {
+    for (const Expr *Value : List.inits())
+      if (const auto *Inner = dyn_cast_or_null<InitListExpr>(Value))
+        initialise(*Inner);
+      else if (Value)
+        flow(Value, nullptr);
+  }
+
+  /// Own, which keeps a T, is reached without its name, too.
+  void share(Keeper Own, QualType T) {
+    if (!T->isPointerType() || holdsPointer(T->getPointeeType(), Context))
+      return;
+    Next[Own].push_back(anyOf(T));
+    Next[anyOf(T)].push_back(Own);
+  }
+
+  bool writesWholeRecord(const CallExpr &Call) const {
+    const auto *Size = dyn_cast<UnaryExprOrTypeTraitExpr>(
+        Call.getArg(Call.getNumArgs() - 1)->IgnoreParenImpCasts());
+    return Size &&
+           !isa<ExplicitCastExpr>(Call.getArg(0)->IgnoreParenImpCasts()) &&
+           holdsPointer(Size->getTypeOfArgument(), Context);
+  }
+
+  const ASTContext &Context;
+  const FunctionDecl *Function = nullptr;
+  const Expr *Callee = nullptr; ///< of the last call
+};
+
+} // namespace
+
+Overlays::Overlays(ASTContext &Context) : Context(Context) {
+  AddressFlow Found(Context);
+  Found.TraverseDecl(Context.getTranslationUnitDecl());
+  for (std::vector<Keeper> &Open = Found.First; !Open.empty();) {
+    const Keeper Each = Open.back();
+    Open.pop_back();
+    if (Keepers.insert(Each).second)
+      llvm::append_range(Open, Found.Next.lookup(Each));
+  }
+  AreWritten =
+      llvm::any_of(Found.Written, [&](const Expr *E) { return has(E); });
+}
+
+bool Overlays::has(const Expr *E) const {
+  if (E->isLValue() && E->getType()->isPointerType())
+    return false;
+  if (!E->isLValue() && leadsToPointer(E, Context))
+    return true;
+  const Derivation Made(E, Context);
+  return Made.IsOverlay || llvm::any_of(Made.From, [&](Keeper Each) {
+           return Keepers.count(Each);
+         });
+}
+
+} // namespace transver

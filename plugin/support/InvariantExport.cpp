@@ -1,0 +1,279 @@
+//===- InvariantExport.cpp - What a proof says of loops, as C -------------===//
+
+#include "support/InvariantExport.h"
+#include "code/Code.h"
+#include "support/Children.h"
+#include "support/ModelCode.h"
+#include "clang/Basic/SourceManager.h"
+#include "llvm/ADT/SetVector.h"
+#include "llvm/ADT/StringExtras.h"
+
+using namespace clang;
+
+namespace transver {
+namespace {
+
+/// Canonical.
+llvm::SetVector<const VarDecl *> variablesIn(const Stmt *S) {
+  llvm::SetVector<const VarDecl *> Found;
+  forEachIn(S, [&](const Stmt *Part) {
+    if (const auto *Name = dyn_cast<DeclRefExpr>(Part);
+        Name && namedVariable(Name))
+      Found.insert(namedVariable(Name));
+  });
+  return Found;
+}
+
+/// The condition and the body of a loop that can have a second round; else no body.
+std::pair<const Expr *, const Stmt *> roundOf(const Stmt *S) {
+  if (const auto *For = dyn_cast<ForStmt>(S))
+    return {For->getCond(), For->getBody()};
+  if (const auto *While = dyn_cast<WhileStmt>(S))
+    return {While->getCond(), While->getBody()};
+  const auto *Do = dyn_cast<DoStmt>(S);
+  const auto *Zero =
+      Do ? dyn_cast<IntegerLiteral>(Do->getCond()->IgnoreParens()) : nullptr;
+  if (!Do || (Zero && Zero->getValue() == 0))
+    return {};
+  return {Do->getCond(), Do->getBody()};
+}
+
+} // namespace
+
+class LoopHeads::Finder {
+public:
+  Finder(LoopHeads &Into, const FunctionDecl &F) : Into(Into), F(F) {
+    Scope.assign(F.param_begin(), F.param_end());
+    walk(F.getBody());
+  }
+
+private:
+  void declare(const Decl *D) {
+    if (const auto *Enum = dyn_cast<EnumDecl>(D))
+      llvm::append_range(Scope, Enum->enumerators());
+    else if (isa<ValueDecl, TypedefNameDecl>(D))
+      Scope.push_back(cast<NamedDecl>(D));
+  }
+
+  /// The loops from the label to here are entered again; null: it may be any label.
+  void jumpTo(const LabelDecl *Label) {
+    const auto Passed = Labels.find(Label);
+    if (Label && Passed == Labels.end())
+      return;
+    for (auto &Each :
+         llvm::drop_begin(Into.All, Label ? Passed->second : First))
+      Each.second.ComesAgain = true;
+  }
+
+  void walk(const Stmt *S) {
+    if (!S)
+      return;
+    const size_t Outside = Scope.size();
+    const Stmt *const Body = roundOf(S).second;
+    const auto *For = dyn_cast<ForStmt>(S);
+    if (For)
+      walk(For->getInit());
+    if (Body) {
+      Entered[S] = Into.All.size();
+      Head &Own = Into.All.insert({S, {&F, {}, Around}}).first->second;
+      for (const NamedDecl *D : Scope)
+        Own.Locals[D->getName()] = D;
+      Around.emplace_back(S, nullptr);
+    }
+    if (const auto *Label = dyn_cast<LabelStmt>(S))
+      Labels[Label->getDecl()] =
+          Around.empty() ? Into.All.size() : Entered[Around[0].first];
+    else if (const auto *Goto = dyn_cast<GotoStmt>(S))
+      jumpTo(Goto->getLabel());
+    else if (isa<IndirectGotoStmt>(S))
+      jumpTo(nullptr);
+    else if (const auto *Declares = dyn_cast<DeclStmt>(S))
+      for (const Decl *D : Declares->decls())
+        declare(D);
+    const bool IsBlockOfLoop = isa<CompoundStmt>(S) && !Around.empty() &&
+                               roundOf(Around.back().first).second == S;
+    forEachChild(S, [&](const Stmt *Child) {
+      if (Body || IsBlockOfLoop)
+        Around.back().second = Body && Child != Body ? nullptr : Child;
+      if (!For || Child != For->getInit())
+        walk(Child);
+      return true;
+    });
+    if (Body)
+      Around.pop_back();
+    if (!isa<DeclStmt, LabelStmt, SwitchCase>(S))
+      Scope.resize(Outside);
+  }
+
+  LoopHeads &Into;
+  const FunctionDecl &F;
+  const size_t First = Into.All.size();
+  std::vector<const NamedDecl *> Scope;
+  decltype(Head::Around) Around;
+  llvm::DenseMap<const Stmt *, size_t> Entered;
+  /// The first loop that is behind each, or around it.
+  llvm::DenseMap<const LabelDecl *, size_t> Labels;
+};
+
+LoopHeads::LoopHeads(const ASTContext &Context) : Context(Context) {
+  for (const Decl *D : Context.getTranslationUnitDecl()->decls())
+    if (const auto *F = dyn_cast<FunctionDecl>(D);
+        F && F->doesThisDeclarationHaveABody() && !isOfWorld(*F) &&
+        !Context.getSourceManager().isInSystemHeader(F->getLocation()))
+      Finder(*this, *F);
+}
+
+bool LoopHeads::names(const Stmt *Loop, const VarDecl &V) const {
+  const auto Own = All.find(Loop);
+  if (Own == All.end() || !V.getIdentifier() || isOfWorld(V))
+    return false;
+  if (const NamedDecl *Local = Own->second.Locals.lookup(V.getName()))
+    return Local->getCanonicalDecl() == V.getCanonicalDecl();
+  return V.getCanonicalDecl()->isFileVarDecl() &&
+         Context.getSourceManager().isBeforeInTranslationUnit(
+             V.getCanonicalDecl()->getLocation(), Loop->getBeginLoc());
+}
+
+void LoopHeads::addHolds(const Stmt *Loop, std::string Condition,
+                         bool IsSupport) {
+  if (const auto Own = All.find(Loop); Own != All.end() && !Condition.empty())
+    (IsSupport ? Own->second.Supports : Own->second.Holds)
+        .push_back(std::move(Condition));
+}
+
+void LoopHeads::setMoves(const Stmt *Loop, std::string Relation,
+                         ArrayRef<const VarDecl *> Of, bool IsSteady) {
+  if (!All.count(Loop) ||
+      !llvm::all_of(Of, [&](const VarDecl *V) { return names(Loop, *V); }))
+    return;
+  Head &Own = All.find(Loop)->second;
+  Own.Moves = std::move(Relation);
+  if (IsSteady)
+    Own.Steady = Of.vec();
+  // What a variable moves by; and where it begins, unless the condition keeps it on one
+  // side of its end.
+  const auto [Condition, Body] = roundOf(Loop);
+  const auto *For = dyn_cast<ForStmt>(Loop);
+  for (const VarDecl *Moved : Of) {
+    const VarDecl *const V = Moved->getCanonicalDecl();
+    bool HasSide = false;
+    forEachIn(Condition, [&](const Stmt *S) {
+      if (const auto *B = dyn_cast<BinaryOperator>(S); B && B->isRelationalOp())
+        HasSide |= llvm::is_contained(variablesIn(B), V);
+    });
+    if (!HasSide)
+      Own.RestsOn.push_back(V);
+    for (const Stmt *Part : std::initializer_list<const Stmt *>{
+             Condition, Body, For ? For->getInc() : nullptr})
+      forEachIn(Part, [&](const Stmt *S) {
+        if (const auto *B = dyn_cast<BinaryOperator>(S);
+            B && B->isAssignmentOp() && namedVariable(B->getLHS()) == V)
+          llvm::copy_if(variablesIn(B->getRHS()),
+                        std::back_inserter(Own.RestsOn),
+                        [&](const VarDecl *Other) { return Other != V; });
+      });
+  }
+}
+
+bool LoopHeads::restsOn(const Stmt *Loop, const VarDecl &V) const {
+  const auto Own = All.find(Loop);
+  return Own != All.end() &&
+         llvm::is_contained(Own->second.RestsOn, V.getCanonicalDecl());
+}
+
+/// The integers that Outer names and that are at the head of Inner what they were at its
+/// own; and what only moves on. UpTo: as in Head::Around.
+std::vector<std::string> LoopHeads::kept(const Stmt *Outer, const Stmt *UpTo,
+                                         const Stmt *Inner) const {
+  const Head &Own = All.find(Outer)->second;
+  llvm::SetVector<const VarDecl *> Kept = variablesIn(Outer), Shown;
+  Kept.remove_if([&](const VarDecl *V) {
+    return !UpTo || !V->getType()->isIntegerType() || !names(Outer, *V);
+  });
+  forEachIn(Own.Function->getBody(), [&](const Stmt *S) {
+    if (const auto *U = dyn_cast<UnaryOperator>(S);
+        U && U->getOpcode() == UO_AddrOf)
+      Shown.insert(namedVariable(U->getSubExpr()));
+  });
+  const auto Pass = [&](const Stmt *S) {
+    const auto *U = dyn_cast<UnaryOperator>(S);
+    const auto *B = dyn_cast<BinaryOperator>(S);
+    const Expr *Target = U && U->isIncrementDecrementOp() ? U->getSubExpr()
+                         : B && B->isAssignmentOp()       ? B->getLHS()
+                                                          : nullptr;
+    if (Target && namedVariable(Target))
+      Kept.remove(namedVariable(Target));
+    else if (Target || isa<CallExpr, AsmStmt, AtomicExpr>(S))
+      Kept.remove_if([&](const VarDecl *V) {
+        return isa<AsmStmt>(S) || !V->hasLocalStorage() || Shown.count(V);
+      });
+  };
+  const auto [Condition, Body] = roundOf(Outer);
+  forEachIn(Condition, Pass);
+  // A `do` has its head at the end of a round, and none before the first one.
+  if (isa<DoStmt>(Outer))
+    Kept.clear();
+  else if (Body == UpTo)
+    forEachIn(Body, Pass);
+  else
+    forEachChild(Body,
+                 [&](const Stmt *S) { return forEachIn(S, Pass), S != UpTo; });
+  Kept.insert(Own.Steady.begin(), Own.Steady.end());
+  std::vector<std::string> Names;
+  for (const VarDecl *V : Kept)
+    if (names(Inner, *V))
+      Names.push_back(V->getNameAsString());
+  return Names;
+}
+
+std::vector<reported::Loop> LoopHeads::told() const {
+  std::vector<reported::Loop> Loops;
+  const auto Place = [&](const Stmt *S) {
+    return Context.getSourceManager().getPresumedLoc(S->getBeginLoc());
+  };
+  for (const auto &[Loop, Own] : All) {
+    const PresumedLoc At = Place(Loop);
+    if (At.isInvalid())
+      continue;
+    reported::Loop &Told = Loops.emplace_back();
+    Told.File = At.getFilename();
+    Told.Line = At.getLine();
+    Told.Function = nameInUnit(*Own.Function).str();
+    Told.Holds = Own.Holds;
+    Told.Moves = Own.Moves;
+    Told.Supports = Own.Supports;
+    Told.ComesAgain = Own.ComesAgain;
+    for (const auto &[Outer, UpTo] : Own.Around)
+      Told.Around.push_back({kept(Outer, UpTo, Loop), Place(Outer).getLine()});
+  }
+  return Loops;
+}
+
+std::string earlier(StringRef LValue) {
+  return c::quote("\\at($0, AnyPrev)", LValue).str();
+}
+
+std::string boundsOf(const VarDecl &V, __int128 Low, __int128 High) {
+  const QualType T = V.getType();
+  const unsigned Width =
+      T->isIntegerType() ? V.getASTContext().getIntWidth(T) : 0;
+  if (!Width || Width > 64)
+    return "";
+  const bool IsSigned = T->isSignedIntegerOrEnumerationType();
+  const __int128 Most = (__int128(1) << (Width - IsSigned)) - 1,
+                 Least = IsSigned ? -Most - 1 : 0;
+  const auto Say = [&](const char *Relation, __int128 N) {
+    return c::list({V.getName(), N == INT64_MIN  ? "-9223372036854775807 - 1"
+                                 : N > INT64_MAX ? c::quote("$0U", uint64_t(N))
+                                                 : Code(int64_t(N))},
+                   Relation);
+  };
+  if (Low == High)
+    return Say(" == ", Low).str();
+  return c::list({Low > Least ? Say(" >= ", Low) : Code(),
+                  High < Most ? Say(" <= ", High) : Code()},
+                 " && ")
+      .str();
+}
+
+} // namespace transver

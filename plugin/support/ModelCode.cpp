@@ -1,0 +1,85 @@
+//===- ModelCode.cpp - What is no code of the user's ----------------------===//
+
+#include "support/ModelCode.h"
+#include "Compat.h"
+#include "clang/AST/ASTContext.h"
+#include "clang/Basic/SourceManager.h"
+
+using namespace clang;
+
+namespace transver {
+
+std::string nameInWorld(const FunctionDecl &F) {
+  return "__world_" + F.getNameAsString();
+}
+
+/// The file of the world that D stands in; empty if it is the program's.
+static StringRef fileOfWorld(const Decl &D) {
+  const PresumedLoc Place =
+      D.getASTContext().getSourceManager().getPresumedLoc(D.getLocation());
+  return Place.isValid() && compat::startsWith(Place.getFilename(), WorldPrefix)
+             ? Place.getFilename()
+             : "";
+}
+
+bool isOfWorld(const FunctionDecl &F) {
+  // Verifiers' programs write it out as a loop without end, which is how a run
+  // stops to count.
+  return (F.getIdentifier() && F.getName() == "__VERIFIER_assume") ||
+         !fileOfWorld(F).empty();
+}
+
+bool isOfWorld(const VarDecl &V) {
+  const VarDecl *Definition = V.getDefinition();
+  return !fileOfWorld(Definition ? *Definition : V).empty();
+}
+
+bool isContract(const FunctionDecl &F) {
+  return llvm::is_contained(ContractFiles, fileOfWorld(F).split('/').second);
+}
+
+bool isGuessed(const FunctionDecl &F) {
+  return compat::endsWith(fileOfWorld(F), ")");
+}
+
+std::string withoutPassing(std::string Text) {
+  for (size_t At; (At = Text.find(PassedTo)) != std::string::npos;) {
+    const size_t Open = Text.find('(', At);
+    if (Open == std::string::npos)
+      return Text;
+    int Depth = 1;
+    size_t End = Open + 1;
+    for (; End < Text.size(); ++End) {
+      Depth += (Text[End] == '(') - (Text[End] == ')');
+      if (!Depth)
+        break;
+    }
+    if (End < Text.size()) // it may be cut off
+      Text.erase(End, 1);
+    Text.erase(At, Open + 1 - At);
+  }
+  return Text;
+}
+
+bool isOpaque(const FunctionDecl &F) {
+  return F.getIdentifier() && llvm::is_contained(OpaqueNames, F.getName());
+}
+
+bool hasOwnBody(const FunctionDecl &F) {
+  const FunctionDecl *Body = nullptr;
+  return F.hasBody(Body) && !isOfWorld(*Body);
+}
+
+StringRef nameInUnit(const FunctionDecl &F) {
+  const StringRef Name = F.getName(), Numbered = Name.rtrim('_');
+  StringRef Stem = Numbered.rtrim("0123456789");
+  if (Stem == Numbered || !Stem.consume_back("__") || F.isExternallyVisible() ||
+      !hasOwnBody(F))
+    return Name;
+  ASTContext &Unit = F.getASTContext();
+  return Unit.getTranslationUnitDecl()->lookup(&Unit.Idents.get(Stem)).empty()
+             ? Name
+             : Stem;
+}
+
+} // namespace transver

@@ -1,0 +1,76 @@
+//===- ModelBounds.cpp - What the text says at a bound of a body ----------===//
+
+#include "weave/ModelBounds.h"
+#include "Compat.h"
+#include "shared/ModelLimits.h"
+#include "support/Children.h"
+#include "support/ModelCode.h"
+#include "llvm/ADT/MapVector.h"
+
+using namespace clang;
+
+namespace transver {
+
+/// The names of the unit's bounds, and of each whether a run may get there.
+static llvm::MapVector<StringRef, bool> boundsOf(const UnitWeave &Unit) {
+  llvm::MapVector<StringRef, bool> Bounds;
+  for (const Decl *D : Unit.Context.getTranslationUnitDecl()->decls()) {
+    const auto *F = dyn_cast<FunctionDecl>(D);
+    if (!F || !F->doesThisDeclarationHaveABody() || !isOfWorld(*F))
+      continue;
+    forEachIn(F->getBody(), [&](const Stmt *S) {
+      const auto *Call = dyn_cast<CallExpr>(S);
+      const FunctionDecl *Callee = Call ? Call->getDirectCallee() : nullptr;
+      if (Callee && Callee->getIdentifier() &&
+          compat::startsWith(Callee->getName(), BeyondPrefix))
+        Bounds[Callee->getName()] |= !Unit.Known || !Unit.Known->Dead.count(S);
+    });
+  }
+  return Bounds;
+}
+
+void defineBounds(UnitWeave &Unit, std::vector<std::string> &Epilogue) {
+  const BoundsKind Kind = Unit.Opts.Bounds;
+  std::string Why;
+  for (const auto &[Name, IsLive] : boundsOf(Unit)) {
+    const bool HasPointer = Name == BeyondOneObject;
+    if (HasPointer && Unit.Opts.Prof == Profile::CBMC) {
+      Epilogue.push_back(
+          c::statements("extern void __CPROVER_havoc_object(void *); "
+                        "void $0(void *p) { __CPROVER_havoc_object(p); }",
+                        Name)
+              .str());
+      continue;
+    }
+    if (IsLive && Why.empty() &&
+        (Kind != BoundsKind::Open || !isOfUnwinding(Name)))
+      Why = whatIsBeyond(Name);
+    if (Kind == BoundsKind::Open)
+      continue;
+    const Code Body = c::sequence(
+        {HasPointer ? "(void)p" : "",
+         Kind == BoundsKind::Error ? c::error(c::call(ReachError)) : Code()});
+    Unit.Says.need(Body.uses());
+    Epilogue.push_back(c::statements("void $0($1) $2", Name,
+                                     HasPointer ? "void *p" : "void",
+                                     c::braces(Body))
+                           .str());
+  }
+  if (Why.empty())
+    return;
+  Unit.Report.setBeyond(Why);
+  for (unsigned I = 0; I < Unit.Automata.size(); ++I)
+    if (Kind == BoundsKind::Pass)
+      Unit.Report.addDoubt(I, Why);
+    else if (Kind == BoundsKind::Error)
+      Unit.Report.addAlarmDoubt(I, "its run stays within the bounds: " + Why);
+  DiagnosticsEngine &Diags = Unit.Context.getDiagnostics();
+  if (Kind == BoundsKind::Pass && !Unit.Opts.IsQuiet)
+    Diags.Report(Diags.getCustomDiagID(
+        DiagnosticsEngine::Remark,
+        "transver: silence is no proof: %0 ('bounds=error' makes a violation "
+        "of a run that goes further)"))
+        << Why;
+}
+
+} // namespace transver

@@ -1,0 +1,529 @@
+//===- Decide.cpp - Assertions that hold for all values -------------------===//
+
+#include "weave/discharge/Decide.h"
+#include "Compat.h"
+#include "analysis/value/BufferBounds.h"
+#include "support/Convert.h"
+#include "support/Library.h"
+#include "support/ModelCode.h"
+#include "clang/AST/Attr.h"
+#include "clang/Basic/TargetInfo.h"
+#include "llvm/ADT/StringSwitch.h"
+
+using namespace clang;
+using llvm::APInt;
+
+namespace transver {
+namespace {
+
+constexpr unsigned Bits = Interval::IntervalBits;
+
+/// The values that an expression can have. IsUnsigned: a comparison with it may
+/// be made in an unsigned type.
+struct Values {
+  Interval Range;
+  bool IsUnsigned = false;
+};
+
+Values truth(bool MayFail, bool MayHold) {
+  return {{APInt(Bits, MayFail ? 0 : 1), APInt(Bits, MayHold ? 1 : 0)}};
+}
+Values number(uint64_t N) { return {{APInt(Bits, N), APInt(Bits, N)}}; }
+
+/// Whether the lvalue E is, or is in, an object that is named.
+bool isInNamed(const Expr *E) {
+  E = E->IgnoreParens();
+  if (const auto *Member = dyn_cast<MemberExpr>(E))
+    return !Member->isArrow() && isInNamed(Member->getBase());
+  if (const auto *Subscript = dyn_cast<ArraySubscriptExpr>(E)) {
+    const auto *Decay = dyn_cast<ImplicitCastExpr>(Subscript->getBase());
+    return Decay && Decay->getCastKind() == CK_ArrayToPointerDecay &&
+           isInNamed(Decay->getSubExpr());
+  }
+  // A weak function or variable may have no address.
+  const auto *Ref = dyn_cast<DeclRefExpr>(E);
+  return isa<clang::StringLiteral>(E) || (Ref && !Ref->getDecl()->isWeak());
+}
+
+/// Whether E is a pointer to an object or function that is named.
+bool isNeverNull(const Expr *E) {
+  for (;;) {
+    E = E->IgnoreParens();
+    const auto *Cast = dyn_cast<CastExpr>(E);
+    if (!Cast)
+      break;
+    switch (Cast->getCastKind()) {
+    case CK_ArrayToPointerDecay:
+    case CK_FunctionToPointerDecay:
+      return isInNamed(Cast->getSubExpr());
+    case CK_BitCast:
+    case CK_NoOp:
+      E = Cast->getSubExpr();
+      continue;
+    default:
+      return false;
+    }
+  }
+  const auto *U = dyn_cast<UnaryOperator>(E);
+  if (!U || U->getOpcode() != UO_AddrOf)
+    return false;
+  // The address of a member: whether its structure is there, `->` asks.
+  const Expr *Object = U->getSubExpr()->IgnoreParens();
+  return isa<MemberExpr>(Object) || isInNamed(Object);
+}
+
+/// The object at which E, a pointer, begins, if it is named there: `line` for an
+/// array, `&x`, a text. Else null.
+const Expr *objectAt(const Expr *E) {
+  E = E->IgnoreParens();
+  while (const auto *Cast = dyn_cast<CastExpr>(E)) {
+    if (Cast->getCastKind() == CK_ArrayToPointerDecay)
+      return Cast->getSubExpr()->IgnoreParens();
+    if (Cast->getCastKind() != CK_BitCast && Cast->getCastKind() != CK_NoOp)
+      return nullptr;
+    E = Cast->getSubExpr()->IgnoreParens();
+  }
+  const auto *U = dyn_cast<UnaryOperator>(E);
+  return U && U->getOpcode() == UO_AddrOf ? U->getSubExpr()->IgnoreParens()
+                                          : nullptr;
+}
+
+/// The variable or operation that gives the pointer E its value; null if a cast
+/// between them changes it.
+const Expr *withoutCasts(const Expr *E) {
+  E = E->IgnoreParens();
+  while (const auto *Cast = dyn_cast<CastExpr>(E)) {
+    const CastKind K = Cast->getCastKind();
+    if (K != CK_LValueToRValue && K != CK_NoOp && K != CK_BitCast)
+      return nullptr;
+    E = Cast->getSubExpr()->IgnoreParens();
+  }
+  return E;
+}
+
+class Evaluator {
+public:
+  Evaluator(const Bindings &Bound, ASTContext &Context,
+            llvm::function_ref<bool(const Expr *, Arith &)> ArithOf,
+            const KnownValues *Known)
+      : Bound(Bound), Context(Context), ArithOf(ArithOf), Known(Known) {}
+
+  std::optional<Values> evaluate(const CExpr &E) {
+    switch (E.K) {
+    case CExpr::Kind::Number: {
+      uint64_t Value;
+      StringRef Digits = StringRef(E.Text).rtrim("uUlL");
+      if (Digits.getAsInteger(0, Value))
+        return std::nullopt;
+      Values V = number(Value);
+      V.IsUnsigned = StringRef(E.Text).contains_insensitive('u');
+      return V;
+    }
+    case CExpr::Kind::Capture:
+      return ofCapture(E.Number);
+    case CExpr::Kind::Prefix: {
+      if (E.Text != "!")
+        return std::nullopt;
+      std::optional<Values> V = evaluate(*E.Operands[0]);
+      if (!V)
+        return std::nullopt;
+      return truth(!isZero(*V), mayBeZero(*V));
+    }
+    case CExpr::Kind::Binary:
+      return ofBinary(E);
+    case CExpr::Kind::Call:
+      return ofBlock(E);
+    case CExpr::Kind::Cast: {
+      // The types that are written in automata to compare without a sign.
+      std::optional<Values> V = evaluate(*E.Operands[0]);
+      unsigned Width =
+          llvm::StringSwitch<unsigned>(E.Text)
+              .Case("unsigned long long", 64)
+              .Case("unsigned long", Context.getTargetInfo().getLongWidth())
+              .Default(0);
+      if (!Width)
+        return std::nullopt;
+      Interval All = {APInt(Bits, 0), APInt::getMaxValue(Width).zext(Bits)};
+      bool Keeps =
+          V && V->Range.Low.sge(All.Low) && V->Range.High.sle(All.High);
+      return Values{Keeps ? V->Range : All, true};
+    }
+    default:
+      return std::nullopt;
+    }
+  }
+
+  static bool mayBeZero(const Values &V) {
+    return !V.Range.Low.isStrictlyPositive() && !V.Range.High.isNegative();
+  }
+  static bool isZero(const Values &V) {
+    return V.Range.isPoint() && V.Range.Low.isZero();
+  }
+
+private:
+  /// Whether E is a pointer that is known not to be null here.
+  bool isKnownObject(const Expr *E) const {
+    if (!Known || !E->getType()->isPointerType())
+      return false;
+    E = withoutCasts(E);
+    if (!E)
+      return false;
+    // The library's objects lead to objects, too: `(*__ctype_b_loc())[c]`.
+    const auto *Through = dyn_cast<UnaryOperator>(E);
+    const Expr *From = Through && Through->getOpcode() == UO_Deref
+                           ? Through->getSubExpr()->IgnoreParenImpCasts()
+                           : E;
+    const auto *Call = dyn_cast<CallExpr>(From);
+    if (Call && isCallOf(Call, Trait::ReturnsObject))
+      return true;
+    // Who counts on from an object stays in it.
+    if (const auto *U = dyn_cast<UnaryOperator>(E);
+        U && U->isIncrementDecrementOp())
+      E = U->getSubExpr()->IgnoreParens();
+    const Interval *Value = Known->find(E);
+    return Value && Value->Low.isStrictlyPositive();
+  }
+  std::optional<Values> ofCapture(unsigned N) {
+    if (N == 0 || N >= Bound.size() || !Bound[N].E)
+      return std::nullopt;
+    const Expr *E = Bound[N].E;
+    Values V;
+    if (isNeverNull(E) || isKnownObject(E) || isMeasured(E))
+      return Values{{APInt(Bits, 1), APInt::getMaxValue(Bits - 1).zext(Bits)},
+                    true};
+    if (!intervalOf(E, Context, V.Range, Known))
+      return std::nullopt;
+    V.IsUnsigned = E->getType()->isUnsignedIntegerOrEnumerationType();
+    return V;
+  }
+
+  std::optional<Values> ofBinary(const CExpr &E) {
+    // The end of a text is there, too.
+    if (E.Text == ">" && E.Operands[0]->K == CExpr::Kind::Call &&
+        E.Operands[0]->Operands.size() == 2) {
+      const unsigned N = E.Operands[0]->Operands[1]->Number;
+      if (isOf(*E.Operands[0], "ROOM", N) &&
+          isOf(*E.Operands[1], "STRLEN", N) && isText(N))
+        return truth(false, true);
+    }
+    std::optional<Values> L = evaluate(*E.Operands[0]);
+    if (E.Text == "&&" || E.Text == "||") {
+      std::optional<Values> R = evaluate(*E.Operands[1]);
+      bool IsAnd = E.Text == "&&";
+      auto MayFail = [](const std::optional<Values> &V) {
+        return !V || mayBeZero(*V);
+      };
+      auto MayHold = [](const std::optional<Values> &V) {
+        return !V || !isZero(*V);
+      };
+      return IsAnd ? truth(MayFail(L) || MayFail(R), MayHold(L) && MayHold(R))
+                   : truth(MayFail(L) && MayFail(R), MayHold(L) || MayHold(R));
+    }
+    if (!L)
+      return std::nullopt;
+    std::optional<Values> R = evaluate(*E.Operands[1]);
+    if (!R)
+      return std::nullopt;
+    const APInt &A = L->Range.Low, &B = L->Range.High;
+    const APInt &C = R->Range.Low, &D = R->Range.High;
+    if (E.Text == "*" || E.Text == "+") {
+      // (What may go round is not known.)
+      if (A.isNegative() || C.isNegative() ||
+          B.getActiveBits() + D.getActiveBits() > 62)
+        return std::nullopt;
+      return E.Text == "*" ? Values{{A * C, B * D}, true}
+                           : Values{{A + C, B + D}, true};
+    }
+    // Neither zero nor another value becomes the other in a wider type.
+    if (E.Text == "!=" || E.Text == "==") {
+      bool MayDiffer = !(L->Range.isPoint() && R->Range.isPoint() && A == C);
+      bool MayEqual = !B.slt(C) && !D.slt(A);
+      if ((L->IsUnsigned || R->IsUnsigned) &&
+          (A.isNegative() || C.isNegative()) && !isZero(*L) && !isZero(*R))
+        return std::nullopt;
+      return E.Text == "!=" ? truth(MayEqual, MayDiffer)
+                            : truth(MayDiffer, MayEqual);
+    }
+    if ((L->IsUnsigned || R->IsUnsigned) && (A.isNegative() || C.isNegative()))
+      return std::nullopt;
+    if (E.Text == "<")
+      return truth(!B.slt(C), A.slt(D));
+    if (E.Text == "<=")
+      return truth(!B.sle(C), A.sle(D));
+    if (E.Text == ">")
+      return truth(!A.sgt(D), B.sgt(C));
+    if (E.Text == ">=")
+      return truth(!A.sge(D), B.sge(C));
+    return std::nullopt;
+  }
+
+  /// Room bytes follow at the first of some objects of type T: how many follow at the
+  /// one that Index chooses, or 0.
+  uint64_t behind(uint64_t Room, const Expr *Index, QualType T) const {
+    Interval By;
+    const uint64_t Size = sizeInBytes(T, Context);
+    if (!Size || !intervalOf(Index, Context, By, Known) ||
+        By.Low.isNegative() || By.High.uge(Room / Size))
+      return 0;
+    return Room - Size * By.High.getLimitedValue();
+  }
+  /// How many bytes of a variable or a text follow where the lvalue E is, if it is in
+  /// one that is alive, and all its indices are within their arrays; else 0.
+  uint64_t roomAt(const Expr *E) const {
+    E = E->IgnoreParens();
+    if (const auto *Member = dyn_cast<MemberExpr>(E)) {
+      const auto *F = dyn_cast<FieldDecl>(Member->getMemberDecl());
+      const uint64_t Room = Member->isArrow() ? roomOf(Member->getBase())
+                                              : roomAt(Member->getBase());
+      const uint64_t Offset =
+          F ? Context.getFieldOffset(F) / Context.getCharWidth() : Room;
+      return Room > Offset ? Room - Offset : 0;
+    }
+    if (const auto *Element = dyn_cast<ArraySubscriptExpr>(E)) {
+      const auto *Decay =
+          dyn_cast<ImplicitCastExpr>(Element->getBase()->IgnoreParens());
+      uint64_t Room = roomOf(Element->getBase());
+      if (Decay && Decay->getCastKind() == CK_ArrayToPointerDecay)
+        Room = std::min(Room,
+                        sizeInBytes(Decay->getSubExpr()->getType(), Context));
+      return behind(Room, Element->getIdx(), Element->getType());
+    }
+    if (const auto *U = dyn_cast<UnaryOperator>(E))
+      return U->getOpcode() == UO_Deref ? roomOf(U->getSubExpr()) : 0;
+    const auto *Name = dyn_cast<DeclRefExpr>(E);
+    return isa<clang::StringLiteral>(E) ||
+                   (Name && isa<VarDecl>(Name->getDecl()) &&
+                    !Name->getDecl()->isWeak())
+               ? sizeInBytes(E->getType(), Context)
+               : 0;
+  }
+  /// The same of what E, a pointer, leads to.
+  uint64_t roomOf(const Expr *E) const {
+    E = E->IgnoreParens();
+    if (const Expr *Object = objectAt(E))
+      return roomAt(Object);
+    E = withoutCasts(E);
+    if (!E)
+      return 0;
+    if (const auto *B = dyn_cast<BinaryOperator>(E);
+        B && B->getOpcode() == BO_Add && E->getType()->isPointerType()) {
+      const bool IsLeft = B->getLHS()->getType()->isPointerType();
+      return behind(roomOf(IsLeft ? B->getLHS() : B->getRHS()),
+                    IsLeft ? B->getRHS() : B->getLHS(),
+                    E->getType()->getPointeeType());
+    }
+    if (const auto *Call = dyn_cast<CallExpr>(E)) {
+      return isCallOf(Call, Trait::ReturnsObject)
+                 ? sizeInBytes(E->getType()->getPointeeType(), Context)
+                 : 0;
+    }
+    const Interval *Value = Known->find(E);
+    return Value && Value->Low.isStrictlyPositive() ? Known->Room.lookup(E) : 0;
+  }
+  /// Whether the lvalue E is read from a text by a function of the library.
+  bool isInReadText(const Expr *E) const {
+    E = E->IgnoreParens();
+    if (!E->getType()->isCharType())
+      return false;
+    if (const auto *Element = dyn_cast<ArraySubscriptExpr>(E))
+      E = Element->getBase();
+    else if (const auto *U = dyn_cast<UnaryOperator>(E);
+             U && U->getOpcode() == UO_Deref)
+      E = U->getSubExpr();
+    else
+      return false;
+    for (;;) { // to the variable that leads there
+      E = E->IgnoreParenCasts();
+      if (const auto *U = dyn_cast<UnaryOperator>(E);
+          U && U->isIncrementDecrementOp())
+        E = U->getSubExpr();
+      else if (const auto *B = dyn_cast<BinaryOperator>(E);
+               B && B->isAdditiveOp() && B->getType()->isPointerType())
+        E = B->getLHS()->getType()->isPointerType() ? B->getLHS() : B->getRHS();
+      else
+        return Known->InWorld.count(E);
+    }
+  }
+  /// Whether the pointer E leads to a text, as Extents.h has it.
+  bool isMeasured(const Expr *E) const {
+    return Known && E->getType()->isPointerType() &&
+           Known->Measured.count(asPointer(E, Context)->IgnoreParenImpCasts());
+  }
+  /// Whether capture N leads to a text.
+  bool isText(unsigned N) const {
+    const Expr *E = N && N < Bound.size() ? Bound[N].E : nullptr;
+    if (E && isMeasured(E))
+      return true;
+    E = E && Known ? withoutCasts(E) : nullptr;
+    return E && (Known->Texts.count(E) || Known->InWorld.count(E));
+  }
+  static bool isOf(const CExpr &E, StringRef Block, unsigned N) {
+    return E.K == CExpr::Kind::Call && E.Operands.size() == 2 &&
+           E.Operands[0]->Text == Block &&
+           E.Operands[1]->K == CExpr::Kind::Capture &&
+           E.Operands[1]->Number == N;
+  }
+
+  /// Whether the object that capture N is lies there as a whole.
+  bool isInside(unsigned N) const {
+    const Expr *E = N < Bound.size() ? Bound[N].E : nullptr;
+    if (!E || !E->isLValue())
+      return false;
+    if (isInReadText(E))
+      return true;
+    const Expr *Access = E->IgnoreParens();
+    while (const auto *Member = dyn_cast<MemberExpr>(Access)) {
+      if (Member->isArrow())
+        break;
+      Access = Member->getBase()->IgnoreParens();
+    }
+    if (Known->Inside.count(Access) || isa<CompoundLiteralExpr>(Access))
+      return true;
+    const uint64_t Size =
+        E->refersToBitField() ? 1 : sizeInBytes(E->getType(), Context);
+    return Size && roomAt(E) >= Size;
+  }
+  /// What follows at the pointer E, as Extents.h has it.
+  Extent behind(const Expr *E) const {
+    return Known->Behind.lookup(asPointer(E, Context)->IgnoreParenImpCasts());
+  }
+  uint64_t roomOfCapture(unsigned N) const {
+    const Expr *E = N && N < Bound.size() ? Bound[N].E : nullptr;
+    return E && E->getType()->isPointerType()
+               ? std::max(roomOf(E), behind(E).Room)
+               : 0;
+  }
+
+  std::optional<Values> ofBlock(const CExpr &E) {
+    StringRef Block = E.Operands[0]->Text;
+    const Values There = {
+        {APInt(Bits, 1), APInt::getMaxValue(Bits - 1).zext(Bits)}, true};
+    // No block of the heap is where something has a name.
+    if (Known && Block == "WITHIN" && E.Operands.size() == 5) {
+      const CExpr &By = *E.Operands[2];
+      bool Holds = false;
+      if (By.K == CExpr::Kind::Capture) {
+        const uint64_t Room = roomOfCapture(By.Number);
+        // (Of what is named there ROOM is asked, too.)
+        Holds = Room && objectAt(Bound[By.Number].E);
+        const CExpr &Size = *E.Operands[4];
+        const bool IsAll = Size.K == CExpr::Kind::Binary && Size.Text == "+" &&
+                           isOf(*Size.Operands[0], "STRLEN", By.Number) &&
+                           Size.Operands[1]->Text == "1";
+        if (!Holds && (IsAll || Size.Text == "1"))
+          Holds = isText(By.Number);
+        if (Room && !Holds)
+          if (const std::optional<Values> Size = evaluate(*E.Operands[4]))
+            Holds = Size->Range.High.ule(Room);
+      } else if (By.K == CExpr::Kind::Call && By.Operands.size() == 2) {
+        Holds = isInside(By.Operands[1]->Number);
+      }
+      return Holds ? std::optional<Values>(truth(false, true)) : std::nullopt;
+    }
+    if (E.Operands.size() != 2 || E.Operands[1]->K != CExpr::Kind::Capture)
+      return std::nullopt;
+    unsigned N = E.Operands[1]->Number;
+    if (N >= Bound.size())
+      return std::nullopt;
+    if (Known && (Block == "BASE" || Block == "INBOUNDS"))
+      return isInside(N) ? std::optional<Values>(There) : std::nullopt;
+    if (Known && Block == "STRLEN") {
+      const Expr *Object = roomOfCapture(N) ? objectAt(Bound[N].E) : nullptr;
+      const auto *Text = dyn_cast_or_null<clang::StringLiteral>(Object);
+      if (Text && Text->getCharByteWidth() == 1)
+        return number(Text->getString().split('\0').first.size());
+      const Expr *Pointer = N ? Bound[N].E : nullptr;
+      const uint64_t Length = Pointer && Pointer->getType()->isPointerType()
+                                  ? behind(Pointer).Length
+                                  : Extent::Unbounded;
+      return Length == Extent::Unbounded
+                 ? std::nullopt
+                 : std::optional<Values>(
+                       {{APInt(Bits, 0), APInt(Bits, Length)}, true});
+    }
+    if (Known && Block == "ROOM") {
+      Values Room = There; // or more
+      Room.Range.Low = APInt(Bits, roomOfCapture(N));
+      return Room.Range.Low.isZero() ? std::nullopt
+                                     : std::optional<Values>(Room);
+    }
+    if (Block == "FITS" && Bound[0].IsConversion) {
+      Conversion Made;
+      if (!getConversion(Bound[0].E, Context, Made) ||
+          !alwaysKeeps(Made, Context))
+        return std::nullopt;
+      return truth(false, true);
+    }
+    if (Block == "FITS") {
+      Arith A;
+      if (!Bound[0].E || !ArithOf(Bound[0].E->IgnoreParenImpCasts(), A) ||
+          !alwaysFits(A, Context, Known))
+        return std::nullopt;
+      return truth(false, true);
+    }
+    if (Block == "LENGTH") {
+      std::optional<APInt> Length =
+          Bound[N].E ? lengthOf(Bound[N].E, Context) : std::nullopt;
+      if (!Length)
+        return std::nullopt;
+      Values V;
+      V.Range = {Length->zext(Bits), Length->zext(Bits)};
+      return V;
+    }
+    if (Block == "WIDTH") {
+      QualType Type = typeOfCapture(N, Bound, Context);
+      if (Type.isNull() || !Type->isIntegralOrEnumerationType())
+        return std::nullopt;
+      return number(Context.getIntWidth(Type));
+    }
+    return std::nullopt;
+  }
+
+  const Bindings &Bound;
+  ASTContext &Context;
+  llvm::function_ref<bool(const Expr *, Arith &)> ArithOf;
+  const KnownValues *Known;
+};
+
+} // namespace
+
+bool printsTexts(const CallExpr &Call, const KnownValues *Known) {
+  const FunctionDecl *F = Call.getDirectCallee();
+  if (!Known || !F || !F->isVariadic() || !F->getNumParams())
+    return false;
+  const unsigned Format = F->getNumParams() - 1;
+  const auto Behind = llvm::drop_begin(Call.arguments(), Format + 1);
+  return isa<clang::StringLiteral>(
+             Call.getArg(Format)->IgnoreParenImpCasts()) &&
+         llvm::all_of(Behind, [&](const Expr *E) {
+           return !E->getType()->isPointerType() ||
+                  Known->Measured.count(
+                      asPointer(E, F->getASTContext())->IgnoreParenImpCasts());
+         });
+}
+
+std::optional<APInt> lengthOf(const Expr *E, const ASTContext &Context) {
+  const clang::ArrayType *Array =
+      Context.getAsArrayType(E->IgnoreParenImpCasts()->getType());
+  if (!Array || isa<VariableArrayType>(Array))
+    return std::nullopt;
+  const auto *Constant = dyn_cast<ConstantArrayType>(Array);
+  if (Constant && !Constant->getSize().isZero())
+    return Constant->getSize();
+  return APInt::getSignedMaxValue(
+      Context.getTypeSize(Context.getPointerDiffType()));
+}
+
+bool holdsForAll(const CExpr &E, const Bindings &Bound, ASTContext &Context,
+                 llvm::function_ref<bool(const Expr *, Arith &)> ArithOf,
+                 const KnownValues *Known) {
+  // What is not known at all is found soon.
+  if (E.K == CExpr::Kind::Binary && E.Text == "&&")
+    return holdsForAll(*E.Operands[1], Bound, Context, ArithOf, Known) &&
+           holdsForAll(*E.Operands[0], Bound, Context, ArithOf, Known);
+  std::optional<Values> V =
+      Evaluator(Bound, Context, ArithOf, Known).evaluate(E);
+  return V && !Evaluator::mayBeZero(*V);
+}
+
+} // namespace transver

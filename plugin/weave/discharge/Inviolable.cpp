@@ -1,0 +1,449 @@
+//===- Inviolable.cpp - Automata that speak of nothing here ---------------===//
+
+#include "weave/discharge/Inviolable.h"
+#include "Compat.h"
+#include "product/Access.h"
+#include "product/Match.h"
+#include "analysis/value/IntervalTransfer.h"
+#include "support/HiddenAccesses.h"
+#include "support/Library.h"
+#include "support/ModelCode.h"
+#include "support/Visitor.h"
+#include "clang/AST/Decl.h"
+#include "clang/Basic/SourceManager.h"
+#include "llvm/ADT/STLExtras.h"
+#include "llvm/ADT/StringSet.h"
+
+using namespace clang;
+
+namespace transver {
+namespace {
+
+class Namer {
+public:
+  explicit Namer(const ASTContext &Context) : Context(Context) {}
+
+  /// The first function that T asks for and the program does not know; empty if
+  /// T may match.
+  StringRef unknownIn(const Trigger &T) const {
+    switch (T.K) {
+    case Trigger::Kind::Pattern:
+      return T.Pattern.Expr ? unknownIn(*T.Pattern.Expr) : StringRef();
+    case Trigger::Kind::FunctionCall:
+      return T.IsRegex || isKnown(T.Text) ? StringRef() : StringRef(T.Text);
+    case Trigger::Kind::And:
+      return firstOf(T.Operands);
+    case Trigger::Kind::Or: {
+      StringRef First;
+      for (const std::unique_ptr<Trigger> &Part : T.Operands) {
+        StringRef Unknown = unknownIn(*Part);
+        if (Unknown.empty())
+          return {};
+        if (First.empty())
+          First = Unknown;
+      }
+      return First;
+    }
+    default:
+      return {};
+    }
+  }
+
+  /// The user's function that is spelled nearly as Name; empty if there is none.
+  std::string nearestTo(StringRef Name) const {
+    std::string Best;
+    unsigned Least = Name.size() / 3 + 2;
+    for (const Decl *D : Context.getTranslationUnitDecl()->decls()) {
+      const auto *F = dyn_cast<FunctionDecl>(D);
+      if (!F || !F->getIdentifier() ||
+          Context.getSourceManager().isInSystemHeader(F->getLocation()))
+        continue;
+      unsigned Distance = Name.edit_distance(F->getName(), true, Least);
+      if (Distance < Least) {
+        Least = Distance;
+        Best = F->getName().str();
+      }
+    }
+    return Best;
+  }
+
+private:
+  template <typename Nodes> StringRef firstOf(const Nodes &Parts) const {
+    for (const auto &Part : Parts)
+      if (StringRef Unknown = unknownIn(*Part); !Unknown.empty())
+        return Unknown;
+    return {};
+  }
+
+  StringRef unknownIn(const CExpr &E) const {
+    if (E.K == CExpr::Kind::Call) {
+      const CExpr &Callee = *E.Operands[0];
+      if (Callee.K == CExpr::Kind::Name && !namesClass(Callee) &&
+          !isAccessPattern(E) && !isKnown(Callee.Text))
+        return Callee.Text;
+    }
+    return firstOf(E.Operands);
+  }
+
+  /// Functions are declared where they are called, in old C by the call.
+  bool isKnown(StringRef Name) const {
+    auto Found = Context.Idents.find(Name);
+    return Found != Context.Idents.end() &&
+           !Context.getTranslationUnitDecl()
+                ->lookup(DeclarationName(Found->getValue()))
+                .empty();
+  }
+
+  const ASTContext &Context;
+};
+
+bool isError(const Automaton &A, const Transition &T) {
+  return T.To == Transition::Target::Error ||
+         (T.To == Transition::Target::State && A.States[T.ToState].IsTarget) ||
+         llvm::any_of(T.Actions, [](const Action &Each) {
+           return Each.K == Action::Kind::Assert;
+         });
+}
+
+} // namespace
+
+std::string whyInviolable(const Automaton &A, const ASTContext &Context) {
+  const Namer Names(Context);
+  std::vector<bool> Seen(A.States.size(), false);
+  std::vector<unsigned> Work = {A.Initial};
+  StringRef Missing;
+  Seen[A.Initial] = true;
+  while (!Work.empty()) {
+    const State &S = A.States[Work.back()];
+    Work.pop_back();
+    for (const Transition &T : S.Transitions) {
+      StringRef Unknown = Names.unknownIn(*T.When);
+      if (!Unknown.empty()) {
+        if (Missing.empty())
+          Missing = Unknown;
+        continue;
+      }
+      if (isError(A, T))
+        return {};
+      if (T.To == Transition::Target::State && !Seen[T.ToState]) {
+        Seen[T.ToState] = true;
+        Work.push_back(T.ToState);
+      }
+    }
+  }
+  if (Missing.empty())
+    return {};
+  std::string Why = "there is no function '" + Missing.str() + "'";
+  const std::string Near = Names.nearestTo(Missing);
+  return Near.empty() ? Why : Why + "; did you mean '" + Near + "'?";
+}
+
+bool onlyAsksForLost(const Automaton &A) {
+  bool Asks = false;
+  const bool IsOnly = llvm::all_of(A.States, [&](const State &S) {
+    return !S.IsTarget && llvm::all_of(S.Transitions, [&](const Transition &T) {
+      return T.To != Transition::Target::Error &&
+             llvm::all_of(T.Actions, [&](const Action &Each) {
+               if (Each.K != Action::Kind::Assert)
+                 return true;
+               StringRef Text = StringRef(Each.Text).trim();
+               Asks = Text.consume_front("!LOST(") && Text.consume_back(")") &&
+                      Text.find_first_of("()") == StringRef::npos;
+               return Asks;
+             });
+    });
+  });
+  return IsOnly && Asks;
+}
+
+/// What the call is named that T asks for: a function or a class of them; empty if it is
+/// something else.
+static StringRef calleeOf(const Trigger &T) {
+  const CExpr *E =
+      T.K == Trigger::Kind::Pattern ? T.Pattern.Expr.get() : nullptr;
+  return E && E->K == CExpr::Kind::Call &&
+                 E->Operands[0]->K == CExpr::Kind::Name
+             ? StringRef(E->Operands[0]->Text)
+             : StringRef();
+}
+
+/// The pointer of which E says that it is null or a block of a set; null if it says
+/// something else.
+static const CExpr *heldBlock(const CExpr &E) {
+  if (E.K != CExpr::Kind::Binary || E.Text != "||" ||
+      E.Operands[0]->K != CExpr::Kind::Prefix || E.Operands[0]->Text != "!" ||
+      E.Operands[1]->K != CExpr::Kind::Call ||
+      E.Operands[1]->Operands.size() != 3 ||
+      E.Operands[1]->Operands[0]->Text != "HAS")
+    return nullptr;
+  const CExpr *Pointer = E.Operands[1]->Operands[2].get();
+  for (const CExpr *Its = E.Operands[0]->Operands[0].get(), *Same = Pointer;;
+       Its = Its->Operands[0].get(), Same = Same->Operands[0].get()) {
+    if (Its->K != Same->K || Its->Text != Same->Text ||
+        Its->Number != Same->Number)
+      return nullptr;
+    if (Its->K == CExpr::Kind::Capture)
+      return Its->Number == 1 ? Pointer : nullptr;
+    if (Its->K != CExpr::Kind::Prefix || Its->Text != "*")
+      return nullptr;
+  }
+}
+
+bool onlyAsksForFreed(const Automaton &A) {
+  if (A.States.size() != 1 || A.States[0].IsTarget)
+    return false;
+  llvm::StringSet<> Asks, Adds;
+  for (const Transition &T : A.States[0].Transitions) {
+    const StringRef Callee = calleeOf(*T.When);
+    if (T.To == Transition::Target::Error)
+      return false;
+    // (Where these are called, nobody asks, and pages are no blocks: analysis/ownership/Owners.cpp.)
+    if (traitNamed(Callee) == Trait::Frees2 ||
+        traitNamed(Callee) == Trait::Frees3 || Callee == "__world_pages")
+      continue;
+    const auto IsLender = [](StringRef Name) {
+      return has(Name, Trait::AllocatesAt1);
+    };
+    const std::optional<Trait> Class = traitNamed(Callee);
+    const bool Lends =
+        Class ? llvm::all_of(functionsOf(*Class), IsLender) : IsLender(Callee);
+    const bool IsOfAll = !T.Where || T.Where->K == TypeTest::Kind::Library;
+    for (const Action &Each : T.Actions) {
+      const StringRef Text = Each.Text;
+      if (Each.K == Action::Kind::Do) {
+        if (Text.contains("ADD("))
+          Adds.insert(Callee);
+        if (Text.contains("REMOVE(") && Callee != "DEALLOCATOR" &&
+            Callee != "REALLOCATOR" && !Lends)
+          return false;
+      }
+      if (Each.K != Action::Kind::Assert)
+        continue;
+      const CExpr *Block = Each.Expr ? heldBlock(*Each.Expr) : nullptr;
+      const bool IsBehind = Block && Block->K == CExpr::Kind::Prefix;
+      if (!Block || !IsOfAll || IsBehind != Lends ||
+          (!Lends && Callee != "DEALLOCATOR" && Callee != "REALLOCATOR"))
+        return false;
+      Asks.insert(Callee);
+    }
+  }
+  return !Asks.empty() && Adds.count("ALLOCATOR") &&
+         Adds.count("REALLOCATOR") && llvm::all_of(Asks, [&](const auto &Each) {
+           return Each.first() == "DEALLOCATOR" || Adds.count(Each.first());
+         });
+}
+
+namespace {
+
+/// The functions whose call adds a block to a set of an automaton.
+struct Adders {
+  std::vector<const CExpr *> Callees;
+
+  bool has(const FunctionDecl &F) const {
+    return llvm::any_of(
+        Callees, [&](const CExpr *Each) { return namesFunction(*Each, F); });
+  }
+
+  /// False if T may match something else.
+  bool collect(const Trigger &T) {
+    if (T.K == Trigger::Kind::Or)
+      return llvm::all_of(
+          T.Operands,
+          [&](const std::unique_ptr<Trigger> &Part) { return collect(*Part); });
+    if (T.K != Trigger::Kind::Pattern || !T.Pattern.Expr ||
+        T.Pattern.Expr->K != CExpr::Kind::Call ||
+        T.Pattern.Expr->Operands[0]->K != CExpr::Kind::Name)
+      return false;
+    const CExpr &Callee = *T.Pattern.Expr->Operands[0];
+    Callees.push_back(&Callee);
+    return true;
+  }
+};
+
+/// Looks for one of them where a run may come.
+class AdderFinder : public Visitor {
+public:
+  AdderFinder(const Adders &Wanted, const KnownValues &Known)
+      : Wanted(Wanted), Known(Known) {}
+
+  bool VisitCallExpr(CallExpr *E) override {
+    if (Known.Dead.count(E))
+      Dead.insert(E->getCallee()->IgnoreParenImpCasts());
+    return true;
+  }
+  bool VisitDeclRefExpr(DeclRefExpr *E) override {
+    const auto *F = dyn_cast<FunctionDecl>(E->getDecl());
+    if (!F || !F->getIdentifier() || Dead.count(E))
+      return true;
+    // (What lies on the stack has a size, too.)
+    IsFound |= (Wanted.has(*F) && !has(*F, Trait::ReturnsObject)) ||
+               (!F->hasBody() && mayHandOut(*F));
+    return !IsFound;
+  }
+  bool IsFound = false;
+
+private:
+  /// Whether a call of F, whose body is not here, may leave a new block to somebody.
+  static bool mayHandOut(const FunctionDecl &F) {
+    const External Does = externalOf(F);
+    for (Trait T : {Trait::AllocatesAt1, Trait::AllocatesAt2,
+                    Trait::AllocatesAt3, Trait::AllocatesAt4})
+      if (has(F, T))
+        return true;
+    return Does == External::Allocates || Does == External::Resizes ||
+           (Does == External::Stateful && F.getReturnType()->isPointerType() &&
+            !has(F, Trait::Forgets) && !has(F, Trait::Computes));
+  }
+
+  const Adders &Wanted;
+  const KnownValues &Known;
+  llvm::DenseSet<const Expr *> Dead;
+};
+
+} // namespace
+
+bool neverAdds(const Automaton &A, ASTContext &Context,
+               const KnownValues &Known) {
+  // What is kept at once is never lost.
+  Adders All, Keeping;
+  for (const State &S : A.States)
+    for (const Transition &T : S.Transitions)
+      for (const Action &Each : T.Actions) {
+        const StringRef After = StringRef(Each.Text).split("ADD(").second;
+        if (Each.K == Action::Kind::Do && !After.empty() &&
+            !(After.contains("KEEP(") ? Keeping : All).collect(*T.When))
+          return false;
+      }
+  AdderFinder Find(All, Known);
+  for (Decl *D : Context.getTranslationUnitDecl()->decls())
+    if (const auto *F = dyn_cast<FunctionDecl>(D);
+        !F || !isOfWorld(*F) || !Keeping.has(*F))
+      Find.TraverseDecl(D);
+  return !Find.IsFound;
+}
+
+bool asksForAccess(const Automaton &A) {
+  return llvm::any_of(A.States, [](const State &S) {
+    return llvm::any_of(S.Transitions, [](const Transition &T) {
+      const CExpr *Pattern = T.When->K == Trigger::Kind::Pattern
+                                 ? T.When->Pattern.Expr.get()
+                                 : nullptr;
+      return (T.Where && mentions(*T.Where, TypeTest::Kind::Access)) ||
+             (Pattern && Pattern->K == CExpr::Kind::Call &&
+              Pattern->Operands[0]->Text == "ACCESS");
+    });
+  });
+}
+
+llvm::SetVector<const VAArgExpr *> argumentsTakenIn(ASTContext &Context) {
+  struct Finder : Visitor {
+    bool TraverseFunctionDecl(FunctionDecl *F) override {
+      return isOfWorld(*F) || Visitor::TraverseFunctionDecl(F);
+    }
+    bool VisitStmt(Stmt *S) override {
+      if (const auto *Argument = dyn_cast<VAArgExpr>(S))
+        Found.insert(Argument);
+      return true;
+    }
+    llvm::SetVector<const VAArgExpr *> Found;
+  } Arguments;
+  Arguments.TraverseDecl(Context.getTranslationUnitDecl());
+  return std::move(Arguments.Found);
+}
+
+std::string unseenAccess(ASTContext &Context) {
+  std::vector<const Expr *> Hidden = hiddenAccesses(Context);
+  // Behind the last argument of a call is no object.
+  llvm::append_range(Hidden, argumentsTakenIn(Context));
+  if (Hidden.empty())
+    return "";
+  const SourceManager &SM = Context.getSourceManager();
+  const PresumedLoc At =
+      SM.getPresumedLoc(SM.getExpansionLoc(Hidden[0]->getExprLoc()));
+  return "what is accessed at " + std::string(At.getFilename()) + ":" +
+         std::to_string(At.getLine()) + " is not looked at";
+}
+
+std::unique_ptr<Automaton> idle(const Automaton &A) {
+  auto Idle = std::make_unique<Automaton>();
+  Idle->K = A.K;
+  Idle->Name = A.Name;
+  Idle->Property = A.Property;
+  Idle->Native = A.Native;
+  Idle->States.emplace_back();
+  Idle->States.back().Name = A.States[A.Initial].Name;
+  return Idle;
+}
+
+static bool hasPattern(const Trigger &T) {
+  return T.K == Trigger::Kind::Pattern || T.K == Trigger::Kind::Text ||
+         T.K == Trigger::Kind::Regex || T.K == Trigger::Kind::FunctionCall ||
+         llvm::any_of(T.Operands, [](const std::unique_ptr<Trigger> &Part) {
+           return hasPattern(*Part);
+         });
+}
+
+/// Whether T waits only for calls of functions that end the program.
+static bool isOfProgramEnd(const Trigger &T) {
+  if (T.K == Trigger::Kind::Or)
+    return isOfProgramEnd(*T.Operands[0]) && isOfProgramEnd(*T.Operands[1]);
+  return isProgramEnd(T.K == Trigger::Kind::FunctionCall ? StringRef(T.Text)
+                                                         : calleeOf(T));
+}
+
+/// Whether nothing depends on T, a transition of state Q.
+static bool onlyPrints(const Transition &T, unsigned Q) {
+  return T.To == Transition::Target::State && T.ToState == Q &&
+         !T.Actions.empty() && llvm::all_of(T.Actions, [](const Action &Each) {
+           return Each.K == Action::Kind::Print;
+         });
+}
+
+bool expectsOperations(const Automaton &A) {
+  for (unsigned Q = 0; Q < A.States.size(); ++Q)
+    for (const Transition &T : A.States[Q].Transitions)
+      if (hasPattern(*T.When) && !isOfProgramEnd(*T.When) && !onlyPrints(T, Q))
+        return true;
+  return false;
+}
+
+bool missesAtomics(const Automaton &A, ASTContext &Context) {
+  struct Finder : Visitor {
+    bool VisitStmt(Stmt *S) override { return !isa<AtomicExpr>(S); }
+  };
+  const auto AsksShared = [](const Transition &T) {
+    return T.Where && mentions(*T.Where, TypeTest::Kind::Shared);
+  };
+  return llvm::any_of(A.States,
+                      [&](const State &S) {
+                        return llvm::any_of(S.Transitions, AsksShared);
+                      }) &&
+         !Finder().TraverseDecl(Context.getTranslationUnitDecl());
+}
+
+bool missesComplex(const Automaton &A, ASTContext &Context) {
+  struct Finder : Visitor {
+    bool VisitBinaryOperator(BinaryOperator *E) override {
+      return E->getOpcode() == BO_Assign || E->isCommaOp() ||
+             !(E->getType()->isComplexIntegerType() ||
+               E->getRHS()->getType()->isComplexIntegerType());
+    }
+    bool VisitUnaryOperator(UnaryOperator *E) override {
+      return E->getOpcode() == UO_Deref ||
+             !E->getType()->isComplexIntegerType();
+    }
+  };
+  const auto AsksIntegers = [](const Transition &T) {
+    return T.Where &&
+           (mentions(*T.Where, TypeTest::Kind::Signed) ||
+            mentions(*T.Where, TypeTest::Kind::Integer)) &&
+           calleeOf(*T.When).empty() && T.When->K == Trigger::Kind::Pattern;
+  };
+  return llvm::any_of(A.States,
+                      [&](const State &S) {
+                        return llvm::any_of(S.Transitions, AsksIntegers);
+                      }) &&
+         !Finder().TraverseDecl(Context.getTranslationUnitDecl());
+}
+
+} // namespace transver

@@ -1,0 +1,165 @@
+//===- SiteKinds.cpp - What a site is there for ---------------------------===//
+
+#include "weave/discharge/SiteKinds.h"
+#include "output/Report.h"
+#include "support/Library.h"
+#include "support/ModelCode.h"
+#include "weave/discharge/Decide.h"
+
+using namespace clang;
+
+namespace transver {
+
+bool holdsAlways(const Site &S, const UnitWeave &Unit) {
+  if (Unit.Known && S.E->Op.Node) {
+    const Stmt *Node = S.E->Op.Node;
+    if (S.E->Op.K == Operation::Kind::Load)
+      Node = cast<CastExpr>(Node)->getSubExpr()->IgnoreParens();
+    if (Unit.Known->Dead.count(Node))
+      return true;
+  }
+  if (S.Dynamic || S.Reactions.size() != 1 ||
+      S.Reactions[0].Alternatives.size() != 1)
+    return false;
+  const Alternative &Alt = S.Reactions[0].Alternatives[0];
+  if (Alt.T->Actions.empty() || Alt.T->To != Transition::Target::State ||
+      Alt.T->ToState != S.Reactions[0].States[0])
+    return false;
+  return llvm::all_of(Alt.T->Actions, [&](const Action &Act) {
+    return Act.K == Action::Kind::Assert && Act.Expr &&
+           holdsForAll(
+               *Act.Expr, Alt.Bound, Unit.Context,
+               [&](const Expr *Operation, Arith &A) {
+                 return Unit.arithOf(Operation, A);
+               },
+               S.Before ? Unit.Known : nullptr);
+  });
+}
+
+/// True if T is an error where a function of that name is called.
+static bool forbids(const Transition &T, StringRef Name) {
+  const Trigger &When = *T.When;
+  return T.To == Transition::Target::Error && T.Actions.empty() &&
+         When.K == Trigger::Kind::Pattern &&
+         When.Pattern.K == CPattern::Kind::Expression &&
+         When.Pattern.Expr->K == CExpr::Kind::Call &&
+         When.Pattern.Expr->Operands[0]->K == CExpr::Kind::Name &&
+         When.Pattern.Expr->Operands[0]->Text == Name;
+}
+
+bool isProperty(ArrayRef<const Automaton *> Automata, StringRef Name) {
+  return llvm::any_of(Automata, [&](const Automaton *A) {
+    return llvm::any_of(A->States, [&](const State &S) {
+      return llvm::any_of(
+          S.Transitions, [&](const Transition &T) { return forbids(T, Name); });
+    });
+  });
+}
+
+bool isErrorItself(const Site &S, StringRef Name) {
+  const auto *Call = dyn_cast_or_null<CallExpr>(S.E->Op.Node);
+  const FunctionDecl *Callee = Call ? Call->getDirectCallee() : nullptr;
+  return !S.Dynamic && S.Before &&
+         (!Callee || nameInUnit(*Callee) == Callee->getName()) &&
+         llvm::all_of(S.Reactions, [&](const Reaction &R) {
+           return llvm::all_of(R.Alternatives, [&](const Alternative &Alt) {
+             return forbids(*Alt.T, Name) && !Alt.OutermostOnly;
+           });
+         });
+}
+
+bool isSilent(const Site &S, const Automaton &A, const Ghosts &G,
+              bool Forgets) {
+  if (S.Upkeep || !G.State.empty() || A.isPerPlace())
+    return false;
+  return llvm::all_of(S.Reactions, [&](const Reaction &R) {
+    return llvm::all_of(R.Alternatives, [&](const Alternative &Alt) {
+      return llvm::all_of(Alt.T->Actions,
+                          [&](const Action &Act) {
+                            return Act.K == Action::Kind::Doubt ||
+                                   (Forgets && Act.K == Action::Kind::Do);
+                          }) &&
+             Alt.T->To == Transition::Target::State &&
+             !(Alt.T->ToState < A.States.size() &&
+               A.States[Alt.T->ToState].IsTarget);
+    });
+  });
+}
+
+bool onlyNotes(const Site &S, const Automaton &A) {
+  return !S.Upkeep && !S.AtProgramEnd && !S.Inst && !A.BlockSets.empty() &&
+         A.States.size() == 1 &&
+         llvm::all_of(S.Reactions, [](const Reaction &R) {
+           return llvm::all_of(R.Alternatives, [](const Alternative &Alt) {
+             return Alt.T->To == Transition::Target::State &&
+                    llvm::all_of(Alt.T->Actions, [](const Action &Act) {
+                      return Act.K == Action::Kind::Doubt ||
+                             (Act.K == Action::Kind::Do &&
+                              !StringRef(Act.Text).contains("rror"));
+                    });
+           });
+         });
+}
+
+bool onlyJudges(const Site &S) {
+  return !S.Upkeep && !S.AtProgramEnd && !S.Inst &&
+         llvm::all_of(S.Reactions, [](const Reaction &R) {
+           return llvm::all_of(R.Alternatives, [](const Alternative &Alt) {
+             return Alt.T->To != Transition::Target::Stop &&
+                    llvm::all_of(Alt.T->Actions, [](const Action &Act) {
+                      return Act.K == Action::Kind::Doubt ||
+                             Act.K == Action::Kind::Assert;
+                    });
+           });
+         });
+}
+
+bool isProbe(const Site &S) {
+  const auto *Call = dyn_cast_or_null<CallExpr>(S.E->Op.Node);
+  const FunctionDecl *F = Call ? Call->getDirectCallee() : nullptr;
+  return F && !F->isDefined() && !Call->getNumArgs() &&
+         F->getReturnType()->isCharType() && isNamed(F->getName()) &&
+         !isToldByUser(F->getName());
+}
+
+bool isGoal(const Site &S) {
+  return llvm::any_of(S.Reactions, [](const Reaction &R) {
+    return llvm::any_of(R.Alternatives, [](const Alternative &Alt) {
+      return Alt.T->To == Transition::Target::Goal;
+    });
+  });
+}
+
+bool asksForOutermost(llvm::ArrayRef<Site> Sites) {
+  return llvm::any_of(Sites, [](const Site &S) {
+    return llvm::any_of(S.Reactions, [](const Reaction &R) {
+      return llvm::any_of(R.Alternatives, [](const Alternative &Alt) {
+        return Alt.OutermostOnly;
+      });
+    });
+  });
+}
+
+static const Action *doubtOf(const Transition &T) {
+  const auto Found = llvm::find_if(T.Actions, [](const Action &Act) {
+    return Act.K == Action::Kind::Doubt;
+  });
+  return Found == T.Actions.end() ? nullptr : &*Found;
+}
+
+bool hasDoubts(const Automaton &A) {
+  return llvm::any_of(A.States, [](const State &S) {
+    return llvm::any_of(S.Transitions, doubtOf);
+  });
+}
+
+void tellDoubts(const Site &S, const UnitWeave &Unit, ReportBuilder &Report) {
+  for (const Reaction &R : S.Reactions)
+    for (const Alternative &Alt : R.Alternatives)
+      if (const Action *Doubt = doubtOf(*Alt.T);
+          Doubt && !(Doubt->IfTexts && S.E->Op.K == Operation::Kind::Call &&
+                     printsTexts(*cast<CallExpr>(S.E->Op.Node), Unit.Known)))
+        Report.addUnseen(S.Automaton, Doubt->Message);
+}
+
+} // namespace transver

@@ -1,0 +1,57 @@
+//===- Suppressions.cpp - What the author wants to be left alone ----------===//
+
+#include "weave/discharge/Suppressions.h"
+#include "weave/discharge/SiteKinds.h"
+#include "weave/unit/SiteText.h"
+#include "clang/AST/Attr.h"
+
+using namespace clang;
+
+namespace transver {
+
+/// `__attribute__((no_sanitize("signed-integer-overflow")))`
+static bool isUnsanitized(const FunctionDecl &F, const Automaton &A) {
+  for (const auto *Attribute : F.specific_attrs<NoSanitizeAttr>())
+    for (const std::string &Own : A.Native) {
+      StringRef Words = Own;
+      llvm::SmallVector<StringRef, 4> Names;
+      if (Words.consume_front("sanitizer "))
+        Words.split(Names, ' ', -1, false);
+      if (llvm::any_of(Attribute->sanitizers(), [&](StringRef Name) {
+            return llvm::is_contained(Names, Name);
+          }))
+        return true;
+    }
+  return false;
+}
+
+bool NotHere::covers(const Site &S, const FunctionDecl &F, const Automaton &A,
+                     StringRef Name) {
+  if (!onlyJudges(S))
+    return false;
+  bool Covers = isUnsanitized(F, A);
+  if (Rules.empty())
+    return Covers;
+  const PresumedLoc Place = SM.getPresumedLoc(locationOf(S, F)),
+                    Begin = SM.getPresumedLoc(F.getBeginLoc()),
+                    Body = SM.getPresumedLoc(F.getBody()->getBeginLoc());
+  for (size_t I = 0; I < Rules.size(); ++I)
+    if (Rules[I].covers(Name, Place, F.getNameAsString(),
+                        Begin.isValid() ? Begin.getLine() : 0,
+                        Body.isValid() ? Body.getLine() : 0))
+      Covers = IsUsed[I] = true;
+  return Covers;
+}
+
+void NotHere::forEachUnused(
+    llvm::ArrayRef<std::string> Names,
+    llvm::function_ref<void(const Ignored &)> Tell) const {
+  for (size_t I = 0; I < Rules.size(); ++I)
+    if (!IsUsed[I] && Rules[I].Line &&
+        llvm::any_of(Rules[I].Properties, [&](const std::string &Name) {
+          return llvm::is_contained(Names, Name);
+        }))
+      Tell(Rules[I]);
+}
+
+} // namespace transver

@@ -1,0 +1,371 @@
+//===- UntrackedPointers.cpp - Pointers that lead to no block -------------===//
+
+#include "weave/discharge/UntrackedPointers.h"
+#include "product/Access.h"
+#include "support/Children.h"
+#include "support/Library.h"
+#include "support/ModelCode.h"
+#include "support/Types.h"
+#include "clang/AST/Attr.h"
+#include "clang/Basic/Builtins.h"
+#include "clang/Basic/SourceManager.h"
+#include "llvm/ADT/SetVector.h"
+#include "llvm/Support/FormatVariadic.h"
+
+using namespace clang;
+
+namespace transver {
+namespace {
+
+constexpr const char
+    *MovedPointer = "a pointer that is moved may leave its block unseen",
+    *IntoVariable = "of what a pointer to a variable reaches, and how long, "
+                    "nothing is known",
+    *FromElsewhere = "of a pointer that no allocator gave nothing is known";
+
+/// Whether a case of S may be reached with a variable declared or assigned before it.
+bool passesDeclarations(const SwitchStmt &S) {
+  unsigned Cases = 0;
+  for (const SwitchCase *C = S.getSwitchCaseList(); C;
+       C = C->getNextSwitchCase())
+    ++Cases;
+  for (const Stmt *Part : S.getBody()->children()) {
+    for (; const auto *C = dyn_cast_or_null<SwitchCase>(Part);
+         Part = C->getSubStmt())
+      --Cases;
+    if (!Part || isa<DeclStmt>(Part))
+      return true;
+  }
+  return Cases != 0;
+}
+
+bool isUnevaluated(const Stmt &S) {
+  const auto *Size = dyn_cast<UnaryExprOrTypeTraitExpr>(&S);
+  return Size && !Size->getTypeOfArgument()->isVariablyModifiedType();
+}
+
+/// What S does first with V, which has no value.
+enum class First { Nothing, Assigns, MayRead };
+First firstUse(const Stmt *S, const VarDecl &V) {
+  if (!S || isUnevaluated(*S))
+    return First::Nothing;
+  if (const auto *Name = dyn_cast<DeclRefExpr>(S))
+    return Name->getDecl() == &V ? First::MayRead : First::Nothing;
+  if (const auto *B = dyn_cast<BinaryOperator>(S);
+      B && B->getOpcode() == BO_Assign && namedVariable(B->getLHS()) == &V)
+    return firstUse(B->getRHS(), V) == First::Nothing ? First::Assigns
+                                                      : First::MayRead;
+  const auto *For = dyn_cast<ForStmt>(S);
+  const bool IsInOrder = isa<CompoundStmt>(S) &&
+                         llvm::none_of(S->children(), [](const Stmt *Part) {
+                           return isa<SwitchCase>(Part);
+                         });
+  for (const Stmt *Child : S->children())
+    if (const First Its = firstUse(Child, V);
+        Its == First::MayRead ||
+        (Its == First::Assigns &&
+         (IsInOrder || (For && Child == For->getInit()))))
+      return Its;
+  return First::Nothing;
+}
+
+/// Walks what main can reach, until it finds a cause.
+class StrayFinder {
+public:
+  explicit StrayFinder(ASTContext &Context) : Context(Context) {}
+
+  void run(const FunctionDecl &Main) {
+    for (const ParmVarDecl *P : Main.parameters())
+      if (P->isReferenced() && P->getType()->isPointerType())
+        note(P->getLocation(), FromElsewhere);
+    Reached.insert(&Main);
+    for (const Decl *D : Context.getTranslationUnitDecl()->decls())
+      if (D->hasAttr<ConstructorAttr>() || D->hasAttr<DestructorAttr>())
+        reach(*cast<ValueDecl>(D), D->getLocation());
+    for (size_t I = 0; I < Reached.size() && !Why; ++I)
+      if (const auto *V = dyn_cast<VarDecl>(Reached[I]))
+        walk(V->getInit());
+      else
+        walkBody(*cast<FunctionDecl>(Reached[I]));
+  }
+
+  const char *Why = nullptr;
+  SourceLocation At;
+
+private:
+  void note(SourceLocation Loc, const char *Reason) {
+    if (!Why)
+      Why = Reason, At = Loc;
+  }
+
+  void walkBody(const FunctionDecl &F) {
+    Body = F.getBody();
+    HasJumps = false;
+    forEachIn(Body, [&](const Stmt *S) {
+      const auto *Switch = dyn_cast<SwitchStmt>(S);
+      HasJumps |= isa<LabelStmt>(S) || (Switch && passesDeclarations(*Switch));
+    });
+    walk(Body);
+    const auto *Block = cast<CompoundStmt>(Body);
+    if (holdsPointer(F.getReturnType(), Context) &&
+        !isa_and_nonnull<ReturnStmt>(Block->body_back()))
+      note(Block->getRBracLoc(), FromElsewhere);
+  }
+
+  void declare(const VarDecl &V) {
+    if (V.hasAttr<CleanupAttr>())
+      note(V.getLocation(), IntoVariable);
+    else if (V.hasLocalStorage() && holdsPointer(V.getType(), Context) &&
+             (HasJumps ||
+              firstUse(V.hasInit() ? V.getInit() : Body, V) == First::MayRead))
+      note(V.getLocation(), FromElsewhere);
+  }
+
+  void reach(const ValueDecl &D, SourceLocation Loc) {
+    const auto *V = dyn_cast<VarDecl>(&D);
+    const auto *F = dyn_cast<FunctionDecl>(&D);
+    const VarDecl *Initialised = nullptr;
+    if (F && F->hasBody())
+      Reached.insert(F->getDefinition());
+    else if (F || D.hasAttr<AliasAttr>() ||
+             (V && V->hasDefinition() == VarDecl::DeclarationOnly &&
+              holdsPointer(V->getType(), Context)))
+      note(Loc, FromElsewhere);
+    else if (V && V->hasGlobalStorage() && V->getAnyInitializer(Initialised))
+      Reached.insert(Initialised);
+  }
+
+  /// Whether E is a call that hands out a block and nothing else.
+  static bool isAllocation(const Expr *E) {
+    const auto *Call = dyn_cast<CallExpr>(E->IgnoreParenCasts());
+    const FunctionDecl *F = Call ? Call->getDirectCallee() : nullptr;
+    return F && !F->hasBody() && !has(*F, Trait::ReturnsObject) &&
+           (has(*F, Trait::SizedBy1) || has(*F, Trait::SizedByBoth));
+  }
+
+  /// A function without a body may free, end the program, and print a text that is
+  /// written there.
+  void walkLibraryCall(const CallExpr &Call, const FunctionDecl &F) {
+    const External Does = externalOf(F);
+    if (holdsPointer(Call.getType(), Context) && !isAllocation(&Call))
+      note(Call.getExprLoc(), FromElsewhere);
+    for (const Expr *Argument : Call.arguments()) {
+      if (Does == External::Frees)
+        walk(Argument->IgnoreParenCasts());
+      else if (!holdsPointer(Argument->getType(), Context) ||
+               Argument->getType()->isFunctionPointerType())
+        walk(Argument);
+      else if (!isa<clang::StringLiteral, PredefinedExpr>(
+                   Argument->IgnoreParenCasts()) ||
+               !(Does == External::Ends ||
+                 (Does == External::Output && Argument == Call.getArg(0) &&
+                  !has(F, Trait::UsesStream4))))
+        note(Argument->getExprLoc(), FromElsewhere);
+    }
+  }
+
+  /// An array may be indexed, for that is compared with its length.
+  void walkBase(const Expr *E) {
+    const auto *Cast = dyn_cast<ImplicitCastExpr>(E->IgnoreParens());
+    walk(Cast && Cast->getCastKind() == CK_ArrayToPointerDecay &&
+                 Cast->getSubExpr()->getType()->isConstantArrayType()
+             ? Cast->getSubExpr()
+             : E);
+  }
+
+  void walkCast(const CastExpr &E) {
+    const Expr *From = E.getSubExpr();
+    switch (E.getCastKind()) {
+    case CK_ArrayToPointerDecay:
+      return note(E.getExprLoc(), IntoVariable);
+    case CK_IntegralToPointer:
+    case CK_ToUnion:
+      return note(E.getExprLoc(), FromElsewhere);
+    case CK_BitCast:
+      // What was written as a number could be read as a pointer.
+      if (!isAllocation(From) &&
+          !From->isNullPointerConstant(Context, Expr::NPC_NeverValueDependent))
+        note(E.getExprLoc(), FromElsewhere);
+      break;
+    default:
+      break;
+    }
+    walk(From);
+  }
+
+  void walk(const Stmt *S) {
+    if (!S || Why || isUnevaluated(*S))
+      return;
+    const auto *E = dyn_cast<Expr>(S);
+    const auto *U = dyn_cast<UnaryOperator>(S);
+    const auto *B = dyn_cast<BinaryOperator>(S);
+    const auto *Call = dyn_cast<CallExpr>(S);
+    const bool IsPointer = E && bare(E->getType(), Context)->isPointerType();
+    if (const auto *Cast = dyn_cast<CastExpr>(S))
+      return walkCast(*Cast);
+    if (const auto *Name = dyn_cast<DeclRefExpr>(S))
+      return reach(*Name->getDecl(), Name->getLocation());
+    if (const auto *Element = dyn_cast<ArraySubscriptExpr>(S))
+      return walkBase(Element->getBase()), walk(Element->getIdx());
+    if (const FunctionDecl *F = Call ? Call->getDirectCallee() : nullptr;
+        F && !F->hasBody())
+      return walkLibraryCall(*Call, *F);
+    if (const auto *Declaration = dyn_cast<DeclStmt>(S))
+      for (const Decl *D : Declaration->decls())
+        if (const auto *V = dyn_cast<VarDecl>(D))
+          declare(*V);
+    if (U && U->getOpcode() == UO_AddrOf &&
+        !E->getType()->isFunctionPointerType())
+      note(E->getExprLoc(), IntoVariable);
+    else if (IsPointer &&
+             ((U && U->isIncrementDecrementOp()) ||
+              (B && (B->isAdditiveOp() || B->isCompoundAssignmentOp()))))
+      note(E->getExprLoc(), MovedPointer);
+    else if (isa<VAArgExpr, AtomicExpr, AsmStmt, BlockExpr>(S) ||
+             (Call && !hasItsParameters(*Call)) || isPunned(S))
+      note(S->getBeginLoc(), FromElsewhere);
+    for (const Stmt *Child : S->children())
+      walk(Child);
+  }
+
+  /// Whether S is a member with pointers of a union.
+  bool isPunned(const Stmt *S) const {
+    const auto *Member = dyn_cast<MemberExpr>(S);
+    const auto *Field =
+        Member ? dyn_cast<FieldDecl>(Member->getMemberDecl()) : nullptr;
+    return Field && Field->getParent()->isUnion() &&
+           holdsPointer(Field->getType(), Context);
+  }
+
+  /// Without a prototype a number may be given for a pointer.
+  bool hasItsParameters(const CallExpr &Call) const {
+    const FunctionDecl *F = Call.getDirectCallee();
+    if (F && F->getDefinition()->param_empty())
+      return Context.hasSameType(F->getReturnType(),
+                                 F->getDefinition()->getReturnType());
+    return Call.getCallee()->getType()->getPointeeType()->isFunctionProtoType();
+  }
+
+  ASTContext &Context;
+  const Stmt *Body = nullptr; ///< that is being walked
+  bool HasJumps =
+      false; ///< there, that may skip what gives a variable its value
+  llvm::SetVector<const ValueDecl *> Reached; ///< definitions
+};
+
+/// The labels and cases in some statements, and the jumps from there.
+struct Jumps {
+  llvm::DenseSet<const Stmt *> Targets;
+  llvm::DenseMap<const Stmt *, unsigned> Sources; ///< how many, by target
+  bool IsComputed = false;
+
+  void add(const Stmt *Whole) {
+    forEachIn(Whole, [&](const Stmt *S) {
+      IsComputed |= isa<IndirectGotoStmt>(S);
+      if (isa<LabelStmt, SwitchCase>(S))
+        Targets.insert(S);
+      else if (const auto *Goto = dyn_cast<GotoStmt>(S))
+        ++Sources[Goto->getLabel()->getStmt()];
+      else if (const auto *Switch = dyn_cast<SwitchStmt>(S))
+        for (const SwitchCase *C = Switch->getSwitchCaseList(); C;
+             C = C->getNextSwitchCase())
+          ++Sources[C];
+    });
+  }
+};
+
+/// Whether that may be so with V, whose scope is Rest. All: the jumps of its function.
+bool endsUnseen(const VarDecl &V, ArrayRef<const Stmt *> Rest, const Jumps &All,
+                bool IsOutermost) {
+  Jumps Own;
+  llvm::DenseSet<const VarDecl *> Taken, BehindLabel;
+  for (const Stmt *S : Rest) {
+    Own.add(S);
+    addressesTakenIn(S, Own.Targets.empty() ? Taken : BehindLabel);
+  }
+  const bool IsSkipped = llvm::any_of(Own.Targets, [&](const Stmt *Label) {
+    return All.IsComputed ||
+           Own.Sources.lookup(Label) != All.Sources.lookup(Label);
+  });
+  return (IsSkipped && BehindLabel.count(&V)) ||
+         (Own.IsComputed && !IsOutermost &&
+          (Taken.count(&V) || BehindLabel.count(&V)));
+}
+
+/// Where the first such variable of F is, or a list of arguments that is not its own.
+SourceLocation findUnseenEnd(const FunctionDecl &F) {
+  Jumps All;
+  All.add(F.getBody());
+  llvm::DenseSet<const VarDecl *> Taken;
+  if (!All.Targets.empty())
+    addressesTakenIn(F.getBody(), Taken);
+  SourceLocation Found;
+  const auto Look = [&](const Stmt *First, ArrayRef<const Stmt *> Rest,
+                        bool IsOutermost) {
+    while (isa_and_nonnull<LabelStmt, SwitchCase>(First))
+      First = behindLabel(First);
+    if (const auto *Declaration = dyn_cast_or_null<DeclStmt>(First))
+      for (const Decl *D : Declaration->decls())
+        if (const auto *V = dyn_cast<VarDecl>(D);
+            V && Found.isInvalid() && V->hasLocalStorage() && Taken.count(V) &&
+            !(IsOutermost && F.isMain()) &&
+            endsUnseen(*V, Rest, All, IsOutermost))
+          Found = V->getLocation();
+  };
+  forEachIn(F.getBody(), [&](const Stmt *S) {
+    if (const auto *Block = dyn_cast<CompoundStmt>(S);
+        Block && !Taken.empty()) {
+      const std::vector<const Stmt *> Parts(Block->body_begin(),
+                                            Block->body_end());
+      for (size_t I = 0; I < Parts.size(); ++I)
+        Look(Parts[I], ArrayRef<const Stmt *>(Parts).drop_front(I + 1),
+             S == F.getBody());
+    } else if (const auto *For = dyn_cast<ForStmt>(S)) {
+      Look(For->getInit(), {For->getBody(), For->getCond(), For->getInc()},
+           false);
+    } else if (const auto *Call = dyn_cast<CallExpr>(S);
+               Call &&
+               (Call->getBuiltinCallee() == Builtin::BI__builtin_va_start ||
+                Call->getBuiltinCallee() == Builtin::BI__builtin_va_copy)) {
+      const VarDecl *List = variableOf(Call->getArg(0)->IgnoreParenImpCasts());
+      if (!List || !List->hasLocalStorage() || isa<ParmVarDecl>(List))
+        Found = Call->getExprLoc();
+    }
+  });
+  return Found;
+}
+
+/// Why, with the place.
+std::string withPlace(const char *Why, SourceLocation Loc,
+                      const ASTContext &Context) {
+  const SourceManager &SM = Context.getSourceManager();
+  const PresumedLoc At = SM.getPresumedLoc(SM.getExpansionLoc(Loc));
+  return At.isValid() ? llvm::formatv("{0} ({1}:{2})", Why, At.getFilename(),
+                                      At.getLine())
+                            .str()
+                      : Why;
+}
+
+} // namespace
+
+std::string whyEndUnseen(ASTContext &Context) {
+  for (const Decl *D : Context.getTranslationUnitDecl()->decls())
+    if (const auto *F = dyn_cast<FunctionDecl>(D);
+        F && F->doesThisDeclarationHaveABody() && !isOfWorld(*F))
+      if (const SourceLocation At = findUnseenEnd(*F); At.isValid())
+        return withPlace("verifiers do not see where this ends, and a pointer "
+                         "may outlive it",
+                         At, Context);
+  return "";
+}
+
+std::string whyStray(ASTContext &Context) {
+  const FunctionDecl *Main = functionNamed("main", Context);
+  if (!Main || !Main->hasBody())
+    return FromElsewhere;
+  StrayFinder Finder(Context);
+  Finder.run(*Main->getDefinition());
+  return Finder.Why ? withPlace(Finder.Why, Finder.At, Context) : "";
+}
+
+} // namespace transver

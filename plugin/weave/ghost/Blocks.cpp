@@ -1,0 +1,343 @@
+//===- Blocks.cpp - Sets of blocks of memory as C text --------------------===//
+
+#include "weave/ghost/Blocks.h"
+#include "automaton/Monitors.h"
+#include "support/Types.h"
+#include "weave/discharge/UntrackedPointers.h"
+#include "weave/runtime/NativeRuntime.h"
+#include "weave/unit/Names.h"
+#include "weave/ghost/Arrays.h"
+#include "weave/ghost/Watched.h"
+#include "llvm/ADT/StringExtras.h"
+
+using namespace clang;
+
+namespace transver {
+namespace {
+
+constexpr c::Fixed OneGuessC{
+#include "transver/one-guess.inc"
+};
+constexpr c::Fixed LateGuessC{
+#include "transver/late-guess.inc"
+};
+constexpr c::Fixed OneBlockC{
+#include "transver/one-block.inc"
+};
+constexpr c::Fixed EachBlockC{
+#include "transver/each-block.inc"
+};
+constexpr c::Fixed KnownC{
+#include "transver/known-blocks.inc"
+};
+constexpr c::Fixed TableC{
+#include "transver/table-of-blocks.inc"
+};
+constexpr c::Fixed OwnedC{
+#include "transver/owned-block.inc"
+};
+constexpr c::Fixed AllBlocksC{
+#include "transver/all-blocks.inc"
+};
+constexpr c::Fixed SortedC{
+#include "transver/sorted-blocks.inc"
+};
+
+/// CBMC takes any value from a function that is called so. Unlike an input it is
+/// not in the trace, from which the program is run without such choices.
+constexpr const char *CBMCChoice = "nondet_transver_choice";
+constexpr const char *CBMCAddress = "nondet_transver_address";
+
+/// So many blocks that the library keeps are looked into, where one block is followed.
+constexpr unsigned MostHolders = 8;
+/// An array of pointers is looked at as far as costs little.
+constexpr uint64_t WordsLookedAt = 8;
+
+bool hasHolders(const UnitWeave &Unit) {
+  return functionNamed("__world_hands", Unit.Context);
+}
+
+/// What stands for the holes of these files, for the set that Stem names.
+SmallVector<c::Word, 12> holesOfSet(const std::string &Stem, bool TakesTurns,
+                                    const UnitWeave &Unit) {
+  const Options &Opts = Unit.Opts;
+  const bool IsCBMC = Opts.Prof == Profile::CBMC;
+  // What explains is run, and judges what was found in other texts.
+  constexpr unsigned RoomToRun = 1000;
+  SmallVector<c::Word, 12> Words = {
+      {"SET", Stem},
+      {"WORD", Unit.AddressType},
+      {"SIZE", typeName(Unit.Context.getSizeType(), Unit.Context)},
+      {"OWN", TakesTurns ? "__thread" : ""},
+      {"ROOM", Opts.Explain || Opts.ChoosesNothing ? RoomToRun : Opts.Blocks},
+      {"ADDRESS", IsCBMC ? CBMCAddress : "__VERIFIER_nondet_ulong"},
+      {"CHOICE", IsCBMC ? CBMCChoice : "__VERIFIER_nondet_bool"},
+      {"VALID", ValidMemory},
+      {"HOLDERS", MostHolders},
+      {"ASKED",
+       Opts.Explain
+           ? c::statements("extern void __transver_asked($0); "
+                           "__transver_asked(($0)($1)($2_$3));",
+                           explainInteger(false, Unit.Context),
+                           Unit.AddressType, Stem,
+                           Unit.isNative() ? "sorted[i]->at" : "block[i].at")
+           : Code()}};
+  Words.push_back({"OTHERS", c::list(LateGuessC.lines("others", Words), " ")});
+  return Words;
+}
+
+bool asks(const CExpr &E, StringRef Word) {
+  if (E.K == CExpr::Kind::Call && E.Operands[0]->K == CExpr::Kind::Name &&
+      E.Operands[0]->Text == Word)
+    return true;
+  return llvm::any_of(E.Operands,
+                      [&](const auto &Part) { return asks(*Part, Word); });
+}
+
+/// Whether E reads one of the automaton's own variables.
+bool reads(const CExpr &E, llvm::ArrayRef<Local> Locals) {
+  return (E.K == CExpr::Kind::Name &&
+          llvm::any_of(Locals,
+                       [&](const Local &L) { return L.Name == E.Text; })) ||
+         llvm::any_of(E.Operands,
+                      [&](const auto &Part) { return reads(*Part, Locals); });
+}
+
+bool asks(const CStmt &S, StringRef Word) {
+  return (S.Expr && asks(*S.Expr, Word)) ||
+         llvm::any_of(S.Children,
+                      [&](const auto &Part) { return asks(*Part, Word); });
+}
+
+} // namespace
+
+bool asks(const Action &Act, StringRef Word) {
+  return (Act.Expr && asks(*Act.Expr, Word)) ||
+         (Act.Body && asks(*Act.Body, Word));
+}
+
+bool asks(const Automaton &A, StringRef Word) {
+  return llvm::any_of(A.States, [&](const State &S) {
+    return llvm::any_of(S.Transitions, [&](const Transition &T) {
+      return llvm::any_of(T.Actions,
+                          [&](const Action &Act) { return asks(Act, Word); });
+    });
+  });
+}
+
+bool asksForLost(const Automaton &A) { return asks(A, "LOST"); }
+
+bool Blocks::forgetsAll(const Automaton &A) const {
+  // Each reaction is a step then, and the run that repeats an alarm must count the same.
+  if (Unit.Opts.Avoids & AvoidThreads)
+    return false;
+  return (isWatched() || (Unit.knowsValid() && !asks(A, "HAS"))) &&
+         !A.BlockSets.empty() && !asks(A, "LOST") &&
+         llvm::none_of(A.States, [&](const State &S) {
+           return llvm::any_of(S.Transitions, [&](const Transition &T) {
+             return llvm::any_of(T.Actions, [&](const Action &Act) {
+               return Act.K != Action::Kind::Do && Act.Expr &&
+                      reads(*Act.Expr, A.Locals);
+             });
+           });
+         });
+}
+
+bool Blocks::followsOne() const {
+  return Unit.Opts.Blocks == 1 && Unit.Opts.Prof != Profile::Native &&
+         !Unit.Opts.Explain;
+}
+
+bool Blocks::anyLost() const {
+  return llvm::any_of(Unit.Automata,
+                      [](const Automaton *A) { return asksForLost(*A); });
+}
+
+Codes Blocks::linesOf(const c::Fixed &File, StringRef Part, const Set &S,
+                      ArrayRef<c::Word> More) const {
+  auto Words = holesOfSet(S.Stem, takesTurns(), Unit);
+  llvm::append_range(Words, More);
+  return File.lines(Part, Words);
+}
+
+Blocks::Kind Blocks::kindOf(const Automaton &A) const {
+  return asksForLost(A) ? followsOne() ? Kind::Owned : Kind::Table
+         : asks(A, "WITHIN") && Unit.knowsValid()       ? Kind::Known
+         : Unit.Opts.ChoosesNothing && !Unit.isNative() ? Kind::EachBlock
+         : asks(A, "WITHIN")                            ? Kind::OneBlock
+                                                        : Kind::OneGuess;
+}
+
+bool Blocks::missesArrays(const Automaton &A) const {
+  return Unit.Opts.Prof != Profile::Native && !isWatched() &&
+         kindOf(A) == Kind::OneBlock &&
+         llvm::is_contained(A.Native, MonitorsHeap);
+}
+
+Blocks::Set &Blocks::get(unsigned Index, StringRef Name) {
+  for (Set &S : Sets)
+    if (S.Automaton == Index && S.Name == Name)
+      return S;
+  const Automaton &A = *Unit.Automata[Index];
+  Sets.push_back({Index, Name.str(),
+                  Unit.Fresh.fresh(A.Name + "_" + Name.str()), kindOf(A)});
+  return Sets.back();
+}
+
+void Blocks::declare(Set &S) {
+  const bool IsCBMC = Unit.Opts.Prof == Profile::CBMC;
+  switch (S.K) {
+  case Kind::OneGuess:
+    if (IsCBMC)
+      Unit.Shared.line(
+          c::statements("extern unsigned long $0(void);", CBMCAddress));
+    else
+      Unit.Says.need(c::UsesNumber);
+    break;
+  case Kind::Owned:
+    if (IsCBMC)
+      Unit.Shared.line(c::statements("extern int $0(void);", CBMCChoice));
+    Unit.Report.addAlarmDoubt(S.Automaton, "nothing else points to the block");
+    [[fallthrough]];
+  case Kind::OneBlock:
+    Unit.Says.need(c::UsesChoice);
+    break;
+  case Kind::Table:
+    Unit.Report.addDoubt(S.Automaton, "paths with more blocks than the table "
+                                      "has are not judged");
+    break;
+  case Kind::EachBlock:
+  case Kind::Known:
+    break;
+  }
+}
+
+Code Blocks::function(unsigned Automaton, StringRef Name, StringRef Word) {
+  for (const Known &K : Functions)
+    if (K.Automaton == Automaton && K.Word == Word && K.Set == Name)
+      return K.Function;
+  const auto Defined = [&]() -> Code {
+    if (isWatched())
+      return Watched::function(Word);
+    Set &S = get(Automaton, Name);
+    if (Word != "LOST" || !(neverLoses() || takesTurns()))
+      return define(S, Word);
+    if (!Unit.Opts.WaitsAreErrors || neverLoses())
+      Unit.Report.addDoubt(
+          Automaton, "what the variables of threads point to is not known");
+    if (!neverLoses())
+      define(S, Word);
+    const char *Instead = neverLoses() ? "never" : "at_last";
+    Unit.Shared.line(linesOf(TableC, Instead, S));
+    return S.Stem + "_" + Instead;
+  };
+  Functions.push_back({Automaton, Name.str(), Word.str(), Defined()});
+  return Functions.back().Function;
+}
+
+Code Blocks::define(Set &S, StringRef Word) {
+  // By Kind.
+  const c::Fixed Files[] = {OneGuessC, OneBlockC, EachBlockC,
+                            OwnedC,    TableC,    KnownC};
+  const c::Fixed &File = Files[static_cast<unsigned>(S.K)];
+  const bool IsLate = S.K == Kind::OneGuess && Unit.Opts.OthersAllocate,
+             HasHolders = S.K == Kind::Owned && hasHolders(Unit);
+  const auto Define = [&](const c::Fixed &From, StringRef Part) {
+    Unit.Shared.line(linesOf(From, Part, S));
+  };
+  if (!Unit.isNative() && !std::exchange(S.Declared, true)) {
+    declare(S);
+    Define(File, "state");
+    if (HasHolders)
+      Define(File, "holders");
+    if (IsLate)
+      Define(LateGuessC, "state");
+  }
+  if (Word == "WITHIN" && S.K == Kind::OneBlock)
+    if (const std::string Why = whyStray(Unit.Context); !Why.empty())
+      Unit.Report.addDoubt(S.Automaton, Why);
+  const std::string Function = S.Stem + "_" + Word.str();
+  if (Unit.isNative())
+    return Function;
+  if (Word == "WITHIN" && S.K == Kind::Known)
+    return ValidMemory;
+  if (!File.has(Word))
+    return {}; // nobody asks
+  if (S.K == Kind::Table &&
+      (Word == "LOST" || Word == "ROOT" || Word == "PUSH" || Word == "LEAVE"))
+    Define(File, "roots");
+  Define(IsLate && LateGuessC.has(Word) ? LateGuessC : File, Word);
+  if (HasHolders && Word != "LOST") {
+    Define(File, Word.str() + "_TOO");
+    return Function + "_TOO";
+  }
+  return Word == "WITHIN" && Beside && missesArrays(*Unit.Automata[S.Automaton])
+             ? Beside->beside(Function)
+             : Function;
+}
+
+llvm::ArrayRef<Code> Blocks::rootFunctions(StringRef Word) {
+  auto [Found, New] = RootFunctions.try_emplace(Word);
+  if (New)
+    for (unsigned A = 0; A < Unit.Automata.size(); ++A)
+      if (asksForLost(*Unit.Automata[A]))
+        for (const BlockSet &B : Unit.Automata[A]->BlockSets)
+          Found->second.push_back(function(A, B.Name, Word));
+  return Found->second;
+}
+
+Codes Blocks::prologue() {
+  Codes Texts;
+  if (Unit.isNative())
+    for (const Set &S : Sets)
+      Texts.push_back((S.K == Kind::OneBlock ? SortedC : AllBlocksC)
+                          .part("all", holesOfSet(S.Stem, takesTurns(), Unit)));
+  return Texts;
+}
+
+Codes Blocks::epilogue(llvm::ArrayRef<Global> Globals) {
+  Codes Texts;
+  for (const Set &S : Sets) {
+    if (S.K == Kind::Owned) {
+      const auto PointsThere = [&](const Code &Pointer) {
+        return c::quote("($0)$1 - $2_at <= $2_size", Unit.AddressType, Pointer,
+                        S.Stem);
+      };
+      Codes Any = {"0"}, Drops;
+      for (const Global &G : Globals)
+        for (uint64_t I = 0; I < std::min(G.Words, WordsLookedAt); ++I)
+          Any.push_back(PointsThere(
+              c::quote("((void *const volatile *)&$0)[$1]", G.Name, I)));
+      for (unsigned H = 0; hasHolders(Unit) && H < MostHolders; ++H) {
+        const Code Own = c::quote("$0_holder[$1]", S.Stem, H);
+        Drops.push_back(c::statements("if (($0)$1.at == at) $1.size = 0;",
+                                      Unit.AddressType, Own));
+        for (uint64_t I = 0; I < WordsLookedAt; ++I)
+          Any.push_back(c::quote("($0.size >= $1 * sizeof(void *) && $2)", Own,
+                                 I + 1,
+                                 PointsThere(c::quote("$0.at[$1]", Own, I))));
+      }
+      Texts.append(linesOf(OwnedC, "globals", S,
+                           c::Word{"GLOBALS", c::list(Any, " || ")}));
+      if (Unit.Shared.knows(linesOf(OwnedC, "REMOVE_TOO", S)[0]))
+        Texts.append(
+            linesOf(OwnedC, "drop", S, c::Word{"DROPS", c::list(Drops, " ")}));
+    }
+    if (S.K != Kind::Table ||
+        !(Unit.isNative() || Unit.Shared.knows(linesOf(TableC, "LOST", S)[0])))
+      continue;
+    if (!Unit.isNative())
+      Texts.append(linesOf(TableC, "scan", S));
+    Codes Scans;
+    for (const Global &G : Globals)
+      Scans.push_back(
+          c::statements("$0_scan(&$1, sizeof $1);", S.Stem, G.Name));
+    Texts.append(
+        linesOf(TableC, "globals", S, c::Word{"GLOBALS", c::list(Scans, " ")}));
+    if (Unit.isNative())
+      Texts.append(linesOf(AllBlocksC, "register", S));
+  }
+  return Texts;
+}
+
+} // namespace transver

@@ -1,0 +1,342 @@
+//===- MemoryLog.cpp - What memory held when a state was saved ------------===//
+
+#include "weave/ghost/MemoryLog.h"
+#include "weave/runtime/ProgramLog.h"
+
+using namespace clang;
+
+namespace transver {
+namespace {
+
+constexpr c::Fixed MemoryLogC{
+#include "transver/memory-log.inc"
+};
+
+/// The most cells of the log for one type, if the user asks for no more.
+constexpr unsigned MostCells = 64;
+/// Blocks that are born and die while the state is saved.
+constexpr unsigned MostBlocks = 8;
+
+/// The cells that a note may need, each time it is reached.
+unsigned cellsOf(const NoteAt &N, const ASTContext &Context) {
+  constexpr unsigned Most = 16;
+  uint64_t Bytes = 0;
+  switch (N.What) {
+  case Note::Write:
+    return 1;
+  case Note::WriteBytes:
+    Bytes = Context.getTypeSizeInChars(N.Subject->getType()).getQuantity();
+    break;
+  case Note::Bytes: {
+    Expr::EvalResult Size;
+    const auto *Call = cast<CallExpr>(N.Subject);
+    if (Call->getArg(2)->EvaluateAsInt(Size, Context))
+      Bytes = Size.Val.getInt().getLimitedValue(Most);
+    break;
+  }
+  case Note::Text:
+    Bytes = Most;
+    break;
+  default:
+    return 0;
+  }
+  return std::min<uint64_t>(std::max<uint64_t>(Bytes, 4), Most);
+}
+
+/// The type that a cell of type T is logged as.
+QualType cellType(QualType T, const ASTContext &Context) {
+  QualType Plain = Context.getCanonicalType(T).getUnqualifiedType();
+  if (Plain->isBooleanType())
+    return Context.UnsignedCharTy; // the old value may be none
+  if (Plain->isEnumeralType() && !isVisibleAtFileScope(Plain))
+    return cast<EnumDecl>(Plain->getAsTagDecl())->getIntegerType();
+  if (Plain->isPointerType() && !isVisibleAtFileScope(Plain))
+    return Context.VoidPtrTy;
+  return Plain;
+}
+
+Code asPointerTo(QualType T, const Code &E, const ASTContext &Context) {
+  return c::cast(declare(Context.getPointerType(T), "", Context), E);
+}
+
+/// The address and the size of the object E; of a bit-field, of its structure.
+Code placeAndSize(const Expr *E, const OperandText &Text) {
+  const auto *Bits =
+      E->refersToBitField() ? cast<MemberExpr>(E->IgnoreParens()) : nullptr;
+  return c::quote(Bits && Bits->isArrow() ? "$0, sizeof(*$0)"
+                                          : "&$0, sizeof($0)",
+                  Text(Bits ? Bits->getBase() : E));
+}
+
+} // namespace
+
+MemoryLog::MemoryLog(UnitWeave &Unit, const Saves &Kept, ShadowPlan &Plan,
+                     unsigned Functions)
+    : Unit(Unit), Context(Unit.Context), Kept(Kept),
+      Capacity(std::max(MostCells, Unit.Opts.LogCells)) {
+  if (Kept.WholeProgram && Unit.Opts.FullLogIsError)
+    Unit.Says.need(c::UsesError);
+  if (Kept.WholeProgram || !Plan.usesLog())
+    return;
+  unsigned Writes = 0;
+  llvm::SmallPtrSet<const clang::Type *, 4> Types;
+  for (unsigned I = 0; I < Functions; ++I)
+    for (const NoteAt &N : Plan.notes(I))
+      if (const unsigned Cells = cellsOf(N, Context)) {
+        Writes += Cells;
+        Types.insert(N.What == Note::Write
+                         ? cellType(N.Subject->getType(), Context).getTypePtr()
+                         : Context.UnsignedCharTy.getTypePtr());
+      }
+  HasMixedCells = Types.size() > 1;
+  Capacity = std::min(Capacity, Unit.Opts.LogCells * std::max(Writes, 1u));
+}
+
+SmallVector<c::Word, 12> MemoryLog::holes() const {
+  // A recurrence that cannot be told any more is silence that proves nothing, unless a
+  // full log is an error as well.
+  const Code WhenFull =
+      c::sequence({Unit.Opts.FullLogIsError ? c::call(ReachError) : Code(),
+                   Unit.isNative() ? "__transver_log_full |= 1"
+                                   : "__transver_log_full = 1"});
+  return {{"WORD", Unit.AddressType},
+          {"SIZE", typeName(Context.getSizeType(), Context)},
+          {"STORAGE", Kept.Storage},
+          {"SAVING", Kept.Saving},
+          {"CELLS", Capacity},
+          {"BLOCKS", MostBlocks},
+          {"WHENFULL", c::statement(WhenFull)}};
+}
+
+void MemoryLog::use() {
+  if (Kept.WholeProgram || std::exchange(IsDeclared, true))
+    return;
+  Unit.Shared.line(Kept.SavingLine);
+  Unit.Shared.line(MemoryLogC.lines("declarations", holes()));
+  if (HasMixedCells)
+    Unit.Shared.line(MemoryLogC.lines("meets", holes()));
+}
+
+void MemoryLog::useForget() {
+  use();
+  if (!Kept.WholeProgram && !std::exchange(Forgets, true))
+    Unit.Shared.line(MemoryLogC.lines("forget", holes()));
+}
+
+Code MemoryLog::functionFor(QualType T) {
+  use();
+  T = Context.getCanonicalType(T).getUnqualifiedType();
+  const QualType Pointer = Context.getPointerType(T);
+  const std::string Parameter = declare(Pointer, "__transver_p", Context);
+  for (const OfType &Log : Logs)
+    if (Log.Parameter == Parameter)
+      return Log.Stem;
+  const std::string First = "__transver_log_" + typeSuffix(T, Context);
+  std::string Stem = First;
+  for (unsigned Next = 2;
+       llvm::any_of(Logs, [&](const OfType &Log) { return Log.Stem == Stem; });
+       ++Next)
+    Stem = First + std::to_string(Next);
+  const auto DefineIfSaved = [&](const Code &Call) {
+    Unit.Shared.line(c::statements(
+        "static void $0($1) { if ($2 && !__transver_log_full) $3; }", Stem,
+        Parameter, Kept.Saving, Call));
+  };
+  if (Kept.WholeProgram) {
+    DefineIfSaved(
+        "__transver_log_add((void *)__transver_p, sizeof *__transver_p, 0)");
+    return Logs.emplace_back(OfType{T, Parameter, Stem}).Stem;
+  }
+  Unit.Shared.line(
+      {Kept.lasting(declare(
+           Pointer, c::quote("$0_at[$1]", Stem, Capacity).str(), Context)),
+       Kept.lasting(
+           declare(T, c::quote("$0_old[$1]", Stem, Capacity).str(), Context)),
+       Kept.lasting(c::quote("unsigned $0_n = 0", Stem))});
+  // Each byte once: a cell that overlaps another one of the log is logged byte by byte, but
+  // for the bytes that are there already. What those hold now is not what they held when
+  // the state was saved.
+  Code IfMet;
+  if (HasMixedCells)
+    IfMet = c::statements(
+        "if (__transver_log_meets(($0)__transver_p, sizeof *__transver_p)) $1",
+        Unit.AddressType,
+        Context.hasSameType(T, Context.UnsignedCharTy)
+            ? "return;"
+            : c::statements("{ for (i = 0; i < sizeof *__transver_p; i++) "
+                            "$0((unsigned char *)__transver_p + i); return; }",
+                            functionFor(Context.UnsignedCharTy)));
+  auto Words = holes();
+  Words.append({{"LOG", Stem},
+                {"IFMET", IfMet},
+                {"UNSAVED", Unit.isNative() ? Code()
+                                            : c::statements("if (!$0) return;",
+                                                            Kept.Saving)}});
+  // It is called at each write: inlined it would be most of a program that is run.
+  Unit.Shared.line(c::statements(
+      Unit.isNative() ? "static __attribute__((noinline)) void $0_add($1) $2"
+                      : "static void $0($1) $2",
+      Stem, Parameter, MemoryLogC.body("add", Words)));
+  if (Unit.isNative())
+    DefineIfSaved(c::quote("$0_add(__transver_p)", Stem));
+  return Logs.emplace_back(OfType{T, Parameter, Stem}).Stem;
+}
+
+Code MemoryLog::bytesFunction() {
+  auto Words = holes();
+  if (!Kept.WholeProgram)
+    Words.push_back({"BYTE", functionFor(Context.UnsignedCharTy)});
+  return Unit.Shared.function(
+      "log_bytes", "void",
+      c::quote("void *p, $0 n", typeName(Context.getSizeType(), Context)),
+      Kept.WholeProgram ? c::statements("{ if ($0 && !__transver_log_full) "
+                                        "__transver_log_add(p, n, 0); }",
+                                        Kept.Saving)
+                        : MemoryLogC.body("bytes", Words));
+}
+
+Code MemoryLog::blockFunction(StringRef What) {
+  const std::string Stem = "log_" + What.str();
+  if (Kept.WholeProgram)
+    return "__transver_" + Stem;
+  use();
+  if (!std::exchange(HasBlocks, true))
+    Unit.Shared.line(MemoryLogC.lines("blocks", holes()));
+  if (What == "free")
+    useForget();
+  return Unit.Shared.function(
+      Stem, "void",
+      What == "free" ? "void *p"
+                     : c::quote("void *p, $0 size", Unit.AddressType),
+      MemoryLogC.body(What, holes()));
+}
+
+Code MemoryLog::forget(const Code &Name) {
+  useForget();
+  return c::quote("__transver_log_forget(($0)&$1, sizeof $1)", Unit.AddressType,
+                  Name);
+}
+
+Code MemoryLog::wrap(const Expr &LValue, const Code &Text) {
+  const QualType T = LValue.getType(), Cell = cellType(T, Context),
+                 Plain = Context.getCanonicalType(T).getUnqualifiedType();
+  const bool IsOther = !Context.hasSameType(Cell, Plain);
+  if (IsOther && !isVisibleAtFileScope(Plain))
+    return {};
+  const Code Log = functionFor(Cell), Logged = Log.str() + "ged";
+  const QualType Pointer = Context.getPointerType(Cell);
+  Unit.Shared.line(c::statements(
+      "static $0 { $1(__transver_p); return __transver_p; }",
+      declare(
+          Pointer,
+          c::call(Logged, {declare(Pointer, "__transver_p", Context)}).str(),
+          Context),
+      Log));
+  const Code Address = c::quote("&$0", Text);
+  const Code Call = c::call(Logged, Context.hasSameType(Cell, T)
+                                        ? Address
+                                        : asPointerTo(Cell, Address, Context));
+  return c::quote("(*$0)", IsOther ? asPointerTo(Plain, Call, Context) : Call);
+}
+
+Code MemoryLog::note(const NoteAt &N, const OperandText &Text) {
+  const auto *Call = dyn_cast_or_null<CallExpr>(N.Subject);
+  const auto Argument = [&](unsigned Index) {
+    return Text(Call->getArg(Index));
+  };
+  const auto BytesOfText = [&](const Code &Pointer) {
+    return c::call(lengthFunction(Unit, "log_length", "char", 1), Pointer);
+  };
+  switch (N.What) {
+  case Note::Write: {
+    const QualType T = N.Subject->getType(), Cell = cellType(T, Context);
+    const Code Address = c::quote("&$0", Text(N.Subject));
+    return c::call(functionFor(Cell),
+                   Context.hasSameType(Cell, T)
+                       ? Address
+                       : asPointerTo(Cell, Address, Context));
+  }
+  case Note::WriteBytes:
+    return c::call(bytesFunction(), placeAndSize(N.Subject, Text));
+  case Note::Bytes:
+    return c::call(bytesFunction(), {Argument(0), Argument(2)});
+  case Note::Text: {
+    const Code Function = bytesFunction();
+    return c::call(Function, {Argument(0), BytesOfText(Argument(1))});
+  }
+  case Note::WriteWide:
+  case Note::WriteBytesWide:
+    return c::call(
+        Unit.Shared.function(
+            "log_wide", "void", c::quote("void *p, $0 n", Unit.AddressType),
+            c::statements(
+                "{ if (__transver_wide && $0 && !__transver_log_full) "
+                "__transver_log_add(p, n, 1); }",
+                Kept.Saving)),
+        placeAndSize(N.Subject, Text));
+  case Note::Born: {
+    const Code Function = blockFunction("born");
+    const StringRef Name = Call->getDirectCallee()->getName();
+    return c::call(
+        Function,
+        {Text(Call),
+         Name.contains("dup") // the block is as long as its text
+             ? c::quote("($0 ? $1 : 0)", Text(Call), BytesOfText(Text(Call)))
+             : Name.contains("calloc")
+                   ? c::quote("$0 * $1", Argument(0), Argument(1))
+                   : Argument(Call->getNumArgs() - 1)});
+  }
+  case Note::Free:
+    return c::call(blockFunction("free"), Argument(0));
+  default:
+    llvm_unreachable("a note that is not of the log");
+  }
+}
+
+Code MemoryLog::prologue(bool StartsOthers) const {
+  return Kept.WholeProgram ? programLog(Context, Capacity,
+                                        Unit.Opts.FullLogIsError, StartsOthers)
+                           : Code();
+}
+
+Codes MemoryLog::epilogue(Equality &Compare) const {
+  if (!IsDeclared)
+    return {};
+  const Code Counter = Logs.empty() ? "" : "unsigned i";
+  Codes Differs = {Counter, c::when("__transver_log_full", "return 1")},
+        Reset = {"__transver_log_full = 0",
+                 HasBlocks ? "__transver_born_n = 0" : ""},
+        Meets = {Counter}, Forget = {Counter, "(void)from", "(void)size"};
+  for (const OfType &Log : Logs) {
+    Differs.push_back(c::statements(
+        "for (i = 0; i < $0_n; i++) if ($1) return 1;", Log.Stem,
+        Compare.differs(c::quote("*$0_at[i]", Log.Stem),
+                        c::quote("$0_old[i]", Log.Stem), Log.Type)));
+    Reset.push_back(c::quote("$0_n = 0", Log.Stem));
+    Meets.push_back(c::statements(
+        "for (i = 0; i < $0_n; i++) if (($1)$0_at[i] - from < size || "
+        "from - ($1)$0_at[i] < sizeof *$0_at[i]) return 1;",
+        Log.Stem, Unit.AddressType));
+    Forget.push_back(c::statements(
+        "for (i = 0; i < $0_n;) if (($1)$0_at[i] - from < size) { "
+        "$0_n--; $0_at[i] = $0_at[$0_n]; $0_old[i] = $0_old[$0_n]; } "
+        "else i++;",
+        Log.Stem, Unit.AddressType));
+  }
+  Differs.push_back("return 0");
+  Meets.push_back("return 0");
+  const auto Define = [&](const char *Form, const Codes &Body) {
+    return c::statements(Form, c::braces(c::sequence(Body)), Unit.AddressType);
+  };
+  Codes Lines = {Define("static int __transver_log_differs(void) $0", Differs),
+                 Define("static void __transver_log_reset(void) $0", Reset)};
+  if (HasMixedCells)
+    Lines.push_back(
+        Define("static int __transver_log_meets($1 from, $1 size) $0", Meets));
+  if (Forgets)
+    Lines.push_back(Define(
+        "static void __transver_log_forget($1 from, $1 size) $0", Forget));
+  return Lines;
+}
+
+} // namespace transver

@@ -1,0 +1,355 @@
+//===- Shadows.cpp - The instances of loops and functions -----------------===//
+
+#include "weave/ghost/Shadows.h"
+#include "weave/unit/Places.h"
+#include "clang/Basic/TargetInfo.h"
+#include "llvm/ADT/StringExtras.h"
+
+using namespace clang;
+
+namespace transver {
+
+/// No debugger's business, and most of what a unit would tell it. Only Clang
+/// itself compiles units of a program.
+static constexpr const char *NoDebug = "__attribute__((nodebug))";
+
+/// What the options and the automata ask for.
+static PlanOptions wanted(const UnitWeave &Unit) {
+  PlanOptions W;
+  for (const Automaton *A : Unit.Automata) {
+    W.Loops |= A->ForEach == Automaton::Each::Loop;
+    W.Functions |= A->ForEach == Automaton::Each::Function;
+    W.AllFunctions |=
+        A->ForEach == Automaton::Each::Function && A->Shadows.empty();
+    W.Shadows |= !A->Shadows.empty();
+  }
+  W.All = Unit.Opts.ShadowAll;
+  W.Repeats = Unit.Opts.EnvironmentRepeats;
+  W.Unfair = Unit.Opts.Unfair;
+  W.Only = Unit.Opts.Loops;
+  if (llvm::all_of(Unit.Automata, [](const Automaton *A) {
+        return A->ForEach != Automaton::Each::Loop ||
+               A->Property == EndFormula || A->Property == ServedFormula;
+      })) {
+    W.Ending = Unit.Ending;
+    W.SkipsCounted = Unit.Opts.Prof == Profile::Native;
+  }
+  W.WholeProgram = Unit.Opts.IsPart && W.Shadows && !W.Repeats &&
+                   Unit.Opts.Prof == Profile::Native;
+  return W;
+}
+
+static Saves savesFor(const ShadowPlan &Plan, UnitWeave &Unit) {
+  const PlanOptions Wanted = wanted(Unit);
+  const bool IsRun = Unit.isNative() && Wanted.Shadows;
+  Saves Kept;
+  if (IsRun && Unit.Context.getTargetInfo().isTLSSupported())
+    Kept.Storage = "static __thread";
+  if ((Kept.WholeProgram = Wanted.WholeProgram)) {
+    Kept.Saving = "__transver_saving";
+    Kept.Storage = c::list({NoDebug, Kept.Storage}, " ");
+  } else if (Wanted.Shadows &&
+             (Plan.usesLog() || llvm::count_if(Plan.Places, [](const Place &P) {
+                                  return P.Refusal.empty();
+                                }) > 1)) {
+    Kept.Saving = Unit.Fresh.fresh("saving");
+    Kept.SavingLine = Kept.lasting(
+        c::quote("$0 $1 = 0", IsRun ? "unsigned long" : "int", Kept.Saving));
+  }
+  return Kept;
+}
+
+Shadows::Shadows(UnitWeave &Unit, UnitCFAs &CFAs)
+    : Unit(Unit), CFAs(CFAs), Plan(CFAs, wanted(Unit)),
+      Kept(savesFor(Plan, Unit)) {
+  if (!Unit.Opts.Loops.empty() && Plan.Places.empty()) {
+    DiagnosticsEngine &Diags = Unit.Context.getDiagnostics();
+    Diags.Report(Diags.getCustomDiagID(DiagnosticsEngine::Error,
+                                       "transver: there is no loop 'loops=%0'"))
+        << Unit.Opts.Loops;
+    Unit.Failed = true;
+  }
+}
+
+Code Shadows::choice() const {
+  return Kept.Saving.empty()
+             ? Unit.Says.choice()
+             : c::quote("!$0 && $1", Kept.Saving, Unit.Says.choice());
+}
+
+void Shadows::prepare(unsigned I, const CFA &C, std::vector<Site> &Sites) {
+  Current = I;
+  Lines = GhostLines();
+  Copies.begin(C);
+  std::map<std::pair<unsigned, const Place *>, Instance *> Made;
+  llvm::erase_if(Sites, [&](Site &S) {
+    const Automaton &A = *Unit.Automata[S.Automaton];
+    if (!A.isPerPlace())
+      return false;
+    bool HasShadow = !A.Shadows.empty();
+    const Place *P = A.ForEach == Automaton::Each::Function
+                         ? Plan.functionAt(I)
+                         : Plan.loopAt(I, S.Loop);
+    // Nothing to see: it is not entered again, or not reached at all.
+    if (!P || (HasShadow && !P->IsLoop && !P->IsRecursive))
+      return true;
+    auto [Found, New] = Made.try_emplace({S.Automaton, P}, nullptr);
+    StringRef Refusal = HasShadow ? P->Refusal : P->NoInstance;
+    if (New)
+      Found->second = Refusal.empty() ? make(*P, S.Automaton, C) : nullptr;
+    if (New && !Refusal.empty())
+      refuse(*P, S.Automaton, C, Refusal);
+    S.Inst = Found->second;
+    return !S.Inst;
+  });
+  addNotes(I, C, Sites);
+}
+
+static SourceLocation locationOf(const Place &P, const CFA &C) {
+  if (!P.IsLoop)
+    return C.Function->getLocation();
+  const Location &Head = C.Locations[P.Head];
+  return Head.Loop ? Head.Loop->getBeginLoc() : Head.Where;
+}
+
+void Shadows::refuse(const Place &P, unsigned Automaton, const CFA &C,
+                     StringRef Why) {
+  DiagnosticsEngine &Diags = Unit.Context.getDiagnostics();
+  SourceLocation Loc = locationOf(P, C);
+  ++Refused;
+  if (Unit.Opts.AllRemarks)
+    Diags.Report(Loc, Diags.getCustomDiagID(
+                          DiagnosticsEngine::Remark,
+                          "transver: nothing is claimed of this %0: %1"))
+        << (P.IsLoop ? "loop" : "function") << Why;
+  ReportBuilder::Operation O;
+  O.Outcome = "skipped";
+  setPlace(O, Loc, Unit.Context.getSourceManager());
+  O.Function = C.Function->getNameAsString();
+  O.Reason = Why.str();
+  Unit.Report.add(Automaton, std::move(O));
+}
+
+void Shadows::report(const Place &P, unsigned Automaton, const CFA &C) {
+  if (!Unit.Opts.AllRemarks && !Unit.Report.keepsOperations())
+    return;
+  SourceLocation Loc = locationOf(P, C);
+  ReportBuilder::Place R;
+  setPlace(R, Loc, Unit.Context.getSourceManager());
+  R.Function = C.Function->getNameAsString();
+  R.Kind = P.IsLoop ? "loop" : "function";
+  for (const ShadowVariable &V : P.Shadow)
+    R.Shadow.push_back(V.V->getNameAsString());
+  R.Memory = P.UsesLog;
+  R.AlarmDoubt = P.AlarmDoubt;
+  R.Doubts = P.Doubts;
+  R.OnlyUnboundedMemory = P.OnlyUnboundedMemory;
+  R.OnlyLog = P.OnlyLog;
+  if (Unit.Opts.AllRemarks) {
+    std::string State = llvm::join(R.Shadow, ", ");
+    if (R.Memory)
+      State += State.empty() ? "memory" : " and memory";
+    std::string Text =
+        "the state of this " + R.Kind + " is " +
+        (State.empty() ? "empty" : State) + "; an alarm is real" +
+        (R.AlarmDoubt.empty() ? "" : " if " + R.AlarmDoubt) + "; silence is " +
+        (R.Doubts.empty() ? "a proof"
+                          : "no proof: " + llvm::join(R.Doubts, "; "));
+    DiagnosticsEngine &Diags = Unit.Context.getDiagnostics();
+    Diags.Report(
+        Loc, Diags.getCustomDiagID(DiagnosticsEngine::Remark, "transver: %0"))
+        << Text;
+  }
+  Unit.Report.addPlace(Automaton, std::move(R));
+}
+
+/// Whether the ghosts of a loop are declared where its function begins. CBMC (6.6)
+/// gives a variable of a block any value when `goto` has left the block and come
+/// back, so a state seems to be saved that was not.
+static bool canStandAtEntry(const Instance &Inst, const CFA &C,
+                            const UnitWeave &Unit) {
+  return Unit.Opts.Prof != Profile::Native &&
+         llvm::any_of(C.Locations,
+                      [](const Location &L) { return L.Label != nullptr; }) &&
+         llvm::all_of(Inst.P->Shadow, [](const ShadowVariable &S) {
+           return isKnown(S.V->getType());
+         });
+}
+
+Instance *Shadows::make(const Place &P, unsigned Automaton, const CFA &C) {
+  const transver::Automaton &A = *Unit.Automata[Automaton];
+  Instance &Inst = *Instances.emplace_back(std::make_unique<Instance>());
+  Inst.P = &P;
+  const std::string Number = std::to_string(Instances.size());
+  if (!Kept.SavingLine.empty())
+    Unit.Shared.line(Kept.SavingLine);
+  const auto Define = [&](const std::string &Stem, const Local &L) {
+    const std::string Name = Unit.Fresh.fresh(Stem + "_" + Number);
+    const Code Definition = defineLocal(L, Name);
+    if (!P.IsLoop && !isAuto(L)) {
+      Unit.Shared.line(
+          (A.Shadows.empty() ? Saves() : Kept).lasting(Definition));
+    } else {
+      Inst.Declarations.push_back(Definition);
+      Inst.OfFunction.push_back(L);
+      Inst.OfFunction.back().Name = Name;
+    }
+    Inst.Resets.push_back(
+        c::statement(c::assign(Name, L.Init.empty() ? "0" : L.Init)));
+    return Name;
+  };
+  for (const Local &L : A.Locals)
+    Inst.G.Locals[L.Name] = Define(L.Name, L);
+  if (A.States.size() > 1) {
+    Local State;
+    State.Prefix = "int ";
+    State.Init = std::to_string(A.Initial);
+    Inst.G.State = Define(A.Name + "_state", State);
+  }
+  if (!A.Shadows.empty()) {
+    if (const VarDecl *V = Copies.add(Inst, Number)) {
+      refuse(P, Automaton, C,
+             ("'" + V->getName() + "' cannot be copied here").str());
+      return nullptr;
+    }
+    if (P.UsesLog && !Kept.WholeProgram) {
+      Log.use();
+      Inst.Differs.push_back(c::call("__transver_log_differs"));
+      Inst.Save.push_back(c::call("__transver_log_reset"));
+    } else if (Kept.WholeProgram && P.ReadsShared && !Unit.Opts.Unfair &&
+               !P.UsesLog) {
+      Inst.Differs.push_back("__transver_others");
+    }
+    if (Unit.isNative())
+      addSchedule(Inst, Number);
+    else if (!Kept.Saving.empty())
+      Inst.Save.push_back(c::assign(Kept.Saving, 1));
+    report(P, Automaton, C);
+  }
+  placeGhosts(Inst, C);
+  return &Inst;
+}
+
+void Shadows::placeGhosts(Instance &Inst, const CFA &C) {
+  const Place &P = *Inst.P;
+  if (Kept.WholeProgram)
+    for (Code &Line : Inst.Declarations)
+      Line = c::list({NoDebug, Line}, " ");
+  const bool HasStatement = P.IsLoop && P.Loop;
+  if (HasStatement && !canStandAtEntry(Inst, C, Unit))
+    return Lines.BeforeLoop[P.Loop].append(Inst.Declarations);
+  Lines.AtEntry.append(Inst.Declarations);
+  if (HasStatement)
+    return Lines.BeforeLoop[P.Loop].append(Inst.Resets);
+  for (const Stmt *Entry :
+       llvm::SetVector<const Stmt *>(P.Entries.begin(), P.Entries.end()))
+    Lines.AtEntries[Entry].append(Inst.Resets);
+  for (const Stmt *Body : P.BodyEntries)
+    Lines.AtBody[Body].append(Inst.Resets);
+}
+
+Code Shadows::forget(ArrayRef<const VarDecl *> Variables) {
+  Codes All;
+  for (const VarDecl *V : Variables)
+    if (Plan.isLogged(Current, V))
+      All.push_back(Log.forget(Unit.Fresh.renamed(V->getName().str())));
+  return c::list(All);
+}
+
+void Shadows::addNotes(unsigned I, const CFA &C, std::vector<Site> &Sites) {
+  // Upkeep belongs to all automata with instances; messages name the last.
+  unsigned Named = 0;
+  for (unsigned A = 0; A < Unit.Automata.size(); ++A)
+    if (!Unit.Automata[A]->Shadows.empty())
+      Named = A;
+  std::vector<Site> Entered;
+  for (const NoteAt &N : Plan.notes(I)) {
+    // Ghosts that no instance here asks.
+    const VarDecl *V = N.Variable ? N.Variable->getCanonicalDecl() : nullptr;
+    if (V && !(N.What == Note::Mirror ? Copies.Mirrors : Copies.Flags).count(V))
+      continue;
+    Site S;
+    S.Automaton = Named;
+    S.E = &C.Edges[N.Edge];
+    S.Before = N.Before;
+    if (isa_and_nonnull<AsmStmt>(S.E->Op.Node))
+      S.Statement = S.E->Op.Node;
+    S.NeedsValue = needsValue(N.What) && S.E->Op.K != Operation::Kind::Declare;
+    S.Upkeep = [this, N](const OperandText &Text) { return noteText(N, Text); };
+    if (N.What == Note::Write)
+      S.Wrap = [this, N](const Code &Text) {
+        return Log.wrap(*N.Subject, Text);
+      };
+    // Who has entered is known before anything is asked.
+    bool First = N.What == Note::Enter || N.What == Note::OwnAddresses;
+    (First ? Entered : Sites).push_back(std::move(S));
+  }
+  Sites.insert(Sites.begin(), std::make_move_iterator(Entered.begin()),
+               std::make_move_iterator(Entered.end()));
+}
+
+Code Shadows::noteText(const NoteAt &N, const OperandText &Text) {
+  switch (N.What) {
+  case Note::Assigned:
+  case Note::Unassigned:
+    return c::assign(Copies.Flags.lookup(N.Variable->getCanonicalDecl()),
+                     int(N.What == Note::Assigned));
+  case Note::Leave: {
+    const Code Forget = Scope ? forget(*Scope) : Code();
+    return Forget.empty() ? "(void)0" : Forget;
+  }
+  case Note::Mirror: {
+    const Code Name = Copies.Mirrors.lookup(N.Variable->getCanonicalDecl()),
+               Value = c::assign(Name, Text(N.Subject));
+    // The value of `v++` is the old one.
+    const auto *U = dyn_cast<UnaryOperator>(N.Subject);
+    return U && U->isPostfix()
+               ? c::quote("($0, $1$2)", Value, Name,
+                          UnaryOperator::getOpcodeStr(U->getOpcode()))
+               : Value;
+  }
+  case Note::Drop:
+    Log.use();
+    // Which of the two it was, the schedule asks.
+    return Unit.isNative() ? "__transver_log_full |= 2"
+                           : "__transver_log_full = 1";
+  case Note::GoOut:
+    return c::call("__transver_go_out",
+                   c::cast(Unit.AddressType,
+                           Text(cast<CallExpr>(N.Subject)->getCallee())));
+  case Note::Enter: {
+    const FunctionDecl *F = CFAs.Functions[Current].Decl;
+    // A parameter may hide it; what enters is not known then.
+    bool IsHidden = llvm::any_of(F->parameters(), [&](const ParmVarDecl *P) {
+      return P->getIdentifier() == F->getIdentifier();
+    });
+    return c::quote("(__transver_pending ? __transver_enter($0) : (void)0)",
+                    IsHidden
+                        ? "0"
+                        : c::cast(Unit.AddressType,
+                                  Unit.Fresh.renamed(F->getNameAsString())));
+  }
+  case Note::OwnAddresses:
+    return "__transver_deep = 1";
+  case Note::Others:
+    return "__transver_others = 1";
+  default:
+    return Log.note(N, Text);
+  }
+}
+
+Codes Shadows::epilogue() {
+  // A build has no use for one in each unit.
+  DiagnosticsEngine &Diags = Unit.Context.getDiagnostics();
+  if (Refused && !Unit.Opts.AllRemarks && !Unit.Opts.IsPart &&
+      !Diags.getIgnoreAllWarnings()) {
+    Diags.Report(Diags.getCustomDiagID(
+        DiagnosticsEngine::Remark,
+        "transver: nothing is claimed of %0 loop%s0 or function%s0; "
+        "'remarks=all' tells which"))
+        << Refused;
+  }
+  return Log.epilogue(Compare);
+}
+
+} // namespace transver

@@ -1,0 +1,66 @@
+//===- Upkeep.cpp - What is kept up to date for the sites -----------------===//
+
+#include "weave/ghost/Upkeep.h"
+
+using namespace clang;
+
+namespace transver {
+
+UnitUpkeep::UnitUpkeep(UnitWeave &Unit, UnitCFAs &CFAs) : Unit(Unit) {
+  const auto Any = [&](llvm::function_ref<bool(const Automaton &)> Is) {
+    return llvm::any_of(Unit.Automata,
+                        [&](const Automaton *A) { return Is(*A); });
+  };
+  if (Any([](const Automaton &A) { return A.isPerPlace(); }))
+    Unit.Shadow = &Shadow.emplace(Unit, CFAs);
+  if (Any([](const Automaton &A) { return !A.BlockSets.empty(); }))
+    Unit.BlockSets = &Sets;
+  if (Any([](const Automaton &A) { return !A.ElementSets.empty(); }))
+    Unit.Elements = &Elements;
+  if (Any(asksAssigned))
+    Unit.Flags = &Flags;
+  if (Unit.BlockSets && Sets.isWatched())
+    Watch.emplace(Unit, CFAs);
+  else if (Sets.anyLost())
+    RootsOf.emplace(Unit, CFAs, Sets);
+  if (Any([&](const Automaton &A) { return Sets.missesArrays(A); }) &&
+      !Pointed.emplace(Unit, CFAs).empty())
+    Sets.Beside = &*Pointed;
+}
+
+void UnitUpkeep::prepare(unsigned I, const CFA &C, std::vector<Site> &Sites) {
+  if (Shadow)
+    Shadow->prepare(I, C, Sites);
+  if (RootsOf)
+    RootsOf->prepare(I, C, Sites);
+  if (Pointed && Pointed->concerns(I))
+    Pointed->prepare(I, C, Sites);
+  if (Watch)
+    Watch->prepare(I, C, Sites);
+}
+
+Codes UnitUpkeep::epilogue() {
+  Codes Lines = Shadow ? Shadow->epilogue() : Codes();
+  if (RootsOf)
+    Lines.append(Sets.epilogue(RootsOf->globals()));
+  if (Watch) {
+    Lines.push_back(Watch->epilogue());
+    Watches = !Lines.back().empty() || Watch->hasTold() || Sets.isUsed();
+  }
+  if (Watches)
+    Unit.Says.need(c::UsesError); // what tells of one writes its warning, too
+  return Lines;
+}
+
+Codes UnitUpkeep::prologue() {
+  Codes Lines = Sets.prologue();
+  Lines.append(Elements.prologue());
+  return Lines;
+}
+
+Codes UnitUpkeep::behindRuntime() const {
+  return {Watches ? Watch->prologue() : Code(),
+          Shadow ? Shadow->prologue() : Code()};
+}
+
+} // namespace transver

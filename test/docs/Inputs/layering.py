@@ -1,0 +1,50 @@
+"""Checks a source tree against the include order of docs/architecture.md, and against the size limits.
+
+usage: layering.py DIRECTORY [EXCEPTIONS] < ORDER
+
+ORDER lists layers, lowest first. A layer is a subdirectory with everything below it, or a top-level file with its
+header; `*` stands for the other top-level files. A file may include only its own layer and lower ones. EXCEPTIONS
+lists tolerated violations, one per line as this script prints them; an entry that no longer applies is an error.
+"""
+import collections
+import re
+import sys
+from pathlib import Path
+
+MAX_LINES = 700
+MAX_FILES = 40
+top = Path(sys.argv[1]).resolve()
+exceptions = set(Path(sys.argv[2]).read_text().splitlines()) if sys.argv[2:] else set()
+order = sys.stdin.read().split()
+sources = sorted(file for file in top.rglob("*") if file.suffix in (".c", ".cpp", ".def", ".h"))
+
+
+def layer(file):
+    path = file.relative_to(top)
+    if path.parent == Path("."):
+        return file.stem if file.stem in order else "*"
+    return next((str(parent) for parent in path.parents if str(parent) in order), None)
+
+
+def violations(file):
+    text = file.read_text()
+    if text.count("\n") > MAX_LINES:
+        yield f"has more than {MAX_LINES} lines"
+    if layer(file) not in order:
+        yield "is in no layer"
+        return
+    higher = order[order.index(layer(file)) + 1:]
+    for name in re.findall(r'^ *# *include *["<](.*?)[">]', text, re.M):
+        candidates = (file.parent / name, top / name, top.parent / name)
+        included = next((each.resolve() for each in candidates if each.is_file()), None)
+        if included and top in included.parents and layer(included) in higher:
+            yield f"includes {name}"
+
+
+found = [f"{file.relative_to(top)} {violation}" for file in sources for violation in violations(file)]
+found += [f"{directory.relative_to(top)} has more than {MAX_FILES} source files"
+          for directory, count in collections.Counter(file.parent for file in sources).items() if count > MAX_FILES]
+errors = [each for each in found if each not in exceptions]
+errors += [f"obsolete exception: {each}" for each in sorted(exceptions.difference(found))]
+print(*errors, sep="\n")
+sys.exit(bool(errors))

@@ -1,0 +1,82 @@
+//===- Completion.cpp - What may stand at the cursor ----------------------===//
+
+#include "driver/portfolio/EngineSelection.h"
+#include "driver/commands/Manual.h"
+#include "driver/support/Property.h"
+#include "llvm/ADT/STLExtras.h"
+#include "llvm/ADT/StringExtras.h"
+#include "llvm/Support/raw_ostream.h"
+
+using namespace llvm;
+
+namespace transver {
+
+/// The words that an option takes, as far as they are known: those that its help
+/// writes in small letters, and the names of what there is.
+static std::vector<std::string> valuesOf(const OptionInfo &Option) {
+  const StringRef Name = Option.Name;
+  if (Name == "--property")
+    return allProperties();
+  if (Name == "--engine" || Name == "--first" || Name == "--then")
+    return engineNames();
+  std::vector<std::string> Values;
+  SmallVector<StringRef, 8> Parts;
+  StringRef(Option.Value).split(Parts, '|');
+  for (StringRef Part : Parts)
+    if (StringRef Word = Part.take_until([](char C) { return C == '['; });
+        none_of(Word, [](char C) { return C >= 'A' && C <= 'Z'; }))
+      Values.push_back(Word.str());
+  return Values;
+}
+
+void complete(ArrayRef<const char *> Words, CommandList Commands) {
+  // Bash takes `--name=value` apart, zsh does not.
+  std::vector<StringRef> Before;
+  StringRef Begun;
+  std::string Prefix;
+  for (StringRef Word : Words) {
+    if (Word != "=")
+      Before.push_back(Word);
+    Begun = Word == "=" ? "" : Word;
+  }
+  if (Words.empty() || Before.empty())
+    return;
+  if (Words.back() != StringRef("="))
+    Before.pop_back();
+  if (const size_t Equals = Begun.find('=');
+      Begun.substr(0, 2) == "--" && Equals != StringRef::npos) {
+    Before.push_back(Begun.substr(0, Equals));
+    Prefix = Begun.substr(0, Equals + 1).str();
+    Begun = Begun.substr(Equals + 1);
+  }
+  // Names may be a list.
+  const size_t Behind = Begun.rfind(',') + 1;
+  Prefix += Begun.substr(0, Behind);
+  Begun = Begun.substr(Behind);
+  std::vector<std::string> Candidates;
+  if (Before.empty()) {
+    Candidates = {"--help", "--version"};
+    for (const CommandInfo *C : Commands)
+      Candidates.push_back(C->Name);
+  } else if (!is_contained(Before, "--")) {
+    const auto Command = find_if(
+        Commands, [&](const CommandInfo *C) { return Before[0] == C->Name; });
+    if (Command == Commands.end())
+      return;
+    const std::vector<OptionInfo> Options = optionsOf((*Command)->Groups);
+    const auto Last = find_if(
+        Options, [&](const OptionInfo &O) { return Before.back() == O.Name; });
+    if (Last != Options.end() && Last->Value) {
+      Candidates = valuesOf(*Last);
+    } else if (Begun.substr(0, 1) == "-") {
+      Candidates = {"--help"};
+      for (const OptionInfo &O : Options)
+        Candidates.push_back(O.Name);
+    }
+  }
+  for (StringRef Each : Candidates)
+    if (Each.substr(0, Begun.size()) == Begun)
+      outs() << Prefix << Each << '\n';
+}
+
+} // namespace transver

@@ -1,0 +1,87 @@
+//===- Manual.cpp - The manual page ---------------------------------------===//
+
+#include "driver/commands/Manual.h"
+#include "driver/commands/Commands.h"
+#include "llvm/ADT/STLExtras.h"
+#include "llvm/Support/MemoryBuffer.h"
+#include "llvm/Support/raw_ostream.h"
+
+using namespace llvm;
+
+namespace transver {
+namespace {
+
+/// Text for mdoc(7), which no macro begins.
+std::string text(StringRef Text) {
+  std::string Result;
+  for (char C : Text) {
+    if ((C == '.' || C == '\'') && (Result.empty() || Result.back() == '\n'))
+      Result += "\\&";
+    Result += C == '\\' ? "\\e" : std::string(1, C);
+  }
+  return Result;
+}
+
+void printOptions(ArrayRef<OptionInfo> Options, raw_ostream &OS) {
+  OS << ".Bl -tag -width Ds\n";
+  for (const OptionInfo &Option : Options) {
+    OS << ".It Fl " << Option.Name + 1;
+    if (Option.Value)
+      OS << " Ar \"" << text(Option.Value) << '"';
+    OS << '\n' << text(Option.help()) << '\n';
+  }
+  OS << ".El\n";
+}
+
+std::string synopsis(CommandList Commands) {
+  std::string Result;
+  raw_string_ostream OS(Result);
+  for (const CommandInfo *C : Commands)
+    OS << ".Nm\n.Cm " << C->Name << '\n' << text(C->Usage) << '\n';
+  return OS.str();
+}
+
+std::string commands(CommandList Commands) {
+  std::string Result;
+  raw_string_ostream OS(Result);
+  const std::vector<OptionInfo> Shared = optionsOf(ForWeaving);
+  for (const CommandInfo *C : Commands) {
+    std::vector<OptionInfo> Own = optionsOf(C->Groups);
+    const size_t Count = Own.size();
+    erase_if(Own, [&](const OptionInfo &O) {
+      return any_of(Shared, [&](const OptionInfo &S) {
+        return StringRef(S.Name) == O.Name;
+      });
+    });
+    OS << ".Ss transver " << C->Name << '\n' << text(C->Help) << '\n';
+    if (Own.size() != Count)
+      OS << "It also takes the options of the transformation, below.\n";
+    printOptions(Own, OS);
+  }
+  OS << ".Ss Options of the transformation\n";
+  printOptions(Shared, OS);
+  return OS.str();
+}
+
+} // namespace
+
+int printManual(StringRef Path, CommandList Commands) {
+  auto Frame = MemoryBuffer::getFile(Path);
+  if (!Frame)
+    return fail("cannot read '" + Path + "': " + Frame.getError().message());
+  SmallVector<StringRef, 0> Lines;
+  (*Frame)->getBuffer().rtrim().split(Lines, '\n');
+  for (StringRef Line : Lines) {
+    if (Line == "@SYNOPSIS@")
+      outs() << synopsis(Commands);
+    else if (Line == "@COMMANDS@")
+      outs() << commands(Commands);
+    else if (Line == "@CC@")
+      printOptions(optionsOf(ForCC), outs());
+    else
+      outs() << Line << '\n';
+  }
+  return 0;
+}
+
+} // namespace transver

@@ -1,0 +1,45 @@
+//===- Reduce.cpp - transver reduce ---------------------------------------===//
+
+#include "driver/support/Clang.h"
+#include "driver/commands/Commands.h"
+#include "driver/portfolio/LeftOut.h"
+#include "driver/support/Property.h"
+#include "llvm/ADT/Twine.h"
+#include "llvm/Support/Path.h"
+
+using namespace llvm;
+
+namespace transver {
+
+static int reduce(const Arguments &Args) {
+  if (!hasOneInput(Args, "reduce"))
+    return 1;
+  const std::string &File = Args.Files[0];
+  if (whatIsLeftOut(Args).empty())
+    return fail(
+        "what is verified already? --condition, --base or --part says it");
+
+  std::string Output = Args.get("-o").str();
+  bool Dumps = Args.has("--dump-condition") || Args.has("--dump-product");
+  if (Output.empty() && Dumps)
+    Output = "-";
+  if (Output.empty())
+    Output =
+        (File == "-" ? "stdin" : sys::path::stem(File).str()) + ".residual.c";
+  std::vector<std::string> PluginWords = {"output=" + Output};
+  addWordsOf(ForReduce, Args, PluginWords);
+  PluginWords.insert(PluginWords.end(), Args.Words.begin(), Args.Words.end());
+
+  return runOnInput(Args, withVerify(PluginWords, true), {"-fsyntax-only"});
+}
+
+const CommandInfo ReduceCommand = {
+    "reduce",
+    "(--condition FILE | --base FILE | --part I/N) [OPTION]... FILE [-- "
+    "CLANG-FLAG...]",
+    "Writes the residual program: FILE without the paths that are verified.",
+    ForReduce | ForProgram,
+    /*PassesWordsOn=*/true,
+    reduce};
+
+} // namespace transver

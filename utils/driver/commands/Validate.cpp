@@ -1,0 +1,275 @@
+//===- Validate.cpp - What others say of a program is checked -------------===//
+
+#include "driver/commands/Validate.h"
+#include "driver/commands/Commands.h"
+#include "driver/portfolio/Question.h"
+#include "driver/witness/UserText.h"
+#include "driver/witness/Witness.h"
+#include "llvm/ADT/StringExtras.h"
+#include "llvm/Support/LineIterator.h"
+#include "llvm/Support/Path.h"
+#include "llvm/Support/Regex.h"
+
+using namespace llvm;
+
+namespace transver {
+namespace {
+
+std::string asCandidate(const Invariant &I) {
+  std::string Text =
+      (sys::path::filename(I.File) + ":" + Twine(I.Line) + ": " + I.Value)
+          .str();
+  std::replace(Text.begin(), Text.end(), '\n', ' ');
+  return Text;
+}
+
+/// `9: n - i` of --falls is `9: falls n - i`.
+std::string wordFor(StringRef Verb, StringRef Text) {
+  SmallVector<StringRef, 4> Parts;
+  Regex("^(([^:?]*:)?[0-9]+:)? *").match(Text, &Parts);
+  return ("candidate=" + Parts[0] + Verb + " " +
+          Text.drop_front(Parts[0].size()))
+      .str();
+}
+
+std::unique_ptr<MemoryBuffer> readOrTell(StringRef Path) {
+  auto Text = MemoryBuffer::getFile(Path);
+  if (Text)
+    return std::move(*Text);
+  fail("cannot read '" + Path + "': " + Text.getError().message());
+  return nullptr;
+}
+
+std::optional<Witness> witnessIn(StringRef Path, const Arguments &Args) {
+  const std::unique_ptr<MemoryBuffer> Text = readOrTell(Path);
+  if (!Text)
+    return {};
+  Expected<Witness> Read = readWitness(*Text, Args.Files);
+  if (Read)
+    return std::move(*Read);
+  fail(toString(Read.takeError()));
+  return {};
+}
+
+/// One question to the engines, and what is needed to tell its answer.
+struct Attempt {
+  explicit Attempt(const Arguments &Given) : Args(Given) {
+    Args.ClangFlags.push_back("-w");
+  }
+
+  void set(StringRef Option, StringRef Value) {
+    erase_if(Args.Options,
+             [&](const auto &Each) { return Each.first == Option; });
+    if (!Value.empty())
+      Args.Options.emplace_back(Option, Value);
+  }
+  void prove(ArrayRef<Invariant> Invariants) {
+    set("--engine-command", "");
+    set("--engine", "one-round,invariants");
+    for (const Invariant &I : Invariants)
+      Args.Options.emplace_back("--holds", asCandidate(I));
+  }
+  /// With this part of the time; an exit status that is not 0 if there is no answer.
+  int run(double Share = 1) {
+    Wanted W;
+    std::vector<std::string> Names;
+    if (!transformWords(Args, P.Words, Names) || !readWanted(Args, W))
+      return IsError;
+    if (!Folder.createOrTell())
+      return IsError;
+    V.Property = join(Names, "+");
+    W.NeedsEngine = Args.has(HoldsOption.Name);
+    return askOnce(Args, W, {after(W.Limits.Seconds * Share), W.Limits.Memory},
+                   Folder, P, V);
+  }
+  /// Tells the verdict if it is the one that the witness is for, and all of it was followed.
+  int tellIf(Status Meant, ArrayRef<std::string> Left) {
+    for (const std::string &Each : Left)
+      V.Notes.push_back("not followed: " + Each);
+    const bool IsConfirmed =
+        V.S == Meant && Left.empty() && V.Proof.Unproved.empty();
+    if (V.S == IsTrue && Meant == IsFalse)
+      V.Notes = {"no run without end keeps to its waypoints"};
+    V.Notes.insert(V.Notes.begin(), IsConfirmed
+                                        ? "the witness is confirmed"
+                                        : "the witness is not confirmed");
+    if (!IsConfirmed && (V.S == Meant || V.S == IsTrue))
+      V.S = IsUnknown;
+    return tell(Args, P, Folder, V);
+  }
+
+  Arguments Args;
+  TemporaryFolder Folder;
+  Prepared P;
+  Verdict V;
+};
+
+/// The transition that passes W, but for its target; empty if there is none.
+std::string passing(const Waypoint &W) {
+  const std::string Here = " && COVERS_LINES(" + utostr(W.Line) + ") ";
+  StringRef Value = W.Value;
+  const bool Avoids = W.Action == "avoid";
+  if ((Avoids && (W.Type != "branching" || W.IsAtLoop)) || W.File.empty() ||
+      Value.empty() || Value.find_first_of("{};") != StringRef::npos)
+    return "";
+  if (W.Type == "function_return")
+    return !W.Callee.empty() && Value.consume_front("\\result")
+               ? "MATCH {" + W.Callee + "()}" + Here + "AFTER -> ASSUME {$0" +
+                     Value.str() + "}"
+               : "";
+  if (W.Type == "branching" && W.IsAtLoop)
+    return (Value == "false" ? "MATCH !cond" : "MATCH cond") + Here +
+           "AFTER ->";
+  if ((W.Type != "branching" && W.Type != "assumption") || hasEffects(Value))
+    return "";
+  return "MATCH .*" + Here + "BEFORE -> ASSUME {" + (Avoids ? "!" : "") +
+         W.Value + "}";
+}
+
+/// An automaton that passes Stem, and then Cycle again and again.
+std::string guide(StringRef Name, ArrayRef<Waypoint> Stem,
+                  ArrayRef<Waypoint> Cycle) {
+  std::string Text =
+      "INSTRUMENTATION AUTOMATON " + Name.str() + "\nINITIAL STATE W0;\n";
+  size_t I = 0;
+  for (const Waypoint &W : concat<const Waypoint>(Stem, Cycle)) {
+    const bool IsLast = !Cycle.empty() && I + 1 == Stem.size() + Cycle.size();
+    Text += std::string(I < Stem.size()    ? ""
+                        : I == Stem.size() ? "FAIR "
+                                           : "PENDING ") +
+            "STATE USEFIRST W" + utostr(I) + " :\n  MATCH EXIT -> STOP;\n  " +
+            passing(W) + " GOTO W" + utostr(IsLast ? Stem.size() : I + 1) +
+            ";\n";
+    for (const std::string &Each : W.Avoiding)
+      Text += "  " + Each + " GOTO W" + utostr(I) + ";\n";
+    ++I;
+  }
+  return Text + (Cycle.empty() ? "STATE W" + utostr(I) + " :\n" : "") +
+         "END AUTOMATON\n";
+}
+
+/// Whether the run C has had the inputs of Stem, and stays at the loop of Cycle.
+bool keepsTo(const Counterexample &C, ArrayRef<Waypoint> Stem,
+             const Waypoint &Cycle) {
+  for (const Counterexample::Event &E : C.Events)
+    if (!Stem.empty() && E.Where.Line == Stem[0].Line &&
+        Stem[0].Value == "\\result == " + E.Value)
+      Stem = Stem.drop_front();
+  return Stem.empty() && !C.Events.empty() &&
+         C.Events.back().Where.Line == Cycle.Line;
+}
+
+int validateEndless(const Arguments &Args, const Witness &W) {
+  std::vector<Waypoint> Stem, Cycle;
+  std::vector<std::string> Left, Names;
+  std::vector<std::string> Avoiding;
+  for (Waypoint Each : W.Waypoints)
+    if (passing(Each).empty()) {
+      Left.push_back("the " + Each.Type + " of line " + utostr(Each.Line));
+    } else if (Each.Action == "avoid") {
+      Avoiding.push_back(passing(Each));
+    } else {
+      Each.Avoiding = std::exchange(Avoiding, {});
+      (Each.Action == "cycle" ? Cycle : Stem).push_back(std::move(Each));
+    }
+  if (Cycle.empty())
+    return wrong("of violations only runs without end are validated, and the "
+                 "witness has no cycle that can be followed");
+  TemporaryFolder Own;
+  Prepared Asked;
+  if (!Own.createOrTell() || !transformWords(Args, Asked.Words, Names) ||
+      prepare(Args, false, Own, Asked))
+    return IsError;
+  if (!Asked.T.AsksOnlyForEnd)
+    return wrong(
+        "the witness is of a run without end, which does not violate '" +
+        join(Names, "+") + "'");
+  const std::string Guide = Own.file(Asked.T.Property + ".ia"),
+                    OfStem = Own.file("stem.ia");
+  if (!writeFile(Guide, guide(Asked.T.Property, Stem, Cycle)) ||
+      !writeFile(OfStem, guide("Stem", Stem, {})))
+    return IsError;
+  const bool MayBeClosed = Cycle.size() == 1 && Cycle[0].IsAtLoop &&
+                           Cycle[0].Value == "true" &&
+                           Cycle[0].Avoiding.empty() && !CBMC.Find().empty();
+  if (Attempt Closed(Args); MayBeClosed) {
+    Closed.set("--engine", ClosedSet.Name);
+    Closed.P.T.Guide = OfStem;
+    if (int Status = Closed.run(0.5))
+      return Status;
+    if (Closed.V.S == IsFalse && keepsTo(Closed.V.Alarm, Stem, Cycle[0]))
+      return Closed.tellIf(IsFalse, Left);
+  }
+  Attempt Lasso(Args);
+  Lasso.set("--property", "");
+  Lasso.set("--automaton", Guide);
+  const int Status = Lasso.run(MayBeClosed ? 0.5 : 1);
+  return Status ? Status : Lasso.tellIf(IsFalse, Left);
+}
+
+} // namespace
+
+bool candidateWords(const Arguments &Args, std::vector<std::string> &Words) {
+  for (const auto &[Name, Value] : Args.Options) {
+    if (Name == "--falls" || Name == "--holds")
+      Words.push_back(wordFor(Name.substr(2), Value));
+    if (Name != "--candidates")
+      continue;
+    const std::unique_ptr<MemoryBuffer> Text = readOrTell(Value);
+    if (!Text)
+      return false;
+    if (!Text->getBuffer().contains("entry_type")) {
+      for (line_iterator Line(*Text, /*SkipBlanks=*/true, '#');
+           !Line.is_at_eof(); ++Line)
+        Words.push_back(("candidate=" + Line->trim()).str());
+    } else if (const std::optional<Witness> W = witnessIn(Value, Args)) {
+      for (const Invariant &I : W->Invariants)
+        Words.push_back(wordFor("holds", asCandidate(I)));
+    } else {
+      return false;
+    }
+  }
+  return true;
+}
+
+int validate(const Arguments &Args) {
+  const std::optional<Witness> W = witnessIn(Args.get("--validate"), Args);
+  if (!W)
+    return IsError;
+  if (W->IsOfOtherProgram)
+    return wrong("'" + Args.get("--validate") +
+                 "' is the witness of another program, by its hash");
+  const TidyUp Tidy;
+  if (W->IsOfViolation)
+    return validateEndless(Args, *W);
+  Attempt Proof(Args);
+  if (!W->Invariants.empty())
+    Proof.prove(W->Invariants);
+  const int Status = Proof.run();
+  return Status ? Status : Proof.tellIf(IsTrue, W->Others);
+}
+
+std::vector<Invariant> findArgument(const Arguments &Args) {
+  Attempt Proof(Args);
+  Proof.prove({});
+  if (!CBMC.Find().empty())
+    (void)Proof.run(0.25);
+  return Proof.V.Proof.Invariants;
+}
+
+void keepProved(const Arguments &Args, std::vector<Invariant> &Invariants) {
+  if (none_of(Invariants, [](const Invariant &I) { return I.isTransition(); }))
+    return;
+  Attempt Proof(Args);
+  Proof.prove(Invariants);
+  if (!CBMC.Find().empty())
+    (void)Proof.run();
+  erase_if(Invariants, [&](const Invariant &I) {
+    return I.isTransition() &&
+           none_of(Proof.V.Proof.Invariants, [&](const Invariant &Shown) {
+             return Shown.Line == I.Line && Shown.Value == I.Value;
+           });
+  });
+}
+
+} // namespace transver

@@ -1,0 +1,123 @@
+//===- EngineError.cpp - Engines that do not answer -----------------------===//
+
+#include "driver/engines/EngineError.h"
+#include "llvm/ADT/SmallVector.h"
+#include "llvm/ADT/Twine.h"
+#include "llvm/Support/Regex.h"
+
+using namespace llvm;
+
+namespace transver {
+namespace {
+
+/// What an engine's words mean for the user.
+struct Cause {
+  const char *Words; ///< a regular expression for a line of its log
+  const char *What, *Help;
+  /// It did its work: there was not enough of something, or the program is none
+  /// that it reads.
+  bool IsAnswer;
+};
+
+const Cause Causes[] = {
+    {"bad_alloc|out ?of ?memory|cannot allocate memory|memory exhausted|"
+     "could not (reserve|allocate|create)|memory limit|insufficient memory",
+     "out of memory", "a larger --memlimit may help", true},
+    {"timed ?out|time ?out|time.limit.* elapsed|out of time", "out of time",
+     "a larger --timelimit may help", true},
+    // CPAchecker: vectors, complex numbers; realloc(), the result of memset()
+    {"parsing failed|unsupported feature|unrecognized c code",
+     "it cannot read the program", "another engine may", true},
+    {"(unrecogni[sz]ed|unknown|invalid|unsupported) (command.line )?"
+     "(option|argument)|no such option|invalid command line|"
+     "mix of old and new command-line arguments|"
+     "is required to be explicitly set",
+     "it does not take its command line", "another version may", false},
+    {"(java|python).*(not found|too old)|no suitable java|"
+     "error while loading shared libraries",
+     "it cannot be started", "install what it names", false}};
+
+bool matches(const char *Words, StringRef Line) {
+  return Regex(Words, Regex::IgnoreCase).match(Line);
+}
+
+/// A line as a part of ours.
+std::string quoted(StringRef Line) {
+  const size_t Most = 200;
+  std::string Text = Line.trim().substr(0, Most).str();
+  for (char &C : Text)
+    if (static_cast<unsigned char>(C) < ' ')
+      C = ' ';
+  return "'" + Text + (Line.trim().size() > Most ? "…'" : "'");
+}
+
+} // namespace
+
+std::string firstError(StringRef Log) {
+  Regex Error("(^|[^a-z_])(error|exception|fatal|fail(ed|ure)|cannot|unable)"
+              "([^a-z_]|$)",
+              Regex::IgnoreCase);
+  SmallVector<StringRef, 64> Lines;
+  Log.split(Lines, '\n', -1, false);
+  StringRef Last;
+  for (StringRef Line : Lines) {
+    // CPAchecker: "Error path found, starting … (…, INFO)"
+    if (Line.trim().take_back(7) == ", INFO)")
+      continue;
+    if (Error.match(Line))
+      return Line.trim().str();
+    if (!Line.trim().empty())
+      Last = Line.trim();
+  }
+  return Last.str();
+}
+
+std::string cannotBeLinked(StringRef Log) {
+  const std::string Text = "the program cannot be linked";
+  // `ld: x.o: in function ...: x.c:(.text+0x1): undefined reference to `f'`
+  for (StringRef Words :
+       {"undefined reference to", "undefined symbol", "multiple definition of",
+        "duplicate symbol", "cannot find "}) {
+    size_t At = Log.find(Words);
+    if (At != StringRef::npos)
+      return (Text + ": " + Log.substr(At).split('\n').first.split(';').first)
+          .str();
+  }
+  return Text;
+}
+
+Answer complaint(StringRef Engine, const Ended &E, StringRef Log) {
+  if (E.What == Ended::How::TimedOut)
+    return Answer::unknown("out of time; a larger --timelimit may help");
+  if (E.What == Ended::How::Stopped)
+    return Answer::unknown(describe(E));
+  // What goes wrong is said soon, or last; an engine may print without end.
+  constexpr size_t First = 1 << 18, Last = 1 << 12;
+  const std::string Ends =
+      (Log.take_front(First) + Log.substr(First).take_back(Last)).str();
+  Log = Ends;
+  SmallVector<StringRef, 64> Lines;
+  Log.split(Lines, '\n', -1, false);
+  for (const Cause &C : Causes) {
+    Regex Words(C.Words, Regex::IgnoreCase);
+    for (StringRef Line : Lines)
+      if (Words.match(Line)) {
+        std::string Text =
+            std::string(C.What) + "; " + C.Help + ": " + quoted(Line);
+        return C.IsAnswer ? Answer::unknown(Text)
+                          : Answer::failed((Engine + ": " + Text).str());
+      }
+  }
+  // Some end well after an error, too.
+  std::string Words = firstError(Log);
+  if (E.exitedWith(0) && !matches("^error|exception in thread", Words))
+    return Answer::unknown((Engine + " does not know").str());
+  std::string Text = Engine.str();
+  if (!E.exitedWith(0))
+    Text += ": " + describe(E);
+  if (E.What == Ended::How::Killed)
+    Text += "; another engine may do better";
+  return Answer::failed(Text + (Words.empty() ? "" : ": " + quoted(Words)));
+}
+
+} // namespace transver

@@ -1,0 +1,96 @@
+//===- Induction.cpp - Proofs for loops without a bound -------------------===//
+//
+// Two names for one search (inference/Search.h): `one-round` where runs have to end,
+// `invariants` where only an error is looked for. It begins with the sketch that
+// is cheapest for CBMC.
+//
+//===----------------------------------------------------------------------===//
+
+#include "driver/inference/Search.h"
+#include "llvm/ADT/StringExtras.h"
+
+using namespace llvm;
+
+namespace transver {
+namespace {
+
+/// Whether no loop of the program as it is needs more than a few rounds.
+bool isBounded(StringRef Program, Session &S) {
+  if (S.T.HasThreads || S.T.MayLock || S.T.HasAssembly || S.T.HasCleanups ||
+      S.T.RunsAroundMain || !S.T.Transform({"rounds=plain"}, S.file("plain.c")))
+    return false;
+  for (unsigned Bound : {3, 12, 40}) {
+    std::vector<std::string> Command = boundedCommand(Program, S.T, Bound);
+    Command.insert(Command.end(), {"--no-assertions", S.file("plain.c")});
+    if (S.T.OverflowMayNotEnd)
+      Command.push_back("--signed-overflow-check");
+    // What is thought of later shall have its time, too.
+    if (S.run(Command, {}, std::min(S.left() / 4, 3.0)).What !=
+        Ended::How::Exited)
+      return false;
+    StringRef Log = S.log();
+    // What has no body is taken to do nothing, which is too little of any but
+    // those that bring an input or end the run.
+    for (auto [At, Rest] = Log.split("no body for "); !Rest.empty();
+         std::tie(At, Rest) = Rest.split("no body for ")) {
+      StringRef Name = Rest.split(' ').second;
+      if (Name.take_front(11) != "__VERIFIER_" &&
+          Name.take_front(11) != "reach_error")
+        return false;
+    }
+    if (Log.contains("VERIFICATION SUCCESSFUL"))
+      return true;
+    for (StringRef Line : split(Log, '\n'))
+      if (Line.contains(".overflow.") && Line.contains(": FAILURE"))
+        return false;
+  }
+  return false;
+}
+
+Answer runOneRound(StringRef Program, Session &S) {
+  Teacher Cheap(Program, S), Exact(Program, S);
+  const bool HasSketch = Cheap.read(S.T.Program);
+  // Without a loop there is nothing that others do not do as well.
+  if (!S.T.AsksForProgress &&
+      (!HasSketch || (Cheap.K.Places.empty() && !S.T.HasCandidates))) {
+    Answer None =
+        HasSketch ? Answer::unknown("the program has no loop") : Cheap.Failure;
+    None.HasNoSay = true;
+    return None;
+  }
+  const bool MayBeBounded = S.T.AsksOnlyForEnd && !S.T.HasCandidates;
+  Search First(Cheap);
+  if (HasSketch &&
+      First.run(Cheap.K.HasMoreExact || MayBeBounded ? S.left() / 2 : 0))
+    return First.answer();
+  if (Cheap.K.HasMoreExact &&
+      S.T.Transform({"rounds=exact"}, S.file("exact")) &&
+      Exact.read(S.file("exact")))
+    if (Search Second(Exact);
+        Second.run(First.isOver() && !MayBeBounded ? 0 : S.left() / 2))
+      return Second.answer();
+  if (MayBeBounded && isBounded(Program, S)) {
+    Answer A = Answer::proof();
+    A.Notes.push_back("ends: no loop has more than a few rounds");
+    return A;
+  }
+  if (!HasSketch)
+    return Cheap.Failure;
+  First.run();
+  return First.answer();
+}
+
+} // namespace
+
+const Engine OneRound = sketchEngine(
+    "one-round",
+    "proofs that loops end, by what falls in each round (with CBMC)",
+    runOneRound, "rounds=search",
+    [](const Task &T) { return T.AsksForProgress; });
+
+const Engine Invariants = sketchEngine(
+    "invariants", "proofs by what holds in each round of a loop (with CBMC)",
+    runOneRound, "rounds=search",
+    [](const Task &T) { return !T.AsksForProgress; });
+
+} // namespace transver

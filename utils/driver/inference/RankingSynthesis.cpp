@@ -1,0 +1,182 @@
+//===- RankingSynthesis.cpp - What falls in all rounds that were seen -----===//
+
+#include "driver/inference/RankingSynthesis.h"
+
+using namespace llvm;
+
+namespace transver {
+namespace {
+
+using Op = Formula::Op;
+using Role = Term::Role;
+using Order = std::vector<Measure>;
+
+/// The candidates of a place, the simplest first.
+struct Candidates {
+  const CutPoint &P;
+  std::vector<Formula> Distances = {}, Variables = {}, Conditions = {};
+  Order All = {};
+
+  void add(const Formula &F, Number Floor = 0) {
+    bool Changes = false;
+    F.forEachTerm([&](const Formula &Leaf) {
+      Changes |= P.Terms[Leaf.number()].Changes;
+    });
+    if (Changes)
+      All.push_back({F, Floor});
+  }
+
+  void addPlain() {
+    for (const Comparison &C : P.Comparisons)
+      if (C.IsOwn) {
+        Distances.insert(Distances.end(), {P.now(C.Right) - P.now(C.Left),
+                                           P.now(C.Left) - P.now(C.Right)});
+        Conditions.insert(Conditions.end(),
+                          {P.formula(C), negation(P.formula(C))});
+      }
+    for (const Formula &D : Distances)
+      add(D);
+    for (unsigned I = 0; I < P.Terms.size(); ++I)
+      if (P.Terms[I].Is == Role::Measure)
+        add(P.now(I));
+      else if (P.Terms[I].Is == Role::Condition)
+        Conditions.insert(Conditions.end(), {P.now(I), negation(P.now(I))});
+      else if (P.Terms[I].Is == Role::Variable || P.Terms[I].Is == Role::Offset)
+        Variables.push_back(P.now(I));
+    for (const Formula &V : Variables)
+      add(V), add(Formula() - V);
+  }
+
+  void addPairs() {
+    Variables.resize(std::min<size_t>(Variables.size(), 8));
+    Distances.resize(std::min<size_t>(Distances.size(), 12));
+    for (size_t I = 1; I < Distances.size(); I += 2)
+      add({Op::Abs, Distances[I]});
+    for (const Formula &C : Conditions)
+      add(C);
+    for (size_t I = 0; I < Variables.size(); ++I) {
+      const Formula &V = Variables[I];
+      add({Op::Abs, V});
+      for (const Formula &U : ArrayRef<Formula>(Variables).take_front(I))
+        for (const Formula &F : {U + V,
+                                 U - V,
+                                 V - U,
+                                 Formula() - U - V,
+                                 {Op::Max, U, V},
+                                 {Op::Min, U, V},
+                                 {Op::Abs, U - V}})
+          add(F);
+      // These go round their type, and may.
+      if (const Term &T = P.Terms[V.number()];
+          T.Is == Role::Variable && (T.IsUnsigned || T.Bits < 32)) {
+        const Number Largest = (Number(1) << T.Bits) - 1;
+        add(Largest - V);
+        for (const Formula &D : Distances) {
+          bool IsOfIt = false, AllWrap = true;
+          D.forEachTerm([&](const Formula &Leaf) {
+            IsOfIt |= Leaf.number() == V.number();
+            AllWrap &=
+                Leaf.number() == V.number() || !P.Terms[Leaf.number()].Changes;
+          });
+          if (IsOfIt && AllWrap)
+            add({Op::Mask, D, Largest});
+        }
+      }
+    }
+    for (size_t I = 0; I < Distances.size(); ++I)
+      for (size_t J = 0; J < (I & ~1); ++J)
+        add(Distances[J] + Distances[I]);
+  }
+
+  void addRest() {
+    constexpr Number Below = -1024;
+    for (const Measure &M : Order(All))
+      add(M.Of, Below);
+    Variables.resize(std::min<size_t>(Variables.size(), 5));
+    for (size_t I = 0; I < Variables.size(); ++I)
+      for (size_t J = 0; J < I; ++J)
+        for (Number A : {1, -1, 2, -2, 3, -3})
+          for (Number B : {1, -1, 2, -2, 3, -3}) {
+            const Formula Two = A * Variables[J] + B * Variables[I];
+            add(Two, Below);
+            for (size_t K = 0; K < J && A * A * B * B <= 4; ++K)
+              add(Two + Variables[K], Below), add(Two - Variables[K], Below);
+          }
+    // One thing falls in one mode, another in the other.
+    for (const Formula &V : Variables)
+      Conditions.insert(Conditions.end(), {{Op::Less, V, 0}, {Op::Less, 0, V}});
+    for (const Formula &C : Conditions)
+      for (const Formula &D : Distances)
+        add(C * (D + 1));
+  }
+};
+
+struct Round {
+  Sample Before, After;
+};
+
+bool fallsIn(const Order &O, const Round &R) {
+  for (const Measure &M : O)
+    if (M.in(R.After) != M.in(R.Before))
+      return M.in(R.After) < M.in(R.Before);
+  return false;
+}
+
+std::optional<Order> greedily(ArrayRef<Measure> From, ArrayRef<Round> Rounds) {
+  constexpr size_t Longest = 6;
+  Order Found;
+  for (std::vector<Round> Left = Rounds; !Left.empty();) {
+    const Measure *Best = nullptr;
+    size_t Most = 0;
+    for (const Measure &M : From) {
+      size_t Falls = 0;
+      if (Most < Left.size() &&
+          all_of(
+              Left,
+              [&](const Round &R) {
+                const Number By = M.in(R.Before) - M.in(R.After);
+                Falls += By > 0;
+                return By >= 0;
+              }) &&
+          Falls > Most)
+        Best = &M, Most = Falls;
+    }
+    if (!Best || Found.size() == Longest)
+      return {};
+    Found.push_back(*Best);
+    erase_if(Left, [&](const Round &R) {
+      return Best->in(R.After) < Best->in(R.Before);
+    });
+  }
+  for (size_t I = Found.size(); I-- > 0;) {
+    Order Fewer = Found;
+    Fewer.erase(Fewer.begin() + I);
+    if (all_of(Rounds, [&](const Round &R) { return fallsIn(Fewer, R); }))
+      Found = std::move(Fewer);
+  }
+  return Found;
+}
+
+} // namespace
+
+std::optional<Order> findOrder(const CutPoint &P, ArrayRef<Sample> Seen,
+                               Effort Most) {
+  std::vector<Round> Rounds;
+  for (const Sample &S : reverse(Seen)) // the latest tell most
+    Rounds.push_back({{S.AtEntry, {}}, {S.Now, {}}});
+  Candidates From{P};
+  std::optional<Order> Best;
+  for (Effort E : {Effort::Plain, Effort::Pairs, Effort::All}) {
+    if (E > Most || (Best && Best->size() <= 2))
+      break;
+    E == Effort::Plain   ? From.addPlain()
+    : E == Effort::Pairs ? From.addPairs()
+                         : From.addRest();
+    if (std::optional<Order> Found = greedily(From.All, Rounds);
+        Found && (!Best || Found->size() < Best->size()))
+      Best = std::move(Found);
+  }
+  return Best;
+}
+
+} // namespace transver

@@ -1,0 +1,189 @@
+//===- Teacher.cpp - Who answers guesses ----------------------------------===//
+
+#include "driver/inference/Teacher.h"
+#include "driver/engines/Native.h"
+#include "llvm/ADT/StringExtras.h"
+#include "llvm/ADT/StringMap.h"
+#include "llvm/Support/MemoryBuffer.h"
+
+using namespace llvm;
+
+namespace transver {
+
+std::vector<std::string> boundedCommand(StringRef CBMC, const Task &T,
+                                        unsigned Rounds) {
+  std::vector<std::string> Command = {
+      CBMC.str(), "--no-standard-checks", "--slice-formula", "--object-bits",
+      "11", "--unwinding-assertions", "--unwind", utostr(Rounds),
+      // Else it takes a loop without a body for the end of the run.
+      "--no-self-loops-to-assumptions"};
+  if (T.MallocMayFail)
+    Command.insert(Command.end(), {"--malloc-may-fail", "--malloc-fail-null"});
+  else
+    Command.push_back("--no-malloc-may-fail");
+  if (T.Is32)
+    Command.push_back("--32");
+  return Command;
+}
+
+Engine sketchEngine(const char *Name, const char *Help,
+                    decltype(Engine::Run) Run, const char *Word,
+                    decltype(Engine::IsFor) IsFor) {
+  Engine E{Name, Help, [] { return CBMC.Find(); }, Run};
+  E.Word = Word;
+  E.IsFor = IsFor;
+  return E;
+}
+
+bool Teacher::read(StringRef File) {
+  auto Buffer = MemoryBuffer::getFile(File);
+  Expected<Sketch> Read = Sketch::read(Buffer ? (*Buffer)->getBuffer() : "");
+  if (!Read) {
+    Failure = Answer::failed("the sketch cannot be read: " +
+                             toString(Read.takeError()));
+    return false;
+  }
+  K = std::move(*Read);
+  Failure =
+      Answer::unknown("no round of a loop can stand for all: " + K.Refused);
+  return K.Refused.empty();
+}
+
+Filling Teacher::blank() const {
+  Filling With;
+  With.Guesses.resize(K.Places.size());
+  With.Links.resize(2 * K.Links);
+  With.MallocMayFail = S.T.MallocMayFail;
+  With.Tells = true;
+  return With;
+}
+
+std::string Teacher::runtime(StringRef Name) const {
+  auto Buffer = MemoryBuffer::getFile(S.T.RuntimeFolder + "/" + Name);
+  return Buffer
+             ? (*Buffer)->getBuffer().str()
+             : "_Static_assert(0, \"" + Name.str() + " is not installed\");\n";
+}
+
+void Teacher::add(Path &To, StringRef Name, ArrayRef<Number> Values) const {
+  unsigned Place = 0;
+  if (Name.substr(1).getAsInteger(10, Place) || Place >= K.Places.size())
+    return;
+  const std::vector<Term> &Terms = K.Places[Place].Terms;
+  if (Values.size() != 2 * Terms.size())
+    return;
+  Sample State{Values.take_front(Terms.size()),
+               Values.drop_front(Terms.size())};
+  for (size_t I = 0; I < Terms.size(); ++I)
+    if (Terms[I].IsUnsigned) // a run tells 64 bits with a sign
+      State.Now[I] = uint64_t(State.Now[I]),
+      State.AtEntry[I] = uint64_t(State.AtEntry[I]);
+  To.States.push_back({Told(Name[0]), Place, std::move(State)});
+}
+
+/// `-3ll (11111111 … 11111101)`
+static Number fromBits(StringRef Value) {
+  const StringRef Bits = Value.rsplit('(').second;
+  unsigned __int128 N = Bits.substr(0, 1) == "1" ? -1 : 0;
+  for (char Bit : Bits)
+    if (Bit == '0' || Bit == '1')
+      N = 2 * N + (Bit - '0');
+  return Number(N);
+}
+
+std::optional<std::vector<Path>> Teacher::ask(const Filling &With,
+                                              double Seconds) {
+  if (!S.write("rounds.i",
+               settings(With) + runtime("rounds-cbmc.h") + fill(K, With),
+               Failure))
+    return {};
+  unsigned Rounds = K.Rounds;
+  for (const Guess &G : With.Guesses)
+    Rounds = std::max(Rounds, G.Span);
+  std::vector<std::string> Command = boundedCommand(CBMC, S.T, Rounds + 3);
+  Command.push_back(S.file("rounds.i"));
+  if (With.Tells)
+    Command.push_back("--trace");
+  const Ended E = S.run(Command, {}, Seconds);
+  if (E.What != Ended::How::Exited ||
+      !StringRef(S.log()).contains("\nVERIFICATION ") ||
+      StringRef(S.log()).contains("\nVERIFICATION ERROR")) {
+    Failure = S.ended("cbmc", E);
+    return {};
+  }
+  std::vector<Path> Paths;
+  StringMap<size_t> ByName; // 1 + the index
+  size_t Current = 0;
+  for (StringRef Line : split(S.log(), '\n')) {
+    if (Line.consume_front("Trace for ")) {
+      Current = ByName.lookup(Line.drop_back());
+    } else if (Current && Line.consume_front("  OUTPUT ")) {
+      const auto [Name, Rest] = Line.split(": ");
+      std::vector<Number> Values;
+      for (StringRef Value : split(Rest, ';'))
+        Values.push_back(fromBits(Value));
+      add(Paths[Current - 1], Name, ArrayRef<Number>(Values).drop_front());
+    } else if (Line.consume_front("[") && !Line.consume_back(": SUCCESS")) {
+      // `[main.assertion.3] line 12 c0: FAILURE`
+      const auto [Name, Text] = Line.rsplit(": ").first.split("] ");
+      if (Name.contains(".unwind.") || Name.contains(".recursion")) {
+        Failure = Answer::unknown(
+            "a loop is left as it is, and needs more rounds than a few");
+        return {};
+      }
+      const StringRef What = Text.substr(Text.rfind(' ') + 1);
+      if (!Name.contains(".assertion.") || What.empty())
+        continue;
+      Paths.emplace_back().Fails = Told(What[0]);
+      (void)What.drop_front().getAsInteger(10, Paths.back().Of);
+      ByName[Name] = Paths.size();
+    }
+  }
+  return Paths;
+}
+
+std::vector<Path> Teacher::run(Overflow Overflows) {
+  Filling With = blank();
+  With.For = Filling::Reader::Run;
+  With.TellsHeads = true;
+  With.Overflows = Overflows;
+  size_t Most = 0;
+  for (const CutPoint &P : K.Places)
+    Most = std::max(Most, 2 * P.Terms.size());
+  const std::string Sizes =
+      "enum { __transver_places = " + utostr(K.Places.size() + 1) +
+      ", __transver_most = " + utostr(Most) +
+      " };\nstatic const long long __transver_constants[] = {0, " +
+      join(K.Constants, ", ") + "};\n";
+  std::vector<std::string> Compile = {S.T.Clang, "-w", "-Wno-everything",
+                                      "-no-pie",
+                                      "-Wl,--unresolved-symbols=ignore-all"};
+  append_range(Compile, harnessFlags(S.T));
+  Compile.insert(Compile.end(), {S.file("rounds.c"), "-o", S.file("rounds")});
+  Answer Ignored;
+  if (!S.write("rounds.c",
+               settings(With) + Sizes + runtime("rounds-run.h") + fill(K, With),
+               Ignored) ||
+      !S.run(Compile).exitedWith(0) ||
+      S.runProgram({S.file("rounds")}, {}, 2).What == Ended::How::NotRun)
+    return {};
+  std::vector<Path> Runs(1);
+  for (StringRef Line : split(S.log(), '\n')) {
+    if (Line.size() == 1) {
+      Runs.back().IsUnfinished = Line == "!";
+      if (Told(Line[0]) == Told::Error)
+        Runs.back().Fails = Told::Error;
+      Runs.emplace_back();
+      continue;
+    }
+    const auto [Name, Rest] = Line.split(' ');
+    std::vector<Number> Values;
+    for (StringRef Digits : split(Rest, ' '))
+      if (uint64_t Bits = 0; to_integer(Digits, Bits, 10))
+        Values.push_back(int64_t(Bits));
+    add(Runs.back(), Name, Values);
+  }
+  return Runs;
+}
+
+} // namespace transver

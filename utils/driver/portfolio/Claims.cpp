@@ -1,0 +1,106 @@
+//===- Claims.cpp - What a transformation claims --------------------------===//
+
+#include "driver/portfolio/Claims.h"
+#include "llvm/ADT/STLExtras.h"
+#include "llvm/Support/MemoryBuffer.h"
+#include "llvm/Support/Path.h"
+
+using namespace llvm;
+
+namespace transver {
+
+/// The automata of Report that are called Name; empty: all.
+static auto automataCalled(const reported::Report &Report, StringRef Name) {
+  return make_filter_range(Report.Automata,
+                           [Name](const reported::Automaton &A) {
+                             return Name.empty() || A.Name == Name;
+                           });
+}
+
+static Claim claimOfAll(const reported::Report &Report, StringRef Of,
+                        reported::Claim reported::BothClaims::*Which) {
+  if (!Report.Version)
+    return {"the report of the transformation cannot be read"};
+  Claim Result;
+  for (const reported::Automaton &A : automataCalled(Report, Of)) {
+    const reported::Claim &C = A.Claims.*Which;
+    if (C.Holds)
+      continue;
+    const std::string Why = C.Reason.empty() ? "no reason is given" : C.Reason;
+    const bool Unbounded = C.If == reported::IfUnboundedMemory,
+               Log = C.If == reported::IfLogSuffices,
+               Ends = Log || C.If == reported::IfRunsEnd;
+    // The first reason that is none on this condition says most.
+    if (Result.WhyNot.empty()) {
+      Result = {Why, Unbounded, Log, Ends};
+    } else {
+      if (Result.IfRunsEnd && !Ends)
+        Result.WhyNot = Why;
+      Result.IfUnboundedMemory &= Unbounded;
+      Result.IfLogSuffices &= Log;
+      Result.IfRunsEnd &= Ends;
+    }
+  }
+  return Result;
+}
+
+Claim alarmClaim(const reported::Report &Report, StringRef Of) {
+  return claimOfAll(Report, Of, &reported::BothClaims::AlarmIsReal);
+}
+
+Claim silenceClaim(const reported::Report &Report, StringRef Of) {
+  return claimOfAll(Report, Of, &reported::BothClaims::SilenceIsProof);
+}
+
+bool hasNothingWoven(const reported::Report &Report, StringRef Name) {
+  return Report.Version &&
+         all_of(automataCalled(Report, Name), [](const reported::Automaton &A) {
+           return !A.Skipped && (!A.Woven || A.IsHarmless);
+         });
+}
+
+bool isInviolable(const reported::Report &Report, StringRef Name) {
+  return hasNothingWoven(Report, Name) && Report.Beyond.empty() &&
+         silenceClaim(Report, Name).WhyNot.empty();
+}
+
+std::vector<std::string> whyLoopsEnd(const reported::Report &Report) {
+  std::vector<std::string> Lines;
+  for (const reported::EndingLoop &Loop : Report.Ending)
+    Lines.push_back(("ends: " + Loop.Falls + " falls in each round (" +
+                     sys::path::filename(Loop.File) + ":" + Twine(Loop.Line) +
+                     ")")
+                        .str());
+  return Lines;
+}
+
+unsigned countIgnored(const reported::Report &Report) {
+  unsigned Count = 0;
+  for (const reported::Automaton &A : Report.Automata)
+    Count += A.Ignored;
+  return Count;
+}
+
+reported::Report readReport(StringRef Path, std::string *Why) {
+  std::string Unheard, &Failure = Why ? *Why : Unheard;
+  auto Buffer = MemoryBuffer::getFile(Path);
+  if (!Buffer) {
+    Failure = "the report cannot be read: " + Buffer.getError().message();
+    return {};
+  }
+  Expected<reported::Report> Parsed = reported::parse((*Buffer)->getBuffer());
+  if (Parsed)
+    return std::move(*Parsed);
+  Failure = "the report is broken: " + toString(Parsed.takeError());
+  return {};
+}
+
+bool readClaims(StringRef Path, Claim &Alarm, Claim &Silence,
+                std::string &Why) {
+  const reported::Report Report = readReport(Path, &Why);
+  Alarm = alarmClaim(Report);
+  Silence = silenceClaim(Report);
+  return Report.Version;
+}
+
+} // namespace transver

@@ -1,0 +1,48 @@
+//===- EngineSelection.h - Which engines are asked --------------*- C++ -*-===//
+
+#ifndef TRANSVER_DRIVER_PORTFOLIO_ENGINESELECTION_H
+#define TRANSVER_DRIVER_PORTFOLIO_ENGINESELECTION_H
+
+#include "driver/support/Arguments.h"
+#include "driver/engines/Engine.h"
+#include <string>
+#include <vector>
+
+namespace transver {
+
+/// `--engine cbmc:native`: it looks with checks of its own, too.
+constexpr char NativeSuffix[] = ":native";
+
+/// An engine that is asked.
+struct Chosen {
+  const Engine *E = nullptr; ///< null: the user's command
+  std::string Program, Name;
+  /// It works on the program in which a log without room is an error, so only
+  /// its proof counts.
+  bool IsForProof = false;
+  /// It works on the program as it is, with checks of its own (OwnChecks.h).
+  bool IsNative = false;
+};
+
+/// All engines, also those that are not on this machine.
+std::vector<const Engine *> allEngines();
+
+/// What `--engine` takes.
+std::vector<std::string> engineNames();
+
+/// Finds an engine by its name. Reports one that is unknown (Others are names
+/// that would have been right, too), or not there, and returns false.
+bool chooseEngine(llvm::StringRef Name, std::vector<std::string> Others,
+                  Chosen &Found);
+
+/// The engines that `--engine` and `--engine-command` name. Reports what is not
+/// there, and returns false.
+bool chooseEngines(const Arguments &Args, std::vector<Chosen> &Found);
+
+/// A line for a verdict that stays open where CBMC would be asked and is not there; else
+/// empty.
+std::string whyFewProofs(const Arguments &Args);
+
+} // namespace transver
+
+#endif

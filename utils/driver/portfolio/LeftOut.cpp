@@ -1,0 +1,141 @@
+//===- LeftOut.cpp - Verdicts about some runs only ------------------------===//
+
+#include "driver/portfolio/LeftOut.h"
+#include "driver/commands/Commands.h"
+#include "driver/support/Files.h"
+#include "driver/support/StringUtils.h"
+#include "driver/portfolio/Verdict.h"
+#include "llvm/ADT/StringExtras.h"
+
+using namespace llvm;
+
+namespace transver {
+
+std::string whatIsLeftOut(const Arguments &Args) {
+  if (Args.has(BaseOption.Name))
+    return ("the runs that " + Args.get(BaseOption.Name) + " has, too").str();
+  if (Args.has(PartOption.Name))
+    return ("the runs of other parts than " + Args.get(PartOption.Name)).str();
+  return Args.has("--condition") ? "what the condition covers" : "";
+}
+
+bool leavesOut(StringRef Word) {
+  return is_contained(ArrayRef<StringRef>({"condition", "base", "part"}),
+                      Word.split('=').first);
+}
+
+/// All that is asked, without what each machine may have of its own: engines, limits,
+/// outputs and paths. A file that an option names counts by its content.
+static std::string questionOf(const Arguments &Args) {
+  constexpr StringRef OfMachine[] = {
+      "--part",  "--engine",    "--engine-command", "--first",
+      "--then",  "--timelimit", "--memlimit",       "-j",
+      "--clang", "--reducer",   "--keep",           "--json",
+      "--sarif", "--junit",     "--report",         "--witness",
+      "-p",      "--write-test"};
+  std::vector<std::string> Words = Args.Words;
+  for (const auto &[Name, Value] : Args.Options)
+    if (!is_contained(OfMachine, Name))
+      Words.push_back(Name + "=" + hashOfFile(Value).value_or(Value));
+  for (StringRef Flag : Args.ClangFlags)
+    if (Flag.take_front(2) == "-D" || !Flag.contains('/'))
+      Words.push_back(Flag.str());
+  return join(Words, " ");
+}
+
+void printLeftOut(const Arguments &Args, json::OStream &JSON) {
+  if (const std::string What = whatIsLeftOut(Args); !What.empty())
+    JSON.attribute("leftOut", utf8(What));
+  unsigned Part = 0, Parts = 0;
+  const auto [Index, Count] = Args.get(PartOption.Name).split('/');
+  if (Index.getAsInteger(10, Part) || Count.getAsInteger(10, Parts))
+    return;
+  JSON.attributeObject("part", [&] {
+    JSON.attribute("index", Part);
+    JSON.attribute("of", Parts);
+    JSON.attribute("sha256", hashOfFile(Args.Files[0]).value_or(""));
+    JSON.attribute("question", utf8(questionOf(Args)));
+  });
+}
+
+namespace {
+
+/// The answer for one part.
+struct PartVerdict {
+  std::string File, Text;
+  json::Object Part;
+  bool isViolation() const { return StringRef(Text).take_front(5) == "false"; }
+};
+
+bool readPartVerdict(const std::string &File, PartVerdict &Read) {
+  const json::Object Root = objectIn(File);
+  const json::Object *Part = Root.getObject("part");
+  if (!Part || numberOf(*Part, "index") == 0 ||
+      numberOf(*Part, "index") > numberOf(*Part, "of"))
+    return bad("'" + File +
+               "' is not what 'check --part I/N --json FILE' writes");
+  Read = {File, textOf(Root, "verdict"), *Part};
+  return true;
+}
+
+int joinParts(const Arguments &Args) {
+  if (Args.Files.empty())
+    return wrong("no input file, see 'transver join --help'");
+  std::vector<PartVerdict> All(Args.Files.size());
+  std::map<unsigned, const PartVerdict *> Proved, Violated;
+  for (size_t I = 0; I < All.size(); ++I) {
+    if (!readPartVerdict(Args.Files[I], All[I]))
+      return IsError;
+    for (const auto &[Key, What] : {std::pair("sha256", "program"),
+                                    {"question", "question"},
+                                    {"of", "number of parts"}}) {
+      const json::Value *Its = All[I].Part.get(Key),
+                        *First = All[0].Part.get(Key);
+      if (!Its || !First || *Its != *First)
+        return wrong("'" + All[I].File + "' is about another " + What +
+                     " than '" + All[0].File + "'");
+    }
+    if (All[I].Text == "true" || All[I].isViolation())
+      (All[I].isViolation() ? Violated : Proved)
+          .try_emplace(numberOf(All[I].Part, "index"), &All[I]);
+  }
+  const unsigned Parts = numberOf(All[0].Part, "of");
+  for (const auto &[Index, V] : Violated)
+    if (Proved.count(Index)) {
+      outs() << "unknown\n  the verdicts contradict each other: "
+             << Proved[Index]->File << " says true, " << V->File
+             << " says false\n";
+      return IsUnknown;
+    }
+  if (!Violated.empty()) {
+    outs() << Violated.begin()->second->Text << '\n';
+    for (const auto &[Index, V] : Violated)
+      outs() << "  in part " << Index << '/' << Parts << ", see " << V->File
+             << '\n';
+    return IsFalse;
+  }
+  outs() << (Proved.size() == Parts ? "true" : "unknown")
+         << "\n  proved: " << Proved.size() << " of " << Parts << " parts\n";
+  constexpr unsigned MostTold = 20;
+  for (unsigned Index = 1, Told = 0; Index <= Parts && Told < MostTold; ++Index)
+    if (!Proved.count(Index)) {
+      outs() << "  open: --part " << Index << '/' << Parts << '\n';
+      ++Told;
+    }
+  return Proved.size() == Parts ? IsTrue : IsUnknown;
+}
+
+} // namespace
+
+const CommandInfo JoinCommand = {
+    "join",
+    "FILE...",
+    "Joins what 'check --part I/N --json FILE' has written into the verdict of "
+    "the program.\n"
+    "The exit status is as for 'check'.",
+    /*Groups=*/0,
+    /*PassesWordsOn=*/false,
+    joinParts,
+    IsError};
+
+} // namespace transver

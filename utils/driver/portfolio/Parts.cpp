@@ -1,0 +1,43 @@
+//===- Parts.cpp - One question for each part of a property ---------------===//
+//
+// Several automata in one text are one hard question; some engines decide the
+// parts in a fraction of the time.
+//
+//===----------------------------------------------------------------------===//
+
+#include "driver/support/Clang.h"
+#include "driver/support/Property.h"
+#include "driver/portfolio/Verdict.h"
+
+using namespace llvm;
+
+namespace transver {
+
+std::vector<std::string> transformParts(const Arguments &Args,
+                                        const Prepared &P,
+                                        ArrayRef<std::string> More,
+                                        StringRef Output) {
+  std::vector<std::string> Parts, Others, Files;
+  for (StringRef Word : P.Words)
+    if (Word.consume_front("property="))
+      for (const std::string &Part : partsOfProperty(Word))
+        Parts.push_back("property=" + Part);
+    else if (Word.substr(0, 10) == "automaton=")
+      Parts.push_back(Word.str());
+    else
+      Others.push_back(Word.str());
+  if (Parts.size() < 2)
+    return {};
+  Others.insert(Others.end(), More.begin(), More.end());
+  for (const std::string &Part : Parts) {
+    Files.push_back(
+        (Output.drop_back(2) + "-" + Twine(Files.size()) + ".c").str());
+    std::vector<std::string> Words = {Part, "output=" + Files.back()};
+    Words.insert(Words.end(), Others.begin(), Others.end());
+    if (runOnInput(Args, Words, {"-fsyntax-only", "-w"}) != 0)
+      return {};
+  }
+  return Files;
+}
+
+} // namespace transver

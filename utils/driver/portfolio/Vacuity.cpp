@@ -1,0 +1,78 @@
+//===- Vacuity.cpp - Proofs about no run ----------------------------------===//
+
+#include "driver/portfolio/Vacuity.h"
+#include "driver/support/Files.h"
+#include "driver/portfolio/LeftOut.h"
+#include "driver/support/Limits.h"
+#include "driver/portfolio/Models.h"
+#include "llvm/ADT/STLExtras.h"
+#include "llvm/Support/FileSystem.h"
+
+using namespace llvm;
+
+namespace transver {
+
+// The program's own property holds, so only this one can be violated.
+// (At the end of the program this kind comes after the others.)
+static const char RunEnds[] = "INSTRUMENTATION AUTOMATON RunEnds\n"
+                              "INITIAL STATE Run;\n"
+                              "STATE USEFIRST Run :\n"
+                              "  MATCH EXIT -> ERROR(\"a run ends\");\n"
+                              "END AUTOMATON\n";
+
+/// Whether CBMC proves that no run of P, with further words, comes to its end.
+static bool endsNever(const Arguments &Args, const Prepared &P,
+                      const TemporaryFolder &Folder,
+                      std::vector<std::string> Words, double Seconds = 5) {
+  // It proves that only if it has unwound all loops: then all runs that do not end
+  // stop at an assumption.
+  const std::string Program = CBMC.Find();
+  const std::string Own = Folder.file("vacuity"), Automaton = Own + "/ends.spc";
+  Task T = P.T;
+  T.Program = Own + "/program.c";
+  T.MustEnd = true; // who stays in `while (1);` is stopped by no assumption
+  Words.insert(Words.end(), {"automaton=" + Automaton, "abort=ignore",
+                             std::string("profile=") + CBMC.Profile});
+  if (Program.empty() || Seconds <= 0 || sys::fs::create_directory(Own) ||
+      writeWholeFile(Automaton, RunEnds) ||
+      !transformAgain(Args, P, Words, T.Program))
+    return false;
+  Session S(T, Own, Limits{after(Seconds), 0, nullptr, 0});
+  return CBMC.Run(Program, S).K == Answer::Kind::True;
+}
+
+bool alwaysViolates(const Arguments &Args, const Prepared &P,
+                    const TemporaryFolder &Folder, double Seconds) {
+  // Others than those that were tried may be good.
+  if (!whatIsCut(P.T.Program).empty())
+    return false;
+  std::vector<std::string> Words = {"entry-returns"};
+  for (StringRef Word : P.Words)
+    if (Word.consume_front("property=") || Word.consume_front("automaton="))
+      Words.push_back(("assume=" + Word).str());
+  Prepared Any;
+  Any.T = P.T;
+  copy_if(P.Words, std::back_inserter(Any.Words),
+          [](StringRef Word) { return Word.substr(0, 5) != "need="; });
+  return endsNever(Args, Any, Folder, std::move(Words), Seconds);
+}
+
+bool hasNoCall(const Arguments &Args, const Prepared &P,
+               const TemporaryFolder &Folder) {
+  return endsNever(Args, P, Folder, {"entry-called"});
+}
+
+void doubtVacuous(const Arguments &Args, const Prepared &P,
+                  const TemporaryFolder &Folder, Verdict &V) {
+  // (Of one function the needs are looked at: Needs.cpp.)
+  // (A residual program may well have no run.)
+  if (V.S != IsTrue || !P.T.HasAssumptions || Args.has(EntryOption.Name) ||
+      any_of(P.Words, leavesOut) || !endsNever(Args, P, Folder, {}))
+    return;
+  V.S = IsUnknown;
+  V.IsSilent = false;
+  V.Notes = {V.Engine + " finds no violation, but that is no proof: the "
+                        "program's assumptions let no run through"};
+}
+
+} // namespace transver

@@ -1,0 +1,155 @@
+//===- Verdict.h - What answers mean for the property -----------*- C++ -*-===//
+//
+// What an engine says of reach_error() is an answer about the property only if
+// the transformation claims so: where an alarm may be none, or
+// silence no proof, the verdict is `unknown` with the transformation's reason.
+// An alarm is replayed, and told in the user's terms.
+//
+//===----------------------------------------------------------------------===//
+
+#ifndef TRANSVER_DRIVER_PORTFOLIO_VERDICT_H
+#define TRANSVER_DRIVER_PORTFOLIO_VERDICT_H
+
+#include "driver/support/Arguments.h"
+#include "driver/portfolio/EngineSelection.h"
+#include "driver/portfolio/Claims.h"
+#include "driver/replay/Counterexample.h"
+#include "driver/support/Process.h"
+#include "driver/replay/Replay.h"
+#include <string>
+#include <vector>
+
+namespace transver {
+
+/// The exit statuses: of a verdict, and of what went wrong.
+enum Status { IsTrue = 0, IsFalse = 1, IsUnknown = 2, IsError = 3 };
+
+/// Reports an error, and returns its status.
+int wrong(const llvm::Twine &Message);
+
+/// An engine that has answered.
+struct Finished {
+  Chosen Who;
+  Answer What;
+  double Seconds = 0;
+  std::optional<std::string> NoProof; ///< as Task has it
+  Replayed Run;                       ///< of an alarm (Confirm.h)
+};
+
+bool isDefinite(const Answer &A);
+/// Whether F's silence is a proof. NoProof says why it is none in the text that
+/// everybody gets; empty if it is.
+bool isProof(const Finished &F, llvm::StringRef NoProof);
+
+/// What a function needs of its callers (--entry).
+struct Need {
+  std::string Condition;
+  std::string Else;      ///< what is violated otherwise, and where
+  std::string Automaton; ///< whose violation that is
+};
+
+struct Verdict {
+  Status S = IsUnknown;
+  std::string Property;
+  /// For a person: who decided it, or why nobody did. One line each.
+  std::vector<std::string> Notes;
+  /// What a proof takes for granted, as `for inputs of up to 1 GiB`.
+  std::vector<std::string> Assumes;
+  /// The properties that hold, also if not all that were asked do.
+  std::vector<std::string> Proved;
+  std::string Engine; ///< that decided; empty if none
+  double Seconds = 0; ///< it took
+  bool Confirmed = false;
+  /// It rests on what nobody knows, which is no proof with --strict.
+  bool IsAssumed = false;
+  bool IsSilent = false; ///< some engine finds no violation in the program
+  Counterexample Alarm;  ///< of a violation
+  Replayed Run;          ///< that shows it
+  std::string Ways;      ///< that it takes, as its trace; only for a witness
+  /// Of a violation: a line for the shell that shows it in the program as it is;
+  /// may be empty.
+  std::string Plainly;
+  std::string ReportFile; ///< where the page goes; empty if nobody wants it
+  Answer Proof;           ///< as the engine gave it
+
+  std::vector<Need> Needs; ///< the verdict is about callers that keep these
+
+  std::string text() const {
+    return S == IsTrue    ? "true"
+           : S == IsFalse ? "false(" + Property + ")"
+           : S == IsError ? "error"
+                          : "unknown";
+  }
+};
+
+/// A program as the engines get it, and what may be concluded.
+struct Prepared {
+  std::vector<std::string> Words; ///< for the plugin, but for outputs
+  Task T;
+  reported::Report Report;
+  Claim Alarms, Proofs;
+  /// What alarms rest on that an option allows, and no run need show; may be empty.
+  std::string Granted;
+};
+
+/// Adds to T.Rounds the loops of a report whose rounds can be paid for at once.
+void readRounds(const reported::Report &Report, Task &T);
+
+/// Transforms the program of Args, as P.Words say, into Folder; an exit status
+/// that is not 0 if there is nothing to go on with.
+int prepare(const Arguments &Args, bool MallocMayFail,
+            const TemporaryFolder &Folder, Prepared &P);
+
+/// P with further words; if they name an automaton, that is the only one.
+Prepared asking(const Prepared &P, llvm::ArrayRef<std::string> Words);
+
+/// Transforms the program once more, with further words, into the file Output;
+/// false if that fails.
+bool transformAgain(const Arguments &Args, const Prepared &P,
+                    llvm::ArrayRef<std::string> More, llvm::StringRef Output);
+
+/// Transforms the program for each part of what P.Words ask, into files beside
+/// Output, and returns these; none if it has one part only.
+std::vector<std::string> transformParts(const Arguments &Args,
+                                        const Prepared &P,
+                                        llvm::ArrayRef<std::string> More,
+                                        llvm::StringRef Output);
+
+/// What the engines' answers mean for the property. NoAlarm and NoProof say why
+/// an alarm may be none, why silence is no proof; empty if it is. Alarm is the
+/// answer that a violation was found by, if that is the verdict.
+Verdict decide(llvm::ArrayRef<Finished> Done, llvm::StringRef NoAlarm,
+               llvm::StringRef NoProof, const Finished *&Alarm);
+
+/// Puts what the run of an alarm tells into V. Nothing is tried behind End.
+void tellAlarm(const Arguments &Args, const Prepared &P, const Finished &Alarm,
+               const TemporaryFolder &Folder, Verdict &V,
+               Clock::time_point End = Clock::time_point::max());
+
+/// Writes a file whole, or not at all, `-` to the standard output; reports why
+/// not, and returns false.
+bool writeFile(llvm::StringRef Path, llvm::StringRef Text);
+
+/// The attributes of V in an object of JSON.
+void printAttributes(const Verdict &V, llvm::json::OStream &JSON);
+
+/// Writes the page V.ReportFile; reports why not, and returns false.
+bool writeReport(const Arguments &Args, const Prepared &P,
+                 const TemporaryFolder &Folder, const Verdict &V);
+
+/// Prints V for a person.
+void printVerdict(const Verdict &V, llvm::raw_ostream &OS);
+
+/// What a verdict says of so many operations that are left alone.
+std::string ignoredText(size_t Count);
+
+/// Prints V, and writes it as JSON if that is asked for; false after an error.
+bool tellPlainly(const Arguments &Args, const Verdict &V);
+
+/// Prints V, and writes the files that are asked for; the exit status.
+int tell(const Arguments &Args, const Prepared &P,
+         const TemporaryFolder &Folder, const Verdict &V);
+
+} // namespace transver
+
+#endif

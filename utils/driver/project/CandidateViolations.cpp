@@ -1,0 +1,179 @@
+//===- CandidateViolations.cpp - Runs that confirm what the engine `needs` suspects -===//
+
+#include "driver/project/CandidateViolations.h"
+#include "driver/support/Clang.h"
+#include "driver/support/Files.h"
+#include "driver/support/Limits.h"
+#include "driver/replay/RegressionTest.h"
+#include "driver/support/Sandbox.h"
+#include "driver/support/StringUtils.h"
+#include "llvm/DebugInfo/Symbolize/Symbolize.h"
+#include "llvm/Support/FileSystem.h"
+#include "llvm/Support/FormatVariadic.h"
+#include "llvm/Support/Path.h"
+#include "llvm/Support/xxhash.h"
+#include <array>
+#include <set>
+
+using namespace llvm;
+
+namespace transver {
+namespace {
+
+/// The compiler with the flags of U, and with sanitizers. (A program's own main is a function
+/// like any other.)
+std::vector<std::string> sanitizing(const ListedUnit &U) {
+  std::vector<std::string> Command = {clangPath(U.Args.get("--clang"))};
+  append_range(Command, U.Args.ClangFlags);
+  Command.insert(Command.end(),
+                 {"-w", "-g", "-O0",
+                  "-fsanitize=address,null,array-bounds,vla-bound,signed-"
+                  "integer-overflow,shift,integer-divide-by-zero",
+                  "-fno-sanitize-recover=all", "-Dmain=main_of_program"});
+  return Command;
+}
+
+/// What a test has to be run with to fail as the trial did.
+constexpr StringLiteral RunOptions =
+    "detect_stack_use_after_return=1:allocator_may_return_null=1";
+
+/// What a test never calls need not be there.
+const std::array<const char *, 5> LinkFlags = {
+    "-lm", "-no-pie", "-Wl,--unresolved-symbols=ignore-all",
+    "-Wl,--allow-multiple-definition", "-Wl,-z,lazy"};
+
+std::string programWith(const ListedUnit &U, StringRef Main, StringRef Path) {
+  return "#include \"" + includeFrom(Path, U.Args.Files[0]) +
+         "\"\n#undef main\n\n" + Main.str();
+}
+
+bool compiles(std::vector<std::string> Command, const std::string &Log) {
+  return findClang(std::string(Command[0]), Command[0]) &&
+         runProcess(Command, "", Log, Limits{after(120), 0, nullptr, 0})
+             .exitedWith(0);
+}
+
+/// The lines, with the names of their files, that are in the stacks of a sanitizer's Report.
+std::set<std::pair<std::string, unsigned>> linesIn(StringRef Report,
+                                                   const std::string &Program) {
+  std::set<std::pair<std::string, unsigned>> Lines;
+  symbolize::LLVMSymbolizer Symbolizer;
+  while (!(Report = Report.split("/test+0x").second).empty()) {
+    uint64_t Address = 0;
+    if (Report.consumeInteger(16, Address))
+      continue;
+    Expected<DIInliningInfo> Frames = Symbolizer.symbolizeInlinedCode(
+        Program, {Address, object::SectionedAddress::UndefSection});
+    if (!Frames) {
+      consumeError(Frames.takeError());
+      continue;
+    }
+    for (unsigned I = 0; I < Frames->getNumberOfFrames(); ++I)
+      Lines.emplace(sys::path::filename(Frames->getFrame(I).FileName),
+                    Frames->getFrame(I).Line);
+  }
+  return Lines;
+}
+
+/// Whether Report tells of the kind of fault that What does: one line may have several.
+bool isOfKind(StringRef Report, StringRef What) {
+  const bool IsNull =
+      Report.contains("null pointer") || Report.contains("zero page");
+  // An assertion in a callee may end the run on the same lines.
+  if (Report.contains("Sanitizer: ABRT") && !What.contains("assertion") &&
+      !What.contains("() is called"))
+    return false;
+  return IsNull == What.contains("null pointer") &&
+         (Report.contains("use-after-free") ||
+          Report.contains("double-free")) ==
+             (What.contains("is freed") && !What.contains("no block"));
+}
+
+} // namespace
+
+std::string testOf(const FunctionAnswer &A, StringRef Path) {
+  std::string Text = "// " + A.What + ".\n//\n//    ";
+  std::vector<std::string> Command = sanitizing(*A.Unit);
+  Command[0] = "clang";
+  Command.push_back(sys::path::filename(Path).str());
+  for (const ListedUnit *Other : A.Others)
+    Command.push_back(includeFrom(Path, Other->Args.Files[0]));
+  append_range(Command, LinkFlags);
+  for (const std::string &Word : Command)
+    Text += " " + shellWord(Word);
+  return Text +
+         " && ./a.out\n//\n// fails as long as that is so.\n#undef main\n"
+         "#define main main_of_program\n" +
+         programWith(*A.Unit, A.Main, Path) +
+         "\nconst char *__asan_default_options(void) { return \"" +
+         RunOptions.str() + "\"; }\n";
+}
+
+std::string Trials::objectOf(const ListedUnit &U) {
+  const std::lock_guard<std::mutex> Held(Lock);
+  const auto [Known, IsNew] = Objects.try_emplace(
+      &U, Folder + "/unit-" + std::to_string(Objects.size()) + ".o");
+  if (IsNew) {
+    std::vector<std::string> Command = sanitizing(U);
+    Command.insert(Command.end(), {"-c", U.Args.Files[0], "-o", Known->second});
+    compiles(Command, Known->second + ".log");
+  }
+  return Known->second;
+}
+
+bool Trials::fails(const FunctionAnswer &A, const json::Object &Suspect,
+                   const std::string &Own) {
+  const std::string Source = Own + "/test.c", Program = Own + "/test";
+  std::vector<std::string> Command = sanitizing(*A.Unit);
+  Command.insert(Command.end(), {Source, "-o", Program});
+  for (const ListedUnit *Other : A.Others)
+    Command.push_back(objectOf(*Other));
+  append_range(Command, LinkFlags);
+  if (sys::fs::create_directory(Own) ||
+      writeWholeFile(Source,
+                     programWith(*A.Unit,
+                                 textOf(*Suspect.getObject("example"), "main"),
+                                 Source)) ||
+      !compiles(Command, Own + "/log"))
+    return false;
+  const bool IsLeak = textOf(Suspect, "check") == "lost";
+  const Task None;
+  Session S(None, Own, Limits{after(10), 0, nullptr, 0});
+  const Ended E = S.runProgram(
+      {Program},
+      {"ASAN_OPTIONS=symbolize=0:handle_abort=1:" + RunOptions.str() +
+           ":detect_leaks=" + (IsLeak ? "1" : "0"),
+       "UBSAN_OPTIONS=symbolize=0:print_stacktrace=1"},
+      0, /*HasShadow=*/true);
+  // (Behind the first stack is told where the memory came from.)
+  const StringRef Report = S.log();
+  const auto Lines = linesIn(IsLeak ? Report.split("Direct leak").second
+                                    : Report.split("\n\n").first,
+                             Program);
+  return !E.exitedWith(0) && isOfKind(Report, textOf(Suspect, "what")) &&
+         all_of(objectsOf(Suspect, "at"), [&](const json::Object *At) {
+           return Lines.count({sys::path::filename(textOf(*At, "file")).str(),
+                               numberOf(*At, "line")});
+         });
+}
+
+bool Trials::confirms(const FunctionAnswer &A, const json::Object &Suspect,
+                      StringRef Key) {
+  if (!whyNoSandbox().empty())
+    return false;
+  const std::string Name =
+      (Key + "-" +
+       utohexstr(
+           xxHash64(formatv("{0}", json::Value(json::Object(Suspect))).str())))
+          .str();
+  if (!Kept.empty())
+    if (auto Before = MemoryBuffer::getFile(Kept + "/" + Name + ".run"))
+      return (*Before)->getBuffer() == "fails";
+  const bool Fails = fails(A, Suspect, Folder + "/" + Name);
+  if (!Kept.empty() && !stopSignal())
+    (void)writeWholeFile(Kept + "/" + Name + ".run",
+                         Fails ? "fails" : "passes");
+  return Fails;
+}
+
+} // namespace transver

@@ -1,0 +1,84 @@
+//===- CheckedFunction.cpp - What is known of one function ----------------===//
+
+#include "driver/project/Functions.h"
+#include "driver/support/StringUtils.h"
+#include <set>
+
+using namespace llvm;
+
+namespace transver {
+
+std::vector<CheckedFunction> functionsOf(const std::deque<ListedUnit> &Units) {
+  std::vector<CheckedFunction> All;
+  std::set<std::tuple<std::string, unsigned, std::string>> Seen;
+  for (const ListedUnit &U : Units)
+    for (const json::Object *O : objectsOf(U.List, "functions")) {
+      CheckedFunction F;
+      F.Name = textOf(*O, "name");
+      F.File = textOf(*O, "file");
+      F.Key = textOf(*O, "key");
+      F.Line = numberOf(*O, "line");
+      F.Unit = &U;
+      F.Listed = O;
+      for (const json::Object *At : objectsOf(*O, "reaches"))
+        F.Reaches.push_back({textOf(*At, "file"),
+                             {numberOf(*At, "first"), numberOf(*At, "last")}});
+      if (Seen.insert({F.File, F.Line, F.Name}).second)
+        All.push_back(std::move(F));
+    }
+  return All;
+}
+
+void tellFunction(const CheckedFunction &F, StringRef Verdict) {
+  if (Verdict.empty())
+    Verdict = F.S == IsTrue ? "proved" : F.S == IsFalse ? "FOUND: " : "open: ";
+  outs() << lineWithPlace(F.File, F.Line, F.Name + ": " + Verdict.str(),
+                          F.What);
+  if (!F.Needs.empty() && F.S == IsTrue)
+    outs() << "; it needs " << F.Needs;
+  if (!F.Assumes.empty() && F.S == IsTrue)
+    outs() << "; " << join(F.Assumes, "; ");
+  outs() << '\n';
+}
+
+/// By Status.
+static const StringRef VerdictWords[] = {"true", "false", "unknown"};
+
+json::Object asJSON(const CheckedFunction &F) {
+  json::Object O{{"function", F.Name},
+                 {"file", utf8(F.File)},
+                 {"line", int64_t(F.Line)},
+                 {"verdict", VerdictWords[F.S]}};
+  if (!F.What.empty())
+    O["what"] = utf8(F.What);
+  if (!F.Needs.empty())
+    O["needs"] = utf8(F.Needs);
+  if (!F.Assumes.empty())
+    O["assumes"] = utf8(join(F.Assumes, "; "));
+  if (!F.Ignored.empty())
+    O["ignored"] = json::Array(F.Ignored);
+  if (F.Seconds > 0)
+    O["seconds"] = F.Seconds;
+  return O;
+}
+
+bool readJSON(const json::Object &O, CheckedFunction &F) {
+  const StringRef *Word = find(VerdictWords, textOf(O, "verdict"));
+  if (Word == std::end(VerdictWords) || textOf(O, "function") != F.Name)
+    return false;
+  F.S = Status(Word - VerdictWords);
+  F.Line = numberOf(O, "line");
+  F.What = textOf(O, "what");
+  F.Needs = textOf(O, "needs");
+  if (O.get("assumes"))
+    F.Assumes = {textOf(O, "assumes")};
+  if (const json::Array *Lines = O.getArray("ignored"))
+    for (const json::Value &Line : *Lines)
+      if (const auto Number = Line.getAsInteger())
+        F.Ignored.push_back(*Number);
+  if (const auto Seconds = O.getNumber("seconds"))
+    F.Seconds = *Seconds;
+  return true;
+}
+
+} // namespace transver

@@ -1,0 +1,560 @@
+//===- Functions.cpp - Each function of a project by itself ---------------===//
+
+#include "driver/project/Functions.h"
+#include "driver/project/Changed.h"
+#include "driver/portfolio/EngineSelection.h"
+#include "driver/support/Clang.h"
+#include "driver/commands/Commands.h"
+#include "driver/support/CompileCommands.h"
+#include "driver/support/Files.h"
+#include "driver/report/HtmlReport.h"
+#include "driver/portfolio/LeftOut.h"
+#include "driver/support/Limits.h"
+#include "driver/project/Modular.h"
+#include "driver/project/OneFunction.h"
+#include "driver/replay/RegressionTest.h"
+#include "driver/support/Sandbox.h"
+#include "driver/project/Staged.h"
+#include "driver/project/CandidateViolations.h"
+#include "driver/support/StringUtils.h"
+#include "driver/report/MergeReports.h"
+#include "driver/portfolio/Verdict.h"
+#include "driver/project/Work.h"
+#include "driver/portfolio/Models.h"
+#include "llvm/ADT/STLExtras.h"
+#include "llvm/ADT/SmallString.h"
+#include "llvm/ADT/StringExtras.h"
+#include "llvm/Support/FileSystem.h"
+#include "llvm/Support/FormatVariadic.h"
+#include "llvm/Support/JSON.h"
+#include "llvm/Support/MemoryBuffer.h"
+#include "llvm/Support/Path.h"
+#include "llvm/Support/xxhash.h"
+#include <deque>
+#include <mutex>
+#include <set>
+#include <thread>
+
+using namespace llvm;
+
+namespace transver {
+namespace {
+
+/// The options that are about all functions together, and not for each.
+const StringRef OfAll[] = {
+    "--functions",    "-p",      "-j",       ChangedOption.Name, "--json",
+    "--sarif",        "--junit", "--report", "--witness",        "--write-test",
+    StagedOption.Name};
+
+/// What the check of each function writes, if it is wanted of all.
+const std::pair<StringRef, StringRef> OwnFiles[] = {{"--sarif", "found.sarif"},
+                                                    {"--junit", "tests.xml"},
+                                                    {"--report", "page.html"}};
+
+/// Reads `-j`, which is Otherwise if it is not given; false after an error.
+bool readJobs(const Arguments &Args, unsigned Otherwise, unsigned &Jobs) {
+  Jobs = std::max(1u, Otherwise);
+  return !Args.has("-j") || (!Args.get("-j").getAsInteger(10, Jobs) && Jobs) ||
+         bad("-j is a number of functions, not '" + Args.get("-j") + "'");
+}
+
+/// One property of an answer, which may be all of it.
+void readProperty(const json::Object &O, CheckedFunction &F,
+                  std::vector<std::string> &Open,
+                  std::vector<std::string> &Needs) {
+  const std::string Verdict = textOf(O, "verdict");
+  if (const json::Array *Array = O.getArray("needs"))
+    for (const json::Value &V : *Array)
+      if (const json::Object *Need = V.getAsObject())
+        if (std::string Text = textOf(*Need, "condition");
+            !is_contained(Needs, Text))
+          Needs.push_back(std::move(Text));
+  for (const std::string &Note : textsOf(O, "notes"))
+    if (StringRef(Note).take_front(9) == "assuming " &&
+        !is_contained(F.Assumes, Note))
+      F.Assumes.push_back(Note);
+  if (Verdict == "true")
+    return;
+  if (Verdict == "unknown") {
+    std::string Name = textOf(O, "finds");
+    const json::Array *Notes = O.getArray("notes");
+    if (Name.empty() && Notes && !Notes->empty())
+      if (auto Note = (*Notes)[0].getAsString())
+        Name = Note->str();
+    if (!is_contained(Open, Name))
+      Open.push_back(std::move(Name));
+    return;
+  }
+  F.S = IsFalse;
+  const json::Array *Events = O.getArray("counterexample");
+  const json::Object *Last =
+      Events && !Events->empty() ? Events->back().getAsObject() : nullptr;
+  if (!F.What.empty() || !Last)
+    return;
+  std::string Place = textOf(*Last, "file");
+  for (StringRef Key : {"line", "column"})
+    if (auto Number = Last->getInteger(Key))
+      Place += ":" + std::to_string(*Number);
+  const std::string Text = textOf(*Last, "text");
+  F.What = Place + ": " + (Text.empty() ? textOf(*Last, "operation") : Text);
+}
+
+/// Reads what `check --entry` said of F; false if that is no answer.
+bool readAnswer(const json::Object &O, CheckedFunction &F) {
+  if (textOf(O, "verdict").empty())
+    return false;
+  std::vector<std::string> Open, Needs;
+  F.S = IsTrue;
+  for (const json::Object *Property : objectsOf(O, "properties"))
+    readProperty(*Property, F, Open, Needs);
+  if (!O.get("properties"))
+    readProperty(O, F, Open, Needs);
+  F.Needs = join(Needs, "; ");
+  if (F.S == IsTrue && !Open.empty()) {
+    F.S = IsUnknown;
+    F.What = join(Open, ", ");
+  }
+  return true;
+}
+
+/// Where answers are kept; empty if nowhere.
+std::string folderOfAnswers() {
+  SmallString<256> Folder;
+  if (const char *Cache = getenv("XDG_CACHE_HOME"); Cache && *Cache)
+    Folder = Cache;
+  else if (!sys::path::home_directory(Folder))
+    return "";
+  else
+    sys::path::append(Folder, ".cache");
+  sys::path::append(Folder, "transver", "functions");
+  return sys::fs::create_directories(Folder) ? "" : Folder.str().str();
+}
+
+class FunctionChecker {
+public:
+  /// One that only tells.
+  explicit FunctionChecker(const Arguments &Args) : Args(Args) {}
+  /// First: one of the units.
+  FunctionChecker(const Arguments &Args, const Arguments &First) : Args(Args) {
+    // Other words, or another TransVer, may have another answer.
+    std::string Of;
+    for (const auto &[Name, Value] : withoutNeeds(Args, HasOthers).Options)
+      if (!is_contained(OfAll, Name)) {
+        Options.push_back(Name);
+        if (!Value.empty())
+          Options.push_back(Value);
+      }
+    if (!Args.has("--timelimit"))
+      Options.insert(Options.end(), {"--timelimit", "20s"});
+    for (const std::string &Word : Args.Words)
+      Options.push_back("--" + Word);
+    std::string Plugin;
+    (void)findPlugin(Plugin);
+    for (const std::string &Program : {Plugin, DriverPath})
+      if (sys::fs::file_status Status; !sys::fs::status(Program, Status))
+        Of += std::to_string(Status.getSize()) + " " +
+              std::to_string(
+                  Status.getLastModificationTime().time_since_epoch().count()) +
+              " ";
+    // So may other engines, or a sandbox that was not there.
+    Of += whyNoSandbox();
+    for (const Engine *E : allEngines())
+      Of += E->Find();
+    std::vector<std::string> Words = Options;
+    (void)addProjectWords(First, Words);
+    Same = utohexstr(xxHash64(Of + join(Words, " ")));
+    Kept = folderOfAnswers();
+    SmallString<128> Folder; // files are named from there
+    (void)sys::fs::current_path(Folder);
+    Here = utohexstr(xxHash64(Folder));
+    for (const auto &Each : OwnFiles)
+      if (Args.has(Each.first))
+        Wanted.push_back(Each);
+  }
+  /// Where the page over all functions goes; false after an error.
+  bool namePage() {
+    const StringRef Stem = Args.Files.size() == 1 && !isWork(Args.Files[0])
+                               ? sys::path::stem(Args.Files[0])
+                               : "functions";
+    return !Args.has("--report") ||
+           readReportOption(Args.get("--report"), Stem, Page);
+  }
+
+  /// See decideFunctions.
+  bool decide(const std::deque<ListedUnit> &Units,
+              MutableArrayRef<CheckedFunction> All, double Seconds = 1e9);
+  /// See tellFunctions.
+  int tell(std::vector<CheckedFunction> &All) const;
+
+private:
+  bool askNeedsFirst(const std::deque<ListedUnit> &Units,
+                     MutableArrayRef<CheckedFunction> All,
+                     const TemporaryFolder &Folder);
+  void askOthers(MutableArrayRef<CheckedFunction> All, unsigned Jobs,
+                 Clock::time_point End, const TemporaryFolder &Folder);
+  void check(CheckedFunction &F, StringRef Folder);
+  std::vector<Written> written(ArrayRef<CheckedFunction> All,
+                               StringRef Name) const;
+  json::Array pagesOf(const CheckedFunction &F,
+                      std::set<std::string> &Taken) const;
+  bool writeFiles(ArrayRef<CheckedFunction> All) const;
+  void tellProgress(size_t Done, size_t Of) const;
+
+  const Arguments &Args;
+  bool HasOthers = true;
+  std::vector<std::string> Options;
+  std::string Same; ///< tells these options and this TransVer from others
+  std::string Kept;
+  std::vector<std::pair<StringRef, StringRef>> Wanted; ///< of OwnFiles
+  std::string Here;                                    ///< tells this folder
+  TemporaryFolder Temporary;
+  std::string Page;                                    ///< over all functions
+};
+
+void FunctionChecker::check(CheckedFunction &F, StringRef Folder) {
+  // (The key knows of one unit only.)
+  const bool IsKept = !Kept.empty() && F.Others.empty();
+  // A function that moved has its answer still, but for the lines in it.
+  std::string Places;
+  for (const auto &[File, Part] : F.Reaches)
+    Places += File + ":" + std::to_string(Part.First) + " ";
+  const std::string Stem = Kept + "/" + F.Key + "-" + Same,
+                    At = Stem + "-" + utohexstr(xxHash64(Places));
+  std::vector<std::string> Known = {Stem + ".json", At + ".json"};
+  if (!Wanted.empty()) {
+    F.Files = IsKept ? At + "-" + Here : (Folder + "/files").str();
+    Known = {F.Files + "/answer.json"};
+  }
+  for (const std::string &Each : Known)
+    if (IsKept && readAnswer(objectIn(Each), F))
+      return;
+  const std::string Answer = (Folder + "/" + F.Name + ".json").str();
+  std::vector<std::string> Command = {DriverPath, "check", "--json", Answer};
+  if (!F.isMain())
+    Command.insert(Command.end(), {"--entry", F.Name});
+  Command.insert(Command.end(), Options.begin(), Options.end());
+  if (!Wanted.empty())
+    (void)sys::fs::create_directories(F.Files);
+  for (const auto &[Option, Name] : Wanted)
+    Command.insert(Command.end(), {Option.str(), F.Files + "/" + Name.str()});
+  Command.push_back(F.Unit->Args.Files[0]);
+  for (const ListedUnit *Other : F.Others)
+    Command.push_back(Other->Args.Files[0]);
+  if (!F.Unit->Args.ClangFlags.empty())
+    Command.push_back("--");
+  Command.insert(Command.end(), F.Unit->Args.ClangFlags.begin(),
+                 F.Unit->Args.ClangFlags.end());
+  const std::string Log = (Folder + "/" + F.Name + ".log").str();
+  // It keeps its own time.
+  const Ended E =
+      runProcess(Command, "", Log, Limits{after(3600), 0, nullptr, 0},
+                 {std::string(HasAskedNeeds) + "=1"});
+  if (!readAnswer(objectIn(Answer), F)) {
+    auto Buffer = MemoryBuffer::getFile(Log);
+    const StringRef Error = "error: ";
+    F.What =
+        Buffer
+            ? (*Buffer)->getBuffer().split(Error).second.split('\n').first.str()
+            : "";
+    if (F.What.empty())
+      F.What = describe(E);
+    return;
+  }
+  const bool HasLines = F.S == IsFalse || !F.Needs.empty();
+  auto Text = MemoryBuffer::getFile(Answer);
+  if (!IsKept || !Text)
+    return;
+  (void)writeWholeFile((HasLines ? At : Stem) + ".json", (*Text)->getBuffer());
+  if (!Wanted.empty()) // the others are whole now
+    (void)writeWholeFile(F.Files + "/answer.json", (*Text)->getBuffer());
+}
+
+/// What the checks of all functions have written as Name.
+std::vector<Written> FunctionChecker::written(ArrayRef<CheckedFunction> All,
+                                              StringRef Name) const {
+  std::vector<Written> Result;
+  for (const CheckedFunction &F : All)
+    if (auto Buffer = MemoryBuffer::getFile(F.Files + "/" + Name))
+      Result.emplace_back(F.Name, (*Buffer)->getBuffer().str());
+  return Result;
+}
+
+/// Copies the pages of what is wrong with F beside the one over all functions.
+/// Taken: the names that are there.
+json::Array FunctionChecker::pagesOf(const CheckedFunction &F,
+                                     std::set<std::string> &Taken) const {
+  json::Array Pages;
+  std::vector<std::string> Files;
+  std::error_code Error;
+  for (sys::fs::directory_iterator I(F.Files, Error), End;
+       F.S == IsFalse && !Error && I != End; I.increment(Error))
+    if (sys::path::extension(I->path()) == ".html")
+      Files.push_back(I->path());
+  llvm::sort(Files);
+  const std::string Folder = (sys::path::stem(Page) + "-functions").str();
+  for (const std::string &File : Files) {
+    // `page.html`, or `page.PROPERTY.html`.
+    StringRef Property = sys::path::stem(File);
+    Property = Property.split('.').second;
+    std::string Name = F.Name + (Property.empty() ? "" : "." + Property.str());
+    while (!Taken.insert(Name).second)
+      Name += "-" + std::to_string(F.Line);
+    SmallString<128> To(sys::path::parent_path(Page));
+    sys::path::append(To, Folder);
+    (void)sys::fs::create_directories(To);
+    sys::path::append(To, Name + ".html");
+    if (!sys::fs::copy_file(File, To))
+      Pages.push_back(
+          json::Object{{"name", Property.empty() ? "steps" : Property.str()},
+                       {"href", Folder + "/" + Name + ".html"}});
+  }
+  return Pages;
+}
+
+/// Writes what was asked for about all functions, the worst first.
+bool FunctionChecker::writeFiles(ArrayRef<CheckedFunction> All) const {
+  std::vector<Written> Logs = written(All, "found.sarif");
+  if (Logs.empty()) // no function has changed, say
+    Logs.emplace_back("", asSARIF(Args, {}));
+  if (Args.has("--sarif") && !writeFile(Args.get("--sarif"), joinSARIF(Logs)))
+    return false;
+  if (Args.has("--junit") &&
+      !writeFile(Args.get("--junit"), joinJUnit(written(All, "tests.xml"))))
+    return false;
+  json::Array Known;
+  std::set<std::string> Taken;
+  for (const CheckedFunction &F : All) {
+    json::Object O = asJSON(F);
+    if (!Page.empty())
+      O["pages"] = pagesOf(F, Taken);
+    Known.push_back(std::move(O));
+  }
+  if (Args.has("--json") &&
+      !writeFile(Args.get("--json"),
+                 formatv("{0:2}\n", json::Value(json::Array(Known))).str()))
+    return false;
+  return Page.empty() ||
+         writeFile(Page, writeIndexPage(std::move(Known), Args.Files));
+}
+
+void FunctionChecker::tellProgress(size_t Done, size_t Of) const {
+  if (errs().is_displayed())
+    errs() << '\r' << Done << " of " << Of << " functions"
+           << (Done == Of ? "\r                              \r" : "");
+}
+
+bool FunctionChecker::askNeedsFirst(const std::deque<ListedUnit> &Units,
+                                    MutableArrayRef<CheckedFunction> All,
+                                    const TemporaryFolder &Folder) {
+  unsigned Jobs;
+  double Seconds = 20;
+  (void)parseSeconds(Args.get("--timelimit", "20s"), Seconds);
+  std::vector<FunctionAnswer> Answers;
+  for (const CheckedFunction &F : All)
+    Answers.push_back({F.Unit, F.Name, IsUnknown, ""});
+  if (!readJobs(Args, std::thread::hardware_concurrency(), Jobs) ||
+      !askNeeds(Args, Units, Answers, Jobs, Seconds, Kept,
+                [&](size_t Done) { tellProgress(Done, All.size()); }))
+    return false;
+  tellProgress(All.size(), All.size());
+  for (size_t I = 0; I < All.size(); ++I) {
+    const FunctionAnswer &A = Answers[I];
+    CheckedFunction &F = All[I];
+    F.S = A.S;
+    F.What = A.What;
+    F.Needs = join(A.Needs, "; ");
+    F.Assumes = A.Assumes;
+    F.Ignored = A.Ignored;
+    F.Seconds = A.Seconds;
+    F.Others = A.Others;
+    const bool IsLeft =
+        A.S == IsUnknown || (F.isMain() && A.S == IsTrue && !A.Needs.empty());
+    const bool IsSeenWhole = all_of(A.Others, [&](const ListedUnit *U) {
+      return F.isMain() && U->Args.ClangFlags == F.Unit->Args.ClangFlags;
+    });
+    F.IsDone = !IsLeft || !IsSeenWhole || !HasOthers ||
+               !textOf(F.Unit->List, "stated").empty();
+    if (const StringRef Tests = Args.get(WriteTestOption.Name);
+        !Tests.empty() && A.S == IsFalse) {
+      const std::string Path =
+          (Tests + "/" + sys::path::stem(F.File) + "-" + F.Name + ".c").str();
+      (void)sys::fs::create_directories(Tests);
+      if (!writeFile(Path, testOf(A, Path)))
+        return false;
+    }
+    if (Wanted.empty())
+      continue;
+    F.Files = Folder.file("files-" + std::to_string(I));
+    (void)sys::fs::create_directory(F.Files);
+    Arguments Own = F.Unit->Args;
+    erase_if(Own.Options,
+             [](const auto &O) { return is_contained(OfAll, O.first); });
+    Own.Options.emplace_back(EntryOption.Name, F.Name);
+    for (const auto &[Option, Name] : Wanted)
+      if (Option != "--report" || A.S == IsFalse)
+        Own.Options.emplace_back(Option, F.Files + "/" + Name.str());
+    if (!tellAnswer(Own, A, /*Prints=*/false))
+      return false;
+  }
+  return true;
+}
+
+void FunctionChecker::askOthers(MutableArrayRef<CheckedFunction> All,
+                                unsigned Jobs, Clock::time_point End,
+                                const TemporaryFolder &Folder) {
+  std::vector<CheckedFunction *> Open;
+  for (CheckedFunction &F : All)
+    if (!F.IsDone)
+      Open.push_back(&F);
+  std::mutex Lock;
+  size_t Done = 0;
+  inParallel(Open.size(), Jobs, [&](size_t I) {
+    const std::string Own = Folder.file(std::to_string(I));
+    (void)sys::fs::create_directory(Own);
+    CheckedFunction F = *Open[I];
+    F.What.clear();
+    F.Assumes.clear();
+    F.S = IsUnknown;
+    if (Clock::now() < End)
+      check(F, Own);
+    else
+      F.What = "no time was left";
+    // The first engine knows better why it is open.
+    if (F.S != IsUnknown || (Open[I]->S == IsUnknown && Open[I]->What.empty()))
+      *Open[I] = std::move(F);
+    const std::lock_guard<std::mutex> Held(Lock);
+    tellProgress(++Done, Open.size());
+  });
+}
+
+/// Tells the comments of F, which has been followed to its end, that leave nothing out.
+void tellIdleComments(const CheckedFunction &F) {
+  for (const json::Object *Rule : objectsOf(*F.Listed, "ignores"))
+    if (const unsigned Line = numberOf(*Rule, "line");
+        Line && !is_contained(F.Ignored, Line))
+      errs() << F.File << ':' << Line
+             << ": warning: nothing is left to be ignored here\n";
+}
+
+bool FunctionChecker::decide(const std::deque<ListedUnit> &Units,
+                             MutableArrayRef<CheckedFunction> All,
+                             double Seconds) {
+  if (!Temporary.createOrTell())
+    return false;
+  // Each of the other engines' checks is several processes.
+  unsigned Jobs;
+  if (!readJobs(Args, std::thread::hardware_concurrency() / 2, Jobs) ||
+      (needsCanAnswer(Args) && !All.empty() &&
+       !askNeedsFirst(Units, All, Temporary)))
+    return false;
+  askOthers(All, Jobs, after(Seconds), Temporary);
+  // Else nothing is ever found in a container, and nobody knows why.
+  if (any_of(All,
+             [](const CheckedFunction &F) {
+               return F.S == IsUnknown || !F.IsDone;
+             }) &&
+      !whyNoSandbox().empty())
+    errs() << "transver: warning: " << whyNoSandbox() << '\n';
+  return !stopSignal();
+}
+
+int FunctionChecker::tell(std::vector<CheckedFunction> &All) const {
+  std::vector<CheckedFunction> Sorted; // the worst first
+  for (Status S : {IsFalse, IsUnknown, IsTrue})
+    for (CheckedFunction &F : All)
+      if (F.S == S)
+        Sorted.push_back(std::move(F));
+  All = std::move(Sorted);
+  unsigned Count[3] = {0, 0, 0};
+  size_t Ignored = 0;
+  for (const CheckedFunction &F : All) {
+    ++Count[F.S];
+    tellFunction(F);
+    Ignored += F.Ignored.size();
+  }
+  outs() << All.size() << (All.size() == 1 ? " function: " : " functions: ")
+         << Count[IsTrue] << " proved, " << Count[IsFalse]
+         << " with violations, " << Count[IsUnknown] << " open\n";
+  if (Ignored)
+    outs() << ignoredText(Ignored) << '\n';
+  if (!writeFiles(All))
+    return IsError;
+  if (!Page.empty() && Page != "-")
+    outs() << "report: " << Page << '\n';
+  return Count[IsFalse] ? IsFalse : Count[IsUnknown] ? IsUnknown : IsTrue;
+}
+
+} // namespace
+
+int tellFunctions(const Arguments &Args, std::vector<CheckedFunction> &All) {
+  FunctionChecker Each(Args);
+  return Each.namePage() ? Each.tell(All) : IsError;
+}
+
+int statusOfFailure() { return stopSignal() ? 128 + stopSignal() : IsError; }
+
+bool decideFunctions(const Arguments &Args, const std::deque<ListedUnit> &Units,
+                     MutableArrayRef<CheckedFunction> All, double Seconds) {
+  return FunctionChecker(Args, Units.front().Args).decide(Units, All, Seconds);
+}
+
+bool isLibrary(const Arguments &Args, const std::vector<std::string> &Files) {
+  // Most files that have a main say so; only of others the compiler is asked.
+  for (StringRef File : Files) {
+    auto Buffer = MemoryBuffer::getFile(File);
+    StringRef Kind = sys::path::extension(File);
+    if (!Buffer || (Kind != ".c" && Kind != ".i"))
+      return false;
+    StringRef Text = (*Buffer)->getBuffer();
+    for (size_t At = 0; (At = Text.find("main", At)) != StringRef::npos; ++At)
+      if ((At == 0 || !(isAlnum(Text[At - 1]) || Text[At - 1] == '_')) &&
+          Text.substr(At + strlen("main")).ltrim().take_front(1) == "(")
+        return false;
+  }
+  std::deque<ListedUnit> Units;
+  return listUnits(Args, Files, 1, Units) && Units.size() == Files.size() &&
+         none_of(functionsOf(Units),
+                 [](const CheckedFunction &F) { return F.Name == "main"; });
+}
+
+int checkFunctions(const Arguments &Args) {
+  std::deque<ListedUnit> Units;
+  std::vector<std::string> Files = Args.Files;
+  if (!filesOfBuild(Args, Files))
+    return IsError;
+  if (Files.empty())
+    return wrong("no input file, see 'transver check --help'");
+  if (Args.has(BaseOption.Name) || Args.has(PartOption.Name))
+    return wrong("'--base' and '--part' are about the runs of main; for "
+                 "functions there is --changed-since");
+  if (Args.has("--witness"))
+    return wrong(
+        "'--witness' is for one program; name a function by --entry, or see "
+        "--json for all");
+  if (Args.has(WriteTestOption.Name) && !needsCanAnswer(Args))
+    return wrong("'--write-test' is for one function here; name it by --entry");
+  if (isAskedInVain(Args) ||
+      !listUnits(Args, Files, std::thread::hardware_concurrency(), Units))
+    return IsError;
+  std::vector<CheckedFunction> All = functionsOf(Units);
+  if (Args.has(ChangedOption.Name)) {
+    Changes Changed;
+    if (!changedSince(Args.get(ChangedOption.Name), Files[0], Changed))
+      return IsError;
+    keepChanged(All, Changed);
+  }
+  const TidyUp Tidy;
+  if (Args.has(WriteWorkOption.Name))
+    return writeWork(Args, Units, All);
+  FunctionChecker Each(Args, Units.front().Args);
+  if (!Each.namePage())
+    return IsError;
+  if (!Each.decide(Units, All))
+    return statusOfFailure();
+  for (const CheckedFunction &F : All)
+    if (F.S == IsTrue && F.IsDone && !Args.has("--property"))
+      tellIdleComments(F);
+  return Each.tell(All);
+}
+
+} // namespace transver

@@ -1,0 +1,586 @@
+//===- Modular.cpp - Functions, checked by the engine `needs` -------------===//
+
+#include "driver/project/Modular.h"
+#include "driver/portfolio/CheckAll.h"
+#include "driver/support/Clang.h"
+#include "driver/commands/Commands.h"
+#include "driver/support/CompileCommands.h"
+#include "driver/support/Defaults.h"
+#include "driver/support/Files.h"
+#include "driver/report/HtmlReport.h"
+#include "driver/support/Limits.h"
+#include "driver/support/Property.h"
+#include "driver/replay/RegressionTest.h"
+#include "driver/project/CandidateViolations.h"
+#include "driver/support/StringUtils.h"
+#include "driver/portfolio/Models.h"
+#include "automaton/Parser.h"
+#include "llvm/ADT/Sequence.h"
+#include "llvm/ADT/StringExtras.h"
+#include "llvm/Support/FileSystem.h"
+#include "llvm/Support/FormatVariadic.h"
+#include "llvm/Support/Path.h"
+#include <future>
+#include <set>
+#include <thread>
+
+using namespace llvm;
+
+namespace transver {
+namespace {
+
+/// A property, and the words in which its automata describe it to engines.
+struct Described {
+  std::string Name;
+  std::vector<std::string> Checks, Sanitizers;
+};
+
+/// Empty if the engine cannot answer for one of those that Args ask for.
+std::vector<Described> describedProperties(const Arguments &Args) {
+  std::vector<std::string> Names;
+  for (const auto &[Option, Value] : Args.Options)
+    if (Option == "--property")
+      Names.push_back(Value);
+  if (Names.empty())
+    for (const DefaultProperty &P : defaultProperties())
+      Names.push_back(P.Name);
+  std::vector<Described> All;
+  for (const std::string &Name : Names) {
+    SourceText Text;
+    Text.Buffers.push_back(propertyText(Name));
+    if (!Text.Buffers.back())
+      return {};
+    Described D = {Name, {}, {}};
+    for (const Automaton &A : parseAutomata(Text).Automata) {
+      const size_t Before = D.Checks.size();
+      for (StringRef Said : A.Native) {
+        SmallVector<StringRef, 8> Words;
+        Said.split(Words, ' ', -1, false);
+        for (StringRef Word : drop_begin(Words))
+          if (Words[0] == Shapes.Name || Words[0] == "sanitizer")
+            (Words[0] == Shapes.Name ? D.Checks : D.Sanitizers)
+                .push_back(Word.str());
+      }
+      if (D.Checks.size() == Before)
+        return {};
+    }
+    // These speak of a whole program.
+    if (any_of(D.Checks, [](StringRef Word) {
+          return Word == "unfreed" || Word.take_front(6) == "label:";
+        }))
+      return {};
+    All.push_back(std::move(D));
+  }
+  return All;
+}
+
+/// The rules of the function F for the engine. A check is left out where all properties are
+/// that have it.
+void addIgnored(const json::Object &F, size_t Unit, ArrayRef<Described> Asked,
+                json::Array &Rules) {
+  for (const json::Object *Rule : objectsOf(F, "ignores")) {
+    const std::vector<std::string> Names = textsOf(*Rule, "properties"),
+                                   Off = textsOf(*Rule, "sanitizers");
+    const auto IsCovered = [&](const Described &D) {
+      return (Names.empty() && Off.empty()) || is_contained(Names, D.Name) ||
+             any_of(Off, [&](auto &Each) {
+               return is_contained(D.Sanitizers, Each);
+             });
+    };
+    for (const Described &D : Asked)
+      for (const std::string &Check : D.Checks)
+        if (all_of(Asked, [&](const Described &Other) {
+              return IsCovered(Other) || !is_contained(Other.Checks, Check);
+            }))
+          Rules.push_back(json::Object{{"unit", int64_t(Unit)},
+                                       {"name", textOf(F, "name")},
+                                       {"line", numberOf(*Rule, "line")},
+                                       {"check", Check}});
+  }
+}
+
+/// Compiles File to the code that the engine reads; what the compiler says is in Log.
+bool compileForNeeds(const Arguments &Unit, StringRef File,
+                     ArrayRef<std::string> Flags, const std::string &Output,
+                     const std::string &Log) {
+  std::vector<std::string> Command(1);
+  if (!findClang(clangPath(Unit.get("--clang")), Command[0]))
+    return false;
+  append_range(Command, Flags);
+  // (The tables behind glibc's macros would say less than the functions.)
+  for (const char *Flag :
+       {"-w", "-O0", "-gdwarf-5", "-gcolumn-info", "-fstandalone-debug",
+        "-fno-eliminate-unused-debug-types", "-fdebug-compilation-dir=.",
+        "-fno-lto", "-fno-sanitize=all",
+        "-fsanitize=signed-integer-overflow,shift,array-bounds,vla-bound",
+        "-fno-sanitize-recover=all", "-fno-sanitize-trap=all",
+        "-U_FORTIFY_SOURCE", "-D__NO_CTYPE", "-Xclang", "-disable-llvm-passes",
+        "-emit-llvm", "-c", "-o"})
+    Command.push_back(Flag);
+  Command.insert(Command.end(), {Output, File.str()});
+  return runProcess(Command, "", Log, Limits{after(600), 0, nullptr, 0})
+      .exitedWith(0);
+}
+
+/// The same for a unit, with the needs that are stated for it, and with code also for the
+/// functions that nobody calls or that are only `inline`.
+bool compileUnit(const ListedUnit &U, const std::string &Output) {
+  const std::string &File = U.Args.Files[0];
+  auto Own = MemoryBuffer::getFile(File);
+  StringRef Code = Own ? (*Own)->getBuffer() : "";
+  Code.consume_front("\xEF\xBB\xBF");
+  std::string Text;
+  raw_string_ostream OS(Text);
+  OS << "#line 1 \"";
+  OS.write_escaped(File) << "\"\n"
+                         << Code << "\n\n"
+                         << textOf(U.List, "stated");
+  for (const json::Object *F : objectsOf(U.List, "functions"))
+    OS << formatv(
+        "#undef {0}\nextern __typeof__({0}) {0};\n__attribute__((used)) static "
+        "__typeof__({0}) *const __transver_keeps_{0} = {0};\n",
+        textOf(*F, "name"));
+  const StringRef Folder = sys::path::parent_path(File);
+  std::vector<std::string> Flags = {"-iquote",
+                                    Folder.empty() ? "." : Folder.str()};
+  append_range(Flags, U.Args.ClangFlags);
+  // (The code is the same from run to run.)
+  Flags.push_back("-ffile-prefix-map=" + Output + "=unit");
+  return !writeWholeFile(Output + ".c", OS.str()) &&
+         compileForNeeds(U.Args, Output + ".c", Flags, Output, Output + ".log");
+}
+
+/// A file of share/transver.
+std::string sharedFile(StringRef Name) {
+  return (sys::path::parent_path(runtimeFolder()) + "/" + Name).str();
+}
+
+json::Array namesOfLibrary() {
+  json::Array Names;
+  auto Index = MemoryBuffer::getFile(sharedFile("world/index"));
+  SmallVector<StringRef, 0> Words;
+  SplitString(Index ? (*Index)->getBuffer() : "", Words);
+  for (StringRef Word : Words)
+    Names.push_back(Word.str());
+  return Names;
+}
+
+/// `file:line:column`
+std::string placeText(const json::Object &At) {
+  return textOf(At, "file") + ":" + std::to_string(numberOf(At, "line")) +
+         (numberOf(At, "column") ? ":" + std::to_string(numberOf(At, "column"))
+                                 : "");
+}
+
+/// What a need, an open check or a suspect says, at the line of the function itself.
+std::string findingText(const json::Object &Finding, bool HasPlace = true) {
+  const std::vector<const json::Object *> At = objectsOf(Finding, "at");
+  return (At.empty() || !HasPlace ? "" : placeText(*At[0]) + ": ") +
+         (At.size() > 1 ? "in " + textOf(*At.back(), "function") + "(), " +
+                              placeText(*At.back()) + ": "
+                        : "") +
+         textOf(Finding, "what");
+}
+
+/// The places of a finding, without the first From.
+std::string wayText(const json::Object &Finding, size_t From) {
+  const std::vector<const json::Object *> At = objectsOf(Finding, "at");
+  std::string Text;
+  for (const json::Object *Each : drop_begin(At, From))
+    Text += placeText(*Each) + " ";
+  return Text;
+}
+
+SourceLine lineAt(const json::Object &At) {
+  return {textOf(At, "file"), textOf(At, "function"), numberOf(At, "line")};
+}
+
+/// The steps of a suspect that a run has confirmed.
+Counterexample stepsOfSuspect(const json::Object &Suspect,
+                              const json::Object &Function,
+                              const std::string &Property) {
+  Counterexample C;
+  for (const json::Value &Each :
+       *Suspect.getObject("example")->getArray("inputs")) {
+    Counterexample::Event &Input = C.Events.emplace_back();
+    Input.Where = lineAt(Function);
+    Input.Where.Argument = (*Each.getAsArray())[0].getAsString()->str();
+    Input.Value = (*Each.getAsArray())[1].getAsString()->str();
+  }
+  const std::vector<const json::Object *> At = objectsOf(Suspect, "at");
+  Counterexample::Event &Last = C.Events.emplace_back();
+  Last.K = Counterexample::Event::Kind::Violation;
+  Last.Where = lineAt(*At[0]);
+  Last.Column = numberOf(*At[0], "column");
+  Last.Operation = findingText(Suspect, /*HasPlace=*/false);
+  Last.Automaton = Property;
+  Last.IsExplained = true;
+  for (size_t I = 1; I < At.size(); ++I)
+    Last.Notes.push_back(
+        {lineAt(*At[I]), I + 1 < At.size()
+                             ? textOf(*At[I + 1], "function") + "() is called"
+                             : textOf(Suspect, "what")});
+  return C;
+}
+
+/// The first of Asked that has the check of Finding, and tells it best; null if none has.
+const Described *propertyOf(const json::Object &Finding,
+                            ArrayRef<Described> Asked) {
+  const Described *Best = nullptr;
+  const std::string What = textOf(Finding, "what");
+  for (const Described &D : Asked)
+    if (is_contained(D.Checks, textOf(Finding, "check")) &&
+        (!Best || any_of(llvm::split(D.Name, '-'), [&](StringRef Word) {
+          return StringRef(What).contains((Word + " ").str());
+        })))
+      Best = &D;
+  return Best;
+}
+
+/// Fills in A from the engine's Answer and from the suspect that is Confirmed, if any.
+void readNeedsAnswer(const Arguments &Args, const json::Object &Answer,
+                     const json::Object *Confirmed, ArrayRef<Described> Asked,
+                     FunctionAnswer &A) {
+  const auto IsProved = Answer.getBoolean("proved");
+  const std::vector<std::string> Unknown = textsOf(Answer, "unknown");
+  const std::vector<const json::Object *> Open = objectsOf(Answer, "open");
+  A.Assumes = textsOf(Answer, "assumes");
+  const bool IsAssumed =
+      !Unknown.empty() || any_of(A.Assumes, [](StringRef Each) {
+        return Each.consume_front("assuming");
+      });
+  if (!Unknown.empty())
+    A.Assumes.push_back(assumptionAbout(Unknown));
+  A.S = Confirmed ? IsFalse : IsProved && *IsProved ? IsTrue : IsUnknown;
+  A.What = Confirmed      ? findingText(*Confirmed)
+           : Open.empty() ? ""
+                          : findingText(*Open[0]);
+  if (A.S == IsTrue && IsAssumed && Args.has(StrictOption.Name)) {
+    A.S = IsUnknown;
+    A.What = "that is no proof with --strict: " + A.Assumes.back();
+  }
+  if (const auto Seconds = Answer.getNumber("seconds"))
+    A.Seconds = *Seconds;
+  if (const json::Array *Lines = Answer.getArray("ignored"))
+    for (const json::Value &Line : *Lines)
+      A.Ignored.push_back(*Line.getAsInteger());
+  for (const json::Object *N : objectsOf(Answer, "needs"))
+    A.Needs.push_back(textOf(*N, "condition"));
+  for (const Described &D : Asked) {
+    Verdict V;
+    V.Property = D.Name;
+    V.Engine = NeedsEngine.str();
+    V.Seconds = A.Seconds;
+    V.S = A.S == IsTrue ? IsTrue : IsUnknown;
+    if (V.S == IsTrue) {
+      V.Notes = V.Assumes = A.Assumes;
+      V.Notes.push_back("proved by " + V.Engine + " in " + seconds(V.Seconds));
+      if (!A.Ignored.empty())
+        V.Notes.push_back(ignoredText(A.Ignored.size()));
+    } else if (Confirmed && propertyOf(*Confirmed, Asked) == &D) {
+      V.S = IsFalse;
+      V.Confirmed = true;
+      V.Notes = {"found by " + V.Engine + " in " + seconds(V.Seconds) +
+                 ", confirmed by running it"};
+      V.Alarm = stepsOfSuspect(*Confirmed, *A.Unit->function(A.Name), D.Name);
+      A.Main = textOf(*Confirmed->getObject("example"), "main");
+    } else {
+      V.Notes = {V.Engine + ": " +
+                 (Confirmed ? "another property is violated" : A.What)};
+    }
+    // What is needed in any case is told with the first.
+    for (const json::Object *N : objectsOf(Answer, "needs"))
+      if (const Described *For = propertyOf(*N, Asked);
+          (For ? For : Asked.data()) == &D)
+        V.Needs.push_back({textOf(*N, "condition"), findingText(*N), D.Name});
+    A.Properties.push_back({{D.Name}, std::move(V)});
+  }
+}
+
+/// Changes with the engine.
+std::string stampOf(StringRef Program) {
+  sys::fs::file_status Status;
+  (void)sys::fs::status(Program, Status);
+  return std::to_string(
+      Status.getLastModificationTime().time_since_epoch().count());
+}
+
+/// Compiles Units and the library into Folder; reports what fails.
+bool compileAll(const std::deque<ListedUnit> &Units, unsigned Jobs,
+                const TemporaryFolder &Folder, json::Array &Files) {
+  std::vector<char> IsCompiled(Units.size() + 1);
+  for (size_t I = 0; I <= Units.size(); ++I)
+    Files.push_back(Folder.file(std::to_string(I) + ".bc"));
+  inParallel(Files.size(), Jobs, [&](size_t I) {
+    const std::string Output = Files[I].getAsString()->str();
+    if (I < Units.size())
+      return void(IsCompiled[I] = compileUnit(Units[I], Output));
+    std::vector<std::string> Target = {"-std=gnu17"};
+    copy_if(Units[0].Args.ClangFlags, std::back_inserter(Target),
+            [](StringRef Flag) {
+              return Flag == "-m32" || Flag.consume_front("--target=") ||
+                     Flag.consume_back("signed-char");
+            });
+    IsCompiled[I] =
+        compileForNeeds(Units[0].Args, sharedFile("precond/library.c"), Target,
+                        Output, Output + ".log");
+  });
+  for (size_t I = 0; I < Files.size() && !stopSignal(); ++I) {
+    if (IsCompiled[I])
+      continue;
+    const std::string Output = Files[I].getAsString()->str();
+    // What is wrong with a need is for its author to mend. Else the other engines go on.
+    if (I < Units.size() && !textOf(Units[I].List, "stated").empty()) {
+      auto Log = MemoryBuffer::getFile(Output + ".log");
+      errs() << (Log ? (*Log)->getBuffer() : "");
+      return false;
+    }
+    if (!compileForNeeds(Units[0].Args, "/dev/null", {"-x", "c"}, Output,
+                         Output + ".log"))
+      return bad("clang makes no code for the engine '" + NeedsEngine + "'");
+  }
+  return !stopSignal();
+}
+
+} // namespace
+
+const json::Object *ListedUnit::function(StringRef Name) const {
+  for (const json::Object *F : objectsOf(List, "functions"))
+    if (textOf(*F, "name") == Name)
+      return F;
+  return nullptr;
+}
+
+void inParallel(size_t Count, unsigned Jobs, function_ref<void(size_t)> Body) {
+  std::atomic<size_t> Next(0);
+  std::vector<std::thread> Threads;
+  while (Threads.size() < std::min<size_t>(Jobs, Count))
+    Threads.emplace_back([&] {
+      for (size_t Mine; !stopSignal() && (Mine = Next++) < Count;)
+        Body(Mine);
+    });
+  for (std::thread &Thread : Threads)
+    Thread.join();
+}
+
+bool listUnits(const Arguments &Args, ArrayRef<std::string> Files,
+               unsigned Jobs, std::deque<ListedUnit> &Units) {
+  std::vector<Arguments> Each;
+  for (const std::string &File : Files) {
+    if (any_of(Each, [&](const Arguments &A) { return A.Files[0] == File; }))
+      continue;
+    Arguments &Own = Each.emplace_back(forOneFile(Args, File));
+    if (!useCompileCommands(Own) || !namePrograms(Own))
+      return false;
+  }
+  return listUnits(Each, Jobs, /*Complains=*/true, Units) && !Units.empty();
+}
+
+bool listUnits(ArrayRef<Arguments> Each, unsigned Jobs, bool Complains,
+               std::deque<ListedUnit> &Units) {
+  TemporaryFolder Folder;
+  if (!Folder.createOrTell())
+    return false;
+  std::vector<std::vector<std::string>> Words;
+  for (const Arguments &Own : Each) {
+    Units.push_back({Own});
+    Words.push_back({"dump-cfa=functions",
+                     "output=" + Folder.file(std::to_string(Words.size()))});
+    if (!addProjectWords(Own, Words.back()))
+      return false;
+  }
+  inParallel(Units.size(), Jobs, [&](size_t I) {
+    const Arguments &Own = Units[I].Args;
+    const std::string List = Folder.file(std::to_string(I));
+    const std::vector<std::string> Flags = {"-fsyntax-only", "-w"};
+    std::vector<std::string> Command;
+    if (Complains ? !runOnInput(Own, Words[I], Flags)
+                  : clangCommand(clangPath(Own.get("--clang")), Words[I],
+                                 withInput(Own, Flags), Command) &&
+                        runProcess(Command, "", List + ".log",
+                                   Limits{after(600), 0, nullptr, 0})
+                            .exitedWith(0))
+      Units[I].List = objectIn(List);
+  });
+  erase_if(Units, [](const ListedUnit &U) { return U.List.empty(); });
+  return true;
+}
+
+bool needsCanAnswer(const Arguments &Args) {
+  const StringRef Known[] = {"--property",  "--engine",    "--timelimit",
+                             "--memlimit",  "-j",          "-p",
+                             "--entry",     "--functions", "--changed-since",
+                             "--strict",    "--malloc",    "--json",
+                             "--sarif",     "--junit",     "--write-test",
+                             "--report",    "--clang",     "--staged",
+                             "--write-work"};
+  return all_of(Args.Options,
+                [&](auto &O) { return is_contained(Known, O.first); }) &&
+         Args.Words.empty() && !is_contained(Args.Files, "-") &&
+         any_of(llvm::split(Args.get("--engine", "auto"), ','),
+                [](StringRef Name) {
+                  return Name == "auto" || Name == NeedsEngine;
+                }) &&
+         !describedProperties(Args).empty();
+}
+
+bool askNeeds(const Arguments &Args, const std::deque<ListedUnit> &Units,
+              MutableArrayRef<FunctionAnswer> Answers, unsigned Jobs,
+              double Seconds, StringRef Kept,
+              function_ref<void(size_t)> Progress) {
+  TemporaryFolder Folder;
+  AskedLimits Limit;
+  json::Array Files, Checks, Ignored, Unseen, Functions;
+  if (!Folder.createOrTell())
+    return false;
+  if (!readLimits(Args, Limit) || !compileAll(Units, Jobs, Folder, Files))
+    return false;
+  const std::vector<Described> Asked = describedProperties(Args);
+  for (const Described &D : Asked)
+    append_range(Checks, D.Checks);
+  DenseMap<const ListedUnit *, int64_t> Numbers;
+  for (const ListedUnit &U : Units) {
+    for (const json::Object *F : objectsOf(U.List, "functions")) {
+      addIgnored(*F, Numbers.size(), Asked, Ignored);
+      for (const json::Object *Each : objectsOf(*F, "unseen")) {
+        json::Object Rule = *Each;
+        Rule["unit"] = int64_t(Numbers.size());
+        Rule["name"] = textOf(*F, "name");
+        Unseen.push_back(std::move(Rule));
+      }
+    }
+    Numbers.insert({&U, Numbers.size()});
+  }
+  const auto FileOf = [&](size_t I) {
+    return Folder.file(std::to_string(I) + ".json");
+  };
+  for (const FunctionAnswer &A : Answers)
+    Functions.push_back(json::Object{{"unit", Numbers[A.Unit]},
+                                     {"name", A.Name},
+                                     {"answer", FileOf(Functions.size())}});
+  const std::string Engine = besideDriver("transver-needs"),
+                    Log = Folder.file("log");
+  json::Object Request{{"checks", std::move(Checks)},
+                       {"ignored", std::move(Ignored)},
+                       {"unseen", std::move(Unseen)},
+                       {"mallocMayFail", int(Limit.MallocMayFail)},
+                       {"milliseconds", int64_t(1000 * Seconds)},
+                       {"memory", int64_t(Limit.Memory)}};
+  Request["salt"] =
+      formatv("{0} {1}", json::Value(json::Object(Request)), stampOf(Engine))
+          .str();
+  Request["units"] = std::move(Files);
+  Request["library"] = namesOfLibrary();
+  Request["functions"] = std::move(Functions);
+  Request["jobs"] = Jobs;
+  Request["kept"] = Kept.str();
+  if (!writeFile(Folder.file("request"),
+                 formatv("{0}", json::Value(std::move(Request))).str()))
+    return false;
+  // It keeps its own time.
+  std::future<Ended> Running = std::async(std::launch::async, [&] {
+    return runProcess(
+        {Engine, Folder.file("request")}, "", Log,
+        Limits{after(60 + Answers.size() * (Seconds + 3)), 0, nullptr, 0});
+  });
+  for (size_t Done = 0; Running.wait_for(std::chrono::milliseconds(200)) !=
+                        std::future_status::ready;
+       Progress(Done))
+    while (Done < Answers.size() && sys::fs::exists(FileOf(Done)))
+      ++Done;
+  if (const Ended E = Running.get(); !E.exitedWith(0)) {
+    auto Said = MemoryBuffer::getFile(Log);
+    errs() << (Said ? (*Said)->getBuffer() : "");
+    return !stopSignal() &&
+           bad("the engine '" + NeedsEngine + "' has failed: " + describe(E));
+  }
+  Trials Runs(Folder.path(), Kept);
+  std::vector<json::Object> Said(Answers.size());
+  std::vector<std::vector<const json::Object *>> Confirmed(Answers.size());
+  inParallel(Answers.size(), Jobs, [&](size_t I) {
+    FunctionAnswer &A = Answers[I];
+    Said[I] = objectIn(FileOf(I));
+    if (const json::Array *Reached = Said[I].getArray("units"))
+      for (const json::Value &Number : drop_begin(*Reached))
+        A.Others.push_back(&Units[*Number.getAsInteger()]);
+    for (const json::Object *Suspect : objectsOf(Said[I], "suspects"))
+      if (propertyOf(*Suspect, Asked) &&
+          Runs.confirms(A, *Suspect, textOf(Said[I], "key")))
+        Confirmed[I].push_back(Suspect);
+  });
+  // What a function does wrong by itself is not told again of all that call it.
+  std::set<std::string> Faults;
+  for (const auto &Each : Confirmed)
+    for (const json::Object *Suspect : Each)
+      Faults.insert(wayText(*Suspect, 0));
+  for (size_t I = 0; I < Answers.size(); ++I) {
+    const auto Own = find_if(Confirmed[I], [&](const json::Object *Suspect) {
+      return none_of(
+          seq<size_t>(1, objectsOf(*Suspect, "at").size()),
+          [&](size_t From) { return Faults.count(wayText(*Suspect, From)); });
+    });
+    if (Own == Confirmed[I].end() && !Confirmed[I].empty())
+      Said[I]["open"] = json::Array{json::Object(*Confirmed[I][0])};
+    readNeedsAnswer(Args, Said[I], Own == Confirmed[I].end() ? nullptr : *Own,
+                    Asked, Answers[I]);
+  }
+  return !stopSignal();
+}
+
+/// Writes the page of the violation V, which has no more steps than are printed.
+static bool writePageOf(const Arguments &Args, Verdict &V) {
+  Arguments One = Args;
+  One.Options.emplace_back("--property", V.Property);
+  One.Options.emplace_back("--skip", "remark");
+  One.ClangFlags.push_back("-w");
+  Prepared P;
+  TemporaryFolder Folder;
+  std::vector<std::string> Names;
+  return !Folder.create() && transformWords(One, P.Words, Names) &&
+         !prepare(One, false, Folder, P) && writeReport(One, P, Folder, V);
+}
+
+bool tellAnswer(const Arguments &Args, const FunctionAnswer &A, bool Prints) {
+  std::vector<Asked> All = A.Properties;
+  const bool IsOne = Args.has("--property");
+  std::string Page;
+  if (Args.has("--report") &&
+      !readReportOption(Args.get("--report"),
+                        (sys::path::stem(Args.Files[0]) +
+                         (IsOne ? "." + All[0].V.Property : ""))
+                            .str(),
+                        Page))
+    return false;
+  const auto Found =
+      find_if(All, [](const Asked &Each) { return Each.V.S == IsFalse; });
+  const size_t Worst = Found == All.end() ? 0 : Found - All.begin();
+  Verdict &V = All[Worst].V;
+  if (!Page.empty() && (IsOne || V.S == IsFalse)) {
+    V.ReportFile = IsOne ? Page : fileOfProperty(Page, V.Property, "html");
+    if (!writePageOf(Args, V))
+      return false;
+  }
+  if (Prints && !IsOne && tellLines(Args, All) == IsError)
+    return false;
+  if (Prints && IsOne) {
+    Verdict Whole = V;
+    for (const Asked &Each : All)
+      if (&Each.V != &V)
+        append_range(Whole.Needs, Each.V.Needs);
+    if (!tellPlainly(Args, Whole))
+      return false;
+    if (!Page.empty() && Page != "-")
+      outs() << "  report: " << Page << '\n';
+  }
+  if (const StringRef Test = Args.get(WriteTestOption.Name);
+      !Test.empty() && V.S == IsFalse) {
+    const std::string Path =
+        IsOne ? Test.str() : fileOfProperty(Test, V.Property, "c");
+    if (!writeFile(Path, testOf(A, Path)))
+      return false;
+    outs() << "  test: " << Path << '\n';
+  }
+  return writeResults(Args, All);
+}
+
+} // namespace transver

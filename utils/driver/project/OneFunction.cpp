@@ -1,0 +1,88 @@
+//===- OneFunction.cpp - Who is asked about one function ------------------===//
+
+#include "driver/project/OneFunction.h"
+#include "driver/support/CompileCommands.h"
+#include "driver/support/Limits.h"
+#include "driver/project/Modular.h"
+#include "driver/support/StringUtils.h"
+#include "driver/portfolio/Models.h"
+#include "llvm/Support/FileSystem.h"
+#include <thread>
+
+using namespace llvm;
+
+namespace transver {
+
+Arguments withoutNeeds(Arguments Args, bool &HasOthers) {
+  HasOthers = true;
+  for (auto &[Name, Value] : Args.Options)
+    if (Name == "--engine") {
+      SmallVector<StringRef, 4> Names;
+      StringRef(Value).split(Names, ',', -1, false);
+      erase_if(Names, [](StringRef Each) { return Each == NeedsEngine; });
+      HasOthers = !Names.empty();
+      Value = join(Names, ",");
+    }
+  return Args;
+}
+
+bool isAskedInVain(const Arguments &Args) {
+  return Args.get("--engine") == NeedsEngine && !needsCanAnswer(Args) &&
+         wrong("the engine '" + NeedsEngine +
+               "' answers for the built-in properties of "
+               "functions, and takes no options of the transformation");
+}
+
+std::optional<int> checkEntry(Arguments &Args) {
+  bool HasOthers;
+  const Arguments Own = std::exchange(Args, withoutNeeds(Args, HasOthers));
+  if (isAskedInVain(Own))
+    return IsError;
+  AskedLimits Limit;
+  std::deque<ListedUnit> Units;
+  if (!needsCanAnswer(Own) || (Own.Files.empty() && !Own.has("-p")) ||
+      getenv(HasAskedNeeds))
+    return std::nullopt;
+  const TidyUp Tidy;
+  const Clock::time_point Begin = Clock::now();
+  std::vector<std::string> Files = Own.Files;
+  // The other files of a build have what it calls.
+  Arguments Build = Own;
+  Build.Files.clear();
+  if (std::vector<std::string> All; Own.has("-p") && filesOfBuild(Build, All))
+    copy_if(All, std::back_inserter(Files), [&](const std::string &Each) {
+      return none_of(Own.Files, [&](auto &Named) {
+        return sys::fs::equivalent(Named, Each);
+      });
+    });
+  if (!readLimits(Own, Limit) ||
+      !listUnits(Own, Files, std::thread::hardware_concurrency(), Units))
+    return IsError;
+  const std::string Name = Own.get(EntryOption.Name).str();
+  const auto Unit =
+      find_if(Units, [&](const ListedUnit &U) { return U.function(Name); });
+  if (Unit == Units.end() && !HasOthers)
+    return wrong("no function '" + Name + "' is defined here");
+  if (Unit == Units.end())
+    return std::nullopt;
+  FunctionAnswer A = {&*Unit, Name, IsUnknown, ""};
+  if (!askNeeds(Own, Units, A, std::thread::hardware_concurrency(),
+                Limit.Seconds / (HasOthers ? 2 : 1), "", [](size_t) {}))
+    return stopSignal() ? 128 + stopSignal() : IsError;
+  const bool IsSeenWhole =
+      all_of(A.Others,
+             [&](const ListedUnit *U) {
+               return is_contained(Own.Files, U->Args.Files[0]);
+             }) &&
+      textOf(A.Unit->List, "stated").empty();
+  if (A.S == IsUnknown && HasOthers && IsSeenWhole) {
+    const double Used =
+        std::chrono::duration<double>(Clock::now() - Begin).count();
+    Args.Options.emplace_back(
+        "--timelimit", std::to_string(std::max(Limit.Seconds - Used, 1.0)));
+    return std::nullopt;
+  }
+  return tellAnswer(A.Unit->Args, A, /*Prints=*/true) ? A.S : IsError;
+}
+
+} // namespace transver

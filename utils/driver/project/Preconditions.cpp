@@ -1,0 +1,428 @@
+//===- Preconditions.cpp - What a function needs of its callers -----------===//
+//
+// `check --entry f` calls f in all the ways that its types allow. Most functions
+// cannot take all that: `average(values, 0)` divides by zero, and is no fault of
+// average's. So an alarm is an example of a bad call first. Its run has said which
+// of many conditions on the arguments did not hold (plugin/harness/Entry.h). Those
+// that keep all bad calls out, and ask the least of callers, are taken for granted,
+// and the engines are asked again, until they are silent.
+//
+// Only where no call at all returns without a violation it is the function's own.
+//
+//===----------------------------------------------------------------------===//
+
+#include "driver/replay/Confirm.h"
+#include "driver/support/Files.h"
+#include "driver/portfolio/Question.h"
+#include "driver/portfolio/Vacuity.h"
+#include "driver/portfolio/Models.h"
+#include "llvm/ADT/STLExtras.h"
+#include "llvm/ADT/StringExtras.h"
+#include "llvm/Support/FileSystem.h"
+#include "llvm/Support/MemoryBuffer.h"
+#include <functional>
+
+using namespace llvm;
+
+namespace transver {
+namespace {
+
+/// Whether Word stands in Text as a whole word.
+bool names(StringRef Text, StringRef Word) {
+  const auto IsPart = [](char C) { return isAlnum(C) || C == '_'; };
+  for (size_t At = 0; (At = Text.find(Word, At)) != StringRef::npos; ++At) {
+    const size_t End = At + Word.size();
+    if ((At == 0 || !IsPart(Text[At - 1])) &&
+        (End == Text.size() || !IsPart(Text[End])))
+      return true;
+  }
+  return false;
+}
+
+/// A call that ends in a violation, or in something else that C leaves undefined.
+struct BadCall {
+  std::vector<Replayed::Condition> Broken;
+  std::string What; ///< the violation, and its place
+  std::string Automaton;
+  bool IsViolation;
+
+  explicit BadCall(const Verdict &V)
+      : What(V.Property), Automaton(V.Property), IsViolation(V.S == IsFalse) {
+    std::string Operation;
+    if (V.S == IsUnknown) {
+      What = V.Run.FaultAt.File + ":" + std::to_string(V.Run.FaultAt.Line) +
+             ": " + V.Run.Fault;
+      Operation = Sources().line(V.Run.FaultAt).str();
+    } else if (!V.Alarm.Events.empty()) {
+      const Counterexample::Event &E = V.Alarm.Events.back();
+      Automaton = E.Automaton;
+      Operation = E.Operation;
+      if (E.Where.Line)
+        What = E.Where.File + ":" + std::to_string(E.Where.Line) + ":" +
+               (E.Column ? std::to_string(E.Column) + ":" : "") + " " +
+               (Operation.empty() ? V.Property : Operation);
+      Operation += " " + Sources().line(E.Where).str();
+    }
+    for (const Replayed::Condition &C : V.Run.Conditions)
+      if (!C.Holds) {
+        // What the violated operation names is more likely to matter.
+        const bool IsAbout =
+            names(Operation, StringRef(C.Text).take_while([](char Letter) {
+              return isAlnum(Letter) || Letter == '_';
+            }));
+        Broken.push_back(C);
+        Broken.back().Cost = 2 * C.Cost + (IsAbout ? 0 : 3);
+        // "a + b fits into int", where `a + b` is what does not.
+        auto [Sum, Fits] = StringRef(C.Text).split(" fits ");
+        if (!Fits.empty() && StringRef(Operation).contains(Sum))
+          Broken.back().Cost = 1;
+      }
+  }
+};
+
+/// Conditions of which each call of Bad breaks one, that ask the least; none if that
+/// is too much. They are not among Refused.
+std::vector<Need> keepOut(ArrayRef<BadCall> Bad,
+                          ArrayRef<std::vector<Need>> Refused) {
+  constexpr unsigned Most = 20;
+  std::vector<Need> Chosen;
+  const auto IsChosen = [&](StringRef Condition) {
+    return any_of(Chosen,
+                  [&](const Need &N) { return N.Condition == Condition; });
+  };
+  // Each call that is still let in needs one of its own conditions.
+  const std::function<bool(unsigned)> Choose = [&](unsigned Left) {
+    const auto In = find_if(Bad, [&](const BadCall &Call) {
+      return none_of(Call.Broken, [&](const Replayed::Condition &C) {
+        return IsChosen(C.Text);
+      });
+    });
+    if (In == Bad.end())
+      return none_of(Refused, [&](ArrayRef<Need> Set) {
+        return all_of(Set,
+                      [&](const Need &N) { return IsChosen(N.Condition); });
+      });
+    for (const Replayed::Condition &C : In->Broken) {
+      if (C.Cost > Left)
+        continue;
+      Chosen.push_back({C.Text, In->What, In->Automaton});
+      if (Choose(Left - C.Cost))
+        return true;
+      Chosen.pop_back();
+    }
+    return false;
+  };
+  for (unsigned Cost = 1; Cost <= Most; ++Cost)
+    if (Choose(Cost))
+      return Chosen;
+  return {};
+}
+
+/// Looks for bad calls without a question for each: in a program in which every
+/// condition has a switch, and by one that is compiled once to run them.
+class BadCalls {
+public:
+  /// P: the program without needs, whose properties are called Property together.
+  /// Known: what it needs in any case.
+  BadCalls(const Arguments &Args, const Prepared &P, ArrayRef<Need> Known,
+           std::string Property, const TemporaryFolder &In, Limits Within)
+      : P(P), Property(std::move(Property)), Within(Within),
+        Folder(In.file("bad-calls")), Searched(P.T), Running(P.T) {
+    Running.Program = Folder + "/run.c";
+    Searched.Program = Folder + "/program.c";
+    std::vector<std::string> Words = {std::string("profile=") + CBMC.Profile,
+                                      "blocks=1", "need=any"};
+    for (const Need &N : Known)
+      Words.push_back("need=" + N.Condition);
+    const std::string All = Folder + "/switches.c";
+    if (sys::fs::create_directory(Folder) ||
+        !transformAgain(Args, P,
+                        {"explain=yes", "library=computes", "choices=none"},
+                        Running.Program) ||
+        !transformAgain(Args, P, Words, All))
+      return;
+    if (auto Buffer = MemoryBuffer::getFile(All))
+      Text = (*Buffer)->getBuffer().str();
+  }
+
+  /// A call that keeps to Needs, and some like it; none if none is found soon.
+  std::vector<BadCall> find(ArrayRef<Need> Needs) {
+    std::string Program = Text;
+    for (size_t I = 0; I < Conditions.size(); ++I)
+      if (any_of(Needs,
+                 [&](const Need &N) { return N.Condition == Conditions[I]; }))
+        turnOn(Program, I);
+    const double Left =
+        std::chrono::duration<double>(Within.Deadline - Clock::now()).count();
+    if (Text.empty() || Left <= 0 || writeWholeFile(Searched.Program, Program))
+      return {};
+    Limits Soon = Within;
+    Soon.Deadline = after(std::min(Left, std::max(0.7, Left / 6)));
+    Session S(Searched, Folder, Soon);
+    const Answer A = CBMC.Run(CBMC.Find(), S);
+    std::vector<BadCall> Found;
+    if (A.K != Answer::Kind::False || !run(A, /*IsGuess=*/false, Found))
+      return Found;
+    // What plays no part in it was told as 0, and is no reason: something else
+    // would not have kept the call from being bad.
+    const auto IsZero = [](const Input &I) {
+      return I.Value == "0" && I.Type != "_Bool" && I.Type != "unsigned char";
+    };
+    Answer Like = A;
+    for (Input &I : Like.Inputs)
+      if (IsZero(I))
+        I.Value = "1";
+    if (count_if(A.Inputs, IsZero) == 0 || run(Like, /*IsGuess=*/true, Found))
+      return Found;
+    constexpr unsigned MostGuesses = 6;
+    unsigned Guesses = 0;
+    for (size_t I = 0; I < A.Inputs.size() && Guesses < MostGuesses; ++I)
+      if (IsZero(A.Inputs[I])) {
+        Like = A;
+        Like.Inputs[I].Value = "1";
+        run(Like, /*IsGuess=*/true, Found);
+        ++Guesses;
+      }
+    return Found;
+  }
+
+private:
+  /// Whether the run with the inputs of A ends badly; then it is added to Found.
+  bool run(const Answer &A, bool IsGuess, std::vector<BadCall> &Found) {
+    Verdict V;
+    V.Property = Property;
+    V.Run = Again.run(A, IsGuess);
+    takeFault(P, V.Run);
+    if (V.Run.Conditions.empty() ||
+        (!V.Run.Confirmed && (IsGuess || V.Run.Fault.empty())))
+      return false;
+    if (Conditions.empty())
+      for (const Replayed::Condition &C : V.Run.Conditions)
+        Conditions.push_back(C.Text);
+    if (V.Run.Confirmed) {
+      V.S = IsFalse;
+      V.Alarm = explain(V.Run, P.Report);
+    }
+    Found.emplace_back(V);
+    return true;
+  }
+
+  /// Lets condition I hold in Program (NeedChoice in plugin/harness/Entry.h).
+  static void turnOn(std::string &Program, size_t I) {
+    const std::string Off = "__entry_need_" + std::to_string(I) + " = 0";
+    if (size_t At = Program.find(Off + " "); At != std::string::npos)
+      Program[At + Off.size() - 1] = '1';
+  }
+
+  const Prepared &P;
+  const std::string Property;
+  const Limits Within;
+  const std::string Folder;
+  Task Searched, Running;
+  std::string Text;
+  std::vector<std::string> Conditions; ///< of main, in its order
+  Session Runs{Running, Folder, Within};
+  Replay Again{Runs};
+};
+
+/// Whether Program asks for anything that callers could keep to.
+bool hasConditions(StringRef Program) {
+  auto Text = MemoryBuffer::getFile(Program);
+  return Text && (*Text)->getBuffer().contains("__transver_need(");
+}
+
+/// The paths of what is in Folder.
+std::vector<std::string> contentOf(const TemporaryFolder &Folder) {
+  std::vector<std::string> Paths;
+  std::error_code Error;
+  for (sys::fs::directory_iterator I(Folder.path(), Error), End;
+       !Error && I != End; I.increment(Error))
+    Paths.push_back(I->path());
+  return Paths;
+}
+
+/// One question about a function, asked until its callers can keep to what it needs.
+class NeedSearch {
+public:
+  /// P has the words of the question, V its name and what is known to be needed.
+  NeedSearch(const Arguments &Args, const Wanted &W, Limits Within,
+             const TemporaryFolder &Folder, Prepared &P, Verdict &V)
+      : Quiet(Args), W(W), Within(Within), Folder(Folder), P(P), V(V),
+        Words(P.Words), Known(V.Needs), Property(V.Property) {
+    Quiet.ClangFlags.push_back("-w"); // what there is to say is said once
+  }
+
+  int run(const Arguments &Args);
+
+private:
+  double left() const {
+    return std::chrono::duration<double>(Within.Deadline - Clock::now())
+        .count();
+  }
+  std::vector<Need> all() const {
+    std::vector<Need> All = Known;
+    All.insert(All.end(), Needs.begin(), Needs.end());
+    return All;
+  }
+  int open(const Arguments &Args);
+  void settle();
+  int ask();
+  int giveUp();
+  bool isItsOwn(double Seconds) {
+    return any_of(Bad, [](const BadCall &Call) { return Call.IsViolation; }) &&
+           alwaysViolates(Quiet, Plain, Folder, std::min(Seconds, left()));
+  }
+
+  Arguments Quiet;
+  const Wanted &W;
+  const Limits Within;
+  const TemporaryFolder &Folder;
+  Prepared &P;
+  Verdict &V;
+  const std::vector<std::string> Words;
+  const std::vector<Need> Known;
+  const std::string Property;
+  std::vector<std::string> Before; ///< in Folder: what stays there
+
+  Prepared Plain; ///< the program without needs
+  std::vector<BadCall> Bad;
+  std::vector<Need> Needs;                ///< that keep them out
+  std::vector<std::vector<Need>> Refused; ///< which no good call keeps
+  std::optional<BadCalls> Search;
+  bool IsOwn = false; ///< no call returns without a violation
+  size_t Searches = 0;
+  /// So many bad calls are seen before it is asked whether there is a good one.
+  static constexpr size_t MostBefore = 3;
+};
+
+/// Finds Needs that keep all bad calls out that are found soon; none, though there
+/// are such calls, if nothing does.
+void NeedSearch::settle() {
+  while (Search && left() > 0) {
+    std::vector<BadCall> Next = Search->find(all());
+    if (Next.empty())
+      return;
+    std::move(Next.begin(), Next.end(), std::back_inserter(Bad));
+    if (++Searches == MostBefore && isItsOwn(1)) {
+      IsOwn = true;
+      return;
+    }
+    const std::vector<Need> Last = std::move(Needs);
+    Needs = keepOut(Bad, Refused);
+    // (Else the run was another than the one that was found.)
+    if (Needs.empty() ||
+        std::equal(Needs.begin(), Needs.end(), Last.begin(), Last.end(),
+                   [](const Need &A, const Need &B) {
+                     return A.Condition == B.Condition;
+                   }))
+      return;
+  }
+}
+
+/// Asks the engines, with Needs.
+int NeedSearch::ask() {
+  for (const std::string &Path : contentOf(Folder))
+    if (!is_contained(Before, Path) && sys::fs::remove(Path))
+      sys::fs::remove_directories(Path);
+  P = Prepared();
+  P.Words = Words;
+  for (const Need &N : all())
+    P.Words.push_back("need=" + N.Condition);
+  V = Verdict();
+  V.Property = Property;
+  const int Status = askOnce(Quiet, W, Within, Folder, P, V);
+  V.Needs = all();
+  return Status;
+}
+
+/// Nothing that is known here keeps all bad calls out.
+int NeedSearch::giveUp() {
+  Needs.clear();
+  if (isItsOwn(left() / 2))
+    return ask();
+  P = Plain;
+  V = Verdict();
+  V.Property = Property;
+  V.Needs = Known;
+  V.Notes = {"no condition that is known here keeps some calls out that "
+             "violate it: " +
+             Bad.back().What};
+  return 0;
+}
+
+/// Makes the program without needs, and what looks for bad calls in it.
+int NeedSearch::open(const Arguments &Args) {
+  Plain.Words = Words;
+  bool HasWorld = false;
+  worldWords(Args, /*Otherwise=*/true, Plain.Words, HasWorld);
+  followValues(Args, Plain.Words);
+  if (int Status = prepare(Args, W.Limits.MallocMayFail, Folder, Plain))
+    return Status;
+  if (!isInviolable(Plain.Report) && any_of(W.Engines, [](const Chosen &C) {
+        return C.E == &CBMC || C.E == &Invariants || C.E == &OneRound;
+      }))
+    Search.emplace(Quiet, Plain, Known, Property, Folder, Within);
+  Before = contentOf(Folder);
+  return 0;
+}
+
+int NeedSearch::run(const Arguments &Args) {
+  Before = contentOf(Folder);
+  // Who keeps to what was needed before needs no more most times.
+  if (Known.empty())
+    if (int Status = open(Args))
+      return Status;
+  for (;;) {
+    settle();
+    if (!Bad.empty() && Needs.empty() && !IsOwn)
+      return giveUp();
+    if (int Status = ask())
+      return Status;
+    if (!V.Run.Conditions.empty()) {
+      if (IsOwn)
+        return 0;
+      Bad.emplace_back(V);
+      if (Plain.Words.empty())
+        if (int Status = open(Quiet))
+          return Status;
+      if (Bad.size() == MostBefore && isItsOwn(1))
+        return 0;
+    } else if (V.S == IsTrue && !Needs.empty() && hasNoCall(Quiet, P, Folder)) {
+      Refused.push_back(Needs);
+    } else if (V.S == IsFalse && V.Run.Confirmed && !V.Needs.empty()) {
+      // All that callers could keep to is taken for granted already.
+      Bad.emplace_back(V);
+      if (Plain.Words.empty())
+        if (int Status = open(Quiet))
+          return Status;
+      return giveUp();
+    } else {
+      // Without the conditions nobody knows whose fault it is.
+      if (V.S == IsFalse && (!V.Run.Confirmed || hasConditions(P.T.Program))) {
+        V.S = IsUnknown;
+        V.Notes = {V.Engine + " finds a violation, but no run shows what the "
+                              "function was called with"};
+      }
+      return 0;
+    }
+    Needs = keepOut(Bad, Refused);
+    if (Needs.empty())
+      return giveUp();
+    if (left() <= 0) {
+      V.S = IsUnknown;
+      V.Notes = {"out of time; some calls violate it: " + Bad.back().What};
+      return 0;
+    }
+  }
+}
+
+} // namespace
+
+int ask(const Arguments &Args, const Wanted &W, Limits Within,
+        const TemporaryFolder &Folder, Prepared &P, Verdict &V) {
+  return Args.has(EntryOption.Name)
+             ? NeedSearch(Args, W, Within, Folder, P, V).run(Args)
+             : askOnce(Args, W, Within, Folder, P, V);
+}
+
+} // namespace transver

@@ -1,0 +1,367 @@
+//===- Staged.cpp - The project before and after the next commit ----------===//
+
+#include "driver/project/Staged.h"
+#include "driver/project/Changed.h"
+#include "driver/support/CompileCommands.h"
+#include "driver/project/Functions.h"
+#include "driver/support/Limits.h"
+#include "driver/project/OneFunction.h"
+#include "driver/support/StringUtils.h"
+#include "llvm/ADT/STLExtras.h"
+#include "llvm/ADT/StringExtras.h"
+#include "llvm/Support/FileSystem.h"
+#include "llvm/Support/Path.h"
+#include <set>
+#include <thread>
+
+using namespace llvm;
+
+namespace transver {
+namespace {
+
+/// A copy of a version of the project.
+struct Snapshot {
+  std::string Folder;
+  std::set<std::string> Sources; ///< that git has, named from Folder
+  /// Its C files with their flags; they hold where Folder is the current one.
+  std::vector<Arguments> Units;
+};
+
+struct NextCommit {
+  /// The sources that it adds, changes or deletes. If none, there are no copies.
+  std::set<std::string> Touched;
+  Snapshot Before, After;
+};
+
+bool isSource(StringRef File) {
+  return is_contained(ArrayRef<StringRef>({".c", ".h", ".inc", ".def"}),
+                      sys::path::extension(File)) ||
+         sys::path::filename(File) == ".transver";
+}
+
+/// Of Commands, the one whose file has the longest beginning in common with File.
+const CompileCommand &nearestCommand(ArrayRef<CompileCommand> Commands,
+                                     StringRef File) {
+  const auto Common = [&](const CompileCommand &C) {
+    return std::mismatch(File.begin(), File.end(), C.File.begin(), C.File.end())
+        .first;
+  };
+  return *std::max_element(
+      Commands.begin(), Commands.end(),
+      [&](const auto &A, const auto &B) { return Common(A) < Common(B); });
+}
+
+/// For a project of whose build nothing is known: its headers are found.
+std::vector<std::string> guessedFlags(const std::set<std::string> &Sources) {
+  std::set<std::string> Folders = {"."};
+  for (StringRef File : Sources)
+    if (sys::path::extension(File) == ".h")
+      while (!(File = sys::path::parent_path(File)).empty())
+        Folders.insert(File.str());
+  std::vector<std::string> Flags;
+  for (const std::string &Folder : Folders)
+    Flags.insert(
+        Flags.end(),
+        {sys::path::filename(Folder) == "include" ? "-I" : "-iquote", Folder});
+  return Flags;
+}
+
+class CommitReader {
+public:
+  CommitReader(const Arguments &Args, const TemporaryFolder &Temporary,
+               NextCommit &C)
+      : Args(Args), Temporary(Temporary), C(C) {}
+
+  /// Asks git in the current folder, and makes the copies; false after an error.
+  bool read() {
+    if (!ask({"rev-parse", "--show-toplevel"}))
+      return false;
+    Root = realPath(StringRef(Said).rtrim('\n'));
+    if (!ask({"diff", "--cached", "--name-only", "--no-renames", "-z"}))
+      return false;
+    for (StringRef File : split(Said, '\0'))
+      if (isSource(File))
+        C.Touched.insert(File.str());
+    if (C.Touched.empty())
+      return true;
+    C.Before.Folder = Temporary.file("before");
+    C.After.Folder = Temporary.file("after");
+    const std::string OfHead = "GIT_INDEX_FILE=" + Temporary.file("index");
+    const bool HasHead =
+        runGit(Root, Temporary, {"rev-parse", "--verify", "HEAD"}, Said);
+    if (!readBuild() || !copySources(C.After, {}) ||
+        (HasHead && !(ask({"read-tree", "HEAD"}, OfHead) &&
+                      copySources(C.Before, OfHead))))
+      return false;
+    for (Snapshot *S : {&C.Before, &C.After}) {
+      (void)sys::fs::create_directory(S->Folder);
+      linkRest(*S, "");
+      addUnits(*S);
+    }
+    return true;
+  }
+
+private:
+  bool ask(std::vector<std::string> Words,
+           ArrayRef<std::string> Environment = {}) {
+    return runGit(Root, Temporary, std::move(Words), Said, Environment) ||
+           bad("--staged: " + StringRef(Said).trim().split('\n').first);
+  }
+
+  bool isOfGit(const std::string &File) const {
+    return C.Before.Sources.count(File) || C.After.Sources.count(File);
+  }
+
+  /// An absolute Path from the top of the project, if it is below that.
+  std::string fromRoot(StringRef Path) const {
+    const std::string Real = realPath(Path);
+    StringRef Rest = Real;
+    return Real == Root ? "."
+                        : (Rest.consume_front(Root + "/") ? Rest : Path).str();
+  }
+
+  bool readBuild() {
+    std::string Build = Args.get("-p").str();
+    for (const std::string &Folder : {Root, Root + "/build"})
+      if (Build.empty() && sys::fs::exists(Folder + "/compile_commands.json"))
+        Build = Folder;
+    if (!Build.empty() && !readCompileCommands(Build, Commands))
+      return false;
+    for (CompileCommand &Command : Commands) {
+      Command.File = fromRoot(Command.File);
+      for (std::string &Flag : Command.Flags)
+        if (const size_t At = Flag.find('/');
+            At != std::string::npos && Flag.compare(0, 2, "-D"))
+          Flag = Flag.substr(0, At) + fromRoot(Flag.substr(At));
+    }
+    return true;
+  }
+
+  /// Writes the sources of the index that Environment names.
+  bool copySources(Snapshot &S, ArrayRef<std::string> Environment) {
+    if (!ask({"ls-files", "-t", "-z"}, Environment))
+      return false;
+    for (StringRef File : split(Said, '\0'))
+      if (File.consume_front("H ") && isSource(File)) // not what is sparse
+        S.Sources.insert(File.str());
+    constexpr size_t MostWords = 500;
+    for (auto Next = S.Sources.begin(); Next != S.Sources.end();) {
+      std::vector<std::string> Words = {"checkout-index",
+                                        "--prefix=" + S.Folder + "/", "--"};
+      while (Next != S.Sources.end() && Words.size() < MostWords)
+        Words.push_back(*Next++);
+      if (!ask(Words, Environment))
+        return false;
+    }
+    return true;
+  }
+
+  /// Links what the work tree has in Folder (empty, or with a `/`) besides sources.
+  void linkRest(const Snapshot &S, const std::string &Folder) const {
+    std::error_code Error;
+    for (sys::fs::directory_iterator I(Root + "/" + Folder, Error, false), End;
+         !Error && I != End; I.increment(Error)) {
+      const std::string Name = Folder + sys::path::filename(I->path()).str(),
+                        Copy = S.Folder + "/" + Name;
+      if (sys::fs::is_directory(Copy) && !sys::fs::is_symlink_file(Copy))
+        linkRest(S, Name + "/");
+      else if (Name != ".git" && !isOfGit(Name))
+        (void)sys::fs::create_link(I->path(), Copy);
+    }
+  }
+
+  void addUnits(Snapshot &S) const {
+    std::set<std::string> Added;
+    const auto Add = [&](const std::string &File, ArrayRef<std::string> Flags) {
+      if (!Added.insert(File).second)
+        return;
+      Arguments &Unit = S.Units.emplace_back(Args);
+      erase_if(Unit.Options, [](const auto &O) { return O.first == "-p"; });
+      Unit.Files = {File[0] == '-' ? "./" + File : File};
+      Unit.ClangFlags.insert(Unit.ClangFlags.begin(), Flags.begin(),
+                             Flags.end());
+    };
+    for (const CompileCommand &Command : Commands)
+      if (isOfGit(Command.File)
+              ? S.Sources.count(Command.File)
+              : sys::fs::exists(sys::path::is_absolute(Command.File)
+                                    ? Command.File
+                                    : Root + "/" + Command.File))
+        Add(Command.File, Command.Flags);
+    const std::vector<std::string> Guessed = guessedFlags(S.Sources);
+    for (const std::string &File : S.Sources) {
+      if (sys::path::extension(File) != ".c")
+        continue;
+      if (Commands.empty())
+        Add(File, Guessed);
+      else if (C.Touched.count(File)) // the build may not know of it yet
+        Add(File, nearestCommand(Commands, File).Flags);
+    }
+  }
+
+  const Arguments &Args;
+  const TemporaryFolder &Temporary;
+  NextCommit &C;
+  std::string Root, Said;
+  std::vector<CompileCommand> Commands; ///< with paths from Root
+};
+
+/// The functions of one version of the project.
+struct ProjectVersion {
+  const Snapshot &Copy;
+  std::deque<ListedUnit> Units = {};
+  std::vector<CheckedFunction> Functions = {};
+  SourceLines Sources = {};
+
+  std::string bodyOf(const CheckedFunction &F) {
+    return F.Reaches.empty()
+               ? ""
+               : Sources.of(F.Reaches[0].first, F.Reaches[0].second);
+  }
+  /// The line of F's violation, without blanks.
+  std::string faultOf(const CheckedFunction &F) {
+    const auto [File, Line] = leadingPlace(F.What);
+    return withoutBlanks(Sources.of(File, {Line, Line}));
+  }
+  /// Makes its folder the current one, from which its files are named.
+  bool enter() const {
+    return !sys::fs::set_current_path(Copy.Folder) ||
+           bad("cannot go to '" + Copy.Folder + "'");
+  }
+  bool list() {
+    if (!enter() || !listUnits(Copy.Units, std::thread::hardware_concurrency(),
+                               /*Complains=*/false, Units))
+      return false;
+    Functions = functionsOf(Units);
+    return !stopSignal();
+  }
+  /// Somebody waits: the slower engines have the time of two functions for all.
+  bool decide(const Arguments &Args) {
+    double Seconds = 0;
+    (void)parseSeconds(Args.get("--timelimit"), Seconds);
+    return Functions.empty() ||
+           (enter() && decideFunctions(Args, Units, Functions, 2 * Seconds));
+  }
+};
+
+/// Lets the compiler say why files of the commit are not checked.
+void tellBrokenFiles(const NextCommit &Commit, const ProjectVersion &After) {
+  for (const Arguments &Unit : Commit.After.Units)
+    if (Commit.Touched.count(Unit.Files[0]) &&
+        none_of(After.Units, [&](const ListedUnit &U) {
+          return U.Args.Files == Unit.Files;
+        })) {
+      std::deque<ListedUnit> None;
+      (void)listUnits(Unit, 1, /*Complains=*/true, None);
+      errs() << "transver: warning: '" << Unit.Files[0]
+             << "' is not checked; '-p FOLDER' or '-- FLAG...' say how it is "
+                "compiled\n";
+    }
+}
+
+/// Checks what differs between two versions, and tells what is new.
+int checkDifference(const Arguments &Args, const NextCommit &Commit) {
+  ProjectVersion Before = {Commit.Before}, After = {Commit.After};
+  std::set<std::string> Keys, Texts;
+  if (!Before.list())
+    return statusOfFailure();
+  for (const CheckedFunction &F : Before.Functions) {
+    Keys.insert(F.Key);
+    Texts.insert(Before.bodyOf(F));
+  }
+  if (!After.list())
+    return statusOfFailure();
+  tellBrokenFiles(Commit, After);
+  std::set<std::pair<std::string, std::string>> Staying;
+  for (const CheckedFunction &F : After.Functions)
+    Staying.insert({F.File, F.Name});
+  std::vector<CheckedFunction> &All = After.Functions;
+  keepWithCallers(All,
+                  [&](const CheckedFunction &F) { return !Keys.count(F.Key); });
+  const auto IsEdited = [&](const CheckedFunction &F) {
+    return !Texts.count(After.bodyOf(F));
+  };
+  // Time may run out before the last.
+  std::map<int, std::vector<CheckedFunction>> ByUrgency;
+  for (CheckedFunction &F : All)
+    ByUrgency[IsEdited(F) ? 0 : F.isMain() ? 1 : 2].push_back(std::move(F));
+  All.clear();
+  for (const auto &Each : ByUrgency)
+    append_range(All, Each.second);
+  if (!After.decide(Args))
+    return statusOfFailure();
+
+  // A violation is old if the same function, also under another name, had one in
+  // the same line.
+  std::map<const CheckedFunction *, std::string> Faults;
+  for (const CheckedFunction &F : All)
+    if (F.S == IsFalse)
+      Faults[&F] = After.faultOf(F);
+  const auto Became = [&](const CheckedFunction &Old,
+                          const CheckedFunction &F) {
+    return Staying.count({Old.File, Old.Name})
+               ? Old.File == F.File && Old.Name == F.Name
+               : Old.Name == F.Name ||
+                     StringRef(withoutBlanks(Before.bodyOf(Old)))
+                         .contains(Faults[&F]);
+  };
+  erase_if(Before.Functions, [&](const CheckedFunction &Old) {
+    return none_of(Faults,
+                   [&](auto &Each) { return Became(Old, *Each.first); });
+  });
+  if (!Before.decide(Args))
+    return statusOfFailure();
+  std::set<const CheckedFunction *> Known;
+  for (const CheckedFunction &Old : Before.Functions)
+    for (const auto &[F, Fault] : Faults)
+      if (Old.S == IsFalse && Became(Old, *F) && Before.faultOf(Old) == Fault)
+        Known.insert(F);
+
+  if (!After.enter())
+    return IsError;
+  unsigned Count[3] = {0, 0, 0};
+  for (Status S : {IsFalse, IsUnknown, IsTrue})
+    for (const CheckedFunction &F : All) {
+      if (F.S != S)
+        continue;
+      const bool IsOld = Known.count(&F);
+      Count[S] += !IsOld;
+      if ((S == IsFalse && !IsOld) ||
+          (IsEdited(F) && (S != IsTrue || !F.Needs.empty())))
+        tellFunction(F, IsOld ? "as before this commit: " : "");
+    }
+  outs() << "transver: the commit concerns " << All.size()
+         << (All.size() == 1 ? " function: " : " functions: ") << Count[IsTrue]
+         << " proved, " << Count[IsFalse] << " with new violations, ";
+  if (!Known.empty())
+    outs() << Known.size() << " with old ones, ";
+  outs() << Count[IsUnknown] << " open\n";
+  return Count[IsFalse] ? IsFalse : IsTrue;
+}
+
+} // namespace
+
+int checkStaged(const Arguments &Given) {
+  if (!Given.Files.empty())
+    return wrong("'--staged' takes no files: git knows them");
+  for (StringRef Option :
+       {"--entry", "--changed-since", "--base", "--part", "--json", "--sarif",
+        "--junit", "--report", "--witness", "--write-test"})
+    if (Given.has(Option))
+      return wrong("'--staged' does not go with '" + Option + "'");
+  Arguments Args = Given;
+  if (!Args.has("--timelimit"))
+    Args.Options.emplace_back("--timelimit", "10s");
+  if (AskedLimits Limit; !readLimits(Args, Limit) || isAskedInVain(Args))
+    return IsError;
+  const TidyUp Tidy;
+  TemporaryFolder Folder;
+  if (!Folder.createOrTell())
+    return IsError;
+  NextCommit Commit;
+  if (!CommitReader(Args, Folder, Commit).read())
+    return statusOfFailure();
+  return Commit.Touched.empty() ? IsTrue : checkDifference(Args, Commit);
+}
+
+} // namespace transver

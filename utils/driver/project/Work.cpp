@@ -1,0 +1,233 @@
+//===- Work.cpp - A project's functions, for many machines ----------------===//
+
+#include "driver/project/Work.h"
+#include "driver/support/Clang.h"
+#include "driver/support/Files.h"
+#include "driver/support/ProgramInputs.h"
+#include "driver/support/Limits.h"
+#include "driver/support/StringUtils.h"
+#include "llvm/ADT/SmallString.h"
+#include "llvm/ADT/StringSet.h"
+#include "llvm/Support/FileSystem.h"
+#include "llvm/Support/FormatVariadic.h"
+#include "llvm/Support/MemoryBuffer.h"
+#include "llvm/Support/Path.h"
+#include <thread>
+
+using namespace llvm;
+
+namespace transver {
+namespace {
+
+constexpr StringLiteral WorkEnd = ".work", AnswerEnd = ".answer",
+                        FirstLine = "# Made by transver check --write-work.";
+
+/// The options that the summary takes; that a unit takes; that have picked the functions.
+const StringRef OfSummary[] = {"--json", "--report"},
+                OfMachine[] = {"--timelimit", "--memlimit", "--clang"},
+                OfChoice[] = {"--write-work", "--functions", "--changed-since",
+                              "-j"};
+
+std::string answerOf(StringRef Work) {
+  return (Work.drop_back(WorkEnd.size()) + AnswerEnd).str();
+}
+
+/// The files of Folder whose names have that End, in order.
+std::vector<std::string> filesIn(StringRef Folder, StringRef End) {
+  std::vector<std::string> Files;
+  std::error_code Error;
+  for (sys::fs::directory_iterator I(Folder, Error), Last; !Error && I != Last;
+       I.increment(Error))
+    if (sys::path::extension(I->path()) == End)
+      Files.push_back(I->path());
+  llvm::sort(Files);
+  return Files;
+}
+
+/// A name for F's file that needs no quotes, and is not Taken.
+std::string nameOfWork(const CheckedFunction &F, StringSet<> &Taken) {
+  std::string Name = (sys::path::stem(F.File) + "-" + F.Name).str();
+  for (char &C : Name)
+    if (!isAlnum(C) && (C != '-' || &C == Name.data()))
+      C = '_';
+  Name.resize(std::min<size_t>(Name.size(), 200));
+  std::string Own = Name;
+  // (Some file systems tell no capitals apart.)
+  for (unsigned N = 2; !Taken.insert(StringRef(Own).lower()).second; ++N)
+    Own = Name + "-" + std::to_string(N);
+  return Own + WorkEnd.str();
+}
+
+std::string makefile() {
+  std::string Driver;
+  for (char C : shellWord(DriverPath))
+    Driver += C == '$' ? "$$" : C == '#' ? "\\#" : std::string(1, C);
+  return (FirstLine + "\nTRANSVER = " + Driver + R"(
+summary: $(patsubst %.work,%.answer,$(wildcard *.work))
+	@$(TRANSVER) check .
+# A violation, or an open question, is an answer, too.
+%.answer: %.work
+	@$(TRANSVER) check $< >/dev/null; test $$? -lt 3
+.PHONY: summary
+)")
+      .str();
+}
+
+/// Seconds: what each engine has for a function.
+std::string benchmark(double Seconds) {
+  return formatv(R"(<?xml version="1.0"?>
+<!DOCTYPE benchmark PUBLIC "+//IDN sosy-lab.org//DTD BenchExec benchmark 2.3//EN" "https://www.sosy-lab.org/benchexec/benchmark-2.3.dtd">
+<benchmark tool="toolinfo.transver" timelimit="{0} s">
+  <rundefinition/>
+  <tasks><include>*.work</include></tasks>
+</benchmark>
+)",
+                 int64_t(4 * Seconds) + 120);
+}
+
+/// The function of the unit Work; without a name if that is none.
+CheckedFunction functionOf(const json::Object &Work) {
+  CheckedFunction F;
+  F.Name = textsOf(Work, "files").empty() ? "" : textOf(Work, "function");
+  F.File = textOf(Work, "file");
+  F.Line = numberOf(Work, "line");
+  return F;
+}
+
+int doWork(const Arguments &Args, const json::Object &Work) {
+  SmallString<256> Path(Args.Files[0]);
+  (void)sys::fs::make_absolute(Path);
+  const CheckedFunction Asked = functionOf(Work);
+  const std::string Folder = textOf(Work, "folder");
+  if (std::error_code Error = sys::fs::set_current_path(Folder))
+    return wrong("the project's folder '" + Folder + "': " + Error.message());
+  Arguments Its = {{},
+                   textsOf(Work, "words"),
+                   textsOf(Work, "files"),
+                   textsOf(Work, "flags")};
+  for (const json::Object *Each : objectsOf(Work, "options"))
+    Its.Options.emplace_back(textOf(*Each, "name"), textOf(*Each, "value"));
+  append_range(Its.Options, Args.Options);
+  std::deque<ListedUnit> Units;
+  if (!listUnits(Its, Its.Files, 1, Units))
+    return IsError;
+  // Without one of them what it calls would be taken for unknown, and harmless.
+  if (Units.size() < Its.Files.size())
+    return wrong("not all files of '" + Args.Files[0] + "' compile");
+  std::vector<CheckedFunction> All = functionsOf(Units);
+  erase_if(All, [&](const CheckedFunction &F) {
+    return F.Name != Asked.Name || F.Unit != &Units.front();
+  });
+  if (All.empty())
+    return wrong("'" + Its.Files[0] + "' defines no function '" + Asked.Name +
+                 "' any more; write the work again");
+  const TidyUp Tidy;
+  if (!decideFunctions(Its, Units, All, 1e9))
+    return statusOfFailure();
+  const int Status = tellFunctions(Its, All);
+  // Who runs it may keep no files, and read what is printed.
+  if (std::error_code Error =
+          writeWholeFile(answerOf(Path),
+                         formatv("{0:2}\n", json::Value(asJSON(All[0]))).str()))
+    errs() << "transver: warning: '" << answerOf(Path)
+           << "' cannot be written: " << Error.message() << '\n';
+  return Status;
+}
+
+int sumUp(const Arguments &Args) {
+  std::vector<CheckedFunction> All;
+  for (const std::string &Work : filesIn(Args.Files[0], WorkEnd)) {
+    CheckedFunction &F = All.emplace_back(functionOf(objectIn(Work)));
+    if (F.Name.empty())
+      return wrong("'" + Work + "' is no unit of work");
+    if (!readJSON(objectIn(answerOf(Work)), F))
+      F.What = "'" + Work + "' has no answer yet";
+  }
+  return tellFunctions(Args, All);
+}
+
+} // namespace
+
+int writeWork(const Arguments &Args, const std::deque<ListedUnit> &Units,
+              ArrayRef<CheckedFunction> All) {
+  const std::string Folder = Args.get(WriteWorkOption.Name).str();
+  for (StringRef Name : {"--json", "--report", "--sarif", "--junit"})
+    if (Args.has(Name))
+      return wrong("'--write-work' checks nothing; leave out '" + Name + "'");
+  std::error_code Error = sys::fs::create_directories(Folder);
+  if (Error)
+    return wrong("'" + Folder + "' cannot be made: " + Error.message());
+  if (!isWork(Folder) && sys::fs::directory_iterator(Folder, Error) !=
+                             sys::fs::directory_iterator())
+    return wrong("'" + Folder + "' has other files; name a new folder");
+  // Without any time the engine tells only which units each can come to.
+  std::vector<FunctionAnswer> Reaches;
+  for (const CheckedFunction &F : All)
+    Reaches.push_back({F.Unit, F.Name, IsUnknown, ""});
+  if (needsCanAnswer(Args) && !All.empty() &&
+      !askNeeds(Args, Units, Reaches, std::thread::hardware_concurrency(), 0,
+                "", [](size_t) {}))
+    return statusOfFailure();
+  SmallString<256> Here;
+  (void)sys::fs::current_path(Here);
+  json::Array Options;
+  for (const auto &[Name, Value] : Args.Options)
+    if (!is_contained(OfChoice, Name))
+      Options.push_back(json::Object{{"name", Name}, {"value", utf8(Value)}});
+  const auto Texts = [](ArrayRef<std::string> Each) {
+    return json::Array(map_range(Each, utf8));
+  };
+  for (StringRef End : {WorkEnd, AnswerEnd})
+    for (const std::string &Old : filesIn(Folder, End))
+      (void)sys::fs::remove(Old);
+  double Seconds = 20;
+  (void)parseSeconds(Args.get("--timelimit", "20s"), Seconds);
+  if (!writeFile(Folder + "/Makefile", makefile()) ||
+      !writeFile(Folder + "/benchmark.xml", benchmark(Seconds)))
+    return IsError;
+  StringSet<> Taken;
+  for (const auto &[F, Reach] : zip(All, Reaches)) {
+    std::vector<std::string> Files = F.Unit->Args.Files;
+    for (const ListedUnit *Other : Reach.Others)
+      Files.push_back(Other->Args.Files[0]);
+    const json::Value Work = json::Object{
+        {"function", utf8(F.Name)},   {"file", utf8(F.File)},
+        {"line", int64_t(F.Line)},    {"folder", utf8(Here)},
+        {"files", Texts(Files)},      {"options", json::Array(Options)},
+        {"words", Texts(Args.Words)}, {"flags", Texts(Args.ClangFlags)}};
+    if (!writeFile(Folder + "/" + nameOfWork(F, Taken),
+                   formatv("{0:2}\n", Work).str()))
+      return IsError;
+  }
+  outs() << All.size() << (All.size() == 1 ? " unit" : " units")
+         << " of work in " << Folder << '\n';
+  return 0;
+}
+
+bool isWork(StringRef Path) {
+  const auto Made = MemoryBuffer::getFile(Path + "/Makefile");
+  return Made ? (*Made)->getBuffer().take_front(FirstLine.size()) == FirstLine
+              : sys::path::extension(Path) == WorkEnd;
+}
+
+int checkWork(const Arguments &Args) {
+  if (!hasOneInput(Args, "check"))
+    return IsError;
+  const bool IsAll = sys::fs::is_directory(Args.Files[0]);
+  // All units of a summary have been asked the same.
+  for (const auto &[Name, Value] : Args.Options)
+    if (IsAll ? !is_contained(OfSummary, Name) : !is_contained(OfMachine, Name))
+      return wrong("'" + Name + "' is not for " +
+                   (IsAll ? "the summary of work" : "a unit of work") +
+                   ", which asks what '--write-work' was asked");
+  if (!Args.Words.empty() || !Args.ClangFlags.empty())
+    return wrong("work has its own words and flags");
+  if (IsAll)
+    return sumUp(Args);
+  const json::Object Work = objectIn(Args.Files[0]);
+  return functionOf(Work).Name.empty()
+             ? wrong("'" + Args.Files[0] + "' is no unit of work")
+             : doWork(Args, Work);
+}
+
+} // namespace transver

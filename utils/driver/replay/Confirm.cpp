@@ -1,0 +1,163 @@
+//===- Confirm.cpp - An alarm counts if a run shows it --------------------===//
+
+#include "driver/replay/Confirm.h"
+#include "driver/support/Limits.h"
+#include "driver/portfolio/OwnChecks.h"
+#include "driver/portfolio/Models.h"
+#include "llvm/ADT/STLExtras.h"
+#include "llvm/Support/FileSystem.h"
+#include "llvm/Support/MemoryBuffer.h"
+
+using namespace llvm;
+
+namespace transver {
+
+/// What a sanitizer calls Fault, in words of the program.
+static std::string describeFault(StringRef Fault) {
+  const std::pair<StringRef, StringRef> Words[] = {
+      {"SEGV", "there is no memory at this address"},
+      {"heap-buffer-overflow", "this is outside of the block of memory"},
+      {"buffer-overflow", "this is outside of the variable"},
+      {"negative-size", "no memory has so many bytes"},
+      {"use-after-free", "this block of memory was released before"},
+      {"use-after", "this variable is gone"},
+      {"attempting", "this is no block of memory that can be released"},
+      {"use-of-uninitialized-value",
+       "this depends on a variable without a value"}};
+  if (Fault.contains("no-argument"))
+    return "the function was called without this argument";
+  for (const auto &[Part, Text] : Words)
+    if (Fault.contains(Part))
+      return (Text + " (" + Fault + ")").str();
+  return Fault.str();
+}
+
+/// Says of the last step of R what the run has not said itself.
+static void explainLast(Replayed &R, const std::string &Text,
+                        const std::string &Property) {
+  const SourceLine &At = R.Steps.back().Where;
+  raw_string_ostream(R.Explanation)
+      << json::Value(json::Object{{"text", Text},
+                                  {"property", Property},
+                                  {"file", At.File},
+                                  {"line", At.Line}});
+}
+
+void takeFault(const Prepared &P, Replayed &R) {
+  const std::string Name = describes(R.Fault, P);
+  if (Name.empty())
+    return;
+  R.Confirmed = true;
+  R.IsRefuted = false;
+  R.Steps.push_back({{}, R.FaultAt});
+  explainLast(R, describeFault(R.Fault), Name);
+}
+
+namespace {
+
+/// Whether an input may be an address that a tester saw: no other run has the
+/// same.
+bool guessesAddress(const Answer &A, const Task &T) {
+  return any_of(A.Inputs, [&](const Input &I) {
+    uint64_t Value;
+    return I.Type == "unsigned long" &&
+           !StringRef(I.Value).getAsInteger(0, Value) && Value > UINT16_MAX &&
+           !is_contained(T.Constants, I.Value);
+  });
+}
+
+/// Whether something may decide that no run can be told: turns of threads, allocations
+/// that fail. Telling is the text of that run.
+bool isBeyondRuns(const Answer &A, const Prepared &P, StringRef Telling) {
+  if (!P.Granted.empty() ||
+      (A.RanNatively && (P.T.HasThreads || guessesAddress(A, P.T))))
+    return true;
+  if (!P.T.HasThreads &&
+      (!P.T.MallocMayFail || is_contained(P.Words, FailuresAreInputs)))
+    return false;
+  // What the world only guesses for an engine may be the reason as well.
+  const auto Text = MemoryBuffer::getFile(Telling);
+  return Text && !(*Text)->getBuffer().contains("__world_real_");
+}
+
+} // namespace
+
+void confirm(const Arguments &Args, const Prepared &P,
+             const TemporaryFolder &Folder, const Limits &Within, Finished &F,
+             Clock::time_point Last) {
+  Answer &A = F.What;
+  if (A.K != Answer::Kind::False || !P.Alarms.WhyNot.empty())
+    return;
+  // (A colon ends a name in the options of those who run there.)
+  std::string Name = "replay-" + F.Who.Name;
+  std::replace(Name.begin(), Name.end(), ':', '-');
+  const std::string Own = Folder.file(Name);
+  (void)sys::fs::create_directory(Own);
+  // The same program, but for what it says where it fails.
+  Task Telling = P.T;
+  const std::string Program = Own + "/program-that-tells.c";
+  std::vector<std::string> Words = {"explain=yes", "library=computes"};
+  // The run tells what its world does; the text has the words for it.
+  if (A.IsEndless)
+    Words.push_back("environment=repeats");
+  // Of other engines the choices of what is followed are inputs, too.
+  if (F.Who.E &&
+      (F.Who.E->followsAll() ||
+       (F.Who.E->Profile && StringRef(F.Who.E->Profile) == CBMC.Profile)))
+    Words.push_back("choices=none");
+  if (transformAgain(Args, asking(P, A.Instead), Words, Program))
+    Telling.Program = Program;
+  // What is found at the last moment has a little more time.
+  Session S(
+      Telling, Own,
+      Limits{std::min(std::clamp(Within.Deadline, after(5), after(20)), Last),
+             0, Within.Stop, 0});
+  Replay Run(S);
+  Replayed &R = F.Run = Run.run(A);
+  takeFault(P, R);
+  if (Answer Truer;
+      R.IsRefuted && A.Again && A.Again(S, Truer).What == Ended::How::Exited) {
+    A.Inputs = std::move(Truer.Inputs);
+    R = Run.run(A);
+    takeFault(P, R);
+  }
+  if (R.Confirmed && A.IsEndless &&
+      R.Explanation.empty()) // nothing is woven there
+    explainLast(R,
+                "each time the program jumps from here it is as it was before",
+                P.T.Property);
+  std::string Doubt;
+  const auto Assumed =
+      find_if(R.Steps, [](const Step &S) { return S.Where.IsAssumed; });
+  if (!R.Confirmed && Clock::now() >= Last) {
+    Doubt = "no time was left to confirm it; a larger --timelimit may help";
+  } else if (Assumed != R.Steps.end() &&
+             !(R.Confirmed &&
+               is_contained(pointerGivers(P.T.Program),
+                            Assumed->Where.Within) &&
+               Run.isProgramsOwn(A, R.Steps.back().Where))) {
+    Doubt = "nothing is known of '" + Assumed->Where.Within + "', called at " +
+            Assumed->Where.File + ":" + std::to_string(Assumed->Where.Line);
+  } else if (!R.Confirmed && !assumedFunctions(P.T.Program).empty()) {
+    Doubt = "nothing is known of '" + assumedFunctions(P.T.Program)[0] +
+            "', and " + R.Why;
+  } else if (R.Confirmed) {
+    // A run that goes on for ever has to be defined at each step; a violation that
+    // has happened stays one.
+    if (!R.Overflow.empty() && (P.T.OverflowMayNotEnd || A.IsEndless))
+      Doubt = "only because of an overflow, which C leaves undefined: " +
+              R.Overflow;
+  } else if (!A.Reason.empty()) {
+    Doubt = A.Reason + ", and " + R.Why;
+  } else if (R.IsIncomplete) {
+    Doubt = R.Why;
+  } else if (R.IsRefuted && !isBeyondRuns(A, P, Telling.Program)) {
+    Doubt = R.Why;
+  } else if (R.IsRefuted && !A.RanNatively && !P.T.Waiting.empty()) {
+    Doubt = "it may take '" + P.T.Waiting + "' not to wait, and " + R.Why;
+  }
+  if (!Doubt.empty())
+    A = Answer::unknown("finds a violation, but it may be none: " + Doubt);
+}
+
+} // namespace transver

@@ -1,0 +1,335 @@
+//===- Counterexample.cpp - What a replayed alarm tells -------------------===//
+
+#include "driver/replay/Counterexample.h"
+#include "driver/portfolio/Models.h"
+#include "llvm/ADT/StringExtras.h"
+#include <cstring>
+
+using namespace llvm;
+
+namespace transver {
+
+StringRef Sources::line(const SourceLine &Where) {
+  auto &Buffer = Files[Where.File];
+  if (!Buffer) {
+    auto Read = MemoryBuffer::getFile(Where.File);
+    Buffer = Read ? std::move(*Read) : MemoryBuffer::getMemBuffer("");
+  }
+  StringRef Rest = Buffer->getBuffer();
+  for (unsigned I = 1; I < Where.Line; ++I)
+    Rest = Rest.split('\n').second;
+  return Rest.split('\n').first;
+}
+
+namespace {
+
+/// The column of the parenthesis that ends the only call of an input function
+/// on the line; 0 if there is no such call, or more.
+unsigned endOfCall(StringRef Line) {
+  size_t At = Line.find("__VERIFIER_nondet_");
+  if (At == StringRef::npos ||
+      Line.find("__VERIFIER_nondet_", At + 1) != StringRef::npos)
+    return 0;
+  size_t End = Line.find(')', At);
+  return End == StringRef::npos ? 0 : End + 1;
+}
+
+/// Puts in the operation of the report that was woven on the line, if it is the
+/// only one.
+void findOperation(const reported::Report &Report, Counterexample::Event &E) {
+  unsigned Count = 0;
+  for (const reported::Automaton &A : Report.Automata)
+    for (const reported::Operation &O : A.Operations)
+      if (O.Line == E.Where.Line && O.File == E.Where.File &&
+          O.Outcome == "woven") {
+        ++Count;
+        E.Column = O.Column;
+        E.Operation = O.Text;
+        E.Automaton = A.Name;
+      }
+  if (Count == 1)
+    return;
+  E.Column = 0;
+  E.Operation.clear();
+  E.Automaton.clear();
+}
+
+} // namespace
+
+/// Names the function where Text has a place in a body that is none of the user's.
+static std::string withoutWorld(StringRef Text) {
+  std::string Result;
+  for (constexpr StringRef Begin = "at <world>/"; Text.contains(Begin);) {
+    auto [Before, Rest] = Text.split(Begin);
+    const StringRef File = Rest.split(':').first;
+    const StringRef Name = File.take_until([](char C) { return C == '('; });
+    Result += Before;
+    Result += Name == File ? std::string("by a library function")
+                           : "by " + Name.str() + "()";
+    Text = Rest.drop_front(File.size()).drop_while([](char C) {
+      return C == ':' || isDigit(C);
+    });
+  }
+  return Result + Text.str();
+}
+
+/// Column, but where the line is shorter: that is one of a macro's text, and the
+/// statement is told instead.
+static unsigned columnIn(const SourceLine &Where, unsigned Column) {
+  auto Buffer = MemoryBuffer::getFile(Where.File);
+  StringRef Rest = Buffer ? (*Buffer)->getBuffer() : "";
+  for (unsigned Line = 1; Line < Where.Line; ++Line)
+    Rest = Rest.split('\n').second;
+  const StringRef Text = Rest.split('\n').first;
+  if (Text.empty() || Column <= Text.size())
+    return Column;
+  return 1 + Text.size() - Text.ltrim().size();
+}
+
+/// Puts in what the run has said of the violation; false if it said nothing.
+static bool readExplanation(StringRef Text, Counterexample::Event &E) {
+  Expected<json::Value> Parsed = json::parse(Text);
+  if (!Parsed) {
+    consumeError(Parsed.takeError());
+    return false;
+  }
+  const json::Object *Root = Parsed->getAsObject();
+  auto TextOf = [](const json::Object &O, StringRef Key) {
+    auto Found = O.getString(Key);
+    return Found ? Found->str() : std::string();
+  };
+  auto NumberOf = [](const json::Object &O, StringRef Key) -> int64_t {
+    auto Found = O.getInteger(Key);
+    return Found ? *Found : 0;
+  };
+  if (!Root || TextOf(*Root, "text").empty())
+    return false;
+  E.IsExplained = true;
+  E.Operation = withoutWorld(TextOf(*Root, "text"));
+  E.Automaton = TextOf(*Root, "property");
+  // In a library function's body it is the call that is wrong.
+  std::string File = TextOf(*Root, "file");
+  if (isOfWorld(File)) {
+    if (!E.Where.Within.empty())
+      E.Operation = "in " + E.Where.Within + "(): " + E.Operation;
+  } else {
+    E.Where.File = std::move(File);
+    E.Where.Line = NumberOf(*Root, "line");
+    E.Column = columnIn(E.Where, NumberOf(*Root, "column"));
+  }
+  if (const json::Array *Notes = Root->getArray("notes"))
+    for (const json::Value &Each : *Notes)
+      if (const json::Object *Note = Each.getAsObject();
+          Note && !isOfWorld(TextOf(*Note, "file")))
+        E.Notes.push_back({{TextOf(*Note, "file"), "",
+                            static_cast<unsigned>(NumberOf(*Note, "line"))},
+                           TextOf(*Note, "text")});
+  if (const json::Object *Saved = Root->getObject("saved")) {
+    auto Rounds = [&](StringRef Key) {
+      int64_t Count = NumberOf(*Saved, Key);
+      return std::to_string(Count) + (Count == 1 ? " round" : " rounds");
+    };
+    E.Notes.push_back({{TextOf(*Saved, "file"), "",
+                        static_cast<unsigned>(NumberOf(*Saved, "line"))},
+                       "the same state was here " + Rounds("loop") +
+                           " before, after " + Rounds("stem")});
+  }
+  return true;
+}
+
+Counterexample explain(const Replayed &Run, const reported::Report &Report) {
+  Counterexample C;
+  Sources Files;
+  for (const Step &S : Run.Steps) {
+    Counterexample::Event E;
+    E.Type = S.Given.Type;
+    E.Value = S.Given.Value;
+    E.Where = S.Where;
+    if (S.isViolation()) {
+      E.K = Counterexample::Event::Kind::Violation;
+      if (!readExplanation(Run.Explanation, E))
+        findOperation(Report, E);
+    } else {
+      // The weave asks for truth values and addresses, on lines that ask for
+      // nothing in the user's text.
+      StringRef Line = S.Where.Line ? Files.line(S.Where) : StringRef();
+      if (S.Where.IsShape || S.Where.IsTurn)
+        E.K = Counterexample::Event::Kind::Choice;
+      else if (!S.Where.Argument.empty())
+        ;
+      else if ((E.Type == "_Bool" || E.Type == "unsigned long") &&
+               S.Where.Line && S.Where.Within.empty() &&
+               S.Where.Variable.empty() &&
+               !(Line.contains("nondet") &&
+                 (E.Type != "_Bool" || Line.contains_insensitive("bool"))))
+        E.K = Counterexample::Event::Kind::Choice;
+      else
+        E.Column = endOfCall(Line);
+    }
+    C.Events.push_back(std::move(E));
+  }
+  return C;
+}
+
+/// What a call of a library function was given, from Events[I] on; I is the last
+/// of it then. Bytes are shown as text, and then nothing else: how much there was,
+/// and where it ended.
+static std::string givenByCall(ArrayRef<Counterexample::Event> Events,
+                               size_t &I) {
+  std::string Result;
+  raw_string_ostream OS(Result);
+  auto IsByte = [&](size_t At) {
+    return Events[At].Type == "unsigned char" || Events[At].Type == "char";
+  };
+  auto IsSame = [&](size_t At) {
+    const SourceLine &A = Events[I].Where, &B = Events[At].Where;
+    return Events[At].K == Counterexample::Event::Kind::Input &&
+           A.Line == B.Line && A.Within == B.Within && A.File == B.File &&
+           A.Argument == B.Argument && A.IsSignal == B.IsSignal;
+  };
+  size_t End = I + 1;
+  while (End < Events.size() && IsSame(End))
+    ++End;
+  bool HasText = false;
+  for (size_t At = I; At < End; ++At)
+    HasText |= IsByte(At);
+  constexpr size_t MostShown = 60;
+  size_t Count = 0;
+  for (size_t At = I; At < End; ++At) {
+    if (!HasText) {
+      OS << (At == I ? "" : ", ") << Events[At].Value;
+    } else if (IsByte(At) && Count++ < MostShown) {
+      int Byte = 0;
+      StringRef(Events[At].Value).getAsInteger(10, Byte);
+      printEscapedString(StringRef(reinterpret_cast<char *>(&Byte), 1), OS);
+    }
+  }
+  I = End - 1;
+  if (HasText)
+    return '"' + OS.str() + (Count > MostShown ? "...\"" : "\"");
+  return OS.str();
+}
+
+/// How often the input Events[I] is followed by itself, if it is; I is the last then.
+static std::string oftenSame(ArrayRef<Counterexample::Event> Events,
+                             size_t &I) {
+  const size_t First = I;
+  const auto IsSame = [&](const Counterexample::Event &E) {
+    const Counterexample::Event &A = Events[First];
+    return E.K == A.K && E.Type == A.Type && E.Value == A.Value &&
+           E.Where.Line == A.Where.Line && E.Where.File == A.Where.File &&
+           E.Where.Within.empty() && E.Where.Variable.empty() &&
+           E.Where.Argument.empty();
+  };
+  while (I + 1 < Events.size() && IsSame(Events[I + 1]))
+    ++I;
+  return I == First ? "" : ", " + std::to_string(I - First + 1) + " times";
+}
+
+/// The signal that comes with the input Events[I]; 0: none. (utils/models/signal.c asks
+/// for its number first, and then whether it comes.)
+static int signalAt(ArrayRef<Counterexample::Event> Events, size_t I) {
+  long long Number = 0;
+  if (Events[I].Type != "_Bool" || Events[I].Value == "0" || I == 0 ||
+      StringRef(Events[I - 1].Value).getAsInteger(10, Number))
+    return 0;
+  return Number < 1 ? 1 : Number < 64 ? Number : 64;
+}
+
+void printText(const Counterexample &C, raw_ostream &OS) {
+  using Kind = Counterexample::Event::Kind;
+  for (size_t I = 0; I < C.Events.size(); ++I) {
+    const Counterexample::Event &E = C.Events[I];
+    if (E.Where.IsTurn && E.Where.Line && E.Value != "0")
+      OS << E.Where.File << ':' << E.Where.Line
+         << ": note: another thread has a turn here\n";
+    // What is watched is the checker's own affair.
+    if (E.K == Kind::Choice || (E.Where.isFailure() && E.Value == "0") ||
+        (E.Where.IsSignal && !signalAt(C.Events, I)))
+      continue;
+    if (E.Where.Line) {
+      OS << E.Where.File << ':' << E.Where.Line << ':';
+      if (E.K == Kind::Violation && E.Column)
+        OS << E.Column << ':';
+      OS << (E.K == Kind::Violation ? " error: " : " note: ");
+    } else {
+      OS << "  ";
+    }
+    switch (E.K) {
+    case Kind::Input:
+      if (!E.Where.Argument.empty())
+        OS << E.Where.Argument << " is " << givenByCall(C.Events, I);
+      else if (E.Where.IsSignal)
+        OS << "signal " << signalAt(C.Events, I) << " comes ("
+           << strsignal(signalAt(C.Events, I)) << ')';
+      else if (E.Where.isFailure())
+        OS << E.Where.Variable << " fails";
+      else if (!E.Where.Variable.empty())
+        OS << '\'' << E.Where.Variable << "' has no value; here it is "
+           << E.Value;
+      else if (E.Where.Within.empty())
+        OS << "input " << E.Type << ' ' << E.Value << oftenSame(C.Events, I);
+      else
+        OS << "input of " << E.Where.Within
+           << "(): " << givenByCall(C.Events, I);
+      break;
+    case Kind::Choice:
+      break;
+    case Kind::Violation:
+      if (E.Operation.empty())
+        OS << "the property is violated";
+      else if (E.IsExplained)
+        OS << E.Operation << " [" << E.Automaton << ']';
+      else
+        OS << E.Automaton << ": " << E.Operation;
+      break;
+    }
+    OS << '\n';
+    for (const auto &[Where, Text] : E.Notes)
+      OS << Where.File << ':' << Where.Line << ": note: " << Text << '\n';
+  }
+}
+
+void printJSON(const Counterexample &C, json::OStream &JSON) {
+  using Kind = Counterexample::Event::Kind;
+  JSON.array([&] {
+    for (const Counterexample::Event &E : C.Events)
+      JSON.object([&] {
+        JSON.attribute("kind", E.K == Kind::Input    ? "input"
+                               : E.K == Kind::Choice ? "choice"
+                                                     : "violation");
+        if (E.K != Kind::Violation) {
+          JSON.attribute("type", E.Type);
+          JSON.attribute("value", E.Value);
+        }
+        if (E.Where.Line) {
+          JSON.attribute("file", E.Where.File);
+          JSON.attribute("line", static_cast<int64_t>(E.Where.Line));
+          if (E.Column)
+            JSON.attribute("column", static_cast<int64_t>(E.Column));
+          JSON.attribute("function", E.Where.Function);
+          if (!E.Where.Within.empty())
+            JSON.attribute("within", E.Where.Within);
+          if (!E.Where.Argument.empty())
+            JSON.attribute("argument", E.Where.Argument);
+          if (!E.Where.Variable.empty())
+            JSON.attribute("variable", E.Where.Variable);
+        }
+        if (!E.Operation.empty()) {
+          JSON.attribute("automaton", E.Automaton);
+          JSON.attribute(E.IsExplained ? "text" : "operation", E.Operation);
+        }
+        if (!E.Notes.empty())
+          JSON.attributeArray("notes", [&] {
+            for (const auto &[Where, Text] : E.Notes)
+              JSON.object([&, &Where = Where, &Text = Text] {
+                JSON.attribute("file", Where.File);
+                JSON.attribute("line", static_cast<int64_t>(Where.Line));
+                JSON.attribute("text", Text);
+              });
+          });
+      });
+  });
+}
+
+} // namespace transver

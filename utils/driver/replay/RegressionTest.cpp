@@ -1,0 +1,210 @@
+//===- RegressionTest.cpp - A violation as a test of its own --------------===//
+
+#include "driver/replay/RegressionTest.h"
+#include "driver/portfolio/Models.h"
+#include "llvm/ADT/STLExtras.h"
+#include "llvm/ADT/ScopeExit.h"
+#include "llvm/ADT/SmallString.h"
+#include "llvm/ADT/StringExtras.h"
+#include "llvm/Support/FileSystem.h"
+#include "llvm/Support/MemoryBuffer.h"
+#include "llvm/Support/Path.h"
+#include "llvm/Support/raw_ostream.h"
+
+using namespace llvm;
+
+namespace transver {
+namespace {
+
+using Event = Counterexample::Event;
+
+/// Whether the program asked for E; the rest is chosen by what is woven in.
+bool isInput(const Event &E) {
+  return E.K == Event::Kind::Input ||
+         (E.K == Event::Kind::Choice && E.Where.IsShape);
+}
+
+/// The main that TransVer has made for the function of --entry; empty if that
+/// cannot be had.
+std::string mainForEntry(const Arguments &Args, const Prepared &P,
+                         const TemporaryFolder &Folder) {
+  Prepared Plain;
+  copy_if(P.Words, std::back_inserter(Plain.Words), [](StringRef Word) {
+    return any_of(
+        ArrayRef<StringRef>{"world=", "models=", "entry=", "with="},
+        [&](StringRef Key) { return Word.substr(0, Key.size()) == Key; });
+  });
+  const std::string Program = Folder.file("program-for-test.c");
+  if (!transformAgain(Args, Plain, {}, Program))
+    return "";
+  auto Text = MemoryBuffer::getFile(Program);
+  StringRef Rest =
+      Text ? (*Text)->getBuffer().split("\"<world>/entry\" 3\n").second : "";
+  std::string Main;
+  while (!Rest.empty()) {
+    StringRef Line;
+    std::tie(Line, Rest) = Rest.split('\n');
+    if (Line.take_front(2) != "# " && !Line.contains("__transver_need") &&
+        !Line.trim().empty() && Line.trim() != ";")
+      Main += Line.trim(" ").str() + "\n";
+  }
+  return Main;
+}
+
+/// The functions that give the program its inputs, one after the other.
+std::string inputs(const Prepared &P, const Verdict &V, StringRef Program) {
+  std::string Integers, Reals, Text;
+  raw_string_ostream OS(Text);
+  for (const Event &E : V.Alarm.Events) {
+    // What the weave asks for on a line of the program looks like an input.
+    if (!isInput(E) ||
+        (E.Type == "_Bool" && !Program.contains("__VERIFIER_nondet_bool")) ||
+        (E.Type == "unsigned long" && !Program.contains("__VERIFIER_nondet_")))
+      continue;
+    const bool IsReal = E.Type == "double" || E.Type == "float";
+    Integers +=
+        IsReal ? "0, " : E.Value + (E.Value[0] == '-' ? "ll, " : "ull, ");
+    Reals += (IsReal ? E.Value : "0") + ", ";
+  }
+  // `0x1p+3` is C as it is; what is no number is not.
+  for (const auto &[Word, As] : {std::make_pair("-nan", "0.0 / 0.0"),
+                                 {"nan", "0.0 / 0.0"},
+                                 {"-inf", "-1e999"},
+                                 {"inf", "1e999"}})
+    for (size_t At; (At = Reals.find(Word)) != std::string::npos;)
+      Reals.replace(At, strlen(Word), As);
+  OS << "static const unsigned long long integers[] = {" << Integers << "0};\n"
+     << "static const double reals[] = {" << Reals << "0};\n"
+     << "static unsigned next_input;\n";
+  const bool HasMemory = Program.contains("__VERIFIER_nondet_memory(");
+  for (const std::string &Name : P.T.Nondet) {
+    StringRef Type = typeOfNondet(Name);
+    if (Type.empty() || Name == "memory" ||
+        !Program.contains("__VERIFIER_nondet_" + Name))
+      continue;
+    const bool IsReal = Type == "double" || Type == "float";
+    OS << Type << " __VERIFIER_nondet_" << Name << "(void) { return (" << Type
+       << ")" << (Type.contains('*') ? "(unsigned long)" : "")
+       << (IsReal ? "reals" : "integers") << "[next_input++]; }\n";
+  }
+  if (HasMemory)
+    OS << "void __VERIFIER_nondet_memory(void *block, __SIZE_TYPE__ size) {\n"
+          "  for (__SIZE_TYPE__ i = 0; i < size; i++)\n"
+          "    ((unsigned char *)block)[i] = next_input < sizeof integers / "
+          "sizeof *integers ? integers[next_input++] : 0;\n}\n";
+  if (Program.contains("__VERIFIER_assume("))
+    OS << "extern void exit(int);\n"
+          "void __VERIFIER_assume(int holds) { if (!holds) exit(0); }\n";
+  return OS.str();
+}
+
+} // namespace
+
+std::string includeFrom(StringRef Test, StringRef File) {
+  SmallString<256> From(Test), To(File);
+  for (SmallString<256> *Path : {&From, &To}) {
+    (void)sys::fs::make_absolute(*Path);
+    sys::path::remove_dots(*Path, /*remove_dot_dot=*/true);
+  }
+  sys::path::remove_filename(From);
+  auto A = sys::path::begin(From), B = sys::path::begin(To);
+  const auto EndA = sys::path::end(From), EndB = sys::path::end(To);
+  while (A != EndA && B != EndB && *A == *B)
+    ++A, ++B;
+  std::string Path;
+  for (; A != EndA; ++A)
+    Path += "../";
+  for (bool IsFirst = true; B != EndB; ++B, IsFirst = false)
+    Path += (IsFirst ? "" : "/") + B->str();
+  return Path;
+}
+
+bool writeTest(const Arguments &Args, const Prepared &P,
+               const TemporaryFolder &Folder, StringRef Path,
+               const Verdict &V) {
+  const auto None = [&](const Twine &Why) {
+    outs() << "  no test is written: " << Why << '\n';
+    return true;
+  };
+  if (V.S != IsFalse)
+    return None("there is no violation");
+  if (!V.Confirmed)
+    return None("no run has shown the violation");
+  const bool HasEntry = Args.has(EntryOption.Name);
+  if (V.Run.Was && !V.Run.Was->Arguments.empty())
+    return None(V.Plainly.empty() ? "the program needs arguments"
+                                  : "the command below shows it");
+  for (const Event &E : V.Alarm.Events)
+    if (isInput(E) && !HasEntry &&
+        (!E.Where.Within.empty() || !E.Where.Variable.empty()))
+      return None(V.Plainly.empty()
+                      ? "the program needs more than its own inputs"
+                      : "the command below shows it");
+  std::string Program;
+  for (const std::string &File : Args.Files)
+    if (auto Buffer = MemoryBuffer::getFile(File))
+      Program += (*Buffer)->getBuffer().str();
+  std::string Main;
+  if (HasEntry) {
+    Main = mainForEntry(Args, P, Folder);
+    if (Main.empty())
+      return None("the function cannot be called");
+  }
+  Program += Main;
+
+  const Event *Last = V.Alarm.Events.empty() ? nullptr : &V.Alarm.Events.back();
+  std::string Text = "// " + V.Property + " is violated";
+  if (Last && Last->Where.Line)
+    Text += " at " + sys::path::filename(Last->Where.File).str() + ":" +
+            std::to_string(Last->Where.Line) + ": " + Last->Operation;
+  const std::string Name = sys::path::filename(Path).str();
+  const std::string Flags =
+      "-g -fsanitize=address,undefined -fno-sanitize-recover=all";
+  std::string Own;
+  for (const std::string &Flag : Args.ClangFlags)
+    Own += " " + Flag;
+  Text += ".\n//\n//     clang " + Flags + Own + " " + Name +
+          " && timeout 10 ./a.out\n//\n// fails as long as it is.\n";
+  if (HasEntry)
+    Text += "#define main main_of_program\n";
+  for (const std::string &File : Args.Files)
+    Text += "#include \"" + includeFrom(Path, File) + "\"\n";
+  if (HasEntry)
+    Text += "#undef main\n";
+  Text += "\n" + inputs(P, V, Program);
+  if (Program.find("reach_error") != std::string::npos)
+    Text += "extern void abort(void);\n__attribute__((weak)) void "
+            "reach_error(void) { abort(); }\n";
+  Text += Main.empty() ? "" : "\n" + Main;
+
+  // It has to stand where it will, or it does not find what it includes.
+  const std::string New = (Path + ".new.c").str();
+  if (!writeFile(New, Text))
+    return false;
+  auto Bury = make_scope_exit([&] { (void)sys::fs::remove(New); });
+  const std::string Tried = Folder.file("test"), Log = Folder.file("test.log");
+  std::vector<std::string> Compile = {P.T.Clang, "-w"};
+  SmallVector<StringRef, 8> Words;
+  StringRef(Flags).split(Words, ' ');
+  for (StringRef Word : Words)
+    Compile.push_back(Word.str());
+  Compile.insert(Compile.end(), Args.ClangFlags.begin(), Args.ClangFlags.end());
+  Compile.insert(Compile.end(), {New, "-o", Tried});
+  const auto Within = [](int Seconds) {
+    return Limits{Clock::now() + std::chrono::seconds(Seconds), 0, nullptr, 0};
+  };
+  if (!runProcess(Compile, "", Log, Within(30)).exitedWith(0))
+    return None("the program cannot be compiled with its inputs in one file");
+  Session S(P.T, Folder.path(), Within(10));
+  if (S.runProgram({Tried}, {}, 5, /*HasShadow=*/true).exitedWith(0))
+    return None(V.Plainly.empty() ? "no sanitizer sees this violation"
+                                  : "the command below shows it");
+  if (std::error_code Error = sys::fs::rename(New, Path)) {
+    fail("cannot write '" + Path + "': " + Error.message());
+    return false;
+  }
+  outs() << "  test: " << Path << '\n';
+  return true;
+}
+
+} // namespace transver

@@ -1,0 +1,485 @@
+//===- Replay.cpp - Alarms, seen to happen --------------------------------===//
+
+#include "driver/replay/Replay.h"
+#include "driver/support/Clang.h"
+#include "driver/support/Sandbox.h"
+#include "driver/portfolio/Models.h"
+#include "driver/engines/EngineError.h"
+#include "driver/engines/Native.h"
+#include "shared/Profile.h"
+#include "llvm/ADT/SmallVector.h"
+#include "llvm/ADT/StringExtras.h"
+#include "llvm/DebugInfo/Symbolize/Symbolize.h"
+#include "llvm/Support/FileSystem.h"
+#include "llvm/Support/MemoryBuffer.h"
+#include "llvm/Support/Path.h"
+
+using namespace llvm;
+
+namespace transver {
+namespace {
+
+/// Finds the lines of addresses of one program.
+class Places {
+public:
+  /// Folder: where the program was compiled.
+  Places(std::string Program, std::string Folder)
+      : Program(std::move(Program)), Folder(std::move(Folder)),
+        Symbolizer(options()) {}
+
+  /// The innermost of the calls, given by their return addresses, that stands
+  /// in the user's code.
+  SourceLine find(ArrayRef<StringRef> Calls) {
+    std::string Within;
+    std::string Variable;
+    bool IsAssumed = false, IsGuessed = false, IsSignal = false, IsTurn = false;
+    for (StringRef Call : Calls) {
+      uint64_t Address;
+      if (Call.getAsInteger(0, Address) || Address == 0)
+        continue;
+      // The call ends where it returns to.
+      Expected<DILineInfo> Info = Symbolizer.symbolizeCode(
+          Program, {Address - 1, object::SectionedAddress::UndefSection});
+      if (!Info) {
+        consumeError(Info.takeError());
+        continue;
+      }
+      StringRef Function = Info->FunctionName;
+      IsTurn |= Function == "__transver_yields" ||
+                Function == "__transver_takes_turn";
+      if (Info->Line == 0 || sys::path::filename(Info->FileName) == "<turns>" ||
+          Function.substr(0, 11) == "__transver_" ||
+          sys::path::filename(Info->FileName) == "transver_rt.c" ||
+          (Function.contains("transver_") && Function.contains("longjmp")))
+        continue;
+      if (isOfWorld(Info->FileName)) {
+        StringRef Own = StringRef(Info->FileName).split("<world>/").second;
+        if (Own.consume_front(":")) {
+          auto [Text, File] = Own.split('@');
+          SourceLine At{File.str(), Info->FunctionName, Info->Line};
+          At.Argument = Text.str();
+          At.IsShape = Text.empty();
+          return At;
+        }
+        if (Own == Function)
+          continue; // an input of the program's own, by another name
+        if (Own.consume_front("=")) {
+          Variable = Own.str();
+          continue;
+        }
+        Function.consume_front("__world_");
+        IsSignal |= Function == "may_come";
+        Within = Function.str();
+        IsAssumed = Own.consume_back("()");
+        IsGuessed |= IsAssumed || Own.consume_back("(*)");
+        continue;
+      }
+      if (Function.substr(0, 8) == "__world_")
+        continue; // it stands for a call on this line
+      // Relative names are relative to where the user is.
+      StringRef File = Info->FileName;
+      if (File.consume_front(Folder))
+        File = File.ltrim('/');
+      SourceLine At{File.str(), Info->FunctionName, Info->Line, Within};
+      At.IsAssumed = IsAssumed;
+      At.IsGuessed = IsGuessed;
+      At.Variable = Variable;
+      At.IsSignal = IsSignal;
+      At.IsTurn = IsTurn;
+      At.Address = Address;
+      return At;
+    }
+    SourceLine Nowhere;
+    Nowhere.IsTurn = IsTurn;
+    return Nowhere;
+  }
+
+private:
+  static symbolize::LLVMSymbolizer::Options options() {
+    symbolize::LLVMSymbolizer::Options O;
+    O.PathStyle = DILineInfoSpecifier::FileLineInfoKind::AbsoluteFilePath;
+    return O;
+  }
+  std::string Program, Folder;
+  symbolize::LLVMSymbolizer Symbolizer;
+};
+
+/// `NAME PLACE BYTES`: what a file has to have. One that is not below the current
+/// folder cannot be given.
+void takeFile(StringRef Line, Given &To) {
+  auto [HexName, Rest] = Line.split(' ');
+  auto [Place, HexBytes] = Rest.split(' ');
+  const std::string Name = fromHex(HexName), Bytes = fromHex(HexBytes);
+  size_t At = 0;
+  if (Place.getAsInteger(10, At) || Name.empty() || Name.front() == '/' ||
+      Name.back() == '/' || StringRef(Name).contains(".."))
+    return;
+  auto File = find_if(To.Files, [&](const auto &F) { return F.first == Name; });
+  if (File == To.Files.end())
+    File = To.Files.insert(File, {Name, std::string()});
+  std::string &Text = File->second;
+  if (Text.size() < At + Bytes.size())
+    Text.resize(At + Bytes.size(), ' ');
+  Text.replace(At, Bytes.size(), Bytes);
+}
+
+/// Lines `given HOW BYTES`, `need ...`, `TYPE VALUE ADDRESS...` and `reach_error ADDRESS...`.
+void readLog(StringRef Log, Places &Find, Replayed &R) {
+  SmallVector<StringRef, 64> Lines;
+  Log.split(Lines, '\n', -1, false);
+  for (StringRef Line : Lines) {
+    R.IsMisused |= Line == "misused";
+    if (Line.consume_front("need ")) {
+      auto [Holds, Rest] = Line.split(' ');
+      auto [Cost, Text] = Rest.split(' ');
+      unsigned Number = 1;
+      Cost.getAsInteger(10, Number);
+      R.Conditions.push_back({Text.str(), Number, Holds != "0"});
+      continue;
+    }
+    if (Line.consume_front("given ")) {
+      if (!R.Was)
+        R.Was.emplace();
+      if (Line.consume_front("f ")) {
+        takeFile(Line, *R.Was);
+        continue;
+      }
+      std::string Text = fromHex(Line.substr(2));
+      if (Line[0] == 'a')
+        R.Was->Arguments.push_back(std::move(Text));
+      else if (Line[0] ==
+               'v') { // the name, zeros, and what it has if it is set
+        constexpr size_t NameSize = 64; // utils/models/stdlib.c
+        std::string Variable = Text.c_str();
+        if (Text.size() > NameSize)
+          Variable += "=" + std::string(Text.c_str() + NameSize);
+        R.Was->Variables.push_back(std::move(Variable));
+      } else
+        R.Was->Input += Text;
+      continue;
+    }
+    Step S;
+    SmallVector<StringRef, 32> Words;
+    Line.split(Words, ' ', -1, false);
+    bool IsViolation = Line.consume_front("reach_error ");
+    size_t First = 0; // of the addresses
+    if (IsViolation) {
+      First = 1;
+    } else {
+      // A type may be of several words; the value begins like a number.
+      while (First < Words.size() &&
+             Words[First].find_first_of("-0123456789in") != 0)
+        First += 1;
+      while (First < Words.size() &&
+             (Words[First] == "int" || Words[First].substr(0, 2) == "__"))
+        ++First;
+      for (size_t I = 0; I < First; ++I)
+        S.Given.Type += (I ? " " : "") + Words[I].str();
+      if (First == Words.size())
+        continue;
+      S.Given.Value = Words[First++].str();
+    }
+    S.Where = Find.find(ArrayRef<StringRef>(Words).drop_front(First));
+    R.Steps.push_back(std::move(S));
+    if (IsViolation)
+      return;
+  }
+}
+
+/// What a run has said of undefined behaviour (compiler-rt's reports, in files
+/// that begin with Prefix).
+struct Undefined {
+  std::string Fatal; ///< the kind of what ended it; empty if nothing did
+  SourceLine FatalAt;
+  std::string First;     ///< the first that did not
+  bool Overlaps = false; ///< a function wrote where it read
+};
+
+Undefined readReports(StringRef Folder, StringRef Prefix, Places &Find,
+                      bool SkipsPoison) {
+  Undefined U;
+  std::error_code Error;
+  for (sys::fs::directory_iterator I(Folder, Error), End; !Error && I != End;
+       I.increment(Error)) {
+    auto Buffer = MemoryBuffer::getFile(I->path());
+    if (sys::path::filename(I->path()).substr(0, Prefix.size()) != Prefix ||
+        !Buffer)
+      continue;
+    SmallVector<StringRef, 64> Lines;
+    (*Buffer)->getBuffer().split(Lines, '\n', -1, false);
+    std::string Kind;
+    for (StringRef Line : Lines) {
+      if (U.First.empty() && Line.contains(": runtime error: ")) {
+        auto [Where, What] = Line.split(": runtime error: ");
+        U.First = (Where + ": " + What).str();
+      }
+      for (StringRef Begin :
+           {"ERROR: AddressSanitizer: ", "WARNING: MemorySanitizer: "})
+        if (Kind.empty())
+          Kind = Line.split(Begin).second.split(" on ").first;
+      if (Kind == "SEGV" && Line.contains("0000" + utohexstr(NoArgument, true)))
+        Kind = "SEGV no-argument";
+      // A text that is written over its own end is told for that first.
+      if (StringRef(Kind).contains("param-overlap")) {
+        U.Overlaps = true;
+        Kind.clear();
+      }
+      if (Kind == "use-after-poison" && SkipsPoison)
+        Kind.clear();
+      // The first stack is that of the access. `#0 0x… (PROGRAM+0x…)`.
+      StringRef Address = Line.rsplit("+0x").second.split(')').first;
+      uint64_t Offset;
+      if (Kind.empty() || !U.Fatal.empty() ||
+          Line.ltrim().substr(0, 1) != "#" || Address.getAsInteger(16, Offset))
+        continue;
+      std::string Call = "0x" + utohexstr(Offset + 1);
+      SourceLine Where = Find.find(StringRef(Call));
+      if (!Where.Line)
+        continue;
+      U.Fatal = Kind;
+      U.FatalAt = std::move(Where);
+    }
+  }
+  return U;
+}
+
+/// What the linker gets of the runtime, compiled with Checks; nothing if it cannot
+/// be. Most programs need no more than what is there since TransVer was built.
+std::vector<std::string> buildRuntime(Session &S,
+                                      ArrayRef<std::string> Checks) {
+  std::vector<std::string> Flags = harnessFlags(S.T);
+  Flags.insert(Flags.end(), Checks.begin(), Checks.end());
+  if (const std::string Built = besideDriver("libtransver_rt.a");
+      Flags.empty() && sys::fs::exists(Built))
+    return {"-Wl,--whole-archive", Built, "-Wl,--no-whole-archive"};
+  std::vector<std::string> Objects;
+  for (StringRef Name : {"transver_rt", "explain", "files"}) {
+    Objects.push_back(
+        S.file((Name + (Checks.empty() ? ".o" : "-checked.o")).str()));
+    std::vector<std::string> Compile = {
+        S.T.Clang, "-w",
+        "-c",      (S.T.RuntimeFolder + "/" + Name + ".c").str(),
+        "-o",      Objects.back()};
+    Compile.insert(Compile.end(), Flags.begin(), Flags.end());
+    if (!S.run(Compile).exitedWith(0))
+      return {};
+  }
+  return Objects;
+}
+
+/// Compiles and links the program of S with the Runtime, and with Checks; false,
+/// and Why, if that fails.
+bool build(Session &S, ArrayRef<std::string> Checks,
+           ArrayRef<std::string> Runtime, StringRef Output, std::string &Why) {
+  const Task &T = S.T;
+  Answer Failure;
+  const std::string Object = (Output + ".o").str();
+  if (!S.compile(T.Clang, {"-g", "-O0", "-fno-omit-frame-pointer"}, Checks,
+                 Object, Failure)) {
+    Why = "the program cannot be compiled";
+    return false;
+  }
+  std::vector<std::string> Link = {T.Clang, "-w"};
+  Link.insert(Link.end(), T.Flags.begin(), T.Flags.end());
+  Link.insert(Link.end(), Checks.begin(), Checks.end());
+  Link.push_back(S.file(Object));
+  Link.insert(Link.end(), Runtime.begin(), Runtime.end());
+  Link.insert(Link.end(), {"-lm", "-pthread", "-o", S.file(Output)});
+  if (!S.run(Link).exitedWith(0)) {
+    Why = cannotBeLinked(S.log());
+    return false;
+  }
+  return true;
+}
+
+/// Runs the program Name of S with the inputs, in World if there is one; Seen is
+/// what it told. GoesOn: the first fault does not end it.
+Ended runIn(Session &S, StringRef Name, const std::optional<Given> &World,
+            double Seconds, Replayed &Seen, Undefined &U, bool GoesOn = false,
+            bool IsEndless = false, bool IsUnread = false) {
+  auto File = [&](const char *What) { return S.written((Name + What).str()); };
+  // An earlier run has said what it had to.
+  (void)sys::fs::remove_directories(S.written(""));
+  const std::string Checks = "log_path=" + File("-checks") +
+                             ":symbolize=0:detect_leaks=0:"
+                             "allocator_may_return_null=1" +
+                             (GoesOn ? ":halt_on_error=0" : "");
+  std::vector<std::string> Command = {S.file(Name)};
+  if (World)
+    Command = {"/bin/sh", "-c", shellLine(*World, S.file(Name))};
+  Ended E =
+      S.runProgram(Command,
+                   {"TRANSVER_OPTIONS=replay=" + S.file("inputs") +
+                        (IsEndless ? ":endless=1" : "") +
+                        (IsUnread ? ":unread=1" : "") + ":log=" + File("-log") +
+                        ":explain=" + File("-why") + ":steps=" + File("-steps"),
+                    // (Older ones look for it only if they are told to.)
+                    "ASAN_OPTIONS=detect_stack_use_after_return=1:" + Checks,
+                    "UBSAN_OPTIONS=" + Checks, "MSAN_OPTIONS=" + Checks},
+                   Seconds, /*HasShadow=*/true);
+  Places Find(S.file(Name), S.file(""));
+  if (auto Buffer = MemoryBuffer::getFile(File("-log")))
+    readLog((*Buffer)->getBuffer(), Find, Seen);
+  U = readReports(S.written(""), (Name + "-checks").str(), Find, IsUnread);
+  Seen.Confirmed = !Seen.Steps.empty() && Seen.Steps.back().isViolation();
+  if (!Seen.Confirmed)
+    return E;
+  if (auto Buffer = MemoryBuffer::getFile(File("-why")))
+    Seen.Explanation = (*Buffer)->getBuffer().split('\n').first.str();
+  if (auto Buffer = MemoryBuffer::getFile(File("-steps")))
+    Seen.Trace = (*Buffer)->getBuffer().str();
+  return E;
+}
+
+} // namespace
+
+bool definesOverflow(ArrayRef<std::string> Flags) {
+  bool Defined = false;
+  for (StringRef Flag : Flags)
+    if (Flag == "-fwrapv" || Flag == "-fno-strict-overflow")
+      Defined = true;
+    else if (Flag == "-fno-wrapv" || Flag == "-fstrict-overflow")
+      Defined = false;
+  return Defined;
+}
+
+bool Replay::has(StringRef Name, ArrayRef<std::string> Checks,
+                 ArrayRef<std::string> Runtime) {
+  auto [Known, IsNew] = Built.try_emplace(Name.str());
+  if (IsNew && Runtime.empty())
+    Known->second = "the runtime cannot be compiled";
+  else if (IsNew)
+    build(S, Checks, Runtime, Name, Known->second);
+  return Known->second.empty();
+}
+
+bool Replay::isProgramsOwn(const Answer &A, const SourceLine &At) {
+  if (!has("unread", {"-fsanitize=address", "-fsanitize-recover=address"},
+           Runtime))
+    return false;
+  Replayed Seen;
+  Undefined U;
+  runIn(S, "unread", A.World, std::min(5.0, S.left() / 2), Seen, U,
+        /*GoesOn=*/true, /*IsEndless=*/false, /*IsUnread=*/true);
+  return Seen.IsMisused && U.FatalAt.File == At.File &&
+         U.FatalAt.Line == At.Line &&
+         none_of(Seen.Steps, [](const Step &S) { return S.Where.IsAssumed; });
+}
+
+Replayed Replay::run(const Answer &A, bool IsGuess) {
+  const Task &T = S.T;
+  Replayed R;
+  for (const Input &I : A.Inputs) {
+    StringRef Type = I.Type;
+    R.Steps.push_back(
+        {{Type.consume_front("@") ? typeOfNondet(Type).str() : I.Type, I.Value},
+         {}});
+  }
+  if (!A.HasInputs && !T.Nondet.empty()) {
+    R.Why = "the engine does not tell the inputs";
+    return R;
+  }
+  if (!whyNoSandbox().empty()) {
+    R.Why = whyNoSandbox();
+    return R;
+  }
+  Answer Failure;
+  if (!S.write("inputs", replayText(A.Inputs), Failure)) {
+    R.Why = "the inputs cannot be written";
+    return R;
+  }
+  if (Runtime.empty())
+    Runtime = buildRuntime(S, {});
+  if (Runtime.empty()) {
+    R.Why = "the runtime cannot be compiled";
+    return R;
+  }
+  // What is written outside of an object may be the monitor's own. Where the
+  // checks cannot be had, or tell nothing, the plain program decides.
+  Undefined U;
+  Replayed Seen;
+  // Whether a run ends in a fault, which may be the violation.
+  const auto Faults = [&](StringRef Name) {
+    Seen = {};
+    runIn(S, Name, A.World, A.IsEndless ? 1 : std::min(5.0, S.left() / 3), Seen,
+          U, U.Overlaps, A.IsEndless);
+    if (Seen.Confirmed || U.Fatal.empty())
+      return false;
+    Seen.IsRefuted = true;
+    Seen.Why = "its run does something undefined before: " + U.FatalAt.File +
+               ":" + std::to_string(U.FatalAt.Line) + ": " + U.Fatal;
+    if (U.FatalAt.IsGuessed) {
+      Seen.Why =
+          "its run fails in what is guessed of '" + U.FatalAt.Within + "'";
+      return true;
+    }
+    Seen.Fault = std::move(U.Fatal);
+    Seen.FaultAt = std::move(U.FatalAt);
+    return true;
+  };
+  if (T.UnsetIsError) {
+    // All that writes memory has to tell it.
+    const std::vector<std::string> Follow = followingValues();
+    if (Watching.empty())
+      Watching = buildRuntime(S, Follow);
+    if (has("watched", Follow, Watching) &&
+        (Faults("watched") || Seen.Confirmed))
+      return Seen;
+  }
+  std::vector<std::string> Checks = {"-fsanitize=address"};
+  if (!definesOverflow(T.Flags))
+    Checks.insert(Checks.end(), {"-fsanitize=signed-integer-overflow",
+                                 "-fsanitize-recover=signed-integer-overflow"});
+  if (has("checked", Checks, Runtime)) {
+    if (Faults("checked"))
+      return Seen;
+    // What it writes over may be the least of it.
+    if (U.Overlaps && !Seen.Confirmed) {
+      std::vector<std::string> Lasting = Checks;
+      Lasting.push_back("-fsanitize-recover=address");
+      if (has("lasting", Lasting, Runtime) && Faults("lasting"))
+        return Seen;
+    }
+    if (Seen.Confirmed) {
+      Seen.Overflow = U.First;
+      return Seen;
+    }
+  }
+  if (IsGuess)
+    return R;
+  // Memory that AddressSanitizer keeps is never as it was.
+  std::vector<std::string> Plainly;
+  if (A.IsEndless) {
+    Plainly = {"-include", T.RuntimeFolder + "/sections.h"};
+    if (!definesOverflow(T.Flags))
+      Plainly.insert(Plainly.end(), Checks.begin() + 1, Checks.end());
+    append_range(Plainly, watchingJumps());
+    Runtime = buildRuntime(S, {"-DTRANSVER_ENDS"});
+  } else if (T.KnowsBlocks) {
+    Plainly = keepingBlocks();
+  }
+  R.IsIncomplete = !has("plain", Plainly, Runtime);
+  if (R.IsIncomplete) {
+    R.Why = Built["plain"];
+    return R;
+  }
+  const auto Confirms = [&](StringRef Name) {
+    Seen = {};
+    const Ended E = runIn(S, Name, A.World, std::min(10.0, S.left() / 2), Seen,
+                          U, false, A.IsEndless);
+    Seen.Overflow = U.First;
+    if (R.Why.empty())
+      R.Why =
+          "a run with these inputs does not violate it (" + describe(E) + ")";
+    return Seen.Confirmed;
+  };
+  if (Confirms("plain"))
+    return Seen;
+  R.IsRefuted = true;
+  // What has no value yet was something else, and may as well be 0.
+  // (The driver of Clang 14 would want to be asked twice.)
+  Plainly.insert(Plainly.end(), {"-Xclang", "-ftrivial-auto-var-init=zero"});
+  return has("zeros", Plainly, Runtime) && Confirms("zeros") ? Seen : R;
+}
+
+} // namespace transver

@@ -1,0 +1,120 @@
+//===- Reproducer.cpp - A violation, seen without TransVer ----------------===//
+
+#include "driver/replay/Reproducer.h"
+#include "driver/support/Process.h"
+#include "llvm/ADT/StringExtras.h"
+#include "llvm/Support/FileSystem.h"
+#include "llvm/Support/MemoryBuffer.h"
+#include "llvm/Support/Path.h"
+#include "llvm/Support/Program.h"
+
+using namespace llvm;
+
+namespace transver {
+namespace {
+
+/// Whether Log names a line of the violation.
+bool namesIt(StringRef Log, const Counterexample &C) {
+  auto Names = [&](const SourceLine &Where) {
+    if (!Where.Line)
+      return false;
+    std::string Place =
+        (sys::path::filename(Where.File) + ":" + Twine(Where.Line)).str();
+    for (size_t At = Log.find(Place); At != StringRef::npos;
+         At = Log.find(Place, At + 1))
+      if (At + Place.size() == Log.size() || !isDigit(Log[At + Place.size()]))
+        return true;
+    return false;
+  };
+  for (const Counterexample::Event &E : C.Events) {
+    if (E.K != Counterexample::Event::Kind::Violation)
+      continue;
+    if (Names(E.Where))
+      return true;
+    for (const auto &[Where, Text] : E.Notes)
+      if (Names(Where))
+        return true;
+  }
+  return false;
+}
+
+/// As the user would call it.
+std::string nameOf(const std::string &Clang) {
+  ErrorOr<std::string> Usual = sys::findProgramByName("clang");
+  return Usual && sys::fs::equivalent(*Usual, Clang) ? "clang" : Clang;
+}
+
+} // namespace
+
+std::string showPlainly(const Arguments &Args, const Given &G,
+                        const Counterexample &C, bool IsLeak, bool IsEndless,
+                        Clock::time_point End, Session &S) {
+  std::string Other; // that complains, but of no line of the violation
+  bool HasWaited = false;
+  const std::string Program = S.file("plain");
+  const std::string Kept =
+      ("/tmp/" + sys::path::stem(Args.Files.front())).str();
+  const auto lineWith = [&](ArrayRef<std::string> Words) {
+    std::string Line = shellWord(nameOf(S.T.Clang));
+    for (const std::string &Word : Words)
+      Line += " " + shellWord(Word);
+    return Line + " -o " + shellWord(Kept) + " && " + shellLine(G, Kept);
+  };
+  // (Without optimisation a pointer that is gone may still lie around, so a block
+  // that it led to is not lost for a sanitizer. None looks whether a text that
+  // is printed has a value; but filled with a pattern it has no end.)
+  for (StringRef Sanitizer :
+       {"-fsanitize=address,undefined", "-O1 -fsanitize=address,undefined",
+        "-fsanitize=memory",
+        "-ftrivial-auto-var-init=pattern -fsanitize=address", ""}) {
+    std::vector<std::string> Words = {"-g"};
+    SmallVector<StringRef, 2> Own;
+    Sanitizer.split(Own, ' ', -1, /*KeepEmpty=*/false);
+    for (StringRef Word : Own)
+      Words.push_back(Word.str());
+    Words.insert(Words.end(), Args.Files.begin(), Args.Files.end());
+    Words.insert(Words.end(), Args.ClangFlags.begin(), Args.ClangFlags.end());
+    std::vector<std::string> Compile = {S.T.Clang, "-w"};
+    Compile.insert(Compile.end(), Words.begin(), Words.end());
+    Compile.insert(Compile.end(), {"-o", Program});
+    // Where the user is: names of files are relative to that.
+    Limits L{std::min(Clock::now() + std::chrono::seconds(20), End), 0, nullptr,
+             0};
+    if (!runProcess(Compile, "", S.file("log"), L).exitedWith(0)) {
+      // Not each target has each sanitizer; but a program may be for verifiers.
+      auto Log = MemoryBuffer::getFile(S.file("log"));
+      if (Log && (*Log)->getBuffer().contains("undefined "))
+        return {};
+      continue;
+    }
+    // Sanitizers look there for what tells them lines.
+    std::string Path =
+        ("PATH=" + sys::path::parent_path(S.T.Clang) + ":/usr/bin:/bin").str();
+    Ended E = S.runProgram({"/bin/sh", "-c", shellLine(G, Program)}, {Path},
+                           IsEndless ? 1.5 : 3,
+                           /*HasShadow=*/true);
+    // What does not end needs nobody who complains. But another program just waits
+    // for somebody, and will do so again.
+    const bool Waits = E.What == Ended::How::TimedOut;
+    if (Waits && Clock::now() >= End)
+      break;
+    if (Waits && IsEndless) {
+      Words.erase(Words.begin() + 1, Words.begin() + 1 + Own.size());
+      return lineWith(Words);
+    }
+    const bool IsIt = namesIt(S.log(), C);
+    StringRef Summary = StringRef(S.log()).split("SUMMARY: ").second;
+    Summary = Summary.split('\n').first;
+    if (IsIt)
+      return lineWith(Words);
+    if (Other.empty() && !Summary.empty() &&
+        Summary.contains(" leaked in ") == IsLeak)
+      Other = lineWith(Words);
+    if (Waits && HasWaited)
+      break;
+    HasWaited |= Waits;
+  }
+  return Other;
+}
+
+} // namespace transver

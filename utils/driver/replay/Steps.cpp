@@ -1,0 +1,213 @@
+//===- Steps.cpp - A violation step by step -------------------------------===//
+
+#include "driver/replay/Steps.h"
+#include "driver/support/StringUtils.h"
+#include "llvm/ADT/StringExtras.h"
+#include <array>
+
+using namespace llvm;
+
+namespace transver {
+namespace {
+
+json::Object placeOf(const SourceLine &Where) {
+  return json::Object{{"file", utf8(Where.File)},
+                      {"line", Where.Line},
+                      {"function", utf8(Where.Function)}};
+}
+
+json::Object stepOf(const Counterexample::Event &E, StringRef Explanation) {
+  json::Object Step;
+  if (E.Where.Line)
+    Step = placeOf(E.Where);
+  if (E.K == Counterexample::Event::Kind::Input) {
+    Step["kind"] = "input";
+    Step["type"] = utf8(E.Type);
+    Step["value"] = utf8(E.Value);
+    return Step;
+  }
+  if (E.K == Counterexample::Event::Kind::Choice) {
+    Step["kind"] = "saved";
+    return Step;
+  }
+  Step["kind"] = "violation";
+  Step["column"] = E.Column;
+  Step["automaton"] = utf8(E.Automaton);
+  Step["text"] = utf8(E.Operation);
+  json::Array Notes;
+  for (const auto &[Where, Text] : E.Notes) {
+    json::Object Note = placeOf(Where);
+    Note["text"] = utf8(Text);
+    Notes.push_back(std::move(Note));
+  }
+  Step["notes"] = std::move(Notes);
+  Expected<json::Value> Parsed = json::parse(Explanation);
+  if (!Parsed) {
+    consumeError(Parsed.takeError());
+    return Step;
+  }
+  if (const json::Object *Told = Parsed->getAsObject())
+    for (StringRef Key : {"values", "saved"})
+      if (const json::Value *Value = Told->get(Key))
+        Step[Key] = *Value;
+  return Step;
+}
+
+json::Array stepsOfRun(const Counterexample &Alarm, const Replayed &Run) {
+  using Kind = Counterexample::Event::Kind;
+  json::Array Result;
+  const auto &Events = Alarm.Events;
+  if (Events.empty())
+    return Result;
+  SmallVector<StringRef, 0> Lines;
+  StringRef(Run.Trace).split(Lines, '\n', -1, false);
+  if (Lines.empty()) {
+    for (const Counterexample::Event &E : Events)
+      if (E.K != Kind::Choice || (E.Type == "_Bool" && E.Value != "0"))
+        Result.push_back(stepOf(E, Run.Explanation));
+    return Result;
+  }
+  // The inputs of the run are the events, the last of which is the violation;
+  // behind a gap they are counted from the end.
+  size_t Behind = 0, Input = 0;
+  for (StringRef Line : Lines) {
+    Behind += Line.contains("\"kind\":\"input\"");
+    if (Line.contains("\"kind\":\"left-out\""))
+      Behind = 0;
+  }
+  for (StringRef Line : Lines) {
+    Expected<json::Value> Parsed = json::parse(Line);
+    if (!Parsed) {
+      consumeError(Parsed.takeError());
+      continue;
+    }
+    json::Object *Step = Parsed->getAsObject();
+    auto KindIs = [](const json::Object *O, StringRef Word) {
+      auto Found = O->getString("kind");
+      return Found && *Found == Word;
+    };
+    if (!Step)
+      continue;
+    if (KindIs(Step, "left-out"))
+      Input = Events.size() - 1 - std::min(Behind, Events.size() - 1);
+    if (!KindIs(Step, "input")) {
+      Result.push_back(std::move(*Parsed));
+      continue;
+    }
+    if (Input + 1 >= Events.size())
+      continue;
+    const Counterexample::Event &E = Events[Input++];
+    if (E.K == Kind::Choice)
+      continue;
+    json::Object Given = stepOf(E, "");
+    // The call is the input; it knows the column.
+    json::Object *Last = Result.empty() ? nullptr : Result.back().getAsObject();
+    auto AsksForInput = [&] {
+      auto Text = Last->getString("text");
+      return Text && Text->contains("__VERIFIER_nondet_");
+    };
+    if (Last && KindIs(Last, "call") && AsksForInput()) {
+      for (StringRef Key : {"file", "line", "column", "function", "text"})
+        if (const json::Value *Value = Last->get(Key))
+          Given[Key] = *Value;
+      *Last = std::move(Given);
+    } else {
+      Result.push_back(std::move(Given));
+    }
+  }
+  Result.push_back(stepOf(Events.back(), Run.Explanation));
+  return Result;
+}
+
+//===----------------------------------------------------------------------===//
+// Words
+//===----------------------------------------------------------------------===//
+
+/// `p -> x` as one writes it.
+std::string tidy(StringRef Text) {
+  std::string Result;
+  while (!Text.empty()) {
+    StringRef Rest = Text;
+    Rest.consume_front(" ");
+    const StringRef Sign = Rest.take_front(Rest.substr(0, 2) == "->" ? 2 : 1);
+    Rest = Rest.drop_front(Sign.size());
+    Rest.consume_front(" ");
+    if ((Sign == "->" || Sign == ".") && !Rest.empty() &&
+        (isAlpha(Rest[0]) || Rest[0] == '_')) {
+      Result += Sign;
+      Text = Rest;
+    } else {
+      Result += Text[0];
+      Text = Text.drop_front();
+    }
+  }
+  return Result;
+}
+
+/// What a person reads of a step: words, the values behind them, an end.
+std::array<std::string, 3> wordsOf(const json::Object &Step) {
+  std::string Values, First;
+  if (const json::Array *All = Step.getArray("values"))
+    for (const json::Value &Each : *All)
+      if (const json::Object *V = Each.getAsObject()) {
+        const std::string Value = textOf(*V, "value");
+        if (Values.empty())
+          First = "  → " + Value;
+        Values +=
+            (Values.empty() ? "" : ", ") + textOf(*V, "name") + " = " + Value;
+      }
+  const std::string Kind = textOf(Step, "kind"), Text = textOf(Step, "text");
+  if (Kind == "input")
+    return {"input ", textOf(Step, "type") + " " + textOf(Step, "value"), ""};
+  if (Kind == "entry")
+    return {textOf(Step, "function") + "(", Values, ")"};
+  if (Kind == "exit")
+    return {Text == "end" ? "return" : Text, First, ""};
+  if (Kind == "assigned")
+    return {"'" + Text + "' of the automaton is assigned", "", ""};
+  if (Kind == "entered")
+    return {"the automaton is in state '" + Text + "'", "", ""};
+  if (Kind == "saved")
+    return {"the state is saved here", "", ""};
+  if (Kind == "left-out") {
+    auto Count = Step.getInteger("count");
+    return {"… " + std::to_string(Count ? *Count : 0) + " steps are not kept …",
+            "", ""};
+  }
+  if (Kind == "violation")
+    return {Text.empty() ? "the property is violated" : Text, "", ""};
+  if (Kind == "branch")
+    return {Text, "", ""};
+  StringRef Words = Text;
+  if (Words.consume_front("declare ") && Words.trim().empty())
+    Words = Text;
+  return {Words.str(), Values.empty() ? "" : "  → " + Values, ""};
+}
+
+} // namespace
+
+json::Array stepsOf(const Counterexample &Alarm, const Replayed &Run) {
+  json::Array Result;
+  std::string Last;
+  for (json::Value &Each : stepsOfRun(Alarm, Run)) {
+    json::Object *Step = Each.getAsObject();
+    if (!Step)
+      continue;
+    const std::string Kind = textOf(*Step, "kind");
+    // The choice to save the state is told as that; the automaton's variable
+    // for it says nothing more.
+    const bool IsTold = Kind == "assigned" && Last == "saved";
+    Last = Kind;
+    if (IsTold)
+      continue;
+    if (json::Array *Values = Step->getArray("values"))
+      for (json::Value &V : *Values)
+        if (json::Object *O = V.getAsObject())
+          (*O)["name"] = tidy(textOf(*O, "name"));
+    (*Step)["words"] = json::Array(wordsOf(*Step));
+    Result.push_back(std::move(Each));
+  }
+  return Result;
+}
+
+} // namespace transver

@@ -1,0 +1,137 @@
+//===- Results.cpp - Verdicts for other programs --------------------------===//
+
+#include "driver/report/Results.h"
+#include "llvm/ADT/STLExtras.h"
+#include "llvm/ADT/StringExtras.h"
+#include "llvm/Support/FileSystem.h"
+#include "llvm/Support/Format.h"
+#include "llvm/Support/JSON.h"
+#include "llvm/Support/Regex.h"
+
+using namespace llvm;
+
+namespace transver {
+
+/// Of a violation, the one of the properties that it violates; the name of all
+/// together if the run does not say.
+static std::string violated(const Asked &A) {
+  const auto &Events = A.V.Alarm.Events;
+  if (A.Properties.size() > 1 && !Events.empty() &&
+      is_contained(A.Properties, Events.back().Automaton))
+    return Events.back().Automaton;
+  return A.V.Property;
+}
+
+static std::vector<Result> resultsOf(ArrayRef<Asked> All) {
+  std::vector<Result> Results;
+  for (const Asked &A : All) {
+    const std::string Notes = join(A.V.Notes, "; ");
+    const std::string Found = A.V.S == IsFalse ? violated(A) : "";
+    if (!Found.empty())
+      Results.push_back({Found, IsFalse, &A.V, Notes});
+    for (const std::string &Property : A.Properties)
+      if (Found.empty())
+        Results.push_back({Property, A.V.S, &A.V, Notes});
+      else if (Property != Found && A.Properties.size() > 1)
+        Results.push_back({Property, IsUnknown, &A.V,
+                           Found + " is violated, nobody has looked further"});
+  }
+  return Results;
+}
+
+/// The numbers behind the name of a file.
+static const char LineAndColumn[] = ":([0-9]+)(:[0-9]+)?: ";
+
+std::string withoutJumps(StringRef Text) {
+  const Regex Place(LineAndColumn);
+  std::string Result = Text.str();
+  while (Place.match(Result))
+    Result = Place.sub(", line \\1: ", Result);
+  return Result;
+}
+
+std::pair<std::string, unsigned> leadingPlace(StringRef Text) {
+  SmallVector<StringRef, 3> Numbers;
+  unsigned Line = 0;
+  if (!Regex(LineAndColumn).match(Text, &Numbers) ||
+      Numbers[1].getAsInteger(10, Line))
+    return {};
+  return {Text.take_front(Numbers[0].begin() - Text.begin()).str(), Line};
+}
+
+std::string lineWithPlace(StringRef File, unsigned Line, StringRef Words,
+                          StringRef What) {
+  const std::string Named = leadingPlace(What).first;
+  if (!sys::fs::exists(Named))
+    return (File + ":" + Twine(Line) + ": " + Words + withoutJumps(What)).str();
+  const auto [Numbers, Rest] = What.drop_front(Named.size()).split(' ');
+  // Editors look for a place with a column first, wherever it stands.
+  const bool HasColumn = Numbers.count(':') == 3;
+  return (Named + Numbers + " " + Words +
+          (HasColumn ? Rest.str() : withoutJumps(Rest)))
+      .str();
+}
+
+/// Text as XML can have it: a control character is none there.
+static std::string xml(StringRef Text) {
+  std::string Clean = json::fixUTF8(Text), Result;
+  for (char &C : Clean)
+    if (static_cast<unsigned char>(C) < ' ' && C != '\n' && C != '\t')
+      C = '?';
+  raw_string_ostream OS(Result);
+  printHTMLEscaped(Clean, OS);
+  return OS.str();
+}
+
+std::string asJUnit(const Arguments &Args, ArrayRef<Result> Results) {
+  auto Count = [&](Status S) {
+    return count_if(Results, [&](const Result &R) { return R.S == S; });
+  };
+  double Seconds = 0;
+  for (const Result &R : Results)
+    Seconds += R.V->Seconds;
+  std::string Text;
+  raw_string_ostream OS(Text);
+  std::string Name = xml(join(Args.Files, " "));
+  if (Args.has("--entry"))
+    Name += " " + xml(Args.get("--entry"));
+  OS << "<?xml version=\"1.0\" encoding=\"UTF-8\"?>\n<testsuites>\n"
+     << "<testsuite name=\"transver check " << Name << "\" tests=\""
+     << Results.size() << "\" failures=\"" << Count(IsFalse) << "\" errors=\""
+     << Count(IsError) << "\" skipped=\"" << Count(IsUnknown) << "\" time=\""
+     << format("%.3f", Seconds) << "\">\n";
+  for (const Result &R : Results) {
+    OS << "<testcase classname=\"" << Name << "\" name=\"" << xml(R.Property)
+       << "\" time=\"" << format("%.3f", R.V->Seconds) << '"';
+    if (R.S == IsFalse) {
+      std::string Told;
+      raw_string_ostream Lines(Told);
+      printVerdict(*R.V, Lines);
+      const auto &Events = R.V->Alarm.Events;
+      OS << ">\n<failure type=\"" << xml(R.Property) << "\" message=\""
+         << xml(Events.empty() || Events.back().Operation.empty()
+                    ? "the property is violated"
+                    : Events.back().Operation)
+         << "\">" << xml(Lines.str()) << "</failure>\n</testcase>\n";
+    } else if (R.S == IsTrue) {
+      OS << "/>\n";
+    } else {
+      const char *Kind = R.S == IsError ? "error" : "skipped";
+      OS << ">\n<" << Kind << " message=\"" << xml(R.Why)
+         << "\"/>\n</testcase>\n";
+    }
+  }
+  OS << "</testsuite>\n</testsuites>\n";
+  return OS.str();
+}
+
+bool writeResults(const Arguments &Args, ArrayRef<Asked> All) {
+  const std::vector<Result> Results = resultsOf(All);
+  for (const auto &[Option, Write] :
+       {std::pair("--sarif", &asSARIF), std::pair("--junit", &asJUnit)})
+    if (Args.has(Option) && !writeFile(Args.get(Option), Write(Args, Results)))
+      return false;
+  return true;
+}
+
+} // namespace transver

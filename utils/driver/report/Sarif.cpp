@@ -1,0 +1,255 @@
+//===- Sarif.cpp - Verdicts for code scanning and editors -----------------===//
+
+#include "driver/support/Property.h"
+#include "driver/report/Results.h"
+#include "driver/replay/Steps.h"
+#include "driver/support/StringUtils.h"
+#include "driver/portfolio/Models.h"
+#include "transver/Config.h"
+#include "llvm/ADT/STLExtras.h"
+#include "llvm/ADT/SmallString.h"
+#include "llvm/ADT/StringExtras.h"
+#include "llvm/ADT/StringMap.h"
+#include "llvm/Support/FileSystem.h"
+#include "llvm/Support/FormatVariadic.h"
+#include "llvm/Support/MemoryBuffer.h"
+#include "llvm/Support/Path.h"
+
+using namespace llvm;
+
+namespace transver {
+namespace {
+
+json::Object message(StringRef Text) {
+  std::string Plain = json::fixUTF8(Text);
+  // `[text](1)` would be a link to a place.
+  for (size_t At = 0; (At = Plain.find("](", At)) != std::string::npos;)
+    Plain.insert(At + 1, " ");
+  return json::Object{{"text", std::move(Plain)}};
+}
+
+std::string encoded(StringRef Path) {
+  std::string Result;
+  for (unsigned char C : Path)
+    if (isAlnum(C) || StringRef("/-._~").contains(C))
+      Result += C;
+    else
+      Result += "%" + utohexstr(C, /*LowerCase=*/false, /*Width=*/2);
+  return Result;
+}
+
+/// Where something is, as SARIF says it: files below the current folder are
+/// named from there, and columns count characters.
+class Locator {
+public:
+  Locator() {
+    (void)sys::fs::current_path(Folder);
+    if (Folder.empty() || Folder.back() != '/')
+      Folder += '/';
+  }
+
+  json::Object folders() const {
+    return json::Object{
+        {"SRCROOT", json::Object{{"uri", "file://" + encoded(Folder)}}}};
+  }
+
+  json::Object at(StringRef File, int64_t Line = 0, int64_t Column = 0) {
+    SmallString<128> Path(File);
+    (void)sys::fs::make_absolute(Path);
+    sys::path::remove_dots(Path, /*remove_dot_dot=*/true);
+    StringRef Rest = Path;
+    json::Object Artifact;
+    if (Rest.consume_front(Folder))
+      Artifact = json::Object{{"uri", encoded(Rest)}, {"uriBaseId", "SRCROOT"}};
+    else
+      Artifact = json::Object{{"uri", "file://" + encoded(Path)}};
+    json::Object Physical{{"artifactLocation", std::move(Artifact)}};
+    if (Line > 0) {
+      json::Object Region{{"startLine", Line}};
+      if (Column > 0)
+        Region["startColumn"] = characters(File, Line, Column);
+      Physical["region"] = std::move(Region);
+    }
+    return json::Object{{"physicalLocation", std::move(Physical)}};
+  }
+
+private:
+  /// Clang counts bytes.
+  int64_t characters(StringRef File, int64_t Line, int64_t Column) {
+    Text &T = Files[File];
+    if (!T.Buffer) {
+      auto Read = MemoryBuffer::getFile(File);
+      T.Buffer = Read ? std::move(*Read) : MemoryBuffer::getMemBuffer("");
+      T.Buffer->getBuffer().split(T.Lines, '\n');
+    }
+    if (Line > static_cast<int64_t>(T.Lines.size()))
+      return Column;
+    return Column - count_if(T.Lines[Line - 1].take_front(Column - 1),
+                             [](char C) { return (C & 0xc0) == 0x80; });
+  }
+
+  struct Text {
+    std::unique_ptr<MemoryBuffer> Buffer;
+    SmallVector<StringRef, 0> Lines;
+  };
+  SmallString<128> Folder;
+  StringMap<Text> Files;
+};
+
+/// The rules of a run, which say what their automata say of themselves.
+class Rules {
+public:
+  explicit Rules(const Arguments &Args) : Args(Args) {}
+
+  int64_t indexOf(const std::string &Name) {
+    auto Known = find(Names, Name);
+    if (Known != Names.end())
+      return Known - Names.begin();
+    Names.push_back(Name);
+    json::Object Rule{{"id", json::fixUTF8(Name)}};
+    const std::string About = about(Name);
+    auto [Line, More] = StringRef(About).split('\n');
+    if (!Line.empty()) {
+      Rule["shortDescription"] = message(Line);
+      Rule["fullDescription"] = message(Line);
+      Rule["help"] = message(More.empty() ? Line : More.trim());
+    }
+    All.push_back(std::move(Rule));
+    return Names.size() - 1;
+  }
+  json::Array take() { return std::move(All); }
+
+private:
+  std::string about(StringRef Name) const {
+    for (const auto &[Option, Value] : Args.Options)
+      if (Option == "--automaton" && sys::path::stem(Value) == Name)
+        if (auto File = MemoryBuffer::getFile(Value))
+          return aboutProperty((*File)->getBuffer());
+    auto Text = propertyText(Name);
+    return Text ? aboutProperty(Text->getBuffer()) : "";
+  }
+
+  const Arguments &Args;
+  std::vector<std::string> Names;
+  json::Array All;
+};
+
+json::Object stepLocation(const json::Object &Step, Locator &P) {
+  json::Object Location;
+  if (int64_t Line = numberOf(Step, "line"))
+    Location = P.at(textOf(Step, "file"), Line, numberOf(Step, "column"));
+  std::string Words;
+  if (const json::Array *Parts = Step.getArray("words"))
+    for (const json::Value &Part : *Parts)
+      if (auto Text = Part.getAsString())
+        Words += Text->str();
+  Location["message"] = message(Words);
+  return Location;
+}
+
+/// The steps of the violation's run.
+json::Array codeFlows(const Verdict &V, Locator &P) {
+  json::Array Locations;
+  int64_t Depth = 0;
+  for (const json::Value &Each : stepsOf(V.Alarm, V.Run)) {
+    const json::Object &Step = *Each.getAsObject();
+    const std::string Kind = textOf(Step, "kind");
+    if (isOfWorld(textOf(Step, "file")))
+      continue;
+    json::Object State;
+    if (const json::Array *Values = Step.getArray("values"))
+      for (const json::Value &Value : *Values)
+        if (const json::Object *O = Value.getAsObject())
+          State[textOf(*O, "name")] = message(textOf(*O, "value"));
+    Depth = Kind == "left-out" ? 0 : Depth;
+    json::Object Location{
+        {"location", stepLocation(Step, P)},
+        {"nestingLevel", Depth},
+        {"importance", Kind == "input" || Kind == "saved" || Kind == "violation"
+                           ? "essential"
+                           : "important"}};
+    if (!State.empty())
+      Location["state"] = std::move(State);
+    Locations.push_back(std::move(Location));
+    Depth = std::max<int64_t>(0, Depth + (Kind == "entry") - (Kind == "exit"));
+  }
+  return json::Array{json::Object{
+      {"threadFlows",
+       json::Array{json::Object{{"locations", std::move(Locations)}}}}}};
+}
+
+json::Object violation(const Arguments &Args, const Result &R, Rules &Known,
+                       Locator &P) {
+  const Verdict &V = *R.V;
+  json::Object Found{{"level", V.Confirmed ? "error" : "warning"}};
+  const bool HasPlace =
+      !V.Alarm.Events.empty() && V.Alarm.Events.back().Where.Line;
+  std::string Rule = R.Property, Text;
+  json::Object Where = P.at(Args.Files[0]);
+  json::Array Related;
+  if (!V.Alarm.Events.empty()) {
+    const Counterexample::Event &E = V.Alarm.Events.back();
+    Text = E.Operation;
+    // A part of the property may have a name of its own.
+    if (propertyText(E.Automaton))
+      Rule = E.Automaton;
+    if (HasPlace) {
+      Where = P.at(E.Where.File, E.Where.Line, E.Column);
+      if (!E.Where.Function.empty())
+        Where["logicalLocations"] = json::Array{json::Object{
+            {"name", json::fixUTF8(E.Where.Function)}, {"kind", "function"}}};
+    }
+    for (const auto &[Place, Note] : E.Notes) {
+      json::Object Location = P.at(Place.File, Place.Line);
+      Location["message"] = message(Note);
+      Related.push_back(std::move(Location));
+    }
+    Found["codeFlows"] = codeFlows(V, P);
+  }
+  Found["message"] =
+      message(Text.empty() ? "the property " + Rule + " is violated" : Text);
+  Found["ruleId"] = json::fixUTF8(Rule);
+  Found["ruleIndex"] = Known.indexOf(Rule);
+  Found["locations"] = json::Array{std::move(Where)};
+  if (!Related.empty())
+    Found["relatedLocations"] = std::move(Related);
+  return Found;
+}
+
+} // namespace
+
+std::string asSARIF(const Arguments &Args, ArrayRef<Result> Results) {
+  Locator P;
+  Rules Known(Args);
+  json::Array Violations, Others;
+  for (const Result &R : Results)
+    if (R.S == IsFalse)
+      Violations.push_back(violation(Args, R, Known, P));
+    else
+      Others.push_back(json::Object{
+          {"level", "note"},
+          {"message",
+           message(R.Property + (R.S == IsTrue ? " holds: " : " is open: ") +
+                   R.Why)},
+          {"associatedRule",
+           json::Object{{"index", Known.indexOf(R.Property)}}}});
+  json::Object Driver{{"name", "TransVer"},
+                      {"version", TRANSVER_VERSION},
+                      {"semanticVersion", TRANSVER_VERSION},
+                      {"rules", Known.take()}};
+  json::Object Run{
+      {"tool", json::Object{{"driver", std::move(Driver)}}},
+      {"columnKind", "unicodeCodePoints"},
+      {"originalUriBaseIds", P.folders()},
+      {"invocations", json::Array{json::Object{
+                          {"executionSuccessful", true},
+                          {"toolExecutionNotifications", std::move(Others)}}}},
+      {"results", std::move(Violations)}};
+  json::Value File =
+      json::Object{{"$schema", "https://json.schemastore.org/sarif-2.1.0.json"},
+                   {"version", "2.1.0"},
+                   {"runs", json::Array{std::move(Run)}}};
+  return formatv("{0:2}\n", File).str();
+}
+
+} // namespace transver

@@ -1,0 +1,46 @@
+//===- Defaults.cpp - What is looked for by default -----------------------===//
+
+#include "driver/support/Defaults.h"
+#include "driver/support/Property.h"
+#include "automaton/Parser.h"
+#include "llvm/ADT/STLExtras.h"
+#include <tuple>
+
+using namespace llvm;
+
+namespace transver {
+
+/// What an automaton keeps, a verifier has to keep.
+static unsigned costOf(const Automaton &A) {
+  if (!A.Shadows.empty())
+    return 2;
+  return !A.BlockSets.empty() || !A.ElementSets.empty() || !A.Locals.empty() ||
+         A.States.size() > 1;
+}
+
+std::vector<DefaultProperty> defaultProperties() {
+  std::vector<DefaultProperty> Found;
+  for (const std::string &Name : allProperties()) {
+    SourceText Text;
+    Text.Buffers.push_back(propertyText(Name));
+    if (!Text.Buffers.back())
+      continue;
+    ParsedAutomata Parsed = parseAutomata(Text);
+    DefaultProperty P;
+    P.Name = Name;
+    for (const Automaton &A : Parsed.Automata) {
+      P.Cost = std::max(P.Cost, costOf(A));
+      // What a file includes says it of the file that it stands in.
+      if (A.Rank && A.NameRange.Buffer == 0)
+        std::tie(P.Rank, P.Finds) = std::tie(A.Rank, A.Finds);
+    }
+    if (P.Rank)
+      Found.push_back(std::move(P));
+  }
+  llvm::sort(Found, [](const DefaultProperty &A, const DefaultProperty &B) {
+    return std::tie(A.Rank, A.Name) < std::tie(B.Rank, B.Name);
+  });
+  return Found;
+}
+
+} // namespace transver

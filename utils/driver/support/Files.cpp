@@ -1,0 +1,56 @@
+//===- Files.cpp - Files that are whole or not there ----------------------===//
+
+#include "driver/support/Files.h"
+#include "llvm/ADT/SmallString.h"
+#include "llvm/ADT/StringExtras.h"
+#include "llvm/ADT/Twine.h"
+#include "llvm/Support/FileSystem.h"
+#include "llvm/Support/MemoryBuffer.h"
+#include "llvm/Support/SHA256.h"
+#include "llvm/Support/raw_ostream.h"
+
+using namespace llvm;
+
+namespace transver {
+
+std::error_code writeWholeFile(StringRef Path, StringRef Text) {
+  SmallString<128> Temporary;
+  int File;
+  if (std::error_code Error =
+          sys::fs::createUniqueFile(Path + ".%%%%%%", File, Temporary))
+    return Error;
+  raw_fd_ostream OS(File, /*shouldClose=*/true);
+  OS << Text;
+  OS.close();
+  std::error_code Error = OS.error();
+  OS.clear_error();
+  if (!Error)
+    Error = sys::fs::rename(Temporary, Path);
+  if (Error)
+    (void)sys::fs::remove(Temporary);
+  return Error;
+}
+
+json::Object objectIn(StringRef Path) {
+  auto Text = MemoryBuffer::getFile(Path);
+  Expected<json::Value> Value = json::parse(Text ? (*Text)->getBuffer() : "");
+  if (!Value)
+    consumeError(Value.takeError());
+  return Value && Value->getAsObject() ? std::move(*Value->getAsObject())
+                                       : json::Object();
+}
+
+std::optional<std::string> hashOfFile(StringRef Path) {
+  auto Input = MemoryBuffer::getFile(Path);
+  if (!Input)
+    return std::nullopt;
+  StringRef Bytes = (*Input)->getBuffer();
+  auto Digest =
+      SHA256::hash(ArrayRef<uint8_t>(Bytes.bytes_begin(), Bytes.bytes_end()));
+  return toHex(
+      ArrayRef<uint8_t>(reinterpret_cast<const uint8_t *>(Digest.data()),
+                        Digest.size()),
+      /*LowerCase=*/true);
+}
+
+} // namespace transver

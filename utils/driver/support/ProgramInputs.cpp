@@ -1,0 +1,130 @@
+//===- ProgramInputs.cpp - What a program is given by who starts it -------===//
+
+#include "driver/support/ProgramInputs.h"
+#include "llvm/ADT/SmallVector.h"
+#include "llvm/ADT/StringExtras.h"
+#include "llvm/Support/FileSystem.h"
+#include "llvm/Support/Format.h"
+#include "llvm/Support/MemoryBuffer.h"
+#include "llvm/Support/raw_ostream.h"
+
+using namespace llvm;
+
+namespace transver {
+namespace {
+
+std::optional<std::string> contentOf(const Twine &Path) {
+  auto Buffer = MemoryBuffer::getFile(Path);
+  if (!Buffer)
+    return std::nullopt;
+  return (*Buffer)->getBuffer().str();
+}
+
+/// The strings of a file in which a zero stands behind each.
+std::vector<std::string> stringsOf(const Twine &Path) {
+  std::vector<std::string> Strings;
+  std::string Text = contentOf(Path).value_or("");
+  for (StringRef Rest = Text; !Rest.empty();) {
+    auto [First, Others] = Rest.split('\0');
+    Strings.push_back(First.str());
+    Rest = Others;
+  }
+  return Strings;
+}
+
+/// The format by which the shell's printf writes Text, in quotes.
+std::string printfFormat(StringRef Text) {
+  std::string Format = "'";
+  raw_string_ostream OS(Format);
+  for (size_t I = 0; I < Text.size(); ++I) {
+    auto C = static_cast<unsigned char>(Text[I]);
+    if (C == '\n')
+      OS << "\\n";
+    else if (C == '%' || C == '\\')
+      OS << C << C;
+    else if (!isPrint(C) || C == '\'' || (C == '-' && I == 0))
+      OS << format("\\%03o", C);
+    else
+      OS << C;
+  }
+  OS << "'";
+  return Format;
+}
+
+/// One word for the shell. $(…) drops the newlines at its end, so they stand
+/// behind it, each as Newline, which is read within double quotes.
+std::string wordOf(StringRef Text, StringRef Newline) {
+  if (!Text.empty() && all_of(Text, [](char C) {
+        return isAlnum(C) || StringRef("-_./=:,+@%").contains(C);
+      }))
+    return Text.str();
+  if (!all_of(Text, isPrint)) {
+    StringRef Kept = Text.rtrim('\n');
+    std::string Word = "\"$(printf " + printfFormat(Kept) + ")";
+    for (size_t I = Kept.size(); I < Text.size(); ++I)
+      Word += Newline;
+    return Word + "\"";
+  }
+  std::string Word = "'";
+  for (char C : Text)
+    Word += C == '\'' ? "'\\''" : std::string(1, C);
+  return Word + "'";
+}
+
+} // namespace
+
+std::optional<Given> readGiven(StringRef Folder) {
+  std::optional<std::string> Input = contentOf(Folder + "/input");
+  if (!Input)
+    return std::nullopt;
+  Given G;
+  G.Input = std::move(*Input);
+  G.Arguments = stringsOf(Folder + "/arguments");
+  G.Variables = stringsOf(Folder + "/variables");
+  std::string Files = (Folder + "/files/").str();
+  std::error_code Error;
+  for (sys::fs::recursive_directory_iterator It(Files, Error, false), End;
+       It != End && !Error; It.increment(Error))
+    if (It->type() == sys::fs::file_type::regular_file)
+      if (std::optional<std::string> Text = contentOf(It->path()))
+        G.Files.emplace_back(StringRef(It->path()).substr(Files.size()).str(),
+                             std::move(*Text));
+  return G;
+}
+
+std::string shellWord(StringRef Text) { return wordOf(Text, "\n"); }
+
+std::string shellLine(const Given &G, StringRef Program) {
+  std::string Line;
+  bool Newlines = false; // at the end of a word; $n is one, on this one line
+  auto Word = [&](StringRef Text) {
+    Newlines |= !Text.empty() && Text.back() == '\n';
+    return wordOf(Text, "$n");
+  };
+  const bool HasFolder = !G.Files.empty() || G.NeedsFolder;
+  if (HasFolder)
+    Line += "cd \"$(mktemp -d)\" && ";
+  for (const auto &[Name, Text] : G.Files) {
+    if (auto [Above, Last] = StringRef(Name).rsplit('/'); !Last.empty())
+      Line += "mkdir -p " + Word(Above) + " && ";
+    Line += "printf " + printfFormat(Text) + " >" + Word(Name) + " && ";
+  }
+  if (!G.Input.empty())
+    Line += "printf " + printfFormat(G.Input) + " | ";
+  std::string Unset, Set;
+  for (const std::string &Variable : G.Variables)
+    if (size_t At = Variable.find('='); At == std::string::npos)
+      Unset += " -u " + Variable;
+    else
+      Set += Variable.substr(0, At + 1) + Word(Variable.substr(At + 1)) + " ";
+  Line += Set + (Unset.empty() ? "" : "env" + Unset + " ") + Word(Program);
+  for (const std::string &Argument : G.Arguments)
+    Line += " " + Word(Argument);
+  if (G.Input.empty())
+    Line += " </dev/null";
+  if (Newlines)
+    Line = "n=$(printf '\\n.') && n=${n%.} && " + Line;
+  return !HasFolder && !Newlines ? Line : "(" + Line + ")";
+}
+
+} // namespace transver

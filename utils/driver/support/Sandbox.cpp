@@ -1,0 +1,193 @@
+//===- Sandbox.cpp - Where the user's program runs ------------------------===//
+
+#include "driver/support/Sandbox.h"
+#include "driver/support/Process.h"
+#include "llvm/ADT/SmallString.h"
+#include "llvm/Support/FileSystem.h"
+#include "llvm/Support/MemoryBuffer.h"
+#include "llvm/Support/Path.h"
+#include "llvm/Support/Program.h"
+#include <cstdlib>
+#include <unistd.h>
+
+using namespace llvm;
+
+namespace transver {
+namespace {
+
+/// Of each file, and of all temporary files together.
+constexpr uint64_t MostBytes = 256 << 20;
+/// Processes and threads of a run.
+constexpr unsigned MostTasks = 256;
+/// Who is nobody, where we are root.
+const char Nobody[] = "65534";
+
+/// What there is to shut a program in.
+struct Tools {
+  std::string Bubblewrap, Prlimit, Setpriv;
+  bool HasSizes = true; ///< of temporary file systems; since bubblewrap 0.7
+  bool IsOff = false;   ///< as the user wants it
+  std::string Why;      ///< not empty: why it cannot be
+};
+
+void add(std::vector<std::string> &To, std::initializer_list<StringRef> Words) {
+  for (StringRef Word : Words)
+    To.push_back(Word.str());
+}
+
+/// An empty folder in which everybody can write.
+void addTemporary(std::vector<std::string> &To, const Tools &With,
+                  StringRef Folder) {
+  add(To, {"--perms", "1777"});
+  if (With.HasSizes)
+    add(To, {"--size", std::to_string(MostBytes)});
+  add(To, {"--tmpfs", Folder});
+}
+
+/// The tasks that a run may bring the system to. Older kernels count all of a
+/// user, so those that are there are not to count.
+std::string mostTasks() {
+  unsigned There = 0;
+  if (auto Load = MemoryBuffer::getFileAsStream("/proc/loadavg"))
+    (*Load)->getBuffer().split('/').second.split(' ').first.getAsInteger(10,
+                                                                         There);
+  return std::to_string(There + MostTasks);
+}
+
+std::vector<std::string> shutIn(const Tools &With,
+                                ArrayRef<std::string> Command,
+                                ArrayRef<std::string> Environment,
+                                const Shown &Files) {
+  bool IsRoot = geteuid() == 0;
+  std::vector<std::string> Line = {With.Bubblewrap};
+  add(Line, {"--unshare-ipc", "--unshare-pid", "--unshare-net", "--unshare-uts",
+             "--unshare-cgroup-try", "--hostname", "sandbox",
+             "--die-with-parent", "--new-session", "--clearenv"});
+  // Root becomes somebody else inside: files that belong to it, and limits that
+  // do not hold for it, need no other right.
+  if (IsRoot)
+    add(Line, {"--cap-drop", "ALL", "--cap-add", "CAP_SETUID", "--cap-add",
+               "CAP_SETGID"});
+  else
+    add(Line, {"--unshare-user"});
+  for (StringRef Variable : {"PATH=/usr/local/bin:/usr/bin:/bin", "LC_ALL=C",
+                             "HOME=/tmp/home", "TMPDIR=/tmp"})
+    add(Line,
+        {"--setenv", Variable.split('=').first, Variable.split('=').second});
+  for (StringRef Variable : Environment)
+    add(Line,
+        {"--setenv", Variable.split('=').first, Variable.split('=').second});
+  for (StringRef System :
+       {"/usr", "/bin", "/sbin", "/lib", "/lib32", "/lib64", "/libx32",
+        "/nix/store", "/gnu/store", "/etc/alternatives", "/etc/group",
+        "/etc/hosts", "/etc/ld.so.cache", "/etc/localtime",
+        "/etc/nsswitch.conf", "/etc/passwd", "/etc/protocols", "/etc/services"})
+    add(Line, {"--ro-bind-try", System, System});
+  add(Line, {"--proc", "/proc", "--dev", "/dev"});
+  addTemporary(Line, With, "/dev/shm");
+  addTemporary(Line, With, "/tmp");
+  add(Line, {"--perms", "0777", "--dir", "/tmp/home"});
+  if (!Files.Folder.empty()) {
+    // What bubblewrap makes by itself is for its owner only.
+    std::vector<StringRef> Above;
+    for (StringRef Path = sys::path::parent_path(Files.Folder);
+         Path.size() > 1 && Path != "/tmp"; Path = sys::path::parent_path(Path))
+      Above.push_back(Path);
+    for (StringRef Path : llvm::reverse(Above))
+      add(Line, {"--perms", "0755", "--dir", Path});
+    add(Line, {"--ro-bind", Files.Folder, Files.Folder, "--bind",
+               Files.Writable, Files.Writable});
+  }
+  add(Line, {"--chdir", "/tmp/home", "--remount-ro", "/", "--"});
+  if (IsRoot)
+    add(Line, {With.Setpriv, "--reuid", Nobody, "--regid", Nobody,
+               "--clear-groups", "--inh-caps=-all", "--"});
+  add(Line, {With.Prlimit, "--nproc=" + mostTasks(),
+             "--fsize=" + std::to_string(MostBytes), "--nofile=1024", "--"});
+  Line.insert(Line.end(), Command.begin(), Command.end());
+  return Line;
+}
+
+std::string pathOf(StringRef Program) {
+  ErrorOr<std::string> Found = sys::findProgramByName(Program);
+  return Found ? *Found : "";
+}
+
+/// Whether a program runs in it; else Why has what bubblewrap says.
+bool works(const Tools &With, std::string &Why) {
+  std::string Program = pathOf("true");
+  TemporaryFolder Own;
+  if (Program.empty())
+    return false;
+  std::string Log = Own.create() ? "/dev/null" : Own.file("log");
+  Ended E =
+      runProcess(shutIn(With, {Program}, {}, {}), "", Log,
+                 {Clock::now() + std::chrono::seconds(10), 0, nullptr, 0});
+  if (auto Text = MemoryBuffer::getFile(Log))
+    Why = (*Text)->getBuffer().split('\n').first.str();
+  return E.exitedWith(0);
+}
+
+Tools findTools() {
+  Tools Found;
+  const char *Wanted = std::getenv("TRANSVER_SANDBOX");
+  Found.IsOff = Wanted && StringRef(Wanted) == "none";
+  if (Found.IsOff)
+    return Found;
+  Found.Bubblewrap = pathOf("bwrap");
+  Found.Prlimit = pathOf("prlimit");
+  Found.Setpriv = pathOf("setpriv");
+  if (Found.Bubblewrap.empty())
+    Found.Why = "install bubblewrap";
+  else if (Found.Prlimit.empty() || Found.Setpriv.empty())
+    Found.Why = "install util-linux (prlimit, setpriv)";
+  if (!Found.Why.empty())
+    return Found;
+  std::string Complaint;
+  for (bool HasSizes : {true, false}) {
+    Found.HasSizes = HasSizes;
+    if (works(Found, Complaint))
+      return Found;
+  }
+  Found.Why = "bubblewrap does not work here (" + Complaint + ")";
+  return Found;
+}
+
+const Tools &tools() {
+  static const Tools Found = [] {
+    Tools Found = findTools();
+    if (!Found.Why.empty())
+      Found.Why = "the program is not run, as there is no sandbox for it: " +
+                  Found.Why + " (or see TRANSVER_SANDBOX in the manual)";
+    return Found;
+  }();
+  return Found;
+}
+
+/// Makes files and folders those of nobody, who is to use them.
+void give(const std::string &Folder) {
+  uid_t Who = 65534;
+  (void)lchown(Folder.c_str(), Who, Who);
+  std::error_code Error;
+  for (sys::fs::recursive_directory_iterator It(Folder, Error,
+                                                /*follow_symlinks=*/false),
+       End;
+       It != End && !Error; It.increment(Error))
+    (void)lchown(It->path().c_str(), Who, Who);
+}
+
+} // namespace
+
+const std::string &whyNoSandbox() { return tools().Why; }
+
+bool isSandboxOff() { return tools().IsOff; }
+
+std::vector<std::string> inSandbox(ArrayRef<std::string> Command,
+                                   ArrayRef<std::string> Environment,
+                                   const Shown &Files) {
+  if (geteuid() == 0)
+    give(Files.Folder);
+  return shutIn(tools(), Command, Environment, Files);
+}
+
+} // namespace transver

@@ -1,0 +1,209 @@
+/* <stdio.h> and <err.h>. All that is known of a stream is how much has been taken from it. */
+#include "contracts.h"
+#include <err.h>
+#include <limits.h>
+#include <stdio.h>
+#include <stdlib.h>
+
+struct __world_source {
+  long __world_taken;
+  _Bool is_closed;
+};
+typedef struct __world_source source;
+
+static source standard_input, standard_output, standard_error;
+FILE *stdin = (FILE *)&standard_input, *stdout = (FILE *)&standard_output,
+     *stderr = (FILE *)&standard_error;
+
+#ifdef __WORLD_READS_WITHOUT_END /* there is always as much left */
+#define OPEN(f) (REQUIRE(!((source *)(f))->is_closed), ((source *)(f))->__world_taken = 0, (source *)(f))
+#else
+#define OPEN(f) (REQUIRE(!((source *)(f))->is_closed), (source *)(f))
+#endif
+#define HAS_ENDED(f) (OPEN(f)->__world_taken >= __WORLD_INPUT_SIZE || MAYBE())
+/* COUNT is a variable. */
+#define TAKE(f, count, most)                                                   \
+  (count = __shape_between(1, __WORLD_INPUT_SIZE - ((source *)(f))->__world_taken), \
+   AT_MOST(count, most), ((source *)(f))->__world_taken += count)
+#define NEW_STREAM() (MAYBE() ? (FILE *)(source *)__shape_open(sizeof(source)) : 0)
+#define STATUS_OF(f) ((void)OPEN(f), (int)__shape_between(-1, 0))
+
+void __world_count_input(void) {
+  static long __world_taken;
+  AT_MOST(__world_taken, LONG_MAX / 2);
+  __world_taken++;
+}
+
+int __world_descriptor(void) { return (int)__shape_between(-1, 1 << 20); }
+
+FILE *fopen(const char *path, const char *mode) {
+  __shape_length(path), __shape_length(mode);
+  return NEW_STREAM();
+}
+FILE *fdopen(int file, const char *mode) {
+  __shape_length(mode);
+  return NEW_STREAM();
+}
+FILE *tmpfile(void) { return NEW_STREAM(); }
+int fclose(FILE *f) {
+  source *s = OPEN(f);
+  if (s == &standard_input || s == &standard_output || s == &standard_error)
+    s->is_closed = 1;
+  else
+    __shape_close(s);
+  return (int)__shape_between(EOF, 0);
+}
+int fflush(FILE *f) { return f ? STATUS_OF(f) : (int)__shape_between(EOF, 0); }
+int feof(FILE *f) { return (void)OPEN(f), __VERIFIER_nondet_int(); }
+int ferror(FILE *f) { return (void)OPEN(f), __VERIFIER_nondet_int(); }
+void clearerr(FILE *f) { (void)OPEN(f); }
+int fileno(FILE *f) { return (void)OPEN(f), (int)__shape_between(-1, INT_MAX); }
+/* (A buffer of the program's would have to stay.) */
+int setvbuf(FILE *f, char *buffer, int mode, size_t size) {
+  return REQUIRE(!buffer), (void)OPEN(f), __VERIFIER_nondet_int();
+}
+void setbuf(FILE *f, char *buffer) { REQUIRE(!buffer), (void)OPEN(f); }
+void rewind(FILE *f) { OPEN(f)->__world_taken = __shape_between(0, __WORLD_INPUT_SIZE); }
+int fseek(FILE *f, long by, int from) {
+  OPEN(f)->__world_taken = __shape_between(0, __WORLD_INPUT_SIZE);
+  return (int)__shape_between(-1, 0);
+}
+long ftell(FILE *f) { return (void)OPEN(f), __shape_between(-1, LONG_MAX); }
+int remove(const char *path) { return __shape_length(path), (int)__shape_between(-1, 0); }
+int rename(const char *old, const char *new) {
+  return __shape_length(old), __shape_length(new), (int)__shape_between(-1, 0);
+}
+
+#define GET(f) (HAS_ENDED(f) ? EOF : (((source *)(f))->__world_taken++, (int)UP_TO(UCHAR_MAX)))
+int fgetc(FILE *f) { return GET(f); }
+int getc(FILE *f) { return GET(f); }
+int getchar(void) { return GET(stdin); }
+int ungetc(int c, FILE *f) {
+  source *s = OPEN(f);
+  if (c == EOF || s->__world_taken <= -(1L << 29) || MAYBE())
+    return EOF;
+  s->__world_taken--;
+  return (unsigned char)c;
+}
+
+/* A line may have zeros in it. */
+char *fgets(char *to, int size, FILE *f) {
+  long count = 0;
+  REQUIRE(size > 0);
+  __shape_room(to, size);
+  if (HAS_ENDED(f)) {
+    __shape_may_write(to, size - 1);
+    return 0;
+  }
+  if (size > 1)
+    TAKE(f, count, size - 1);
+  __world_bytes(to, count);
+  to[count] = 0;
+  return to;
+}
+
+static ssize_t read_line(char **line, size_t *size, FILE *f) {
+  if (*line) /* (With no room the library takes another block.) */
+    REQUIRE(*size), __shape_room(*line, *size);
+  if (HAS_ENDED(f)) {
+    if (!*line && MAYBE())
+      *size = (size_t)__shape_between(1, BUFSIZ), *line = malloc(*size);
+    return -1;
+  }
+  long count;
+  TAKE(f, count, __WORLD_INPUT_SIZE);
+  const size_t room = (size_t)__shape_between(count + 1, LONG_MAX);
+  char *new = malloc(room);
+  if (!new)
+    return -1;
+  free(*line);
+  __world_bytes(new, count);
+  new[count] = 0;
+  *line = new;
+  *size = room;
+  return count;
+}
+ssize_t getline(char **line, size_t *size, FILE *f) { return read_line(line, size, f); }
+ssize_t getdelim(char **line, size_t *size, int end, FILE *f) { return read_line(line, size, f); }
+
+size_t fread(void *to, size_t size, size_t count, FILE *f) {
+  REQUIRE(size > 0 && size <= INT_MAX && count <= LONG_MAX / size);
+  __shape_may_write(to, size * count);
+  if (HAS_ENDED(f) || !count)
+    return 0;
+  long got;
+  TAKE(f, got, count);
+  __world_bytes(to, size * got);
+  return got;
+}
+
+/* For formats that are known (plugin/link/Scans.h). */
+void *__world_input(void) { return stdin; }
+long __world_scan_begins(void *f) { return OPEN(f)->__world_taken < __WORLD_INPUT_SIZE; }
+int __world_scan_ends(void *f, long there, int result) {
+  source *s = f;
+  if (!there) /* a format may need no input */
+    return (int)__shape_between(EOF, 0);
+  s->__world_taken = __shape_between(s->__world_taken + (result > 0), __WORLD_INPUT_SIZE);
+  return result;
+}
+void __world_scan_letters(void *to, long width, int is_text) {
+  const long most = width ? width : is_text ? LONG_MAX - 1 : 1;
+  __shape_room(to, most + is_text);
+  const long count = __shape_between(1, most);
+  __world_bytes(to, count);
+  if (is_text)
+    ((char *)to)[count] = 0;
+}
+int __world_scan_count(void) { return (int)UP_TO(INT_MAX); }
+
+#define PUT(c, f) ((void)OPEN(f), (int)__shape_between(EOF, UCHAR_MAX))
+int fputc(int c, FILE *f) { return PUT(c, f); }
+int putc(int c, FILE *f) { return PUT(c, f); }
+int putchar(int c) { return PUT(c, stdout); }
+int fputs(const char *text, FILE *f) { return __shape_length(text), (void)OPEN(f), __VERIFIER_nondet_int(); }
+int puts(const char *text) { return __shape_length(text), (void)OPEN(stdout), __VERIFIER_nondet_int(); }
+void perror(const char *text) {
+  (void)OPEN(stderr);
+  if (text)
+    __shape_length(text);
+}
+size_t fwrite(const void *from, size_t size, size_t count, FILE *f) {
+  REQUIRE(size > 0 && size <= INT_MAX && count <= LONG_MAX / size);
+  __world_reads(from, size * count);
+  return (void)OPEN(f), UP_TO(count);
+}
+
+/* The body of a function whose last parameter is `format`. */
+#define PRINTED(to)                                                              \
+  va_list list;                                                                \
+  va_start(list, format);                                                      \
+  const size_t length = __shape_printed(to, format, list)
+#define TO_STREAM(f) return (void)length, (void)OPEN(f), __VERIFIER_nondet_int()
+int printf(const char *format, ...) { PRINTED(0); TO_STREAM(stdout); }
+int fprintf(FILE *f, const char *format, ...) { PRINTED(0); TO_STREAM(f); }
+int vprintf(const char *format, va_list list) {
+  const size_t length = __shape_printed(0, format, list);
+  TO_STREAM(stdout);
+}
+int vfprintf(FILE *f, const char *format, va_list list) {
+  const size_t length = __shape_printed(0, format, list);
+  TO_STREAM(f);
+}
+
+int sprintf(char *to, const char *format, ...) { PRINTED(to); return print_into(to, length + 1, length); }
+int snprintf(char *to, size_t size, const char *format, ...) { PRINTED(to); return print_into(to, size, length); }
+int vsnprintf(char *to, size_t size, const char *format, va_list list) {
+  return print_into(to, size, __shape_printed(to, format, list));
+}
+
+#define WARNED                                                                 \
+  (void)OPEN(stderr);                                                          \
+  if (format) {                                                                \
+    PRINTED(0);                                                                \
+    (void)length;                                                              \
+  }
+void warn(const char *format, ...) { WARNED }
+void warnx(const char *format, ...) { WARNED }
+void err(int status, const char *format, ...) { WARNED exit(status); }
+void errx(int status, const char *format, ...) { WARNED exit(status); }

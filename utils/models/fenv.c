@@ -1,0 +1,37 @@
+/* <fenv.h>. Which exceptions arithmetic raised is not followed: any may be there. The
+ * direction of rounding belongs to the engine, which has fesetround and fegetround; an
+ * environment remembers it. */
+#include "models.h"
+#include <fenv.h>
+
+REAL(feclearexcept) REAL(feraiseexcept) REAL(fetestexcept) REAL(fegetexceptflag) REAL(fesetexceptflag) REAL(fegetenv) REAL(feholdexcept)
+static int failed(void) { return __VERIFIER_nondet_bool(); }
+static int saved(void *to, size_t size) {
+  __world_bytes(to, size);
+  return failed();
+}
+int feclearexcept(int which) { return COMPUTED(feclearexcept, (which), failed()); }
+int feraiseexcept(int which) { return COMPUTED(feraiseexcept, (which), failed()); }
+int fetestexcept(int which) { return COMPUTED(fetestexcept, (which), __VERIFIER_nondet_int() & which & FE_ALL_EXCEPT); }
+int fegetexceptflag(fexcept_t *to, int which) { return COMPUTED(fegetexceptflag, (to, which), saved(GUESS_AT(to), sizeof *to)); }
+int fesetexceptflag(const fexcept_t *from, int which) { return COMPUTED(fesetexceptflag, (from, which), ((void)*from, failed())); }
+#ifdef __WORLD_RUNS
+REAL(fesetenv) REAL(feupdateenv)
+int fegetenv(fenv_t *to) { return __world_real_fegetenv(to); }
+int feholdexcept(fenv_t *to) { return __world_real_feholdexcept(to); }
+int fesetenv(const fenv_t *from) { return __world_real_fesetenv(from); }
+int feupdateenv(const fenv_t *from) { return __world_real_feupdateenv(from); }
+#else
+static int save(fenv_t *to) {
+  __world_bytes(to, sizeof *to);
+  *(int *)to = fegetround();
+  return failed();
+}
+static int restore(const fenv_t *from) {
+  return fesetround(from == FE_DFL_ENV ? FE_TONEAREST : *(const int *)from) || failed();
+}
+int fegetenv(fenv_t *to) { return save(to); }
+int feholdexcept(fenv_t *to) { return save(to); }
+int fesetenv(const fenv_t *from) { return restore(from); }
+int feupdateenv(const fenv_t *from) { return restore(from); }
+#endif

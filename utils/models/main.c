@@ -1,0 +1,93 @@
+/* What a program is given when it starts. */
+#include "models.h"
+
+/* The most that Linux takes as one word. */
+enum { most_characters = 131071 };
+
+static char none[1]; /* where there is no memory */
+static char *any_text(void) {
+  const size_t length = (size_t)__world_within(0, most_characters);
+  char *text = __world_pages(length + 1);
+  if (!text)
+    return none;
+  __VERIFIER_nondet_memory(text, length);
+  text[length] = 0;
+  return text;
+}
+#ifdef __WORLD_RUNS
+static void tell(char **words, int count) {
+  for (int i = 1; i < count; i++)
+    GIVEN(1, 'a', words[i], __builtin_strlen(words[i]));
+}
+#else
+#define tell(words, count) ((void)0)
+#endif
+
+#ifdef __WORLD_RUNS
+static char *another(const char *text) {
+  const size_t size = __builtin_strlen(text) + 1;
+  char *new = __world_pages(size);
+  for (size_t i = 0; new && i < size; i++)
+    new[i] = text[i];
+  return new ? new : none;
+}
+#endif
+
+/* The arguments of main, and how many there are: a program has at least its name, and Linux has no
+ * room for more than `most`. The first seven are any texts (plugin/link/Macros.cpp knows that number). */
+#ifdef __WORLD_RUNS
+enum { room = 4096 };
+#else
+enum { room = 62 };
+#endif
+enum { own = 7, some = 62, most = 1 << 21 };
+char *__world_words[room + 1];
+int __world_arguments(void) {
+  char **const all = __world_words;
+  GUESSES(1);
+  const int any = __VERIFIER_nondet_int();
+  int count = any < 1 ? 1 : any > some ? some : any, i = 0;
+#if defined __WORLD_NAMES_FIRST_WORDS || defined __WORLD_IN_ROUNDS
+  if (count == some) /* (An alarm has so many only if it needs them.) */
+    count = (int)__world_within(some, most);
+#else
+  BEYOND_UNWINDING(count > own, more_than_6_arguments);
+#endif
+  all[i++] = any_text();
+#define ANOTHER_FOR(text)                                                      \
+  if (i < count)                                                               \
+    all[i++] = text;
+  ANOTHER_FOR(any_text())
+  ANOTHER_FOR(any_text())
+  ANOTHER_FOR(any_text())
+  ANOTHER_FOR(any_text())
+  ANOTHER_FOR(any_text())
+  ANOTHER_FOR(any_text())
+#if defined __WORLD_RUNS
+  for (count = count < room ? count : room; i < count; i++)
+    all[i] = another(all[own - 1]);
+#elif defined __WORLD_NAMES_FIRST_WORDS
+#elif defined __WORLD_IN_ROUNDS /* Of what a loop writes nothing is known, nor of what it leads to. */
+  for (; i < count; i++)
+    all[i % room] = any_text();
+#else
+#define LAST ANOTHER_FOR(all[own - 1])
+  EIGHT_TIMES(LAST LAST LAST LAST LAST LAST LAST)
+#endif
+  GUESSES(0);
+  tell(all, count);
+  return count;
+}
+
+/* `NAME=VALUE` */
+char **__world_variables(void) {
+  static char *all[5];
+  const long count = __world_within(0, 4);
+  long i = 0;
+  BEYOND(count == 4, more_than_3_variables_in_the_third_argument_of_main);
+  ANOTHER_FOR(any_text())
+  ANOTHER_FOR(any_text())
+  ANOTHER_FOR(any_text())
+  ANOTHER_FOR(any_text())
+  return all;
+}

@@ -1,0 +1,38 @@
+/* <math.h>: exact where a number is only taken apart, else what is known of the
+ * result's range. What says which errno there is, is glibc's documentation. */
+#include "models.h"
+#include <fenv.h>
+#include <float.h>
+#include <limits.h>
+#include <math.h>
+
+int signgam;
+
+#define JOINED(name, suffix) name##suffix
+#define WITH(name, suffix) JOINED(name, suffix)
+#define REAL_OF(name) REAL(name)
+#define COMPUTED_BY(name, arguments, guess) COMPUTED(name, arguments, guess)
+
+#define T double
+#define OF(name) name
+#define LEAST DBL_MIN
+#define MOST DBL_MAX
+#define ANY(value) value = __VERIFIER_nondet_double()
+#define WHOLE 4503599627370496.0
+#include "math_each.h"
+
+#define T float
+#define OF(name) WITH(name, f)
+#define LEAST FLT_MIN
+#define MOST FLT_MAX
+#define ANY(value) value = (float)__VERIFIER_nondet_double()
+#define WHOLE 8388608.0f
+#include "math_each.h"
+
+#define T long double
+#define OF(name) WITH(name, l)
+#define LEAST LDBL_MIN
+#define MOST LDBL_MAX
+#define ANY(value) __VERIFIER_nondet_memory(&value, sizeof value)
+#define WHOLE 9223372036854775808.0l
+#include "math_each.h"

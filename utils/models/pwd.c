@@ -1,0 +1,140 @@
+/* <pwd.h>, <grp.h> and <shadow.h>. An entry lies in memory of the library, or in the
+ * caller's. */
+#include "models.h"
+#include <grp.h>
+#include <pwd.h>
+#include <shadow.h>
+
+enum { longest = 4096 };
+/* A text of any length at TO, where there is ROOM for it. (Verifiers take it at once.) */
+static char *text(char *to, size_t room) {
+  enum { __world_short_entries }; /* (A verdict says so.) */
+  __world_bytes(to, room - 1);
+  to[room - 1] = 0;
+  return to;
+}
+#define KEPT_TEXT()                                                            \
+  ({                                                                           \
+    static char kept[longest];                                                 \
+    text(kept, longest);                                                       \
+  })
+static struct passwd *user(void) {
+  static struct passwd entry;
+  if (__VERIFIER_nondet_bool())
+    return __world_nothing();
+  entry = (struct passwd){.pw_uid = __VERIFIER_nondet_uint(), .pw_gid = __VERIFIER_nondet_uint()};
+  entry.pw_name = KEPT_TEXT(), entry.pw_passwd = KEPT_TEXT(), entry.pw_gecos = KEPT_TEXT(), entry.pw_dir = KEPT_TEXT(), entry.pw_shell = KEPT_TEXT();
+  return &entry;
+}
+struct passwd *getpwnam(const char *name) { return IS_TEXT(name), user(); }
+struct passwd *getpwuid(uid_t id) { return user(); }
+struct passwd *getpwent(void) { return user(); }
+struct passwd *fgetpwent(FILE *f) { return user(); }
+void setpwent(void) {}
+void endpwent(void) {}
+static int user_into(struct passwd *to, char *texts, size_t size, struct passwd **result) {
+  *result = 0;
+  if (size < 5 || __VERIFIER_nondet_bool())
+    return size < 5 ? ERANGE : __world_natural();
+  const size_t room = size / 5;
+  *to = (struct passwd){.pw_uid = __VERIFIER_nondet_uint(), .pw_gid = __VERIFIER_nondet_uint()};
+  to->pw_name = text(texts, room), to->pw_passwd = text(texts + room, room), to->pw_gecos = text(texts + 2 * room, room);
+  to->pw_dir = text(texts + 3 * room, room), to->pw_shell = text(texts + 4 * room, room);
+  *result = to;
+  return 0;
+}
+int getpwnam_r(const char *__restrict name, struct passwd *__restrict to, char *__restrict texts, size_t size, struct passwd **__restrict result) {
+  return IS_TEXT(name), user_into(to, texts, size, result);
+}
+int getpwuid_r(uid_t id, struct passwd *__restrict to, char *__restrict texts, size_t size, struct passwd **__restrict result) {
+  return user_into(to, texts, size, result);
+}
+
+static struct group *group(void) {
+  static struct group entry;
+  static char *members[3];
+  if (__VERIFIER_nondet_bool())
+    return __world_nothing();
+  HAS_SHORT_LISTS();
+  members[0] = __VERIFIER_nondet_bool() ? KEPT_TEXT() : 0;
+  members[1] = members[0] && __VERIFIER_nondet_bool() ? KEPT_TEXT() : 0;
+  entry = (struct group){.gr_gid = __VERIFIER_nondet_uint(), .gr_mem = members};
+  entry.gr_name = KEPT_TEXT(), entry.gr_passwd = KEPT_TEXT();
+  return &entry;
+}
+struct group *getgrnam(const char *name) { return IS_TEXT(name), group(); }
+struct group *getgrgid(gid_t id) { return group(); }
+struct group *getgrent(void) { return group(); }
+struct group *fgetgrent(FILE *f) { return group(); }
+void setgrent(void) {}
+void endgrent(void) {}
+static int group_into(struct group *to, char *texts, size_t size, struct group **result) {
+  *result = 0;
+  const size_t pointers = 4 * sizeof(char *); /* one for where they begin */
+  if (size < pointers + 4 || __VERIFIER_nondet_bool())
+    return size < pointers + 4 ? ERANGE : __world_natural();
+  HAS_SHORT_LISTS();
+  const size_t rest = (size_t)texts % sizeof(char *), begin = rest ? sizeof(char *) - rest : 0;
+  const size_t room = (size - pointers) / 4;
+  char **members = (char **)(texts + begin), *at = texts + begin + 3 * sizeof(char *);
+  *to = (struct group){.gr_gid = __VERIFIER_nondet_uint(), .gr_mem = members};
+  to->gr_name = text(at, room), to->gr_passwd = text(at + room, room);
+  members[0] = __VERIFIER_nondet_bool() ? text(at + 2 * room, room) : 0;
+  members[1] = members[0] && __VERIFIER_nondet_bool() ? text(at + 3 * room, room) : 0;
+  members[2] = 0;
+  *result = to;
+  return 0;
+}
+int getgrnam_r(const char *__restrict name, struct group *__restrict to, char *__restrict texts, size_t size, struct group **__restrict result) {
+  return IS_TEXT(name), group_into(to, texts, size, result);
+}
+int getgrgid_r(gid_t id, struct group *__restrict to, char *__restrict texts, size_t size, struct group **__restrict result) {
+  return group_into(to, texts, size, result);
+}
+int getgrouplist(const char *name, gid_t first, gid_t *to, int *size) {
+  IS_TEXT(name);
+  const int count = (int)__world_within(1, 65536), room = *size;
+  *size = count;
+  if (room > 0)
+    __world_bytes(to, (size_t)(count < room ? count : room) * sizeof *to);
+  return count > room ? -1 : count;
+}
+ON_PATH(initgroups, gid_t first)
+STATUS(setgroups, size_t size, const gid_t *from)
+
+static struct spwd *shadow(void) {
+  static struct spwd entry;
+  if (__VERIFIER_nondet_bool())
+    return __world_nothing();
+  __world_bytes(&entry, sizeof entry);
+  entry.sp_namp = KEPT_TEXT(), entry.sp_pwdp = KEPT_TEXT();
+  return &entry;
+}
+struct spwd *getspnam(const char *name) { return IS_TEXT(name), shadow(); }
+struct spwd *getspent(void) { return shadow(); }
+struct spwd *fgetspent(FILE *f) { return shadow(); }
+void setspent(void) {}
+void endspent(void) {}
+int getspnam_r(const char *name, struct spwd *to, char *texts, size_t size, struct spwd **result) {
+  IS_TEXT(name);
+  *result = 0;
+  if (size < 2 || __VERIFIER_nondet_bool())
+    return size < 2 ? ERANGE : __world_natural();
+  __world_bytes(to, sizeof *to);
+  to->sp_namp = text(texts, size / 2), to->sp_pwdp = text(texts + size / 2, size / 2);
+  *result = to;
+  return 0;
+}
+int lckpwdf(void) { return __world_status(); }
+int ulckpwdf(void) { return __world_status(); }
+/* Files of users are written. */
+#define WRITES_ENTRY(name, type, text)                                         \
+  int name(const struct type *entry, FILE *f) { return IS_TEXT(entry->text), (void)*(char *)f, __world_status(); }
+WRITES_ENTRY(putpwent, passwd, pw_name)
+WRITES_ENTRY(putgrent, group, gr_name)
+WRITES_ENTRY(putspent, spwd, sp_namp)
+
+/* <unistd.h>: shells that users may have. */
+char *getusershell(void) { return __VERIFIER_nondet_bool() ? 0 : KEPT_TEXT(); }
+void setusershell(void) {}
+void endusershell(void) {}

@@ -1,0 +1,22 @@
+/* <sys/time.h> */
+#include "models.h"
+#include <sys/time.h>
+
+int gettimeofday(struct timeval *__restrict to, void *__restrict zone) {
+  if (zone)
+    __world_bytes(zone, sizeof(struct timezone));
+  to->tv_sec = __world_now();
+  to->tv_usec = __world_within(0, 999999);
+  return 0;
+}
+STATUS(settimeofday, const struct timeval *time, const struct timezone *zone)
+int adjtime(const struct timeval *by, struct timeval *old) { return __world_old(old), __world_status(); }
+ON_PATH(utimes, const struct timeval times[2])
+ON_PATH(lutimes, const struct timeval times[2])
+STATUS(futimes, int file, const struct timeval times[2])
+FILLS(getitimer, __itimer_which_t which, struct itimerval *to)
+int setitimer(__itimer_which_t which, const struct itimerval *__restrict from, struct itimerval *__restrict old) {
+  if (old)
+    __world_bytes(old, sizeof *old);
+  return __world_status();
+}

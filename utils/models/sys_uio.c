@@ -1,0 +1,33 @@
+/* <sys/uio.h> */
+#include "models.h"
+#include <sys/uio.h>
+
+static size_t size_of(const struct iovec *pieces, int count) {
+  size_t size = 0;
+  for (int i = 0; i < count; i++)
+    size += pieces[i].iov_len;
+  return size;
+}
+static ssize_t read_pieces(const struct iovec *pieces, int count) {
+  const ssize_t got = __world_count(size_of(pieces, count));
+  size_t left = got < 0 ? 0 : (size_t)got;
+  if (left)
+    __world_took();
+  for (int i = 0; i < count && left; i++) {
+    const size_t size = pieces[i].iov_len < left ? pieces[i].iov_len : left;
+    __world_bytes(pieces[i].iov_base, size);
+    left -= size;
+  }
+  return got;
+}
+static ssize_t write_pieces(const struct iovec *pieces, int count) {
+  for (int i = 0; i < count; i++)
+    __world_reads(pieces[i].iov_base, pieces[i].iov_len);
+  return __world_count(size_of(pieces, count));
+}
+ssize_t readv(int file, const struct iovec *pieces, int count) { return read_pieces(pieces, count); }
+ssize_t writev(int file, const struct iovec *pieces, int count) { return write_pieces(pieces, count); }
+ssize_t preadv64(int file, const struct iovec *pieces, int count, __off64_t offset) { return read_pieces(pieces, count); }
+ssize_t pwritev64(int file, const struct iovec *pieces, int count, __off64_t offset) { return write_pieces(pieces, count); }
+ssize_t preadv(int file, const struct iovec *pieces, int count, off_t offset) { return read_pieces(pieces, count); }
+ssize_t pwritev(int file, const struct iovec *pieces, int count, off_t offset) { return write_pieces(pieces, count); }

@@ -1,0 +1,27 @@
+/* <sys/wait.h> */
+#include "models.h"
+#include <limits.h>
+#include <sys/resource.h>
+#include <sys/wait.h>
+
+/* A child that has ended, or 0 if WNOHANG is set and none has. */
+static pid_t ended(int *status, int options) {
+  __world_took();
+  if (__VERIFIER_nondet_bool())
+    return __world_fail(-1);
+  if (options & WNOHANG && __VERIFIER_nondet_bool())
+    return 0;
+  if (status)
+    *status = __VERIFIER_nondet_int() & 0xffff;
+  return (pid_t)__world_within(1, INT_MAX);
+}
+pid_t wait(int *status) { return ended(status, 0); }
+pid_t waitpid(pid_t process, int *status, int options) { return ended(status, options); }
+static pid_t ended_with(int *status, int options, struct rusage *usage) {
+  if (usage)
+    __world_bytes(usage, sizeof *usage);
+  return ended(status, options);
+}
+pid_t wait3(int *status, int options, struct rusage *usage) { return ended_with(status, options, usage); }
+pid_t wait4(pid_t process, int *status, int options, struct rusage *usage) { return ended_with(status, options, usage); }
+FILLS(waitid, idtype_t kind, id_t id, siginfo_t *to, int options)

@@ -1,0 +1,420 @@
+//===- Primitives.cpp - What contracts are made of ------------------------===//
+//
+// They are declared, with their meaning, in utils/models/contracts/contracts.h and in
+// library.c here.
+//
+//===----------------------------------------------------------------------===//
+
+#include "Frame.h"
+#include "TermPrinter.h"
+#include "llvm/ADT/StringExtras.h"
+#include "llvm/IR/Constants.h"
+#include "llvm/IR/IntrinsicInst.h"
+#include "llvm/Support/SaveAndRestore.h"
+
+using namespace llvm;
+
+namespace transver::needs {
+namespace {
+
+/// The text at Pointer, if it is a constant.
+std::optional<StringRef> literalAt(const Datum &Pointer) {
+  if (Pointer.Targets.size() != 1)
+    return std::nullopt;
+  const auto &[If, Of, Offset, IsUnknown] = Pointer.Targets[0];
+  if (!Of || Of->What != Object::Fixed || !Of->Length || !Offset->isConstant())
+    return std::nullopt;
+  const auto *Text = dyn_cast<ConstantDataArray>(
+      cast<GlobalVariable>(Of->Symbol)->getInitializer());
+  return Text ? Text->getAsString().substr(Offset->Constant).split('\0').first
+              : "";
+}
+
+void havoc(Machine &M, const Datum &To, Ref Size, Event::Effect Does,
+           bool HasNoZero = false) {
+  Event E = {Event::Havoc, nullptr, nullptr};
+  E.Does = Does;
+  E.HasNoZero = HasNoZero;
+  M.write(To, Size, E);
+}
+
+/// An argument that has no parameter.
+struct Further {
+  Datum Value;
+  const Type *Kind;
+};
+
+/// Those of In; nothing, if only its callers know them.
+std::optional<std::vector<Further>> furtherOf(const Frame &In) {
+  if (!In.Caller)
+    return std::nullopt;
+  std::vector<Further> All;
+  for (size_t I = In.F.arg_size(); I < In.Arguments.size(); ++I)
+    All.push_back(
+        {In.Arguments[I], In.calledAt()->At->getOperand(I)->getType()});
+  return All;
+}
+
+/// A conversion of printf() or scanf().
+struct Conversion {
+  StringRef Flags, Width, Precision, Size; ///< Precision begins with its dot
+  char Letter;
+
+  /// Takes it from the beginning of Rest, which is behind the `%`.
+  static Conversion take(StringRef &Rest) {
+    const auto Take = [&](StringRef Letters) {
+      const StringRef Taken = Rest.take_front(Rest.find_first_not_of(Letters));
+      Rest = Rest.substr(Taken.size());
+      return Taken;
+    };
+    Conversion C = {Take("-+ #0"), Take("*0123456789"), Take(".*0123456789"),
+                    Take("hlLjzt"), Rest.empty() ? '?' : Rest[0]};
+    Rest = Rest.substr(1);
+    return C;
+  }
+  bool isOf(StringRef Letters) const { return Letters.contains(Letter); }
+  /// Of the integer that it is about.
+  unsigned bits(const DataLayout &Layout) const {
+    return Size == "hh"                  ? 8
+           : Size == "h"                 ? 16
+           : Size.empty()                ? 32
+           : Size == "ll" || Size == "j" ? 64
+                                         : Layout.getPointerSizeInBits();
+  }
+};
+
+/// The most characters that C makes of a number, but for its width and precision.
+Int digitsOf(const Conversion &C, const Datum &Value,
+             const DataLayout &Layout) {
+  if (!C.isOf("diuoxX"))
+    return C.isOf("fF")                        ? (C.Size == "L" ? 4950 : 320)
+           : C.Letter == 'c' && C.Size.empty() ? 1
+                                               : 32;
+  const Ref N = Value.as({C.bits(Layout), C.isOf("di")});
+  const Int Base = C.Letter == 'o' ? 8 : C.isOf("xX") ? 16 : 10;
+  Int Count = 1;
+  for (Int Rest = std::max(magnitude(N->Low), N->High); Rest >= Base;
+       Rest /= Base)
+    ++Count;
+  return Count + (N->Low < 0) +
+         2 * (C.Flags.find_first_of("+ #") != StringRef::npos);
+}
+
+/// Lets scanf() write to Count of the further arguments of In.
+void scanned(Frame &In, const Datum &Format, Ref Count) {
+  Machine &M = In.M;
+  M.length(Format, nullptr);
+  const std::vector<Further> All = *furtherOf(In);
+  size_t Next = 0;
+  for (StringRef Rest = literalAt(Format).value_or("%?"); Rest.contains('%');) {
+    Rest = Rest.split('%').second;
+    const Conversion C = Conversion::take(Rest);
+    if (C.Letter == '%' || (C.Width.take_front(1) == "*" && C.Letter != '['))
+      continue;
+    Int Bytes = 0;
+    if (C.isOf("diuoxX"))
+      Bytes = C.bits(M.Layout) / 8;
+    else if (C.isOf("feg") && C.Size != "L")
+      Bytes = C.Size.empty() ? 4 : 8;
+    else if (C.Letter == 'c' && C.Size.empty() && C.Width.empty())
+      Bytes = 1;
+    if (!Bytes || Next == All.size() || !All[Next].Kind->isPointerTy())
+      return M.doubt("a format is not understood");
+    const SaveAndRestore<const Path *> Whole(
+        M.Where, M.Where ? M.Where->then(less(number(Next), Count)) : nullptr);
+    havoc(M, All[Next++].Value, number(Bytes), Event::Sets);
+  }
+  M.fact(atMost(Count, number(Next)));
+}
+
+/// Doubts the run if the text of Length characters at From meets that of Count at To.
+void keepApart(Machine &M, const Datum &To, Ref Count, const Datum &From,
+               Ref Length) {
+  for (const Target &T : To.Targets)
+    for (const Target &F : From.Targets)
+      if (T.Of && T.Of == F.Of)
+        M.doubt("a text is printed over itself",
+                all({T.If, F.If, atMost(T.Offset, add(F.Offset, Length)),
+                     atMost(F.Offset, add(T.Offset, Count))}));
+}
+
+/// How many characters printf() makes of Format and All, for the contract In.
+Ref printed(Frame &In, const Datum &Format,
+            const std::optional<std::vector<Further>> &All) {
+  Machine &M = In.M;
+  M.length(Format, nullptr);
+  const std::optional<StringRef> Text = literalAt(Format);
+  if (!Text || !All) {
+    // It is for callers to say what is printed, where they say both.
+    const Object *Own =
+        Format.Targets.size() == 1 ? Format.Targets[0].Of : nullptr;
+    if (All || !Own || !Own->IsGiven)
+      M.doubt("a format is not known");
+    else
+      M.check(
+          MayMisuse,
+          flag({Meaning::Named, "arguments that fit " + phrase(*Own)}, true),
+          "a format does not fit its arguments");
+    return symbol(0, powerOfTwo(31) - 1);
+  }
+  ArrayRef<Further> Left = *All;
+  // Bits: of an integer; else 0.
+  const auto Next = [&](bool IsPointer, unsigned Bits) -> Datum {
+    if (!Left.empty() && IsPointer == Left[0].Kind->isPointerTy() &&
+        Bits == bitsOf(Left[0].Kind))
+      return std::exchange(Left, Left.drop_front())[0].Value;
+    M.doubt("a format does not fit its arguments");
+    return M.Store.anything({4, IsPointer});
+  };
+  const auto Amount = [&](StringRef Digits) {
+    unsigned N = 0;
+    (void)Digits.getAsInteger(10, N);
+    return Digits == "*" ? Next(false, 32).as({32, true}) : number(N);
+  };
+  const Ref Zero = number(0);
+  Ref Count = Zero;
+  std::vector<std::pair<Datum, Ref>> Texts; // with their lengths
+  for (StringRef Rest = *Text; !Rest.empty();) {
+    if (!Rest.consume_front("%") || Rest.take_front(1) == "%") {
+      Rest = Rest.drop_front();
+      Count = add(Count, 1);
+      continue;
+    }
+    const Conversion C = Conversion::take(Rest);
+    Ref Width = Amount(C.Width), Own = Zero;
+    Width = choice(less(Width, Zero), times(Width, -1), Width);
+    const Ref Precision = Amount(C.Precision.substr(1));
+    if (C.Letter == 's' && C.Size.empty()) {
+      // (A negative precision is none.)
+      const Datum From = Next(true, 0);
+      Own = M.length(From, C.Precision.empty() ? nullptr
+                                               : wrap(Precision, {32, false}));
+      Texts.push_back({From, Own});
+    } else if (C.isOf("diuoxXcpgGeEaAfF")) {
+      const Datum Value = Next(
+          C.Letter == 'p', C.Letter == 'c'    ? 32
+                           : C.isOf("diuoxX") ? std::max(C.bits(M.Layout), 32u)
+                                              : 0);
+      const Ref Most =
+          add(choice(less(Precision, Zero), Zero, Precision),
+              C.isOf("gGeE") ? (C.Precision.empty() || C.Precision == ".*"
+                                    ? 15
+                                    : 8 + (C.Size == "L"))
+                             : digitsOf(C, Value, M.Layout));
+      Own = symbol(0, Most->High);
+      M.fact(atMost(Own, Most));
+    } else {
+      M.doubt("a format is not understood");
+    }
+    Count = add(Count, choice(atMost(Width, Own), Own, Width));
+  }
+  const bool HasLimit = In.F.getName().contains("snprintf");
+  if (HasLimit || In.F.getName().contains("sprintf")) {
+    const Ref Last =
+        HasLimit
+            ? add(In.Arguments[1].as({M.Layout.getPointerSizeInBits(), false}),
+                  -1)
+            : Count;
+    for (const auto &[From, Length] : Texts)
+      keepApart(M, In.Arguments[0], choice(less(Last, Count), Last, Count),
+                From, Length);
+  }
+  return Count;
+}
+
+/// The result of an operation that tells whether it has wrapped around.
+Datum checked(Machine &M, const WithOverflowInst &I, const Datum &A,
+              const Datum &B) {
+  const Range Type = {bitsOf(I.getLHS()->getType()), I.isSigned()};
+  const Ref X = A.as(Type), Y = B.as(Type);
+  const Ref Exact = I.getBinaryOp() == Instruction::Add   ? add(X, Y)
+                    : I.getBinaryOp() == Instruction::Sub ? subtract(X, Y)
+                                                          : multiply(X, Y);
+  // The sanitizer's own test follows, and with it the check.
+  const bool IsChecked =
+      I.getMetadata("nosanitize") && I.isSigned() && M.asks(MayOverflow);
+  Datum Both;
+  Both.Members = {{Exact, IsChecked}, {negate(fits(Exact, Type))}};
+  return Both;
+}
+
+std::optional<Datum> intrinsic(Frame &In, const IntrinsicInst &Call,
+                               ArrayRef<Datum> A) {
+  Machine &M = In.M;
+  if (const auto *I = dyn_cast<WithOverflowInst>(&Call);
+      I && bitsOf(I->getLHS()->getType()) > 1 &&
+      bitsOf(I->getLHS()->getType()) <= 64)
+    return checked(M, *I, A[0], A[1]);
+  if (const auto *Bytes = dyn_cast<MemIntrinsic>(&Call)) {
+    const Ref Size = A[2].as({bitsOf(Bytes->getLength()->getType()), false});
+    if (isa<MemSetInst>(Call))
+      M.write(A[0], Size,
+              {Event::Fill, nullptr, nullptr, nullptr, nullptr, A[1]});
+    else
+      M.copy(A[0], A[1], Size);
+    if (isa<MemCpyInst>(Call))
+      M.forEachTarget(A[0], [&](const Target &To) {
+        for (const Target &From : A[1].Targets)
+          if (const Ref Between = subtract(To.Offset, From.Offset);
+              From.Of == To.Of)
+            M.check(
+                MayMisuse,
+                any({negate(From.If), isZero(Between), atMost(Size, Between),
+                     atMost(Size, times(Between, -1))}),
+                "what is copied overlaps");
+      });
+    return Datum();
+  }
+  const unsigned Bits = bitsOf(Call.getType());
+  switch (Call.getIntrinsicID()) {
+  case Intrinsic::ctlz:
+  case Intrinsic::cttz:
+    if (Bits > 64)
+      return std::nullopt;
+    return Datum{choice(isZero(A[0].as({Bits, false})),
+                        In.anything(Call.getType()).Number,
+                        symbol(0, Bits - 1))};
+  case Intrinsic::ctpop:
+    return Datum{symbol(0, Bits)};
+  case Intrinsic::expect:
+    return A[0];
+  case Intrinsic::vastart:
+  case Intrinsic::vacopy:
+    // Who takes them out one by one finds pointers to nowhere; printf() knows more.
+    M.forEachTarget(A[0], [&](const Target &T) {
+      Event Filled = {Event::Havoc, M.Where, T.Of};
+      Filled.Does = Event::Sets;
+      M.Store.Events.push_back(Filled);
+      if (T.Of->What == Object::Local)
+        T.Of->Further = A.size() == 1        ? &In
+                        : A[1].Targets[0].Of ? A[1].Targets[0].Of->Further
+                                             : nullptr;
+    });
+    return Datum();
+  case Intrinsic::vaend:
+  case Intrinsic::stacksave:
+  case Intrinsic::stackrestore:
+  case Intrinsic::prefetch:
+    return In.anything(Call.getType());
+  default:
+    // (The address of a variable of the thread.)
+    if (calleeOf(Call)->getName().contains("threadlocal.address"))
+      return A[0];
+    return std::nullopt;
+  }
+}
+
+} // namespace
+
+std::optional<Datum> primitive(Frame &In, const CallBase &Call, StringRef Name,
+                               ArrayRef<Datum> A) {
+  if (const auto *Known = dyn_cast<IntrinsicInst>(&Call))
+    return intrinsic(In, *Known, A);
+  Machine &M = In.M;
+  const auto Size = [&](unsigned I, bool IsSigned = false) {
+    return A[I].as({bitsOf(Call.getArgOperand(I)->getType()), IsSigned});
+  };
+  if (Name.take_front(18) == "__VERIFIER_nondet_" && A.empty() &&
+      !Call.getType()->isPointerTy())
+    return In.anything(Call.getType());
+  if (Name == "__VERIFIER_assume" && A.size() == 1 && A[0].Number) {
+    M.fact(isCondition(A[0].Number) ? A[0].Number : negate(isZero(Size(0))));
+    return Datum();
+  }
+  if (!M.Units.isLibrary(In.F) && Name.take_front(8) != "__needs_")
+    return std::nullopt;
+  if (!Name.consume_front("__shape_") && !Name.consume_front("__needs_"))
+    return std::nullopt;
+
+  if (Name == "between") {
+    const Ref Low = Size(0, true), High = Size(1, true);
+    const Ref Any = symbol(Low->Low, std::max(Low->Low, High->High));
+    M.fact(all({atMost(Low, Any), atMost(Any, High)}));
+    return Datum{Any};
+  }
+  if (Name == "length" || Name == "length_up_to")
+    return Datum{M.length(A[0], A.size() > 1 ? Size(1) : nullptr)};
+  if (Name == "printed_here")
+    return Datum{printed(In, A[0], furtherOf(In))};
+  if (Name == "printed_list") {
+    Object *List = A[1].Targets.size() == 1 ? A[1].Targets[0].Of : nullptr;
+    if (!List || (!List->Further && !List->IsGiven))
+      M.doubt("further arguments are not followed");
+    return Datum{printed(In, A[0],
+                         List && List->Further
+                             ? furtherOf(*std::exchange(List->Further, nullptr))
+                             : std::nullopt)};
+  }
+  if (Name == "block" || Name == "open")
+    return M.allocate(Name == "open" ? Object::Lent : Object::Block, Size(0));
+  if (Name == "changing") {
+    const Datum New = M.allocate(Object::Lent, Size(0));
+    New.Targets[0].Of->IsVolatile = true;
+    return New;
+  }
+  if (Name == "read_only") {
+    for (const Target &T : A[0].Targets)
+      if (T.Of)
+        T.Of->IsReadOnly = true;
+    return A[0];
+  }
+  if (Name == "bytes_at" || Name == "bytes_before")
+    return Datum{forTargets(A[0],
+                            [&](const Target &T) {
+                              return !T.Of ? number(0)
+                                     : Name == "bytes_at"
+                                         ? subtract(T.Of->Room, T.Offset)
+                                         : add(T.Of->Before, T.Offset);
+                            }),
+                 true};
+  if (Name == "is_block")
+    return Datum{forTargets(A[0], [&](const Target &T) {
+      return T.Of ? M.Store.isBlock(T) : truth(false);
+    })};
+
+  if (Name == "require") {
+    M.check(MayMisuse, negate(isZero(Size(0))),
+            "the library is given what it does not take");
+  } else if (Name == "about") {
+    M.Stated = literalAt(A[0]).value_or("");
+  } else if (Name == "scanned") {
+    scanned(In, A[0], Size(1, true));
+  } else if (Name == "assumes") {
+    M.Done.Assumes.insert(literalAt(A[0]).value_or("").str());
+  } else if (Name == "room" || Name == "reads") {
+    M.use(A[0], Size(1), /*Writes=*/false);
+    if (Name == "reads")
+      M.needValues(A[0], Size(1));
+  } else if (Name == "may_write" || Name == "bytes") {
+    havoc(M, A[0], Size(1), Name == "bytes" ? Event::Sets : Event::MaySet);
+  } else if (Name == "write_text") {
+    M.use(A[0], add(Size(1), 1), /*Writes=*/true);
+    havoc(M, A[0], Size(1), Event::Sets, /*HasNoZero=*/true);
+    Datum End = A[0];
+    for (Target &T : End.Targets)
+      T.Offset = add(T.Offset, Size(1));
+    M.write(End, number(1),
+            {Event::Store, nullptr, nullptr, nullptr, nullptr, {number(0)}});
+  } else if (Name == "apart") {
+    for (const Target &To : A[0].Targets)
+      for (const Target &From : A[1].Targets)
+        if (To.Of && To.Of == From.Of)
+          M.doubt("a text is copied within its own object",
+                  all({To.If, From.If}));
+  } else if (Name == "free" || Name == "close") {
+    M.release(A[0], Name == "free");
+  } else if (Name == "move") {
+    M.forEachTarget(A[1], [&](const Target &From) {
+      const Ref Old = subtract(From.Of->Room, From.Offset);
+      M.forEachTarget(A[0], [&](const Target &To) {
+        M.Store.Events.push_back(
+            {Event::Copy, M.Where, To.Of, number(0), Old, {}, From});
+      });
+    });
+  } else {
+    M.doubt("what '" + In.F.getName() + "' does is not followed");
+  }
+  return In.anything(Call.getType());
+}
+
+} // namespace transver::needs
