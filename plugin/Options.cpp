@@ -146,10 +146,10 @@ bool readIgnore(Word &W, Options &Opts) {
          W.takes("'PROPERTY... in FILE' or 'PROPERTY... in function NAME'");
 }
 
-bool readNeeds(Word &W, Options &Opts) {
-  const auto [Function, Condition] = W.Value.split(" needs ");
+bool readRequires(Word &W, Options &Opts) {
+  const auto [Function, Condition] = W.Value.split(" requires ");
   Opts.Stated.push_back({Condition.str(), Function.trim().str()});
-  return !Condition.empty() || W.takes("'FUNCTION needs CONDITION'");
+  return !Condition.empty() || W.takes("'FUNCTION requires CONDITION'");
 }
 
 bool readCondition(Word &W, Options &Opts) {
@@ -273,9 +273,9 @@ bool finish(const Word &Last, Options &Opts) {
                   "' as well");
   if (Opts.DumpAutomaton != DumpKind::None && Opts.Automata.empty())
     return Fail("'dump-automaton' needs a property or an automaton");
-  if (Opts.Rounds != RoundsKind::All &&
+  if (Opts.LoopAbstraction != LoopAbstractionKind::None &&
       (Opts.Automata.empty() || Opts.Emit == EmitKind::Object))
-    return Fail("'rounds' needs a property or an automaton, and makes text");
+    return Fail("'loop-abstraction' needs a property or an automaton, and makes text");
   if (!Opts.Report.empty() && Opts.Automata.empty())
     return Fail("'report' needs a property or an automaton");
   if (!Opts.Report.empty() && Opts.Report == Opts.Output)

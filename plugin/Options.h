@@ -43,12 +43,12 @@ enum class ReducerKind {
 };
 
 /// How the rounds of loops are written (induction/LoopAbstraction.h).
-enum class RoundsKind {
-  All,    ///< as they are
-  One,    ///< one from any state, for any verifier
+enum class LoopAbstractionKind {
+  None,    ///< as they are
+  Induction,    ///< one from any state, for any verifier
   Search, ///< a sketch of the same, for whoever looks for a proof
   Exact,  ///< one that follows arrays, and leaves short loops as they are
-  Closed, ///< one for closed sets
+  RecurrentSet, ///< one for closed sets
   Plain   ///< as they are, and nothing is woven: for CBMC to unwind
 };
 
@@ -118,7 +118,7 @@ struct Options {
   std::string Loops; ///< loops=function:NAME|line:N: only these; empty: all
   /// What the program's author says to be left alone: ignore=, and its comments.
   std::vector<Ignored> NotHere;
-  std::vector<StatedNeed> Stated; ///< needs=, and comments
+  std::vector<StatedNeed> Stated; ///< requires=, and comments
   Covered Condition;              ///< not empty: make the residual program
 
   // What no word says: the compiler does, or an earlier stage.

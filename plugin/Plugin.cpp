@@ -121,7 +121,7 @@ class Consumer : public ASTConsumer {
 public:
   Consumer(CompilerInstance &CI, Options Opts,
            std::shared_ptr<LoadedAutomata> Automata, std::string Input,
-           std::string *Result, WorldOptions World)
+           std::string *Result, ModelOptions World)
       : CI(CI), Opts(std::move(Opts)), Automata(std::move(Automata)),
         Input(std::move(Input)), Result(Result), World(std::move(World)),
         Tokens(TokenBuffer::attach(CI.getPreprocessor())) {
@@ -148,7 +148,7 @@ public:
       return;
     }
     if (!World.Folder.empty() && !Opts.isDump() &&
-        weaveWithWorld(CI, Context, *Tokens, World, Opts, Automata, Input))
+        weaveWithModels(CI, Context, *Tokens, World, Opts, Automata, Input))
       return;
     Transformed New;
     if (Opts.Emit == EmitKind::Object && CI.getCodeGenOpts().CoverageMapping)
@@ -198,7 +198,7 @@ private:
   bool verify(const Transformed &New, FirstError &Found) {
     const bool IsC =
         !Opts.isDump() && !New.Unchanged && Opts.Shapes == ShapesKind::None &&
-        (Opts.Rounds == RoundsKind::All || Opts.Rounds == RoundsKind::One);
+        (Opts.LoopAbstraction == LoopAbstractionKind::None || Opts.LoopAbstraction == LoopAbstractionKind::Induction);
     const bool IsParsedAnyway = Result || Automata->Then;
     if (IsC && (Opts.FallsBack || (Opts.Verifies && !IsParsedAnyway)))
       parseText(
@@ -308,7 +308,7 @@ private:
   std::shared_ptr<LoadedAutomata> Automata;
   std::string Input;
   std::string *Result;
-  WorldOptions World;
+  ModelOptions World;
   std::unique_ptr<TokenBuffer> Tokens;
   SaidInComments Comments{Opts.NotHere, Opts.Stated};
 };
@@ -320,7 +320,7 @@ createTransformer(CompilerInstance &CI, Options Opts,
                   std::shared_ptr<LoadedAutomata> Automata, std::string Input,
                   std::string *Result) {
   return std::make_unique<Consumer>(CI, std::move(Opts), std::move(Automata),
-                                    std::move(Input), Result, WorldOptions());
+                                    std::move(Input), Result, ModelOptions());
 }
 
 namespace {
@@ -336,13 +336,13 @@ public:
         CI.getLangOpts().isCompilingModule())
       return false;
     std::vector<std::string> Others = Words;
-    if (!takeWorldWords(Others, CI.getDiagnostics(), World) ||
+    if (!takeModelOptions(Others, CI.getDiagnostics(), World) ||
         !parseOptions(Others, CI.getDiagnostics(), Opts))
       return false;
     if (World.Folder.empty() || (Opts.Emit == EmitKind::Text && !Opts.IsPart))
       return true;
     error(CI.getDiagnostics(),
-          "'world' is for the text of a whole program; leave out "
+          "'model-dir' is for the text of a whole program; leave out "
           "'emit=object' or 'program=parts'");
     return false;
   }
@@ -509,7 +509,7 @@ private:
   }
 
   Options Opts;
-  WorldOptions World;
+  ModelOptions World;
 };
 
 FrontendPluginRegistry::Add<TransverAction>

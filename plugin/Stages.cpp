@@ -37,7 +37,7 @@ bool planStages(Options &Opts, LoadedAutomata &Automata,
       Waiting = countTurns(A);
       Lasso->Property = E->Property.empty() ? A.Name : E->Property;
     }
-  const bool HasRounds = Opts.Rounds != RoundsKind::All;
+  const bool HasRounds = Opts.LoopAbstraction != LoopAbstractionKind::None;
   if (Opts.Avoids & AvoidThreads && (HasRounds || Then.Woven.AsksEnd)) {
     error(Diags, "threads that take turns keep what can be reached, not which "
                  "runs end; leave out 'avoid=threads', or 'rounds' and what "
@@ -59,7 +59,7 @@ bool planStages(Options &Opts, LoadedAutomata &Automata,
   Then.NotHere.clear();
   Automata.Then = std::move(Then);
   // The second stage reads it, and writes for whom the text is meant.
-  Opts.Rounds = RoundsKind::All;
+  Opts.LoopAbstraction = LoopAbstractionKind::None;
   Opts.Prof = Profile::SvComp;
   Opts.Avoids = 0;
   Opts.LineMarkers = true;

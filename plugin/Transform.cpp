@@ -293,14 +293,14 @@ static bool transformRounds(ASTContext &Context, const TokenBuffer &Tokens,
                             const Options &Opts, StringRef InputName,
                             PrintOptions Print, Transformed &Result) {
   EditSet Edits;
-  if (Opts.Rounds == RoundsKind::Plain) {
+  if (Opts.LoopAbstraction == LoopAbstractionKind::Plain) {
     Names Fresh(Tokens);
     keepOrder(Context, Tokens, Fresh, Edits);
   }
   if (std::string Refusal = spellMisread(Context, Tokens, Edits);
       !Refusal.empty())
     Print.Epilogue.push_back(std::move(Refusal));
-  if (Opts.Rounds == RoundsKind::Plain) {
+  if (Opts.LoopAbstraction == LoopAbstractionKind::Plain) {
     printUnit(Result.Text, Tokens, Edits, Print);
     return true;
   }
@@ -312,7 +312,7 @@ static bool transformRounds(ASTContext &Context, const TokenBuffer &Tokens,
   if (K.Refused.empty())
     printUnit(K.Text, Tokens, Edits, Print);
   const Filling With = givenClaims(K);
-  Result.Text = Opts.Rounds == RoundsKind::One ? fill(K, With) : K.write();
+  Result.Text = Opts.LoopAbstraction == LoopAbstractionKind::Induction ? fill(K, With) : K.write();
   Result.Report = reportClaims(K, With, InputName);
   return true;
 }
@@ -380,7 +380,7 @@ bool transform(ASTContext &Context, const TokenBuffer &Tokens,
   if (Opts.Prof != Profile::Native)
     for (std::string &Line : leftOutDeclarations(Context))
       Print.Prologue.push_back(std::move(Line));
-  if (Opts.Rounds != RoundsKind::All)
+  if (Opts.LoopAbstraction != LoopAbstractionKind::None)
     return transformRounds(Context, Tokens, Opts, InputName, std::move(Print),
                            Result);
   if (!Opts.Proved.empty() &&

@@ -36,7 +36,7 @@ namespace transver {
 namespace {
 
 /// Of the world's bodies: they run beside the real library.
-constexpr char WorldRuns[] = "__WORLD_RUNS";
+constexpr char NativeModelsMacro[] = "__WORLD_RUNS";
 
 class Untextual : public compat::DirectiveCallbacks {
 public:
@@ -224,7 +224,7 @@ bool remembers(const Automaton &A) {
 /// What signals do in the program; not followed where an automaton may see a handler
 /// run, and not only what it leaves behind.
 Signals signalsIn(ASTContext &Context, const TokenBuffer &Tokens,
-                  const WorldOptions &Given, const LoadedAutomata &Automata,
+                  const ModelOptions &Given, const LoadedAutomata &Automata,
                   AroundProgram &Around) {
   Signals Found;
   std::string Functions;
@@ -248,7 +248,7 @@ Signals signalsIn(ASTContext &Context, const TokenBuffer &Tokens,
 
 /// The main that calls Main.Function; empty after an error, which has been
 /// reported.
-std::string mainFor(const WorldOptions &Given, const ASTContext &Context,
+std::string mainFor(const ModelOptions &Given, const ASTContext &Context,
                     Options &Opts, const LoadedAutomata &Automata,
                     DiagnosticsEngine &Diags) {
   Entry Main = Given.Main;
@@ -260,7 +260,7 @@ std::string mainFor(const WorldOptions &Given, const ASTContext &Context,
     return "";
   }
   Main.TellsNeeds =
-      !needsLowering(Opts.Prof, 0) && Opts.Rounds == RoundsKind::All;
+      !needsLowering(Opts.Prof, 0) && Opts.LoopAbstraction == LoopAbstractionKind::None;
   Opts.LosesNothing = !Reach(*F).MayAllocate;
   Main.AsksEnd =
       !Given.LooksAtReturn &&
@@ -287,20 +287,20 @@ std::unique_ptr<ASTConsumer> createNameOpener(CompilerInstance &CI,
   return std::make_unique<NameOpener>(CI, Unit);
 }
 
-bool takeWorldWords(std::vector<std::string> &Words, DiagnosticsEngine &Diags,
-                    WorldOptions &World) {
+bool takeModelOptions(std::vector<std::string> &Words, DiagnosticsEngine &Diags,
+                    ModelOptions &World) {
   std::vector<std::string> Others;
   for (const std::string &Word : Words) {
     auto [Key, Value] = StringRef(Word).split('=');
-    if (Key == "world")
+    if (Key == "model-dir")
       World.Folder = Value.str();
-    else if (Key == "models")
+    else if (Key == "model-file")
       World.Models.push_back(Value.str());
     else if (Key == "entry")
       World.Main.Function = Value.str();
-    else if (Word == "need=any")
+    else if (Word == "precondition=any")
       World.Main.NeedsAreChoices = true;
-    else if (Key == "need")
+    else if (Key == "precondition")
       World.Main.Needs.push_back(Value.str());
     else if (Word == "entry-returns")
       World.LooksAtReturn = true;
@@ -313,7 +313,7 @@ bool takeWorldWords(std::vector<std::string> &Words, DiagnosticsEngine &Diags,
     else if (Word == "library=real")
       World.HasLibrary = true;
     else if (Word == "library=computes")
-      World.Macros.push_back(WorldRuns);
+      World.Macros.push_back(NativeModelsMacro);
     else if (Key == "input-size")
       World.Macros.push_back("__WORLD_INPUT_SIZE=" + Value.str() + "L");
     else
@@ -323,13 +323,13 @@ bool takeWorldWords(std::vector<std::string> &Words, DiagnosticsEngine &Diags,
   if (!World.Folder.empty() ||
       (World.Models.empty() && World.Main.Function.empty()))
     return true;
-  error(Diags, Twine("'") + (World.Models.empty() ? "entry" : "models") +
-                   "' needs 'world'");
+  error(Diags, Twine("'") + (World.Models.empty() ? "entry" : "model-file") +
+                   "' needs 'model-dir'");
   return false;
 }
 
-bool weaveWithWorld(CompilerInstance &CI, ASTContext &Context,
-                    const TokenBuffer &Tokens, const WorldOptions &Given,
+bool weaveWithModels(CompilerInstance &CI, ASTContext &Context,
+                    const TokenBuffer &Tokens, const ModelOptions &Given,
                     const Options &Opts,
                     const std::shared_ptr<LoadedAutomata> &Automata,
                     const std::string &Input) {
@@ -338,7 +338,7 @@ bool weaveWithWorld(CompilerInstance &CI, ASTContext &Context,
   // exactly, and need no loop for them.
   llvm::SmallVector<StringRef, 16> Without = {"memcpy", "memmove", "memset"};
   // Of these a round of a loop has to know only that they write what they are given.
-  if (Opts.Rounds != RoundsKind::All)
+  if (Opts.LoopAbstraction != LoopAbstractionKind::None)
     Without.append(std::begin(FormattedInput), std::end(FormattedInput));
   std::vector<std::string> Macros = Given.Macros;
   if (Opts.Avoids & AvoidThreads)
@@ -346,15 +346,15 @@ bool weaveWithWorld(CompilerInstance &CI, ASTContext &Context,
   if (Given.AllMayFail)
     Macros.push_back("__WORLD_MAY_FAIL");
   compat::runOnThread(
-      StackBytes, [&] { llvm::append_range(Macros, macrosForWorld(Context)); });
+      StackBytes, [&] { llvm::append_range(Macros, macrosForModels(Context)); });
   const bool HasBounds =
-      !Given.HasLibrary && !llvm::is_contained(Macros, WorldRuns);
+      !Given.HasLibrary && !llvm::is_contained(Macros, NativeModelsMacro);
   if (HasBounds)
     Macros.push_back("__WORLD_HAS_BOUNDS");
-  if (const RoundsKind Rounds =
-          Automata->Then ? Automata->Then->Rounds : Opts.Rounds;
-      Rounds == RoundsKind::One || Rounds == RoundsKind::Search ||
-      Rounds == RoundsKind::Exact)
+  if (const LoopAbstractionKind Rounds =
+          Automata->Then ? Automata->Then->LoopAbstraction : Opts.LoopAbstraction;
+      Rounds == LoopAbstractionKind::Induction || Rounds == LoopAbstractionKind::Search ||
+      Rounds == LoopAbstractionKind::Exact)
     Macros.push_back("__WORLD_IN_ROUNDS");
   if (Opts.Shapes == ShapesKind::All &&
       has("__VERIFIER_nondet", External::Stateful))
@@ -393,7 +393,7 @@ bool weaveWithWorld(CompilerInstance &CI, ASTContext &Context,
     auto Unit = std::make_unique<UnitText>();
     Unit->File = Path.str();
     if (!parseOther(CI, Path,
-                    (WorldPrefix + llvm::sys::path::filename(Path)).str(),
+                    (ModelPrefix + llvm::sys::path::filename(Path)).str(),
                     Macros, [&](CompilerInstance &Nested) {
                       return createNameOpener(Nested, *Unit);
                     })) {
@@ -404,10 +404,10 @@ bool weaveWithWorld(CompilerInstance &CI, ASTContext &Context,
     const std::string Own = Given.Folder + "/";
     for (size_t At = 0;
          (At = Unit->Text.find("\"" + Own, At)) != std::string::npos;)
-      Unit->Text.replace(At + 1, Own.size(), WorldPrefix);
+      Unit->Text.replace(At + 1, Own.size(), ModelPrefix);
     for (UnitText::Declaration &D : Unit->Declarations)
       if (compat::startsWith(D.File, Own))
-        D.File.replace(0, Own.size(), WorldPrefix);
+        D.File.replace(0, Own.size(), ModelPrefix);
     return Unit;
   });
   std::string Why;
@@ -437,8 +437,8 @@ bool weaveWithWorld(CompilerInstance &CI, ASTContext &Context,
     compat::runOnThread(StackBytes, [&] {
       Program.Recalled = findFailures(Context, Always.Before);
     });
-  if (!Given.HasLibrary && Opts.Rounds == RoundsKind::All &&
-      !llvm::is_contained(Given.Macros, WorldRuns) &&
+  if (!Given.HasLibrary && Opts.LoopAbstraction == LoopAbstractionKind::None &&
+      !llvm::is_contained(Given.Macros, NativeModelsMacro) &&
       !speakOf(*Automata, "scanf"))
     compat::runOnThread(StackBytes, [&] {
       findScans(Context, Always.Before, Program.Recalled);
@@ -554,9 +554,9 @@ bool weaveWithWorld(CompilerInstance &CI, ASTContext &Context,
         &Misfit);
     if (!Misfit.Found)
       return true;
-    // `<world>/f()` is the body that was assumed for f, `<world>/f` an input's.
+    // `<models>/f()` is the body that was assumed for f, `<models>/f` an input's.
     StringRef File = Misfit.File;
-    if (File.consume_front(WorldPrefix)) {
+    if (File.consume_front(ModelPrefix)) {
       File.consume_back("()");
       if (llvm::is_contained(W.missing(), File) &&
           NotAssumed.insert(File).second)

@@ -33,15 +33,15 @@ createNameOpener(clang::CompilerInstance &CI, UnitText &Unit);
 bool readBase(clang::CompilerInstance &CI,
               const clang::FrontendInputFile &Input, Covered &Runs);
 
-/// What the plugin is told of the world: `world=FOLDER`, where the bodies are
-/// that a program gets for what it does not define, and `models=FILE`, where the
+/// What the plugin is told of the world: `model-dir=FOLDER`, where the bodies are
+/// that a program gets for what it does not define, and `model-file=FILE`, where the
 /// user has others, which come before these. With `library=real` only what no
 /// library has gets one; with `library=computes` the program is to run, and what is
 /// computed from arguments alone is left to the library. `entry=f` asks about one
-/// function (harness/Entry.h), of whose callers each `need=CONDITION` is taken for
+/// function (harness/Entry.h), of whose callers each `precondition=CONDITION` is taken for
 /// granted; with `entry-returns` it is looked at whether f returns, and not at what is left
 /// then; with `entry-called` at whether it can be called so at all.
-struct WorldOptions {
+struct ModelOptions {
   std::string Folder; ///< empty: there is none
   bool HasLibrary = false;
   bool MayFail = false;    ///< allocations, where the program has an answer
@@ -54,13 +54,13 @@ struct WorldOptions {
 
 /// Takes these words out of Words; returns false after an error, which has been
 /// reported.
-bool takeWorldWords(std::vector<std::string> &Words,
-                    clang::DiagnosticsEngine &Diags, WorldOptions &World);
+bool takeModelOptions(std::vector<std::string> &Words,
+                    clang::DiagnosticsEngine &Diags, ModelOptions &World);
 
 /// Transforms the program that CI has parsed together with what it needs of the
 /// world. Returns false, and has done nothing, if it needs nothing.
-bool weaveWithWorld(clang::CompilerInstance &CI, clang::ASTContext &Context,
-                    const TokenBuffer &Tokens, const WorldOptions &World,
+bool weaveWithModels(clang::CompilerInstance &CI, clang::ASTContext &Context,
+                    const TokenBuffer &Tokens, const ModelOptions &World,
                     const Options &Opts,
                     const std::shared_ptr<LoadedAutomata> &Automata,
                     const std::string &Input);

@@ -9,7 +9,7 @@ using namespace clang;
 namespace transver {
 namespace {
 
-constexpr size_t MostPaired = 4; ///< numbers that are compared
+constexpr size_t MaxPaired = 4; ///< numbers that are compared
 
 Code both(const Code &A, const Code &B) {
   return A.str() == B.str() ? A : c::list({A, B}, " && ");
@@ -84,8 +84,8 @@ std::vector<Precondition> conditionsOn(const Arguments &Made,
       for (const char *Less : {" <= ", " < "})
         All.emplace_back(2, S.Text + Less + std::to_string(Length),
                          fits(S, T, Less, c::quote("$0ul", Length)), S.If);
-  for (size_t I = 0; I < Made.Numbers.size() && I < MostPaired; ++I)
-    for (size_t J = 0; J < Made.Numbers.size() && J < MostPaired; ++J) {
+  for (size_t I = 0; I < Made.Numbers.size() && I < MaxPaired; ++I)
+    for (size_t J = 0; J < Made.Numbers.size() && J < MaxPaired; ++J) {
       const auto &[A, T] = Made.Numbers[I];
       const auto &[B, U] = Made.Numbers[J];
       if (I != J && Context.hasSameType(T, U))
@@ -94,8 +94,8 @@ std::vector<Precondition> conditionsOn(const Arguments &Made,
                            c::paste({A.LValue, Less, B.LValue}),
                            both(A.If, B.If));
     }
-  for (size_t I = 0; I < Made.Numbers.size() && I < MostPaired; ++I)
-    for (size_t J = 0; J < Made.Numbers.size() && J < MostPaired; ++J) {
+  for (size_t I = 0; I < Made.Numbers.size() && I < MaxPaired; ++I)
+    for (size_t J = 0; J < Made.Numbers.size() && J < MaxPaired; ++J) {
       const auto &[A, T] = Made.Numbers[I];
       const auto &[B, U] = Made.Numbers[J];
       if (!T->isSignedIntegerType() || !Context.hasSameType(T, U) ||

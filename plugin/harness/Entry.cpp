@@ -19,9 +19,9 @@ namespace {
 
 /// How far main follows pointers, how many objects it makes, and how many elements
 /// an array has whose elements are made one by one.
-constexpr unsigned MostDepth = 3, MostObjects = 24, MostElements = 2;
+constexpr unsigned MaxDepth = 3, MaxObjects = 24, MaxElements = 2;
 /// Of the pointers to the same type, with how many one may share its object.
-constexpr unsigned MostShared = 3;
+constexpr unsigned MaxShared = 3;
 
 /// The type of a parameter; `int a[n]` is a pointer.
 QualType typeOf(const ParmVarDecl &P) {
@@ -85,7 +85,7 @@ public:
                          c::paste(Variables), c::paste(Body));
   }
 
-  WorldDeclarations Before;
+  ModelDeclarations Before;
 
 private:
   std::string File; ///< of the function
@@ -242,9 +242,9 @@ private:
       if (isBytes(T))
         return bytes(S, /*IsArray=*/true);
       const uint64_t Size = Array->getSize().getLimitedValue();
-      for (unsigned I = 0; I < Size && I < MostElements; ++I)
+      for (unsigned I = 0; I < Size && I < MaxElements; ++I)
         give(Array->getElementType(), S.element(I));
-      if (Size > MostElements)
+      if (Size > MaxElements)
         Out.cut("of '" + S.Text + "' only the first elements have a value");
       return;
     }
@@ -291,7 +291,7 @@ private:
     Out.add("$0 = 0;", S.LValue);
     if (S.Depth < 2)
       Made.Pointers.push_back({S, "", To});
-    if (S.Depth >= MostDepth || Objects >= MostObjects)
+    if (S.Depth >= MaxDepth || Objects >= MaxObjects)
       return Out.cut("'" + S.Text + "' is null");
     const bool IsCounted = Can.countsOn(To) && !To->isFunctionType();
     Code Count;
@@ -307,9 +307,9 @@ private:
     std::vector<Pointer> Others;
     if (!T.isRestrictQualified() && !To->isFunctionType())
       Others = ByType[Key];
-    if (Others.size() > MostShared) {
+    if (Others.size() > MaxShared) {
       Out.cut("'" + S.Text + "' leads to an object of few others");
-      Others.erase(Others.begin(), Others.end() - MostShared);
+      Others.erase(Others.begin(), Others.end() - MaxShared);
     }
     for (const auto &[Other, OtherCount, OtherTo, OtherAhead] : Others) {
       Out.add("if ($0 && $1) { $2 = $3;", Other.leads(), Out.Before.choice(),
@@ -361,7 +361,7 @@ private:
     }
     const bool IsBytes = To->isVoidType() || isBytes(To);
     if (!Count.empty())
-      chooseCount(Count, !IsBytes ? Code(MostElements)
+      chooseCount(Count, !IsBytes ? Code(MaxElements)
                          : E.NeedsAreChoices
                              ? Code(64) // what is wrong is wrong with few, too
                              : c::quote("(1ul << 30) / $0", Size));
@@ -398,7 +398,7 @@ private:
       return;
     if (Count.empty())
       return give(To.getUnqualifiedType(), Object);
-    for (unsigned I = 0; I < MostElements; ++I) {
+    for (unsigned I = 0; I < MaxElements; ++I) {
       const Code IsThere = c::quote("$0 > $1", Count, I);
       const Spot Array{Object.Through, S.Text,
                        c::list({Object.If, IsThere}, " && "), Object.Depth};
@@ -407,7 +407,7 @@ private:
       Out.add("}");
     }
     Out.cut("'" + S.Text + "' leads to at most " +
-            std::to_string(MostElements) + " elements");
+            std::to_string(MaxElements) + " elements");
   }
 
   /// Lets the pointer S lead to a function that returns anything.

@@ -49,7 +49,7 @@ constexpr char NeedChoice[] = "__entry_need_";
 
 /// What stands before the reason in the file names of line markers, where a value
 /// is left out.
-constexpr char EntryCut[] = "<world>/!";
+constexpr char EntryCut[] = "<models>/!";
 
 /// The function that Unit defines by that name, or null; Nearest is the one that is
 /// spelled almost so then, if there is one.

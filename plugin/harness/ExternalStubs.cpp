@@ -78,9 +78,9 @@ public:
   ValueMaker(const ASTContext &Context, const PointerUses &Uses, unsigned Reach)
       : Before(Context), Context(Context), Uses(Uses), Reach(Reach) {}
 
-  static constexpr unsigned MostReach = 3;
+  static constexpr unsigned MaxReach = 3;
   /// Whether more objects were wanted than engines can take.
-  bool isTooLarge() const { return Objects > MostObjects; }
+  bool isTooLarge() const { return Objects > MaxObjects; }
 
   /// Gives all bytes of LValue any value.
   Code bytesOf(const Code &LValue) {
@@ -107,8 +107,8 @@ public:
     Codes Steps;
     if (const ConstantArrayType *Array = Context.getAsConstantArrayType(T)) {
       const uint64_t Size = Array->getSize().getLimitedValue();
-      Fails |= Size > MostElements;
-      for (uint64_t I = 0; I < Size && I < MostElements; ++I)
+      Fails |= Size > MaxElements;
+      for (uint64_t I = 0; I < Size && I < MaxElements; ++I)
         Steps.push_back(
             Each(Array->getElementType(), c::quote("$0[$1]", LValue, I), true));
     } else if (const RecordDecl *Record = T->getAsRecordDecl()) {
@@ -146,7 +146,7 @@ public:
   /// Lets the pointer LValue, of type T, lead to something new, or nowhere.
   Code make(QualType T, const Code &LValue, unsigned Depth) {
     const QualType To = T->getPointeeType().getUnqualifiedType();
-    if (To->isFunctionType() || ++Objects > MostObjects)
+    if (To->isFunctionType() || ++Objects > MaxObjects)
       return bytesOf(LValue);
     GivesPointers = true;
     const auto Set = [&](const Code &Value) {
@@ -179,19 +179,19 @@ public:
     return c::ifThen(Choice, make(T, LValue, Depth));
   }
 
-  WorldDeclarations Before;
+  ModelDeclarations Before;
   bool GivesPointers = false;
   bool Fails = false; ///< it would have to change more than it can
 
 private:
-  static constexpr unsigned MostElements = 64, MostObjects = 32;
+  static constexpr unsigned MaxElements = 64, MaxObjects = 32;
   const ASTContext &Context;
   const PointerUses &Uses;
   const unsigned Reach;
   unsigned Objects = 0;
 };
 
-/// Writes what a function may do to all that it can see, for MostDepth pointers from its
+/// Writes what a function may do to all that it can see, for MaxDepth pointers from its
 /// arguments.
 class Changer {
 public:
@@ -201,7 +201,7 @@ public:
       : Context(Context), Uses(Uses), Any(Any), HasBounds(HasBounds),
         IsTold(IsTold) {}
 
-  static constexpr unsigned MostDepth = 2;
+  static constexpr unsigned MaxDepth = 2;
 
   /// It may do more here than the body does: that is a bound (shared/ModelLimits.h). With an
   /// input that no tester can exhaust, so that no runs are all runs either.
@@ -280,7 +280,7 @@ private:
     Code Inner;
     if (!Whole.isNull() && Whole != To)
       Inner = see(Whole, objectAs(Whole, LValue, Context), Depth + 1);
-    else if (Depth <= MostDepth)
+    else if (Depth <= MaxDepth)
       Inner = c::sequence({see(To, c::quote("(*$0)", LValue), Depth + 1),
                            Whole.isNull() ? seeAround(To, LValue) : Code()});
     else if (!To.isConstQualified() || To->isRecordType())
@@ -289,7 +289,7 @@ private:
     if (!Inner.empty())
       Steps.push_back(
           c::ifThen(c::quote("$0 && $1", LValue, Any.Before.choice()), Inner));
-    if (Depth && Depth <= MostDepth && !T.isConstQualified())
+    if (Depth && Depth <= MaxDepth && !T.isConstQualified())
       Steps.push_back(Any.mayMake(T, LValue, Depth));
     return c::sequence(Steps);
   }
@@ -480,10 +480,10 @@ private:
       const std::string Name = "a" + std::to_string(I);
       Steps.push_back(declare(Each, Name, Context));
       if (Each->isPointerType())
-        Steps.append({Any.make(Each, Name, Changer::MostDepth),
+        Steps.append({Any.make(Each, Name, Changer::MaxDepth),
                       chooseArgument(Each, Name)});
       else
-        Steps.push_back(Any.fill(Each, Name, Changer::MostDepth));
+        Steps.push_back(Any.fill(Each, Name, Changer::MaxDepth));
       Arguments.push_back(Name);
     }
     Steps.push_back(c::call(Callee, Arguments));
@@ -554,7 +554,7 @@ bool isAssumed(const FunctionDecl &F) {
 
 void addAssumedBody(const FunctionDecl &F, const PointerUses &Uses,
                     bool HasBounds, std::string &Before, std::string &Behind) {
-  for (unsigned Reach = ValueMaker::MostReach;; --Reach) {
+  for (unsigned Reach = ValueMaker::MaxReach;; --Reach) {
     ValueMaker Any(F.getASTContext(), Uses, Reach);
     Body Attempt(F, Uses, Any, HasBounds);
     const Code Text = Attempt.write();
@@ -570,7 +570,7 @@ void addAssumedBody(const FunctionDecl &F, const PointerUses &Uses,
 }
 
 std::string wordBody(const FunctionDecl &F) {
-  const std::string Name = nameInWorld(F);
+  const std::string Name = nameInModel(F);
   const FunctionDecl &Last = *F.getMostRecentDecl();
   const QualType Result = Last.getReturnType();
   const Code Head = isOnlyUsed(F) ? c::quote("void $0(_Bool p0, ...)", Name)

@@ -32,8 +32,8 @@ namespace transver {
 bool isAssumed(const clang::FunctionDecl &F);
 
 /// Adds a definition of F to the text Before the program or to that Behind it, if one can
-/// be written. It stands under a line marker `<world>/F()` that names it, or `<world>/F`
-/// for an input. If it gives pointers it has a marker `<world>/+F`.
+/// be written. It stands under a line marker `<models>/F()` that names it, or `<models>/F`
+/// for an input. If it gives pointers it has a marker `<models>/+F`.
 /// HasBounds: it is for proofs, and says where it stops.
 void addAssumedBody(const clang::FunctionDecl &F, const PointerUses &Uses,
                     bool HasBounds, std::string &Before, std::string &Behind);

@@ -164,10 +164,10 @@ llvm::Error addCandidate(StringRef Candidate, ArrayRef<const Region *> Regions,
                          MutableArrayRef<CutPoint> Places, Changes &Known,
                          Speech &Says, const ASTContext &Context) {
   SmallVector<StringRef, 8> Parts;
-  if (!llvm::Regex("^((([^:]*):)?([0-9]+): *)?(falls|holds) +(.+)$")
+  if (!llvm::Regex("^((([^:]*):)?([0-9]+): *)?(ranking-function|invariant) +(.+)$")
            .match(Candidate, &Parts))
-    return mistake("expected '[FILE:]LINE: falls EXPRESSION' or '[FILE:]LINE: "
-                   "holds CONDITION'");
+    return mistake("expected '[FILE:]LINE: ranking-function EXPRESSION' or '[FILE:]LINE: "
+                   "invariant CONDITION'");
   const StringRef File = Parts[3], Line = Parts[4];
   std::string Text = Parts[6].str();
   for (size_t At; (At = Text.find("\\at")) != std::string::npos;)
@@ -186,14 +186,14 @@ llvm::Error addCandidate(StringRef Candidate, ArrayRef<const Region *> Regions,
   std::string Problem = "no loop and no recursive function begins there";
   bool IsUsed = false;
   for (size_t I = 0; I < Places.size(); ++I) {
-    if (!Regions[I] || StringRef(Places[I].File).contains("<world>/") ||
+    if (!Regions[I] || StringRef(Places[I].File).contains("<models>/") ||
         (!Line.empty() && Line != std::to_string(Places[I].Line)) ||
         (!File.empty() && llvm::sys::path::filename(File) !=
                               llvm::sys::path::filename(Places[I].File)))
       continue;
     Speller Try{*Regions[I], Places[I], "__transver_before" + std::to_string(I),
                 Known,       Says,      Context};
-    Try.add(*E, Parts[5] == "falls", Parts[6].str());
+    Try.add(*E, Parts[5] == "ranking-function", Parts[6].str());
     Problem = Try.Problem;
     // Of several loops in a line any may be meant.
     if (!Problem.empty() && !Line.empty() && !Regions[I]->isRecursion())

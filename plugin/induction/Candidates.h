@@ -2,8 +2,8 @@
 //
 // A user, a witness or another engine may know what falls or holds:
 //
-//     list.c:9: falls n - i
-//     9: holds i <= n
+//     list.c:9: ranking-function n - i
+//     9: invariant i <= n
 //     holds i > \at(i, AnyPrev)
 //
 // Each becomes a term of the places that it names, and is asserted like any guess.

@@ -56,7 +56,7 @@ bool Expressions::takesInput(const FunctionDecl &F) const {
          (F.getName() == InputTaken ||
           llvm::is_contained(FormattedInput, F.getName()) ||
           (compat::startsWith(F.getName(), "__VERIFIER_nondet") &&
-           !isOfWorld(*Current)));
+           !isModelCode(*Current)));
 }
 
 Code Expressions::anyLike(const Expr *Like) {

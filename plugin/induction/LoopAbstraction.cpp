@@ -175,8 +175,8 @@ void Writer::refuse(const std::string &Why, SourceLocation At) {
   const PresumedLoc P = Context.getSourceManager().getPresumedLoc(At);
   K.Refused =
       Why + (P.isValid() ? " (line " + std::to_string(P.getLine()) + ")" : "");
-  if (Opts.Rounds !=
-      RoundsKind::One) // whoever searches goes on without this proof
+  if (Opts.LoopAbstraction !=
+      LoopAbstractionKind::Induction) // whoever searches goes on without this proof
     return;
   Result.Good = false;
   DiagnosticsEngine &Diags = Context.getDiagnostics();
@@ -403,15 +403,15 @@ void Writer::hideLengths() {
 void Writer::chooseSpeech(Changes &Known) {
   K.AsksError = Says.ForSafety = Opts.Woven.AsksError;
   K.AsksEnd = Says.ForEnd = Opts.Woven.AsksEnd;
-  Says.ForSearch = Opts.Rounds != RoundsKind::One;
-  Says.ForClosed = Opts.Rounds == RoundsKind::Closed;
+  Says.ForSearch = Opts.LoopAbstraction != LoopAbstractionKind::Induction;
+  Says.ForClosed = Opts.LoopAbstraction == LoopAbstractionKind::RecurrentSet;
   K.AsksValid = Says.AsksValid =
       Says.ForSafety &&
       !Context.getTranslationUnitDecl()
            ->lookup(DeclarationName(&Context.Idents.get(ValidMemory)))
            .empty();
   Says.KeepsMemory = Says.AsksValid && Known.leavesMemory();
-  Says.HasIndex = Says.ForSafety && Opts.Rounds == RoundsKind::Exact;
+  Says.HasIndex = Says.ForSafety && Opts.LoopAbstraction == LoopAbstractionKind::Exact;
   // (Who gives back what was read may read it for ever.)
   const auto GivesBack = [&](const UnitCFAs::Function &F) {
     return F.Decl->getIdentifier() &&
@@ -434,16 +434,16 @@ void Writer::run() {
   if (!Pointers.Problem.empty())
     return refuse(Pointers.Problem, Pointers.ProblemAt);
   // (What others read is written for them, see plugin/lower.)
-  if (Opts.Rounds != RoundsKind::One)
+  if (Opts.LoopAbstraction != LoopAbstractionKind::Induction)
     if (const std::vector<LateRead> Late = findLateReads(Context, &Pointers);
         !Late.empty())
       return refuse("an operand changes what is read before it",
                     Late[0].E->getExprLoc());
-  const bool IsExact = Opts.Rounds == RoundsKind::Exact;
+  const bool IsExact = Opts.LoopAbstraction == LoopAbstractionKind::Exact;
   std::vector<SourceLocation> Short;
   for (const RoundCount &Each : countRounds(Context))
     if (Each.Altogether <= FewRounds && Each.HasConstantLimit &&
-        !isOfWorld(*Each.Function) && Opts.Candidates.empty())
+        !isModelCode(*Each.Function) && Opts.Candidates.empty())
       Short.push_back(Each.Where);
   Changes Known(Unit, Pointers, IsExact, IsExact ? Short : decltype(Short)());
   K.Rounds = IsExact && !Short.empty() ? FewRounds : 0;
@@ -485,7 +485,7 @@ void Writer::run() {
 
   const Terms Said(Unit, Known, Says, Fresh);
   K.Constants = Said.Constants;
-  K.HasMoreExact = Opts.Rounds == RoundsKind::Search && !Says.AsksValid &&
+  K.HasMoreExact = Opts.LoopAbstraction == LoopAbstractionKind::Search && !Says.AsksValid &&
                    (Said.ComparesElements ||
                     (!Short.empty() && Short.size() < Known.Regions.size()));
   std::map<unsigned, std::vector<unsigned>> PlacesIn; // by function

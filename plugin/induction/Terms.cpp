@@ -15,7 +15,7 @@ namespace transver {
 using Role = Term::Role;
 
 /// What a place has at most: a verifier is asked for the value of each.
-constexpr unsigned MostVariables = 16, MostTerms = 56, MostConstants = 40,
+constexpr unsigned MaxVariables = 16, MaxTerms = 56, MaxConstants = 40,
                    LongestTerm = 160;
 
 /// The first element of an array in S, or null.
@@ -50,7 +50,7 @@ void Terms::read(const Stmt *S, const VarDecl *For, bool IsUsers) {
                             ? B && B->isComparisonOp() && elementIn(B)
                             : !isa<IfStmt>(S) && elementIn(conditionOf(S));
   if (Expr::EvalResult Value;
-      IsUsers && Constants.size() < MostConstants &&
+      IsUsers && Constants.size() < MaxConstants &&
       isa<IntegerLiteral, CharacterLiteral>(S) &&
       cast<Expr>(S)->EvaluateAsInt(Value, Unit.Context) &&
       Value.Val.getInt().getActiveBits() < 62)
@@ -75,7 +75,7 @@ Terms::Terms(UnitCFAs &Unit, Changes &Known, const Speech &Says,
     : Unit(Unit), Known(Known), Says(Says), Fresh(Fresh) {
   for (unsigned I = 0; I < Unit.Functions.size(); ++I)
     if (const FunctionDecl &F = *Unit.Functions[I].Decl; Known.isReached(I))
-      read(F.getBody(), nullptr, !isOfWorld(F));
+      read(F.getBody(), nullptr, !isModelCode(F));
   Deciding.insert(nullptr);
   for (size_t I = 0; I < Deciding.size(); ++I)
     for (const VarDecl *V : Sources.lookup(Deciding[I]))
@@ -135,8 +135,8 @@ int Terms::Finder::add(Term T) {
   const auto IsVariable = [](const Term &Each) {
     return Each.Is == Role::Variable;
   };
-  if (P.Terms.size() >= MostTerms || T.Words.size() > LongestTerm ||
-      (IsVariable(T) && llvm::count_if(P.Terms, IsVariable) >= MostVariables))
+  if (P.Terms.size() >= MaxTerms || T.Words.size() > LongestTerm ||
+      (IsVariable(T) && llvm::count_if(P.Terms, IsVariable) >= MaxVariables))
     return -1;
   P.Terms.push_back(std::move(T));
   return P.Terms.size() - 1;
@@ -392,7 +392,7 @@ void Terms::Finder::addElement(const ArraySubscriptExpr &E) {
 }
 
 void Terms::Finder::addCompared(const Stmt *S, bool IsOwn) {
-  if (!S || isa<UnaryExprOrTypeTraitExpr>(S) || P.Terms.size() >= MostTerms)
+  if (!S || isa<UnaryExprOrTypeTraitExpr>(S) || P.Terms.size() >= MaxTerms)
     return;
   const auto *B = dyn_cast<BinaryOperator>(S);
   if (const Expr *Condition =
@@ -458,9 +458,9 @@ void Terms::addAtHead(const Region &R, CutPoint &P) const {
   // What is asked behind the loop is what it has to keep.
   Find.addCompared(F.getBody(), /*IsOwn=*/false);
   const llvm::BitVector Called = Known.calledIn(R);
-  for (unsigned I = 0; I < Unit.Functions.size() && !isOfWorld(F); ++I)
+  for (unsigned I = 0; I < Unit.Functions.size() && !isModelCode(F); ++I)
     if (const FunctionDecl &Other = *Unit.Functions[I].Decl;
-        &Other != &F && Known.isReached(I) && !isOfWorld(Other) &&
+        &Other != &F && Known.isReached(I) && !isModelCode(Other) &&
         (Called[I] || Says.ForSafety))
       Find.addCompared(Other.getBody(), Called[I]);
 }

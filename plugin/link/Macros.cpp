@@ -192,7 +192,7 @@ bool isNamedIn(const ASTContext &Context, StringRef Name) {
       [](const Decl *D) { return D->isReferenced() || D->isUsed(); });
 }
 
-std::vector<std::string> macrosForWorld(ASTContext &Context) {
+std::vector<std::string> macrosForModels(ASTContext &Context) {
   std::vector<std::string> Macros;
   if (closesLast(Context))
     Macros.push_back("__WORLD_CLOSES_LAST");

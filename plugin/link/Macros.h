@@ -14,7 +14,7 @@ bool isNamedIn(const clang::ASTContext &Context, llvm::StringRef Name);
 
 /// The macros that tell the bodies in utils/models what they have to think of for this
 /// program, and what not.
-std::vector<std::string> macrosForWorld(clang::ASTContext &Context);
+std::vector<std::string> macrosForModels(clang::ASTContext &Context);
 
 } // namespace transver
 

@@ -487,8 +487,8 @@ Signals followSignals(ASTContext &Context, const TokenBuffer &Tokens,
     if ((IsWritten && !Pass(Of.Reads)) || !Pass(Of.Writes) || !Pass(Of.Changes))
       return GiveUp();
   }
-  enum { MostWritten = 4 };
-  if (Written > MostWritten)
+  enum { MaxWritten = 4 };
+  if (Written > MaxWritten)
     return GiveUp();
   Result.Most = std::max(Written, 1u);
   return Result;

@@ -85,7 +85,7 @@ public:
       E.IsStatic = isa<VarDecl>(D) || isa<FunctionDecl>(D);
       E.IsType = isa<TypedefNameDecl>(D);
       if (const auto *F = dyn_cast<FunctionDecl>(D); F && isWord(D)) {
-        E.Called = F->isMain() ? Unit.OwnMain : nameInWorld(*F);
+        E.Called = F->isMain() ? Unit.OwnMain : nameInModel(*F);
         if (!F->isMain())
           Unit.Words.push_back(F);
       }

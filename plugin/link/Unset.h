@@ -16,7 +16,7 @@ namespace transver {
 
 /// The numbers among the unit's variables that Clang sees being read before they
 /// have a value. Functions: the definitions that their initialisers call, to
-/// stand before the unit, each under a line marker `<world>/=NAME`.
+/// stand before the unit, each under a line marker `<models>/=NAME`.
 Initialisers readUnset(clang::ASTContext &Context, std::string &Functions);
 
 } // namespace transver

@@ -53,7 +53,7 @@ private:
 /// Finds the calls that may lead to the program's own `va_arg`.
 struct VariadicCalls : Visitor {
   bool TraverseFunctionDecl(FunctionDecl *F) override {
-    return isOfWorld(*F) || Visitor::TraverseFunctionDecl(F);
+    return isModelCode(*F) || Visitor::TraverseFunctionDecl(F);
   }
   bool VisitCallExpr(CallExpr *Call) override {
     const FunctionDecl *F = Call->getDirectCallee();

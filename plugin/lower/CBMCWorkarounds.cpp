@@ -40,7 +40,7 @@ namespace transver {
 namespace {
 
 /// How many elements are named, in all.
-constexpr uint64_t MostElements = 1 << 17;
+constexpr uint64_t MaxElements = 1 << 17;
 
 class Speller : public Visitor {
 public:
@@ -320,8 +320,8 @@ private:
       }
       const uint64_t First = numberOf(*E.getArrayRangeStart(D)),
                      Last = numberOf(*E.getArrayRangeEnd(D));
-      if (Last - First >= MostElements ||
-          Each.size() * (Last - First + 1) > MostElements - Written)
+      if (Last - First >= MaxElements ||
+          Each.size() * (Last - First + 1) > MaxElements - Written)
         return false;
       Codes Next;
       for (const Code &Before : Each)

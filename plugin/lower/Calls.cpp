@@ -62,7 +62,7 @@ public:
 };
 
 /// Longer functions stay functions: each call would get a copy of the text.
-constexpr unsigned MostTokens = 160;
+constexpr unsigned MaxTokens = 160;
 
 /// Whether the body of Helper can stand in F, which declares Names; says why not.
 bool canStandIn(LoweredUnit &Unit, const FunctionDecl &Helper,
@@ -77,7 +77,7 @@ bool canStandIn(LoweredUnit &Unit, const FunctionDecl &Helper,
   HelperFinder Found;
   Found.TraverseDecl(const_cast<FunctionDecl *>(&Helper));
   const char *Reason = nullptr;
-  if (Body.empty() || Body.size() > MostTokens)
+  if (Body.empty() || Body.size() > MaxTokens)
     Reason = "it is long";
   else if (!Found.IsSimple || Helper.isVariadic())
     Reason = "it has a label or a variable of its own that stays";

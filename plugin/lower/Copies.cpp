@@ -20,7 +20,7 @@ using namespace clang;
 namespace transver {
 namespace {
 
-constexpr unsigned MostCopied = 8, MostMembers = 64;
+constexpr unsigned MaxCopied = 8, MaxMembers = 64;
 constexpr const char *ACopy = "a copy of a structure";
 
 /// The record that T is, if its copies are looked at.
@@ -165,7 +165,7 @@ private:
   bool copyMembers(QualType T, const Code &To, const Code &From, Codes &Copies,
                    unsigned &Count) {
     if (const auto *Array = Unit.Context.getAsConstantArrayType(T)) {
-      if (Array->getSize().ugt(MostCopied)) {
+      if (Array->getSize().ugt(MaxCopied)) {
         copyBytes(To, From, Copies);
         return true;
       }
@@ -178,7 +178,7 @@ private:
     const RecordDecl *Record = recordOf(T);
     if (!Record) {
       Copies.push_back(c::assign(To, From));
-      return ++Count <= MostMembers;
+      return ++Count <= MaxMembers;
     }
     bool HasNameless = llvm::any_of(Record->fields(), [](const FieldDecl *F) {
       return !F->getIdentifier() && !F->isBitField();

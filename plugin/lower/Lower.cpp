@@ -70,7 +70,7 @@ constexpr Step Steps[] = {
     {writePrimitives, 0},
 };
 /// What a pass writes may hold what it replaces; helpers call helpers.
-constexpr unsigned MostRounds = 8;
+constexpr unsigned MaxRounds = 8;
 
 /// The lines at the top of Text that make macros forgotten: the parser does
 /// not see them.
@@ -182,7 +182,7 @@ bool lower(CompilerInstance &CI, StringRef Name, const Options &Opts,
       continue;
     std::vector<Kept> Here;
     bool Again = true;
-    for (unsigned Round = 0; Again && Round < MostRounds; ++Round) {
+    for (unsigned Round = 0; Again && Round < MaxRounds; ++Round) {
       PrintOptions Print;
       Print.Prologue = undefinitionsOf(Text);
       Print.LineMarkers = Opts.LineMarkers || S.Run != writePrimitives;

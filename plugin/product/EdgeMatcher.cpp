@@ -103,8 +103,8 @@ bool isOfCode(const Trigger &T, bool OnlyCalls) {
 
 /// What CPAchecker would have as an edge: the text of a whole statement, a
 /// condition.
-bool isStep(const Edge &E, bool InWorld) {
-  if (InWorld && E.Op.K != Operation::Kind::Call)
+bool isStep(const Edge &E, bool InModel) {
+  if (InModel && E.Op.K != Operation::Kind::Call)
     return false;
   switch (E.Op.K) {
   case Operation::Kind::Assume:
@@ -153,8 +153,8 @@ public:
               const CFA &C)
       : Instance(C, Unit.Wanted.Loops), Unit(Unit), Context(Unit.Context),
         A(*O.A), OwnAllocation(O.OwnAllocation), C(C), Text(Context),
-        Asked(Possible.asked()), InWorld(isOfWorld(*C.Function)),
-        OnlyCalls(InWorld && isGivenNone(*C.Function)), Values(*C.Function) {
+        Asked(Possible.asked()), InModel(isModelCode(*C.Function)),
+        OnlyCalls(InModel && isGivenNone(*C.Function)), Values(*C.Function) {
     if (A.isOfCPAchecker())
       Observed.emplace(A, *C.Function, Context);
   }
@@ -253,7 +253,7 @@ private:
   /// Whether a trigger with `!` can match E.
   bool mayNegate(const Edge &E) const {
     return Now == Event::Label ||
-           (SeesEdges && !InWorld ? Observed->has(E.Op) : isStep(E, InWorld));
+           (SeesEdges && !InModel ? Observed->has(E.Op) : isStep(E, InModel));
   }
 
   /// Whether the operation of T stands before E; a call is two events.
@@ -287,7 +287,7 @@ private:
   bool matches(const Trigger &T, const Edge &E, Alternative &Alt) {
     using Kind = Trigger::Kind;
     const Operation &Op = E.Op;
-    if ((InWorld && isOfCode(T, OnlyCalls)) ||
+    if ((InModel && isOfCode(T, OnlyCalls)) ||
         (Now == Event::Label && T.Operands.empty() && T.K != Kind::Label &&
          T.K != Kind::Place && T.K != Kind::True))
       return false;
@@ -384,7 +384,7 @@ private:
   /// A trigger that asks for the text or the line of a step.
   bool matchesWritten(const Trigger &T, const Edge &E) const {
     const std::optional<Edge> Step = SeesEdges ? Observed->writtenAt(E) : E;
-    if (!Step || !isStep(*Step, InWorld))
+    if (!Step || !isStep(*Step, InModel))
       return false;
     if (T.K == Trigger::Kind::CoversLines)
       return llvm::is_contained(T.Lines, lineOf(*Step));
@@ -476,7 +476,7 @@ private:
   const CFA &C;
   EdgeText Text;
   const Candidates::Questions Asked;
-  const bool InWorld;
+  const bool InModel;
   const bool OnlyCalls;                    ///< see isOfCode
   std::pair<const Edge *, ProgramEnd> End; ///< of the edge that is looked at
   Event Now = Event::Before;               ///< that is looked at

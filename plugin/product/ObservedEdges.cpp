@@ -334,7 +334,7 @@ void warnOfUnseenCalls(const Automaton &A, ASTContext &Context) {
   Finder.Seen = callPatternsOf(A);
   for (const Decl *D : Context.getTranslationUnitDecl()->decls()) {
     const auto *F = dyn_cast<FunctionDecl>(D);
-    if (!F || !F->doesThisDeclarationHaveABody() || isOfWorld(*F) ||
+    if (!F || !F->doesThisDeclarationHaveABody() || isModelCode(*F) ||
         Context.getSourceManager().isInSystemHeader(F->getLocation()))
       continue;
     Finder.Caller = F;

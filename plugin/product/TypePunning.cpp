@@ -127,7 +127,7 @@ struct AddressFlow : Visitor {
   bool TraverseFunctionDecl(FunctionDecl *F) override {
     if (F->doesThisDeclarationHaveABody())
       Function = F;
-    return isOfWorld(*F) || Visitor::TraverseFunctionDecl(F);
+    return isModelCode(*F) || Visitor::TraverseFunctionDecl(F);
   }
   bool VisitVarDecl(VarDecl *V) override {
     if (V->hasInit())

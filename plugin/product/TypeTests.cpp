@@ -52,7 +52,7 @@ bool testTypes(const TypeTest &Test, const Bindings &Bound, UnitCFAs &Unit) {
     const FunctionDecl *F = Call ? Call->getDirectCallee() : nullptr;
     const FunctionDecl *Body = nullptr;
     return F && F->hasBody(Body) &&
-           (isOfWorld(*Body) ||
+           (isModelCode(*Body) ||
             !Context.getSourceManager().isInSystemHeader(Body->getLocation()));
   }
   case Kind::Library: {
@@ -62,12 +62,12 @@ bool testTypes(const TypeTest &Test, const Bindings &Bound, UnitCFAs &Unit) {
     if (Captured && !Call) {
       const PresumedLoc At =
           Context.getSourceManager().getPresumedLoc(Captured->getExprLoc());
-      return At.isValid() && compat::startsWith(At.getFilename(), WorldPrefix);
+      return At.isValid() && compat::startsWith(At.getFilename(), ModelPrefix);
     }
     const FunctionDecl *F = Call ? Call->getDirectCallee() : nullptr;
     const FunctionDecl *Body = nullptr;
     return Call &&
-           (!F || !F->hasBody(Body) || isOfWorld(*Body) ||
+           (!F || !F->hasBody(Body) || isModelCode(*Body) ||
             Context.getSourceManager().isInSystemHeader(Body->getLocation()));
   }
   default:

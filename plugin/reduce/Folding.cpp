@@ -129,8 +129,8 @@ Folder::State Folder::folded(unsigned I, State Entry, LocationId L, State S) {
   Grown = true;
   // A union that gains one state in each round would be walked through the loop
   // once for each. So after a while what is new goes on alone.
-  constexpr unsigned MostGrowths = 32;
-  if (++U.Growths > MostGrowths)
+  constexpr unsigned MaxGrowths = 32;
+  if (++U.Growths > MaxGrowths)
     return S;
   complete(U);
   return U.United;

@@ -7,7 +7,7 @@
 namespace transver {
 
 /// More sets of states are not worth their name.
-static constexpr size_t MostSets = 200000;
+static constexpr size_t MaxSets = 200000;
 
 ConditionRun::ConditionRun(const Condition &C, ProgramSteps &Steps)
     : C(C), Steps(Steps) {
@@ -27,7 +27,7 @@ ConditionRun::Id ConditionRun::intern(Set S) {
   auto Found = Index.find(S);
   if (Found != Index.end())
     return Found->second;
-  if (Sets.size() >= MostSets) {
+  if (Sets.size() >= MaxSets) {
     TooMany = true;
     return Residual;
   }

@@ -10,7 +10,7 @@ using namespace clang;
 namespace transver {
 namespace {
 
-constexpr unsigned MostChains = 100000;
+constexpr unsigned MaxChains = 100000;
 
 /// What makes a function's text more than statements and jumps between them.
 const char *whyNotPlain(const Stmt *S, SourceLocation &Where) {
@@ -148,7 +148,7 @@ void Unfolder::finish(Copy &In, CodeList &Out) {
         continue;
       chain(In, P, S, Out, {});
       Progress = true;
-      if (++Chains > MostChains)
+      if (++Chains > MaxChains)
         Text.problem("the residual program would be too large",
                      F.getLocation());
       if (Result.Problem)

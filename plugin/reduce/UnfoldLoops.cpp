@@ -7,7 +7,7 @@ using namespace clang;
 
 namespace transver {
 
-constexpr unsigned MostNesting = 30;
+constexpr unsigned MaxNesting = 30;
 
 static bool isLabelOf(const SwitchCase *C, const SwitchStmt *S) {
   for (const SwitchCase *Own = S->getSwitchCaseList(); Own;
@@ -68,7 +68,7 @@ bool Unfolder::loop(Copy &In, ControlPoint &P, State &S, CodeList &Out,
     // The next round, unfolded as well, follows this one.
     Stops Behind = Stop;
     Behind.insert(Next);
-    if (Nesting < MostNesting)
+    if (Nesting < MaxNesting)
       while (const std::optional<State> T = In.takeAsked(Head)) {
         ++Nesting;
         chain(In, Head, *T, Round, Behind);

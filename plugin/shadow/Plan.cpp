@@ -64,7 +64,7 @@ bool isWithin(const Stmt *Tree, const Stmt *S) {
 /// option.
 bool ShadowPlan::isWanted(unsigned I, const LocationId *Head) {
   const FunctionDecl *F = Unit.Functions[I].Decl;
-  if (isOfWorld(*F))
+  if (isModelCode(*F))
     return false; // these end
   if (Head && Wanted.Ending &&
       Wanted.Ending->count(Unit.get(I).Locations[*Head].Loop))

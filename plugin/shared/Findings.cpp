@@ -31,8 +31,8 @@ static bool fromJSON(const json::Value &V, Findings &F, json::Path P) {
       !Map.mapOptional("invariants", F.Invariants) ||
       !Map.mapOptional("rounds", Rounds))
     return false;
-  constexpr int64_t MostRounds = 10000;
-  F.Rounds = std::clamp<int64_t>(Rounds, 0, MostRounds);
+  constexpr int64_t MaxRounds = 10000;
+  F.Rounds = std::clamp<int64_t>(Rounds, 0, MaxRounds);
   F.AreExecuted = Kind == "executed";
   if (F.AreExecuted || Kind == "verified")
     return true;

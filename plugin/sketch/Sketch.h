@@ -126,7 +126,7 @@ struct Sketch {
   bool AsksEnd = false;   ///< something has to fall in each loop
   bool AsksError = false; ///< no run may call reach_error()
   bool AsksValid = false; ///< it asks the verifier whether memory is valid
-  /// `rounds=exact` gives another one, which knows more and costs more.
+  /// `loop-abstraction=exact` gives another one, which knows more and costs more.
   bool HasMoreExact = false;
   int Links = 0;  ///< members that may have an order (induction/Links.h)
   int Rounds = 0; ///< that the loops need which are left as they are

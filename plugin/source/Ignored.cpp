@@ -81,7 +81,7 @@ bool SaidInComments::HandleComment(Preprocessor &PP, SourceRange At) {
   Text = Text.trim();
   if (!Text.consume_front("transver:"))
     return false;
-  if (StringRef Need = Text.ltrim(); Need.consume_front("needs "))
+  if (StringRef Need = Text.ltrim(); Need.consume_front("requires "))
     for (StringRef Each : llvm::split(Need, ';'))
       Needs.push_back({Each.trim().str(), "", At.getBegin()});
   Ignored New;

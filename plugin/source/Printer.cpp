@@ -21,20 +21,20 @@ bool areAdjacent(const Token &Left, const Token &Right) {
 }
 
 /// So many line ends are as good as a marker.
-constexpr unsigned MostLineEnds = 8;
+constexpr unsigned MaxLineEnds = 8;
 /// Longer indentations are not compared blank by blank.
-constexpr unsigned MostIndented = 200;
+constexpr unsigned MaxIndented = 200;
 
 /// How many line ends Text has from Begin to End, if position() would write
 /// what stands there: a few of them, and an indentation of blanks. Else 0.
 unsigned lineEnds(StringRef Text, size_t Begin, size_t End) {
-  if (End > Text.size() || End - Begin > MostIndented)
+  if (End > Text.size() || End - Begin > MaxIndented)
     return 0;
   size_t At = Begin;
   while (At < End && Text[At] == '\n')
     ++At;
   unsigned Count = At - Begin;
-  if (Count > MostLineEnds)
+  if (Count > MaxLineEnds)
     return 0;
   while (At < End && Text[At] == ' ')
     ++At;
@@ -123,7 +123,7 @@ public:
   void moveTo(unsigned At) {
     if (Known && At == Line && AtLineStart)
       return;
-    if (Known && At >= Line && At - Line <= MostLineEnds) {
+    if (Known && At >= Line && At - Line <= MaxLineEnds) {
       for (; Line < At; ++Line)
         Out += '\n';
       AtLineStart = true;

@@ -1,12 +1,12 @@
 //===- Stated.h - Needs that a function's author states ---------*- C++ -*-===//
 //
-//   // transver: needs n > 0
-//   // transver: needs n <= the number of elements at values
+//   // transver: requires n > 0
+//   // transver: requires n <= the number of elements at values
 //   int average(const int *values, int n);
 //
 // A need is C, with the words in which `check` tells the needs that it finds. It stands
 // before a declaration of its function or on its line, or in the file `.transver`
-// (`needs=average needs n > 0`).
+// (`requires=average requires n > 0`).
 //
 //===----------------------------------------------------------------------===//
 

@@ -79,9 +79,9 @@ struct KnownValues {
   llvm::DenseMap<const clang::Expr *, Interval> Of;
   /// Of a pointer there: how many bytes of a variable follow, at least.
   llvm::DenseMap<const clang::Expr *, uint64_t> Room;
-  /// Pointers there that lead to a text. InWorld: in a body of a library function,
+  /// Pointers there that lead to a text. InModel: in a body of a library function,
   /// which reads none beyond its end.
-  llvm::DenseSet<const clang::Expr *> Texts, InWorld;
+  llvm::DenseSet<const clang::Expr *> Texts, InModel;
   /// Lvalues that lie in an object that is alive, and arguments that are texts
   /// (analysis/value/BufferBounds.h), without casts.
   llvm::DenseSet<const clang::Expr *> Inside, Measured;

@@ -33,7 +33,7 @@ struct AccessFinder : Visitor {
       Found.push_back(E);
   }
   bool TraverseFunctionDecl(FunctionDecl *F) override {
-    return isOfWorld(*F) || Visitor::TraverseFunctionDecl(F);
+    return isModelCode(*F) || Visitor::TraverseFunctionDecl(F);
   }
   bool VisitStmt(Stmt *S) override {
     const auto *E = dyn_cast<AtomicExpr>(S);

@@ -118,14 +118,14 @@ private:
 LoopHeads::LoopHeads(const ASTContext &Context) : Context(Context) {
   for (const Decl *D : Context.getTranslationUnitDecl()->decls())
     if (const auto *F = dyn_cast<FunctionDecl>(D);
-        F && F->doesThisDeclarationHaveABody() && !isOfWorld(*F) &&
+        F && F->doesThisDeclarationHaveABody() && !isModelCode(*F) &&
         !Context.getSourceManager().isInSystemHeader(F->getLocation()))
       Finder(*this, *F);
 }
 
 bool LoopHeads::names(const Stmt *Loop, const VarDecl &V) const {
   const auto Own = All.find(Loop);
-  if (Own == All.end() || !V.getIdentifier() || isOfWorld(V))
+  if (Own == All.end() || !V.getIdentifier() || isModelCode(V))
     return false;
   if (const NamedDecl *Local = Own->second.Locals.lookup(V.getName()))
     return Local->getCanonicalDecl() == V.getCanonicalDecl();

@@ -199,7 +199,7 @@ bool has(const FunctionDecl &F, Trait T) {
     return true;
   // (The world's bodies for signals hide nothing, see link/Signals.h.)
   if (const FunctionDecl *Body = nullptr;
-      T == Trait::StartsOthers && F.hasBody(Body) && isOfWorld(*Body))
+      T == Trait::StartsOthers && F.hasBody(Body) && isModelCode(*Body))
     return false;
   // (What these say of arguments is said by their places.)
   if ((T == Trait::AtMostThird || T == Trait::ReadsLine ||
@@ -214,7 +214,7 @@ bool namesAny(ASTContext &Unit, Trait T) {
   struct Finder : Visitor {
     explicit Finder(Trait T) : T(T) {}
     bool TraverseFunctionDecl(FunctionDecl *F) override {
-      return isOfWorld(*F) || Visitor::TraverseFunctionDecl(F);
+      return isModelCode(*F) || Visitor::TraverseFunctionDecl(F);
     }
     bool VisitDeclRefExpr(DeclRefExpr *E) override {
       const auto *F = dyn_cast<FunctionDecl>(E->getDecl());

@@ -9,37 +9,37 @@ using namespace clang;
 
 namespace transver {
 
-std::string nameInWorld(const FunctionDecl &F) {
+std::string nameInModel(const FunctionDecl &F) {
   return "__world_" + F.getNameAsString();
 }
 
 /// The file of the world that D stands in; empty if it is the program's.
-static StringRef fileOfWorld(const Decl &D) {
+static StringRef modelFileOf(const Decl &D) {
   const PresumedLoc Place =
       D.getASTContext().getSourceManager().getPresumedLoc(D.getLocation());
-  return Place.isValid() && compat::startsWith(Place.getFilename(), WorldPrefix)
+  return Place.isValid() && compat::startsWith(Place.getFilename(), ModelPrefix)
              ? Place.getFilename()
              : "";
 }
 
-bool isOfWorld(const FunctionDecl &F) {
+bool isModelCode(const FunctionDecl &F) {
   // Verifiers' programs write it out as a loop without end, which is how a run
   // stops to count.
   return (F.getIdentifier() && F.getName() == "__VERIFIER_assume") ||
-         !fileOfWorld(F).empty();
+         !modelFileOf(F).empty();
 }
 
-bool isOfWorld(const VarDecl &V) {
+bool isModelCode(const VarDecl &V) {
   const VarDecl *Definition = V.getDefinition();
-  return !fileOfWorld(Definition ? *Definition : V).empty();
+  return !modelFileOf(Definition ? *Definition : V).empty();
 }
 
 bool isContract(const FunctionDecl &F) {
-  return llvm::is_contained(ContractFiles, fileOfWorld(F).split('/').second);
+  return llvm::is_contained(ContractFiles, modelFileOf(F).split('/').second);
 }
 
 bool isGuessed(const FunctionDecl &F) {
-  return compat::endsWith(fileOfWorld(F), ")");
+  return compat::endsWith(modelFileOf(F), ")");
 }
 
 std::string withoutPassing(std::string Text) {
@@ -67,7 +67,7 @@ bool isOpaque(const FunctionDecl &F) {
 
 bool hasOwnBody(const FunctionDecl &F) {
   const FunctionDecl *Body = nullptr;
-  return F.hasBody(Body) && !isOfWorld(*Body);
+  return F.hasBody(Body) && !isModelCode(*Body);
 }
 
 StringRef nameInUnit(const FunctionDecl &F) {

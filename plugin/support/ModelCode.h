@@ -14,7 +14,7 @@
 namespace transver {
 
 /// What stands before the names of the world's files in line markers.
-constexpr char WorldPrefix[] = "<world>/";
+constexpr char ModelPrefix[] = "<models>/";
 
 /// What stands behind the name of a function there whose body is a guess, and of one
 /// whose body does what the user says in a word.
@@ -34,18 +34,18 @@ std::string withoutPassing(std::string Text);
 bool isGuessed(const clang::FunctionDecl &F);
 
 /// What a function is called whose body the world has in the program's place.
-std::string nameInWorld(const clang::FunctionDecl &F);
+std::string nameInModel(const clang::FunctionDecl &F);
 
 /// Whether F is a body of the world, or the program's own text of a verifier's
 /// assumption.
-bool isOfWorld(const clang::FunctionDecl &F);
+bool isModelCode(const clang::FunctionDecl &F);
 /// The files of utils/models/contracts.
 inline const llvm::StringRef ContractFiles[] = {"streams.c", "strings.c",
                                                 "tools.c"};
 /// Whether F is defined in one of them.
 bool isContract(const clang::FunctionDecl &F);
 /// Whether the world defines V.
-bool isOfWorld(const clang::VarDecl &V);
+bool isModelCode(const clang::VarDecl &V);
 
 /// Whether F has a body, and it is the program's own.
 bool hasOwnBody(const clang::FunctionDecl &F);

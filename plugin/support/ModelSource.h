@@ -18,13 +18,13 @@ namespace transver {
 
 /// A whole line: what follows is line Line of the world's File.
 inline Code worldMarker(const llvm::Twine &File, unsigned Line = 1) {
-  return c::quote("# $0 $1 3\n", Line, c::literal((WorldPrefix + File).str()));
+  return c::quote("# $0 $1 3\n", Line, c::literal((ModelPrefix + File).str()));
 }
 
 /// What stands before such a function. Each call is declared when it is asked for.
-class WorldDeclarations {
+class ModelDeclarations {
 public:
-  explicit WorldDeclarations(const clang::ASTContext &Context)
+  explicit ModelDeclarations(const clang::ASTContext &Context)
       : Size(typeName(Context.getSizeType(), Context)) {}
 
   /// Adds a line, unless it is there.

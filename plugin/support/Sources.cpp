@@ -17,7 +17,7 @@ public:
   explicit SourceFinder(ASTContext &Context) : Context(Context) {}
 
   bool TraverseFunctionDecl(FunctionDecl *F) override {
-    return isOfWorld(*F) || Visitor::TraverseFunctionDecl(F);
+    return isModelCode(*F) || Visitor::TraverseFunctionDecl(F);
   }
   bool VisitStmt(Stmt *S) override {
     if (std::optional<StringRef> Text = literal(S);

@@ -211,7 +211,7 @@ private:
     if (T->isVariablyModifiedType())
       hinder(D.getLocation(), "the size of a type is not constant");
     else if (D.hasAttr<CleanupAttr>())
-      hinder(D.getLocation(), "without '--world' nothing calls the cleanup");
+      hinder(D.getLocation(), "without '--models' nothing calls the cleanup");
     else if (V && V->hasLocalStorage() && isFixed(T))
       hinder(D.getLocation(), "a structure with a constant cannot be kept");
     else if (StringRef(T.getCanonicalType().getAsString())

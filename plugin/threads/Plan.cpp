@@ -88,7 +88,7 @@ unsigned Plan::count(Function &F, llvm::DenseMap<Function *, unsigned> &Known) {
 }
 
 void Plan::number() {
-  constexpr unsigned Usual = 3, MostUnasked = 16;
+  constexpr unsigned Usual = 3, MaxUnasked = 16;
   llvm::DenseMap<Function *, unsigned> Known;
   for (Start &S : Starts) {
     const Call *C = CallOf.lookup(S.E);
@@ -98,7 +98,7 @@ void Plan::number() {
         Times = llvm::SaturatingMultiply(count(*F, Known), C->Times);
     S.First = Threads;
     S.Count = Unit.Threads           ? std::min(Times, Unit.Threads)
-              : Times <= MostUnasked ? Times
+              : Times <= MaxUnasked ? Times
                                      : Usual;
     Threads += S.Count;
     if (S.Count < Times)
@@ -235,7 +235,7 @@ void Plan::decide() {
   for (bool Changed = true; std::exchange(Changed, false);)
     for (auto &[Decl, Own] : Functions) {
       Function &F = *Own;
-      const bool IsLibrary = isOfWorld(*Decl);
+      const bool IsLibrary = isModelCode(*Decl);
       const auto Accesses = [&](const Access &A) {
         return A.Top >= F.Begin && !A.InStep &&
                (!A.E || (!IsLibrary && isShared(A.E)));
@@ -267,7 +267,7 @@ void Plan::decide() {
     F.Resumes = F.IsNoticed && !F.IsWhole;
     if (F.IsWhole && !compat::startsWith(Name, "__VERIFIER_atomic_"))
       tell(F.ObstacleAt, "no other thread has a turn while '" + Name + "' runs",
-           F.Obstacle, /*IsRefused=*/!isOfWorld(*F.Decl));
+           F.Obstacle, /*IsRefused=*/!isModelCode(*F.Decl));
     for (const Call &C : F.Calls) {
       if (F.IsWhole || C.InStep)
         continue;
@@ -298,7 +298,7 @@ void Plan::decide() {
             !nameOf(G).contains("attr_"))))
         refuse(Unit, C.E->getBeginLoc(),
                "'" + nameOf(G) +
-                   "' has no body here (of some '--world yes' has one)");
+                   "' has no body here (of some '--models yes' has one)");
 }
 
 } // namespace transver::threads

@@ -170,7 +170,7 @@ public:
       refuse(Unit, V->getLocation(), "another unit defines this variable");
     if (V->getInit() && V->getTypeSourceInfo()->getType()->isIncompleteType())
       refuse(Unit, V->getLocation(), "the length of this array is not written");
-    if (P.escapes(V->getCanonicalDecl()) && !isOfWorld(*V) &&
+    if (P.escapes(V->getCanonicalDecl()) && !isModelCode(*V) &&
         functionNamed(ValidMemory, Context)) {
       Unit.keep(V->getLocation(), "pointers may lead to this variable",
                 "those of all threads are one object, which never ends");
@@ -203,7 +203,7 @@ private:
         for (const Plan::Function *G : C.Targets)
           if (StringRef Name = nameOf(G->Decl);
               Name.consume_front("__world_"),
-              isOfWorld(*G->Decl) && (has(Name, Trait::Waits) ||
+              isModelCode(*G->Decl) && (has(Name, Trait::Waits) ||
                                       has(Name, Trait::OrdersThreads))) {
             Unit.keep(C.E->getBeginLoc(),
                       ("'" + Name + "' may wait for ever").str(),

@@ -16,7 +16,7 @@ static llvm::MapVector<StringRef, bool> boundsOf(const UnitWeave &Unit) {
   llvm::MapVector<StringRef, bool> Bounds;
   for (const Decl *D : Unit.Context.getTranslationUnitDecl()->decls()) {
     const auto *F = dyn_cast<FunctionDecl>(D);
-    if (!F || !F->doesThisDeclarationHaveABody() || !isOfWorld(*F))
+    if (!F || !F->doesThisDeclarationHaveABody() || !isModelCode(*F))
       continue;
     forEachIn(F->getBody(), [&](const Stmt *S) {
       const auto *Call = dyn_cast<CallExpr>(S);

@@ -36,7 +36,7 @@ llvm::DenseSet<const Stmt *> tellOfProgram(UnitWeave &Unit, UnitCFAs &CFAs,
   ASTContext &Context = Unit.Context;
   const Options &Opts = Unit.Opts;
   ReportBuilder &Report = Unit.Report;
-  const EndingLoops Plain = Opts.FollowsValues && !Opts.EnvironmentRepeats
+  const EndingLoops Plain = Opts.UsesValueAnalysis && !Opts.EnvironmentRepeats
                                 ? endingLoops(Context, Known)
                                 : EndingLoops();
   llvm::DenseSet<const Stmt *> Ending;

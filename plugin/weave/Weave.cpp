@@ -47,7 +47,7 @@ bool isEntry(const FunctionDecl &F) {
   const PresumedLoc Place =
       F.getASTContext().getSourceManager().getPresumedLoc(F.getLocation());
   return F.isMain() && Place.isValid() &&
-         compat::startsWith(Place.getFilename(), WorldPrefix);
+         compat::startsWith(Place.getFilename(), ModelPrefix);
 }
 
 /// The same if there are values that it leaves out, which it marks.
@@ -59,7 +59,7 @@ const FunctionDecl *findSample(const UnitCFAs &CFAs) {
         const PresumedLoc Place = SM.getPresumedLoc(S->getBeginLoc());
         if (Place.isValid() &&
             compat::startsWith(Place.getFilename(),
-                               std::string(WorldPrefix) + "!"))
+                               std::string(ModelPrefix) + "!"))
           return F.Decl;
       }
   return nullptr;
@@ -176,7 +176,7 @@ void dropNeedless(UnitCFAs &CFAs, const Options &Opts, const KnownValues &Known,
                   std::vector<std::unique_ptr<Automaton>> &Idle) {
   ASTContext &Context = CFAs.Context;
   // What of blocks is right as the program is written needs no look at them.
-  const bool KnowsAll = Opts.FollowsValues && CFAs.isWholeProgram();
+  const bool KnowsAll = Opts.UsesValueAnalysis && CFAs.isWholeProgram();
   std::optional<Ownership> Owned;
   const auto Owns = [&](bool Ownership::*What) {
     if (!Owned)
@@ -337,7 +337,7 @@ void UnitWeaver::decide(const CFA &C, std::vector<Site> &Sites) {
   llvm::erase_if(Sites, [&](const Site &S) {
     const bool IsIgnored = Ignores.covers(
         S, *C.Function, *Unit.Automata[S.Automaton], Unit.Names[S.Automaton]);
-    if (IsIgnored && !isOfWorld(*C.Function))
+    if (IsIgnored && !isModelCode(*C.Function))
       Report.addIgnored(S.Automaton);
     return IsIgnored;
   });
@@ -478,7 +478,7 @@ WeaveResult weave(ASTContext &Context, const TokenBuffer &Tokens,
   UnitCFAs CFAs(Context);
   CFAs.IsPart = Opts.IsPart;
   KnownValues Known;
-  if (Opts.FollowsValues)
+  if (Opts.UsesValueAnalysis)
     Known = valuesOf(Context,
                      CFAs.isWholeProgram() ? Callers::All : Callers::OfStatic,
                      findSample(CFAs));
@@ -502,7 +502,7 @@ WeaveResult weave(ASTContext &Context, const TokenBuffer &Tokens,
   UnitWeave Unit{Context, Tokens, Edits,  Opts,    Automata, NameOf,
                  {},      Fresh,  Shared, RangeOf, Report};
   const llvm::DenseSet<const Stmt *> Ending = tellOfProgram(Unit, CFAs, Known);
-  if (Opts.FollowsValues) {
+  if (Opts.UsesValueAnalysis) {
     Unit.Known = &Known;
     Unit.Ending = &Ending;
   }

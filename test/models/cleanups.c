@@ -1,6 +1,6 @@
 // Cleanups that are written out as calls run where the compiler runs them, in its order.
 // RUN: %clang %s -o %t.plain && %t.plain > %t.expected
-// RUN: %transver transform --world yes --property unreach-call %s -o %t.c
+// RUN: %transver transform --models yes --property unreach-call %s -o %t.c
 // RUN: %clang -w %t.c -o %t && %t | diff %t.expected -
 // Only where a name is hidden the attribute stays.
 // RUN: test $(grep -c 'cleanup *(' %t.c) = 1

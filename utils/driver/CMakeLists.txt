@@ -48,7 +48,7 @@ set_target_properties(transver PROPERTIES
 precompile(transver ${LLVM_HEADERS})
 by_folder(transver ${DRIVER_SOURCES})
 # The driver is of no use without its plugin.
-add_dependencies(transver transver-plugin transver-needs)
+add_dependencies(transver transver-plugin transver-precond)
 
 # transver-cc: a C compiler. It asks Clang's driver what a command line means.
 file(GLOB CC_SOURCES CONFIGURE_DEPENDS cc/*.cpp)

@@ -2,8 +2,8 @@
  * read twice has one text. Who calls these has said already what an engine says, and
  * that is what it gets where no program runs.
  */
-#ifndef TRANSVER_WORLD_FILES_H
-#define TRANSVER_WORLD_FILES_H
+#ifndef TRANSVER_MODELS_FILES_H
+#define TRANSVER_MODELS_FILES_H
 
 /* A file that is open, by its number; the standard input is 0. */
 #define NUMBERED(file) ((const void *)((long)(file) + 1))

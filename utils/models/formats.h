@@ -1,6 +1,6 @@
 /* How stdio.c reads the formats of scanf() and printf(). */
-#ifndef TRANSVER_WORLD_FORMATS_H
-#define TRANSVER_WORLD_FORMATS_H
+#ifndef TRANSVER_MODELS_FORMATS_H
+#define TRANSVER_MODELS_FORMATS_H
 
 static int is_digit(char c) { return c >= '0' && c <= '9'; }
 

@@ -8,8 +8,8 @@
  *
  * It is included before any other header.
  */
-#ifndef TRANSVER_WORLD_H
-#define TRANSVER_WORLD_H
+#ifndef TRANSVER_MODELS_H
+#define TRANSVER_MODELS_H
 
 /* Much of what a function is given has no part in what may happen. */
 #pragma clang diagnostic ignored "-Wunused-parameter"

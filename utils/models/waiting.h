@@ -1,6 +1,6 @@
 /* Threads that wait for each other. What is between ALONE and TOGETHER no other thread sees half done. */
-#ifndef TRANSVER_WORLD_WAITING_H
-#define TRANSVER_WORLD_WAITING_H
+#ifndef TRANSVER_MODELS_WAITING_H
+#define TRANSVER_MODELS_WAITING_H
 
 #include <pthread.h>
 

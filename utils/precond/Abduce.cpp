@@ -7,13 +7,13 @@
 
 using namespace llvm;
 
-namespace transver::needs {
+namespace transver::precond {
 namespace {
 
-constexpr unsigned MostWays = 10;    ///< for one check to fail
-constexpr unsigned MostBounds = 4;   ///< put in, one after the other
-constexpr unsigned MostSize = 24;    ///< of a need, as a tree
-constexpr unsigned MostPremises = 4; ///< that it could do without
+constexpr unsigned MaxWays = 10;    ///< for one check to fail
+constexpr unsigned MaxBounds = 4;   ///< put in, one after the other
+constexpr unsigned MaxSize = 24;    ///< of a need, as a tree
+constexpr unsigned MaxPremises = 4; ///< that it could do without
 
 /// The numbers that Literal says are 0 or less.
 SmallVector<Ref, 2> inequalitiesOf(Ref Literal) {
@@ -123,7 +123,7 @@ Ref Way::plain(Ref C) {
 void Way::note(Ref Holds, Ref Requires, bool IsPremise) {
   // Cases are easier to read than `?:`.
   if (K.IsExact && IsPremise && Holds->IsGiven && Holds->Kind < Op::All &&
-      Holds->Size <= 4 * MostSize)
+      Holds->Size <= 4 * MaxSize)
     Holds = rewrite(Holds, [&](Ref T) -> Ref {
       if (T->Kind != Op::Choice)
         return nullptr;
@@ -133,7 +133,7 @@ void Way::note(Ref Holds, Ref Requires, bool IsPremise) {
     });
   if (IsPremise && Holds->IsGiven && Holds->Kind != Op::All &&
       (Holds->Kind != Op::Any ||
-       (isSimple(Holds, K.IsExact ? 2 * MostSize : 12) && !IsInGoal))) {
+       (isSimple(Holds, K.IsExact ? 2 * MaxSize : 12) && !IsInGoal))) {
     Premises.insert(Holds);
     IsPremise = false;
   }
@@ -191,7 +191,7 @@ void Way::propose(Ref Holds, std::vector<Ref> Requires, bool IsEliminated) {
   Requires.push_back(Holds);
   // (A bound on each step of a sum would allow next to no rounds.)
   if (IsOdd || (Steepest > powerOfTwo(24) && IsEliminated) ||
-      indicesIn(Holds).size() > 1 || Holds->Size > MostSize ||
+      indicesIn(Holds).size() > 1 || Holds->Size > MaxSize ||
       K.S.holds(all(Requires)))
     return;
   Requires.pop_back();
@@ -236,7 +236,7 @@ void Way::eliminate(Ref T, std::vector<Ref> Requires, unsigned Depth,
     IsRefuted |= IsOfLoop && Requires.empty();
     return;
   }
-  if (Depth == MostBounds || ++Work > 400)
+  if (Depth == MaxBounds || ++Work > 400)
     return;
   const auto [Unknown, Factor] = *Inner;
   note(axiomOf(Unknown), truth(true), false);
@@ -289,7 +289,7 @@ void Way::derive(Ref Goal) {
     return;
   }
   if (Goal->Kind == Op::Any) {
-    if (Goal->IsGiven && Goal->Size <= MostSize && !isFalse(Goal))
+    if (Goal->IsGiven && Goal->Size <= MaxSize && !isFalse(Goal))
       return propose(Goal, {});
     // One of them is asked for where the others do not hold.
     for (Ref Each : Goal->Operands)
@@ -384,7 +384,7 @@ Need needOf(Knowledge &K, const Step &Check, Ref Holds,
         Literal == negate(Holds))
       continue;
     // (That a size is not absurd goes without saying.)
-    if (K.IsExact && Literal->Size <= 2 * MostSize &&
+    if (K.IsExact && Literal->Size <= 2 * MaxSize &&
         (Literal->Kind != Op::AtMost ||
          magnitude(constantOf((*Literal)[0])) < powerOfTwo(60))) {
       N.If.push_back(Literal);
@@ -393,12 +393,12 @@ Need needOf(Knowledge &K, const Step &Check, Ref Holds,
     const bool IsRelated = shareSymbols(Literal, Holds);
     const bool IsWelcome =
         isSimple(Literal) &&
-        (IsRelated || (N.If.size() - N.Essential.size() < MostPremises &&
-                       Asked++ < 2 * MostPremises));
+        (IsRelated || (N.If.size() - N.Essential.size() < MaxPremises &&
+                       Asked++ < 2 * MaxPremises));
     if ((!IsRelated && !IsWelcome) ||
         K.excludes({negate(Literal), negate(Holds)}))
       continue;
-    const bool IsEssential = IsRelated && Literal->Size <= 2 * MostSize &&
+    const bool IsEssential = IsRelated && Literal->Size <= 2 * MaxSize &&
                              K.excludes({negate(Literal), Holds});
     if (IsEssential)
       N.Essential.push_back(Literal);
@@ -471,7 +471,7 @@ const Need &addNeed(const Knowledge &K, std::vector<Need> &Needs, Need New,
         };
         const Ref Either = any({Rest(Old.If), Rest(New.If)});
         if (IsRough || isTrue(Either) ||
-            Either->Size > (Rank ? 12 : 2 * MostSize))
+            Either->Size > (Rank ? 12 : 2 * MaxSize))
           continue;
         Both.push_back(Either);
         break;
@@ -522,7 +522,7 @@ Abduced abduceByWays(Knowledge &K, const Step &Check) {
   std::vector<Need> Needs = K.Needs;
   K.Switches.push_back(Trial);
   const auto TurnOff = make_scope_exit([&] { K.Switches.pop_back(); });
-  const unsigned Ways = K.IsExact ? 3 * MostWays : MostWays;
+  const unsigned Ways = K.IsExact ? 3 * MaxWays : MaxWays;
   for (unsigned Count = 0; Count < Ways; ++Count) {
     const Solver::Answer Fails = K.ask({Reached, negate(Check.Condition)});
     if (Fails == Solver::NotKnown)
@@ -584,4 +584,4 @@ Abduced abduce(Knowledge &K, const Step &Check) {
              : Result;
 }
 
-} // namespace transver::needs
+} // namespace transver::precond

@@ -15,7 +15,7 @@
 
 #include "Knowledge.h"
 
-namespace transver::needs {
+namespace transver::precond {
 
 enum class Abduced {
   Needs,   ///< they are in K now, and the check holds with them
@@ -24,6 +24,6 @@ enum class Abduced {
 };
 Abduced abduce(Knowledge &K, const Step &Check);
 
-} // namespace transver::needs
+} // namespace transver::precond
 
 #endif

@@ -7,7 +7,7 @@
 
 using namespace llvm;
 
-namespace transver::needs {
+namespace transver::precond {
 
 /// No address, and no size of an object that is given, is larger.
 static Int mostAddress(const DataLayout &Layout) {
@@ -214,4 +214,4 @@ Datum Memory::first(Object *O, Ref Offset, Scalar S) {
   return Known[Key] = D;
 }
 
-} // namespace transver::needs
+} // namespace transver::precond

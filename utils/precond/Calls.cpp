@@ -8,18 +8,18 @@
 
 using namespace llvm;
 
-namespace transver::needs {
+namespace transver::precond {
 namespace {
 
 /// How many instructions are executed at most, calls included.
-constexpr int64_t MostSteps = 30000;
+constexpr int64_t MaxSteps = 30000;
 /// Who looks for faults follows callees that are as small as this, with all that they call; and
 /// those near by that are no larger than that by themselves.
-constexpr int64_t MostSmall = 400, MostNear = 2000;
+constexpr int64_t MaxSmall = 400, MaxNear = 2000;
 /// A callee that does not return is followed if it is as small as this.
-constexpr uint64_t MostFatal = 300;
+constexpr uint64_t MaxFatal = 300;
 /// One that may come to a recursion is followed so deep.
-constexpr unsigned MostDepth = 8;
+constexpr unsigned MaxDepth = 8;
 
 /// What Call returns if nothing is known of the function. Type: its result's, if known.
 Datum anyResult(Frame &In, const CallBase &Call, CType Type) {
@@ -206,10 +206,10 @@ std::string whyNotFollowed(Frame &In, const Function &F,
   const uint64_t Cost = M.Units.costOf(F);
   const int64_t Own = F.getInstructionCount();
   // Few calls keep such a function from coming to its recursion, and these are soon seen.
-  if (M.For == Aim::Proof && Cost == Project::Endless && Depth > MostDepth)
+  if (M.For == Aim::Proof && Cost == Project::Endless && Depth > MaxDepth)
     return "may come to a recursion";
-  const bool IsWorthIt = M.For == Aim::Proof || Cost <= MostSmall ||
-                         (Depth <= 3 && Own <= MostNear >> (Depth - 1) &&
+  const bool IsWorthIt = M.For == Aim::Proof || Cost <= MaxSmall ||
+                         (Depth <= 3 && Own <= MaxNear >> (Depth - 1) &&
                           (M.For == Aim::LongRuns || mayMislead(M, Arguments)));
   return IsWorthIt && (Own <= M.Left || (Depth == 1 && M.For != Aim::Proof))
              ? ""
@@ -272,7 +272,7 @@ Datum callFunction(Frame &In, const CallBase &Call, const Function &Named,
     return unknown(In, Call, Arguments, nullptr);
   }
   // How a program tells its last words is checked where that is defined.
-  if (M.Units.costOf(F) > MostFatal && !M.Units.isLibrary(F) &&
+  if (M.Units.costOf(F) > MaxFatal && !M.Units.isLibrary(F) &&
       (Call.doesNotReturn() || M.Units.neverReturns(F))) {
     M.Done.Assumes.insert(
         ("assuming that '" + Name + "', which does not return, needs nothing")
@@ -401,11 +401,11 @@ void execute(Machine &M) {
       M.Store.Hidden.insert(Variable->getName());
   for (const Argument &A : F.args())
     Arguments.push_back(anyArgument(M, A));
-  M.Left = MostSteps;
+  M.Left = MaxSteps;
   askStated(M, F, Arguments, nullptr);
   const Datum Result = Frame(M, F, Arguments, nullptr).run();
   M.checkBlocks(0, &Result);
   M.Done.Returns = M.Where;
 }
 
-} // namespace transver::needs
+} // namespace transver::precond

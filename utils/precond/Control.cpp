@@ -5,7 +5,7 @@
 
 using namespace llvm;
 
-namespace transver::needs {
+namespace transver::precond {
 
 /// Whether D is a number of the caller's own making, and more than a flag.
 static bool mayBeLength(const Datum &D) {
@@ -289,4 +289,4 @@ void Frame::leave(const Instruction &Last) {
   }
 }
 
-} // namespace transver::needs
+} // namespace transver::precond

@@ -7,7 +7,7 @@
 
 using namespace llvm;
 
-namespace transver::needs {
+namespace transver::precond {
 
 bool descend(Machine &M, const Function &F, ArrayRef<Datum> Arguments) {
   if (M.Units.costOf(F) != Project::Endless || !F.getSubprogram() ||
@@ -104,4 +104,4 @@ StringRef whyNoDescent(const Machine &M) {
   return "";
 }
 
-} // namespace transver::needs
+} // namespace transver::precond

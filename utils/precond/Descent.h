@@ -17,7 +17,7 @@
 
 #include "SymbolicExecutor.h"
 
-namespace transver::needs {
+namespace transver::precond {
 
 /// Lets the needs of F stand for a call of it, if it is recursive and they can; whether it did.
 bool descend(Machine &M, const llvm::Function &F,
@@ -28,6 +28,6 @@ bool changesMemory(const Machine &M);
 /// Why its needs cannot stand for a call of it, though they suffice; empty if they can.
 llvm::StringRef whyNoDescent(const Machine &M);
 
-} // namespace transver::needs
+} // namespace transver::precond
 
 #endif

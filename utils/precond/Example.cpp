@@ -7,10 +7,10 @@
 
 using namespace llvm;
 
-namespace transver::needs {
+namespace transver::precond {
 namespace {
 
-constexpr Int MostBytes =
+constexpr Int MaxBytes =
     1 << 16; ///< of an object, and between two that are compared
 
 const Object *ownerOf(Ref T) {
@@ -57,7 +57,7 @@ std::vector<std::vector<Ref>> wishes(const Knowledge &K,
     else if (T->Means->What == Meaning::Length)
       Plain.push_back(equal(T, number(3)));
     if (T->Means->What >= Meaning::Room)
-      Small.push_back(atMost(T, number(MostBytes)));
+      Small.push_back(atMost(T, number(MaxBytes)));
     else if (T->Means->What <= Meaning::Cell)
       Plain.push_back(all({atMost(number(0), T), atMost(T, number(255))}));
   }
@@ -131,7 +131,7 @@ void Writer::group() {
     const auto [B, AtB] = Root(Both->second.Of);
     const Int Between =
         S.valueOf(distance(Both->first, Both->second)) - AtA + AtB;
-    if (A != B && magnitude(Between) <= MostBytes && valueOf(A->Address, 1) &&
+    if (A != B && magnitude(Between) <= MaxBytes && valueOf(A->Address, 1) &&
         valueOf(B->Address, 1) && !A->IsNode && !B->IsNode)
       Within[Between >= 0 ? A : B] = {Between >= 0 ? B : A, magnitude(Between)};
   }
@@ -190,14 +190,14 @@ std::string Writer::pointerTo(const Object *O) {
     Text = pointerTo(Other) + " + " + decimal(At);
   } else {
     // More room than it needs does no harm: what is wrong is not the caller's.
-    const Int Ahead = std::min(valueOf(O->Before), MostBytes);
+    const Int Ahead = std::min(valueOf(O->Before), MaxBytes);
     Text = "given[" + std::to_string(Blocks++) + "]";
     Body += "  " + Text + " = (char *)__builtin_calloc(1, " +
-            decimal(Ahead + std::max(sizeOf(O->Type), 3 * MostBytes)) + ")" +
+            decimal(Ahead + std::max(sizeOf(O->Type), 3 * MaxBytes)) + ")" +
             (Ahead ? " + " + decimal(Ahead) : "") + "; // " + phrase(*O) + "\n";
   }
   if (const Int Length = valueOf(O->Length);
-      Text != "0" && Length > 0 && Length <= MostBytes && sizeOf(O->Type) <= 1)
+      Text != "0" && Length > 0 && Length <= MaxBytes && sizeOf(O->Type) <= 1)
     Body += "  __builtin_memset(" + Text + ", 'a', " + decimal(Length) + ");\n";
   return Made[O] = Text;
 }
@@ -210,7 +210,7 @@ void Writer::fill(const Memory::Cell &C) {
     return;
   const Int Offset = S.valueOf(C.Offset);
   const std::string Place = pointerTo(C.Of);
-  if (Place.empty() || Place == "0" || Offset > 2 * MostBytes ||
+  if (Place.empty() || Place == "0" || Offset > 2 * MaxBytes ||
       Offset < -valueOf(real(C.Of)->Before))
     return;
   const std::string Value = C.Kind.IsPointer ? pointerTo(C.Value.Targets[0].Of)
@@ -284,4 +284,4 @@ json::Object exampleOf(Knowledge &K, Machine &M, const Step &Check, Ref Fails) {
   return Writer(K, M, M.Entry).write(M.Arguments);
 }
 
-} // namespace transver::needs
+} // namespace transver::precond

@@ -7,7 +7,7 @@
 #include "SymbolicExecutor.h"
 #include "llvm/Support/JSON.h"
 
-namespace transver::needs {
+namespace transver::precond {
 
 /// A call of the function of M that keeps the needs which are known, and for which control comes to Check and Fails holds, as far as the
 /// solver sees: `main` is C that stands behind the unit and makes it, `inputs` are its values
@@ -15,6 +15,6 @@ namespace transver::needs {
 llvm::json::Object exampleOf(Knowledge &K, Machine &M, const Step &Check,
                              Ref Fails);
 
-} // namespace transver::needs
+} // namespace transver::precond
 
 #endif

@@ -7,12 +7,12 @@
 
 using namespace llvm;
 
-namespace transver::needs {
+namespace transver::precond {
 namespace {
 
-constexpr size_t MostSuspects = 4;
+constexpr size_t MaxSuspects = 4;
 /// Of those of a callee that the solver is asked about, for one check.
-constexpr unsigned MostBranches = 16;
+constexpr unsigned MaxBranches = 16;
 
 /// The places of At, from the function itself down to the operation.
 json::Array placesOf(const Site *At) {
@@ -163,7 +163,7 @@ void Search::run(std::set<CheckName> &Suspects,
   std::set<CheckName> Told;
   std::map<const Instruction *, unsigned> ByCall;
   for (size_t I = 0;
-       I < Steps.size() && Told.size() < MostSuspects && !K.S.isLate(); ++I) {
+       I < Steps.size() && Told.size() < MaxSuspects && !K.S.isLate(); ++I) {
     const Step &S = Steps[I];
     if (S.What == Step::Fact)
       K.learn({S.Where, S.Condition});
@@ -243,7 +243,7 @@ std::optional<Step> branchOfCallee(Knowledge &K, const Trace &Whole,
          none_of(conjuncts(Other), IsDecisive)) ||
         !isOnGivenNumber(Other))
       continue;
-    if (++Asked > MostBranches)
+    if (++Asked > MaxBranches)
       break;
     const Ref Before = Taken->Before->Condition;
     if (K.ask({Fails, Taken->Condition}) == Solver::Possible &&
@@ -275,4 +275,4 @@ void findSuspects(Project &Units, const Question &Q, const Function &F,
     Search(Units, Q, F, Aim::LongRuns, Until).run(Suspects, Found);
 }
 
-} // namespace transver::needs
+} // namespace transver::precond

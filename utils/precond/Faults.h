@@ -21,7 +21,7 @@
 #include "SymbolicExecutor.h"
 #include "llvm/Support/JSON.h"
 
-namespace transver::needs {
+namespace transver::precond {
 
 /// Tells Found of each suspect in F, as utils/driver/project/Modular.h describes them.
 void findSuspects(Project &Units, const Question &Q, const llvm::Function &F,
@@ -45,6 +45,6 @@ std::optional<Step> branchOfCallee(Knowledge &K, const Trace &Whole,
 llvm::json::Object told(const Site *At, llvm::StringRef Word,
                         llvm::StringRef What);
 
-} // namespace transver::needs
+} // namespace transver::precond
 
 #endif

@@ -11,7 +11,7 @@
 
 #include "SymbolicExecutor.h"
 
-namespace transver::needs {
+namespace transver::precond {
 
 /// Control on its way to a block.
 struct Edge {
@@ -121,6 +121,6 @@ inline unsigned bitsOf(const llvm::Type *T) {
   return T->isIntegerTy() ? T->getIntegerBitWidth() : 0;
 }
 
-} // namespace transver::needs
+} // namespace transver::precond
 
 #endif

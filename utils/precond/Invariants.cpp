@@ -4,10 +4,10 @@
 
 using namespace llvm;
 
-namespace transver::needs {
+namespace transver::precond {
 namespace {
 
-constexpr size_t MostCompared = 24, MostPaired = 8;
+constexpr size_t MaxCompared = 24, MaxPaired = 8;
 
 const Changed *changedBy(const Round &R, Ref Head) {
   const auto At = find_if(R.Numbers, [&](auto &C) { return C.Head == Head; });
@@ -195,7 +195,7 @@ std::vector<Ref> Invariants::candidates(size_t Begin) const {
     All.insert(atMost(C.Entry, C.Head));
     All.insert(atMost(C.Head, C.Entry));
     All.insert(atMost(number(0), C.Head));
-    if (Paired.size() < MostPaired && stepOf(C)->Size < 200 &&
+    if (Paired.size() < MaxPaired && stepOf(C)->Size < 200 &&
         !factorOf(C.Head, stepOf(C)))
       Paired.push_back(&C);
     // A state that is one of few numbers stays between them.
@@ -228,9 +228,9 @@ std::vector<Ref> Invariants::candidates(size_t Begin) const {
     if (Used.count(C.Head))
       Rest.push_back(C.Next);
   for (Ref Each : SetVector<Ref>(Rest.begin(), Rest.end()))
-    if (Branches.size() < MostCompared)
+    if (Branches.size() < MaxCompared)
       addCompared(R, Each, Branches);
-  for (Ref T : Branches.getArrayRef().take_front(MostCompared))
+  for (Ref T : Branches.getArrayRef().take_front(MaxCompared))
     for (const Int Sign : {1, -1}) {
       Int Most = 1;
       for (const auto &[Part, Factor] : partsOf(T))
@@ -404,4 +404,4 @@ std::vector<Ref> waysToEnd(const Round &R) {
   return {Ways.begin(), Ways.end()};
 }
 
-} // namespace transver::needs
+} // namespace transver::precond

@@ -13,7 +13,7 @@
 #include "Knowledge.h"
 #include <map>
 
-namespace transver::needs {
+namespace transver::precond {
 
 class Invariants {
 public:
@@ -47,6 +47,6 @@ Ref aroundRing(const Round &R, Ref C);
 /// Conditions of which each lets R end if it holds in all rounds.
 std::vector<Ref> waysToEnd(const Round &R);
 
-} // namespace transver::needs
+} // namespace transver::precond
 
 #endif

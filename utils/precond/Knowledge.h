@@ -6,7 +6,7 @@
 #include "Solver.h"
 #include "Trace.h"
 
-namespace transver::needs {
+namespace transver::precond {
 
 /// A condition on what the function is called with, which its callers have to keep.
 struct Need {
@@ -66,6 +66,6 @@ struct Knowledge {
   llvm::DenseMap<Ref, Ref> Entries;
 };
 
-} // namespace transver::needs
+} // namespace transver::precond
 
 #endif

@@ -13,12 +13,12 @@
 
 using namespace llvm;
 
-namespace transver::needs {
+namespace transver::precond {
 namespace {
 
-constexpr unsigned MostTries = 12;
+constexpr unsigned MaxTries = 12;
 /// Loops in loops are tried again and again: so many instructions beyond all that are allowed.
-constexpr int64_t MostOverdraft = 30000;
+constexpr int64_t MaxOverdraft = 30000;
 
 /// A variable, or a place in memory that is the same in each round.
 struct Carried {
@@ -359,7 +359,7 @@ Event LoopRunner::summarise(const Event &E) {
     return Sum;
   const Ref Plain = withoutWraps(E.Offset);
   const Int Width = E.Size->isConstant() ? E.Size->Constant : Unbounded;
-  if (const Carried *By = Sum.IsEarlier || Tries > MostTries / 2
+  if (const Carried *By = Sum.IsEarlier || Tries > MaxTries / 2
                               ? nullptr
                               : stepping(Plain, Step);
       By && Width <= magnitude(Step)) {
@@ -401,7 +401,7 @@ bool LoopRunner::learn(size_t FirstEvent) {
   const auto HasNode = [](const Carried &C) { return C.Node; };
   const auto Nodes = count_if(All, HasNode);
   for (Carried &C : All) {
-    C.IsWritten = !C.Of || Tries > MostTries / 2;
+    C.IsWritten = !C.Of || Tries > MaxTries / 2;
     const bool WasSet = isFalse(C.Next.Unset);
     C.Next = C.Of ? M.Store.read(C.Of, C.Offset, C.Kind, Back)
                   : narrowed(In.Variables[C.Variable], Back);
@@ -448,7 +448,7 @@ bool LoopRunner::learn(size_t FirstEvent) {
   });
   if (!IsMore && all_of(Now, IsCovered) && !ClaimsTooMuch)
     return false;
-  if (Tries > MostTries / 2)
+  if (Tries > MaxTries / 2)
     copy_if(Earlier, std::back_inserter(Now), [](const Event &Old) {
       return Old.Does != Event::Sets && !Old.IsEachAnother;
     });
@@ -494,7 +494,7 @@ void LoopRunner::run() {
     In.goTo(Head);
     if (!Back || !learn(FirstEvent))
       break;
-    if (Tries == MostTries || M.Left < -MostOverdraft) {
+    if (Tries == MaxTries || M.Left < -MaxOverdraft) {
       M.doubt("what a loop changes is not followed");
       break;
     }
@@ -531,4 +531,4 @@ void runLoop(Frame &In, const Loop &L) {
     LoopRunner(In, L).run();
 }
 
-} // namespace transver::needs
+} // namespace transver::precond

@@ -1,6 +1,6 @@
 //===- Main.cpp - The engine that checks functions one by one -------------===//
 //
-// `transver-needs REQUEST.json` is run by `transver check` (utils/driver/project/Modular.h says what
+// `transver-precond REQUEST.json` is run by `transver check` (utils/driver/project/Modular.h says what
 // they tell each other). The units are read once; each function gets a process of its own,
 // so that none can take the others' memory or time.
 //
@@ -21,7 +21,7 @@
 
 using namespace llvm;
 using namespace transver;
-using namespace transver::needs;
+using namespace transver::precond;
 
 namespace {
 
@@ -172,7 +172,7 @@ int main(int Count, char **Words) {
   if (!Request || !Request->getAsObject()) {
     consumeError(Request.takeError());
     errs()
-        << "transver-needs: this is a part of 'transver check --functions'\n";
+        << "transver-precond: this is a part of 'transver check --functions'\n";
     return 2;
   }
   // Long chains of choices are taken apart by recursion.

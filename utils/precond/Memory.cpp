@@ -4,11 +4,11 @@
 
 using namespace llvm;
 
-namespace transver::needs {
+namespace transver::precond {
 namespace {
 
 /// What so many events may have written is as good as unknown.
-constexpr size_t MostHits = 48;
+constexpr size_t MaxHits = 48;
 
 /// Whether Size bytes at Distance can meet the first Width of each Stride; 0 is no stride.
 bool mayMeet(Ref Distance, Int Size, Int Width, Int Stride) {
@@ -321,7 +321,7 @@ Datum Memory::read(Object *O, Ref Offset, Scalar S, const Path *Where,
   for (size_t I = std::min(Count, Events.size()); I-- > 0 && !IsDecided;) {
     const size_t Before = Hits.size();
     addHits(I, O, Offset, S, Member, Where, Hits);
-    if (Hits.size() > MostHits) {
+    if (Hits.size() > MaxHits) {
       Datum Any = anything(S);
       Any.Unset = mayBeUnset(*O) ? flag() : truth(false);
       return Any;
@@ -413,4 +413,4 @@ bool Memory::isUntouched(const Object *O) {
   });
 }
 
-} // namespace transver::needs
+} // namespace transver::precond

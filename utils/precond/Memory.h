@@ -18,7 +18,7 @@
 #include "Project.h"
 #include "llvm/ADT/StringSet.h"
 
-namespace transver::needs {
+namespace transver::precond {
 
 /// A number or a pointer, as it lies in memory.
 struct Scalar {
@@ -149,6 +149,6 @@ private:
   std::map<std::tuple<Meaning::Role, const Object *, Ref>, Ref> Claims;
 };
 
-} // namespace transver::needs
+} // namespace transver::precond
 
 #endif

@@ -4,9 +4,9 @@
 
 using namespace llvm;
 
-namespace transver::needs {
+namespace transver::precond {
 
-constexpr size_t MostTargets = 66;
+constexpr size_t MaxTargets = 66;
 
 static bool isNothing(const Datum &D) {
   return !D.Number && D.Targets.empty() && D.Members.empty();
@@ -51,7 +51,7 @@ Datum choose(Ref If, const Datum &Then, const Datum &Else, unsigned Bits) {
       Both.Targets.push_back(
           {all({negate(If), T.If}), T.Of, T.Offset, T.IsUnknown});
   // What may lead to so many places is as good as unknown.
-  if (Both.Targets.size() > MostTargets)
+  if (Both.Targets.size() > MaxTargets)
     Both.Targets = Datum::at(symbol(0, powerOfTwo(64) - 1)).Targets;
   return Both;
 }
@@ -156,4 +156,4 @@ Member memberAt(const Object &O, Ref Offset, Int Size, bool IsPointer,
   return Own;
 }
 
-} // namespace transver::needs
+} // namespace transver::precond

@@ -18,7 +18,7 @@ namespace llvm {
 class GlobalValue;
 }
 
-namespace transver::needs {
+namespace transver::precond {
 
 struct Object {
   enum Kind {
@@ -132,6 +132,6 @@ const std::pair<CType, Int> *viewUpTo(const Object &O, Int End);
 Member memberAt(const Object &O, Ref Offset, Int Size, bool IsPointer,
                 std::pair<CType, Int> *View = nullptr);
 
-} // namespace transver::needs
+} // namespace transver::precond
 
 #endif

@@ -6,10 +6,10 @@
 
 using namespace llvm;
 
-namespace transver::needs {
+namespace transver::precond {
 namespace {
 
-constexpr unsigned MostMixed = 12; ///< the size of a term of `^`
+constexpr unsigned MaxMixed = 12; ///< the size of a term of `^`
 
 /// Whether the bytes of a T are all that is known of it.
 bool isScalar(const Type *T) { return !T->isAggregateType(); }
@@ -211,7 +211,7 @@ Datum arithmetic(Machine &M, const BinaryOperator &I, const Datum &A,
       return {subtract(B.Number, A.Number)};
     // Nothing that follows from how a hash is made is worth what it costs the solver.
     const Ref Mixed = operation(Op::BitXor, A.as(Unsigned), B.as(Unsigned));
-    return {Mixed->Size > MostMixed ? symbol(Mixed->Low, Mixed->High) : Mixed};
+    return {Mixed->Size > MaxMixed ? symbol(Mixed->Low, Mixed->High) : Mixed};
   }
   case Instruction::Or:
     return {operation(Op::BitOr, A.as(Unsigned), B.as(Unsigned))};
@@ -455,4 +455,4 @@ Datum Frame::evaluate(const Instruction &I) {
   return anything(I.getType());
 }
 
-} // namespace transver::needs
+} // namespace transver::precond

@@ -14,7 +14,7 @@
 
 using namespace llvm;
 
-namespace transver::needs {
+namespace transver::precond {
 namespace {
 
 /// The text at Pointer, if it is a constant.
@@ -417,4 +417,4 @@ std::optional<Datum> primitive(Frame &In, const CallBase &Call, StringRef Name,
   return In.anything(Call.getType());
 }
 
-} // namespace transver::needs
+} // namespace transver::precond

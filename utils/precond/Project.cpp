@@ -11,7 +11,7 @@
 
 using namespace llvm;
 
-namespace transver::needs {
+namespace transver::precond {
 
 /// Whether A is only read and written, as a whole.
 static bool isVariable(const AllocaInst &A) {
@@ -243,4 +243,4 @@ const Function *calleeOf(const CallBase &Call) {
       Call.getCalledOperand()->stripPointerCastsAndAliases());
 }
 
-} // namespace transver::needs
+} // namespace transver::precond

@@ -20,7 +20,7 @@
 #include "llvm/Support/MemoryBufferRef.h"
 #include <map>
 
-namespace transver::needs {
+namespace transver::precond {
 
 /// What is worth knowing of a function before it is executed.
 struct Body {
@@ -99,6 +99,6 @@ private:
 /// The function that Call names, or null.
 const llvm::Function *calleeOf(const llvm::CallBase &Call);
 
-} // namespace transver::needs
+} // namespace transver::precond
 
 #endif

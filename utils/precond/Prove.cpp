@@ -12,13 +12,13 @@
 
 using namespace llvm;
 
-namespace transver::needs {
+namespace transver::precond {
 namespace {
 
 /// How often the steps are gone through, each time with the needs that are known by then.
-constexpr unsigned MostPasses = 8;
+constexpr unsigned MaxPasses = 8;
 /// Branches of callees, for one check.
-constexpr unsigned MostAvoided = 4;
+constexpr unsigned MaxAvoided = 4;
 
 class Prover {
 public:
@@ -83,7 +83,7 @@ void Prover::needFirstRound(const Step &S) {
 
 /// Asks callers to keep callees from the branches on which S fails; whether that suffices.
 bool Prover::avoid(const Step &S, bool IsDoomed) {
-  for (unsigned Count = 0; Count < MostAvoided; ++Count) {
+  for (unsigned Count = 0; Count < MaxAvoided; ++Count) {
     std::optional<Step> Instead = branchOfCallee(*K, M.Done, S);
     if (!Instead && IsDoomed)
       Instead = nullPassedOn(S);
@@ -178,7 +178,7 @@ void Prover::run() {
   }
   pass({});
   // Invariants may rest on needs that only the rounds show.
-  for (unsigned Count = 1; Count < MostPasses && Open && NeededAtLoop &&
+  for (unsigned Count = 1; Count < MaxPasses && Open && NeededAtLoop &&
                            NeededAtLoop != allOf(K->Needs) && !K->S.isLate();
        ++Count)
     pass(K->Needs);
@@ -324,7 +324,7 @@ json::Object Prover::answer() {
       Ignored.push_back(I->getDebugLoc().getLine());
   return json::Object{
       {"proved", isProved()},
-      {"needs", std::move(Needs)},
+      {"preconditions", std::move(Needs)},
       {"open", Open ? json::Array{json::Object(*Open)} : json::Array()},
       {"assumes", json::Array(M.Done.Assumes)},
       {"unknown", json::Array(M.Done.Unknown)},
@@ -382,4 +382,4 @@ void prove(Project &Units, const Question &Q, const Function &F, Deadline Until,
     Tell(First->answer());
 }
 
-} // namespace transver::needs
+} // namespace transver::precond

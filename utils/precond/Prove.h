@@ -18,13 +18,13 @@
 #include "SymbolicExecutor.h"
 #include "llvm/Support/JSON.h"
 
-namespace transver::needs {
+namespace transver::precond {
 
 /// The answer about F, as utils/driver/project/Modular.h describes it. Tell gets one as soon as there
 /// is one, and perhaps a better one later.
 void prove(Project &Units, const Question &Q, const llvm::Function &F,
            Deadline Until, llvm::function_ref<void(llvm::json::Object)> Tell);
 
-} // namespace transver::needs
+} // namespace transver::precond
 
 #endif

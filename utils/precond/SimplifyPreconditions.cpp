@@ -7,10 +7,10 @@
 
 using namespace llvm;
 
-namespace transver::needs {
+namespace transver::precond {
 
 /// Nobody reads premises that are larger than this, as a tree.
-constexpr unsigned MostTold = 100;
+constexpr unsigned MaxTold = 100;
 
 bool shareSymbols(Ref A, Ref B) {
   DenseSet<Ref> Own;
@@ -134,7 +134,7 @@ void simplify(std::vector<Need> &Needs, Deadline Until) {
 }
 
 /// Makes one of all that ask for the same.
-static void join(std::vector<Need> &Needs) {
+static void mergeAlternatives(std::vector<Need> &Needs) {
   for (size_t I = 0; I < Needs.size(); ++I) {
     const Ref Holds = Needs[I].Holds;
     const auto IsAlike = [&](const Need &N) { return N.Holds == Holds; };
@@ -162,14 +162,14 @@ std::optional<std::vector<Need>> between(ArrayRef<Need> Rough,
   if (Follows(allOf(Rough), Exact))
     return std::nullopt;
   simplify(Exact, Until);
-  join(Exact);
+  mergeAlternatives(Exact);
   const auto Like = [&](const Need &N) {
     return find_if(Rough, [&](const Need &R) { return R.Holds == N.Holds; });
   };
   std::vector<Need> Both = Exact;
   for (const Need &R : Rough)
     if (Follows(R.condition(), Exact) || any_of(Exact, [&](const Need &N) {
-          return N.Holds == R.Holds && all(N.If)->Size > MostTold;
+          return N.Holds == R.Holds && all(N.If)->Size > MaxTold;
         }))
       Both.push_back(R);
   simplify(Both, Until);
@@ -189,4 +189,4 @@ std::optional<std::vector<Need>> between(ArrayRef<Need> Rough,
   return Both;
 }
 
-} // namespace transver::needs
+} // namespace transver::precond

@@ -12,7 +12,7 @@
 #include "Knowledge.h"
 #include <optional>
 
-namespace transver::needs {
+namespace transver::precond {
 
 bool shareSymbols(Ref A, Ref B);
 /// The indices in T that rounds change; `for each i` can speak of one.
@@ -35,6 +35,6 @@ std::optional<std::vector<Need>> between(llvm::ArrayRef<Need> Rough,
                                          std::vector<Need> Exact, bool HasLoops,
                                          Deadline Until);
 
-} // namespace transver::needs
+} // namespace transver::precond
 
 #endif

@@ -4,10 +4,10 @@
 
 using namespace llvm;
 
-namespace transver::needs {
+namespace transver::precond {
 
 /// How much work one question may be, in Z3's own steps: the same on each machine.
-constexpr unsigned MostWork = 2000000;
+constexpr unsigned MaxWork = 2000000;
 
 Solver::Solver(Deadline Until) : Until(Until) {
   Z3_config Config = Z3_mk_config();
@@ -19,7 +19,7 @@ Solver::Solver(Deadline Until) : Until(Until) {
   Z3_params Options = Z3_mk_params(Z);
   Z3_params_inc_ref(Z, Options);
   const std::pair<const char *, unsigned> Numbers[] = {
-      {"rlimit", MostWork}, {"arith.solver", 2}, {"relevancy", 0}};
+      {"rlimit", MaxWork}, {"arith.solver", 2}, {"relevancy", 0}};
   for (const auto &[Name, Value] : Numbers)
     Z3_params_set_uint(Z, Options, Z3_mk_string_symbol(Z, Name), Value);
   Z3_solver_set_params(Z, Own, Options);
@@ -229,4 +229,4 @@ bool Solver::holds(Ref Condition) {
 #undef MAKE
 #undef MAKE_OF
 
-} // namespace transver::needs
+} // namespace transver::precond

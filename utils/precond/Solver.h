@@ -15,7 +15,7 @@
 #include <chrono>
 #include <z3.h>
 
-namespace transver::needs {
+namespace transver::precond {
 
 using Deadline = std::chrono::steady_clock::time_point;
 
@@ -72,6 +72,6 @@ private:
   std::vector<size_t> Levels; ///< sizes of Known
 };
 
-} // namespace transver::needs
+} // namespace transver::precond
 
 #endif

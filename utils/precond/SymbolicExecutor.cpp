@@ -6,7 +6,7 @@
 
 using namespace llvm;
 
-namespace transver::needs {
+namespace transver::precond {
 
 /// The innermost site that is the user's own.
 static const Site *ownSite(const Site *At, const Project &Units) {
@@ -423,4 +423,4 @@ void Machine::checkBlocks(size_t First, const Datum *Result) {
   }
 }
 
-} // namespace transver::needs
+} // namespace transver::precond

@@ -12,7 +12,7 @@
 #include "Solver.h"
 #include "llvm/ADT/StringSet.h"
 
-namespace transver::needs {
+namespace transver::precond {
 
 /// What is asked of all functions.
 struct Question {
@@ -126,6 +126,6 @@ private:
 /// Executes the function of M for all that it may be called with.
 void execute(Machine &M);
 
-} // namespace transver::needs
+} // namespace transver::precond
 
 #endif

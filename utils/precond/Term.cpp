@@ -10,7 +10,7 @@
 
 using namespace llvm;
 
-namespace transver::needs {
+namespace transver::precond {
 namespace {
 
 std::deque<Term> Terms;
@@ -512,4 +512,4 @@ Ref axiomOf(Ref T) {
   }
 }
 
-} // namespace transver::needs
+} // namespace transver::precond

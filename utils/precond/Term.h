@@ -17,7 +17,7 @@
 #include <string>
 #include <vector>
 
-namespace transver::needs {
+namespace transver::precond {
 
 using Int = __int128;
 /// A bound that is this large is none.
@@ -171,6 +171,6 @@ void visit(Ref T, llvm::function_ref<void(Ref)> Visit);
 /// What is known of a symbol, or of an operation that is not linear, besides its bounds.
 Ref axiomOf(Ref T);
 
-} // namespace transver::needs
+} // namespace transver::precond
 
 #endif

@@ -6,7 +6,7 @@
 
 using namespace llvm;
 
-namespace transver::needs {
+namespace transver::precond {
 namespace {
 
 using Parts = std::vector<std::pair<Ref, Int>>;
@@ -309,4 +309,4 @@ std::string forEach(Ref T) {
   return Names.empty() ? "" : " for each " + join(Names, ", ");
 }
 
-} // namespace transver::needs
+} // namespace transver::precond

@@ -5,7 +5,7 @@
 
 #include "Object.h"
 
-namespace transver::needs {
+namespace transver::precond {
 
 /// A number or a condition as C, with words for what C cannot say: `n <= the number of
 /// elements at s->buffer`.
@@ -17,6 +17,6 @@ std::string phrase(const Object &O, Ref Offset, Int Size, bool IsPointer);
 /// ` for each i`, if T speaks of whichever element or node a loop has come to; else empty.
 std::string forEach(Ref T);
 
-} // namespace transver::needs
+} // namespace transver::precond
 
 #endif

@@ -5,7 +5,7 @@
 
 using namespace llvm;
 
-namespace transver::needs {
+namespace transver::precond {
 
 const Path *Path::start() {
   static const Path Start;
@@ -96,4 +96,4 @@ const Path *commonStart(const Path *A, const Path *B) {
   return A;
 }
 
-} // namespace transver::needs
+} // namespace transver::precond

@@ -22,7 +22,7 @@ class Function;
 class Instruction;
 }
 
-namespace transver::needs {
+namespace transver::precond {
 
 /// The conditions under which control comes somewhere, in the order of its branches. Each
 /// is made once; null is a path that nobody takes.
@@ -128,6 +128,6 @@ struct Trace {
   std::set<const llvm::Instruction *> Ignored;
 };
 
-} // namespace transver::needs
+} // namespace transver::precond
 
 #endif

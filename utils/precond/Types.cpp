@@ -6,7 +6,7 @@
 
 using namespace llvm;
 
-namespace transver::needs {
+namespace transver::precond {
 namespace {
 
 bool hasTag(CType T, unsigned Tag) { return T && T->getTag() == Tag; }
@@ -220,4 +220,4 @@ Member memberAt(CType T, bool IsArray, Ref Offset, Int Size, bool IsPointer,
   return Found;
 }
 
-} // namespace transver::needs
+} // namespace transver::precond

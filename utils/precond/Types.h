@@ -11,7 +11,7 @@
 #include "Term.h"
 #include "llvm/IR/DebugInfoMetadata.h"
 
-namespace transver::needs {
+namespace transver::precond {
 
 /// Null is `void`, or a type that nobody knows. All functions here see through typedefs
 /// and qualifiers.
@@ -58,6 +58,6 @@ struct Member {
 Member memberAt(CType T, bool IsArray, Ref Offset, Int Size, bool IsPointer,
                 llvm::ArrayRef<CType> Likely = {});
 
-} // namespace transver::needs
+} // namespace transver::precond
 
 #endif

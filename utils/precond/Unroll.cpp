@@ -4,10 +4,10 @@
 
 using namespace llvm;
 
-namespace transver::needs {
+namespace transver::precond {
 
 /// A loop is unrolled if it ends within so many rounds, and instructions.
-constexpr unsigned MostRounds = 8, MostUnrolled = 1500;
+constexpr unsigned MaxRounds = 8, MaxUnrolled = 1500;
 
 bool unroll(Frame &In, const Loop &L) {
   Machine &M = In.M;
@@ -26,11 +26,11 @@ bool unroll(Frame &In, const Loop &L) {
       return false;
     const Ref A = In.valueOf(Test->getOperand(0)).Number,
               B = In.valueOf(Test->getOperand(1)).Number;
-    return A && B && subtract(A, B)->High - subtract(A, B)->Low <= MostRounds &&
-           magnitude(subtract(A, B)->Low) <= 4 * MostRounds;
+    return A && B && subtract(A, B)->High - subtract(A, B)->Low <= MaxRounds &&
+           magnitude(subtract(A, B)->Low) <= 4 * MaxRounds;
   };
   for (unsigned Count = 0;
-       Count <= MostRounds && Before - M.Left < MostUnrolled; ++Count) {
+       Count <= MaxRounds && Before - M.Left < MaxUnrolled; ++Count) {
     const Path *Begin = M.Where;
     const size_t First = In.Edges.size();
     In.runBlocks(&L);
@@ -58,7 +58,7 @@ bool unroll(Frame &In, const Loop &L) {
 void runFirstRounds(Frame &In, const Loop &L) {
   Machine &M = In.M;
   const int64_t Before = M.Left;
-  for (unsigned Decided = 0; Decided < 3 && Before - M.Left < MostUnrolled;) {
+  for (unsigned Decided = 0; Decided < 3 && Before - M.Left < MaxUnrolled;) {
     const Path *Begin = M.Where;
     const size_t First = In.Edges.size();
     In.runBlocks(&L);
@@ -69,4 +69,4 @@ void runFirstRounds(Frame &In, const Loop &L) {
   M.stop();
 }
 
-} // namespace transver::needs
+} // namespace transver::precond

@@ -71,12 +71,12 @@ private:
 } // namespace
 
 const Expr *findWrittenLiteral(UnitCFAs &Unit) {
-  LiteralFinder Own(Unit.Context), OfWorld(Unit.Context);
+  LiteralFinder Own(Unit.Context), FromModel(Unit.Context);
   for (const UnitCFAs::Function &F : Unit.Functions)
-    (isOfWorld(*F.Decl) ? OfWorld : Own)
+    (isModelCode(*F.Decl) ? FromModel : Own)
         .TraverseDecl(const_cast<FunctionDecl *>(F.Decl));
   for (Decl *D : Unit.Context.getTranslationUnitDecl()->decls())
-    if (const auto *V = dyn_cast<VarDecl>(D); V && !isOfWorld(*V))
+    if (const auto *V = dyn_cast<VarDecl>(D); V && !isModelCode(*V))
       Own.TraverseDecl(D);
   if (Own.Literals.empty() && (Own.Opened.empty() || Own.Constant.empty()))
     return nullptr;
@@ -91,7 +91,7 @@ const Expr *findWrittenLiteral(UnitCFAs &Unit) {
   Literals &= Constant;
   for (const Expr *E : Own.Literals)
     Literals |= Pointers.places(E);
-  for (const auto *Each : {&Own, &OfWorld}) {
+  for (const auto *Each : {&Own, &FromModel}) {
     for (const Expr *E : Each->Written)
       if (Pointers.places(E).intersects(Literals))
         return E;

@@ -12,7 +12,7 @@ namespace transver {
 namespace {
 
 /// How many members a structure may have that is given any value.
-constexpr unsigned MostMembers = 24;
+constexpr unsigned MaxMembers = 24;
 
 bool countLeaves(QualType T, const ASTContext &Context, unsigned &Left) {
   if (T.isVolatileQualified() || T->isAtomicType())
@@ -39,7 +39,7 @@ bool writesArguments(External What) {
 } // namespace
 
 bool canBeAny(QualType T, const ASTContext &Context) {
-  unsigned Left = MostMembers;
+  unsigned Left = MaxMembers;
   return countLeaves(T, Context, Left);
 }
 

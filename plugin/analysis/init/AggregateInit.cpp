@@ -395,7 +395,7 @@ FirstReads firstReadsIn(const Decls &Code, ASTContext &Context,
   ReadSummaries All(Context, Known);
   for (const Decl *D : Code) {
     const auto *F = dyn_cast<FunctionDecl>(D);
-    if (!F || !F->doesThisDeclarationHaveABody() || isOfWorld(*F))
+    if (!F || !F->doesThisDeclarationHaveABody() || isModelCode(*F))
       continue;
     const VariableUses Uses = usesIn(*F);
     if (Uses.Others.empty() && Uses.Skipped.empty() &&

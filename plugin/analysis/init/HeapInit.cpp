@@ -66,7 +66,7 @@ class PaddingFinder : public Visitor {
 public:
   explicit PaddingFinder(const ASTContext &Context) : Context(Context) {}
   bool TraverseFunctionDecl(FunctionDecl *F) override {
-    return isOfWorld(*F) || Visitor::TraverseFunctionDecl(F);
+    return isModelCode(*F) || Visitor::TraverseFunctionDecl(F);
   }
   bool VisitCallExpr(CallExpr *Call) override {
     const FunctionDecl *F = Call->getDirectCallee();
@@ -132,7 +132,7 @@ public:
   explicit MemoryFinder(const llvm::DenseSet<const Expr *> &Without)
       : Without(Without) {}
   bool TraverseFunctionDecl(FunctionDecl *F) override {
-    return isOfWorld(*F) || Visitor::TraverseFunctionDecl(F);
+    return isModelCode(*F) || Visitor::TraverseFunctionDecl(F);
   }
   bool VisitDeclRefExpr(DeclRefExpr *E) override {
     const auto *F = dyn_cast<FunctionDecl>(E->getDecl());

@@ -417,7 +417,7 @@ void ReadNotes::visitCall(const CallExpr *Call, const void *Owner) {
   const FunctionDecl *Callee = Call->getDirectCallee(), *Body = nullptr;
   visit(Call->getCallee(), Owner);
   const bool IsLibrarys = Callee &&
-                          (!Callee->hasBody(Body) || isOfWorld(*Body)) &&
+                          (!Callee->hasBody(Body) || isModelCode(*Body)) &&
                           !Callee->getMostRecentDecl()->hasAttr<AliasAttr>();
   const bool IsKnown = Owner == Call && Call->getNumArgs();
   std::vector<std::optional<FlowPlace>> Passed;
@@ -491,7 +491,7 @@ void ReadNotes::visitCall(const CallExpr *Call, const void *Owner) {
       has(Callee->getName(), External::Frees))
     return;
   // What a body of the world reads need not be what the function does.
-  if (Body && isOfWorld(*Body) && !isOfWorld(F) &&
+  if (Body && isModelCode(*Body) && !isModelCode(F) &&
       !has(*Callee, Trait::OnlyWrites))
     for (const std::optional<FlowPlace> &There : Passed)
       if (There)

@@ -12,7 +12,7 @@ namespace transver {
 namespace {
 
 /// More members than these are no cells.
-constexpr unsigned MostCells = 32;
+constexpr unsigned MaxCells = 32;
 
 /// The variable and the members that an lvalue names; null if it is another
 /// kind of lvalue.
@@ -95,7 +95,7 @@ bool isScalar(QualType T) {
 /// The scalar members of T, in unions none.
 void addPaths(QualType T, llvm::SmallVector<const FieldDecl *, 2> Path,
               std::vector<llvm::SmallVector<const FieldDecl *, 2>> &Into) {
-  if (Into.size() > MostCells)
+  if (Into.size() > MaxCells)
     return;
   if (isScalar(T)) {
     Into.push_back(std::move(Path));
@@ -116,7 +116,7 @@ void addPaths(QualType T, llvm::SmallVector<const FieldDecl *, 2> Path,
 void Unassigned::addCells(const VarDecl *V) {
   std::vector<llvm::SmallVector<const FieldDecl *, 2>> Paths;
   addPaths(V->getType(), {}, Paths);
-  if (Paths.empty() || Paths.size() > MostCells)
+  if (Paths.empty() || Paths.size() > MaxCells)
     return;
   unsigned Begin = Cells.size();
   for (auto &Path : Paths)

@@ -39,11 +39,11 @@ public:
                 Own = Row.isConstant() ? Found.Rest.Constant
                                        : Found.Rest.factorOf(Row.Of[0].S);
       const Int Scale = Own % Pivot ? magnitude(Pivot) : 1;
-      constexpr Int MostWorth = 1 << 10;
-      if (!Own || Scale * Found.Times > MostWorth ||
-          magnitude(Own * Scale / Pivot) > MostWorth ||
-          std::max(Row.largestFactor(), Name.largestFactor()) > MostFactor ||
-          Found.Rest.largestFactor() > MostFactor)
+      constexpr Int MaxWorth = 1 << 10;
+      if (!Own || Scale * Found.Times > MaxWorth ||
+          magnitude(Own * Scale / Pivot) > MaxWorth ||
+          std::max(Row.largestFactor(), Name.largestFactor()) > MaxFactor ||
+          Found.Rest.largestFactor() > MaxFactor)
         continue;
       const auto By = static_cast<int64_t>(Scale),
                  Times = static_cast<int64_t>(Own * Scale / Pivot);

@@ -49,8 +49,8 @@ Linear Linear::dividedBy(int64_t N) const {
 }
 
 Linear &Linear::add(const Linear &L, int64_t Times) {
-  constexpr Int MostTimes = Int(1) << 44, MostConstant = Int(1) << 112;
-  Constant = sumUpTo(MostConstant, Constant, L.Constant, Times);
+  constexpr Int MaxTimes = Int(1) << 44, MaxConstant = Int(1) << 112;
+  Constant = sumUpTo(MaxConstant, Constant, L.Constant, Times);
   if (L.Of.empty() || !Times)
     return *this;
   Terms Sum;
@@ -59,7 +59,7 @@ Linear &Linear::add(const Linear &L, int64_t Times) {
     while (Own != Of.end() && Own->S < T.S)
       Sum.push_back(*Own++);
     const int64_t Before = Own != Of.end() && Own->S == T.S ? Own++->Times : 0;
-    if (const Int Now = sumUpTo(MostTimes, Before, T.Times, Times))
+    if (const Int Now = sumUpTo(MaxTimes, Before, T.Times, Times))
       Sum.push_back({T.S, static_cast<int64_t>(Now)});
   }
   Sum.append(Own, std::as_const(Of).end());

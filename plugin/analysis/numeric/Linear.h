@@ -21,7 +21,7 @@ __extension__ using Int = __int128;
 /// A bound that is none.
 constexpr Int Infinite = Int(1) << 100;
 /// Factors of symbols beyond that are not worth their price.
-constexpr int64_t MostFactor = 1 << 20;
+constexpr int64_t MaxFactor = 1 << 20;
 
 inline Int magnitude(Int A) { return A < 0 ? -A : A; }
 /// A / B, rounded down; B > 0.

@@ -122,7 +122,7 @@ void Polyhedron::note(const Linear &L, Range Is) {
     auto Same = llvm::find_if(
         Relations, [&](const Relation &R) { return R.Of == Plain.Of; });
     if (Same == Relations.end()) {
-      if (Plain.largestFactor() > MostFactor || roughly(Plain) == Range())
+      if (Plain.largestFactor() > MaxFactor || roughly(Plain) == Range())
         return;
       Same = Relations.insert(Same, {Plain.Of, {}});
     }
@@ -243,14 +243,14 @@ void Polyhedron::eliminate(Symbol S) {
     return;
   Tableau.reset();
   Sort({{S, 1}}, Own);
-  constexpr size_t MostTerms = 4;
-  constexpr int64_t MostWorth = 1 << 12;
+  constexpr size_t MaxTerms = 4;
+  constexpr int64_t MaxWorth = 1 << 12;
   for (const Linear &Up : Rising)
     for (const Linear &Down : Falling) {
       const Linear Sum = Up * -Down.factorOf(S) + Down * Up.factorOf(S);
-      if (Sum.Of.size() <= MostTerms &&
+      if (Sum.Of.size() <= MaxTerms &&
           Sum.largestFactor() <=
-              MostWorth * std::max<int64_t>(Sum.divisor(), 1) &&
+              MaxWorth * std::max<int64_t>(Sum.divisor(), 1) &&
           roughly(Sum).Lo < 0)
         note(Sum, {0, Infinite});
     }

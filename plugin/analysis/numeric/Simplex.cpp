@@ -8,8 +8,8 @@
 namespace transver::linear {
 
 // So that the product of a factor and a factor or constant fits, and a sum of two.
-constexpr int64_t MostInRow = int64_t(1) << 30;
-constexpr Int MostConstantInRow = Int(1) << 95;
+constexpr int64_t MaxInRow = int64_t(1) << 30;
+constexpr Int MaxConstantInRow = Int(1) << 95;
 
 Simplex::Simplex(std::vector<Bounded> All, llvm::ArrayRef<Relation> Relations)
     : Symbols(std::move(All)), Columns(Symbols.size()) {
@@ -42,10 +42,10 @@ void Simplex::addRow(const Terms &Of, int64_t Sign, Int Constant) {
     const unsigned I = indexOf(T.S);
     New.Times[I] = Sign * T.Times;
     Constant += New.Times[I] * Symbols[I].Is.Lo;
-    IsBroken |= std::abs(T.Times) > MostInRow;
+    IsBroken |= std::abs(T.Times) > MaxInRow;
   }
   New.Constant = Constant;
-  IsBroken |= magnitude(Constant) > MostConstantInRow;
+  IsBroken |= magnitude(Constant) > MaxConstantInRow;
   Rows.push_back(std::move(New));
 }
 
@@ -73,8 +73,8 @@ void Simplex::addTo(Row &To, int64_t Times, const Row &Other) {
     for (int64_t &Each : To.Times)
       Each /= Common;
   }
-  IsBroken = (Common > 1 ? Bits / Common : Bits) > MostInRow ||
-             magnitude(To.Constant) > MostConstantInRow;
+  IsBroken = (Common > 1 ? Bits / Common : Bits) > MaxInRow ||
+             magnitude(To.Constant) > MaxConstantInRow;
 }
 
 void Simplex::pivot(unsigned R, unsigned C, Row *Goal) {
@@ -128,7 +128,7 @@ std::optional<Int> Simplex::most(const Terms &Of, Int Enough) {
   Int Least = 0;
   for (const Term &T : Of) {
     const unsigned I = indexOf(T.S);
-    if (std::abs(T.Times) > MostInRow / Goal.Divisor)
+    if (std::abs(T.Times) > MaxInRow / Goal.Divisor)
       return std::nullopt;
     Least += T.Times * Symbols[I].Is.Lo;
     if (const auto *C = llvm::find(Columns, I); C != Columns.end())

@@ -19,7 +19,7 @@ namespace transver::owners {
 using Source = const void *;
 /// Some of a function's sources, by number.
 using SourceSet = uint64_t;
-constexpr size_t MostSources = 64;
+constexpr size_t MaxSources = 64;
 
 /// What a variable may hold.
 struct Held {

@@ -57,7 +57,7 @@ void OwnerAnalysis::follow() {
 /// What E makes of S; false if control does not go there.
 bool OwnerAnalysis::apply(const Edge &E, State &S) {
   // (In the library that means: nothing goes wrong there.)
-  if (E.Op.Node && Known.Dead.count(E.Op.Node) && !isOfWorld(*Now.F))
+  if (E.Op.Node && Known.Dead.count(E.Op.Node) && !isModelCode(*Now.F))
     return false;
   switch (E.Op.K) {
   case Operation::Kind::Declare:
@@ -227,7 +227,7 @@ void OwnerAnalysis::enter(const CallExpr &Call, const FunctionDecl &Body,
     if (!Now.Uses.Consumed.count(&Call))
       lose(setOf(&Call));
   }
-  publish(S, !isOfWorld(Body));
+  publish(S, !isModelCode(Body));
 }
 
 void OwnerAnalysis::assign(const VarDecl *To, const Expr *Value, State &S) {

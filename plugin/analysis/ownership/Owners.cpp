@@ -94,7 +94,7 @@ void Program::findSeen() {
         Called.insert(Uses.Calls.begin(), Uses.Calls.end());
       }
   for (const std::unique_ptr<Function> &Each : Functions)
-    IsMainCalled |= !isOfWorld(*Each->F) &&
+    IsMainCalled |= !isModelCode(*Each->F) &&
                     llvm::any_of(Each->Uses.Calls, [](const FunctionDecl *F) {
                       return F->isMain() || F->getName() == OwnMain;
                     });
@@ -137,7 +137,7 @@ bool OwnerAnalysis::prepare() {
       Sources.push_back(Call);
   }
   constexpr size_t Most = 1 << 22;
-  return Sources.size() <= MostSources &&
+  return Sources.size() <= MaxSources &&
          Owners.size() * Now.C->Locations.size() <= Most;
 }
 

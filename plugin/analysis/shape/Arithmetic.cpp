@@ -19,8 +19,8 @@ Linear wrap(Path &On, const Linear &N, Range Into) {
             Least = floorOf(Is.Lo - Into.Lo, Count),
             Most = floorOf(Is.Hi - Into.Lo, Count);
   // `n--` of 0, `(size_t)-1`, `cap * 2` and `n * sizeof *p` of few bytes are followed.
-  constexpr Int MostTurns = 2;
-  if (Most - Least > MostTurns || Is.Lo <= -Infinite || Is.Hi >= Infinite)
+  constexpr Int MaxTurns = 2;
+  if (Most - Least > MaxTurns || Is.Lo <= -Infinite || Is.Hi >= Infinite)
     return On.any(Into);
   Int Turns = Least;
   while (Turns < Most && !On.decideAtMost(N, Into.Hi + Turns * Count))
@@ -83,8 +83,8 @@ Linear product(Path &On, const Linear &A, const Linear &B) {
   const Range One = On.known().range(A), Other = On.known().range(B);
   const auto Scales = [](Range By, const Linear &L, Range Is) {
     return By.Lo == By.Hi && !L.isConstant() &&
-           magnitude(By.Lo) <= MostFactor &&
-           magnitude(By.Lo) * L.largestFactor() <= MostFactor &&
+           magnitude(By.Lo) <= MaxFactor &&
+           magnitude(By.Lo) * L.largestFactor() <= MaxFactor &&
            std::max(magnitude(Is.Lo), magnitude(Is.Hi)) < Infinite;
   };
   if (Scales(One, B, Other))

@@ -107,7 +107,7 @@ orderOf(const CFA &C, const std::map<LocationId, Code::Loop> &Loops) {
 }
 
 Code::Code(const FunctionDecl &F, ASTContext &Context)
-    : Function(F), IsOfLibrary(isOfWorld(F)),
+    : Function(F), IsOfLibrary(isModelCode(F)),
       Automaton(automatonOf(F, Context)), Uses(*Automaton) {
   for (const ParmVarDecl *P : F.parameters()) {
     Slots[P] = Variables.size();

@@ -224,10 +224,10 @@ bool Folder::isAtHand(NodeId Row, const Linear &Index) const {
 
 /// Whether Row is a table for getopt_long(), where it counts which letter has an argument.
 bool isOfOptions(const Node &Row) {
-  constexpr Int MostOptions = 32;
+  constexpr Int MaxOptions = 32;
   const RecordDecl *const Each = Row.T->getAsRecordDecl();
   return Each && Each->getIdentifier() && Each->getName() == "option" &&
-         Row.Length.isConstant() && Row.Length.Constant <= MostOptions &&
+         Row.Length.isConstant() && Row.Length.Constant <= MaxOptions &&
          Each->getASTContext().getSourceManager().isInSystemHeader(
              Each->getLocation());
 }
@@ -314,7 +314,7 @@ void Folder::joinRuns(NodeId Row) {
         if (const Pattern *Before = std::exchange(Last, &R.Each);
             !Before || !isSameKind(*Before, R.Each))
           ++InUse;
-    constexpr size_t MostRuns = 7;
+    constexpr size_t MaxRuns = 7;
     for (size_t I = 1; I < Runs.size(); ++I) {
       const Run &Left = Runs[I - 1], &Right = Runs[I];
       if (Left.Single || Right.Single)
@@ -325,7 +325,7 @@ void Folder::joinRuns(NodeId Row) {
               ? (InUse <= 2 && !Left.Each.MayBeNull && !Right.Each.MayBeNull) ||
                     isSpare(Left.Each) || isSpare(Right.Each) ||
                     isMarked(Row, Left.End)
-              : Runs.size() <= MostRuns)
+              : Runs.size() <= MaxRuns)
         continue;
       if (std::optional<Pattern> Both =
               either(Left.Each, Right.Each, S.known())) {

@@ -59,8 +59,8 @@ Split::Split(State Whole, Program &P) : Reached(Whole), Rest(std::move(Whole)) {
         if (Reached[N].K == Node::Chain)
           Chains.emplace_back(N, Reached[N].T);
       }
-  constexpr size_t MostCutpoints = 12;
-  if (Cutpoints.size() > MostCutpoints)
+  constexpr size_t MaxCutpoints = 12;
+  if (Cutpoints.size() > MaxCutpoints)
     P.giveUp("the callers of a recursion keep too many pointers into what it "
              "can reach");
   // Their numbers stay taken.

@@ -11,7 +11,7 @@ using namespace clang;
 namespace transver::shape {
 
 /// Of more states only the bounds of each variable are told.
-constexpr size_t MostCases = 16;
+constexpr size_t MaxCases = 16;
 
 /// `Sum RELATION Limit`, computed so that nothing overflows; empty if C cannot.
 static std::string compared(ArrayRef<std::pair<const VarDecl *, int64_t>> Sum,
@@ -109,7 +109,7 @@ void Invariants::add(const Stmt *Loop, const State &S) {
     Each.second = Each.second.hull(New.Bounds.lookup(Each.first));
     return !New.Bounds.count(Each.first);
   });
-  if (Own.Cases.size() > MostCases ||
+  if (Own.Cases.size() > MaxCases ||
       llvm::any_of(Own.Cases,
                    [&](const Case &Old) { return New.implies(Old); }))
     return;
@@ -126,7 +126,7 @@ void Invariants::tell(const Stmt *Loop, const OfLoop &Own, bool IsSupport) {
     return Own.All.Bounds.count(Term.first) != 0;
   };
   std::set<std::string> Cases;
-  for (const Case &Each : Own.Cases.size() > MostCases
+  for (const Case &Each : Own.Cases.size() > MaxCases
                               ? ArrayRef<Case>(Own.All)
                               : ArrayRef<Case>(Own.Cases)) {
     Codes Texts;

@@ -433,7 +433,7 @@ Value advance(Path &On, Value Pointer, const Type *T, const Linear &Count) {
   const int64_t Own = On.P.sizeOf(On.S[Pointer.To].T);
   if (Own == Size)
     return Value::pointer(Pointer.To, Pointer.N + Count);
-  if (!Own || Size > MostFactor || !(Count * Size).isMultipleOf(Own))
+  if (!Own || Size > MaxFactor || !(Count * Size).isMultipleOf(Own))
     return Value::any();
   return Value::pointer(Pointer.To, Pointer.N + (Count * Size).dividedBy(Own));
 }
@@ -463,7 +463,7 @@ std::optional<Linear> distance(Path &On, Value A, Value B, const Type *T) {
                 Size = T ? On.P.sizeOf(T) : Own;
   if (Size == Own)
     return A.N - B.N;
-  if (!Size || Own > MostFactor || !((A.N - B.N) * Own).isMultipleOf(Size))
+  if (!Size || Own > MaxFactor || !((A.N - B.N) * Own).isMultipleOf(Size))
     return std::nullopt;
   return ((A.N - B.N) * Own).dividedBy(Size);
 }

@@ -13,9 +13,9 @@ static void initialise(Path &On, NodeId N, const Expr *Init);
 static void initialiseArray(Path &On, NodeId N, const InitListExpr &List) {
   const Int Length = On.S[N].Length.Constant;
   const bool IsFlat = On.S[N].K == Node::Flat;
-  constexpr unsigned MostSingles = 600;
+  constexpr unsigned MaxSingles = 600;
   if (!On.require(List.getNumInits() <= Length &&
-                      (IsFlat || List.getNumInits() <= MostSingles),
+                      (IsFlat || List.getNumInits() <= MaxSingles),
                   "a table is too long"))
     return;
   // A table without a 0 is worth knowing.
@@ -176,7 +176,7 @@ void declare(Path &On, const VarDecl &V) {
                   "objects whose size varies are not followed"))
     return;
   const Value Length = take(On, Varies->getSizeExpr());
-  if (!On.require(On.known().isWithin(Length.N, {0, MostOnStack / Size}),
+  if (!On.require(On.known().isWithin(Length.N, {0, MaxOnStack / Size}),
                   "an array may be too large for the stack"))
     return;
   leaveScopes(On, [&](unsigned Each) { return Each == *Slot; });

@@ -9,8 +9,8 @@ void Path::explore(Program &P, const State &From,
                    std::vector<State> &Into) {
   Choices Made;
   for (unsigned Ways = 0; !P.isOver(); ++Ways) {
-    constexpr unsigned MostWays = 4000;
-    if (Ways == MostWays)
+    constexpr unsigned MaxWays = 4000;
+    if (Ways == MaxWays)
       return P.giveUp("an operation has too many outcomes");
     Path One(P, From, Made);
     Operation(One);
@@ -91,13 +91,13 @@ Linear Path::greater(const Linear &A, const Linear &B) {
 }
 
 Linear Path::quotient(const Linear &A, Int N) {
-  if (N <= MostFactor && A.isMultipleOf(N))
+  if (N <= MaxFactor && A.isMultipleOf(N))
     return A.dividedBy(N);
-  if (N <= MostFactor && A.divisor() % N == 0)
+  if (N <= MaxFactor && A.divisor() % N == 0)
     return Linear(A.Of, 0).dividedBy(N) + floorOf(A.Constant, N);
   const Range Is = known().range(A);
   Linear Part = any({floorOf(Is.Lo, N), floorOf(Is.Hi, N)});
-  if (N <= MostFactor && !Part.isConstant())
+  if (N <= MaxFactor && !Part.isConstant())
     S.learn().note(A - Part * N, {0, N - 1});
   return Part;
 }

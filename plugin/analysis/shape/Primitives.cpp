@@ -28,7 +28,7 @@ Value onStack(const Called &C) {
   // (The end of such an array's scope would take the block along.)
   if (!On.require(!On.S.top().Of->HasVaryingArrays,
                   "this block is not followed") ||
-      !On.require(On.known().isAtMost(C.number(0), MostOnStack),
+      !On.require(On.known().isAtMost(C.number(0), MaxOnStack),
                   "a block may be too large for the stack"))
     return Value::any();
   const Value Block = allocate(On, C.number(0), Storage::Variable, false);
@@ -96,7 +96,7 @@ Value copyList(const Called &C) {
 Value assume(const Called &C) {
   // The library's bodies say so that they wait.
   if (const FunctionDecl &In = C.On.S.top().Of->Function;
-      isOfWorld(In) && !compat::startsWith(In.getName(), "__world___"))
+      isModelCode(In) && !compat::startsWith(In.getName(), "__world___"))
     C.On.doubt(MayNotEnd, "it may wait for ever");
   if (C[0].K == Value::Number
           ? C.On.decideZero(C.number(0))

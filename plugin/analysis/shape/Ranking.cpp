@@ -94,8 +94,8 @@ private:
       return 0;
     const Node &To = S[V.To];
     const RecordLinks::Links &Links = P.Records.linksOf(T);
-    constexpr unsigned MostSteps = 24; // else it is a ring
-    if (V.K != Value::Pointer || To.T != T || Steps > MostSteps)
+    constexpr unsigned MaxSteps = 24; // else it is a ring
+    if (V.K != Value::Pointer || To.T != T || Steps > MaxSteps)
       return std::nullopt;
     if (To.K == Node::Chain) {
       if (Goal && FirstToGoal && !Steps && !S.known().isLess(0, To.Length))
@@ -283,7 +283,7 @@ void Ranking::conclude(LoopHeads *Told) {
     if (const Stmt *Loop = Automaton.Locations[At.second].Loop;
         Told && IsLoop && Loop && !isa<DoStmt>(Loop))
       tell(Each, Order, Loop, *Told);
-    if (!Why.empty() && !isOfWorld(*Automaton.Function))
+    if (!Why.empty() && !isModelCode(*Automaton.Function))
       P.Found.Ending.push_back(
           Why + (IsLoop ? " in each round" : " in each call") + P.place());
   }

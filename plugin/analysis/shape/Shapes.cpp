@@ -37,12 +37,12 @@ static const FunctionDecl *mainOf(Program &P) {
 
 /// Count texts, and null behind them.
 static Value makeWords(Path &On, const Linear &Count) {
-  constexpr Int MostCharacters = 131071; // that Linux takes as one word
+  constexpr Int MaxCharacters = 131071; // that Linux takes as one word
   const QualType Word = On.P.Context.getPointerType(On.P.Context.CharTy);
   const NodeId Row = makeArray(On, plain(Word), Count + 1, /*IsZero=*/true),
                One = makeBlank(On, plain(Word), false);
   store(On, Value::pointer(One), plain(Word),
-        makeText(On, MostCharacters, false));
+        makeText(On, MaxCharacters, false));
   std::vector<NodeId> None;
   std::vector<Run> &Runs = On.S.edit(Row).Runs;
   Runs.insert(Runs.begin(),
@@ -59,11 +59,11 @@ static void begin(Path &On, const FunctionDecl &Main) {
   const QualType Words =
       Context.getPointerType(Context.getPointerType(Context.CharTy));
   // Each needs a pointer, and there is room for less than 2 GiB of these.
-  constexpr Int MostWords = 1 << 28;
-  const Linear Count = On.any({1, MostWords});
+  constexpr Int MaxWords = 1 << 28;
+  const Linear Count = On.any({1, MaxWords});
   enter(On, Main,
         {Value::number(Count), makeWords(On, Count),
-         makeWords(On, On.any({0, MostWords}))},
+         makeWords(On, On.any({0, MaxWords}))},
         {Context.IntTy, Words, Words});
 }
 
@@ -131,11 +131,11 @@ Shapes followShapes(ASTContext &Unit, Question Asked) {
     return P.Found;
   P.Statics.All = P.Statics.namedBy(*Main);
   for (const VarDecl *V : P.Statics.All)
-    P.Statics.IsOfLibrary.push_back(isOfWorld(*V));
+    P.Statics.IsOfLibrary.push_back(isModelCode(*V));
   // Steps, and not time: the answer is the same on each machine.
-  constexpr size_t MostSteps = 2'000'000, FewSteps = 60'000;
-  const Shapes First = attempt(P, *Main, MostSteps);
-  const size_t Spent = MostSteps - P.StepsLeft;
+  constexpr size_t MaxSteps = 2'000'000, FewSteps = 60'000;
+  const Shapes First = attempt(P, *Main, MaxSteps);
+  const size_t Spent = MaxSteps - P.StepsLeft;
   if (isOpen(First, Asked) && Spent < FewSteps) {
     P.Care = 2;
     P.Found = better(First, attempt(P, *Main, 4 * FewSteps));

@@ -67,7 +67,7 @@ struct Value {
 /// Where the pointers into a chain lead.
 constexpr Int AtFirst = 0, AtLast = 1;
 /// Bytes of an object whose size varies that the stack is taken to have room for.
-constexpr Int MostOnStack = 1 << 20;
+constexpr Int MaxOnStack = 1 << 20;
 
 enum class Storage : uint8_t {
   Variable, ///< or a value that is being computed

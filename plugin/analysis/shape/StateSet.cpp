@@ -196,9 +196,9 @@ private:
 
 StateSet::Added StateSet::add(State New, llvm::StringRef Tag) {
   std::vector<NodeId> Order = New.inOrder();
-  constexpr size_t MostShapes = 800, MostNodesInState = 3000;
-  constexpr unsigned BeforeWidening = 2, BeforeLast = 10, MostHulls = 200;
-  if (Entries.size() > MostShapes || Order.size() > MostNodesInState)
+  constexpr size_t MaxShapes = 800, MaxNodesInState = 3000;
+  constexpr unsigned BeforeWidening = 2, BeforeLast = 10, MaxHulls = 200;
+  if (Entries.size() > MaxShapes || Order.size() > MaxNodesInState)
     P.giveUp("memory has too many shapes");
   // What is never folded nor widened grows, and each step costs more.
   constexpr size_t FewRelations = 8;
@@ -230,7 +230,7 @@ StateSet::Added StateSet::add(State New, llvm::StringRef Tag) {
                        : Old.Hulls < BeforeWidening * P.Care ? Widening::Slopes
                        : Old.Hulls < BeforeLast * P.Care     ? Widening::Bounds
                                                              : Widening::All;
-  if (++Old.Hulls > MostHulls && Widens)
+  if (++Old.Hulls > MaxHulls && Widens)
     P.giveUp("no bounds of its numbers were found that last");
   // About what it costs.
   P.spend(Places.size() * (4 + Old.S.known().relations().size()) / 8);

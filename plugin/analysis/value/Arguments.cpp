@@ -18,7 +18,7 @@ public:
   explicit TextWriter(const ASTContext &Context) : Context(Context) {}
 
   bool TraverseFunctionDecl(FunctionDecl *F) override {
-    return isOfWorld(*F) || Visitor::TraverseFunctionDecl(F);
+    return isModelCode(*F) || Visitor::TraverseFunctionDecl(F);
   }
   bool VisitStmt(Stmt *S) override {
     Writes |= isa<AtomicExpr>(S);
@@ -146,7 +146,7 @@ public:
       : Context(Context), Pointers(Pointers), Texts(Texts) {}
 
   bool TraverseFunctionDecl(FunctionDecl *F) override {
-    return isOfWorld(*F) || Visitor::TraverseFunctionDecl(F);
+    return isModelCode(*F) || Visitor::TraverseFunctionDecl(F);
   }
   bool VisitStmt(Stmt *S) override {
     Writes |= isa<AtomicExpr, AsmStmt>(S);
@@ -199,7 +199,7 @@ private:
 
 /// The variable of the world that holds the program's arguments; null if they have
 /// nobody's names.
-const VarDecl *wordsOfWorld(ASTContext &Unit) {
+const VarDecl *modelOptionsOf(ASTContext &Unit) {
   for (const NamedDecl *D : Unit.getTranslationUnitDecl()->lookup(
            DeclarationName(&Unit.Idents.get("__world_words"))))
     if (const auto *V = dyn_cast<VarDecl>(D))
@@ -240,7 +240,7 @@ bool keepsTexts(ASTContext &Unit) {
   if (!Texts.mayWrite())
     return true;
   // Perhaps what is written is somewhere else.
-  const VarDecl *Words = wordsOfWorld(Unit);
+  const VarDecl *Words = modelOptionsOf(Unit);
   if (!Words)
     return false;
   UnitCFAs All(Unit);

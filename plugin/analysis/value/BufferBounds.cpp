@@ -131,7 +131,7 @@ void Extents::run(const PassedBounds &From, bool IsStart) {
       IsNew |= Both != Its;
       Its = Both;
     }
-    constexpr unsigned MostTimes = 4; // a loop that counts goes on for long
+    constexpr unsigned MaxTimes = 4; // a loop that counts goes on for long
     bool IsLess = false;
     for (size_t I = 0; I < Vars->Pointers.size(); ++I) {
       Measure &Its = Old->Numbers[I];
@@ -139,9 +139,9 @@ void Extents::run(const PassedBounds &From, bool IsStart) {
       if (Both == Its)
         continue;
       IsLess = true;
-      Its = Times[L] < MostTimes ? Both : Measure();
+      Its = Times[L] < MaxTimes ? Both : Measure();
     }
-    Times[L] += IsLess && Times[L] < MostTimes;
+    Times[L] += IsLess && Times[L] < MaxTimes;
     IsNew |= IsLess;
     if (!IsNew || Waits[L])
       return;

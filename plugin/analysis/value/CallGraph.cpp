@@ -157,7 +157,7 @@ void CallGraph::write(const VarDecl *V) {
     WrittenAgain.insert(V);
   if (V && V->hasGlobalStorage())
     Writers[V].insert(Caller);
-  if (!V || (Caller && isOfWorld(*Caller->getDefinition())))
+  if (!V || (Caller && isModelCode(*Caller->getDefinition())))
     return;
   Getopt.WritesWord |= isOptarg(*V);
   Getopt.WritesCount |= isOptind(*V);

@@ -8,7 +8,7 @@ using namespace clang;
 namespace transver {
 
 /// No bound matters that is larger, and no product of two has no room.
-constexpr Wide MostOfAll = (Wide)1 << 62;
+constexpr Wide MaxOfAll = (Wide)1 << 62;
 
 llvm::SmallVector<Counters::Write, 2> Counters::writesOf(const Edge &E) const {
   llvm::SmallVector<Write, 2> All;
@@ -126,7 +126,7 @@ void Counters::findLoops() {
         })) {
       findNumber(L);
       if (Bounded.count(C.Locations[Head].Loop))
-        L.Most = MostRounds;
+        L.Most = MaxRounds;
     }
     Loops->push_back(std::move(L));
   }
@@ -152,7 +152,7 @@ std::optional<Wide> Counters::timesOf(const Edge &E, const Loop &L) const {
         const Wide Its = Way / Inner.Step + 1;
         Rounds = Rounds ? std::min(Rounds, Its) : Its;
       }
-      if (Rounds > MostOfAll / Times)
+      if (Rounds > MaxOfAll / Times)
         return std::nullopt;
       Times *= Rounds;
     }
@@ -187,8 +187,8 @@ void Counters::narrow(const Edge &E, const Write &Own, Range &Value) {
         continue;
       }
       const std::optional<Wide> Times = timesOf(Each, L);
-      if (!Times || !W.By.isIn({-MostOfAll, MostOfAll}) ||
-          !Added.isIn({-MostOfAll, MostOfAll}))
+      if (!Times || !W.By.isIn({-MaxOfAll, MaxOfAll}) ||
+          !Added.isIn({-MaxOfAll, MaxOfAll}))
         return;
       Added.High += std::max<Wide>(W.By.High, 0) * *Times;
       Added.Low += std::min<Wide>(W.By.Low, 0) * *Times;

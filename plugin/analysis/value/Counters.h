@@ -33,7 +33,7 @@ public:
   /// Each of these goes on for no more than Most rounds.
   void bound(llvm::DenseSet<const clang::Stmt *> Those, Wide Most) {
     Bounded = std::move(Those);
-    MostRounds = Most;
+    MaxRounds = Most;
   }
 
   /// What is known before E, to which control comes. If E counts a variable that may
@@ -78,7 +78,7 @@ private:
   const llvm::ArrayRef<std::optional<ValueState>> At;
   clang::ASTContext &Context;
   llvm::DenseSet<const clang::Stmt *> Bounded;
-  Wide MostRounds = 0;
+  Wide MaxRounds = 0;
   ValueState Narrowed;
   llvm::MapVector<int, llvm::SmallVector<Write, 2>> Writes; ///< by variables
   /// Inner ones first; if somebody has asked.

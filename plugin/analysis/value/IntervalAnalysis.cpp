@@ -81,7 +81,7 @@ public:
 };
 
 /// Linux has no room for more arguments of a program (utils/models/main.c).
-constexpr Wide MostArguments = 1 << 21;
+constexpr Wide MaxArguments = 1 << 21;
 
 /// The most bytes that the world gives in one file; 0 if it gives none.
 Wide inputSizeOf(ASTContext &Context) {
@@ -96,7 +96,7 @@ Wide inputSizeOf(ASTContext &Context) {
 /// its argument I.
 bool readsText(const CallExpr &Call, unsigned I) {
   const FunctionDecl *F = Call.getDirectCallee(), *Body = nullptr;
-  if (!F || !F->hasBody(Body) || !isOfWorld(*Body) || I >= F->getNumParams())
+  if (!F || !F->hasBody(Body) || !isModelCode(*Body) || I >= F->getNumParams())
     return false;
   const QualType T = F->getParamDecl(I)->getType()->getPointeeType();
   return !T.isNull() && T->isCharType() && T.isConstQualified();
@@ -128,7 +128,7 @@ void follow(const FunctionDecl &F, ASTContext &Context,
     At->second = At->second.with(Plain);
   };
   const std::vector<Range> &From = Given.Each;
-  Valuation Values(Context, Fixed, Returned, isOfWorld(F));
+  Valuation Values(Context, Fixed, Returned, isModelCode(F));
   Reader Read;
   Read.TraverseStmt(F.getBody());
   const std::unique_ptr<CFA> C = CFA::build(F, Context);
@@ -284,7 +284,7 @@ void follow(const FunctionDecl &F, ASTContext &Context,
       Own.Shared.insert(V);
     for (const Edge &E : C->Edges)
       if (At[E.From])
-        noteOperands(E, Values, *At[E.From], nullptr, isOfWorld(F), Own);
+        noteOperands(E, Values, *At[E.From], nullptr, isModelCode(F), Own);
     // (It asks once more before it ends.)
     Rounds.bound(loopsTakingInput(*F.getBody(), Context, Own),
                  Fixed.InputSize + 1);
@@ -294,7 +294,7 @@ void follow(const FunctionDecl &F, ASTContext &Context,
       continue;
     Known.Dead.erase(E.Op.Node);
     noteOperands(E, Values, Rounds.before(E), Sizes ? &*Sizes : nullptr,
-                 isOfWorld(F), Known);
+                 isModelCode(F), Known);
     if (Told && (E.Op.K == Operation::Kind::FunctionReturn ||
                  E.Op.K == Operation::Kind::Call))
       for (const VarDecl *V : Values.shared())
@@ -348,9 +348,9 @@ void followShared(const CallGraph &Who, ASTContext &Context,
       All.TraverseStmt(F->getBody());
     }
   const std::vector<Wide> Steps = stepsOf(All.Constants);
-  constexpr unsigned MostWriters = 200, MostTimes = 40;
+  constexpr unsigned MaxWriters = 200, MaxTimes = 40;
   for (unsigned Time = 0;; ++Time) {
-    const bool GivesUp = Time >= MostTimes || Writing.size() > MostWriters;
+    const bool GivesUp = Time >= MaxTimes || Writing.size() > MaxWriters;
     ToldValues Told;
     for (const FunctionDecl *F : Writing)
       if (!GivesUp) {
@@ -406,7 +406,7 @@ KnownValues valuesOf(ASTContext &Context, Callers Here,
   };
   const FixedValues None;
   const ReturnedValues Nothing;
-  const Valuation Begins(Context, None, Nothing, /*InWorld=*/false);
+  const Valuation Begins(Context, None, Nothing, /*InModel=*/false);
   FixedValues Fixed;
   Fixed.Options = Who.CallsOutside || Who.HasAssembly
                       ? nullptr
@@ -432,7 +432,7 @@ KnownValues valuesOf(ASTContext &Context, Callers Here,
   const auto IsUsers = [&](const VarDecl &V) {
     const PresumedLoc At =
         Context.getSourceManager().getPresumedLoc(V.getLocation());
-    return At.isValid() && !compat::startsWith(At.getFilename(), WorldPrefix);
+    return At.isValid() && !compat::startsWith(At.getFilename(), ModelPrefix);
   };
   for (const VarDecl *V : Who.Defined)
     if (const VarDecl *Name = V->getCanonicalDecl();
@@ -453,7 +453,7 @@ KnownValues valuesOf(ASTContext &Context, Callers Here,
     }
   for (const FunctionDecl *F : Who.Definitions)
     Fixed.HasCallbacks |=
-        !isOfWorld(*F) && (Who.Shown.count(F->getCanonicalDecl()) ||
+        !isModelCode(*F) && (Who.Shown.count(F->getCanonicalDecl()) ||
                            F->hasAttr<DestructorAttr>());
   for (const auto &[V, Uses] : Who.Uses)
     if (V && !Uses && !Who.HasAssembly && V->hasGlobalStorage() &&
@@ -548,12 +548,12 @@ KnownValues valuesOf(ASTContext &Context, Callers Here,
         (F->isMain() || (!CallersOf(*F).empty() && F->getName() == OwnMain)) &&
         !Who.Shown.count(F->getCanonicalDecl()) &&
         llvm::all_of(CallersOf(*F), [](const FunctionDecl *Caller) {
-          return Caller && Caller->isMain() && isOfWorld(*Caller);
+          return Caller && Caller->isMain() && isModelCode(*Caller);
         });
     if (IsStart && From.empty())
       From = {{0, AnyValue.High}, {1, AnyValue.High}};
     else if (IsStart) // (The world's main may have a bound, shared/ModelLimits.h.)
-      From[0].High = std::max<Wide>(From[0].High, MostArguments);
+      From[0].High = std::max<Wide>(From[0].High, MaxArguments);
     const auto Pass = [&](const CallExpr &Call, ArrayRef<Range> Arguments,
                           PassedBounds Bounds) {
       const FunctionDecl *Callee = Call.getDirectCallee();

@@ -346,7 +346,7 @@ Range Valuation::moved(Range P, Range By, QualType T) const {
   // (Who moves from null is nowhere, but not at null.)
   return {P.Low > 0, AnyValue.High,
           StaysIn && P.Low > 0 ? P.Room - uint64_t(Way) : 0,
-          P.Low > 0 && P.IsText && InWorld};
+          P.Low > 0 && P.IsText && InModel};
 }
 
 /// The address of LValue: not null where its object is named, or was reached by a

@@ -147,11 +147,11 @@ Range computed(clang::BinaryOperatorKind K, Range L, Range R, clang::QualType T,
 
 class Valuation {
 public:
-  /// Fixed and Returned have to stay. InWorld: of a body of a library function, which
+  /// Fixed and Returned have to stay. InModel: of a body of a library function, which
   /// goes on in a text to its end only.
   Valuation(clang::ASTContext &Context, const FixedValues &Fixed,
-            const ReturnedValues &Returned, bool InWorld)
-      : Context(Context), Fixed(Fixed), Returned(Returned), InWorld(InWorld) {}
+            const ReturnedValues &Returned, bool InModel)
+      : Context(Context), Fixed(Fixed), Returned(Returned), InModel(InModel) {}
 
   /// Whether V, whose address nobody has, can be followed.
   bool canFollow(const clang::VarDecl &V) const;
@@ -226,7 +226,7 @@ private:
   clang::ASTContext &Context;
   const FixedValues &Fixed;
   const ReturnedValues &Returned;
-  const bool InWorld;
+  const bool InModel;
   mutable llvm::DenseMap<std::pair<const clang::VarDecl *, unsigned>, Range>
       Tables;                       ///< and whether it is of their pointers
   mutable bool CallerLives = false; ///< as long as the value is used

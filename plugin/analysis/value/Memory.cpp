@@ -280,7 +280,7 @@ public:
     return true;
   }
   bool TraverseFunctionDecl(FunctionDecl *F) override {
-    if (isOfWorld(*F))
+    if (isModelCode(*F))
       return true;
     const FunctionDecl *Outer = Caller;
     Caller = F->getCanonicalDecl();

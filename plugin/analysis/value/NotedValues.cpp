@@ -8,7 +8,7 @@ using llvm::APInt;
 namespace transver {
 
 void noteValue(const Expr *E, const Edge &Where, const Valuation &Values,
-               const ValueState &S, const Extents *Sizes, bool InWorld,
+               const ValueState &S, const Extents *Sizes, bool InModel,
                KnownValues &Known) {
   for (;;) {
     E = E->IgnoreParens();
@@ -34,12 +34,12 @@ void noteValue(const Expr *E, const Edge &Where, const Valuation &Values,
   if (E->getType()->isPointerType()) {
     // (A later state may know less of it.)
     if (Value.IsText && Value.Low > 0 && !Known.Of.count(E))
-      (InWorld && E->getType()->getPointeeType().isConstQualified()
-           ? Known.InWorld
+      (InModel && E->getType()->getPointeeType().isConstQualified()
+           ? Known.InModel
            : Known.Texts)
           .insert(E);
     else if (!Value.IsText || Value.Low <= 0)
-      Known.Texts.erase(E), Known.InWorld.erase(E);
+      Known.Texts.erase(E), Known.InModel.erase(E);
     uint64_t &Room = Known.Room.try_emplace(E, Value.Room).first->second;
     Room = std::min(Room, Value.Room);
   }
@@ -53,13 +53,13 @@ void noteValue(const Expr *E, const Edge &Where, const Valuation &Values,
 }
 
 void noteOperands(const Edge &E, const Valuation &Values, const ValueState &S,
-                  const Extents *Sizes, bool InWorld, KnownValues &Known) {
+                  const Extents *Sizes, bool InModel, KnownValues &Known) {
   if (E.Op.K == Operation::Kind::Return || !E.Op.Node)
     return;
   if (const auto *Operation = dyn_cast<Expr>(E.Op.Node))
     for (const Stmt *Child : Operation->children())
       if (const auto *Operand = dyn_cast_or_null<Expr>(Child))
-        noteValue(Operand, E, Values, S, Sizes, InWorld, Known);
+        noteValue(Operand, E, Values, S, Sizes, InModel, Known);
 }
 
 Wide widened(ArrayRef<Wide> Steps, Wide Bound, bool Up) {

@@ -11,12 +11,12 @@ namespace transver {
 /// Notes what E is, if it is a variable or a call, for the operation of Where. Sizes may
 /// be null.
 void noteValue(const clang::Expr *E, const Edge &Where, const Valuation &Values,
-               const ValueState &S, const Extents *Sizes, bool InWorld,
+               const ValueState &S, const Extents *Sizes, bool InModel,
                KnownValues &Known);
 
 /// The same for each variable that the operation of E has for an operand.
 void noteOperands(const Edge &E, const Valuation &Values, const ValueState &S,
-                  const Extents *Sizes, bool InWorld, KnownValues &Known);
+                  const Extents *Sizes, bool InModel, KnownValues &Known);
 
 /// The next of Steps beyond Bound.
 Wide widened(llvm::ArrayRef<Wide> Steps, Wide Bound, bool Up);

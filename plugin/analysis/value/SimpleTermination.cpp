@@ -488,7 +488,7 @@ private:
 class Rewinds : public Visitor {
 public:
   bool TraverseFunctionDecl(FunctionDecl *F) override {
-    return isOfWorld(*F) || Visitor::TraverseFunctionDecl(F);
+    return isModelCode(*F) || Visitor::TraverseFunctionDecl(F);
   }
   bool VisitDeclRefExpr(DeclRefExpr *E) override {
     const auto *F = dyn_cast<FunctionDecl>(E->getDecl());

@@ -2,7 +2,7 @@
 //
 // Most loops end for a reason that one sees: in each round a variable steps on, in
 // one direction, and each step fits into its type; or a number is divided until it is
-// 0; or some of the input is taken, which has an end. No engine needs to look for an
+// 0; or some of the input is taken, which has an end. No engine preconditions to look for an
 // argument there, and no state of such a loop can recur.
 //
 // Loops within a loop, and what it calls, are judged by themselves.

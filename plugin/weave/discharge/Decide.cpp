@@ -341,7 +341,7 @@ private:
                B && B->isAdditiveOp() && B->getType()->isPointerType())
         E = B->getLHS()->getType()->isPointerType() ? B->getLHS() : B->getRHS();
       else
-        return Known->InWorld.count(E);
+        return Known->InModel.count(E);
     }
   }
   /// Whether the pointer E leads to a text, as Extents.h has it.
@@ -355,7 +355,7 @@ private:
     if (E && isMeasured(E))
       return true;
     E = E && Known ? withoutCasts(E) : nullptr;
-    return E && (Known->Texts.count(E) || Known->InWorld.count(E));
+    return E && (Known->Texts.count(E) || Known->InModel.count(E));
   }
   static bool isOf(const CExpr &E, StringRef Block, unsigned N) {
     return E.K == CExpr::Kind::Call && E.Operands.size() == 2 &&

@@ -317,7 +317,7 @@ bool neverAdds(const Automaton &A, ASTContext &Context,
   AdderFinder Find(All, Known);
   for (Decl *D : Context.getTranslationUnitDecl()->decls())
     if (const auto *F = dyn_cast<FunctionDecl>(D);
-        !F || !isOfWorld(*F) || !Keeping.has(*F))
+        !F || !isModelCode(*F) || !Keeping.has(*F))
       Find.TraverseDecl(D);
   return !Find.IsFound;
 }
@@ -338,7 +338,7 @@ bool asksForAccess(const Automaton &A) {
 llvm::SetVector<const VAArgExpr *> argumentsTakenIn(ASTContext &Context) {
   struct Finder : Visitor {
     bool TraverseFunctionDecl(FunctionDecl *F) override {
-      return isOfWorld(*F) || Visitor::TraverseFunctionDecl(F);
+      return isModelCode(*F) || Visitor::TraverseFunctionDecl(F);
     }
     bool VisitStmt(Stmt *S) override {
       if (const auto *Argument = dyn_cast<VAArgExpr>(S))

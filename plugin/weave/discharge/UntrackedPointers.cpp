@@ -351,7 +351,7 @@ std::string withPlace(const char *Why, SourceLocation Loc,
 std::string whyEndUnseen(ASTContext &Context) {
   for (const Decl *D : Context.getTranslationUnitDecl()->decls())
     if (const auto *F = dyn_cast<FunctionDecl>(D);
-        F && F->doesThisDeclarationHaveABody() && !isOfWorld(*F))
+        F && F->doesThisDeclarationHaveABody() && !isModelCode(*F))
       if (const SourceLocation At = findUnseenEnd(*F); At.isValid())
         return withPlace("verifiers do not see where this ends, and a pointer "
                          "may outlive it",

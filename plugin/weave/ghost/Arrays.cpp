@@ -16,7 +16,7 @@ constexpr c::Fixed ArraysC{
 };
 
 /// Each access is compared with all of them.
-static constexpr size_t MostArrays = 8;
+static constexpr size_t MaxArrays = 8;
 
 /// The statement of F's outermost block that declares V; null if there is none. (The place
 /// of a variable of an inner block may be another one's when that has ended.)
@@ -48,7 +48,7 @@ Arrays::Arrays(UnitWeave &Unit, UnitCFAs &CFAs)
     return;
   for (unsigned I = 0; I < OfFunction.size(); ++I)
     if (const FunctionDecl &F = *CFAs.Functions[I].Decl;
-        !isOfWorld(F) && !(F.isInlined() && F.isExternallyVisible()))
+        !isModelCode(F) && !(F.isInlined() && F.isExternallyVisible()))
       find(F.getBody(), I, F);
 }
 
@@ -72,7 +72,7 @@ void Arrays::find(const Stmt *S, unsigned I, const FunctionDecl &F) {
   }
   if (New.V || New.Call) {
     const size_t At = llvm::find(Slots, New) - Slots.begin();
-    if (At == Slots.size() && At < MostArrays)
+    if (At == Slots.size() && At < MaxArrays)
       Slots.push_back(New);
     if (At < Slots.size() && !llvm::is_contained(OfFunction[I], At))
       OfFunction[I].push_back(At);

@@ -49,7 +49,7 @@ constexpr const char *CBMCChoice = "nondet_transver_choice";
 constexpr const char *CBMCAddress = "nondet_transver_address";
 
 /// So many blocks that the library keeps are looked into, where one block is followed.
-constexpr unsigned MostHolders = 8;
+constexpr unsigned MaxHolders = 8;
 /// An array of pointers is looked at as far as costs little.
 constexpr uint64_t WordsLookedAt = 8;
 
@@ -73,7 +73,7 @@ SmallVector<c::Word, 12> holesOfSet(const std::string &Stem, bool TakesTurns,
       {"ADDRESS", IsCBMC ? CBMCAddress : "__VERIFIER_nondet_ulong"},
       {"CHOICE", IsCBMC ? CBMCChoice : "__VERIFIER_nondet_bool"},
       {"VALID", ValidMemory},
-      {"HOLDERS", MostHolders},
+      {"HOLDERS", MaxHolders},
       {"ASKED",
        Opts.Explain
            ? c::statements("extern void __transver_asked($0); "
@@ -308,7 +308,7 @@ Codes Blocks::epilogue(llvm::ArrayRef<Global> Globals) {
         for (uint64_t I = 0; I < std::min(G.Words, WordsLookedAt); ++I)
           Any.push_back(PointsThere(
               c::quote("((void *const volatile *)&$0)[$1]", G.Name, I)));
-      for (unsigned H = 0; hasHolders(Unit) && H < MostHolders; ++H) {
+      for (unsigned H = 0; hasHolders(Unit) && H < MaxHolders; ++H) {
         const Code Own = c::quote("$0_holder[$1]", S.Stem, H);
         Drops.push_back(c::statements("if (($0)$1.at == at) $1.size = 0;",
                                       Unit.AddressType, Own));

@@ -29,7 +29,7 @@ bool canFollow(const VarDecl *V, const CFA &C) {
 }
 
 /// The most parts of a variable that are shown to a person.
-constexpr unsigned MostShownParts = 8;
+constexpr unsigned MaxShownParts = 8;
 
 /// The scalars that a value of type T is made of, as far as they can be named.
 void addParts(const std::string &Name, const Code &Text, QualType T,
@@ -38,7 +38,7 @@ void addParts(const std::string &Name, const Code &Text, QualType T,
   if (Into.size() >= Most)
     return;
   if (const auto *Array = Context.getAsConstantArrayType(T)) {
-    uint64_t Size = Array->getSize().getLimitedValue(MostShownParts);
+    uint64_t Size = Array->getSize().getLimitedValue(MaxShownParts);
     for (uint64_t I = 0; I < Size; ++I) {
       addParts(c::quote("$0[$1]", Name, I).str(), c::quote("$0[$1]", Text, I),
                Array->getElementType(), Fresh, Context, Most, Into);
@@ -304,7 +304,7 @@ bool StateCopies::addVariable(Instance &Inst, const ShadowVariable &S,
     return false;
   size_t Parts = Inst.State.size();
   if (Unit.Opts.Explain)
-    addParts(Name, Value, T, Unit.Fresh, Context, Parts + MostShownParts,
+    addParts(Name, Value, T, Unit.Fresh, Context, Parts + MaxShownParts,
              Inst.State);
   if (!S.MaybeUnassigned) {
     Inst.Differs.push_back(Own.Differs);

@@ -15,9 +15,9 @@ std::string ElementSets::element(const Binding &B, bool OfTexts) {
       !B.E->getType()->isIntegralOrEnumerationType() ||
       !compat::evaluateInt(*B.E, Unit.Context, Value))
     return {};
-  constexpr unsigned MostBits = 64;
-  if (Value.isUnsigned() ? Value.getActiveBits() >= MostBits
-                         : Value.getSignificantBits() > MostBits)
+  constexpr unsigned MaxBits = 64;
+  if (Value.isUnsigned() ? Value.getActiveBits() >= MaxBits
+                         : Value.getSignificantBits() > MaxBits)
     return {};
   return std::to_string(Value.getExtValue());
 }

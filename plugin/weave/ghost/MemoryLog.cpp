@@ -13,9 +13,9 @@ constexpr c::Fixed MemoryLogC{
 };
 
 /// The most cells of the log for one type, if the user asks for no more.
-constexpr unsigned MostCells = 64;
+constexpr unsigned MaxCells = 64;
 /// Blocks that are born and die while the state is saved.
-constexpr unsigned MostBlocks = 8;
+constexpr unsigned MaxBlocks = 8;
 
 /// The cells that a note may need, each time it is reached.
 unsigned cellsOf(const NoteAt &N, const ASTContext &Context) {
@@ -73,7 +73,7 @@ Code placeAndSize(const Expr *E, const OperandText &Text) {
 MemoryLog::MemoryLog(UnitWeave &Unit, const Saves &Kept, ShadowPlan &Plan,
                      unsigned Functions)
     : Unit(Unit), Context(Unit.Context), Kept(Kept),
-      Capacity(std::max(MostCells, Unit.Opts.LogCells)) {
+      Capacity(std::max(MaxCells, Unit.Opts.LogCells)) {
   if (Kept.WholeProgram && Unit.Opts.FullLogIsError)
     Unit.Says.need(c::UsesError);
   if (Kept.WholeProgram || !Plan.usesLog())
@@ -104,7 +104,7 @@ SmallVector<c::Word, 12> MemoryLog::holes() const {
           {"STORAGE", Kept.Storage},
           {"SAVING", Kept.Saving},
           {"CELLS", Capacity},
-          {"BLOCKS", MostBlocks},
+          {"BLOCKS", MaxBlocks},
           {"WHENFULL", c::statement(WhenFull)}};
 }
 

@@ -151,7 +151,7 @@ void requestCaptures(FunctionWeave &W, const Site &S) {
     bool IsLValue = E->isLValue();
     bool IsStable =
         (IsLValue && isa<DeclRefExpr>(Bare)) ||
-        ((IsLValue || W.Unit.RangeOf.of(Bare).size() <= MostRepeatedTokens) &&
+        ((IsLValue || W.Unit.RangeOf.of(Bare).size() <= MaxRepeatedTokens) &&
          !E->HasSideEffects(W.Context) && !OperandsWrite() &&
          (IsLValue || !reads(Bare, Writes, [&](const VarDecl *V) {
             return W.Program.isPrivate(V);

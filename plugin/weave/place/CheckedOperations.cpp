@@ -13,7 +13,7 @@ using namespace clang;
 namespace transver {
 namespace {
 
-constexpr unsigned MostNestedParentheses = 60;
+constexpr unsigned MaxNestedParentheses = 60;
 
 /// The type in which a ghost copy of an lvalue's value is held.
 QualType valueType(const Expr *E, const ASTContext &Context) {
@@ -389,7 +389,7 @@ void CheckedOperation::weave(ExprInfo &I) {
   };
   // Nested calls of helpers nest their parentheses; compilers allow some 250.
   if (W.Unit.isNative() && !U.AheadOnly &&
-      (I.Depth < MostNestedParentheses || !U.hasBlock()) && plainFits(A))
+      (I.Depth < MaxNestedParentheses || !U.hasBlock()) && plainFits(A))
     if (const Code Call = byBuiltin(W, E, *Before[0], A); !Call.empty()) {
       I.Depth += A.WritesLeft ? 2 : 1;
       return AsValue(Call);

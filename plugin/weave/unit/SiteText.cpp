@@ -35,7 +35,7 @@ static std::string outcomeText(const Operation &Op,
 static std::string firstTokens(const Stmt *Node, const TokenBuffer &Tokens,
                                Ranges &RangeOf) {
   TokenRange R = RangeOf.of(Node);
-  R.End = std::min(R.End, R.Begin + MostShownTokens);
+  R.End = std::min(R.End, R.Begin + MaxShownTokens);
   return Tokens.text(R);
 }
 
@@ -87,9 +87,9 @@ std::string whereText(const Site &S, const FunctionDecl &F,
   Text += Unit.Names[S.Automaton];
   if (!S.Statement && S.E->Op.Node && isa<Expr>(S.E->Op.Node)) {
     TokenRange R = Unit.RangeOf.of(S.E->Op.Node);
-    bool Short = R.size() <= MostShownTokens;
+    bool Short = R.size() <= MaxShownTokens;
     if (!Short)
-      R.End = R.Begin + MostShownTokens;
+      R.End = R.Begin + MaxShownTokens;
     if (!R.empty())
       Text += ": " + Unit.Tokens.text(R) + (Short ? "" : " ...");
   }

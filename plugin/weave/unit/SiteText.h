@@ -13,7 +13,7 @@
 namespace transver {
 
 /// Longer operations are cut where they are shown to a person.
-constexpr unsigned MostShownTokens = 24;
+constexpr unsigned MaxShownTokens = 24;
 
 /// The text of an operation for a person; of a condition `[x]` or `[!(x)]`.
 std::string shownText(const Operation &Op, const TokenBuffer &Tokens,

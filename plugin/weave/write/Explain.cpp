@@ -347,9 +347,9 @@ Code placeArguments(SourceLocation Where, const ASTContext &Context) {
 std::string sourceOf(const Expr *E, const UnitWeave &Unit) {
   const Expr *Bare = E->IgnoreImplicit();
   TokenRange R = Unit.RangeOf.of(Bare);
-  bool Short = R.size() <= MostShownTokens;
+  bool Short = R.size() <= MaxShownTokens;
   if (!Short)
-    R.End = R.Begin + MostShownTokens;
+    R.End = R.Begin + MaxShownTokens;
   std::string Text =
       withoutPassing(Unit.Tokens.text(R) + (Short ? "" : " ..."));
   return isPrimary(*Bare) ? Text : c::parens(Text).str();

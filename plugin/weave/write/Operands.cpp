@@ -9,7 +9,7 @@ namespace transver {
 
 /// An operand that is itself checked is computed again in each check: only if it is
 /// so short.
-constexpr unsigned MostRecomputedTokens = 8;
+constexpr unsigned MaxRecomputedTokens = 8;
 
 bool isPrimary(const Expr &E) {
   return isa<DeclRefExpr, ParenExpr, IntegerLiteral, CharacterLiteral,
@@ -27,7 +27,7 @@ bool Operands::isRepeatable(const Expr *E) const {
   TokenRange R = Unit.RangeOf.of(E);
   if (R.empty())
     return InClause;
-  return R.size() <= (I.Woven ? MostRecomputedTokens : MostRepeatedTokens);
+  return R.size() <= (I.Woven ? MaxRecomputedTokens : MaxRepeatedTokens);
 }
 
 Code Operands::textOf(const Expr *E) const {

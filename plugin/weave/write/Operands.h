@@ -15,7 +15,7 @@
 namespace transver {
 
 /// Longer operands are held in a temporary, to be written and evaluated once.
-constexpr unsigned MostRepeatedTokens = 24;
+constexpr unsigned MaxRepeatedTokens = 24;
 
 /// What an expression does besides giving a value.
 struct ExprInfo {

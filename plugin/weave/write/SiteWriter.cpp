@@ -28,7 +28,7 @@ Code asStep(const Site &S, const Code &Text, bool IsCall, const FunctionDecl &F,
             return Its.K == Action::Kind::Do || Its.K == Action::Kind::Assume;
           });
   // A function of the library is one step, with the blocks that it hands out.
-  const bool IsInStep = isOfWorld(F) && !HasState && A.ElementSets.empty() &&
+  const bool IsInStep = isModelCode(F) && !HasState && A.ElementSets.empty() &&
                         llvm::all_of(A.Locals, isOfThread);
   const Code Mark =
       c::cast("void", c::literal(S.Upkeep || (Changes && IsInStep) ? StepNotes

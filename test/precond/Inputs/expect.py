@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""Checks the functions of a file with the engine `needs`, and compares each answer with the comment before it:
+"""Checks the functions of a file with the engine `preconditions`, and compares each answer with the comment before it:
 
     // proved[: NEED; NEED]      exactly these needs
     // found: WORDS              a violation that a run has confirmed, told with these words
@@ -20,7 +20,7 @@ import sys
 transver, file, folder, *words = sys.argv[1:]
 shutil.rmtree(folder, ignore_errors=True)
 os.makedirs(folder)
-subprocess.run([transver, "check", "--functions", "--engine", "needs", "--timelimit", "60s", "-j", "1",
+subprocess.run([transver, "check", "--functions", "--engine", "preconditions", "--timelimit", "60s", "-j", "1",
                 "--json", f"{folder}/all.json", file, *words], env={**os.environ, "XDG_CACHE_HOME": folder})
 answers = {answer["line"]: answer for answer in json.loads(pathlib.Path(folder, "all.json").read_text())}
 compared = failed = 0
@@ -30,7 +30,7 @@ for number, line in enumerate(pathlib.Path(file).read_text().splitlines(), 1):
     answer = answers[min(at for at in answers if at > number)]
     verdict, what, text = answer["verdict"], answer.get("what", ""), wanted[2] or ""
     compared += 1
-    if "has failed" in what or not {"proved": verdict == "true" and answer.get("needs", "") == text,
+    if "has failed" in what or not {"proved": verdict == "true" and answer.get("preconditions", "") == text,
                                     "found": verdict == "false" and text in what,
                                     "open": verdict == "unknown" and text in what,
                                     "wrong": verdict != "true"}[wanted[1]]:

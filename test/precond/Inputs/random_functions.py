@@ -152,13 +152,13 @@ def main():
     pathlib.Path("functions.c").write_text(
         "#include <stdlib.h>\n#include <string.h>\nstruct box { int *items; int used; int few[2]; };\n"
         "static int at(const int *all, long i) { return all[i]; }\n" + "".join(functions.values()))
-    subprocess.run([args.transver, "check", "--engine", "needs", "--timelimit", "4s", "-j", "1", "--json", "all.json",
+    subprocess.run([args.transver, "check", "--engine", "preconditions", "--timelimit", "4s", "-j", "1", "--json", "all.json",
                     "functions.c"], stdout=subprocess.DEVNULL, env={**os.environ, "XDG_CACHE_HOME": os.path.abspath("cache")})
     answers = {a["function"]: a for a in json.loads(pathlib.Path("all.json").read_text()) if a["function"] in functions}
     failed = [name for name, a in answers.items() if "has failed" in a.get("what", "")]
     calls = []
     for name, answer in answers.items():
-        needs = [as_c(need) for need in answer.get("needs", "1").split("; ")]
+        needs = [as_c(need) for need in answer.get("preconditions", "1").split("; ")]
         if answer["verdict"] == "true" and None not in needs:
             loops = int(bool(re.search(r"\b(for|while)\b", functions[name])))
             calls.append(f"#define LOOPS_{name} {loops}\n  CALLS({name}, {' && '.join(f'({need})' for need in needs)})\n")

@@ -54,7 +54,7 @@ END AUTOMATON
 
 /// An engine of the chain, and its time.
 struct Link {
-  Chosen Who;
+  EngineInstance Who;
   double Seconds = 0; ///< 0: an equal share of what is left
 };
 
@@ -123,7 +123,7 @@ struct Sizes {
 
 class Chain {
 public:
-  Chain(const Arguments &Args, const Prepared &P, const TemporaryFolder &Folder,
+  Chain(const Arguments &Args, const InstrumentedProgram &P, const TemporaryFolder &Folder,
         Limits Within, std::string Reducer)
       : Args(Args), P(P), Folder(Folder), Within(Within),
         Reducer(std::move(Reducer)), ForVerifiers(P.T.Program),
@@ -138,14 +138,14 @@ private:
     return Folder.file("link-" + std::to_string(I + 1));
   }
   Answer ask(const Link &L, unsigned I, Task &T, const Limits &Its,
-             Achieved &Done);
+             PartialResult &Done);
   Answer askFor(const std::string &Question, const Engine &E, StringRef Program,
                 Task &T, const std::string &Own, const Limits &Its,
-                Achieved &Done);
+                PartialResult &Done);
   Answer askByGoals(const Link &L, unsigned I, Task &T, const Limits &Its,
                     Findings &Found);
   std::vector<Finding> goalsOf(const std::string &Program, unsigned I);
-  std::string passOn(unsigned I, const std::string &Given, Achieved &Done,
+  std::string passOn(unsigned I, const std::string &Given, PartialResult &Done,
                      ArrayRef<Link> Rest);
   std::string reduceBy(const std::string &Condition, const std::string &About,
                        unsigned I, bool IsVerified);
@@ -157,7 +157,7 @@ private:
   void keep(StringRef Path, const Twine &Name) const;
 
   const Arguments &Args;
-  const Prepared &P;
+  const InstrumentedProgram &P;
   const TemporaryFolder &Folder;
   Limits Within;
   std::string Reducer; ///< empty: the first that pays
@@ -257,7 +257,7 @@ std::string Chain::reduceBy(const std::string &Condition,
 
 /// Gives the Rest of the chain what link I has left of the text Given, and tells
 /// of it.
-std::string Chain::passOn(unsigned I, const std::string &Given, Achieved &Done,
+std::string Chain::passOn(unsigned I, const std::string &Given, PartialResult &Done,
                           ArrayRef<Link> Rest) {
   if (Rest.empty() || Reducer == "identity")
     return {};
@@ -333,7 +333,7 @@ Answer Chain::askByGoals(const Link &L, unsigned I, Task &T, const Limits &Its,
     Limits Share = Its;
     Share.Deadline = Clock::now() + (Its.Deadline - Clock::now()) / Shares;
     Task One = T;
-    Achieved Nothing;
+    PartialResult Nothing;
     return askFor(Question, *L.Who.E, L.Who.Program, One, Own, Share, Nothing);
   };
   const Answer Whole = Ask(AllGoals, folderOf(I), Lines.size() > 1 ? 2 : 1);
@@ -369,7 +369,7 @@ Answer Chain::askByGoals(const Link &L, unsigned I, Task &T, const Limits &Its,
 
 /// T.Program is the text that the engine got, afterwards.
 Answer Chain::ask(const Link &L, unsigned I, Task &T, const Limits &Its,
-                  Achieved &Done) {
+                  PartialResult &Done) {
   const Engine &E = *L.Who.E;
   (void)sys::fs::create_directory(folderOf(I));
   if (const std::string Unlike = whyNotAsked(&E, T); !Unlike.empty())
@@ -395,7 +395,7 @@ Answer Chain::ask(const Link &L, unsigned I, Task &T, const Limits &Its,
 /// Asks E, in the folder Own, for the automaton that the word Question names.
 Answer Chain::askFor(const std::string &Question, const Engine &E,
                      StringRef Program, Task &T, const std::string &Own,
-                     const Limits &Its, Achieved &Done) {
+                     const Limits &Its, PartialResult &Done) {
   (void)sys::fs::create_directory(Own);
   if (E.Profile || (Question != AllGoals && !E.Word)) {
     const std::string Text = Own + "/program.c",
@@ -441,8 +441,8 @@ Verdict Chain::run(ArrayRef<Link> Links, bool IsStrict) {
     const bool HasNext = I + 1 < Links.size();
     Task T = P.T;
     T.IsFollowed = HasNext;
-    Achieved Done;
-    Finished F;
+    PartialResult Done;
+    EngineResult F;
     F.Who = Links[I].Who;
     F.Who.IsForProof = IsStrict;
     F.What = ask(Links[I], I, T, Its, Done);
@@ -450,7 +450,7 @@ Verdict Chain::run(ArrayRef<Link> Links, bool IsStrict) {
     if (IsStrict && F.What.K == Answer::Kind::False && F.What.Reason.empty())
       F.What.Reason = "the log of memory may have no room left";
     confirm(Args, P, Folder, Limits{after(20)}, F);
-    const Finished *Alarm = nullptr;
+    const EngineResult *Alarm = nullptr;
     V = decide(F, P.Alarms.WhyNot, P.Proofs.WhyNot, Alarm);
     if (Alarm)
       tellAlarm(Args, P, *Alarm, Folder, V);
@@ -478,7 +478,7 @@ int chain(const Arguments &Args) {
     return wrong("the program is read more than once; it cannot be the "
                  "standard input");
   std::vector<Link> Links;
-  Prepared P;
+  InstrumentedProgram P;
   std::vector<std::string> Names;
   // Without a property the program's own calls of reach_error() are meant.
   Arguments Given = Args;
@@ -489,8 +489,8 @@ int chain(const Arguments &Args) {
     Given.Options.emplace_back("--property", "unreach-call");
   if (!readLinks(Args, Links) || !transformWords(Given, P.Words, Names))
     return IsError;
-  bool HasWorld = false;
-  worldWords(Given, /*Otherwise=*/true, P.Words, HasWorld);
+  bool HasModels = false;
+  addModelOptions(Given, /*Otherwise=*/true, P.Words, HasModels);
   AskedLimits Asked;
   if (!readLimits(Args, Asked))
     return IsError;
@@ -508,11 +508,11 @@ int chain(const Arguments &Args) {
   if (int Status = prepare(Given, Asked.MallocMayFail, Folder, P))
     return Status;
   // What it calls is in its text, whatever the compiler knows of it.
-  if (HasWorld && hasWorld(P.T.Program))
+  if (HasModels && hasModels(P.T.Program))
     P.T.Flags.push_back("-fno-builtin");
   // Each line of what the engines get is one line of a file, so that places can
   // be told apart.
-  Prepared Chained = P;
+  InstrumentedProgram Chained = P;
   Chained.T.Program = Folder.file("chained.c");
   // Of a check in a function of its own all its calls are one goal.
   std::vector<std::string> More = {"line-markers=no", "avoid=helpers"};

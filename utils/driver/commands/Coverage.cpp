@@ -256,13 +256,13 @@ bool findByTests(const Arguments &Args, StringRef Goals,
     Answer Failure;
     if (!S.write("inputs", Inputs, Failure))
       return bad(Failure.Reason);
-    Ended E = S.runProgram({S.file("program")},
+    ProcessStatus E = S.runProgram({S.file("program")},
                            {"TRANSVER_OPTIONS=replay=" + S.file("inputs"),
                             "TRANSVER_REACHED=" + P.Reached},
                            SecondsPerTest);
-    if (E.What == Ended::How::NotRun)
+    if (E.What == ProcessStatus::How::NotRun)
       return bad("the instrumented program cannot be run: " + E.Why);
-    if (E.What == Ended::How::Stopped)
+    if (E.What == ProcessStatus::How::Stopped)
       return false;
   }
   return collect(P, Found) || bad("what was reached cannot be read");

@@ -144,7 +144,7 @@ public:
                            InputSizeOption.Name, BoundsOption.Name, "--clang"})
       Give(Name);
     for (const auto &[Name, Value] : Args.Options)
-      if (Name == WorldOption.Name)
+      if (Name == ModelsOption.Name)
         Given.insert(Given.end(), {Name, Value});
     for (const std::string &Word : Args.Words)
       Given.push_back("--" + Word);
@@ -184,7 +184,7 @@ public:
       Command.push_back("-m32");
     Command.insert(Command.end(), Args.ClangFlags.begin(),
                    Args.ClangFlags.end());
-    Ended E = runProcess(Command, "", Log,
+    ProcessStatus E = runProcess(Command, "", Log,
                          {Clock::now() + std::chrono::minutes(30), 0, nullptr});
     auto Printed = MemoryBuffer::getFile(Log);
     if (!E.exitedWith(0)) {
@@ -206,7 +206,7 @@ private:
     return Buffer && (*Buffer)->getBuffer().take_front(Made.size()) == Made;
   }
 
-  static std::string firstError(StringRef Log, const Ended &E) {
+  static std::string firstError(StringRef Log, const ProcessStatus &E) {
     SmallVector<StringRef, 16> Lines;
     Log.split(Lines, '\n', -1, false);
     for (StringRef Line : Lines)

@@ -32,8 +32,8 @@ bool addProjectWords(const Arguments &Args, std::vector<std::string> &Words) {
   for (line_iterator Line(**Text, /*SkipBlanks=*/true, '#'); !Line.is_at_eof();
        ++Line) {
     StringRef Rule = Line->trim();
-    if (Rule.split(' ').second.ltrim().take_front(6) == "needs ") {
-      Words.push_back(("needs=" + Rule).str());
+    if (Rule.split(' ').second.ltrim().take_front(9) == "requires ") {
+      Words.push_back(("requires=" + Rule).str());
       continue;
     }
     if (!Rule.consume_front("ignore ")) {
@@ -90,16 +90,16 @@ static int transform(const Arguments &Args) {
   std::vector<std::string> PluginWords, Names;
   if (!transformWords(Args, PluginWords, Names))
     return 1;
-  if (!Args.has("--rounds") &&
-      (Args.has(FallsOption.Name) || Args.has(HoldsOption.Name) ||
+  if (!Args.has("--loop-abstraction") &&
+      (Args.has(RankingFunctionOption.Name) || Args.has(InvariantOption.Name) ||
        Args.has(CandidatesOption.Name)))
-    return fail("candidates are for '--rounds one'");
-  bool HasWorld;
-  worldWords(Args, /*Otherwise=*/false, PluginWords, HasWorld);
-  if (HasWorld)
+    return fail("candidates are for '--loop-abstraction induction'");
+  bool HasModels;
+  addModelOptions(Args, /*Otherwise=*/false, PluginWords, HasModels);
+  if (HasModels)
     PluginWords.push_back(("bounds=" + Args.get("--bounds", "pass")).str());
   else if (Args.has("--bounds"))
-    return fail("--bounds is for the bodies of '--world yes'");
+    return fail("--bounds is for the bodies of '--models yes'");
   std::string Suffix;
   for (const std::string &Name : Names)
     Suffix += "." + Name;

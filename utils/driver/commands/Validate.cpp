@@ -23,7 +23,7 @@ std::string asCandidate(const Invariant &I) {
   return Text;
 }
 
-/// `9: n - i` of --falls is `9: falls n - i`.
+/// `9: n - i` of --ranking-function is `9: ranking-function n - i`.
 std::string wordFor(StringRef Verb, StringRef Text) {
   SmallVector<StringRef, 4> Parts;
   Regex("^(([^:?]*:)?[0-9]+:)? *").match(Text, &Parts);
@@ -65,21 +65,21 @@ struct Attempt {
   }
   void prove(ArrayRef<Invariant> Invariants) {
     set("--engine-command", "");
-    set("--engine", "one-round,invariants");
+    set("--engine", "ranking,invariants");
     for (const Invariant &I : Invariants)
-      Args.Options.emplace_back("--holds", asCandidate(I));
+      Args.Options.emplace_back("--invariant", asCandidate(I));
   }
   /// With this part of the time; an exit status that is not 0 if there is no answer.
   int run(double Share = 1) {
-    Wanted W;
+    CheckOptions W;
     std::vector<std::string> Names;
     if (!transformWords(Args, P.Words, Names) || !readWanted(Args, W))
       return IsError;
     if (!Folder.createOrTell())
       return IsError;
     V.Property = join(Names, "+");
-    W.NeedsEngine = Args.has(HoldsOption.Name);
-    return askOnce(Args, W, {after(W.Limits.Seconds * Share), W.Limits.Memory},
+    W.RequiresEngine = Args.has(InvariantOption.Name);
+    return runPortfolio(Args, W, {after(W.Limits.Seconds * Share), W.Limits.Memory},
                    Folder, P, V);
   }
   /// Tells the verdict if it is the one that the witness is for, and all of it was followed.
@@ -100,7 +100,7 @@ struct Attempt {
 
   Arguments Args;
   TemporaryFolder Folder;
-  Prepared P;
+  InstrumentedProgram P;
   Verdict V;
 };
 
@@ -176,7 +176,7 @@ int validateEndless(const Arguments &Args, const Witness &W) {
     return wrong("of violations only runs without end are validated, and the "
                  "witness has no cycle that can be followed");
   TemporaryFolder Own;
-  Prepared Asked;
+  InstrumentedProgram Asked;
   if (!Own.createOrTell() || !transformWords(Args, Asked.Words, Names) ||
       prepare(Args, false, Own, Asked))
     return IsError;
@@ -211,7 +211,7 @@ int validateEndless(const Arguments &Args, const Witness &W) {
 
 bool candidateWords(const Arguments &Args, std::vector<std::string> &Words) {
   for (const auto &[Name, Value] : Args.Options) {
-    if (Name == "--falls" || Name == "--holds")
+    if (Name == "--ranking-function" || Name == "--invariant")
       Words.push_back(wordFor(Name.substr(2), Value));
     if (Name != "--candidates")
       continue;
@@ -224,7 +224,7 @@ bool candidateWords(const Arguments &Args, std::vector<std::string> &Words) {
         Words.push_back(("candidate=" + Line->trim()).str());
     } else if (const std::optional<Witness> W = witnessIn(Value, Args)) {
       for (const Invariant &I : W->Invariants)
-        Words.push_back(wordFor("holds", asCandidate(I)));
+        Words.push_back(wordFor("invariant", asCandidate(I)));
     } else {
       return false;
     }

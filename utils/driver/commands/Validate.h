@@ -14,7 +14,7 @@
 
 namespace transver {
 
-/// Adds the words of --falls, --holds and --candidates; reports what is wrong, and
+/// Adds the words of --ranking-function, --invariant and --candidates; reports what is wrong, and
 /// returns false.
 bool candidateWords(const Arguments &Args, std::vector<std::string> &Words);
 

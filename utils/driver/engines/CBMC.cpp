@@ -47,11 +47,11 @@ std::string findCBMC() {
 /// } (…)` before their `INPUT memory: SIZE`; of many only those are told that
 /// matter: `{ [3ul]=7 }`.
 void addBytes(StringRef Values, uint64_t Size, Answer &A) {
-  constexpr uint64_t MostSingle = 4096;
+  constexpr uint64_t MaxSingle = 4096;
   Values = Values.split('{').second.split('}').first;
   SmallVector<StringRef, 64> Told;
   Values.split(Told, ',', -1, false);
-  std::vector<std::string> Bytes(std::min(Size, MostSingle), "0");
+  std::vector<std::string> Bytes(std::min(Size, MaxSingle), "0");
   uint64_t At = 0;
   for (StringRef Byte : Told) {
     Byte = Byte.trim();
@@ -253,7 +253,7 @@ public:
 
   /// Notes what is verified, if Log has no other failures than those of bounds.
   /// The first loop that a run takes too far is one of these.
-  void note(StringRef Log, Achieved &Done) const {
+  void note(StringRef Log, PartialResult &Done) const {
     std::vector<Finding> Open;
     unsigned Least = ~0u;
     for (const Failure &F : failures(Log)) {
@@ -323,8 +323,8 @@ Answer runCBMC(StringRef Program, Session &S) {
     std::vector<std::string> Command = With(Loops.options());
     *llvm::find(Command, T.Program) = S.file("overflows.c");
     Command.push_back("--signed-overflow-check");
-    Ended E = S.run(Command);
-    if (E.What != Ended::How::Exited)
+    ProcessStatus E = S.run(Command);
+    if (E.What != ProcessStatus::How::Exited)
       return S.ended("cbmc", E);
     for (const Failure &F : failures(S.log()))
       if (F.Name.contains(".overflow."))
@@ -339,9 +339,9 @@ Answer runCBMC(StringRef Program, Session &S) {
     // the time to repeat.
     std::vector<std::string> Options = Loops.options();
     Options.push_back("--trace");
-    Ended E = S.run(With(Options));
+    ProcessStatus E = S.run(With(Options));
     StringRef Log = S.log();
-    if (E.What != Ended::How::Exited)
+    if (E.What != ProcessStatus::How::Exited)
       return Beyond.empty() ? S.ended("cbmc", E) : Answer::unknown(Beyond);
     if (StringRef Violated = violated(T, Log); !Violated.empty()) {
       Answer A = Answer::alarm();
@@ -354,17 +354,17 @@ Answer runCBMC(StringRef Program, Session &S) {
         Whole.erase(llvm::find(Whole, "--malloc-fail-null"));
       }
       const auto Again = [Whole, T](Session &S, Answer &A) {
-        const Ended E = S.run(Whole);
+        const ProcessStatus E = S.run(Whole);
         const StringRef Log = S.log();
         A = Answer::alarm();
-        if (E.What == Ended::How::Exited)
+        if (E.What == ProcessStatus::How::Exited)
           (void)readTrace(Log, violated(T, Log), A);
         return E;
       };
       if (readTrace(Log, Violated, A)) {
         A.Again = Again;
       } else {
-        if (E = Again(S, A); E.What != Ended::How::Exited)
+        if (E = Again(S, A); E.What != ProcessStatus::How::Exited)
           return S.ended("cbmc", E);
         Log = S.log();
       }

@@ -135,7 +135,7 @@ Answer askBy(const Twine &How, StringRef Program, Session &S, StringRef File) {
   if (Command.empty())
     return Failure;
   Command.insert(Command.begin(), Program.str());
-  Ended E = S.run(Command);
+  ProcessStatus E = S.run(Command);
   Answer A = readAnswer("cpachecker", S, E, "^Verification result: TRUE",
                         "^Verification result: FALSE");
   std::string Doubt = doubtOf(S.log());

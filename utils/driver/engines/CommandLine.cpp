@@ -68,7 +68,7 @@ std::vector<std::string> commandOf(StringRef Line, Session &S,
   return Words;
 }
 
-Answer readAnswer(StringRef Engine, const Session &S, const Ended &E,
+Answer readAnswer(StringRef Engine, const Session &S, const ProcessStatus &E,
                   StringRef True, StringRef False) {
   Regex IsTrue(True, Regex::IgnoreCase), IsFalse(False, Regex::IgnoreCase);
   SmallVector<StringRef, 64> Lines;

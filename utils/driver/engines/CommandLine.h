@@ -21,7 +21,7 @@ std::vector<std::string> commandOf(llvm::StringRef Line, Session &S,
 
 /// What an engine has said, and ended as E: the answer is in the last line that
 /// matches either expression.
-Answer readAnswer(llvm::StringRef Engine, const Session &S, const Ended &E,
+Answer readAnswer(llvm::StringRef Engine, const Session &S, const ProcessStatus &E,
                   llvm::StringRef True, llvm::StringRef False);
 
 } // namespace transver

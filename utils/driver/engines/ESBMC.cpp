@@ -77,7 +77,7 @@ Answer runESBMC(StringRef Program, Session &S) {
   if (Command.empty())
     return Failure;
   Command.insert(Command.begin(), Program.str());
-  Ended E = S.run(Command);
+  ProcessStatus E = S.run(Command);
   Answer A = readAnswer("esbmc", S, E, "^VERIFICATION SUCCESSFUL",
                         "^VERIFICATION FAILED");
   if (const unsigned Steps = verifiedSteps(S.log());

@@ -54,7 +54,7 @@ Session::Session(const Task &T, const Session &Outer, double Seconds)
   Within.Deadline = std::min(Within.Deadline, after(Seconds));
 }
 
-Ended Session::run(ArrayRef<std::string> Command,
+ProcessStatus Session::run(ArrayRef<std::string> Command,
                    ArrayRef<std::string> Environment, double Seconds) {
   // A tester that steps back far while it compiles a large program never gets to run it.
   Limits L = Within;
@@ -62,14 +62,14 @@ Ended Session::run(ArrayRef<std::string> Command,
   return runWithin(Command, Environment, L, Seconds);
 }
 
-Ended Session::runHere(ArrayRef<std::string> Command) {
+ProcessStatus Session::runHere(ArrayRef<std::string> Command) {
   return runWithin(Command, {}, Within, 0, /*IsHere=*/true);
 }
 
-Ended Session::runProgram(ArrayRef<std::string> Command,
+ProcessStatus Session::runProgram(ArrayRef<std::string> Command,
                           ArrayRef<std::string> Environment, double Seconds,
                           bool HasShadow) {
-  Ended E;
+  ProcessStatus E;
   E.Why = whyNoSandbox();
   if (!E.Why.empty())
     return E;
@@ -93,8 +93,8 @@ Ended Session::runProgram(ArrayRef<std::string> Command,
   E = runWithin(inSandbox(Inside, Environment, {Folder, written("")}), {}, L,
                 Seconds);
   // It tells of a signal as a shell does.
-  if (E.What == Ended::How::Exited && E.Status > 128) {
-    E.What = Ended::How::Killed;
+  if (E.What == ProcessStatus::How::Exited && E.Status > 128) {
+    E.What = ProcessStatus::How::Killed;
     E.Status -= 128;
   }
   return E;
@@ -105,7 +105,7 @@ std::string Session::written(StringRef Name) const {
   return file("written") + (Name.empty() ? "" : "/") + Name.str();
 }
 
-Ended Session::runWithin(ArrayRef<std::string> Command,
+ProcessStatus Session::runWithin(ArrayRef<std::string> Command,
                          ArrayRef<std::string> Environment, Limits L,
                          double Seconds, bool IsHere) {
   if (Seconds > 0)
@@ -113,7 +113,7 @@ Ended Session::runWithin(ArrayRef<std::string> Command,
         L.Deadline, Clock::now() + std::chrono::milliseconds(
                                        static_cast<long long>(Seconds * 1000)));
   std::string Printed = file("log");
-  Ended E = runProcess(Command, IsHere ? "" : Folder, Printed, L, Environment);
+  ProcessStatus E = runProcess(Command, IsHere ? "" : Folder, Printed, L, Environment);
   Log.clear();
   if (auto Buffer = MemoryBuffer::getFile(Printed))
     Log = (*Buffer)->getBuffer().str();
@@ -151,15 +151,15 @@ bool Session::compile(StringRef Compiler, ArrayRef<std::string> Before,
   Command.insert(Command.end(), After.begin(), After.end());
   Command.insert(Command.end(),
                  {"-x", "c", "-c", T.Program, "-o", file(Output)});
-  Ended E = run(Command);
+  ProcessStatus E = run(Command);
   if (!E.exitedWith(0))
     Failure = ended("the compiler", E);
   return E.exitedWith(0);
 }
 
 bool Session::link(ArrayRef<std::string> Command, Answer &Failure) {
-  Ended E = run(Command);
-  if (E.What == Ended::How::Exited && E.Status)
+  ProcessStatus E = run(Command);
+  if (E.What == ProcessStatus::How::Exited && E.Status)
     Failure = Answer::unknown(cannotBeLinked(Log));
   else if (!E.exitedWith(0))
     Failure = ended("the compiler", E);
@@ -170,7 +170,7 @@ double Session::left() const {
   return std::chrono::duration<double>(Within.Deadline - Clock::now()).count();
 }
 
-Answer Session::ended(StringRef Program, const Ended &E) const {
+Answer Session::ended(StringRef Program, const ProcessStatus &E) const {
   return complaint(Program, E, Log);
 }
 
@@ -206,13 +206,13 @@ StringRef typeOfNondet(StringRef Name) {
       .Default("");
 }
 
-void Achieved::setBounds(std::vector<Finding> Bounds, unsigned Unwound) {
+void PartialResult::setBounds(std::vector<Finding> Bounds, unsigned Unwound) {
   // Each round is a copy of the loop in the residual program, and after a few
   // the next engine gains less than it has more to read.
-  constexpr unsigned MostRounds = 3;
+  constexpr unsigned MaxRounds = 3;
   Found.Bounds = std::move(Bounds);
   // Whether the first and the last test of a condition count differs.
-  Found.Rounds = std::min(std::max(Unwound, 2u) - 2, MostRounds);
+  Found.Rounds = std::min(std::max(Unwound, 2u) - 2, MaxRounds);
 }
 
 Input readInput(StringRef Line) {

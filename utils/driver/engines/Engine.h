@@ -75,7 +75,7 @@ struct Task {
   };
   std::vector<Described> ForShapes;
   /// The command that gives the program without automata to the plugin, with these
-  /// words; empty if there is none. (For the engine `turns` it has the automata.)
+  /// words; empty if there is none. (For the engine `sequentialize` it has the automata.)
   std::function<std::vector<std::string>(std::vector<std::string> Words)>
       Analyse;
   /// Memory that is not there is the violation, or one of them.
@@ -152,7 +152,7 @@ struct Answer {
   bool HasInputs = false;
   /// Asks for the inputs of this alarm once more, where some may be missing; empty
   /// if there is no more to know.
-  std::function<Ended(class Session &, Answer &)> Again;
+  std::function<ProcessStatus(class Session &, Answer &)> Again;
   /// What else the program was given, if it reads more than Inputs.
   std::optional<Given> World;
   bool RanNatively = false; ///< the call was seen in a run of the program
@@ -213,12 +213,12 @@ std::vector<std::string> followingValues();
 /// Why one run of a program, compiled to the file Object, does not speak for all
 /// that give the same answers; empty if it does, as far as can be seen.
 /// HasInput: all that the program is given is known, too.
-std::string whyOthers(const Task &T, const std::string &Object,
+std::string findNondeterminism(const Task &T, const std::string &Object,
                       bool HasInput = false);
 
 /// What an engine has done that has not decided. It is kept up to date, since the
 /// time may end at any moment; at most one of these is not empty.
-struct Achieved {
+struct PartialResult {
   Findings Found;
   std::string Condition;            ///< a file, about the text that it got
   std::vector<std::string> Corpora; ///< folders with a fuzzer's inputs
@@ -239,15 +239,15 @@ public:
 
   /// Runs a program; what it prints is in log() then. Seconds: less time than
   /// is left, if not 0.
-  Ended run(llvm::ArrayRef<std::string> Command,
+  ProcessStatus run(llvm::ArrayRef<std::string> Command,
             llvm::ArrayRef<std::string> Environment = {}, double Seconds = 0);
   /// The same in the user's folder, where the paths of the command line begin.
-  Ended runHere(llvm::ArrayRef<std::string> Command);
+  ProcessStatus runHere(llvm::ArrayRef<std::string> Command);
   /// The same for what executes the user's program: where it can do no harm
   /// (Sandbox.h), with no other variables than Environment. Of our files it can
   /// only write those that written() names. HasShadow: it reserves most of the
   /// address space, as some sanitizers do.
-  Ended runProgram(llvm::ArrayRef<std::string> Command,
+  ProcessStatus runProgram(llvm::ArrayRef<std::string> Command,
                    llvm::ArrayRef<std::string> Environment = {},
                    double Seconds = 0, bool HasShadow = false);
   /// A file that the user's program may write; its folder is there.
@@ -271,13 +271,13 @@ public:
   /// Seconds until the deadline.
   double left() const;
   /// The answer of an engine whose program ended otherwise than it should.
-  Answer ended(llvm::StringRef Program, const Ended &E) const;
+  Answer ended(llvm::StringRef Program, const ProcessStatus &E) const;
 
   const Task &T;
-  Achieved Done;
+  PartialResult Done;
 
 private:
-  Ended runWithin(llvm::ArrayRef<std::string> Command,
+  ProcessStatus runWithin(llvm::ArrayRef<std::string> Command,
                   llvm::ArrayRef<std::string> Environment, Limits L,
                   double Seconds, bool IsHere = false);
 

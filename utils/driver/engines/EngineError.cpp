@@ -86,10 +86,10 @@ std::string cannotBeLinked(StringRef Log) {
   return Text;
 }
 
-Answer complaint(StringRef Engine, const Ended &E, StringRef Log) {
-  if (E.What == Ended::How::TimedOut)
+Answer complaint(StringRef Engine, const ProcessStatus &E, StringRef Log) {
+  if (E.What == ProcessStatus::How::TimedOut)
     return Answer::unknown("out of time; a larger --timelimit may help");
-  if (E.What == Ended::How::Stopped)
+  if (E.What == ProcessStatus::How::Stopped)
     return Answer::unknown(describe(E));
   // What goes wrong is said soon, or last; an engine may print without end.
   constexpr size_t First = 1 << 18, Last = 1 << 12;
@@ -115,7 +115,7 @@ Answer complaint(StringRef Engine, const Ended &E, StringRef Log) {
   std::string Text = Engine.str();
   if (!E.exitedWith(0))
     Text += ": " + describe(E);
-  if (E.What == Ended::How::Killed)
+  if (E.What == ProcessStatus::How::Killed)
     Text += "; another engine may do better";
   return Answer::failed(Text + (Words.empty() ? "" : ": " + quoted(Words)));
 }

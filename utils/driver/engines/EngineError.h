@@ -22,7 +22,7 @@ std::string cannotBeLinked(llvm::StringRef Log);
 
 /// The answer of an engine that has ended as E and gave none: it failed, or,
 /// where more time or memory may help, does not know.
-Answer complaint(llvm::StringRef Engine, const Ended &E, llvm::StringRef Log);
+Answer complaint(llvm::StringRef Engine, const ProcessStatus &E, llvm::StringRef Log);
 
 } // namespace transver
 

@@ -25,7 +25,7 @@ namespace {
 
 /// Whether the library of functions without a body says of Name that it always
 /// does the same. HasInput: when it has the same input.
-bool isSteady(StringRef Name, bool HasInput) {
+bool isDeterministic(StringRef Name, bool HasInput) {
   if (Name.consume_front("__VERIFIER_") || Name == "reach_error" ||
       Name.substr(0, 7) == "__msan_" || Name.substr(0, 12) == "__sanitizer_" ||
       Name.contains("__sancov_") || Name == "srand" || // rand is not
@@ -64,7 +64,7 @@ bool isSteady(StringRef Name, bool HasInput) {
 
 } // namespace
 
-std::string whyOthers(const Task &T, const std::string &Compiled,
+std::string findNondeterminism(const Task &T, const std::string &Compiled,
                       bool HasInput) {
   if (HasInput && (T.HasVolatile || T.HasThreads || T.HasAssembly))
     return "it may change by itself";
@@ -77,7 +77,7 @@ std::string whyOthers(const Task &T, const std::string &Compiled,
   }
   for (StringRef Name : *Used) {
     Name.consume_front("transver_"); // so the harness calls it
-    if (!(Name == "time" && T.TimeIsSeed) && !isSteady(Name, HasInput))
+    if (!(Name == "time" && T.TimeIsSeed) && !isDeterministic(Name, HasInput))
       return "it uses '" + Name.str() + "'";
   }
   return {};
@@ -160,7 +160,7 @@ std::vector<std::string> followingAll(const Task &T) {
 /// is looked for by MemorySanitizer, in all runs again if it has not been there
 /// yet.
 Answer proveBy(Session &S, ArrayRef<std::string> Environment, bool WasThere) {
-  std::string Why = whyOthers(S.T, S.file("program.o"));
+  std::string Why = findNondeterminism(S.T, S.file("program.o"));
   if (S.T.HasThreads)
     Why = "it has threads";
   if (S.T.HasAssembly)
@@ -171,7 +171,7 @@ Answer proveBy(Session &S, ArrayRef<std::string> Environment, bool WasThere) {
   if (Why.empty() && !WasThere && !build(S, followingAll(S.T), Failure))
     Why = "what variables without a value hold cannot be followed here";
   if (Why.empty() && !WasThere) {
-    Ended E =
+    ProcessStatus E =
         S.runProgram({S.file("program")}, Environment, 0, /*HasShadow=*/true);
     if (!E.exitedWith(0))
       return complaint("the program", E, ""); // what it prints is its own
@@ -230,7 +230,7 @@ Answer runExplore(StringRef, Session &S) {
     if (Follows)
       Bounds.insert(Bounds.end(),
                     {"EXPLORE_UNSET=error", "MSAN_OPTIONS=symbolize=0"});
-    Ended E = S.runProgram({S.file("program")}, Bounds, 0, Follows);
+    ProcessStatus E = S.runProgram({S.file("program")}, Bounds, 0, Follows);
     if (!E.exitedWith(0))
       return complaint("the program", E, ""); // what it prints is its own
     StringRef Verdict = verdictOf(S);

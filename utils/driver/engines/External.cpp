@@ -51,7 +51,7 @@ Answer runRow(const Row &R, StringRef Program, Session &S) {
   if (Command.empty())
     return Failure;
   Command.insert(Command.begin(), Program.str());
-  Ended E = S.run(Command);
+  ProcessStatus E = S.run(Command);
   Answer A = readAnswer(R.Name, S, E, R.True, R.False);
   if (R.Witness && A.K == Answer::Kind::True) {
     A.Witness = S.file("out") + "/" + R.Witness;
@@ -89,7 +89,7 @@ Answer runUserCommand(StringRef Line, Session &S) {
   if (Program.empty())
     return Answer::failed("there is no program '" + Command[0] + "'");
   Command[0] = Program;
-  Ended E = S.run(Command);
+  ProcessStatus E = S.run(Command);
   return readAnswer(
       "the engine", S, E,
       "^(RESULT: |Verification result: |VERIFICATION )?(TRUE|SUCCESSFUL)",

@@ -90,8 +90,8 @@ public:
                                           S.file("program.i"),
                                           S.file("harness.c")};
       Command.insert(Command.end(), Then.begin(), Then.end());
-      Ended E = S.run(Command, {}, Seconds);
-      if (E.What != Ended::How::Exited) {
+      ProcessStatus E = S.run(Command, {}, Seconds);
+      if (E.What != ProcessStatus::How::Exited) {
         Failure = S.ended("frama-c", E);
         return false;
       }

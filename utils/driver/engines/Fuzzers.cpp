@@ -45,10 +45,10 @@ bool compileHarness(Session &S, StringRef Compiler, ArrayRef<std::string> More,
   if (T.UnsetIsError)
     Harness.push_back("-DTRANSVER_UNSET");
   if (T.AsksForEnd &&
-      whyOthers(T, S.file("program.o"), /*HasInput=*/true).empty())
+      findNondeterminism(T, S.file("program.o"), /*HasInput=*/true).empty())
     Harness.push_back("-DTRANSVER_ENDS");
   // Whether it reads more than its inputs.
-  if (!whyOthers(T, S.file("program.o")).empty()) {
+  if (!findNondeterminism(T, S.file("program.o")).empty()) {
     std::string Words;
     for (const std::string &Word : T.Words)
       Words += Word + ",\n";
@@ -60,7 +60,7 @@ bool compileHarness(Session &S, StringRef Compiler, ArrayRef<std::string> More,
     Harness.push_back(Flag);
   Harness.insert(Harness.end(), {"-c", T.RuntimeFolder + "/fuzz.c", "-o",
                                  S.file("harness.o")});
-  Ended E = S.run(Harness);
+  ProcessStatus E = S.run(Harness);
   if (!E.exitedWith(0))
     Failure = S.ended("the compiler", E);
   return E.exitedWith(0);
@@ -114,7 +114,7 @@ bool build(Session &S, StringRef Compiler, bool IsLibFuzzer, Answer &Failure) {
     Link.push_back(Flag);
   if (IsLibFuzzer) {
     Link.push_back("-fsanitize=fuzzer");
-    if (!whyOthers(T, S.file("program.o")).empty())
+    if (!findNondeterminism(T, S.file("program.o")).empty())
       for (std::string &Flag : watchCalls())
         Link.push_back(std::move(Flag));
   }
@@ -196,7 +196,7 @@ Answer runLibFuzzer(StringRef, Session &S) {
                                              S.written("given")};
   // (The harness is chosen by what the program reads.)
   const bool IsWatched = (S.T.FaultIsError || S.T.UnsetIsError) &&
-                         !whyOthers(S.T, S.file("program.o")).empty();
+                         !findNondeterminism(S.T, S.file("program.o")).empty();
   std::vector<std::string> Folders = {S.file("seeds")};
   // What one part of the time has brought is looked at before the next one.
   for (double Part : {0.2, 0.4, 0.75, 1.0}) {
@@ -217,10 +217,10 @@ Answer runLibFuzzer(StringRef, Session &S) {
         "-max_total_time=" +
             std::to_string(std::max(1, static_cast<int>(S.left() * Part)))};
     Command.insert(Command.end(), Folders.begin(), Folders.end());
-    Ended E = S.runProgram(Command, Told);
+    ProcessStatus E = S.runProgram(Command, Told);
     if (readFound(S, A))
       return A;
-    if (E.What == Ended::How::Exited && E.Status)
+    if (E.What == ProcessStatus::How::Exited && E.Status)
       return S.ended("libFuzzer", E);
     if (Part == 1 || (Folders.size() == 2 && !buildWatched(S)))
       continue;
@@ -248,7 +248,7 @@ Answer runAFL(StringRef Program, Session &S) {
   if (!writeSeeds(S, A))
     return A;
   S.Done.Corpora = {S.written("out") + "/default/queue"};
-  Ended E = S.runProgram(
+  ProcessStatus E = S.runProgram(
       {Program.str(), "-i", S.file("seeds"), "-o", S.written("out"), "-V",
        std::to_string(std::max(1, static_cast<int>(S.left()))), "--",
        S.file("program")},
@@ -258,7 +258,7 @@ Answer runAFL(StringRef Program, Session &S) {
        "AFL_NO_AFFINITY=1", "AFL_BENCH_UNTIL_CRASH=1", "AFL_QUIET=1"});
   if (readFound(S, A))
     return A;
-  if (E.What == Ended::How::Exited && E.Status)
+  if (E.What == ProcessStatus::How::Exited && E.Status)
     return S.ended("afl-fuzz", E);
   return Answer::unknown("no input that was tried violates it");
 }

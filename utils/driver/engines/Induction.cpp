@@ -1,6 +1,6 @@
 //===- Induction.cpp - Proofs for loops without a bound -------------------===//
 //
-// Two names for one search (inference/Search.h): `one-round` where runs have to end,
+// Two names for one search (inference/Search.h): `ranking` where runs have to end,
 // `invariants` where only an error is looked for. It begins with the sketch that
 // is cheapest for CBMC.
 //
@@ -17,7 +17,7 @@ namespace {
 /// Whether no loop of the program as it is needs more than a few rounds.
 bool isBounded(StringRef Program, Session &S) {
   if (S.T.HasThreads || S.T.MayLock || S.T.HasAssembly || S.T.HasCleanups ||
-      S.T.RunsAroundMain || !S.T.Transform({"rounds=plain"}, S.file("plain.c")))
+      S.T.RunsAroundMain || !S.T.Transform({"loop-abstraction=plain"}, S.file("plain.c")))
     return false;
   for (unsigned Bound : {3, 12, 40}) {
     std::vector<std::string> Command = boundedCommand(Program, S.T, Bound);
@@ -26,7 +26,7 @@ bool isBounded(StringRef Program, Session &S) {
       Command.push_back("--signed-overflow-check");
     // What is thought of later shall have its time, too.
     if (S.run(Command, {}, std::min(S.left() / 4, 3.0)).What !=
-        Ended::How::Exited)
+        ProcessStatus::How::Exited)
       return false;
     StringRef Log = S.log();
     // What has no body is taken to do nothing, which is too little of any but
@@ -64,7 +64,7 @@ Answer runOneRound(StringRef Program, Session &S) {
       First.run(Cheap.K.HasMoreExact || MayBeBounded ? S.left() / 2 : 0))
     return First.answer();
   if (Cheap.K.HasMoreExact &&
-      S.T.Transform({"rounds=exact"}, S.file("exact")) &&
+      S.T.Transform({"loop-abstraction=exact"}, S.file("exact")) &&
       Exact.read(S.file("exact")))
     if (Search Second(Exact);
         Second.run(First.isOver() && !MayBeBounded ? 0 : S.left() / 2))
@@ -83,14 +83,14 @@ Answer runOneRound(StringRef Program, Session &S) {
 } // namespace
 
 const Engine OneRound = sketchEngine(
-    "one-round",
+    "ranking",
     "proofs that loops end, by what falls in each round (with CBMC)",
-    runOneRound, "rounds=search",
+    runOneRound, "loop-abstraction=search",
     [](const Task &T) { return T.AsksForProgress; });
 
 const Engine Invariants = sketchEngine(
     "invariants", "proofs by what holds in each round of a loop (with CBMC)",
-    runOneRound, "rounds=search",
+    runOneRound, "loop-abstraction=search",
     [](const Task &T) { return !T.AsksForProgress; });
 
 } // namespace transver

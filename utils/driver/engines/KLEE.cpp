@@ -107,10 +107,10 @@ Answer runKLEE(StringRef Program, Session &S) {
   Compile.insert(Compile.end(), S.T.Flags.begin(), S.T.Flags.end());
   Compile.insert(Compile.end(), {"-x", "c", "-emit-llvm", "-c", S.T.Program,
                                  "-o", S.file("program.bc")});
-  Ended Compiled = S.run(Compile);
+  ProcessStatus Compiled = S.run(Compile);
   if (!Compiled.exitedWith(0))
     return S.ended("clang", Compiled);
-  Ended E = S.run(
+  ProcessStatus E = S.run(
       // Else it executes the functions that it does not know.
       {Program.str(), "--external-calls=none", "--output-dir=" + S.file("out"),
        "--exit-on-error-type=Assert", "--only-output-states-covering-new",

@@ -209,8 +209,8 @@ Answer runClosedSet(StringRef Program, Session &S) {
 } // namespace
 
 const Engine ClosedSet = sketchEngine(
-    "closed-set", "loops that never end, by what each round keeps (with CBMC)",
-    runClosedSet, "rounds=closed",
+    "recurrent-set", "loops that never end, by what each round keeps (with CBMC)",
+    runClosedSet, "loop-abstraction=recurrent-set",
     [](const Task &T) { return T.AsksOnlyForEnd; });
 
 } // namespace transver

@@ -29,8 +29,8 @@ Answer askInTurns(StringRef Program, Session &S, std::vector<std::string> Words,
         Rounds;
   Words.insert(Words.end(),
                {"output=" + T.Program, "report=" + S.file("report.json")});
-  const Ended E = S.runHere(T.Analyse(Words));
-  if (E.What != Ended::How::Exited)
+  const ProcessStatus E = S.runHere(T.Analyse(Words));
+  if (E.What != ProcessStatus::How::Exited)
     return S.ended("clang", E);
   Claim Alarm;
   std::string Why;
@@ -75,7 +75,7 @@ Answer runTurns(StringRef Program, Session &S) {
 
 } // namespace
 
-const Engine Turns = {"turns",
+const Engine Turns = {"sequentialize",
                       "threads take turns in one, for CBMC",
                       [] { return CBMC.Find(); },
                       runTurns,

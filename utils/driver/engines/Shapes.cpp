@@ -36,7 +36,7 @@ std::optional<json::Object> analyse(Session &S, bool AsksEnd, Answer &Failure) {
   const std::string Output = S.file("shapes.json");
   const std::vector<std::string> Command = S.T.Analyse(
       {AsksEnd ? "shapes=all" : "shapes=safety", "output=" + Output});
-  const Ended E = Command.empty() ? Ended() : S.runHere(Command);
+  const ProcessStatus E = Command.empty() ? ProcessStatus() : S.runHere(Command);
   auto Text = MemoryBuffer::getFile(Output);
   if (!E.exitedWith(0) || !Text) {
     Failure = S.ended("the compiler", E);

@@ -11,7 +11,7 @@ namespace transver {
 using Op = Formula::Op;
 
 bool isAloneOnLine(const Sketch &K, const CutPoint &P) {
-  return P.Is == CutPoint::Kind::Loop && !isOfWorld(P.File) &&
+  return P.Is == CutPoint::Kind::Loop && !isModelCode(P.File) &&
          none_of(K.Places, [&](const CutPoint &Other) {
            return &Other != &P && Other.Function == P.Function &&
                   Other.Line == P.Line;
@@ -132,7 +132,7 @@ Answer argumentOf(const Sketch &K, const Filling &Proved) {
   for (size_t I = 0; I < K.Places.size(); ++I) {
     const CutPoint &P = K.Places[I];
     const Guess &G = Proved.Guesses[I];
-    if (isOfWorld(P.File))
+    if (isModelCode(P.File))
       continue;
     if (G.Order)
       A.Notes.push_back(

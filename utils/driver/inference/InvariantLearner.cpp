@@ -12,9 +12,9 @@ using Op = Formula::Op;
 using Role = Term::Role;
 
 /// Of so many variables each is compared with each.
-constexpr size_t MostPaired = 8;
+constexpr size_t MaxPaired = 8;
 /// A bound that has failed so often follows a counter.
-constexpr size_t MostTries = 5;
+constexpr size_t MaxTries = 5;
 
 bool Facts::has(const Formula &F, bool Term::*Trait) const {
   bool Has = false;
@@ -103,7 +103,7 @@ Facts::Facts(const Sketch &K, const CutPoint &P, bool OfSet)
         Is == Role::AnyIndex)
       Variables.push_back(I);
   }
-  const size_t Paired = std::min(Variables.size(), MostPaired);
+  const size_t Paired = std::min(Variables.size(), MaxPaired);
   for (size_t I = 0; I < Paired; ++I)
     for (size_t J = I + 1; J < Paired; ++J)
       addOfTwo(Variables[I], Variables[J]);
@@ -220,7 +220,7 @@ private:
     if (Best == Worth.begin() || *--Best <= Outside)
       return {};
     std::set<Number> &Tried = All.Tried[&B];
-    if (Tried.size() >= MostTries && !Tried.count(*Best))
+    if (Tried.size() >= MaxTries && !Tried.count(*Best))
       return {};
     Tried.insert(*Best);
     return B.Right.is(0) ? Formula(Op::AtLeast, B.Left, *Best)
@@ -278,14 +278,14 @@ std::vector<Formula> Facts::conditionsOf(const Sample &State) const {
 
 /// A machine with few states is in one of them.
 std::optional<Formula> Facts::oneOfFew(const Sample &State) const {
-  constexpr size_t MostValues = 12, MostStates = 100;
+  constexpr size_t MaxValues = 12, MaxStates = 100;
   std::vector<unsigned> Few;
   for (unsigned I : Variables) {
     std::set<Number> Values;
     for (const Sample &S : concat<const Sample>(Run, Shown))
       Values.insert(S.Now[I]);
     if (P.Terms[I].Changes && !P.Terms[I].OfPointer && !P.Terms[I].OfIndex &&
-        Values.size() <= MostValues &&
+        Values.size() <= MaxValues &&
         all_of(Values, [&](Number V) { return Constants.count(V) || V == 0; }))
       Few.push_back(I);
   }
@@ -297,7 +297,7 @@ std::optional<Formula> Facts::oneOfFew(const Sample &State) const {
   for (const Sample &S : concat<const Sample>(Run, Shown)) {
     if (Any.in(S))
       continue;
-    if (++States > MostStates)
+    if (++States > MaxStates)
       return {};
     Formula Is = 1;
     for (unsigned I : Few)

@@ -222,7 +222,7 @@ Answer Search::answer() const {
   if (!HasAnswered)
     return Asked.Failure;
   if (!IsOver)
-    return Asked.S.ended("cbmc", {Ended::How::TimedOut, 0, {}});
+    return Asked.S.ended("cbmc", {ProcessStatus::How::TimedOut, 0, {}});
   if (Asked.K.AsksError &&
       none_of(Places, [](const Place &Here) { return Here.At == Stage::Open; }))
     return Answer::unknown("one round of each loop, from any state that was "

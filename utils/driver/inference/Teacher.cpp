@@ -104,8 +104,8 @@ std::optional<std::vector<Path>> Teacher::ask(const Filling &With,
   Command.push_back(S.file("rounds.i"));
   if (With.Tells)
     Command.push_back("--trace");
-  const Ended E = S.run(Command, {}, Seconds);
-  if (E.What != Ended::How::Exited ||
+  const ProcessStatus E = S.run(Command, {}, Seconds);
+  if (E.What != ProcessStatus::How::Exited ||
       !StringRef(S.log()).contains("\nVERIFICATION ") ||
       StringRef(S.log()).contains("\nVERIFICATION ERROR")) {
     Failure = S.ended("cbmc", E);
@@ -165,7 +165,7 @@ std::vector<Path> Teacher::run(Overflow Overflows) {
                settings(With) + Sizes + runtime("rounds-run.h") + fill(K, With),
                Ignored) ||
       !S.run(Compile).exitedWith(0) ||
-      S.runProgram({S.file("rounds")}, {}, 2).What == Ended::How::NotRun)
+      S.runProgram({S.file("rounds")}, {}, 2).What == ProcessStatus::How::NotRun)
     return {};
   std::vector<Path> Runs(1);
   for (StringRef Line : split(S.log(), '\n')) {

@@ -66,13 +66,13 @@ bool isBadCall(const Replayed &R) {
 /// that one gets, or says why there is none. Look takes a look at an answer
 /// before it counts; it may be told to stop. IsVerdict tells whether an answer
 /// is the verdict; it ends the others.
-std::vector<Finished>
-runAll(const std::vector<Chosen> &Engines,
-       function_ref<Task(const Chosen &, Answer &Failure)> TaskFor,
+std::vector<EngineResult>
+runAll(const std::vector<EngineInstance> &Engines,
+       function_ref<Task(const EngineInstance &, Answer &Failure)> TaskFor,
        const TemporaryFolder &Folder, Limits Within, unsigned AtOnce,
-       function_ref<void(Finished &, const Limits &Its)> Look,
-       function_ref<bool(const Finished &)> IsVerdict) {
-  std::vector<Finished> Done;
+       function_ref<void(EngineResult &, const Limits &Its)> Look,
+       function_ref<bool(const EngineResult &)> IsVerdict) {
+  std::vector<EngineResult> Done;
   std::mutex Lock;
   std::condition_variable Changed;
   std::atomic<bool> Stop(false);
@@ -83,7 +83,7 @@ runAll(const std::vector<Chosen> &Engines,
   const auto Since = [&] {
     return std::chrono::duration<double>(Clock::now() - Begin).count();
   };
-  for (const Chosen &Who : Engines) {
+  for (const EngineInstance &Who : Engines) {
     std::unique_lock<std::mutex> Held(Lock);
     Changed.wait(Held, [&] { return Running < AtOnce; });
     if (Stop || stopSignal())
@@ -97,7 +97,7 @@ runAll(const std::vector<Chosen> &Engines,
       Limits Mine = Within;
       if (Who.E && Who.E->Tests)
         Mine.Nice = all_of(Engines,
-                           [](const Chosen &C) {
+                           [](const EngineInstance &C) {
                              return C.E && (C.E->Tests || C.E == &Shapes);
                            })
                         ? 2
@@ -110,7 +110,7 @@ runAll(const std::vector<Chosen> &Engines,
                              [&] { return bool(Stop); }))
           return void(--Running);
       }
-      Finished F;
+      EngineResult F;
       F.Who = Who;
       Task T = TaskFor(Who, F.What);
       F.NoProof = T.NoProof;
@@ -136,7 +136,7 @@ runAll(const std::vector<Chosen> &Engines,
         Blind.FaultIsError = false;
         (void)sys::fs::create_directory(Own + "-again");
         Session Again(Blind, Own + "-again", Mine);
-        Finished Next = F;
+        EngineResult Next = F;
         Next.What = Who.E->Run(Who.Program, Again);
         Next.Seconds = Since();
         Look(Next, Within);
@@ -166,7 +166,7 @@ runAll(const std::vector<Chosen> &Engines,
 
 } // namespace
 
-bool readWanted(const Arguments &Args, Wanted &W) {
+bool readWanted(const Arguments &Args, CheckOptions &W) {
   if (Args.has("-j") &&
       (Args.get("-j").getAsInteger(10, W.AtOnce) || !W.AtOnce))
     return bad("-j is a number of engines, not '" + Args.get("-j") + "'");
@@ -187,7 +187,7 @@ static std::string leftOpen(const Engine *E, const Task &T,
 
 /// Makes an answer about the program as P has it say no more than P claims, and
 /// NoProof says.
-static void weaken(Answer &A, const Prepared &P, const std::string &NoProof) {
+static void weaken(Answer &A, const InstrumentedProgram &P, const std::string &NoProof) {
   if (A.K == Answer::Kind::True && !A.JudgesAll && !NoProof.empty())
     A = Answer::unknown("finds no violation, but that is no proof: " + NoProof);
   else if (A.K == Answer::Kind::False && !P.Alarms.WhyNot.empty())
@@ -197,8 +197,8 @@ static void weaken(Answer &A, const Prepared &P, const std::string &NoProof) {
 
 /// P without the properties whose violations are assumed away: what is proved
 /// without that assumption holds with it.
-static Prepared withoutAssumed(const Prepared &P) {
-  Prepared Less;
+static InstrumentedProgram withoutAssumed(const InstrumentedProgram &P) {
+  InstrumentedProgram Less;
   copy_if(P.Words, std::back_inserter(Less.Words), [&](StringRef Word) {
     return Word.substr(0, 7) != "assume=" &&
            !(Word.consume_front("property=") &&
@@ -208,9 +208,9 @@ static Prepared withoutAssumed(const Prepared &P) {
 }
 
 /// Writes T.Program for an engine that fills sketches, and lets it ask for others.
-static bool writeSketch(const Arguments &Args, const Prepared &P,
+static bool writeSketch(const Arguments &Args, const InstrumentedProgram &P,
                         const Engine &E, Task &T) {
-  Prepared Own = withoutAssumed(P);
+  InstrumentedProgram Own = withoutAssumed(P);
   if (!T.AsksForProgress)
     Own.Words = P.Words;
   // CBMC, which it asks, knows more of memory than the text can keep.
@@ -230,32 +230,32 @@ static bool writeSketch(const Arguments &Args, const Prepared &P,
 
 /// Lets engines look by themselves, too, where silence about the transformed
 /// program is no proof; whether one does.
-static bool addNative(const Prepared &P, std::vector<Chosen> &Engines) {
+static bool addNative(const InstrumentedProgram &P, std::vector<EngineInstance> &Engines) {
   if (!P.Proofs.WhyNot.empty())
     for (size_t I = 0, Count = Engines.size(); I < Count; ++I) {
-      Chosen Native = Engines[I];
+      EngineInstance Native = Engines[I];
       Native.Name += NativeSuffix;
       Native.IsNative = true;
       if (Engines[I].E && Engines[I].E->Profile && !Engines[I].IsForProof &&
           !Engines[I].IsNative &&
           none_of(Engines,
-                  [&](const Chosen &C) { return C.Name == Native.Name; }) &&
+                  [&](const EngineInstance &C) { return C.Name == Native.Name; }) &&
           !ownChecks(*Engines[I].E, P).empty())
         Engines.push_back(std::move(Native));
     }
-  return any_of(Engines, [](const Chosen &C) { return C.IsNative; });
+  return any_of(Engines, [](const EngineInstance &C) { return C.IsNative; });
 }
 
 void followValues(const Arguments &Args, std::vector<std::string> &Words) {
   if (!Args.has("--engine") && !Args.has("--engine-command") &&
-      !Args.has("--values"))
-    Words.push_back("values=followed");
+      !Args.has("--value-analysis"))
+    Words.push_back("value-analysis=yes");
 }
 
-int askOnce(const Arguments &Args, Wanted W, Limits Within,
-            const TemporaryFolder &Folder, Prepared &P, Verdict &V) {
-  bool HasWorld = false;
-  worldWords(Args, /*Otherwise=*/true, P.Words, HasWorld);
+int runPortfolio(const Arguments &Args, CheckOptions W, Limits Within,
+            const TemporaryFolder &Folder, InstrumentedProgram &P, Verdict &V) {
+  bool HasModels = false;
+  addModelOptions(Args, /*Otherwise=*/true, P.Words, HasModels);
   followValues(Args, P.Words);
   if (Args.has("--witness"))
     P.Words.push_back("invariants=yes");
@@ -267,7 +267,7 @@ int askOnce(const Arguments &Args, Wanted W, Limits Within,
     if (Ignored && V.S != IsFalse)
       V.Notes.push_back(ignoredText(Ignored));
   });
-  if (!P.T.HasAssembly && isInviolable(P.Report) && !W.NeedsEngine) {
+  if (!P.T.HasAssembly && isInviolable(P.Report) && !W.RequiresEngine) {
     V.S = IsTrue;
     V.IsSilent = true;
     V.ReportFile = W.ReportFile;
@@ -280,11 +280,11 @@ int askOnce(const Arguments &Args, Wanted W, Limits Within,
 
   // What runs the program gives it arguments, input and files: there the real
   // library does better than any model of it.
-  Prepared Real;
+  InstrumentedProgram Real;
   TemporaryFolder RealFolder;
   const bool HasReal =
-      HasWorld && hasWorld(P.T.Program) &&
-      any_of(W.Engines, [](const Chosen &C) { return C.E && C.E->Tests; });
+      HasModels && hasModels(P.T.Program) &&
+      any_of(W.Engines, [](const EngineInstance &C) { return C.E && C.E->Tests; });
   if (HasReal) {
     Real.Words = P.Words;
     withRealLibrary(Real.Words);
@@ -296,11 +296,11 @@ int askOnce(const Arguments &Args, Wanted W, Limits Within,
     // What it calls is in its text, whatever the compiler knows of it.
     P.T.Flags.push_back("-fno-builtin");
   }
-  auto For = [&](const Chosen &Who) -> const Prepared & {
+  auto For = [&](const EngineInstance &Who) -> const InstrumentedProgram & {
     return HasReal && Who.E && Who.E->Tests ? Real : P;
   };
 
-  erase_if(W.Engines, [&](const Chosen &Who) {
+  erase_if(W.Engines, [&](const EngineInstance &Who) {
     return Who.E && Who.E->IsFor && !Who.E->IsFor(P.T);
   });
   Task ForProofs = P.T;
@@ -318,7 +318,7 @@ int askOnce(const Arguments &Args, Wanted W, Limits Within,
   }
   const bool HasNative = addNative(P, W.Engines);
   // Each engine gets the program in its own profile.
-  auto TaskFor = [&](const Chosen &Who, Answer &Failure) {
+  auto TaskFor = [&](const EngineInstance &Who, Answer &Failure) {
     Task T = Who.IsForProof ? ForProofs : For(Who).T;
     if (Who.IsNative) {
       T.Program = Folder.file(Who.Name + "-program.c");
@@ -406,18 +406,18 @@ int askOnce(const Arguments &Args, Wanted W, Limits Within,
   // All that follows a late finding has to be done by then.
   const Clock::time_point Last =
       std::max(Within.Deadline, W.End) + std::chrono::seconds(1);
-  std::vector<Finished> Done;
+  std::vector<EngineResult> Done;
   std::atomic<bool> IsSilent(false), IsNativelySilent(false);
   if (!stopSignal())
     Done = runAll(
         W.Engines, TaskFor, Folder, Within, W.AtOnce,
-        [&](Finished &F, const Limits &Its) {
-          const Prepared &Own = For(F.Who);
+        [&](EngineResult &F, const Limits &Its) {
+          const InstrumentedProgram &Own = For(F.Who);
           confirm(Args, Own, Folder, Its, F, Last);
           if (&Own != &P)
             weaken(F.What, Own, F.NoProof.value_or(Own.Proofs.WhyNot));
         },
-        [&](const Finished &F) {
+        [&](const EngineResult &F) {
           if (isBadCall(F.Run))
             return true;
           if (F.What.K == Answer::Kind::False)
@@ -432,7 +432,7 @@ int askOnce(const Arguments &Args, Wanted W, Limits Within,
   if (int Signal = stopSignal())
     return 128 + Signal;
 
-  const Finished *Alarm = nullptr;
+  const EngineResult *Alarm = nullptr;
   const std::string Property = V.Property;
   V = decide(Done, P.Alarms.WhyNot, P.Proofs.WhyNot, Alarm);
   V.Property = Property;
@@ -450,7 +450,7 @@ int askOnce(const Arguments &Args, Wanted W, Limits Within,
   if (V.S == IsTrue || V.Run.Confirmed)
     return 0;
   // An alarm whose run was stopped for a bad call says less than that.
-  for (const Finished &F : Done)
+  for (const EngineResult &F : Done)
     if (isBadCall(F.Run)) {
       V.S = IsUnknown;
       V.Run = F.Run;
@@ -462,8 +462,8 @@ int askOnce(const Arguments &Args, Wanted W, Limits Within,
 namespace {
 
 int checkProgram(const Arguments &Args, std::vector<Asked> &All) {
-  Prepared P;
-  Wanted W;
+  InstrumentedProgram P;
+  CheckOptions W;
   std::vector<std::string> Names;
   if (!transformWords(Args, P.Words, Names) || !readWanted(Args, W))
     return IsError;

@@ -39,7 +39,7 @@ using Group = std::vector<Item *>;
 
 class Checker {
 public:
-  Checker(const Arguments &Args, Wanted W) : Args(Args), W(std::move(W)) {
+  Checker(const Arguments &Args, CheckOptions W) : Args(Args), W(std::move(W)) {
     for (DefaultProperty &P : defaultProperties()) {
       Items.emplace_back();
       Items.back().Of = std::move(P);
@@ -54,11 +54,11 @@ private:
   /// Asks the engines of which Takes is true about the open ones of Of. Nothing
   /// is left open that was found or proved by it.
   int askFor(const Group &Of, double Seconds,
-             function_ref<bool(const Chosen &)> Takes);
+             function_ref<bool(const EngineInstance &)> Takes);
   /// What V, the answer about all of Of, says of each.
-  void note(const Group &Of, const Prepared &P, Verdict V);
+  void note(const Group &Of, const InstrumentedProgram &P, Verdict V);
   /// The part of that about those that hold although not all do.
-  void noteProved(const Group &Of, const Prepared &P, const Verdict &V);
+  void noteProved(const Group &Of, const InstrumentedProgram &P, const Verdict &V);
   Group open(function_ref<bool(const Item &)> Which) {
     Group Found;
     for (Item &I : Items)
@@ -71,14 +71,14 @@ private:
   }
 
   const Arguments &Args;
-  Wanted W;
+  CheckOptions W;
   std::deque<Item> Items; ///< in the order in which they are told
   Clock::time_point Deadline;
   std::vector<Need> Needs; ///< of the function, for whatever was asked
   bool IsFirst = true;
 };
 
-void Checker::noteProved(const Group &Of, const Prepared &P, const Verdict &V) {
+void Checker::noteProved(const Group &Of, const InstrumentedProgram &P, const Verdict &V) {
   // (Whether assumptions let any run through is asked of whole proofs only.)
   if (V.S == IsTrue || V.IsAssumed || P.T.HasAssumptions)
     return;
@@ -99,7 +99,7 @@ void Checker::noteProved(const Group &Of, const Prepared &P, const Verdict &V) {
   }
 }
 
-void Checker::note(const Group &Of, const Prepared &P, Verdict V) {
+void Checker::note(const Group &Of, const InstrumentedProgram &P, Verdict V) {
   for (Item *I : Of) {
     I->NoProof = silenceClaim(P.Report, I->Of.Name).WhyNot;
     I->HasNothingWoven = hasNothingWoven(P.Report, I->Of.Name);
@@ -148,9 +148,9 @@ bool addLibrary(Arguments &Args, const std::string &Path) {
 }
 
 int Checker::askFor(const Group &Of, double Seconds,
-                    function_ref<bool(const Chosen &)> Takes) {
-  Wanted Own = W;
-  erase_if(Own.Engines, [&](const Chosen &C) { return !Takes(C); });
+                    function_ref<bool(const EngineInstance &)> Takes) {
+  CheckOptions Own = W;
+  erase_if(Own.Engines, [&](const EngineInstance &C) { return !Takes(C); });
   Group Open = Of;
   erase_if(Open, [](const Item *I) { return I->IsDone; });
   const Clock::time_point End = std::min(Deadline, after(Seconds));
@@ -158,7 +158,7 @@ int Checker::askFor(const Group &Of, double Seconds,
   while (!Open.empty() && (!Own.Engines.empty() || IsFirst) &&
          Clock::now() < End) {
     Arguments Each = Args;
-    Prepared P;
+    InstrumentedProgram P;
     std::vector<std::string> Names, Unused;
     for (const Item *I : Open)
       Each.Options.emplace_back("--property", I->Of.Name);
@@ -190,7 +190,7 @@ int Checker::askFor(const Group &Of, double Seconds,
     IsFirst = false;
     // It would say the same again, unless a violation has cut it short.
     if (V.S != IsFalse || !V.Proved.empty())
-      erase_if(Own.Engines, [](const Chosen &C) { return C.E == &Shapes; });
+      erase_if(Own.Engines, [](const EngineInstance &C) { return C.E == &Shapes; });
     Needs = V.Needs;
     note(Open, P, std::move(V));
     for (Item *I : Open)
@@ -216,12 +216,12 @@ int Checker::askFor(const Group &Of, double Seconds,
 
 int Checker::run() {
   Deadline = after(W.Limits.Seconds);
-  const auto IsTester = [](const Chosen &C) { return C.E && C.E->Tests; };
+  const auto IsTester = [](const EngineInstance &C) { return C.E && C.E->Tests; };
   // The analysis of shapes answers all questions at once, beside the testers.
-  const auto IsFirstAsked = [&](const Chosen &C) {
+  const auto IsFirstAsked = [&](const EngineInstance &C) {
     return IsTester(C) || C.E == &Shapes;
   };
-  const auto Proves = [](const Chosen &C) {
+  const auto Proves = [](const EngineInstance &C) {
     return !C.E || (C.E->Proves && C.E != &Shapes);
   };
   const auto IsSimple = [](const Item &I) { return I.Of.Cost == 0; };
@@ -233,7 +233,7 @@ int Checker::run() {
   // come to an end.
   const bool IsSmall =
       Args.has(EntryOption.Name) && !all_of(W.Engines, IsTester);
-  const auto Nobody = [](const Chosen &) { return false; };
+  const auto Nobody = [](const EngineInstance &) { return false; };
   if (int Status = IsSmall
                        ? askFor(open(Any), left(), Nobody)
                        : askFor(open(Any), TestersShare * left(), IsFirstAsked))
@@ -241,7 +241,7 @@ int Checker::run() {
   const auto IsLeft = [](const Item &I) { return !I.HasNothingWoven; };
   std::deque<Group> Waiting = {
       open([&](const Item &I) { return IsSimple(I) && IsLeft(I); })};
-  for (unsigned Cost = 1; Cost <= MostCost; ++Cost)
+  for (unsigned Cost = 1; Cost <= MaxCost; ++Cost)
     for (Item *I :
          open([&](const Item &I) { return I.Of.Cost == Cost && IsLeft(I); }))
       Waiting.push_back({I});
@@ -259,7 +259,7 @@ int Checker::run() {
       // Who runs the program finds soon, or never.
       if (!HasWoven)
         Share = std::min(Share, TestersShare * W.Limits.Seconds);
-      if (int Status = askFor(Waiting.front(), Share, [&](const Chosen &C) {
+      if (int Status = askFor(Waiting.front(), Share, [&](const EngineInstance &C) {
             if (!HasWoven)
               return IsTester(C);
             return Proves(C) && !(IsSmall && Round == 0 && IsTester(C));
@@ -409,7 +409,7 @@ int tellLines(const Arguments &Args, ArrayRef<Asked> All) {
 }
 
 int checkAll(const Arguments &Args, std::vector<Asked> &All) {
-  Wanted W;
+  CheckOptions W;
   if (!readWanted(Args, W))
     return IsError;
   W.SilenceEnds = true;

@@ -25,7 +25,7 @@ std::vector<std::string> engineNames() {
 }
 
 bool chooseEngine(StringRef Name, std::vector<std::string> Others,
-                  Chosen &Found) {
+                  EngineInstance &Found) {
   for (const Engine *E : allEngines()) {
     if (Name == E->Name)
       Found.E = E;
@@ -54,16 +54,16 @@ std::string whyFewProofs(const Arguments &Args) {
              : "";
 }
 
-bool chooseEngines(const Arguments &Args, std::vector<Chosen> &Found) {
+bool chooseEngines(const Arguments &Args, std::vector<EngineInstance> &Found) {
   for (const auto &[Name, Value] : Args.Options)
     if (Name == "--engine-command")
       Found.push_back({nullptr, Value,
                        Found.empty() ? "engine-command"
                                      : "engine-command-" +
                                            std::to_string(Found.size() + 1)});
-  StringRef Wanted = Args.get("--engine", Found.empty() ? "auto" : "");
+  StringRef Requested = Args.get("--engine", Found.empty() ? "auto" : "");
   SmallVector<StringRef, 4> Names;
-  Wanted.split(Names, ',', -1, false);
+  Requested.split(Names, ',', -1, false);
   for (StringRef Name : Names) {
     if (Name == "auto") {
       for (const Engine *E : allEngines())
@@ -72,12 +72,12 @@ bool chooseEngines(const Arguments &Args, std::vector<Chosen> &Found) {
           Found.push_back({E, Program, E->Name});
       continue;
     }
-    Chosen Named;
+    EngineInstance Named;
     const bool IsNative = Name.consume_back(NativeSuffix);
     if (!chooseEngine(Name, {"auto"}, Named))
       return false;
     // Its own checks count only together with those that are woven.
-    if (none_of(Found, [&](const Chosen &C) { return C.Name == Named.Name; }))
+    if (none_of(Found, [&](const EngineInstance &C) { return C.Name == Named.Name; }))
       Found.push_back(Named);
     if (!IsNative)
       continue;

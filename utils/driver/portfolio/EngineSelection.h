@@ -14,7 +14,7 @@ namespace transver {
 constexpr char NativeSuffix[] = ":native";
 
 /// An engine that is asked.
-struct Chosen {
+struct EngineInstance {
   const Engine *E = nullptr; ///< null: the user's command
   std::string Program, Name;
   /// It works on the program in which a log without room is an error, so only
@@ -33,11 +33,11 @@ std::vector<std::string> engineNames();
 /// Finds an engine by its name. Reports one that is unknown (Others are names
 /// that would have been right, too), or not there, and returns false.
 bool chooseEngine(llvm::StringRef Name, std::vector<std::string> Others,
-                  Chosen &Found);
+                  EngineInstance &Found);
 
 /// The engines that `--engine` and `--engine-command` name. Reports what is not
 /// there, and returns false.
-bool chooseEngines(const Arguments &Args, std::vector<Chosen> &Found);
+bool chooseEngines(const Arguments &Args, std::vector<EngineInstance> &Found);
 
 /// A line for a verdict that stays open where CBMC would be asked and is not there; else
 /// empty.

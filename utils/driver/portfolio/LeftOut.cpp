@@ -116,8 +116,8 @@ int joinParts(const Arguments &Args) {
   }
   outs() << (Proved.size() == Parts ? "true" : "unknown")
          << "\n  proved: " << Proved.size() << " of " << Parts << " parts\n";
-  constexpr unsigned MostTold = 20;
-  for (unsigned Index = 1, Told = 0; Index <= Parts && Told < MostTold; ++Index)
+  constexpr unsigned MaxTold = 20;
+  for (unsigned Index = 1, Told = 0; Index <= Parts && Told < MaxTold; ++Index)
     if (!Proved.count(Index)) {
       outs() << "  open: --part " << Index << '/' << Parts << '\n';
       ++Told;

@@ -14,26 +14,26 @@ using namespace llvm;
 
 namespace transver {
 
-void worldWords(const Arguments &Args, bool Otherwise,
+void addModelOptions(const Arguments &Args, bool Otherwise,
                 std::vector<std::string> &Words, bool &IsThere) {
   // (Bodies do not answer as before: their input has an end.)
   IsThere = (Otherwise && Args.get("--environment") != "repeats") ||
             Args.has(EntryOption.Name);
   std::vector<std::string> Models;
   for (const auto &[Name, Value] : Args.Options) {
-    if (Name != "--world")
+    if (Name != "--models")
       continue;
     IsThere = Value != "no";
     if (Value != "no" && Value != "yes")
-      Models.push_back("models=" + Value);
+      Models.push_back("model-file=" + Value);
   }
   if (Args.has(EntryOption.Name))
     Words.push_back("entry=" + Args.get(EntryOption.Name).str());
   if (!IsThere)
     return;
   SmallString<256> Folder(sys::path::parent_path(runtimeFolder()));
-  sys::path::append(Folder, "world");
-  Words.push_back(("world=" + Folder).str());
+  sys::path::append(Folder, "models");
+  Words.push_back(("model-dir=" + Folder).str());
   if (!Args.has("--malloc"))
     Words.push_back("allocations=fail");
   else if (Args.get("--malloc") == "may-fail")
@@ -48,19 +48,19 @@ void withRealLibrary(std::vector<std::string> &Words) {
   Words.push_back("other-blocks=some");
 }
 
-bool hasWorld(StringRef Program) {
+bool hasModels(StringRef Program) {
   auto Text = MemoryBuffer::getFile(Program);
-  return Text && (*Text)->getBuffer().contains("\"<world>/");
+  return Text && (*Text)->getBuffer().contains("\"<models>/");
 }
 
 /// What stands between Before and After in the line markers of the world that have both
-/// (`# 1 "<world>/f()" 3`), each once.
+/// (`# 1 "<models>/f()" 3`), each once.
 static std::vector<std::string> marked(StringRef Program, StringRef Before,
                                        StringRef After = "") {
   std::vector<std::string> Names;
   auto Text = MemoryBuffer::getFile(Program);
   StringRef Rest = Text ? (*Text)->getBuffer() : "";
-  for (constexpr StringRef Begin = "\"<world>/"; Rest.contains(Begin);) {
+  for (constexpr StringRef Begin = "\"<models>/"; Rest.contains(Begin);) {
     StringRef File;
     std::tie(File, Rest) = Rest.split(Begin).second.split('"');
     if (File.consume_front(Before) && File.consume_back(After) &&
@@ -170,6 +170,6 @@ void doubtCut(StringRef Program, Verdict &V) {
   V.Notes = {V.Engine + " finds no violation, but that is no proof: " + Cut};
 }
 
-bool isOfWorld(StringRef File) { return File.contains("<world>/"); }
+bool isModelCode(StringRef File) { return File.contains("<models>/"); }
 
 } // namespace transver

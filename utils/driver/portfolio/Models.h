@@ -1,7 +1,7 @@
 //===- Models.h - The world outside a program -------------------*- C++ -*-===//
 //
-// The option --world: whether what a program does not define gets a body from
-// share/transver/world, and which files of the user's come before these.
+// The option --models: whether what a program does not define gets a body from
+// share/transver/models, and which files of the user's come before these.
 //
 //===----------------------------------------------------------------------===//
 
@@ -14,10 +14,10 @@
 
 namespace transver {
 
-/// Adds to Words, for the plugin, what --world, --input-size and --entry say;
+/// Adds to Words, for the plugin, what --models, --input-size and --entry say;
 /// Otherwise: whether there is a world if they say nothing.
 /// IsThere says whether there is a world then.
-void worldWords(const Arguments &Args, bool Otherwise,
+void addModelOptions(const Arguments &Args, bool Otherwise,
                 std::vector<std::string> &Words, bool &IsThere);
 
 /// Lets functions of the library be without a body in the world of Words: the
@@ -25,7 +25,7 @@ void worldWords(const Arguments &Args, bool Otherwise,
 void withRealLibrary(std::vector<std::string> &Words);
 
 /// Whether bodies have joined a transformed program.
-bool hasWorld(llvm::StringRef Program);
+bool hasModels(llvm::StringRef Program);
 
 /// The functions of a transformed program of which nothing is known: they were
 /// given bodies that do what such functions do mostly.
@@ -49,7 +49,7 @@ void doubtCut(llvm::StringRef Program, struct Verdict &V);
 
 /// Whether a file, as line markers and debug information name it, is one of the
 /// world's.
-bool isOfWorld(llvm::StringRef File);
+bool isModelCode(llvm::StringRef File);
 
 /// The word with which each allocation asks whether it fails.
 constexpr char FailuresAreInputs[] = "allocations=all-fail";

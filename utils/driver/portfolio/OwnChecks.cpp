@@ -71,7 +71,7 @@ nativeOf(const reported::Automaton &A, StringRef Tool) {
   return std::nullopt;
 }
 
-std::vector<std::string> ownChecks(const Engine &E, const Prepared &P) {
+std::vector<std::string> ownChecks(const Engine &E, const InstrumentedProgram &P) {
   std::vector<std::string> Options;
   // These change what is asked.
   if (any_of(P.Words, leavesOut))
@@ -92,16 +92,16 @@ std::vector<std::string> ownChecks(const Engine &E, const Prepared &P) {
   return Options;
 }
 
-void prepareShapes(const Arguments &Args, const Prepared &P, Task &T) {
+void prepareShapes(const Arguments &Args, const InstrumentedProgram &P, Task &T) {
   std::vector<std::string> Words;
   bool IsWhole = false, IsOther = false;
   for (StringRef Word : P.Words) {
     const StringRef Key = Word.split('=').first;
-    IsWhole |= Key == "world";
+    IsWhole |= Key == "model-dir";
     IsOther |= is_contained(
         ArrayRef<StringRef>({"condition", "entry", "candidate"}), Key);
     if (is_contained(
-            ArrayRef<StringRef>({"world", "models", "input-size", "allocations",
+            ArrayRef<StringRef>({"model-dir", "model-file", "input-size", "allocations",
                                  "library", "with", "invariants"}),
             Key))
       Words.push_back(Word.str());
@@ -132,7 +132,7 @@ void prepareShapes(const Arguments &Args, const Prepared &P, Task &T) {
   };
 }
 
-std::vector<const reported::Automaton *> askedOf(const Prepared &P) {
+std::vector<const reported::Automaton *> askedOf(const InstrumentedProgram &P) {
   std::vector<const reported::Automaton *> Asked;
   for (const reported::Automaton &A : P.Report.Automata)
     if (!is_contained(P.Words, "assume=" + A.Name))
@@ -140,7 +140,7 @@ std::vector<const reported::Automaton *> askedOf(const Prepared &P) {
   return Asked;
 }
 
-std::string describes(StringRef Fault, const Prepared &P) {
+std::string describes(StringRef Fault, const InstrumentedProgram &P) {
   for (const reported::Automaton *A : askedOf(P))
     if (const auto Own = nativeOf(*A, "clang");
         Own && any_of(*Own, [&](StringRef W) { return Fault.contains(W); }))
@@ -148,7 +148,7 @@ std::string describes(StringRef Fault, const Prepared &P) {
   return {};
 }
 
-bool addCorrections(const Engine &For, const Prepared &P, bool OfLibrary,
+bool addCorrections(const Engine &For, const InstrumentedProgram &P, bool OfLibrary,
                     const TemporaryFolder &Folder,
                     std::vector<std::string> &Words) {
   const auto Add = [&](StringRef Name, StringRef Text) {
@@ -160,10 +160,10 @@ bool addCorrections(const Engine &For, const Prepared &P, bool OfLibrary,
           Add("overlays.ia", Overlays));
 }
 
-bool transformPlainly(const Arguments &Args, const Prepared &P,
+bool transformPlainly(const Arguments &Args, const InstrumentedProgram &P,
                       const Engine &For, const TemporaryFolder &Folder,
                       StringRef Output) {
-  Prepared Plain;
+  InstrumentedProgram Plain;
   copy_if(P.Words, std::back_inserter(Plain.Words),
           [](StringRef Word) { return !isAboutAutomaton(Word); });
   if (!addCorrections(For, P, /*OfLibrary=*/true, Folder, Plain.Words))

@@ -20,30 +20,30 @@ namespace transver {
 
 /// The options that make E look by itself for all that the automata of P
 /// describe; none if it cannot, or if not the whole program is looked at.
-std::vector<std::string> ownChecks(const Engine &E, const Prepared &P);
+std::vector<std::string> ownChecks(const Engine &E, const InstrumentedProgram &P);
 
 /// Tells T what the analysis of shapes is asked about P, and how.
-void prepareShapes(const Arguments &Args, const Prepared &P, Task &T);
+void prepareShapes(const Arguments &Args, const InstrumentedProgram &P, Task &T);
 
 /// What the report of P says of each automaton but those whose violations are
 /// assumed away: they are not looked for.
-std::vector<const reported::Automaton *> askedOf(const Prepared &P);
+std::vector<const reported::Automaton *> askedOf(const InstrumentedProgram &P);
 
 /// The name of the automaton of P that describes what AddressSanitizer calls
 /// Fault: its file has a part of that (`NATIVE "clang use-after"`). Empty if none
 /// does.
-std::string describes(llvm::StringRef Fault, const Prepared &P);
+std::string describes(llvm::StringRef Fault, const InstrumentedProgram &P);
 
 /// Adds to Words, for the plugin, automata for what For does unlike a machine: with
 /// pointers of which a part is overwritten, and if OfLibrary in its own library. They are
 /// written to Folder; false if they cannot be.
-bool addCorrections(const Engine &For, const Prepared &P, bool OfLibrary,
+bool addCorrections(const Engine &For, const InstrumentedProgram &P, bool OfLibrary,
                     const TemporaryFolder &Folder,
                     std::vector<std::string> &Words);
 
 /// Writes the program of P without its automata into the file Output; false if
 /// that fails. What an engine's library does unlike others is an error there.
-bool transformPlainly(const Arguments &Args, const Prepared &P,
+bool transformPlainly(const Arguments &Args, const InstrumentedProgram &P,
                       const Engine &For, const TemporaryFolder &Folder,
                       llvm::StringRef Output);
 

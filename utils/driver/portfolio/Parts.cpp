@@ -14,7 +14,7 @@ using namespace llvm;
 namespace transver {
 
 std::vector<std::string> transformParts(const Arguments &Args,
-                                        const Prepared &P,
+                                        const InstrumentedProgram &P,
                                         ArrayRef<std::string> More,
                                         StringRef Output) {
   std::vector<std::string> Parts, Others, Files;

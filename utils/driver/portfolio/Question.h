@@ -16,8 +16,8 @@
 namespace transver {
 
 /// What the words of the command say, but for the transformation.
-struct Wanted {
-  std::vector<Chosen> Engines;
+struct CheckOptions {
+  std::vector<EngineInstance> Engines;
   AskedLimits Limits;
   Clock::time_point End; ///< of the time for all questions
   unsigned AtOnce = 64;
@@ -26,26 +26,26 @@ struct Wanted {
   /// proof of all the properties.
   bool SilenceEnds = false;
   /// The argument is wanted, also where no operation can violate the property.
-  bool NeedsEngine = false;
+  bool RequiresEngine = false;
 };
 
 /// Reads them; reports what is wrong, and returns false.
-bool readWanted(const Arguments &Args, Wanted &W);
+bool readWanted(const Arguments &Args, CheckOptions &W);
 
 /// Transforms the program as P.Words say, asks the engines of W, and puts what
 /// their answers mean into V, whose Property is its name there. Folder is for
 /// this question alone. An exit status that is not 0 if there is no answer.
-int askOnce(const Arguments &Args, Wanted W, Limits Within,
-            const TemporaryFolder &Folder, Prepared &P, Verdict &V);
+int runPortfolio(const Arguments &Args, CheckOptions W, Limits Within,
+            const TemporaryFolder &Folder, InstrumentedProgram &P, Verdict &V);
 
 /// Lets the plugin decide by values what needs no engine (plugin/analysis/value/IntervalAnalysis.h);
 /// who names an engine wants to know what that one says.
 void followValues(const Arguments &Args, std::vector<std::string> &Words);
 
-/// The same as askOnce; about one function it asks again as long as its callers can
+/// The same as runPortfolio; about one function it asks again as long as its callers can
 /// keep what was found from happening (Needs.cpp). V.Needs are known already.
-int ask(const Arguments &Args, const Wanted &W, Limits Within,
-        const TemporaryFolder &Folder, Prepared &P, Verdict &V);
+int ask(const Arguments &Args, const CheckOptions &W, Limits Within,
+        const TemporaryFolder &Folder, InstrumentedProgram &P, Verdict &V);
 
 } // namespace transver
 

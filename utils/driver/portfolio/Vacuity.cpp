@@ -21,7 +21,7 @@ static const char RunEnds[] = "INSTRUMENTATION AUTOMATON RunEnds\n"
                               "END AUTOMATON\n";
 
 /// Whether CBMC proves that no run of P, with further words, comes to its end.
-static bool endsNever(const Arguments &Args, const Prepared &P,
+static bool endsNever(const Arguments &Args, const InstrumentedProgram &P,
                       const TemporaryFolder &Folder,
                       std::vector<std::string> Words, double Seconds = 5) {
   // It proves that only if it has unwound all loops: then all runs that do not end
@@ -41,7 +41,7 @@ static bool endsNever(const Arguments &Args, const Prepared &P,
   return CBMC.Run(Program, S).K == Answer::Kind::True;
 }
 
-bool alwaysViolates(const Arguments &Args, const Prepared &P,
+bool alwaysViolates(const Arguments &Args, const InstrumentedProgram &P,
                     const TemporaryFolder &Folder, double Seconds) {
   // Others than those that were tried may be good.
   if (!whatIsCut(P.T.Program).empty())
@@ -50,19 +50,19 @@ bool alwaysViolates(const Arguments &Args, const Prepared &P,
   for (StringRef Word : P.Words)
     if (Word.consume_front("property=") || Word.consume_front("automaton="))
       Words.push_back(("assume=" + Word).str());
-  Prepared Any;
+  InstrumentedProgram Any;
   Any.T = P.T;
   copy_if(P.Words, std::back_inserter(Any.Words),
-          [](StringRef Word) { return Word.substr(0, 5) != "need="; });
+          [](StringRef Word) { return !Word.consume_front("precondition="); });
   return endsNever(Args, Any, Folder, std::move(Words), Seconds);
 }
 
-bool hasNoCall(const Arguments &Args, const Prepared &P,
+bool hasNoCall(const Arguments &Args, const InstrumentedProgram &P,
                const TemporaryFolder &Folder) {
   return endsNever(Args, P, Folder, {"entry-called"});
 }
 
-void doubtVacuous(const Arguments &Args, const Prepared &P,
+void doubtVacuous(const Arguments &Args, const InstrumentedProgram &P,
                   const TemporaryFolder &Folder, Verdict &V) {
   // (Of one function the needs are looked at: Needs.cpp.)
   // (A residual program may well have no run.)

@@ -68,7 +68,7 @@ void printAttributes(const Verdict &V, json::OStream &JSON) {
       JSON.value(Note);
   });
   if (!V.Needs.empty())
-    JSON.attributeArray("needs", [&] {
+    JSON.attributeArray("preconditions", [&] {
       for (const Need &N : V.Needs)
         JSON.object([&] {
           JSON.attribute("condition", N.Condition);
@@ -112,17 +112,17 @@ bool isDefinite(const Answer &A) {
   return A.K == Answer::Kind::True || A.K == Answer::Kind::False;
 }
 
-bool isProof(const Finished &F, StringRef NoProof) {
+bool isProof(const EngineResult &F, StringRef NoProof) {
   return F.Who.IsForProof || (F.NoProof ? F.NoProof->empty() : NoProof.empty());
 }
 
-Verdict decide(ArrayRef<Finished> Done, StringRef NoAlarm, StringRef NoProof,
-               const Finished *&Alarm) {
-  auto IsProof = [&](const Finished &F) { return isProof(F, NoProof); };
+Verdict decide(ArrayRef<EngineResult> Done, StringRef NoAlarm, StringRef NoProof,
+               const EngineResult *&Alarm) {
+  auto IsProof = [&](const EngineResult &F) { return isProof(F, NoProof); };
   Verdict V;
-  const Finished *True = nullptr, *False = nullptr, *Native = nullptr;
+  const EngineResult *True = nullptr, *False = nullptr, *Native = nullptr;
   bool AllFailed = !Done.empty();
-  for (const Finished &F : Done) {
+  for (const EngineResult &F : Done) {
     if (F.What.K == Answer::Kind::True && F.Who.IsNative)
       Native = &F;
     else if (F.What.K == Answer::Kind::True &&
@@ -134,7 +134,7 @@ Verdict decide(ArrayRef<Finished> Done, StringRef NoAlarm, StringRef NoProof,
                  (F.What.IsAside && Done.size() > 1 && !isDefinite(F.What));
     append_range(V.Proved, F.What.Proved);
   }
-  const Finished *By = nullptr;
+  const EngineResult *By = nullptr;
   if (True && IsProof(*True) && False && NoAlarm.empty()) {
     V.Notes.push_back("the engines contradict each other: " + True->Who.Name +
                       " says true, " + False->Who.Name + " says false");
@@ -160,7 +160,7 @@ Verdict decide(ArrayRef<Finished> Done, StringRef NoAlarm, StringRef NoProof,
   }
   // An engine's own checks that say otherwise are no reason to doubt, but worth
   // a look.
-  for (const Finished &F : Done)
+  for (const EngineResult &F : Done)
     if (F.Who.IsNative && V.S == IsFalse && F.What.K == Answer::Kind::True)
       V.Notes.push_back(std::string("the checks of ") + F.Who.E->Name +
                         " find none");
@@ -182,7 +182,7 @@ Verdict decide(ArrayRef<Finished> Done, StringRef NoAlarm, StringRef NoProof,
         " finds a violation, but it may be none: " + NoAlarm.str());
   // Why there is no proof is worth more than that some runs showed nothing.
   for (const int Turn : {0, 1, 2})
-    for (const Finished &F : Done) {
+    for (const EngineResult &F : Done) {
       if ((F.What.IsAside ? 1 : F.Who.E && F.Who.E->Tests ? 2 : 0) != Turn)
         continue;
       if (F.What.K == Answer::Kind::Failed)
@@ -196,13 +196,13 @@ Verdict decide(ArrayRef<Finished> Done, StringRef NoAlarm, StringRef NoProof,
   return V;
 }
 
-Prepared asking(const Prepared &P, ArrayRef<std::string> Words) {
+InstrumentedProgram asking(const InstrumentedProgram &P, ArrayRef<std::string> Words) {
   const auto Asks = [](StringRef Word) {
     return is_contained(
         ArrayRef<StringRef>({"property", "automaton", "assume"}),
         Word.split('=').first);
   };
-  Prepared Other;
+  InstrumentedProgram Other;
   Other.Words = P.Words;
   if (any_of(Words, Asks))
     erase_if(Other.Words, Asks);
@@ -210,7 +210,7 @@ Prepared asking(const Prepared &P, ArrayRef<std::string> Words) {
   return Other;
 }
 
-bool transformAgain(const Arguments &Args, const Prepared &P,
+bool transformAgain(const Arguments &Args, const InstrumentedProgram &P,
                     ArrayRef<std::string> More, StringRef Output) {
   std::vector<std::string> Words = P.Words;
   Words.push_back(("output=" + Output).str());
@@ -219,7 +219,7 @@ bool transformAgain(const Arguments &Args, const Prepared &P,
 }
 
 int prepare(const Arguments &Args, bool MallocMayFail,
-            const TemporaryFolder &Folder, Prepared &P) {
+            const TemporaryFolder &Folder, InstrumentedProgram &P) {
   Task &T = P.T;
   T.Program = Folder.file("program.c");
   T.Clang = clangPath(Args.get("--clang"));
@@ -296,7 +296,7 @@ int prepare(const Arguments &Args, bool MallocMayFail,
   return 0;
 }
 
-void tellAlarm(const Arguments &Args, const Prepared &P, const Finished &Alarm,
+void tellAlarm(const Arguments &Args, const InstrumentedProgram &P, const EngineResult &Alarm,
                const TemporaryFolder &Folder, Verdict &V,
                Clock::time_point End) {
   V.Run = Alarm.Run;
@@ -348,7 +348,7 @@ void tellAlarm(const Arguments &Args, const Prepared &P, const Finished &Alarm,
   }
 }
 
-bool writeReport(const Arguments &Args, const Prepared &P,
+bool writeReport(const Arguments &Args, const InstrumentedProgram &P,
                  const TemporaryFolder &Folder, const Verdict &V) {
   HtmlReport Shown;
   Shown.Verdict = V.text();
@@ -389,7 +389,7 @@ bool tellPlainly(const Arguments &Args, const Verdict &V) {
   return !Args.has("--json") || writeFile(Args.get("--json"), asJSON(Args, V));
 }
 
-int tell(const Arguments &Args, const Prepared &P,
+int tell(const Arguments &Args, const InstrumentedProgram &P,
          const TemporaryFolder &Folder, const Verdict &V) {
   if (!tellPlainly(Args, V))
     return IsError;

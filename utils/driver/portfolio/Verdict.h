@@ -28,8 +28,8 @@ enum Status { IsTrue = 0, IsFalse = 1, IsUnknown = 2, IsError = 3 };
 int wrong(const llvm::Twine &Message);
 
 /// An engine that has answered.
-struct Finished {
-  Chosen Who;
+struct EngineResult {
+  EngineInstance Who;
   Answer What;
   double Seconds = 0;
   std::optional<std::string> NoProof; ///< as Task has it
@@ -39,7 +39,7 @@ struct Finished {
 bool isDefinite(const Answer &A);
 /// Whether F's silence is a proof. NoProof says why it is none in the text that
 /// everybody gets; empty if it is.
-bool isProof(const Finished &F, llvm::StringRef NoProof);
+bool isProof(const EngineResult &F, llvm::StringRef NoProof);
 
 /// What a function needs of its callers (--entry).
 struct Need {
@@ -83,7 +83,7 @@ struct Verdict {
 };
 
 /// A program as the engines get it, and what may be concluded.
-struct Prepared {
+struct InstrumentedProgram {
   std::vector<std::string> Words; ///< for the plugin, but for outputs
   Task T;
   reported::Report Report;
@@ -98,31 +98,31 @@ void readRounds(const reported::Report &Report, Task &T);
 /// Transforms the program of Args, as P.Words say, into Folder; an exit status
 /// that is not 0 if there is nothing to go on with.
 int prepare(const Arguments &Args, bool MallocMayFail,
-            const TemporaryFolder &Folder, Prepared &P);
+            const TemporaryFolder &Folder, InstrumentedProgram &P);
 
 /// P with further words; if they name an automaton, that is the only one.
-Prepared asking(const Prepared &P, llvm::ArrayRef<std::string> Words);
+InstrumentedProgram asking(const InstrumentedProgram &P, llvm::ArrayRef<std::string> Words);
 
 /// Transforms the program once more, with further words, into the file Output;
 /// false if that fails.
-bool transformAgain(const Arguments &Args, const Prepared &P,
+bool transformAgain(const Arguments &Args, const InstrumentedProgram &P,
                     llvm::ArrayRef<std::string> More, llvm::StringRef Output);
 
 /// Transforms the program for each part of what P.Words ask, into files beside
 /// Output, and returns these; none if it has one part only.
 std::vector<std::string> transformParts(const Arguments &Args,
-                                        const Prepared &P,
+                                        const InstrumentedProgram &P,
                                         llvm::ArrayRef<std::string> More,
                                         llvm::StringRef Output);
 
 /// What the engines' answers mean for the property. NoAlarm and NoProof say why
 /// an alarm may be none, why silence is no proof; empty if it is. Alarm is the
 /// answer that a violation was found by, if that is the verdict.
-Verdict decide(llvm::ArrayRef<Finished> Done, llvm::StringRef NoAlarm,
-               llvm::StringRef NoProof, const Finished *&Alarm);
+Verdict decide(llvm::ArrayRef<EngineResult> Done, llvm::StringRef NoAlarm,
+               llvm::StringRef NoProof, const EngineResult *&Alarm);
 
 /// Puts what the run of an alarm tells into V. Nothing is tried behind End.
-void tellAlarm(const Arguments &Args, const Prepared &P, const Finished &Alarm,
+void tellAlarm(const Arguments &Args, const InstrumentedProgram &P, const EngineResult &Alarm,
                const TemporaryFolder &Folder, Verdict &V,
                Clock::time_point End = Clock::time_point::max());
 
@@ -134,7 +134,7 @@ bool writeFile(llvm::StringRef Path, llvm::StringRef Text);
 void printAttributes(const Verdict &V, llvm::json::OStream &JSON);
 
 /// Writes the page V.ReportFile; reports why not, and returns false.
-bool writeReport(const Arguments &Args, const Prepared &P,
+bool writeReport(const Arguments &Args, const InstrumentedProgram &P,
                  const TemporaryFolder &Folder, const Verdict &V);
 
 /// Prints V for a person.
@@ -147,7 +147,7 @@ std::string ignoredText(size_t Count);
 bool tellPlainly(const Arguments &Args, const Verdict &V);
 
 /// Prints V, and writes the files that are asked for; the exit status.
-int tell(const Arguments &Args, const Prepared &P,
+int tell(const Arguments &Args, const InstrumentedProgram &P,
          const TemporaryFolder &Folder, const Verdict &V);
 
 } // namespace transver

@@ -1,4 +1,4 @@
-//===- CandidateViolations.cpp - Runs that confirm what the engine `needs` suspects -===//
+//===- CandidateViolations.cpp - Runs that confirm what the engine `preconditions` suspects -===//
 
 #include "driver/project/CandidateViolations.h"
 #include "driver/support/Clang.h"
@@ -139,7 +139,7 @@ bool Trials::fails(const FunctionAnswer &A, const json::Object &Suspect,
   const bool IsLeak = textOf(Suspect, "check") == "lost";
   const Task None;
   Session S(None, Own, Limits{after(10), 0, nullptr, 0});
-  const Ended E = S.runProgram(
+  const ProcessStatus E = S.runProgram(
       {Program},
       {"ASAN_OPTIONS=symbolize=0:handle_abort=1:" + RunOptions.str() +
            ":detect_leaks=" + (IsLeak ? "1" : "0"),

@@ -1,4 +1,4 @@
-//===- CandidateViolations.h - Runs that confirm what the engine `needs` suspects -*- C++ -*-===//
+//===- CandidateViolations.h - Runs that confirm what the engine `preconditions` suspects -*- C++ -*-===//
 
 #ifndef TRANSVER_DRIVER_PROJECT_CANDIDATEVIOLATIONS_H
 #define TRANSVER_DRIVER_PROJECT_CANDIDATEVIOLATIONS_H

@@ -31,7 +31,7 @@ bool runGit(StringRef Folder, const TemporaryFolder &Temporary,
   }
   Words.insert(Words.begin(), {Git, "--no-pager", "-c", "core.quotePath=false",
                                "-c", "diff.relative=false"});
-  const Ended E = runProcess(Words, Folder, Log,
+  const ProcessStatus E = runProcess(Words, Folder, Log,
                              Limits{after(60), 0, nullptr, 0}, Environment);
   if (auto Text = MemoryBuffer::getFile(Log))
     Said = (*Text)->getBuffer().str();

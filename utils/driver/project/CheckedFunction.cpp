@@ -52,7 +52,7 @@ json::Object asJSON(const CheckedFunction &F) {
   if (!F.What.empty())
     O["what"] = utf8(F.What);
   if (!F.Needs.empty())
-    O["needs"] = utf8(F.Needs);
+    O["preconditions"] = utf8(F.Needs);
   if (!F.Assumes.empty())
     O["assumes"] = utf8(join(F.Assumes, "; "));
   if (!F.Ignored.empty())
@@ -69,7 +69,7 @@ bool readJSON(const json::Object &O, CheckedFunction &F) {
   F.S = Status(Word - VerdictWords);
   F.Line = numberOf(O, "line");
   F.What = textOf(O, "what");
-  F.Needs = textOf(O, "needs");
+  F.Needs = textOf(O, "preconditions");
   if (O.get("assumes"))
     F.Assumes = {textOf(O, "assumes")};
   if (const json::Array *Lines = O.getArray("ignored"))

@@ -63,7 +63,7 @@ void readProperty(const json::Object &O, CheckedFunction &F,
                   std::vector<std::string> &Open,
                   std::vector<std::string> &Needs) {
   const std::string Verdict = textOf(O, "verdict");
-  if (const json::Array *Array = O.getArray("needs"))
+  if (const json::Array *Array = O.getArray("preconditions"))
     for (const json::Value &V : *Array)
       if (const json::Object *Need = V.getAsObject())
         if (std::string Text = textOf(*Need, "condition");
@@ -246,7 +246,7 @@ void FunctionChecker::check(CheckedFunction &F, StringRef Folder) {
                  F.Unit->Args.ClangFlags.end());
   const std::string Log = (Folder + "/" + F.Name + ".log").str();
   // It keeps its own time.
-  const Ended E =
+  const ProcessStatus E =
       runProcess(Command, "", Log, Limits{after(3600), 0, nullptr, 0},
                  {std::string(HasAskedNeeds) + "=1"});
   if (!readAnswer(objectIn(Answer), F)) {

@@ -1,4 +1,4 @@
-//===- Modular.cpp - Functions, checked by the engine `needs` -------------===//
+//===- Modular.cpp - Functions, checked by the engine `preconditions` -------------===//
 
 #include "driver/project/Modular.h"
 #include "driver/portfolio/CheckAll.h"
@@ -157,7 +157,7 @@ std::string sharedFile(StringRef Name) {
 
 json::Array namesOfLibrary() {
   json::Array Names;
-  auto Index = MemoryBuffer::getFile(sharedFile("world/index"));
+  auto Index = MemoryBuffer::getFile(sharedFile("models/index"));
   SmallVector<StringRef, 0> Words;
   SplitString(Index ? (*Index)->getBuffer() : "", Words);
   for (StringRef Word : Words)
@@ -264,12 +264,12 @@ void readNeedsAnswer(const Arguments &Args, const json::Object &Answer,
   if (const json::Array *Lines = Answer.getArray("ignored"))
     for (const json::Value &Line : *Lines)
       A.Ignored.push_back(*Line.getAsInteger());
-  for (const json::Object *N : objectsOf(Answer, "needs"))
+  for (const json::Object *N : objectsOf(Answer, "preconditions"))
     A.Needs.push_back(textOf(*N, "condition"));
   for (const Described &D : Asked) {
     Verdict V;
     V.Property = D.Name;
-    V.Engine = NeedsEngine.str();
+    V.Engine = PreconditionEngine.str();
     V.Seconds = A.Seconds;
     V.S = A.S == IsTrue ? IsTrue : IsUnknown;
     if (V.S == IsTrue) {
@@ -289,7 +289,7 @@ void readNeedsAnswer(const Arguments &Args, const json::Object &Answer,
                  (Confirmed ? "another property is violated" : A.What)};
     }
     // What is needed in any case is told with the first.
-    for (const json::Object *N : objectsOf(Answer, "needs"))
+    for (const json::Object *N : objectsOf(Answer, "preconditions"))
       if (const Described *For = propertyOf(*N, Asked);
           (For ? For : Asked.data()) == &D)
         V.Needs.push_back({textOf(*N, "condition"), findingText(*N), D.Name});
@@ -337,7 +337,7 @@ bool compileAll(const std::deque<ListedUnit> &Units, unsigned Jobs,
     }
     if (!compileForNeeds(Units[0].Args, "/dev/null", {"-x", "c"}, Output,
                          Output + ".log"))
-      return bad("clang makes no code for the engine '" + NeedsEngine + "'");
+      return bad("clang makes no code for the engine '" + PreconditionEngine + "'");
   }
   return !stopSignal();
 }
@@ -419,7 +419,7 @@ bool needsCanAnswer(const Arguments &Args) {
          Args.Words.empty() && !is_contained(Args.Files, "-") &&
          any_of(llvm::split(Args.get("--engine", "auto"), ','),
                 [](StringRef Name) {
-                  return Name == "auto" || Name == NeedsEngine;
+                  return Name == "auto" || Name == PreconditionEngine;
                 }) &&
          !describedProperties(Args).empty();
 }
@@ -458,7 +458,7 @@ bool askNeeds(const Arguments &Args, const std::deque<ListedUnit> &Units,
     Functions.push_back(json::Object{{"unit", Numbers[A.Unit]},
                                      {"name", A.Name},
                                      {"answer", FileOf(Functions.size())}});
-  const std::string Engine = besideDriver("transver-needs"),
+  const std::string Engine = besideDriver("transver-precond"),
                     Log = Folder.file("log");
   json::Object Request{{"checks", std::move(Checks)},
                        {"ignored", std::move(Ignored)},
@@ -478,7 +478,7 @@ bool askNeeds(const Arguments &Args, const std::deque<ListedUnit> &Units,
                  formatv("{0}", json::Value(std::move(Request))).str()))
     return false;
   // It keeps its own time.
-  std::future<Ended> Running = std::async(std::launch::async, [&] {
+  std::future<ProcessStatus> Running = std::async(std::launch::async, [&] {
     return runProcess(
         {Engine, Folder.file("request")}, "", Log,
         Limits{after(60 + Answers.size() * (Seconds + 3)), 0, nullptr, 0});
@@ -488,11 +488,11 @@ bool askNeeds(const Arguments &Args, const std::deque<ListedUnit> &Units,
        Progress(Done))
     while (Done < Answers.size() && sys::fs::exists(FileOf(Done)))
       ++Done;
-  if (const Ended E = Running.get(); !E.exitedWith(0)) {
+  if (const ProcessStatus E = Running.get(); !E.exitedWith(0)) {
     auto Said = MemoryBuffer::getFile(Log);
     errs() << (Said ? (*Said)->getBuffer() : "");
     return !stopSignal() &&
-           bad("the engine '" + NeedsEngine + "' has failed: " + describe(E));
+           bad("the engine '" + PreconditionEngine + "' has failed: " + describe(E));
   }
   Trials Runs(Folder.path(), Kept);
   std::vector<json::Object> Said(Answers.size());
@@ -533,7 +533,7 @@ static bool writePageOf(const Arguments &Args, Verdict &V) {
   One.Options.emplace_back("--property", V.Property);
   One.Options.emplace_back("--skip", "remark");
   One.ClangFlags.push_back("-w");
-  Prepared P;
+  InstrumentedProgram P;
   TemporaryFolder Folder;
   std::vector<std::string> Names;
   return !Folder.create() && transformWords(One, P.Words, Names) &&

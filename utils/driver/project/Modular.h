@@ -1,4 +1,4 @@
-//===- Modular.h - Functions, checked by the engine `needs` -----*- C++ -*-===//
+//===- Modular.h - Functions, checked by the engine `preconditions` -----*- C++ -*-===//
 //
 // The engine (utils/precond) answers for all built-in properties of a function at once, in
 // a fraction of a second, and follows calls into all units of a project. It gets Clang's code
@@ -24,7 +24,7 @@
 
 namespace transver {
 
-inline constexpr llvm::StringLiteral NeedsEngine = "needs";
+inline constexpr llvm::StringLiteral PreconditionEngine = "preconditions";
 
 /// A file, and what the plugin says of its functions (plugin/harness/List.h).
 struct ListedUnit {

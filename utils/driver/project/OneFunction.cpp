@@ -19,7 +19,7 @@ Arguments withoutNeeds(Arguments Args, bool &HasOthers) {
     if (Name == "--engine") {
       SmallVector<StringRef, 4> Names;
       StringRef(Value).split(Names, ',', -1, false);
-      erase_if(Names, [](StringRef Each) { return Each == NeedsEngine; });
+      erase_if(Names, [](StringRef Each) { return Each == PreconditionEngine; });
       HasOthers = !Names.empty();
       Value = join(Names, ",");
     }
@@ -27,8 +27,8 @@ Arguments withoutNeeds(Arguments Args, bool &HasOthers) {
 }
 
 bool isAskedInVain(const Arguments &Args) {
-  return Args.get("--engine") == NeedsEngine && !needsCanAnswer(Args) &&
-         wrong("the engine '" + NeedsEngine +
+  return Args.get("--engine") == PreconditionEngine && !needsCanAnswer(Args) &&
+         wrong("the engine '" + PreconditionEngine +
                "' answers for the built-in properties of "
                "functions, and takes no options of the transformation");
 }

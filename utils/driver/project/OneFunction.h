@@ -1,6 +1,6 @@
 //===- OneFunction.h - Who is asked about one function ----------*- C++ -*-===//
 //
-// First the engine `needs` (Modular.h). What it leaves open goes to the others, in a program
+// First the engine `preconditions` (Modular.h). What it leaves open goes to the others, in a program
 // that calls the function in all ways (Needs.cpp), unless they would see less of it.
 //
 //===----------------------------------------------------------------------===//
@@ -20,11 +20,11 @@ inline constexpr char HasAskedNeeds[] = "TRANSVER_HAS_ASKED_NEEDS";
 /// the only one.
 Arguments withoutNeeds(Arguments Args, bool &HasOthers);
 
-/// Whether the engine `needs` is the only one that Args name, and cannot answer; that is
+/// Whether the engine `preconditions` is the only one that Args name, and cannot answer; that is
 /// reported.
 bool isAskedInVain(const Arguments &Args);
 
-/// Asks the engine `needs` about the function of --entry. The exit status, if that is the
+/// Asks the engine `preconditions` about the function of --entry. The exit status, if that is the
 /// answer; else Args are those for the other engines.
 std::optional<int> checkEntry(Arguments &Args);
 

@@ -124,16 +124,16 @@ class BadCalls {
 public:
   /// P: the program without needs, whose properties are called Property together.
   /// Known: what it needs in any case.
-  BadCalls(const Arguments &Args, const Prepared &P, ArrayRef<Need> Known,
+  BadCalls(const Arguments &Args, const InstrumentedProgram &P, ArrayRef<Need> Known,
            std::string Property, const TemporaryFolder &In, Limits Within)
       : P(P), Property(std::move(Property)), Within(Within),
         Folder(In.file("bad-calls")), Searched(P.T), Running(P.T) {
     Running.Program = Folder + "/run.c";
     Searched.Program = Folder + "/program.c";
     std::vector<std::string> Words = {std::string("profile=") + CBMC.Profile,
-                                      "blocks=1", "need=any"};
+                                      "blocks=1", "precondition=any"};
     for (const Need &N : Known)
-      Words.push_back("need=" + N.Condition);
+      Words.push_back("precondition=" + N.Condition);
     const std::string All = Folder + "/switches.c";
     if (sys::fs::create_directory(Folder) ||
         !transformAgain(Args, P,
@@ -174,9 +174,9 @@ public:
         I.Value = "1";
     if (count_if(A.Inputs, IsZero) == 0 || run(Like, /*IsGuess=*/true, Found))
       return Found;
-    constexpr unsigned MostGuesses = 6;
+    constexpr unsigned MaxGuesses = 6;
     unsigned Guesses = 0;
-    for (size_t I = 0; I < A.Inputs.size() && Guesses < MostGuesses; ++I)
+    for (size_t I = 0; I < A.Inputs.size() && Guesses < MaxGuesses; ++I)
       if (IsZero(A.Inputs[I])) {
         Like = A;
         Like.Inputs[I].Value = "1";
@@ -214,7 +214,7 @@ private:
       Program[At + Off.size() - 1] = '1';
   }
 
-  const Prepared &P;
+  const InstrumentedProgram &P;
   const std::string Property;
   const Limits Within;
   const std::string Folder;
@@ -245,8 +245,8 @@ std::vector<std::string> contentOf(const TemporaryFolder &Folder) {
 class NeedSearch {
 public:
   /// P has the words of the question, V its name and what is known to be needed.
-  NeedSearch(const Arguments &Args, const Wanted &W, Limits Within,
-             const TemporaryFolder &Folder, Prepared &P, Verdict &V)
+  NeedSearch(const Arguments &Args, const CheckOptions &W, Limits Within,
+             const TemporaryFolder &Folder, InstrumentedProgram &P, Verdict &V)
       : Quiet(Args), W(W), Within(Within), Folder(Folder), P(P), V(V),
         Words(P.Words), Known(V.Needs), Property(V.Property) {
     Quiet.ClangFlags.push_back("-w"); // what there is to say is said once
@@ -274,17 +274,17 @@ private:
   }
 
   Arguments Quiet;
-  const Wanted &W;
+  const CheckOptions &W;
   const Limits Within;
   const TemporaryFolder &Folder;
-  Prepared &P;
+  InstrumentedProgram &P;
   Verdict &V;
   const std::vector<std::string> Words;
   const std::vector<Need> Known;
   const std::string Property;
   std::vector<std::string> Before; ///< in Folder: what stays there
 
-  Prepared Plain; ///< the program without needs
+  InstrumentedProgram Plain; ///< the program without needs
   std::vector<BadCall> Bad;
   std::vector<Need> Needs;                ///< that keep them out
   std::vector<std::vector<Need>> Refused; ///< which no good call keeps
@@ -292,7 +292,7 @@ private:
   bool IsOwn = false; ///< no call returns without a violation
   size_t Searches = 0;
   /// So many bad calls are seen before it is asked whether there is a good one.
-  static constexpr size_t MostBefore = 3;
+  static constexpr size_t MaxBefore = 3;
 };
 
 /// Finds Needs that keep all bad calls out that are found soon; none, though there
@@ -303,7 +303,7 @@ void NeedSearch::settle() {
     if (Next.empty())
       return;
     std::move(Next.begin(), Next.end(), std::back_inserter(Bad));
-    if (++Searches == MostBefore && isItsOwn(1)) {
+    if (++Searches == MaxBefore && isItsOwn(1)) {
       IsOwn = true;
       return;
     }
@@ -324,13 +324,13 @@ int NeedSearch::ask() {
   for (const std::string &Path : contentOf(Folder))
     if (!is_contained(Before, Path) && sys::fs::remove(Path))
       sys::fs::remove_directories(Path);
-  P = Prepared();
+  P = InstrumentedProgram();
   P.Words = Words;
   for (const Need &N : all())
-    P.Words.push_back("need=" + N.Condition);
+    P.Words.push_back("precondition=" + N.Condition);
   V = Verdict();
   V.Property = Property;
-  const int Status = askOnce(Quiet, W, Within, Folder, P, V);
+  const int Status = runPortfolio(Quiet, W, Within, Folder, P, V);
   V.Needs = all();
   return Status;
 }
@@ -353,12 +353,12 @@ int NeedSearch::giveUp() {
 /// Makes the program without needs, and what looks for bad calls in it.
 int NeedSearch::open(const Arguments &Args) {
   Plain.Words = Words;
-  bool HasWorld = false;
-  worldWords(Args, /*Otherwise=*/true, Plain.Words, HasWorld);
+  bool HasModels = false;
+  addModelOptions(Args, /*Otherwise=*/true, Plain.Words, HasModels);
   followValues(Args, Plain.Words);
   if (int Status = prepare(Args, W.Limits.MallocMayFail, Folder, Plain))
     return Status;
-  if (!isInviolable(Plain.Report) && any_of(W.Engines, [](const Chosen &C) {
+  if (!isInviolable(Plain.Report) && any_of(W.Engines, [](const EngineInstance &C) {
         return C.E == &CBMC || C.E == &Invariants || C.E == &OneRound;
       }))
     Search.emplace(Quiet, Plain, Known, Property, Folder, Within);
@@ -385,7 +385,7 @@ int NeedSearch::run(const Arguments &Args) {
       if (Plain.Words.empty())
         if (int Status = open(Quiet))
           return Status;
-      if (Bad.size() == MostBefore && isItsOwn(1))
+      if (Bad.size() == MaxBefore && isItsOwn(1))
         return 0;
     } else if (V.S == IsTrue && !Needs.empty() && hasNoCall(Quiet, P, Folder)) {
       Refused.push_back(Needs);
@@ -418,11 +418,11 @@ int NeedSearch::run(const Arguments &Args) {
 
 } // namespace
 
-int ask(const Arguments &Args, const Wanted &W, Limits Within,
-        const TemporaryFolder &Folder, Prepared &P, Verdict &V) {
+int ask(const Arguments &Args, const CheckOptions &W, Limits Within,
+        const TemporaryFolder &Folder, InstrumentedProgram &P, Verdict &V) {
   return Args.has(EntryOption.Name)
              ? NeedSearch(Args, W, Within, Folder, P, V).run(Args)
-             : askOnce(Args, W, Within, Folder, P, V);
+             : runPortfolio(Args, W, Within, Folder, P, V);
 }
 
 } // namespace transver

@@ -144,11 +144,11 @@ private:
     for (StringRef File : split(Said, '\0'))
       if (File.consume_front("H ") && isSource(File)) // not what is sparse
         S.Sources.insert(File.str());
-    constexpr size_t MostWords = 500;
+    constexpr size_t MaxWords = 500;
     for (auto Next = S.Sources.begin(); Next != S.Sources.end();) {
       std::vector<std::string> Words = {"checkout-index",
                                         "--prefix=" + S.Folder + "/", "--"};
-      while (Next != S.Sources.end() && Words.size() < MostWords)
+      while (Next != S.Sources.end() && Words.size() < MaxWords)
         Words.push_back(*Next++);
       if (!ask(Words, Environment))
         return false;

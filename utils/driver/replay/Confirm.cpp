@@ -43,7 +43,7 @@ static void explainLast(Replayed &R, const std::string &Text,
                                   {"line", At.Line}});
 }
 
-void takeFault(const Prepared &P, Replayed &R) {
+void takeFault(const InstrumentedProgram &P, Replayed &R) {
   const std::string Name = describes(R.Fault, P);
   if (Name.empty())
     return;
@@ -68,7 +68,7 @@ bool guessesAddress(const Answer &A, const Task &T) {
 
 /// Whether something may decide that no run can be told: turns of threads, allocations
 /// that fail. Telling is the text of that run.
-bool isBeyondRuns(const Answer &A, const Prepared &P, StringRef Telling) {
+bool isBeyondRuns(const Answer &A, const InstrumentedProgram &P, StringRef Telling) {
   if (!P.Granted.empty() ||
       (A.RanNatively && (P.T.HasThreads || guessesAddress(A, P.T))))
     return true;
@@ -82,8 +82,8 @@ bool isBeyondRuns(const Answer &A, const Prepared &P, StringRef Telling) {
 
 } // namespace
 
-void confirm(const Arguments &Args, const Prepared &P,
-             const TemporaryFolder &Folder, const Limits &Within, Finished &F,
+void confirm(const Arguments &Args, const InstrumentedProgram &P,
+             const TemporaryFolder &Folder, const Limits &Within, EngineResult &F,
              Clock::time_point Last) {
   Answer &A = F.What;
   if (A.K != Answer::Kind::False || !P.Alarms.WhyNot.empty())
@@ -116,7 +116,7 @@ void confirm(const Arguments &Args, const Prepared &P,
   Replayed &R = F.Run = Run.run(A);
   takeFault(P, R);
   if (Answer Truer;
-      R.IsRefuted && A.Again && A.Again(S, Truer).What == Ended::How::Exited) {
+      R.IsRefuted && A.Again && A.Again(S, Truer).What == ProcessStatus::How::Exited) {
     A.Inputs = std::move(Truer.Inputs);
     R = Run.run(A);
     takeFault(P, R);

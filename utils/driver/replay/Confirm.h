@@ -18,13 +18,13 @@ namespace transver {
 /// Runs the alarm F.What, if it is one, and puts what is seen into F.Run; an
 /// alarm that does not count becomes an unknown with the reason.
 /// Last: what is not confirmed by then stays open.
-void confirm(const Arguments &Args, const Prepared &P,
-             const TemporaryFolder &Folder, const Limits &Within, Finished &F,
+void confirm(const Arguments &Args, const InstrumentedProgram &P,
+             const TemporaryFolder &Folder, const Limits &Within, EngineResult &F,
              Clock::time_point Last = Clock::time_point::max());
 
 /// A fault that ended the run R is the violation, if an automaton of P describes
 /// what the compiler's own check calls so.
-void takeFault(const Prepared &P, Replayed &R);
+void takeFault(const InstrumentedProgram &P, Replayed &R);
 
 } // namespace transver
 

@@ -57,9 +57,9 @@ void findOperation(const reported::Report &Report, Counterexample::Event &E) {
 } // namespace
 
 /// Names the function where Text has a place in a body that is none of the user's.
-static std::string withoutWorld(StringRef Text) {
+static std::string withoutModels(StringRef Text) {
   std::string Result;
-  for (constexpr StringRef Begin = "at <world>/"; Text.contains(Begin);) {
+  for (constexpr StringRef Begin = "at <models>/"; Text.contains(Begin);) {
     auto [Before, Rest] = Text.split(Begin);
     const StringRef File = Rest.split(':').first;
     const StringRef Name = File.take_until([](char C) { return C == '('; });
@@ -105,11 +105,11 @@ static bool readExplanation(StringRef Text, Counterexample::Event &E) {
   if (!Root || TextOf(*Root, "text").empty())
     return false;
   E.IsExplained = true;
-  E.Operation = withoutWorld(TextOf(*Root, "text"));
+  E.Operation = withoutModels(TextOf(*Root, "text"));
   E.Automaton = TextOf(*Root, "property");
   // In a library function's body it is the call that is wrong.
   std::string File = TextOf(*Root, "file");
-  if (isOfWorld(File)) {
+  if (isModelCode(File)) {
     if (!E.Where.Within.empty())
       E.Operation = "in " + E.Where.Within + "(): " + E.Operation;
   } else {
@@ -120,7 +120,7 @@ static bool readExplanation(StringRef Text, Counterexample::Event &E) {
   if (const json::Array *Notes = Root->getArray("notes"))
     for (const json::Value &Each : *Notes)
       if (const json::Object *Note = Each.getAsObject();
-          Note && !isOfWorld(TextOf(*Note, "file")))
+          Note && !isModelCode(TextOf(*Note, "file")))
         E.Notes.push_back({{TextOf(*Note, "file"), "",
                             static_cast<unsigned>(NumberOf(*Note, "line"))},
                            TextOf(*Note, "text")});
@@ -193,12 +193,12 @@ static std::string givenByCall(ArrayRef<Counterexample::Event> Events,
   bool HasText = false;
   for (size_t At = I; At < End; ++At)
     HasText |= IsByte(At);
-  constexpr size_t MostShown = 60;
+  constexpr size_t MaxShown = 60;
   size_t Count = 0;
   for (size_t At = I; At < End; ++At) {
     if (!HasText) {
       OS << (At == I ? "" : ", ") << Events[At].Value;
-    } else if (IsByte(At) && Count++ < MostShown) {
+    } else if (IsByte(At) && Count++ < MaxShown) {
       int Byte = 0;
       StringRef(Events[At].Value).getAsInteger(10, Byte);
       printEscapedString(StringRef(reinterpret_cast<char *>(&Byte), 1), OS);
@@ -206,7 +206,7 @@ static std::string givenByCall(ArrayRef<Counterexample::Event> Events,
   }
   I = End - 1;
   if (HasText)
-    return '"' + OS.str() + (Count > MostShown ? "...\"" : "\"");
+    return '"' + OS.str() + (Count > MaxShown ? "...\"" : "\"");
   return OS.str();
 }
 

@@ -26,12 +26,12 @@ bool isInput(const Event &E) {
 
 /// The main that TransVer has made for the function of --entry; empty if that
 /// cannot be had.
-std::string mainForEntry(const Arguments &Args, const Prepared &P,
+std::string mainForEntry(const Arguments &Args, const InstrumentedProgram &P,
                          const TemporaryFolder &Folder) {
-  Prepared Plain;
+  InstrumentedProgram Plain;
   copy_if(P.Words, std::back_inserter(Plain.Words), [](StringRef Word) {
     return any_of(
-        ArrayRef<StringRef>{"world=", "models=", "entry=", "with="},
+        ArrayRef<StringRef>{"model-dir=", "model-file=", "entry=", "with="},
         [&](StringRef Key) { return Word.substr(0, Key.size()) == Key; });
   });
   const std::string Program = Folder.file("program-for-test.c");
@@ -39,7 +39,7 @@ std::string mainForEntry(const Arguments &Args, const Prepared &P,
     return "";
   auto Text = MemoryBuffer::getFile(Program);
   StringRef Rest =
-      Text ? (*Text)->getBuffer().split("\"<world>/entry\" 3\n").second : "";
+      Text ? (*Text)->getBuffer().split("\"<models>/entry\" 3\n").second : "";
   std::string Main;
   while (!Rest.empty()) {
     StringRef Line;
@@ -52,7 +52,7 @@ std::string mainForEntry(const Arguments &Args, const Prepared &P,
 }
 
 /// The functions that give the program its inputs, one after the other.
-std::string inputs(const Prepared &P, const Verdict &V, StringRef Program) {
+std::string inputs(const InstrumentedProgram &P, const Verdict &V, StringRef Program) {
   std::string Integers, Reals, Text;
   raw_string_ostream OS(Text);
   for (const Event &E : V.Alarm.Events) {
@@ -119,7 +119,7 @@ std::string includeFrom(StringRef Test, StringRef File) {
   return Path;
 }
 
-bool writeTest(const Arguments &Args, const Prepared &P,
+bool writeTest(const Arguments &Args, const InstrumentedProgram &P,
                const TemporaryFolder &Folder, StringRef Path,
                const Verdict &V) {
   const auto None = [&](const Twine &Why) {

@@ -19,7 +19,7 @@ std::string includeFrom(llvm::StringRef Test, llvm::StringRef File);
 /// Writes the test for the violation V of P to the file Path. It was tried: where it
 /// does not fail, nothing is written, and the reason is told. False if that is an
 /// error.
-bool writeTest(const Arguments &Args, const Prepared &P,
+bool writeTest(const Arguments &Args, const InstrumentedProgram &P,
                const TemporaryFolder &Folder, llvm::StringRef Path,
                const Verdict &V);
 

@@ -52,8 +52,8 @@ public:
           sys::path::filename(Info->FileName) == "transver_rt.c" ||
           (Function.contains("transver_") && Function.contains("longjmp")))
         continue;
-      if (isOfWorld(Info->FileName)) {
-        StringRef Own = StringRef(Info->FileName).split("<world>/").second;
+      if (isModelCode(Info->FileName)) {
+        StringRef Own = StringRef(Info->FileName).split("<models>/").second;
         if (Own.consume_front(":")) {
           auto [Text, File] = Own.split('@');
           SourceLine At{File.str(), Info->FunctionName, Info->Line};
@@ -294,7 +294,7 @@ bool build(Session &S, ArrayRef<std::string> Checks,
 
 /// Runs the program Name of S with the inputs, in World if there is one; Seen is
 /// what it told. GoesOn: the first fault does not end it.
-Ended runIn(Session &S, StringRef Name, const std::optional<Given> &World,
+ProcessStatus runIn(Session &S, StringRef Name, const std::optional<Given> &World,
             double Seconds, Replayed &Seen, Undefined &U, bool GoesOn = false,
             bool IsEndless = false, bool IsUnread = false) {
   auto File = [&](const char *What) { return S.written((Name + What).str()); };
@@ -307,7 +307,7 @@ Ended runIn(Session &S, StringRef Name, const std::optional<Given> &World,
   std::vector<std::string> Command = {S.file(Name)};
   if (World)
     Command = {"/bin/sh", "-c", shellLine(*World, S.file(Name))};
-  Ended E =
+  ProcessStatus E =
       S.runProgram(Command,
                    {"TRANSVER_OPTIONS=replay=" + S.file("inputs") +
                         (IsEndless ? ":endless=1" : "") +
@@ -465,7 +465,7 @@ Replayed Replay::run(const Answer &A, bool IsGuess) {
   }
   const auto Confirms = [&](StringRef Name) {
     Seen = {};
-    const Ended E = runIn(S, Name, A.World, std::min(10.0, S.left() / 2), Seen,
+    const ProcessStatus E = runIn(S, Name, A.World, std::min(10.0, S.left() / 2), Seen,
                           U, false, A.IsEndless);
     Seen.Overflow = U.First;
     if (R.Why.empty())

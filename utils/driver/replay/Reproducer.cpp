@@ -90,12 +90,12 @@ std::string showPlainly(const Arguments &Args, const Given &G,
     // Sanitizers look there for what tells them lines.
     std::string Path =
         ("PATH=" + sys::path::parent_path(S.T.Clang) + ":/usr/bin:/bin").str();
-    Ended E = S.runProgram({"/bin/sh", "-c", shellLine(G, Program)}, {Path},
+    ProcessStatus E = S.runProgram({"/bin/sh", "-c", shellLine(G, Program)}, {Path},
                            IsEndless ? 1.5 : 3,
                            /*HasShadow=*/true);
     // What does not end needs nobody who complains. But another program just waits
     // for somebody, and will do so again.
-    const bool Waits = E.What == Ended::How::TimedOut;
+    const bool Waits = E.What == ProcessStatus::How::TimedOut;
     if (Waits && Clock::now() >= End)
       break;
     if (Waits && IsEndless) {

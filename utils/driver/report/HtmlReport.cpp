@@ -238,7 +238,7 @@ std::set<std::string> mentioned(const json::Array &Steps, StringRef Key) {
 /// function that has no picture says how many locations it has.
 json::Array controlFlow(const ReportedProgram &P, const json::Array &Steps,
                         const TemporaryFolder &Folder) {
-  constexpr size_t MostLocations = 800, MostInAll = 50000;
+  constexpr size_t MaxLocations = 800, MaxInAll = 50000;
   json::Array Result;
   Expected<json::Value> Parsed =
       json::parse(runPlugin(P.Args, wordsOfInput(P.Words), {"dump-cfa=json"},
@@ -260,7 +260,7 @@ json::Array controlFlow(const ReportedProgram &P, const json::Array &Steps,
       if (!Locations || !Name || Entered.count(Name->str()) != WasEntered)
         continue;
       size_t Count = Locations->size();
-      if (Count > MostLocations || Sum + Count > MostInAll) {
+      if (Count > MaxLocations || Sum + Count > MaxInAll) {
         (*C)["tooMany"] = static_cast<int64_t>(Count);
         (*C)["locations"] = json::Array();
         (*C)["edges"] = json::Array();

@@ -154,7 +154,7 @@ json::Array codeFlows(const Verdict &V, Locator &P) {
   for (const json::Value &Each : stepsOf(V.Alarm, V.Run)) {
     const json::Object &Step = *Each.getAsObject();
     const std::string Kind = textOf(Step, "kind");
-    if (isOfWorld(textOf(Step, "file")))
+    if (isModelCode(textOf(Step, "file")))
       continue;
     json::Object State;
     if (const json::Array *Values = Step.getArray("values"))

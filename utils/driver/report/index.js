@@ -15,7 +15,7 @@ const rows = data.functions.map(f => {
     link.href = page.href;
     known.append("  ", link);
   }
-  row.append(name, make("td", "where", `${f.file}:${f.line}`), known, make("td", "needs", f.needs || ""));
+  row.append(name, make("td", "where", `${f.file}:${f.line}`), known, make("td", "preconditions", f.preconditions || ""));
   body.append(row);
   return row;
 });

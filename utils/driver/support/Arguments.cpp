@@ -205,6 +205,9 @@ Parsed parseArguments(const CommandInfo &Command, ArrayRef<const char *> Words,
       }
       Value = Words[++I];
     }
+    // An undocumented former name, which benchmark scripts still use.
+    if (Name == EngineOption.Name && Value == "needs")
+      Value = "preconditions";
     Result.Options.emplace_back(Name.str(), Value.str());
   }
   return Parsed::Arguments;

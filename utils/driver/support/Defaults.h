@@ -14,11 +14,11 @@ struct DefaultProperty {
   unsigned Rank = 0;
   std::string Finds; ///< what it looks for, in a user's words
   /// What it asks of an engine, from 0 (it looks at one operation at a time, so
-  /// that any number of such properties cost about as much as one) to MostCost.
+  /// that any number of such properties cost about as much as one) to MaxCost.
   unsigned Cost = 0;
 };
 
-constexpr unsigned MostCost = 2;
+constexpr unsigned MaxCost = 2;
 
 /// In the order of their ranks.
 std::vector<DefaultProperty> defaultProperties();

@@ -52,9 +52,9 @@ int stopSignal() { return StopAsked; }
   _exit(127);
 }
 
-Ended runProcess(ArrayRef<std::string> Command, StringRef Folder, StringRef Log,
+ProcessStatus runProcess(ArrayRef<std::string> Command, StringRef Folder, StringRef Log,
                  const Limits &Within, ArrayRef<std::string> Environment) {
-  Ended Result;
+  ProcessStatus Result;
   // All memory that the child needs is there before it is forked off: other
   // threads may hold the allocator's lock.
   std::vector<char *> Words, Variables;
@@ -96,7 +96,7 @@ Ended runProcess(ArrayRef<std::string> Command, StringRef Folder, StringRef Log,
   ssize_t Got = read(Pipe[0], &Error, sizeof Error);
   close(Pipe[0]);
 
-  Result.What = Ended::How::Exited;
+  Result.What = ProcessStatus::How::Exited;
   int Status = 0;
   for (unsigned Pause = 500;; Pause = std::min(Pause * 2, 20000u)) {
     pid_t Done = waitpid(Child, &Status, WNOHANG);
@@ -104,7 +104,7 @@ Ended runProcess(ArrayRef<std::string> Command, StringRef Folder, StringRef Log,
       break;
     bool IsLate = Clock::now() >= Within.Deadline;
     if (IsLate || StopAsked || (Within.Stop && *Within.Stop)) {
-      Result.What = IsLate ? Ended::How::TimedOut : Ended::How::Stopped;
+      Result.What = IsLate ? ProcessStatus::How::TimedOut : ProcessStatus::How::Stopped;
       kill(-Child, SIGKILL);
       while (waitpid(Child, &Status, 0) < 0 && errno == EINTR)
         ;
@@ -114,11 +114,11 @@ Ended runProcess(ArrayRef<std::string> Command, StringRef Folder, StringRef Log,
   }
   kill(-Child, SIGKILL); // what it has left behind
   if (Got == sizeof Error) {
-    Result.What = Ended::How::NotRun;
+    Result.What = ProcessStatus::How::NotRun;
     Result.Why = std::strerror(Error);
-  } else if (Result.What == Ended::How::Exited) {
+  } else if (Result.What == ProcessStatus::How::Exited) {
     if (WIFSIGNALED(Status)) {
-      Result.What = Ended::How::Killed;
+      Result.What = ProcessStatus::How::Killed;
       Result.Status = WTERMSIG(Status);
     } else {
       Result.Status = WEXITSTATUS(Status);
@@ -127,17 +127,17 @@ Ended runProcess(ArrayRef<std::string> Command, StringRef Folder, StringRef Log,
   return Result;
 }
 
-std::string describe(const Ended &E) {
+std::string describe(const ProcessStatus &E) {
   switch (E.What) {
-  case Ended::How::Exited:
+  case ProcessStatus::How::Exited:
     return "exit status " + std::to_string(E.Status);
-  case Ended::How::Killed:
+  case ProcessStatus::How::Killed:
     return std::string("killed: ") + strsignal(E.Status);
-  case Ended::How::TimedOut:
+  case ProcessStatus::How::TimedOut:
     return "out of time";
-  case Ended::How::Stopped:
+  case ProcessStatus::How::Stopped:
     return "stopped";
-  case Ended::How::NotRun:
+  case ProcessStatus::How::NotRun:
     return "cannot be run: " + E.Why;
   }
   return {};

@@ -33,7 +33,7 @@ struct Limits {
   int Nice = 0; ///< how much it steps back for others
 };
 
-struct Ended {
+struct ProcessStatus {
   enum class How {
     Exited,   ///< Status is the exit status
     Killed,   ///< by the signal Status
@@ -52,12 +52,12 @@ struct Ended {
 /// Runs Command, whose first word is a path, in Folder (or where we are, if
 /// that is empty), with nothing to read, and all that it prints in the file
 /// Log. Environment has further variables, `NAME=value`.
-Ended runProcess(llvm::ArrayRef<std::string> Command, llvm::StringRef Folder,
+ProcessStatus runProcess(llvm::ArrayRef<std::string> Command, llvm::StringRef Folder,
                  llvm::StringRef Log, const Limits &Within,
                  llvm::ArrayRef<std::string> Environment = {});
 
 /// A few words about how it ended, for a message.
-std::string describe(const Ended &E);
+std::string describe(const ProcessStatus &E);
 
 /// The signal that asks this program to end, 0 if none does.
 int stopSignal();

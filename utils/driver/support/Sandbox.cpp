@@ -16,9 +16,9 @@ namespace transver {
 namespace {
 
 /// Of each file, and of all temporary files together.
-constexpr uint64_t MostBytes = 256 << 20;
+constexpr uint64_t MaxBytes = 256 << 20;
 /// Processes and threads of a run.
-constexpr unsigned MostTasks = 256;
+constexpr unsigned MaxTasks = 256;
 /// Who is nobody, where we are root.
 const char Nobody[] = "65534";
 
@@ -40,7 +40,7 @@ void addTemporary(std::vector<std::string> &To, const Tools &With,
                   StringRef Folder) {
   add(To, {"--perms", "1777"});
   if (With.HasSizes)
-    add(To, {"--size", std::to_string(MostBytes)});
+    add(To, {"--size", std::to_string(MaxBytes)});
   add(To, {"--tmpfs", Folder});
 }
 
@@ -51,7 +51,7 @@ std::string mostTasks() {
   if (auto Load = MemoryBuffer::getFileAsStream("/proc/loadavg"))
     (*Load)->getBuffer().split('/').second.split(' ').first.getAsInteger(10,
                                                                          There);
-  return std::to_string(There + MostTasks);
+  return std::to_string(There + MaxTasks);
 }
 
 std::vector<std::string> shutIn(const Tools &With,
@@ -103,7 +103,7 @@ std::vector<std::string> shutIn(const Tools &With,
     add(Line, {With.Setpriv, "--reuid", Nobody, "--regid", Nobody,
                "--clear-groups", "--inh-caps=-all", "--"});
   add(Line, {With.Prlimit, "--nproc=" + mostTasks(),
-             "--fsize=" + std::to_string(MostBytes), "--nofile=1024", "--"});
+             "--fsize=" + std::to_string(MaxBytes), "--nofile=1024", "--"});
   Line.insert(Line.end(), Command.begin(), Command.end());
   return Line;
 }
@@ -120,7 +120,7 @@ bool works(const Tools &With, std::string &Why) {
   if (Program.empty())
     return false;
   std::string Log = Own.create() ? "/dev/null" : Own.file("log");
-  Ended E =
+  ProcessStatus E =
       runProcess(shutIn(With, {Program}, {}, {}), "", Log,
                  {Clock::now() + std::chrono::seconds(10), 0, nullptr, 0});
   if (auto Text = MemoryBuffer::getFile(Log))

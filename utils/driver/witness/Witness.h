@@ -27,7 +27,7 @@ namespace transver {
 
 /// Writes the files of --witness, or says why V has none; false if one cannot
 /// be written.
-bool writeWitnesses(const Arguments &Args, const Prepared &P, const Verdict &V);
+bool writeWitnesses(const Arguments &Args, const InstrumentedProgram &P, const Verdict &V);
 
 struct Waypoint {
   std::string Type, Action, File;

@@ -32,7 +32,7 @@ std::string WitnessTask::specification() const {
 namespace {
 
 /// The formulas of the automata of P that are called Name; of all if it is empty.
-std::vector<std::string> formulasCalled(StringRef Name, const Prepared &P) {
+std::vector<std::string> formulasCalled(StringRef Name, const InstrumentedProgram &P) {
   std::vector<std::string> Formulas;
   for (const reported::Automaton *A : askedOf(P))
     if (const StringRef Formula = StringRef(A->Property).ltrim();
@@ -83,7 +83,7 @@ void findViolatedPart(const Verdict &V, WitnessTask &Task, WitnessRun &Run) {
   }
 }
 
-std::vector<Invariant> invariantsOf(const Arguments &Args, const Prepared &P,
+std::vector<Invariant> invariantsOf(const Arguments &Args, const InstrumentedProgram &P,
                                     const Verdict &V) {
   std::vector<Invariant> Invariants = V.Proof.Invariants;
   if (auto Engines = MemoryBuffer::getFile(V.Proof.Witness);
@@ -131,7 +131,7 @@ std::vector<Invariant> invariantsOf(const Arguments &Args, const Prepared &P,
 }
 
 /// Why a proof has left no invariants.
-std::string whyNone(const Prepared &P, const Verdict &V) {
+std::string whyNone(const InstrumentedProgram &P, const Verdict &V) {
   if (P.Report.Loops.empty())
     return "the program has no loop";
   if (V.Engine.empty() || V.Engine == Shapes.Name)
@@ -145,7 +145,7 @@ std::string whyNone(const Prepared &P, const Verdict &V) {
 }
 
 /// Prints the witness of V; why there is none, or nothing.
-std::string printWitness(const Arguments &Args, const Prepared &P,
+std::string printWitness(const Arguments &Args, const InstrumentedProgram &P,
                          const Verdict &V, bool IsGraph, raw_ostream &OS) {
   if (V.S != IsTrue && V.S != IsFalse)
     return "there is one for a verdict only";
@@ -204,7 +204,7 @@ std::string printWitness(const Arguments &Args, const Prepared &P,
 
 } // namespace
 
-bool writeWitnesses(const Arguments &Args, const Prepared &P,
+bool writeWitnesses(const Arguments &Args, const InstrumentedProgram &P,
                     const Verdict &V) {
   for (const auto &[Option, File] : Args.Options) {
     if (Option != "--witness")
