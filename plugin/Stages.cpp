@@ -71,7 +71,7 @@ std::string joinReports(StringRef First, StringRef Second) {
                    More = cantFail(reported::parse(Second));
   if (More.OneRound)
     for (reported::Automaton &A : All.Automata)
-      A.Claims.AlarmIsReal = {false, "rounds begin in any state"};
+      A.Claims.NoFalseAlarms = {false, "rounds begin in any state"};
   append(All, std::move(More));
   return printSorted(All);
 }

@@ -8,7 +8,8 @@ if(NOT TRANSVER_LIT)
   message(WARNING "lit was not found (Debian: llvm-${LLVM_VERSION_MAJOR}-tools): no tests")
   return()
 endif()
+add_subdirectory(unit)
 configure_file(lit.site.cfg.py.in lit.site.cfg.py @ONLY)
 add_custom_target(check
-  COMMAND ${Python3_EXECUTABLE} ${TRANSVER_LIT} --verbose ${CMAKE_CURRENT_BINARY_DIR}
-  DEPENDS transver transver-plugin USES_TERMINAL)
+  COMMAND ${Python3_EXECUTABLE} ${TRANSVER_LIT} --verbose ${CMAKE_CURRENT_BINARY_DIR} ${CMAKE_CURRENT_BINARY_DIR}/unit
+  DEPENDS transver transver-plugin unit-tests USES_TERMINAL)

@@ -219,7 +219,7 @@ void addToReport(std::string &Report, StringRef Profile,
   if (Doubt != Left.end())
     for (reported::Automaton &A : R.Automata) {
       A.IsUnseen = true;
-      A.Claims.SilenceIsProof = {false, Doubt->text()};
+      A.Claims.Sound = {false, Doubt->text()};
     }
   Report = printSorted(R);
 }

@@ -35,5 +35,5 @@ int f(int a, int b) {
   return a + d;
 }
 
-// CHECK: no-overflow alarmIsReal True -
-// CHECK-NEXT: no-overflow silenceIsProof True -
+// CHECK: no-overflow noFalseAlarms True -
+// CHECK-NEXT: no-overflow sound True -

@@ -22,5 +22,5 @@ int f(int a) {
   // CHECK: no-overflow skipped.c:[[@LINE-1]]:15 f woven S x[0] + a | -
 }
 
-// CHECK: no-overflow alarmIsReal True -
-// CHECK-NEXT: no-overflow silenceIsProof False some operations were skipped
+// CHECK: no-overflow noFalseAlarms True -
+// CHECK-NEXT: no-overflow sound False some operations were skipped

@@ -12,5 +12,5 @@ void f(int a) {
   // CHECK: no-overflow weakened.c:[[@LINE-1]]:11 f woven {{[SCTV]}} counter += a | the check and the update are not one atomic step
 }
 
-// CHECK-NEXT: no-overflow alarmIsReal False some operations are not checked atomically
-// CHECK-NEXT: no-overflow silenceIsProof False some operations are not checked atomically
+// CHECK-NEXT: no-overflow noFalseAlarms False some operations are not checked atomically
+// CHECK-NEXT: no-overflow sound False some operations are not checked atomically

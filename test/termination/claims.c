@@ -7,9 +7,9 @@
 // REPORT-NEXT: "kind": "loop",
 // REPORT-NEXT: "shadow": [],
 // REPORT-NEXT: "memory": true,
-// REPORT: "alarmIsReal": {
+// REPORT: "noFalseAlarms": {
 // REPORT-NEXT: "holds": true
-// REPORT: "silenceIsProof": {
+// REPORT: "sound": {
 // REPORT-NEXT: "holds": false,
 // REPORT-NEXT: "reason": "it calls 'getchar', which may have a state of its own"
 // RUN: %transver transform --property termination --remarks all --environment repeats %s -o %t.repeats.c 2>&1 | %FileCheck %s --check-prefix=REPEATS

@@ -1,7 +1,7 @@
 # The command `transver`: a driver over the plugin.
 
 file(GLOB_RECURSE DRIVER_SOURCES CONFIGURE_DEPENDS *.cpp)
-list(FILTER DRIVER_SOURCES EXCLUDE REGEX "/driver/cc/")
+list(FILTER DRIVER_SOURCES EXCLUDE REGEX "/driver/(cc/|commands/Main.cpp)")
 find_package(Threads REQUIRED)
 include(CheckCXXSourceCompiles)
 # The page of `check --report html`.
@@ -13,7 +13,9 @@ add_custom_command(OUTPUT ${REPORT}
           -P ${PROJECT_SOURCE_DIR}/utils/cmake/EmbedReport.cmake
   DEPENDS ${REPORT_FILES} ${PROJECT_SOURCE_DIR}/utils/cmake/EmbedReport.cmake
   COMMENT "Embedding the report's page" VERBATIM)
-add_executable(transver ${DRIVER_SOURCES} ${REPORT} $<TARGET_OBJECTS:automaton>)
+# Everything but main(), so that the unit tests can link it.
+add_library(driver OBJECT ${DRIVER_SOURCES} ${REPORT})
+add_executable(transver commands/Main.cpp $<TARGET_OBJECTS:driver> $<TARGET_OBJECTS:automaton>)
 # To load all of LLVM takes longer than most of what a command does. So it has the few parts that it needs, if they are
 # there with what they need themselves (which LLVM's own targets insist on having the headers of).
 set(LLVM_PARTS support object symbolize)
@@ -45,8 +47,8 @@ else()
 endif()
 set_target_properties(transver PROPERTIES
   BUILD_RPATH ${LLVM_LIBRARY_DIR} INSTALL_RPATH ${LLVM_LIBRARY_DIR})
-precompile(transver ${LLVM_HEADERS})
-by_folder(transver ${DRIVER_SOURCES})
+precompile(driver ${LLVM_HEADERS})
+by_folder(driver ${DRIVER_SOURCES})
 # The driver is of no use without its plugin.
 add_dependencies(transver transver-plugin transver-precond)
 

@@ -45,11 +45,11 @@ static Claim claimOfAll(const reported::Report &Report, StringRef Of,
 }
 
 Claim alarmClaim(const reported::Report &Report, StringRef Of) {
-  return claimOfAll(Report, Of, &reported::BothClaims::AlarmIsReal);
+  return claimOfAll(Report, Of, &reported::BothClaims::NoFalseAlarms);
 }
 
 Claim silenceClaim(const reported::Report &Report, StringRef Of) {
-  return claimOfAll(Report, Of, &reported::BothClaims::SilenceIsProof);
+  return claimOfAll(Report, Of, &reported::BothClaims::Sound);
 }
 
 bool hasNothingWoven(const reported::Report &Report, StringRef Name) {

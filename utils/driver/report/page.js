@@ -435,7 +435,7 @@ function about() {
     if (i && !(c.woven + c.holds + c.skipped) && data.claims[i - 1].name === c.name) continue;
     const line = make("p", "claim"), claim = (words, what) => what.holds ? words : `not that ${words} (${what.reason}${what.if ? "; if " + what.if : ""})`;
     line.append(make("b", "", c.name), ` ${c.property ? c.property + "  ·  " : ""}${c.woven} operation${c.woven === 1 ? "" : "s"} woven, ${c.holds} hold anyway, ${c.skipped} left out  ·  claimed: `,
-                claim("an alarm is real", c.claims.alarmIsReal), ", ", claim("silence is a proof", c.claims.silenceIsProof));
+                claim("an alarm is real", c.claims.noFalseAlarms), ", ", claim("silence is a proof", c.claims.sound));
     box.append(line);
     if (!c.notWoven.length) continue;
     const more = make("details"), list = make("ul");

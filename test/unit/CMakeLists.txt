@@ -1,0 +1,27 @@
+# GoogleTest unit tests: one executable for the plugin's code, one for the driver's. lit finds and runs them.
+
+add_custom_target(unit-tests)
+find_package(GTest)
+if(NOT GTest_FOUND)
+  message(WARNING "GoogleTest was not found (Debian: libgtest-dev): no unit tests")
+  return()
+endif()
+
+# Builds the sources in DIRECTORY into the executable NAME, and links the remaining arguments.
+function(add_unit_tests NAME DIRECTORY)
+  file(GLOB SOURCES CONFIGURE_DEPENDS ${DIRECTORY}/*.cpp)
+  add_executable(${NAME} ${SOURCES})
+  target_link_libraries(${NAME} PRIVATE $<TARGET_OBJECTS:automaton> ${ARGN} GTest::gtest_main)
+  target_include_directories(${NAME} SYSTEM PRIVATE ${Z3_HEADERS})
+  set_target_properties(${NAME} PROPERTIES RUNTIME_OUTPUT_DIRECTORY ${CMAKE_CURRENT_BINARY_DIR}
+    BUILD_RPATH ${LLVM_LIBRARY_DIR})
+  add_dependencies(${NAME} automaton)
+  add_dependencies(unit-tests ${NAME})
+endfunction()
+
+add_unit_tests(PluginTests plugin $<TARGET_OBJECTS:transver-plugin> clang-cpp LLVM ${Z3_HERE})
+add_dependencies(PluginTests transver-plugin)
+add_unit_tests(DriverTests driver $<TARGET_OBJECTS:driver> LLVM)
+add_dependencies(DriverTests driver)
+
+configure_file(lit.site.cfg.py.in lit.site.cfg.py @ONLY)
