@@ -3,7 +3,7 @@
 #include "Compat.h"
 #include "Units.h"
 #include "output/Object.h"
-#include "reduce/Outline.h"
+#include "reduce/produce/Outline.h"
 #include "support/Temporaries.h"
 #include "clang/AST/Attr.h"
 

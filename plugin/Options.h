@@ -27,7 +27,7 @@ enum class DumpKind {
   Dot,
   Json,
   Functions, ///< the functions only (harness/List.h)
-  Variables  ///< those that no pointer reaches (reduce/PlainVariables.h)
+  Variables  ///< those that no pointer reaches (reduce/produce/PlainVariables.h)
 };
 
 /// How the residual program is written (docs/reducers.md).
@@ -52,7 +52,7 @@ enum class LoopAbstractionKind {
   Plain   ///< as they are, and nothing is woven: for CBMC to unwind
 };
 
-/// What the analysis of shapes is asked instead of a transformation (analysis/shape/Shapes.h).
+/// What the analysis of shapes is asked instead of a transformation (analysis/shape/ShapeAnalysis.h).
 enum class ShapesKind { None, Safety, All };
 
 /// What a bound of the world is in the text (weave/ModelBounds.h).

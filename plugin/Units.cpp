@@ -16,7 +16,7 @@
 #include "link/Unset.h"
 #include "link/Models.h"
 #include "output/Object.h"
-#include "reduce/Outline.h"
+#include "reduce/produce/Outline.h"
 #include "source/Prologue.h"
 #include "support/Inputs.h"
 #include "support/Library.h"

@@ -19,7 +19,7 @@
 
 #include "Options.h"
 #include "product/Product.h"
-#include "reduce/Residual.h"
+#include "reduce/residual/Residual.h"
 #include "source/Edits.h"
 #include "weave/unit/Names.h"
 

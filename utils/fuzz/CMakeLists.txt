@@ -17,7 +17,7 @@ add_executable(fuzz-automata fuzz-automata.cpp $<TARGET_OBJECTS:fuzzed-automaton
 target_link_libraries(fuzz-automata PRIVATE LLVM)
 
 add_executable(fuzz-conditions fuzz-conditions.cpp $<TARGET_OBJECTS:fuzzed-automaton>
-  ${PROJECT_SOURCE_DIR}/plugin/reduce/Condition.cpp ${PROJECT_SOURCE_DIR}/plugin/reduce/Witness.cpp)
+  ${PROJECT_SOURCE_DIR}/plugin/reduce/condition/Condition.cpp ${PROJECT_SOURCE_DIR}/plugin/reduce/condition/Witness.cpp)
 target_link_libraries(fuzz-conditions PRIVATE LLVM)
 
 add_executable(fuzz-unit fuzz-unit.cpp ${PLUGIN_SOURCES} $<TARGET_OBJECTS:fuzzed-automaton>)

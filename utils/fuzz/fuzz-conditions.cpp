@@ -13,7 +13,7 @@
 //===----------------------------------------------------------------------===//
 
 #include "automaton/Show.h"
-#include "reduce/Condition.h"
+#include "reduce/condition/Condition.h"
 #include <cstdlib>
 
 using namespace transver;

@@ -11,9 +11,9 @@
 #define TRANSVER_ANALYSIS_SHAPE_INTERPRETER_H
 
 #include "analysis/shape/Invariants.h"
-#include "analysis/shape/Path.h"
+#include "analysis/shape/domain/Path.h"
 #include "analysis/shape/Ranking.h"
-#include "analysis/shape/StateSet.h"
+#include "analysis/shape/abstraction/StateSet.h"
 #include <deque>
 
 namespace transver::shape {

@@ -10,7 +10,7 @@
 #ifndef TRANSVER_ANALYSIS_SHAPE_INVARIANTS_H
 #define TRANSVER_ANALYSIS_SHAPE_INVARIANTS_H
 
-#include "analysis/shape/Program.h"
+#include "analysis/shape/domain/ShapeContext.h"
 #include "support/InvariantExport.h"
 
 namespace transver::shape {

@@ -14,7 +14,7 @@
 #ifndef TRANSVER_ANALYSIS_SHAPE_RANKING_H
 #define TRANSVER_ANALYSIS_SHAPE_RANKING_H
 
-#include "analysis/shape/Program.h"
+#include "analysis/shape/domain/ShapeContext.h"
 #include "support/InvariantExport.h"
 #include "llvm/ADT/MapVector.h"
 #include <set>

@@ -3,7 +3,7 @@
 // What a verifier has proved, or a test suite executed, as a condition
 // automaton. The tool is run here and what it says is written down as findings;
 // the plugin, which knows the program's control flow, makes the condition of
-// them (plugin/reduce/Produce.h).
+// them (plugin/reduce/produce/Produce.h).
 //
 //===----------------------------------------------------------------------===//
 

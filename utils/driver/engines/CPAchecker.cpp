@@ -6,7 +6,7 @@
 // Its value analysis, which is among those that run by default, misses what is
 // written through a pointer or an unknown index, and says nothing of it. So it
 // follows only the variables that change by their names
-// (plugin/reduce/PlainVariables.h).
+// (plugin/reduce/produce/PlainVariables.h).
 //
 // Where another engine follows, that analysis runs alone, and writes what it has
 // explored as a condition. Then only that file says whether all is verified.

@@ -1,6 +1,6 @@
 //===- Shapes.cpp - Proofs for memory of any size -------------------------===//
 //
-// The plugin's own analysis (plugin/analysis/shape/Shapes.h). It gets no woven text: it looks at
+// The plugin's own analysis (plugin/analysis/shape/ShapeAnalysis.h). It gets no woven text: it looks at
 // the program as it is, for all that can go wrong at once, and each automaton says which
 // of that it describes.
 //

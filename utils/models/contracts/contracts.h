@@ -12,7 +12,7 @@
 
 #include "../models.h"
 
-/* The analysis knows these (plugin/analysis/shape/Primitives.cpp), and of models.h `__world_bytes`,
+/* The analysis knows these (plugin/analysis/shape/transfer/Primitives.cpp), and of models.h `__world_bytes`,
  * `__world_reads` and `__world_reads_text`. Each needs the memory that it speaks of. */
 
 /* Any number from LOW to HIGH; if there is none, no run comes here. */

@@ -1,0 +1,122 @@
+//===- State.cpp - Memory of any size, in a small graph -------------------===//
+
+#include "analysis/shape/domain/State.h"
+
+namespace transver::shape {
+
+bool Pattern::owns() const {
+  return K == Chain || (K == Owns && Lives == Storage::Heap) ||
+         llvm::any_of(Parts, [](const Pattern &P) { return P.owns(); });
+}
+
+template <typename Slots> static auto placeOfSlot(Slots &All, unsigned Slot) {
+  return llvm::partition_point(
+      All, [&](const auto &Each) { return Each.first < Slot; });
+}
+
+const Value *Frame::find(unsigned Slot) const {
+  const auto *At = placeOfSlot(Slots, Slot);
+  return At != Slots.end() && At->first == Slot ? &At->second : nullptr;
+}
+
+void Frame::set(unsigned Slot, Value V) {
+  auto *At = placeOfSlot(Slots, Slot);
+  if (At != Slots.end() && At->first == Slot)
+    At->second = std::move(V);
+  else
+    Slots.insert(At, {Slot, std::move(V)});
+}
+
+std::optional<Value> Frame::take(unsigned Slot) {
+  auto *At = placeOfSlot(Slots, Slot);
+  if (At == Slots.end() || At->first != Slot)
+    return std::nullopt;
+  Value V = std::move(At->second);
+  Slots.erase(At);
+  return V;
+}
+
+State::State()
+    : Nodes{Shared(Node())}, Frames{Shared(Frame())}, Numbers(Polyhedron()) {}
+
+NodeId State::add(Node New) {
+  auto Free = llvm::find_if(Nodes, [](const Shared<Node> &N) { return !N; });
+  if (Free == Nodes.end())
+    Free = Nodes.emplace(Free);
+  *Free = Shared(std::move(New));
+  return Free - Nodes.begin();
+}
+
+NodeId State::rootOf(NodeId N) const {
+  while (Nodes[N]->Parent)
+    N = Nodes[N]->Parent;
+  return N;
+}
+
+Value State::resolved(Value V) const {
+  while (V.K == Value::Pointer && Nodes[V.To]->K == Node::Alias) {
+    const Node &Alias = *Nodes[V.To];
+    // What was no chain has no Back, and keeps the place in it.
+    if (Alias.T)
+      V = V.N == AtLast ? Alias.Back : Alias.V;
+    else if (Alias.V.K == Value::Pointer)
+      V = Value::pointer(Alias.V.To, Alias.V.N + V.N);
+    else
+      V = Value::any();
+  }
+  return V;
+}
+
+void State::forEachPart(NodeId N,
+                        llvm::function_ref<void(NodeId)> Visit) const {
+  Visit(N);
+  for (NodeId Member : Nodes[N]->Members)
+    forEachPart(Member, Visit);
+  for (const Run &R : Nodes[N]->Runs)
+    if (R.Single)
+      forEachPart(R.Single, Visit);
+}
+
+std::vector<NodeId> State::inOrder() const {
+  std::vector<NodeId> All;
+  llvm::BitVector IsSeen(Nodes.size());
+  const auto Reach = [&](NodeId N) {
+    if (!IsSeen[N])
+      forEachPart(rootOf(N), [&](NodeId Part) {
+        IsSeen.set(Part);
+        All.push_back(Part);
+      });
+  };
+  const auto Follow = [&](const Value &V) {
+    if (V.K == Value::Pointer)
+      Reach(V.To);
+  };
+  for (const auto &F : Frames)
+    for (const auto &Slot : F->Slots)
+      Follow(Slot.second);
+  for (size_t I = 0; I < All.size(); ++I) {
+    const Node &Own = *Nodes[All[I]];
+    forEachValue(Own, Follow);
+    forEachInto(Own, [&](const Pattern &P) { Reach(P.To); });
+  }
+  return All;
+}
+
+void State::changeTerms(llvm::function_ref<bool(const Linear &)> Concerns,
+                        llvm::function_ref<void(Linear &)> Change) {
+  for (NodeId N = 1; N < end(); ++N) {
+    bool IsConcerned = false;
+    if (has(N))
+      forEachTerm((*this)[N],
+                  [&](const Linear &L) { IsConcerned |= Concerns(L); });
+    if (IsConcerned)
+      forEachTerm(edit(N), Change);
+  }
+  for (size_t I = 0; I < depth(); ++I)
+    if (llvm::any_of(frame(I).Slots,
+                     [&](const auto &Slot) { return Concerns(Slot.second.N); }))
+      for (auto &Slot : editFrame(I).Slots)
+        Change(Slot.second.N);
+}
+
+} // namespace transver::shape

@@ -1,0 +1,279 @@
+//===- CPAcheckerSteps.cpp - Steps as CPAchecker has them -----------------===//
+
+#include "product/CallTargets.h"
+#include "reduce/condition/Steps.h"
+#include "clang/Basic/SourceManager.h"
+#include "clang/Lex/Lexer.h"
+#include "llvm/ADT/STLExtras.h"
+
+using namespace clang;
+
+namespace transver {
+
+//===----------------------------------------------------------------------===//
+// Texts
+//===----------------------------------------------------------------------===//
+
+void addSpellings(SourceRange Range, TokenRange Expanded,
+                  const TokenBuffer &Tokens, const ASTContext &Context,
+                  std::vector<std::string> &Into) {
+  auto Add = [&](llvm::StringRef Text) {
+    std::string Canonical = canonicalText(Text);
+    // CPAchecker writes no backquote.
+    Canonical.erase(std::remove(Canonical.begin(), Canonical.end(), '`'),
+                    Canonical.end());
+    if (!Canonical.empty() && !llvm::is_contained(Into, Canonical))
+      Into.push_back(std::move(Canonical));
+  };
+  if (!Expanded.empty())
+    Add(Tokens.text(Expanded));
+  const SourceManager &SM = Context.getSourceManager();
+  if (Range.isValid())
+    Add(clang::Lexer::getSourceText(SM.getExpansionRange(Range), SM,
+                                    Context.getLangOpts()));
+}
+
+namespace {
+
+/// The declarations in S of what lives as long as the program.
+void findLasting(const Stmt *S,
+                 llvm::function_ref<void(const DeclStmt *)> Add) {
+  if (!S || isa<SwitchCase>(S) ? false : isa<UnaryExprOrTypeTraitExpr>(S))
+    return;
+  if (const auto *D = dyn_cast<DeclStmt>(S))
+    if (llvm::any_of(D->decls(), [](const Decl *One) {
+          const auto *V = dyn_cast<VarDecl>(One);
+          return isa<FunctionDecl>(One) || (V && V->hasGlobalStorage());
+        }))
+      Add(D);
+  for (const Stmt *Child : S->children())
+    if (Child)
+      findLasting(Child, Add);
+}
+
+} // namespace
+
+llvm::StringSet<> lastingDeclarations(ASTContext &Context,
+                                      const TokenBuffer &Tokens) {
+  llvm::StringSet<> Result;
+  auto Add = [&](TokenRange R) {
+    if (R.empty())
+      return;
+    std::vector<std::string> Texts;
+    addSpellings(
+        {Tokens[R.Begin].getLocation(), Tokens[R.End - 1].getLocation()}, R,
+        Tokens, Context, Texts);
+    for (const std::string &Text : Texts)
+      Result.insert(Text);
+  };
+  llvm::DenseSet<TokenIndex> Bodies;
+  for (const Decl *D : Context.getTranslationUnitDecl()->decls())
+    if (const auto *F = dyn_cast<FunctionDecl>(D);
+        F && F->doesThisDeclarationHaveABody()) {
+      Bodies.insert(Tokens.indexOf(F->getBody()->getBeginLoc()));
+      findLasting(F->getBody(), [&](const DeclStmt *S) {
+        Add(Tokens.rangeOf(S->getSourceRange()));
+      });
+    }
+  // At file scope each ends with a `;`, or where the body begins.
+  TokenIndex Begin = 0;
+  unsigned Depth = 0;
+  bool InBody = false;
+  for (TokenIndex I = 0; I < Tokens.size(); ++I) {
+    const clang::Token &T = Tokens[I];
+    if (Depth == 0 && Bodies.count(I)) {
+      Add({Begin, I});
+      InBody = true;
+    }
+    if (T.isOneOf(tok::l_brace, tok::l_paren, tok::l_square)) {
+      ++Depth;
+      continue;
+    }
+    if (T.isOneOf(tok::r_brace, tok::r_paren, tok::r_square) && Depth)
+      --Depth;
+    if (Depth != 0 || !(T.is(tok::semi) || (InBody && T.is(tok::r_brace))))
+      continue;
+    if (!InBody)
+      Add({Begin, I});
+    InBody = false;
+    Begin = I + 1;
+  }
+  return Result;
+}
+
+//===----------------------------------------------------------------------===//
+// Branches without effect
+//===----------------------------------------------------------------------===//
+
+namespace {
+
+/// Where control is once something happens behind L. In a circle in which
+/// nothing does, some place of it.
+LocationId quietEnd(const CFA &C, LocationId L, unsigned &Budget) {
+  while (Budget) {
+    --Budget;
+    const auto &Out = C.Locations[L].Out;
+    if (Out.size() == 1) {
+      const Operation &Op = C.Edges[Out[0]].Op;
+      const auto *E = dyn_cast_or_null<Expr>(Op.Node);
+      bool IsQuiet = Op.K == Operation::Kind::Blank ||
+                     (Op.K == Operation::Kind::Evaluate && E &&
+                      !E->HasSideEffects(C.Function->getASTContext()));
+      if (!IsQuiet)
+        return L;
+      L = C.Edges[Out[0]].To;
+      continue;
+    }
+    if (Out.size() != 2 || C.Edges[Out[0]].Op.K != Operation::Kind::Assume)
+      return L;
+    LocationId End = quietEnd(C, C.Edges[Out[0]].To, Budget);
+    if (End != quietEnd(C, C.Edges[Out[1]].To, Budget))
+      return L;
+    L = End;
+  }
+  return L;
+}
+
+} // namespace
+
+const ProgramSteps::Mirrored &
+ProgramSteps::mirrorOf(const FunctionDecl &Function) {
+  const FunctionDecl *F = Function.getDefinition();
+  std::unique_ptr<Mirrored> &Known = Mirrors[F];
+  if (Known)
+    return *Known;
+  auto Spelled = [&](const Stmt *S, std::vector<std::string> &Into) {
+    addSpellings(S->getSourceRange(), RangeOf.of(S), Tokens, Context, Into);
+  };
+  Known = std::make_unique<Mirrored>(
+      Mirrored{Mirror(*F, Context, *Texts, Spelled), {}});
+  const CFA &C = Unit.get(Unit.indexOf(*F));
+  for (const Location &L : C.Locations) {
+    if (L.Out.size() != 2 || C.Edges[L.Out[0]].Op.K != Operation::Kind::Assume)
+      continue;
+    unsigned Budget = 100;
+    LocationId End = quietEnd(C, C.Edges[L.Out[0]].To, Budget);
+    if (End == quietEnd(C, C.Edges[L.Out[1]].To, Budget) && Budget)
+      Known->Idle.insert(C.Edges[L.Out[0]].Op.Node);
+  }
+  return *Known;
+}
+
+//===----------------------------------------------------------------------===//
+// Steps
+//===----------------------------------------------------------------------===//
+
+/// The comparisons with the labels before the one that is chosen, and with it.
+void ProgramSteps::addMirroredSwitch(const CFA &C, const Edge &E,
+                                     EdgeSteps &Into) const {
+  const Expr *Switched = cast<SwitchStmt>(E.Op.Node)->getCond();
+  if (foldedValue(Switched, Context))
+    return;
+  for (EdgeId Id : C.Locations[E.From].Out) {
+    const Edge &Other = C.Edges[Id];
+    const auto *Case = dyn_cast_or_null<CaseStmt>(Other.Op.Case);
+    bool IsChosen = Other.Op.Case == E.Op.Case;
+    if (Other.Op.Node != E.Op.Node || !Case)
+      continue; // the default is what is left
+    Step S;
+    S.IsBranch = true;
+    S.Edges.push_back(&E);
+    S.IsEqual = IsChosen;
+    S.M = Step::Move::Equals;
+    S.Value = valueText(Case->getLHS()->EvaluateKnownConstInt(Context));
+    if (const Expr *Last = Case->getRHS()) {
+      S.M = IsChosen ? Step::Move::InRange : Step::Move::OutOfRange;
+      S.Last = valueText(Last->EvaluateKnownConstInt(Context));
+    }
+    Into.Steps.push_back(std::move(S));
+    if (IsChosen)
+      return;
+  }
+}
+
+EdgeSteps ProgramSteps::makeMirrored(const CFA &C, const Edge &E) {
+  EdgeSteps New;
+  New.E = &E;
+  New.C = &C;
+  const CallTargets &Calls = Unit.calls();
+  auto Add = [&](Step::Move M) -> Step & {
+    New.Steps.emplace_back();
+    New.Steps.back().M = M;
+    New.Steps.back().Edges.push_back(&E);
+    return New.Steps.back();
+  };
+  auto AddText = [&](const Stmt *Node) {
+    const Mirrored &Function = mirrorOf(*C.Function);
+    if (Function.Of.isOutOfOrder(Node) && isa<CallExpr>(Node))
+      Add(Step::Move::IsLost);
+    else if (const Mirror::Around *In = Function.Of.around(Node))
+      Add(Step::Move::Passes).In = In;
+  };
+  switch (E.Op.K) {
+  case Operation::Kind::Blank:
+  case Operation::Kind::Read:
+  case Operation::Kind::Load:
+  case Operation::Kind::Convert:
+    break;
+  case Operation::Kind::FunctionEntry:
+    if (!C.Function->isMain() &&
+        Calls.isEnteredFromOutside(Unit.indexOf(*C.Function)))
+      Add(Step::Move::Enters).Callee = C.Function;
+    break;
+  case Operation::Kind::Assume: {
+    New.After = true;
+    if (isa<SwitchStmt>(E.Op.Node)) {
+      addMirroredSwitch(C, E, New);
+      break;
+    }
+    const Mirrored &Function = mirrorOf(*C.Function);
+    llvm::SmallVector<Mirror::Outcome, 2> Outcomes;
+    if (!Function.Of.outcomes(cast<Expr>(E.Op.Node), E.Op.Truth, Outcomes))
+      Add(Step::Move::IsLost);
+    for (const Mirror::Outcome &One : Outcomes) {
+      Step &S = Add(Step::Move::Branches);
+      S.IsBranch = true;
+      S.Outcome = One;
+      S.IsIdle = Function.Idle.count(E.Op.Node);
+    }
+    break;
+  }
+  case Operation::Kind::Call: {
+    const auto *Call = cast<CallExpr>(E.Op.Node);
+    const FunctionDecl *F = Call->getDirectCallee();
+    if (F)
+      AddText(Call);
+    bool Unknown;
+    if (!F || llvm::any_of(Calls.targets(Call, Unknown), [&](unsigned I) {
+          return Unit.Functions[I].Decl->getCanonicalDecl() ==
+                     F->getCanonicalDecl() &&
+                 Calls.isEnteredFromOutside(I);
+        }))
+      Add(Step::Move::Calls).IsByPointer = !F;
+    break;
+  }
+  case Operation::Kind::Return: {
+    New.After = true;
+    const auto *Call = cast<CallExpr>(E.Op.Node);
+    if (!Call->getDirectCallee())
+      Add(Step::Move::Returns);
+    break;
+  }
+  // What takes the value of a call has no edge behind it.
+  case Operation::Kind::Evaluate:
+    if (isAssignment(E.Op.Node) && !canBranch(E.Op.Node))
+      AddText(E.Op.Node);
+    break;
+  case Operation::Kind::Declare:
+    if (!E.Op.Var->hasGlobalStorage() && !canBranch(E.Op.Var->getInit()))
+      AddText(E.Op.Node);
+    break;
+  case Operation::Kind::FunctionReturn:
+    if (E.Op.Node)
+      AddText(E.Op.Node);
+    break;
+  }
+  return New;
+}
+
+} // namespace transver

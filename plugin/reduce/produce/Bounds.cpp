@@ -1,0 +1,87 @@
+//===- Bounds.cpp - Where a bounded verifier has stopped ------------------===//
+
+#include "reduce/produce/Bounds.h"
+#include "product/CallTargets.h"
+#include "reduce/produce/Reachability.h"
+#include "support/Library.h"
+#include "clang/Basic/SourceManager.h"
+#include "llvm/ADT/SetVector.h"
+
+using namespace clang;
+
+namespace transver {
+namespace {
+
+bool mayCallItself(UnitCFAs &Unit, unsigned Function) {
+  llvm::SetVector<unsigned> Entered;
+  Entered.insert(Function);
+  for (size_t I = 0; I < Entered.size(); ++I)
+    for (const Edge &E : Unit.get(Entered[I]).Edges) {
+      const llvm::ArrayRef<unsigned> To = targetsOf(Unit, E).Defined;
+      if (llvm::is_contained(To, Function))
+        return true;
+      Entered.insert(To.begin(), To.end());
+    }
+  return false;
+}
+
+/// Whether the verifier may have a body with a loop for what Call leads to.
+bool mayLoopUnseen(UnitCFAs &Unit, const CallExpr &Call) {
+  const FunctionDecl *F = Call.getDirectCallee();
+  if (!F)
+    return !Unit.calls().takenExternals().empty();
+  if (F->isDefined() || isVerifiersWord(*F) || has(*F, Trait::Aborts))
+    return false;
+  const External Does = externalOf(*F);
+  return Does != External::Ends &&
+         (Does != External::Fresh || Call.getNumArgs() > 0);
+}
+
+/// The loop heads of C of which one is passed in each round of a loop on Line.
+std::vector<LocationId> headsOn(unsigned Line, const CFA &C) {
+  const SourceManager &SM = C.Function->getASTContext().getSourceManager();
+  const auto LineOf = [&](SourceLocation Loc) {
+    return SM.getPresumedLineNumber(SM.getExpansionLoc(Loc));
+  };
+  std::vector<LocationId> All, Around;
+  bool HasLabel = false;
+  for (LocationId L = 0; L < C.Locations.size(); ++L) {
+    const Location &Here = C.Locations[L];
+    HasLabel |= Here.Label != nullptr;
+    if (!Here.IsLoopHead)
+      continue;
+    All.push_back(L);
+    if (!Here.Loop || (LineOf(Here.Loop->getBeginLoc()) <= Line &&
+                       Line <= LineOf(Here.Loop->getEndLoc())))
+      Around.push_back(L);
+  }
+  // A jump back may close any circle.
+  return HasLabel || !Line ? All : Around;
+}
+
+} // namespace
+
+BoundedEdges boundedEdges(const Finding &Bound, UnitCFAs &Unit, unsigned I) {
+  const CFA &C = Unit.get(I);
+  const StringRef Name = C.Function->getName();
+  const bool IsOfAll = Bound.Function.empty() && Bound.Callee.empty();
+  const EdgeId Entry = C.Locations[C.Entry].Out.front();
+  BoundedEdges Found;
+  Found.IsAbout = Name == Bound.Function || Name == Bound.Callee;
+  if (Name == Bound.Callee || (IsOfAll && mayCallItself(Unit, I)))
+    Found.Counted.push_back(Entry);
+  if (Name == Bound.Function || IsOfAll) {
+    const std::vector<LocationId> Heads = headsOn(Bound.Line, C);
+    for (LocationId Head : Heads)
+      llvm::append_range(Found.Counted, C.Locations[Head].Out);
+    if (Heads.empty() && !IsOfAll)
+      Found.Unknown.push_back(Entry);
+  }
+  for (EdgeId Id = 0; IsOfAll && Id < C.Edges.size(); ++Id)
+    if (C.Edges[Id].Op.K == Operation::Kind::Call &&
+        mayLoopUnseen(Unit, *cast<CallExpr>(C.Edges[Id].Op.Node)))
+      Found.Unknown.push_back(Id);
+  return Found;
+}
+
+} // namespace transver

@@ -1,0 +1,501 @@
+//===- Outline.cpp - What two versions of a program share -----------------===//
+
+#include "reduce/produce/Outline.h"
+#include "reduce/condition/Steps.h"
+#include "support/Library.h"
+#include "clang/AST/Attr.h"
+#include "clang/AST/RecordLayout.h"
+#include "clang/AST/TypeOrdering.h"
+#include "llvm/ADT/DenseSet.h"
+#include "llvm/ADT/SetVector.h"
+#include <array>
+#include <deque>
+
+using namespace clang;
+using llvm::hash_code;
+using llvm::hash_combine;
+
+namespace transver {
+namespace {
+
+/// Which variables are alive where. A scope is a variable and those before it.
+class LivingVariables {
+public:
+  struct Scope {
+    const VarDecl *Last; ///< null: a compound literal
+    const Scope *Outer;
+  };
+
+  explicit LivingVariables(const ASTContext &Context) : Context(Context) {}
+
+  void add(const FunctionDecl &F) {
+    Current = nullptr;
+    Jumps.clear();
+    Statics.clear();
+    IsTangled = false;
+    VariableTypes = llvm::count_if(F.parameters(), [](const ParmVarDecl *P) {
+      return P->getType()->isVariablyModifiedType();
+    });
+    walk(F.getBody());
+    for (const auto &[From, To] : Jumps)
+      IsTangled |= !To || !encloses(at(To), at(From));
+    if (IsTangled || VariableTypes > 1)
+      Tangled.insert(&F);
+  }
+  const Scope *at(const Stmt *S) const { return At.lookup(S); }
+  /// Tells a variable from the others of its name and function.
+  unsigned numberOf(const VarDecl *V) const { return Numbers.lookup(V); }
+  /// Whether the edges of F do not tell when its variables begin and end their lives,
+  /// or at which time the size of a type was computed.
+  bool isTangled(const FunctionDecl &F) const { return Tangled.count(&F); }
+  /// Whether some function has assembly code, which may do anything.
+  bool HasAssembly = false;
+
+private:
+  static bool encloses(const Scope *Outer, const Scope *Inner) {
+    while (Inner && Inner != Outer)
+      Inner = Inner->Outer;
+    return Inner == Outer;
+  }
+  void begin(const VarDecl *V) {
+    Current = &Scopes.emplace_back(Scope{V, Current});
+  }
+  void declare(const VarDecl &V) {
+    VariableTypes += V.getType()->isVariablyModifiedType();
+    if (V.isStaticLocal())
+      Numbers[&V] = ++Statics[V.getName()];
+    if (!V.hasLocalStorage())
+      return;
+    Numbers[&V] = 1; // a parameter has 0
+    for (const Scope *S = Current; S; S = S->Outer)
+      Numbers[&V] += S->Last && S->Last->getName() == V.getName();
+    begin(&V);
+  }
+  void walk(const Stmt *S) {
+    if (!S)
+      return;
+    const Scope *Before = At[S] = Current;
+    if (const auto *D = dyn_cast<DeclStmt>(S))
+      for (const Decl *One : D->decls()) {
+        if (const auto *V = dyn_cast<VarDecl>(One))
+          declare(*V);
+        if (const auto *Name = dyn_cast<TypedefNameDecl>(One))
+          VariableTypes += Name->getUnderlyingType()->isVariablyModifiedType();
+      }
+    if (const auto *Asm = dyn_cast<AsmStmt>(S))
+      HasAssembly |= !Asm->generateAsmString(Context).empty();
+    if (isa<CompoundLiteralExpr>(S))
+      begin(nullptr);
+    if (const auto *Goto = dyn_cast<GotoStmt>(S)) {
+      const Stmt *To = Goto->getLabel()->getStmt();
+      Jumps.push_back({S, To});
+      // A jump back before a declaration may stay in its block, or leave it.
+      IsTangled |= At.count(To) && at(To) != Current;
+    }
+    if (const auto *Address = dyn_cast<AddrLabelExpr>(S))
+      Jumps.push_back({Address, nullptr});
+    if (const auto *Switch = dyn_cast<SwitchStmt>(S))
+      for (const SwitchCase *Case = Switch->getSwitchCaseList(); Case;
+           Case = Case->getNextSwitchCase())
+        Jumps.push_back({Switch->getBody(), Case});
+    for (const Stmt *Child : S->children())
+      walk(Child);
+    if (isa<CompoundStmt, IfStmt, SwitchStmt, WhileStmt, DoStmt, ForStmt>(S))
+      Current = Before;
+  }
+
+  const ASTContext &Context;
+  std::deque<Scope> Scopes;
+  const Scope *Current = nullptr;
+  llvm::DenseMap<const Stmt *, const Scope *> At;
+  llvm::DenseMap<const VarDecl *, unsigned> Numbers;
+  llvm::StringMap<unsigned> Statics;
+  std::vector<std::pair<const Stmt *, const Stmt *>> Jumps;
+  bool IsTangled = false;
+  unsigned VariableTypes = 0;
+  llvm::DenseSet<const FunctionDecl *> Tangled;
+};
+
+/// Makes prints. Records and lasting variables may refer to each other in
+/// circles, so each has a print of its own text, in which the others are only
+/// listed, and a whole one of all that it leads to.
+class Fingerprints {
+public:
+  Fingerprints(ASTContext &Context, const LivingVariables &Alive)
+      : Context(Context), Alive(Alive) {}
+
+  hash_code of(const Edge &E, const CFA &C) {
+    const Operation &Op = E.Op;
+    hash_code Print =
+        hash_combine(Op.K, Op.Truth, Op.IsPlaceOnly, of(Alive.at(Op.Node)));
+    if (Op.K == Operation::Kind::FunctionEntry)
+      return hash_combine(Print, head(*C.Function));
+    if (Op.K == Operation::Kind::Blank) {
+      const LabelDecl *Label = C.Locations[E.To].Label;
+      return hash_combine(Print, Label ? Label->getName() : "");
+    }
+    if (Op.Var)
+      return hash_combine(Print, variable(*Op.Var), declared(*Op.Var));
+    const auto *Switch = dyn_cast_or_null<SwitchStmt>(Op.Node);
+    if (!Switch)
+      return hash_combine(Print, of(Op.Node));
+    // What no label names depends on all of them, in whatever order.
+    const bool IsNamed = Op.Case && isa<CaseStmt>(Op.Case);
+    size_t Labels = 0;
+    for (const SwitchCase *Label = Switch->getSwitchCaseList(); Label;
+         Label = Label->getNextSwitchCase())
+      if (const auto *Case = dyn_cast<CaseStmt>(Label);
+          Case && (!IsNamed || Case == Op.Case))
+        Labels += hash_combine(of(Case->getLHS()), of(Case->getRHS()));
+    return hash_combine(Print, of(Switch->getCond()), IsNamed, Labels);
+  }
+
+private:
+  struct Entity {
+    hash_code Own;
+    std::vector<const Decl *> Refers;
+  };
+
+  template <class Key, class Maker>
+  hash_code cached(llvm::DenseMap<Key, hash_code> &Known, Key K, Maker Make) {
+    if (Listing)
+      return Make();
+    if (const auto Found = Known.find(K); Found != Known.end())
+      return Found->second;
+    const hash_code Print = Make();
+    return Known[K] = Print;
+  }
+
+  template <class Writer> static hash_code written(Writer Write) {
+    std::string Text;
+    llvm::raw_string_ostream OS(Text);
+    Write(OS);
+    return llvm::hash_value(OS.str());
+  }
+
+  hash_code attributes(const Decl &D) const {
+    return written([&](raw_ostream &OS) {
+      for (const Attr *A : D.getMostRecentDecl()->attrs())
+        A->printPretty(OS, Context.getPrintingPolicy());
+    });
+  }
+
+  hash_code of(const LivingVariables::Scope *S) {
+    if (!S)
+      return 0;
+    return cached(OfScopes, S, [&] {
+      return hash_combine(of(S->Outer), S->Last ? S->Last->getName() : "");
+    });
+  }
+
+  hash_code head(const FunctionDecl &F) {
+    hash_code Print = hash_combine(of(F.getType()), attributes(F));
+    for (const ParmVarDecl *P : F.parameters())
+      Print = hash_combine(Print, P->getName(), declared(*P));
+    return hash_combine(Print, of(Alive.isTangled(F) ? F.getBody() : nullptr));
+  }
+
+  hash_code of(QualType Sugared) {
+    const QualType T = Sugared.getCanonicalType();
+    hash_code Print = cached(OfTypes, T, [&] {
+      return hash_combine(T.getQualifiers().getAsOpaqueValue(),
+                          T->getTypeClass(), parts(*T));
+    });
+    for (const auto *Name = Sugared->getAs<TypedefType>(); Name;
+         Name = Name->desugar()->getAs<TypedefType>())
+      if (Name->getDecl()->hasAttrs())
+        Print = hash_combine(Print, attributes(*Name->getDecl()));
+    return Print;
+  }
+
+  hash_code parts(const Type &T) {
+    if (const auto *P = dyn_cast<PointerType>(&T))
+      return of(P->getPointeeType());
+    if (const auto *A = dyn_cast<AtomicType>(&T))
+      return of(A->getValueType());
+    if (const auto *A = dyn_cast<ArrayType>(&T)) {
+      const auto *Fixed = dyn_cast<ConstantArrayType>(A);
+      const auto *Variable = dyn_cast<VariableArrayType>(A);
+      return hash_combine(of(A->getElementType()),
+                          Fixed ? Fixed->getSize().getZExtValue() : 0,
+                          of(Variable ? Variable->getSizeExpr() : nullptr));
+    }
+    if (const auto *F = dyn_cast<FunctionType>(&T)) {
+      hash_code Print = hash_combine(of(F->getReturnType()),
+                                     F->getNoReturnAttr(), F->getCallConv());
+      if (const auto *Proto = dyn_cast<FunctionProtoType>(F))
+        for (const QualType P : Proto->param_types())
+          Print = hash_combine(Print, of(P), Proto->isVariadic());
+      return Print;
+    }
+    if (const RecordDecl *R = T.getAsRecordDecl())
+      return whole(R);
+    if (const auto *E = dyn_cast_or_null<EnumDecl>(T.getAsTagDecl()))
+      return E->isComplete() ? of(E->getIntegerType()) : hash_code(0);
+    return llvm::hash_value(QualType(&T, 0).getAsString());
+  }
+
+  /// What the declaration of V says, but for its name.
+  hash_code declared(const VarDecl &V) {
+    return hash_combine(
+        of(V.getType()), attributes(V), V.getTLSKind(), V.isExternallyVisible(),
+        Context.getDeclAlign(&V).getQuantity(),
+        V.hasDefinition(Context) != VarDecl::DeclarationOnly,
+        of(isa<ParmVarDecl>(V) ? nullptr : V.getAnyInitializer()));
+  }
+
+  hash_code variable(const VarDecl &V) {
+    const auto *Owner =
+        V.isStaticLocal() ? dyn_cast<NamedDecl>(V.getDeclContext()) : nullptr;
+    return hash_combine(
+        V.getName(), Alive.numberOf(&V), Owner ? Owner->getName() : "",
+        V.hasLocalStorage() ? hash_code(0) : whole(V.getCanonicalDecl()));
+  }
+
+  hash_code members(const RecordDecl &Named) {
+    const RecordDecl *R = Named.getDefinition();
+    if (!R)
+      return llvm::hash_value(Named.getName());
+    hash_code Print = hash_combine(
+        R->getName(), R->isUnion(),
+        Context.getASTRecordLayout(R).getSize().getQuantity(),
+        Context.getASTRecordLayout(R).getAlignment().getQuantity());
+    for (const FieldDecl *F : R->fields())
+      Print = hash_combine(Print, F->getName(), of(F->getType()),
+                           Context.getFieldOffset(F), of(F->getBitWidth()));
+    return Print;
+  }
+
+  const Entity &entity(const Decl *D) {
+    const auto [Found, IsNew] = Entities.try_emplace(D);
+    if (IsNew) {
+      Listing = &Found->second.Refers;
+      const auto *V = dyn_cast<VarDecl>(D);
+      Found->second.Own =
+          V ? declared(*V->getMostRecentDecl()) : members(*cast<RecordDecl>(D));
+      Listing = nullptr;
+    }
+    return Found->second;
+  }
+
+  hash_code whole(const Decl *D) {
+    if (Listing) {
+      Listing->push_back(D);
+      return 0;
+    }
+    return cached(OfEntities, D, [&] {
+      std::vector<const Decl *> All = {D};
+      llvm::DenseMap<const Decl *, size_t> Numbers = {{D, 0}};
+      hash_code Print = 0;
+      for (size_t I = 0; I < All.size(); ++I) {
+        const Entity &Next = entity(All[I]);
+        Print = hash_combine(Print, Next.Own);
+        for (const Decl *Other : Next.Refers) {
+          const auto [Found, IsNew] = Numbers.try_emplace(Other, All.size());
+          if (IsNew)
+            All.push_back(Other);
+          Print = hash_combine(Print, Found->second);
+        }
+      }
+      return Print;
+    });
+  }
+
+  hash_code of(const Stmt *S) {
+    if (!S)
+      return 0;
+    if (const auto *Paren = dyn_cast<ParenExpr>(S))
+      return of(Paren->getSubExpr());
+    return cached(OfNodes, S, [&] {
+      const auto *E = dyn_cast<Expr>(S);
+      hash_code Print = hash_combine(S->getStmtClass(), particulars(*S),
+                                     E ? of(E->getType()) : hash_code(0));
+      const FunctionDecl *Aborts = abortsBy(*S);
+      for (const Stmt *Child : S->children())
+        if (!Aborts || !isWhere(*cast<Expr>(Child)))
+          Print = hash_combine(Print, of(Child));
+      return Print;
+    });
+  }
+
+  /// A failed assertion tells its file and line, which no version shares with
+  /// another, and which nothing depends on.
+  static const FunctionDecl *abortsBy(const Stmt &S) {
+    const auto *Call = dyn_cast<CallExpr>(&S);
+    const FunctionDecl *F = Call ? Call->getDirectCallee() : nullptr;
+    return F && !F->isDefined() && has(*F, Trait::Aborts) ? F : nullptr;
+  }
+  static bool isWhere(const Expr &Argument) {
+    return isa<clang::StringLiteral, IntegerLiteral>(
+        Argument.IgnoreParenImpCasts());
+  }
+
+  hash_code named(const ValueDecl &D) {
+    if (const auto *V = dyn_cast<VarDecl>(&D))
+      return variable(*V);
+    if (const auto *Constant = dyn_cast<EnumConstantDecl>(&D))
+      return llvm::hash_value(Constant->getInitVal());
+    const auto *F = dyn_cast<FunctionDecl>(&D);
+    return hash_combine(
+        D.getName(), attributes(D), F && F->isDefined(),
+        F && F->isDefined() && F->getDefinition()->isInlined() &&
+            F->getDefinition()->isInlineDefinitionExternallyVisible());
+  }
+
+  /// What S is besides its class, its type and its children.
+  hash_code particulars(const Stmt &S) {
+    if (const auto *Name = dyn_cast<DeclRefExpr>(&S))
+      return named(*Name->getDecl());
+    if (const auto *B = dyn_cast<BinaryOperator>(&S))
+      return llvm::hash_value(B->getOpcode());
+    if (const auto *U = dyn_cast<UnaryOperator>(&S))
+      return llvm::hash_value(U->getOpcode());
+    if (const auto *Cast = dyn_cast<CastExpr>(&S))
+      return llvm::hash_value(Cast->getCastKind());
+    if (const auto *Member = dyn_cast<MemberExpr>(&S))
+      return hash_combine(
+          cast<FieldDecl>(Member->getMemberDecl())->getFieldIndex(),
+          Member->isArrow());
+    if (const auto *Number = dyn_cast<IntegerLiteral>(&S))
+      return llvm::hash_value(Number->getValue());
+    if (const auto *Number = dyn_cast<FloatingLiteral>(&S))
+      return llvm::hash_value(Number->getValue().bitcastToAPInt());
+    if (const auto *Opaque = dyn_cast<OpaqueValueExpr>(&S))
+      return of(Opaque->getSourceExpr());
+    if (const auto *List = dyn_cast<InitListExpr>(&S)) {
+      const FieldDecl *Chosen = List->getInitializedFieldInUnion();
+      return llvm::hash_value(Chosen ? Chosen->getFieldIndex() : 0);
+    }
+    if (isa<CallExpr, ArraySubscriptExpr, AbstractConditionalOperator,
+            CompoundStmt, IfStmt, WhileStmt, DoStmt, ForStmt, SwitchStmt,
+            SwitchCase, ReturnStmt, StmtExpr, CompoundLiteralExpr>(S))
+      return 0;
+    if (const auto *Label = dyn_cast<LabelStmt>(&S))
+      return llvm::hash_value(StringRef(Label->getName()));
+    // Of all that is rare: its text, and what the text does not tell.
+    hash_code Print = written([&](raw_ostream &OS) {
+      PrintingPolicy Policy = Context.getPrintingPolicy();
+      Policy.AnonymousTagLocations = false;
+      S.printPretty(OS, nullptr, Policy);
+    });
+    if (const auto *Size = dyn_cast<UnaryExprOrTypeTraitExpr>(&S))
+      Print = hash_combine(Print, of(Size->getTypeOfArgument()));
+    if (const auto *Offset = dyn_cast<OffsetOfExpr>(&S))
+      Print = hash_combine(Print, of(Offset->getTypeSourceInfo()->getType()));
+    if (const auto *Generic = dyn_cast<GenericSelectionExpr>(&S))
+      Print = hash_combine(Print, Generic->getResultIndex());
+    if (Expr::EvalResult Value;
+        isa<Expr>(S) && cast<Expr>(S).EvaluateAsInt(Value, Context))
+      Print = hash_combine(Print, Value.Val.getInt());
+    return Print;
+  }
+
+  ASTContext &Context;
+  const LivingVariables &Alive;
+  /// While the own text of an entity is looked at: those that it refers to.
+  std::vector<const Decl *> *Listing = nullptr;
+  std::map<const Decl *, Entity> Entities;
+  llvm::DenseMap<const Decl *, hash_code> OfEntities;
+  llvm::DenseMap<const Stmt *, hash_code> OfNodes;
+  llvm::DenseMap<QualType, hash_code> OfTypes;
+  llvm::DenseMap<const LivingVariables::Scope *, hash_code> OfScopes;
+};
+
+/// Where control is once something happens behind L; in a circle of blank
+/// edges, some place of it.
+LocationId behindBlankEdges(const CFA &C, LocationId L) {
+  for (size_t Left = C.Locations.size(); Left; --Left) {
+    const auto &Out = C.Locations[L].Out;
+    if (Out.size() != 1 || C.Edges[Out[0]].Op.K != Operation::Kind::Blank)
+      break;
+    L = C.Edges[Out[0]].To;
+  }
+  return L;
+}
+
+/// Whether the library, or code that the compiler makes, uses the definition D.
+bool isUsedByLibrary(const NamedDecl &D) {
+  if (!D.getIdentifier() || !D.isExternallyVisible())
+    return false;
+  if (const auto *F = dyn_cast<FunctionDecl>(&D))
+    return F->doesThisDeclarationHaveABody() && !F->isInlined() &&
+           llvm::any_of(std::array{External::Allocates, External::Frees,
+                                   External::Resizes, External::Fills},
+                        [&](External E) { return has(F->getName(), E); });
+  const auto *V = dyn_cast<VarDecl>(&D);
+  return V && V->isThisDeclarationADefinition() &&
+         (D.getASTContext().getSourceManager().isInSystemHeader(
+              V->getFirstDecl()->getLocation()) ||
+          V->getName() == "optind" || V->getName() == "opterr");
+}
+
+std::string unseenCode(UnitCFAs &Unit) {
+  for (const Decl *D : Unit.Context.getTranslationUnitDecl()->decls()) {
+    if (isa<FileScopeAsmDecl>(D) || D->hasAttr<SectionAttr>())
+      return "what assembly code and sections do is not known";
+    const auto *Named = dyn_cast<NamedDecl>(D);
+    if (!Named)
+      continue;
+    if (D->hasAttr<AliasAttr>() ||
+        (D->hasBody() && !D->hasAttr<GNUInlineAttr>() &&
+         (D->hasAttr<AsmLabelAttr>() || D->hasAttr<OverloadableAttr>())))
+      return "'" + Named->getNameAsString() +
+             "' is not known by its name alone";
+    if (isUsedByLibrary(*Named))
+      return "the library may use this program's '" + Named->getNameAsString() +
+             "'";
+  }
+  return whyNoOrder(Unit);
+}
+
+} // namespace
+
+Outline outlineOf(UnitCFAs &Unit) {
+  Unit.Wanted.Loads = Unit.Wanted.Conversions = true;
+  LivingVariables Alive(Unit.Context);
+  for (const UnitCFAs::Function &F : Unit.Functions)
+    Alive.add(*F.Decl);
+  Fingerprints Prints(Unit.Context, Alive);
+  Outline All;
+  All.Unseen = Alive.HasAssembly ? "what assembly code does is not known"
+                                 : unseenCode(Unit);
+  for (unsigned I = 0; I < Unit.Functions.size(); ++I) {
+    const CFA &C = Unit.get(I);
+    Outline::Function &F = All.Functions[C.Function->getName()];
+    F.Entry = C.Entry;
+    F.Out.assign(C.Locations.size(), {});
+    for (EdgeId Id = 0; Id < C.Edges.size(); ++Id) {
+      const Edge &E = C.Edges[Id];
+      F.Out[E.From].push_back({Prints.of(E, C), behindBlankEdges(C, E.To), Id});
+    }
+  }
+  return All;
+}
+
+std::vector<EdgeId> differingEdges(const Outline &Old, const Outline &New,
+                                   StringRef Name) {
+  const Outline::Function &Is = New.Functions.find(Name)->second;
+  const auto Found = Old.Functions.find(Name);
+  if (Found == Old.Functions.end())
+    return {Is.Out[Is.Entry].front().Id};
+  const Outline::Function &Was = Found->second;
+  std::vector<EdgeId> Differing;
+  llvm::SetVector<std::pair<LocationId, LocationId>> Pairs;
+  Pairs.insert({Is.Entry, Was.Entry});
+  for (size_t I = 0; I < Pairs.size(); ++I) {
+    const auto [Here, There] = Pairs[I];
+    for (const Outline::Arc &A : Is.Out[Here]) {
+      bool IsOld = false;
+      for (const Outline::Arc &B : Was.Out[There])
+        if (A.Print == B.Print) {
+          Pairs.insert({A.To, B.To});
+          IsOld = true;
+        }
+      if (!IsOld)
+        Differing.push_back(A.Id);
+    }
+  }
+  return Differing;
+}
+
+} // namespace transver

@@ -1,0 +1,596 @@
+//===- Produce.cpp - The condition of what was found ----------------------===//
+
+#include "reduce/produce/Produce.h"
+#include "automaton/Lexer.h"
+#include "product/CallTargets.h"
+#include "reduce/produce/Bounds.h"
+#include "reduce/Reduce.h"
+#include "reduce/produce/Reachability.h"
+#include "reduce/condition/Steps.h"
+#include "weave/unit/SiteText.h"
+#include "llvm/ADT/StringSet.h"
+#include <map>
+#include <optional>
+
+using namespace clang;
+
+namespace transver {
+namespace {
+
+/// What a step is to the condition, in the order in which it asks.
+enum class Class { Doubt, Round, Covered, Plain };
+
+/// A step as the condition shall treat it.
+struct NamedStep {
+  const EdgeSteps *In = nullptr;
+  Class Is = Class::Plain;
+  std::string Trigger;
+  std::string Doubted; ///< of a doubt: what it is about
+};
+
+bool isCallOf(const Operation &Op, StringRef Name) {
+  const auto *Call = dyn_cast_or_null<CallExpr>(Op.Node);
+  const FunctionDecl *Callee = Call ? Call->getDirectCallee() : nullptr;
+  return Callee && Callee->getIdentifier() && Callee->getName() == Name;
+}
+
+PresumedLoc presumed(const ASTContext &Context, SourceLocation Loc) {
+  const SourceManager &SM = Context.getSourceManager();
+  return SM.getPresumedLoc(SM.getExpansionLoc(Loc));
+}
+
+/// By function, and edge or location.
+using EdgeSet = std::vector<std::vector<bool>>;
+
+/// What findings say of the edges of a program. Each search says in Why what keeps it
+/// from finding all.
+class EdgeMarks {
+public:
+  EdgeMarks(const Findings &F, UnitCFAs &Unit);
+
+  bool findGoals(const TokenBuffer &Tokens, Ranges &RangeOf, std::string &Why);
+  bool findDoubts(std::string &Why);
+  bool findRounds(std::string &Why);
+  void findDifferences(const Outline &Base, const Outline &Own,
+                       std::string &Why);
+  void dropIdleDoubts();
+
+  EdgeSet Goal, Done, Doubt, Round;
+  std::vector<std::vector<const Finding *>> DoubtAbout;
+
+private:
+  bool mayCall(const Operation &Op, llvm::StringRef Name);
+  bool spans(const Edge &E, const Finding &Where) const;
+
+  const Findings &F;
+  UnitCFAs &Unit;
+};
+
+/// Finds what is covered by these marks, and names the steps that lead there.
+class Producer {
+public:
+  Producer(const Findings &F, ASTContext &Context, const TokenBuffer &Tokens)
+      : F(F), Context(Context), Tokens(Tokens), Unit(Context), RangeOf(Tokens),
+        Steps(Unit, Tokens, RangeOf, /*For=*/nullptr) {}
+
+  /// With Base, which may be null, what differs from it is in doubt.
+  std::string run(const Outline *Base);
+
+private:
+  EdgeSet pendingOf(const EdgeSet &Met);
+  void classify();
+  void nameSteps();
+  bool nameOnce();
+  void findOpenLocations();
+  void indexSteps();
+  bool dropShared();
+  std::string text(bool AcceptsAtOnce, llvm::StringRef Why) const;
+  bool isStep(unsigned I, EdgeId E) {
+    const EdgeSteps &S = Steps.of(Unit.get(I))[E];
+    return !S.Steps.empty() && !S.Steps.front().IsOptional;
+  }
+
+  const Findings &F;
+  ASTContext &Context;
+  const TokenBuffer &Tokens;
+  UnitCFAs Unit;
+  Ranges RangeOf;
+  ProgramSteps Steps;
+
+  std::optional<EdgeMarks> Marks;
+  EdgeSet IsOpenAt;
+  std::vector<std::vector<Class>> Classes;
+  std::vector<NamedStep> Named;
+  llvm::DenseMap<const EdgeSteps *, Class *> ClassOf;
+  std::map<unsigned, std::vector<const EdgeSteps *>> ByLine;
+  bool CoversAll = false;
+  std::string Summary; ///< for who reads the condition
+};
+
+/// Which goals there are: every call of reach_error(), and those that were not
+/// mentioned are open; of a test suite also the outcomes that it lists.
+bool EdgeMarks::findGoals(const TokenBuffer &Tokens, Ranges &RangeOf,
+                          std::string &Why) {
+  struct Count {
+    unsigned Listed = 0, Done = 0, Edges = 0;
+  };
+  std::map<std::string, Count> Known;
+  auto Key = [&](llvm::StringRef File, unsigned Line, unsigned Column,
+                 llvm::StringRef Function, llvm::StringRef Text) {
+    return (File + "\n" + llvm::Twine(Line) + "\n" +
+            llvm::Twine(F.AreExecuted ? Column : 0) + "\n" + Function + "\n" +
+            (F.AreExecuted ? Text : ""))
+        .str();
+  };
+  for (const Finding &G : F.Goals) {
+    Count &C = Known[Key(G.File, G.Line, G.Column, G.Function, G.Text)];
+    ++C.Listed;
+    C.Done += G.IsDone;
+  }
+  std::vector<std::tuple<unsigned, EdgeId, Count *>> Found;
+  for (unsigned I = 0; I < Unit.Functions.size(); ++I) {
+    const CFA &C = Unit.get(I);
+    for (EdgeId Id = 0; Id < C.Edges.size(); ++Id) {
+      const Operation &Op = C.Edges[Id].Op;
+      bool IsError = mayCall(Op, "reach_error");
+      if (!IsError && !(F.AreExecuted && Op.K == Operation::Kind::Assume))
+        continue;
+      PresumedLoc P = presumed(Unit.Context, placeOf(Op));
+      std::string Name =
+          P.isInvalid()
+              ? std::string()
+              : Key(P.getFilename(), P.getLine(), P.getColumn(),
+                    C.Function->getName(), shownText(Op, Tokens, RangeOf));
+      auto At = Known.find(Name);
+      if (!IsError && At == Known.end())
+        continue;
+      Goal[I][Id] = true;
+      Done[I][Id] = !F.Bounds.empty();
+      if (At == Known.end())
+        continue;
+      ++At->second.Edges;
+      Found.push_back({I, Id, &At->second});
+    }
+  }
+  // Where the two disagree about how many there are, none is believed.
+  for (const auto &[I, Id, C] : Found)
+    Done[I][Id] = C->Edges == C->Listed && C->Done == C->Listed;
+  for (const Finding &G : F.Goals)
+    if (F.AreExecuted && !G.IsDone &&
+        !Known[Key(G.File, G.Line, G.Column, G.Function, G.Text)].Edges) {
+      Why = "the goal '" + G.Text + "' is no outcome of a condition";
+      return false;
+    }
+  return true;
+}
+
+/// Whether the operation of E, or the statement that it belongs to, lies on the
+/// line of Where. Verifiers name any line of a statement.
+bool EdgeMarks::spans(const Edge &E, const Finding &Where) const {
+  unsigned First = 0, Last = 0;
+  auto Add = [&](SourceLocation Begin, SourceLocation End) {
+    PresumedLoc From = presumed(Unit.Context, Begin),
+                To = presumed(Unit.Context, End);
+    if (From.isInvalid() || To.isInvalid() ||
+        From.getFilename() != llvm::StringRef(Where.File))
+      return;
+    First = First ? std::min(First, From.getLine()) : From.getLine();
+    Last = std::max(Last, To.getLine());
+  };
+  if (E.Op.Node)
+    Add(E.Op.Node->getBeginLoc(), E.Op.Node->getEndLoc());
+  if (E.Op.Var)
+    Add(E.Op.Var->getBeginLoc(), E.Op.Var->getEndLoc());
+  if (const Stmt *S = E.Statement) {
+    // Of a statement with others in it: its head.
+    SourceLocation End = S->getEndLoc();
+    if (const auto *If = dyn_cast<IfStmt>(S))
+      End = If->getCond()->getEndLoc();
+    else if (const auto *Switch = dyn_cast<SwitchStmt>(S))
+      End = Switch->getCond()->getEndLoc();
+    else if (const auto *While = dyn_cast<WhileStmt>(S))
+      End = While->getCond()->getEndLoc();
+    else if (const auto *For = dyn_cast<ForStmt>(S))
+      End = For->getRParenLoc();
+    if (const auto *Do = dyn_cast<DoStmt>(S))
+      Add(Do->getWhileLoc(), End);
+    else if (!isa<CompoundStmt>(S))
+      Add(S->getBeginLoc(), End);
+  }
+  return First && First <= Where.Line && Where.Line <= Last;
+}
+
+/// Whether an operation may call the function of that name: directly, through a
+/// pointer, or by giving code outside the unit a chance to.
+bool EdgeMarks::mayCall(const Operation &Op, StringRef Name) {
+  if (Op.K != Operation::Kind::Call)
+    return false;
+  const auto *Call = cast<CallExpr>(Op.Node);
+  const FunctionDecl *Callee = Call->getDirectCallee();
+  if (isCallOf(Op, Name))
+    return true;
+  if (!Unit.calls().takesAddressOf(Name))
+    return false;
+  return !Callee || (!Callee->hasBody() && CallTargets::mayCallBack(*Callee));
+}
+
+/// Finds the edges at which the verifier was in doubt; false if some doubt is
+/// at no known place.
+bool EdgeMarks::findDoubts(std::string &Why) {
+  std::vector<bool> IsPlaced(F.Doubts.size());
+  for (unsigned I = 0; I < Unit.Functions.size(); ++I) {
+    const CFA &C = Unit.get(I);
+    auto Mark = [&](EdgeId Id, unsigned D) {
+      Doubt[I][Id] = true;
+      IsPlaced[D] = true;
+      if (!DoubtAbout[I][Id])
+        DoubtAbout[I][Id] = &F.Doubts[D];
+    };
+    for (unsigned D = 0; D < F.Doubts.size(); ++D) {
+      if (!F.Doubts[D].Callee.empty()) {
+        IsPlaced[D] = true;
+        for (EdgeId Id = 0; Id < C.Edges.size(); ++Id)
+          if (mayCall(C.Edges[Id].Op, F.Doubts[D].Callee))
+            Mark(Id, D);
+        continue;
+      }
+      if (F.Doubts[D].Function != C.Function->getName())
+        continue;
+      bool Any = false;
+      for (EdgeId Id = 0; Id < C.Edges.size(); ++Id)
+        if (spans(C.Edges[Id], F.Doubts[D])) {
+          Mark(Id, D);
+          Any = true;
+        }
+      // Somewhere in the function, then.
+      if (!Any)
+        for (EdgeId Id : C.Locations[C.Entry].Out)
+          Mark(Id, D);
+    }
+  }
+  for (unsigned D = 0; D < F.Doubts.size(); ++D)
+    if (!IsPlaced[D]) {
+      Why = "'" + F.Doubts[D].Text +
+            "' may not hold, in no function that is "
+            "known";
+      return false;
+    }
+  return true;
+}
+
+/// Finds the edges that begin a round which the verifier has counted; false if
+/// it has counted what is not in the program.
+bool EdgeMarks::findRounds(std::string &Why) {
+  for (const Finding &Bound : F.Bounds) {
+    bool IsPlaced = Bound.Function.empty() && Bound.Callee.empty();
+    for (unsigned I = 0; I < Unit.Functions.size(); ++I) {
+      const BoundedEdges Found = boundedEdges(Bound, Unit, I);
+      IsPlaced |= Found.IsAbout;
+      for (EdgeId Id : Found.Counted)
+        Round[I][Id] = true;
+      for (EdgeId Id : Found.Unknown)
+        Doubt[I][Id] = true;
+    }
+    if (!IsPlaced) {
+      Why = "the bound is one of '" + Bound.Function + Bound.Callee +
+            "', which the program does not define";
+      return false;
+    }
+  }
+  return true;
+}
+
+void EdgeMarks::findDifferences(const Outline &Base, const Outline &Own,
+                                std::string &Why) {
+  static const Finding Differs = {"", "", 0, 0, "", "as in the base"};
+  Why = Own.Unseen.empty() ? Base.Unseen : Own.Unseen;
+  for (unsigned I = 0; I < Unit.Functions.size(); ++I)
+    for (EdgeId Id :
+         differingEdges(Base, Own, Unit.Functions[I].Decl->getName())) {
+      Doubt[I][Id] = true;
+      DoubtAbout[I][Id] = &Differs;
+    }
+}
+
+EdgeMarks::EdgeMarks(const Findings &F, UnitCFAs &Unit) : F(F), Unit(Unit) {
+  for (unsigned I = 0; I < Unit.Functions.size(); ++I) {
+    const size_t Count = Unit.get(I).Edges.size();
+    for (EdgeSet *Set : {&Goal, &Done, &Doubt, &Round})
+      Set->emplace_back(Count);
+    DoubtAbout.emplace_back(Count);
+  }
+}
+
+/// An edge of Met that is no step is met by the next step: the locations at
+/// which that is still to happen.
+EdgeSet Producer::pendingOf(const EdgeSet &Met) {
+  EdgeSet Pending;
+  const unsigned Count = Unit.Functions.size();
+  for (unsigned I = 0; I < Count; ++I)
+    Pending.emplace_back(Unit.get(I).Locations.size());
+  for (bool Changed = true; Changed;) {
+    Changed = false;
+    for (unsigned I = 0; I < Count; ++I) {
+      const CFA &C = Unit.get(I);
+      for (EdgeId Id = 0; Id < C.Edges.size(); ++Id) {
+        const Edge &E = C.Edges[Id];
+        bool Comes = false;
+        if (E.Op.K == Operation::Kind::Call) {
+          const Targets To = targetsOf(Unit, E);
+          Comes = llvm::any_of(To.Defined, [&](unsigned T) {
+            return Pending[T][Unit.get(T).Exit];
+          });
+          for (unsigned T : To.Defined)
+            if (Comes && To.Unknown && !Pending[T][Unit.get(T).Entry])
+              Changed = Pending[T][Unit.get(T).Entry] = true;
+        } else {
+          Comes = !isStep(I, Id) && (Met[I][Id] || Pending[I][E.From]);
+        }
+        if (Comes && !Pending[I][E.To])
+          Changed = Pending[I][E.To] = true;
+      }
+    }
+  }
+  return Pending;
+}
+
+/// A doubt that no goal follows does not matter.
+void EdgeMarks::dropIdleDoubts() {
+  auto IsGoal = [&](unsigned I, EdgeId E) -> bool { return Goal[I][E]; };
+  auto Never = [](unsigned, EdgeId) { return false; };
+  const Remaining Goals(Unit, IsGoal, Never);
+  for (unsigned I = 0; I < Doubt.size(); ++I)
+    for (EdgeId E = 0; E < Doubt[I].size(); ++E)
+      if ((Doubt[I][E] || Round[I][E]) && !Goals.by(I, E))
+        Doubt[I][E] = Round[I][E] = false;
+}
+
+void Producer::classify() {
+  const EdgeSet InDoubt = pendingOf(Marks->Doubt),
+                InRound = pendingOf(Marks->Round);
+  // What is proved is not executed; a call that only may be the error is.
+  auto IsDead = [&](unsigned I, EdgeId E) -> bool {
+    return !F.AreExecuted && Marks->Goal[I][E] && Marks->Done[I][E] &&
+           isCallOf(Unit.get(I).Edges[E].Op, "reach_error");
+  };
+  auto IsOpen = [&](unsigned I, EdgeId E) -> bool {
+    return (Marks->Goal[I][E] && !Marks->Done[I][E]) || Marks->Doubt[I][E] ||
+           Marks->Round[I][E];
+  };
+  Remaining Rest(Unit, IsOpen, IsDead);
+  for (unsigned I = 0; I < Unit.Functions.size(); ++I) {
+    const CFA &C = Unit.get(I);
+    if (C.Function->isMain())
+      CoversAll = !Rest.from(I, C.Entry);
+    Classes.emplace_back(C.Edges.size(), Class::Plain);
+    for (EdgeId E = 0; E < C.Edges.size(); ++E) {
+      if (!isStep(I, E))
+        continue;
+      if (Marks->Doubt[I][E] || InDoubt[I][C.Edges[E].From])
+        Classes[I][E] = Class::Doubt;
+      else if (Marks->Round[I][E] || InRound[I][C.Edges[E].From])
+        Classes[I][E] = Class::Round;
+      else if (IsDead(I, E) || !Rest.by(I, E))
+        Classes[I][E] = Class::Covered;
+    }
+  }
+}
+
+/// What is covered is named where the paths come to it, at the first step that
+/// has a place of its own.
+void Producer::nameSteps() {
+  indexSteps();
+  while (!nameOnce())
+    ;
+}
+
+/// Finds where a path can be that is neither covered nor doubtful yet.
+void Producer::findOpenLocations() {
+  const unsigned Count = Unit.Functions.size();
+  IsOpenAt.clear();
+  std::vector<std::pair<unsigned, LocationId>> Work;
+  auto Come = [&](unsigned I, LocationId L) {
+    if (IsOpenAt[I][L])
+      return;
+    IsOpenAt[I][L] = true;
+    Work.push_back({I, L});
+  };
+  for (unsigned I = 0; I < Count; ++I)
+    IsOpenAt.emplace_back(Unit.get(I).Locations.size());
+  for (unsigned I = 0; I < Count; ++I)
+    if (Unit.Functions[I].Decl->isMain() ||
+        Unit.calls().isEnteredFromOutside(I))
+      Come(I, Unit.get(I).Entry);
+  while (!Work.empty()) {
+    auto [I, L] = Work.back();
+    Work.pop_back();
+    const CFA &C = Unit.get(I);
+    for (EdgeId Id : C.Locations[L].Out) {
+      const Edge &E = C.Edges[Id];
+      if (Classes[I][Id] != Class::Plain && Classes[I][Id] != Class::Round)
+        continue;
+      Come(I, E.To);
+      for (unsigned T : targetsOf(Unit, E).Defined)
+        Come(T, Unit.get(T).Entry);
+    }
+  }
+}
+
+/// False if a step could not be named, and is not covered now.
+bool Producer::nameOnce() {
+  Named.clear();
+  findOpenLocations();
+  for (unsigned I = 0; I < Unit.Functions.size(); ++I) {
+    const CFA &C = Unit.get(I);
+    const std::vector<EdgeSteps> &All = Steps.of(C);
+    for (EdgeId Id = 0; Id < C.Edges.size(); ++Id) {
+      if (Classes[I][Id] == Class::Plain || !IsOpenAt[I][C.Edges[Id].From])
+        continue;
+      NamedStep S;
+      S.In = &All[Id];
+      S.Is = Classes[I][Id];
+      S.Trigger = triggerOf(All[Id]);
+      if (const Finding *D = Marks->DoubtAbout[I][Id])
+        S.Doubted = D->Text;
+      Named.push_back(std::move(S));
+    }
+  }
+  std::vector<NamedStep> InOrder;
+  for (Class Is : {Class::Doubt, Class::Round, Class::Covered}) {
+    llvm::StringSet<> Said;
+    for (const NamedStep &S : Named)
+      if (S.Is == Is && Said.insert(S.Trigger).second)
+        InOrder.push_back(S);
+  }
+  Named = std::move(InOrder);
+  return dropShared();
+}
+
+/// Finds all steps by the lines that may name them.
+void Producer::indexSteps() {
+  for (unsigned I = 0; I < Unit.Functions.size(); ++I) {
+    const std::vector<EdgeSteps> &All = Steps.of(Unit.get(I));
+    for (EdgeId Id = 0; Id < All.size(); ++Id) {
+      if (!isStep(I, Id))
+        continue;
+      ClassOf[&All[Id]] = &Classes[I][Id];
+      ProgramSteps::forEachPlace(All[Id], [&](SourceLocation Loc) {
+        PresumedLoc P = presumed(Unit.Context, Loc);
+        if (P.isInvalid())
+          return;
+        std::vector<const EdgeSteps *> &Here = ByLine[P.getLine()];
+        if (Here.empty() || Here.back() != &All[Id])
+          Here.push_back(&All[Id]);
+      });
+    }
+  }
+}
+
+/// Reads the condition back; what names a step that is not covered becomes
+/// plain. If a doubt cannot be named, nothing can be covered.
+bool Producer::dropShared() {
+  // Without a name it is read as what matches nothing.
+  for (NamedStep &S : Named)
+    if (S.Trigger.empty())
+      S.Trigger = "FALSE";
+  std::unique_ptr<Condition> C = readCondition(
+      llvm::MemoryBuffer::getMemBufferCopy(text(false, ""), "condition"), {});
+  assert(!C->Parsed.hasErrors() && "our own text");
+  const std::vector<ConditionTransition> &Read = C->States[0].Transitions;
+  bool AllNamed = true;
+  for (unsigned N = 0; N < Named.size() && N < Read.size(); ++N) {
+    PresumedLoc P = placeOfStep(*Named[N].In);
+    bool NamesItself = false, IsShared = false;
+    if (P.isValid())
+      for (const EdgeSteps *Other : ByLine[P.getLine()])
+        for (const Step &S : Other->Steps)
+          if (Steps.matches(Read[N], S, *Other)) {
+            NamesItself |= Other == Named[N].In;
+            IsShared |= *ClassOf.lookup(Other) != Class::Covered;
+          }
+    const bool Cuts = Named[N].Is == Class::Covered;
+    if (NamesItself && (!Cuts || !IsShared))
+      continue;
+    if (!Cuts) {
+      Named.clear();
+      return true;
+    }
+    *ClassOf.lookup(Named[N].In) = Class::Plain;
+    AllNamed = false;
+  }
+  return AllNamed;
+}
+
+/// What a doubt is about, if it can stand in an assumption.
+std::string assumptionText(llvm::StringRef Text) {
+  bool IsPlain = !Text.empty() && llvm::all_of(Text, [](char C) {
+    return C >= ' ' && C < 127 && !llvm::StringRef("{}\"'$").contains(C);
+  });
+  if (!IsPlain || Text == "true" || Text == "1")
+    return "no alarm here";
+  return Text.str();
+}
+
+std::string Producer::text(bool AcceptsAtOnce, llvm::StringRef Why) const {
+  std::string Text;
+  llvm::raw_string_ostream OS(Text);
+  const char *Means = F.AreExecuted ? "Executed" : "Verified";
+  OS << "// " << Means << ": " << Summary << ".\n";
+  if (!Why.empty())
+    OS << "// Nothing is covered: " << Why << ".\n";
+  OS << "CONDITION AUTOMATON " << Means << "\n\n";
+  OS << "SOURCE " << quoted(hashOfInput(Context.getSourceManager())) << ";\n";
+  if (F.AreExecuted)
+    OS << "EXECUTED;\n";
+  OS << "INITIAL STATE " << (AcceptsAtOnce ? "Covered" : "Run") << ";\n\n";
+  const auto Has = [&](Class Is) {
+    return llvm::any_of(Named, [&](const NamedStep &S) { return S.Is == Is; });
+  };
+  const auto StateOf = [](unsigned Rounds) {
+    return Rounds ? "Round" + std::to_string(Rounds) : std::string("Run");
+  };
+  const unsigned Last = Has(Class::Round) ? F.Rounds : 0;
+  for (unsigned Rounds = 0; Rounds <= Last && !AcceptsAtOnce; ++Rounds) {
+    const std::string Here = StateOf(Rounds);
+    OS << "STATE USEFIRST " << Here << " :\n";
+    for (const NamedStep &S : Named) {
+      OS << "  " << S.Trigger << " -> ";
+      if (S.Is == Class::Covered)
+        OS << "GOTO Covered;\n";
+      else if (S.Is == Class::Round && Rounds < Last)
+        OS << "GOTO " << StateOf(Rounds + 1) << ";\n";
+      else
+        OS << "ASSUME {"
+           << (F.Bounds.empty() ? assumptionText(S.Doubted)
+                                : "within the bound")
+           << "} GOTO " << Here << ";\n";
+    }
+    OS << "  TRUE -> GOTO " << Here << ";\n\n";
+  }
+  if (AcceptsAtOnce || Has(Class::Covered))
+    OS << "ACCEPTING STATE Covered :\n\n";
+  OS << "END AUTOMATON\n";
+  return OS.str();
+}
+
+std::string Producer::run(const Outline *Base) {
+  std::string Why;
+  // An outline asks for more edges, so it comes before any automaton is built.
+  const Outline Own = Base ? outlineOf(Unit) : Outline();
+  Marks.emplace(F, Unit);
+  if (Base) {
+    Summary = "the runs that the base has, too";
+    Marks->findDifferences(*Base, Own, Why);
+  } else {
+    Summary = summaryOf(F);
+    if (Marks->findGoals(Tokens, RangeOf, Why) && Marks->findDoubts(Why) &&
+        Marks->findRounds(Why))
+      Marks->dropIdleDoubts();
+  }
+  if (const std::string NoOrder = whyNoOrder(Unit); !NoOrder.empty())
+    Why = NoOrder;
+  if (Why.empty()) {
+    classify();
+    if (!CoversAll)
+      nameSteps();
+  }
+  if (!Why.empty())
+    Context.getDiagnostics().Report(Context.getDiagnostics().getCustomDiagID(
+        DiagnosticsEngine::Warning, "transver: nothing is covered: %0"))
+        << Why;
+  return text(CoversAll, Why);
+}
+
+} // namespace
+
+std::string produceCondition(const Findings &F, ASTContext &Context,
+                             const TokenBuffer &Tokens) {
+  return Producer(F, Context, Tokens).run(nullptr);
+}
+
+std::string produceCondition(const Outline &Base, ASTContext &Context,
+                             const TokenBuffer &Tokens) {
+  return Producer(Findings(), Context, Tokens).run(&Base);
+}
+
+} // namespace transver

@@ -1,0 +1,254 @@
+//===- ContractedRun.cpp - A path through a contracted condition ----------===//
+//
+// Such a condition lists branches, and nothing between them. Program and
+// condition are in step as long as each branch of the program is the one that
+// the condition's state lists. A statement in between only has to be one that
+// the condition passes there as well.
+//
+// What the condition's maker left out of its automaton (a branch both of whose
+// outcomes lead to the same place) is stepped over. Where that is not sure, a
+// path goes on in two states, and is covered if it is in both.
+//
+//===----------------------------------------------------------------------===//
+
+#include "Compat.h"
+#include "reduce/residual/Residual.h"
+#include "llvm/ADT/STLExtras.h"
+
+namespace transver {
+namespace {
+
+using Move = Step::Move;
+
+/// Whether Label is `Left Operator Right` or, for the outcome false, that in
+/// `!(…)`. Of one operand any text is possible: it is the program's, with other
+/// names. It is null.
+bool isComparison(llvm::StringRef Label, const std::string *Left,
+                  llvm::StringRef Operator, const std::string *Right,
+                  bool Holds) {
+  if (!Holds) {
+    if (!compat::startsWith(Label, "!(") || Label.back() != ')')
+      return false;
+    Label = Label.drop_front(2).drop_back();
+  }
+  size_t At = Left ? Label.find(Operator) : Label.rfind(Operator);
+  if (At == llvm::StringRef::npos)
+    return false;
+  llvm::StringRef Constant =
+      Left ? Label.take_front(At) : Label.drop_front(At + Operator.size());
+  while (compat::startsWith(Constant, "(") && Constant.back() == ')')
+    Constant = Constant.drop_front().drop_back();
+  return Constant.rtrim("uUlL") == *(Left ? Left : Right);
+}
+
+/// Whether Label says that a pointer holds F, or that it does not.
+bool isTarget(llvm::StringRef Label, llvm::StringRef Name, bool Holds) {
+  std::string End = ("==(&" + Name + (Holds ? ")" : "))")).str();
+  return compat::endsWith(Label, End) &&
+         Holds != compat::startsWith(Label, "!(");
+}
+
+} // namespace
+
+/// Leaves M's state by T.
+ConditionRun::Id ConditionRun::take(const ConditionTransition &T, Member M) {
+  Used.insert(&T);
+  if (!T.IsTrue || T.To == ResidualState)
+    return Residual;
+  if (C.States[T.To].IsAccepting)
+    return Cut;
+  if (T.Counter == ConditionTransition::Count::Reset)
+    M.Count = 0;
+  else if (T.Counter == ConditionTransition::Count::Increment)
+    M.Count = std::min(M.Count + 1, C.Threshold);
+  M.State = T.To;
+  return C.canAccept(T.To) ? intern({M}) : Residual;
+}
+
+/// Leaves M's state by the one transition with a label like Is. If there is
+/// none, but one like Other, its maker has not listed this outcome: it verified
+/// it. If there is neither, None.
+ConditionRun::Id ConditionRun::choose(
+    const Member &M, llvm::function_ref<bool(const ConditionTransition &)> Is,
+    llvm::function_ref<bool(const ConditionTransition &)> Other) {
+  const ConditionTransition *CatchAll = nullptr;
+  bool HasOther = false;
+  for (const ConditionTransition &T : C.States[M.State].Transitions) {
+    if (T.When->K == Trigger::Kind::Equal && C.Threshold != 0 &&
+        M.Count == C.Threshold)
+      return Residual; // its maker gave up after so many branches
+    if (T.IsCatchAll)
+      CatchAll = &T;
+    if (!T.Label.IsBranch)
+      continue;
+    if (Is(T))
+      return take(T, M);
+    HasOther |= Other(T);
+  }
+  if (!HasOther)
+    return None;
+  return CatchAll && CatchAll->IsTrue ? take(*CatchAll, M) : Residual;
+}
+
+ConditionRun::Id ConditionRun::branch(const Member &M, const Step &S) {
+  auto IsOneOf = [](const Mirror::Ids &Ids) {
+    return [&Ids](const ConditionTransition &T) {
+      return llvm::is_contained(Ids, T.Text);
+    };
+  };
+  auto IsValue = [&](const std::string *Left, const char *Operator,
+                     const std::string *Right, bool Holds) {
+    return [=](const ConditionTransition &T) {
+      return isComparison(C.Texts[T.Text], Left, Operator, Right, Holds);
+    };
+  };
+  if (S.M == Move::Branches)
+    return choose(M, IsOneOf(*S.Outcome.Label), IsOneOf(*S.Outcome.Other));
+  return choose(M, IsValue(nullptr, "==", &S.Value, S.IsEqual),
+                IsValue(nullptr, "==", &S.Value, !S.IsEqual));
+}
+
+/// A switch and a range of labels: two branches, of which the second is only
+/// reached if the first holds.
+void ConditionRun::range(const Member &M, const Step &S,
+                         llvm::SmallVectorImpl<Id> &Into) {
+  auto Compared = [&](const Member &From, bool IsFirst, bool Holds) {
+    auto Is = [&](bool Outcome) {
+      return [&, Outcome](const ConditionTransition &T) {
+        return IsFirst ? isComparison(C.Texts[T.Text], &S.Value, "<=", nullptr,
+                                      Outcome)
+                       : isComparison(C.Texts[T.Text], nullptr, "<=", &S.Last,
+                                      Outcome);
+      };
+    };
+    return choose(From, Is(Holds), Is(!Holds));
+  };
+  if (S.M == Move::OutOfRange)
+    Into.push_back(Compared(M, true, false));
+  Id Above = Compared(M, true, true);
+  if (Above != None && Above != Residual && Above != Cut)
+    Above = Compared(Sets[Above].front(), false, S.M == Move::InRange);
+  Into.push_back(Above);
+}
+
+/// Callee was entered, or, if it is null, no function of the unit.
+ConditionRun::Id ConditionRun::pointerHolds(Member M,
+                                            const clang::FunctionDecl *Callee) {
+  M.Call = Calling::No;
+  for (size_t Left = C.States.size(); Left; --Left) {
+    // One after the other, CPAchecker compares the pointer with functions.
+    Id Next = None;
+    for (const ConditionTransition &T : C.States[M.State].Transitions) {
+      if (!T.Label.IsBranch)
+        continue;
+      llvm::StringRef Label = C.Texts[T.Text];
+      if (Callee && isTarget(Label, Callee->getName(), true))
+        return take(T, M);
+      size_t At = Label.rfind("==(&");
+      if (At != llvm::StringRef::npos && compat::startsWith(Label, "!("))
+        Next = take(T, M);
+    }
+    if (Next == None)
+      return Callee ? Id(Residual) : intern({M});
+    if (Next == Residual || Next == Cut)
+      return Next;
+    M = Sets[Next].front();
+  }
+  return Residual;
+}
+
+bool ConditionRun::passes(const Member &M, const Mirror::Around *In) const {
+  bool Known = false;
+  for (; In; In = In->Outer) {
+    if (In->IsPrinted)
+      return true;
+    for (unsigned Text : In->Text)
+      if (C.Passed.count({M.State, Text}))
+        return true;
+    Known = true;
+  }
+  return !Known;
+}
+
+void ConditionRun::move(const Member &M, const Step &S, const EdgeSteps &In,
+                        llvm::SmallVectorImpl<Id> &Into) {
+  Member To = M;
+  switch (S.M) {
+  case Move::None:
+    break;
+  case Move::Passes:
+    for (const ConditionTransition &T : C.States[M.State].Transitions)
+      if (!T.Label.IsBranch && T.Text)
+        for (const Mirror::Around *A = S.In; A; A = A->Outer)
+          if (llvm::is_contained(A->Text, T.Text))
+            return Into.push_back(take(T, M));
+    if (!passes(M, S.In)) {
+      Unlisted.try_emplace(M.State, &In);
+      return Into.push_back(Residual);
+    }
+    break;
+  case Move::Branches:
+  case Move::Equals:
+  case Move::InRange:
+  case Move::OutOfRange: {
+    size_t Before = Into.size();
+    if (S.M == Move::Branches || S.M == Move::Equals)
+      Into.push_back(branch(M, S));
+    else
+      range(M, S, Into);
+    bool IsLeftOut =
+        S.IsIdle &&
+        (Into.back() == None ||
+         C.Passed.count({M.State, C.Texts.find("skipped unnecessary edges")}));
+    for (size_t I = Before; I < Into.size(); ++I)
+      if (Into[I] == None) {
+        if (!IsLeftOut)
+          Unlisted.try_emplace(M.State, &In);
+        Into[I] = IsLeftOut ? intern({M}) : Id(Residual);
+      } else if (IsLeftOut) {
+        Into.push_back(intern({M}));
+        break;
+      }
+    return;
+  }
+  case Move::Calls:
+    To.Call = S.IsByPointer ? Calling::ByPointer : Calling::ByName;
+    break;
+  case Move::Enters:
+    // Nobody called it: code outside the program did.
+    if (M.Call == Calling::No)
+      return Into.push_back(Residual);
+    if (M.Call == Calling::ByPointer)
+      return Into.push_back(pointerHolds(M, S.Callee));
+    To.Call = Calling::No;
+    break;
+  case Move::Returns:
+    if (M.Call == Calling::ByPointer)
+      return Into.push_back(pointerHolds(M, nullptr));
+    To.Call = Calling::No;
+    break;
+  case Move::IsLost:
+    Unlisted.try_emplace(M.State, &In);
+    return Into.push_back(Residual);
+  }
+  Into.push_back(To == M ? Moving : intern({To}));
+}
+
+void ConditionRun::follow(Id From, const EdgeSteps &Edge,
+                          llvm::SmallVectorImpl<Id> &Into) {
+  Into.assign(1, From);
+  for (const Step &S : Edge.Steps) {
+    llvm::SmallVector<Id, 2> Next;
+    for (Id D : Into) {
+      if (D == Residual || D == Cut) {
+        Next.push_back(D);
+        continue;
+      }
+      Moving = D;
+      move(Member(Sets[D].front()), S, Edge, Next);
+    }
+    Into.swap(Next);
+  }
+}
+
+} // namespace transver

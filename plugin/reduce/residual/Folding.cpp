@@ -1,0 +1,139 @@
+//===- Folding.cpp - States of the product, and how they are united -------===//
+
+#include "reduce/residual/Residual.h"
+#include "llvm/ADT/STLExtras.h"
+
+namespace transver {
+
+UnitedStates::UnitedStates(ConditionRun &Run) : Run(Run) {
+  Sets.push_back({{ConditionRun::Residual}, {}});
+  Index[Sets[0]] = 0;
+}
+
+UnitedStates::State UnitedStates::intern(Members M, Context Around) {
+  llvm::sort(M);
+  M.erase(std::unique(M.begin(), M.end()), M.end());
+  if (M.front() == ConditionRun::Residual)
+    return 0; // absorbs the others
+  auto [Found, New] =
+      Index.try_emplace({std::move(M), std::move(Around)}, Sets.size());
+  if (New)
+    Sets.push_back(Found->first);
+  return Found->second;
+}
+
+std::string UnitedStates::describe(State S) const {
+  if (S == Cut)
+    return "cut";
+  std::string Text;
+  for (ConditionRun::Id D : Sets[S].first)
+    Text += (Text.empty() ? "" : " | ") + Run.describe(D);
+  return Text;
+}
+
+UnitedStates::State UnitedStates::after(State From, const EdgeSteps &Edge) {
+  if (From == 0 || Edge.Steps.empty())
+    return From;
+  Members Next;
+  bool Covered = true;
+  llvm::SmallVector<ConditionRun::Id, 2> Behind;
+  for (ConditionRun::Id D : Members(Sets[From].first)) {
+    Run.after(D, Edge, Behind);
+    for (ConditionRun::Id To : Behind) {
+      if (To == ConditionRun::Cut)
+        continue;
+      Covered = false;
+      Next.push_back(To);
+    }
+  }
+  return Covered ? Cut : intern(std::move(Next), Sets[From].second);
+}
+
+Folder::Folder(UnitCFAs &Unit, UnitedStates &States, Fold Folding,
+               unsigned Bound)
+    : Unit(Unit), States(States), Folding(Folding), Bound(Bound),
+      LoopsOf(Unit.Functions.size()) {
+  for (unsigned I = 0; I < Unit.Functions.size(); ++I) {
+    const CFA &C = Unit.get(I);
+    for (LocationId L = 0; L < C.Locations.size(); ++L)
+      if (C.Locations[L].IsLoopHead && Folding != Fold::None)
+        LoopsOf[I].push_back({L, loopRegion(C, L, Unit.Context)});
+  }
+}
+
+bool Folder::hasGrown() {
+  for (auto &[Place, U] : Unions)
+    complete(U);
+  return std::exchange(Grown, false);
+}
+
+void Folder::complete(Union &U) {
+  if (U.United != 0)
+    U.United = States.intern({U.Members.begin(), U.Members.end()},
+                             States.context(U.United));
+}
+
+bool Folder::isFolded(unsigned I, LocationId L) const {
+  switch (Folding) {
+  case Fold::None:
+    return false;
+  case Fold::Location:
+    return true;
+  case Fold::Loops:
+  case Fold::Bound:
+  case Fold::Context:
+    return Unit.Functions[I].Automaton->Locations[L].IsLoopHead;
+  case Fold::ExceptLoops:
+    return llvm::none_of(LoopsOf[I],
+                         [&](const auto &Loop) { return Loop.second.test(L); });
+  }
+  return false;
+}
+
+Folder::State Folder::folded(unsigned I, State Entry, LocationId L, State S) {
+  if (Folding == Fold::Context && S != 0) {
+    UnitedStates::Context Around;
+    for (const auto &[Head, From] : States.context(S))
+      for (const auto &[Other, Region] : LoopsOf[I])
+        if (Other == Head && Region.test(L))
+          Around.push_back({Head, From});
+    bool IsHead = Unit.Functions[I].Automaton->Locations[L].IsLoopHead;
+    if (IsHead && llvm::none_of(Around, [&](const auto &Loop) {
+          return Loop.first == L;
+        }))
+      Around.push_back({L, States.intern(States.members(S))});
+    S = States.intern(States.members(S), std::move(Around));
+  }
+  if (S == 0 || !isFolded(I, L))
+    return S;
+  bool PerContext = Folding == Fold::Context;
+  State Key = Folding == Fold::Location ? 0 : Entry;
+  if (PerContext)
+    Key = States.intern({ConditionRun::Id(Entry + 1)}, States.context(S));
+  Union &U = Unions[{I, Key, L}];
+  if (Folding == Fold::Bound) {
+    if (llvm::is_contained(U.Apart, S))
+      return S;
+    if (U.Apart.size() < Bound) {
+      U.Apart.push_back(S);
+      return S;
+    }
+  }
+  const size_t Before = U.Members.size();
+  if (S != U.United)
+    U.Members.insert(States.members(S).begin(), States.members(S).end());
+  if (Before == 0)
+    U.United = S;
+  if (Before == 0 || U.Members.size() == Before)
+    return U.United;
+  Grown = true;
+  // A union that gains one state in each round would be walked through the loop
+  // once for each. So after a while what is new goes on alone.
+  constexpr unsigned MaxGrowths = 32;
+  if (++U.Growths > MaxGrowths)
+    return S;
+  complete(U);
+  return U.United;
+}
+
+} // namespace transver

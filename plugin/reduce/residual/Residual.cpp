@@ -1,0 +1,426 @@
+//===- Residual.cpp - Program times condition -----------------------------===//
+
+#include "reduce/residual/Residual.h"
+#include "support/Library.h"
+#include "llvm/ADT/STLExtras.h"
+
+using namespace clang;
+
+namespace transver {
+
+Residual::State Residual::resume(State Calling, State Exit) {
+  if (Exit == 0 || States.context(Calling).empty())
+    return Exit;
+  return States.intern(States.members(Exit), States.context(Calling));
+}
+
+Residual::State Residual::after(State From, unsigned I, EdgeId E) {
+  return From == 0 ? 0 : after(From, Steps.of(Unit.get(I))[E]);
+}
+
+Residual::State Residual::at(unsigned I, State Entry, LocationId L, State S) {
+  if (!IsPlace[I].test(L))
+    return S;
+  S = Folds.folded(I, Entry, L, S);
+  return S == 0 || isLive(I, L, S, Entry) ? S : 0;
+}
+
+Residual::State Residual::behind(unsigned I, State Entry, EdgeId Id, State S) {
+  return Opts.Dynamic ? S : at(I, Entry, Unit.get(I).Edges[Id].To, S);
+}
+
+Residual::State Residual::entry(unsigned I, State S) {
+  if (S == 0)
+    return 0;
+  S = States.intern(
+      States.members(S)); // loops around the call are none of the callee
+  const CFA &C = Unit.get(I);
+  if (Opts.Folding == Fold::Location)
+    S = Folds.folded(I, 0, C.Entry, S);
+  return S == 0 || Opts.Dynamic || isLive(I, C.Entry, S, S) ? S : 0;
+}
+
+const std::set<Residual::State> &Residual::exits(unsigned I,
+                                                 State Entry) const {
+  static const std::set<State> None;
+  auto Found = Functions[I].find(Entry);
+  return Found == Functions[I].end() ? None : Found->second.Exits;
+}
+
+CallWays waysOf(UnitCFAs &Unit, const CallExpr *Call) {
+  CallWays Result;
+  const CallTargets &Calls = Unit.calls();
+  bool Unknown;
+  llvm::ArrayRef<unsigned> Targets = Calls.targets(Call, Unknown);
+  auto MayCallBack = [&](const FunctionDecl *F) {
+    if (F->getIdentifier() && F->getBuiltinID())
+      return false;
+    return externalOf(*F) == External::Stateful ||
+           externalOf(*F) == External::Jumps ||
+           (externalOf(*F) == External::Ends && Unit.HasExitHandlers);
+  };
+  if (const FunctionDecl *F = Call->getDirectCallee()) {
+    Result.PassesThrough = Unknown;
+    Result.CallsBack = Unknown && !Targets.empty() && MayCallBack(F);
+    if (!Unknown)
+      Result.Defined = Targets;
+    return Result;
+  }
+  Result.PassesThrough = !Calls.hasMain() || !Calls.takenExternals().empty();
+  Result.CallsBack =
+      !Calls.hasMain() || llvm::any_of(Calls.takenExternals(), MayCallBack);
+  Result.Defined = Targets;
+  return Result;
+}
+
+bool leavesToOutside(UnitCFAs &Unit, unsigned I) {
+  return Unit.calls().isEnteredFromOutside(I) ||
+         (Unit.HasExitHandlers && Unit.Functions[I].Decl->isMain());
+}
+
+//===----------------------------------------------------------------------===//
+// Exploration
+//===----------------------------------------------------------------------===//
+
+/// One walk through the product from its beginning, which finds its instances anew.
+class Residual::Explorer {
+public:
+  explicit Explorer(Residual &P);
+
+  /// The nodes from which something is cut.
+  std::set<Node> live() const;
+  unsigned cuts() const { return Cutting.size(); }
+
+private:
+  struct Caller {
+    Node From;     ///< where the call is made
+    State Calling; ///< the state behind its steps
+    EdgeId Call;
+    bool operator<(const Caller &O) const {
+      return std::tie(From, Calling, Call) <
+             std::tie(O.From, O.Calling, O.Call);
+    }
+  };
+
+  void enter(unsigned I, State S);
+  void reach(unsigned I, State Entry, LocationId L, State S);
+  void expand(const Node &N);
+  void call(const Node &N, EdgeId Id, State S);
+  void comeBack(const Caller &Call, State Exit, const Node &From);
+  /// The node of all code that is not in the unit.
+  static Node outside(State S) { return {~0u, 0, 0, S}; }
+  void fromOutside(State S);
+
+  Residual &P;
+  UnitCFAs &Unit;
+  std::map<std::pair<unsigned, State>, std::set<Caller>> Callers;
+  std::set<Caller> CallingBack; ///< calls that may enter functions of the unit
+  std::vector<Node> Work;
+  std::vector<std::pair<Node, Node>> Graph;
+  std::vector<Node> Cutting;
+};
+
+void Residual::Explorer::reach(unsigned I, State Entry, LocationId L, State S) {
+  Instance &In = P.Functions[I][Entry];
+  if (!In.At[L].insert(S).second)
+    return;
+  Work.push_back({I, Entry, L, S});
+}
+
+void Residual::Explorer::enter(unsigned I, State S) {
+  P.Functions[I][S];
+  reach(I, S, Unit.get(I).Entry, S);
+}
+
+/// Code outside the unit may run in state S, and call what it can.
+void Residual::Explorer::fromOutside(State S) {
+  if (!P.Opts.Dynamic)
+    S = 0;
+  if (!P.Outside.insert(S).second)
+    return;
+  for (unsigned I = 0; I < Unit.Functions.size(); ++I)
+    if (Unit.calls().isEnteredFromOutside(I)) {
+      State Entry = P.entry(I, S);
+      Graph.push_back({outside(S), {I, Entry, Unit.get(I).Entry, Entry}});
+      enter(I, Entry);
+    }
+  for (const Caller &Call : std::set<Caller>(CallingBack))
+    comeBack(Call, S, outside(S));
+}
+
+/// A call that was made returns in state Exit, which From was left in.
+void Residual::Explorer::comeBack(const Caller &Call, State Exit,
+                                  const Node &From) {
+  const Node &N = Call.From;
+  State Back =
+      P.behind(N.Function, N.Entry, Call.Call, P.resume(Call.Calling, Exit));
+  Node Next = {N.Function, N.Entry, Unit.get(N.Function).Edges[Call.Call].To,
+               Back};
+  Graph.push_back({From, Next});
+  reach(Next.Function, Next.Entry, Next.At, Next.S);
+}
+
+void Residual::Explorer::call(const Node &N, EdgeId Id, State S) {
+  const Edge &E = Unit.get(N.Function).Edges[Id];
+  CallWays To = waysOf(Unit, cast<CallExpr>(E.Op.Node));
+  Caller Call = {N, S, Id};
+  if (To.CallsBack) {
+    if (!P.Opts.Dynamic) {
+      if (S != 0)
+        P.Forgetting.insert({N.Function, Id});
+      fromOutside(S);
+      return comeBack(Call, 0, N);
+    }
+    Graph.push_back({N, outside(S)});
+    CallingBack.insert(Call);
+    for (State Any : std::set<State>(P.Outside))
+      comeBack(Call, Any, outside(Any));
+    fromOutside(S);
+  }
+  if (To.PassesThrough)
+    comeBack(Call, S, N);
+  for (unsigned I : To.Defined) {
+    State Entry = P.entry(I, S);
+    Graph.push_back({N, {I, Entry, Unit.get(I).Entry, Entry}});
+    Callers[{I, Entry}].insert(Call);
+    enter(I, Entry);
+    for (State Exit : std::set<State>(P.exits(I, Entry)))
+      comeBack(Call, Exit, {I, Entry, Unit.get(I).Exit, Exit});
+  }
+}
+
+void Residual::Explorer::expand(const Node &N) {
+  const CFA &C = Unit.get(N.Function);
+  if (N.At == C.Exit) {
+    P.Functions[N.Function][N.Entry].Exits.insert(N.S);
+    if (leavesToOutside(Unit, N.Function)) {
+      State S = P.Opts.Dynamic ? N.S : 0;
+      Graph.push_back({N, outside(S)});
+      fromOutside(S);
+    }
+    for (const Caller &From : std::set<Caller>(Callers[{N.Function, N.Entry}]))
+      comeBack(From, N.S, N);
+    return;
+  }
+  for (EdgeId Id : C.Locations[N.At].Out) {
+    const Edge &E = C.Edges[Id];
+    if (isNeverTaken(E, Unit.Context))
+      continue;
+    State S = P.after(N.S, N.Function, Id);
+    if (S == Cut) {
+      Cutting.push_back(N);
+      continue;
+    }
+    if (E.Op.K == Operation::Kind::Call) {
+      call(N, Id, S);
+      continue;
+    }
+    Node Next = {N.Function, N.Entry, E.To,
+                 P.behind(N.Function, N.Entry, Id, S)};
+    Graph.push_back({N, Next});
+    reach(Next.Function, Next.Entry, Next.At, Next.S);
+  }
+}
+
+Residual::Explorer::Explorer(Residual &P) : P(P), Unit(P.Unit) {
+  P.Functions.assign(Unit.Functions.size(), {});
+  P.Outside.clear();
+  const CallTargets &Calls = Unit.calls();
+  for (unsigned I = 0; I < Unit.Functions.size(); ++I)
+    if (Unit.Functions[I].Decl->isMain())
+      enter(I, P.entry(I, P.Initial));
+  // Where nobody knows when what runs, every state can be met everywhere.
+  if (!Calls.hasMain() || Calls.anyOrder())
+    fromOutside(P.Initial);
+  std::set<State> Seen;
+  do {
+    while (!Work.empty()) {
+      Node N = Work.back();
+      Work.pop_back();
+      expand(N);
+    }
+    if (!Calls.anyOrder() || !P.Opts.Dynamic)
+      break;
+    size_t Before = Seen.size();
+    for (unsigned I = 0; I < P.Functions.size(); ++I)
+      for (const auto &[Entry, In] : P.Functions[I])
+        for (const auto &[L, States] : In.At)
+          Seen.insert(States.begin(), States.end());
+    if (Seen.size() == Before)
+      break;
+    for (unsigned I = 0; I < P.Functions.size(); ++I)
+      for (LocationId L = 0; L < Unit.get(I).Locations.size(); ++L)
+        for (State S : Seen)
+          reach(I, 0, L, S);
+  } while (true);
+}
+
+std::set<Residual::Node> Residual::Explorer::live() const {
+  std::map<Node, std::vector<const Node *>> Back;
+  for (const auto &[From, To] : Graph)
+    Back[To].push_back(&From);
+  std::vector<Node> Pending;
+  std::set<Node> Found;
+  for (const Node &N : Cutting)
+    if (Found.insert(N).second)
+      Pending.push_back(N);
+  while (!Pending.empty()) {
+    Node N = Pending.back();
+    Pending.pop_back();
+    for (const Node *From : Back[N])
+      if (Found.insert(*From).second)
+        Pending.push_back(*From);
+  }
+  std::set<Node> All;
+  for (Node N : Found) {
+    // A variable does not know from where the function was called.
+    N.Entry = P.Opts.Dynamic ? 0 : N.Entry;
+    All.insert(N);
+  }
+  return All;
+}
+
+Residual::Residual(UnitCFAs &Unit, ProgramSteps &Steps, ConditionRun &Run,
+                   Options Opts)
+    : Unit(Unit), Steps(Steps), Opts(Opts), States(Run),
+      Folds(Unit, States, Opts.Folding, Opts.Bound),
+      Functions(Unit.Functions.size()) {
+  for (unsigned I = 0; I < Unit.Functions.size(); ++I) {
+    const CFA &C = Unit.get(I);
+    IsPlace.emplace_back(C.Locations.size());
+    IsPlace.back().set(C.Exit);
+    for (const auto &[Where, L] : C.Places)
+      IsPlace.back().set(L);
+  }
+  Initial =
+      Run.initial() == ConditionRun::Cut ? Cut : States.intern({Run.initial()});
+  if (Initial == Cut || Initial == 0)
+    return;
+  std::optional<Explorer> Walk;
+  do
+    Walk.emplace(*this);
+  while (Folds.hasGrown());
+  // Where nobody knows when what runs, the state is the same for all.
+  if (!Unit.calls().anyOrder()) {
+    Live = Walk->live();
+    for (unsigned I = 0; I < Unit.Functions.size(); ++I)
+      if (Unit.Functions[I].Decl->isMain()) {
+        Initial = entry(I, Initial);
+        if (Initial != 0 && !isLive(I, Unit.get(I).Entry, Initial, Initial))
+          Initial = 0;
+      }
+  }
+  Measured.Cuts = Walk.emplace(*this).cuts();
+  for (const std::map<State, Instance> &Instances : Functions)
+    for (const auto &[Entry, In] : Instances)
+      for (const auto &[L, Here] : In.At)
+        Measured.Locations += Here.size();
+  forEachEdge([&](unsigned, State, LocationId, State, EdgeId, LocationId,
+                  State) { ++Measured.Edges; });
+}
+
+//===----------------------------------------------------------------------===//
+// Sizes
+//===----------------------------------------------------------------------===//
+
+unsigned distinctLocations(UnitCFAs &Unit, const Residual &Product) {
+  std::set<std::pair<unsigned, LocationId>> Seen;
+  for (unsigned I = 0; I < Unit.Functions.size(); ++I)
+    for (const auto &[Entry, In] : Product.instances(I))
+      for (const auto &[L, States] : In.At)
+        Seen.insert({I, L});
+  return Seen.size();
+}
+
+void Residual::forEachEdge(
+    llvm::function_ref<void(unsigned, State, LocationId, State, EdgeId,
+                            LocationId, State)>
+        Visit) {
+  // The states in which a call that is made in S comes back.
+  const auto ReturnsOf = [&](const CallExpr *Call, State S) -> std::set<State> {
+    const CallWays To = waysOf(Unit, Call);
+    if (To.CallsBack && !Opts.Dynamic)
+      return {0};
+    std::set<State> All = To.CallsBack ? Outside : std::set<State>();
+    if (To.PassesThrough)
+      All.insert(S);
+    for (unsigned I : To.Defined) {
+      const std::set<State> &Its = exits(I, entry(I, S));
+      All.insert(Its.begin(), Its.end());
+    }
+    return All;
+  };
+  for (unsigned I = 0; I < Functions.size(); ++I)
+    for (const auto &[Entry, In] : Functions[I])
+      for (const auto &[L, Here] : In.At)
+        for (State S : Here)
+          for (EdgeId Id : Unit.get(I).Locations[L].Out) {
+            const Edge &E = Unit.get(I).Edges[Id];
+            if (isNeverTaken(E, Unit.Context))
+              continue;
+            State To = after(S, I, Id);
+            if (To == Cut) {
+              Visit(I, Entry, L, S, Id, E.To, Cut);
+              continue;
+            }
+            if (E.Op.K != Operation::Kind::Call) {
+              Visit(I, Entry, L, S, Id, E.To, behind(I, Entry, Id, To));
+              continue;
+            }
+            // The edge to behind the call, once for each state it comes back
+            // in.
+            for (State Exit : ReturnsOf(cast<CallExpr>(E.Op.Node), To))
+              Visit(I, Entry, L, S, Id, E.To,
+                    behind(I, Entry, Id, resume(To, Exit)));
+          }
+}
+
+Residual::Size programSize(UnitCFAs &Unit) {
+  Residual::Size Program;
+  std::vector<bool> Seen(Unit.Functions.size());
+  std::vector<unsigned> Pending;
+  auto Enter = [&](unsigned I) {
+    if (!Seen[I])
+      Pending.push_back(I);
+    Seen[I] = true;
+  };
+  for (unsigned I = 0; I < Unit.Functions.size(); ++I)
+    if (Unit.Functions[I].Decl->isMain() ||
+        (!Unit.calls().hasMain() && Unit.calls().isEnteredFromOutside(I)))
+      Enter(I);
+  while (!Pending.empty()) {
+    unsigned I = Pending.back();
+    Pending.pop_back();
+    const CFA &C = Unit.get(I);
+    std::vector<LocationId> Here = {C.Entry};
+    llvm::BitVector Reached(C.Locations.size());
+    Reached.set(C.Entry);
+    while (!Here.empty()) {
+      LocationId L = Here.back();
+      Here.pop_back();
+      ++Program.Locations;
+      for (EdgeId Id : C.Locations[L].Out) {
+        const Edge &E = C.Edges[Id];
+        if (isNeverTaken(E, Unit.Context))
+          continue;
+        ++Program.Edges;
+        if (E.Op.K == Operation::Kind::Call) {
+          CallWays To = waysOf(Unit, cast<CallExpr>(E.Op.Node));
+          for (unsigned Callee : To.Defined)
+            Enter(Callee);
+          if (To.CallsBack)
+            for (unsigned J = 0; J < Unit.Functions.size(); ++J)
+              if (Unit.calls().isEnteredFromOutside(J))
+                Enter(J);
+        }
+        if (!Reached.test(E.To)) {
+          Reached.set(E.To);
+          Here.push_back(E.To);
+        }
+      }
+    }
+  }
+  return Program;
+}
+
+} // namespace transver

@@ -1,0 +1,265 @@
+//===- Specialize.cpp - The product as functions --------------------------===//
+//
+// Calls are not inlined. A function that something is cut in, or whose callers
+// cut by what happened in it, is written once for each state in which it is
+// entered (Unfold.cpp), beside or instead of the original; the original is the
+// function of the residual state. A function that can return in several states
+// says in a variable in which one it did.
+//
+//===----------------------------------------------------------------------===//
+
+#include "reduce/Reduce.h"
+#include "reduce/unfold/Unfold.h"
+#include "weave/unit/UnitWeave.h"
+#include "clang/AST/Attr.h"
+
+using namespace clang;
+
+namespace transver {
+namespace {
+
+/// What a parameter of type `va_list` decays to has no name that can be written.
+QualType typeAsWritten(const FunctionDecl &F) {
+  const auto *Proto = F.getType()->getAs<FunctionProtoType>();
+  if (!Proto)
+    return F.getType();
+  llvm::SmallVector<QualType, 8> Parameters(Proto->param_types().begin(),
+                                            Proto->param_types().end());
+  for (QualType &T : Parameters)
+    if (const auto *Decayed = T->getAs<DecayedType>();
+        Decayed && !T->isVariablyModifiedType() &&
+        Decayed->getOriginalType()->getAs<TypedefType>())
+      T = Decayed->getOriginalType();
+  return F.getASTContext().getFunctionType(Proto->getReturnType(), Parameters,
+                                           Proto->getExtProtoInfo());
+}
+
+class Specialiser {
+public:
+  explicit Specialiser(Reduction &R) : R(R) {
+    Names.Cut = c::call(R.CutFunction);
+    Names.State = R.Fresh.fresh("state");
+    Names.LabelStem = R.Fresh.fresh("l");
+    Names.HandsBack = [this](unsigned I, Residual::State S) {
+      return S != 0 && this->R.Product.exits(I, S).size() > 1;
+    };
+    Names.FunctionName = [this](unsigned I, Residual::State S) {
+      return nameOf(I, S);
+    };
+    Names.Temporary = [this] { return this->R.Fresh.fresh("result"); };
+  }
+
+  bool run(std::string &Why, SourceLocation &WhyAt) {
+    if (R.Unit.calls().anyOrder() || R.Unit.CallsMain) {
+      Why = R.Unit.CallsMain ? "main is called"
+                             : "its functions run in no order that is known";
+      return false;
+    }
+    unsigned N = R.Unit.Functions.size();
+    std::vector<std::vector<std::pair<Residual::State, Unfolded>>> Texts(N);
+    bool UsesState = false;
+    for (unsigned I = 0; I < N; ++I)
+      for (const auto &[Entry, In] : R.Product.instances(I)) {
+        if (Entry == 0)
+          continue;
+        if (const char *Problem = cannotCopy(I)) {
+          Why = Problem;
+          WhyAt = R.Unit.Functions[I].Decl->getLocation();
+          return false;
+        }
+        Texts[I].push_back({Entry, unfold(R.Unit, R.Steps, R.Product, R.Tokens,
+                                          R.RangeOf, I, Entry, Names)});
+        const Unfolded &New = Texts[I].back().second;
+        if (New.Problem) {
+          Why = New.Problem;
+          WhyAt = New.ProblemAt;
+          return false;
+        }
+        R.UsesCut |= New.UsesCut;
+        UsesState |= New.UsesState;
+      }
+    bool First = true;
+    for (unsigned I = 0; I < N; ++I) {
+      if (Texts[I].empty())
+        continue;
+      if (First && UsesState)
+        R.Edits.insertLine(
+            externalStart(R.Tokens,
+                          R.Tokens.indexOf(firstOf(I)->getBeginLoc())),
+            c::statements("static int $0;", Names.State));
+      First = false;
+      write(I, std::move(Texts[I]));
+    }
+    // The variable is above the first function that is declared of those.
+    return true;
+  }
+
+private:
+  const FunctionDecl *firstOf(unsigned I) const {
+    return R.Unit.Functions[I].Decl->getFirstDecl();
+  }
+
+  /// The original is needed, too: something enters it.
+  bool keepsOriginal(unsigned I) const {
+    return R.Product.instances(I).count(0) ||
+           (R.Unit.calls().isEnteredFromOutside(I) &&
+            !R.Unit.Functions[I].Decl->isMain());
+  }
+
+  /// The state of the function that stands in the original's place.
+  Residual::State inPlace(unsigned I) const {
+    return keepsOriginal(I) ? 0 : R.Product.instances(I).begin()->first;
+  }
+
+  std::string nameOf(unsigned I, Residual::State S) {
+    if (S == 0 || S == inPlace(I))
+      return {};
+    std::string &Name = CopyNames[{I, S}];
+    if (Name.empty())
+      Name = R.Fresh.fresh(R.Unit.Functions[I].Decl->getNameAsString());
+    return Name;
+  }
+
+  /// Why there cannot be two of function I; null if there can, or are not.
+  const char *cannotCopy(unsigned I) const {
+    const FunctionDecl *F = R.Unit.Functions[I].Decl;
+    if (R.Product.instances(I).size() == 1 && !keepsOriginal(I))
+      return nullptr;
+    if (F->hasAttr<WeakAttr>() || F->hasAttr<AliasAttr>() ||
+        F->hasAttr<NakedAttr>())
+      return "a function with these attributes cannot be copied";
+    std::vector<const Stmt *> Pending = {F->getBody()};
+    while (!Pending.empty()) {
+      const Stmt *S = Pending.back();
+      Pending.pop_back();
+      if (!S)
+        continue;
+      if (const auto *D = dyn_cast<DeclStmt>(S))
+        for (const Decl *One : D->decls())
+          if (const auto *V = dyn_cast<VarDecl>(One))
+            if (V->isStaticLocal())
+              return "a static variable would become several";
+      Pending.insert(Pending.end(), S->child_begin(), S->child_end());
+    }
+    return nullptr;
+  }
+
+  /// `__func__` and its like in function I, by their tokens: the variables that
+  /// stand for them in a copy, which has another name.
+  std::map<TokenIndex, std::string> functionNames(unsigned I) {
+    const FunctionDecl *F = R.Unit.Functions[I].Decl;
+    std::map<TokenIndex, std::string> Found;
+    TokenRange Body = R.RangeOf.of(F->getBody());
+    for (TokenIndex At = Body.Begin; At < Body.End; ++At)
+      if (R.Tokens[At].isOneOf(tok::kw___func__, tok::kw___FUNCTION__,
+                               tok::kw___PRETTY_FUNCTION__))
+        Found[At] = F->getNameAsString();
+    if (Found.empty())
+      return Found;
+    // Of __PRETTY_FUNCTION__, and in a block, the AST knows more.
+    std::vector<const Stmt *> Pending = {F->getBody()};
+    while (!Pending.empty()) {
+      const Stmt *S = Pending.back();
+      Pending.pop_back();
+      if (!S)
+        continue;
+      Pending.insert(Pending.end(), S->child_begin(), S->child_end());
+      const auto *Name = dyn_cast<PredefinedExpr>(S);
+      if (Name && Name->getFunctionName())
+        if (auto At = Found.find(R.Tokens.indexOf(Name->getLocation()));
+            At != Found.end())
+          At->second = Name->getFunctionName()->getString().str();
+    }
+    std::map<std::string, std::string> Variables;
+    for (auto &[At, Text] : Found) {
+      std::string &Variable = Variables[Text];
+      if (Variable.empty()) {
+        Variable = R.Fresh.fresh("func");
+        R.Edits.insertLine(
+            externalStart(R.Tokens,
+                          R.Tokens.indexOf(firstOf(I)->getBeginLoc())),
+            c::statements("static const char $0[] = \"$1\";", Variable, Text));
+      }
+      Text = Variable;
+    }
+    return Found;
+  }
+
+  /// Tree with other text for the tokens of With.
+  static Code replaced(const Code &Tree,
+                       const std::map<TokenIndex, std::string> &With) {
+    return c::replaceTokens(Tree, [&](TokenRange Rest) {
+      Codes Out;
+      for (auto At = With.lower_bound(Rest.Begin);
+           At != With.end() && At->first < Rest.End; ++At) {
+        Out.push_back(
+            c::quote("$0 $1", c::tokens({Rest.Begin, At->first}), At->second));
+        Rest.Begin = At->first + 1;
+      }
+      Out.push_back(c::tokens(Rest));
+      return c::paste(Out);
+    });
+  }
+
+  void write(unsigned I,
+             std::vector<std::pair<Residual::State, Unfolded>> Texts) {
+    const FunctionDecl *F = R.Unit.Functions[I].Decl;
+    const auto *Body = cast<CompoundStmt>(F->getBody());
+    TokenIndex Open = R.Tokens.indexOf(Body->getLBracLoc());
+    TokenIndex Close = R.Tokens.indexOf(Body->getRBracLoc());
+    TokenIndex Begin =
+        externalStart(R.Tokens, R.Tokens.indexOf(F->getBeginLoc()));
+    TokenIndex NameAt = R.Tokens.indexOf(F->getLocation());
+    Code Here;
+    Codes Copies;
+    bool KnowsNames = false;
+    std::map<TokenIndex, std::string> Copied; // names of the function in it
+    for (auto &[Entry, Text] : Texts) {
+      ++R.Sites;
+      std::string Name = nameOf(I, Entry);
+      if (Name.empty()) {
+        Here = std::move(Text.Body);
+        continue;
+      }
+      Codes Head;
+      for (TokenIndex At = Begin; At < Open; ++At) {
+        if (At == NameAt)
+          Head.push_back(Name);
+        else if (!R.Tokens[At].isOneOf(tok::kw_static, tok::kw_extern,
+                                       tok::kw_inline))
+          Head.push_back(c::tokens({At, At + 1}));
+      }
+      if (!std::exchange(KnowsNames, true))
+        Copied = functionNames(I);
+      Copies.push_back(c::statements("$0$1static $2 {$0$3}", c::endOfLine(),
+                                     c::lineOf(Begin), c::paste(Head),
+                                     replaced(Text.Body, Copied)));
+      // Callers may come before the definition.
+      std::string Prototype = Name;
+      typeAsWritten(*firstOf(I))
+          .getAsStringInternal(Prototype, R.Context.getPrintingPolicy());
+      R.Edits.insertLine(
+          externalStart(R.Tokens, R.Tokens.indexOf(firstOf(I)->getBeginLoc())),
+          c::statements("static $0;", R.Fresh.renamed(Prototype)));
+    }
+    const Code End =
+        c::paste({c::tokens({Close, Close + 1}), c::paste(Copies)});
+    if (inPlace(I) != 0)
+      R.Edits.replace({Open, Close + 1}, c::paste({c::tokens({Open, Open + 1}),
+                                                   c::endOfLine(), Here, End}));
+    else if (!Copies.empty())
+      R.Edits.replace({Close, Close + 1}, End);
+  }
+
+  Reduction &R;
+  UnfoldNames Names;
+  std::map<std::pair<unsigned, Residual::State>, std::string> CopyNames;
+};
+
+} // namespace
+
+bool writeProduct(Reduction &R, std::string &Why, SourceLocation &WhyAt) {
+  return Specialiser(R).run(Why, WhyAt);
+}
+
+} // namespace transver

@@ -1,0 +1,183 @@
+//===- Unfold.cpp - One function in one state -----------------------------===//
+
+#include "reduce/unfold/Unfold.h"
+#include "reduce/unfold/Unfolder.h"
+#include "clang/AST/Attr.h"
+#include "llvm/ADT/STLExtras.h"
+
+using namespace clang;
+
+namespace transver {
+namespace {
+
+constexpr unsigned MaxChains = 100000;
+
+/// What makes a function's text more than statements and jumps between them.
+const char *whyNotPlain(const Stmt *S, SourceLocation &Where) {
+  if (!S)
+    return nullptr;
+  Where = S->getBeginLoc();
+  if (isa<IndirectGotoStmt>(S) || isa<AddrLabelExpr>(S))
+    return "a computed goto cannot be unfolded";
+  if (const auto *Asm = dyn_cast<GCCAsmStmt>(S))
+    if (Asm->isAsmGoto())
+      return "an asm goto cannot be unfolded";
+  if (isa<MSAsmStmt>(S))
+    return "this asm cannot be unfolded";
+  if (S->getStmtClass() >= Stmt::firstOMPExecutableDirectiveConstant &&
+      S->getStmtClass() <= Stmt::lastOMPExecutableDirectiveConstant)
+    return "an OpenMP directive cannot be unfolded";
+  if (const auto *Attributed = dyn_cast<AttributedStmt>(S))
+    for (const Attr *A : Attributed->getAttrs())
+      if (A->getKind() == attr::MustTail)
+        return "a tail call that must be one cannot be unfolded";
+  if (isa<StmtExpr>(S)) {
+    // Its statements stay as they are.
+    std::vector<const Stmt *> Pending = {S};
+    while (!Pending.empty()) {
+      const Stmt *Part = Pending.back();
+      Pending.pop_back();
+      if (!Part)
+        continue;
+      if (isa<LabelStmt>(Part) || isa<GotoStmt>(Part) ||
+          isa<ReturnStmt>(Part) || isa<BreakStmt>(Part) ||
+          isa<ContinueStmt>(Part)) {
+        Where = Part->getBeginLoc();
+        return "a jump in a statement expression cannot be unfolded";
+      }
+      Pending.insert(Pending.end(), Part->child_begin(), Part->child_end());
+    }
+    return nullptr;
+  }
+  for (const Stmt *Child : S->children())
+    if (const char *Why = whyNotPlain(Child, Where))
+      return Why;
+  return nullptr;
+}
+
+} // namespace
+
+Unfolded Unfolder::run(State Entry, StringRef LabelStem) {
+  SourceLocation At;
+  if (const char *Why = whyNotPlain(F.getBody(), At))
+    Text.problem(Why, At);
+  for (const ParmVarDecl *P : F.parameters())
+    if (P->getOriginalType()->isVariablyModifiedType())
+      Text.problem("bounds of parameters are not unfolded", P->getLocation());
+  if (Result.Problem)
+    return std::move(Result);
+  Copy Root;
+  CodeList All;
+  State S = Places.after(Entry, C.Locations[C.Entry].Out.front());
+  if (S == Residual::Cut) {
+    All.push_back(Text.cut());
+  } else {
+    chain(Root, {F.getBody(), ControlPoint::Kind::Before}, S, All, {});
+    finish(Root, All);
+  }
+  All.push_back(StatementText::label(Jumps::EndLabel));
+  // Behind a cut, or a callee that ends in one, nothing happens, but a
+  // compiler does not know that, and asks for a value to return.
+  if (!F.getReturnType()->isVoidType() && !mentions(All, Jumps::EndLabel) &&
+      mayFallOff(All))
+    All.push_back(StatementText::added("for (;;) ;", ResidualCode::Kind::Ends));
+  Result.Body = writeCode(All, LabelStem);
+  return std::move(Result);
+}
+
+void Unfolder::chain(Copy &In, ControlPoint P, State S, CodeList &Out,
+                     const Stops &Stop) {
+  for (;;) {
+    if (Result.Problem)
+      return;
+    S = Places.normal(P, S);
+    if (Stop.count(P) || Where.regionOf(P) != In.Region ||
+        In.Written.count({P, S})) {
+      Out.push_back(Places.jump(In, P, S));
+      return;
+    }
+    CodeLabel Here = Places.label(In, P, S);
+    In.Written.insert({P, S});
+    Out.push_back(StatementText::label(Here));
+    if (!step(In, P, S, Out, Stop))
+      return;
+  }
+}
+
+bool Unfolder::step(Copy &In, ControlPoint &P, State &S, CodeList &Out,
+                    const Stops &Stop) {
+  switch (P.K) {
+  case ControlPoint::Kind::End:
+    return Simple.fallOff(S, Out);
+  case ControlPoint::Kind::Head:
+    return loop(In, P, S, Out, Stop);
+  case ControlPoint::Kind::Increment: {
+    const auto *For = cast<ForStmt>(P.S);
+    const Evaluation &V = Simple.evaluate(For->getInc(), For, false, S);
+    Out.push_back(Text.text(RangeOf.of(For->getInc()), &V, "$0;", For));
+    P = {For, ControlPoint::Kind::Head};
+    S = Simple.goOn(V.Ends[0], P, In, Out);
+    return S != Residual::Cut;
+  }
+  case ControlPoint::Kind::Condition: {
+    const auto *Do = cast<DoStmt>(P.S);
+    ControlPoint Next = Where.behind(Do);
+    condition(
+        Do->getCond(), Do, S, In, Out,
+        [&](State T, CodeList &List) {
+          List.push_back(Places.jump(In, {Do, ControlPoint::Kind::Head}, T));
+        },
+        [&](State T, CodeList &List) {
+          List.push_back(Places.jump(In, Next, T));
+        },
+        {Do, ControlPoint::Kind::Head}, Next);
+    return Places.continueAt(In, Next, P, S, Stop);
+  }
+  case ControlPoint::Kind::Before:
+    return statement(In, P, S, Out, Stop);
+  }
+  return false;
+}
+
+void Unfolder::finish(Copy &In, CodeList &Out) {
+  for (bool Progress = true; Progress && !Result.Problem;) {
+    Progress = false;
+    for (size_t K = 0; K < In.Asked.size(); ++K) {
+      auto [P, S] = In.Asked[K];
+      if (In.Written.count({P, S}))
+        continue;
+      chain(In, P, S, Out, {});
+      Progress = true;
+      if (++Chains > MaxChains)
+        Text.problem("the residual program would be too large",
+                     F.getLocation());
+      if (Result.Problem)
+        return;
+    }
+    // Regions that were entered by a jump: their declaration is there for its
+    // names only.
+    for (auto &[D, Copies] : In.Entered) {
+      if (Copies.back()->IsFinished)
+        continue;
+      Copy &Inner = *Copies.back();
+      Simple.countStatics(D);
+      ResidualCode Block;
+      Block.K = ResidualCode::Kind::Block;
+      Block.Compound = Where.parent(D);
+      Block.First.push_back(Text.text(RangeOf.ofStatement(D), nullptr));
+      finish(Inner, Block.First);
+      Inner.IsFinished = true;
+      Out.push_back(std::move(Block));
+      Progress = true;
+    }
+  }
+}
+
+Unfolded unfold(UnitCFAs &Unit, ProgramSteps &Steps, Residual &Product,
+                const TokenBuffer &Tokens, Ranges &RangeOf, unsigned I,
+                Residual::State Entry, const UnfoldNames &Names) {
+  return Unfolder(Unit, Steps, Product, Tokens, RangeOf, I, Entry, Names)
+      .run(Entry, Names.LabelStem);
+}
+
+} // namespace transver

@@ -1,0 +1,222 @@
+//===- UnfoldLoops.cpp - Loops and switches in the states they are met in -===//
+
+#include "reduce/unfold/Unfolder.h"
+#include "llvm/ADT/STLExtras.h"
+
+using namespace clang;
+
+namespace transver {
+
+constexpr unsigned MaxNesting = 30;
+
+static bool isLabelOf(const SwitchCase *C, const SwitchStmt *S) {
+  for (const SwitchCase *Own = S->getSwitchCaseList(); Own;
+       Own = Own->getNextSwitchCase())
+    if (Own == C)
+      return true;
+  return false;
+}
+
+bool Unfolder::loop(Copy &In, ControlPoint &P, State &S, CodeList &Out,
+                    const Stops &Stop) {
+  const Stmt *Loop = P.S;
+  ControlPoint Head = P, Next = Where.behind(Loop);
+  const Stmt *Body = nullptr;
+  const Expr *Cond = nullptr;
+  if (const auto *While = dyn_cast<WhileStmt>(Loop)) {
+    Body = While->getBody();
+    Cond = While->getCond();
+  } else if (const auto *For = dyn_cast<ForStmt>(Loop)) {
+    Body = For->getBody();
+    Cond = For->getCond();
+  } else {
+    return doLoop(In, cast<DoStmt>(Loop), P, S, Out, Stop);
+  }
+  State Here = S;
+  ControlPoint First = {Body, ControlPoint::Kind::Before};
+  Stops Own = Stop;
+  Own.insert(Head);
+  Own.insert(Next);
+  CodeLabel Again = Places.label(In, Head, Here);
+  const Evaluation *V = Cond ? &Simple.evaluate(Cond, Loop, true, S) : nullptr;
+  if (V && V->Problem) {
+    condition(
+        Cond, Loop, S, In, Out,
+        [&](State T, CodeList &List) { chain(In, First, T, List, Own); },
+        [&](State T, CodeList &List) {
+          List.push_back(Places.jump(In, Next, T));
+        },
+        First, Next);
+    return Places.continueAt(In, Next, P, S, Stop);
+  }
+  CodeList Round;
+  State Inside = V ? Simple.goOn(V->Ends[0], First, In, Round) : S;
+  if (Inside != Residual::Cut &&
+      !(Cond && settles(In, Loop, Cond, First, Inside, Here, Round, Own)))
+    chain(In, First, Inside, Round, Own);
+  bool Returns = mentions(Round, Again);
+  // Behind the loop, if the condition is what ends it.
+  auto Leave = [&](CodeList &List) {
+    if (V)
+      Simple.leave(V->Ends[1], Next, In, List);
+  };
+  if (!Returns) {
+    if (!Cond) {
+      append(Out, std::move(Round));
+      return Places.continueAt(In, Next, P, S, Stop);
+    }
+    // The next round, unfolded as well, follows this one.
+    Stops Behind = Stop;
+    Behind.insert(Next);
+    if (Nesting < MaxNesting)
+      while (const std::optional<State> T = In.takeAsked(Head)) {
+        ++Nesting;
+        chain(In, Head, *T, Round, Behind);
+        --Nesting;
+      }
+    ResidualCode If = Text.branch(Cond, Loop, *V);
+    If.First = std::move(Round);
+    Leave(If.Second);
+    Out.push_back(std::move(If));
+    return Places.continueAt(In, Next, P, S, Stop);
+  }
+  ResidualCode While;
+  While.K = ResidualCode::Kind::While;
+  While.Target = Again;
+  While.First = std::move(Round);
+  While.Line = Text.lineOf(Loop);
+  While.Head = Cond
+                   ? c::quote("while ($0)", Text.evaluated(RangeOf.of(Cond), V))
+                   : "for (;;)";
+  Out.push_back(std::move(While));
+  Leave(Out);
+  return Places.continueAt(In, Next, P, S, Stop);
+}
+
+bool Unfolder::settles(Copy &In, const Stmt *Loop, const Expr *Cond,
+                       ControlPoint First, State Inside, State Here,
+                       CodeList &Round, const Stops &Own) {
+  ControlPoint Head = {Loop, ControlPoint::Kind::Head};
+  Inside = Places.normal(First, Inside);
+  if (Inside == Here || In.Written.count({First, Inside}) ||
+      In.Written.count({Head, Inside}) || Places.normal(Head, Inside) != Inside)
+    return false;
+  const Evaluation &V = Eval.of(Cond, Loop, true, Inside);
+  if (V.Problem || V.Ends[0].isDynamic() || !V.Ends[0].isReached() ||
+      V.Ends[0].isCut() ||
+      Places.normal(First, V.Ends[0].States.begin()->second) != Inside)
+    return false;
+  ResidualCode Do;
+  Do.K = ResidualCode::Kind::Do;
+  Do.Target = Places.label(In, Head, Inside);
+  chain(In, First, Inside, Do.First, Own);
+  if (!mentions(Do.First, Do.Target)) {
+    append(Round, std::move(Do.First));
+    return true;
+  }
+  In.Written.insert({Head, Inside});
+  Do.First.push_back(StatementText::label(Do.Target));
+  Text.header(Do, Loop, Cond, V, "while ($0);");
+  Round.push_back(std::move(Do));
+  Simple.leave(V.Ends[1], Where.behind(Loop), In, Round);
+  return true;
+}
+
+bool Unfolder::doLoop(Copy &In, const DoStmt *Do, ControlPoint &P, State &S,
+                      CodeList &Out, const Stops &Stop) {
+  ControlPoint Head = P, Next = Where.behind(Do),
+               Test = {Do, ControlPoint::Kind::Condition};
+  State Here = S;
+  Places.label(In, Head, Here);
+  Stops Own = Stop;
+  Own.insert(Head);
+  Own.insert(Test);
+  Own.insert(Next);
+  const size_t Before = In.Asked.size();
+  CodeList Round;
+  chain(In, {Do->getBody(), ControlPoint::Kind::Before}, S, Round, Own);
+  // The states in which this round comes to the condition.
+  std::set<State> Asked;
+  for (const auto &[At, T] : llvm::drop_begin(In.Asked, Before))
+    if (At == Test)
+      Asked.insert(T);
+  if (Asked.size() == 1) {
+    State At = *Asked.begin();
+    const Evaluation &V = Simple.evaluate(Do->getCond(), Do, true, At);
+    bool ComesBack =
+        !V.Problem && V.Ends[0].isReached() && !V.Ends[0].isDynamic() &&
+        !V.Ends[0].isCut() &&
+        Places.normal(Head, V.Ends[0].States.begin()->second) == Here;
+    if (ComesBack) {
+      ResidualCode Loop;
+      Loop.K = ResidualCode::Kind::Do;
+      Loop.Target = Places.label(In, Test, At);
+      In.Written.insert({Test, At});
+      Loop.First = std::move(Round);
+      Loop.First.push_back(StatementText::label(Loop.Target));
+      Text.header(Loop, Do->getCond(), Do->getCond(), V, "while ($0);");
+      Out.push_back(std::move(Loop));
+      Simple.leave(V.Ends[1], Next, In, Out);
+      return Places.continueAt(In, Next, P, S, Stop);
+    }
+  }
+  append(Out, std::move(Round));
+  if (Places.continueAt(In, Test, P, S, Stop))
+    return true;
+  return Places.continueAt(In, Next, P, S, Stop);
+}
+
+bool Unfolder::switchStatement(Copy &In, const SwitchStmt *S, ControlPoint &P,
+                               State &From, CodeList &Out, const Stops &Stop) {
+  ControlPoint Next = Where.behind(S);
+  const Evaluation &V = Simple.evaluate(S->getCond(), S, false, From);
+  if (Result.Problem)
+    return false;
+  const Evaluation::End &End = V.Ends[0];
+  if (End.isDynamic() || !End.isReached()) {
+    Text.problem("the value of a switch comes in several states",
+                 S->getBeginLoc());
+    return false;
+  }
+  State At = End.States.begin()->second;
+  const size_t Before = In.Asked.size();
+  ResidualCode Switch;
+  Switch.K = ResidualCode::Kind::Switch;
+  Text.header(Switch, S, S->getCond(), V, "switch ($0)");
+  for (EdgeId Id = 0; Id < C.Edges.size(); ++Id) {
+    const Edge &E = C.Edges[Id];
+    if (E.Op.K != Operation::Kind::Assume || E.Op.Node != S)
+      continue;
+    State T = Places.after(At, Id);
+    CodeList Then;
+    if (T == Residual::Cut)
+      Then.push_back(Text.cut());
+    else
+      Then.push_back(Places.jump(
+          In,
+          E.Op.Case ? ControlPoint{E.Op.Case, ControlPoint::Kind::Before}
+                    : Next,
+          T));
+    Code Label = "default";
+    if (const auto *Case = dyn_cast_or_null<CaseStmt>(E.Op.Case))
+      Label = Case->getRHS()
+                  ? c::quote("case $0 ... $1", Text.tokens(Case->getLHS()),
+                             Text.tokens(Case->getRHS()))
+                  : c::quote("case $0", Text.tokens(Case->getLHS()));
+    Switch.Cases.push_back({Label, std::move(Then)});
+  }
+  Out.push_back(std::move(Switch));
+  // Then the body, from its labels on.
+  Stops Own = Stop;
+  Own.insert(Next);
+  for (size_t K = Before; K < In.Asked.size() && !Result.Problem; ++K) {
+    const auto [First, T] = In.Asked[K];
+    const auto *Case = dyn_cast_or_null<SwitchCase>(First.S);
+    if (Case && First.K == ControlPoint::Kind::Before &&
+        !In.Written.count({First, T}) && isLabelOf(Case, S))
+      chain(In, First, T, Out, Own);
+  }
+  return Places.continueAt(In, Next, P, From, Stop);
+}
+
+} // namespace transver

@@ -1,0 +1,203 @@
+//===- UnfoldStatements.cpp - Statements in one state ---------------------===//
+
+#include "reduce/unfold/Unfolder.h"
+#include "llvm/ADT/STLExtras.h"
+
+using namespace clang;
+
+namespace transver {
+
+void Unfolder::condition(const Expr *E, const Stmt *Whole, State S, Copy &In,
+                         CodeList &Out, const GoOn &True, const GoOn &False,
+                         ControlPoint IfTrue, ControlPoint IfFalse) {
+  const Evaluation *V = &Simple.evaluate(E, Whole, true, S);
+  const Expr *Plain = E->IgnoreParenImpCasts();
+  const auto *U = dyn_cast<UnaryOperator>(Plain);
+  const auto *B = dyn_cast<BinaryOperator>(Plain);
+  if (V->Problem && U && U->getOpcode() == UO_LNot)
+    return condition(U->getSubExpr(), Whole, S, In, Out, False, True, IfFalse,
+                     IfTrue);
+  if (V->Problem && B && B->isLogicalOp()) {
+    GoOn Right = [&](State T, CodeList &List) {
+      condition(B->getRHS(), Whole, T, In, List, True, False, IfTrue, IfFalse);
+    };
+    ControlPoint Inside = {nullptr,
+                           ControlPoint::Kind::Before}; // no place of its own
+    if (B->getOpcode() == BO_LAnd)
+      condition(B->getLHS(), Whole, S, In, Out, Right, False, Inside, IfFalse);
+    else
+      condition(B->getLHS(), Whole, S, In, Out, True, Right, IfTrue, Inside);
+    return;
+  }
+  if (V->Problem) {
+    V = &Eval.of(E, Whole, true, S, /*HasMarks=*/true);
+    if (V->Problem)
+      return Text.problem(V->Problem, E->getBeginLoc());
+  }
+  ResidualCode If = Text.branch(E, Whole, *V);
+  for (int End = 0; End < 2; ++End) {
+    CodeList &List = End == 0 ? If.First : If.Second;
+    State T = Simple.goOn(V->Ends[End], End == 0 ? IfTrue : IfFalse, In, List);
+    if (T != Residual::Cut)
+      (End == 0 ? True : False)(T, List);
+  }
+  Out.push_back(std::move(If));
+}
+
+bool Unfolder::statement(Copy &In, ControlPoint &P, State &S, CodeList &Out,
+                         const Stops &Stop) {
+  const Stmt *St = P.S;
+  auto Continue = [&](ControlPoint Next) {
+    P = Next;
+    return true;
+  };
+  if (const auto *E = dyn_cast<Expr>(St)) {
+    const Evaluation &V = Simple.evaluate(E, E, false, S);
+    Simple.expression(E, V, Out);
+    P = Where.behind(St);
+    S = Simple.goOn(V.Ends[0], P, In, Out);
+    return S != Residual::Cut;
+  }
+  switch (St->getStmtClass()) {
+  case Stmt::NullStmtClass:
+    return Continue(Where.behind(St));
+  case Stmt::LabelStmtClass:
+    S = Places.after(S, C.Locations[C.Places.at(P)].Out.front());
+    if (S == Residual::Cut) {
+      Out.push_back(Text.cut());
+      return false;
+    }
+    return Continue(
+        {cast<LabelStmt>(St)->getSubStmt(), ControlPoint::Kind::Before});
+  case Stmt::CaseStmtClass:
+  case Stmt::DefaultStmtClass:
+    return Continue(
+        {cast<SwitchCase>(St)->getSubStmt(), ControlPoint::Kind::Before});
+  case Stmt::AttributedStmtClass:
+    return Continue(
+        {cast<AttributedStmt>(St)->getSubStmt(), ControlPoint::Kind::Before});
+  case Stmt::CompoundStmtClass: {
+    const auto *Compound = cast<CompoundStmt>(St);
+    if (Compound->body_empty())
+      return Continue(Where.behind(St));
+    return Continue({Compound->body_front(), ControlPoint::Kind::Before});
+  }
+  case Stmt::BreakStmtClass:
+    return Continue(Where.breakTarget(St));
+  case Stmt::ContinueStmtClass:
+    return Continue(Where.continueTarget(St));
+  case Stmt::GotoStmtClass:
+    return Continue({cast<GotoStmt>(St)->getLabel()->getStmt(),
+                     ControlPoint::Kind::Before});
+  case Stmt::DeclStmtClass:
+    return declaration(In, cast<DeclStmt>(St), P, S, Out, Stop);
+  case Stmt::ReturnStmtClass:
+    Simple.returnStatement(cast<ReturnStmt>(St), S, Out);
+    return false;
+  case Stmt::IfStmtClass:
+    return ifStatement(In, cast<IfStmt>(St), P, S, Out, Stop);
+  case Stmt::WhileStmtClass:
+  case Stmt::DoStmtClass:
+    return Continue({St, ControlPoint::Kind::Head});
+  case Stmt::ForStmtClass: {
+    const auto *For = cast<ForStmt>(St);
+    if (const auto *D = dyn_cast_or_null<DeclStmt>(For->getInit()))
+      return declaration(In, D, P, S, Out, Stop);
+    if (const auto *E = dyn_cast_or_null<Expr>(For->getInit())) {
+      const Evaluation &V = Simple.evaluate(E, For, false, S);
+      Out.push_back(Text.text(RangeOf.of(E), &V, "$0;", For));
+      P = {For, ControlPoint::Kind::Head};
+      S = Simple.goOn(V.Ends[0], P, In, Out);
+      return S != Residual::Cut;
+    }
+    return Continue({For, ControlPoint::Kind::Head});
+  }
+  case Stmt::SwitchStmtClass:
+    return switchStatement(In, cast<SwitchStmt>(St), P, S, Out, Stop);
+  case Stmt::GCCAsmStmtClass: {
+    const Evaluation &V = Simple.evaluate(nullptr, St, false, S);
+    if (!V.Cuts.empty()) {
+      Out.push_back(Text.cut());
+      return false;
+    }
+    Out.push_back(Text.text(RangeOf.ofStatement(St), &V));
+    P = Where.behind(St);
+    S = Simple.goOn(V.Ends[0], P, In, Out);
+    return S != Residual::Cut;
+  }
+  default:
+    Text.problem("a statement of this kind cannot be unfolded",
+                 St->getBeginLoc());
+    return false;
+  }
+}
+
+bool Unfolder::declaration(Copy &In, const DeclStmt *D, ControlPoint &P,
+                           State &S, CodeList &Out, const Stops &Stop) {
+  const Evaluation &V = Simple.evaluate(nullptr, D, false, S);
+  const Stmt *Parent = Where.parent(D);
+  if (!isa<CompoundStmt>(Parent) && !isa<ForStmt>(Parent))
+    Text.problem("a declaration with a label cannot be unfolded",
+                 D->getBeginLoc());
+  if (Result.Problem)
+    return false;
+  Simple.countStatics(D);
+  Copy Inner;
+  Inner.Region = D;
+  Inner.Outer = &In;
+  ResidualCode Block;
+  Block.K = ResidualCode::Kind::Block;
+  Block.Compound = Parent;
+  ControlPoint Next = Where.behind(D);
+  // A declaration that is cut is made, and nothing after it.
+  TokenRange R = RangeOf.ofStatement(D);
+  for (const Edge *Cut : V.Cuts) {
+    if (Cut->Op.K != Operation::Kind::Declare)
+      continue;
+    TokenRange Own = Tokens.rangeOf(Cut->Op.Var->getSourceRange());
+    if (!D->isSingleDecl() && !Own.empty() && Own.End <= R.End)
+      R.End = Own.End;
+  }
+  bool Shortened = R.End != RangeOf.ofStatement(D).End;
+  Block.First.push_back(Text.text(R, &V, Shortened ? "$0;" : "$0",
+                                  isa<ForStmt>(Parent) ? Parent : nullptr));
+  bool CutsDeclared = llvm::any_of(V.Cuts, [](const Edge *E) {
+    return E->Op.K == Operation::Kind::Declare;
+  });
+  if (CutsDeclared) {
+    Block.First.push_back(Text.cut());
+    Out.push_back(std::move(Block));
+    return false;
+  }
+  State T = Simple.goOn(V.Ends[0], Next, Inner, Block.First);
+  if (T != Residual::Cut)
+    chain(Inner, Next, T, Block.First, Stop);
+  finish(Inner, Block.First);
+  Out.push_back(std::move(Block));
+  // Control can leave the region for behind its block.
+  return Places.continueAt(In, Where.behind(Parent), P, S, Stop);
+}
+
+bool Unfolder::ifStatement(Copy &In, const IfStmt *S, ControlPoint &P,
+                           State &From, CodeList &Out, const Stops &Stop) {
+  ControlPoint Next = Where.behind(S);
+  ControlPoint Then = {S->getThen(), ControlPoint::Kind::Before};
+  ControlPoint Else =
+      S->getElse() ? ControlPoint{S->getElse(), ControlPoint::Kind::Before}
+                   : Next;
+  Stops Own = Stop;
+  Own.insert(Next);
+  condition(
+      S->getCond(), S, From, In, Out,
+      [&](State T, CodeList &List) { chain(In, Then, T, List, Own); },
+      [&](State T, CodeList &List) {
+        if (S->getElse())
+          chain(In, Else, T, List, Own);
+        else
+          List.push_back(Places.jump(In, Next, T));
+      },
+      Then, Else);
+  return Places.continueAt(In, Next, P, From, Stop);
+}
+
+} // namespace transver

@@ -1,0 +1,249 @@
+//===- UnfoldSteps.cpp - Single steps, and the jumps between them ---------===//
+
+#include "reduce/unfold/Unfolder.h"
+#include "support/Types.h"
+#include "llvm/ADT/STLExtras.h"
+
+using namespace clang;
+
+namespace transver {
+
+Residual::State Jumps::normal(ControlPoint P, State S) {
+  auto Found = C.Places.find(P);
+  return Found == C.Places.end() ? S : Product.at(I, Entry, Found->second, S);
+}
+
+CodeLabel Jumps::label(Copy &In, ControlPoint P, State S) {
+  auto [Known, New] = In.Labels.try_emplace({P, S}, NextLabel);
+  if (New) {
+    ++NextLabel;
+    In.Asked.push_back({P, S});
+    In.Waiting[P].push_back(S);
+  }
+  return Known->second;
+}
+
+CodeLabel Jumps::target(Copy &In, ControlPoint P, State S) {
+  S = normal(P, S);
+  const DeclStmt *Region = Where.regionOf(P);
+  // The copy that is open here and has the place, or is around it.
+  Copy *At = &In;
+  auto Contains = [&](const DeclStmt *Outer) {
+    for (const DeclStmt *R = Region;; R = Where.around(R)) {
+      if (R == Outer)
+        return true;
+      if (!R)
+        return false;
+    }
+  };
+  while (!Contains(At->Region))
+    At = At->Outer;
+  // Regions between, from the outside in, are entered by a jump.
+  std::vector<const DeclStmt *> Between;
+  for (const DeclStmt *R = Region; R != At->Region; R = Where.around(R))
+    Between.push_back(R);
+  for (const DeclStmt *R : llvm::reverse(Between)) {
+    std::vector<std::unique_ptr<Copy>> &Inner = At->Entered[R];
+    if (Inner.empty() || Inner.back()->IsFinished) {
+      Inner.push_back(std::make_unique<Copy>());
+      Inner.back()->Region = R;
+      Inner.back()->Outer = At;
+    }
+    At = Inner.back().get();
+  }
+  return label(*At, P, S);
+}
+
+ResidualCode Jumps::jump(Copy &In, ControlPoint P, State S) {
+  ResidualCode G;
+  G.K = ResidualCode::Kind::Goto;
+  G.Target = target(In, P, S);
+  return G;
+}
+
+bool Jumps::continueAt(Copy &In, ControlPoint Next, ControlPoint &P, State &S,
+                       const Stops &Stop) {
+  if (Stop.count(Next) || Where.regionOf(Next) != In.Region)
+    return false;
+  const std::optional<State> Asked = In.takeAsked(Next);
+  if (!Asked)
+    return false;
+  P = Next;
+  S = *Asked;
+  return true;
+}
+
+std::optional<Residual::State> RegionCopy::takeAsked(ControlPoint P) {
+  for (std::deque<State> &Here = Waiting[P]; !Here.empty();) {
+    const State S = Here.front();
+    Here.pop_front();
+    if (!Written.count({P, S}))
+      return S;
+  }
+  return std::nullopt;
+}
+
+Residual::State SimpleSteps::goOn(const Evaluation::End &End, ControlPoint P,
+                                  Copy &In, CodeList &Out) {
+  if (!End.isReached())
+    return Residual::Cut;
+  if (!End.isDynamic()) {
+    State Only = End.States.begin()->second;
+    if (Only == Residual::Cut)
+      Out.push_back(Text.cut());
+    return Only;
+  }
+  if (!P.S && P.K == ControlPoint::Kind::Before) {
+    Text.problem("an operand comes back in several states", F.getLocation());
+    return Residual::Cut;
+  }
+  // States that become the same need no test.
+  std::map<State, std::vector<State>> ByState;
+  for (const auto &[Variable, S] : End.States)
+    ByState[S == Residual::Cut ? S : Places.normal(P, S)].push_back(Variable);
+  Result.UsesState |= ByState.size() > 1;
+  for (auto At = ByState.begin(); std::next(At) != ByState.end(); ++At) {
+    ResidualCode If;
+    If.K = ResidualCode::Kind::If;
+    Codes Tests;
+    for (State V : At->second)
+      Tests.push_back(c::quote("$0 == $1", Names.State, V));
+    If.Head = c::quote("if ($0)", c::list(Tests, " || "));
+    If.Negated = c::quote("if (!($0))", c::list(Tests, " || "));
+    If.First.push_back(At->first == Residual::Cut
+                           ? Text.cut()
+                           : Places.jump(In, P, At->first));
+    Out.push_back(std::move(If));
+  }
+  State Last = ByState.rbegin()->first;
+  if (Last == Residual::Cut)
+    Out.push_back(Text.cut());
+  return Last;
+}
+
+void SimpleSteps::leave(const Evaluation::End &End, ControlPoint P, Copy &In,
+                        CodeList &Out) {
+  State S = goOn(End, P, In, Out);
+  if (S != Residual::Cut)
+    Out.push_back(Places.jump(In, P, S));
+}
+
+bool SimpleSteps::fallOff(State S, CodeList &Out) {
+  handBack(S, Out);
+  ResidualCode G;
+  G.K = ResidualCode::Kind::Goto;
+  G.Target = Jumps::EndLabel;
+  Out.push_back(G);
+  return false;
+}
+
+void SimpleSteps::handBack(State S, CodeList &Out) {
+  if (!HandsBack)
+    return;
+  Result.UsesState = true;
+  Out.push_back(StatementText::added(
+      c::statements("$0 = $1;", Names.State, Places.atExit(S))));
+}
+
+const Evaluation &SimpleSteps::evaluate(const Expr *E, const Stmt *Whole,
+                                        bool IsCondition, State S) {
+  const Evaluation &V = Eval.of(E, Whole, IsCondition, S);
+  if (!V.Problem || IsCondition)
+    return V;
+  const Evaluation &Marked = Eval.of(E, Whole, IsCondition, S, true);
+  if (Marked.Problem)
+    Text.problem(V.Problem, E ? E->getBeginLoc() : Whole->getBeginLoc());
+  return Marked;
+}
+
+void SimpleSteps::countStatics(const DeclStmt *D) {
+  for (const Decl *One : D->decls())
+    if (const auto *Variable = dyn_cast<VarDecl>(One))
+      if (Variable->isStaticLocal() && ++StaticCopies[Variable] > 1)
+        Text.problem("a static variable would become several",
+                     Variable->getLocation());
+}
+
+void SimpleSteps::expression(const Expr *E, const Evaluation &V,
+                             CodeList &Out) {
+  const auto *Root = E->IgnoreParenImpCasts();
+  for (const Edge *Cut : V.Cuts) {
+    if (Cut->Op.Node != Root)
+      continue;
+    Codes Operands;
+    const auto *B = dyn_cast<BinaryOperator>(Root);
+    if (Text.operandsOf(*Cut, Operands)) {
+      if (!Operands.empty()) {
+        Out.push_back(StatementText::added(c::statement(c::list(Operands))));
+        Out.back().Line = Text.lineOf(E);
+      }
+      Out.push_back(Text.cut());
+      return;
+    }
+    // The value with its effects, for nothing.
+    if (B && isPure(B->getLHS())) {
+      Evaluation Rest = V;
+      Rest.Cuts.clear();
+      Out.push_back(Text.text(RangeOf.of(B->getRHS()), &Rest, "(void)($0);"));
+      Out.push_back(Text.cut());
+      return;
+    }
+  }
+  Out.push_back(Text.text(RangeOf.ofStatement(E), &V));
+}
+
+void SimpleSteps::returnStatement(const ReturnStmt *R, State S, CodeList &Out) {
+  const Evaluation &V = evaluate(nullptr, R, false, S);
+  if (Result.Problem)
+    return;
+  TokenRange Whole = RangeOf.ofStatement(R);
+  const Expr *Value = R->getRetValue();
+  if (V.CutsReturn) {
+    if (Value &&
+        !(isPure(Value) && isa<IntegerLiteral>(Value->IgnoreParenImpCasts())))
+      Out.push_back(Text.text(RangeOf.of(Value), &V, "(void)($0);"));
+    Out.push_back(Text.cut());
+    return;
+  }
+  const Evaluation::End &End = V.Ends[0];
+  // What the callee has said is what is to be said.
+  bool IsSame = End.isDynamic();
+  for (const auto &[Variable, To] : End.States)
+    IsSame &= Variable == Places.atExit(To);
+  if (!HandsBack || IsSame || !End.isReached()) {
+    ResidualCode T = Text.text(Whole, &V);
+    T.K = ResidualCode::Kind::Ends;
+    Out.push_back(std::move(T));
+    return;
+  }
+  bool Calls = Value && !isPure(Value);
+  std::string Temporary;
+  if (Calls && !F.getReturnType()->isVoidType()) {
+    Temporary = Names.Temporary();
+    QualType Type = F.getReturnType().getUnqualifiedType();
+    std::string Declared = Temporary;
+    Type.getAsStringInternal(Declared, F.getASTContext().getPrintingPolicy());
+    Out.push_back(
+        Text.text(RangeOf.of(Value), &V, isComma(*Value) ? "($0)" : "$0"));
+    Out.back().Head = c::quote("{ $0 = $1;", Declared, Out.back().Head);
+  } else if (Calls) {
+    Out.push_back(Text.text(RangeOf.of(Value), &V, "$0;"));
+  }
+  if (!End.isDynamic()) {
+    handBack(End.States.begin()->second, Out);
+  } else {
+    Result.UsesState = true;
+    Codes Cases;
+    for (const auto &[Variable, To] : End.States)
+      Cases.push_back(c::statements("if ($0 == $1) $0 = $2; ", Names.State,
+                                    Variable, Places.atExit(To)));
+    Out.push_back(StatementText::added(c::list(Cases, "else ")));
+  }
+  Out.push_back(
+      !Calls ? Text.text(Whole, &V)
+             : StatementText::added(c::quote(
+                   Temporary.empty() ? "return;" : "return $0; }", Temporary)));
+  Out.back().K = ResidualCode::Kind::Ends;
+}
+
+} // namespace transver
