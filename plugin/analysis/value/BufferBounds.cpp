@@ -35,7 +35,7 @@ Followed::Followed(const CFA &C, ASTContext &Context, const Valuation &Values,
                         V->hasLocalStorage() &&
                         !Array->getElementType().isVolatileQualified();
     if (IsText ||
-        (Values.isFollowed(*V) && T->isPointerType() && stepOf(T, Context))) {
+        (Values.isFollowed(*V) && T->isPointerType() && pointeeSizeOf(T, Context))) {
       if (ColumnOf.try_emplace(V, Pointers.size()).second)
         Pointers.push_back(V);
       if (IsText && Arrays.count(V))

@@ -98,7 +98,7 @@ Measure Now::measure(const Expr *Pointer) const {
     return Found == Vars.ColumnOf.end() ? Measure() : S.Numbers[Found->second];
   };
   const auto Follow = [&](const Expr *E) -> Measure {
-    const uint64_t Size = stepOf(E->getType(), Context);
+    const uint64_t Size = pointeeSizeOf(E->getType(), Context);
     if (const auto *Cast = dyn_cast<CastExpr>(E)) {
       const Expr *Sub = Cast->getSubExpr();
       switch (Cast->getCastKind()) {

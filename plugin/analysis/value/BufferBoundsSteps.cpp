@@ -114,7 +114,7 @@ void Step::setPointer(unsigned Column, const Expr *Value) {
     To.Numbers[Column] = Measure::ofNull();
     return;
   }
-  const uint64_t Size = stepOf(Vars.Pointers[Column]->getType(), Context);
+  const uint64_t Size = pointeeSizeOf(Vars.Pointers[Column]->getType(), Context);
   const Expr *From = Value->IgnoreParens();
   while (const auto *Cast = dyn_cast<CastExpr>(From)) {
     if (Cast->getCastKind() != CK_BitCast && Cast->getCastKind() != CK_NoOp)
@@ -153,7 +153,7 @@ void Step::setPointer(unsigned Column, const Expr *Value) {
     return;
   Vars.setMeasure(Column, N.measure(Value), To);
   To.cell(Flags, Column) = N.flagsOf(From);
-  if (stepOf(From->getType(), Context) != Size)
+  if (pointeeSizeOf(From->getType(), Context) != Size)
     return;
   To.cell(Zero, Column) = N.at(From, nullptr);
   if (const int Same = Vars.columnOf(From); Same >= 0)
@@ -556,7 +556,7 @@ void Step::apply(const Edge &E) {
   if (!GoesOn || By.Low < 0 || Values.heldBy(LValue, N.V).Low <= 0)
     return To.clear(Column);
   To.Numbers[Column] =
-      advanced(N.S.Numbers[Column], By, stepOf(V->getType(), Context));
+      advanced(N.S.Numbers[Column], By, pointeeSizeOf(V->getType(), Context));
   if (By.Low == By.High) {
     for (unsigned Row = Zero; Row < Vars.Rows; ++Row)
       To.cell(Row, Column) = moved(To.cell(Row, Column), By.Low);

@@ -98,7 +98,7 @@ uint8_t Now::ofNumber(const Expr *E, unsigned Column) const {
     Known = moved(S.cell(Zero, Column), std::max<Wide>(Value.High, -1));
   const QualType To = Vars.Pointers[Column]->getType();
   const Wide Count =
-      S.Numbers[Column].Room / (To->isPointerType() ? stepOf(To, Context) : 1);
+      S.Numbers[Column].Room / (To->isPointerType() ? pointeeSizeOf(To, Context) : 1);
   const Wide Most = Count ? most(E) : 0;
   if (Count)
     Known |= Most < Count ? BelowSize : Most == Count ? AtMostSize : 0;
@@ -150,7 +150,7 @@ uint8_t Now::ofNumber(const Expr *E, unsigned Column) const {
     if (Vars.isCall(E, Trait::Between) && Call->getNumArgs() == 2)
       Known |=
           ofNumber(Call->getArg(0), Column) & ofNumber(Call->getArg(1), Column);
-    if (const Expr *Most = Values.isOutdated(E) ? nullptr : mostOf(*Call))
+    if (const Expr *Most = Values.isOutdated(E) ? nullptr : resultLimitOf(*Call))
       Known |= ofNumber(Most, Column);
     return Known;
   }
@@ -211,7 +211,7 @@ uint8_t Now::ofNumber(const Expr *E, unsigned Column) const {
 /// What Index, or 0 if it is null, is for the value of Pointer.
 uint8_t Now::at(const Expr *Pointer, const Expr *Index) const {
   Pointer = asPointer(Pointer, Context);
-  const uint64_t Size = stepOf(Pointer->getType(), Context);
+  const uint64_t Size = pointeeSizeOf(Pointer->getType(), Context);
   if (!Size)
     return 0;
   const Range Where = range(Pointer);

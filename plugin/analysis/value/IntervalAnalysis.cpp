@@ -3,7 +3,7 @@
 #include "analysis/value/IntervalAnalysis.h"
 #include "Compat.h"
 #include "analysis/value/Arguments.h"
-#include "analysis/value/CallGraph.h"
+#include "analysis/value/UnitScan.h"
 #include "analysis/value/Counters.h"
 #include "analysis/value/SimpleTermination.h"
 #include "analysis/value/BufferBounds.h"
@@ -52,7 +52,7 @@ public:
     TakesInput |= isCallOf(E, Trait::TakesUnlessEnd) ||
                   isCallOf(E, Trait::TakesIfPositive);
     IsStrange |= F && has(*F, Trait::ReturnsAnywhere);
-    IsStrange |= givesAddress(*E);
+    IsStrange |= isBuiltinAddressOf(*E);
     if (const VarDecl *V = toldEnd(*E))
       ++Lent[V];
     else if (onlyBorrows(*E))
@@ -62,7 +62,7 @@ public:
     return true;
   }
   bool VisitUnaryOperator(UnaryOperator *E) override {
-    IsStrange |= isPart(*E);
+    IsStrange |= isComplexPart(*E);
     if (E->getOpcode() == UO_AddrOf)
       --Lent[namedVariable(E->getSubExpr())];
     return true;
@@ -327,7 +327,7 @@ void follow(const FunctionDecl &F, ASTContext &Context,
 
 /// Finds all that variables of file scope hold where others may look. At first they have
 /// what they begin with.
-void followShared(const CallGraph &Who, ASTContext &Context,
+void followShared(const UnitScan &Who, ASTContext &Context,
                   const ReturnedValues &Returned, FixedValues &Fixed) {
   llvm::DenseMap<const VarDecl *, Range> First;
   llvm::DenseSet<const FunctionDecl *> Writers;
@@ -391,14 +391,14 @@ void followShared(const CallGraph &Who, ASTContext &Context,
 
 KnownValues valuesOf(ASTContext &Context, Callers Here,
                      const FunctionDecl *Sample) {
-  CallGraph Who;
+  UnitScan Who;
   Who.TraverseDecl(Context.getTranslationUnitDecl());
   if (Who.CallsOutside && Here == Callers::All)
     Here = Callers::OfStatic;
   KnownValues Known;
   const auto IsClosed = [&](const FunctionDecl &F) {
     const FunctionDecl *Name = F.getCanonicalDecl();
-    return !F.isMain() && !Who.Shown.count(Name) && !Who.Sorting.count(Name) &&
+    return !F.isMain() && !Who.EscapedFunctions.count(Name) && !Who.Comparators.count(Name) &&
            F.hasPrototype() && !F.hasAttr<ConstructorAttr>() &&
            !F.hasAttr<DestructorAttr>() && !F.hasAttr<UsedAttr>() &&
            !Who.Aliased.count(F.getName()) &&
@@ -412,7 +412,7 @@ KnownValues valuesOf(ASTContext &Context, Callers Here,
                       ? nullptr
                       : Who.Getopt.only(Who.WrittenAgain);
   Fixed.CountsOptions =
-      !Who.Getopt.WritesCount && !Who.CallsOutside && !Who.HasAssembly;
+      !Who.Getopt.WritesOptind && !Who.CallsOutside && !Who.HasAssembly;
   for (const VarDecl *V : Who.Defined) {
     const QualType T = V->getType();
     if (!Who.HasAssembly && !Who.Written.count(V->getCanonicalDecl()) &&
@@ -448,12 +448,12 @@ KnownValues valuesOf(ASTContext &Context, Callers Here,
                        : Range{0, 0};
       Its.Writers = Who.mayWrite(Name);
       Its.IsOpen = llvm::any_of(Its.Writers, [&](const FunctionDecl *F) {
-        return F && Who.Shown.count(F);
+        return F && Who.EscapedFunctions.count(F);
       });
     }
   for (const FunctionDecl *F : Who.Definitions)
     Fixed.HasCallbacks |=
-        !isModelCode(*F) && (Who.Shown.count(F->getCanonicalDecl()) ||
+        !isModelCode(*F) && (Who.EscapedFunctions.count(F->getCanonicalDecl()) ||
                            F->hasAttr<DestructorAttr>());
   for (const auto &[V, Uses] : Who.Uses)
     if (V && !Uses && !Who.HasAssembly && V->hasGlobalStorage() &&
@@ -468,8 +468,8 @@ KnownValues valuesOf(ASTContext &Context, Callers Here,
   llvm::DenseSet<const FunctionDecl *> Done;
   const auto CallersOf =
       [&](const FunctionDecl &F) -> ArrayRef<const FunctionDecl *> {
-    const auto Found = Who.Of.find(F.getCanonicalDecl());
-    return Found == Who.Of.end()
+    const auto Found = Who.DirectCallers.find(F.getCanonicalDecl());
+    return Found == Who.DirectCallers.end()
                ? ArrayRef<const FunctionDecl *>()
                : ArrayRef<const FunctionDecl *>(Found->second);
   };
@@ -539,14 +539,14 @@ KnownValues valuesOf(ASTContext &Context, Callers Here,
           Known.Dead.insert(E.Op.Node);
       continue;
     }
-    if (Who.Sorting.count(F->getCanonicalDecl()) && CallersOf(*F).empty() &&
+    if (Who.Comparators.count(F->getCanonicalDecl()) && CallersOf(*F).empty() &&
         !Who.Aliased.count(F->getName()) &&
-        !Who.Shown.count(F->getCanonicalDecl()))
+        !Who.EscapedFunctions.count(F->getCanonicalDecl()))
       From = {{1, AnyValue.High}, {1, AnyValue.High}};
     // The system passes no negative number, and an array; so does the world.
     const bool IsStart =
         (F->isMain() || (!CallersOf(*F).empty() && F->getName() == OwnMain)) &&
-        !Who.Shown.count(F->getCanonicalDecl()) &&
+        !Who.EscapedFunctions.count(F->getCanonicalDecl()) &&
         llvm::all_of(CallersOf(*F), [](const FunctionDecl *Caller) {
           return Caller && Caller->isMain() && isModelCode(*Caller);
         });

@@ -533,7 +533,7 @@ Range Valuation::valueOf(const Expr *E, const ValueState &S) const {
     const auto Its =
         Callee ? Returned.find(Callee->getCanonicalDecl()) : Returned.end();
     Range Value = Its != Returned.end() ? fitted(Its->second, T, Context) : All;
-    if (const Expr *Most = mostOf(*Call))
+    if (const Expr *Most = resultLimitOf(*Call))
       Value.High =
           std::min(Value.High, std::max<Wide>(valueOf(Most, S).High, 0));
     if (handsOutLine(Call))

@@ -42,7 +42,7 @@ bool isCallOf(const Expr *E, Trait T) {
   return F && has(*F, T);
 }
 
-const Expr *mostOf(const CallExpr &Call) {
+const Expr *resultLimitOf(const CallExpr &Call) {
   if (!isCallOf(&Call, Trait::AtMostThird) || Call.getNumArgs() < 3)
     return nullptr;
   // recv() can be asked for how much there was: MSG_TRUNC.
@@ -55,7 +55,7 @@ const Expr *mostOf(const CallExpr &Call) {
              : Call.getArg(2);
 }
 
-uint64_t stepOf(QualType T, const ASTContext &Context) {
+uint64_t pointeeSizeOf(QualType T, const ASTContext &Context) {
   T = T->getPointeeType();
   return T.isNull() ? 0 : T->isVoidType() ? 1 : sizeInBytes(T, Context);
 }
@@ -98,7 +98,7 @@ const Expr *asPointer(const Expr *E, const ASTContext &Context) {
     const Expr *Sub = Cast->getSubExpr();
     if (K != CK_NoOp &&
         (K != CK_BitCast || !Sub->getType()->isPointerType() ||
-         stepOf(Sub->getType(), Context) != stepOf(E->getType(), Context)))
+         pointeeSizeOf(Sub->getType(), Context) != pointeeSizeOf(E->getType(), Context)))
       return E;
     E = Sub;
   }

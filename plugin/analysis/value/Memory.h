@@ -44,7 +44,7 @@ llvm::DenseSet<const clang::VarDecl *> privateArrays(clang::Stmt *Body);
 const clang::FunctionDecl *libraryCallee(const clang::CallExpr &Call);
 bool isCallOf(const clang::Expr *E, Trait T);
 /// The argument of Call that its result does not exceed; null if there is none.
-const clang::Expr *mostOf(const clang::CallExpr &Call);
+const clang::Expr *resultLimitOf(const clang::CallExpr &Call);
 
 /// The array variable that decays there; null if there is none.
 const clang::VarDecl *decayedArray(const clang::Expr *E);
@@ -53,7 +53,7 @@ const clang::VarDecl *decayedArray(const clang::Expr *E);
 bool isInUnion(const clang::Expr *LValue);
 
 /// The bytes of what a pointer of type T counts in.
-uint64_t stepOf(clang::QualType T, const clang::ASTContext &Context);
+uint64_t pointeeSizeOf(clang::QualType T, const clang::ASTContext &Context);
 
 /// E without parentheses and the casts that keep a pointer and what it counts in.
 const clang::Expr *asPointer(const clang::Expr *E,

@@ -1,6 +1,6 @@
-//===- CallGraph.cpp - Who calls whom, and writes what --------------------===//
+//===- UnitScan.cpp - Who calls whom, and writes what ---------------------===//
 
-#include "analysis/value/CallGraph.h"
+#include "analysis/value/UnitScan.h"
 #include "Compat.h"
 #include "analysis/value/Memory.h"
 #include "analysis/value/IntervalTransfer.h"
@@ -13,10 +13,10 @@ using namespace clang;
 
 namespace transver {
 
-bool isPart(const UnaryOperator &E) {
+bool isComplexPart(const UnaryOperator &E) {
   return E.getOpcode() == UO_Real || E.getOpcode() == UO_Imag;
 }
-bool givesAddress(const CallExpr &Call) {
+bool isBuiltinAddressOf(const CallExpr &Call) {
   const FunctionDecl *F = Call.getDirectCallee();
   return F && F->getIdentifier() && F->getName() == "__builtin_addressof";
 }
@@ -29,7 +29,7 @@ static void noteNames(const Decl &D, llvm::StringSet<> &Aliased) {
     Aliased.insert(A->getLabel());
 }
 
-bool CallGraph::TraverseFunctionDecl(FunctionDecl *F) {
+bool UnitScan::TraverseFunctionDecl(FunctionDecl *F) {
   if (!F->doesThisDeclarationHaveABody())
     return Visitor::TraverseFunctionDecl(F);
   Caller = F->getCanonicalDecl();
@@ -39,15 +39,15 @@ bool CallGraph::TraverseFunctionDecl(FunctionDecl *F) {
   return true;
 }
 
-bool CallGraph::VisitFunctionDecl(FunctionDecl *F) {
+bool UnitScan::VisitFunctionDecl(FunctionDecl *F) {
   noteNames(*F, Aliased);
   if (const auto *A = F->getAttr<IFuncAttr>())
     Aliased.insert(A->getResolver());
   return true;
 }
 
-bool CallGraph::VisitCallExpr(CallExpr *E) {
-  if (givesAddress(*E) && E->getNumArgs()) {
+bool UnitScan::VisitCallExpr(CallExpr *E) {
+  if (isBuiltinAddressOf(*E) && E->getNumArgs()) {
     write(namedVariable(E->getArg(0)->IgnoreParenImpCasts()));
     Addressed.insert(namedVariable(E->getArg(0)->IgnoreParenImpCasts()));
   }
@@ -59,29 +59,29 @@ bool CallGraph::VisitCallExpr(CallExpr *E) {
     PointerCallers.insert(Caller);
   if (const FunctionDecl *F = E->getDirectCallee()) {
     Named.insert(E->getCallee()->IgnoreParenImpCasts());
-    Of[F->getCanonicalDecl()].push_back(Caller);
+    DirectCallers[F->getCanonicalDecl()].push_back(Caller);
     if (has(*F, Trait::SortsBy) && E->getNumArgs() && !hasOwnBody(*F))
       if (const auto *By = dyn_cast<DeclRefExpr>(
               E->getArg(E->getNumArgs() - 1)->IgnoreParenCasts()))
         if (const auto *Order = dyn_cast<FunctionDecl>(By->getDecl())) {
           Named.insert(By);
-          Sorting.insert(Order->getCanonicalDecl());
+          Comparators.insert(Order->getCanonicalDecl());
         }
   }
   return true;
 }
 
-bool CallGraph::VisitVarDecl(VarDecl *V) {
+bool UnitScan::VisitVarDecl(VarDecl *V) {
   noteNames(*V, Aliased);
   if (const auto *A = V->getAttr<CleanupAttr>())
-    Shown.insert(A->getFunctionDecl()->getCanonicalDecl());
+    EscapedFunctions.insert(A->getFunctionDecl()->getCanonicalDecl());
   if (V->hasGlobalStorage() && V->isFileVarDecl() &&
       V->isThisDeclarationADefinition() != VarDecl::DeclarationOnly)
     Defined.push_back(V);
   return true;
 }
 
-bool CallGraph::VisitBinaryOperator(BinaryOperator *E) {
+bool UnitScan::VisitBinaryOperator(BinaryOperator *E) {
   if (E->isAssignmentOp())
     write(namedVariable(E->getLHS()));
   if (E->getOpcode() == BO_Assign &&
@@ -90,23 +90,23 @@ bool CallGraph::VisitBinaryOperator(BinaryOperator *E) {
   return true;
 }
 
-bool CallGraph::VisitUnaryOperator(UnaryOperator *E) {
-  if (E->isIncrementDecrementOp() || E->getOpcode() == UO_AddrOf || isPart(*E))
+bool UnitScan::VisitUnaryOperator(UnaryOperator *E) {
+  if (E->isIncrementDecrementOp() || E->getOpcode() == UO_AddrOf || isComplexPart(*E))
     write(namedVariable(E->getSubExpr()));
   if (!E->isIncrementDecrementOp())
     Addressed.insert(namedVariable(E->getSubExpr()));
   return true;
 }
 
-bool CallGraph::VisitAsmStmt(AsmStmt *) { return HasAssembly = true; }
+bool UnitScan::VisitAsmStmt(AsmStmt *) { return HasAssembly = true; }
 
-bool CallGraph::VisitImplicitCastExpr(ImplicitCastExpr *E) {
+bool UnitScan::VisitImplicitCastExpr(ImplicitCastExpr *E) {
   if (E->getCastKind() == CK_LValueToRValue)
     --Uses[elementOf(E->getSubExpr())];
   return true;
 }
 
-bool CallGraph::VisitUnaryExprOrTypeTraitExpr(UnaryExprOrTypeTraitExpr *E) {
+bool UnitScan::VisitUnaryExprOrTypeTraitExpr(UnaryExprOrTypeTraitExpr *E) {
   if (!E->isArgumentType()) {
     const Expr *Asked = E->getArgumentExpr();
     const VarDecl *V = elementOf(Asked);
@@ -115,11 +115,11 @@ bool CallGraph::VisitUnaryExprOrTypeTraitExpr(UnaryExprOrTypeTraitExpr *E) {
   return true;
 }
 
-bool CallGraph::VisitDeclRefExpr(DeclRefExpr *E) {
+bool UnitScan::VisitDeclRefExpr(DeclRefExpr *E) {
   ++Uses[namedVariable(E)];
   if (const auto *F = dyn_cast<FunctionDecl>(E->getDecl())) {
     if (!Named.count(E))
-      Shown.insert(F->getCanonicalDecl());
+      EscapedFunctions.insert(F->getCanonicalDecl());
     const FunctionDecl *Body = nullptr;
     CallsOutside |= F->hasBody(Body)
                         ? isGuessed(*Body)
@@ -131,12 +131,12 @@ bool CallGraph::VisitDeclRefExpr(DeclRefExpr *E) {
 }
 
 llvm::DenseSet<const FunctionDecl *>
-CallGraph::mayWrite(const VarDecl *V) const {
+UnitScan::mayWrite(const VarDecl *V) const {
   llvm::SetVector<const FunctionDecl *> All = Writers.lookup(V);
   for (size_t I = 0; I < All.size(); ++I) {
-    if (Shown.count(All[I]) || Sorting.count(All[I]))
+    if (EscapedFunctions.count(All[I]) || Comparators.count(All[I]))
       All.insert(PointerCallers.begin(), PointerCallers.end());
-    if (const auto Its = Of.find(All[I]); Its != Of.end())
+    if (const auto Its = DirectCallers.find(All[I]); Its != DirectCallers.end())
       All.insert(Its->second.begin(), Its->second.end());
   }
   return {All.begin(), All.end()};
@@ -144,7 +144,7 @@ CallGraph::mayWrite(const VarDecl *V) const {
 
 const BinaryOperator *
 GetoptUses::only(const llvm::DenseSet<const VarDecl *> &WrittenAgain) const {
-  if (!Last || Calls != 1 || WritesWord ||
+  if (!Last || Calls != 1 || WritesOptarg ||
       cast<CallExpr>(Last->getRHS()->IgnoreParenImpCasts())->getNumArgs() != 3)
     return nullptr;
   const VarDecl *Letter = namedVariable(Last->getLHS());
@@ -152,15 +152,15 @@ GetoptUses::only(const llvm::DenseSet<const VarDecl *> &WrittenAgain) const {
                                                                      : nullptr;
 }
 
-void CallGraph::write(const VarDecl *V) {
+void UnitScan::write(const VarDecl *V) {
   if (!Written.insert(V).second)
     WrittenAgain.insert(V);
   if (V && V->hasGlobalStorage())
     Writers[V].insert(Caller);
   if (!V || (Caller && isModelCode(*Caller->getDefinition())))
     return;
-  Getopt.WritesWord |= isOptarg(*V);
-  Getopt.WritesCount |= isOptind(*V);
+  Getopt.WritesOptarg |= isOptarg(*V);
+  Getopt.WritesOptind |= isOptind(*V);
 }
 
 } // namespace transver

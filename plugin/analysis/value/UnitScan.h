@@ -1,4 +1,4 @@
-//===- CallGraph.h - Who calls whom, and writes what ------------*- C++ -*-===//
+//===- UnitScan.h - Who calls whom, and writes what -------------*- C++ -*-===//
 //
 // One walk over a unit that notes what has to be known of it before anything is known
 // of a variable: who calls a function by its name, and whether it is called otherwise;
@@ -6,8 +6,8 @@
 //
 //===----------------------------------------------------------------------===//
 
-#ifndef TRANSVER_ANALYSIS_VALUE_CALLGRAPH_H
-#define TRANSVER_ANALYSIS_VALUE_CALLGRAPH_H
+#ifndef TRANSVER_ANALYSIS_VALUE_UNITSCAN_H
+#define TRANSVER_ANALYSIS_VALUE_UNITSCAN_H
 
 #include "support/Visitor.h"
 #include "llvm/ADT/DenseMap.h"
@@ -24,7 +24,7 @@ struct GetoptUses {
   unsigned Calls = 0;
   const clang::BinaryOperator *Last = nullptr; ///< `letter = getopt(…)`
   /// To optarg, and to optind, but in getopt() itself.
-  bool WritesWord = false, WritesCount = false;
+  bool WritesOptarg = false, WritesOptind = false;
 
   /// That assignment if, in this unit, it alone says what is in optarg.
   const clang::BinaryOperator *
@@ -32,7 +32,7 @@ struct GetoptUses {
 };
 
 /// Who calls whom by name, and which functions are called otherwise, too.
-class CallGraph : public Visitor {
+class UnitScan : public Visitor {
 public:
   bool TraverseFunctionDecl(clang::FunctionDecl *F) override;
   bool VisitFunctionDecl(clang::FunctionDecl *F) override;
@@ -48,11 +48,11 @@ public:
   std::vector<const clang::FunctionDecl *> Definitions;
   llvm::DenseMap<const clang::FunctionDecl *,
                  llvm::SmallVector<const clang::FunctionDecl *, 4>>
-      Of;
+      DirectCallers;
   llvm::DenseSet<const clang::Expr *> Named;
-  llvm::DenseSet<const clang::FunctionDecl *> Shown;
+  llvm::DenseSet<const clang::FunctionDecl *> EscapedFunctions;
   /// By whom something is sorted.
-  llvm::DenseSet<const clang::FunctionDecl *> Sorting;
+  llvm::DenseSet<const clang::FunctionDecl *> Comparators;
   llvm::StringSet<> Aliased;
   std::vector<const clang::VarDecl *> Defined;
   llvm::DenseSet<const clang::VarDecl *> Written, WrittenAgain; ///< canonical
@@ -81,9 +81,9 @@ private:
 };
 
 /// Whether Call is another word for `&`.
-bool givesAddress(const clang::CallExpr &Call);
+bool isBuiltinAddressOf(const clang::CallExpr &Call);
 /// `__real__ x`, which may be written.
-bool isPart(const clang::UnaryOperator &E);
+bool isComplexPart(const clang::UnaryOperator &E);
 
 } // namespace transver
 
