@@ -1,4 +1,4 @@
-//===- Hull.cpp - What two states have in common --------------------------===//
+//===- Hull.cpp - Join, widening and inclusion of polyhedra ---------------===//
 
 #include "analysis/numeric/Hull.h"
 #include "llvm/ADT/STLExtras.h"
@@ -7,7 +7,8 @@
 namespace transver::linear {
 namespace {
 
-/// L with the values of its symbols; nothing if one has none.
+/// Applies the substitution Values to L. Returns nothing if a symbol of L is
+/// unmapped.
 std::optional<Linear> under(const Solution &Values, const Linear &L) {
   Linear Sum = L.Constant;
   for (const Term &T : L.Of) {
@@ -19,17 +20,20 @@ std::optional<Linear> under(const Solution &Values, const Linear &L) {
   return Sum;
 }
 
-/// Vectors that have names, and what can be combined of them (Gauss).
+/// The linear span of a set of named vectors, maintained by Gaussian
+/// elimination. A name is a linear expression, so that a combination of vectors
+/// has a name too.
 class Span {
 public:
-  /// Times * the vector that was asked for = Rest + what Named names.
+  /// A vector V, decomposed so that Factor * V = Rest + (the combination of
+  /// vectors that Named stands for).
   struct Split {
     Linear Rest, Named;
     int64_t Times = 1;
   };
 
-  /// WithConstants: the constant of a term is one more of its coordinates. Else
-  /// constants need no name.
+  /// If WithConstants is set, the constant of an expression is one more
+  /// coordinate. Otherwise all constants count as spanned.
   explicit Span(bool WithConstants) : WithConstants(WithConstants) {}
 
   Split split(const Linear &Vector) const {
@@ -57,10 +61,12 @@ public:
     return Found.Rest.isConstant() && (!WithConstants || !Found.Rest.Constant);
   }
 
-  /// The vector of which Found tells, and which is not spanned, is called Name.
+  /// Adds the vector that was decomposed into Found, under the given Name. The
+  /// vector must not be spanned yet.
   void add(const Split &Found, const Linear &Name) {
     std::pair<Linear, Linear> New(Found.Rest, Name * Found.Times - Found.Named);
-    // Constants come last: the others bring theirs.
+    // Keep constant rows last, because subtracting another row changes the
+    // constant.
     Rows.insert(
         llvm::find_if(Rows, [](const auto &R) { return R.first.isConstant(); }),
         std::move(New));
@@ -71,7 +77,7 @@ private:
   llvm::SmallVector<std::pair<Linear, Linear>, 16> Rows;
 };
 
-/// Constants of a relation that a programmer has in mind are no larger.
+/// Relations that programs rely on have small constants, as in `i + 1 < n`.
 constexpr Int Near = 2;
 
 class HullBuilder {
@@ -100,11 +106,12 @@ public:
 private:
   struct Side {
     const Polyhedron &Known;
-    Solution Of; ///< the symbols of the hull
+    Solution Of; ///< The value of each symbol of the hull on this side.
     Range range(const Linear &L) const { return Known.range(*under(Of, L)); }
   };
 
-  /// Both sides as one vector; a constant that they share is none.
+  /// Encodes both expressions as one vector with disjoint coordinates. Equal
+  /// constants cancel.
   static Linear vectorOf(const Linear &Old, const Linear &New) {
     Linear Left(Old.Of, -Old.Constant), Right = New;
     for (Term &T : Left.Of)
@@ -114,8 +121,9 @@ private:
     return Left + Right;
   }
 
-  /// What has these values on the two sides; a symbol Name, or a new one, if the
-  /// others do not make it.
+  /// Returns an expression over the hull's symbols that equals Old on the old
+  /// side and New on the new side. If the existing symbols cannot express it,
+  /// adds the symbol Name, or a fresh one if Name is 0.
   Linear valueOf(const Linear &Old, const Linear &New, Symbol Name = 0) {
     const Span::Split Found = Both.split(vectorOf(Old, New));
     const bool IsSpanned = Both.isSpanned(Found);
@@ -135,7 +143,7 @@ private:
   }
 
   void findEquations() {
-    // What has not changed keeps its symbols, and so all that is known of it.
+    // Unchanged values keep their symbols, and therefore their constraints.
     for (const Pair &P : Places)
       if (P.Old == P.New)
         for (const Term &T : P.Old.Of)
@@ -165,14 +173,16 @@ private:
           for (Int Stop : Places[I].Stops)
             Stops.push_back((Stop - Values[I].Constant) * Sign + L.Constant);
     Range Wide = widen(Old, New, Stops);
-    // A symbol needs bounds.
+    // The interval of a symbol must be finite.
     constexpr Int Widest = Int(1) << 77;
     return L.Of.size() > 1 ? Wide
                            : Wide.meet({-Widest, Widest}).hull(Old).hull(New);
   }
 
-  /// Whether it is no use to note that Above, which is about L, is not negative. What
-  /// follows from the rest may outlast it, if it looks as if it were meant.
+  /// Returns true if the constraint `Above >= 0`, a bound on L, is not worth
+  /// recording. An implied constraint is still recorded if it looks like an
+  /// intended invariant, since it may survive the widening of the constraints
+  /// that imply it.
   bool isIdle(const Linear &Above, const Linear &L) const {
     if (!Result.isAtMost(0, Above))
       return false;
@@ -181,7 +191,8 @@ private:
     if (IsDifference || How == Widening::All ||
         magnitude(Above.Constant) > Near)
       return true;
-    // It is more than is known without a symbol that stays as it is.
+    // Drop it if it holds even when an unchanged symbol is replaced with its
+    // bound.
     return llvm::any_of(Above.Of, [&](const Term &T) {
       const Linear Part({T}, 0);
       return isUnchanged(T.S) &&
@@ -209,7 +220,8 @@ private:
     });
   }
 
-  /// A term that is 1 more on the new side; best one that is 0 on the old one.
+  /// Looks for a loop counter: an expression that is greater by 1 on the new
+  /// side. Prefers one that is 0 on the old side.
   std::optional<Linear> findCounter() const {
     std::optional<Linear> Found;
     for (Symbol S : Names) {
@@ -226,16 +238,18 @@ private:
     return Found;
   }
 
-  /// If a counter has taken one step, the bounds of L may move as far with each step:
-  /// `written <= 6 * read`.
+  /// Tries bounds on L, and also bounds that grow linearly with the loop
+  /// counter, such as `written <= 6 * read`.
   void guessWithSlope(const Linear &L, Range Sought = {0, 0}) {
     guess(L, Sought);
-    // (What is guessed here is too long to be guessed from in the next round.)
+    // The size limit keeps the next iteration from deriving further candidates
+    // from these.
     if (!Counter || L.Of.size() > (Sought == Range{0, 0} ? 3 : 2) ||
         L.largestFactor() > 1 || under(Sides[0].Of, L) == under(Sides[1].Of, L))
       return;
     const Range Old = Sides[0].range(L), New = Sides[1].range(L);
-    // A sum may grow by much in each round; relations of several numbers seldom do.
+    // An accumulator may grow quickly; a relation between several values rarely
+    // does.
     const Int Steepest = L.Of.size() == 1 ? 1 << 17 : 8;
     for (const auto &[Moved, Side] :
          {std::pair(New.Lo - Old.Lo, Range{0, Infinite}),
@@ -250,7 +264,7 @@ private:
       if (const Span::Split Found = Said.split(Own.Of.find(S)->second);
           !Said.isSpanned(Found))
         Said.add(Found, Linear::symbol(S));
-      // An equation of this side may be an inequality of the other.
+      // An equality on this side may hold as an inequality on the other.
       else if (Found.Named.Of.size() <= 3)
         guessWithSlope(Linear::symbol(S) * Found.Times - Found.Named);
     for (const Relation &R : Own.Known.relations())
@@ -260,7 +274,7 @@ private:
                                      R.Is.Hi < Infinite ? 0 : Infinite});
   }
 
-  /// `i < n`, `n <= room`: only those that are nearly orders.
+  /// Tries constraints `a - b <= c` with a small constant c, such as `i < n`.
   void guessDifferences() {
     llvm::SmallVector<unsigned, 32> Distinct;
     for (unsigned I = 0; I < Places.size(); ++I)
@@ -293,13 +307,14 @@ private:
   std::vector<Linear> &Values;
   Span Both{/*WithConstants=*/true};
   llvm::SmallVector<Symbol, 32> Names;
-  llvm::SmallVector<Linear, 2> Equations; ///< terms that are 0
+  llvm::SmallVector<Linear, 2> Equations; ///< Expressions that equal 0.
   std::vector<std::pair<Terms, Range>> Guessed;
   std::optional<Linear> Counter;
   Polyhedron Result;
 };
 
-/// Solves P for the one symbol of it that has no value yet, if there is one.
+/// If exactly one symbol of P.Old is missing from Values, solves P.Old = P.New
+/// for it. Returns true on success.
 bool solveOne(const Pair &P, Solution &Values) {
   const Term *Open = nullptr;
   Linear Rest = P.New - P.Old.Constant;
@@ -339,7 +354,8 @@ Polyhedron hull(const Polyhedron &Old, const Polyhedron &New,
 
 std::optional<Solution> includes(const Polyhedron &Old, const Polyhedron &New,
                                  llvm::ArrayRef<Pair> Places) {
-  // How the values are found does not matter: they are checked.
+  // The substitution is found heuristically. This is sound because it is
+  // checked below.
   Solution Values;
   for (;;) {
     bool HasMore = false;

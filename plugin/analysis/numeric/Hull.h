@@ -1,14 +1,16 @@
-//===- Hull.h - What two states have in common ------------------*- C++ -*-===//
+//===- Hull.h - Join, widening and inclusion of polyhedra -------*- C++ -*-===//
 //
-// Two states have numbers at the same places, and know different things of them:
+// Two abstract states hold linear expressions at corresponding positions, each
+// under its own constraints:
 //
-//     i = 0, left = n          i = 1, left = n - 1, n >= 1
+//      i = 0, left = n          i = 1, left = n - 1, n >= 1
 //
-// Their hull has new symbols where they differ, `i = x, left = n - x`, and knows of
-// these what both do, `0 <= x <= 1, x <= n`. Equations are found by linear algebra
-// (Karr, 1976). Inequalities are guessed, and kept with the bounds that both states
-// give them: those of either state, and differences of two places. That is weaker
-// than the convex hull, and far cheaper (Laviron and Logozzo, 2009).
+// Their hull introduces symbols where the states differ, `i = x, left = n - x`,
+// and keeps constraints that hold in both, `0 <= x <= 1, x <= n`. Equalities
+// are found by linear algebra (Karr, 1976). Inequalities come from templates,
+// namely the constraints of either state and the differences of two positions;
+// each gets bounds that hold in both states. The result over-approximates the
+// convex hull and is much cheaper to compute (Laviron and Logozzo, 2009).
 //
 //===----------------------------------------------------------------------===//
 
@@ -20,33 +22,40 @@
 
 namespace transver::linear {
 
-/// What two states have at one place.
+/// The values of two states at the same position.
 struct Pair {
   Linear Old, New;
-  /// Where a bound of it stops that keeps moving; the outermost are its limits.
+  /// Widening thresholds for this position. The outermost ones are the limits
+  /// of its values.
   llvm::SmallVector<Int, 8> Stops;
 };
 
-/// How hard a hull tries to be the last one.
+/// How aggressively hull() enforces convergence.
 enum class Widening {
   None,
-  Slopes, ///< the new state is one round after the old one
-  Bounds, ///< a bound that moves goes on to the next stop
-  All     ///< and no inequality of the new state is taken up
+  /// Assume that the new state is one loop iteration after the old one, and try
+  /// bounds that grow with a counter.
+  Slopes,
+  Bounds, ///< Also widen unstable bounds to the next threshold.
+  All     ///< Widen, and take no inequality templates from the new state.
 };
 
-/// The bounds of Old and New together; those that have moved, at the next of Stops.
+/// Returns an interval that contains Old and New. Each bound of Old that New
+/// exceeds moves to the next threshold, or to infinity.
 Range widen(Range Old, Range New, llvm::ArrayRef<Int> Stops);
 
-/// What is known in both; Values gets what stands at each of Places.
+/// Returns a polyhedron that over-approximates both states. Values receives the
+/// expression for each of Pairs in terms of the result's symbols.
 Polyhedron hull(const Polyhedron &Old, const Polyhedron &New,
                 llvm::ArrayRef<Pair> Places, Widening How,
                 std::vector<Linear> &Values);
 
-/// The values of symbols, in terms of others.
+/// Maps symbols to expressions over other symbols.
 using Solution = llvm::SmallDenseMap<Symbol, Linear, 16>;
 
-/// If all that New allows at Places, Old does: what Old's symbols are then.
+/// Checks that every tuple of values that New allows at Pairs is also allowed
+/// by Old. If that is proved, returns the values of Old's symbols in terms of
+/// New's.
 std::optional<Solution> includes(const Polyhedron &Old, const Polyhedron &New,
                                  llvm::ArrayRef<Pair> Places);
 

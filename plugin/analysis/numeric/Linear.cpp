@@ -1,4 +1,4 @@
-//===- Linear.cpp - Sums of unknown numbers -------------------------------===//
+//===- Linear.cpp - Linear expressions and intervals ----------------------===//
 
 #include "analysis/numeric/Linear.h"
 #include <numeric>
@@ -10,7 +10,8 @@ static thread_local bool Overflowed = false;
 
 bool hasOverflowed() { return Overflowed; }
 
-/// A + B * Times, if that is at most Most.
+/// Returns A + B * Factor. If the magnitude of the result exceeds Max, records
+/// an overflow and returns an arbitrary nonzero value.
 static Int sumUpTo(Int Most, Int A, Int B, int64_t Times) {
   if (Times == 1 || Times == -1 || !Times ||
       magnitude(B) <= Most / magnitude(Times))

@@ -1,9 +1,9 @@
-//===- Linear.h - Sums of unknown numbers -----------------------*- C++ -*-===//
+//===- Linear.h - Linear expressions and intervals --------------*- C++ -*-===//
 //
-// A number that is not known is a symbol, and what is computed from symbols by
-// adding them, and by multiplying with constants, is a linear term: `4*n + 1`.
-// These are numbers of mathematics; who speaks of a machine's sees to it that they
-// fit.
+// A symbol is an integer variable of the numeric domain. A linear expression is
+// a sum of symbols with constant coefficients, plus a constant: `4*n + 1`.
+// Arithmetic is over the mathematical integers; modeling the wraparound of
+// machine integers is up to the client.
 //
 //===----------------------------------------------------------------------===//
 
@@ -16,18 +16,21 @@
 
 namespace transver::linear {
 
-/// Holds all integers of up to 64 bits, and sums of small multiples of them.
+/// Wide enough for every 64-bit integer and for sums of small multiples of
+/// them.
 __extension__ using Int = __int128;
-/// A bound that is none.
+/// Stands for infinity in the bounds of an interval.
 constexpr Int Infinite = Int(1) << 100;
-/// Factors of symbols beyond that are not worth their price.
+/// Constraints with larger coefficients are dropped: they are expensive and
+/// rarely useful.
 constexpr int64_t MaxFactor = 1 << 20;
 
 inline Int magnitude(Int A) { return A < 0 ? -A : A; }
-/// A / B, rounded down; B > 0.
+/// Returns A / B, rounded toward negative infinity. B must be positive.
 inline Int floorOf(Int A, Int B) { return A / B - (A % B < 0); }
 
-/// The numbers from Lo to Hi; none if Lo > Hi.
+/// The integers from Lo to Hi, inclusive; empty if Lo > Hi. A
+/// default-constructed interval is unbounded.
 struct Range {
   Int Lo = -Infinite, Hi = Infinite;
 
@@ -46,15 +49,17 @@ struct Range {
 
 using Symbol = unsigned;
 
+/// The product Coeff * S.
 struct Term {
   Symbol S;
   int64_t Times;
   bool operator==(const Term &T) const { return S == T.S && Times == T.Times; }
 };
 
-/// Ordered by their symbols, each once; no factor is 0.
+/// Sorted by symbol, with distinct symbols and nonzero coefficients.
 using Terms = llvm::SmallVector<Term, 2>;
 
+/// The sum of Terms and Constant.
 struct Linear {
   Terms Of;
   Int Constant = 0;
@@ -68,17 +73,20 @@ struct Linear {
     return Of.size() == 1 && Of[0].Times == 1 && !Constant;
   }
   int64_t factorOf(Symbol S) const;
-  /// The greatest common divisor of the factors; 0 for a constant.
+  /// Returns the greatest common divisor of the coefficients, or 0 for a
+  /// constant.
   int64_t divisor() const;
+  /// Returns the largest absolute value of a coefficient.
   int64_t largestFactor() const;
   bool isMultipleOf(int64_t N) const {
     return divisor() % N == 0 && Constant % N == 0;
   }
-  /// Of a multiple of N.
+  /// Divides exactly. Requires isMultipleOf(N).
   Linear dividedBy(int64_t N) const;
 
+  /// Adds L * Factor to this expression.
   Linear &add(const Linear &L, int64_t Times = 1);
-  /// Puts By where S is.
+  /// Replaces the symbol S with the expression By.
   void replace(Symbol S, const Linear &By);
 
   bool operator==(const Linear &L) const {
@@ -94,8 +102,8 @@ inline Linear operator*(const Linear &A, int64_t N) {
 }
 inline Linear operator-(const Linear &A) { return A * -1; }
 
-/// Whether a term of this thread has grown beyond what can be computed with. Nothing
-/// that was concluded since holds.
+/// Returns true if a coefficient or constant has ever overflowed in this
+/// thread. Every result computed since then must be discarded.
 bool hasOverflowed();
 
 } // namespace transver::linear

@@ -1,4 +1,4 @@
-//===- Polyhedron.cpp - What is known of symbols --------------------------===//
+//===- Polyhedron.cpp - Conjunctions of linear constraints ----------------===//
 
 #include "analysis/numeric/Polyhedron.h"
 #include "llvm/ADT/STLExtras.h"
@@ -84,7 +84,7 @@ bool Polyhedron::isAtMost(const Linear &A, const Linear &B) const {
   const Range Rough = roughly(Over);
   if (Rough.Hi <= 0 || Rough.Lo > 0)
     return Rough.Hi <= 0;
-  // Of `4*i - 4*n` a bound of 3 is one of 0.
+  // Over the integers, `4*i - 4*n <= 3` implies `i - n <= 0`.
   const int64_t Step = Over.divisor();
   if (Step == 1)
     return most(Over, 0) <= 0;
@@ -144,7 +144,8 @@ void Polyhedron::assume(const Linear &L, Range Is) {
   if (Is.meet(Rough).isEmpty() || (Is.Lo > Rough.Lo && isLess(L, Is.Lo)) ||
       (Is.Hi < Rough.Hi && isLess(Is.Hi, L)))
     IsEmpty = true;
-  // That it is an equation now is worth knowing.
+  // If the new bound meets the opposite one, record an equality, which allows a
+  // symbol to be eliminated.
   else if (Is.Lo > Rough.Lo && isAtMost(L, Is.Lo))
     note(L, {Is.Lo, Is.Lo});
   else if (Is.Hi < Rough.Hi && isAtMost(Is.Hi, L))
@@ -154,7 +155,8 @@ void Polyhedron::assume(const Linear &L, Range Is) {
   roundBounds();
 }
 
-/// Of `n = 2 * half` and `n >= 1` follows `half >= 1`, which fractions do not see.
+/// Rounds the bounds of scaled symbols to integers: `n = 2 * half` and `n >= 1`
+/// imply `half >= 1`, which does not hold over the rationals.
 void Polyhedron::roundBounds() {
   llvm::SmallVector<Symbol, 4> Parts;
   for (const Relation &R : Relations)
@@ -194,7 +196,8 @@ std::optional<std::pair<Symbol, Linear>> solvedIn(const Polyhedron &P) {
       return {{B.S, B.Is.Lo}};
   for (const Relation &R : P.relations())
     if (R.Is.Lo == R.Is.Hi)
-      // The older symbol stays: others may know it, too.
+      // Prefer to eliminate the newest symbol: other states may share the older
+      // ones.
       for (const Term &T : llvm::reverse(R.Of))
         if (std::abs(T.Times) == 1)
           return {
@@ -228,7 +231,7 @@ std::pair<Symbol, Linear> Polyhedron::takeSolved() {
 
 void Polyhedron::eliminate(Symbol S) {
   const Range Own = find(S)->Is;
-  // Terms that are not negative: with S, and with its negative.
+  // The constraints on S in the form `E >= 0`, by the sign of S in E.
   llvm::SmallVector<Linear, 8> Rising, Falling;
   const auto Sort = [&](const Terms &Of, Range Is) {
     for (Linear L : {Linear(Of, -Is.Lo), -Linear(Of, -Is.Hi)})
@@ -262,7 +265,8 @@ static bool isDifference(const Terms &Of) {
 
 void Polyhedron::dropImplied() {
   const size_t Before = Relations.size(), Count = Symbols.size();
-  // The most that one symbol is above another.
+  // Difference-bound matrix: entry (I, J) is an upper bound of symbol I minus
+  // symbol J.
   std::vector<Int> Above(Count * Count, Infinite);
   const auto IndexOf = [&](const Term &T) {
     return find(T.S) - Symbols.begin();

@@ -1,10 +1,13 @@
-//===- Polyhedron.h - What is known of symbols ------------------*- C++ -*-===//
+//===- Polyhedron.h - Conjunctions of linear constraints --------*- C++ -*-===//
 //
-// Bounds of symbols, and linear inequalities between them (Cousot and Halbwachs,
-// 1978): from `i < n` and `n <= room` follows `i < room`. A question is answered by
-// the bounds if they suffice, and by linear programming if not.
+// The polyhedra domain (Cousot and Halbwachs, 1978) in constraint form: a
+// finite interval for each symbol, and linear inequalities between symbols. For
+// example, `i < n` and `n <= capacity` entail `i < capacity`. A query is
+// answered by interval arithmetic if that suffices, and otherwise by linear
+// programming over the rationals.
 //
-// Each answer errs to one side only: what is said to hold, holds.
+// All operations over-approximate the set of integer solutions. A predicate
+// that returns true has been proved; false means that it could not be proved.
 //
 //===----------------------------------------------------------------------===//
 
@@ -17,34 +20,41 @@
 
 namespace transver::linear {
 
-/// A symbol that this thread has not had before.
+/// Returns a symbol that is greater than all earlier ones of this thread.
 Symbol newSymbol();
 
 class Polyhedron {
 public:
-  /// Any number of Is, which is finite.
+  /// Returns a fresh symbol that ranges over the finite interval Bounds, or a
+  /// constant if Bounds has a single element.
   Linear any(Range Is);
-  /// S is new here, and lies in Is.
+  /// Adds the symbol S, which must be new here, with the finite interval
+  /// Bounds.
   void declare(Symbol S, Range Is);
-  /// Null if S is not known here.
+  /// Returns null if S has not been declared.
   const Bounded *find(Symbol S) const;
 
-  /// Keeps to the numbers for which L lies in Is.
+  /// Restricts the polyhedron to the points at which L lies within Bounds.
   void assume(const Linear &L, Range Is);
-  /// Says something only at the border of L's range, and of a symbol itself.
+  /// Assumes L != 0. This has an effect only if L is a single symbol or 0 is at
+  /// an end of its range.
   void assumeNotZero(const Linear &L);
-  /// Adds all that Other knows.
+  /// Adds the symbols and constraints of Other.
   void meet(const Polyhedron &Other);
-  /// As assume(), but kept as it is said, even if it follows from the rest.
+  /// Like assume(), but records the constraint as given, even if it is
+  /// redundant.
   void note(const Linear &L, Range Is);
 
+  /// Returns true if the constraints are proved to be unsatisfiable.
   bool isEmpty() const;
-  /// What the bounds of its symbols alone allow for L.
+  /// Evaluates L by interval arithmetic, ignoring the relational constraints.
   Range roughly(const Linear &L) const;
-  /// A bound of L. One that is more than Enough need not be the best.
+  /// Returns an upper bound of L. The search for the least bound stops early
+  /// once that is known to exceed Cutoff.
   Int most(const Linear &L, Int Enough = Infinite) const;
   Int least(const Linear &L) const { return -most(-L); }
   Range range(const Linear &L) const { return {least(L), most(L)}; }
+  /// Returns true if A <= B is proved for every point of the polyhedron.
   bool isAtMost(const Linear &A, const Linear &B) const;
   bool isLess(const Linear &A, const Linear &B) const {
     return isAtMost(A + 1, B);
@@ -58,15 +68,17 @@ public:
   }
   bool isNotZero(const Linear &L) const;
 
-  /// What solvedIn() has found; that symbol is gone here then.
+  /// Eliminates the symbol that findEquality() returns, and returns it with its
+  /// value. Such a symbol must exist.
   std::pair<Symbol, Linear> takeSolved();
-  /// Forgets the other symbols, and keeps most of what follows by them (Fourier and
-  /// Motzkin).
+  /// Projects onto the symbols that satisfy IsNeeded, by Fourier-Motzkin
+  /// elimination. Derived constraints with many terms or large coefficients are
+  /// dropped.
   void keepOnly(llvm::function_ref<bool(Symbol)> IsNeeded);
-  /// Drops the relations that follow from bounds, and differences that follow from two
-  /// others.
+  /// Drops constraints implied by the symbols' intervals, and difference
+  /// constraints implied by two others.
   void dropImplied();
-  /// The same with other symbols; NewName keeps their order.
+  /// Returns a copy with renamed symbols. NewName must preserve their order.
   Polyhedron renamed(llvm::function_ref<Symbol(Symbol)> NewName) const;
 
   llvm::ArrayRef<Bounded> symbols() const { return Symbols; }
@@ -77,14 +89,16 @@ private:
   void roundBounds();
   void eliminate(Symbol S);
 
-  llvm::SmallVector<Bounded, 0> Symbols; ///< in their order
-  std::vector<Relation> Relations;       ///< of two symbols or more
+  llvm::SmallVector<Bounded, 0> Symbols; ///< Sorted by symbol.
+  std::vector<Relation> Relations;       ///< Each has at least two symbols.
   bool IsEmpty = false;
-  /// Of the symbols that Relations have; copies share it until they change.
+  /// Built on demand for the symbols that occur in Constraints. Copies of the
+  /// polyhedron share it until they change.
   mutable std::shared_ptr<Simplex> Tableau;
 };
 
-/// A symbol that an equation of P determines, and its value.
+/// Returns a symbol that an equality of P determines, and its value in terms of
+/// the other symbols.
 std::optional<std::pair<Symbol, Linear>> solvedIn(const Polyhedron &P);
 
 } // namespace transver::linear

@@ -1,4 +1,4 @@
-//===- Simplex.cpp - How large a term can be ------------------------------===//
+//===- Simplex.cpp - Exact linear programming -----------------------------===//
 
 #include "analysis/numeric/Simplex.h"
 #include "llvm/ADT/STLExtras.h"
@@ -7,7 +7,8 @@
 
 namespace transver::linear {
 
-// So that the product of a factor and a factor or constant fits, and a sum of two.
+// These limits ensure that the sum of two products of tableau entries does not
+// overflow.
 constexpr int64_t MaxInRow = int64_t(1) << 30;
 constexpr Int MaxConstantInRow = Int(1) << 95;
 
@@ -33,7 +34,8 @@ unsigned Simplex::indexOf(Symbol S) const {
                                            : Symbols.size();
 }
 
-/// Sign * Of + Constant is not negative. Before the first pivot.
+/// Adds the constraint Sign * Terms + Constant >= 0. Must precede the first
+/// pivot.
 void Simplex::addRow(const Terms &Of, int64_t Sign, Int Constant) {
   Row New;
   New.Times.resize(Symbols.size());
@@ -49,7 +51,8 @@ void Simplex::addRow(const Terms &Of, int64_t Sign, Int Constant) {
   Rows.push_back(std::move(New));
 }
 
-/// Adds Times / To.Divisor times the unknown of Other to the right side of To.
+/// Adds Factor / To.Divisor times the basic variable of Other to the right-hand
+/// side of To.
 void Simplex::addTo(Row &To, int64_t Times, const Row &Other) {
   if (IsBroken)
     return;
@@ -57,7 +60,7 @@ void Simplex::addTo(Row &To, int64_t Times, const Row &Other) {
   To.Constant = To.Constant * Other.Divisor + Other.Constant * Times;
   int64_t *const Own = To.Times.data();
   const int64_t *const Added = Other.Times.data(), Scale = Other.Divisor;
-  uint64_t Bits = To.Divisor; // all that any of its numbers has
+  uint64_t Bits = To.Divisor; // bitwise or of all entries
   for (size_t C = 0, Count = Columns.size(); C < Count; ++C) {
     Own[C] = Own[C] * Scale + Added[C] * Times;
     Bits |= std::abs(Own[C]);
@@ -95,7 +98,8 @@ void Simplex::pivot(unsigned R, unsigned C, Row *Goal) {
     PutInto(*Goal);
 }
 
-/// The column of the least unknown with which Of rises; -1 if there is none.
+/// Returns the column of the lowest-numbered variable that has a positive
+/// coefficient in R (Bland's rule), or -1 if there is none.
 int Simplex::firstRising(const Row &Of) const {
   int Best = -1;
   for (unsigned C = 0; C < Columns.size(); ++C)

@@ -1,11 +1,12 @@
-//===- Simplex.h - How large a term can be ----------------------*- C++ -*-===//
+//===- Simplex.h - Exact linear programming ---------------------*- C++ -*-===//
 //
-// The simplex method (Dantzig) with Bland's rule, in whole numbers: each row has a
-// denominator of its own, so nothing is rounded. It solves over fractions, which
-// bounds what holds of integers. The tableau stays where the last question left it;
-// the next one mostly needs a step or none.
+// The simplex method (Dantzig) with Bland's rule. Each row has integer entries
+// and its own denominator, so no rounding occurs. Problems are solved over the
+// rationals, which over-approximates the integer solutions. The tableau is kept
+// between queries, so most queries need at most one pivot.
 //
-// (LLVM's ConstraintSystem computes in 64 bits, which the bounds of `size_t` exceed.)
+// LLVM's ConstraintSystem cannot be used instead: it has 64-bit coefficients,
+// which the bounds of `size_t` exceed.
 //
 //===----------------------------------------------------------------------===//
 
@@ -19,14 +20,14 @@
 
 namespace transver::linear {
 
-/// The sum of Of lies within Is. The factors have no common divisor, and the first
-/// one is positive.
+/// Requires the sum of Terms to lie within Bounds. The coefficients are
+/// coprime, and the first one is positive.
 struct Relation {
   Terms Of;
   Range Is;
 };
 
-/// A symbol, and the finite range that it lies in.
+/// A symbol and the finite interval that it ranges over.
 struct Bounded {
   Symbol S;
   Range Is;
@@ -35,19 +36,24 @@ struct Bounded {
 
 class Simplex {
 public:
-  /// Symbols are in their order, and have those of Relations.
+  /// Symbols must be sorted and include every symbol of Constraints.
   Simplex(std::vector<Bounded> Symbols, llvm::ArrayRef<Relation> Relations);
 
   bool has(Symbol S) const { return indexOf(S) != Symbols.size(); }
-  /// No numbers fulfil the relations.
+  /// Returns true if the constraints are proved to have no rational solution.
   bool isEmpty() const { return IsEmpty; }
-  /// A bound of a sum of its symbols; nothing if that is more than Enough, or if
-  /// numbers grew too large to tell.
+  /// Returns the maximum of the sum of Terms, rounded down. Returns nothing if
+  /// the constraints are infeasible or the tableau overflows, and may return
+  /// nothing if the maximum exceeds Cutoff.
   std::optional<Int> most(const Terms &Of, Int Enough);
 
 private:
-  /// Divisor * unknown = Constant + the sum of Times[c] * the unknown of column c. No
-  /// unknown is negative; those of the columns are 0 at present.
+  /// The equation
+  ///
+  ///     Divisor * Basic = Constant + sum of Coeffs[C] * (variable of column C)
+  ///
+  /// All variables are nonnegative. Those of the columns are nonbasic: they are
+  /// 0 at the current vertex.
   struct Row {
     Int Constant = 0;
     int64_t Divisor = 1;
@@ -62,9 +68,10 @@ private:
   int firstRising(const Row &Of) const;
   void findCorner();
 
-  std::vector<Bounded> Symbols; ///< unknown I is symbol I, less its lower bound
+  /// Variable I is symbol I minus its lower bound.
+  std::vector<Bounded> Symbols;
   std::vector<Row> Rows;
-  llvm::SmallVector<unsigned, 20> Columns; ///< their unknowns
+  llvm::SmallVector<unsigned, 20> Columns; ///< The nonbasic variables.
   bool IsEmpty = false, IsBroken = false;
 };
 

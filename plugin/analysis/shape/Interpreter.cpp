@@ -1,4 +1,4 @@
-//===- Interpreter.cpp - Executing functions on sets of states ------------===//
+//===- Interpreter.cpp - Fixpoint iteration over sets of states -----------===//
 
 #include "analysis/shape/Interpreter.h"
 #include "analysis/shape/transfer/Callees.h"
@@ -17,13 +17,14 @@ using namespace clang;
 
 namespace transver::shape {
 
-/// A few states are cheaper to keep apart than to join, and know more. Of many, those are
-/// joined that look alike when they are folded.
+/// Up to FewStates states are kept separate, which is cheaper and more precise
+/// than joining them. More than ManyStates are folded so that more of them can
+/// be joined.
 constexpr size_t FewStates = 3, ManyStates = 32;
-/// That a loop is unrolled for.
+/// The limit for unrolling a loop.
 constexpr unsigned FewRounds = 12;
 
-/// A variable of type T with the value V.
+/// Creates a variable of type T with the value V.
 static NodeId holding(Path &On, const Value &V, QualType T,
                       const ValueDecl *Name) {
   const NodeId New = makeBlank(On, plain(T), false, Name);
@@ -63,7 +64,8 @@ void enter(Path &On, const FunctionDecl &F, llvm::ArrayRef<Value> Arguments,
   On.S.push(std::move(New));
 }
 
-/// Evaluates Call, and does what a primitive does or adds a frame for the callee.
+/// Evaluates the operands of Call, then executes a primitive or pushes the
+/// callee's frame.
 static void beginCall(Path &On, const CallExpr &Call) {
   const Value Callee = take(On, Call.getCallee());
   if (!On.require(Callee.K == Value::Function,
@@ -90,7 +92,7 @@ static void beginCall(Path &On, const CallExpr &Call) {
   enter(On, *F.getDefinition(), Arguments, Types);
 }
 
-/// The callee of Call has returned.
+/// Pops the callee's frame and passes its result to Call.
 static void endCall(Path &On, const CallExpr &Call) {
   const Value Result = *On.S.top().find(Code::Result);
   const QualType Returned = On.S.top().Of->Function.getReturnType();
@@ -133,7 +135,7 @@ std::vector<State> Interpreter::call(const CallExpr &Call, bool Returns,
 }
 
 void Interpreter::summarise(Summaries &Known) {
-  // What runs now is no caller of what is followed here.
+  // A summary is independent of the current call stack.
   const llvm::SaveAndRestore<std::vector<const Code *>> Outer(Running, {});
   while (std::exchange(Known.HasChanged, false) && !P.isOver())
     for (size_t I = 0; I < Known.Entries.size() && !P.isOver(); ++I) {
@@ -143,7 +145,8 @@ void Interpreter::summarise(Summaries &Known) {
       if (!Known.Exits[I])
         Known.Exits[I].emplace(P, /*Widens=*/true);
       for (State &Exit : run(Known.Of, {std::move(Entry)}))
-        // (The entry has changed meanwhile if they are gone.)
+        // The exit states have been reset if the entry state changed during
+        // run().
         if (Known.Exits[I] && tidy(Exit, P)) {
           fold(Exit, P, nullptr);
           Known.HasChanged |= Known.Exits[I]->add(std::move(Exit)).HasChanged;
@@ -186,7 +189,8 @@ std::vector<State> Interpreter::recurse(const Code &Of, State Caller) {
   return After;
 }
 
-/// Ends the life of the variables that are not there within S, or before the loop S.
+/// Ends the lifetime of the variables that are out of scope within S or, with
+/// IsBefore, at the head of the loop S.
 static void leave(Program &P, const Stmt *S, bool IsBefore,
                   std::vector<State> &All) {
   for (size_t I = 0; S && I < All.size(); ++I) {
@@ -228,8 +232,9 @@ std::vector<State> Interpreter::step(const Code &Of, const Edge &E,
   return After;
 }
 
-/// What is worth keeping states apart for where they meet: that a character is the end of
-/// its text, and that a round has got on.
+/// Returns a key for distinctions that joins should preserve: whether a
+/// character variable is the null terminator, and which ranking measures have
+/// changed in this iteration.
 std::string Interpreter::tagOf(const State &S) const {
   std::string Tag = Ranks ? Ranks->progressIn(S) : "";
   for (const auto &[Slot, V] : S.top().Slots)
@@ -261,7 +266,7 @@ std::vector<State> Interpreter::meet(std::vector<State> All) {
 std::vector<State> Interpreter::atHead(const Code &Of, LocationId Head,
                                        std::vector<State> All,
                                        StateSet &Known) {
-  // All that one round can do is compared with what was before it.
+  // Join all results of one iteration before widening with the earlier states.
   StateSet Round(P, /*Widens=*/false);
   for (State &S : All)
     if (!P.isOver() && tidy(S, P)) {

@@ -1,9 +1,11 @@
-//===- Interpreter.h - Executing functions on sets of states ----*- C++ -*-===//
+//===- Interpreter.h - Fixpoint iteration over sets of states ---*- C++ -*-===//
 //
-// States flow along the edges of a function's automaton. Where many meet, those of one
-// shape are joined; at the head of a loop they are folded, too, and only those go on that
-// are new there. An inner loop is followed to its end anew for each round of the outer one
-// (Bourdoncle, 1993), and so is a function for each call, unless it calls itself.
+// Propagates sets of states along the edges of a function's CFA. Where many
+// states meet, those of the same shape are joined. At a loop head, states are
+// also folded and widened, and only new ones are propagated. An inner loop is
+// stabilized anew in each iteration of the outer loop (the recursive strategy
+// of Bourdoncle, 1993). A callee is analyzed anew at each call, unless it is
+// recursive (LocalHeap.h).
 //
 //===----------------------------------------------------------------------===//
 
@@ -18,27 +20,32 @@
 
 namespace transver::shape {
 
-/// Adds a frame for F, which has a body, with these arguments of these types.
+/// Pushes a frame for the definition F and binds its parameters to Arguments,
+/// which have the given Types.
 void enter(Path &On, const clang::FunctionDecl &F,
            llvm::ArrayRef<Value> Arguments,
            llvm::ArrayRef<clang::QualType> Types);
 
 class Interpreter {
 public:
-  /// Ranks: null if nobody asks whether runs end; Seen, if nobody asks why.
+  /// Ranks is null unless termination is checked. Seen is null unless
+  /// invariants are exported.
   Interpreter(Program &P, Ranking *Ranks, Invariants *Seen)
       : P(P), Ranks(Ranks), Seen(Seen) {}
 
-  /// The states in which Of returns, from those in which its frame is the innermost.
-  /// That has only its result then.
+  /// Analyzes a function from the states Entries, in which its frame is the
+  /// innermost. Returns the exit states, in which that frame holds only the
+  /// return value.
   std::vector<State> run(const Code &Of, std::vector<State> Entries);
 
 private:
-  /// What is known of a function that calls itself, while its outermost call lasts.
+  /// The summaries of a recursive function. They are kept until its outermost
+  /// call returns.
   struct Summaries {
     const Code &Of;
     StateSet Entries;
-    std::deque<std::optional<StateSet>> Exits; ///< for each of them
+    /// One set for each entry state.
+    std::deque<std::optional<StateSet>> Exits;
     bool HasChanged = false;
   };
 
@@ -52,7 +59,8 @@ private:
   std::vector<State> meet(std::vector<State> All);
   std::vector<State> atHead(const Code &Of, LocationId Head,
                             std::vector<State> All, StateSet &Known);
-  /// Of the loops that E leaves, or comes back to the head of.
+  /// Updates the ranking ghosts of the loops that E exits or starts another
+  /// iteration of.
   void endRounds(const Code &Of, const Edge &E, std::vector<State> &After);
 
   Program &P;

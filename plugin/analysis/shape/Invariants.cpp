@@ -1,4 +1,4 @@
-//===- Invariants.cpp - The states at a loop's head, as C -----------------===//
+//===- Invariants.cpp - Export of loop invariants as C --------------------===//
 
 #include "analysis/shape/Invariants.h"
 #include "code/Code.h"
@@ -10,10 +10,12 @@ using namespace clang;
 
 namespace transver::shape {
 
-/// Of more states only the bounds of each variable are told.
+/// With more disjuncts than this, only the bounds of each variable are
+/// exported.
 constexpr size_t MaxCases = 16;
 
-/// `Sum RELATION Limit`, computed so that nothing overflows; empty if C cannot.
+/// Prints `Sum Relation Limit` in a type that cannot overflow. Returns an empty
+/// string if C has no such type.
 static std::string compared(ArrayRef<std::pair<const VarDecl *, int64_t>> Sum,
                             StringRef Relation, Int Limit) {
   const ASTContext &Context = Sum[0].first->getASTContext();
@@ -100,7 +102,8 @@ Invariants::Case Invariants::caseOf(const Stmt *Loop, const State &S) const {
 }
 
 void Invariants::add(const Stmt *Loop, const State &S) {
-  // (The head of a `do` is not where its condition is.)
+  // Invariants are attached to the loop condition, which is not the head of a
+  // `do` loop.
   if (!Loop || isa<DoStmt>(Loop))
     return;
   const Case New = caseOf(Loop, S);
@@ -121,7 +124,8 @@ void Invariants::tell(const Stmt *Loop, const OfLoop &Own, bool IsSupport) {
   const auto Matters = [&](const auto &Term) {
     return !IsSupport || Heads.restsOn(Loop, *Term.first);
   };
-  // C would read a variable also in the cases in which it has no value.
+  // Omit variables that are uninitialized in some case: evaluating the
+  // invariant would read them in that case too.
   const auto HasValue = [&](const auto &Term) {
     return Own.All.Bounds.count(Term.first) != 0;
   };

@@ -1,9 +1,10 @@
-//===- Invariants.h - The states at a loop's head, as C ---------*- C++ -*-===//
+//===- Invariants.h - Export of loop invariants as C ------------*- C++ -*-===//
 //
-// Each run comes to the head of a loop in one of the states that were seen there. What
-// they know of memory C cannot say; what they know of the integer variables it can:
+// The states computed for a loop head cover every execution that reaches it.
+// Their heap part cannot be expressed in C, but their projections onto the
+// integer variables can. The disjunction of these is an invariant:
 //
-//     (i == 0 && found == 0) || (i >= 1 && i <= n && found == 1)
+//      (i == 0 && found == 0) || (i >= 1 && i <= n && found == 1)
 //
 //===----------------------------------------------------------------------===//
 
@@ -19,24 +20,26 @@ class Invariants {
 public:
   explicit Invariants(Program &P) : Heads(P.Context), P(P) {}
 
-  /// S is at the head of Loop, which may be null, in its innermost function.
+  /// Records that S reaches the head of Loop in its innermost function. Loop
+  /// may be null.
   void add(const clang::Stmt *Loop, const State &S);
-  /// All that is known, once all states are added.
+  /// Returns the invariants. Call this after all states have been added.
   std::vector<reported::Loop> conclude();
 
   LoopHeads Heads;
 
 private:
   using Sum = std::vector<std::pair<const clang::VarDecl *, int64_t>>;
-  /// What one state knows: the bounds of each variable that has a value, and of sums.
+  /// One disjunct: bounds on the initialized variables and on linear
+  /// combinations of them.
   struct Case {
     llvm::MapVector<const clang::VarDecl *, Range> Bounds;
     std::vector<std::pair<Sum, Range>> Sums;
     bool implies(const Case &Other) const;
   };
   struct OfLoop {
-    Case All; ///< without sums
-    /// None of them implies another one; no more are added to too many.
+    Case All; ///< The join of the variable bounds of all cases.
+    /// No case implies another. Stops growing once it exceeds MaxCases.
     std::vector<Case> Cases;
   };
 

@@ -1,4 +1,4 @@
-//===- LocalHeap.cpp - What a call can reach, and the rest ----------------===//
+//===- LocalHeap.cpp - Local heaps for recursive calls --------------------===//
 
 #include "analysis/shape/LocalHeap.h"
 #include "analysis/shape/abstraction/Fold.h"
@@ -38,7 +38,8 @@ Split::Split(State Whole, Program &P) : Reached(Whole), Rest(std::move(Whole)) {
                 : !P.Statics.IsOfLibrary[Slot]);
   for (NodeId N = 1; N < Rest.end(); ++N)
     if (Rest.has(N)) {
-      // (The library's variables are cells.)
+      // The library's static variables are scalars, so checking the node's own
+      // name suffices.
       const auto *Static = llvm::dyn_cast_or_null<clang::VarDecl>(Rest[N].Name);
       const std::optional<unsigned> Slot =
           Static ? P.Statics.slotOf(*Static) : std::nullopt;
@@ -63,7 +64,7 @@ Split::Split(State Whole, Program &P) : Reached(Whole), Rest(std::move(Whole)) {
   if (Cutpoints.size() > MaxCutpoints)
     P.giveUp("the callers of a recursion keep too many pointers into what it "
              "can reach");
-  // Their numbers stay taken.
+  // Reserve the ids of the cutpoints.
   for (const Value &Cut : Cutpoints)
     Rest.put(Cut.To, Node());
   collect(Reached);
@@ -79,7 +80,8 @@ State Split::withSymbols(State Entry) {
 
 void Split::putBack(Path &On, const State &Exit, const Solution &Values) const {
   State &S = On.S;
-  // The symbols of Exit may be the caller's own, of the call before this one.
+  // Rename the symbols of Exit: the caller may already use them from an earlier
+  // call.
   State New = Exit;
   llvm::SmallDenseMap<Symbol, Symbol, 16> Names;
   for (const Bounded &B : Exit.known().symbols())

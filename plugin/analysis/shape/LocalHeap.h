@@ -1,10 +1,12 @@
-//===- LocalHeap.h - What a call can reach, and the rest --------*- C++ -*-===//
+//===- LocalHeap.h - Local heaps for recursive calls ------------*- C++ -*-===//
 //
-// A function that calls itself is not followed down all its calls. It is analysed once for
-// each shape of the memory that it can reach, and what it makes of that is put back into
-// each caller's: the rest stays as it is (the frame rule; O'Hearn, Reynolds and Yang,
-// 2001). Pointers from the rest into that part are *cutpoints* (Rinetzky and others,
-// 2005); they go along as ghosts, and tell afterwards what has become of their nodes.
+// A recursive function is not inlined. It is analyzed once for each shape of
+// the memory that it can reach, its *local heap*. The result is then combined
+// with the rest of the caller's state, which the call cannot change (the frame
+// rule; O'Hearn, Reynolds and Yang, 2001). The targets of pointers from the
+// rest into the local heap are *cutpoints* (Rinetzky et al., 2005). Ghost slots
+// track them through the call, so that these pointers can be restored
+// afterwards.
 //
 //===----------------------------------------------------------------------===//
 
@@ -16,27 +18,32 @@
 
 namespace transver::shape {
 
+/// The state at a recursive call, split into the callee's local heap and the
+/// rest.
 class Split {
 public:
-  /// Whole is tidy; its innermost frame is that of a function about to begin.
+  /// Splits Whole, which must be normalized. Its innermost frame belongs to the
+  /// function being entered.
   Split(State Whole, Program &P);
 
-  /// What the function can reach. Its frames: the variables of static storage that it
-  /// names, one without a function for the ghosts, and its own.
+  /// The local heap. It has three frames: the static variables that the callee
+  /// may use, a ghost frame, and the callee's frame.
   State Reached;
 
-  /// Adds a ghost for each symbol of Entry, a state like Reached; so what it becomes
-  /// tells how it was.
+  /// Adds a ghost slot for each symbol of the local heap Entry, so that exit
+  /// states stay related to the entry values.
   static State withSymbols(State Entry);
-  /// Makes On the whole state after the call, in which Entry has become Exit. Its symbols
-  /// have these Values here.
+  /// Combines the exit state Exit of a summary with the state of Exec, which
+  /// must start as Rest. Values maps the symbols of the summary's entry state
+  /// to the caller's expressions.
   void putBack(Path &On, const State &Exit, const Solution &Values) const;
-  /// What a path begins with for that.
+  /// The part of the caller's state that the callee cannot reach.
   State Rest;
 
 private:
   std::vector<Value> Cutpoints;
-  std::vector<std::pair<NodeId, const clang::Type *>> Chains; ///< among them
+  /// The cutpoints that are list segments, with their types.
+  std::vector<std::pair<NodeId, const clang::Type *>> Chains;
 };
 
 } // namespace transver::shape

@@ -1,4 +1,4 @@
-//===- Ranking.cpp - Why loops and recursions end -------------------------===//
+//===- Ranking.cpp - Termination by ranking functions ---------------------===//
 
 #include "analysis/shape/Ranking.h"
 #include "code/Code.h"
@@ -9,12 +9,12 @@ using namespace clang;
 namespace transver::shape {
 namespace {
 
-/// Finds the measures that a variable has.
+/// Enumerates the measures that are derived from a variable.
 class Measurer {
 public:
   using Note =
       llvm::function_ref<void(const std::string &What, const Linear &Is)>;
-  /// Nodes that others may be on their way to, with their names.
+  /// Named nodes that may serve as the end of a traversal.
   using Goals = llvm::ArrayRef<std::pair<NodeId, std::string>>;
   Measurer(const State &S, Program &P, Goals Marked, Note Found)
       : S(S), P(P), Marked(Marked), Found(Found) {}
@@ -47,7 +47,7 @@ public:
       return;
     const Node &To = S[V.To];
     if (To.isArray()) {
-      // (Where a text that lives for ever begins is not known.)
+      // The start of an immortal string is unknown, so measure from the end.
       if (S.known().isWithin(To.Length - V.N, {-1, P.largestSize() + 1}))
         Found("what is left behind " + Name, To.Length - V.N);
     } else if (Depth && V.N == 0 && To.K == Node::Record) {
@@ -65,7 +65,8 @@ private:
         object(Member, Before + Field->getName().str(), Depth);
   }
 
-  /// How far it is from V to each of Marked; where V is there, no step or all around.
+  /// Reports the distances from V to each of Marked. If V points to that node,
+  /// the distance is either zero or a full cycle; both variants are reported.
   void inRing(const Value &V, const Type *T, const std::string &Name) {
     for (const auto &[Node, Other] : Marked)
       for (const bool IsBack : {false, true})
@@ -84,7 +85,8 @@ private:
     Goal = 0;
   }
 
-  /// The nodes that V leads to by links in one direction, if these end.
+  /// Counts the nodes reachable from V through forward links, or through back
+  /// links if IsBack is set. Returns nothing if the count is unknown.
   std::optional<Linear> count(Value V, const Type *T, bool IsBack,
                               unsigned Steps = 0) {
     V = S.resolved(std::move(V));
@@ -94,13 +96,14 @@ private:
       return 0;
     const Node &To = S[V.To];
     const RecordLinks::Links &Links = P.Records.linksOf(T);
-    constexpr unsigned MaxSteps = 24; // else it is a ring
+    constexpr unsigned MaxSteps = 24; // Assume a cycle beyond this.
     if (V.K != Value::Pointer || To.T != T || Steps > MaxSteps)
       return std::nullopt;
     if (To.K == Node::Chain) {
       if (Goal && FirstToGoal && !Steps && !S.known().isLess(0, To.Length))
-        return std::nullopt; // it may be there
-      // Of a tree nobody knows how deep it is, or what hangs below its last node.
+        return std::nullopt; // V may already point to the goal.
+      // The depth of a tree and the size of the subtree of its last node are
+      // unknown.
       const bool IsAlong = (V.N == AtLast) == IsBack,
                  IsList = Links.Forward.size() == 1;
       if ((!IsList && (IsBack || !IsAlong)) ||
@@ -128,7 +131,8 @@ private:
   Program &P;
   const Goals Marked;
   const Note Found;
-  NodeId Goal = 0; ///< not 0: count() stops there, from this step on:
+  /// If not 0, count() stops at this node once it has taken FirstToGoal steps.
+  NodeId Goal = 0;
   unsigned FirstToGoal = 0;
 };
 
@@ -148,7 +152,7 @@ std::map<unsigned, Linear> Ranking::measure(const State &S, Place At) {
   std::vector<std::pair<NodeId, std::string>> Variables, Marked;
   const auto Add = [&](const VarDecl &Variable, const Value &Where) {
     const NodeId N = S.resolved(Where).To;
-    // A name that means two variables in turn would be no measure.
+    // Variables that share a name must not share a measure.
     const auto Meant =
         All[At].Names.try_emplace(Variable.getName(), &Variable).first;
     Variables.emplace_back(N,
@@ -218,7 +222,8 @@ std::string Ranking::progressIn(const State &S) {
   return Tag;
 }
 
-/// That the measures of Order have moved on, the first one first, if C has words for them.
+/// Exports the lexicographic ranking function Order as a transition invariant,
+/// if all its measures are C expressions.
 void Ranking::tell(const Rounds &Of, ArrayRef<std::pair<StringRef, Move>> Order,
                    const Stmt *Loop, LoopHeads &Heads) {
   c::Code Text;
@@ -260,7 +265,8 @@ void Ranking::conclude(LoopHeads *Told) {
                 Found != Moves.end() && !(Found->second & ~(Way | Stays));
             Count += IsOneWay && Found->second == Way;
           }
-          // (A chain is as long as memory allows: that is no end.)
+          // A growing list is bounded only by memory, which does not count as
+          // termination.
           if (IsOneWay && Count > Most &&
               (Way == Falls ||
                What.find("number of nodes") == std::string::npos))
@@ -279,7 +285,8 @@ void Ranking::conclude(LoopHeads *Told) {
                  ? "input is taken"
                  : Name.str() + (Best.second == Falls ? " falls" : " rises");
     }
-    // (The head of a `do` is not where its condition is.)
+    // Invariants are attached to the loop condition, which is not the head of a
+    // `do` loop.
     if (const Stmt *Loop = Automaton.Locations[At.second].Loop;
         Told && IsLoop && Loop && !isa<DoStmt>(Loop))
       tell(Each, Order, Loop, *Told);

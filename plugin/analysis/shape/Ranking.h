@@ -1,13 +1,17 @@
-//===- Ranking.h - Why loops and recursions end -----------------*- C++ -*-===//
+//===- Ranking.h - Termination by ranking functions -------------*- C++ -*-===//
 //
-// A *measure* is a number that a state has, and that has bounds: an integer variable or
-// member, how far a pointer is from the end of its array, how many nodes follow it in a
-// list or hang below it in a tree. When a round begins, the measures are noted beside the
-// state, as ghosts; when it ends, it is seen which of them have risen or fallen.
+// A *measure* is a bounded integer function of the state: an integer variable
+// or member, the distance from a pointer to the end of its array, or the number
+// of list or tree nodes reachable from a pointer. At the start of an iteration
+// the measures are saved in ghost slots. At its end they are compared with
+// their new values.
 //
-// No run has rounds without end if some measure moves in one direction only, and in the
-// rounds that may leave it as it is another one does, and so on (Alias, Darte, Feautrier
-// and Gonnord, 2010). Numbers wrap around here, so nothing is taken for granted.
+// A loop terminates if some measure is monotonic, another one is monotonic in
+// the iterations that may leave the first unchanged, and so on until no
+// iteration remains: a lexicographic ranking function (Alias, Darte, Feautrier
+// and Gonnord, 2010). Recursive calls are treated like iterations. Integers
+// wrap around in this analysis, so the argument does not assume the absence of
+// overflow.
 //
 //===----------------------------------------------------------------------===//
 
@@ -25,21 +29,24 @@ class Ranking {
 public:
   explicit Ranking(Program &P) : P(P) {}
 
-  /// The head of a loop, or the entry of a function that calls itself.
+  /// A loop head, or the entry of a recursive function.
   using Place = std::pair<const Code *, LocationId>;
 
-  /// A round of At begins in the innermost function of S.
+  /// Saves the measures at the start of an iteration of At in the innermost
+  /// frame of S.
   void begin(State &S, Place At);
-  /// Drops the ghosts of the innermost function for which IsOver is true.
+  /// Drops the ghosts in the innermost frame whose loop satisfies IsOver.
   void forget(State &S, llvm::function_ref<bool(Place)> IsOver) const;
-  /// The round ends that has begun in the frame Begun; the next one would in the
-  /// innermost.
+  /// Records how the measures changed in an iteration. The old values are in
+  /// frame number Begun; the new ones are taken from the innermost frame.
   void end(const State &S, Place At, size_t Begun);
-  /// Which measures of the rounds under way have changed: who joins states that differ in
-  /// that forgets that one of them has.
+  /// Returns a key that shows which measures are unchanged in the current
+  /// iterations. Joining states with different keys would lose the fact that
+  /// one of the measures has changed.
   std::string progressIn(const State &S);
 
-  /// Doubts that runs end, or says why they do; to Told too, if it is not null.
+  /// Records a ranking function for each loop, or reports an alarm. Also
+  /// exports the ranking functions to Export unless it is null.
   void conclude(LoopHeads *Told);
 
 private:
@@ -48,19 +55,20 @@ private:
     llvm::MapVector<std::string, unsigned, std::map<std::string, unsigned>>
         Measures;
     llvm::StringMap<const clang::VarDecl *> Names;
-    /// How they may move, by their numbers; the others in any way.
+    /// For each kind of iteration seen, the possible changes of each measure,
+    /// by slot. Missing measures may change arbitrarily.
     std::set<std::map<unsigned, uint8_t>> Seen;
   };
 
   static void tell(const Rounds &Of,
                    llvm::ArrayRef<std::pair<llvm::StringRef, Move>> Order,
                    const clang::Stmt *Loop, LoopHeads &Heads);
-  /// By the slots of their ghosts.
+  /// Evaluates the measures in S. The result is keyed by ghost slot.
   std::map<unsigned, Linear> measure(const State &S, Place At);
 
   Program &P;
   llvm::MapVector<Place, Rounds> All;
-  std::vector<Place> Owners; ///< of the ghosts
+  std::vector<Place> Owners; ///< The loop of each ghost slot.
 };
 
 } // namespace transver::shape

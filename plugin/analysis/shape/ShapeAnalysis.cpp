@@ -1,4 +1,4 @@
-//===- ShapeAnalysis.cpp - All runs of a program at once ------------------===//
+//===- ShapeAnalysis.cpp - Whole-program shape analysis -------------------===//
 
 #include "analysis/shape/ShapeAnalysis.h"
 #include "analysis/shape/abstraction/Summarize.h"
@@ -16,7 +16,8 @@ using namespace clang;
 
 namespace transver::shape {
 
-/// Null if the program has none, or does more than to call it.
+/// Returns `main`. Gives up and returns null if there is none, or if code may
+/// run outside it.
 static const FunctionDecl *mainOf(Program &P) {
   const FunctionDecl *Main = nullptr;
   for (const Decl *D : P.Context.getTranslationUnitDecl()->decls()) {
@@ -35,9 +36,9 @@ static const FunctionDecl *mainOf(Program &P) {
   return P.isOver() ? nullptr : Main;
 }
 
-/// Count texts, and null behind them.
+/// Creates an array like `argv`: Count strings followed by a null pointer.
 static Value makeWords(Path &On, const Linear &Count) {
-  constexpr Int MaxCharacters = 131071; // that Linux takes as one word
+  constexpr Int MaxCharacters = 131071; // Linux's limit for one argument.
   const QualType Word = On.P.Context.getPointerType(On.P.Context.CharTy);
   const NodeId Row = makeArray(On, plain(Word), Count + 1, /*IsZero=*/true),
                One = makeBlank(On, plain(Word), false);
@@ -58,7 +59,7 @@ static void begin(Path &On, const FunctionDecl &Main) {
   const ASTContext &Context = On.P.Context;
   const QualType Words =
       Context.getPointerType(Context.getPointerType(Context.CharTy));
-  // Each needs a pointer, and there is room for less than 2 GiB of these.
+  // Each argument needs a pointer, and these take less than 2 GiB in total.
   constexpr Int MaxWords = 1 << 28;
   const Linear Count = On.any({1, MaxWords});
   enter(On, Main,
@@ -67,6 +68,8 @@ static void begin(Path &On, const FunctionDecl &Main) {
         {Context.IntTy, Words, Words});
 }
 
+/// Runs the analysis with a budget of Steps, restarting whenever it discovers a
+/// recursive function or a back link.
 static Shapes attempt(Program &P, const FunctionDecl &Main, size_t Steps) {
   P.StepsLeft = Steps;
   do {
@@ -97,7 +100,7 @@ static Shapes attempt(Program &P, const FunctionDecl &Main, size_t Steps) {
   return P.Found;
 }
 
-/// What either of them proves.
+/// Combines two results. A check is proved if either of them proves it.
 static Shapes better(const Shapes &One, const Shapes &Other) {
   if (!One.Stopped.empty() || !Other.Stopped.empty())
     return Other.Stopped.empty() ? Other : One;
@@ -106,14 +109,15 @@ static Shapes better(const Shapes &One, const Shapes &Other) {
     if (Other.Open.count(Doubt.first))
       Both.Open.insert(Doubt);
   Both.Ending = One.Open.count(MayNotEnd) ? Other.Ending : One.Ending;
-  // (The second one has been more careful.)
+  // Prefer the invariants of the second attempt, which is more precise.
   Both.Loops = Other.Open.count(MayNotEnd) && !One.Open.count(MayNotEnd)
                    ? One.Loops
                    : Other.Loops;
   return Both;
 }
 
-/// Whether more care may prove what somebody asks. Of calls, these are those that tell an error.
+/// Returns true if a more precise attempt is worthwhile. Alarms about calls
+/// count only for functions that report an error.
 static bool isOpen(const Shapes &Found, const Question &Asked) {
   return !Found.Stopped.empty() ||
          llvm::any_of(Found.Open, [&](const auto &Doubt) {
@@ -132,14 +136,16 @@ Shapes followShapes(ASTContext &Unit, Question Asked) {
   P.Statics.All = P.Statics.namedBy(*Main);
   for (const VarDecl *V : P.Statics.All)
     P.Statics.IsOfLibrary.push_back(isModelCode(*V));
-  // Steps, and not time: the answer is the same on each machine.
+  // Limit steps rather than time, so that the result does not depend on the
+  // machine.
   constexpr size_t MaxSteps = 2'000'000, FewSteps = 60'000;
   const Shapes First = attempt(P, *Main, MaxSteps);
   const size_t Spent = MaxSteps - P.StepsLeft;
   if (isOpen(First, Asked) && Spent < FewSteps) {
     P.Care = 2;
     P.Found = better(First, attempt(P, *Main, 4 * FewSteps));
-    // What no pattern describes may be small enough to need none.
+    // A heap that cannot be folded may be small enough to be analyzed without
+    // folding.
     if (const Shapes Second = P.Found;
         !Second.Stopped.empty() || Second.Open.count(MayLose)) {
       P.Unrolls = true;
@@ -151,7 +157,8 @@ Shapes followShapes(ASTContext &Unit, Question Asked) {
   if (const Shapes SoFar = P.Found;
       isOpen(SoFar, Asked) && Spent < 4 * FewSteps && P.Constants.keepModes())
     P.Found = better(SoFar, attempt(P, *Main, 8 * FewSteps));
-  // Their calls have become others (link/Scans.h).
+  // Linking has rewritten the calls of these functions (link/Scans.h), so their
+  // absence proves nothing.
   for (const StringRef Name : {"scanf", "fscanf", "sscanf"})
     P.Found.Open[(MayCall + Name).str()] = "calls of it are not told apart";
   if (hasOverflowed())

@@ -1,16 +1,21 @@
-//===- ShapeAnalysis.h - All runs of a program at once ----------*- C++ -*-===//
+//===- ShapeAnalysis.h - Whole-program shape analysis -----------*- C++ -*-===//
 //
-// A bounded checker proves nothing of a list that grows with the input, of a tree, or
-// of an array that is made larger when it is full; and one round from any state knows
-// no memory. Here the whole program is executed on states that stand for memory of any
-// size (State.h), until no new one comes: an abstract interpretation (Cousot and
-// Cousot, 1977). What goes wrong in none of them goes wrong in no run.
+// Proves the absence of run-time errors in programs with unbounded lists,
+// trees, strings and arrays. The technique is abstract interpretation (Cousot
+// and Cousot, 1977) over sets of symbolic heaps with polyhedral constraints
+// (domain/State.h).
 //
-// It knows no properties, only what can go wrong in C (Checks.def). An automaton says
-// which of that it describes: `NATIVE "shapes access"`.
+// The input is a linked, uninstrumented program with `main` and the library
+// models. The analysis does not evaluate property automata. It has a fixed set
+// of checks (shared/Checks.def), and an automaton names the checks that imply
+// its property: `NATIVE "shapes memory"`.
 //
-// Nothing is ever said to be wrong: a doubt may come from what was forgotten. Where
-// memory may be used wrongly, nothing is known of what follows, and nothing is proved.
+// The analysis over-approximates. A check without an alarm holds in every
+// execution; an alarm may be spurious and is never reported as a violation. The
+// analysis gives up, and proves nothing, at a possibly invalid memory access or
+// an unsupported construct: threads, signal and exit handlers, longjmp,
+// assembly, cleanup attributes, type punning, or heap graphs that it cannot
+// fold.
 //
 //===----------------------------------------------------------------------===//
 
@@ -29,27 +34,31 @@ namespace transver::shape {
 #include "shared/Checks.def"
 
 struct Shapes {
-  /// Not empty: why not all runs were followed. Then nothing is proved.
+  /// If not empty, the reason why the analysis gave up. Nothing is proved then.
   std::string Stopped;
-  /// By the words of Checks.def: why that may happen, and where. The others do not.
+  /// The unproved checks, by their names in Checks.def, each with the reason
+  /// and location of its first alarm. All other checks are proved.
   std::map<std::string, std::string> Open;
-  /// Why loops and recursions end, a line each.
+  /// The termination argument of each loop and recursive function.
   std::vector<std::string> Ending;
-  /// What is known of loops, if that is asked for (support/InvariantExport.h).
+  /// Loop invariants, if requested (support/InvariantExport.h).
   std::vector<reported::Loop> Loops;
 
   std::string asJSON() const;
 };
 
 struct Question {
-  /// Else it is left open whether runs end, which takes longer.
+  /// Also try to prove termination, which takes longer.
   bool AsksEnd = false;
-  /// Else only those do that no object is as large as.
+  /// Any allocation may fail. Otherwise only those fail that exceed the maximum
+  /// object size.
   bool AllocationsFail = false;
+  /// Fill in ShapeResult::Loops.
   bool TellsInvariants = false;
 };
 
-/// Unit is a whole program, with bodies for the library's functions that it calls.
+/// Analyzes Unit, a whole program that includes the models of the library
+/// functions it calls.
 Shapes followShapes(clang::ASTContext &Unit, Question Asked);
 
 } // namespace transver::shape

@@ -1,4 +1,4 @@
-//===- Fold.cpp - From nodes back to patterns -----------------------------===//
+//===- Fold.cpp - Heap abstraction ----------------------------------------===//
 
 #include "analysis/shape/abstraction/Fold.h"
 #include "analysis/shape/abstraction/Summarize.h"
@@ -11,7 +11,7 @@ using namespace clang;
 namespace transver::shape {
 namespace {
 
-/// Nodes that a pattern stands for now.
+/// Invalidates nodes that a pattern has replaced.
 void retire(State &S, llvm::ArrayRef<NodeId> Described) {
   std::vector<NodeId> All;
   for (NodeId N : Described)
@@ -20,7 +20,7 @@ void retire(State &S, llvm::ArrayRef<NodeId> Described) {
     S.edit(N) = Node();
 }
 
-/// Whether Cell may have an index of Row, or points into it.
+/// Returns true if Cell points into Array or is an integer that may index it.
 bool isPlaceIn(NodeId Row, const Node &Cell) {
   return Cell.K == Node::Cell &&
          (Cell.V.K == Value::Pointer
@@ -39,7 +39,7 @@ public:
         AtHand.push_back(V.To);
   }
 
-  /// Takes steps; whether there were any.
+  /// Tries a folding step on each node. Returns true if the state changed.
   bool sweep() {
     const std::vector<NodeId> All = S.inOrder();
     std::optional<References> Now;
@@ -80,7 +80,7 @@ private:
   State &S;
   Program &P;
   const llvm::BitVector *const For;
-  llvm::SmallVector<NodeId, 8> AtHand; ///< the cells of the loop's variables
+  llvm::SmallVector<NodeId, 8> AtHand; ///< The cells of the variables in InUse.
   const References *Refs = nullptr;
 };
 
@@ -96,14 +96,17 @@ void Folder::lookForBackLink(NodeId Record) {
       continue;
     for (unsigned Other : Links.Forward)
       if (One != Other && linkOf(Next.To, Other).isAt(Record) &&
-          // In a ring of two all links lead back.
+          // In a cycle of two nodes every link looks like a back link. Take
+          // only the first.
           !P.Records.linksOf(T).Back) {
         P.Records.learnBackLink(T, One, Other);
-        P.IsOutdated = true; // the analysis begins anew
+        P.IsOutdated = true;
       }
   }
 }
 
+/// Folds a linked struct, with any complete subtrees below it, into a list
+/// segment.
 bool Folder::toChain(NodeId Record) {
   lookForBackLink(Record);
   const References::Count &Own = Refs->to(Record);
@@ -120,7 +123,7 @@ bool Folder::toChain(NodeId Record) {
   New.V = Value::null();
   New.Back = Links.Back ? linkOf(Record, *Links.Back) : Value::null();
   New.Length = 1;
-  bool HasRoom = false; // for the way out
+  bool HasRoom = false; // Is a link left to be the outgoing one?
   for (unsigned Member : Links.Forward) {
     const Value Next = linkOf(Record, Member);
     const Node &Below = S[Next.To];
@@ -141,7 +144,8 @@ bool Folder::toChain(NodeId Record) {
   }
   if (!Each)
     return false;
-  // Who links back to it means the last node of what it will be a part of.
+  // A back link to this struct will point to the last node of the segment that
+  // absorbs it.
   const Value Last = Value::pointer(Record, AtLast);
   const auto LinksBack = [&](Value &V) {
     if (S.resolved(V).isAt(Record))
@@ -164,6 +168,7 @@ bool Folder::toChain(NodeId Record) {
   return true;
 }
 
+/// Concatenates a list segment with the one that follows it.
 bool Folder::takeNext(NodeId Chain) {
   const Node &Own = S[Chain];
   const Value Next = S.resolved(Own.V);
@@ -175,7 +180,8 @@ bool Folder::takeNext(NodeId Chain) {
       Refs->to(Next.To).AtFirst != 1 || Refs->to(Chain).AtLast != LinksBack ||
       (LinksBack && !S.resolved(Behind.Back).isAt(Chain, AtLast)))
     return false;
-  // A last node whose link is anything is known by its data.
+  // If the link of the last node is invalid, the program must recognize that
+  // node by its data. Keep it separate.
   if (const Value End = S.resolved(Behind.V);
       Behind.Length == 1 &&
       (End.K == Value::Any || (End.K == Value::Number && !End.isNull())))
@@ -184,7 +190,7 @@ bool Folder::takeNext(NodeId Chain) {
       either(Own.Runs[0].Each, Behind.Runs[0].Each, S.known());
   if (!Both)
     return false;
-  // A first node that has no data is a sentinel.
+  // Keep a first node without data separate: it is a sentinel.
   if (Own.Length == 1 && !isSameKind(*Both, Behind.Runs[0].Each)) {
     bool IsFirst = true;
     for (NodeId N = 1; N < S.end(); ++N)
@@ -205,7 +211,8 @@ bool Folder::takeNext(NodeId Chain) {
   return true;
 }
 
-/// Whether a function that runs has Index in a variable, or in its text.
+/// Returns true if a function on the stack holds Index in a variable or uses it
+/// as a literal subscript.
 bool Folder::isAtHand(NodeId Row, const Linear &Index) const {
   for (size_t I = 1; For && I < S.depth(); ++I) {
     const Frame &F = S.frame(I);
@@ -222,7 +229,8 @@ bool Folder::isAtHand(NodeId Row, const Linear &Index) const {
   return false;
 }
 
-/// Whether Row is a table for getopt_long(), where it counts which letter has an argument.
+/// Returns true if Array is an option table for getopt_long(). It is not
+/// folded, because it matters which option takes an argument.
 bool isOfOptions(const Node &Row) {
   constexpr Int MaxOptions = 32;
   const RecordDecl *const Each = Row.T->getAsRecordDecl();
@@ -232,6 +240,7 @@ bool isOfOptions(const Node &Row) {
              Each->getLocation());
 }
 
+/// Folds the materialized elements of an array that are not pointed to.
 bool Folder::toRuns(NodeId Row) {
   if (isOfOptions(S[Row]))
     return false;
@@ -241,7 +250,8 @@ bool Folder::toRuns(NodeId Row) {
       continue;
     std::vector<NodeId> Described = {Single};
     std::optional<Pattern> Each = Refs->describe(Single, false, Described);
-    // What is at hand stays if a pattern would forget how long an array is, or its text.
+    // Keep an element in use materialized if its pattern would lose the length
+    // of an array or string.
     bool HasArrays = false;
     if (Each)
       forEachPattern(*Each, [&](const Pattern &Part) {
@@ -256,14 +266,16 @@ bool Folder::toRuns(NodeId Row) {
     Run &R = S.edit(Row).Runs[I];
     R.Single = 0;
     R.Each = std::move(*Each);
-    // (Counts of references only fall by that: they stay good for the next one.)
+    // Folding only removes references, so the counts remain safe for the next
+    // element.
     toRuns(Row);
     return true;
   }
   return forgetTwin(Row);
 }
 
-/// Who moves elements down to close a gap leaves the last one there twice.
+/// Forgets duplicate pointers to a heap block among the elements. Shifting
+/// elements down to close a gap leaves a stale copy of the last one.
 bool Folder::forgetTwin(NodeId Row) {
   llvm::SmallDenseSet<NodeId, 8> Seen;
   std::vector<NodeId> Twins;
@@ -284,7 +296,8 @@ bool Folder::forgetTwin(NodeId Row) {
   return !Twins.empty();
 }
 
-/// Whether the program knows where Border is: it has that number, or the one before.
+/// Returns true if the program keeps track of Border: a cell holds that index
+/// or the one before it.
 bool Folder::isMarked(NodeId Row, const Linear &Border) const {
   for (NodeId N = 1; N < S.end(); ++N)
     if (S.has(N) && isPlaceIn(Row, S[N]) &&
@@ -293,7 +306,8 @@ bool Folder::isMarked(NodeId Row, const Linear &Border) const {
   return false;
 }
 
-/// Whether nothing of it can be used.
+/// Returns true if the pattern holds no usable data, as in the spare capacity
+/// of an array.
 bool isSpare(const Pattern &Of) {
   return Of.K == Pattern::Unset ||
          (Of.K == Pattern::Any && Of.T->isPointerType()) ||
@@ -306,7 +320,8 @@ void Folder::joinRuns(NodeId Row) {
   enum Need { Alike, Unmarked, TooMany };
   const auto JoinOne = [&](Need Why) {
     const std::vector<Run> &Runs = S[Row].Runs;
-    // Two kinds are a text and its end, or what is there and what is still null.
+    // Two kinds of segments are common and worth keeping, such as used elements
+    // followed by null ones.
     size_t InUse = 0;
     const Pattern *Last = nullptr;
     for (const Run &R : Runs)

@@ -1,12 +1,13 @@
-//===- Fold.h - From nodes back to patterns ---------------------*- C++ -*-===//
+//===- Fold.h - Heap abstraction --------------------------------*- C++ -*-===//
 //
-// A loop that takes one more node apart in each round never comes to a state that it has
-// had. So at its head whatever no pointer singles out is described by a pattern again:
-// records that link to their own type become chains, chains that follow each other become
-// one, elements of rows become runs, and runs that are alike become one.
+// A loop that materializes another node in each iteration never repeats a
+// state. At loop heads, nodes that no pointer distinguishes are therefore
+// folded back into summaries: linked structs become list segments, adjacent
+// list segments are concatenated, array elements become array segments, and
+// similar adjacent array segments are merged.
 //
-// Each step only forgets. Which steps are taken is a matter of taste, and decides how
-// much is proved.
+// Each folding step over-approximates. The heuristics that choose the steps
+// affect precision but not soundness.
 //
 //===----------------------------------------------------------------------===//
 
@@ -17,12 +18,13 @@
 
 namespace transver::shape {
 
-/// S is tidy, and stays so. For: variables of the innermost function, by their slots, that
-/// are about to be used; what they point to stays as it is. With null all is folded.
+/// Folds S, which must be normalized and remains so. InUse holds the slots of
+/// the innermost function's variables that are about to be used; their targets
+/// stay materialized. If InUse is null, everything is folded.
 void fold(State &S, Program &P, const llvm::BitVector *For);
 
-/// Makes one run of those from Begin up to End; false if they have no pattern. Nodes
-/// that it stands for are gone.
+/// Merges the segments [Begin, End) of Array into one, and invalidates the
+/// nodes that it summarizes. Returns false if they have no common pattern.
 bool foldRuns(State &S, Program &P, NodeId Row, size_t Begin, size_t End);
 
 } // namespace transver::shape

@@ -1,4 +1,4 @@
-//===- GarbageCollect.cpp - A state without what nobody can ask for -------===//
+//===- GarbageCollect.cpp - State cleanup and leak detection --------------===//
 
 #include "analysis/shape/abstraction/GarbageCollect.h"
 
@@ -9,7 +9,7 @@ bool mayHaveNodes(const State &S, const Node &Chain) {
   return !S.known().isAtMost(Chain.Length, 0);
 }
 
-/// Whether N, which has no parent, is a block or has the only pointer to one.
+/// Returns true if the complete object N may be, or own, a heap block.
 bool holdsBlocks(const State &S, NodeId N) {
   if (S[N].K == Node::Chain)
     return mayHaveNodes(S, S[N]);
@@ -23,13 +23,14 @@ bool holdsBlocks(const State &S, NodeId N) {
   return Holds;
 }
 
-/// The nodes without a parent that some values lead to in each of the states that S
-/// stands for. (What a pattern points to is not among them: it may describe nothing.)
+/// The complete objects that are reachable from given roots in every concrete
+/// state that S represents. Pointers in patterns do not count, since a segment
+/// may be empty.
 class SurelyReached {
 public:
   explicit SurelyReached(const State &S) : S(S), Ends(2 * S.end()) {}
 
-  /// Whether there are blocks among those that V adds.
+  /// Adds the root V. Returns true if that makes further heap blocks reachable.
   bool add(const Value &V) {
     if (V.K != Value::Pointer)
       return false;
@@ -53,7 +54,9 @@ public:
     return Adds;
   }
 
-  /// The slots of functions for which Counts is true. What the library keeps never does.
+  /// Adds as roots the static variables, the definite cutpoints, and the
+  /// function slots that satisfy Counts. The library's static variables are
+  /// never roots.
   void
   addFrames(const Program &P,
             llvm::function_ref<bool(const Frame &, unsigned Slot)> Counts) {
@@ -101,7 +104,7 @@ void dropEmpty(State &S, NodeId N) {
   }
 }
 
-/// Leaves no references to aliases, and to nodes that are gone.
+/// Removes references to forwarding and invalid nodes.
 void resolve(State &S) {
   const auto IsStale = [&](NodeId N) {
     return S[N].K == Node::Alias || S[N].K == Node::Gone;
@@ -156,8 +159,9 @@ void sweep(State &S) {
       S.remove(N);
 }
 
-/// A dead variable stays if a pointer leads to it; or if it alone leads to a block,
-/// which is not lost yet: the program may end before the function does.
+/// Drops dead variables, except those that are pointed to or hold the last
+/// reference to a block. Such a block has not leaked yet: the program may exit
+/// before the function returns.
 void dropDead(State &S, Program &P) {
   const bool AsksLost = !P.doubts(MayLose);
   SurelyReached Held(S);
@@ -190,7 +194,8 @@ void dropDead(State &S, Program &P) {
     P.doubtBlock();
 }
 
-/// What holds by the meaning of nodes, and may have been forgotten in a hull.
+/// Restores the constraints that hold for all nodes by construction, since a
+/// join may have lost them.
 void recall(State &S, const Program &P) {
   const auto AtMost = [&](const Linear &A, const Linear &B) {
     if (S.known().roughly(B - A).Lo < 0)

@@ -1,7 +1,7 @@
-//===- GarbageCollect.h - A state without what nobody can ask for -*- C++ -*-===//
+//===- GarbageCollect.h - State cleanup and leak detection ------*- C++ -*-===//
 //
-// Variables that are not read again, nodes that nothing leads to, symbols that no
-// term has. A block that goes away so was lost.
+// Removes dead variables, unreachable nodes and unused symbols from a state. A
+// heap block that becomes unreachable is a leak.
 //
 //===----------------------------------------------------------------------===//
 
@@ -12,18 +12,18 @@
 
 namespace transver::shape {
 
-/// Leaves no aliases, nodes that are gone, empty runs and chains, or nodes that nothing
-/// leads to.
+/// Removes forwarding, invalid and unreachable nodes, and empty segments.
 void collect(State &S);
-/// The same, and doubts if a block is lost by that.
+/// Like collectGarbage(S), but also reports possible leaks.
 void collect(State &S, Program &P);
-/// Leaves no symbols that are not needed.
+/// Eliminates the symbols that are unused or determined by an equality.
 void simplify(State &S, const Program &P);
-/// Both, without the variables that are dead; and doubts if a block is lost. False if
-/// no run has this state.
+/// Drops dead variables, collects garbage with leak reports, and simplifies.
+/// Returns false if the state is infeasible.
 bool tidy(State &S, Program &P);
 
-/// The program ends in S: doubts if a block is lost, or not freed.
+/// Reports the blocks that may be leaked or still allocated when the program
+/// exits in S.
 void judgeEnd(State S, Program &P);
 
 } // namespace transver::shape

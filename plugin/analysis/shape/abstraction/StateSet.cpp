@@ -1,4 +1,4 @@
-//===- StateSet.cpp - One state for each shape ----------------------------===//
+//===- StateSet.cpp - Disjunctions of states, one per shape ---------------===//
 
 #include "analysis/shape/abstraction/StateSet.h"
 #include "analysis/shape/domain/Patterns.h"
@@ -9,7 +9,8 @@ namespace {
 
 using Stops = llvm::SmallVector<Int, 8>;
 
-/// All of S but its numbers; and those that are mere signals, as flags and results.
+/// Returns a key that encodes S without its numeric values. Constants that
+/// steer control flow, such as flags and return codes, are part of the key.
 std::string shapeOf(const State &S, llvm::ArrayRef<NodeId> Order,
                     const Program &P) {
   std::vector<unsigned> Numbers(S.end());
@@ -47,7 +48,7 @@ std::string shapeOf(const State &S, llvm::ArrayRef<NodeId> Order,
     for (const auto &[Slot, V] : F.Slots) {
       Append(Slot);
       AppendValue(V);
-      // What the library returns tells what else it has done.
+      // The result of a library function is correlated with its side effects.
       if (Slot == Code::Result && F.Of && F.Of->IsOfLibrary && V.N.isConstant())
         Append(V.N.Constant);
       else if (F.Of && (Slot == Code::Result || Slot >= Code::Values))
@@ -82,7 +83,7 @@ std::string shapeOf(const State &S, llvm::ArrayRef<NodeId> Order,
   return Key;
 }
 
-/// Two states of one shape, side by side.
+/// Pairs up the nodes and expressions of two states of the same shape.
 class Comparison {
 public:
   Comparison(State &Old, State &New, std::vector<NodeId> OfNew,
@@ -96,7 +97,8 @@ public:
         Lengths.append({Own.Length.Constant - 1, Own.Length.Constant});
   }
 
-  /// Makes Old say no more than New of what is no term; whether it changes.
+  /// Joins everything except the linear expressions of New into Old. Returns
+  /// true if Old changed.
   bool weakenDetails(bool Widens) {
     Stops At;
     if (Widens) {
@@ -121,7 +123,8 @@ public:
     return HasChanged;
   }
 
-  /// Those of variables come first, so that others are said in their terms.
+  /// Returns the corresponding expressions. Those of variables come first, so
+  /// that the hull expresses the others in terms of them.
   std::vector<Pair> places() const {
     std::vector<Pair> All;
     for (size_t I = 0; I < OfOld.size(); ++I) {
@@ -143,7 +146,7 @@ public:
     return All;
   }
 
-  /// Puts Values where places() has its terms.
+  /// Stores Values into Old, in the order of pairs().
   void put(llvm::ArrayRef<Linear> Values) {
     const Linear *Next = Values.begin();
     for (NodeId N : OfOld) {
@@ -189,7 +192,7 @@ private:
   const Program &P;
   const llvm::DenseMap<const clang::ValueDecl *, Range> &AtFirst;
   const std::vector<NodeId> OfOld, OfNew;
-  Stops Lengths; ///< of the arrays at hand
+  Stops Lengths; ///< Thresholds from the lengths of the state's arrays.
 };
 
 } // namespace
@@ -200,7 +203,8 @@ StateSet::Added StateSet::add(State New, llvm::StringRef Tag) {
   constexpr unsigned BeforeWidening = 2, BeforeLast = 10, MaxHulls = 200;
   if (Entries.size() > MaxShapes || Order.size() > MaxNodesInState)
     P.giveUp("memory has too many shapes");
-  // What is never folded nor widened grows, and each step costs more.
+  // Without folding and widening, states grow and each step becomes more
+  // expensive.
   constexpr size_t FewRelations = 8;
   if (P.Unrolls && New.known().relations().size() > FewRelations)
     P.giveUp("its numbers have many relations");
@@ -232,7 +236,7 @@ StateSet::Added StateSet::add(State New, llvm::StringRef Tag) {
                                                              : Widening::All;
   if (++Old.Hulls > MaxHulls && Widens)
     P.giveUp("no bounds of its numbers were found that last");
-  // About what it costs.
+  // Charge the approximate cost of the hull.
   P.spend(Places.size() * (4 + Old.S.known().relations().size()) / 8);
   std::vector<Linear> Values;
   Polyhedron Hull = hull(Old.S.known(), New.known(), Places, How, Values);

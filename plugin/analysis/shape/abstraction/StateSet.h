@@ -1,8 +1,9 @@
-//===- StateSet.h - One state for each shape --------------------*- C++ -*-===//
+//===- StateSet.h - Disjunctions of states, one per shape -------*- C++ -*-===//
 //
-// States have the same *shape* if they differ in numbers only. Those are joined: a set
-// has the hull of each shape's states. There are finitely many shapes that are folded, and
-// bounds that keep moving are widened; so a set comes to an end.
+// Two states have the same *shape* if they differ only in numeric values. A
+// StateSet joins the states of each shape into one. Folding limits the number
+// of shapes and widening limits the growth of their bounds, so the set
+// stabilizes. If it exceeds fixed limits first, the analysis gives up.
 //
 //===----------------------------------------------------------------------===//
 
@@ -17,20 +18,22 @@ namespace transver::shape {
 
 class StateSet {
 public:
-  /// Widens: states keep coming that depend on those before.
+  /// Set Widens if added states depend on earlier ones, as in a fixpoint
+  /// iteration.
   StateSet(Program &P, bool Widens) : P(P), Widens(Widens) {}
 
   struct Added {
-    size_t Index;    ///< of the state that stands for it now
-    bool HasChanged; ///< that one is new, or weaker than it was
-    /// If not: what its symbols are in the state that was added.
+    size_t Index;    ///< Of the state that now covers the added one.
+    bool HasChanged; ///< That state is new or has been weakened.
+    /// If unchanged: the values of its symbols in terms of the added state.
     Solution Values;
   };
-  /// New is tidy. States with another Tag are kept apart.
+  /// Adds New, which must be normalized. States with different tags are not
+  /// joined.
   Added add(State New, llvm::StringRef Tag = {});
 
-  /// The states so far have come from outside, and are joined as they are. From now on
-  /// bounds that move stop where these had theirs.
+  /// Switches from joining to widening. The current bounds of the variables,
+  /// which are those on entry to the loop, become thresholds.
   void beginToWiden();
 
   size_t size() const { return Entries.size(); }
@@ -41,7 +44,7 @@ private:
   struct Entry {
     State S;
     unsigned Hulls = 0;
-    bool HasWeakened = false; ///< without a hull
+    bool HasWeakened = false; ///< Other than by hull().
   };
 
   Program &P;

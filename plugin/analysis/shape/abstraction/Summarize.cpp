@@ -1,4 +1,4 @@
-//===- Summarize.cpp - The pattern of a node ------------------------------===//
+//===- Summarize.cpp - Computing the pattern of a node --------------------===//
 
 #include "analysis/shape/abstraction/Summarize.h"
 #include "analysis/shape/domain/Patterns.h"
@@ -6,7 +6,8 @@
 
 namespace transver::shape {
 
-/// Whether the cell N is data of something that there may be many of.
+/// Returns true if the cell N is data in an array element or in a list or tree
+/// node.
 static bool isOfElement(const State &S, NodeId N, Program &P) {
   for (NodeId Part = N; S[Part].Parent; Part = S[Part].Parent) {
     const Node &Whole = S[S[Part].Parent];
@@ -48,7 +49,7 @@ References::References(const State &S, Program &P, bool KeepsViews)
     }
 }
 
-/// From: of a text that lives for ever, only what follows there.
+/// For an immortal string, summarizes only the suffix that starts at From.
 Pattern References::describeFlat(const Node &Flat, const Linear &From) const {
   const Polyhedron &Known = S.known();
   const Contents &Has = Flat.Has;
@@ -74,7 +75,8 @@ Pattern References::describeFlat(const Node &Flat, const Linear &From) const {
   return Like;
 }
 
-/// Types that lead to each other, or to themselves through an array, would nest for ever.
+/// Types that are mutually recursive, or recursive through an array, would need
+/// patterns of unbounded depth.
 constexpr char Nested[] =
     "records that link to each other in this way are not followed";
 
@@ -87,7 +89,7 @@ bool References::describePointer(const Value &V, Pattern &Like,
   const bool IsAtText = To.Has.IsText && Known.isAtMost(0, V.N) &&
                         Known.isAtMost(V.N, To.Has.Far);
   if (To.Lives == Storage::Forever && IsAtText) {
-    // While a variable has it, too, it is remembered that they are the same.
+    // Preserve the aliasing while a variable also points to the string.
     if (!To.Has.Literal && Refs.OfElements == 1 && Refs.Within > 1 &&
         KeepsViews)
       return false;
@@ -113,7 +115,7 @@ bool References::describePointer(const Value &V, Pattern &Like,
   const bool IsBlock =
       S[Root].Lives == Storage::Heap || S[Root].Lives == Storage::Library;
   if (IsBlock && Refs.Within == 1) {
-    // (A record with links is a chain first.)
+    // A linked struct must be folded into a list segment first.
     if (!V.isAt(Root) ||
         (To.K == Node::Record && !P.Records.linksOf(To.T).Forward.empty()))
       return false;
@@ -130,7 +132,8 @@ bool References::describePointer(const Value &V, Pattern &Like,
     Owned.push_back(Root);
     return true;
   }
-  // A block that one element points to will be its own when the variable moves on.
+  // Wait if only one element points to the block: the element will own it once
+  // the variables point elsewhere.
   if (To.K == Node::Blob || !Known.isAtMost(0, V.N) ||
       !Known.isAtMost(V.N, P.largestSize()) ||
       (IsBlock && (Refs.OfElements == Refs.Within ||

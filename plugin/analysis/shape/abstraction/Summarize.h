@@ -1,4 +1,4 @@
-//===- Summarize.h - The pattern of a node ----------------------*- C++ -*-===//
+//===- Summarize.h - Computing the pattern of a node ------------*- C++ -*-===//
 
 #ifndef TRANSVER_ANALYSIS_SHAPE_ABSTRACTION_SUMMARIZE_H
 #define TRANSVER_ANALYSIS_SHAPE_ABSTRACTION_SUMMARIZE_H
@@ -7,23 +7,27 @@
 
 namespace transver::shape {
 
-/// Who points where, in a state as it is now.
+/// Counts the references to each node of a state, and uses them to decide which
+/// blocks a pattern can own. Changing the state invalidates the counts.
 class References {
 public:
-  /// KeepsViews: a text that lives for ever has no pattern while others point to it.
+  /// If KeepsViews is set, an immortal string is not summarized while a
+  /// variable also points to it.
   References(const State &S, Program &P, bool KeepsViews = false);
 
   struct Count {
-    unsigned Within = 0;     ///< to it or its parts
-    unsigned AtFirst = 0;    ///< values that point to its beginning
-    unsigned AtLast = 0;     ///< to the last node of a chain
-    unsigned OfElements = 0; ///< of Within: data in rows and in linked records
+    unsigned Within = 0;     ///< Pointers to the node or its subobjects.
+    unsigned AtFirst = 0;    ///< Pointers to its start.
+    unsigned AtLast = 0;     ///< Pointers to the last node of a list segment.
+    /// The part of Within that is stored as data in arrays and linked structs.
+    unsigned OfElements = 0;
     bool IsInPattern = false;
   };
   const Count &to(NodeId N) const { return Counts[N]; }
 
-  /// The pattern of N, which no pointer leads into. The links of a record are left
-  /// out if it is a node of a chain. Adds the blocks that it owns to Owned.
+  /// Returns a pattern for N, or nothing if there is none. No pointer may point
+  /// into N. If IsListNode is set, the links of the struct are omitted. Appends
+  /// the blocks that the pattern owns to Owned.
   std::optional<Pattern> describe(NodeId N, bool IsOfChain,
                                   std::vector<NodeId> &Owned) const;
 

@@ -1,4 +1,4 @@
-//===- CopyOnWrite.h - Copies that are made when they are needed -*- C++ -*-===//
+//===- CopyOnWrite.h - A copy-on-write pointer ------------------*- C++ -*-===//
 
 #ifndef TRANSVER_ANALYSIS_SHAPE_DOMAIN_COPYONWRITE_H
 #define TRANSVER_ANALYSIS_SHAPE_DOMAIN_COPYONWRITE_H
@@ -7,8 +7,10 @@
 
 namespace transver::shape {
 
-/// A T, or nothing. Copies have the same one until it is changed; all are of one thread.
-/// (With the atomic counts of std::shared_ptr, to copy states takes a sixth of all time.)
+/// Holds a T or nothing. Copies share the value until edit() is called.
+///
+/// Not thread-safe. With the atomic reference counts of std::shared_ptr,
+/// copying states takes a sixth of the analysis time.
 template <typename T> class Shared {
 public:
   Shared() = default;

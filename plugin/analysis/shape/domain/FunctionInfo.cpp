@@ -1,4 +1,4 @@
-//===- FunctionInfo.cpp - What is known of a function before it runs ------===//
+//===- FunctionInfo.cpp - Static facts about one function -----------------===//
 
 #include "analysis/shape/domain/FunctionInfo.h"
 #include "support/ModelCode.h"
@@ -12,7 +12,8 @@ static std::unique_ptr<CFA> automatonOf(const FunctionDecl &F,
                                         ASTContext &Context) {
   CFADetail Wanted;
   Wanted.Loads = true;
-  Wanted.Joins = false; // a jump may be all that tells of the end of a scope
+  // A jump may be the only edge that marks the end of a scope.
+  Wanted.Joins = false;
   return CFA::build(F, Context, Wanted);
 }
 
@@ -26,7 +27,7 @@ static bool isLiteral(const Expr *E) {
          (Name && isa<EnumConstantDecl>(Name->getDecl()));
 }
 
-/// The variable that E names; null if it is something else.
+/// Returns the declaration that E names, or null if E is not a name.
 static const Decl *named(const Expr *E) {
   const auto *Name = dyn_cast<DeclRefExpr>(bare(E));
   return Name ? Name->getDecl() : nullptr;
@@ -66,7 +67,7 @@ bool ValueUses::decidesValue(const Expr *E) const {
   return false;
 }
 
-/// See Code::Order.
+/// Computes FunctionInfo::Order.
 static std::vector<unsigned>
 orderOf(const CFA &C, const std::map<LocationId, Code::Loop> &Loops) {
   const size_t Count = C.Locations.size();
@@ -86,7 +87,8 @@ orderOf(const CFA &C, const std::map<LocationId, Code::Loop> &Loops) {
       Way.emplace_back(To, 0);
     }
   }
-  // The numbers of the heads around a location, and its own.
+  // Sort by the numbers of the enclosing loop heads, then by the location's own
+  // number.
   std::vector<llvm::SmallVector<unsigned, 4>> Keys(Count);
   for (const auto &[Head, Each] : Loops)
     for (unsigned L : Each.Region.set_bits())
@@ -165,7 +167,7 @@ void Code::walk(const Stmt *S, const Stmt *Scope) {
       Varies(U->getSubExpr());
   }
   for (const Stmt *Child : S->children()) {
-    // What a statement governs is a scope, also without braces.
+    // A substatement is a scope even without braces.
     const auto *For = dyn_cast<ForStmt>(S);
     const auto *E = dyn_cast_or_null<Expr>(Child);
     const bool IsGoverned = Scope == S && !isa<CompoundStmt>(S) &&
@@ -189,13 +191,15 @@ bool Code::isInScope(unsigned Slot, const Stmt *S, bool IsBefore) const {
   if (Here == Extents.end())
     return true;
   const auto [Begin, End] = Extents.lookup(Variables[Slot].Scope);
-  // What the head of a loop declares lasts; an object of its condition does not.
+  // A variable declared in the loop header lives across iterations; a compound
+  // literal in the condition does not.
   if (IsBefore && Here->second.first == Begin)
     return Variables[Slot].Decl;
   return Begin <= Here->second.first && Here->second.first <= End;
 }
 
-/// The variables that the operation S names, and what it uses that has no edge.
+/// Adds to Used the variables that S mentions, skipping operands that have
+/// their own edge.
 void Code::noteUses(const Stmt *S, bool IsOperation,
                     llvm::BitVector &Used) const {
   if (!S || (!IsOperation && Uses.hasEdge(S)))

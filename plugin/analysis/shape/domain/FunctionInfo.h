@@ -1,7 +1,8 @@
-//===- FunctionInfo.h - What is known of a function before it runs -*- C++ -*-===//
+//===- FunctionInfo.h - Static facts about one function ---------*- C++ -*-===//
 //
-// Its control-flow automaton, and for each location which variables are still needed
-// and in scope: the fewer pointers a state has, the fewer shapes there are.
+// Holds the control-flow automaton of a function, the layout of its frames, and
+// the liveness and scopes of its variables. Dropping dead pointers from states
+// reduces the number of distinct shapes.
 //
 //===----------------------------------------------------------------------===//
 
@@ -15,15 +16,18 @@
 
 namespace transver::shape {
 
-/// Who computes the values of a function's expressions, and who needs them.
+/// Determines which expressions have their own CFA edge, and which values are
+/// used.
 class ValueUses {
 public:
   explicit ValueUses(const CFA &C);
 
-  /// Whether an edge computes E; else who uses it does.
+  /// Returns true if an edge evaluates E. Otherwise E is evaluated as part of
+  /// its user.
   bool hasEdge(const clang::Stmt *E) const { return Computed.count(E); }
   bool isUsed(const clang::Expr *E) const;
-  /// Whether the value of some expression depends on how the condition E came out.
+  /// Returns true if the value of an enclosing expression depends on the
+  /// outcome of the condition E.
   bool decidesValue(const clang::Expr *E) const;
 
   const clang::ParentMap Parents;
@@ -34,7 +38,7 @@ private:
 
 class Code {
 public:
-  /// F has a body.
+  /// F must have a body.
   Code(const clang::FunctionDecl &F, clang::ASTContext &Context);
 
   const clang::FunctionDecl &Function;
@@ -44,17 +48,20 @@ public:
 
   bool HasLabels = false, HasVaryingArrays = false;
 
-  // The slots of its frames: first variables and compound literals, then these, then
-  // the values of expressions.
+  // Frame slots, in increasing order: variables and compound literals, the
+  // return value, variadic arguments, alloca blocks, ghosts for ranking
+  // functions, and values of expressions.
   static constexpr unsigned Result = 1 << 20, Surplus = Result + 1,
                             Blocks = Result + 2, Ghosts = 2 << 20,
                             Values = 3 << 20;
-  /// Of a VarDecl or a CompoundLiteralExpr; nothing if it is not the function's.
+  /// Returns the slot of a VarDecl or CompoundLiteralExpr, or nothing if it
+  /// does not belong to this function.
   std::optional<unsigned> variable(const void *Declared) const;
   const clang::VarDecl *variableAt(unsigned Slot) const {
     return Slot < Variables.size() ? Variables[Slot].Decl : nullptr;
   }
-  /// Where the value of E waits, or how it came out as a condition.
+  /// Returns the slot for the value of E or, with AsCondition, for its outcome
+  /// as a branch condition.
   unsigned slotOf(const clang::Expr *E, bool AsCondition = false) const {
     return Values + 2 * Extents.lookup(E).first + AsCondition;
   }
@@ -63,21 +70,24 @@ public:
   bool isLive(unsigned Slot, LocationId At) const {
     return Slot >= Variables.size() || Live[At][Slot];
   }
-  /// Whether the variable is there within S; IsBefore: and before S, which is a loop.
+  /// Returns true if the variable is in scope within S or, with IsBefore, at
+  /// the head of the loop S.
   bool isInScope(unsigned Slot, const clang::Stmt *S, bool IsBefore) const;
-  /// Whether nothing but constants is ever assigned to it.
+  /// Returns true if the variable is assigned only constants.
   bool isFlag(unsigned Slot) const {
     return Slot < Variables.size() && Variables[Slot].IsFlag;
   }
 
   struct Loop {
-    llvm::BitVector Region; ///< locations
-    llvm::BitVector Names;  ///< the variables that it names
+    llvm::BitVector Region; ///< The locations in the loop.
+    llvm::BitVector Names;  ///< The variables that the loop mentions.
   };
-  std::map<LocationId, Loop> Loops;       ///< by their heads
-  llvm::SmallVector<uint64_t, 2> Indices; ///< constants by which it indexes
-  /// Locations by these numbers come before their successors, and loops before what
-  /// follows them; a head comes behind its loop.
+  std::map<LocationId, Loop> Loops;       ///< Keyed by loop head.
+  /// The integer literals used as array subscripts.
+  llvm::SmallVector<uint64_t, 2> Indices;
+  /// The worklist priority of each location, lowest first: reverse postorder,
+  /// except that a loop precedes the code after it and a loop head comes after
+  /// its body.
   std::vector<unsigned> Order;
 
 private:
@@ -94,13 +104,12 @@ private:
 
   std::vector<Variable> Variables;
   llvm::DenseMap<const void *, unsigned> Slots;
-  /// Statements and expressions in the order of the text: a node, and the last one
-  /// within it.
+  /// For each statement, its preorder number and that of its last descendant.
   llvm::DenseMap<const clang::Stmt *, std::pair<unsigned, unsigned>> Extents;
   std::vector<llvm::BitVector> Live;
 };
 
-/// E without what only stands around it.
+/// Strips parentheses and ConstantExpr wrappers.
 inline const clang::Expr *bare(const clang::Expr *E) {
   for (;;) {
     E = E->IgnoreParens();

@@ -1,4 +1,4 @@
-//===- Path.cpp - One way through one operation ---------------------------===//
+//===- Path.cpp - Case splits within one operation ------------------------===//
 
 #include "analysis/shape/domain/Path.h"
 

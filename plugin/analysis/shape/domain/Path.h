@@ -1,12 +1,13 @@
-//===- Path.h - One way through one operation -------------------*- C++ -*-===//
+//===- Path.h - Case splits within one operation ----------------*- C++ -*-===//
 //
-// An operation may have several outcomes: a chain is empty or not, an index is in this
-// run or in that. The code that executes it is written as if there were one. Where it
-// cannot tell, it asks the path to choose; and it is executed again, on a new copy of the
-// state, until each combination of answers has been given.
+// An operation may have several outcomes on an abstract state: a list segment
+// is empty or not, an index lies in one array segment or another. Transfer
+// functions are nevertheless written as if they were deterministic. They call
+// Path::choose() at each case split, and Path::explore() re-executes them on a
+// fresh copy of the state until all combinations of choices are covered.
 //
-// A path that is over, since no run takes it or because the analysis has given up, takes
-// no notice of what is done on it.
+// Once a path is over, because it is infeasible or the analysis has given up,
+// its state and any further alarms on it are discarded.
 //
 //===----------------------------------------------------------------------===//
 
@@ -19,7 +20,8 @@ namespace transver::shape {
 
 class Path {
 public:
-  /// Executes Operation on From in all ways, and adds the outcomes to Into.
+  /// Executes Operation on From for every combination of choices, and appends
+  /// the resulting states to Into.
   static void explore(Program &P, const State &From,
                       llvm::function_ref<void(Path &)> Operation,
                       std::vector<State> &Into);
@@ -29,27 +31,30 @@ public:
 
   const Polyhedron &known() const { return S.known(); }
   Linear any(Range Is) { return S.learn().any(Is); }
-  /// Any number from Lo to Hi; the path ends if there is none.
+  /// Returns an arbitrary integer from Lo to Hi. Ends the path if there is
+  /// none.
   Linear between(const Linear &Lo, const Linear &Hi);
-  /// A number that is at most both, or at least both.
+  /// Return a lower bound and an upper bound of both operands, respectively.
+  /// The result is the exact minimum or maximum if their order is known.
   Linear lesser(const Linear &A, const Linear &B);
   Linear greater(const Linear &A, const Linear &B);
-  /// A / N, rounded down; N > 0.
+  /// Returns A / N, rounded down. N must be positive.
   Linear quotient(const Linear &A, Int N);
 
-  /// A number below Count.
+  /// Splits the path into Count cases and returns the index of the current one.
   unsigned choose(unsigned Count);
   void assumeAtMost(const Linear &A, const Linear &B);
-  /// Whether it is so on this path, which is chosen if it is not known.
+  /// Returns whether A <= B on this path. Splits the path if both are possible.
   bool decideAtMost(const Linear &A, const Linear &B);
   bool decideZero(const Linear &L);
 
   bool isOver() const { return IsOver || P.isOver(); }
-  /// No run goes on here.
+  /// Marks the path as infeasible.
   void end() { IsOver = true; }
   void doubt(const llvm::Twine &Word, const llvm::Twine &What);
   void giveUp(const llvm::Twine &Why);
-  /// Gives up unless Holds; whether the path goes on.
+  /// Gives up with the message Else unless Holds. Returns true if the path
+  /// continues.
   bool require(bool Holds, const llvm::Twine &Else) {
     if (!Holds)
       giveUp(Else);

@@ -1,4 +1,4 @@
-//===- Patterns.cpp - What several things have in common ------------------===//
+//===- Patterns.cpp - Construction and join of patterns -------------------===//
 
 #include "analysis/shape/domain/Patterns.h"
 #include "analysis/numeric/Hull.h"
@@ -44,7 +44,8 @@ std::optional<Pattern> blank(const Type *T, bool IsZero, const Program &P) {
   One.T = T;
   if (const RecordDecl *Record = recordOf(T)) {
     One.K = Pattern::Record;
-    // (Who writes to a member of a union sees to the others.)
+    // A union has a node for each member. A write to one invalidates the
+    // others.
     for (const FieldDecl *Field : Record->fields()) {
       std::optional<Pattern> Member = blank(plain(Field->getType()), IsZero, P);
       if (!Member)
@@ -97,7 +98,7 @@ bool weaken(Range &Old, Range New, llvm::ArrayRef<Int> Stops) {
   return true;
 }
 
-/// What weaken() does to the pattern itself, without its parts and its bound.
+/// Like weaken(), but ignores the pattern's parts and its bound.
 static bool weakenOwn(Pattern &Old, const Pattern &New,
                       llvm::ArrayRef<Int> Stops) {
   bool HasChanged = loosenTies(Old, New);
@@ -117,7 +118,8 @@ static bool weakenOwn(Pattern &Old, const Pattern &New,
   return HasChanged;
 }
 
-/// Its bound, also where that is a constant.
+/// Returns the symbolic bound of P, or else a constant one if its intervals
+/// imply one.
 static std::optional<Linear> boundOf(const Pattern &P) {
   if (!P.Bound && P.K == Pattern::Into)
     return P.Values.Hi;

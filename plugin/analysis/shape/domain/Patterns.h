@@ -1,4 +1,4 @@
-//===- Patterns.h - What several things have in common ----------*- C++ -*-===//
+//===- Patterns.h - Construction and join of patterns -----------*- C++ -*-===//
 
 #ifndef TRANSVER_ANALYSIS_SHAPE_DOMAIN_PATTERNS_H
 #define TRANSVER_ANALYSIS_SHAPE_DOMAIN_PATTERNS_H
@@ -7,31 +7,34 @@
 
 namespace transver::shape {
 
-/// An object of type T that has no value, or is all zeros. Nothing if such objects are
-/// not followed.
+/// Returns the pattern of an uninitialized or zeroed object of type T, or
+/// nothing if the type is unsupported.
 std::optional<Pattern> blank(const clang::Type *T, bool IsZero,
                              const Program &P);
-/// The same for an array of a length that is still to be said.
+/// Like blankPattern(), for an array whose length the caller fills in.
 std::optional<Pattern> blankArray(const clang::Type *Element, bool IsZero,
                                   const Program &P);
 
-/// Adds to Key what tells patterns apart that are not joined without need. NumberOf
-/// says the same of nodes.
+/// Appends the *kind* of a pattern to Key: its structure without numeric
+/// details. Patterns of different kinds are joined only if necessary. NumberOf
+/// maps nodes to canonical numbers.
 void appendKind(const Pattern &Of,
                 llvm::function_ref<unsigned(NodeId)> NumberOf,
                 std::string &Key);
 bool isSameKind(const Pattern &A, const Pattern &B);
 
-/// What both are, which are of one state; nothing if it would be forgotten that one
-/// owns a block.
+/// Joins two patterns of the same state. Returns nothing if they are
+/// incompatible or the join would lose the ownership of a block.
 std::optional<Pattern> either(const Pattern &A, const Pattern &B,
                               const Polyhedron &Known);
 
-/// Makes Old, a pattern of the same kind in another state, say no more than New does,
-/// but for their bounds: these are in both then, or in none. Ranges that grow do so up
-/// to Stops, if there are any. Whether Old has changed.
+/// Weakens Old so that it also covers New, a pattern of the same kind in
+/// another state. Symbolic bounds are left to the caller: afterwards either
+/// both patterns have one or neither has. Intervals are widened if Thresholds
+/// is not empty. Returns true if Old changed.
 bool weaken(Pattern &Old, Pattern &New, llvm::ArrayRef<Int> Stops);
-/// The same for one range.
+/// Joins New into Old, with widening if Thresholds is not empty. Returns true
+/// if Old changed.
 bool weaken(Range &Old, Range New, llvm::ArrayRef<Int> Stops);
 
 } // namespace transver::shape

@@ -1,4 +1,4 @@
-//===- ShapeContext.cpp - What all states of an analysis share ------------===//
+//===- ShapeContext.cpp - Data shared by all abstract states --------------===//
 
 #include "analysis/shape/domain/ShapeContext.h"
 #include "Compat.h"
@@ -19,6 +19,7 @@ const RecordDecl *recordOf(const Type *T) {
 
 namespace {
 
+/// Collects the constants that each variable and member is compared with.
 class ComparisonFinder : public Visitor {
 public:
   using Constants =
@@ -58,7 +59,7 @@ private:
   Constants &Found;
 };
 
-/// Finds the variables and members to which nothing but constants is assigned.
+/// Finds the variables and members that are assigned only constants.
 class ModeFinder : public Visitor {
 public:
   explicit ModeFinder(const ASTContext &Context) : Context(Context) {}
@@ -108,6 +109,8 @@ private:
   const ASTContext &Context;
 };
 
+/// Collects the variables with static storage duration that are transitively
+/// referenced from a function.
 class StaticsFinder : public Visitor {
 public:
   Variables Found;
@@ -153,13 +156,14 @@ bool NamedConstants::keepModes() {
     if (!Context.getSourceManager().isInSystemHeader(D->getLocation()))
       Find.TraverseDecl(D);
   for (auto &[Name, Values] : Find.Values) {
-    // One of an enumeration also takes what a function returns, or a table has.
+    // A variable of enumeration type may also get an enumerator from a call or
+    // a table.
     if (const auto *Kind =
             dyn_cast_or_null<EnumDecl>(Name->getType()->getAsTagDecl()))
       for (const EnumConstantDecl *Each : Kind->enumerators())
         if (Each->getInitVal().getBitWidth() <= 32)
           Values.push_back(Each->getInitVal().getExtValue());
-    // (A member may be 0 by its initialiser.)
+    // An initializer may implicitly zero a member.
     if (isa<FieldDecl>(Name))
       Values.push_back(0);
     if (!Find.Varying.count(Name) &&
@@ -210,7 +214,8 @@ const RecordLinks::Links &RecordLinks::linksOf(const Type *Record) {
 void RecordLinks::learnBackLink(const Type *Record, unsigned One,
                                 unsigned Other) {
   Links &Own = LinksOf[Record];
-  // Either choice is right. In a tree only one leads anywhere, and names tell which.
+  // Either choice is sound, but only the right one lets a tree be folded. Guess
+  // it from the member names.
   const auto LooksBack = [&](unsigned Member) {
     const std::string Name =
         std::next(Own.Of->field_begin(), Member)->getName().lower();
@@ -228,7 +233,7 @@ void RecordLinks::learnBackLink(const Type *Record, unsigned One,
 
 Program::Program(ASTContext &Context, Question Asked)
     : Context(Context), Asked(Asked), Constants(Context),
-      // No processor has more than 57 bits of address.
+      // No processor has addresses wider than 57 bits.
       Largest(std::min(rangeOf(plain(Context.getPointerDiffType())).Hi,
                        Int(1) << 57)) {}
 
@@ -252,7 +257,7 @@ Range Program::rangeOf(const Type *T, const ValueDecl *Name) const {
   unsigned Width = Context.getIntWidth(QualType(T, 0));
   if (Field && Field->isBitField())
     Width = std::min(Width, compat::bitWidth(*Field, Context));
-  // (Wider ones are not followed.)
+  // Wider types are rejected elsewhere.
   const Int Count = Int(1) << std::min(Width, 64u);
   return T->isSignedIntegerOrEnumerationType() && Width
              ? Range{-Count / 2, Count / 2 - 1}

@@ -1,7 +1,7 @@
-//===- ShapeContext.h - What all states of an analysis share ----*- C++ -*-===//
+//===- ShapeContext.h - Data shared by all abstract states ------*- C++ -*-===//
 //
-// The functions and types of the program, what has been learnt about them, and what
-// has been found.
+// Holds facts about the program's functions and types, the precision settings
+// and step budget of the current attempt, and the alarms reported so far.
 //
 //===----------------------------------------------------------------------===//
 
@@ -18,50 +18,54 @@ namespace transver::shape {
 
 using Variables = llvm::SetVector<const clang::VarDecl *>;
 
-/// T as nodes have it.
+/// Returns the canonical, unqualified type, which is the form that nodes store.
 const clang::Type *plain(clang::QualType T);
 inline bool isNumeric(const clang::Type *T) {
   return T->isIntegerType() || T->isRealFloatingType();
 }
-/// Whether arrays of it are likely to be texts; other characters mostly are bytes.
+/// Returns true for plain `char`. Its arrays usually hold strings, whereas
+/// those of signed and unsigned char hold bytes.
 inline bool isPlainChar(const clang::Type *T) {
   return T->isSpecificBuiltinType(clang::BuiltinType::Char_S) ||
          T->isSpecificBuiltinType(clang::BuiltinType::Char_U);
 }
-/// The definition of a structure or union; null for other types.
+/// Returns the definition of a struct or union, or null for other types.
 const clang::RecordDecl *recordOf(const clang::Type *T);
 
 inline bool isUnion(const Node &N) {
   return N.K == Node::Record && N.T->isUnionType();
 }
 
-/// The variables of static storage.
+/// The variables with static storage duration.
 class StaticVariables {
 public:
-  /// Those of the program; their places are their slots in the first frame.
+  /// Those that `main` may use. A variable's index is its slot in frame 0.
   Variables All;
-  llvm::BitVector IsOfLibrary; ///< by these slots
+  llvm::BitVector IsOfLibrary; ///< Indexed by slot.
   std::optional<unsigned> slotOf(const clang::VarDecl &Static) const;
-  /// Those that F, or what it may call, names.
+  /// Returns the variables that F or its transitive callees refer to.
   const Variables &namedBy(const clang::FunctionDecl &F);
 
 private:
   std::map<const clang::FunctionDecl *, Variables> Named;
 };
 
-/// The constants that the text of the program has for its variables and members.
+/// The constants that the program compares with, or assigns to, its variables
+/// and members.
 class NamedConstants {
 public:
   explicit NamedConstants(clang::ASTContext &Context);
 
-  /// Those that it compares Name with.
+  /// Returns the constants that Name is compared with. They serve as widening
+  /// thresholds.
   llvm::ArrayRef<Int> comparedWith(const clang::ValueDecl *Name) const;
-  /// From now on states are kept apart by their *modes*: the values of those variables and
-  /// members to which only constants are assigned, as to the state of a machine. False if
-  /// the program has none.
+  /// Enables partitioning of states by *modes*: the values of variables and
+  /// members that are assigned only constants, such as the state of a state
+  /// machine. Returns false if the program has none.
   bool keepModes();
   bool isMode(const clang::ValueDecl *Name, Int Value) const;
-  /// Whether a result, which has no name yet, may become one.
+  /// Returns true if a temporary with this value may be assigned to a mode
+  /// variable.
   bool mayBeMode(Int Value) const { return OfModes.count(Value); }
 
 private:
@@ -71,17 +75,18 @@ private:
   std::set<Int> OfModes;
 };
 
-/// What has been learnt of how records lead to their like.
+/// Classifies the members through which structs point to their own type.
 class RecordLinks {
 public:
-  /// The members of a record that point to its own type, by their numbers.
+  /// The self-referential members of a struct, as field indices.
   struct Links {
     llvm::SmallVector<unsigned, 2> Forward;
-    std::optional<unsigned> Back; ///< leads to the node that links to this one
+    std::optional<unsigned> Back; ///< Points to the predecessor or parent.
     const clang::RecordDecl *Of = nullptr;
   };
   const Links &linksOf(const clang::Type *Record);
-  /// Two nodes lead to each other by these members.
+  /// Records that two nodes point to each other through these members, so that
+  /// one of the members is a back link.
   void learnBackLink(const clang::Type *Record, unsigned One, unsigned Other);
 
 private:
@@ -100,38 +105,42 @@ public:
   NamedConstants Constants;
   RecordLinks Records;
 
-  /// In bytes; 0 if it is not known, or varies.
+  /// Returns the size in bytes, or 0 if it is unknown or variable.
   int64_t sizeOf(const clang::Type *T) const;
-  /// The values of an integer type; of the bit-field Name, if it is one.
+  /// Returns the range of an integer type, or of the bit-field Name if it is
+  /// one.
   Range rangeOf(const clang::Type *T,
                 const clang::ValueDecl *Name = nullptr) const;
-  /// No object has more bytes.
+  /// Returns the maximum size of an object in bytes.
   Int largestSize() const { return Largest; }
-  /// No chain is longer. That memory runs out must not pass for the end of a loop: then
-  /// each counter has wrapped around before.
+  /// Returns the maximum length of a list segment. For termination the limit
+  /// exceeds the range of every counter, so that memory exhaustion is not
+  /// mistaken for a bound on the iterations.
   Int mostNodes() const { return Int(1) << (Asked.AsksEnd ? 76 : 57); }
-  /// Whether an object of one type can be used as one of the other.
+  /// Returns true if an object of type A may be accessed as a B.
   bool isAlike(const clang::Type *A, const clang::Type *B) const;
 
-  /// Functions that were met while they ran.
+  /// The functions that were found to be recursive.
   llvm::DenseSet<const clang::FunctionDecl *> Recursive;
-  /// Something has been learnt that the states so far do not know.
+  /// Set when a discovery invalidates the states computed so far.
   bool IsOutdated = false;
-  /// 2: more states are kept apart, and for more rounds.
+  /// 1 or 2. Level 2 keeps more states separate and delays widening.
   unsigned Care = 1;
-  /// Nothing is folded, and states with other constants are kept apart: exact where loops
-  /// have few rounds, and without an end elsewhere.
+  /// Unroll loops: do not fold, and keep states with different constants
+  /// separate. This is precise for loops with few iterations and gives up on
+  /// others.
   bool Unrolls = false;
-  size_t StepsLeft = 0; ///< an operation on a state is one
+  size_t StepsLeft = 0; ///< A step is one operation on one state.
   void spend(size_t Steps) {
     if (Steps > StepsLeft)
       giveUp("there are too many states");
     StepsLeft -= std::min(StepsLeft, Steps);
   }
-  /// A text that lives for ever has been written to.
+  /// Set once an immortal string has been written to.
   bool WritesTexts = false;
 
-  /// Notes that Word may be violated in the operation at hand, or its function.
+  /// Records that Check may fail at the current location. Only the first alarm
+  /// of each check is kept.
   void doubt(const llvm::Twine &Word, const llvm::Twine &What);
   bool doubts(llvm::StringRef Word) const {
     return Found.Open.count(Word.str());
@@ -140,12 +149,14 @@ public:
     doubt(MayLose, "a block may be lost");
     doubt(MayKeep, "a block may be lost");
   }
-  /// The same where nothing can be said of what follows.
+  /// Abandons the analysis, because the effect of the current operation cannot
+  /// be over-approximated.
   void giveUp(const llvm::Twine &Why);
   bool isOver() const { return IsOutdated || !Found.Stopped.empty(); }
-  /// The operation at hand, in the innermost function that is not the library's.
+  /// The location of the current operation in the innermost function that is
+  /// not a library model.
   clang::SourceLocation Where;
-  /// ` (list.c:12)`
+  /// Formats CurrentLoc for a message: ` (list.c:12)`.
   std::string place() const;
   Shapes Found;
 

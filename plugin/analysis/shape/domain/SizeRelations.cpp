@@ -1,4 +1,4 @@
-//===- SizeRelations.cpp - Members that tell the size of others -----------===//
+//===- SizeRelations.cpp - Members that hold the size of others -----------===//
 
 #include "analysis/shape/domain/SizeRelations.h"
 
@@ -9,7 +9,8 @@ namespace {
 
 enum Extent { OfLength, OfSet, OfText };
 
-/// Calls Visit for each tie that a record of type T has, in their order.
+/// Enumerates the size relations of the struct type T in the order in which
+/// patterns store them.
 void forEachTie(
     const Type *T,
     llvm::function_ref<void(unsigned Array, unsigned Number, Extent)> Visit) {
@@ -30,7 +31,8 @@ void forEachTie(
   }
 }
 
-/// What may be meant of it: `length < room`, not `length < room + 1000`.
+/// Keeps only small offsets, which are likely to be intended: `length <
+/// capacity`, but not `length < capacity + 1000`.
 Range rounded(Range Off, Extent What) {
   constexpr Int Near = 2;
   if (Off.isEmpty())
@@ -39,7 +41,8 @@ Range rounded(Range Off, Extent What) {
           Off.Hi > Near || What == OfSet ? Infinite : std::max(Off.Hi, -Near)};
 }
 
-/// The array that Member is or points to; node 0 for null, nothing if there is none.
+/// Returns the array that Member is or points to, node 0 for a null pointer,
+/// and otherwise nothing.
 std::optional<NodeId> arrayOf(const State &S, NodeId Member) {
   if (S[Member].isArray())
     return Member;
@@ -60,7 +63,7 @@ std::optional<Linear> extentOf(const Node &Array, Extent What) {
   return What == OfSet ? Array.Has.Set : Array.Length;
 }
 
-/// The ties that follow from the ranges of its parts.
+/// Returns the size relations implied by the intervals of the struct's members.
 std::vector<Range> plainTies(const Pattern &Record) {
   std::vector<Range> Ties;
   forEachTie(Record.T, [&](unsigned Array, unsigned Number, Extent What) {
@@ -93,7 +96,7 @@ std::vector<Range> tiesOf(const State &S, NodeId Record,
     const std::optional<NodeId> Of = arrayOf(S, Own.Members[Array]);
     const Value &Count = S[Own.Members[Number]].V;
     const std::optional<Linear> Is = Of ? extentOf(S[*Of], What) : std::nullopt;
-    // What others have, too, may be written to while this is a pattern.
+    // The contents of a shared array may change while the struct is folded.
     if (Is && Count.K == Value::Number &&
         (What == OfLength || Parts[Array].K != Pattern::Into))
       Ties.push_back(rounded(S.known().range(*Is - Count.N), What));
@@ -114,7 +117,7 @@ void assumeTies(Path &On, NodeId Record, llvm::ArrayRef<Range> Ties) {
     std::optional<Linear> Is = Of ? extentOf(On.S[*Of], What) : std::nullopt;
     if (!Is || Count.K != Value::Number || Off.isEmpty() || Off == Range())
       return;
-    // More has values than the pattern of the array says.
+    // The initialized prefix is longer than the array's own pattern shows.
     if (What == OfSet && *Of && !On.known().isAtMost(Count.N + Off.Lo, *Is)) {
       Is = On.between(*Is, On.S[*Of].Length);
       On.S.edit(*Of).Has.Set = *Is;

@@ -1,10 +1,12 @@
-//===- SizeRelations.h - Members that tell the size of others ---*- C++ -*-===//
+//===- SizeRelations.h - Members that hold the size of others ---*- C++ -*-===//
 //
-//     struct text { char *characters; size_t length, room; };
+//      struct buffer { char *data; size_t length, capacity; };
 //
-// While such a record is a node, the polyhedron knows that `room` is the size of its block.
-// A pattern has no symbols; so it keeps by how much each number of the record is off the
-// length of each of its arrays, off what has values there, and off the end of its text.
+// While such a struct is a node, the polyhedron relates `capacity` to the size
+// of the block. A pattern has no symbols for individual objects. Instead it
+// keeps, for each pair of an integer member and an array member, intervals for
+// the difference between the integer and three extents of the array: its
+// length, its initialized prefix, and its string length.
 //
 //===----------------------------------------------------------------------===//
 
@@ -15,13 +17,15 @@
 
 namespace transver::shape {
 
-/// Pattern::Ties of the node Record, whose members are like Parts.
+/// Computes Pattern::SizeRelations for the node Struct, whose members have the
+/// patterns Parts.
 std::vector<Range> tiesOf(const State &S, NodeId Record,
                           llvm::ArrayRef<Pattern> Parts);
-/// Makes Record, which was just made of a pattern with these Ties, keep them.
+/// Assumes SizeRelations for Struct, which has just been materialized from a
+/// pattern.
 void assumeTies(Path &On, NodeId Record, llvm::ArrayRef<Range> Ties);
-/// Makes the ties of Old, whose parts are as they were, say no more than those of New;
-/// whether they change.
+/// Joins the size relations of New into Old. Must be called before the parts of
+/// Old are weakened. Returns true if Old changed.
 bool loosenTies(Pattern &Old, const Pattern &New);
 
 } // namespace transver::shape

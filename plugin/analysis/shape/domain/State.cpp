@@ -1,4 +1,4 @@
-//===- State.cpp - Memory of any size, in a small graph -------------------===//
+//===- State.cpp - Symbolic heaps -----------------------------------------===//
 
 #include "analysis/shape/domain/State.h"
 
@@ -56,7 +56,8 @@ NodeId State::rootOf(NodeId N) const {
 Value State::resolved(Value V) const {
   while (V.K == Value::Pointer && Nodes[V.To]->K == Node::Alias) {
     const Node &Alias = *Nodes[V.To];
-    // What was no chain has no Back, and keeps the place in it.
+    // Only a replaced list segment has a type and uses Back. Other forwarding
+    // nodes preserve the offset.
     if (Alias.T)
       V = V.N == AtLast ? Alias.Back : Alias.V;
     else if (Alias.V.K == Value::Pointer)

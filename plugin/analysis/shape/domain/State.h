@@ -1,24 +1,25 @@
-//===- State.h - Memory of any size, in a small graph -----------*- C++ -*-===//
+//===- State.h - Symbolic heaps ---------------------------------*- C++ -*-===//
 //
-// A state stands for many states of a run. Its memory is a graph of nodes, one for
-// each variable, block and member, and its numbers are linear terms of which a
-// polyhedron tells. What has no bound is said by a *pattern*, which describes any
-// number of things that are alike:
+// An abstract state represents a set of concrete states. Memory is a graph with
+// one node for each variable, allocation and member. Integers are linear
+// expressions, constrained by a polyhedron. Unbounded data is summarized by a
+// *pattern*, which describes any number of similar objects:
 //
-//     list ──> [chain of n nodes, each {int, owns a text}] ──> [node] ──> null
-//                                                         at ──┘
-//     lines ──> [row: 0..count own a text | count..room have no value]
+//      list ──> [segment: n nodes, each owns a string] ──> [node] ──> null
+//                                                    at ──┘
+//      lines ──> [array: 0..count own a string | count..capacity uninitialized]
 //
-// A chain is a list, or a tree, with one link that leads out of it: a list segment of
-// separation logic (Distefano, O'Hearn and Yang, 2006), with nested objects as in
-// symbolic memory graphs (Dudka, Peringer and Vojnar, 2013). A row is an array in runs
-// with symbolic borders (Cousot, Cousot and Logozzo, 2011). Of an array of numbers only
-// a few places are known: how far it has values, and where a text in it ends (Dor,
-// Rodeh and Sagiv, 2003).
+// A list segment is a list or tree with one outgoing link, as in separation
+// logic (Distefano, O'Hearn and Yang, 2006). Its nodes may own nested objects,
+// as in symbolic memory graphs (Dudka, Peringer and Vojnar, 2013). An array is
+// partitioned into array segments with symbolic bounds (Cousot, Cousot and
+// Logozzo, 2011). For an array of numbers, the state tracks only a value range,
+// the initialized prefix and the position of the null terminator (Dor, Rodeh
+// and Sagiv, 2003).
 //
-// No two nodes overlap, but for texts that live for ever (Storage::Forever). Memory
-// has the type that it is first used with; a program that uses it as another is not
-// followed.
+// Distinct nodes denote disjoint memory (separating conjunction), except for
+// immortal strings (Storage::Immortal). An allocation has the type with which
+// it is first used; accessing it with another type is unsupported.
 //
 //===----------------------------------------------------------------------===//
 
@@ -34,16 +35,20 @@ namespace transver::shape {
 using namespace linear;
 class Code;
 
-/// Node 0 is always gone.
+/// The index of a node in its state. Node 0 is always Invalid.
 using NodeId = unsigned;
 
+/// An abstract scalar value.
 struct Value {
   enum Kind : uint8_t {
-    Unset,  ///< nobody gave it a value
-    Any,    ///< it has one: a floating number, a pointer that leads nowhere
-    Number, ///< N; the null pointer is 0
-    /// To element N of the array To. Of a chain: to its first node, or with 1 to the
-    /// one that has the link out of it. Else N objects like To behind it.
+    Unset,  ///< Uninitialized.
+    /// Initialized but untracked: a floating-point number, or a pointer that
+    /// cannot be dereferenced.
+    Any,
+    Number, ///< The integer N. The null pointer is 0.
+    /// If To is an array, points to element N. If it is a list segment, points
+    /// to its first or last node (N is AtFirst or AtLast). Otherwise points N
+    /// objects past To.
     Pointer,
     Function
   };
@@ -64,103 +69,132 @@ struct Value {
   }
 };
 
-/// Where the pointers into a chain lead.
+/// The offsets of pointers into a list segment. The last node is the one that
+/// holds the outgoing link.
 constexpr Int AtFirst = 0, AtLast = 1;
-/// Bytes of an object whose size varies that the stack is taken to have room for.
+/// The largest variable-length array or alloca, in bytes, that is assumed to
+/// fit on the stack.
 constexpr Int MaxOnStack = 1 << 20;
 
 enum class Storage : uint8_t {
-  Variable, ///< or a value that is being computed
-  Heap,     ///< to be freed
-  Library,  ///< a block that only the library releases, and that is not missed
-  /// A text that keeps its last byte, as a literal or an argument of main. Several
-  /// nodes may stand for the same one. And `errno`, which has another value each time.
+  Variable, ///< A variable or a temporary.
+  Heap,     ///< An allocation that must be freed.
+  /// An allocation that only the library releases, such as a FILE. It never
+  /// counts as a leak.
+  Library,
+  /// A string that is never deallocated and keeps its final null byte, such as
+  /// a literal or an argument of main. Several nodes may denote the same
+  /// string. Also used for `errno`, which yields an arbitrary value at each
+  /// read.
   Forever
 };
 
-/// What all elements of a run, or all nodes of a chain, are like.
+/// A predicate that holds for every element of an array segment, or for every
+/// node of a list segment.
 struct Pattern {
   enum Kind : uint8_t {
-    // Values.
+    // Scalars. Except for Link, the pointer kinds after Null also admit null if
+    // MayBeNull is set.
     Unset,
     Any,
-    Number,   ///< of Values
-    Null,     ///< and the pointers that follow may be that, too, with MayBeNull
-    Owns,     ///< the only pointer to a block like Parts[0]
-    Chain,    ///< the same to a chain without a way out, of nodes like Parts[0]
-    Text,     ///< to a text that lives for ever, like Parts[0]
-    Into,     ///< into the node To, at one of Values and not behind Bound
-    Function, ///< to one of Functions
-    Link,     ///< of a chain's node to its neighbours
-    // Objects.
-    Record, ///< with the members Parts
-    Flat,   ///< as Node::Flat
-    Row     ///< of elements like Parts[0]
+    Number,   ///< An integer within Values.
+    Null,     ///< The null pointer.
+    Owns,     ///< The only pointer to a block like Parts[0].
+    /// The only pointer to a null-terminated list or tree of nodes like
+    /// Parts[0].
+    Chain,
+    Text,     ///< A pointer to an immortal string like Parts[0].
+    /// A pointer into the node To, at an offset within Values and at most
+    /// Bound.
+    Into,
+    Function, ///< A pointer to one of Functions.
+    Link,     ///< A link between the nodes of a list segment.
+    // Aggregates.
+    Record, ///< A struct or union with members like Parts.
+    Flat,   ///< See Node::NumericArray.
+    Row     ///< An array of elements like Parts[0].
   };
   Kind K = Unset;
   bool MayBeNull = false, IsReadOnly = false;
-  /// Of a Flat: all of it has values; it has a text; that has values.
+  /// For a NumericArray: whether it is fully initialized, whether it has a null
+  /// terminator, and whether the characters before the terminator are
+  /// initialized.
   bool IsSet = false, IsText = false, IsTextSet = false;
-  Storage Lives = Storage::Heap;  ///< of what it owns
-  const clang::Type *T = nullptr; ///< as Node::T
+  Storage Lives = Storage::Heap;  ///< Of the owned block.
+  const clang::Type *T = nullptr; ///< See Node::T.
   NodeId To = 0;
   Range Values = Range::none();
+  /// For an array: bounds of Node::Length and of the positions in Contents.
   Range Length = Range::none(), First = Range::none(), Far = Range::none();
-  /// Of an array: its length, if all have the same.
+  /// For an array, the length if all summarized arrays have the same. For Into,
+  /// an upper bound of the offset.
   std::optional<Linear> Bound;
   std::vector<const clang::FunctionDecl *> Functions;
   std::vector<Pattern> Parts;
-  /// Of a record (Ties.h); none: those that its parts imply.
+  /// For a struct, see SizeRelations.h. If empty, only the relations implied by
+  /// Parts hold.
   std::vector<Range> Ties;
 
-  /// Whether blocks are lost with it.
+  /// Returns true if the pattern owns heap blocks, which leak if it is
+  /// discarded.
   bool owns() const;
 };
 
-/// The elements of a row from the end of the run before it up to End.
+/// The elements of an array from the end of the previous segment up to End,
+/// exclusive.
 struct Run {
   Linear End;
-  NodeId Single = 0; ///< not 0: there is one element, and this is it
-  Pattern Each;      ///< else
+  NodeId Single = 0; ///< If not 0, the node of the segment's only element.
+  Pattern Each;      ///< Describes the elements if Single is 0.
 };
 
-/// What is known of the elements of an array of numbers. Places are indices.
+/// Abstracts the elements of an array of numbers. Positions are element
+/// indices.
 struct Contents {
-  Linear Set;                   ///< those before it have values
-  Range Values = Range::none(); ///< that these have
-  /// Of characters: a zero is at Far, and the first one at First.
+  Linear Set;                   ///< The length of the initialized prefix.
+  Range Values = Range::none(); ///< Bounds the values in that prefix.
+  /// If set, this character array has its first null character at FirstNul, and
+  /// one at KnownNul >= FirstNul.
   bool IsText = false;
   Linear First, Far;
-  const clang::StringLiteral *Literal = nullptr; ///< that it is
-  /// For a short while: the first zero from one place on, and the value at one place.
+  /// The literal that the array is, if any.
+  const clang::StringLiteral *Literal = nullptr;
+  /// Short-lived facts. LastScan is a position and the first null character at
+  /// or after it. LastAccess is a position and the value stored there.
   std::optional<std::pair<Linear, Linear>> Measured, Seen;
 };
 
+/// An object or subobject in memory, or a list segment.
 struct Node {
   enum Kind : uint8_t {
-    Gone,   ///< freed, or out of scope
-    Cell,   ///< a number or a pointer: V
-    Record, ///< Members
-    Flat,   ///< an array of numbers: Length, Has
-    Row,    ///< any other array: Length, Runs
-    Blob,   ///< Length bytes that have no type yet; V is 0 if they are
-    /// Length records like Runs[0].Each, perhaps none. One link leads to V, the others
-    /// that leave it are null. If they have links back, the first one's is Back.
+    Gone,   ///< Freed or out of scope.
+    Cell,   ///< A number or a pointer, with the value V.
+    Record, ///< A struct or union; uses Members.
+    Flat,   ///< An array of numbers; uses Length, Elements.
+    Row,    ///< Any other array; uses Length, Segments.
+    Blob,   ///< Length bytes that have no type yet. V is 0 if they are zeroed.
+    /// A possibly empty list or tree of Length structs like Segments[0].Each.
+    /// One outgoing link has the value V; all others are null. If the structs
+    /// have back links, that of the first node has the value Back.
     Chain,
-    Alias ///< who points here points to V; to the last node of a chain, to Back
+    /// A replaced node. Pointers to it denote V; those to the last node of a
+    /// replaced list segment denote Back.
+    Alias
   };
   Kind K = Gone;
-  Storage Lives = Storage::Variable; ///< of a node without a parent
+  /// Meaningful only for a node without a parent.
+  Storage Lives = Storage::Variable;
   bool IsReadOnly = false;
-  /// A blob is an array also if it has room for one element only.
+  /// An Untyped node with this flag becomes an array even if it holds only one
+  /// element.
   bool WillGrow = false;
-  NodeId Parent = 0; ///< the record or row that it is a part of
-  /// Canonical, and without qualifiers; of an array that of its elements.
+  NodeId Parent = 0; ///< The enclosing struct or array, or 0.
+  /// The canonical, unqualified type. For an array, the element type.
   const clang::Type *T = nullptr;
-  const clang::ValueDecl *Name = nullptr; ///< the variable or member that it is
+  const clang::ValueDecl *Name = nullptr; ///< The variable or member, if any.
   Value V, Back;
   Linear Length;
-  /// Of an array: its length is the product of these.
+  /// For an array: two factors whose product is its length.
   std::optional<std::pair<Linear, Linear>> Sides;
   Contents Has;
   llvm::SmallVector<NodeId, 4> Members;
@@ -170,54 +204,61 @@ struct Node {
   Linear beginOf(size_t Run) const { return Run ? Runs[Run - 1].End : 0; }
 };
 
-/// What a function has at hand, by the numbers that its Code gives: pointers to its
-/// variables, and values that are not yet used.
+/// A stack frame. Its slots, which FunctionInfo numbers, hold pointers to the
+/// variables and the values of subexpressions that await their use.
 struct Frame {
-  const Code *Of = nullptr; ///< null: no function's
-  LocationId At = 0;        ///< where it goes on
-  llvm::SmallVector<std::pair<unsigned, Value>, 0> Slots; ///< in their order
+  const Code *Of = nullptr; ///< Null if the frame belongs to no function.
+  LocationId At = 0;        ///< The location at which execution continues.
+  /// Sorted by slot number.
+  llvm::SmallVector<std::pair<unsigned, Value>, 0> Slots;
 
   const Value *find(unsigned Slot) const;
   void set(unsigned Slot, Value V);
+  /// Removes a slot and returns its value, if it had one.
   std::optional<Value> take(unsigned Slot);
 };
 
-/// The slots of a frame that is no function's (Frames.h): pointers that the callers have,
-/// from here on those that they may have, and then symbols.
+/// Slot numbers of the ghost frame of a local heap (LocalHeap.h): first the
+/// cutpoints that the callers definitely hold, then those that they may hold,
+/// then the entry values of symbols.
 constexpr unsigned FirstUnsure = 1 << 9, FirstSymbol = 1 << 10;
 
-/// The result of an operation that is not linear.
+/// The memoized result of a nonlinear operation.
 struct Computed {
   clang::BinaryOperatorKind Op;
   Linear A, B, Is;
 };
 
-/// Copies are cheap: they share what none of them has changed.
+/// A symbolic heap with its call stack and numeric constraints. Copying is
+/// cheap, because copies share their unmodified parts.
 class State {
 public:
   State();
 
   const Node &operator[](NodeId N) const { return *Nodes[N]; }
-  /// References to the node that were taken before may be stale then.
+  /// Returns N for modification. This may invalidate earlier references to the
+  /// node.
   Node &edit(NodeId N) { return Nodes[N].edit(); }
   NodeId add(Node New);
-  /// As the node N, which was removed.
+  /// Reuses the id N of a removed node.
   void put(NodeId N, Node New) { Nodes[N] = Shared<Node>(std::move(New)); }
-  /// Nothing may refer to it any more.
+  /// N must no longer be referenced.
   void remove(NodeId N) { Nodes[N] = {}; }
   bool has(NodeId N) const { return N < Nodes.size() && Nodes[N]; }
   NodeId end() const { return Nodes.size(); }
+  /// Returns the complete object that contains N.
   NodeId rootOf(NodeId N) const;
-  /// V without aliases.
+  /// Returns V with forwarding nodes resolved.
   Value resolved(Value V) const;
 
   const Polyhedron &known() const { return *Numbers; }
   Polyhedron &learn() { return Numbers.edit(); }
 
-  /// The last few, until the state is tidied; null if there are none.
+  /// The latest nonlinear results, or null. Cleared by simplify().
   Shared<std::vector<Computed>> Recent;
 
-  /// The first one has the variables of static storage.
+  /// Returns the number of frames. Frame 0 holds the variables with static
+  /// storage duration.
   size_t depth() const { return Frames.size(); }
   const Frame &frame(size_t I) const { return *Frames[I]; }
   Frame &editFrame(size_t I) { return Frames[I].edit(); }
@@ -226,12 +267,13 @@ public:
   void push(Frame New) { Frames.push_back(Shared<Frame>(std::move(New))); }
   void pop() { Frames.pop_back(); }
 
-  /// N and its parts, outer ones first.
+  /// Visits N and its subobjects in preorder.
   void forEachPart(NodeId N, llvm::function_ref<void(NodeId)> Visit) const;
-  /// The nodes that the frames lead to. Two states of one shape have them in the same
-  /// order.
+  /// Returns the nodes reachable from the frames in a canonical order: states
+  /// of the same shape list corresponding nodes at the same positions.
   std::vector<NodeId> inOrder() const;
-  /// Changes the terms of the nodes and frames in which one Concerns.
+  /// Applies Change to all expressions of each node or frame that has an
+  /// expression satisfying Concerns.
   void changeTerms(llvm::function_ref<bool(const Linear &)> Concerns,
                    llvm::function_ref<void(Linear &)> Change);
 
@@ -241,7 +283,7 @@ private:
   Shared<Polyhedron> Numbers;
 };
 
-/// Calls Visit for P and the patterns within it; with const for a const one.
+/// Visits a pattern and its nested patterns, preserving constness.
 template <typename P, typename Visitor>
 void forEachPattern(P &Of, Visitor Visit) {
   Visit(Of);
@@ -249,7 +291,7 @@ void forEachPattern(P &Of, Visitor Visit) {
     forEachPattern(Part, Visit);
 }
 
-/// Calls Visit for the values that the node itself has.
+/// Visits the values of a node, excluding those of its subobjects.
 template <typename N, typename Visitor>
 void forEachValue(N &Of, Visitor Visit) {
   if (Of.K == Node::Cell || Of.K == Node::Chain)
@@ -258,7 +300,7 @@ void forEachValue(N &Of, Visitor Visit) {
     Visit(Of.Back);
 }
 
-/// Calls Visit for the node's patterns that point into other nodes.
+/// Visits the patterns of a node that point into other nodes.
 template <typename N, typename Visitor> void forEachInto(N &Of, Visitor Visit) {
   for (auto &R : Of.Runs)
     if (!R.Single)
@@ -268,8 +310,8 @@ template <typename N, typename Visitor> void forEachInto(N &Of, Visitor Visit) {
       });
 }
 
-/// Calls Visit for the terms that the node itself has, in an order that its shape
-/// decides.
+/// Visits the linear expressions of a node, excluding those of its subobjects.
+/// The order depends only on the node's shape.
 template <typename N, typename Visitor> void forEachTerm(N &Of, Visitor Visit) {
   forEachValue(Of, [&](auto &V) { Visit(V.N); });
   if (Of.K != Node::Cell && Of.K != Node::Record)

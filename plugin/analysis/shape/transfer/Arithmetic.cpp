@@ -1,4 +1,4 @@
-//===- Arithmetic.cpp - C's integers as linear terms ----------------------===//
+//===- Arithmetic.cpp - C integer arithmetic ------------------------------===//
 
 #include "analysis/shape/transfer/Arithmetic.h"
 
@@ -18,7 +18,8 @@ Linear wrap(Path &On, const Linear &N, Range Into) {
   const Int Count = Into.Hi - Into.Lo + 1,
             Least = floorOf(Is.Lo - Into.Lo, Count),
             Most = floorOf(Is.Hi - Into.Lo, Count);
-  // `n--` of 0, `(size_t)-1`, `cap * 2` and `n * sizeof *p` of few bytes are followed.
+  // Split cases if the value wraps only a few times, as in `n--` of 0,
+  // `(size_t)-1` or `cap * 2`.
   constexpr Int MaxTurns = 2;
   if (Most - Least > MaxTurns || Is.Lo <= -Infinite || Is.Hi >= Infinite)
     return On.any(Into);
@@ -28,7 +29,8 @@ Linear wrap(Path &On, const Linear &N, Range Into) {
   return N - Turns * Count;
 }
 
-/// What Compute gives; the same as before if that has just been asked.
+/// Returns the result of Compute, or the earlier result if the same operation
+/// was evaluated recently.
 static Linear once(Path &On, BinaryOperatorKind Op, const Linear &A,
                    const Linear &B, llvm::function_ref<Linear()> Compute) {
   if (!On.S.Recent)
@@ -54,7 +56,8 @@ std::optional<std::pair<Linear, Linear>> factorsOf(const Path &On,
   return std::nullopt;
 }
 
-/// Of `row < rows` follows `row * columns <= rows * columns - columns`.
+/// Relates the product of A and B to the lengths of two-dimensional arrays:
+/// `row < rows` implies `row * columns <= rows * columns - columns`.
 static void compareWithArrays(Path &On, const Linear &A, const Linear &B,
                               const Linear &Is) {
   for (NodeId N = 1; N < On.S.end(); ++N) {
@@ -91,13 +94,13 @@ Linear product(Path &On, const Linear &A, const Linear &B) {
     return B * One.Lo;
   if (Scales(Other, A, One))
     return A * Other.Lo;
-  // `rows * sizeof *m * columns`
+  // Factor out constants, as in `rows * sizeof *m * columns`.
   for (const auto &[Scaled, Rest] : {std::tie(A, B), std::tie(B, A)})
     if (const int64_t By = Scaled.divisor();
         By > 1 && By <= 1024 && Scaled.isMultipleOf(By) && !Rest.isConstant() &&
         Rest.divisor() == 1)
       return product(On, product(On, Scaled.dividedBy(By), Rest), By);
-  // Beyond all types, and far from the end of ours.
+  // Exceeds every C type, but is far from overflowing Int.
   constexpr Int Huge = Int(1) << 68;
   Range Is = Range::none();
   for (Int X : {One.Lo, One.Hi})
@@ -120,7 +123,7 @@ Linear product(Path &On, const Linear &A, const Linear &B) {
   });
 }
 
-/// A / B or A % B as C has them.
+/// Returns A / B or A % B, truncating toward zero as C does.
 static Linear divide(Path &On, bool IsRest, const Linear &A, const Linear &B,
                      Range All) {
   if (On.decideZero(B)) {
@@ -148,7 +151,8 @@ static Linear divide(Path &On, bool IsRest, const Linear &A, const Linear &B,
     return once(On, BO_Rem, Whole, By,
                 [&] {
                   const Linear Rest = On.between(0, By - 1);
-                  // (Of a hash nobody asks that.)
+                  // Skip this constraint for a full-range dividend, such as a
+                  // hash value.
                   if (Is.Hi < All.Hi)
                     On.assumeAtMost(Rest, Whole);
                   return Rest;

@@ -1,8 +1,9 @@
-//===- Arithmetic.h - C's integers as linear terms --------------*- C++ -*-===//
+//===- Arithmetic.h - C integer arithmetic ----------------------*- C++ -*-===//
 //
-// A result is a term of the operands where it can be one, and else a new symbol with
-// what follows for it. What does not fit wraps around, also with a sign: that is noted
-// as a doubt, but what is proved of memory does not rest on it.
+// The result of an operation is a linear expression over its operands if
+// possible, and otherwise a fresh symbol with constraints that over-approximate
+// it. Results wrap around. Signed overflow raises an alarm and also wraps, so
+// that proofs of memory safety do not depend on its absence.
 //
 //===----------------------------------------------------------------------===//
 
@@ -13,25 +14,27 @@
 
 namespace transver::shape {
 
-/// Any value of the scalar type T; of the bit-field Name, if it is one.
+/// Returns an arbitrary value of the scalar type T, or of the bit-field Name if
+/// it is one.
 Value anyOf(Path &On, const clang::Type *T,
             const clang::ValueDecl *Name = nullptr);
 
-/// N in a type with the values Into.
+/// Converts N to the integer type whose range is Into, with wraparound.
 Linear wrap(Path &On, const Linear &N, Range Into);
 
-/// A * B as mathematics has it.
+/// Returns the mathematical product, without wraparound.
 Linear product(Path &On, const Linear &A, const Linear &B);
 
-/// The numbers whose product N is, if it has just been computed so.
+/// Returns the factors of N if N is the result of a recent multiplication.
 std::optional<std::pair<Linear, Linear>> factorsOf(const Path &On,
                                                    const Linear &N);
 
-/// An operation that is neither a comparison nor an assignment, in the type T.
+/// Evaluates an arithmetic, shift or bitwise operator in the type T.
 Linear compute(Path &On, clang::BinaryOperatorKind Op, const Linear &A,
                const Linear &B, const clang::Type *T);
 
-/// How a comparison of Difference with 0 comes out on this path.
+/// Returns the outcome of `Difference Op 0` on this path, splitting it if
+/// necessary.
 bool decideComparison(Path &On, clang::BinaryOperatorKind Op,
                       const Linear &Difference);
 

@@ -1,10 +1,11 @@
-//===- ArraySegments.cpp - Arrays in runs ---------------------------------===//
+//===- ArraySegments.cpp - Operations on array segments -------------------===//
 
 #include "analysis/shape/transfer/Memory.h"
 
 namespace transver::shape {
 
-/// The run that has Index; the number of runs if it is behind all.
+/// Returns the number of the segment that contains Index, or the number of
+/// segments if Index is past the end.
 static size_t runOf(Path &On, NodeId Row, const Linear &Index) {
   size_t At = 0;
   while (At < On.S[Row].Runs.size() &&

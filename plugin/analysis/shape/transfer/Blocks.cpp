@@ -1,7 +1,8 @@
-//===- Blocks.cpp - Blocks and bytes --------------------------------------===//
+//===- Blocks.cpp - Allocation and byte-wise access -----------------------===//
 //
-// The library speaks of bytes, and memory has types. So bytes are taken for whole
-// elements of an array, or for one whole object; else nothing is known of them.
+// Library functions operate on bytes, but abstract memory is typed. A byte
+// range is therefore interpreted as whole elements of an array or as one whole
+// object. Partly written elements get unknown contents.
 //
 //===----------------------------------------------------------------------===//
 
@@ -31,7 +32,7 @@ Value allocate(Path &On, const Linear &Bytes, Storage Lives, bool IsZero) {
   return Value::pointer(On.S.add(std::move(New)));
 }
 
-/// The last member of Record if it is an array that goes on behind it; else null.
+/// Returns the flexible array member of T, or null.
 static const FieldDecl *openEnd(const Type *T) {
   const RecordDecl *Record = recordOf(T);
   const FieldDecl *Last = nullptr;
@@ -41,7 +42,8 @@ static const FieldDecl *openEnd(const Type *T) {
   return Last && Last->getType()->isIncompleteArrayType() ? Last : nullptr;
 }
 
-/// How many elements that member has in a block of Bytes.
+/// Returns the length of the flexible array member End in a block of Bytes
+/// bytes.
 static Linear lengthOfEnd(Path &On, const FieldDecl &End, const Linear &Bytes) {
   const Int Before = On.P.Context.getFieldOffset(&End) / 8;
   On.require(On.known().isAtMost(Before, Bytes),
@@ -87,7 +89,8 @@ Value typed(Path &On, Value Pointer, const Type *T) {
   return Alias.V = Value::pointer(New);
 }
 
-/// The block that Pointer is the beginning of; 0 if the path is over.
+/// Returns the block with the given storage whose start Pointer points to.
+/// Otherwise gives up and returns 0.
 static NodeId blockAt(Path &On, Value Pointer, Storage Lives) {
   Pointer = target(On, std::move(Pointer));
   NodeId N = Pointer.To;
@@ -144,7 +147,8 @@ Value resize(Path &On, Value Pointer, const Linear &Bytes) {
   if (!Old || fails(On, Bytes))
     return Value::null();
   const Type *const T = On.S[Old].T;
-  // Libraries differ in what they make of no bytes.
+  // realloc(p, 0) may free the block and return null, depending on the C
+  // library.
   const bool IsFreed = On.decideAtMost(Bytes, 0) && On.choose(2);
   if (IsFreed || !T) {
     kill(On, Old);
@@ -171,11 +175,12 @@ Value resize(Path &On, Value Pointer, const Linear &Bytes) {
 
 namespace {
 
-/// The elements of an array from From up to To; of another node, all of it.
+/// The elements [From, To) of an array, or the whole of another node.
 struct Stretch {
-  NodeId Of = 0; ///< 0: there are no bytes, or the path is over
+  NodeId Of = 0; ///< 0 if the range is empty or the path is over.
   Linear From, To;
-  bool IsExact = true; ///< else the bytes end before it does
+  /// False if the bytes may cover only part of the last element.
+  bool IsExact = true;
 };
 
 Stretch stretchAt(Path &On, Value Pointer, const Linear &Bytes) {
@@ -191,7 +196,7 @@ Stretch stretchAt(Path &On, Value Pointer, const Linear &Bytes) {
   const Node &Own = On.S[Pointer.To];
   const Linear Length = Own.isArray() ? Own.Length : 1;
   const int64_t Size = On.P.sizeOf(Own.T);
-  // An array at the end of a structure may begin within it.
+  // A flexible array member may overlap the tail padding of its struct.
   const FieldDecl *Open = openEnd(Own.T);
   const RecordDecl *Record = recordOf(Own.T);
   if (!On.require(Size && !Own.T->isVoidType() &&
@@ -213,7 +218,7 @@ bool isSet(const Pattern &Of) {
          (Of.K < Pattern::Record || llvm::all_of(Of.Parts, isSet));
 }
 
-/// Whether all of it has values.
+/// Returns true if the whole range is initialized.
 bool isSet(const Path &On, const Stretch &Some) {
   const Node &Own = On.S[Some.Of];
   if (Own.K == Node::Flat)
@@ -234,7 +239,8 @@ bool isSet(const Path &On, const Stretch &Some) {
          llvm::all_of(Own.Members, IsWhole);
 }
 
-/// An object of type T whose bytes are of What.
+/// Returns the pattern of an object of type T whose bytes have been set to
+/// What.
 Pattern filled(const Type *T, Written What, const Program &P) {
   Pattern Like = *blank(T, What.IsSure, P);
   if (What.IsSure && !(What.Values == Range{0, 0}))
@@ -248,11 +254,12 @@ Pattern filled(const Type *T, Written What, const Program &P) {
   return Like;
 }
 
-/// HasValue: else the elements have none afterwards.
+/// Sets the bytes of a range to What. If HasValue is false, the elements become
+/// uninitialized.
 void fill(Path &On, const Stretch &Some, Written What, bool HasValue = true) {
   const Node &Own = On.S[Some.Of];
   const Type *const T = Own.T;
-  // The last element keeps some of its bytes.
+  // A partly written last element keeps some of its old bytes.
   What.IsSure &= Some.IsExact && HasValue;
   if (Own.K == Node::Row)
     return replaceRuns(On, Some.Of, Some.From, Some.To,
@@ -277,7 +284,8 @@ void copyElements(Path &On, const Stretch &To, const Stretch &From) {
   const bool IsSame = On.S[To.Of].T == On.S[From.Of].T,
              KeepsZeros = Has.IsText && On.S[To.Of].T->isCharType(),
              IsAtFirst = KeepsZeros && Known.isAtMost(From.From, Has.First);
-  // A zero that comes along, and whether it is the first.
+  // The destination index of a copied null character, and whether it is the
+  // first one.
   std::optional<Linear> Zero;
   bool IsFirst = false;
   const auto Brings = [&](const Linear &At, bool Begins) {
@@ -294,7 +302,7 @@ void copyElements(Path &On, const Stretch &To, const Stretch &From) {
     Brings(Has.Far, false);
   }
   const bool IsAll = isSet(On, From);
-  // Of a text in a larger array the text has values.
+  // A string may be initialized even though the rest of its array is not.
   const bool IsUpToZero =
       Zero && Known.isAtMost(*Zero - To.From + From.From, Has.Set);
   if (IsAll)
@@ -314,7 +322,7 @@ void copyElements(Path &On, const Stretch &To, const Stretch &From) {
 
 void requireBytes(Path &On, Value Pointer, const Linear &Bytes, bool IsRead) {
   Pointer = On.S.resolved(std::move(Pointer));
-  // Asking gives a block no type.
+  // A bounds check alone does not give the block a type.
   if (Pointer.K == Value::Pointer && On.S[Pointer.To].K == Node::Blob &&
       !IsRead && On.known().isAtMost(Bytes, On.S[Pointer.To].Length))
     return;
@@ -339,7 +347,7 @@ void fillBytes(Path &On, Value Pointer, const Linear &Bytes, Written What) {
 }
 
 void copyBytes(Path &On, Value To, Value From, const Linear &Bytes) {
-  // (Looking at one of them may take nodes apart, and leaves the other's as they are.)
+  // Materializing the destination does not invalidate the nodes of the source.
   const Stretch Source = stretchAt(On, std::move(From), Bytes);
   if (!Source.Of)
     return;

@@ -1,4 +1,4 @@
-//===- Callees.cpp - Calls that do what their callee's text says ----------===//
+//===- Callees.cpp - Detection of unsupported calls -----------------------===//
 
 #include "analysis/shape/transfer/Callees.h"
 #include "Compat.h"
@@ -14,7 +14,8 @@ namespace transver::shape {
 
 static bool hasOtherName(const FunctionDecl &F) {
   return llvm::any_of(F.redecls(), [&](const FunctionDecl *Each) {
-    // (The library's headers have `__isoc99_scanf` for `scanf`.)
+    // Allow labels that contain the name: glibc redirects `scanf` to
+    // `__isoc99_scanf`.
     const auto *Label = Each->getAttr<AsmLabelAttr>();
     return Each->hasAttr<AliasAttr>() || Each->isMultiVersion() ||
            (Label &&
@@ -22,8 +23,8 @@ static bool hasOtherName(const FunctionDecl &F) {
   });
 }
 
-/// Whether somebody takes F, which the program defines, for what its name says: a body of
-/// the library, an automaton, or the compiler.
+/// Returns true if the program defines F, but a library model, an automaton or
+/// the compiler assumes the standard meaning of its name.
 static bool isMistaken(const FunctionDecl &F, const CallExpr &Call,
                        const Code &Caller) {
   const StringRef Name = F.getName();
@@ -44,12 +45,14 @@ static bool isList(QualType T, const ASTContext &Context) {
   return false;
 }
 
-/// Whether the library's F, which has no contract, takes texts by a format, or changes
-/// what the contracts of streams rest on.
+/// Returns true if the model of F, which has no contract, is insufficient: F
+/// may read strings through variadic arguments, or invalidate the assumptions
+/// of the stream contracts.
 static bool saysTooLittle(const FunctionDecl &F, const CallExpr &Call) {
   if (isOpaque(F) || has(F, Trait::GoesBack))
     return true;
-  // (What follows the condition of a verifier's word is for people.)
+  // The arguments after the condition of an assertion function are only a
+  // message.
   if (StringRef Word = F.getName();
       Word.consume_front("__world_") && has(Word, Trait::Asserts))
     return false;
@@ -61,7 +64,8 @@ static bool saysTooLittle(const FunctionDecl &F, const CallExpr &Call) {
   return false;
 }
 
-/// Clang copies a structure when all arguments have been evaluated.
+/// Returns true if an argument may modify an earlier struct argument. Clang
+/// copies structs only after it has evaluated all arguments.
 static bool mayChangeArgument(const CallExpr &Call, const ASTContext &Context) {
   bool HasRecord = false;
   for (const Expr *Argument : Call.arguments()) {

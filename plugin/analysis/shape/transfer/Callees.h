@@ -1,8 +1,9 @@
-//===- Callees.h - Calls that do what their callee's text says --*- C++ -*-===//
+//===- Callees.h - Detection of unsupported calls ---------------*- C++ -*-===//
 //
-// Mostly a call runs the body that is there. Not so where the linker knows the function by
-// another name, the compiler takes it for the library's, or the library's body says less
-// than the function needs.
+// The analysis executes the body of a callee. That is unsound if the linker
+// resolves the name to another function, if the compiler treats the callee as a
+// library builtin, or if a library model omits some of the function's
+// preconditions. Such calls are rejected.
 //
 //===----------------------------------------------------------------------===//
 
@@ -13,7 +14,8 @@
 
 namespace transver::shape {
 
-/// Why Call, of F and in Caller, is not followed; empty if it is.
+/// Returns why the call of F in Caller is unsupported, or an empty string if it
+/// is supported.
 std::string whyNotFollowed(const clang::FunctionDecl &F,
                            const clang::CallExpr &Call, const Code &Caller);
 

@@ -1,4 +1,4 @@
-//===- Evaluate.cpp - The operations of C, on a path ----------------------===//
+//===- Evaluate.cpp - Transfer functions for CFA edges --------------------===//
 
 #include "analysis/shape/transfer/Evaluate.h"
 #include "Compat.h"
@@ -41,7 +41,7 @@ bool decideTrue(Path &On, const Value &V, QualType T) {
   return V.K == Value::Number ? !On.decideZero(V.N) : On.choose(2);
 }
 
-/// V, a scalar of type From, as a To.
+/// Converts the scalar V from type From to type To.
 Value convert(Path &On, Value V, QualType From, QualType To) {
   if (To->isBooleanType())
     return Value::number(decideTrue(On, V, From));
@@ -62,7 +62,8 @@ Value read(Path &On, const Value &At, QualType T) {
   return anyOf(On, plain(T));
 }
 
-/// How E has come out; as CFABuilder::condition() takes it apart.
+/// Returns the outcome of the condition E from the branches taken. Decomposes E
+/// in the same way as the CFA builder.
 bool outcomeOf(Path &On, const Expr *E) {
   E = stripConditionCasts(E);
   if (const auto *U = dyn_cast<UnaryOperator>(E);
@@ -100,7 +101,7 @@ Value evaluateCast(Path &On, const CastExpr &E) {
     return Value::null();
   case CK_LValueToRValue: {
     const Value At = take(On, Inner);
-    // `(void)*(char *)p` asks whether there is memory, of whatever type.
+    // `(void)*(char *)p` only tests that p points to valid memory of any type.
     if (const Code *Of = On.S.top().Of;
         To->isCharType() && Of && !Of->Uses.isUsed(&E)) {
       requireBytes(On, At, 1, /*IsRead=*/false);
@@ -112,7 +113,8 @@ Value evaluateCast(Path &On, const CastExpr &E) {
     if (!Inner->isLValue())
       return notFollowed(On, E);
     const auto *Array = cast<ArrayType>(plain(From));
-    // Of a length that varies, only a variable has what its type says.
+    // A variable-length array type is known to match its object only for a
+    // variable.
     if (isa<VariableArrayType>(Array) && !isa<DeclRefExpr>(bare(Inner)))
       return notFollowed(On, E);
     return Value::pointer(arrayAt(On, take(On, Inner), Array));
@@ -141,7 +143,8 @@ bool decideOrder(Path &On, BinaryOperatorKind Op, const Value &A,
   return Apart ? decideComparison(On, Op, *Apart) : On.choose(2);
 }
 
-/// A Op B, of these types; the result has the type of A, or of the pointer.
+/// Evaluates `A Op B`. The result has the type of the pointer operand if there
+/// is one, and otherwise that of A.
 Value operate(Path &On, BinaryOperatorKind Op, const Value &A, QualType OfA,
               const Value &B, QualType OfB) {
   if (OfB->isPointerType())
@@ -154,7 +157,8 @@ Value operate(Path &On, BinaryOperatorKind Op, const Value &A, QualType OfA,
   return Value::number(compute(On, Op, A.N, B.N, plain(OfA)));
 }
 
-/// `Target Op= By`, computed in the type In. Returns the old value and the new one.
+/// Executes `Target Op= By`, computing in the type In. Returns the old and the
+/// new value.
 std::pair<Value, Value> update(Path &On, const Expr *Target,
                                BinaryOperatorKind Op, const Value &By,
                                QualType OfBy, QualType In) {
@@ -243,7 +247,7 @@ Value evaluateMember(Path &On, const MemberExpr &E) {
     return Value::any();
   const Value At =
       Value::pointer(On.S[Whole.To].Members[Field->getFieldIndex()]);
-  // A member of a value is a value.
+  // A member of an rvalue is an rvalue.
   return E.isLValue() || E.getType()->isArrayType() ? At
                                                     : read(On, At, E.getType());
 }
@@ -320,7 +324,8 @@ Value evaluate(Path &On, const Expr *E) {
   case Stmt::StmtExprClass: {
     const auto *Last =
         dyn_cast_or_null<Expr>(cast<StmtExpr>(E)->getSubStmt()->body_back());
-    // (What has no edge would be evaluated when its variables are gone.)
+    // A result without its own edge would be evaluated after its variables have
+    // gone out of scope.
     return Last && !E->getType()->isRecordType() ? take(On, Last)
                                                  : notFollowed(On, *E);
   }
@@ -393,7 +398,7 @@ Value pass(Path &On, Value V, QualType From, QualType To) {
   const Type *const Given = plain(From), *const Wanted = plain(To);
   if (Given == Wanted || V.K == Value::Unset)
     return V;
-  // Of a wider register nobody knows the rest.
+  // Widening is unsupported: the upper bits of the register are unspecified.
   if (On.require(
           On.P.isAlike(Given, Wanted) ||
               (Given->isIntegerType() && Wanted->isIntegerType() &&

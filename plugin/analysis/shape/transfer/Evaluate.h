@@ -1,8 +1,9 @@
-//===- Evaluate.h - The operations of C, on a path --------------*- C++ -*-===//
+//===- Evaluate.h - Transfer functions for CFA edges ------------*- C++ -*-===//
 //
-// The control-flow automaton says in which order operations happen. The value of one waits
-// in the frame until the operation that uses it takes it from there; what has no edge, as
-// a cast or a name, is evaluated then. An lvalue is a pointer to its object.
+// The CFA fixes the order of evaluation. The value of an edge's expression is
+// kept in a frame slot until the operation that uses it consumes it.
+// Subexpressions without an edge, such as casts and names, are evaluated at
+// that point. An lvalue evaluates to a pointer to its object.
 //
 //===----------------------------------------------------------------------===//
 
@@ -13,14 +14,16 @@
 
 namespace transver::shape {
 
-/// Does what E, an edge of the innermost function, does; it is no call.
+/// Executes E, an edge of the innermost function that is not a call.
 void execute(Path &On, const Edge &E);
 
-/// The value of E, an operand of the operation at hand or a constant initialiser.
+/// Returns the value of E, which is an operand of the current operation or a
+/// constant initializer. Consumes the slot of E if it has one.
 Value take(Path &On, const clang::Expr *E);
-/// V, the value of the operation E, waits if somebody uses it.
+/// Stores V as the value of E, unless that value is unused.
 void offer(Path &On, const clang::Expr *E, Value V);
-/// V, of type From, as a To; for calls that no prototype governs.
+/// Converts an argument or result between the types of caller and callee, which
+/// may differ in a call without a prototype.
 Value pass(Path &On, Value V, clang::QualType From, clang::QualType To);
 
 } // namespace transver::shape

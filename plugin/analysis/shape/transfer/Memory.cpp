@@ -1,4 +1,4 @@
-//===- Memory.cpp - Objects -----------------------------------------------===//
+//===- Memory.cpp - Reading and writing abstract memory -------------------===//
 
 #include "analysis/shape/transfer/Memory.h"
 #include "analysis/shape/transfer/Arithmetic.h"
@@ -11,7 +11,7 @@ using namespace clang;
 namespace transver::shape {
 
 //===----------------------------------------------------------------------===//
-// From patterns to nodes
+// Materialization of patterns
 //===----------------------------------------------------------------------===//
 
 static NodeId makeChain(Path &On, const Pattern &Each, Linear Length, Value Out,
@@ -153,12 +153,12 @@ NodeId clone(Path &On, NodeId N, NodeId Parent) {
   return Own;
 }
 
-/// assign(), without what follows for the objects around To.
+/// Like assign(), but does not affect the objects that enclose To.
 static void moveContents(Path &On, NodeId To, NodeId From) {
   const Node New = On.S[From];
   if (New.K == Node::Record) {
     for (size_t I = 0; I < New.Members.size(); ++I)
-      // (An array without a length is no part of its structure's value.)
+      // A flexible array member is not part of its struct's value.
       if (!On.S[New.Members[I]].isArray() || On.S[New.Members[I]].Length != 0)
         moveContents(On, On.S[To].Members[I], New.Members[I]);
     return;
@@ -210,10 +210,11 @@ Node &change(Path &On, NodeId N) {
 }
 
 //===----------------------------------------------------------------------===//
-// Where pointers lead
+// Dereferencing
 //===----------------------------------------------------------------------===//
 
-/// Whether it matters by which link the way out of the chain C leads.
+/// Returns true if it matters which link of the tree segment C is the outgoing
+/// one.
 static bool hasWayOut(const State &S, NodeId C) {
   bool Has = !S.resolved(S[C].V).isNull();
   const auto Look = [&](const Value &V) {
@@ -228,7 +229,8 @@ static bool hasWayOut(const State &S, NodeId C) {
   return Has;
 }
 
-/// Makes the first or the last node of the chain C a record, if it has any.
+/// Materializes the first or last node of the list segment C, or removes the
+/// segment on the path on which it is empty.
 static void open(Path &On, NodeId C, bool IsLast) {
   const Node Old = On.S[C];
   const auto Become = [&](Value First, Value Last) {
@@ -240,7 +242,7 @@ static void open(Path &On, NodeId C, bool IsLast) {
   };
   if (On.decideAtMost(Old.Length, 0)) {
     const Value Out = On.S.resolved(Old.V), Back = On.S.resolved(Old.Back);
-    // A ring has a node.
+    // A cyclic list is not empty.
     if (Out.isAt(C, AtFirst) || Back.isAt(C, AtLast) ||
         (Out.isAt(C, AtLast) && Back.isAt(C, AtFirst))) {
       On.end();
@@ -298,7 +300,7 @@ Value target(Path &On, Value Pointer) {
              : Value::pointer(0);
 }
 
-/// Whether Pointer leads to an element of its array, or to its object.
+/// Returns true if Pointer is proved to be within the bounds of its target.
 static bool isInside(const Path &On, const Value &Pointer) {
   const Node &To = On.S[Pointer.To];
   return On.known().isAtMost(0, Pointer.N) &&
@@ -316,7 +318,7 @@ constexpr char OtherType[] = "memory is used with another type than it has";
 
 Value object(Path &On, Value Pointer, const Type *T) {
   Pointer = target(On, typed(On, std::move(Pointer), T));
-  // A pointer to a first member is one to its structure.
+  // A pointer to a first member also points to the enclosing struct.
   for (NodeId N = Pointer.To;
        T->isRecordType() && Pointer.N == 0 && On.S[N].Parent;) {
     const NodeId Whole = On.S[N].Parent;
@@ -355,7 +357,8 @@ NodeId arrayAt(Path &On, Value Pointer, const ArrayType *T) {
              : 0;
 }
 
-/// The values of a structure with an array that goes on behind it are not followed.
+/// Gives up if structs of type T cannot be copied: they have a flexible array
+/// member or a volatile member.
 static bool requireWhole(Path &On, const Type *T) {
   return On.require(!recordOf(T)->hasFlexibleArrayMember(),
                     "a structure is copied without its last member") &&
@@ -384,7 +387,7 @@ Value load(Path &On, const Value &Pointer, const Type *T) {
   if (V.K == Value::Number)
     return Value::number(wrap(On, V.N, On.P.rangeOf(T, Name)));
   V = anyOf(On, T, Name);
-  // It is the same when it is read again.
+  // Store the chosen value so that later reads agree.
   if (Node &Same = On.S.edit(At.To); Same.K == Node::Cell && Same.T == T)
     Same.V = V;
   return V;
@@ -416,7 +419,7 @@ Value store(Path &On, const Value &Pointer, const Type *T, Value V) {
 }
 
 //===----------------------------------------------------------------------===//
-// Computing with pointers
+// Pointer arithmetic
 //===----------------------------------------------------------------------===//
 
 Value advance(Path &On, Value Pointer, const Type *T, const Linear &Count) {
@@ -438,11 +441,12 @@ Value advance(Path &On, Value Pointer, const Type *T, const Linear &Count) {
   return Value::pointer(Pointer.To, Pointer.N + (Count * Size).dividedBy(Own));
 }
 
-/// Whether Pointer is so near to its object that its address has not wrapped around.
+/// Returns true if Pointer is so close to its object that the address cannot
+/// have wrapped around.
 static bool isNear(const Path &On, const Value &Pointer) {
   const Node &To = On.S[Pointer.To];
   const int64_t Size = To.T ? On.P.sizeOf(To.T) : 1;
-  // The first page has no object; and none is near to the end of 64 bits.
+  // No object lies in the first page or near the end of a 64-bit address space.
   constexpr Int Page = 4096, Far = Int(1) << 56;
   return Size && On.known().isAtMost(-Page / Size, Pointer.N) &&
          (On.known().isAtMost(Pointer.N,
@@ -480,7 +484,8 @@ bool decideSame(Path &On, Value A, Value B) {
   if (A.K < Value::Number)
     return On.choose(2);
   if (B.K == Value::Function) {
-    // One that may not be there is null, and the library has several names for some.
+    // A weak function may be null, and library functions may be aliases of each
+    // other.
     const bool IsKnown =
         A.K == B.K
             ? A.F == B.F || (hasOwnBody(*A.F) && hasOwnBody(*B.F))

@@ -1,10 +1,11 @@
-//===- Memory.h - Reading and writing, on a path ----------------*- C++ -*-===//
+//===- Memory.h - Reading and writing abstract memory -----------*- C++ -*-===//
 //
-// What a pointer leads to is first made a node of its own: a chain is opened, a run is
-// split around the element (*focus*; Sagiv, Reps and Wilhelm, 2002). So each write
-// changes exactly one thing, and nothing is lost before states are folded again.
+// Before an access, its target is materialized as a node of its own: a list
+// segment is unfolded, or an array segment is split around the element
+// (*focus*; Sagiv, Reps and Wilhelm, 2002). Every write is therefore a strong
+// update, and the heap structure stays exact until the state is folded again.
 //
-// Each function gives up where the memory may not be there.
+// These functions give up if an access may be invalid.
 //
 //===----------------------------------------------------------------------===//
 
@@ -17,102 +18,122 @@ namespace transver::shape {
 
 //===-- Objects (Memory.cpp) ----------------------------------------------===//
 
-/// A new object as Like describes it.
+/// Creates an object that satisfies the pattern Like.
 NodeId make(Path &On, const Pattern &Like, NodeId Parent = 0,
             const clang::ValueDecl *Name = nullptr);
-/// One of type T without a value, or of zeros; node 0 if the path is over.
+/// Creates an uninitialized or zeroed object of type T. Gives up and returns 0
+/// if the type is unsupported.
 NodeId makeBlank(Path &On, const clang::Type *T, bool IsZero,
                  const clang::ValueDecl *Name = nullptr);
 NodeId makeArray(Path &On, const clang::Type *Element, const Linear &Length,
                  bool IsZero);
-/// A second object like N. Blocks that N's patterns own go to the copy.
+/// Copies the object N. Ownership of the blocks that N's patterns own moves to
+/// the copy.
 NodeId clone(Path &On, NodeId N, NodeId Parent = 0);
-/// Gives To the contents of From, which has its type and is used up.
+/// Moves the contents of From into To, which has the same type, and ends the
+/// lifetime of From.
 void assign(Path &On, NodeId To, NodeId From);
-/// Ends the life of N and its parts.
+/// Ends the lifetime of N and its subobjects.
 void kill(Path &On, NodeId N);
-/// N, to be written to.
+/// Returns N for writing. Gives up if it is read-only, and makes the other
+/// members of enclosing unions uninitialized.
 Node &change(Path &On, NodeId N);
 
-/// V without aliases, and not into a chain.
+/// Resolves V and unfolds list segments until it no longer points into one.
 Value focus(Path &On, Value V);
-/// The same, of a pointer that has to lead somewhere; to node 0 if the path is over.
+/// Like focus(), but gives up unless the pointer has a live target. The result
+/// points to node 0 if the path is over.
 Value target(Path &On, Value Pointer);
-/// The object of type T at Pointer: a node, or an element of a Flat.
+/// Returns a pointer to the object of type T at Pointer: a node, or an element
+/// of a NumericArray.
 Value object(Path &On, Value Pointer, const clang::Type *T);
-/// The array of type T at Pointer.
+/// Returns the array of type T at Pointer.
 NodeId arrayAt(Path &On, Value Pointer, const clang::ArrayType *T);
-/// Of a record the value is a pointer to a copy.
+/// Reads an object of type T. The value of a struct is a pointer to a temporary
+/// copy.
 Value load(Path &On, const Value &Pointer, const clang::Type *T);
-/// Returns what is there then, unless T is a record.
+/// Writes an object of type T. Returns the stored value, unless T is a struct.
 Value store(Path &On, const Value &Pointer, const clang::Type *T, Value V);
 
-/// Pointer, Count objects of type T further.
+/// Returns `(T *)Pointer + Count`.
 Value advance(Path &On, Value Pointer, const clang::Type *T,
               const Linear &Count);
-/// How many objects of type T, or with null of their own, A is behind B; nothing if that
-/// is not known.
+/// Returns A - B in units of T, or of the target's element type if T is null.
+/// Returns nothing if the difference is unknown.
 std::optional<Linear> distance(Path &On, Value A, Value B,
                                const clang::Type *T);
+/// Returns whether two pointers are equal on this path, splitting it if
+/// necessary.
 bool decideSame(Path &On, Value A, Value B);
 
-//===-- Rows (Rows.cpp) ---------------------------------------------------===//
+//===-- Array segments (ArraySegments.cpp) --------------------------------===//
 
-/// The element at Index, which is inside.
+/// Materializes the element at Index, which must be in bounds.
 NodeId element(Path &On, NodeId Row, const Linear &Index);
-/// Makes Index, which is inside or at the end, a border; the number of runs before it.
+/// Makes Index a segment boundary and returns the number of segments before it.
+/// Index must be at most the array's length.
 size_t cut(Path &On, NodeId Row, const Linear &Index);
-/// Copies of the runs from From up to To, with ends that count from From.
+/// Copies the elements [From, To). The ends of the resulting segments are
+/// relative to From.
 std::vector<Run> copyRuns(Path &On, NodeId Row, const Linear &From,
                           const Linear &To);
-/// Puts such runs in the place of those from From up to To, which is not empty.
+/// Replaces the nonempty range [From, To) with segments whose ends are relative
+/// to From.
 void replaceRuns(Path &On, NodeId Row, const Linear &From, const Linear &To,
                  std::vector<Run> New);
-/// Ends the life of the elements of the runs from Begin up to End.
+/// Ends the lifetime of the elements in the segments [Begin, End), and reports
+/// a leak if their patterns own blocks.
 void killRuns(Path &On, NodeId Row, size_t Begin, size_t End);
-/// Forgets the pointers of P that are the only ones to their blocks.
+/// Replaces the owning pointers in P with unknown values.
 void disown(Pattern &P);
 
-//===-- Arrays of numbers, and texts (Texts.cpp) --------------------------===//
+//===-- Arrays of numbers, and strings (Strings.cpp) ----------------------===//
 
 Value readElement(Path &On, NodeId Flat, const Linear &Index);
 void writeElement(Path &On, NodeId Flat, const Linear &Index, const Value &V);
-/// What is written to many elements.
+/// Describes the values written to a range of elements.
 struct Written {
   Range Values;
   bool IsNotZero = false;
-  bool IsSure = true; ///< else some may stay as they are
+  bool IsSure = true; ///< If false, some elements may stay unchanged.
 };
 void writeElements(Path &On, NodeId Flat, const Linear &From, const Linear &To,
                    Written What);
-/// Characters that are not 0 from From up to To, and a 0 there.
+/// Writes non-null characters to [From, To) and a null terminator at To.
 void writeText(Path &On, NodeId Flat, const Linear &From, const Linear &To);
-/// The length of the text at Pointer; with Most no more than so much is looked at.
+/// Returns `strlen(Pointer)`, or `strnlen(Pointer, *Max)` if Max is given.
 Linear lengthOfText(Path &On, Value Pointer,
                     const std::optional<Linear> &Most = std::nullopt);
-/// Gives an array of characters the contents of Literal, and zeros behind it.
+/// Initializes a character array with Literal, padded with zeros.
 void spell(Path &On, NodeId Flat, const clang::StringLiteral &Literal);
-/// A text that lives for ever, of any length up to Most.
+/// Creates an immortal string of arbitrary length up to Max.
 Value makeText(Path &On, Int Most, bool IsReadOnly);
-/// Forgets where those that may be written to end first, but for Except.
+/// Forgets the lengths of all immortal strings other than literals and Except,
+/// since they may alias a string that was written to.
 void forgetTexts(Path &On, NodeId Except = 0);
 
 //===-- Blocks and bytes (Blocks.cpp) -------------------------------------===//
 
-/// Null if no object is as large.
+/// Allocates an untyped block. Returns null on the paths on which the
+/// allocation fails.
 Value allocate(Path &On, const Linear &Bytes, Storage Lives, bool IsZero);
-/// Gives a block that has no type yet that of objects of type T.
+/// If Pointer points to an untyped block, turns the block into objects of type
+/// T. Returns the updated pointer.
 Value typed(Path &On, Value Pointer, const clang::Type *T);
+/// Implements free() for a block with the given storage.
 void release(Path &On, Value Pointer, Storage Lives);
+/// Implements realloc().
 Value resize(Path &On, Value Pointer, const Linear &Bytes);
-/// IsRead: and they have values.
+/// Gives up unless Bytes bytes at Pointer are accessible. With IsRead, also
+/// reports an alarm unless they are initialized.
 void requireBytes(Path &On, Value Pointer, const Linear &Bytes, bool IsRead);
-/// Each byte gets a value of What.
+/// Sets each byte to a value that What describes.
 void fillBytes(Path &On, Value Pointer, const Linear &Bytes, Written What);
+/// Implements memmove().
 void copyBytes(Path &On, Value To, Value From, const Linear &Bytes);
-/// Count elements of Size bytes change places.
+/// Permutes Count elements of Size bytes arbitrarily, as qsort() does.
 void permute(Path &On, Value Pointer, const Linear &Count, const Linear &Size);
-/// Whether the objects or arrays that two pointers lead to may share a byte.
+/// Returns true if the objects or arrays that A and B point to may overlap.
 bool mayOverlap(Path &On, const Value &A, const Value &B);
 
 } // namespace transver::shape

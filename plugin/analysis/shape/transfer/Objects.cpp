@@ -1,4 +1,4 @@
-//===- Objects.cpp - Variables, literals and their initialisers -----------===//
+//===- Objects.cpp - Variables, literals and their initializers -----------===//
 
 #include "analysis/shape/transfer/Objects.h"
 #include "analysis/shape/transfer/Evaluate.h"
@@ -18,7 +18,7 @@ static void initialiseArray(Path &On, NodeId N, const InitListExpr &List) {
                       (IsFlat || List.getNumInits() <= MaxSingles),
                   "a table is too long"))
     return;
-  // A table without a 0 is worth knowing.
+  // Compute the exact range of the initializers, which may exclude 0.
   Range Given = Length > List.getNumInits() ? Range{0, 0} : Range::none();
   for (unsigned I = 0; I < List.getNumInits() && !On.isOver(); ++I) {
     const Expr *Init = List.getInit(I);
@@ -37,7 +37,7 @@ static void initialiseArray(Path &On, NodeId N, const InitListExpr &List) {
     On.S.edit(N).Has.Values = Given;
 }
 
-/// N is all zeros.
+/// Applies the initializer Init to N, which must be zeroed.
 static void initialise(Path &On, NodeId N, const Expr *Init) {
   if (!Init || isa<ImplicitValueInitExpr>(Init) || On.isOver())
     return;
@@ -73,7 +73,7 @@ static void initialise(Path &On, NodeId N, const Expr *Init) {
                  List->getInit(Next++));
 }
 
-/// Whether S reads or changes anything.
+/// Returns true if S may read or write memory.
 static bool usesMemory(const Stmt *S) {
   const auto *Cast = dyn_cast_or_null<CastExpr>(S);
   const auto *B = dyn_cast_or_null<BinaryOperator>(S);
@@ -84,7 +84,8 @@ static bool usesMemory(const Stmt *S) {
                llvm::any_of(S->children(), usesMemory));
 }
 
-/// The slot's variable is New, or gets its contents, which Init has made.
+/// Binds Slot to the object New, which was initialized with Init. If the slot
+/// already has an object, moves the contents there instead.
 static Value bind(Path &On, unsigned Slot, NodeId New,
                   const Expr *Init = nullptr) {
   const Value *Old = On.S.top().find(Slot);
@@ -92,7 +93,8 @@ static Value bind(Path &On, unsigned Slot, NodeId New,
     On.S.editTop().set(Slot, Value::pointer(New));
     return Value::pointer(New);
   }
-  // A compiler writes member after member, in its place.
+  // Compiled code initializes an aggregate in place, so the initializer could
+  // observe a partly overwritten object.
   const Value There = On.S.resolved(*Old);
   if (On.require(On.S[New].K == Node::Cell || !usesMemory(Init),
                  "an initialiser may use its own object"))
@@ -118,7 +120,7 @@ Value objectOf(Path &On, const VarDecl &V) {
   if (!On.require(Slot && !V.hasGlobalStorage(),
                   "nothing is known of '" + V.getName() + "'"))
     return Value::any();
-  // It was dead, or its declaration was jumped over.
+  // The variable was dropped as dead, or a jump bypassed its declaration.
   return bind(On, *Slot, makeInitialised(On, V.getType(), nullptr, &V));
 }
 
@@ -170,7 +172,8 @@ void declare(Path &On, const VarDecl &V) {
   }
   const Type *const Element = plain(Varies->getElementType());
   const int64_t Size = On.P.sizeOf(Element);
-  // The bound of a typedef was evaluated long ago, and a jump back ends the array.
+  // The length in a typedef was evaluated earlier, and a backward jump would
+  // end the array's lifetime. Neither is modeled.
   if (!On.require(Size && !V.getInit() && !On.S.top().Of->HasLabels &&
                       isa<VariableArrayType>(V.getType().IgnoreParens()),
                   "objects whose size varies are not followed"))
@@ -191,7 +194,8 @@ void makeStatics(Path &On) {
     for (const VarDecl *Each : Named->redecls())
       if (!V)
         V = Each->getActingDefinition();
-    // (Who uses one that is not there gives up.)
+    // Skip undefined and aliased variables. The analysis gives up if one is
+    // used.
     if (!V || llvm::any_of(Named->redecls(), [](const VarDecl *Each) {
           return Each->hasAttr<AliasAttr>() || Each->hasAttr<AsmLabelAttr>();
         }))

@@ -1,4 +1,4 @@
-//===- Objects.h - Variables, literals and their initialisers ---*- C++ -*-===//
+//===- Objects.h - Variables, literals and their initializers ---*- C++ -*-===//
 
 #ifndef TRANSVER_ANALYSIS_SHAPE_TRANSFER_OBJECTS_H
 #define TRANSVER_ANALYSIS_SHAPE_TRANSFER_OBJECTS_H
@@ -7,17 +7,19 @@
 
 namespace transver::shape {
 
-// Pointers to them.
+// These return a pointer to the object of a variable or literal, creating it if
+// necessary.
 Value objectOf(Path &On, const clang::VarDecl &V);
 Value objectOf(Path &On, const clang::StringLiteral &Literal);
 Value objectOf(Path &On, const clang::CompoundLiteralExpr &Literal);
 
-/// V, of the innermost function, comes to life.
+/// Executes the declaration of V, a local variable of the innermost function.
 void declare(Path &On, const clang::VarDecl &V);
 
-/// Makes and initialises the variables of static storage.
+/// Creates and initializes the variables with static storage duration.
 void makeStatics(Path &On);
-/// Ends the life of those variables of the innermost function of which Ends is true.
+/// Ends the lifetime of the innermost function's variables whose slots satisfy
+/// Ends.
 void leaveScopes(Path &On, llvm::function_ref<bool(unsigned Slot)> Ends);
 
 } // namespace transver::shape

@@ -1,4 +1,4 @@
-//===- Primitives.cpp - Functions that are not written in C ---------------===//
+//===- Primitives.cpp - Built-in functions of the analysis ----------------===//
 
 #include "analysis/shape/transfer/Primitives.h"
 #include "Compat.h"
@@ -13,7 +13,7 @@ using namespace clang;
 namespace transver::shape {
 namespace {
 
-/// A call, on a path.
+/// A call of a primitive, with its evaluated arguments.
 struct Called {
   Path &On;
   const CallExpr &Call;
@@ -25,7 +25,7 @@ struct Called {
 
 Value onStack(const Called &C) {
   Path &On = C.On;
-  // (The end of such an array's scope would take the block along.)
+  // Leaving the scope of a variable-length array would also release the block.
   if (!On.require(!On.S.top().Of->HasVaryingArrays,
                   "this block is not followed") ||
       !On.require(On.known().isAtMost(C.number(0), MaxOnStack),
@@ -50,7 +50,7 @@ Value copy(const Called &C) {
   return copyBytes(C.On, C[0], C[1], C.number(2)), C[0];
 }
 
-/// memcpy() must not be given bytes that overlap.
+/// Implements memcpy(), whose operands must not overlap.
 Value copyApart(const Called &C) {
   if (mayOverlap(C.On, C[0], C[1])) {
     const std::optional<Linear> Apart =
@@ -94,7 +94,7 @@ Value copyList(const Called &C) {
 }
 
 Value assume(const Called &C) {
-  // The library's bodies say so that they wait.
+  // Library models express blocking as an assumption.
   if (const FunctionDecl &In = C.On.S.top().Of->Function;
       isModelCode(In) && !compat::startsWith(In.getName(), "__world___"))
     C.On.doubt(MayNotEnd, "it may wait for ever");
@@ -106,7 +106,7 @@ Value assume(const Called &C) {
 }
 
 Value endProgram(const Called &C) {
-  // A recursion does not see what its callers hold.
+  // Inside a recursive call, the callers' blocks are not in the state.
   if (C.On.S.depth() > 1 && !C.On.S.frame(1).Of)
     C.On.doubt(MayKeep, "a block may not be freed at the end");
   if (!C.On.isOver())
@@ -137,7 +137,7 @@ Value anyOption(const Called &C) {
   return Value::number(All[C.On.choose(All.size())]);
 }
 
-/// `__builtin_add_overflow` and its like.
+/// Implements `__builtin_add_overflow` and its siblings.
 template <BinaryOperatorKind Op> Value checked(const Called &C) {
   const Type *const T = plain(C.Call.getArg(2)->getType()->getPointeeType());
   if (!C.On.require(T->isIntegerType() && C.On.P.sizeOf(T) <= 8 &&
@@ -170,7 +170,8 @@ Value anyOfText(const Called &C) {
 
 struct Primitive {
   StringRef Name;
-  /// A letter for each parameter: a pointer, a size, another number, anything.
+  /// One letter per parameter: `p` for a pointer, `s` for a size, `n` for
+  /// another integer, `?` for anything.
   StringRef Takes;
   Value (*Run)(const Called &);
 };
@@ -204,13 +205,13 @@ const Primitive Primitives[] = {
      C.On.S.edit(New).Lives = Storage::Forever;
      return Value::pointer(New); }},
   {"__VERIFIER_assume", "?", assume},
-  // The words of utils/models/models.h,
+  // Declared in utils/models/models.h.
   {"__VERIFIER_nondet_memory", "ps", anyBytes},
   {"__world_within", "nn", within},
   {"__world_bytes", "ps", anyBytes},
   {"__world_reads", "ps", [](const Called &C) { return requireBytes(C.On, C[0], C.number(1), true), Value(); }},
   {"__world_reads_text", "p", [](const Called &C) { return lengthOfText(C.On, C[0]), Value(); }},
-  // and of contracts.h there.
+  // Declared in utils/models/contracts/contracts.h.
   {"__shape_between", "nn", [](const Called &C) { return Value::number(C.On.between(C.number(0), C.number(1))); }},
   {"__shape_require", "n", [](const Called &C) {
      return C.On.require(C.On.known().isNotZero(C.number(0)), "a library function may be used in a way that is not followed"), Value(); }},
@@ -238,7 +239,7 @@ const Primitive *primitiveOf(const FunctionDecl &F) {
   if (!F.getIdentifier() || hasOwnBody(F))
     return nullptr;
   StringRef Name = F.getName();
-  // Each file of the world has its own helpers, by names with a number.
+  // Linking adds a numeric suffix to the static helpers of each model file.
   if (StringRef Stem = Name.rtrim("0123456789");
       compat::startsWith(Name, "__world_") && Stem.consume_back("__"))
     Name = Stem;
@@ -277,7 +278,7 @@ Value callPrimitive(Path &On, const FunctionDecl &F, const CallExpr &Call,
     return Value::any();
   const Value Result = Own.Run({On, Call, Arguments});
   const QualType T = Call.getType();
-  // (It may have been declared otherwise.)
+  // The program may have declared the function with a different return type.
   On.require(T->isVoidType() || Result.K < Value::Number ||
                  (T->isPointerType()
                       ? Result.K != Value::Number || Result.isNull()

@@ -1,7 +1,8 @@
-//===- Primitives.h - Functions that are not written in C -------*- C++ -*-===//
+//===- Primitives.h - Built-in functions of the analysis --------*- C++ -*-===//
 //
-// What the library does is said in C (utils/models/contracts), by a few functions that
-// are known here: to allocate, to measure a text, to write some bytes, to be any number.
+// Library functions are modeled in C (utils/models/contracts) on top of a few
+// primitives that the analysis implements itself, such as allocating a block,
+// measuring a string, writing bytes and choosing an arbitrary integer.
 //
 //===----------------------------------------------------------------------===//
 
@@ -12,22 +13,26 @@
 
 namespace transver::shape {
 
-/// Whether F is such a function; else its body says what it does.
+/// Returns true if F is a primitive. Other functions are analyzed through their
+/// bodies.
 bool isPrimitive(const clang::FunctionDecl &F);
-/// The result of Call, a call of such an F.
+/// Executes a call of the primitive F and returns its result.
 Value callPrimitive(Path &On, const clang::FunctionDecl &F,
                     const clang::CallExpr &Call,
                     llvm::ArrayRef<Value> Arguments);
 
-// A `va_list` has, where it has its first pointer, one into a record of the surplus
-// arguments; which of them is next is said as if they were an array.
+// The variadic arguments of a call are the members of a struct node. The first
+// pointer in a `va_list` points to that node, and its offset is the index of
+// the next argument.
 
-/// The cell of the `va_list` at List, or that List is a value of; 0 if the path is over.
+/// Returns the cell that holds that pointer in the `va_list` List, or 0 if the
+/// path is over.
 NodeId cellOfList(Path &On, Value List);
-/// `va_arg`
+/// Implements `va_arg`.
 Value nextArgument(Path &On, Value List, const clang::Type *T);
-/// How many characters `vprintf` makes of these, whose texts it reads; they are no part
-/// of what To leads to.
+/// Returns the number of characters that `vprintf(Format, List)` prints. Checks
+/// that the string arguments are readable and do not overlap the destination
+/// To.
 Linear lengthOfPrinted(Path &On, const Value &To, Value Format, Value List);
 
 } // namespace transver::shape

@@ -1,8 +1,9 @@
-//===- Strings.cpp - Arrays of numbers, and texts -------------------------===//
+//===- Strings.cpp - Arrays of numbers, and strings -----------------------===//
 //
-// Where the first zero of an array of characters is, is a number like any other, also if
-// nobody knows it. So `strlen(s)` is the same each time, and who reads `s[i]` at or before
-// it either finds the zero, and knows where it is, or goes on with i < First.
+// The index of the first null character in an array is a linear expression like
+// any other, even if its value is unknown. Repeated calls of `strlen(s)`
+// therefore agree. A read of `s[i]` with i <= FirstNul splits the path: either
+// it yields 0 and i == FirstNul, or it yields another value and i < FirstNul.
 //
 //===----------------------------------------------------------------------===//
 
@@ -13,7 +14,8 @@ using namespace clang;
 
 namespace transver::shape {
 
-/// The first zero from At on, if that is known.
+/// Returns the index of the first null character at or after At, if it is
+/// known.
 static std::optional<Linear> nextZero(const Path &On, const Contents &Has,
                                       const Linear &At) {
   if (Has.IsText && On.known().isAtMost(At, Has.First))
@@ -24,7 +26,8 @@ static std::optional<Linear> nextZero(const Path &On, const Contents &Has,
   return std::nullopt;
 }
 
-/// Character Index of Literal, in a type with these values.
+/// Returns the character at Index of Literal, converted to the type with the
+/// given range.
 static Int characterOf(const StringLiteral &Literal, Int Index, Range Of) {
   const Int Unit = Index < Literal.getLength() ? Literal.getCodeUnit(Index) : 0;
   return Unit > Of.Hi ? Unit - (Of.Hi - Of.Lo + 1) : Unit;
@@ -73,8 +76,8 @@ void forgetTexts(Path &On, NodeId Except) {
   }
 }
 
-/// What is known of a text after anything but zeros, or anything, was written from From
-/// up to To.
+/// Updates the terminator positions after a write to [From, To). The written
+/// characters are arbitrary, or non-null if IsNotZero is set.
 static void overwriteText(Path &On, Contents &Has, const Linear &From,
                           const Linear &To, bool IsNotZero) {
   const Polyhedron &Known = On.known();
@@ -94,7 +97,8 @@ static void overwriteText(Path &On, Contents &Has, const Linear &From,
                            IsBefore ? Has.First : Has.Far);
 }
 
-/// The same after zeros were written there; there is one at least.
+/// Updates the terminator positions after null characters were written to the
+/// nonempty range [From, To).
 static void endText(Path &On, Contents &Has, const Linear &From,
                     const Linear &To) {
   Has.First = Has.IsText ? On.lesser(Has.First, From) : On.between(0, From);
@@ -108,7 +112,8 @@ void writeElements(Path &On, NodeId Flat, const Linear &From, const Linear &To,
   const Node Old = change(On, Flat);
   if (On.isOver() || On.known().isAtMost(To, From))
     return;
-  // Who moves elements up by one begins behind those that have values if there are none.
+  // Split off the empty write: shifting zero elements up by one starts past the
+  // initialized prefix.
   if (!On.known().isAtMost(From, Old.Has.Set) && On.decideAtMost(To, From))
     return;
   Contents Has = Old.Has;
@@ -132,7 +137,8 @@ void writeElements(Path &On, NodeId Flat, const Linear &From, const Linear &To,
   }
   if (Old.Lives == Storage::Forever)
     Has.Far = Old.Has.Far;
-  // (Which characters a text has is not worth the rounds that it takes to find out.)
+  // Do not track the range of a string's characters, which would take extra
+  // iterations to stabilize.
   const bool IsAll =
       What.IsSure && From == 0 && On.known().isAtMost(Has.Set, To);
   Has.Values = isPlainChar(Old.T) ? Range()
