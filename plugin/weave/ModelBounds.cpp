@@ -1,4 +1,4 @@
-//===- ModelBounds.cpp - What the text says at a bound of a body ----------===//
+//===- ModelBounds.cpp - Behavior at the limits of library models ---------===//
 
 #include "weave/ModelBounds.h"
 #include "Compat.h"
@@ -11,7 +11,8 @@ using namespace clang;
 
 namespace transver {
 
-/// The names of the unit's bounds, and of each whether a run may get there.
+/// Maps each limit function that the library models call to whether one of its
+/// calls may be reachable.
 static llvm::MapVector<StringRef, bool> boundsOf(const UnitWeave &Unit) {
   llvm::MapVector<StringRef, bool> Bounds;
   for (const Decl *D : Unit.Context.getTranslationUnitDecl()->decls()) {

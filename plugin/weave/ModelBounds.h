@@ -1,11 +1,12 @@
-//===- ModelBounds.h - What the text says at a bound of a body --*- C++ -*-===//
+//===- ModelBounds.h - Behavior at the limits of models ---------*- C++ -*-===//
 //
-// A bound of the world (shared/ModelLimits.h) is a call of a function without a body.
-// Our own engines know what that means. Any other verifier takes it for a call that
-// does nothing, so for these it is defined, and the report says which claim suffers:
+// A library model that reaches one of its limits (shared/ModelLimits.h) calls
+// an undefined marker function. TransVer's own engines recognize these markers.
+// Other verifiers would treat them as ordinary external calls, so they are
+// defined here, and the report records which guarantee is lost:
 //
-//   bounds=pass    the run goes on       silence is no proof
-//   bounds=error   it is a violation     an alarm may be none
+//   bounds=pass    execution continues     violations may be missed
+//   bounds=error   it is a violation       false alarms are possible
 //
 //===----------------------------------------------------------------------===//
 
@@ -16,8 +17,8 @@
 
 namespace transver {
 
-/// Adds to Epilogue the definitions that Unit's options ask for, and to its report what
-/// the bounds that a run may get to mean for the claims.
+/// Appends to \p Epilogue the marker definitions that the option `bounds`
+/// selects, and adds a caveat to the report if a limit may be reachable.
 void defineBounds(UnitWeave &Unit, std::vector<std::string> &Epilogue);
 
 } // namespace transver

@@ -1,4 +1,4 @@
-//===- OfUnit.cpp - What the report says of a whole unit ------------------===//
+//===- OfUnit.cpp - Unit-wide entries of the report -----------------------===//
 
 #include "weave/OfUnit.h"
 #include "output/Report.h"
@@ -70,7 +70,8 @@ void tellDoubtsOfUnit(UnitWeave &Unit, UnitCFAs &CFAs) {
   if (Unit.Opts.Report.empty())
     return;
   ASTContext &Context = Unit.Context;
-  // Why is asked once, if it concerns anybody. Unseen: no engine's own check sees it either.
+  // Why is evaluated at most once, and only if an automaton is affected.
+  // IsUnseen means that the engines' built-in checks have the same gap.
   const auto Tell = [&](llvm::function_ref<bool(const Automaton &)> Concerns,
                         llvm::function_ref<std::string()> Why,
                         bool IsUnseen = false) {

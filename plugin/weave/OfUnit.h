@@ -1,4 +1,4 @@
-//===- OfUnit.h - What the report says of a whole unit ----------*- C++ -*-===//
+//===- OfUnit.h - Unit-wide entries of the report ---------------*- C++ -*-===//
 
 #ifndef TRANSVER_WEAVE_OFUNIT_H
 #define TRANSVER_WEAVE_OFUNIT_H
@@ -7,14 +7,15 @@
 
 namespace transver {
 
-/// Tells the report what holds of the program, whatever the automata are. Gives the loops
-/// that plainly end.
+/// Adds to the report the facts that do not depend on the automata, such as the
+/// data model, loop invariants and trip counts. Returns the loops that the
+/// value analysis proves to terminate.
 llvm::DenseSet<const clang::Stmt *>
 tellOfProgram(UnitWeave &Unit, UnitCFAs &CFAs, const KnownValues &Known);
 
-/// Tells the report, for each automaton, what in the unit escapes it wherever its sites
-/// stand, so that silence is no proof. All functions have been woven. Where no report is
-/// wanted, nothing is looked for.
+/// Adds a soundness caveat for each automaton that cannot observe some
+/// construct of the unit. Call this after all functions are woven. Does nothing
+/// if no report was requested.
 void tellDoubtsOfUnit(UnitWeave &Unit, UnitCFAs &CFAs);
 
 } // namespace transver

@@ -33,7 +33,7 @@ namespace transver {
 
 namespace {
 
-/// The ghosts of an automaton: names, and their definitions.
+/// Chooses fresh ghost names for the variables of \p A.
 Ghosts makeGhosts(const Automaton &A, Names &Fresh) {
   Ghosts G;
   for (const Local &L : A.Locals)
@@ -41,8 +41,8 @@ Ghosts makeGhosts(const Automaton &A, Names &Fresh) {
   return G;
 }
 
-/// Whether F is the main that was written around a function (harness/Entry.h): what it
-/// does is right.
+/// Returns true if \p F is the `main` of a generated function harness. Its own
+/// operations are assumed to be correct and are not checked.
 bool isEntry(const FunctionDecl &F) {
   const PresumedLoc Place =
       F.getASTContext().getSourceManager().getPresumedLoc(F.getLocation());
@@ -50,7 +50,8 @@ bool isEntry(const FunctionDecl &F) {
          compat::startsWith(Place.getFilename(), ModelPrefix);
 }
 
-/// The same if there are values that it leaves out, which it marks.
+/// Returns the harness's `main` if it is marked as covering only a sample of
+/// the possible inputs, and null otherwise.
 const FunctionDecl *findSample(const UnitCFAs &CFAs) {
   const SourceManager &SM = CFAs.Context.getSourceManager();
   for (const UnitCFAs::Function &F : CFAs.Functions)
@@ -65,8 +66,8 @@ const FunctionDecl *findSample(const UnitCFAs &CFAs) {
   return nullptr;
 }
 
-/// Who observes: each automaton once, one FOR EACH ALLOCATION once for each
-/// call that allocates, with its place in the name.
+/// Creates one observation per automaton. An automaton declared FOR EACH
+/// ALLOCATION gets one per allocation call, named after the call's location.
 void observe(UnitCFAs &CFAs, llvm::ArrayRef<WovenAutomaton> Woven,
              std::vector<Observation> &Observations,
              std::vector<std::string> &NameOf, std::vector<bool> &IsUsers) {
@@ -88,9 +89,9 @@ void observe(UnitCFAs &CFAs, llvm::ArrayRef<WovenAutomaton> Woven,
   }
 }
 
-/// Where exit handlers run, what each automaton does when they have run. These
-/// sites stand nowhere; they are told at the entry of a function, main if the
-/// unit is the program, whose CFA is C.
+/// Returns the sites for the automata's end-of-program transitions, which must
+/// run after all exit handlers. They have no edge of their own, so they are
+/// attributed to the entry of \p C (`main`, if the unit defines it).
 std::vector<Site> sitesAtEnd(const UnitCFAs &CFAs, const CFA &C,
                              llvm::ArrayRef<const Automaton *> Automata) {
   std::vector<Site> Sites;
@@ -106,7 +107,7 @@ std::vector<Site> sitesAtEnd(const UnitCFAs &CFAs, const CFA &C,
   return Sites;
 }
 
-/// Adds to Sites, those of main, what counts its returns.
+/// Adds a site before each return of `main` that decrements the ghost \p Depth.
 void countReturns(const CFA &C, const Code &Depth, std::vector<Site> &Sites) {
   for (const Edge &E : C.Edges) {
     if (E.Op.K != Operation::Kind::FunctionReturn)
@@ -119,12 +120,13 @@ void countReturns(const CFA &C, const Code &Depth, std::vector<Site> &Sites) {
   }
 }
 
-/// Defines the variables of automaton number I, and its state.
+/// Defines the ghost variables and the state variable of automaton \p I.
 void defineGhosts(UnitWeave &Unit, UnitCFAs &CFAs, unsigned I) {
   const Automaton &A = *Unit.Automata[I];
   const Ghosts &G = Unit.GhostsOf[I];
   const bool IsPart = Unit.Opts.IsPart;
-  // Of several units each defines them, and the linker takes one.
+  // With separate compilation, every unit defines the ghosts as weak symbols
+  // and the linker picks one definition.
   const Code Linkage = IsPart ? WeakVariable : "static";
   if (!G.State.empty())
     Unit.Shared.line(
@@ -134,12 +136,13 @@ void defineGhosts(UnitWeave &Unit, UnitCFAs &CFAs, unsigned I) {
             : c::statements("$0 int $1 = $2;", Linkage, G.State, A.Initial));
   for (Local L : A.Locals) {
     const Code Name = G.Locals.lookup(L.Name);
-    // Not every verifier knows variables of threads: where there is one thread
-    // only, they are as any.
+    // Some verifiers do not support thread-local variables, so use them only if
+    // the program may have several threads.
     const bool IsOwn = isOfThread(L) &&
                        Unit.Context.getTargetInfo().isTLSSupported() &&
                        (IsPart || CallTargets::startsOthers(CFAs));
-    // libtool declares each symbol without a dot as a plain variable.
+    // libtool redeclares every symbol whose name has no dot as an ordinary
+    // variable, which would conflict with a thread-local one.
     if (IsOwn && IsPart)
       L.Suffix = c::quote("$0 __asm__(\"$1.thread\")", L.Suffix, Name).str();
     Unit.Shared.line(
@@ -147,7 +150,9 @@ void defineGhosts(UnitWeave &Unit, UnitCFAs &CFAs, unsigned I) {
   }
 }
 
-/// What the text calls, and its reader supplies. KeepsError: the input declares the error.
+/// Returns declarations of the verifier primitives that the instrumentation
+/// calls. \p KeepsError means that the input has its own declaration of the
+/// error function.
 Codes declarationsForReader(const UnitWeave &Unit, bool KeepsError) {
   const ASTContext &Context = Unit.Context;
   Codes Lines;
@@ -170,12 +175,14 @@ Codes declarationsForReader(const UnitWeave &Unit, bool KeepsError) {
   return Lines;
 }
 
-/// Gives each of Woven that can find no fault in this program no transitions; Idle owns these.
+/// Replaces each automaton that static analysis shows cannot be violated by a
+/// copy without transitions. \p Idle owns the copies.
 void dropNeedless(UnitCFAs &CFAs, const Options &Opts, const KnownValues &Known,
                   std::vector<WovenAutomaton> &Woven,
                   std::vector<std::unique_ptr<Automaton>> &Idle) {
   ASTContext &Context = CFAs.Context;
-  // What of blocks is right as the program is written needs no look at them.
+  // Leak and invalid-free checks are unnecessary if the ownership analysis
+  // proves them for the whole program.
   const bool KnowsAll = Opts.UsesValueAnalysis && CFAs.isWholeProgram();
   std::optional<Ownership> Owned;
   const auto Owns = [&](bool Ownership::*What) {
@@ -193,7 +200,7 @@ void dropNeedless(UnitCFAs &CFAs, const Options &Opts, const KnownValues &Known,
     }
 }
 
-/// Tells CFAs which edges the automata need.
+/// Configures \p CFAs to build the kinds of edges that the automata match.
 void askForEdges(UnitCFAs &CFAs, const Options &Opts,
                  ArrayRef<WovenAutomaton> Woven) {
   CFAs.AbortIgnored = Opts.AbortIgnored;
@@ -201,7 +208,7 @@ void askForEdges(UnitCFAs &CFAs, const Options &Opts,
   for (const WovenAutomaton &W : Woven) {
     CFADetail Wanted = detailFor(*W.A);
     CFAs.Wanted.Loops |= Wanted.Loops;
-    // Whether a variable is assigned follows from what leads to its use.
+    // The definite-initialization analysis needs the join edges.
     CFAs.Wanted.Joins |= Wanted.Joins || asksAssigned(*W.A);
     CFAs.Wanted.Places |= Wanted.Places;
     CFAs.Wanted.Loads |= Wanted.Loads;
@@ -210,7 +217,8 @@ void askForEdges(UnitCFAs &CFAs, const Options &Opts,
   CFAs.HasExitHandlers |= Opts.IsPart;
 }
 
-/// Enters each automaton into the report and gives it its ghosts; false after an error.
+/// Registers each automaton in the report and names its ghosts. Diagnoses
+/// automata that the options cannot support, and returns false in that case.
 bool admit(UnitWeave &Unit, UnitCFAs &CFAs,
            ArrayRef<Observation> Observations) {
   const Options &Opts = Unit.Opts;
@@ -265,10 +273,12 @@ bool admit(UnitWeave &Unit, UnitCFAs &CFAs,
   return Good;
 }
 
-/// Weaves one function after the other, as the product hands them out.
+/// Weaves the functions one at a time, as the product construction yields their
+/// sites.
 class UnitWeaver {
 public:
-  /// KeepsError: the input's own error function is the property.
+  /// \p KeepsError is true if the property is that the input's own error
+  /// function is never called.
   UnitWeaver(UnitWeave &Unit, UnitCFAs &CFAs, UnitUpkeep &Keeps,
              bool KeepsError)
       : Unit(Unit), CFAs(CFAs), Keeps(Keeps), KeepsError(KeepsError) {
@@ -278,11 +288,12 @@ public:
   }
 
   void weave(const CFA &C, std::vector<Site> &Sites);
-  /// Warns of automata that can never find anything, and of rules that ignore nothing.
+  /// Warns about automata that can never be violated in this program, and about
+  /// unused suppression rules.
   void warn(const std::vector<bool> &IsUsers);
 
 private:
-  /// Takes out the sites that need no code.
+  /// Removes the sites that need no instrumentation.
   void decide(const CFA &C, std::vector<Site> &Sites);
   bool isDecided(Site &S, const FunctionDecl &F);
 
@@ -350,7 +361,7 @@ void UnitWeaver::decide(const CFA &C, std::vector<Site> &Sites) {
     if (Of[S.Automaton].HasDoubts)
       tellDoubts(S, Unit, Report);
   }
-  // (The question of std::remove_if must not change what it is asked of.)
+  // Not std::remove_if: its predicate must not modify the element.
   auto End = Sites.begin();
   for (Site &S : Sites) {
     if (isDecided(S, *C.Function))
@@ -389,7 +400,7 @@ void UnitWeaver::weave(const CFA &C, std::vector<Site> &Sites) {
   Keeps.prepare(Index, C, Sites);
   std::vector<Site> AtEnd;
   bool IsMain = C.Function->isMain();
-  // What the end of the program tells has main's place, if that is here.
+  // Attribute end-of-program violations to main if this unit defines it.
   bool HasEnd = IsMain || (Opts.IsPart && !DefinesMain && !Sites.empty());
   if (HasEnd && !EndIsWoven) {
     AtEnd = sitesAtEnd(CFAs, C, Unit.Automata);
@@ -416,7 +427,8 @@ void UnitWeaver::weave(const CFA &C, std::vector<Site> &Sites) {
 
 void UnitWeaver::warn(const std::vector<bool> &IsUsers) {
   DiagnosticsEngine &Diags = Unit.Context.getDiagnostics();
-  // Of several units another may have what this one has not.
+  // With separate compilation, another unit may contain the matching
+  // operations.
   for (unsigned I = 0;
        I < Unit.Automata.size() && !Opts.IsPart && !Opts.IsPared; ++I) {
     if (!IsUsers[I] || !expectsOperations(*Unit.Automata[I]))
@@ -442,7 +454,7 @@ void UnitWeaver::warn(const std::vector<bool> &IsUsers) {
     });
 }
 
-/// Adds what the text needs at its top and at its end.
+/// Collects the definitions for the beginning and the end of the output.
 void addDefinitions(UnitWeave &Unit, UnitUpkeep &Keeps, bool KeepsError,
                     WeaveResult &Result) {
   const auto Add = [](std::vector<std::string> &To, ArrayRef<Code> Lines) {
@@ -523,7 +535,8 @@ WeaveResult weave(ASTContext &Context, const TokenBuffer &Tokens,
   UnitWeaver Weaver(Unit, CFAs, Keeps, KeepsError);
   if (CFAs.CallsMain)
     Unit.End.MainDepth = Fresh.fresh("main_depth");
-  // The names of state variables are known before it is known which are needed.
+  // Reserve the names now; only the product determines which automata need a
+  // state variable.
   std::vector<std::string> StateNames;
   for (const Automaton *A : Automata)
     StateNames.push_back(A->States.size() > 1 ? Fresh.fresh(A->Name + "_state")

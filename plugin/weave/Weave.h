@@ -1,8 +1,11 @@
 //===- Weave.h - Weaving automata into a program ----------------*- C++ -*-===//
 //
-// The instrumentation operator (TransVer, section 4): takes what the product
-// says must happen at which edge and turns it into edits of the program's
-// tokens, in the first form that is exact (place/FunctionWeave.h).
+// Implements the instrumentation operator of the TransVer paper (section 4).
+// The product of the program and the automata yields *sites*: CFA edges at
+// which an automaton has to act. The weave turns each site into edits of the
+// program's tokens that preserve the program's own behavior.
+//
+// unit/UnitWeave.h describes how the work is divided among the subdirectories.
 //
 //===----------------------------------------------------------------------===//
 
@@ -19,23 +22,25 @@
 
 namespace transver {
 
-/// An automaton, and the name under which the user knows it.
+/// An automaton and the name that diagnostics and the report use for it.
 struct WovenAutomaton {
   const Automaton *A;
   std::string Name;
-  bool IsUsers = false; ///< it is no built-in property
+  bool IsUsers = false; ///< True unless it is a built-in property.
 };
 
 struct WeaveResult {
-  bool Good = true;                  ///< false: an error was reported
-  std::vector<std::string> Prologue; ///< declarations for the top of the output
-  std::vector<std::string> Epilogue; ///< definitions for its end
-  std::string Report;                ///< JSON
-  /// What no reader may be given as it is, if the automata are to see all (Avoided).
+  bool Good = true;                  ///< False if an error was reported.
+  std::vector<std::string> Prologue; ///< Lines for the top of the output.
+  std::vector<std::string> Epilogue; ///< Lines for the end of the output.
+  std::string Report;                ///< The report, as JSON.
+  /// `Avoid...` bits for constructs that must be lowered in every profile,
+  /// because a violation could otherwise be missed.
   unsigned Avoids = 0;
 };
 
-/// Weaves Automata in the order given into the unit, as edits.
+/// Weaves \p Automata into the translation unit, in the given order, and adds
+/// the resulting token edits to \p Edits.
 WeaveResult weave(clang::ASTContext &Context, const TokenBuffer &Tokens,
                   const std::vector<WovenAutomaton> &Automata,
                   const Options &Opts, llvm::StringRef InputName,

@@ -1,10 +1,9 @@
-//===- Accesses.cpp - Checks of pointers, objects and conversions ---------===//
+//===- Accesses.cpp - Checks of accesses, loads and conversions -----------===//
 //
-// What is checked here is not an operation as a whole, but a part that it
-// needs: the pointer or the index of an lvalue, the object that is read, the
-// value that is converted. The part is what gets wrapped, so the expression
-// around it keeps its form: an lvalue stays one, an implicit conversion stays
-// implicit.
+// These checks wrap a subexpression rather than the whole operation: the
+// pointer or index of an lvalue, the object being loaded, or the value being
+// converted. The enclosing expression keeps its form, so an lvalue remains an
+// lvalue and an implicit conversion remains implicit.
 //
 //===----------------------------------------------------------------------===//
 
@@ -26,8 +25,8 @@ bool isSameValue(const Expr *A, const Expr *B) {
   return A->IgnoreParenImpCasts() == B->IgnoreParenImpCasts();
 }
 
-/// The pointer, or the index, that an lvalue is made of; null if it is another
-/// kind of lvalue.
+/// Returns the pointer operand of `*p` or `p->m`, or the index of `a[i]`.
+/// Returns null for other lvalues.
 const Expr *pointerOrIndex(const Expr *E) {
   if (const auto *Unary = dyn_cast<UnaryOperator>(E))
     return Unary->getSubExpr();
@@ -42,7 +41,8 @@ const Expr *pointerOrIndex(const Expr *E) {
 void writeBefore(FunctionWeave &W, const SiteList &Sites, Frame &F) {
   for (const Site *S : Sites)
     for (const Code &Line : W.Write.statements(S)) {
-      // `p->a + p->b` asks for p once, if nobody counts.
+      // Check `p` only once in `p->a + p->b`, unless the automaton has state
+      // and could observe the difference.
       const bool Counts = !W.Unit.Automata[S->Automaton]->Locals.empty() ||
                           !W.Unit.GhostsOf[S->Automaton].State.empty();
       if (Counts || F.Before.empty()) {
@@ -71,7 +71,7 @@ void weaveConversion(FunctionWeave &W, const Expr *E, const Expr *Operand,
     return W.Book.refuse(Sites, "the converted value has no place of its own");
   if (!IsRepeatable && !W.Temps.canDeclare(Operand->getType(), U))
     return W.Book.refuse(Sites, whyNoTemporary(U));
-  // The value is what is wrapped; the conversion of the whole stays.
+  // Wrap the operand, so that the conversion applies to the wrapped value.
   Form F;
   F.Value = W.Made.hold(Operand, U, !IsRepeatable, F.Steps);
   F.Steps.append(
@@ -107,7 +107,7 @@ void weaveChosen(FunctionWeave &W, const BinaryConditionalOperator &E, Use U,
 
 void weaveAccess(FunctionWeave &W, const Expr *E, Use U, const SiteList &Sites,
                  bool MayBeAhead, ExprInfo &I) {
-  // An lvalue stays one: what is wrapped is the pointer, or the index.
+  // Wrap the pointer or the index, so that the result is still an lvalue.
   const Expr *Pointer = pointerOrIndex(E);
   const auto *Subscript = dyn_cast<ArraySubscriptExpr>(E);
   const Expr *Base = Subscript ? Subscript->getBase() : nullptr;
@@ -127,8 +127,8 @@ void weaveAccess(FunctionWeave &W, const Expr *E, Use U, const SiteList &Sites,
       });
     });
   };
-  // `p[i]` is unsequenced: what asks for p is wrapped around p, and if i counts
-  // as well, around both.
+  // The operands of `p[i]` are unsequenced. If the check uses `p`, wrap `p`; if
+  // `i` is used too or has side effects, wrap the whole access.
   bool AsksBase = Base && Asks(Base);
   bool IsWhole =
       AsksBase && (Asks(Pointer) || W.Program.InfoOf.lookup(Pointer).Writes);
@@ -158,7 +158,8 @@ void weaveAccess(FunctionWeave &W, const Expr *E, Use U, const SiteList &Sites,
   if (F.Steps.empty())
     return;
   F.Value = c::list(Held, " + ");
-  // Who takes the lvalue apart later must not repeat the bare tokens.
+  // If an enclosing operation splits this lvalue, it must not repeat the
+  // uninstrumented tokens.
   ExprInfo &OfPointer = W.Program.InfoOf[Pointer];
   OfPointer.Woven = OfPointer.Replaced = true;
   for (const Expr *Inner :

@@ -1,4 +1,4 @@
-//===- Branches.cpp - Sites at the outcomes of conditions and switches ----===//
+//===- Branches.cpp - Sites on the branches of conditions and switches ----===//
 
 #include "Compat.h"
 #include "product/LoopOutcome.h"
@@ -10,11 +10,10 @@ using namespace clang;
 namespace transver {
 namespace {
 
-/// True if S, a loop's body, contains a `break` that leaves that loop.
+/// Returns true if the loop body \p S contains a `break` that exits that loop.
 bool containsBreak(const Stmt *S) {
   if (!S || isa<Expr>(S))
-    return false; // a break inside a statement expression leaves no outer loop
-                  // in C
+    return false; // Statement expressions are not searched.
   if (isa<BreakStmt>(S))
     return true;
   if (isa<WhileStmt>(S) || isa<ForStmt>(S) || isa<DoStmt>(S) ||
@@ -26,10 +25,10 @@ bool containsBreak(const Stmt *S) {
   return false;
 }
 
-/// The atomic conditions of Cond that decide its outcome.
+/// Collects the atomic conditions that determine the outcome of \p Cond.
 void collectAtoms(const Expr *Cond,
                   llvm::SmallVectorImpl<const Expr *> &Atoms) {
-  // Casts that keep the truth value do not hide what the CFA has threaded.
+  // Look through casts, as the CFA does when it splits a condition.
   const Expr *Whole = Cond->IgnoreParenImpCasts();
   Cond = Cond->IgnoreParenCasts();
   if (const auto *U = dyn_cast<UnaryOperator>(Cond))
@@ -61,7 +60,7 @@ void collectAtoms(const Expr *Cond,
   Atoms.push_back(Whole);
 }
 
-/// True if two sites are the same operations in the same states.
+/// Returns true if two sites take the same transitions in the same states.
 bool reactAlike(const Site &A, const Site &B) {
   if (A.Dynamic != B.Dynamic || A.Reactions.size() != B.Reactions.size())
     return false;
@@ -77,12 +76,13 @@ bool reactAlike(const Site &A, const Site &B) {
   return true;
 }
 
-/// `case 1:`, `case 1 ... 3:`, or, also for null, `default:`.
+/// Spells `case 1:` or `case 1 ... 3:`, or `default:` for a default or null
+/// label.
 Code labelOf(const SwitchCase *Label, const ASTContext &Context) {
   const auto Value = [&](const Expr *E) -> Code {
     llvm::APSInt Number;
     compat::evaluateInt(*E, Context, Number);
-    // The smallest number has no literal of its own.
+    // The minimum value cannot be written as a literal.
     if (Number.isSigned() && Number.isMinSignedValue())
       return minOf(E->getType(), Context);
     return c::quote(Number.isUnsigned() ? "$0u" : "$0",
@@ -126,8 +126,8 @@ void weaveCondition(FunctionWeave &W, const Expr *E, Use U,
 }
 
 void weaveSwitch(FunctionWeave &W, const SwitchStmt *S, Frame &Fr) {
-  // The chosen case is not where control falls into its statement: a helper
-  // with the same cases is told the value.
+  // Code after a case label would also run on fall-through. Instead, pass the
+  // controlling value to a helper that switches over the same labels.
   Codes Cases;
   llvm::DenseSet<const SwitchCase *> Told;
   bool TellsDefault = false;
@@ -143,7 +143,7 @@ void weaveSwitch(FunctionWeave &W, const SwitchStmt *S, Frame &Fr) {
   }
   if (Cases.empty())
     return;
-  // What has a label of its own is no default.
+  // List the remaining cases too, so that they do not reach `default`.
   for (const SwitchCase *C = S->getSwitchCaseList(); C && TellsDefault;
        C = C->getNextSwitchCase())
     if (isa<CaseStmt>(C) && !Told.count(C))
@@ -179,9 +179,8 @@ void takeConditionLines(FunctionWeave &W, const Expr *Cond, const Stmt *S,
   collectAtoms(Cond, Atoms);
   bool IsAtomic = Atoms.size() == 1 && Atoms[0] == Cond->IgnoreParenImpCasts();
 
-  // Where several atomic conditions decide, each has its site; they are one
-  // statement if all of them do the same. The sites of one outcome and one
-  // automaton:
+  // Each atomic condition has its own sites. Group them by outcome and
+  // automaton; a group becomes one statement if all its sites react alike.
   std::map<std::pair<bool, unsigned>, SiteList> Groups;
   for (const Expr *Atom : Atoms) {
     auto Found = W.Sites.OnCondition.find(Atom);

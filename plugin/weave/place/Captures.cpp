@@ -1,9 +1,10 @@
-//===- Captures.cpp - Values that an operation asks for later -------------===//
+//===- Captures.cpp - Saving captured operands ----------------------------===//
 //
-// An operation names what its pattern captured: `{$1 = malloc($2)} AFTER ->
-// DO {size = $2;}`. Where it stands, the text of the operand would be evaluated
-// a second time, after what has happened in between. Such an operand is held in
-// a temporary where the program evaluates it: `p = malloc((t = n++))`.
+// An action can use the operands that its pattern captured, as in `{$1 =
+// malloc($2)} AFTER -> DO {size = $2;}`. Repeating the operand's tokens in the
+// action would evaluate it a second time, possibly after it has changed. Such
+// an operand is saved in a temporary where the program evaluates it: `p =
+// malloc((t = n++))`.
 //
 //===----------------------------------------------------------------------===//
 
@@ -15,14 +16,14 @@ using namespace clang;
 namespace transver {
 namespace {
 
-/// What an operation writes.
+/// The objects that an operation may modify.
 struct Written {
-  bool Anything = false; ///< it calls, or writes through a pointer
+  bool Anything = false; ///< It calls a function or writes through a pointer.
   const VarDecl *Variable = nullptr;
 };
 
-/// True if E reads what W writes. IsPrivate: only code that names the variable
-/// changes it.
+/// Returns true if \p E may read an object in \p W. \p IsPrivate tests whether
+/// a variable can be modified only by name.
 bool reads(const Expr *E, const Written &W,
            llvm::function_ref<bool(const VarDecl *)> IsPrivate) {
   if (!W.Anything && !W.Variable)
@@ -45,7 +46,7 @@ bool reads(const Expr *E, const Written &W,
   });
 }
 
-/// Whether the value of E is written in the program.
+/// Returns true if \p E is a literal or a similar constant.
 bool isLiteral(const Expr *E) {
   E = E->IgnoreParenCasts();
   if (const auto *Ref = dyn_cast<DeclRefExpr>(E))
@@ -58,7 +59,8 @@ bool isLiteral(const Expr *E) {
          isa<UnaryExprOrTypeTraitExpr>(E) || isa<InitListExpr>(E);
 }
 
-/// Whether Whole takes its operand E in another type than E has.
+/// Returns true if \p Whole is a call that implicitly converts its argument \p
+/// E.
 bool isConvertedBy(const Expr &Whole, const Expr &E) {
   return isa<CallExpr>(Whole) &&
          llvm::any_of(cast<CallExpr>(Whole).arguments(),
@@ -68,7 +70,8 @@ bool isConvertedBy(const Expr &Whole, const Expr &E) {
                       });
 }
 
-/// Whether E computes from variables only, so that it has a value at any time.
+/// Returns true if \p E is simple arithmetic on variables and constants, which
+/// can be evaluated at any point.
 bool isOfVariables(const Expr *E) {
   E = E->IgnoreParenCasts();
   if (const auto *B = dyn_cast<BinaryOperator>(E))
@@ -98,7 +101,7 @@ void requestCaptures(FunctionWeave &W, const Site &S) {
     return;
   Whole = Whole->IgnoreParenImpCasts();
   if (isa<ArraySubscriptExpr>(Whole) || Whole->isLValue())
-    return; // its operands are held with it
+    return; // The operands of an lvalue are saved along with the lvalue.
   llvm::SmallVector<std::pair<const Alternative *, UsedCaptures>, 2> Asking;
   for (const Reaction &R : S.Reactions)
     for (const Alternative &Alt : R.Alternatives)
@@ -107,8 +110,8 @@ void requestCaptures(FunctionWeave &W, const Site &S) {
         Asking.push_back({&Alt, Used});
   if (Asking.empty())
     return;
-  // Before an operation, the form that is woven there holds its operands; what
-  // is in them can change until then.
+  // For a site before the operation, the instrumentation form already saves the
+  // direct operands. Captures nested inside them may still change.
   llvm::SmallPtrSet<const Expr *, 4> Own;
   Written Writes;
   bool IsDeclaration = Op.K == Operation::Kind::Declare;
@@ -116,8 +119,7 @@ void requestCaptures(FunctionWeave &W, const Site &S) {
     for (const Stmt *Child : Whole->children())
       if (const auto *Operand = dyn_cast_or_null<Expr>(Child))
         Own.insert(Operand->IgnoreParenImpCasts());
-  // Asked only where a capture is not decided otherwise: all operands are
-  // walked.
+  // Evaluated lazily, because it traverses all operands.
   auto OperandsWrite = [&] {
     return IsDeclaration ? Whole->HasSideEffects(W.Context)
                          : llvm::any_of(Own, [&](const Expr *Operand) {
@@ -162,8 +164,8 @@ void requestCaptures(FunctionWeave &W, const Site &S) {
     C.IsLValue = IsLValue;
     C.Sites.push_back(&S);
   };
-  // CPAchecker puts a capture's text into an assumption about what is after the
-  // edge.
+  // CPAchecker substitutes a capture textually into an assumption, which is
+  // then evaluated in the state after the edge.
   auto IsReadLater = [&](const Alternative &Alt, const UsedCaptures &Used,
                          unsigned N) {
     return W.Unit.Automata[S.Automaton]->isOfCPAchecker() &&

@@ -1,7 +1,8 @@
-//===- CheckedOperations.cpp - What is written around an operation --------===//
+//===- CheckedOperations.cpp - Instrumenting an operation -----------------===//
 //
-// The walk comes to an operation when its operands are woven. Here it gets the checks and
-// steps of the sites before and behind it, in the first of the forms V, S, C and T that is exact.
+// The traversal reaches an operation after its operands have been woven. This
+// file adds the sites before and after the operation, using the first of the
+// forms V, S, C and T (FunctionWeave.h) that preserves its behavior.
 //
 //===----------------------------------------------------------------------===//
 
@@ -15,13 +16,14 @@ namespace {
 
 constexpr unsigned MaxNestedParentheses = 60;
 
-/// The type in which a ghost copy of an lvalue's value is held.
+/// Returns the type of a temporary for the value of the lvalue \p E.
 QualType valueType(const Expr *E, const ASTContext &Context) {
   QualType Field = Context.isPromotableBitField(const_cast<Expr *>(E));
   return Field.isNull() ? E->getType().getUnqualifiedType() : Field;
 }
 
-/// The tokens of Operand as an argument, which needs no parentheses of its own.
+/// Returns the tokens of \p Operand without the parentheses that are redundant
+/// in a function argument.
 Code asArgument(const FunctionWeave &W, const Expr *Operand) {
   while (const auto *Paren = dyn_cast<ParenExpr>(Operand->IgnoreImplicit())) {
     const Expr *Inside = Paren->getSubExpr()->IgnoreImplicit();
@@ -33,15 +35,15 @@ Code asArgument(const FunctionWeave &W, const Expr *Operand) {
   return c::tokens(W.Unit.RangeOf.of(Operand));
 }
 
-/// V for a program that is run: a builtin computes the value, and with it whether it fits.
-/// Nothing if there is none.
+/// Form V in the native profile: an overflow builtin computes the result and
+/// the check together. Returns empty code if no builtin applies.
 Code byBuiltin(FunctionWeave &W, const Expr *E, const Site &S, const Arith &A) {
   const bool IsNeg = A.Kind == ArithKind::Neg;
   const StringRef Word = A.Kind == ArithKind::Add            ? "add"
                          : A.Kind == ArithKind::Mul          ? "mul"
                          : A.Kind == ArithKind::Sub || IsNeg ? "sub"
                                                              : "";
-  // The builtins take no wide multiplication of __int128 on every target.
+  // Not every target supports the builtins for 128-bit multiplication.
   if (Word.empty() || A.Type->isBitIntType() ||
       W.Context.getIntWidth(A.Type) > 64)
     return {};
@@ -71,7 +73,8 @@ Code byBuiltin(FunctionWeave &W, const Expr *E, const Site &S, const Arith &A) {
       Left, c::call(Name, {W.Program.textOf(A.Left), Right, Place.Argument})));
 }
 
-/// V where there is no block: the check and the operation over two parameters.
+/// Form V where no temporary can be declared: a helper checks and performs the
+/// operation.
 Code byHelper(FunctionWeave &W, const Site &S, const Arith &A) {
   const ASTContext &Context = W.Context;
   const char *const Results[] = {"a + b", "a - b",  "a * b", "a / b",
@@ -95,16 +98,17 @@ Code byHelper(FunctionWeave &W, const Site &S, const Arith &A) {
   return c::call(Name, {Tokens(A.Left), Tokens(A.Right), Place.Argument});
 }
 
-/// True if an operation of S writes the value of its expression.
+/// Returns true if an action of \p S uses the result of the operation.
 bool needsResult(UnitWeave &Unit, const Site &S) {
-  // In `{$1 = f()}` of `if (f())` the result is `$1`, too.
+  // When `{$1 = f()}` matches `if (f())`, `$1` also denotes the result.
   return S.NeedsValue || (S.E->Op.K != Operation::Kind::Declare &&
                           namesCapture(Unit, S, [&](unsigned N, const Expr *E) {
                             return !N || (E && E == S.E->Op.Node);
                           }));
 }
 
-/// An operation that is no lvalue, with the sites before and behind it.
+/// Instruments an operation that is not an lvalue with the sites before and
+/// after it.
 class CheckedOperation {
 public:
   CheckedOperation(FunctionWeave &W, const Expr *E, Use U,
@@ -112,10 +116,11 @@ public:
   void weave(ExprInfo &I);
 
 private:
-  /// What a site reads of the object that is updated.
+  /// How much a site reads of the object that the operation updates.
   enum class Reads { Nothing, ItsValue, NewValue };
   Reads readsOf(const Site *S, bool *IsLocated = nullptr) const;
-  /// Whether there is one site, which form V can take, of the operation A.
+  /// Returns true if the only site is an overflow check that form V can handle,
+  /// and sets \p A to the operation.
   bool plainFits(Arith &A) const;
   bool asStatements(ExprInfo &I);
   bool asWrapper(ExprInfo &I);
@@ -136,14 +141,16 @@ private:
   SiteList Before;
   const SiteList &After;
   SmallVector<const Expr *, 4>
-      Values;                   ///< its operands, in the order of evaluation
-  const Expr *LValue = nullptr; ///< what it writes, or takes the address of
-  bool IsVolatile = false;      ///< that must be read once
+      Values;                   ///< The operands, in evaluation order.
+  /// The operand that is modified or whose address is taken.
+  const Expr *LValue = nullptr;
+  bool IsVolatile = false;      ///< LValue must be read only once.
   bool AllRepeatable = true;
   bool ValueIsUsed = U.ValueUsed && !E->getType()->isVoidType();
-  bool TookForm = false; ///< over from the first operand
+  bool TookForm = false; ///< The first operand's form was merged into this one.
   llvm::SmallDenseMap<const Expr *, Code, 4> Held;
-  Code Target, OldValue; ///< LValue as it is held, and what it had
+  /// The saved LValue, and the temporary for its old value.
+  Code Target, OldValue;
   const OperandText Text = [this](const Expr *X) { return textOf(X); };
 };
 
@@ -167,15 +174,15 @@ CheckedOperation::CheckedOperation(FunctionWeave &W, const Expr *E, Use U,
   } else if (Unary) {
     Values.push_back(Unary->getSubExpr());
   }
-  // Who reads the object that is updated comes behind those who ask whether it can be
-  // read, and who computes its new value behind all that ask about that.
+  // Order the sites so that the validity of the updated object is checked
+  // before it is read, and its old value before the new one is computed.
   if (LValue && Given.size() > 1) {
     Before.clear();
     for (const Reads Rank : {Reads::Nothing, Reads::ItsValue, Reads::NewValue})
       llvm::copy_if(Given, std::back_inserter(Before),
                     [&](const Site *S) { return readsOf(S) == Rank; });
   }
-  // An atomic update stays one, whatever else it is.
+  // Never split an atomic update into a read and a write.
   IsVolatile = LValue && !IsAddress &&
                (LValue->getType().isVolatileQualified() ||
                 W.Program.changesByTurns(LValue)) &&
@@ -212,10 +219,11 @@ bool CheckedOperation::plainFits(Arith &A) const {
          isPlainFits(*Before[0], W.Unit) && W.Unit.arithOf(E, A);
 }
 
-/// S: before the statement; or behind it, if this is all that it evaluates.
+/// Tries form S: statements before the enclosing statement, or after it if this
+/// operation is the whole statement.
 bool CheckedOperation::asStatements(ExprInfo &I) {
   if (After.empty() && U.isFirst() && AllRepeatable) {
-    // What is longer is a helper that sites share.
+    // Code longer than this many characters moves into a shared helper.
     constexpr size_t Longest = 180;
     for (const Site *S : Before) {
       Code Line = W.Write.statement(*S);
@@ -239,7 +247,8 @@ bool CheckedOperation::asStatements(ExprInfo &I) {
   return I.Woven = I.Replaced = true;
 }
 
-/// What keeps a shadow asks for the lvalue only: `*log(&a[i++]) = f()`.
+/// Tries to wrap only the lvalue, which is enough for logging a write:
+/// `*log(&a[i++]) = f()`.
 bool CheckedOperation::asWrapper(ExprInfo &I) {
   if (!LValue || !After.empty() || U.AheadOnly || Before.size() != 1 ||
       !Before[0]->Wrap)
@@ -258,7 +267,7 @@ Code CheckedOperation::textOf(const Expr *X) const {
   for (const Expr *Key : {X, X->IgnoreParenImpCasts()})
     if (const auto Found = Held.find(Key); Found != Held.end())
       return Found->second;
-  // An argument that is captured as it was before its conversion is held so.
+  // An argument captured before its implicit conversion has its own temporary.
   for (const auto &[Operand, Value] : Held)
     if (Operand->IgnoreParenImpCasts() == X->IgnoreParenImpCasts() &&
         (!isa<CallExpr>(E) || Operand->getType() == X->getType() ||
@@ -267,7 +276,8 @@ Code CheckedOperation::textOf(const Expr *X) const {
   return W.Program.textOf(X);
 }
 
-/// T: evaluates the operands in steps of F. False if it has refused.
+/// Form T: adds steps to \p F that evaluate the operands into temporaries.
+/// Returns false if the sites were refused.
 bool CheckedOperation::holdOperands(Form &F) {
   constexpr const char *NoName = "the type of an operand has no name here";
   if (LValue && !W.Temps.canHold(LValue, U))
@@ -290,8 +300,7 @@ bool CheckedOperation::holdOperands(Form &F) {
     if (!W.Program.isRepeatable(Operand) &&
         !W.Temps.canDeclare(decayed(Operand->getType(), W.Context), U))
       return refuse(NoName);
-    // An operand keeps its own tokens if nothing that is evaluated later can
-    // change it.
+    // An operand needs no temporary if no later operand can change it.
     const bool LaterWrites =
         (LValue && !LValueFirst && Writes(LValue)) ||
         llvm::any_of(llvm::drop_begin(Values, N + 1), Writes);
@@ -307,7 +316,7 @@ bool CheckedOperation::holdOperands(Form &F) {
          readOnce(F);
 }
 
-/// Reads LValue into OldValue, behind the sites that do not ask for that.
+/// Reads LValue into OldValue, after the sites that do not use its value.
 bool CheckedOperation::readOnce(Form &F) {
   while (!Before.empty() && readsOf(Before[0]) == Reads::Nothing) {
     F.Steps.append(W.Write.calls(Before[0], "T", Text));
@@ -324,7 +333,7 @@ bool CheckedOperation::readOnce(Form &F) {
   return true;
 }
 
-/// The operation over the operands that are held.
+/// Returns the operation applied to the saved operands.
 Code CheckedOperation::rebuilt(Form &F) const {
   Codes Of;
   for (const Expr *Operand : Values)
@@ -340,7 +349,7 @@ Code CheckedOperation::rebuilt(Form &F) const {
           Of[0]);
     if (LValue)
       return c::quote("$0 $1 $2", Target, B->getOpcodeStr(), Of[0]);
-    // The operator stays on its line.
+    // Reuse the operator's token, so that it keeps its source line.
     const TokenIndex At = W.Unit.Tokens.indexOf(B->getOperatorLoc());
     return c::quote("$0 $1 $2", Of[0],
                     At < W.Unit.Tokens.size() ? c::tokens({At, At + 1})
@@ -360,7 +369,8 @@ Code CheckedOperation::rebuilt(Form &F) const {
   return OldValue;
 }
 
-/// Makes the value of F a step, and the sites behind it further ones. False if it has refused.
+/// Turns the value of \p F into a step and appends the sites that follow the
+/// operation. Returns false if they were refused.
 bool CheckedOperation::addAfter(Form &F) {
   const bool IsKept = ValueIsUsed || llvm::any_of(After, [&](const Site *S) {
                         return needsResult(W.Unit, *S);
@@ -387,7 +397,8 @@ void CheckedOperation::weave(ExprInfo &I) {
     W.Book.woven(*Before[0], "V");
     I.Woven = I.Replaced = true;
   };
-  // Nested calls of helpers nest their parentheses; compilers allow some 250.
+  // Nested helper calls nest parentheses, and compilers allow only about 250
+  // levels.
   if (W.Unit.isNative() && !U.AheadOnly &&
       (I.Depth < MaxNestedParentheses || !U.hasBlock()) && plainFits(A))
     if (const Code Call = byBuiltin(W, E, *Before[0], A); !Call.empty()) {
@@ -413,7 +424,7 @@ void CheckedOperation::weave(ExprInfo &I) {
     F.Steps.append(W.Write.calls(Before, "T", Text));
     F.Value = rebuilt(F);
   } else {
-    // What the operands check comes first, and their tokens then stand as they were.
+    // Hoist the operands' checks, then repeat the uninstrumented tokens.
     SmallVector<const Expr *, 4> Parts = Values;
     if (LValue)
       Parts.push_back(LValue);
@@ -422,15 +433,15 @@ void CheckedOperation::weave(ExprInfo &I) {
     F.Value = F.Steps.empty() ? c::tokens(R) : W.Unit.Fresh.text(R);
     F.Steps.append(W.Write.calls(Before, "C", Text));
   }
-  // Clang 14 gives an atomic assignment the atomic type, and then takes it as
-  // an operand of arithmetic only.
+  // Clang 14 gives an atomic assignment the atomic type and accepts it only as
+  // an arithmetic operand.
   if (const auto *Atomic = E->getType()->getAs<AtomicType>();
       Atomic && ValueIsUsed)
     F.Value = c::quote("(($0)(($1) - 0))",
                        declare(Atomic->getValueType(), "", W.Context), F.Value);
   if ((!After.empty() && !addAfter(F)) || (F.Steps.empty() && !Rebuild))
     return;
-  // A form that took over that of its first operand is no deeper.
+  // Merging the first operand's form adds no nesting level.
   I.Depth += !W.Made.InParens.count(E) && !TookForm;
   I.Woven = true;
   I.Replaced |= Rebuild || !After.empty();

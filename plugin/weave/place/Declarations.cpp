@@ -7,7 +7,8 @@ using namespace clang;
 
 namespace transver {
 
-/// What is done at the declaration of V, which others of its statement follow.
+/// Weaves the sites of \p V into its initializer, because no statement can
+/// follow its declarator.
 static void weaveBetween(FunctionWeave &W, const VarDecl *V,
                          const SiteList &Sites, Frame &Fr) {
   const Expr *Init = V->getInit();
@@ -16,8 +17,8 @@ static void weaveBetween(FunctionWeave &W, const VarDecl *V,
                         !V->getType()->isArrayType();
   SiteList Others;
   for (const Site *At : Sites)
-    // Whether a variable has a value can be noted before the statement: nothing in
-    // it can ask for that before the variable is there.
+    // The initialization flag can be updated before the statement, since
+    // nothing can test it before the variable is declared.
     if (At->Upkeep && !HasValue)
       Fr.Before.append(W.Write.statements(At));
     else
@@ -38,7 +39,7 @@ static void weaveBetween(FunctionWeave &W, const VarDecl *V,
 }
 
 void StatementWalk::visitDeclStmt(const DeclStmt *S, Frame &Fr) {
-  // In C89 a statement may not stand before a declaration.
+  // C89 does not allow a statement before a declaration.
   bool IsFor = isa<ForStmt>(Fr.S);
   if (!W.Context.getLangOpts().C99 && !IsFor)
     Fr.CanInsert = false;
@@ -50,7 +51,7 @@ void StatementWalk::visitDeclStmt(const DeclStmt *S, Frame &Fr) {
     }
     const auto *V = dyn_cast<VarDecl>(D);
     if (!V) {
-      // A type that a check before the declaration could not name.
+      // A check before the declaration could not refer to this type.
       Fr.CanInsert &= !isa<TagDecl>(D);
       continue;
     }
@@ -64,7 +65,7 @@ void StatementWalk::visitDeclStmt(const DeclStmt *S, Frame &Fr) {
     if (IsLocal || V->getType()->isVariablyModifiedType())
       Expressions.visitType(V->getType(), {&Fr, false, true});
     W.Program.Scope.push_back(V);
-    // `T *p = f(n + sizeof *p)` names what a check before it cannot.
+    // In `T *p = f(n + sizeof *p)`, a hoisted check could not refer to `p`.
     if (V->getInit() && IsLocal && Fr.CanInsert) {
       TokenRange R = W.Unit.RangeOf.of(V->getInit());
       for (TokenIndex I = R.Begin; I < R.End; ++I)
@@ -74,8 +75,8 @@ void StatementWalk::visitDeclStmt(const DeclStmt *S, Frame &Fr) {
     }
     if (V->getInit() && IsLocal)
       Expressions.visit(V->getInit(), {&Fr, false, true});
-    // What follows may read this variable, which a check before the statement
-    // cannot.
+    // Later initializers may read this variable, so their checks cannot be
+    // hoisted before the statement.
     Fr.CanInsert = false;
     auto Sites = W.Sites.OnDeclaration.find(V);
     if (Sites == W.Sites.OnDeclaration.end())
@@ -86,7 +87,8 @@ void StatementWalk::visitDeclStmt(const DeclStmt *S, Frame &Fr) {
       continue;
     }
     for (const Site *At : Sites->second) {
-      // Before a declaration is behind its initialiser.
+      // A site "before" a declaration comes after the side effects of the
+      // initializer.
       const bool IsFirst =
           At->Before && (At->Upkeep || !V->getInit() ||
                          !V->getInit()->HasSideEffects(W.Context));

@@ -1,4 +1,4 @@
-//===- Ends.cpp - Where functions and the program begin and end -----------===//
+//===- Ends.cpp - Sites at function entry, return and program end ---------===//
 
 #include "code/Fixed.h"
 #include "weave/place/FunctionWeave.h"
@@ -15,8 +15,9 @@ constexpr c::Fixed EndOfParts{
 #include "transver/end-of-parts.inc"
 };
 
-/// Where the unit is one of several, what S does, the function End, is done by the last of
-/// them that ends. (Shared libraries end after what uses them.)
+/// With separate compilation, arranges for the last unit that is finalized to
+/// call \p End, the handler of site \p S. Shared libraries are finalized after
+/// their users.
 void weavePartEnd(FunctionWeave &W, const Site &S, const Code &End,
                   bool HasQuickExit) {
   UnitWeave &Unit = W.Unit;
@@ -66,8 +67,8 @@ Codes weaveProgramEnd(FunctionWeave &W, ArrayRef<Site> AtEnd) {
   if (Steps.empty())
     return {};
   const Code End = AsFunction(Steps);
-  // A destructor runs after what atexit was told; the last of them has the
-  // smallest number that a program may use.
+  // Destructors run after atexit handlers, and the one with the lowest priority
+  // that programs may use, 101, runs last.
   if (llvm::any_of(All.decls(),
                    [](const Decl *D) { return D->hasAttr<DestructorAttr>(); }))
     Unit.Shared.line(c::statements(
@@ -77,7 +78,7 @@ Codes weaveProgramEnd(FunctionWeave &W, ArrayRef<Site> AtEnd) {
     Unit.End.Registers.push_back("atexit");
   if (HasQuickExit())
     Unit.End.Registers.push_back("at_quick_exit");
-  // The handler that is registered first runs last.
+  // Register at the start of main: the first handler registered runs last.
   Codes Lines;
   for (const std::string &Register : Unit.End.Registers) {
     const Code Call = c::call(Register, End);
@@ -101,7 +102,7 @@ bool weaveEntry(FunctionWeave &W, const CompoundStmt *Body, Codes First) {
   if (Unit.Flags)
     Insert(Unit.Flags->declarations());
   First.append(W.Write.statements(W.Sites.OnEntry));
-  // In C89 a statement may not stand before a declaration: these get a block.
+  // C89 does not allow a statement before a declaration, so open a new block.
   const bool NeedsBlock = !First.empty() && !W.Context.getLangOpts().C99 &&
                           !Body->body_empty() &&
                           isa<DeclStmt>(Body->body_front());

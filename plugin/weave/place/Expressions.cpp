@@ -22,8 +22,8 @@ ExprInfo ExpressionWalk::visitChildren(const Expr *E, Use U) {
   return I;
 }
 
-/// Whether T is written as the name of a typedef; some versions of Clang say how
-/// the name is written around it.
+/// Returns true if \p T is spelled as a typedef name. Some Clang versions wrap
+/// such a type in sugar nodes.
 static bool isTypedef(QualType T, const ASTContext &Context) {
   for (QualType Next; !isa<TypedefType>(T); T = Next) {
     Next = T.getSingleStepDesugaredType(Context);
@@ -35,7 +35,7 @@ static bool isTypedef(QualType T, const ASTContext &Context) {
 
 ExprInfo ExpressionWalk::visitType(QualType T, Use U) {
   ExprInfo I;
-  // Bounds that a typedef hides were evaluated at the typedef.
+  // Array bounds inside a typedef were evaluated at the typedef.
   for (;;) {
     if (isTypedef(T, W.Context))
       return I;
@@ -67,8 +67,8 @@ ExprInfo ExpressionWalk::visitThrough(const Expr *E, const Expr *Inner, Use U) {
   auto Sites = W.Sites.BeforeNode.find(E);
   bool IsWoven = Sites != W.Sites.BeforeNode.end() && Done.insert(E).second;
   bool IsLoad = IsWoven && Cast && Cast->getCastKind() == CK_LValueToRValue;
-  // The value of what is read is held outside of the check of the read, whose
-  // text takes the place of the lvalue's.
+  // Save a captured value outside the check of its load, because that check
+  // replaces the tokens of the lvalue.
   const Expr *Bare = IsLoad ? Inner->IgnoreParenImpCasts() : nullptr;
   std::optional<Operands::Capture> Later;
   if (auto Found =
@@ -156,7 +156,7 @@ ExprInfo ExpressionWalk::visit(const Expr *E, Use U) {
   return W.Program.InfoOf[E] = I;
 }
 
-/// Whether the tokens of R define a structure, union or enumeration.
+/// Returns true if the tokens in \p R define a struct, union or enum.
 static bool definesType(TokenRange R, const TokenBuffer &Tokens) {
   for (TokenIndex I = R.Begin; I < R.End; ++I)
     if (Tokens[I].isOneOf(tok::kw_struct, tok::kw_union, tok::kw_enum))
@@ -164,7 +164,7 @@ static bool definesType(TokenRange R, const TokenBuffer &Tokens) {
         if (Tokens[I].is(tok::l_brace))
           return true;
         Depth += Tokens[I].is(tok::l_paren);
-        // Attributes and a name stand in between.
+        // Skip attributes and the tag name.
         if (!Depth && !Tokens[I].isOneOf(tok::kw___attribute, tok::identifier))
           break;
         Depth -= Tokens[I].is(tok::r_paren);
@@ -175,8 +175,9 @@ static bool definesType(TokenRange R, const TokenBuffer &Tokens) {
 ExprInfo ExpressionWalk::visitParts(const Expr *E, Use U, bool &Effect) {
   ExprInfo I;
   if (isa<DeclRefExpr, IntegerLiteral, clang::StringLiteral>(E))
-    return I; // as most are
-  // What is written in it can define a type: once, and for what comes behind.
+    return I; // Fast path for the most common leaves.
+  // Treat a type definition as a side effect: it must not be duplicated, and
+  // checks that use the type must not be hoisted before it.
   if (const auto *Cast = dyn_cast<CStyleCastExpr>(E))
     Effect = definesType(
         W.Unit.Tokens.rangeOf({Cast->getLParenLoc(), Cast->getRParenLoc()}),
@@ -213,7 +214,7 @@ ExprInfo ExpressionWalk::visitParts(const Expr *E, Use U, bool &Effect) {
         Found != W.Sites.BeforeNode.end())
       weaveChosen(W, *Cond, U, Found->second, I);
     I.joinConditional(visit(Cond->getFalseExpr(), U.conditional()));
-    I.Replaced |= I.Woven; // its tokens stand in no list of operands
+    I.Replaced |= I.Woven; // Checks cannot be hoisted out of `a ?: b`.
   } else if (const auto *Unary = dyn_cast<UnaryOperator>(E)) {
     bool Passes = Unary->getOpcode() == UO_Extension;
     I = visit(Unary->getSubExpr(), Passes ? U : U.used(true));
@@ -237,8 +238,8 @@ ExprInfo ExpressionWalk::visitParts(const Expr *E, Use U, bool &Effect) {
     I = visit(Choose->getChosenSubExpr(), U);
     I.Replaced |= I.Woven;
   } else if (const auto *Statement = dyn_cast<StmtExpr>(E)) {
-    // Statements of its own: frames of their own, so U's does not matter
-    // inside. What is after it in the full expression comes after effects.
+    // The inner statements get their own frames. The rest of the full
+    // expression must assume that they have side effects.
     Statements.visitCompound(Statement->getSubStmt(),
                              /*IsStatementExpression=*/true);
     Effect = true;
@@ -273,7 +274,7 @@ ExprInfo ExpressionWalk::visitParts(const Expr *E, Use U, bool &Effect) {
   } else if (const auto *Literal = dyn_cast<CompoundLiteralExpr>(E)) {
     I = visitType(Literal->getType(), U);
     I.join(visit(Literal->getInitializer(), U.used(true)));
-    I.Writes = true; // a new object each time
+    I.Writes = true; // Each evaluation creates a new object.
   } else if (const auto *Pseudo = dyn_cast<PseudoObjectExpr>(E)) {
     I = visit(Pseudo->getSyntacticForm(), U);
   } else if (const auto *Argument = dyn_cast<VAArgExpr>(E)) {

@@ -1,4 +1,4 @@
-//===- Forms.cpp - Operands that are used twice ---------------------------===//
+//===- Forms.cpp - Evaluating operands once for two uses ------------------===//
 
 #include "weave/place/Forms.h"
 
@@ -12,7 +12,7 @@ Code Forms::hold(const Expr *E, Use U, bool MustHold, Codes &Steps) {
     return Program.textOf(E);
   }
   Code Value = c::tokens(Unit.RangeOf.of(E));
-  // Taking over the form of the first operand keeps `((a + b) + c) + …` flat.
+  // Merging the first operand's form keeps `((a + b) + c) + ...` flat.
   if (const auto Found = Placed.find(stripWithoutTokens(E));
       Steps.empty() && Found != Placed.end() &&
       Unit.Edits.take(Unit.RangeOf.of(Found->first), Found->second.Edit)) {
@@ -31,7 +31,8 @@ Code Forms::holdLValue(const Expr *E, Use U, bool MustHold, Codes &Steps) {
     return Program.textOf(E);
   }
   const Expr *Bare = E->IgnoreParens();
-  // What is woven around a whole element, or array, is in none of its parts.
+  // Splitting an lvalue into its parts would lose instrumentation that wraps
+  // the whole element or array.
   const auto IsWrapped = [&](const Expr *X) {
     return Unit.Edits.isReplaced(Unit.RangeOf.of(X));
   };
@@ -51,7 +52,7 @@ Code Forms::holdLValue(const Expr *E, Use U, bool MustHold, Codes &Steps) {
   }
   if (const auto *Subscript = dyn_cast<ArraySubscriptExpr>(Bare)) {
     const Expr *Base = Subscript->getBase(), *Index = Subscript->getIdx();
-    // `i[a]` is evaluated in the order written.
+    // `i[a]` is evaluated in source order.
     bool BaseFirst = Subscript->getLHS() == Base;
     Code BaseText, IndexText;
     auto HoldBase = [&] {
@@ -69,7 +70,7 @@ Code Forms::holdLValue(const Expr *E, Use U, bool MustHold, Codes &Steps) {
     return c::quote("$0[$1]", BaseText, IndexText);
   }
   if (const auto *Member = dyn_cast<MemberExpr>(Bare)) {
-    // Anonymous structs and unions on the way have no tokens.
+    // Skip anonymous struct and union members, which have no tokens.
     const MemberExpr *First = Member;
     while (const auto *Inner =
                dyn_cast<MemberExpr>(First->getBase()->IgnoreParenImpCasts())) {
@@ -90,8 +91,8 @@ Code Forms::holdLValue(const Expr *E, Use U, bool MustHold, Codes &Steps) {
     return holdLValue(Generic->getResultExpr(), U, MustHold, Steps);
   if (const auto *Choose = dyn_cast<ChooseExpr>(Bare))
     return holdLValue(Choose->getChosenSubExpr(), U, MustHold, Steps);
-  // A compound literal, a statement expression: its address names the object
-  // for the rest of the full expression.
+  // For a compound literal or statement expression, hold the address. It stays
+  // valid for the rest of the full expression.
   return holdAddress(E, U, Steps);
 }
 
@@ -106,7 +107,7 @@ Code Forms::holdAddress(const Expr *E, Use U, Codes &Steps) {
 void Forms::place(const Expr *E, const Form &F) {
   const Code Steps = c::sequence(F.Steps),
              Whole = c::sequence({Steps, F.Value});
-  // The input's own parentheses around E will do.
+  // Reuse the parentheses around E if the source has them.
   const Code Edit = InParens.count(E) ? Whole : c::parens(Whole);
   Unit.Edits.replace(Unit.RangeOf.of(E), Edit);
   Placed[E] = {Steps, F.Value, Edit};

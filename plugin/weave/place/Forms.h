@@ -1,11 +1,13 @@
-//===- Forms.h - Operands that are used twice -------------------*- C++ -*-===//
+//===- Forms.h - Evaluating operands once for two uses ----------*- C++ -*-===//
 //
-// A check and the operation that it checks both need the operands, which the program evaluates
-// once. So an expression becomes a form: some steps, and then its value.
+// A check and the checked operation both need the operands, which must be
+// evaluated only once. The expression is therefore rewritten to a *form*: a
+// sequence of steps followed by a value.
 //
 //     (t2 = f(), t1 = i++, check(a[t1], t2),   a[t1] += t2)
 //
-// An operand that can be evaluated twice keeps its tokens; any other is held in a temporary.
+// An operand that can safely be evaluated twice keeps its tokens. Any other
+// operand is *held*: stored in a temporary.
 //
 //===----------------------------------------------------------------------===//
 
@@ -16,10 +18,10 @@
 
 namespace transver {
 
-/// An expression as a sequence of side computations and a value.
+/// An expression written as a sequence of steps followed by its value.
 struct Form {
   Codes Steps;
-  Code Value; ///< may be nothing, where it is void
+  Code Value; ///< May be empty for a void expression.
   Code whole() const { return c::sequence({c::sequence(Steps), Value}); }
 };
 
@@ -28,28 +30,31 @@ public:
   Forms(Operands &Program, BlockTemporaries &Temps)
       : Program(Program), Unit(Program.Unit), Temps(Temps) {}
 
-  /// E as repeatable text: its own tokens, or a temporary that a new one of Steps
-  /// assigns.
+  /// Returns a spelling of \p E that can be repeated: its own tokens, or a
+  /// temporary whose assignment is appended to \p Steps. \p MustHold forces a
+  /// temporary unless \p E is a constant.
   Code hold(const clang::Expr *E, Use U, bool MustHold, Codes &Steps);
   Code holdLValue(const clang::Expr *E, Use U, bool MustHold, Codes &Steps);
 
-  /// Puts F in the place of E, from where a parent may still take it over.
+  /// Replaces \p E by \p F. The parent expression may later merge \p F into its
+  /// own form.
   void place(const clang::Expr *E, const Form &F);
   bool isPlaced(const clang::Expr *E) const { return Placed.count(E); }
-  /// Something else is around E now: its form and its checks stay where they are.
+  /// Prevents the form and the checks of \p E from being hoisted, because other
+  /// code now wraps \p E.
   void seal(const clang::Expr *E) {
     Placed.erase(E);
     ChecksIn.erase(E);
   }
 
-  /// Makes the checks in Parts, which E is made of, those in E.
+  /// Sets the hoistable checks of \p E to those of its subexpressions \p Parts.
   void passChecks(const clang::Expr *E,
                   llvm::ArrayRef<const clang::Expr *> Parts);
 
-  /// Of an expression that is woven but not replaced: the checks of form C in
-  /// it, in order.
+  /// The form C checks inside each expression that is woven but not replaced,
+  /// in evaluation order.
   llvm::DenseMap<const clang::Expr *, Codes> ChecksIn;
-  /// What stands in parentheses of its own.
+  /// Expressions that are already parenthesized in the source.
   llvm::DenseSet<const clang::Expr *> InParens;
 
 private:

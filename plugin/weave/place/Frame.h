@@ -1,4 +1,4 @@
-//===- Frame.h - The statement around an expression -------------*- C++ -*-===//
+//===- Frame.h - The statement context of an expression ---------*- C++ -*-===//
 
 #ifndef TRANSVER_WEAVE_PLACE_FRAME_H
 #define TRANSVER_WEAVE_PLACE_FRAME_H
@@ -9,41 +9,44 @@
 
 namespace transver {
 
-/// A statement in which full expressions are evaluated, and what is inserted
-/// around it.
+/// A statement that evaluates full expressions, and the code to insert around
+/// it.
 struct Frame {
   const clang::Stmt *S = nullptr;
   const clang::Stmt *Parent =
-      nullptr; ///< the statement that contains S directly
-  const clang::Stmt *Labels = nullptr; ///< the first label of S, if it has any
-  Frame *TempOwner = nullptr;          ///< whose block declares the temporaries
+      nullptr; ///< The statement that contains S.
+  const clang::Stmt *Labels = nullptr; ///< The first label of S, or null.
+  /// The frame that declares the temporaries.
+  Frame *TempOwner = nullptr;
   bool CanInsert =
-      false; ///< what is evaluated now runs once per execution of S
-  bool ImpureSeen = false;    ///< something with an effect was evaluated before
-  bool IsValue = false;       ///< its value is that of a statement expression
-  bool WithPragmas = false;   ///< pragmas right before it belong to it
-  /// How many events of the unit (source/TokenBuffer.h) are not its own: pragmas that are
-  /// statements by themselves.
+      false; ///< The current expression runs once per execution of S.
+  bool ImpureSeen = false;    ///< A side effect has already been evaluated.
+  bool IsValue = false;       ///< S gives a statement expression its value.
+  bool WithPragmas = false;   ///< The pragmas directly before S apply to S.
+  /// The number of layout events (source/TokenBuffer.h) that must stay before
+  /// the inserted code. They include pragmas that are statements of their own.
   unsigned EventsBefore = 0;
-  Codes Temps, Before, After; ///< whole lines
-  /// Those of Before that have been compared with a new one, as text, and how many.
+  Codes Temps, Before, After; ///< Lines to insert around S.
+  /// The spellings of the first SaidCount lines of Before, for dropping
+  /// duplicate checks.
   llvm::StringSet<> Said;
   size_t SaidCount = 0;
 };
 
-/// How an expression is evaluated.
+/// The context in which an expression is evaluated.
 struct Use {
   Frame *F = nullptr;
-  bool Conditional = false; ///< not at every evaluation of the full expression
+  /// Not every evaluation of the full expression evaluates it.
+  bool Conditional = false;
   bool ValueUsed = true;
-  /// The expression's tokens must stay free of effects: all checks stand
-  /// before the statement. (A range designator's value initialises several
-  /// elements.)
+  /// True if no code may be inserted into the expression, so that all checks
+  /// must precede the statement. For example, the value of a range designator
+  /// initializes several elements.
   bool AheadOnly = false;
   Use conditional() const { return {F, true, ValueUsed, AheadOnly}; }
   Use used(bool B) const { return {F, Conditional, B, AheadOnly}; }
   Use aheadOnly() const { return {F, Conditional, ValueUsed, true}; }
-  /// Why what cannot be checked ahead is refused there.
+  /// Returns the reason for refusing a check that cannot precede the statement.
   const char *whyAhead() const {
     return F && llvm::isa<clang::OMPExecutableDirective>(F->S)
                ? "what OpenMP evaluates can be checked before the directive "
@@ -51,12 +54,12 @@ struct Use {
                : "the value of a range designator can be checked before the "
                  "statement only";
   }
-  /// Whether there is a block for temporaries.
+  /// Returns true if temporaries can be declared.
   bool hasBlock() const { return F && F->TempOwner; }
-  /// Whether it is evaluated once whenever its statement is, so that a statement before
-  /// or behind that can speak of it.
+  /// Returns true if the expression is evaluated exactly once per execution of
+  /// its statement, so that it can be checked before or after the statement.
   bool isOnce() const { return F && !Conditional && F->CanInsert; }
-  /// The same, and nothing with an effect is evaluated before it.
+  /// Returns true if isOnce() holds and no side effect precedes the expression.
   bool isFirst() const { return isOnce() && !F->ImpureSeen; }
 };
 

@@ -1,4 +1,4 @@
-//===- FunctionWeave.cpp - Where a site may stand -------------------------===//
+//===- FunctionWeave.cpp - Placing the sites of a function ----------------===//
 
 #include "product/LoopOutcome.h"
 #include "weave/place/Walk.h"
@@ -9,7 +9,7 @@ using namespace clang;
 namespace transver {
 namespace {
 
-/// True if S stands for the place of a label, and not for what is done there.
+/// Returns true if \p S matches a label rather than the operation after it.
 bool isOfLabel(const Site &S) {
   auto AsksForIt = [](const Reaction &R) {
     return llvm::all_of(R.Alternatives, [](const Alternative &Alt) {
@@ -20,7 +20,7 @@ bool isOfLabel(const Site &S) {
          (llvm::all_of(S.Reactions, AsksForIt) && !S.Reactions.empty());
 }
 
-/// Whether the operations of S can stand in a function of their own, and need no arguments.
+/// Returns true if the actions of \p S can run in a helper without arguments.
 bool namesNoLocals(const Site &S) {
   return !S.Inst && !S.Upkeep &&
          llvm::all_of(S.Reactions, [](const Reaction &R) {
@@ -30,7 +30,7 @@ bool namesNoLocals(const Site &S) {
          });
 }
 
-/// What stands behind the label at Place.
+/// Returns the statement after the label at \p Place.
 const Stmt *statementAt(const Location &Place) {
   const Stmt *First = Place.Label->getStmt()->getSubStmt();
   while (const auto *Attributed = dyn_cast<AttributedStmt>(First))
@@ -38,9 +38,9 @@ const Stmt *statementAt(const Location &Place) {
   return First;
 }
 
-/// The statement with which a round begins; null if there is none.
+/// Returns the statement that begins each iteration of a loop, or null.
 const Stmt *statementOfHead(const Location &Head) {
-  // The head of a `while` begins with its condition, and has no statement.
+  // A `while` iteration begins with the condition, not with a statement.
   const Stmt *First =
       Head.Loop && isa<WhileStmt>(Head.Loop) ? nullptr : loopBody(Head.Loop);
   if (!First && Head.Label && Head.Label->getStmt())
@@ -51,7 +51,7 @@ const Stmt *statementOfHead(const Location &Head) {
 void sortByPlace(FunctionWeave &W, const CFA &C, ArrayRef<Site> Sites) {
   SitesByPlace &By = W.Sites;
   By.HasStatementExpressions = C.HasStatementExpressions;
-  // The labels, and of which automaton, that have their line.
+  // The pairs of label and automaton that are already instrumented.
   llvm::DenseSet<std::pair<const LabelDecl *, unsigned>> Labels;
   for (const Site &S : Sites) {
     const Operation &Op = S.E->Op;
@@ -63,7 +63,7 @@ void sortByPlace(FunctionWeave &W, const CFA &C, ArrayRef<Site> Sites) {
     requestCaptures(W, S);
     const Location &From = C.Locations[S.E->From];
     if (isOfLabel(S)) {
-      // One line behind the label, whatever edges leave it.
+      // Instrument a label once, however many edges leave it.
       if (Labels.insert({From.Label, S.Automaton}).second)
         By.BodyLines[statementAt(From)].append(W.Write.statements(&S));
       else
@@ -111,7 +111,8 @@ void weaveFunction(UnitWeave &Unit, SiteTemplates &Templates, const CFA &C,
                    ArrayRef<Site> Sites, ArrayRef<Site> AtEnd) {
   const FunctionDecl &F = *C.Function;
   FunctionWeave W{Unit, F, Templates};
-  // Growing means hashing all again; so many nodes are visited for one site.
+  // Reserve space to avoid rehashing. This many nodes are typically visited per
+  // site.
   constexpr unsigned Nodes = 8;
   W.Program.InfoOf.reserve(Nodes * Sites.size());
   Unit.RangeOf.expect(Nodes * Sites.size());
@@ -126,13 +127,14 @@ void weaveFunction(UnitWeave &Unit, SiteTemplates &Templates, const CFA &C,
   StatementWalk Walk(W);
   for (const ParmVarDecl *Parameter : F.parameters()) {
     W.Program.Scope.push_back(Parameter);
-    // Bounds of array parameters; there is no block around them.
+    // Array bounds of parameters are evaluated where no temporary can be
+    // declared.
     Walk.Expressions.visitType(Parameter->getOriginalType(), Use());
   }
   if (Unit.Shadow) {
     Unit.Shadow->Scope = &W.Program.Scope;
     for (const auto &[Statement, Lines] : Unit.Shadow->Lines.AtBody) {
-      // Before a check that stands there, too.
+      // Reset the ghosts before any check at the same position.
       Codes &Own = W.Sites.BodyLines[Statement];
       Own.insert(Own.begin(), Lines.begin(), Lines.end());
     }

@@ -1,25 +1,23 @@
-//===- FunctionWeave.h - Where a site may stand -----------------*- C++ -*-===//
+//===- FunctionWeave.h - Placing the sites of a function --------*- C++ -*-===//
 //
-// Walks the body of a function in the order in which Clang evaluates it and
-// places each site in the first form that is exact:
+// Traverses a function body in Clang's evaluation order and inserts each site
+// in the first of these forms that preserves the program's behavior:
 //
-//   S  a statement before (or after) the one that it is in
+//   S  a statement before (or after) the enclosing statement
 //          if (!(...)) reach_error();
 //          x = a + b;
-//   C  a check, and the original tokens
+//   C  a check followed by the original tokens
 //          (check(a, b), a + b)
-//   T  temporaries of the block
+//   T  operands stored in temporaries
 //          (t2 = f(), t1 = i++, check(a[t1], t2), a[t1] += t2)
-//   V  a helper that computes the value
+//   V  a helper that checks and computes the value
 //          add_int(f(), g(), 7)
 //
-// The walk knows of every expression whether it can be evaluated twice
-// (`repeatable`) and what of the statement was evaluated before it; these
-// decide the form.
+// The choice depends on whether the operands are *repeatable* (can be evaluated
+// twice) and on which side effects of the statement precede them.
 //
-//
-// Statements.cpp and Expressions.cpp are the walk. What is done at one kind of place is a
-// function that is declared here, and does not walk itself.
+// Statements.cpp and Expressions.cpp implement the traversal. The functions
+// declared here each instrument one kind of position and do not recurse.
 //
 //===----------------------------------------------------------------------===//
 
@@ -31,26 +29,26 @@
 
 namespace transver {
 
-/// The sites of a function, by the part of the tree at which the walk meets them.
+/// The sites of a function, indexed by the AST node at which they are placed.
 struct SitesByPlace {
   llvm::DenseMap<const clang::Stmt *, SiteList> BeforeNode, AfterNode,
       OnCondition;
   llvm::DenseMap<const clang::Stmt *, SiteList> OnReturn, OnSwitch, OnStatement;
   llvm::DenseMap<const clang::VarDecl *, SiteList> OnDeclaration;
   SiteList OnEntry, OnFallOff;
-  /// Those that are written already, as lines at the beginning of a statement.
+  /// Lines already generated for the beginning of a statement.
   llvm::DenseMap<const clang::Stmt *, Codes> BodyLines;
-  /// The statements that sites stand in.
+  /// The statements that contain sites.
   llvm::DenseSet<const clang::Stmt *> Interesting;
   bool HasStatementExpressions = false;
 
-  /// False if what the statement S evaluates itself need not be visited.
+  /// Returns false if the expressions directly in \p S need not be visited.
   bool isInteresting(const clang::Stmt *S) const {
     return HasStatementExpressions || Interesting.count(S);
   }
 };
 
-/// One function while it is woven.
+/// The state for weaving one function.
 struct FunctionWeave {
   UnitWeave &Unit;
   const clang::FunctionDecl &F;
@@ -64,65 +62,74 @@ struct FunctionWeave {
   Forms Made{Program, Temps};
 };
 
-/// Weaves Sites into the function of C. AtEnd: what is to be done after the exit
-/// handlers; of main only.
+/// Weaves \p Sites into the function of \p C. \p AtEnd are the sites that run
+/// after all exit handlers; they are passed for one function of the unit,
+/// normally main.
 void weaveFunction(UnitWeave &Unit, SiteTemplates &Templates, const CFA &C,
                    llvm::ArrayRef<Site> Sites, llvm::ArrayRef<Site> AtEnd = {});
 
-// Operations whose operands have been visited (CheckedOperations.cpp). I is what is known of
-// E, and learns what is done.
+/// Instruments the operation \p E after its operands have been visited, and
+/// updates \p I, the summary of \p E. Defined in CheckedOperations.cpp.
 
 void weaveOperation(FunctionWeave &W, const clang::Expr *E, Use U,
                     const SiteList &Before, const SiteList &After, ExprInfo &I);
 
-// What an operation needs (Accesses.cpp).
+// Accesses, loads and conversions (Accesses.cpp).
 
-/// Form S: the sites as statements before the one that F is of.
+/// Form S: inserts \p Sites as statements before the statement of \p F.
 void writeBefore(FunctionWeave &W, const SiteList &Sites, Frame &F);
-/// The pointer or index of the lvalue E; as statements ahead if MayBeAhead and that is exact.
+/// Instruments the pointer or index of the lvalue \p E. Uses form S if \p
+/// MayBeAhead is set and hoisting preserves the behavior.
 void weaveAccess(FunctionWeave &W, const clang::Expr *E, Use U,
                  const SiteList &Sites, bool MayBeAhead, ExprInfo &I);
-/// The object LValue, which is read.
+/// Instruments the load from \p LValue.
 void weaveLoad(FunctionWeave &W, const clang::Expr *LValue, Use U,
                const SiteList &Sites, ExprInfo &I);
-/// The value of Operand, before the conversion E of it.
+/// Instruments the value of \p Operand before the conversion \p E.
 void weaveConversion(FunctionWeave &W, const clang::Expr *E,
                      const clang::Expr *Operand, Use U, const SiteList &Sites,
                      ExprInfo &I);
-/// The same for the first operand of `a ?: b`, which is converted if it counts.
+/// Instruments the conversion of the first operand of `a ?: b`, which happens
+/// only if that operand is nonzero.
 void weaveChosen(FunctionWeave &W, const clang::BinaryConditionalOperator &E,
                  Use U, const SiteList &Sites, ExprInfo &I);
 
-// What an operation captures (Captures.cpp).
+// Captured operands (Captures.cpp).
 
-/// Notes which operands must be held for S.
+/// Records which operands must be saved in temporaries for \p S.
 void requestCaptures(FunctionWeave &W, const Site &S);
-/// Holds E, which has been visited, if an operation asks for it.
+/// Saves the visited expression \p E in a temporary if requestCaptures() marked
+/// it.
 void holdCapture(FunctionWeave &W, const clang::Expr *E, Use U, ExprInfo &I);
-/// True if an operation of S names a capture of which Is holds.
+/// Returns true if an action of \p S uses a capture that satisfies \p Is.
 bool namesCapture(UnitWeave &Unit, const Site &S,
                   llvm::function_ref<bool(unsigned, const clang::Expr *)> Is);
 
-// Outcomes (Branches.cpp).
+// Branches (Branches.cpp).
 
-/// The atomic condition E. ValueCounts: it is the first operand of `a ?: b`.
+/// Instruments both outcomes of the atomic condition \p E. \p ValueCounts is
+/// true if its value is also used, as in `E ?: b`.
 void weaveCondition(FunctionWeave &W, const clang::Expr *E, Use U,
                     const SiteList &Sites, bool ValueCounts);
-/// Takes the sites of Cond, the controlling expression of S, that can stand
-/// as statements: at the beginning of a body, behind a loop.
+/// Turns the sites of \p Cond, the controlling expression of \p S, into
+/// statements at the start of a branch or after a loop where possible, and
+/// removes them from the pending sites.
 void takeConditionLines(FunctionWeave &W, const clang::Expr *Cond,
                         const clang::Stmt *S, Frame &F);
-/// What happens when a label is chosen: a helper is told the value of the controlling
-/// expression.
+/// Instruments the selection of a case by passing the controlling value to a
+/// helper.
 void weaveSwitch(FunctionWeave &W, const clang::SwitchStmt *S, Frame &F);
 
-// Beginnings and ends (Ends.cpp).
+// Function entry, return and program end (EntryExit.cpp).
 
-/// Makes the library run AtEnd after all exit handlers; gives the lines for main's entry.
+/// Arranges for \p AtEnd to run after all exit handlers. Returns the lines to
+/// insert at the start of main.
 Codes weaveProgramEnd(FunctionWeave &W, llvm::ArrayRef<Site> AtEnd);
-/// Writes First and the sites of the entry; true if it has opened a block around Body.
+/// Inserts \p First and the entry sites at the start of \p Body. Returns true
+/// if it opened a block that the caller must close.
 bool weaveEntry(FunctionWeave &W, const clang::CompoundStmt *Body, Codes First);
-/// The sites of S, whose value has been visited.
+/// Inserts the sites of the return statement \p S after its value has been
+/// visited.
 void weaveReturn(FunctionWeave &W, const clang::ReturnStmt *S, bool IsPure,
                  Frame &F);
 

@@ -1,4 +1,4 @@
-//===- OpenMP.cpp - Weaving directives and their loops --------------------===//
+//===- OpenMP.cpp - Weaving OpenMP directives -----------------------------===//
 
 #include "weave/place/Walk.h"
 #include "llvm/ADT/ScopeExit.h"
@@ -8,15 +8,16 @@ using namespace clang;
 namespace transver {
 
 void StatementWalk::visitOpenMP(const OMPExecutableDirective *S, Frame &Fr) {
-  // The clauses are text of a pragma; what they compute is checked before it.
+  // Clauses are part of a pragma and cannot be edited, so check their
+  // expressions before the directive.
   W.Program.InClause = true;
   for (const OMPClause *Clause : S->clauses())
     if (Clause)
       for (const Stmt *Child : const_cast<OMPClause *>(Clause)->children())
         if (const auto *E = dyn_cast_or_null<Expr>(Child)) {
           bool Seen = Fr.ImpureSeen;
-          // Clang's own helper expressions of a clause are no part of the
-          // program.
+          // Ignore the side effects of helper expressions that Clang adds to a
+          // clause.
           if (!Expressions.visit(E, Use{&Fr, false, true}.aheadOnly()).Woven)
             Fr.ImpureSeen = Seen;
         }
@@ -25,8 +26,8 @@ void StatementWalk::visitOpenMP(const OMPExecutableDirective *S, Frame &Fr) {
     return finishAlone(S, Fr);
   const Stmt *Body = S->getRawStmt();
   if (const auto *Loop = dyn_cast<OMPLoopBasedDirective>(S)) {
-    // The loops of the directive keep their headers, and nothing stands between
-    // them.
+    // The associated loops must keep their canonical form and stay perfectly
+    // nested.
     const Stmt *Parent = S;
     Codes Around;
     for (unsigned Count = Loop->getLoopsNumber(); Count; --Count) {
@@ -51,15 +52,15 @@ void StatementWalk::visitOpenMP(const OMPExecutableDirective *S, Frame &Fr) {
     return visitStmt(Body, Parent);
   }
   if (isa<OMPAtomicDirective>(S)) {
-    // `x += e` keeps its form: its operands and its update are checked before
-    // it.
+    // An atomic update must keep its form, so check it before the directive.
     Use Ahead = Use{&Fr, false, false}.aheadOnly();
     if (const auto *Block = dyn_cast<CompoundStmt>(Body)) {
       for (const Stmt *Child : Block->body())
         if (const auto *E = dyn_cast<Expr>(Child)) {
           const bool Seen = Fr.ImpureSeen;
           Expressions.visit(E, Ahead);
-          // Of `v = x; x += e;` the update must not depend on v.
+          // In `v = x; x += e;`, the update must not depend on `v`, so the
+          // write to `v` does not prevent hoisting.
           if (const auto *Read = dyn_cast<BinaryOperator>(E->IgnoreParens());
               Read && Read->getOpcode() == BO_Assign &&
               Read->getLHS()->IgnoreParenImpCasts() ==
@@ -72,7 +73,8 @@ void StatementWalk::visitOpenMP(const OMPExecutableDirective *S, Frame &Fr) {
     return;
   }
   if (isa<OMPSectionsDirective>(S) || isa<OMPParallelSectionsDirective>(S)) {
-    // Only the first section may be without its pragma; it stays one statement.
+    // Only the first section may omit its pragma, so each section must remain a
+    // single statement.
     if (const auto *Block = dyn_cast<CompoundStmt>(Body)) {
       for (const Stmt *Child : Block->body())
         visitStmt(Child, S);
@@ -96,7 +98,7 @@ void StatementWalk::finishAlone(const OMPExecutableDirective *S, Frame &Fr) {
   EventsBefore = Own - Events.begin() + 1;
 }
 
-/// `for (…)` with a variable of its own, if it is not declared there.
+/// Returns a copy of the header of \p S that declares its own loop variable.
 static Code headerText(FunctionWeave &W, const ForStmt &S) {
   TokenIndex For = W.Unit.Tokens.indexOf(S.getForLoc()),
              Close = W.Unit.Tokens.indexOf(S.getRParenLoc());
@@ -107,8 +109,9 @@ static Code headerText(FunctionWeave &W, const ForStmt &S) {
       "for ($0", c::list({Type, W.Unit.Fresh.text({For + 2, Close + 1})}, " "));
 }
 
-/// The condition of a directive's loop is not evaluated in its rounds, whose number is
-/// computed from it: such a loop ends, and nothing can wait for an outcome.
+/// Handles the sites on the condition of an OpenMP loop. The condition only
+/// determines the iteration count and is not evaluated per iteration. The loop
+/// therefore terminates, but its branches cannot be instrumented.
 static void keepCondition(FunctionWeave &W, const Expr *Cond) {
   for (const Site *At : W.Sites.OnCondition.lookup(Cond->IgnoreParenImpCasts()))
     if (W.Unit.Automata[At->Automaton]->Property == EndFormula)
@@ -119,10 +122,10 @@ static void keepCondition(FunctionWeave &W, const Expr *Cond) {
 
 void StatementWalk::visitCanonicalLoop(const ForStmt *S, Frame &Outer,
                                        Codes &Around) {
-  // The bounds and the step are evaluated once, before the loop; the variable
-  // itself is computed from the number of the round. Those of an inner loop can
-  // name the variables of the loops around it (`collapse`): they are checked for
-  // each value, ahead of all.
+  // The bounds and the step are evaluated once before the loop, and the
+  // variable is computed from the iteration number. With `collapse`, an inner
+  // loop's bounds may use the outer variables, so they are checked in a copy of
+  // the outer loops that precedes the directive.
   Frame Own;
   Own.S = Outer.S;
   Own.CanInsert = Outer.CanInsert;

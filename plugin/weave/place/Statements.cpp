@@ -9,8 +9,8 @@ using namespace clang;
 namespace transver {
 namespace {
 
-/// What makes the log of memory forget the variables in scope from First on; may be
-/// no line.
+/// Returns the statement, if one is needed, that removes the variables from
+/// index \p First of the current scope from the memory log.
 Codes forgetFrom(FunctionWeave &W, size_t First) {
   const ArrayRef<const VarDecl *> Scope = W.Program.Scope;
   const Code Forget =
@@ -18,8 +18,8 @@ Codes forgetFrom(FunctionWeave &W, size_t First) {
   return Forget.empty() ? Codes() : Codes{c::statement(Forget)};
 }
 
-/// What is done where the `if` of an `else if` begins. Long chains stay flat: it stands in
-/// the condition.
+/// Inserts the sites at the start of an `else if` into its condition, so that
+/// long chains do not become nested blocks.
 void beginElseIf(FunctionWeave &W, const IfStmt *S, const SiteList &Begins) {
   const TokenRange R = W.Unit.RangeOf.of(S->getCond());
   const Form F{W.Write.calls(Begins, "C"), c::tokens(R)};
@@ -27,7 +27,7 @@ void beginElseIf(FunctionWeave &W, const IfStmt *S, const SiteList &Begins) {
     W.Unit.Edits.replace(R, c::parens(F.whole()));
 }
 
-/// Inserts what has gathered around the statement of Fr.
+/// Inserts the lines collected in \p Fr around its statement.
 void finish(FunctionWeave &W, Frame &Fr) {
   if (Fr.Temps.empty() && Fr.Before.empty() && Fr.After.empty())
     return;
@@ -45,19 +45,20 @@ void finish(FunctionWeave &W, Frame &Fr) {
   bool InBlock = isa<CompoundStmt>(Fr.Parent);
   bool C99 = W.Context.getLangOpts().C99;
   bool Braces = !InBlock && !IsDeclaration && !Fr.IsValue;
-  // A declaration stands behind no label before C23, and before C99 only at the
-  // beginning of a block.
+  // A declaration cannot follow a label before C23, and must be at the start of
+  // a block before C99.
   if (InBlock && (!C99 || Fr.Labels) && !Fr.Temps.empty() && !IsDeclaration &&
       !Fr.IsValue)
     Braces = true;
   TokenIndex First = R.Begin, Last = R.End - 1;
-  // One line for what opens the block; a declaration behind a label is as good
-  // as the labelled declaration that it stands before.
+  // Put the opening brace and the temporaries on one line. If the statement is
+  // itself a labeled declaration, another declaration is valid there too.
   const Code Opening =
       c::list({Braces ? "{" : "", c::list(Fr.Temps, " ")}, " ");
   const auto *Block = dyn_cast<CompoundStmt>(Fr.Parent);
   if (!Opening.empty() && Fr.IsValue && !C99 && Block)
-    // The value of a statement expression cannot be put into a block.
+    // The last statement of a statement expression cannot be wrapped in a
+    // block.
     W.Unit.Edits.insertLineAfter(W.Unit.Tokens.indexOf(Block->getLBracLoc()),
                                  Opening);
   else if (!Opening.empty() && Fr.IsValue && Fr.Labels)
@@ -106,8 +107,8 @@ void StatementWalk::visitStmt(const Stmt *S, const Stmt *Parent,
     FirstLabel = nullptr;
     return visitCompound(Compound, false);
   }
-  // Lines before a label. Where the labelled statement is a body without
-  // braces, both become a block.
+  // Insert the pending lines before the label. Add braces if the labeled
+  // statement is not directly in a block.
   if (isa<LabelStmt>(S) || isa<SwitchCase>(S)) {
     auto Between = W.Sites.BodyLines.find(S);
     if (Between != W.Sites.BodyLines.end() && !Between->second.empty()) {

@@ -1,4 +1,4 @@
-//===- Temporaries.cpp - Variables of our own in a block of the program ---===//
+//===- Temporaries.cpp - Temporaries in the program's blocks --------------===//
 
 #include "weave/place/Temporaries.h"
 
@@ -26,8 +26,8 @@ Code BlockTemporaries::temporary(QualType Type, Use U) {
   TokenRange Statement = Unit.RangeOf.of(U.F->TempOwner->S);
   Code Declared;
   if (Named && Named->getIdentifier() && isOutOfSight(*Named, Statement)) {
-    // What a typedef stands for can be in sight. Else the type gets a name where
-    // it is.
+    // Try the canonical type. If that cannot be spelled either, add a typedef
+    // next to the type's definition.
     QualType Plain = Context.getCanonicalType(Type);
     Named = namedBy(Plain);
     Declared = !Named || !isOutOfSight(*Named, Statement)
@@ -40,7 +40,8 @@ Code BlockTemporaries::temporary(QualType Type, Use U) {
   return Name;
 }
 
-/// The `;` behind the declaration in a block that begins before token At.
+/// Returns the `;` that ends the block-scope declaration containing token \p
+/// At.
 static TokenIndex endOfDeclaration(TokenIndex At, const TokenBuffer &Tokens) {
   for (int Depth = 0; At < Tokens.size() && Depth >= 0; ++At) {
     Depth += Tokens[At].isOneOf(tok::l_brace, tok::l_paren, tok::l_square);
@@ -84,8 +85,9 @@ bool BlockTemporaries::isOutOfSight(const TypeDecl &Named,
   return Named.getIdentifier() && Locals->hide(&Named, At, Statement.Begin);
 }
 
-/// The type in which an argument is written: of a transparent union the compiler makes an
-/// object by itself, and `accept(s, 0, 0)` has a 0 there.
+/// Returns the type of the argument \p E as written. For a transparent union
+/// parameter, as in `accept(s, 0, 0)`, Clang wraps the argument in an implicit
+/// compound literal.
 static QualType writtenType(const Expr *E, QualType Type) {
   const auto *L = dyn_cast<CompoundLiteralExpr>(E);
   const auto *Made = L && L->getLParenLoc().isInvalid()
@@ -98,7 +100,8 @@ static QualType writtenType(const Expr *E, QualType Type) {
 
 KeptValue BlockTemporaries::keep(const Expr *E, QualType Type, Use U) {
   Type = writtenType(E, Type);
-  // An object with constant members cannot be assigned, but initialised.
+  // A struct with const members cannot be assigned, so initialize a compound
+  // literal and keep a pointer to it.
   const auto *Record = Type->getAs<RecordType>();
   if (Record && Record->hasConstFields() && !tagless(Type)) {
     const QualType Plain = Type.getUnqualifiedType();
@@ -109,7 +112,7 @@ KeptValue BlockTemporaries::keep(const Expr *E, QualType Type, Use U) {
             /*IsPointer=*/true};
   }
   const Code Name = temporary(Type, U);
-  // `t = a, b` would keep a.
+  // Without parentheses, `t = a, b` would store `a`.
   return {Name,
           c::assign(Name, isComma(*E) ? c::parens(c::hole(0)) : c::hole(0))};
 }
@@ -125,9 +128,8 @@ bool BlockTemporaries::canDeclare(QualType Type, Use U) const {
   std::string Text = declare(Type, "t", Context);
   if (!Tag && (StringRef(Text).contains("(unnamed") ||
                StringRef(Text).contains("(anonymous")))
-    return false; // in the parameters of a function, for example
-  // The temporaries stand before the statement, which may define the type
-  // itself.
+    return false; // For example, an unnamed type in a function's parameters.
+  // Temporaries precede the statement, which may itself define the type.
   TokenRange Statement = Unit.RangeOf.of(U.F->TempOwner->S);
   if (Tag) {
     if (Tag->getDefinition())
@@ -181,8 +183,8 @@ bool BlockTemporaries::canHold(const Expr *E, Use U) const {
 }
 
 bool BlockTemporaries::hasHoldableAddress(const Expr *E, Use U) const {
-  // A pointer to an array of variable length has no type that can be repeated,
-  // but its elements have. (An element of a vector has no address.)
+  // A pointer to a VLA has a type that cannot be repeated, but a pointer to an
+  // element does not have that problem. Vector elements have no address.
   const Expr *Bare = E->IgnoreParens();
   const auto *Unary = dyn_cast<UnaryOperator>(Bare);
   return ((Unary && Unary->getOpcode() == UO_Deref) ||

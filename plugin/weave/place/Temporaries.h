@@ -1,8 +1,8 @@
-//===- Temporaries.h - Variables of our own in a block of the program -*- C++ -*-===//
+//===- Temporaries.h - Temporaries in the program's blocks ------*- C++ -*-===//
 //
-// A temporary is declared right before the statement that needs it. The difficulty is its
-// type: there it may have no name, or one that something else hides, or the statement itself
-// may define it.
+// A temporary is declared just before the statement that needs it. The
+// difficulty is spelling its type there: the type may be unnamed, its name may
+// be shadowed, or the statement itself may define it.
 //
 //===----------------------------------------------------------------------===//
 
@@ -14,11 +14,11 @@
 
 namespace transver {
 
-/// A temporary for a value.
+/// A temporary that holds a value.
 struct KeptValue {
-  Code Value;             ///< what it holds, as a primary expression
-  Code Store;             ///< a template: the assignment of its hole
-  bool IsPointer = false; ///< what is stored points to the value
+  Code Value;             ///< A primary expression for the stored value.
+  Code Store;             ///< The assignment, with a hole for the value.
+  bool IsPointer = false; ///< The temporary points to the value.
   Code store(const Code &E) const { return c::fill(Store, E); }
 };
 
@@ -27,37 +27,41 @@ public:
   explicit BlockTemporaries(const Operands &Program)
       : Program(Program), Unit(Program.Unit), Context(Unit.Context) {}
 
-  /// Declares a temporary in the block of U's statement and returns its name.
+  /// Declares a temporary before the statement of \p U and returns its name.
   Code temporary(clang::QualType Type, Use U);
-  /// The same for the value of E, whose type is Type.
+  /// Declares a temporary for the value of \p E, which has type \p Type.
   KeptValue keep(const clang::Expr *E, clang::QualType Type, Use U);
-  /// True if that is possible: the type can be written there.
+  /// Returns true if a temporary of type \p Type can be declared for \p U.
   bool canDeclare(clang::QualType Type, Use U) const;
 
-  /// True if the lvalue E can be held: by its pointers and indices, or by its address.
+  /// Returns true if the lvalue \p E can be held, either by saving its pointers
+  /// and indices or by saving its address.
   bool canHold(const clang::Expr *E, Use U) const;
   bool canHoldParts(const clang::Expr *E, Use U) const;
   bool hasHoldableAddress(const clang::Expr *E, Use U) const;
 
 private:
-  /// A typedef of Type that stands where all that Type names is in sight.
+  /// Returns a typedef name for \p Type, declared where the type can be
+  /// spelled.
   Code typedefOf(clang::QualType Type);
-  /// Whether before Statement Named cannot be named: it is declared in it, or
-  /// something else has its name.
+  /// Returns true if \p Named cannot be referred to just before \p Statement,
+  /// because the statement declares it or its name is shadowed.
   bool isOutOfSight(const clang::TypeDecl &Named, TokenRange Statement) const;
 
   const Operands &Program;
   UnitWeave &Unit;
   clang::ASTContext &Context;
   unsigned Count = 0;
-  mutable std::optional<LocalNames> Locals; ///< once they are asked for
-  llvm::StringMap<Code> Typedefs;           ///< of types of this function
+  mutable std::optional<LocalNames> Locals; ///< Computed on first use.
+  /// Typedefs for function-local types.
+  llvm::StringMap<Code> Typedefs;
 };
 
-/// Whether the value of E is written in the program: it needs no temporary.
+/// Returns true if \p E is a literal, an enumerator or a function name,
+/// possibly with a sign. It then needs no temporary.
 bool isWrittenConstant(const clang::Expr *E);
 
-/// Type as that of a value: arrays and functions are pointers.
+/// Applies array-to-pointer and function-to-pointer decay to \p Type.
 inline clang::QualType decayed(clang::QualType Type,
                                const clang::ASTContext &Context) {
   return Type->isArrayType() || Type->isFunctionType()

@@ -1,4 +1,4 @@
-//===- Walk.h - Through a function in the order of evaluation ---*- C++ -*-===//
+//===- Walk.h - Traversing a function in evaluation order -------*- C++ -*-===//
 
 #ifndef TRANSVER_WEAVE_PLACE_WALK_H
 #define TRANSVER_WEAVE_PLACE_WALK_H
@@ -10,33 +10,36 @@ namespace transver {
 
 class StatementWalk;
 
-/// Visits the operands of an expression, and then weaves what stands at it.
+/// Visits the operands of an expression, then weaves the expression's own
+/// sites.
 class ExpressionWalk {
 public:
   ExpressionWalk(FunctionWeave &W, StatementWalk &Statements)
       : W(W), Statements(Statements) {}
 
   ExprInfo visit(const clang::Expr *E, Use U);
-  /// The bounds of arrays of variable length in T.
+  /// Visits the size expressions of the variable-length arrays in \p T.
   ExprInfo visitType(clang::QualType T, Use U);
 
 private:
-  /// E has no tokens or no evaluation of its own, and passes its use on to Inner.
+  /// Visits a transparent node \p E, such as parentheses or an implicit cast,
+  /// whose operand \p Inner is evaluated in the same context.
   ExprInfo visitThrough(const clang::Expr *E, const clang::Expr *Inner, Use U);
-  /// Effect: E itself writes or calls.
+  /// Visits the operands of \p E. Sets \p Effect if \p E itself has a side
+  /// effect.
   ExprInfo visitParts(const clang::Expr *E, Use U, bool &Effect);
   ExprInfo visitChildren(const clang::Expr *E, Use U);
 
   FunctionWeave &W;
-  StatementWalk &Statements;                ///< for statement expressions
-  llvm::DenseSet<const clang::Stmt *> Done; ///< conversions that are woven
-  /// The first operands of `a ?: b`, whose value counts.
+  StatementWalk &Statements;                ///< For statement expressions.
+  llvm::DenseSet<const clang::Stmt *> Done; ///< Conversions already woven.
+  /// The first operands of `a ?: b`, which are both a condition and a value.
   llvm::DenseSet<const clang::Expr *> ValueCounts;
-  /// What initialises the elements of a range designator, as written.
+  /// The initializers of range designators, in their syntactic form.
   llvm::DenseSet<const clang::Expr *> RangeInits;
 };
 
-/// Gives each statement a frame, and inserts what has gathered in it.
+/// Creates a Frame for each statement and inserts the code collected in it.
 class StatementWalk {
 public:
   explicit StatementWalk(FunctionWeave &W) : W(W) {}
@@ -44,27 +47,27 @@ public:
   void visitCompound(const clang::CompoundStmt *S, bool IsStatementExpression);
 
 private:
-  /// Visits S, a direct child of Parent. Outer is what S is to be wrapped with:
-  /// S itself or its attributes. ElseOf: S is the `if` of an `else if` of that
-  /// frame.
+  /// Visits \p S, a direct child of \p Parent. \p Outer is the statement to
+  /// insert code around: \p S or the AttributedStmt that contains it. If \p S
+  /// is the `if` of an `else if`, \p ElseOf is the frame of the enclosing `if`.
   void visitStmt(const clang::Stmt *S, const clang::Stmt *Parent,
                  const clang::Stmt *Outer = nullptr, Frame *ElseOf = nullptr,
                  bool IsValue = false);
   void visitDeclStmt(const clang::DeclStmt *S, Frame &F);
   void visitFor(const clang::ForStmt *S, Frame &F);
   void visitOpenMP(const clang::OMPExecutableDirective *S, Frame &F);
-  /// Inserts what has gathered before S, a directive without a statement.
+  /// Inserts the collected lines before the standalone directive \p S.
   void finishAlone(const clang::OMPExecutableDirective *S, Frame &F);
-  /// Around: the headers of the loops around it that belong to the same
-  /// directive; that of S is added.
+  /// Visits the header of an OpenMP loop. \p Around holds the headers of the
+  /// enclosing loops of the same directive; the header of \p S is appended.
   void visitCanonicalLoop(const clang::ForStmt *S, Frame &F, Codes &Around);
 
   FunctionWeave &W;
-  /// How many locals were visible where the loops (and switches) around this place
-  /// begin.
+  /// For each enclosing target of `continue` or `break`, the number of locals
+  /// in scope at its start.
   std::vector<size_t> ContinueScopes, BreakScopes;
-  unsigned EventsBefore = 0; ///< of the next frame
-  /// The first label of the next statement, if it has any.
+  unsigned EventsBefore = 0; ///< Frame::EventsBefore for the next frame.
+  /// The first label of the next statement, or null.
   const clang::Stmt *FirstLabel = nullptr;
 
 public:

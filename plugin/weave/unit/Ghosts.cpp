@@ -1,4 +1,4 @@
-//===- Ghosts.cpp - An automaton's variables in C ------------------------===//
+//===- Ghosts.cpp - Ghost variables of an automaton -----------------------===//
 
 #include "weave/unit/Ghosts.h"
 #include "llvm/ADT/STLExtras.h"
@@ -8,7 +8,7 @@ using namespace llvm;
 
 namespace transver {
 
-/// L's type around Declarator.
+/// Declares \p Declarator with the type of \p L.
 static Code declared(const Local &L, const Code &Declarator) {
   const StringRef Prefix = StringRef(L.Prefix).trim();
   return c::quote(!Prefix.empty() && isAlnum(Prefix.back()) ? "$0 $1$2"

@@ -1,7 +1,7 @@
-//===- Ghosts.h - An automaton's variables in C ----------------*- C++ -*-===//
+//===- Ghosts.h - Ghost variables of an automaton ---------------*- C++ -*-===//
 //
-// The variables of an automaton, and the state that it is in, are ghosts:
-// global variables of the output that the program does not know.
+// The variables and the current state of an automaton become ghost variables:
+// the instrumentation reads and writes them, the original program never does.
 //
 //===----------------------------------------------------------------------===//
 
@@ -14,30 +14,34 @@
 
 namespace transver {
 
-/// The ghosts of one automaton in the output.
+/// The C expressions that denote the ghosts of one automaton.
 struct Ghosts {
-  llvm::StringMap<Code> Locals; ///< by the automaton's name for them
-  Code State;                   ///< the state variable, if one is kept
-  /// The state variable is a set of states, as bits: nobody chooses for a
-  /// monitor, so it follows all branches of a fork.
+  llvm::StringMap<Code> Locals; ///< Keyed by the name in the automaton.
+  /// The state variable; empty if none is needed.
+  Code State;
+  /// True if the state variable is a bit set of states. A run-time monitor
+  /// cannot choose nondeterministically, so it tracks all branches of a fork at
+  /// once.
   bool IsSet = false;
 };
 
-/// The definition of an automaton variable, without its storage class.
+/// Returns the definition of automaton variable \p L, without a storage class.
 Code defineLocal(const Local &L, const Code &Name);
-/// The declaration of a pointer to it.
+/// Returns the declaration of \p Name as a pointer to the type of \p L.
 Code definePointer(const Local &L, const Code &Name);
-/// True if each activation has its own.
+/// Returns true if each function activation has its own copy of \p L.
 inline bool isAuto(const Local &L) { return L.Storage == "auto"; }
-/// True if each thread has its own.
+/// Returns true if each thread has its own copy of \p L.
 inline bool isOfThread(const Local &L) {
   return !L.Storage.empty() && !isAuto(L);
 }
 
-/// A state of which several transitions may be taken.
+/// Returns true if \p A is nondeterministic: some state has several transitions
+/// and is not USEFIRST.
 bool hasForks(const Automaton &A);
 
-/// Why a monitor cannot follow all branches of A's forks; empty if it can.
+/// Returns why \p A cannot be tracked as a set of states, or an empty string if
+/// it can.
 const char *whyNoSet(const Automaton &A);
 
 } // namespace transver

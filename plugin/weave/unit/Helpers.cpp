@@ -1,4 +1,4 @@
-//===- Helpers.cpp - File-scope definitions of the weave ------------------===//
+//===- Helpers.cpp - Generated file-scope definitions ---------------------===//
 
 #include "weave/unit/Helpers.h"
 
@@ -12,7 +12,7 @@ Code Helpers::function(StringRef Stem, const Code &ResultType,
     return c::statements("static $0 $1($2) $3", ResultType, Name,
                          Parameters.empty() ? "void" : Parameters, Body);
   };
-  // No definition has a stem for its name.
+  // The key uses the stem as a placeholder name; no real definition has it.
   Code &Name = Known[Named(Stem).str()];
   if (Name.empty()) {
     Name = Fresh.fresh(Stem);

@@ -1,9 +1,10 @@
-//===- Helpers.h - File-scope definitions of the weave ----------*- C++ -*-===//
+//===- Helpers.h - Generated file-scope definitions -------------*- C++ -*-===//
 //
-// What cannot stand inside an expression (statements, several uses of an
-// operand) becomes a function at file scope. Helpers are shared: the same text
-// is defined once, behind the external declaration before its first use, where
-// all that it mentions is declared already.
+// Instrumentation that does not fit into an expression, because it contains
+// statements or uses an operand several times, becomes a static helper
+// function. Identical helpers are defined only once. Each definition is
+// inserted just before the external declaration that first uses it, so that
+// everything it refers to is already declared.
 //
 //===----------------------------------------------------------------------===//
 
@@ -21,27 +22,28 @@ class Helpers {
 public:
   Helpers(Names &Fresh, EditSet &Edits) : Fresh(Fresh), Edits(Edits) {}
 
-  /// Definitions that are asked for from now on stand before token At, which
-  /// begins an external declaration.
+  /// Sets the insertion point to just before token \p At, which must begin an
+  /// external declaration.
   void moveTo(TokenIndex At) { Place = At; }
 
-  /// The name of the function `ResultType NAME(Parameters) Body`. Stem names
-  /// it.
+  /// Defines `static ResultType NAME(Parameters) Body` unless an identical
+  /// function exists, and returns NAME, which is derived from \p Stem.
   Code function(llvm::StringRef Stem, const Code &ResultType,
                 const Code &Parameters, const Code &Body);
 
-  /// The name of a type, a typedef. Declare declares a name with that type.
+  /// Defines a typedef unless an identical one exists, and returns its name. \p
+  /// Declare must return a declaration of the given name with the desired type.
   Code type(llvm::function_ref<std::string(llvm::StringRef)> Declare);
 
-  /// Defines something once; each of Declarations is a whole line.
+  /// Inserts each of \p Declarations as a line, unless it was inserted before.
   void line(llvm::ArrayRef<Code> Declarations);
 
-  /// The same for a line that is asked for once only: it is not remembered.
+  /// Inserts a line without checking for duplicates or remembering it.
   void newLine(const Code &Declaration) {
     Edits.insertLine(Place, Declaration);
   }
 
-  /// True if that line has been defined.
+  /// Returns true if line() has inserted \p Declaration.
   bool knows(const Code &Declaration) const {
     return Known.count(Declaration.str());
   }

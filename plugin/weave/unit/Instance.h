@@ -8,30 +8,34 @@
 
 namespace transver {
 
-/// The ghosts of one automaton at one place. weave/ghost/Shadows.h makes them.
+/// The ghosts of a FOR EACH LOOP or FOR EACH FUNCTION automaton at one loop or
+/// function. Created by weave/ghost/Shadows.h.
 struct Instance {
   const Place *P = nullptr;
   Ghosts G;
-  Codes Save;    ///< the steps of SAVE
-  Codes Differs; ///< DIFFERS holds if one of these does
-  /// In a program that is run: it is time to save.
+  Codes Save;    ///< The statements that implement SAVE.
+  Codes Differs; ///< DIFFERS is the disjunction of these conditions.
+  /// In the native profile, the condition under which the schedule saves the
+  /// state (weave/ghost/Schedule.cpp).
   Code Due;
-  /// What stands for NONDET where it decides about a save, as Due does, too;
-  /// nothing: as elsewhere.
+  /// Replaces a NONDET() that decides whether to save. If empty, such a
+  /// NONDET() is expanded like any other.
   Code Choice;
-  /// To be declared right before the loop, or at the beginning of the function.
+  /// Declarations to insert before the loop or at the start of the function.
   Codes Declarations;
-  Codes Resets; ///< the statements at an entry
-  /// The ghosts that are variables of the function, by their names in the
-  /// output: a helper is told their addresses.
+  Codes Resets; ///< Statements that reset the ghosts on entry.
+  /// The ghosts that are local variables, under their output names. Helper
+  /// functions receive them by address.
   std::vector<Local> OfFunction;
-  llvm::StringMap<unsigned> SharedUsed; ///< by type: copies of the common set
-  /// A part of the state that can be shown.
+  /// The number of shared copies that this instance uses, by type.
+  llvm::StringMap<unsigned> SharedUsed;
+  /// A scalar part of the recorded state, printed when a violation is
+  /// explained.
   struct Shown {
     std::string Name;
     Code Text;
     clang::QualType Type;
-    Code IfAssigned; ///< the condition under which it may be read
+    Code IfAssigned; ///< The condition under which it may be read.
   };
   std::vector<Shown> State;
 };

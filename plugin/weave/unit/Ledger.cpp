@@ -1,4 +1,4 @@
-//===- Ledger.cpp - What has become of each site --------------------------===//
+//===- Ledger.cpp - Records the outcome of each site ----------------------===//
 
 #include "weave/unit/Ledger.h"
 #include "weave/unit/SiteText.h"
@@ -8,7 +8,8 @@ using namespace clang;
 
 namespace transver {
 
-/// What is told of a run may have gaps; nothing is concluded from it.
+/// Returns true if \p S only emits trace output. No verdict depends on a trace,
+/// so such a site may be skipped without a diagnostic.
 static bool onlyTells(const Site &S) {
   return !S.Upkeep && llvm::all_of(S.Reactions, [](const Reaction &R) {
     return llvm::all_of(R.Alternatives, [](const Alternative &Alt) {

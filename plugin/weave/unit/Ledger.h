@@ -1,8 +1,9 @@
-//===- Ledger.h - What has become of each site ------------------*- C++ -*-===//
+//===- Ledger.h - Records the outcome of each site --------------*- C++ -*-===//
 //
-// Each site of a function ends in one of three ways: it is woven, it holds without code,
-// or it is refused with a reason. The report and the diagnostics say which, once; a site
-// that nobody has booked at the end is refused, so that nothing is left out in silence.
+// Every site of a function is either woven, proved to hold without
+// instrumentation, or refused with a reason. The ledger enters each outcome
+// into the report and issues the diagnostics. A site without an outcome at the
+// end of the function is refused, so no check is dropped silently.
 //
 //===----------------------------------------------------------------------===//
 
@@ -19,13 +20,16 @@ class Ledger {
 public:
   Ledger(UnitWeave &Unit, const clang::FunctionDecl &F) : Unit(Unit), F(F) {}
 
-  /// Form is the letter of the report.
+  /// Records that \p S was woven. \p Form is the letter of the instrumentation
+  /// form (weave/place/FunctionWeave.h).
   void woven(const Site &S, const char *Form);
-  /// S needs no operation, for Reason.
+  /// Records that \p S holds without instrumentation, for the given reason.
   void holds(const Site &S, llvm::StringRef Reason);
-  /// Reports that these cannot be woven exactly; never twice for one.
+  /// Diagnoses that \p Sites cannot be woven exactly. Sites that already have
+  /// an outcome are skipped.
   void refuse(llvm::ArrayRef<const Site *> Sites, llvm::StringRef Reason);
-  /// Nothing is to be told of S: it has no effect, or that of another one.
+  /// Marks \p S as handled without reporting it, because it has no effect or
+  /// another site covers it.
   void settle(const Site &S) { Settled.insert(&S); }
   bool isSettled(const Site &S) const { return Settled.count(&S); }
 

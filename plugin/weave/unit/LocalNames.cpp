@@ -1,4 +1,4 @@
-//===- LocalNames.cpp - The names that a function declares ----------------===//
+//===- LocalNames.cpp - Names declared in a function ----------------------===//
 
 #include "weave/unit/LocalNames.h"
 #include "support/Visitor.h"
@@ -25,7 +25,7 @@ public:
     return within(S, [&] { return Visitor::TraverseForStmt(S); });
   }
   bool VisitNamedDecl(NamedDecl *D) override {
-    if (!isa<ParmVarDecl>(D)) // of a prototype in the body
+    if (!isa<ParmVarDecl>(D)) // Skip the parameters of local prototypes.
       add(D);
     return true;
   }

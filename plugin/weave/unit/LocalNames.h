@@ -1,4 +1,4 @@
-//===- LocalNames.h - The names that a function declares --------*- C++ -*-===//
+//===- LocalNames.h - Names declared in a function --------------*- C++ -*-===//
 
 #ifndef TRANSVER_WEAVE_UNIT_LOCALNAMES_H
 #define TRANSVER_WEAVE_UNIT_LOCALNAMES_H
@@ -9,13 +9,13 @@
 
 namespace transver {
 
-/// The names that a function declares, and where they can be seen.
+/// The names that a function declares, with their scopes.
 class LocalNames {
 public:
   LocalNames(const clang::FunctionDecl &F, Ranges &RangeOf,
              const TokenBuffer &Tokens);
-  /// Whether at token At the name of V, which is declared at token Own, means
-  /// something else.
+  /// Returns true if, at token \p At, another declaration shadows \p V, which
+  /// is declared at token \p Own.
   bool hide(const clang::NamedDecl *V, TokenIndex Own, TokenIndex At) const;
 
   struct Name {

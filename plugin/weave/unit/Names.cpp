@@ -1,4 +1,4 @@
-//===- Names.cpp - Names that are ours and names that are not -------------===//
+//===- Names.cpp - Fresh names and renaming -------------------------------===//
 
 #include "weave/unit/Names.h"
 #include "support/Types.h"
@@ -15,7 +15,8 @@ Names::Names(const TokenBuffer &Tokens) : Tokens(Tokens) {}
 bool Names::isUsed(StringRef Name) const {
   if (Given.contains(Name))
     return true;
-  // Few names are asked for, and most of them nobody has ever heard of.
+  // Most queried names are not in the identifier table, which avoids the scan
+  // of all tokens.
   const IdentifierTable &Known = Tokens.preprocessor().getIdentifierTable();
   auto Found = Known.find(Name);
   if (Found == Known.end())
@@ -51,7 +52,7 @@ std::string Names::nameTag(const TagDecl &Tag, EditSet &Edits) {
   TokenIndex At = Tokens.indexOf(Definition->getInnerLocStart());
   if (At == Tokens.size())
     return {};
-  // Behind `struct` and its attributes.
+  // The tag goes after `struct` and its attributes.
   for (; At + 1 < Tokens.size();) {
     const clang::Token &Next = Tokens[At + 1];
     if (Next.isOneOf(tok::l_brace, tok::colon))
@@ -75,7 +76,8 @@ std::string Names::nameTag(const TagDecl &Tag, EditSet &Edits) {
 
 void Names::rename(TokenIndex At, StringRef To) {
   Renamed[At] = To.str();
-  // A label has a name space of its own, and no type or member has its name.
+  // Labels have their own name space, so this renaming must not affect printed
+  // types or members.
   const IdentifierInfo *II = Tokens[At].getIdentifierInfo();
   if (II && II->getName() != "ERROR")
     RenamedWords[II->getName()] = To.str();
@@ -119,11 +121,12 @@ constexpr const char *LibraryErrors[] = {
     "_assert",       "_wassert",
     "__assert_func"};
 
-/// What the output calls, and an input may use as a name of its own.
+/// Functions that the instrumentation calls, whose names the input may use for
+/// something else.
 constexpr const char *CalledFunctions[] = {"__VERIFIER_assume",
                                            "__VERIFIER_nondet_bool"};
 
-/// True if something at file scope has the name, and no other unit can see it.
+/// Returns true if \p Name is declared at file scope without external linkage.
 bool isInternal(StringRef Name, const ASTContext &Context) {
   IdentifierInfo &II = Context.Idents.get(Name);
   for (const NamedDecl *D :
@@ -133,8 +136,8 @@ bool isInternal(StringRef Name, const ASTContext &Context) {
   return false;
 }
 
-/// True if Name is a variable of another unit. (Libtool declares all symbols of
-/// an object as such, to see whether it can read their names.)
+/// Returns true if \p Name is declared as a variable but not defined. libtool
+/// declares all symbols of an object file this way when it probes `nm`.
 bool isVariableElsewhere(StringRef Name, const ASTContext &Context) {
   IdentifierInfo &II = Context.Idents.get(Name);
   for (const NamedDecl *D :
@@ -144,7 +147,7 @@ bool isVariableElsewhere(StringRef Name, const ASTContext &Context) {
   return false;
 }
 
-/// Collects the places where the label `ERROR` is named.
+/// Collects every occurrence of the label `ERROR`.
 class LabelFinder : public Visitor {
 public:
   bool VisitLabelStmt(LabelStmt *S) override {
@@ -169,8 +172,8 @@ private:
   }
 };
 
-/// Collects the places where something that is no function is called like one
-/// of CalledFunctions.
+/// Collects the occurrences of variables, enumerators and typedefs that have
+/// the name of one of CalledFunctions.
 class OtherUseFinder : public Visitor {
 public:
   bool VisitVarDecl(VarDecl *D) override { return add(D, D->getLocation()); }
@@ -197,12 +200,11 @@ private:
   }
 };
 
-/// The names under which the run-time part uses the C library; a unit may have
-/// static functions of these names.
+/// C library functions that the native runtime calls. A unit may define static
+/// functions with the same names.
 constexpr const char *NamesOfRuntime[] = {"write", "getenv", "_exit", "abort"};
 
-/// A definition of the undefined function F under a new name that ends the
-/// path.
+/// Returns a definition of \p Name, with the type of \p F, that aborts.
 Code pathEnd(const FunctionDecl &F, StringRef Name, const ASTContext &Context) {
   const FunctionDecl *Abort = functionNamed("abort", Context);
   const bool Returns = Abort && !Abort->getReturnType()->isVoidType();
@@ -210,8 +212,8 @@ Code pathEnd(const FunctionDecl &F, StringRef Name, const ASTContext &Context) {
       F, Name, c::statements(Returns ? "abort(); for (;;) ;" : "abort();"));
 }
 
-/// Adds the functions that are declared in Scope, or in a function of it, be it by
-/// a call.
+/// Collects the functions declared in \p Scope, including block-scope and
+/// implicit declarations.
 void addFunctions(const DeclContext &Scope,
                   std::vector<const FunctionDecl *> &Into) {
   for (const Decl *D : Scope.decls())
@@ -227,12 +229,12 @@ void renameToken(TokenIndex I, StringRef New, Names &Fresh, EditSet &Edits) {
   Fresh.rename(I, New);
 }
 
-/// Gives each identifier of NewNames its new name, wherever it stands.
+/// Renames every occurrence of the identifiers in \p NewNames.
 void renameWords(const llvm::StringMap<std::string> &NewNames,
                  const TokenBuffer &Tokens, Names &Fresh, EditSet &Edits) {
   const IdentifierTable &Known = Tokens.preprocessor().getIdentifierTable();
   llvm::SmallDenseMap<const IdentifierInfo *, StringRef> NewNameOf;
-  // They are few, and the tokens are many: most are none of them by their bit.
+  // A 64-bit Bloom filter rejects most tokens without a map lookup.
   auto BitOf = [](const IdentifierInfo *II) {
     return uint64_t(1) << (reinterpret_cast<uintptr_t>(II) / alignof(void *) %
                            64);
@@ -291,7 +293,7 @@ void renameOwnErrors(ASTContext &Context, const TokenBuffer &Tokens,
     for (const char *Name : NamesOfRuntime)
       if (isInternal(Name, Context))
         Consider(Name);
-  // What ends a path is the library's abort.
+  // The generated definitions must call the library's abort.
   if (isInternal("abort", Context))
     Consider("abort");
   bool HasErrorLabel = Fresh.isUsed("ERROR");
@@ -321,14 +323,14 @@ void renameOwnErrors(ASTContext &Context, const TokenBuffer &Tokens,
     auto Found = NewNames.find(F->getName());
     if (Found == NewNames.end() || !Done.insert(F->getCanonicalDecl()).second)
       continue;
-    // Another unit may have the definition, under the same name.
+    // Weak, because another unit may define it under the same new name.
     Epilogue.push_back(
         c::list({IsPart ? "__attribute__((weak))" : "",
                  pathEnd(*F->getMostRecentDecl(), Found->second, Context)},
                 " ")
             .str());
   }
-  // What the input declares as abort, in whatever way, is declared there.
+  // Declare abort unless the input does, possibly with another type.
   if (!Epilogue.empty() &&
       (Fresh.isRenamed("abort") || !functionNamed("abort", Context) ||
        functionNamed("abort", Context)->getLocation().isInvalid()))
@@ -348,8 +350,8 @@ bool canStandForError(StringRef Name, const ASTContext &Context) {
   return Found;
 }
 
-/// To gcc `__float128` is the name of a type, which `_Complex` cannot stand with. This
-/// is how the library's headers say it to such compilers.
+/// In GCC, `__float128` is a typedef name and cannot be combined with
+/// `_Complex`. Use the mode attribute instead, as glibc's headers do.
 static void nameComplexQuadruple(const TokenBuffer &Tokens, Names &Fresh,
                                  EditSet &Edits) {
   std::string Name;

@@ -1,4 +1,4 @@
-//===- Places.h - Source locations in the report ----------------*- C++ -*-===//
+//===- Places.h - Source locations for reports ------------------*- C++ -*-===//
 
 #ifndef TRANSVER_WEAVE_UNIT_PLACES_H
 #define TRANSVER_WEAVE_UNIT_PLACES_H
@@ -10,7 +10,8 @@
 
 namespace transver {
 
-/// Where Loc is for the user; as it was if Loc has no such place.
+/// Sets the file, line and column of \p P to the presumed location of \p Loc.
+/// Leaves \p P unchanged if that location is invalid.
 template <typename Reported>
 void setPlace(Reported &P, clang::SourceLocation Loc,
               const clang::SourceManager &SM) {
@@ -22,8 +23,8 @@ void setPlace(Reported &P, clang::SourceLocation Loc,
   P.Column = Where.getColumn();
 }
 
-/// The file of Place for a text in the object, named as __FILE__ would name it:
-/// with -ffile-prefix-map the object is the same wherever it is built.
+/// Returns the file name of \p Place as `__FILE__` would spell it. Honoring
+/// -ffile-prefix-map keeps instrumented object files reproducible.
 inline std::string fileNameInObject(const clang::PresumedLoc &Place,
                                     const clang::LangOptions &Options) {
   llvm::SmallString<256> Name(Place.getFilename());

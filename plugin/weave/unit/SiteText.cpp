@@ -1,4 +1,4 @@
-//===- SiteText.cpp - What is said of a site ------------------------------===//
+//===- SiteText.cpp - Describing sites to the user ------------------------===//
 
 #include "weave/unit/SiteText.h"
 #include "shadow/Plan.h"
@@ -10,7 +10,7 @@ using namespace clang;
 
 namespace transver {
 
-/// The outcome of a condition with that text, or of a switch.
+/// Describes the branch of a condition or switch that \p Op takes.
 static std::string outcomeText(const Operation &Op,
                                const std::string &Condition) {
   if (isa<SwitchStmt>(Op.Node)) {
@@ -31,7 +31,7 @@ static std::string outcomeText(const Operation &Op,
   return Op.Truth ? "[" + Condition + "]" : "[!(" + Condition + ")]";
 }
 
-/// The text of a statement, or its beginning.
+/// Returns the first MaxShownTokens tokens of \p Node.
 static std::string firstTokens(const Stmt *Node, const TokenBuffer &Tokens,
                                Ranges &RangeOf) {
   TokenRange R = RangeOf.of(Node);
@@ -53,7 +53,7 @@ SourceLocation locationOf(const Site &S, const FunctionDecl &F) {
   SourceLocation Loc = placeOf(S.E->Op);
   if (Loc.isValid())
     return Loc;
-  if (S.Inst && S.Inst->P->Loop) // nothing is done in it
+  if (S.Inst && S.Inst->P->Loop) // The loop has no operation of its own.
     return S.Inst->P->Loop->getBeginLoc();
   if (S.Inst && S.Inst->P->IsLoop && S.E->Statement)
     return S.E->Statement->getBeginLoc();

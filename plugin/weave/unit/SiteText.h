@@ -1,7 +1,7 @@
-//===- SiteText.h - What is said of a site ----------------------*- C++ -*-===//
+//===- SiteText.h - Describing sites to the user ----------------*- C++ -*-===//
 //
-// The place and the text of a site for a person, as the files that write sites
-// share them.
+// Computes the source location and the source excerpt that diagnostics, reports
+// and run-time messages show for a site.
 //
 //===----------------------------------------------------------------------===//
 
@@ -12,21 +12,22 @@
 
 namespace transver {
 
-/// Longer operations are cut where they are shown to a person.
+/// Source excerpts are truncated to this many tokens.
 constexpr unsigned MaxShownTokens = 24;
 
-/// The text of an operation for a person; of a condition `[x]` or `[!(x)]`.
+/// Returns a source excerpt for \p Op. A branch is shown as `[x]` or `[!(x)]`.
 std::string shownText(const Operation &Op, const TokenBuffer &Tokens,
                       Ranges &RangeOf);
 
-/// The operation of S, which stands in F.
+/// Returns the source location of site \p S of function \p F.
 clang::SourceLocation locationOf(const Site &S, const clang::FunctionDecl &F);
 
-/// `file:line:column: automaton: operation`, as a program that is run tells it.
+/// Returns `file:line:column: automaton: operation`, the message that the
+/// instrumented program prints for a violation at \p S.
 std::string whereText(const Site &S, const clang::FunctionDecl &F,
                       const UnitWeave &Unit);
 
-/// The expression that Alt's pattern matched; null if that was none.
+/// Returns the expression that the pattern of \p Alt matched, or null.
 inline const clang::Expr *matchedExpr(const Alternative &Alt) {
   return Alt.Bound.empty() ? nullptr : Alt.Bound[0].E;
 }

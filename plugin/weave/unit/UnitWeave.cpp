@@ -1,4 +1,4 @@
-//===- UnitWeave.cpp - What all parts of the weave share ------------------===//
+//===- UnitWeave.cpp - State shared by all parts of the weave -------------===//
 
 #include "weave/unit/UnitWeave.h"
 #include "clang/AST/Decl.h"
@@ -21,8 +21,8 @@ Code Reader::stop() const {
 }
 
 TokenIndex externalStart(const TokenBuffer &Tokens, TokenIndex At) {
-  // Attributes may stand before what the AST calls the beginning. The previous
-  // external declaration ends with `;` or `}`.
+  // Attributes may precede the start of the AST's source range, so search back
+  // to the `;` or `}` that ends the previous declaration.
   while (At > 0 && !Tokens[At - 1].isOneOf(tok::semi, tok::r_brace))
     --At;
   return At;

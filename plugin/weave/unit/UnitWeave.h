@@ -1,10 +1,15 @@
-//===- UnitWeave.h - What all parts of the weave share ----------*- C++ -*-===//
+//===- UnitWeave.h - State shared by all parts of the weave -----*- C++ -*-===//
 //
-// The weave has four jobs, and a folder for each: whether a site needs code at all
-// (decide), where it may stand (place), what is written there (write), and what must
-// be kept up to date for it (upkeep), with the C that comes along (runtime). This
-// folder has what they all use: the unit and its edits, names that are free, the
-// definitions at file scope, and the words of whoever reads the text.
+// The weave is divided into these directories:
+//
+//   discharge  decides whether a site needs instrumentation at all
+//   place      finds where the instrumentation can be inserted
+//   write      generates the instrumentation of a site
+//   ghost      maintains the ghost state that the instrumentation reads
+//   runtime    C code that is added to the output
+//
+// This directory holds what they share: the translation unit and its edits,
+// fresh names, file-scope helper definitions and the verifier primitives.
 //
 //===----------------------------------------------------------------------===//
 
@@ -33,26 +38,28 @@ class Blocks;
 class ElementSets;
 class Shadows;
 
-/// What a verifier is asked to reach.
+/// The function whose reachability the verifier checks.
 constexpr const char *ReachError = "reach_error";
-/// What answers NONDET() in the native profile: a monitor's schedule, and not
-/// the program's input.
+/// Implements NONDET() in the native profile. It makes choices for the monitor
+/// and is separate from the program's inputs.
 constexpr const char *ChooseFunction = "__transver_choose";
 
-/// How woven code tells its reader of a violation, asks it to choose, and ends
-/// a path; and which of these it has done, so that they are declared.
+/// Generates calls of the primitives that report a violation, choose
+/// nondeterministically and end a path. Also records which primitives the
+/// output uses, so that they can be declared.
 class Reader {
 public:
   explicit Reader(Profile Prof) : IsRun(Prof == Profile::Native) {}
 
-  /// Where, a string, is for a program that is run only.
+  /// Reports a violation. Only the native profile uses the location string \p
+  /// Where.
   Code error(const Code &Where) const;
   Code choice() const;
   Code stop() const;
-  /// Call ends paths, instead of an assumption.
+  /// Makes stop() use \p Call instead of `assume(0)`.
   void stopBy(const Code &Call) { Stop = Call; }
 
-  /// What, a set of c::Use, is in the text.
+  /// Records that the output uses \p What, a bit set of c::Use values.
   void need(unsigned What) { Needed |= What; }
   bool needs(c::Use What) const { return Needed & What; }
 
@@ -62,58 +69,60 @@ private:
   unsigned Needed = 0;
 };
 
-/// The goals of a unit, which are numbered from 1.
+/// The coverage goals of a unit, numbered from 1.
 struct Goals {
   unsigned Count = 0;
-  llvm::BitVector Defined; ///< those whose functions are
+  llvm::BitVector Defined; ///< Goals whose marker function is defined.
 };
 
-/// How the end of the program is seen.
+/// State for detecting the end of the program.
 struct ProgramEnd {
-  Code MainDepth;          ///< the ghost that counts main's activations
-  bool CountsMain = false; ///< it is needed
-  /// The functions of the library with which the end is registered.
+  Code MainDepth;          ///< The ghost that counts the active calls of main.
+  bool CountsMain = false; ///< True if MainDepth is needed.
+  /// The library functions, such as `atexit`, with which the end-of-program
+  /// handler is registered.
   std::vector<std::string> Registers;
 };
 
-/// What all functions of a unit share.
+/// The state that is shared while the functions of a unit are woven.
 struct UnitWeave {
   clang::ASTContext &Context;
   const TokenBuffer &Tokens;
   EditSet &Edits;
   const Options &Opts;
   const std::vector<const Automaton *> &Automata;
-  std::vector<std::string> Names; ///< by automaton, as the user knows it
-  std::vector<Ghosts> GhostsOf;   ///< by automaton
+  std::vector<std::string> Names; ///< The user-visible name of each automaton.
+  std::vector<Ghosts> GhostsOf;   ///< Indexed by automaton.
   class Names &Fresh;
   Helpers &Shared;
   Ranges &RangeOf;
   ReportBuilder &Report;
-  /// An unsigned integer type that holds any address.
+  /// The spelling of `uintptr_t` for the target.
   const Code AddressType = typeName(Context.getUIntPtrType(), Context);
   Reader Says{Opts.Prof};
-  bool Failed = false; ///< an error was reported
-  // What is kept up to date (weave/upkeep); null if no automaton asks for it.
+  bool Failed = false; ///< True if an error was reported.
+  // Ghost state (weave/ghost). Each is null if no automaton uses it.
   Shadows *Shadow = nullptr;
   Blocks *BlockSets = nullptr;
   ElementSets *Elements = nullptr;
   AssignedFlags *Flags = nullptr;
-  const KnownValues *Known = nullptr; ///< of variables, if they are followed
-  const llvm::DenseSet<const clang::Stmt *> *Ending = nullptr; ///< with Known
+  const KnownValues *Known = nullptr; ///< Null without value analysis.
+  /// Loops proved to terminate. Null without value analysis.
+  const llvm::DenseSet<const clang::Stmt *> *Ending = nullptr;
   Goals AllGoals = {};
   ProgramEnd End = {};
   llvm::DenseMap<const Transition *, UsedCaptures> Captures{};
 
-  /// Whether the text is compiled and run.
+  /// Returns true if the output is compiled and executed rather than verified.
   bool isNative() const { return Opts.Prof == Profile::Native; }
 
-  /// Whether the reader of the text knows of each pointer whether it leads to
-  /// valid memory: then nothing of that has to be kept.
+  /// Returns true if the verifier can test pointer validity itself, so that the
+  /// instrumentation need not track allocations.
   bool knowsValid() const {
     return Opts.AsksValid || tableRow(Opts.Prof).Says.Valid != nullptr;
   }
 
-  /// capturesOf, which is asked for each site.
+  /// A cached version of transver::capturesOf().
   const UsedCaptures &capturesOf(const Transition &T) {
     auto [Known, IsNew] = Captures.try_emplace(&T);
     if (IsNew)
@@ -121,26 +130,28 @@ struct UnitWeave {
     return Known->second;
   }
 
-  /// getArith under the options of this run.
+  /// Calls getArith() with the shift semantics that the options select.
   bool arithOf(const clang::Expr *E, Arith &A) const {
     A.ShiftIsValue = Opts.ShiftIsValue;
     return getArith(E, Context, A);
   }
 
-  /// The report's entry for a site of F: where it is and what it says.
+  /// Returns the report entry for site \p S of function \p F.
   ReportBuilder::Operation describe(const Site &S, const clang::FunctionDecl &F,
                                     const char *Outcome) const;
 };
 
-/// The first token of the external declaration that contains token At.
+/// Returns the first token of the external declaration containing token \p At.
 TokenIndex externalStart(const TokenBuffer &Tokens, TokenIndex At);
 
-/// The declaration of Name with the type of a value, as a line of a block; a
-/// tagless structure gets a tag. Empty if the type cannot be written.
+/// Returns a block-scope declaration of \p Name with type \p Type, giving a tag
+/// to an unnamed struct if necessary. Returns an empty string if the type
+/// cannot be spelled.
 std::string declareValue(clang::QualType Type, llvm::StringRef Name,
                          UnitWeave &Unit);
 
-/// `static RESULT STEM(const CHAR *s)`, which counts the characters at s and adds Extra.
+/// Defines a helper that returns the length of a null-terminated string of \p
+/// Character elements plus \p Extra, and returns the helper's name.
 Code lengthFunction(UnitWeave &Unit, llvm::StringRef Stem,
                     const Code &Character, const Code &Extra = {});
 

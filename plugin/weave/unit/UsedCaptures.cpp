@@ -1,4 +1,4 @@
-//===- UsedCaptures.cpp - What a transition asks for ---------------------===//
+//===- UsedCaptures.cpp - Captures that a transition uses -----------------===//
 
 #include "weave/unit/UsedCaptures.h"
 #include "automaton/CParser.h"
@@ -17,7 +17,7 @@ static void addCaptures(const CExpr &E, UsedCaptures &Into,
     return;
   }
   if (E.K == CExpr::Kind::Element && E.OfTexts)
-    return; // its text, not its value
+    return; // Uses the spelling of the capture, not its value.
   if (E.K == CExpr::Kind::Call && E.Operands[0]->K == CExpr::Kind::Name) {
     StringRef Block = E.Operands[0]->Text;
     Into.Fits |= Block == "FITS";

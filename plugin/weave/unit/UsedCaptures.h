@@ -1,7 +1,7 @@
-//===- UsedCaptures.h - What a transition asks for -------------*- C++ -*-===//
+//===- UsedCaptures.h - Captures that a transition uses ---------*- C++ -*-===//
 //
-// Which parts of the matched operation the actions of a transition mention:
-// only what is mentioned has to be held, or passed to a helper.
+// Finds the pattern captures (`$1`, `$2`, ...) that a transition refers to.
+// Only these operands need to be saved in temporaries or passed to a helper.
 //
 //===----------------------------------------------------------------------===//
 
@@ -14,18 +14,19 @@
 
 namespace transver {
 
-/// The captures whose values the actions of T ask for. FITS asks for the
-/// operands of the operation, what is of a type for none.
+/// The captures that a transition evaluates. FITS uses the operands of the
+/// matched operation. Building blocks that only inspect a type use no capture.
 struct UsedCaptures {
   llvm::SmallVector<unsigned, 2> Numbers;
-  llvm::SmallVector<unsigned, 2> Assumed; ///< those of them in an ASSUME
-  /// Those that are read, and those of which ADDRESS or its like is asked.
+  llvm::SmallVector<unsigned, 2> Assumed; ///< Those used in an ASSUME.
+  /// The captures whose value is read, and those whose location is queried by
+  /// ADDRESS or a similar building block.
   llvm::SmallVector<unsigned, 2> Read, Located;
   bool Fits = false;
 };
 UsedCaptures capturesOf(const Transition &T);
 
-/// Whether all that T does is to TELL.
+/// Returns true if all actions of \p T are TELL calls, which only emit a trace.
 bool onlyTells(const Transition &T);
 
 } // namespace transver

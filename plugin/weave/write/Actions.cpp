@@ -1,4 +1,4 @@
-//===- Actions.cpp - The actions of a transition, as a tree ---------------===//
+//===- Actions.cpp - Code for the actions of a transition -----------------===//
 
 #include "automaton/CParser.h"
 #include "weave/unit/Instance.h"
@@ -35,8 +35,9 @@ void addConjuncts(const CExpr &E, SmallVectorImpl<const CExpr *> &Into) {
     addConjuncts(*Child, Into);
 }
 
-/// The condition under which Then is executed. A verifier chooses whether to
-/// save; in a program that is run it is time to, now and then.
+/// Translates the condition \p E that guards \p Then. If it chooses
+/// nondeterministically whether to SAVE, the native profile also saves whenever
+/// the schedule requires it.
 Code conditionOf(Firing &F, const CExpr &E, const CStmt &Then) {
   if (!chooses(E) || !saves(F, Then))
     return F.expression(E);
@@ -46,7 +47,7 @@ Code conditionOf(Firing &F, const CExpr &E, const CStmt &Then) {
   return Due.empty() ? Text : c::quote("($0) || $1", Text, Due);
 }
 
-/// The variable of the automaton that E assigns; empty if there is none.
+/// Returns the automaton variable that \p E assigns, or an empty string.
 StringRef assignedBy(const CExpr &E, const Ghosts &G) {
   const bool Assigns =
       (E.K == CExpr::Kind::Binary && isAssignmentOperator(E.Text)) ||
@@ -84,12 +85,13 @@ Code stepOf(Firing &F, const CStmt &S) {
   llvm_unreachable("a statement of no kind");
 }
 
-/// ASSERT or ASSUME of E.
+/// Translates an ASSERT or ASSUME action with condition \p E.
 Code claimOf(Firing &F, const Action &Act, const CExpr &E) {
   const Code Condition = F.expression(E);
   if (Act.K == Action::Kind::Assert)
     return c::check(Condition, violation(F, &Act));
-  // A pointer, or a number of another type, is no argument for an int.
+  // The parameter of the assume primitive is an int, which would truncate a
+  // pointer or a wider number.
   return c::assume(isTruthValue(E) ? Condition
                                    : c::quote("($0) != 0", Condition));
 }
@@ -112,9 +114,9 @@ Code actionOf(Firing &F, const Action &Act) {
   return c::block({});
 }
 
-/// `ASSERT {!x || e} DO {if (!x && c) { ... }}` as `if (x) { check } else if
-/// (c) { ... }`: the second form of state recording (T2R, Figure 14). Nothing if
-/// Actions are not like that.
+/// Translates `ASSERT {!x || e} DO {if (!x && c) { ... }}` to `if (x) { check }
+/// else if (c) { ... }`, the second form of state recording (T2R paper, Figure
+/// 14). Returns empty code if \p Actions do not have that shape.
 Code asElse(Firing &F, ArrayRef<Action> Actions) {
   auto IsNot = [](const CExpr &E) {
     return E.K == CExpr::Kind::Prefix && E.Text == "!" &&
@@ -144,7 +146,7 @@ Code asElse(Firing &F, ArrayRef<Action> Actions) {
                    stepOf(F, *Do->Children[0])});
 }
 
-/// The move to the state To from one of From.
+/// Returns the code that moves from one of the states \p From to state \p To.
 Code moveOf(Firing &F, unsigned To, ArrayRef<unsigned> From) {
   const bool IsState = To < F.A.States.size();
   Codes Steps;
@@ -173,7 +175,8 @@ Code violation(Firing &F, const Action *Assertion) {
 Code actionsOf(Firing &F, ArrayRef<unsigned> From) {
   const Transition &T = *F.Alt->T;
   Codes Steps = {toldRound(F)};
-  // Who saves again both compares and saves.
+  // An instance that saves repeatedly has to compare and save in the same
+  // iteration, so the if-else form does not apply.
   const bool SavesAgain = F.shadowed() && !F.shadowed()->Due.empty();
   Steps.push_back(F.Unit.Opts.SaveElse && !SavesAgain ? asElse(F, T.Actions)
                                                       : Code());
@@ -185,7 +188,7 @@ Code actionsOf(Firing &F, ArrayRef<unsigned> From) {
     Steps.push_back(violation(F));
     break;
   case Transition::Target::Stop:
-    if (!F.G.IsSet) // else the other branches go on
+    if (!F.G.IsSet) // In a set of states, the other branches continue.
       Steps.push_back(F.Unit.Says.stop());
     break;
   case Transition::Target::Break:

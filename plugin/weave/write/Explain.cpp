@@ -1,4 +1,4 @@
-//===- Explain.cpp - Why an operation fails -------------------------------===//
+//===- Explain.cpp - Run-time explanations of violations ------------------===//
 
 #include "weave/write/Explain.h"
 #include "automaton/CParser.h"
@@ -18,7 +18,7 @@ using namespace clang;
 namespace transver {
 namespace {
 
-/// Text as a part of the text of an explanation, where `%1` is the first value.
+/// Escapes `%` in \p Text, which introduces a value in a message.
 std::string escaped(StringRef Text) {
   std::string Result;
   for (char C : Text)
@@ -26,8 +26,8 @@ std::string escaped(StringRef Text) {
   return Result;
 }
 
-/// The part `Block(…)` of an assertion that is false whenever the assertion is;
-/// null if there is none.
+/// Returns the disjunct of \p E that calls the building block \p Block, or
+/// null. Such a call is false whenever \p E is.
 const CExpr *failingBlock(const CExpr &E, StringRef Block) {
   if (isBlock(E, Block))
     return &E;
@@ -46,7 +46,7 @@ void addNames(const CExpr &E, llvm::SmallVectorImpl<StringRef> &Names) {
       addNames(*Operand, Names);
 }
 
-/// A call of the run-time part.
+/// Returns a call of the runtime function `__transver_<Function>`.
 Code telling(Firing &F, StringRef Function, ArrayRef<Code> Arguments) {
   F.Unit.Says.need(c::UsesExplain);
   return c::call(("__transver_" + Function).str(), Arguments);
@@ -60,7 +60,8 @@ Code nameOfAutomaton(const Firing &F) {
   return c::literal(F.Unit.Names[F.S.Automaton]);
 }
 
-/// Name, which may be empty, of the automaton has happened here.
+/// Records an event at the current site. \p Name is the affected variable or
+/// state, and may be empty.
 Code toldEvent(Firing &F, StringRef Function, StringRef Name) {
   if (!F.Unit.Opts.Explain)
     return {};
@@ -69,7 +70,7 @@ Code toldEvent(Firing &F, StringRef Function, StringRef Name) {
                   placeOfSite(F)});
 }
 
-/// E as the operation takes it, if that converts it.
+/// Returns operand \p E with its implicit arithmetic conversion made explicit.
 Code convertedOperand(const Firing &F, const Expr *E) {
   const ASTContext &Context = F.Context;
   QualType T = Context.getCanonicalType(E->getType()).getUnqualifiedType();
@@ -79,7 +80,8 @@ Code convertedOperand(const Firing &F, const Expr *E) {
   return c::cast(typeName(T, Context), c::parens(F.operand(E)));
 }
 
-/// toldValue for an automaton's variable, whose type is text.
+/// Like toldValue(), but for an automaton variable, whose type is only
+/// available as a string.
 Code toldLocal(Firing &F, const Local &L, const Code &Ghost) {
   if (!L.Suffix.empty() || StringRef(L.Prefix).contains('('))
     return {};
@@ -98,7 +100,7 @@ Code toldLocal(Firing &F, const Local &L, const Code &Ghost) {
     IsUnsigned |= Word == "unsigned" || Word == "_Bool";
     IsFloating |= Word == "double" || Word == "float";
     if (!llvm::is_contained(Known, Word))
-      return {}; // perhaps a structure
+      return {}; // Possibly a struct.
   }
   if (IsFloating)
     return As("value_double", "double");
@@ -114,17 +116,18 @@ std::string symbolOf(const Arith &A) {
                    (A.Right ? "%2" : "1");
 }
 
-/// sourceOf without the parentheses that it adds.
+/// Like sourceOf(), but without enclosing parentheses.
 std::string bareSourceOf(const Expr *E, const UnitWeave &Unit) {
   const std::string Source = sourceOf(E->IgnoreParens(), Unit);
   StringRef Bare = Source;
   return (Bare.consume_front("(") ? Bare.drop_back() : Bare).str();
 }
 
-/// True if the value of E, which no operation asks for, can be shown.
+/// Returns true if \p E can safely be evaluated for the explanation although no
+/// action uses it.
 bool isAtHand(Firing &F, const Expr *E) {
-  // The operation reads it itself, so that it has a value, and a second read is
-  // not seen.
+  // Accept only a variable that the operation reads anyway, and for which a
+  // second read is unobservable.
   bool IsRead = false;
   E = E->IgnoreParens();
   while (const auto *Cast = dyn_cast<ImplicitCastExpr>(E)) {
@@ -138,7 +141,7 @@ bool isAtHand(Firing &F, const Expr *E) {
          (F.S.Before || F.Program.isPrivate(V));
 }
 
-/// The phrase of one violation, and the values that go with it.
+/// Builds the message for one violation and collects the values to print.
 class Explanation {
 public:
   explicit Explanation(Firing &F)
@@ -147,7 +150,7 @@ public:
       Matched = dyn_cast_or_null<Expr>(F.S.E->Op.Node);
   }
 
-  /// The phrase where the target of the transition is the error.
+  /// Returns the message for a transition whose target is an error.
   std::string ofTarget();
   std::string ofAssertion(const Action &Assertion);
 
@@ -163,8 +166,9 @@ private:
 
   Firing &F;
   const Expr *Matched;
-  llvm::SmallBitVector Named;             ///< captures, by the sentence
-  llvm::SmallVector<std::string, 4> Told; ///< the names of Values
+  /// Captures that the message mentions.
+  llvm::SmallBitVector Named;
+  llvm::SmallVector<std::string, 4> Told; ///< The labels of Values.
 };
 
 void Explanation::add(StringRef Name, const Code &Value) {
@@ -194,7 +198,7 @@ void Explanation::addCaptures() {
   }
 }
 
-/// Message of the automaton as a phrase.
+/// Expands the placeholders in an automaton's \p Message.
 std::string Explanation::sentence(StringRef Message) {
   const Alternative &Alt = *F.Alt;
   std::string Text;
@@ -204,7 +208,7 @@ std::string Explanation::sentence(StringRef Message) {
     Message = Message.drop_front(Plain);
     if (Message.empty())
       break;
-    // CPAchecker's words.
+    // Placeholders of CPAchecker's automata.
     if (const bool IsLocation = Message.consume_front_insensitive("$location");
         IsLocation || Message.consume_front_insensitive("$line")) {
       Text += IsLocation ? "line " : "";
@@ -254,7 +258,8 @@ std::string Explanation::ofTarget() {
 }
 
 std::string Explanation::ofOverflow(const Arith &A) {
-  // The operands by their numbers: both, even if they are the same.
+  // The message refers to the operands by position, so pass both even if they
+  // are identical.
   const auto Operand = [&](const Expr *X) {
     Values.push_back(toldValue(F, sourceOf(X, F.Unit), convertedOperand(F, X),
                                X->getType()));
@@ -294,7 +299,7 @@ std::string Explanation::ofCondition(const CExpr &E) {
     if (Leaf.K != CExpr::Kind::Call ||
         aboutWhat(Leaf.Operands[0]->Text) != About::Type)
       return false;
-    // A limit that is a plain number is shown as that.
+    // Print a type limit as a number if it expands to a literal.
     Firing AtSite = F;
     AtSite.Helper = nullptr;
     const std::string Limit = AtSite.expression(Leaf).str();
@@ -414,7 +419,7 @@ Code explainedError(Firing &F, Codes Values, StringRef Phrase) {
   const Code Why = telling(
       F, "explain", {placeOfSite(F), nameOfAutomaton(F), c::literal(Phrase)});
   const Reader &Says = F.Unit.Says;
-  // Who has explained it does not say it again.
+  // Suppress the default message if the runtime has printed the explanation.
   if (F.Unit.isNative())
     Values.push_back(Says.error(c::quote("$0 ? \"\" : $1", Why, F.where())));
   else

@@ -1,21 +1,23 @@
-//===- Explain.h - Why an operation fails -----------------------*- C++ -*-===//
+//===- Explain.h - Run-time explanations of violations ----------*- C++ -*-===//
 //
-// With explain=yes the woven code says why before it calls reach_error(). It
-// calls functions of the run-time part (utils/runtime/explain.h), and these
-// know how to print:
+// With explain=yes, the instrumentation describes a violation before it calls
+// reach_error(). It passes values and a message to the runtime
+// (utils/runtime/explain.h), which prints them:
 //
 //   (__transver_value_signed("a", (long long)(a)),
 //    __transver_value_signed("b", (long long)(b)),
 //    __transver_explain("foo.c", 12, 9, "no-overflow",
 //                       "%1 + %2 does not fit int"), reach_error());
 //
-// The phrase is that of the assertion or of ERROR("…"), where `$1` stands for
-// the source of what was matched, and `@x` for the place where a variable or a
-// set of the automaton got what it has; else that of the building block that
-// fails (FITS, DIFFERS), or the assertion itself. Nothing is evaluated for it
-// that the operation does not evaluate anyway, but variables that the program
-// reads there. What has led there (where a variable of the automaton got its
-// value, where a state was entered or saved) is told when it happens.
+// The message comes from the assertion or from ERROR("..."). There, `$1`
+// expands to the source of a capture, and `@x` to the location where the
+// automaton's variable or set `x` was last changed. Without a message, the
+// failing building block (FITS, DIFFERS) or the asserted condition is
+// described.
+//
+// An explanation evaluates only values that the operation itself evaluates.
+// Earlier events, such as assignments to automaton variables, state changes and
+// saves, are reported to the runtime when they happen.
 //
 //===----------------------------------------------------------------------===//
 
@@ -26,34 +28,37 @@
 
 namespace transver {
 
-/// The violation of Assertion, or of the target of F.Alt, and before it what says why.
+/// Returns code that explains and reports the failure of \p Assertion or, if
+/// that is null, the error target of F.Alt.
 Code explainedViolation(Firing &F, const Action *Assertion);
 
-/// The same with a phrase of the caller's; Values are the calls that tell its `%1`, `%2`.
+/// Returns code that reports a violation with the message \p Phrase. \p Values
+/// are the calls that supply its arguments `%1`, `%2`, ...
 Code explainedError(Firing &F, Codes Values, llvm::StringRef Phrase);
 
-// The calls that remember what has happened; nothing without explain=yes.
+// Calls that record events in the runtime. All are empty without explain=yes.
 
-/// The automaton's Variable was assigned; nothing if that is empty.
+/// Records an assignment to the automaton's \p Variable, unless that is empty.
 Code toldAssigned(Firing &F, llvm::StringRef Variable);
 Code toldEntered(Firing &F, llvm::StringRef State);
-/// A copy of the program's state was made.
+/// Records that the program state was saved.
 Code toldSaved(Firing &F);
-/// It is compared with that copy, if F.Alt does so.
+/// Records a loop iteration if F.Alt compares the state with the saved copy.
 Code toldRound(Firing &F);
-/// Call changes a set of blocks, or asks about the block around an address.
+/// Records that \p Call adds, removes or looks up a memory block.
 Code toldOfSet(Firing &F, const CExpr &Call);
 
-// For those who tell more.
+// Utilities for building blocks that emit their own trace calls.
 
-/// `"file", line, column`
+/// Returns the argument list `"file", line, column` for \p Where.
 Code placeArguments(clang::SourceLocation Where,
                     const clang::ASTContext &Context);
-/// The call that tells Value, of type T, by Name; nothing if it has no form in which it
-/// can be shown.
+/// Returns a call that passes \p Value, labeled \p Name, to the runtime.
+/// Returns empty code if values of type \p T cannot be printed.
 Code toldValue(Firing &F, llvm::StringRef Name, const Code &Value,
                clang::QualType T);
-/// E as the user wrote it, cut where it is long; in parentheses unless it is primary.
+/// Returns the source of \p E, truncated if it is long and parenthesized unless
+/// it is a primary expression.
 std::string sourceOf(const clang::Expr *E, const UnitWeave &Unit);
 
 } // namespace transver

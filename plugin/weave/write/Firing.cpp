@@ -1,4 +1,4 @@
-//===- Firing.cpp - A transition fires at a site --------------------------===//
+//===- Firing.cpp - Instantiating a transition at a site ------------------===//
 
 #include "weave/write/Firing.h"
 #include "automaton/CParser.h"
@@ -15,9 +15,10 @@ namespace transver {
 
 namespace {
 
-/// Through a pointer of another type, an argument (and the result) is for the
-/// operation what it is for the functions that the automaton names. Null if
-/// that is the type of E.
+/// For an argument or the result \p E of an indirect call, returns its type in
+/// the declarations of the functions that the automaton names. This can differ
+/// from the type in the function pointer. Returns null if no cast is needed or
+/// the declarations disagree.
 QualType typeAsCalled(const Alternative &Alt, const Expr *E,
                       ASTContext &Context) {
   const CallExpr *Call = Alt.GuardedCall;
@@ -60,8 +61,8 @@ Code captureText(Firing &F, unsigned Number) {
              : c::parens(c::cast(declare(Type, "", F.Context), Value));
 }
 
-/// A helper gets variables of the function by address, so that reading them is
-/// sequenced.
+/// Translates a variable name. A helper receives local variables of the program
+/// by address, so that the read is sequenced inside the helper.
 Code variableText(Firing &F, StringRef Name) {
   if (const auto Ghost = F.G.Locals.find(Name); Ghost != F.G.Locals.end())
     return Ghost->second;
@@ -79,8 +80,9 @@ Code variableText(Firing &F, StringRef Name) {
                                   F.Context.getPointerType(Type.withConst())));
 }
 
-/// `sizeof(*$n)`, of the type that it is passed as: the argument's own may be `void *`.
-/// Nothing if E is no such thing.
+/// Evaluates `sizeof(*$n)` using the captured type, since the argument itself
+/// may have been converted to `void *`. Returns empty code if \p E has another
+/// form.
 Code pointeeSize(Firing &F, const CExpr &E) {
   if (!isPointeeSize(E))
     return {};
@@ -95,7 +97,7 @@ Code pointeeSize(Firing &F, const CExpr &E) {
          "u";
 }
 
-/// The type in which the value of a capture is looked for in a set<int>.
+/// Returns the C type in which a capture is looked up in a set<int>.
 StringRef elementType(const Binding &B, const ASTContext &Context) {
   QualType Type = B.Variable ? B.Variable->getType()
                   : B.E      ? B.E->getType()
@@ -108,7 +110,8 @@ StringRef elementType(const Binding &B, const ASTContext &Context) {
                                                     : "long long";
 }
 
-/// `set[e]`, or an assignment of it: Put is the value.
+/// Translates `set[e]` or, if \p Put is not null, the assignment `set[e] =
+/// Put`.
 Code elementText(Firing &F, const CExpr &Place, const CExpr *Put) {
   ElementSets &Sets = *F.Unit.Elements;
   const CExpr &Which = *Place.Operands[0];
@@ -154,7 +157,7 @@ Code blockText(Firing &F, const CExpr &Call) {
                             "' has no meaning here");
 }
 
-/// What stands for E; none if it is C as it is.
+/// Returns the replacement for \p E, or nothing if \p E is already plain C.
 std::optional<Code> substitute(Firing &F, const CExpr &E) {
   if (F.Template && dependsOnSite(E, F.G))
     return F.Template->holeFor(&E);
@@ -188,7 +191,7 @@ std::optional<Code> substitute(Firing &F, const CExpr &E) {
 Code Firing::expression(const CExpr &E) {
   if (std::optional<Code> Whole = substitute(*this, E))
     return *Whole;
-  // The automaton's own printer knows where its operators need parentheses.
+  // Let printExpr() handle operator precedence.
   Codes Parts;
   llvm::SmallString<64> Between;
   llvm::raw_svector_ostream OS(Between);

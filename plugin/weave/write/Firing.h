@@ -1,12 +1,13 @@
-//===- Firing.h - A transition fires at a site ------------------*- C++ -*-===//
+//===- Firing.h - Instantiating a transition at a site ----------*- C++ -*-===//
 //
-// The paper's sub(op, m): the operation of a transition, with captures, the automaton's
-// variables and building blocks replaced by text of the program. A Firing is all that this
-// depends on.
+// Implements sub(op, m) of the TransVer paper: the actions of a transition,
+// with captures, automaton variables and building blocks replaced by C code of
+// the program. A Firing holds all inputs of this substitution.
 //
-// The same code writes a reaction for three uses. Where it stands at the site, it names the
-// operands. Where it stands in a helper, each value that it takes from the site goes through
-// pass(), and becomes a parameter. And for a template, what depends on the site is a hole.
+// The same translation serves three purposes. Code inserted directly at the
+// site refers to the operands. In the body of a helper function, each value
+// from the site goes through pass() and becomes a parameter. In a template
+// (Templates.h), each site-dependent part becomes a hole.
 //
 //===----------------------------------------------------------------------===//
 
@@ -25,72 +26,81 @@ struct Firing {
   Operands &Program;
   const Site &S;
   const Ghosts &G;
-  /// How operands are written; empty: as Program has them.
+  /// Overrides the spelling of operands. If empty, Program spells them.
   const OperandText &Text;
   const Alternative *Alt = nullptr;
   UnitWeave &Unit = Program.Unit;
   clang::ASTContext &Context = Unit.Context;
   const Automaton &A = *Unit.Automata[S.Automaton];
-  // Each is null unless that is being written.
+  // Each is non-null only while that kind of code is being generated.
   HelperCall *Helper = nullptr;
   SiteTemplate *Template = nullptr;
   ShapeHoles *Shape = nullptr;
-  Code Where = {}; ///< in a helper, its parameter for where()
-  /// What stands at a GOAL; nothing for one that is not asked for.
+  Code Where = {}; ///< In a helper, the parameter that where() returns.
+  /// The code for a GOAL target. Empty if another goal is selected.
   Code Goal = {};
-  /// Not empty: why it cannot be written. The first reason counts.
+  /// The first reason why the code cannot be generated; empty on success.
   std::string Problem = {};
-  /// What must hold for a save: the operands of `&&` in the condition at hand.
+  /// The conjuncts of the condition being translated, if it guards a SAVE.
   llvm::SmallVector<const CExpr *, 4> WhetherToSave = {};
 
-  /// E, which is of the automaton, as C.
+  /// Translates the automaton expression \p E to C.
   Code expression(const CExpr &E);
-  /// The same where nothing is around it, and its value is not used.
+  /// Like expression(), for a full expression whose value is unused.
   Code effect(const CExpr &E);
 
-  /// What `$Number` was bound to; nothing of it is set if there is no such capture.
+  /// Returns the binding of `$Number`, which is empty if there is no such
+  /// capture.
   Binding bound(unsigned Number) const;
-  /// E of the program, as it is written at the site.
+  /// Returns the spelling of the program expression \p E at the site.
   Code operand(const clang::Expr *E) const { return Program.textOf(E, Text); }
-  /// Value, which is computed at the site, where the reaction stands.
+  /// Makes \p Value, computed at the site, available to the generated code: as
+  /// a parameter in a helper, and unchanged otherwise.
   Code pass(const Code &Value, clang::QualType Type);
-  /// The string that tells a program that is run where the site is; else nothing.
+  /// Returns the site's location string in the native profile, and empty code
+  /// otherwise.
   Code where();
-  /// The instance whose shadows SAVE and DIFFERS mean; null without them.
+  /// Returns the instance that SAVE and DIFFERS refer to, or null if the
+  /// automaton declares no SHADOW.
   const Instance *shadowed() const {
     return A.Shadows.empty() ? nullptr : S.Inst;
   }
-  /// Notes a Problem; gives nothing.
+  /// Sets Problem unless it is already set. Returns empty code.
   Code problem(const llvm::Twine &Why);
 };
 
-/// The call of a helper that is being written: it takes what the reaction mentions.
+/// Collects the parameters and arguments of a helper function while its body is
+/// generated.
 class HelperCall {
 public:
   explicit HelperCall(std::string Stem) : Stem(std::move(Stem)) {}
 
-  /// The name of the parameter for Argument; the same for the same text.
+  /// Returns the parameter that receives \p Argument. Arguments with the same
+  /// spelling share a parameter.
   Code pass(const Code &Argument, clang::QualType Type, Firing &F);
-  /// A parameter with a name of the caller's choice.
+  /// Adds a parameter that the caller has declared and named.
   void add(const Code &Parameter, const Code &Argument);
-  /// Defines the helper, unless it is there, and gives the call.
+  /// Defines the helper unless an identical one exists, and returns the call.
   Code finish(const Code &Body, Helpers &Shared) const;
 
-  std::string Stem; ///< of its name
+  std::string Stem; ///< The helper's name is derived from this.
 
 private:
   Codes Parameters, Arguments;
-  llvm::SmallVector<std::pair<std::string, Code>, 4> Passed; ///< text, name
+  /// Pairs of argument spelling and parameter name.
+  llvm::SmallVector<std::pair<std::string, Code>, 4> Passed;
 };
 
-/// Whether E is `Word(…)`.
+/// Returns true if \p E is a call of the building block \p Word.
 inline bool isBlock(const CExpr &E, llvm::StringRef Word) {
   return E.K == CExpr::Kind::Call && E.Operands[0]->K == CExpr::Kind::Name &&
          E.Operands[0]->Text == Word;
 }
 
-/// The building blocks (automaton/BuildingBlocks.def), each in a file of `blocks`. Call is
-/// `WORD(…)`, whose arguments the parser has checked; the result is a primary expression.
+/// Declares the expansion function of each building block in
+/// automaton/BuildingBlocks.def; the definitions are in `blocks/`. The parser
+/// has already checked the arguments of \p Call. The result is a primary
+/// expression.
 #define BLOCK(WORD, ...) Code expand##WORD(Firing &F, const CExpr &Call);
 #include "automaton/BuildingBlocks.def"
 

@@ -1,4 +1,4 @@
-//===- LValuePath.cpp - How an lvalue is reached --------------------------===//
+//===- LValuePath.cpp - The access path of an lvalue ----------------------===//
 
 #include "weave/write/LValuePath.h"
 #include "Compat.h"
@@ -9,8 +9,8 @@ using namespace clang;
 namespace transver {
 namespace {
 
-/// The bytes of the structure that F, a bit-field, shares with its neighbours
-/// (C11, 3.14: they are one memory location): the first, and how many.
+/// Returns the byte offset and size of the memory location (C11 3.14) that the
+/// bit-field \p F shares with adjacent bit-fields.
 std::pair<uint64_t, uint64_t> bytesOf(const FieldDecl &F,
                                       const ASTContext &Context) {
   const ASTRecordLayout &Layout = Context.getASTRecordLayout(F.getParent());
@@ -18,7 +18,7 @@ std::pair<uint64_t, uint64_t> bytesOf(const FieldDecl &F,
   bool Found = false;
   for (const FieldDecl *Field : F.getParent()->fields()) {
     uint64_t Bits = Field->isBitField() ? compat::bitWidth(*Field, Context) : 0;
-    if (!Bits) { // `int : 0;` ends the memory location, too
+    if (!Bits) { // A zero-width bit-field also ends the memory location.
       if (Found)
         break;
       First = ~uint64_t(0);
@@ -33,7 +33,8 @@ std::pair<uint64_t, uint64_t> bytesOf(const FieldDecl &F,
   return {First / 8, (End + 7) / 8 - First / 8};
 }
 
-/// Whether Array is the last member of a structure, which may go on behind it.
+/// Returns true if \p Array is the last member of a struct or any member of a
+/// union, and so may extend past its declared length.
 bool isTrailing(const Expr *Array) {
   const auto *Member = dyn_cast<MemberExpr>(Array);
   const auto *Field =

@@ -1,11 +1,13 @@
-//===- LValuePath.h - How an lvalue is reached ------------------*- C++ -*-===//
+//===- LValuePath.h - The access path of an lvalue --------------*- C++ -*-===//
 //
-// `p->a.b[i].c` is reached from the value of p: some bytes further for the members, and
-// i elements further for the index. Its address, the pointer that it hangs on and its
-// bounds are all read off this one description.
+// Decomposes an lvalue into a root, a constant offset and array indices. For
+// example, `p->a.b[i].c` has the root `p`, the summed offsets of the three
+// members, and the index `i`. The address, base pointer and bounds checks of an
+// access are all derived from this path.
 //
-// `p->a.b` and `f()->c` lie alike, but for a number and an operand. That is the shape of
-// an lvalue; what is woven for an access is written once for each shape (Templates.h).
+// Paths such as `p->a.b` and `f()->c`, which differ only in operands and
+// offsets, have the same *shape*. The check for an access is generated once per
+// shape (Templates.h).
 //
 //===----------------------------------------------------------------------===//
 
@@ -22,43 +24,46 @@ namespace transver {
 struct LValuePath {
   LValuePath(const clang::Expr *LValue, const clang::ASTContext &Context);
 
-  /// The pointer behind which it lies; else the object that it is a part of: a
-  /// variable, a literal, the result of a call.
+  /// The root: the dereferenced pointer if IsPointer is set, and otherwise the
+  /// enclosing object (a variable, a literal or a call result).
   const clang::Expr *From = nullptr;
   bool IsPointer = false;
   struct Index {
     const clang::ArraySubscriptExpr *S;
-    /// The size of an element in bytes, if that is a constant.
+    /// The element size in bytes, if it is constant.
     std::optional<uint64_t> Stride;
-    /// The length of the array if it is a constant that bounds the index: an array at
-    /// the end of a structure may go on behind it.
+    /// The array length, if it is a constant that bounds the index. An array at
+    /// the end of a struct may be used as a flexible array member and has no
+    /// length.
     std::optional<uint64_t> Length;
   };
-  llvm::SmallVector<Index, 2> Indices; ///< the last one first
+  llvm::SmallVector<Index, 2> Indices; ///< In reverse source order.
   uint64_t Offset =
-      0; ///< of the members, in bytes; of a bit-field, of its first
-  /// In bytes, if that is a constant; a bit-field has those of its neighbours, too.
+      0; ///< Sum of the member offsets, in bytes.
+  /// The size in bytes, if it is constant. For a bit-field, Offset and Size
+  /// cover the whole sequence of adjacent bit-fields.
   std::optional<uint64_t> Size;
   bool IsBitField = false;
-  bool IsOfVector = false; ///< an element of a vector is on the way
+  bool IsOfVector = false; ///< True if the path subscripts a vector.
 
-  /// The pointer to which From adds numbers, or that it converts; null without one.
+  /// Returns the root pointer without pointer arithmetic and casts, or null if
+  /// the root is not a pointer.
   const clang::Expr *base() const;
-  /// The variable that it is a part of, also by `*(a + i)`; else null.
+  /// Returns the variable that contains the lvalue, or null. Looks through `*(a
+  /// + i)` for an array `a`.
   const clang::Expr *variable() const;
-  /// Whether it lies Offset bytes behind base().
+  /// Returns true if the lvalue is located exactly Offset bytes after base().
   bool isDirect() const;
 };
 
-/// Whether the index is a constant within the array.
+/// Returns true if the index is a constant within the array's bounds.
 bool isKnownInside(const LValuePath::Index &I,
                    const clang::ASTContext &Context);
 
-/// The array that decays where E, the base of a subscript or a pointer, is
-/// computed from it; null if it comes from elsewhere.
+/// Returns the array operand if \p E is an array-to-pointer decay, or null.
 const clang::Expr *arrayBehind(const clang::Expr *E);
 
-/// The pointer that E adds numbers to, or converts.
+/// Strips pointer arithmetic and pointer casts from \p E.
 const clang::Expr *pointerIn(const clang::Expr *E);
 
 } // namespace transver

@@ -1,4 +1,4 @@
-//===- Operands.cpp - A function's own text, for who repeats it -----------===//
+//===- Operands.cpp - Spelling operands in instrumentation ----------------===//
 
 #include "weave/write/Operands.h"
 #include "analysis/effects/DefUse.h"
@@ -7,8 +7,8 @@ using namespace clang;
 
 namespace transver {
 
-/// An operand that is itself checked is computed again in each check: only if it is
-/// so short.
+/// An operand that contains checks is recomputed in every enclosing check, so
+/// it has a lower size limit than MaxRepeatedTokens.
 constexpr unsigned MaxRecomputedTokens = 8;
 
 bool isPrimary(const Expr &E) {

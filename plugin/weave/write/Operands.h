@@ -1,8 +1,9 @@
-//===- Operands.h - A function's own text, for who repeats it ---*- C++ -*-===//
+//===- Operands.h - Spelling operands in instrumentation --------*- C++ -*-===//
 //
-// A reaction names parts of the program: `$1`, a variable. This is how they are spelled
-// at the place where the walk (weave/place) is just now: by their own tokens where these
-// can be evaluated once more, else by the temporary that holds them.
+// The actions of an automaton refer to parts of the program, such as `$1` or a
+// variable. Operands spells them for the current position of the traversal
+// (weave/place): with their own tokens if they can be evaluated again, and
+// otherwise with the temporary that holds their value.
 //
 //===----------------------------------------------------------------------===//
 
@@ -14,17 +15,19 @@
 
 namespace transver {
 
-/// Longer operands are held in a temporary, to be written and evaluated once.
+/// Operands with more tokens are stored in a temporary instead of being
+/// repeated.
 constexpr unsigned MaxRepeatedTokens = 24;
 
-/// What an expression does besides giving a value.
+/// The side effects of an expression and the instrumentation inside it.
 struct ExprInfo {
-  bool Writes = false;   ///< assigns, calls, …: evaluating it twice is wrong
-  bool Volatile = false; ///< reads what may change by itself
-  bool Woven = false;    ///< something is checked in it
+  /// It has side effects, so it must be evaluated only once.
+  bool Writes = false;
+  bool Volatile = false; ///< It reads an object that may change asynchronously.
+  bool Woven = false;    ///< It contains instrumentation.
   bool Replaced =
-      false; ///< not only by checks that can be made ahead of its own tokens
-  unsigned Depth = 0; ///< of the parentheses in its text
+      false; ///< Its instrumentation cannot be hoisted before its tokens.
+  unsigned Depth = 0; ///< The nesting depth of parentheses in the output.
   bool isPure() const { return !Writes && !Volatile && !Woven; }
   void join(const ExprInfo &Other) {
     Writes |= Other.Writes;
@@ -33,60 +36,66 @@ struct ExprInfo {
     Replaced |= Other.Replaced;
     Depth = std::max(Depth, Other.Depth);
   }
-  /// The same, for an operand that is not always evaluated.
+  /// Like join(), for an operand that is evaluated conditionally.
   void joinConditional(const ExprInfo &Other) {
     join(Other);
     Replaced |= Other.Woven;
   }
 };
 
-/// Whether E needs no parentheses as an operand.
+/// Returns true if \p E needs no parentheses when used as an operand.
 bool isPrimary(const clang::Expr &E);
 
 class Operands {
 public:
   Operands(UnitWeave &Unit, const clang::FunctionDecl &F) : Unit(Unit), F(F) {}
 
-  /// E as a primary expression: its capture's temporary, or its own tokens.
+  /// Returns \p E as a primary expression: the temporary that holds it if it
+  /// was captured, and otherwise its tokens.
   Code textOf(const clang::Expr *E) const;
-  /// The same unless Text is given, which knows better.
+  /// Spells \p E with \p Text if that is given.
   Code textOf(const clang::Expr *E, const OperandText &Text) const {
     return Text ? Text(E) : textOf(E);
   }
-  /// The same for a part of an lvalue, which may be held.
+  /// Spells a subexpression of an lvalue, using its temporary if it has one.
   Code partText(const clang::Expr *E, const OperandText &Text) const;
   Code nameOf(const clang::VarDecl *V) const;
-  /// What Name means here; nothing if it is neither a variable nor a constant.
-  /// Local is set if it is a variable of the function.
+  /// Spells the variable or enumerator \p Name as seen from the current
+  /// position, or returns empty code if there is none. Sets \p Local to its
+  /// declaration if it is a local variable, and to null otherwise.
   Code variableHere(llvm::StringRef Name, const clang::VarDecl *&Local) const;
 
-  /// Whether E, which has been visited, can be evaluated twice, and is short.
+  /// Returns true if the already visited \p E is short and can be evaluated
+  /// twice.
   bool isRepeatable(const clang::Expr *E) const;
-  /// True if the value of E can be written: it has no side effect, or is held.
+  /// Returns true if instrumentation can use the value of \p E, because it has
+  /// no side effects or is stored in a temporary.
   bool isAskable(const clang::Expr *E) const;
-  /// True if only code of this function that names V reads or writes it.
+  /// Returns true if \p V is a non-volatile local whose address is never taken.
   bool isPrivate(const clang::VarDecl *V);
-  /// Whether another thread may write LValue between two reads of it, where that
-  /// counts: then it is read once, as what is volatile.
+  /// Returns true if threads are sequentialized and another thread may write \p
+  /// LValue. It must then be read only once, like a volatile object.
   bool changesByTurns(const clang::Expr *LValue);
 
   UnitWeave &Unit;
   const clang::FunctionDecl &F;
-  // What the walk has found so far.
+  // State of the traversal.
   llvm::DenseMap<const clang::Expr *, ExprInfo> InfoOf;
-  std::vector<const clang::VarDecl *> Scope; ///< locals that are visible now
-  bool InClause = false; ///< in an OpenMP clause, which has no tokens
-  /// An operand that operations ask for after it may have changed.
+  std::vector<const clang::VarDecl *> Scope; ///< The locals currently in scope.
+  /// True inside an OpenMP clause, whose expressions have no tokens.
+  bool InClause = false;
+  /// An operand that must be saved, because it may change before an action uses
+  /// it.
   struct Capture {
-    bool IsLValue = false; ///< they write it
+    bool IsLValue = false; ///< The actions use it as an lvalue.
     llvm::SmallVector<const Site *, 1> Sites;
-    Code Text; ///< the temporary, once the operand has been visited
+    Code Text; ///< The temporary; set when the operand is visited.
   };
   llvm::DenseMap<const clang::Expr *, Capture> Captured;
-  /// Operands that were held, by the temporary.
+  /// Maps operands to the temporaries that hold them.
   llvm::DenseMap<const clang::Expr *, Code> HeldParts;
-  /// A variable that is being initialised, and the temporary that has its value
-  /// already.
+  /// The variable being initialized, and the temporary that holds its initial
+  /// value.
   std::pair<const clang::VarDecl *, Code> Initialised;
 
 private:

@@ -1,4 +1,4 @@
-//===- Reactions.cpp - Which alternative is taken -------------------------===//
+//===- Reactions.cpp - Code for an automaton's reactions ------------------===//
 
 #include "weave/write/Reactions.h"
 #include "automaton/Print.h"
@@ -8,7 +8,8 @@ using namespace clang;
 namespace transver {
 namespace {
 
-/// The condition under which the call of F.Alt's guard is one of its functions.
+/// Returns the guard of F.Alt: either that its indirect call targets one of the
+/// named functions, or that main is in its outermost activation.
 Code guardOf(Firing &F) {
   UnitWeave &Unit = F.Unit;
   const Alternative &Alt = *F.Alt;
@@ -28,7 +29,8 @@ Code guardOf(Firing &F) {
     Code Pointer = F.operand(Callee), Function = Unit.Fresh.renamed(Name.str());
     if (Unit.Tokens.indexOf(Named->getLocation()) >
         Unit.RangeOf.of(Alt.GuardedCall).Begin) {
-      // It is declared behind the call, so it is named at the end of the unit.
+      // The function is declared after the call, so get its address from a
+      // helper defined at the end of the unit.
       const Code Getter = ("__transver_address_of_" + Name).str(),
                  Head = c::quote("static void (*$0(void))(void)", Getter);
       if (!Unit.Shared.knows(c::statement(Head)))
@@ -49,7 +51,7 @@ Code guardOf(Firing &F) {
   return c::list(Tests, " || ");
 }
 
-/// Of each alternative, the condition under which it matches; nothing if it always does.
+/// Returns the match condition of each alternative; empty code means true.
 Codes conditionsOf(Firing &F, const Reaction &R) {
   Codes All;
   for (const Alternative &Alt : R.Alternatives) {
@@ -71,8 +73,8 @@ Codes conditionsOf(Firing &F, const Reaction &R) {
   return All;
 }
 
-/// Whether two alternatives never match together: calls of different functions
-/// through one pointer, or tests that contradict each other.
+/// Returns true if two alternatives cannot both match, because they require
+/// different targets of the same call or have contradictory tests.
 bool excludeEachOther(const Alternative &X, const Alternative &Y) {
   if (!X.Guards.empty() && !Y.Guards.empty() &&
       X.GuardedCall == Y.GuardedCall &&
@@ -80,7 +82,7 @@ bool excludeEachOther(const Alternative &X, const Alternative &Y) {
         return llvm::is_contained(Y.Guards, Name);
       }))
     return true;
-  // `a != b` is `!(a == b)`.
+  // Normalize `a != b` to `!(a == b)`.
   auto Literal = [](const std::pair<const Trigger *, bool> &Test) {
     const CExpr &E = *Test.first->Expr;
     bool IsNot = (E.K == CExpr::Kind::Binary && E.Text == "!=") ||
@@ -97,7 +99,7 @@ bool excludeEachOther(const Alternative &X, const Alternative &Y) {
     OS.flush();
     return std::make_pair(Text, Test.second != IsNot);
   };
-  // A capture may be another value in the other one.
+  // The tests are comparable only if the captures are bound identically.
   if (X.Bound.size() != Y.Bound.size())
     return false;
   for (size_t I = 0; I < X.Bound.size(); ++I)
@@ -113,7 +115,8 @@ bool excludeEachOther(const Alternative &X, const Alternative &Y) {
   return false;
 }
 
-/// The condition under which alternative I of a fork is taken if none before it was.
+/// Returns the condition for taking alternative \p I of a fork, given that no
+/// earlier one was taken. \p May is a nondeterministic choice.
 Code takes(const Reaction &R, ArrayRef<Code> When, size_t I, const Code &May) {
   Codes Others;
   bool OthersCertain = false;
@@ -131,8 +134,8 @@ Code takes(const Reaction &R, ArrayRef<Code> When, size_t I, const Code &May) {
   return When[I].empty() ? Choice : c::quote("($0) && $1", When[I], Choice);
 }
 
-/// The first of Bodies whose condition holds, else Otherwise. Nothing is a condition that
-/// always does.
+/// Builds an if-else chain that runs the first body whose condition holds, or
+/// else \p Otherwise. An empty condition means true.
 Code firstOf(ArrayRef<Code> When, ArrayRef<Code> Bodies, Code Otherwise) {
   for (size_t I = Bodies.size(); I-- > 0;)
     Otherwise =
@@ -140,7 +143,7 @@ Code firstOf(ArrayRef<Code> When, ArrayRef<Code> Bodies, Code Otherwise) {
   return Otherwise;
 }
 
-/// Each of Bodies whose condition holds.
+/// Builds code that runs every body whose condition holds.
 Code eachOf(ArrayRef<Code> When, ArrayRef<Code> Bodies) {
   Codes All;
   for (size_t I = 0; I < Bodies.size(); ++I)
@@ -162,7 +165,7 @@ Code reactionOf(Firing &F, const Reaction &R) {
     if (Taken[I].empty())
       break;
   }
-  // A monitor takes all branches.
+  // A run-time monitor takes all branches of a fork.
   return IsFork && F.G.IsSet ? eachOf(When, Bodies)
                              : firstOf(Taken, Bodies, {});
 }
@@ -174,9 +177,9 @@ Code maskOf(ArrayRef<unsigned> States) {
   return c::quote("$0ul", Bits);
 }
 
-/// The same for an automaton that is in a set of states: all branches of a fork
-/// go on together. What a state does is done once for it; then the set is that
-/// of all targets.
+/// Translates the reactions of an automaton that is tracked as a set of states
+/// (subset construction). Each reaction whose states are in the set runs once,
+/// and the new set is the union of the targets.
 Code reactionsInSet(Firing &F) {
   const Code &State = F.G.State;
   Codes All;

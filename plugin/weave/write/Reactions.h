@@ -1,11 +1,15 @@
-//===- Reactions.h - What an automaton does at a site, as a tree -*- C++ -*-===//
+//===- Reactions.h - Code for an automaton's reactions ----------*- C++ -*-===//
 //
-// A site has a reaction for each set of states that reach it, and a reaction has alternatives.
-// Some match only under a condition that woven code asks: a pointer holds that function, a
-// variable of the automaton has that value. With USEFIRST the first that matches is taken; with
-// USEALL any one that does, by choice, and it is only asked where there is something to choose.
+// A site has one reaction for each group of automaton states that behave alike
+// there, and a reaction has one alternative for each transition that may match.
+// An alternative may have a run-time guard, for example that a function pointer
+// has a certain target or that an automaton variable has a certain value.
 //
-// The result says neither where it stands nor whether as a statement or as an expression.
+// In a USEFIRST state, the first matching alternative is taken. In a USEALL
+// state, one is chosen nondeterministically; no choice is generated for
+// alternatives that exclude each other.
+//
+// The resulting tree can be printed as a statement or as an expression.
 //
 //===----------------------------------------------------------------------===//
 
@@ -16,13 +20,15 @@
 
 namespace transver {
 
-/// All that is done at the site of F.
+/// Returns the code for all reactions of the site F.S.
 Code reactionsOf(Firing &F);
 
-/// The actions of F.Alt and its move, in one of the states From.
+/// Returns the actions and the state change of F.Alt, given that the automaton
+/// is in one of the states \p From.
 Code actionsOf(Firing &F, llvm::ArrayRef<unsigned> From);
 
-/// What stands where Assertion fails, or, without one, where the target is an error.
+/// Returns the code that reports the failure of \p Assertion or, if that is
+/// null, a transition to an error state.
 Code violation(Firing &F, const Action *Assertion = nullptr);
 
 } // namespace transver

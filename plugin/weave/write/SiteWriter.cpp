@@ -1,4 +1,4 @@
-//===- SiteWriter.cpp - What is written at a site -------------------------===//
+//===- SiteWriter.cpp - Generates the code for a site ---------------------===//
 
 #include "weave/write/SiteWriter.h"
 #include "support/ModelCode.h"
@@ -12,7 +12,8 @@ using namespace clang;
 namespace transver {
 namespace {
 
-/// Text, which is that of S in F, marked as one step if threads are to take turns.
+/// If threads are sequentialized, marks \p Text, the code of \p S, as an atomic
+/// step.
 Code asStep(const Site &S, const Code &Text, bool IsCall, const FunctionDecl &F,
             const UnitWeave &Unit) {
   if (!(Unit.Opts.Avoids & AvoidThreads) || Text.empty())
@@ -27,7 +28,7 @@ Code asStep(const Site &S, const Code &Text, bool IsCall, const FunctionDecl &F,
           llvm::any_of(Alt.T->Actions, [](const Action &Its) {
             return Its.K == Action::Kind::Do || Its.K == Action::Kind::Assume;
           });
-  // A function of the library is one step, with the blocks that it hands out.
+  // A library model runs atomically, including the updates of block sets in it.
   const bool IsInStep = isModelCode(F) && !HasState && A.ElementSets.empty() &&
                         llvm::all_of(A.Locals, isOfThread);
   const Code Mark =
@@ -89,20 +90,22 @@ Code SiteWriter::write(const Site &S, const OperandText &Text, bool IsCall) {
                   })),
                   IsCall, Program.F, Unit);
   if (Book.isSettled(S))
-    return {}; // refused
-  // Who looks for goals, or for errors, looks for the declaration.
+    return {}; // Already refused.
+  // Declare the error function even if this site does not call it: consumers of
+  // the output expect the declaration.
   Unit.Says.need(c::UsesError);
   Firing F{Program, S, S.Inst ? S.Inst->G : Unit.GhostsOf[S.Automaton], Text};
   F.Goal = goal(F);
   const Alternative *Certain = S.Goal ? certainAlternative(S) : nullptr;
-  // A goal is a call already, and nothing that a helper could share.
+  // A goal is already a single call, so a helper would save nothing.
   const bool IsOnlyGoal =
       Certain && Certain->T->Actions.empty() && (IsCall || !Unit.Opts.Explain);
   const Code Tree = IsOnlyGoal ? F.Goal : writeByShape(F, IsCall);
   if (!F.Problem.empty())
     Book.refuse(&S, F.Problem);
   else if (!Tree.acts())
-    Book.settle(S); // it moves the automaton only, whose state nobody asks
+    // The site only changes the state, and no state variable is kept.
+    Book.settle(S);
   if (Book.isSettled(S))
     return {};
   Unit.Says.need(Tree.uses());
@@ -111,7 +114,8 @@ Code SiteWriter::write(const Site &S, const OperandText &Text, bool IsCall) {
   return asStep(S, AsAsked(Tree), IsCall, Program.F, Unit);
 }
 
-/// What stands at F.S if it is a GOAL; nothing if another one is asked for.
+/// Returns the code for the GOAL at F.S. It is empty if the site is not a goal
+/// or another goal is selected.
 Code SiteWriter::goal(Firing &F) {
   const unsigned Number = F.S.Goal;
   if (!Number || (Unit.Opts.Goal && Unit.Opts.Goal != Number))
@@ -177,10 +181,10 @@ Code SiteWriter::writeByShape(Firing &F, bool IsCall) {
 }
 
 Code SiteWriter::writeCall(Firing &F) {
-  // Shadows are variables of this function, which no helper sees.
+  // Shadow copies are local variables, which a helper cannot see.
   if (F.shadowed() || (isExternalInline(Program.F) && isPlainFits(F.S, Unit)))
     return reactions(F);
-  // Ghosts of the function go by address.
+  // Pass local ghosts by address.
   Ghosts G = F.G;
   SmallVector<std::pair<Code, const Local *>, 2> Pointed;
   const auto PointerAt = [](size_t I) {

@@ -1,12 +1,13 @@
-//===- SiteWriter.h - What is written at a site -----------------*- C++ -*-===//
+//===- SiteWriter.h - Generates the code for a site -------------*- C++ -*-===//
 //
-// Who has found a place for a site (weave/place) asks here for its code, in one of two
-// kinds: a statement, or an expression of type void that may stand anywhere. The latter is
-// the call of a helper, since ghosts that are written within an expression of the program
-// would be unsequenced; only what needs variables of the function stays where it is.
+// Once weave/place has found a position for a site, SiteWriter generates its
+// code, either as a statement or as a void expression. The expression is
+// normally a call of a helper function, because assignments to ghosts inside a
+// program expression could be unsequenced. Code that uses shadow copies stays
+// inline, since those are local variables.
 //
-//     Firing ──> Reactions ──> Actions ──> blocks/
-//        └── Templates: once for each transition, and for each shape of an lvalue
+//     Firing --> Reactions --> Actions --> blocks/
+//        `-- Templates: cached per transition and per lvalue shape
 //
 //===----------------------------------------------------------------------===//
 
@@ -18,10 +19,12 @@
 
 namespace transver {
 
-/// Whether all that S does is `ASSERT {FITS($0)}` of an arithmetic operation.
+/// Returns true if the only action of \p S is `ASSERT {FITS($0)}` on an
+/// arithmetic operation.
 bool isPlainFits(const Site &S, const UnitWeave &Unit);
 
-/// Whether F may be expanded in other units, where no static helper is visible.
+/// Returns true if \p F is an inline function with external linkage, which must
+/// not refer to static helpers.
 inline bool isExternalInline(const clang::FunctionDecl &F) {
   return F.isInlined() && F.isExternallyVisible();
 }
@@ -32,23 +35,28 @@ public:
       : Unit(Program.Unit), Program(Program), Templates(Templates), Book(Book) {
   }
 
-  /// S as a statement; nothing if it has no effect, or is refused.
+  /// Returns the code of \p S as a statement. The result is empty if the site
+  /// has no effect or is refused.
   Code statement(const Site &S);
-  /// The same as an expression. Text may write its operands.
+  /// Like statement(), but returns an expression. \p Text, if given, spells the
+  /// operands.
   Code call(const Site &S, const OperandText &Text = nullptr);
 
-  /// Those of Sites that are something, which are booked as woven: in form S, or in Form.
+  /// Generate the code of several sites, omitting empty results. The others are
+  /// recorded as woven in form S or in \p Form, respectively.
   Codes statements(llvm::ArrayRef<const Site *> Sites);
   Codes calls(llvm::ArrayRef<const Site *> Sites, const char *Form,
               const OperandText &Text = nullptr);
 
-  /// How a helper that can fail learns for which operation: its last parameter
-  /// and argument, what uses the parameter, and what it does at the violation.
+  /// How a checking helper receives the source location: its last parameter,
+  /// the matching argument, a statement that marks the parameter as used, and
+  /// the code that reports the violation.
   struct HelperPlace {
     Code Parameter, Argument, Use, Error;
   };
-  /// For a helper that checks S, of which isPlainFits holds, and whose parameters a and b
-  /// are the operands of A.
+  /// Returns the HelperPlace for a helper that checks \p S, which must satisfy
+  /// isPlainFits(). The helper's parameters `a` and `b` are the operands of \p
+  /// A.
   HelperPlace placeForHelper(const Site &S, const Arith &A);
 
 private:

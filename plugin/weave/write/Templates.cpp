@@ -1,4 +1,4 @@
-//===- Templates.cpp - Sites that differ in their operands ----------------===//
+//===- Templates.cpp - Caching the code of similar sites ------------------===//
 
 #include "weave/write/Templates.h"
 #include "automaton/CParser.h"
@@ -89,7 +89,8 @@ enum ShapeHole : unsigned { PlaceHole, OffsetHole, SizeHole, FirstValueHole };
 bool ShapeHoles::take(const Expr *E, const Operands &Program) {
   const ASTContext &Context = Program.Unit.Context;
   const LValuePath Path(E, Context);
-  // Not what is added to a pointer, or comes of an array with a name.
+  // The root must be a variable, or a pointer without arithmetic or array
+  // decay.
   const bool IsPlain = Path.IsPointer
                            ? Path.From->getType()->isPointerType() &&
                                  Path.base() == Path.From->IgnoreParens() &&
@@ -107,7 +108,7 @@ bool ShapeHoles::take(const Expr *E, const Operands &Program) {
     Values.push_back(I.S->getIdx());
   }
   Values.push_back(Path.From);
-  // Nothing is added for no offset.
+  // A zero offset is omitted from the code, so it makes a different shape.
   Key.append(
       {Path.IsPointer, Path.IsBitField, Offset != 0, isOfOneSize() ? Size : 0});
   return llvm::all_of(Values,

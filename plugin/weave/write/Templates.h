@@ -1,12 +1,14 @@
-//===- Templates.h - Sites that differ in their operands --------*- C++ -*-===//
+//===- Templates.h - Caching the code of similar sites ----------*- C++ -*-===//
 //
-// Nearly all sites of a transition are the same tree but for what comes from the program. So
-// the tree is built once, with a hole for each capture and each building block that looks at
-// the site, and for a site only these are written.
+// Most sites of a transition produce the same code except for their operands.
+// The tree is therefore built once per transition, with a hole for each capture
+// and each site-dependent building block, and only the holes are filled per
+// site.
 //
-// Accesses to memory are most of all sites, and there is a second step for them: a reaction
-// that asks only where one lvalue lies is written once for each shape of an lvalue
-// (LValuePath.h), with holes for its pointer, its indices and two numbers.
+// Memory accesses are the most frequent sites and have a second cache. If a
+// reaction depends only on the location of one lvalue, it is built once per
+// lvalue shape (LValuePath.h), with holes for the pointer, the indices, the
+// offset and the size.
 //
 //===----------------------------------------------------------------------===//
 
@@ -19,31 +21,35 @@
 
 namespace transver {
 
-/// Whether E is `sizeof(*$n)`.
+/// Returns true if \p E is `sizeof(*$n)`.
 bool isPointeeSize(const CExpr &E);
 
-/// Whether E itself, and not only a part of it, is written anew for each site.
+/// Returns true if the node \p E itself, regardless of its operands, must be
+/// translated separately for each site.
 bool dependsOnSite(const CExpr &E, const Ghosts &G);
 
-/// The only alternative of S, if it is taken in any case; else null.
+/// Returns the alternative of \p S if it is the only one and is taken
+/// unconditionally, and null otherwise.
 const Alternative *certainAlternative(const Site &S);
 
-/// The only alternative of S if there can be a template for it: it is taken in any case,
-/// by an automaton without states, sets or instances, and nothing is explained. Else null.
+/// Returns the alternative of \p S if its code can be cached, and null
+/// otherwise. It must be unconditional, the automaton must have a single state
+/// and no element sets or instances, and explanations must be off.
 const Alternative *templateOf(const Site &S, const UnitWeave &Unit);
 
 class SiteTemplate {
 public:
-  /// Write gives the tree of the firing's transition.
+  /// Builds the template by calling \p Write on \p F.
   SiteTemplate(Firing F, llvm::function_ref<Code(Firing &)> Write);
 
-  /// While it is written: the hole for E; for null, for Firing::where().
+  /// During construction, returns the hole for \p E, or for Firing::where() if
+  /// \p E is null.
   Code holeFor(const CExpr *E);
-  /// The tree for the site of F.
+  /// Instantiates the template for the site of \p F.
   Code fill(Firing &F) const;
 
-  /// Whether it depends on nothing of the program but where, and of what size, one
-  /// lvalue is; and then the capture that this is, if there is one.
+  /// True if the template depends only on the address and size of at most one
+  /// lvalue. LValue is the number of that capture.
   bool IsOfLValue = true;
   std::optional<unsigned> LValue;
 
@@ -51,49 +57,54 @@ private:
   void noteWhatIsAsked(const CExpr &E, const Ghosts &G);
 
   llvm::SmallVector<std::pair<const CExpr *, std::string>, 4>
-      Holes; ///< with text
+      Holes; ///< Each hole's expression and its spelling.
   Code Tree;
-  std::string Problem; ///< of each site
+  std::string Problem; ///< A failure that applies to every site.
 };
 
-/// The shape of an lvalue, and the holes that stand for what differs within it.
+/// The shape of an lvalue, and the holes for the parts that vary among lvalues
+/// of that shape.
 class ShapeHoles {
 public:
-  /// IsCall: the reaction stands in a helper.
+  /// \p IsCall is true if the code goes into a helper function.
   explicit ShapeHoles(bool IsCall) : IsCall(IsCall) {}
 
-  /// Takes the shape of E; false if what is written of it depends on more.
+  /// Computes the shape of \p E. Returns false if the code for \p E cannot be
+  /// cached by shape.
   bool take(const clang::Expr *E, const Operands &Program);
 
-  /// Equal for lvalues of one shape.
+  /// The cache key; equal for lvalues of the same shape.
   llvm::SmallVector<uint64_t, 12> Key;
-  /// Something was asked for that is no part of the shape.
+  /// True if the generated code used something that the shape does not capture.
   bool Missed = false;
 
   Code value(const clang::Expr *E);
   Code offset(uint64_t Bytes);
   Code size(uint64_t Bytes);
-  /// The argument that says where the site is.
+  /// Returns the hole for the site's source location.
   static Code place();
-  /// Template for this lvalue.
+  /// Instantiates \p Template for this lvalue.
   Code fill(const Code &Template, const Code &Place, const Operands &Program,
             const OperandText &Text) const;
 
 private:
-  /// A size is a constant in a helper, and BELOW(1) is 0.
+  /// Returns true if the size is part of the shape rather than a hole. It is a
+  /// constant inside a helper, and size 1 is special because BELOW(1) folds to
+  /// 0.
   bool isOfOneSize() const { return IsCall || Size == 1; }
 
   bool IsCall;
-  /// The indices, the last one first, and the pointer or variable.
+  /// The indices in reverse order, followed by the root pointer or variable.
   llvm::SmallVector<const clang::Expr *, 4> Values;
   uint64_t Offset = 0, Size = 0;
 };
 
-/// The templates of a unit.
+/// The template caches of a unit.
 struct SiteTemplates {
-  /// By automaton and transition.
+  /// Keyed by automaton and transition.
   std::map<std::pair<unsigned, const Transition *>, SiteTemplate> OfTransitions;
-  /// By the key of a shape; nothing if each site must be written by itself.
+  /// Keyed by ShapeHoles::Key. Empty code means that the shape is not
+  /// cacheable.
   llvm::StringMap<Code> OfShapes;
 };
 

@@ -13,7 +13,8 @@ Code expandBLUR(Firing &F, const CExpr &Call) {
   UnitWeave &Unit = F.Unit;
   if (Unit.Opts.Prof != Profile::CBMC)
     return "(void)0";
-  // CBMC takes any value from a function that is called so, and it is no input of the trace.
+  // CBMC treats an undefined function named `nondet_*` as nondeterministic. Its
+  // results are not extracted from the trace as program inputs.
   const c::Word Words[] = {{"WORD", Unit.AddressType},
                            {"VALID", ValidMemory},
                            {"BYTE", "nondet_transver_byte"}};

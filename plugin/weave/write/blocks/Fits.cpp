@@ -9,7 +9,7 @@ using namespace clang;
 namespace transver {
 namespace {
 
-/// In a helper the operands are parameters of the operation's own types.
+/// Expands FITS in a helper, whose parameters have the operation's types.
 Code fitsInHelper(Firing &F, const Arith &A) {
   const char *const Words[] = {"add", "sub", "mul", "div", "rem", "shl", "neg"};
   F.Helper->Stem = std::string(Words[static_cast<unsigned>(A.Kind)]) + "_" +
@@ -23,7 +23,7 @@ Code fitsInHelper(Firing &F, const Arith &A) {
   return fitsExpression(A, Texts, F.Context, nullptr, nullptr);
 }
 
-/// At the site what is known of the operands makes it shorter.
+/// Expands FITS inline, using the operands' ranges to shorten the condition.
 Code fitsAtSite(Firing &F, const Arith &A) {
   const ASTContext &Context = F.Context;
   const auto IsConverted = [&](const Expr *Operand, QualType Type) {
@@ -55,7 +55,7 @@ Code keepsValue(Firing &F, const Conversion &C) {
   const auto *Cast = dyn_cast<ImplicitCastExpr>(C.Left);
   if (F.Helper)
     F.Helper->Stem = "keeps_" + typeSuffix(C.To, F.Context);
-  // Its text has the type from before the conversions in between.
+  // The operand's tokens have the type before any implicit conversion.
   else if (C.Operator.empty() && Cast && Cast->getCastKind() == CK_IntegralCast)
     Left = c::cast(typeName(C.From, F.Context), Left);
   return keepsExpression(C, Left, C.Right ? Operand(C.Right) : Code(),

@@ -1,8 +1,9 @@
 //===- Objects.cpp - ADDRESS, SIZE, BASE, INBOUNDS, ROOM, ASSIGNED --------===//
 //
-// The building blocks that ask for the memory of an lvalue: its address and size, the
-// pointer by which it is reached, and the room of the object with a name that it is a part
-// of. Each gives nothing if a part of the lvalue cannot be asked again.
+// These building blocks describe the memory of an lvalue: its address and size,
+// its base pointer, and the remaining capacity of the variable that contains
+// it. Each helper returns empty code if a subexpression cannot be evaluated
+// again.
 //
 //===----------------------------------------------------------------------===//
 
@@ -26,9 +27,9 @@ Code addressAsNumber(Firing &F, const Expr *Object) {
   return asNumber(F, c::quote("&$0", partOf(F, Object)));
 }
 
-/// Addresses are computed as numbers: the pointers may be null, or point
-/// anywhere, and then C has no sum of them. (A verifier that knows of each
-/// pointer its object needs one, and has the sum.)
+/// Computes the address with integer arithmetic, because pointer arithmetic on
+/// a null or invalid pointer is undefined. Verifiers that track the object of
+/// each pointer get `char *` arithmetic instead, which preserves the object.
 Code addressAsSum(Firing &F, const LValuePath &Path) {
   if (!F.Program.isAskable(Path.From))
     return {};
@@ -64,14 +65,15 @@ Code sizeOf(Firing &F, const Expr *, const LValuePath &Path) {
   return !Path.Size ? Code() : F.Shape ? F.Shape->size(*Path.Size) : *Path.Size;
 }
 
-/// The pointer by which E is reached, or the address of E.
+/// Returns the base pointer of \p E, or its address if it has no base pointer.
 Code baseOf(Firing &F, const Expr *E, const LValuePath &Path) {
   const Expr *Pointer = Path.base();
   if (!Pointer)
     return addressOf(F, E, Path);
   if (F.Program.isAskable(Pointer)) {
-    // A list's loop ends at a pointer that is computed from the list's head as if
-    // that were a member. The allocator would take it for one into a neighbour.
+    // An intrusive list is terminated by a pointer computed from the list head
+    // as if the head were a member. The allocator would attribute that pointer
+    // to a neighboring block, so use the member's address.
     if (F.Unit.Opts.IsPart && Path.isDirect())
       return c::parens(
           c::quote("$0 ? $1 : 0", partOf(F, Pointer), addressOf(F, E, Path)));
@@ -79,11 +81,11 @@ Code baseOf(Firing &F, const Expr *E, const LValuePath &Path) {
   }
   Code Address = addressOf(F, E, Path);
   if (!Path.isDirect() || Address.empty())
-    return Address; // it is not known from where that was reached
+    return Address; // The base pointer cannot be recovered.
   return c::parens(c::quote("$0 - $1", Address, Path.Offset));
 }
 
-/// A condition: the indices in E are less than the lengths of the arrays.
+/// Returns the condition that all indices in \p E are within their arrays.
 Code isInBounds(Firing &F, const Expr *E, const LValuePath &Path) {
   Codes All;
   for (const LValuePath::Index &I : llvm::reverse(Path.Indices)) {
@@ -99,7 +101,7 @@ Code isInBounds(Firing &F, const Expr *E, const LValuePath &Path) {
     else
       return {};
   }
-  // `*(a + i)`
+  // Handle `*(a + i)` for an array `a`.
   if (const Expr *Array = Path.IsPointer ? Path.variable() : nullptr;
       Array && !Array->getType()->isIncompleteType()) {
     const Code Address = addressOf(F, E, Path), Size = sizeOf(F, E, Path);
@@ -111,8 +113,8 @@ Code isInBounds(Firing &F, const Expr *E, const LValuePath &Path) {
   return All.empty() ? "1" : c::parens(c::list(All, " && "));
 }
 
-/// The bytes from the pointer E to the end of the variable that it is
-/// computed from; the largest number if there is none.
+/// Returns the number of bytes from the pointer \p E to the end of the variable
+/// it is derived from, or the maximum value if there is no such variable.
 Code roomAt(Firing &F, const Expr *E, const LValuePath &) {
   const Expr *Pointer = pointerIn(E), *Object = arrayBehind(Pointer);
   const auto *Of = dyn_cast<UnaryOperator>(Pointer);
@@ -134,14 +136,14 @@ Code roomAt(Firing &F, const Expr *E, const LValuePath &) {
   const auto *Ref = dyn_cast_or_null<DeclRefExpr>(Object);
   if (!Ref || !isa<VarDecl>(Ref->getDecl()) ||
       Ref->getType()->isIncompleteType()) {
-    // Behind a null pointer there is nothing, however far.
+    // A pointer derived from null has no capacity, whatever its offset.
     const Code Any = asNumber(F, "-1");
     return Pointer && Pointer != From && Pointer->getType()->isPointerType() &&
                    F.Program.isAskable(Pointer)
                ? c::parens(c::quote("$0 ? $1 : 0", partOf(F, Pointer), Any))
                : Any;
   }
-  // What holds its value is another object.
+  // Name the variable directly; a temporary holding it is a different object.
   Code Variable = F.Program.nameOf(cast<VarDecl>(Ref->getDecl())),
        Size = c::quote("sizeof $0", Variable);
   if (IsBeginning)
@@ -155,7 +157,8 @@ Code isAssigned(Firing &F, const Expr *E, const LValuePath &) {
   return F.Unit.Flags ? F.Unit.Flags->textOf(E) : "1";
 }
 
-/// What Ask says of the capture of Call. IsTruth: that is a condition, and no number.
+/// Applies \p Compute to the capture that is the argument of \p Call. \p
+/// IsTruth is true if the result is a condition rather than an address or size.
 Code ofObject(Firing &F, const CExpr &Call,
               Code (*Ask)(Firing &, const Expr *, const LValuePath &),
               bool IsTruth = false) {

@@ -7,15 +7,15 @@ using namespace clang;
 
 namespace transver {
 
-/// A call of the set's function. Addresses go as numbers, but the one that is added stays
-/// a pointer.
+/// Expands a building block to a call of the block set's function. Addresses
+/// are passed as integers, except that ADD receives a pointer.
 static Code callOfSet(Firing &F, const CExpr &Call) {
   const StringRef Word = Call.Operands[0]->Text, Set = Call.Operands[1]->Text;
   const Code Function = F.Unit.BlockSets->function(F.S.Automaton, Set, Word);
   if (Function.empty())
     return "(void)0";
   const Code Told = toldOfSet(F, Call);
-  // Who knows what is valid knows the base, too.
+  // The verifier's validity test does not take the base pointer.
   const bool IsKnown = Function.text() == ValidMemory;
   Codes Arguments;
   for (const auto &Each : llvm::drop_begin(Call.Operands, IsKnown ? 3 : 2))

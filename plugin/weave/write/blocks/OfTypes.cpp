@@ -8,7 +8,7 @@ using namespace clang;
 namespace transver {
 namespace {
 
-/// What Of says of the integer type of the capture that Call is given.
+/// Applies \p Of to the integer type of the capture that \p Call takes.
 Code ofInteger(Firing &F, const CExpr &Call,
                llvm::function_ref<Code(QualType, const ASTContext &)> Of) {
   const CExpr &Argument = *Call.Operands[1];
@@ -21,11 +21,13 @@ Code ofInteger(Firing &F, const CExpr &Call,
   return c::primary(Of(T, F.Context));
 }
 
-/// Of an array of variable length; nothing if it cannot be read.
+/// Returns the length of a variable-length array, or empty code if it cannot be
+/// computed without side effects.
 Code variableLength(Firing &F, const Expr *Array) {
   if (!F.Context.getAsVariableArrayType(Array->getType()))
     return {};
-  // sizeof evaluates an array of variable length; all rows are as long.
+  // sizeof evaluates a VLA operand. All rows have the same length, so replace
+  // subscripts that cannot be repeated by 0.
   unsigned Rows = 0;
   for (; !F.Program.isRepeatable(Array); ++Rows) {
     const auto *Row = dyn_cast<ArraySubscriptExpr>(Array);
@@ -40,7 +42,8 @@ Code variableLength(Firing &F, const Expr *Array) {
                 F.Context.getSizeType());
 }
 
-/// The integer member Name at any depth in a T, and how many bits into it it lies.
+/// Finds the integer member \p Name in \p T or a nested struct. Returns the
+/// member and its offset in bits.
 std::pair<const FieldDecl *, uint64_t> findMember(QualType T, StringRef Name,
                                                   const ASTContext &Context) {
   const RecordDecl *Record = T->getAsRecordDecl();

@@ -8,8 +8,8 @@ using namespace clang;
 namespace transver {
 namespace {
 
-/// What Whole comes out as once its atomic condition Op has; nothing if that is still
-/// open, or Op is none of it.
+/// Returns the value of the condition \p Whole, given the outcome \p Op of one
+/// of its atomic conditions. Returns nothing if \p Op does not decide it.
 std::optional<bool> outcomeOf(const Expr *Whole, const Operation &Op) {
   if (!Whole)
     return {};
@@ -29,7 +29,8 @@ std::optional<bool> outcomeOf(const Expr *Whole, const Operation &Op) {
   return Left == (B->getOpcode() == BO_LOr) ? Left : outcomeOf(B->getRHS(), Op);
 }
 
-/// Whether each way through Whole ends with an atomic condition that outcomeOf() knows.
+/// Returns true if every evaluation of \p Whole ends in an atomic condition
+/// that outcomeOf() can interpret.
 bool isThreaded(const Expr *Whole, const ASTContext &Context) {
   Whole = Whole->IgnoreParenImpCasts();
   if (const auto *Not = dyn_cast<UnaryOperator>(Whole);
@@ -47,8 +48,9 @@ bool isEmpty(const Stmt *S) {
          llvm::all_of(S->children(), isEmpty);
 }
 
-/// Null if S has none, or validators could not tell its ways apart: CPAchecker knows each
-/// by the first thing that is done on it.
+/// Returns the condition of \p S, or null if it has none or a witness validator
+/// could not distinguish its branches. CPAchecker identifies a branch by its
+/// first operation.
 const Expr *conditionWithWays(const Stmt *S) {
   if (const auto *If = dyn_cast_or_null<IfStmt>(S))
     return isEmpty(If->getThen()) && (!If->getElse() || isEmpty(If->getElse()))
@@ -66,7 +68,7 @@ Code toldStep(Firing &F, SourceLocation Where, StringRef Kind, StringRef Text) {
                                      c::literal(Kind), c::literal(Text)});
 }
 
-/// TELL of a branch, with explain=ways.
+/// Expands TELL at a branch, for explain=ways.
 Code toldWay(Firing &F) {
   const Stmt *const At = F.S.E->Statement;
   const Expr *const Whole = conditionWithWays(At);
