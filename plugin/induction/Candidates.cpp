@@ -1,4 +1,4 @@
-//===- Candidates.cpp - What somebody says of a loop ----------------------===//
+//===- Candidates.cpp - User-supplied loop annotations --------------------===//
 
 #include "induction/Candidates.h"
 #include "automaton/CParser.h"
@@ -16,19 +16,20 @@ llvm::Error mistake(const Twine &Text) {
   return llvm::createStringError(llvm::inconvertibleErrorCode(), Text);
 }
 
-/// Writes an expression for the head of one region.
+/// Translates a candidate into terms of one cut point.
 struct Speller {
   const Region &R;
   CutPoint P;
-  const std::string Saved; ///< the flag that says that the copies have values
+  const std::string Saved; ///< The flag that is set once the copies are saved.
   Changes &Known;
   Speech &Says;
   const ASTContext &Context;
   std::string Problem = {};
   bool LooksBack = false;
-  Codes Fits = {}; ///< what has to hold for the copies to lose nothing
+  Codes Fits = {}; ///< Conditions under which the copies are lossless.
 
-  /// Marked: as Term::Source has it.
+  /// Prints \p E. If \p Marked is set, lvalues are delimited as in
+  /// Term::Source.
   std::string spell(const CExpr &E, bool Marked = false) {
     std::string Text;
     llvm::raw_string_ostream OS(Text);
@@ -91,7 +92,7 @@ struct Speller {
     P.Terms.push_back(std::move(T));
   }
 
-  /// The copy of x for `at(x, AnyPrev)`.
+  /// Returns the ghost copy of `x` that `at(x, AnyPrev)` denotes.
   Code earlier(const CExpr &Call) {
     LooksBack = true;
     const CExpr &Of = *Call.Operands[1];
@@ -144,7 +145,7 @@ struct Speller {
     addCondition(c::list(Fits, " && "), Words);
     Term &T = P.Terms.back();
     T.IsGiven = true;
-    // (A character constant would be taken for a mark.)
+    // The quote of a character constant would be mistaken for a delimiter.
     if (!LooksBack && !StringRef(Value).contains('\''))
       T.Source = spell(E, /*Marked=*/true);
     if (!Falls)
@@ -195,7 +196,8 @@ llvm::Error addCandidate(StringRef Candidate, ArrayRef<const Region *> Regions,
                 Known,       Says,      Context};
     Try.add(*E, Parts[5] == "ranking-function", Parts[6].str());
     Problem = Try.Problem;
-    // Of several loops in a line any may be meant.
+    // An explicit line must work for every loop on it, since any could be
+    // meant.
     if (!Problem.empty() && !Line.empty() && !Regions[I]->isRecursion())
       return mistake(Problem);
     if (!Problem.empty())

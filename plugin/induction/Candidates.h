@@ -1,15 +1,17 @@
-//===- Candidates.h - What somebody says of a loop --------------*- C++ -*-===//
+//===- Candidates.h - User-supplied loop annotations ------------*- C++ -*-===//
 //
-// A user, a witness or another engine may know what falls or holds:
+// A user, a witness or another engine can suggest ranking functions and
+// invariants:
 //
 //     list.c:9: ranking-function n - i
 //     9: invariant i <= n
-//     holds i > \at(i, AnyPrev)
+//     invariant i > \at(i, AnyPrev)
 //
-// Each becomes a term of the places that it names, and is asserted like any guess.
-// The last is a transition invariant (Podelski and Rybalchenko, 2004): it compares
-// with any earlier round, whose values are in copies that may be saved in each. If
-// it excludes that they recur, the loop ends: they have finitely many values.
+// Each becomes a term of the matching cut points and is verified like any other
+// candidate. The last example is a transition invariant (Podelski and
+// Rybalchenko, 2004): it relates the current state to any earlier iteration,
+// whose values are saved nondeterministically in ghosts. If it rules out that
+// these values repeat, the loop terminates, since their domain is finite.
 //
 //===----------------------------------------------------------------------===//
 
@@ -21,8 +23,9 @@
 
 namespace transver {
 
-/// Adds Candidate to those of Places that it is meant for; Regions has theirs, or
-/// null. An error says why there is none.
+/// Parses \p Candidate and adds it to the matching cut points in \p Places. \p
+/// Regions holds each cut point's region, or null. Returns an error if the
+/// candidate is malformed or applies nowhere.
 llvm::Error addCandidate(llvm::StringRef Candidate,
                          llvm::ArrayRef<const Region *> Regions,
                          llvm::MutableArrayRef<CutPoint> Places, Changes &Known,

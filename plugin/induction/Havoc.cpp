@@ -1,4 +1,4 @@
-//===- Havoc.cpp - What is not followed has any value ---------------------===//
+//===- Havoc.cpp - Abstracting untracked objects --------------------------===//
 
 #include "induction/Havoc.h"
 #include "Compat.h"
@@ -16,7 +16,7 @@ using namespace clang;
 namespace transver {
 
 //===----------------------------------------------------------------------===//
-// Expressions
+// Individual expressions.
 //===----------------------------------------------------------------------===//
 
 void Expressions::problem(const std::string &What, SourceLocation At) {
@@ -51,7 +51,8 @@ Code Expressions::simple(const Expr *LValue) {
 }
 
 bool Expressions::takesInput(const FunctionDecl &F) const {
-  // (The world's functions ask for results, too, and say what is read.)
+  // Library models also use nondeterminism for their results, so they mark
+  // actual input explicitly.
   return Says.InputsEnd && F.getIdentifier() &&
          (F.getName() == InputTaken ||
           llvm::is_contained(FormattedInput, F.getName()) ||
@@ -70,7 +71,7 @@ Code Expressions::anyLike(const Expr *Like) {
   const Code Any = Says.any(T, Context);
   if (!Any.empty() && !T->isPointerType())
     return Any;
-  // The tokens are not evaluated there.
+  // The operand of __typeof__ is not evaluated.
   return c::quote(Any.empty()
                       ? "({ __typeof__($0) __transver_v; __transver_v; })"
                       : "(__typeof__($0))$1",
@@ -78,10 +79,10 @@ Code Expressions::anyLike(const Expr *Like) {
 }
 
 //===----------------------------------------------------------------------===//
-// The walk
+// The traversal.
 //===----------------------------------------------------------------------===//
 
-/// Even a function that is called `pure` may never return.
+/// Calls must be preserved: even a `pure` function may not terminate.
 static bool hasCall(const Stmt *S) {
   return S && (isa<CallExpr>(S) || llvm::any_of(S->children(), hasCall));
 }
@@ -104,7 +105,8 @@ Code Values::effectsOf(const Expr *E) {
       Out.push_back(effect(E));
     } else if (const auto *S = dyn_cast<ArraySubscriptExpr>(E)) {
       Out.push_back(effect(S->getRHS()));
-      // An object has an end, and who looks behind it has another problem.
+      // Objects are finite, and out-of-bounds accesses are a different
+      // property, so assume that the index is bounded.
       const auto *Index =
           dyn_cast<DeclRefExpr>(S->getIdx()->IgnoreParenImpCasts());
       if (seesOverflow() && !Says.ForClosed && Index && !Text.isAny(Index))
@@ -186,7 +188,7 @@ static const char *checkedBuiltin(BinaryOperatorKind K) {
 Code Values::checked(const char *Builtin, QualType T, const Code &Left,
                      const Code &Right) {
   const Code Any = Says.ForClosed ? Says.any(T, Context) : Code();
-  // (CBMC takes no `_Bool` as an operand.)
+  // Unary `+` promotes a `_Bool` operand, which CBMC rejects.
   return c::quote(
       "({ $0 __transver_v; _Bool __transver_o = $1(+($2), +($3), "
       "&__transver_v); $4; $5; })",
@@ -221,7 +223,7 @@ void Values::assignment(const BinaryOperator *B) {
     if (B->isCompoundAssignmentOp() || Left->refersToBitField())
       New.push_back(
           c::quote("(void)($0), $1", Text.of(Right), Text.anyLike(Left)));
-    else // What the assignment gives is converted as if it had been stored.
+    else // Convert the result as if it had been stored.
       New.push_back(c::quote(
           Left->getType()->isScalarType() ? "(__typeof__($0))($1)" : "($1)",
           Text.written(Left), Text.of(Right)));
@@ -250,7 +252,7 @@ void Values::step(const UnaryOperator *U) {
       Context.getIntWidth(T) < Context.getIntWidth(Context.IntTy))
     return;
   const Code Object = Text.simple(Sub), Old = "__transver_w";
-  // CBMC takes no `x++` as the value of a statement expression.
+  // CBMC rejects `x++` as the value of a statement expression.
   if (!Object.empty())
     Text.replace(
         U,
@@ -266,7 +268,8 @@ void Values::rewriteBody(const FunctionDecl &F) {
   rewrite(F.getBody());
 }
 
-/// `n` of `malloc(n * sizeof *p)`; null if it is written otherwise.
+/// Returns `n` if \p Call has the form `malloc(n * sizeof *p)`, and null
+/// otherwise.
 static const Expr *countOf(const CallExpr &Call) {
   const auto *Size =
       Call.getNumArgs() == 1
@@ -292,7 +295,8 @@ void Values::callOutside(const CallExpr *Call, const FunctionDecl &F) {
   if (Says.ForSafety && Name == "reach_error")
     return End(c::list(
         {Says.check(Says.HasIndex ? "__transver_other" : "0", "e"), Stop}));
-  // (Who looks for one run without end needs none that gets there.)
+  // Reaching a model limit invalidates a proof. When searching for a
+  // non-terminating execution, such paths can simply be discarded.
   if (compat::startsWith(Name, BeyondPrefix))
     return End(c::list({Says.ForClosed ? Code() : Says.check(0, "e"), Stop}));
   if (Says.ForSafety && Name == ValidMemory) {
@@ -376,7 +380,8 @@ void Values::callOutside(const CallExpr *Call, const FunctionDecl &F) {
   }
   if (!Text.takesInput(F))
     return End(Text.anyLike(Call));
-  // What does not fit to a format stays, and is read again for ever.
+  // Input that does not match the format is not consumed and could be read
+  // forever.
   if (llvm::is_contained(FormattedInput, Name))
     return End(c::quote("({ int __transver_v = $0; if (__transver_v > 0) $1--; "
                         "__transver_v; })",
@@ -411,7 +416,7 @@ void Values::callThroughPointer(const CallExpr *Call) {
             D->getLocation());
     Calls.push_back(c::call(F->getName(), Arguments));
   }
-  // It is one of them.
+  // Choose one of the possible targets nondeterministically.
   Code Rest = c::list({Says.assume(0), IsVoid ? Code() : Text.anyLike(Call)});
   for (const Code &One : llvm::reverse(Calls))
     Rest =
@@ -471,7 +476,7 @@ void Values::operation(const Expr *E) {
   }
   if (const auto *Call = dyn_cast<CallExpr>(E))
     return call(Call);
-  // The arguments that a round began with are those of another call.
+  // Havoc the value: an abstract iteration may belong to a different call.
   if (isa<VAArgExpr>(E))
     return Text.replace(
         E, c::quote("({ $0; __transver_v; })",
@@ -493,7 +498,7 @@ void Values::operation(const Expr *E) {
         List->isSemanticForm() && List->getSyntacticForm()
             ? List->getSyntacticForm()
             : List;
-    // Both forms share the expressions that are evaluated.
+    // The syntactic and semantic forms share the evaluated expressions.
     const InitListExpr *Meant =
         Written->getSemanticForm() ? Written->getSemanticForm() : List;
     for (const Expr *Init : Meant->inits())

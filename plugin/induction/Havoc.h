@@ -1,14 +1,14 @@
-//===- Havoc.h - What is not followed has any value -------------*- C++ -*-===//
+//===- Havoc.h - Abstracting untracked objects ------------------*- C++ -*-===//
 //
-// Rewrites the functions of a program so that objects that are not followed
-// (analysis/effects/LoopModSet.h) are neither read nor written, and functions without a body
-// are not called: whoever asks gets any value. What has effects on the way
-// there is still evaluated. The text then has all behaviours of the program,
-// and more.
+// Rewrites the program's functions so that untracked objects
+// (analysis/effects/LoopModSet.h) are neither read nor written and external
+// functions are not called. Such reads and calls yield nondeterministic values
+// instead; the side effects of their operands are preserved. The result
+// over-approximates the behaviors of the program.
 //
-// What a signed operation does that overflows is left to whoever fills the sketch
-// (sketch/Fill.h). Where an error is looked for it wraps around: a verifier of
-// reachability takes it so.
+// The semantics of signed overflow is chosen when the sketch is filled
+// (sketch/Fill.h). For safety properties it wraps around, as reachability
+// verifiers assume.
 //
 //===----------------------------------------------------------------------===//
 
@@ -25,60 +25,67 @@
 
 namespace transver {
 
-/// The words in which a text of one round speaks to its reader.
+/// Settings of the abstraction, and generators for its nondeterministic values,
+/// assumptions and assertions.
 struct Speech {
-  bool ForSearch = false; ///< CBMC's own; else those of SV-COMP
-  bool ForSafety = false; ///< a call of reach_error() is looked for
-  bool ForEnd = false;    ///< something has to fall
-  /// The text asks whether memory is valid, which the reader knows: so it has to
-  /// see what is released.
+  bool ForSearch = false; ///< Use CBMC's primitives instead of SV-COMP's.
+  bool ForSafety = false; ///< Check that reach_error() is unreachable.
+  bool ForEnd = false;    ///< Prove termination with ranking functions.
+  /// The program uses the verifier's pointer validity test, so deallocations
+  /// must be preserved.
   bool AsksValid = false;
-  /// What pointers lead to is what it was before each loop, and is kept.
+  /// No loop modifies memory through pointers, so such memory is tracked
+  /// exactly.
   bool KeepsMemory = false;
-  /// There is only so much to read, and to wait for: who does so in each round ends.
+  /// Assume that the input is finite, so a loop that consumes input in each
+  /// iteration terminates.
   bool InputsEnd = false;
   bool Is32 = false;
-  /// Pointers may be numbers that are no place in an object.
+  /// Pointers may hold integers that are not addresses of objects.
   bool PointersAreNumbers = false;
-  /// A closed set is looked for: what may end a run is asserted not to.
+  /// Search for a recurrent set; assert that no operation ends the execution.
   bool ForClosed = false;
-  /// One index stands for all. An error counts only if it is that of the element which
-  /// was read last: some choice of it is.
+  /// One nondeterministic index represents all array indices. An error counts
+  /// only if the element read last has that index, which is true for some
+  /// choice.
   bool HasIndex = false;
-  unsigned Links = 0; ///< how many members have an order (induction/Links.h)
+  /// The number of allocation-ordered pointer members (induction/Links.h).
+  unsigned Links = 0;
 
-  /// How far into its object a pointer may lead, far from where CBMC's offsets wrap
-  /// around; and how far one may that a condition has moved on from there.
+  /// The maximum offset of a pointer within its object, chosen well below the
+  /// point where CBMC's offsets wrap around; and a larger bound that also
+  /// covers a pointer advanced by a loop condition.
   const char *farthest() const { return Is32 ? "0xeffff" : "0xffffffffff"; }
   const char *behindFarthest() const {
     return Is32 ? "0xfffff" : "0x1ffffffffff";
   }
-  /// An expression that ends the path if Condition does not hold.
+  /// Returns an expression that assumes \p Condition.
   Code assume(const Code &Condition) const {
     return ForSearch ? c::call("__CPROVER_assume", Condition)
                      : c::assume(Condition);
   }
-  /// An expression of any value of a scalar type that needs no cast; else nothing.
+  /// Returns a nondeterministic value of the scalar type \p T, or empty code if
+  /// there is no input function for that type.
   Code any(clang::QualType T, const clang::ASTContext &Context);
-  /// Steps that give LValue, of type T, any value.
+  /// Returns code that havocs \p LValue, which has type \p T.
   Code setAny(const Code &LValue, clang::QualType T,
               const clang::ASTContext &Context);
-  /// An expression that reports an error, of the name Id, if Condition fails.
+  /// Returns an expression that asserts \p Condition under the name \p Id.
   Code check(const Code &Condition, llvm::StringRef Id) const {
     return ForSearch ? c::call("__CPROVER_assert", {Condition, c::literal(Id)})
                      : c::check(c::parens(Condition), "reach_error()");
   }
-  /// What the text has to begin with.
+  /// Returns the definitions for the top of the output.
   std::vector<std::string> prologue(const Names &Fresh,
                                     clang::ASTContext &Context) const;
 
 private:
-  std::map<std::string, clang::QualType> Used; ///< types, by their suffix
+  /// The input types used, by name suffix.
+  std::map<std::string, clang::QualType> Used;
   bool UsesPointers = false;
 };
 
-/// The expressions of the program, each by itself: what it is to a text of one round,
-/// and what can stand for it.
+/// Classifies, spells and replaces individual expressions of the program.
 class Expressions {
 public:
   Expressions(clang::ASTContext &Context, const TokenBuffer &Tokens,
@@ -86,22 +93,24 @@ public:
       : Context(Context), Tokens(Tokens), RangeOf(RangeOf), Edits(Edits),
         Known(Known), Says(Says) {}
 
-  /// E with what is rewritten in it; and as the program has it.
+  /// of() spells \p E with the edits inside it, and written() as in the source.
   Code of(const clang::Expr *E) { return c::tokens(RangeOf.of(E)); }
   Code written(const clang::Expr *E) { return Tokens.text(RangeOf.of(E)); }
-  /// The text of an lvalue that can be written twice; nothing if it cannot.
+  /// Returns a spelling of \p LValue that can be repeated, or empty code.
   Code simple(const clang::Expr *LValue);
-  /// Whether the lvalue E is read as any value.
+  /// Returns true if the lvalue \p E is untracked, so that reading it yields a
+  /// nondeterministic value.
   bool isAny(const clang::Expr *E);
-  /// An expression of any value, of the type of Like.
+  /// Returns a nondeterministic value of the type of \p Like.
   Code anyLike(const clang::Expr *Like);
-  /// Whether a call of F takes an input, or waits for something.
+  /// Returns true if a call of \p F consumes input or waits for an event.
   bool takesInput(const clang::FunctionDecl &F) const;
   void replace(const clang::Expr *E, const Code &New);
   void problem(const std::string &What, clang::SourceLocation At);
 
-  const clang::FunctionDecl *Current = nullptr; ///< what is rewritten
-  /// Not empty: why the text cannot be written, and where.
+  /// The function being rewritten.
+  const clang::FunctionDecl *Current = nullptr;
+  /// The first unsupported construct and its location. Empty if there is none.
   std::string Problem;
   clang::SourceLocation ProblemAt;
 
@@ -114,7 +123,7 @@ private:
   Speech &Says;
 };
 
-/// Asserts that the run goes on behind an operation (Traps.cpp).
+/// Asserts that operations do not end the execution (Traps.cpp).
 class Traps {
 public:
   Traps(UnitCFAs &Unit, Expressions &Text)
@@ -122,7 +131,8 @@ public:
   void assertHarmless(const clang::Expr *E);
 
 private:
-  // Conditions under which it does; none if it always does.
+  // Each returns a condition under which execution continues after the
+  // operation, or empty code if it always does.
   Code harmless(const clang::Expr *E);
   Code harmlessAccess(const clang::Expr *LValue);
   Code harmlessCall(const clang::CallExpr &Call);
@@ -130,10 +140,12 @@ private:
   UnitCFAs &Unit;
   clang::ASTContext &Context;
   Expressions &Text;
-  std::optional<bool> KnowsValid; ///< of followed memory, once that was asked
+  /// Whether CBMC's validity test is reliable for tracked memory. Computed on
+  /// first use.
+  std::optional<bool> KnowsValid;
 };
 
-/// Walks what functions evaluate, and rewrites it.
+/// Traverses function bodies and replaces accesses to untracked objects.
 class Values {
 public:
   Values(Expressions &Text, UnitCFAs &Unit, Changes &Known, const Links &Order,
@@ -143,14 +155,15 @@ public:
 
   void rewriteBody(const clang::FunctionDecl &F);
 
-  /// Functions without a body of which nothing is known, but that they return.
+  /// The unknown external functions that are assumed to return.
   std::vector<std::string> Trusted;
 
 private:
   void rewrite(const clang::Stmt *S);
   void value(const clang::Expr *E);
   void operation(const clang::Expr *E);
-  /// An expression for `Left Op Right` in the signed type T, whose overflow is seen.
+  /// Returns a signed operation in type \p T that detects overflow with \p
+  /// Builtin.
   Code checked(const char *Builtin, clang::QualType T, const Code &Left,
                const Code &Right);
   bool seesOverflow() const { return Says.ForSearch && !Says.ForSafety; }
@@ -161,14 +174,16 @@ private:
   void call(const clang::CallExpr *Call);
   void callThroughPointer(const clang::CallExpr *Call);
   void callOutside(const clang::CallExpr *Call, const clang::FunctionDecl &F);
-  /// The parts of the lvalue or call E that have effects, each as `(void)(…)`.
+  /// Returns the subexpressions of the lvalue \p E that have side effects, each
+  /// cast to void.
   Code effectsOf(const clang::Expr *E);
-  /// E in the same way; nothing if it has none.
+  /// Returns \p E cast to void, or empty code if it has no side effects.
   Code effect(const clang::Expr *E);
-  /// Any value for the lvalue E, behind its effects.
+  /// Returns code that evaluates the side effects of the lvalue \p E and yields
+  /// a nondeterministic value.
   Code anyFor(const clang::Expr *E);
-  /// A call that reads the member E, which has an order, or sets it To something;
-  /// nothing if E has none.
+  /// If \p E is an allocation-ordered member, returns a call that reads it or,
+  /// if \p To is given, writes it. Otherwise returns empty code.
   Code linkOf(const clang::Expr *E, const Code &To = {});
 
   Expressions &Text;
@@ -180,7 +195,7 @@ private:
   Traps Ends;
 };
 
-/// What is left to be read, in a text where that ends.
+/// The ghost that counts the remaining input when the input is assumed finite.
 constexpr const char *InputsLeft = "__transver_inputs";
 
 } // namespace transver

@@ -1,4 +1,4 @@
-//===- Links.cpp - Lists and trees: who is older --------------------------===//
+//===- Links.cpp - Allocation order in lists and trees --------------------===//
 
 #include "induction/Links.h"
 #include "support/Children.h"
@@ -21,15 +21,15 @@ bool calls(const Expr *E, External What) {
   return F && !F->hasBody() && effectOutside(*F) == What;
 }
 
-/// Finds the members that lead to structures, and the structures that are
-/// written otherwise than by their members.
+/// Finds the members that point to structs, and excludes those that may be
+/// written other than by direct assignment.
 class Finder {
 public:
   llvm::SetVector<const FieldDecl *> Written;
   llvm::DenseSet<const FieldDecl *> Spoilt;
   llvm::DenseSet<const RecordDecl *> SpoiltRecords;
   bool AllSpoilt = false;
-  /// What pointers to `void` are made of, or are taken for later on.
+  /// The pointee types that are converted to or from `void *`.
   llvm::SetVector<const Type *> BehindVoid;
   bool LooksBehindVoid = false;
 
@@ -37,7 +37,8 @@ public:
   void spoil(QualType T);
 };
 
-/// A whole structure of type T is written: with all within it.
+/// Excludes all members of \p T and of nested structs, since \p T may be
+/// written as a whole.
 void Finder::spoil(QualType T) {
   while (const ArrayType *A = T->getAsArrayTypeUnsafe())
     T = A->getElementType();
@@ -80,7 +81,7 @@ void Finder::walk(const Stmt *S) {
       if (const auto *V = dyn_cast<VarDecl>(Each); V && V->getInit())
         spoil(V->getType());
   if (const auto *Cast = dyn_cast<CastExpr>(S)) {
-    // Bytes of one structure as those of another, or of none.
+    // A pointer cast may reinterpret a struct as another type.
     QualType From = Cast->getSubExpr()->getType(), To = Cast->getType();
     if (Cast->getCastKind() == CK_LValueToRValue)
       spoil(To);
@@ -113,7 +114,7 @@ void Finder::walk(const Stmt *S) {
           What == External::Resizes || What == External::CopiesText)
         for (const Expr *Argument : Call->arguments()) {
           QualType T = Argument->IgnoreParenImpCasts()->getType();
-          // Text is no structure.
+          // Assume that a character pointer does not point to a struct.
           if (T->isPointerType() && !T->getPointeeType()->isAnyCharacterType())
             T->getPointeeType()->isVoidType() ? void(AllSpoilt = true)
                                               : spoil(T->getPointeeType());

@@ -1,16 +1,16 @@
-//===- Links.h - Lists and trees: who is older ------------------*- C++ -*-===//
+//===- Links.h - Allocation order in lists and trees ------------*- C++ -*-===//
 //
-// What is behind a pointer is not followed (analysis/effects/LoopModSet.h), so a list's next
-// node could be any, also the one before, and no traversal would end. But most
-// lists are built in one direction: each node leads to one that was allocated
-// before it, or each to one that was allocated after it. Addresses are compared
-// for equality only, so they may be taken to grow from block to block. Then it
-// can be asserted wherever a member is written that it leads to older (younger)
-// blocks, assumed wherever it is read, and a traversal falls by itself.
+// Heap contents are untracked (analysis/effects/LoopModSet.h), so the next node
+// of a list could be any node, and no traversal could be proved to terminate.
+// However, most lists are built in one direction: every node points to an older
+// node, or every node points to a younger one. Addresses are only compared for
+// equality, so they can be assumed to increase with each allocation. The order
+// is then asserted at each write of a pointer member and assumed at each read,
+// and the address serves as a ranking function.
 //
-// That needs a member that is written as a member only: no address of it is
-// taken, no structure with it is copied, initialised by a list or given to code
-// without a body.
+// This is sound only for members that are written by direct assignment. Their
+// address must not be taken, and their struct must not be copied, initialized
+// from a list or passed to an external function.
 //
 //===----------------------------------------------------------------------===//
 
@@ -26,8 +26,8 @@ class Links {
 public:
   Links(UnitCFAs &Unit, const Changes &Known);
 
-  /// The number of the member that E, an lvalue, is, if it has an order; else
-  /// -1.
+  /// Returns the index in members() of the member that the lvalue \p E
+  /// accesses, or -1.
   int memberOf(const clang::Expr *E) const;
   llvm::ArrayRef<const clang::FieldDecl *> members() const {
     return Members.getArrayRef();

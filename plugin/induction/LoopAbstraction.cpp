@@ -1,4 +1,4 @@
-//===- LoopAbstraction.cpp - The sketch of a program ----------------------===//
+//===- LoopAbstraction.cpp - Loop abstraction for induction ---------------===//
 
 #include "induction/LoopAbstraction.h"
 #include "automaton/Liveness.h"
@@ -20,13 +20,15 @@ using namespace clang;
 namespace transver {
 namespace {
 
-/// A loop of no more rounds, with those of the loops around it, is rather unwound.
+/// A loop with at most this many iterations, including those of enclosing
+/// loops, is unwound instead of abstracted.
 constexpr uint64_t FewRounds = 20;
 
-/// Finds the long arrays whose length nobody asks for.
+/// Finds large arrays whose declared length the program never inspects.
 struct LongArrays : Visitor {
   llvm::SetVector<const VarDecl *> Found;
-  /// By variable: how often it is named otherwise than as a pointer to its beginning.
+  /// For each variable, the number of uses other than as a subscript base or
+  /// call argument.
   llvm::DenseMap<const Decl *, int> Whole;
 
   bool VisitVarDecl(VarDecl *V) override {
@@ -54,16 +56,18 @@ struct LongArrays : Visitor {
   }
 };
 
-/// Finds what types hide from those who look at statements.
+/// Finds integer-to-pointer conversions, and VLA sizes inside types, which the
+/// rewriter does not visit.
 struct Oddities : Visitor {
   explicit Oddities(Changes &Known) : Known(Known) {}
 
   Changes &Known;
   bool PointersAreNumbers = false;
-  /// A length within a type that would have to be rewritten.
+  /// A VLA size that would have to be rewritten, or null.
   const Expr *Length = nullptr;
 
-  /// What is only asked about is stored nowhere.
+  /// The argument of the current validity test. It is never stored, so its cast
+  /// does not count.
   const Expr *Asked = nullptr;
 
   bool VisitCallExpr(CallExpr *E) override {
@@ -99,7 +103,8 @@ struct Oddities : Visitor {
     if (const auto *P = dyn_cast<ParmVarDecl>(V))
       return lengthsOf(P->getOriginalType());
     QualType T = V->getType();
-    while (const auto *A = dyn_cast<ArrayType>(T)) // Values rewrites these
+    // The rewriter handles these sizes.
+    while (const auto *A = dyn_cast<ArrayType>(T))
       T = A->getElementType();
     return lengthsOf(T);
   }
@@ -113,7 +118,8 @@ struct Oddities : Visitor {
     }
     return true;
   }
-  /// Whether S has no effects and, if it Reads, only reads variables that are followed.
+  /// Returns true if \p S has no side effects and, if \p Reads is set, reads
+  /// only tracked variables.
   bool isPlain(const Stmt *S, bool Reads) {
     if (!S)
       return true;
@@ -161,10 +167,12 @@ private:
   UnitCFAs Unit;
   Speech Says;
   Sketch &K = Result.Holes;
-  std::vector<const Region *> RegionOf; ///< by place; null for a result
+  /// The region of each cut point; null for a function's result.
+  std::vector<const Region *> RegionOf;
 };
 
-/// The ghost that has the result of a recursive function F; empty if it has none.
+/// Returns the ghost for the result of the recursive function \p F, or an empty
+/// string if the result is not an integer.
 std::string resultOf(const FunctionDecl &F) {
   return F.getReturnType()->isIntegerType() ? "__transver_result" : "";
 }
@@ -176,7 +184,8 @@ void Writer::refuse(const std::string &Why, SourceLocation At) {
   K.Refused =
       Why + (P.isValid() ? " (line " + std::to_string(P.getLine()) + ")" : "");
   if (Opts.LoopAbstraction !=
-      LoopAbstractionKind::Induction) // whoever searches goes on without this proof
+      // Not an error in a search: the driver continues with other engines.
+      LoopAbstractionKind::Induction)
     return;
   Result.Good = false;
   DiagnosticsEngine &Diags = Context.getDiagnostics();
@@ -201,7 +210,7 @@ void Writer::writeLoop(unsigned I) {
     Edits.replace(Test, c::quote("($0, 0 != ($1)) ? ($2, 1) : ($3, 0)", Head,
                                  c::tokens(Test), Begin, hole(I, Hole::Leave)));
   } else {
-    // Behind the first of the two semicolons.
+    // Insert after the first `;` of the loop header.
     TokenIndex At = Tokens.indexOf(For->getLParenLoc()) + 1;
     for (unsigned Depth = 0; At < Whole.End; ++At) {
       if (Tokens[At].isOneOf(tok::l_paren, tok::l_brace, tok::l_square))
@@ -217,7 +226,8 @@ void Writer::writeLoop(unsigned I) {
                                      c::tokens(Whole), hole(I, Hole::Behind)));
 }
 
-/// `L: { HEAD, BEGIN; statement }`; it is entered anew in each round of a loop around it.
+/// Rewrites a label to `L: { HEAD, BEGIN; statement }`. Its ghosts are reset in
+/// each iteration of an enclosing loop.
 void Writer::writeLabel(unsigned I) {
   const Stmt *Sub = cast<LabelStmt>(RegionOf[I]->Head)->getSubStmt();
   const TokenRange Whole = RangeOf.ofStatement(Sub);
@@ -236,7 +246,8 @@ void Writer::writeLabel(unsigned I) {
                     c::statements(" $0;", hole(I, Hole::Reset)));
 }
 
-/// Before and Behind stand around the evaluation of what S returns, `__transver_v`.
+/// Inserts \p Before and \p Behind around the evaluation of each return value
+/// in \p S. The value is stored in `__transver_v`.
 void Writer::writeReturns(const Stmt *S, QualType Type, const Code &Before,
                           const Code &Behind) {
   if (!S)
@@ -262,8 +273,8 @@ void Writer::writeReturns(const Stmt *S, QualType Type, const Code &Before,
                             HasValue ? "return __transver_v" : "return"})));
 }
 
-/// The ghosts stand before all else: CBMC forgets the variables of a block that `goto`
-/// leaves.
+/// Inserts the holes of \p F. The ghosts are declared outside the body, because
+/// CBMC havocs the variables of a block that a `goto` leaves.
 void Writer::writeFunction(const FunctionDecl &F, ArrayRef<unsigned> Places) {
   const TokenRange Body = RangeOf.of(F.getBody());
   const TokenIndex Begin = Tokens.indexOf(F.getBeginLoc());
@@ -298,7 +309,7 @@ void Writer::writeFunction(const FunctionDecl &F, ArrayRef<unsigned> Places) {
   }
   if (!Leaves.empty() || !Returns.empty())
     writeReturns(F.getBody(), Type, c::sequence(Leaves), Returns);
-  // Inner loops first: their text is a part of the outer ones'.
+  // Rewrite inner loops first, since outer edits contain them.
   for (unsigned I : llvm::reverse(Places))
     if (RegionOf[I]->isLabel())
       writeLabel(I);
@@ -412,7 +423,7 @@ void Writer::chooseSpeech(Changes &Known) {
            .empty();
   Says.KeepsMemory = Says.AsksValid && Known.leavesMemory();
   Says.HasIndex = Says.ForSafety && Opts.LoopAbstraction == LoopAbstractionKind::Exact;
-  // (Who gives back what was read may read it for ever.)
+  // With ungetc, a finite input can be read forever.
   const auto GivesBack = [&](const UnitCFAs::Function &F) {
     return F.Decl->getIdentifier() &&
            (F.Decl->getName() == "ungetc" || F.Decl->getName() == "ungetwc");
@@ -433,7 +444,7 @@ void Writer::run() {
   PointsTo Pointers(Unit);
   if (!Pointers.Problem.empty())
     return refuse(Pointers.Problem, Pointers.ProblemAt);
-  // (What others read is written for them, see plugin/lower.)
+  // For generic verifiers, plugin/lower enforces the evaluation order instead.
   if (Opts.LoopAbstraction != LoopAbstractionKind::Induction)
     if (const std::vector<LateRead> Late = findLateReads(Context, &Pointers);
         !Late.empty())
@@ -476,7 +487,8 @@ void Writer::run() {
   K.Trusted = Rewriter.Trusted;
   if (Says.ForClosed && namesAny(Context, Trait::EndsLater))
     return refuse("the program may be ended from outside", {});
-  // The run that shows a closed set finds its loop by the line.
+  // Confirming a recurrent set by execution identifies the loop by its line,
+  // which requires a single entry.
   if (Says.ForClosed && !Known.LeftAlone.empty())
     return refuse("a loop is entered in the middle",
                   Known.LeftAlone[0]->getBeginLoc());
@@ -488,9 +500,9 @@ void Writer::run() {
   K.HasMoreExact = Opts.LoopAbstraction == LoopAbstractionKind::Search && !Says.AsksValid &&
                    (Said.ComparesElements ||
                     (!Short.empty() && Short.size() < Known.Regions.size()));
-  std::map<unsigned, std::vector<unsigned>> PlacesIn; // by function
+  std::map<unsigned, std::vector<unsigned>> PlacesIn; // Keyed by function.
   for (const Region &R : Known.Regions) {
-    // What was released in earlier rounds would be valid in any.
+    // Memory freed in an earlier iteration would still appear valid.
     if (const CallExpr *Call = Says.AsksValid ? Known.releaseIn(R) : nullptr)
       return refuse("a round releases memory", Call->getExprLoc());
     PlacesIn[R.Function].push_back(K.Places.size());

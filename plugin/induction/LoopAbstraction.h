@@ -1,10 +1,15 @@
-//===- LoopAbstraction.h - The sketch of a program --------------*- C++ -*-===//
+//===- LoopAbstraction.h - Loop abstraction for induction -------*- C++ -*-===//
 //
-// Each cycle of the program is cut at one place: the head of a loop, a label that
-// `goto` leads back to, the entry of a function that calls itself. There the text
-// gets holes (sketch/Sketch.h), which sketch/Fill.h fills so that one round speaks
-// for all. That is right only if the round begins with any value in all that the
-// loop may change (analysis/effects/LoopModSet.h), and if nothing else is read (Values.h).
+// Cuts every cycle of the program at a cut point: a loop head, the target of a
+// backward `goto`, or the entry of a recursive function. The result is a sketch
+// (sketch/Sketch.h) with holes at the cut points. sketch/Fill.h fills them with
+// invariants and ranking functions, so that checking one arbitrary iteration
+// proves all of them by induction.
+//
+// This is sound because each iteration starts by havocking all tracked objects
+// that the loop may modify (analysis/effects/LoopModSet.h), and untracked
+// objects are never read (Havoc.h). Threads, exit handlers, `setjmp`, inline
+// assembly and computed gotos are unsupported.
 //
 //===----------------------------------------------------------------------===//
 
@@ -19,20 +24,24 @@
 namespace transver {
 
 struct OneRoundResult {
-  bool Good = true; ///< else an error has been reported
+  bool Good = true; ///< False if an error was reported.
   std::vector<std::string> Prologue;
-  Sketch Holes; ///< but for its text
+  Sketch Holes; ///< Complete except for the program text.
 };
 
-/// Writes the holes of each loop and recursion of the program.
+/// Abstracts the program and inserts the holes of each loop and recursive
+/// function into \p Edits. If the program is unsupported, the sketch records
+/// why.
 OneRoundResult writeOneRound(clang::ASTContext &Context,
                              const TokenBuffer &Tokens, const Options &Opts,
                              EditSet &Edits);
 
-/// The claims of a text for any verifier: the first guess of each place.
+/// Returns the filling for a generic verifier: the first candidate invariant
+/// and ranking function of each cut point.
 Filling givenClaims(const Sketch &K);
 
-/// What such a text claims, and what its answers mean, as JSON.
+/// Returns a JSON report of the claims in \p With and of what a verifier's
+/// verdict on the filled sketch means.
 std::string reportClaims(const Sketch &K, const Filling &With,
                          llvm::StringRef InputName);
 

@@ -1,4 +1,4 @@
-//===- NondetEmitter.cpp - How a sketch says "any value" ------------------===//
+//===- NondetEmitter.cpp - Nondeterministic values in a sketch ------------===//
 
 #include "code/Fixed.h"
 #include "induction/Havoc.h"
@@ -37,7 +37,7 @@ Code Speech::any(QualType T, const ASTContext &Context) {
 Code Speech::setAny(const Code &LValue, QualType T, const ASTContext &Context) {
   if (const auto *Record = T->getAs<RecordType>()) {
     Codes All;
-    // The members of a struct without a name are members of this one.
+    // An anonymous struct adds no component to the member's path.
     for (const FieldDecl *F : Record->getDecl()->getDefinition()->fields())
       if (!F->isBitField() || F->getDeclName())
         All.push_back(setAny(c::list({LValue, F->getName()}, "."), F->getType(),
@@ -71,7 +71,7 @@ std::vector<std::string> Speech::prologue(const Names &Fresh,
                       I, check(Older, "l" + std::to_string(Down)),
                       check(Younger, "l" + std::to_string(Up))));
   }
-  if (ForSearch) // has the rest in utils/runtime/rounds-*.h
+  if (ForSearch) // utils/runtime/rounds-*.h defines the rest.
     return Lines;
   Add(SpeechText.part("wide", {{"WIDE", Is32 ? "long long" : "__int128"}}));
   Add(prototype("reach_error", Context.VoidTy, Context.VoidTy, Fresh, Context));

@@ -1,4 +1,4 @@
-//===- TermSpeller.cpp - An expression, at the head of a loop -------------===//
+//===- TermSpeller.cpp - Spelling an expression at a loop head ------------===//
 
 #include "induction/TermSpeller.h"
 #include "support/Types.h"
@@ -98,7 +98,7 @@ Code TermSpeller::spell(const Expr *E, bool Marks) {
                                   spell(Cast->getSubExpr(), Marks)})
                : Code();
   if (const auto *U = dyn_cast<UnaryOperator>(E); U && U->isArithmeticOp()) {
-    // `- -x` is no `--x`.
+    // Keep the space in `- -x`.
     const auto *Inner =
         dyn_cast<UnaryOperator>(U->getSubExpr()->IgnoreImpCasts());
     return whole(Inner && Inner->getOpcode() == U->getOpcode() ? "$0 $1"
@@ -107,7 +107,7 @@ Code TermSpeller::spell(const Expr *E, bool Marks) {
                   spell(U->getSubExpr(), Marks)});
   }
   const auto *B = dyn_cast<BinaryOperator>(E);
-  // (A divisor may be zero at the head.)
+  // A non-constant divisor may be zero at the loop head.
   if (!B || B->isAssignmentOp() || B->isCommaOp() ||
       ((B->getOpcode() == BO_Div || B->getOpcode() == BO_Rem) &&
        !B->getRHS()->isEvaluatable(Context)))

@@ -1,8 +1,8 @@
-//===- TermSpeller.h - An expression, at the head of a loop -----*- C++ -*-===//
+//===- TermSpeller.h - Spelling an expression at a loop head ----*- C++ -*-===//
 //
-// A term is needed in three forms (sketch/Sketch.h): for the sketch, for people, and
-// with its variables marked. So it is spelled once, as a template whose holes are the
-// two marks and the one index.
+// A term is needed in three forms (sketch/Sketch.h): as code, for display, and
+// with delimiters around its lvalues. It is spelled once, as a template with
+// holes for the two delimiters and the quantified array index.
 //
 //===----------------------------------------------------------------------===//
 
@@ -19,17 +19,19 @@ public:
   TermSpeller(clang::ASTContext &Context, Changes &Known, const Region &R)
       : Context(Context), Known(Known), R(R) {}
 
-  /// E as a template; nothing if it cannot be said at the head of R. Marks: with
-  /// those around its lvalues.
+  /// Returns \p E as a template, or empty code if it cannot be evaluated at the
+  /// head of the region. \p Marks adds the delimiters around lvalues.
   Code spell(const clang::Expr *E, bool Marks = true);
-  /// The same of an lvalue, without marks.
+  /// Like spell(), for an lvalue and without delimiters.
   Code spellPlace(const clang::Expr *E);
 
   const Code TheIndex = c::hole(2);
-  const clang::VarDecl *AsIndex = nullptr; ///< is spelled as that
-  // In what was spelled since they were cleared:
-  bool SawChange = false; ///< something that R changes
-  bool SawLimit = false;  ///< `+ 2147483648LL`, of a woven check of overflows
+  /// This variable is spelled as TheIndex.
+  const clang::VarDecl *AsIndex = nullptr;
+  // Set by spell() and cleared by the caller.
+  bool SawChange = false; ///< The term reads something the region modifies.
+  /// The term is part of a woven overflow check (`+ 2147483648LL`).
+  bool SawLimit = false;
 
 private:
   Code spellConstant(const clang::Expr *E) const;
@@ -39,15 +41,16 @@ private:
   const Region &R;
 };
 
-/// LValue between the marks.
+/// Returns \p LValue enclosed in the delimiter holes.
 Code marked(const Code &LValue);
-/// What was spelled, as Term::Source has it; and without marks, with Index.
+/// Instantiate a template: asSource() with the delimiters of Term::Source, and
+/// withIndex() without delimiters and with \p Index as the array index.
 std::string asSource(const Code &Spelled);
 std::string withIndex(const Code &Spelled, const Code &Index);
 
-/// A quotation; nothing if one of its parts is.
+/// Like c::quote(), but returns empty code if any of \p Parts is empty.
 Code whole(const char *Form, llvm::ArrayRef<Code> Parts);
-/// The variable that S is the name of, canonical; else null.
+/// Returns the canonical variable that \p S names, or null.
 const clang::VarDecl *variableIn(const clang::Stmt *S);
 
 } // namespace transver

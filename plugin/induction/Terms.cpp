@@ -1,4 +1,4 @@
-//===- Terms.cpp - What can be said at the head of a loop -----------------===//
+//===- Terms.cpp - Candidate terms at a cut point -------------------------===//
 
 #include "induction/Terms.h"
 #include "induction/TermSpeller.h"
@@ -14,11 +14,12 @@ namespace transver {
 
 using Role = Term::Role;
 
-/// What a place has at most: a verifier is asked for the value of each.
+/// Limits on the terms of a cut point, since the verifier is queried for the
+/// value of each.
 constexpr unsigned MaxVariables = 16, MaxTerms = 56, MaxConstants = 40,
                    LongestTerm = 160;
 
-/// The first element of an array in S, or null.
+/// Returns the first array subscript in \p S, or null.
 static const ArraySubscriptExpr *elementIn(const Stmt *S) {
   const auto *Found = dyn_cast_or_null<ArraySubscriptExpr>(S);
   if (S && !Found)
@@ -90,17 +91,20 @@ public:
 
   TermSpeller Say;
 
-  /// Adds the lvalue Name, which changes; of a structure its members.
+  /// Adds terms for the modified lvalue \p Name, or for its members if it is a
+  /// struct.
   void addChanged(const Code &Name, QualType Type, bool IsPrimary = true);
-  /// Adds what S compares. IsOwn: it runs within the region.
+  /// Adds terms for the comparisons in \p S. \p IsOwn is true if \p S executes
+  /// inside the region.
   void addCompared(const Stmt *S, bool IsOwn);
-  /// Adds the variables that S reads.
+  /// Adds terms for the integer variables that \p S reads.
   void addRead(const Stmt *S);
-  /// The index of the term Source, which was spelled last; -1 if it has no room.
+  /// Adds the term \p Source, which must be the last one spelled. Returns its
+  /// index, or -1 if it is unsupported or a limit is reached.
   int add(Role Is, const Code &Source, QualType Type);
-  /// What a term asks CBMC about a pointer.
+  /// Which property of a pointer a term inspects.
   enum Asks { Nothing, Address, Place };
-  /// The same of one that only CBMC can compute.
+  /// Like add(), for a term that uses CBMC's primitives.
   int addOfPointer(Role Is, const Code &Value, std::string Words, int Bits = 56,
                    Asks What = Place);
 
@@ -153,7 +157,7 @@ int Terms::Finder::add(Role Is, const Code &Source, QualType Type) {
   T.IsUnsigned = Type->isUnsignedIntegerType();
   T.OfIndex = c::contains(Source, Say.TheIndex);
   T.Code = All.Fresh.renamed(withIndex(Source, "__transver_index"));
-  // People read the names of the weave without their prefix.
+  // Display generated names without their prefix.
   const std::string Words = withIndex(Source, "\\k");
   SmallVector<StringRef, 2> Between;
   StringRef(Words).split(Between, "__transver_");
@@ -169,7 +173,8 @@ int Terms::Finder::add(Role Is, const Code &Source, QualType Type) {
 int Terms::Finder::addOfPointer(Role Is, const Code &Value, std::string Words,
                                 int Bits, Asks What) {
   Say.SawChange = false;
-  // CBMC's block and offset of a number are not always those of its bits.
+  // For a pointer made from an integer, CBMC's object and offset need not match
+  // its bits.
   if (!Says.ForSearch || c::contains(Value, Say.TheIndex) ||
       (Says.PointersAreNumbers && What == Place))
     return -1;
@@ -194,7 +199,7 @@ void Terms::Finder::addPointer(const Code &Pointer) {
                  c::quote("__transver_clock + 0xffffffff - $0", Age),
                  "what is younger than " + Name, 64, Address);
   }
-  // It stays within its object, which has an end.
+  // A pointer stays within its finite object, which yields a ranking function.
   if (Says.ForEnd)
     addOfPointer(Role::Measure,
                  c::quote("$0 - $1", Says.behindFarthest(), Offset),
@@ -236,11 +241,11 @@ int Terms::Finder::addSide(const Expr *E) {
                      Compared)
                : -1;
   E = E->IgnoreParenImpCasts();
-  if (const Expr *Target = targetOf(E)) // `i-- > 0` compares i
+  if (const Expr *Target = targetOf(E)) // `i-- > 0` compares `i`.
     E = Target->IgnoreParens();
   Say.SawChange = Say.SawLimit = false;
   const Code Source = Say.spell(E, /*Marks=*/!Compared->isPointerType());
-  // (The checks of overflows that are woven say nothing that limits do not.)
+  // Skip woven overflow checks; the type's limits already provide these bounds.
   if (Source.empty() || Say.SawLimit)
     return -1;
   if (Compared->isPointerType())
@@ -270,7 +275,7 @@ void Terms::Finder::addComparison(int Left, BinaryOperatorKind K, int Right,
     P.Comparisons.push_back({Left, Right, Is, IsOwn});
 }
 
-/// Whether S gives V nothing but inputs.
+/// Returns true if \p S assigns only inputs to \p V.
 static bool onlyFetches(const Stmt *S, const VarDecl *V) {
   if (!S)
     return true;
@@ -288,8 +293,9 @@ static bool onlyFetches(const Stmt *S, const VarDecl *V) {
                       [&](const Stmt *Child) { return onlyFetches(Child, V); });
 }
 
-/// A signed number has no end to run into, but `most < input` has: no input is larger than
-/// its type allows. (`most + 1 <= input` says the same.)
+/// Adds a ranking function for a comparison like `most < input`. A signed
+/// variable has no upper bound in general, but here it is bounded by the range
+/// of the input's type. `most + 1 <= input` is handled alike.
 void Terms::Finder::addRoomBelowInput(const BinaryOperator &B) {
   for (const bool IsLeft : {true, false}) {
     const VarDecl *Input =
@@ -351,7 +357,7 @@ void Terms::Finder::addCondition(const Expr *E, bool IsOwn) {
   if (B && B->isLogicalOp()) {
     addCondition(B->getLHS(), IsOwn);
     addCondition(B->getRHS(), IsOwn);
-    // What is asserted as a whole may hold as a whole.
+    // For safety, an asserted disjunction may itself be an invariant.
     if (!Says.ForSafety || B->getOpcode() != BO_LOr)
       return;
   }
@@ -400,7 +406,7 @@ void Terms::Finder::addCompared(const Stmt *S, bool IsOwn) {
     addCondition(Condition, IsOwn);
   if (const auto *Element = dyn_cast<ArraySubscriptExpr>(S); Element && IsOwn)
     addElement(*Element);
-  // `a[i] = e` makes them equal.
+  // `a[i] = e` suggests the invariant `a[k] == e`.
   if (const auto *Element =
           B && IsOwn && Says.HasIndex && B->getOpcode() == BO_Assign
               ? dyn_cast<ArraySubscriptExpr>(B->getLHS()->IgnoreParens())
@@ -455,7 +461,7 @@ void Terms::addAtHead(const Region &R, CutPoint &P) const {
                       !isa<UnaryOperator>(Cell->IgnoreParens()));
   Find.addCompared(Own, /*IsOwn=*/true);
   Find.addRead(Own);
-  // What is asked behind the loop is what it has to keep.
+  // Conditions after the loop suggest invariants that it must preserve.
   Find.addCompared(F.getBody(), /*IsOwn=*/false);
   const llvm::BitVector Called = Known.calledIn(R);
   for (unsigned I = 0; I < Unit.Functions.size() && !isModelCode(F); ++I)

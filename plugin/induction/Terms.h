@@ -1,12 +1,14 @@
-//===- Terms.h - What can be said at the head of a loop ---------*- C++ -*-===//
+//===- Terms.h - Candidate terms at a cut point -----------------*- C++ -*-===//
 //
-// Claims are made of the variables that a loop changes and of what the program
-// itself compares, there or elsewhere, as far as it is followed and has a name at
-// the head. Which of them fall or hold is not thought about here: a term that is
-// of no use costs time, and none can make a proof wrong.
+// Collects the terms from which invariants and ranking functions are built: the
+// variables that a loop modifies, and the expressions that the program
+// compares, provided they are tracked and in scope at the cut point. The
+// selection is a heuristic. A useless term costs time but cannot make a proof
+// unsound.
 //
-// Of an array one element stands for all: `a[x] == 42` behind a loop gives the
-// term `a[k]` for one k that is any number, and what is proved of it holds of each.
+// Array properties use a nondeterministic index: `a[x] == 42` after a loop
+// yields the term `a[k]` for an arbitrary `k`, so a fact proved about it holds
+// for all elements.
 //
 //===----------------------------------------------------------------------===//
 
@@ -22,15 +24,18 @@ class Terms {
 public:
   Terms(UnitCFAs &Unit, Changes &Known, const Speech &Says, const Names &Fresh);
 
-  /// Adds to P what can be said at the head of R.
+  /// Adds the terms for the head of \p R to \p P.
   void addAtHead(const Region &R, CutPoint &P) const;
-  /// The same for the returns of the recursion R, whose entry is Entry. Its result
-  /// is in the variable Result, if that is not empty.
+  /// Adds the terms for the returns of the recursive function \p R to \p P. \p
+  /// Entry is the cut point at its entry, and \p Result, if not empty, is the
+  /// ghost for its return value.
   void addAtReturn(const Region &R, const std::string &Result, CutPoint &Entry,
                    CutPoint &P) const;
 
-  std::vector<std::string> Constants; ///< of the user's functions, as digits
-  bool ComparesElements = false;      ///< of arrays
+  /// The integer literals in the user's functions, in decimal.
+  std::vector<std::string> Constants;
+  /// A relevant condition reads an array element.
+  bool ComparesElements = false;
 
 private:
   class Finder;
@@ -40,10 +45,13 @@ private:
   Changes &Known;
   const Speech &Says;
   const Names &Fresh;
-  /// For each variable those that it is computed from; for null, all other reads.
+  /// Maps each variable to the variables it is computed from. The null key
+  /// holds all other reads.
   llvm::DenseMap<const clang::VarDecl *, std::vector<const clang::VarDecl *>>
       Sources;
-  llvm::SetVector<const clang::VarDecl *> Deciding; ///< not only feeds itself
+  /// The variables that affect more than other irrelevant variables (strongly
+  /// live ones).
+  llvm::SetVector<const clang::VarDecl *> Deciding;
 };
 
 } // namespace transver

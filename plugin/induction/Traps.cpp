@@ -1,9 +1,10 @@
-//===- Traps.cpp - What may end a run in the middle of a round ------------===//
+//===- Traps.cpp - Operations that may end an execution -------------------===//
 //
-// A round that ends in exit(), in an assumption that fails or in a trap never
-// comes to the assertion that it is in the closed set again, and would "prove" a
-// loop that ends. So from the beginning of such a round each operation is
-// asserted to be harmless; where that cannot be said, not to happen.
+// A recurrent set proves non-termination only if every iteration completes. An
+// iteration that exits, traps or violates an assumption never reaches the
+// assertion that the state is in the set again, and would satisfy it vacuously.
+// Each operation inside such an iteration is therefore asserted to be harmless
+// or, if that cannot be expressed, to be unreachable.
 //
 //===----------------------------------------------------------------------===//
 
@@ -19,7 +20,7 @@ namespace transver {
 
 static Code never() { return 0; }
 
-/// Whether Call is given nothing but numbers and literals.
+/// Returns true if all arguments of \p Call are numbers or string literals.
 static bool passesNoMemory(const CallExpr &Call) {
   return llvm::all_of(Call.arguments(), [](const Expr *E) {
     return E->getType()->isArithmeticType() ||
@@ -53,7 +54,8 @@ Code Traps::harmlessCall(const CallExpr &Call) {
                : never();
   if (isGuessed(*F->getDefinition()))
     return never();
-  if (What == External::Output) { // its body has nothing to add
+  // Skip the model; output does not affect the state.
+  if (What == External::Output) {
     Codes Instead;
     for (const Expr *Argument : Call.arguments())
       Instead.push_back(c::quote("(void)($0)", Text.of(Argument)));
@@ -98,7 +100,7 @@ Code Traps::harmless(const Expr *E) {
                ? harmlessAccess(Cast->getSubExpr())
            : Cast->getCastKind() == CK_FloatingToIntegral ? never()
                                                           : Code();
-  // (Overflows are seen in what has a simple text only.)
+  // Overflow is detected only if the updated lvalue can be repeated.
   const auto Updates = [&](const Expr *LValue) {
     return LValue->getType()->isPointerType() ||
                    (!Text.isAny(LValue) && Text.simple(LValue).empty())

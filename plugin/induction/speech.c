@@ -1,15 +1,15 @@
-/* What a text of one round begins with (Speech.cpp). For a search the rest is in
-   utils/runtime/rounds-*.h. */
+/* The prologue of a sketch for generic verifiers (NondetEmitter.cpp). Sketches
+ * for CBMC use utils/runtime/rounds-*.h instead. */
 #define WIDE long long
 #define TYPE unsigned long
 #define ANY __transver_any_ulong
 #define INPUT __VERIFIER_nondet_ulong
 extern TYPE INPUT(void);
 
-/*- wide: holds any term, and small sums of them. */
+/*- wide: wide enough for any term and for small sums of terms. */
 typedef WIDE __transver_wide;
 
-/*- any: one for each type. */
+/*- any: instantiated once per input type. */
 static TYPE ANY(void) { return INPUT(); }
 
 /*- pointer */

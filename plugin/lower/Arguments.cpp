@@ -1,12 +1,13 @@
-//===- Arguments.cpp - Arguments that no parameter takes ------------------===//
+//===- Arguments.cpp - Surplus and missing call arguments -----------------===//
 //
-// `int f() { … }` may be called with arguments: a compiler passes them, and
-// nobody looks. Verifiers refuse such a call. The arguments go; what evaluating
-// one does stands before the call, `(i++, f())`.
+// A function defined as `int f() { ... }` may be called with arguments, which
+// compilers accept and verifiers reject. The surplus arguments are removed, and
+// their side effects move before the call: `(i++, f())`.
 //
-// The opposite, `va_arg` behind the last argument, no sanitizer sees. For a run that is to
-// confirm it each call gets two more, a number and a floating one of the same bits (they
-// may travel apart), and who is about to take one of these crashes.
+// Conversely, no sanitizer detects `va_arg` past the last argument. To confirm
+// such a violation by execution, every variadic call gets two sentinel
+// arguments, an integer and a double, since the two kinds may be passed in
+// different registers. A `va_arg` that would read a sentinel crashes.
 //
 //===----------------------------------------------------------------------===//
 
@@ -40,7 +41,7 @@ public:
       if (TokenRange Argument = Unit.rangeOf(*Call->getArg(I));
           !Argument.empty() && Call->getArg(I)->HasSideEffects(Unit.Context))
         Steps.push_back(c::quote("(void)($0)", c::tokens(Argument)));
-    // Without arguments the parenthesis belongs to what stays.
+    // If no argument remains, keep the opening parenthesis as well.
     Steps.push_back(c::quote("$0)", c::tokens({All.Begin, Last.End + !Taken})));
     Unit.Edits.replace(All, c::parens(c::list(Steps)));
     return true;
@@ -50,7 +51,7 @@ private:
   LoweredUnit &Unit;
 };
 
-/// Finds the calls that may lead to the program's own `va_arg`.
+/// Collects the variadic calls whose callee may be defined by the program.
 struct VariadicCalls : Visitor {
   bool TraverseFunctionDecl(FunctionDecl *F) override {
     return isModelCode(*F) || Visitor::TraverseFunctionDecl(F);

@@ -1,10 +1,11 @@
-//===- Bools.cpp - Truth values without _Bool -----------------------------===//
+//===- Bools.cpp - Replacing _Bool ----------------------------------------===//
 //
-// `_Bool` becomes `unsigned char`, which has its size, and each conversion to
-// it, most of which nobody wrote, becomes `!= 0`. A function without a body may
-// answer any number then, so its answer is made 0 or 1 as well.
+// `_Bool` becomes `unsigned char`, and each explicit or implicit conversion to
+// it becomes `!= 0`. An external function could then return any byte, so its
+// result is normalized too.
 //
-// All of the unit changes or nothing of it: half of a type is none.
+// The replacement is all or nothing: if one use of the type is unsupported, the
+// unit is left unchanged.
 //
 //===----------------------------------------------------------------------===//
 
@@ -20,7 +21,7 @@ class BoolReplacer : public Visitor {
 public:
   explicit BoolReplacer(LoweredUnit &Unit) : Unit(Unit) {}
 
-  /// What cannot be replaced, if anything.
+  /// The first unsupported use of _Bool, if any, and the reason.
   SourceLocation At;
   const char *Why = nullptr;
 
@@ -61,8 +62,8 @@ public:
   bool VisitCompoundAssignOperator(CompoundAssignOperator *E) override {
     if (!E->getLHS()->getType()->isBooleanType())
       return true;
-    // `b |= e` stays a truth value if e is one; of others the object would be
-    // named twice.
+    // `b |= e` yields 0 or 1 if `e` does. Other compound assignments are
+    // expanded, which repeats the left operand.
     bool StaysOne = E->getOpcode() == BO_OrAssign ||
                     E->getOpcode() == BO_AndAssign ||
                     E->getOpcode() == BO_XorAssign;

@@ -1,28 +1,34 @@
-//===- CBMCWorkarounds.cpp - What CBMC reads otherwise, without a word ----===//
+//===- CBMCWorkarounds.cpp - Constructs that CBMC misinterprets -----------===//
 //
-// Where a front end takes C for something else and does not say so, a proof is
-// wrong. Of CBMC 6.6 these are known, found by programs that test compilers:
+// A front end that silently misinterprets C produces wrong proofs. Compiler
+// test suites revealed these cases in CBMC 6.6, which are rewritten:
 //
-//     int t[9] = {[0 ... 8] = 1};       t[0] alone is 1: each element is named
-//     *p = (struct s){p->b, p->a};      p->a is read when p->a has been written:
-//                                       the structure is kept in a variable first
-//     log("%d", c); f(a == b);          of a char, a truth value, a member of few bits
-//                                       for which there is no parameter: the type that
-//                                       C gives it is written as a cast
-//     "\0002", "\e[1m", L"é"            escapes of three digits end there; others are
-//                                       not known: the text is spelled by its values
-//     enum { A, B } e; e >= 0           always holds in C, where no enumerator is
-//                                       negative: a cast says that it has no sign
-//     extern int a[]; … int a[3];       has no size between them: it gets it
-//     __c11_atomic_load(p, order)       is no function to it: GCC's word stands there
-//     (long long)v                      of a vector: its elements are converted
-//     z == 0                            of a complex number: 0 and -0 differ
-//     pthread_cancel(t)                 t goes on; and a thread that takes a lock twice
-//                                       waits for ever, of whatever kind that is
+//   int t[9] = {[0 ... 8] = 1};
+//       Initializes only t[0]. Each element gets its own designator.
+//   *p = (struct s){p->b, p->a};
+//       Reads p->a after writing it. The literal goes through a temporary.
+//   log("%d", c); f(a == b);
+//       Omits the default argument promotions. They become explicit casts.
+//   "\0002", "\e[1m", wide literals with non-ASCII characters
+//       Misparses the escapes. The literal is respelled from its values.
+//   enum { A, B } e; e >= 0
+//       Treats an unsigned enum as signed. A cast is added.
+//   extern int a[]; ... int a[3];
+//       Has no size before the definition. The size is added.
+//   __c11_atomic_load(p, order)
+//       Is unknown. GCC's __atomic builtin is used instead.
 //
-// An assertion at the end of the text makes it refuse a program with one of the last
-// three, and what cannot be written otherwise: effects in the size of a parameter, in the
-// value of a range or in what __builtin_expect() expects, and ranges that are too long.
+// These cases cannot be rewritten:
+//
+//   (long long)v         converts the elements of a vector, not its bits
+//   z == 0               distinguishes 0 and -0 in complex numbers
+//   pthread_cancel(t)    does not stop t
+//   a recursive mutex    deadlocks when it is locked twice
+//
+// For them, a failing static assertion at the end of the output makes CBMC
+// reject the program. The same holds for very long designator ranges, and for
+// side effects in a parameter's array size, a range designator's value or the
+// second argument of __builtin_expect.
 //
 //===----------------------------------------------------------------------===//
 
@@ -39,7 +45,7 @@ using namespace clang;
 namespace transver {
 namespace {
 
-/// How many elements are named, in all.
+/// The limit on the total number of elements expanded from range designators.
 constexpr uint64_t MaxElements = 1 << 17;
 
 class Speller : public Visitor {
@@ -48,7 +54,7 @@ public:
       : Context(Context), Tokens(Tokens), Edits(Edits) {}
 
   bool VisitDesignatedInitExpr(DesignatedInitExpr *E) override {
-    // (A list has two forms in the tree, which share what it says.)
+    // The syntactic and the semantic form of a list share their designators.
     if (llvm::any_of(E->designators(), isRange) &&
         Seen.insert(E->getBeginLoc()).second && !nameElements(*E))
       Refused = "a range in an initialiser";
@@ -82,7 +88,7 @@ public:
       Refused = "an expectation that does something";
     if (F && has(*F, Trait::Cancels))
       Refused = "the end of a thread that is cancelled";
-    // (Of a function without a body nobody reads them.)
+    // An external function never reads its variadic arguments.
     if (F && !F->hasBody(Body))
       return true;
     const QualType Callee = Call->getCallee()->getType()->getPointeeType();
@@ -159,7 +165,8 @@ public:
     return true;
   }
 
-  const char *Refused = nullptr; ///< what had to stay
+  /// Describes a construct that could not be rewritten, or is null.
+  const char *Refused = nullptr;
 
 private:
   static bool isRange(const DesignatedInitExpr::Designator &D) {
@@ -173,7 +180,7 @@ private:
     const TokenIndex At = Tokens.indexOf(E.getBuiltinLoc());
     const std::string Name = At < Tokens.size() ? Tokens.spelling(At) : "";
     StringRef What = Name;
-    // (GCC's words add bytes to a pointer.)
+    // Skip atomic pointers: GCC's builtins do not scale the addend.
     if (!What.consume_front("__c11_atomic_") ||
         !E.getValueType()->isIntegerType() ||
         !Seen.insert(E.getBuiltinLoc()).second)
@@ -190,7 +197,7 @@ private:
                  IsFirst ? "store" : What));
   }
 
-  /// Has E, if it is of an enumeration without a sign, converted to a number.
+  /// Casts \p E to its underlying type if it has an unsigned enum type.
   void takeSign(const Expr &E) {
     const Expr *Value = E.IgnoreParenImpCasts();
     const auto *Type =
@@ -204,8 +211,8 @@ private:
                                   c::tokens(Range)));
   }
 
-  /// `{'c', "ab"}` for a structure that ends in `char text[]` has each character of
-  /// the text.
+  /// Expands a string literal that initializes a flexible array member, as in
+  /// `{'c', "ab"}`, to a list of characters.
   void listCharacters(const InitListExpr &E) {
     const auto *Record =
         dyn_cast_or_null<RecordDecl>(E.getType()->getAsTagDecl());
@@ -224,15 +231,15 @@ private:
     Edits.replace(Range, c::quote("{$0}", c::list(Each)));
   }
 
-  /// A text by its values.
+  /// Respells \p E using only plain characters and numeric escapes.
   static Code spelled(const StringLiteral &E) {
     const char *Form = E.isWide()    ? "L\"$0\""
                        : E.isUTF16() ? "u\"$0\""
                        : E.isUTF32() ? "U\"$0\""
                                      : "\"$0\"";
     Codes Literals;
-    std::string Text;    // the characters of the next
-    bool IsOpen = false; // what follows could belong to the last escape
+    std::string Text;    // The contents of the current literal.
+    bool IsOpen = false; // The last character was a numeric escape.
     for (unsigned I = 0; I < E.getLength(); ++I) {
       const uint32_t C = E.getCodeUnit(I);
       const bool IsPlain = C >= ' ' && C < 127 && !strchr("\"\\?", int(C));
@@ -251,8 +258,8 @@ private:
     return c::list(Literals, " ");
   }
 
-  /// Whether Text, literals as they are written, has an escape that is read otherwise,
-  /// or a character that is none of ASCII where each has more than a byte.
+  /// Returns true if the literal spelled \p Text has an escape that CBMC
+  /// misparses, or is wide and contains a non-ASCII character.
   static bool isMisspelled(StringRef Text) {
     const bool IsWide = Text.front() != '"' && Text.front() != '\'';
     for (size_t I = 0; I < Text.size(); ++I) {
@@ -272,13 +279,14 @@ private:
     return false;
   }
 
-  /// Whether E is a lock that is not all zeros: one that a thread may take again.
+  /// Returns true if \p E initializes a mutex of a non-default kind, such as a
+  /// recursive one.
   bool isKindOfLock(const InitListExpr &E) const {
     const auto *Record =
         dyn_cast_or_null<RecordDecl>(E.getType()->getAsTagDecl());
     const TypedefNameDecl *Name =
         Record ? Record->getTypedefNameForAnonDecl() : nullptr;
-    // (Where threads take turns, the program has its own functions for them.)
+    // A sequentialized program has its own mutex implementation.
     return Name && Name->getName() == "pthread_mutex_t" && !isZero(E) &&
            !functionNamed("__transver_pthread_mutex_lock", Context);
   }
@@ -293,7 +301,7 @@ private:
             Value.Val.getInt() == 0);
   }
 
-  /// Whether E may be one of those operations whose result is a truth value to CBMC.
+  /// Returns true if CBMC may give \p E a Boolean type instead of int.
   static bool isTruth(const Expr *E) {
     E = E->IgnoreParenImpCasts();
     if (const auto *Choice = dyn_cast<AbstractConditionalOperator>(E))
@@ -305,7 +313,8 @@ private:
                   (B->getOpcode() == BO_Comma && isTruth(B->getRHS()))));
   }
 
-  /// `[0].x = 1, [1].x = 1` for `[0 ... 1].x = 1`.
+  /// Expands `[0 ... 1].x = 1` to `[0].x = 1, [1].x = 1`. Returns false on
+  /// failure.
   bool nameElements(const DesignatedInitExpr &E) {
     const TokenRange All = Tokens.rangeOf(E.getSourceRange()),
                      Value = Tokens.rangeOf(E.getInit()->getSourceRange());
@@ -336,7 +345,7 @@ private:
     return true;
   }
 
-  /// Whether S reads more than variables that are numbers or pointers.
+  /// Returns true if \p S loads anything other than a scalar variable.
   static bool readsObjects(const Stmt *S) {
     if (const auto *Cast = dyn_cast<ImplicitCastExpr>(S))
       if (Cast->getCastKind() == CK_LValueToRValue &&

@@ -1,11 +1,11 @@
-//===- Copies.cpp - Structures copied member by member --------------------===//
+//===- Copies.cpp - Expanding struct assignments --------------------------===//
 //
-// `a = b`, where both are structures, becomes assignments of the members, and
-// of the members of members; short arrays are copied element by element, longer
-// ones and unions, of which nobody knows what is in them, byte by byte. Objects
-// that pointers lead to are found once: `*p->next = *q` may change `p->next`.
+// A struct assignment `a = b` becomes assignments of the members, recursively.
+// Short arrays are copied by element. Long arrays and unions, whose active
+// member is unknown, are copied by byte. The addresses of both sides are
+// computed first, because `*p->next = *q` may change `p->next`.
 //
-// Only statements are copied so, and initialisers of variables.
+// Only expression statements and variable initializers are expanded.
 //
 //===----------------------------------------------------------------------===//
 
@@ -23,7 +23,7 @@ namespace {
 constexpr unsigned MaxCopied = 8, MaxMembers = 64;
 constexpr const char *ACopy = "a copy of a structure";
 
-/// The record that T is, if its copies are looked at.
+/// Returns the definition of the struct or union type \p T, or null.
 const RecordDecl *recordOf(QualType T) {
   const RecordDecl *R = T->getAsRecordDecl();
   return R ? R->getDefinition() : nullptr;
@@ -39,8 +39,7 @@ public:
     return Visitor::TraverseFunctionDecl(F);
   }
 
-  /// The statements that can be written otherwise are those of blocks and of
-  /// bodies.
+  /// Collects the expression statements, which can be replaced by a block.
   bool VisitStmt(Stmt *S) override {
     if (isa<Expr>(S))
       return true;
@@ -71,7 +70,7 @@ public:
           object((IsRight ? B->getRHS() : B->getLHS())->IgnoreParens(), Steps);
     if (!copy(B->getLHS()->getType(), Target, Source, *B->getRHS(), Steps))
       return true;
-    // With the `;`, which an `else` may follow.
+    // Include the `;`, because an `else` may follow.
     TokenRange Range = Unit.rangeOf(*B);
     if (!Range.empty() && Unit.Tokens[Range.End].is(tok::semi))
       Unit.Edits.replace({Range.Begin, Range.End + 1},
@@ -94,7 +93,7 @@ public:
       Codes Steps;
       if (!copy(V->getType(), V->getName(), object(Init, Steps), *Init, Steps))
         continue;
-      // `= b` goes; the copy comes behind the declaration.
+      // Remove the initializer and copy after the declaration.
       Unit.Edits.replace({Range.Begin - 1, Range.End}, Code());
       Unit.Edits.insertAfter(Whole.End - 1,
                              c::quote(" $0;", c::braces(c::sequence(Steps))));
@@ -107,7 +106,7 @@ public:
       InBlock.insert(Child);
     return true;
   }
-  /// The last statement of one is its value.
+  /// The last statement of a statement expression is used as a value.
   bool VisitStmtExpr(StmtExpr *S) override {
     if (!S->getSubStmt()->body_empty())
       Values.insert(S->getSubStmt()->body_back());
@@ -119,14 +118,14 @@ private:
     return Statements.count(E) && !Values.count(E);
   }
 
-  /// Whether E is an object whose members can be named.
+  /// Returns true if \p E is a load from an lvalue.
   static bool isObject(const Expr *E) {
     const auto *Cast = dyn_cast<ImplicitCastExpr>(E);
     return Cast && Cast->getCastKind() == CK_LValueToRValue;
   }
 
-  /// The object E as text that can be named again and again; what has to be
-  /// done first goes to Before.
+  /// Returns a spelling of the lvalue \p E that can be repeated. Appends the
+  /// computation of its address to \p Before if necessary.
   Code object(const Expr *E, Codes &Before) {
     while (const auto *Cast = dyn_cast<ImplicitCastExpr>(E))
       E = Cast->getSubExpr();
@@ -143,7 +142,8 @@ private:
     return c::quote("(*$0)", Name);
   }
 
-  /// Adds to Steps the copy of Source, which is what Written names.
+  /// Appends the assignments that copy \p Source to \p Target. On failure,
+  /// records a remark at \p Written and returns false.
   bool copy(QualType Type, const Code &Target, const Code &Source,
             const Expr &Written, Codes &Steps) {
     unsigned Members = 0;
@@ -154,7 +154,7 @@ private:
     return false;
   }
 
-  /// All bytes of an object that has more than a list of members.
+  /// Appends a loop that copies an object byte by byte.
   void copyBytes(const Code &To, const Code &From, Codes &Copies) {
     Copies.push_back(c::statements(
         "{ unsigned long $0; for ($0 = 0; $0 < sizeof $1; $0++) "

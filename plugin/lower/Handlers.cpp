@@ -1,12 +1,13 @@
-//===- Handlers.cpp - What runs behind main, for who does not know it -----===//
+//===- Handlers.cpp - Calling exit handlers explicitly --------------------===//
 //
-// A verifier whose library has no `atexit` gets a program that calls its exit
-// handlers itself: `atexit` and its like note the function in a table, `exit`
-// calls what is noted there, the last one first, and main is called by another
-// main, which does the same when it returns. `_Exit`, `abort` and the error
-// function end the program without them, as they always do. Functions with the
-// attribute `constructor` or `destructor` are called by that main, too: the first
-// ones before the program's own, the others as its first handlers, which run last.
+// For verifiers that do not model `atexit`, the program is rewritten to run its
+// exit handlers itself. `atexit` and its variants store the handler in a table,
+// and `exit` calls the handlers in reverse order. A new `main` calls the
+// original one and then runs the handlers. `_Exit`, `abort` and the error
+// function still skip them.
+//
+// The new `main` also calls `constructor` functions first, and registers
+// `destructor` functions as the first handlers, so that they run last.
 //
 //===----------------------------------------------------------------------===//
 
@@ -23,9 +24,8 @@ using namespace clang;
 namespace transver {
 namespace {
 
-/// The function that stands for one of the library, without the stem of all names
-/// that are made here; null if it may stay. (`exit` does if there is no handler
-/// for it.)
+/// Returns the name suffix of the replacement for the library function \p Name,
+/// or null if it needs none. `exit` needs none if there are no handlers.
 const char *standsFor(StringRef Name, bool HasPlain, bool HasQuick) {
   return llvm::StringSwitch<const char *>(Name)
       .Case("atexit", "atexit")
@@ -69,13 +69,13 @@ public:
   const DeclRefExpr *EndsThread = nullptr;
   bool HasPlain = false, HasFull = false, HasQuick = false;
 
-  /// A function that runs around main, with its priority.
+  /// A constructor or destructor function with its priority.
   struct Around {
     const FunctionDecl *F;
     int Priority;
   };
   std::vector<Around> Constructors, Destructors;
-  std::vector<const Attr *> Attributes; ///< that say so
+  std::vector<const Attr *> Attributes; ///< The attributes that declare them.
 
 private:
   template <typename T>
@@ -101,7 +101,8 @@ public:
   void run() {
     HandlerFinder Found;
     Found.TraverseDecl(Unit.Context.getTranslationUnitDecl());
-    // Who knows no handlers may know what runs before main, by a plain attribute.
+    // A verifier without exit handlers may still support constructors that have
+    // no priority.
     const bool HasPriority =
         llvm::any_of(Found.Constructors, [](const HandlerFinder::Around &Each) {
           return Each.Priority != ConstructorAttr::DefaultPriority;
@@ -119,7 +120,7 @@ public:
     if (Found.HasPlain) {
       define(Found.HasFull ? "full" : "plain", "exit");
       callMain(Found);
-      // Who lets them take turns knows which is the last.
+      // The thread sequentializer itself detects when the last thread exits.
       if (Found.EndsThread && !(Unit.Avoids & AvoidThreads)) {
         Unit.keep(Found.EndsThread->getLocation(),
                   "the last thread may end here",
@@ -141,7 +142,8 @@ private:
       Unit.Edits.replace(Range, Name);
   }
 
-  /// Called: what Part calls, which the program may not declare.
+  /// Adds \p Part of handlers.c, and declares the library function \p Called
+  /// unless the program does.
   void define(StringRef Part, StringRef Called) {
     if (Unit.Context.getTranslationUnitDecl()
             ->lookup(DeclarationName(&Unit.Context.Idents.get(Called)))
@@ -150,7 +152,7 @@ private:
     Unit.Epilogue.append(named(Part));
   }
 
-  /// Main gets another name, and one of that name calls it.
+  /// Renames `main` and defines a new one that calls it and runs the handlers.
   void callMain(const HandlerFinder &Found) {
     const FunctionDecl *Main = nullptr;
     const Code Own = Stem + "_main";
@@ -185,13 +187,14 @@ private:
                       c::statement(c::sequence(Steps)), Stem));
   }
 
-  /// What main does first for the functions that run around it. The attributes go.
+  /// Returns the statements that register the destructors and call the
+  /// constructors, and removes the attributes.
   Codes callsAround(const HandlerFinder &Found) {
     for (const Attr *A : Found.Attributes)
       if (TokenRange Range = Unit.Tokens.rangeOf(A->getRange()); !Range.empty())
         Unit.Edits.replace(Range, "__unused__");
-    // The smaller a priority, the earlier a constructor and the later a destructor
-    // runs; what is registered first runs last.
+    // Constructors run in order of increasing priority. Destructors run in the
+    // reverse order, which is the order of handlers.
     const auto InOrder = [](std::vector<HandlerFinder::Around> All) {
       llvm::sort(All, [](const HandlerFinder::Around &A,
                          const HandlerFinder::Around &B) {

@@ -1,7 +1,7 @@
-//===- Helpers.cpp - Functions of the weave that nobody needs -------------===//
+//===- Helpers.cpp - Removing unused generated helpers --------------------===//
 //
-// Where calls of the weave's functions have become what these do, the functions
-// are no longer used and go, with all their declarations.
+// Removes the helper functions that are unreferenced after inlining, with all
+// their declarations.
 //
 //===----------------------------------------------------------------------===//
 
@@ -14,7 +14,7 @@ using namespace clang;
 namespace transver {
 
 bool isOwnFunction(const FunctionDecl &F) {
-  // `__transver_own_` is the input's own, renamed.
+  // `__transver_own_` marks a renamed function of the input.
   return F.getIdentifier() && !F.isExternallyVisible() &&
          compat::startsWith(F.getName(), "__transver_") &&
          !compat::startsWith(F.getName(), "__transver_own_");
@@ -36,9 +36,9 @@ void dropHelpers(LoweredUnit &Unit) {
     if (Range.empty())
       continue;
     if (!F->doesThisDeclarationHaveABody())
-      ++Range.End; // its `;`
+      ++Range.End; // Include the `;`.
     Unit.Edits.replace(Range, Code());
-    Unit.Again = true; // what it used may be of no use, too
+    Unit.Again = true; // Its callees may have become unused too.
   }
 }
 

@@ -1,15 +1,15 @@
-//===- Initialisers.cpp - Types that a declaration converts by itself -----===//
+//===- Initialisers.cpp - Explicit conversions in initializers ------------===//
 //
-// Where a variable is declared with a value of another type, C converts it, and
-// CPAchecker 4.2 refuses some that it takes in an assignment:
+// CPAchecker 4.2 rejects some implicit conversions in initializers that it
+// accepts in assignments:
 //
-//     char *s = "abc";             a text is constant to it: `(void *)"abc"`
-//     struct s *p = of_another();  compilers only warn: the same
-//     int n = a ? 1 : b ? RED : 2  it finds no type for enumerators in nested
-//                                  choices: `(int)(…)`
+//     char *s = "abc";              treats the literal as const
+//     struct s *p = other_type();   compilers only warn about this
+//     int n = a ? 1 : b ? RED : 2;  cannot type enumerators in nested `?:`
 //
-// So the conversion is written where the types differ, or could. A function that
-// nobody has declared is declared: the size of its result is not known to it either.
+// This pass adds a cast, `(void *)` or `(int)` here, wherever the types differ
+// or might. It also declares implicitly declared functions, whose result size
+// CPAchecker does not know otherwise.
 //
 //===----------------------------------------------------------------------===//
 
@@ -54,7 +54,8 @@ public:
   }
 
 private:
-  /// The type that Value has to be converted to; empty if it need not be.
+  /// Returns the type to cast \p Value to, or an empty string if no cast is
+  /// needed.
   std::string conversionTo(QualType To, const Expr &Value) const {
     To = To.getCanonicalType().getUnqualifiedType();
     const Expr &Written = *Value.IgnoreParenImpCasts();
@@ -73,7 +74,8 @@ private:
                : "";
   }
 
-  /// What an expression leads to as a pointer; null if it is none.
+  /// Returns the pointee type of \p E after decay, or null if it is not a
+  /// pointer.
   QualType pointeeOf(const Expr &E) const {
     QualType Type = E.getType().getCanonicalType();
     if (const ArrayType *Array = Unit.Context.getAsArrayType(Type))

@@ -1,13 +1,13 @@
-//===- Layouts.cpp - Where the members of a structure lie -----------------===//
+//===- Layouts.cpp - Making struct layouts explicit -----------------------===//
 //
-// On 32-bit x86 a `long long` or a `double` in a structure begins at any fourth
-// byte. A verifier that takes each number to begin at a multiple of its size, as it
-// is with 64 bits, is told so by `#pragma pack(4)` around such structures.
+// On 32-bit x86, `long long` and `double` members are aligned to 4 bytes. For a
+// verifier that assumes natural alignment, affected structs are wrapped in
+// `#pragma pack(4)`.
 //
-// There is more that it may take otherwise: bit-fields, `packed`, `ms_struct`,
-// complex numbers. What nobody can be sure of it has to confirm: an assertion at
-// the end of the text says where the members lie for the compiler. If it does not
-// hold, there is an error instead of a verdict about another program.
+// A verifier may also disagree about bit-fields, `packed`, `ms_struct` and
+// complex members. For such structs, a static assertion at the end of the
+// output states Clang's size and offsets. If the verifier disagrees, it reports
+// an error instead of verifying a different program.
 //
 //===----------------------------------------------------------------------===//
 
@@ -45,7 +45,7 @@ public:
   }
 
 private:
-  /// Whether an attribute or a pragma has a say in how R is laid out.
+  /// Returns true if an attribute or pragma affects the layout of \p R.
   static bool isSpecial(const RecordDecl &R) {
     return R.hasAttr<PackedAttr>() || R.hasAttr<AlignedAttr>() ||
            R.hasAttr<MaxFieldAlignmentAttr>() || R.hasAttr<MSStructAttr>() ||
@@ -56,7 +56,8 @@ private:
   QualType elementOf(const FieldDecl &F) const {
     return Context.getBaseElementType(F.getType()).getCanonicalType();
   }
-  /// Whether there is a number that may begin between multiples of its size.
+  /// Returns true if \p R contains a number whose alignment is less than its
+  /// size.
   bool hasLargeNumber(const RecordDecl &R) const {
     return llvm::any_of(R.fields(), [&](const FieldDecl *F) {
       const QualType T = elementOf(*F);
@@ -76,8 +77,9 @@ private:
            });
   }
 
-  /// Lets R's members begin at any fourth byte. A parser may have read one token
-  /// more when it makes the structure.
+  /// Limits the alignment of the members of \p R to 4. The pragma is popped one
+  /// token late, because a parser may look ahead before it completes the
+  /// struct.
   void pack(const RecordDecl &R) {
     const TokenRange All = Unit.rangeOf(R);
     if (All.empty() || All.End >= Unit.Tokens.size())

@@ -1,18 +1,20 @@
-//===- Literals.cpp - Objects that readers misjudge -----------------------===//
+//===- Literals.cpp - Compound literals and hand-written offsetof ---------===//
 //
-// A compound literal ends with the block in which it stands, and each selection and
-// iteration statement is a block, as is each statement directly in one (C11 6.8.4, 6.8.5).
-// Clang, its sanitizers and CBMC let it live until the function returns, so nobody sees
+// A compound literal's lifetime ends with its enclosing block. Every selection
+// and iteration statement is a block, and so is each of its substatements (C11
+// 6.8.4, 6.8.5). Clang, its sanitizers and CBMC extend the lifetime to the end
+// of the function, so they miss the dangling pointer in
 //
 //     if (c) p = &(int){4};
 //     return *p;
 //
-// follow a pointer to nothing. All of them know where a variable ends, so it becomes one:
+// They do track the lifetime of variables, so the literal becomes one:
 //
 //     if (c) { int lit; p = &(*(lit = (int){4}, &lit)); }
 //
-// The opposite is `&((T *)0)->m`, the offsetof of old programs: it accesses nothing, but
-// sanitizers and verifiers' own checks see a null pointer followed. It becomes its number.
+// Conversely, the traditional offsetof idiom `&((T *)0)->m` accesses no memory,
+// but sanitizers and verifiers report a null dereference. It is replaced by its
+// value.
 //
 //===----------------------------------------------------------------------===//
 
@@ -27,7 +29,8 @@ using namespace clang;
 namespace transver {
 namespace {
 
-/// The compound literal of which S is the address, or that of a part; else null.
+/// If \p S takes the address of a compound literal or of one of its members,
+/// returns that literal. Otherwise returns null.
 const CompoundLiteralExpr *pointedLiteral(const Stmt &S) {
   const auto *Address = dyn_cast<UnaryOperator>(&S);
   const auto *Decay = dyn_cast<ImplicitCastExpr>(&S);
@@ -46,18 +49,19 @@ const CompoundLiteralExpr *pointedLiteral(const Stmt &S) {
   return dyn_cast<CompoundLiteralExpr>(Object->IgnoreParens());
 }
 
-/// A literal that ends before its function does.
+/// A compound literal whose lifetime ends before its function returns.
 struct InnerLiteral {
   const CompoundLiteralExpr *E;
-  const Stmt *In; ///< the statement before which its variable is declared
-  bool IsBlock;   ///< that statement is the block itself, without braces
+  const Stmt *In; ///< The variable is declared before this statement.
+  bool IsBlock;   ///< The statement is a block without braces.
 };
 
 bool isBlockWithoutBraces(const Stmt &S) {
   return isa<IfStmt, SwitchStmt, WhileStmt, DoStmt, ForStmt>(S);
 }
 
-/// Adds the literals of S to Into. Here: where those directly in it belong.
+/// Collects the inner literals of \p S. \p Here describes where variables for
+/// literals directly in \p S are declared.
 void findLiterals(const Stmt *S, InnerLiteral Here, const Stmt *Outermost,
                   std::vector<InnerLiteral> &Into) {
   if (!S)
@@ -85,7 +89,7 @@ void findLiterals(const Stmt *S, InnerLiteral Here, const Stmt *Outermost,
   }
 }
 
-/// Those of the unit; the inner ones first.
+/// Returns the inner literals of all functions.
 std::vector<InnerLiteral> innerLiterals(ASTContext &Context) {
   std::vector<InnerLiteral> All;
   for (const Decl *D : Context.getTranslationUnitDecl()->decls())
@@ -95,10 +99,10 @@ std::vector<InnerLiteral> innerLiterals(ASTContext &Context) {
   return All;
 }
 
-/// What stands for one literal.
+/// The variable that replaces one literal.
 struct Variable {
   Code Declaration;
-  Code Use; ///< empty: it cannot be written
+  Code Use; ///< Empty if the literal cannot be replaced.
 };
 
 Variable variableFor(LoweredUnit &Unit, const CompoundLiteralExpr &E,
@@ -122,7 +126,7 @@ Variable variableFor(LoweredUnit &Unit, const CompoundLiteralExpr &E,
   if (!T->isArrayType())
     return {c::statements("$0;", declare(T, Name, Context)),
             c::quote("(*($0 = $1, ($2)&$0))", Name, c::tokens(All), Pointer)};
-  // Only in a structure can an array be assigned.
+  // Wrap the array in a struct, so that it can be assigned.
   TokenIndex Open = Values.Begin;
   while (!Unit.Tokens[Open].is(tok::l_brace))
     --Open;
@@ -132,7 +136,7 @@ Variable variableFor(LoweredUnit &Unit, const CompoundLiteralExpr &E,
                c::tokens({Open, All.End}), Pointer)};
 }
 
-/// The number of `&((T *)0)->m`, if S is such.
+/// Returns true and sets \p Offset if \p S has the form `&((T *)0)->m`.
 bool isOffset(const Stmt &S, const ASTContext &Context, int64_t &Offset) {
   const auto *Address = dyn_cast<UnaryOperator>(&S);
   Expr::EvalResult Value;
@@ -147,7 +151,7 @@ bool isOffset(const Stmt &S, const ASTContext &Context, int64_t &Offset) {
   return true;
 }
 
-/// Calls Do for the offsets that functions compute, with their numbers.
+/// Calls \p Do for each offsetof idiom in a function body, with its value.
 void forEachOffset(ASTContext &Context,
                    llvm::function_ref<void(const Expr &, int64_t)> Do) {
   llvm::DenseSet<const Stmt *> Seen;
@@ -215,7 +219,7 @@ bool hasOffsets(ASTContext &Context) {
 void writeOffsets(LoweredUnit &Unit) {
   forEachOffset(Unit.Context, [&](const Expr &E, int64_t Offset) {
     const TokenRange Range = Unit.rangeOf(E);
-    // A type that is defined in it would be gone.
+    // Replacing the expression would remove a type definition inside it.
     for (TokenIndex At = Range.Begin; At < Range.End; ++At)
       if (Unit.Tokens[At].is(tok::l_brace))
         return;

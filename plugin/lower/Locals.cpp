@@ -1,4 +1,4 @@
-//===- Locals.cpp - What a function does to its variables -----------------===//
+//===- Locals.cpp - Syntactic facts about local variables -----------------===//
 
 #include "lower/Locals.h"
 #include "support/Visitor.h"
@@ -8,7 +8,7 @@ using namespace clang;
 namespace transver {
 namespace {
 
-/// What is known of a function's variables.
+/// Computes a Locals object.
 class LocalFinder : public Visitor {
 public:
   explicit LocalFinder(Locals &Found) : Found(Found) {}
@@ -28,7 +28,7 @@ public:
       take(C->getSubExpr());
     return true;
   }
-  /// Assembly may do what it likes with what it names.
+  /// Treat the operands of inline assembly as address-taken.
   bool VisitAsmStmt(AsmStmt *S) override {
     for (const Stmt *Child : S->children())
       if (const auto *E = dyn_cast_or_null<Expr>(Child))
@@ -51,7 +51,7 @@ private:
   Locals &Found;
 };
 
-/// The variable that E is, or is a part of; null if a pointer leads to it.
+/// Returns the variable that \p E is or is a member of, or null.
 const VarDecl *variableOf(const Expr *E) {
   E = E->IgnoreParenCasts();
   for (;;)
@@ -84,7 +84,7 @@ bool writes(const Stmt *E, const VarDecl *V) {
     if (U->isIncrementDecrementOp() && variableOf(U->getSubExpr()) == V)
       return true;
   if (isa<StmtExpr>(E) || isa<AtomicExpr>(E))
-    return true; // or something else
+    return true; // Conservatively assume a write.
   return llvm::any_of(E->children(), [&](const Stmt *Child) {
     return Child && writes(Child, V);
   });

@@ -1,4 +1,4 @@
-//===- Locals.h - What a function does to its variables ---------*- C++ -*-===//
+//===- Locals.h - Syntactic facts about local variables ---------*- C++ -*-===//
 
 #ifndef TRANSVER_LOWER_LOCALS_H
 #define TRANSVER_LOWER_LOCALS_H
@@ -10,21 +10,22 @@
 
 namespace transver {
 
-/// Of a function or a part of one.
+/// The declarations and address-taken variables of a function or statement.
 struct Locals {
-  /// The variables that pointers may point to.
+  /// The variables whose address is taken.
   llvm::DenseSet<const clang::VarDecl *> AddressTaken;
-  /// All names that it declares.
+  /// All declared names.
   llvm::StringSet<> Names;
 
   explicit Locals(const clang::FunctionDecl &F);
   explicit Locals(const clang::Stmt &S);
 };
 
-/// Whether evaluating S writes the variable V by its name.
+/// Returns true if \p S may modify \p V other than through a pointer.
 bool writes(const clang::Stmt *S, const clang::VarDecl *V);
 
-/// Whether E is a variable, or a part of one that no pointer leads to.
+/// Returns true if \p E has a fixed address: it is a variable, or a member or
+/// constant-index element of one.
 bool isFixed(const clang::Expr *E);
 
 } // namespace transver

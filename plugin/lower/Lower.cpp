@@ -1,4 +1,4 @@
-//===- Lower.cpp - A woven unit for a front end ---------------------------===//
+//===- Lower.cpp - Lowering a woven unit for a verifier -------------------===//
 
 #include "lower/Lower.h"
 #include "Compat.h"
@@ -48,10 +48,10 @@ bool isStatementOf(const Expr *E, const Stmt *Parent) {
 
 namespace {
 
-/// One pass, and for which of what is to be avoided it is there.
+/// A pass, and the `Avoid...` bits that enable it.
 struct Step {
   Pass Run;
-  unsigned For; ///< 0: always
+  unsigned For; ///< 0 if the pass always runs.
 };
 constexpr Step Steps[] = {
     {nameLiterals, AvoidLiterals},
@@ -69,11 +69,11 @@ constexpr Step Steps[] = {
     {guardArguments, AvoidLostArguments},
     {writePrimitives, 0},
 };
-/// What a pass writes may hold what it replaces; helpers call helpers.
+/// The limit on repetitions of one pass. Its output may need the same pass
+/// again, for example when helpers call helpers.
 constexpr unsigned MaxRounds = 8;
 
-/// The lines at the top of Text that make macros forgotten: the parser does
-/// not see them.
+/// Returns the leading `#undef` lines of \p Text, which reparsing would drop.
 std::vector<std::string> undefinitionsOf(StringRef Text) {
   std::vector<std::string> Lines;
   while (compat::startsWith(Text, "#undef ")) {
@@ -84,8 +84,8 @@ std::vector<std::string> undefinitionsOf(StringRef Text) {
   return Lines;
 }
 
-/// Text, in which each pass has entered the main file Name once more, with one
-/// marker that does so.
+/// Each pass adds a line marker that enters the main file \p Name. Returns \p
+/// Text with only the first of them entering the file.
 std::string enteredOnce(StringRef Text, StringRef Name) {
   std::string Quoted;
   llvm::raw_string_ostream(Quoted) << '"';
@@ -109,7 +109,7 @@ std::string enteredOnce(StringRef Text, StringRef Name) {
   return Result;
 }
 
-/// Watches one parse, and runs one pass on what it read.
+/// Records the tokens of one parse and runs one pass on the AST.
 class PassConsumer : public ASTConsumer {
 public:
   PassConsumer(CompilerInstance &CI, Pass Run, const Options &Opts,

@@ -1,4 +1,4 @@
-//===- Lower.h - A woven unit for a front end -------------------*- C++ -*-===//
+//===- Lower.h - Lowering a woven unit for a verifier -----------*- C++ -*-===//
 
 #ifndef TRANSVER_LOWER_LOWER_H
 #define TRANSVER_LOWER_LOWER_H
@@ -8,18 +8,20 @@
 
 namespace transver {
 
-/// Avoids without those rare things of which the unit has none: each costs a parse.
+/// Clears the bits of \p Avoids for rare constructs that the unit does not
+/// contain. This saves one parse per skipped pass.
 unsigned withCause(unsigned Avoids, clang::ASTContext &Context);
 
-/// Writes Text, a unit as it is woven, with line markers, for the reader that
-/// Opts names, without what it is to be spared. Name is that of its main file. Returns
-/// false if a text is no C, of which Listener has been told; what stays is in Left.
+/// Rewrites \p Text, a woven unit with line markers, without the constructs
+/// that \p Opts excludes. \p Name is the name of its main file. Constructs that
+/// could not be lowered are added to \p Left. Returns false if a parse fails;
+/// the diagnostics go to \p Listener.
 bool lower(clang::CompilerInstance &CI, llvm::StringRef Name,
            const Options &Opts, std::string &Text, std::vector<Kept> &Left,
            clang::DiagnosticConsumer &Listener);
 
-/// Adds to a report, which is JSON, for whom the text is written and what stays
-/// in it; and takes back the claims that do not hold of it.
+/// Adds the profile and the constructs that were not lowered to the JSON \p
+/// Report, and withdraws its soundness claims if one of them requires that.
 void addToReport(std::string &Report, llvm::StringRef Profile,
                  const std::vector<Kept> &Left);
 

@@ -1,8 +1,9 @@
-//===- Order.cpp - What is read before a call -----------------------------===//
+//===- Order.cpp - Enforcing Clang's evaluation order ---------------------===//
 //
-// An operand that a later one may change (analysis/effects/EvalOrderHazards.h) becomes a value of
-// its own, taken where it stands: `({ +(g); }) + f()`. Of an assignment both of
-// whose sides call, the right one is kept in a variable.
+// An operand that a later operand may modify
+// (analysis/effects/EvalOrderHazards.h) is wrapped so that it is evaluated in
+// place: `({ +(g); }) + f()`. If both sides of an assignment contain calls, the
+// right side is first stored in a variable.
 //
 //===----------------------------------------------------------------------===//
 
@@ -31,7 +32,7 @@ struct OrderWriter {
     const QualType T = E->getType();
     if (Range.empty() || isa<InitListExpr>(E) || T->isVoidType())
       return;
-    // A field of few bits has its promoted type; an array is its address.
+    // Unary `+` promotes a bit-field, and `&a[0]` decays an array.
     const bool IsArray = E->IgnoreParenImpCasts()->getType()->isArrayType();
     const char *Form = IsArray                 ? "({ &($0)[0]; })"
                        : T->isArithmeticType() ? "({ +($0); })"

@@ -1,8 +1,9 @@
-//===- Parameters.cpp - Parameters that pointers lead to ------------------===//
+//===- Parameters.cpp - Copying address-taken parameters ------------------===//
 //
-// To CBMC a parameter never ends, so it proves `int *f(int x) { return &x; }` safe to
-// use. Of variables it knows better. Where the address of a parameter is taken, the body
-// begins with a copy, and names only that.
+// CBMC does not end the lifetime of parameters, so it accepts uses of the
+// result of `int *f(int x) { return &x; }`. It handles local variables
+// correctly, so each address-taken parameter is copied to a local variable that
+// the body uses instead.
 //
 //===----------------------------------------------------------------------===//
 
@@ -15,7 +16,7 @@ using namespace clang;
 
 namespace transver {
 
-/// Calls Do for each such parameter, with its function.
+/// Calls \p Do for each address-taken parameter and its function.
 static void forEachPointedParameter(
     ASTContext &Context,
     llvm::function_ref<void(const FunctionDecl &, const ParmVarDecl &)> Do) {
@@ -41,7 +42,7 @@ void copyParameters(LoweredUnit &Unit) {
   forEachPointedParameter(Unit.Context, [&](const FunctionDecl &F,
                                             const ParmVarDecl &P) {
     const std::string Name = P.getNameAsString(), Copy = Unit.Fresh.fresh(Name);
-    // Where the other arguments begin is told by the parameter itself.
+    // va_start must still name the parameter itself.
     llvm::DenseSet<const Stmt *> Stay;
     forEachIn(F.getBody(), [&](const Stmt *S) {
       const auto *Name = dyn_cast<DeclRefExpr>(S);

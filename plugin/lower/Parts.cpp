@@ -1,4 +1,4 @@
-//===- Parts.cpp - An expression as statements and a value ----------------===//
+//===- Parts.cpp - Splitting expressions into statements ------------------===//
 
 #include "lower/Parts.h"
 #include "Compat.h"
@@ -51,7 +51,7 @@ bool PartFinder::variable(QualType Type, Code &Name) {
   return true;
 }
 
-/// Whether E has the same value before and after Meanwhile.
+/// Returns true if evaluating \p Meanwhile cannot change the value of \p E.
 bool PartFinder::holdsItsValue(const Expr *E,
                                ArrayRef<const Expr *> Meanwhile) {
   E = E->IgnoreParenCasts();
@@ -62,7 +62,7 @@ bool PartFinder::holdsItsValue(const Expr *E,
   if (const auto *R = dyn_cast<DeclRefExpr>(E)) {
     const auto *V = dyn_cast<VarDecl>(R->getDecl());
     if (!V || V->getType()->isArrayType())
-      return true; // a function, an enumerator, an address
+      return true; // A function, an enumerator or an array's address.
     return V->hasLocalStorage() && !V->getType().isVolatileQualified() &&
            !Own.AddressTaken.count(V) &&
            llvm::none_of(Meanwhile,
@@ -80,7 +80,7 @@ bool PartFinder::holdsItsValue(const Expr *E,
   return isa<UnaryExprOrTypeTraitExpr>(E) && !asksFor(E);
 }
 
-/// The parts of operands that are evaluated one after the other.
+/// Splits operands that are evaluated in the given order.
 bool PartFinder::splitInOrder(ArrayRef<const Expr *> InOrder, Codes &Before,
                               MutableArrayRef<Code> Values) {
   size_t Last = 0;
@@ -174,8 +174,7 @@ bool PartFinder::split(const Expr *E, Parts &P, bool Used) {
   return fail("it stands in an expression of another kind");
 }
 
-/// Clang evaluates an initialiser's list in the order in which it is written,
-/// if that is the order of what it initialises.
+/// Without designators, Clang evaluates an initializer list in source order.
 bool PartFinder::splitList(const InitListExpr *List, Parts &P) {
   if (const InitListExpr *Written = List->getSyntacticForm())
     List = Written;
@@ -203,7 +202,7 @@ bool PartFinder::splitUnary(const UnaryOperator *U, Parts &P) {
 bool PartFinder::splitMember(const MemberExpr *M, Parts &P) {
   if (!split(M->getBase(), P, /*Used=*/true))
     return false;
-  // What has no name is not written.
+  // Anonymous members are not spelled.
   if (M->getMemberDecl()->getIdentifier())
     P.Value = c::quote(M->isArrow() ? "$0->$1" : "$0.$1", P.Value,
                        Unit.Fresh.text(Unit.Tokens.rangeOf(
@@ -223,7 +222,7 @@ bool PartFinder::splitBinary(const BinaryOperator *B, Parts &P, bool Used) {
   }
   if (B->isLogicalOp())
     return splitLogical(B, P);
-  // Where a variable is does not change.
+  // The address of a variable is fixed, so the right side can go first.
   const bool Assigns = B->isAssignmentOp(),
              RightFirst =
                  takesRightFirst(*B) || (Assigns && isFixed(B->getLHS()));
@@ -240,7 +239,7 @@ bool PartFinder::splitBinary(const BinaryOperator *B, Parts &P, bool Used) {
   return true;
 }
 
-/// `a && b` as `if (a) t = b; else t = 0;`.
+/// Splits `a && b` into `if (a) t = b; else t = 0;`, and `||` likewise.
 bool PartFinder::splitLogical(const BinaryOperator *B, Parts &P) {
   Parts Left, Right;
   if (!split(B->getLHS(), Left, /*Used=*/true) ||
@@ -293,7 +292,7 @@ bool PartFinder::splitConditional(const ConditionalOperator *C, Parts &P,
   return true;
 }
 
-/// GNU's `a ?: b`, as `c ? c : b` where c is the value of a.
+/// Splits GNU `a ?: b` into `c = a;` and `c ? c : b`.
 bool PartFinder::splitElvis(const BinaryConditionalOperator *C, Parts &P) {
   Parts Common, Other;
   Code Cond, Name;
@@ -317,7 +316,7 @@ bool PartFinder::splitElvis(const BinaryConditionalOperator *C, Parts &P) {
 }
 
 bool PartFinder::splitCall(const CallExpr *Call, Parts &P, bool Used) {
-  // Clang evaluates arguments in their order, and the function before them.
+  // Clang evaluates the callee first, then the arguments from left to right.
   std::vector<const Expr *> InOrder = {Call->getCallee()};
   InOrder.insert(InOrder.end(), Call->arg_begin(), Call->arg_end());
   Codes Values(InOrder.size());

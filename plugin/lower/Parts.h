@@ -1,19 +1,18 @@
-//===- Parts.h - An expression as statements and a value --------*- C++ -*-===//
+//===- Parts.h - Splitting expressions into statements ----------*- C++ -*-===//
 //
-// `x = (t = f(), check(t), t + 1)` is one statement of four operations. As
-// parts it is
+// Splits an expression such as `x = (t = f(), check(t), t + 1)` into *parts*:
 //
 //     before:  t = f();  check(t);
 //     value:   x = t + 1
 //
-// where all of `before` runs, in order, before anything of `value` does. Parts
-// are found from the operands up. An operand that Clang evaluates ahead of one
-// with a `before` of its own must have its value by then: it does if nothing in
-// between can change it, else it is kept in a new variable. What is evaluated
-// only sometimes (behind `&&`, `||` and `?`) becomes an `if`.
+// The statements of `before` run in order, before `value` is evaluated. Parts
+// are computed bottom-up. An operand that Clang evaluates before one with
+// statements of its own is stored in a temporary, unless those statements
+// cannot change it. Conditionally evaluated operands of `&&`, `||` and `?:`
+// become `if` statements.
 //
-// Calls of the weave's own functions are parts, too, if the reader cannot take
-// these: the function's body, with parameters as variables.
+// If the profile excludes generated helper functions, their calls are inlined
+// as statements too.
 //
 //===----------------------------------------------------------------------===//
 
@@ -27,26 +26,28 @@
 namespace transver {
 
 struct Parts {
-  Codes Before; ///< steps
-  Code Value;   ///< an expression; empty: there is none
+  Codes Before; ///< The statements to run first.
+  Code Value;   ///< The remaining expression; may be empty.
 };
 
-/// Finds the parts of the full expressions of one function.
+/// Splits the full expressions of one function.
 class PartFinder {
 public:
   PartFinder(LoweredUnit &Unit, const clang::FunctionDecl &F);
 
-  /// Whether E, which may be null, has parts: the reader cannot take it as it is.
+  /// Returns true if \p E contains a construct that the profile excludes. \p E
+  /// may be null.
   bool asksFor(const clang::Expr *E);
-  /// The parts of E; false, with Why, if there are none that do the same. Not
-  /// Used: nobody wants the value.
+  /// Splits \p E into \p P. \p Used is false if its value is discarded. Returns
+  /// false and sets Why if no equivalent parts exist.
   bool split(const clang::Expr *E, Parts &P, bool Used);
-  /// The same of what is a statement, or an operand whose value is dropped.
+  /// Splits \p E, whose value is discarded, into statements appended to \p
+  /// Into.
   bool splitStatement(const clang::Expr *E, Codes &Into);
 
-  /// Declarations of the variables since the last call, as steps.
+  /// Returns the declarations of the temporaries created since the last call.
   Codes takeDeclarations() { return std::exchange(Declarations, {}); }
-  /// Why the last split failed.
+  /// The reason why the last split failed.
   std::string Why;
 
 private:
@@ -62,8 +63,8 @@ private:
   bool splitCall(const clang::CallExpr *Call, Parts &P, bool Used);
   bool splitMember(const clang::MemberExpr *M, Parts &P);
 
-  /// The function of the weave that Call calls, if its body can stand for the
-  /// call; else null.
+  /// Returns the generated helper that \p Call calls if it can be inlined, and
+  /// null otherwise.
   const clang::FunctionDecl *helper(const clang::CallExpr *Call);
   void writeOut(const clang::FunctionDecl &Helper, const clang::CallExpr &Call,
                 llvm::ArrayRef<Code> Arguments, Parts &P, bool Used);

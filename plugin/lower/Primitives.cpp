@@ -1,10 +1,10 @@
-//===- Primitives.cpp - The verifier's own words --------------------------===//
+//===- Primitives.cpp - Verifier-specific primitives ----------------------===//
 //
-// Woven text says `reach_error()`, `__VERIFIER_assume(c)` and
-// `__VERIFIER_nondet_T()`, and these have no body. A verifier that does not
-// know the names is given bodies in its own words, as the table of profiles has
-// them; what the program declares is defined as it is declared, and what it
-// defines itself stays.
+// Woven code calls the undefined functions `reach_error()`,
+// `__VERIFIER_assume(c)` and `__VERIFIER_nondet_T()`. For a verifier that does
+// not recognize them, this pass adds definitions from the profile table
+// (shared/Profile.cpp). They match the program's declarations, and the
+// program's own definitions are kept.
 //
 //===----------------------------------------------------------------------===//
 
@@ -22,7 +22,7 @@ namespace {
 constexpr const char *Assume = "__VERIFIER_assume", *Error = "reach_error",
                      *NondetPrefix = "__VERIFIER_nondet_";
 
-/// Text with each `$LETTER` replaced by what is given for it.
+/// Replaces each `$LETTER` in \p Text by its entry in \p Values.
 Code filledIn(StringRef Text, llvm::ArrayRef<std::pair<char, Code>> Values) {
   Codes Parts;
   while (!Text.empty()) {
@@ -38,13 +38,13 @@ Code filledIn(StringRef Text, llvm::ArrayRef<std::pair<char, Code>> Values) {
   return c::paste(Parts);
 }
 
-/// Whether Name ends the program at once, without what `exit` does before: verifiers
-/// know that one.
+/// Returns true if \p Name ends the program without running `atexit` handlers.
+/// Verifiers model `exit`, but not these functions.
 bool endsAtOnce(StringRef Name) {
   return Name == "_exit" || Name == "_Exit" || Name == "quick_exit";
 }
 
-/// `int f(void)` as the program declares F; a parameter is called `c`.
+/// Returns the signature of \p F as declared, with its parameter named `c`.
 Code heading(const FunctionDecl &F, const ASTContext &Context) {
   Codes Parameters;
   for (const ParmVarDecl *P : F.parameters())
@@ -57,8 +57,8 @@ Code heading(const FunctionDecl &F, const ASTContext &Context) {
   return Text;
 }
 
-/// The last declaration of each function that is a primitive, in order, and
-/// calls of the assumption that are statements.
+/// Collects the last declaration of each primitive, the assume calls that are
+/// statements, and the uses of the pointer validity test.
 class PrimitiveFinder : public Visitor {
 public:
   bool VisitFunctionDecl(FunctionDecl *F) override {
@@ -124,7 +124,8 @@ public:
   }
 
 private:
-  /// `int nondet_bool(void)` is not what the verifier has declared.
+  /// Renames input functions, such as `int nondet_bool(void)`, whose type
+  /// conflicts with the verifier's built-in declaration.
   void renameOtherInputs() {
     for (const Decl *D : Unit.Context.getTranslationUnitDecl()->decls()) {
       const auto *F = dyn_cast<FunctionDecl>(D);
@@ -136,7 +137,8 @@ private:
     }
   }
 
-  /// What is used is declared, unless the program does so, in another way.
+  /// Declares the verifier's functions that are used, unless the program has a
+  /// conflicting declaration.
   void declare() {
     SmallVector<StringRef, 8> Lines;
     StringRef(Says.Declarations).split(Lines, '\n', -1, false);
@@ -155,8 +157,8 @@ private:
     }
   }
 
-  /// Whether the program declares the function Name otherwise; an error if that
-  /// is something else.
+  /// Returns true if the program has a conflicting declaration of \p Name.
+  /// Reports an error if that is not a function.
   bool isDeclared(StringRef Name) const {
     for (const NamedDecl *D : Unit.Context.getTranslationUnitDecl()->lookup(
              DeclarationName(&Unit.Context.Idents.get(Name)))) {
@@ -176,7 +178,8 @@ private:
     return false;
   }
 
-  /// Form, one of the profile's, with Values.
+  /// Instantiates the profile's template \p Form with \p Values, and records
+  /// its use.
   Code say(StringRef Form, ArrayRef<std::pair<char, Code>> Values = {}) {
     Said.push_back(Form);
     return filledIn(Form, Values);
@@ -194,7 +197,7 @@ private:
                            heading(F, Unit.Context), say(Says.Error)));
       return;
     }
-    // That it is called is the error, whatever it does.
+    // Calling the function is the violation, whatever its body does.
     TokenIndex Brace =
         Unit.Tokens.indexOf(Definition->getBody()->getBeginLoc());
     if (Brace == Unit.Tokens.size())
@@ -216,7 +219,7 @@ private:
                           ? say(Says.Assume, {{'C', "c"}})
                           : c::statements("{ if (!c) $0 }", say(Says.Stop));
     Code Head = heading(F, Unit.Context);
-    // Who calls it without a declaration has made it return an int.
+    // An implicit declaration gives the function the return type int.
     if (!Fits)
       Head = transver::declare(F.getReturnType(), "__VERIFIER_assume(int c)",
                                Unit.Context);
@@ -232,8 +235,8 @@ private:
                          say(Says.Assume, {{'C', 0}})));
   }
 
-  /// `void __VERIFIER_nondet_memory(void *block, size_t size)`; false if F is
-  /// another function.
+  /// Defines `void __VERIFIER_nondet_memory(void *block, size_t size)`. Returns
+  /// false if \p F is a different function.
   bool writeMemory(const FunctionDecl &F) {
     if (F.getName() != "__VERIFIER_nondet_memory" || F.getNumParams() != 2 ||
         !F.getReturnType()->isVoidType() ||
@@ -259,7 +262,7 @@ private:
     }
     StringRef Name = F.getName().drop_front(StringRef(NondetPrefix).size());
     bool IsBool = Type->isBooleanType();
-    // The user may have a function of the verifier's name.
+    // Avoid a clash with a user function of the same name.
     std::string Own = ("nondet_" + Name).str();
     std::string Suffix = Name.str();
     for (unsigned Number = 2; Unit.Fresh.isUsed(Own); ++Number) {
@@ -276,7 +279,7 @@ private:
          {'F', heading(F, Unit.Context)}}));
   }
 
-  /// `__VERIFIER_assume(c);` becomes `{ if (!(c)) STOP }`.
+  /// Rewrites `__VERIFIER_assume(c);` to `{ if (!(c)) STOP }`.
   void guard(const CallExpr &Call) {
     TokenRange All = Unit.rangeOf(Call),
                Argument = Unit.rangeOf(*Call.getArg(0));
@@ -284,7 +287,7 @@ private:
       return;
     if (All.End == Unit.Tokens.size() || !Unit.Tokens[All.End].is(tok::semi))
       return;
-    ++All.End; // with the `;`, which an `else` may follow
+    ++All.End; // Include the `;`, because an `else` may follow.
     Unit.Edits.replace(All, c::statements("{ if (!($0)) $1 }",
                                           c::tokens(Argument), say(Says.Stop)));
   }
@@ -292,7 +295,7 @@ private:
   LoweredUnit &Unit;
   const Primitives &Says;
   bool AsksValid = false;
-  std::vector<StringRef> Said; ///< the forms that are used
+  std::vector<StringRef> Said; ///< The templates that were instantiated.
 };
 
 } // namespace

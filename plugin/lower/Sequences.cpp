@@ -1,14 +1,15 @@
-//===- Sequences.cpp - One operation for each statement -------------------===//
+//===- Sequences.cpp - Splitting statements -------------------------------===//
 //
-// Statements whose expressions have parts (Parts.h) are written as several:
+// Rewrites each statement whose expression E splits into the statements BEFORE
+// and the value V (Parts.h):
 //
 //   if (E) S          { BEFORE if (V) S }         also switch, return, E;
 //   while (E) S       while (1) { BEFORE if (!(V)) break; S }
 //   do S while (E);   do { S NEXT: BEFORE } while (V);
 //   for (A; E; I) S   for (A; ;) { BEFORE if (!(V)) break; { S } NEXT: I }
 //
-// where `continue` in S becomes `goto NEXT` if there is a NEXT. The variables
-// that this needs are declared in a block around the statement.
+// Where there is a label NEXT, `continue` in S becomes `goto NEXT`. Temporaries
+// are declared in a block around the statement.
 //
 //===----------------------------------------------------------------------===//
 
@@ -23,7 +24,8 @@ namespace {
 
 constexpr const char *What = "several operations in one statement";
 
-/// The `continue` of one loop, and statement expressions in it.
+/// Collects the `continue` statements of one loop body and detects statement
+/// expressions in it.
 class ContinueFinder : public Visitor {
 public:
   bool VisitContinueStmt(ContinueStmt *S) override {
@@ -41,7 +43,7 @@ public:
   bool HasStatementExpressions = false;
 };
 
-/// Whether E names V.
+/// Returns true if \p E may refer to \p V.
 bool names(const Stmt *E, const VarDecl *V) {
   if (const auto *R = dyn_cast<DeclRefExpr>(E))
     return R->getDecl() == V;
@@ -59,26 +61,28 @@ public:
   Splitter(LoweredUnit &Unit, const FunctionDecl &F)
       : Unit(Unit), Finder(Unit, F) {}
 
-  /// InBlock: S stands in a block, where other statements may stand before it.
+  /// \p InBlock is true if \p S is directly in a block, so that statements can
+  /// be inserted before it.
   void visit(const Stmt *S, bool InBlock = false);
 
 private:
-  /// What is written before a statement, and behind it.
+  /// The code to insert around a statement.
   struct Frame {
     const Stmt *S;
     Codes Before;
-    bool IsBlock = false; ///< Before has begun a block
+    bool IsBlock = false; ///< A block was opened and must be closed.
   };
 
-  /// Puts the parts of E, which S evaluates first, in place: what is before
-  /// goes to Into, and the value to where E stands. False if nothing changes.
+  /// Splits \p E, appends its statements to \p Into and replaces it by its
+  /// value. Returns false if nothing changed.
   bool place(const Expr *E, Codes &Into);
-  /// Says that E stays, and looks at the statements in it.
+  /// Reports that \p E was not split, and visits the statements nested in it.
   void stays(const Expr *E);
-  /// The same of all in a statement that is not looked at.
+  /// Calls stays() for every expression in the unsupported statement \p S.
   void staysInside(const Stmt *S, const char *Why);
   void visitInside(const Stmt *S);
-  /// Writes Before, and the declarations it needs, before S.
+  /// Opens a block before the statement of \p F, containing the temporaries and
+  /// F.Before.
   void open(Frame &F);
   void close(const Frame &F);
   void visitExpr(const Expr *E, bool InBlock);
@@ -86,17 +90,17 @@ private:
   void visitWhile(const WhileStmt *S);
   void visitDo(const DoStmt *S);
   void visitFor(const ForStmt *S);
-  /// Whether Body can be left for what comes next; then its `continue`s go to
-  /// Label, which is new if there are any.
+  /// Redirects each `continue` in \p Body to a fresh \p Label, which stays
+  /// empty if there is none. Returns false if that is not possible.
   bool redirect(const Stmt *Body, Code &Label);
 
-  /// The last token of a statement, with its `;`.
+  /// Returns the last token of \p S, including its `;`.
   TokenIndex endOf(const Stmt *S) const;
   TokenIndex beginOf(const Stmt *S) const { return Unit.rangeOf(*S).Begin; }
   static Code line(ArrayRef<Code> Steps) {
     return c::statement(c::sequence(Steps));
   }
-  /// What a `continue` goes to, if there is such a Label.
+  /// Returns the definition of \p Label, or empty code if there is no label.
   static Code target(const Code &Label) {
     return Label.empty() ? Code() : c::statements("$0: ; ", Label);
   }
@@ -242,7 +246,7 @@ void Splitter::visit(const Stmt *S, bool InBlock) {
   } else if (const auto *Case = dyn_cast<SwitchCase>(S)) {
     visit(Case->getSubStmt());
   } else if (const auto *Attributed = dyn_cast<AttributedStmt>(S)) {
-    // Its attributes are those of this very statement.
+    // The attributes apply to this exact statement, so it cannot be split.
     if (isa<CompoundStmt>(Attributed->getSubStmt()))
       visit(Attributed->getSubStmt());
     else
@@ -263,7 +267,7 @@ void Splitter::visitExpr(const Expr *E, bool InBlock) {
     stays(E);
     return;
   }
-  // The last one takes the `;` that is there, if it needs one.
+  // The last statement reuses the existing `;` if it needs one.
   Code Last;
   if (!Statements.empty() && !Statements.back().is(c::Kind::Statements) &&
       !Statements.back().is(c::Kind::If))
@@ -283,18 +287,20 @@ void Splitter::visitExpr(const Expr *E, bool InBlock) {
   close(F);
 }
 
-/// Whether V can be declared first and get the value of its initialiser later.
+/// Returns true if the initializer of \p V can become a separate assignment.
 bool isAssignable(const VarDecl &V) {
   return V.getType()->isScalarType() && !V.getType().isConstQualified() &&
          V.getInitStyle() == VarDecl::CInit && !isa<InitListExpr>(V.getInit());
 }
 
-/// `int a = 1, b = E, c = 2;` becomes `BEFORE int a = 1, b = V, c = 2;` where
-/// that is the same, for the first E; else, and for those behind it,
-/// `int a = 1, b, c; BEFORE b = V; c = 2;`.
+/// Rewrites `int a = 1, b = E, c = 2;` to `BEFORE int a = 1, b = V, c = 2;` if
+/// that is equivalent, which is possible only for the first split initializer.
+/// Otherwise produces `int a = 1, b, c; BEFORE b = V; c = 2;`.
 void Splitter::visitDecl(const DeclStmt *S, bool InBlock) {
   std::vector<const VarDecl *> Variables;
-  size_t First = 0, Start = 0; // the first that is split, that is assigned
+  // The first variable whose initializer is split, and the first whose
+  // initializer becomes an assignment.
+  size_t First = 0, Start = 0;
   bool CanBeAhead = true, HasBounds = false, Asks = false;
   for (const Decl *D : S->decls()) {
     const auto *V = dyn_cast<VarDecl>(D);
@@ -372,7 +378,8 @@ void Splitter::visitDecl(const DeclStmt *S, bool InBlock) {
   }
   for (const VarDecl *V : Moved) {
     TokenRange Init = Unit.rangeOf(*V->getInit());
-    Unit.Edits.replace({Init.Begin - 1, Init.End}, Code()); // `=`
+    // Remove the `=` too.
+    Unit.Edits.replace({Init.Begin - 1, Init.End}, Code());
   }
   DeclaredBehind.append(Before);
   if (!Moved.empty())
@@ -440,7 +447,7 @@ void Splitter::visitDo(const DoStmt *S) {
 
 void Splitter::visitFor(const ForStmt *S) {
   Frame F{S, {}, false};
-  // What is evaluated once.
+  // The init clause is evaluated once.
   if (const auto *Init = dyn_cast_or_null<Expr>(S->getInit())) {
     Codes Statements;
     if (Finder.asksFor(Init) && Finder.splitStatement(Init, Statements)) {
@@ -461,7 +468,7 @@ void Splitter::visitFor(const ForStmt *S) {
           stays(V->getInit());
         }
   }
-  // What is evaluated in each round.
+  // The condition and the increment are evaluated in each iteration.
   Codes First, Last;
   Code Next;
   Parts P;

@@ -1,10 +1,9 @@
-//===- Words.cpp - Words that say nothing to a verifier -------------------===//
+//===- Words.cpp - Removing extensions without semantics ------------------===//
 //
-// GNU C and C11 have words that change nothing of what a program does:
-// `__extension__`, attributes for the optimiser or for warnings, assertions
-// that Clang has checked already, selections whose outcome it knows, and
-// `_Thread_local` where the program starts no thread. They go; other spellings of
-// a keyword become the keyword.
+// Removes GNU C and C11 constructs that do not affect behavior:
+// `__extension__`, optimization and warning attributes, static assertions, the
+// unselected branches of `_Generic`, and `_Thread_local` in a program without
+// threads. Alternate keywords such as `__inline__` get their standard spelling.
 //
 //===----------------------------------------------------------------------===//
 
@@ -20,7 +19,7 @@ using namespace clang;
 namespace transver {
 namespace {
 
-/// Whether an attribute only helps to optimise or to warn.
+/// Returns true if the attribute \p Name only affects optimization or warnings.
 bool saysNothing(StringRef Name) {
   if (Name.size() > 4 && compat::startsWith(Name, "__") &&
       compat::endsWith(Name, "__"))
@@ -49,7 +48,7 @@ public:
     return true;
   }
 
-  /// `struct s { int a }`: the last `;` may lack in GNU C.
+  /// Adds the `;` that GNU C lets `struct s { int a }` omit.
   bool VisitNamedDecl(NamedDecl *D) override {
     TokenRange Range = isa<FieldDecl>(D) ? Unit.rangeOf(*D) : TokenRange();
     if (!Range.empty() && Range.End < Unit.Tokens.size() &&
@@ -62,15 +61,14 @@ public:
     TokenRange Range = Unit.rangeOf(*D);
     if (Range.empty())
       return true;
-    // In a structure the `;` is part of it; at file scope it would be an empty
-    // declaration.
+    // Remove the `;` too; it would be an empty declaration.
     if (Range.End < Unit.Tokens.size() && Unit.Tokens[Range.End].is(tok::semi))
       ++Range.End;
     Unit.Edits.replace(Range, Code());
     return true;
   }
 
-  /// Only what is selected was ever evaluated.
+  /// Only the selected expression is evaluated.
   bool VisitGenericSelectionExpr(GenericSelectionExpr *E) override {
     if (E->isResultDependent())
       return true;
@@ -81,7 +79,7 @@ public:
     return true;
   }
 
-  /// `__builtin_expect(e, c)` has the value of `e`, as a `long`.
+  /// Replaces `__builtin_expect(e, c)` by `(long)e`.
   bool VisitCallExpr(CallExpr *E) override {
     const FunctionDecl *F = E->getDirectCallee();
     if (!F || F->getBuiltinID() != Builtin::BI__builtin_expect ||
@@ -97,8 +95,9 @@ private:
   LoweredUnit &Unit;
 };
 
-/// `__attribute__((…))` from token At on: its end, and whether all that it has
-/// says nothing.
+/// Returns the token after the `__attribute__((...))` that starts at \p At.
+/// Appends the attribute names to \p Names, and sets \p IsEmpty if all can be
+/// dropped.
 TokenIndex endOfAttribute(const TokenBuffer &Tokens, TokenIndex At,
                           bool &IsEmpty, std::string &Names) {
   IsEmpty = true;
@@ -119,8 +118,8 @@ TokenIndex endOfAttribute(const TokenBuffer &Tokens, TokenIndex At,
   return Tokens.size();
 }
 
-/// The standard's spelling of a keyword, or null. (These are one kind of token
-/// to Clang.)
+/// Returns the standard spelling of an alternate keyword, or null. Clang gives
+/// both spellings the same token kind.
 const char *standardSpelling(const Token &Tok, StringRef Spelling) {
   if (!compat::startsWith(Spelling, "__"))
     return nullptr;

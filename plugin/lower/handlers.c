@@ -1,6 +1,6 @@
-/* Exit handlers that the program calls itself (Handlers.cpp). C promises 32 of
-   them; one more is refused. EXIT and FULL stand for the same beginning of
-   names: a program gets the part `plain` or the part `full`. */
+/* Exit handler tables (ExitHandlers.cpp). C guarantees 32 handlers; further
+ * registrations fail. EXIT and FULL expand to the same name prefix, and a
+ * program gets either the part `plain` or the part `full`. */
 
 /*- declarations */
 extern int EXIT_atexit(void (*)(void));
@@ -9,14 +9,14 @@ extern int EXIT_on_exit(void (*)(int, void *), void *);
 extern void EXIT_exit(int);
 extern void EXIT_quick_exit(int);
 
-/*- exit: unless the program declares it. */
+/*- exit: added unless the program declares it. */
 extern void exit(int);
 
-/*- quick_exit: the same. */
+/*- quick_exit: added unless the program declares it. */
 extern void quick_exit(int);
 
-/*- plain: handlers without parameters. (A call through a pointer for which the
-    program has no function is one that verifiers warn of.) */
+/*- plain: only handlers without parameters. Verifiers warn about an
+ * indirect call for which the program has no function of matching type. */
 static void (*EXIT_handlers[32])(void);
 static unsigned EXIT_count = 0;
 int EXIT_atexit(void (*handler)(void)) {
@@ -30,7 +30,7 @@ static void EXIT_run(int status) {
 }
 void EXIT_exit(int status) { EXIT_run(status); exit(status); }
 
-/*- full: some get the status. */
+/*- full: also on_exit handlers, which receive the exit status. */
 static struct {
   void (*plain)(void);
   void (*full)(int, void *);
@@ -60,7 +60,7 @@ static void FULL_run(int status) {
 }
 void FULL_exit(int status) { FULL_run(status); exit(status); }
 
-/*- quick: those of quick_exit(). */
+/*- quick: the handlers for quick_exit(). */
 static void (*EXIT_quick_handlers[32])(void);
 static unsigned EXIT_quick_count = 0;
 int EXIT_at_quick_exit(void (*handler)(void)) {

@@ -1,4 +1,4 @@
-//===- Decide.cpp - Assertions that hold for all values -------------------===//
+//===- Decide.cpp - Proving assertions statically -------------------------===//
 
 #include "weave/discharge/Decide.h"
 #include "Compat.h"
@@ -18,8 +18,8 @@ namespace {
 
 constexpr unsigned Bits = Interval::IntervalBits;
 
-/// The values that an expression can have. IsUnsigned: a comparison with it may
-/// be made in an unsigned type.
+/// The possible values of an expression. IsUnsigned means that a comparison
+/// with it may be performed in an unsigned type.
 struct Values {
   Interval Range;
   bool IsUnsigned = false;
@@ -30,7 +30,8 @@ Values truth(bool MayFail, bool MayHold) {
 }
 Values number(uint64_t N) { return {{APInt(Bits, N), APInt(Bits, N)}}; }
 
-/// Whether the lvalue E is, or is in, an object that is named.
+/// Returns true if the lvalue \p E is part of a declared object or string
+/// literal.
 bool isInNamed(const Expr *E) {
   E = E->IgnoreParens();
   if (const auto *Member = dyn_cast<MemberExpr>(E))
@@ -40,12 +41,12 @@ bool isInNamed(const Expr *E) {
     return Decay && Decay->getCastKind() == CK_ArrayToPointerDecay &&
            isInNamed(Decay->getSubExpr());
   }
-  // A weak function or variable may have no address.
+  // A weak symbol may have a null address.
   const auto *Ref = dyn_cast<DeclRefExpr>(E);
   return isa<clang::StringLiteral>(E) || (Ref && !Ref->getDecl()->isWeak());
 }
 
-/// Whether E is a pointer to an object or function that is named.
+/// Returns true if the pointer \p E is syntactically non-null, like `&x`.
 bool isNeverNull(const Expr *E) {
   for (;;) {
     E = E->IgnoreParens();
@@ -67,13 +68,13 @@ bool isNeverNull(const Expr *E) {
   const auto *U = dyn_cast<UnaryOperator>(E);
   if (!U || U->getOpcode() != UO_AddrOf)
     return false;
-  // The address of a member: whether its structure is there, `->` asks.
+  // For `&p->m`, the validity of `p` is checked at the `->`.
   const Expr *Object = U->getSubExpr()->IgnoreParens();
   return isa<MemberExpr>(Object) || isInNamed(Object);
 }
 
-/// The object at which E, a pointer, begins, if it is named there: `line` for an
-/// array, `&x`, a text. Else null.
+/// Returns the object whose address \p E takes, by `&` or by array decay, or
+/// null.
 const Expr *objectAt(const Expr *E) {
   E = E->IgnoreParens();
   while (const auto *Cast = dyn_cast<CastExpr>(E)) {
@@ -88,8 +89,8 @@ const Expr *objectAt(const Expr *E) {
                                           : nullptr;
 }
 
-/// The variable or operation that gives the pointer E its value; null if a cast
-/// between them changes it.
+/// Strips loads and value-preserving casts from the pointer \p E. Returns null
+/// if it has any other cast.
 const Expr *withoutCasts(const Expr *E) {
   E = E->IgnoreParens();
   while (const auto *Cast = dyn_cast<CastExpr>(E)) {
@@ -134,7 +135,8 @@ public:
     case CExpr::Kind::Call:
       return ofBlock(E);
     case CExpr::Kind::Cast: {
-      // The types that are written in automata to compare without a sign.
+      // Only the casts that automata use for unsigned comparisons are
+      // supported.
       std::optional<Values> V = evaluate(*E.Operands[0]);
       unsigned Width =
           llvm::StringSwitch<unsigned>(E.Text)
@@ -161,14 +163,15 @@ public:
   }
 
 private:
-  /// Whether E is a pointer that is known not to be null here.
+  /// Returns true if \p E is a pointer that is known to be non-null.
   bool isKnownObject(const Expr *E) const {
     if (!Known || !E->getType()->isPointerType())
       return false;
     E = withoutCasts(E);
     if (!E)
       return false;
-    // The library's objects lead to objects, too: `(*__ctype_b_loc())[c]`.
+    // Pointers stored in library objects are valid too, as in
+    // `(*__ctype_b_loc())[c]`.
     const auto *Through = dyn_cast<UnaryOperator>(E);
     const Expr *From = Through && Through->getOpcode() == UO_Deref
                            ? Through->getSubExpr()->IgnoreParenImpCasts()
@@ -176,7 +179,7 @@ private:
     const auto *Call = dyn_cast<CallExpr>(From);
     if (Call && isCallOf(Call, Trait::ReturnsObject))
       return true;
-    // Who counts on from an object stays in it.
+    // Incrementing or decrementing a pointer keeps it non-null.
     if (const auto *U = dyn_cast<UnaryOperator>(E);
         U && U->isIncrementDecrementOp())
       E = U->getSubExpr()->IgnoreParens();
@@ -198,7 +201,7 @@ private:
   }
 
   std::optional<Values> ofBinary(const CExpr &E) {
-    // The end of a text is there, too.
+    // ROOM(p) > STRLEN(p) holds for a null-terminated string.
     if (E.Text == ">" && E.Operands[0]->K == CExpr::Kind::Call &&
         E.Operands[0]->Operands.size() == 2) {
       const unsigned N = E.Operands[0]->Operands[1]->Number;
@@ -227,14 +230,14 @@ private:
     const APInt &A = L->Range.Low, &B = L->Range.High;
     const APInt &C = R->Range.Low, &D = R->Range.High;
     if (E.Text == "*" || E.Text == "+") {
-      // (What may go round is not known.)
+      // Give up if the result could wrap around.
       if (A.isNegative() || C.isNegative() ||
           B.getActiveBits() + D.getActiveBits() > 62)
         return std::nullopt;
       return E.Text == "*" ? Values{{A * C, B * D}, true}
                            : Values{{A + C, B + D}, true};
     }
-    // Neither zero nor another value becomes the other in a wider type.
+    // A comparison with zero is unaffected by conversion to an unsigned type.
     if (E.Text == "!=" || E.Text == "==") {
       bool MayDiffer = !(L->Range.isPoint() && R->Range.isPoint() && A == C);
       bool MayEqual = !B.slt(C) && !D.slt(A);
@@ -257,8 +260,8 @@ private:
     return std::nullopt;
   }
 
-  /// Room bytes follow at the first of some objects of type T: how many follow at the
-  /// one that Index chooses, or 0.
+  /// Given \p Room valid bytes at the start of an array of \p T, returns a
+  /// lower bound on the valid bytes from element \p Index on.
   uint64_t behind(uint64_t Room, const Expr *Index, QualType T) const {
     Interval By;
     const uint64_t Size = sizeInBytes(T, Context);
@@ -267,8 +270,9 @@ private:
       return 0;
     return Room - Size * By.High.getLimitedValue();
   }
-  /// How many bytes of a variable or a text follow where the lvalue E is, if it is in
-  /// one that is alive, and all its indices are within their arrays; else 0.
+  /// Returns a lower bound on the valid bytes from the lvalue \p E on. It is 0
+  /// unless \p E is in a live variable or string literal and all its indices
+  /// are in bounds.
   uint64_t roomAt(const Expr *E) const {
     E = E->IgnoreParens();
     if (const auto *Member = dyn_cast<MemberExpr>(E)) {
@@ -297,7 +301,7 @@ private:
                ? sizeInBytes(E->getType(), Context)
                : 0;
   }
-  /// The same of what E, a pointer, leads to.
+  /// Like roomAt(), for the object that the pointer \p E points to.
   uint64_t roomOf(const Expr *E) const {
     E = E->IgnoreParens();
     if (const Expr *Object = objectAt(E))
@@ -320,7 +324,8 @@ private:
     const Interval *Value = Known->find(E);
     return Value && Value->Low.isStrictlyPositive() ? Known->Room.lookup(E) : 0;
   }
-  /// Whether the lvalue E is read from a text by a function of the library.
+  /// Returns true if the lvalue \p E is a string character read by a library
+  /// model.
   bool isInReadText(const Expr *E) const {
     E = E->IgnoreParens();
     if (!E->getType()->isCharType())
@@ -332,7 +337,7 @@ private:
       E = U->getSubExpr();
     else
       return false;
-    for (;;) { // to the variable that leads there
+    for (;;) { // Find the underlying pointer variable.
       E = E->IgnoreParenCasts();
       if (const auto *U = dyn_cast<UnaryOperator>(E);
           U && U->isIncrementDecrementOp())
@@ -344,12 +349,14 @@ private:
         return Known->InModel.count(E);
     }
   }
-  /// Whether the pointer E leads to a text, as Extents.h has it.
+  /// Returns true if the buffer-bounds analysis shows that \p E points to a
+  /// null-terminated string.
   bool isMeasured(const Expr *E) const {
     return Known && E->getType()->isPointerType() &&
            Known->Measured.count(asPointer(E, Context)->IgnoreParenImpCasts());
   }
-  /// Whether capture N leads to a text.
+  /// Returns true if capture \p N is known to point to a null-terminated
+  /// string.
   bool isText(unsigned N) const {
     const Expr *E = N && N < Bound.size() ? Bound[N].E : nullptr;
     if (E && isMeasured(E))
@@ -364,7 +371,7 @@ private:
            E.Operands[1]->Number == N;
   }
 
-  /// Whether the object that capture N is lies there as a whole.
+  /// Returns true if the lvalue of capture \p N lies entirely in valid memory.
   bool isInside(unsigned N) const {
     const Expr *E = N < Bound.size() ? Bound[N].E : nullptr;
     if (!E || !E->isLValue())
@@ -383,7 +390,7 @@ private:
         E->refersToBitField() ? 1 : sizeInBytes(E->getType(), Context);
     return Size && roomAt(E) >= Size;
   }
-  /// What follows at the pointer E, as Extents.h has it.
+  /// Returns the buffer-bounds facts for the pointer \p E.
   Extent behind(const Expr *E) const {
     return Known->Behind.lookup(asPointer(E, Context)->IgnoreParenImpCasts());
   }
@@ -398,13 +405,13 @@ private:
     StringRef Block = E.Operands[0]->Text;
     const Values There = {
         {APInt(Bits, 1), APInt::getMaxValue(Bits - 1).zext(Bits)}, true};
-    // No block of the heap is where something has a name.
+    // WITHIN holds for declared objects, which never overlap a heap block.
     if (Known && Block == "WITHIN" && E.Operands.size() == 5) {
       const CExpr &By = *E.Operands[2];
       bool Holds = false;
       if (By.K == CExpr::Kind::Capture) {
         const uint64_t Room = roomOfCapture(By.Number);
-        // (Of what is named there ROOM is asked, too.)
+        // The size of a declared object is checked separately with ROOM.
         Holds = Room && objectAt(Bound[By.Number].E);
         const CExpr &Size = *E.Operands[4];
         const bool IsAll = Size.K == CExpr::Kind::Binary && Size.Text == "+" &&
@@ -442,7 +449,7 @@ private:
                        {{APInt(Bits, 0), APInt(Bits, Length)}, true});
     }
     if (Known && Block == "ROOM") {
-      Values Room = There; // or more
+      Values Room = There; // Only the lower bound is known.
       Room.Range.Low = APInt(Bits, roomOfCapture(N));
       return Room.Range.Low.isZero() ? std::nullopt
                                      : std::optional<Values>(Room);
@@ -517,7 +524,7 @@ std::optional<APInt> lengthOf(const Expr *E, const ASTContext &Context) {
 bool holdsForAll(const CExpr &E, const Bindings &Bound, ASTContext &Context,
                  llvm::function_ref<bool(const Expr *, Arith &)> ArithOf,
                  const KnownValues *Known) {
-  // What is not known at all is found soon.
+  // Try the right operand first; it usually fails sooner.
   if (E.K == CExpr::Kind::Binary && E.Text == "&&")
     return holdsForAll(*E.Operands[1], Bound, Context, ArithOf, Known) &&
            holdsForAll(*E.Operands[0], Bound, Context, ArithOf, Known);

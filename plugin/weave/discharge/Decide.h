@@ -1,9 +1,11 @@
-//===- Decide.h - Assertions that hold for all values -----------*- C++ -*-===//
+//===- Decide.h - Proving assertions statically -----------------*- C++ -*-===//
 //
-// An assertion that the types, the constants and the shape of its operands
-// decide is not woven: `1 << 3`, `a[2]` of an array of ten, `x / 2`. What is
-// computed here are intervals, as in support/Fits.h, of the small C expressions
-// of automata; what they do not decide is left to the program.
+// An assertion that provably holds is not woven, as for `1 << 3`, `x / 2`, or
+// `a[2]` with an array of ten elements. The automaton's condition is evaluated
+// over intervals (see support/Fits.h), using the types and constants of the
+// captured operands and, if available, the results of the value analysis. The
+// evaluation over-approximates: an assertion with an unsupported operator or
+// building block is left to be checked in the instrumented program.
 //
 //===----------------------------------------------------------------------===//
 
@@ -17,20 +19,21 @@
 
 namespace transver {
 
-/// Whether E, the condition of an assertion, holds for all values that Bound,
-/// the match's captures, can have. ArithOf is getArith under the run's options,
-/// Known what is known of variables before the operation, or null.
+/// Returns true if the asserted condition \p E holds for all possible values of
+/// the captures \p Bound. \p ArithOf is getArith() with the current options. \p
+/// Known holds the value analysis results before the operation, and may be
+/// null.
 bool holdsForAll(const CExpr &E, const Bindings &Bound,
                  clang::ASTContext &Context,
                  llvm::function_ref<bool(const clang::Expr *, Arith &)> ArithOf,
                  const KnownValues *Known);
 
-/// Whether Call prints by a format that is written there, and all pointers that it is
-/// given behind that are known to lead to texts.
+/// Returns true if \p Call has a literal format string and all pointers among
+/// its variadic arguments are known to point to null-terminated strings.
 bool printsTexts(const clang::CallExpr &Call, const KnownValues *Known);
 
-/// The number of elements of the array that E names: of one whose length is not
-/// known the largest number that there is, of one of variable length nothing.
+/// Returns the number of elements of the array \p E: the maximum of `ptrdiff_t`
+/// if the length is unknown, and nothing for a VLA or a non-array.
 std::optional<llvm::APInt> lengthOf(const clang::Expr *E,
                                     const clang::ASTContext &Context);
 

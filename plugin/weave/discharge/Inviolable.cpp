@@ -1,4 +1,4 @@
-//===- Inviolable.cpp - Automata that speak of nothing here ---------------===//
+//===- Inviolable.cpp - What an automaton can detect ----------------------===//
 
 #include "weave/discharge/Inviolable.h"
 #include "Compat.h"
@@ -23,8 +23,8 @@ class Namer {
 public:
   explicit Namer(const ASTContext &Context) : Context(Context) {}
 
-  /// The first function that T asks for and the program does not know; empty if
-  /// T may match.
+  /// Returns the first undeclared function that prevents \p T from matching, or
+  /// an empty string if \p T may match.
   StringRef unknownIn(const Trigger &T) const {
     switch (T.K) {
     case Trigger::Kind::Pattern:
@@ -49,7 +49,8 @@ public:
     }
   }
 
-  /// The user's function that is spelled nearly as Name; empty if there is none.
+  /// Returns the user's function whose name is closest to \p Name, or an empty
+  /// string if none is close.
   std::string nearestTo(StringRef Name) const {
     std::string Best;
     unsigned Least = Name.size() / 3 + 2;
@@ -85,7 +86,7 @@ private:
     return firstOf(E.Operands);
   }
 
-  /// Functions are declared where they are called, in old C by the call.
+  /// Every called function is declared, in C89 possibly implicitly.
   bool isKnown(StringRef Name) const {
     auto Found = Context.Idents.find(Name);
     return Found != Context.Idents.end() &&
@@ -156,8 +157,8 @@ bool onlyAsksForLost(const Automaton &A) {
   return IsOnly && Asks;
 }
 
-/// What the call is named that T asks for: a function or a class of them; empty if it is
-/// something else.
+/// Returns the function or function class whose calls \p T matches, or an empty
+/// string if \p T is not a call pattern.
 static StringRef calleeOf(const Trigger &T) {
   const CExpr *E =
       T.K == Trigger::Kind::Pattern ? T.Pattern.Expr.get() : nullptr;
@@ -167,8 +168,8 @@ static StringRef calleeOf(const Trigger &T) {
              : StringRef();
 }
 
-/// The pointer of which E says that it is null or a block of a set; null if it says
-/// something else.
+/// If \p E has the form `!p || HAS(set, p)`, where `p` is `$1` or a dereference
+/// of it, returns `p`. Otherwise returns null.
 static const CExpr *heldBlock(const CExpr &E) {
   if (E.K != CExpr::Kind::Binary || E.Text != "||" ||
       E.Operands[0]->K != CExpr::Kind::Prefix || E.Operands[0]->Text != "!" ||
@@ -197,7 +198,8 @@ bool onlyAsksForFreed(const Automaton &A) {
     const StringRef Callee = calleeOf(*T.When);
     if (T.To == Transition::Target::Error)
       return false;
-    // (Where these are called, nobody asks, and pages are no blocks: analysis/ownership/Owners.cpp.)
+    // The ownership analysis gives up on programs that call these functions,
+    // and it does not treat mapped pages as blocks.
     if (traitNamed(Callee) == Trait::Frees2 ||
         traitNamed(Callee) == Trait::Frees3 || Callee == "__world_pages")
       continue;
@@ -235,7 +237,7 @@ bool onlyAsksForFreed(const Automaton &A) {
 
 namespace {
 
-/// The functions whose call adds a block to a set of an automaton.
+/// The functions whose calls add a block to one of an automaton's sets.
 struct Adders {
   std::vector<const CExpr *> Callees;
 
@@ -244,7 +246,8 @@ struct Adders {
         Callees, [&](const CExpr *Each) { return namesFunction(*Each, F); });
   }
 
-  /// False if T may match something else.
+  /// Adds the callees of \p T. Returns false if \p T may match anything but a
+  /// call.
   bool collect(const Trigger &T) {
     if (T.K == Trigger::Kind::Or)
       return llvm::all_of(
@@ -260,7 +263,7 @@ struct Adders {
   }
 };
 
-/// Looks for one of them where a run may come.
+/// Searches the reachable code for a use of a function that adds a block.
 class AdderFinder : public Visitor {
 public:
   AdderFinder(const Adders &Wanted, const KnownValues &Known)
@@ -275,7 +278,7 @@ public:
     const auto *F = dyn_cast<FunctionDecl>(E->getDecl());
     if (!F || !F->getIdentifier() || Dead.count(E))
       return true;
-    // (What lies on the stack has a size, too.)
+    // Skip stack allocators such as alloca.
     IsFound |= (Wanted.has(*F) && !has(*F, Trait::ReturnsObject)) ||
                (!F->hasBody() && mayHandOut(*F));
     return !IsFound;
@@ -283,7 +286,8 @@ public:
   bool IsFound = false;
 
 private:
-  /// Whether a call of F, whose body is not here, may leave a new block to somebody.
+  /// Returns true if the external function \p F may pass a new allocation to
+  /// its caller.
   static bool mayHandOut(const FunctionDecl &F) {
     const External Does = externalOf(F);
     for (Trait T : {Trait::AllocatesAt1, Trait::AllocatesAt2,
@@ -304,7 +308,7 @@ private:
 
 bool neverAdds(const Automaton &A, ASTContext &Context,
                const KnownValues &Known) {
-  // What is kept at once is never lost.
+  // A block that is marked with KEEP right after ADD can never leak.
   Adders All, Keeping;
   for (const State &S : A.States)
     for (const Transition &T : S.Transitions)
@@ -353,7 +357,7 @@ llvm::SetVector<const VAArgExpr *> argumentsTakenIn(ASTContext &Context) {
 
 std::string unseenAccess(ASTContext &Context) {
   std::vector<const Expr *> Hidden = hiddenAccesses(Context);
-  // Behind the last argument of a call is no object.
+  // `va_arg` may read past the last argument.
   llvm::append_range(Hidden, argumentsTakenIn(Context));
   if (Hidden.empty())
     return "";
@@ -383,7 +387,7 @@ static bool hasPattern(const Trigger &T) {
          });
 }
 
-/// Whether T waits only for calls of functions that end the program.
+/// Returns true if \p T matches only calls that end the program.
 static bool isOfProgramEnd(const Trigger &T) {
   if (T.K == Trigger::Kind::Or)
     return isOfProgramEnd(*T.Operands[0]) && isOfProgramEnd(*T.Operands[1]);
@@ -391,7 +395,7 @@ static bool isOfProgramEnd(const Trigger &T) {
                                                          : calleeOf(T));
 }
 
-/// Whether nothing depends on T, a transition of state Q.
+/// Returns true if \p T only prints and stays in state \p Q.
 static bool onlyPrints(const Transition &T, unsigned Q) {
   return T.To == Transition::Target::State && T.ToState == Q &&
          !T.Actions.empty() && llvm::all_of(T.Actions, [](const Action &Each) {

@@ -1,9 +1,10 @@
-//===- Inviolable.h - Automata that speak of nothing here -------*- C++ -*-===//
+//===- Inviolable.h - What an automaton can detect --------------*- C++ -*-===//
 //
-// A misspelled function in a pattern matches nothing, and a program that cannot
-// violate an automaton is proved right at once. So it is asked beforehand
-// whether an error can be reached in the automaton at all, by the transitions
-// that name what the program has.
+// Static queries that relate an automaton to the program. They find vacuous
+// properties: a pattern with a misspelled function name matches nothing, so the
+// program would be proved correct trivially. They also recognize automata that
+// a static analysis can replace, and operations that an automaton cannot
+// observe.
 //
 //===----------------------------------------------------------------------===//
 
@@ -19,47 +20,50 @@
 
 namespace transver {
 
-/// Which name, that A has in a pattern and the program has not, keeps A from
-/// ever reporting an error: "there is no function 'lokc'; did you mean 'lock'?".
-/// Empty if A may report one, or could not in any program.
+/// If \p A cannot reach an error because its patterns name a function that the
+/// program does not declare, returns a message such as "there is no function
+/// 'lokc'; did you mean 'lock'?". Returns an empty string if \p A can reach an
+/// error, or could not in any program.
 std::string whyInviolable(const Automaton &A, const clang::ASTContext &Context);
 
-/// Whether all that A finds fault with are blocks that are lost (`!LOST(live)`).
+/// Returns true if the only violations of \p A are leaks (`!LOST(live)`).
 bool onlyAsksForLost(const Automaton &A);
 
-/// Whether all that A finds fault with are blocks that are freed or resized, and are none
-/// then: of all functions that allocate it adds what they return, and removes what is
-/// freed.
+/// Returns true if the only violations of \p A are invalid pointers passed to
+/// deallocation and reallocation functions. \p A must add the results of all
+/// allocation functions to its set and remove only blocks that are freed.
 bool onlyAsksForFreed(const Automaton &A);
 
-/// Whether no run of the program calls a function whose blocks A puts into its sets:
-/// then these stay empty.
+/// Returns true if the program never calls a function whose result \p A adds to
+/// a block set, so that nothing can leak.
 bool neverAdds(const Automaton &A, clang::ASTContext &Context,
                const KnownValues &Known);
 
-/// What is left of A where it can find no fault: its names, and no transition.
+/// Returns a copy of \p A with its name and property but no transitions.
 std::unique_ptr<Automaton> idle(const Automaton &A);
 
-/// Whether A asks which memory is accessed.
+/// Returns true if \p A matches memory accesses.
 bool asksForAccess(const Automaton &A);
 
-/// Where the unit accesses memory of no variable in a way that A does not see, as an
-/// atomic operation: "… is not looked at". Empty if it does not.
+/// Returns a soundness caveat if the unit accesses memory in a way that has no
+/// CFA edge, such as an atomic builtin or `va_arg`. Otherwise returns an empty
+/// string.
 std::string unseenAccess(clang::ASTContext &Context);
 
-/// The program's own uses of `va_arg`.
+/// Returns the uses of `va_arg` outside library models.
 llvm::SetVector<const clang::VAArgExpr *>
 argumentsTakenIn(clang::ASTContext &Context);
 
-/// Whether A has a pattern of an operation whose absence is suspicious. That of
-/// `abort` or of a failing assertion is not.
+/// Returns true if it is worth a warning when no pattern of \p A matches.
+/// Patterns for functions that end the program, such as `abort`, do not count.
 bool expectsOperations(const Automaton &A);
 
-/// Whether A asks what threads share, and the unit has an atomic builtin: that is no edge.
+/// Returns true if \p A matches accesses to shared memory and the unit uses an
+/// atomic builtin, which has no CFA edge.
 bool missesAtomics(const Automaton &A, clang::ASTContext &Context);
 
-/// Whether A asks for operations on integers, and the program has some on complex ones,
-/// which no pattern matches.
+/// Returns true if \p A matches integer operations and the unit has operations
+/// on complex integers, which no pattern matches.
 bool missesComplex(const Automaton &A, clang::ASTContext &Context);
 
 } // namespace transver

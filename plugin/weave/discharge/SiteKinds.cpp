@@ -1,4 +1,4 @@
-//===- SiteKinds.cpp - What a site is there for ---------------------------===//
+//===- SiteKinds.cpp - Classifying sites ----------------------------------===//
 
 #include "weave/discharge/SiteKinds.h"
 #include "output/Report.h"
@@ -36,7 +36,7 @@ bool holdsAlways(const Site &S, const UnitWeave &Unit) {
   });
 }
 
-/// True if T is an error where a function of that name is called.
+/// Returns true if \p T makes every call of the function \p Name an error.
 static bool forbids(const Transition &T, StringRef Name) {
   const Trigger &When = *T.When;
   return T.To == Transition::Target::Error && T.Actions.empty() &&

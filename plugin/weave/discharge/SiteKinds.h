@@ -1,8 +1,8 @@
-//===- SiteKinds.h - What a site is there for -------------------*- C++ -*-===//
+//===- SiteKinds.h - Classifying sites --------------------------*- C++ -*-===//
 //
-// The product has a site wherever an automaton reacts. Not each needs code, and not each
-// that has some can be a violation. These questions tell them apart, before anything is
-// written.
+// The product has a site wherever an automaton reacts, but not every site needs
+// instrumentation or can report a violation. These predicates classify sites
+// before any code is generated.
 //
 //===----------------------------------------------------------------------===//
 
@@ -13,43 +13,46 @@
 
 namespace transver {
 
-/// A site whose assertions hold for all values is no site; nor is one that no run comes
-/// to.
+/// Returns true if \p S is unreachable, or only has assertions that provably
+/// hold.
 bool holdsAlways(const Site &S, const UnitWeave &Unit);
 
-/// True if an automaton asks whether the input's own error function is called:
-/// then that is the property, and its calls stay as they are.
+/// Returns true if one of \p Automata forbids calls of the input's own error
+/// function \p Name. Such calls can then be left unchanged.
 bool isProperty(llvm::ArrayRef<const Automaton *> Automata,
                 llvm::StringRef Name);
 
-/// A call of the error function that is an error needs no second one.
+/// Returns true if \p S only reports a call of the error function \p Name, so
+/// that the call itself already signals the violation.
 bool isErrorItself(const Site &S, llvm::StringRef Name);
 
-/// Whether S is only a step of a state that nobody keeps, as every site before
-/// it knows that state: nothing is to be written there. Forgets: what its
-/// operations do is not asked for.
+/// Returns true if \p S needs no code because it only changes the automaton's
+/// state, and that state is known statically. If \p Forgets is set, DO actions
+/// are ignored.
 bool isSilent(const Site &S, const Automaton &A, const Ghosts &G, bool Forgets);
 
-/// Whether S does nothing but to note which blocks there are, in the sets of A.
+/// Returns true if \p S only updates the block sets of \p A.
 bool onlyNotes(const Site &S, const Automaton &A);
 
-/// Whether S does nothing but to judge its operation.
+/// Returns true if \p S only checks its operation: it neither runs DO actions
+/// nor ends the path.
 bool onlyJudges(const Site &S);
 
-/// Whether S is at a call by which `configure` asks the linker for a function of
-/// the library: `char strdup();`. None of them is like that, and it is not run.
+/// Returns true if \p S is a call in a `configure` link test, which declares a
+/// library function with a dummy type (`char strdup();`) and is never executed.
 bool isProbe(const Site &S);
 
-/// Whether S is a GOAL of its automaton.
+/// Returns true if a transition of \p S has the target GOAL.
 bool isGoal(const Site &S);
 
-/// Whether one of Sites reacts to the outermost return of main only.
+/// Returns true if one of \p Sites reacts only to the outermost return of main.
 bool asksForOutermost(llvm::ArrayRef<Site> Sites);
 
-/// Whether some transition of A says what it leaves open.
+/// Returns true if a transition of \p A has a DOUBT action, which declares a
+/// soundness caveat.
 bool hasDoubts(const Automaton &A);
 
-/// Adds to Report what S says that it leaves open.
+/// Adds the caveats that the DOUBT actions of \p S declare to \p Report.
 void tellDoubts(const Site &S, const UnitWeave &Unit, ReportBuilder &Report);
 
 } // namespace transver

@@ -1,4 +1,4 @@
-//===- Suppressions.cpp - What the author wants to be left alone ----------===//
+//===- Suppressions.cpp - Checks suppressed by the user -------------------===//
 
 #include "weave/discharge/Suppressions.h"
 #include "weave/discharge/SiteKinds.h"
@@ -9,7 +9,8 @@ using namespace clang;
 
 namespace transver {
 
-/// `__attribute__((no_sanitize("signed-integer-overflow")))`
+/// Returns true if a `no_sanitize` attribute of \p F names a sanitizer that
+/// corresponds to \p A, such as "signed-integer-overflow".
 static bool isUnsanitized(const FunctionDecl &F, const Automaton &A) {
   for (const auto *Attribute : F.specific_attrs<NoSanitizeAttr>())
     for (const std::string &Own : A.Native) {

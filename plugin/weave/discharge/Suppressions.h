@@ -1,7 +1,8 @@
-//===- Suppressions.h - What the author wants to be left alone --*- C++ -*-===//
+//===- Suppressions.h - Checks suppressed by the user -----------*- C++ -*-===//
 //
-// By the compilers' `no_sanitize`, or by a rule (source/Ignored.h). Only sites that do
-// nothing but judge are left out: an automaton has to see all else to stay right.
+// A check can be suppressed by a `no_sanitize` attribute or by a rule
+// (source/Ignored.h). Only sites that merely check are dropped; all others are
+// needed to keep the automaton's state correct.
 //
 //===----------------------------------------------------------------------===//
 
@@ -15,16 +16,17 @@ namespace transver {
 
 class NotHere {
 public:
-  /// Rules have to stay.
+  /// \p Rules must outlive this object.
   NotHere(const clang::ASTContext &Context, const std::vector<Ignored> &Rules)
       : SM(Context.getSourceManager()), Rules(Rules), IsUsed(Rules.size()) {}
 
-  /// Whether A, which the user calls Name, is not to judge S in F.
+  /// Returns true if the check \p S in \p F is suppressed for automaton \p A,
+  /// whose user-visible name is \p Name.
   bool covers(const Site &S, const clang::FunctionDecl &F, const Automaton &A,
               llvm::StringRef Name);
 
-  /// Calls Tell for each rule of a line that is about one of Names and that nothing
-  /// stands there for.
+  /// Calls \p Callback for each line-specific rule that names one of \p Names
+  /// but has suppressed nothing.
   void forEachUnused(llvm::ArrayRef<std::string> Names,
                      llvm::function_ref<void(const Ignored &)> Tell) const;
 

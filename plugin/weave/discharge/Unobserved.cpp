@@ -1,4 +1,4 @@
-//===- Unobserved.cpp - What no edge stands for ---------------------------===//
+//===- Unobserved.cpp - Constructs without CFA edges ----------------------===//
 
 #include "weave/discharge/Unobserved.h"
 #include "product/Match.h"
@@ -27,7 +27,7 @@ public:
   std::vector<const VarDecl *> Cleanups;
 };
 
-/// Whether Test holds for no function that is named where `$Capture` is.
+/// Returns true if \p Test fails whenever `$Capture` names a function.
 bool excludesFunctions(const TypeTest &Test, unsigned Capture) {
   if (Test.K == TypeTest::Kind::And)
     return llvm::any_of(Test.Operands,
@@ -39,13 +39,13 @@ bool excludesFunctions(const TypeTest &Test, unsigned Capture) {
          Test.Operands[0]->Capture == Capture;
 }
 
-/// Whether the trigger can speak of a call of F, or of any edge at all.
+/// Returns true if \p T may match a call of the cleanup function \p F.
 bool mayMatchCall(const Trigger &T, const FunctionDecl &F) {
   switch (T.K) {
   case Trigger::Kind::Pattern: {
     const CExpr *E = T.Pattern.Expr.get();
     if (E && E->K == CExpr::Kind::Binary && E->Text == "=")
-      return false; // nobody takes the result of a handler
+      return false; // The result of a cleanup function is never assigned.
     if (!E || E->K != CExpr::Kind::Call)
       return false;
     const CExpr &Callee = *E->Operands[0];
@@ -69,7 +69,7 @@ bool mayMatchCall(const Trigger &T, const FunctionDecl &F) {
 
 bool reportUnobserved(ASTContext &Context, ArrayRef<const Automaton *> Automata,
                       bool AsRemark, ReportBuilder &Report) {
-  // Whether the unit can have any; most have none.
+  // Skip the traversal for most units, which have neither construct.
   auto IsKnown = [&](StringRef Word) {
     return Context.Idents.find(Word) != Context.Idents.end();
   };

@@ -1,9 +1,9 @@
-//===- Unobserved.h - What no edge stands for -------------------*- C++ -*-===//
+//===- Unobserved.h - Constructs without CFA edges --------------*- C++ -*-===//
 //
-// The product sees a program through the edges of its CFAs. Two things that
-// Clang compiles have none: the body of a block (`^{ ... }`), and the call that
-// `__attribute__((cleanup(f)))` makes at the end of a scope. An automaton that
-// could have met an event there would be silent, so it is said.
+// Automata observe a program through its CFA edges. Two constructs have none:
+// the body of a block literal (`^{ ... }`), and the implicit call made by
+// `__attribute__((cleanup(f)))`. An automaton would silently miss events there,
+// so these constructs are diagnosed.
 //
 //===----------------------------------------------------------------------===//
 
@@ -16,9 +16,9 @@
 
 namespace transver {
 
-/// Reports what the automata cannot observe: as errors, or with AsRemark as
-/// remarks, and then in Report (which knows the automata by their place in
-/// Automata) as skipped. False if an error was reported.
+/// Diagnoses the constructs that \p Automata cannot observe and adds them to \p
+/// Report as skipped. The diagnostics are remarks if \p AsRemark is set, and
+/// errors otherwise. Returns false if an error was reported.
 bool reportUnobserved(clang::ASTContext &Context,
                       llvm::ArrayRef<const Automaton *> Automata, bool AsRemark,
                       ReportBuilder &Report);

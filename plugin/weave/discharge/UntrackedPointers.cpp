@@ -1,4 +1,4 @@
-//===- UntrackedPointers.cpp - Pointers that lead to no block -------------===//
+//===- UntrackedPointers.cpp - Pointers outside heap blocks ---------------===//
 
 #include "weave/discharge/UntrackedPointers.h"
 #include "product/Access.h"
@@ -23,7 +23,8 @@ constexpr const char
                     "nothing is known",
     *FromElsewhere = "of a pointer that no allocator gave nothing is known";
 
-/// Whether a case of S may be reached with a variable declared or assigned before it.
+/// Returns true if jumping to a case of \p S may skip a declaration or enter a
+/// nested statement.
 bool passesDeclarations(const SwitchStmt &S) {
   unsigned Cases = 0;
   for (const SwitchCase *C = S.getSwitchCaseList(); C;
@@ -44,7 +45,7 @@ bool isUnevaluated(const Stmt &S) {
   return Size && !Size->getTypeOfArgument()->isVariablyModifiedType();
 }
 
-/// What S does first with V, which has no value.
+/// The first thing that a statement does with an uninitialized variable.
 enum class First { Nothing, Assigns, MayRead };
 First firstUse(const Stmt *S, const VarDecl &V) {
   if (!S || isUnevaluated(*S))
@@ -69,7 +70,7 @@ First firstUse(const Stmt *S, const VarDecl &V) {
   return First::Nothing;
 }
 
-/// Walks what main can reach, until it finds a cause.
+/// Traverses the code reachable from main until it finds an untracked pointer.
 class StrayFinder {
 public:
   explicit StrayFinder(ASTContext &Context) : Context(Context) {}
@@ -135,7 +136,8 @@ private:
       Reached.insert(Initialised);
   }
 
-  /// Whether E is a call that hands out a block and nothing else.
+  /// Returns true if \p E is a call of a heap allocator such as malloc or
+  /// calloc.
   static bool isAllocation(const Expr *E) {
     const auto *Call = dyn_cast<CallExpr>(E->IgnoreParenCasts());
     const FunctionDecl *F = Call ? Call->getDirectCallee() : nullptr;
@@ -143,8 +145,8 @@ private:
            (has(*F, Trait::SizedBy1) || has(*F, Trait::SizedByBoth));
   }
 
-  /// A function without a body may free, end the program, and print a text that is
-  /// written there.
+  /// An external function is acceptable if it takes no data pointers, frees its
+  /// argument, or only prints a string literal or exits.
   void walkLibraryCall(const CallExpr &Call, const FunctionDecl &F) {
     const External Does = externalOf(F);
     if (holdsPointer(Call.getType(), Context) && !isAllocation(&Call))
@@ -164,7 +166,8 @@ private:
     }
   }
 
-  /// An array may be indexed, for that is compared with its length.
+  /// Subscripting a fixed-size array is fine, since the index is checked
+  /// against its length.
   void walkBase(const Expr *E) {
     const auto *Cast = dyn_cast<ImplicitCastExpr>(E->IgnoreParens());
     walk(Cast && Cast->getCastKind() == CK_ArrayToPointerDecay &&
@@ -182,7 +185,7 @@ private:
     case CK_ToUnion:
       return note(E.getExprLoc(), FromElsewhere);
     case CK_BitCast:
-      // What was written as a number could be read as a pointer.
+      // A pointer cast could reinterpret a stored integer as a pointer.
       if (!isAllocation(From) &&
           !From->isNullPointerConstant(Context, Expr::NPC_NeverValueDependent))
         note(E.getExprLoc(), FromElsewhere);
@@ -228,7 +231,7 @@ private:
       walk(Child);
   }
 
-  /// Whether S is a member with pointers of a union.
+  /// Returns true if \p S accesses a union member that contains pointers.
   bool isPunned(const Stmt *S) const {
     const auto *Member = dyn_cast<MemberExpr>(S);
     const auto *Field =
@@ -237,7 +240,8 @@ private:
            holdsPointer(Field->getType(), Context);
   }
 
-  /// Without a prototype a number may be given for a pointer.
+  /// Returns false if \p Call has no prototype and might pass an integer for a
+  /// pointer.
   bool hasItsParameters(const CallExpr &Call) const {
     const FunctionDecl *F = Call.getDirectCallee();
     if (F && F->getDefinition()->param_empty())
@@ -247,16 +251,18 @@ private:
   }
 
   ASTContext &Context;
-  const Stmt *Body = nullptr; ///< that is being walked
+  const Stmt *Body = nullptr; ///< The function body being traversed.
   bool HasJumps =
-      false; ///< there, that may skip what gives a variable its value
-  llvm::SetVector<const ValueDecl *> Reached; ///< definitions
+      false; ///< Body has jumps that may skip an initialization.
+  /// Function and variable definitions.
+  llvm::SetVector<const ValueDecl *> Reached;
 };
 
-/// The labels and cases in some statements, and the jumps from there.
+/// The jump targets in some statements, and the jumps that start in them.
 struct Jumps {
   llvm::DenseSet<const Stmt *> Targets;
-  llvm::DenseMap<const Stmt *, unsigned> Sources; ///< how many, by target
+  /// The number of jumps to each target.
+  llvm::DenseMap<const Stmt *, unsigned> Sources;
   bool IsComputed = false;
 
   void add(const Stmt *Whole) {
@@ -274,7 +280,8 @@ struct Jumps {
   }
 };
 
-/// Whether that may be so with V, whose scope is Rest. All: the jumps of its function.
+/// Returns true if a verifier may miss the end of the lifetime of \p V. \p Rest
+/// is the scope of \p V, and \p All are the jumps of its function.
 bool endsUnseen(const VarDecl &V, ArrayRef<const Stmt *> Rest, const Jumps &All,
                 bool IsOutermost) {
   Jumps Own;
@@ -292,7 +299,9 @@ bool endsUnseen(const VarDecl &V, ArrayRef<const Stmt *> Rest, const Jumps &All,
           (Taken.count(&V) || BehindLabel.count(&V)));
 }
 
-/// Where the first such variable of F is, or a list of arguments that is not its own.
+/// Returns the location of the first such variable in \p F, or of the
+/// initialization of a non-local va_list. The location is invalid if there is
+/// none.
 SourceLocation findUnseenEnd(const FunctionDecl &F) {
   Jumps All;
   All.add(F.getBody());
@@ -335,7 +344,7 @@ SourceLocation findUnseenEnd(const FunctionDecl &F) {
   return Found;
 }
 
-/// Why, with the place.
+/// Appends the file and line of \p Loc to \p Why.
 std::string withPlace(const char *Why, SourceLocation Loc,
                       const ASTContext &Context) {
   const SourceManager &SM = Context.getSourceManager();

@@ -1,9 +1,11 @@
-//===- UntrackedPointers.h - Pointers that lead to no block -----*- C++ -*-===//
+//===- UntrackedPointers.h - Pointers outside heap blocks -------*- C++ -*-===//
 //
-// Who follows one block (Blocks.h) judges the accesses whose pointer leads into it. That is
-// all of them if each pointer that the program follows is null or came from an allocator,
-// unchanged: so it is with lists, trees and most records. Else silence says nothing of the
-// others, and the report names where the first such pointer is made.
+// Tracking one heap block (weave/ghost/Blocks.h) checks only accesses through
+// pointers into that block. This covers all accesses if every dereferenced
+// pointer is null or an unmodified result of an allocator, as is typical of
+// lists and trees. A conservative syntactic check of the code reachable from
+// main looks for any other kind of pointer, and the first one found becomes a
+// soundness caveat.
 //
 //===----------------------------------------------------------------------===//
 
@@ -15,13 +17,14 @@
 
 namespace transver {
 
-/// Why the program may follow a pointer that is not the beginning of a block, with the
-/// place; empty if it cannot.
+/// Returns a caveat with a source location if the program may dereference a
+/// pointer that is not the start of a heap block, and an empty string
+/// otherwise.
 std::string whyStray(clang::ASTContext &Context);
 
-/// Why a pointer may outlive a variable although a verifier that knows the object of each
-/// pointer is silent: it notes where variables end only if control passes their
-/// declaration and leaves their block plainly. Empty if that is so.
+/// Returns a caveat if a verifier may miss the end of a variable's lifetime,
+/// and an empty string otherwise. Verifiers see that end only if control passes
+/// the declaration and does not leave the block by a computed goto.
 std::string whyEndUnseen(clang::ASTContext &Context);
 
 } // namespace transver

@@ -1,4 +1,4 @@
-//===- Arrays.cpp - Arrays that are reached through pointers --------------===//
+//===- Arrays.cpp - Bounds of arrays accessed via pointers ----------------===//
 
 #include "weave/ghost/Arrays.h"
 #include "code/Fixed.h"
@@ -15,11 +15,12 @@ constexpr c::Fixed ArraysC{
 #include "transver/arrays.inc"
 };
 
-/// Each access is compared with all of them.
+/// Kept small, because every access is compared with every tracked array.
 static constexpr size_t MaxArrays = 8;
 
-/// The statement of F's outermost block that declares V; null if there is none. (The place
-/// of a variable of an inner block may be another one's when that has ended.)
+/// Returns the declaration of \p V if it is in the outermost block of \p F, or
+/// null. Variables of inner blocks are not tracked, because their storage may
+/// be reused after the block ends.
 static const DeclStmt *outermostDeclaration(const VarDecl &V,
                                             const FunctionDecl &F) {
   for (const Stmt *S : F.getBody()->children())
@@ -29,7 +30,8 @@ static const DeclStmt *outermostDeclaration(const VarDecl &V,
   return nullptr;
 }
 
-/// Whether the name of V, which is of file scope, means it where F begins, with its size.
+/// Returns true if \p Name refers to a defined, non-weak file-scope variable
+/// that no parameter of \p F shadows.
 static bool isVisibleAtEntry(const DeclRefExpr &Name, const FunctionDecl &F) {
   const auto *V = cast<VarDecl>(Name.getDecl());
   return !V->isLocalVarDecl() && !V->isWeak() &&
@@ -41,7 +43,8 @@ static bool isVisibleAtEntry(const DeclRefExpr &Name, const FunctionDecl &F) {
 
 Arrays::Arrays(UnitWeave &Unit, UnitCFAs &CFAs)
     : Unit(Unit), OfFunction(CFAs.Functions.size()) {
-  // Functions are left unseen then, or run twice at once.
+  // The ghosts would be wrong if a function could be left without returning or
+  // could run concurrently.
   if (namesAny(Unit.Context, Trait::ReturnsAnywhere) ||
       namesAny(Unit.Context, Trait::StartsOthers) ||
       Unit.Context.getLangOpts().OpenMP)
@@ -77,8 +80,8 @@ void Arrays::find(const Stmt *S, unsigned I, const FunctionDecl &F) {
     if (At < Slots.size() && !llvm::is_contained(OfFunction[I], At))
       OfFunction[I].push_back(At);
   }
-  // An index into the array itself is compared with its length, and what the library
-  // is given with its room.
+  // Skip arrays that are subscripted directly or passed to the library;
+  // INBOUNDS and ROOM check those.
   const auto *Element = dyn_cast<ArraySubscriptExpr>(S);
   const auto *Call = dyn_cast<CallExpr>(S);
   const bool IsOfLibrary =

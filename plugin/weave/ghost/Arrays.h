@@ -1,14 +1,16 @@
-//===- Arrays.h - Arrays that are reached through pointers ------*- C++ -*-===//
+//===- Arrays.h - Bounds of arrays accessed via pointers --------*- C++ -*-===//
 //
-// A verifier that knows no objects cannot be asked whether `p[i]` is inside of the array
-// that p leads to. So where a set of blocks stands for the program's memory (`NATIVE
-// "monitor heap"`), the first few arrays that become pointers note where they are, and
-// WITHIN looks at them, too.
+// A verifier without a notion of objects cannot check whether `p[i]` stays
+// inside the array that `p` points to. If a block set models the program's
+// memory (`NATIVE "monitor heap"`), the first few arrays that decay to pointers
+// therefore record their address and size in ghosts, and WITHIN checks them in
+// addition to heap blocks.
 //
-// Unlike blocks, variables lie next to each other: the end of one is the beginning of
-// another, and who counts from 1 has a pointer into the neighbour. So an access is wrong
-// only if it leaves the array that its pointer is plainly in, and arrives in no other.
-// That finds violations and proves nothing.
+// Unlike heap blocks, variables are adjacent: the end of one is the start of
+// the next, and code that indexes from 1 holds a pointer into the neighbor. An
+// access is reported only if its base pointer is unambiguously in a tracked
+// array and the accessed bytes are in none. This finds violations but cannot
+// prove their absence.
 //
 //===----------------------------------------------------------------------===//
 
@@ -24,21 +26,23 @@ public:
   Arrays(UnitWeave &Unit, UnitCFAs &CFAs);
 
   bool empty() const { return Slots.empty(); }
-  /// Whether function I has something to note.
+  /// Returns true if function \p I uses a tracked array.
   bool concerns(unsigned I) const { return !OfFunction[I].empty(); }
-  /// Notes the arrays of function I: edits, and sites.
+  /// Adds the edits and sites that record the arrays used by function \p I.
   void prepare(unsigned I, const CFA &C, std::vector<Site> &Sites);
 
-  /// The name of a function that asks what Within asks of blocks of the arrays, too.
+  /// Defines a function that extends the heap check \p Within to the tracked
+  /// arrays, and returns its name.
   Code beside(const Code &Within);
 
 private:
   void find(const clang::Stmt *S, unsigned I, const clang::FunctionDecl &F);
-  /// Defines the variables of the slots, and gives their common beginning.
+  /// Defines the ghosts of all slots on first use, and returns their name
+  /// prefix.
   const std::string &stem();
 
   UnitWeave &Unit;
-  /// A canonical variable, or a call of alloca().
+  /// A tracked array: a canonical variable or a call of alloca().
   struct Slot {
     const clang::VarDecl *V;
     const clang::CallExpr *Call;

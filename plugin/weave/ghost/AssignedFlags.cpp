@@ -1,4 +1,4 @@
-//===- AssignedFlags.cpp - What ASSIGNED asks -----------------------------===//
+//===- AssignedFlags.cpp - Initialization flags for ASSIGNED --------------===//
 
 #include "weave/ghost/AssignedFlags.h"
 #include "analysis/init/AggregateInit.h"
@@ -27,7 +27,7 @@ void addAsked(const CStmt &S, llvm::SmallVectorImpl<unsigned> &Into) {
     addAsked(*Child, Into);
 }
 
-/// The captures that the operations of T ask ASSIGNED of.
+/// Returns the captures to which the actions of \p T apply ASSIGNED.
 llvm::SmallVector<unsigned, 2> askedBy(const Transition &T) {
   llvm::SmallVector<unsigned, 2> Captures;
   for (const Action &Act : T.Actions) {
@@ -39,7 +39,7 @@ llvm::SmallVector<unsigned, 2> askedBy(const Transition &T) {
   return Captures;
 }
 
-/// Whether T only asserts that something has a value, and stays.
+/// Returns true if \p S only asserts a building block and stays in its state.
 bool isOnlyAssertion(const Site &S) {
   if (S.Dynamic || S.Reactions.size() != 1 ||
       S.Reactions[0].Alternatives.size() != 1)
@@ -55,7 +55,7 @@ bool isOnlyAssertion(const Site &S) {
 
 std::string notAsked(ASTContext &Context, const KnownValues *Known) {
   const FunctionDecl *Main = nullptr;
-  bool RunsOthers = false; // around main
+  bool RunsOthers = false; // Constructors or destructors.
   for (const Decl *D : Context.getTranslationUnitDecl()->decls())
     if (const auto *F = dyn_cast<FunctionDecl>(D)) {
       RunsOthers |=
@@ -128,8 +128,8 @@ void AssignedFlags::prepare(const CFA &C, std::vector<Site> &Sites,
   Sites = std::move(Kept);
   if (AtEntry.empty())
     return;
-  // What gives a value comes before what is done after it, and after what is
-  // done before it.
+  // Update a flag after the sites that precede its edge and before those that
+  // follow it.
   std::vector<Site> Upkeep, Last;
   for (const Edge &E : C.Edges) {
     Unassigned::Effect Done = Cells->effectOf(E);
@@ -146,7 +146,7 @@ void AssignedFlags::prepare(const CFA &C, std::vector<Site> &Sites,
       continue;
     Site S;
     S.E = &E;
-    // Who has an address may write as soon as it is there.
+    // Once the address is taken, the variable may be written at any time.
     const auto *U = dyn_cast_or_null<UnaryOperator>(E.Op.Node);
     S.Before = U && U->getOpcode() == UO_AddrOf;
     S.Upkeep = [All = c::list(Text)](const auto &) { return All; };

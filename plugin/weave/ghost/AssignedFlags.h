@@ -1,9 +1,9 @@
-//===- AssignedFlags.h - What ASSIGNED asks ---------------------*- C++ -*-===//
+//===- AssignedFlags.h - Initialization flags for ASSIGNED ------*- C++ -*-===//
 //
-// `ASSIGNED($1)`: has the variable that is read a value? Mostly that is known
-// (analysis/init/ScalarInit.h). Where it is not, the variable gets a flag: a variable
-// of the function, cleared where the declaration is executed, set by what gives
-// a value.
+// `ASSIGNED($1)` tests whether a variable is initialized. Usually
+// analysis/init/ScalarInit.h decides this statically. Otherwise the variable
+// gets a local ghost flag, which is cleared at the declaration and set by every
+// assignment.
 //
 //===----------------------------------------------------------------------===//
 
@@ -16,34 +16,36 @@
 
 namespace transver {
 
-/// Whether some operation of A asks ASSIGNED.
+/// Returns true if an action of \p A uses ASSIGNED.
 bool asksAssigned(const Automaton &A);
 
-/// Why ASSIGNED, which is true of all objects but scalars of an activation, does not
-/// speak for this program: it has others that begin without a value. Empty if it has
-/// none. Known may be null.
+/// ASSIGNED tracks only local scalars and is true of all other objects. Returns
+/// a soundness caveat if the program may read such an object while it is
+/// uninitialized, and an empty string otherwise. \p Known may be null.
 std::string notAsked(clang::ASTContext &Context, const KnownValues *Known);
 
 class AssignedFlags {
 public:
   explicit AssignedFlags(UnitWeave &Unit) : Unit(Unit) {}
 
-  /// Gives flags to the variables of C that Sites ask for, and adds what keeps
-  /// them. Takes out the sites whose assertion holds, and tells Holds of them.
+  /// Creates flags for the variables of \p C that \p Sites test, and adds the
+  /// sites that update them. Sites whose assertion holds statically are removed
+  /// and passed to \p Holds.
   void prepare(const CFA &C, std::vector<Site> &Sites,
                llvm::function_ref<void(Site &)> Holds);
 
-  /// Of the function that was prepared last: what is declared at its beginning.
+  /// Returns the flag declarations for the function last passed to prepare().
   const Codes &declarations() const { return AtEntry; }
-  /// The flag of an lvalue; `1` if it has none.
+  /// Returns the flag of \p LValue, or `1` if it has none.
   Code textOf(const clang::Expr *LValue) const;
 
 private:
   bool mayLack(unsigned Cell, const Site &S) const;
 
   UnitWeave &Unit;
-  std::optional<Unassigned> Cells; ///< of the function that was prepared last
-  Codes FlagOf;                    ///< by cell; empty if it needs none
+  std::optional<Unassigned> Cells; ///< For the current function.
+  /// Indexed by cell; empty if the cell needs no flag.
+  Codes FlagOf;
   Codes AtEntry;
 };
 

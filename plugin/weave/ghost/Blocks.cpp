@@ -1,4 +1,4 @@
-//===- Blocks.cpp - Sets of blocks of memory as C text --------------------===//
+//===- Blocks.cpp - Ghost sets of memory blocks ---------------------------===//
 
 #include "weave/ghost/Blocks.h"
 #include "automaton/Monitors.h"
@@ -43,26 +43,31 @@ constexpr c::Fixed SortedC{
 #include "transver/sorted-blocks.inc"
 };
 
-/// CBMC takes any value from a function that is called so. Unlike an input it is
-/// not in the trace, from which the program is run without such choices.
+/// CBMC treats an undefined function named `nondet_*` as nondeterministic.
+/// Unlike program inputs, these choices are not extracted from the trace,
+/// because replay does not use them.
 constexpr const char *CBMCChoice = "nondet_transver_choice";
 constexpr const char *CBMCAddress = "nondet_transver_address";
 
-/// So many blocks that the library keeps are looked into, where one block is followed.
+/// When a single block is tracked, at most this many library-owned blocks are
+/// searched for pointers to it.
 constexpr unsigned MaxHolders = 8;
-/// An array of pointers is looked at as far as costs little.
+/// At most this many pointers of each global or library-owned block are
+/// searched.
 constexpr uint64_t WordsLookedAt = 8;
 
 bool hasHolders(const UnitWeave &Unit) {
   return functionNamed("__world_hands", Unit.Context);
 }
 
-/// What stands for the holes of these files, for the set that Stem names.
+/// Returns the values of the holes in the runtime files for the set named \p
+/// Stem.
 SmallVector<c::Word, 12> holesOfSet(const std::string &Stem, bool TakesTurns,
                                     const UnitWeave &Unit) {
   const Options &Opts = Unit.Opts;
   const bool IsCBMC = Opts.Prof == Profile::CBMC;
-  // What explains is run, and judges what was found in other texts.
+  // Output that is executed to confirm a counterexample can afford a large
+  // table.
   constexpr unsigned RoomToRun = 1000;
   SmallVector<c::Word, 12> Words = {
       {"SET", Stem},
@@ -94,7 +99,7 @@ bool asks(const CExpr &E, StringRef Word) {
                       [&](const auto &Part) { return asks(*Part, Word); });
 }
 
-/// Whether E reads one of the automaton's own variables.
+/// Returns true if \p E reads one of the automaton variables \p Locals.
 bool reads(const CExpr &E, llvm::ArrayRef<Local> Locals) {
   return (E.K == CExpr::Kind::Name &&
           llvm::any_of(Locals,
@@ -128,7 +133,8 @@ bool asks(const Automaton &A, StringRef Word) {
 bool asksForLost(const Automaton &A) { return asks(A, "LOST"); }
 
 bool Blocks::forgetsAll(const Automaton &A) const {
-  // Each reaction is a step then, and the run that repeats an alarm must count the same.
+  // Each reaction is a scheduling step, and replay must see the same steps in
+  // every profile.
   if (Unit.Opts.Avoids & AvoidThreads)
     return false;
   return (isWatched() || (Unit.knowsValid() && !asks(A, "HAS"))) &&
@@ -236,7 +242,7 @@ Code Blocks::function(unsigned Automaton, StringRef Name, StringRef Word) {
 }
 
 Code Blocks::define(Set &S, StringRef Word) {
-  // By Kind.
+  // Indexed by Kind.
   const c::Fixed Files[] = {OneGuessC, OneBlockC, EachBlockC,
                             OwnedC,    TableC,    KnownC};
   const c::Fixed &File = Files[static_cast<unsigned>(S.K)];
@@ -262,7 +268,7 @@ Code Blocks::define(Set &S, StringRef Word) {
   if (Word == "WITHIN" && S.K == Kind::Known)
     return ValidMemory;
   if (!File.has(Word))
-    return {}; // nobody asks
+    return {}; // This representation ignores the operation.
   if (S.K == Kind::Table &&
       (Word == "LOST" || Word == "ROOT" || Word == "PUSH" || Word == "LEAVE"))
     Define(File, "roots");

@@ -1,24 +1,24 @@
-//===- Blocks.h - Sets of blocks of memory as C text ------------*- C++ -*-===//
+//===- Blocks.h - Ghost sets of memory blocks -------------------*- C++ -*-===//
 //
-// What `BLOCKS live;` of an automaton is in the output. A set of any size is
-// never kept for a verifier if it is only asked whether it has a block: one
-// address is guessed before anything is added, and only that one is followed.
-// An assertion that HAS is true fails for some address if and only if it fails
-// for a guess, so the answer for all others is "yes", and the cost does not
-// grow with the number of blocks. (The guess is a prophecy variable.)
+// Implements an automaton's `BLOCKS` declarations. A verifier cannot handle an
+// unbounded set, so the representation depends on the queries that are used.
 //
-// WITHIN asks whether bytes lie in a block. It is enough to follow one block
-// that is chosen where it is added, and after that for the place where it was.
+// HAS: only one address is tracked, guessed before the first insertion (a
+// prophecy variable). HAS is true of all other addresses. An assertion of HAS
+// fails for some address if and only if it fails for some guess, and the cost
+// does not grow with the number of blocks.
 //
-// LOST asks for all blocks together: which of them are reached from variables,
-// perhaps through others? Then the set is a table of bounded length; once it
-// was full, nothing is claimed. See Roots.h for where the search begins. A table
-// of length 1 is no search: one block is followed, and it counts as lost unless
-// some variable of the unit points to it. Then silence still is a proof, and
-// costs a hundredth; a violation has to be seen in a run.
+// WITHIN: only one block is tracked, chosen nondeterministically when it is
+// added. Its address range is still tracked after it is removed.
 //
-// A program that is run neither guesses nor chooses. There the set has all
-// blocks, and grows. For a program that is built in parts see Watched.h.
+// LOST: reachability from variables (Roots.h) involves all blocks, so the set
+// is a bounded table. After the table overflows, no leak is reported. With a
+// table size of 1, a single block is tracked and counts as leaked unless a
+// global variable points to it. That is sound and about a hundred times
+// cheaper, but a violation must be confirmed by executing the program.
+//
+// The native profile has no nondeterminism, so it keeps all blocks in a growing
+// set. For separately compiled programs, see Watched.h.
 //
 //===----------------------------------------------------------------------===//
 
@@ -30,11 +30,12 @@
 
 namespace transver {
 
-/// Whether the building block Word is used in Act, or anywhere in A.
+/// Returns true if \p Act, or any action of \p A, uses the building block \p
+/// Word.
 bool asks(const Action &Act, llvm::StringRef Word);
 bool asks(const Automaton &A, llvm::StringRef Word);
 
-/// Whether some operation of A asks LOST of one of its sets.
+/// Returns true if \p A checks for leaks with LOST.
 bool asksForLost(const Automaton &A);
 
 class Arrays;
@@ -43,43 +44,46 @@ class Blocks {
 public:
   explicit Blocks(UnitWeave &Unit) : Unit(Unit) {}
 
-  /// The function behind a building block of a set: ADD, REMOVE, KEEP, HAS,
-  /// WITHIN, LOST. What it needs is defined where it is used first.
+  /// Returns the C function that implements the building block \p Word (ADD,
+  /// REMOVE, KEEP, HAS, WITHIN or LOST) for a set, defining it on first use.
+  /// Returns empty code if the set's representation ignores that operation.
   Code function(unsigned Automaton, llvm::StringRef Set, llvm::StringRef Word);
 
-  /// The functions that note a place where the search for reached blocks begins
-  /// (`root`, `push`), and the begin and the end of an activation (`enter`,
-  /// `leave`).
+  /// Returns, for each set that is checked for leaks, the function \p Word that
+  /// registers a root of the reachability search (ROOT, PUSH) or pops a stack
+  /// frame (LEAVE).
   llvm::ArrayRef<Code> rootFunctions(llvm::StringRef Word);
 
-  /// True if some set is asked whether a block is lost.
+  /// Returns true if any automaton checks for leaks.
   bool anyLost() const;
 
-  /// A variable that is reached without a pointer.
+  /// A global variable that is a root of the reachability search.
   struct Global {
     std::string Name;
-    uint64_t Words; ///< how many pointers have room in it
+    uint64_t Words; ///< Its size, in pointers.
   };
 
-  /// Definitions for the top of the output, and for its end.
+  /// Return the definitions for the top and the end of the output.
   Codes prologue();
   Codes epilogue(llvm::ArrayRef<Global> Globals);
 
-  /// Nothing that A does changes what it finds: the verifier knows its blocks, and
-  /// no condition reads a variable of its own.
+  /// Returns true if the DO actions of \p A can be dropped, because the
+  /// verifier or the allocator tracks the blocks and no condition reads a
+  /// variable of \p A.
   bool forgetsAll(const Automaton &A) const;
 
-  /// The allocator answers for the sets (Watched.h).
+  /// Returns true if the run-time allocator implements the sets (Watched.h).
   bool isWatched() const { return Unit.Opts.IsPart; }
 
-  /// Whether function() was asked for one.
+  /// Returns true if function() has been called.
   bool isUsed() const { return !Functions.empty(); }
 
-  /// One block is followed where all are asked for.
+  /// Returns true if leak checking tracks a single block instead of a table.
   bool followsOne() const;
 
-  /// The program starts threads. What their variables hold is not known, so a block is
-  /// lost only when they have ended, and only who lets them take turns knows that.
+  /// True if the program starts threads. Their local variables are not roots,
+  /// so a leak can be reported only after they have exited, which is detectable
+  /// only if threads are sequentialized.
   bool HasThreads = false;
   bool takesTurns() const {
     return HasThreads && Unit.Opts.Avoids & AvoidThreads;
@@ -88,21 +92,21 @@ public:
     return HasThreads && !takesTurns() && !followsOne();
   }
 
-  /// Whether a verifier follows one block of A's for WITHIN, and its sets are meant to be the
-  /// program's memory.
+  /// Returns true if the sets of \p A model the program's memory, but WITHIN
+  /// tracks one heap block and so does not cover arrays.
   bool missesArrays(const Automaton &A) const;
-  /// What WITHIN looks at then, too; may be null.
+  /// The arrays that WITHIN also checks in that case. May be null.
   Arrays *Beside = nullptr;
 
 private:
-  /// What a verifier follows of a set.
+  /// How a set is represented for a verifier.
   enum class Kind {
     OneGuess,
     OneBlock,
-    EachBlock, ///< those that are gone, too
-    Owned,     ///< one block, and whether a variable points to it
+    EachBlock, ///< All blocks, including removed ones.
+    Owned,     ///< One block, and whether a global points to it.
     Table,
-    Known ///< nothing: the verifier knows what WITHIN asks
+    Known ///< No state: the verifier tests validity itself.
   };
   struct Set {
     unsigned Automaton;
@@ -112,7 +116,8 @@ private:
   };
   Kind kindOf(const Automaton &A) const;
   Set &get(unsigned Index, llvm::StringRef Name);
-  /// Part of File, one of runtime, for S. More are further holes.
+  /// Instantiates \p Part of \p File (in weave/runtime) for set \p S. \p More
+  /// fills additional holes.
   Codes linesOf(const c::Fixed &File, llvm::StringRef Part, const Set &S,
                 llvm::ArrayRef<c::Word> More = {}) const;
   void declare(Set &S);
@@ -120,14 +125,14 @@ private:
 
   UnitWeave &Unit;
   std::vector<Set> Sets;
-  /// What has been defined: each site asks. They are few.
+  /// Caches the results of function(). There are few, so the search is linear.
   struct Known {
     unsigned Automaton;
     std::string Set, Word;
     Code Function;
   };
   std::vector<Known> Functions;
-  llvm::StringMap<Codes> RootFunctions; ///< by word
+  llvm::StringMap<Codes> RootFunctions; ///< Caches rootFunctions().
 };
 
 } // namespace transver

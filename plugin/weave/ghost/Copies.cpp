@@ -1,4 +1,4 @@
-//===- Copies.cpp - Copies of the variables of a state --------------------===//
+//===- Copies.cpp - Shadow copies of state variables ----------------------===//
 
 #include "weave/ghost/Copies.h"
 #include "product/LoopOutcome.h"
@@ -8,7 +8,7 @@ using namespace clang;
 namespace transver {
 namespace {
 
-/// Structures with such members cannot be assigned.
+/// Returns true if \p T has a const member and therefore cannot be assigned.
 bool hasConstMember(QualType T, const ASTContext &Context) {
   if (const RecordDecl *R = Context.getBaseElementType(T)->getAsRecordDecl())
     if (const RecordDecl *D = R->getDefinition())
@@ -19,8 +19,8 @@ bool hasConstMember(QualType T, const ASTContext &Context) {
   return false;
 }
 
-/// Whether a line can stand behind the declaration of V: it is a statement of a
-/// block.
+/// Returns true if \p V is declared by a declaration statement, after which a
+/// line can be inserted.
 bool canFollow(const VarDecl *V, const CFA &C) {
   for (const Edge &E : C.Edges)
     if (E.Op.K == Operation::Kind::Declare && E.Op.Var == V)
@@ -28,10 +28,11 @@ bool canFollow(const VarDecl *V, const CFA &C) {
   return false;
 }
 
-/// The most parts of a variable that are shown to a person.
+/// An explanation prints at most this many scalars per variable.
 constexpr unsigned MaxShownParts = 8;
 
-/// The scalars that a value of type T is made of, as far as they can be named.
+/// Appends the named scalar components of a value of type \p T to \p Into,
+/// until it has \p Most entries.
 void addParts(const std::string &Name, const Code &Text, QualType T,
               const Names &Fresh, const ASTContext &Context, size_t Most,
               std::vector<Instance::Shown> &Into) {
@@ -57,7 +58,7 @@ void addParts(const std::string &Name, const Code &Text, QualType T,
   }
 }
 
-/// Where the check of a place stands.
+/// Returns the token before which the check for \p P is inserted.
 TokenIndex checkOf(const Place &P, const CFA &C, UnitWeave &Unit) {
   const Stmt *Where = C.Function->getBody();
   if (P.IsLoop) {
@@ -127,7 +128,7 @@ StateCopies::takeTogether(const Place &P,
     (IsTogether(S) ? Grouped : Alone).push_back(S);
   if (Grouped.size() < 2)
     return nullptr;
-  // In the order of the unit: the same set is the same structure.
+  // Sort by source position, so that equal sets share a struct.
   llvm::sort(Grouped, [](const ShadowVariable &A, const ShadowVariable &B) {
     return A.V->getLocation().getRawEncoding() <
            B.V->getLocation().getRawEncoding();
@@ -191,7 +192,7 @@ StateCopies::Copying StateCopies::copying(const ShadowVariable &S,
   bool ByBytes =
       hasConstMember(T, Context) ||
       (T->isArrayType() && Context.getBaseElementType(T)->isBooleanType());
-  // A _Bool without initialiser whose address is known may have any byte.
+  // An uninitialized _Bool whose address is taken may hold any byte.
   if (T->isBooleanType() && V->hasLocalStorage() && !isa<ParmVarDecl>(V) &&
       !V->getInit() && !S.MaybeUnassigned && !S.IsMirrored &&
       Plan.isAddressTaken(V)) {
@@ -209,7 +210,7 @@ StateCopies::Copying StateCopies::copying(const ShadowVariable &S,
   const auto *Array = Context.getAsConstantArrayType(T);
   if (!Array)
     return {Differs, c::assign(Copy, Value)};
-  // Element by element: arrays are no values.
+  // Arrays cannot be assigned, so copy the elements.
   const QualType Element = Context.getBaseElementType(T).getUnqualifiedType();
   if (!isVisibleAtFileScope(Element))
     return {};
@@ -262,8 +263,8 @@ bool StateCopies::addVariable(Instance &Inst, const ShadowVariable &S,
   const std::string Copy =
       IsShared ? sharedCopy(T, Inst) : Unit.Fresh.fresh(Name + "_" + Number);
   bool AtLoop = Inst.P->IsLoop && Inst.P->Loop;
-  // A loop that has no statement of its own: the type may be visible only where
-  // the variable is.
+  // For a loop formed by goto, declare the copy after the variable, since its
+  // type may be visible only there.
   bool BehindVariable = Inst.P->IsLoop && !AtLoop && !isKnown(T);
   if (T->isVariablyModifiedType() || (!Inst.P->IsLoop && !isKnown(T)))
     return false;
@@ -271,20 +272,21 @@ bool StateCopies::addVariable(Instance &Inst, const ShadowVariable &S,
     return false;
   if (V->getStorageClass() == SC_Register &&
       (!T->isScalarType() || T->isAnyComplexType()))
-    return false; // it has no address
+    return false; // A register variable has no address.
   if (AtLoop) {
     SourceLocation Loc =
         tagless(T) ? tagless(T)->getInnerLocStart() : definitionOf(T);
     TokenIndex Defined = Unit.Tokens.indexOf(Loc);
     TokenRange Loop = Unit.RangeOf.of(Inst.P->Loop);
     if (Defined >= Loop.Begin && Defined < Loop.End)
-      return false; // the copy stands before it
+      return false; // The copy would be declared before its type.
   }
   if (const NamedDecl *Named = namedBy(T))
     if (Named->getIdentifier() && isHidden(Named, *Inst.P))
       return false;
-  // Copies are compared in every round, and made seldom. In memory they do not
-  // keep the optimiser busy, which finds dozens of them in a function.
+  // Copies are compared in every iteration but rarely written. Making them
+  // volatile keeps them in memory and saves compile time in functions that have
+  // dozens of them.
   bool InMemory = Kept.WholeProgram &&
                   (T->isIntegralOrEnumerationType() || T->isPointerType());
   const Code Declared = c::statement(declareValue(

@@ -1,12 +1,14 @@
-//===- Copies.h - Copies of the variables of a state ------------*- C++ -*-===//
+//===- Copies.h - Shadow copies of state variables --------------*- C++ -*-===//
 //
-// Each variable of the state of a place gets a copy, a step that makes it, and a test whether
-// the two differ. One that may have no value yet gets a flag, too, and is read only with it.
+// Each variable in the state of a loop or recursive function gets a shadow
+// copy, a statement that saves it, and a condition that compares it with the
+// copy. A possibly uninitialized variable also gets a flag and is read only if
+// the flag is set.
 //
-// All that some callee may change belongs to the state, and that is the same twenty variables
-// of file scope at most places of a large program. Written out at each, their copies would be
-// most of what a compiler is given. A program that is to be run therefore has one structure of
-// copies for each set of variables, and one function each that makes and compares them.
+// The state includes every global that a callee may modify, so in a large
+// program most loops share the same globals. Inline copies of them would
+// dominate the size of the output. The native profile therefore defines one
+// struct per set of globals, with one function to save and one to compare.
 //
 //===----------------------------------------------------------------------===//
 
@@ -27,22 +29,24 @@ public:
       : Unit(Unit), Context(Unit.Context), Kept(Kept), Plan(Plan),
         Compare(Compare), Lines(Lines) {}
 
-  /// The instances that follow are of the function of C.
+  /// Starts a new function; the following calls of add() refer to \p C.
   void begin(const CFA &C);
-  /// Gives Inst, which has that Number, the copies of its state. Returns the variable that
-  /// cannot be copied, or null.
+  /// Creates the shadow copies for \p Inst, using \p Number in their names.
+  /// Returns a variable that cannot be copied, or null on success.
   const clang::VarDecl *add(Instance &Inst, const std::string &Number);
 
-  /// By canonical variable of that function: whether it has a value; what was last written
-  /// to one that must not be read.
+  /// Keyed by canonical variable of the current function. A flag records
+  /// whether the variable is initialized. A mirror holds the last value written
+  /// to a variable that must not be read.
   llvm::DenseMap<const clang::VarDecl *, Code> Flags, Mirrors;
 
 private:
-  /// How a value is compared with its copy, and copied; nothing if it cannot be.
+  /// The code to compare a value with its copy and to save it. Both are empty
+  /// if the value cannot be copied.
   struct Copying {
     Code Differs, Save;
   };
-  /// A structure of copies, and the functions that make and compare them.
+  /// A struct of copies, and the functions that save and compare it.
   struct Together {
     Code Type, Save, Differs;
   };
@@ -50,14 +54,15 @@ private:
   Copying copying(const ShadowVariable &S, const Code &Value, const Code &Copy);
   bool addVariable(Instance &Inst, const ShadowVariable &S,
                    const std::string &Number);
-  /// Takes those out of Variables that are copied together, if any are; else null.
+  /// Removes the globals that can share a struct from \p Variables and returns
+  /// that struct. Returns null if there are fewer than two.
   const Together *
   takeTogether(const Place &P,
                llvm::SmallVectorImpl<ShadowVariable> &Variables);
   bool defineTogether(llvm::ArrayRef<ShadowVariable> Variables, Together &T);
-  /// The copy of a value of type T that all instances use; the next one in each.
+  /// Returns the next copy of type \p T from the pool shared by all instances.
   std::string sharedCopy(clang::QualType T, Instance &Inst);
-  /// Whether something else has the name of D where the check of P stands.
+  /// Returns true if \p D is shadowed at the position of the check for \p P.
   bool isHidden(const clang::NamedDecl *D, const Place &P);
 
   UnitWeave &Unit;
@@ -67,10 +72,10 @@ private:
   Equality &Compare;
   GhostLines &Lines;
   const CFA *Function = nullptr;
-  std::optional<LocalNames> Locals; ///< once they are asked for
+  std::optional<LocalNames> Locals; ///< Computed on first use.
   std::map<std::vector<const clang::VarDecl *>, Together> Structures;
   llvm::StringMap<std::vector<std::string>>
-      Shared; ///< by type: the common copies
+      Shared; ///< The pool of shared copies, by type.
   unsigned SharedCount = 0;
 };
 

@@ -1,4 +1,4 @@
-//===- ElementSets.cpp - Set variables as C text --------------------------===//
+//===- ElementSets.cpp - Set variables of automata ------------------------===//
 
 #include "weave/ghost/ElementSets.h"
 #include "Compat.h"
@@ -73,7 +73,7 @@ Code ElementSets::bodyOf(const Set &S, StringRef Word, StringRef Type) {
     const std::string &Element = S.Elements[I];
     if (IsUnsigned && Element[0] == '-')
       continue;
-    // The smallest value has no literal.
+    // The minimum value cannot be written as a literal.
     const Code Is =
         Element == "-9223372036854775808"
             ? "v == -9223372036854775807LL - 1"
@@ -93,7 +93,7 @@ Codes ElementSets::prologue() const {
   Codes Lines;
   for (const std::unique_ptr<Set> &S : Sets) {
     const Codes Ones(S->Declared->Init.size(), "1");
-    // Also a set of which nothing is ever asked needs an element in C.
+    // C has no zero-length arrays, so allocate at least one flag.
     Lines.push_back(c::statements(
         Ones.empty() ? "static _Bool $0[$1];" : "static _Bool $0[$1] = {$2};",
         S->Name, std::max<size_t>(1, S->Elements.size()), c::list(Ones)));

@@ -1,10 +1,10 @@
-//===- ElementSets.h - Set variables as C text ------------------*- C++ -*-===//
+//===- ElementSets.h - Set variables of automata ----------------*- C++ -*-===//
 //
-// What `LOCAL set<string> held;` of an automaton is in the output: an array
-// with one flag for each element that the woven operations speak of. How many
-// there are is known when all is woven, so the definitions stand at the top of
-// the output. A value that is not known (of a set<int>) is compared with all
-// elements; only what is known can be added, so that is exact.
+// Implements declarations such as `LOCAL set<string> held;` as an array with
+// one flag for each element that the instrumentation mentions. The array size
+// is known only after weaving, so the definitions go into the prologue. A
+// run-time value is looked up in a set<int> by comparing it with every element.
+// This is exact, because only compile-time constants can be inserted.
 //
 //===----------------------------------------------------------------------===//
 
@@ -22,33 +22,34 @@ class ElementSets {
 public:
   explicit ElementSets(UnitWeave &Unit) : Unit(Unit), Text(Unit.Context) {}
 
-  /// The element that a capture is: its text, or its value in decimal if it is
-  /// a constant. Empty if its value is not known, or no 64-bit integer.
+  /// Returns the element that capture \p B denotes: its spelling if \p OfTexts
+  /// is set, and otherwise its value in decimal. The result is empty if the
+  /// value is not a 64-bit integer constant.
   std::string element(const Binding &B, bool OfTexts);
 
-  /// The flag of an element of a set: an lvalue.
+  /// Returns the lvalue of the membership flag of \p Element.
   Code flag(unsigned Automaton, llvm::StringRef Set, llvm::StringRef Element);
 
-  /// The function that asks whether the set is `empty`, or `has` an integer, or
-  /// that does `remove` one. Type is that of the integer.
+  /// Returns the name of the function that implements \p Word: `empty`, or
+  /// `has` or `remove` for a run-time integer of type \p Type.
   std::string function(unsigned Automaton, llvm::StringRef Set,
                        llvm::StringRef Word, llvm::StringRef Type);
 
-  /// Definitions for the top of the output.
+  /// Returns the definitions for the top of the output.
   Codes prologue() const;
 
 private:
   struct Set {
     unsigned Automaton;
     const ElementSet *Declared;
-    std::string Name;                  ///< of the flags
-    std::vector<std::string> Elements; ///< by index
-    llvm::StringMap<unsigned> IndexOf; ///< of each element
+    std::string Name;                  ///< The name of the flag array.
+    std::vector<std::string> Elements; ///< In the order of the flags.
+    llvm::StringMap<unsigned> IndexOf; ///< The inverse of Elements.
     std::map<std::pair<std::string, std::string>, std::string>
-        Functions; ///< by word and type: their names
+        Functions; ///< Names, keyed by operation and type.
   };
   Set &get(unsigned Automaton, llvm::StringRef Name);
-  /// The statements of the function Word over an integer of Type.
+  /// Returns the body of the function \p Word for an integer of type \p Type.
   static Code bodyOf(const Set &S, llvm::StringRef Word, llvm::StringRef Type);
   unsigned indexIn(Set &S, llvm::StringRef Element);
 

@@ -1,4 +1,4 @@
-//===- Equality.cpp - Whether a value and its copy differ -----------------===//
+//===- Equality.cpp - Comparing a value with its shadow copy --------------===//
 
 #include "weave/ghost/Equality.h"
 
@@ -7,10 +7,10 @@ using namespace clang;
 namespace transver {
 
 Code Equality::sameFloat(QualType T) {
-  // Bit for bit: a NaN is equal to itself, and 0.0 is not equal to -0.0. What
-  // pads the type is no part of the value.
+  // Compare the bits without padding, so that a NaN equals itself and 0.0
+  // differs from -0.0.
   T = Context.getCanonicalType(T).getUnqualifiedType();
-  // Verifiers know a union as one number read as another, not as bytes.
+  // Verifiers handle a union of two numbers better than byte accesses.
   auto Unsigned = [&](unsigned Width) {
     return typeName(Context.getIntTypeForBitwidth(Width, 0), Context);
   };
@@ -42,7 +42,7 @@ Code Equality::differs(const Code &A, const Code &B, QualType T) {
   if (T->isScalarType() && !T->isAnyComplexType())
     return c::quote("$0 != $1", A, B);
   if (!isKnown(T)) {
-    // A local structure of scalars.
+    // A helper cannot name a local struct type, so compare its members inline.
     const RecordDecl *R = T->getAsRecordDecl();
     const RecordDecl *D = R ? R->getDefinition() : nullptr;
     if (!D || D->isUnion())
@@ -71,7 +71,7 @@ Code Equality::differs(const Code &A, const Code &B, QualType T) {
     const QualType Pointer = Context.getPointerType(T);
     Comparer = Unit.Shared.function(
         "differs",
-        // Places are many, and states recur seldom.
+        // Do not inline: there are many call sites, and few calls are reached.
         Kept.WholeProgram ? "__attribute__((noinline)) int" : "int",
         c::list({declareValue(Pointer, "__transver_x", Unit),
                  declareValue(Pointer, "__transver_y", Unit)}),
@@ -101,7 +101,7 @@ bool Equality::compare(const Code &A, const Code &B, QualType T, unsigned Depth,
   if (const auto *Vector = T->getAs<clang::VectorType>())
     return Elements(Vector->getNumElements(), Vector->getElementType(), true);
   if (T->isIncompleteArrayType())
-    return true; // a flexible member is no part of a copy
+    return true; // A flexible array member is not copied.
   if (const RecordDecl *R = T->getAsRecordDecl()) {
     const RecordDecl *D = R->getDefinition();
     return D && llvm::all_of(D->fields(), [&](const FieldDecl *F) {
@@ -120,7 +120,8 @@ bool Equality::compare(const Code &A, const Code &B, QualType T, unsigned Depth,
   }
   if (!T->isScalarType())
     return false;
-  // A byte that has no value yet, or is another member's, may be no _Bool.
+  // Compare a _Bool as a byte, since it may be uninitialized or belong to
+  // another union member.
   Body.push_back(c::when(
       !IsBitField && T->isBooleanType()
           ? c::quote("*(unsigned char *)&$0 != *(unsigned char *)&$1", A, B)

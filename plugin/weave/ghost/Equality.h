@@ -1,4 +1,4 @@
-//===- Equality.h - Whether a value and its copy differ ---------*- C++ -*-===//
+//===- Equality.h - Comparing a value with its shadow copy ------*- C++ -*-===//
 
 #ifndef TRANSVER_WEAVE_GHOST_EQUALITY_H
 #define TRANSVER_WEAVE_GHOST_EQUALITY_H
@@ -12,13 +12,14 @@ public:
   Equality(UnitWeave &Unit, const Saves &Kept)
       : Unit(Unit), Context(Unit.Context), Kept(Kept) {}
 
-  /// A condition that holds if the lvalues A and B differ; nothing if it cannot be
-  /// written.
+  /// Returns a condition that is true if the lvalues \p A and \p B of type \p T
+  /// differ, or empty code if such values cannot be compared.
   Code differs(const Code &A, const Code &B, clang::QualType T);
 
 private:
-  /// Adds to Body statements that return 1 if A and B differ. They stand in Depth loops,
-  /// and raise Deepest to the number of counters that they need.
+  /// Appends statements to \p Body that return 1 if \p A and \p B differ. \p
+  /// Depth is the number of enclosing loops; \p Deepest is raised to the number
+  /// of loop counters needed. Returns false for an unsupported type.
   bool compare(const Code &A, const Code &B, clang::QualType T, unsigned Depth,
                bool IsBitField, Codes &Body, unsigned &Deepest);
   Code sameFloat(clang::QualType T);
@@ -27,7 +28,8 @@ private:
   UnitWeave &Unit;
   clang::ASTContext &Context;
   const Saves &Kept;
-  llvm::DenseMap<const clang::Type *, Code> Comparers; ///< by type
+  /// Comparison helpers, by type.
+  llvm::DenseMap<const clang::Type *, Code> Comparers;
 };
 
 } // namespace transver

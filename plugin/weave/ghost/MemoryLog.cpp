@@ -1,4 +1,4 @@
-//===- MemoryLog.cpp - What memory held when a state was saved ------------===//
+//===- MemoryLog.cpp - Undo log for the recorded state --------------------===//
 
 #include "weave/ghost/MemoryLog.h"
 #include "weave/runtime/ProgramLog.h"
@@ -12,12 +12,12 @@ constexpr c::Fixed MemoryLogC{
 #include "transver/memory-log.inc"
 };
 
-/// The most cells of the log for one type, if the user asks for no more.
+/// The maximum number of cells per type, unless the options request more.
 constexpr unsigned MaxCells = 64;
-/// Blocks that are born and die while the state is saved.
+/// The maximum number of live blocks allocated since the last save.
 constexpr unsigned MaxBlocks = 8;
 
-/// The cells that a note may need, each time it is reached.
+/// Estimates how many log cells one execution of \p N needs.
 unsigned cellsOf(const NoteAt &N, const ASTContext &Context) {
   constexpr unsigned Most = 16;
   uint64_t Bytes = 0;
@@ -43,11 +43,11 @@ unsigned cellsOf(const NoteAt &N, const ASTContext &Context) {
   return std::min<uint64_t>(std::max<uint64_t>(Bytes, 4), Most);
 }
 
-/// The type that a cell of type T is logged as.
+/// Returns the type under which a cell of type \p T is logged.
 QualType cellType(QualType T, const ASTContext &Context) {
   QualType Plain = Context.getCanonicalType(T).getUnqualifiedType();
   if (Plain->isBooleanType())
-    return Context.UnsignedCharTy; // the old value may be none
+    return Context.UnsignedCharTy; // The old byte may not be a valid _Bool.
   if (Plain->isEnumeralType() && !isVisibleAtFileScope(Plain))
     return cast<EnumDecl>(Plain->getAsTagDecl())->getIntegerType();
   if (Plain->isPointerType() && !isVisibleAtFileScope(Plain))
@@ -59,7 +59,8 @@ Code asPointerTo(QualType T, const Code &E, const ASTContext &Context) {
   return c::cast(declare(Context.getPointerType(T), "", Context), E);
 }
 
-/// The address and the size of the object E; of a bit-field, of its structure.
+/// Returns the address and size of \p E as two arguments. For a bit-field, they
+/// describe the enclosing struct.
 Code placeAndSize(const Expr *E, const OperandText &Text) {
   const auto *Bits =
       E->refersToBitField() ? cast<MemberExpr>(E->IgnoreParens()) : nullptr;
@@ -93,8 +94,8 @@ MemoryLog::MemoryLog(UnitWeave &Unit, const Saves &Kept, ShadowPlan &Plan,
 }
 
 SmallVector<c::Word, 12> MemoryLog::holes() const {
-  // A recurrence that cannot be told any more is silence that proves nothing, unless a
-  // full log is an error as well.
+  // Once the log is full, a repeated state can be missed. That is unsound
+  // unless a full log is itself reported as an error.
   const Code WhenFull =
       c::sequence({Unit.Opts.FullLogIsError ? c::call(ReachError) : Code(),
                    Unit.isNative() ? "__transver_log_full |= 1"
@@ -153,9 +154,9 @@ Code MemoryLog::functionFor(QualType T) {
        Kept.lasting(
            declare(T, c::quote("$0_old[$1]", Stem, Capacity).str(), Context)),
        Kept.lasting(c::quote("unsigned $0_n = 0", Stem))});
-  // Each byte once: a cell that overlaps another one of the log is logged byte by byte, but
-  // for the bytes that are there already. What those hold now is not what they held when
-  // the state was saved.
+  // Log each byte only once. A cell that overlaps a logged cell is logged byte
+  // by byte, skipping the logged bytes, whose current values are no longer
+  // those at the time of the save.
   Code IfMet;
   if (HasMixedCells)
     IfMet = c::statements(
@@ -172,7 +173,7 @@ Code MemoryLog::functionFor(QualType T) {
                 {"UNSAVED", Unit.isNative() ? Code()
                                             : c::statements("if (!$0) return;",
                                                             Kept.Saving)}});
-  // It is called at each write: inlined it would be most of a program that is run.
+  // This is called at every write; inlining it would dominate the code size.
   Unit.Shared.line(c::statements(
       Unit.isNative() ? "static __attribute__((noinline)) void $0_add($1) $2"
                       : "static void $0($1) $2",
@@ -280,7 +281,7 @@ Code MemoryLog::note(const NoteAt &N, const OperandText &Text) {
     return c::call(
         Function,
         {Text(Call),
-         Name.contains("dup") // the block is as long as its text
+         Name.contains("dup") // The block has the size of its string.
              ? c::quote("($0 ? $1 : 0)", Text(Call), BytesOfText(Text(Call)))
              : Name.contains("calloc")
                    ? c::quote("$0 * $1", Argument(0), Argument(1))

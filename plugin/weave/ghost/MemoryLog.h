@@ -1,10 +1,13 @@
-//===- MemoryLog.h - What memory held when a state was saved ----*- C++ -*-===//
+//===- MemoryLog.h - Undo log for the recorded state ------------*- C++ -*-===//
 //
-// Memory behind pointers belongs to the state, and nobody can copy all of it. So each first
-// write since the save notes the address and the old value; the state has recurred if each of
-// these cells holds its old value again. Cells keep their types, which verifiers follow best:
-// there is a log for each type that is written (runtime/memory-log.c). Units that are compiled
-// apart share one of bytes (runtime/ProgramLog.h).
+// Memory reachable through pointers is part of the recorded state, but it
+// cannot be copied as a whole. Instead, the first write to each cell after a
+// save logs the address and the old value. Memory is unchanged if every logged
+// cell holds its old value again.
+//
+// Verifiers handle typed accesses best, so there is one log per written type
+// (runtime/memory-log.c). Separately compiled units share a single log of bytes
+// (runtime/ProgramLog.h).
 //
 //===----------------------------------------------------------------------===//
 
@@ -19,29 +22,32 @@ namespace transver {
 
 class MemoryLog {
 public:
-  /// Makes room for the writes of Plan, of which the unit has Functions.
+  /// Sizes the log for the writes in \p Plan. \p Functions is the number of
+  /// functions in the unit.
   MemoryLog(UnitWeave &Unit, const Saves &Kept, ShadowPlan &Plan,
             unsigned Functions);
 
-  /// Declares the log, where it is used first.
+  /// Declares the log, unless it is already declared.
   void use();
-  /// What notes N, a write, an allocation or a `free`; Text writes its operands.
+  /// Returns the code that logs \p N: a write, an allocation or a `free`. \p
+  /// Text spells the operands.
   Code note(const NoteAt &N, const OperandText &Text);
-  /// Text, which is LValue, so that it is logged in place; nothing if its type cannot be
-  /// written.
+  /// Wraps \p Text, the code of \p LValue, in an lvalue that logs the cell.
+  /// Returns empty code if its type cannot be spelled.
   Code wrap(const clang::Expr &LValue, const Code &Text);
-  /// What makes it forget the variable Name, which dies.
+  /// Returns the code that removes the variable \p Name from the log at the end
+  /// of its lifetime.
   Code forget(const Code &Name);
 
-  /// Definitions for the top of the output, which may be nothing, and for its end.
+  /// Return the definitions, if any, for the top and the end of the output.
   Code prologue(bool StartsOthers) const;
   Codes epilogue(Equality &Compare) const;
 
 private:
-  /// The function that logs a cell of type T.
+  /// Returns the function that logs a cell of type \p T.
   Code functionFor(clang::QualType T);
   Code bytesFunction();
-  /// What the log does with a block: `born` or `free`.
+  /// Returns the function that logs an allocation (`born`) or a `free`.
   Code blockFunction(llvm::StringRef What);
   void useForget();
   llvm::SmallVector<c::Word, 12> holes() const;
@@ -49,12 +55,14 @@ private:
   UnitWeave &Unit;
   clang::ASTContext &Context;
   const Saves &Kept;
-  unsigned Capacity = 0; ///< for each type
+  unsigned Capacity = 0; ///< The number of cells per type.
   bool IsDeclared = false, HasBlocks = false, Forgets = false;
-  bool HasMixedCells = false; ///< cells of several types, which may overlap
+  bool HasMixedCells = false; ///< Cells of several types, which may overlap.
   struct OfType {
     clang::QualType Type;
-    std::string Parameter, Stem; ///< a pointer to a cell; what begins its names
+    /// The declaration of a pointer to a cell, and the prefix of this log's
+    /// names.
+    std::string Parameter, Stem;
   };
   std::vector<OfType> Logs;
 };

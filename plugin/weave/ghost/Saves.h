@@ -1,4 +1,4 @@
-//===- Saves.h - How a unit keeps the states that it saves ------*- C++ -*-===//
+//===- Saves.h - Storage for recorded states --------------------*- C++ -*-===//
 
 #ifndef TRANSVER_WEAVE_GHOST_SAVES_H
 #define TRANSVER_WEAVE_GHOST_SAVES_H
@@ -7,24 +7,28 @@
 
 namespace transver {
 
-/// What copies, log and schedule have to agree on.
+/// Settings shared by the shadow copies, the memory log and the save schedule.
 struct Saves {
-  /// The variable that tells that some instance has saved; nothing if none needs to know.
+  /// The ghost that is nonzero once an instance has saved its state. Empty if
+  /// it is not needed.
   Code Saving;
-  Code SavingLine;         ///< its definition, unless the program's log has it
-  Code Storage = "static"; ///< of ghosts that outlive an activation
-  bool WholeProgram = false; ///< the log is that of all units of the program
+  /// The definition of Saving, unless the program-wide log provides it.
+  Code SavingLine;
+  /// The storage class of ghosts that outlive a function call.
+  Code Storage = "static";
+  bool WholeProgram = false; ///< All units of the program share one log.
 
-  /// Such a ghost, as a line.
+  /// Returns \p Declaration as a line with the storage class Storage.
   Code lasting(const Code &Declaration) const {
     return c::list({Storage, c::statement(Declaration)}, " ");
   }
 };
 
-/// What is declared and reset for the instances of one function, as whole lines.
+/// The lines that declare and reset the ghosts of one function's instances.
 struct GhostLines {
-  Codes AtEntry; ///< at the beginning of the function
-  /// Right before a loop; where one is entered; at the beginning of its body.
+  Codes AtEntry; ///< Inserted at the start of the function.
+  /// Inserted before a loop, before a statement that enters a loop, and at the
+  /// start of a body, respectively.
   llvm::DenseMap<const clang::Stmt *, Codes> BeforeLoop, AtEntries, AtBody;
   llvm::DenseMap<const clang::VarDecl *, Codes> BehindDeclaration;
 };

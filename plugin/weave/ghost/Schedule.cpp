@@ -1,33 +1,31 @@
-//===- Schedule.cpp - When a program that is run saves its state ----------===//
+//===- Schedule.cpp - When the native profile saves the state -------------===//
 //
-// A verifier chooses the round in which a state is saved. A program that is run
-// cannot know when it begins to go round in a cycle, so it saves again and
-// again, and each copy stands twice as long as the one before it (Brent's way
-// to find a cycle, 1980): in the rounds 1, 2, 4, 8, … of an activation of the
-// loop. The first copy that is made in the cycle and stands for a whole cycle
-// finds it. So a loop that runs for m rounds before it enters a cycle of n
-// rounds is caught within 3 max(m, n) rounds, at the price of a comparison in
-// each round. A recursive function saves when its stack is twice as deep, and
-// anew when what saved has returned. A large state is not copied before the
-// rounds are worth it.
+// A verifier chooses nondeterministically in which iteration to save the state.
+// An executed program cannot, so it uses Brent's cycle detection (1980): it
+// saves in iterations 1, 2, 4, 8, ... of each loop activation and compares in
+// every iteration. A loop that enters a cycle of n iterations after m
+// iterations is detected within 3 max(m, n) iterations. A recursive function
+// saves whenever the stack depth has doubled or the activation that saved has
+// returned. A large state is first saved after enough iterations to amortize
+// the copy.
 //
-// Loops whose state is in variables have a copy each. All others share the log
-// of memory of the unit, which belongs to one of them at a time:
+// Loops whose state consists of variables have their own copies. All other
+// loops share the memory log, which one of them owns at a time:
 //
-//   - A loop that goes on knows that whatever began after it did has ended; if
-//     that has the log, the loop takes it back.
-//   - A loop that finds the log with an older one, which may still run, takes
-//     it when it has gone round more often than the `patience`: twice the
-//     rounds of those that have taken it so before. Loops that end soon leave
-//     the log where it is, and one that does not end gets it.
-//   - A call that drops the state (input from outside, say) ends all cycles
-//     that may have begun. So the rounds are counted from there: a server that
-//     hangs after years is caught as fast as one that hangs at once.
+//   - When a loop iterates, every activation that started after it has
+//     ended. If one of those owns the log, the loop takes it back.
+//   - A loop takes the log from an older, possibly active loop only after
+//     more than `patience` iterations: twice as many as the last loop that
+//     did so. Short loops leave the log alone, and a non-terminating loop
+//     eventually gets it.
+//   - A call that invalidates the saved state, such as reading input,
+//     restarts the iteration count. A server that hangs after years is
+//     thus detected as quickly as one that hangs at once.
 //
-// Automata say nothing of all this: where NONDET() decides whether to SAVE, a
-// program that is run also saves when it is due. That decides only *when* a
-// state is saved: that it recurs is seen by comparing it, whenever that was.
-// Threads have ghosts of their own.
+// The automata are unaware of the schedule: where NONDET() decides whether to
+// SAVE, the native profile also saves when a save is due. The schedule only
+// affects when states are saved; a violation is always established by comparing
+// states. Each thread has its own ghosts.
 //
 //===----------------------------------------------------------------------===//
 
@@ -41,9 +39,9 @@ constexpr c::Fixed ScheduleC{
 #include "transver/schedule.inc"
 };
 
-/// The first round in which the state of P is worth a copy.
+/// Returns the first iteration in which the state of \p P is worth copying.
 static uint64_t firstRound(const Place &P, const ASTContext &Context) {
-  /// Copying so many bytes costs as much as a round.
+  // Copying this many bytes costs about as much as one iteration.
   constexpr uint64_t BytesPerRound = 64;
   uint64_t Bytes = 0;
   for (const ShadowVariable &V : P.Shadow)
@@ -56,10 +54,11 @@ static uint64_t firstRound(const Place &P, const ASTContext &Context) {
 void Shadows::addSchedule(Instance &Inst, const std::string &Number) {
   const Place &P = *Inst.P;
   const Code &Word = Unit.AddressType;
-  // A save with a log is one that SAVING tells of, so what is due need not know
-  // whether the place itself has saved.
+  // With the program-wide log, the `Saving` ghost records every save, so the
+  // schedule's helper can make the nondeterministic choice itself.
   const bool DueChooses = Kept.WholeProgram && P.UsesLog;
-  // Who has been asked once, and does not choose, never does.
+  // Once the default __transver_choose has run, it is known to return 0 always,
+  // so skip further calls.
   Inst.Choice =
       DueChooses ? "0" : c::quote("!__transver_unchosen && $0", choice());
   const auto Helper = [&](StringRef Stem, const char *Parameters,
@@ -112,7 +111,8 @@ void Shadows::addSchedule(Instance &Inst, const std::string &Number) {
         c::quote("$0[3] = $1 = ++__transver_saves", Turn, Kept.Saving));
     return;
   }
-  // These are at each place, and most of what is compiled: short texts.
+  // Keep this code short: it is repeated at every loop and dominates compile
+  // time.
   const int Flags =
       (P.IsLoop ? 0 : 1) + (P.ReadsShared && !Unit.Opts.Unfair ? 2 : 0);
   Inst.Differs.push_back(

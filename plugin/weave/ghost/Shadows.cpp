@@ -1,4 +1,4 @@
-//===- Shadows.cpp - The instances of loops and functions -----------------===//
+//===- Shadows.cpp - State recording for loops and recursion --------------===//
 
 #include "weave/ghost/Shadows.h"
 #include "weave/unit/Places.h"
@@ -9,11 +9,11 @@ using namespace clang;
 
 namespace transver {
 
-/// No debugger's business, and most of what a unit would tell it. Only Clang
-/// itself compiles units of a program.
+/// The ghosts would otherwise dominate the debug information. The attribute is
+/// specific to Clang, which is the only compiler for separately woven units.
 static constexpr const char *NoDebug = "__attribute__((nodebug))";
 
-/// What the options and the automata ask for.
+/// Derives the planning options from the plugin options and the automata.
 static PlanOptions wanted(const UnitWeave &Unit) {
   PlanOptions W;
   for (const Automaton *A : Unit.Automata) {
@@ -90,7 +90,7 @@ void Shadows::prepare(unsigned I, const CFA &C, std::vector<Site> &Sites) {
     const Place *P = A.ForEach == Automaton::Each::Function
                          ? Plan.functionAt(I)
                          : Plan.loopAt(I, S.Loop);
-    // Nothing to see: it is not entered again, or not reached at all.
+    // The loop is unreachable, or the function is not recursive.
     if (!P || (HasShadow && !P->IsLoop && !P->IsRecursive))
       return true;
     auto [Found, New] = Made.try_emplace({S.Automaton, P}, nullptr);
@@ -163,9 +163,9 @@ void Shadows::report(const Place &P, unsigned Automaton, const CFA &C) {
   Unit.Report.addPlace(Automaton, std::move(R));
 }
 
-/// Whether the ghosts of a loop are declared where its function begins. CBMC (6.6)
-/// gives a variable of a block any value when `goto` has left the block and come
-/// back, so a state seems to be saved that was not.
+/// Returns true if a loop's ghosts should be declared at the start of the
+/// function. CBMC 6.6 havocs a block's variables when a `goto` leaves and
+/// reenters the block, which would make a state appear to be saved.
 static bool canStandAtEntry(const Instance &Inst, const CFA &C,
                             const UnitWeave &Unit) {
   return Unit.Opts.Prof != Profile::Native &&
@@ -257,14 +257,14 @@ Code Shadows::forget(ArrayRef<const VarDecl *> Variables) {
 }
 
 void Shadows::addNotes(unsigned I, const CFA &C, std::vector<Site> &Sites) {
-  // Upkeep belongs to all automata with instances; messages name the last.
+  // These updates serve all automata with shadows; diagnostics name the last.
   unsigned Named = 0;
   for (unsigned A = 0; A < Unit.Automata.size(); ++A)
     if (!Unit.Automata[A]->Shadows.empty())
       Named = A;
   std::vector<Site> Entered;
   for (const NoteAt &N : Plan.notes(I)) {
-    // Ghosts that no instance here asks.
+    // Skip flags and mirrors that no instance of this function uses.
     const VarDecl *V = N.Variable ? N.Variable->getCanonicalDecl() : nullptr;
     if (V && !(N.What == Note::Mirror ? Copies.Mirrors : Copies.Flags).count(V))
       continue;
@@ -280,7 +280,7 @@ void Shadows::addNotes(unsigned I, const CFA &C, std::vector<Site> &Sites) {
       S.Wrap = [this, N](const Code &Text) {
         return Log.wrap(*N.Subject, Text);
       };
-    // Who has entered is known before anything is asked.
+    // Record the function entry before any check at the entry runs.
     bool First = N.What == Note::Enter || N.What == Note::OwnAddresses;
     (First ? Entered : Sites).push_back(std::move(S));
   }
@@ -301,7 +301,7 @@ Code Shadows::noteText(const NoteAt &N, const OperandText &Text) {
   case Note::Mirror: {
     const Code Name = Copies.Mirrors.lookup(N.Variable->getCanonicalDecl()),
                Value = c::assign(Name, Text(N.Subject));
-    // The value of `v++` is the old one.
+    // `v++` yields the old value, so repeat the increment on the mirror.
     const auto *U = dyn_cast<UnaryOperator>(N.Subject);
     return U && U->isPostfix()
                ? c::quote("($0, $1$2)", Value, Name,
@@ -310,7 +310,7 @@ Code Shadows::noteText(const NoteAt &N, const OperandText &Text) {
   }
   case Note::Drop:
     Log.use();
-    // Which of the two it was, the schedule asks.
+    // The schedule distinguishes an invalidated log (2) from a full one (1).
     return Unit.isNative() ? "__transver_log_full |= 2"
                            : "__transver_log_full = 1";
   case Note::GoOut:
@@ -319,7 +319,7 @@ Code Shadows::noteText(const NoteAt &N, const OperandText &Text) {
                            Text(cast<CallExpr>(N.Subject)->getCallee())));
   case Note::Enter: {
     const FunctionDecl *F = CFAs.Functions[Current].Decl;
-    // A parameter may hide it; what enters is not known then.
+    // If a parameter shadows the function's name, its address is unavailable.
     bool IsHidden = llvm::any_of(F->parameters(), [&](const ParmVarDecl *P) {
       return P->getIdentifier() == F->getIdentifier();
     });
@@ -339,7 +339,7 @@ Code Shadows::noteText(const NoteAt &N, const OperandText &Text) {
 }
 
 Codes Shadows::epilogue() {
-  // A build has no use for one in each unit.
+  // With separate compilation, a remark for every unit would be noise.
   DiagnosticsEngine &Diags = Unit.Context.getDiagnostics();
   if (Refused && !Unit.Opts.AllRemarks && !Unit.Opts.IsPart &&
       !Diags.getIgnoreAllWarnings()) {

@@ -1,19 +1,20 @@
-//===- Shadows.h - The instances of loops and functions ---------*- C++ -*-===//
+//===- Shadows.h - State recording for loops and recursion ------*- C++ -*-===//
 //
-// What shadow/Plan.h decides, written down. A loop's ghosts are declared right before it, so
-// each activation has its own; those of a loop that control enters in the middle, at the
-// beginning of its function, and are reset wherever it is entered. Those of a recursive
-// function are static: the next activation asks them.
+// Generates the ghosts that shadow/Plan.h selects for detecting a repeated
+// state. A loop's ghosts are declared just before the loop, so each activation
+// has its own. If a loop can be entered by a jump, they are declared at the
+// start of the function and reset at each entry. The ghosts of a recursive
+// function are static, because the next activation reads them.
 //
-//   Copies.h     the variables of a state
-//   MemoryLog.h  the memory behind pointers
-//   Equality.h   whether a value and its copy differ
-//   Schedule.cpp when a program that is run saves its state
+//   Copies.h     shadow copies of variables
+//   MemoryLog.h  memory reachable through pointers
+//   Equality.h   comparison of a value with its copy
+//   Schedule.cpp when the native profile saves the state
 //
-// A program runs through one state at a time, so a verifier needs at most one
-// copy of it: once some instance has saved its state, no other does. That keeps
-// the number of choices small, and one log of memory serves all instances. In a
-// program that is run all loops save, again and again; they share the log.
+// One repeated state is enough for a violation, so for a verifier at most one
+// instance saves in any execution. This limits the nondeterminism and lets all
+// instances share one memory log. In the native profile, all loops save
+// repeatedly and compete for the log.
 //
 //===----------------------------------------------------------------------===//
 
@@ -29,34 +30,36 @@ class Shadows {
 public:
   Shadows(UnitWeave &Unit, UnitCFAs &CFAs);
 
-  /// Makes the instances of function I and gives each site its own; takes out
-  /// the sites of places that have none, and adds what keeps the shadows.
+  /// Creates the instances of function \p I and assigns them to \p Sites.
+  /// Removes the sites of loops and functions without an instance, and adds the
+  /// sites that update the ghosts.
   void prepare(unsigned I, const CFA &C, std::vector<Site> &Sites);
 
-  /// Whether function I has an instance, or something that keeps the shadows of
-  /// others.
+  /// Returns true if function \p I has an instance or must update ghosts for
+  /// the instances of other functions.
   bool concerns(unsigned I) const {
     return Plan.functionAt(I) || Plan.hasNotes(I);
   }
 
-  GhostLines Lines; ///< of the function that was prepared last
-  /// Its variables that are visible where the weaver is.
+  GhostLines Lines; ///< For the function last passed to prepare().
+  /// The local variables in scope at the current position of the traversal.
   const std::vector<const clang::VarDecl *> *Scope = nullptr;
 
-  /// What makes the log forget those of Variables, which die, that it may know:
-  /// an expression, or nothing.
+  /// Returns an expression that removes \p Variables from the memory log at the
+  /// end of their lifetime, or empty code if none can be in the log.
   Code forget(llvm::ArrayRef<const clang::VarDecl *> Variables);
-  /// Why silence is no proof, whatever the places are.
+  /// Returns a unit-wide soundness caveat, or an empty string.
   std::string whyNoProof() const { return Plan.whyNotAll(); }
-  /// NONDET() of an instance: no choice once some state is saved.
+  /// Expands NONDET() for an instance. It is false once any state has been
+  /// saved.
   Code choice() const;
-  /// Definitions for the top of the output, which may be nothing, and for its end.
+  /// Return the definitions, if any, for the top and the end of the output.
   Code prologue() const { return Log.prologue(Plan.passesStarters()); }
   Codes epilogue();
 
 private:
   Instance *make(const Place &P, unsigned Automaton, const CFA &C);
-  /// Gives an instance its turn of the log, and DUE.
+  /// Sets up the save schedule of \p Inst for the native profile.
   void addSchedule(Instance &Inst, const std::string &Number);
   void placeGhosts(Instance &Inst, const CFA &C);
   void addNotes(unsigned I, const CFA &C, std::vector<Site> &Sites);
@@ -74,7 +77,7 @@ private:
   MemoryLog Log{Unit, Kept, Plan, unsigned(CFAs.Functions.size())};
   std::vector<std::unique_ptr<Instance>> Instances;
   unsigned Refused = 0;
-  unsigned Current = 0; ///< the function that was prepared last
+  unsigned Current = 0; ///< The function last passed to prepare().
 };
 
 } // namespace transver

@@ -1,4 +1,4 @@
-//===- Upkeep.cpp - What is kept up to date for the sites -----------------===//
+//===- Upkeep.cpp - Maintaining ghost state -------------------------------===//
 
 #include "weave/ghost/Upkeep.h"
 
@@ -48,7 +48,8 @@ Codes UnitUpkeep::epilogue() {
     Watches = !Lines.back().empty() || Watch->hasTold() || Sets.isUsed();
   }
   if (Watches)
-    Unit.Says.need(c::UsesError); // what tells of one writes its warning, too
+    // The error runtime declares `write`, which the allocator's warning uses.
+    Unit.Says.need(c::UsesError);
   return Lines;
 }
 

@@ -1,9 +1,11 @@
-//===- Upkeep.h - What is kept up to date for the sites ---------*- C++ -*-===//
+//===- Upkeep.h - Maintaining ghost state -----------------------*- C++ -*-===//
 //
-// A reaction may ask what no operand says: whether the state has recurred, whether a block is
-// lost, whether a variable has a value. The woven program keeps that in ghosts, by sites of its own
-// (Site::Upkeep) and by lines beside declarations. Each kind has a class in this folder; here
-// those are made that the automata need.
+// Some building blocks depend on the history of an execution: whether the state
+// has repeated, a block has leaked, or a variable is initialized. The
+// instrumented program tracks this in ghosts, updated by additional sites
+// (Site::Upkeep) and by lines next to declarations. Each kind of ghost state
+// has a class in this directory. UnitUpkeep creates those that the automata
+// need.
 //
 //===----------------------------------------------------------------------===//
 
@@ -22,23 +24,26 @@ namespace transver {
 
 class UnitUpkeep {
 public:
-  /// Tells Unit of the parts that sites ask.
+  /// Creates the required ghost state and registers it in \p Unit.
   UnitUpkeep(UnitWeave &Unit, UnitCFAs &CFAs);
 
-  /// Whether function I has something to keep, whatever the automata do in it.
+  /// Returns true if function \p I must update ghosts even if it has no sites.
   bool concerns(unsigned I) const {
     return Watch || (Shadow && Shadow->concerns(I)) ||
            (RootsOf && RootsOf->concerns(I)) ||
            (Pointed && Pointed->concerns(I));
   }
-  /// Whether S, which may lose alternatives, says only what is known otherwise.
+  /// Returns true if \p S is redundant. May remove redundant alternatives from
+  /// \p S.
   bool isNeedless(Site &S) const { return Watch && Watch->isNeedless(S); }
-  /// Adds what function I keeps: edits, and sites.
+  /// Adds the edits and sites that update the ghosts in function \p I.
   void prepare(unsigned I, const CFA &C, std::vector<Site> &Sites);
 
-  /// Definitions for the end of the output; to be asked for first.
+  /// Returns the definitions for the end of the output. Call this before
+  /// prologue() and behindRuntime().
   Codes epilogue();
-  /// Those for its top: before the run-time part, and behind it.
+  /// Return the definitions that go before and after the native runtime at the
+  /// top of the output.
   Codes prologue();
   Codes behindRuntime() const;
 
@@ -51,7 +56,7 @@ private:
   std::optional<Roots> RootsOf;
   std::optional<Watched> Watch;
   std::optional<Arrays> Pointed;
-  bool Watches = false; ///< something was told to Watch
+  bool Watches = false; ///< True if the output calls the allocator runtime.
 };
 
 } // namespace transver

@@ -1,4 +1,4 @@
-//===- NativeRuntime.cpp - What an instrumented object brings along -------===//
+//===- NativeRuntime.cpp - Runtime of the native profile ------------------===//
 
 #include "weave/runtime/NativeRuntime.h"
 #include "Compat.h"
@@ -16,7 +16,8 @@ constexpr c::Fixed NativeC{
 #include "transver/native.inc"
 };
 
-/// Before a function: one in the program, seen by no instrumentation of the compiler.
+/// Attributes for a runtime function: overridable, and exempt from the
+/// compiler's function instrumentation.
 constexpr const char *Weak =
     "__attribute__((weak, visibility(\"default\"), noinline, cold, "
     "no_instrument_function))";
@@ -33,8 +34,9 @@ Code nativePart(StringRef Part, const ASTContext &Context) {
                              {"IFABORT", IfBare("if (__transver_rt_abort)")}});
 }
 
-/// A function that explains (utils/runtime/explain.h). Parameters have the
-/// names a, b, …; `$0` and `$1` are the signed and the unsigned integer.
+/// The signature of an explanation function (utils/runtime/explain.h). The
+/// parameters are named a, b, ...; `$0` and `$1` stand for the signed and
+/// unsigned integer type.
 struct ExplainFunction {
   const char *Result, *Name, *Parameters;
 };
@@ -64,7 +66,8 @@ constexpr ExplainFunction ExplainFunctions[] = {
      "const char *f"},
 };
 
-/// All of them: declared, or, unless the unit has them, Defined to do nothing.
+/// Declares the explanation functions. If \p Defined is set, those that the
+/// unit does not define get empty definitions.
 Code explainFunctions(bool Defined, const ASTContext &Context) {
   Codes Lines;
   if (!Context.getLangOpts().C99)
@@ -90,7 +93,7 @@ Code explainFunctions(bool Defined, const ASTContext &Context) {
   return c::list(Lines, "\n");
 }
 
-/// Whether the answer 0 can be given as a value of type T.
+/// Returns true if a stub with return type \p T can return 0 or nothing.
 bool takesZero(QualType T) { return T->isVoidType() || T->isScalarType(); }
 
 } // namespace
@@ -159,7 +162,7 @@ void addNativeRuntime(const NativeNeeds &Needs, const ASTContext &Context,
     const FunctionDecl &F = *Last[Name];
     bool IsAssume = Name == Assume;
     if (IsAssume)
-      DefinesAssume = true; // by the input, or below
+      DefinesAssume = true; // Either by the input or below.
     if (F.isDefined() || !takesZero(F.getReturnType()) ||
         (!F.isReferenced() && !(IsAssume && Needs.Assume)))
       continue;

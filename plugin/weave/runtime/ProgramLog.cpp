@@ -1,4 +1,4 @@
-//===- ProgramLog.cpp - One log of memory for several units ---------------===//
+//===- ProgramLog.cpp - A memory log shared by all units ------------------===//
 
 #include "weave/runtime/ProgramLog.h"
 #include "code/Fixed.h"

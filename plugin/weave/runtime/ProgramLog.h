@@ -1,19 +1,17 @@
-//===- ProgramLog.h - One log of memory for several units -------*- C++ -*-===//
+//===- ProgramLog.h - A memory log shared by all units ----------*- C++ -*-===//
 //
-// A unit that is compiled by itself does not know what the functions of other
-// units do to the state. They tell: all units of a program that is run keep one
-// log (weave/ghost/MemoryLog.h), so a place that calls other units finds in it what
-// these have written, and a function that is entered again by way of another
-// unit is seen.
+// A separately compiled unit does not know how functions in other units change
+// the state. In the native profile, all units therefore write to one memory log
+// (weave/ghost/MemoryLog.h). A loop that calls into other units sees their
+// writes there, and recursion through another unit is detected.
 //
-// Not all code is woven. Before a call that may leave the unit its target is
-// announced, and a woven function that is entered takes its own announcement
-// back. An announcement that stands when the next call is made, a function is
-// entered or a state is compared is one of code that is not known: what it has
-// done to the state, nobody noted, and the saved state is dropped. (A library
-// that calls back is found out by the function that it calls.)
+// Some code may be uninstrumented. Before a call that may leave the unit, the
+// caller records the target as pending, and an instrumented callee clears it on
+// entry. If the target is still pending at the next call, function entry or
+// state comparison, uninstrumented code has run, and the saved state is
+// discarded. A library that calls back is detected by the callback.
 //
-// Cells are bytes, as units do not share their types.
+// The log stores bytes, because units do not share types.
 //
 //===----------------------------------------------------------------------===//
 
@@ -26,12 +24,15 @@
 
 namespace transver {
 
-/// Keeps the names of the log, which are the same in all units.
+/// Reserves the log's identifiers, which must be the same in all units.
 void reserveProgramLogNames(Names &Fresh);
 
-/// The definitions, which each unit brings along and the linker takes once.
-/// Cells: how many the log has room for. ErrorIfFull: a full log is an error.
-/// StartsOthers: the unit may start threads or handlers unseen.
+/// Returns the weak definitions of the log, which every unit contains.
+///
+/// \param Cells The capacity of the log.
+/// \param ErrorIfFull Report a violation when the log overflows.
+/// \param StartsOthers The unit may start threads or install signal handlers in
+/// ways that are not instrumented.
 Code programLog(const clang::ASTContext &Context, unsigned Cells,
                 bool ErrorIfFull, bool StartsOthers);
 

@@ -1,7 +1,7 @@
-/* All blocks of a set, by their addresses, and the search for those that are lost.
- * For a program that is run. */
+/* A block set for the native profile: a hash table of all blocks, keyed by
+ * address, and a conservative reachability search for leaks. */
 #include "holes.h"
-#define ASKED /* says which block is lost, if somebody wants to know */
+#define ASKED /* Reports the leaked block, with explain=yes. */
 void SET_globals(void);
 
 /*- all */
@@ -124,7 +124,7 @@ __attribute__((weak)) void SET_LEAVE(void) {
   if (SET_frames > 0) SET_frames--;
 }
 
-/*- register: behind the unit's SET_globals. */
+/*- register: must follow the unit's SET_globals. */
 __attribute__((constructor)) static void SET_register(void) {
   static struct SET_unit unit;
   unit.globals = SET_globals;

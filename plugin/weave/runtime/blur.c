@@ -1,5 +1,6 @@
-/* CBMC keeps the object of a pointer in its first bits, and the offset in the last. So to write 0
-   over the last half changes nothing there, where on a machine the pointer is lost. */
+/* CBMC stores a pointer's object in the high bits and its offset in the low
+ * bits. Overwriting the low half with zeros may thus leave the pointer valid in
+ * CBMC, although it is destroyed on real hardware. */
 #include "holes.h"
 #define VALID is_valid
 #define BYTE any_byte
@@ -8,7 +9,8 @@
 extern int VALID(const void *, WORD);
 extern unsigned char BYTE(void);
 
-/*- blur: a write has ended before `end`. If that is within what looks like a pointer, it may lead anywhere now. */
+/*- blur: a write has ended just before `end`. If it ended inside
+ * something that looks like a pointer, make that pointer arbitrary. */
 static void blur(WORD end) {
   unsigned char *word = (unsigned char *)end - end % sizeof end;
   unsigned long long bits;

@@ -1,7 +1,8 @@
-/* one-block.c for each block, for who runs the program. A new one takes the place of whatever was there: the
- * library may have released it. */
+/* Like one-block.c, but tracks every block, for engines that execute the
+ * program. A new block replaces any that it overlaps, since the library may
+ * have freed those. */
 #include "holes.h"
-#define OTHERS int SET_may_be_others(WORD at); /* see late-guess.c */
+#define OTHERS int SET_may_be_others(WORD at); /* See late-guess.c. */
 
 /*- state */
 static struct { WORD at, size; int gone; } SET_block[ROOM]; static unsigned SET_n = 0;

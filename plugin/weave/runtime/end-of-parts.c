@@ -1,8 +1,9 @@
-/* The end of a program whose units are woven apart: they count themselves, and the last one that ends
- * does what the automaton does then. */
+/* Detects the end of a program whose units are woven separately. The units
+ * count themselves at startup, and the last one to be finalized runs the
+ * automaton's end-of-program handler. */
 #define UNITS units
-#define OFMAIN end_of_main /* which unit ends last, the linker decides; what is told has main's place */
-#define END end            /* what is done, as this unit has it */
+#define OFMAIN end_of_main /* The handler of main's unit, if any. */
+#define END end            /* The handler of this unit. */
 #define FIRST first
 #define LAST last
 #define MORE
@@ -20,7 +21,8 @@ static void quick(void) {
   }
 }
 
-/*- count: these are the first and the last that a program may have. */
+/*- count: priority 101 makes these the first constructor and the last
+ * destructor. */
 __attribute__((constructor(101))) static void FIRST(void) {
   UNITS++;
   MORE

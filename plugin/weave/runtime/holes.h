@@ -1,12 +1,13 @@
-/* The holes that several of these files have (code/Fixed.h), as the tests fill them. */
+/* Default values for the holes (code/Fixed.h) that several files here share.
+ * They let the tests compile each file on its own. */
 #pragma once
-#define WORD __UINTPTR_TYPE__ /* an address as a number */
+#define WORD __UINTPTR_TYPE__ /* An address as an integer. */
 #define SIZE __SIZE_TYPE__
-#define ROOM 16             /* the length of a table */
-#define CHOICE any_truth    /* a function that returns any truth value */
-#define ADDRESS any_address /* one that returns any address */
-#define OWN __thread        /* each thread has one */
+#define ROOM 16             /* The capacity of a table. */
+#define CHOICE any_truth    /* Returns a nondeterministic Boolean. */
+#define ADDRESS any_address /* Returns a nondeterministic address. */
+#define OWN __thread        /* The storage class of per-thread variables. */
 #define WEAK __attribute__((weak))
-/* SET begins the names of a set of blocks. */
+/* SET is the name prefix of a block set. */
 int any_truth(void);
 WORD any_address(void);

@@ -1,4 +1,5 @@
-/* Nothing is followed, as the verifier knows what is valid: it is asked. */
+/* A block set without state, for verifiers that test pointer validity
+ * themselves. */
 #include "holes.h"
 #define VALID is_valid
 

@@ -1,14 +1,15 @@
-/* What one-guess.c has otherwise where others allocate, too. */
+/* Replaces parts of one-guess.c if uninstrumented code may also allocate. */
 #include "holes.h"
-#define OTHERS /* the part "others" */
+#define OTHERS /* The part "others". */
 static int SET_has_it;
 int SET_is(WORD at);
 
 /*- state */
 static int SET_was_added = 0;
 
-/*- others: what was never added may be a block of somebody else's, as of the C library, if it is neither on
- * the stack nor in a variable. (Only programs that run ask.) */
+/*- others: an address that was never added may belong to a block
+ * allocated elsewhere, such as in the C library, unless it is on the stack
+ * or in a static variable. Used only in executed programs. */
 extern char __executable_start[], _end[];
 static int SET_may_be_others(WORD at) {
   return at + (1 << 20) < (WORD)__builtin_frame_address(0) &&

@@ -1,14 +1,15 @@
-/* The log of first writes since a state was saved, for a unit that is the whole program (upkeep/MemoryLog.h).
- * There is one for each type of cells; LOG begins its names. */
+/* The log of first writes since the last save, for a unit that is the whole
+ * program (weave/ghost/MemoryLog.h). There is one log per cell type; LOG is its
+ * name prefix. */
 #include "holes.h"
 #define STORAGE static
-#define SAVING saving /* whether a state is saved */
-#define CELLS 4       /* the room for each type */
-#define BLOCKS 8      /* and for blocks that are born since */
+#define SAVING saving /* Nonzero if a state is saved. */
+#define CELLS 4       /* The capacity per type. */
+#define BLOCKS 8      /* The capacity for blocks allocated since the save. */
 #define WHENFULL __transver_log_full = 1;
-#define IFMET         /* what is done with a cell that overlaps another one */
+#define IFMET         /* Handles a cell that overlaps a logged one. */
 #define UNSAVED if (!SAVING) return;
-#define BYTE LOG_add  /* the log of single bytes */
+#define BYTE LOG_add  /* Logs a single byte. */
 static int saving;
 static unsigned char *LOG_at[CELLS], LOG_old[CELLS];
 static unsigned LOG_n;
@@ -24,7 +25,8 @@ static int __transver_log_meets(WORD from, WORD size);
 /*- forget */
 static void __transver_log_forget(WORD from, WORD size);
 
-/*- add: a program that is run asks before the call whether a state is saved. */
+/*- add: in the native profile, the caller has already tested that a state
+ * is saved. */
 static void LOG_add(unsigned char *__transver_p) {
   unsigned i;
   UNSAVED
@@ -44,7 +46,7 @@ static void bytes(void *p, SIZE n) {
   for (i = 0; i < n; i++) BYTE((unsigned char *)p + i);
 }
 
-/*- blocks: those that are born while the state is saved. */
+/*- blocks: the blocks allocated since the save. */
 STORAGE void *__transver_born_at[BLOCKS];
 STORAGE WORD __transver_born_size[BLOCKS];
 STORAGE unsigned __transver_born_n = 0;
@@ -57,7 +59,8 @@ static void born(void *p, WORD size) {
   __transver_born_size[__transver_born_n++] = size;
 }
 
-/*- free: a block that was there at the save is gone for good. */
+/*- free: after freeing a block that existed at the save, the state cannot
+ * repeat. */
 static void freed(void *p) {
   unsigned i;
   if (!SAVING || !p) return;

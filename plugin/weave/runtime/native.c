@@ -1,13 +1,15 @@
-/* What an object that is run brings along, so that it links by itself. The C library is called under names of
- * ours, whatever the input declares; without a library (freestanding) its functions may be missing. */
-#define WEAK __attribute__((weak))   /* a function that a program may define itself */
-#define SHARED __attribute__((weak)) /* a variable that is one in the program */
-#define OPTIONAL                     /* what may be missing; and the tests whether it is */
+/* The runtime of the native profile (NativeRuntime.h). Library functions are
+ * called through asm labels, so that the input's declarations cannot conflict.
+ * In a freestanding build they may be missing. */
+#define WEAK __attribute__((weak))   /* A function that the program may override. */
+#define SHARED __attribute__((weak)) /* A variable with one instance per process. */
+#define OPTIONAL                     /* Makes a library function weak; IF... then test for it. */
 #define IFWRITE
 #define IFGETENV
 #define IFABORT
 
-/*- error: the line is one write, so that threads do not mix theirs. */
+/*- error: the message is a single write, so that threads do not
+ * interleave their output. */
 extern OPTIONAL long __transver_rt_write(int, const void *, unsigned long) __asm__("write");
 extern OPTIONAL char *__transver_rt_getenv(const char *) __asm__("getenv");
 extern OPTIONAL void __transver_rt_abort(void) __asm__("abort");
@@ -42,7 +44,7 @@ WEAK void __transver_violation(const char *where) {
   __transver_reach_error();
 }
 
-/*- unchosen: whether nobody but the following has answered NONDET(). */
+/*- unchosen: set once the default __transver_choose has been called. */
 SHARED int __transver_unchosen;
 
 /*- choose */
@@ -51,6 +53,6 @@ WEAK int __transver_choose(void) { __transver_unchosen = 1; return 0; }
 /*- exit */
 extern OPTIONAL void __transver_rt__exit(int) __asm__("_exit");
 
-/*- integers: what explanations take, in C89. */
+/*- integers: the argument types of the explanation functions in C89. */
 __extension__ typedef long long __transver_signed;
 __extension__ typedef unsigned long long __transver_unsigned;

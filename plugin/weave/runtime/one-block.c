@@ -1,5 +1,6 @@
-/* A set of which one block is followed, that is chosen where it is added. It is followed when it is removed,
- * too, until another one takes its place. */
+/* A block set that tracks one block, chosen nondeterministically when it is
+ * added. The block is still tracked after its removal, until a new block
+ * overlaps it. */
 #include "holes.h"
 _Bool __VERIFIER_nondet_bool(void);
 

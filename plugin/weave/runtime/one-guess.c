@@ -1,4 +1,4 @@
-/* A set of blocks of which one address is followed, that is guessed before anything is added. */
+/* A block set that tracks one address, guessed before the first insertion. */
 #include "holes.h"
 
 /*- state */

@@ -1,8 +1,9 @@
-/* One block of a set, until it is removed. It counts as lost unless some variable of the unit points to it. */
+/* A block set that tracks one block until it is removed. The block counts as
+ * leaked unless a global variable or a holder points to it. */
 #include "holes.h"
 #define HOLDERS 8
-#define GLOBALS 0 /* whether one of them does, or a holder */
-#define DROPS     /* forgets the holder at `at` */
+#define GLOBALS 0 /* True if a global or a holder points to the block. */
+#define DROPS     /* Removes the holder at address `at`. */
 
 /*- state */
 static WORD SET_at = 0, SET_size; static int SET_kept = 0;
@@ -26,8 +27,9 @@ static int SET_LOST(void) { return SET_at && !SET_kept && !SET_globals(); }
 /*- globals */
 static int SET_globals(void) { return GLOBALS; }
 
-/*- holders: what functions give of which nothing is known may point to that block: the first few that are kept
- * as soon as they are added. (Who is not among them holds nothing.) */
+/*- holders: blocks returned by unknown functions may point to the tracked
+ * block. A holder is one of the first few blocks marked with KEEP right
+ * after ADD; no other block is searched. */
 static struct { void **at; WORD size; } SET_last, SET_holder[HOLDERS]; static unsigned SET_holders = 0;
 
 /*- ADD_TOO */

@@ -1,24 +1,26 @@
-/* The log of memory that all units of a program share (ProgramLog.h).
+/* The memory log shared by all units of a program (ProgramLog.h).
  *
- * saving: the number of the save that the log belongs to; 0: none.
- * log_full: bit 0, no room or no knowledge; bit 1, what is not known has run.
- * wide: the place that saved calls other units.
- * visited: since then, functions of other units have been entered. Until then a
- * variable that is written by its name (a wide cell) belongs to the state only
- * if the place itself says so.
- * deep: since then, a function has computed with addresses of its variables.
- * pending: the call that has been announced.
- * seen: by the last bits of an address, the latest write that the log has taken
- * there, and for which save. Most writes are to a cell that is known.
- * A place tells the number of its save, and flags: bit 0, it is a function; bit
- * 1, what it reads threads and handlers may write.
- * Units may ask for logs of different sizes: all these are then of one of them.
+ *  saving:   the number of the save that owns the log, or 0.
+ *  log_full: bit 0: the log has overflowed or is incomplete;
+ *            bit 1: uninstrumented code has run.
+ *  wide:     the loop or function that saved calls other units.
+ *  visited:  a function of another unit was entered since the save. Until
+ *            then, wide cells (variables written by name) are not compared.
+ *  deep:     since the save, a function has computed with the addresses of
+ *            its local variables.
+ *  pending:  the target of a call that may leave the instrumented code.
+ *  seen:     a hash table of recent writes, which skips most log searches.
  *
- * Each symbol has a dot in its name: libtool finds out what nm prints by declaring the symbols of a test object in
- * its source, as it likes, and such names it leaves out. */
+ * A comparison passes the number of its save and flags. Bit 0 marks a recursive
+ * function; bit 1 marks a state that threads or signal handlers may write. If
+ * units request different log sizes, the linker takes all definitions from one
+ * unit.
+ *
+ * Every symbol name contains a dot. libtool probes `nm` by redeclaring the
+ * symbols of a test object with arbitrary types, but skips such names. */
 #include "holes.h"
-#define PLAIN WEAK           /* one in the program */
-#define SHARED WEAK __thread /* one in each thread */
+#define PLAIN WEAK           /* One instance per process. */
+#define SHARED WEAK __thread /* One instance per thread. */
 #define FUNCTION WEAK
 #define CELLS 64
 #define WHENFULL
@@ -149,5 +151,6 @@ FUNCTION void __transver_enter(WORD self) {
   __transver_visited = 1;
 }
 
-/*- others: of a unit that may start threads or handlers unseen: they are there from the beginning. */
+/*- others: for a unit that may start threads or install signal handlers
+ * without instrumentation. Assume that they run from the start. */
 __attribute__((constructor)) static void __transver_start_others(void) { __transver_others = 1; }

@@ -1,13 +1,14 @@
-/* Whether it is time to save the state, in a program that is run (upkeep/Schedule.cpp). */
+/* Decides when the native profile saves the state (weave/ghost/Schedule.cpp). */
 #include "holes.h"
-#define SAVING saving /* the number of the save that the log belongs to */
-#define ASK return 0; /* or the part "ask", where the text of the place does not */
+#define SAVING saving /* The number of the save that owns the log. */
+#define ASK return 0; /* Or the part "ask", if the helper makes the choice. */
 #define CHOSEN any_truth()
 WORD saving, __transver_turns, __transver_owner, __transver_patience;
 int __transver_taken, __transver_log_full, __transver_unchosen;
 
-/*- loop_with_log: turn has the rounds, the round of the next save, the activation's number (later ones have
- * larger numbers), the number of the last save, and the round of the first one. */
+/*- loop_with_log: turn[0..4] are the iteration count, the iteration of
+ * the next save, the activation's sequence number, the number of the last
+ * save, and the iteration of the first save. */
 static int loop_with_log(WORD *turn) {
   int mine = SAVING && turn[3] == SAVING, taken = __transver_taken;
   if (!__transver_unchosen) ASK
@@ -24,9 +25,10 @@ static int loop_with_log(WORD *turn) {
   return 1;
 }
 
-/*- recursion: turn has where the stack began, where it was when the state was saved, the depth of the next
- * save, the number of the last one, and the entries since then. The stack grows downwards; where it does not,
- * states are saved less often. */
+/*- recursion: turn[0..4] are the outermost frame address, the frame
+ * address at the last save, the depth of the next save, the number of the
+ * last save, and the number of calls since then. If the stack grows upward,
+ * states are merely saved less often. */
 static int recursion(WORD *turn, WORD frame, WORD first) {
   WORD depth;
   if (!__transver_unchosen) ASK
@@ -39,7 +41,7 @@ static int recursion(WORD *turn, WORD frame, WORD first) {
   return 1;
 }
 
-/*- recursion_with_log: an activation has 64 bytes, more or less. */
+/*- recursion_with_log: assumes about 64 bytes per stack frame. */
 static int recursion_with_log(WORD *turn, WORD frame, WORD first) {
   WORD depth;
   int mine = SAVING && turn[3] == SAVING, taken = __transver_taken;
@@ -59,7 +61,8 @@ static int recursion_with_log(WORD *turn, WORD frame, WORD first) {
   return 1;
 }
 
-/*- ask: who wants to choose by himself, what he says. */
+/*- ask: lets an overriding __transver_choose decide instead of the
+ * schedule. */
 static int ask(void) {
   if (SAVING) return 0;
   if (CHOSEN) return 1;

@@ -1,5 +1,5 @@
-/* The blocks of a set in the order of their addresses, with those that were removed.
- * For a program that is run. */
+/* A block set for the native profile: an array of blocks sorted by address,
+ * including removed ones. */
 #include "holes.h"
 
 /*- all */

@@ -1,14 +1,16 @@
-/* All blocks of a set in a table of bounded length, and the search for those that are lost. Pointers stay
- * pointers, which verifiers can follow. */
+/* A block set for verifiers: a bounded table of all blocks, and a reachability
+ * search for leaks. Addresses are stored as pointers, so that a verifier can
+ * dereference them. */
 #include "holes.h"
-#define ASKED   /* says which block is lost, if somebody wants to know */
-#define GLOBALS /* scans each variable of the unit */
+#define ASKED   /* Reports the leaked block, with explain=yes. */
+#define GLOBALS /* Scans each global variable of the unit. */
 
 /*- state */
 static struct { char *at; WORD size; int kept, reached; } SET_block[ROOM];
   static unsigned SET_n = 0; static int SET_full = 0;
 
-/*- ADD: a function that allocates may have a body that does: a block is there once. */
+/*- ADD: an allocator's body may call another allocator, so avoid
+ * duplicates. */
 static void SET_ADD(void *at, WORD size) {
   unsigned i;
   for (i = 0; i < SET_n; i++) if ((WORD)SET_block[i].at == (WORD)at) break;
@@ -36,8 +38,9 @@ static void SET_KEEP(WORD at) {
   for (i = 0; i < SET_n; i++) if (at - (WORD)SET_block[i].at <= SET_block[i].size) SET_block[i].kept = 1;
 }
 
-/*- roots: the places where the search begins: those for good (static variables of functions), and those of
- * activations, each with a null before it. */
+/*- roots: the roots of the search. SET_root holds static local variables;
+ * SET_frame holds automatic variables, with a null entry before each stack
+ * frame. */
 static struct SET_range { const volatile void *at; WORD size; } SET_root[ROOM]; static unsigned SET_roots = 0;
 static OWN struct SET_range SET_frame[ROOM];
 static OWN unsigned SET_frames;
@@ -103,8 +106,8 @@ static void SET_LEAVE(void) {
   if (SET_frames > 0) SET_frames--;
 }
 
-/*- never: LOST where threads may hold anything. */
+/*- never: replaces LOST if other threads may hold any pointer. */
 static int SET_never(void) { return 0; }
 
-/*- at_last: LOST where they take turns. */
+/*- at_last: replaces LOST if threads are sequentialized. */
 extern int __transver_is_alone(void); static int SET_at_last(void) { return __transver_is_alone() && SET_LOST(); }

@@ -1,5 +1,7 @@
-/* What a unit that is woven apart asks of the allocator (utils/runtime/watch), and tells it. Without that part, as
- * in a library that a plain program loads, all is right, which is said once. */
+/* The interface between a separately woven unit and the tracking allocator
+ * (utils/runtime/watch). If the allocator is not linked, as when an
+ * uninstrumented program loads an instrumented library, all checks pass and one
+ * warning is printed. */
 #define WORD __UINTPTR_TYPE__
 #define WEAK extern __attribute__((weak))
 #define INLINE static inline
