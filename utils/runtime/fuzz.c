@@ -189,7 +189,7 @@ static int is_watched;
 static void watch(void) {
   memset(&watched, 0, offsetof(__typeof__(watched), memory));
   set_timer(ITIMER_PROF, WATCHED_MILLISECONDS);
-  set_timer(ITIMER_REAL, 3 * WATCHED_MILLISECONDS);
+  set_timer(ITIMER_REAL, 10 * WATCHED_MILLISECONDS);
   is_watched = are_released = 1;
 }
 static int is_to_be_watched(void) {

@@ -504,6 +504,7 @@ int chain(const Arguments &Args) {
     return IsError;
   Limits Within;
   Within.Memory = Asked.Memory;
+  Within.Work = Asked.Work;
   Within.Deadline = after(Asked.Seconds);
   if (int Status = prepare(Given, Asked.MallocMayFail, Folder, P))
     return Status;

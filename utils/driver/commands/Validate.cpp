@@ -79,7 +79,7 @@ struct Attempt {
       return IsError;
     V.Property = join(Names, "+");
     W.RequiresEngine = Args.has(InvariantOption.Name);
-    return runPortfolio(Args, W, {after(W.Limits.Seconds * Share), W.Limits.Memory},
+    return runPortfolio(Args, W, W.Limits.until(after(W.Limits.Seconds * Share)),
                    Folder, P, V);
   }
   /// Tells the verdict if it is the one that the witness is for, and all of it was followed.

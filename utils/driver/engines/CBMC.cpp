@@ -207,13 +207,14 @@ struct Unwound {
 /// goes round, it goes so far at once.
 class Unwinding {
 public:
-  explicit Unwinding(const Task &T) : T(T) {}
+  Unwinding(const Task &T, unsigned Limit) : T(T), Limit(Limit) {}
 
   std::vector<std::string> options() const {
     std::string Own;
     for (const auto &[Loop, Bound] : Further)
       Own += (Own.empty() ? "" : ",") + Loop + ":" + std::to_string(Bound);
-    std::vector<std::string> Options = {"--unwind", std::to_string(Bounds[0])};
+    std::vector<std::string> Options = {"--unwind", 
+                                        std::to_string(std::min(Bounds[0], Limit))};
     if (!Own.empty())
       Options.insert(Options.end(), {"--unwindset", Own});
     return Options;
@@ -229,7 +230,7 @@ public:
         continue;
       Unwound Loop(F);
       const auto Known = T.Rounds.find({Loop.Where.Function, Loop.Where.Line});
-      if (Known != T.Rounds.end() &&
+      if (Known != T.Rounds.end() && Known->second + 2 <= Limit &&
           Further.try_emplace(Loop.Name, Known->second + 2).second)
         HasKnown = true;
       else
@@ -244,7 +245,7 @@ public:
                                                     Bounds[Most];
                                            }))
       ++Most;
-    if (Most == std::size(Bounds))
+    if (Most == std::size(Bounds) || Bounds[Most] > Limit)
       return HasKnown;
     for (const std::string &Loop : Short)
       Further[Loop] = std::max(boundOf(Loop), Bounds[Most]);
@@ -275,6 +276,7 @@ private:
   static constexpr unsigned Bounds[] = {2,   5,    12,   36,   110,
                                         330, 1000, 3000, 10000};
   const Task &T;
+  const unsigned Limit; ///< No bound is larger.
   size_t Most = 0; ///< the largest that was used
   std::map<std::string, unsigned> Further;
 };
@@ -314,7 +316,7 @@ Answer runCBMC(StringRef Program, Session &S) {
     Command.insert(Command.end(), More.begin(), More.end());
     return Command;
   };
-  Unwinding Loops(T);
+  Unwinding Loops(T, S.workLimits().Unwind);
   // All runs end, if those do that overflow.
   auto WithoutOverflow = [&] {
     Answer Unwritten;

@@ -270,6 +270,7 @@ public:
   bool link(llvm::ArrayRef<std::string> Command, Answer &Failure);
   /// Seconds until the deadline.
   double left() const;
+  const WorkLimits &workLimits() const { return Within.Work; }
   /// The answer of an engine whose program ended otherwise than it should.
   Answer ended(llvm::StringRef Program, const ProcessStatus &E) const;
 

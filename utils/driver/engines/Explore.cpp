@@ -211,17 +211,24 @@ Answer runExplore(StringRef, Session &S) {
     Many += "," + T.Constants[I];
   }
   struct Round {
-    const char *Depth, *Runs, *Milliseconds;
+    const char *Depth;
+    unsigned Runs;
+    const char *Milliseconds;
     bool HasMany;
   };
+  unsigned RunsLeft = S.workLimits().Runs;
   for (const Round &R :
-       {Round{"6", "2000", "100", true}, Round{"12", "4000", "250", false},
-        Round{"40", "10000", "500", true}, Round{"14", "200000", "500", true},
-        Round{"200", "100000", "1000", false},
-        Round{"200", "100000000", "4000", true}}) {
+       {Round{"6", 2000, "100", true}, Round{"12", 4000, "250", false},
+        Round{"40", 10000, "500", true}, Round{"14", 200000, "500", true},
+        Round{"200", 100000, "1000", false},
+        Round{"200", 100000000, "4000", true}}) {
+    if (!RunsLeft)
+      break;
+    const unsigned Runs = std::min(R.Runs, RunsLeft);
+    RunsLeft -= Runs;
     std::string Depth = T.HasThreads ? "200" : R.Depth;
     std::vector<std::string> Bounds = {
-        "EXPLORE_DEPTH=" + Depth, std::string("EXPLORE_RUNS=") + R.Runs,
+        "EXPLORE_DEPTH=" + Depth, "EXPLORE_RUNS=" + utostr(Runs),
         std::string("EXPLORE_MS=") + R.Milliseconds,
         "EXPLORE_VALUES=" + (T.HasThreads ? "0,2"
                              : R.HasMany  ? Many

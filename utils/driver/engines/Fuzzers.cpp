@@ -12,6 +12,7 @@
 #include "llvm/Support/FileSystem.h"
 #include "llvm/Support/MemoryBuffer.h"
 #include "llvm/Support/Path.h"
+#include <climits>
 
 using namespace llvm;
 
@@ -198,6 +199,8 @@ Answer runLibFuzzer(StringRef, Session &S) {
   const bool IsWatched = (S.T.FaultIsError || S.T.UnsetIsError) &&
                          !findNondeterminism(S.T, S.file("program.o")).empty();
   std::vector<std::string> Folders = {S.file("seeds")};
+  const WorkLimits &Work = S.workLimits();
+  unsigned RunsLeft = Work.Runs;
   // What one part of the time has brought is looked at before the next one.
   for (double Part : {0.2, 0.4, 0.75, 1.0}) {
     if (!IsWatched && Part < 1)
@@ -214,8 +217,15 @@ Answer runLibFuzzer(StringRef, Session &S) {
         "-rss_limit_mb=0",
         "-detect_leaks=0",
         "-verbosity=0",
+        "-reload=0",
+        "-seed=" + utostr(Work.Seed),
         "-max_total_time=" +
             std::to_string(std::max(1, static_cast<int>(S.left() * Part)))};
+    if (Work.Runs != WorkLimits::Unlimited) {
+      const auto Runs = static_cast<unsigned>(RunsLeft * Part);
+      Command.push_back("-runs=" + utostr(std::min<unsigned>(Runs, INT_MAX)));
+      RunsLeft -= Runs;
+    }
     Command.insert(Command.end(), Folders.begin(), Folders.end());
     ProcessStatus E = S.runProgram(Command, Told);
     if (readFound(S, A))
@@ -250,7 +260,8 @@ Answer runAFL(StringRef Program, Session &S) {
   S.Done.Corpora = {S.written("out") + "/default/queue"};
   ProcessStatus E = S.runProgram(
       {Program.str(), "-i", S.file("seeds"), "-o", S.written("out"), "-V",
-       std::to_string(std::max(1, static_cast<int>(S.left()))), "--",
+       std::to_string(std::max(1, static_cast<int>(S.left()))), "-s",
+       utostr(S.workLimits().Seed), "-E", utostr(S.workLimits().Runs), "--",
        S.file("program")},
       {"TRANSVER_FOUND=" + S.written("found"),
        "TRANSVER_GIVEN=" + S.written("given"), "AFL_NO_UI=1",

@@ -201,6 +201,7 @@ bool Search::run(double Spare) {
                             });
     if (!Paths->empty()) {
       learn(*Paths);
+      IsOver |= ++Refinements >= Asked.S.workLimits().Refinements;
       continue;
     }
     const bool HasAll = none_of(

@@ -60,6 +60,7 @@ private:
        IsOver = false, IsProved = false;
   bool HasAnswered = true; ///< CBMC, the last time
   bool HasLearnt = false;  ///< from that
+  unsigned Refinements = 0; ///< Queries that returned counterexamples.
   unsigned Patience; ///< how often it is asked yet, unless more is allowed
 };
 

@@ -247,7 +247,7 @@ static bool addNative(const InstrumentedProgram &P, std::vector<EngineInstance> 
 }
 
 void followValues(const Arguments &Args, std::vector<std::string> &Words) {
-  if (!Args.has("--engine") && !Args.has("--engine-command") &&
+  if (Args.get("--engine", "none") == "none" && !Args.has("--engine-command") &&
       !Args.has("--value-analysis"))
     Words.push_back("value-analysis=yes");
 }
@@ -477,9 +477,7 @@ int checkProgram(const Arguments &Args, std::vector<Asked> &All) {
   TemporaryFolder Folder;
   if (!Folder.createOrTell())
     return IsError;
-  Limits Within;
-  Within.Memory = W.Limits.Memory;
-  Within.Deadline = after(W.Limits.Seconds);
+  const Limits Within = W.Limits.until(after(W.Limits.Seconds));
   Verdict V;
   V.Property = join(Names, "+");
   if (int Status = ask(Args, W, Within, Folder, P, V))

@@ -182,9 +182,7 @@ int Checker::askFor(const Group &Of, double Seconds,
     Verdict V;
     V.Property = join(Names, "+");
     V.Needs = Needs;
-    Limits Within;
-    Within.Memory = W.Limits.Memory;
-    Within.Deadline = End;
+    const Limits Within = W.Limits.until(End);
     if (int Status = ask(Each, Own, Within, Folder, P, V))
       return Status;
     IsFirst = false;

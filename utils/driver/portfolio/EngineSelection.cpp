@@ -65,6 +65,8 @@ bool chooseEngines(const Arguments &Args, std::vector<EngineInstance> &Found) {
   SmallVector<StringRef, 4> Names;
   Requested.split(Names, ',', -1, false);
   for (StringRef Name : Names) {
+    if (Name == "none") // Only the plugin's own static analyses.
+      continue;
     if (Name == "auto") {
       for (const Engine *E : allEngines())
         if (std::string Program = E->IsDefault ? E->Find() : "";

@@ -413,7 +413,8 @@ bool needsCanAnswer(const Arguments &Args) {
                              "--strict",    "--malloc",    "--json",
                              "--sarif",     "--junit",     "--write-test",
                              "--report",    "--clang",     "--staged",
-                             "--write-work"};
+                             "--write-work", "--max-runs", "--max-unwind",
+                             "--max-refinements", "--seed"};
   return all_of(Args.Options,
                 [&](auto &O) { return is_contained(Known, O.first); }) &&
          Args.Words.empty() && !is_contained(Args.Files, "-") &&

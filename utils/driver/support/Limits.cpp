@@ -45,6 +45,14 @@ bool readLimits(const Arguments &Args, AskedLimits &Asked) {
   StringRef Memory = Args.get("--memlimit");
   if (Args.has("--memlimit") && !parseBytes(Memory, Asked.Memory))
     return Bad("--memlimit is a size as '2G', not '" + Memory + "'");
+  for (auto [Name, Field] :
+       {std::pair{MaxRunsOption.Name, &Asked.Work.Runs},
+        std::pair{MaxUnwindOption.Name, &Asked.Work.Unwind},
+        std::pair{MaxRefinementsOption.Name, &Asked.Work.Refinements},
+        std::pair{SeedOption.Name, &Asked.Work.Seed}})
+    if (Args.has(Name) && (Args.get(Name).getAsInteger(10, *Field) || !*Field))
+      return Bad(Twine(Name) + " takes a positive number, not '" +
+                 Args.get(Name) + "'");
   StringRef Input = Args.get("--input-size");
   if (uint64_t Size = 0; Args.has("--input-size") && !parseBytes(Input, Size))
     return Bad("--input-size is a size as '64K', not '" + Input + "'");

@@ -19,7 +19,13 @@ bool parseBytes(llvm::StringRef Text, uint64_t &Bytes);
 struct AskedLimits {
   double Seconds = 0;  ///< `--timelimit`, of all together
   uint64_t Memory = 0; ///< `--memlimit`, of each; 0: no limit
+  WorkLimits Work;
   bool MallocMayFail = false;
+
+  /// The limits of an engine that may run until \p Deadline.
+  Limits until(Clock::time_point Deadline) const {
+    return {Deadline, Memory, /*Stop=*/nullptr, /*Nice=*/0, Work};
+  }
 };
 
 /// Reads the options; reports what is wrong, and returns false.

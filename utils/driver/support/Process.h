@@ -25,12 +25,23 @@ namespace transver {
 
 using Clock = std::chrono::steady_clock;
 
+/// Limits on the work of an engine. Unlike a time limit, they give the same
+/// result on every machine.
+struct WorkLimits {
+  static constexpr unsigned Unlimited = ~0u;
+  unsigned Runs = Unlimited;        ///< Executions of the program.
+  unsigned Unwind = Unlimited;      ///< Unwindings of a loop or a recursion.
+  unsigned Refinements = Unlimited; ///< Counterexamples to candidate proofs.
+  unsigned Seed = 1;                ///< Of the fuzzers' random numbers.
+};
+
 /// What a program may use.
 struct Limits {
   Clock::time_point Deadline;
   uint64_t Memory = 0; ///< bytes of address space; 0: no limit
   const std::atomic<bool> *Stop = nullptr; ///< ends it when it becomes true
   int Nice = 0; ///< how much it steps back for others
+  WorkLimits Work = {};
 };
 
 struct ProcessStatus {
