@@ -4,6 +4,7 @@
 #include "Compat.h"
 #include "automaton/DiagnosticSink.h"
 #include "automaton/Embedded.h"
+#include "shared/LibraryTable.h"
 #include "shared/ModelLimits.h"
 #include "support/Inputs.h"
 #include "support/ModelCode.h"
@@ -19,100 +20,15 @@ using namespace clang;
 namespace transver {
 namespace {
 
-struct Table {
-  llvm::StringMap<External> EffectOf;
-  /// The words for them, by their numbers. Behind the plugin's own come those that
-  /// only automata ask for: a line of the first text makes one.
-  std::vector<StringRef> Traits{std::begin(TraitWords), std::end(TraitWords)};
-  llvm::StringMap<llvm::SmallVector<Trait, 4>> TraitsOf;
-  std::vector<std::string> ByEffect[std::size(EffectWords)];
-  std::vector<std::vector<std::string>> ByTrait{Traits.size()};
-  std::vector<std::string> ProgramEnds; ///< empty until they are asked for
-  llvm::StringSet<> OfUser;             ///< that more than the first text names
+LibraryTable &table() {
+  static LibraryTable Table(EmbeddedLibrary);
+  return Table;
+}
 
-  Table() {
-    add(EmbeddedLibrary, /*IsFirst=*/true);
-    OfUser.clear();
-  }
-
-  void setEffect(StringRef Name, External E) {
-    auto [Found, New] = EffectOf.try_emplace(Name, E);
-    if (!New && Found->second == E)
-      return;
-    if (!New)
-      llvm::erase_if(ByEffect[unsigned(Found->second)],
-                     [&](const std::string &N) { return N == Name; });
-    Found->second = E;
-    ByEffect[unsigned(E)].push_back(Name.str());
-  }
-
-  LibraryError add(StringRef Text, bool IsFirst = false) {
-    std::optional<External> Effect;
-    std::optional<Trait> Which;
-    ProgramEnds.clear();
-    size_t Next = 0;
-    for (size_t Begin = 0; Begin < Text.size(); Begin = Next) {
-      Next = std::min(Text.find('\n', Begin), Text.size() - 1) + 1;
-      StringRef Line = Text.slice(Begin, Next).split('#').first.rtrim();
-      auto Error = [&](StringRef Word, std::string Message) {
-        unsigned At = Word.data() - Text.data();
-        return LibraryError{At, At + unsigned(Word.size()), std::move(Message)};
-      };
-      if (Line.empty())
-        continue;
-      StringRef Names = Line;
-      if (!isspace(static_cast<unsigned char>(Line[0]))) {
-        size_t Colon = Line.find(':');
-        StringRef Word = Line.take_front(Colon).rtrim();
-        if (Colon == StringRef::npos)
-          return Error(Word, "expected 'CLASS: NAME...'");
-        Names = Line.drop_front(Colon + 1);
-        Effect.reset();
-        Which.reset();
-        std::vector<StringRef> Known;
-        for (StringRef Name : EffectWords) {
-          if (Name == Word)
-            Effect = External(Known.size());
-          Known.push_back(Name);
-        }
-        if (IsFirst && !Effect && !llvm::is_contained(Traits, Word)) {
-          Traits.push_back(Word);
-          ByTrait.emplace_back();
-        }
-        llvm::append_range(Known, Traits);
-        if (auto Found = llvm::find(Traits, Word); Found != Traits.end())
-          Which = Trait(Found - Traits.begin());
-        if (!Effect && !Which)
-          return Error(Word, "unknown class '" + Word.str() + "'" +
-                                 didYouMean(nearestWord(Word, Known)));
-      }
-      llvm::SmallVector<StringRef, 16> Words;
-      llvm::SplitString(Names, Words, " \t,\r");
-      for (StringRef Word : Words) {
-        if (!llvm::all_of(Word, [](unsigned char C) {
-              return isalnum(C) || C == '_' || C == '$';
-            }))
-          return Error(Word, "'" + Word.str() + "' is no name of a function");
-        if (!Effect && !Which)
-          return Error(Word, "expected 'CLASS: NAME...'");
-        OfUser.insert(Word);
-        if (Effect) {
-          setEffect(Word, *Effect);
-          continue;
-        }
-        if (auto &Its = TraitsOf[Word]; !llvm::is_contained(Its, *Which)) {
-          Its.push_back(*Which);
-          ByTrait[unsigned(*Which)].push_back(Word.str());
-        }
-      }
-    }
-    return {};
-  }
-};
-
-Table &table() {
-  static Table T;
-  return T;
+/// The cached result of programEnds(); empty until its first call.
+std::vector<std::string> &cachedProgramEnds() {
+  static std::vector<std::string> Names;
+  return Names;
 }
 
 /// The name in the table: without what the headers or the compiler make of it,
@@ -137,47 +53,54 @@ StringRef withoutBuiltin(StringRef Name) {
 }
 
 llvm::ArrayRef<Trait> traitsOf(StringRef Name) {
-  const auto Found = table().TraitsOf.find(withoutBuiltin(Name));
-  if (Found == table().TraitsOf.end())
-    return {};
-  return Found->second;
+  return table().getTraits(withoutBuiltin(Name));
 }
 
 } // namespace
 
-LibraryError addLibrary(StringRef Text) { return table().add(Text); }
+LibraryError addLibrary(StringRef Text) {
+  cachedProgramEnds().clear();
+  std::optional<LibraryTable::Error> Error = table().add(Text);
+  if (!Error)
+    return {};
+  if (Error->IsUnknownClass) {
+    std::vector<StringRef> Classes(std::begin(EffectWords),
+                                   std::end(EffectWords));
+    llvm::append_range(Classes, table().getTraitKeywords());
+    Error->Message += didYouMean(nearestWord(Error->Token, Classes));
+  }
+  const unsigned Begin = Error->Token.data() - Text.data();
+  return {Begin, Begin + unsigned(Error->Token.size()), Error->Message};
+}
 
 External externalOf(const FunctionDecl &F) {
   if (!F.getIdentifier())
     return External::Stateful;
   StringRef Name = F.getName();
-  if (compat::startsWith(Name, "__VERIFIER_nondet")) {
-    auto Said = table().EffectOf.find("__VERIFIER_nondet");
-    return Said != table().EffectOf.end()    ? Said->second
-           : F.getReturnType()->isVoidType() ? External::Stateful
-                                             : External::Fresh;
-  }
-  auto Found = table().EffectOf.find(withoutBuiltin(Name));
-  if (Found != table().EffectOf.end())
-    return Found->second;
-  return F.isNoReturn() ? External::Ends : External::Stateful;
+  if (compat::startsWith(Name, "__VERIFIER_nondet"))
+    return table()
+        .getEffect("__VERIFIER_nondet")
+        .value_or(F.getReturnType()->isVoidType() ? External::Stateful
+                                                  : External::Fresh);
+  return table()
+      .getEffect(withoutBuiltin(Name))
+      .value_or(F.isNoReturn() ? External::Ends : External::Stateful);
 }
 
 llvm::ArrayRef<std::string> functionsOf(External E) {
-  return table().ByEffect[unsigned(E)];
+  return table().getFunctions(E);
 }
 
 llvm::ArrayRef<std::string> functionsOf(Trait T) {
-  return table().ByTrait[unsigned(T)];
+  return table().getFunctions(T);
 }
 
 bool has(StringRef Name, External E) {
-  auto Found = table().EffectOf.find(withoutBuiltin(Name));
-  return Found != table().EffectOf.end() && Found->second == E;
+  return table().getEffect(withoutBuiltin(Name)) == E;
 }
 
 bool isKnown(StringRef Name) {
-  return table().EffectOf.count(withoutBuiltin(Name));
+  return table().getEffect(withoutBuiltin(Name)).has_value();
 }
 
 bool isNamed(StringRef Name) {
@@ -186,7 +109,7 @@ bool isNamed(StringRef Name) {
          });
 }
 
-bool isToldByUser(StringRef Name) { return table().OfUser.count(Name); }
+bool isToldByUser(StringRef Name) { return table().isUserSpecified(Name); }
 
 bool has(StringRef Name, Trait T) {
   return llvm::any_of(traitsOf(Name), [&](Trait Its) {
@@ -233,22 +156,22 @@ bool isVerifiersWord(const FunctionDecl &F) {
 }
 
 llvm::ArrayRef<std::string> programEnds() {
-  std::vector<std::string> &All = table().ProgramEnds;
+  std::vector<std::string> &All = cachedProgramEnds();
   if (All.empty())
     for (Trait T : {Trait::EndsProgram, Trait::Aborts})
-      llvm::append_range(All, table().ByTrait[unsigned(T)]);
+      llvm::append_range(All, table().getFunctions(T));
   return All;
 }
 
 std::optional<Trait> traitNamed(StringRef Word) {
-  const auto IsSame = [](char Told, char Here) {
-    return Here == (Told == '-' ? '_' : llvm::toUpper(Told));
+  const auto IsSame = [](char Keyword, char Pattern) {
+    return Pattern == (Keyword == '-' ? '_' : llvm::toUpper(Keyword));
   };
   if (Word.contains('_') && Word[0] >= 'A' && Word[0] <= 'Z')
-    for (const StringRef &Name : table().Traits)
+    for (const StringRef &Name : table().getTraitKeywords())
       if (std::equal(Name.begin(), Name.end(), Word.begin(), Word.end(),
                      IsSame))
-        return Trait(&Name - table().Traits.data());
+        return Trait(&Name - table().getTraitKeywords().data());
   return std::nullopt;
 }
 

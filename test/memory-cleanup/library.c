@@ -12,7 +12,7 @@
 // UNKNOWN: bad-class.txt:2:1: error: unknown class 'alocates'; did you mean 'allocates'?
 // UNKNOWN-NEXT: {{.*}}alocates: pool_get
 // UNKNOWN-NEXT: {{.*}}^~~~~~~~
-// BADNAME: bad-name.txt:1:10: error: 'g-h' is no name of a function
+// BADNAME: bad-name.txt:1:10: error: invalid function name 'g-h'
 // BADNAME-NEXT: {{.*}}pure: f, g-h
 // BADNAME-NEXT: {{.*}}         ^~~
 // NONE: no-class.txt:1:3: error: expected 'CLASS: NAME...'

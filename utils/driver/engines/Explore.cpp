@@ -13,10 +13,9 @@
 #include "driver/engines/Native.h"
 #include "driver/engines/Reached.h"
 #include "automaton/Embedded.h"
-#include "shared/Traits.h"
+#include "shared/LibraryTable.h"
 #include "llvm/ADT/StringExtras.h"
 #include "llvm/ADT/StringSwitch.h"
-#include <tuple>
 
 using namespace llvm;
 
@@ -37,29 +36,18 @@ bool isDeterministic(StringRef Name, bool HasInput) {
     return !HasInput && !Name.contains("time") && !Name.contains("clock");
   if (!Name.consume_front("__isoc99_"))
     Name.consume_front("__isoc23_");
-  SmallVector<StringRef, 0> Lines;
-  StringRef(EmbeddedLibrary).split(Lines, '\n');
-  bool Counts = false;
-  for (StringRef Line : Lines) {
-    Line = Line.split('#').first;
-    if (!Line.empty() && !isSpace(Line[0])) {
-      StringRef Class;
-      std::tie(Class, Line) = Line.split(':');
-      const auto IsAny = [&](auto... Each) {
-        return ((Class == wordOf(Each)) || ...);
-      };
-      Counts = IsAny(External::Pure, External::Output, External::Ends,
+  static const LibraryTable Library(EmbeddedLibrary);
+  const std::optional<External> Effect = Library.getEffect(Name);
+  const ArrayRef<Trait> Traits = Library.getTraits(Name);
+  for (External E : {External::Pure, External::Output, External::Ends,
                      External::Allocates, External::Frees, External::Resizes,
-                     External::Fills, External::CopiesText, Trait::Computes,
-                     Trait::RegistersExitHandler) ||
-               (HasInput && IsAny(Trait::Repeats, External::Jumps));
-    }
-    SmallVector<StringRef, 16> Names;
-    Line.split(Names, ' ', -1, false);
-    if (Counts && is_contained(Names, Name))
+                     External::Fills, External::CopiesText})
+    if (Effect == E)
       return true;
-  }
-  return false;
+  return is_contained(Traits, Trait::Computes) ||
+         is_contained(Traits, Trait::RegistersExitHandler) ||
+         (HasInput &&
+          (Effect == External::Jumps || is_contained(Traits, Trait::Repeats)));
 }
 
 } // namespace

@@ -1,0 +1,101 @@
+//===- LibraryTable.cpp - Parser of automata/library.txt ------------------===//
+
+#include "shared/LibraryTable.h"
+#include "llvm/ADT/STLExtras.h"
+#include "llvm/ADT/StringExtras.h"
+
+using llvm::StringRef;
+
+namespace transver {
+
+LibraryTable::LibraryTable(StringRef Builtin)
+    : Keywords(std::begin(TraitWords), std::end(TraitWords)),
+      ByEffect(std::size(EffectWords)), ByTrait(Keywords.size()) {
+  [[maybe_unused]] const bool HasError =
+      parse(Builtin, /*IsBuiltin=*/true).has_value();
+  assert(!HasError && "syntax error in automata/library.txt");
+}
+
+std::optional<External> LibraryTable::getEffect(StringRef Name) const {
+  const auto Found = Effects.find(Name);
+  if (Found == Effects.end())
+    return std::nullopt;
+  return Found->second;
+}
+
+llvm::ArrayRef<Trait> LibraryTable::getTraits(StringRef Name) const {
+  const auto Found = Traits.find(Name);
+  if (Found == Traits.end())
+    return {};
+  return Found->second;
+}
+
+void LibraryTable::setEffect(StringRef Name, External E) {
+  const auto [Found, IsNew] = Effects.try_emplace(Name, E);
+  if (!IsNew && Found->second == E)
+    return;
+  if (!IsNew)
+    llvm::erase_if(ByEffect[unsigned(Found->second)],
+                   [&](const std::string &Other) { return Other == Name; });
+  Found->second = E;
+  ByEffect[unsigned(E)].push_back(Name.str());
+}
+
+void LibraryTable::addTrait(StringRef Name, Trait T) {
+  if (auto &Known = Traits[Name]; !llvm::is_contained(Known, T)) {
+    Known.push_back(T);
+    ByTrait[unsigned(T)].push_back(Name.str());
+  }
+}
+
+std::optional<LibraryTable::Error> LibraryTable::parse(StringRef File,
+                                                       bool IsBuiltin) {
+  // The class of the current entry; at most one of the two is set.
+  std::optional<External> Effect;
+  std::optional<Trait> CurrentTrait;
+  while (!File.empty()) {
+    StringRef Line;
+    std::tie(Line, File) = File.split('\n');
+    Line = Line.split('#').first.rtrim();
+    if (!Line.empty() && !llvm::isSpace(Line[0])) {
+      const StringRef Class = Line.split(':').first.rtrim();
+      if (!Line.contains(':'))
+        return Error{Class, "expected 'CLASS: NAME...'"};
+      Line = Line.split(':').second;
+      Effect.reset();
+      CurrentTrait.reset();
+      if (const auto *Found = llvm::find(EffectWords, Class);
+          Found != std::end(EffectWords)) {
+        Effect = External(Found - EffectWords);
+      } else {
+        const size_t Index = llvm::find(Keywords, Class) - Keywords.begin();
+        if (Index == Keywords.size()) {
+          if (!IsBuiltin)
+            return Error{Class, "unknown class '" + Class.str() + "'", true};
+          Keywords.push_back(Class);
+          ByTrait.emplace_back();
+        }
+        CurrentTrait = Trait(Index);
+      }
+    }
+    llvm::SmallVector<StringRef, 16> Names;
+    llvm::SplitString(Line, Names, " \t,\r");
+    for (StringRef Name : Names) {
+      if (!llvm::all_of(Name, [](char C) {
+            return llvm::isAlnum(C) || C == '_' || C == '$';
+          }))
+        return Error{Name, "invalid function name '" + Name.str() + "'"};
+      if (Effect)
+        setEffect(Name, *Effect);
+      else if (CurrentTrait)
+        addTrait(Name, *CurrentTrait);
+      else
+        return Error{Name, "expected 'CLASS: NAME...'"};
+      if (!IsBuiltin)
+        UserSpecified.insert(Name);
+    }
+  }
+  return std::nullopt;
+}
+
+} // namespace transver
