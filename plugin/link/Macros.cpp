@@ -82,11 +82,15 @@ bool mayCountOutput(ASTContext &Context) {
       std::string Letters;
       for (unsigned I = 0; I < Text->getLength(); ++I)
         Letters += char(std::min<uint32_t>(Text->getCodeUnit(I), 127));
-      return !countsOutput(Letters);
+      // The literal need not be a printf() format: "%Y" may be for strftime().
+      return !StringRef(Letters).contains('n') ||
+             !printfMayWrite(Letters, *Context);
     }
+    const ASTContext *Context = nullptr;
     llvm::DenseSet<const Expr *> OfInput;
     bool MakesFormat = false, PassesPlace = false;
   } Texts;
+  Texts.Context = &Context;
   return !Texts.TraverseDecl(Context.getTranslationUnitDecl());
 }
 

@@ -3,9 +3,9 @@
 #include "link/Scans.h"
 #include "Compat.h"
 #include "link/Added.h"
+#include "support/Formats.h"
 #include "support/Inputs.h"
 #include "support/Visitor.h"
-#include "clang/AST/FormatString.h"
 
 using namespace clang;
 
@@ -13,7 +13,7 @@ namespace transver {
 namespace {
 
 /// Writes the statements for the conversions of a format.
-class Writer : public analyze_format_string::FormatStringHandler {
+class Writer {
   using Length = analyze_format_string::LengthModifier;
   using Conversion = analyze_format_string::ConversionSpecifier;
 
@@ -22,17 +22,17 @@ public:
   Writer(StringRef Format, unsigned Given)
       : Behind(Format.begin()), Given(Given) {}
 
-  bool HandleScanfSpecifier(const analyze_scanf::ScanfSpecifier &FS,
-                            const char *Begin, unsigned Size) override {
+  bool addConversion(const analyze_scanf::ScanfSpecifier &FS,
+                     StringRef Spelling) {
     const Conversion::Kind Kind = FS.getConversionSpecifier().getKind();
     const bool Counts = Kind == Conversion::nArg;
     // (A run asks for the same inputs: `scan` in utils/models/stdio.c.)
-    MayFail |= !StringRef(Behind, Begin - Behind).trim().empty() ||
+    MayFail |= !StringRef(Behind, Spelling.begin() - Behind).trim().empty() ||
                Kind == Conversion::PercentArg ||
                (FS.getSuppressAssignment() && !Counts);
-    Behind = Begin + Size;
+    Behind = Spelling.end();
     if (FS.usesPositionalArg())
-      return fail();
+      return false;
     if (Kind == Conversion::PercentArg || FS.getSuppressAssignment())
       return true;
     if (!Counts || MayFail)
@@ -42,13 +42,13 @@ public:
           Done, leave()));
     MayFail = false;
     if (Used == Given)
-      return fail();
+      return false;
     const Code To = c::quote("a$0", Used++);
     if (!Counts)
       ++Done;
     const auto Number = [&](StringRef Type, const Code &Value) {
       Body.push_back(c::statements("  *($0 *)$1 = ($0)$2;\n", Type, To, Value));
-      return !Type.empty() || fail();
+      return !Type.empty();
     };
     const Length::Kind L = FS.getLengthModifier().getKind();
     switch (Kind) {
@@ -91,7 +91,7 @@ public:
       if (L != Length::None ||
           Width.getHowSpecified() ==
               analyze_format_string::OptionalAmount::Invalid)
-        return fail();
+        return false;
       UsesLetters = true;
       const bool HasWidth = Width.getHowSpecified() ==
                             analyze_format_string::OptionalAmount::Constant;
@@ -101,28 +101,12 @@ public:
       return true;
     }
     default:
-      return fail();
+      return false;
     }
   }
-  void HandleNullChar(const char *) override { fail(); }
-  bool
-  HandleInvalidScanfConversionSpecifier(const analyze_scanf::ScanfSpecifier &,
-                                        const char *, unsigned) override {
-    return fail();
-  }
-  void HandleIncompleteSpecifier(const char *, unsigned) override { fail(); }
-  void HandleIncompleteScanList(const char *, const char *) override { fail(); }
-  void HandleInvalidPosition(const char *, unsigned,
-                             analyze_format_string::PositionContext) override {
-    fail();
-  }
-  void HandleZeroPosition(const char *, unsigned) override { fail(); }
-  void HandlePosition(const char *, unsigned) override { fail(); }
 
-  /// The statements; empty if the format has something else.
   Code body() const {
-    return IsKnown ? c::statements("$0  $1\n", c::paste(Body), leave())
-                   : Code();
+    return c::statements("$0  $1\n", c::paste(Body), leave());
   }
   bool UsesCount = false, UsesLetters = false; ///< functions of the world
 
@@ -132,7 +116,6 @@ private:
     return c::statements("return $0;",
                          Done ? Code(Done) : "wanted < 0 ? -1 : 0");
   }
-  bool fail() { return IsKnown = false; }
   static bool isLong(Length::Kind L) {
     return L == Length::AsLong || L == Length::AsLongLong ||
            L == Length::AsIntMax || L == Length::AsSizeT ||
@@ -162,7 +145,6 @@ private:
   const char *Behind; ///< the last conversion
   const unsigned Given;
   unsigned Used = 0, Done = 0;
-  bool IsKnown = true;
   /// Since the last value; the result does not tell.
   bool MayFail = false;
   Codes Body;
@@ -198,10 +180,9 @@ public:
         return true;
     const StringRef Text = Format->getString();
     Writer Statements(Text, Given);
-    analyze_format_string::ParseScanfString(Statements, Text.begin(),
-                                            Text.end(), Context.getLangOpts(),
-                                            Context.getTargetInfo());
-    if (!Statements.body().empty())
+    if (parseScanfFormat(Text, Context, [&](const auto &S, StringRef Spelling) {
+          return Statements.addConversion(S, Spelling);
+        }))
       write(*Name, Plain, Given, Statements);
     return true;
   }

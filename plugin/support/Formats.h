@@ -1,24 +1,64 @@
-//===- Formats.h - What a format of printf() does ---------------*- C++ -*-===//
+//===- Formats.h - printf and scanf format strings --------------*- C++ -*-===//
+//
+// The plugin's only parser of format strings, a wrapper of Clang's
+// FormatString.h.
+//
+// Clang accepts the extensions of several C libraries but not all of glibc's:
+// it rejects `%Zn`, and it reads `%wf32n` as `%wf` followed by text, although
+// glibc writes through an argument for both. The wrapper therefore recognizes
+// only ISO C, POSIX and a few common extensions, and clients must assume that
+// a format with any other conversion may write.
+//
+//===----------------------------------------------------------------------===//
 
 #ifndef TRANSVER_SUPPORT_FORMATS_H
 #define TRANSVER_SUPPORT_FORMATS_H
 
-#include "llvm/ADT/StringRef.h"
+#include "clang/AST/ASTContext.h"
+#include "clang/AST/FormatString.h"
+#include <optional>
+#include <vector>
 
 namespace transver {
 
-/// Whether a format has a `%n`, which writes.
-inline bool countsOutput(llvm::StringRef Format) {
-  for (size_t At = 0; (At = Format.find('%', At)) != llvm::StringRef::npos;
-       ++At) {
-    At = Format.find_first_not_of("-+ #0123456789.*$hlLqjzt'", At + 1);
-    if (At == llvm::StringRef::npos)
-      return false;
-    if (Format[At] == 'n')
-      return true;
-  }
-  return false;
-}
+/// Receives a conversion specification and its spelling, a substring of the
+/// format. Returns false to stop parsing.
+template <class Specifier>
+using SpecifierCallback =
+    llvm::function_ref<bool(const Specifier &, llvm::StringRef Spelling)>;
+
+/// Calls \p Visit for each conversion of \p Format before its first null
+/// character, including `%%`. Returns false if a conversion is not recognized
+/// or \p Visit returns false.
+bool parsePrintfFormat(
+    llvm::StringRef Format, const clang::ASTContext &Context,
+    SpecifierCallback<clang::analyze_printf::PrintfSpecifier> Visit);
+
+/// Like parsePrintfFormat(), for a format of scanf().
+bool parseScanfFormat(
+    llvm::StringRef Format, const clang::ASTContext &Context,
+    SpecifierCallback<clang::analyze_scanf::ScanfSpecifier> Visit);
+
+/// Returns true if printf() may write through an argument, that is, if
+/// \p Format has a `%n` or an unrecognized conversion.
+bool printfMayWrite(llvm::StringRef Format, const clang::ASTContext &Context);
+
+/// Returns true unless \p Call calls a variadic function whose last named
+/// argument is a literal printf() format that does not write.
+bool printfMayWrite(const clang::CallExpr &Call);
+
+/// Like printfMayWrite(), but also true for `%C` and `%S`, which fail if a wide
+/// character has no multibyte encoding.
+bool printfMayWriteOrFail(const clang::CallExpr &Call);
+
+/// Returns the number of bytes that scanf() writes through each argument after
+/// \p Format, or 0 where that is not a known constant (as for `%s`).
+///
+/// Returns std::nullopt unless a result of N means that exactly the first N
+/// arguments were written. That excludes `%n`, positional arguments and
+/// unrecognized conversions. Conversions that allocate are excluded as well.
+std::optional<std::vector<uint64_t>>
+getScanfArgumentSizes(llvm::StringRef Format, const clang::ASTContext &Context);
 
 } // namespace transver
 

@@ -5,6 +5,7 @@
 //
 //===----------------------------------------------------------------------===//
 
+#include "FormatScanner.h"
 #include "Frame.h"
 #include "TermPrinter.h"
 #include "llvm/ADT/StringExtras.h"
@@ -55,34 +56,6 @@ std::optional<std::vector<Further>> furtherOf(const Frame &In) {
   return All;
 }
 
-/// A conversion of printf() or scanf().
-struct Conversion {
-  StringRef Flags, Width, Precision, Size; ///< Precision begins with its dot
-  char Letter;
-
-  /// Takes it from the beginning of Rest, which is behind the `%`.
-  static Conversion take(StringRef &Rest) {
-    const auto Take = [&](StringRef Letters) {
-      const StringRef Taken = Rest.take_front(Rest.find_first_not_of(Letters));
-      Rest = Rest.substr(Taken.size());
-      return Taken;
-    };
-    Conversion C = {Take("-+ #0"), Take("*0123456789"), Take(".*0123456789"),
-                    Take("hlLjzt"), Rest.empty() ? '?' : Rest[0]};
-    Rest = Rest.substr(1);
-    return C;
-  }
-  bool isOf(StringRef Letters) const { return Letters.contains(Letter); }
-  /// Of the integer that it is about.
-  unsigned bits(const DataLayout &Layout) const {
-    return Size == "hh"                  ? 8
-           : Size == "h"                 ? 16
-           : Size.empty()                ? 32
-           : Size == "ll" || Size == "j" ? 64
-                                         : Layout.getPointerSizeInBits();
-  }
-};
-
 /// The most characters that C makes of a number, but for its width and precision.
 Int digitsOf(const Conversion &C, const Datum &Value,
              const DataLayout &Layout) {
@@ -90,7 +63,7 @@ Int digitsOf(const Conversion &C, const Datum &Value,
     return C.isOf("fF")                        ? (C.Size == "L" ? 4950 : 320)
            : C.Letter == 'c' && C.Size.empty() ? 1
                                                : 32;
-  const Ref N = Value.as({C.bits(Layout), C.isOf("di")});
+  const Ref N = Value.as({C.bits(Layout.getPointerSizeInBits()), C.isOf("di")});
   const Int Base = C.Letter == 'o' ? 8 : C.isOf("xX") ? 16 : 10;
   Int Count = 1;
   for (Int Rest = std::max(magnitude(N->Low), N->High); Rest >= Base;
@@ -105,20 +78,13 @@ void scanned(Frame &In, const Datum &Format, Ref Count) {
   Machine &M = In.M;
   M.length(Format, nullptr);
   const std::vector<Further> All = *furtherOf(In);
+  const auto Sizes = getScanfArgumentSizes(literalAt(Format).value_or("%?"),
+                                           M.Layout.getPointerSizeInBits());
+  if (!Sizes || Sizes->size() > All.size())
+    return M.doubt("a format is not understood");
   size_t Next = 0;
-  for (StringRef Rest = literalAt(Format).value_or("%?"); Rest.contains('%');) {
-    Rest = Rest.split('%').second;
-    const Conversion C = Conversion::take(Rest);
-    if (C.Letter == '%' || (C.Width.take_front(1) == "*" && C.Letter != '['))
-      continue;
-    Int Bytes = 0;
-    if (C.isOf("diuoxX"))
-      Bytes = C.bits(M.Layout) / 8;
-    else if (C.isOf("feg") && C.Size != "L")
-      Bytes = C.Size.empty() ? 4 : 8;
-    else if (C.Letter == 'c' && C.Size.empty() && C.Width.empty())
-      Bytes = 1;
-    if (!Bytes || Next == All.size() || !All[Next].Kind->isPointerTy())
+  for (const Int Bytes : *Sizes) {
+    if (!All[Next].Kind->isPointerTy())
       return M.doubt("a format is not understood");
     const SaveAndRestore<const Path *> Whole(
         M.Where, M.Where ? M.Where->then(less(number(Next), Count)) : nullptr);
@@ -190,11 +156,13 @@ Ref printed(Frame &In, const Datum &Format,
       Own = M.length(From, C.Precision.empty() ? nullptr
                                                : wrap(Precision, {32, false}));
       Texts.push_back({From, Own});
-    } else if (C.isOf("diuoxXcpgGeEaAfF")) {
-      const Datum Value = Next(
-          C.Letter == 'p', C.Letter == 'c'    ? 32
-                           : C.isOf("diuoxX") ? std::max(C.bits(M.Layout), 32u)
-                                              : 0);
+    } else if (C.isSupportedByPrintf()) {
+      const Datum Value =
+          Next(C.Letter == 'p',
+               C.Letter == 'c' ? 32
+               : C.isOf("diuoxX")
+                   ? std::max(C.bits(M.Layout.getPointerSizeInBits()), 32u)
+                   : 0);
       const Ref Most =
           add(choice(less(Precision, Zero), Zero, Precision),
               C.isOf("gGeE") ? (C.Precision.empty() || C.Precision == ".*"

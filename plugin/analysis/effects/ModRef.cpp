@@ -160,13 +160,16 @@ External UnitCalls::externalOfCall(const CallExpr *Call) const {
   External What = externalOf(*F);
   if (What != External::Output)
     return What;
-  // `%n` writes; and who knows what a format holds that is no literal.
-  for (const Expr *Argument : Call->arguments())
-    if (const auto *Text =
-            dyn_cast<StringLiteral>(Argument->IgnoreParenCasts());
-        Text && Text->getCharByteWidth() == 1)
-      return countsOutput(Text->getString()) ? External::Stateful : What;
-  return F->isVariadic() ? External::Stateful : What;
+  if (F->isVariadic())
+    return printfMayWrite(*Call) ? External::Stateful : What;
+  // vprintf() and vfprintf() take the format before the va_list.
+  if (F->getName().contains("printf") && Call->getNumArgs() >= 2)
+    if (const auto *Format = dyn_cast<StringLiteral>(
+            Call->getArg(Call->getNumArgs() - 2)->IgnoreParenCasts());
+        Format && Format->getCharByteWidth() == 1 &&
+        printfMayWrite(Format->getString(), F->getASTContext()))
+      return External::Stateful;
+  return What;
 }
 
 /// Tarjan's algorithm with an explicit stack; a component is finished after all

@@ -3,8 +3,8 @@
 #include "analysis/init/ReadNotes.h"
 #include "Compat.h"
 #include "analysis/value/Memory.h"
-#include "analysis/init/Scanned.h"
 #include "analysis/value/IntervalTransfer.h"
+#include "support/Formats.h"
 #include "support/Inputs.h"
 #include "support/Library.h"
 #include "support/ModelCode.h"
@@ -340,7 +340,7 @@ void ReadNotes::scan(const CallExpr *Call,
           : nullptr;
   std::optional<std::vector<uint64_t>> Sizes;
   if (Format && Format->getCharByteWidth() == 1)
-    Sizes = scannedBytes(Format->getString(), Context);
+    Sizes = getScanfArgumentSizes(Format->getString(), Context);
   Outcomes &Out = Results[Call];
   llvm::BitVector Written(Parts.size());
   Out.push_back({-1, 0, Written});

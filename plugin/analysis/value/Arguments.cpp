@@ -1,9 +1,10 @@
 //===- Arguments.cpp - What becomes of a program's arguments --------------===//
 
 #include "analysis/value/Arguments.h"
-#include "analysis/value/Memory.h"
 #include "analysis/effects/PointsTo.h"
 #include "analysis/value/IntervalTransfer.h"
+#include "analysis/value/Memory.h"
+#include "support/Formats.h"
 #include "support/Library.h"
 #include "support/ModelCode.h"
 #include "support/Visitor.h"
@@ -50,8 +51,8 @@ public:
     // Of those that take any arguments, the ones that are known read them.
     const bool ReadsRest = F && F->isVariadic() && isKnown(F->getName()) &&
                            !F->getName().contains("scanf");
-    Writes |= ReadsRest && E->getNumArgs() > F->getNumParams() &&
-              formatMayHave(*E, "n");
+    Writes |=
+        ReadsRest && E->getNumArgs() > F->getNumParams() && printfMayWrite(*E);
     for (unsigned I = 0; I < E->getNumArgs(); ++I) {
       const Expr *Given = E->getArg(I);
       if (const auto *Cast = dyn_cast<CastExpr>(Given);
@@ -181,7 +182,7 @@ public:
       if (T->isPointerType() && !T->getPointeeType().isConstQualified() &&
           (isCharacters(T) || T->isVoidPointerType()) &&
           !(F && I >= F->getNumParams() && externalOf(*F) == External::Output &&
-            !formatMayHave(*E, "n")))
+            !printfMayWrite(*E)))
         note(Pointers.targets(E->getArg(I)));
     }
     return !Writes;
@@ -208,25 +209,6 @@ const VarDecl *modelOptionsOf(ASTContext &Unit) {
 }
 
 } // namespace
-
-bool formatMayHave(const CallExpr &Call, StringRef Conversions) {
-  const FunctionDecl *F = Call.getDirectCallee();
-  const auto *Format =
-      F && F->isVariadic() && F->getNumParams()
-          ? dyn_cast<StringLiteral>(
-                Call.getArg(F->getNumParams() - 1)->IgnoreParenImpCasts())
-          : nullptr;
-  if (!Format || Format->getCharByteWidth() != 1)
-    return true;
-  StringRef Rest = Format->getString();
-  for (size_t At; (At = Rest.find('%')) != StringRef::npos;) {
-    Rest = Rest.drop_front(At + 1).ltrim("0123456789.*-+ #'hljztLq$");
-    if (!Rest.empty() && Conversions.contains(Rest.front()))
-      return true;
-    Rest = Rest.drop_front(!Rest.empty());
-  }
-  return false;
-}
 
 bool onlyReadsArguments(const FunctionDecl &Main) {
   ArgumentReader Reads(Main);

@@ -21,10 +21,6 @@ bool onlyReadsArguments(const clang::FunctionDecl &Main);
 /// no array of its own: so every text that it is given keeps an end.
 bool keepsTexts(clang::ASTContext &Unit);
 
-/// Whether the format of Call, which reads or prints by one, may have one of
-/// Conversions, with or without a length: also if it is not written there.
-bool formatMayHave(const clang::CallExpr &Call, llvm::StringRef Conversions);
-
 } // namespace transver
 
 #endif

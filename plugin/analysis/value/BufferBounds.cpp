@@ -2,6 +2,7 @@
 
 #include "analysis/value/Arguments.h"
 #include "analysis/value/BufferBoundsState.h"
+#include "support/Formats.h"
 #include <queue>
 
 using namespace clang;
@@ -245,7 +246,7 @@ bool Extents::isRight(const CallExpr &Call, const Edge &E) const {
   if (!F->isVariadic())
     return N.copiesRight(Call);
   if (!has(*F, Trait::WritesText) || F->getNumParams() != 3 ||
-      !Call.getArg(1)->getType()->isIntegerType() || formatMayHave(Call, "CSn"))
+      !Call.getArg(1)->getType()->isIntegerType() || printfMayWriteOrFail(Call))
     return false;
   return N.range(Call.getArg(0)).Low > 0 &&
          knows(N.at(Call.getArg(0), Call.getArg(1)), AtMostSize) &&

@@ -2,6 +2,7 @@
 
 #include "analysis/value/Arguments.h"
 #include "analysis/value/BufferBoundsState.h"
+#include "support/Formats.h"
 
 using namespace clang;
 
@@ -16,7 +17,7 @@ static bool mayFail(const CallExpr &Call) {
     const QualType T = E->getType();
     return T->isPointerType() && !T->getPointeeType()->isCharType();
   };
-  return formatMayHave(Call, "CSn") ||
+  return printfMayWriteOrFail(Call) ||
          llvm::any_of(llvm::drop_begin(Call.arguments(),
                                        Call.getDirectCallee()->getNumParams()),
                       IsWide);
@@ -44,8 +45,7 @@ void Step::call(const CallExpr &Call) {
   case External::Allocates:
     return;
   case External::Output: // (It may tell how much it has written.)
-    if (Vars.Rules.KeepsBuffers ||
-        (F->isVariadic() && formatMayHave(Call, "n")))
+    if (Vars.Rules.KeepsBuffers || (F->isVariadic() && printfMayWrite(Call)))
       overwrite({});
     return;
   default:

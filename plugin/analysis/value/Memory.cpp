@@ -4,6 +4,7 @@
 #include "Compat.h"
 #include "analysis/value/Arguments.h"
 #include "analysis/value/IntervalTransfer.h"
+#include "support/Formats.h"
 #include "support/ModelCode.h"
 #include "support/Visitor.h"
 #include "clang/AST/Attr.h"
@@ -172,8 +173,7 @@ public:
     if (!F || (Call->getType()->isPointerType() && !Ignored.count(Call)))
       return true;
     const External What = externalOf(*F);
-    if (What == External::Output && F->isVariadic() &&
-        formatMayHave(*Call, "n"))
+    if (What == External::Output && F->isVariadic() && printfMayWrite(*Call))
       return true;
     if (What != External::Pure && What != External::Output &&
         What != External::Fills && What != External::CopiesText &&
@@ -306,7 +306,7 @@ public:
     const FunctionDecl &F = *Call.getDirectCallee();
     const External What = externalOf(F);
     return What == External::Output
-               ? F.isVariadic() && formatMayHave(Call, "n")
+               ? F.isVariadic() && printfMayWrite(Call)
                : What != External::Pure && What != External::Fresh &&
                      What != External::Ends && What != External::Allocates;
   }

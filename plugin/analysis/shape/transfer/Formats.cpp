@@ -3,7 +3,7 @@
 #include "analysis/shape/transfer/Arithmetic.h"
 #include "analysis/shape/transfer/Memory.h"
 #include "analysis/shape/transfer/Primitives.h"
-#include "clang/AST/FormatString.h"
+#include "support/Formats.h"
 #include "llvm/Support/Regex.h"
 
 using namespace clang;
@@ -60,19 +60,18 @@ namespace {
 using analyze_format_string::OptionalAmount;
 using Conversion = analyze_format_string::ConversionSpecifier;
 
-class Printer : public analyze_format_string::FormatStringHandler {
+class Printer {
 public:
   Printer(Path &On, const Value &To, Value Next, Int Plain)
       : Length(Plain), On(On), To(To), Next(std::move(Next)) {}
 
-  bool HandlePrintfSpecifier(const analyze_printf::PrintfSpecifier &Says,
-                             const char *Begin, unsigned Size,
-                             const TargetInfo &) override {
+  bool addConversion(const analyze_printf::PrintfSpecifier &Says,
+                     StringRef Spelling) {
     // Clang knows the formats of other libraries, too.
     static const llvm::Regex OfC(
         "^%(%|[-+ #0']*([0-9]{0,7}|\\*)(\\.([0-9]{0,7}|\\*))?"
         "((hh|h|l|ll|j|z|t)?[diouxX]|[lL]?[aAeEfFgG]|[csp]))$");
-    if (!On.require(OfC.match(StringRef(Begin, Size)), NotFollowed))
+    if (!On.require(OfC.match(Spelling), NotFollowed))
       return false;
     const std::optional<Linear> Width = amount(Says.getFieldWidth());
     std::optional<Linear> Precision = amount(Says.getPrecision());
@@ -84,28 +83,14 @@ public:
       if (!On.known().isAtMost(Least, Own))
         Own = On.greater(Own, Least);
     }
-    Length = Length + Own - Size;
+    Length = Length + Own - Int(Spelling.size());
     return !On.isOver();
-  }
-  void HandleNullChar(const char *) override { fail(); }
-  void HandleIncompleteSpecifier(const char *, unsigned) override { fail(); }
-  void HandleZeroPosition(const char *, unsigned) override { fail(); }
-  void HandleInvalidPosition(const char *, unsigned,
-                             analyze_format_string::PositionContext) override {
-    fail();
-  }
-  bool HandleInvalidPrintfConversionSpecifier(
-      const analyze_printf::PrintfSpecifier &, const char *,
-      unsigned) override {
-    fail();
-    return false;
   }
 
   Linear Length;
 
 private:
   static constexpr char NotFollowed[] = "this format is not followed";
-  void fail() { On.giveUp(NotFollowed); }
 
   /// The next argument; else they are not where the library looks for them.
   Node argument(bool IsFloating) {
@@ -220,10 +205,11 @@ Linear lengthOfPrinted(Path &On, const Value &To, Value Format, Value List) {
     return 0;
   const StringRef Text = Literal->getString().split('\0').first;
   Printer Parts(On, To, std::move(List), Text.size());
-  const bool HasStopped = analyze_format_string::ParsePrintfString(
-      Parts, Text.begin(), Text.end(), On.P.Context.getLangOpts(),
-      On.P.Context.getTargetInfo(), /*isFreeBSDKPrintf=*/false);
-  On.require(!HasStopped, "this format is not followed");
+  const bool IsSupported = parsePrintfFormat(
+      Text, On.P.Context, [&](const auto &S, StringRef Spelling) {
+        return Parts.addConversion(S, Spelling);
+      });
+  On.require(IsSupported, "this format is not followed");
   return Parts.Length;
 }
 

@@ -1,0 +1,154 @@
+//===- Formats.cpp - printf and scanf format strings ----------------------===//
+
+#include "support/Formats.h"
+#include "clang/AST/Expr.h"
+
+using namespace clang;
+
+namespace transver {
+namespace {
+
+using analyze_format_string::LengthModifier;
+using analyze_printf::PrintfSpecifier;
+using analyze_scanf::ScanfSpecifier;
+
+template <class Specifier> char getConversionLetter(const Specifier &S) {
+  return *S.getConversionSpecifier().getStart();
+}
+
+/// Returns true if Clang and glibc agree on where \p S ends.
+template <class Specifier>
+bool isRecognizedConversion(const Specifier &S, StringRef Spelling) {
+  const char *Letter = S.getConversionSpecifier().getStart();
+  const StringRef Modifiers = Spelling.take_front(Letter - Spelling.data());
+  return StringRef("diouxXbBaAeEfFgGcCsSpnm[%").contains(*Letter) &&
+         Modifiers.find_first_not_of("%$*.0123456789-+ #'hljztLqm") ==
+             StringRef::npos;
+}
+
+/// Forwards conversions to a callback. Clang's parser stops by itself at an
+/// incomplete conversion, but it skips an invalid one by default.
+class FormatHandler : public analyze_format_string::FormatStringHandler {
+public:
+  SpecifierCallback<PrintfSpecifier> VisitPrintf;
+  SpecifierCallback<ScanfSpecifier> VisitScanf;
+
+  bool HandlePrintfSpecifier(const PrintfSpecifier &S, const char *Begin,
+                             unsigned Size, const TargetInfo &) override {
+    const StringRef Spelling(Begin, Size);
+    return isRecognizedConversion(S, Spelling) && VisitPrintf(S, Spelling);
+  }
+  bool HandleScanfSpecifier(const ScanfSpecifier &S, const char *Begin,
+                            unsigned Size) override {
+    const StringRef Spelling(Begin, Size);
+    return isRecognizedConversion(S, Spelling) && VisitScanf(S, Spelling);
+  }
+  bool HandleInvalidPrintfConversionSpecifier(const PrintfSpecifier &,
+                                              const char *, unsigned) override {
+    return false;
+  }
+  bool HandleInvalidScanfConversionSpecifier(const ScanfSpecifier &,
+                                             const char *, unsigned) override {
+    return false;
+  }
+};
+
+/// Returns true if \p Format may have a conversion with one of \p Letters.
+bool mayHaveConversion(StringRef Format, const ASTContext &Context,
+                       StringRef Letters) {
+  return !parsePrintfFormat(Format, Context,
+                            [&](const PrintfSpecifier &S, StringRef) {
+                              return !Letters.contains(getConversionLetter(S));
+                            });
+}
+
+bool mayHaveConversion(const CallExpr &Call, StringRef Letters) {
+  const FunctionDecl *F = Call.getDirectCallee();
+  if (!F || !F->isVariadic() || !F->getNumParams() ||
+      Call.getNumArgs() < F->getNumParams())
+    return true;
+  const auto *Format = dyn_cast<StringLiteral>(
+      Call.getArg(F->getNumParams() - 1)->IgnoreParenCasts());
+  return !Format || Format->getCharByteWidth() != 1 ||
+         mayHaveConversion(Format->getString(), F->getASTContext(), Letters);
+}
+
+/// Returns the number of bytes that \p S writes, or 0 if that is not a known
+/// constant.
+uint64_t getScannedSize(const ScanfSpecifier &S, const ASTContext &Context) {
+  const char Letter = getConversionLetter(S);
+  const LengthModifier::Kind Length = S.getLengthModifier().getKind();
+  if (Letter == 'c') {
+    const analyze_format_string::OptionalAmount &Width = S.getFieldWidth();
+    return Length == LengthModifier::None &&
+           (Width.getHowSpecified() != Width.Constant ||
+            Width.getConstantAmount() == 1);
+  }
+  if (!StringRef("diouxXaAeEfFgG").contains(Letter))
+    return 0;
+  ASTContext &Types = const_cast<ASTContext &>(Context);
+  const analyze_format_string::ArgType Argument = S.getArgType(Types);
+  if (!Argument.isValid())
+    return 0;
+  const QualType Pointer = Argument.getRepresentativeType(Types);
+  if (Pointer.isNull() || !Pointer->isPointerType())
+    return 0;
+  return Context.getTypeSizeInChars(Pointer->getPointeeType()).getQuantity();
+}
+
+} // namespace
+
+bool parsePrintfFormat(StringRef Format, const ASTContext &Context,
+                       SpecifierCallback<PrintfSpecifier> Visit) {
+  Format = Format.split('\0').first;
+  FormatHandler Handler;
+  Handler.VisitPrintf = Visit;
+  return !analyze_format_string::ParsePrintfString(
+      Handler, Format.begin(), Format.end(), Context.getLangOpts(),
+      Context.getTargetInfo(), /*isFreeBSDKPrintf=*/false);
+}
+
+bool parseScanfFormat(StringRef Format, const ASTContext &Context,
+                      SpecifierCallback<ScanfSpecifier> Visit) {
+  Format = Format.split('\0').first;
+  FormatHandler Handler;
+  Handler.VisitScanf = Visit;
+  return !analyze_format_string::ParseScanfString(
+      Handler, Format.begin(), Format.end(), Context.getLangOpts(),
+      Context.getTargetInfo());
+}
+
+bool printfMayWrite(StringRef Format, const ASTContext &Context) {
+  return mayHaveConversion(Format, Context, "n");
+}
+
+bool printfMayWrite(const CallExpr &Call) {
+  return mayHaveConversion(Call, "n");
+}
+
+bool printfMayWriteOrFail(const CallExpr &Call) {
+  return mayHaveConversion(Call, "CSn");
+}
+
+std::optional<std::vector<uint64_t>>
+getScanfArgumentSizes(StringRef Format, const ASTContext &Context) {
+  std::vector<uint64_t> Sizes;
+  const auto Visit = [&](const ScanfSpecifier &S, StringRef Spelling) {
+    const char Letter = getConversionLetter(S);
+    // Whether `%as` allocates a string depends on the library's feature macros.
+    const bool MayAllocate =
+        S.getLengthModifier().getKind() == LengthModifier::AsMAllocate ||
+        (Letter == 'a' && Spelling.end() != Format.end() &&
+         StringRef("sS[").contains(*Spelling.end()));
+    if (MayAllocate || Letter == 'n' || S.usesPositionalArg())
+      return false;
+    if (Letter != '%' && !S.getSuppressAssignment())
+      Sizes.push_back(getScannedSize(S, Context));
+    return true;
+  };
+  if (!parseScanfFormat(Format, Context, Visit))
+    return std::nullopt;
+  return Sizes;
+}
+
+} // namespace transver
