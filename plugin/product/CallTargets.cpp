@@ -31,21 +31,31 @@ bool isAddressAsNumber(const Expr *E) {
 class Collector : public Visitor {
 public:
   Collector(const UnitCFAs &Unit, UnitListener *Listener)
-      : Unit(Unit), Listener(Listener) {}
+      : SitesOf(Unit.Functions.size()), Unit(Unit), Listener(Listener) {}
 
+  std::vector<CallTargets::Sites> SitesOf;
   llvm::SetVector<const FunctionDecl *> AddressTaken;
   llvm::DenseSet<const Stmt *> TailCalls;
   bool AnyOrder = false, StartsOthers = false;
   const Expr *AddressBits = nullptr;
 
   bool TraverseFunctionDecl(FunctionDecl *F) override {
-    bool Tells = Listener && F->doesThisDeclarationHaveABody();
-    if (Tells)
-      Listener->enter(Unit.indexOf(*F));
-    bool GoesOn = Visitor::TraverseFunctionDecl(F);
-    if (Tells)
+    if (!F->doesThisDeclarationHaveABody())
+      return Visitor::TraverseFunctionDecl(F);
+    const unsigned I = Unit.indexOf(*F);
+    Current = &SitesOf[I];
+    if (Listener)
+      Listener->enter(I);
+    const bool Continues = Visitor::TraverseFunctionDecl(F);
+    if (Listener)
       Listener->leave();
-    return GoesOn;
+    Current = &FileScope;
+    return Continues;
+  }
+
+  bool VisitAsmStmt(AsmStmt *S) override {
+    Current->Assembly.push_back(S);
+    return true;
   }
   bool VisitStmt(Stmt *S) override {
     if (Listener)
@@ -69,6 +79,7 @@ public:
   }
 
   bool VisitCallExpr(CallExpr *Call) override {
+    Current->Calls.push_back(Call);
     if (const auto *Ref =
             dyn_cast<DeclRefExpr>(Call->getCallee()->IgnoreParenImpCasts());
         Ref && isa<FunctionDecl>(Ref->getDecl())) {
@@ -85,6 +96,7 @@ public:
   // before main, other names of a function.
   bool VisitVarDecl(VarDecl *V) override {
     if (const auto *Cleanup = V->getAttr<CleanupAttr>()) {
+      Current->Cleanups.push_back(Cleanup->getFunctionDecl());
       AddressTaken.insert(Cleanup->getFunctionDecl()->getCanonicalDecl());
       AnyOrder = true;
     }
@@ -115,6 +127,8 @@ public:
 private:
   const UnitCFAs &Unit;
   UnitListener *Listener;
+  CallTargets::Sites FileScope; ///< Discarded: these are never evaluated.
+  CallTargets::Sites *Current = &FileScope;
   llvm::DenseSet<const FunctionDecl *> Seen;
   /// Those of calls that have been visited, until they are themselves: of each
   /// call right behind it, unless it is written with calls of its own.
@@ -125,7 +139,7 @@ private:
 
 } // namespace
 
-void CallTargets::tell(const UnitCFAs &Unit, UnitListener &Listener) {
+void CallTargets::traverse(const UnitCFAs &Unit, UnitListener &Listener) {
   Collector(Unit, &Listener)
       .TraverseDecl(Unit.Context.getTranslationUnitDecl());
 }
@@ -149,9 +163,10 @@ CallTargets::CallTargets(const UnitCFAs &Unit, UnitListener *Listener)
   }
   Collector C(Unit, Listener);
   C.TraverseDecl(Unit.Context.getTranslationUnitDecl());
-  AddressTaken.insert(C.AddressTaken.begin(), C.AddressTaken.end());
+  SitesOf = std::move(C.SitesOf);
+  AddressTaken = std::move(C.AddressTaken);
   TailCalls = std::move(C.TailCalls);
-  for (const FunctionDecl *F : C.AddressTaken) {
+  for (const FunctionDecl *F : AddressTaken) {
     bool IsNew = F->getIdentifier() && TakenNames.insert(F->getName()).second;
     if (F->hasBody())
       continue;
@@ -191,9 +206,7 @@ llvm::ArrayRef<unsigned> CallTargets::targets(const CallExpr *Call,
   auto [Found, New] = TakenFor.try_emplace(Count);
   if (New)
     llvm::copy_if(Taken, std::back_inserter(Found->second), [&](unsigned I) {
-      const FunctionDecl *F = Unit.Functions[I].Decl;
-      return !F->hasPrototype() || F->isVariadic() ||
-             F->getNumParams() == Count;
+      return acceptsArguments(*Unit.Functions[I].Decl, Count);
     });
   return Found->second;
 }

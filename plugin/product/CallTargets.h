@@ -13,6 +13,7 @@
 #include "product/Product.h"
 #include "llvm/ADT/DenseMap.h"
 #include "llvm/ADT/DenseSet.h"
+#include "llvm/ADT/SetVector.h"
 #include "llvm/ADT/StringSet.h"
 #include <map>
 #include <vector>
@@ -37,7 +38,27 @@ public:
   explicit CallTargets(const UnitCFAs &Unit, UnitListener *Listener);
 
   /// The walk alone.
-  static void tell(const UnitCFAs &Unit, UnitListener &Listener);
+  static void traverse(const UnitCFAs &Unit, UnitListener &Listener);
+
+  /// The constructs in one function body that can call a function, in source
+  /// order. Unevaluated operands are included.
+  struct Sites {
+    std::vector<const clang::CallExpr *> Calls;
+    /// The functions named by `cleanup` attributes.
+    llvm::SmallVector<const clang::FunctionDecl *, 0> Cleanups;
+    llvm::SmallVector<const clang::AsmStmt *, 0> Assembly;
+  };
+  const Sites &sitesIn(unsigned I) const { return SitesOf[I]; }
+
+  /// True if F may be called through a pointer with NumArgs arguments.
+  static bool acceptsArguments(const clang::FunctionDecl &F, unsigned NumArgs) {
+    return !F.hasPrototype() || F.isVariadic() || F.getNumParams() == NumArgs;
+  }
+
+  /// The canonical declarations of all functions whose address is taken.
+  llvm::ArrayRef<const clang::FunctionDecl *> takenFunctions() const {
+    return AddressTaken.getArrayRef();
+  }
 
   /// The defined functions that Call can enter, as indices into the unit's
   /// functions. Unknown: it can also run code outside the unit. Calls that can
@@ -101,7 +122,8 @@ private:
   bool AnyOrder = false, StartsOthers = false;
   const clang::Expr *AddressBits = nullptr;
   llvm::DenseMap<const clang::FunctionDecl *, unsigned> IndexOf;
-  llvm::DenseSet<const clang::FunctionDecl *> AddressTaken;
+  std::vector<Sites> SitesOf;
+  llvm::SetVector<const clang::FunctionDecl *> AddressTaken;
   llvm::StringSet<> TakenNames;
   std::vector<unsigned> Taken;
   std::vector<const clang::FunctionDecl *> TakenExternals;

@@ -47,7 +47,7 @@ const CallTargets &UnitCFAs::calls(UnitListener *Listener) {
   if (!Calls)
     Calls = std::make_unique<CallTargets>(*this, Listener);
   else if (Listener)
-    CallTargets::tell(*this, *Listener);
+    CallTargets::traverse(*this, *Listener);
   return *Calls;
 }
 

@@ -63,6 +63,7 @@ struct Reaction {
 };
 
 struct Instance; // weave/unit/Instance.h
+class CallGraph; // analysis/effects/CallGraph.h
 class CallTargets;
 class UnitListener;
 
@@ -154,6 +155,11 @@ public:
   bool mayHold(const clang::CallExpr *Call, llvm::StringRef Name);
 
 private:
+  friend class CallGraph;
+
+  /// Set by CallGraph::get. Unlike unique_ptr, shared_ptr can destroy a type
+  /// that is incomplete in this layer.
+  std::shared_ptr<const CallGraph> Graph;
   std::unique_ptr<CFA> Spare; ///< memory for the next automaton
   bool KnowsAddresses = false;
   llvm::DenseSet<const clang::VarDecl *> AddressTaken; ///< once they are known
