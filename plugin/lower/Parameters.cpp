@@ -24,7 +24,7 @@ static void forEachPointedParameter(
     const auto *F = dyn_cast<FunctionDecl>(D);
     if (!F || !F->doesThisDeclarationHaveABody() || F->param_empty())
       continue;
-    llvm::DenseSet<const VarDecl *> Taken;
+    llvm::SetVector<const VarDecl *> Taken;
     addressesTakenIn(F->getBody(), Taken);
     for (const ParmVarDecl *P : F->parameters())
       if (Taken.count(P))

@@ -2,6 +2,7 @@
 
 #include "product/Access.h"
 #include "support/Visitor.h"
+#include "clang/Basic/Builtins.h"
 
 using namespace clang;
 
@@ -132,31 +133,40 @@ bool isIndirect(const Expr *LValue) {
   }
 }
 
-void addressesTakenIn(const Stmt *S, llvm::DenseSet<const VarDecl *> &Into) {
+void AddressCollector::visit(const Stmt &S) {
+  const auto IsDecay = [](const Stmt *E) {
+    const auto *Cast = dyn_cast<ImplicitCastExpr>(E);
+    return Cast && Cast->getCastKind() == CK_ArrayToPointerDecay;
+  };
+  const Expr *Object = nullptr;
+  if (IsDecay(&S)) {
+    if (!Subscripted.erase(cast<Expr>(&S)))
+      Object = cast<CastExpr>(S).getSubExpr();
+  } else if (const auto *U = dyn_cast<UnaryOperator>(&S)) {
+    if (U->getOpcode() == UO_AddrOf)
+      Object = U->getSubExpr();
+  } else if (const auto *Element = dyn_cast<ArraySubscriptExpr>(&S)) {
+    if (const Expr *Base = Element->getBase()->IgnoreParens(); IsDecay(Base))
+      Subscripted.insert(Base);
+  } else if (const auto *Call = dyn_cast<CallExpr>(&S)) {
+    if (Call->getNumArgs() == 1 && Call->getArg(0)->isLValue() &&
+        Call->getBuiltinCallee() == Builtin::BI__builtin_addressof)
+      Object = Call->getArg(0);
+  }
+  if (const VarDecl *V = Object ? variableOf(Object) : nullptr)
+    Into.insert(V->getCanonicalDecl());
+}
+
+void addressesTakenIn(const Stmt *S, llvm::SetVector<const VarDecl *> &Into) {
   struct Finder : Visitor {
-    llvm::DenseSet<const VarDecl *> *Into;
-    llvm::DenseSet<const Expr *> Indexed;
-    bool VisitUnaryOperator(UnaryOperator *U) override {
-      if (U->getOpcode() == UO_AddrOf)
-        add(U->getSubExpr());
+    explicit Finder(llvm::SetVector<const VarDecl *> &Into) : Addresses(Into) {}
+    bool VisitStmt(Stmt *S) override {
+      Addresses.visit(*S);
       return true;
     }
-    bool VisitArraySubscriptExpr(ArraySubscriptExpr *E) override {
-      Indexed.insert(E->getBase()->IgnoreParens()); // an element, no address
-      return true;
-    }
-    bool VisitCastExpr(CastExpr *Cast) override {
-      if (Cast->getCastKind() == CK_ArrayToPointerDecay && !Indexed.count(Cast))
-        add(Cast->getSubExpr());
-      return true;
-    }
-    void add(const Expr *LValue) {
-      if (const VarDecl *V = variableOf(LValue))
-        Into->insert(V->getCanonicalDecl());
-    }
-  } Addresses;
-  Addresses.Into = &Into;
-  Addresses.TraverseStmt(const_cast<Stmt *>(S));
+    AddressCollector Addresses;
+  };
+  Finder(Into).TraverseStmt(const_cast<Stmt *>(S));
 }
 
 } // namespace transver

@@ -14,6 +14,8 @@
 #include "automaton/Automaton.h"
 #include "cfa/CFA.h"
 #include "llvm/ADT/DenseSet.h"
+#include "llvm/ADT/SetVector.h"
+#include "llvm/ADT/SmallPtrSet.h"
 
 namespace transver {
 
@@ -39,9 +41,28 @@ const clang::VarDecl *variableOf(const clang::Expr *LValue);
 /// variable, a compound literal, or a member of one.
 bool isIndirect(const clang::Expr *LValue);
 
-/// Adds the variables of which S takes the address, or of a part of them.
+/// Collects the variables whose address, or the address of a part of them, is
+/// taken: by `&`, by `__builtin_addressof`, or by the decay of an array that is
+/// not immediately subscripted. This class is for clients that traverse the AST
+/// anyway; others use addressesTakenIn or UnitCFAs::isAddressTaken.
+class AddressCollector {
+public:
+  /// Canonical declarations are added to Into, in source order.
+  explicit AddressCollector(llvm::SetVector<const clang::VarDecl *> &Into)
+      : Into(Into) {}
+
+  /// Must be called for every node, parents before their children.
+  void visit(const clang::Stmt &S);
+
+private:
+  llvm::SetVector<const clang::VarDecl *> &Into;
+  /// Array decays that are subscripted and have not been visited yet.
+  llvm::SmallPtrSet<const clang::Expr *, 8> Subscripted;
+};
+
+/// Adds the variables whose address is taken in S; see AddressCollector.
 void addressesTakenIn(const clang::Stmt *S,
-                      llvm::DenseSet<const clang::VarDecl *> &Into);
+                      llvm::SetVector<const clang::VarDecl *> &Into);
 
 } // namespace transver
 

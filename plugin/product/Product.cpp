@@ -56,6 +56,9 @@ bool UnitCFAs::isAddressTaken(const VarDecl *V) {
     KnowsAddresses = true;
     for (const Function &F : Functions)
       addressesTakenIn(F.Decl->getBody(), AddressTaken);
+    for (const Decl *D : Context.getTranslationUnitDecl()->decls())
+      if (const auto *Global = dyn_cast<VarDecl>(D))
+        addressesTakenIn(Global->getInit(), AddressTaken);
   }
   return AddressTaken.count(V->getCanonicalDecl());
 }

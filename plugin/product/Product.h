@@ -25,6 +25,7 @@
 #include "llvm/ADT/DenseMap.h"
 #include "llvm/ADT/DenseSet.h"
 #include "llvm/ADT/STLFunctionalExtras.h"
+#include "llvm/ADT/SetVector.h"
 #include "llvm/ADT/StringMap.h"
 #include <functional>
 #include <memory>
@@ -162,7 +163,7 @@ private:
   std::shared_ptr<const CallGraph> Graph;
   std::unique_ptr<CFA> Spare; ///< memory for the next automaton
   bool KnowsAddresses = false;
-  llvm::DenseSet<const clang::VarDecl *> AddressTaken; ///< once they are known
+  llvm::SetVector<const clang::VarDecl *> AddressTaken; ///< once they are known
   std::unique_ptr<CallTargets> Calls;                  ///< built on demand
   std::optional<Overlays> Overlaid;                    ///< the same
   llvm::DenseMap<const clang::FunctionDecl *, unsigned> Index;

@@ -5,6 +5,7 @@
 #include "support/Fits.h"
 #include "support/Parents.h"
 #include "support/Visitor.h"
+#include "product/Access.h"
 #include "clang/AST/Attr.h"
 #include "clang/AST/ParentMap.h"
 
@@ -12,6 +13,31 @@ using namespace clang;
 
 namespace transver {
 namespace {
+
+/// Strips the wrappers around E that neither compute nor convert a value.
+const Expr *peeled(const Expr *E) {
+  for (;;) {
+    if (const auto *P = dyn_cast<ParenExpr>(E))
+      E = P->getSubExpr();
+    else if (const auto *C = dyn_cast<ConstantExpr>(E))
+      E = C->getSubExpr();
+    else if (const auto *G = dyn_cast<GenericSelectionExpr>(E);
+             G && !G->isResultDependent())
+      E = G->getResultExpr();
+    else if (const auto *Ch = dyn_cast<ChooseExpr>(E);
+             Ch && !Ch->isConditionDependent())
+      E = Ch->getChosenSubExpr();
+    else if (const auto *U = dyn_cast<UnaryOperator>(E);
+             U && (U->getOpcode() == UO_Extension ||
+                   U->getOpcode() == UO_Real || U->getOpcode() == UO_Imag))
+      E = U->getSubExpr();
+    else if (const auto *B = dyn_cast<BinaryOperator>(E);
+             B && B->getOpcode() == BO_Comma)
+      E = B->getRHS();
+    else
+      return E;
+  }
+}
 
 bool isVariableLength(const VarDecl *V) {
   return V->getType()->isVariablyModifiedType() && V->getType()->isArrayType();
@@ -124,7 +150,7 @@ public:
         Above(C.Function->getBody(), 2 * C.Edges.size()) {}
 
   FunctionFacts run() {
-    addressesIn(C.Function->getBody(), Result.AddressTaken);
+    namedAddressesTakenIn(C.Function->getBody(), Result.AddressTaken);
     Result.Edges.reserve(C.Edges.size());
     for (const Edge &E : C.Edges) {
       Result.Edges.emplace_back();
@@ -587,6 +613,15 @@ const VarDecl *baseVariable(const Expr *LValue) {
     }
     return nullptr;
   }
+}
+
+void namedAddressesTakenIn(const Stmt *S,
+                           llvm::SetVector<const VarDecl *> &Into) {
+  llvm::SetVector<const VarDecl *> All;
+  addressesTakenIn(S, All);
+  for (const VarDecl *V : All)
+    if (!isMemory(V))
+      Into.insert(V);
 }
 
 FunctionFacts factsOf(const CFA &C, ASTContext &Context) {

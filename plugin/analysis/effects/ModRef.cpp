@@ -286,7 +286,7 @@ UnitEffects::UnitEffects(UnitCFAs &Unit) : Calls(Unit) {
     Aliases |= V && (V->hasAttr<AliasAttr>() || V->hasAttr<WeakRefAttr>() ||
                      V->hasAttr<AsmLabelAttr>());
     if (V && V->getInit())
-      addressesIn(V->getInit(), AddressTaken);
+      namedAddressesTakenIn(V->getInit(), AddressTaken);
   }
   Effects.resize(Calls.findComponents());
   for (unsigned I = 0; I < N; ++I)

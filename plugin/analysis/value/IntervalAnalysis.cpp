@@ -7,7 +7,7 @@
 #include "analysis/value/Counters.h"
 #include "analysis/value/SimpleTermination.h"
 #include "analysis/value/BufferBounds.h"
-#include "analysis/effects/DefUse.h"
+#include "product/Access.h"
 #include "analysis/value/NotedValues.h"
 #include "analysis/value/ClobberedOperands.h"
 #include "analysis/value/IntervalTransfer.h"
@@ -134,7 +134,7 @@ void follow(const FunctionDecl &F, ASTContext &Context,
   const std::unique_ptr<CFA> C = CFA::build(F, Context);
   Values.setOutdated(outdatedIn(*F.getBody(), Memory));
   llvm::SetVector<const VarDecl *> Shown;
-  addressesIn(F.getBody(), Shown);
+  addressesTakenIn(F.getBody(), Shown);
   Shown.remove_if([&](const VarDecl *V) {
     const auto Its = Read.Lent.find(V->getCanonicalDecl());
     return Its != Read.Lent.end() && !Its->second;

@@ -47,10 +47,8 @@ bool UnitScan::VisitFunctionDecl(FunctionDecl *F) {
 }
 
 bool UnitScan::VisitCallExpr(CallExpr *E) {
-  if (isBuiltinAddressOf(*E) && E->getNumArgs()) {
+  if (isBuiltinAddressOf(*E) && E->getNumArgs())
     write(namedVariable(E->getArg(0)->IgnoreParenImpCasts()));
-    Addressed.insert(namedVariable(E->getArg(0)->IgnoreParenImpCasts()));
-  }
   Getopt.Calls += isCallOf(E, Trait::FindsOption);
   if (!E->getDirectCallee() ||
       llvm::any_of(E->arguments(), [](const Expr *Argument) {
@@ -93,8 +91,13 @@ bool UnitScan::VisitBinaryOperator(BinaryOperator *E) {
 bool UnitScan::VisitUnaryOperator(UnaryOperator *E) {
   if (E->isIncrementDecrementOp() || E->getOpcode() == UO_AddrOf || isComplexPart(*E))
     write(namedVariable(E->getSubExpr()));
-  if (!E->isIncrementDecrementOp())
+  if (isComplexPart(*E))
     Addressed.insert(namedVariable(E->getSubExpr()));
+  return true;
+}
+
+bool UnitScan::VisitStmt(Stmt *S) {
+  Addresses.visit(*S);
   return true;
 }
 

@@ -9,6 +9,7 @@
 #ifndef TRANSVER_ANALYSIS_VALUE_UNITSCAN_H
 #define TRANSVER_ANALYSIS_VALUE_UNITSCAN_H
 
+#include "product/Access.h"
 #include "support/Visitor.h"
 #include "llvm/ADT/DenseMap.h"
 #include "llvm/ADT/DenseSet.h"
@@ -40,6 +41,7 @@ public:
   bool VisitVarDecl(clang::VarDecl *V) override;
   bool VisitBinaryOperator(clang::BinaryOperator *E) override;
   bool VisitUnaryOperator(clang::UnaryOperator *E) override;
+  bool VisitStmt(clang::Stmt *S) override;
   bool VisitAsmStmt(clang::AsmStmt *) override;
   bool VisitImplicitCastExpr(clang::ImplicitCastExpr *E) override;
   bool
@@ -57,7 +59,7 @@ public:
   std::vector<const clang::VarDecl *> Defined;
   llvm::DenseSet<const clang::VarDecl *> Written, WrittenAgain; ///< canonical
   /// Those that may be written otherwise, too.
-  llvm::DenseSet<const clang::VarDecl *> Addressed;
+  llvm::SetVector<const clang::VarDecl *> Addressed;
   /// By variables of file scope who writes them.
   llvm::DenseMap<const clang::VarDecl *,
                  llvm::SetVector<const clang::FunctionDecl *>>
@@ -78,6 +80,8 @@ public:
 
 private:
   void write(const clang::VarDecl *V);
+
+  AddressCollector Addresses{Addressed};
 };
 
 /// Whether Call is another word for `&`.

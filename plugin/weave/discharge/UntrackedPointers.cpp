@@ -285,7 +285,7 @@ struct Jumps {
 bool endsUnseen(const VarDecl &V, ArrayRef<const Stmt *> Rest, const Jumps &All,
                 bool IsOutermost) {
   Jumps Own;
-  llvm::DenseSet<const VarDecl *> Taken, BehindLabel;
+  llvm::SetVector<const VarDecl *> Taken, BehindLabel;
   for (const Stmt *S : Rest) {
     Own.add(S);
     addressesTakenIn(S, Own.Targets.empty() ? Taken : BehindLabel);
@@ -305,7 +305,7 @@ bool endsUnseen(const VarDecl &V, ArrayRef<const Stmt *> Rest, const Jumps &All,
 SourceLocation findUnseenEnd(const FunctionDecl &F) {
   Jumps All;
   All.add(F.getBody());
-  llvm::DenseSet<const VarDecl *> Taken;
+  llvm::SetVector<const VarDecl *> Taken;
   if (!All.Targets.empty())
     addressesTakenIn(F.getBody(), Taken);
   SourceLocation Found;

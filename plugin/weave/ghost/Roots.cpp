@@ -3,7 +3,7 @@
 #include "weave/ghost/Roots.h"
 #include "product/CallTargets.h"
 #include "product/Candidates.h"
-#include "analysis/effects/DefUse.h"
+#include "product/Access.h"
 #include "support/Children.h"
 #include "support/Library.h"
 #include "weave/unit/Names.h"
@@ -52,24 +52,14 @@ public:
   Scan(std::vector<std::unique_ptr<Body>> &Bodies,
        llvm::SetVector<const VarDecl *> &AddressTaken)
       : Bodies(Bodies), Taken(AddressTaken) {}
-  /// All have been visited.
-  void finish() { Taken.finish(); }
-
   void enter(unsigned Function) override {
     Current = Bodies[Function].get();
-    finish();
   }
   void leave() override { Current = &Outside; }
 
   void visit(const Stmt &S) override {
+    Taken.visit(S);
     switch (S.getStmtClass()) {
-    case Stmt::UnaryOperatorClass:
-      return Taken.visit(cast<UnaryOperator>(S));
-    case Stmt::ImplicitCastExprClass:
-    case Stmt::CStyleCastExprClass:
-      return Taken.visit(cast<CastExpr>(S));
-    case Stmt::ArraySubscriptExprClass:
-      return Taken.visit(cast<ArraySubscriptExpr>(S));
     case Stmt::CallExprClass:
       return Current->Calls.push_back(cast<CallExpr>(&S));
     case Stmt::DeclRefExprClass: {
@@ -119,7 +109,7 @@ private:
   }
 
   std::vector<std::unique_ptr<Body>> &Bodies;
-  AddressesTaken Taken;
+  AddressCollector Taken;
   Body Outside; ///< of all functions: nobody asks for it
   Body *Current = &Outside;
 };
@@ -137,7 +127,6 @@ Roots::Roots(UnitWeave &Unit, UnitCFAs &CFAs, Blocks &Sets)
     Bodies.push_back(std::make_unique<Body>());
   Scan Walk(Bodies, AddressTaken);
   const CallTargets &Targets = CFAs.calls(&Walk);
-  Walk.finish();
   for (unsigned I = 0; I < Count; ++I) {
     const Body &Found = *Bodies[I];
     HasStatics[I] = Found.HasStatics;

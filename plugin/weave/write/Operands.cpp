@@ -1,7 +1,7 @@
 //===- Operands.cpp - Spelling operands in instrumentation ----------------===//
 
 #include "weave/write/Operands.h"
-#include "analysis/effects/DefUse.h"
+#include "product/Access.h"
 
 using namespace clang;
 
@@ -81,7 +81,7 @@ bool Operands::isAskable(const Expr *E) const {
 
 bool Operands::isPrivate(const VarDecl *V) {
   if (!AddressTaken)
-    addressesIn(F.getBody(), AddressTaken.emplace());
+    addressesTakenIn(F.getBody(), AddressTaken.emplace());
   return V->hasLocalStorage() && !AddressTaken->count(V->getCanonicalDecl()) &&
          !V->getType().isVolatileQualified();
 }
