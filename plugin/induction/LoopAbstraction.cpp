@@ -446,7 +446,7 @@ void Writer::run() {
     return refuse(Pointers.Problem, Pointers.ProblemAt);
   // For generic verifiers, plugin/lower enforces the evaluation order instead.
   if (Opts.LoopAbstraction != LoopAbstractionKind::Induction)
-    if (const std::vector<LateRead> Late = findLateReads(Context, &Pointers);
+    if (const std::vector<LateRead> Late = findLateReads(Unit, &Pointers);
         !Late.empty())
       return refuse("an operand changes what is read before it",
                     Late[0].E->getExprLoc());

@@ -59,7 +59,8 @@ struct OrderWriter {
 void keepOrder(ASTContext &Context, const TokenBuffer &Tokens, Names &Fresh,
                EditSet &Edits) {
   OrderWriter W{Context, Tokens, Fresh, Edits};
-  for (const LateRead &Each : findLateReads(Context))
+  UnitCFAs Unit(Context);
+  for (const LateRead &Each : findLateReads(Unit))
     if (Each.isAssignment())
       W.takeRightFirst(cast<BinaryOperator>(Each.E));
     else

@@ -6,6 +6,7 @@
 #include "product/Access.h"
 #include "support/Library.h"
 #include "support/Visitor.h"
+#include "analysis/effects/CallGraph.h"
 #include "llvm/ADT/DenseMap.h"
 #include <deque>
 
@@ -20,81 +21,91 @@ bool LateRead::isAssignment() const {
 
 namespace {
 
-/// What evaluating something changes that others see.
+/// The writes of an evaluation that are visible outside the functions it calls.
 struct LateEffect {
+  /// Variables with static storage that are written by name.
   llvm::DenseSet<const VarDecl *> Named;
-  PointsTo::Objects Objects; ///< where pointers lead, as far as that is known
-  bool ByPointer = false;    ///< all that has an address
+  /// Objects that are written through pointers, if points-to sets are known.
+  PointsTo::Objects Objects;
+  bool ByPointer = false; ///< Any address-taken object may be written.
+  bool AnyGlobal = false; ///< Any variable with static storage may be written.
 
-  bool any() const { return ByPointer || !Named.empty() || !Objects.empty(); }
-  /// Whether there was something new in Other.
-  bool add(const LateEffect &Other) {
-    const size_t Before = Named.size();
-    const bool Did = ByPointer;
+  bool any() const {
+    return ByPointer || AnyGlobal || !Named.empty() || !Objects.empty();
+  }
+
+  void join(const LateEffect &Other) {
     Named.insert(Other.Named.begin(), Other.Named.end());
+    Objects |= Other.Objects;
     ByPointer |= Other.ByPointer;
-    const bool IsMore = Objects |= Other.Objects;
-    return IsMore || Named.size() != Before || ByPointer != Did;
+    AnyGlobal |= Other.AnyGlobal;
   }
 };
 
-/// What the functions of a unit change, and which variables pointers lead to.
-class Writers : public Visitor {
+/// Computes the effect of each call, including that of its transitive callees.
+class CallWrites : public Visitor {
 public:
-  Writers(TranslationUnitDecl *Unit, PointsTo *Pointers) : Pointers(Pointers) {
-    Anything.ByPointer = true;
-    TraverseDecl(Unit);
-    for (bool IsNew = true; IsNew;) {
-      IsNew = false;
-      for (const auto &[Caller, Callee] : Calls) {
-        const auto Known = Of.find(Callee);
-        if (Known == Of.end())
-          continue;
-        const LateEffect Copy = Known->second; // the map may grow
-        IsNew |= Of[Caller].add(Copy);
-      }
+  CallWrites(UnitCFAs &Unit, PointsTo *Pointers)
+      : Graph(CallGraph::get(Unit)), Pointers(Pointers) {
+    const CallTargets &Targets = Unit.calls();
+    for (unsigned I = 0; I < Graph.numFunctions(); ++I)
+      for (const CallExpr *Call : Targets.sitesIn(I).Calls)
+        recordExternalCall(*Call);
+
+    std::vector<LateEffect> Own(Graph.numFunctions());
+    for (unsigned I = 0; I < Graph.numFunctions(); ++I) {
+      Current = &Own[I];
+      TraverseStmt(Unit.Functions[I].Decl->getBody());
     }
+    ByComponent = Graph.summarize(Own);
   }
 
-  /// What a call of a function changes; null: nothing.
-  const LateEffect *of(const CallExpr *Call) const {
-    const FunctionDecl *F = Call->getDirectCallee();
-    if (!F)
-      return &Anything;
-    const auto Known = Of.find(F->getCanonicalDecl());
-    return Known == Of.end() ? nullptr : &Known->second;
+  /// Adds the effect of the calls that S itself makes, without its children.
+  void addEffect(const Stmt &S, LateEffect &Into) const {
+    if (const auto *Call = dyn_cast<CallExpr>(&S)) {
+      addExternalEffect(*Call, Into);
+      Into.join(ByComponent[Graph.componentOf(Graph.nodeOf(*Call))]);
+    }
+    // Both can occur in a statement expression.
+    if (const auto *Decls = dyn_cast<DeclStmt>(&S))
+      for (const Decl *D : Decls->decls())
+        if (const auto *Cleanup = D->getAttr<CleanupAttr>())
+          Into.join(ByComponent[Graph.componentOf(
+              Graph.nodeOf(*Cleanup->getFunctionDecl()))]);
+    if (isa<AsmStmt>(S))
+      Into.ByPointer = Into.AnyGlobal = true;
   }
-  bool isPointedTo(const VarDecl *V) const { return PointedTo.count(V); }
 
-  bool TraverseFunctionDecl(FunctionDecl *F) override {
-    const FunctionDecl *Outer = Current;
-    Current = F->getCanonicalDecl();
-    const bool GoesOn = Visitor::TraverseFunctionDecl(F);
-    Current = Outer;
-    return GoesOn;
-  }
   bool VisitBinaryOperator(BinaryOperator *B) override {
-    return !B->isAssignmentOp() || write(B->getLHS());
-  }
-  bool VisitUnaryOperator(UnaryOperator *U) override {
-    if (U->getOpcode() == UO_AddrOf)
-      pointTo(U->getSubExpr());
-    return !U->isIncrementDecrementOp() || write(U->getSubExpr());
-  }
-  bool VisitImplicitCastExpr(ImplicitCastExpr *C) override {
-    if (C->getCastKind() == CK_ArrayToPointerDecay)
-      pointTo(C->getSubExpr());
+    if (B->isAssignmentOp())
+      write(B->getLHS());
     return true;
   }
-  bool VisitAsmStmt(AsmStmt *) override { return write(nullptr); }
+
+  bool VisitUnaryOperator(UnaryOperator *U) override {
+    if (U->isIncrementDecrementOp())
+      write(U->getSubExpr());
+    return true;
+  }
+
+  bool VisitAsmStmt(AsmStmt *) override {
+    Current->ByPointer = Current->AnyGlobal = true;
+    return true;
+  }
+
   bool VisitCallExpr(CallExpr *Call) override {
-    const FunctionDecl *F = Call->getDirectCallee();
-    if (!F)
-      return write(nullptr);
-    if (Current)
-      Calls.emplace_back(Current, F->getCanonicalDecl());
-    if (F->hasBody())
-      return true;
+    addExternalEffect(*Call, *Current);
+    return true;
+  }
+
+private:
+  /// Records the writes through the arguments of a function without a body.
+  /// All calls of the function share one effect, because it may retain
+  /// pointers.
+  void recordExternalCall(const CallExpr &Call) {
+    const FunctionDecl *F = Call.getDirectCallee();
+    if (!F || F->hasBody())
+      return;
     switch (externalOf(*F)) {
     case External::Pure:
     case External::Output:
@@ -103,20 +114,27 @@ public:
     case External::Allocates:
       break;
     default:
-      // (Each call by itself writes elsewhere, but that is rarely more.)
-      LateEffect &By = Of[F->getCanonicalDecl()];
+      LateEffect &By = Externals[F->getCanonicalDecl()];
       if (!Pointers)
-        By.ByPointer |= Call->getNumArgs() != 0;
+        By.ByPointer |= Call.getNumArgs() != 0;
       else
-        for (const Expr *Argument : Call->arguments())
-          addReached(Pointers->targets(Argument), By.Objects);
+        for (const Expr *Argument : Call.arguments())
+          addReachable(Pointers->targets(Argument), By.Objects);
     }
-    return true;
   }
 
-private:
-  /// From, and all to which something there may point.
-  void addReached(const PointsTo::Objects &From, PointsTo::Objects &Into) {
+  /// Adds the writes that code outside the unit may perform during Call.
+  void addExternalEffect(const CallExpr &Call, LateEffect &Into) const {
+    const FunctionDecl *F = Call.getDirectCallee();
+    if (!F)
+      Into.ByPointer = true;
+    else if (const auto Found = Externals.find(F->getCanonicalDecl());
+             Found != Externals.end())
+      Into.join(Found->second);
+  }
+
+  /// Adds From and all objects that can be reached from it through pointers.
+  void addReachable(const PointsTo::Objects &From, PointsTo::Objects &Into) {
     std::vector<PointsTo::Object> Work;
     for (PointsTo::Object O : From)
       Work.push_back(O);
@@ -128,38 +146,33 @@ private:
           Work.push_back(Held);
     }
   }
-  void pointTo(const Expr *E) {
-    if (const VarDecl *V = variableOf(E))
-      PointedTo.insert(V->getCanonicalDecl());
-  }
-  /// E is written; null: anything.
-  bool write(const Expr *E) {
-    const VarDecl *V = E ? variableOf(E) : nullptr;
-    if (!Current || (V && V->hasLocalStorage()))
-      return true;
-    if (!V && E && Pointers)
-      Of[Current].Objects |= Pointers->places(E);
+
+  void write(const Expr *LValue) {
+    const VarDecl *V = variableOf(LValue);
+    if (!V && Pointers)
+      Current->Objects |= Pointers->places(LValue);
     else if (!V)
-      Of[Current].ByPointer = true;
-    else if (!V->getIdentifier() ||
-             !compat::startsWith(V->getName(), "__transver_"))
-      Of[Current].Named.insert(V->getCanonicalDecl());
-    return true;
+      Current->ByPointer = true;
+    else if (V->hasAttr<AliasAttr>())
+      Current->AnyGlobal = Current->ByPointer = true;
+    else if (!V->hasLocalStorage() &&
+             (!V->getIdentifier() ||
+              !compat::startsWith(V->getName(), "__transver_")))
+      Current->Named.insert(V->getCanonicalDecl());
   }
 
+  const CallGraph &Graph;
   PointsTo *Pointers;
-  LateEffect Anything;
-  const FunctionDecl *Current = nullptr;
-  llvm::DenseMap<const FunctionDecl *, LateEffect> Of;
-  llvm::DenseSet<const VarDecl *> PointedTo;
-  std::vector<std::pair<const FunctionDecl *, const FunctionDecl *>> Calls;
+  LateEffect *Current = nullptr; ///< Of the function being traversed.
+  llvm::DenseMap<const FunctionDecl *, LateEffect> Externals;
+  std::vector<LateEffect> ByComponent;
 };
 
 class LateReadFinder : public Visitor {
 public:
-  LateReadFinder(const ASTContext &Context, const Writers &Known,
-                 PointsTo *Pointers)
-      : Context(Context), Known(Known), Pointers(Pointers) {}
+  LateReadFinder(UnitCFAs &Unit, PointsTo *Pointers)
+      : Unit(Unit), Context(Unit.Context), Calls(Unit, Pointers),
+        Pointers(Pointers) {}
   std::vector<LateRead> Found;
 
   bool TraverseFunctionDecl(FunctionDecl *F) override {
@@ -211,18 +224,16 @@ private:
   /// What the calls in S change; null: nothing.
   const LateEffect *effectOf(const Stmt *S) {
     if (!S || !IsInFunction || isa<UnaryExprOrTypeTraitExpr>(S) ||
-        S->child_begin() == S->child_end())
+        (isa<Expr>(S) && S->child_begin() == S->child_end()))
       return nullptr;
     const auto Old = EffectAt.find(S);
     if (Old != EffectAt.end())
       return Old->second ? &Effects[Old->second - 1] : nullptr;
     LateEffect All;
-    if (const auto *Call = dyn_cast<CallExpr>(S))
-      if (const LateEffect *Of = Known.of(Call))
-        All = *Of;
+    Calls.addEffect(*S, All);
     for (const Stmt *Child : S->children())
       if (const LateEffect *Of = effectOf(Child))
-        All.add(*Of);
+        All.join(*Of);
     if (All.any())
       Effects.push_back(std::move(All));
     else
@@ -236,8 +247,15 @@ private:
     V = V->getCanonicalDecl();
     if (V->getType()->isArrayType() || V->getType().isConstQualified())
       return false; // of an array: its address
-    return V->getType().isVolatileQualified() || By.Named.count(V) ||
-           (By.ByPointer && Known.isPointedTo(V)) ||
+    return V->getType().isVolatileQualified() || writesTo(By, V);
+  }
+
+  /// True if By may write to V or to a part of it.
+  bool writesTo(const LateEffect &By, const VarDecl *V) const {
+    V = V->getCanonicalDecl();
+    return By.Named.count(V) || (By.AnyGlobal && V->hasGlobalStorage()) ||
+           (V->hasAttr<AliasAttr>() && By.any()) ||
+           (By.ByPointer && Unit.isAddressTaken(V)) ||
            (Pointers && !By.Objects.empty() &&
             By.Objects.test(Pointers->objectOf(V)));
   }
@@ -245,7 +263,7 @@ private:
   bool changesMemory(const LateEffect &By, const Expr *E) const {
     if (By.ByPointer || !Pointers)
       return By.ByPointer || llvm::any_of(By.Named, [&](const VarDecl *V) {
-               return Known.isPointedTo(V);
+               return Unit.isAddressTaken(V);
              });
     const PointsTo::Objects &Read = Pointers->places(E);
     return Read.intersects(By.Objects) ||
@@ -283,11 +301,7 @@ private:
              isLate(M->getBase(), By);
     if (const auto *S = dyn_cast<ArraySubscriptExpr>(E)) {
       const VarDecl *V = variableOf(S);
-      return (V ? By.Named.count(V->getCanonicalDecl()) ||
-                      (By.ByPointer &&
-                       Known.isPointedTo(V->getCanonicalDecl())) ||
-                      (Pointers && By.Objects.test(Pointers->objectOf(V)))
-                : changesMemory(By, S)) ||
+      return (V ? writesTo(By, V) : changesMemory(By, S)) ||
              isLate(S->getBase(), By) || isLate(S->getIdx(), By);
     }
     return false;
@@ -301,12 +315,13 @@ private:
       if (Behind.any() && isLate(Operands[I], Behind))
         add(Operands[I]);
       if (const LateEffect *Of = I ? effectOf(Operands[I]) : nullptr)
-        Behind.add(*Of);
+        Behind.join(*Of);
     }
   }
 
+  UnitCFAs &Unit;
   const ASTContext &Context;
-  const Writers &Known;
+  const CallWrites Calls;
   PointsTo *Pointers;
   bool IsInFunction = false;
   llvm::DenseMap<const Stmt *, unsigned> EffectAt; ///< 1 + its place; 0: none
@@ -316,11 +331,9 @@ private:
 
 } // namespace
 
-std::vector<LateRead> findLateReads(ASTContext &Context, PointsTo *Pointers) {
-  TranslationUnitDecl *Unit = Context.getTranslationUnitDecl();
-  const Writers Known(Unit, Pointers);
-  LateReadFinder All(Context, Known, Pointers);
-  All.TraverseDecl(Unit);
+std::vector<LateRead> findLateReads(UnitCFAs &Unit, PointsTo *Pointers) {
+  LateReadFinder All(Unit, Pointers);
+  All.TraverseDecl(Unit.Context.getTranslationUnitDecl());
   return std::move(All.Found);
 }
 

@@ -28,7 +28,7 @@ struct LateRead {
 
 /// All of the unit, outer ones first. Without Pointers, who writes where a pointer
 /// leads may change whatever has an address.
-std::vector<LateRead> findLateReads(clang::ASTContext &Context,
+std::vector<LateRead> findLateReads(UnitCFAs &Unit,
                                     PointsTo *Pointers = nullptr);
 
 } // namespace transver
