@@ -12,22 +12,20 @@ NotePlan::NotePlan(UnitCFAs &Unit, const UnitEffects &Effects,
                    const PlanOptions &Wanted)
     : UsesLog(Wanted.WholeProgram),
       WholeFunctions(Unit.Functions.size(), Wanted.WholeProgram), Unit(Unit),
-      Effects(Effects), Wanted(Wanted) {}
+      Effects(Effects), Wanted(Wanted), LoggedCallees(Effects.graph().size()) {}
 
 void NotePlan::addCallees(unsigned I, EdgeId E) {
   EdgeFacts F = Effects.facts(I).edge(E);
   if (!F.Call)
     return;
-  std::vector<unsigned> Work = Effects.calls().callees(F.Call);
-  while (!Work.empty()) {
-    unsigned Callee = Work.back();
-    Work.pop_back();
-    if (WholeFunctions.test(Callee))
-      continue;
-    WholeFunctions.set(Callee);
-    const std::vector<unsigned> &Next = Effects.calls().callees(Callee);
-    Work.insert(Work.end(), Next.begin(), Next.end());
-  }
+  const CallGraph &Graph = Effects.graph();
+  const CallGraph::Node Callee = Graph.nodeOf(*F.Call);
+  if (LoggedCallees.test(Callee))
+    return;
+  LoggedCallees |= Graph.reachableFrom(Callee, LoggedCallees);
+  llvm::BitVector Functions = LoggedCallees;
+  Functions.resize(Graph.numFunctions());
+  WholeFunctions |= Functions;
 }
 
 bool NotePlan::isLogged(unsigned I, const VarDecl *V) const {
@@ -168,9 +166,9 @@ void NotePlan::note(unsigned I, EdgeId E, std::vector<NoteAt> &Into) {
   if (Wanted.WholeProgram && Callee && has(*Callee, Trait::RunsExitHandlers))
     return Add(true, Note::Drop);
   // A function that is declared by its call has no name before it.
-  if (Wanted.WholeProgram && Effects.calls().callsOut(F.Call))
+  if (Wanted.WholeProgram && Effects.callsOut(F.Call))
     return Add(true, Callee && Callee->isImplicit() ? Note::Drop : Note::GoOut);
-  switch (Effects.calls().externalOfCall(F.Call)) {
+  switch (Effects.externalOfCall(F.Call)) {
   case External::Pure:
   case External::Output:
   case External::Fresh:

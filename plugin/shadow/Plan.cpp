@@ -103,7 +103,7 @@ ShadowPlan::ShadowPlan(UnitCFAs &Unit, const PlanOptions &Wanted)
     });
   for (unsigned I = 0; I < Unit.Functions.size(); ++I) {
     if (Wanted.Functions &&
-        (Wanted.AllFunctions || Effects.calls().isRecursive(I)) &&
+        (Wanted.AllFunctions || Effects.graph().isRecursive(I)) &&
         Chosen.test(I) && isWanted(I, nullptr))
       planFunction(I);
     if (!Wanted.Loops || Unit.Functions[I].HasNoLoop)
@@ -185,7 +185,7 @@ bool ShadowPlan::passesOwnAddresses() {
     PassesOwnAddresses = false;
     for (unsigned I = 0; I < Unit.Functions.size(); ++I)
       *PassesOwnAddresses |=
-          Effects.calls().isRecursive(I) &&
+          Effects.graph().isRecursive(I) &&
           llvm::any_of(Effects.facts(I).AddressTaken,
                        [](const VarDecl *V) { return V->hasLocalStorage(); });
   }
@@ -336,17 +336,12 @@ void ShadowPlan::planLoop(unsigned I, LocationId Head,
   Effect Whole;
   llvm::SetVector<const VarDecl *> Mods;
   llvm::DenseSet<const VarDecl *> Declared;
-  llvm::BitVector Joined(Effects.componentCount());
   bool ReadsShared = false;
   for (EdgeId E : Edges) {
     Whole.join(Effects.ownEffect(I, E));
     EdgeFacts F = Effects.facts(I).edge(E);
     if (F.Call)
-      for (unsigned K : Effects.calls().components(F.Call))
-        if (!Joined.test(K)) {
-          Joined.set(K);
-          Whole.join(Effects.ofComponent(K));
-        }
+      Whole.join(Effects.ofCallees(F.Call));
     if (F.Write && F.Write->Var) {
       Mods.insert(F.Write->Var->getCanonicalDecl());
       if (!F.Write->LValue)
@@ -458,7 +453,7 @@ void ShadowPlan::planFunction(unsigned I) {
   Place P;
   P.Function = I;
   P.IsLoop = false;
-  P.IsRecursive = Effects.calls().isRecursive(I);
+  P.IsRecursive = Effects.graph().isRecursive(I);
   if (mayBeExpandedElsewhere(*C.Function))
     P.NoInstance = P.Refusal = "other units may expand it";
   if (!Wanted.Shadows || !P.IsRecursive)
@@ -466,7 +461,7 @@ void ShadowPlan::planFunction(unsigned I) {
   const Effect &Whole = Effects.of(I);
   for (const Edge &E : C.Edges)
     if (const auto *Return = dyn_cast_or_null<ReturnStmt>(E.Op.Node);
-        Return && Effects.calls().Targets.isTailCall(Return))
+        Return && Unit.calls().isTailCall(Return))
       P.Refusal = "it returns by a call that must be a jump";
   if (!P.Refusal.empty() || refuses(P, Whole))
     return addPlace(std::move(P));

@@ -152,6 +152,8 @@ private:
   UnitCFAs &Unit;
   const UnitEffects &Effects;
   const PlanOptions &Wanted;
+  /// The call graph nodes that addCallees has reached.
+  llvm::BitVector LoggedCallees;
 };
 
 class ShadowPlan {

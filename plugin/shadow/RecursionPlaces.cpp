@@ -4,24 +4,29 @@
 
 namespace transver {
 
-llvm::BitVector recursionPlaces(const UnitCFAs &Unit,
+llvm::BitVector recursionPlaces(UnitCFAs &Unit,
                                 const UnitEffects &Effects,
                                 llvm::function_ref<bool(unsigned)> MayBe) {
-  const UnitCalls &Calls = Effects.calls();
+  const CallGraph &Graph = Effects.graph();
   unsigned N = Unit.Functions.size();
   llvm::BitVector Places(N);
   for (unsigned I = 0; I < N; ++I)
-    if (Calls.Targets.isEnteredFromOutside(I) && Effects.of(I).CallsOut &&
+    if (Unit.calls().isEnteredFromOutside(I) && Effects.of(I).CallsOut &&
         MayBe(I))
       Places.set(I);
   // A function that others enter and that cannot be a place: each one that
   // leaves the unit is.
   for (unsigned I = 0; I < N; ++I)
-    if (Calls.Targets.isEnteredFromOutside(I) && Effects.of(I).CallsOut &&
+    if (Unit.calls().isEnteredFromOutside(I) && Effects.of(I).CallsOut &&
         !MayBe(I))
       for (unsigned K = 0; K < N; ++K)
-        if (Calls.callsOut(K) && MayBe(K))
+        if (Effects.callsOut(K) && MayBe(K))
           Places.set(K);
+  std::vector<std::vector<unsigned>> CalleesInUnit(N);
+  for (unsigned I = 0; I < N; ++I)
+    for (CallGraph::Node Callee : Graph.callees(I))
+      llvm::append_range(CalleesInUnit[I], Graph.definitionsOf(Callee));
+
   enum : char { Unseen, Open, Left };
   std::vector<char> State(N, Unseen);
   struct Frame {
@@ -35,7 +40,7 @@ llvm::BitVector recursionPlaces(const UnitCFAs &Unit,
     State[Root] = Open;
     while (!Path.empty()) {
       auto [I, Next] = Path.back();
-      const std::vector<unsigned> &Callees = Calls.calleesInside(I);
+      const std::vector<unsigned> &Callees = CalleesInUnit[I];
       if (Next == Callees.size()) {
         State[I] = Left;
         Path.pop_back();

@@ -18,7 +18,7 @@ namespace transver {
 
 /// Functions of the unit, one at least on each cycle of calls. None is one that
 /// cannot be a place, by MayBe, unless a cycle has no other.
-llvm::BitVector recursionPlaces(const UnitCFAs &Unit,
+llvm::BitVector recursionPlaces(UnitCFAs &Unit,
                                 const UnitEffects &Effects,
                                 llvm::function_ref<bool(unsigned)> MayBe);
 

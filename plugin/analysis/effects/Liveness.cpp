@@ -92,12 +92,10 @@ private:
     if (F.Call) {
       CallReads &Reads = Calls[E];
       Reads.Memory = Effects.ownEffect(I, E).ReadsMemory;
-      for (unsigned K : Effects.calls().components(F.Call)) {
-        const Effect &Callee = Effects.ofComponent(K);
-        Reads.Memory |= Callee.ReadsMemory;
-        for (unsigned V : Callee.Refs.set_bits())
-          Reads.Variables.push_back(indexOf(Effects.variables()[V]));
-      }
+      const Effect &Callees = Effects.ofCallees(F.Call);
+      Reads.Memory |= Callees.ReadsMemory;
+      for (unsigned V : Callees.Refs.set_bits())
+        Reads.Variables.push_back(indexOf(Effects.variables()[V]));
       Memory |= Reads.Memory;
     }
     if (Memory && !HasEscaped) {

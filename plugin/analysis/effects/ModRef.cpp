@@ -89,55 +89,7 @@ static bool computesWithOwnAddresses(const FunctionDecl &F) {
 // Calls
 //===----------------------------------------------------------------------===//
 
-UnitCalls::UnitCalls(UnitCFAs &Unit)
-    : Targets(Unit.calls()), GoesOut(Unit.Functions.size()) {
-  llvm::append_range(CalledBack, Targets.calledBack());
-  llvm::sort(CalledBack);
-}
-
-void UnitCalls::add(llvm::ArrayRef<const CallExpr *> Own) {
-  const unsigned I = Callees.size();
-  Callees.emplace_back();
-  Inside.emplace_back();
-  // Some functions are called at many places, and some calls may go anywhere.
-  llvm::BitVector Set(GoesOut.size());
-  for (const CallExpr *Call : Own) {
-    CallInfo &Info = CallInfos[Call];
-    findCallees(Call, Info.Callees);
-    if (callsOut(Call))
-      GoesOut.set(I);
-    // (What a function without a body calls, it calls back.)
-    const FunctionDecl *F = Call->getDirectCallee();
-    if (bool Unknown; !F || F->hasBody())
-      llvm::append_range(Inside[I], Targets.targets(Call, Unknown));
-    for (unsigned Callee : Info.Callees)
-      Set.set(Callee);
-  }
-  for (unsigned Callee : Set.set_bits())
-    Callees[I].push_back(Callee);
-}
-
-void UnitCalls::findCallees(const CallExpr *Call,
-                            std::vector<unsigned> &Into) const {
-  const FunctionDecl *F = Call->getDirectCallee();
-  if (F && !F->hasBody() && externalOf(*F) != External::Stateful)
-    return;
-  if (!F && !Targets.hasMain()) {
-    // What a pointer can hold, and code of another unit, which calls back: that
-    // is all of the former, too.
-    Into = CalledBack;
-    return;
-  }
-  bool Unknown;
-  llvm::append_range(Into, Targets.targets(Call, Unknown));
-  if (!F || !F->hasBody() || !callsOut(Call))
-    return;
-  llvm::append_range(Into, CalledBack);
-  llvm::sort(Into);
-  Into.erase(std::unique(Into.begin(), Into.end()), Into.end());
-}
-
-bool UnitCalls::callsOut(const CallExpr *Call) const {
+bool UnitEffects::callsOut(const CallExpr *Call) const {
   const FunctionDecl *F = Call->getDirectCallee();
   if (!F)
     return !Targets.hasMain() || externalOfCall(Call) != External::Pure;
@@ -146,7 +98,7 @@ bool UnitCalls::callsOut(const CallExpr *Call) const {
   return !F->getBuiltinID() && externalOfCall(Call) == External::Stateful;
 }
 
-External UnitCalls::externalOfCall(const CallExpr *Call) const {
+External UnitEffects::externalOfCall(const CallExpr *Call) const {
   const FunctionDecl *F = Call->getDirectCallee();
   if (F && F->hasBody())
     return External::Pure;
@@ -172,70 +124,18 @@ External UnitCalls::externalOfCall(const CallExpr *Call) const {
   return What;
 }
 
-/// Tarjan's algorithm with an explicit stack; a component is finished after all
-/// that it reaches.
-unsigned UnitCalls::findComponents() {
-  unsigned N = Callees.size(), Counter = 0, Count = 0;
-  ComponentOf.assign(N, ~0u);
-  Recursive.assign(N, false);
-  std::vector<unsigned> Number(N, 0), Low(N, 0), Stack;
-  std::vector<std::pair<unsigned, unsigned>> Frames;
-  for (unsigned Root = 0; Root < N; ++Root) {
-    if (Number[Root])
-      continue;
-    Frames.push_back({Root, 0});
-    Number[Root] = Low[Root] = ++Counter;
-    Stack.push_back(Root);
-    while (!Frames.empty()) {
-      unsigned I = Frames.back().first;
-      if (Frames.back().second < Callees[I].size()) {
-        unsigned To = Callees[I][Frames.back().second++];
-        if (To == I)
-          Recursive[I] = true;
-        if (!Number[To]) {
-          Number[To] = Low[To] = ++Counter;
-          Stack.push_back(To);
-          Frames.push_back({To, 0});
-        } else if (ComponentOf[To] == ~0u) {
-          Low[I] = std::min(Low[I], Number[To]);
-        }
-        continue;
-      }
-      Frames.pop_back();
-      if (!Frames.empty())
-        Low[Frames.back().first] = std::min(Low[Frames.back().first], Low[I]);
-      if (Low[I] != Number[I])
-        continue;
-      bool Several = Stack.back() != I;
-      for (unsigned Member = ~0u; Member != I;) {
-        Member = Stack.back();
-        Stack.pop_back();
-        ComponentOf[Member] = Count;
-        if (Several)
-          Recursive[Member] = true;
-      }
-      ++Count;
-    }
-  }
-  llvm::BitVector Set(N);
-  for (auto &[Call, Info] : CallInfos) {
-    for (unsigned Callee : Info.Callees)
-      Set.set(ComponentOf[Callee]);
-    for (unsigned K : Set.set_bits())
-      Info.Components.push_back(K);
-    Set.reset();
-  }
-  return Count;
-}
+
 
 //===----------------------------------------------------------------------===//
 // Effects
 //===----------------------------------------------------------------------===//
 
-UnitEffects::UnitEffects(UnitCFAs &Unit) : Calls(Unit) {
+UnitEffects::UnitEffects(UnitCFAs &Unit)
+    : Targets(Unit.calls()), Graph(CallGraph::get(Unit)) {
   unsigned N = Unit.Functions.size();
   Facts.resize(N);
   OwnAddresses.resize(N);
+  CallsOut.resize(N);
   std::vector<Effect> Own(N);
   auto VariableBit = [&](const VarDecl *V) {
     auto [Found, New] =
@@ -255,7 +155,6 @@ UnitEffects::UnitEffects(UnitCFAs &Unit) : Calls(Unit) {
       if (EdgeFacts F = Facts[I].edge(E);
           F.Write && F.Assignment && F.OwnValue.K == Sink::Kind::Never)
         Updates[F.Assignment] = F.Write->Var;
-    std::vector<const CallExpr *> Made;
     for (EdgeId E = 0; E < C.Edges.size(); ++E) {
       EdgeFacts F = Facts[I].edge(E);
       if (F.isNothing())
@@ -270,16 +169,14 @@ UnitEffects::UnitEffects(UnitCFAs &Unit) : Calls(Unit) {
       if (F.Write && F.Write->Var && !F.Write->Var->hasLocalStorage())
         setBit(Own[I].Mods, VariableBit(F.Write->Var));
       Own[I].join(ownEffect(I, E));
-      if (F.Call)
-        Made.push_back(F.Call);
-    }
-    Calls.add(Made);
+      }
+    CallsOut[I] = Own[I].CallsOut;
     Own[I].UsesOwnAddresses = computesWithOwnAddresses(*C.Function);
     OwnAddresses[I] = Own[I].UsesOwnAddresses;
     if (Unit.Functions[I].HasNoLoop)
       Unit.release(I); // few are asked again
   }
-  Others = Calls.Targets.startsOthers();
+  Others = Targets.startsOthers();
   // Addresses that initialise file-scope variables.
   for (const Decl *D : Unit.Context.getTranslationUnitDecl()->decls()) {
     const auto *V = dyn_cast<VarDecl>(D);
@@ -288,44 +185,34 @@ UnitEffects::UnitEffects(UnitCFAs &Unit) : Calls(Unit) {
     if (V && V->getInit())
       namedAddressesTakenIn(V->getInit(), AddressTaken);
   }
-  Effects.resize(Calls.findComponents());
-  for (unsigned I = 0; I < N; ++I)
-    Effects[Calls.componentOf(I)].join(Own[I]);
-  std::vector<std::vector<unsigned>> Members(Effects.size());
-  for (unsigned I = 0; I < N; ++I)
-    Members[Calls.componentOf(I)].push_back(I);
-  for (unsigned K = 0; K < Effects.size(); ++K)
-    for (unsigned I : Members[K])
-      for (unsigned Callee : Calls.callees(I))
-        if (Calls.componentOf(Callee) != K)
-          Effects[K].join(Effects[Calls.componentOf(Callee)]);
+  Effects = Graph.summarize(Own);
 }
 
 bool UnitEffects::isRead(const VarDecl *V) const {
   return Wanted.count(V->getCanonicalDecl()) || isAddressTaken(V) ||
-         (V->isExternallyVisible() && !Calls.Targets.hasMain());
+         (V->isExternallyVisible() && !Targets.hasMain());
 }
 
 void UnitEffects::callEffect(const CallExpr *Call, Effect &Into) const {
   const FunctionDecl *F = Call->getDirectCallee();
-  Into.CallsOut |= Calls.callsOut(Call);
+  Into.CallsOut |= callsOut(Call);
   if (F && F->hasBody())
     return;
   if (!F) {
     bool Unknown = false;
-    bool Outside = Calls.externalOfCall(Call) != External::Pure;
+    bool Outside = externalOfCall(Call) != External::Pure;
     // Who calls this unit from outside may hand it a function.
     Into.CallsUnknown |=
-        (Calls.Targets.targets(Call, Unknown).empty() && !Outside) ||
-        !Calls.Targets.hasMain();
+        (Targets.targets(Call, Unknown).empty() && !Outside) ||
+        !Targets.hasMain();
     if (!Outside)
       return;
-    F = Calls.Targets.takenExternals().front();
+    F = Targets.takenExternals().front();
   }
   bool HasPointer = llvm::any_of(Call->arguments(), [](const Expr *E) {
     return E->getType()->isPointerType();
   });
-  switch (Calls.externalOfCall(Call)) {
+  switch (externalOfCall(Call)) {
   case External::Pure:
   case External::Output:
     Into.ReadsMemory |= HasPointer;

@@ -10,7 +10,7 @@
 #ifndef TRANSVER_ANALYSIS_EFFECTS_MODREF_H
 #define TRANSVER_ANALYSIS_EFFECTS_MODREF_H
 
-#include "product/CallTargets.h"
+#include "analysis/effects/CallGraph.h"
 #include "product/Product.h"
 #include "analysis/effects/DefUse.h"
 #include "support/Library.h"
@@ -39,67 +39,31 @@ struct Effect {
   void join(const Effect &Other);
 };
 
-/// Which functions of a unit, by their numbers, a call can enter, and whether it leaves
-/// the unit. A *component* is a set of functions that call each other; components are
-/// numbered callees first.
-class UnitCalls {
-public:
-  explicit UnitCalls(UnitCFAs &Unit);
-  /// Notes the calls of the next function.
-  void add(llvm::ArrayRef<const clang::CallExpr *> Own);
-  /// When all have been added. Returns how many there are.
-  unsigned findComponents();
-
-  const CallTargets &Targets;
-
-  const std::vector<unsigned> &callees(const clang::CallExpr *Call) const {
-    return CallInfos.find(Call)->second.Callees;
-  }
-  const std::vector<unsigned> &callees(unsigned I) const { return Callees[I]; }
-  /// Those that function I calls without a way through other units.
-  const std::vector<unsigned> &calleesInside(unsigned I) const {
-    return Inside[I];
-  }
-  /// The components of Call's callees.
-  const std::vector<unsigned> &components(const clang::CallExpr *Call) const {
-    return CallInfos.find(Call)->second.Components;
-  }
-  unsigned componentOf(unsigned I) const { return ComponentOf[I]; }
-  /// True if function I can be entered again before it returns.
-  bool isRecursive(unsigned I) const { return Recursive[I]; }
-  /// True if function I itself calls what may be in another unit.
-  bool callsOut(unsigned I) const { return GoesOut.test(I); }
-  /// Whether Call may run code that is not in the unit, other than what the
-  /// library is known to do.
-  bool callsOut(const clang::CallExpr *Call) const;
-  /// What Call does to memory if it leaves the unit: Pure if it does not.
-  External externalOfCall(const clang::CallExpr *Call) const;
-
-private:
-  struct CallInfo {
-    std::vector<unsigned> Callees, Components;
-  };
-  void findCallees(const clang::CallExpr *Call,
-                   std::vector<unsigned> &Into) const;
-
-  std::vector<unsigned> CalledBack; ///< what other units can call, in order
-  std::vector<std::vector<unsigned>> Callees, Inside; ///< by function
-  llvm::BitVector GoesOut;
-  llvm::DenseMap<const clang::CallExpr *, CallInfo> CallInfos;
-  std::vector<unsigned> ComponentOf;
-  std::vector<bool> Recursive;
-};
-
+/// The mod/ref summaries of all functions of a unit, by function index.
 class UnitEffects {
 public:
   explicit UnitEffects(UnitCFAs &Unit);
 
-  const UnitCalls &calls() const { return Calls; }
+  const CallGraph &graph() const { return Graph; }
+
+  /// True if Call may run code outside the unit that the library table does
+  /// not describe.
+  bool callsOut(const clang::CallExpr *Call) const;
+  /// True if function I itself contains such a call.
+  bool callsOut(unsigned I) const { return CallsOut.test(I); }
+
+  /// Returns the effect of the external function that Call may reach, or Pure
+  /// if it reaches only definitions.
+  External externalOfCall(const clang::CallExpr *Call) const;
+
   const FunctionFacts &facts(unsigned I) const { return Facts[I]; }
   /// Of function I and all that it calls.
-  const Effect &of(unsigned I) const { return Effects[Calls.componentOf(I)]; }
-  const Effect &ofComponent(unsigned K) const { return Effects[K]; }
-  unsigned componentCount() const { return Effects.size(); }
+  const Effect &of(unsigned I) const { return Effects[Graph.componentOf(I)]; }
+  /// Returns the effect of the definitions that Call may run. The effect of an
+  /// external callee is part of ownEffect.
+  const Effect &ofCallees(const clang::CallExpr *Call) const {
+    return of(Graph.nodeOf(*Call));
+  }
   /// True if function I itself computes with the addresses of its variables.
   bool usesOwnAddresses(unsigned I) const { return OwnAddresses.test(I); }
   /// What edge E of function I does itself, but for variables that it names.
@@ -131,10 +95,11 @@ public:
 private:
   void callEffect(const clang::CallExpr *Call, Effect &Into) const;
 
-  UnitCalls Calls;
+  const CallTargets &Targets;
+  const CallGraph &Graph;
   std::vector<FunctionFacts> Facts;
   std::vector<Effect> Effects; ///< by component
-  llvm::BitVector OwnAddresses;
+  llvm::BitVector OwnAddresses, CallsOut;
   llvm::SetVector<const clang::VarDecl *> AddressTaken;
   std::vector<const clang::VarDecl *> Variables;
   // (A function gets its bit when a call of it is first asked for.)
