@@ -96,32 +96,14 @@ const VarDecl *Changes::pointerOfCell(const Expr *E) {
   }
 }
 
-ProgramWrites::ProgramWrites(UnitCFAs &Unit) : Calls(Unit.calls()) {
-  const unsigned Count = Unit.Functions.size();
-  for (unsigned I = 0; I < Count; ++I) {
-    Summaries.emplace_back();
+ProgramWrites::ProgramWrites(UnitCFAs &Unit) 
+    : Graph(CallGraph::get(Unit)), Summaries(Unit.Functions.size()),
+      Calls(Unit.calls()), Reached(Graph.size()) {
+  for (unsigned I = 0; I < Summaries.size(); ++I) {
     summarise(Unit.Functions[I].Decl->getBody(), Summaries[I]);
+    Summaries[I].Callees = Graph.callees(I).vec();
     if (Unit.Functions[I].Decl->isMain())
-      Main = I;
-  }
-  Recursive.resize(Count);
-  for (unsigned I = 0; I < Count; ++I) {
-    llvm::BitVector Seen(Count);
-    Seen.set(I);
-    std::vector<unsigned> Work = {I};
-    while (!Work.empty()) {
-      unsigned At = Work.back();
-      Work.pop_back();
-      for (unsigned Callee : Summaries[At].Callees) {
-        if (Callee == I)
-          Recursive.set(I);
-        if (!Seen.test(Callee)) {
-          Seen.set(Callee);
-          Work.push_back(Callee);
-        }
-      }
-    }
-    Reaches.push_back(std::move(Seen));
+      Reached = Graph.reachableFrom(I);
   }
 }
 
@@ -131,17 +113,17 @@ void ProgramWrites::summarise(const Stmt *S, Summary &Into) const {
   if (const Expr *Target = targetOf(S))
     Into.Writes.push_back({Target, nullptr});
   if (const auto *D = dyn_cast<DeclStmt>(S))
-    for (const Decl *Each : D->decls())
+    for (const Decl *Each : D->decls()) {
       if (const auto *V = dyn_cast<VarDecl>(Each);
           V && V->hasLocalStorage() && V->getInit())
         Into.Initialised.push_back(V);
+      if (const auto *Cleanup = Each->getAttr<CleanupAttr>())
+        Into.Callees.push_back(Graph.nodeOf(*Cleanup->getFunctionDecl()));
+    }
   if (const auto *Call = dyn_cast<CallExpr>(S)) {
-    bool Outside = false;
+    Into.Callees.push_back(Graph.nodeOf(*Call));
     const FunctionDecl *F = Call->getDirectCallee();
-    for (unsigned I : Calls.targets(Call, Outside))
-      if (!llvm::is_contained(Into.Callees, I))
-        Into.Callees.push_back(I);
-    if (Outside && (F || !Calls.takenExternals().empty()))
+    if (F ? !F->hasBody() : !Calls.takenExternals().empty())
       Into.Writes.push_back({nullptr, Call});
   }
   forEachChild(S, [&](const Stmt *Child) {
@@ -159,9 +141,8 @@ ProgramWrites::Summary ProgramWrites::summaryOf(const Region &R) const {
 }
 
 llvm::BitVector ProgramWrites::calledBy(const Summary &Own) const {
-  llvm::BitVector Called(Summaries.size());
-  for (unsigned Callee : Own.Callees)
-    Called |= Reaches[Callee];
+  llvm::BitVector Called = Graph.reachableFrom(Own.Callees);
+  Called.resize(Graph.numFunctions());
   return Called;
 }
 
@@ -343,11 +324,11 @@ void Changes::change(Region &R, PointsTo::Object O, bool IsOwn, const Write &W,
         return drop(O);
       // Is it of an activation that goes on while the region runs?
       if (Of != R.Function) {
-        if (!Code.Reaches[Of].test(R.Function))
+        if (!RegionCallers.test(Of))
           return;
         return IsOwn ? Unnamed.push_back({O, W}) : drop(O);
       }
-      if (Code.Recursive.test(Of))
+      if (Code.Graph.isRecursive(Of))
         return drop(O);
       if (isInside(R, V))
         return;
@@ -366,6 +347,7 @@ void Changes::plan(Region &R) {
   R.Variables.clear();
   R.Cells.clear();
   R.Arrays.clear();
+  RegionCallers = Code.Graph.reaching(R.Function);
   Summary Own;
   if (R.Head) {
     if (R.isLabel()) {

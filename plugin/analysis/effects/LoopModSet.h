@@ -20,6 +20,7 @@
 #ifndef TRANSVER_ANALYSIS_EFFECTS_LOOPMODSET_H
 #define TRANSVER_ANALYSIS_EFFECTS_LOOPMODSET_H
 
+#include "analysis/effects/CallGraph.h"
 #include "analysis/effects/PointsTo.h"
 #include "llvm/ADT/BitVector.h"
 #include "llvm/ADT/SetVector.h"
@@ -58,16 +59,16 @@ public:
   struct Summary {
     std::vector<Write> Writes;
     std::vector<const clang::VarDecl *> Initialised;
-    std::vector<unsigned> Callees;
+    std::vector<CallGraph::Node> Callees;
   };
 
   explicit ProgramWrites(UnitCFAs &Unit);
 
-  std::vector<Summary> Summaries;       ///< by function
-  std::vector<llvm::BitVector> Reaches; ///< by function, with itself
-  llvm::BitVector Recursive;
+  const CallGraph &Graph;
+  std::vector<Summary> Summaries; ///< By function.
 
-  bool isReached(unsigned I) const { return Reaches[Main].test(I); }
+  /// True if main can reach function I.
+  bool isReached(unsigned I) const { return Reached.test(I); }
   /// The functions that may run by the calls of Own.
   llvm::BitVector calledBy(const Summary &Own) const;
   void summarise(const clang::Stmt *S, Summary &Into) const;
@@ -76,7 +77,7 @@ public:
 
 private:
   const CallTargets &Calls;
-  unsigned Main = 0;
+  llvm::BitVector Reached;
 };
 
 /// See Changes::Regions and Changes::LeftAlone. What may change in them is still open.
@@ -153,6 +154,8 @@ private:
   const bool FollowsArrays;
   /// Variables that the region which is planned writes, and cannot name.
   std::vector<std::pair<PointsTo::Object, Write>> Unnamed;
+  /// The transitive callers of the function whose region is being planned.
+  llvm::BitVector RegionCallers;
   PointsTo::Objects Any;
   bool Settled = false;
 };

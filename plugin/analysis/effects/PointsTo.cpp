@@ -364,12 +364,14 @@ PointsTo::Node PointsTo::call(const CallExpr *Call) {
   if (!Direct)
     value(Call->getCallee());
   Node Result = NoObjects;
-  bool Outside = false;
-  for (unsigned I : Calls.targets(Call, Outside)) {
+  const CallGraph::Node Callee = Graph.nodeOf(*Call);
+  // callOutside passes the arguments of callbacks.
+  if (Callee == Graph.externalNode())
+    for (unsigned I : Graph.callees(Callee))
+      Reached.push(I);
+  for (unsigned I : Graph.definitionsOf(Callee)) {
     const FunctionDecl *F = Unit.Functions[I].Decl;
     Reached.push(I);
-    if (Direct && !Direct->hasBody())
-      break; // it may call these back, see callOutside
     for (unsigned A = 0; A < Arguments.size(); ++A)
       Sets.include(Arguments[A],
                    A < F->getNumParams()
@@ -378,8 +380,8 @@ PointsTo::Node PointsTo::call(const CallExpr *Call) {
     Result = Sets.join(Result, Results[I]);
   }
   // A pointer of a whole program holds what the program has put there.
-  if (!Outside ||
-      (!Direct && Unit.isWholeProgram() && Calls.takenExternals().empty()))
+  if (Direct ? Direct->hasBody()
+             : Unit.isWholeProgram() && Calls.takenExternals().empty())
     return Result;
   return Sets.join(Result, callOutside(Call, Direct, Arguments));
 }
@@ -473,7 +475,7 @@ const PointsTo::Objects &PointsTo::returned(const FunctionDecl *F) {
 }
 
 PointsTo::PointsTo(UnitCFAs &Unit)
-    : Calls(Unit.calls()), Unit(Unit), Reached(Unit.Functions.size()) {
+    : Calls(Unit.calls()), Graph(CallGraph::get(Unit)), Unit(Unit), Reached(Unit.Functions.size()) {
   Variadic = Sets.newNode();
   for (unsigned I = 0; I < Unit.Functions.size(); ++I)
     Results.push_back(Sets.newNode());

@@ -15,7 +15,7 @@
 #ifndef TRANSVER_ANALYSIS_EFFECTS_POINTSTO_H
 #define TRANSVER_ANALYSIS_EFFECTS_POINTSTO_H
 
-#include "product/CallTargets.h"
+#include "analysis/effects/CallGraph.h"
 #include "support/Library.h"
 #include "llvm/ADT/BitVector.h"
 #include "llvm/ADT/DenseMap.h"
@@ -134,6 +134,7 @@ private:
   void problem(const char *What, clang::SourceLocation At);
 
   const CallTargets &Calls;
+  const CallGraph &Graph;
   const UnitCFAs &Unit;
   Inclusions Sets;
   OnceEach Reached;     ///< functions that can be called, so they are walked

@@ -165,26 +165,11 @@ static void findRegions(const UnitCFAs &Unit, unsigned I, bool IsCutItself,
 /// Of the functions that call themselves, those without which none would.
 static llvm::BitVector recursionsToCut(const ProgramWrites &Code) {
   llvm::BitVector Cut(Code.Summaries.size());
-  for (unsigned I : Code.Recursive.set_bits()) {
-    if (!Code.isReached(I))
-      continue;
-    llvm::BitVector Seen(Cut.size());
-    std::vector<unsigned> Work = {I};
-    bool Comes = false;
-    while (!Work.empty() && !Comes) {
-      unsigned At = Work.back();
-      Work.pop_back();
-      for (unsigned Callee : Code.Summaries[At].Callees) {
-        Comes |= Callee == I;
-        if (!Seen.test(Callee) && !Cut.test(Callee)) {
-          Seen.set(Callee);
-          Work.push_back(Callee);
-        }
-      }
-    }
-    if (Comes)
+  const CallGraph &Graph = Code.Graph;
+  for (unsigned I = 0; I < Cut.size(); ++I)
+    if (Graph.isRecursive(I) && Code.isReached(I) &&
+        Graph.reachableFrom(Graph.callees(I), Cut).test(I))
       Cut.set(I);
-  }
   return Cut;
 }
 
