@@ -1,7 +1,7 @@
 //===- Roots.cpp - Where a search for blocks begins -----------------------===//
 
 #include "weave/ghost/Roots.h"
-#include "product/CallTargets.h"
+#include "analysis/effects/CallGraph.h"
 #include "product/Candidates.h"
 #include "product/Access.h"
 #include "support/Children.h"
@@ -35,7 +35,6 @@ struct Roots::Body {
     const DeclStmt *S;
     const Stmt *Parent; ///< the block, or the `for`
   };
-  std::vector<const CallExpr *> Calls;
   std::vector<Declared> Declarations;
   /// Where control jumps from, which is anywhere for a label whose address is
   /// taken, and to.
@@ -60,8 +59,6 @@ public:
   void visit(const Stmt &S) override {
     Taken.visit(S);
     switch (S.getStmtClass()) {
-    case Stmt::CallExprClass:
-      return Current->Calls.push_back(cast<CallExpr>(&S));
     case Stmt::DeclRefExprClass: {
       const auto *E = cast<DeclRefExpr>(&S);
       if (const auto *F = dyn_cast<FunctionDecl>(E->getDecl()))
@@ -119,10 +116,8 @@ Roots::~Roots() = default;
 Roots::Roots(UnitWeave &Unit, UnitCFAs &CFAs, Blocks &Sets)
     : Unit(Unit), Sets(Sets) {
   size_t Count = CFAs.Functions.size();
-  Noted.assign(Count, false);
   HasStatics.assign(Count, false);
-  std::vector<std::vector<unsigned>> Callers(Count);
-  std::vector<unsigned> Work;
+  std::vector<CallGraph::Node> Ending;
   for (unsigned I = 0; I < Count; ++I)
     Bodies.push_back(std::make_unique<Body>());
   Scan Walk(Bodies, AddressTaken);
@@ -139,24 +134,11 @@ Roots::Roots(UnitWeave &Unit, UnitCFAs &CFAs, Blocks &Sets)
               "transver: lost blocks are not looked for: variables of a "
               "running thread may point to them ('avoid=threads' knows when "
               "none is left)"));
-    for (const CallExpr *Call : Found.Calls) {
-      Noted[I] = Noted[I] || mayEnd(CFAs, Call);
-      bool Unknown;
-      for (unsigned Callee : Targets.targets(Call, Unknown))
-        Callers[Callee].push_back(I);
-    }
-    if (Noted[I])
-      Work.push_back(I);
+    if (llvm::any_of(Targets.sitesIn(I).Calls,
+                     [&](const CallExpr *Call) { return mayEnd(CFAs, Call); }))
+      Ending.push_back(I);
   }
-  while (!Work.empty()) {
-    unsigned I = Work.back();
-    Work.pop_back();
-    for (unsigned Caller : Callers[I])
-      if (!Noted[Caller]) {
-        Noted[Caller] = true;
-        Work.push_back(Caller);
-      }
-  }
+  Noted = CallGraph::get(CFAs).reaching(Ending);
 }
 
 /// A pointer fits into V, and may get there: as a pointer, an integer of its

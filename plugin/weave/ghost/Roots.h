@@ -51,7 +51,7 @@ private:
 
   UnitWeave &Unit;
   Blocks &Sets;
-  std::vector<bool> Noted;      ///< by function: the program may end in it
+  llvm::BitVector Noted;      ///< by function: the program may end in it
   std::vector<bool> HasStatics; ///< by function
   std::vector<std::unique_ptr<Body>>
       Bodies; ///< by function, until it is prepared
