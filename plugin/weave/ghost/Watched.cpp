@@ -7,6 +7,7 @@
 #include "weave/unit/Places.h"
 #include "weave/unit/SiteText.h"
 #include "weave/ghost/Blocks.h"
+#include "analysis/effects/CallGraph.h"
 #include "clang/AST/Attr.h"
 #include "clang/Basic/Builtins.h"
 
@@ -84,7 +85,6 @@ struct Watched::Body {
   std::vector<Declared> Declarations;
   llvm::SmallPtrSet<const VarDecl *, 8> Addressed;
   llvm::SmallPtrSet<const Stmt *, 2> Allocas;
-  std::vector<const FunctionDecl *> Callees; ///< null: by a pointer
   std::vector<std::pair<SourceLocation, SourceLocation>> Jumps; ///< from, to
   bool IsOpen = false;
   bool HasVLA = false;
@@ -124,7 +124,6 @@ void Watched::Body::visit(const Stmt &S) {
     if (Element->getBase()->getType()->isVectorType())
       takeAddress(Element->getBase());
   } else if (const auto *Call = dyn_cast<CallExpr>(&S)) {
-    Callees.push_back(Call->getDirectCallee());
     if (isAlloca(*Call))
       Allocas.insert(Call);
     IsOpen |= Call->getBuiltinCallee() == Builtin::BI__builtin_frame_address;
@@ -227,6 +226,22 @@ void Watched::Body::settle(const TokenBuffer &Tokens) {
   }
 }
 
+/// Returns the call graph nodes during which the program may exit.
+static llvm::BitVector findEndingFunctions(UnitCFAs &CFAs) {
+  const CallGraph &Graph = CallGraph::get(CFAs);
+  const auto MayExit = [](const CallExpr *Call) {
+    const FunctionDecl *F = Call->getDirectCallee();
+    return !F || (!F->hasBody() &&
+                  (F->isNoReturn() || externalOf(*F) == External::Stateful ||
+                   externalOf(*F) == External::Ends));
+  };
+  std::vector<CallGraph::Node> Ending = {Graph.externalNode()};
+  for (unsigned I = 0; I < Graph.numFunctions(); ++I)
+    if (llvm::any_of(CFAs.calls().sitesIn(I).Calls, MayExit))
+      Ending.push_back(I);
+  return Graph.reaching(Ending);
+}
+
 Watched::~Watched() = default;
 
 Watched::Watched(UnitWeave &Unit, UnitCFAs &CFAs)
@@ -235,28 +250,12 @@ Watched::Watched(UnitWeave &Unit, UnitCFAs &CFAs)
     AsksWithin |= asks(*A, "WITHIN");
     AsksLost |= asks(*A, "LOST");
   }
-  llvm::DenseMap<const FunctionDecl *, std::vector<unsigned>> Callers;
-  std::vector<unsigned> Work;
   for (unsigned I = 0; I < Bodies.size(); ++I) {
     Bodies[I].walk(CFAs.Functions[I].Decl->getBody());
     Bodies[I].settle(Unit.Tokens);
-    for (const FunctionDecl *Callee : Bodies[I].Callees) {
-      const FunctionDecl *Body = Callee ? Callee->getDefinition() : nullptr;
-      if (Body)
-        Callers[Body].push_back(I);
-      else if (!Callee || Callee->isNoReturn() ||
-               externalOf(*Callee) == External::Stateful ||
-               externalOf(*Callee) == External::Ends)
-        Work.push_back(I);
-    }
   }
-  while (!Work.empty()) {
-    const unsigned I = Work.back();
-    Work.pop_back();
-    if (!MayEnd.test(I))
-      llvm::append_range(Work, Callers[CFAs.Functions[I].Decl]);
-    MayEnd.set(I);
-  }
+  if (AsksLost)
+    MayEnd = findEndingFunctions(CFAs);
 }
 
 Code Watched::function(StringRef Word) {
