@@ -11,7 +11,7 @@ using namespace clang;
 
 namespace transver::threads {
 
-Plan::Plan(LoweredUnit &Unit) : Unit(Unit) {
+Plan::Plan(LoweredUnit &Unit) : Unit(Unit), Definitions(Unit.Context) {
   for (const Decl *D : Unit.Context.getTranslationUnitDecl()->decls()) {
     const auto *F = dyn_cast<FunctionDecl>(D);
     Function None;
@@ -24,6 +24,10 @@ Plan::Plan(LoweredUnit &Unit) : Unit(Unit) {
     walk(New);
     Main = F->isMain() ? &New : Main;
   }
+  Graph.emplace(Definitions, Taken.getArrayRef());
+  for (auto &[Decl, F] : Functions)
+    for (CallGraph::Node Callee : Graph->implicitCallees(nodeOf(*F)))
+      llvm::append_range(F->ImplicitCallees, functionsAt(Callee));
   for (auto &[Decl, F] : Functions)
     for (Call &C : F->Calls) {
       CallOf[C.E] = &C;
@@ -45,25 +49,20 @@ Plan::Plan(LoweredUnit &Unit) : Unit(Unit) {
   decide();
 }
 
-Plan::Function *Plan::functionOf(const FunctionDecl *F) const {
-  const auto Found = Functions.find(F ? F->getDefinition() : nullptr);
-  return Found == Functions.end() ? nullptr : Found->second.get();
+std::vector<Plan::Function *> Plan::functionsAt(CallGraph::Node N) const {
+  std::vector<Function *> All;
+  for (unsigned I : Graph->definitionsOf(N))
+    if (const auto Found = Functions.find(Definitions.Functions[I].Decl);
+        Found != Functions.end())
+      All.push_back(Found->second.get());
+  return All;
 }
 
 std::vector<Plan::Function *> Plan::targetsOf(const Expr *Callee,
                                               unsigned Arguments) const {
-  std::vector<Function *> All;
-  if (const FunctionDecl *Named = functionIn(Callee)) {
-    if (functionOf(Named))
-      All.push_back(functionOf(Named));
-    return All;
-  }
-  for (const FunctionDecl *Decl : Taken)
-    if (Function *F = functionOf(Decl); F &&
-                                        F->Decl->getNumParams() <= Arguments &&
-                                        !llvm::is_contained(All, F))
-      All.push_back(F);
-  return All;
+  const FunctionDecl *Named = functionIn(Callee);
+  return functionsAt(Named ? Graph->nodeOf(*Named)
+                           : Graph->pointerNode(Arguments));
 }
 
 void Plan::tell(SourceLocation At, const Twine &What, const Twine &Why,
@@ -84,6 +83,9 @@ unsigned Plan::count(Function &F, llvm::DenseMap<Function *, unsigned> &Known) {
           }))
         Sum = llvm::SaturatingAdd(
             Sum, llvm::SaturatingMultiply(count(*Caller, Known), C.Times));
+  for (auto &[Decl, Caller] : Functions)
+    if (llvm::is_contained(Caller->ImplicitCallees, &F))
+      Sum = Many;
   return Known[&F] = Sum;
 }
 
@@ -109,10 +111,31 @@ void Plan::number() {
 
 /// Finds where there may be other threads, and what they access.
 void Plan::spread() {
+  std::vector<CallGraph::Node> StartRoutines, Creators, Exiters;
   for (const Start &S : Starts)
     for (Function *F : S.Targets)
-      if (S.Count)
-        F->IsBusy = F->OfOthers = true;
+      if (S.Count) {
+        F->IsBusy = true;
+        StartRoutines.push_back(nodeOf(*F));
+      }
+  for (auto &[Decl, F] : Functions)
+    for (const Call &C : F->Calls) {
+      if (primitiveOf(*C.E) == "pthread_create")
+        Creators.push_back(nodeOf(*F));
+      if (primitiveOf(*C.E) == "pthread_exit")
+        Exiters.push_back(nodeOf(*F));
+    }
+  const llvm::BitVector InThread = Graph->reachableFrom(StartRoutines),
+                        MayCreate = Graph->reaching(Creators),
+                        MayExit = Graph->reaching(Exiters);
+  for (auto &[Decl, F] : Functions) {
+    F->OfOthers = InThread.test(nodeOf(*F));
+    F->Starts = MayCreate.test(nodeOf(*F));
+    F->Exits = MayExit.test(nodeOf(*F));
+  }
+
+  // IsBusy and Begin depend on the position of each call in its caller, which
+  // the call graph does not record.
   for (bool Changed = true; std::exchange(Changed, false);)
     for (auto &[Decl, F] : Functions) {
       const auto Set = [&](bool &Flag, bool Holds) {
@@ -133,13 +156,16 @@ void Plan::spread() {
           Starts |= G->Starts;
           Exits |= G->Exits;
           Set(G->IsBusy, C.Top >= F->Begin && !IsFirst);
-          Set(G->OfOthers, F->OfOthers);
           G->IsCalled = true;
         }
-        Set(F->Starts, Starts);
-        Set(F->Exits, Exits);
         if (Starts || Exits)
           Begin = std::min({Begin, C.Top, F->FirstLabel});
+      }
+      for (Function *G : F->ImplicitCallees) {
+        if (G->Starts || G->Exits)
+          Begin = 0;
+        Set(G->IsBusy, Begin != Many);
+        G->IsCalled = true;
       }
       Changed |= Begin != std::exchange(F->Begin, Begin);
     }
@@ -210,7 +236,8 @@ bool Plan::resumes(const CallExpr &E) const {
 bool Plan::isWhole(const CallExpr &E) const {
   const FunctionDecl *F = E.getDirectCallee();
   // Nobody knows when a function without a body calls back.
-  if (F && !F->hasBody() && !F->getBuiltinID() && !isPrimitive(*F) &&
+  if (F && CallOf.lookup(&E)->Targets.empty() && !F->getBuiltinID() &&
+      !isPrimitive(*F) &&
       !isNamed(nameOf(F)) && !compat::startsWith(nameOf(F), "__"))
     return true;
   return llvm::any_of(CallOf.lookup(&E)->Targets,
@@ -221,14 +248,7 @@ bool Plan::isWhole(const CallExpr &E) const {
           }));
 }
 
-/// Whether F can be entered again before it has returned.
-static bool isRecursive(Plan::Function &F) {
-  llvm::SetVector<Plan::Function *> Seen;
-  for (size_t I = 0; I <= Seen.size(); ++I)
-    for (const Plan::Call &C : (I ? Seen[I - 1] : &F)->Calls)
-      Seen.insert(C.Targets.begin(), C.Targets.end());
-  return Seen.count(&F);
-}
+
 
 /// Finds the functions that can be left.
 void Plan::decide() {
@@ -247,11 +267,16 @@ void Plan::decide() {
                 ((!IsLibrary || !primitiveOf(*C.E).empty()) &&
                  noticeOf(*C.E) != Notice::None));
       };
-      if (F.IsNoticed || (llvm::none_of(F.Accesses, Accesses) &&
+      const bool CallsImplicitly = llvm::any_of(
+          F.ImplicitCallees, [](const Function *G) { return G->IsNoticed; });
+      if (F.IsNoticed || (!CallsImplicitly && llvm::none_of(F.Accesses, Accesses) &&
                           llvm::none_of(F.Calls, Calls)))
         continue;
       Changed = F.IsNoticed = true;
-      if (!F.Obstacle && isRecursive(F))
+      if (!F.Obstacle && !F.ImplicitCallees.empty())
+        F.ObstacleAt = Decl->getLocation(),
+        F.Obstacle = "it calls a function from inline assembly";
+      if (!F.Obstacle && Graph->isRecursive(nodeOf(F)))
         F.ObstacleAt = Decl->getLocation(), F.Obstacle = "it calls itself";
       F.IsWhole =
           F.Obstacle || compat::startsWith(nameOf(Decl), "__VERIFIER_atomic_");

@@ -17,12 +17,14 @@
 #ifndef TRANSVER_THREADS_PLAN_H
 #define TRANSVER_THREADS_PLAN_H
 
+#include "analysis/effects/CallGraph.h"
 #include "lower/Pass.h"
 #include "llvm/ADT/DenseSet.h"
 #include "llvm/ADT/MapVector.h"
 #include "llvm/ADT/SetVector.h"
 #include <map>
 #include <memory>
+#include <optional>
 
 namespace transver::threads {
 
@@ -81,6 +83,8 @@ public:
   struct Function {
     const clang::FunctionDecl *Decl = nullptr;
     std::vector<Call> Calls;
+    /// The functions that cleanup attributes and assembly call.
+    std::vector<Function *> ImplicitCallees;
     std::vector<Access> Accesses;
     /// From this statement of its body on there may be other threads.
     unsigned Begin = Many, FirstLabel = Many;
@@ -123,7 +127,11 @@ private:
   class Walker;
   /// Notes what the body of F does, or an initialiser outside of functions (Facts.cpp).
   void walk(Function &F, const clang::Expr *Initialiser = nullptr);
-  Function *functionOf(const clang::FunctionDecl *F) const;
+  CallGraph::Node nodeOf(const Function &F) const {
+    return Graph->nodeOf(*F.Decl);
+  }
+  /// Returns the functions that a call of N enters.
+  std::vector<Function *> functionsAt(CallGraph::Node N) const;
   std::vector<Function *> targetsOf(const clang::Expr *Callee,
                                     unsigned Arguments) const;
   void spread();
@@ -134,6 +142,9 @@ private:
             const llvm::Twine &Why, bool IsRefused);
 
   LoweredUnit &Unit;
+  UnitCFAs Definitions;
+  /// Built once the functions whose address escapes are known.
+  std::optional<CallGraph> Graph;
   llvm::DenseSet<const void *> Escaping, Written, OfOthers;
   llvm::SetVector<const clang::FunctionDecl *> Taken; ///< by address
   llvm::DenseMap<const clang::CallExpr *, const Call *> CallOf;
