@@ -491,7 +491,7 @@ WeaveResult weave(ASTContext &Context, const TokenBuffer &Tokens,
   CFAs.IsPart = Opts.IsPart;
   KnownValues Known;
   if (Opts.UsesValueAnalysis)
-    Known = valuesOf(Context,
+    Known = valuesOf(CFAs,
                      CFAs.isWholeProgram() ? Callers::All : Callers::OfStatic,
                      findSample(CFAs));
   dropNeedless(CFAs, Opts, Known, Woven, Idle);

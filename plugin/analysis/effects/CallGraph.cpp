@@ -208,6 +208,7 @@ void CallGraph::addFunctions() {
   Callers.resize(size());
 
   for (unsigned I = 0; I < numFunctions(); ++I) {
+    nodeOf(*Unit.Functions[I].Decl); // Registers it for declarationsIn.
     for (const CallExpr *Call : Targets.sitesIn(I).Calls)
       addEdge(I, nodeOf(*Call));
     for (Node Callee : implicitCallees(I))
@@ -291,6 +292,15 @@ llvm::BitVector CallGraph::reachableFrom(ArrayRef<Node> Roots,
 
 llvm::BitVector CallGraph::reaching(ArrayRef<Node> Targets) const {
   return searchGraph(Callers, Targets, llvm::BitVector());
+}
+
+llvm::DenseSet<const FunctionDecl *>
+CallGraph::declarationsIn(const llvm::BitVector &Nodes) const {
+  llvm::DenseSet<const FunctionDecl *> Result;
+  for (const auto &Entry : NodeOfDecl)
+    if (Nodes.test(Entry.second))
+      Result.insert(Entry.first);
+  return Result;
 }
 
 } // namespace transver

@@ -94,6 +94,11 @@ public:
   /// This propagates a Boolean "may" fact from callees to callers.
   llvm::BitVector reaching(llvm::ArrayRef<Node> Targets) const;
 
+  /// Returns the canonical declarations whose node is in Nodes. This covers all
+  /// functions that the unit defines, calls or takes the address of.
+  llvm::DenseSet<const clang::FunctionDecl *>
+  declarationsIn(const llvm::BitVector &Nodes) const;
+
   /// The strongly connected components are numbered bottom-up: a callee's
   /// number is never greater than its caller's.
   unsigned numComponents() const { return Components.size(); }

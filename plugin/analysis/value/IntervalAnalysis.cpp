@@ -389,10 +389,10 @@ void followShared(const UnitScan &Who, ASTContext &Context,
 
 } // namespace
 
-KnownValues valuesOf(ASTContext &Context, Callers Here,
+KnownValues valuesOf(UnitCFAs &Unit, Callers Here,
                      const FunctionDecl *Sample) {
-  UnitScan Who;
-  Who.TraverseDecl(Context.getTranslationUnitDecl());
+  ASTContext &Context = Unit.Context;
+  const UnitScan Who(Unit);
   if (Who.CallsOutside && Here == Callers::All)
     Here = Callers::OfStatic;
   KnownValues Known;

@@ -21,12 +21,14 @@
 
 namespace transver {
 
+class UnitCFAs;
+
 /// Whose callers are all in the unit.
 enum class Callers { OfStatic, All };
 
 /// What is known of the variables that the unit reads. Sample, if it is not null,
 /// calls functions with some of the values that others may pass.
-KnownValues valuesOf(clang::ASTContext &Unit, Callers Here,
+KnownValues valuesOf(UnitCFAs &Unit, Callers Here,
                      const clang::FunctionDecl *Sample);
 
 } // namespace transver

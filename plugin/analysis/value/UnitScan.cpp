@@ -29,6 +29,15 @@ static void noteNames(const Decl &D, llvm::StringSet<> &Aliased) {
     Aliased.insert(A->getLabel());
 }
 
+UnitScan::UnitScan(UnitCFAs &Unit) : Graph(CallGraph::get(Unit)) {
+  TraverseDecl(Unit.Context.getTranslationUnitDecl());
+  for (unsigned I = 0; I < Graph.numFunctions(); ++I)
+    for (CallGraph::Node From : Graph.callers(I))
+      if (Graph.isFunction(From))
+        DirectCallers[Unit.Functions[I].Decl->getCanonicalDecl()].push_back(
+            Unit.Functions[From].Decl->getCanonicalDecl());
+}
+
 bool UnitScan::TraverseFunctionDecl(FunctionDecl *F) {
   if (!F->doesThisDeclarationHaveABody())
     return Visitor::TraverseFunctionDecl(F);
@@ -50,14 +59,8 @@ bool UnitScan::VisitCallExpr(CallExpr *E) {
   if (isBuiltinAddressOf(*E) && E->getNumArgs())
     write(namedVariable(E->getArg(0)->IgnoreParenImpCasts()));
   Getopt.Calls += isCallOf(E, Trait::FindsOption);
-  if (!E->getDirectCallee() ||
-      llvm::any_of(E->arguments(), [](const Expr *Argument) {
-        return Argument->getType()->isFunctionPointerType();
-      }))
-    PointerCallers.insert(Caller);
   if (const FunctionDecl *F = E->getDirectCallee()) {
     Named.insert(E->getCallee()->IgnoreParenImpCasts());
-    DirectCallers[F->getCanonicalDecl()].push_back(Caller);
     if (has(*F, Trait::SortsBy) && E->getNumArgs() && !hasOwnBody(*F))
       if (const auto *By = dyn_cast<DeclRefExpr>(
               E->getArg(E->getNumArgs() - 1)->IgnoreParenCasts()))
@@ -135,14 +138,11 @@ bool UnitScan::VisitDeclRefExpr(DeclRefExpr *E) {
 
 llvm::DenseSet<const FunctionDecl *>
 UnitScan::mayWrite(const VarDecl *V) const {
-  llvm::SetVector<const FunctionDecl *> All = Writers.lookup(V);
-  for (size_t I = 0; I < All.size(); ++I) {
-    if (EscapedFunctions.count(All[I]) || Comparators.count(All[I]))
-      All.insert(PointerCallers.begin(), PointerCallers.end());
-    if (const auto Its = DirectCallers.find(All[I]); Its != DirectCallers.end())
-      All.insert(Its->second.begin(), Its->second.end());
-  }
-  return {All.begin(), All.end()};
+  std::vector<CallGraph::Node> Nodes;
+  for (const FunctionDecl *F : Writers.lookup(V))
+    if (F) // Null for `&V` in a file-scope initializer.
+      Nodes.push_back(Graph.nodeOf(*F));
+  return Graph.declarationsIn(Graph.reaching(Nodes));
 }
 
 const BinaryOperator *

@@ -9,6 +9,7 @@
 #ifndef TRANSVER_ANALYSIS_VALUE_UNITSCAN_H
 #define TRANSVER_ANALYSIS_VALUE_UNITSCAN_H
 
+#include "analysis/effects/CallGraph.h"
 #include "product/Access.h"
 #include "support/Visitor.h"
 #include "llvm/ADT/DenseMap.h"
@@ -35,6 +36,8 @@ struct GetoptUses {
 /// Who calls whom by name, and which functions are called otherwise, too.
 class UnitScan : public Visitor {
 public:
+  explicit UnitScan(UnitCFAs &Unit);
+
   bool TraverseFunctionDecl(clang::FunctionDecl *F) override;
   bool VisitFunctionDecl(clang::FunctionDecl *F) override;
   bool VisitCallExpr(clang::CallExpr *E) override;
@@ -48,6 +51,8 @@ public:
   VisitUnaryExprOrTypeTraitExpr(clang::UnaryExprOrTypeTraitExpr *E) override;
   bool VisitDeclRefExpr(clang::DeclRefExpr *E) override;
   std::vector<const clang::FunctionDecl *> Definitions;
+  /// The definitions that call each function without going through a pointer
+  /// or through external code.
   llvm::DenseMap<const clang::FunctionDecl *,
                  llvm::SmallVector<const clang::FunctionDecl *, 4>>
       DirectCallers;
@@ -64,8 +69,7 @@ public:
   llvm::DenseMap<const clang::VarDecl *,
                  llvm::SetVector<const clang::FunctionDecl *>>
       Writers;
-  /// Who calls by pointers, or lets others do it.
-  llvm::SetVector<const clang::FunctionDecl *> PointerCallers;
+  
   GetoptUses Getopt;
   /// How often each is named but to read an element of it, or to ask for its size.
   llvm::DenseMap<const clang::VarDecl *, int> Uses;
@@ -81,6 +85,7 @@ public:
 private:
   void write(const clang::VarDecl *V);
 
+  const CallGraph &Graph;
   AddressCollector Addresses{Addressed};
 };
 
