@@ -51,9 +51,11 @@ void Step::call(const CallExpr &Call) {
   default:
     break;
   }
-  if (mayRelease(*F))
+  // The rules account for the function's callbacks.
+  if (mayRelease(*F) || Vars.Rules.MayFree.count(F->getCanonicalDecl()))
     release();
-  if (Vars.Rules.KeepsBuffers)
+  if (Vars.Rules.KeepsBuffers ||
+      Vars.Rules.MayWrite.count(F->getCanonicalDecl()))
     overwrite({});
   for (unsigned I = 0; I < Call.getNumArgs(); ++I) {
     const Expr *Given = Call.getArg(I);

@@ -77,7 +77,8 @@ public:
 private:
   void addCall(const CallExpr &Call, Changed &All) const {
     const FunctionDecl *F = libraryCallee(Call), *Own = Call.getDirectCallee();
-    All.Releases |= F ? mayRelease(*F)
+    All.Releases |= F ? mayRelease(*F) ||
+ (Rules && Rules->MayFree.count(F->getCanonicalDecl()))
                       : !Own || !Own->hasBody() || !Rules ||
                             Rules->MayFree.count(Own->getCanonicalDecl());
     const External What = F ? externalOf(*F) : External::Stateful;

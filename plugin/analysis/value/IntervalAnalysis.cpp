@@ -427,7 +427,7 @@ KnownValues valuesOf(UnitCFAs &Unit, Callers Here,
   Known.GoesBack = goesBack(Context);
   if (!Known.GoesBack)
     Fixed.InputSize = inputSizeOf(Context);
-  const MemoryRules Memory = memoryRulesOf(Context);
+  const MemoryRules Memory = memoryRulesOf(Unit);
   Known.IsOpen = Memory.IsOpen;
   const auto IsUsers = [&](const VarDecl &V) {
     const PresumedLoc At =

@@ -7,6 +7,7 @@
 #include "support/Formats.h"
 #include "support/ModelCode.h"
 #include "support/Visitor.h"
+#include "analysis/effects/CallGraph.h"
 #include "clang/AST/Attr.h"
 
 using namespace clang;
@@ -231,6 +232,8 @@ private:
 /// as something else.
 class MemoryReader : public Visitor {
 public:
+  explicit MemoryReader(const CallGraph &Graph) : Graph(Graph) {}
+
   /// Whether nothing that may be a text gets another type by a cast from a pointer to
   /// From to one to To.
   static bool keepsType(const CastExpr &E, QualType From, QualType To) {
@@ -282,11 +285,12 @@ public:
   bool TraverseFunctionDecl(FunctionDecl *F) override {
     if (isModelCode(*F))
       return true;
-    const FunctionDecl *Outer = Caller;
-    Caller = F->getCanonicalDecl();
-    const bool GoesOn = Visitor::TraverseFunctionDecl(F);
+    const CallGraph::Node Outer = Caller;
+    if (F->doesThisDeclarationHaveABody())
+      Caller = Graph.nodeOf(*F);
+    const bool Continues = Visitor::TraverseFunctionDecl(F);
     Caller = Outer;
-    return GoesOn;
+    return Continues;
   }
   bool VisitCallExpr(CallExpr *Call) override {
     const FunctionDecl *F = Call->getDirectCallee();
@@ -294,12 +298,11 @@ public:
       for (const Expr *Argument : Call->arguments())
         KeepsBuffers |= mayBeBuffer(*Argument);
     const FunctionDecl *Library = libraryCallee(*Call);
-    if (!F || (Library && mayRelease(*F)))
-      Releases.insert(Caller);
-    if (!F || (Library ? mayWrite(*Call) : !F->hasBody()))
-      Writes.insert(Caller);
-    if (F)
-      Calls.emplace_back(Caller, F->getCanonicalDecl());
+    const bool IsUnknown = !F || (!Library && !F->hasBody());
+    if (IsUnknown || (Library && mayRelease(*F)))
+      mark(Releases);
+    if (IsUnknown || (Library && mayWrite(*Call)))
+      mark(Writes);
     return true;
   }
   static bool mayWrite(const CallExpr &Call) {
@@ -314,7 +317,7 @@ public:
   void write(const Expr *LValue) {
     const VarDecl *V = namedVariable(LValue);
     if (!V || !V->getType()->isScalarType() || V->getType()->isCharType())
-      Writes.insert(Caller);
+      mark(Writes);
   }
   bool VisitBinaryOperator(BinaryOperator *E) override {
     if (E->isAssignmentOp())
@@ -354,24 +357,25 @@ public:
            (T->isVoidPointerType() || T->getPointeeType()->isCharType()) &&
            !isa<IntegerLiteral>(Argument.IgnoreParenCasts());
   }
-  void close() {
-    KeepsTypes &= !(ReturnsOther && TakesText);
-    for (bool IsNew = true; IsNew;) {
-      IsNew = false;
-      for (const auto &[From, To] : Calls)
-        for (auto *Those : {&Releases, &Writes})
-          if (Those->count(To))
-            IsNew |= Those->insert(From).second;
-    }
+  bool preservesTypes() const {
+    return KeepsTypes && !(ReturnsOther && TakesText);
   }
-  llvm::DenseSet<const FunctionDecl *> Releases, Writes;
+
+  /// The functions whose own bodies may free or write memory.
+  std::vector<CallGraph::Node> Releases, Writes;
   bool IsOpen = false, KeepsTypes = true, KeepsBuffers = false;
 
 private:
+  void mark(std::vector<CallGraph::Node> &Nodes) const {
+    if (Graph.isFunction(Caller) && (Nodes.empty() || Nodes.back() != Caller))
+      Nodes.push_back(Caller);
+  }
+
   /// void * becomes, or was, something else at a call of a function of the program.
   bool ReturnsOther = false, TakesText = false;
-  const FunctionDecl *Caller = nullptr;
-  std::vector<std::pair<const FunctionDecl *, const FunctionDecl *>> Calls;
+  const CallGraph &Graph;
+  /// The function being traversed; not a function node at file scope.
+  CallGraph::Node Caller = Graph.libraryNode();
 };
 } // namespace
 
@@ -381,15 +385,15 @@ llvm::DenseSet<const VarDecl *> privateArrays(Stmt *Body) {
   return Read.privates();
 }
 
-MemoryRules memoryRulesOf(ASTContext &Unit) {
-  MemoryReader Read;
-  Read.TraverseDecl(Unit.getTranslationUnitDecl());
-  Read.close();
+MemoryRules memoryRulesOf(UnitCFAs &Unit) {
+  const CallGraph &Graph = CallGraph::get(Unit);
+  MemoryReader Read(Graph);
+  Read.TraverseDecl(Unit.Context.getTranslationUnitDecl());
   MemoryRules Rules;
-  Rules.KeepsTypes = Read.KeepsTypes;
+  Rules.KeepsTypes = Read.preservesTypes();
   Rules.KeepsBuffers = Read.KeepsBuffers;
-  Rules.MayFree = std::move(Read.Releases);
-  Rules.MayWrite = std::move(Read.Writes);
+  Rules.MayFree = Graph.declarationsIn(Graph.reaching(Read.Releases));
+  Rules.MayWrite = Graph.declarationsIn(Graph.reaching(Read.Writes));
   Rules.IsOpen = Read.IsOpen;
   return Rules;
 }

@@ -16,6 +16,8 @@
 
 namespace transver {
 
+class UnitCFAs;
+
 /// What is known of a unit as a whole that matters for texts and blocks.
 struct MemoryRules {
   /// No pointer to characters becomes one to something else.
@@ -30,7 +32,7 @@ struct MemoryRules {
   bool IsOpen = true;
 };
 
-MemoryRules memoryRulesOf(clang::ASTContext &Unit);
+MemoryRules memoryRulesOf(UnitCFAs &Unit);
 
 /// Whether a function of the library may release a block that the program has.
 bool mayRelease(const clang::FunctionDecl &F);
