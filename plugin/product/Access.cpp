@@ -64,7 +64,7 @@ void valuesOfStatementExpressions(const Stmt *S,
   struct Finder : Visitor {
     llvm::DenseSet<const Stmt *> *Into;
     bool VisitStmtExpr(StmtExpr *E) override {
-      // Before Clang 20 the value of `({ x;; })` is x, as GCC has it.
+      // Before Clang 20, as in GCC, the value of `({ x;; })` is x.
       if (!E->getType()->isVoidType())
         for (const Stmt *Last : llvm::reverse(E->getSubStmt()->body()))
           if (!isa<NullStmt>(Last)) {

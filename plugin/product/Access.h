@@ -1,10 +1,12 @@
 //===- Access.h - Reads and writes of memory --------------------*- C++ -*-===//
 //
-// `{READ($1)}`, `{WRITE($1)}` and `{ACCESS($1)}` in an automaton match where an
-// object in memory is read or written by C's own operations: a value is loaded,
-// assigned, incremented. `$1` is the lvalue, with its type and its address. (A
-// compound assignment reads and writes one object, and counts as a write.) What
-// library functions access is told by patterns of their calls.
+// The patterns `{READ($1)}`, `{WRITE($1)}` and `{ACCESS($1)}` match loads,
+// assignments, increments and decrements; `$1` is the accessed lvalue. A
+// compound assignment counts as a write, and also matches `{UPDATE($1)}`. The
+// accesses of library functions are matched by patterns for their calls
+// instead.
+//
+// This file also has the queries on lvalues that the analyses share.
 //
 //===----------------------------------------------------------------------===//
 
@@ -19,26 +21,26 @@
 
 namespace transver {
 
-/// The pattern of an access.
+/// True if Pattern is READ, WRITE, UPDATE or ACCESS.
 bool isAccessPattern(const CExpr &Pattern);
 
-/// The lvalue that Op accesses in the way that Pattern asks for, or null.
+/// Returns the lvalue that Op accesses in the way that Pattern specifies, or
+/// null.
 const clang::Expr *accessedBy(const CExpr &Pattern, const Operation &Op);
 
-/// Whether the value that Read gives is thrown away by the statement Whole, as
-/// in `(void)x;`.
+/// True if the statement Whole discards the value of Read, as in `(void)x;`.
 bool isDiscarded(const clang::Expr *Read, const clang::Stmt *Whole);
 
-/// Adds the statements of S that are the values of statement expressions, which
-/// are not thrown away.
+/// Adds the statements within S that yield the value of a statement expression.
 void valuesOfStatementExpressions(const clang::Stmt *S,
                                   llvm::DenseSet<const clang::Stmt *> &Into);
 
-/// The variable that the lvalue is a part of; null if it lies behind a pointer.
+/// Returns the variable that the lvalue is a part of, or null if it is accessed
+/// through a pointer.
 const clang::VarDecl *variableOf(const clang::Expr *LValue);
 
-/// Whether the lvalue is reached by a pointer or an index, and not only a
-/// variable, a compound literal, or a member of one.
+/// True if the lvalue involves a dereference or a subscript, rather than being
+/// a variable, a compound literal, or a member of one.
 bool isIndirect(const clang::Expr *LValue);
 
 /// Collects the variables whose address, or the address of a part of them, is

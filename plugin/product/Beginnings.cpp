@@ -1,4 +1,4 @@
-//===- Beginnings.cpp - Where statements begin ----------------------------===//
+//===- Beginnings.cpp - The locations at which statements begin -----------===//
 
 #include "product/Beginnings.h"
 #include "clang/AST/ASTContext.h"
@@ -9,9 +9,9 @@ using namespace clang;
 
 namespace transver {
 
-/// Whether S is a statement by itself: no block or label, nor an empty one, and
-/// no part of the head of a `for`. A declaration is one if it computes
-/// something, and if C has statements before it.
+/// True if S counts as a statement of its own: it is not a block, a label or a
+/// null statement. A declaration counts if it initializes a local variable and
+/// the language allows a statement to be inserted before it (C99).
 static bool isStatement(const Stmt *S, const ASTContext &Context) {
   if (const auto *Decls = dyn_cast<DeclStmt>(S))
     return Context.getLangOpts().C99 &&
@@ -34,7 +34,7 @@ beginningsOf(const CFA &C, const ASTContext &Context) {
     if (Point.K == ControlPoint::Kind::Before && !InHeads.count(Point.S) &&
         isStatement(Point.S, Context))
       Found[At].push_back(Point.S);
-  // Not in the order of their addresses.
+  // Sort by source position, so that the output is deterministic.
   const SourceManager &SM = Context.getSourceManager();
   for (auto &Entry : Found)
     llvm::sort(Entry.second, [&](const Stmt *X, const Stmt *Y) {

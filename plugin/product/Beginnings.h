@@ -1,4 +1,4 @@
-//===- Beginnings.h - Where statements begin --------------------*- C++ -*-===//
+//===- Beginnings.h - The locations at which statements begin ---*- C++ -*-===//
 
 #ifndef TRANSVER_PRODUCT_BEGINNINGS_H
 #define TRANSVER_PRODUCT_BEGINNINGS_H
@@ -8,8 +8,8 @@
 
 namespace transver {
 
-/// The statements that begin at each location of C, which was built with its
-/// places: what `MATCH STATEMENT` stands for.
+/// Returns, for each location of C, the statements that begin there; `MATCH
+/// STATEMENT` matches these. C must have been built with CFADetail::Places.
 llvm::DenseMap<LocationId, std::vector<const clang::Stmt *>>
 beginningsOf(const CFA &C, const clang::ASTContext &Context);
 

@@ -1,4 +1,4 @@
-//===- CallTargets.cpp - Who can be called from where ---------------------===//
+//===- CallTargets.cpp - The possible callees of each call ----------------===//
 
 #include "product/CallTargets.h"
 #include "Compat.h"
@@ -13,7 +13,7 @@ using namespace clang;
 namespace transver {
 namespace {
 
-/// Whether E is an address as a number.
+/// True if E is a pointer converted to an integer.
 bool isAddressAsNumber(const Expr *E) {
   for (;;) {
     E = E->IgnoreParens();
@@ -26,8 +26,8 @@ bool isAddressAsNumber(const Expr *E) {
   }
 }
 
-/// Finds the functions whose address is taken, and what makes the order of
-/// calls unknown.
+/// Collects the call sites, the address-taken functions, and the constructs
+/// that make the order of calls unknown.
 class Collector : public Visitor {
 public:
   Collector(const UnitCFAs &Unit, UnitListener *Listener)
@@ -84,7 +84,7 @@ public:
             dyn_cast<DeclRefExpr>(Call->getCallee()->IgnoreParenImpCasts());
         Ref && isa<FunctionDecl>(Ref->getDecl())) {
       Callees.push_back(Ref);
-      // SIG_DFL and SIG_IGN are numbers: no function of the program runs.
+      // SIG_DFL and SIG_IGN are integer constants; they install no handler.
       if (Call->getNumArgs() == 2 &&
           isa<IntegerLiteral>(Call->getArg(1)->IgnoreParenCasts()))
         Harmless = Ref;
@@ -92,8 +92,7 @@ public:
     return true;
   }
 
-  // Calls that no expression of the unit makes: the end of a scope, what runs
-  // before main, other names of a function.
+  // Calls without a call expression: cleanup functions, constructors, aliases.
   bool VisitVarDecl(VarDecl *V) override {
     if (const auto *Cleanup = V->getAttr<CleanupAttr>()) {
       Current->Cleanups.push_back(Cleanup->getFunctionDecl());
@@ -112,7 +111,8 @@ public:
     const auto *F = dyn_cast<FunctionDecl>(Ref->getDecl());
     if (!F)
       return true;
-    // Control comes back here from anywhere, or other code runs in between.
+    // Control may return here from anywhere, or other code may run
+    // concurrently.
     if (Ref != Harmless && Seen.insert(F).second) {
       StartsOthers |= has(*F, Trait::StartsOthers);
       AnyOrder |= StartsOthers || has(*F, Trait::ReturnsAnywhere);
@@ -130,10 +130,10 @@ private:
   CallTargets::Sites FileScope; ///< Discarded: these are never evaluated.
   CallTargets::Sites *Current = &FileScope;
   llvm::DenseSet<const FunctionDecl *> Seen;
-  /// Those of calls that have been visited, until they are themselves: of each
-  /// call right behind it, unless it is written with calls of its own.
+  /// The callee references of visited calls that have not been visited
+  /// themselves. Any other reference to a function takes its address.
   llvm::SmallVector<const DeclRefExpr *, 4> Callees;
-  /// The callee of a call that starts nobody, whatever else it does.
+  /// The callee of a call such as `signal(SIGINT, SIG_IGN)`.
   const DeclRefExpr *Harmless = nullptr;
 };
 

@@ -1,9 +1,12 @@
-//===- CallTargets.h - Who can be called from where -------------*- C++ -*-===//
+//===- CallTargets.h - The possible callees of each call --------*- C++ -*-===//
 //
-// The call graph as the product needs it. A call through a pointer can reach
-// each function of the unit whose address is taken and whose parameters fit;
-// code outside the unit can call back what it was given and, if the unit is not
-// the whole program (it has no main), whatever it can see.
+// Resolves calls conservatively, from one traversal of the unit. An indirect
+// call may reach every address-taken function that accepts its number of
+// arguments. External code may call back every address-taken function and,
+// unless the unit is the whole program, every externally visible one.
+//
+// To propagate facts across calls, use the graph that is built on this class:
+// analysis/effects/CallGraph.h.
 //
 //===----------------------------------------------------------------------===//
 
@@ -20,15 +23,15 @@
 
 namespace transver {
 
-/// Is told what a walk over the unit comes by. Of all that CallTargets costs,
-/// the walk is the most, and its nodes are in the cache then.
+/// Observes the traversal that CallTargets performs. The traversal dominates
+/// its cost, so other analyses share it instead of making their own.
 class UnitListener {
 public:
   virtual ~UnitListener() = default;
-  /// What comes is of that function, an index into the unit's; up to leave().
+  /// Begins the definition with this index in the unit; leave() ends it.
   virtual void enter(unsigned Function) = 0;
   virtual void leave() = 0;
-  /// A node, before its children; outside of functions, too.
+  /// Called for each node before its children, also outside of functions.
   virtual void visit(const clang::Stmt &S) = 0;
 };
 
@@ -37,7 +40,7 @@ public:
   /// Listener may be null.
   explicit CallTargets(const UnitCFAs &Unit, UnitListener *Listener);
 
-  /// The walk alone.
+  /// Performs only the traversal.
   static void traverse(const UnitCFAs &Unit, UnitListener &Listener);
 
   /// The constructs in one function body that can call a function, in source
@@ -60,58 +63,58 @@ public:
     return AddressTaken.getArrayRef();
   }
 
-  /// The defined functions that Call can enter, as indices into the unit's
-  /// functions. Unknown: it can also run code outside the unit. Calls that can
-  /// enter the same functions share one array, of which there are few: one for
-  /// each function, for each number of arguments and for calls from outside.
+  /// Returns the indices of the definitions that Call may enter. Sets Unknown
+  /// if it may also run code outside the unit. Calls with the same targets
+  /// share one array: there is one per function, one per argument count, and
+  /// one for callbacks.
   llvm::ArrayRef<unsigned> targets(const clang::CallExpr *Call,
                                    bool &Unknown) const;
 
-  /// Whether F, which has no body, may call what it was given, and what is
-  /// visible.
+  /// False if F, which has no body, is a builtin or a verifier primitive and
+  /// therefore never calls into the unit.
   static bool mayCallBack(const clang::FunctionDecl &F);
 
-  /// What code outside the unit can call, if it was given it or sees it.
+  /// The definitions that external code may call.
   llvm::ArrayRef<unsigned> calledBack() const { return CalledBack; }
 
-  /// True if code that the product does not see may enter function I.
+  /// True if function I may be entered other than by a direct call in this
+  /// unit.
   bool isEnteredFromOutside(unsigned I) const;
 
-  /// The functions without a body that a pointer can hold, in the order of the
-  /// text.
+  /// The address-taken functions without a body, in source order.
   const std::vector<const clang::FunctionDecl *> &takenExternals() const {
     return TakenExternals;
   }
 
-  /// Of these the names of those of which nothing is known (isUnknown), each
-  /// once.
+  /// The distinct names of those for which isUnknown holds.
   llvm::ArrayRef<llvm::StringRef> takenUnknown() const { return TakenUnknown; }
 
-  /// A return whose call must not grow the stack (`musttail`).
+  /// True if R has the attribute `musttail`.
   bool isTailCall(const clang::ReturnStmt *R) const {
     return TailCalls.count(R);
   }
 
-  /// Threads, handlers or non-local jumps: any state can be met anywhere.
-  /// So it is beside units that are not seen.
+  /// True if functions may run in an order that call expressions do not
+  /// determine: because of threads, signal handlers, longjmp, constructors,
+  /// cleanup attributes, aliases, or separately compiled units.
   bool anyOrder() const { return AnyOrder; }
 
-  /// Threads or handlers run beside the program.
+  /// True if the unit may start threads or install signal handlers.
   bool startsOthers() const { return StartsOthers; }
-  /// The same for who wants to know no more: it looks no further than to the first.
+  /// Likewise, but stops traversing at the first evidence and builds nothing.
   static bool startsOthers(const UnitCFAs &Unit);
 
-  /// Where the program computes with the last bits of an address, as in `(long)p %
-  /// 16`; null if nowhere. Nobody knows them before it runs.
+  /// Returns an expression that depends on the low bits of an address, such as
+  /// `(long)p % 16`, or null. These bits are unknown until run time.
   const clang::Expr *addressBits() const { return AddressBits; }
 
-  /// The unit is one of several.
+  /// True if the unit is one of several that are compiled separately.
   bool isPart() const { return Unit.IsPart; }
 
-  /// The unit is the whole program.
+  /// True if the unit is the whole program.
   bool hasMain() const { return HasMain; }
 
-  /// True if a pointer may hold the function of that name.
+  /// True if the address of the function Name is taken.
   bool takesAddressOf(llvm::StringRef Name) const {
     return TakenNames.contains(Name);
   }
@@ -129,9 +132,10 @@ private:
   std::vector<const clang::FunctionDecl *> TakenExternals;
   std::vector<llvm::StringRef> TakenUnknown;
   llvm::DenseSet<const clang::Stmt *> TailCalls;
-  std::vector<unsigned> Alone;      ///< each function's index, to point to
-  std::vector<unsigned> CalledBack; ///< what code outside the unit can call
-  /// What a pointer can hold, by the number of arguments it is called with.
+  /// Alone[I] == I; the storage for the single target of a direct call.
+  std::vector<unsigned> Alone;
+  std::vector<unsigned> CalledBack;
+  /// The targets of indirect calls, by argument count.
   mutable std::map<unsigned, std::vector<unsigned>> TakenFor;
 };
 

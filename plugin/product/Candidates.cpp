@@ -1,4 +1,4 @@
-//===- Candidates.cpp - What could match an edge --------------------------===//
+//===- Candidates.cpp - A prefilter for transitions -----------------------===//
 
 #include "product/Candidates.h"
 #include "product/Access.h"
@@ -12,10 +12,10 @@ using namespace clang;
 namespace transver {
 namespace {
 
-/// What kind of operation an edge is. Those of operators are Binary and Unary
-/// with their opcodes.
+/// The values of EdgeKind. The kind of an operator is Binary or Unary plus its
+/// opcode.
 enum OperationKind : unsigned {
-  Any, ///< may be anything
+  Any, ///< Unclassified; any trigger may match.
   Binary = 0x100,
   Unary = 0x200,
   Call = CallKind,
@@ -24,7 +24,7 @@ enum OperationKind : unsigned {
   Member,
   Convert,
   Load,
-  NoExpr = 0x400, ///< and more: no pattern of an expression matches
+  NoExpr = 0x400, ///< Plus an Operation::Kind; not an expression.
   End = NoExpr + 16
 };
 
@@ -57,19 +57,19 @@ unsigned kindOf(const Edge &E) {
   case Operation::Kind::Load:
     return Load;
   case Operation::Kind::Declare:
-    return Binary + BO_Assign; // `int x = e` is an assignment, too
+    return Binary + BO_Assign; // `int x = e` also matches assignments.
   default:
     return kindOf(E.Op.K);
   }
 }
 
-/// Whether an operation of that kind writes a variable.
+/// True for assignments, increments and decrements.
 bool isWrite(unsigned Kind) {
   return (Kind >= Binary + BO_Assign && Kind <= Binary + BO_OrAssign) ||
          (Kind >= Unary + UO_PostInc && Kind <= Unary + UO_PreDec);
 }
 
-/// Whether a pattern of an access may match an operation of that kind.
+/// True if the access pattern may match an operation of this kind.
 bool mayAccess(const CExpr &Pattern, unsigned Kind) {
   StringRef Word = Pattern.Operands[0]->Text;
   if (Kind == Load)
@@ -77,8 +77,8 @@ bool mayAccess(const CExpr &Pattern, unsigned Kind) {
   return Word != "READ" && isWrite(Kind);
 }
 
-/// Whether a pattern of an expression may match an operation of that kind: of
-/// a call of Callee, if that is known.
+/// True if the expression pattern X may match an operation of this kind. Callee
+/// is the function that a direct call invokes, or null.
 bool mayMatch(const CExpr &X, unsigned Kind, const FunctionDecl *Callee) {
   if (isAccessPattern(X))
     return mayAccess(X, Kind);
@@ -113,7 +113,7 @@ bool mayMatch(const CExpr &X, unsigned Kind, const FunctionDecl *Callee) {
   }
 }
 
-/// The same of an assignment, as CPAchecker has them: see ObservedEdges.h.
+/// Like mayMatch, for assignments as CPAchecker sees them; see ObservedEdges.h.
 bool mayAssign(const CExpr &X, unsigned Kind, const FunctionDecl *Callee) {
   return isAssignmentPattern(X) &&
          (isWrite(Kind) ||
@@ -189,7 +189,7 @@ std::vector<EdgeKind> kindsOf(const CFA &C) {
 }
 
 bool Candidates::isOther(const FunctionDecl &F) const {
-  // What is no name of a function stands for some that the library knows.
+  // A class such as ALLOCATOR matches only functions in the library table.
   return F.hasBody() && F.getIdentifier() && !isNamed(F.getName()) &&
          !CalleeNames.contains(F.getName()) &&
          !CalleeNames.contains(nameInUnit(F));
@@ -209,7 +209,7 @@ Candidates::OfEdge Candidates::compute(EdgeKind Kind,
         continue;
       if (All[I].Place != Placement::Before)
         Add(Found.After, Q, I);
-      // What is to be known of a conversion is its value before.
+      // A conversion is always observed before it changes the value.
       if (All[I].Place != Placement::After ||
           All[I].When->K != Trigger::Kind::Pattern || Kind == Convert)
         Add(Found.Before, Q, I);

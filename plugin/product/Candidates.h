@@ -1,9 +1,9 @@
-//===- Candidates.h - What could match an edge ------------------*- C++ -*-===//
+//===- Candidates.h - A prefilter for transitions ---------------*- C++ -*-===//
 //
-// A quick answer to which transitions of an automaton could match an edge, by
-// what kind of operation it is: a `+`, a call of that function, a read of
-// memory. Most edges are no candidates of any transition, so this is asked
-// once for each edge, and the answers are kept for the whole unit.
+// Determines from the kind of an edge (an addition, a call of a particular
+// function, a load) which transitions of an automaton could match it. Most
+// edges have no candidate transition and skip pattern matching altogether.
+// Results are cached for the whole unit.
 //
 //===----------------------------------------------------------------------===//
 
@@ -20,40 +20,43 @@
 
 namespace transver {
 
-/// Whether a call of F may be the end of the program.
+/// True if a call of F may terminate the program, as exit and abort do.
 bool mayEndProgram(const clang::FunctionDecl &F);
 
-/// A number for what an edge does, as far as patterns tell edges apart by it.
+/// Classifies the operation of an edge as finely as patterns distinguish it.
 using EdgeKind = uint16_t;
 constexpr EdgeKind CallKind = 0x300;
-/// The kinds of all edges of C: one for all automata that look at them.
+/// Returns the kind of each edge of C. The result is shared by all automata.
 std::vector<EdgeKind> kindsOf(const CFA &C);
 
 class Candidates {
 public:
   explicit Candidates(const Automaton &A);
 
-  /// The transitions that could match, by state, as indices into those of the
-  /// state. Empty if there are none.
+  /// For each state, the indices of its transitions that could match. Empty if
+  /// no state has any.
   using ByState = std::vector<std::vector<unsigned>>;
   struct OfEdge {
-    ByState Before, After; ///< those that could act before an edge, and after
+    /// The transitions that could fire before and after the edge.
+    ByState Before, After;
     bool empty() const { return Before.empty() && After.empty(); }
   };
 
-  /// What some transition asks besides which operation an edge is: the value of
-  /// a variable, whether that of an expression is used, where statements begin.
+  /// Which information beyond the operation some transition needs: automaton
+  /// variables, whether a value is used, statement starts, or the program's
+  /// end.
   struct Questions {
     bool Tests = false, Use = false, Statements = false, End = false;
   };
   const Questions &asked() const { return Asked; }
 
-  /// Whether it is known that edges of that kind have none.
+  /// True if edges of this kind are already known to have no candidates.
   bool isNone(EdgeKind Kind) const { return IsNone[Kind]; }
 
-  /// Those of E, which is of that kind; lives as long as this.
+  /// Returns the candidates of E, whose kind is Kind. The result lives as long
+  /// as this object.
   const OfEdge &of(const Edge &E, EdgeKind Kind) {
-    // Which function is called counts, too.
+    // The candidates of a call also depend on the callee.
     const std::unique_ptr<OfEdge> &Found = OfKind[Kind];
     return Found && Kind != CallKind ? *Found : find(E, Kind);
   }
@@ -61,17 +64,17 @@ public:
 private:
   const OfEdge &find(const Edge &E, EdgeKind Kind);
   OfEdge compute(EdgeKind Kind, const clang::FunctionDecl *Callee) const;
-  /// Whether F is a function of the unit that no pattern of a call stands for:
-  /// all of these are alike.
+  /// True if F is a definition that no call pattern names. All such functions
+  /// share one cache entry.
   bool isOther(const clang::FunctionDecl &F) const;
   const Automaton &A;
   Questions Asked;
-  std::vector<std::unique_ptr<OfEdge>> OfKind; ///< by number
-  std::vector<char> IsNone;                    ///< by number
+  std::vector<std::unique_ptr<OfEdge>> OfKind; ///< Indexed by EdgeKind.
+  std::vector<char> IsNone;                    ///< Indexed by EdgeKind.
   llvm::DenseMap<const clang::FunctionDecl *, const OfEdge *> OfCallee;
-  std::deque<OfEdge> OfCalls;      ///< what OfCallee points to
-  const OfEdge *OfOther = nullptr; ///< see isOther; there, too
-  llvm::StringSet<> CalleeNames;   ///< that patterns have
+  std::deque<OfEdge> OfCalls;      ///< Storage for OfCallee.
+  const OfEdge *OfOther = nullptr; ///< See isOther.
+  llvm::StringSet<> CalleeNames;   ///< The callees named in patterns.
 };
 
 } // namespace transver

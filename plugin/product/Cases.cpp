@@ -1,4 +1,4 @@
-//===- Cases.cpp - Triggers that test variables ---------------------------===//
+//===- Cases.cpp - Case splits on tests of automaton variables ------------===//
 
 #include "product/Cases.h"
 
@@ -35,11 +35,11 @@ void addCases(const Trigger &T, TriggerCase From,
     if (T.K == Trigger::Kind::Not) {
       bool Holds = !Case.Holds && (MayNegate || isOnlyTests(*T.Operands[0]));
       auto Tests = std::move(Case.Alt.Tests);
-      Case.Alt = From.Alt; // a negated pattern binds nothing
+      Case.Alt = From.Alt; // A negated pattern binds nothing.
       Case.Alt.Tests = std::move(Tests);
       Case.Holds = Holds;
     } else if (Case.Holds == (T.K == Trigger::Kind::And)) {
-      // The right operand decides.
+      // No short circuit: the right operand determines the result.
       if (T.K == Trigger::Kind::Or) {
         auto Tests = std::move(Case.Alt.Tests);
         Case.Alt = From.Alt;

@@ -1,11 +1,11 @@
-//===- Cases.h - Triggers that test variables -------------------*- C++ -*-===//
+//===- Cases.h - Case splits on tests of automaton variables ----*- C++ -*-===//
 //
-// `MATCH {lock($?)} && n == 1`: whether it matches an edge is known when the
-// program is woven, but not what n is. A trigger is therefore resolved into
-// cases, one for each outcome of the tests that matter, and those in which it
-// holds are alternatives that woven code chooses between. (The cases of one
-// trigger exclude each other, and each has the captures of the patterns that
-// matched in it.)
+// In `MATCH {lock($?)} && n == 1`, the pattern is decided at transformation
+// time, but n is known only at run time. The trigger is therefore split into
+// cases, one for each relevant outcome of its tests. The cases in which the
+// trigger holds become alternatives between which the generated code chooses.
+// The cases of one trigger are mutually exclusive, and each has the captures of
+// the patterns that matched in it.
 //
 //===----------------------------------------------------------------------===//
 
@@ -17,14 +17,14 @@
 namespace transver {
 
 struct TriggerCase {
-  Alternative Alt; ///< with the tests that lead to this case
+  Alternative Alt; ///< Includes the test outcomes that select this case.
   bool Holds = false;
-  bool Matched = false; ///< a part that is no test did
+  bool Matched = false; ///< An operand other than a test matched.
 };
 
-/// Adds the cases of T, given those of the trigger around it so far, From.
-/// Matches decides a part without tests; MayNegate: what does not match may be
-/// asked for here.
+/// Appends the cases of T to Into, each extending From, the case of the
+/// enclosing trigger so far. Matches evaluates a subtrigger that has no tests.
+/// MayNegate is true if a negated pattern can match the current edge.
 void addCases(const Trigger &T, TriggerCase From,
               llvm::function_ref<bool(const Trigger &, Alternative &)> Matches,
               bool MayNegate, llvm::SmallVectorImpl<TriggerCase> &Into);

@@ -1,4 +1,4 @@
-//===- EdgeMatcher.cpp - Transitions against edges ------------------------===//
+//===- EdgeMatcher.cpp - Matching transitions against CFA edges -----------===//
 
 #include "product/EdgeMatcher.h"
 #include "automaton/Regex.h"
@@ -25,15 +25,15 @@ using namespace clang;
 namespace transver {
 namespace {
 
-/// Whether an edge is the end of the program, before which EXIT fires.
+/// Whether an edge terminates the program. EXIT fires before such an edge.
 struct ProgramEnd {
   bool Is = false;
-  llvm::SmallVector<StringRef, 1> Guards; ///< see Alternative
+  llvm::SmallVector<StringRef, 1> Guards; ///< See Alternative::Guards.
   const CallExpr *GuardedCall = nullptr;
 };
 
-/// Main returns, or a call that ends the program is about to be made. If
-/// handlers run then, the end comes later, and no edge is it.
+/// The program ends when main returns or calls a function such as exit. If exit
+/// handlers run afterwards, the edge does not count as the end.
 ProgramEnd programEndAt(UnitCFAs &Unit, const CFA &C, const Edge &E) {
   ProgramEnd End;
   if (E.Op.K == Operation::Kind::FunctionReturn)
@@ -57,8 +57,8 @@ ProgramEnd programEndAt(UnitCFAs &Unit, const CFA &C, const Edge &E) {
   return End;
 }
 
-/// Whether P speaks of a call or of an access to memory: of what a library
-/// function does for its caller. All else that it computes is its own affair.
+/// True if P matches calls or memory accesses. These are the only operations of
+/// a library model that are checked, since it performs them for its caller.
 bool isForCaller(const CPattern &P) {
   if (P.K != CPattern::Kind::Expression)
     return false;
@@ -74,15 +74,17 @@ bool isForCaller(const CPattern &P) {
          });
 }
 
-/// Whether F gets no memory of its caller, of which it could make a wrong use.
+/// True if F takes no pointer or struct, and so cannot access its caller's
+/// memory.
 bool isGivenNone(const FunctionDecl &F) {
   return llvm::none_of(F.parameters(), [](const ParmVarDecl *P) {
     return P->getType()->isPointerType() || P->getType()->isRecordType();
   });
 }
 
-/// Whether T asks for a line, a branch or a value, as a user may do of the
-/// program's own code only. OnlyCalls: nothing else that the function does can be wrong.
+/// True if T applies only to the program's own code and not to library models,
+/// for example because it matches a line, a branch or arithmetic. With
+/// OnlyCalls, memory accesses in the model are exempt too.
 bool isOfCode(const Trigger &T, bool OnlyCalls) {
   switch (T.K) {
   case Trigger::Kind::Pattern:
@@ -101,8 +103,8 @@ bool isOfCode(const Trigger &T, bool OnlyCalls) {
   }
 }
 
-/// What CPAchecker would have as an edge: the text of a whole statement, a
-/// condition.
+/// True if CPAchecker would have an edge for E: a whole statement or a
+/// condition. In a library model, only calls count.
 bool isStep(const Edge &E, bool InModel) {
   if (InModel && E.Op.K != Operation::Kind::Call)
     return false;
@@ -116,7 +118,7 @@ bool isStep(const Edge &E, bool InModel) {
   case Operation::Kind::Return: {
     const auto *Node = dyn_cast<Expr>(E.Op.Node);
     if (!Node)
-      return true; // an asm statement
+      return true; // An asm statement.
     const auto *Whole = dyn_cast_or_null<Expr>(E.Statement);
     return Whole && Whole->IgnoreParenCasts() == Node;
   }
@@ -125,12 +127,12 @@ bool isStep(const Edge &E, bool InModel) {
   }
 }
 
-/// Which values a function computes for nobody.
+/// Determines which expression values of a function are discarded.
 class Discards {
 public:
   explicit Discards(const FunctionDecl &F) : F(F) {}
 
-  /// Whether nobody uses the value of E's expression.
+  /// True if the value of E's expression is unused.
   bool isThrownAway(const Edge &E) {
     if (!isDiscarded(cast<Expr>(E.Op.Node), E.Statement))
       return false;
@@ -143,7 +145,8 @@ public:
 private:
   const FunctionDecl &F;
   bool KnowsValues = false;
-  llvm::DenseSet<const Stmt *> Values; ///< of statement expressions
+  /// The results of statement expressions.
+  llvm::DenseSet<const Stmt *> Values;
 };
 
 /// Matches the triggers of one automaton against the edges of one function.
@@ -159,13 +162,14 @@ public:
       Observed.emplace(A, *C.Function, Context);
   }
 
-  /// The statement that begins; null for what an edge does.
+  /// The statement whose start is being matched; null while matching the
+  /// operation of an edge.
   const Stmt *Beginning = nullptr;
 
-  LoopInstance Instance; ///< that matches
+  LoopInstance Instance; ///< The loop whose instance is being matched.
 
-  /// The alternatives of state Q at the event At of E. Among: the transitions
-  /// that could match.
+  /// Returns the alternatives of state Q at event At of E. Among lists the
+  /// candidate transitions.
   std::vector<Alternative> alternatives(unsigned Q,
                                         llvm::ArrayRef<unsigned> Among,
                                         const Edge &E, Event At) {
@@ -194,7 +198,8 @@ public:
             },
             mayNegate(E), Cases);
         for (TriggerCase &Case : Cases) {
-          // A test alone is asked where `TRUE` matches.
+          // A trigger that consists only of tests applies wherever `TRUE`
+          // matches.
           if (!Case.Holds || !(Case.Matched || isAnyEdge(E.Op)) ||
               !fires(T, E, At != Event::After, Case.Alt))
             continue;
@@ -217,7 +222,8 @@ public:
   }
 
 private:
-  /// Whether T, whose trigger matches, acts on that side of E.
+  /// True if T, whose trigger matches, passes its WHERE clause and fires on the
+  /// given side of E.
   bool fires(const Transition &T, const Edge &E, bool Before,
              Alternative &Alt) {
     if (T.Where && !testTypes(*T.Where, Alt.Bound, Unit))
@@ -225,7 +231,8 @@ private:
     return Before == isBefore(T, E, Alt);
   }
 
-  /// Adds to Alt, of a transition that fires, what it depends on besides.
+  /// Sets the transition of Alt, and adds the guards for the program's start or
+  /// end.
   void complete(const Transition &T, const State &S, const Edge &E,
                 Alternative &Alt) {
     Alt.T = &T;
@@ -241,7 +248,7 @@ private:
     }
   }
 
-  /// Whether `TRUE` matches the edge of Op.
+  /// True if `TRUE` matches the edge of Op.
   bool isAnyEdge(const Operation &Op) const {
     if (Now == Event::Label || SeesEdges)
       return Now == Event::Label || Observed->has(Op);
@@ -250,20 +257,20 @@ private:
            Op.K != Operation::Kind::Return;
   }
 
-  /// Whether a trigger with `!` can match E.
+  /// True if a negated trigger can match E.
   bool mayNegate(const Edge &E) const {
     return Now == Event::Label ||
            (SeesEdges && !InModel ? Observed->has(E.Op) : isStep(E, InModel));
   }
 
-  /// Whether the operation of T stands before E; a call is two events.
+  /// True if the action of T is placed before E, not after it.
   bool isBefore(const Transition &T, const Edge &E,
                 const Alternative &Alt) const {
     if (Beginning || Now == Event::Label || Alt.AtLoopEntry ||
         Now == Event::ProgramEnds || T.When->K == Trigger::Kind::Exit ||
         T.When->K == Trigger::Kind::Label || E.Op.K == Operation::Kind::Convert)
-      // Nothing comes after; a label is before its statement, and what is to
-      // be known of a conversion is its value before.
+      // Nothing runs after the end of the program, a label precedes its
+      // statement, and a conversion is observed before it changes the value.
       return true;
     if (T.Place != Placement::Default)
       return T.Place == Placement::Before;
@@ -276,7 +283,8 @@ private:
       return false;
     case Operation::Kind::Call:
     case Operation::Kind::Return:
-      // To CPAchecker the call of a defined function and its return are edges.
+      // CPAchecker has separate edges for the call and the return of a defined
+      // function.
       return Observed && (callsDefined(E.Op) ? E.Op.K == Operation::Kind::Call
                                              : Observed->isBeforeCall(E.Op));
     default:
@@ -306,7 +314,7 @@ private:
       return mayNegate(E) && !matches(*T.Operands[0], E, Unbound);
     }
     case Kind::And:
-      // Beside what says which edge is meant, lines only say where.
+      // Combined with another trigger, a line set only restricts the location.
       for (unsigned I : {0, 1})
         if (const Trigger &Lines = *T.Operands[I], &What = *T.Operands[1 - I];
             Lines.K == Kind::CoversLines && What.K != Kind::True)
@@ -360,7 +368,7 @@ private:
     case Kind::Branch: {
       if (Op.K != Operation::Kind::Assume)
         return false;
-      // A constant condition decides nothing.
+      // A constant condition is not a branch.
       Edge Other = E;
       Other.Op.Truth = !Op.Truth;
       return !isNeverTaken(E, Context) && !isNeverTaken(Other, Context);
@@ -374,14 +382,14 @@ private:
     case Kind::Holds:
     case Kind::Fails:
     case Kind::Equal:
-      return false; // conditions are not woven
+      return false; // Only for condition automata, which are not woven.
     case Kind::Test:
-      return false; // see Cases.h
+      return false; // Handled by addCases.
     }
     return false;
   }
 
-  /// A trigger that asks for the text or the line of a step.
+  /// Matches a trigger on the source text or the line of a statement.
   bool matchesWritten(const Trigger &T, const Edge &E) const {
     const std::optional<Edge> Step = SeesEdges ? Observed->writtenAt(E) : E;
     if (!Step || !isStep(*Step, InModel))
@@ -395,7 +403,7 @@ private:
     return Regex.match(Text.of(*Step)) || Regex.match(Text.asWritten(*Step));
   }
 
-  /// The state annotation alpha at E's start.
+  /// Evaluates the state annotation (the paper's alpha) at the source of E.
   bool annotationHolds(At Where, const Edge &E) {
     switch (Where) {
     case At::True:
@@ -416,8 +424,8 @@ private:
     return false;
   }
 
-  /// What is observed is the end of the program, which E brings. To CPAchecker
-  /// it is no event of its own.
+  /// True if E terminates the program and the current event is the one at which
+  /// that is observed. CPAchecker's automata have no separate event for it.
   bool isProgramEnd(const Edge &E) {
     return (Now == Event::ProgramEnds) ==
                (A.K == Automaton::Kind::Instrumentation) &&
@@ -430,7 +438,8 @@ private:
     return End.second;
   }
 
-  /// OfLoop: that of the loop which goes on, or ends, by E.
+  /// Returns the line of E or, with OfLoop, of the loop that E continues or
+  /// exits.
   unsigned lineOf(const Edge &E, bool OfLoop = false) const {
     const SourceManager &SM = Context.getSourceManager();
     const Stmt *Node = !OfLoop                     ? E.Op.Node
@@ -477,12 +486,12 @@ private:
   EdgeText Text;
   const Candidates::Questions Asked;
   const bool InModel;
-  const bool OnlyCalls;                    ///< see isOfCode
-  std::pair<const Edge *, ProgramEnd> End; ///< of the edge that is looked at
-  Event Now = Event::Before;               ///< that is looked at
-  std::optional<ObservedEdges> Observed;   ///< by an automaton of CPAchecker
-  /// The transition that is looked at speaks of these: BEFORE and AFTER are
-  /// said of operations.
+  const bool OnlyCalls;                    ///< See appliesOnlyToUserCode.
+  std::pair<const Edge *, ProgramEnd> End; ///< Caches endAt.
+  Event Now = Event::Before;               ///< The event being matched.
+  std::optional<ObservedEdges> Observed;   ///< Only for CPAchecker's automata.
+  /// The current transition is matched against Observed. Transitions with
+  /// BEFORE or AFTER are matched against operations instead.
   bool SeesEdges = false;
   Discards Values;
 };
@@ -538,8 +547,8 @@ EventReactions reactionsOf(UnitCFAs &Unit, const Observation &O,
     }
     if (From.Label && A.isOfCPAchecker())
       AddReactions(Among.Before, I, Event::Label);
-    // A label, and the beginning of a round, are where an edge starts, even one
-    // without an operation.
+    // A label or the start of an iteration can be at the source of a blank
+    // edge.
     if (E.Op.K == Operation::Kind::Blank && !From.Label && !RoundBegins)
       continue;
     if (IsPerLoop)
@@ -552,8 +561,8 @@ EventReactions reactionsOf(UnitCFAs &Unit, const Observation &O,
     };
     if (RoundBegins)
       AddForLoops(Among.Before, Event::RoundBegins);
-    // Of a call, the call edge holds what is before, the return edge what is
-    // after.
+    // Transitions before a call belong to the call edge, those after it to the
+    // return edge.
     if (E.Op.K != Operation::Kind::Return && !Among.Before.empty()) {
       AddForLoops(Among.Before, Event::Before);
       if (A.K == Automaton::Kind::Instrumentation && Possible.asked().End)

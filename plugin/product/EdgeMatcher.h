@@ -1,8 +1,8 @@
-//===- EdgeMatcher.h - Transitions against edges ----------------*- C++ -*-===//
+//===- EdgeMatcher.h - Matching transitions against CFA edges ---*- C++ -*-===//
 //
-// Which transitions of an automaton fire at an edge, for each of its states,
-// and on which side of the edge. A call has two edges: the call holds what is
-// before it, the return what is after it.
+// Determines, for each state of an automaton, which transitions fire at an edge
+// and on which side of it. A call has two edges: transitions that fire before
+// it belong to the call edge, those that fire after it to the return edge.
 //
 //===----------------------------------------------------------------------===//
 
@@ -18,31 +18,32 @@
 
 namespace transver {
 
-/// The events of one edge, in their order.
+/// The points of an edge at which a transition can fire, in execution order.
 enum class Event {
-  Label,       ///< where the edge starts: to CPAchecker an edge of its own
-  RoundBegins, ///< of a loop without a condition, at the head that it leaves
+  /// A label at the edge's source. CPAchecker has a separate edge for it.
+  Label,
+  RoundBegins, /// The head of a loop that has no condition at its top.
   Before,
-  ProgramEnds, ///< with the return from main, or a call that does not return
+  ProgramEnds, /// The return from main, or a call that terminates the program.
   After
 };
 
-/// What an automaton does at an event of an edge, by its state.
+/// The transitions that fire at one event of an edge, by state.
 struct EdgeReactions {
   EdgeId Edge;
   Event At;
-  LocationId Loop;              ///< see Site
-  const clang::Stmt *Statement; ///< see Site
+  LocationId Loop;              ///< See Site::Loop.
+  const clang::Stmt *Statement; ///< See Site::Statement.
   llvm::SmallVector<std::vector<Alternative>, 1> ByState;
 };
 
-/// (Moves, where std::vector copies.)
+/// A SmallVector moves its elements on growth, where std::vector would copy.
 using EventReactions = llvm::SmallVector<EdgeReactions, 0>;
 
-/// The events of C at which some state of O has something to do, in the order
-/// of the edges. Those of an automaton FOR EACH LOOP are told for each loop
-/// whose instance meets them, outer loops first. Possible is of O's automaton,
-/// and lives as long as it is asked about the unit.
+/// Returns the events of C at which a transition of O fires in some state, in
+/// edge order. For an automaton FOR EACH LOOP, an event is repeated for each
+/// loop that observes it, outermost first. Possible must belong to O's
+/// automaton; Kinds is kindsOf(C).
 EventReactions reactionsOf(UnitCFAs &Unit, const Observation &O,
                            Candidates &Possible, const CFA &C,
                            llvm::ArrayRef<EdgeKind> Kinds);

@@ -15,7 +15,7 @@ std::string EdgeText::textOf(const Edge &E, bool AsWritten) const {
   std::string Text;
   llvm::raw_string_ostream OS(Text);
   const PrintingPolicy &Policy = Context.getPrintingPolicy();
-  // Empty for what is only a part of a macro.
+  // Empty if S covers only a part of a macro expansion.
   auto Spelling = [&](const Stmt *S) {
     return AsWritten ? clang::Lexer::getSourceText(
                            CharSourceRange::getTokenRange(S->getSourceRange()),

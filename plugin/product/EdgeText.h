@@ -8,14 +8,14 @@
 
 namespace transver {
 
-/// The text of an edge as CPAchecker writes it: `x = x + 1;`, `int y = 2;`,
-/// `[x < 3]`, `[!(x < 3)]`, `return x;`.
+/// Prints an edge as CPAchecker does: `x = x + 1;`, `int y = 2;`, `[x < 3]`,
+/// `[!(x < 3)]`, `return x;`.
 class EdgeText {
 public:
   explicit EdgeText(clang::ASTContext &Context) : Context(Context) {}
-  /// As Clang prints it, without macros.
+  /// Pretty-prints E, with macros expanded.
   std::string of(const Edge &E) const;
-  /// As it is spelled in the file.
+  /// Returns E as it is spelled in the source file.
   std::string asWritten(const Edge &E) const;
 
 private:

@@ -1,4 +1,4 @@
-//===- ElementText.cpp - The text of a captured expression ----------------===//
+//===- ElementText.cpp - Captured expressions as set elements -------------===//
 
 #include "product/ElementText.h"
 #include "automaton/Print.h"
@@ -107,7 +107,7 @@ std::unique_ptr<CExpr> ElementText::convert(const Expr *E) {
     return Make(CExpr::Kind::Subscript, "", {S->getBase(), S->getIdx()});
   if (const auto *M = dyn_cast<MemberExpr>(E)) {
     if (M->getMemberDecl()->getDeclName().isEmpty())
-      return convert(M->getBase()); // of an anonymous structure
+      return convert(M->getBase()); // An anonymous struct or union.
     const auto *Outer =
         dyn_cast<MemberExpr>(M->getBase()->IgnoreParenImpCasts());
     bool IsArrow = M->isArrow() ||

@@ -1,10 +1,10 @@
-//===- ElementText.h - The text of a captured expression --------*- C++ -*-===//
+//===- ElementText.h - Captured expressions as set elements -----*- C++ -*-===//
 //
-// A `set<string>` has the texts of captures, as CPAchecker has them: what the
-// expression is in C, neither how it is spaced nor where it stands. Two
-// functions that both write `&m` mean the same element, whatever `m` is there.
-// Within one function, the second variable of a name, or one that has the name
-// of a variable at file scope, is `m__1`, the next one `m__2`.
+// As in CPAchecker, the elements of a `set<string>` are the printed forms of
+// captured expressions, independent of spacing and position. Two functions that
+// both contain `&m` denote the same element, even if `m` refers to different
+// variables. Within one function, a variable that reuses the name of an earlier
+// local or of a global is printed as `m__1`, the next one as `m__2`.
 //
 //===----------------------------------------------------------------------===//
 
@@ -33,7 +33,8 @@ private:
 
   clang::ASTContext &Context;
   llvm::DenseMap<const clang::VarDecl *, std::string> Renamed;
-  llvm::DenseSet<const clang::FunctionDecl *> Known; ///< whose names are
+  /// The functions whose variables are in Renamed.
+  llvm::DenseSet<const clang::FunctionDecl *> Known;
 };
 
 } // namespace transver

@@ -1,4 +1,4 @@
-//===- LoopOutcome.cpp - When does a loop go on? --------------------------===//
+//===- LoopOutcome.cpp - The branches that decide a loop condition --------===//
 
 #include "product/LoopOutcome.h"
 
@@ -13,8 +13,8 @@ LoopOutcome negate(LoopOutcome O) {
                                     : O;
 }
 
-/// What the outcome Truth of Atom, an atomic condition within Cond, decides
-/// about Cond. Found tells whether Atom is there at all.
+/// Returns what it implies for Cond that its atomic condition Atom evaluates to
+/// Truth. Sets Found to whether Atom occurs in Cond.
 LoopOutcome decide(const Expr *Cond, const Expr *Atom, bool Truth,
                    bool &Found) {
   Cond = Cond->IgnoreParenCasts();

@@ -1,9 +1,9 @@
-//===- LoopOutcome.h - When does a loop go on? ------------------*- C++ -*-===//
+//===- LoopOutcome.h - Branches that decide a loop condition ----*- C++ -*-===//
 //
-// `cond` and `!cond` of the paper speak of a loop's whole controlling
-// expression, while the control-flow automaton has an edge for each outcome of
-// each atomic condition. Here is the connection: in `while (a && b)` the edge
-// [!a] leaves the loop, [b] goes on, and [a] decides nothing yet.
+// The triggers `cond` and `!cond` refer to the whole controlling expression of
+// a loop, whereas the CFA has an edge for each outcome of each atomic
+// condition. This file relates the two: in `while (a && b)`, the edge [!a]
+// exits the loop, [b] continues it, and [a] leaves the outcome undecided.
 //
 //===----------------------------------------------------------------------===//
 
@@ -14,20 +14,20 @@
 
 namespace transver {
 
-/// What an edge tells of the loop whose controlling expression it is a part of.
+/// What a branch edge implies for the controlling expression that contains it.
 enum class LoopOutcome { Open, GoesOn, Leaves };
 
-/// The outcome of a loop's whole controlling expression that E decides; of an
-/// `if`, whether its first branch is taken. (`do` with a false constant has
-/// one, but is no loop: who asks checks that it has a head.)
+/// Returns the outcome of the controlling expression that E determines. For an
+/// `if`, Continues means that the then-branch is taken. `do ... while (0)` has
+/// an outcome but is not a loop, so callers must check for a loop head.
 LoopOutcome loopOutcome(const Edge &E);
 
-/// A loop head at which a round begins without a condition: of `do`, `for
-/// (;;)`, and of a loop that `goto` makes. `cond` then is the entry of the
-/// body.
+/// True if L is a loop head at which an iteration begins without a condition:
+/// that of `do`, of `for (;;)`, or of a loop formed by `goto`. For these,
+/// `cond` matches the entry of the body.
 bool beginsRound(const Location &L);
 
-/// The body of a `while`, `for` or `do`; null if S, which may be null, is none.
+/// Returns the body of a `while`, `for` or `do`; null for any other S, or null.
 const clang::Stmt *loopBody(const clang::Stmt *S);
 
 } // namespace transver

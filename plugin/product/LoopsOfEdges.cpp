@@ -1,4 +1,4 @@
-//===- LoopsOfEdges.cpp - The instances that meet an edge -----------------===//
+//===- LoopsOfEdges.cpp - The loop instances that observe an edge ---------===//
 
 #include "product/LoopsOfEdges.h"
 

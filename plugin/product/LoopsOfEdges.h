@@ -1,4 +1,4 @@
-//===- LoopsOfEdges.h - The instances that meet an edge ---------*- C++ -*-===//
+//===- LoopsOfEdges.h - The loop instances that observe an edge -*- C++ -*-===//
 
 #ifndef TRANSVER_PRODUCT_LOOPSOFEDGES_H
 #define TRANSVER_PRODUCT_LOOPSOFEDGES_H
@@ -12,14 +12,14 @@
 
 namespace transver {
 
-/// The loops of C whose instances of A meet an edge: the loop whose head it
-/// leaves or whose condition it decides and, if A looks further than that, all
-/// that it is in.
+/// For an automaton FOR EACH LOOP, maps an edge to the loops whose instances
+/// observe it: the loop whose head it leaves or whose condition it evaluates
+/// and, if the automaton also matches inside loop bodies, all enclosing loops.
 class LoopsOfEdges {
 public:
   LoopsOfEdges(clang::ASTContext &Context, const Automaton &A, const CFA &C);
 
-  /// The heads of those of E, outer loops first.
+  /// Sets Into to the heads of the loops that observe E, outermost first.
   void of(const Edge &E, llvm::SmallVectorImpl<LocationId> &Into) const;
 
 private:
@@ -28,17 +28,17 @@ private:
   std::vector<std::pair<LocationId, llvm::BitVector>> Regions;
 };
 
-/// The loops of C as one instance of an automaton sees them: its own, or all.
+/// The loops that one instance of an automaton observes: its own, or all of C.
 class LoopInstance {
 public:
-  /// HasLoops: C was built with them.
+  /// HasLoops is true if C was built with CFADetail::Loops.
   LoopInstance(const CFA &C, bool HasLoops);
 
-  /// Of its loop; NoLoop if it is one instance for all.
+  /// The head of the instance's loop; NoLoop if it observes all loops.
   LocationId Head = NoLoop;
 
   bool isOwnHead(LocationId L) const { return Head == NoLoop || Head == L; }
-  /// E leaves a loop head, or decides whether a loop goes on.
+  /// True if E leaves an observed loop head or decides that loop's condition.
   bool isAtHead(const Edge &E) const {
     return (C.Locations[E.From].IsLoopHead && isOwnHead(E.From)) ||
            outcome(E) != LoopOutcome::Open;
@@ -47,7 +47,7 @@ public:
 
 private:
   const CFA &C;
-  llvm::DenseSet<const clang::Stmt *> Loops; ///< the statements that are loops
+  llvm::DenseSet<const clang::Stmt *> Loops; ///< The loop statements of C.
 };
 
 } // namespace transver

@@ -1,4 +1,4 @@
-//===- Match.cpp - Patterns against operations ----------------------------===//
+//===- Match.cpp - Matching C patterns against operations -----------------===//
 
 #include "product/Match.h"
 
@@ -46,7 +46,7 @@ bool sameExpr(const Expr *A, const Expr *B, const ASTContext &Context) {
   return First == Second;
 }
 
-/// What `ALLOCATOR` and its like in the place of a callee stand for.
+/// Returns the effect class that a callee such as `ALLOCATOR` denotes.
 std::optional<External> classNamed(StringRef Word) {
   return llvm::StringSwitch<std::optional<External>>(Word)
       .Case("ALLOCATOR", External::Allocates)
@@ -56,8 +56,7 @@ std::optional<External> classNamed(StringRef Word) {
       .Default(std::nullopt);
 }
 
-/// Whether a value of type A can be passed where B is expected: of the same
-/// kind and size.
+/// True if A and B have the same kind and size, and so are passed alike.
 bool passesAs(QualType A, QualType B, const ASTContext &Context) {
   A = Context.getCanonicalType(A).getUnqualifiedType();
   B = Context.getCanonicalType(B).getUnqualifiedType();
@@ -112,7 +111,7 @@ public:
     }
     case CExpr::Kind::Binary: {
       const auto *B = dyn_cast<BinaryOperator>(asMatched(E));
-      // `x = $?` is any write to x: `x += 2` and `x++` assign `x + 2`, `x + 1`.
+      // `x = $?` matches any write to x, including `x += 2` and `x++`.
       if (P.Text == "=" && P.Operands[1]->K == CExpr::Kind::Any) {
         const auto *U = dyn_cast<UnaryOperator>(asMatched(E));
         if (U && U->isIncrementDecrementOp())
@@ -156,7 +155,7 @@ public:
     }
     case CExpr::Kind::Element:
     case CExpr::Kind::Empty:
-      return false; // of operations only
+      return false; // These occur only in actions.
     }
     return false;
   }
@@ -250,7 +249,7 @@ QualType typeOfCapture(unsigned Capture, const Bindings &Bound,
   Arith A;
   if (Capture == 0 && getArith(asMatched(Bound[0].E), Context, A))
     return A.Type;
-  // `int i; i += 1.5` computes in double.
+  // With `int i`, `i += 1.5` is computed in double.
   if (const auto *Compound =
           dyn_cast<CompoundAssignOperator>(asMatched(Bound[Capture].E)))
     if (Capture == 0)
@@ -292,7 +291,7 @@ bool namesClass(const CExpr &Callee) {
 bool namesFunction(const CExpr &Callee, const FunctionDecl &F) {
   if (Callee.K != CExpr::Kind::Name || !F.getIdentifier())
     return false;
-  // (Such a function has its arguments at other places.)
+  // The _FORTIFY_SOURCE variant has its arguments in different positions.
   if (compat::endsWith(F.getName(), "_chk") && traitNamed(Callee.Text) &&
       has(F, Trait::ShiftedIfChecked))
     return false;
@@ -326,7 +325,7 @@ bool mayHold(const CallExpr *Call, StringRef Name, ASTContext &Context) {
   for (const NamedDecl *D : Context.getTranslationUnitDecl()->lookup(
            DeclarationName(&Context.Idents.get(Name)))) {
     const auto *F = dyn_cast<FunctionDecl>(D);
-    // The library has no alloca(): it is the compiler's.
+    // alloca is a builtin and has no address.
     if (!F || F->getLocation().isInvalid() ||
         F->getBuiltinID() == Builtin::BIalloca ||
         !passesAs(Type->getReturnType(), F->getReturnType(), Context))
@@ -393,7 +392,7 @@ CFADetail detailFor(const Automaton &A) {
   return Wanted;
 }
 
-/// Whether X is a pattern of the kind of conversion that Op is, and matches it.
+/// True if X is a pattern for Op's kind of conversion and matches it.
 static bool matchConversion(const CExpr &X, const Operation &Op,
                             ASTContext &Context, Bindings &Bound) {
   Conversion Made;
@@ -404,7 +403,8 @@ static bool matchConversion(const CExpr &X, const Operation &Op,
                                    : ConversionPattern::Implicit) ||
       !getConversion(Node, Context, Made))
     return false;
-  // The result of a compound assignment's operation has no expression.
+  // The intermediate result of a compound assignment has no AST node to
+  // capture.
   const CExpr &Operand = *X.Operands[1];
   if (Operand.K == CExpr::Kind::Any) {
     Bound.clear();
@@ -470,7 +470,7 @@ bool matchPattern(const CPattern &P, const Operation &Op, ASTContext &Context,
   case Operation::Kind::Return:
     return X.K == CExpr::Kind::Call && Matches(X, cast<Expr>(Op.Node), Guard);
   case Operation::Kind::Declare:
-    // `int x = e` is an assignment to x, too.
+    // `int x = e` also counts as an assignment to x.
     return X.K == CExpr::Kind::Binary && X.Text == "=" && Op.Var->getInit() &&
            !isa<InitListExpr>(Op.Var->getInit()) &&
            Matches(*X.Operands[1], Op.Var->getInit(), Guard) &&

@@ -1,9 +1,9 @@
-//===- Match.h - Patterns against operations --------------------*- C++ -*-===//
+//===- Match.h - Matching C patterns against operations ---------*- C++ -*-===//
 //
-// The paper's match(rho, op) and vars(rho, op): does a pattern match the
-// operation of an edge, and which operands do its capturing groups bind? A
-// pattern matches the typed AST, not the spelling: parentheses and implicit
-// conversions do not hide a match.
+// Implements match(rho, op) and vars(rho, op) of the TransVer paper: whether a
+// pattern matches the operation of an edge, and which operands its captures
+// bind. Patterns match the typed AST, not the spelling; parentheses and
+// implicit conversions are ignored.
 //
 //===----------------------------------------------------------------------===//
 
@@ -18,92 +18,91 @@
 
 namespace transver {
 
-/// What `$n` is bound to: an expression of the program, or a variable that is
-/// declared.
+/// The value of a capture `$n`: an expression, or a variable being declared.
 struct Binding {
   const clang::Expr *E = nullptr;
   const clang::VarDecl *Variable = nullptr;
-  bool IsPlaceOnly = false;  ///< see Operation
-  bool IsConversion = false; ///< E is the conversion, not what is converted
-  bool IsDiscarded = false;  ///< nobody uses the value that was read
+  bool IsPlaceOnly = false;  ///< See Operation::IsPlaceOnly.
+  bool IsConversion = false; ///< E is the conversion, not its operand.
+  bool IsDiscarded = false;  ///< The loaded value is unused.
 };
 
-/// The bindings of one match, by number; `$0` is the whole matched expression.
+/// The captures of one match, by number; `$0` is the whole matched expression.
 using Bindings = llvm::SmallVector<Binding, 3>;
 
-/// Whether Callee, the callee in a pattern of a call, stands for the function
-/// of that name.
+/// True if Callee, the callee of a call pattern, matches the function Name.
 bool namesFunction(const CExpr &Callee, llvm::StringRef Name);
 
-/// The same for a function that is called directly.
+/// Likewise for the callee F of a direct call.
 bool namesFunction(const CExpr &Callee, const clang::FunctionDecl &F);
 
-/// Whether Callee is a word for many functions, such as ALLOCATOR.
+/// True if Callee names a class of functions, such as ALLOCATOR.
 bool namesClass(const CExpr &Callee);
 
-/// Whether F has no body in the unit, and nothing is known of what it does: the
-/// functions that `UNKNOWN` in a pattern stands for.
+/// True if F has no body and its effect is unknown. The callee `UNKNOWN`
+/// matches these functions.
 bool isUnknown(const clang::FunctionDecl &F);
 
-/// A call through a pointer, and the functions of which it must lead to one.
+/// An indirect call that matches only if the pointer equals one of Names.
 struct CallGuard {
-  llvm::SmallVector<llvm::StringRef, 1> Names; ///< see Alternative
-  bool MayBeUnknown = false; ///< … or to any function of which nothing is known
+  llvm::SmallVector<llvm::StringRef, 1> Names; ///< See Alternative::Guards.
+  /// The pointer may also equal any unknown function.
+  bool MayBeUnknown = false;
   const clang::CallExpr *Call = nullptr;
 };
 
-/// Matches an expression pattern against an expression. A callee that is named
-/// in the pattern also matches a call through a pointer if that may lead to the
-/// function; then Guard says which, and the match holds only if the pointer is
-/// equal to it. (No pattern matches two such calls.) OwnAllocation, if given,
-/// is the only call that the pattern of an allocator matches.
+/// Matches an expression pattern against E and sets Bound. A named callee in
+/// the pattern also matches an indirect call; Guard then lists the functions
+/// that the pointer must equal at run time. A pattern can match at most one
+/// indirect call. If OwnAllocation is set, an allocator pattern matches only
+/// that call.
 bool matchExpr(const CExpr &Pattern, const clang::Expr *E,
                clang::ASTContext &Context, Bindings &Bound, CallGuard *Guard,
                const clang::CallExpr *OwnAllocation = nullptr);
 
 /// Matches a pattern against the operation of an edge: an expression, a
-/// declaration (which is an assignment, too), a return.
+/// declaration (which also counts as an assignment), or a return.
 bool matchPattern(const CPattern &P, const Operation &Op,
                   clang::ASTContext &Context, Bindings &Bound, CallGuard *Guard,
                   const clang::CallExpr *OwnAllocation = nullptr);
 
-/// Whether two texts are the same but for white space and a final `;`.
+/// True if A and B are equal except for white space and a final `;`.
 bool sameText(llvm::StringRef A, llvm::StringRef B);
 
-/// The same for a part of a pattern, after what Bound has already.
+/// Matches a subpattern against E, extending the existing captures in Bound.
 bool matchBound(const CExpr &Pattern, const clang::Expr *E,
                 clang::ASTContext &Context, Bindings &Bound);
 
-/// The same for the variable that is declared.
+/// Matches a subpattern against the variable being declared.
 bool bindVariable(const CExpr &P, const clang::VarDecl *V, Bindings &Bound);
 
-/// Whether a pointer of the type that Call goes through may hold a function of
-/// that name, which must be declared in the unit. (A function that is called by
-/// another type than its own is undefined, and works in practice if the types
-/// agree in kind and size.)
+/// True if the callee pointer of Call may hold the function Name, judging by
+/// their types. The function must be declared in the unit. Types need to agree
+/// only in kind and size: such a call is undefined, but works in practice.
 bool mayHold(const clang::CallExpr *Call, llvm::StringRef Name,
              clang::ASTContext &Context);
 
-/// The type that a test of `$n` speaks of; null if it has none. Of `$0` that is
-/// the type that the operation is computed in (which differs from the
-/// expression's for ++, -- and compound assignments).
+/// Returns the type to which a test of `$n` applies, or a null type. For `$0`,
+/// this is the type in which the operation is computed, which differs from the
+/// expression's type for ++, -- and compound assignments.
 clang::QualType typeOfCapture(unsigned Capture, const Bindings &Bound,
                               clang::ASTContext &Context);
 
-/// What a pattern `CONVERSION(…)` or `CAST(…)` stands for: a conversion that
-/// nobody wrote, or that somebody did.
+/// `CONVERSION(...)` matches an implicit conversion, `CAST(...)` an explicit
+/// one.
 enum class ConversionPattern { None, Implicit, Written };
 ConversionPattern conversionPattern(const CExpr &Pattern);
 
-/// What control-flow automata need for A: edges that its patterns ask for, and
-/// of the graph as much as its states and triggers look at.
+/// Returns the edges and structural information that CFAs must have for A to be
+/// matched against them.
 CFADetail detailFor(const Automaton &A);
 
 class UnitCFAs;
-/// Tests `WHERE …` on the captures, which are parts of Unit.
+/// Evaluates a WHERE clause on the captures Bound.
 bool testTypes(const TypeTest &Test, const Bindings &Bound, UnitCFAs &Unit);
 
-/// E without what hides no match: parentheses, implicit conversions, `__extension__`.
+/// Strips parentheses, implicit conversions and `__extension__`, which patterns
+/// ignore.
 const clang::Expr *asMatched(const clang::Expr *E);
 
 } // namespace transver

@@ -1,4 +1,4 @@
-//===- ObservedEdges.cpp - The edges that CPAchecker's automata see -------===//
+//===- ObservedEdges.cpp - The program as CPAchecker's automata see it ----===//
 
 #include "product/ObservedEdges.h"
 #include "automaton/CParser.h"
@@ -13,7 +13,8 @@ using namespace clang;
 namespace transver {
 namespace {
 
-/// The call that Op assigns to something in one edge; null if there is none.
+/// Returns the call whose result Op assigns within one CPAchecker edge, or
+/// null.
 const CallExpr *assignedCall(const Operation &Op) {
   if (Op.K == Operation::Kind::Declare)
     return Op.Var->getInit()
@@ -24,7 +25,8 @@ const CallExpr *assignedCall(const Operation &Op) {
                       : nullptr;
   if (!B || B->getOpcode() != BO_Assign)
     return nullptr;
-  // `p = (int *)malloc(n)` loses its cast, a declaration does not.
+  // CPAchecker drops the cast in `p = (int *)malloc(n)`, but not in a
+  // declaration.
   const auto *Cast = dyn_cast<CStyleCastExpr>(B->getRHS()->IgnoreImpCasts());
   if (Cast && Cast->getType()->isPointerType() &&
       Cast->getSubExpr()->getType()->isVoidPointerType())
@@ -44,26 +46,27 @@ bool isOpenOperand(const CExpr &P) {
   return P.K == CExpr::Kind::Any || P.K == CExpr::Kind::Capture;
 }
 
-/// Whether P is a call, and no word that only looks like one.
+/// True if P is a call pattern, as opposed to READ(...), CAST(...) and the
+/// like.
 bool isCallPattern(const CExpr &P) {
   return P.K == CExpr::Kind::Call && !isAccessPattern(P) &&
          conversionPattern(P) == ConversionPattern::None;
 }
 
-/// Only `f($?)` stands for any number of arguments.
+/// Only `f($?)` matches any number of arguments.
 bool hasArityOf(const CExpr &P, const CallExpr &Call) {
   return P.K != CExpr::Kind::Call ||
          P.Operands.size() == Call.getNumArgs() + 1 ||
          (P.Operands.size() == 2 && P.Operands[1]->K == CExpr::Kind::Any);
 }
 
-/// A capture is what the program says, not what that is converted to.
+/// Strips implicit arithmetic conversions from the captures.
 void unconvert(Bindings &Bound, const ASTContext &Context) {
   for (Binding &B : Bound)
     while (const auto *Cast = dyn_cast_or_null<ImplicitCastExpr>(B.E)) {
       const Expr *From = Cast->getSubExpr();
-      // Bit-fields and enumerations count in a type that is no narrower: theirs
-      // may have no name.
+      // Keep the promotion of bit-fields and enumerations, whose own type may
+      // have no name.
       const bool IsPromoted =
           (From->getSourceBitField() || From->getType()->isEnumeralType()) &&
           Context.getTypeSize(Cast->getType()) >=
@@ -126,7 +129,7 @@ bool ObservedEdges::isDropped(const Expr &E) const {
       return true;
     const Stmt *Parent = Parents.getParent(S);
     if (!Parent)
-      return !isa<Expr>(S); // the body, or a bound of a parameter
+      return !isa<Expr>(S); // The body, or an array bound of a parameter.
     if (const auto *B = dyn_cast<BinaryOperator>(Parent)) {
       if (!B->isCommaOp() || S == B->getLHS())
         return B->isCommaOp();
@@ -208,7 +211,7 @@ std::optional<Edge> ObservedEdges::writtenAt(const Edge &E) const {
   return Whole;
 }
 
-/// `x += 2` as `x = x + 2`, in the pattern or in E.
+/// Matches `x += 2` against `x = x + 2`; either form may be the pattern.
 bool ObservedEdges::matchUpdate(const CExpr &P, const Expr &E,
                                 Bindings &Bound) const {
   auto Matches = [&](const CExpr &Part, const Expr *Operand) {
@@ -246,7 +249,7 @@ bool ObservedEdges::matchUpdate(const CExpr &P, const Expr &E,
   if (P.Text != "=")
     return StringRef(P.Text).drop_back() == Operator &&
            Matches(*P.Operands[0], Left) && Matches(Value, Right);
-  // The sum has no expression, but afterwards it is what was written.
+  // The sum has no AST node, but the target holds it after the assignment.
   if (isOpenOperand(Value))
     return Matches(Value, Written);
   return Value.K == CExpr::Kind::Binary && Value.Text == Operator &&
@@ -316,14 +319,14 @@ struct UnseenCalls : Visitor {
                      "transver: automaton '%0' does not see calls of '%1' "
                      "whose result is dropped; their pattern is {%1($?)}"))
         << A->Name << F->getName();
-    Seen.erase(Found); // once is enough
+    Seen.erase(Found); // Warn once per function.
     return true;
   }
 
   const Automaton *A = nullptr;
   llvm::StringMap<CallPatterns> Seen;
   const FunctionDecl *Caller = nullptr;
-  std::optional<ObservedEdges> Edges; ///< of Caller, on demand
+  std::optional<ObservedEdges> Edges; ///< Of Caller; built on demand.
 };
 
 } // namespace

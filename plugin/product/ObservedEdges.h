@@ -1,14 +1,15 @@
-//===- ObservedEdges.h - The edges that CPAchecker's automata see -*- C++ -*-=//
+//===- ObservedEdges.h - CPAchecker's view of a program ---------*- C++ -*-===//
 //
-// OBSERVER and CONTROL automata are written for CPAchecker's control-flow
-// automaton, which is coarser than ours. Its edges are statements without
-// further effects: a call is `f();`, `x = f();`, or `t = f();` with a temporary
-// that stands for it in the expression around; `x += 2` and `x++` are
-// `x = x + 2` and `x = x + 1`. Here they are found among our edges.
+// OBSERVER and CONTROL automata are written for CPAchecker's CFA, which is
+// coarser than ours. Each of its edges is a statement with at most one side
+// effect. A call is `f();`, `x = f();`, or `t = f();` with a temporary that
+// replaces it in the enclosing expression; `x += 2` and `x++` become `x = x +
+// 2` and `x = x + 1`. This file identifies those edges among ours.
 //
-// To CPAchecker `{f($?)}` is no call whose result is used. Who writes only that
-// pattern means all calls, though, and would get a proof for what nobody has
-// looked at. So it leaves them out only in an automaton with `{$? = f($?)}`, too.
+// In CPAchecker, `{f($?)}` does not match a call whose result is used. An
+// automaton with only that pattern is normally meant for all calls, and
+// skipping some would give unjustified proofs. We therefore skip such calls
+// only if the automaton also has the pattern `{$? = f($?)}`.
 //
 //===----------------------------------------------------------------------===//
 
@@ -22,38 +23,40 @@
 
 namespace transver {
 
-/// Which patterns an automaton has of the calls of one function.
+/// Which of `{f($?)}` and `{$? = f($?)}` an automaton has for a function f.
 struct CallPatterns {
   bool Alone = false, Assigned = false;
 };
 
-/// The edges of one function, for one automaton.
+/// CPAchecker's view of one function, for one automaton.
 class ObservedEdges {
 public:
   ObservedEdges(const Automaton &A, const clang::FunctionDecl &F,
                 clang::ASTContext &Context);
 
-  /// Whether nobody takes the value of E.
+  /// True if the value of E is unused.
   bool isDropped(const clang::Expr &E) const;
 
-  /// Whether Op is a call that is observed before it is made: the function has
-  /// no body and may not return, and there is no result to wait for.
+  /// True if the call Op is observed before it executes: the callee has no body
+  /// and may not return, and the result is unused.
   bool isBeforeCall(const Operation &Op) const;
 
-  /// Whether CPAchecker has an edge for Op. That of a call is where patterns
-  /// see it.
+  /// True if CPAchecker has an edge for Op. Of the two edges of a call, this
+  /// holds for the one that patterns match.
   bool has(const Operation &Op) const;
 
-  /// The edge whose text and line CPAchecker has at E, if any. A statement that
-  /// calls a defined function has them where it calls, not where it returns.
+  /// Returns the edge whose text and line CPAchecker reports at E, if any. A
+  /// statement that calls a defined function is reported at the call, not at
+  /// the return.
   std::optional<Edge> writtenAt(const Edge &E) const;
 
-  /// matchPattern, but calls and assignments are those of CPAchecker's edges.
+  /// Like matchPattern, but with CPAchecker's normal form of calls and
+  /// assignments.
   bool match(const CPattern &P, const Operation &Op, Bindings &Bound,
              CallGuard *Guard) const;
 
 private:
-  /// Whether Op, whose call P matches, is the event at which P sees it.
+  /// True if Op is the edge of the call at which the matching pattern P fires.
   bool isCallOf(const CExpr &P, const Operation &Op) const;
   std::optional<Operation> assignmentOf(const clang::CallExpr &Call) const;
   bool matchAssignment(const CExpr &P, const Operation &Op, Bindings &Bound,
@@ -62,17 +65,17 @@ private:
 
   clang::ParentMap Parents;
   clang::ASTContext &Context;
-  llvm::StringMap<CallPatterns> Patterns; ///< by function
+  llvm::StringMap<CallPatterns> Patterns; ///< By function name.
 };
 
-/// Whether P is an assignment, plain or compound.
+/// True if P is a simple or compound assignment.
 bool isAssignmentPattern(const CExpr &P);
 
-/// Whether Op calls a function that has a body, by its name.
+/// True if Op is a direct call of a function with a body.
 bool callsDefined(const Operation &Op);
 
-/// Warns where A has only a pattern with the result of a function, and the unit
-/// drops it.
+/// Warns if the unit discards the result of a function for which A has only a
+/// pattern of the form `{$? = f($?)}`.
 void warnOfUnseenCalls(const Automaton &A, clang::ASTContext &Context);
 
 } // namespace transver

@@ -1,4 +1,4 @@
-//===- Product.cpp - Program times automaton ------------------------------===//
+//===- Product.cpp - The product of a program and its automata ------------===//
 
 #include "product/Product.h"
 #include "product/Access.h"
@@ -35,7 +35,7 @@ UnitCFAs::UnitCFAs(ASTContext &Context) : Context(Context) {
                                          return Local->hasAttr<CleanupAttr>();
                                        })) ||
           (F->getIdentifier() && F->isReferenced() && !F->hasBody() &&
-           // (Then the program may end where no edge is an end.)
+           // With these, the program may end at a point that has no edge.
            (has(*F, Trait::RegistersExitHandler) ||
             has(*F, Trait::EndsThread)));
     }
@@ -113,8 +113,8 @@ std::vector<const CallExpr *> allocationsOf(UnitCFAs &Unit) {
   return {Found.begin(), Found.end()};
 }
 
-/// Whether T fires at the end of the program. AtExit: its state acts there
-/// only.
+/// True if T fires at the end of the program. AtExit is true if its state is
+/// annotated to apply only there.
 static bool firesAtEnd(const Trigger &T, bool AtExit) {
   auto Fires = [&](const std::unique_ptr<Trigger> &Part) {
     return firesAtEnd(*Part, AtExit);
@@ -127,7 +127,8 @@ static bool firesAtEnd(const Trigger &T, bool AtExit) {
   case Trigger::Kind::Or:
     return llvm::any_of(T.Operands, Fires);
   case Trigger::Kind::And: {
-    // `MATCH EXIT && !MATCH {f()}`: what is negated is no edge there.
+    // In `MATCH EXIT && !MATCH {f()}`, the negated pattern has no edge to
+    // match.
     auto Admits = [&](const std::unique_ptr<Trigger> &Part) {
       return Fires(Part) || (Part->K == Trigger::Kind::Not &&
                              !firesAtEnd(*Part->Operands[0], AtExit));
@@ -184,8 +185,8 @@ bool sameAlternatives(const std::vector<Alternative> &A,
   return true;
 }
 
-/// The site of an event that is reached in States; no reactions if nothing
-/// happens there.
+/// Returns the site of an event that is reached in States. It has no reactions
+/// if no transition fires in these states.
 Site makeSite(unsigned Automaton, const Edge &E, EdgeReactions &R,
               const llvm::SmallBitVector &States) {
   Site S;
@@ -219,9 +220,9 @@ Site makeSite(unsigned Automaton, const Edge &E, EdgeReactions &R,
   return S;
 }
 
-/// Whether all instances are always known to be in the same state, or never:
-/// then nobody asks where which state can come to. An instance FOR EACH LOOP or
-/// FUNCTION begins anew with its place, and keeps its state itself.
+/// True if reachable states need not be computed: A has one state, or it is
+/// instantiated FOR EACH LOOP or FUNCTION and each instance tracks its own
+/// state.
 bool needsNoReachability(const Automaton &A) {
   return A.States.size() == 1 || A.isPerPlace();
 }
@@ -235,11 +236,11 @@ void buildProduct(
     llvm::function_ref<void(const CFA &, std::vector<Site> &)> Visit) {
   std::vector<bool> NeedsState(Automata.size(), false);
   std::vector<std::unique_ptr<Reachability>> Reach(Automata.size());
-  std::deque<Candidates> Possible; // stay where they are
+  std::deque<Candidates> Possible; // A deque keeps references valid.
   for (const Observation &O : Automata)
     Possible.emplace_back(*O.A);
   bool KeepCFAs = false;
-  // The end of the program comes when the automaton may be in any state.
+  // Other units and exit handlers may observe the automaton in any state.
   for (unsigned A = 0; A < Automata.size(); ++A)
     NeedsState[A] =
         Automata[A].A->States.size() > 1 && !Automata[A].A->isPerPlace() &&
@@ -252,8 +253,8 @@ void buildProduct(
     KeepCFAs = true;
   }
 
-  // First all sites, since one dynamic site anywhere makes every site keep the
-  // state.
+  // Collect all sites first: one dynamic site requires every site to update the
+  // state variable.
   std::vector<std::vector<Site>> All(Unit.Functions.size());
   auto Collect = [&](unsigned I) {
     const CFA &C = Unit.get(I);
@@ -276,8 +277,7 @@ void buildProduct(
         Site S = makeSite(A, E, R, States);
         if (S.Reactions.empty())
           continue;
-        // The beginning of a round is one event, whatever edges leave the loop
-        // head.
+        // An iteration begins once, however many edges leave the loop head.
         if (S.AtLoopEntry && C.Locations[E.From].Out.front() != R.Edge)
           continue;
         if (S.Dynamic)
@@ -285,8 +285,7 @@ void buildProduct(
         Sites.push_back(std::move(S));
       }
     }
-    // In the order of the edges; of one edge in the order of the automata, and
-    // of one automaton outer loops first.
+    // Order by edge, then by event, then by automaton, then outer loops first.
     auto Key = [&](const Site &S) {
       unsigned Begin =
           S.Statement ? S.Statement->getBeginLoc().getRawEncoding() : 0;
@@ -298,7 +297,7 @@ void buildProduct(
     auto IsBefore = [&](const Site &X, const Site &Y) {
       return Key(X) < Key(Y);
     };
-    // Those of one automaton mostly are in order, and are costly to move.
+    // Sites are expensive to move and usually sorted already.
     if (!llvm::is_sorted(Sites, IsBefore))
       llvm::sort(Sites, IsBefore);
   };

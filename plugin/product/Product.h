@@ -1,14 +1,16 @@
-//===- Product.h - Program times automaton ----------------------*- C++ -*-===//
+//===- Product.h - The product of program and automata ----------*- C++ -*-===//
 //
-// The sequentialization operator (TransVer, section 4, Algorithm 1), read in
-// this way: the automaton observes executions. For each edge
-// of the program's control-flow automata the product knows in which states of
-// the automaton the edge can be reached (across calls, recursion and function
-// pointers), and for each of these states the transitions that match.
+// Implements the sequentialization operator of the TransVer paper (section 4,
+// Algorithm 1), with the automaton as an observer of executions. For each edge
+// of the program's control-flow automata (CFAs), the product determines the
+// automaton states in which the edge can be reached, across calls, recursion
+// and function pointers, and the transitions that match in each of these
+// states.
 //
-// What is to be woven at an edge is a Site. Where all states that reach it act
-// alike, the weave is static; else the site is dynamic, and the woven code asks
-// the automaton's state, which is then a ghost variable.
+// The result is a list of Sites at which code is to be woven. A site is static
+// if all states that reach it react alike. Otherwise it is dynamic: the
+// generated code must test the automaton's state, which is then kept in a ghost
+// variable.
 //
 //===----------------------------------------------------------------------===//
 
@@ -34,15 +36,15 @@
 
 namespace transver {
 
-/// One way to go on from a state: a transition that matches the edge.
+/// A transition that matches an edge, with its captures and run-time guards.
 struct Alternative {
   const Transition *T = nullptr;
   Bindings Bound;
-  /// If not empty: the match holds only if the callee of a call through a
-  /// pointer is one of these functions. (The names live in the automaton, the
-  /// library or the unit.)
+  /// If not empty, the match holds only if the pointer that GuardedCall goes
+  /// through equals one of these functions. The strings are owned by the
+  /// automaton, the library table or the AST.
   llvm::SmallVector<llvm::StringRef, 1> Guards;
-  const clang::CallExpr *GuardedCall = nullptr; ///< that call
+  const clang::CallExpr *GuardedCall = nullptr;
   /// The match holds only in the outermost activation of main.
   bool OutermostOnly = false;
   /// The match holds only if each of these tests of the automaton's variables
@@ -51,15 +53,15 @@ struct Alternative {
   bool isGuarded() const {
     return !Guards.empty() || OutermostOnly || !Tests.empty();
   }
-  /// `cond` of a loop whose rounds begin without a condition: at the loop head.
+  /// A match of `cond` at the head of a loop that has no condition there.
   bool AtLoopEntry = false;
 };
 
 /// What an automaton does at an edge when it is in one of States.
 struct Reaction {
   llvm::SmallVector<unsigned, 2> States;
-  /// In the order of the transitions; of several without a guard (USEALL) any
-  /// one is taken. Never empty.
+  /// In transition order; never empty. If several are unguarded (USEALL), one
+  /// is chosen nondeterministically.
   std::vector<Alternative> Alternatives;
 };
 
@@ -71,88 +73,90 @@ class UnitListener;
 /// An automaton that observes the program.
 struct Observation {
   const Automaton *A;
-  /// Of an automaton FOR EACH ALLOCATION: the call whose blocks it follows.
+  /// For an automaton FOR EACH ALLOCATION, the call whose allocations it
+  /// tracks.
   const clang::CallExpr *OwnAllocation = nullptr;
 };
 
-/// No loop's head.
+/// A location ID that denotes no loop.
 constexpr LocationId NoLoop = ~LocationId(0);
 
-/// How an operand is written where a site stands.
+/// Returns the code that denotes an operand at the site.
 using OperandText = std::function<Code(const clang::Expr *)>;
 
-/// Something to weave: the reactions of one automaton at one event of one edge.
+/// A point to instrument: the reactions of one automaton at one event of an
+/// edge.
 struct Site {
-  unsigned Automaton = 0; ///< index into the list of automata
+  unsigned Automaton = 0; ///< Index into the list of automata.
   const Edge *E = nullptr;
-  bool Before = false;       ///< before the edge, else after it
-  bool AtLabel = false;      ///< at the label where the edge starts
-  bool AtLoopEntry = false;  ///< at the edge's start, which is a loop head
-  bool AtProgramEnd = false; ///< after all else that happens before the edge
-  bool Dynamic = false;      ///< not all states that reach it react alike
-  /// Of an automaton FOR EACH LOOP: the head of the loop whose instance acts.
+  bool Before = false;       ///< Before the edge, rather than after it.
+  bool AtLabel = false;      ///< At the label where the edge starts.
+  bool AtLoopEntry = false;  ///< At the loop head where the edge starts.
+  bool AtProgramEnd = false; ///< After all other sites before the edge.
+  bool Dynamic = false;      ///< The reaction depends on the state.
+  /// For an automaton FOR EACH LOOP, the head of the loop whose instance
+  /// reacts.
   LocationId Loop = NoLoop;
-  /// Of what is done where a statement begins: it. (E is then only the first
-  /// edge from there.)
+  /// For `MATCH STATEMENT`, the statement that begins here. E is then only its
+  /// first edge.
   const clang::Stmt *Statement = nullptr;
   std::vector<Reaction> Reactions;
-  /// Of an automaton FOR EACH LOOP or FUNCTION: whose ghosts these are. Else
-  /// null.
+  /// For an automaton FOR EACH LOOP or FUNCTION, the instance that owns the
+  /// ghost variables; otherwise null.
   Instance *Inst = nullptr;
-  /// Not empty: no reaction of the automaton, but what keeps its shadows; gives
-  /// the operation, an expression, where Text writes an operand.
+  /// If set, the site updates ghost state instead of running a reaction.
+  /// Returns the expression to insert; Text prints the operands.
   std::function<Code(const OperandText &Text)> Upkeep;
-  /// The same as the lvalue that is written, wrapped: `(*log(&x))`; nothing if
-  /// it cannot be. May be empty.
+  /// Optionally, the same update as a wrapper around the assigned lvalue:
+  /// `(*log(&x))`. Returns empty code if this form is not possible.
   std::function<Code(const Code &LValue)> Wrap;
-  unsigned Goal = 0;       ///< its number, if it is a GOAL
-  bool NeedsValue = false; ///< Upkeep writes the value of the edge's expression
+  unsigned Goal = 0;       ///< The number of a GOAL.
+  /// The update uses the value of the edge's expression.
+  bool NeedsValue = false;
 };
 
-/// The functions of a unit, with the control-flow automata that were built of
-/// them.
+/// The function definitions of a translation unit, their CFAs, and cached facts
+/// about the whole unit.
 class UnitCFAs {
 public:
   explicit UnitCFAs(clang::ASTContext &Context);
   ~UnitCFAs();
   struct Function {
-    const clang::FunctionDecl *Decl; ///< the definition
-    std::unique_ptr<CFA> Automaton;  ///< built on demand
-    bool HasNoLoop = false; ///< known once its automaton has been built
-    Flow Control = Flow();  ///< so is this
+    const clang::FunctionDecl *Decl; ///< The definition.
+    std::unique_ptr<CFA> Automaton;  ///< Built on demand.
+    bool HasNoLoop = false; ///< Valid once the CFA has been built.
+    Flow Control = Flow();  ///< Likewise.
   };
   clang::ASTContext &Context;
-  std::vector<Function> Functions; ///< in the order of the unit
-  /// What the automata are built with.
+  std::vector<Function> Functions; ///< In source order.
+  /// The level of detail with which CFAs are built.
   CFADetail Wanted;
   bool HasMain = false;
-  /// The unit is the whole program.
+  /// True if the unit has a main function and is not compiled in parts.
   bool isWholeProgram() const { return HasMain && !IsPart; }
   /// main may be entered again before it returns.
   bool CallsMain = false;
-  /// abort, a failed assertion and error functions are no end of the program.
+  /// abort, failed assertions and error functions do not count as program ends.
   bool AbortIgnored = false;
-  /// The unit is one of several: the others may enter its functions, and move
-  /// the automata, at any time.
+  /// The unit is one of several. The others may call its functions and change
+  /// the state of the automata at any time.
   bool IsPart = false;
-  /// Functions may run between the end of main, or a call of exit, and the end
-  /// of the program.
+  /// Functions may run after main returns or exit is called.
   bool HasExitHandlers = false;
-  /// True if some code of the unit has the address of V, or of a part of it.
+  /// True if the unit takes the address of V or of a part of it.
   bool isAddressTaken(const clang::VarDecl *V);
-  /// What of the unit may lie over a pointer.
+  /// Returns the accesses that may overlap a pointer.
   const Overlays &overlays();
   const CFA &get(unsigned I);
-  /// The index of a definition.
+  /// Returns the index of the definition F in Functions.
   unsigned indexOf(const clang::FunctionDecl &F) const;
-  /// Nobody looks at the automaton of function I any more.
+  /// Discards the CFA of function I; get() rebuilds it if needed.
   void release(unsigned I) { Spare = std::move(Functions[I].Automaton); }
 
-  /// Who can be called from where. Listener, if given, is told what the unit
-  /// consists of.
+  /// Returns the call targets, computed on first use. A Listener observes a
+  /// traversal of the whole unit.
   const CallTargets &calls(UnitListener *Listener = nullptr);
-  /// Whether Call, which goes through a pointer, may lead to the library
-  /// function of that name.
+  /// True if the indirect Call may invoke the library function Name.
   bool mayHold(const clang::CallExpr *Call, llvm::StringRef Name);
 
 private:
@@ -161,29 +165,29 @@ private:
   /// Set by CallGraph::get. Unlike unique_ptr, shared_ptr can destroy a type
   /// that is incomplete in this layer.
   std::shared_ptr<const CallGraph> Graph;
-  std::unique_ptr<CFA> Spare; ///< memory for the next automaton
+  std::unique_ptr<CFA> Spare; ///< A released CFA, to reuse its memory.
   bool KnowsAddresses = false;
-  llvm::SetVector<const clang::VarDecl *> AddressTaken; ///< once they are known
-  std::unique_ptr<CallTargets> Calls;                  ///< built on demand
-  std::optional<Overlays> Overlaid;                    ///< the same
+  llvm::SetVector<const clang::VarDecl *> AddressTaken; ///< If KnowsAddresses.
+  std::unique_ptr<CallTargets> Calls;                  ///< Built on demand.
+  std::optional<Overlays> Overlaid;                    ///< Built on demand.
   llvm::DenseMap<const clang::FunctionDecl *, unsigned> Index;
-  /// What mayHold has answered, by the type of the callee and by name.
+  /// Caches mayHold, by the callee's type and by name.
   llvm::DenseMap<const clang::Type *, llvm::StringMap<bool>> MayHold;
 };
 
-/// The calls of Unit that allocate a block, in its order: the places of an
-/// automaton FOR EACH ALLOCATION.
+/// Returns the calls that may allocate memory, in source order. An automaton
+/// FOR EACH ALLOCATION has one instance per call.
 std::vector<const clang::CallExpr *> allocationsOf(UnitCFAs &Unit);
 
-/// What an automaton does at the end of the program, by state. Its operations
-/// name no captures.
+/// Returns the reactions of A at the end of the program. Their actions use no
+/// captures.
 std::vector<Reaction> reactionsAtEnd(const Automaton &A);
 
-/// Builds the product. Tells Known first which automata keep their state in a
-/// ghost variable, then hands the sites of each function, in the order of its
-/// edges, to Visit; the CFA that the sites point into lives during the call
-/// only. Of automata FOR EACH LOOP and FUNCTION only, a function without loops
-/// is left out unless MustVisit says otherwise.
+/// Builds the product. First passes to Known which automata need a state
+/// variable. Then calls Visit with the sites of each function, in edge order;
+/// the CFA that they point into is valid only during that call. If all automata
+/// are FOR EACH LOOP or FUNCTION, a function without loops is skipped unless
+/// MustVisit returns true for it.
 void buildProduct(
     UnitCFAs &Unit, llvm::ArrayRef<Observation> Automata,
     llvm::function_ref<void(const std::vector<bool> &NeedsState)> Known,

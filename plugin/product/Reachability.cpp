@@ -1,4 +1,4 @@
-//===- Reachability.cpp - In which states is an edge reached? -------------===//
+//===- Reachability.cpp - The automaton states that reach each edge -------===//
 
 #include "product/Reachability.h"
 #include <numeric>
@@ -18,7 +18,7 @@ Reachability::Reachability(UnitCFAs &Unit, const CallTargets &Calls,
   }
 }
 
-/// Adds From to Into; whether that is more.
+/// Adds From to Into. Returns true if Into changed.
 static bool add(llvm::SmallBitVector &Into, const llvm::SmallBitVector &From) {
   if (!From.test(Into))
     return false;
@@ -29,7 +29,7 @@ static bool add(llvm::SmallBitVector &Into, const llvm::SmallBitVector &From) {
 Reachability::Set Reachability::statesAt(unsigned I, unsigned R) {
   if (Calls.anyOrder())
     return Set(N, true);
-  // Nobody asks where nothing happens in the whole unit.
+  // The fixpoint is computed lazily: a unit without reactions never needs it.
   if (!IsDone)
     run();
   const PerFunction &F = Functions[I];
@@ -38,8 +38,8 @@ Reachability::Set Reachability::statesAt(unsigned I, unsigned R) {
   for (unsigned Q = 0; Q < N; ++Q)
     if (F.EntryStates.test(Q))
       Before |= F.At[Place * N + Q];
-  // What happens before it has moved the automaton already. (A call's return
-  // has an edge of its own, whose start is behind the callee.)
+  // Apply the earlier reactions of the same edge. A call's return is a separate
+  // edge, whose source already reflects the callee.
   for (unsigned S = F.FirstStep[Place]; S < F.FirstStep[Place + 1]; ++S) {
     Set States = Before;
     for (unsigned K = F.Steps[S].Begin; K < F.Steps[S].End; ++K) {
@@ -68,7 +68,7 @@ void Reachability::run() {
       for (unsigned Q = 0; Q < N; ++Q)
         enter(I, Q);
   }
-  // What is called stands before its callers, mostly.
+  // Callees usually precede their callers, so prefer low indices.
   for (int I; (I = Work.find_first()) >= 0;) {
     Work.reset(I);
     analyse(I);
@@ -88,7 +88,7 @@ void Reachability::findMoves(PerFunction &F) const {
         else if (Alt.T->To == Transition::Target::Error ||
                  Alt.T->To == Transition::Target::Break ||
                  Alt.T->To == Transition::Target::Goal)
-          To.set(Q); // an error may be counted and the run go on
+          To.set(Q); // Execution may continue after the error is counted.
       }
       if (!Certain)
         To.set(Q);
@@ -123,7 +123,7 @@ void Reachability::findSteps(unsigned I) {
     Groups[S.Group].Callers.insert(I);
   }
 
-  // Which locations are one place with the one before them.
+  // Merge locations into places with union-find.
   std::vector<LocationId> Root(C.Locations.size());
   std::iota(Root.begin(), Root.end(), 0);
   auto Find = [&](LocationId L) {
@@ -136,7 +136,7 @@ void Reachability::findSteps(unsigned I) {
     if (L == C.Entry || In.size() != 1 || !All[In[0]].isPlain())
       continue;
     LocationId From = Find(C.Edges[In[0]].From);
-    if (From != L) // an unreachable circle is a place of its own
+    if (From != L) // Do not close an unreachable cycle.
       Root[L] = From;
   }
   F.PlaceOf.assign(C.Locations.size(), None);
@@ -224,8 +224,7 @@ void Reachability::analyse(unsigned I) {
   PerFunction &F = Functions[I];
   if (F.EntryStates.none())
     return;
-  // Callees may have changed: all places are looked at again, in the order of
-  // the text.
+  // A callee's summary may have changed, so revisit all places in source order.
   const unsigned Places = F.FirstStep.size() - 1;
   llvm::BitVector Pending(Places, true);
   for (int P = Pending.find_first(); P >= 0;) {

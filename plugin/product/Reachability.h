@@ -1,14 +1,16 @@
-//===- Reachability.h - In which states is an edge reached? -----*- C++ -*-===//
+//===- Reachability.h - The states that reach each edge ---------*- C++ -*-===//
 //
-// For one automaton over a whole unit: at each location a relation between the
-// state at the entry of its function and the state here, computed as a fixpoint
-// with a summary of each function for its calls. More states than can really
-// occur only cost a ghost.
+// An interprocedural analysis of one automaton over a whole unit, in the
+// functional style of Sharir and Pnueli (1981). For each location it computes a
+// relation between the automaton's state at function entry and its state at the
+// location, as a least fixpoint with one summary per function. The result
+// over-approximates the reachable states; imprecision only means that the state
+// has to be kept in a ghost variable.
 //
-// Most edges neither move the automaton nor call anything. A location that only
-// such an edge leads to has the states of the one before it, so both are one
-// place. And calls through pointers can enter the same hundreds of functions:
-// these are one group, with one summary.
+// Two reductions keep this fast. Most edges neither change the state nor call a
+// function; a location whose only incoming edge is of that kind is merged with
+// its predecessor into one "place". And the many indirect calls that have the
+// same targets share one "group" with one summary.
 //
 //===----------------------------------------------------------------------===//
 
@@ -27,14 +29,14 @@ namespace transver {
 
 class Reachability {
 public:
-  using Set = llvm::SmallBitVector; ///< of states
+  using Set = llvm::SmallBitVector; ///< A set of automaton states.
 
   Reachability(UnitCFAs &Unit, const CallTargets &Calls, const Observation &O);
 
-  /// What the automaton does in function I.
+  /// Returns the reactions of the automaton in function I.
   EventReactions &reactions(unsigned I) { return Functions[I].Reactions; }
 
-  /// The states in which the R-th of these events can be reached.
+  /// Returns the states in which the R-th of these reactions can be reached.
   Set statesAt(unsigned I, unsigned R);
 
 private:
@@ -42,24 +44,24 @@ private:
   /// An edge between places.
   struct Step {
     unsigned From = 0, To = 0;
-    /// The function's reactions there: those from Begin on are before its
-    /// operation, those from Middle up to End behind it.
+    /// Indices into Reactions: [Begin, Middle) fire before the operation,
+    /// [Middle, End) after it.
     unsigned Begin = 0, Middle = 0, End = 0;
-    unsigned Group = None; ///< what it calls
-    bool Passes = true;    ///< the call may leave the state as it is
-    bool Repeats = false;  ///< code outside may call back again and again
+    unsigned Group = None; ///< The callees, if this is a call.
+    bool Passes = true;    ///< The call may enter none of the callees.
+    bool Repeats = false;  ///< External code may call back repeatedly.
     bool isPlain() const { return Begin == End && Group == None; }
   };
   struct PerFunction {
     EventReactions Reactions;
-    std::vector<std::vector<Set>> Moves; ///< by reaction and state before it
-    std::vector<Step> Steps;             ///< in the order of From
-    std::vector<unsigned> FirstStep;     ///< by place, and one for the end
-    std::vector<unsigned> PlaceOf;       ///< by location
-    std::vector<Set> At;                 ///< by place and state at the entry
-    std::vector<Set> Summary;            ///< by state at the entry
+    std::vector<std::vector<Set>> Moves; ///< Successors, by reaction and state.
+    std::vector<Step> Steps;             ///< Sorted by From.
+    std::vector<unsigned> FirstStep;     ///< By place, plus an end marker.
+    std::vector<unsigned> PlaceOf;       ///< By location.
+    std::vector<Set> At;                 ///< By place and entry state.
+    std::vector<Set> Summary;            ///< Exit states, by entry state.
     Set EntryStates;
-    std::vector<unsigned> Groups; ///< that it is in
+    std::vector<unsigned> Groups; ///< The groups that contain it.
   };
   /// The functions that a call can enter.
   struct Group {
@@ -75,7 +77,7 @@ private:
   unsigned groupOf(llvm::ArrayRef<unsigned> Members);
   void enter(unsigned I, unsigned Q);
   void analyse(unsigned I);
-  /// What the R-th reaction of F, a call and a whole step make of States.
+  /// Transfer functions of the R-th reaction of F, of a call, and of a step.
   Set after(const PerFunction &F, unsigned R, const Set &States) const;
   Set call(const Step &S, Set States);
   Set over(const PerFunction &F, const Step &S, Set States);
@@ -83,11 +85,12 @@ private:
   UnitCFAs &Unit;
   const CallTargets &Calls;
   const Automaton &A;
-  const unsigned N; ///< how many states there are
+  const unsigned N; ///< The number of states.
   bool IsDone = false;
   std::vector<PerFunction> Functions;
   std::vector<Group> Groups;
-  llvm::DenseMap<const unsigned *, unsigned> GroupAt; ///< by their members
+  /// Keyed by the shared array that CallTargets::targets returns.
+  llvm::DenseMap<const unsigned *, unsigned> GroupAt;
   llvm::BitVector Work;
 };
 

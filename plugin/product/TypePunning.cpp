@@ -1,4 +1,4 @@
-//===- TypePunning.cpp - Objects that may lie over a pointer --------------===//
+//===- TypePunning.cpp - Accesses that may overlap a pointer --------------===//
 
 #include "product/TypePunning.h"
 #include "support/Library.h"
@@ -11,7 +11,8 @@ using namespace clang;
 namespace transver {
 namespace {
 
-/// What keeps addresses: a variable, the result of a function, or a type.
+/// An abstract location for addresses: a variable, a function's result, or a
+/// pointee type.
 using Keeper = const void *;
 
 Keeper anyOf(QualType Pointer) {
@@ -23,7 +24,7 @@ Keeper keeperOf(const Expr *LValue) {
   return Name ? Name->getDecl()->getCanonicalDecl() : anyOf(LValue->getType());
 }
 
-/// The definition of what Call calls, if that is the program's own.
+/// Returns the definition of Call's callee, unless that is a library model.
 const FunctionDecl *ownCallee(const CallExpr &Call) {
   const FunctionDecl *F = Call.getDirectCallee();
   return F && hasOwnBody(*F) ? F->getDefinition() : nullptr;
@@ -34,14 +35,14 @@ bool leadsToPointer(const Expr *E, const ASTContext &Context) {
   return !Target.isNull() && holdsPointer(Target, Context);
 }
 
-/// Where an address, or an object's, comes from.
+/// The origins of a pointer value, or of an lvalue's address.
 struct Derivation {
   Derivation(const Expr *E, const ASTContext &Context) : Context(Context) {
     for (Open = {E}; !Open.empty() && !IsOverlay;)
       step(Open.pop_back_val()->IgnoreParens());
   }
 
-  bool IsOverlay = false; ///< by a union or a cast on the way
+  bool IsOverlay = false; ///< It passes through a punning union or cast.
   llvm::SmallVector<Keeper, 2> From;
 
 private:
@@ -88,7 +89,8 @@ private:
       return read(Cast.getSubExpr());
     if (Cast.getCastKind() == CK_BitCast) {
       IsOverlay = leadsToPointer(Cast.getSubExpr(), Context);
-      // A `void *` from elsewhere becomes what it was.
+      // Assume that a `void *` of unknown origin is cast back to its original
+      // type.
       const auto *V = dyn_cast_or_null<VarDecl>(
           Cast.getSubExpr()->getReferencedDeclOfCallee());
       if (leadsToPointer(&Cast, Context) && !(V && V->hasInit())) {
@@ -113,14 +115,14 @@ private:
       From.push_back(F ? F->getCanonicalDecl() : anyOf(Call.getType()));
     else if (Call.getNumArgs() && F->getIdentifier() &&
              !has(F->getName(), External::Resizes))
-      Open.push_back(Call.getArg(0)); // as memcpy and strchr do
+      Open.push_back(Call.getArg(0)); // Like memcpy and strchr.
   }
 
   const ASTContext &Context;
   llvm::SmallVector<const Expr *, 4> Open;
 };
 
-/// How addresses get from one keeper to another, and what is written.
+/// Collects the flow of addresses between holders, and all non-pointer writes.
 struct AddressFlow : Visitor {
   explicit AddressFlow(const ASTContext &Context) : Context(Context) {}
 
@@ -160,7 +162,8 @@ struct AddressFlow : Visitor {
     return true;
   }
   bool VisitCastExpr(CastExpr *Cast) override {
-    // Who gets to pointers by a variable of another type has them there.
+    // A variable that is cast to reach pointers points to memory that contains
+    // pointers.
     const Expr *Operand = Cast->getSubExpr()->IgnoreParenCasts();
     if (Cast->getCastKind() == CK_BitCast && isa<DeclRefExpr>(Operand) &&
         Operand->getType()->isPointerType() && leadsToPointer(Cast, Context) &&
@@ -194,12 +197,13 @@ struct AddressFlow : Visitor {
   }
 
   llvm::DenseMap<Keeper, llvm::SmallVector<Keeper, 2>> Next;
-  std::vector<Keeper> First; ///< that get such an address at first hand
+  std::vector<Keeper> First; ///< Holders assigned a punned address directly.
   std::vector<const Expr *> Written;
 
 private:
-  /// To is null for the keeper of Value's type. Pointers to what has pointers are mostly
-  /// what they say, however they were made.
+  /// Records that Value flows into To or, if To is null, into the holder for
+  /// its type. Unless OfAnyType is set, a pointer to a type that contains
+  /// pointers is assumed to have its declared type.
   void flow(const Expr *Value, Keeper To, bool OfAnyType = false) {
     if (!Value->getType()->isPointerType() ||
         (!OfAnyType && leadsToPointer(Value, Context)))
@@ -220,7 +224,8 @@ private:
         flow(Value, nullptr);
   }
 
-  /// Own, which keeps a T, is reached without its name, too.
+  /// Merges Own, which holds a T, with the holder for that type, because it can
+  /// be accessed indirectly.
   void share(Keeper Own, QualType T) {
     if (!T->isPointerType() || holdsPointer(T->getPointeeType(), Context))
       return;
@@ -238,7 +243,7 @@ private:
 
   const ASTContext &Context;
   const FunctionDecl *Function = nullptr;
-  const Expr *Callee = nullptr; ///< of the last call
+  const Expr *Callee = nullptr; ///< Of the most recently visited call.
 };
 
 } // namespace

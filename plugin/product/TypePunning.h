@@ -1,15 +1,15 @@
-//===- TypePunning.h - Objects that may lie over a pointer ------*- C++ -*-===//
+//===- TypePunning.h - Accesses that may overlap a pointer ------*- C++ -*-===//
 //
-// A write of an `int` changes no pointer, unless the two share their bytes: in a
-// union, or because an address was given another type. Such an address is followed
-// through the unit, in any order of statements:
+// Writing an `int` changes no pointer, unless the two share storage through a
+// union or a pointer cast. This flow-insensitive analysis tracks such
+// type-punned addresses through the unit:
 //
-//   void clear(int *n) { *n = 0; }      `*n` may lie over a pointer,
-//   clear(&value.number);               since `value.text` is in the same union
+//   void clear(int *n) { *n = 0; }      // `*n` may overlap a pointer, because
+//   clear(&value.number);               // `value.text` is in the same union.
 //
-// Variables and the results of functions are told apart. Of all other places that
-// keep an address (members, elements, what a call by pointer passes) there is one
-// for each type. Addresses that become integers are not followed.
+// Each variable and each function result is tracked separately. All other
+// holders of an address (members, elements, arguments of indirect calls) are
+// merged by type. Addresses that are converted to integers are not tracked.
 //
 //===----------------------------------------------------------------------===//
 
@@ -25,15 +25,16 @@ class Overlays {
 public:
   explicit Overlays(clang::ASTContext &Context);
 
-  /// Whether a part of a pointer may lie in the object E, which is no pointer, or in the
-  /// bytes that the pointer E leads to.
+  /// True if the non-pointer lvalue E, or the memory that the pointer value E
+  /// points to, may overlap a pointer.
   bool has(const clang::Expr *E) const;
-  /// Whether the program's own code writes to any of them, but for whole records.
+  /// True if the program's own code writes such memory, other than by copying
+  /// whole structs.
   bool areWritten() const { return AreWritten; }
 
 private:
   const clang::ASTContext &Context;
-  /// Where such addresses are kept: declarations, and types.
+  /// The declarations and types that may hold a type-punned address.
   llvm::DenseSet<const void *> Keepers;
   bool AreWritten = false;
 };

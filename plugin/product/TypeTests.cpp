@@ -1,4 +1,4 @@
-//===- TypeTests.cpp - What stands behind WHERE ---------------------------===//
+//===- TypeTests.cpp - Evaluation of WHERE clauses ------------------------===//
 
 #include "product/Match.h"
 
@@ -34,7 +34,7 @@ bool testTypes(const TypeTest &Test, const Bindings &Bound, UnitCFAs &Unit) {
   if (Test.Capture >= Bound.size() ||
       (!Bound[Test.Capture].E && !Bound[Test.Capture].Variable))
     return false;
-  // What is asked most needs no type.
+  // The most frequent tests do not need the type.
   const Expr *Captured = Bound[Test.Capture].E;
   switch (Test.K) {
   case Kind::Used:

@@ -1,4 +1,4 @@
-//===- Notes.cpp - What the log is told of writes and calls ---------------===//
+//===- Notes.cpp - Log updates for writes and calls -----------------------===//
 
 #include "shadow/Plan.h"
 #include "support/Types.h"
@@ -69,7 +69,7 @@ std::vector<NoteAt> NotePlan::notes(unsigned I) {
   return Notes;
 }
 
-/// How a write to LValue is logged.
+/// Returns how a write to LValue is logged.
 Note NotePlan::noteOfWrite(const Expr *LValue) const {
   const ASTContext &Context = Unit.Context;
   QualType T = LValue->getType();
@@ -77,7 +77,7 @@ Note NotePlan::noteOfWrite(const Expr *LValue) const {
       LValue->refersToVectorElement())
     return Note::Drop;
   if (LValue->refersToBitField()) {
-    // The bytes of the structure that it is in.
+    // Log the bytes of the enclosing struct.
     const auto *Member = dyn_cast<MemberExpr>(LValue->IgnoreParens());
     return Member && !Member->getBase()->HasSideEffects(Context)
                ? Note::WriteBytes
@@ -85,7 +85,7 @@ Note NotePlan::noteOfWrite(const Expr *LValue) const {
   }
   if (!T->isScalarType())
     return T->isIncompleteType() ? Note::Drop : Note::WriteBytes;
-  // A member of a packed structure, a type with less alignment than its own.
+  // A packed member or an underaligned type must be accessed bytewise.
   bool Aligned = Context.getTypeAlign(T) >=
                  Context.getTypeAlign(Context.getCanonicalType(T));
   for (const Expr *E = LValue->IgnoreParens(); Aligned;) {
@@ -104,13 +104,13 @@ Note NotePlan::noteOfWrite(const Expr *LValue) const {
   return Aligned ? Note::Write : Note::WriteBytes;
 }
 
-/// Whether code outside the unit may call function I. (main it may not.)
+/// True if external code may call function I. It is assumed not to call main.
 bool NotePlan::isEntered(unsigned I) const {
   return !Unit.Functions[I].Decl->isMain() &&
          Unit.calls().isEnteredFromOutside(I);
 }
 
-/// What else is noted for places of other units.
+/// Adds the notes that places in other units need.
 void NotePlan::noteWholeProgram(unsigned I, EdgeId E,
                                 std::vector<NoteAt> &Into) {
   auto Add = [&](bool Before, Note What, const Expr *Subject = nullptr) {
@@ -149,7 +149,8 @@ void NotePlan::note(unsigned I, EdgeId E, std::vector<NoteAt> &Into) {
   EdgeFacts F = Effects.facts(I).edge(E);
   if (const WriteFact *W = F.Write;
       W && W->LValue &&
-      // A write by name that the log may meet by a pointer, too: both count.
+      // A named write is logged too if the variable may be accessed through a
+      // pointer.
       (!W->Var || Hidden.count(W->Var->getCanonicalDecl()) ||
        Effects.isAddressTaken(W->Var))) {
     Into.push_back({E, true, noteOfWrite(W->LValue), W->LValue, nullptr});
@@ -162,10 +163,10 @@ void NotePlan::note(unsigned I, EdgeId E, std::vector<NoteAt> &Into) {
   };
   if (Wanted.WholeProgram && Callee && has(*Callee, Trait::StartsOthers))
     Add(true, Note::Others);
-  // What has begun does not go on in a handler.
+  // A state saved before exit must not be compared in an exit handler.
   if (Wanted.WholeProgram && Callee && has(*Callee, Trait::RunsExitHandlers))
     return Add(true, Note::Drop);
-  // A function that is declared by its call has no name before it.
+  // An implicitly declared function cannot be named before its call.
   if (Wanted.WholeProgram && Effects.callsOut(F.Call))
     return Add(true, Callee && Callee->isImplicit() ? Note::Drop : Note::GoOut);
   switch (Effects.externalOfCall(F.Call)) {
@@ -177,11 +178,11 @@ void NotePlan::note(unsigned I, EdgeId E, std::vector<NoteAt> &Into) {
   case External::Allocates: {
     if (!Callee)
       return;
-    // Without a prototype it may be called with anything.
+    // Without a prototype, the call may have the wrong arguments.
     if (!F.Call->getType()->isPointerType() ||
         F.Call->getNumArgs() < (has(*Callee, Trait::SizedByBoth) ? 2u : 1u))
       return Add(true, Note::Drop);
-    // What is after a call belongs to the edge of its return, which follows.
+    // A note after a call belongs to the return edge.
     const CFA &C = Unit.get(I);
     for (EdgeId Back : C.Locations[C.Edges[E].To].Out)
       if (C.Edges[Back].Op.K == Operation::Kind::Return)

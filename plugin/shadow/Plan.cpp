@@ -1,4 +1,4 @@
-//===- Plan.cpp - What to save and compare, place by place ----------------===//
+//===- Plan.cpp - The state to record at each loop and recursion ----------===//
 
 #include "shadow/Plan.h"
 #include "Compat.h"
@@ -17,7 +17,7 @@ using namespace clang;
 namespace transver {
 namespace {
 
-/// Whether V, of file scope, can be named with its whole type in F.
+/// True if the global V is declared with a complete type before F.
 bool isVisibleIn(const FunctionDecl &F, const VarDecl *V,
                  const SourceManager &SM) {
   for (const VarDecl *D : V->redecls())
@@ -33,12 +33,13 @@ bool hasFlexibleMember(QualType T) {
   return R && R->hasFlexibleArrayMember();
 }
 
-/// An instance has static ghosts, which such a function cannot use.
+/// True if F is an external inline function, which cannot use the static ghost
+/// variables of an instance.
 bool mayBeExpandedElsewhere(const FunctionDecl &F) {
   return F.isInlined() && F.isExternallyVisible();
 }
 
-/// Edges that can be executed while the loop is active.
+/// Returns the edges within Region.
 std::vector<EdgeId> edgesOf(const CFA &C, const llvm::BitVector &Region) {
   std::vector<EdgeId> Edges;
   for (EdgeId E = 0; E < C.Edges.size(); ++E)
@@ -60,12 +61,11 @@ bool isWithin(const Stmt *Tree, const Stmt *S) {
 
 } // namespace
 
-/// The loops of function I, or with Head that one, are not left out by an
-/// option.
+/// True if the options select function I or, if Head is given, that loop of it.
 bool ShadowPlan::isWanted(unsigned I, const LocationId *Head) {
   const FunctionDecl *F = Unit.Functions[I].Decl;
   if (isModelCode(*F))
-    return false; // these end
+    return false; // Library models terminate.
   if (Head && Wanted.Ending &&
       Wanted.Ending->count(Unit.get(I).Locations[*Head].Loop))
     return false;
@@ -77,7 +77,7 @@ bool ShadowPlan::isWanted(unsigned I, const LocationId *Head) {
     return !Counter || Effects.isAddressTaken(Counter);
   }
   auto [Kind, Which] = StringRef(Wanted.Only).split(':');
-  if (Kind == "function") { // perhaps with a line behind it
+  if (Kind == "function") { // `function:NAME` or `function:NAME:LINE`.
     const auto [Name, Line] = Which.split(':');
     const bool IsIt = F->getIdentifier() && F->getName() == Name;
     if (!IsIt || Line.empty())
@@ -127,20 +127,21 @@ const Place *ShadowPlan::functionAt(unsigned Function) const {
   return Found == FunctionIndex.end() ? nullptr : &Places[Found->second];
 }
 
-/// Whether a function of the program handles signals: who waits for one is taken to get
-/// it some time.
+/// True if the program has signal handlers. Under fairness, a loop that waits
+/// for a signal eventually receives it.
 static bool handlesSignals(const ASTContext &Context) {
   return !Context.getTranslationUnitDecl()
               ->lookup(DeclarationName(&Context.Idents.get(CallOfHandlers)))
               .empty();
 }
 
-/// Whether what is executed at P forbids any claim.
+/// Sets P.Refusal and returns true if the effect Whole makes state recording
+/// meaningless at P.
 bool ShadowPlan::refuses(Place &P, const Effect &Whole) {
   P.IsWide = Wanted.WholeProgram && Whole.CallsOut;
   P.ReadsShared = P.IsWide || Whole.Refs.any() || Whole.ReadsMemory;
-  // Where it calls other units, these too may do what no claim is made of; so
-  // it is asked where it is done.
+  // A place that calls other units cannot exclude these constructs statically.
+  // They invalidate the log at run time instead.
   if (Whole.HasAsm && !P.IsWide)
     P.Refusal = "it runs assembly code";
   else if (Whole.Jumps && !P.IsWide)
@@ -162,7 +163,7 @@ bool ShadowPlan::refuses(Place &P, const Effect &Whole) {
   return !P.Refusal.empty();
 }
 
-/// Nobody knows the value of a volatile object without reading it.
+/// Saving a volatile object would add an observable read.
 void ShadowPlan::refuseVolatile(Place &P, const VarDecl *V) const {
   if (P.Refusal.empty() && containsVolatile(V->getType(), Unit.Context))
     P.Refusal = ("it changes '" + V->getName() +
@@ -170,7 +171,8 @@ void ShadowPlan::refuseVolatile(Place &P, const VarDecl *V) const {
                     .str();
 }
 
-/// What may change by itself is no reason to go round for ever.
+/// A repeated state proves nothing if the loop polls an object that can change
+/// asynchronously.
 void ShadowPlan::refusePolled(Place &P, const VarDecl *V) const {
   if (P.Refusal.empty() && !Wanted.Unfair &&
       (!V->hasLocalStorage() || Effects.isAddressTaken(V)) &&
@@ -240,7 +242,7 @@ void ShadowPlan::finishPlace(Place &P, const Effect &Whole) {
                (isa<ParmVarDecl>(S.V) || passesOwnAddresses());
       }))
     P.Doubts.push_back("addresses of its own variables may be passed down");
-  constexpr unsigned Most = 4; // enough to see why
+  constexpr unsigned Most = 4; // Functions to list by name.
   unsigned Named = 0;
   for (unsigned F : Whole.Stateful.set_bits()) {
     if (Named++ == Most) {
@@ -250,8 +252,8 @@ void ShadowPlan::finishPlace(Place &P, const Effect &Whole) {
       break;
     }
     std::string Name = Effects.externals()[F]->getNameAsString();
-    // Inputs are stateful if somebody says so (automata/library.txt), which
-    // means that who takes one in each round does not go on for ever.
+    // automata/library.txt can declare inputs stateful, meaning that a loop
+    // which consumes one per iteration terminates.
     if (compat::startsWith(Name, "__VERIFIER_nondet") &&
         !Effects.externals()[F]->getReturnType()->isVoidType())
       continue;
@@ -270,7 +272,7 @@ void ShadowPlan::finishPlace(Place &P, const Effect &Whole) {
   Notes.UsesLog |= P.UsesLog && P.Refusal.empty();
 }
 
-/// Where the loop P is entered.
+/// Finds the statements from which the loop P is entered.
 static void findEntries(Place &P, const CFA &C, const llvm::BitVector &Region,
                         const llvm::BitVector &Reached) {
   P.Loop = C.Locations[P.Head].Loop;
@@ -278,19 +280,19 @@ static void findEntries(Place &P, const CFA &C, const llvm::BitVector &Region,
   for (const Edge &E : C.Edges) {
     if (Region.test(E.From) || !Region.test(E.To) || !Reached.test(E.From))
       continue;
-    // A label in its text is an entry even if the round that starts there comes
-    // to the head first.
+    // A jump to a label inside the loop statement is an entry, even if the
+    // label is at the head.
     if (E.To != P.Head || (P.Loop && E.Statement && E.Statement != P.Loop &&
                            isWithin(P.Loop, E.Statement)))
       P.Loop = nullptr;
-    // Functions begin with fresh ghosts.
+    // Ghost variables are reset on function entry anyway.
     if (E.Op.K == Operation::Kind::FunctionEntry)
       continue;
     if (!E.Statement) {
       EnteredFromNowhere = true;
       continue;
     }
-    // The round of a loop around this one may begin with it.
+    // The loop may be the first statement in the body of an enclosing loop.
     const Location &From = C.Locations[E.From];
     for (const Stmt *Around :
          {E.Statement, From.IsLoopHead ? From.Loop : nullptr})
@@ -314,7 +316,7 @@ void ShadowPlan::planLoop(unsigned I, LocationId Head,
   llvm::BitVector Region = loopRegion(C, Head, Unit.Context);
   std::vector<EdgeId> Edges = edgesOf(C, Region);
   if (Edges.empty())
-    return; // its only way back is never taken
+    return; // Its back edge is never taken.
   Place P;
   P.Function = I;
   P.Head = Head;
@@ -322,7 +324,7 @@ void ShadowPlan::planLoop(unsigned I, LocationId Head,
   if (!Wanted.Shadows)
     return addPlace(std::move(P));
 
-  // Where the check stands.
+  // The locations at which the state is compared.
   llvm::SmallVector<LocationId, 4> At;
   if (beginsRound(C.Locations[Head]))
     At.push_back(Head);
@@ -332,7 +334,7 @@ void ShadowPlan::planLoop(unsigned I, LocationId Head,
           loopOutcome(E) == LoopOutcome::GoesOn)
         At.push_back(E.To);
 
-  // What changes.
+  // The effect of one iteration.
   Effect Whole;
   llvm::SetVector<const VarDecl *> Mods;
   llvm::DenseSet<const VarDecl *> Declared;
@@ -365,7 +367,7 @@ void ShadowPlan::planLoop(unsigned I, LocationId Head,
 
   llvm::SetVector<const VarDecl *> Live;
   if (Wanted.All) {
-    // What the published tools save: all that the loop uses and does not
+    // As in the published tools: every variable that the loop uses but does not
     // declare.
     for (EdgeId E : Edges) {
       EdgeFacts F = Effects.facts(I).edge(E);
@@ -394,8 +396,8 @@ void ShadowPlan::planLoop(unsigned I, LocationId Head,
       refuseVolatile(P, V);
       continue;
     }
-    // Declared in the body, it has no value at the head of a structured loop.
-    // One of `goto` may lie in the same block.
+    // A variable declared in the body is dead at the head of a structured loop.
+    // The head of a `goto` loop may be in its scope.
     if (Declared.count(V) &&
         (C.Locations[Head].Loop || !Effects.isAddressTaken(V)))
       continue;

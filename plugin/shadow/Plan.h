@@ -1,14 +1,15 @@
-//===- Plan.h - What to save and compare, place by place --------*- C++ -*-===//
+//===- Plan.h - The state to record at each place ---------------*- C++ -*-===//
 //
-// State recording (Biere, Artho and Schuppan, 2002; T2R, section 4): an
-// automaton that is made FOR EACH LOOP or FOR EACH FUNCTION has one instance
-// per place, and its SHADOW is a copy of the state that the place can meet
-// again: the objects that can change until then and that decide what comes
-// after. Objects with a name are copied; memory behind pointers is compared by
-// a log of the first write to each cell since the copy was made.
+// State recording (Biere, Artho and Schuppan, 2002; T2R, section 4) detects
+// non-termination by saving a state and checking whether it recurs. An
+// automaton FOR EACH LOOP or FOR EACH FUNCTION has one instance per place, that
+// is, per loop or recursive function. Its SHADOW is a copy of the objects that
+// may change before the place is reached again and that determine how execution
+// continues. Variables are copied; memory is compared using a log of the first
+// write to each cell since the copy was made.
 //
-// Here it is decided what belongs to each instance; how it is written, in
-// weave/ghost/Shadows.h.
+// This file decides what each shadow contains, from mod/ref and liveness
+// information. weave/ghost/Shadows.h generates the code.
 //
 //===----------------------------------------------------------------------===//
 
@@ -24,70 +25,70 @@ namespace transver {
 
 struct ShadowVariable {
   const clang::VarDecl *V;
-  /// A local variable without initialiser that may not have a value yet: then
-  /// it is not read.
+  /// A local variable that may still be uninitialized, and must then not be
+  /// read.
   bool MaybeUnassigned = false;
-  /// A volatile variable that nobody else changes: what was written last is
-  /// known without a read of it.
+  /// A volatile variable that only this function can change. A non-volatile
+  /// mirror holds its last value, so that it need not be read.
   bool IsMirrored = false;
 };
 
-/// One place at which an automaton FOR EACH LOOP or FOR EACH FUNCTION has an
-/// instance.
+/// A loop or function at which an automaton FOR EACH LOOP or FOR EACH FUNCTION
+/// has an instance.
 struct Place {
-  unsigned Function = 0; ///< index into the unit's functions
+  unsigned Function = 0; ///< Index into the unit's functions.
   bool IsLoop = true;
-  LocationId Head = 0; ///< of a loop
-  /// Its statement, if it is entered at its head only.
+  LocationId Head = 0; ///< The loop head, if IsLoop.
+  /// The loop statement, if the loop is entered only at its head.
   const clang::Stmt *Loop = nullptr;
   std::vector<ShadowVariable> Shadow;
-  bool UsesLog = false; ///< memory is a part of the state
-  /// Not empty: why no instance can tell whether a state recurs here.
+  bool UsesLog = false; ///< Memory is a part of the state.
+  /// If not empty, why recurring states cannot be detected here.
   std::string Refusal;
-  /// Not empty: why there can be no instance at all, not even one without a
-  /// shadow.
+  /// If not empty, why not even an instance without a shadow is possible.
   std::string NoInstance;
-  /// A function that can be entered before it returns.
+  /// The function can be reentered before it returns.
   bool IsRecursive = false;
-  std::string AlarmDoubt; ///< not empty: on what condition an alarm is real
-  /// Not empty: why silence is no proof.
+  /// If not empty, the assumption under which an alarm is genuine.
+  std::string AlarmDoubt;
+  /// The reasons why the absence of alarms does not prove termination.
   std::vector<std::string> Doubts;
-  /// An alarm is real if memory is unbounded, and else there is no doubt.
+  /// The only assumption for alarms is that memory is unbounded.
   bool OnlyUnboundedMemory = false;
-  /// Silence is a proof if the log is never full, and else there is no doubt.
+  /// The only condition for soundness is that the log never fills up.
   bool OnlyLog = false;
-  /// Other units run meanwhile, and keep the log as well.
+  /// The place calls other units, which write to the same log.
   bool IsWide = false;
-  /// Threads and handlers of other units may write what it reads.
+  /// It reads state that threads or signal handlers of other units may write.
   bool ReadsShared = false;
-  /// A loop without such a statement: what stands right before an entry of it.
+  /// If Loop is null, the statements that immediately precede an entry.
   std::vector<const clang::Stmt *> Entries;
-  /// The same for the bodies of loops around it: what stands at their
-  /// beginning.
+  /// If Loop is null, the bodies of enclosing loops that begin with an entry.
   std::vector<const clang::Stmt *> BodyEntries;
 };
 
-/// What keeps the log, before (or after) an edge.
+/// An update of the log or of a shadow's flags, inserted before or after an
+/// edge.
 enum class Note {
   None,
-  Write,      ///< Subject is about to be written
-  WriteBytes, ///< the same, byte by byte; of a bit-field, its structure
-  Bytes,      ///< so many bytes at the first argument of the call Subject
-  Text,       ///< a string at the first argument of the call Subject
-  Free,       ///< the block at the first argument of the call Subject dies
-  Born,       ///< the call Subject has returned a new block
-  Leave,      ///< the variables in scope that the log may know die
-  Drop,       ///< from here on nothing is known: no recurrence is claimed
-  Assigned,   ///< Variable has a value from here on
-  Unassigned, ///< Variable has none
-  Mirror,     ///< Variable has the value of Subject, which has been evaluated
-  // The log of a program of several units (see PlanOptions::WholeProgram):
-  WriteWide,      ///< Subject, a variable by its name, is about to be written
-  WriteBytesWide, ///< the same, byte by byte
-  GoOut,          ///< the call Subject is about to run what may be elsewhere
-  Enter,          ///< the function has been entered, maybe from elsewhere
-  OwnAddresses,   ///< the function computes with the addresses of its variables
-  Others,         ///< threads or handlers may run from here on
+  Write,      ///< Subject is about to be written.
+  WriteBytes, ///< Likewise, bytewise; for a bit-field, its struct.
+  Bytes,      ///< The call Subject writes a counted byte range.
+  Text,       ///< The call Subject copies a string.
+  Free,       ///< The call Subject frees its first argument.
+  Born,       ///< The call Subject returned a new allocation.
+  Leave,      ///< The logged locals go out of scope.
+  Drop,       ///< The log is incomplete: report no recurrence.
+  Assigned,   ///< Variable becomes initialized.
+  Unassigned, ///< Variable becomes uninitialized.
+  Mirror,     ///< Variable was assigned the value of Subject.
+  // For separately compiled units; see PlanOptions::WholeProgram.
+  WriteWide,      ///< Subject, a named global, is about to be written.
+  WriteBytesWide, ///< Likewise, bytewise.
+  GoOut,          ///< The call Subject may enter another unit.
+  Enter,          ///< The function was entered, maybe from another unit.
+  OwnAddresses,   ///< The function computes with its locals' addresses.
+  Others,         ///< Threads or signal handlers may run from here on.
 };
 
 struct NoteAt {
@@ -98,44 +99,47 @@ struct NoteAt {
   const clang::VarDecl *Variable = nullptr;
 };
 
-/// True if the operation of a note needs the value of its subject.
+/// True if the code for N uses the value of its subject.
 inline bool needsValue(Note N) { return N == Note::Born || N == Note::Mirror; }
 
 struct PlanOptions {
-  bool Loops = false, Functions = false; ///< which kinds of places are wanted
-  /// Functions that are never entered again before they return, too.
+  bool Loops = false, Functions = false; ///< The kinds of places to plan.
+  /// Include functions that are not recursive.
   bool AllFunctions = false;
-  bool Shadows = false; ///< else it is only asked where the places are
-  bool All = false; ///< shadows of all that a loop uses, not of what decides
-  bool Repeats = false; ///< functions with a state may answer as before
-  bool Unfair = false;  ///< threads and handlers may never run
-  /// The unit is one of several, and all of them keep one log: a place knows
-  /// what calls of other units do to the state.
+  bool Shadows = false; ///< Compute shadows, not only the places.
+  bool All = false; ///< Save all variables used, not only the live ones.
+  bool Repeats = false; ///< Stateful functions may repeat their results.
+  bool Unfair = false;  ///< Threads and signal handlers may never run.
+  /// The unit is one of several that share one log, so a place also sees the
+  /// writes of other units.
   bool WholeProgram = false;
-  /// Loops of which nobody needs to be told whether they end; null: none.
+  /// Loops that are known to terminate and need no instance; may be null.
   const llvm::DenseSet<const clang::Stmt *> *Ending = nullptr;
-  bool SkipsCounted = false; ///< nor of those that have a counter (Ending.h)
-  std::string Only;          ///< `function:NAME` or `line:N`; empty: all places
+  bool SkipsCounted = false; ///< Also skip loops that have a simple counter.
+  /// `function:NAME` or `line:N`; empty for all places.
+  std::string Only;
 };
 
-/// What places need to have noted while they are active, and the notes that follow from it.
+/// Determines the Notes that must execute while a place is active.
 class NotePlan {
 public:
-  /// All have to stay.
+  /// The arguments must outlive this object.
   NotePlan(UnitCFAs &Unit, const UnitEffects &Effects,
            const PlanOptions &Wanted);
 
   bool UsesLog;
-  /// Whole functions in which memory is written while a place watches it, and
-  /// regions of others.
+  /// The functions, and the loop regions of other functions, whose writes to
+  /// memory are logged.
   llvm::BitVector WholeFunctions;
   llvm::DenseMap<unsigned, llvm::BitVector> Regions;
-  /// Variables of file scope that are declared too late to be named at some place.
+  /// Globals that are logged because they are declared after a place that needs
+  /// them.
   llvm::DenseSet<const clang::VarDecl *> Hidden;
   /// By function; see ShadowVariable.
   llvm::DenseMap<unsigned, llvm::SetVector<const clang::VarDecl *>> Flagged,
       Mirrored;
-  /// What a call at edge E of function I can run is watched as a whole.
+  /// Logs the writes of all functions that a call at edge E of function I may
+  /// run.
   void addCallees(unsigned I, EdgeId E);
 
   // See ShadowPlan.
@@ -161,36 +165,38 @@ public:
   ShadowPlan(UnitCFAs &Unit, const PlanOptions &Wanted);
   ShadowPlan(const ShadowPlan &) = delete;
 
-  std::vector<Place> Places; ///< in the order of the unit
-  /// Null if there is none.
+  std::vector<Place> Places; ///< In source order.
+  /// Return null if there is no such place.
   const Place *loopAt(unsigned Function, LocationId Head) const;
   const Place *functionAt(unsigned Function) const;
-  /// Whether anything else has to stand in function I …
+  /// True if function I has any notes.
   bool hasNotes(unsigned I) const { return Notes.hasNotes(I); }
-  /// … and what.
+  /// Returns the notes of function I.
   std::vector<NoteAt> notes(unsigned I) { return Notes.notes(I); }
   bool usesLog() const { return Notes.UsesLog; }
-  /// Whether the log may know V, a variable of function I, when it dies.
+  /// True if the log may refer to V, a local of function I, when its lifetime
+  /// ends.
   bool isLogged(unsigned I, const clang::VarDecl *V) const {
     return Notes.isLogged(I, V);
   }
   bool isAddressTaken(const clang::VarDecl *V) const {
     return Effects.isAddressTaken(V);
   }
-  /// Why the program may not end though no loop and no recursion goes on for
-  /// ever; empty if there is no such reason.
+  /// Returns why the program may fail to terminate even if all loops and
+  /// recursions do, or an empty string.
   std::string whyNotAll() const;
-  /// Some pointer may hold a function that starts threads or handlers.
+  /// True if the address of a function that starts threads or installs signal
+  /// handlers is taken.
   bool passesStarters() const;
 
 private:
-  /// Reached: the locations of function I that control can come to.
+  /// Reached holds the reachable locations of function I.
   void planLoop(unsigned I, LocationId Head, const llvm::BitVector &Reached);
   void planFunction(unsigned I);
   bool refuses(Place &P, const Effect &Whole);
   void refuseVolatile(Place &P, const clang::VarDecl *V) const;
   void refusePolled(Place &P, const clang::VarDecl *V) const;
-  /// Whether a recursive function takes the address of a variable of its own.
+  /// True if a recursive function takes the address of one of its locals.
   bool passesOwnAddresses();
   void finishPlace(Place &P, const Effect &Whole);
   void addPlace(Place P);
@@ -200,7 +206,7 @@ private:
   UnitEffects Effects;
   PlanOptions Wanted;
   NotePlan Notes;
-  std::optional<bool> PassesOwnAddresses; ///< once it was asked
+  std::optional<bool> PassesOwnAddresses; ///< Computed on demand.
   llvm::DenseMap<std::pair<unsigned, unsigned>, unsigned> LoopIndex;
   llvm::DenseMap<unsigned, unsigned> FunctionIndex;
 };

@@ -1,4 +1,4 @@
-//===- RecursionPlaces.cpp - Where recursion is looked for ----------------===//
+//===- RecursionPlaces.cpp - Where recursion is monitored -----------------===//
 
 #include "shadow/RecursionPlaces.h"
 
@@ -14,8 +14,8 @@ llvm::BitVector recursionPlaces(UnitCFAs &Unit,
     if (Unit.calls().isEnteredFromOutside(I) && Effects.of(I).CallsOut &&
         MayBe(I))
       Places.set(I);
-  // A function that others enter and that cannot be a place: each one that
-  // leaves the unit is.
+  // If an entry point cannot be chosen, break its cycles where they leave the
+  // unit.
   for (unsigned I = 0; I < N; ++I)
     if (Unit.calls().isEnteredFromOutside(I) && Effects.of(I).CallsOut &&
         !MayBe(I))
@@ -55,7 +55,7 @@ llvm::BitVector recursionPlaces(UnitCFAs &Unit,
         Path.push_back({To, 0});
         continue;
       }
-      // A cycle: the way from To to I.
+      // A back edge: the path from To to I is a cycle.
       size_t First = Path.size();
       while (Path[--First].Function != To)
         ;

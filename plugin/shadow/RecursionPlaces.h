@@ -1,11 +1,13 @@
-//===- RecursionPlaces.h - Where recursion is looked for --------*- C++ -*-===//
+//===- RecursionPlaces.h - Where recursion is monitored ---------*- C++ -*-===//
 //
-// Each recursion runs through a cycle of the call graph, and one place on it is
-// enough. In a unit that is one of several nearly all functions lie on cycles:
-// whatever it calls elsewhere may call back. Such a cycle enters the unit by a
-// function that others see or were given, so these are places if they lead out
-// again. Of the cycles that stay in the unit, those that are left get one where
-// a depth-first search comes back to a function that it has not left.
+// Infinite recursion runs through a cycle of the call graph, so it suffices to
+// record states at one function per cycle: a feedback vertex set.
+//
+// In a separately compiled unit, nearly all functions lie on cycles, because
+// any external callee may call back. Such a cycle enters the unit through a
+// visible or address-taken function, so those functions are chosen if they can
+// call out of the unit again. The remaining cycles lie within the unit and are
+// broken at the back edges of a depth-first search.
 //
 //===----------------------------------------------------------------------===//
 
@@ -16,8 +18,8 @@
 
 namespace transver {
 
-/// Functions of the unit, one at least on each cycle of calls. None is one that
-/// cannot be a place, by MayBe, unless a cycle has no other.
+/// Returns a set of functions with at least one on each call cycle. A function
+/// for which MayBe is false is chosen only if its cycle has no other.
 llvm::BitVector recursionPlaces(UnitCFAs &Unit,
                                 const UnitEffects &Effects,
                                 llvm::function_ref<bool(unsigned)> MayBe);

@@ -1,4 +1,4 @@
-//===- Facts.cpp - What each function calls and accesses ------------------===//
+//===- Facts.cpp - The calls and memory accesses of each function ---------===//
 
 #include "Compat.h"
 #include "lower/Locals.h"
@@ -54,7 +54,7 @@ StringRef markOf(const Stmt *S) {
   return {};
 }
 
-/// The array whose first element E points to; null if it is no such pointer.
+/// Returns the array that decays to the pointer E, or null.
 static const Expr *arrayOf(const Expr *E) {
   const auto *Cast = dyn_cast<ImplicitCastExpr>(E->IgnoreParens());
   return Cast && Cast->getCastKind() == CK_ArrayToPointerDecay
@@ -97,7 +97,8 @@ const FunctionDecl *functionIn(const Expr *E) {
   return Name ? dyn_cast<FunctionDecl>(Name->getDecl()) : nullptr;
 }
 
-/// Finds what one function, or the initialiser of a variable, does.
+/// Records the calls, accesses and escaping objects of one function body or
+/// file-scope initializer.
 class Plan::Walker {
 public:
   Walker(Plan &P, Function &F) : P(P), F(F), Context(P.Unit.Context) {}
@@ -135,7 +136,8 @@ public:
   }
 
 private:
-  /// Notes what S does by itself; whether its parts are still to be walked.
+  /// Records the effect of S itself. Returns true if its children remain to be
+  /// walked.
   bool look(const Stmt *S) {
     if (const auto *E = dyn_cast<Expr>(S);
         E && !E->isLValue() && isFixed(E->getType()))
@@ -223,7 +225,8 @@ private:
     F.Accesses.push_back({LValue, Top, Writes, InStep});
   }
 
-  /// (An automaton writes nothing through what it is given, nor hands it on.)
+  /// Marks an object as escaping. An automaton's action neither writes through
+  /// an address nor stores it, so there it counts as a read.
   void take(const Expr *LValue) {
     if (InStep)
       access(LValue, false);
@@ -270,7 +273,8 @@ private:
     }
   }
 
-  /// What E is, without the reactions before it.
+  /// Returns the expression S without the automaton actions woven in front of
+  /// it.
   static const Expr *bare(const Stmt *S) {
     const auto *E = dyn_cast_or_null<Expr>(S);
     E = E ? E->IgnoreParenImpCasts() : nullptr;
@@ -280,7 +284,8 @@ private:
                : E;
   }
 
-  /// Of `do … while (0)` and of `for (i = 0; i < 4; i++)`.
+  /// Returns a bound on the iterations of `do ... while (0)` or of a loop such
+  /// as `for (i = 0; i < 4; i++)`; Many for other loops.
   unsigned roundsOf(const Stmt &S) const {
     const auto Number = [&](const Expr *E) -> int64_t {
       Expr::EvalResult Value;
@@ -321,7 +326,7 @@ private:
   ASTContext &Context;
   unsigned Top = 0, Times = 1;
   bool InStep = false;
-  const Stmt *Discarded = nullptr; ///< nobody has its value
+  const Stmt *Discarded = nullptr; ///< A statement whose value is unused.
 };
 
 void Plan::walk(Function &F, const Expr *Initialiser) {

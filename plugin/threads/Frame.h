@@ -1,7 +1,8 @@
-//===- Frame.h - The variables and the turns of one function ----*- C++ -*-===//
+//===- Frame.h - The state of a resumable function --------------*- C++ -*-===//
 //
-// The parts of Resumable.cpp that know nothing of expressions and statements: the text so
-// far, with where a turn is due, and what each thread keeps of its activation.
+// The parts of Resumable.cpp that do not depend on the kinds of expressions and
+// statements: the generated body with its context switches, and the per-thread
+// copies of the function's variables.
 //
 //===----------------------------------------------------------------------===//
 
@@ -15,30 +16,31 @@ namespace transver::threads {
 
 constexpr const char *Nothing = "(void)0";
 
-/// What the running thread has of Name.
+/// Returns the running thread's copy of Name.
 inline Code mine(const Code &Name) {
   return c::quote("$0[__transver_self]", Name);
 }
-/// Lets Block lead to Times objects; to one if that is nothing.
+/// Allocates Times objects, by default one, and assigns them to the pointer
+/// Block.
 inline Code allocate(const Code &Block, const Code &Times = {}) {
   return c::statements(
       "{ $0 = (void *)malloc($1); __VERIFIER_assume($0 != 0); }", Block,
       c::list({Times, c::quote("sizeof *$0", Block)}, " * "));
 }
 
-/// The new body of a function, line by line: its steps, and between them the places
-/// at which it is left and entered again.
+/// The new body of a function: a sequence of steps, with points between them at
+/// which it can be suspended and resumed.
 class Steps {
 public:
-  /// Adds Text on the line of At.
+  /// Appends Text, attributed to the line of the token At.
   void add(const Code &Text) { Lines.emplace_back(At, Text); }
   size_t size() const { return Lines.size(); }
-  /// The same where size() was Before.
+  /// Inserts Text at the position where size() was Before.
   void insert(size_t Before, const Code &Text) {
     Lines.insert(Lines.begin() + Before, {At, Text});
   }
 
-  /// Lets others have a turn, if they have had none since the last step.
+  /// Emits a possible context switch if one is due.
   void turn() {
     if (std::exchange(IsDue, false))
       add(c::statements(
@@ -46,7 +48,7 @@ public:
           "__transver_away = 1; $1 __transver_at$0: __transver_away = 0; }",
           ++Places, Leave));
   }
-  /// Adds what leads control, or may never come back.
+  /// Appends a branch, or an operation that may not return.
   void control(const Code &Text) { turn(), add(Text); }
   void step(const Code &Text, Notice How) {
     if (How == Notice::Takes || How == Notice::Both)
@@ -54,8 +56,8 @@ public:
     add(Text);
     IsDue |= IsActive && (How == Notice::Gives || How == Notice::Both);
   }
-  /// A step with a Call in which the thread may be put off. Ends: what is done if it
-  /// never comes back.
+  /// Appends a Call inside which the thread may be suspended. Ends runs if the
+  /// thread exits there.
   void resumable(const Code &Call, const Code &Ends, Notice How) {
     step(c::statements("__transver_at$0: $1; if (__transver_away) { $2 "
                        "__transver_pc[__transver_self] = $0; $3 }",
@@ -66,7 +68,7 @@ public:
                        Leave),
          How);
   }
-  /// What goes back to where the thread was put off.
+  /// Returns the jump to the point at which the thread was suspended.
   Code dispatch() const {
     Codes Jumps;
     for (unsigned I = 1; I <= Places; ++I)
@@ -88,15 +90,15 @@ public:
 
   TokenIndex At = 0;
   Code Leave = c::statements("return;");
-  bool IsActive = false; ///< there may be other threads
-  bool IsDue = false;    ///< there has been a step since the last turn
+  bool IsActive = false; ///< Other threads may exist.
+  bool IsDue = false;    ///< A visible step follows the last context switch.
 
 private:
   std::vector<std::pair<TokenIndex, Code>> Lines;
-  unsigned Places = 0; ///< at which it can be entered again
+  unsigned Places = 0; ///< The number of resumption points.
 };
 
-/// The variables of an activation.
+/// The variables of a resumable function.
 class Frame {
 public:
   bool UsesHeap = false;
@@ -109,11 +111,11 @@ protected:
                F.Decl->getName() == HandlersMain),
         Each(IsMain && !F.OfOthers ? "1" : "__transver_threads") {}
 
-  /// A block, and the variables on the heap that it has declared so far.
+  /// A block, and the heap-allocated variables that it has declared so far.
   struct Scope {
     TokenRange Tokens;
     Codes Blocks;
-    size_t Statement; ///< where the text of its current one begins
+    size_t Statement; ///< The position in Out of its current statement.
   };
 
   Notice noticeOf(const clang::Expr *LValue) const {
@@ -129,7 +131,7 @@ protected:
   Code use(const void *Object, const Code &Name) const {
     return isOnHeap(Object) ? c::quote("(*$0)", mine(Name)) : mine(Name);
   }
-  /// Declares Name for each thread, as a T or as a pointer to one.
+  /// Declares one Name per thread, of type T or of pointer to T.
   Code forEach(clang::QualType T, const Code &Name, bool IsPointer = false) {
     return c::statements(
         "static $0;",
@@ -137,7 +139,8 @@ protected:
             T, c::quote(IsPointer ? "(*$0[$1])" : "$0[$1]", Name, Each)));
   }
 
-  /// Gives a variable or a literal Init, which may be a list in braces; or no value.
+  /// Initializes a variable or literal with Init, which may be a braced list.
+  /// An empty Init makes the value indeterminate.
   void initialise(const void *Object, clang::QualType T, llvm::StringRef Name,
                   const Code &Init, bool IsList) {
     const Code To = use(Object, Name);
@@ -145,7 +148,7 @@ protected:
       return;
     if (!Init.empty() && T->isScalarType() && !IsList)
       return Out.add(c::statements("$0 = $1;", To, Init));
-    // An array can be assigned as a member.
+    // Arrays can be assigned only inside a struct.
     if (T->isArrayType())
       Out.add(
           c::statements("{ struct __transver_whole { $0; } __transver_new$1; "
@@ -164,7 +167,8 @@ protected:
     Code Text = forEach(T, Name, isOnHeap(Object));
     if (isOnHeap(Object) && Lasts)
       Text = c::statements("$0 static $1;", Text, Spelled.declare(T, Itself));
-    // A literal outlives the braces that are written around a part of its statement.
+    // A literal must outlive the braces generated around parts of its
+    // statement.
     Out.insert(IsAhead ? Scopes.back().Statement : Out.size(), Text);
     if (!isOnHeap(Object))
       return;
@@ -176,7 +180,8 @@ protected:
                 : allocate(Block));
     Scopes.back().Blocks.push_back(Block);
   }
-  /// What ends the variables of all scopes but the first Staying.
+  /// Returns code that frees the variables of all but the outermost Staying
+  /// scopes.
   Code release(size_t Staying) const {
     Codes All;
     for (const Scope &S : llvm::drop_begin(Scopes, Staying))
@@ -189,15 +194,16 @@ protected:
       Out.step(Text, IsLibrary ? Notice::None : Notice::Both);
   }
   void leave(const Code &Return) {
-    // (Behind main's return nobody has a turn any more.)
+    // No thread runs after main has returned.
     if (!IsMain)
       endScopes(0);
-    // The end of a thread only gives.
+    // The end of a thread is a release, so it needs no context switch before
+    // it.
     Out.IsDue &= F.IsCalled || IsMain;
     Out.control(Return);
   }
 
-  /// A new variable for the value of E.
+  /// Declares a temporary for the value of E.
   Code temporary(const clang::Expr *E, clang::QualType T = {}) {
     if (T.isNull())
       T = Unit.Context.isPromotableBitField(const_cast<clang::Expr *>(E));
@@ -209,7 +215,7 @@ protected:
     Out.add(forEach(T, Name));
     return mine(Name);
   }
-  /// Does Operation, which is E, as a step; its value.
+  /// Emits Operation, the translation of E, as one step and returns its value.
   Code perform(const clang::Expr *E, const Code &Operation, Notice How,
                bool IsUsed) {
     IsUsed &= !E->getType()->isVoidType();
@@ -224,7 +230,7 @@ protected:
   const Plan::Function &F;
   Spelling &Spelled;
   const bool IsLibrary, IsMain;
-  const Code Each; ///< how many threads have its variables
+  const Code Each; ///< The number of copies of each variable.
   Steps Out;
   std::vector<Scope> Scopes;
   std::map<const clang::VarDecl *, std::string> Names;

@@ -1,4 +1,4 @@
-//===- Plan.cpp - Who runs beside whom, and what they share ---------------===//
+//===- Plan.cpp - Where context switches are needed -----------------------===//
 
 #include "threads/Plan.h"
 #include "Compat.h"
@@ -109,7 +109,8 @@ void Plan::number() {
   }
 }
 
-/// Finds where there may be other threads, and what they access.
+/// Determines which statements can run concurrently with another thread, and
+/// which objects these access.
 void Plan::spread() {
   std::vector<CallGraph::Node> StartRoutines, Creators, Exiters;
   for (const Start &S : Starts)
@@ -146,7 +147,8 @@ void Plan::spread() {
       for (const Call &C : F->Calls) {
         bool Starts = primitiveOf(*C.E) == "pthread_create",
              Exits = primitiveOf(*C.E) == "pthread_exit";
-        // Until it has started one, the first function that does is alone.
+        // The first function that creates a thread is entered before any other
+        // thread exists.
         const bool IsFirst =
             !F->IsBusy && C.Top == F->Begin && C.Times == 1 &&
             llvm::none_of(F->Calls, [&](const Call &Other) {
@@ -235,7 +237,7 @@ bool Plan::resumes(const CallExpr &E) const {
 
 bool Plan::isWhole(const CallExpr &E) const {
   const FunctionDecl *F = E.getDirectCallee();
-  // Nobody knows when a function without a body calls back.
+  // An unknown function may call back at any point, and cannot be suspended.
   if (F && CallOf.lookup(&E)->Targets.empty() && !F->getBuiltinID() &&
       !isPrimitive(*F) &&
       !isNamed(nameOf(F)) && !compat::startsWith(nameOf(F), "__"))
@@ -250,7 +252,8 @@ bool Plan::isWhole(const CallExpr &E) const {
 
 
 
-/// Finds the functions that can be left.
+/// Determines which functions must be resumable, and reports those that cannot
+/// be.
 void Plan::decide() {
   for (bool Changed = true; std::exchange(Changed, false);)
     for (auto &[Decl, Own] : Functions) {
@@ -311,7 +314,8 @@ void Plan::decide() {
              /*IsRefused=*/true);
     }
   }
-  // What waits or starts something in a way that is not known would be taken not to.
+  // Reject unmodeled synchronization, which would otherwise be treated as a
+  // no-op.
   for (auto &[Decl, F] : Functions)
     for (const Call &C : F->Calls)
       if (const FunctionDecl *G = C.E->getDirectCallee();

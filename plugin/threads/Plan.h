@@ -1,16 +1,16 @@
-//===- Plan.h - Who runs beside whom, and what they share -------*- C++ -*-===//
+//===- Plan.h - Where context switches are needed ---------------*- C++ -*-===//
 //
-// A thread may be put off behind each step that another one can notice. All else that
-// it does it might as well do at once, and every place less is cheaper for a verifier.
-// So the plan finds out
+// A context switch is needed only after an operation that another thread can
+// observe; each one that is omitted makes verification cheaper. The plan
+// over-approximates
 //
-//   - which statements can run while there is another thread,
-//   - which objects two threads can reach, one of them writing,
-//   - which functions can be left in the middle, and which would have to be and cannot,
-//   - how many threads each call of pthread_create can start.
+//   - the statements that can run while another thread exists,
+//   - the objects that two threads can access, with at least one write,
+//   - the functions that must be resumable, and reports those that cannot be,
+//   - the number of threads that each call of pthread_create can start.
 //
-// A function of the library is one step, with a body of the world as without, unless
-// it waits or calls the program.
+// A library function is atomic, with or without a model, unless it blocks or
+// calls into the program.
 //
 //===----------------------------------------------------------------------===//
 
@@ -28,41 +28,43 @@
 
 namespace transver::threads {
 
-/// The text of turns.c.
+/// Returns the paragraphs of turns.c.
 llvm::StringRef runtimeText();
 
-/// Empty if F is null.
+/// Returns the name of F; empty if F is null or unnamed.
 llvm::StringRef nameOf(const clang::FunctionDecl *F);
-/// The function that E names, also behind casts and `&`; else null.
+/// Returns the function that E names, looking through casts and `&`, or null.
 const clang::FunctionDecl *functionIn(const clang::Expr *E);
-/// What E is the address of, as it is written; else null.
+/// Returns x if E is `&x` or the decayed array x; otherwise null.
 const clang::Expr *pointeeOf(const clang::Expr *E);
-/// The root of LValue (below) as escapes() knows it.
+/// Returns the key of rootOf(LValue) for Plan::escapes.
 const void *objectOf(const clang::Expr *LValue);
 
-/// Whether turns.c stands for F.
+/// True if turns.c implements F.
 bool isPrimitive(const clang::FunctionDecl &F);
-/// The name of what Call calls, if turns.c stands for it; else empty.
+/// Returns the name of Call's callee if turns.c implements it, or an empty
+/// string.
 llvm::StringRef primitiveOf(const clang::CallExpr &Call);
 
-/// StepChanges or its like, if S is the reaction of an automaton; else empty.
+/// Returns the marker, such as StepChanges, if S is an automaton's action;
+/// otherwise an empty string.
 llvm::StringRef markOf(const clang::Stmt *S);
 
-/// The length of V, if that is an array whose length is not constant; else null.
+/// Returns the length of V if it is a variable-length array, or null.
 const clang::Expr *lengthOf(const clang::VarDecl &V);
 
-/// The variable, or the literal, that the lvalue E is a part of; null if a pointer leads
-/// to it.
+/// Returns the variable or literal that the lvalue E is a part of, or null if
+/// it is accessed through a pointer.
 const clang::Expr *rootOf(const clang::Expr *E);
 
-/// What a call, or anything else, is to other threads. Of two steps in a row that
-/// are noticed, no turn needs to come behind one that Takes (a lock, the end of a thread),
-/// nor before one that Gives: others cannot tell (Lipton, 1975).
+/// How an operation is visible to other threads. By Lipton's reduction (1975),
+/// no context switch is needed after an Acquire (a lock or a join), which is a
+/// right mover, or before a Release, which is a left mover.
 enum class Notice { None, Takes, Gives, Both };
 
 class Plan {
 public:
-  /// Reports what makes it impossible.
+  /// Reports an error for each unsupported construct.
   explicit Plan(LoweredUnit &Unit);
 
   static constexpr unsigned Many = ~0u;
@@ -70,13 +72,13 @@ public:
   struct Function;
   struct Call {
     const clang::CallExpr *E;
-    unsigned Top;   ///< the statement of the body in which it stands
-    unsigned Times; ///< at most, in one activation
-    bool InStep;    ///< of an automaton
+    unsigned Top;   ///< The index of its top-level statement in the body.
+    unsigned Times; ///< The maximum executions per activation.
+    bool InStep;    ///< It is part of an automaton's action.
     std::vector<Function *> Targets = {};
   };
   struct Access {
-    const clang::Expr *E; ///< null: one of an automaton's steps
+    const clang::Expr *E; ///< Null for an automaton's action or an atomic.
     unsigned Top;
     bool Writes, InStep;
   };
@@ -86,32 +88,38 @@ public:
     /// The functions that cleanup attributes and assembly call.
     std::vector<Function *> ImplicitCallees;
     std::vector<Access> Accesses;
-    /// From this statement of its body on there may be other threads.
+    /// The first top-level statement at which other threads may exist, and the
+    /// first one that contains a label.
     unsigned Begin = Many, FirstLabel = Many;
-    bool Starts = false, Exits = false; ///< a thread, also by a callee
-    bool IsBusy = false;                ///< entered beside other threads
-    bool OfOthers = false;              ///< than main
-    bool IsNoticed = false;             ///< it has steps
-    bool IsWhole = false;  ///< it has, and runs as one all the same
-    bool Resumes = false;  ///< it can be left, and entered there again
-    bool IsCalled = false; ///< and not only started
+    /// It or a callee may call pthread_create or pthread_exit, respectively.
+    bool Starts = false, Exits = false;
+    /// It may be entered while other threads exist.
+    bool IsBusy = false;
+    /// It may run in a thread other than main.
+    bool OfOthers = false;
+    /// It has operations that others can observe.
+    bool IsNoticed = false;
+    bool IsWhole = false;  ///< It nevertheless runs without context switches.
+    bool Resumes = false;  ///< It can be suspended and resumed.
+    bool IsCalled = false; ///< It is called, not only used as a start routine.
     clang::SourceLocation ObstacleAt;
-    const char *Obstacle = nullptr; ///< why it cannot be left
+    const char *Obstacle = nullptr; ///< Why it cannot be made resumable.
   };
-  /// A call of pthread_create, and the numbers of its threads.
+  /// A call of pthread_create, and the thread numbers reserved for it.
   struct Start {
     const clang::CallExpr *E;
     std::vector<Function *> Targets;
-    bool IsNamed; ///< its function is
+    bool IsNamed; ///< The start routine is named, not a pointer value.
     unsigned First = 0, Count = 0;
   };
 
-  /// Whether another thread can notice that LValue is accessed, or change it.
+  /// True if another thread may observe an access to LValue, or modify it.
   bool isShared(const clang::Expr *LValue) const;
-  /// Whether pointers may lead to a variable (canonical) or a compound literal.
+  /// True if the address of a canonical variable or a compound literal escapes.
   bool escapes(const void *Object) const { return Escaping.count(Object); }
   Notice noticeOf(const clang::CallExpr &E) const;
-  /// Whether a thread may be put off in the call; whether that has to be kept from it.
+  /// resumes is true if the thread may be suspended inside the call, isAtomic
+  /// if that must be prevented.
   bool resumes(const clang::CallExpr &E) const;
   bool isWhole(const clang::CallExpr &E) const;
 
@@ -119,13 +127,14 @@ public:
       Functions;
   Function *Main = nullptr;
   std::vector<Start> Starts;
-  unsigned Threads = 1; ///< with main
+  unsigned Threads = 1; ///< Including main.
   std::vector<const clang::CallExpr *> Primitives;
-  bool Tries = false; ///< somebody may see that a lock is taken
+  bool Tries = false; ///< The program can observe whether a lock is held.
 
 private:
   class Walker;
-  /// Notes what the body of F does, or an initialiser outside of functions (Facts.cpp).
+  /// Records the calls and accesses of F's body, or of a file-scope
+  /// initializer.
   void walk(Function &F, const clang::Expr *Initialiser = nullptr);
   CallGraph::Node nodeOf(const Function &F) const {
     return Graph->nodeOf(*F.Decl);
@@ -146,7 +155,8 @@ private:
   /// Built once the functions whose address escapes are known.
   std::optional<CallGraph> Graph;
   llvm::DenseSet<const void *> Escaping, Written, OfOthers;
-  llvm::SetVector<const clang::FunctionDecl *> Taken; ///< by address
+  /// Their address escapes.
+  llvm::SetVector<const clang::FunctionDecl *> Taken;
   llvm::DenseMap<const clang::CallExpr *, const Call *> CallOf;
 };
 

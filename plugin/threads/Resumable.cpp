@@ -1,4 +1,4 @@
-//===- Resumable.cpp - A function that can be left in the middle ----------===//
+//===- Resumable.cpp - Turning a function into a coroutine ----------------===//
 
 #include "threads/Resumable.h"
 #include "Compat.h"
@@ -71,7 +71,7 @@ public:
   }
 
 private:
-  /// Where `break` or `continue` goes.
+  /// The target of `break` or `continue`.
   struct Target {
     size_t Scopes;
     Code Label;
@@ -79,7 +79,7 @@ private:
 
   Code text(const Stmt *S) const { return Spelled.of(Unit.rangeOf(*S)); }
 
-  /// Declares an array whose length is not constant: its first element, and its size.
+  /// Declares a variable-length array as a pointer to heap memory and a size.
   void declareBlock(const VarDecl &V) {
     const Code Name = nameOf(V), Block = mine(Name), Size = nameOf(V) + "_size",
                Length = c::parens(value(lengthOf(V)));
@@ -93,10 +93,11 @@ private:
     Scopes.back().Blocks.push_back(Block);
   }
 
-  // Expressions (the value of each is a text without effects, of which nobody else can
-  // change anything).
+  // Expressions. Each function emits the side effects as statements and returns
+  // a pure expression that no other thread can change.
 
-  /// Whether that text is not all there is to S.
+  /// True if S must be split into statements: it has a side effect or a load
+  /// that may be shared.
   bool hasParts(const Stmt *S) {
     if (!S || isa<UnaryExprOrTypeTraitExpr>(S))
       return false;
@@ -115,7 +116,8 @@ private:
                             [&](const Stmt *Part) { return hasParts(Part); }));
     return HasParts[S] = Has;
   }
-  /// What S reads, unless only this activation can change that; else null.
+  /// Returns the lvalue that S loads, or null if only the current activation
+  /// can change it.
   const Expr *loaded(const Stmt *S) const {
     const auto *Cast = dyn_cast<ImplicitCastExpr>(S);
     if (!Cast || Cast->getCastKind() != CK_LValueToRValue)
@@ -129,7 +131,7 @@ private:
                : nullptr;
   }
 
-  /// The operands of S that have tokens of their own, by the first of these.
+  /// Collects the operands of S that must be split, keyed by their first token.
   void operandsOf(const Stmt *S, std::map<TokenIndex, const Expr *> &All) {
     if (const auto *List = dyn_cast<InitListExpr>(S);
         List && List->getSemanticForm())
@@ -145,7 +147,7 @@ private:
         All[Unit.rangeOf(*Part).Begin] = cast<Expr>(Part);
     }
   }
-  /// The tokens of E, with the values of its operands.
+  /// Returns the tokens of E with its operands replaced by their values.
   Code withOperands(const Expr *E) {
     std::map<TokenIndex, const Expr *> Operands;
     operandsOf(E, Operands);
@@ -257,7 +259,8 @@ private:
     return perform(B, c::assign(Left, Right), noticeOf(B->getLHS()), IsUsed);
   }
 
-  /// E is `Object Op= By`, or its like with `++`: a read and a write, unless it is atomic.
+  /// Translates `Object Op= By`, `++` or `--` into a separate load and store,
+  /// unless the object is atomic or not shared.
   Code update(const Expr *E, const Expr *Object, const Code &Left,
               const Code &Op, const Code &By, bool IsUsed) {
     const auto *U = dyn_cast<UnaryOperator>(E);
@@ -307,7 +310,7 @@ private:
 
   // Statements.
 
-  /// Result, if not empty, gets the value of the last statement.
+  /// If Result is not empty, it is assigned the value of the last statement.
   void block(const Stmt *S, const Code &Result = {}) {
     const auto *Block = dyn_cast<CompoundStmt>(S);
     Out.add("{");
@@ -343,7 +346,7 @@ private:
       } else if (const auto *G = dyn_cast<FunctionDecl>(D)) {
         Out.add(c::statement(Spelled.declare(G->getType(), G->getName())));
       } else if (const auto *Tag = dyn_cast<TagDecl>(D)) {
-        // Its attributes may stand behind it.
+        // Include trailing attributes.
         TokenRange Range = Unit.rangeOf(*Tag);
         for (unsigned Open = 0;
              Open || Unit.Tokens[Range.End].is(tok::kw___attribute) ||
@@ -355,7 +358,7 @@ private:
       }
   }
 
-  /// Whether a round with S leaves nothing behind, and so does no more than wait.
+  /// True if S has no lasting side effect, so that a loop around it only spins.
   bool waits(const Stmt *S) const {
     if (!S || !markOf(S).empty())
       return !S || markOf(S) == StepLooks;
@@ -387,7 +390,8 @@ private:
     Out.add("{");
     Scopes.push_back({Unit.rangeOf(*S), {}, Out.size()});
     statement(First);
-    // Of the rounds that only wait one is enough, and then a verifier sees the loop end.
+    // One iteration of a spin loop is enough; assuming the exit condition
+    // spares the verifier from unwinding it.
     const bool Waits = Test && !Next && waits(Test) && waits(Body),
                IsDo = isa<DoStmt>(S);
     const auto Ask = [&](const char *Form) {
@@ -419,7 +423,8 @@ private:
     Out.control(Text);
   }
 
-  /// Who jumps here may not have come by the declarations before it.
+  /// Emits a label. A jump to it may bypass declarations, so the missing heap
+  /// variables are allocated here.
   void label(const Stmt *S, const Stmt *Inner, const Code &Result) {
     Out.control(c::statements(
         "$0 ;", Spelled.of({Out.At, Unit.rangeOf(*Inner).Begin})));
@@ -498,7 +503,7 @@ private:
   }
 
   std::vector<Target> Breaks, Continues;
-  std::vector<size_t> Switches; ///< how many scopes are around each
+  std::vector<size_t> Switches; ///< The scope depth of each open switch.
   llvm::DenseMap<const Stmt *, bool> HasParts;
 };
 

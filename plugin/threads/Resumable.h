@@ -1,19 +1,23 @@
-//===- Resumable.h - A function that can be left in the middle --*- C++ -*-===//
+//===- Resumable.h - Turning a function into a coroutine --------*- C++ -*-===//
 //
-// Its variables are static, one for each thread, and each step that others notice is a
-// statement. Behind it the thread may be put off: the function notes where it is and
-// returns, and so do its callers. When the thread has its next turn they are all called
-// again, and each jumps to where it was. With `@` for `__transver_` and `[self]`:
+// The variables of a resumable function become static, with one copy per
+// thread, and each operation that other threads can observe becomes a separate
+// statement. After such a statement the thread may be suspended: the function
+// saves its program counter and returns, as do its callers. When the thread is
+// scheduled again, the same functions are called, and each jumps to its saved
+// position. With `@` for `__transver_`, and omitting the index `[self]`:
 //
-//     void *count(void *p) {          if (@away) goto @at1;
-//       total++;                      t = total;
-//                                     if (@yields()) { pc = 1; @away = 1; return none;
-//                                                      @at1: @away = 0; }
-//       return 0;                     total = t + 1;  return 0;
+//     void *count(void *p) {     if (@away) goto @at1;
+//       total++;                 t = total;
+//                                if (@yields()) { pc = 1; @away = 1;
+//                                                 return none;
+//                                                 @at1: @away = 0; }
+//       return 0;                total = t + 1;  return 0;
 //     }
 //
-// Its type stays, so pointers to it do. A variable that pointers may lead to is a block of
-// the heap instead: it is an object by itself and ends with its scope, as before.
+// The function keeps its type, so pointers to it remain valid. A variable whose
+// address escapes is allocated on the heap instead, so that it remains a
+// distinct object whose lifetime ends with its scope.
 //
 //===----------------------------------------------------------------------===//
 
@@ -24,22 +28,22 @@
 
 namespace transver::threads {
 
-/// The tokens that are spelled otherwise, wherever they are written.
+/// Token replacements that apply wherever a token is printed.
 class Spelling {
 public:
   explicit Spelling(LoweredUnit &Unit) : Unit(Unit) {}
 
-  /// Text stands for the token at Loc.
+  /// Replaces the token at Loc by Text.
   void set(clang::SourceLocation Loc, const Code &Text);
-  /// The same for all of Range.
+  /// Replaces all tokens of Range by Text.
   void set(TokenRange Range, const Code &Text);
   std::string of(TokenRange Range) const;
   std::string at(clang::SourceLocation Loc) const {
     return of(Unit.Tokens.rangeOf(Loc));
   }
-  /// A declaration of Name, which may be assigned, with the type T.
+  /// Returns a declaration of Name with type T, without top-level qualifiers.
   Code declare(clang::QualType T, Code Name);
-  /// Gives D a name, if it is a structure, union or enumeration without one.
+  /// Gives D a name if it is an unnamed struct, union or enum.
   void name(const clang::Decl *D);
 
   std::map<TokenIndex, std::string> Tokens;
@@ -48,7 +52,7 @@ private:
   LoweredUnit &Unit;
 };
 
-/// Replaces the body of F; whether that uses the heap.
+/// Rewrites the body of F. Returns true if the result allocates heap memory.
 bool makeResumable(LoweredUnit &Unit, const Plan &P, const Plan::Function &F,
                    Spelling &Spelled);
 

@@ -1,19 +1,24 @@
-//===- Turns.cpp - Threads take turns in one ------------------------------===//
+//===- Turns.cpp - Lazy sequentialization of threads ----------------------===//
 //
-// Writes a program without threads whose runs are the interleavings of one with them,
-// under sequential consistency (Inverso et al., "Bounded model checking of multi-threaded
-// C programs via lazy sequentialization", CAV 2014). Each thread is a function that can
-// be left and entered again (Resumable.h) wherever another one could tell (Plan.h), and a
-// new main calls them, round after round:
+// Produces a sequential program whose executions are the interleavings of a
+// multithreaded one under sequential consistency (Inverso et al., "Bounded
+// model checking of multi-threaded C programs via lazy sequentialization", CAV
+// 2014). Each thread becomes a function that can be suspended and resumed
+// (Resumable.h) wherever another thread could observe the difference (Plan.h).
+// A new main schedules the threads round-robin:
 //
 //     for (;;) {
-//       if (takes_turn(1)) { begin_turn(1); end_turn(count(thread[1].argument)); }
-//       if (takes_turn(0)) { begin_turn(0); status = main_thread(); if (!away) return status; }
+//       if (takes_turn(1)) {
+//         begin_turn(1); end_turn(count(thread[1].argument));
+//       }
+//       if (takes_turn(0)) {
+//         begin_turn(0); status = main_thread(); if (!away) return status;
+//       }
 //     }
 //
-// Who runs is a constant at each call, so for a bounded model checker each thread has
-// variables of its own, and what it unwinds of this loop is a number of rounds. turns.c has
-// what stands for <pthread.h>.
+// The running thread is a constant at each call, so a bounded model checker
+// sees separate variables for each thread, and its unwinding bound for this
+// loop is the number of rounds. turns.c implements <pthread.h> for the result.
 //
 //===----------------------------------------------------------------------===//
 
@@ -63,7 +68,7 @@ void Spelling::name(const Decl *D) {
     return;
   const std::string Name = Unit.Fresh.fresh("tag");
   set(Tag->getBraceRange().getBegin(), c::quote("$0 {", Name));
-  // Nobody reads this tree but Clang's printer of types.
+  // Modifying the AST is safe: from here on, only the type printer reads it.
   const_cast<TagDecl *>(Tag)->setDeclName(&Unit.Context.Idents.get(Name));
 }
 
@@ -130,7 +135,8 @@ public:
       Spelled.set(F->getLocation(), MainName);
     if (!F->hasAttrs() && !F->isNoReturn())
       return true;
-    // It returns when its thread is put off, and gives each thread something else.
+    // Remove `noreturn`, `pure` and `const`: the function returns when its
+    // thread is suspended, and its result depends on the thread.
     const auto Its = P.Functions.find(F->getDefinition());
     if (Its == P.Functions.end() || !HasTurns)
       return true;
@@ -154,7 +160,7 @@ public:
     return true;
   }
 
-  /// A variable of threads becomes an array.
+  /// Turns a thread-local variable into an array with one element per thread.
   bool VisitVarDecl(VarDecl *V) override {
     if (!V->getTLSKind())
       return true;
@@ -196,7 +202,8 @@ public:
   }
 
 private:
-  /// The world's bodies wait by assumptions of their own.
+  /// Reports library models that block by means of their own assumptions, which
+  /// deadlock detection does not see.
   void doubtOtherWaits() {
     for (const auto &[Decl, F] : P.Functions)
       for (const Plan::Call &C : F->Calls)
@@ -212,7 +219,8 @@ private:
           }
   }
 
-  /// Each call that starts threads has a function of its own, which knows their numbers.
+  /// Replaces a call of pthread_create by a function that is specialized for
+  /// the thread numbers reserved for this call.
   void writeStart(const Plan::Start &S) {
     const std::string Name = Unit.Fresh.fresh("create");
     Spelled.set(S.E->getCallee()->IgnoreParenCasts()->getExprLoc(), Name);
@@ -229,7 +237,7 @@ private:
                       Name, c::list(Any, " || ")));
   }
 
-  /// What gives thread T a turn, and has its result.
+  /// Returns the call that resumes thread T and yields its result.
   Code callOf(const Plan::Start &S, unsigned T) {
     const Code Argument = c::quote("__transver_thread[$0].argument", T);
     if (!S.IsNamed)
@@ -237,7 +245,7 @@ private:
     if (S.Targets.empty())
       return refuse(Unit, S.E->getArg(2)->getExprLoc(), "it has no body"),
              Code();
-    // It may have been cast to the type that is asked for.
+    // The start routine may have been cast from a different type.
     const FunctionDecl &F = *S.Targets[0]->Decl;
     const Code Callee = Spelled.at(F.getLocation());
     Codes Arguments;
@@ -274,13 +282,13 @@ private:
       for (unsigned T = S.First; T < S.First + S.Count; ++T) {
         const bool IsWhole = llvm::any_of(
             S.Targets, [](const Plan::Function *F) { return F->IsWhole; });
-        // It may have ended between begin and end.
+        // The thread may have ended inside an atomic section.
         Others.push_back(c::statements(
             "    if (__transver_takes_turn($0)) { __transver_begin_turn($0); "
             "$1__transver_end_turn($2); __transver_atomic = 0; }\n",
             T, AsOne(IsWhole), callOf(S, T)));
       }
-    // Behind the loop is who has left main by pthread_exit.
+    // The loop is left only if main has called pthread_exit.
     const Code Last =
         P.Main->Exits && functionNamed(RunsHandlers, Context)
             ? c::statements("  __transver_self = 0; $0(0);\n", RunsHandlers)
@@ -304,7 +312,8 @@ private:
                              "__transver_end_turn", "__transver_yields"});
   }
 
-  /// Which int of a mutex has its kind.
+  /// Returns the index of the `int` in pthread_mutex_t that holds the mutex
+  /// kind, or 0 if there is none.
   unsigned placeOfKind() const {
     const unsigned Place = Context.getTypeSize(Context.VoidPtrTy) == 64 ? 4 : 3;
     for (const NamedDecl *D : Context.getTranslationUnitDecl()->lookup(
@@ -369,9 +378,11 @@ private:
   Spelling Spelled;
   bool HasTurns = false;
   std::string MainName;
-  Codes Own; ///< functions behind those of turns.c
+  Codes Own; ///< Functions to emit after those of turns.c.
   std::vector<std::string>
-      Used; ///< names of those, and paragraphs that name more
+      /// Names and emitted paragraphs; a function of turns.c is needed if one
+      /// of these mentions it.
+      Used;
 };
 
 } // namespace

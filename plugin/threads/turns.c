@@ -1,4 +1,5 @@
-/* What stands for <pthread.h>. The paragraphs are handed out with their comments. */
+/* The implementation of <pthread.h> for sequentialized programs. Paragraphs are
+ * copied to the output with their comments. */
 #define THREADS 2
 #define KIND 4
 #define WARY 1
@@ -13,45 +14,49 @@ enum { __transver_threads = THREADS, __transver_kind = KIND, __transver_wary = W
 static void __transver_may_hang(void) {HANG}
 
 /*- paragraphs */
-/* What stands at the top of a text whose threads take turns (Turns.cpp): the paragraphs
- * whose function it names, and those without one. Before them stand
+/* The runtime of a sequentialized program (Turns.cpp). The output contains the
+ * paragraphs whose function it uses, and those that define no function. They
+ * are preceded by
  *
- *   enum { __transver_threads = how many there can be, main as number 0,
- *          __transver_kind = which int of a mutex has its kind; 0: none,
- *          __transver_wary = whether it is an error if threads may wait for ever };
- *   static void __transver_may_hang(void) { that error }
+ *   enum { __transver_threads = the maximum number of threads; main is 0,
+ *          __transver_kind = the index of a mutex's kind, or 0 if it has none,
+ *          __transver_wary = whether a possible deadlock is an error };
+ *   static void __transver_may_hang(void) { reports that error }
  *
- * Who has to wait has the same run by coming later, so waiting is an assumption, and a
- * deadlock no run. There is none if nobody waits or ends while holding a lock, and threads
- * are joined only by those that were there before: that is what the wary ask. */
+ * A thread that would block can equally be scheduled later, so blocking is an
+ * assumption and deadlocked executions are discarded. With __transver_wary, a
+ * sufficient condition for deadlock freedom is checked: no thread blocks or
+ * ends while holding a lock, and threads are joined only by lower-numbered
+ * threads. */
 
-/* Who runs; `away` is set from where a thread is put off until it is there again, and
- * `ending` beside it if it leaves for good. */
+/* `self` is the running thread. `away` is set from its suspension until it has
+ * resumed at the same point; `ending` is also set if it is exiting. */
 static int __transver_self, __transver_away, __transver_ending;
 static int __transver_living = 1, __transver_atomic, __transver_moved;
 static struct {
   int exists, has_begun, has_ended;
   void *(*start)(void *);
   void *argument, *result;
-  int locks; /* how many it holds; counted by the wary */
+  int locks; /* the number held; only with __transver_wary */
 } __transver_thread[__transver_threads] = {{1, 1, 0, 0, 0, 0, 0}};
-static int __transver_results; /* that are not null, and wait to be fetched */
+static int __transver_results; /* non-null results not yet joined */
 
-/* Whether no other thread has anything, so that an automaton knows all variables. */
+/* True if no other thread can hold a pointer, so that an automaton sees all
+ * roots. */
 static int __transver_is_alone(void) {
   return __transver_wary ||
          (__transver_living == !__transver_thread[__transver_self].has_ended &&
           !__transver_results);
 }
 
-/* The running thread may have to wait now. */
+/* Called before the running thread may block. */
 static void __transver_needs_others(void) {
   if (__transver_wary &&
       (__transver_thread[__transver_self].locks || __transver_atomic))
     __transver_may_hang();
 }
 
-/* It is about to wait for the lock that HOLDER has, counted from 1. */
+/* Called before waiting for a lock. HOLDER is its owner plus 1, or 0. */
 static void __transver_needs_lock(unsigned holder) {
   __transver_needs_others();
   if (__transver_wary && holder &&
@@ -59,7 +64,8 @@ static void __transver_needs_lock(unsigned holder) {
     __transver_may_hang();
 }
 
-/* It has taken a lock, or gives back the one that HOLDER has. */
+/* Records that a lock owned by HOLDER was acquired (MORE is 1) or released
+ * (-1). */
 static void __transver_count_lock(int more, int holder) {
   if (__transver_wary && holder != __transver_self + 1)
     __transver_may_hang();
@@ -67,13 +73,14 @@ static void __transver_count_lock(int more, int holder) {
     __transver_thread[__transver_self].locks += more;
 }
 
-/* Whether the running thread is put off here. */
+/* Chooses whether to suspend the running thread here. */
 static int __transver_yields(void) {
   return __transver_living > 1 && !__transver_atomic && __VERIFIER_nondet_bool();
 }
 
-/* Whether T has a turn in this round, in which main is the last. No thread follows itself,
- * and no round begins with one that could have ended the round before. */
+/* Chooses whether T runs in this round; main runs last. To avoid equivalent
+ * schedules, no thread follows itself, and no round begins with a thread that
+ * could have ended the previous round. */
 static int __transver_takes_turn(int t) {
   if (!__transver_thread[t].exists || __transver_thread[t].has_ended || t == __transver_self)
     return 0;
@@ -89,7 +96,7 @@ static void __transver_begin_turn(int t) {
   __transver_thread[t].has_begun = 1;
 }
 
-/* The thread's function has returned, with RESULT unless it is away. */
+/* The thread's function has returned. RESULT is valid unless it was suspended. */
 static void __transver_end_turn(void *result) {
   if (!__transver_away)
     __transver_thread[__transver_self].result = result;
@@ -103,7 +110,7 @@ static void __transver_end_turn(void *result) {
   __transver_away = __transver_ending = 0;
 }
 
-/* Starts the thread T, unless that has been done before; whether it did. */
+/* Starts thread T unless it was started before. Returns true on success. */
 static int __transver_start(int t, void *id, void *(*start)(void *), void *argument) {
   if (__transver_thread[t].exists)
     return 0;
@@ -149,8 +156,8 @@ static void __transver___VERIFIER_atomic_begin(void) { __transver_atomic++; }
 
 static void __transver___VERIFIER_atomic_end(void) { __transver_atomic--; }
 
-/* A mutex has its owner, and how often that has locked it again. Its kind is where glibc's
- * initialisers put it: 1 may be locked again, 2 says what is done wrong with it. */
+/* A mutex holds its owner and its recursion count. Its kind is stored where
+ * glibc's initializers put it: 1 is recursive, 2 is error-checking. */
 static int __transver_kind_of(int *m) { return __transver_kind ? m[__transver_kind] : 0; }
 
 static int __transver_pthread_mutex_init(void *mutex, const void *attributes) {
@@ -235,7 +242,7 @@ static int __transver_pthread_spin_unlock(volatile void *lock) {
 
 static int __transver_pthread_spin_destroy(volatile void *lock) { return (void)lock, 0; }
 
-/* Whoever waits for a condition may wake up for no reason (POSIX), so a signal adds no run. */
+/* POSIX allows spurious wakeups, so signaling a condition adds no executions. */
 static int __transver_pthread_cond_wait(void *condition, void *mutex) {
   (void)condition;
   __transver_pthread_mutex_unlock(mutex);

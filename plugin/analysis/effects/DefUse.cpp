@@ -1,4 +1,4 @@
-//===- DefUse.cpp - What the edges of a function read and write -----------===//
+//===- DefUse.cpp - The reads and writes of each CFA edge -----------------===//
 
 #include "analysis/effects/DefUse.h"
 #include "support/Children.h"
@@ -43,14 +43,15 @@ bool isVariableLength(const VarDecl *V) {
   return V->getType()->isVariablyModifiedType() && V->getType()->isArrayType();
 }
 
-/// Objects that have no name where a loop would shadow them.
+/// True if V is treated as memory, because it cannot be saved by name at a
+/// loop.
 bool isMemory(const VarDecl *V) {
   return isVariableLength(V) || V->isStaticLocal() || V->hasAttr<AliasAttr>() ||
          V->hasAttr<WeakRefAttr>();
 }
 
-/// The last expression of a statement expression, its value; null if it has
-/// none.
+/// Returns the last expression of a statement expression, or null if it has no
+/// value.
 const Expr *valueOf(const StmtExpr *E) {
   const CompoundStmt *Body = E->getSubStmt();
   const Stmt *Last = Body && !Body->body_empty() ? Body->body_back() : nullptr;
@@ -65,7 +66,7 @@ const Expr *valueOf(const StmtExpr *E) {
   return dyn_cast_or_null<Expr>(Last);
 }
 
-/// Whether E has an edge of its own, which reads its operands.
+/// True if E has its own CFA edge, which reads its operands.
 bool hasEdge(const Expr *E) {
   if (const auto *B = dyn_cast<BinaryOperator>(E))
     return B->getOpcode() != BO_Comma;
@@ -78,7 +79,7 @@ bool hasEdge(const Expr *E) {
 
 void leaves(const Expr *E, llvm::function_ref<void(const VarDecl *)> Found);
 
-/// The variables in the bounds of a type.
+/// Calls Found for the variables in the array bounds of T.
 void leavesOfBounds(QualType T,
                     llvm::function_ref<void(const VarDecl *)> Found) {
   while (!T.isNull() && T->isVariablyModifiedType()) {
@@ -94,7 +95,7 @@ void leavesOfBounds(QualType T,
   }
 }
 
-/// The variables whose value goes into E's without an edge in between.
+/// Calls Found for the variables that E reads without an intervening CFA edge.
 void leaves(const Expr *E, llvm::function_ref<void(const VarDecl *)> Found) {
   if (!E)
     return;
@@ -107,8 +108,8 @@ void leaves(const Expr *E, llvm::function_ref<void(const VarDecl *)> Found) {
   if (const auto *Cast = dyn_cast<CastExpr>(E)) {
     if (isa<ExplicitCastExpr>(Cast))
       leavesOfBounds(Cast->getType(), Found);
-    // The address of an array is none of its elements, but those of a literal
-    // are given with it.
+    // Array decay reads no element, but a compound literal evaluates its
+    // initializer.
     if (Cast->getCastKind() == CK_ArrayToPointerDecay) {
       if (isa<CompoundLiteralExpr>(peeled(Cast->getSubExpr())))
         leaves(Cast->getSubExpr(), Found);
@@ -170,8 +171,8 @@ private:
     Result.Edges.back().Written = Result.Assignments.size();
   }
 
-  /// Whether the operation can be undefined for some operands: then whether it
-  /// is executed depends on them. Asked by all that the operation is around.
+  /// True if the operation is undefined for some operands, which makes these
+  /// operands relevant. Cached, because it is queried for each nested operand.
   bool canBeUndefined(const Expr *E) const {
     auto [Known, IsNew] = Undefined.try_emplace(E);
     if (IsNew)
@@ -193,8 +194,8 @@ private:
       return true;
     if (A.Kind == ArithKind::Shl)
       return true;
-    // A counter that overflows one day does not keep the loop from going round
-    // until then; nobody waits for it.
+    // A counter that would overflow eventually is not treated as ending the
+    // loop, unless overflow traps.
     return A.Type->isSignedIntegerType() &&
            Context.getLangOpts().getSignedOverflowBehavior() ==
                LangOptions::SOB_Trapping &&
@@ -203,7 +204,7 @@ private:
 
   const Stmt *parentOf(const Stmt *S) const { return Above.of(S); }
 
-  /// Where the value of E goes.
+  /// Returns the consumer of E's value.
   Sink valueSink(const Expr *E) const {
     constexpr Sink Always = {Sink::Kind::Always, nullptr};
     constexpr Sink Never = {Sink::Kind::Never, nullptr};
@@ -239,7 +240,7 @@ private:
         const auto *Case = dyn_cast<CaseStmt>(P);
         if (isa<LabelStmt>(P) || isa<AttributedStmt>(P) ||
             isa<DefaultStmt>(P) || (Case && Case->getSubStmt() == Child)) {
-          Child = P; // perhaps the last statement of a statement expression
+          Child = P; // It may be the value of a statement expression.
           continue;
         }
         return Always;
@@ -264,7 +265,8 @@ private:
         continue;
       }
       if (const auto *Subscript = dyn_cast<ArraySubscriptExpr>(X)) {
-        // `a[i].f[j]`: a part of a variable; an index is an address.
+        // In `a[i].f[j]`, only the base flows into the result; an index is
+        // always relevant.
         if (Subscript->getBase() != Child || !baseVariable(Subscript))
           return Always;
         Child = P;
@@ -307,8 +309,7 @@ private:
     }
   }
 
-  /// Whether E's value is the address of a compound literal, of a block and not
-  /// static.
+  /// True if E is the address of a compound literal or of a part of one.
   static bool isLiteralAddress(const Expr *E) {
     E = peeled(E->IgnoreParenCasts());
     if (const auto *U = dyn_cast<UnaryOperator>(E);
@@ -340,16 +341,16 @@ private:
     leaves(E, [&](const VarDecl *V) {
       if (V->getType().isConstQualified() &&
           !V->getType().isVolatileQualified() && !isa<ParmVarDecl>(V))
-        return;        // always the same (a parameter: in one activation)
-      if (isMemory(V)) // wherever the value goes: memory has no liveness
+        return;        // Constant; a parameter differs between calls.
+      if (isMemory(V)) // Liveness is not tracked for memory.
         readMemory(V->getType());
       else
         addRead({V, To});
     });
   }
 
-  /// The whole lvalue that Node, an element or a pointee, is the beginning of,
-  /// and whether it is only assigned to (or its address taken).
+  /// True if the enclosing lvalue of which Node is the base is only assigned,
+  /// or only has its address taken.
   bool isOnlyAssigned(const Expr *Node) const {
     const Stmt *Child = Node;
     for (;;) {
@@ -385,8 +386,8 @@ private:
     }
   }
 
-  /// Whether the old value of V is still to be used by an operation around E,
-  /// which assigns to V.
+  /// True if an operation that encloses the assignment E may still use the old
+  /// value of V.
   bool isUsedAround(const VarDecl *V, const Expr *E) const {
     bool Used = false;
     const Stmt *Child = E;
@@ -406,7 +407,7 @@ private:
 
   void write(const Expr *LValue, const Expr *Node) {
     const VarDecl *V = baseVariable(LValue);
-    // Not through peeled: `__imag__ z` is a part.
+    // peeled() would strip `__imag__ z`, which is a partial write.
     bool Whole =
         V && isa<DeclRefExpr>(LValue->IgnoreParens()) && !isUsedAround(V, Node);
     addWrite({V, LValue, Whole});
@@ -420,7 +421,7 @@ private:
     constexpr Sink Always = {Sink::Kind::Always, nullptr};
     switch (Op.K) {
     case Operation::Kind::Blank:
-    case Operation::Kind::Load: // its value is read by what it is an operand of
+    case Operation::Kind::Load: // Read at the edge of the enclosing operation.
     case Operation::Kind::Read:
     case Operation::Kind::Convert:
     case Operation::Kind::Return:
@@ -499,7 +500,7 @@ private:
         return;
       }
       if (U->getOpcode() == UO_AddrOf) {
-        // The address of a pointee is the pointer itself.
+        // `&*p` reads only p.
         const Expr *Operand = peeled(U->getSubExpr());
         if (const auto *Star = dyn_cast<UnaryOperator>(Operand);
             Star && Star->getOpcode() == UO_Deref)
@@ -545,7 +546,8 @@ private:
       read(Cond->getFalseExpr(), valueSink(E));
       return;
     }
-    // Whatever else there is: all that it mentions, and memory.
+    // Conservatively, any other expression reads all of its operands and
+    // memory.
     for (const Stmt *Child : E->children())
       if (const auto *Operand = dyn_cast_or_null<Expr>(Child))
         read(Operand, Always);

@@ -1,14 +1,14 @@
-//===- DefUse.h - What the edges of a function read and write ---*- C++ -*-===//
+//===- DefUse.h - The reads and writes of each CFA edge ---------*- C++ -*-===//
 //
-// The data flow of one function, edge by edge, as the shadow of a loop needs
-// it. Objects are variables; what is reached through a pointer is "memory". The
-// value of a node of the AST is used where its parent's edge is, so a variable
-// that is an operand is read at the edge of the operation.
+// Computes the definitions and uses of one function, edge by edge, for the
+// mod/ref and liveness analyses. Variables are tracked individually; everything
+// that is accessed through a pointer is one location, "memory". A variable that
+// is an operand is read at the edge of the operation that consumes it.
 //
-// A read counts only if something comes of it (strong liveness; Giegerich,
-// Möncke and Wilhelm, 1981): the value goes into a condition, a call, an
-// address, an operation that can be undefined (Always), into a variable whose
-// value is wanted itself (Needs), or nowhere (Never).
+// To support strong liveness (Giegerich, Möncke and Wilhelm, 1981), each read
+// records where its value goes: into a condition, a call, an address or an
+// operation that can be undefined (Always); into a variable, so that it matters
+// only if that variable is live (Needs); or nowhere (Never).
 //
 //===----------------------------------------------------------------------===//
 
@@ -24,47 +24,47 @@
 
 namespace transver {
 
-/// Where a value goes.
+/// The consumer of a value.
 struct Sink {
   enum class Kind { Never, Always, Needs };
   Kind K = Kind::Always;
-  /// Needs: the assignment (Expr) or declared variable (VarDecl) that takes it.
+  /// For Needs, the assignment (Expr) or initialized variable (VarDecl).
   const void *By = nullptr;
 };
 
 struct ReadFact {
-  const clang::VarDecl *Var; ///< null: memory
+  const clang::VarDecl *Var; ///< Null for memory.
   Sink To;
 };
 
 struct WriteFact {
-  const clang::VarDecl *Var; ///< null: memory behind a pointer
-  const clang::Expr *LValue; ///< null for a declaration
-  bool Whole = false;        ///< nothing of the old value is left
+  const clang::VarDecl *Var; ///< Null for memory.
+  const clang::Expr *LValue; ///< Null for a declaration.
+  bool Whole = false;        ///< The write kills the old value.
 };
 
-/// What one edge does.
+/// The reads and writes of one edge.
 struct EdgeFacts {
   llvm::ArrayRef<ReadFact> Reads;
-  const WriteFact *Write = nullptr; ///< null if it writes nothing
+  const WriteFact *Write = nullptr; ///< Null if nothing is written.
   const clang::CallExpr *Call = nullptr;
-  /// For a write to a variable: who asks for its operands (Sink::By), and where
-  /// its own value goes.
+  /// For a write to a variable: the Sink::By of its operands, and the consumer
+  /// of the assignment's own value.
   const void *Assignment = nullptr;
   Sink OwnValue = {Sink::Kind::Never, nullptr};
   bool IsAsm = false;
-  bool KeepsLiteral = false; ///< stores the address of a compound literal
-  bool HasCleanup = false;   ///< declares a variable with a handler for its end
-  bool ReadsVolatile = false; ///< or atomic memory
+  bool KeepsLiteral = false; ///< Stores the address of a compound literal.
+  bool HasCleanup = false;   ///< Declares a variable with a cleanup attribute.
+  bool ReadsVolatile = false; ///< Reads volatile or atomic memory.
   bool isNothing() const {
     return Reads.empty() && !Write && !Call && !IsAsm && !KeepsLiteral &&
            !HasCleanup;
   }
 };
 
-/// The variable that an lvalue is a part of; null if it lies behind a pointer,
-/// in a variable-length array or in a static variable of a function: these are
-/// memory, too.
+/// Returns the variable that an lvalue is a part of, or null if the lvalue
+/// counts as memory: it is accessed through a pointer, or is in a
+/// variable-length array, a static local or an alias.
 const clang::VarDecl *baseVariable(const clang::Expr *LValue);
 
 /// The facts of all edges of a function, and the variables whose address is
@@ -76,16 +76,16 @@ public:
 
 private:
   friend class FactCollector;
-  /// Most edges write nothing and assign nothing.
+  /// Stored out of line, because most edges write nothing.
   struct Assignment {
     WriteFact Write;
     const void *By = nullptr;
     Sink OwnValue = {Sink::Kind::Never, nullptr};
   };
   struct Entry {
-    unsigned ReadsEnd = 0; ///< they begin where those of the edge before end
+    unsigned ReadsEnd = 0; ///< Its reads start at the previous edge's ReadsEnd.
     bool HasCleanup = false, KeepsLiteral = false, ReadsVolatile = false;
-    unsigned Written = 0; ///< 1 + the index of the assignment; 0: none
+    unsigned Written = 0; ///< 1 + an index into Assignments, or 0.
     llvm::PointerIntPair<const clang::CallExpr *, 1, bool> CallOrAsm;
   };
   std::vector<Entry> Edges;

@@ -1,4 +1,4 @@
-//===- EvalOrderHazards.cpp - Where it matters when an operand is read ----===//
+//===- EvalOrderHazards.cpp - Order-dependent operands --------------------===//
 
 #include "analysis/effects/EvalOrderHazards.h"
 #include "Compat.h"
@@ -199,7 +199,8 @@ public:
     return true;
   }
   bool VisitCallExpr(CallExpr *Call) override {
-    // Some of the compiler's own have to see what they are given.
+    // Some builtins inspect the form of their arguments, which must not be
+    // rewritten.
     const FunctionDecl *F = Call->getDirectCallee();
     if (!F || !F->getIdentifier() ||
         !compat::startsWith(F->getName(), "__builtin_"))
@@ -217,11 +218,11 @@ public:
 
 private:
   void add(const Expr *E) {
-    if (Seen.insert(E).second) // lists are visited in both forms
+    if (Seen.insert(E).second) // Initializer lists are visited in two forms.
       Found.push_back({E});
   }
 
-  /// What the calls in S change; null: nothing.
+  /// Returns the writes of the calls within S, or null if there are none.
   const LateEffect *effectOf(const Stmt *S) {
     if (!S || !IsInFunction || isa<UnaryExprOrTypeTraitExpr>(S) ||
         (isa<Expr>(S) && S->child_begin() == S->child_end()))
@@ -242,11 +243,11 @@ private:
     return &Effects.back();
   }
 
-  /// Whether By changes V, or a part of it.
+  /// True if By may change the value of an operand that names V.
   bool changes(const LateEffect &By, const VarDecl *V) const {
     V = V->getCanonicalDecl();
     if (V->getType()->isArrayType() || V->getType().isConstQualified())
-      return false; // of an array: its address
+      return false; // An array operand is only its address.
     return V->getType().isVolatileQualified() || writesTo(By, V);
   }
 
@@ -259,7 +260,7 @@ private:
            (Pointers && !By.Objects.empty() &&
             By.Objects.test(Pointers->objectOf(V)));
   }
-  /// Whether By changes what the lvalue E is, to which a pointer leads.
+  /// True if By may write the lvalue E, which is accessed through a pointer.
   bool changesMemory(const LateEffect &By, const Expr *E) const {
     if (By.ByPointer || !Pointers)
       return By.ByPointer || llvm::any_of(By.Named, [&](const VarDecl *V) {
@@ -272,8 +273,8 @@ private:
            });
   }
 
-  /// Whether By changes what E reads. (What is an operation itself, these
-  /// verifiers take where it stands.)
+  /// True if By may write something that E reads. Calls and assignments within
+  /// E are no hazard, because verifiers evaluate those in order.
   bool isLate(const Expr *E, const LateEffect &By) const {
     E = E->IgnoreParenCasts();
     if (const auto *R = dyn_cast<DeclRefExpr>(E)) {
@@ -282,7 +283,7 @@ private:
     }
     if (const auto *U = dyn_cast<UnaryOperator>(E)) {
       if (U->getOpcode() ==
-          UO_AddrOf) // of what a pointer leads to: the pointer
+          UO_AddrOf) // `&p->m` reads p.
         return !variableOf(U->getSubExpr()) && isLate(U->getSubExpr(), By);
       return !U->isIncrementDecrementOp() &&
              ((U->getOpcode() == UO_Deref && changesMemory(By, U)) ||
@@ -324,7 +325,8 @@ private:
   const CallWrites Calls;
   PointsTo *Pointers;
   bool IsInFunction = false;
-  llvm::DenseMap<const Stmt *, unsigned> EffectAt; ///< 1 + its place; 0: none
+  /// 1 + an index into Effects, or 0 for no effect.
+  llvm::DenseMap<const Stmt *, unsigned> EffectAt;
   std::deque<LateEffect> Effects;
   llvm::DenseSet<const Expr *> Seen;
 };

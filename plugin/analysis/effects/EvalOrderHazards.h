@@ -1,11 +1,13 @@
-//===- EvalOrderHazards.h - Where it matters when an operand is read -*- C++ -*-===//
+//===- EvalOrderHazards.h - Order-dependent operands ------------*- C++ -*-===//
 //
-// In `g + f()` Clang reads g first. Many verifiers make a call a statement of its
-// own that comes before all else, and read g behind it. That is the same unless f
-// changes g: then a proof may be wrong.
+// In `g + f()`, Clang loads g before it calls f. Many verifiers hoist the call
+// into a statement of its own and load g afterwards. If f modifies g, they
+// verify a different program and may produce a wrong proof.
 //
-// What a function changes is found for the whole unit: the variables that it
-// names, and whether it writes where a pointer leads, its callees' included.
+// This analysis finds such operands. It computes a mod set for each function
+// and propagates it over the call graph, over-approximating the writes of
+// indirect calls, callbacks, cleanup functions and assembly. A function without
+// a body is assumed to write only through its arguments and its callbacks.
 //
 //===----------------------------------------------------------------------===//
 
@@ -18,16 +20,17 @@
 
 namespace transver {
 
-/// A place where the value depends on the order.
+/// An expression whose value depends on the order of evaluation.
 struct LateRead {
-  /// An operand whose value a later operand may change; or an assignment whose
-  /// left side may change what its right side reads, which Clang takes first.
+  /// An operand that a later operand may modify, or an assignment whose left
+  /// side may modify what its right side reads. Clang evaluates the right side
+  /// first.
   const clang::Expr *E;
   bool isAssignment() const;
 };
 
-/// All of the unit, outer ones first. Without Pointers, who writes where a pointer
-/// leads may change whatever has an address.
+/// Returns all hazards of the unit, outer expressions first. Without Pointers,
+/// a write through a pointer is assumed to modify any address-taken object.
 std::vector<LateRead> findLateReads(UnitCFAs &Unit,
                                     PointsTo *Pointers = nullptr);
 

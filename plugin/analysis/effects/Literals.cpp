@@ -1,4 +1,4 @@
-//===- Literals.cpp - String literals that are written --------------------===//
+//===- Literals.cpp - Writes to string literals and constants -------------===//
 
 #include "analysis/effects/Literals.h"
 #include "product/Access.h"
@@ -14,16 +14,18 @@ using namespace clang;
 namespace transver {
 namespace {
 
-/// Where what cannot be written gets a pointer by which it could be, and what is
-/// written at all.
+/// Collects the non-const pointers to read-only objects, and all indirect
+/// writes.
 class LiteralFinder : public Visitor {
 public:
   explicit LiteralFinder(const ASTContext &Context) : Context(Context) {}
 
-  std::vector<const Expr *> Literals; ///< that are no constants to the program
-  std::vector<const Expr *> Constant; ///< the others, and constant variables
-  std::vector<const Expr *> Opened;   ///< pointers that lose their `const`
-  std::vector<const Expr *> Written, WrittenAt; ///< objects; pointers to some
+  /// Literals converted to non-const pointers.
+  std::vector<const Expr *> Literals;
+  std::vector<const Expr *> Constant; ///< Other literals, and const globals.
+  std::vector<const Expr *> Opened;   ///< Pointers whose `const` is cast away.
+  /// Assigned lvalues, and pointers through which the library writes.
+  std::vector<const Expr *> Written, WrittenAt;
 
   bool VisitCastExpr(CastExpr *C) override {
     const Expr *Sub = C->getSubExpr()->IgnoreParenImpCasts();
@@ -31,7 +33,8 @@ public:
     if (!To->isPointerType())
       return true;
     const bool IsOpen = !To->getPointeeType().isConstQualified();
-    // `const char *p = "x"` converts twice; the outer one comes first.
+    // `const char *p = "x"` has two conversions; the outer one is visited
+    // first.
     if (isa<StringLiteral>(Sub) && Seen.insert(Sub).second)
       (IsOpen ? Literals : Constant).push_back(Sub);
     else if (IsOpen && From->isPointerType() &&

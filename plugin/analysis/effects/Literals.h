@@ -1,8 +1,10 @@
-//===- Literals.h - String literals that are written ------------*- C++ -*-===//
+//===- Literals.h - Writes to string literals and constants -----*- C++ -*-===//
 //
-// A string literal may not be written, though its type lets it: the program
-// stops there, or changes what others read. Verifiers take it for an array like
-// any other, so they find no fault; that there may be one is found here.
+// Modifying a string literal is undefined although its type allows it: the
+// program crashes or changes a string that is shared. Verifiers treat a literal
+// as an ordinary array and report nothing. This analysis uses points-to sets to
+// find writes that may modify one. It finds nothing if the points-to analysis
+// does not support the program.
 //
 //===----------------------------------------------------------------------===//
 
@@ -14,9 +16,9 @@
 
 namespace transver {
 
-/// An lvalue that is written, or a pointer by which the library writes, that may lead to
-/// a string literal of the program's own, or to a constant whose `const` it casts away;
-/// null if there is none.
+/// Returns an lvalue that is assigned, or a pointer through which the library
+/// writes, that may refer to one of the program's string literals or to a
+/// constant whose `const` is cast away. Returns null if there is none.
 const clang::Expr *findWrittenLiteral(UnitCFAs &Unit);
 
 } // namespace transver

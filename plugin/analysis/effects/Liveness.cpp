@@ -1,4 +1,4 @@
-//===- Liveness.cpp - What decides how a loop goes on ---------------------===//
+//===- Liveness.cpp - The variables that determine how a loop continues ---===//
 
 #include "analysis/effects/Liveness.h"
 
@@ -20,8 +20,8 @@ public:
       At[L].resize(Things.size());
   }
 
-  /// Backwards over the locations, which have the order of the text more or
-  /// less, again and again: what is live only grows.
+  /// Iterates to the least fixpoint. Locations are roughly in source order, so
+  /// they are visited in reverse.
   void solve() {
     llvm::BitVector Queued = Region;
     Queued.resize(C.Locations.size());
@@ -74,7 +74,7 @@ private:
     return indexOf(V->getCanonicalDecl(), true);
   }
 
-  /// Gives all that edge E mentions a number.
+  /// Assigns a bit to each variable and assignment that edge E mentions.
   void number(EdgeId E) {
     EdgeFacts F = Effects.facts(I).edge(E);
     bool Memory = false;
@@ -181,7 +181,8 @@ llvm::SetVector<const VarDecl *> liveIn(const UnitEffects &Effects, unsigned I,
 
 llvm::BitVector assignedAt(const UnitEffects &Effects, unsigned I, const CFA &C,
                            const VarDecl *V) {
-  // Optimistic: assigned everywhere but where control can come without.
+  // Start with "assigned everywhere", and clear the locations that the
+  // declaration reaches without an assignment.
   llvm::BitVector Assigned(C.Locations.size(), true);
   std::vector<LocationId> Work;
   for (EdgeId E = 0; E < C.Edges.size(); ++E)

@@ -1,10 +1,15 @@
-//===- Liveness.h - What decides how a loop goes on -------------*- C++ -*-===//
+//===- Liveness.h - Strong liveness within a loop ---------------*- C++ -*-===//
 //
-// Strong liveness within one loop, with nothing live at its exits: a variable
-// is live at a location if its value can decide a condition, reach a call or
-// memory, or make an operation undefined, before the loop is left. What only
-// feeds itself, or what comes after the loop, is not. So whether the loop goes
-// on for ever from a location depends on the live variables and memory alone.
+// Computes strong liveness within one loop, with nothing live at its exits. A
+// variable is live at a location if, before the loop is left, its value can
+// decide a branch, reach a call or memory, or make an operation undefined. A
+// variable that feeds only itself or the code after the loop is not live.
+// Whether the loop runs forever from a location therefore depends only on the
+// live variables and on memory.
+//
+// This is a backward bit-vector analysis that over-approximates the live set. A
+// load from memory makes all address-taken variables live; assembly makes all
+// variables live.
 //
 //===----------------------------------------------------------------------===//
 
@@ -17,16 +22,16 @@
 
 namespace transver {
 
-/// The variables that are live at one of At, locations of Region, which is a
-/// part of function I. ReadsMemory: memory can be read from there on.
+/// Returns the variables that are live at any of the locations At. Region is
+/// the set of locations of the loop, within the CFA C of function I.
 llvm::SetVector<const clang::VarDecl *> liveIn(const UnitEffects &Effects,
                                                unsigned I, const CFA &C,
                                                const llvm::BitVector &Region,
                                                llvm::ArrayRef<LocationId> At);
 
-/// For each location of C whether V, a local variable without initialiser, has
-/// been assigned on every way there. False at unreachable locations does not
-/// matter.
+/// Returns the locations of C at which V, a local variable without an
+/// initializer, is definitely assigned. The result is unspecified for
+/// unreachable locations.
 llvm::BitVector assignedAt(const UnitEffects &Effects, unsigned I, const CFA &C,
                            const clang::VarDecl *V);
 

@@ -1,4 +1,4 @@
-//===- LoopModSet.cpp - What a loop may change, for the whole program -----===//
+//===- LoopModSet.cpp - The objects that a loop may modify ----------------===//
 
 #include "analysis/effects/LoopModSet.h"
 #include "Compat.h"
@@ -11,7 +11,7 @@ using namespace clang;
 namespace transver {
 namespace {
 
-/// How many members a structure may have that is given any value.
+/// The maximum number of scalar members of a struct that is havocked.
 constexpr unsigned MaxMembers = 24;
 
 bool countLeaves(QualType T, const ASTContext &Context, unsigned &Left) {
@@ -189,7 +189,7 @@ bool Changes::leavesMemory() {
     case External::CopiesText:
       return Writes;
     case External::Stateful:
-      // It may write what it was given before.
+      // It may write through pointers from earlier calls.
       return Writes || !has(*F, Trait::Forgets);
     default:
       return false;
@@ -244,11 +244,12 @@ void Changes::dropAll(const PointsTo::Objects &Set) {
     drop(O);
 }
 
-/// Whether V is declared within R: then it is another one in each round.
+/// True if V is declared within R, so that each iteration has a new instance.
 static bool isInside(const Region &R, const VarDecl *V) {
   if (!R.Head)
     return false;
-  // What is not in scope at a label is dead there, if it is not hidden.
+  // A variable that is out of scope at the label is dead there, unless it is
+  // only hidden.
   if (R.isLabel())
     return !R.Scope.count(V->getIdentifier());
   std::function<bool(const Stmt *)> Declares = [&](const Stmt *S) {
@@ -265,7 +266,8 @@ static bool isInside(const Region &R, const VarDecl *V) {
   return Declares(R.Head);
 }
 
-/// The pointer of an element `p[i]`, `p[i][j]` that is a number, if it is a variable.
+/// Returns p if E is an arithmetic element `p[i]` or `p[i][j]` of a pointer
+/// variable.
 static const VarDecl *pointerOfElement(const Expr *E) {
   if (!E->getType()->isArithmeticType())
     return nullptr;
@@ -277,7 +279,7 @@ static const VarDecl *pointerOfElement(const Expr *E) {
   return nullptr;
 }
 
-/// Any value for one member of a union is not any value for the others.
+/// True if E is within a union. Havocking one member does not havoc the others.
 static bool liesInUnion(const Expr *E) {
   const auto *M = dyn_cast<MemberExpr>(E->IgnoreParens());
   return M &&
@@ -285,7 +287,8 @@ static bool liesInUnion(const Expr *E) {
           liesInUnion(M->getBase()));
 }
 
-/// What has no name at the head may have the pointer that the region writes it with.
+/// Records a write to O, which has no name at the head of R. It may still be
+/// havocked through the pointer that the write uses.
 void Changes::changeByPointer(Region &R, PointsTo::Object O, bool IsOwn,
                               const Write &W) {
   if (!IsOwn || !W.LValue || R.isRecursion() || liesInUnion(W.LValue))
@@ -310,19 +313,19 @@ void Changes::change(Region &R, PointsTo::Object O, bool IsOwn, const Write &W,
   if (Any.test(O))
     return;
   const VarDecl *V = Pointers.variable(O);
-  if (!V) // a block or a literal
+  if (!V) // An allocation or a literal.
     return changeByPointer(R, O, IsOwn, W);
   if (V->hasLocalStorage()) {
     unsigned Of = functionOf(V, Unit);
     if (IsDirect) {
-      // A call has its own, and so has a round.
+      // Each call and each iteration has its own instance.
       if (!IsOwn || Of != R.Function || isInside(R, V) ||
           (R.isRecursion() && !isa<ParmVarDecl>(V)))
         return;
     } else {
       if (Of == ~0u)
         return drop(O);
-      // Is it of an activation that goes on while the region runs?
+      // V matters only if its activation is live while the region runs.
       if (Of != R.Function) {
         if (!RegionCallers.test(Of))
           return;
@@ -352,7 +355,7 @@ void Changes::plan(Region &R) {
   if (R.Head) {
     if (R.isLabel()) {
       Own = Code.Summaries[R.Function];
-      // Control may pass their declarations again.
+      // Their declarations may be executed again.
       for (const VarDecl *V : Own.Initialised)
         change(R, Pointers.objectOf(V), true, {}, true);
     } else if (const auto *For = dyn_cast<ForStmt>(R.Head)) {
@@ -380,7 +383,7 @@ void Changes::plan(Region &R) {
   const llvm::BitVector Called = Code.calledBy(Own);
   auto Apply = [&](const Write &W, bool IsOwn, bool Cells) {
     if (W.Call) {
-      // What a function without a body writes can be named as a variable only.
+      // The writes of an external function are tracked only for variables.
       const FunctionDecl *F = W.Call->getDirectCallee();
       if (Cells || !writesArguments(F ? effectOutside(*F) : External::Stateful))
         return;
@@ -403,7 +406,7 @@ void Changes::plan(Region &R) {
       if (Cells == !Pointers.variable(O))
         change(R, O, IsOwn, W, false);
   };
-  // Cells need to know which pointers change.
+  // Variables first, since a cell needs a pointer that is not modified.
   for (bool Cells : {false, true}) {
     for (const Write &W : Own.Writes)
       Apply(W, true, Cells);
@@ -425,12 +428,12 @@ const Expr *Changes::givenAway(const Expr *Argument) {
   return Ref && isa<VarDecl>(Ref->getDecl()) ? LValue : nullptr;
 }
 
-/// What a function without a body writes gets any value there, if the call
-/// names it; else it is not followed.
+/// Handles a call of an external function. A variable that is passed as `&v` is
+/// havocked at the call; other objects that it may write become untracked.
 void Changes::dropWritten(const CallExpr &Call) {
   const FunctionDecl *F = Call.getDirectCallee();
   const External What = F ? effectOutside(*F) : External::Stateful;
-  // Its result is any value.
+  // Its result is havocked.
   if (What != External::Allocates || !keepsCall(*F))
     dropAll(Pointers.targets(&Call));
   if (!writesArguments(What))
@@ -473,7 +476,7 @@ Changes::Changes(UnitCFAs &Unit, PointsTo &Pointers, bool FollowsArrays,
     : Unit(Unit), Pointers(Pointers), Code(Unit), FollowsArrays(FollowsArrays) {
   Regions = regionsOf(Unit, Code, Unwound, LeftAlone);
 
-  std::vector<const Expr *> Accesses; // through pointers
+  std::vector<const Expr *> Accesses; // Through pointers.
   std::function<void(const Stmt *)> FindAccesses = [&](const Stmt *S) {
     if (!S || isa<UnaryExprOrTypeTraitExpr>(S))
       return;
@@ -496,7 +499,7 @@ Changes::Changes(UnitCFAs &Unit, PointsTo &Pointers, bool FollowsArrays,
   for (const VarDecl *V : Pointers.variables())
     if (V && ((!FollowsArrays && V->getType()->isVariablyModifiedType() &&
                V->getType()->isArrayType()) ||
-              // Another unit writes it.
+              // Another unit may write it.
               (V->hasExternalStorage() && !V->getDefinition())))
       drop(Pointers.objectOf(V));
   for (unsigned I = 0; I < Unit.Functions.size(); ++I)
@@ -505,7 +508,8 @@ Changes::Changes(UnitCFAs &Unit, PointsTo &Pointers, bool FollowsArrays,
         if (W.Call)
           dropWritten(*W.Call);
         else if (W.LValue->getType().isVolatileQualified())
-          // That write is not followed, whatever type the object is read with.
+          // A volatile write is not tracked, even if the object is read as
+          // non-volatile.
           named(W.LValue) ? drop(Pointers.objectOf(named(W.LValue)))
                           : dropAll(Pointers.places(W.LValue));
       }

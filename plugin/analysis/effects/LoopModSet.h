@@ -1,19 +1,19 @@
-//===- LoopModSet.h - What a loop may change, for the whole program -*- C++ -*-===//
+//===- LoopModSet.h - The objects that a loop may modify --------*- C++ -*-===//
 //
-// If one round is to speak for all rounds of a loop, it must begin in any state
-// that a round can begin in: all that the loop may change has any value then. A
-// region is a loop, or the body of a recursive function. Each object is
+// In an inductive proof, one iteration stands for all of them, so everything
+// that the loop may modify must be havocked first. This whole-program analysis
+// over-approximates that set for each region, which is a loop or the body of a
+// recursive function, using points-to sets and the call graph. It classifies
+// each object as
 //
-//   followed  if every region that may change it can name it at its head: as a
-//             variable, or as a cell `*p` or `p->m` whose pointer the region
-//             leaves alone; if arrays are followed, also as all of `a`, or of
-//             what such a pointer leads into;
-//   or not    and then whoever reads it, anywhere, gets any value, and nobody
-//             writes it.
+//   tracked    if every region that may modify it can name it at its head: as a
+//              variable, or as a cell `*p` or `p->m` whose pointer the region
+//              does not modify; optionally also as a whole array;
+//   untracked  otherwise. Throughout the program, reads of the object then yield
+//              nondeterministic values and writes to it are dropped.
 //
-// A pointer never gets any value while something that it may point to is
-// followed: what it could reach is not followed then. So no verifier has to
-// know what is behind a pointer that may be anything.
+// If a pointer is havocked, everything that it may reach becomes untracked, so
+// a verifier never has to dereference an arbitrary pointer.
 //
 //===----------------------------------------------------------------------===//
 
@@ -28,30 +28,31 @@
 namespace transver {
 
 struct Region {
-  unsigned Function = 0; ///< index into the unit's functions
-  /// The loop's statement, or its label if `goto` makes it; null for the body
-  /// of a recursive function.
+  unsigned Function = 0; ///< Index into the unit's functions.
+  /// The loop statement, or the label of a loop formed by `goto`; null for the
+  /// body of a recursive function.
   const clang::Stmt *Head = nullptr;
-  const Region *Outer = nullptr; ///< the loop around this one
-  /// What the names mean at the head.
+  const Region *Outer = nullptr; ///< The enclosing loop.
+  /// The declarations in scope at the head.
   llvm::DenseMap<const clang::IdentifierInfo *, const clang::NamedDecl *> Scope;
-  /// What may change and can be named there, in the order of the text.
+  /// The variables that may be modified and are in scope at the head.
   llvm::SetVector<const clang::VarDecl *> Variables;
   std::vector<const clang::Expr *> Cells;
-  /// Arrays, and pointers into blocks, of which any element may change.
+  /// Arrays, and pointers into allocations, of which any element may be
+  /// modified.
   llvm::SetVector<const clang::VarDecl *> Arrays;
 
   bool isRecursion() const { return !Head; }
-  /// It is the label of a loop that `goto` makes: then all of the function
-  /// counts as the loop, and its rounds are those of one activation.
+  /// True for a loop formed by `goto`. The whole function then counts as the
+  /// loop's body, within one activation.
   bool isLabel() const;
   bool sees(const clang::VarDecl *V) const;
 };
 
-/// What the text of each function writes and calls, and whom that reaches.
+/// The writes and callees of each function, collected syntactically.
 class ProgramWrites {
 public:
-  /// A write, or a call of a function without a body that may write.
+  /// An assignment to LValue, or a Call that may reach an external function.
   struct Write {
     const clang::Expr *LValue = nullptr;
     const clang::CallExpr *Call = nullptr;
@@ -69,10 +70,11 @@ public:
 
   /// True if main can reach function I.
   bool isReached(unsigned I) const { return Reached.test(I); }
-  /// The functions that may run by the calls of Own.
+  /// Returns the functions that the calls in Own may run, transitively.
   llvm::BitVector calledBy(const Summary &Own) const;
   void summarise(const clang::Stmt *S, Summary &Into) const;
-  /// What the code of R does itself, and perhaps what stands before a loop.
+  /// Returns the writes and calls in R itself. This may include code before the
+  /// loop.
   Summary summaryOf(const Region &R) const;
 
 private:
@@ -80,59 +82,61 @@ private:
   llvm::BitVector Reached;
 };
 
-/// See Changes::Regions and Changes::LeftAlone. What may change in them is still open.
+/// Finds LoopModSet::Regions and LoopModSet::UnabstractedLoops. The mod sets of
+/// the regions are left empty.
 std::deque<Region> regionsOf(const UnitCFAs &Unit, const ProgramWrites &Code,
                              llvm::ArrayRef<clang::SourceLocation> Unwound,
                              std::vector<const clang::Stmt *> &LeftAlone);
 
-/// SV-COMP's function that gives memory any content.
+/// The SV-COMP function that havocs a range of memory.
 constexpr const char *AnyMemory = "__VERIFIER_nondet_memory";
 
 class Changes {
 public:
-  /// The loops whose keywords are in Unwound are left as they are.
+  /// The loops whose keywords are at the locations in Unwound are not
+  /// abstracted.
   Changes(UnitCFAs &Unit, PointsTo &Pointers, bool FollowsArrays = false,
           llvm::ArrayRef<clang::SourceLocation> Unwound = {});
 
-  /// The loops of all functions that main can reach and that are entered at
-  /// their heads only, outer ones first, and a function of each recursion.
+  /// The reachable loops that are entered only at their head, outer ones first,
+  /// and one function on each call cycle.
   std::deque<Region> Regions;
-  /// Loops that are entered in the middle, and what else is left as it is.
+  /// The loops that are entered in the middle or are to be unwound.
   std::vector<const clang::Stmt *> LeftAlone;
 
-  /// A call in R, or in what it calls, that may release memory; null if there is none.
+  /// Returns a call in R or its callees that may free memory, or null.
   const clang::CallExpr *releaseIn(const Region &R);
 
-  /// Whether memory that is reached through pointers holds in each round what it held
-  /// before the loop: no region writes there, and no function without a body writes
-  /// memory at all, but inputs.
+  /// True if memory that is accessed through pointers is the same in every
+  /// iteration: no region writes it, and no external function other than an
+  /// input function writes memory.
   bool leavesMemory();
 
-  /// True if function I can be called, by main or what it calls.
+  /// True if main can reach function I.
   bool isReached(unsigned I) const { return Code.isReached(I); }
-  /// The functions that may run while R does.
+  /// Returns the functions that may run during R.
   llvm::BitVector calledIn(const Region &R) {
     return Code.calledBy(Code.summaryOf(R));
   }
-  /// True if something that V leads to is not followed.
+  /// True if an untracked object can be reached from V.
   bool leadsToAny(const clang::VarDecl *V);
-  /// True if the blocks that Call allocates are not followed.
+  /// True if the allocations of Call are untracked.
   bool isAnyBlock(const clang::CallExpr *Call) {
     return Pointers.targets(Call).intersects(Any);
   }
-  /// True if the lvalue E lies in an object that is not followed.
+  /// True if the lvalue E may be a part of an untracked object.
   bool isAny(const clang::Expr *E);
   bool isAny(const clang::VarDecl *V) { return Any.test(Pointers.objectOf(V)); }
 
-  /// The variable that the lvalue E is a part of; null if it is reached through
-  /// a pointer.
+  /// Returns the variable that the lvalue E is a part of, or null if it is
+  /// accessed through a pointer.
   static const clang::VarDecl *named(const clang::Expr *E);
-  /// The variable whose address a call of a function without a body is given,
-  /// which gets any value there; null if Argument is something else.
+  /// Returns `v` if Argument is `&v`, or null. An external callee havocs such a
+  /// variable.
   static const clang::Expr *givenAway(const clang::Expr *Argument);
-  /// True if verifiers know F, which allocates, as a C compiler does.
+  /// True if calls of the allocator F are kept, because verifiers model it.
   static bool keepsCall(const clang::FunctionDecl &F);
-  /// The pointer of a cell `*p`, `p->m.n`, if it is a variable.
+  /// Returns p if E is `*p` or `p->m.n` for a variable p, or null.
   static const clang::VarDecl *pointerOfCell(const clang::Expr *E);
 
 private:
@@ -152,7 +156,7 @@ private:
   PointsTo &Pointers;
   const ProgramWrites Code;
   const bool FollowsArrays;
-  /// Variables that the region which is planned writes, and cannot name.
+  /// Callers' variables that the current region writes but cannot name.
   std::vector<std::pair<PointsTo::Object, Write>> Unnamed;
   /// The transitive callers of the function whose region is being planned.
   llvm::BitVector RegionCallers;
@@ -160,7 +164,7 @@ private:
   bool Settled = false;
 };
 
-/// Whether all of an object of type T can be given any value, member by member.
+/// True if an object of type T can be havocked member by member.
 bool canBeAny(clang::QualType T, const clang::ASTContext &Context);
 
 } // namespace transver

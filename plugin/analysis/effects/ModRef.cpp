@@ -1,4 +1,4 @@
-//===- ModRef.cpp - What a call can do ------------------------------------===//
+//===- ModRef.cpp - Interprocedural mod/ref analysis ----------------------===//
 
 #include "analysis/effects/ModRef.h"
 #include "support/Formats.h"
@@ -14,7 +14,7 @@ namespace transver {
 
 static void unite(llvm::BitVector &Into, const llvm::BitVector &From) {
   if (From.any())
-    Into |= From; // grows as needed
+    Into |= From; // Grows as needed.
 }
 
 static void setBit(llvm::BitVector &Bits, unsigned Bit) {
@@ -40,8 +40,8 @@ void Effect::join(const Effect &Other) {
   UsesOwnAddresses |= Other.UsesOwnAddresses;
 }
 
-/// The addresses of its own variables are numbers to it: no two activations
-/// have the same.
+/// True if F converts the address of a local to an integer, or compares or
+/// subtracts it. Such values differ between activations.
 static bool computesWithOwnAddresses(const FunctionDecl &F) {
   struct Finder : Visitor {
     bool Found = false;
@@ -93,7 +93,7 @@ bool UnitEffects::callsOut(const CallExpr *Call) const {
   const FunctionDecl *F = Call->getDirectCallee();
   if (!F)
     return !Targets.hasMain() || externalOfCall(Call) != External::Pure;
-  if (F->hasBody()) // another unit may have the definition that counts
+  if (F->hasBody()) // The linker may prefer another unit's definition.
     return Targets.isPart() && F->isWeak();
   return !F->getBuiltinID() && externalOfCall(Call) == External::Stateful;
 }
@@ -149,7 +149,7 @@ UnitEffects::UnitEffects(UnitCFAs &Unit)
     Facts[I] = factsOf(C, Unit.Context);
     AddressTaken.insert(Facts[I].AddressTaken.begin(),
                         Facts[I].AddressTaken.end());
-    // Nothing comes of a value that is only used to make the next one.
+    // A read that only updates the same variable, as in `n++`, is not a use.
     llvm::DenseMap<const void *, const VarDecl *> Updates;
     for (EdgeId E = 0; E < C.Edges.size(); ++E)
       if (EdgeFacts F = Facts[I].edge(E);
@@ -174,10 +174,10 @@ UnitEffects::UnitEffects(UnitCFAs &Unit)
     Own[I].UsesOwnAddresses = computesWithOwnAddresses(*C.Function);
     OwnAddresses[I] = Own[I].UsesOwnAddresses;
     if (Unit.Functions[I].HasNoLoop)
-      Unit.release(I); // few are asked again
+      Unit.release(I); // Unlikely to be needed again.
   }
   Others = Targets.startsOthers();
-  // Addresses that initialise file-scope variables.
+  // Addresses in file-scope initializers.
   for (const Decl *D : Unit.Context.getTranslationUnitDecl()->decls()) {
     const auto *V = dyn_cast<VarDecl>(D);
     Aliases |= V && (V->hasAttr<AliasAttr>() || V->hasAttr<WeakRefAttr>() ||
@@ -201,7 +201,7 @@ void UnitEffects::callEffect(const CallExpr *Call, Effect &Into) const {
   if (!F) {
     bool Unknown = false;
     bool Outside = externalOfCall(Call) != External::Pure;
-    // Who calls this unit from outside may hand it a function.
+    // An external caller may pass in any function.
     Into.CallsUnknown |=
         (Targets.targets(Call, Unknown).empty() && !Outside) ||
         !Targets.hasMain();

@@ -1,9 +1,13 @@
-//===- ModRef.h - What a call can do ----------------------------*- C++ -*-===//
+//===- ModRef.h - Interprocedural mod/ref analysis --------------*- C++ -*-===//
 //
-// For each function of a unit, with all that it calls: the file-scope variables
-// that it reads and writes by name, and whether it reads or writes memory
-// (Banning, 1979: mod and ref sets over the call graph; here per strongly
-// connected component of it, callees first).
+// Computes for each function, including its transitive callees, the globals
+// that it may read and write by name, and whether it may read or write memory
+// (Banning, 1979). The analysis is flow- and context-insensitive: it joins the
+// facts of all CFA edges (DefUse.h) and propagates them bottom-up over the call
+// graph.
+//
+// The result over-approximates. Constructs whose effects are not modeled, such
+// as assembly and longjmp, set a flag that clients must check.
 //
 //===----------------------------------------------------------------------===//
 
@@ -18,23 +22,25 @@
 
 namespace transver {
 
-/// Variables and functions are bits: see UnitEffects.
+/// A mod/ref summary. UnitEffects::variables() and externals() map its bits to
+/// declarations.
 struct Effect {
-  llvm::BitVector Mods, Refs; ///< variables of file scope
-  /// Functions outside the unit that may remember, block or call back.
+  llvm::BitVector Mods, Refs; ///< File-scope variables.
+  /// The external functions called that may keep state, block or call back.
   llvm::BitVector Stateful;
   bool ReadsMemory = false, WritesMemory = false;
   bool HasAsm = false, Jumps = false;
-  bool ReadsVolatile = false; ///< memory that changes by itself
-  /// Of a compound literal: its evaluation is a write.
+  bool ReadsVolatile = false; ///< Reads memory that may change asynchronously.
+  /// Stores the address of a compound literal, which each evaluation
+  /// overwrites.
   bool KeepsLiteral = false;
-  bool HasCleanup = false; ///< calls that no expression makes
+  bool HasCleanup = false; ///< Declares a variable with a cleanup attribute.
   bool Allocates = false;
-  /// Through a pointer that may lead outside the unit.
+  /// Makes an indirect call whose target may be unknown.
   bool CallsUnknown = false;
-  /// Other units may run, and call what they can see of this one.
+  /// May run code of other units, which may call back.
   bool CallsOut = false;
-  bool UsesOwnAddresses = false; ///< as numbers
+  bool UsesOwnAddresses = false; ///< Computes with the addresses of its locals.
 
   void join(const Effect &Other);
 };
@@ -57,23 +63,24 @@ public:
   External externalOfCall(const clang::CallExpr *Call) const;
 
   const FunctionFacts &facts(unsigned I) const { return Facts[I]; }
-  /// Of function I and all that it calls.
+  /// Returns the effect of function I and its transitive callees.
   const Effect &of(unsigned I) const { return Effects[Graph.componentOf(I)]; }
   /// Returns the effect of the definitions that Call may run. The effect of an
   /// external callee is part of ownEffect.
   const Effect &ofCallees(const clang::CallExpr *Call) const {
     return of(Graph.nodeOf(*Call));
   }
-  /// True if function I itself computes with the addresses of its variables.
+  /// True if function I itself computes with the addresses of its locals.
   bool usesOwnAddresses(unsigned I) const { return OwnAddresses.test(I); }
-  /// What edge E of function I does itself, but for variables that it names.
+  /// Returns the effect of edge E of function I, without named variables and
+  /// without the bodies of callees.
   Effect ownEffect(unsigned I, EdgeId E) const;
 
-  /// The variables of file scope that the bits of Mods and Refs stand for.
+  /// Maps the bits of Mods and Refs to variables.
   const std::vector<const clang::VarDecl *> &variables() const {
     return Variables;
   }
-  /// The functions that the bits of Stateful stand for.
+  /// Maps the bits of Stateful to functions.
   const std::vector<const clang::FunctionDecl *> &externals() const {
     return Externals;
   }
@@ -84,12 +91,12 @@ public:
   const llvm::SetVector<const clang::VarDecl *> &addressTaken() const {
     return AddressTaken;
   }
-  /// Threads or handlers run beside the program.
+  /// True if threads or signal handlers may run concurrently.
   bool hasOthers() const { return Others; }
-  /// Some variable has a second name.
+  /// True if some variable has an alias, a weakref or an asm label.
   bool hasAliases() const { return Aliases; }
-  /// Whether something comes of the value of V, of file scope, where it is
-  /// read. What other units see, they may read.
+  /// True if the value of the global V may be used. A variable that other units
+  /// can see counts as used.
   bool isRead(const clang::VarDecl *V) const;
 
 private:
@@ -98,14 +105,15 @@ private:
   const CallTargets &Targets;
   const CallGraph &Graph;
   std::vector<FunctionFacts> Facts;
-  std::vector<Effect> Effects; ///< by component
+  std::vector<Effect> Effects; ///< By call graph component.
   llvm::BitVector OwnAddresses, CallsOut;
   llvm::SetVector<const clang::VarDecl *> AddressTaken;
   std::vector<const clang::VarDecl *> Variables;
-  // (A function gets its bit when a call of it is first asked for.)
+  // A function is assigned its bit when one of its calls is first queried.
   mutable std::vector<const clang::FunctionDecl *> Externals;
   mutable llvm::DenseMap<const clang::Decl *, unsigned> BitOf;
-  llvm::DenseSet<const clang::VarDecl *> Wanted; ///< variables that are read
+  /// Globals whose value is used.
+  llvm::DenseSet<const clang::VarDecl *> Wanted;
   bool Others = false, Aliases = false;
 };
 

@@ -1,4 +1,4 @@
-//===- PointsTo.cpp - What a pointer can point to -------------------------===//
+//===- PointsTo.cpp - Inclusion-based points-to analysis ------------------===//
 
 #include "analysis/effects/PointsTo.h"
 #include "Compat.h"
@@ -27,8 +27,8 @@ Inclusions::Inclusions() {
   newObject(nullptr);
   Node Given = ContentOf[Unknown];
   Sets[Given].set(Unknown);
-  // Whoever has an address from outside finds there what was given away, and
-  // leaves what it likes.
+  // An unknown pointer may be used to load any escaped address and to store
+  // any.
   StoresOf[Given].push_back(Given);
   LoadsInto[Given].push_back(Given);
 }
@@ -58,7 +58,8 @@ Inclusions::Object Inclusions::objectOf(const VarDecl *V) {
   if (New) {
     Object O = newObject(V);
     Known[V] = O;
-    // What another unit defines may hold anything.
+    // A variable that another unit defines may point to anything that has
+    // escaped.
     if (V->hasExternalStorage() && !V->getDefinition())
       include(ContentOf[Unknown], ContentOf[O]);
     return O;
@@ -112,7 +113,8 @@ void Inclusions::store(Node Address, Node Value) {
 }
 
 bool Inclusions::solve() {
-  std::vector<Objects> Done(Sets.size()); // what has gone on already
+  // The part of each set already propagated.
+  std::vector<Objects> Done(Sets.size());
   std::deque<Node> Work;
   llvm::BitVector Waits(Sets.size());
   Same.resize(Sets.size());
@@ -132,7 +134,7 @@ bool Inclusions::solve() {
     if ((Sets[To] |= What))
       Await(To);
   };
-  // What was given away holds all that was, and is held by it: one set for all.
+  // All escaped objects point to each other, so their contents share one set.
   auto GiveAway = [&](Object O) {
     const Node N = sameAs(ContentOf[O]);
     if (N == Given)
@@ -148,11 +150,11 @@ bool Inclusions::solve() {
     Done[N].clear();
     Await(Given);
   };
-  // Steps are bounded: a program on which this takes long is refused.
+  // Give up on programs that take too long.
   for (uint64_t Steps = 0; !Work.empty() || Waits.test(Given); ++Steps) {
     if (Steps > 20000000)
       return false;
-    // What goes everywhere waits for all that comes into it.
+    // The set of escaped objects has many successors, so process it last.
     const Node N = Work.empty() ? Given : Work.front();
     if (!Work.empty())
       Work.pop_front();
@@ -224,7 +226,7 @@ PointsTo::Node PointsTo::computeValue(const Expr *E) {
       return place(Sub);
     case CK_FunctionToPointerDecay:
     case CK_BuiltinFnToFnPtr:
-      return NoObjects; // who is called is asked elsewhere
+      return NoObjects; // The call graph tracks function pointers.
     default:
       return value(Sub);
     }
@@ -259,7 +261,7 @@ PointsTo::Node PointsTo::computeValue(const Expr *E) {
   if (const auto *Call = dyn_cast<CallExpr>(E))
     return call(Call);
   if (const auto *M =
-          dyn_cast<MemberExpr>(E)) // of a structure that was returned
+          dyn_cast<MemberExpr>(E)) // A member of a struct rvalue.
     return value(M->getBase());
   if (const auto *G = dyn_cast<GenericSelectionExpr>(E))
     return value(G->getResultExpr());
@@ -274,7 +276,7 @@ PointsTo::Node PointsTo::computeValue(const Expr *E) {
                            : dyn_cast<Expr>(S->getSubStmt()->body_back());
     return value(Last);
   }
-  // (What is made for a transparent union is no object.)
+  // The literal that wraps a transparent union's argument is not an object.
   if (const auto *L = dyn_cast<CompoundLiteralExpr>(E))
     return value(L->getInitializer());
   if (isa<VAArgExpr>(E)) {
@@ -294,7 +296,7 @@ PointsTo::Node PointsTo::computeValue(const Expr *E) {
       isa<ImaginaryLiteral>(E) || isa<OffsetOfExpr>(E) ||
       isa<ImplicitValueInitExpr>(E) || isa<GNUNullExpr>(E) ||
       isa<NoInitExpr>(E) || isa<DeclRefExpr>(E) || isa<TypeTraitExpr>(E) ||
-      isa<StringLiteral>(E)) // whose characters an array begins with
+      isa<StringLiteral>(E)) // As an rvalue, it initializes an array.
     return NoObjects;
   problem("an expression of a rare kind", E->getExprLoc());
   return NoObjects;
@@ -329,7 +331,7 @@ PointsTo::Node PointsTo::computePlace(const Expr *E) {
       return value(M->getBase());
     if (M->getBase()->isLValue())
       return place(M->getBase());
-    // A member of a value is an array whose address is taken for a moment.
+    // An array member of an rvalue has a temporary address.
     Object O = Sets.objectOf(M);
     Sets.include(value(M->getBase()), Sets.ContentOf[O]);
     return Sets.AddressOf[O];
@@ -347,7 +349,7 @@ PointsTo::Node PointsTo::computePlace(const Expr *E) {
     return place(G->getResultExpr());
   if (const auto *C = dyn_cast<ChooseExpr>(E))
     return place(C->getChosenSubExpr());
-  if (!E->isLValue()) { // a value, of which an array member is taken
+  if (!E->isLValue()) { // An rvalue whose array member is accessed.
     Object O = Sets.objectOf(E);
     Sets.include(value(E), Sets.ContentOf[O]);
     return Sets.AddressOf[O];
@@ -379,7 +381,8 @@ PointsTo::Node PointsTo::call(const CallExpr *Call) {
                        : Variadic);
     Result = Sets.join(Result, Results[I]);
   }
-  // A pointer of a whole program holds what the program has put there.
+  // In a whole program, a pointer can hold only functions whose address the
+  // program takes.
   if (Direct ? Direct->hasBody()
              : Unit.isWholeProgram() && Calls.takenExternals().empty())
     return Result;
@@ -427,7 +430,7 @@ PointsTo::Node PointsTo::callOutside(const CallExpr *Call,
     Sets.store(All, Sets.load(All));
     return Sets.join(All, Sets.ContentOf[Unknown]);
   }
-  // It may keep them, and read and write whatever it can reach.
+  // The callee may retain the arguments and access everything they reach.
   Sets.include(All, Sets.ContentOf[Unknown]);
   if (!F || CallTargets::mayCallBack(*F))
     for (unsigned I : Calls.calledBack())

@@ -1,14 +1,16 @@
-//===- PointsTo.h - What a pointer can point to -----------------*- C++ -*-===//
+//===- PointsTo.h - Inclusion-based points-to analysis ----------*- C++ -*-===//
 //
-// Inclusion-based and without an order of statements (Andersen, 1994), for the
-// whole program: each value that is computed, and each object, has the set of
-// objects whose addresses may be in it. An object is one variable (with all its
-// activations), one place that allocates, or one literal; its parts are not
-// told apart. Values of every type are followed, since a pointer that was cast
-// to an integer, or copied byte by byte, is still one.
+// A whole-program, flow-, context- and field-insensitive analysis (Andersen,
+// 1994). It over-approximates, for each expression and each object, the set of
+// objects whose addresses it may hold. An abstract object is a variable (all of
+// its activations), an allocation site, or a literal. Values of every type are
+// tracked, because a pointer survives a cast to an integer or a bytewise copy.
 //
-// What comes from outside the program is the object Unknown, which holds itself
-// and all that was given away.
+// Memory outside the program is the object Unknown, which points to itself and
+// to every object that has escaped.
+//
+// Only code that main can reach is analyzed. Assembly, longjmp and a few rare
+// expressions are unsupported; see PointsTo::Problem.
 //
 //===----------------------------------------------------------------------===//
 
@@ -25,41 +27,43 @@
 
 namespace transver {
 
-/// What a call of F does if it has no body: as externalOf says, but `alloca`
-/// allocates, too.
+/// Returns the effect of F, which has no body. Like externalOf, but `alloca`
+/// counts as an allocator.
 External effectOutside(const clang::FunctionDecl &F);
 
-/// Objects, sets of them, and which set includes which; solve() finds the least sets.
+/// A system of inclusion constraints between points-to sets. solve() computes
+/// its least solution.
 class Inclusions {
 public:
   using Object = unsigned;
   using Objects = llvm::SparseBitVector<>;
-  using Node = unsigned; ///< stands for a set
+  using Node = unsigned; ///< A variable for a points-to set.
   static constexpr Object Unknown = 0;
   static constexpr Node Nothing = 0;
 
   Inclusions();
 
   Object objectOf(const clang::VarDecl *V);
-  /// What is made at Site.
+  /// Returns the object that Site allocates or denotes.
   Object objectOf(const clang::Stmt *Site);
-  /// By object: the variable that it is, or null; the set of itself; that of what it holds.
+  /// Indexed by object: its variable or null, the node that points only to it,
+  /// and the node for its contents.
   std::vector<const clang::VarDecl *> Variables;
   std::vector<Node> AddressOf, ContentOf;
 
   Node newNode();
   void include(Node From, Node To);
   Node join(Node A, Node B);
-  /// What the objects of Address hold.
+  /// Returns a node for the contents of the objects that Address points to.
   Node load(Node Address);
   void store(Node Address, Node Value);
-  /// False if that takes too long.
+  /// Returns false if the step limit is exceeded.
   bool solve();
   const Objects &setOf(Node N) const { return Sets[sameAs(N)]; }
 
 private:
   Object newObject(const clang::VarDecl *V);
-  /// The node whose set is N's, too.
+  /// Returns the representative of the nodes that were merged with N.
   Node sameAs(Node N) const {
     while (N < Same.size() && Same[N] != N)
       N = Same[N];
@@ -67,13 +71,14 @@ private:
   }
 
   llvm::DenseMap<const void *, Object> Known;
-  std::deque<Objects> Sets; ///< by node
-  std::vector<Node> Same;   ///< by node: one with which it shares its set
+  std::deque<Objects> Sets; ///< By node.
+  std::vector<Node> Same;   ///< Union-find parents, by node.
   std::vector<llvm::SmallVector<Node, 2>> Into, LoadsInto, StoresOf;
-  std::vector<Object> IsAddressOf; ///< 1 + the object, of its address' node
+  /// For the node AddressOf[O], O + 1; otherwise 0.
+  std::vector<Object> IsAddressOf;
 };
 
-/// A stack of numbers below a bound, on which none comes twice.
+/// A worklist of indices below a bound that accepts each index only once.
 class OnceEach {
 public:
   explicit OnceEach(unsigned Bound) : Seen(Bound) {}
@@ -90,7 +95,7 @@ private:
   llvm::SmallVector<unsigned, 0> Waiting;
 };
 
-/// Says what the program does as inclusions, and answers by them.
+/// Generates the constraints of a program, solves them, and answers queries.
 class PointsTo {
 public:
   using Object = Inclusions::Object;
@@ -99,22 +104,23 @@ public:
 
   explicit PointsTo(UnitCFAs &Unit);
 
-  /// Not empty: why nothing is known, and where.
+  /// If not empty, why and where the analysis failed. Its results are then
+  /// invalid.
   std::string Problem;
   clang::SourceLocation ProblemAt;
 
-  /// The objects to which the value of E, of any type, may point.
+  /// Returns the objects that the value of E, of any type, may point to.
   const Objects &targets(const clang::Expr *E) { return Sets.setOf(value(E)); }
-  /// Those in which the lvalue E may lie.
+  /// Returns the objects that the lvalue E may be a part of.
   const Objects &places(const clang::Expr *E) { return Sets.setOf(place(E)); }
-  /// Those whose addresses O may hold.
+  /// Returns the objects that pointers stored in O may point to.
   const Objects &held(Object O) const { return Sets.setOf(Sets.ContentOf[O]); }
-  /// Those whose addresses F may return.
+  /// Returns the objects that the result of F may point to.
   const Objects &returned(const clang::FunctionDecl *F);
   Object objectOf(const clang::VarDecl *V) { return Sets.objectOf(V); }
-  /// The variable that O is; null if it has no name.
+  /// Returns the variable that O represents, or null.
   const clang::VarDecl *variable(Object O) const { return Sets.Variables[O]; }
-  /// The same by object.
+  /// The results of variable(), indexed by object.
   const std::vector<const clang::VarDecl *> &variables() const {
     return Sets.Variables;
   }
@@ -137,9 +143,9 @@ private:
   const CallGraph &Graph;
   const UnitCFAs &Unit;
   Inclusions Sets;
-  OnceEach Reached;     ///< functions that can be called, so they are walked
-  unsigned Current = 0; ///< the one that is walked
-  std::vector<Node> Results; ///< by function
+  OnceEach Reached;     ///< The reachable functions.
+  unsigned Current = 0; ///< The function being walked.
+  std::vector<Node> Results; ///< The return values, by function.
   Node Variadic;
   llvm::DenseMap<const clang::Stmt *, Node> Values, Places;
 };

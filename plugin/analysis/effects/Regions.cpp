@@ -1,4 +1,4 @@
-//===- Regions.cpp - The loops and recursions that a proof cuts -----------===//
+//===- Regions.cpp - The loops and recursions that induction abstracts ----===//
 
 #include "Compat.h"
 #include "analysis/effects/LoopModSet.h"
@@ -19,8 +19,8 @@ bool contains(const Stmt *Whole, const Stmt *Part) {
          });
 }
 
-/// Whether control can enter the loop S of a function otherwise than at its
-/// head: by a label or a case inside that is jumped to from outside.
+/// Finds the loops of a function that can be entered other than at their head,
+/// by a jump to a label or a case inside them.
 class MiddleEntries {
 public:
   explicit MiddleEntries(const Stmt *Body) {
@@ -41,7 +41,7 @@ public:
       return Labels.count(G->getLabel()) && !contains(Loop, G);
     });
   }
-  /// Whether a `goto` behind the label leads to it.
+  /// True if a later `goto` targets the label.
   bool isJumpedBackTo(const LabelDecl *L) const { return JumpedBack.count(L); }
 
 private:
@@ -59,7 +59,8 @@ private:
     }
     HasComputedGoto |= isa<IndirectGotoStmt>(S);
   }
-  /// Own: cases of a switch around Loop.
+  /// Collects the labels in S. Own counts the cases that belong to a switch
+  /// outside S, Inside the others.
   static void count(const Stmt *S,
                     llvm::SmallPtrSetImpl<const LabelDecl *> &Labels,
                     bool InSwitch, unsigned &Own, unsigned &Inside) {
@@ -162,7 +163,8 @@ static void findRegions(const UnitCFAs &Unit, unsigned I, bool IsCutItself,
   Walk(F->getBody(), Scope, nullptr);
 }
 
-/// Of the functions that call themselves, those without which none would.
+/// Returns a set of reachable functions that meets every call cycle (a feedback
+/// vertex set), chosen greedily.
 static llvm::BitVector recursionsToCut(const ProgramWrites &Code) {
   llvm::BitVector Cut(Code.Summaries.size());
   const CallGraph &Graph = Code.Graph;
@@ -177,7 +179,7 @@ std::deque<Region> regionsOf(const UnitCFAs &Unit, const ProgramWrites &Code,
                              ArrayRef<SourceLocation> Unwound,
                              std::vector<const Stmt *> &LeftAlone) {
   const llvm::BitVector Cut = recursionsToCut(Code);
-  // They stay where they are, since inner ones point to outer ones.
+  // A deque keeps the Outer pointers valid.
   std::deque<Region> Regions;
   for (unsigned I = 0; I < Unit.Functions.size(); ++I)
     if (Code.isReached(I))

@@ -1,4 +1,4 @@
-//===- Uses.cpp - How a function treats its variables ---------------------===//
+//===- Uses.cpp - A syntactic classification of local variables -----------===//
 
 #include "analysis/effects/Uses.h"
 #include "support/Children.h"
@@ -12,8 +12,8 @@ using namespace clang;
 namespace transver {
 namespace {
 
-/// The variables that are declared where a statement stands, without those of the
-/// outermost block, which is entered once.
+/// The variables in scope at a statement, except those of the function's
+/// outermost block, which is entered only once.
 using Scope = std::vector<const VarDecl *>;
 
 class UseReader {
@@ -121,7 +121,7 @@ private:
   }
 
   VariableUses &Uses;
-  /// What each variable gets; null if there is more than one value, canonical.
+  /// The value assigned to each canonical variable; null if there are several.
   llvm::DenseMap<const VarDecl *, const Expr *> Values;
   void give(const VarDecl &V, const Expr *Value) {
     const auto [Old, IsFirst] = Values.try_emplace(V.getCanonicalDecl(), Value);
@@ -129,11 +129,13 @@ private:
       Old->second = nullptr;
   }
   std::vector<const VarDecl *> Declared;
-  llvm::DenseSet<const VarDecl *> Odd; ///< used otherwise, canonical
-  bool ReturnsAnywhere = false;        ///< some call may return more than once
+  /// Canonical variables that are used other than by a load or an assignment.
+  llvm::DenseSet<const VarDecl *> Odd;
+  /// The function uses setjmp or the like.
+  bool ReturnsAnywhere = false;
   Scope Open;
   unsigned Depth = 0;
-  /// With what is declared before them.
+  /// The enclosing switches, each with the scope at its start.
   std::vector<std::pair<const Stmt *, Scope>> Switches;
   std::vector<std::pair<const LabelDecl *, Scope>> Labels;
   llvm::DenseMap<const LabelDecl *, std::vector<Scope>> Gotos;

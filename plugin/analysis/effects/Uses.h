@@ -1,4 +1,4 @@
-//===- Uses.h - How a function treats its variables -------------*- C++ -*-===//
+//===- Uses.h - A syntactic classification of local variables ---*- C++ -*-===//
 
 #ifndef TRANSVER_ANALYSIS_EFFECTS_USES_H
 #define TRANSVER_ANALYSIS_EFFECTS_USES_H
@@ -11,19 +11,20 @@
 namespace transver {
 
 struct VariableUses {
-  /// Those of the function that live on its stack, without parameters: numbers and
-  /// pointers that are only read and assigned, by their names; and the others.
+  /// The automatic variables, without parameters. Plain holds the scalars that
+  /// are only read and assigned by name; Others holds the rest.
   llvm::SetVector<const clang::VarDecl *> Plain, Others;
-  /// Plain ones that are written at one place, and what they get there.
+  /// The plain pointers that have exactly one assignment, with its right-hand
+  /// side.
   llvm::DenseMap<const clang::VarDecl *, const clang::Expr *> Once;
-  /// Parameters that keep the value that they are passed, canonical.
+  /// The parameters that are never modified and whose address is not taken, as
+  /// canonical declarations.
   llvm::DenseSet<const clang::VarDecl *> OnlyRead;
-  /// What the cases of a switch may find declared, but not executed: what such a
-  /// variable had the last time is gone.
+  /// For each switch, the variables whose declaration a case label bypasses.
+  /// They are indeterminate there, even if an earlier execution assigned them.
   llvm::DenseMap<const clang::Stmt *, llvm::SetVector<const clang::VarDecl *>>
       Skipped;
-  /// A goto may lead behind the declaration into a block that is entered more than
-  /// once; the same.
+  /// Likewise, the variables of inner blocks whose declaration a goto bypasses.
   llvm::SetVector<const clang::VarDecl *> JumpedInto;
 };
 

@@ -1,4 +1,4 @@
-//===- Memory.cpp - What a unit does to texts and blocks ------------------===//
+//===- Memory.cpp - Unit-wide facts about strings and allocations ---------===//
 
 #include "analysis/value/Memory.h"
 #include "Compat.h"
@@ -14,7 +14,7 @@ using namespace clang;
 
 namespace transver {
 
-/// Whether the program has a function of that name.
+/// True if the program itself defines a function with this name.
 static bool nameOwnBody(StringRef Name, const ASTContext &Context) {
   return llvm::any_of(Context.getTranslationUnitDecl()->lookup(
                           DeclarationName(&Context.Idents.get(Name))),
@@ -33,7 +33,7 @@ const FunctionDecl *libraryCallee(const CallExpr &Call) {
       F->getMostRecentDecl()->hasAttr<AliasAttr>() ||
       F->getMostRecentDecl()->hasAttr<IFuncAttr>())
     return nullptr;
-  // Another name for the linker may be that of a function of the program.
+  // An asm label may redirect the call to one of the program's functions.
   const auto *Label = F->getMostRecentDecl()->getAttr<AsmLabelAttr>();
   return Label && nameOwnBody(Label->getLabel(), F->getASTContext()) ? nullptr
                                                                      : F;
@@ -47,7 +47,7 @@ bool isCallOf(const Expr *E, Trait T) {
 const Expr *resultLimitOf(const CallExpr &Call) {
   if (!isCallOf(&Call, Trait::AtMostThird) || Call.getNumArgs() < 3)
     return nullptr;
-  // recv() can be asked for how much there was: MSG_TRUNC.
+  // With MSG_TRUNC, recv returns the full length of the message.
   const Expr *Flags = Call.getNumArgs() > 3 ? Call.getArg(3) : nullptr;
   return Flags && Flags->getType()->isSpecificBuiltinType(BuiltinType::Int) &&
                  !Flags->isNullPointerConstant(
@@ -116,8 +116,8 @@ bool mayRelease(const FunctionDecl &F) {
 
 namespace {
 
-/// Arrays of characters of a function of which no pointer is left anywhere: elements
-/// are used, and functions of the library that keep nothing get them.
+/// Finds the character arrays that do not escape: they are only subscripted, or
+/// passed to library functions that retain no pointer.
 class ArrayReader : public Visitor {
 public:
   bool VisitDeclRefExpr(DeclRefExpr *E) override {
@@ -180,13 +180,13 @@ public:
         What != External::Fills && What != External::CopiesText &&
         !has(*F, Trait::Forgets) && !has(*F, Trait::ReadsLine))
       return true;
-    // (A function that writes pointers may say where something in an array is.)
+    // A function such as strtol may store a pointer into the array.
     if (llvm::any_of(Call->arguments(), [](const Expr *Argument) {
           const QualType T = Argument->getType();
           return T->isPointerType() && T->getPointeeType()->isPointerType();
         }))
       return true;
-    if (has(*F, Trait::CutsText)) // which comes back to it
+    if (has(*F, Trait::CutsText)) // strtok retains the pointer.
       return true;
     for (const Expr *Argument : Call->arguments())
       if (const VarDecl *V = decayedArray(Argument))
@@ -204,7 +204,7 @@ public:
   }
 
 private:
-  /// Whether E, an array, is no pointer to something else but characters on the way.
+  /// True if E casts the array only to character or void pointers.
   static bool staysText(const Expr *E) {
     for (;; E = cast<CastExpr>(E)->getSubExpr()) {
       E = E->IgnoreParens();
@@ -224,42 +224,43 @@ private:
       Ignored.insert(E->IgnoreParenImpCasts());
   }
   llvm::DenseMap<const VarDecl *, int> Uses;
-  llvm::DenseSet<const Expr *> Ignored; ///< whose values go nowhere
-  llvm::DenseSet<const Stmt *> Last;    ///< whose values are their blocks'
+  llvm::DenseSet<const Expr *> Ignored; ///< Their values are discarded.
+  /// The values of statement expressions.
+  llvm::DenseSet<const Stmt *> Last;
 };
 
-/// Who calls whom, who releases memory by itself, and whether characters are written
-/// as something else.
+/// Finds the functions whose bodies free or write memory, and whether
+/// characters may be accessed as another type.
 class MemoryReader : public Visitor {
 public:
   explicit MemoryReader(const CallGraph &Graph) : Graph(Graph) {}
 
-  /// Whether nothing that may be a text gets another type by a cast from a pointer to
-  /// From to one to To.
+  /// True if the cast E from `From *` to `To *` cannot make a string writable
+  /// through another type.
   static bool keepsType(const CastExpr &E, QualType From, QualType To) {
     const CastKind K = E.getCastKind();
     if (K == CK_LValueToRValue || K == CK_NullToPointer ||
         (From->isCharType() && To->isCharType()))
       return true;
-    // A function returns what is new, or was something else before.
+    // A call's result is assumed to be fresh, or to regain its original type.
     if (From->isVoidType())
       return isa<CallExpr>(E.getSubExpr()->IgnoreParenCasts()) ||
              To.isConstQualified();
-    // A member of a union that is an array.
+    // An array member of a union.
     if (const auto *Decay =
             dyn_cast<ImplicitCastExpr>(E.getSubExpr()->IgnoreParens());
         Decay && Decay->getCastKind() == CK_ArrayToPointerDecay &&
         !From->isCharType() && isInUnion(Decay->getSubExpr()))
       return false;
-    if (K == CK_NoOp) // what was only read is written now
+    if (K == CK_NoOp) // The cast may remove `const`.
       return !From.isConstQualified() || To.isConstQualified();
-    // Structures and arrays may hold texts.
+    // Structs and arrays may contain strings.
     const auto MayHold = [](QualType T) {
       return T->isCharType() || T->isRecordType() || T->isArrayType();
     };
     return !MayHold(From) && !MayHold(To);
   }
-  /// What functions of the program return may be a pointer to something else.
+  /// A returned `void *` may point to something other than characters.
   bool VisitReturnStmt(ReturnStmt *S) override {
     const auto *Cast = dyn_cast_or_null<ImplicitCastExpr>(S->getRetValue());
     if (!Cast || !Cast->getType()->isVoidPointerType())
@@ -313,7 +314,8 @@ public:
                : What != External::Pure && What != External::Fresh &&
                      What != External::Ends && What != External::Allocates;
   }
-  /// (Those that are followed are local, and nobody has their addresses.)
+  /// Tracked scalars are never address-taken, so assigning one changes no
+  /// string.
   void write(const Expr *LValue) {
     const VarDecl *V = namedVariable(LValue);
     if (!V || !V->getType()->isScalarType() || V->getType()->isCharType())
@@ -336,7 +338,7 @@ public:
     IsOpen |= isa<AsmStmt, BlockExpr, CapturedStmt, AtomicExpr>(S);
     return true;
   }
-  bool VisitVarDecl(VarDecl *V) override { // whose end may do anything
+  bool VisitVarDecl(VarDecl *V) override { // A cleanup may do anything.
     IsOpen |= V->hasAttr<CleanupAttr>();
     return true;
   }
@@ -347,7 +349,8 @@ public:
               has(*F, Trait::ReturnsAnywhere));
     return true;
   }
-  /// Whether a function of the library may write where it was told to, later.
+  /// True if the library function F may retain a pointer and write through it
+  /// later.
   static bool mayKeep(const FunctionDecl &F) {
     return externalOf(F) == External::Stateful && !has(F, Trait::Forgets);
   }
@@ -371,7 +374,8 @@ private:
       Nodes.push_back(Caller);
   }
 
-  /// void * becomes, or was, something else at a call of a function of the program.
+  /// Some function returns a non-character pointer as `void *`, and some call
+  /// converts such a result to a character pointer.
   bool ReturnsOther = false, TakesText = false;
   const CallGraph &Graph;
   /// The function being traversed; not a function node at file scope.

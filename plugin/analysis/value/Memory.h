@@ -1,8 +1,10 @@
-//===- Memory.h - What a unit does to texts and blocks ----------*- C++ -*-===//
+//===- Memory.h - Unit-wide facts about memory ------------------*- C++ -*-===//
 //
-// What has to be known of a program as a whole before something is known of a text
-// or a block of memory at one place of it (Extents.h): who releases memory, whether
-// characters are written as something else, what the library may write later.
+// The flow-insensitive facts that the buffer-bounds analysis (BufferBounds.h)
+// needs about a whole unit: which calls may free or write memory, whether
+// characters may be written through another type, and whether the library
+// retains pointers to buffers. The effects of functions are over-approximated
+// and propagated over the call graph.
 //
 //===----------------------------------------------------------------------===//
 
@@ -18,46 +20,53 @@ namespace transver {
 
 class UnitCFAs;
 
-/// What is known of a unit as a whole that matters for texts and blocks.
+/// The unit-wide facts. The defaults make no guarantees.
 struct MemoryRules {
-  /// No pointer to characters becomes one to something else.
+  /// No character pointer is converted to a pointer to another type, or vice
+  /// versa.
   bool KeepsTypes = false;
-  /// The library may write to a buffer that it was given before.
+  /// The library may write to a buffer that was passed in an earlier call.
   bool KeepsBuffers = true;
-  /// Functions with a body that may release memory, canonical.
+  /// The canonical functions that may run code of the program which frees
+  /// memory. For a library function, this covers its callbacks but not its own
+  /// effect.
   llvm::DenseSet<const clang::FunctionDecl *> MayFree;
-  /// Those that may write to more than their own variables.
+  /// Likewise, for code that writes more than non-character scalar variables.
   llvm::DenseSet<const clang::FunctionDecl *> MayWrite;
-  /// Other code may run between two operations, or assembler: nothing is known.
+  /// The unit has assembly, atomics, cleanup functions, threads, signal
+  /// handlers or longjmp. No fact about memory then survives from one operation
+  /// to the next.
   bool IsOpen = true;
 };
 
 MemoryRules memoryRulesOf(UnitCFAs &Unit);
 
-/// Whether a function of the library may release a block that the program has.
+/// True if the library function F may free one of the program's allocations.
 bool mayRelease(const clang::FunctionDecl &F);
 
-/// The arrays in Body, canonical, of which no pointer is left anywhere: elements are
-/// used, and functions of the library that keep nothing get them.
+/// Returns the canonical arrays in Body that do not escape: they are only
+/// subscripted, or passed to library functions that retain no pointer.
 llvm::DenseSet<const clang::VarDecl *> privateArrays(clang::Stmt *Body);
 
-/// The function that Call calls if the library has it, also if the world's body is
-/// here; null if the program has one of its own, or nobody knows.
+/// Returns the callee if it is a library function, with or without a model.
+/// Returns null for the program's own functions and for indirect calls.
 const clang::FunctionDecl *libraryCallee(const clang::CallExpr &Call);
 bool isCallOf(const clang::Expr *E, Trait T);
-/// The argument of Call that its result does not exceed; null if there is none.
+/// Returns the argument that bounds the result of Call, as the size does for
+/// `read`, or null.
 const clang::Expr *resultLimitOf(const clang::CallExpr &Call);
 
-/// The array variable that decays there; null if there is none.
+/// Returns the array variable that decays to the pointer E, or null.
 const clang::VarDecl *decayedArray(const clang::Expr *E);
 
-/// Whether the lvalue is a part of a union.
+/// True if the lvalue is a part of a union.
 bool isInUnion(const clang::Expr *LValue);
 
-/// The bytes of what a pointer of type T counts in.
+/// Returns the size in bytes of the pointee of T: 1 for `void *`, 0 if T is not
+/// a pointer.
 uint64_t pointeeSizeOf(clang::QualType T, const clang::ASTContext &Context);
 
-/// E without parentheses and the casts that keep a pointer and what it counts in.
+/// Strips parentheses, and pointer casts that preserve the size of the pointee.
 const clang::Expr *asPointer(const clang::Expr *E,
                              const clang::ASTContext &Context);
 

@@ -1,4 +1,4 @@
-//===- UnitScan.cpp - Who calls whom, and writes what ---------------------===//
+//===- UnitScan.cpp - Unit-wide facts about globals and functions ---------===//
 
 #include "analysis/value/UnitScan.h"
 #include "Compat.h"
@@ -21,7 +21,7 @@ bool isBuiltinAddressOf(const CallExpr &Call) {
   return F && F->getIdentifier() && F->getName() == "__builtin_addressof";
 }
 
-/// Other names by which somebody may mean what D says.
+/// Adds the symbol that D refers to through an alias or an asm label.
 static void noteNames(const Decl &D, llvm::StringSet<> &Aliased) {
   if (const auto *A = D.getAttr<AliasAttr>())
     Aliased.insert(A->getAliasee());

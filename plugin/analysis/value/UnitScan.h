@@ -1,8 +1,9 @@
-//===- UnitScan.h - Who calls whom, and writes what -------------*- C++ -*-===//
+//===- UnitScan.h - Facts about globals and functions -----------*- C++ -*-===//
 //
-// One walk over a unit that notes what has to be known of it before anything is known
-// of a variable: who calls a function by its name, and whether it is called otherwise;
-// who writes a variable of file scope, and whether somebody has its address.
+// One syntactic pass that precedes the interval analysis. It determines which
+// functions have only known callers, so that argument ranges can be passed to
+// them, and which globals are written only by name, so that their values can be
+// tracked. All sets over-approximate and hold canonical declarations.
 //
 //===----------------------------------------------------------------------===//
 
@@ -21,19 +22,20 @@
 
 namespace transver {
 
-/// What a unit does with getopt() and its variables.
+/// How a unit uses getopt and its variables.
 struct GetoptUses {
   unsigned Calls = 0;
-  const clang::BinaryOperator *Last = nullptr; ///< `letter = getopt(…)`
-  /// To optarg, and to optind, but in getopt() itself.
+  const clang::BinaryOperator *Last = nullptr; ///< The last `c = getopt(...)`.
+  /// Code outside the library models assigns to optarg or to optind.
   bool WritesOptarg = false, WritesOptind = false;
 
-  /// That assignment if, in this unit, it alone says what is in optarg.
+  /// Returns Last if it is the unit's only call of getopt, and nothing else
+  /// writes its target or optarg. Otherwise returns null.
   const clang::BinaryOperator *
   only(const llvm::DenseSet<const clang::VarDecl *> &WrittenAgain) const;
 };
 
-/// Who calls whom by name, and which functions are called otherwise, too.
+/// Scans the unit on construction.
 class UnitScan : public Visitor {
 public:
   explicit UnitScan(UnitCFAs &Unit);
@@ -58,27 +60,30 @@ public:
       DirectCallers;
   llvm::DenseSet<const clang::Expr *> Named;
   llvm::DenseSet<const clang::FunctionDecl *> EscapedFunctions;
-  /// By whom something is sorted.
+  /// Functions passed as comparators to library functions such as `qsort`.
   llvm::DenseSet<const clang::FunctionDecl *> Comparators;
   llvm::StringSet<> Aliased;
   std::vector<const clang::VarDecl *> Defined;
-  llvm::DenseSet<const clang::VarDecl *> Written, WrittenAgain; ///< canonical
-  /// Those that may be written otherwise, too.
+  /// At least once, and twice.
+  llvm::DenseSet<const clang::VarDecl *> Written, WrittenAgain;
+  /// Variables that may be written other than by an assignment to their name.
   llvm::SetVector<const clang::VarDecl *> Addressed;
-  /// By variables of file scope who writes them.
+  /// For each global, the functions that write it by name or take its address.
   llvm::DenseMap<const clang::VarDecl *,
                  llvm::SetVector<const clang::FunctionDecl *>>
       Writers;
   
   GetoptUses Getopt;
-  /// How often each is named but to read an element of it, or to ask for its size.
+  /// For each variable, the number of references other than element loads and
+  /// `sizeof`.
   llvm::DenseMap<const clang::VarDecl *, int> Uses;
   bool HasAssembly = false;
-  /// A function that is somewhere else, which may do all that other files can.
+  /// The unit calls an unknown function, which may access all visible symbols.
   bool CallsOutside = false;
-  const clang::FunctionDecl *Caller = nullptr; ///< the one under way
+  const clang::FunctionDecl *Caller = nullptr; ///< The function being scanned.
 
-  /// The functions whose call may write V.
+  /// Returns the functions, with or without a body, during which V may be
+  /// written.
   llvm::DenseSet<const clang::FunctionDecl *>
   mayWrite(const clang::VarDecl *V) const;
 
@@ -89,9 +94,9 @@ private:
   AddressCollector Addresses{Addressed};
 };
 
-/// Whether Call is another word for `&`.
+/// True if Call is `__builtin_addressof`.
 bool isBuiltinAddressOf(const clang::CallExpr &Call);
-/// `__real__ x`, which may be written.
+/// True for `__real__ x` and `__imag__ x`, which can be assigned.
 bool isComplexPart(const clang::UnaryOperator &E);
 
 } // namespace transver

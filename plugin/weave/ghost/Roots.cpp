@@ -1,4 +1,4 @@
-//===- Roots.cpp - Where a search for blocks begins -----------------------===//
+//===- Roots.cpp - The root set for leak detection ------------------------===//
 
 #include "weave/ghost/Roots.h"
 #include "analysis/effects/CallGraph.h"
@@ -15,7 +15,7 @@ using namespace clang;
 namespace transver {
 namespace {
 
-/// Whether Call may be an end of the program.
+/// True if Call may terminate the program.
 bool mayEnd(UnitCFAs &CFAs, const CallExpr *Call) {
   auto IsEnd = [&](StringRef Name) {
     return !(CFAs.AbortIgnored && has(Name, Trait::Aborts));
@@ -29,23 +29,24 @@ bool mayEnd(UnitCFAs &CFAs, const CallExpr *Call) {
 
 } // namespace
 
-/// The calls of a function, its declarations of variables, and its jumps.
+/// The declarations and jumps of a function.
 struct Roots::Body {
   struct Declared {
     const DeclStmt *S;
-    const Stmt *Parent; ///< the block, or the `for`
+    const Stmt *Parent; ///< The enclosing block or `for`.
   };
   std::vector<Declared> Declarations;
-  /// Where control jumps from, which is anywhere for a label whose address is
-  /// taken, and to.
+  /// The source and target of each jump. The source is invalid for a label
+  /// whose address is taken.
   std::vector<std::pair<SourceLocation, SourceLocation>> Jumps;
-  /// Labels and cases that stand in a block, so that a statement may follow them.
+  /// The labels and cases directly within a block, after which a statement can
+  /// be inserted.
   std::vector<const Stmt *> Labels;
-  std::vector<const DeclRefExpr *> Threads; ///< where they are started
+  std::vector<const DeclRefExpr *> Threads; ///< Thread creations.
   bool HasStatics = false;
 };
 
-/// Finds the bodies of a unit, and the addresses that it takes.
+/// Fills in the Body of each function, and collects address-taken variables.
 class Roots::Scan : public UnitListener {
 public:
   Scan(std::vector<std::unique_ptr<Body>> &Bodies,
@@ -107,7 +108,7 @@ private:
 
   std::vector<std::unique_ptr<Body>> &Bodies;
   AddressCollector Taken;
-  Body Outside; ///< of all functions: nobody asks for it
+  Body Outside; ///< For code outside functions; discarded.
   Body *Current = &Outside;
 };
 
@@ -141,8 +142,8 @@ Roots::Roots(UnitWeave &Unit, UnitCFAs &CFAs, Blocks &Sets)
   Noted = CallGraph::get(CFAs).reaching(Ending);
 }
 
-/// A pointer fits into V, and may get there: as a pointer, an integer of its
-/// size, or byte by byte.
+/// True if V may hold a pointer: as a pointer, as an integer of that size, or
+/// copied bytewise.
 bool Roots::counts(const VarDecl &V) const {
   ASTContext &Context = Unit.Context;
   QualType T = V.getType();
@@ -181,8 +182,9 @@ void Roots::refuse(const VarDecl &V, StringRef Why) {
                               "' points to a block is not known: " + Why);
 }
 
-/// Control that jumps over the declaration D does not note V there, so Text stands behind
-/// the labels at which it arrives, too. False if that cannot be.
+/// A jump past the declaration S skips the registration of V, so this repeats
+/// it, as Text, after each label that such a jump targets. Returns false if
+/// that is impossible.
 bool Roots::noteAtLabels(const VarDecl &V, const DeclStmt &S,
                          const Stmt *Parent, const Body &Of, const Code &Text) {
   const TokenBuffer &Tokens = Unit.Tokens;
@@ -301,7 +303,8 @@ void Roots::prepare(unsigned I, const CFA &C, std::vector<Site> &Sites) {
     };
     Own.push_back(std::move(S));
   }
-  // The activation has ended when an automaton sees the end of the program.
+  // The frame must be popped before an automaton observes the end of the
+  // program.
   Sites.insert(Sites.begin(), Own.begin(), Own.end());
 }
 
@@ -317,7 +320,7 @@ std::vector<Blocks::Global> Roots::globals() const {
     const VarDecl *Known = V->getDefinition();
     if (!Known)
       Known = V->getMostRecentDecl();
-    // A variable of another unit need not exist if nothing here uses it.
+    // Referring to an unused external variable could break linking.
     bool IsDefined = V->hasDefinition() != VarDecl::DeclarationOnly;
     if (counts(*Known) && (IsDefined || Known->isUsed()))
       All.push_back({Unit.Fresh.renamed(V->getName().str()),

@@ -1,14 +1,14 @@
-//===- Roots.h - Where a search for blocks begins ---------------*- C++ -*-===//
+//===- Roots.h - The root set for leak detection ----------------*- C++ -*-===//
 //
-// A block is reached if a variable holds an address in it, or one in another
-// block that is reached and holds one. The variables are those of the whole
-// unit; those that functions declare `static`; and, where the program ends in
-// the middle of functions (`exit`), the variables of all activations. The
-// latter two have names only where they are declared, so their addresses are
-// noted there: of a static variable for good, of others until the function
-// returns.
+// An allocation is reachable if a root variable, or another reachable
+// allocation, points into it. The roots are the file-scope variables, the
+// static locals and, if the program exits from within a call, the locals of all
+// active functions. Locals can be named only in their scope, so their addresses
+// are registered at their declaration: permanently for a static local,
+// otherwise until the function returns.
 //
-// Only functions from which the program may end note their variables.
+// Automatic variables are registered only in functions from which the call
+// graph reaches an exit.
 //
 //===----------------------------------------------------------------------===//
 
@@ -24,16 +24,16 @@ public:
   Roots(UnitWeave &Unit, UnitCFAs &CFAs, Blocks &Sets);
   ~Roots();
 
-  /// Whether variables of function I must be noted.
+  /// True if function I has variables to register.
   bool concerns(unsigned I) const {
     return !Sets.followsOne() && !Sets.neverLoses() &&
            (Noted[I] || HasStatics[I]);
   }
 
-  /// Notes the variables of function I: edits, and sites.
+  /// Adds the edits and sites that register the variables of function I.
   void prepare(unsigned I, const CFA &C, std::vector<Site> &Sites);
 
-  /// The variables of the unit.
+  /// Returns the file-scope roots.
   std::vector<Blocks::Global> globals() const;
 
 private:
@@ -51,11 +51,11 @@ private:
 
   UnitWeave &Unit;
   Blocks &Sets;
-  llvm::BitVector Noted;      ///< by function: the program may end in it
-  std::vector<bool> HasStatics; ///< by function
+  llvm::BitVector Noted;      ///< By function: it may be active at exit.
+  std::vector<bool> HasStatics; ///< By function.
   std::vector<std::unique_ptr<Body>>
-      Bodies; ///< by function, until it is prepared
-  /// Variables of which some code has the address.
+      Bodies; ///< By function, until prepare() consumes it.
+  /// The variables whose address is taken anywhere in the unit.
   llvm::SetVector<const clang::VarDecl *> AddressTaken;
 };
 

@@ -1,4 +1,4 @@
-//===- Watched.cpp - Memory of a program that is built in parts -----------===//
+//===- Watched.cpp - Memory checks for separate compilation ---------------===//
 
 #include "weave/ghost/Watched.h"
 #include "code/Fixed.h"
@@ -20,7 +20,8 @@ constexpr c::Fixed WatchedC{
 #include "transver/watched.inc"
 };
 
-/// The call that tells of Object, an address and a size, in this frame.
+/// Returns the call that registers Object, an address and a size, in this
+/// frame.
 Code pushText(StringRef Kind, const Code &Object) {
   return c::quote("__transver_watched_push(__transver_$0, $1, "
                   "__builtin_frame_address(0), __builtin_return_address(0))",
@@ -49,7 +50,7 @@ bool anyAction(const Site &S, llvm::function_ref<bool(const Action &)> Is) {
 
 bool adds(const Action &Act) { return asks(Act, "ADD"); }
 
-/// Whether a pointer may be in a variable of type T, also as a number.
+/// True if a variable of type T may hold a pointer, possibly as an integer.
 bool mayHoldPointer(QualType T, const ASTContext &Context) {
   T = Context.getBaseElementType(T);
   return !T->isArithmeticType() ||
@@ -57,8 +58,8 @@ bool mayHoldPointer(QualType T, const ASTContext &Context) {
           Context.getTypeSize(T) == Context.getTypeSize(Context.VoidPtrTy));
 }
 
-/// Whether V, a static variable, is this unit's, of its type's size, and can be
-/// mentioned without making the program need more of the linker.
+/// True if the static variable V can be registered: it belongs to this unit,
+/// has the size of its type, and referring to it adds no link-time dependency.
 bool isPlainStatic(const VarDecl &V) {
   const RecordDecl *Record = V.getType()->getAsRecordDecl();
   return V.getIdentifier() && !V.getType()->isIncompleteType() &&
@@ -76,20 +77,21 @@ bool isPlainStatic(const VarDecl &V) {
 
 } // namespace
 
-/// What a function does with its frame.
+/// The stack objects and jumps of a function.
 struct Watched::Body {
   struct Declared {
     const DeclStmt *S;
-    const Stmt *Parent; ///< the block, or the `for`
+    const Stmt *Parent; ///< The enclosing block or `for`.
   };
   std::vector<Declared> Declarations;
   llvm::SmallPtrSet<const VarDecl *, 8> Addressed;
   llvm::SmallPtrSet<const Stmt *, 2> Allocas;
-  std::vector<std::pair<SourceLocation, SourceLocation>> Jumps; ///< from, to
+  std::vector<std::pair<SourceLocation, SourceLocation>> Jumps; ///< From, to.
   bool IsOpen = false;
   bool HasVLA = false;
-  bool ScopesTakeGuards = true; ///< no jump forbids it
-  bool TakesGuards = true;      ///< not even for the whole function
+  bool ScopesTakeGuards = true; ///< No jump prevents guards in inner scopes.
+  /// False with `musttail`, which forbids all guards.
+  bool TakesGuards = true;
 
   void walk(const Stmt *S);
   void visit(const Stmt &S);
@@ -131,7 +133,7 @@ void Watched::Body::visit(const Stmt &S) {
     for (const Decl *D : Declaration->decls())
       if (const auto *V = dyn_cast<VarDecl>(D)) {
         HasVLA |= V->getType()->isVariablyModifiedType();
-        // Its function runs behind the guard's.
+        // Its cleanup function would run after the guard's.
         IsOpen |= V->hasAttr<CleanupAttr>();
       }
   } else if (const auto *Goto = dyn_cast<GotoStmt>(&S)) {
@@ -158,7 +160,7 @@ void Watched::Body::takeAddress(const Expr *E) {
   const auto *Unary = dyn_cast<UnaryOperator>(E);
   if (Member && !Member->isArrow())
     return takeAddress(Member->getBase());
-  if (Unary && Unary->getOpcode() != UO_Deref) // __real__
+  if (Unary && Unary->getOpcode() != UO_Deref) // __real__ or __imag__.
     return takeAddress(Unary->getSubExpr());
   if (const auto *Ref = dyn_cast<DeclRefExpr>(E)) {
     const auto *V = dyn_cast<VarDecl>(Ref->getDecl());
@@ -170,8 +172,8 @@ void Watched::Body::takeAddress(const Expr *E) {
             !isa<ArraySubscriptExpr, clang::StringLiteral, PredefinedExpr>(E);
 }
 
-/// Whether the variables of D are used only behind D, and until their scope is
-/// left.
+/// True if a guard after D covers the whole time during which its variables are
+/// accessed.
 bool Watched::Body::takesGuard(const Declared &D,
                                const TokenBuffer &Tokens) const {
   if (!ScopesTakeGuards || !isa<CompoundStmt>(D.Parent))
@@ -197,7 +199,8 @@ bool Watched::Body::takesGuard(const Declared &D,
   });
 }
 
-/// Leaves in Addressed and Allocas what can be told of.
+/// Removes the objects that cannot be registered from Addressed and Allocas,
+/// and marks the frame as open if there are any.
 void Watched::Body::settle(const TokenBuffer &Tokens) {
   for (const Declared &D : Declarations) {
     llvm::SmallVector<const VarDecl *, 2> Own;
@@ -210,7 +213,7 @@ void Watched::Body::settle(const TokenBuffer &Tokens) {
     for (const VarDecl *V : Own)
       Addressed.erase(V);
   }
-  // The end of an array's scope frees what was allocated in it.
+  // Leaving the scope of a variable-length array also frees later allocas.
   if (llvm::any_of(Allocas, [&](const Stmt *Call) {
         return HasVLA ||
                cast<CallExpr>(Call)->getArg(0)->HasSideEffects(
@@ -262,8 +265,8 @@ Code Watched::function(StringRef Word) {
   return ("__transver_watched_" + Word).str();
 }
 
-/// Leaves of the functions that a pointer may hold at S those that manage the
-/// heap or that the unit names: to name others is to need them of the linker.
+/// Restricts the guards of an indirect call to heap functions and to functions
+/// that the unit refers to. Naming any other would add a link-time dependency.
 static void narrow(Site &S, const ASTContext &Context) {
   auto IsRemote = [&](StringRef Name) {
     const FunctionDecl *F = functionNamed(Name, Context);
@@ -316,13 +319,13 @@ Code Watched::guard(const VarDecl &V) {
                                     Unit.Fresh.renamed(V.getName().str())));
 }
 
-/// A declaration, which may stand where no statement may, that evaluates
-/// Expression.
+/// Wraps Expression in a declaration, which is allowed where a statement is
+/// not.
 Code Watched::evaluated(const Code &Expression) {
   return c::statements("int __transver_told$0 = $1;", ++Count, Expression);
 }
 
-/// Its address is out then, so the optimiser keeps what is written to it.
+/// Makes the address of V escape, so that the optimizer keeps V in memory.
 Code Watched::stays(const VarDecl &V) const {
   return c::call(function("stays"), address(V));
 }
@@ -344,7 +347,7 @@ bool unregister(const VarDecl &V, UnitWeave &Unit) {
   const TokenIndex Name = Unit.Tokens.indexOf(V.getLocation());
   while (At < Name && !Unit.Tokens[At].is(tok::kw_register))
     ++At;
-  // (Without the word, `register *p;` would be no declaration.)
+  // Without the keyword, `register *p;` would not be a declaration.
   if (V.hasAttr<AsmLabelAttr>() || At >= Name || Name == Unit.Tokens.size() ||
       (Parameter && Unit.Tokens[At + 1].is(tok::star)))
     return false;
@@ -361,7 +364,7 @@ void Watched::tellOfEntry(const FunctionDecl &F, const Body &B, bool MayEnd) {
         "__transver_watched_returns))) = __transver_watched_main(1);",
         ++Count));
   if (AsksWithin && (B.IsOpen || !B.Addressed.empty() || !B.Allocas.empty())) {
-    // A structure that is returned may lie in the caller's frame.
+    // A returned struct may be stored in the caller's frame.
     const bool OpensCallers = B.IsOpen && F.getReturnType()->isRecordType();
     Text.push_back(guard(B.IsOpen ? "OPEN_FRAME" : "FRAME",
                          OpensCallers ? "0, 1" : "0, 0"));
@@ -446,8 +449,8 @@ void Watched::addSites(const Body &B, const CFA &C, std::vector<Site> &Sites) {
     };
     Own.push_back(std::move(S));
   }
-  // What functions that have returned left on the stack would lie in the gaps of the
-  // frames of exit(), and keep lost blocks from being called so.
+  // Clear the stack before exit: stale pointers in the padding of its frames
+  // would hide leaks.
   for (const Edge &E : C.Edges) {
     const FunctionDecl *Callee =
         AsksLost && E.Op.K == Operation::Kind::Call

@@ -1,23 +1,23 @@
-//===- Watched.h - Memory of a program that is built in parts ---*- C++ -*-===//
+//===- Watched.h - Memory checks for separate compilation -------*- C++ -*-===//
 //
-// A unit of a build cannot keep a set of blocks: libraries that nobody weaves
-// allocate and free, too. But where an automaton says that its sets are meant
-// to be the heap (`NATIVE "monitor heap"`), the allocator of the running
-// program can answer for them: utils/runtime/watch. HAS, WITHIN and LOST become
-// calls of it, and ADD only says where a block was allocated.
+// A separately compiled unit cannot maintain its own set of allocations,
+// because uninstrumented libraries also allocate and free. If an automaton
+// declares that its sets model the heap (`NATIVE "monitor heap"`), the run-time
+// allocator in utils/runtime/watch answers for them: HAS, WITHIN and LOST
+// become calls to it, and ADD only records the allocation site.
 //
-// What the allocator cannot see, the unit tells it:
+// The unit registers the objects that the allocator cannot see:
 //
-//   for WITHIN  the variables whose address is taken, from their declaration to
-//               the end of their scope (a guard with `cleanup` stands behind
-//               them), what alloca() gives, and the static ones;
-//   for LOST    when main returns. And variables that may hold a pointer stay
-//               in memory wherever the program may end, so that a block is not
-//               lost because the optimiser had no more use for its variable.
+//   for WITHIN  address-taken variables, from their declaration to the end of
+//               their scope (by a guard variable with a `cleanup` attribute), the
+//               results of alloca, and static variables;
+//   for LOST    the return from main. Variables that may hold a pointer are also
+//               kept in memory wherever the program may exit, so that optimizing
+//               a variable away does not cause a leak report.
 //
-// Nothing is refused here. A function with an object that cannot be told of (a
-// jump skips its declaration, it has no name) says that its frame is *open*,
-// and less is judged there.
+// No program is rejected. If an object cannot be registered, because it is
+// unnamed or a jump skips its declaration, its function's frame is marked as
+// open, and fewer accesses to it are checked.
 //
 //===----------------------------------------------------------------------===//
 
@@ -28,7 +28,8 @@
 
 namespace transver {
 
-/// Makes V a variable that has an address; false if it must have none.
+/// Removes the `register` specifier from V so that its address can be taken.
+/// Returns false if that is impossible.
 bool unregister(const clang::VarDecl &V, UnitWeave &Unit);
 
 class Watched {
@@ -36,20 +37,22 @@ public:
   Watched(UnitWeave &Unit, UnitCFAs &CFAs);
   ~Watched();
 
-  /// The function behind a building block of a set.
+  /// Returns the run-time function that implements the set operation Word.
   static Code function(llvm::StringRef Word);
 
-  /// Whether S says only what the allocator knows better: that somebody
-  /// keeps a block, or what a pool does within its own. May take alternatives from S.
+  /// True if S only duplicates what the allocator tracks: that an allocation is
+  /// retained, or what a pool allocator does within its own memory. May remove
+  /// alternatives from S.
   bool isNeedless(Site &S) const;
 
-  /// Tells of the variables of function I: edits, and sites.
+  /// Adds the edits and sites that register the variables of function I.
   void prepare(unsigned I, const CFA &C, std::vector<Site> &Sites);
 
-  /// Whether something was told of a variable of a function.
+  /// True if any local variable or frame was registered.
   bool hasTold() const { return Count != 0; }
 
-  /// Definitions for the top of the output, and for its end, which may be none.
+  /// The definitions for the start and the end of the output; the latter may be
+  /// empty.
   Code prologue() const;
   Code epilogue() const;
 
@@ -59,7 +62,7 @@ private:
   void tellOfDeclarations(const Body &B, bool MayEnd, bool HasStatics);
   void addSites(const Body &B, const CFA &C, std::vector<Site> &Sites);
   Code address(const clang::VarDecl &V) const;
-  /// The declaration of what tells of Object until its scope ends; of the variable V.
+  /// Returns a declaration that registers Object, or V, until the scope ends.
   Code guard(llvm::StringRef Kind, const Code &Object);
   Code guard(const clang::VarDecl &V);
   Code evaluated(const Code &Expression);
@@ -68,9 +71,9 @@ private:
 
   UnitWeave &Unit;
   bool AsksWithin = false, AsksLost = false;
-  std::vector<Body> Bodies; ///< by function
-  llvm::BitVector MayEnd;   ///< by function: the program may end in it
-  unsigned Count = 0;       ///< of the names that were made
+  std::vector<Body> Bodies; ///< By function.
+  llvm::BitVector MayEnd;   ///< By function: it may be active at exit.
+  unsigned Count = 0;       ///< The number of names generated.
 };
 
 } // namespace transver
