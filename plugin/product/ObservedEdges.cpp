@@ -316,8 +316,8 @@ struct UnseenCalls : Visitor {
     Diags.Report(Call->getExprLoc(),
                  Diags.getCustomDiagID(
                      DiagnosticsEngine::Warning,
-                     "transver: automaton '%0' does not see calls of '%1' "
-                     "whose result is dropped; their pattern is {%1($?)}"))
+                     "transver: automaton '%0' does not match calls of '%1' "
+                     "whose result is unused; match them with {%1($?)}"))
         << A->Name << F->getName();
     Seen.erase(Found); // Warn once per function.
     return true;

@@ -147,19 +147,18 @@ bool ShadowPlan::refuses(Place &P, const Effect &Whole) {
   else if (Whole.Jumps && !P.IsWide)
     P.Refusal = "it contains a call of setjmp or longjmp";
   else if (Whole.CallsUnknown && !P.IsWide)
-    P.Refusal = "it calls a function that is not known";
+    P.Refusal = "it calls an unknown function through a pointer";
   else if (Whole.KeepsLiteral && !P.IsWide)
-    P.Refusal = "it keeps the address of a compound literal";
+    P.Refusal = "it stores the address of a compound literal";
   else if (Whole.HasCleanup && !P.IsWide)
     P.Refusal = "it declares a variable with a cleanup function";
   else if (Whole.ReadsVolatile && !P.IsWide && !Wanted.Unfair)
-    P.Refusal = "it reads memory that is volatile or atomic, and may change "
-                "by itself";
+    P.Refusal = "it reads memory that is volatile or atomic, and may change asynchronously";
   else if (Effects.hasAliases())
-    P.Refusal = "a variable of the unit has two names";
+    P.Refusal = "a variable has an alias or an asm label";
   else if ((Effects.hasOthers() || handlesSignals(Unit.Context)) &&
            !Wanted.Unfair && (Whole.Refs.any() || Whole.ReadsMemory))
-    P.Refusal = "it reads what a thread or a handler may write";
+    P.Refusal = "it reads state that a thread or a signal handler may write";
   return !P.Refusal.empty();
 }
 
@@ -167,7 +166,7 @@ bool ShadowPlan::refuses(Place &P, const Effect &Whole) {
 void ShadowPlan::refuseVolatile(Place &P, const VarDecl *V) const {
   if (P.Refusal.empty() && containsVolatile(V->getType(), Unit.Context))
     P.Refusal = ("it changes '" + V->getName() +
-                 "', which is volatile, and is decided by it")
+                 "', which is volatile, and depends on its value")
                     .str();
 }
 
@@ -177,8 +176,8 @@ void ShadowPlan::refusePolled(Place &P, const VarDecl *V) const {
   if (P.Refusal.empty() && !Wanted.Unfair &&
       (!V->hasLocalStorage() || Effects.isAddressTaken(V)) &&
       containsVolatile(V->getType(), Unit.Context))
-    P.Refusal = ("it is decided by '" + V->getName() +
-                 "', which is volatile or atomic, and may change by itself")
+    P.Refusal = ("it depends on '" + V->getName() +
+                 "', which is volatile or atomic, and may change asynchronously")
                     .str();
 }
 
@@ -223,7 +222,7 @@ void ShadowPlan::finishPlace(Place &P, const Effect &Whole) {
       refuseVolatile(P, S.V);
     if (hasFlexibleMember(S.V->getType()))
       P.Refusal =
-          ("the size of '" + S.V->getName() + "' is not that of its type")
+          ("the size of '" + S.V->getName() + "' differs from that of its type")
               .str();
   }
   if (Whole.Allocates) {
@@ -236,12 +235,12 @@ void ShadowPlan::finishPlace(Place &P, const Effect &Whole) {
     P.Doubts.push_back("it calls functions of other units");
   }
   if (P.UsesLog)
-    P.Doubts.push_back("its log of memory has room for few cells");
+    P.Doubts.push_back("its write log has limited capacity");
   if (!P.IsLoop && llvm::any_of(P.Shadow, [&](const ShadowVariable &S) {
         return holdsPointer(S.V->getType(), Unit.Context) &&
                (isa<ParmVarDecl>(S.V) || passesOwnAddresses());
       }))
-    P.Doubts.push_back("addresses of its own variables may be passed down");
+    P.Doubts.push_back("addresses of its local variables may be passed to recursive calls");
   constexpr unsigned Most = 4; // Functions to list by name.
   unsigned Named = 0;
   for (unsigned F : Whole.Stateful.set_bits()) {
@@ -258,9 +257,9 @@ void ShadowPlan::finishPlace(Place &P, const Effect &Whole) {
         !Effects.externals()[F]->getReturnType()->isVoidType())
       continue;
     if (Wanted.Repeats && P.AlarmDoubt.empty())
-      P.AlarmDoubt = "'" + Name + "' may answer as before";
+      P.AlarmDoubt = "'" + Name + "' may repeat its results";
     P.Doubts.push_back("it calls '" + Name +
-                       "', which may have a state of its own");
+                       "', which may have internal state");
   }
   if (Effects.hasOthers() && Wanted.Unfair)
     P.AlarmDoubt = "threads and handlers may never run";
@@ -358,7 +357,7 @@ void ShadowPlan::planLoop(unsigned I, LocationId Head,
   for (unsigned V : Whole.Mods.set_bits())
     Mods.insert(Effects.variables()[V]);
   if (ReadsShared && Effects.hasOthers() && !Wanted.Unfair)
-    P.Refusal = "it reads what a thread or a handler may write";
+    P.Refusal = "it reads state that a thread or a signal handler may write";
   if (!P.Refusal.empty() || refuses(P, Whole)) {
     addPlace(std::move(P));
     return;
@@ -403,7 +402,7 @@ void ShadowPlan::planLoop(unsigned I, LocationId Head,
       continue;
     if (Declared.count(V)) {
       P.Refusal =
-          ("'" + V->getName() + "' is declared in it and outlives a round")
+          ("'" + V->getName() + "' is declared in the loop and outlives an iteration")
               .str();
       continue;
     }
@@ -457,18 +456,18 @@ void ShadowPlan::planFunction(unsigned I) {
   P.IsLoop = false;
   P.IsRecursive = Effects.graph().isRecursive(I);
   if (mayBeExpandedElsewhere(*C.Function))
-    P.NoInstance = P.Refusal = "other units may expand it";
+    P.NoInstance = P.Refusal = "it is an inline function that other units may inline";
   if (!Wanted.Shadows || !P.IsRecursive)
     return addPlace(std::move(P));
   const Effect &Whole = Effects.of(I);
   for (const Edge &E : C.Edges)
     if (const auto *Return = dyn_cast_or_null<ReturnStmt>(E.Op.Node);
         Return && Unit.calls().isTailCall(Return))
-      P.Refusal = "it returns by a call that must be a jump";
+      P.Refusal = "it contains a musttail call";
   if (!P.Refusal.empty() || refuses(P, Whole))
     return addPlace(std::move(P));
   if (Whole.UsesOwnAddresses && !P.IsWide) {
-    P.Refusal = "it computes with the addresses of its own variables";
+    P.Refusal = "it computes with the addresses of its local variables";
     return addPlace(std::move(P));
   }
   llvm::DenseSet<const VarDecl *> Read;

@@ -17,7 +17,7 @@ void refuse(LoweredUnit &Unit, SourceLocation Loc, const Twine &Why) {
   DiagnosticsEngine &Diags = Unit.Context.getDiagnostics();
   Diags.Report(Loc,
                Diags.getCustomDiagID(DiagnosticsEngine::Error,
-                                     "transver: threads cannot take turns: %0"))
+                                     "transver: cannot sequentialize threads: %0"))
       << Why.str();
 }
 
@@ -105,7 +105,7 @@ public:
 
   void walkBody() {
     if (F.Decl->isVariadic())
-      hinder(F.Decl->getLocation(), "it takes any number of arguments");
+      hinder(F.Decl->getLocation(), "it is variadic");
     for (const ParmVarDecl *V : F.Decl->parameters())
       declare(*V);
     for (const Stmt *S : F.Decl->getBody()->children()) {
@@ -141,12 +141,12 @@ private:
   bool look(const Stmt *S) {
     if (const auto *E = dyn_cast<Expr>(S);
         E && !E->isLValue() && isFixed(E->getType()))
-      hinder(S->getBeginLoc(), "a structure with a constant cannot be kept");
+      hinder(S->getBeginLoc(), "it uses a struct with a const member");
     if (const auto *E = dyn_cast<CallExpr>(S))
       return call(*E), false;
     if (const auto *E = dyn_cast<UnaryExprOrTypeTraitExpr>(S)) {
       if (E->isArgumentType() && E->getArgumentType()->isVariablyModifiedType())
-        hinder(S->getBeginLoc(), "the size of a type is not constant");
+        hinder(S->getBeginLoc(), "it uses a variably modified type");
       return false;
     }
     if (const auto *E = dyn_cast<ArraySubscriptExpr>(S);
@@ -156,7 +156,7 @@ private:
       return walk(E->getSemanticForm()), false;
     if (const auto *E = dyn_cast<UnaryOperator>(S);
         E && E->getType()->isVariablyModifiedType())
-      hinder(S->getBeginLoc(), "the size of a type is not constant");
+      hinder(S->getBeginLoc(), "it uses a variably modified type");
     const auto *B = dyn_cast<BinaryOperator>(S);
     const auto *U = dyn_cast<UnaryOperator>(S);
     const auto *Cast = dyn_cast<CastExpr>(S);
@@ -183,7 +183,7 @@ private:
              (isa<AsmStmt>(S) && !S->children().empty()) ||
              (isa<CStyleCastExpr>(S) &&
               Cast->getType()->isVariablyModifiedType()))
-      hinder(S->getBeginLoc(), "this cannot be taken apart");
+      hinder(S->getBeginLoc(), "it contains a construct that cannot be split into steps");
     return true;
   }
 
@@ -211,14 +211,14 @@ private:
       T = Array->getElementType();
     }
     if (T->isVariablyModifiedType())
-      hinder(D.getLocation(), "the size of a type is not constant");
+      hinder(D.getLocation(), "it uses a variably modified type");
     else if (D.hasAttr<CleanupAttr>())
-      hinder(D.getLocation(), "without '--models' nothing calls the cleanup");
+      hinder(D.getLocation(), "it uses a cleanup attribute, which requires '--models'");
     else if (V && V->hasLocalStorage() && isFixed(T))
-      hinder(D.getLocation(), "a structure with a constant cannot be kept");
+      hinder(D.getLocation(), "it uses a struct with a const member");
     else if (StringRef(T.getCanonicalType().getAsString())
                  .contains("__va_list_tag"))
-      hinder(D.getLocation(), "a list of arguments cannot be kept");
+      hinder(D.getLocation(), "it uses a va_list");
   }
 
   void access(const Expr *LValue, bool Writes) {
@@ -237,7 +237,7 @@ private:
   void name(const DeclRefExpr &Name) {
     const auto *G = dyn_cast<FunctionDecl>(Name.getDecl());
     if (!G && Name.getDecl()->getMostRecentDecl()->hasAttr<AliasAttr>())
-      refuse(P.Unit, Name.getLocation(), "this variable has two names");
+      refuse(P.Unit, Name.getLocation(), "variable aliases are not supported");
     else if (G && isPrimitive(*G) && !InStep)
       refuse(P.Unit, Name.getLocation(),
              "the address of '" + G->getName() + "' is taken");
@@ -253,7 +253,7 @@ private:
       walk(E.getCallee());
     else if (G->hasAttr<ReturnsTwiceAttr>() ||
              (!G->hasBody() && nameOf(G).contains("alloca")))
-      hinder(E.getBeginLoc(), "what this call gives ends with the activation");
+      hinder(E.getBeginLoc(), "it calls alloca or setjmp");
     if (!Name.empty())
       P.Primitives.push_back(&E);
     P.Tries |= Name.contains("trylock") || Name.contains("timedlock") ||

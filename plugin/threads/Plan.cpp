@@ -38,7 +38,7 @@ Plan::Plan(LoweredUnit &Unit) : Unit(Unit), Definitions(Unit.Context) {
                           functionIn(C.E->getArg(2)) != nullptr});
     }
   if (Unit.Context.getLangOpts().OpenMP)
-    refuse(Unit, SourceLocation(), "those of OpenMP are not known");
+    refuse(Unit, SourceLocation(), "OpenMP is not supported");
   if (!Main) {
     if (!Starts.empty())
       refuse(Unit, Starts[0].E->getBeginLoc(), "the program has no main");
@@ -105,7 +105,7 @@ void Plan::number() {
     Threads += S.Count;
     if (S.Count < Times)
       tell(S.E->getBeginLoc(), "more threads may be started here",
-           "a run ends behind " + Twine(S.Count) + " ('--threads')", false);
+           "executions are cut off after " + Twine(S.Count) + " threads (see '--threads')", false);
   }
 }
 
@@ -280,7 +280,7 @@ void Plan::decide() {
         F.ObstacleAt = Decl->getLocation(),
         F.Obstacle = "it calls a function from inline assembly";
       if (!F.Obstacle && Graph->isRecursive(nodeOf(F)))
-        F.ObstacleAt = Decl->getLocation(), F.Obstacle = "it calls itself";
+        F.ObstacleAt = Decl->getLocation(), F.Obstacle = "it is recursive";
       F.IsWhole =
           F.Obstacle || compat::startsWith(nameOf(Decl), "__VERIFIER_atomic_");
     }
@@ -294,7 +294,7 @@ void Plan::decide() {
     const StringRef Name = nameOf(F.Decl);
     F.Resumes = F.IsNoticed && !F.IsWhole;
     if (F.IsWhole && !compat::startsWith(Name, "__VERIFIER_atomic_"))
-      tell(F.ObstacleAt, "no other thread has a turn while '" + Name + "' runs",
+      tell(F.ObstacleAt, "no context switches while '" + Name + "' runs",
            F.Obstacle, /*IsRefused=*/!isModelCode(*F.Decl));
     for (const Call &C : F.Calls) {
       if (F.IsWhole || C.InStep)
@@ -308,9 +308,9 @@ void Plan::decide() {
       if (Threads > 1 && isWhole(*C.E) &&
           (G ? !G->hasBody() && llvm::any_of(C.E->arguments(), IsCode)
              : C.Targets.size() > 1))
-        tell(C.E->getBeginLoc(), "no other thread has a turn in this call",
-             G ? "the function has no body, and may call the program"
-               : "one of the functions that it may call cannot be left",
+        tell(C.E->getBeginLoc(), "no context switches during this call",
+             G ? "the callee has no body and may call back into the program"
+               : "one of the possible callees cannot be suspended",
              /*IsRefused=*/true);
     }
   }
@@ -327,7 +327,7 @@ void Plan::decide() {
             !nameOf(G).contains("attr_"))))
         refuse(Unit, C.E->getBeginLoc(),
                "'" + nameOf(G) +
-                   "' has no body here (of some '--models yes' has one)");
+                   "' has no body here; '--models yes' may provide one");
 }
 
 } // namespace transver::threads

@@ -173,13 +173,13 @@ public:
       --At;
     Spelled.Tokens[At] = " ";
     if (V->isReferenced() && !V->hasDefinition())
-      refuse(Unit, V->getLocation(), "another unit defines this variable");
+      refuse(Unit, V->getLocation(), "thread-local variable is defined in another unit");
     if (V->getInit() && V->getTypeSourceInfo()->getType()->isIncompleteType())
-      refuse(Unit, V->getLocation(), "the length of this array is not written");
+      refuse(Unit, V->getLocation(), "thread-local array has no explicit size");
     if (P.escapes(V->getCanonicalDecl()) && !isModelCode(*V) &&
         functionNamed(ValidMemory, Context)) {
-      Unit.keep(V->getLocation(), "pointers may lead to this variable",
-                "those of all threads are one object, which never ends");
+      Unit.keep(V->getLocation(), "the address of this thread-local variable escapes",
+                "the copies of all threads form one object whose lifetime never ends");
       Unit.Left.back().Kind = Kept::Doubt;
     }
     if (const Expr *Init = V->getInit()) {
@@ -214,7 +214,7 @@ private:
                                       has(Name, Trait::OrdersThreads))) {
             Unit.keep(C.E->getBeginLoc(),
                       ("'" + Name + "' may wait for ever").str(),
-                      "runs that do not end are not judged");
+                      "executions that block here are not checked");
             Unit.Left.back().Kind = Kept::Doubt;
           }
   }
@@ -243,7 +243,7 @@ private:
     if (!S.IsNamed)
       return c::quote("__transver_thread[$0].start($1)", T, Argument);
     if (S.Targets.empty())
-      return refuse(Unit, S.E->getArg(2)->getExprLoc(), "it has no body"),
+      return refuse(Unit, S.E->getArg(2)->getExprLoc(), "the start routine has no body"),
              Code();
     // The start routine may have been cast from a different type.
     const FunctionDecl &F = *S.Targets[0]->Decl;
@@ -333,7 +333,7 @@ private:
       const FunctionDecl *F = functionNamed(Name, Context);
       if (F && hasOwnBody(*F) && Name != "__VERIFIER_assume")
         refuse(Unit, F->getLocation(),
-               "the program has its own '" + Name + "'");
+               "the program defines its own '" + Name + "'");
     };
     Declare("__VERIFIER_nondet_bool", Context.BoolTy, Context.VoidTy);
     Declare("__VERIFIER_assume", Context.VoidTy, Context.IntTy);

@@ -11,7 +11,7 @@
 // REPORT-NEXT: "holds": true
 // REPORT: "sound": {
 // REPORT-NEXT: "holds": false,
-// REPORT-NEXT: "reason": "it calls 'getchar', which may have a state of its own"
+// REPORT-NEXT: "reason": "it calls 'getchar', which may have internal state"
 // RUN: %transver transform --property termination --remarks all --environment repeats %s -o %t.repeats.c 2>&1 | %FileCheck %s --check-prefix=REPEATS
 // RUN: %transver transform --property termination --remarks all %s -o %t.h.c -- -DHANDLER 2>&1 | %FileCheck %s --check-prefix=HANDLER
 // RUN: %transver transform --property termination --remarks all --fairness none %s -o %t.u.c -- -DHANDLER 2>&1 | %FileCheck %s --check-prefix=UNFAIR
@@ -25,8 +25,8 @@ extern void *signal(int, void (*)(int));
 static int flag;
 static void handler(int n) { flag = n; }
 void input(void) {
-  // CHECK: claims.c:[[#@LINE+2]]:3: remark: transver: the state of this loop is memory; an alarm is real; silence is no proof: it calls 'getchar', which may have a state of its own
-  // REPEATS: claims.c:[[#@LINE+1]]:3: remark: transver: the state of this loop is empty; an alarm is real if 'getchar' may answer as before; silence is no proof: it calls 'getchar', which may have a state of its own
+  // CHECK: claims.c:[[#@LINE+2]]:3: remark: transver: the state of this loop is memory; an alarm is real; silence is no proof: it calls 'getchar', which may have internal state
+  // REPEATS: claims.c:[[#@LINE+1]]:3: remark: transver: the state of this loop is empty; an alarm is real if 'getchar' may repeat its results; silence is no proof: it calls 'getchar', which may have internal state
   while (getchar() != -1)
     ;
 }
@@ -46,14 +46,14 @@ void waits(void) {
   signal(2, handler);
 #endif
   // CHECK: claims.c:[[#@LINE+3]]:3: remark: transver: the state of this loop is empty; an alarm is real; silence is a proof
-  // HANDLER: claims.c:[[#@LINE+2]]:3: remark: transver: nothing is claimed of this loop: it reads what a thread or a handler may write
+  // HANDLER: claims.c:[[#@LINE+2]]:3: remark: transver: nothing is claimed of this loop: it reads state that a thread or a signal handler may write
   // UNFAIR: claims.c:[[#@LINE+1]]:3: remark: transver: the state of this loop is empty; an alarm is real if threads and handlers may never run; silence is a proof
   while (!flag)
     ;
 }
 void device(void) {
   extern volatile int port;
-  // CHECK: claims.c:[[#@LINE+1]]:3: remark: transver: nothing is claimed of this loop: it changes 'port', which is volatile, and is decided by it
+  // CHECK: claims.c:[[#@LINE+1]]:3: remark: transver: nothing is claimed of this loop: it changes 'port', which is volatile, and depends on its value
   while (port)
     port = port - 1;
 }

@@ -298,7 +298,7 @@ PointsTo::Node PointsTo::computeValue(const Expr *E) {
       isa<NoInitExpr>(E) || isa<DeclRefExpr>(E) || isa<TypeTraitExpr>(E) ||
       isa<StringLiteral>(E)) // As an rvalue, it initializes an array.
     return NoObjects;
-  problem("an expression of a rare kind", E->getExprLoc());
+  problem("unsupported expression", E->getExprLoc());
   return NoObjects;
 }
 
@@ -354,7 +354,7 @@ PointsTo::Node PointsTo::computePlace(const Expr *E) {
     Sets.include(value(E), Sets.ContentOf[O]);
     return Sets.AddressOf[O];
   }
-  problem("an object of a rare kind", E->getExprLoc());
+  problem("unsupported lvalue", E->getExprLoc());
   return NoObjects;
 }
 
@@ -421,7 +421,7 @@ PointsTo::Node PointsTo::callOutside(const CallExpr *Call,
   case External::Fresh:
     return Sets.ContentOf[Unknown];
   case External::Jumps:
-    problem("a jump out of functions", Call->getExprLoc());
+    problem("a call of setjmp or longjmp", Call->getExprLoc());
     return NoObjects;
   case External::Stateful:
     break;
@@ -447,7 +447,7 @@ void PointsTo::declare(const VarDecl *V) {
     if (const auto *Variable = dyn_cast<VariableArrayType>(A))
       if (const Expr *Size = Variable->getSizeExpr();
           Size && Size->HasSideEffects(Unit.Context))
-        problem("the bound of an array has effects", Size->getExprLoc());
+        problem("an array bound has side effects", Size->getExprLoc());
 }
 
 void PointsTo::walk(const Stmt *S) {

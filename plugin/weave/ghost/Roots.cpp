@@ -132,9 +132,7 @@ Roots::Roots(UnitWeave &Unit, UnitCFAs &CFAs, Blocks &Sets)
           Found.Threads[0]->getLocation(),
           Unit.Context.getDiagnostics().getCustomDiagID(
               DiagnosticsEngine::Warning,
-              "transver: lost blocks are not looked for: variables of a "
-              "running thread may point to them ('avoid=threads' knows when "
-              "none is left)"));
+              "transver: leaks are not checked because a running thread may still point to an allocation; use 'avoid=threads' to check them"));
     if (llvm::any_of(Targets.sitesIn(I).Calls,
                      [&](const CallExpr *Call) { return mayEnd(CFAs, Call); }))
       Ending.push_back(I);
@@ -178,8 +176,8 @@ void Roots::report(SourceLocation Loc, const llvm::Twine &Why) {
 }
 
 void Roots::refuse(const VarDecl &V, StringRef Why) {
-  report(V.getLocation(), "whether '" + V.getName() +
-                              "' points to a block is not known: " + Why);
+  report(V.getLocation(), "cannot determine whether '" + V.getName() +
+                              "' points to an allocation: " + Why);
 }
 
 /// A jump past the declaration S skips the registration of V, so this repeats
@@ -258,13 +256,13 @@ void Roots::noteBehind(const DeclStmt &S, const Stmt *Parent, bool WithLocals,
                                         Text);
     TokenRange Only = Unit.RangeOf.ofStatement(For->getBody());
     if (Only.empty())
-      return refuse(*Variables[0], "the loop that declares it has no block");
+      return refuse(*Variables[0], "the body of the loop that declares it cannot be rewritten");
     return Unit.Edits.replace(
         Only, c::statements("{ $0 $1 }", Text, c::tokens(Only)));
   }
   TokenRange R = Unit.RangeOf.ofStatement(&S);
   if (R.empty())
-    return refuse(*Variables[0], "its declaration has no tokens of its own");
+    return refuse(*Variables[0], "its declaration cannot be located in the token stream");
   Unit.Edits.insertLineAfter(R.End - 1, Text);
 }
 
