@@ -119,7 +119,10 @@ bool isIndirect(const Expr *LValue) {
     const auto *Lanes = dyn_cast<ExtVectorElementExpr>(LValue);
     const auto *Vector =
         Element ? Element->getBase()->getType()->getAs<VectorType>() : nullptr;
-    const auto *Lane = Vector ? dyn_cast<IntegerLiteral>(Element->getIdx()->IgnoreParenImpCasts()) : nullptr;
+    const auto *Lane =
+        Vector
+            ? dyn_cast<IntegerLiteral>(Element->getIdx()->IgnoreParenImpCasts())
+            : nullptr;
     if (Member && !Member->isArrow())
       LValue = Member->getBase();
     else if (Unary && Unary->getOpcode() != UO_Deref)
@@ -129,7 +132,8 @@ bool isIndirect(const Expr *LValue) {
     else if (Lanes && !Lanes->isArrow())
       LValue = Lanes->getBase();
     else
-      return LValue->isLValue() && !isa<DeclRefExpr, CompoundLiteralExpr>(LValue);
+      return LValue->isLValue() &&
+             !isa<DeclRefExpr, CompoundLiteralExpr>(LValue);
   }
 }
 

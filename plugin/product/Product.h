@@ -110,7 +110,7 @@ struct Site {
   /// Optionally, the same update as a wrapper around the assigned lvalue:
   /// `(*log(&x))`. Returns empty code if this form is not possible.
   std::function<Code(const Code &LValue)> Wrap;
-  unsigned Goal = 0;       ///< The number of a GOAL.
+  unsigned Goal = 0; ///< The number of a GOAL.
   /// The update uses the value of the edge's expression.
   bool NeedsValue = false;
 };
@@ -124,8 +124,8 @@ public:
   struct Function {
     const clang::FunctionDecl *Decl; ///< The definition.
     std::unique_ptr<CFA> Automaton;  ///< Built on demand.
-    bool HasNoLoop = false; ///< Valid once the CFA has been built.
-    Flow Control = Flow();  ///< Likewise.
+    bool HasNoLoop = false;          ///< Valid once the CFA has been built.
+    Flow Control = Flow();           ///< Likewise.
   };
   clang::ASTContext &Context;
   std::vector<Function> Functions; ///< In source order.
@@ -168,8 +168,8 @@ private:
   std::unique_ptr<CFA> Spare; ///< A released CFA, to reuse its memory.
   bool KnowsAddresses = false;
   llvm::SetVector<const clang::VarDecl *> AddressTaken; ///< If KnowsAddresses.
-  std::unique_ptr<CallTargets> Calls;                  ///< Built on demand.
-  std::optional<Overlays> Overlaid;                    ///< Built on demand.
+  std::unique_ptr<CallTargets> Calls;                   ///< Built on demand.
+  std::optional<Overlays> Overlaid;                     ///< Built on demand.
   llvm::DenseMap<const clang::FunctionDecl *, unsigned> Index;
   /// Caches mayHold, by the callee's type and by name.
   llvm::DenseMap<const clang::Type *, llvm::StringMap<bool>> MayHold;

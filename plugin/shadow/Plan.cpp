@@ -2,9 +2,9 @@
 
 #include "shadow/Plan.h"
 #include "Compat.h"
-#include "product/LoopOutcome.h"
-#include "analysis/value/SimpleTermination.h"
 #include "analysis/effects/Liveness.h"
+#include "analysis/value/SimpleTermination.h"
+#include "product/LoopOutcome.h"
 #include "shadow/RecursionPlaces.h"
 #include "support/Inputs.h"
 #include "support/ModelCode.h"
@@ -153,7 +153,8 @@ bool ShadowPlan::refuses(Place &P, const Effect &Whole) {
   else if (Whole.HasCleanup && !P.IsWide)
     P.Refusal = "it declares a variable with a cleanup function";
   else if (Whole.ReadsVolatile && !P.IsWide && !Wanted.Unfair)
-    P.Refusal = "it reads memory that is volatile or atomic, and may change asynchronously";
+    P.Refusal = "it reads memory that is volatile or atomic, and may change "
+                "asynchronously";
   else if (Effects.hasAliases())
     P.Refusal = "a variable has an alias or an asm label";
   else if ((Effects.hasOthers() || handlesSignals(Unit.Context)) &&
@@ -176,9 +177,10 @@ void ShadowPlan::refusePolled(Place &P, const VarDecl *V) const {
   if (P.Refusal.empty() && !Wanted.Unfair &&
       (!V->hasLocalStorage() || Effects.isAddressTaken(V)) &&
       containsVolatile(V->getType(), Unit.Context))
-    P.Refusal = ("it depends on '" + V->getName() +
-                 "', which is volatile or atomic, and may change asynchronously")
-                    .str();
+    P.Refusal =
+        ("it depends on '" + V->getName() +
+         "', which is volatile or atomic, and may change asynchronously")
+            .str();
 }
 
 bool ShadowPlan::passesOwnAddresses() {
@@ -240,7 +242,8 @@ void ShadowPlan::finishPlace(Place &P, const Effect &Whole) {
         return holdsPointer(S.V->getType(), Unit.Context) &&
                (isa<ParmVarDecl>(S.V) || passesOwnAddresses());
       }))
-    P.Doubts.push_back("addresses of its local variables may be passed to recursive calls");
+    P.Doubts.push_back(
+        "addresses of its local variables may be passed to recursive calls");
   constexpr unsigned Most = 4; // Functions to list by name.
   unsigned Named = 0;
   for (unsigned F : Whole.Stateful.set_bits()) {
@@ -401,9 +404,9 @@ void ShadowPlan::planLoop(unsigned I, LocationId Head,
         (C.Locations[Head].Loop || !Effects.isAddressTaken(V)))
       continue;
     if (Declared.count(V)) {
-      P.Refusal =
-          ("'" + V->getName() + "' is declared in the loop and outlives an iteration")
-              .str();
+      P.Refusal = ("'" + V->getName() +
+                   "' is declared in the loop and outlives an iteration")
+                      .str();
       continue;
     }
     ShadowVariable S{V, false};
@@ -456,7 +459,8 @@ void ShadowPlan::planFunction(unsigned I) {
   P.IsLoop = false;
   P.IsRecursive = Effects.graph().isRecursive(I);
   if (mayBeExpandedElsewhere(*C.Function))
-    P.NoInstance = P.Refusal = "it is an inline function that other units may inline";
+    P.NoInstance = P.Refusal =
+        "it is an inline function that other units may inline";
   if (!Wanted.Shadows || !P.IsRecursive)
     return addPlace(std::move(P));
   const Effect &Whole = Effects.of(I);

@@ -107,7 +107,7 @@ struct PlanOptions {
   /// Include functions that are not recursive.
   bool AllFunctions = false;
   bool Shadows = false; ///< Compute shadows, not only the places.
-  bool All = false; ///< Save all variables used, not only the live ones.
+  bool All = false;     ///< Save all variables used, not only the live ones.
   bool Repeats = false; ///< Stateful functions may repeat their results.
   bool Unfair = false;  ///< Threads and signal handlers may never run.
   /// The unit is one of several that share one log, so a place also sees the

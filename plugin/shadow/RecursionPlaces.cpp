@@ -4,8 +4,7 @@
 
 namespace transver {
 
-llvm::BitVector recursionPlaces(UnitCFAs &Unit,
-                                const UnitEffects &Effects,
+llvm::BitVector recursionPlaces(UnitCFAs &Unit, const UnitEffects &Effects,
                                 llvm::function_ref<bool(unsigned)> MayBe) {
   const CallGraph &Graph = Effects.graph();
   unsigned N = Unit.Functions.size();

@@ -20,8 +20,7 @@ namespace transver {
 
 /// Returns a set of functions with at least one on each call cycle. A function
 /// for which MayBe is false is chosen only if its cycle has no other.
-llvm::BitVector recursionPlaces(UnitCFAs &Unit,
-                                const UnitEffects &Effects,
+llvm::BitVector recursionPlaces(UnitCFAs &Unit, const UnitEffects &Effects,
                                 llvm::function_ref<bool(unsigned)> MayBe);
 
 } // namespace transver

@@ -15,9 +15,9 @@ namespace transver::threads {
 
 void refuse(LoweredUnit &Unit, SourceLocation Loc, const Twine &Why) {
   DiagnosticsEngine &Diags = Unit.Context.getDiagnostics();
-  Diags.Report(Loc,
-               Diags.getCustomDiagID(DiagnosticsEngine::Error,
-                                     "transver: cannot sequentialize threads: %0"))
+  Diags.Report(
+      Loc, Diags.getCustomDiagID(DiagnosticsEngine::Error,
+                                 "transver: cannot sequentialize threads: %0"))
       << Why.str();
 }
 
@@ -183,7 +183,8 @@ private:
              (isa<AsmStmt>(S) && !S->children().empty()) ||
              (isa<CStyleCastExpr>(S) &&
               Cast->getType()->isVariablyModifiedType()))
-      hinder(S->getBeginLoc(), "it contains a construct that cannot be split into steps");
+      hinder(S->getBeginLoc(),
+             "it contains a construct that cannot be split into steps");
     return true;
   }
 
@@ -213,7 +214,8 @@ private:
     if (T->isVariablyModifiedType())
       hinder(D.getLocation(), "it uses a variably modified type");
     else if (D.hasAttr<CleanupAttr>())
-      hinder(D.getLocation(), "it uses a cleanup attribute, which requires '--models'");
+      hinder(D.getLocation(),
+             "it uses a cleanup attribute, which requires '--models'");
     else if (V && V->hasLocalStorage() && isFixed(T))
       hinder(D.getLocation(), "it uses a struct with a const member");
     else if (StringRef(T.getCanonicalType().getAsString())

@@ -106,7 +106,8 @@ public:
 protected:
   Frame(LoweredUnit &Unit, const Plan &P, const Plan::Function &F,
         Spelling &Spelled)
-      : Unit(Unit), P(P), F(F), Spelled(Spelled), IsLibrary(isModelCode(*F.Decl)),
+      : Unit(Unit), P(P), F(F), Spelled(Spelled),
+        IsLibrary(isModelCode(*F.Decl)),
         IsMain(F.Decl->isMain() || F.Decl->getName() == OwnMain ||
                F.Decl->getName() == HandlersMain),
         Each(IsMain && !F.OfOthers ? "1" : "__transver_threads") {}

@@ -99,13 +99,15 @@ void Plan::number() {
       if (llvm::any_of(F->Calls, [&](const Call &Its) { return &Its == C; }))
         Times = llvm::SaturatingMultiply(count(*F, Known), C->Times);
     S.First = Threads;
-    S.Count = Unit.Threads           ? std::min(Times, Unit.Threads)
+    S.Count = Unit.Threads          ? std::min(Times, Unit.Threads)
               : Times <= MaxUnasked ? Times
-                                     : Usual;
+                                    : Usual;
     Threads += S.Count;
     if (S.Count < Times)
       tell(S.E->getBeginLoc(), "more threads may be started here",
-           "executions are cut off after " + Twine(S.Count) + " threads (see '--threads')", false);
+           "executions are cut off after " + Twine(S.Count) +
+               " threads (see '--threads')",
+           false);
   }
 }
 
@@ -239,8 +241,8 @@ bool Plan::isWhole(const CallExpr &E) const {
   const FunctionDecl *F = E.getDirectCallee();
   // An unknown function may call back at any point, and cannot be suspended.
   if (F && CallOf.lookup(&E)->Targets.empty() && !F->getBuiltinID() &&
-      !isPrimitive(*F) &&
-      !isNamed(nameOf(F)) && !compat::startsWith(nameOf(F), "__"))
+      !isPrimitive(*F) && !isNamed(nameOf(F)) &&
+      !compat::startsWith(nameOf(F), "__"))
     return true;
   return llvm::any_of(CallOf.lookup(&E)->Targets,
                       [](const Function *G) { return G->IsWhole; }) ||
@@ -249,8 +251,6 @@ bool Plan::isWhole(const CallExpr &E) const {
             return A->getType()->isFunctionPointerType();
           }));
 }
-
-
 
 /// Determines which functions must be resumable, and reports those that cannot
 /// be.
@@ -272,8 +272,9 @@ void Plan::decide() {
       };
       const bool CallsImplicitly = llvm::any_of(
           F.ImplicitCallees, [](const Function *G) { return G->IsNoticed; });
-      if (F.IsNoticed || (!CallsImplicitly && llvm::none_of(F.Accesses, Accesses) &&
-                          llvm::none_of(F.Calls, Calls)))
+      if (F.IsNoticed ||
+          (!CallsImplicitly && llvm::none_of(F.Accesses, Accesses) &&
+           llvm::none_of(F.Calls, Calls)))
         continue;
       Changed = F.IsNoticed = true;
       if (!F.Obstacle && !F.ImplicitCallees.empty())

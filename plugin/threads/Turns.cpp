@@ -173,13 +173,16 @@ public:
       --At;
     Spelled.Tokens[At] = " ";
     if (V->isReferenced() && !V->hasDefinition())
-      refuse(Unit, V->getLocation(), "thread-local variable is defined in another unit");
+      refuse(Unit, V->getLocation(),
+             "thread-local variable is defined in another unit");
     if (V->getInit() && V->getTypeSourceInfo()->getType()->isIncompleteType())
       refuse(Unit, V->getLocation(), "thread-local array has no explicit size");
     if (P.escapes(V->getCanonicalDecl()) && !isModelCode(*V) &&
         functionNamed(ValidMemory, Context)) {
-      Unit.keep(V->getLocation(), "the address of this thread-local variable escapes",
-                "the copies of all threads form one object whose lifetime never ends");
+      Unit.keep(V->getLocation(),
+                "the address of this thread-local variable escapes",
+                "the copies of all threads form one object whose lifetime "
+                "never ends");
       Unit.Left.back().Kind = Kept::Doubt;
     }
     if (const Expr *Init = V->getInit()) {
@@ -211,7 +214,7 @@ private:
           if (StringRef Name = nameOf(G->Decl);
               Name.consume_front("__world_"),
               isModelCode(*G->Decl) && (has(Name, Trait::Waits) ||
-                                      has(Name, Trait::OrdersThreads))) {
+                                        has(Name, Trait::OrdersThreads))) {
             Unit.keep(C.E->getBeginLoc(),
                       ("'" + Name + "' may wait for ever").str(),
                       "executions that block here are not checked");
@@ -243,7 +246,8 @@ private:
     if (!S.IsNamed)
       return c::quote("__transver_thread[$0].start($1)", T, Argument);
     if (S.Targets.empty())
-      return refuse(Unit, S.E->getArg(2)->getExprLoc(), "the start routine has no body"),
+      return refuse(Unit, S.E->getArg(2)->getExprLoc(),
+                    "the start routine has no body"),
              Code();
     // The start routine may have been cast from a different type.
     const FunctionDecl &F = *S.Targets[0]->Decl;

@@ -110,7 +110,7 @@ CallGraph::Node CallGraph::resolve(const FunctionDecl &F) const {
   const FunctionDecl *Current = &F;
   // The bound ends a cycle of aliases, which only code generation rejects.
   for (unsigned Steps = 0; Steps <= Symbols.size(); ++Steps) {
-    if (const FunctionDecl *Definition; Current->hasBody(Definition))
+    if (const FunctionDecl * Definition; Current->hasBody(Definition))
       return Unit.indexOf(*Definition);
     if (findAttribute<IFuncAttr>(*Current))
       break;
@@ -231,9 +231,9 @@ void CallGraph::addExternalCallees() {
   bool HasAssembly = false;
   for (const Decl *D : Unit.Context.getTranslationUnitDecl()->decls()) {
     HasAssembly |= isa<FileScopeAsmDecl>(D);
-    if (const auto *F = dyn_cast<FunctionDecl>(D);
-        F && !Targets.hasMain() && F->hasAttr<AliasAttr>() &&
-        F->isExternallyVisible())
+    if (const auto *F = dyn_cast<FunctionDecl>(D); F && !Targets.hasMain() &&
+                                                   F->hasAttr<AliasAttr>() &&
+                                                   F->isExternallyVisible())
       Add(nodeOf(*F));
   }
   for (unsigned I = 0; HasAssembly && I < numFunctions(); ++I)
@@ -248,9 +248,8 @@ void CallGraph::addPointerCallees(ArrayRef<const FunctionDecl *> Taken,
       const Node Callee = nodeOf(*F);
       const FunctionDecl &Signature =
           F->hasBody() ? *Unit.Functions[Callee].Decl : *F;
-      if (WithinThread
-              ? Signature.getNumParams() <= NumArgs
-              : CallTargets::acceptsArguments(Signature, NumArgs))
+      if (WithinThread ? Signature.getNumParams() <= NumArgs
+                       : CallTargets::acceptsArguments(Signature, NumArgs))
         addEdge(N, Callee);
     }
     if (!WithinThread && !Targets.hasMain())
@@ -285,8 +284,9 @@ void CallGraph::findComponents() {
 // Reachability
 //===----------------------------------------------------------------------===//
 
-llvm::BitVector CallGraph::reachableFrom(ArrayRef<Node> Roots,
-                                         const llvm::BitVector &Barriers) const {
+llvm::BitVector
+CallGraph::reachableFrom(ArrayRef<Node> Roots,
+                         const llvm::BitVector &Barriers) const {
   return searchGraph(Callees, Roots, Barriers);
 }
 

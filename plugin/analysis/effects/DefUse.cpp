@@ -1,11 +1,11 @@
 //===- DefUse.cpp - The reads and writes of each CFA edge -----------------===//
 
 #include "analysis/effects/DefUse.h"
+#include "product/Access.h"
 #include "support/Children.h"
 #include "support/Fits.h"
 #include "support/Parents.h"
 #include "support/Visitor.h"
-#include "product/Access.h"
 #include "clang/AST/Attr.h"
 #include "clang/AST/ParentMap.h"
 

@@ -53,8 +53,8 @@ struct EdgeFacts {
   const void *Assignment = nullptr;
   Sink OwnValue = {Sink::Kind::Never, nullptr};
   bool IsAsm = false;
-  bool KeepsLiteral = false; ///< Stores the address of a compound literal.
-  bool HasCleanup = false;   ///< Declares a variable with a cleanup attribute.
+  bool KeepsLiteral = false;  ///< Stores the address of a compound literal.
+  bool HasCleanup = false;    ///< Declares a variable with a cleanup attribute.
   bool ReadsVolatile = false; ///< Reads volatile or atomic memory.
   bool isNothing() const {
     return Reads.empty() && !Write && !Call && !IsAsm && !KeepsLiteral &&
@@ -98,8 +98,6 @@ void namedAddressesTakenIn(const clang::Stmt *S,
                            llvm::SetVector<const clang::VarDecl *> &Into);
 
 FunctionFacts factsOf(const CFA &C, clang::ASTContext &Context);
-
-
 
 } // namespace transver
 

@@ -2,11 +2,11 @@
 
 #include "analysis/effects/EvalOrderHazards.h"
 #include "Compat.h"
+#include "analysis/effects/CallGraph.h"
 #include "cfa/EvaluationOrder.h"
 #include "product/Access.h"
 #include "support/Library.h"
 #include "support/Visitor.h"
-#include "analysis/effects/CallGraph.h"
 #include "llvm/ADT/DenseMap.h"
 #include <deque>
 
@@ -282,8 +282,7 @@ private:
       return V && changes(By, V);
     }
     if (const auto *U = dyn_cast<UnaryOperator>(E)) {
-      if (U->getOpcode() ==
-          UO_AddrOf) // `&p->m` reads p.
+      if (U->getOpcode() == UO_AddrOf) // `&p->m` reads p.
         return !variableOf(U->getSubExpr()) && isLate(U->getSubExpr(), By);
       return !U->isIncrementDecrementOp() &&
              ((U->getOpcode() == UO_Deref && changesMemory(By, U)) ||

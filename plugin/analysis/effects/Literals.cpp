@@ -1,8 +1,8 @@
 //===- Literals.cpp - Writes to string literals and constants -------------===//
 
 #include "analysis/effects/Literals.h"
-#include "product/Access.h"
 #include "analysis/effects/PointsTo.h"
+#include "product/Access.h"
 #include "support/Children.h"
 #include "support/Library.h"
 #include "support/ModelCode.h"

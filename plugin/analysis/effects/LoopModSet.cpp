@@ -96,7 +96,7 @@ const VarDecl *Changes::pointerOfCell(const Expr *E) {
   }
 }
 
-ProgramWrites::ProgramWrites(UnitCFAs &Unit) 
+ProgramWrites::ProgramWrites(UnitCFAs &Unit)
     : Graph(CallGraph::get(Unit)), Summaries(Unit.Functions.size()),
       Calls(Unit.calls()), Reached(Graph.size()) {
   for (unsigned I = 0; I < Summaries.size(); ++I) {

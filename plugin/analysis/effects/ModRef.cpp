@@ -124,8 +124,6 @@ External UnitEffects::externalOfCall(const CallExpr *Call) const {
   return What;
 }
 
-
-
 //===----------------------------------------------------------------------===//
 // Effects
 //===----------------------------------------------------------------------===//
@@ -169,7 +167,7 @@ UnitEffects::UnitEffects(UnitCFAs &Unit)
       if (F.Write && F.Write->Var && !F.Write->Var->hasLocalStorage())
         setBit(Own[I].Mods, VariableBit(F.Write->Var));
       Own[I].join(ownEffect(I, E));
-      }
+    }
     CallsOut[I] = Own[I].CallsOut;
     Own[I].UsesOwnAddresses = computesWithOwnAddresses(*C.Function);
     OwnAddresses[I] = Own[I].UsesOwnAddresses;
@@ -202,9 +200,8 @@ void UnitEffects::callEffect(const CallExpr *Call, Effect &Into) const {
     bool Unknown = false;
     bool Outside = externalOfCall(Call) != External::Pure;
     // An external caller may pass in any function.
-    Into.CallsUnknown |=
-        (Targets.targets(Call, Unknown).empty() && !Outside) ||
-        !Targets.hasMain();
+    Into.CallsUnknown |= (Targets.targets(Call, Unknown).empty() && !Outside) ||
+                         !Targets.hasMain();
     if (!Outside)
       return;
     F = Targets.takenExternals().front();

@@ -15,8 +15,8 @@
 #define TRANSVER_ANALYSIS_EFFECTS_MODREF_H
 
 #include "analysis/effects/CallGraph.h"
-#include "product/Product.h"
 #include "analysis/effects/DefUse.h"
+#include "product/Product.h"
 #include "support/Library.h"
 #include "llvm/ADT/BitVector.h"
 

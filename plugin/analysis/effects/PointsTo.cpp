@@ -260,8 +260,7 @@ PointsTo::Node PointsTo::computeValue(const Expr *E) {
     return value(O->getSourceExpr());
   if (const auto *Call = dyn_cast<CallExpr>(E))
     return call(Call);
-  if (const auto *M =
-          dyn_cast<MemberExpr>(E)) // A member of a struct rvalue.
+  if (const auto *M = dyn_cast<MemberExpr>(E)) // A member of a struct rvalue.
     return value(M->getBase());
   if (const auto *G = dyn_cast<GenericSelectionExpr>(E))
     return value(G->getResultExpr());
@@ -478,7 +477,8 @@ const PointsTo::Objects &PointsTo::returned(const FunctionDecl *F) {
 }
 
 PointsTo::PointsTo(UnitCFAs &Unit)
-    : Calls(Unit.calls()), Graph(CallGraph::get(Unit)), Unit(Unit), Reached(Unit.Functions.size()) {
+    : Calls(Unit.calls()), Graph(CallGraph::get(Unit)), Unit(Unit),
+      Reached(Unit.Functions.size()) {
   Variadic = Sets.newNode();
   for (unsigned I = 0; I < Unit.Functions.size(); ++I)
     Results.push_back(Sets.newNode());

@@ -143,8 +143,8 @@ private:
   const CallGraph &Graph;
   const UnitCFAs &Unit;
   Inclusions Sets;
-  OnceEach Reached;     ///< The reachable functions.
-  unsigned Current = 0; ///< The function being walked.
+  OnceEach Reached;          ///< The reachable functions.
+  unsigned Current = 0;      ///< The function being walked.
   std::vector<Node> Results; ///< The return values, by function.
   Node Variadic;
   llvm::DenseMap<const clang::Stmt *, Node> Values, Places;

@@ -77,10 +77,11 @@ public:
 private:
   void addCall(const CallExpr &Call, Changed &All) const {
     const FunctionDecl *F = libraryCallee(Call), *Own = Call.getDirectCallee();
-    All.Releases |= F ? mayRelease(*F) ||
- (Rules && Rules->MayFree.count(F->getCanonicalDecl()))
-                      : !Own || !Own->hasBody() || !Rules ||
-                            Rules->MayFree.count(Own->getCanonicalDecl());
+    All.Releases |=
+        F ? mayRelease(*F) ||
+                (Rules && Rules->MayFree.count(F->getCanonicalDecl()))
+          : !Own || !Own->hasBody() || !Rules ||
+                Rules->MayFree.count(Own->getCanonicalDecl());
     const External What = F ? externalOf(*F) : External::Stateful;
     All.Memory |= What != External::Pure && What != External::Output &&
                   What != External::Fresh && What != External::Allocates;

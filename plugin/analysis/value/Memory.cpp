@@ -2,12 +2,12 @@
 
 #include "analysis/value/Memory.h"
 #include "Compat.h"
+#include "analysis/effects/CallGraph.h"
 #include "analysis/value/Arguments.h"
 #include "analysis/value/IntervalTransfer.h"
 #include "support/Formats.h"
 #include "support/ModelCode.h"
 #include "support/Visitor.h"
-#include "analysis/effects/CallGraph.h"
 #include "clang/AST/Attr.h"
 
 using namespace clang;
@@ -98,9 +98,9 @@ const Expr *asPointer(const Expr *E, const ASTContext &Context) {
       return E;
     const CastKind K = Cast->getCastKind();
     const Expr *Sub = Cast->getSubExpr();
-    if (K != CK_NoOp &&
-        (K != CK_BitCast || !Sub->getType()->isPointerType() ||
-         pointeeSizeOf(Sub->getType(), Context) != pointeeSizeOf(E->getType(), Context)))
+    if (K != CK_NoOp && (K != CK_BitCast || !Sub->getType()->isPointerType() ||
+                         pointeeSizeOf(Sub->getType(), Context) !=
+                             pointeeSizeOf(E->getType(), Context)))
       return E;
     E = Sub;
   }

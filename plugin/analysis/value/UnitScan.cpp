@@ -2,8 +2,8 @@
 
 #include "analysis/value/UnitScan.h"
 #include "Compat.h"
-#include "analysis/value/Memory.h"
 #include "analysis/value/IntervalTransfer.h"
+#include "analysis/value/Memory.h"
 #include "support/Children.h"
 #include "support/Library.h"
 #include "support/ModelCode.h"
@@ -92,7 +92,8 @@ bool UnitScan::VisitBinaryOperator(BinaryOperator *E) {
 }
 
 bool UnitScan::VisitUnaryOperator(UnaryOperator *E) {
-  if (E->isIncrementDecrementOp() || E->getOpcode() == UO_AddrOf || isComplexPart(*E))
+  if (E->isIncrementDecrementOp() || E->getOpcode() == UO_AddrOf ||
+      isComplexPart(*E))
     write(namedVariable(E->getSubExpr()));
   if (isComplexPart(*E))
     Addressed.insert(namedVariable(E->getSubExpr()));

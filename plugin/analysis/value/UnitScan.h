@@ -72,7 +72,7 @@ public:
   llvm::DenseMap<const clang::VarDecl *,
                  llvm::SetVector<const clang::FunctionDecl *>>
       Writers;
-  
+
   GetoptUses Getopt;
   /// For each variable, the number of references other than element loads and
   /// `sizeof`.

@@ -2,13 +2,13 @@
 
 #include "weave/ghost/Roots.h"
 #include "analysis/effects/CallGraph.h"
-#include "product/Candidates.h"
 #include "product/Access.h"
+#include "product/Candidates.h"
 #include "support/Children.h"
 #include "support/Library.h"
+#include "weave/ghost/Watched.h"
 #include "weave/unit/Names.h"
 #include "weave/unit/SiteText.h"
-#include "weave/ghost/Watched.h"
 
 using namespace clang;
 
@@ -52,9 +52,7 @@ public:
   Scan(std::vector<std::unique_ptr<Body>> &Bodies,
        llvm::SetVector<const VarDecl *> &AddressTaken)
       : Bodies(Bodies), Taken(AddressTaken) {}
-  void enter(unsigned Function) override {
-    Current = Bodies[Function].get();
-  }
+  void enter(unsigned Function) override { Current = Bodies[Function].get(); }
   void leave() override { Current = &Outside; }
 
   void visit(const Stmt &S) override {
@@ -132,7 +130,9 @@ Roots::Roots(UnitWeave &Unit, UnitCFAs &CFAs, Blocks &Sets)
           Found.Threads[0]->getLocation(),
           Unit.Context.getDiagnostics().getCustomDiagID(
               DiagnosticsEngine::Warning,
-              "transver: leaks are not checked because a running thread may still point to an allocation; use 'avoid=threads' to check them"));
+              "transver: leaks are not checked because a running thread may "
+              "still point to an allocation; use 'avoid=threads' to check "
+              "them"));
     if (llvm::any_of(Targets.sitesIn(I).Calls,
                      [&](const CallExpr *Call) { return mayEnd(CFAs, Call); }))
       Ending.push_back(I);
@@ -256,13 +256,16 @@ void Roots::noteBehind(const DeclStmt &S, const Stmt *Parent, bool WithLocals,
                                         Text);
     TokenRange Only = Unit.RangeOf.ofStatement(For->getBody());
     if (Only.empty())
-      return refuse(*Variables[0], "the body of the loop that declares it cannot be rewritten");
+      return refuse(
+          *Variables[0],
+          "the body of the loop that declares it cannot be rewritten");
     return Unit.Edits.replace(
         Only, c::statements("{ $0 $1 }", Text, c::tokens(Only)));
   }
   TokenRange R = Unit.RangeOf.ofStatement(&S);
   if (R.empty())
-    return refuse(*Variables[0], "its declaration cannot be located in the token stream");
+    return refuse(*Variables[0],
+                  "its declaration cannot be located in the token stream");
   Unit.Edits.insertLineAfter(R.End - 1, Text);
 }
 

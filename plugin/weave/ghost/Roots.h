@@ -51,7 +51,7 @@ private:
 
   UnitWeave &Unit;
   Blocks &Sets;
-  llvm::BitVector Noted;      ///< By function: it may be active at exit.
+  llvm::BitVector Noted;        ///< By function: it may be active at exit.
   std::vector<bool> HasStatics; ///< By function.
   std::vector<std::unique_ptr<Body>>
       Bodies; ///< By function, until prepare() consumes it.

@@ -1,13 +1,13 @@
 //===- Watched.cpp - Memory checks for separate compilation ---------------===//
 
 #include "weave/ghost/Watched.h"
+#include "analysis/effects/CallGraph.h"
 #include "code/Fixed.h"
 #include "support/Library.h"
 #include "support/Types.h"
+#include "weave/ghost/Blocks.h"
 #include "weave/unit/Places.h"
 #include "weave/unit/SiteText.h"
-#include "weave/ghost/Blocks.h"
-#include "analysis/effects/CallGraph.h"
 #include "clang/AST/Attr.h"
 #include "clang/Basic/Builtins.h"
 
