@@ -17,12 +17,14 @@
 //===----------------------------------------------------------------------===//
 
 #include "driver/support/Clang.h"
+#include "driver/project/PluginOptions.h"
+#include "driver/commands/Output.h"
 #include "driver/commands/Commands.h"
-#include "driver/replay/Confirm.h"
+#include "driver/portfolio/Confirm.h"
 #include "driver/commands/Coverage.h"
 #include "driver/support/Files.h"
-#include "driver/portfolio/Inspect.h"
-#include "driver/portfolio/LeftOut.h"
+#include "driver/program/Inspect.h"
+#include "driver/program/LeftOut.h"
 #include "driver/support/Limits.h"
 #include "driver/support/Process.h"
 #include "driver/support/StringUtils.h"

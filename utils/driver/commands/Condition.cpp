@@ -11,7 +11,7 @@
 #include "driver/commands/Commands.h"
 #include "driver/commands/Coverage.h"
 #include "driver/support/Files.h"
-#include "driver/portfolio/Inspect.h"
+#include "driver/program/Inspect.h"
 #include "driver/support/Limits.h"
 #include "driver/support/Process.h"
 #include "driver/engines/FramaC.h"

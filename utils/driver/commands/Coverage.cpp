@@ -1,9 +1,9 @@
 //===- Coverage.cpp - Which goals a test suite executes -------------------===//
 
 #include "driver/commands/Coverage.h"
-#include "driver/portfolio/Claims.h"
+#include "driver/program/Claims.h"
 #include "driver/support/Clang.h"
-#include "driver/portfolio/Inspect.h"
+#include "driver/program/Inspect.h"
 #include "llvm/ADT/StringExtras.h"
 #include "llvm/Support/FileSystem.h"
 #include "llvm/Support/JSON.h"

@@ -2,7 +2,7 @@
 
 #include "driver/support/Clang.h"
 #include "driver/commands/Commands.h"
-#include "driver/portfolio/LeftOut.h"
+#include "driver/program/LeftOut.h"
 #include "driver/support/Property.h"
 #include "llvm/ADT/Twine.h"
 #include "llvm/Support/Path.h"

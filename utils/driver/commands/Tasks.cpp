@@ -5,7 +5,7 @@
 //
 //===----------------------------------------------------------------------===//
 
-#include "driver/portfolio/Claims.h"
+#include "driver/program/Claims.h"
 #include "driver/support/Clang.h"
 #include "driver/commands/Commands.h"
 #include "driver/support/Files.h"

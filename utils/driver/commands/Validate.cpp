@@ -1,55 +1,19 @@
 //===- Validate.cpp - What others say of a program is checked -------------===//
 
 #include "driver/commands/Validate.h"
+#include "driver/project/PluginOptions.h"
+#include "driver/commands/Output.h"
 #include "driver/commands/Commands.h"
-#include "driver/portfolio/Question.h"
+#include "driver/portfolio/Portfolio.h"
 #include "driver/witness/UserText.h"
 #include "driver/witness/Witness.h"
 #include "llvm/ADT/StringExtras.h"
-#include "llvm/Support/LineIterator.h"
 #include "llvm/Support/Path.h"
-#include "llvm/Support/Regex.h"
 
 using namespace llvm;
 
 namespace transver {
 namespace {
-
-std::string asCandidate(const Invariant &I) {
-  std::string Text =
-      (sys::path::filename(I.File) + ":" + Twine(I.Line) + ": " + I.Value)
-          .str();
-  std::replace(Text.begin(), Text.end(), '\n', ' ');
-  return Text;
-}
-
-/// `9: n - i` of --ranking-function is `9: ranking-function n - i`.
-std::string wordFor(StringRef Verb, StringRef Text) {
-  SmallVector<StringRef, 4> Parts;
-  Regex("^(([^:?]*:)?[0-9]+:)? *").match(Text, &Parts);
-  return ("candidate=" + Parts[0] + Verb + " " +
-          Text.drop_front(Parts[0].size()))
-      .str();
-}
-
-std::unique_ptr<MemoryBuffer> readOrTell(StringRef Path) {
-  auto Text = MemoryBuffer::getFile(Path);
-  if (Text)
-    return std::move(*Text);
-  fail("cannot read '" + Path + "': " + Text.getError().message());
-  return nullptr;
-}
-
-std::optional<Witness> witnessIn(StringRef Path, const Arguments &Args) {
-  const std::unique_ptr<MemoryBuffer> Text = readOrTell(Path);
-  if (!Text)
-    return {};
-  Expected<Witness> Read = readWitness(*Text, Args.Files);
-  if (Read)
-    return std::move(*Read);
-  fail(toString(Read.takeError()));
-  return {};
-}
 
 /// One question to the engines, and what is needed to tell its answer.
 struct Attempt {
@@ -208,29 +172,6 @@ int validateEndless(const Arguments &Args, const Witness &W) {
 }
 
 } // namespace
-
-bool candidateWords(const Arguments &Args, std::vector<std::string> &Words) {
-  for (const auto &[Name, Value] : Args.Options) {
-    if (Name == "--ranking-function" || Name == "--invariant")
-      Words.push_back(wordFor(Name.substr(2), Value));
-    if (Name != "--candidates")
-      continue;
-    const std::unique_ptr<MemoryBuffer> Text = readOrTell(Value);
-    if (!Text)
-      return false;
-    if (!Text->getBuffer().contains("entry_type")) {
-      for (line_iterator Line(*Text, /*SkipBlanks=*/true, '#');
-           !Line.is_at_eof(); ++Line)
-        Words.push_back(("candidate=" + Line->trim()).str());
-    } else if (const std::optional<Witness> W = witnessIn(Value, Args)) {
-      for (const Invariant &I : W->Invariants)
-        Words.push_back(wordFor("invariant", asCandidate(I)));
-    } else {
-      return false;
-    }
-  }
-  return true;
-}
 
 int validate(const Arguments &Args) {
   const std::optional<Witness> W = witnessIn(Args.get("--validate"), Args);

@@ -14,10 +14,6 @@
 
 namespace transver {
 
-/// Adds the words of --ranking-function, --invariant and --candidates; reports what is wrong, and
-/// returns false.
-bool candidateWords(const Arguments &Args, std::vector<std::string> &Words);
-
 /// `transver check --validate FILE`; the exit status.
 int validate(const Arguments &Args);
 

@@ -16,6 +16,8 @@
 #define TRANSVER_DRIVER_ENGINE_H
 
 #include "driver/support/ProgramInputs.h"
+#include "driver/engines/Invariant.h"
+#include "driver/program/Task.h"
 #include "driver/support/Process.h"
 #include "shared/Findings.h"
 #include "llvm/ADT/ArrayRef.h"
@@ -27,115 +29,11 @@
 
 namespace transver {
 
-/// A word of Task::Unlike.
-constexpr char CharIsUnsigned[] = "char is unsigned";
-
-/// An instrumented program, and what can be said of it for every engine.
-struct Task {
-  std::string Program; ///< the path of its text
-  /// For engines that ask in parts: the same program for each part of the
-  /// property. Empty: it has no parts.
-  std::vector<std::string> Parts;
-  std::string Clang;              ///< a compiler for it
-  std::vector<std::string> Flags; ///< the user's, for that compiler
-  std::string RuntimeFolder;      ///< of the harnesses' sources
-  bool Is32 = false;              ///< pointers have 32 bits
-  /// What the target or the user's flags make otherwise than verifiers take it
-  /// (plugin/support/DataModel.h).
-  std::vector<std::string> Unlike;
-  /// Why silence of this engine is no proof, if it gets a text of its own: empty
-  /// if it is one. Else what is said of the text that everybody gets counts.
-  std::optional<std::string> NoProof;
-  /// Not empty: an alarm of this engine may be none, and has to be seen in a run.
-  std::string NoAlarm;
-  bool FailsAtBounds = false; ///< of the world, too (Skipped.h)
-  /// A run that goes on for ever is no proof.
-  bool MustEnd = false;
-  /// The property is that runs end, and one that overflows need not: C leaves it
-  /// undefined, unless a flag says that numbers wrap.
-  bool OverflowMayNotEnd = false;
-  /// What the program does depends on the folder that it is started in.
-  bool NamesFiles = false;
-  /// A property is that runs end; all are; one is, or that no run waits for ever.
-  bool AsksForEnd = false, AsksOnlyForEnd = false, AsksForProgress = false;
-  /// A proof of that may take for granted that nothing overflows, if it says so.
-  bool MayAssumeFits = false;
-  bool HasCandidates = false; ///< somebody has said what falls or holds
-  std::string Property;       ///< the name of the one that runs end
-  std::string Guide; ///< not empty: an automaton that keeps runs to a witness
-  /// Writes the program once more, with further words for the plugin, into a file;
-  /// if they name an automaton, that is the only one.
-  std::function<bool(std::vector<std::string> Words, llvm::StringRef Output)>
-      Transform;
-  /// The properties that are asked, each with the checks of the analysis of shapes that
-  /// it describes (`NATIVE "shapes …"`); with none if these do not say all of it.
-  struct Described {
-    std::string Property;
-    std::vector<std::string> Words;
-  };
-  std::vector<Described> ForShapes;
-  /// The command that gives the program without automata to the plugin, with these
-  /// words; empty if there is none. (For the engine `sequentialize` it has the automata.)
-  std::function<std::vector<std::string>(std::vector<std::string> Words)>
-      Analyse;
-  /// Memory that is not there is the violation, or one of them.
-  bool FaultIsError = false;
-  /// The same, or what is released without being there.
-  bool KnowsBlocks = false;
-  bool HasThreads = false, HasAssembly = false, HasVolatile = false;
-  bool HasKindsOfMutexes = false; ///< which verifiers do not know
-  /// Attributes call functions: before and behind main, at the end of a scope.
-  bool RunsAroundMain = false, HasCleanups = false;
-  bool MallocMayFail = false;
-  uint64_t InputSize =
-      1 << 30; ///< bytes of the standard input, and of each file
-  bool MayCallMain = false;
-  /// It knows a function where a run that waits for ever is none to CBMC.
-  bool MayLock = false;
-  bool HasAssumptions = false; ///< of its own
-  bool Frees = false;          ///< memory that it may get again
-  /// A function by which its threads wait for each other, and which verifiers do
-  /// not know; empty if it calls none.
-  std::string Waiting;
-  /// Not empty: why one run of the program does not speak for all that have the
-  /// same inputs; as far as its text tells.
-  std::string Varies;
-  /// That memory without a value decides something is the violation, which
-  /// MemorySanitizer finds where the program is run.
-  bool UnsetIsError = false;
-  /// Not empty: it calls no reach_error(), and these options make the engine look
-  /// for the violation by itself (OwnChecks.h).
-  std::vector<std::string> OwnChecks;
-  /// Another engine goes on with what this one leaves (Session::Done).
-  bool IsFollowed = false;
-  /// It asks for the time only to begin its random numbers with.
-  bool TimeIsSeed = false;
-  /// The names behind `__VERIFIER_nondet_` that it calls.
-  std::vector<std::string> Nondet;
-  /// Integer constants of its text, to be tried as inputs.
-  std::vector<std::string> Constants;
-  /// How often its loops are likely to go round, by function and line.
-  std::map<std::pair<std::string, unsigned>, unsigned> Rounds;
-  /// Its string and character literals, as strings of C: what it may look for in
-  /// what it reads.
-  std::vector<std::string> Words;
-};
-
 /// What one call of __VERIFIER_nondet_*() gave, as the replay file has it. The
 /// type may be `@NAME` for __VERIFIER_nondet_NAME; then all are, and they are in
 /// order for each function alone.
 struct Input {
   std::string Type, Value;
-};
-
-/// What holds whenever control reaches the head of a loop.
-struct Invariant {
-  std::string File;
-  unsigned Line = 0, Column = 0; ///< of the loop's first word; 0: not known
-  std::string Function;          ///< empty if it is not known
-  /// A C expression, in which `\at(x, AnyPrev)` is x at any earlier visit.
-  std::string Value;
-  bool isTransition() const { return llvm::StringRef(Value).contains("\\at"); }
 };
 
 struct Answer {
@@ -154,7 +52,7 @@ struct Answer {
   /// if there is no more to know.
   std::function<ProcessStatus(class Session &, Answer &)> Again;
   /// What else the program was given, if it reads more than Inputs.
-  std::optional<Given> World;
+  std::optional<ProgramInputs> World;
   bool RanNatively = false; ///< the call was seen in a run of the program
   /// That run goes on for ever: all that decides about it has recurred.
   bool IsEndless = false;

@@ -142,7 +142,7 @@ bool readFound(Session &S, Answer &A) {
     else if (!Line.empty())
       A.Inputs.push_back(readInput(Line));
   }
-  A.World = readGiven(S.written("given"));
+  A.World = readProgramInputs(S.written("given"));
   return true;
 }
 

@@ -7,7 +7,7 @@
 //
 //===----------------------------------------------------------------------===//
 
-#include "driver/portfolio/Claims.h"
+#include "driver/program/Claims.h"
 #include "driver/engines/Engine.h"
 
 using namespace llvm;

@@ -6,7 +6,6 @@
 //
 //===----------------------------------------------------------------------===//
 
-#include "driver/witness/Loops.h"
 #include "driver/engines/Engine.h"
 #include "llvm/ADT/STLExtras.h"
 #include "llvm/Support/JSON.h"

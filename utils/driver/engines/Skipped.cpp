@@ -1,7 +1,7 @@
 //===- Skipped.cpp - What an engine did not look at -----------------------===//
 
 #include "driver/engines/Skipped.h"
-#include "driver/portfolio/Inspect.h"
+#include "driver/program/Inspect.h"
 #include "shared/ModelLimits.h"
 #include "llvm/Support/MemoryBuffer.h"
 #include "llvm/Support/Regex.h"

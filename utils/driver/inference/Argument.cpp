@@ -1,7 +1,7 @@
 //===- Argument.cpp - A proof, for people and for validators --------------===//
 
 #include "driver/inference/Argument.h"
-#include "driver/portfolio/Models.h"
+#include "driver/program/InstrumentedProgram.h"
 #include "llvm/ADT/StringExtras.h"
 
 using namespace llvm;

@@ -2,7 +2,7 @@
 
 #include "driver/portfolio/Models.h"
 #include "driver/support/Clang.h"
-#include "driver/portfolio/Inspect.h"
+#include "driver/program/Inspect.h"
 #include "driver/support/Limits.h"
 #include "driver/portfolio/Verdict.h"
 #include "llvm/ADT/STLExtras.h"
@@ -169,7 +169,5 @@ void doubtCut(StringRef Program, Verdict &V) {
   V.S = IsUnknown;
   V.Notes = {V.Engine + " finds no violation, but that is no proof: " + Cut};
 }
-
-bool isModelCode(StringRef File) { return File.contains("<models>/"); }
 
 } // namespace transver

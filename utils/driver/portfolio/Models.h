@@ -9,6 +9,7 @@
 #define TRANSVER_DRIVER_PORTFOLIO_MODELS_H
 
 #include "driver/support/Arguments.h"
+#include "driver/program/InstrumentedProgram.h"
 #include <string>
 #include <vector>
 
@@ -46,10 +47,6 @@ std::string whatIsCut(llvm::StringRef Program);
 
 /// Takes a proof for what it is if something is cut: none.
 void doubtCut(llvm::StringRef Program, struct Verdict &V);
-
-/// Whether a file, as line markers and debug information name it, is one of the
-/// world's.
-bool isModelCode(llvm::StringRef File);
 
 /// The word with which each allocation asks whether it fails.
 constexpr char FailuresAreInputs[] = "allocations=all-fail";

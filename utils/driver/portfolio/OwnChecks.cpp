@@ -3,7 +3,7 @@
 #include "driver/portfolio/OwnChecks.h"
 #include "driver/support/Clang.h"
 #include "driver/support/Files.h"
-#include "driver/portfolio/LeftOut.h"
+#include "driver/program/LeftOut.h"
 #include "llvm/ADT/STLExtras.h"
 #include "llvm/ADT/SmallVector.h"
 #include "llvm/Support/MemoryBuffer.h"
@@ -54,21 +54,6 @@ static std::string withChecks(StringRef Program) {
   while (Program.substr(0, 8) == "#pragma ")
     Program = Program.split('\n').second;
   return Program.str();
-}
-
-/// What the automaton A of a report says of Tool: its options, if Tool looks for
-/// the same by itself.
-static std::optional<SmallVector<StringRef, 4>>
-nativeOf(const reported::Automaton &A, StringRef Tool) {
-  for (StringRef Text : A.Native) {
-    SmallVector<StringRef, 4> Words;
-    Text.split(Words, ' ', -1, false);
-    if (!Words.empty() && Words[0] == Tool) {
-      Words.erase(Words.begin());
-      return Words;
-    }
-  }
-  return std::nullopt;
 }
 
 std::vector<std::string> ownChecks(const Engine &E, const InstrumentedProgram &P) {
@@ -130,22 +115,6 @@ void prepareShapes(const Arguments &Args, const InstrumentedProgram &P, Task &T)
                  Command);
     return Command;
   };
-}
-
-std::vector<const reported::Automaton *> askedOf(const InstrumentedProgram &P) {
-  std::vector<const reported::Automaton *> Asked;
-  for (const reported::Automaton &A : P.Report.Automata)
-    if (!is_contained(P.Words, "assume=" + A.Name))
-      Asked.push_back(&A);
-  return Asked;
-}
-
-std::string describes(StringRef Fault, const InstrumentedProgram &P) {
-  for (const reported::Automaton *A : askedOf(P))
-    if (const auto Own = nativeOf(*A, "clang");
-        Own && any_of(*Own, [&](StringRef W) { return Fault.contains(W); }))
-      return A->Name;
-  return {};
 }
 
 bool addCorrections(const Engine &For, const InstrumentedProgram &P, bool OfLibrary,

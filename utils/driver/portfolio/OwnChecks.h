@@ -25,15 +25,6 @@ std::vector<std::string> ownChecks(const Engine &E, const InstrumentedProgram &P
 /// Tells T what the analysis of shapes is asked about P, and how.
 void prepareShapes(const Arguments &Args, const InstrumentedProgram &P, Task &T);
 
-/// What the report of P says of each automaton but those whose violations are
-/// assumed away: they are not looked for.
-std::vector<const reported::Automaton *> askedOf(const InstrumentedProgram &P);
-
-/// The name of the automaton of P that describes what AddressSanitizer calls
-/// Fault: its file has a part of that (`NATIVE "clang use-after"`). Empty if none
-/// does.
-std::string describes(llvm::StringRef Fault, const InstrumentedProgram &P);
-
 /// Adds to Words, for the plugin, automata for what For does unlike a machine: with
 /// pointers of which a part is overwritten, and if OfLibrary in its own library. They are
 /// written to Folder; false if they cannot be.

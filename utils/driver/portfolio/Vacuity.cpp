@@ -2,7 +2,7 @@
 
 #include "driver/portfolio/Vacuity.h"
 #include "driver/support/Files.h"
-#include "driver/portfolio/LeftOut.h"
+#include "driver/program/LeftOut.h"
 #include "driver/support/Limits.h"
 #include "driver/portfolio/Models.h"
 #include "llvm/ADT/STLExtras.h"

@@ -1,89 +1,20 @@
 //===- Verdict.cpp - What answers mean for the property -------------------===//
 
 #include "driver/portfolio/Verdict.h"
-#include "driver/support/Clang.h"
-#include "driver/support/Files.h"
-#include "driver/report/HtmlReport.h"
-#include "driver/portfolio/Inspect.h"
-#include "driver/portfolio/LeftOut.h"
+#include "driver/replay/Trace.h"
 #include "driver/support/Limits.h"
-#include "driver/portfolio/OwnChecks.h"
 #include "driver/replay/Reproducer.h"
-#include "driver/replay/RegressionTest.h"
-#include "driver/report/Results.h"
 #include "driver/portfolio/Models.h"
 #include "automaton/Liveness.h"
-#include "driver/witness/Witness.h"
 #include "llvm/ADT/STLExtras.h"
 #include "llvm/ADT/StringExtras.h"
-#include "llvm/ADT/StringSet.h"
 #include "llvm/Support/FileSystem.h"
 #include "llvm/Support/MemoryBuffer.h"
 #include "llvm/Support/raw_ostream.h"
-#include <cmath>
 
 using namespace llvm;
 
 namespace transver {
-
-int wrong(const Twine &Message) {
-  fail(Message);
-  return IsError;
-}
-
-void readRounds(const reported::Report &Report, Task &T) {
-  constexpr int64_t Most = 3000;
-  for (const reported::CountedLoop &Loop : Report.Rounds) {
-    if (Loop.Altogether > Most)
-      continue;
-    // (A main that gets its arguments from the world has another name.)
-    for (const std::string &Name :
-         {Loop.Function,
-          Loop.Function == "main" ? "main_of_program" : Loop.Function}) {
-      unsigned &Rounds = T.Rounds[{Name, Loop.Line}];
-      Rounds = std::max<unsigned>(Rounds, Loop.Rounds);
-    }
-  }
-}
-
-bool writeFile(StringRef Path, StringRef Text) {
-  if (Path == "-") {
-    outs() << Text;
-    return true;
-  }
-  std::error_code Error = writeWholeFile(Path, Text);
-  if (Error)
-    fail("cannot write '" + Path + "': " + Error.message());
-  return !Error;
-}
-
-void printAttributes(const Verdict &V, json::OStream &JSON) {
-  JSON.attribute("verdict", V.text());
-  if (!V.Engine.empty()) {
-    JSON.attribute("engine", V.Engine);
-    JSON.attribute("seconds", std::round(V.Seconds * 1000) / 1000);
-  }
-  JSON.attributeArray("notes", [&] {
-    for (const std::string &Note : V.Notes)
-      JSON.value(Note);
-  });
-  if (!V.Needs.empty())
-    JSON.attributeArray("preconditions", [&] {
-      for (const Need &N : V.Needs)
-        JSON.object([&] {
-          JSON.attribute("condition", N.Condition);
-          JSON.attribute("else", N.Else);
-        });
-    });
-  if (V.S == IsFalse) {
-    JSON.attribute("confirmed", V.Confirmed);
-    if (!V.Plainly.empty())
-      JSON.attribute("command", V.Plainly);
-    JSON.attributeBegin("counterexample");
-    printJSON(V.Alarm, JSON);
-    JSON.attributeEnd();
-  }
-}
 
 /// Whether C is a run without end.
 static bool isEndless(const Counterexample &C, const reported::Report &Report) {
@@ -94,18 +25,6 @@ static bool isEndless(const Counterexample &C, const reported::Report &Report) {
                     (E.Automaton.empty() || A.Name == E.Automaton);
            });
   });
-}
-
-static std::string asJSON(const Arguments &Args, const Verdict &V) {
-  std::string Text;
-  raw_string_ostream Stream(Text);
-  json::OStream JSON(Stream, 2);
-  JSON.object([&] {
-    printAttributes(V, JSON);
-    printLeftOut(Args, JSON);
-  });
-  Stream << '\n';
-  return Stream.str();
 }
 
 bool isDefinite(const Answer &A) {
@@ -196,106 +115,6 @@ Verdict decide(ArrayRef<EngineResult> Done, StringRef NoAlarm, StringRef NoProof
   return V;
 }
 
-InstrumentedProgram asking(const InstrumentedProgram &P, ArrayRef<std::string> Words) {
-  const auto Asks = [](StringRef Word) {
-    return is_contained(
-        ArrayRef<StringRef>({"property", "automaton", "assume"}),
-        Word.split('=').first);
-  };
-  InstrumentedProgram Other;
-  Other.Words = P.Words;
-  if (any_of(Words, Asks))
-    erase_if(Other.Words, Asks);
-  append_range(Other.Words, Words);
-  return Other;
-}
-
-bool transformAgain(const Arguments &Args, const InstrumentedProgram &P,
-                    ArrayRef<std::string> More, StringRef Output) {
-  std::vector<std::string> Words = P.Words;
-  Words.push_back(("output=" + Output).str());
-  Words.insert(Words.end(), More.begin(), More.end());
-  return runOnInput(Args, Words, {"-fsyntax-only", "-w"}) == 0;
-}
-
-int prepare(const Arguments &Args, bool MallocMayFail,
-            const TemporaryFolder &Folder, InstrumentedProgram &P) {
-  Task &T = P.T;
-  T.Program = Folder.file("program.c");
-  T.Clang = clangPath(Args.get("--clang"));
-  T.Flags = flagsForText(Args);
-  T.RuntimeFolder = runtimeFolder();
-  T.MallocMayFail = MallocMayFail;
-  if (uint64_t Size = 0; parseBytes(Args.get(InputSizeOption.Name), Size))
-    T.InputSize = Size;
-  std::string Report = Folder.file("report.json");
-  std::vector<std::string> Words = P.Words;
-  Words.push_back("output=" + T.Program);
-  Words.push_back("report=" + Report);
-  if (MallocMayFail)
-    Words.push_back("allocations=may-fail");
-  if (int Status = runOnInput(Args, Words, {"-fsyntax-only"}))
-    return Status == 128 ? 128 : IsError;
-
-  auto ReportText = MemoryBuffer::getFile(Report);
-  auto ProgramText = MemoryBuffer::getFile(T.Program);
-  if (!ReportText || !ProgramText)
-    return wrong("the transformed program cannot be read");
-  Expected<reported::Report> Parsed =
-      reported::parse((*ReportText)->getBuffer());
-  if (!Parsed)
-    return wrong("the report of the transformation is broken: " +
-                 toString(Parsed.takeError()));
-  P.Report = std::move(*Parsed);
-  if (const auto &Model = P.Report.DataModel) {
-    T.Is32 = Model->Bits == 32;
-    append_range(T.Unlike, Model->Differences);
-  }
-  readRounds(P.Report, T);
-  T.NamesFiles = P.Report.NamesFiles;
-  P.Alarms = alarmClaim(P.Report);
-  P.Proofs = silenceClaim(P.Report);
-  // Who says so has granted what such alarms rest on.
-  const bool IsUnfair = Args.get("--environment") == "repeats" ||
-                        Args.get("--fairness") == "none";
-  if (StringRef If = P.Alarms.WhyNot; IsUnfair && If.consume_front("it is if "))
-    P.Granted = If.str();
-  if ((P.Alarms.IfUnboundedMemory && !T.MallocMayFail) || !P.Granted.empty())
-    P.Alarms.WhyNot.clear();
-  inspect((*ProgramText)->getBuffer(), T);
-  // (Beside others it would answer for them, too.)
-  T.UnsetIsError = askedOf(P).size() == 1 &&
-                   !describes("use-of-uninitialized-value", P).empty();
-  T.FaultIsError = !describes("SEGV", P).empty();
-  T.KnowsBlocks = T.FaultIsError || !describes("attempting", P).empty();
-  // (A property may have several automata, of which one has the formula.)
-  StringSet<> Asked, Ending;
-  for (const reported::Automaton *A : askedOf(P)) {
-    const StringRef Name = A->Name;
-    Asked.insert(Name);
-    if (A->Property == EndFormula && Ending.insert(Name).second)
-      T.Property =
-          Name.take_while([](char C) { return isAlnum(C) || C == '_'; }).str();
-  }
-  T.AsksForEnd = !Ending.empty();
-  T.AsksOnlyForEnd = T.AsksForEnd && Ending.size() == Asked.size();
-  T.AsksForProgress =
-      T.AsksForEnd ||
-      any_of(P.Report.Automata, [](const reported::Automaton &A) {
-        return StringRef(A.Property).ltrim() == ServedFormula;
-      });
-  T.OverflowMayNotEnd =
-      (T.AsksOnlyForEnd || (T.AsksForProgress && !T.AsksForEnd)) &&
-      !definesOverflow(T.Flags);
-  T.MayAssumeFits = T.OverflowMayNotEnd && !Args.has("--strict");
-  T.HasCandidates = any_of(
-      P.Words, [](StringRef W) { return W.consume_front("candidate="); });
-  T.MustEnd = T.AsksForProgress ||
-              any_of(P.Report.Automata,
-                     [](const reported::Automaton &A) { return A.MustEnd; });
-  return 0;
-}
-
 void tellAlarm(const Arguments &Args, const InstrumentedProgram &P, const EngineResult &Alarm,
                const TemporaryFolder &Folder, Verdict &V,
                Clock::time_point End) {
@@ -317,7 +136,7 @@ void tellAlarm(const Arguments &Args, const InstrumentedProgram &P, const Engine
     (void)sys::fs::create_directory(Folder.file("plainly"));
     Session S(P.T, Folder.file("plainly"),
               Limits{std::min(after(40), End), 0, nullptr, 0});
-    Given World = Alarm.What.World.value_or(V.Run.Was.value_or(Given()));
+    ProgramInputs World = Alarm.What.World.value_or(V.Run.Was.value_or(ProgramInputs()));
     World.NeedsFolder = P.T.NamesFiles;
     V.Plainly =
         showPlainly(Args, World, V.Alarm, !describes("leaked", P).empty(),
@@ -330,9 +149,7 @@ void tellAlarm(const Arguments &Args, const InstrumentedProgram &P, const Engine
     }
   }
   const auto Trace = [&](Traced What) {
-    return traceAlarm(
-        {Args, asking(P, Alarm.What.Instead).Words, P.T, P.Report}, Alarm.What,
-        Folder, What);
+    return traceAlarm(Args, P, Alarm.What, Folder, What);
   };
   if (Args.has("--witness"))
     if (Replayed Seen = Trace(Traced::Ways);
@@ -348,61 +165,9 @@ void tellAlarm(const Arguments &Args, const InstrumentedProgram &P, const Engine
   }
 }
 
-bool writeReport(const Arguments &Args, const InstrumentedProgram &P,
-                 const TemporaryFolder &Folder, const Verdict &V) {
-  HtmlReport Shown;
-  Shown.Verdict = V.text();
-  Shown.Property = V.Property;
-  Shown.Engine = V.Engine;
-  Shown.Seconds = V.Engine.empty() ? "" : seconds(V.Seconds);
-  Shown.Notes = V.Notes;
-  Shown.IsViolation = V.S == IsFalse;
-  Shown.IsConfirmed = V.Confirmed;
-  Shown.Alarm = V.Alarm;
-  Shown.Run = V.Run;
-  return writeFile(V.ReportFile,
-                   writeHtml(Shown, {Args, P.Words, P.T, P.Report}, Folder));
-}
-
-void printVerdict(const Verdict &V, raw_ostream &OS) {
-  OS << V.text() << '\n';
-  for (const std::string &Note : V.Notes)
-    OS << "  " << Note << '\n';
-  for (const Need &N : V.Needs)
-    OS << "  it needs " << N.Condition << "; else " << withoutJumps(N.Else)
-       << '\n';
-  printText(V.Alarm, OS);
-  if (!V.Plainly.empty())
-    OS << "  without TransVer: " << V.Plainly << '\n';
-}
-
 std::string ignoredText(size_t Count) {
   return "not judged, as the program's author wants: " + std::to_string(Count) +
          (Count == 1 ? " operation" : " operations");
-}
-
-bool tellPlainly(const Arguments &Args, const Verdict &V) {
-  printVerdict(V, outs());
-  if (const std::string What = whatIsLeftOut(Args);
-      !What.empty() && V.S == IsTrue)
-    outs() << "  not looked at: " << What << '\n';
-  return !Args.has("--json") || writeFile(Args.get("--json"), asJSON(Args, V));
-}
-
-int tell(const Arguments &Args, const InstrumentedProgram &P,
-         const TemporaryFolder &Folder, const Verdict &V) {
-  if (!tellPlainly(Args, V))
-    return IsError;
-  if (!V.ReportFile.empty()) {
-    if (!writeReport(Args, P, Folder, V))
-      return IsError;
-    if (V.ReportFile != "-")
-      outs() << "  report: " << V.ReportFile << '\n';
-  }
-  if (Args.has(WriteTestOption.Name) &&
-      !writeTest(Args, P, Folder, Args.get(WriteTestOption.Name), V))
-    return IsError;
-  return writeWitnesses(Args, P, V) ? V.S : IsError;
 }
 
 } // namespace transver

@@ -11,8 +11,9 @@
 #define TRANSVER_DRIVER_PORTFOLIO_VERDICT_H
 
 #include "driver/support/Arguments.h"
+#include "driver/program/InstrumentedProgram.h"
 #include "driver/portfolio/EngineSelection.h"
-#include "driver/portfolio/Claims.h"
+#include "driver/program/Claims.h"
 #include "driver/replay/Counterexample.h"
 #include "driver/support/Process.h"
 #include "driver/replay/Replay.h"
@@ -20,12 +21,6 @@
 #include <vector>
 
 namespace transver {
-
-/// The exit statuses: of a verdict, and of what went wrong.
-enum Status { IsTrue = 0, IsFalse = 1, IsUnknown = 2, IsError = 3 };
-
-/// Reports an error, and returns its status.
-int wrong(const llvm::Twine &Message);
 
 /// An engine that has answered.
 struct EngineResult {
@@ -82,39 +77,6 @@ struct Verdict {
   }
 };
 
-/// A program as the engines get it, and what may be concluded.
-struct InstrumentedProgram {
-  std::vector<std::string> Words; ///< for the plugin, but for outputs
-  Task T;
-  reported::Report Report;
-  Claim Alarms, Proofs;
-  /// What alarms rest on that an option allows, and no run need show; may be empty.
-  std::string Granted;
-};
-
-/// Adds to T.Rounds the loops of a report whose rounds can be paid for at once.
-void readRounds(const reported::Report &Report, Task &T);
-
-/// Transforms the program of Args, as P.Words say, into Folder; an exit status
-/// that is not 0 if there is nothing to go on with.
-int prepare(const Arguments &Args, bool MallocMayFail,
-            const TemporaryFolder &Folder, InstrumentedProgram &P);
-
-/// P with further words; if they name an automaton, that is the only one.
-InstrumentedProgram asking(const InstrumentedProgram &P, llvm::ArrayRef<std::string> Words);
-
-/// Transforms the program once more, with further words, into the file Output;
-/// false if that fails.
-bool transformAgain(const Arguments &Args, const InstrumentedProgram &P,
-                    llvm::ArrayRef<std::string> More, llvm::StringRef Output);
-
-/// Transforms the program for each part of what P.Words ask, into files beside
-/// Output, and returns these; none if it has one part only.
-std::vector<std::string> transformParts(const Arguments &Args,
-                                        const InstrumentedProgram &P,
-                                        llvm::ArrayRef<std::string> More,
-                                        llvm::StringRef Output);
-
 /// What the engines' answers mean for the property. NoAlarm and NoProof say why
 /// an alarm may be none, why silence is no proof; empty if it is. Alarm is the
 /// answer that a violation was found by, if that is the verdict.
@@ -126,29 +88,8 @@ void tellAlarm(const Arguments &Args, const InstrumentedProgram &P, const Engine
                const TemporaryFolder &Folder, Verdict &V,
                Clock::time_point End = Clock::time_point::max());
 
-/// Writes a file whole, or not at all, `-` to the standard output; reports why
-/// not, and returns false.
-bool writeFile(llvm::StringRef Path, llvm::StringRef Text);
-
-/// The attributes of V in an object of JSON.
-void printAttributes(const Verdict &V, llvm::json::OStream &JSON);
-
-/// Writes the page V.ReportFile; reports why not, and returns false.
-bool writeReport(const Arguments &Args, const InstrumentedProgram &P,
-                 const TemporaryFolder &Folder, const Verdict &V);
-
-/// Prints V for a person.
-void printVerdict(const Verdict &V, llvm::raw_ostream &OS);
-
 /// What a verdict says of so many operations that are left alone.
 std::string ignoredText(size_t Count);
-
-/// Prints V, and writes it as JSON if that is asked for; false after an error.
-bool tellPlainly(const Arguments &Args, const Verdict &V);
-
-/// Prints V, and writes the files that are asked for; the exit status.
-int tell(const Arguments &Args, const InstrumentedProgram &P,
-         const TemporaryFolder &Folder, const Verdict &V);
 
 } // namespace transver
 

@@ -4,7 +4,7 @@
 #include "driver/support/Clang.h"
 #include "driver/support/Files.h"
 #include "driver/support/Limits.h"
-#include "driver/replay/RegressionTest.h"
+#include "driver/report/RegressionTest.h"
 #include "driver/support/Sandbox.h"
 #include "driver/support/StringUtils.h"
 #include "llvm/DebugInfo/Symbolize/Symbolize.h"

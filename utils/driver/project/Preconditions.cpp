@@ -11,9 +11,10 @@
 //
 //===----------------------------------------------------------------------===//
 
-#include "driver/replay/Confirm.h"
+#include "driver/portfolio/Confirm.h"
+#include "driver/project/Preconditions.h"
 #include "driver/support/Files.h"
-#include "driver/portfolio/Question.h"
+#include "driver/portfolio/Portfolio.h"
 #include "driver/portfolio/Vacuity.h"
 #include "driver/portfolio/Models.h"
 #include "llvm/ADT/STLExtras.h"

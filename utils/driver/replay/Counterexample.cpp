@@ -1,7 +1,7 @@
 //===- Counterexample.cpp - What a replayed alarm tells -------------------===//
 
 #include "driver/replay/Counterexample.h"
-#include "driver/portfolio/Models.h"
+#include "driver/program/InstrumentedProgram.h"
 #include "llvm/ADT/StringExtras.h"
 #include <cstring>
 

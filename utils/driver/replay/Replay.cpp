@@ -3,7 +3,7 @@
 #include "driver/replay/Replay.h"
 #include "driver/support/Clang.h"
 #include "driver/support/Sandbox.h"
-#include "driver/portfolio/Models.h"
+#include "driver/program/InstrumentedProgram.h"
 #include "driver/engines/EngineError.h"
 #include "driver/engines/Native.h"
 #include "shared/Profile.h"
@@ -106,7 +106,7 @@ private:
 
 /// `NAME PLACE BYTES`: what a file has to have. One that is not below the current
 /// folder cannot be given.
-void takeFile(StringRef Line, Given &To) {
+void takeFile(StringRef Line, ProgramInputs &To) {
   auto [HexName, Rest] = Line.split(' ');
   auto [Place, HexBytes] = Rest.split(' ');
   const std::string Name = fromHex(HexName), Bytes = fromHex(HexBytes);
@@ -294,7 +294,7 @@ bool build(Session &S, ArrayRef<std::string> Checks,
 
 /// Runs the program Name of S with the inputs, in World if there is one; Seen is
 /// what it told. GoesOn: the first fault does not end it.
-ProcessStatus runIn(Session &S, StringRef Name, const std::optional<Given> &World,
+ProcessStatus runIn(Session &S, StringRef Name, const std::optional<ProgramInputs> &World,
             double Seconds, Replayed &Seen, Undefined &U, bool GoesOn = false,
             bool IsEndless = false, bool IsUnread = false) {
   auto File = [&](const char *What) { return S.written((Name + What).str()); };
@@ -332,16 +332,6 @@ ProcessStatus runIn(Session &S, StringRef Name, const std::optional<Given> &Worl
 }
 
 } // namespace
-
-bool definesOverflow(ArrayRef<std::string> Flags) {
-  bool Defined = false;
-  for (StringRef Flag : Flags)
-    if (Flag == "-fwrapv" || Flag == "-fno-strict-overflow")
-      Defined = true;
-    else if (Flag == "-fno-wrapv" || Flag == "-fstrict-overflow")
-      Defined = false;
-  return Defined;
-}
 
 bool Replay::has(StringRef Name, ArrayRef<std::string> Checks,
                  ArrayRef<std::string> Runtime) {

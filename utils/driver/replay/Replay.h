@@ -67,7 +67,7 @@ struct Replayed {
   };
   std::vector<Condition> Conditions;
   /// What the program's arguments and input were, as far as they are known.
-  std::optional<Given> Was;
+  std::optional<ProgramInputs> Was;
   std::vector<Step> Steps; ///< without places, and no violation, if not
   /// What runtime/explain.c wrote of the violation, as JSON; may be empty.
   std::string Explanation;
@@ -75,9 +75,6 @@ struct Replayed {
   /// may be empty.
   std::string Trace;
 };
-
-/// Whether the user's flags say what a signed overflow does.
-bool definesOverflow(llvm::ArrayRef<std::string> Flags);
 
 /// Runs the program of a session with the inputs of alarms. It is compiled for the
 /// first one.

@@ -46,7 +46,7 @@ std::string nameOf(const std::string &Clang) {
 
 } // namespace
 
-std::string showPlainly(const Arguments &Args, const Given &G,
+std::string showPlainly(const Arguments &Args, const ProgramInputs &G,
                         const Counterexample &C, bool IsLeak, bool IsEndless,
                         Clock::time_point End, Session &S) {
   std::string Other; // that complains, but of no line of the violation

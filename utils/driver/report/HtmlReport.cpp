@@ -21,8 +21,7 @@ using namespace llvm;
 namespace transver {
 
 extern const char report_frame_html[], report_common_js[], report_page_html[],
-    report_page_css[], report_page_js[], report_index_html[], report_index_js[],
-    report_steps_ia[], report_ways_ia[];
+    report_page_css[], report_page_js[], report_index_html[], report_index_js[];
 
 namespace {
 
@@ -305,29 +304,6 @@ bool readReportOption(StringRef Value, StringRef Stem, std::string &File) {
   if (File.empty())
     fail("--report is 'html', 'html=FILE' or 'FILE.html', not '" + Value + "'");
   return !File.empty();
-}
-
-Replayed traceAlarm(const ReportedProgram &P, const Answer &A,
-                    const TemporaryFolder &Folder, Traced What) {
-  const bool IsAll = What == Traced::Steps;
-  Replayed None;
-  std::string Steps = Folder.file("steps.ia");
-  std::string Program = Folder.file("program-that-tells-its-steps.c");
-  if (!writeTemporary(Steps, IsAll ? report_steps_ia : report_ways_ia) ||
-      runPlugin(P.Args, P.Words,
-                {IsAll ? "explain=yes" : "explain=ways", "automaton=" + Steps},
-                Program)
-          .empty())
-    return None;
-  Task T = P.T;
-  T.Program = Program;
-  std::string Own = Folder.file(IsAll ? "trace" : "ways");
-  (void)sys::fs::create_directory(Own);
-  Session S(T, Own,
-            Limits{Clock::now() + std::chrono::seconds(20), 0, nullptr, 0});
-  Answer Again = A;
-  Again.RanNatively = false; // only what is seen now counts
-  return Replay(S).run(Again);
 }
 
 std::string writeHtml(const HtmlReport &Shown, const ReportedProgram &P,

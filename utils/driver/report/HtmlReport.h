@@ -45,14 +45,6 @@ struct ReportedProgram {
   const reported::Report &Report;
 };
 
-/// All that a run does, or only the way that it takes at each `if` and loop.
-enum class Traced { Steps, Ways };
-
-/// Replays the alarm A once more, with a program that tells What. Not
-/// confirmed if that is not to be had.
-Replayed traceAlarm(const ReportedProgram &P, const Answer &A,
-                    const TemporaryFolder &Folder, Traced What);
-
 /// The text of the page. What cannot be found out is left out of it.
 std::string writeHtml(const HtmlReport &Shown, const ReportedProgram &P,
                       const TemporaryFolder &Folder);

@@ -134,4 +134,14 @@ int runOnInput(const Arguments &Args, ArrayRef<std::string> Words,
                   withInput(Args, std::move(Flags)));
 }
 
+bool definesOverflow(ArrayRef<std::string> Flags) {
+  bool Defined = false;
+  for (StringRef Flag : Flags)
+    if (Flag == "-fwrapv" || Flag == "-fno-strict-overflow")
+      Defined = true;
+    else if (Flag == "-fno-wrapv" || Flag == "-fstrict-overflow")
+      Defined = false;
+  return Defined;
+}
+
 } // namespace transver

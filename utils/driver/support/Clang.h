@@ -57,6 +57,9 @@ std::vector<std::string> flagsForText(const Arguments &Args);
 std::vector<std::string> withInput(const Arguments &Args,
                                    std::vector<std::string> Flags);
 
+/// Whether the user's flags say what a signed overflow does.
+bool definesOverflow(llvm::ArrayRef<std::string> Flags);
+
 } // namespace transver
 
 #endif

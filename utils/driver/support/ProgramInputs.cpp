@@ -73,11 +73,11 @@ std::string wordOf(StringRef Text, StringRef Newline) {
 
 } // namespace
 
-std::optional<Given> readGiven(StringRef Folder) {
+std::optional<ProgramInputs> readProgramInputs(StringRef Folder) {
   std::optional<std::string> Input = contentOf(Folder + "/input");
   if (!Input)
     return std::nullopt;
-  Given G;
+  ProgramInputs G;
   G.Input = std::move(*Input);
   G.Arguments = stringsOf(Folder + "/arguments");
   G.Variables = stringsOf(Folder + "/variables");
@@ -94,7 +94,7 @@ std::optional<Given> readGiven(StringRef Folder) {
 
 std::string shellWord(StringRef Text) { return wordOf(Text, "\n"); }
 
-std::string shellLine(const Given &G, StringRef Program) {
+std::string shellLine(const ProgramInputs &G, StringRef Program) {
   std::string Line;
   bool Newlines = false; // at the end of a word; $n is one, on this one line
   auto Word = [&](StringRef Text) {

@@ -18,7 +18,7 @@
 
 namespace transver {
 
-struct Given {
+struct ProgramInputs {
   std::vector<std::string> Arguments;
   std::vector<std::string> Variables; ///< NAME=VALUE; NAME if it is not set
   std::string Input;                  ///< all of the standard input
@@ -29,14 +29,14 @@ struct Given {
 };
 
 /// Reads what runtime/given.h has written to Folder.
-std::optional<Given> readGiven(llvm::StringRef Folder);
+std::optional<ProgramInputs> readProgramInputs(llvm::StringRef Folder);
 
 /// One word for the shell.
 std::string shellWord(llvm::StringRef Text);
 
 /// A line for the shell that runs Program so; files are in a folder that it
 /// makes.
-std::string shellLine(const Given &G, llvm::StringRef Program);
+std::string shellLine(const ProgramInputs &G, llvm::StringRef Program);
 
 } // namespace transver
 

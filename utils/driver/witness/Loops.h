@@ -15,15 +15,10 @@
 #ifndef TRANSVER_DRIVER_WITNESS_LOOPS_H
 #define TRANSVER_DRIVER_WITNESS_LOOPS_H
 
-#include "driver/engines/Engine.h"
+#include "driver/engines/Invariant.h"
 #include "shared/Reported.h"
 
 namespace transver {
-
-/// What a report, or the analysis of shapes, says of each loop by itself:
-/// why it ends, or what holds.
-std::vector<Invariant> invariantsIn(llvm::ArrayRef<reported::Loop> Loops,
-                                    bool OfEnd);
 
 /// Makes transition invariants of one entry true of all visits, or removes them.
 void lookBackFurther(std::vector<Invariant> &All,

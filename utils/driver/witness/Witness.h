@@ -16,7 +16,8 @@
 #ifndef TRANSVER_DRIVER_WITNESS_WITNESS_H
 #define TRANSVER_DRIVER_WITNESS_WITNESS_H
 
-#include "driver/portfolio/Verdict.h"
+#include "driver/engines/Invariant.h"
+#include "llvm/Support/MemoryBuffer.h"
 #include "llvm/ADT/ArrayRef.h"
 #include "llvm/ADT/StringRef.h"
 #include "llvm/Support/raw_ostream.h"
@@ -24,10 +25,6 @@
 #include <vector>
 
 namespace transver {
-
-/// Writes the files of --witness, or says why V has none; false if one cannot
-/// be written.
-bool writeWitnesses(const Arguments &Args, const InstrumentedProgram &P, const Verdict &V);
 
 struct Waypoint {
   std::string Type, Action, File;

@@ -7,7 +7,7 @@
 
 #include "driver/support/Clang.h"
 #include "driver/support/Property.h"
-#include "driver/portfolio/Verdict.h"
+#include "driver/program/InstrumentedProgram.h"
 
 using namespace llvm;
 

@@ -1,6 +1,6 @@
 //===- Confirm.cpp - An alarm counts if a run shows it --------------------===//
 
-#include "driver/replay/Confirm.h"
+#include "driver/portfolio/Confirm.h"
 #include "driver/support/Limits.h"
 #include "driver/portfolio/OwnChecks.h"
 #include "driver/portfolio/Models.h"

@@ -1,6 +1,6 @@
 //===- Inspect.cpp - What engines want to know of a program ---------------===//
 
-#include "driver/portfolio/Inspect.h"
+#include "driver/program/Inspect.h"
 #include "llvm/ADT/STLExtras.h"
 #include "llvm/ADT/StringExtras.h"
 #include "llvm/Support/Regex.h"

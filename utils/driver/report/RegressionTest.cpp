@@ -1,6 +1,6 @@
 //===- RegressionTest.cpp - A violation as a test of its own --------------===//
 
-#include "driver/replay/RegressionTest.h"
+#include "driver/report/RegressionTest.h"
 #include "driver/portfolio/Models.h"
 #include "llvm/ADT/STLExtras.h"
 #include "llvm/ADT/ScopeExit.h"

@@ -1,6 +1,6 @@
 //===- Claims.cpp - What a transformation claims --------------------------===//
 
-#include "driver/portfolio/Claims.h"
+#include "driver/program/Claims.h"
 #include "llvm/ADT/STLExtras.h"
 #include "llvm/Support/MemoryBuffer.h"
 #include "llvm/Support/Path.h"

@@ -7,10 +7,10 @@
 //
 //===----------------------------------------------------------------------===//
 
-#ifndef TRANSVER_DRIVER_PORTFOLIO_INSPECT_H
-#define TRANSVER_DRIVER_PORTFOLIO_INSPECT_H
+#ifndef TRANSVER_DRIVER_PROGRAM_INSPECT_H
+#define TRANSVER_DRIVER_PROGRAM_INSPECT_H
 
-#include "driver/engines/Engine.h"
+#include "driver/program/Task.h"
 
 namespace transver {
 

@@ -8,8 +8,8 @@
 //
 //===----------------------------------------------------------------------===//
 
-#ifndef TRANSVER_DRIVER_REPLAY_CONFIRM_H
-#define TRANSVER_DRIVER_REPLAY_CONFIRM_H
+#ifndef TRANSVER_DRIVER_PORTFOLIO_CONFIRM_H
+#define TRANSVER_DRIVER_PORTFOLIO_CONFIRM_H
 
 #include "driver/portfolio/Verdict.h"
 

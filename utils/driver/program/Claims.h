@@ -5,8 +5,8 @@
 //
 //===----------------------------------------------------------------------===//
 
-#ifndef TRANSVER_DRIVER_PORTFOLIO_CLAIMS_H
-#define TRANSVER_DRIVER_PORTFOLIO_CLAIMS_H
+#ifndef TRANSVER_DRIVER_PROGRAM_CLAIMS_H
+#define TRANSVER_DRIVER_PROGRAM_CLAIMS_H
 
 #include "shared/Reported.h"
 #include <string>

@@ -13,8 +13,8 @@
 //
 //===----------------------------------------------------------------------===//
 
-#ifndef TRANSVER_DRIVER_PORTFOLIO_CHECKALL_H
-#define TRANSVER_DRIVER_PORTFOLIO_CHECKALL_H
+#ifndef TRANSVER_DRIVER_COMMANDS_CHECKALL_H
+#define TRANSVER_DRIVER_COMMANDS_CHECKALL_H
 
 #include "driver/report/Results.h"
 
@@ -23,14 +23,6 @@ namespace transver {
 /// Checks the program of Args for all that automata look for by default, and
 /// adds what is known to All; the exit status.
 int checkAll(const Arguments &Args, std::vector<Asked> &All);
-
-/// Prints a line for each of All, the verdicts about the default properties, and writes them as
-/// JSON if that is asked for; the exit status.
-int tellLines(const Arguments &Args, llvm::ArrayRef<Asked> All);
-
-/// The file for the violation of Property, where the user has named one for all.
-std::string fileOfProperty(llvm::StringRef File, llvm::StringRef Property,
-                           llvm::StringRef End);
 
 } // namespace transver
 

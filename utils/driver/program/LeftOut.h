@@ -6,8 +6,8 @@
 //
 //===----------------------------------------------------------------------===//
 
-#ifndef TRANSVER_DRIVER_PORTFOLIO_LEFTOUT_H
-#define TRANSVER_DRIVER_PORTFOLIO_LEFTOUT_H
+#ifndef TRANSVER_DRIVER_PROGRAM_LEFTOUT_H
+#define TRANSVER_DRIVER_PROGRAM_LEFTOUT_H
 
 #include "driver/support/Arguments.h"
 #include "llvm/Support/JSON.h"

@@ -1,7 +1,8 @@
-//===- Write.cpp - The witnesses of a verdict -----------------------------===//
+//===- WriteWitness.cpp - The witnesses of a verdict ----------------------===//
 
 #include "driver/support/Files.h"
-#include "driver/portfolio/LeftOut.h"
+#include "driver/commands/Output.h"
+#include "driver/program/LeftOut.h"
 #include "driver/portfolio/OwnChecks.h"
 #include "driver/support/Property.h"
 #include "driver/commands/Validate.h"

@@ -1,4 +1,4 @@
-//===- Question.h - What the engines are asked ------------------*- C++ -*-===//
+//===- Portfolio.h - What the engines are asked -----------------*- C++ -*-===//
 //
 // One question is a program with one or more properties woven in: engines work
 // on it side by side until the first definite answer. `check` asks one if the
@@ -6,8 +6,8 @@
 //
 //===----------------------------------------------------------------------===//
 
-#ifndef TRANSVER_DRIVER_PORTFOLIO_QUESTION_H
-#define TRANSVER_DRIVER_PORTFOLIO_QUESTION_H
+#ifndef TRANSVER_DRIVER_PORTFOLIO_PORTFOLIO_H
+#define TRANSVER_DRIVER_PORTFOLIO_PORTFOLIO_H
 
 #include "driver/portfolio/EngineSelection.h"
 #include "driver/support/Limits.h"
@@ -41,11 +41,6 @@ int runPortfolio(const Arguments &Args, CheckOptions W, Limits Within,
 /// Lets the plugin decide by values what needs no engine (plugin/analysis/value/IntervalAnalysis.h);
 /// who names an engine wants to know what that one says.
 void followValues(const Arguments &Args, std::vector<std::string> &Words);
-
-/// The same as runPortfolio; about one function it asks again as long as its callers can
-/// keep what was found from happening (Needs.cpp). V.Needs are known already.
-int ask(const Arguments &Args, const CheckOptions &W, Limits Within,
-        const TemporaryFolder &Folder, InstrumentedProgram &P, Verdict &V);
 
 } // namespace transver
 

@@ -6,8 +6,8 @@
 //
 //===----------------------------------------------------------------------===//
 
-#ifndef TRANSVER_DRIVER_REPLAY_REGRESSIONTEST_H
-#define TRANSVER_DRIVER_REPLAY_REGRESSIONTEST_H
+#ifndef TRANSVER_DRIVER_REPORT_REGRESSIONTEST_H
+#define TRANSVER_DRIVER_REPORT_REGRESSIONTEST_H
 
 #include "driver/portfolio/Verdict.h"
 

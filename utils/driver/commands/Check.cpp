@@ -1,0 +1,149 @@
+//===- Check.cpp - transver check -----------------------------------------===//
+//
+// Selects the mode of the command: one program, a task file, the functions of
+// a project, or the validation of a witness.
+//
+//===----------------------------------------------------------------------===//
+
+#include "driver/commands/CheckAll.h"
+#include "driver/commands/Commands.h"
+#include "driver/commands/Output.h"
+#include "driver/commands/Validate.h"
+#include "driver/project/Changed.h"
+#include "driver/project/Functions.h"
+#include "driver/project/OneFunction.h"
+#include "driver/project/PluginOptions.h"
+#include "driver/project/Preconditions.h"
+#include "driver/project/Staged.h"
+#include "driver/project/Work.h"
+#include "driver/report/HtmlReport.h"
+#include "driver/support/CompileCommands.h"
+#include "driver/support/TaskFile.h"
+#include "llvm/ADT/StringExtras.h"
+#include "llvm/Support/Path.h"
+
+using namespace llvm;
+
+namespace transver {
+namespace {
+
+int checkProgram(const Arguments &Args, std::vector<Asked> &All) {
+  InstrumentedProgram P;
+  CheckOptions W;
+  std::vector<std::string> Names;
+  if (!transformWords(Args, P.Words, Names) || !readWanted(Args, W))
+    return IsError;
+  if (Args.has("--report") &&
+      !readReportOption(
+          Args.get("--report"),
+          (sys::path::stem(Args.Files[0]) + "." + join(Names, ".")).str(),
+          W.ReportFile))
+    return IsError;
+  const TidyUp Tidy;
+  TemporaryFolder Folder;
+  if (!Folder.createOrTell())
+    return IsError;
+  const Limits Within = W.Limits.until(after(W.Limits.Seconds));
+  Verdict V;
+  V.Property = join(Names, "+");
+  if (int Status = ask(Args, W, Within, Folder, P, V))
+    return Status;
+  if (V.S == IsUnknown && !whyFewProofs(Args).empty())
+    V.Notes.push_back(whyFewProofs(Args));
+  const int Status = tell(Args, P, Folder, V);
+  All.push_back({std::move(Names), std::move(V)});
+  return Status;
+}
+
+/// Checks a task for each of its properties, or for those that are named.
+int checkTask(const Arguments &Args, std::vector<Asked> &All) {
+  TaskFile Task;
+  if (!readTaskFile(Args.Files[0], Task))
+    return IsError;
+  if (!Task.IsC || Task.Inputs.empty())
+    return wrong("'" + Task.Path + "' is no task of a C program");
+  Arguments Each = Args;
+  Each.Files = Task.Inputs;
+  if (Task.Is32)
+    Each.ClangFlags.insert(Each.ClangFlags.begin(), "-m32");
+  if (Args.has("--property") || Args.has("--automaton"))
+    return checkProgram(Each, All);
+  if (Task.Properties.empty())
+    return checkAll(Each, All);
+  // The status of the whole: an error, else a violation, else what is open.
+  int Worst = IsTrue;
+  auto Rank = [](int Status) {
+    return Status >= IsError     ? 3
+           : Status == IsFalse   ? 2
+           : Status == IsUnknown ? 1
+                                 : 0;
+  };
+  for (const TaskFile::Property &P : Task.Properties) {
+    Arguments One = Each;
+    One.Options.emplace_back("--property", P.File);
+    outs() << sys::path::filename(P.File) << ": ";
+    outs().flush();
+    int Status = checkProgram(One, All);
+    if ((P.Expected == TaskFile::Verdict::True && Status == IsFalse) ||
+        (P.Expected == TaskFile::Verdict::False && Status == IsTrue))
+      outs() << "  the task expects " << (Status == IsFalse ? "true" : "false")
+             << '\n';
+    if (Rank(Status) > Rank(Worst))
+      Worst = Status;
+    if (stopSignal())
+      return Status;
+  }
+  return Worst;
+}
+
+int check(const Arguments &Given) {
+  Arguments Args = Given;
+  const bool IsOfOne = Args.has(EntryOption.Name);
+  if (Args.has(StagedOption.Name))
+    return checkStaged(Args);
+  if (any_of(Args.Files, isWork))
+    return checkWork(Args);
+  if (Args.has(FunctionsOption.Name) || Args.has(ChangedOption.Name) ||
+      Args.has(WriteWorkOption.Name) ||
+      (!IsOfOne && Args.has("-p") && Args.Files.empty()))
+    return checkFunctions(Args);
+  if (IsOfOne && !Args.has("--validate"))
+    if (const std::optional<int> Status = checkEntry(Args))
+      return *Status;
+  std::vector<std::string> Files = Args.Files;
+  if (!filesOfBuild(Args, Files))
+    return IsError;
+  if (!IsOfOne && !Files.empty() && isLibrary(Args, Files))
+    return checkFunctions(Args);
+  if (!useCompileCommands(Args) || !namePrograms(Args))
+    return IsError;
+  if (Args.Files.empty())
+    return wrong("no input file, see 'transver check --help'");
+  if (Args.has("--validate"))
+    return validate(Args);
+  std::vector<Asked> All;
+  int Status = IsError;
+  if (!isTaskFile(Args.Files[0]))
+    Status = Args.has("--property") || Args.has("--automaton")
+                 ? checkProgram(Args, All)
+                 : checkAll(Args, All);
+  else if (hasOneInput(Args, "check"))
+    Status = checkTask(Args, All);
+  return Status >= IsError || writeResults(Args, All) ? Status : IsError;
+}
+
+} // namespace
+
+const CommandInfo CheckCommand = {
+    "check",
+    "[--property NAME | --automaton FILE]... [OPTION]... FILE... [-- "
+    "CLANG-FLAG...]",
+    "Says whether FILE violates the property: true, false(NAME) or unknown.\n"
+    "Without one it looks for all that 'transver automata' lists as default.\n"
+    "The exit status is 0, 1 or 2; 3 and more mean an error.",
+    ForCheck | ForWeaving | ForProgram,
+    /*PassesWordsOn=*/true,
+    check,
+    IsError};
+
+} // namespace transver

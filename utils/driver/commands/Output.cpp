@@ -1,0 +1,26 @@
+//===- Output.cpp - The outputs of a checking command ---------------------===//
+
+#include "driver/commands/Output.h"
+#include "driver/report/RegressionTest.h"
+
+using namespace llvm;
+
+namespace transver {
+
+int tell(const Arguments &Args, const InstrumentedProgram &P,
+         const TemporaryFolder &Folder, const Verdict &V) {
+  if (!tellPlainly(Args, V))
+    return IsError;
+  if (!V.ReportFile.empty()) {
+    if (!writeReport(Args, P, Folder, V))
+      return IsError;
+    if (V.ReportFile != "-")
+      outs() << "  report: " << V.ReportFile << '\n';
+  }
+  if (Args.has(WriteTestOption.Name) &&
+      !writeTest(Args, P, Folder, Args.get(WriteTestOption.Name), V))
+    return IsError;
+  return writeWitnesses(Args, P, V) ? V.S : IsError;
+}
+
+} // namespace transver

@@ -1,0 +1,59 @@
+//===- LeftOut.cpp - Verdicts about some runs only ------------------------===//
+
+#include "driver/program/LeftOut.h"
+#include "driver/support/Files.h"
+#include "driver/support/StringUtils.h"
+#include "llvm/ADT/StringExtras.h"
+
+using namespace llvm;
+
+namespace transver {
+
+std::string whatIsLeftOut(const Arguments &Args) {
+  if (Args.has(BaseOption.Name))
+    return ("the runs that " + Args.get(BaseOption.Name) + " has, too").str();
+  if (Args.has(PartOption.Name))
+    return ("the runs of other parts than " + Args.get(PartOption.Name)).str();
+  return Args.has("--condition") ? "what the condition covers" : "";
+}
+
+bool leavesOut(StringRef Word) {
+  return is_contained(ArrayRef<StringRef>({"condition", "base", "part"}),
+                      Word.split('=').first);
+}
+
+/// All that is asked, without what each machine may have of its own: engines, limits,
+/// outputs and paths. A file that an option names counts by its content.
+static std::string questionOf(const Arguments &Args) {
+  constexpr StringRef OfMachine[] = {
+      "--part",  "--engine",    "--engine-command", "--first",
+      "--then",  "--timelimit", "--memlimit",       "-j",
+      "--clang", "--reducer",   "--keep",           "--json",
+      "--sarif", "--junit",     "--report",         "--witness",
+      "-p",      "--write-test"};
+  std::vector<std::string> Words = Args.Words;
+  for (const auto &[Name, Value] : Args.Options)
+    if (!is_contained(OfMachine, Name))
+      Words.push_back(Name + "=" + hashOfFile(Value).value_or(Value));
+  for (StringRef Flag : Args.ClangFlags)
+    if (Flag.take_front(2) == "-D" || !Flag.contains('/'))
+      Words.push_back(Flag.str());
+  return join(Words, " ");
+}
+
+void printLeftOut(const Arguments &Args, json::OStream &JSON) {
+  if (const std::string What = whatIsLeftOut(Args); !What.empty())
+    JSON.attribute("leftOut", utf8(What));
+  unsigned Part = 0, Parts = 0;
+  const auto [Index, Count] = Args.get(PartOption.Name).split('/');
+  if (Index.getAsInteger(10, Part) || Count.getAsInteger(10, Parts))
+    return;
+  JSON.attributeObject("part", [&] {
+    JSON.attribute("index", Part);
+    JSON.attribute("of", Parts);
+    JSON.attribute("sha256", hashOfFile(Args.Files[0]).value_or(""));
+    JSON.attribute("question", utf8(questionOf(Args)));
+  });
+}
+
+} // namespace transver

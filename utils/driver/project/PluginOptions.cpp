@@ -1,0 +1,145 @@
+//===- PluginOptions.cpp - From the command line to the plugin ------------===//
+
+#include "driver/project/PluginOptions.h"
+#include "driver/support/Property.h"
+#include "llvm/Support/FileSystem.h"
+#include "llvm/Support/LineIterator.h"
+#include "llvm/Support/Path.h"
+#include "llvm/Support/Regex.h"
+
+using namespace llvm;
+
+namespace transver {
+namespace {
+
+/// `9: n - i` of --ranking-function is `9: ranking-function n - i`.
+std::string wordFor(StringRef Verb, StringRef Text) {
+  SmallVector<StringRef, 4> Parts;
+  Regex("^(([^:?]*:)?[0-9]+:)? *").match(Text, &Parts);
+  return ("candidate=" + Parts[0] + Verb + " " +
+          Text.drop_front(Parts[0].size()))
+      .str();
+}
+
+std::unique_ptr<MemoryBuffer> readOrTell(StringRef Path) {
+  auto Text = MemoryBuffer::getFile(Path);
+  if (Text)
+    return std::move(*Text);
+  fail("cannot read '" + Path + "': " + Text.getError().message());
+  return nullptr;
+}
+
+/// Adds the options for --ranking-function, --invariant and --candidates.
+/// Returns false after reporting an error.
+bool candidateWords(const Arguments &Args, std::vector<std::string> &Words) {
+  for (const auto &[Name, Value] : Args.Options) {
+    if (Name == "--ranking-function" || Name == "--invariant")
+      Words.push_back(wordFor(Name.substr(2), Value));
+    if (Name != "--candidates")
+      continue;
+    const std::unique_ptr<MemoryBuffer> Text = readOrTell(Value);
+    if (!Text)
+      return false;
+    if (!Text->getBuffer().contains("entry_type")) {
+      for (line_iterator Line(*Text, /*SkipBlanks=*/true, '#');
+           !Line.is_at_eof(); ++Line)
+        Words.push_back(("candidate=" + Line->trim()).str());
+    } else if (const std::optional<Witness> W = witnessIn(Value, Args)) {
+      for (const Invariant &I : W->Invariants)
+        Words.push_back(wordFor("invariant", asCandidate(I)));
+    } else {
+      return false;
+    }
+  }
+  return true;
+}
+
+} // namespace
+
+std::string asCandidate(const Invariant &I) {
+  std::string Text =
+      (sys::path::filename(I.File) + ":" + Twine(I.Line) + ": " + I.Value)
+          .str();
+  std::replace(Text.begin(), Text.end(), '\n', ' ');
+  return Text;
+}
+
+std::optional<Witness> witnessIn(StringRef Path, const Arguments &Args) {
+  const std::unique_ptr<MemoryBuffer> Text = readOrTell(Path);
+  if (!Text)
+    return {};
+  Expected<Witness> Read = readWitness(*Text, Args.Files);
+  if (Read)
+    return std::move(*Read);
+  fail(toString(Read.takeError()));
+  return {};
+}
+
+bool addProjectWords(const Arguments &Args, std::vector<std::string> &Words) {
+  SmallString<256> Folder(Args.Files.empty() ? "." : Args.Files[0]), Path;
+  if (sys::fs::make_absolute(Folder))
+    return true;
+  do {
+    Folder.resize(sys::path::parent_path(Folder).size());
+    Path = Folder;
+    sys::path::append(Path, ".transver");
+  } while (!sys::fs::is_regular_file(Path) &&
+           sys::path::has_relative_path(Folder));
+  auto Text = MemoryBuffer::getFile(Path);
+  if (!Text)
+    return true;
+  for (line_iterator Line(**Text, /*SkipBlanks=*/true, '#'); !Line.is_at_eof();
+       ++Line) {
+    StringRef Rule = Line->trim();
+    if (Rule.split(' ').second.ltrim().take_front(9) == "requires ") {
+      Words.push_back(("requires=" + Rule).str());
+      continue;
+    }
+    if (!Rule.consume_front("ignore ")) {
+      fail(Path + ":" + Twine(Line.line_number()) +
+           ": a line is 'ignore PROPERTY... in FILE' or 'ignore PROPERTY... in "
+           "function NAME' or 'FUNCTION needs CONDITION', not '" +
+           Rule + "'");
+      return false;
+    }
+    Words.push_back(("ignore=" + Rule).str());
+  }
+  return true;
+}
+
+bool transformWords(const Arguments &Args, std::vector<std::string> &Words,
+                    std::vector<std::string> &Names) {
+  // The instances of several automata run in the order given.
+  for (const auto &[Name, Value] : Args.Options) {
+    if (Name == "--property") {
+      size_t First = Names.size();
+      if (!resolveProperty(Value, Names, Words))
+        return false;
+      for (size_t I = First; I < Names.size(); ++I)
+        Words.push_back("property=" + Names[I]);
+    } else if (Name == "--automaton") {
+      Words.push_back("automaton=" + Value);
+      Names.push_back(sys::path::stem(Value).str());
+    }
+  }
+  if (Names.empty()) {
+    fail("what is to be checked? --property or --automaton says it");
+    return false;
+  }
+  if (!addProjectWords(Args, Words) || !candidateWords(Args, Words))
+    return false;
+  // The first file is clang's input; the plugin reads the others.
+  for (const std::string &Other :
+       ArrayRef<std::string>(Args.Files).drop_front()) {
+    if (Other == "-" || Args.Files[0] == "-") {
+      fail("the standard input cannot be one of several units");
+      return false;
+    }
+    Words.push_back("with=" + Other);
+  }
+  addWordsOf(ForWeaving, Args, Words);
+  Words.insert(Words.end(), Args.Words.begin(), Args.Words.end());
+  return true;
+}
+
+} // namespace transver

@@ -1,0 +1,36 @@
+//===- Trace.cpp - Replay with an execution trace -------------------------===//
+
+#include "driver/replay/Trace.h"
+#include "driver/support/Files.h"
+#include "driver/support/Limits.h"
+#include "llvm/Support/FileSystem.h"
+
+using namespace llvm;
+
+namespace transver {
+
+// The automata that record a trace, embedded by the build.
+extern const char report_steps_ia[], report_ways_ia[];
+
+Replayed traceAlarm(const Arguments &Args, const InstrumentedProgram &P,
+                    const Answer &A, const TemporaryFolder &Folder,
+                    Traced What) {
+  const bool IsAll = What == Traced::Steps;
+  const std::string Steps = Folder.file("steps.ia");
+  Task T = P.T;
+  T.Program = Folder.file("program-that-tells-its-steps.c");
+  if (writeWholeFile(Steps, IsAll ? report_steps_ia : report_ways_ia) ||
+      !transformAgain(
+          Args, asking(P, A.Instead),
+          {IsAll ? "explain=yes" : "explain=ways", "automaton=" + Steps},
+          T.Program))
+    return {};
+  const std::string Own = Folder.file(IsAll ? "trace" : "ways");
+  (void)sys::fs::create_directory(Own);
+  Session S(T, Own, Limits{after(20)});
+  Answer Again = A;
+  Again.RanNatively = false; // Only this execution counts.
+  return Replay(S).run(Again);
+}
+
+} // namespace transver

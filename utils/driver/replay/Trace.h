@@ -1,0 +1,22 @@
+//===- Trace.h - Replay with an execution trace -----------------*- C++ -*-===//
+
+#ifndef TRANSVER_DRIVER_REPLAY_TRACE_H
+#define TRANSVER_DRIVER_REPLAY_TRACE_H
+
+#include "driver/program/InstrumentedProgram.h"
+#include "driver/replay/Replay.h"
+
+namespace transver {
+
+/// The detail of a trace: every step, or only the branches taken.
+enum class Traced { Steps, Ways };
+
+/// Replays the alarm A in a variant of P that records a trace. The result is
+/// unconfirmed if that variant cannot be built or does not fail.
+Replayed traceAlarm(const Arguments &Args, const InstrumentedProgram &P,
+                    const Answer &A, const TemporaryFolder &Folder,
+                    Traced What);
+
+} // namespace transver
+
+#endif

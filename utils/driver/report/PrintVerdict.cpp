@@ -1,0 +1,90 @@
+//===- PrintVerdict.cpp - A verdict as text, JSON or HTML -----------------===//
+
+#include "driver/report/PrintVerdict.h"
+#include "driver/program/LeftOut.h"
+#include "driver/report/HtmlReport.h"
+#include "driver/report/Results.h"
+#include "driver/support/Limits.h"
+#include <cmath>
+
+using namespace llvm;
+
+namespace transver {
+
+void printAttributes(const Verdict &V, json::OStream &JSON) {
+  JSON.attribute("verdict", V.text());
+  if (!V.Engine.empty()) {
+    JSON.attribute("engine", V.Engine);
+    JSON.attribute("seconds", std::round(V.Seconds * 1000) / 1000);
+  }
+  JSON.attributeArray("notes", [&] {
+    for (const std::string &Note : V.Notes)
+      JSON.value(Note);
+  });
+  if (!V.Needs.empty())
+    JSON.attributeArray("preconditions", [&] {
+      for (const Need &N : V.Needs)
+        JSON.object([&] {
+          JSON.attribute("condition", N.Condition);
+          JSON.attribute("else", N.Else);
+        });
+    });
+  if (V.S == IsFalse) {
+    JSON.attribute("confirmed", V.Confirmed);
+    if (!V.Plainly.empty())
+      JSON.attribute("command", V.Plainly);
+    JSON.attributeBegin("counterexample");
+    printJSON(V.Alarm, JSON);
+    JSON.attributeEnd();
+  }
+}
+
+static std::string asJSON(const Arguments &Args, const Verdict &V) {
+  std::string Text;
+  raw_string_ostream Stream(Text);
+  json::OStream JSON(Stream, 2);
+  JSON.object([&] {
+    printAttributes(V, JSON);
+    printLeftOut(Args, JSON);
+  });
+  Stream << '\n';
+  return Stream.str();
+}
+
+bool writeReport(const Arguments &Args, const InstrumentedProgram &P,
+                 const TemporaryFolder &Folder, const Verdict &V) {
+  HtmlReport Shown;
+  Shown.Verdict = V.text();
+  Shown.Property = V.Property;
+  Shown.Engine = V.Engine;
+  Shown.Seconds = V.Engine.empty() ? "" : seconds(V.Seconds);
+  Shown.Notes = V.Notes;
+  Shown.IsViolation = V.S == IsFalse;
+  Shown.IsConfirmed = V.Confirmed;
+  Shown.Alarm = V.Alarm;
+  Shown.Run = V.Run;
+  return writeFile(V.ReportFile,
+                   writeHtml(Shown, {Args, P.Words, P.T, P.Report}, Folder));
+}
+
+void printVerdict(const Verdict &V, raw_ostream &OS) {
+  OS << V.text() << '\n';
+  for (const std::string &Note : V.Notes)
+    OS << "  " << Note << '\n';
+  for (const Need &N : V.Needs)
+    OS << "  it needs " << N.Condition << "; else " << withoutJumps(N.Else)
+       << '\n';
+  printText(V.Alarm, OS);
+  if (!V.Plainly.empty())
+    OS << "  without TransVer: " << V.Plainly << '\n';
+}
+
+bool tellPlainly(const Arguments &Args, const Verdict &V) {
+  printVerdict(V, outs());
+  if (const std::string What = whatIsLeftOut(Args);
+      !What.empty() && V.S == IsTrue)
+    outs() << "  not looked at: " << What << '\n';
+  return !Args.has("--json") || writeFile(Args.get("--json"), asJSON(Args, V));
+}
+
+} // namespace transver

@@ -1,0 +1,150 @@
+//===- Summary.cpp - One line for each default property -------------------===//
+
+#include "driver/report/Summary.h"
+#include "driver/program/LeftOut.h"
+#include "driver/report/PrintVerdict.h"
+#include "llvm/ADT/SmallString.h"
+#include "llvm/Support/Format.h"
+#include "llvm/Support/Path.h"
+
+using namespace llvm;
+
+namespace transver {
+namespace {
+
+/// The properties that have one name.
+struct Line {
+  StringRef Finds;
+  std::vector<const Item *> Of;
+  const Item *found() const {
+    for (const Item *I : Of)
+      if (I->V.S == IsFalse)
+        return I;
+    return nullptr;
+  }
+  const Item *open() const {
+    for (const Item *I : Of)
+      if (!I->IsDone)
+        return I;
+    return nullptr;
+  }
+};
+
+/// Why nobody knows, in a few words; which engine gave up is of no interest here.
+std::string whyOpen(const Item &I) {
+  if (!I.NoProof.empty() && (I.V.IsSilent || I.HasNothingWoven))
+    return I.NoProof;
+  if (I.V.Notes.empty())
+    return "no time was left";
+  const auto [Engine, Reason] = StringRef(I.V.Notes.front()).split(": ");
+  return (Reason.empty() || Engine.contains(' ') ? I.V.Notes.front()
+                                                 : Reason.str());
+}
+
+/// The place and the words of the violation; the property if nobody knows them.
+std::string whatIsFound(const Verdict &V) {
+  const auto &Events = V.Alarm.Events;
+  if (Events.empty() || Events.back().Operation.empty())
+    return V.Property;
+  const Counterexample::Event &E = Events.back();
+  return E.Where.File + ":" + std::to_string(E.Where.Line) + ":" +
+         (E.Column ? std::to_string(E.Column) + ":" : "") + " " + E.Operation;
+}
+
+std::string itemsAsJSON(const Arguments &Args, const std::deque<Item> &Items,
+                        int Status) {
+  std::string Text;
+  raw_string_ostream Stream(Text);
+  json::OStream JSON(Stream, 2);
+  JSON.object([&] {
+    JSON.attribute("verdict", Status == IsTrue    ? "true"
+                              : Status == IsFalse ? "false"
+                                                  : "unknown");
+    printLeftOut(Args, JSON);
+    JSON.attributeArray("properties", [&] {
+      for (const Item &I : Items)
+        JSON.object([&] {
+          JSON.attribute("property", I.Of.Name);
+          JSON.attribute("finds", I.Of.Finds);
+          printAttributes(I.V, JSON);
+        });
+    });
+  });
+  Stream << '\n';
+  return Stream.str();
+}
+
+} // namespace
+
+int tellItems(const Arguments &Args, const std::deque<Item> &Items) {
+  std::vector<Line> Lines;
+  for (const Item &I : Items) {
+    auto Same =
+        find_if(Lines, [&](const Line &L) { return L.Finds == I.Of.Finds; });
+    if (Same == Lines.end())
+      Same = Lines.insert(Lines.end(), Line{I.Of.Finds, {}});
+    Same->Of.push_back(&I);
+  }
+  size_t Width = 0;
+  for (const Line &L : Lines)
+    Width = std::max(Width, L.Finds.size());
+  int Status = IsTrue;
+  for (const Line &L : Lines) {
+    outs() << left_justify(L.Finds, Width + 2);
+    if (const Item *I = L.found()) {
+      Status = IsFalse;
+      outs() << "FOUND: " << withoutJumps(whatIsFound(I->V)) << '\n';
+    } else if (const Item *I = L.open()) {
+      Status = Status == IsFalse ? IsFalse : IsUnknown;
+      outs() << "unknown: " << withoutJumps(whyOpen(*I)) << '\n';
+    } else {
+      outs() << "none\n";
+    }
+    for (const Item *I : L.Of)
+      for (const Need &N : I->V.Needs)
+        outs().indent(Width + 2) << "it needs " << N.Condition << "; else "
+                                 << withoutJumps(N.Else) << '\n';
+  }
+  std::vector<std::string> Assumes;
+  for (const Item &I : Items)
+    for (const std::string &Each : I.V.Assumes)
+      if (I.V.S == IsTrue && !is_contained(Assumes, Each))
+        Assumes.push_back(Each);
+  for (const std::string &Each : Assumes)
+    outs() << Each << '\n';
+  if (const std::string What = whatIsLeftOut(Args); !What.empty())
+    outs() << "not looked at: " << What << '\n';
+  if (Status == IsUnknown && !whyFewProofs(Args).empty())
+    outs() << whyFewProofs(Args) << '\n';
+  for (const Line &L : Lines)
+    for (const Item *I : L.Of)
+      if (I->V.S == IsFalse) {
+        outs() << '\n';
+        printVerdict(I->V, outs());
+        if (!I->V.ReportFile.empty() && I->V.ReportFile != "-")
+          outs() << "  report: " << I->V.ReportFile << '\n';
+      }
+  if (Args.has("--json") &&
+      !writeFile(Args.get("--json"), itemsAsJSON(Args, Items, Status)))
+    return IsError;
+  return Status;
+}
+
+std::string fileOfProperty(StringRef File, StringRef Property, StringRef End) {
+  if (File == "-")
+    return File.str();
+  SmallString<128> Own(File);
+  sys::path::replace_extension(Own, Property + "." + End);
+  return Own.str().str();
+}
+
+int tellLines(const Arguments &Args, ArrayRef<Asked> All) {
+  std::deque<Item> Items;
+  for (DefaultProperty &P : defaultProperties())
+    for (const Asked &Each : All)
+      if (Each.V.Property == P.Name)
+        Items.push_back({P, Each.V.S != IsUnknown, Each.V, ""});
+  return tellItems(Args, Items);
+}
+
+} // namespace transver

@@ -1,0 +1,25 @@
+//===- Status.h - Exit statuses of the checking commands --------*- C++ -*-===//
+
+#ifndef TRANSVER_DRIVER_SUPPORT_STATUS_H
+#define TRANSVER_DRIVER_SUPPORT_STATUS_H
+
+#include "driver/support/Arguments.h"
+
+namespace transver {
+
+/// A verdict, or an error. The values are the exit statuses of `check`.
+enum Status { IsTrue = 0, IsFalse = 1, IsUnknown = 2, IsError = 3 };
+
+/// Reports an error and returns IsError.
+inline int wrong(const llvm::Twine &Message) {
+  fail(Message);
+  return IsError;
+}
+
+/// Writes a file whole, or not at all, `-` to the standard output; reports why
+/// not, and returns false.
+bool writeFile(llvm::StringRef Path, llvm::StringRef Text);
+
+} // namespace transver
+
+#endif
