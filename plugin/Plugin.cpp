@@ -254,15 +254,15 @@ private:
     Opts.Avoids = New.Avoids;
     DiagnosticsEngine &Diags = CI.getDiagnostics();
     const OutputProfile &P = tableRow(Opts.Prof);
-    std::vector<Kept> Left;
+    std::vector<Unlowered> Left;
     if (!lower(CI, unitName(Input), Opts, New.Text, Left, Found)) {
       if (Found.Message.empty())
         error(Diags,
               Twine("the unit cannot be written for profile '") + P.Name + "'");
       return false;
     }
-    for (const Kept &K : Left)
-      if (K.Kind == Kept::Refused && !Opts.SkipIsRemark)
+    for (const Unlowered &K : Left)
+      if (K.Kind == Unlowered::Refused && !Opts.SkipIsRemark)
         error(Diags, K.text() + "; 'skip=remark' accepts that");
       else if (!Diags.getIgnoreAllWarnings())
         Diags.Report(

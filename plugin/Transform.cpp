@@ -295,23 +295,23 @@ static bool transformRounds(ASTContext &Context, const TokenBuffer &Tokens,
   EditSet Edits;
   if (Opts.LoopAbstraction == LoopAbstractionKind::Plain) {
     Names Fresh(Tokens);
-    keepOrder(Context, Tokens, Fresh, Edits);
+    enforceEvalOrder(Context, Tokens, Fresh, Edits);
   }
-  if (std::string Refusal = spellMisread(Context, Tokens, Edits);
+  if (std::string Refusal = applyCBMCWorkarounds(Context, Tokens, Edits);
       !Refusal.empty())
     Print.Epilogue.push_back(std::move(Refusal));
   if (Opts.LoopAbstraction == LoopAbstractionKind::Plain) {
     printUnit(Result.Text, Tokens, Edits, Print);
     return true;
   }
-  OneRoundResult Written = writeOneRound(Context, Tokens, Opts, Edits);
+  LoopAbstractionResult Written = abstractLoops(Context, Tokens, Opts, Edits);
   if (!Written.Good)
     return false;
   Sketch &K = Written.Holes;
   llvm::append_range(Print.Prologue, Written.Prologue);
   if (K.Refused.empty())
     printUnit(K.Text, Tokens, Edits, Print);
-  const Filling With = givenClaims(K);
+  const Filling With = getDefaultFilling(K);
   Result.Text = Opts.LoopAbstraction == LoopAbstractionKind::Induction ? fill(K, With) : K.write();
   Result.Report = reportClaims(K, With, InputName);
   return true;
@@ -368,7 +368,7 @@ bool transform(ASTContext &Context, const TokenBuffer &Tokens,
   PrintOptions Print;
   bool AddsLines = false;
   const auto Avoid = [&](unsigned More) {
-    Result.Avoids |= withCause(More, Context);
+    Result.Avoids |= dropAbsentConstructs(More, Context);
     // What writes it otherwise asks where things stand.
     Print.LineMarkers =
         Opts.LineMarkers || needsLowering(Opts.Prof, Result.Avoids);

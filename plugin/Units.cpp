@@ -22,7 +22,7 @@
 #include "support/Library.h"
 #include "support/ModelCode.h"
 #include "support/Temporaries.h"
-#include "weave/discharge/Inviolable.h"
+#include "weave/discharge/AutomatonQueries.h"
 #include "weave/ghost/AssignedFlags.h"
 #include "clang/AST/Attr.h"
 #include "clang/Lex/Preprocessor.h"
@@ -197,7 +197,7 @@ bool asksEnd(const Automaton &A) {
 /// Whether all that the user's automata speak of is there.
 bool namesExist(const LoadedAutomata &Automata, const ASTContext &Context) {
   return llvm::all_of(Automata.all(), [&](const WovenAutomaton &W) {
-    return !W.IsUsers || whyInviolable(*W.A, Context).empty();
+    return !W.IsUsers || explainVacuity(*W.A, Context).empty();
   });
 }
 
@@ -265,7 +265,7 @@ std::string mainFor(const ModelOptions &Given, const ASTContext &Context,
   Main.AsksEnd =
       !Given.LooksAtReturn &&
       llvm::any_of(Automata.all(), [&](const WovenAutomaton &A) {
-        return asksEnd(*A.A) && !(Opts.LosesNothing && onlyAsksForLost(*A.A));
+        return asksEnd(*A.A) && !(Opts.LosesNothing && onlyChecksLeaks(*A.A));
       });
   std::string Text = entryMain(*F, Main, Why);
   if (Text.empty())
@@ -422,7 +422,7 @@ bool weaveWithModels(CompilerInstance &CI, ASTContext &Context,
     }
   if (!IsForShapes &&
       llvm::none_of(Automata->all(), [](const WovenAutomaton &Each) {
-        return asksAssigned(*Each.A);
+        return usesAssigned(*Each.A);
       }))
     compat::runOnThread(StackBytes, [&] {
       Program.Initialised = readUnset(Context, Always.Before);
@@ -448,7 +448,7 @@ bool weaveWithModels(CompilerInstance &CI, ASTContext &Context,
     Program.Rewritten = callCleanups(Context, Tokens);
     if (!HasSignals &&
         llvm::any_of(Automata->all(), [](const WovenAutomaton &Each) {
-          return asksForAccess(*Each.A);
+          return matchesAccesses(*Each.A);
         }))
       showAccesses(Context, Always.Before, Program.Passed);
   });

@@ -12,20 +12,20 @@ using namespace clang;
 namespace transver {
 namespace {
 
-llvm::Error mistake(const Twine &Text) {
+llvm::Error makeError(const Twine &Text) {
   return llvm::createStringError(llvm::inconvertibleErrorCode(), Text);
 }
 
 /// Translates a candidate into terms of one cut point.
-struct Speller {
+struct CandidateTranslator {
   const Region &R;
   CutPoint P;
   const std::string Saved; ///< The flag that is set once the copies are saved.
   Changes &Known;
-  Speech &Says;
+  SketchEmitter &Emitter;
   const ASTContext &Context;
   std::string Problem = {};
-  bool LooksBack = false;
+  bool UsesEarlierState = false;
   Codes Fits = {}; ///< Conditions under which the copies are lossless.
 
   /// Prints \p E. If \p Marked is set, lvalues are delimited as in
@@ -56,12 +56,12 @@ struct Speller {
                : nullptr;
   }
 
-  void judge(const CExpr &E) {
+  void validate(const CExpr &E) {
     using Kind = CExpr::Kind;
     if (E.K == Kind::Call) {
       if (E.Operands.size() == 3 && E.Operands[0]->Text == "at" &&
           E.Operands[2]->Text == "AnyPrev" && !R.isRecursion())
-        return judge(*E.Operands[1]);
+        return validate(*E.Operands[1]);
       Problem = "it calls a function";
     } else if (E.Text == "++" || E.Text == "--" ||
                (E.K == Kind::Binary && isAssignmentOperator(E.Text))) {
@@ -78,7 +78,7 @@ struct Speller {
       Problem = "'" + E.Text + "' is not followed through the loops";
     } else {
       for (const auto &Operand : E.Operands)
-        judge(*Operand);
+        validate(*Operand);
     }
   }
 
@@ -94,7 +94,7 @@ struct Speller {
 
   /// Returns the ghost copy of `x` that `at(x, AnyPrev)` denotes.
   Code earlier(const CExpr &Call) {
-    LooksBack = true;
+    UsesEarlierState = true;
     const CExpr &Of = *Call.Operands[1];
     const std::string Value = spell(Of),
                       Copy = Saved + "_" + llvm::toHex(Value);
@@ -112,9 +112,9 @@ struct Speller {
     if (P.Recurs.empty()) {
       P.Copies = c::statements("_Bool $0 = 0, $1; ", Saved, Saves).str();
       writeDown(c::assign(Saved, 0), P.Forget);
-      writeDown(Says.setAny(Saved, Context.BoolTy, Context), P.Havoc);
+      writeDown(Emitter.havoc(Saved, Context.BoolTy, Context), P.Havoc);
       writeDown(c::quote("$0, $1 |= $2",
-                         Says.setAny(Saves, Context.BoolTy, Context), Saved,
+                         Emitter.havoc(Saves, Context.BoolTy, Context), Saved,
                          Saves),
                 P.MaySave);
       P.Recurs = Saved;
@@ -124,7 +124,7 @@ struct Speller {
     P.Copies =
         c::statements("$0$1 $2 = 0; ", P.Copies, typeName(Type, Context), Copy)
             .str();
-    writeDown(Says.setAny(Copy, Type, Context), P.Havoc);
+    writeDown(Emitter.havoc(Copy, Type, Context), P.Havoc);
     writeDown(c::quote("$0 = $1 ? $2 : $0", Copy, Saves, Now), P.MaySave);
     P.Recurs = c::quote("$0 && $1 == $2", P.Recurs, Copy, Now).str();
     addCondition(c::quote("!$0 || $1 <= $2", Saved, Now, Copy), NeverGrows);
@@ -133,22 +133,22 @@ struct Speller {
     return Result;
   }
 
-  void add(const CExpr &E, bool Falls, const std::string &Words) {
-    judge(E);
+  void add(const CExpr &E, bool IsRanking, const std::string &Words) {
+    validate(E);
     if (!Problem.empty())
       return;
     const std::string Value = spell(E);
-    if (Falls && LooksBack)
+    if (IsRanking && UsesEarlierState)
       Problem = "what falls is a value of one round";
     Fits.push_back(
-        c::quote(LooksBack ? "(!$0 || ($1))" : "!!($1)", Saved, Value));
+        c::quote(UsesEarlierState ? "(!$0 || ($1))" : "!!($1)", Saved, Value));
     addCondition(c::list(Fits, " && "), Words);
     Term &T = P.Terms.back();
     T.IsGiven = true;
     // The quote of a character constant would be mistaken for a delimiter.
-    if (!LooksBack && !StringRef(Value).contains('\''))
+    if (!UsesEarlierState && !StringRef(Value).contains('\''))
       T.Source = spell(E, /*Marked=*/true);
-    if (!Falls)
+    if (!IsRanking)
       return;
     T.Is = Term::Role::Measure;
     T.Bits = 64;
@@ -163,11 +163,11 @@ struct Speller {
 
 llvm::Error addCandidate(StringRef Candidate, ArrayRef<const Region *> Regions,
                          MutableArrayRef<CutPoint> Places, Changes &Known,
-                         Speech &Says, const ASTContext &Context) {
+                         SketchEmitter &Emitter, const ASTContext &Context) {
   SmallVector<StringRef, 8> Parts;
   if (!llvm::Regex("^((([^:]*):)?([0-9]+): *)?(ranking-function|invariant) +(.+)$")
            .match(Candidate, &Parts))
-    return mistake("expected '[FILE:]LINE: ranking-function EXPRESSION' or '[FILE:]LINE: "
+    return makeError("expected '[FILE:]LINE: ranking-function EXPRESSION' or '[FILE:]LINE: "
                    "invariant CONDITION'");
   const StringRef File = Parts[3], Line = Parts[4];
   std::string Text = Parts[6].str();
@@ -181,7 +181,7 @@ llvm::Error addCandidate(StringRef Candidate, ArrayRef<const Region *> Regions,
   const std::unique_ptr<CExpr> E =
       CParser(L, Sink, CParser::Mode::Operation).parseWholeExpression();
   if (!E || !Messages.empty())
-    return mistake(Messages.empty() ? "it is no expression"
+    return makeError(Messages.empty() ? "it is no expression"
                                     : Messages[0].Message);
 
   std::string Problem = "no loop and no recursive function begins there";
@@ -192,20 +192,20 @@ llvm::Error addCandidate(StringRef Candidate, ArrayRef<const Region *> Regions,
         (!File.empty() && llvm::sys::path::filename(File) !=
                               llvm::sys::path::filename(Places[I].File)))
       continue;
-    Speller Try{*Regions[I], Places[I], "__transver_before" + std::to_string(I),
-                Known,       Says,      Context};
+    CandidateTranslator Try{*Regions[I], Places[I], "__transver_before" + std::to_string(I),
+                Known,       Emitter,      Context};
     Try.add(*E, Parts[5] == "ranking-function", Parts[6].str());
     Problem = Try.Problem;
     // An explicit line must work for every loop on it, since any could be
     // meant.
     if (!Problem.empty() && !Line.empty() && !Regions[I]->isRecursion())
-      return mistake(Problem);
+      return makeError(Problem);
     if (!Problem.empty())
       continue;
     Places[I] = std::move(Try.P);
     IsUsed = true;
   }
-  return IsUsed ? llvm::Error::success() : mistake(Problem);
+  return IsUsed ? llvm::Error::success() : makeError(Problem);
 }
 
 } // namespace transver

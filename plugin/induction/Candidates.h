@@ -29,7 +29,7 @@ namespace transver {
 llvm::Error addCandidate(llvm::StringRef Candidate,
                          llvm::ArrayRef<const Region *> Regions,
                          llvm::MutableArrayRef<CutPoint> Places, Changes &Known,
-                         Speech &Says, const clang::ASTContext &Context);
+                         SketchEmitter &Emitter, const clang::ASTContext &Context);
 
 } // namespace transver
 

@@ -19,26 +19,26 @@ namespace transver {
 // Individual expressions.
 //===----------------------------------------------------------------------===//
 
-void Expressions::problem(const std::string &What, SourceLocation At) {
+void ExprEditor::problem(const std::string &What, SourceLocation At) {
   if (!Problem.empty())
     return;
   Problem = What;
   ProblemAt = At;
 }
 
-void Expressions::replace(const Expr *E, const Code &New) {
+void ExprEditor::replace(const Expr *E, const Code &New) {
   TokenRange R = RangeOf.of(E);
   if (R.empty())
     return problem("an expression without tokens of its own", E->getExprLoc());
   Edits.replace(R, New);
 }
 
-bool Expressions::isAny(const Expr *E) {
-  return Known.isAny(E) && !(Says.KeepsMemory && !Changes::named(E) &&
+bool ExprEditor::isAny(const Expr *E) {
+  return Known.isAny(E) && !(Emitter.KeepsMemory && !Changes::named(E) &&
                              !E->getType().isVolatileQualified());
 }
 
-Code Expressions::simple(const Expr *LValue) {
+Code ExprEditor::simple(const Expr *LValue) {
   const Expr *E = LValue->IgnoreParens();
   while (const auto *M = dyn_cast<MemberExpr>(E)) {
     if (M->isArrow())
@@ -50,17 +50,17 @@ Code Expressions::simple(const Expr *LValue) {
                                                         : written(LValue);
 }
 
-bool Expressions::takesInput(const FunctionDecl &F) const {
+bool ExprEditor::takesInput(const FunctionDecl &F) const {
   // Library models also use nondeterminism for their results, so they mark
   // actual input explicitly.
-  return Says.InputsEnd && F.getIdentifier() &&
+  return Emitter.HasFiniteInput && F.getIdentifier() &&
          (F.getName() == InputTaken ||
           llvm::is_contained(FormattedInput, F.getName()) ||
           (compat::startsWith(F.getName(), "__VERIFIER_nondet") &&
            !isModelCode(*Current)));
 }
 
-Code Expressions::anyLike(const Expr *Like) {
+Code ExprEditor::nondetLike(const Expr *Like) {
   QualType T = Like->getType();
   if (T->isVoidType())
     return "(void)0";
@@ -68,7 +68,7 @@ Code Expressions::anyLike(const Expr *Like) {
           Context.isPromotableBitField(const_cast<Expr *>(Like));
       !Promoted.isNull())
     T = Promoted;
-  const Code Any = Says.any(T, Context);
+  const Code Any = Emitter.any(T, Context);
   if (!Any.empty() && !T->isPointerType())
     return Any;
   // The operand of __typeof__ is not evaluated.
@@ -87,14 +87,14 @@ static bool hasCall(const Stmt *S) {
   return S && (isa<CallExpr>(S) || llvm::any_of(S->children(), hasCall));
 }
 
-Code Values::effect(const Expr *E) {
-  if (!E->HasSideEffects(Context) && !hasCall(E) && !Says.ForClosed)
+Code HavocRewriter::effect(const Expr *E) {
+  if (!E->HasSideEffects(Context) && !hasCall(E) && !Emitter.ForRecurrentSet)
     return {};
   value(E);
   return c::quote("(void)($0)", Text.of(E));
 }
 
-Code Values::effectsOf(const Expr *E) {
+Code HavocRewriter::effectsOf(const Expr *E) {
   Codes Out;
   for (;;) {
     E = E->IgnoreParens();
@@ -109,9 +109,9 @@ Code Values::effectsOf(const Expr *E) {
       // property, so assume that the index is bounded.
       const auto *Index =
           dyn_cast<DeclRefExpr>(S->getIdx()->IgnoreParenImpCasts());
-      if (seesOverflow() && !Says.ForClosed && Index && !Text.isAny(Index))
-        Out.push_back(Says.assume(
-            c::quote("$0 <= $1", Text.written(Index), Says.farthest())));
+      if (detectsOverflow() && !Emitter.ForRecurrentSet && Index && !Text.isAny(Index))
+        Out.push_back(Emitter.assume(
+            c::quote("$0 <= $1", Text.written(Index), Emitter.maxOffset())));
       const auto *Decay = dyn_cast<ImplicitCastExpr>(S->getLHS());
       if (Decay && Decay->getCastKind() == CK_ArrayToPointerDecay) {
         E = Decay->getSubExpr();
@@ -127,8 +127,8 @@ Code Values::effectsOf(const Expr *E) {
   }
 }
 
-Code Values::linkOf(const Expr *E, const Code &To) {
-  const int Number = Says.Links ? Order.memberOf(E) : -1;
+Code HavocRewriter::linkOf(const Expr *E, const Code &To) {
+  const int Number = Emitter.Links ? Order.memberOf(E) : -1;
   if (Number < 0)
     return {};
   const auto *M = cast<MemberExpr>(E->IgnoreParens());
@@ -143,11 +143,11 @@ Code Values::linkOf(const Expr *E, const Code &To) {
                   c::quote(M->isArrow() ? "$0" : "&$0", Text.of(Base)), To);
 }
 
-Code Values::anyFor(const Expr *E) {
-  return c::parens(c::list({effectsOf(E), Text.anyLike(E)}));
+Code HavocRewriter::nondetFor(const Expr *E) {
+  return c::parens(c::list({effectsOf(E), Text.nondetLike(E)}));
 }
 
-void Values::place(const Expr *E) {
+void HavocRewriter::place(const Expr *E) {
   E = E->IgnoreParens();
   if (const auto *M = dyn_cast<MemberExpr>(E))
     return !M->isArrow() && M->getBase()->isLValue() ? place(M->getBase())
@@ -185,15 +185,15 @@ static const char *checkedBuiltin(BinaryOperatorKind K) {
   }
 }
 
-Code Values::checked(const char *Builtin, QualType T, const Code &Left,
+Code HavocRewriter::checked(const char *Builtin, QualType T, const Code &Left,
                      const Code &Right) {
-  const Code Any = Says.ForClosed ? Says.any(T, Context) : Code();
+  const Code Any = Emitter.ForRecurrentSet ? Emitter.any(T, Context) : Code();
   // Unary `+` promotes a `_Bool` operand, which CBMC rejects.
   return c::quote(
       "({ $0 __transver_v; _Bool __transver_o = $1(+($2), +($3), "
       "&__transver_v); $4; $5; })",
       typeName(T, Context), Builtin, Left, Right,
-      Says.assume("__transver_overflows || !__transver_o"),
+      Emitter.assume("__transver_overflows || !__transver_o"),
       Any.empty()
           ? "__transver_v"
           : c::quote(
@@ -201,11 +201,11 @@ Code Values::checked(const char *Builtin, QualType T, const Code &Left,
                 Any));
 }
 
-void Values::arithmetic(const BinaryOperator *B) {
+void HavocRewriter::arithmetic(const BinaryOperator *B) {
   value(B->getLHS());
   value(B->getRHS());
   const char *Builtin = checkedBuiltin(B->getOpcode());
-  if (!Builtin || !seesOverflow() || !B->getType()->isSignedIntegerType() ||
+  if (!Builtin || !detectsOverflow() || !B->getType()->isSignedIntegerType() ||
       !B->getLHS()->getType()->isIntegerType() ||
       B->isIntegerConstantExpr(Context))
     return;
@@ -213,16 +213,16 @@ void Values::arithmetic(const BinaryOperator *B) {
                           Text.of(B->getRHS())));
 }
 
-void Values::assignment(const BinaryOperator *B) {
+void HavocRewriter::assignment(const BinaryOperator *B) {
   const Expr *Left = B->getLHS(), *Right = B->getRHS();
-  if (Known.isAny(Left) && !Says.KeepsMemory) {
+  if (Known.isAny(Left) && !Emitter.KeepsMemory) {
     value(Right);
     if (const Code Link = linkOf(Left, Text.of(Right)); !Link.empty())
       return Text.replace(B, Link);
     Codes New = {effectsOf(Left)};
     if (B->isCompoundAssignmentOp() || Left->refersToBitField())
       New.push_back(
-          c::quote("(void)($0), $1", Text.of(Right), Text.anyLike(Left)));
+          c::quote("(void)($0), $1", Text.of(Right), Text.nondetLike(Left)));
     else // Convert the result as if it had been stored.
       New.push_back(c::quote(
           Left->getType()->isScalarType() ? "(__typeof__($0))($1)" : "($1)",
@@ -233,7 +233,7 @@ void Values::assignment(const BinaryOperator *B) {
   value(Right);
   const auto *C = dyn_cast<CompoundAssignOperator>(B);
   const char *Builtin = C ? checkedBuiltin(B->getOpcode()) : nullptr;
-  if (!Builtin || !seesOverflow() ||
+  if (!Builtin || !detectsOverflow() ||
       !C->getComputationResultType()->isSignedIntegerType())
     return;
   if (const Code Object = Text.simple(Left); !Object.empty())
@@ -242,13 +242,13 @@ void Values::assignment(const BinaryOperator *B) {
                                      Object, Text.of(Right))));
 }
 
-void Values::step(const UnaryOperator *U) {
+void HavocRewriter::step(const UnaryOperator *U) {
   const Expr *Sub = U->getSubExpr();
-  if (Known.isAny(Sub) && !Says.KeepsMemory)
-    return Text.replace(U, anyFor(Sub));
+  if (Known.isAny(Sub) && !Emitter.KeepsMemory)
+    return Text.replace(U, nondetFor(Sub));
   place(Sub);
   QualType T = Sub->getType();
-  if (!seesOverflow() || !T->isSignedIntegerType() ||
+  if (!detectsOverflow() || !T->isSignedIntegerType() ||
       Context.getIntWidth(T) < Context.getIntWidth(Context.IntTy))
     return;
   const Code Object = Text.simple(Sub), Old = "__transver_w";
@@ -263,7 +263,7 @@ void Values::step(const UnaryOperator *U) {
                  U->isPostfix() ? Old : Object));
 }
 
-void Values::rewriteBody(const FunctionDecl &F) {
+void HavocRewriter::rewriteBody(const FunctionDecl &F) {
   Text.Current = &F;
   rewrite(F.getBody());
 }
@@ -282,7 +282,7 @@ static const Expr *countOf(const CallExpr &Call) {
                                                          : nullptr;
 }
 
-void Values::callOutside(const CallExpr *Call, const FunctionDecl &F) {
+void HavocRewriter::rewriteExternalCall(const CallExpr *Call, const FunctionDecl &F) {
   StringRef Name = F.getIdentifier() ? F.getName() : "";
   StringRef Plain = Name;
   Plain.consume_front("__builtin_");
@@ -291,20 +291,20 @@ void Values::callOutside(const CallExpr *Call, const FunctionDecl &F) {
   auto End = [&](const Code &Last) {
     Text.replace(Call, c::parens(c::list({c::list(New), Last})));
   };
-  const Code Stop = Says.assume(0);
-  if (Says.ForSafety && Name == "reach_error")
+  const Code Stop = Emitter.assume(0);
+  if (Emitter.ForSafety && Name == "reach_error")
     return End(c::list(
-        {Says.check(Says.HasIndex ? "__transver_other" : "0", "e"), Stop}));
+        {Emitter.check(Emitter.HasIndex ? "__transver_other" : "0", "e"), Stop}));
   // Reaching a model limit invalidates a proof. When searching for a
   // non-terminating execution, such paths can simply be discarded.
   if (compat::startsWith(Name, BeyondPrefix))
-    return End(c::list({Says.ForClosed ? Code() : Says.check(0, "e"), Stop}));
-  if (Says.ForSafety && Name == ValidMemory) {
+    return End(c::list({Emitter.ForRecurrentSet ? Code() : Emitter.check(0, "e"), Stop}));
+  if (Emitter.ForSafety && Name == ValidMemory) {
     for (const Expr *Argument : Call->arguments())
       value(Argument);
     return Text.replace(Call->getCallee(), tableRow(Profile::CBMC).Says.Valid);
   }
-  if (Says.KeepsMemory && Name == AnyMemory) {
+  if (Emitter.KeepsMemory && Name == AnyMemory) {
     for (const Expr *Argument : Call->arguments())
       value(Argument);
     return Text.replace(Call->getCallee(), "__transver_any_memory");
@@ -312,7 +312,7 @@ void Values::callOutside(const CallExpr *Call, const FunctionDecl &F) {
   if (has(F, Trait::StartsOthers) || has(F, Trait::ReturnsAnywhere) ||
       What == External::Jumps || has(F, Trait::RegistersExitHandler))
     return Text.problem("a call of '" + Name.str() + "'", Call->getExprLoc());
-  if (Says.ForEnd && has(F, Trait::Waits))
+  if (Emitter.ForTermination && has(F, Trait::Waits))
     return Text.problem("a call of '" + Name.str() +
                             "', which may wait for ever",
                         Call->getExprLoc());
@@ -320,13 +320,13 @@ void Values::callOutside(const CallExpr *Call, const FunctionDecl &F) {
     for (const Expr *Argument : Call->arguments())
       New.push_back(effect(Argument));
     New.push_back(Stop);
-    return End(Call->getType()->isVoidType() ? Code() : Text.anyLike(Call));
+    return End(Call->getType()->isVoidType() ? Code() : Text.nondetLike(Call));
   }
   if (Call->getNumArgs() == 1 &&
       (Plain == "__VERIFIER_assume" || Plain == "assume" ||
        Plain == "__CPROVER_assume")) {
     value(Call->getArg(0));
-    return End(Says.assume(c::quote("0 != ($0)", Text.of(Call->getArg(0)))));
+    return End(Emitter.assume(c::quote("0 != ($0)", Text.of(Call->getArg(0)))));
   }
   if ((Plain == "expect" || Plain == "expect_with_probability") &&
       F.getBuiltinID()) {
@@ -338,14 +338,14 @@ void Values::callOutside(const CallExpr *Call, const FunctionDecl &F) {
     return;
   if (Plain == "unreachable" || Plain == "trap")
     return End(Stop);
-  if (Says.Links && What == External::Allocates && Known.isAnyBlock(Call)) {
+  if (Emitter.Links && What == External::Allocates && Known.isAnyBlock(Call)) {
     for (const Expr *Argument : Call->arguments())
       New.push_back(effect(Argument));
     return End("__transver_new()");
   }
-  if (Says.AsksValid && What == External::Resizes)
+  if (Emitter.TestsValidity && What == External::Resizes)
     return Text.problem("a block that may move", Call->getExprLoc());
-  if (Says.AsksValid && What == External::Frees) {
+  if (Emitter.TestsValidity && What == External::Frees) {
     for (const Expr *Argument : Call->arguments())
       value(Argument);
     return;
@@ -355,7 +355,7 @@ void Values::callOutside(const CallExpr *Call, const FunctionDecl &F) {
     for (const Expr *Argument : Call->arguments())
       value(Argument);
     if (const Expr *Count =
-            Says.ForSearch && !Says.AsksValid && What == External::Allocates
+            Emitter.ForSearch && !Emitter.TestsValidity && What == External::Allocates
                 ? countOf(*Call)
                 : nullptr)
       Text.replace(Count, c::call("__transver_some", Text.of(Count)));
@@ -376,20 +376,20 @@ void Values::callOutside(const CallExpr *Call, const FunctionDecl &F) {
     const Expr *Given = Writes ? Changes::givenAway(Argument) : nullptr;
     if (Given && !Known.isAny(Given))
       New.push_back(
-          Says.setAny(Text.written(Given), Given->getType(), Context));
+          Emitter.havoc(Text.written(Given), Given->getType(), Context));
   }
   if (!Text.takesInput(F))
-    return End(Text.anyLike(Call));
+    return End(Text.nondetLike(Call));
   // Input that does not match the format is not consumed and could be read
   // forever.
   if (llvm::is_contained(FormattedInput, Name))
     return End(c::quote("({ int __transver_v = $0; if (__transver_v > 0) $1--; "
                         "__transver_v; })",
-                        Text.anyLike(Call), InputsLeft));
-  End(c::quote("$0--, $1", InputsLeft, Text.anyLike(Call)));
+                        Text.nondetLike(Call), InputsLeft));
+  End(c::quote("$0--, $1", InputsLeft, Text.nondetLike(Call)));
 }
 
-void Values::callThroughPointer(const CallExpr *Call) {
+void HavocRewriter::rewriteIndirectCall(const CallExpr *Call) {
   bool Outside = false;
   const Code First = effect(Call->getCallee());
   for (const Expr *Argument : Call->arguments())
@@ -417,45 +417,45 @@ void Values::callThroughPointer(const CallExpr *Call) {
     Calls.push_back(c::call(F->getName(), Arguments));
   }
   // Choose one of the possible targets nondeterministically.
-  Code Rest = c::list({Says.assume(0), IsVoid ? Code() : Text.anyLike(Call)});
+  Code Rest = c::list({Emitter.assume(0), IsVoid ? Code() : Text.nondetLike(Call)});
   for (const Code &One : llvm::reverse(Calls))
     Rest =
-        c::quote("$0 ? $1 : ($2)", Says.any(Context.IntTy, Context), One, Rest);
+        c::quote("$0 ? $1 : ($2)", Emitter.any(Context.IntTy, Context), One, Rest);
   Text.replace(Call, c::parens(c::list({First, Rest})));
 }
 
-void Values::call(const CallExpr *Call) {
+void HavocRewriter::call(const CallExpr *Call) {
   const FunctionDecl *F = Call->getDirectCallee();
   if (!F)
-    return callThroughPointer(Call);
+    return rewriteIndirectCall(Call);
   if (!F->hasBody())
-    return callOutside(Call, *F);
+    return rewriteExternalCall(Call, *F);
   if (F->getIdentifier() && F->getName() == InputTaken && Text.takesInput(*F))
     return Text.replace(Call, c::quote("(void)$0--", InputsLeft));
   for (const Expr *Argument : Call->arguments())
     value(Argument);
 }
 
-void Values::value(const Expr *E) {
+void HavocRewriter::value(const Expr *E) {
   if (!E || isa<UnaryExprOrTypeTraitExpr>(E) || isa<OffsetOfExpr>(E))
     return;
   operation(E);
-  if (Says.ForClosed)
+  if (Emitter.ForRecurrentSet)
     Ends.assertHarmless(E);
 }
 
-void Values::operation(const Expr *E) {
+void HavocRewriter::operation(const Expr *E) {
   if (const auto *Cast = dyn_cast<CastExpr>(E)) {
     const Expr *Sub = Cast->getSubExpr();
     if (Cast->getCastKind() != CK_LValueToRValue)
       return Sub->isLValue() ? place(Sub) : value(Sub);
     if (Text.isAny(Sub)) {
       const Code Link = linkOf(Sub);
-      return Text.replace(Sub, Link.empty() ? anyFor(Sub) : Link);
+      return Text.replace(Sub, Link.empty() ? nondetFor(Sub) : Link);
     }
     place(Sub);
     if (const auto *S = dyn_cast<ArraySubscriptExpr>(Sub->IgnoreParens());
-        S && Says.HasIndex)
+        S && Emitter.HasIndex)
       Text.replace(S->getIdx(),
                    c::quote("__transver_element(($0))", Text.of(S->getIdx())));
     return;
@@ -467,7 +467,7 @@ void Values::operation(const Expr *E) {
       return step(U);
     U->getOpcode() == UO_AddrOf ? place(U->getSubExpr())
                                 : value(U->getSubExpr());
-    if (U->getOpcode() == UO_Minus && seesOverflow() &&
+    if (U->getOpcode() == UO_Minus && detectsOverflow() &&
         U->getType()->isSignedIntegerType() &&
         !U->isIntegerConstantExpr(Context))
       Text.replace(U, checked(checkedBuiltin(BO_Sub), U->getType(), 0,
@@ -515,7 +515,7 @@ void Values::operation(const Expr *E) {
   });
 }
 
-void Values::rewrite(const Stmt *S) {
+void HavocRewriter::rewrite(const Stmt *S) {
   if (!S)
     return;
   if (const auto *E = dyn_cast<Expr>(S))

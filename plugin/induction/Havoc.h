@@ -27,24 +27,24 @@ namespace transver {
 
 /// Settings of the abstraction, and generators for its nondeterministic values,
 /// assumptions and assertions.
-struct Speech {
+struct SketchEmitter {
   bool ForSearch = false; ///< Use CBMC's primitives instead of SV-COMP's.
   bool ForSafety = false; ///< Check that reach_error() is unreachable.
-  bool ForEnd = false;    ///< Prove termination with ranking functions.
+  bool ForTermination = false;    ///< Prove termination with ranking functions.
   /// The program uses the verifier's pointer validity test, so deallocations
   /// must be preserved.
-  bool AsksValid = false;
+  bool TestsValidity = false;
   /// No loop modifies memory through pointers, so such memory is tracked
   /// exactly.
   bool KeepsMemory = false;
   /// Assume that the input is finite, so a loop that consumes input in each
   /// iteration terminates.
-  bool InputsEnd = false;
+  bool HasFiniteInput = false;
   bool Is32 = false;
   /// Pointers may hold integers that are not addresses of objects.
   bool PointersAreNumbers = false;
   /// Search for a recurrent set; assert that no operation ends the execution.
-  bool ForClosed = false;
+  bool ForRecurrentSet = false;
   /// One nondeterministic index represents all array indices. An error counts
   /// only if the element read last has that index, which is true for some
   /// choice.
@@ -55,8 +55,8 @@ struct Speech {
   /// The maximum offset of a pointer within its object, chosen well below the
   /// point where CBMC's offsets wrap around; and a larger bound that also
   /// covers a pointer advanced by a loop condition.
-  const char *farthest() const { return Is32 ? "0xeffff" : "0xffffffffff"; }
-  const char *behindFarthest() const {
+  const char *maxOffset() const { return Is32 ? "0xeffff" : "0xffffffffff"; }
+  const char *maxAdvancedOffset() const {
     return Is32 ? "0xfffff" : "0x1ffffffffff";
   }
   /// Returns an expression that assumes \p Condition.
@@ -68,7 +68,7 @@ struct Speech {
   /// there is no input function for that type.
   Code any(clang::QualType T, const clang::ASTContext &Context);
   /// Returns code that havocs \p LValue, which has type \p T.
-  Code setAny(const Code &LValue, clang::QualType T,
+  Code havoc(const Code &LValue, clang::QualType T,
               const clang::ASTContext &Context);
   /// Returns an expression that asserts \p Condition under the name \p Id.
   Code check(const Code &Condition, llvm::StringRef Id) const {
@@ -86,12 +86,12 @@ private:
 };
 
 /// Classifies, spells and replaces individual expressions of the program.
-class Expressions {
+class ExprEditor {
 public:
-  Expressions(clang::ASTContext &Context, const TokenBuffer &Tokens,
-              Ranges &RangeOf, EditSet &Edits, Changes &Known, Speech &Says)
+  ExprEditor(clang::ASTContext &Context, const TokenBuffer &Tokens,
+              Ranges &RangeOf, EditSet &Edits, Changes &Known, SketchEmitter &Emitter)
       : Context(Context), Tokens(Tokens), RangeOf(RangeOf), Edits(Edits),
-        Known(Known), Says(Says) {}
+        Known(Known), Emitter(Emitter) {}
 
   /// of() spells \p E with the edits inside it, and written() as in the source.
   Code of(const clang::Expr *E) { return c::tokens(RangeOf.of(E)); }
@@ -102,7 +102,7 @@ public:
   /// nondeterministic value.
   bool isAny(const clang::Expr *E);
   /// Returns a nondeterministic value of the type of \p Like.
-  Code anyLike(const clang::Expr *Like);
+  Code nondetLike(const clang::Expr *Like);
   /// Returns true if a call of \p F consumes input or waits for an event.
   bool takesInput(const clang::FunctionDecl &F) const;
   void replace(const clang::Expr *E, const Code &New);
@@ -120,13 +120,13 @@ private:
   Ranges &RangeOf;
   EditSet &Edits;
   Changes &Known;
-  Speech &Says;
+  SketchEmitter &Emitter;
 };
 
 /// Asserts that operations do not end the execution (Traps.cpp).
-class Traps {
+class TrapChecker {
 public:
-  Traps(UnitCFAs &Unit, Expressions &Text)
+  TrapChecker(UnitCFAs &Unit, ExprEditor &Text)
       : Unit(Unit), Context(Unit.Context), Text(Text) {}
   void assertHarmless(const clang::Expr *E);
 
@@ -139,19 +139,19 @@ private:
 
   UnitCFAs &Unit;
   clang::ASTContext &Context;
-  Expressions &Text;
+  ExprEditor &Text;
   /// Whether CBMC's validity test is reliable for tracked memory. Computed on
   /// first use.
-  std::optional<bool> KnowsValid;
+  std::optional<bool> CanTestValidity;
 };
 
 /// Traverses function bodies and replaces accesses to untracked objects.
-class Values {
+class HavocRewriter {
 public:
-  Values(Expressions &Text, UnitCFAs &Unit, Changes &Known, const Links &Order,
-         Speech &Says)
+  HavocRewriter(ExprEditor &Text, UnitCFAs &Unit, Changes &Known, const Links &Order,
+         SketchEmitter &Emitter)
       : Text(Text), Context(Unit.Context), Unit(Unit), Known(Known),
-        Order(Order), Says(Says), Ends(Unit, Text) {}
+        Order(Order), Emitter(Emitter), Ends(Unit, Text) {}
 
   void rewriteBody(const clang::FunctionDecl &F);
 
@@ -166,14 +166,14 @@ private:
   /// Builtin.
   Code checked(const char *Builtin, clang::QualType T, const Code &Left,
                const Code &Right);
-  bool seesOverflow() const { return Says.ForSearch && !Says.ForSafety; }
+  bool detectsOverflow() const { return Emitter.ForSearch && !Emitter.ForSafety; }
   void place(const clang::Expr *E);
   void assignment(const clang::BinaryOperator *B);
   void arithmetic(const clang::BinaryOperator *B);
   void step(const clang::UnaryOperator *U);
   void call(const clang::CallExpr *Call);
-  void callThroughPointer(const clang::CallExpr *Call);
-  void callOutside(const clang::CallExpr *Call, const clang::FunctionDecl &F);
+  void rewriteIndirectCall(const clang::CallExpr *Call);
+  void rewriteExternalCall(const clang::CallExpr *Call, const clang::FunctionDecl &F);
   /// Returns the subexpressions of the lvalue \p E that have side effects, each
   /// cast to void.
   Code effectsOf(const clang::Expr *E);
@@ -181,18 +181,18 @@ private:
   Code effect(const clang::Expr *E);
   /// Returns code that evaluates the side effects of the lvalue \p E and yields
   /// a nondeterministic value.
-  Code anyFor(const clang::Expr *E);
+  Code nondetFor(const clang::Expr *E);
   /// If \p E is an allocation-ordered member, returns a call that reads it or,
   /// if \p To is given, writes it. Otherwise returns empty code.
   Code linkOf(const clang::Expr *E, const Code &To = {});
 
-  Expressions &Text;
+  ExprEditor &Text;
   clang::ASTContext &Context;
   UnitCFAs &Unit;
   Changes &Known;
   const Links &Order;
-  Speech &Says;
-  Traps Ends;
+  SketchEmitter &Emitter;
+  TrapChecker Ends;
 };
 
 /// The ghost that counts the remaining input when the input is assumed finite.

@@ -26,27 +26,27 @@ bool calls(const Expr *E, External What) {
 class Finder {
 public:
   llvm::SetVector<const FieldDecl *> Written;
-  llvm::DenseSet<const FieldDecl *> Spoilt;
-  llvm::DenseSet<const RecordDecl *> SpoiltRecords;
-  bool AllSpoilt = false;
+  llvm::DenseSet<const FieldDecl *> Excluded;
+  llvm::DenseSet<const RecordDecl *> ExcludedRecords;
+  bool AllExcluded = false;
   /// The pointee types that are converted to or from `void *`.
-  llvm::SetVector<const Type *> BehindVoid;
-  bool LooksBehindVoid = false;
+  llvm::SetVector<const Type *> VoidPointees;
+  bool CastsFromVoid = false;
 
   void walk(const Stmt *S);
-  void spoil(QualType T);
+  void exclude(QualType T);
 };
 
 /// Excludes all members of \p T and of nested structs, since \p T may be
 /// written as a whole.
-void Finder::spoil(QualType T) {
+void Finder::exclude(QualType T) {
   while (const ArrayType *A = T->getAsArrayTypeUnsafe())
     T = A->getElementType();
   const RecordDecl *R = recordOf(T);
-  if (!R || !SpoiltRecords.insert(R).second)
+  if (!R || !ExcludedRecords.insert(R).second)
     return;
   for (const FieldDecl *F : R->fields())
-    spoil(F->getType());
+    exclude(F->getType());
 }
 
 void Finder::walk(const Stmt *S) {
@@ -59,7 +59,7 @@ void Finder::walk(const Stmt *S) {
           !F->getParent()->isUnion())
         Written.insert(F);
   if (const auto *B = dyn_cast<BinaryOperator>(S); B && B->isAssignmentOp())
-    spoil(B->getType());
+    exclude(B->getType());
   if (const auto *Step = dyn_cast<UnaryOperator>(S);
       (Step && Step->isIncrementDecrementOp()) ||
       isa<CompoundAssignOperator>(S)) {
@@ -67,41 +67,41 @@ void Finder::walk(const Stmt *S) {
         Step ? Step->getSubExpr() : cast<CompoundAssignOperator>(S)->getLHS();
     if (const auto *M = dyn_cast<MemberExpr>(At->IgnoreParens()))
       if (const auto *F = dyn_cast<FieldDecl>(M->getMemberDecl()))
-        Spoilt.insert(F);
+        Excluded.insert(F);
   }
   if (const auto *L = dyn_cast<InitListExpr>(S))
-    spoil(L->getType());
+    exclude(L->getType());
   if (const auto *U = dyn_cast<UnaryOperator>(S);
       U && U->getOpcode() == UO_AddrOf)
     if (const auto *M = dyn_cast<MemberExpr>(U->getSubExpr()->IgnoreParens()))
       if (const auto *F = dyn_cast<FieldDecl>(M->getMemberDecl()))
-        Spoilt.insert(F);
+        Excluded.insert(F);
   if (const auto *D = dyn_cast<DeclStmt>(S))
     for (const Decl *Each : D->decls())
       if (const auto *V = dyn_cast<VarDecl>(Each); V && V->getInit())
-        spoil(V->getType());
+        exclude(V->getType());
   if (const auto *Cast = dyn_cast<CastExpr>(S)) {
     // A pointer cast may reinterpret a struct as another type.
     QualType From = Cast->getSubExpr()->getType(), To = Cast->getType();
     if (Cast->getCastKind() == CK_LValueToRValue)
-      spoil(To);
+      exclude(To);
     if (From->isPointerType() && To->isPointerType()) {
       From = From->getPointeeType();
       To = To->getPointeeType();
       const RecordDecl *A = recordOf(From), *B = recordOf(To);
       if (A != B && !From->isVoidType() && !To->isVoidType()) {
-        spoil(From);
-        spoil(To);
+        exclude(From);
+        exclude(To);
       } else if (From->isVoidType() != To->isVoidType() &&
                  Cast->getCastKind() != CK_NullToPointer &&
                  !calls(Cast->getSubExpr(), External::Allocates)) {
-        LooksBehindVoid |= From->isVoidType();
-        BehindVoid.insert(
+        CastsFromVoid |= From->isVoidType();
+        VoidPointees.insert(
             (From->isVoidType() ? To : From).getCanonicalType().getTypePtr());
       }
     } else if (To->isPointerType() && From->isIntegerType() &&
                Cast->getCastKind() != CK_NullToPointer) {
-      AllSpoilt = true;
+      AllExcluded = true;
     }
   }
   if (const auto *Call = dyn_cast<CallExpr>(S)) {
@@ -116,8 +116,8 @@ void Finder::walk(const Stmt *S) {
           QualType T = Argument->IgnoreParenImpCasts()->getType();
           // Assume that a character pointer does not point to a struct.
           if (T->isPointerType() && !T->getPointeeType()->isAnyCharacterType())
-            T->getPointeeType()->isVoidType() ? void(AllSpoilt = true)
-                                              : spoil(T->getPointeeType());
+            T->getPointeeType()->isVoidType() ? void(AllExcluded = true)
+                                              : exclude(T->getPointeeType());
         }
     }
   }
@@ -137,13 +137,13 @@ Links::Links(UnitCFAs &Unit, const Changes &Known) {
   for (const Decl *D : Unit.Context.getTranslationUnitDecl()->decls())
     if (const auto *V = dyn_cast<VarDecl>(D); V && V->getInit())
       Found.walk(V->getInit());
-  if (Found.LooksBehindVoid && Found.BehindVoid.size() > 1)
-    for (const Type *T : Found.BehindVoid)
-      Found.spoil(QualType(T, 0));
-  if (Found.AllSpoilt || Unit.Context.getTypeSize(Unit.Context.VoidPtrTy) != 64)
+  if (Found.CastsFromVoid && Found.VoidPointees.size() > 1)
+    for (const Type *T : Found.VoidPointees)
+      Found.exclude(QualType(T, 0));
+  if (Found.AllExcluded || Unit.Context.getTypeSize(Unit.Context.VoidPtrTy) != 64)
     return;
   for (const FieldDecl *F : Found.Written)
-    if (!Found.Spoilt.count(F) && !Found.SpoiltRecords.count(F->getParent()))
+    if (!Found.Excluded.count(F) && !Found.ExcludedRecords.count(F->getParent()))
       Members.insert(F);
 }
 

@@ -22,7 +22,7 @@ namespace {
 
 /// A loop with at most this many iterations, including those of enclosing
 /// loops, is unwound instead of abstracted.
-constexpr uint64_t FewRounds = 20;
+constexpr uint64_t MaxUnwoundIterations = 20;
 
 /// Finds large arrays whose declared length the program never inspects.
 struct LongArrays : Visitor {
@@ -58,8 +58,8 @@ struct LongArrays : Visitor {
 
 /// Finds integer-to-pointer conversions, and VLA sizes inside types, which the
 /// rewriter does not visit.
-struct Oddities : Visitor {
-  explicit Oddities(Changes &Known) : Known(Known) {}
+struct HiddenEffects : Visitor {
+  explicit HiddenEffects(Changes &Known) : Known(Known) {}
 
   Changes &Known;
   bool PointersAreNumbers = false;
@@ -68,18 +68,18 @@ struct Oddities : Visitor {
 
   /// The argument of the current validity test. It is never stored, so its cast
   /// does not count.
-  const Expr *Asked = nullptr;
+  const Expr *ValidityArgument = nullptr;
 
   bool VisitCallExpr(CallExpr *E) override {
     const FunctionDecl *F = E->getDirectCallee();
     if (F && F->getIdentifier() && F->getName() == ValidMemory &&
         E->getNumArgs())
-      Asked = E->getArg(0)->IgnoreParenImpCasts();
+      ValidityArgument = E->getArg(0)->IgnoreParenImpCasts();
     return true;
   }
   bool VisitCastExpr(CastExpr *E) override {
     PointersAreNumbers |=
-        E->getCastKind() == CK_IntegralToPointer && E != Asked;
+        E->getCastKind() == CK_IntegralToPointer && E != ValidityArgument;
     return !isa<ExplicitCastExpr>(E) || lengthsOf(E->getType());
   }
   bool VisitMemberExpr(MemberExpr *E) override {
@@ -143,13 +143,13 @@ public:
         RangeOf(Tokens), Fresh(Tokens), Unit(Context) {}
 
   void run();
-  OneRoundResult Result;
+  LoopAbstractionResult Result;
 
 private:
   void refuse(const std::string &Why, SourceLocation At);
-  void chooseSpeech(Changes &Known);
+  void configureEmitter(Changes &Known);
   Code havocOf(const Region &R);
-  void addPlaces(const Region &R, const Terms &Said);
+  void addPlaces(const Region &R, const Terms &Collected);
   void addCandidates(Changes &Known);
   void hideLengths();
   void writeLoop(unsigned I);
@@ -165,7 +165,7 @@ private:
   Ranges RangeOf;
   Names Fresh;
   UnitCFAs Unit;
-  Speech Says;
+  SketchEmitter Emitter;
   Sketch &K = Result.Holes;
   /// The region of each cut point; null for a function's result.
   std::vector<const Region *> RegionOf;
@@ -285,22 +285,22 @@ void Writer::writeFunction(const FunctionDecl &F, ArrayRef<unsigned> Places) {
   Code Returns, AtEnd;
   for (unsigned I : Places) {
     Entry.push_back(c::statements("$0", hole(I, Hole::Ghosts)));
-    if (Says.ForClosed)
+    if (Emitter.ForRecurrentSet)
       Leaves.push_back(hole(I, Hole::Behind));
   }
   if (const unsigned I = Places[0]; RegionOf[I]->isRecursion()) {
-    Edits.insertLine(externalStart(Tokens, Begin), hole(I, Hole::Statics));
+    Edits.insertLine(findExternalDeclStart(Tokens, Begin), hole(I, Hole::Statics));
     Code Summary = "return";
     Returns = AtEnd = hole(I, Hole::Leave);
     if (const std::string Ghost = resultOf(F); !Ghost.empty()) {
       Entry.push_back(c::assign(declare(Type, Ghost, Context), 0));
       Summary = c::quote("return $0", Ghost);
       Returns = c::sequence({c::assign(Ghost, "__transver_v"), Returns});
-      AtEnd = c::list({Says.setAny(Ghost, Type, Context), AtEnd});
+      AtEnd = c::list({Emitter.havoc(Ghost, Type, Context), AtEnd});
     } else if (!Type->isVoidType()) {
       Summary = c::statements("$0; return __transver_v;",
                               c::list({declare(Type, "__transver_v", Context),
-                                       Says.any(Type, Context)},
+                                       Emitter.any(Type, Context)},
                                       " = "));
     }
     Entry.append({c::ifThen(c::quote("!$0", hole(I, Hole::Head)),
@@ -322,9 +322,9 @@ void Writer::writeFunction(const FunctionDecl &F, ArrayRef<unsigned> Places) {
 }
 
 Code Writer::havocOf(const Region &R) {
-  Codes Steps = {Says.Links ? "__transver_later()" : "",
-                 Says.InputsEnd ? "__transver_read_on()" : "",
-                 Says.HasIndex ? "__transver_other = 0" : ""};
+  Codes Steps = {Emitter.Links ? "__transver_later()" : "",
+                 Emitter.HasFiniteInput ? "__transver_read_on()" : "",
+                 Emitter.HasIndex ? "__transver_other = 0" : ""};
   for (const VarDecl *V : R.Variables) {
     Code Name = Fresh.renamed(V->getNameAsString());
     if (V->getType().isConstQualified() && V->getType()->isScalarType())
@@ -334,14 +334,14 @@ Code Writer::havocOf(const Region &R) {
                   Context),
           Name);
     Steps.push_back(
-        Says.KeepsMemory && V->getType()->isObjectPointerType()
+        Emitter.KeepsMemory && V->getType()->isObjectPointerType()
             ? c::quote(
                   "$0 = __transver_from((char *)$0, __transver_any_pointer())",
                   Name)
-            : Says.setAny(Name, V->getType(), Context));
+            : Emitter.havoc(Name, V->getType(), Context));
   }
   for (const Expr *Cell : R.Cells)
-    Steps.push_back(Says.setAny(c::parens(Fresh.text(RangeOf.of(Cell))),
+    Steps.push_back(Emitter.havoc(c::parens(Fresh.text(RangeOf.of(Cell))),
                                 Cell->getType(), Context));
   for (const VarDecl *V : R.Arrays)
     Steps.push_back(c::quote("__CPROVER_havoc_object($0)",
@@ -349,7 +349,7 @@ Code Writer::havocOf(const Region &R) {
   return c::list(Steps);
 }
 
-void Writer::addPlaces(const Region &R, const Terms &Said) {
+void Writer::addPlaces(const Region &R, const Terms &Collected) {
   const FunctionDecl &F = *Unit.Functions[R.Function].Decl;
   const PresumedLoc At = Context.getSourceManager().getPresumedLoc(
       R.Head ? R.Head->getBeginLoc() : F.getLocation());
@@ -368,16 +368,16 @@ void Writer::addPlaces(const Region &R, const Terms &Said) {
     P.Terms.push_back(
         {Term::Role::Turns, Waiting.Turns, "", "", 64, true, true});
   }
-  Said.addAtHead(R, P);
+  Collected.addAtHead(R, P);
   K.Places.push_back(std::move(P));
   RegionOf.push_back(&R);
   if (!R.isRecursion())
     return;
   Returns.Is = CutPoint::Kind::Result;
   if (!resultOf(F).empty())
-    writeDown(Says.setAny(resultOf(F), F.getReturnType(), Context),
+    writeDown(Emitter.havoc(resultOf(F), F.getReturnType(), Context),
               Returns.Havoc);
-  Said.addAtReturn(R, resultOf(F), K.Places.back(), Returns);
+  Collected.addAtReturn(R, resultOf(F), K.Places.back(), Returns);
   K.Places.push_back(std::move(Returns));
   RegionOf.push_back(nullptr);
 }
@@ -386,9 +386,9 @@ void Writer::addCandidates(Changes &Known) {
   DiagnosticsEngine &Diags = Context.getDiagnostics();
   for (const std::string &Each : Opts.Candidates)
     if (llvm::Error E =
-            addCandidate(Each, RegionOf, K.Places, Known, Says, Context)) {
+            addCandidate(Each, RegionOf, K.Places, Known, Emitter, Context)) {
       K.Unused.push_back("'" + Each + "': " + toString(std::move(E)));
-      if (Says.ForSearch)
+      if (Emitter.ForSearch)
         continue;
       Result.Good = false;
       Diags.Report(Diags.getCustomDiagID(DiagnosticsEngine::Error,
@@ -411,27 +411,27 @@ void Writer::hideLengths() {
             hole(Written.getTypePtr()->getSize().getZExtValue(), Hole::Length));
 }
 
-void Writer::chooseSpeech(Changes &Known) {
-  K.AsksError = Says.ForSafety = Opts.Woven.AsksError;
-  K.AsksEnd = Says.ForEnd = Opts.Woven.AsksEnd;
-  Says.ForSearch = Opts.LoopAbstraction != LoopAbstractionKind::Induction;
-  Says.ForClosed = Opts.LoopAbstraction == LoopAbstractionKind::RecurrentSet;
-  K.AsksValid = Says.AsksValid =
-      Says.ForSafety &&
+void Writer::configureEmitter(Changes &Known) {
+  K.AsksError = Emitter.ForSafety = Opts.Woven.AsksError;
+  K.AsksEnd = Emitter.ForTermination = Opts.Woven.AsksEnd;
+  Emitter.ForSearch = Opts.LoopAbstraction != LoopAbstractionKind::Induction;
+  Emitter.ForRecurrentSet = Opts.LoopAbstraction == LoopAbstractionKind::RecurrentSet;
+  K.AsksValid = Emitter.TestsValidity =
+      Emitter.ForSafety &&
       !Context.getTranslationUnitDecl()
            ->lookup(DeclarationName(&Context.Idents.get(ValidMemory)))
            .empty();
-  Says.KeepsMemory = Says.AsksValid && Known.leavesMemory();
-  Says.HasIndex = Says.ForSafety && Opts.LoopAbstraction == LoopAbstractionKind::Exact;
+  Emitter.KeepsMemory = Emitter.TestsValidity && Known.leavesMemory();
+  Emitter.HasIndex = Emitter.ForSafety && Opts.LoopAbstraction == LoopAbstractionKind::Exact;
   // With ungetc, a finite input can be read forever.
-  const auto GivesBack = [&](const UnitCFAs::Function &F) {
+  const auto IsUngetc = [&](const UnitCFAs::Function &F) {
     return F.Decl->getIdentifier() &&
            (F.Decl->getName() == "ungetc" || F.Decl->getName() == "ungetwc");
   };
-  Says.InputsEnd = Says.ForSearch && Says.ForEnd &&
+  Emitter.HasFiniteInput = Emitter.ForSearch && Emitter.ForTermination &&
                    has("__VERIFIER_nondet", External::Stateful) &&
-                   (Says.ForClosed || llvm::none_of(Unit.Functions, GivesBack));
-  Says.Is32 = Context.getTypeSize(Context.VoidPtrTy) == 32;
+                   (Emitter.ForRecurrentSet || llvm::none_of(Unit.Functions, IsUngetc));
+  Emitter.Is32 = Context.getTypeSize(Context.VoidPtrTy) == 32;
 }
 
 void Writer::run() {
@@ -453,12 +453,12 @@ void Writer::run() {
   const bool IsExact = Opts.LoopAbstraction == LoopAbstractionKind::Exact;
   std::vector<SourceLocation> Short;
   for (const RoundCount &Each : countRounds(Context))
-    if (Each.Altogether <= FewRounds && Each.HasConstantLimit &&
+    if (Each.Altogether <= MaxUnwoundIterations && Each.HasConstantLimit &&
         !isModelCode(*Each.Function) && Opts.Candidates.empty())
       Short.push_back(Each.Where);
   Changes Known(Unit, Pointers, IsExact, IsExact ? Short : decltype(Short)());
-  K.Rounds = IsExact && !Short.empty() ? FewRounds : 0;
-  Oddities Odd(Known);
+  K.Rounds = IsExact && !Short.empty() ? MaxUnwoundIterations : 0;
+  HiddenEffects Odd(Known);
   for (Decl *D : Context.getTranslationUnitDecl()->decls())
     if (isa<VarDecl>(D))
       Odd.TraverseDecl(D);
@@ -468,62 +468,62 @@ void Writer::run() {
   if (Odd.Length)
     return refuse("a length within a type has effects, or is not followed",
                   Odd.Length->getExprLoc());
-  Says.PointersAreNumbers = Odd.PointersAreNumbers;
-  chooseSpeech(Known);
+  Emitter.PointersAreNumbers = Odd.PointersAreNumbers;
+  configureEmitter(Known);
   renameForeignKeywords(Context, Tokens, Fresh, Edits);
 
   const Links Order(Unit, Known);
-  K.Links = Says.Links = Says.ForSearch && !Says.ForSafety && !Says.ForClosed &&
-                                 !Says.PointersAreNumbers
+  K.Links = Emitter.Links = Emitter.ForSearch && !Emitter.ForSafety && !Emitter.ForRecurrentSet &&
+                                 !Emitter.PointersAreNumbers
                              ? Order.members().size()
                              : 0;
-  Expressions Text(Context, Tokens, RangeOf, Edits, Known, Says);
-  Values Rewriter(Text, Unit, Known, Order, Says);
+  ExprEditor Text(Context, Tokens, RangeOf, Edits, Known, Emitter);
+  HavocRewriter Rewriter(Text, Unit, Known, Order, Emitter);
   for (unsigned I = 0; I < Unit.Functions.size(); ++I)
     if (Known.isReached(I))
       Rewriter.rewriteBody(*Unit.Functions[I].Decl);
   if (!Text.Problem.empty())
     return refuse(Text.Problem, Text.ProblemAt);
   K.Trusted = Rewriter.Trusted;
-  if (Says.ForClosed && namesAny(Context, Trait::EndsLater))
+  if (Emitter.ForRecurrentSet && namesAny(Context, Trait::EndsLater))
     return refuse("the program may be ended from outside", {});
   // Confirming a recurrent set by execution identifies the loop by its line,
   // which requires a single entry.
-  if (Says.ForClosed && !Known.LeftAlone.empty())
+  if (Emitter.ForRecurrentSet && !Known.LeftAlone.empty())
     return refuse("a loop is entered in the middle",
                   Known.LeftAlone[0]->getBeginLoc());
-  if (Says.ForSearch && !Says.AsksValid && !Says.ForClosed)
+  if (Emitter.ForSearch && !Emitter.TestsValidity && !Emitter.ForRecurrentSet)
     hideLengths();
 
-  const Terms Said(Unit, Known, Says, Fresh);
-  K.Constants = Said.Constants;
-  K.HasMoreExact = Opts.LoopAbstraction == LoopAbstractionKind::Search && !Says.AsksValid &&
-                   (Said.ComparesElements ||
+  const Terms Collected(Unit, Known, Emitter, Fresh);
+  K.Constants = Collected.Constants;
+  K.HasMoreExact = Opts.LoopAbstraction == LoopAbstractionKind::Search && !Emitter.TestsValidity &&
+                   (Collected.ComparesElements ||
                     (!Short.empty() && Short.size() < Known.Regions.size()));
   std::map<unsigned, std::vector<unsigned>> PlacesIn; // Keyed by function.
   for (const Region &R : Known.Regions) {
     // Memory freed in an earlier iteration would still appear valid.
-    if (const CallExpr *Call = Says.AsksValid ? Known.releaseIn(R) : nullptr)
+    if (const CallExpr *Call = Emitter.TestsValidity ? Known.releaseIn(R) : nullptr)
       return refuse("a round releases memory", Call->getExprLoc());
     PlacesIn[R.Function].push_back(K.Places.size());
-    addPlaces(R, Said);
+    addPlaces(R, Collected);
   }
   addCandidates(Known);
   for (const auto &[Function, Places] : PlacesIn)
     writeFunction(*Unit.Functions[Function].Decl, Places);
-  Result.Prologue = Says.prologue(Fresh, Context);
+  Result.Prologue = Emitter.prologue(Fresh, Context);
 }
 
 } // namespace
 
-OneRoundResult writeOneRound(ASTContext &Context, const TokenBuffer &Tokens,
+LoopAbstractionResult abstractLoops(ASTContext &Context, const TokenBuffer &Tokens,
                              const Options &Opts, EditSet &Edits) {
   Writer W(Context, Tokens, Opts, Edits);
   W.run();
   return std::move(W.Result);
 }
 
-Filling givenClaims(const Sketch &K) {
+Filling getDefaultFilling(const Sketch &K) {
   Filling With;
   With.For = Filling::Reader::Verifier;
   for (const CutPoint &P : K.Places)

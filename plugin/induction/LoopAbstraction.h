@@ -23,7 +23,7 @@
 
 namespace transver {
 
-struct OneRoundResult {
+struct LoopAbstractionResult {
   bool Good = true; ///< False if an error was reported.
   std::vector<std::string> Prologue;
   Sketch Holes; ///< Complete except for the program text.
@@ -32,13 +32,13 @@ struct OneRoundResult {
 /// Abstracts the program and inserts the holes of each loop and recursive
 /// function into \p Edits. If the program is unsupported, the sketch records
 /// why.
-OneRoundResult writeOneRound(clang::ASTContext &Context,
+LoopAbstractionResult abstractLoops(clang::ASTContext &Context,
                              const TokenBuffer &Tokens, const Options &Opts,
                              EditSet &Edits);
 
 /// Returns the filling for a generic verifier: the first candidate invariant
 /// and ranking function of each cut point.
-Filling givenClaims(const Sketch &K);
+Filling getDefaultFilling(const Sketch &K);
 
 /// Returns a JSON report of the claims in \p With and of what a verifier's
 /// verdict on the filled sketch means.

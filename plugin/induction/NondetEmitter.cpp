@@ -11,11 +11,11 @@ using namespace clang;
 
 namespace transver {
 
-static constexpr c::Fixed SpeechText{
-#include "transver/speech.inc"
+static constexpr c::Fixed NondetC{
+#include "transver/nondet.inc"
 };
 
-Code Speech::any(QualType T, const ASTContext &Context) {
+Code SketchEmitter::any(QualType T, const ASTContext &Context) {
   T = Context.getCanonicalType(T).getUnqualifiedType();
   if (const auto *Enum = dyn_cast_or_null<EnumDecl>(T->getAsTagDecl()))
     T = Enum->getIntegerType().isNull()
@@ -34,13 +34,13 @@ Code Speech::any(QualType T, const ASTContext &Context) {
   return c::quote("__transver_any_$0()", Name);
 }
 
-Code Speech::setAny(const Code &LValue, QualType T, const ASTContext &Context) {
+Code SketchEmitter::havoc(const Code &LValue, QualType T, const ASTContext &Context) {
   if (const auto *Record = T->getAs<RecordType>()) {
     Codes All;
     // An anonymous struct adds no component to the member's path.
     for (const FieldDecl *F : Record->getDecl()->getDefinition()->fields())
       if (!F->isBitField() || F->getDeclName())
-        All.push_back(setAny(c::list({LValue, F->getName()}, "."), F->getType(),
+        All.push_back(havoc(c::list({LValue, F->getName()}, "."), F->getType(),
                              Context));
     return c::list(All);
   }
@@ -51,7 +51,7 @@ Code Speech::setAny(const Code &LValue, QualType T, const ASTContext &Context) {
                   LValue, Any);
 }
 
-std::vector<std::string> Speech::prologue(const Names &Fresh,
+std::vector<std::string> SketchEmitter::prologue(const Names &Fresh,
                                           ASTContext &Context) const {
   std::vector<std::string> Lines;
   const auto Add = [&](const Code &Line) { Lines.push_back(Line.str()); };
@@ -73,7 +73,7 @@ std::vector<std::string> Speech::prologue(const Names &Fresh,
   }
   if (ForSearch) // utils/runtime/rounds-*.h defines the rest.
     return Lines;
-  Add(SpeechText.part("wide", {{"WIDE", Is32 ? "long long" : "__int128"}}));
+  Add(NondetC.part("wide", {{"WIDE", Is32 ? "long long" : "__int128"}}));
   Add(prototype("reach_error", Context.VoidTy, Context.VoidTy, Fresh, Context));
   Add(prototype("__VERIFIER_assume", Context.VoidTy, Context.IntTy, Fresh,
                 Context));
@@ -84,12 +84,12 @@ std::vector<std::string> Speech::prologue(const Names &Fresh,
   for (const auto &[Name, T] : Inputs) {
     const std::string Input = "__VERIFIER_nondet_" + Name;
     Add(prototype(Input, T, Context.VoidTy, Fresh, Context));
-    Add(SpeechText.part("any", {{"TYPE", typeName(T, Context)},
+    Add(NondetC.part("any", {{"TYPE", typeName(T, Context)},
                                 {"ANY", "__transver_any_" + Name},
                                 {"INPUT", Input}}));
   }
   if (UsesPointers)
-    Add(SpeechText.part("pointer"));
+    Add(NondetC.part("pointer"));
   return Lines;
 }
 

@@ -47,7 +47,7 @@ void Terms::read(const Stmt *S, const VarDecl *For, bool IsUsers) {
   if (const VarDecl *V = variableIn(S))
     Sources[For].push_back(V);
   if (const auto *B = dyn_cast<BinaryOperator>(S); IsUsers)
-    ComparesElements |= Says.ForSafety
+    ComparesElements |= Emitter.ForSafety
                             ? B && B->isComparisonOp() && elementIn(B)
                             : !isa<IfStmt>(S) && elementIn(conditionOf(S));
   if (Expr::EvalResult Value;
@@ -71,25 +71,25 @@ void Terms::read(const Stmt *S, const VarDecl *For, bool IsUsers) {
   });
 }
 
-Terms::Terms(UnitCFAs &Unit, Changes &Known, const Speech &Says,
+Terms::Terms(UnitCFAs &Unit, Changes &Known, const SketchEmitter &Emitter,
              const Names &Fresh)
-    : Unit(Unit), Known(Known), Says(Says), Fresh(Fresh) {
+    : Unit(Unit), Known(Known), Emitter(Emitter), Fresh(Fresh) {
   for (unsigned I = 0; I < Unit.Functions.size(); ++I)
     if (const FunctionDecl &F = *Unit.Functions[I].Decl; Known.isReached(I))
       read(F.getBody(), nullptr, !isModelCode(F));
-  Deciding.insert(nullptr);
-  for (size_t I = 0; I < Deciding.size(); ++I)
-    for (const VarDecl *V : Sources.lookup(Deciding[I]))
-      Deciding.insert(V);
+  Relevant.insert(nullptr);
+  for (size_t I = 0; I < Relevant.size(); ++I)
+    for (const VarDecl *V : Sources.lookup(Relevant[I]))
+      Relevant.insert(V);
 }
 
 class Terms::Finder {
 public:
   Finder(const Terms &All, const Region &R, CutPoint &P)
-      : Say(All.Unit.Context, All.Known, R), All(All), Says(All.Says),
+      : Speller(All.Unit.Context, All.Known, R), All(All), Emitter(All.Emitter),
         Context(All.Unit.Context), R(R), P(P) {}
 
-  TermSpeller Say;
+  TermSpeller Speller;
 
   /// Adds terms for the modified lvalue \p Name, or for its members if it is a
   /// struct.
@@ -103,10 +103,10 @@ public:
   /// index, or -1 if it is unsupported or a limit is reached.
   int add(Role Is, const Code &Source, QualType Type);
   /// Which property of a pointer a term inspects.
-  enum Asks { Nothing, Address, Place };
+  enum PointerQuery { Nothing, Address, Place };
   /// Like add(), for a term that uses CBMC's primitives.
   int addOfPointer(Role Is, const Code &Value, std::string Words, int Bits = 56,
-                   Asks What = Place);
+                   PointerQuery What = Place);
 
 private:
   int add(Term T);
@@ -115,11 +115,11 @@ private:
   void addComparison(int Left, BinaryOperatorKind K, int Right, bool IsOwn);
   void addCondition(const Expr *E, bool IsOwn);
   void addAtom(const Expr *E, bool IsOwn);
-  void addRoomBelowInput(const BinaryOperator &B);
+  void addInputBoundMeasure(const BinaryOperator &B);
   void addElement(const ArraySubscriptExpr &E);
 
   const Terms &All;
-  const Speech &Says;
+  const SketchEmitter &Emitter;
   ASTContext &Context;
   const Region &R;
   CutPoint &P;
@@ -149,13 +149,13 @@ int Terms::Finder::add(Term T) {
 int Terms::Finder::add(Role Is, const Code &Source, QualType Type) {
   Term T;
   T.Is = Is;
-  T.Changes = std::exchange(Say.SawChange, false);
+  T.Changes = std::exchange(Speller.SawChange, false);
   if (Source.empty() || !Type->isIntegerType() ||
       Context.getIntWidth(Type) > 64)
     return -1;
   T.Bits = Is == Role::Condition ? 1 : Context.getIntWidth(Type);
   T.IsUnsigned = Type->isUnsignedIntegerType();
-  T.OfIndex = c::contains(Source, Say.TheIndex);
+  T.OfIndex = c::contains(Source, Speller.TheIndex);
   T.Code = All.Fresh.renamed(withIndex(Source, "__transver_index"));
   // Display generated names without their prefix.
   const std::string Words = withIndex(Source, "\\k");
@@ -165,18 +165,18 @@ int Terms::Finder::add(Role Is, const Code &Source, QualType Type) {
   if (!T.OfIndex && Between.size() == 1)
     T.Source = asSource(Source);
   if (T.OfIndex && Is != Role::AnyIndex &&
-      add(Role::AnyIndex, Say.TheIndex, Context.LongTy) < 0)
+      add(Role::AnyIndex, Speller.TheIndex, Context.LongTy) < 0)
     return -1;
   return add(std::move(T));
 }
 
 int Terms::Finder::addOfPointer(Role Is, const Code &Value, std::string Words,
-                                int Bits, Asks What) {
-  Say.SawChange = false;
+                                int Bits, PointerQuery What) {
+  Speller.SawChange = false;
   // For a pointer made from an integer, CBMC's object and offset need not match
   // its bits.
-  if (!Says.ForSearch || c::contains(Value, Say.TheIndex) ||
-      (Says.PointersAreNumbers && What == Place))
+  if (!Emitter.ForSearch || c::contains(Value, Speller.TheIndex) ||
+      (Emitter.PointersAreNumbers && What == Place))
     return -1;
   Term T;
   T.Is = Is;
@@ -193,23 +193,23 @@ void Terms::Finder::addPointer(const Code &Pointer) {
   const Code Offset = offsetOf(Pointer),
              Age = c::cast("unsigned long", Pointer);
   const std::string Name = Pointer.str();
-  if (Says.Links) {
+  if (Emitter.Links) {
     addOfPointer(Role::Measure, Age, "the age of " + Name, 64, Address);
     addOfPointer(Role::Measure,
                  c::quote("__transver_clock + 0xffffffff - $0", Age),
                  "what is younger than " + Name, 64, Address);
   }
   // A pointer stays within its finite object, which yields a ranking function.
-  if (Says.ForEnd)
+  if (Emitter.ForTermination)
     addOfPointer(Role::Measure,
-                 c::quote("$0 - $1", Says.behindFarthest(), Offset),
+                 c::quote("$0 - $1", Emitter.maxAdvancedOffset(), Offset),
                  "what is left behind " + Name);
   addOfPointer(Role::Offset, Offset, "the offset of " + Name);
-  if (!Says.ForSafety)
+  if (!Emitter.ForSafety)
     return;
   addOfPointer(Role::Object, c::call("__CPROVER_POINTER_OBJECT", Pointer),
                "the block of " + Name);
-  if (Says.AsksValid)
+  if (Emitter.TestsValidity)
     addOfPointer(
         Role::Condition,
         c::quote("$0 < (long)__CPROVER_OBJECT_SIZE($1)", Offset, Pointer),
@@ -228,7 +228,7 @@ void Terms::Finder::addChanged(const Code &Name, QualType Type,
   }
   if (Type->isObjectPointerType())
     return addPointer(Name);
-  Say.SawChange = true;
+  Speller.SawChange = true;
   add(Role::Variable, marked(Name), Type);
 }
 
@@ -243,10 +243,10 @@ int Terms::Finder::addSide(const Expr *E) {
   E = E->IgnoreParenImpCasts();
   if (const Expr *Target = targetOf(E)) // `i-- > 0` compares `i`.
     E = Target->IgnoreParens();
-  Say.SawChange = Say.SawLimit = false;
-  const Code Source = Say.spell(E, /*Marks=*/!Compared->isPointerType());
+  Speller.SawChange = Speller.SawLimit = false;
+  const Code Source = Speller.spell(E, /*Marks=*/!Compared->isPointerType());
   // Skip woven overflow checks; the type's limits already provide these bounds.
-  if (Source.empty() || Say.SawLimit)
+  if (Source.empty() || Speller.SawLimit)
     return -1;
   if (Compared->isPointerType())
     return Source.text() == "0" ? -1
@@ -276,7 +276,7 @@ void Terms::Finder::addComparison(int Left, BinaryOperatorKind K, int Right,
 }
 
 /// Returns true if \p S assigns only inputs to \p V.
-static bool onlyFetches(const Stmt *S, const VarDecl *V) {
+static bool onlyAssignsInputs(const Stmt *S, const VarDecl *V) {
   if (!S)
     return true;
   if (const Expr *Target = targetOf(S);
@@ -290,13 +290,13 @@ static bool onlyFetches(const Stmt *S, const VarDecl *V) {
            !hasOwnBody(*Call->getDirectCallee());
   }
   return llvm::all_of(S->children(),
-                      [&](const Stmt *Child) { return onlyFetches(Child, V); });
+                      [&](const Stmt *Child) { return onlyAssignsInputs(Child, V); });
 }
 
 /// Adds a ranking function for a comparison like `most < input`. A signed
 /// variable has no upper bound in general, but here it is bounded by the range
 /// of the input's type. `most + 1 <= input` is handled alike.
-void Terms::Finder::addRoomBelowInput(const BinaryOperator &B) {
+void Terms::Finder::addInputBoundMeasure(const BinaryOperator &B) {
   for (const bool IsLeft : {true, false}) {
     const VarDecl *Input =
         variableIn((IsLeft ? B.getLHS() : B.getRHS())->IgnoreParenImpCasts());
@@ -310,13 +310,13 @@ void Terms::Finder::addRoomBelowInput(const BinaryOperator &B) {
         Other->getType() != Context.IntTy ||
         !llvm::is_contained(R.Variables, Input) ||
         !llvm::is_contained(R.Variables, variableIn(Other)) ||
-        !onlyFetches(R.Head, Input))
+        !onlyAssignsInputs(R.Head, Input))
       continue;
     const bool Rises =
         IsLeft == (B.getOpcode() == BO_GT || B.getOpcode() == BO_GE);
     add(Role::Measure,
         whole(Rises ? "2147483647LL - $0" : "2147483648LL + $0",
-              Say.spell(Other)),
+              Speller.spell(Other)),
         Context.LongLongTy);
   }
 }
@@ -325,13 +325,13 @@ void Terms::Finder::addAtom(const Expr *E, bool IsOwn) {
   const auto *B = dyn_cast<BinaryOperator>(E);
   const bool Compares = B && B->isComparisonOp();
   const Expr *First = Compares ? B->getLHS() : E;
-  Say.SawChange = false;
-  const Code Source = Say.spell(E);
-  const bool Changes = std::exchange(Say.SawChange, false);
-  if (!IsOwn && !Changes && !(Say.AsIndex && !Source.empty()))
+  Speller.SawChange = false;
+  const Code Source = Speller.spell(E);
+  const bool Changes = std::exchange(Speller.SawChange, false);
+  if (!IsOwn && !Changes && !(Speller.AsIndex && !Source.empty()))
     return;
   if (!First->getType()->isIntegerType() || (B && B->isLogicalOp())) {
-    Say.SawChange = Changes;
+    Speller.SawChange = Changes;
     add(Role::Condition,
         B && (Compares || B->isLogicalOp()) ? Source
                                             : whole("($0) != 0", Source),
@@ -358,38 +358,38 @@ void Terms::Finder::addCondition(const Expr *E, bool IsOwn) {
     addCondition(B->getLHS(), IsOwn);
     addCondition(B->getRHS(), IsOwn);
     // For safety, an asserted disjunction may itself be an invariant.
-    if (!Says.ForSafety || B->getOpcode() != BO_LOr)
+    if (!Emitter.ForSafety || B->getOpcode() != BO_LOr)
       return;
   }
-  const ArraySubscriptExpr *Element = Says.HasIndex ? elementIn(E) : nullptr;
+  const ArraySubscriptExpr *Element = Emitter.HasIndex ? elementIn(E) : nullptr;
   const llvm::SaveAndRestore<const VarDecl *> Index(
-      Say.AsIndex,
+      Speller.AsIndex,
       Element ? variableIn(Element->getIdx()->IgnoreParenImpCasts()) : nullptr);
   addAtom(E, IsOwn);
-  if (B && B->isRelationalOp() && IsOwn && Says.ForEnd && Says.ForSearch &&
+  if (B && B->isRelationalOp() && IsOwn && Emitter.ForTermination && Emitter.ForSearch &&
       R.Head && !R.isLabel())
-    addRoomBelowInput(*B);
+    addInputBoundMeasure(*B);
 }
 
 void Terms::Finder::addElement(const ArraySubscriptExpr &E) {
   const Expr *Index = E.getIdx()->IgnoreParenImpCasts(),
              *Base = E.getBase()->IgnoreParenImpCasts();
-  Say.SawChange = false;
-  const Code Array = Say.spell(Base, /*Marks=*/false);
-  if (Says.HasIndex && !All.Known.isAny(&E))
-    add(Role::Variable, whole("$0[$1]", {Array, Say.TheIndex}), E.getType());
-  Say.SawChange = false;
-  const Code At = Index->isLValue() ? Say.spellPlace(Index) : Code();
-  if (At.empty() || !Say.SawChange)
+  Speller.SawChange = false;
+  const Code Array = Speller.spell(Base, /*Marks=*/false);
+  if (Emitter.HasIndex && !All.Known.isAny(&E))
+    add(Role::Variable, whole("$0[$1]", {Array, Speller.TheIndex}), E.getType());
+  Speller.SawChange = false;
+  const Code At = Index->isLValue() ? Speller.spellPlace(Index) : Code();
+  if (At.empty() || !Speller.SawChange)
     return;
   if (const int Moves = add(Role::Variable, marked(At), Index->getType());
       Moves >= 0)
     P.Terms[Moves].IsIndex = true;
-  if (Says.ForEnd && Says.ForSearch)
+  if (Emitter.ForTermination && Emitter.ForSearch)
     addOfPointer(Role::Measure,
-                 c::quote("$0 - (long long)$1", Says.behindFarthest(), At),
+                 c::quote("$0 - (long long)$1", Emitter.maxAdvancedOffset(), At),
                  "what is left behind " + At.str(), 63, Nothing);
-  if (Says.AsksValid && !Array.empty() && Base->getType()->isPointerType())
+  if (Emitter.TestsValidity && !Array.empty() && Base->getType()->isPointerType())
     addOfPointer(Role::Condition,
                  c::quote("$0 < ((long long)__CPROVER_OBJECT_SIZE($1) - $2) / "
                           "(long long)sizeof(*($1))",
@@ -408,12 +408,12 @@ void Terms::Finder::addCompared(const Stmt *S, bool IsOwn) {
     addElement(*Element);
   // `a[i] = e` suggests the invariant `a[k] == e`.
   if (const auto *Element =
-          B && IsOwn && Says.HasIndex && B->getOpcode() == BO_Assign
+          B && IsOwn && Emitter.HasIndex && B->getOpcode() == BO_Assign
               ? dyn_cast<ArraySubscriptExpr>(B->getLHS()->IgnoreParens())
               : nullptr) {
     const llvm::SaveAndRestore<const VarDecl *> Index(
-        Say.AsIndex, variableIn(Element->getIdx()->IgnoreParenImpCasts()));
-    if (const int Left = Say.AsIndex ? addSide(Element) : -1; Left >= 0)
+        Speller.AsIndex, variableIn(Element->getIdx()->IgnoreParenImpCasts()));
+    if (const int Left = Speller.AsIndex ? addSide(Element) : -1; Left >= 0)
       addComparison(Left, BO_EQ, addSide(B->getRHS()), IsOwn);
   }
   forEachChild(S, [&](const Stmt *Child) {
@@ -430,7 +430,7 @@ void Terms::Finder::addRead(const Stmt *S) {
       Load->getType()->isIntegerType() && !elementIn(Load)) {
     const VarDecl *V = Changes::named(Load->getSubExpr());
     V = V ? V : Changes::pointerOfCell(Load->getSubExpr());
-    if (V && All.Deciding.count(V->getCanonicalDecl()))
+    if (V && All.Relevant.count(V->getCanonicalDecl()))
       addSide(Load);
   }
   forEachChild(S, [&](const Stmt *Child) {
@@ -445,18 +445,18 @@ void Terms::addAtHead(const Region &R, CutPoint &P) const {
   const bool IsLoop = R.Head && !R.isLabel();
   const Stmt *Own = IsLoop ? R.Head : F.getBody();
   const Expr *Guard = IsLoop ? conditionOf(Own) : nullptr;
-  P.Guard = Guard ? asSource(Find.Say.spell(Guard)) : "1";
-  if (Says.InputsEnd)
+  P.Guard = Guard ? asSource(Find.Speller.spell(Guard)) : "1";
+  if (Emitter.HasFiniteInput)
     Find.addOfPointer(Role::Measure, InputsLeft, "what is left to be read", 56,
                       Finder::Nothing);
   Find.addCompared(Guard, /*IsOwn=*/true);
   for (const VarDecl *V : R.Variables)
-    if (Deciding.count(V->getCanonicalDecl()))
+    if (Relevant.count(V->getCanonicalDecl()))
       Find.addChanged(V->getNameAsString(), V->getType());
   for (const Expr *Cell : R.Cells)
-    if (const Code Name = Find.Say.spellPlace(Cell->IgnoreParens());
+    if (const Code Name = Find.Speller.spellPlace(Cell->IgnoreParens());
         !Name.empty() &&
-        Deciding.count(Changes::pointerOfCell(Cell)->getCanonicalDecl()))
+        Relevant.count(Changes::pointerOfCell(Cell)->getCanonicalDecl()))
       Find.addChanged(Name, Cell->getType(),
                       !isa<UnaryOperator>(Cell->IgnoreParens()));
   Find.addCompared(Own, /*IsOwn=*/true);
@@ -467,7 +467,7 @@ void Terms::addAtHead(const Region &R, CutPoint &P) const {
   for (unsigned I = 0; I < Unit.Functions.size() && !isModelCode(F); ++I)
     if (const FunctionDecl &Other = *Unit.Functions[I].Decl;
         &Other != &F && Known.isReached(I) && !isModelCode(Other) &&
-        (Called[I] || Says.ForSafety))
+        (Called[I] || Emitter.ForSafety))
       Find.addCompared(Other.getBody(), Called[I]);
 }
 

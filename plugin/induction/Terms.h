@@ -22,7 +22,7 @@ namespace transver {
 
 class Terms {
 public:
-  Terms(UnitCFAs &Unit, Changes &Known, const Speech &Says, const Names &Fresh);
+  Terms(UnitCFAs &Unit, Changes &Known, const SketchEmitter &Emitter, const Names &Fresh);
 
   /// Adds the terms for the head of \p R to \p P.
   void addAtHead(const Region &R, CutPoint &P) const;
@@ -43,7 +43,7 @@ private:
 
   UnitCFAs &Unit;
   Changes &Known;
-  const Speech &Says;
+  const SketchEmitter &Emitter;
   const Names &Fresh;
   /// Maps each variable to the variables it is computed from. The null key
   /// holds all other reads.
@@ -51,7 +51,7 @@ private:
       Sources;
   /// The variables that affect more than other irrelevant variables (strongly
   /// live ones).
-  llvm::SetVector<const clang::VarDecl *> Deciding;
+  llvm::SetVector<const clang::VarDecl *> Relevant;
 };
 
 } // namespace transver

@@ -37,7 +37,7 @@ static bool releasesMemory(const DeclContext &Scope) {
   });
 }
 
-Code Traps::harmlessCall(const CallExpr &Call) {
+Code TrapChecker::harmlessCall(const CallExpr &Call) {
   const FunctionDecl *F = Call.getDirectCallee();
   if (!F || Text.takesInput(*F) || !whatIsBeyond(F->getNameAsString()).empty())
     return never();
@@ -59,14 +59,14 @@ Code Traps::harmlessCall(const CallExpr &Call) {
     Codes Instead;
     for (const Expr *Argument : Call.arguments())
       Instead.push_back(c::quote("(void)($0)", Text.of(Argument)));
-    Instead.push_back(Text.anyLike(&Call));
+    Instead.push_back(Text.nondetLike(&Call));
     Text.replace(&Call, c::quote("(__transver_inside ? ($0) : $1)",
                                  c::list(Instead), Text.of(&Call)));
   }
   return {};
 }
 
-Code Traps::harmlessAccess(const Expr *LValue) {
+Code TrapChecker::harmlessAccess(const Expr *LValue) {
   const Expr *E = LValue->IgnoreParens();
   for (const MemberExpr *M; (M = dyn_cast<MemberExpr>(E)) && !M->isArrow();)
     E = M->getBase()->IgnoreParens();
@@ -82,17 +82,17 @@ Code Traps::harmlessAccess(const Expr *LValue) {
     return c::quote("(unsigned long long)($0) < $1", Text.of(S->getIdx()),
                     Array->getSize().getLimitedValue());
   }
-  if (!KnowsValid)
-    KnowsValid = !releasesMemory(*Context.getTranslationUnitDecl()) &&
+  if (!CanTestValidity)
+    CanTestValidity = !releasesMemory(*Context.getTranslationUnitDecl()) &&
                  !findWrittenLiteral(Unit);
   const Code Object = Text.simple(LValue);
-  if (!*KnowsValid || Object.empty() || Text.isAny(LValue) ||
+  if (!*CanTestValidity || Object.empty() || Text.isAny(LValue) ||
       LValue->refersToBitField())
     return never();
   return c::quote("__CPROVER_rw_ok(&$0, sizeof($0))", Object);
 }
 
-Code Traps::harmless(const Expr *E) {
+Code TrapChecker::harmless(const Expr *E) {
   if (const auto *Call = dyn_cast<CallExpr>(E))
     return harmlessCall(*Call);
   if (const auto *Cast = dyn_cast<CastExpr>(E))
@@ -135,7 +135,7 @@ Code Traps::harmless(const Expr *E) {
                         Context.getIntWidth(B->getType()));
 }
 
-void Traps::assertHarmless(const Expr *E) {
+void TrapChecker::assertHarmless(const Expr *E) {
   if (const Code Condition = harmless(E); !Condition.empty())
     Text.replace(
         E, c::quote("(__CPROVER_assert(!__transver_inside || $0, \"w\"), $1)",

@@ -14,7 +14,7 @@
 #include "lower/Pass.h"
 #include "support/ModelCode.h"
 #include "support/Visitor.h"
-#include "weave/discharge/Inviolable.h"
+#include "weave/discharge/AutomatonQueries.h"
 
 using namespace clang;
 
@@ -71,11 +71,11 @@ struct VariadicCalls : Visitor {
 
 } // namespace
 
-bool takesArguments(ASTContext &Context) {
-  return !argumentsTakenIn(Context).empty();
+bool usesVAArg(ASTContext &Context) {
+  return !collectVAArgs(Context).empty();
 }
 
-void guardArguments(LoweredUnit &Unit) {
+void guardVAArgs(LoweredUnit &Unit) {
   const Code Whole = "0x6585a49c3e7b1d2full",
              Floating = "0x1.5a49c3e7b1d2fp+601";
   VariadicCalls Found;
@@ -84,7 +84,7 @@ void guardArguments(LoweredUnit &Unit) {
     if (const TokenRange Range = Unit.rangeOf(*Call); !Range.empty())
       Unit.Edits.replace({Range.End - 1, Range.End},
                          c::quote(", $0, $1)", Whole, Floating));
-  for (const VAArgExpr *E : argumentsTakenIn(Unit.Context)) {
+  for (const VAArgExpr *E : collectVAArgs(Unit.Context)) {
     const QualType T = E->getType();
     const TokenRange All = Unit.rangeOf(*E),
                      List = Unit.rangeOf(*E->getSubExpr());

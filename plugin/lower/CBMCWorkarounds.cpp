@@ -48,15 +48,15 @@ namespace {
 /// The limit on the total number of elements expanded from range designators.
 constexpr uint64_t MaxElements = 1 << 17;
 
-class Speller : public Visitor {
+class WorkaroundWriter : public Visitor {
 public:
-  Speller(ASTContext &Context, const TokenBuffer &Tokens, EditSet &Edits)
+  WorkaroundWriter(ASTContext &Context, const TokenBuffer &Tokens, EditSet &Edits)
       : Context(Context), Tokens(Tokens), Edits(Edits) {}
 
   bool VisitDesignatedInitExpr(DesignatedInitExpr *E) override {
     // The syntactic and the semantic form of a list share their designators.
     if (llvm::any_of(E->designators(), isRange) &&
-        Seen.insert(E->getBeginLoc()).second && !nameElements(*E))
+        Seen.insert(E->getBeginLoc()).second && !expandRangeDesignator(*E))
       Refused = "a range in an initialiser";
     return true;
   }
@@ -66,7 +66,7 @@ public:
       Refused = "a comparison of complex numbers";
     if (B->isRelationalOp() || B->isMultiplicativeOp() || B->isShiftOp())
       for (const Expr *Operand : {B->getLHS(), B->getRHS()})
-        takeSign(*Operand);
+        castUnsignedEnum(*Operand);
     if (B->getOpcode() != BO_Assign || !B->getType()->isRecordType())
       return true;
     const Expr *E = B->getRHS()->IgnoreParenImpCasts();
@@ -76,7 +76,7 @@ public:
       E = Comma->getRHS()->IgnoreParenImpCasts();
     }
     if (const auto *Literal = dyn_cast<CompoundLiteralExpr>(E);
-        Literal && readsObjects(Literal) && !keepFirst(*Literal))
+        Literal && readsObjects(Literal) && !copyToTemporary(*Literal))
       Refused = "a structure that is written out";
     return true;
   }
@@ -103,7 +103,7 @@ public:
       if (!Argument->getType()->isArithmeticType() || Range.empty() ||
           (Argument->IgnoreParenImpCasts()->getType() == Argument->getType() &&
            !Argument->IgnoreParenImpCasts()->refersToBitField() &&
-           !isTruth(Argument)))
+           !mayBeBoolean(Argument)))
         continue;
       Edits.replace(Range,
                     c::quote("($0)($1)", typeName(Argument->getType(), Context),
@@ -127,13 +127,13 @@ public:
       spellAsGCC(*Atomic);
     if (const auto *List = dyn_cast<InitListExpr>(S)) {
       listCharacters(*List);
-      if (isKindOfLock(*List))
+      if (isNonDefaultMutex(*List))
         Refused = "a lock of a kind of its own";
     }
     if (!isa<StringLiteral, CharacterLiteral>(S))
       return true;
     const TokenRange Range = Tokens.rangeOf(S->getSourceRange());
-    if (Range.empty() || !isMisspelled(Tokens.text(Range)))
+    if (Range.empty() || !hasMisparsedEscape(Tokens.text(Range)))
       return true;
     if (const auto *Text = dyn_cast<StringLiteral>(S))
       Edits.replace(Range, spelled(*Text));
@@ -151,7 +151,7 @@ public:
     if (To->isRealFloatingType() ||
         (To->isIntegerType() &&
          Context.getTypeSize(To) > Context.getTypeSize(Context.IntTy)))
-      takeSign(*E->getSubExpr());
+      castUnsignedEnum(*E->getSubExpr());
     return true;
   }
 
@@ -198,7 +198,7 @@ private:
   }
 
   /// Casts \p E to its underlying type if it has an unsigned enum type.
-  void takeSign(const Expr &E) {
+  void castUnsignedEnum(const Expr &E) {
     const Expr *Value = E.IgnoreParenImpCasts();
     const auto *Type =
         dyn_cast_or_null<EnumDecl>(Value->getType()->getAsTagDecl());
@@ -260,7 +260,7 @@ private:
 
   /// Returns true if the literal spelled \p Text has an escape that CBMC
   /// misparses, or is wide and contains a non-ASCII character.
-  static bool isMisspelled(StringRef Text) {
+  static bool hasMisparsedEscape(StringRef Text) {
     const bool IsWide = Text.front() != '"' && Text.front() != '\'';
     for (size_t I = 0; I < Text.size(); ++I) {
       if (IsWide && !isASCII(Text[I]))
@@ -281,7 +281,7 @@ private:
 
   /// Returns true if \p E initializes a mutex of a non-default kind, such as a
   /// recursive one.
-  bool isKindOfLock(const InitListExpr &E) const {
+  bool isNonDefaultMutex(const InitListExpr &E) const {
     const auto *Record =
         dyn_cast_or_null<RecordDecl>(E.getType()->getAsTagDecl());
     const TypedefNameDecl *Name =
@@ -302,20 +302,20 @@ private:
   }
 
   /// Returns true if CBMC may give \p E a Boolean type instead of int.
-  static bool isTruth(const Expr *E) {
+  static bool mayBeBoolean(const Expr *E) {
     E = E->IgnoreParenImpCasts();
     if (const auto *Choice = dyn_cast<AbstractConditionalOperator>(E))
-      return isTruth(Choice->getTrueExpr());
+      return mayBeBoolean(Choice->getTrueExpr());
     const auto *B = dyn_cast<BinaryOperator>(E);
     const auto *U = dyn_cast<UnaryOperator>(E);
     return (U && U->getOpcode() == UO_LNot) ||
            (B && (B->isComparisonOp() || B->isLogicalOp() ||
-                  (B->getOpcode() == BO_Comma && isTruth(B->getRHS()))));
+                  (B->getOpcode() == BO_Comma && mayBeBoolean(B->getRHS()))));
   }
 
   /// Expands `[0 ... 1].x = 1` to `[0].x = 1, [1].x = 1`. Returns false on
   /// failure.
-  bool nameElements(const DesignatedInitExpr &E) {
+  bool expandRangeDesignator(const DesignatedInitExpr &E) {
     const TokenRange All = Tokens.rangeOf(E.getSourceRange()),
                      Value = Tokens.rangeOf(E.getInit()->getSourceRange());
     if (All.empty() || Value.empty() || E.getInit()->HasSideEffects(Context))
@@ -357,7 +357,7 @@ private:
     });
   }
 
-  bool keepFirst(const CompoundLiteralExpr &E) {
+  bool copyToTemporary(const CompoundLiteralExpr &E) {
     const TokenRange Range = Tokens.rangeOf(E.getSourceRange());
     const QualType T = E.getType().getUnqualifiedType();
     if (Range.empty() || !isNameable(T))
@@ -379,9 +379,9 @@ private:
 
 } // namespace
 
-std::string spellMisread(ASTContext &Context, const TokenBuffer &Tokens,
+std::string applyCBMCWorkarounds(ASTContext &Context, const TokenBuffer &Tokens,
                          EditSet &Edits) {
-  Speller S(Context, Tokens, Edits);
+  WorkaroundWriter S(Context, Tokens, Edits);
   S.TraverseDecl(Context.getTranslationUnitDecl());
   return S.Refused ? c::statements("_Static_assert(0, \"$0 would be read "
                                    "otherwise than it is meant\");",

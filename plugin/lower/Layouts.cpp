@@ -40,7 +40,7 @@ public:
     if (BeginsEarly)
       pack(*R);
     if (BeginsEarly || IsPacked || hasUnusualMember(*R))
-      confirm(*R);
+      assertLayout(*R);
     return true;
   }
 
@@ -88,7 +88,7 @@ private:
     Unit.Edits.insertLineAfter(All.End, "#pragma pack(pop)");
   }
 
-  void confirm(const RecordDecl &R) {
+  void assertLayout(const RecordDecl &R) {
     const TypedefNameDecl *Alias = R.getTypedefNameForAnonDecl();
     if (!R.getDeclContext()->isFileContext() || (!R.getIdentifier() && !Alias))
       return;
@@ -117,7 +117,7 @@ private:
 
 } // namespace
 
-void spellLayouts(LoweredUnit &Unit) {
+void pinLayouts(LoweredUnit &Unit) {
   LayoutFinder(Unit).TraverseDecl(Unit.Context.getTranslationUnitDecl());
 }
 

@@ -173,7 +173,7 @@ bool hasInnerLiterals(ASTContext &Context) {
   return !innerLiterals(Context).empty();
 }
 
-void nameLiterals(LoweredUnit &Unit) {
+void replaceInnerLiterals(LoweredUnit &Unit) {
   Ranges RangeOf(Unit.Tokens);
   struct Edit {
     TokenRange Range;
@@ -189,7 +189,7 @@ void nameLiterals(LoweredUnit &Unit) {
     if (V.Use.empty()) {
       Unit.keep(L.E->getBeginLoc(), "this compound literal",
                 "it is taken to live until its function returns");
-      Unit.Left.back().Kind = Kept::Doubt;
+      Unit.Left.back().Kind = Unlowered::Unsound;
       continue;
     }
     Edits.push_back({Unit.rangeOf(*L.E), std::move(V.Use)});
@@ -210,13 +210,13 @@ void nameLiterals(LoweredUnit &Unit) {
     Unit.Edits.replace(E.Range, E.New);
 }
 
-bool hasOffsets(ASTContext &Context) {
+bool hasOffsetofIdioms(ASTContext &Context) {
   bool Has = false;
   forEachOffset(Context, [&](const Expr &, int64_t) { Has = true; });
   return Has;
 }
 
-void writeOffsets(LoweredUnit &Unit) {
+void foldOffsetofIdioms(LoweredUnit &Unit) {
   forEachOffset(Unit.Context, [&](const Expr &E, int64_t Offset) {
     const TokenRange Range = Unit.rangeOf(E);
     // Replacing the expression would remove a type definition inside it.

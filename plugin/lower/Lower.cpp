@@ -16,7 +16,7 @@ namespace transver {
 void LoweredUnit::keep(SourceLocation Loc, StringRef What, StringRef Why) {
   PresumedLoc Place = Context.getSourceManager().getPresumedLoc(
       Context.getSourceManager().getExpansionLoc(Loc));
-  Kept K;
+  Unlowered K;
   if (Place.isValid()) {
     K.File = Place.getFilename();
     K.Line = Place.getLine();
@@ -27,7 +27,7 @@ void LoweredUnit::keep(SourceLocation Loc, StringRef What, StringRef Why) {
   Left.push_back(std::move(K));
 }
 
-std::string Kept::text() const {
+std::string Unlowered::text() const {
   return File + ":" + std::to_string(Line) + ":" + std::to_string(Column) +
          ": " + What + (Kind == Stays ? " stays as it is: " : ": ") + Why;
 }
@@ -54,24 +54,24 @@ struct Step {
   unsigned For; ///< 0 if the pass always runs.
 };
 constexpr Step Steps[] = {
-    {nameLiterals, AvoidLiterals},
+    {replaceInnerLiterals, AvoidLiterals},
     {copyParameters, AvoidParameters},
-    {writeOffsets, AvoidOffsets},
+    {foldOffsetofIdioms, AvoidOffsets},
     {runHandlers, AvoidExitHandlers | AvoidConstructors},
     {takeTurns, AvoidThreads},
-    {dropWords, AvoidExtensions},
+    {dropExtensions, AvoidExtensions},
     {splitSequences, AvoidSequences | AvoidHelpers},
     {dropHelpers, AvoidHelpers},
-    {spellCopies, AvoidStructCopies},
+    {expandStructCopies, AvoidStructCopies},
     {replaceBools, AvoidBool},
-    {keepOrder, AvoidLateReads},
+    {enforceEvalOrder, AvoidLateReads},
     {writeConversions, AvoidConversions},
-    {guardArguments, AvoidLostArguments},
+    {guardVAArgs, AvoidLostArguments},
     {writePrimitives, 0},
 };
 /// The limit on repetitions of one pass. Its output may need the same pass
 /// again, for example when helpers call helpers.
-constexpr unsigned MaxRounds = 8;
+constexpr unsigned MaxRepetitions = 8;
 
 /// Returns the leading `#undef` lines of \p Text, which reparsing would drop.
 std::vector<std::string> undefinitionsOf(StringRef Text) {
@@ -86,7 +86,7 @@ std::vector<std::string> undefinitionsOf(StringRef Text) {
 
 /// Each pass adds a line marker that enters the main file \p Name. Returns \p
 /// Text with only the first of them entering the file.
-std::string enteredOnce(StringRef Text, StringRef Name) {
+std::string dedupEnterMarkers(StringRef Text, StringRef Name) {
   std::string Quoted;
   llvm::raw_string_ostream(Quoted) << '"';
   llvm::raw_string_ostream(Quoted).write_escaped(Name) << "\" 1";
@@ -113,7 +113,7 @@ std::string enteredOnce(StringRef Text, StringRef Name) {
 class PassConsumer : public ASTConsumer {
 public:
   PassConsumer(CompilerInstance &CI, Pass Run, const Options &Opts,
-               PrintOptions Print, std::string &Text, std::vector<Kept> &Left,
+               PrintOptions Print, std::string &Text, std::vector<Unlowered> &Left,
                bool &Again)
       : CI(CI), Run(Run), Opts(Opts), Print(std::move(Print)), Text(Text),
         Left(Left), Again(Again),
@@ -154,20 +154,20 @@ private:
   const Options &Opts;
   PrintOptions Print;
   std::string &Text;
-  std::vector<Kept> &Left;
+  std::vector<Unlowered> &Left;
   bool &Again;
   std::unique_ptr<TokenBuffer> Tokens;
 };
 
 } // namespace
 
-unsigned withCause(unsigned Avoids, ASTContext &Context) {
+unsigned dropAbsentConstructs(unsigned Avoids, ASTContext &Context) {
   const std::pair<unsigned, bool (*)(ASTContext &)> Rare[] = {
       {AvoidLiterals, hasInnerLiterals},
-      {AvoidParameters, hasPointedParameters},
-      {AvoidOffsets, hasOffsets},
+      {AvoidParameters, hasAddressTakenParameters},
+      {AvoidOffsets, hasOffsetofIdioms},
       {AvoidConstructors, hasConstructors},
-      {AvoidLostArguments, takesArguments}};
+      {AvoidLostArguments, usesVAArg}};
   for (const auto &[Bit, Has] : Rare)
     if (Avoids & Bit && !Has(Context))
       Avoids &= ~Bit;
@@ -175,14 +175,14 @@ unsigned withCause(unsigned Avoids, ASTContext &Context) {
 }
 
 bool lower(CompilerInstance &CI, StringRef Name, const Options &Opts,
-           std::string &Text, std::vector<Kept> &Left,
+           std::string &Text, std::vector<Unlowered> &Left,
            DiagnosticConsumer &Listener) {
   for (const Step &S : Steps) {
     if (S.For && !(S.For & Opts.Avoids))
       continue;
-    std::vector<Kept> Here;
+    std::vector<Unlowered> Here;
     bool Again = true;
-    for (unsigned Round = 0; Again && Round < MaxRounds; ++Round) {
+    for (unsigned Repetition = 0; Again && Repetition < MaxRepetitions; ++Repetition) {
       PrintOptions Print;
       Print.Prologue = undefinitionsOf(Text);
       Print.LineMarkers = Opts.LineMarkers || S.Run != writePrimitives;
@@ -203,23 +203,23 @@ bool lower(CompilerInstance &CI, StringRef Name, const Options &Opts,
                 std::make_move_iterator(Here.end()));
   }
   if (Opts.LineMarkers)
-    Text = enteredOnce(tidyLineMarkers(Text), Name);
+    Text = dedupEnterMarkers(tidyLineMarkers(Text), Name);
   return true;
 }
 
 void addToReport(std::string &Report, StringRef Profile,
-                 const std::vector<Kept> &Left) {
+                 const std::vector<Unlowered> &Left) {
   reported::Report R = cantFail(reported::parse(Report));
   R.Profile = Profile.str();
   R.Kept.emplace();
-  for (const Kept &K : Left)
+  for (const Unlowered &K : Left)
     R.Kept->push_back({K.File, K.Line, K.Column, K.What, K.Why});
-  const auto Doubt =
-      llvm::find_if(Left, [](const Kept &K) { return K.Kind != Kept::Stays; });
-  if (Doubt != Left.end())
+  const auto Caveat =
+      llvm::find_if(Left, [](const Unlowered &K) { return K.Kind != Unlowered::Stays; });
+  if (Caveat != Left.end())
     for (reported::Automaton &A : R.Automata) {
       A.IsUnseen = true;
-      A.Claims.Sound = {false, Doubt->text()};
+      A.Claims.Sound = {false, Caveat->text()};
     }
   Report = printSorted(R);
 }

@@ -17,7 +17,7 @@ using namespace clang;
 namespace transver {
 
 /// Calls \p Do for each address-taken parameter and its function.
-static void forEachPointedParameter(
+static void forEachAddressTakenParameter(
     ASTContext &Context,
     llvm::function_ref<void(const FunctionDecl &, const ParmVarDecl &)> Do) {
   for (const Decl *D : Context.getTranslationUnitDecl()->decls()) {
@@ -32,14 +32,14 @@ static void forEachPointedParameter(
   }
 }
 
-bool hasPointedParameters(ASTContext &Context) {
+bool hasAddressTakenParameters(ASTContext &Context) {
   bool Has = false;
-  forEachPointedParameter(Context, [&](auto &, auto &) { Has = true; });
+  forEachAddressTakenParameter(Context, [&](auto &, auto &) { Has = true; });
   return Has;
 }
 
 void copyParameters(LoweredUnit &Unit) {
-  forEachPointedParameter(Unit.Context, [&](const FunctionDecl &F,
+  forEachAddressTakenParameter(Unit.Context, [&](const FunctionDecl &F,
                                             const ParmVarDecl &P) {
     const std::string Name = P.getNameAsString(), Copy = Unit.Fresh.fresh(Name);
     // va_start must still name the parameter itself.

@@ -12,7 +12,7 @@ namespace transver {
 PartFinder::PartFinder(LoweredUnit &Unit, const FunctionDecl &F)
     : Unit(Unit), F(F), Own(F) {}
 
-bool PartFinder::asksFor(const Expr *E) {
+bool PartFinder::needsSplit(const Expr *E) {
   if (!E)
     return false;
   auto Known = Contains.find(E);
@@ -35,7 +35,7 @@ bool PartFinder::asksFor(const Expr *E) {
   if (!Found && IsEvaluated)
     for (const Stmt *Child : E->children())
       if (const auto *Sub = dyn_cast_or_null<Expr>(Child))
-        if (asksFor(Sub)) {
+        if (needsSplit(Sub)) {
           Found = true;
           break;
         }
@@ -52,7 +52,7 @@ bool PartFinder::variable(QualType Type, Code &Name) {
 }
 
 /// Returns true if evaluating \p Meanwhile cannot change the value of \p E.
-bool PartFinder::holdsItsValue(const Expr *E,
+bool PartFinder::isUnchangedBy(const Expr *E,
                                ArrayRef<const Expr *> Meanwhile) {
   E = E->IgnoreParenCasts();
   llvm::APSInt Value;
@@ -70,14 +70,14 @@ bool PartFinder::holdsItsValue(const Expr *E,
   }
   if (const auto *B = dyn_cast<BinaryOperator>(E))
     return !B->isAssignmentOp() && B->getOpcode() != BO_Comma &&
-           holdsItsValue(B->getLHS(), Meanwhile) &&
-           holdsItsValue(B->getRHS(), Meanwhile);
+           isUnchangedBy(B->getLHS(), Meanwhile) &&
+           isUnchangedBy(B->getRHS(), Meanwhile);
   if (const auto *U = dyn_cast<UnaryOperator>(E)) {
     if (U->getOpcode() == UO_AddrOf)
       return isa<DeclRefExpr>(U->getSubExpr()->IgnoreParens());
-    return U->isArithmeticOp() && holdsItsValue(U->getSubExpr(), Meanwhile);
+    return U->isArithmeticOp() && isUnchangedBy(U->getSubExpr(), Meanwhile);
   }
-  return isa<UnaryExprOrTypeTraitExpr>(E) && !asksFor(E);
+  return isa<UnaryExprOrTypeTraitExpr>(E) && !needsSplit(E);
 }
 
 /// Splits operands that are evaluated in the given order.
@@ -85,7 +85,7 @@ bool PartFinder::splitInOrder(ArrayRef<const Expr *> InOrder, Codes &Before,
                               MutableArrayRef<Code> Values) {
   size_t Last = 0;
   for (size_t I = 0; I < InOrder.size(); ++I)
-    if (asksFor(InOrder[I]))
+    if (needsSplit(InOrder[I]))
       Last = I;
   for (size_t I = 0; I < InOrder.size(); ++I) {
     Parts P;
@@ -94,8 +94,8 @@ bool PartFinder::splitInOrder(ArrayRef<const Expr *> InOrder, Codes &Before,
     Before.append(P.Before);
     Values[I] = std::move(P.Value);
     bool CanStay =
-        I >= Last || (!asksFor(InOrder[I]) &&
-                      holdsItsValue(InOrder[I], InOrder.slice(I + 1)));
+        I >= Last || (!needsSplit(InOrder[I]) &&
+                      isUnchangedBy(InOrder[I], InOrder.slice(I + 1)));
     if (CanStay)
       continue;
     Code Name;
@@ -116,10 +116,10 @@ bool PartFinder::splitStatement(const Expr *E, Codes &Into) {
   Into.append(P.Before);
   const Expr *Bare = E->IgnoreParens();
   const auto *Cast = dyn_cast<CStyleCastExpr>(Bare);
-  bool SaysNothing = P.Value.empty() ||
+  bool IsNoOp = P.Value.empty() ||
                      (Cast && Cast->getType()->isVoidType() &&
                       isa<IntegerLiteral>(Cast->getSubExpr()->IgnoreParens()));
-  if (!SaysNothing)
+  if (!IsNoOp)
     Into.push_back(E->getType()->isVoidType() || E->HasSideEffects(Unit.Context)
                        ? P.Value
                        : c::quote("(void)($0)", P.Value));
@@ -127,7 +127,7 @@ bool PartFinder::splitStatement(const Expr *E, Codes &Into) {
 }
 
 bool PartFinder::split(const Expr *E, Parts &P, bool Used) {
-  if (!asksFor(E)) {
+  if (!needsSplit(E)) {
     P.Value = text(E);
     return !P.Value.empty() || fail("it has no tokens of its own");
   }
@@ -228,7 +228,7 @@ bool PartFinder::splitBinary(const BinaryOperator *B, Parts &P, bool Used) {
                  takesRightFirst(*B) || (Assigns && isFixed(B->getLHS()));
   Code Values[2];
   if (Assigns && !B->getType()->isScalarType() &&
-      asksFor(RightFirst ? B->getLHS() : B->getRHS()))
+      needsSplit(RightFirst ? B->getLHS() : B->getRHS()))
     return fail("a structure would have to be kept");
   const Expr *First = RightFirst ? B->getRHS() : B->getLHS();
   const Expr *Second = RightFirst ? B->getLHS() : B->getRHS();
@@ -247,7 +247,7 @@ bool PartFinder::splitLogical(const BinaryOperator *B, Parts &P) {
     return false;
   P.Before = std::move(Left.Before);
   bool IsAnd = B->getOpcode() == BO_LAnd;
-  if (!asksFor(B->getRHS())) {
+  if (!needsSplit(B->getRHS())) {
     P.Value = c::quote("$0 $1 $2", Left.Value, B->getOpcodeStr(), Right.Value);
     return true;
   }
@@ -269,7 +269,7 @@ bool PartFinder::splitConditional(const ConditionalOperator *C, Parts &P,
     return false;
   P.Before = std::move(Cond.Before);
   bool HasValue = Used && !C->getType()->isVoidType();
-  if (HasValue && !asksFor(C->getTrueExpr()) && !asksFor(C->getFalseExpr())) {
+  if (HasValue && !needsSplit(C->getTrueExpr()) && !needsSplit(C->getFalseExpr())) {
     P.Value = c::quote("$0 ? $1 : $2", Cond.Value, text(C->getTrueExpr()),
                        text(C->getFalseExpr()));
     return true;
@@ -302,7 +302,7 @@ bool PartFinder::splitElvis(const BinaryConditionalOperator *C, Parts &P) {
     return false;
   P.Before = std::move(Common.Before);
   P.Before.push_back(c::assign(Cond, Common.Value));
-  if (!asksFor(C->getFalseExpr())) {
+  if (!needsSplit(C->getFalseExpr())) {
     P.Value = c::quote("($0 ? $0 : $1)", Cond, Other.Value);
     return true;
   }
@@ -324,7 +324,7 @@ bool PartFinder::splitCall(const CallExpr *Call, Parts &P, bool Used) {
     return false;
   const ArrayRef<Code> Arguments = ArrayRef<Code>(Values).drop_front();
   if (const FunctionDecl *Helper = helper(Call))
-    writeOut(*Helper, *Call, Arguments, P, Used);
+    inlineCall(*Helper, *Call, Arguments, P, Used);
   else
     P.Value = c::call(Values[0], Arguments);
   return true;

@@ -37,7 +37,7 @@ public:
 
   /// Returns true if \p E contains a construct that the profile excludes. \p E
   /// may be null.
-  bool asksFor(const clang::Expr *E);
+  bool needsSplit(const clang::Expr *E);
   /// Splits \p E into \p P. \p Used is false if its value is discarded. Returns
   /// false and sets Why if no equivalent parts exist.
   bool split(const clang::Expr *E, Parts &P, bool Used);
@@ -66,13 +66,13 @@ private:
   /// Returns the generated helper that \p Call calls if it can be inlined, and
   /// null otherwise.
   const clang::FunctionDecl *helper(const clang::CallExpr *Call);
-  void writeOut(const clang::FunctionDecl &Helper, const clang::CallExpr &Call,
+  void inlineCall(const clang::FunctionDecl &Helper, const clang::CallExpr &Call,
                 llvm::ArrayRef<Code> Arguments, Parts &P, bool Used);
   bool canBeParameter(const clang::Expr *Argument,
                       const clang::ParmVarDecl &Parameter,
                       const llvm::StringSet<> &Names);
 
-  bool holdsItsValue(const clang::Expr *E,
+  bool isUnchangedBy(const clang::Expr *E,
                      llvm::ArrayRef<const clang::Expr *> Meanwhile);
   bool variable(clang::QualType Type, Code &Name);
   bool fail(const char *Reason) {
@@ -86,7 +86,7 @@ private:
   LoweredUnit &Unit;
   const clang::FunctionDecl &F;
   llvm::DenseMap<const clang::Expr *, bool> Contains;
-  llvm::DenseMap<const clang::FunctionDecl *, bool> StandsForCalls;
+  llvm::DenseMap<const clang::FunctionDecl *, bool> Inlinable;
   Locals Own;
   Codes Declarations;
 };

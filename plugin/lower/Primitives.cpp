@@ -40,7 +40,7 @@ Code filledIn(StringRef Text, llvm::ArrayRef<std::pair<char, Code>> Values) {
 
 /// Returns true if \p Name ends the program without running `atexit` handlers.
 /// Verifiers model `exit`, but not these functions.
-bool endsAtOnce(StringRef Name) {
+bool exitsImmediately(StringRef Name) {
   return Name == "_exit" || Name == "_Exit" || Name == "quick_exit";
 }
 
@@ -65,7 +65,7 @@ public:
     if (!F->getIdentifier() || !F->isExternallyVisible())
       return true;
     StringRef Name = F->getName();
-    if (Name != Assume && Name != Error && !endsAtOnce(Name) &&
+    if (Name != Assume && Name != Error && !exitsImmediately(Name) &&
         !compat::startsWith(Name, NondetPrefix))
       return true;
     if (!llvm::is_contained(Functions, F->getMostRecentDecl()))
@@ -87,17 +87,17 @@ public:
   bool VisitDeclRefExpr(DeclRefExpr *E) override {
     const auto *F = dyn_cast<FunctionDecl>(E->getDecl());
     if (F && F->getIdentifier() && F->getName() == ValidMemory)
-      AsksValid.push_back(E);
+      ValidityTests.push_back(E);
     return true;
   }
   std::vector<const FunctionDecl *> Functions;
   std::vector<const CallExpr *> Assumptions;
-  std::vector<const DeclRefExpr *> AsksValid;
+  std::vector<const DeclRefExpr *> ValidityTests;
 };
 
 class PrimitiveWriter {
 public:
-  explicit PrimitiveWriter(LoweredUnit &Unit) : Unit(Unit), Says(Unit.Says) {}
+  explicit PrimitiveWriter(LoweredUnit &Unit) : Unit(Unit), Prims(Unit.Prims) {}
 
   void run() {
     PrimitiveFinder Found;
@@ -107,19 +107,19 @@ public:
         writeError(*F);
       else if (F->getName() == Assume)
         writeAssume(*F);
-      else if (endsAtOnce(F->getName()))
+      else if (exitsImmediately(F->getName()))
         writeEnd(*F);
       else
         writeInput(*F);
-    if (Says.Valid)
-      for (const DeclRefExpr *E : Found.AsksValid)
-        Unit.Edits.replace(Unit.rangeOf(*E), Says.Valid);
-    AsksValid = !Found.AsksValid.empty();
-    if (Says.Stop)
+    if (Prims.Valid)
+      for (const DeclRefExpr *E : Found.ValidityTests)
+        Unit.Edits.replace(Unit.rangeOf(*E), Prims.Valid);
+    TestsValidity = !Found.ValidityTests.empty();
+    if (Prims.Stop)
       for (const CallExpr *Call : Found.Assumptions)
         guard(*Call);
     declare();
-    if (Says.DeclaresInputs)
+    if (Prims.DeclaresInputs)
       renameOtherInputs();
   }
 
@@ -141,9 +141,9 @@ private:
   /// conflicting declaration.
   void declare() {
     SmallVector<StringRef, 8> Lines;
-    StringRef(Says.Declarations).split(Lines, '\n', -1, false);
-    if (Says.Valid)
-      Lines.push_back(AsksValid ? Says.WithValid : Says.WithoutValid);
+    StringRef(Prims.Declarations).split(Lines, '\n', -1, false);
+    if (Prims.Valid)
+      Lines.push_back(TestsValidity ? Prims.WithValid : Prims.WithoutValid);
     Code Comment;
     for (StringRef Line : Lines) {
       StringRef Name = Line.split('(').first.rsplit(' ').second;
@@ -152,7 +152,7 @@ private:
         Unit.Prologue.push_back(Line);
       else if (compat::startsWith(Line, "/*"))
         Comment = Line;
-      else if (llvm::any_of(Said, Calls) && !isDeclared(Name))
+      else if (llvm::any_of(UsedTemplates, Calls) && !isDeclared(Name))
         Unit.Prologue.push_back(c::list({Comment, Line}, "\n"));
     }
   }
@@ -180,21 +180,21 @@ private:
 
   /// Instantiates the profile's template \p Form with \p Values, and records
   /// its use.
-  Code say(StringRef Form, ArrayRef<std::pair<char, Code>> Values = {}) {
-    Said.push_back(Form);
+  Code instantiate(StringRef Form, ArrayRef<std::pair<char, Code>> Values = {}) {
+    UsedTemplates.push_back(Form);
     return filledIn(Form, Values);
   }
   void define(const Code &Text) { Unit.Epilogue.push_back(Text); }
 
   void writeError(const FunctionDecl &F) {
-    if (!Says.Error)
+    if (!Prims.Error)
       return;
     const FunctionDecl *Definition = nullptr;
     if (!F.hasBody(Definition)) {
       define(c::statements(F.getReturnType()->isVoidType()
                                ? "$0 { $1 }"
                                : "$0 { $1 for (;;) ; }",
-                           heading(F, Unit.Context), say(Says.Error)));
+                           heading(F, Unit.Context), instantiate(Prims.Error)));
       return;
     }
     // Calling the function is the violation, whatever its body does.
@@ -202,11 +202,11 @@ private:
         Unit.Tokens.indexOf(Definition->getBody()->getBeginLoc());
     if (Brace == Unit.Tokens.size())
       return;
-    Unit.Edits.insertAfter(Brace, c::quote(" $0", say(Says.Error)));
+    Unit.Edits.insertAfter(Brace, c::quote(" $0", instantiate(Prims.Error)));
   }
 
   void writeAssume(const FunctionDecl &F) {
-    if ((!Says.Assume && !Says.Stop) || F.hasBody())
+    if ((!Prims.Assume && !Prims.Stop) || F.hasBody())
       return;
     const bool Fits =
         F.getNumParams() == 1 && F.getParamDecl(0)->getType()->isScalarType();
@@ -215,9 +215,9 @@ private:
                 "it is declared with other parameters");
       return;
     }
-    const Code Body = Says.Assume
-                          ? say(Says.Assume, {{'C', "c"}})
-                          : c::statements("{ if (!c) $0 }", say(Says.Stop));
+    const Code Body = Prims.Assume
+                          ? instantiate(Prims.Assume, {{'C', "c"}})
+                          : c::statements("{ if (!c) $0 }", instantiate(Prims.Stop));
     Code Head = heading(F, Unit.Context);
     // An implicit declaration gives the function the return type int.
     if (!Fits)
@@ -229,10 +229,10 @@ private:
   }
 
   void writeEnd(const FunctionDecl &F) {
-    if (!Says.Assume || F.hasBody() || !F.isReferenced())
+    if (!Prims.Assume || F.hasBody() || !F.isReferenced())
       return;
     define(c::statements("$0 $1", heading(F, Unit.Context),
-                         say(Says.Assume, {{'C', 0}})));
+                         instantiate(Prims.Assume, {{'C', 0}})));
   }
 
   /// Defines `void __VERIFIER_nondet_memory(void *block, size_t size)`. Returns
@@ -247,12 +247,12 @@ private:
         "void __VERIFIER_nondet_memory($0, $1)",
         transver::declare(F.getParamDecl(0)->getType(), "block", Unit.Context),
         transver::declare(F.getParamDecl(1)->getType(), "size", Unit.Context));
-    define(say(Says.NondetMemory, {{'N', "memory"}, {'F', Head}}));
+    define(instantiate(Prims.NondetMemory, {{'N', "memory"}, {'F', Head}}));
     return true;
   }
 
   void writeInput(const FunctionDecl &F) {
-    if (!Says.Nondet || F.hasBody() || !F.isReferenced() || writeMemory(F))
+    if (!Prims.Nondet || F.hasBody() || !F.isReferenced() || writeMemory(F))
       return;
     QualType Type = F.getReturnType();
     if (F.getNumParams() || !Type->isScalarType()) {
@@ -269,8 +269,8 @@ private:
       Suffix = (Name + "_" + std::to_string(Number)).str();
       Own = "nondet_" + Suffix;
     }
-    define(say(
-        IsBool ? Says.NondetBool : Says.Nondet,
+    define(instantiate(
+        IsBool ? Prims.NondetBool : Prims.Nondet,
         {{'N', Suffix},
          {'O', Name.str()},
          {'T', IsBool ? std::string("_Bool") : typeName(Type, Unit.Context)},
@@ -289,13 +289,13 @@ private:
       return;
     ++All.End; // Include the `;`, because an `else` may follow.
     Unit.Edits.replace(All, c::statements("{ if (!($0)) $1 }",
-                                          c::tokens(Argument), say(Says.Stop)));
+                                          c::tokens(Argument), instantiate(Prims.Stop)));
   }
 
   LoweredUnit &Unit;
-  const Primitives &Says;
-  bool AsksValid = false;
-  std::vector<StringRef> Said; ///< The templates that were instantiated.
+  const Primitives &Prims;
+  bool TestsValidity = false;
+  std::vector<StringRef> UsedTemplates; ///< The templates that were instantiated.
 };
 
 } // namespace
@@ -303,10 +303,10 @@ private:
 void writePrimitives(LoweredUnit &Unit) {
   dropSurplusArguments(Unit);
   if (Unit.Avoids & AvoidLayouts)
-    spellLayouts(Unit);
+    pinLayouts(Unit);
   if (Unit.Avoids & AvoidMisread)
     if (std::string Refusal =
-            spellMisread(Unit.Context, Unit.Tokens, Unit.Edits);
+            applyCBMCWorkarounds(Unit.Context, Unit.Tokens, Unit.Edits);
         !Refusal.empty())
       Unit.Epilogue.push_back(std::move(Refusal));
   PrimitiveWriter(Unit).run();

@@ -127,7 +127,7 @@ bool writeGhost(Reduction &R) {
                  {},        R.Fresh,  Shared,  R.RangeOf, Report};
   Unit.Names.push_back("condition");
   Unit.GhostsOf.emplace_back();
-  Unit.Says.stopBy(c::call(R.CutFunction));
+  Unit.Prims.setStopCall(c::call(R.CutFunction));
   SiteTemplates Templates;
   if (NeedsState)
     Unit.GhostsOf[0].State = R.Fresh.fresh("state");
@@ -137,7 +137,7 @@ bool writeGhost(Reduction &R) {
       continue;
     const CFA &C = R.Unit.get(I);
     Shared.moveTo(
-        externalStart(R.Tokens, R.Tokens.indexOf(C.Function->getBeginLoc())));
+        findExternalDeclStart(R.Tokens, R.Tokens.indexOf(C.Function->getBeginLoc())));
     if (NeedsState && !Defined)
       Shared.line(c::statements("static int $0 = $1;", Unit.GhostsOf[0].State,
                                 Values.initial()));
@@ -145,7 +145,7 @@ bool writeGhost(Reduction &R) {
     weaveFunction(Unit, Templates, C, Sites[I]);
     R.Sites += Sites[I].size();
   }
-  R.UsesCut |= Unit.Says.needs(c::UsesStop);
+  R.UsesCut |= Unit.Prims.isUsed(c::UsesStop);
   return !Unit.Failed;
 }
 

@@ -68,7 +68,7 @@ std::vector<Plan::Function *> Plan::targetsOf(const Expr *Callee,
 void Plan::tell(SourceLocation At, const Twine &What, const Twine &Why,
                 bool IsRefused) {
   Unit.keep(At, What.str(), Why.str());
-  Unit.Left.back().Kind = IsRefused ? Kept::Refused : Kept::Doubt;
+  Unit.Left.back().Kind = IsRefused ? Unlowered::Refused : Unlowered::Unsound;
 }
 
 unsigned Plan::count(Function &F, llvm::DenseMap<Function *, unsigned> &Known) {

@@ -183,7 +183,7 @@ public:
                 "the address of this thread-local variable escapes",
                 "the copies of all threads form one object whose lifetime "
                 "never ends");
-      Unit.Left.back().Kind = Kept::Doubt;
+      Unit.Left.back().Kind = Unlowered::Unsound;
     }
     if (const Expr *Init = V->getInit()) {
       const TokenRange Range = Unit.rangeOf(*Init);
@@ -218,7 +218,7 @@ private:
             Unit.keep(C.E->getBeginLoc(),
                       ("'" + Name + "' may wait for ever").str(),
                       "executions that block here are not checked");
-            Unit.Left.back().Kind = Kept::Doubt;
+            Unit.Left.back().Kind = Unlowered::Unsound;
           }
   }
 
@@ -294,8 +294,8 @@ private:
       }
     // The loop is left only if main has called pthread_exit.
     const Code Last =
-        P.Main->Exits && functionNamed(RunsHandlers, Context)
-            ? c::statements("  __transver_self = 0; $0(0);\n", RunsHandlers)
+        P.Main->Exits && functionNamed(RunHandlersFunction, Context)
+            ? c::statements("  __transver_self = 0; $0(0);\n", RunHandlersFunction)
             : Code();
     Unit.Epilogue.push_back(c::statements(
         "# 1 \"<turns>\"\n"

@@ -13,7 +13,7 @@ namespace transver {
 
 /// Maps each limit function that the library models call to whether one of its
 /// calls may be reachable.
-static llvm::MapVector<StringRef, bool> boundsOf(const UnitWeave &Unit) {
+static llvm::MapVector<StringRef, bool> collectBounds(const UnitWeave &Unit) {
   llvm::MapVector<StringRef, bool> Bounds;
   for (const Decl *D : Unit.Context.getTranslationUnitDecl()->decls()) {
     const auto *F = dyn_cast<FunctionDecl>(D);
@@ -33,7 +33,7 @@ static llvm::MapVector<StringRef, bool> boundsOf(const UnitWeave &Unit) {
 void defineBounds(UnitWeave &Unit, std::vector<std::string> &Epilogue) {
   const BoundsKind Kind = Unit.Opts.Bounds;
   std::string Why;
-  for (const auto &[Name, IsLive] : boundsOf(Unit)) {
+  for (const auto &[Name, IsLive] : collectBounds(Unit)) {
     const bool HasPointer = Name == BeyondOneObject;
     if (HasPointer && Unit.Opts.Prof == Profile::CBMC) {
       Epilogue.push_back(
@@ -51,7 +51,7 @@ void defineBounds(UnitWeave &Unit, std::vector<std::string> &Epilogue) {
     const Code Body = c::sequence(
         {HasPointer ? "(void)p" : "",
          Kind == BoundsKind::Error ? c::error(c::call(ReachError)) : Code()});
-    Unit.Says.need(Body.uses());
+    Unit.Prims.markUsed(Body.uses());
     Epilogue.push_back(c::statements("void $0($1) $2", Name,
                                      HasPointer ? "void *p" : "void",
                                      c::braces(Body))

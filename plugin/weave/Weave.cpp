@@ -12,9 +12,9 @@
 #include "analysis/value/IntervalAnalysis.h"
 #include "support/Library.h"
 #include "support/ModelCode.h"
-#include "weave/OfUnit.h"
+#include "weave/UnitReport.h"
 #include "weave/ModelBounds.h"
-#include "weave/discharge/Inviolable.h"
+#include "weave/discharge/AutomatonQueries.h"
 #include "weave/discharge/Suppressions.h"
 #include "weave/discharge/SiteKinds.h"
 #include "weave/discharge/Unobserved.h"
@@ -24,7 +24,7 @@
 #include "weave/unit/Helpers.h"
 #include "weave/unit/Names.h"
 #include "weave/unit/SiteText.h"
-#include "weave/ghost/Upkeep.h"
+#include "weave/ghost/GhostState.h"
 #include "clang/Basic/TargetInfo.h"
 
 using namespace clang;
@@ -43,7 +43,7 @@ Ghosts makeGhosts(const Automaton &A, Names &Fresh) {
 
 /// Returns true if \p F is the `main` of a generated function harness. Its own
 /// operations are assumed to be correct and are not checked.
-bool isEntry(const FunctionDecl &F) {
+bool isHarnessMain(const FunctionDecl &F) {
   const PresumedLoc Place =
       F.getASTContext().getSourceManager().getPresumedLoc(F.getLocation());
   return F.isMain() && Place.isValid() &&
@@ -52,10 +52,10 @@ bool isEntry(const FunctionDecl &F) {
 
 /// Returns the harness's `main` if it is marked as covering only a sample of
 /// the possible inputs, and null otherwise.
-const FunctionDecl *findSample(const UnitCFAs &CFAs) {
+const FunctionDecl *findSamplingHarness(const UnitCFAs &CFAs) {
   const SourceManager &SM = CFAs.Context.getSourceManager();
   for (const UnitCFAs::Function &F : CFAs.Functions)
-    if (isEntry(*F.Decl))
+    if (isHarnessMain(*F.Decl))
       for (const Stmt *S : F.Decl->getBody()->children()) {
         const PresumedLoc Place = SM.getPresumedLoc(S->getBeginLoc());
         if (Place.isValid() &&
@@ -68,7 +68,7 @@ const FunctionDecl *findSample(const UnitCFAs &CFAs) {
 
 /// Creates one observation per automaton. An automaton declared FOR EACH
 /// ALLOCATION gets one per allocation call, named after the call's location.
-void observe(UnitCFAs &CFAs, llvm::ArrayRef<WovenAutomaton> Woven,
+void createObservations(UnitCFAs &CFAs, llvm::ArrayRef<WovenAutomaton> Woven,
              std::vector<Observation> &Observations,
              std::vector<std::string> &NameOf, std::vector<bool> &IsUsers) {
   for (const WovenAutomaton &W : Woven) {
@@ -138,7 +138,7 @@ void defineGhosts(UnitWeave &Unit, UnitCFAs &CFAs, unsigned I) {
     const Code Name = G.Locals.lookup(L.Name);
     // Some verifiers do not support thread-local variables, so use them only if
     // the program may have several threads.
-    const bool IsOwn = isOfThread(L) &&
+    const bool IsOwn = isThreadLocal(L) &&
                        Unit.Context.getTargetInfo().isTLSSupported() &&
                        (IsPart || CallTargets::startsOthers(CFAs));
     // libtool redeclares every symbol whose name has no dot as an ordinary
@@ -153,37 +153,37 @@ void defineGhosts(UnitWeave &Unit, UnitCFAs &CFAs, unsigned I) {
 /// Returns declarations of the verifier primitives that the instrumentation
 /// calls. \p KeepsError means that the input has its own declaration of the
 /// error function.
-Codes declarationsForReader(const UnitWeave &Unit, bool KeepsError) {
+Codes declarePrimitives(const UnitWeave &Unit, bool KeepsError) {
   const ASTContext &Context = Unit.Context;
   Codes Lines;
   const auto Declare = [&](StringRef Name, QualType Result,
                            QualType Parameter) {
     Lines.push_back(prototype(Name, Result, Parameter, Unit.Fresh, Context));
   };
-  if (KeepsError && Unit.Says.needs(c::UsesError))
+  if (KeepsError && Unit.Prims.isUsed(c::UsesError))
     Declare(ReachError, Context.VoidTy, Context.VoidTy);
-  else if (!Unit.isNative() && Unit.Says.needs(c::UsesError))
+  else if (!Unit.isNative() && Unit.Prims.isUsed(c::UsesError))
     Lines.push_back(c::statements("extern void $0(void);", ReachError));
   for (const std::string &Name : Unit.End.Registers)
     Lines.push_back(c::statements("extern int $0(void (*)(void));", Name));
-  if (Unit.Says.needs(c::UsesAssume))
+  if (Unit.Prims.isUsed(c::UsesAssume))
     Declare("__VERIFIER_assume", Context.VoidTy, Context.IntTy);
-  if (!Unit.isNative() && Unit.Says.needs(c::UsesChoice))
+  if (!Unit.isNative() && Unit.Prims.isUsed(c::UsesChoice))
     Declare("__VERIFIER_nondet_bool", Context.BoolTy, Context.VoidTy);
-  if (Unit.Says.needs(c::UsesNumber))
+  if (Unit.Prims.isUsed(c::UsesNumber))
     Declare("__VERIFIER_nondet_ulong", Context.UnsignedLongTy, Context.VoidTy);
   return Lines;
 }
 
 /// Replaces each automaton that static analysis shows cannot be violated by a
 /// copy without transitions. \p Idle owns the copies.
-void dropNeedless(UnitCFAs &CFAs, const Options &Opts, const KnownValues &Known,
+void disableProvedAutomata(UnitCFAs &CFAs, const Options &Opts, const KnownValues &Known,
                   std::vector<WovenAutomaton> &Woven,
                   std::vector<std::unique_ptr<Automaton>> &Idle) {
   ASTContext &Context = CFAs.Context;
   // Leak and invalid-free checks are unnecessary if the ownership analysis
   // proves them for the whole program.
-  const bool KnowsAll = Opts.UsesValueAnalysis && CFAs.isWholeProgram();
+  const bool HasWholeProgramFacts = Opts.UsesValueAnalysis && CFAs.isWholeProgram();
   std::optional<Ownership> Owned;
   const auto Owns = [&](bool Ownership::*What) {
     if (!Owned)
@@ -191,17 +191,17 @@ void dropNeedless(UnitCFAs &CFAs, const Options &Opts, const KnownValues &Known,
     return (*Owned).*What;
   };
   for (WovenAutomaton &W : Woven)
-    if ((onlyAsksForLost(*W.A) &&
-         (Opts.LosesNothing || (KnowsAll && (neverAdds(*W.A, Context, Known) ||
+    if ((onlyChecksLeaks(*W.A) &&
+         (Opts.LosesNothing || (HasWholeProgramFacts && (neverAddsBlocks(*W.A, Context, Known) ||
                                              Owns(&Ownership::LosesNone))))) ||
-        (KnowsAll && onlyAsksForFreed(*W.A) && Owns(&Ownership::FreesRight))) {
-      Idle.push_back(idle(*W.A));
+        (HasWholeProgramFacts && onlyChecksFrees(*W.A) && Owns(&Ownership::FreesRight))) {
+      Idle.push_back(cloneWithoutTransitions(*W.A));
       W.A = Idle.back().get();
     }
 }
 
 /// Configures \p CFAs to build the kinds of edges that the automata match.
-void askForEdges(UnitCFAs &CFAs, const Options &Opts,
+void requestEdgeKinds(UnitCFAs &CFAs, const Options &Opts,
                  ArrayRef<WovenAutomaton> Woven) {
   CFAs.AbortIgnored = Opts.AbortIgnored;
   CFAs.Wanted.Loops = CFAs.Wanted.Joins = false;
@@ -209,7 +209,7 @@ void askForEdges(UnitCFAs &CFAs, const Options &Opts,
     CFADetail Wanted = detailFor(*W.A);
     CFAs.Wanted.Loops |= Wanted.Loops;
     // The definite-initialization analysis needs the join edges.
-    CFAs.Wanted.Joins |= Wanted.Joins || asksAssigned(*W.A);
+    CFAs.Wanted.Joins |= Wanted.Joins || usesAssigned(*W.A);
     CFAs.Wanted.Places |= Wanted.Places;
     CFAs.Wanted.Loads |= Wanted.Loads;
     CFAs.Wanted.Conversions |= Wanted.Conversions;
@@ -219,7 +219,7 @@ void askForEdges(UnitCFAs &CFAs, const Options &Opts,
 
 /// Registers each automaton in the report and names its ghosts. Diagnoses
 /// automata that the options cannot support, and returns false in that case.
-bool admit(UnitWeave &Unit, UnitCFAs &CFAs,
+bool registerAutomata(UnitWeave &Unit, UnitCFAs &CFAs,
            ArrayRef<Observation> Observations) {
   const Options &Opts = Unit.Opts;
   ReportBuilder &Report = Unit.Report;
@@ -259,7 +259,7 @@ bool admit(UnitWeave &Unit, UnitCFAs &CFAs,
     if (!Unit.isNative() || !hasForks(*A))
       continue;
     Unit.GhostsOf.back().IsSet = true;
-    StringRef Why = whyNoSet(*A);
+    StringRef Why = checkStateSetSupport(*A);
     if (A->isPerPlace())
       Why = "it has an instance for each place";
     if (Why.empty())
@@ -279,12 +279,12 @@ class UnitWeaver {
 public:
   /// \p KeepsError is true if the property is that the input's own error
   /// function is never called.
-  UnitWeaver(UnitWeave &Unit, UnitCFAs &CFAs, UnitUpkeep &Keeps,
+  UnitWeaver(UnitWeave &Unit, UnitCFAs &CFAs, GhostState &Ghost,
              bool KeepsError)
-      : Unit(Unit), CFAs(CFAs), Keeps(Keeps), KeepsError(KeepsError) {
+      : Unit(Unit), CFAs(CFAs), Ghost(Ghost), KeepsError(KeepsError) {
     for (const Automaton *A : Unit.Automata)
       Of.push_back(
-          {hasDoubts(*A), Unit.BlockSets && Unit.BlockSets->forgetsAll(*A)});
+          {declaresCaveats(*A), Unit.BlockSets && Unit.BlockSets->canDropUpdates(*A)});
   }
 
   void weave(const CFA &C, std::vector<Site> &Sites);
@@ -294,22 +294,22 @@ public:
 
 private:
   /// Removes the sites that need no instrumentation.
-  void decide(const CFA &C, std::vector<Site> &Sites);
-  bool isDecided(Site &S, const FunctionDecl &F);
+  void dischargeSites(const CFA &C, std::vector<Site> &Sites);
+  bool tryDischarge(Site &S, const FunctionDecl &F);
 
   UnitWeave &Unit;
   UnitCFAs &CFAs;
-  UnitUpkeep &Keeps;
+  GhostState &Ghost;
   const bool KeepsError;
   const Options &Opts = Unit.Opts;
   ReportBuilder &Report = Unit.Report;
-  NotHere Ignores{Unit.Context, Opts.NotHere};
+  Suppressions Ignores{Unit.Context, Opts.NotHere};
   SiteTemplates Templates;
-  struct OfAutomaton {
-    bool HasDoubts, Forgets;
+  struct AutomatonInfo {
+    bool HasCaveats, Forgets;
     bool HasGhosts = false, HasMatched = false;
   };
-  std::vector<OfAutomaton> Of;
+  std::vector<AutomatonInfo> Of;
   const bool DefinesMain =
       llvm::any_of(CFAs.Functions, [](const UnitCFAs::Function &F) {
         return F.Decl->isMain();
@@ -317,22 +317,22 @@ private:
   bool EndIsWoven = false;
 };
 
-bool UnitWeaver::isDecided(Site &S, const FunctionDecl &F) {
+bool UnitWeaver::tryDischarge(Site &S, const FunctionDecl &F) {
   if (isGoal(S)) {
     S.Goal = ++Unit.AllGoals.Count;
     Report.addGoal(S.Automaton, Unit.describe(S, F, ""));
   }
-  if (KeepsError && isErrorItself(S, ReachError)) {
+  if (KeepsError && isOwnErrorCall(S, ReachError)) {
     ReportBuilder::Operation O = Unit.describe(S, F, "woven");
     O.Form = "K";
     Report.add(S.Automaton, std::move(O));
     return true;
   }
   if (!Opts.Explain &&
-      isSilent(S, *Unit.Automata[S.Automaton], Unit.GhostsOf[S.Automaton],
+      needsNoCode(S, *Unit.Automata[S.Automaton], Unit.GhostsOf[S.Automaton],
                Of[S.Automaton].Forgets))
     return true;
-  if ((Opts.IsPart && isProbe(S)) || Keeps.isNeedless(S))
+  if ((Opts.IsPart && isConfigureProbe(S)) || Ghost.isNeedless(S))
     return true;
   if (!holdsAlways(S, Unit))
     return false;
@@ -340,11 +340,11 @@ bool UnitWeaver::isDecided(Site &S, const FunctionDecl &F) {
   return true;
 }
 
-void UnitWeaver::decide(const CFA &C, std::vector<Site> &Sites) {
+void UnitWeaver::dischargeSites(const CFA &C, std::vector<Site> &Sites) {
   if (isOpaque(*C.Function))
     Sites.clear();
   if (isGuessed(*C.Function))
-    llvm::erase_if(Sites, onlyJudges);
+    llvm::erase_if(Sites, onlyChecks);
   llvm::erase_if(Sites, [&](const Site &S) {
     const bool IsIgnored = Ignores.covers(
         S, *C.Function, *Unit.Automata[S.Automaton], Unit.Names[S.Automaton]);
@@ -352,19 +352,19 @@ void UnitWeaver::decide(const CFA &C, std::vector<Site> &Sites) {
       Report.addIgnored(S.Automaton);
     return IsIgnored;
   });
-  if (isEntry(*C.Function))
+  if (isHarnessMain(*C.Function))
     llvm::erase_if(Sites, [&](const Site &S) {
-      return onlyJudges(S) && Unit.GhostsOf[S.Automaton].State.empty();
+      return onlyChecks(S) && Unit.GhostsOf[S.Automaton].State.empty();
     });
   for (const Site &S : Sites) {
     Of[S.Automaton].HasMatched = true;
-    if (Of[S.Automaton].HasDoubts)
-      tellDoubts(S, Unit, Report);
+    if (Of[S.Automaton].HasCaveats)
+      reportDeclaredCaveats(S, Unit, Report);
   }
   // Not std::remove_if: its predicate must not modify the element.
   auto End = Sites.begin();
   for (Site &S : Sites) {
-    if (isDecided(S, *C.Function))
+    if (tryDischarge(S, *C.Function))
       continue;
     if (&*End != &S)
       *End = std::move(S);
@@ -372,7 +372,7 @@ void UnitWeaver::decide(const CFA &C, std::vector<Site> &Sites) {
   }
   Sites.erase(End, Sites.end());
   for (const Site &S : Sites)
-    if (onlyNotes(S, *Unit.Automata[S.Automaton]))
+    if (onlyUpdatesBlockSets(S, *Unit.Automata[S.Automaton]))
       Report.addNote(S.Automaton);
   if (Unit.Flags)
     Unit.Flags->prepare(C, Sites, [&](Site &S) {
@@ -381,9 +381,9 @@ void UnitWeaver::decide(const CFA &C, std::vector<Site> &Sites) {
 }
 
 void UnitWeaver::weave(const CFA &C, std::vector<Site> &Sites) {
-  decide(C, Sites);
+  dischargeSites(C, Sites);
   const unsigned Index = CFAs.indexOf(*C.Function);
-  if (Sites.empty() && !Unit.Shadow && !Keeps.concerns(Index) &&
+  if (Sites.empty() && !Unit.Shadow && !Ghost.concerns(Index) &&
       !C.Function->isMain())
     return;
   DiagnosticsEngine &Diags = Unit.Context.getDiagnostics();
@@ -396,8 +396,8 @@ void UnitWeaver::weave(const CFA &C, std::vector<Site> &Sites) {
     Unit.Failed = true;
     return;
   }
-  Unit.Shared.moveTo(externalStart(Unit.Tokens, Begin));
-  Keeps.prepare(Index, C, Sites);
+  Unit.Shared.moveTo(findExternalDeclStart(Unit.Tokens, Begin));
+  Ghost.prepare(Index, C, Sites);
   std::vector<Site> AtEnd;
   bool IsMain = C.Function->isMain();
   // Attribute end-of-program violations to main if this unit defines it.
@@ -409,7 +409,7 @@ void UnitWeaver::weave(const CFA &C, std::vector<Site> &Sites) {
     EndIsWoven = true;
   }
   if (IsMain) {
-    if (asksForOutermost(Sites) ||
+    if (needsMainDepth(Sites) ||
         (!AtEnd.empty() && CFAs.CallsMain && !Opts.IsPart)) {
       Unit.End.CountsMain = true;
       Unit.Shared.line(c::statements("static int $0 = 0;", Unit.End.MainDepth));
@@ -433,7 +433,7 @@ void UnitWeaver::warn(const std::vector<bool> &IsUsers) {
        I < Unit.Automata.size() && !Opts.IsPart && !Opts.IsPared; ++I) {
     if (!IsUsers[I] || !expectsOperations(*Unit.Automata[I]))
       continue;
-    std::string Why = whyInviolable(*Unit.Automata[I], Unit.Context);
+    std::string Why = explainVacuity(*Unit.Automata[I], Unit.Context);
     if (Of[I].HasMatched && Why.empty())
       continue;
     Why = (Of[I].HasMatched ? "no operation can violate it"
@@ -455,7 +455,7 @@ void UnitWeaver::warn(const std::vector<bool> &IsUsers) {
 }
 
 /// Collects the definitions for the beginning and the end of the output.
-void addDefinitions(UnitWeave &Unit, UnitUpkeep &Keeps, bool KeepsError,
+void addDefinitions(UnitWeave &Unit, GhostState &Ghost, bool KeepsError,
                     WeaveResult &Result) {
   const auto Add = [](std::vector<std::string> &To, ArrayRef<Code> Lines) {
     for (const Code &Line : Lines)
@@ -463,18 +463,18 @@ void addDefinitions(UnitWeave &Unit, UnitUpkeep &Keeps, bool KeepsError,
         To.push_back(Line.str());
   };
   defineBounds(Unit, Result.Epilogue);
-  Add(Result.Epilogue, Keeps.epilogue());
-  Add(Result.Prologue, declarationsForReader(Unit, KeepsError));
-  Add(Result.Prologue, Keeps.prologue());
-  const Reader &Says = Unit.Says;
+  Add(Result.Epilogue, Ghost.epilogue());
+  Add(Result.Prologue, declarePrimitives(Unit, KeepsError));
+  Add(Result.Prologue, Ghost.prologue());
+  const PrimitiveEmitter &Prims = Unit.Prims;
   if (Unit.isNative())
-    addNativeRuntime({Says.needs(c::UsesError), Says.needs(c::UsesChoice),
-                      Says.needs(c::UsesAssume), Says.needs(c::UsesExplain)},
+    addNativeRuntime({Prims.isUsed(c::UsesError), Prims.isUsed(c::UsesChoice),
+                      Prims.isUsed(c::UsesAssume), Prims.isUsed(c::UsesExplain)},
                      Unit.Context, Unit.Fresh, Result.Prologue,
                      Result.Epilogue);
-  else if (Says.needs(c::UsesExplain))
+  else if (Prims.isUsed(c::UsesExplain))
     Add(Result.Prologue, explainDeclarations(Unit.Context));
-  Add(Result.Prologue, Keeps.behindRuntime());
+  Add(Result.Prologue, Ghost.afterRuntime());
 }
 
 } // namespace
@@ -493,13 +493,13 @@ WeaveResult weave(ASTContext &Context, const TokenBuffer &Tokens,
   if (Opts.UsesValueAnalysis)
     Known = valuesOf(CFAs,
                      CFAs.isWholeProgram() ? Callers::All : Callers::OfStatic,
-                     findSample(CFAs));
-  dropNeedless(CFAs, Opts, Known, Woven, Idle);
-  askForEdges(CFAs, Opts, Woven);
+                     findSamplingHarness(CFAs));
+  disableProvedAutomata(CFAs, Opts, Known, Woven, Idle);
+  requestEdgeKinds(CFAs, Opts, Woven);
   std::vector<Observation> Observations;
   std::vector<std::string> NameOf;
   std::vector<bool> IsUsers;
-  observe(CFAs, Woven, Observations, NameOf, IsUsers);
+  createObservations(CFAs, Woven, Observations, NameOf, IsUsers);
   std::vector<const Automaton *> Automata;
   for (const Observation &O : Observations)
     Automata.push_back(O.A);
@@ -513,26 +513,26 @@ WeaveResult weave(ASTContext &Context, const TokenBuffer &Tokens,
   ReportBuilder Report(!Opts.Report.empty());
   UnitWeave Unit{Context, Tokens, Edits,  Opts,    Automata, NameOf,
                  {},      Fresh,  Shared, RangeOf, Report};
-  const llvm::DenseSet<const Stmt *> Ending = tellOfProgram(Unit, CFAs, Known);
+  const llvm::DenseSet<const Stmt *> TerminatingLoops = reportProgramFacts(Unit, CFAs, Known);
   if (Opts.UsesValueAnalysis) {
     Unit.Known = &Known;
-    Unit.Ending = &Ending;
+    Unit.TerminatingLoops = &TerminatingLoops;
   }
   const bool IsNative = Unit.isNative();
-  Result.Good = admit(Unit, CFAs, Observations);
+  Result.Good = registerAutomata(Unit, CFAs, Observations);
   Result.Good &= reportUnobserved(Context, Automata, Opts.SkipIsRemark, Report);
   if (!Result.Good)
     return Result;
   if (!IsNative || (Opts.Emit == EmitKind::Text && !Opts.IsPart))
     renameForeignKeywords(Context, Tokens, Fresh, Edits);
-  bool KeepsError = !IsNative && isProperty(Automata, ReachError) &&
-                    canStandForError(ReachError, Context);
+  bool KeepsError = !IsNative && forbidsCallsOf(Automata, ReachError) &&
+                    isUsableAsErrorFunction(ReachError, Context);
   renameOwnErrors(Context, Tokens, Fresh, IsNative, Opts.IsPart,
                   KeepsError ? StringRef(ReachError) : StringRef(), Edits,
                   Result.Epilogue);
 
-  UnitUpkeep Keeps(Unit, CFAs);
-  UnitWeaver Weaver(Unit, CFAs, Keeps, KeepsError);
+  GhostState Ghost(Unit, CFAs);
+  UnitWeaver Weaver(Unit, CFAs, Ghost, KeepsError);
   if (CFAs.CallsMain)
     Unit.End.MainDepth = Fresh.fresh("main_depth");
   // Reserve the names now; only the product determines which automata need a
@@ -550,14 +550,14 @@ WeaveResult weave(ASTContext &Context, const TokenBuffer &Tokens,
             Report.setGhostState(I);
           }
       },
-      [&](unsigned I) { return Keeps.concerns(I); },
+      [&](unsigned I) { return Ghost.concerns(I); },
       [&](const CFA &C, std::vector<Site> &Sites) { Weaver.weave(C, Sites); });
-  tellDoubtsOfUnit(Unit, CFAs);
+  reportUnitCaveats(Unit, CFAs);
   if (llvm::any_of(Automata,
-                   [](const Automaton *A) { return asksForAccess(*A); }))
+                   [](const Automaton *A) { return matchesAccesses(*A); }))
     Result.Avoids |= AvoidLiterals | AvoidOffsets |
                      (Opts.Explain ? AvoidLostArguments : 0u) |
-                     (Unit.knowsValid() ? AvoidParameters : 0u);
+                     (Unit.hasValidityTest() ? AvoidParameters : 0u);
   Weaver.warn(IsUsers);
   DiagnosticsEngine &Diags = Context.getDiagnostics();
   if (Opts.Goal > Unit.AllGoals.Count) {
@@ -568,7 +568,7 @@ WeaveResult weave(ASTContext &Context, const TokenBuffer &Tokens,
     Unit.Failed = true;
   }
   Result.Good = !Unit.Failed;
-  addDefinitions(Unit, Keeps, KeepsError, Result);
+  addDefinitions(Unit, Ghost, KeepsError, Result);
   if (!Opts.Report.empty())
     Result.Report = Report.json(InputName, Opts.Output);
   return Result;

@@ -17,7 +17,7 @@ static float __transver_any_float(void) { float v; return v; }
 static double __transver_any_double(void) { double v; return v; }
 static void *__transver_any_address(void) { void *v; return v; }
 
-/* Far from where CBMC's offsets wrap around (Speech::farthest). */
+/* Far from where CBMC's offsets wrap around (SketchEmitter::farthest). */
 static void *__transver_any_pointer(void) {
   void *v;
   __CPROVER_assume(__CPROVER_POINTER_OFFSET(v) >= 0 &&

@@ -140,7 +140,7 @@ bool EdgeMarks::findGoals(const TokenBuffer &Tokens, Ranges &RangeOf,
           P.isInvalid()
               ? std::string()
               : Key(P.getFilename(), P.getLine(), P.getColumn(),
-                    C.Function->getName(), shownText(Op, Tokens, RangeOf));
+                    C.Function->getName(), describeOperation(Op, Tokens, RangeOf));
       auto At = Known.find(Name);
       if (!IsError && At == Known.end())
         continue;

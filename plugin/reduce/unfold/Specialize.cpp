@@ -84,7 +84,7 @@ public:
         continue;
       if (First && UsesState)
         R.Edits.insertLine(
-            externalStart(R.Tokens,
+            findExternalDeclStart(R.Tokens,
                           R.Tokens.indexOf(firstOf(I)->getBeginLoc())),
             c::statements("static int $0;", Names.State));
       First = false;
@@ -176,7 +176,7 @@ private:
       if (Variable.empty()) {
         Variable = R.Fresh.fresh("func");
         R.Edits.insertLine(
-            externalStart(R.Tokens,
+            findExternalDeclStart(R.Tokens,
                           R.Tokens.indexOf(firstOf(I)->getBeginLoc())),
             c::statements("static const char $0[] = \"$1\";", Variable, Text));
       }
@@ -208,7 +208,7 @@ private:
     TokenIndex Open = R.Tokens.indexOf(Body->getLBracLoc());
     TokenIndex Close = R.Tokens.indexOf(Body->getRBracLoc());
     TokenIndex Begin =
-        externalStart(R.Tokens, R.Tokens.indexOf(F->getBeginLoc()));
+        findExternalDeclStart(R.Tokens, R.Tokens.indexOf(F->getBeginLoc()));
     TokenIndex NameAt = R.Tokens.indexOf(F->getLocation());
     Code Here;
     Codes Copies;
@@ -239,7 +239,7 @@ private:
       typeAsWritten(*firstOf(I))
           .getAsStringInternal(Prototype, R.Context.getPrintingPolicy());
       R.Edits.insertLine(
-          externalStart(R.Tokens, R.Tokens.indexOf(firstOf(I)->getBeginLoc())),
+          findExternalDeclStart(R.Tokens, R.Tokens.indexOf(firstOf(I)->getBeginLoc())),
           c::statements("static $0;", R.Fresh.renamed(Prototype)));
     }
     const Code End =

@@ -4,7 +4,7 @@
 #include "output/Report.h"
 #include "support/Library.h"
 #include "support/ModelCode.h"
-#include "weave/discharge/Decide.h"
+#include "weave/discharge/StaticProof.h"
 
 using namespace clang;
 
@@ -30,7 +30,7 @@ bool holdsAlways(const Site &S, const UnitWeave &Unit) {
            holdsForAll(
                *Act.Expr, Alt.Bound, Unit.Context,
                [&](const Expr *Operation, Arith &A) {
-                 return Unit.arithOf(Operation, A);
+                 return Unit.getArithmetic(Operation, A);
                },
                S.Before ? Unit.Known : nullptr);
   });
@@ -47,7 +47,7 @@ static bool forbids(const Transition &T, StringRef Name) {
          When.Pattern.Expr->Operands[0]->Text == Name;
 }
 
-bool isProperty(ArrayRef<const Automaton *> Automata, StringRef Name) {
+bool forbidsCallsOf(ArrayRef<const Automaton *> Automata, StringRef Name) {
   return llvm::any_of(Automata, [&](const Automaton *A) {
     return llvm::any_of(A->States, [&](const State &S) {
       return llvm::any_of(
@@ -56,7 +56,7 @@ bool isProperty(ArrayRef<const Automaton *> Automata, StringRef Name) {
   });
 }
 
-bool isErrorItself(const Site &S, StringRef Name) {
+bool isOwnErrorCall(const Site &S, StringRef Name) {
   const auto *Call = dyn_cast_or_null<CallExpr>(S.E->Op.Node);
   const FunctionDecl *Callee = Call ? Call->getDirectCallee() : nullptr;
   return !S.Dynamic && S.Before &&
@@ -68,7 +68,7 @@ bool isErrorItself(const Site &S, StringRef Name) {
          });
 }
 
-bool isSilent(const Site &S, const Automaton &A, const Ghosts &G,
+bool needsNoCode(const Site &S, const Automaton &A, const Ghosts &G,
               bool Forgets) {
   if (S.Upkeep || !G.State.empty() || A.isPerPlace())
     return false;
@@ -86,7 +86,7 @@ bool isSilent(const Site &S, const Automaton &A, const Ghosts &G,
   });
 }
 
-bool onlyNotes(const Site &S, const Automaton &A) {
+bool onlyUpdatesBlockSets(const Site &S, const Automaton &A) {
   return !S.Upkeep && !S.AtProgramEnd && !S.Inst && !A.BlockSets.empty() &&
          A.States.size() == 1 &&
          llvm::all_of(S.Reactions, [](const Reaction &R) {
@@ -101,7 +101,7 @@ bool onlyNotes(const Site &S, const Automaton &A) {
          });
 }
 
-bool onlyJudges(const Site &S) {
+bool onlyChecks(const Site &S) {
   return !S.Upkeep && !S.AtProgramEnd && !S.Inst &&
          llvm::all_of(S.Reactions, [](const Reaction &R) {
            return llvm::all_of(R.Alternatives, [](const Alternative &Alt) {
@@ -114,7 +114,7 @@ bool onlyJudges(const Site &S) {
          });
 }
 
-bool isProbe(const Site &S) {
+bool isConfigureProbe(const Site &S) {
   const auto *Call = dyn_cast_or_null<CallExpr>(S.E->Op.Node);
   const FunctionDecl *F = Call ? Call->getDirectCallee() : nullptr;
   return F && !F->isDefined() && !Call->getNumArgs() &&
@@ -130,7 +130,7 @@ bool isGoal(const Site &S) {
   });
 }
 
-bool asksForOutermost(llvm::ArrayRef<Site> Sites) {
+bool needsMainDepth(llvm::ArrayRef<Site> Sites) {
   return llvm::any_of(Sites, [](const Site &S) {
     return llvm::any_of(S.Reactions, [](const Reaction &R) {
       return llvm::any_of(R.Alternatives, [](const Alternative &Alt) {
@@ -140,25 +140,25 @@ bool asksForOutermost(llvm::ArrayRef<Site> Sites) {
   });
 }
 
-static const Action *doubtOf(const Transition &T) {
+static const Action *findDoubtAction(const Transition &T) {
   const auto Found = llvm::find_if(T.Actions, [](const Action &Act) {
     return Act.K == Action::Kind::Doubt;
   });
   return Found == T.Actions.end() ? nullptr : &*Found;
 }
 
-bool hasDoubts(const Automaton &A) {
+bool declaresCaveats(const Automaton &A) {
   return llvm::any_of(A.States, [](const State &S) {
-    return llvm::any_of(S.Transitions, doubtOf);
+    return llvm::any_of(S.Transitions, findDoubtAction);
   });
 }
 
-void tellDoubts(const Site &S, const UnitWeave &Unit, ReportBuilder &Report) {
+void reportDeclaredCaveats(const Site &S, const UnitWeave &Unit, ReportBuilder &Report) {
   for (const Reaction &R : S.Reactions)
     for (const Alternative &Alt : R.Alternatives)
-      if (const Action *Doubt = doubtOf(*Alt.T);
+      if (const Action *Doubt = findDoubtAction(*Alt.T);
           Doubt && !(Doubt->IfTexts && S.E->Op.K == Operation::Kind::Call &&
-                     printsTexts(*cast<CallExpr>(S.E->Op.Node), Unit.Known)))
+                     printsValidStrings(*cast<CallExpr>(S.E->Op.Node), Unit.Known)))
         Report.addUnseen(S.Automaton, Doubt->Message);
 }
 

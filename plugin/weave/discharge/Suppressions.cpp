@@ -26,9 +26,9 @@ static bool isUnsanitized(const FunctionDecl &F, const Automaton &A) {
   return false;
 }
 
-bool NotHere::covers(const Site &S, const FunctionDecl &F, const Automaton &A,
+bool Suppressions::covers(const Site &S, const FunctionDecl &F, const Automaton &A,
                      StringRef Name) {
-  if (!onlyJudges(S))
+  if (!onlyChecks(S))
     return false;
   bool Covers = isUnsanitized(F, A);
   if (Rules.empty())
@@ -44,15 +44,15 @@ bool NotHere::covers(const Site &S, const FunctionDecl &F, const Automaton &A,
   return Covers;
 }
 
-void NotHere::forEachUnused(
+void Suppressions::forEachUnused(
     llvm::ArrayRef<std::string> Names,
-    llvm::function_ref<void(const Ignored &)> Tell) const {
+    llvm::function_ref<void(const Ignored &)> Callback) const {
   for (size_t I = 0; I < Rules.size(); ++I)
     if (!IsUsed[I] && Rules[I].Line &&
         llvm::any_of(Rules[I].Properties, [&](const std::string &Name) {
           return llvm::is_contained(Names, Name);
         }))
-      Tell(Rules[I]);
+      Callback(Rules[I]);
 }
 
 } // namespace transver

@@ -14,10 +14,10 @@
 
 namespace transver {
 
-class NotHere {
+class Suppressions {
 public:
   /// \p Rules must outlive this object.
-  NotHere(const clang::ASTContext &Context, const std::vector<Ignored> &Rules)
+  Suppressions(const clang::ASTContext &Context, const std::vector<Ignored> &Rules)
       : SM(Context.getSourceManager()), Rules(Rules), IsUsed(Rules.size()) {}
 
   /// Returns true if the check \p S in \p F is suppressed for automaton \p A,
@@ -28,7 +28,7 @@ public:
   /// Calls \p Callback for each line-specific rule that names one of \p Names
   /// but has suppressed nothing.
   void forEachUnused(llvm::ArrayRef<std::string> Names,
-                     llvm::function_ref<void(const Ignored &)> Tell) const;
+                     llvm::function_ref<void(const Ignored &)> Callback) const;
 
 private:
   const clang::SourceManager &SM;

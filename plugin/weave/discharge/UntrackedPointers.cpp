@@ -71,9 +71,9 @@ First firstUse(const Stmt *S, const VarDecl &V) {
 }
 
 /// Traverses the code reachable from main until it finds an untracked pointer.
-class StrayFinder {
+class UntrackedPointerFinder {
 public:
-  explicit StrayFinder(ASTContext &Context) : Context(Context) {}
+  explicit UntrackedPointerFinder(ASTContext &Context) : Context(Context) {}
 
   void run(const FunctionDecl &Main) {
     for (const ParmVarDecl *P : Main.parameters())
@@ -125,15 +125,15 @@ private:
   void reach(const ValueDecl &D, SourceLocation Loc) {
     const auto *V = dyn_cast<VarDecl>(&D);
     const auto *F = dyn_cast<FunctionDecl>(&D);
-    const VarDecl *Initialised = nullptr;
+    const VarDecl *Initialized = nullptr;
     if (F && F->hasBody())
       Reached.insert(F->getDefinition());
     else if (F || D.hasAttr<AliasAttr>() ||
              (V && V->hasDefinition() == VarDecl::DeclarationOnly &&
               holdsPointer(V->getType(), Context)))
       note(Loc, FromElsewhere);
-    else if (V && V->hasGlobalStorage() && V->getAnyInitializer(Initialised))
-      Reached.insert(Initialised);
+    else if (V && V->hasGlobalStorage() && V->getAnyInitializer(Initialized))
+      Reached.insert(Initialized);
   }
 
   /// Returns true if \p E is a call of a heap allocator such as malloc or
@@ -282,27 +282,27 @@ struct Jumps {
 
 /// Returns true if a verifier may miss the end of the lifetime of \p V. \p Rest
 /// is the scope of \p V, and \p All are the jumps of its function.
-bool endsUnseen(const VarDecl &V, ArrayRef<const Stmt *> Rest, const Jumps &All,
+bool mayMissLifetimeEnd(const VarDecl &V, ArrayRef<const Stmt *> Rest, const Jumps &All,
                 bool IsOutermost) {
   Jumps Own;
-  llvm::SetVector<const VarDecl *> Taken, BehindLabel;
+  llvm::SetVector<const VarDecl *> Taken, AfterLabel;
   for (const Stmt *S : Rest) {
     Own.add(S);
-    addressesTakenIn(S, Own.Targets.empty() ? Taken : BehindLabel);
+    addressesTakenIn(S, Own.Targets.empty() ? Taken : AfterLabel);
   }
   const bool IsSkipped = llvm::any_of(Own.Targets, [&](const Stmt *Label) {
     return All.IsComputed ||
            Own.Sources.lookup(Label) != All.Sources.lookup(Label);
   });
-  return (IsSkipped && BehindLabel.count(&V)) ||
+  return (IsSkipped && AfterLabel.count(&V)) ||
          (Own.IsComputed && !IsOutermost &&
-          (Taken.count(&V) || BehindLabel.count(&V)));
+          (Taken.count(&V) || AfterLabel.count(&V)));
 }
 
 /// Returns the location of the first such variable in \p F, or of the
 /// initialization of a non-local va_list. The location is invalid if there is
 /// none.
-SourceLocation findUnseenEnd(const FunctionDecl &F) {
+SourceLocation findMissedLifetimeEnd(const FunctionDecl &F) {
   Jumps All;
   All.add(F.getBody());
   llvm::SetVector<const VarDecl *> Taken;
@@ -318,7 +318,7 @@ SourceLocation findUnseenEnd(const FunctionDecl &F) {
         if (const auto *V = dyn_cast<VarDecl>(D);
             V && Found.isInvalid() && V->hasLocalStorage() && Taken.count(V) &&
             !(IsOutermost && F.isMain()) &&
-            endsUnseen(*V, Rest, All, IsOutermost))
+            mayMissLifetimeEnd(*V, Rest, All, IsOutermost))
           Found = V->getLocation();
   };
   forEachIn(F.getBody(), [&](const Stmt *S) {
@@ -345,7 +345,7 @@ SourceLocation findUnseenEnd(const FunctionDecl &F) {
 }
 
 /// Appends the file and line of \p Loc to \p Why.
-std::string withPlace(const char *Why, SourceLocation Loc,
+std::string appendLocation(const char *Why, SourceLocation Loc,
                       const ASTContext &Context) {
   const SourceManager &SM = Context.getSourceManager();
   const PresumedLoc At = SM.getPresumedLoc(SM.getExpansionLoc(Loc));
@@ -357,24 +357,24 @@ std::string withPlace(const char *Why, SourceLocation Loc,
 
 } // namespace
 
-std::string whyEndUnseen(ASTContext &Context) {
+std::string findUnobservedLifetimeEnd(ASTContext &Context) {
   for (const Decl *D : Context.getTranslationUnitDecl()->decls())
     if (const auto *F = dyn_cast<FunctionDecl>(D);
         F && F->doesThisDeclarationHaveABody() && !isModelCode(*F))
-      if (const SourceLocation At = findUnseenEnd(*F); At.isValid())
-        return withPlace("verifiers do not see where this ends, and a pointer "
+      if (const SourceLocation At = findMissedLifetimeEnd(*F); At.isValid())
+        return appendLocation("verifiers do not see where this ends, and a pointer "
                          "may outlive it",
                          At, Context);
   return "";
 }
 
-std::string whyStray(ASTContext &Context) {
+std::string findUntrackedPointer(ASTContext &Context) {
   const FunctionDecl *Main = functionNamed("main", Context);
   if (!Main || !Main->hasBody())
     return FromElsewhere;
-  StrayFinder Finder(Context);
+  UntrackedPointerFinder Finder(Context);
   Finder.run(*Main->getDefinition());
-  return Finder.Why ? withPlace(Finder.Why, Finder.At, Context) : "";
+  return Finder.Why ? appendLocation(Finder.Why, Finder.At, Context) : "";
 }
 
 } // namespace transver

@@ -20,12 +20,12 @@ namespace transver {
 /// Returns a caveat with a source location if the program may dereference a
 /// pointer that is not the start of a heap block, and an empty string
 /// otherwise.
-std::string whyStray(clang::ASTContext &Context);
+std::string findUntrackedPointer(clang::ASTContext &Context);
 
 /// Returns a caveat if a verifier may miss the end of a variable's lifetime,
 /// and an empty string otherwise. Verifiers see that end only if control passes
 /// the declaration and does not leave the block by a computed goto.
-std::string whyEndUnseen(clang::ASTContext &Context);
+std::string findUnobservedLifetimeEnd(clang::ASTContext &Context);
 
 } // namespace transver
 

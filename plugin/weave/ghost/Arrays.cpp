@@ -157,7 +157,7 @@ void Arrays::prepare(unsigned I, const CFA &C, std::vector<Site> &Sites) {
   llvm::append_range(Sites, Last);
 }
 
-Code Arrays::beside(const Code &Within) {
+Code Arrays::extendWithin(const Code &Within) {
   const c::Word Word = {"WORD", Unit.AddressType};
   const Code Has = Unit.Shared.function(
       "array_has", "int",

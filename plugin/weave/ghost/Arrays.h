@@ -33,7 +33,7 @@ public:
 
   /// Defines a function that extends the heap check \p Within to the tracked
   /// arrays, and returns its name.
-  Code beside(const Code &Within);
+  Code extendWithin(const Code &Within);
 
 private:
   void find(const clang::Stmt *S, unsigned I, const clang::FunctionDecl &F);

@@ -12,29 +12,29 @@ using namespace clang;
 namespace transver {
 namespace {
 
-void addAsked(const CExpr &E, llvm::SmallVectorImpl<unsigned> &Into) {
+void collectAssignedCaptures(const CExpr &E, llvm::SmallVectorImpl<unsigned> &Into) {
   if (E.K == CExpr::Kind::Call && E.Operands[0]->K == CExpr::Kind::Name &&
       E.Operands[0]->Text == "ASSIGNED")
     Into.push_back(E.Operands[1]->Number);
   for (const auto &Operand : E.Operands)
-    addAsked(*Operand, Into);
+    collectAssignedCaptures(*Operand, Into);
 }
 
-void addAsked(const CStmt &S, llvm::SmallVectorImpl<unsigned> &Into) {
+void collectAssignedCaptures(const CStmt &S, llvm::SmallVectorImpl<unsigned> &Into) {
   if (S.Expr)
-    addAsked(*S.Expr, Into);
+    collectAssignedCaptures(*S.Expr, Into);
   for (const auto &Child : S.Children)
-    addAsked(*Child, Into);
+    collectAssignedCaptures(*Child, Into);
 }
 
 /// Returns the captures to which the actions of \p T apply ASSIGNED.
-llvm::SmallVector<unsigned, 2> askedBy(const Transition &T) {
+llvm::SmallVector<unsigned, 2> getAssignedCaptures(const Transition &T) {
   llvm::SmallVector<unsigned, 2> Captures;
   for (const Action &Act : T.Actions) {
     if (Act.Expr)
-      addAsked(*Act.Expr, Captures);
+      collectAssignedCaptures(*Act.Expr, Captures);
     if (Act.Body)
-      addAsked(*Act.Body, Captures);
+      collectAssignedCaptures(*Act.Body, Captures);
   }
   return Captures;
 }
@@ -53,7 +53,7 @@ bool isOnlyAssertion(const Site &S) {
 
 } // namespace
 
-std::string notAsked(ASTContext &Context, const KnownValues *Known) {
+std::string findUntrackedUninitRead(ASTContext &Context, const KnownValues *Known) {
   const FunctionDecl *Main = nullptr;
   bool RunsOthers = false; // Constructors or destructors.
   for (const Decl *D : Context.getTranslationUnitDecl()->decls())
@@ -77,10 +77,10 @@ std::string notAsked(ASTContext &Context, const KnownValues *Known) {
                        : "whether " + Found + " has a value is not looked at";
 }
 
-bool asksAssigned(const Automaton &A) {
+bool usesAssigned(const Automaton &A) {
   return llvm::any_of(A.States, [](const State &S) {
     return llvm::any_of(
-        S.Transitions, [](const Transition &T) { return !askedBy(T).empty(); });
+        S.Transitions, [](const Transition &T) { return !getAssignedCaptures(T).empty(); });
   });
 }
 
@@ -100,11 +100,11 @@ void AssignedFlags::prepare(const CFA &C, std::vector<Site> &Sites,
   FlagOf.resize(Cells->cells().size());
   std::vector<Site> Kept;
   for (Site &S : Sites) {
-    bool IsKnown = true, Asks = false;
+    bool IsKnown = true, UsesBlock = false;
     for (const Reaction &R : S.Reactions)
       for (const Alternative &Alt : R.Alternatives)
-        for (unsigned N : askedBy(*Alt.T)) {
-          Asks = true;
+        for (unsigned N : getAssignedCaptures(*Alt.T)) {
+          UsesBlock = true;
           const Expr *E = N < Alt.Bound.size() ? Alt.Bound[N].E : nullptr;
           unsigned Cell = E ? Cells->cellOf(E) : Unassigned::None;
           if (Cell == Unassigned::None || !mayLack(Cell, S))
@@ -120,7 +120,7 @@ void AssignedFlags::prepare(const CFA &C, std::vector<Site> &Sites,
           FlagOf[Cell] = Unit.Fresh.fresh(Name + "_assigned");
           AtEntry.push_back(c::statements("int $0 = 0;", FlagOf[Cell]));
         }
-    if (Asks && IsKnown && isOnlyAssertion(S))
+    if (UsesBlock && IsKnown && isOnlyAssertion(S))
       Holds(S);
     else
       Kept.push_back(std::move(S));

@@ -17,12 +17,12 @@
 namespace transver {
 
 /// Returns true if an action of \p A uses ASSIGNED.
-bool asksAssigned(const Automaton &A);
+bool usesAssigned(const Automaton &A);
 
 /// ASSIGNED tracks only local scalars and is true of all other objects. Returns
 /// a soundness caveat if the program may read such an object while it is
 /// uninitialized, and an empty string otherwise. \p Known may be null.
-std::string notAsked(clang::ASTContext &Context, const KnownValues *Known);
+std::string findUntrackedUninitRead(clang::ASTContext &Context, const KnownValues *Known);
 
 class AssignedFlags {
 public:

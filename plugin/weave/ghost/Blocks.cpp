@@ -54,7 +54,7 @@ constexpr const char *CBMCAddress = "nondet_transver_address";
 constexpr unsigned MaxHolders = 8;
 /// At most this many pointers of each global or library-owned block are
 /// searched.
-constexpr uint64_t WordsLookedAt = 8;
+constexpr uint64_t MaxScannedWords = 8;
 
 bool hasHolders(const UnitWeave &Unit) {
   return functionNamed("__world_hands", Unit.Context);
@@ -62,19 +62,19 @@ bool hasHolders(const UnitWeave &Unit) {
 
 /// Returns the values of the holes in the runtime files for the set named \p
 /// Stem.
-SmallVector<c::Word, 12> holesOfSet(const std::string &Stem, bool TakesTurns,
+SmallVector<c::Word, 12> holesOfSet(const std::string &Stem, bool IsSequentialized,
                                     const UnitWeave &Unit) {
   const Options &Opts = Unit.Opts;
   const bool IsCBMC = Opts.Prof == Profile::CBMC;
   // Output that is executed to confirm a counterexample can afford a large
   // table.
-  constexpr unsigned RoomToRun = 1000;
+  constexpr unsigned ReplayTableSize = 1000;
   SmallVector<c::Word, 12> Words = {
       {"SET", Stem},
       {"WORD", Unit.AddressType},
       {"SIZE", typeName(Unit.Context.getSizeType(), Unit.Context)},
-      {"OWN", TakesTurns ? "__thread" : ""},
-      {"ROOM", Opts.Explain || Opts.ChoosesNothing ? RoomToRun : Opts.Blocks},
+      {"OWN", IsSequentialized ? "__thread" : ""},
+      {"ROOM", Opts.Explain || Opts.ChoosesNothing ? ReplayTableSize : Opts.Blocks},
       {"ADDRESS", IsCBMC ? CBMCAddress : "__VERIFIER_nondet_ulong"},
       {"CHOICE", IsCBMC ? CBMCChoice : "__VERIFIER_nondet_bool"},
       {"VALID", ValidMemory},
@@ -91,12 +91,12 @@ SmallVector<c::Word, 12> holesOfSet(const std::string &Stem, bool TakesTurns,
   return Words;
 }
 
-bool asks(const CExpr &E, StringRef Word) {
+bool usesBuildingBlock(const CExpr &E, StringRef Word) {
   if (E.K == CExpr::Kind::Call && E.Operands[0]->K == CExpr::Kind::Name &&
       E.Operands[0]->Text == Word)
     return true;
   return llvm::any_of(E.Operands,
-                      [&](const auto &Part) { return asks(*Part, Word); });
+                      [&](const auto &Part) { return usesBuildingBlock(*Part, Word); });
 }
 
 /// Returns true if \p E reads one of the automaton variables \p Locals.
@@ -108,37 +108,37 @@ bool reads(const CExpr &E, llvm::ArrayRef<Local> Locals) {
                       [&](const auto &Part) { return reads(*Part, Locals); });
 }
 
-bool asks(const CStmt &S, StringRef Word) {
-  return (S.Expr && asks(*S.Expr, Word)) ||
+bool usesBuildingBlock(const CStmt &S, StringRef Word) {
+  return (S.Expr && usesBuildingBlock(*S.Expr, Word)) ||
          llvm::any_of(S.Children,
-                      [&](const auto &Part) { return asks(*Part, Word); });
+                      [&](const auto &Part) { return usesBuildingBlock(*Part, Word); });
 }
 
 } // namespace
 
-bool asks(const Action &Act, StringRef Word) {
-  return (Act.Expr && asks(*Act.Expr, Word)) ||
-         (Act.Body && asks(*Act.Body, Word));
+bool usesBuildingBlock(const Action &Act, StringRef Word) {
+  return (Act.Expr && usesBuildingBlock(*Act.Expr, Word)) ||
+         (Act.Body && usesBuildingBlock(*Act.Body, Word));
 }
 
-bool asks(const Automaton &A, StringRef Word) {
+bool usesBuildingBlock(const Automaton &A, StringRef Word) {
   return llvm::any_of(A.States, [&](const State &S) {
     return llvm::any_of(S.Transitions, [&](const Transition &T) {
       return llvm::any_of(T.Actions,
-                          [&](const Action &Act) { return asks(Act, Word); });
+                          [&](const Action &Act) { return usesBuildingBlock(Act, Word); });
     });
   });
 }
 
-bool asksForLost(const Automaton &A) { return asks(A, "LOST"); }
+bool checksLeaks(const Automaton &A) { return usesBuildingBlock(A, "LOST"); }
 
-bool Blocks::forgetsAll(const Automaton &A) const {
+bool Blocks::canDropUpdates(const Automaton &A) const {
   // Each reaction is a scheduling step, and replay must see the same steps in
   // every profile.
   if (Unit.Opts.Avoids & AvoidThreads)
     return false;
-  return (isWatched() || (Unit.knowsValid() && !asks(A, "HAS"))) &&
-         !A.BlockSets.empty() && !asks(A, "LOST") &&
+  return (isWatched() || (Unit.hasValidityTest() && !usesBuildingBlock(A, "HAS"))) &&
+         !A.BlockSets.empty() && !usesBuildingBlock(A, "LOST") &&
          llvm::none_of(A.States, [&](const State &S) {
            return llvm::any_of(S.Transitions, [&](const Transition &T) {
              return llvm::any_of(T.Actions, [&](const Action &Act) {
@@ -149,28 +149,28 @@ bool Blocks::forgetsAll(const Automaton &A) const {
          });
 }
 
-bool Blocks::followsOne() const {
+bool Blocks::tracksOneBlock() const {
   return Unit.Opts.Blocks == 1 && Unit.Opts.Prof != Profile::Native &&
          !Unit.Opts.Explain;
 }
 
-bool Blocks::anyLost() const {
+bool Blocks::anyChecksLeaks() const {
   return llvm::any_of(Unit.Automata,
-                      [](const Automaton *A) { return asksForLost(*A); });
+                      [](const Automaton *A) { return checksLeaks(*A); });
 }
 
 Codes Blocks::linesOf(const c::Fixed &File, StringRef Part, const Set &S,
                       ArrayRef<c::Word> More) const {
-  auto Words = holesOfSet(S.Stem, takesTurns(), Unit);
+  auto Words = holesOfSet(S.Stem, isSequentialized(), Unit);
   llvm::append_range(Words, More);
   return File.lines(Part, Words);
 }
 
 Blocks::Kind Blocks::kindOf(const Automaton &A) const {
-  return asksForLost(A) ? followsOne() ? Kind::Owned : Kind::Table
-         : asks(A, "WITHIN") && Unit.knowsValid()       ? Kind::Known
+  return checksLeaks(A) ? tracksOneBlock() ? Kind::Owned : Kind::Table
+         : usesBuildingBlock(A, "WITHIN") && Unit.hasValidityTest()       ? Kind::Known
          : Unit.Opts.ChoosesNothing && !Unit.isNative() ? Kind::EachBlock
-         : asks(A, "WITHIN")                            ? Kind::OneBlock
+         : usesBuildingBlock(A, "WITHIN")                            ? Kind::OneBlock
                                                         : Kind::OneGuess;
 }
 
@@ -198,7 +198,7 @@ void Blocks::declare(Set &S) {
       Unit.Shared.line(
           c::statements("extern unsigned long $0(void);", CBMCAddress));
     else
-      Unit.Says.need(c::UsesNumber);
+      Unit.Prims.markUsed(c::UsesNumber);
     break;
   case Kind::Owned:
     if (IsCBMC)
@@ -206,7 +206,7 @@ void Blocks::declare(Set &S) {
     Unit.Report.addAlarmDoubt(S.Automaton, "nothing else points to the block");
     [[fallthrough]];
   case Kind::OneBlock:
-    Unit.Says.need(c::UsesChoice);
+    Unit.Prims.markUsed(c::UsesChoice);
     break;
   case Kind::Table:
     Unit.Report.addDoubt(S.Automaton, "paths with more blocks than the table "
@@ -226,14 +226,14 @@ Code Blocks::function(unsigned Automaton, StringRef Name, StringRef Word) {
     if (isWatched())
       return Watched::function(Word);
     Set &S = get(Automaton, Name);
-    if (Word != "LOST" || !(neverLoses() || takesTurns()))
+    if (Word != "LOST" || !(neverReportsLeaks() || isSequentialized()))
       return define(S, Word);
-    if (!Unit.Opts.WaitsAreErrors || neverLoses())
+    if (!Unit.Opts.WaitsAreErrors || neverReportsLeaks())
       Unit.Report.addDoubt(
           Automaton, "what the variables of threads point to is not known");
-    if (!neverLoses())
+    if (!neverReportsLeaks())
       define(S, Word);
-    const char *Instead = neverLoses() ? "never" : "at_last";
+    const char *Instead = neverReportsLeaks() ? "never" : "at_last";
     Unit.Shared.line(linesOf(TableC, Instead, S));
     return S.Stem + "_" + Instead;
   };
@@ -260,7 +260,7 @@ Code Blocks::define(Set &S, StringRef Word) {
       Define(LateGuessC, "state");
   }
   if (Word == "WITHIN" && S.K == Kind::OneBlock)
-    if (const std::string Why = whyStray(Unit.Context); !Why.empty())
+    if (const std::string Why = findUntrackedPointer(Unit.Context); !Why.empty())
       Unit.Report.addDoubt(S.Automaton, Why);
   const std::string Function = S.Stem + "_" + Word.str();
   if (Unit.isNative())
@@ -277,8 +277,8 @@ Code Blocks::define(Set &S, StringRef Word) {
     Define(File, Word.str() + "_TOO");
     return Function + "_TOO";
   }
-  return Word == "WITHIN" && Beside && missesArrays(*Unit.Automata[S.Automaton])
-             ? Beside->beside(Function)
+  return Word == "WITHIN" && TrackedArrays && missesArrays(*Unit.Automata[S.Automaton])
+             ? TrackedArrays->extendWithin(Function)
              : Function;
 }
 
@@ -286,7 +286,7 @@ llvm::ArrayRef<Code> Blocks::rootFunctions(StringRef Word) {
   auto [Found, New] = RootFunctions.try_emplace(Word);
   if (New)
     for (unsigned A = 0; A < Unit.Automata.size(); ++A)
-      if (asksForLost(*Unit.Automata[A]))
+      if (checksLeaks(*Unit.Automata[A]))
         for (const BlockSet &B : Unit.Automata[A]->BlockSets)
           Found->second.push_back(function(A, B.Name, Word));
   return Found->second;
@@ -297,7 +297,7 @@ Codes Blocks::prologue() {
   if (Unit.isNative())
     for (const Set &S : Sets)
       Texts.push_back((S.K == Kind::OneBlock ? SortedC : AllBlocksC)
-                          .part("all", holesOfSet(S.Stem, takesTurns(), Unit)));
+                          .part("all", holesOfSet(S.Stem, isSequentialized(), Unit)));
   return Texts;
 }
 
@@ -311,26 +311,26 @@ Codes Blocks::epilogue(llvm::ArrayRef<Global> Globals) {
       };
       Codes Any = {"0"}, Drops;
       for (const Global &G : Globals)
-        for (uint64_t I = 0; I < std::min(G.Words, WordsLookedAt); ++I)
+        for (uint64_t I = 0; I < std::min(G.Words, MaxScannedWords); ++I)
           Any.push_back(PointsThere(
               c::quote("((void *const volatile *)&$0)[$1]", G.Name, I)));
       for (unsigned H = 0; hasHolders(Unit) && H < MaxHolders; ++H) {
         const Code Own = c::quote("$0_holder[$1]", S.Stem, H);
         Drops.push_back(c::statements("if (($0)$1.at == at) $1.size = 0;",
                                       Unit.AddressType, Own));
-        for (uint64_t I = 0; I < WordsLookedAt; ++I)
+        for (uint64_t I = 0; I < MaxScannedWords; ++I)
           Any.push_back(c::quote("($0.size >= $1 * sizeof(void *) && $2)", Own,
                                  I + 1,
                                  PointsThere(c::quote("$0.at[$1]", Own, I))));
       }
       Texts.append(linesOf(OwnedC, "globals", S,
                            c::Word{"GLOBALS", c::list(Any, " || ")}));
-      if (Unit.Shared.knows(linesOf(OwnedC, "REMOVE_TOO", S)[0]))
+      if (Unit.Shared.hasLine(linesOf(OwnedC, "REMOVE_TOO", S)[0]))
         Texts.append(
             linesOf(OwnedC, "drop", S, c::Word{"DROPS", c::list(Drops, " ")}));
     }
     if (S.K != Kind::Table ||
-        !(Unit.isNative() || Unit.Shared.knows(linesOf(TableC, "LOST", S)[0])))
+        !(Unit.isNative() || Unit.Shared.hasLine(linesOf(TableC, "LOST", S)[0])))
       continue;
     if (!Unit.isNative())
       Texts.append(linesOf(TableC, "scan", S));

@@ -32,11 +32,11 @@ namespace transver {
 
 /// Returns true if \p Act, or any action of \p A, uses the building block \p
 /// Word.
-bool asks(const Action &Act, llvm::StringRef Word);
-bool asks(const Automaton &A, llvm::StringRef Word);
+bool usesBuildingBlock(const Action &Act, llvm::StringRef Word);
+bool usesBuildingBlock(const Automaton &A, llvm::StringRef Word);
 
 /// Returns true if \p A checks for leaks with LOST.
-bool asksForLost(const Automaton &A);
+bool checksLeaks(const Automaton &A);
 
 class Arrays;
 
@@ -55,7 +55,7 @@ public:
   llvm::ArrayRef<Code> rootFunctions(llvm::StringRef Word);
 
   /// Returns true if any automaton checks for leaks.
-  bool anyLost() const;
+  bool anyChecksLeaks() const;
 
   /// A global variable that is a root of the reachability search.
   struct Global {
@@ -70,7 +70,7 @@ public:
   /// Returns true if the DO actions of \p A can be dropped, because the
   /// verifier or the allocator tracks the blocks and no condition reads a
   /// variable of \p A.
-  bool forgetsAll(const Automaton &A) const;
+  bool canDropUpdates(const Automaton &A) const;
 
   /// Returns true if the run-time allocator implements the sets (Watched.h).
   bool isWatched() const { return Unit.Opts.IsPart; }
@@ -79,24 +79,24 @@ public:
   bool isUsed() const { return !Functions.empty(); }
 
   /// Returns true if leak checking tracks a single block instead of a table.
-  bool followsOne() const;
+  bool tracksOneBlock() const;
 
   /// True if the program starts threads. Their local variables are not roots,
   /// so a leak can be reported only after they have exited, which is detectable
   /// only if threads are sequentialized.
   bool HasThreads = false;
-  bool takesTurns() const {
+  bool isSequentialized() const {
     return HasThreads && Unit.Opts.Avoids & AvoidThreads;
   }
-  bool neverLoses() const {
-    return HasThreads && !takesTurns() && !followsOne();
+  bool neverReportsLeaks() const {
+    return HasThreads && !isSequentialized() && !tracksOneBlock();
   }
 
   /// Returns true if the sets of \p A model the program's memory, but WITHIN
   /// tracks one heap block and so does not cover arrays.
   bool missesArrays(const Automaton &A) const;
   /// The arrays that WITHIN also checks in that case. May be null.
-  Arrays *Beside = nullptr;
+  Arrays *TrackedArrays = nullptr;
 
 private:
   /// How a set is represented for a verifier.

@@ -34,15 +34,15 @@ constexpr unsigned MaxShownParts = 8;
 /// Appends the named scalar components of a value of type \p T to \p Into,
 /// until it has \p Most entries.
 void addParts(const std::string &Name, const Code &Text, QualType T,
-              const Names &Fresh, const ASTContext &Context, size_t Most,
+              const Names &Fresh, const ASTContext &Context, size_t Max,
               std::vector<Instance::Shown> &Into) {
-  if (Into.size() >= Most)
+  if (Into.size() >= Max)
     return;
   if (const auto *Array = Context.getAsConstantArrayType(T)) {
     uint64_t Size = Array->getSize().getLimitedValue(MaxShownParts);
     for (uint64_t I = 0; I < Size; ++I) {
       addParts(c::quote("$0[$1]", Name, I).str(), c::quote("$0[$1]", Text, I),
-               Array->getElementType(), Fresh, Context, Most, Into);
+               Array->getElementType(), Fresh, Context, Max, Into);
     }
   } else if (const RecordDecl *R = T->getAsRecordDecl()) {
     const RecordDecl *D = R->getDefinition();
@@ -52,7 +52,7 @@ void addParts(const std::string &Name, const Code &Text, QualType T,
       if (F->getIdentifier())
         addParts(Name + "." + F->getNameAsString(),
                  c::quote("$0.$1", Text, Fresh.renamed(F->getNameAsString())),
-                 F->getType(), Fresh, Context, Most, Into);
+                 F->getType(), Fresh, Context, Max, Into);
   } else if (T->isScalarType()) {
     Into.push_back({Name, Text, T, {}});
   }
@@ -84,14 +84,14 @@ void StateCopies::begin(const CFA &C) {
 bool StateCopies::isHidden(const NamedDecl *D, const Place &P) {
   if (!Locals)
     Locals.emplace(*Function->Function, Unit.RangeOf, Unit.Tokens);
-  return Locals->hide(D, Unit.Tokens.indexOf(D->getLocation()),
+  return Locals->isShadowed(D, Unit.Tokens.indexOf(D->getLocation()),
                       checkOf(P, *Function, Unit));
 }
 
 const VarDecl *StateCopies::add(Instance &Inst, const std::string &Number) {
   SmallVector<ShadowVariable, 8> Alone(Inst.P->Shadow.begin(),
                                        Inst.P->Shadow.end());
-  const Together *T = takeTogether(*Inst.P, Alone);
+  const CopyGroup *T = takeGroup(*Inst.P, Alone);
   for (const ShadowVariable &S : Alone)
     if (!addVariable(Inst, S, Number))
       return S.V;
@@ -102,18 +102,18 @@ const VarDecl *StateCopies::add(Instance &Inst, const std::string &Number) {
   if (Inst.P->IsLoop)
     Inst.Declarations.push_back(Declared);
   else
-    Unit.Shared.line(Kept.lasting(Declared));
+    Unit.Shared.line(Storage.declarePersistent(Declared));
   Inst.Differs.push_back(c::quote("$0(&$1)", T->Differs, Copy));
   Inst.Save.push_back(c::quote("$0(&$1)", T->Save, Copy));
   return nullptr;
 }
 
-const StateCopies::Together *
-StateCopies::takeTogether(const Place &P,
+const StateCopies::CopyGroup *
+StateCopies::takeGroup(const Place &P,
                           SmallVectorImpl<ShadowVariable> &Variables) {
   if (!Unit.isNative() || Unit.Opts.SharedShadow || Unit.Opts.Explain)
     return nullptr;
-  const auto IsTogether = [&](const ShadowVariable &S) {
+  const auto CanGroup = [&](const ShadowVariable &S) {
     const VarDecl *V = S.V;
     if (V->hasLocalStorage() || V->isStaticLocal() || !V->getIdentifier() ||
         S.MaybeUnassigned || S.IsMirrored || isHidden(V, P))
@@ -125,7 +125,7 @@ StateCopies::takeTogether(const Place &P,
   };
   SmallVector<ShadowVariable, 8> Alone, Grouped;
   for (const ShadowVariable &S : Variables)
-    (IsTogether(S) ? Grouped : Alone).push_back(S);
+    (CanGroup(S) ? Grouped : Alone).push_back(S);
   if (Grouped.size() < 2)
     return nullptr;
   // Sort by source position, so that equal sets share a struct.
@@ -136,21 +136,21 @@ StateCopies::takeTogether(const Place &P,
   std::vector<const VarDecl *> Key;
   for (const ShadowVariable &S : Grouped)
     Key.push_back(S.V->getCanonicalDecl());
-  Together &T = Structures[Key];
-  if (T.Type.empty() && !defineTogether(Grouped, T))
+  CopyGroup &T = Structures[Key];
+  if (T.Type.empty() && !defineGroup(Grouped, T))
     return nullptr;
   Variables = std::move(Alone);
   return &T;
 }
 
-bool StateCopies::defineTogether(ArrayRef<ShadowVariable> Variables,
-                                 Together &T) {
+bool StateCopies::defineGroup(ArrayRef<ShadowVariable> Variables,
+                                 CopyGroup &T) {
   Codes Members, Differs, Save;
   for (const ShadowVariable &S : Variables) {
     const std::string Member = "m" + std::to_string(Members.size());
     Members.push_back(
         declareValue(S.V->getType().getUnqualifiedType(), Member, Unit));
-    const Copying Own = copying(S, Unit.Fresh.renamed(S.V->getName().str()),
+    const CopyCode Own = buildCopyCode(S, Unit.Fresh.renamed(S.V->getName().str()),
                                 c::quote("__transver_to->$0", Member));
     if (Members.back().empty() || Own.Differs.empty())
       return false;
@@ -177,12 +177,12 @@ std::string StateCopies::sharedCopy(QualType T, Instance &Inst) {
   if (Used == Copies.size()) {
     Copies.push_back(
         Unit.Fresh.fresh("shadow_" + std::to_string(++SharedCount)));
-    Unit.Shared.line(Kept.lasting(declare(T, Copies.back(), Context)));
+    Unit.Shared.line(Storage.declarePersistent(declare(T, Copies.back(), Context)));
   }
   return Copies[Used];
 }
 
-StateCopies::Copying StateCopies::copying(const ShadowVariable &S,
+StateCopies::CopyCode StateCopies::buildCopyCode(const ShadowVariable &S,
                                           const Code &Value, const Code &Copy) {
   const VarDecl *V = S.V;
   const QualType T = V->getType().getUnqualifiedType();
@@ -265,10 +265,10 @@ bool StateCopies::addVariable(Instance &Inst, const ShadowVariable &S,
   bool AtLoop = Inst.P->IsLoop && Inst.P->Loop;
   // For a loop formed by goto, declare the copy after the variable, since its
   // type may be visible only there.
-  bool BehindVariable = Inst.P->IsLoop && !AtLoop && !isKnown(T);
+  bool AfterVariable = Inst.P->IsLoop && !AtLoop && !isKnown(T);
   if (T->isVariablyModifiedType() || (!Inst.P->IsLoop && !isKnown(T)))
     return false;
-  if (BehindVariable && !canFollow(V, *Function))
+  if (AfterVariable && !canFollow(V, *Function))
     return false;
   if (V->getStorageClass() == SC_Register &&
       (!T->isScalarType() || T->isAnyComplexType()))
@@ -287,21 +287,21 @@ bool StateCopies::addVariable(Instance &Inst, const ShadowVariable &S,
   // Copies are compared in every iteration but rarely written. Making them
   // volatile keeps them in memory and saves compile time in functions that have
   // dozens of them.
-  bool InMemory = Kept.WholeProgram &&
+  bool InMemory = Storage.WholeProgram &&
                   (T->isIntegralOrEnumerationType() || T->isPointerType());
   const Code Declared = c::statement(declareValue(
       T, c::list({InMemory ? "volatile" : "", Copy}, " ").str(), Unit));
   if (Declared.empty())
     return false;
   if (!IsShared) {
-    if (BehindVariable)
-      Lines.BehindDeclaration[V].push_back(Declared);
+    if (AfterVariable)
+      Lines.AfterDeclaration[V].push_back(Declared);
     else if (Inst.P->IsLoop)
       Inst.Declarations.push_back(Declared);
     else
-      Unit.Shared.line(Kept.lasting(Declared));
+      Unit.Shared.line(Storage.declarePersistent(Declared));
   }
-  const Copying Own = copying(S, Value, Copy);
+  const CopyCode Own = buildCopyCode(S, Value, Copy);
   if (Own.Differs.empty())
     return false;
   size_t Parts = Inst.State.size();

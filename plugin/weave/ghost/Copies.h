@@ -24,9 +24,9 @@ namespace transver {
 
 class StateCopies {
 public:
-  StateCopies(UnitWeave &Unit, const Saves &Kept, const ShadowPlan &Plan,
+  StateCopies(UnitWeave &Unit, const ShadowStorage &Storage, const ShadowPlan &Plan,
               Equality &Compare, GhostLines &Lines)
-      : Unit(Unit), Context(Unit.Context), Kept(Kept), Plan(Plan),
+      : Unit(Unit), Context(Unit.Context), Storage(Storage), Plan(Plan),
         Compare(Compare), Lines(Lines) {}
 
   /// Starts a new function; the following calls of add() refer to \p C.
@@ -43,23 +43,23 @@ public:
 private:
   /// The code to compare a value with its copy and to save it. Both are empty
   /// if the value cannot be copied.
-  struct Copying {
+  struct CopyCode {
     Code Differs, Save;
   };
   /// A struct of copies, and the functions that save and compare it.
-  struct Together {
+  struct CopyGroup {
     Code Type, Save, Differs;
   };
 
-  Copying copying(const ShadowVariable &S, const Code &Value, const Code &Copy);
+  CopyCode buildCopyCode(const ShadowVariable &S, const Code &Value, const Code &Copy);
   bool addVariable(Instance &Inst, const ShadowVariable &S,
                    const std::string &Number);
   /// Removes the globals that can share a struct from \p Variables and returns
   /// that struct. Returns null if there are fewer than two.
-  const Together *
-  takeTogether(const Place &P,
+  const CopyGroup *
+  takeGroup(const Place &P,
                llvm::SmallVectorImpl<ShadowVariable> &Variables);
-  bool defineTogether(llvm::ArrayRef<ShadowVariable> Variables, Together &T);
+  bool defineGroup(llvm::ArrayRef<ShadowVariable> Variables, CopyGroup &T);
   /// Returns the next copy of type \p T from the pool shared by all instances.
   std::string sharedCopy(clang::QualType T, Instance &Inst);
   /// Returns true if \p D is shadowed at the position of the check for \p P.
@@ -67,13 +67,13 @@ private:
 
   UnitWeave &Unit;
   clang::ASTContext &Context;
-  const Saves &Kept;
+  const ShadowStorage &Storage;
   const ShadowPlan &Plan;
   Equality &Compare;
   GhostLines &Lines;
   const CFA *Function = nullptr;
   std::optional<LocalNames> Locals; ///< Computed on first use.
-  std::map<std::vector<const clang::VarDecl *>, Together> Structures;
+  std::map<std::vector<const clang::VarDecl *>, CopyGroup> Structures;
   llvm::StringMap<std::vector<std::string>>
       Shared; ///< The pool of shared copies, by type.
   unsigned SharedCount = 0;

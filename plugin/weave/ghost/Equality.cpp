@@ -72,7 +72,7 @@ Code Equality::differs(const Code &A, const Code &B, QualType T) {
     Comparer = Unit.Shared.function(
         "differs",
         // Do not inline: there are many call sites, and few calls are reached.
-        Kept.WholeProgram ? "__attribute__((noinline)) int" : "int",
+        Storage.WholeProgram ? "__attribute__((noinline)) int" : "int",
         c::list({declareValue(Pointer, "__transver_x", Unit),
                  declareValue(Pointer, "__transver_y", Unit)}),
         c::braces(c::sequence(

@@ -3,14 +3,14 @@
 #ifndef TRANSVER_WEAVE_GHOST_EQUALITY_H
 #define TRANSVER_WEAVE_GHOST_EQUALITY_H
 
-#include "weave/ghost/Saves.h"
+#include "weave/ghost/ShadowStorage.h"
 
 namespace transver {
 
 class Equality {
 public:
-  Equality(UnitWeave &Unit, const Saves &Kept)
-      : Unit(Unit), Context(Unit.Context), Kept(Kept) {}
+  Equality(UnitWeave &Unit, const ShadowStorage &Storage)
+      : Unit(Unit), Context(Unit.Context), Storage(Storage) {}
 
   /// Returns a condition that is true if the lvalues \p A and \p B of type \p T
   /// differ, or empty code if such values cannot be compared.
@@ -27,7 +27,7 @@ private:
 
   UnitWeave &Unit;
   clang::ASTContext &Context;
-  const Saves &Kept;
+  const ShadowStorage &Storage;
   /// Comparison helpers, by type.
   llvm::DenseMap<const clang::Type *, Code> Comparers;
 };

@@ -19,7 +19,7 @@ constexpr unsigned MaxBlocks = 8;
 
 /// Estimates how many log cells one execution of \p N needs.
 unsigned cellsOf(const NoteAt &N, const ASTContext &Context) {
-  constexpr unsigned Most = 16;
+  constexpr unsigned Max = 16;
   uint64_t Bytes = 0;
   switch (N.What) {
   case Note::Write:
@@ -31,16 +31,16 @@ unsigned cellsOf(const NoteAt &N, const ASTContext &Context) {
     Expr::EvalResult Size;
     const auto *Call = cast<CallExpr>(N.Subject);
     if (Call->getArg(2)->EvaluateAsInt(Size, Context))
-      Bytes = Size.Val.getInt().getLimitedValue(Most);
+      Bytes = Size.Val.getInt().getLimitedValue(Max);
     break;
   }
   case Note::Text:
-    Bytes = Most;
+    Bytes = Max;
     break;
   default:
     return 0;
   }
-  return std::min<uint64_t>(std::max<uint64_t>(Bytes, 4), Most);
+  return std::min<uint64_t>(std::max<uint64_t>(Bytes, 4), Max);
 }
 
 /// Returns the type under which a cell of type \p T is logged.
@@ -71,13 +71,13 @@ Code placeAndSize(const Expr *E, const OperandText &Text) {
 
 } // namespace
 
-MemoryLog::MemoryLog(UnitWeave &Unit, const Saves &Kept, ShadowPlan &Plan,
+MemoryLog::MemoryLog(UnitWeave &Unit, const ShadowStorage &Storage, ShadowPlan &Plan,
                      unsigned Functions)
-    : Unit(Unit), Context(Unit.Context), Kept(Kept),
+    : Unit(Unit), Context(Unit.Context), Storage(Storage),
       Capacity(std::max(MaxCells, Unit.Opts.LogCells)) {
-  if (Kept.WholeProgram && Unit.Opts.FullLogIsError)
-    Unit.Says.need(c::UsesError);
-  if (Kept.WholeProgram || !Plan.usesLog())
+  if (Storage.WholeProgram && Unit.Opts.FullLogIsError)
+    Unit.Prims.markUsed(c::UsesError);
+  if (Storage.WholeProgram || !Plan.usesLog())
     return;
   unsigned Writes = 0;
   llvm::SmallPtrSet<const clang::Type *, 4> Types;
@@ -102,17 +102,17 @@ SmallVector<c::Word, 12> MemoryLog::holes() const {
                                    : "__transver_log_full = 1"});
   return {{"WORD", Unit.AddressType},
           {"SIZE", typeName(Context.getSizeType(), Context)},
-          {"STORAGE", Kept.Storage},
-          {"SAVING", Kept.Saving},
+          {"STORAGE", Storage.StorageClass},
+          {"SAVING", Storage.Saving},
           {"CELLS", Capacity},
           {"BLOCKS", MaxBlocks},
           {"WHENFULL", c::statement(WhenFull)}};
 }
 
 void MemoryLog::use() {
-  if (Kept.WholeProgram || std::exchange(IsDeclared, true))
+  if (Storage.WholeProgram || std::exchange(IsDeclared, true))
     return;
-  Unit.Shared.line(Kept.SavingLine);
+  Unit.Shared.line(Storage.SavingLine);
   Unit.Shared.line(MemoryLogC.lines("declarations", holes()));
   if (HasMixedCells)
     Unit.Shared.line(MemoryLogC.lines("meets", holes()));
@@ -120,7 +120,7 @@ void MemoryLog::use() {
 
 void MemoryLog::useForget() {
   use();
-  if (!Kept.WholeProgram && !std::exchange(Forgets, true))
+  if (!Storage.WholeProgram && !std::exchange(Forgets, true))
     Unit.Shared.line(MemoryLogC.lines("forget", holes()));
 }
 
@@ -141,19 +141,19 @@ Code MemoryLog::functionFor(QualType T) {
   const auto DefineIfSaved = [&](const Code &Call) {
     Unit.Shared.line(c::statements(
         "static void $0($1) { if ($2 && !__transver_log_full) $3; }", Stem,
-        Parameter, Kept.Saving, Call));
+        Parameter, Storage.Saving, Call));
   };
-  if (Kept.WholeProgram) {
+  if (Storage.WholeProgram) {
     DefineIfSaved(
         "__transver_log_add((void *)__transver_p, sizeof *__transver_p, 0)");
     return Logs.emplace_back(OfType{T, Parameter, Stem}).Stem;
   }
   Unit.Shared.line(
-      {Kept.lasting(declare(
+      {Storage.declarePersistent(declare(
            Pointer, c::quote("$0_at[$1]", Stem, Capacity).str(), Context)),
-       Kept.lasting(
+       Storage.declarePersistent(
            declare(T, c::quote("$0_old[$1]", Stem, Capacity).str(), Context)),
-       Kept.lasting(c::quote("unsigned $0_n = 0", Stem))});
+       Storage.declarePersistent(c::quote("unsigned $0_n = 0", Stem))});
   // Log each byte only once. A cell that overlaps a logged cell is logged byte
   // by byte, skipping the logged bytes, whose current values are no longer
   // those at the time of the save.
@@ -172,7 +172,7 @@ Code MemoryLog::functionFor(QualType T) {
                 {"IFMET", IfMet},
                 {"UNSAVED", Unit.isNative() ? Code()
                                             : c::statements("if (!$0) return;",
-                                                            Kept.Saving)}});
+                                                            Storage.Saving)}});
   // This is called at every write; inlining it would dominate the code size.
   Unit.Shared.line(c::statements(
       Unit.isNative() ? "static __attribute__((noinline)) void $0_add($1) $2"
@@ -185,20 +185,20 @@ Code MemoryLog::functionFor(QualType T) {
 
 Code MemoryLog::bytesFunction() {
   auto Words = holes();
-  if (!Kept.WholeProgram)
+  if (!Storage.WholeProgram)
     Words.push_back({"BYTE", functionFor(Context.UnsignedCharTy)});
   return Unit.Shared.function(
       "log_bytes", "void",
       c::quote("void *p, $0 n", typeName(Context.getSizeType(), Context)),
-      Kept.WholeProgram ? c::statements("{ if ($0 && !__transver_log_full) "
+      Storage.WholeProgram ? c::statements("{ if ($0 && !__transver_log_full) "
                                         "__transver_log_add(p, n, 0); }",
-                                        Kept.Saving)
+                                        Storage.Saving)
                         : MemoryLogC.body("bytes", Words));
 }
 
 Code MemoryLog::blockFunction(StringRef What) {
   const std::string Stem = "log_" + What.str();
-  if (Kept.WholeProgram)
+  if (Storage.WholeProgram)
     return "__transver_" + Stem;
   use();
   if (!std::exchange(HasBlocks, true))
@@ -245,7 +245,7 @@ Code MemoryLog::note(const NoteAt &N, const OperandText &Text) {
   const auto Argument = [&](unsigned Index) {
     return Text(Call->getArg(Index));
   };
-  const auto BytesOfText = [&](const Code &Pointer) {
+  const auto StringSize = [&](const Code &Pointer) {
     return c::call(lengthFunction(Unit, "log_length", "char", 1), Pointer);
   };
   switch (N.What) {
@@ -263,7 +263,7 @@ Code MemoryLog::note(const NoteAt &N, const OperandText &Text) {
     return c::call(bytesFunction(), {Argument(0), Argument(2)});
   case Note::Text: {
     const Code Function = bytesFunction();
-    return c::call(Function, {Argument(0), BytesOfText(Argument(1))});
+    return c::call(Function, {Argument(0), StringSize(Argument(1))});
   }
   case Note::WriteWide:
   case Note::WriteBytesWide:
@@ -273,7 +273,7 @@ Code MemoryLog::note(const NoteAt &N, const OperandText &Text) {
             c::statements(
                 "{ if (__transver_wide && $0 && !__transver_log_full) "
                 "__transver_log_add(p, n, 1); }",
-                Kept.Saving)),
+                Storage.Saving)),
         placeAndSize(N.Subject, Text));
   case Note::Born: {
     const Code Function = blockFunction("born");
@@ -282,7 +282,7 @@ Code MemoryLog::note(const NoteAt &N, const OperandText &Text) {
         Function,
         {Text(Call),
          Name.contains("dup") // The block has the size of its string.
-             ? c::quote("($0 ? $1 : 0)", Text(Call), BytesOfText(Text(Call)))
+             ? c::quote("($0 ? $1 : 0)", Text(Call), StringSize(Text(Call)))
              : Name.contains("calloc")
                    ? c::quote("$0 * $1", Argument(0), Argument(1))
                    : Argument(Call->getNumArgs() - 1)});
@@ -295,7 +295,7 @@ Code MemoryLog::note(const NoteAt &N, const OperandText &Text) {
 }
 
 Code MemoryLog::prologue(bool StartsOthers) const {
-  return Kept.WholeProgram ? programLog(Context, Capacity,
+  return Storage.WholeProgram ? programLog(Context, Capacity,
                                         Unit.Opts.FullLogIsError, StartsOthers)
                            : Code();
 }

@@ -24,7 +24,7 @@ class MemoryLog {
 public:
   /// Sizes the log for the writes in \p Plan. \p Functions is the number of
   /// functions in the unit.
-  MemoryLog(UnitWeave &Unit, const Saves &Kept, ShadowPlan &Plan,
+  MemoryLog(UnitWeave &Unit, const ShadowStorage &Storage, ShadowPlan &Plan,
             unsigned Functions);
 
   /// Declares the log, unless it is already declared.
@@ -54,7 +54,7 @@ private:
 
   UnitWeave &Unit;
   clang::ASTContext &Context;
-  const Saves &Kept;
+  const ShadowStorage &Storage;
   unsigned Capacity = 0; ///< The number of cells per type.
   bool IsDeclared = false, HasBlocks = false, Forgets = false;
   bool HasMixedCells = false; ///< Cells of several types, which may overlap.

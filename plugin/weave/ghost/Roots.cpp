@@ -116,7 +116,7 @@ Roots::Roots(UnitWeave &Unit, UnitCFAs &CFAs, Blocks &Sets)
     : Unit(Unit), Sets(Sets) {
   size_t Count = CFAs.Functions.size();
   HasStatics.assign(Count, false);
-  std::vector<CallGraph::Node> Ending;
+  std::vector<CallGraph::Node> TerminatingLoops;
   for (unsigned I = 0; I < Count; ++I)
     Bodies.push_back(std::make_unique<Body>());
   Scan Walk(Bodies, AddressTaken);
@@ -125,7 +125,7 @@ Roots::Roots(UnitWeave &Unit, UnitCFAs &CFAs, Blocks &Sets)
     const Body &Found = *Bodies[I];
     HasStatics[I] = Found.HasStatics;
     if (!Found.Threads.empty() && !std::exchange(Sets.HasThreads, true) &&
-        Sets.neverLoses() && !Unit.Opts.IsQuiet && Unit.Opts.Report.empty())
+        Sets.neverReportsLeaks() && !Unit.Opts.IsQuiet && Unit.Opts.Report.empty())
       Unit.Context.getDiagnostics().Report(
           Found.Threads[0]->getLocation(),
           Unit.Context.getDiagnostics().getCustomDiagID(
@@ -135,9 +135,9 @@ Roots::Roots(UnitWeave &Unit, UnitCFAs &CFAs, Blocks &Sets)
               "them"));
     if (llvm::any_of(Targets.sitesIn(I).Calls,
                      [&](const CallExpr *Call) { return mayEnd(CFAs, Call); }))
-      Ending.push_back(I);
+      TerminatingLoops.push_back(I);
   }
-  Noted = CallGraph::get(CFAs).reaching(Ending);
+  Noted = CallGraph::get(CFAs).reaching(TerminatingLoops);
 }
 
 /// True if V may hold a pointer: as a pointer, as an integer of that size, or
@@ -232,12 +232,12 @@ void Roots::noteBehind(const DeclStmt &S, const Stmt *Parent, bool WithLocals,
         Variables.push_back(V);
   for (const VarDecl *V : Variables) {
     Codes Steps;
-    if (Sets.takesTurns())
+    if (Sets.isSequentialized())
       Steps.push_back(c::cast("void", c::literal(StepNotes)));
     for (const Code &Word :
          Sets.rootFunctions(V->isStaticLocal() ? "ROOT" : "PUSH"))
       Steps.push_back(note(Word, *V));
-    const Code Own = Sets.takesTurns() ? c::braces(c::sequence(Steps))
+    const Code Own = Sets.isSequentialized() ? c::braces(c::sequence(Steps))
                                        : c::statement(c::sequence(Steps));
     if (!unregister(*V, Unit))
       refuse(*V, "it is declared 'register'");

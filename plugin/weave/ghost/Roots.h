@@ -26,7 +26,7 @@ public:
 
   /// True if function I has variables to register.
   bool concerns(unsigned I) const {
-    return !Sets.followsOne() && !Sets.neverLoses() &&
+    return !Sets.tracksOneBlock() && !Sets.neverReportsLeaks() &&
            (Noted[I] || HasStatics[I]);
   }
 

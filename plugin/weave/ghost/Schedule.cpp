@@ -40,15 +40,15 @@ constexpr c::Fixed ScheduleC{
 };
 
 /// Returns the first iteration in which the state of \p P is worth copying.
-static uint64_t firstRound(const Place &P, const ASTContext &Context) {
+static uint64_t getFirstSaveIteration(const Place &P, const ASTContext &Context) {
   // Copying this many bytes costs about as much as one iteration.
-  constexpr uint64_t BytesPerRound = 64;
+  constexpr uint64_t BytesPerIteration = 64;
   uint64_t Bytes = 0;
   for (const ShadowVariable &V : P.Shadow)
     if (!V.V->getType()->isIncompleteType() &&
         !V.V->getType()->isVariablyModifiedType())
       Bytes += Context.getTypeSizeInChars(V.V->getType()).getQuantity();
-  return std::max<uint64_t>(1, Bytes / BytesPerRound);
+  return std::max<uint64_t>(1, Bytes / BytesPerIteration);
 }
 
 void Shadows::addSchedule(Instance &Inst, const std::string &Number) {
@@ -56,7 +56,7 @@ void Shadows::addSchedule(Instance &Inst, const std::string &Number) {
   const Code &Word = Unit.AddressType;
   // With the program-wide log, the `Saving` ghost records every save, so the
   // schedule's helper can make the nondeterministic choice itself.
-  const bool DueChooses = Kept.WholeProgram && P.UsesLog;
+  const bool DueChooses = Storage.WholeProgram && P.UsesLog;
   // Once the default __transver_choose has run, it is known to return 0 always,
   // so skip further calls.
   Inst.Choice =
@@ -64,25 +64,25 @@ void Shadows::addSchedule(Instance &Inst, const std::string &Number) {
   const auto Helper = [&](StringRef Stem, const char *Parameters,
                           StringRef Part) {
     SmallVector<c::Word, 4> Words = {{"WORD", Word},
-                                     {"SAVING", Kept.Saving},
-                                     {"CHOSEN", Unit.Says.choice()}};
+                                     {"SAVING", Storage.Saving},
+                                     {"CHOSEN", Unit.Prims.choice()}};
     Words.push_back(
         {"ASK", DueChooses ? ScheduleC.body("ask", Words) : "return 0;"});
     return Unit.Shared.function(Stem, "__attribute__((noinline)) int",
                                 c::quote(Parameters, Word),
                                 ScheduleC.body(Part, Words));
   };
-  if (P.UsesLog && !Kept.WholeProgram) {
-    Unit.Shared.line(Kept.lasting("unsigned long __transver_saves = 0"));
+  if (P.UsesLog && !Storage.WholeProgram) {
+    Unit.Shared.line(Storage.declarePersistent("unsigned long __transver_saves = 0"));
     for (const char *Name : {"turns", "owner", "patience"})
       Unit.Shared.line(
-          Kept.lasting(c::quote("$0 __transver_$1 = 0", Word, Name)));
-    Unit.Shared.line(Kept.lasting("int __transver_taken = 0"));
+          Storage.declarePersistent(c::quote("$0 __transver_$1 = 0", Word, Name)));
+    Unit.Shared.line(Storage.declarePersistent("int __transver_taken = 0"));
   }
-  const Code First = firstRound(P, Unit.Context),
+  const Code First = getFirstSaveIteration(P, Unit.Context),
              Turn = Unit.Fresh.fresh("turn_" + Number);
   if (!P.IsLoop) {
-    Unit.Shared.line(Kept.lasting(c::quote("$0 $1[5]", Word, Turn)));
+    Unit.Shared.line(Storage.declarePersistent(c::quote("$0 $1[5]", Word, Turn)));
     Inst.Due =
         c::call(Helper("due_deeper", "$0 *turn, $0 frame, $0 first",
                        P.UsesLog ? "recursion_with_log" : "recursion"),
@@ -104,11 +104,11 @@ void Shadows::addSchedule(Instance &Inst, const std::string &Number) {
   }
   if (!P.UsesLog)
     return;
-  if (!Kept.WholeProgram) {
+  if (!Storage.WholeProgram) {
     Inst.Differs.insert(Inst.Differs.begin(),
-                        c::quote("$0[3] != $1", Turn, Kept.Saving));
+                        c::quote("$0[3] != $1", Turn, Storage.Saving));
     Inst.Save.push_back(
-        c::quote("$0[3] = $1 = ++__transver_saves", Turn, Kept.Saving));
+        c::quote("$0[3] = $1 = ++__transver_saves", Turn, Storage.Saving));
     return;
   }
   // Keep this code short: it is repeated at every loop and dominates compile

@@ -14,7 +14,7 @@ namespace transver {
 static constexpr const char *NoDebug = "__attribute__((nodebug))";
 
 /// Derives the planning options from the plugin options and the automata.
-static PlanOptions wanted(const UnitWeave &Unit) {
+static PlanOptions getPlanOptions(const UnitWeave &Unit) {
   PlanOptions W;
   for (const Automaton *A : Unit.Automata) {
     W.Loops |= A->ForEach == Automaton::Each::Loop;
@@ -31,7 +31,7 @@ static PlanOptions wanted(const UnitWeave &Unit) {
         return A->ForEach != Automaton::Each::Loop ||
                A->Property == EndFormula || A->Property == ServedFormula;
       })) {
-    W.Ending = Unit.Ending;
+    W.Ending = Unit.TerminatingLoops;
     W.SkipsCounted = Unit.Opts.Prof == Profile::Native;
   }
   W.WholeProgram = Unit.Opts.IsPart && W.Shadows && !W.Repeats &&
@@ -39,29 +39,29 @@ static PlanOptions wanted(const UnitWeave &Unit) {
   return W;
 }
 
-static Saves savesFor(const ShadowPlan &Plan, UnitWeave &Unit) {
-  const PlanOptions Wanted = wanted(Unit);
-  const bool IsRun = Unit.isNative() && Wanted.Shadows;
-  Saves Kept;
-  if (IsRun && Unit.Context.getTargetInfo().isTLSSupported())
-    Kept.Storage = "static __thread";
-  if ((Kept.WholeProgram = Wanted.WholeProgram)) {
-    Kept.Saving = "__transver_saving";
-    Kept.Storage = c::list({NoDebug, Kept.Storage}, " ");
+static ShadowStorage chooseStorage(const ShadowPlan &Plan, UnitWeave &Unit) {
+  const PlanOptions Wanted = getPlanOptions(Unit);
+  const bool IsNative = Unit.isNative() && Wanted.Shadows;
+  ShadowStorage Storage;
+  if (IsNative && Unit.Context.getTargetInfo().isTLSSupported())
+    Storage.StorageClass = "static __thread";
+  if ((Storage.WholeProgram = Wanted.WholeProgram)) {
+    Storage.Saving = "__transver_saving";
+    Storage.StorageClass = c::list({NoDebug, Storage.StorageClass}, " ");
   } else if (Wanted.Shadows &&
              (Plan.usesLog() || llvm::count_if(Plan.Places, [](const Place &P) {
                                   return P.Refusal.empty();
                                 }) > 1)) {
-    Kept.Saving = Unit.Fresh.fresh("saving");
-    Kept.SavingLine = Kept.lasting(
-        c::quote("$0 $1 = 0", IsRun ? "unsigned long" : "int", Kept.Saving));
+    Storage.Saving = Unit.Fresh.fresh("saving");
+    Storage.SavingLine = Storage.declarePersistent(
+        c::quote("$0 $1 = 0", IsNative ? "unsigned long" : "int", Storage.Saving));
   }
-  return Kept;
+  return Storage;
 }
 
 Shadows::Shadows(UnitWeave &Unit, UnitCFAs &CFAs)
-    : Unit(Unit), CFAs(CFAs), Plan(CFAs, wanted(Unit)),
-      Kept(savesFor(Plan, Unit)) {
+    : Unit(Unit), CFAs(CFAs), Plan(CFAs, getPlanOptions(Unit)),
+      Storage(chooseStorage(Plan, Unit)) {
   if (!Unit.Opts.Loops.empty() && Plan.Places.empty()) {
     DiagnosticsEngine &Diags = Unit.Context.getDiagnostics();
     Diags.Report(Diags.getCustomDiagID(DiagnosticsEngine::Error,
@@ -72,16 +72,16 @@ Shadows::Shadows(UnitWeave &Unit, UnitCFAs &CFAs)
 }
 
 Code Shadows::choice() const {
-  return Kept.Saving.empty()
-             ? Unit.Says.choice()
-             : c::quote("!$0 && $1", Kept.Saving, Unit.Says.choice());
+  return Storage.Saving.empty()
+             ? Unit.Prims.choice()
+             : c::quote("!$0 && $1", Storage.Saving, Unit.Prims.choice());
 }
 
 void Shadows::prepare(unsigned I, const CFA &C, std::vector<Site> &Sites) {
   Current = I;
   Lines = GhostLines();
   Copies.begin(C);
-  std::map<std::pair<unsigned, const Place *>, Instance *> Made;
+  std::map<std::pair<unsigned, const Place *>, Instance *> FormBuilder;
   llvm::erase_if(Sites, [&](Site &S) {
     const Automaton &A = *Unit.Automata[S.Automaton];
     if (!A.isPerPlace())
@@ -93,7 +93,7 @@ void Shadows::prepare(unsigned I, const CFA &C, std::vector<Site> &Sites) {
     // The loop is unreachable, or the function is not recursive.
     if (!P || (HasShadow && !P->IsLoop && !P->IsRecursive))
       return true;
-    auto [Found, New] = Made.try_emplace({S.Automaton, P}, nullptr);
+    auto [Found, New] = FormBuilder.try_emplace({S.Automaton, P}, nullptr);
     StringRef Refusal = HasShadow ? P->Refusal : P->NoInstance;
     if (New)
       Found->second = Refusal.empty() ? make(*P, S.Automaton, C) : nullptr;
@@ -166,7 +166,7 @@ void Shadows::report(const Place &P, unsigned Automaton, const CFA &C) {
 /// Returns true if a loop's ghosts should be declared at the start of the
 /// function. CBMC 6.6 havocs a block's variables when a `goto` leaves and
 /// reenters the block, which would make a state appear to be saved.
-static bool canStandAtEntry(const Instance &Inst, const CFA &C,
+static bool shouldDeclareAtEntry(const Instance &Inst, const CFA &C,
                             const UnitWeave &Unit) {
   return Unit.Opts.Prof != Profile::Native &&
          llvm::any_of(C.Locations,
@@ -181,14 +181,14 @@ Instance *Shadows::make(const Place &P, unsigned Automaton, const CFA &C) {
   Instance &Inst = *Instances.emplace_back(std::make_unique<Instance>());
   Inst.P = &P;
   const std::string Number = std::to_string(Instances.size());
-  if (!Kept.SavingLine.empty())
-    Unit.Shared.line(Kept.SavingLine);
+  if (!Storage.SavingLine.empty())
+    Unit.Shared.line(Storage.SavingLine);
   const auto Define = [&](const std::string &Stem, const Local &L) {
     const std::string Name = Unit.Fresh.fresh(Stem + "_" + Number);
     const Code Definition = defineLocal(L, Name);
     if (!P.IsLoop && !isAuto(L)) {
       Unit.Shared.line(
-          (A.Shadows.empty() ? Saves() : Kept).lasting(Definition));
+          (A.Shadows.empty() ? ShadowStorage() : Storage).declarePersistent(Definition));
     } else {
       Inst.Declarations.push_back(Definition);
       Inst.OfFunction.push_back(L);
@@ -212,18 +212,18 @@ Instance *Shadows::make(const Place &P, unsigned Automaton, const CFA &C) {
              ("'" + V->getName() + "' cannot be copied here").str());
       return nullptr;
     }
-    if (P.UsesLog && !Kept.WholeProgram) {
+    if (P.UsesLog && !Storage.WholeProgram) {
       Log.use();
       Inst.Differs.push_back(c::call("__transver_log_differs"));
       Inst.Save.push_back(c::call("__transver_log_reset"));
-    } else if (Kept.WholeProgram && P.ReadsShared && !Unit.Opts.Unfair &&
+    } else if (Storage.WholeProgram && P.ReadsShared && !Unit.Opts.Unfair &&
                !P.UsesLog) {
       Inst.Differs.push_back("__transver_others");
     }
     if (Unit.isNative())
       addSchedule(Inst, Number);
-    else if (!Kept.Saving.empty())
-      Inst.Save.push_back(c::assign(Kept.Saving, 1));
+    else if (!Storage.Saving.empty())
+      Inst.Save.push_back(c::assign(Storage.Saving, 1));
     report(P, Automaton, C);
   }
   placeGhosts(Inst, C);
@@ -232,11 +232,11 @@ Instance *Shadows::make(const Place &P, unsigned Automaton, const CFA &C) {
 
 void Shadows::placeGhosts(Instance &Inst, const CFA &C) {
   const Place &P = *Inst.P;
-  if (Kept.WholeProgram)
+  if (Storage.WholeProgram)
     for (Code &Line : Inst.Declarations)
       Line = c::list({NoDebug, Line}, " ");
   const bool HasStatement = P.IsLoop && P.Loop;
-  if (HasStatement && !canStandAtEntry(Inst, C, Unit))
+  if (HasStatement && !shouldDeclareAtEntry(Inst, C, Unit))
     return Lines.BeforeLoop[P.Loop].append(Inst.Declarations);
   Lines.AtEntry.append(Inst.Declarations);
   if (HasStatement)

@@ -49,7 +49,7 @@ public:
   /// end of their lifetime, or empty code if none can be in the log.
   Code forget(llvm::ArrayRef<const clang::VarDecl *> Variables);
   /// Returns a unit-wide soundness caveat, or an empty string.
-  std::string whyNoProof() const { return Plan.whyNotAll(); }
+  std::string getSoundnessCaveat() const { return Plan.whyNotAll(); }
   /// Expands NONDET() for an instance. It is false once any state has been
   /// saved.
   Code choice() const;
@@ -71,10 +71,10 @@ private:
   UnitWeave &Unit;
   UnitCFAs &CFAs;
   ShadowPlan Plan;
-  const Saves Kept;
-  Equality Compare{Unit, Kept};
-  StateCopies Copies{Unit, Kept, Plan, Compare, Lines};
-  MemoryLog Log{Unit, Kept, Plan, unsigned(CFAs.Functions.size())};
+  const ShadowStorage Storage;
+  Equality Compare{Unit, Storage};
+  StateCopies Copies{Unit, Storage, Plan, Compare, Lines};
+  MemoryLog Log{Unit, Storage, Plan, unsigned(CFAs.Functions.size())};
   std::vector<std::unique_ptr<Instance>> Instances;
   unsigned Refused = 0;
   unsigned Current = 0; ///< The function last passed to prepare().

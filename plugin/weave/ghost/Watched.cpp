@@ -48,7 +48,7 @@ bool anyAction(const Site &S, llvm::function_ref<bool(const Action &)> Is) {
   });
 }
 
-bool adds(const Action &Act) { return asks(Act, "ADD"); }
+bool adds(const Action &Act) { return usesBuildingBlock(Act, "ADD"); }
 
 /// True if a variable of type T may hold a pointer, possibly as an integer.
 bool mayHoldPointer(QualType T, const ASTContext &Context) {
@@ -238,11 +238,11 @@ static llvm::BitVector findEndingFunctions(UnitCFAs &CFAs) {
                   (F->isNoReturn() || externalOf(*F) == External::Stateful ||
                    externalOf(*F) == External::Ends));
   };
-  std::vector<CallGraph::Node> Ending = {Graph.externalNode()};
+  std::vector<CallGraph::Node> TerminatingLoops = {Graph.externalNode()};
   for (unsigned I = 0; I < Graph.numFunctions(); ++I)
     if (llvm::any_of(CFAs.calls().sitesIn(I).Calls, MayExit))
-      Ending.push_back(I);
-  return Graph.reaching(Ending);
+      TerminatingLoops.push_back(I);
+  return Graph.reaching(TerminatingLoops);
 }
 
 Watched::~Watched() = default;
@@ -250,8 +250,8 @@ Watched::~Watched() = default;
 Watched::Watched(UnitWeave &Unit, UnitCFAs &CFAs)
     : Unit(Unit), Bodies(CFAs.Functions.size()), MayEnd(Bodies.size()) {
   for (const Automaton *A : Unit.Automata) {
-    AsksWithin |= asks(*A, "WITHIN");
-    AsksLost |= asks(*A, "LOST");
+    AsksWithin |= usesBuildingBlock(*A, "WITHIN");
+    AsksLost |= usesBuildingBlock(*A, "LOST");
   }
   for (unsigned I = 0; I < Bodies.size(); ++I) {
     Bodies[I].walk(CFAs.Functions[I].Decl->getBody());
@@ -295,10 +295,10 @@ bool Watched::isNeedless(Site &S) const {
   const FunctionDecl *Callee = Call->getDirectCallee();
   if (Callee && isToldByUser(Callee->getName()) &&
       anyAction(S, [](const Action &Act) {
-        return adds(Act) || asks(Act, "REMOVE") || asks(Act, "HAS");
+        return adds(Act) || usesBuildingBlock(Act, "REMOVE") || usesBuildingBlock(Act, "HAS");
       }))
     return true;
-  auto Keeps = [](const Action &Act) { return asks(Act, "KEEP"); };
+  auto Keeps = [](const Action &Act) { return usesBuildingBlock(Act, "KEEP"); };
   return anyAction(S, Keeps) &&
          !anyAction(S, [&](const Action &Act) { return !Keeps(Act); });
 }
@@ -419,7 +419,7 @@ void Watched::tellOfDeclarations(const Body &B, bool MayEnd, bool HasStatics) {
 void Watched::addSites(const Body &B, const CFA &C, std::vector<Site> &Sites) {
   std::vector<Site> Own;
   for (const Site &Adds : Sites) {
-    if (!anyAction(Adds, adds) || !asks(*Unit.Automata[Adds.Automaton], "LOST"))
+    if (!anyAction(Adds, adds) || !usesBuildingBlock(*Unit.Automata[Adds.Automaton], "LOST"))
       continue;
     const PresumedLoc At = Unit.Context.getSourceManager().getPresumedLoc(
         locationOf(Adds, *C.Function));

@@ -14,7 +14,7 @@ using namespace clang;
 namespace transver {
 namespace {
 
-StringRef whyNoTemporary(Use U) {
+StringRef getTemporaryFailure(Use U) {
   return U.hasBlock()
              ? "the type of an operand has no name here"
              : "the operand has side effects, and there is no block for a "
@@ -49,11 +49,11 @@ void writeBefore(FunctionWeave &W, const SiteList &Sites, Frame &F) {
         F.Before.push_back(Line);
         continue;
       }
-      for (; F.SaidCount < F.Before.size(); ++F.SaidCount)
-        F.Said.insert(F.Before[F.SaidCount].str());
-      if (F.Said.insert(Line.str()).second) {
+      for (; F.NumEmitted < F.Before.size(); ++F.NumEmitted)
+        F.Emitted.insert(F.Before[F.NumEmitted].str());
+      if (F.Emitted.insert(Line.str()).second) {
         F.Before.push_back(Line);
-        ++F.SaidCount;
+        ++F.NumEmitted;
       }
     }
 }
@@ -66,14 +66,14 @@ void weaveConversion(FunctionWeave &W, const Expr *E, const Expr *Operand,
     return writeBefore(W, Sites, *U.F);
   }
   const TokenRange R = W.Unit.RangeOf.of(Operand);
-  if (R.empty() || U.AheadOnly ||
+  if (R.empty() || U.MustHoist ||
       isa<OpaqueValueExpr>(Operand->IgnoreImplicit()))
-    return W.Book.refuse(Sites, "the converted value has no place of its own");
+    return W.Outcomes.refuse(Sites, "the converted value has no place of its own");
   if (!IsRepeatable && !W.Temps.canDeclare(Operand->getType(), U))
-    return W.Book.refuse(Sites, whyNoTemporary(U));
+    return W.Outcomes.refuse(Sites, getTemporaryFailure(U));
   // Wrap the operand, so that the conversion applies to the wrapped value.
   Form F;
-  F.Value = W.Made.hold(Operand, U, !IsRepeatable, F.Steps);
+  F.Value = W.FormBuilder.hold(Operand, U, !IsRepeatable, F.Steps);
   F.Steps.append(
       W.Write.calls(Sites, IsRepeatable ? "C" : "T", [&](const Expr *X) {
         return isSameValue(X, Operand) ? F.Value : W.Program.textOf(X);
@@ -81,19 +81,19 @@ void weaveConversion(FunctionWeave &W, const Expr *E, const Expr *Operand,
   if (F.Steps.empty())
     return;
   W.Unit.Edits.replace(R, c::parens(F.whole()));
-  W.Made.seal(E);
-  W.Made.seal(E->IgnoreParenImpCasts());
+  W.FormBuilder.seal(E);
+  W.FormBuilder.seal(E->IgnoreParenImpCasts());
   I.Woven = I.Replaced = true;
   ++I.Depth;
 }
 
-void weaveChosen(FunctionWeave &W, const BinaryConditionalOperator &E, Use U,
+void weaveElvisConversion(FunctionWeave &W, const BinaryConditionalOperator &E, Use U,
                  const SiteList &Sites, ExprInfo &I) {
   const Expr *Common = E.getCommon();
   const TokenRange R = W.Unit.RangeOf.of(Common);
-  if (R.empty() || U.AheadOnly || !W.Temps.canDeclare(Common->getType(), U))
-    return W.Book.refuse(Sites, "the converted value cannot be held");
-  const KeptValue K = W.Temps.keep(Common, Common->getType(), U);
+  if (R.empty() || U.MustHoist || !W.Temps.canDeclare(Common->getType(), U))
+    return W.Outcomes.refuse(Sites, "the converted value cannot be held");
+  const HeldValue K = W.Temps.keep(Common, Common->getType(), U);
   const Codes Checks =
       W.Write.calls(Sites, "T", [&](const Expr *) { return K.Value; });
   if (Checks.empty())
@@ -106,21 +106,21 @@ void weaveChosen(FunctionWeave &W, const BinaryConditionalOperator &E, Use U,
 }
 
 void weaveAccess(FunctionWeave &W, const Expr *E, Use U, const SiteList &Sites,
-                 bool MayBeAhead, ExprInfo &I) {
+                 bool MayHoist, ExprInfo &I) {
   // Wrap the pointer or the index, so that the result is still an lvalue.
   const Expr *Pointer = pointerOrIndex(E);
   const auto *Subscript = dyn_cast<ArraySubscriptExpr>(E);
   const Expr *Base = Subscript ? Subscript->getBase() : nullptr;
   I.Woven = true;
-  if (MayBeAhead && U.isFirst() && Pointer && W.Program.isRepeatable(Pointer) &&
+  if (MayHoist && U.isFirst() && Pointer && W.Program.isRepeatable(Pointer) &&
       (!Base || W.Program.isRepeatable(Base)))
     return writeBefore(W, Sites, *U.F);
   I.Replaced = true;
-  if (!Pointer || U.AheadOnly)
-    return W.Book.refuse(Sites, Pointer
-                                    ? U.whyAhead()
+  if (!Pointer || U.MustHoist)
+    return W.Outcomes.refuse(Sites, Pointer
+                                    ? U.getHoistingFailure()
                                     : "this kind of lvalue cannot be wrapped");
-  const auto Asks = [&](const Expr *Part) {
+  const auto Uses = [&](const Expr *Part) {
     return llvm::any_of(Sites, [&](const Site *S) {
       return namesCapture(W.Unit, *S, [&](unsigned, const Expr *X) {
         return X && isSameValue(X, Part);
@@ -129,10 +129,10 @@ void weaveAccess(FunctionWeave &W, const Expr *E, Use U, const SiteList &Sites,
   };
   // The operands of `p[i]` are unsequenced. If the check uses `p`, wrap `p`; if
   // `i` is used too or has side effects, wrap the whole access.
-  bool AsksBase = Base && Asks(Base);
+  bool UsesBase = Base && Uses(Base);
   bool IsWhole =
-      AsksBase && (Asks(Pointer) || W.Program.InfoOf.lookup(Pointer).Writes);
-  if (AsksBase && !IsWhole)
+      UsesBase && (Uses(Pointer) || W.Program.InfoOf.lookup(Pointer).Writes);
+  if (UsesBase && !IsWhole)
     Pointer = Base;
   llvm::SmallVector<const Expr *, 2> Parts = {Pointer};
   if (IsWhole) {
@@ -142,11 +142,11 @@ void weaveAccess(FunctionWeave &W, const Expr *E, Use U, const SiteList &Sites,
   for (const Expr *Part : Parts)
     if ((IsWhole || !W.Program.isRepeatable(Part)) &&
         !W.Temps.canDeclare(Part->getType(), U))
-      return W.Book.refuse(Sites, whyNoTemporary(U));
+      return W.Outcomes.refuse(Sites, getTemporaryFailure(U));
   Form F;
   Codes Held;
   for (const Expr *Part : Parts)
-    Held.push_back(W.Made.hold(Part, U, IsWhole, F.Steps));
+    Held.push_back(W.FormBuilder.hold(Part, U, IsWhole, F.Steps));
   const OperandText TextOf = [&](const Expr *X) {
     for (size_t N = 0; N < Parts.size(); ++N)
       if (isSameValue(X, Parts[N]))
@@ -164,15 +164,15 @@ void weaveAccess(FunctionWeave &W, const Expr *E, Use U, const SiteList &Sites,
   OfPointer.Woven = OfPointer.Replaced = true;
   for (const Expr *Inner :
        {Pointer, stripWithoutTokens(Pointer), Pointer->IgnoreParenImpCasts()})
-    W.Made.seal(Inner);
+    W.FormBuilder.seal(Inner);
   W.Unit.Edits.replace(W.Unit.RangeOf.of(IsWhole ? E : Pointer),
                        c::quote(IsWhole ? "(*($0))" : "($0)", F.whole()));
 }
 
 void weaveLoad(FunctionWeave &W, const Expr *LValue, Use U,
                const SiteList &Sites, ExprInfo &I) {
-  if (W.Unit.RangeOf.of(LValue).empty() || U.AheadOnly)
-    return W.Book.refuse(Sites,
+  if (W.Unit.RangeOf.of(LValue).empty() || U.MustHoist)
+    return W.Outcomes.refuse(Sites,
                          "the object that is read has no place of its own");
   const bool Pure = W.Program.isRepeatable(LValue);
   if (Pure && U.isFirst()) {
@@ -182,12 +182,12 @@ void weaveLoad(FunctionWeave &W, const Expr *LValue, Use U,
     return;
   }
   if (!Pure && (!U.hasBlock() || !W.Temps.canHold(LValue, U)))
-    return W.Book.refuse(
+    return W.Outcomes.refuse(
         Sites, U.hasBlock() ? "the object that is read cannot be held"
                             : "the object that is read has side effects, and "
                               "there is no block for a temporary");
   Form F;
-  F.Value = W.Made.holdLValue(LValue, U, false, F.Steps);
+  F.Value = W.FormBuilder.holdLValue(LValue, U, false, F.Steps);
   F.Steps.append(W.Write.calls(Sites, Pure ? "C" : "T", [&](const Expr *X) {
     return X->IgnoreParens() == LValue->IgnoreParens() ? F.Value
                                                        : W.Program.textOf(X);
@@ -198,11 +198,11 @@ void weaveLoad(FunctionWeave &W, const Expr *LValue, Use U,
   I.Replaced |= !Pure;
   ++I.Depth;
   if (Pure)
-    W.Made.ChecksIn[LValue] = F.Steps;
+    W.FormBuilder.ChecksIn[LValue] = F.Steps;
   else
-    W.Made.ChecksIn.erase(LValue);
+    W.FormBuilder.ChecksIn.erase(LValue);
   W.Program.InfoOf[LValue] = I;
-  W.Made.place(LValue, F);
+  W.FormBuilder.place(LValue, F);
 }
 
 } // namespace transver

@@ -99,23 +99,23 @@ Code labelOf(const SwitchCase *Label, const ASTContext &Context) {
 } // namespace
 
 void weaveCondition(FunctionWeave &W, const Expr *E, Use U,
-                    const SiteList &Sites, bool ValueCounts) {
+                    const SiteList &Sites, bool IsValueNeeded) {
   const QualType Type = decayed(E->getType().getUnqualifiedType(), W.Context);
-  if (ValueCounts && !W.Temps.canDeclare(Type, U))
-    return W.Book.refuse(Sites, "the value of the condition cannot be held");
+  if (IsValueNeeded && !W.Temps.canDeclare(Type, U))
+    return W.Outcomes.refuse(Sites, "the value of the condition cannot be held");
   Codes WhenTrue, WhenFalse;
   for (const Site *S : Sites)
     (S->E->Op.Truth ? WhenTrue : WhenFalse).append(W.Write.calls(S, "C"));
   if (WhenTrue.empty() && WhenFalse.empty())
     return;
   const TokenRange R = W.Unit.RangeOf.of(E);
-  if (ValueCounts)
+  if (IsValueNeeded)
     return W.Unit.Edits.replace(R, c::quote("($0 = $1, $0 ? ($2) : ($3), $0)",
                                             W.Temps.temporary(Type, U),
                                             c::tokens(R), c::block(WhenTrue),
                                             c::block(WhenFalse)));
   const bool IsPrimary =
-      !W.Made.isPlaced(E) &&
+      !W.FormBuilder.isPlaced(E) &&
       isa<DeclRefExpr, CallExpr, MemberExpr, ArraySubscriptExpr>(E);
   W.Unit.Edits.replace(
       R, c::quote(WhenFalse.empty()  ? "($0 && ($1, 1))"
@@ -129,24 +129,24 @@ void weaveSwitch(FunctionWeave &W, const SwitchStmt *S, Frame &Fr) {
   // Code after a case label would also run on fall-through. Instead, pass the
   // controlling value to a helper that switches over the same labels.
   Codes Cases;
-  llvm::DenseSet<const SwitchCase *> Told;
-  bool TellsDefault = false;
+  llvm::DenseSet<const SwitchCase *> Handled;
+  bool HasDefault = false;
   for (const Site *At : W.Sites.OnSwitch.lookup(S)) {
     const Code Text = W.Write.statement(*At);
     if (Text.empty())
       continue;
     const SwitchCase *C = At->E->Op.Case;
-    Told.insert(C);
-    TellsDefault |= !isa_and_nonnull<CaseStmt>(C);
+    Handled.insert(C);
+    HasDefault |= !isa_and_nonnull<CaseStmt>(C);
     Cases.push_back(c::statements("$0 $1 break;", labelOf(C, W.Context), Text));
-    W.Book.woven(*At, "C");
+    W.Outcomes.woven(*At, "C");
   }
   if (Cases.empty())
     return;
   // List the remaining cases too, so that they do not reach `default`.
-  for (const SwitchCase *C = S->getSwitchCaseList(); C && TellsDefault;
+  for (const SwitchCase *C = S->getSwitchCaseList(); C && HasDefault;
        C = C->getNextSwitchCase())
-    if (isa<CaseStmt>(C) && !Told.count(C))
+    if (isa<CaseStmt>(C) && !Handled.count(C))
       Cases.push_back(c::statements("$0 break;", labelOf(C, W.Context)));
   const Expr *Cond = S->getCond();
   const Code Name = W.Unit.Shared.function(
@@ -158,9 +158,9 @@ void weaveSwitch(FunctionWeave &W, const SwitchStmt *S, Frame &Fr) {
     return Fr.Before.push_back(
         c::statement(c::call(Name, W.Program.textOf(Cond))));
   Form F;
-  F.Value = W.Made.hold(Cond, U, /*MustHold=*/true, F.Steps);
+  F.Value = W.FormBuilder.hold(Cond, U, /*MustHold=*/true, F.Steps);
   F.Steps.push_back(c::call(Name, F.Value));
-  W.Made.place(Cond->IgnoreImplicit(), F);
+  W.FormBuilder.place(Cond->IgnoreImplicit(), F);
 }
 
 void takeConditionLines(FunctionWeave &W, const Expr *Cond, const Stmt *S,
@@ -217,7 +217,7 @@ void takeConditionLines(FunctionWeave &W, const Expr *Cond, const Stmt *S,
     Lines->append(Written);
     for (const Site *At : Group) {
       Taken.insert(At);
-      W.Book.settle(*At);
+      W.Outcomes.settle(*At);
     }
   }
   for (const Expr *Atom : Atoms) {

@@ -72,16 +72,16 @@ bool isConvertedBy(const Expr &Whole, const Expr &E) {
 
 /// Returns true if \p E is simple arithmetic on variables and constants, which
 /// can be evaluated at any point.
-bool isOfVariables(const Expr *E) {
+bool isPureArithmetic(const Expr *E) {
   E = E->IgnoreParenCasts();
   if (const auto *B = dyn_cast<BinaryOperator>(E))
     return (B->isAdditiveOp() || B->isBitwiseOp() || B->isComparisonOp() ||
             B->getOpcode() == BO_Mul) &&
-           isOfVariables(B->getLHS()) && isOfVariables(B->getRHS());
+           isPureArithmetic(B->getLHS()) && isPureArithmetic(B->getRHS());
   if (const auto *U = dyn_cast<UnaryOperator>(E))
-    return U->isArithmeticOp() && isOfVariables(U->getSubExpr());
+    return U->isArithmeticOp() && isPureArithmetic(U->getSubExpr());
   if (const auto *Member = dyn_cast<MemberExpr>(E))
-    return !Member->isArrow() && isOfVariables(Member->getBase());
+    return !Member->isArrow() && isPureArithmetic(Member->getBase());
   return !E->getType().isVolatileQualified() &&
          (isa<DeclRefExpr>(E) || isLiteral(E));
 }
@@ -102,13 +102,13 @@ void requestCaptures(FunctionWeave &W, const Site &S) {
   Whole = Whole->IgnoreParenImpCasts();
   if (isa<ArraySubscriptExpr>(Whole) || Whole->isLValue())
     return; // The operands of an lvalue are saved along with the lvalue.
-  llvm::SmallVector<std::pair<const Alternative *, UsedCaptures>, 2> Asking;
+  llvm::SmallVector<std::pair<const Alternative *, UsedCaptures>, 2> Users;
   for (const Reaction &R : S.Reactions)
     for (const Alternative &Alt : R.Alternatives)
       if (const UsedCaptures &Used = W.Unit.capturesOf(*Alt.T);
           Alt.GuardedCall || Used.Fits || !Used.Numbers.empty())
-        Asking.push_back({&Alt, Used});
-  if (Asking.empty())
+        Users.push_back({&Alt, Used});
+  if (Users.empty())
     return;
   // For a site before the operation, the instrumentation form already saves the
   // direct operands. Captures nested inside them may still change.
@@ -170,9 +170,9 @@ void requestCaptures(FunctionWeave &W, const Site &S) {
                          unsigned N) {
     return W.Unit.Automata[S.Automaton]->isOfCPAchecker() &&
            Alt.T->Place == Placement::Default &&
-           llvm::is_contained(Used.Assumed, N) && isOfVariables(Alt.Bound[N].E);
+           llvm::is_contained(Used.Assumed, N) && isPureArithmetic(Alt.Bound[N].E);
   };
-  for (const auto &[Alt, Used] : Asking) {
+  for (const auto &[Alt, Used] : Users) {
     if (Alt->GuardedCall)
       Request(Alt->GuardedCall->getCallee());
     for (unsigned N : Used.Numbers)
@@ -180,7 +180,7 @@ void requestCaptures(FunctionWeave &W, const Site &S) {
           !IsReadLater(*Alt, Used, N))
         Request(Alt->Bound[N].E);
     Arith A;
-    if (Used.Fits && W.Unit.arithOf(Whole, A)) {
+    if (Used.Fits && W.Unit.getArithmetic(Whole, A)) {
       if (!A.WritesLeft)
         Request(A.Left);
       if (A.Right)
@@ -220,7 +220,7 @@ void holdCapture(FunctionWeave &W, const Expr *E, Use U, ExprInfo &I) {
     Type = Atomic->getValueType();
   }
   StringRef Problem;
-  if (R.empty() || U.AheadOnly)
+  if (R.empty() || U.MustHoist)
     Problem = "a captured operand has no place where it can be held";
   else if (C.IsLValue && (E->refersToBitField() || E->refersToVectorElement()))
     Problem = "a captured lvalue has side effects, and no address";
@@ -231,18 +231,18 @@ void holdCapture(FunctionWeave &W, const Expr *E, Use U, ExprInfo &I) {
             : "a captured operand must be held, and there is no block for "
               "a temporary";
   if (!Problem.empty())
-    return W.Book.refuse(C.Sites, Problem);
+    return W.Outcomes.refuse(C.Sites, Problem);
   if (C.IsLValue) {
     const Code Name = W.Temps.temporary(Type, U);
     W.Unit.Edits.replace(R, c::quote("(*($0 = &$1))", Name, c::tokens(R)));
     C.Text = c::quote("(*$0)", Name);
   } else {
-    const KeptValue K = W.Temps.keep(E, Type, U);
+    const HeldValue K = W.Temps.keep(E, Type, U);
     W.Unit.Edits.replace(
         R, c::quote(K.IsPointer ? "(*($0))" : "($0)", K.store(c::tokens(R))));
     C.Text = K.Value;
   }
-  W.Made.seal(E);
+  W.FormBuilder.seal(E);
   I.Woven = I.Replaced = true;
   ++I.Depth;
 }

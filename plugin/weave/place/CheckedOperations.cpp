@@ -28,7 +28,7 @@ Code asArgument(const FunctionWeave &W, const Expr *Operand) {
   while (const auto *Paren = dyn_cast<ParenExpr>(Operand->IgnoreImplicit())) {
     const Expr *Inside = Paren->getSubExpr()->IgnoreImplicit();
     const auto *B = dyn_cast<BinaryOperator>(Inside);
-    if (W.Made.isPlaced(Inside) || (B && B->isCommaOp()))
+    if (W.FormBuilder.isPlaced(Inside) || (B && B->isCommaOp()))
       break;
     Operand = Inside;
   }
@@ -37,7 +37,7 @@ Code asArgument(const FunctionWeave &W, const Expr *Operand) {
 
 /// Form V in the native profile: an overflow builtin computes the result and
 /// the check together. Returns empty code if no builtin applies.
-Code byBuiltin(FunctionWeave &W, const Expr *E, const Site &S, const Arith &A) {
+Code buildBuiltinCheck(FunctionWeave &W, const Expr *E, const Site &S, const Arith &A) {
   const bool IsNeg = A.Kind == ArithKind::Neg;
   const StringRef Word = A.Kind == ArithKind::Add            ? "add"
                          : A.Kind == ArithKind::Mul          ? "mul"
@@ -75,7 +75,7 @@ Code byBuiltin(FunctionWeave &W, const Expr *E, const Site &S, const Arith &A) {
 
 /// Form V where no temporary can be declared: a helper checks and performs the
 /// operation.
-Code byHelper(FunctionWeave &W, const Site &S, const Arith &A) {
+Code buildHelperCheck(FunctionWeave &W, const Site &S, const Arith &A) {
   const ASTContext &Context = W.Context;
   const char *const Results[] = {"a + b", "a - b",  "a * b", "a / b",
                                  "a % b", "a << b", "-a"};
@@ -130,8 +130,8 @@ private:
   bool addAfter(Form &F);
   Code textOf(const Expr *X) const;
   bool refuse(StringRef Why) {
-    W.Book.refuse(Before, Why);
-    W.Book.refuse(After, Why);
+    W.Outcomes.refuse(Before, Why);
+    W.Outcomes.refuse(After, Why);
     return false;
   }
 
@@ -185,7 +185,7 @@ CheckedOperation::CheckedOperation(FunctionWeave &W, const Expr *E, Use U,
   // Never split an atomic update into a read and a write.
   IsVolatile = LValue && !IsAddress &&
                (LValue->getType().isVolatileQualified() ||
-                W.Program.changesByTurns(LValue)) &&
+                W.Program.mayChangeConcurrently(LValue)) &&
                !LValue->getType()->isAtomicType();
   AllRepeatable = !IsVolatile && (!LValue || W.Program.isRepeatable(LValue));
   for (const Expr *Operand : Values)
@@ -196,7 +196,7 @@ CheckedOperation::CheckedOperation(FunctionWeave &W, const Expr *E, Use U,
 
 CheckedOperation::Reads CheckedOperation::readsOf(const Site *S,
                                                   bool *IsLocated) const {
-  Reads Most = Reads::Nothing;
+  Reads Max = Reads::Nothing;
   for (const Reaction &R : S->Reactions)
     for (const Alternative &Alt : R.Alternatives) {
       const UsedCaptures &Used = W.Unit.capturesOf(*Alt.T);
@@ -205,18 +205,18 @@ CheckedOperation::Reads CheckedOperation::readsOf(const Site *S,
                Alt.Bound[N].E->IgnoreParenImpCasts() == LValue->IgnoreParens();
       };
       if (Used.Fits && !Alt.Bound.empty() && Alt.Bound[0].IsConversion)
-        Most = Reads::NewValue;
+        Max = Reads::NewValue;
       else if (Used.Fits || llvm::any_of(Used.Read, IsIt))
-        Most = std::max(Most, Reads::ItsValue);
+        Max = std::max(Max, Reads::ItsValue);
       if (IsLocated)
         *IsLocated |= llvm::any_of(Used.Located, IsIt);
     }
-  return Most;
+  return Max;
 }
 
 bool CheckedOperation::plainFits(Arith &A) const {
   return After.empty() && Before.size() == 1 && !isExternalInline(W.F) &&
-         isPlainFits(*Before[0], W.Unit) && W.Unit.arithOf(E, A);
+         isPlainFits(*Before[0], W.Unit) && W.Unit.getArithmetic(E, A);
 }
 
 /// Tries form S: statements before the enclosing statement, or after it if this
@@ -233,12 +233,12 @@ bool CheckedOperation::asStatements(ExprInfo &I) {
       if (Line.empty())
         continue;
       U.F->Before.push_back(Line);
-      W.Book.woven(*S, "S");
+      W.Outcomes.woven(*S, "S");
     }
     return I.Woven = true;
   }
   const auto *Whole = U.isOnce() ? dyn_cast_or_null<Expr>(U.F->S) : nullptr;
-  if (!Before.empty() || U.AheadOnly || !Whole || U.F->IsValue ||
+  if (!Before.empty() || U.MustHoist || !Whole || U.F->IsValue ||
       Whole->IgnoreParenCasts() != E || llvm::any_of(After, [&](const Site *S) {
         return needsResult(W.Unit, *S);
       }))
@@ -250,7 +250,7 @@ bool CheckedOperation::asStatements(ExprInfo &I) {
 /// Tries to wrap only the lvalue, which is enough for logging a write:
 /// `*log(&a[i++]) = f()`.
 bool CheckedOperation::asWrapper(ExprInfo &I) {
-  if (!LValue || !After.empty() || U.AheadOnly || Before.size() != 1 ||
+  if (!LValue || !After.empty() || U.MustHoist || Before.size() != 1 ||
       !Before[0]->Wrap)
     return false;
   const TokenRange R = W.Unit.RangeOf.of(LValue);
@@ -258,7 +258,7 @@ bool CheckedOperation::asWrapper(ExprInfo &I) {
   if (Wrapped.empty() || R.empty())
     return false;
   W.Unit.Edits.replace(R, Wrapped);
-  W.Book.woven(*Before[0], "C");
+  W.Outcomes.woven(*Before[0], "C");
   I.Depth += 2;
   return I.Woven = I.Replaced = true;
 }
@@ -288,7 +288,7 @@ bool CheckedOperation::holdOperands(Form &F) {
   const auto *Binary = dyn_cast<BinaryOperator>(E);
   const bool LValueFirst = LValue && Binary && !takesRightFirst(*Binary);
   if (LValueFirst)
-    Target = W.Made.holdLValue(LValue, U, Writes(Values[0]), F.Steps);
+    Target = W.FormBuilder.holdLValue(LValue, U, Writes(Values[0]), F.Steps);
   for (size_t N = 0; N < Values.size(); ++N) {
     const Expr *Operand = Values[N];
     if (const auto *Ref = dyn_cast<DeclRefExpr>(Operand->IgnoreParenImpCasts());
@@ -304,13 +304,13 @@ bool CheckedOperation::holdOperands(Form &F) {
     const bool LaterWrites =
         (LValue && !LValueFirst && Writes(LValue)) ||
         llvm::any_of(llvm::drop_begin(Values, N + 1), Writes);
-    TookForm |= N == 0 && W.Made.isPlaced(Operand->IgnoreImplicit());
-    Held[Operand] = W.Made.hold(Operand, U, LaterWrites, F.Steps);
+    TookForm |= N == 0 && W.FormBuilder.isPlaced(Operand->IgnoreImplicit());
+    Held[Operand] = W.FormBuilder.hold(Operand, U, LaterWrites, F.Steps);
   }
   if (!LValue)
     return true;
   if (!LValueFirst)
-    Target = W.Made.holdLValue(LValue, U, false, F.Steps);
+    Target = W.FormBuilder.holdLValue(LValue, U, false, F.Steps);
   Held[LValue] = Target;
   return !IsVolatile || (Binary && Binary->getOpcode() == BO_Assign) ||
          readOnce(F);
@@ -378,7 +378,7 @@ bool CheckedOperation::addAfter(Form &F) {
   if (IsKept && !W.Temps.canDeclare(E->getType(), U))
     return refuse(U.hasBlock() ? "the type of the result has no name here"
                                : "there is no block for a temporary");
-  KeptValue Result;
+  HeldValue Result;
   if (IsKept) {
     Result = W.Temps.keep(E, E->getType(), U);
     Held[E] = Result.Value;
@@ -394,25 +394,25 @@ void CheckedOperation::weave(ExprInfo &I) {
   Arith A;
   const auto AsValue = [&](const Code &Call) {
     W.Unit.Edits.replace(R, Call);
-    W.Book.woven(*Before[0], "V");
+    W.Outcomes.woven(*Before[0], "V");
     I.Woven = I.Replaced = true;
   };
   // Nested helper calls nest parentheses, and compilers allow only about 250
   // levels.
-  if (W.Unit.isNative() && !U.AheadOnly &&
+  if (W.Unit.isNative() && !U.MustHoist &&
       (I.Depth < MaxNestedParentheses || !U.hasBlock()) && plainFits(A))
-    if (const Code Call = byBuiltin(W, E, *Before[0], A); !Call.empty()) {
+    if (const Code Call = buildBuiltinCheck(W, E, *Before[0], A); !Call.empty()) {
       I.Depth += A.WritesLeft ? 2 : 1;
       return AsValue(Call);
     }
   if (asStatements(I) || asWrapper(I))
     return;
-  if (U.AheadOnly)
-    return (void)refuse(U.whyAhead());
+  if (U.MustHoist)
+    return (void)refuse(U.getHoistingFailure());
   const bool Rebuild = !Before.empty() && !AllRepeatable;
   if (Rebuild && !U.hasBlock()) {
     if (plainFits(A) && !A.WritesLeft)
-      return AsValue(byHelper(W, *Before[0], A));
+      return AsValue(buildHelperCheck(W, *Before[0], A));
     return (void)refuse(
         "an operand has side effects, and there is no block for a "
         "temporary");
@@ -428,8 +428,8 @@ void CheckedOperation::weave(ExprInfo &I) {
     SmallVector<const Expr *, 4> Parts = Values;
     if (LValue)
       Parts.push_back(LValue);
-    W.Made.passChecks(E, Parts);
-    F.Steps = W.Made.ChecksIn.lookup(E);
+    W.FormBuilder.passChecks(E, Parts);
+    F.Steps = W.FormBuilder.ChecksIn.lookup(E);
     F.Value = F.Steps.empty() ? c::tokens(R) : W.Unit.Fresh.text(R);
     F.Steps.append(W.Write.calls(Before, "C", Text));
   }
@@ -442,14 +442,14 @@ void CheckedOperation::weave(ExprInfo &I) {
   if ((!After.empty() && !addAfter(F)) || (F.Steps.empty() && !Rebuild))
     return;
   // Merging the first operand's form adds no nesting level.
-  I.Depth += !W.Made.InParens.count(E) && !TookForm;
+  I.Depth += !W.FormBuilder.InParens.count(E) && !TookForm;
   I.Woven = true;
   I.Replaced |= Rebuild || !After.empty();
   if (I.Replaced)
-    W.Made.ChecksIn.erase(E);
+    W.FormBuilder.ChecksIn.erase(E);
   else
-    W.Made.ChecksIn[E] = F.Steps;
-  W.Made.place(E, F);
+    W.FormBuilder.ChecksIn[E] = F.Steps;
+  W.FormBuilder.place(E, F);
 }
 
 } // namespace
@@ -460,7 +460,7 @@ void weaveOperation(FunctionWeave &W, const Expr *E, Use U,
   SiteList Both = Before;
   Both.append(After);
   if (W.Unit.RangeOf.of(E).empty() && !W.Program.InClause)
-    W.Book.refuse(Both, "the operation has no tokens of its own");
+    W.Outcomes.refuse(Both, "the operation has no tokens of its own");
   else if (E->isLValue() || isa<ArraySubscriptExpr>(E))
     weaveAccess(W, E, U, Both, After.empty(), I);
   else

@@ -27,14 +27,14 @@ static void weaveBetween(FunctionWeave &W, const VarDecl *V,
     return;
   const TokenRange R = HasValue ? W.Unit.RangeOf.of(Init) : TokenRange();
   if (R.empty())
-    return W.Book.refuse(Others,
+    return W.Outcomes.refuse(Others,
                          "an operation cannot stand between two declarators");
   // `int a = (t = f(), action(t), t), b;`
-  const KeptValue K = W.Temps.keep(Init, V->getType(), {&Fr, false, true});
+  const HeldValue K = W.Temps.keep(Init, V->getType(), {&Fr, false, true});
   Form F{{K.store(c::tokens(R))}, K.Value};
-  W.Program.Initialised = {V, K.Value};
+  W.Program.Initialized = {V, K.Value};
   F.Steps.append(W.Write.calls(Others, "T"));
-  W.Program.Initialised = {};
+  W.Program.Initialized = {};
   W.Unit.Edits.replace(R, c::parens(F.whole()));
 }
 
@@ -56,7 +56,7 @@ void StatementWalk::visitDeclStmt(const DeclStmt *S, Frame &Fr) {
       continue;
     }
     if (W.Unit.Shadow)
-      Fr.After.append(W.Unit.Shadow->Lines.BehindDeclaration.lookup(V));
+      Fr.After.append(W.Unit.Shadow->Lines.AfterDeclaration.lookup(V));
     if (!W.Sites.isInteresting(Fr.S)) {
       W.Program.Scope.push_back(V);
       continue;

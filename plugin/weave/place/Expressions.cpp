@@ -62,7 +62,7 @@ ExprInfo ExpressionWalk::visitType(QualType T, Use U) {
 
 ExprInfo ExpressionWalk::visitThrough(const Expr *E, const Expr *Inner, Use U) {
   if (isa<ParenExpr>(E))
-    W.Made.InParens.insert(Inner->IgnoreImplicit());
+    W.FormBuilder.InParens.insert(Inner->IgnoreImplicit());
   const auto *Cast = dyn_cast<ImplicitCastExpr>(E);
   auto Sites = W.Sites.BeforeNode.find(E);
   bool IsWoven = Sites != W.Sites.BeforeNode.end() && Done.insert(E).second;
@@ -92,12 +92,12 @@ ExprInfo ExpressionWalk::visitThrough(const Expr *E, const Expr *Inner, Use U) {
       (Cast->getCastKind() == CK_LValueToRValue ||
        Cast->getCastKind() == CK_AtomicToNonAtomic) &&
       (isAtomicOrVolatile(Inner->getType()) ||
-       W.Program.changesByTurns(Inner))) {
+       W.Program.mayChangeConcurrently(Inner))) {
     I.Volatile = true;
     if (U.F)
       U.F->ImpureSeen = true;
   }
-  W.Made.passChecks(E, {Inner});
+  W.FormBuilder.passChecks(E, {Inner});
   if (IsWoven && !IsLoad)
     weaveConversion(W, E, Inner, U, Sites->second, I);
   return W.Program.InfoOf[E] = I;
@@ -131,7 +131,7 @@ ExprInfo ExpressionWalk::visit(const Expr *E, Use U) {
       Cast && Before != W.Sites.BeforeNode.end()) {
     weaveConversion(W, E, Cast->getSubExpr(), U, Before->second, I);
     if (!I.Replaced)
-      W.Made.passChecks(E, {Cast->getSubExpr()});
+      W.FormBuilder.passChecks(E, {Cast->getSubExpr()});
   } else if (Before != W.Sites.BeforeNode.end() ||
              After != W.Sites.AfterNode.end()) {
     static const SiteList None;
@@ -143,11 +143,11 @@ ExprInfo ExpressionWalk::visit(const Expr *E, Use U) {
     for (const Stmt *Child : E->children())
       if (const auto *Sub = dyn_cast_or_null<Expr>(Child))
         Parts.push_back(Sub);
-    W.Made.passChecks(E, Parts);
+    W.FormBuilder.passChecks(E, Parts);
   }
   auto Condition = W.Sites.OnCondition.find(E);
   if (Condition != W.Sites.OnCondition.end()) {
-    weaveCondition(W, E, U, Condition->second, ValueCounts.count(E));
+    weaveCondition(W, E, U, Condition->second, IsValueNeeded.count(E));
     I.Woven = I.Replaced = true;
   }
   holdCapture(W, E, U, I);
@@ -208,11 +208,11 @@ ExprInfo ExpressionWalk::visitParts(const Expr *E, Use U, bool &Effect) {
     I.joinConditional(visit(Cond->getTrueExpr(), U.conditional()));
     I.joinConditional(visit(Cond->getFalseExpr(), U.conditional()));
   } else if (const auto *Cond = dyn_cast<BinaryConditionalOperator>(E)) {
-    ValueCounts.insert(Cond->getCommon()->IgnoreParenImpCasts());
+    IsValueNeeded.insert(Cond->getCommon()->IgnoreParenImpCasts());
     I = visit(Cond->getCommon(), U.used(true));
     if (auto Found = W.Sites.BeforeNode.find(Cond->getTrueExpr());
         Found != W.Sites.BeforeNode.end())
-      weaveChosen(W, *Cond, U, Found->second, I);
+      weaveElvisConversion(W, *Cond, U, Found->second, I);
     I.joinConditional(visit(Cond->getFalseExpr(), U.conditional()));
     I.Replaced |= I.Woven; // Checks cannot be hoisted out of `a ?: b`.
   } else if (const auto *Unary = dyn_cast<UnaryOperator>(E)) {
@@ -266,7 +266,7 @@ ExprInfo ExpressionWalk::visitParts(const Expr *E, Use U, bool &Effect) {
     for (const Expr *Init : Semantic->inits())
       if (Init)
         I.join(visit(Init, !RangeInits.empty() && IsInRange(Init)
-                               ? U.used(true).aheadOnly()
+                               ? U.used(true).mustHoist()
                                : U.used(true)));
     if (Semantic->hasArrayFiller())
       I.join(visit(Semantic->getArrayFiller(), U.used(true)));

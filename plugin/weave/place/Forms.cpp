@@ -7,7 +7,7 @@ using namespace clang;
 namespace transver {
 
 Code Forms::hold(const Expr *E, Use U, bool MustHold, Codes &Steps) {
-  if ((Program.isRepeatable(E) && !MustHold) || isWrittenConstant(E)) {
+  if ((Program.isRepeatable(E) && !MustHold) || isLiteralConstant(E)) {
     Steps.append(ChecksIn.lookup(E));
     return Program.textOf(E);
   }
@@ -20,7 +20,7 @@ Code Forms::hold(const Expr *E, Use U, bool MustHold, Codes &Steps) {
     Value = Found->second.Value;
     Placed.erase(Found);
   }
-  const KeptValue K = Temps.keep(E, decayed(E->getType(), Unit.Context), U);
+  const HeldValue K = Temps.keep(E, decayed(E->getType(), Unit.Context), U);
   Steps.push_back(K.store(Value));
   return Program.HeldParts[E->IgnoreParenImpCasts()] = K.Value;
 }

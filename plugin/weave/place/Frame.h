@@ -27,10 +27,10 @@ struct Frame {
   /// the inserted code. They include pragmas that are statements of their own.
   unsigned EventsBefore = 0;
   Codes Temps, Before, After; ///< Lines to insert around S.
-  /// The spellings of the first SaidCount lines of Before, for dropping
+  /// The spellings of the first NumEmitted lines of Before, for dropping
   /// duplicate checks.
-  llvm::StringSet<> Said;
-  size_t SaidCount = 0;
+  llvm::StringSet<> Emitted;
+  size_t NumEmitted = 0;
 };
 
 /// The context in which an expression is evaluated.
@@ -42,12 +42,12 @@ struct Use {
   /// True if no code may be inserted into the expression, so that all checks
   /// must precede the statement. For example, the value of a range designator
   /// initializes several elements.
-  bool AheadOnly = false;
-  Use conditional() const { return {F, true, ValueUsed, AheadOnly}; }
-  Use used(bool B) const { return {F, Conditional, B, AheadOnly}; }
-  Use aheadOnly() const { return {F, Conditional, ValueUsed, true}; }
+  bool MustHoist = false;
+  Use conditional() const { return {F, true, ValueUsed, MustHoist}; }
+  Use used(bool B) const { return {F, Conditional, B, MustHoist}; }
+  Use mustHoist() const { return {F, Conditional, ValueUsed, true}; }
   /// Returns the reason for refusing a check that cannot precede the statement.
-  const char *whyAhead() const {
+  const char *getHoistingFailure() const {
     return F && llvm::isa<clang::OMPExecutableDirective>(F->S)
                ? "what OpenMP evaluates can be checked before the directive "
                  "only"

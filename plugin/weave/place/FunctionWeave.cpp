@@ -10,14 +10,14 @@ namespace transver {
 namespace {
 
 /// Returns true if \p S matches a label rather than the operation after it.
-bool isOfLabel(const Site &S) {
-  auto AsksForIt = [](const Reaction &R) {
+bool matchesLabel(const Site &S) {
+  auto IsLabelTrigger = [](const Reaction &R) {
     return llvm::all_of(R.Alternatives, [](const Alternative &Alt) {
       return Alt.T->When->K == Trigger::Kind::Label;
     });
   };
   return S.AtLabel ||
-         (llvm::all_of(S.Reactions, AsksForIt) && !S.Reactions.empty());
+         (llvm::all_of(S.Reactions, IsLabelTrigger) && !S.Reactions.empty());
 }
 
 /// Returns true if the actions of \p S can run in a helper without arguments.
@@ -62,19 +62,19 @@ void sortByPlace(FunctionWeave &W, const CFA &C, ArrayRef<Site> Sites) {
     By.Interesting.insert(S.E->Statement);
     requestCaptures(W, S);
     const Location &From = C.Locations[S.E->From];
-    if (isOfLabel(S)) {
+    if (matchesLabel(S)) {
       // Instrument a label once, however many edges leave it.
       if (Labels.insert({From.Label, S.Automaton}).second)
         By.BodyLines[statementAt(From)].append(W.Write.statements(&S));
       else
-        W.Book.settle(S);
+        W.Outcomes.settle(S);
       continue;
     }
     if (S.AtLoopEntry || Op.K == Operation::Kind::Blank) {
       if (const Stmt *First = statementOfHead(From))
         By.BodyLines[First].append(W.Write.statements(&S));
       else
-        W.Book.refuse(&S, "this place has no statement");
+        W.Outcomes.refuse(&S, "this place has no statement");
       continue;
     }
     switch (Op.K) {
@@ -85,7 +85,7 @@ void sortByPlace(FunctionWeave &W, const CFA &C, ArrayRef<Site> Sites) {
       if (Op.Node)
         By.OnReturn[Op.Node].push_back(&S);
       else
-        By.OnFallOff.push_back(&S);
+        By.OnImplicitReturn.push_back(&S);
       break;
     case Operation::Kind::Declare:
       By.OnDeclaration[Op.Var].push_back(&S);
@@ -96,7 +96,7 @@ void sortByPlace(FunctionWeave &W, const CFA &C, ArrayRef<Site> Sites) {
       else if (namesNoLocals(S))
         By.OnSwitch[Op.Node].push_back(&S);
       else
-        W.Book.refuse(&S,
+        W.Outcomes.refuse(&S,
                       "the outcome of a switch has no place for an operation");
       break;
     default:
@@ -142,12 +142,12 @@ void weaveFunction(UnitWeave &Unit, SiteTemplates &Templates, const CFA &C,
   const bool HasBlock = weaveEntry(W, Body, std::move(First));
   Walk.visitCompound(Body, /*IsStatementExpression=*/false);
   const TokenIndex Close = Unit.Tokens.indexOf(Body->getRBracLoc());
-  for (const Code &Line : W.Write.statements(W.Sites.OnFallOff))
+  for (const Code &Line : W.Write.statements(W.Sites.OnImplicitReturn))
     Unit.Edits.insertLine(Close, Line);
   if (HasBlock)
     Unit.Edits.insertLine(Close, "}");
   for (const Site &S : Sites)
-    W.Book.refuse(&S, "the place of the operation was not found");
+    W.Outcomes.refuse(&S, "the place of the operation was not found");
 }
 
 } // namespace transver

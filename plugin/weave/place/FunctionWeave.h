@@ -35,7 +35,7 @@ struct SitesByPlace {
       OnCondition;
   llvm::DenseMap<const clang::Stmt *, SiteList> OnReturn, OnSwitch, OnStatement;
   llvm::DenseMap<const clang::VarDecl *, SiteList> OnDeclaration;
-  SiteList OnEntry, OnFallOff;
+  SiteList OnEntry, OnImplicitReturn;
   /// Lines already generated for the beginning of a statement.
   llvm::DenseMap<const clang::Stmt *, Codes> BodyLines;
   /// The statements that contain sites.
@@ -55,11 +55,11 @@ struct FunctionWeave {
   SiteTemplates &Templates;
   clang::ASTContext &Context = Unit.Context;
   SitesByPlace Sites = SitesByPlace();
-  Ledger Book{Unit, F};
+  Ledger Outcomes{Unit, F};
   Operands Program{Unit, F};
-  SiteWriter Write{Program, Templates, Book};
+  SiteWriter Write{Program, Templates, Outcomes};
   BlockTemporaries Temps{Program};
-  Forms Made{Program, Temps};
+  Forms FormBuilder{Program, Temps};
 };
 
 /// Weaves \p Sites into the function of \p C. \p AtEnd are the sites that run
@@ -79,9 +79,9 @@ void weaveOperation(FunctionWeave &W, const clang::Expr *E, Use U,
 /// Form S: inserts \p Sites as statements before the statement of \p F.
 void writeBefore(FunctionWeave &W, const SiteList &Sites, Frame &F);
 /// Instruments the pointer or index of the lvalue \p E. Uses form S if \p
-/// MayBeAhead is set and hoisting preserves the behavior.
+/// MayHoist is set and hoisting preserves the behavior.
 void weaveAccess(FunctionWeave &W, const clang::Expr *E, Use U,
-                 const SiteList &Sites, bool MayBeAhead, ExprInfo &I);
+                 const SiteList &Sites, bool MayHoist, ExprInfo &I);
 /// Instruments the load from \p LValue.
 void weaveLoad(FunctionWeave &W, const clang::Expr *LValue, Use U,
                const SiteList &Sites, ExprInfo &I);
@@ -91,7 +91,7 @@ void weaveConversion(FunctionWeave &W, const clang::Expr *E,
                      ExprInfo &I);
 /// Instruments the conversion of the first operand of `a ?: b`, which happens
 /// only if that operand is nonzero.
-void weaveChosen(FunctionWeave &W, const clang::BinaryConditionalOperator &E,
+void weaveElvisConversion(FunctionWeave &W, const clang::BinaryConditionalOperator &E,
                  Use U, const SiteList &Sites, ExprInfo &I);
 
 // Captured operands (Captures.cpp).
@@ -107,10 +107,10 @@ bool namesCapture(UnitWeave &Unit, const Site &S,
 
 // Branches (Branches.cpp).
 
-/// Instruments both outcomes of the atomic condition \p E. \p ValueCounts is
+/// Instruments both outcomes of the atomic condition \p E. \p IsValueNeeded is
 /// true if its value is also used, as in `E ?: b`.
 void weaveCondition(FunctionWeave &W, const clang::Expr *E, Use U,
-                    const SiteList &Sites, bool ValueCounts);
+                    const SiteList &Sites, bool IsValueNeeded);
 /// Turns the sites of \p Cond, the controlling expression of \p S, into
 /// statements at the start of a branch or after a loop where possible, and
 /// removes them from the pending sites.

@@ -18,12 +18,12 @@ void StatementWalk::visitOpenMP(const OMPExecutableDirective *S, Frame &Fr) {
           bool Seen = Fr.ImpureSeen;
           // Ignore the side effects of helper expressions that Clang adds to a
           // clause.
-          if (!Expressions.visit(E, Use{&Fr, false, true}.aheadOnly()).Woven)
+          if (!Expressions.visit(E, Use{&Fr, false, true}.mustHoist()).Woven)
             Fr.ImpureSeen = Seen;
         }
   W.Program.InClause = false;
   if (S->isStandaloneDirective())
-    return finishAlone(S, Fr);
+    return finishStandaloneDirective(S, Fr);
   const Stmt *Body = S->getRawStmt();
   if (const auto *Loop = dyn_cast<OMPLoopBasedDirective>(S)) {
     // The associated loops must keep their canonical form and stay perfectly
@@ -53,7 +53,7 @@ void StatementWalk::visitOpenMP(const OMPExecutableDirective *S, Frame &Fr) {
   }
   if (isa<OMPAtomicDirective>(S)) {
     // An atomic update must keep its form, so check it before the directive.
-    Use Ahead = Use{&Fr, false, false}.aheadOnly();
+    Use Ahead = Use{&Fr, false, false}.mustHoist();
     if (const auto *Block = dyn_cast<CompoundStmt>(Body)) {
       for (const Stmt *Child : Block->body())
         if (const auto *E = dyn_cast<Expr>(Child)) {
@@ -84,7 +84,7 @@ void StatementWalk::visitOpenMP(const OMPExecutableDirective *S, Frame &Fr) {
   visitStmt(Body, S);
 }
 
-void StatementWalk::finishAlone(const OMPExecutableDirective *S, Frame &Fr) {
+void StatementWalk::finishStandaloneDirective(const OMPExecutableDirective *S, Frame &Fr) {
   const ArrayRef<LayoutEvent> Events = W.Unit.Tokens.events();
   const auto *Own = std::find_if(
       Events.begin() + EventsBefore, Events.end(), [&](const LayoutEvent &E) {
@@ -115,9 +115,9 @@ static Code headerText(FunctionWeave &W, const ForStmt &S) {
 static void keepCondition(FunctionWeave &W, const Expr *Cond) {
   for (const Site *At : W.Sites.OnCondition.lookup(Cond->IgnoreParenImpCasts()))
     if (W.Unit.Automata[At->Automaton]->Property == EndFormula)
-      W.Book.holds(*At, "OpenMP computes the number of rounds");
+      W.Outcomes.holds(*At, "OpenMP computes the number of rounds");
     else
-      W.Book.refuse(At, "the condition of this OpenMP loop keeps its form");
+      W.Outcomes.refuse(At, "the condition of this OpenMP loop keeps its form");
 }
 
 void StatementWalk::visitCanonicalLoop(const ForStmt *S, Frame &Outer,
@@ -137,7 +137,7 @@ void StatementWalk::visitCanonicalLoop(const ForStmt *S, Frame &Outer,
                                            c::braces(c::sequence(Own.Before))));
     Around.push_back(headerText(W, *S));
   });
-  Use Ahead = Use{&Fr, false, true}.aheadOnly();
+  Use Ahead = Use{&Fr, false, true}.mustHoist();
   if (const auto *Decls = dyn_cast_or_null<DeclStmt>(S->getInit())) {
     for (const Decl *D : Decls->decls())
       if (const auto *V = dyn_cast<VarDecl>(D)) {
@@ -172,7 +172,7 @@ void StatementWalk::visitCanonicalLoop(const ForStmt *S, Frame &Outer,
       auto Found = Sites->find(Node);
       if (Found != Sites->end())
         for (const Site *At : Found->second)
-          W.Book.holds(*At, "OpenMP computes the variable of the loop");
+          W.Outcomes.holds(*At, "OpenMP computes the variable of the loop");
     }
 }
 

@@ -11,7 +11,7 @@ namespace {
 
 /// Returns the statement, if one is needed, that removes the variables from
 /// index \p First of the current scope from the memory log.
-Codes forgetFrom(FunctionWeave &W, size_t First) {
+Codes unlogVariablesFrom(FunctionWeave &W, size_t First) {
   const ArrayRef<const VarDecl *> Scope = W.Program.Scope;
   const Code Forget =
       W.Unit.Shadow->forget(Scope.drop_front(std::min(First, Scope.size())));
@@ -92,7 +92,7 @@ void StatementWalk::visitCompound(const CompoundStmt *S,
       (isa<ReturnStmt>(S->body_back()) || isa<BreakStmt>(S->body_back()) ||
        isa<ContinueStmt>(S->body_back()) || isa<GotoStmt>(S->body_back()));
   if (W.Unit.Shadow && !IsStatementExpression && !Leaves)
-    for (const Code &Line : forgetFrom(W, Outside))
+    for (const Code &Line : unlogVariablesFrom(W, Outside))
       W.Unit.Edits.insertLine(W.Unit.Tokens.indexOf(S->getRBracLoc()), Line);
   W.Program.Scope.resize(Outside);
 }
@@ -162,7 +162,7 @@ void StatementWalk::visitStmt(const Stmt *S, const Stmt *Parent,
     const std::vector<size_t> &Left =
         isa<BreakStmt>(S) ? BreakScopes : ContinueScopes;
     if (!Left.empty())
-      Fr.Before.append(forgetFrom(W, Left.back()));
+      Fr.Before.append(unlogVariablesFrom(W, Left.back()));
   }
   if (const auto *E = dyn_cast<Expr>(S)) {
     if (Visit)

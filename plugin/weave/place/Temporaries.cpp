@@ -6,14 +6,14 @@ using namespace clang;
 
 namespace transver {
 
-bool isWrittenConstant(const Expr *E) {
+bool isLiteralConstant(const Expr *E) {
   E = E->IgnoreParenImpCasts();
   if (const auto *Ref = dyn_cast<DeclRefExpr>(E))
     return isa<EnumConstantDecl>(Ref->getDecl()) ||
            isa<FunctionDecl>(Ref->getDecl());
   if (const auto *U = dyn_cast<UnaryOperator>(E))
     return (U->getOpcode() == UO_Minus || U->getOpcode() == UO_Plus) &&
-           isWrittenConstant(U->getSubExpr());
+           isLiteralConstant(U->getSubExpr());
   return isa<IntegerLiteral>(E) || isa<CharacterLiteral>(E) ||
          isa<FloatingLiteral>(E) || isa<clang::StringLiteral>(E);
 }
@@ -25,12 +25,12 @@ Code BlockTemporaries::temporary(QualType Type, Use U) {
   const TypeDecl *Named = namedBy(Type);
   TokenRange Statement = Unit.RangeOf.of(U.F->TempOwner->S);
   Code Declared;
-  if (Named && Named->getIdentifier() && isOutOfSight(*Named, Statement)) {
+  if (Named && Named->getIdentifier() && isUnnameableBefore(*Named, Statement)) {
     // Try the canonical type. If that cannot be spelled either, add a typedef
     // next to the type's definition.
     QualType Plain = Context.getCanonicalType(Type);
     Named = namedBy(Plain);
-    Declared = !Named || !isOutOfSight(*Named, Statement)
+    Declared = !Named || !isUnnameableBefore(*Named, Statement)
                    ? declareValue(Plain, Name, Unit)
                    : c::list({typedefOf(Type), Name}, " ");
   } else {
@@ -68,12 +68,12 @@ Code BlockTemporaries::typedefOf(QualType Type) {
   return Name;
 }
 
-bool BlockTemporaries::isOutOfSight(const TypeDecl &Named,
+bool BlockTemporaries::isUnnameableBefore(const TypeDecl &Named,
                                     TokenRange Statement) const {
   const TypeDecl *Definition = &Named;
   if (const auto *Tag = dyn_cast<TagDecl>(&Named)) {
     if (const TypedefNameDecl *Name = Tag->getTypedefNameForAnonDecl())
-      return isOutOfSight(*Name, Statement);
+      return isUnnameableBefore(*Name, Statement);
     if (Tag->getDefinition())
       Definition = Tag->getDefinition();
   }
@@ -82,7 +82,7 @@ bool BlockTemporaries::isOutOfSight(const TypeDecl &Named,
     return true;
   if (!Locals)
     Locals.emplace(Program.F, Unit.RangeOf, Unit.Tokens);
-  return Named.getIdentifier() && Locals->hide(&Named, At, Statement.Begin);
+  return Named.getIdentifier() && Locals->isShadowed(&Named, At, Statement.Begin);
 }
 
 /// Returns the type of the argument \p E as written. For a transparent union
@@ -90,15 +90,15 @@ bool BlockTemporaries::isOutOfSight(const TypeDecl &Named,
 /// compound literal.
 static QualType writtenType(const Expr *E, QualType Type) {
   const auto *L = dyn_cast<CompoundLiteralExpr>(E);
-  const auto *Made = L && L->getLParenLoc().isInvalid()
+  const auto *FormBuilder = L && L->getLParenLoc().isInvalid()
                          ? dyn_cast<InitListExpr>(L->getInitializer())
                          : nullptr;
-  return Made && Made->getNumInits() == 1
-             ? Made->getInit(0)->getType().getUnqualifiedType()
+  return FormBuilder && FormBuilder->getNumInits() == 1
+             ? FormBuilder->getInit(0)->getType().getUnqualifiedType()
              : Type;
 }
 
-KeptValue BlockTemporaries::keep(const Expr *E, QualType Type, Use U) {
+HeldValue BlockTemporaries::keep(const Expr *E, QualType Type, Use U) {
   Type = writtenType(E, Type);
   // A struct with const members cannot be assigned, so initialize a compound
   // literal and keep a pointer to it.
@@ -139,10 +139,10 @@ bool BlockTemporaries::canDeclare(QualType Type, Use U) const {
            (Defined >= Statement.End && Defined < Unit.Tokens.size());
   }
   const TypeDecl *Named = namedBy(Type);
-  if (!Named || !isOutOfSight(*Named, Statement) || isVisibleAtFileScope(Type))
+  if (!Named || !isUnnameableBefore(*Named, Statement) || isVisibleAtFileScope(Type))
     return true;
   Named = namedBy(Context.getCanonicalType(Type));
-  if (!Named || !isOutOfSight(*Named, Statement))
+  if (!Named || !isUnnameableBefore(*Named, Statement))
     return true;
   TokenIndex Defined = Unit.Tokens.indexOf(definitionOf(Type));
   return Defined < Statement.Begin &&
@@ -152,7 +152,7 @@ bool BlockTemporaries::canDeclare(QualType Type, Use U) const {
 bool BlockTemporaries::canHoldParts(const Expr *E, Use U) const {
   auto Value = [&](const Expr *X) {
     QualType Type = X->getType();
-    return Program.isRepeatable(X) || isWrittenConstant(X) ||
+    return Program.isRepeatable(X) || isLiteralConstant(X) ||
            canDeclare(Type->isArrayType() ? Context.getDecayedType(Type) : Type,
                       U);
   };

@@ -15,7 +15,7 @@
 namespace transver {
 
 /// A temporary that holds a value.
-struct KeptValue {
+struct HeldValue {
   Code Value;             ///< A primary expression for the stored value.
   Code Store;             ///< The assignment, with a hole for the value.
   bool IsPointer = false; ///< The temporary points to the value.
@@ -30,7 +30,7 @@ public:
   /// Declares a temporary before the statement of \p U and returns its name.
   Code temporary(clang::QualType Type, Use U);
   /// Declares a temporary for the value of \p E, which has type \p Type.
-  KeptValue keep(const clang::Expr *E, clang::QualType Type, Use U);
+  HeldValue keep(const clang::Expr *E, clang::QualType Type, Use U);
   /// Returns true if a temporary of type \p Type can be declared for \p U.
   bool canDeclare(clang::QualType Type, Use U) const;
 
@@ -46,7 +46,7 @@ private:
   Code typedefOf(clang::QualType Type);
   /// Returns true if \p Named cannot be referred to just before \p Statement,
   /// because the statement declares it or its name is shadowed.
-  bool isOutOfSight(const clang::TypeDecl &Named, TokenRange Statement) const;
+  bool isUnnameableBefore(const clang::TypeDecl &Named, TokenRange Statement) const;
 
   const Operands &Program;
   UnitWeave &Unit;
@@ -59,7 +59,7 @@ private:
 
 /// Returns true if \p E is a literal, an enumerator or a function name,
 /// possibly with a sign. It then needs no temporary.
-bool isWrittenConstant(const clang::Expr *E);
+bool isLiteralConstant(const clang::Expr *E);
 
 /// Applies array-to-pointer and function-to-pointer decay to \p Type.
 inline clang::QualType decayed(clang::QualType Type,

@@ -34,7 +34,7 @@ private:
   StatementWalk &Statements;                ///< For statement expressions.
   llvm::DenseSet<const clang::Stmt *> Done; ///< Conversions already woven.
   /// The first operands of `a ?: b`, which are both a condition and a value.
-  llvm::DenseSet<const clang::Expr *> ValueCounts;
+  llvm::DenseSet<const clang::Expr *> IsValueNeeded;
   /// The initializers of range designators, in their syntactic form.
   llvm::DenseSet<const clang::Expr *> RangeInits;
 };
@@ -57,7 +57,7 @@ private:
   void visitFor(const clang::ForStmt *S, Frame &F);
   void visitOpenMP(const clang::OMPExecutableDirective *S, Frame &F);
   /// Inserts the collected lines before the standalone directive \p S.
-  void finishAlone(const clang::OMPExecutableDirective *S, Frame &F);
+  void finishStandaloneDirective(const clang::OMPExecutableDirective *S, Frame &F);
   /// Visits the header of an OpenMP loop. \p Around holds the headers of the
   /// enclosing loops of the same directive; the header of \p S is appended.
   void visitCanonicalLoop(const clang::ForStmt *S, Frame &F, Codes &Around);

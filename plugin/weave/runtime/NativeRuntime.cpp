@@ -124,14 +124,14 @@ bool isUndefined(StringRef Name, const ASTContext &Context) {
   return F && !F->isDefined() && F->isReferenced();
 }
 
-void addNativeRuntime(const NativeNeeds &Needs, const ASTContext &Context,
+void addNativeRuntime(const RuntimeParts &Used, const ASTContext &Context,
                       const Names &Fresh, std::vector<std::string> &Prologue,
                       std::vector<std::string> &Epilogue) {
-  if (Needs.Error)
+  if (Used.Error)
     Prologue.push_back(nativePart("error", Context).str());
-  if (Needs.Explain)
+  if (Used.Explain)
     Prologue.push_back(explainFunctions(/*Defined=*/true, Context).str());
-  if (Needs.Choose) {
+  if (Used.Choose) {
     const FunctionDecl *Choose = functionNamed(ChooseFunction, Context);
     Prologue.push_back(nativePart("unchosen", Context).str());
     Prologue.push_back(Choose && Choose->isDefined()
@@ -164,7 +164,7 @@ void addNativeRuntime(const NativeNeeds &Needs, const ASTContext &Context,
     if (IsAssume)
       DefinesAssume = true; // Either by the input or below.
     if (F.isDefined() || !takesZero(F.getReturnType()) ||
-        (!F.isReferenced() && !(IsAssume && Needs.Assume)))
+        (!F.isReferenced() && !(IsAssume && Used.Assume)))
       continue;
     if (IsAssume && F.hasPrototype() &&
         (F.getNumParams() != 1 ||
@@ -178,7 +178,7 @@ void addNativeRuntime(const NativeNeeds &Needs, const ASTContext &Context,
         F, Name, Body, IsAssume ? "int __transver_p0" : "void");
     Epilogue.push_back(Fresh.renamed(c::list({Weak, Defined}, " ").str()));
   }
-  if (Needs.Assume && !DefinesAssume) {
+  if (Used.Assume && !DefinesAssume) {
     NeedsExit = true;
     Epilogue.push_back(c::statements("$0 void $1(int __transver_p0) { $2 }",
                                      Weak, Assume, Ends)

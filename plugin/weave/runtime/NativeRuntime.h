@@ -31,7 +31,7 @@ constexpr const char *WeakVariable =
     "__attribute__((weak, visibility(\"default\")))";
 
 /// The parts of the runtime that the output uses.
-struct NativeNeeds {
+struct RuntimeParts {
   bool Error = false, Choose = false, Assume = false, Explain = false;
 };
 
@@ -53,7 +53,7 @@ bool isUndefined(llvm::StringRef Name, const clang::ASTContext &Context);
 /// Adds the runtime to \p Prologue and \p Epilogue. Primitives that the input
 /// declares without defining them, such as __VERIFIER_nondet_int, are defined
 /// with the declared type.
-void addNativeRuntime(const NativeNeeds &Needs,
+void addNativeRuntime(const RuntimeParts &Used,
                       const clang::ASTContext &Context, const Names &Fresh,
                       std::vector<std::string> &Prologue,
                       std::vector<std::string> &Epilogue);

@@ -30,7 +30,7 @@ bool hasForks(const Automaton &A) {
   });
 }
 
-const char *whyNoSet(const Automaton &A) {
+const char *checkStateSetSupport(const Automaton &A) {
   constexpr size_t Bits = 32;
   if (A.States.size() > Bits)
     return "it has more than 32 states";

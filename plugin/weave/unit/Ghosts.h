@@ -32,7 +32,7 @@ Code definePointer(const Local &L, const Code &Name);
 /// Returns true if each function activation has its own copy of \p L.
 inline bool isAuto(const Local &L) { return L.Storage == "auto"; }
 /// Returns true if each thread has its own copy of \p L.
-inline bool isOfThread(const Local &L) {
+inline bool isThreadLocal(const Local &L) {
   return !L.Storage.empty() && !isAuto(L);
 }
 
@@ -42,7 +42,7 @@ bool hasForks(const Automaton &A);
 
 /// Returns why \p A cannot be tracked as a set of states, or an empty string if
 /// it can.
-const char *whyNoSet(const Automaton &A);
+const char *checkStateSetSupport(const Automaton &A);
 
 } // namespace transver
 

@@ -44,7 +44,7 @@ public:
   }
 
   /// Returns true if line() has inserted \p Declaration.
-  bool knows(const Code &Declaration) const {
+  bool hasLine(const Code &Declaration) const {
     return Known.count(Declaration.str());
   }
 

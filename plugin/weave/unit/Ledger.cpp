@@ -10,10 +10,10 @@ namespace transver {
 
 /// Returns true if \p S only emits trace output. No verdict depends on a trace,
 /// so such a site may be skipped without a diagnostic.
-static bool onlyTells(const Site &S) {
+static bool onlyEmitsTrace(const Site &S) {
   return !S.Upkeep && llvm::all_of(S.Reactions, [](const Reaction &R) {
     return llvm::all_of(R.Alternatives, [](const Alternative &Alt) {
-      return onlyTells(*Alt.T);
+      return onlyEmitsTrace(*Alt.T);
     });
   });
 }
@@ -23,7 +23,7 @@ void Ledger::refuse(ArrayRef<const Site *> Sites, StringRef Reason) {
   for (const Site *S : Sites) {
     if (!Settled.insert(S).second)
       continue;
-    if (!onlyTells(*S)) {
+    if (!onlyEmitsTrace(*S)) {
       Diags.Report(locationOf(*S, F),
                    Diags.getCustomDiagID(
                        Unit.Opts.SkipIsRemark ? DiagnosticsEngine::Remark
@@ -52,7 +52,7 @@ void Ledger::woven(const Site &S, const char *Form) {
     return;
   const auto *E = dyn_cast_or_null<Expr>(S.E->Op.Node);
   Arith A;
-  bool IsWeakened = E && Unit.arithOf(E, A) && A.WritesLeft &&
+  bool IsWeakened = E && Unit.getArithmetic(E, A) && A.WritesLeft &&
                     A.Left->getType()->isAtomicType();
   if (!Unit.Report.keepsOperations())
     return Unit.Report.countWoven(S.Automaton, IsWeakened);

@@ -80,7 +80,7 @@ void Names::rename(TokenIndex At, StringRef To) {
   // types or members.
   const IdentifierInfo *II = Tokens[At].getIdentifierInfo();
   if (II && II->getName() != "ERROR")
-    RenamedWords[II->getName()] = To.str();
+    RenamedIdentifiers[II->getName()] = To.str();
 }
 
 std::string Names::text(TokenRange Range) const {
@@ -93,7 +93,7 @@ std::string Names::text(TokenRange Range) const {
 }
 
 std::string Names::renamed(std::string Text) const {
-  if (RenamedWords.empty())
+  if (RenamedIdentifiers.empty())
     return Text;
   std::string Result;
   for (size_t I = 0; I < Text.size();) {
@@ -105,8 +105,8 @@ std::string Names::renamed(std::string Text) const {
       continue;
     }
     StringRef Word = StringRef(Text).slice(I, End);
-    auto Found = RenamedWords.find(Word);
-    Result += Found == RenamedWords.end() ? Word.str() : Found->second;
+    auto Found = RenamedIdentifiers.find(Word);
+    Result += Found == RenamedIdentifiers.end() ? Word.str() : Found->second;
     I = End;
   }
   return Result;
@@ -205,7 +205,7 @@ private:
 constexpr const char *NamesOfRuntime[] = {"write", "getenv", "_exit", "abort"};
 
 /// Returns a definition of \p Name, with the type of \p F, that aborts.
-Code pathEnd(const FunctionDecl &F, StringRef Name, const ASTContext &Context) {
+Code defineAbortingStub(const FunctionDecl &F, StringRef Name, const ASTContext &Context) {
   const FunctionDecl *Abort = functionNamed("abort", Context);
   const bool Returns = Abort && !Abort->getReturnType()->isVoidType();
   return defineAsDeclared(
@@ -230,7 +230,7 @@ void renameToken(TokenIndex I, StringRef New, Names &Fresh, EditSet &Edits) {
 }
 
 /// Renames every occurrence of the identifiers in \p NewNames.
-void renameWords(const llvm::StringMap<std::string> &NewNames,
+void renameIdentifiers(const llvm::StringMap<std::string> &NewNames,
                  const TokenBuffer &Tokens, Names &Fresh, EditSet &Edits) {
   const IdentifierTable &Known = Tokens.preprocessor().getIdentifierTable();
   llvm::SmallDenseMap<const IdentifierInfo *, StringRef> NewNameOf;
@@ -300,7 +300,7 @@ void renameOwnErrors(ASTContext &Context, const TokenBuffer &Tokens,
   if (NewNames.empty() && !HasErrorLabel)
     return;
   if (!NewNames.empty())
-    renameWords(NewNames, Tokens, Fresh, Edits);
+    renameIdentifiers(NewNames, Tokens, Fresh, Edits);
   if (HasErrorLabel) {
     LabelFinder Finder;
     Finder.TraverseDecl(Context.getTranslationUnitDecl());
@@ -326,7 +326,7 @@ void renameOwnErrors(ASTContext &Context, const TokenBuffer &Tokens,
     // Weak, because another unit may define it under the same new name.
     Epilogue.push_back(
         c::list({IsPart ? "__attribute__((weak))" : "",
-                 pathEnd(*F->getMostRecentDecl(), Found->second, Context)},
+                 defineAbortingStub(*F->getMostRecentDecl(), Found->second, Context)},
                 " ")
             .str());
   }
@@ -337,7 +337,7 @@ void renameOwnErrors(ASTContext &Context, const TokenBuffer &Tokens,
     Epilogue.insert(Epilogue.begin(), "extern void abort(void);");
 }
 
-bool canStandForError(StringRef Name, const ASTContext &Context) {
+bool isUsableAsErrorFunction(StringRef Name, const ASTContext &Context) {
   IdentifierInfo &II = Context.Idents.get(Name);
   bool Found = false;
   for (const NamedDecl *D :
@@ -352,7 +352,7 @@ bool canStandForError(StringRef Name, const ASTContext &Context) {
 
 /// In GCC, `__float128` is a typedef name and cannot be combined with
 /// `_Complex`. Use the mode attribute instead, as glibc's headers do.
-static void nameComplexQuadruple(const TokenBuffer &Tokens, Names &Fresh,
+static void replaceComplexFloat128(const TokenBuffer &Tokens, Names &Fresh,
                                  EditSet &Edits) {
   std::string Name;
   for (const Token &Tok : Tokens.all()) {
@@ -379,7 +379,7 @@ void renameForeignKeywords(ASTContext &Context, const TokenBuffer &Tokens,
         return isa<ComplexType>(T) &&
                cast<ComplexType>(T)->getElementType()->isFloat128Type();
       }))
-    nameComplexQuadruple(Tokens, Fresh, Edits);
+    replaceComplexFloat128(Tokens, Fresh, Edits);
   llvm::StringMap<std::string> NewNames;
   for (const char *Name : {"_Float16", "_Float32", "_Float64", "_Float128",
                            "_Float32x", "_Float64x", "_Float128x"}) {
@@ -392,7 +392,7 @@ void renameForeignKeywords(ASTContext &Context, const TokenBuffer &Tokens,
   }
   if (NewNames.empty())
     return;
-  renameWords(NewNames, Tokens, Fresh, Edits);
+  renameIdentifiers(NewNames, Tokens, Fresh, Edits);
 }
 
 std::string prototype(StringRef Name, QualType ReturnType, QualType Parameter,

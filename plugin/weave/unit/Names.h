@@ -42,7 +42,7 @@ public:
 
   /// Returns true if the declarations of \p Name have been renamed.
   bool isRenamed(llvm::StringRef Name) const {
-    return RenamedWords.count(Name);
+    return RenamedIdentifiers.count(Name);
   }
   bool isRenamed(TokenIndex At) const { return Renamed.count(At); }
   /// Records that the identifier at token \p At is spelled \p To in the output.
@@ -59,7 +59,7 @@ private:
   /// The last suffix that fresh() tried, by stem.
   llvm::StringMap<unsigned> LastNumbers;
   llvm::DenseMap<TokenIndex, std::string> Renamed;
-  llvm::StringMap<std::string> RenamedWords;
+  llvm::StringMap<std::string> RenamedIdentifiers;
   llvm::DenseMap<const clang::TagDecl *, std::string> Tags;
 };
 
@@ -82,7 +82,7 @@ void renameOwnErrors(clang::ASTContext &Context, const TokenBuffer &Tokens,
 /// Returns true if the input declares \p Name as a function without parameters
 /// and does not define it, so that the instrumentation can call it to report an
 /// error.
-bool canStandForError(llvm::StringRef Name, const clang::ASTContext &Context);
+bool isUsableAsErrorFunction(llvm::StringRef Name, const clang::ASTContext &Context);
 
 /// Renames types that are keywords in other front ends. For example, system
 /// headers define `_Float32` as a typedef for Clang, which GCC-compatible

@@ -11,7 +11,7 @@ using namespace clang;
 namespace transver {
 
 /// Describes the branch of a condition or switch that \p Op takes.
-static std::string outcomeText(const Operation &Op,
+static std::string describeBranch(const Operation &Op,
                                const std::string &Condition) {
   if (isa<SwitchStmt>(Op.Node)) {
     const auto *Case = dyn_cast_or_null<CaseStmt>(Op.Case);
@@ -39,12 +39,12 @@ static std::string firstTokens(const Stmt *Node, const TokenBuffer &Tokens,
   return Tokens.text(R);
 }
 
-std::string shownText(const Operation &Op, const TokenBuffer &Tokens,
+std::string describeOperation(const Operation &Op, const TokenBuffer &Tokens,
                       Ranges &RangeOf) {
   std::string Text;
   if (Op.Node)
     Text = firstTokens(Op.Node, Tokens, RangeOf);
-  return Op.K == Operation::Kind::Assume ? outcomeText(Op, Text) : Text;
+  return Op.K == Operation::Kind::Assume ? describeBranch(Op, Text) : Text;
 }
 
 SourceLocation locationOf(const Site &S, const FunctionDecl &F) {
@@ -70,11 +70,11 @@ ReportBuilder::Operation UnitWeave::describe(const Site &S,
   setPlace(O, locationOf(S, F), Context.getSourceManager());
   O.Function = F.getNameAsString();
   O.Text = S.Statement ? firstTokens(S.Statement, Tokens, RangeOf)
-                       : shownText(S.E->Op, Tokens, RangeOf);
+                       : describeOperation(S.E->Op, Tokens, RangeOf);
   return O;
 }
 
-std::string whereText(const Site &S, const FunctionDecl &F,
+std::string describeSite(const Site &S, const FunctionDecl &F,
                       const UnitWeave &Unit) {
   const ASTContext &Context = Unit.Context;
   PresumedLoc Place =

@@ -16,7 +16,7 @@ namespace transver {
 constexpr unsigned MaxShownTokens = 24;
 
 /// Returns a source excerpt for \p Op. A branch is shown as `[x]` or `[!(x)]`.
-std::string shownText(const Operation &Op, const TokenBuffer &Tokens,
+std::string describeOperation(const Operation &Op, const TokenBuffer &Tokens,
                       Ranges &RangeOf);
 
 /// Returns the source location of site \p S of function \p F.
@@ -24,7 +24,7 @@ clang::SourceLocation locationOf(const Site &S, const clang::FunctionDecl &F);
 
 /// Returns `file:line:column: automaton: operation`, the message that the
 /// instrumented program prints for a violation at \p S.
-std::string whereText(const Site &S, const clang::FunctionDecl &F,
+std::string describeSite(const Site &S, const clang::FunctionDecl &F,
                       const UnitWeave &Unit);
 
 /// Returns the expression that the pattern of \p Alt matched, or null.

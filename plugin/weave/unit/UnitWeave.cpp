@@ -7,20 +7,20 @@ using namespace clang;
 
 namespace transver {
 
-Code Reader::error(const Code &Where) const {
-  return c::error(IsRun ? c::call("__transver_violation", Where)
+Code PrimitiveEmitter::error(const Code &Where) const {
+  return c::error(IsNative ? c::call("__transver_violation", Where)
                         : c::call(ReachError));
 }
 
-Code Reader::choice() const {
-  return c::choice(c::call(IsRun ? ChooseFunction : "__VERIFIER_nondet_bool"));
+Code PrimitiveEmitter::choice() const {
+  return c::choice(c::call(IsNative ? ChooseFunction : "__VERIFIER_nondet_bool"));
 }
 
-Code Reader::stop() const {
+Code PrimitiveEmitter::stop() const {
   return c::withUse(c::UsesStop, Stop.empty() ? c::assume(0) : Stop);
 }
 
-TokenIndex externalStart(const TokenBuffer &Tokens, TokenIndex At) {
+TokenIndex findExternalDeclStart(const TokenBuffer &Tokens, TokenIndex At) {
   // Attributes may precede the start of the AST's source range, so search back
   // to the `;` or `}` that ends the previous declaration.
   while (At > 0 && !Tokens[At - 1].isOneOf(tok::semi, tok::r_brace))

@@ -47,9 +47,9 @@ constexpr const char *ChooseFunction = "__transver_choose";
 /// Generates calls of the primitives that report a violation, choose
 /// nondeterministically and end a path. Also records which primitives the
 /// output uses, so that they can be declared.
-class Reader {
+class PrimitiveEmitter {
 public:
-  explicit Reader(Profile Prof) : IsRun(Prof == Profile::Native) {}
+  explicit PrimitiveEmitter(Profile Prof) : IsNative(Prof == Profile::Native) {}
 
   /// Reports a violation. Only the native profile uses the location string \p
   /// Where.
@@ -57,16 +57,16 @@ public:
   Code choice() const;
   Code stop() const;
   /// Makes stop() use \p Call instead of `assume(0)`.
-  void stopBy(const Code &Call) { Stop = Call; }
+  void setStopCall(const Code &Call) { Stop = Call; }
 
   /// Records that the output uses \p What, a bit set of c::Use values.
-  void need(unsigned What) { Needed |= What; }
-  bool needs(c::Use What) const { return Needed & What; }
+  void markUsed(unsigned Uses) { Used |= Uses; }
+  bool isUsed(c::Use Uses) const { return Used & Uses; }
 
 private:
-  bool IsRun;
+  bool IsNative;
   Code Stop;
-  unsigned Needed = 0;
+  unsigned Used = 0;
 };
 
 /// The coverage goals of a unit, numbered from 1.
@@ -99,7 +99,7 @@ struct UnitWeave {
   ReportBuilder &Report;
   /// The spelling of `uintptr_t` for the target.
   const Code AddressType = typeName(Context.getUIntPtrType(), Context);
-  Reader Says{Opts.Prof};
+  PrimitiveEmitter Prims{Opts.Prof};
   bool Failed = false; ///< True if an error was reported.
   // Ghost state (weave/ghost). Each is null if no automaton uses it.
   Shadows *Shadow = nullptr;
@@ -108,7 +108,7 @@ struct UnitWeave {
   AssignedFlags *Flags = nullptr;
   const KnownValues *Known = nullptr; ///< Null without value analysis.
   /// Loops proved to terminate. Null without value analysis.
-  const llvm::DenseSet<const clang::Stmt *> *Ending = nullptr;
+  const llvm::DenseSet<const clang::Stmt *> *TerminatingLoops = nullptr;
   Goals AllGoals = {};
   ProgramEnd End = {};
   llvm::DenseMap<const Transition *, UsedCaptures> Captures{};
@@ -118,7 +118,7 @@ struct UnitWeave {
 
   /// Returns true if the verifier can test pointer validity itself, so that the
   /// instrumentation need not track allocations.
-  bool knowsValid() const {
+  bool hasValidityTest() const {
     return Opts.AsksValid || tableRow(Opts.Prof).Says.Valid != nullptr;
   }
 
@@ -131,7 +131,7 @@ struct UnitWeave {
   }
 
   /// Calls getArith() with the shift semantics that the options select.
-  bool arithOf(const clang::Expr *E, Arith &A) const {
+  bool getArithmetic(const clang::Expr *E, Arith &A) const {
     A.ShiftIsValue = Opts.ShiftIsValue;
     return getArith(E, Context, A);
   }
@@ -142,7 +142,7 @@ struct UnitWeave {
 };
 
 /// Returns the first token of the external declaration containing token \p At.
-TokenIndex externalStart(const TokenBuffer &Tokens, TokenIndex At);
+TokenIndex findExternalDeclStart(const TokenBuffer &Tokens, TokenIndex At);
 
 /// Returns a block-scope declaration of \p Name with type \p Type, giving a tag
 /// to an unnamed struct if necessary. Returns an empty string if the type

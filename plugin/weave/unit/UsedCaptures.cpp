@@ -59,18 +59,18 @@ UsedCaptures capturesOf(const Transition &T) {
   return Used;
 }
 
-static bool onlyTells(const CStmt &S) {
+static bool onlyEmitsTrace(const CStmt &S) {
   if (S.K == CStmt::Kind::Block)
     return all_of(S.Children,
-                  [](const auto &Child) { return onlyTells(*Child); });
+                  [](const auto &Child) { return onlyEmitsTrace(*Child); });
   return S.K == CStmt::Kind::Expression && S.Expr->K == CExpr::Kind::Call &&
          S.Expr->Operands[0]->Text == "TELL";
 }
 
-bool onlyTells(const Transition &T) {
+bool onlyEmitsTrace(const Transition &T) {
   return T.To == Transition::Target::State && !T.Actions.empty() &&
          all_of(T.Actions, [](const Action &Act) {
-           return Act.K == Action::Kind::Do && onlyTells(*Act.Body);
+           return Act.K == Action::Kind::Do && onlyEmitsTrace(*Act.Body);
          });
 }
 

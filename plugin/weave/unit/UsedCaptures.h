@@ -27,7 +27,7 @@ struct UsedCaptures {
 UsedCaptures capturesOf(const Transition &T);
 
 /// Returns true if all actions of \p T are TELL calls, which only emit a trace.
-bool onlyTells(const Transition &T);
+bool onlyEmitsTrace(const Transition &T);
 
 } // namespace transver
 

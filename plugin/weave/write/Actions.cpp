@@ -41,9 +41,9 @@ void addConjuncts(const CExpr &E, SmallVectorImpl<const CExpr *> &Into) {
 Code conditionOf(Firing &F, const CExpr &E, const CStmt &Then) {
   if (!chooses(E) || !saves(F, Then))
     return F.expression(E);
-  addConjuncts(E, F.WhetherToSave);
+  addConjuncts(E, F.SaveConditions);
   const Code Text = F.expression(E), &Due = F.shadowed()->Due;
-  F.WhetherToSave.clear();
+  F.SaveConditions.clear();
   return Due.empty() ? Text : c::quote("($0) || $1", Text, Due);
 }
 
@@ -59,26 +59,26 @@ StringRef assignedBy(const CExpr &E, const Ghosts &G) {
              : StringRef();
 }
 
-Code stepOf(Firing &F, const CStmt &S) {
+Code translateStmt(Firing &F, const CStmt &S) {
   switch (S.K) {
   case CStmt::Kind::Expression: {
     if (!isSave(F, *S.Expr))
       return c::sequence(
-          {F.effect(*S.Expr), toldAssigned(F, assignedBy(*S.Expr, F.G))});
-    const Code Save = c::sequence({F.effect(*S.Expr), toldSaved(F)});
+          {F.effect(*S.Expr), emitAssignedEvent(F, assignedBy(*S.Expr, F.G))});
+    const Code Save = c::sequence({F.effect(*S.Expr), emitSavedEvent(F)});
     return Save.empty() ? c::block({}) : Save;
   }
   case CStmt::Kind::Block: {
     Codes Steps;
     for (const auto &Child : S.Children)
-      Steps.push_back(stepOf(F, *Child));
+      Steps.push_back(translateStmt(F, *Child));
     return c::block(Steps);
   }
   case CStmt::Kind::If: {
     const Code Condition = conditionOf(F, *S.Expr, *S.Children[0]);
-    const Code Then = stepOf(F, *S.Children[0]);
+    const Code Then = translateStmt(F, *S.Children[0]);
     return c::ifThen(Condition, Then,
-                     S.Children.size() > 1 ? stepOf(F, *S.Children[1])
+                     S.Children.size() > 1 ? translateStmt(F, *S.Children[1])
                                            : Code());
   }
   }
@@ -86,7 +86,7 @@ Code stepOf(Firing &F, const CStmt &S) {
 }
 
 /// Translates an ASSERT or ASSUME action with condition \p E.
-Code claimOf(Firing &F, const Action &Act, const CExpr &E) {
+Code translateAssertOrAssume(Firing &F, const Action &Act, const CExpr &E) {
   const Code Condition = F.expression(E);
   if (Act.K == Action::Kind::Assert)
     return c::check(Condition, violation(F, &Act));
@@ -96,17 +96,17 @@ Code claimOf(Firing &F, const Action &Act, const CExpr &E) {
                                    : c::quote("($0) != 0", Condition));
 }
 
-Code actionOf(Firing &F, const Action &Act) {
+Code translateAction(Firing &F, const Action &Act) {
   switch (Act.K) {
   case Action::Kind::Assert:
   case Action::Kind::Assume:
     if (Act.Expr)
-      return claimOf(F, Act, *Act.Expr);
+      return translateAssertOrAssume(F, Act, *Act.Expr);
     return F.problem(Act.K == Action::Kind::Assert
                          ? "an assertion cannot be read"
                          : "an assumption cannot be read");
   case Action::Kind::Do:
-    return stepOf(F, *Act.Body);
+    return translateStmt(F, *Act.Body);
   case Action::Kind::Print:
   case Action::Kind::Doubt:
     break;
@@ -117,7 +117,7 @@ Code actionOf(Firing &F, const Action &Act) {
 /// Translates `ASSERT {!x || e} DO {if (!x && c) { ... }}` to `if (x) { check }
 /// else if (c) { ... }`, the second form of state recording (T2R paper, Figure
 /// 14). Returns empty code if \p Actions do not have that shape.
-Code asElse(Firing &F, ArrayRef<Action> Actions) {
+Code translateAsIfElse(Firing &F, ArrayRef<Action> Actions) {
   auto IsNot = [](const CExpr &E) {
     return E.K == CExpr::Kind::Prefix && E.Text == "!" &&
            E.Operands[0]->K == CExpr::Kind::Name;
@@ -140,14 +140,14 @@ Code asElse(Firing &F, ArrayRef<Action> Actions) {
   const CExpr &Flag = *Actions[0].Expr->Operands[0]->Operands[0];
   if (Flag.Text != Do->Expr->Operands[0]->Operands[0]->Text)
     return {};
-  const Code Check = claimOf(F, Actions[0], *Actions[0].Expr->Operands[1]);
+  const Code Check = translateAssertOrAssume(F, Actions[0], *Actions[0].Expr->Operands[1]);
   return c::cases({F.expression(Flag), Check,
                    conditionOf(F, *Do->Expr->Operands[1], *Do->Children[0]),
-                   stepOf(F, *Do->Children[0])});
+                   translateStmt(F, *Do->Children[0])});
 }
 
 /// Returns the code that moves from one of the states \p From to state \p To.
-Code moveOf(Firing &F, unsigned To, ArrayRef<unsigned> From) {
+Code translateStateChange(Firing &F, unsigned To, ArrayRef<unsigned> From) {
   const bool IsState = To < F.A.States.size();
   Codes Steps;
   if (IsState && F.A.States[To].IsTarget)
@@ -155,11 +155,11 @@ Code moveOf(Firing &F, unsigned To, ArrayRef<unsigned> From) {
   if (F.G.IsSet || (From.size() == 1 && From[0] == To))
     return c::sequence(Steps);
   const Code &State = F.G.State;
-  const Code Told = IsState ? toldEntered(F, F.A.States[To].Name) : Code();
+  const Code Event = IsState ? emitEnteredEvent(F, F.A.States[To].Name) : Code();
   if (!llvm::is_contained(From, To))
-    Steps.push_back(Told);
-  else if (!Told.empty() && !State.empty())
-    Steps.push_back(c::quote("($0 != $1 ? $2 : (void)0)", State, To, Told));
+    Steps.push_back(Event);
+  else if (!Event.empty() && !State.empty())
+    Steps.push_back(c::quote("($0 != $1 ? $2 : (void)0)", State, To, Event));
   if (!State.empty())
     Steps.push_back(c::assign(State, To));
   return c::sequence(Steps);
@@ -168,28 +168,28 @@ Code moveOf(Firing &F, unsigned To, ArrayRef<unsigned> From) {
 } // namespace
 
 Code violation(Firing &F, const Action *Assertion) {
-  return F.Unit.Opts.Explain ? explainedViolation(F, Assertion)
-                             : F.Unit.Says.error(F.where());
+  return F.Unit.Opts.Explain ? emitExplainedViolation(F, Assertion)
+                             : F.Unit.Prims.error(F.where());
 }
 
-Code actionsOf(Firing &F, ArrayRef<unsigned> From) {
+Code translateActions(Firing &F, ArrayRef<unsigned> From) {
   const Transition &T = *F.Alt->T;
-  Codes Steps = {toldRound(F)};
+  Codes Steps = {emitIterationEvent(F)};
   // An instance that saves repeatedly has to compare and save in the same
   // iteration, so the if-else form does not apply.
   const bool SavesAgain = F.shadowed() && !F.shadowed()->Due.empty();
-  Steps.push_back(F.Unit.Opts.SaveElse && !SavesAgain ? asElse(F, T.Actions)
+  Steps.push_back(F.Unit.Opts.SaveElse && !SavesAgain ? translateAsIfElse(F, T.Actions)
                                                       : Code());
   if (Steps.back().empty())
     for (const Action &Act : T.Actions)
-      Steps.push_back(actionOf(F, Act));
+      Steps.push_back(translateAction(F, Act));
   switch (T.To) {
   case Transition::Target::Error:
     Steps.push_back(violation(F));
     break;
   case Transition::Target::Stop:
     if (!F.G.IsSet) // In a set of states, the other branches continue.
-      Steps.push_back(F.Unit.Says.stop());
+      Steps.push_back(F.Unit.Prims.stop());
     break;
   case Transition::Target::Break:
     break;
@@ -197,7 +197,7 @@ Code actionsOf(Firing &F, ArrayRef<unsigned> From) {
     Steps.push_back(F.Goal);
     break;
   case Transition::Target::State:
-    Steps.push_back(moveOf(F, T.ToState, From));
+    Steps.push_back(translateStateChange(F, T.ToState, From));
     break;
   }
   const Code All = c::sequence(Steps);

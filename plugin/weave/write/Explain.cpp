@@ -4,7 +4,7 @@
 #include "automaton/CParser.h"
 #include "automaton/Print.h"
 #include "support/ModelCode.h"
-#include "weave/discharge/Decide.h"
+#include "weave/discharge/StaticProof.h"
 #include "weave/runtime/NativeRuntime.h"
 #include "weave/unit/Instance.h"
 #include "weave/unit/Places.h"
@@ -47,8 +47,8 @@ void addNames(const CExpr &E, llvm::SmallVectorImpl<StringRef> &Names) {
 }
 
 /// Returns a call of the runtime function `__transver_<Function>`.
-Code telling(Firing &F, StringRef Function, ArrayRef<Code> Arguments) {
-  F.Unit.Says.need(c::UsesExplain);
+Code callRuntime(Firing &F, StringRef Function, ArrayRef<Code> Arguments) {
+  F.Unit.Prims.markUsed(c::UsesExplain);
   return c::call(("__transver_" + Function).str(), Arguments);
 }
 
@@ -62,10 +62,10 @@ Code nameOfAutomaton(const Firing &F) {
 
 /// Records an event at the current site. \p Name is the affected variable or
 /// state, and may be empty.
-Code toldEvent(Firing &F, StringRef Function, StringRef Name) {
+Code emitEvent(Firing &F, StringRef Function, StringRef Name) {
   if (!F.Unit.Opts.Explain)
     return {};
-  return telling(F, Function,
+  return callRuntime(F, Function,
                  {nameOfAutomaton(F), Name.empty() ? Code() : c::literal(Name),
                   placeOfSite(F)});
 }
@@ -80,13 +80,13 @@ Code convertedOperand(const Firing &F, const Expr *E) {
   return c::cast(typeName(T, Context), c::parens(F.operand(E)));
 }
 
-/// Like toldValue(), but for an automaton variable, whose type is only
+/// Like emitValue(), but for an automaton variable, whose type is only
 /// available as a string.
-Code toldLocal(Firing &F, const Local &L, const Code &Ghost) {
+Code emitLocalValue(Firing &F, const Local &L, const Code &Ghost) {
   if (!L.Suffix.empty() || StringRef(L.Prefix).contains('('))
     return {};
   const auto As = [&](StringRef Function, const Code &Type) {
-    return telling(F, Function, {c::literal(L.Name), c::cast(Type, Ghost)});
+    return callRuntime(F, Function, {c::literal(L.Name), c::cast(Type, Ghost)});
   };
   if (StringRef(L.Prefix).contains('*'))
     return As("value_pointer", "const volatile void *");
@@ -125,7 +125,7 @@ std::string bareSourceOf(const Expr *E, const UnitWeave &Unit) {
 
 /// Returns true if \p E can safely be evaluated for the explanation although no
 /// action uses it.
-bool isAtHand(Firing &F, const Expr *E) {
+bool isSafeToRead(Firing &F, const Expr *E) {
   // Accept only a variable that the operation reads anyway, and for which a
   // second read is unobservable.
   bool IsRead = false;
@@ -151,37 +151,37 @@ public:
   }
 
   /// Returns the message for a transition whose target is an error.
-  std::string ofTarget();
-  std::string ofAssertion(const Action &Assertion);
+  std::string describeTarget();
+  std::string describeAssertion(const Action &Assertion);
 
   Codes Values;
 
 private:
-  void add(StringRef Name, const Code &Told);
+  void add(StringRef Name, const Code &Labels);
   void addLocal(const Local &L);
   void addCaptures();
-  std::string sentence(StringRef Message);
-  std::string ofOverflow(const Arith &A);
-  std::string ofCondition(const CExpr &E);
+  std::string expandMessage(StringRef Message);
+  std::string describeOverflow(const Arith &A);
+  std::string describeCondition(const CExpr &E);
 
   Firing &F;
   const Expr *Matched;
   /// Captures that the message mentions.
   llvm::SmallBitVector Named;
-  llvm::SmallVector<std::string, 4> Told; ///< The labels of Values.
+  llvm::SmallVector<std::string, 4> Labels; ///< The labels of Values.
 };
 
 void Explanation::add(StringRef Name, const Code &Value) {
-  if (Value.empty() || llvm::is_contained(Told, Name))
+  if (Value.empty() || llvm::is_contained(Labels, Name))
     return;
-  Told.push_back(Name.str());
+  Labels.push_back(Name.str());
   Values.push_back(Value);
 }
 
 void Explanation::addLocal(const Local &L) {
   if (const Code Ghost = F.G.Locals.lookup(L.Name);
       !Ghost.empty() && !countsTurns(L.Name))
-    add(L.Name, toldLocal(F, L, Ghost));
+    add(L.Name, emitLocalValue(F, L, Ghost));
 }
 
 void Explanation::addCaptures() {
@@ -190,16 +190,16 @@ void Explanation::addCaptures() {
     const Expr *E = F.Alt->Bound[N].E;
     if (!E || Named.test(N) || E->isEvaluatable(F.Context))
       continue;
-    const bool IsAsked = llvm::is_contained(Used.Numbers, N) && !E->isLValue();
-    if (!IsAsked && !isAtHand(F, E))
+    const bool IsUsedByAction = llvm::is_contained(Used.Numbers, N) && !E->isLValue();
+    if (!IsUsedByAction && !isSafeToRead(F, E))
       continue;
     const std::string Name = bareSourceOf(E, F.Unit);
-    add(Name, toldValue(F, Name, convertedOperand(F, E), E->getType()));
+    add(Name, emitValue(F, Name, convertedOperand(F, E), E->getType()));
   }
 }
 
 /// Expands the placeholders in an automaton's \p Message.
-std::string Explanation::sentence(StringRef Message) {
+std::string Explanation::expandMessage(StringRef Message) {
   const Alternative &Alt = *F.Alt;
   std::string Text;
   while (!Message.empty()) {
@@ -243,13 +243,13 @@ std::string Explanation::sentence(StringRef Message) {
   return Text;
 }
 
-std::string Explanation::ofTarget() {
+std::string Explanation::describeTarget() {
   const Transition &T = *F.Alt->T;
   addCaptures();
   for (const Local &L : F.A.Locals)
     addLocal(L);
   if (!T.ErrorMessage.empty())
-    return sentence(T.ErrorMessage);
+    return expandMessage(T.ErrorMessage);
   const std::string What =
       Matched ? escaped(sourceOf(Matched, F.Unit)) + ": " : "";
   if (T.To == Transition::Target::State && T.ToState < F.A.States.size())
@@ -257,11 +257,11 @@ std::string Explanation::ofTarget() {
   return What + "this is an error";
 }
 
-std::string Explanation::ofOverflow(const Arith &A) {
+std::string Explanation::describeOverflow(const Arith &A) {
   // The message refers to the operands by position, so pass both even if they
   // are identical.
   const auto Operand = [&](const Expr *X) {
-    Values.push_back(toldValue(F, sourceOf(X, F.Unit), convertedOperand(F, X),
+    Values.push_back(emitValue(F, sourceOf(X, F.Unit), convertedOperand(F, X),
                                X->getType()));
     return !Values.back().empty();
   };
@@ -270,7 +270,7 @@ std::string Explanation::ofOverflow(const Arith &A) {
          " does not fit " + escaped(typeName(A.Type, F.Context));
 }
 
-std::string Explanation::ofCondition(const CExpr &E) {
+std::string Explanation::describeCondition(const CExpr &E) {
   addCaptures();
   llvm::SmallVector<StringRef, 4> Mentioned;
   addNames(E, Mentioned);
@@ -282,9 +282,9 @@ std::string Explanation::ofCondition(const CExpr &E) {
       continue;
     }
     const VarDecl *V;
-    const Code Text = F.Program.variableHere(Name, V);
+    const Code Text = F.Program.lookupVariable(Name, V);
     if (V && !V->getType().isVolatileQualified())
-      add(Name, toldValue(F, Name, Text, V->getType()));
+      add(Name, emitValue(F, Name, Text, V->getType()));
   }
   std::string Condition;
   llvm::raw_string_ostream OS(Condition);
@@ -313,18 +313,18 @@ std::string Explanation::ofCondition(const CExpr &E) {
          escaped(OS.str()) + " does not hold";
 }
 
-std::string Explanation::ofAssertion(const Action &Assertion) {
+std::string Explanation::describeAssertion(const Action &Assertion) {
   const CExpr &E = *Assertion.Expr;
   if (const StringRef Message =
           Assertion.Message.empty() ? F.A.Says : Assertion.Message;
       !Message.empty()) {
-    std::string Text = sentence(Message);
+    std::string Text = expandMessage(Message);
     addCaptures();
     return Text;
   }
   if (failingBlock(E, "DIFFERS") && F.S.Inst) {
     for (const Instance::Shown &Part : F.S.Inst->State) {
-      const Code Value = toldValue(F, Part.Name, Part.Text, Part.Type);
+      const Code Value = emitValue(F, Part.Name, Part.Text, Part.Type);
       add(Part.Name,
           Value.empty() || Part.IfAssigned.empty()
               ? Value
@@ -334,9 +334,9 @@ std::string Explanation::ofAssertion(const Action &Assertion) {
   }
   Arith A;
   return Matched && failingBlock(E, "FITS") &&
-                 F.Unit.arithOf(Matched->IgnoreParenImpCasts(), A)
-             ? ofOverflow(A)
-             : ofCondition(E);
+                 F.Unit.getArithmetic(Matched->IgnoreParenImpCasts(), A)
+             ? describeOverflow(A)
+             : describeCondition(E);
 }
 
 } // namespace
@@ -360,7 +360,7 @@ std::string sourceOf(const Expr *E, const UnitWeave &Unit) {
   return isPrimary(*Bare) ? Text : c::parens(Text).str();
 }
 
-Code toldValue(Firing &F, StringRef Name, const Code &Value, QualType T) {
+Code emitValue(Firing &F, StringRef Name, const Code &Value, QualType T) {
   const ASTContext &Context = F.Context;
   if (T.isNull() || Value.empty())
     return {};
@@ -373,7 +373,7 @@ Code toldValue(Firing &F, StringRef Name, const Code &Value, QualType T) {
     T = Context.getCanonicalType(Enum->getIntegerType());
   }
   const auto As = [&](StringRef Function, const Code &Arguments) {
-    return telling(F, Function, {c::literal(Name), Arguments});
+    return callRuntime(F, Function, {c::literal(Name), Arguments});
   };
   if (T->isIntegerType()) {
     const unsigned Width = Context.getIntWidth(T);
@@ -400,7 +400,7 @@ Code toldValue(Firing &F, StringRef Name, const Code &Value, QualType T) {
                        Context.VoidTy.withConst().withVolatile())));
 }
 
-Code explainedError(Firing &F, Codes Values, StringRef Phrase) {
+Code emitExplainedError(Firing &F, Codes Values, StringRef Phrase) {
   const SourceManager &SM = F.Context.getSourceManager();
   if (const SourceLocation Loc = locationOf(F.S, F.Program.F);
       Loc.isMacroID()) {
@@ -409,52 +409,52 @@ Code explainedError(Firing &F, Codes Values, StringRef Phrase) {
         clang::Lexer::getImmediateMacroName(Loc, SM, F.Context.getLangOpts());
     if (SM.getPresumedLoc(Spelled).isValid() && !Macro.empty())
       Values.push_back(
-          telling(F, "note",
+          callRuntime(F, "note",
                   {placeArguments(Spelled, F.Context),
                    c::literal((SM.isMacroArgExpansion(Loc)
                                    ? "written in an argument of macro '"
                                    : "expanded from macro '") +
                               Macro.str() + "'")}));
   }
-  const Code Why = telling(
+  const Code Why = callRuntime(
       F, "explain", {placeOfSite(F), nameOfAutomaton(F), c::literal(Phrase)});
-  const Reader &Says = F.Unit.Says;
+  const PrimitiveEmitter &Prims = F.Unit.Prims;
   // Suppress the default message if the runtime has printed the explanation.
   if (F.Unit.isNative())
-    Values.push_back(Says.error(c::quote("$0 ? \"\" : $1", Why, F.where())));
+    Values.push_back(Prims.error(c::quote("$0 ? \"\" : $1", Why, F.where())));
   else
-    Values.append({Why, Says.error({})});
+    Values.append({Why, Prims.error({})});
   return c::parens(c::list(Values));
 }
 
-Code explainedViolation(Firing &F, const Action *Assertion) {
+Code emitExplainedViolation(Firing &F, const Action *Assertion) {
   Explanation Why(F);
   const std::string Phrase =
-      Assertion ? Why.ofAssertion(*Assertion) : Why.ofTarget();
-  return explainedError(F, std::move(Why.Values), Phrase);
+      Assertion ? Why.describeAssertion(*Assertion) : Why.describeTarget();
+  return emitExplainedError(F, std::move(Why.Values), Phrase);
 }
 
-Code toldAssigned(Firing &F, StringRef Variable) {
+Code emitAssignedEvent(Firing &F, StringRef Variable) {
   return Variable.empty() || countsTurns(Variable)
              ? Code()
-             : toldEvent(F, "assigned", Variable);
+             : emitEvent(F, "assigned", Variable);
 }
 
-Code toldEntered(Firing &F, StringRef State) {
-  return toldEvent(F, "entered", State);
+Code emitEnteredEvent(Firing &F, StringRef State) {
+  return emitEvent(F, "entered", State);
 }
 
-Code toldSaved(Firing &F) { return toldEvent(F, "saved", ""); }
+Code emitSavedEvent(Firing &F) { return emitEvent(F, "saved", ""); }
 
-Code toldRound(Firing &F) {
+Code emitIterationEvent(Firing &F) {
   const bool Compares = F.Unit.Opts.Explain && F.shadowed() &&
                         llvm::any_of(F.Alt->T->Actions, [](const Action &Act) {
                           return Act.Expr && failingBlock(*Act.Expr, "DIFFERS");
                         });
-  return Compares ? telling(F, "round", nameOfAutomaton(F)) : Code();
+  return Compares ? callRuntime(F, "round", nameOfAutomaton(F)) : Code();
 }
 
-Code toldOfSet(Firing &F, const CExpr &Call) {
+Code emitBlockSetEvent(Firing &F, const CExpr &Call) {
   if (!F.Unit.Opts.Explain || Call.Operands.size() <= 2)
     return {};
   const Code Number = explainInteger(false, F.Context),
@@ -462,8 +462,8 @@ Code toldOfSet(Firing &F, const CExpr &Call) {
                            F.expression(*Call.Operands[2]));
   const bool Adds = isBlock(Call, "ADD");
   if (!Adds && !isBlock(Call, "REMOVE"))
-    return telling(F, "asked", At);
-  return telling(
+    return callRuntime(F, "asked", At);
+  return callRuntime(
       F, Adds ? "added" : "removed",
       {nameOfAutomaton(F), c::literal(Call.Operands[1]->Text), At,
        Adds ? c::cast(Number, c::parens(F.expression(*Call.Operands[3])))

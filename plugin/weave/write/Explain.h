@@ -30,23 +30,23 @@ namespace transver {
 
 /// Returns code that explains and reports the failure of \p Assertion or, if
 /// that is null, the error target of F.Alt.
-Code explainedViolation(Firing &F, const Action *Assertion);
+Code emitExplainedViolation(Firing &F, const Action *Assertion);
 
 /// Returns code that reports a violation with the message \p Phrase. \p Values
 /// are the calls that supply its arguments `%1`, `%2`, ...
-Code explainedError(Firing &F, Codes Values, llvm::StringRef Phrase);
+Code emitExplainedError(Firing &F, Codes Values, llvm::StringRef Phrase);
 
 // Calls that record events in the runtime. All are empty without explain=yes.
 
 /// Records an assignment to the automaton's \p Variable, unless that is empty.
-Code toldAssigned(Firing &F, llvm::StringRef Variable);
-Code toldEntered(Firing &F, llvm::StringRef State);
+Code emitAssignedEvent(Firing &F, llvm::StringRef Variable);
+Code emitEnteredEvent(Firing &F, llvm::StringRef State);
 /// Records that the program state was saved.
-Code toldSaved(Firing &F);
+Code emitSavedEvent(Firing &F);
 /// Records a loop iteration if F.Alt compares the state with the saved copy.
-Code toldRound(Firing &F);
+Code emitIterationEvent(Firing &F);
 /// Records that \p Call adds, removes or looks up a memory block.
-Code toldOfSet(Firing &F, const CExpr &Call);
+Code emitBlockSetEvent(Firing &F, const CExpr &Call);
 
 // Utilities for building blocks that emit their own trace calls.
 
@@ -55,7 +55,7 @@ Code placeArguments(clang::SourceLocation Where,
                     const clang::ASTContext &Context);
 /// Returns a call that passes \p Value, labeled \p Name, to the runtime.
 /// Returns empty code if values of type \p T cannot be printed.
-Code toldValue(Firing &F, llvm::StringRef Name, const Code &Value,
+Code emitValue(Firing &F, llvm::StringRef Name, const Code &Value,
                clang::QualType T);
 /// Returns the source of \p E, truncated if it is long and parenthesized unless
 /// it is a primary expression.

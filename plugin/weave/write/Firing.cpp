@@ -67,7 +67,7 @@ Code variableText(Firing &F, StringRef Name) {
   if (const auto Ghost = F.G.Locals.find(Name); Ghost != F.G.Locals.end())
     return Ghost->second;
   const VarDecl *V;
-  Code Text = F.Program.variableHere(Name, V);
+  Code Text = F.Program.lookupVariable(Name, V);
   if (Text.empty())
     return F.problem("'" + Name + "' is no variable that is visible here");
   if (!V || !F.Helper)
@@ -232,7 +232,7 @@ Code Firing::where() {
          : Template       ? Template->holeFor(nullptr)
          : !Where.empty() ? Where
          : Shape          ? ShapeHoles::place()
-                          : c::literal(whereText(S, Program.F, Unit));
+                          : c::literal(describeSite(S, Program.F, Unit));
 }
 
 Code Firing::problem(const Twine &Why) {

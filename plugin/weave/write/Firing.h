@@ -42,7 +42,7 @@ struct Firing {
   /// The first reason why the code cannot be generated; empty on success.
   std::string Problem = {};
   /// The conjuncts of the condition being translated, if it guards a SAVE.
-  llvm::SmallVector<const CExpr *, 4> WhetherToSave = {};
+  llvm::SmallVector<const CExpr *, 4> SaveConditions = {};
 
   /// Translates the automaton expression \p E to C.
   Code expression(const CExpr &E);

@@ -55,7 +55,7 @@ std::optional<uint64_t> constantSize(QualType T, const ASTContext &Context) {
 
 } // namespace
 
-const Expr *arrayBehind(const Expr *E) {
+const Expr *getDecayedArray(const Expr *E) {
   E = E->IgnoreParens();
   const auto *Cast = dyn_cast<ImplicitCastExpr>(E);
   return Cast && Cast->getCastKind() == CK_ArrayToPointerDecay
@@ -63,10 +63,10 @@ const Expr *arrayBehind(const Expr *E) {
              : nullptr;
 }
 
-const Expr *pointerIn(const Expr *E) {
+const Expr *stripPointerArithmetic(const Expr *E) {
   for (;;) {
     E = E->IgnoreParens();
-    if (arrayBehind(E))
+    if (getDecayedArray(E))
       return E;
     const auto *B = dyn_cast<BinaryOperator>(E);
     const auto *Cast = dyn_cast<CastExpr>(E);
@@ -96,14 +96,14 @@ LValuePath::LValuePath(const Expr *E, const ASTContext &Context) {
       E = Member->getBase();
     } else if (const auto *S = dyn_cast<ArraySubscriptExpr>(E)) {
       const bool IsVector = S->getBase()->getType()->isVectorType();
-      const Expr *Whole = IsVector ? S->getBase() : arrayBehind(S->getBase());
+      const Expr *Whole = IsVector ? S->getBase() : getDecayedArray(S->getBase());
       Indices.push_back({S, constantSize(S->getType(), Context), {}});
       if (const auto *Array =
               Whole ? Context.getAsConstantArrayType(Whole->getType())
                     : nullptr;
           Array && !isTrailing(Whole))
         Indices.back().Length = Array->getSize().getZExtValue();
-      IsOfVector |= IsVector;
+      HasVectorElement |= IsVector;
       IsPointer = !Whole;
       E = Whole ? Whole : S->getBase();
     } else if (const auto *U = dyn_cast<UnaryOperator>(E);
@@ -118,11 +118,11 @@ LValuePath::LValuePath(const Expr *E, const ASTContext &Context) {
 }
 
 const Expr *LValuePath::base() const {
-  return IsPointer ? pointerIn(From) : nullptr;
+  return IsPointer ? stripPointerArithmetic(From) : nullptr;
 }
 
 const Expr *LValuePath::variable() const {
-  return dyn_cast_or_null<DeclRefExpr>(IsPointer ? arrayBehind(base()) : From);
+  return dyn_cast_or_null<DeclRefExpr>(IsPointer ? getDecayedArray(base()) : From);
 }
 
 bool LValuePath::isDirect() const {
@@ -130,7 +130,7 @@ bool LValuePath::isDirect() const {
          base() == From->IgnoreParens();
 }
 
-bool isKnownInside(const LValuePath::Index &I, const ASTContext &Context) {
+bool isConstantInBounds(const LValuePath::Index &I, const ASTContext &Context) {
   Expr::EvalResult Known;
   return I.Length && I.S->getIdx()->EvaluateAsInt(Known, Context) &&
          Known.Val.getInt().isNonNegative() &&

@@ -44,7 +44,7 @@ struct LValuePath {
   /// cover the whole sequence of adjacent bit-fields.
   std::optional<uint64_t> Size;
   bool IsBitField = false;
-  bool IsOfVector = false; ///< True if the path subscripts a vector.
+  bool HasVectorElement = false; ///< True if the path subscripts a vector.
 
   /// Returns the root pointer without pointer arithmetic and casts, or null if
   /// the root is not a pointer.
@@ -57,14 +57,14 @@ struct LValuePath {
 };
 
 /// Returns true if the index is a constant within the array's bounds.
-bool isKnownInside(const LValuePath::Index &I,
+bool isConstantInBounds(const LValuePath::Index &I,
                    const clang::ASTContext &Context);
 
 /// Returns the array operand if \p E is an array-to-pointer decay, or null.
-const clang::Expr *arrayBehind(const clang::Expr *E);
+const clang::Expr *getDecayedArray(const clang::Expr *E);
 
 /// Strips pointer arithmetic and pointer casts from \p E.
-const clang::Expr *pointerIn(const clang::Expr *E);
+const clang::Expr *stripPointerArithmetic(const clang::Expr *E);
 
 } // namespace transver
 

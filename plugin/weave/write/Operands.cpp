@@ -52,11 +52,11 @@ Code Operands::partText(const Expr *E, const OperandText &Text) const {
 }
 
 Code Operands::nameOf(const VarDecl *V) const {
-  return V == Initialised.first ? Initialised.second
+  return V == Initialized.first ? Initialized.second
                                 : Unit.Fresh.renamed(V->getName().str());
 }
 
-Code Operands::variableHere(StringRef Name, const VarDecl *&Local) const {
+Code Operands::lookupVariable(StringRef Name, const VarDecl *&Local) const {
   Local = nullptr;
   for (const VarDecl *V : llvm::reverse(Scope))
     if (V->getIdentifier() && V->getName() == Name) {
@@ -74,7 +74,7 @@ Code Operands::variableHere(StringRef Name, const VarDecl *&Local) const {
   return {};
 }
 
-bool Operands::isAskable(const Expr *E) const {
+bool Operands::isValueAvailable(const Expr *E) const {
   return HeldParts.count(E->IgnoreParenImpCasts()) ||
          !E->HasSideEffects(Unit.Context);
 }
@@ -86,7 +86,7 @@ bool Operands::isPrivate(const VarDecl *V) {
          !V->getType().isVolatileQualified();
 }
 
-bool Operands::changesByTurns(const Expr *LValue) {
+bool Operands::mayChangeConcurrently(const Expr *LValue) {
   if (!(Unit.Opts.Avoids & AvoidThreads))
     return false;
   const VarDecl *V = baseVariable(LValue);

@@ -63,19 +63,19 @@ public:
   /// Spells the variable or enumerator \p Name as seen from the current
   /// position, or returns empty code if there is none. Sets \p Local to its
   /// declaration if it is a local variable, and to null otherwise.
-  Code variableHere(llvm::StringRef Name, const clang::VarDecl *&Local) const;
+  Code lookupVariable(llvm::StringRef Name, const clang::VarDecl *&Local) const;
 
   /// Returns true if the already visited \p E is short and can be evaluated
   /// twice.
   bool isRepeatable(const clang::Expr *E) const;
   /// Returns true if instrumentation can use the value of \p E, because it has
   /// no side effects or is stored in a temporary.
-  bool isAskable(const clang::Expr *E) const;
+  bool isValueAvailable(const clang::Expr *E) const;
   /// Returns true if \p V is a non-volatile local whose address is never taken.
   bool isPrivate(const clang::VarDecl *V);
   /// Returns true if threads are sequentialized and another thread may write \p
   /// LValue. It must then be read only once, like a volatile object.
-  bool changesByTurns(const clang::Expr *LValue);
+  bool mayChangeConcurrently(const clang::Expr *LValue);
 
   UnitWeave &Unit;
   const clang::FunctionDecl &F;
@@ -96,7 +96,7 @@ public:
   llvm::DenseMap<const clang::Expr *, Code> HeldParts;
   /// The variable being initialized, and the temporary that holds its initial
   /// value.
-  std::pair<const clang::VarDecl *, Code> Initialised;
+  std::pair<const clang::VarDecl *, Code> Initialized;
 
 private:
   std::optional<llvm::SetVector<const clang::VarDecl *>> AddressTaken;

@@ -10,7 +10,7 @@ namespace {
 
 /// Returns the guard of F.Alt: either that its indirect call targets one of the
 /// named functions, or that main is in its outermost activation.
-Code guardOf(Firing &F) {
+Code translateGuard(Firing &F) {
   UnitWeave &Unit = F.Unit;
   const Alternative &Alt = *F.Alt;
   if (Alt.OutermostOnly)
@@ -33,7 +33,7 @@ Code guardOf(Firing &F) {
       // helper defined at the end of the unit.
       const Code Getter = ("__transver_address_of_" + Name).str(),
                  Head = c::quote("static void (*$0(void))(void)", Getter);
-      if (!Unit.Shared.knows(c::statement(Head)))
+      if (!Unit.Shared.hasLine(c::statement(Head)))
         Unit.Edits.insertLine(
             Unit.Tokens.size(),
             c::statements("$0 { return $1; }", Head, AsAny(Function)));
@@ -52,13 +52,13 @@ Code guardOf(Firing &F) {
 }
 
 /// Returns the match condition of each alternative; empty code means true.
-Codes conditionsOf(Firing &F, const Reaction &R) {
+Codes translateConditions(Firing &F, const Reaction &R) {
   Codes All;
   for (const Alternative &Alt : R.Alternatives) {
     F.Alt = &Alt;
     Codes Parts;
     if (!Alt.Guards.empty() || Alt.OutermostOnly) {
-      const Code Guard = F.pass(guardOf(F), F.Context.IntTy);
+      const Code Guard = F.pass(translateGuard(F), F.Context.IntTy);
       Parts.push_back(Alt.Tests.empty() ? Guard : c::parens(Guard));
     }
     const bool IsAlone = Parts.empty() && Alt.Tests.size() == 1;
@@ -117,7 +117,7 @@ bool excludeEachOther(const Alternative &X, const Alternative &Y) {
 
 /// Returns the condition for taking alternative \p I of a fork, given that no
 /// earlier one was taken. \p May is a nondeterministic choice.
-Code takes(const Reaction &R, ArrayRef<Code> When, size_t I, const Code &May) {
+Code getForkCondition(const Reaction &R, ArrayRef<Code> When, size_t I, const Code &May) {
   Codes Others;
   bool OthersCertain = false;
   for (size_t J = I + 1; J < When.size(); ++J)
@@ -136,7 +136,7 @@ Code takes(const Reaction &R, ArrayRef<Code> When, size_t I, const Code &May) {
 
 /// Builds an if-else chain that runs the first body whose condition holds, or
 /// else \p Otherwise. An empty condition means true.
-Code firstOf(ArrayRef<Code> When, ArrayRef<Code> Bodies, Code Otherwise) {
+Code buildFirstOf(ArrayRef<Code> When, ArrayRef<Code> Bodies, Code Otherwise) {
   for (size_t I = Bodies.size(); I-- > 0;)
     Otherwise =
         When[I].empty() ? Bodies[I] : c::ifThen(When[I], Bodies[I], Otherwise);
@@ -144,30 +144,30 @@ Code firstOf(ArrayRef<Code> When, ArrayRef<Code> Bodies, Code Otherwise) {
 }
 
 /// Builds code that runs every body whose condition holds.
-Code eachOf(ArrayRef<Code> When, ArrayRef<Code> Bodies) {
+Code buildEachOf(ArrayRef<Code> When, ArrayRef<Code> Bodies) {
   Codes All;
   for (size_t I = 0; I < Bodies.size(); ++I)
     All.push_back(When[I].empty() ? Bodies[I] : c::ifThen(When[I], Bodies[I]));
   return c::sequence(All);
 }
 
-Code reactionOf(Firing &F, const Reaction &R) {
+Code translateReaction(Firing &F, const Reaction &R) {
   const bool IsFork = !F.A.States[R.States[0]].UseFirst;
-  const Codes When = conditionsOf(F, R);
+  const Codes When = translateConditions(F, R);
   Codes Taken = When, Bodies;
   for (size_t I = 0; I < When.size(); ++I) {
     F.Alt = &R.Alternatives[I];
-    Bodies.push_back(actionsOf(F, R.States));
+    Bodies.push_back(translateActions(F, R.States));
     if (IsFork && F.G.IsSet)
       continue;
     if (IsFork)
-      Taken[I] = takes(R, When, I, F.Unit.Says.choice());
+      Taken[I] = getForkCondition(R, When, I, F.Unit.Prims.choice());
     if (Taken[I].empty())
       break;
   }
   // A run-time monitor takes all branches of a fork.
-  return IsFork && F.G.IsSet ? eachOf(When, Bodies)
-                             : firstOf(Taken, Bodies, {});
+  return IsFork && F.G.IsSet ? buildEachOf(When, Bodies)
+                             : buildFirstOf(Taken, Bodies, {});
 }
 
 Code maskOf(ArrayRef<unsigned> States) {
@@ -180,7 +180,7 @@ Code maskOf(ArrayRef<unsigned> States) {
 /// Translates the reactions of an automaton that is tracked as a set of states
 /// (subset construction). Each reaction whose states are in the set runs once,
 /// and the new set is the union of the targets.
-Code reactionsInSet(Firing &F) {
+Code translateForStateSet(Firing &F) {
   const Code &State = F.G.State;
   Codes All;
   std::vector<unsigned> Reacting;
@@ -188,13 +188,13 @@ Code reactionsInSet(Firing &F) {
     llvm::append_range(Reacting, R.States);
     const Code Present = c::quote("$0 & $1", State, maskOf(R.States)),
                Stays = c::quote("next |= $0", Present);
-    const Codes When = conditionsOf(F, R);
+    const Codes When = translateConditions(F, R);
     Codes Bodies, None;
     for (size_t I = 0; I < When.size(); ++I) {
       F.Alt = &R.Alternatives[I];
       const Transition &T = *F.Alt->T;
       Bodies.push_back(c::sequence(
-          {actionsOf(F, {}), T.To == Transition::Target::State
+          {translateActions(F, {}), T.To == Transition::Target::State
                                  ? c::quote("next |= $0", maskOf(T.ToState))
                              : T.To == Transition::Target::Stop ? Code()
                                                                 : Stays}));
@@ -204,8 +204,8 @@ Code reactionsInSet(Firing &F) {
         llvm::any_of(When, [](const Code &Own) { return Own.empty(); });
     All.push_back(c::ifThen(
         Present, F.A.States[R.States[0]].UseFirst
-                     ? firstOf(When, Bodies, Stays)
-                     : c::sequence({eachOf(When, Bodies),
+                     ? buildFirstOf(When, Bodies, Stays)
+                     : c::sequence({buildEachOf(When, Bodies),
                                     IsCertain ? Code()
                                               : c::ifThen(c::list(None, " && "),
                                                           Stays)})));
@@ -217,9 +217,9 @@ Code reactionsInSet(Firing &F) {
 
 } // namespace
 
-Code reactionsOf(Firing &F) {
+Code translateReactions(Firing &F) {
   if (F.G.IsSet && !F.G.State.empty())
-    return reactionsInSet(F);
+    return translateForStateSet(F);
   Codes All;
   for (const Reaction &R : F.S.Reactions) {
     if (F.S.Dynamic) {
@@ -228,7 +228,7 @@ Code reactionsOf(Firing &F) {
         IsIn.push_back(c::quote("$0 == $1", F.G.State, Q));
       All.push_back(c::list(IsIn, " || "));
     }
-    All.push_back(reactionOf(F, R));
+    All.push_back(translateReaction(F, R));
   }
   return F.S.Dynamic ? c::cases(All) : c::sequence(All);
 }

@@ -21,11 +21,11 @@
 namespace transver {
 
 /// Returns the code for all reactions of the site F.S.
-Code reactionsOf(Firing &F);
+Code translateReactions(Firing &F);
 
 /// Returns the actions and the state change of F.Alt, given that the automaton
 /// is in one of the states \p From.
-Code actionsOf(Firing &F, llvm::ArrayRef<unsigned> From);
+Code translateActions(Firing &F, llvm::ArrayRef<unsigned> From);
 
 /// Returns the code that reports the failure of \p Assertion or, if that is
 /// null, a transition to an error state.

@@ -14,7 +14,7 @@ namespace {
 
 /// If threads are sequentialized, marks \p Text, the code of \p S, as an atomic
 /// step.
-Code asStep(const Site &S, const Code &Text, bool IsCall, const FunctionDecl &F,
+Code markAtomicStep(const Site &S, const Code &Text, bool IsCall, const FunctionDecl &F,
             const UnitWeave &Unit) {
   if (!(Unit.Opts.Avoids & AvoidThreads) || Text.empty())
     return Text;
@@ -30,7 +30,7 @@ Code asStep(const Site &S, const Code &Text, bool IsCall, const FunctionDecl &F,
           });
   // A library model runs atomically, including the updates of block sets in it.
   const bool IsInStep = isModelCode(F) && !HasState && A.ElementSets.empty() &&
-                        llvm::all_of(A.Locals, isOfThread);
+                        llvm::all_of(A.Locals, isThreadLocal);
   const Code Mark =
       c::cast("void", c::literal(S.Upkeep || (Changes && IsInStep) ? StepNotes
                                  : Changes                         ? StepChanges
@@ -64,7 +64,7 @@ Codes SiteWriter::statements(ArrayRef<const Site *> Sites) {
   for (const Site *S : Sites)
     if (Code Text = statement(*S); !Text.empty()) {
       All.push_back(std::move(Text));
-      Book.woven(*S, "S");
+      Outcomes.woven(*S, "S");
     }
   return All;
 }
@@ -75,7 +75,7 @@ Codes SiteWriter::calls(ArrayRef<const Site *> Sites, const char *Form,
   for (const Site *S : Sites)
     if (Code Call = call(*S, Text); !Call.empty()) {
       All.push_back(std::move(Call));
-      Book.woven(*S, Form);
+      Outcomes.woven(*S, Form);
     }
   return All;
 }
@@ -85,15 +85,15 @@ Code SiteWriter::write(const Site &S, const OperandText &Text, bool IsCall) {
     return IsCall ? Tree : c::statement(Tree);
   };
   if (S.Upkeep)
-    return asStep(S, AsAsked(S.Upkeep([&](const Expr *E) {
+    return markAtomicStep(S, AsAsked(S.Upkeep([&](const Expr *E) {
                     return Program.textOf(E, Text);
                   })),
                   IsCall, Program.F, Unit);
-  if (Book.isSettled(S))
+  if (Outcomes.isSettled(S))
     return {}; // Already refused.
   // Declare the error function even if this site does not call it: consumers of
   // the output expect the declaration.
-  Unit.Says.need(c::UsesError);
+  Unit.Prims.markUsed(c::UsesError);
   Firing F{Program, S, S.Inst ? S.Inst->G : Unit.GhostsOf[S.Automaton], Text};
   F.Goal = goal(F);
   const Alternative *Certain = S.Goal ? certainAlternative(S) : nullptr;
@@ -102,16 +102,16 @@ Code SiteWriter::write(const Site &S, const OperandText &Text, bool IsCall) {
       Certain && Certain->T->Actions.empty() && (IsCall || !Unit.Opts.Explain);
   const Code Tree = IsOnlyGoal ? F.Goal : writeByShape(F, IsCall);
   if (!F.Problem.empty())
-    Book.refuse(&S, F.Problem);
+    Outcomes.refuse(&S, F.Problem);
   else if (!Tree.acts())
     // The site only changes the state, and no state variable is kept.
-    Book.settle(S);
-  if (Book.isSettled(S))
+    Outcomes.settle(S);
+  if (Outcomes.isSettled(S))
     return {};
-  Unit.Says.need(Tree.uses());
+  Unit.Prims.markUsed(Tree.uses());
   if (IsOnlyGoal && !IsCall)
     return c::statement(Tree);
-  return asStep(S, AsAsked(Tree), IsCall, Program.F, Unit);
+  return markAtomicStep(S, AsAsked(Tree), IsCall, Program.F, Unit);
 }
 
 /// Returns the code for the GOAL at F.S. It is empty if the site is not a goal
@@ -122,9 +122,9 @@ Code SiteWriter::goal(Firing &F) {
     return {};
   if (Unit.Opts.Goal)
     return Unit.Opts.Explain
-               ? explainedError(
+               ? emitExplainedError(
                      F, {}, "goal " + std::to_string(Number) + " is reached")
-               : Unit.Says.error(F.where());
+               : Unit.Prims.error(F.where());
   const std::string Name = "__transver_goal_" + std::to_string(Number);
   llvm::BitVector &Defined = Unit.AllGoals.Defined;
   if (Number >= Defined.size())
@@ -141,10 +141,10 @@ Code SiteWriter::goal(Firing &F) {
 Code SiteWriter::reactions(Firing &F) {
   const Alternative *Only = templateOf(F.S, Unit);
   if (!Only)
-    return reactionsOf(F);
+    return translateReactions(F);
   F.Alt = Only;
-  return Templates.OfTransitions
-      .try_emplace({F.S.Automaton, Only->T}, F, reactionsOf)
+  return Templates.ByTransition
+      .try_emplace({F.S.Automaton, Only->T}, F, translateReactions)
       .first->second.fill(F);
 }
 
@@ -152,8 +152,8 @@ Code SiteWriter::writeByShape(Firing &F, bool IsCall) {
   const auto Write = [&] { return IsCall ? writeCall(F) : reactions(F); };
   const Alternative *Only = templateOf(F.S, Unit);
   const auto Found =
-      Templates.OfTransitions.find({F.S.Automaton, Only ? Only->T : nullptr});
-  if (Found == Templates.OfTransitions.end() || !Found->second.IsOfLValue)
+      Templates.ByTransition.find({F.S.Automaton, Only ? Only->T : nullptr});
+  if (Found == Templates.ByTransition.end() || !Found->second.DependsOnlyOnLValue)
     return Write();
   F.Alt = Only;
   ShapeHoles Shape(IsCall);
@@ -161,7 +161,7 @@ Code SiteWriter::writeByShape(Firing &F, bool IsCall) {
   if (const std::optional<unsigned> Number = Found->second.LValue)
     if (const Expr *E = F.bound(*Number).E; !E || !Shape.take(E, Program))
       return Write();
-  const auto [Known, IsNew] = Templates.OfShapes.try_emplace(
+  const auto [Known, IsNew] = Templates.ByShape.try_emplace(
       StringRef(reinterpret_cast<const char *>(Shape.Key.data()),
                 Shape.Key.size_in_bytes()));
   if (IsNew) {
@@ -211,7 +211,7 @@ Code SiteWriter::writeCall(Firing &F) {
     return F.problem(Inside.Problem);
   if (!Body.acts())
     return {};
-  Unit.Says.need(Body.uses());
+  Unit.Prims.markUsed(Body.uses());
   for (size_t I = 0; I < Pointed.size(); ++I)
     if (const auto &[Text, Ghost] = Pointed[I]; c::contains(Body, Text))
       Helper.add(definePointer(*Ghost, PointerAt(I)),
@@ -227,14 +227,14 @@ Code SiteWriter::writeCall(Firing &F) {
 
 Code SiteWriter::placeArgument(const Site &S) const {
   if (Unit.isNative())
-    return c::literal(whereText(S, Program.F, Unit));
+    return c::literal(describeSite(S, Program.F, Unit));
   const PresumedLoc Place =
       Unit.Context.getSourceManager().getPresumedLoc(locationOf(S, Program.F));
   return Place.isValid() ? Place.getLine() : 0;
 }
 
 SiteWriter::HelperPlace SiteWriter::helperPlace(const Code &Argument) const {
-  const Code Error = Unit.Says.error("where");
+  const Code Error = Unit.Prims.error("where");
   return Unit.isNative()
              ? HelperPlace{"const char *where", Argument, {}, Error}
              : HelperPlace{"int line", Argument, "(void)line", Error};
@@ -242,7 +242,7 @@ SiteWriter::HelperPlace SiteWriter::helperPlace(const Code &Argument) const {
 
 SiteWriter::HelperPlace SiteWriter::placeForHelper(const Site &S,
                                                    const Arith &A) {
-  Unit.Says.need(c::UsesError);
+  Unit.Prims.markUsed(c::UsesError);
   HelperPlace Place = helperPlace(placeArgument(S));
   if (!Unit.Opts.Explain)
     return Place;

@@ -31,8 +31,8 @@ inline bool isExternalInline(const clang::FunctionDecl &F) {
 
 class SiteWriter {
 public:
-  SiteWriter(Operands &Program, SiteTemplates &Templates, Ledger &Book)
-      : Unit(Program.Unit), Program(Program), Templates(Templates), Book(Book) {
+  SiteWriter(Operands &Program, SiteTemplates &Templates, Ledger &Outcomes)
+      : Unit(Program.Unit), Program(Program), Templates(Templates), Outcomes(Outcomes) {
   }
 
   /// Returns the code of \p S as a statement. The result is empty if the site
@@ -71,7 +71,7 @@ private:
   UnitWeave &Unit;
   Operands &Program;
   SiteTemplates &Templates;
-  Ledger &Book;
+  Ledger &Outcomes;
 };
 
 } // namespace transver

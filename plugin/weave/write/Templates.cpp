@@ -46,18 +46,18 @@ SiteTemplate::SiteTemplate(Firing F, llvm::function_ref<Code(Firing &)> Write) {
   Problem = F.Problem;
   for (const auto &[E, Text] : Holes)
     if (E)
-      noteWhatIsAsked(*E, F.G);
+      noteDependencies(*E, F.G);
 }
 
-void SiteTemplate::noteWhatIsAsked(const CExpr &E, const Ghosts &G) {
+void SiteTemplate::noteDependencies(const CExpr &E, const Ghosts &G) {
   if (E.K == CExpr::Kind::Call &&
       aboutWhat(E.Operands[0]->Text) == About::Place) {
-    IsOfLValue &= !LValue || *LValue == E.Operands[1]->Number;
+    DependsOnlyOnLValue &= !LValue || *LValue == E.Operands[1]->Number;
     LValue = E.Operands[1]->Number;
   } else if (isBlock(E, "BELOW")) {
-    noteWhatIsAsked(*E.Operands[1], G);
+    noteDependencies(*E.Operands[1], G);
   } else {
-    IsOfLValue &= !dependsOnSite(E, G) && E.Operands.empty();
+    DependsOnlyOnLValue &= !dependsOnSite(E, G) && E.Operands.empty();
   }
 }
 
@@ -94,9 +94,9 @@ bool ShapeHoles::take(const Expr *E, const Operands &Program) {
   const bool IsPlain = Path.IsPointer
                            ? Path.From->getType()->isPointerType() &&
                                  Path.base() == Path.From->IgnoreParens() &&
-                                 !arrayBehind(Path.From)
+                                 !getDecayedArray(Path.From)
                            : isa<DeclRefExpr>(Path.From);
-  if (!IsPlain || !Path.Size || Path.IsOfVector)
+  if (!IsPlain || !Path.Size || Path.HasVectorElement)
     return false;
   Offset = Path.Offset;
   Size = *Path.Size;
@@ -104,15 +104,15 @@ bool ShapeHoles::take(const Expr *E, const Operands &Program) {
     if (!I.Stride)
       return false;
     Key.append({*I.Stride,
-                I.Length && !isKnownInside(I, Context) ? *I.Length + 1 : 0});
+                I.Length && !isConstantInBounds(I, Context) ? *I.Length + 1 : 0});
     Values.push_back(I.S->getIdx());
   }
   Values.push_back(Path.From);
   // A zero offset is omitted from the code, so it makes a different shape.
   Key.append(
-      {Path.IsPointer, Path.IsBitField, Offset != 0, isOfOneSize() ? Size : 0});
+      {Path.IsPointer, Path.IsBitField, Offset != 0, hasFixedSize() ? Size : 0});
   return llvm::all_of(Values,
-                      [&](const Expr *V) { return Program.isAskable(V); });
+                      [&](const Expr *V) { return Program.isValueAvailable(V); });
 }
 
 Code ShapeHoles::value(const Expr *E) {
@@ -130,7 +130,7 @@ Code ShapeHoles::offset(uint64_t Bytes) {
 
 Code ShapeHoles::size(uint64_t Bytes) {
   Missed |= Bytes != Size;
-  return isOfOneSize() ? Code(Bytes) : c::hole(SizeHole);
+  return hasFixedSize() ? Code(Bytes) : c::hole(SizeHole);
 }
 
 Code ShapeHoles::place() { return c::hole(PlaceHole); }
@@ -138,7 +138,7 @@ Code ShapeHoles::place() { return c::hole(PlaceHole); }
 Code ShapeHoles::fill(const Code &Template, const Code &Place,
                       const Operands &Program, const OperandText &Text) const {
   llvm::SmallVector<Code, 8> All = {Place, Offset ? Code(Offset) : Code(),
-                                    isOfOneSize() ? Code() : Code(Size)};
+                                    hasFixedSize() ? Code() : Code(Size)};
   for (const Expr *V : Values)
     All.push_back(Program.partText(V, Text));
   return c::fill(Template, All);

@@ -50,11 +50,11 @@ public:
 
   /// True if the template depends only on the address and size of at most one
   /// lvalue. LValue is the number of that capture.
-  bool IsOfLValue = true;
+  bool DependsOnlyOnLValue = true;
   std::optional<unsigned> LValue;
 
 private:
-  void noteWhatIsAsked(const CExpr &E, const Ghosts &G);
+  void noteDependencies(const CExpr &E, const Ghosts &G);
 
   llvm::SmallVector<std::pair<const CExpr *, std::string>, 4>
       Holes; ///< Each hole's expression and its spelling.
@@ -91,7 +91,7 @@ private:
   /// Returns true if the size is part of the shape rather than a hole. It is a
   /// constant inside a helper, and size 1 is special because BELOW(1) folds to
   /// 0.
-  bool isOfOneSize() const { return IsCall || Size == 1; }
+  bool hasFixedSize() const { return IsCall || Size == 1; }
 
   bool IsCall;
   /// The indices in reverse order, followed by the root pointer or variable.
@@ -102,10 +102,10 @@ private:
 /// The template caches of a unit.
 struct SiteTemplates {
   /// Keyed by automaton and transition.
-  std::map<std::pair<unsigned, const Transition *>, SiteTemplate> OfTransitions;
+  std::map<std::pair<unsigned, const Transition *>, SiteTemplate> ByTransition;
   /// Keyed by ShapeHoles::Key. Empty code means that the shape is not
   /// cacheable.
-  llvm::StringMap<Code> OfShapes;
+  llvm::StringMap<Code> ByShape;
 };
 
 } // namespace transver

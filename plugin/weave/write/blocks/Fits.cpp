@@ -71,7 +71,7 @@ Code expandFITS(Firing &F, const CExpr &) {
   Code Fits;
   if (E && F.Alt->Bound[0].IsConversion && getConversion(E, F.Context, C))
     Fits = keepsValue(F, C);
-  else if (E && F.Unit.arithOf(E->IgnoreParenImpCasts(), A))
+  else if (E && F.Unit.getArithmetic(E->IgnoreParenImpCasts(), A))
     Fits = F.Helper ? fitsInHelper(F, A) : fitsAtSite(F, A);
   return Fits.empty() ? F.problem("FITS needs an operation on integers")
                       : c::parens(Fits);

@@ -31,14 +31,14 @@ Code addressAsNumber(Firing &F, const Expr *Object) {
 /// a null or invalid pointer is undefined. Verifiers that track the object of
 /// each pointer get `char *` arithmetic instead, which preserves the object.
 Code addressAsSum(Firing &F, const LValuePath &Path) {
-  if (!F.Program.isAskable(Path.From))
+  if (!F.Program.isValueAvailable(Path.From))
     return {};
-  const bool IsPointer = F.Unit.knowsValid();
+  const bool IsPointer = F.Unit.hasValidityTest();
   Codes Sum = {c::quote(Path.IsPointer ? "($0)$1" : "($0)&$1",
                         IsPointer ? "char *" : F.Unit.AddressType,
                         partOf(F, Path.From))};
   for (const LValuePath::Index &I : llvm::reverse(Path.Indices)) {
-    if (!I.Stride || !F.Program.isAskable(I.S->getIdx()))
+    if (!I.Stride || !F.Program.isValueAvailable(I.S->getIdx()))
       return {};
     Sum.push_back(
         c::quote("$0 * $1", asNumber(F, partOf(F, I.S->getIdx())), *I.Stride));
@@ -70,7 +70,7 @@ Code baseOf(Firing &F, const Expr *E, const LValuePath &Path) {
   const Expr *Pointer = Path.base();
   if (!Pointer)
     return addressOf(F, E, Path);
-  if (F.Program.isAskable(Pointer)) {
+  if (F.Program.isValueAvailable(Pointer)) {
     // An intrusive list is terminated by a pointer computed from the list head
     // as if the head were a member. The allocator would attribute that pointer
     // to a neighboring block, so use the member's address.
@@ -89,10 +89,10 @@ Code baseOf(Firing &F, const Expr *E, const LValuePath &Path) {
 Code isInBounds(Firing &F, const Expr *E, const LValuePath &Path) {
   Codes All;
   for (const LValuePath::Index &I : llvm::reverse(Path.Indices)) {
-    if (!I.Length || isKnownInside(I, F.Context))
+    if (!I.Length || isConstantInBounds(I, F.Context))
       continue;
-    const Expr *Array = arrayBehind(I.S->getBase()), *Index = I.S->getIdx();
-    if (F.Program.isAskable(Index))
+    const Expr *Array = getDecayedArray(I.S->getBase()), *Index = I.S->getIdx();
+    if (F.Program.isValueAvailable(Index))
       All.push_back(
           c::quote("$0 < $1", asNumber(F, partOf(F, Index)), *I.Length));
     else if (I.S == E->IgnoreParens() && !Array->HasSideEffects(F.Context))
@@ -115,8 +115,8 @@ Code isInBounds(Firing &F, const Expr *E, const LValuePath &Path) {
 
 /// Returns the number of bytes from the pointer \p E to the end of the variable
 /// it is derived from, or the maximum value if there is no such variable.
-Code roomAt(Firing &F, const Expr *E, const LValuePath &) {
-  const Expr *Pointer = pointerIn(E), *Object = arrayBehind(Pointer);
+Code capacityAt(Firing &F, const Expr *E, const LValuePath &) {
+  const Expr *Pointer = stripPointerArithmetic(E), *Object = getDecayedArray(Pointer);
   const auto *Of = dyn_cast<UnaryOperator>(Pointer);
   if (!Object && Of && Of->getOpcode() == UO_AddrOf)
     Object = Of->getSubExpr()->IgnoreParens();
@@ -139,7 +139,7 @@ Code roomAt(Firing &F, const Expr *E, const LValuePath &) {
     // A pointer derived from null has no capacity, whatever its offset.
     const Code Any = asNumber(F, "-1");
     return Pointer && Pointer != From && Pointer->getType()->isPointerType() &&
-                   F.Program.isAskable(Pointer)
+                   F.Program.isValueAvailable(Pointer)
                ? c::parens(c::quote("$0 ? $1 : 0", partOf(F, Pointer), Any))
                : Any;
   }
@@ -148,9 +148,9 @@ Code roomAt(Firing &F, const Expr *E, const LValuePath &) {
        Size = c::quote("sizeof $0", Variable);
   if (IsBeginning)
     return Size;
-  const Code Room = c::quote("($0)&$1 + $2 - ($0)$3", F.Unit.AddressType,
+  const Code Capacity = c::quote("($0)&$1 + $2 - ($0)$3", F.Unit.AddressType,
                              Variable, Size, partOf(F, E));
-  return c::parens(c::quote("$0 <= $1 ? $0 : 0", Room, Size));
+  return c::parens(c::quote("$0 <= $1 ? $0 : 0", Capacity, Size));
 }
 
 Code isAssigned(Firing &F, const Expr *E, const LValuePath &) {
@@ -159,11 +159,11 @@ Code isAssigned(Firing &F, const Expr *E, const LValuePath &) {
 
 /// Applies \p Compute to the capture that is the argument of \p Call. \p
 /// IsTruth is true if the result is a condition rather than an address or size.
-Code ofObject(Firing &F, const CExpr &Call,
-              Code (*Ask)(Firing &, const Expr *, const LValuePath &),
+Code expandObjectQuery(Firing &F, const CExpr &Call,
+              Code (*Compute)(Firing &, const Expr *, const LValuePath &),
               bool IsTruth = false) {
   const Expr *E = F.bound(Call.Operands[1]->Number).E;
-  const Code Value = E ? Ask(F, E, LValuePath(E, F.Context)) : Code();
+  const Code Value = E ? Compute(F, E, LValuePath(E, F.Context)) : Code();
   if (Value.empty())
     return F.problem(Call.Operands[0]->Text +
                      " needs an object that has an address, and no side effect "
@@ -178,22 +178,22 @@ Code ofObject(Firing &F, const CExpr &Call,
 } // namespace
 
 Code expandADDRESS(Firing &F, const CExpr &Call) {
-  return ofObject(F, Call, addressOf);
+  return expandObjectQuery(F, Call, addressOf);
 }
 Code expandSIZE(Firing &F, const CExpr &Call) {
-  return ofObject(F, Call, sizeOf);
+  return expandObjectQuery(F, Call, sizeOf);
 }
 Code expandBASE(Firing &F, const CExpr &Call) {
-  return ofObject(F, Call, baseOf);
+  return expandObjectQuery(F, Call, baseOf);
 }
 Code expandROOM(Firing &F, const CExpr &Call) {
-  return ofObject(F, Call, roomAt);
+  return expandObjectQuery(F, Call, capacityAt);
 }
 Code expandINBOUNDS(Firing &F, const CExpr &Call) {
-  return ofObject(F, Call, isInBounds, /*IsTruth=*/true);
+  return expandObjectQuery(F, Call, isInBounds, /*IsTruth=*/true);
 }
 Code expandASSIGNED(Firing &F, const CExpr &Call) {
-  return ofObject(F, Call, isAssigned, /*IsTruth=*/true);
+  return expandObjectQuery(F, Call, isAssigned, /*IsTruth=*/true);
 }
 
 } // namespace transver

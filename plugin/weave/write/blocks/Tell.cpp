@@ -31,14 +31,14 @@ std::optional<bool> outcomeOf(const Expr *Whole, const Operation &Op) {
 
 /// Returns true if every evaluation of \p Whole ends in an atomic condition
 /// that outcomeOf() can interpret.
-bool isThreaded(const Expr *Whole, const ASTContext &Context) {
+bool endsInAtomicConditions(const Expr *Whole, const ASTContext &Context) {
   Whole = Whole->IgnoreParenImpCasts();
   if (const auto *Not = dyn_cast<UnaryOperator>(Whole);
       Not && Not->getOpcode() == UO_LNot)
-    return isThreaded(Not->getSubExpr(), Context);
+    return endsInAtomicConditions(Not->getSubExpr(), Context);
   const auto *B = dyn_cast<BinaryOperator>(Whole);
   if (B && B->isLogicalOp())
-    return isThreaded(B->getLHS(), Context) && isThreaded(B->getRHS(), Context);
+    return endsInAtomicConditions(B->getLHS(), Context) && endsInAtomicConditions(B->getRHS(), Context);
   return !isa<AbstractConditionalOperator, StmtExpr>(Whole) &&
          !(B && B->isCommaOp()) && !Whole->isEvaluatable(Context);
 }
@@ -51,7 +51,7 @@ bool isEmpty(const Stmt *S) {
 /// Returns the condition of \p S, or null if it has none or a witness validator
 /// could not distinguish its branches. CPAchecker identifies a branch by its
 /// first operation.
-const Expr *conditionWithWays(const Stmt *S) {
+const Expr *getWitnessCondition(const Stmt *S) {
   if (const auto *If = dyn_cast_or_null<IfStmt>(S))
     return isEmpty(If->getThen()) && (!If->getElse() || isEmpty(If->getElse()))
                ? nullptr
@@ -62,24 +62,24 @@ const Expr *conditionWithWays(const Stmt *S) {
   return !For || isEmpty(For->getBody()) ? nullptr : For->getCond();
 }
 
-Code toldStep(Firing &F, SourceLocation Where, StringRef Kind, StringRef Text) {
+Code emitStep(Firing &F, SourceLocation Where, StringRef Kind, StringRef Text) {
   return c::call("__transver_step", {placeArguments(Where, F.Context),
                                      c::literal(F.Program.F.getName()),
                                      c::literal(Kind), c::literal(Text)});
 }
 
 /// Expands TELL at a branch, for explain=ways.
-Code toldWay(Firing &F) {
+Code emitBranchOutcome(Firing &F) {
   const Stmt *const At = F.S.E->Statement;
-  const Expr *const Whole = conditionWithWays(At);
+  const Expr *const Whole = getWitnessCondition(At);
   const std::optional<bool> Holds = outcomeOf(Whole, F.S.E->Op);
-  if (!Holds || !isThreaded(Whole, F.Context))
+  if (!Holds || !endsInAtomicConditions(Whole, F.Context))
     return "((void)0)";
   const char *const Kind =
       *Holds                                                    ? "holds"
       : isa<IfStmt>(At) && isEmpty(cast<IfStmt>(At)->getElse()) ? "idles"
                                                                 : "fails";
-  return toldStep(
+  return emitStep(
       F, At->getBeginLoc(), Kind,
       F.Unit.Tokens.text(F.Unit.RangeOf.of(Whole->IgnoreImplicit())));
 }
@@ -89,15 +89,15 @@ Code toldWay(Firing &F) {
 Code expandTELL(Firing &F, const CExpr &Call) {
   if (!F.Unit.Opts.Explain)
     return "(void)0";
-  F.Unit.Says.need(c::UsesExplain);
+  F.Unit.Prims.markUsed(c::UsesExplain);
   const Operation &Op = F.S.E->Op;
   if (F.Unit.Opts.TellsWays && Op.K == Operation::Kind::Assume)
-    return toldWay(F);
+    return emitBranchOutcome(F);
   Codes Calls;
   const auto AddVariable = [&](const VarDecl *V) {
     if (!V->getType().isVolatileQualified() && V->getIdentifier())
       Calls.push_back(
-          toldValue(F, V->getName(), F.Program.nameOf(V), V->getType()));
+          emitValue(F, V->getName(), F.Program.nameOf(V), V->getType()));
   };
   const bool IsEntry = Op.K == Operation::Kind::FunctionEntry,
              IsExit = Op.K == Operation::Kind::FunctionReturn;
@@ -108,10 +108,10 @@ Code expandTELL(Firing &F, const CExpr &Call) {
   if (Bound.Variable)
     AddVariable(Bound.Variable);
   else if (Bound.E && !Bound.E->getType().isVolatileQualified())
-    Calls.push_back(toldValue(
+    Calls.push_back(emitValue(
         F, IsExit ? "return value" : sourceOf(Bound.E->IgnoreParens(), F.Unit),
         F.operand(Bound.E), Bound.E->getType()));
-  Calls.push_back(toldStep(F, locationOf(F.S, F.Program.F),
+  Calls.push_back(emitStep(F, locationOf(F.S, F.Program.F),
                            IsEntry                           ? "entry"
                            : IsExit                          ? "exit"
                            : Op.K == Operation::Kind::Assume ? "branch"

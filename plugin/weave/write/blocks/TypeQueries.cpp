@@ -1,6 +1,6 @@
-//===- OfTypes.cpp - MAX, MIN, WIDTH, LENGTH and MEMBER -------------------===//
+//===- TypeQueries.cpp - MAX, MIN, WIDTH, LENGTH and MEMBER ---------------===//
 
-#include "weave/discharge/Decide.h"
+#include "weave/discharge/StaticProof.h"
 #include "weave/write/Firing.h"
 
 using namespace clang;
@@ -9,7 +9,7 @@ namespace transver {
 namespace {
 
 /// Applies \p Of to the integer type of the capture that \p Call takes.
-Code ofInteger(Firing &F, const CExpr &Call,
+Code expandIntegerQuery(Firing &F, const CExpr &Call,
                llvm::function_ref<Code(QualType, const ASTContext &)> Of) {
   const CExpr &Argument = *Call.Operands[1];
   const QualType T =
@@ -64,13 +64,13 @@ std::pair<const FieldDecl *, uint64_t> findMember(QualType T, StringRef Name,
 } // namespace
 
 Code expandMAX(Firing &F, const CExpr &Call) {
-  return ofInteger(F, Call, maxOf);
+  return expandIntegerQuery(F, Call, maxOf);
 }
 Code expandMIN(Firing &F, const CExpr &Call) {
-  return ofInteger(F, Call, minOf);
+  return expandIntegerQuery(F, Call, minOf);
 }
 Code expandWIDTH(Firing &F, const CExpr &Call) {
-  return ofInteger(F, Call, [](QualType T, const ASTContext &Context) {
+  return expandIntegerQuery(F, Call, [](QualType T, const ASTContext &Context) {
     return Code(Context.getIntWidth(T));
   });
 }

@@ -1,4 +1,4 @@
-//===- Helpers.cpp - Removing unused generated helpers --------------------===//
+//===- DeadHelpers.cpp - Removing unused generated helpers ----------------===//
 //
 // Removes the helper functions that are unreferenced after inlining, with all
 // their declarations.
@@ -13,7 +13,7 @@ using namespace clang;
 
 namespace transver {
 
-bool isOwnFunction(const FunctionDecl &F) {
+bool isGeneratedHelper(const FunctionDecl &F) {
   // `__transver_own_` marks a renamed function of the input.
   return F.getIdentifier() && !F.isExternallyVisible() &&
          compat::startsWith(F.getName(), "__transver_") &&
@@ -23,7 +23,7 @@ bool isOwnFunction(const FunctionDecl &F) {
 void dropHelpers(LoweredUnit &Unit) {
   for (const Decl *D : Unit.Context.getTranslationUnitDecl()->decls()) {
     const auto *F = dyn_cast<FunctionDecl>(D);
-    if (!F || !isOwnFunction(*F))
+    if (!F || !isGeneratedHelper(*F))
       continue;
     if (F->hasAttrs() || F->isReferenced()) {
       if (F->doesThisDeclarationHaveABody())

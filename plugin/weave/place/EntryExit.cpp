@@ -1,4 +1,4 @@
-//===- Ends.cpp - Sites at function entry, return and program end ---------===//
+//===- EntryExit.cpp - Sites at function entry, return and program end ----===//
 
 #include "code/Fixed.h"
 #include "weave/place/FunctionWeave.h"
@@ -122,7 +122,7 @@ void weaveReturn(FunctionWeave &W, const ReturnStmt *S, bool IsPure,
   const TokenRange R = W.Unit.RangeOf.of(Value);
   Form F{{c::tokens(R)}, {}};
   if (!Value->getType()->isVoidType()) {
-    const KeptValue K =
+    const HeldValue K =
         W.Temps.keep(Value, Value->getType(), {&Fr, false, true});
     F = {{K.store(c::tokens(R))}, K.Value};
   }

@@ -1,6 +1,6 @@
-//===- OfUnit.cpp - Unit-wide entries of the report -----------------------===//
+//===- UnitReport.cpp - Unit-wide entries of the report -------------------===//
 
-#include "weave/OfUnit.h"
+#include "weave/UnitReport.h"
 #include "output/Report.h"
 #include "product/Access.h"
 #include "analysis/value/SimpleTermination.h"
@@ -8,7 +8,7 @@
 #include "support/DataModel.h"
 #include "support/Library.h"
 #include "support/TripCountEstimate.h"
-#include "weave/discharge/Inviolable.h"
+#include "weave/discharge/AutomatonQueries.h"
 #include "weave/discharge/UntrackedPointers.h"
 #include "weave/ghost/AssignedFlags.h"
 #include "weave/ghost/Blocks.h"
@@ -18,7 +18,7 @@ using namespace clang;
 
 namespace transver {
 
-static std::string whyAddressesCount(UnitCFAs &CFAs) {
+static std::string findAddressBitsCaveat(UnitCFAs &CFAs) {
   const Expr *Bits = CFAs.calls().addressBits();
   const SourceManager &SM = CFAs.Context.getSourceManager();
   const PresumedLoc At =
@@ -31,7 +31,7 @@ static std::string whyAddressesCount(UnitCFAs &CFAs) {
                    At.getFilename() + ":" + std::to_string(At.getLine());
 }
 
-llvm::DenseSet<const Stmt *> tellOfProgram(UnitWeave &Unit, UnitCFAs &CFAs,
+llvm::DenseSet<const Stmt *> reportProgramFacts(UnitWeave &Unit, UnitCFAs &CFAs,
                                            const KnownValues &Known) {
   ASTContext &Context = Unit.Context;
   const Options &Opts = Unit.Opts;
@@ -39,9 +39,9 @@ llvm::DenseSet<const Stmt *> tellOfProgram(UnitWeave &Unit, UnitCFAs &CFAs,
   const EndingLoops Plain = Opts.UsesValueAnalysis && !Opts.EnvironmentRepeats
                                 ? endingLoops(Context, Known)
                                 : EndingLoops();
-  llvm::DenseSet<const Stmt *> Ending;
+  llvm::DenseSet<const Stmt *> TerminatingLoops;
   for (const auto &[Loop, Why] : Plain) {
-    Ending.insert(Loop);
+    TerminatingLoops.insert(Loop);
     const PresumedLoc At =
         Context.getSourceManager().getPresumedLoc(Loop->getBeginLoc());
     if (At.isValid() &&
@@ -53,7 +53,7 @@ llvm::DenseSet<const Stmt *> tellOfProgram(UnitWeave &Unit, UnitCFAs &CFAs,
   DataModel Model = dataModelOf(Context);
   Report.setDataModel(Model.Bits, std::move(Model.Differences));
   if (Opts.Report.empty())
-    return Ending;
+    return TerminatingLoops;
   if (namesAny(Context, Trait::NamesFiles))
     Report.setNamesFiles();
   if (CFAs.isWholeProgram() && CFAs.overlays().areWritten())
@@ -63,16 +63,16 @@ llvm::DenseSet<const Stmt *> tellOfProgram(UnitWeave &Unit, UnitCFAs &CFAs,
         Each.Function->getName(),
         Context.getSourceManager().getPresumedLoc(Each.Where).getLine(),
         Each.Rounds, Each.Altogether);
-  return Ending;
+  return TerminatingLoops;
 }
 
-void tellDoubtsOfUnit(UnitWeave &Unit, UnitCFAs &CFAs) {
+void reportUnitCaveats(UnitWeave &Unit, UnitCFAs &CFAs) {
   if (Unit.Opts.Report.empty())
     return;
   ASTContext &Context = Unit.Context;
   // Why is evaluated at most once, and only if an automaton is affected.
   // IsUnseen means that the engines' built-in checks have the same gap.
-  const auto Tell = [&](llvm::function_ref<bool(const Automaton &)> Concerns,
+  const auto AddCaveat = [&](llvm::function_ref<bool(const Automaton &)> Concerns,
                         llvm::function_ref<std::string()> Why,
                         bool IsUnseen = false) {
     std::optional<std::string> Reason;
@@ -86,22 +86,22 @@ void tellDoubtsOfUnit(UnitWeave &Unit, UnitCFAs &CFAs) {
                  : Unit.Report.addDoubt(I, *Reason);
     }
   };
-  Tell([&](const Automaton &A) { return Unit.Shadow && !A.Shadows.empty(); },
-       [&] { return Unit.Shadow->whyNoProof(); });
-  Tell(asksAssigned, [&] { return notAsked(Context, Unit.Known); });
-  Tell(asksForAccess, [&] { return unseenAccess(Context); });
-  Tell(
+  AddCaveat([&](const Automaton &A) { return Unit.Shadow && !A.Shadows.empty(); },
+       [&] { return Unit.Shadow->getSoundnessCaveat(); });
+  AddCaveat(usesAssigned, [&] { return findUntrackedUninitRead(Context, Unit.Known); });
+  AddCaveat(matchesAccesses, [&] { return findUnobservedAccess(Context); });
+  AddCaveat(
       [&](const Automaton &A) {
-        return Unit.Opts.Prof != Profile::Native && asks(A, "WITHIN");
+        return Unit.Opts.Prof != Profile::Native && usesBuildingBlock(A, "WITHIN");
       },
-      [&] { return whyEndUnseen(Context); }, /*IsUnseen=*/true);
-  Tell([&](const Automaton &A) { return missesAtomics(A, Context); },
+      [&] { return findUnobservedLifetimeEnd(Context); }, /*IsUnseen=*/true);
+  AddCaveat([&](const Automaton &A) { return missesAtomics(A, Context); },
        [] { return "what atomic builtins access is not looked at"; });
-  Tell([&](const Automaton &A) { return missesComplex(A, Context); },
+  AddCaveat([&](const Automaton &A) { return missesComplex(A, Context); },
        [] { return "operations on complex integers are not looked at"; },
        /*IsUnseen=*/true);
-  Tell([](const Automaton &) { return true; },
-       [&] { return whyAddressesCount(CFAs); });
+  AddCaveat([](const Automaton &) { return true; },
+       [&] { return findAddressBitsCaveat(CFAs); });
 }
 
 } // namespace transver

@@ -1,4 +1,4 @@
-//===- Words.cpp - Removing extensions without semantics ------------------===//
+//===- Extensions.cpp - Removing extensions without semantics -------------===//
 //
 // Removes GNU C and C11 constructs that do not affect behavior:
 // `__extension__`, optimization and warning attributes, static assertions, the
@@ -20,7 +20,7 @@ namespace transver {
 namespace {
 
 /// Returns true if the attribute \p Name only affects optimization or warnings.
-bool saysNothing(StringRef Name) {
+bool isDroppableAttribute(StringRef Name) {
   if (Name.size() > 4 && compat::startsWith(Name, "__") &&
       compat::endsWith(Name, "__"))
     Name = Name.drop_front(2).drop_back(2);
@@ -36,9 +36,9 @@ bool saysNothing(StringRef Name) {
       .Default(false);
 }
 
-class WordDropper : public Visitor {
+class ExtensionDropper : public Visitor {
 public:
-  explicit WordDropper(LoweredUnit &Unit) : Unit(Unit) {}
+  explicit ExtensionDropper(LoweredUnit &Unit) : Unit(Unit) {}
 
   bool HasThreads = false;
 
@@ -112,7 +112,7 @@ TokenIndex endOfAttribute(const TokenBuffer &Tokens, TokenIndex At,
     else if (Begins && Tok.getIdentifierInfo()) {
       StringRef Name = Tok.getIdentifierInfo()->getName();
       Names += (Names.empty() ? "" : ", ") + Name.str();
-      IsEmpty &= saysNothing(Name);
+      IsEmpty &= isDroppableAttribute(Name);
     }
   }
   return Tokens.size();
@@ -141,7 +141,7 @@ const char *standardSpelling(const Token &Tok, StringRef Spelling) {
 
 } // namespace
 
-void dropWords(LoweredUnit &Unit) {
+void dropExtensions(LoweredUnit &Unit) {
   const TokenBuffer &Tokens = Unit.Tokens;
   const SourceManager &SM = Unit.Context.getSourceManager();
   for (TokenIndex I = 0; I < Tokens.size(); ++I) {
@@ -164,7 +164,7 @@ void dropWords(LoweredUnit &Unit) {
       Unit.Edits.replace({I, I + 1}, Standard);
     }
   }
-  WordDropper Dropper(Unit);
+  ExtensionDropper Dropper(Unit);
   Dropper.TraverseDecl(Unit.Context.getTranslationUnitDecl());
   for (TokenIndex I = 0; !Dropper.HasThreads && I < Tokens.size(); ++I)
     if (Tokens[I].isOneOf(tok::kw__Thread_local, tok::kw_thread_local,

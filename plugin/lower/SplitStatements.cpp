@@ -1,4 +1,4 @@
-//===- Sequences.cpp - Splitting statements -------------------------------===//
+//===- SplitStatements.cpp - Splitting statements -------------------------===//
 //
 // Rewrites each statement whose expression E splits into the statements BEFORE
 // and the value V (Parts.h):
@@ -77,9 +77,9 @@ private:
   /// value. Returns false if nothing changed.
   bool place(const Expr *E, Codes &Into);
   /// Reports that \p E was not split, and visits the statements nested in it.
-  void stays(const Expr *E);
-  /// Calls stays() for every expression in the unsupported statement \p S.
-  void staysInside(const Stmt *S, const char *Why);
+  void reportUnsplit(const Expr *E);
+  /// Calls reportUnsplit() for every expression in the unsupported statement \p S.
+  void reportUnsplitInside(const Stmt *S, const char *Why);
   void visitInside(const Stmt *S);
   /// Opens a block before the statement of \p F, containing the temporaries and
   /// F.Before.
@@ -150,7 +150,7 @@ void Splitter::visitInside(const Stmt *S) {
         continue;
       }
       Finder.Why = "it is the value of a statement expression";
-      stays(Value);
+      reportUnsplit(Value);
     }
     return;
   }
@@ -159,31 +159,31 @@ void Splitter::visitInside(const Stmt *S) {
       visitInside(Child);
 }
 
-void Splitter::staysInside(const Stmt *S, const char *Why) {
+void Splitter::reportUnsplitInside(const Stmt *S, const char *Why) {
   for (const Stmt *Child : S->children())
     if (const auto *E = dyn_cast_or_null<Expr>(Child)) {
       Finder.Why = Why;
-      stays(E);
+      reportUnsplit(E);
     } else if (Child) {
-      staysInside(Child, Why);
+      reportUnsplitInside(Child, Why);
     }
 }
 
-void Splitter::stays(const Expr *E) {
-  if (Finder.asksFor(E))
+void Splitter::reportUnsplit(const Expr *E) {
+  if (Finder.needsSplit(E))
     Unit.keep(E->getExprLoc(), What, Finder.Why);
   visitInside(E);
 }
 
 bool Splitter::place(const Expr *E, Codes &Into) {
-  if (!Finder.asksFor(E)) {
+  if (!Finder.needsSplit(E)) {
     visitInside(E);
     return false;
   }
   Parts P;
   if (!Finder.split(E, P, /*Used=*/true)) {
     (void)Finder.takeDeclarations();
-    stays(E);
+    reportUnsplit(E);
     return false;
   }
   Into.append(P.Before);
@@ -250,21 +250,21 @@ void Splitter::visit(const Stmt *S, bool InBlock) {
     if (isa<CompoundStmt>(Attributed->getSubStmt()))
       visit(Attributed->getSubStmt());
     else
-      staysInside(S, "its statement has an attribute");
+      reportUnsplitInside(S, "its statement has an attribute");
   } else if (!isa<NullStmt>(S)) {
-    staysInside(S, "it stands in a statement of another kind");
+    reportUnsplitInside(S, "it stands in a statement of another kind");
   }
 }
 
 void Splitter::visitExpr(const Expr *E, bool InBlock) {
-  if (!Finder.asksFor(E)) {
+  if (!Finder.needsSplit(E)) {
     visitInside(E);
     return;
   }
   Codes Statements;
   if (!Finder.splitStatement(E, Statements)) {
     (void)Finder.takeDeclarations();
-    stays(E);
+    reportUnsplit(E);
     return;
   }
   // The last statement reuses the existing `;` if it needs one.
@@ -301,7 +301,7 @@ void Splitter::visitDecl(const DeclStmt *S, bool InBlock) {
   // The first variable whose initializer is split, and the first whose
   // initializer becomes an assignment.
   size_t First = 0, Start = 0;
-  bool CanBeAhead = true, HasBounds = false, Asks = false;
+  bool CanHoist = true, HasBounds = false, NeedsSplit = false;
   for (const Decl *D : S->decls()) {
     const auto *V = dyn_cast<VarDecl>(D);
     if (!V)
@@ -309,31 +309,31 @@ void Splitter::visitDecl(const DeclStmt *S, bool InBlock) {
     Variables.push_back(V);
     const Expr *Init = V->isStaticLocal() ? nullptr : V->getInit();
     bool IsBound = V->getType()->isVariablyModifiedType();
-    if (Init && Finder.asksFor(Init)) {
-      if (Asks)
+    if (Init && Finder.needsSplit(Init)) {
+      if (NeedsSplit)
         continue;
-      Asks = true;
+      NeedsSplit = true;
       First = Variables.size() - 1;
-      CanBeAhead &= !IsBound && llvm::none_of(Variables, [&](const VarDecl *O) {
+      CanHoist &= !IsBound && llvm::none_of(Variables, [&](const VarDecl *O) {
         return names(Init, O);
       });
       continue;
     }
-    HasBounds |= Asks && IsBound;
-    if (!Asks)
-      CanBeAhead &= !IsBound && (!Init || Init->isEvaluatable(Unit.Context));
+    HasBounds |= NeedsSplit && IsBound;
+    if (!NeedsSplit)
+      CanHoist &= !IsBound && (!Init || Init->isEvaluatable(Unit.Context));
     visitInside(Init);
   }
-  if (!Asks)
+  if (!NeedsSplit)
     return;
-  for (Start = First + CanBeAhead; Start < Variables.size(); ++Start)
+  for (Start = First + CanHoist; Start < Variables.size(); ++Start)
     if (Variables[Start]->getInit() &&
-        Finder.asksFor(Variables[Start]->getInit()))
+        Finder.needsSplit(Variables[Start]->getInit()))
       break;
   std::vector<const VarDecl *> Moved;
   for (const VarDecl *V : ArrayRef<const VarDecl *>(Variables).slice(Start))
     if (V->getInit() && !V->isStaticLocal() &&
-        (Finder.asksFor(V->getInit()) ||
+        (Finder.needsSplit(V->getInit()) ||
          !V->getInit()->isEvaluatable(Unit.Context)))
       Moved.push_back(V);
   bool IsApart =
@@ -342,10 +342,10 @@ void Splitter::visitDecl(const DeclStmt *S, bool InBlock) {
       }));
   auto Stays = [&](const char *Why) {
     for (const VarDecl *V : Variables)
-      if (V->getInit() && Finder.asksFor(V->getInit())) {
+      if (V->getInit() && Finder.needsSplit(V->getInit())) {
         if (Why)
           Finder.Why = Why;
-        stays(V->getInit());
+        reportUnsplit(V->getInit());
       }
   };
   if (!InBlock || !IsApart) {
@@ -356,7 +356,7 @@ void Splitter::visitDecl(const DeclStmt *S, bool InBlock) {
 
   Codes Before;
   Parts Ahead;
-  bool Splits = !CanBeAhead || Finder.split(Variables[First]->getInit(), Ahead,
+  bool Splits = !CanHoist || Finder.split(Variables[First]->getInit(), Ahead,
                                             /*Used=*/true);
   Codes Declared = Finder.takeDeclarations();
   for (const VarDecl *V : Moved) {
@@ -365,12 +365,12 @@ void Splitter::visitDecl(const DeclStmt *S, bool InBlock) {
     Before.append(P.Before);
     Before.push_back(c::assign(V->getName(), P.Value));
   }
-  Codes DeclaredBehind = Finder.takeDeclarations();
+  Codes DeclaredAfter = Finder.takeDeclarations();
   if (!Splits) {
     Stays(nullptr);
     return;
   }
-  if (CanBeAhead) {
+  if (CanHoist) {
     Unit.Edits.replace(Unit.rangeOf(*Variables[First]->getInit()), Ahead.Value);
     Declared.append(Ahead.Before);
     if (!Declared.empty())
@@ -381,9 +381,9 @@ void Splitter::visitDecl(const DeclStmt *S, bool InBlock) {
     // Remove the `=` too.
     Unit.Edits.replace({Init.Begin - 1, Init.End}, Code());
   }
-  DeclaredBehind.append(Before);
+  DeclaredAfter.append(Before);
   if (!Moved.empty())
-    Unit.Edits.insertAfter(endOf(S), c::quote(" $0", line(DeclaredBehind)));
+    Unit.Edits.insertAfter(endOf(S), c::quote(" $0", line(DeclaredAfter)));
 }
 
 bool Splitter::redirect(const Stmt *Body, Code &Label) {
@@ -403,9 +403,9 @@ void Splitter::visitWhile(const WhileStmt *S) {
   Frame F{S, {}, false};
   Parts P;
   const Expr *Cond = S->getCond();
-  if (!Finder.asksFor(Cond) || !Finder.split(Cond, P, /*Used=*/true)) {
+  if (!Finder.needsSplit(Cond) || !Finder.split(Cond, P, /*Used=*/true)) {
     (void)Finder.takeDeclarations();
-    stays(Cond);
+    reportUnsplit(Cond);
     visit(S->getBody());
     return;
   }
@@ -425,14 +425,14 @@ void Splitter::visitDo(const DoStmt *S) {
   Parts P;
   Code Next;
   const Expr *Cond = S->getCond();
-  bool Splits = Finder.asksFor(Cond) && Finder.split(Cond, P, /*Used=*/true);
+  bool Splits = Finder.needsSplit(Cond) && Finder.split(Cond, P, /*Used=*/true);
   if (Splits && !redirect(S->getBody(), Next)) {
     Finder.Why = "its loop has a statement expression";
     Splits = false;
   }
   if (!Splits) {
     (void)Finder.takeDeclarations();
-    stays(Cond);
+    reportUnsplit(Cond);
     visit(S->getBody());
     return;
   }
@@ -450,22 +450,22 @@ void Splitter::visitFor(const ForStmt *S) {
   // The init clause is evaluated once.
   if (const auto *Init = dyn_cast_or_null<Expr>(S->getInit())) {
     Codes Statements;
-    if (Finder.asksFor(Init) && Finder.splitStatement(Init, Statements)) {
+    if (Finder.needsSplit(Init) && Finder.splitStatement(Init, Statements)) {
       F.Before = std::move(Statements);
       Unit.Edits.replace(Unit.rangeOf(*Init), " ");
     } else {
-      stays(Init);
+      reportUnsplit(Init);
     }
   } else if (const auto *Init = dyn_cast_or_null<DeclStmt>(S->getInit())) {
     for (const Decl *D : Init->decls())
       if (const auto *V = dyn_cast<VarDecl>(D))
-        if (V->getInit() && Finder.asksFor(V->getInit())) {
+        if (V->getInit() && Finder.needsSplit(V->getInit())) {
           if (Init->isSingleDecl()) {
             place(V->getInit(), F.Before);
             continue;
           }
           Finder.Why = "it stands behind another declaration";
-          stays(V->getInit());
+          reportUnsplit(V->getInit());
         }
   }
   // The condition and the increment are evaluated in each iteration.
@@ -473,17 +473,17 @@ void Splitter::visitFor(const ForStmt *S) {
   Code Next;
   Parts P;
   const Expr *Cond = S->getCond(), *Inc = S->getInc();
-  bool SplitsCond = Cond && Finder.asksFor(Cond);
-  bool SplitsInc = Inc && Finder.asksFor(Inc);
+  bool SplitsCond = Cond && Finder.needsSplit(Cond);
+  bool SplitsInc = Inc && Finder.needsSplit(Inc);
   if (SplitsCond && !Finder.split(Cond, P, /*Used=*/true)) {
-    stays(Cond);
+    reportUnsplit(Cond);
     SplitsCond = false;
   } else if (Cond && !SplitsCond) {
     visitInside(Cond);
   }
   if (SplitsInc &&
       (!Finder.splitStatement(Inc, Last) || !redirect(S->getBody(), Next))) {
-    stays(Inc);
+    reportUnsplit(Inc);
     SplitsInc = false;
     Last.clear();
   } else if (Inc && !SplitsInc) {

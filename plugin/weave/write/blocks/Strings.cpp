@@ -1,4 +1,4 @@
-//===- Texts.cpp - STRLEN and WCSLEN --------------------------------------===//
+//===- Strings.cpp - STRLEN and WCSLEN ------------------------------------===//
 
 #include "weave/write/Firing.h"
 

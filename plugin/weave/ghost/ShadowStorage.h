@@ -1,26 +1,26 @@
-//===- Saves.h - Storage for recorded states --------------------*- C++ -*-===//
+//===- ShadowStorage.h - Storage for recorded states ------------*- C++ -*-===//
 
-#ifndef TRANSVER_WEAVE_GHOST_SAVES_H
-#define TRANSVER_WEAVE_GHOST_SAVES_H
+#ifndef TRANSVER_WEAVE_GHOST_SHADOWSTORAGE_H
+#define TRANSVER_WEAVE_GHOST_SHADOWSTORAGE_H
 
 #include "weave/unit/UnitWeave.h"
 
 namespace transver {
 
 /// Settings shared by the shadow copies, the memory log and the save schedule.
-struct Saves {
+struct ShadowStorage {
   /// The ghost that is nonzero once an instance has saved its state. Empty if
   /// it is not needed.
   Code Saving;
   /// The definition of Saving, unless the program-wide log provides it.
   Code SavingLine;
   /// The storage class of ghosts that outlive a function call.
-  Code Storage = "static";
+  Code StorageClass = "static";
   bool WholeProgram = false; ///< All units of the program share one log.
 
-  /// Returns \p Declaration as a line with the storage class Storage.
-  Code lasting(const Code &Declaration) const {
-    return c::list({Storage, c::statement(Declaration)}, " ");
+  /// Returns \p Declaration as a line with the storage class StorageClass.
+  Code declarePersistent(const Code &Declaration) const {
+    return c::list({StorageClass, c::statement(Declaration)}, " ");
   }
 };
 
@@ -30,7 +30,7 @@ struct GhostLines {
   /// Inserted before a loop, before a statement that enters a loop, and at the
   /// start of a body, respectively.
   llvm::DenseMap<const clang::Stmt *, Codes> BeforeLoop, AtEntries, AtBody;
-  llvm::DenseMap<const clang::VarDecl *, Codes> BehindDeclaration;
+  llvm::DenseMap<const clang::VarDecl *, Codes> AfterDeclaration;
 };
 
 } // namespace transver

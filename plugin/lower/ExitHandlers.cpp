@@ -1,4 +1,4 @@
-//===- Handlers.cpp - Calling exit handlers explicitly --------------------===//
+//===- ExitHandlers.cpp - Calling exit handlers explicitly ----------------===//
 //
 // For verifiers that do not model `atexit`, the program is rewritten to run its
 // exit handlers itself. `atexit` and its variants store the handler in a table,
@@ -26,7 +26,7 @@ namespace {
 
 /// Returns the name suffix of the replacement for the library function \p Name,
 /// or null if it needs none. `exit` needs none if there are no handlers.
-const char *standsFor(StringRef Name, bool HasPlain, bool HasQuick) {
+const char *getReplacement(StringRef Name, bool HasPlain, bool HasQuick) {
   return llvm::StringSwitch<const char *>(Name)
       .Case("atexit", "atexit")
       .Case("on_exit", "on_exit")
@@ -50,9 +50,9 @@ public:
     if (!F || !F->getIdentifier())
       return true;
     if (F->isMain())
-      OfMain.push_back(E);
-    else if (!F->hasBody() && standsFor(F->getName(), true, true))
-      OfLibrary.push_back({E, F});
+      MainUses.push_back(E);
+    else if (!F->hasBody() && getReplacement(F->getName(), true, true))
+      LibraryUses.push_back({E, F});
     HasPlain |= !F->hasBody() &&
                 (F->getName() == "atexit" || F->getName() == "on_exit");
     HasFull |= !F->hasBody() && F->getName() == "on_exit";
@@ -63,27 +63,27 @@ public:
   }
 
   llvm::SmallVector<const FunctionDecl *, 2> Mains;
-  llvm::SmallVector<const DeclRefExpr *, 2> OfMain;
+  llvm::SmallVector<const DeclRefExpr *, 2> MainUses;
   llvm::SmallVector<std::pair<const DeclRefExpr *, const FunctionDecl *>, 8>
-      OfLibrary;
+      LibraryUses;
   const DeclRefExpr *EndsThread = nullptr;
   bool HasPlain = false, HasFull = false, HasQuick = false;
 
   /// A constructor or destructor function with its priority.
-  struct Around {
+  struct InitFunction {
     const FunctionDecl *F;
     int Priority;
   };
-  std::vector<Around> Constructors, Destructors;
+  std::vector<InitFunction> Constructors, Destructors;
   std::vector<const Attr *> Attributes; ///< The attributes that declare them.
 
 private:
   template <typename T>
-  void note(const FunctionDecl *F, const T *A, std::vector<Around> &Into) {
+  void note(const FunctionDecl *F, const T *A, std::vector<InitFunction> &Into) {
     if (!A || A->isInherited())
       return;
     Attributes.push_back(A);
-    if (llvm::none_of(Into, [&](const Around &Known) {
+    if (llvm::none_of(Into, [&](const InitFunction &Known) {
           return Known.F->getCanonicalDecl() == F->getCanonicalDecl();
         }))
       Into.push_back({F, compat::priorityOf(*A, F->getASTContext())});
@@ -104,7 +104,7 @@ public:
     // A verifier without exit handlers may still support constructors that have
     // no priority.
     const bool HasPriority =
-        llvm::any_of(Found.Constructors, [](const HandlerFinder::Around &Each) {
+        llvm::any_of(Found.Constructors, [](const HandlerFinder::InitFunction &Each) {
           return Each.Priority != ConstructorAttr::DefaultPriority;
         });
     Found.HasPlain |= HasPriority || !Found.Destructors.empty() ||
@@ -112,9 +112,9 @@ public:
     if (!Found.HasPlain && !Found.HasQuick)
       return;
     Stem = Unit.Fresh.fresh(HandlersStem);
-    for (auto [E, F] : Found.OfLibrary)
+    for (auto [E, F] : Found.LibraryUses)
       if (const char *Own =
-              standsFor(F->getName(), Found.HasPlain, Found.HasQuick))
+              getReplacement(F->getName(), Found.HasPlain, Found.HasQuick))
         rename(*E, Stem + "_" + Own);
     Unit.Prologue.append(named("declarations"));
     if (Found.HasPlain) {
@@ -125,7 +125,7 @@ public:
         Unit.keep(Found.EndsThread->getLocation(),
                   "the last thread may end here",
                   "what is done at the end of the program is not done then");
-        Unit.Left.back().Kind = Kept::Doubt;
+        Unit.Left.back().Kind = Unlowered::Unsound;
       }
     }
     if (Found.HasQuick)
@@ -164,7 +164,7 @@ private:
       if (F->doesThisDeclarationHaveABody())
         Main = F;
     }
-    for (const DeclRefExpr *E : Found.OfMain)
+    for (const DeclRefExpr *E : Found.MainUses)
       rename(*E, Own);
     if (!Main)
       return;
@@ -176,7 +176,7 @@ private:
                                              Names[I], Unit.Context));
       Arguments.push_back(Names[I]);
     }
-    Codes Steps = callsAround(Found);
+    Codes Steps = buildInitCalls(Found);
     Steps.push_back(c::quote(Main->getReturnType()->isVoidType()
                                  ? "$0; int status = 0"
                                  : "int status = $0",
@@ -189,24 +189,24 @@ private:
 
   /// Returns the statements that register the destructors and call the
   /// constructors, and removes the attributes.
-  Codes callsAround(const HandlerFinder &Found) {
+  Codes buildInitCalls(const HandlerFinder &Found) {
     for (const Attr *A : Found.Attributes)
       if (TokenRange Range = Unit.Tokens.rangeOf(A->getRange()); !Range.empty())
         Unit.Edits.replace(Range, "__unused__");
     // Constructors run in order of increasing priority. Destructors run in the
     // reverse order, which is the order of handlers.
-    const auto InOrder = [](std::vector<HandlerFinder::Around> All) {
-      llvm::sort(All, [](const HandlerFinder::Around &A,
-                         const HandlerFinder::Around &B) {
+    const auto InOrder = [](std::vector<HandlerFinder::InitFunction> All) {
+      llvm::sort(All, [](const HandlerFinder::InitFunction &A,
+                         const HandlerFinder::InitFunction &B) {
         return std::pair(A.Priority, A.F->getLocation().getRawEncoding()) <
                std::pair(B.Priority, B.F->getLocation().getRawEncoding());
       });
       return All;
     };
     Codes Calls;
-    for (const HandlerFinder::Around &Each : InOrder(Found.Destructors))
+    for (const HandlerFinder::InitFunction &Each : InOrder(Found.Destructors))
       Calls.push_back(c::quote("$0_atexit($1)", Stem, Each.F->getName()));
-    for (const HandlerFinder::Around &Each : InOrder(Found.Constructors))
+    for (const HandlerFinder::InitFunction &Each : InOrder(Found.Constructors))
       Calls.push_back(c::call(Each.F->getName()));
     return Calls;
   }

@@ -1,4 +1,4 @@
-//===- Initialisers.cpp - Explicit conversions in initializers ------------===//
+//===- Initializers.cpp - Explicit conversions in initializers ------------===//
 //
 // CPAchecker 4.2 rejects some implicit conversions in initializers that it
 // accepts in assignments:

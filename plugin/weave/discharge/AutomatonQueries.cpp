@@ -1,6 +1,6 @@
-//===- Inviolable.cpp - What an automaton can detect ----------------------===//
+//===- AutomatonQueries.cpp - What an automaton can detect ----------------===//
 
-#include "weave/discharge/Inviolable.h"
+#include "weave/discharge/AutomatonQueries.h"
 #include "Compat.h"
 #include "product/Access.h"
 #include "product/Match.h"
@@ -19,24 +19,24 @@ using namespace clang;
 namespace transver {
 namespace {
 
-class Namer {
+class NameChecker {
 public:
-  explicit Namer(const ASTContext &Context) : Context(Context) {}
+  explicit NameChecker(const ASTContext &Context) : Context(Context) {}
 
   /// Returns the first undeclared function that prevents \p T from matching, or
   /// an empty string if \p T may match.
-  StringRef unknownIn(const Trigger &T) const {
+  StringRef findUndeclared(const Trigger &T) const {
     switch (T.K) {
     case Trigger::Kind::Pattern:
-      return T.Pattern.Expr ? unknownIn(*T.Pattern.Expr) : StringRef();
+      return T.Pattern.Expr ? findUndeclared(*T.Pattern.Expr) : StringRef();
     case Trigger::Kind::FunctionCall:
       return T.IsRegex || isKnown(T.Text) ? StringRef() : StringRef(T.Text);
     case Trigger::Kind::And:
-      return firstOf(T.Operands);
+      return buildFirstOf(T.Operands);
     case Trigger::Kind::Or: {
       StringRef First;
       for (const std::unique_ptr<Trigger> &Part : T.Operands) {
-        StringRef Unknown = unknownIn(*Part);
+        StringRef Unknown = findUndeclared(*Part);
         if (Unknown.empty())
           return {};
         if (First.empty())
@@ -51,7 +51,7 @@ public:
 
   /// Returns the user's function whose name is closest to \p Name, or an empty
   /// string if none is close.
-  std::string nearestTo(StringRef Name) const {
+  std::string findClosestName(StringRef Name) const {
     std::string Best;
     unsigned Least = Name.size() / 3 + 2;
     for (const Decl *D : Context.getTranslationUnitDecl()->decls()) {
@@ -69,21 +69,21 @@ public:
   }
 
 private:
-  template <typename Nodes> StringRef firstOf(const Nodes &Parts) const {
+  template <typename Nodes> StringRef buildFirstOf(const Nodes &Parts) const {
     for (const auto &Part : Parts)
-      if (StringRef Unknown = unknownIn(*Part); !Unknown.empty())
+      if (StringRef Unknown = findUndeclared(*Part); !Unknown.empty())
         return Unknown;
     return {};
   }
 
-  StringRef unknownIn(const CExpr &E) const {
+  StringRef findUndeclared(const CExpr &E) const {
     if (E.K == CExpr::Kind::Call) {
       const CExpr &Callee = *E.Operands[0];
       if (Callee.K == CExpr::Kind::Name && !namesClass(Callee) &&
           !isAccessPattern(E) && !isKnown(Callee.Text))
         return Callee.Text;
     }
-    return firstOf(E.Operands);
+    return buildFirstOf(E.Operands);
   }
 
   /// Every called function is declared, in C89 possibly implicitly.
@@ -108,8 +108,8 @@ bool isError(const Automaton &A, const Transition &T) {
 
 } // namespace
 
-std::string whyInviolable(const Automaton &A, const ASTContext &Context) {
-  const Namer Names(Context);
+std::string explainVacuity(const Automaton &A, const ASTContext &Context) {
+  const NameChecker Names(Context);
   std::vector<bool> Seen(A.States.size(), false);
   std::vector<unsigned> Work = {A.Initial};
   StringRef Missing;
@@ -118,7 +118,7 @@ std::string whyInviolable(const Automaton &A, const ASTContext &Context) {
     const State &S = A.States[Work.back()];
     Work.pop_back();
     for (const Transition &T : S.Transitions) {
-      StringRef Unknown = Names.unknownIn(*T.When);
+      StringRef Unknown = Names.findUndeclared(*T.When);
       if (!Unknown.empty()) {
         if (Missing.empty())
           Missing = Unknown;
@@ -135,12 +135,12 @@ std::string whyInviolable(const Automaton &A, const ASTContext &Context) {
   if (Missing.empty())
     return {};
   std::string Why = "there is no function '" + Missing.str() + "'";
-  const std::string Near = Names.nearestTo(Missing);
+  const std::string Near = Names.findClosestName(Missing);
   return Near.empty() ? Why : Why + "; did you mean '" + Near + "'?";
 }
 
-bool onlyAsksForLost(const Automaton &A) {
-  bool Asks = false;
+bool onlyChecksLeaks(const Automaton &A) {
+  bool Checks = false;
   const bool IsOnly = llvm::all_of(A.States, [&](const State &S) {
     return !S.IsTarget && llvm::all_of(S.Transitions, [&](const Transition &T) {
       return T.To != Transition::Target::Error &&
@@ -148,13 +148,13 @@ bool onlyAsksForLost(const Automaton &A) {
                if (Each.K != Action::Kind::Assert)
                  return true;
                StringRef Text = StringRef(Each.Text).trim();
-               Asks = Text.consume_front("!LOST(") && Text.consume_back(")") &&
+               Checks = Text.consume_front("!LOST(") && Text.consume_back(")") &&
                       Text.find_first_of("()") == StringRef::npos;
-               return Asks;
+               return Checks;
              });
     });
   });
-  return IsOnly && Asks;
+  return IsOnly && Checks;
 }
 
 /// Returns the function or function class whose calls \p T matches, or an empty
@@ -170,7 +170,7 @@ static StringRef calleeOf(const Trigger &T) {
 
 /// If \p E has the form `!p || HAS(set, p)`, where `p` is `$1` or a dereference
 /// of it, returns `p`. Otherwise returns null.
-static const CExpr *heldBlock(const CExpr &E) {
+static const CExpr *matchNullOrHas(const CExpr &E) {
   if (E.K != CExpr::Kind::Binary || E.Text != "||" ||
       E.Operands[0]->K != CExpr::Kind::Prefix || E.Operands[0]->Text != "!" ||
       E.Operands[1]->K != CExpr::Kind::Call ||
@@ -190,10 +190,10 @@ static const CExpr *heldBlock(const CExpr &E) {
   }
 }
 
-bool onlyAsksForFreed(const Automaton &A) {
+bool onlyChecksFrees(const Automaton &A) {
   if (A.States.size() != 1 || A.States[0].IsTarget)
     return false;
-  llvm::StringSet<> Asks, Adds;
+  llvm::StringSet<> Checks, Adds;
   for (const Transition &T : A.States[0].Transitions) {
     const StringRef Callee = calleeOf(*T.When);
     if (T.To == Transition::Target::Error)
@@ -203,12 +203,12 @@ bool onlyAsksForFreed(const Automaton &A) {
     if (traitNamed(Callee) == Trait::Frees2 ||
         traitNamed(Callee) == Trait::Frees3 || Callee == "__world_pages")
       continue;
-    const auto IsLender = [](StringRef Name) {
+    const auto AllocatesViaParameter = [](StringRef Name) {
       return has(Name, Trait::AllocatesAt1);
     };
     const std::optional<Trait> Class = traitNamed(Callee);
-    const bool Lends =
-        Class ? llvm::all_of(functionsOf(*Class), IsLender) : IsLender(Callee);
+    const bool UsesOutParameter =
+        Class ? llvm::all_of(functionsOf(*Class), AllocatesViaParameter) : AllocatesViaParameter(Callee);
     const bool IsOfAll = !T.Where || T.Where->K == TypeTest::Kind::Library;
     for (const Action &Each : T.Actions) {
       const StringRef Text = Each.Text;
@@ -216,21 +216,21 @@ bool onlyAsksForFreed(const Automaton &A) {
         if (Text.contains("ADD("))
           Adds.insert(Callee);
         if (Text.contains("REMOVE(") && Callee != "DEALLOCATOR" &&
-            Callee != "REALLOCATOR" && !Lends)
+            Callee != "REALLOCATOR" && !UsesOutParameter)
           return false;
       }
       if (Each.K != Action::Kind::Assert)
         continue;
-      const CExpr *Block = Each.Expr ? heldBlock(*Each.Expr) : nullptr;
-      const bool IsBehind = Block && Block->K == CExpr::Kind::Prefix;
-      if (!Block || !IsOfAll || IsBehind != Lends ||
-          (!Lends && Callee != "DEALLOCATOR" && Callee != "REALLOCATOR"))
+      const CExpr *Block = Each.Expr ? matchNullOrHas(*Each.Expr) : nullptr;
+      const bool IsIndirect = Block && Block->K == CExpr::Kind::Prefix;
+      if (!Block || !IsOfAll || IsIndirect != UsesOutParameter ||
+          (!UsesOutParameter && Callee != "DEALLOCATOR" && Callee != "REALLOCATOR"))
         return false;
-      Asks.insert(Callee);
+      Checks.insert(Callee);
     }
   }
-  return !Asks.empty() && Adds.count("ALLOCATOR") &&
-         Adds.count("REALLOCATOR") && llvm::all_of(Asks, [&](const auto &Each) {
+  return !Checks.empty() && Adds.count("ALLOCATOR") &&
+         Adds.count("REALLOCATOR") && llvm::all_of(Checks, [&](const auto &Each) {
            return Each.first() == "DEALLOCATOR" || Adds.count(Each.first());
          });
 }
@@ -280,7 +280,7 @@ public:
       return true;
     // Skip stack allocators such as alloca.
     IsFound |= (Wanted.has(*F) && !has(*F, Trait::ReturnsObject)) ||
-               (!F->hasBody() && mayHandOut(*F));
+               (!F->hasBody() && mayReturnAllocation(*F));
     return !IsFound;
   }
   bool IsFound = false;
@@ -288,7 +288,7 @@ public:
 private:
   /// Returns true if the external function \p F may pass a new allocation to
   /// its caller.
-  static bool mayHandOut(const FunctionDecl &F) {
+  static bool mayReturnAllocation(const FunctionDecl &F) {
     const External Does = externalOf(F);
     for (Trait T : {Trait::AllocatesAt1, Trait::AllocatesAt2,
                     Trait::AllocatesAt3, Trait::AllocatesAt4})
@@ -306,7 +306,7 @@ private:
 
 } // namespace
 
-bool neverAdds(const Automaton &A, ASTContext &Context,
+bool neverAddsBlocks(const Automaton &A, ASTContext &Context,
                const KnownValues &Known) {
   // A block that is marked with KEEP right after ADD can never leak.
   Adders All, Keeping;
@@ -326,7 +326,7 @@ bool neverAdds(const Automaton &A, ASTContext &Context,
   return !Find.IsFound;
 }
 
-bool asksForAccess(const Automaton &A) {
+bool matchesAccesses(const Automaton &A) {
   return llvm::any_of(A.States, [](const State &S) {
     return llvm::any_of(S.Transitions, [](const Transition &T) {
       const CExpr *Pattern = T.When->K == Trigger::Kind::Pattern
@@ -339,7 +339,7 @@ bool asksForAccess(const Automaton &A) {
   });
 }
 
-llvm::SetVector<const VAArgExpr *> argumentsTakenIn(ASTContext &Context) {
+llvm::SetVector<const VAArgExpr *> collectVAArgs(ASTContext &Context) {
   struct Finder : Visitor {
     bool TraverseFunctionDecl(FunctionDecl *F) override {
       return isModelCode(*F) || Visitor::TraverseFunctionDecl(F);
@@ -355,10 +355,10 @@ llvm::SetVector<const VAArgExpr *> argumentsTakenIn(ASTContext &Context) {
   return std::move(Arguments.Found);
 }
 
-std::string unseenAccess(ASTContext &Context) {
+std::string findUnobservedAccess(ASTContext &Context) {
   std::vector<const Expr *> Hidden = hiddenAccesses(Context);
   // `va_arg` may read past the last argument.
-  llvm::append_range(Hidden, argumentsTakenIn(Context));
+  llvm::append_range(Hidden, collectVAArgs(Context));
   if (Hidden.empty())
     return "";
   const SourceManager &SM = Context.getSourceManager();
@@ -368,7 +368,7 @@ std::string unseenAccess(ASTContext &Context) {
          std::to_string(At.getLine()) + " is not looked at";
 }
 
-std::unique_ptr<Automaton> idle(const Automaton &A) {
+std::unique_ptr<Automaton> cloneWithoutTransitions(const Automaton &A) {
   auto Idle = std::make_unique<Automaton>();
   Idle->K = A.K;
   Idle->Name = A.Name;
@@ -388,9 +388,9 @@ static bool hasPattern(const Trigger &T) {
 }
 
 /// Returns true if \p T matches only calls that end the program.
-static bool isOfProgramEnd(const Trigger &T) {
+static bool matchesProgramEnd(const Trigger &T) {
   if (T.K == Trigger::Kind::Or)
-    return isOfProgramEnd(*T.Operands[0]) && isOfProgramEnd(*T.Operands[1]);
+    return matchesProgramEnd(*T.Operands[0]) && matchesProgramEnd(*T.Operands[1]);
   return isProgramEnd(T.K == Trigger::Kind::FunctionCall ? StringRef(T.Text)
                                                          : calleeOf(T));
 }
@@ -406,7 +406,7 @@ static bool onlyPrints(const Transition &T, unsigned Q) {
 bool expectsOperations(const Automaton &A) {
   for (unsigned Q = 0; Q < A.States.size(); ++Q)
     for (const Transition &T : A.States[Q].Transitions)
-      if (hasPattern(*T.When) && !isOfProgramEnd(*T.When) && !onlyPrints(T, Q))
+      if (hasPattern(*T.When) && !matchesProgramEnd(*T.When) && !onlyPrints(T, Q))
         return true;
   return false;
 }
@@ -415,12 +415,12 @@ bool missesAtomics(const Automaton &A, ASTContext &Context) {
   struct Finder : Visitor {
     bool VisitStmt(Stmt *S) override { return !isa<AtomicExpr>(S); }
   };
-  const auto AsksShared = [](const Transition &T) {
+  const auto MatchesShared = [](const Transition &T) {
     return T.Where && mentions(*T.Where, TypeTest::Kind::Shared);
   };
   return llvm::any_of(A.States,
                       [&](const State &S) {
-                        return llvm::any_of(S.Transitions, AsksShared);
+                        return llvm::any_of(S.Transitions, MatchesShared);
                       }) &&
          !Finder().TraverseDecl(Context.getTranslationUnitDecl());
 }
@@ -437,7 +437,7 @@ bool missesComplex(const Automaton &A, ASTContext &Context) {
              !E->getType()->isComplexIntegerType();
     }
   };
-  const auto AsksIntegers = [](const Transition &T) {
+  const auto MatchesIntegers = [](const Transition &T) {
     return T.Where &&
            (mentions(*T.Where, TypeTest::Kind::Signed) ||
             mentions(*T.Where, TypeTest::Kind::Integer)) &&
@@ -445,7 +445,7 @@ bool missesComplex(const Automaton &A, ASTContext &Context) {
   };
   return llvm::any_of(A.States,
                       [&](const State &S) {
-                        return llvm::any_of(S.Transitions, AsksIntegers);
+                        return llvm::any_of(S.Transitions, MatchesIntegers);
                       }) &&
          !Finder().TraverseDecl(Context.getTranslationUnitDecl());
 }

@@ -1,4 +1,4 @@
-//===- Decide.h - Proving assertions statically -----------------*- C++ -*-===//
+//===- StaticProof.h - Proving assertions statically ------------*- C++ -*-===//
 //
 // An assertion that provably holds is not woven, as for `1 << 3`, `x / 2`, or
 // `a[2]` with an array of ten elements. The automaton's condition is evaluated
@@ -9,8 +9,8 @@
 //
 //===----------------------------------------------------------------------===//
 
-#ifndef TRANSVER_WEAVE_DISCHARGE_DECIDE_H
-#define TRANSVER_WEAVE_DISCHARGE_DECIDE_H
+#ifndef TRANSVER_WEAVE_DISCHARGE_STATICPROOF_H
+#define TRANSVER_WEAVE_DISCHARGE_STATICPROOF_H
 
 #include "product/Product.h"
 #include "support/Fits.h"
@@ -30,7 +30,7 @@ bool holdsForAll(const CExpr &E, const Bindings &Bound,
 
 /// Returns true if \p Call has a literal format string and all pointers among
 /// its variadic arguments are known to point to null-terminated strings.
-bool printsTexts(const clang::CallExpr &Call, const KnownValues *Known);
+bool printsValidStrings(const clang::CallExpr &Call, const KnownValues *Known);
 
 /// Returns the number of elements of the array \p E: the maximum of `ptrdiff_t`
 /// if the length is unknown, and nothing for a VLA or a non-array.

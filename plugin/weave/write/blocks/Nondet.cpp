@@ -1,4 +1,4 @@
-//===- Choose.cpp - NONDET and BELOW --------------------------------------===//
+//===- Nondet.cpp - NONDET and BELOW --------------------------------------===//
 
 #include "weave/ghost/Shadows.h"
 #include "weave/write/Firing.h"
@@ -10,8 +10,8 @@ namespace transver {
 Code expandNONDET(Firing &F, const CExpr &Call) {
   const Instance *Inst = F.shadowed();
   if (!Inst)
-    return F.Unit.Says.choice();
-  if (!llvm::is_contained(F.WhetherToSave, &Call))
+    return F.Unit.Prims.choice();
+  if (!llvm::is_contained(F.SaveConditions, &Call))
     return c::parens(F.Unit.Shadow->choice());
   return c::choice(Inst->Choice.empty() ? F.Unit.Shadow->choice()
                                         : Inst->Choice);

@@ -1,4 +1,4 @@
-//===- Copies.cpp - Expanding struct assignments --------------------------===//
+//===- StructCopies.cpp - Expanding struct assignments --------------------===//
 //
 // A struct assignment `a = b` becomes assignments of the members, recursively.
 // Short arrays are copied by element. Long arrays and unions, whose active
@@ -203,7 +203,7 @@ private:
 
 } // namespace
 
-void spellCopies(LoweredUnit &Unit) {
+void expandStructCopies(LoweredUnit &Unit) {
   Copier(Unit).TraverseDecl(Unit.Context.getTranslationUnitDecl());
 }
 

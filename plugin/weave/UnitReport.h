@@ -1,7 +1,7 @@
-//===- OfUnit.h - Unit-wide entries of the report ---------------*- C++ -*-===//
+//===- UnitReport.h - Unit-wide entries of the report -----------*- C++ -*-===//
 
-#ifndef TRANSVER_WEAVE_OFUNIT_H
-#define TRANSVER_WEAVE_OFUNIT_H
+#ifndef TRANSVER_WEAVE_UNITREPORT_H
+#define TRANSVER_WEAVE_UNITREPORT_H
 
 #include "weave/unit/UnitWeave.h"
 
@@ -11,12 +11,12 @@ namespace transver {
 /// data model, loop invariants and trip counts. Returns the loops that the
 /// value analysis proves to terminate.
 llvm::DenseSet<const clang::Stmt *>
-tellOfProgram(UnitWeave &Unit, UnitCFAs &CFAs, const KnownValues &Known);
+reportProgramFacts(UnitWeave &Unit, UnitCFAs &CFAs, const KnownValues &Known);
 
 /// Adds a soundness caveat for each automaton that cannot observe some
 /// construct of the unit. Call this after all functions are woven. Does nothing
 /// if no report was requested.
-void tellDoubtsOfUnit(UnitWeave &Unit, UnitCFAs &CFAs);
+void reportUnitCaveats(UnitWeave &Unit, UnitCFAs &CFAs);
 
 } // namespace transver
 

@@ -1,6 +1,6 @@
-//===- Decide.cpp - Proving assertions statically -------------------------===//
+//===- StaticProof.cpp - Proving assertions statically --------------------===//
 
-#include "weave/discharge/Decide.h"
+#include "weave/discharge/StaticProof.h"
 #include "Compat.h"
 #include "analysis/value/BufferBounds.h"
 #include "support/Convert.h"
@@ -32,14 +32,14 @@ Values number(uint64_t N) { return {{APInt(Bits, N), APInt(Bits, N)}}; }
 
 /// Returns true if the lvalue \p E is part of a declared object or string
 /// literal.
-bool isInNamed(const Expr *E) {
+bool isInDeclaredObject(const Expr *E) {
   E = E->IgnoreParens();
   if (const auto *Member = dyn_cast<MemberExpr>(E))
-    return !Member->isArrow() && isInNamed(Member->getBase());
+    return !Member->isArrow() && isInDeclaredObject(Member->getBase());
   if (const auto *Subscript = dyn_cast<ArraySubscriptExpr>(E)) {
     const auto *Decay = dyn_cast<ImplicitCastExpr>(Subscript->getBase());
     return Decay && Decay->getCastKind() == CK_ArrayToPointerDecay &&
-           isInNamed(Decay->getSubExpr());
+           isInDeclaredObject(Decay->getSubExpr());
   }
   // A weak symbol may have a null address.
   const auto *Ref = dyn_cast<DeclRefExpr>(E);
@@ -56,7 +56,7 @@ bool isNeverNull(const Expr *E) {
     switch (Cast->getCastKind()) {
     case CK_ArrayToPointerDecay:
     case CK_FunctionToPointerDecay:
-      return isInNamed(Cast->getSubExpr());
+      return isInDeclaredObject(Cast->getSubExpr());
     case CK_BitCast:
     case CK_NoOp:
       E = Cast->getSubExpr();
@@ -70,7 +70,7 @@ bool isNeverNull(const Expr *E) {
     return false;
   // For `&p->m`, the validity of `p` is checked at the `->`.
   const Expr *Object = U->getSubExpr()->IgnoreParens();
-  return isa<MemberExpr>(Object) || isInNamed(Object);
+  return isa<MemberExpr>(Object) || isInDeclaredObject(Object);
 }
 
 /// Returns the object whose address \p E takes, by `&` or by array decay, or
@@ -121,7 +121,7 @@ public:
       return V;
     }
     case CExpr::Kind::Capture:
-      return ofCapture(E.Number);
+      return evaluateCapture(E.Number);
     case CExpr::Kind::Prefix: {
       if (E.Text != "!")
         return std::nullopt;
@@ -131,9 +131,9 @@ public:
       return truth(!isZero(*V), mayBeZero(*V));
     }
     case CExpr::Kind::Binary:
-      return ofBinary(E);
+      return evaluateBinary(E);
     case CExpr::Kind::Call:
-      return ofBlock(E);
+      return evaluateBuildingBlock(E);
     case CExpr::Kind::Cast: {
       // Only the casts that automata use for unsigned comparisons are
       // supported.
@@ -186,12 +186,12 @@ private:
     const Interval *Value = Known->find(E);
     return Value && Value->Low.isStrictlyPositive();
   }
-  std::optional<Values> ofCapture(unsigned N) {
+  std::optional<Values> evaluateCapture(unsigned N) {
     if (N == 0 || N >= Bound.size() || !Bound[N].E)
       return std::nullopt;
     const Expr *E = Bound[N].E;
     Values V;
-    if (isNeverNull(E) || isKnownObject(E) || isMeasured(E))
+    if (isNeverNull(E) || isKnownObject(E) || isBoundedString(E))
       return Values{{APInt(Bits, 1), APInt::getMaxValue(Bits - 1).zext(Bits)},
                     true};
     if (!intervalOf(E, Context, V.Range, Known))
@@ -200,13 +200,13 @@ private:
     return V;
   }
 
-  std::optional<Values> ofBinary(const CExpr &E) {
+  std::optional<Values> evaluateBinary(const CExpr &E) {
     // ROOM(p) > STRLEN(p) holds for a null-terminated string.
     if (E.Text == ">" && E.Operands[0]->K == CExpr::Kind::Call &&
         E.Operands[0]->Operands.size() == 2) {
       const unsigned N = E.Operands[0]->Operands[1]->Number;
-      if (isOf(*E.Operands[0], "ROOM", N) &&
-          isOf(*E.Operands[1], "STRLEN", N) && isText(N))
+      if (isBlockOnCapture(*E.Operands[0], "ROOM", N) &&
+          isBlockOnCapture(*E.Operands[1], "STRLEN", N) && isString(N))
         return truth(false, true);
     }
     std::optional<Values> L = evaluate(*E.Operands[0]);
@@ -260,40 +260,40 @@ private:
     return std::nullopt;
   }
 
-  /// Given \p Room valid bytes at the start of an array of \p T, returns a
+  /// Given \p Capacity valid bytes at the start of an array of \p T, returns a
   /// lower bound on the valid bytes from element \p Index on.
-  uint64_t behind(uint64_t Room, const Expr *Index, QualType T) const {
+  uint64_t capacityFrom(uint64_t Capacity, const Expr *Index, QualType T) const {
     Interval By;
     const uint64_t Size = sizeInBytes(T, Context);
     if (!Size || !intervalOf(Index, Context, By, Known) ||
-        By.Low.isNegative() || By.High.uge(Room / Size))
+        By.Low.isNegative() || By.High.uge(Capacity / Size))
       return 0;
-    return Room - Size * By.High.getLimitedValue();
+    return Capacity - Size * By.High.getLimitedValue();
   }
   /// Returns a lower bound on the valid bytes from the lvalue \p E on. It is 0
   /// unless \p E is in a live variable or string literal and all its indices
   /// are in bounds.
-  uint64_t roomAt(const Expr *E) const {
+  uint64_t capacityAt(const Expr *E) const {
     E = E->IgnoreParens();
     if (const auto *Member = dyn_cast<MemberExpr>(E)) {
       const auto *F = dyn_cast<FieldDecl>(Member->getMemberDecl());
-      const uint64_t Room = Member->isArrow() ? roomOf(Member->getBase())
-                                              : roomAt(Member->getBase());
+      const uint64_t Capacity = Member->isArrow() ? capacityOf(Member->getBase())
+                                              : capacityAt(Member->getBase());
       const uint64_t Offset =
-          F ? Context.getFieldOffset(F) / Context.getCharWidth() : Room;
-      return Room > Offset ? Room - Offset : 0;
+          F ? Context.getFieldOffset(F) / Context.getCharWidth() : Capacity;
+      return Capacity > Offset ? Capacity - Offset : 0;
     }
     if (const auto *Element = dyn_cast<ArraySubscriptExpr>(E)) {
       const auto *Decay =
           dyn_cast<ImplicitCastExpr>(Element->getBase()->IgnoreParens());
-      uint64_t Room = roomOf(Element->getBase());
+      uint64_t Capacity = capacityOf(Element->getBase());
       if (Decay && Decay->getCastKind() == CK_ArrayToPointerDecay)
-        Room = std::min(Room,
+        Capacity = std::min(Capacity,
                         sizeInBytes(Decay->getSubExpr()->getType(), Context));
-      return behind(Room, Element->getIdx(), Element->getType());
+      return capacityFrom(Capacity, Element->getIdx(), Element->getType());
     }
     if (const auto *U = dyn_cast<UnaryOperator>(E))
-      return U->getOpcode() == UO_Deref ? roomOf(U->getSubExpr()) : 0;
+      return U->getOpcode() == UO_Deref ? capacityOf(U->getSubExpr()) : 0;
     const auto *Name = dyn_cast<DeclRefExpr>(E);
     return isa<clang::StringLiteral>(E) ||
                    (Name && isa<VarDecl>(Name->getDecl()) &&
@@ -301,18 +301,18 @@ private:
                ? sizeInBytes(E->getType(), Context)
                : 0;
   }
-  /// Like roomAt(), for the object that the pointer \p E points to.
-  uint64_t roomOf(const Expr *E) const {
+  /// Like capacityAt(), for the object that the pointer \p E points to.
+  uint64_t capacityOf(const Expr *E) const {
     E = E->IgnoreParens();
     if (const Expr *Object = objectAt(E))
-      return roomAt(Object);
+      return capacityAt(Object);
     E = withoutCasts(E);
     if (!E)
       return 0;
     if (const auto *B = dyn_cast<BinaryOperator>(E);
         B && B->getOpcode() == BO_Add && E->getType()->isPointerType()) {
       const bool IsLeft = B->getLHS()->getType()->isPointerType();
-      return behind(roomOf(IsLeft ? B->getLHS() : B->getRHS()),
+      return capacityFrom(capacityOf(IsLeft ? B->getLHS() : B->getRHS()),
                     IsLeft ? B->getRHS() : B->getLHS(),
                     E->getType()->getPointeeType());
     }
@@ -326,7 +326,7 @@ private:
   }
   /// Returns true if the lvalue \p E is a string character read by a library
   /// model.
-  bool isInReadText(const Expr *E) const {
+  bool isModelStringRead(const Expr *E) const {
     E = E->IgnoreParens();
     if (!E->getType()->isCharType())
       return false;
@@ -351,20 +351,20 @@ private:
   }
   /// Returns true if the buffer-bounds analysis shows that \p E points to a
   /// null-terminated string.
-  bool isMeasured(const Expr *E) const {
+  bool isBoundedString(const Expr *E) const {
     return Known && E->getType()->isPointerType() &&
            Known->Measured.count(asPointer(E, Context)->IgnoreParenImpCasts());
   }
   /// Returns true if capture \p N is known to point to a null-terminated
   /// string.
-  bool isText(unsigned N) const {
+  bool isString(unsigned N) const {
     const Expr *E = N && N < Bound.size() ? Bound[N].E : nullptr;
-    if (E && isMeasured(E))
+    if (E && isBoundedString(E))
       return true;
     E = E && Known ? withoutCasts(E) : nullptr;
     return E && (Known->Texts.count(E) || Known->InModel.count(E));
   }
-  static bool isOf(const CExpr &E, StringRef Block, unsigned N) {
+  static bool isBlockOnCapture(const CExpr &E, StringRef Block, unsigned N) {
     return E.K == CExpr::Kind::Call && E.Operands.size() == 2 &&
            E.Operands[0]->Text == Block &&
            E.Operands[1]->K == CExpr::Kind::Capture &&
@@ -376,7 +376,7 @@ private:
     const Expr *E = N < Bound.size() ? Bound[N].E : nullptr;
     if (!E || !E->isLValue())
       return false;
-    if (isInReadText(E))
+    if (isModelStringRead(E))
       return true;
     const Expr *Access = E->IgnoreParens();
     while (const auto *Member = dyn_cast<MemberExpr>(Access)) {
@@ -388,40 +388,40 @@ private:
       return true;
     const uint64_t Size =
         E->refersToBitField() ? 1 : sizeInBytes(E->getType(), Context);
-    return Size && roomAt(E) >= Size;
+    return Size && capacityAt(E) >= Size;
   }
   /// Returns the buffer-bounds facts for the pointer \p E.
-  Extent behind(const Expr *E) const {
+  Extent extentOf(const Expr *E) const {
     return Known->Behind.lookup(asPointer(E, Context)->IgnoreParenImpCasts());
   }
-  uint64_t roomOfCapture(unsigned N) const {
+  uint64_t capacityOfCapture(unsigned N) const {
     const Expr *E = N && N < Bound.size() ? Bound[N].E : nullptr;
     return E && E->getType()->isPointerType()
-               ? std::max(roomOf(E), behind(E).Room)
+               ? std::max(capacityOf(E), extentOf(E).Room)
                : 0;
   }
 
-  std::optional<Values> ofBlock(const CExpr &E) {
+  std::optional<Values> evaluateBuildingBlock(const CExpr &E) {
     StringRef Block = E.Operands[0]->Text;
-    const Values There = {
+    const Values NonZero = {
         {APInt(Bits, 1), APInt::getMaxValue(Bits - 1).zext(Bits)}, true};
     // WITHIN holds for declared objects, which never overlap a heap block.
     if (Known && Block == "WITHIN" && E.Operands.size() == 5) {
       const CExpr &By = *E.Operands[2];
       bool Holds = false;
       if (By.K == CExpr::Kind::Capture) {
-        const uint64_t Room = roomOfCapture(By.Number);
+        const uint64_t Capacity = capacityOfCapture(By.Number);
         // The size of a declared object is checked separately with ROOM.
-        Holds = Room && objectAt(Bound[By.Number].E);
+        Holds = Capacity && objectAt(Bound[By.Number].E);
         const CExpr &Size = *E.Operands[4];
         const bool IsAll = Size.K == CExpr::Kind::Binary && Size.Text == "+" &&
-                           isOf(*Size.Operands[0], "STRLEN", By.Number) &&
+                           isBlockOnCapture(*Size.Operands[0], "STRLEN", By.Number) &&
                            Size.Operands[1]->Text == "1";
         if (!Holds && (IsAll || Size.Text == "1"))
-          Holds = isText(By.Number);
-        if (Room && !Holds)
+          Holds = isString(By.Number);
+        if (Capacity && !Holds)
           if (const std::optional<Values> Size = evaluate(*E.Operands[4]))
-            Holds = Size->Range.High.ule(Room);
+            Holds = Size->Range.High.ule(Capacity);
       } else if (By.K == CExpr::Kind::Call && By.Operands.size() == 2) {
         Holds = isInside(By.Operands[1]->Number);
       }
@@ -433,15 +433,15 @@ private:
     if (N >= Bound.size())
       return std::nullopt;
     if (Known && (Block == "BASE" || Block == "INBOUNDS"))
-      return isInside(N) ? std::optional<Values>(There) : std::nullopt;
+      return isInside(N) ? std::optional<Values>(NonZero) : std::nullopt;
     if (Known && Block == "STRLEN") {
-      const Expr *Object = roomOfCapture(N) ? objectAt(Bound[N].E) : nullptr;
+      const Expr *Object = capacityOfCapture(N) ? objectAt(Bound[N].E) : nullptr;
       const auto *Text = dyn_cast_or_null<clang::StringLiteral>(Object);
       if (Text && Text->getCharByteWidth() == 1)
         return number(Text->getString().split('\0').first.size());
       const Expr *Pointer = N ? Bound[N].E : nullptr;
       const uint64_t Length = Pointer && Pointer->getType()->isPointerType()
-                                  ? behind(Pointer).Length
+                                  ? extentOf(Pointer).Length
                                   : Extent::Unbounded;
       return Length == Extent::Unbounded
                  ? std::nullopt
@@ -449,15 +449,15 @@ private:
                        {{APInt(Bits, 0), APInt(Bits, Length)}, true});
     }
     if (Known && Block == "ROOM") {
-      Values Room = There; // Only the lower bound is known.
-      Room.Range.Low = APInt(Bits, roomOfCapture(N));
-      return Room.Range.Low.isZero() ? std::nullopt
-                                     : std::optional<Values>(Room);
+      Values Capacity = NonZero; // Only the lower bound is known.
+      Capacity.Range.Low = APInt(Bits, capacityOfCapture(N));
+      return Capacity.Range.Low.isZero() ? std::nullopt
+                                     : std::optional<Values>(Capacity);
     }
     if (Block == "FITS" && Bound[0].IsConversion) {
-      Conversion Made;
-      if (!getConversion(Bound[0].E, Context, Made) ||
-          !alwaysKeeps(Made, Context))
+      Conversion FormBuilder;
+      if (!getConversion(Bound[0].E, Context, FormBuilder) ||
+          !alwaysKeeps(FormBuilder, Context))
         return std::nullopt;
       return truth(false, true);
     }
@@ -494,15 +494,15 @@ private:
 
 } // namespace
 
-bool printsTexts(const CallExpr &Call, const KnownValues *Known) {
+bool printsValidStrings(const CallExpr &Call, const KnownValues *Known) {
   const FunctionDecl *F = Call.getDirectCallee();
   if (!Known || !F || !F->isVariadic() || !F->getNumParams())
     return false;
   const unsigned Format = F->getNumParams() - 1;
-  const auto Behind = llvm::drop_begin(Call.arguments(), Format + 1);
+  const auto Variadic = llvm::drop_begin(Call.arguments(), Format + 1);
   return isa<clang::StringLiteral>(
              Call.getArg(Format)->IgnoreParenImpCasts()) &&
-         llvm::all_of(Behind, [&](const Expr *E) {
+         llvm::all_of(Variadic, [&](const Expr *E) {
            return !E->getType()->isPointerType() ||
                   Known->Measured.count(
                       asPointer(E, F->getASTContext())->IgnoreParenImpCasts());

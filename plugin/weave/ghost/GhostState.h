@@ -1,16 +1,16 @@
-//===- Upkeep.h - Maintaining ghost state -----------------------*- C++ -*-===//
+//===- GhostState.h - Maintaining ghost state -------------------*- C++ -*-===//
 //
 // Some building blocks depend on the history of an execution: whether the state
 // has repeated, a block has leaked, or a variable is initialized. The
 // instrumented program tracks this in ghosts, updated by additional sites
 // (Site::Upkeep) and by lines next to declarations. Each kind of ghost state
-// has a class in this directory. UnitUpkeep creates those that the automata
+// has a class in this directory. GhostState creates those that the automata
 // need.
 //
 //===----------------------------------------------------------------------===//
 
-#ifndef TRANSVER_WEAVE_GHOST_UPKEEP_H
-#define TRANSVER_WEAVE_GHOST_UPKEEP_H
+#ifndef TRANSVER_WEAVE_GHOST_GHOSTSTATE_H
+#define TRANSVER_WEAVE_GHOST_GHOSTSTATE_H
 
 #include "weave/ghost/Arrays.h"
 #include "weave/ghost/AssignedFlags.h"
@@ -22,10 +22,10 @@
 
 namespace transver {
 
-class UnitUpkeep {
+class GhostState {
 public:
   /// Creates the required ghost state and registers it in \p Unit.
-  UnitUpkeep(UnitWeave &Unit, UnitCFAs &CFAs);
+  GhostState(UnitWeave &Unit, UnitCFAs &CFAs);
 
   /// Returns true if function \p I must update ghosts even if it has no sites.
   bool concerns(unsigned I) const {
@@ -40,12 +40,12 @@ public:
   void prepare(unsigned I, const CFA &C, std::vector<Site> &Sites);
 
   /// Returns the definitions for the end of the output. Call this before
-  /// prologue() and behindRuntime().
+  /// prologue() and afterRuntime().
   Codes epilogue();
   /// Return the definitions that go before and after the native runtime at the
   /// top of the output.
   Codes prologue();
-  Codes behindRuntime() const;
+  Codes afterRuntime() const;
 
 private:
   UnitWeave &Unit;

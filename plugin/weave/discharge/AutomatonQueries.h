@@ -1,4 +1,4 @@
-//===- Inviolable.h - What an automaton can detect --------------*- C++ -*-===//
+//===- AutomatonQueries.h - What an automaton can detect --------*- C++ -*-===//
 //
 // Static queries that relate an automaton to the program. They find vacuous
 // properties: a pattern with a misspelled function name matches nothing, so the
@@ -8,8 +8,8 @@
 //
 //===----------------------------------------------------------------------===//
 
-#ifndef TRANSVER_WEAVE_DISCHARGE_INVIOLABLE_H
-#define TRANSVER_WEAVE_DISCHARGE_INVIOLABLE_H
+#ifndef TRANSVER_WEAVE_DISCHARGE_AUTOMATONQUERIES_H
+#define TRANSVER_WEAVE_DISCHARGE_AUTOMATONQUERIES_H
 
 #include "automaton/Automaton.h"
 #include "support/Fits.h"
@@ -24,35 +24,35 @@ namespace transver {
 /// program does not declare, returns a message such as "there is no function
 /// 'lokc'; did you mean 'lock'?". Returns an empty string if \p A can reach an
 /// error, or could not in any program.
-std::string whyInviolable(const Automaton &A, const clang::ASTContext &Context);
+std::string explainVacuity(const Automaton &A, const clang::ASTContext &Context);
 
 /// Returns true if the only violations of \p A are leaks (`!LOST(live)`).
-bool onlyAsksForLost(const Automaton &A);
+bool onlyChecksLeaks(const Automaton &A);
 
 /// Returns true if the only violations of \p A are invalid pointers passed to
 /// deallocation and reallocation functions. \p A must add the results of all
 /// allocation functions to its set and remove only blocks that are freed.
-bool onlyAsksForFreed(const Automaton &A);
+bool onlyChecksFrees(const Automaton &A);
 
 /// Returns true if the program never calls a function whose result \p A adds to
 /// a block set, so that nothing can leak.
-bool neverAdds(const Automaton &A, clang::ASTContext &Context,
+bool neverAddsBlocks(const Automaton &A, clang::ASTContext &Context,
                const KnownValues &Known);
 
 /// Returns a copy of \p A with its name and property but no transitions.
-std::unique_ptr<Automaton> idle(const Automaton &A);
+std::unique_ptr<Automaton> cloneWithoutTransitions(const Automaton &A);
 
 /// Returns true if \p A matches memory accesses.
-bool asksForAccess(const Automaton &A);
+bool matchesAccesses(const Automaton &A);
 
 /// Returns a soundness caveat if the unit accesses memory in a way that has no
 /// CFA edge, such as an atomic builtin or `va_arg`. Otherwise returns an empty
 /// string.
-std::string unseenAccess(clang::ASTContext &Context);
+std::string findUnobservedAccess(clang::ASTContext &Context);
 
 /// Returns the uses of `va_arg` outside library models.
 llvm::SetVector<const clang::VAArgExpr *>
-argumentsTakenIn(clang::ASTContext &Context);
+collectVAArgs(clang::ASTContext &Context);
 
 /// Returns true if it is worth a warning when no pattern of \p A matches.
 /// Patterns for functions that end the program, such as `abort`, do not count.

@@ -1,4 +1,4 @@
-//===- OfSets.cpp - ADD, REMOVE, KEEP, HAS, WITHIN and LOST ---------------===//
+//===- BlockSets.cpp - ADD, REMOVE, KEEP, HAS, WITHIN and LOST ------------===//
 
 #include "weave/ghost/Blocks.h"
 #include "weave/write/Explain.h"
@@ -9,12 +9,12 @@ namespace transver {
 
 /// Expands a building block to a call of the block set's function. Addresses
 /// are passed as integers, except that ADD receives a pointer.
-static Code callOfSet(Firing &F, const CExpr &Call) {
+static Code expandSetOperation(Firing &F, const CExpr &Call) {
   const StringRef Word = Call.Operands[0]->Text, Set = Call.Operands[1]->Text;
   const Code Function = F.Unit.BlockSets->function(F.S.Automaton, Set, Word);
   if (Function.empty())
     return "(void)0";
-  const Code Told = toldOfSet(F, Call);
+  const Code Event = emitBlockSetEvent(F, Call);
   // The verifier's validity test does not take the base pointer.
   const bool IsKnown = Function.text() == ValidMemory;
   Codes Arguments;
@@ -25,14 +25,14 @@ static Code callOfSet(Firing &F, const CExpr &Call) {
                                                    : F.Unit.AddressType,
                                 c::primary(F.expression(*Each))));
   const Code Whole = c::call(Function, Arguments);
-  return Told.empty() ? Whole : c::parens(c::list({Told, Whole}));
+  return Event.empty() ? Whole : c::parens(c::list({Event, Whole}));
 }
 
-Code expandADD(Firing &F, const CExpr &Call) { return callOfSet(F, Call); }
-Code expandREMOVE(Firing &F, const CExpr &Call) { return callOfSet(F, Call); }
-Code expandKEEP(Firing &F, const CExpr &Call) { return callOfSet(F, Call); }
-Code expandHAS(Firing &F, const CExpr &Call) { return callOfSet(F, Call); }
-Code expandWITHIN(Firing &F, const CExpr &Call) { return callOfSet(F, Call); }
-Code expandLOST(Firing &F, const CExpr &Call) { return callOfSet(F, Call); }
+Code expandADD(Firing &F, const CExpr &Call) { return expandSetOperation(F, Call); }
+Code expandREMOVE(Firing &F, const CExpr &Call) { return expandSetOperation(F, Call); }
+Code expandKEEP(Firing &F, const CExpr &Call) { return expandSetOperation(F, Call); }
+Code expandHAS(Firing &F, const CExpr &Call) { return expandSetOperation(F, Call); }
+Code expandWITHIN(Firing &F, const CExpr &Call) { return expandSetOperation(F, Call); }
+Code expandLOST(Firing &F, const CExpr &Call) { return expandSetOperation(F, Call); }
 
 } // namespace transver

@@ -1,12 +1,12 @@
-//===- Upkeep.cpp - Maintaining ghost state -------------------------------===//
+//===- GhostState.cpp - Maintaining ghost state ---------------------------===//
 
-#include "weave/ghost/Upkeep.h"
+#include "weave/ghost/GhostState.h"
 
 using namespace clang;
 
 namespace transver {
 
-UnitUpkeep::UnitUpkeep(UnitWeave &Unit, UnitCFAs &CFAs) : Unit(Unit) {
+GhostState::GhostState(UnitWeave &Unit, UnitCFAs &CFAs) : Unit(Unit) {
   const auto Any = [&](llvm::function_ref<bool(const Automaton &)> Is) {
     return llvm::any_of(Unit.Automata,
                         [&](const Automaton *A) { return Is(*A); });
@@ -17,18 +17,18 @@ UnitUpkeep::UnitUpkeep(UnitWeave &Unit, UnitCFAs &CFAs) : Unit(Unit) {
     Unit.BlockSets = &Sets;
   if (Any([](const Automaton &A) { return !A.ElementSets.empty(); }))
     Unit.Elements = &Elements;
-  if (Any(asksAssigned))
+  if (Any(usesAssigned))
     Unit.Flags = &Flags;
   if (Unit.BlockSets && Sets.isWatched())
     Watch.emplace(Unit, CFAs);
-  else if (Sets.anyLost())
+  else if (Sets.anyChecksLeaks())
     RootsOf.emplace(Unit, CFAs, Sets);
   if (Any([&](const Automaton &A) { return Sets.missesArrays(A); }) &&
       !Pointed.emplace(Unit, CFAs).empty())
-    Sets.Beside = &*Pointed;
+    Sets.TrackedArrays = &*Pointed;
 }
 
-void UnitUpkeep::prepare(unsigned I, const CFA &C, std::vector<Site> &Sites) {
+void GhostState::prepare(unsigned I, const CFA &C, std::vector<Site> &Sites) {
   if (Shadow)
     Shadow->prepare(I, C, Sites);
   if (RootsOf)
@@ -39,7 +39,7 @@ void UnitUpkeep::prepare(unsigned I, const CFA &C, std::vector<Site> &Sites) {
     Watch->prepare(I, C, Sites);
 }
 
-Codes UnitUpkeep::epilogue() {
+Codes GhostState::epilogue() {
   Codes Lines = Shadow ? Shadow->epilogue() : Codes();
   if (RootsOf)
     Lines.append(Sets.epilogue(RootsOf->globals()));
@@ -49,17 +49,17 @@ Codes UnitUpkeep::epilogue() {
   }
   if (Watches)
     // The error runtime declares `write`, which the allocator's warning uses.
-    Unit.Says.need(c::UsesError);
+    Unit.Prims.markUsed(c::UsesError);
   return Lines;
 }
 
-Codes UnitUpkeep::prologue() {
+Codes GhostState::prologue() {
   Codes Lines = Sets.prologue();
   Lines.append(Elements.prologue());
   return Lines;
 }
 
-Codes UnitUpkeep::behindRuntime() const {
+Codes GhostState::afterRuntime() const {
   return {Watches ? Watch->prologue() : Code(),
           Shadow ? Shadow->prologue() : Code()};
 }

@@ -1,4 +1,4 @@
-//===- Order.cpp - Enforcing Clang's evaluation order ---------------------===//
+//===- EvalOrder.cpp - Enforcing Clang's evaluation order -----------------===//
 //
 // An operand that a later operand may modify
 // (analysis/effects/EvalOrderHazards.h) is wrapped so that it is evaluated in
@@ -56,7 +56,7 @@ struct OrderWriter {
 
 } // namespace
 
-void keepOrder(ASTContext &Context, const TokenBuffer &Tokens, Names &Fresh,
+void enforceEvalOrder(ASTContext &Context, const TokenBuffer &Tokens, Names &Fresh,
                EditSet &Edits) {
   OrderWriter W{Context, Tokens, Fresh, Edits};
   UnitCFAs Unit(Context);
@@ -67,8 +67,8 @@ void keepOrder(ASTContext &Context, const TokenBuffer &Tokens, Names &Fresh,
       W.keepValue(Each.E);
 }
 
-void keepOrder(LoweredUnit &Unit) {
-  keepOrder(Unit.Context, Unit.Tokens, Unit.Fresh, Unit.Edits);
+void enforceEvalOrder(LoweredUnit &Unit) {
+  enforceEvalOrder(Unit.Context, Unit.Tokens, Unit.Fresh, Unit.Edits);
 }
 
 } // namespace transver
