@@ -139,7 +139,7 @@ struct Options {
 
   bool isDump() const {
     return DumpCfa != DumpKind::None || DumpAutomaton != DumpKind::None ||
-           isReducerDump() || !Findings.empty();
+           !DumpAnalysis.empty() || isReducerDump() || !Findings.empty();
   }
   /// What is dumped needs the condition and the program.
   bool isReducerDump() const {

@@ -2,6 +2,7 @@
 
 #include "Transform.h"
 #include "Compat.h"
+#include "DumpAnalysis.h"
 #include "automaton/Assume.h"
 #include "automaton/Embedded.h"
 #include "automaton/Print.h"
@@ -347,6 +348,11 @@ bool transform(ASTContext &Context, const TokenBuffer &Tokens,
       OS << listPlainVariables(Context);
     else if (Opts.DumpCfa != DumpKind::None)
       dumpCfas(OS, Context, Opts.DumpCfa);
+    if (!Opts.DumpAnalysis.empty())
+      if (llvm::Error E = dumpAnalysis(OS, Opts.DumpAnalysis, Context)) {
+        error(Context.getDiagnostics(), toString(std::move(E)));
+        return false;
+      }
     bool Good = true;
     if (!Opts.Findings.empty())
       Good = writeCondition(Opts.Findings, Context, Tokens, OS);

@@ -50,7 +50,7 @@ std::vector<NoteAt> NotePlan::notes(unsigned I) {
     for (EdgeId E = 0; E < C.Edges.size(); ++E)
       if (const WriteFact *W = Effects.facts(I).edge(E).Write; W && W->Var == V)
         Notes.push_back({E, false,
-                         W->LValue ? Note::Assigned : Note::Unassigned, nullptr,
+                         W->LValue ? Note::Assigned : Note::ScalarInit, nullptr,
                          V});
   for (const VarDecl *V : Mirrored.lookup(I))
     for (EdgeId E = 0; E < C.Edges.size(); ++E)

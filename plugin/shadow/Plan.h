@@ -80,7 +80,7 @@ enum class Note {
   Leave,      ///< The logged locals go out of scope.
   Drop,       ///< The log is incomplete: report no recurrence.
   Assigned,   ///< Variable becomes initialized.
-  Unassigned, ///< Variable becomes uninitialized.
+  ScalarInit, ///< Variable becomes uninitialized.
   Mirror,     ///< Variable was assigned the value of Subject.
   // For separately compiled units; see PlanOptions::WholeProgram.
   WriteWide,      ///< Subject, a named global, is about to be written.

@@ -116,11 +116,11 @@ bool getConversion(const Expr *E, const ASTContext &Context, Conversion &C) {
 bool alwaysKeeps(const Conversion &C, const ASTContext &Context) {
   if (!C.From->isIntegerType())
     return false;
-  if (inside(intervalOfType(C.From, Context), C.Kept))
+  if (interval::leq(intervalOfType(C.From, Context), C.Kept))
     return true;
   Interval Value;
   return C.Operator.empty() && intervalOf(C.Left, Context, Value) &&
-         inside(Value, C.Kept);
+         interval::leq(Value, C.Kept);
 }
 
 Code keepsExpression(const Conversion &C, const Code &Left, const Code &Right,

@@ -60,57 +60,27 @@ APInt wide(const llvm::APSInt &Value) {
 
 Interval point(const APInt &Value) { return {Value, Value}; }
 
-Interval join(const Interval &A, const Interval &B) {
-  return {A.Low.slt(B.Low) ? A.Low : B.Low,
-          A.High.sgt(B.High) ? A.High : B.High};
-}
-
-/// The interval of the mathematical result; false for what is not simply
-/// monotonous.
-bool apply(ArithKind Kind, const Interval &L, const Interval &R,
-           Interval &Result) {
+/// Returns an interval for the mathematical result of `L Kind R`, if the
+/// operands are supported.
+std::optional<Interval> evaluate(ArithKind Kind, const Interval &L,
+                                 const Interval &R) {
   switch (Kind) {
   case ArithKind::Add:
-    Result = {L.Low + R.Low, L.High + R.High};
-    return true;
+    return interval::add(L, R);
   case ArithKind::Sub:
-    Result = {L.Low - R.High, L.High - R.Low};
-    return true;
+    return interval::sub(L, R);
   case ArithKind::Neg:
-    Result = {-L.High, -L.Low};
-    return true;
-  case ArithKind::Mul: {
-    Result = point(L.Low * R.Low);
-    for (const APInt &Product :
-         {L.Low * R.High, L.High * R.Low, L.High * R.High})
-      Result = join(Result, point(Product));
-    return true;
-  }
-  case ArithKind::Rem: {
-    // |a % b| < |b|, with the sign of a.
-    APInt Most = R.Low.abs().sgt(R.High.abs()) ? R.Low.abs() : R.High.abs();
-    if (Most.isZero())
-      return false;
-    --Most;
-    Result = {L.Low.isNegative() ? -Most : APInt(Bits, 0),
-              L.High.isNegative() ? APInt(Bits, 0) : Most};
-    return true;
-  }
-  case ArithKind::Shl:
-    // The amounts of real shifts; more would not fit in the interval's own
-    // width.
-    if (L.Low.isNegative() || R.Low.isNegative() || R.High.ugt(127))
-      return false;
-    Result = {L.Low.shl(R.Low), L.High.shl(R.High)};
-    return true;
+    return interval::neg(L);
+  case ArithKind::Mul:
+    return interval::mul(L, R);
   case ArithKind::Div:
-    if (!R.Low.isStrictlyPositive())
-      return false;
-    Result = {L.Low.sdiv(L.Low.isNegative() ? R.Low : R.High),
-              L.High.sdiv(L.High.isNegative() ? R.High : R.Low)};
-    return true;
+    return interval::div(L, R);
+  case ArithKind::Rem:
+    return interval::rem(L, R);
+  case ArithKind::Shl:
+    return interval::shl(L, R, /*AmountLimit=*/128);
   }
-  return false;
+  llvm_unreachable("unknown operation");
 }
 
 /// The values that a bit-field can hold; false if E names none.
@@ -146,56 +116,45 @@ bool computeBinary(const BinaryOperator *B, const ASTContext &Context,
       !compute(B->getLHS(), Context, Depth - 1, Known, L) ||
       !compute(B->getRHS(), Context, Depth - 1, Known, R))
     return false;
-  if (B->getOpcode() == BO_And) {
-    // With a value that is not negative the result is between 0 and that value.
-    bool LeftGood = L.Low.isNonNegative(), RightGood = R.Low.isNonNegative();
-    if (!LeftGood && !RightGood)
-      return false;
-    Result.Low = APInt(Bits, 0);
-    Result.High = !LeftGood            ? R.High
-                  : !RightGood         ? L.High
-                  : L.High.slt(R.High) ? L.High
-                                       : R.High;
-    return true;
-  }
-  if (B->getOpcode() == BO_Shr) {
-    if (!L.Low.isNonNegative() || !R.isPoint() || R.Low.isNegative() ||
-        R.Low.uge(Bits))
-      return false;
-    Result = {L.Low.ashr(R.Low), L.High.ashr(R.Low)};
-    return true;
-  }
-  ArithKind Kind;
-  return arithKind(B->getOpcode(), Kind) && apply(Kind, L, R, Result);
+  std::optional<Interval> Value;
+  if (ArithKind Kind; arithKind(B->getOpcode(), Kind))
+    Value = evaluate(Kind, L, R);
+  else if (B->getOpcode() == BO_And)
+    Value = interval::bitAnd(L, R);
+  else if (B->getOpcode() == BO_Shr && R.isPoint())
+    Value = interval::shr(L, R, Bits);
+  if (Value)
+    Result = std::move(*Value);
+  return Value.has_value();
 }
 
 bool compute(const Expr *E, const ASTContext &Context, unsigned Depth,
              const KnownValues *Known, Interval &Result) {
   if (!E->getType()->isIntegralOrEnumerationType())
     return false;
-  Interval OfType = intervalOfType(E->getType(), Context);
-  Result = OfType;
+  Interval TypeRange = intervalOfType(E->getType(), Context);
+  Result = TypeRange;
   if (Depth == 0)
     return true;
-  Interval Better = OfType;
+  Interval Refined = TypeRange;
   bool Found = false;
   if (const auto *P = dyn_cast<ParenExpr>(E))
     return compute(P->getSubExpr(), Context, Depth, Known, Result);
   if (const auto *F = dyn_cast<FullExpr>(E))
     return compute(F->getSubExpr(), Context, Depth, Known, Result);
   if (const Interval *Value = Known ? Known->find(E) : nullptr) {
-    Better = *Value;
+    Refined = *Value;
     Found = true;
   } else if (const auto *I = dyn_cast<IntegerLiteral>(E)) {
-    Better = point(wide(
+    Refined = point(wide(
         llvm::APSInt(I->getValue(), !I->getType()->isSignedIntegerType())));
     Found = true;
   } else if (const auto *C = dyn_cast<CharacterLiteral>(E)) {
-    Better = point(APInt(Bits, static_cast<int32_t>(C->getValue()), true));
+    Refined = point(APInt(Bits, static_cast<int32_t>(C->getValue()), true));
     Found = true;
   } else if (const auto *Ref = dyn_cast<DeclRefExpr>(E)) {
     if (const auto *Constant = dyn_cast<EnumConstantDecl>(Ref->getDecl())) {
-      Better = point(wide(Constant->getInitVal()));
+      Refined = point(wide(Constant->getInitVal()));
       Found = true;
     }
   } else if (const auto *Cast = dyn_cast<CastExpr>(E)) {
@@ -203,59 +162,60 @@ bool compute(const Expr *E, const ASTContext &Context, unsigned Depth,
     if (Cast->getCastKind() == CK_IntegralCast ||
         Cast->getCastKind() == CK_LValueToRValue ||
         Cast->getCastKind() == CK_NoOp)
-      Found = compute(Sub, Context, Depth, Known, Better);
+      Found = compute(Sub, Context, Depth, Known, Refined);
     else if (Cast->getCastKind() == CK_IntegralToBoolean ||
              Cast->getCastKind() == CK_PointerToBoolean ||
              Cast->getCastKind() == CK_FloatingToBoolean) {
-      Better = {APInt(Bits, 0), APInt(Bits, 1)};
+      Refined = {APInt(Bits, 0), APInt(Bits, 1)};
       Found = true;
     }
-    Interval OfField;
-    if (bitFieldInterval(Sub, Context, OfField) &&
-        (!Found || inside(OfField, Better))) {
-      Better = OfField;
+    Interval FieldRange;
+    if (bitFieldInterval(Sub, Context, FieldRange) &&
+        (!Found || interval::leq(FieldRange, Refined))) {
+      Refined = FieldRange;
       Found = true;
     }
   } else if (const auto *U = dyn_cast<UnaryOperator>(E)) {
     if (U->getOpcode() == UO_LNot) {
-      Better = {APInt(Bits, 0), APInt(Bits, 1)};
+      Refined = {APInt(Bits, 0), APInt(Bits, 1)};
       Found = true;
     } else if (U->getOpcode() == UO_Plus || U->getOpcode() == UO_Extension) {
-      Found = compute(U->getSubExpr(), Context, Depth - 1, Known, Better);
+      Found = compute(U->getSubExpr(), Context, Depth - 1, Known, Refined);
     } else if (U->getOpcode() == UO_Minus) {
       Interval Sub;
-      Found = compute(U->getSubExpr(), Context, Depth - 1, Known, Sub) &&
-              apply(ArithKind::Neg, Sub, Sub, Better);
+      Found = compute(U->getSubExpr(), Context, Depth - 1, Known, Sub);
+      if (Found)
+        Refined = interval::neg(Sub);
     } else if (const Interval *Before =
                    Known && U->isIncrementDecrementOp()
                        ? Known->find(U->getSubExpr()->IgnoreParens())
                        : nullptr) {
-      Better = *Before;
+      Refined = *Before;
       if (U->isPrefix()) {
         const APInt By(Bits, U->isIncrementOp() ? 1 : -1, /*isSigned=*/true);
-        Better = {Better.Low + By, Better.High + By};
+        Refined = {Refined.Low + By, Refined.High + By};
       }
       Found = true;
     }
   } else if (const auto *B = dyn_cast<BinaryOperator>(E)) {
-    Found = computeBinary(B, Context, Depth, Known, Better);
+    Found = computeBinary(B, Context, Depth, Known, Refined);
   } else if (const auto *C = dyn_cast<ConditionalOperator>(E)) {
     Interval A, B;
     if (compute(C->getTrueExpr(), Context, Depth - 1, Known, A) &&
         compute(C->getFalseExpr(), Context, Depth - 1, Known, B)) {
-      Better = join(A, B);
+      Refined = interval::join(A, B);
       Found = true;
     }
   } else if (isa<UnaryExprOrTypeTraitExpr>(E)) {
     llvm::APSInt Value;
     if (compat::evaluateInt(*E, Context, Value)) {
-      Better = point(wide(Value));
+      Refined = point(wide(Value));
       Found = true;
     }
   }
   // A value that the type cannot hold was converted; then only the type speaks.
-  if (Found && inside(Better, OfType))
-    Result = Better;
+  if (Found && interval::leq(Refined, TypeRange))
+    Result = Refined;
   return true;
 }
 
@@ -325,7 +285,8 @@ bool intervalOf(const Expr *E, const ASTContext &Context, Interval &Result,
 
 /// Whether E reads an object of type T, and not a bit-field: then it can have
 /// all values of T, for all that is known here.
-static bool readsAny(const Expr *E, QualType T, const ASTContext &Context) {
+static bool readsFullRange(const Expr *E, QualType T,
+                           const ASTContext &Context) {
   E = E->IgnoreParens();
   if (const auto *Load = dyn_cast<ImplicitCastExpr>(E);
       Load && Load->getCastKind() == CK_LValueToRValue)
@@ -339,24 +300,24 @@ static bool readsAny(const Expr *E, QualType T, const ASTContext &Context) {
 
 /// Whether A plainly overflows for some values, which is the usual case: no
 /// interval needs to be computed.
-static bool plainlyOverflows(const Arith &A, const ASTContext &Context) {
+static bool obviouslyMayOverflow(const Arith &A, const ASTContext &Context) {
   if (A.Kind != ArithKind::Add && A.Kind != ArithKind::Sub &&
       A.Kind != ArithKind::Mul)
     return false;
-  if (!readsAny(A.Left, A.Type, Context))
+  if (!readsFullRange(A.Left, A.Type, Context))
     return false;
   if (!A.Right)
     return true; // ++, --
   const auto *Number = dyn_cast<IntegerLiteral>(A.Right->IgnoreParenImpCasts());
   return Number ? Number->getValue().ugt(1) ||
                       (A.Kind != ArithKind::Mul && Number->getValue() == 1)
-                : readsAny(A.Right, A.Type, Context);
+                : readsFullRange(A.Right, A.Type, Context);
 }
 
 bool alwaysFits(const Arith &A, const ASTContext &Context,
                 const KnownValues *Known) {
   if (Context.getIntWidth(A.Type) > 128 ||
-      (!Known && plainlyOverflows(A, Context)))
+      (!Known && obviouslyMayOverflow(A, Context)))
     return false;
   Interval Type = intervalOfType(A.Type, Context);
   Interval L, R = point(APInt(Bits, 1));
@@ -367,14 +328,14 @@ bool alwaysFits(const Arith &A, const ASTContext &Context,
       L = intervalOfType(A.Left->getType(), Context);
     if (const Interval *Value =
             Known ? Known->find(A.Left->IgnoreParens()) : nullptr;
-        Value && inside(*Value, L))
+        Value && interval::leq(*Value, L))
       L = *Value;
   } else if (!intervalOf(A.Left, Context, L, Known)) {
     return false;
   }
   if (A.Right && !intervalOf(A.Right, Context, R, Known))
     return false;
-  if (!inside(L, Type))
+  if (!interval::leq(L, Type))
     L = Type; // converted
   switch (A.Kind) {
   case ArithKind::Div:
@@ -386,18 +347,18 @@ bool alwaysFits(const Arith &A, const ASTContext &Context,
     APInt Width(Bits, Context.getIntWidth(A.Type));
     if (A.ShiftIsValue) {
       // An amount outside the width is left out, so only those inside count.
-      APInt Most = llvm::APIntOps::smin(R.High, Width - 1);
-      if (Most.isNegative() || R.Low.sge(Width))
+      APInt Limit = llvm::APIntOps::smin(R.High, Width - 1);
+      if (Limit.isNegative() || R.Low.sge(Width))
         return true;
-      return L.High.shl(Most).sle(Type.High) && L.Low.shl(Most).sge(Type.Low);
+      return L.High.shl(Limit).sle(Type.High) && L.Low.shl(Limit).sge(Type.Low);
     }
     if (L.Low.isNegative() || R.Low.isNegative() || R.High.sge(Width))
       return false;
     return L.High.shl(R.High).sle(Type.High);
   }
   default: {
-    Interval Result;
-    return apply(A.Kind, L, R, Result) && inside(Result, Type);
+    const std::optional<Interval> Result = evaluate(A.Kind, L, R);
+    return Result && interval::leq(*Result, Type);
   }
   }
 }

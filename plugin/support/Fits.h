@@ -12,6 +12,7 @@
 #define TRANSVER_SUPPORT_FITS_H
 
 #include "code/Code.h"
+#include "support/IntervalArithmetic.h"
 #include "clang/AST/ASTContext.h"
 #include "clang/AST/Expr.h"
 #include "llvm/ADT/APSInt.h"
@@ -54,60 +55,55 @@ struct Interval {
   bool isPoint() const { return Low == High; }
 };
 
-/// Whether each number of Inner is one of Outer.
-inline bool inside(const Interval &Inner, const Interval &Outer) {
-  return Inner.Low.sge(Outer.Low) && Inner.High.sle(Outer.High);
-}
-
 /// What follows at a pointer that is not null, in numbers.
 struct Extent {
   static constexpr uint64_t Unbounded = ~uint64_t(0);
-  uint64_t Room = 0;           ///< bytes of something that is alive, at least
+  uint64_t Capacity = 0;       ///< bytes of something that is alive, at least
   uint64_t Length = Unbounded; ///< characters before the end of a text, at most
 
-  Extent with(const Extent &O) const {
-    return {std::min(Room, O.Room), std::max(Length, O.Length)};
+  Extent join(const Extent &O) const {
+    return {std::min(Capacity, O.Capacity), std::max(Length, O.Length)};
   }
   bool operator==(const Extent &O) const {
-    return Room == O.Room && Length == O.Length;
+    return Capacity == O.Capacity && Length == O.Length;
   }
 };
 
 /// What is known of variables where expressions read them (analysis/value/IntervalAnalysis.h).
 struct KnownValues {
   /// By the DeclRefExpr; of an element of a constant table by the subscript.
-  llvm::DenseMap<const clang::Expr *, Interval> Of;
+  llvm::DenseMap<const clang::Expr *, Interval> Intervals;
   /// Of a pointer there: how many bytes of a variable follow, at least.
-  llvm::DenseMap<const clang::Expr *, uint64_t> Room;
-  /// Pointers there that lead to a text. InModel: in a body of a library function,
+  llvm::DenseMap<const clang::Expr *, uint64_t> Capacity;
+  /// Pointers there that lead to a text. ModelStrings: in a body of a library function,
   /// which reads none beyond its end.
-  llvm::DenseSet<const clang::Expr *> Texts, InModel;
+  llvm::DenseSet<const clang::Expr *> Strings, ModelStrings;
   /// Lvalues that lie in an object that is alive, and arguments that are texts
   /// (analysis/value/BufferBounds.h), without casts.
-  llvm::DenseSet<const clang::Expr *> Inside, Measured;
+  llvm::DenseSet<const clang::Expr *> InBounds, StringArguments;
   /// Texts that are passed, without casts, and characters that are read of them: what
   /// stands before the end has a value.
-  llvm::DenseSet<const clang::Expr *> Valued;
+  llvm::DenseSet<const clang::Expr *> Initialized;
   /// What follows at arguments, without casts (also Extents.h).
-  llvm::DenseMap<const clang::Expr *, Extent> Behind;
+  llvm::DenseMap<const clang::Expr *, Extent> ArgumentExtents;
   /// Variables of file scope that functions may change, canonical.
-  llvm::DenseSet<const clang::VarDecl *> Shared;
+  llvm::DenseSet<const clang::VarDecl *> MutableGlobals;
   /// Other code may run between two operations (analysis/value/Memory.h); some of the input may be
   /// taken again (analysis/value/SimpleTermination.h).
-  bool IsOpen = true, GoesBack = true;
+  bool HasAsyncCode = true, MayRereadInput = true;
   /// Operations that no run comes to.
-  llvm::DenseSet<const clang::Stmt *> Dead;
+  llvm::DenseSet<const clang::Stmt *> Unreachable;
   /// Integer variables of which more is known than their type, at the head of a `while` or
   /// a `for`.
-  struct Bounded {
+  struct VariableBounds {
     const clang::Stmt *Loop;
     const clang::VarDecl *Variable;
-    __extension__ __int128 Low, High;
+    Wide Low, High;
   };
-  std::vector<Bounded> AtHeads;
+  std::vector<VariableBounds> LoopHeadBounds;
   const Interval *find(const clang::Expr *E) const {
-    auto Found = Of.find(E);
-    return Found == Of.end() ? nullptr : &Found->second;
+    auto Found = Intervals.find(E);
+    return Found == Intervals.end() ? nullptr : &Found->second;
   }
 };
 
@@ -125,7 +121,7 @@ bool alwaysFits(const Arith &A, const clang::ASTContext &Context,
                 const KnownValues *Known = nullptr);
 
 /// What the text of an expansion is written with.
-struct FitsText {
+struct FitsOperands {
   Code Left, Right;             ///< primary expressions of the operands' types
   bool LeftIsConverted = false; ///< Left has A.Type already
   bool RightIsConverted = false;
@@ -133,7 +129,7 @@ struct FitsText {
 
 /// FITS as a C expression over the two operand texts. A point interval of an
 /// operand, if known, makes the text shorter.
-Code fitsExpression(const Arith &A, const FitsText &Operands,
+Code fitsExpression(const Arith &A, const FitsOperands &Operands,
                     const clang::ASTContext &Context, const Interval *Left,
                     const Interval *Right);
 

@@ -24,7 +24,7 @@ static llvm::MapVector<StringRef, bool> collectBounds(const UnitWeave &Unit) {
       const FunctionDecl *Callee = Call ? Call->getDirectCallee() : nullptr;
       if (Callee && Callee->getIdentifier() &&
           compat::startsWith(Callee->getName(), BeyondPrefix))
-        Bounds[Callee->getName()] |= !Unit.Known || !Unit.Known->Dead.count(S);
+        Bounds[Callee->getName()] |= !Unit.Known || !Unit.Known->Unreachable.count(S);
     });
   }
   return Bounds;

@@ -36,9 +36,9 @@ llvm::DenseSet<const Stmt *> reportProgramFacts(UnitWeave &Unit, UnitCFAs &CFAs,
   ASTContext &Context = Unit.Context;
   const Options &Opts = Unit.Opts;
   ReportBuilder &Report = Unit.Report;
-  const EndingLoops Plain = Opts.UsesValueAnalysis && !Opts.EnvironmentRepeats
-                                ? endingLoops(Context, Known)
-                                : EndingLoops();
+  const TerminatingLoops Plain = Opts.UsesValueAnalysis && !Opts.EnvironmentRepeats
+                                ? findTerminatingLoops(Context, Known)
+                                : TerminatingLoops();
   llvm::DenseSet<const Stmt *> TerminatingLoops;
   for (const auto &[Loop, Why] : Plain) {
     TerminatingLoops.insert(Loop);
@@ -46,10 +46,10 @@ llvm::DenseSet<const Stmt *> reportProgramFacts(UnitWeave &Unit, UnitCFAs &CFAs,
         Context.getSourceManager().getPresumedLoc(Loop->getBeginLoc());
     if (At.isValid() &&
         !Context.getSourceManager().isInSystemHeader(Loop->getBeginLoc()))
-      Report.addEnding({At.getFilename(), At.getLine(), Why.Falls});
+      Report.addEnding({At.getFilename(), At.getLine(), Why.RankingFunction});
   }
   if (Opts.TellsInvariants)
-    Report.setHeads(tellLoops(Context, Known, Plain));
+    Report.setHeads(exportLoopInvariants(Context, Known, Plain));
   DataModel Model = dataModelOf(Context);
   Report.setDataModel(Model.Bits, std::move(Model.Differences));
   if (Opts.Report.empty())

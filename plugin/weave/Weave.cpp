@@ -8,7 +8,7 @@
 #include "product/Product.h"
 #include "analysis/value/SimpleTermination.h"
 #include "analysis/effects/Literals.h"
-#include "analysis/ownership/Owners.h"
+#include "analysis/ownership/Ownership.h"
 #include "analysis/value/IntervalAnalysis.h"
 #include "support/Library.h"
 #include "support/ModelCode.h"
@@ -187,14 +187,14 @@ void disableProvedAutomata(UnitCFAs &CFAs, const Options &Opts, const KnownValue
   std::optional<Ownership> Owned;
   const auto Owns = [&](bool Ownership::*What) {
     if (!Owned)
-      Owned = ownershipIn(Context, Known, Opts.AllocationsFail);
+      Owned = analyzeOwnership(Context, Known, Opts.AllocationsFail);
     return (*Owned).*What;
   };
   for (WovenAutomaton &W : Woven)
     if ((onlyChecksLeaks(*W.A) &&
          (Opts.LosesNothing || (HasWholeProgramFacts && (neverAddsBlocks(*W.A, Context, Known) ||
-                                             Owns(&Ownership::LosesNone))))) ||
-        (HasWholeProgramFacts && onlyChecksFrees(*W.A) && Owns(&Ownership::FreesRight))) {
+                                             Owns(&Ownership::HasNoLeak))))) ||
+        (HasWholeProgramFacts && onlyChecksFrees(*W.A) && Owns(&Ownership::HasNoInvalidFree))) {
       Idle.push_back(cloneWithoutTransitions(*W.A));
       W.A = Idle.back().get();
     }
@@ -491,8 +491,8 @@ WeaveResult weave(ASTContext &Context, const TokenBuffer &Tokens,
   CFAs.IsPart = Opts.IsPart;
   KnownValues Known;
   if (Opts.UsesValueAnalysis)
-    Known = valuesOf(CFAs,
-                     CFAs.isWholeProgram() ? Callers::All : Callers::OfStatic,
+    Known = analyzeValues(CFAs,
+                     CFAs.isWholeProgram() ? KnownCallers::All : KnownCallers::StaticOnly,
                      findSamplingHarness(CFAs));
   disableProvedAutomata(CFAs, Opts, Known, Woven, Idle);
   requestEdgeKinds(CFAs, Opts, Woven);

@@ -1,12 +1,14 @@
 //===- AggregateInit.cpp - Is a variable written before it is read? -------===//
 
 #include "analysis/init/AggregateInit.h"
-#include "analysis/init/ReadNotes.h"
+#include "analysis/dataflow/Dataflow.h"
+#include "analysis/init/AccessTable.h"
 #include "analysis/init/ScalarInit.h"
 #include "analysis/value/IntervalTransfer.h"
 #include "support/Library.h"
 #include "support/ModelCode.h"
 #include "clang/AST/Attr.h"
+#include "llvm/ADT/StringExtras.h"
 
 using namespace clang;
 
@@ -17,7 +19,7 @@ using ReadPlace = Leaves::Place;
 namespace {
 
 /// Whether Init leaves some of a union without a value.
-bool leavesOut(const Expr *Init) {
+bool initializesUnionPartly(const Expr *Init) {
   const auto *List = dyn_cast<InitListExpr>(Init->IgnoreParenImpCasts());
   if (!List)
     return false;
@@ -28,43 +30,53 @@ bool leavesOut(const Expr *Init) {
        Member->getASTContext().getTypeSize(Member->getType()) !=
            Member->getASTContext().getTypeSize(List->getType()));
   return IsPart || llvm::any_of(List->inits(), [](const Expr *Each) {
-           return Each && leavesOut(Each);
+           return Each && initializesUnionPartly(Each);
          });
 }
 
 /// Which parts of a function's variables are without a value, location by location.
-class ReadFlow {
+class AggregateInitAnalysis {
 public:
-  ReadFlow(const FunctionDecl &F, ReadSummaries &All, ReadSummary &Result)
-      : F(F), Context(All.Context), Result(Result), Notes(F, All, Result) {}
+  AggregateInitAnalysis(const FunctionDecl &F, InitSummaries &All,
+                        InitSummary &Result)
+      : F(F), Context(All.Context), Dump(All.Dump), Result(Result),
+        Accesses(F, All, Result) {}
   void run();
 
-private:
   struct State {
     llvm::BitVector Unwritten;
     /// By number: what a variable was given last.
-    std::vector<const Expr *> Held;
-    bool IsReached = false;
+    std::vector<const Expr *> CallResults;
   };
 
+  // The interface to the dataflow solver. transfer() also reports reads of
+  // uninitialized leaves.
+  bool transfer(const Edge &E, State &S) {
+    apply(E, S);
+    return true;
+  }
+  bool join(State &Into, const State &From) const;
+  void print(raw_ostream &OS, const State &S) const;
+
+private:
   Outcomes outcomesOf(const Expr *E, const State *S) const;
-  void check(const void *Owner, const State &S);
-  void hold(const VarDecl *V, const Expr *Value, State &S) const;
-  void numberHolder(const Edge &E);
-  void take(const VarDecl &V, State &S) const;
+  void check(const void *Node, const State &S);
+  void setCallResult(const VarDecl *V, const Expr *Value, State &S) const;
+  void trackCallResult(const Edge &E);
+  void uninitialize(const VarDecl &V, State &S) const;
   void apply(const Edge &E, State &S);
 
   const FunctionDecl &F;
   ASTContext &Context;
-  ReadSummary &Result;
-  ReadNotes Notes;
-  const VariableUses &Uses = Notes.Uses;
-  const Leaves &Parts = Notes.Parts;
+  raw_ostream *const Dump;
+  InitSummary &Result;
+  AccessTable Accesses;
+  const VariableUses &Uses = Accesses.Uses;
+  const Leaves &Parts = Accesses.Parts;
   std::unique_ptr<CFA> C;
-  std::optional<Unassigned> Cells; ///< once they are asked for
+  std::optional<ScalarInit> Cells; ///< once they are asked for
   /// Of who can hold a result.
   llvm::DenseMap<const VarDecl *, unsigned> Numbers;
-  std::vector<State> At; ///< by location
 };
 
 } // namespace
@@ -74,24 +86,25 @@ private:
 //===----------------------------------------------------------------------===//
 
 /// Whether E is computed from what calls return, and no variables.
-static bool isOfCalls(const Expr *E, const ASTContext &Context) {
+static bool isCallResult(const Expr *E, const ASTContext &Context) {
   E = E->IgnoreParenCasts();
   int64_t Value;
   if (const auto *B = dyn_cast<BinaryOperator>(E);
       B && B->getOpcode() == BO_Comma)
-    return isOfCalls(B->getRHS(), Context);
+    return isCallResult(B->getRHS(), Context);
   if (const auto *B = dyn_cast<BinaryOperator>(E))
-    return B->isComparisonOp() && ((isOfCalls(B->getLHS(), Context) &&
+    return B->isComparisonOp() && ((isCallResult(B->getLHS(), Context) &&
                                     isConstant(*B->getRHS(), Context, Value)) ||
-                                   (isOfCalls(B->getRHS(), Context) &&
+                                   (isCallResult(B->getRHS(), Context) &&
                                     isConstant(*B->getLHS(), Context, Value)));
   if (const auto *U = dyn_cast<UnaryOperator>(E))
-    return U->getOpcode() == UO_LNot && isOfCalls(U->getSubExpr(), Context);
+    return U->getOpcode() == UO_LNot && isCallResult(U->getSubExpr(), Context);
   return isa<CallExpr>(E);
 }
 
 /// S: null if no variable of E matters.
-Outcomes ReadFlow::outcomesOf(const Expr *E, const State *S) const {
+Outcomes AggregateInitAnalysis::outcomesOf(const Expr *E,
+                                           const State *S) const {
   E = E->IgnoreParens();
   const llvm::BitVector None(Parts.size());
   const Outcomes Any = {{INT64_MIN, INT64_MAX, None}};
@@ -99,12 +112,12 @@ Outcomes ReadFlow::outcomesOf(const Expr *E, const State *S) const {
   if (isConstant(*E, Context, Value))
     return {{Value, Value, None}};
   if (E->getType()->isPointerType())
-    if (const std::optional<ReadPlace> There = Parts.behind(E)) {
-      if (!Parts.isPointee(There->V))
+    if (const std::optional<ReadPlace> Target = Parts.pointeeOf(E)) {
+      if (!Parts.isPointee(Target->V))
         return {{1, INT64_MAX, None}};
       // A call without it asks nothing of what is behind.
       return {{1, INT64_MAX, None},
-              {0, 0, bitsOf(*Parts.all(There->V), Parts.size())}};
+              {0, 0, bitsOf(*Parts.all(Target->V), Parts.size())}};
     }
   if (const auto *Cast = dyn_cast<CastExpr>(E)) {
     if (Cast->getCastKind() == CK_LValueToRValue) {
@@ -112,8 +125,8 @@ Outcomes ReadFlow::outcomesOf(const Expr *E, const State *S) const {
       if (!V || !S)
         return Any;
       const auto Number = Numbers.find(V);
-      if (Number != Numbers.end() && S->Held[Number->second])
-        return converted(outcomesOf(S->Held[Number->second], nullptr),
+      if (Number != Numbers.end() && S->CallResults[Number->second])
+        return converted(outcomesOf(S->CallResults[Number->second], nullptr),
                          V->getType(), Context);
       const auto *P = dyn_cast<ParmVarDecl>(V);
       if (P && Uses.OnlyRead.count(P))
@@ -127,8 +140,8 @@ Outcomes ReadFlow::outcomesOf(const Expr *E, const State *S) const {
     return converted(outcomesOf(Inner, S), E->getType(), Context);
   }
   if (const auto *Call = dyn_cast<CallExpr>(E)) {
-    const auto Known = Notes.Results.find(Call);
-    return Known == Notes.Results.end() ? Any : Known->second;
+    const auto Known = Accesses.Results.find(Call);
+    return Known == Accesses.Results.end() ? Any : Known->second;
   }
   if (const auto *U = dyn_cast<UnaryOperator>(E))
     return U->getOpcode() == UO_LNot
@@ -165,9 +178,9 @@ Outcomes ReadFlow::outcomesOf(const Expr *E, const State *S) const {
 // The way through the function
 //===----------------------------------------------------------------------===//
 
-void ReadFlow::check(const void *Owner, const State &S) {
-  const auto Its = Notes.Needs.find(Owner);
-  if (Its == Notes.Needs.end())
+void AggregateInitAnalysis::check(const void *Node, const State &S) {
+  const auto Its = Accesses.Reads.find(Node);
+  if (Its == Accesses.Reads.end())
     return;
   const auto IsSkipped = [&](const VarDecl *V) {
     return llvm::any_of(Uses.Skipped, [&](const auto &Switch) {
@@ -176,44 +189,46 @@ void ReadFlow::check(const void *Owner, const State &S) {
       });
     });
   };
-  for (const ReadNotes::Need &Each : Its->second) {
+  for (const AccessTable::RequiredPlace &Each : Its->second) {
     const ReadPlace &What = Each.What;
     if (S.Unwritten.find_first_in(What.Begin, What.End) < 0)
       continue;
     if (Parts.isPointee(What.V)) {
-      Notes.reportBehind(*What.V);
+      Accesses.reportPointee(*What.V);
       continue;
     }
-    if (!Result.Problem.empty())
+    if (!Result.Uninitialized.empty())
       continue;
     // Unassigned.h follows it.
-    if (Each.Read && !Notes.Shown.count(What.V) && !IsSkipped(What.V)) {
+    if (Each.Read && !Accesses.AddressTaken.count(What.V) &&
+        !IsSkipped(What.V)) {
       if (!Cells)
         Cells.emplace(*C, Context);
-      if (Cells->cellOf(Each.Read) != Unassigned::None)
+      if (Cells->cellOf(Each.Read) != ScalarInit::None)
         continue;
     }
-    Notes.report(*What.V);
+    Accesses.report(*What.V);
   }
 }
 
-void ReadFlow::hold(const VarDecl *V, const Expr *Value, State &S) const {
+void AggregateInitAnalysis::setCallResult(const VarDecl *V, const Expr *Value,
+                                          State &S) const {
   const auto Number = V ? Numbers.find(V->getCanonicalDecl()) : Numbers.end();
   if (Number != Numbers.end())
-    S.Held[Number->second] =
-        Value && isOfCalls(Value, Context) ? Value : nullptr;
+    S.CallResults[Number->second] =
+        Value && isCallResult(Value, Context) ? Value : nullptr;
 }
 
 /// V begins anew.
-void ReadFlow::take(const VarDecl &V, State &S) const {
-  hold(&V, nullptr, S);
+void AggregateInitAnalysis::uninitialize(const VarDecl &V, State &S) const {
+  setCallResult(&V, nullptr, S);
   const std::optional<ReadPlace> Whole = Parts.all(&V);
   if (!Whole)
     return;
   S.Unwritten.set(Whole->Begin, Whole->End);
   // What a call wrote is gone.
   const llvm::BitVector Gone = bitsOf(*Whole, Parts.size());
-  for (const Expr *&Value : S.Held)
+  for (const Expr *&Value : S.CallResults)
     if (Value &&
         llvm::any_of(outcomesOf(Value, nullptr), [&](const Outcome &O) {
           return O.Written.anyCommon(Gone);
@@ -221,17 +236,17 @@ void ReadFlow::take(const VarDecl &V, State &S) const {
       Value = nullptr;
 }
 
-void ReadFlow::apply(const Edge &E, State &S) {
+void AggregateInitAnalysis::apply(const Edge &E, State &S) {
   const Operation &Op = E.Op;
   switch (Op.K) {
   case Operation::Kind::Declare: {
     check(Op.Var, S);
     const Expr *Init = Op.Var->getInit();
-    if (!Init || leavesOut(Init))
-      return take(*Op.Var, S);
-    hold(Op.Var, Init, S);
-    if (Notes.Blocks.count(Op.Var->getCanonicalDecl()))
-      return take(*Op.Var, S);
+    if (!Init || initializesUnionPartly(Init))
+      return uninitialize(*Op.Var, S);
+    setCallResult(Op.Var, Init, S);
+    if (Accesses.Blocks.count(Op.Var->getCanonicalDecl()))
+      return uninitialize(*Op.Var, S);
     if (const std::optional<ReadPlace> Whole = Parts.all(Op.Var))
       S.Unwritten.reset(Whole->Begin, Whole->End);
     return;
@@ -240,9 +255,9 @@ void ReadFlow::apply(const Edge &E, State &S) {
     const auto *Call = cast<CallExpr>(Op.Node);
     const FunctionDecl *Callee = Call->getDirectCallee();
     if (Callee && has(*Callee, Trait::ReturnsAnywhere))
-      std::fill(S.Held.begin(), S.Held.end(), nullptr);
-    const auto Known = Notes.Results.find(Call);
-    if (Known == Notes.Results.end())
+      std::fill(S.CallResults.begin(), S.CallResults.end(), nullptr);
+    const auto Known = Accesses.Results.find(Call);
+    if (Known == Accesses.Results.end())
       return;
     llvm::BitVector Always(Parts.size(), true);
     for (const Outcome &O : Known->second)
@@ -254,28 +269,28 @@ void ReadFlow::apply(const Edge &E, State &S) {
     check(Op.Node, S);
     if (const auto Its = Uses.Skipped.find(Op.Node); Its != Uses.Skipped.end())
       for (const VarDecl *V : Its->second)
-        take(*V, S);
+        uninitialize(*V, S);
     if (const auto *Condition = dyn_cast_or_null<Expr>(Op.Node))
       S.Unwritten.reset(
           writtenIf(outcomesOf(Condition, &S), Op.Truth, Parts.size()));
     return;
   case Operation::Kind::Evaluate: {
     check(Op.Node, S);
-    const auto Its = Notes.Gives.find(Op.Node);
-    if (Its != Notes.Gives.end())
+    const auto Its = Accesses.Writes.find(Op.Node);
+    if (Its != Accesses.Writes.end())
       for (const ReadPlace &What : Its->second)
         if (What.IsWhole)
           S.Unwritten.reset(What.Begin, What.End);
     if (const auto *B = dyn_cast<BinaryOperator>(Op.Node);
         B && B->isAssignmentOp()) {
       const VarDecl *V = namedVariable(B->getLHS());
-      if (V && Notes.Blocks.count(V))
-        return take(*V, S);
-      hold(V, B->getOpcode() == BO_Assign ? B->getRHS() : nullptr, S);
+      if (V && Accesses.Blocks.count(V))
+        return uninitialize(*V, S);
+      setCallResult(V, B->getOpcode() == BO_Assign ? B->getRHS() : nullptr, S);
     }
     if (const auto *U = dyn_cast<UnaryOperator>(Op.Node);
         U && U->isIncrementDecrementOp())
-      hold(namedVariable(U->getSubExpr()), nullptr, S);
+      setCallResult(namedVariable(U->getSubExpr()), nullptr, S);
     return;
   }
   default:
@@ -285,7 +300,7 @@ void ReadFlow::apply(const Edge &E, State &S) {
 }
 
 /// Gives a number to who is given a result by E that says something.
-void ReadFlow::numberHolder(const Edge &E) {
+void AggregateInitAnalysis::trackCallResult(const Edge &E) {
   const Expr *Value = nullptr;
   const VarDecl *V = nullptr;
   if (E.Op.K == Operation::Kind::Declare) {
@@ -296,76 +311,84 @@ void ReadFlow::numberHolder(const Edge &E) {
     V = namedVariable(B->getLHS());
     Value = B->getRHS();
   }
-  if (V && Value && Uses.Plain.count(V) && isOfCalls(Value, Context) &&
+  if (V && Value && Uses.Plain.count(V) && isCallResult(Value, Context) &&
       llvm::any_of(outcomesOf(Value, nullptr),
                    [](const Outcome &O) { return O.Written.any(); }))
     Numbers.try_emplace(V->getCanonicalDecl(), Numbers.size());
 }
 
-void ReadFlow::run() {
+bool AggregateInitAnalysis::join(State &Into, const State &From) const {
+  bool Changed = From.Unwritten.test(Into.Unwritten);
+  Into.Unwritten |= From.Unwritten;
+  for (unsigned I = 0; I < Into.CallResults.size(); ++I)
+    if (Into.CallResults[I] && Into.CallResults[I] != From.CallResults[I]) {
+      Into.CallResults[I] = nullptr;
+      Changed = true;
+    }
+  return Changed;
+}
+
+/// Prints the leaves that may be uninitialized: `s` for all leaves of a variable,
+/// `s#1` for one of them, `*p` for a pointee.
+void AggregateInitAnalysis::print(raw_ostream &OS, const State &S) const {
+  llvm::ListSeparator Separator;
+  for (const ReadPlace &Variable : Parts.variables()) {
+    const std::string Name = (Parts.isPointee(Variable.V) ? "*" : "") +
+                             Variable.V->getNameAsString();
+    if (S.Unwritten.find_first_unset_in(Variable.Begin, Variable.End) < 0)
+      OS << Separator << Name;
+    else
+      for (unsigned Leaf = Variable.Begin; Leaf < Variable.End; ++Leaf)
+        if (S.Unwritten[Leaf])
+          OS << Separator << Name << '#' << Leaf - Variable.Begin;
+  }
+}
+
+void AggregateInitAnalysis::run() {
   CFADetail Wanted;
   Wanted.Loads = true;
   Wanted.Loops = false;
   C = CFA::build(F, Context, Wanted);
-  constexpr size_t Most = size_t(1) << 27;
-  if (C->Locations.size() * Parts.size() > Most) {
-    for (ReadSummary::Parameter &P : Result.Parameters)
-      P.IsFollowed = false;
+  constexpr size_t Limit = size_t(1) << 27;
+  if (C->Locations.size() * Parts.size() > Limit) {
+    for (InitSummary::Parameter &P : Result.Parameters)
+      P.IsTracked = false;
     Result.Exits = {{INT64_MIN, INT64_MAX, llvm::BitVector(Parts.size())}};
     for (const VarDecl *V : Uses.Others)
-      Notes.report(*V);
+      Accesses.report(*V);
     return;
   }
   for (const VarDecl *V : Uses.JumpedInto)
-    Notes.report(*V);
+    Accesses.report(*V);
   for (const VarDecl *V : Uses.Others)
     if (V->hasAttr<CleanupAttr>() && !V->getInit())
-      Notes.report(*V);
+      Accesses.report(*V);
 
-  Notes.walk(*C);
+  Accesses.collect(*C);
   for (const Edge &E : C->Edges)
-    numberHolder(E);
+    trackCallResult(E);
 
-  At.resize(C->Locations.size());
-  At[C->Entry] = {llvm::BitVector(Parts.size(), true),
-                  std::vector<const Expr *>(Numbers.size()), true};
-  llvm::BitVector Waits(C->Locations.size());
-  Waits.set(C->Entry);
-  for (int L = C->Entry; L >= 0; L = Waits.find_first())
-    for (; L >= 0; L = Waits.find_next(L)) {
-      Waits.reset(L);
-      for (EdgeId Id : C->Locations[L].Out) {
-        State S = At[L];
-        apply(C->Edges[Id], S);
-        State &Old = At[C->Edges[Id].To];
-        bool IsNew = !Old.IsReached;
-        if (IsNew) {
-          Old = std::move(S);
-        } else {
-          IsNew = S.Unwritten.test(Old.Unwritten);
-          Old.Unwritten |= S.Unwritten;
-          for (unsigned I = 0; I < S.Held.size(); ++I)
-            if (Old.Held[I] && Old.Held[I] != S.Held[I])
-              Old.Held[I] = nullptr, IsNew = true;
-        }
-        if (IsNew)
-          Waits.set(C->Edges[Id].To);
-      }
-    }
+  const dataflow::Solution<State> At =
+      dataflow::solve(*C, *this,
+                      {llvm::BitVector(Parts.size(), true),
+                       std::vector<const Expr *>(Numbers.size())},
+                      dataflow::IterationOrder::RoundRobin);
+  if (Dump && dataflow::shouldPrint(F))
+    dataflow::print(*Dump, *C, *this, At);
 
-  for (const auto &[V, Call] : Notes.Blocks)
-    if (!Notes.Unproved.count(V))
+  for (const auto &[V, Call] : Accesses.Blocks)
+    if (!Accesses.Unproved.count(V))
       Result.Allocators.push_back(Call->getCallee()->IgnoreParenImpCasts());
 
   for (const Edge &E : C->Edges) {
-    if (E.Op.K != Operation::Kind::FunctionReturn || !At[E.From].IsReached)
+    if (E.Op.K != Operation::Kind::FunctionReturn || !At[E.From])
       continue;
     const auto *Return = dyn_cast_or_null<ReturnStmt>(E.Op.Node);
     const Expr *Value = Return ? Return->getRetValue() : nullptr;
     Outcomes Its = {{INT64_MIN, INT64_MAX, llvm::BitVector(Parts.size())}};
     if (Value && Value->getType()->isScalarType())
-      Its = outcomesOf(Value, &At[E.From]);
-    llvm::BitVector Written = At[E.From].Unwritten;
+      Its = outcomesOf(Value, &*At[E.From]);
+    llvm::BitVector Written = At[E.From]->Unwritten;
     Written.flip();
     for (Outcome &O : Its) {
       O.Written |= Written;
@@ -374,25 +397,25 @@ void ReadFlow::run() {
   }
 }
 
-const ReadSummary *ReadSummaries::of(const FunctionDecl &Body) {
-  constexpr unsigned Deepest = 100;
-  std::unique_ptr<ReadSummary> &Known = All[&Body];
+const InitSummary *InitSummaries::get(const FunctionDecl &Body) {
+  constexpr unsigned MaxDepth = 100;
+  std::unique_ptr<InitSummary> &Known = All[&Body];
   if (Known)
     return Known->IsDone ? Known.get() : nullptr;
-  if (Depth > Deepest)
+  if (Depth > MaxDepth)
     return nullptr;
-  ReadSummary *New = (Known = std::make_unique<ReadSummary>()).get();
+  InitSummary *New = (Known = std::make_unique<InitSummary>()).get();
   ++Depth;
-  ReadFlow(Body, *this, *New).run();
+  AggregateInitAnalysis(Body, *this, *New).run();
   --Depth;
   New->IsDone = true;
   return New;
 }
 
-FirstReads firstReadsIn(const Decls &Code, ASTContext &Context,
-                        const KnownValues *Known) {
-  FirstReads Found;
-  ReadSummaries All(Context, Known);
+AggregateInitResult analyzeAggregateInit(const Decls &Code, ASTContext &Context,
+                                         const KnownValues *Known) {
+  AggregateInitResult Found;
+  InitSummaries All(Context, Known);
   for (const Decl *D : Code) {
     const auto *F = dyn_cast<FunctionDecl>(D);
     if (!F || !F->doesThisDeclarationHaveABody() || isModelCode(*F))
@@ -401,13 +424,23 @@ FirstReads firstReadsIn(const Decls &Code, ASTContext &Context,
     if (Uses.Others.empty() && Uses.Skipped.empty() &&
         Uses.JumpedInto.empty() && Uses.Once.empty())
       continue;
-    const ReadSummary *Its = All.of(*F);
-    Found.Variable = Its->Problem;
+    const InitSummary *Its = All.get(*F);
+    Found.Variable = Its->Uninitialized;
     if (!Found.Variable.empty())
       break;
     Found.Allocators.insert(Its->Allocators.begin(), Its->Allocators.end());
   }
   return Found;
+}
+
+void dumpAggregateInit(raw_ostream &OS, ASTContext &Context,
+                       const KnownValues *Known) {
+  InitSummaries All(Context, Known);
+  All.Dump = &OS;
+  for (const Decl *D : Context.getTranslationUnitDecl()->decls())
+    if (const auto *F = dyn_cast<FunctionDecl>(D);
+        F && F->doesThisDeclarationHaveABody() && dataflow::shouldPrint(*F))
+      All.get(*F);
 }
 
 } // namespace transver

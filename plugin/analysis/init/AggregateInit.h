@@ -29,7 +29,7 @@
 
 namespace transver {
 
-struct FirstReads {
+struct AggregateInitResult {
   /// One that may be read before it has a value, where the flags of Unassigned.h do not
   /// tell: "'buf'". Empty if there is none.
   std::string Variable;
@@ -39,8 +39,13 @@ struct FirstReads {
 };
 
 /// Looks at the functions in Code. Known, which may be null, knows texts.
-FirstReads firstReadsIn(const Decls &Code, clang::ASTContext &Context,
-                        const KnownValues *Known);
+AggregateInitResult analyzeAggregateInit(const Decls &Code,
+                                         clang::ASTContext &Context,
+                                         const KnownValues *Known);
+
+/// Prints the states of the analysis for each function of the unit.
+void dumpAggregateInit(llvm::raw_ostream &OS, clang::ASTContext &Context,
+                       const KnownValues *Known);
 
 } // namespace transver
 

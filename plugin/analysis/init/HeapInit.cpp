@@ -12,7 +12,7 @@ namespace transver {
 namespace {
 
 /// Whether T leads to memory that may have been written for the caller alone.
-bool leadsToNew(QualType T) {
+bool mayPointToFresh(QualType T) {
   const QualType To = T->getPointeeType();
   return !To.isNull() && !To.isConstQualified() && !To->isFunctionType() &&
          (To->isVoidType() || !To->isIncompleteType());
@@ -20,7 +20,7 @@ bool leadsToNew(QualType T) {
 
 /// Whether F, which is no function of the program's own, may hand out memory
 /// without values.
-bool mayGiveUnset(const FunctionDecl &F) {
+bool mayReturnUninitialized(const FunctionDecl &F) {
   if (!F.getIdentifier())
     return false;
   const StringRef Name = F.getName();
@@ -35,10 +35,10 @@ bool mayGiveUnset(const FunctionDecl &F) {
   if (F.hasBody(Body) ? !isGuessed(*Body) : F.getBuiltinID() || isNamed(Name))
     return false;
   return F.hasAttr<RestrictAttr>() || F.hasAttr<AllocSizeAttr>() ||
-         leadsToNew(F.getReturnType()) ||
+         mayPointToFresh(F.getReturnType()) ||
          llvm::any_of(F.parameters(), [](const ParmVarDecl *P) {
            const QualType To = P->getType()->getPointeeType();
-           return !To.isNull() && !To.isConstQualified() && leadsToNew(To);
+           return !To.isNull() && !To.isConstQualified() && mayPointToFresh(To);
          });
 }
 
@@ -72,7 +72,7 @@ public:
     const FunctionDecl *F = Call->getDirectCallee();
     if (!F || !F->getIdentifier() || hasOwnBody(*F))
       return true;
-    const bool Looks = externalOf(*F) == External::Pure;
+    const bool Inspects = externalOf(*F) == External::Pure;
     for (unsigned I = 0; I < Call->getNumArgs(); ++I) {
       const Expr *Argument = Call->getArg(I);
       const QualType From = pointee(*Argument->IgnoreParenCasts());
@@ -86,7 +86,7 @@ public:
           continue;
         }
       }
-      if (Looks)
+      if (Inspects)
         ReadsBytes |= From->isVoidType() || hasPadding(From, Context);
       else
         Passed.insert(Argument->IgnoreParenCasts());
@@ -129,15 +129,15 @@ private:
 
 class MemoryFinder : public Visitor {
 public:
-  explicit MemoryFinder(const llvm::DenseSet<const Expr *> &Without)
-      : Without(Without) {}
+  explicit MemoryFinder(const llvm::DenseSet<const Expr *> &Ignored)
+      : Ignored(Ignored) {}
   bool TraverseFunctionDecl(FunctionDecl *F) override {
     return isModelCode(*F) || Visitor::TraverseFunctionDecl(F);
   }
   bool VisitDeclRefExpr(DeclRefExpr *E) override {
     const auto *F = dyn_cast<FunctionDecl>(E->getDecl());
-    if (F && Block.empty() && !Without.count(E) && !hasOwnBody(*F) &&
-        mayGiveUnset(*F))
+    if (F && Block.empty() && !Ignored.count(E) && !hasOwnBody(*F) &&
+        mayReturnUninitialized(*F))
       Block = "the memory from '" + F->getNameAsString() + "'";
     return true;
   }
@@ -178,7 +178,7 @@ public:
   std::string found() const { return Reads ? Block : ""; }
 
 private:
-  const llvm::DenseSet<const Expr *> &Without;
+  const llvm::DenseSet<const Expr *> &Ignored;
   std::string Block;
   bool Reads = false;
   void addRead(const Expr *LValue) {
@@ -194,9 +194,10 @@ private:
 
 } // namespace
 
-std::string unsetMemory(const Decls &Code,
-                        const llvm::DenseSet<const Expr *> &Without) {
-  MemoryFinder Finder(Without);
+std::string
+findUninitializedMemory(const Decls &Code,
+                        const llvm::DenseSet<const Expr *> &Ignored) {
+  MemoryFinder Finder(Ignored);
   for (const Decl *D : Code)
     Finder.TraverseDecl(const_cast<Decl *>(D));
   if (Code.empty() || !Finder.found().empty())

@@ -21,8 +21,9 @@ namespace transver {
 /// Some memory without values that Code, functions and variables, may read: "the
 /// memory from 'malloc'". Empty if there is none.
 /// Without: names of functions that need not be looked at, where they are called.
-std::string unsetMemory(const Decls &Code,
-                        const llvm::DenseSet<const clang::Expr *> &Without);
+std::string
+findUninitializedMemory(const Decls &Code,
+                        const llvm::DenseSet<const clang::Expr *> &Ignored);
 
 } // namespace transver
 

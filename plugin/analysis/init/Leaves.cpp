@@ -9,7 +9,7 @@ namespace transver {
 namespace {
 
 /// A structure with more leaves is one.
-constexpr unsigned Most = 64;
+constexpr unsigned Limit = 64;
 
 const RecordDecl *structureOf(QualType T) {
   const RecordDecl *Record =
@@ -33,7 +33,7 @@ unsigned membersOf(QualType T) {
     for (const FieldDecl *Field : Record->fields())
       if (isMember(*Field))
         All += leavesOf(Field->getType());
-  return All > Most ? 0 : All;
+  return All > Limit ? 0 : All;
 }
 
 bool isSame(QualType A, QualType B) {
@@ -43,18 +43,18 @@ bool isSame(QualType A, QualType B) {
 
 /// An object of type T is at There, which was found by a pointer that may have been
 /// given another type.
-Leaves::Place seenAs(QualType T, Leaves::Place There, const Leaves &All) {
-  const ArrayType *Array = There.T->getAsArrayTypeUnsafe();
-  if (!isSame(There.T, T)) {
+Leaves::Place viewAs(QualType T, Leaves::Place Target, const Leaves &All) {
+  const ArrayType *Array = Target.T->getAsArrayTypeUnsafe();
+  if (!isSame(Target.T, T)) {
     // An element of it is inside.
     if (!Array || !isSame(Array->getElementType(), T)) {
-      There = *All.all(There.V);
-      There.IsBeyond = true;
+      Target = *All.all(Target.V);
+      Target.Escapes = true;
     }
-    There.IsWhole = false;
+    Target.IsWhole = false;
   }
-  There.T = T;
-  return There;
+  Target.T = T;
+  return Target;
 }
 
 } // namespace
@@ -75,7 +75,16 @@ std::optional<Leaves::Place> Leaves::all(const VarDecl *V) const {
                true};
 }
 
-std::optional<Leaves::Place> Leaves::at(const Expr *E) const {
+std::vector<Leaves::Place> Leaves::variables() const {
+  std::vector<Place> Result;
+  for (const auto &Entry : Of)
+    Result.push_back(*all(Entry.first));
+  llvm::sort(Result,
+             [](const Place &A, const Place &B) { return A.Begin < B.Begin; });
+  return Result;
+}
+
+std::optional<Leaves::Place> Leaves::placeOf(const Expr *E) const {
   E = E->IgnoreParens();
   if (const auto *Ref = dyn_cast<DeclRefExpr>(E)) {
     const auto *V = dyn_cast<VarDecl>(Ref->getDecl());
@@ -83,65 +92,66 @@ std::optional<Leaves::Place> Leaves::at(const Expr *E) const {
   }
   if (const auto *U = dyn_cast<UnaryOperator>(E);
       U && U->getOpcode() == UO_Deref) {
-    const std::optional<Place> There = behind(U->getSubExpr());
-    return There ? std::optional(seenAs(U->getType(), *There, *this)) : There;
+    const std::optional<Place> Target = pointeeOf(U->getSubExpr());
+    return Target ? std::optional(viewAs(U->getType(), *Target, *this))
+                  : Target;
   }
   if (const auto *S = dyn_cast<ArraySubscriptExpr>(E)) {
-    std::optional<Place> There = behind(S->getBase());
-    if (There) {
-      There = seenAs(S->getType(), *There, *this);
-      There->IsBeyond |= There->IsWhole; // p[i], where p leads to one object
-      There->IsWhole = false;
+    std::optional<Place> Target = pointeeOf(S->getBase());
+    if (Target) {
+      Target = viewAs(S->getType(), *Target, *this);
+      Target->Escapes |= Target->IsWhole; // p[i], where p leads to one object
+      Target->IsWhole = false;
     }
-    return There;
+    return Target;
   }
   const auto *Member = dyn_cast<MemberExpr>(E);
   const auto *Field =
       Member ? dyn_cast<FieldDecl>(Member->getMemberDecl()) : nullptr;
   if (!Field)
     return std::nullopt;
-  std::optional<Place> There =
-      Member->isArrow() ? behind(Member->getBase()) : at(Member->getBase());
-  if (!There)
+  std::optional<Place> Target = Member->isArrow() ? pointeeOf(Member->getBase())
+                                                  : placeOf(Member->getBase());
+  if (!Target)
     return std::nullopt;
   const QualType Whole = Member->isArrow()
                              ? Member->getBase()->getType()->getPointeeType()
                              : Member->getBase()->getType();
-  There = seenAs(Whole, *There, *this);
-  if (There->IsWhole && membersOf(Whole)) {
+  Target = viewAs(Whole, *Target, *this);
+  if (Target->IsWhole && membersOf(Whole)) {
     for (const FieldDecl *Before : Field->getParent()->fields()) {
       if (Before == Field)
         break;
       if (isMember(*Before))
-        There->Begin += leavesOf(Before->getType());
+        Target->Begin += leavesOf(Before->getType());
     }
-    There->End = There->Begin + leavesOf(Field->getType());
+    Target->End = Target->Begin + leavesOf(Field->getType());
   } else if (Whole->isUnionType() && !Field->isBitField()) {
     const ASTContext &Context = Field->getASTContext();
-    There->IsWhole &=
+    Target->IsWhole &=
         Context.getTypeSize(Field->getType()) == Context.getTypeSize(Whole);
   } else {
-    There->IsWhole = false;
+    Target->IsWhole = false;
   }
-  There->T = Field->getType();
-  return There;
+  Target->T = Field->getType();
+  return Target;
 }
 
-std::optional<Leaves::Place> Leaves::behind(const Expr *E) const {
+std::optional<Leaves::Place> Leaves::pointeeOf(const Expr *E) const {
   E = E->IgnoreParens();
   if (const auto *U = dyn_cast<UnaryOperator>(E);
       U && U->getOpcode() == UO_AddrOf)
-    return at(U->getSubExpr());
+    return placeOf(U->getSubExpr());
   const auto *Cast = dyn_cast<CastExpr>(E);
   if (!Cast)
     return std::nullopt;
   switch (Cast->getCastKind()) {
   case CK_ArrayToPointerDecay:
-    return at(Cast->getSubExpr());
+    return placeOf(Cast->getSubExpr());
   case CK_BitCast:
   case CK_NoOp:
     return Cast->getSubExpr()->getType()->isPointerType()
-               ? behind(Cast->getSubExpr())
+               ? pointeeOf(Cast->getSubExpr())
                : std::nullopt;
   case CK_LValueToRValue: {
     const auto *Ref = dyn_cast<DeclRefExpr>(Cast->getSubExpr()->IgnoreParens());

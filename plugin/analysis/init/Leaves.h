@@ -28,7 +28,7 @@ public:
     clang::QualType T; ///< of the object there
     bool IsWhole;      ///< the object is all that these leaves are
     /// Something beside the variable may be meant, if this is a part of another one.
-    bool IsBeyond = false;
+    bool Escapes = false;
   };
 
   /// Gives leaves to V, or to what V, a pointer, leads to.
@@ -36,6 +36,8 @@ public:
   unsigned size() const { return Count; }
   /// All of V.
   std::optional<Place> all(const clang::VarDecl *V) const;
+  /// Returns all variables, in the order of their leaves.
+  std::vector<Place> variables() const;
   bool isPointee(const clang::VarDecl *V) const {
     const auto Its = Of.find(V->getCanonicalDecl());
     return Its != Of.end() && Its->second.IsPointee;
@@ -43,8 +45,8 @@ public:
 
   /// What the lvalue E is, what the pointer E leads to; none if that is no variable
   /// here, or not known.
-  std::optional<Place> at(const clang::Expr *E) const;
-  std::optional<Place> behind(const clang::Expr *E) const;
+  std::optional<Place> placeOf(const clang::Expr *E) const;
+  std::optional<Place> pointeeOf(const clang::Expr *E) const;
 
 private:
   struct Own {

@@ -35,9 +35,9 @@ const VarDecl *pathOf(const Expr *LValue,
 
 /// The variables that some code uses in another way than to read them, write
 /// them or take their address.
-class Uses {
+class ScalarUses {
 public:
-  llvm::DenseSet<const VarDecl *> Odd;
+  llvm::DenseSet<const VarDecl *> Untrackable;
   bool ReturnsAnywhere = false; ///< some call may return more than once
   llvm::DenseSet<const VarDecl *> AddressTaken;
   bool Jumps = false; ///< by goto
@@ -47,12 +47,12 @@ public:
       return;
     if (const auto *Block = dyn_cast<BlockExpr>(S)) {
       for (const BlockDecl::Capture &C : Block->getBlockDecl()->captures())
-        Odd.insert(C.getVariable()->getCanonicalDecl());
+        Untrackable.insert(C.getVariable()->getCanonicalDecl());
       return;
     }
     if (const auto *Ref = dyn_cast<DeclRefExpr>(S)) {
       if (const auto *V = dyn_cast<VarDecl>(Ref->getDecl()))
-        Odd.insert(V->getCanonicalDecl());
+        Untrackable.insert(V->getCanonicalDecl());
       const auto *F = dyn_cast<FunctionDecl>(Ref->getDecl());
       ReturnsAnywhere |=
           F && F->getIdentifier() && has(*F, Trait::ReturnsAnywhere);
@@ -113,7 +113,7 @@ void addPaths(QualType T, llvm::SmallVector<const FieldDecl *, 2> Path,
 
 } // namespace
 
-void Unassigned::addCells(const VarDecl *V) {
+void ScalarInit::addCells(const VarDecl *V) {
   std::vector<llvm::SmallVector<const FieldDecl *, 2>> Paths;
   addPaths(V->getType(), {}, Paths);
   if (Paths.empty() || Paths.size() > MaxCells)
@@ -124,8 +124,8 @@ void Unassigned::addCells(const VarDecl *V) {
   CellsOf[V] = {Begin, Cells.size()};
 }
 
-Unassigned::Unassigned(const CFA &C, ASTContext &) {
-  Uses Used;
+ScalarInit::ScalarInit(const CFA &C, ASTContext &) {
+  ScalarUses Used;
   Used.visit(C.Function->getBody());
   // What a longjmp leaves in the flags of such a function nobody knows.
   if (!Used.ReturnsAnywhere)
@@ -133,32 +133,32 @@ Unassigned::Unassigned(const CFA &C, ASTContext &) {
       const VarDecl *V =
           E.Op.K == Operation::Kind::Declare ? E.Op.Var : nullptr;
       if (V && V->hasLocalStorage() && V->getIdentifier() &&
-          !Used.Odd.count(V->getCanonicalDecl()) && !CellsOf.count(V))
+          !Used.Untrackable.count(V->getCanonicalDecl()) && !CellsOf.count(V))
         addCells(V);
     }
   // A jump back within the block runs a declaration again, and leaves the
   // pointers to the variable good.
   if (Used.Jumps)
-    Kept = std::move(Used.AddressTaken);
+    KeepsValue = std::move(Used.AddressTaken);
   if (!Cells.empty())
     propagate(C);
 }
 
-void Unassigned::propagate(const CFA &C) {
+void ScalarInit::propagate(const CFA &C) {
   Words = (Cells.size() + Bits - 1) / Bits;
   Sets.assign(2 * Words * C.Locations.size(), 0);
   // Few edges change anything.
   std::vector<Effect> Effects(1);
   std::vector<unsigned> EffectOf(C.Edges.size(), 0);
   for (EdgeId Id = 0; Id < C.Edges.size(); ++Id) {
-    Effect Done = effectOf(C.Edges[Id]);
-    if (Done.Gives.empty() && Done.Takes.empty())
+    Effect Result = effectOf(C.Edges[Id]);
+    if (Result.Initializes.empty() && Result.Clears.empty())
       continue;
     EffectOf[Id] = Effects.size();
-    Effects.push_back(std::move(Done));
+    Effects.push_back(std::move(Result));
   }
   for (unsigned Cell = 0; Cell < Cells.size(); ++Cell)
-    lacks(C.Entry)[Cell / Bits] |= uint64_t(1) << (Cell % Bits);
+    uninitializedAt(C.Entry)[Cell / Bits] |= uint64_t(1) << (Cell % Bits);
   // Locations are numbered in the order of the text, so one round after the
   // other in that order comes to an end soon.
   llvm::BitVector Changed(C.Locations.size());
@@ -169,19 +169,19 @@ void Unassigned::propagate(const CFA &C) {
       Changed.reset(L);
       for (EdgeId Id : C.Locations[L].Out) {
         LocationId To = C.Edges[Id].To;
-        std::copy_n(lacks(L), 2 * Words, After.begin());
+        std::copy_n(uninitializedAt(L), 2 * Words, After.begin());
         auto Move = [&](unsigned Cell, size_t From, size_t Into) {
           uint64_t Bit = uint64_t(1) << (Cell % Bits);
           After[From + Cell / Bits] &= ~Bit;
           After[Into + Cell / Bits] |= Bit;
         };
-        for (unsigned Cell : Effects[EffectOf[Id]].Gives)
+        for (unsigned Cell : Effects[EffectOf[Id]].Initializes)
           Move(Cell, 0, Words);
-        for (unsigned Cell : Effects[EffectOf[Id]].Takes)
+        for (unsigned Cell : Effects[EffectOf[Id]].Clears)
           Move(Cell, Words, 0);
         // Each cell has a value or none, so the first time is a change, too.
         bool Changes = false;
-        uint64_t *Target = lacks(To);
+        uint64_t *Target = uninitializedAt(To);
         for (size_t I = 0; I < 2 * Words; ++I) {
           Changes |= (After[I] & ~Target[I]) != 0;
           Target[I] |= After[I];
@@ -193,7 +193,7 @@ void Unassigned::propagate(const CFA &C) {
   }
 }
 
-unsigned Unassigned::cellOf(const Expr *LValue) const {
+unsigned ScalarInit::cellOf(const Expr *LValue) const {
   llvm::SmallVector<const FieldDecl *, 2> Path;
   auto Found = CellsOf.find(pathOf(LValue, Path));
   if (Found == CellsOf.end())
@@ -204,42 +204,43 @@ unsigned Unassigned::cellOf(const Expr *LValue) const {
   return None;
 }
 
-void Unassigned::addGiven(const Expr *LValue, Effect &Into) const {
+void ScalarInit::addInitialized(const Expr *LValue, Effect &Into) const {
   llvm::SmallVector<const FieldDecl *, 2> Path;
   auto Found = CellsOf.find(pathOf(LValue, Path));
   if (Found == CellsOf.end())
     return;
-  llvm::ArrayRef<const FieldDecl *> Given = Path;
+  llvm::ArrayRef<const FieldDecl *> Assigned = Path;
   for (unsigned I = Found->second.first; I < Found->second.second; ++I) {
     llvm::ArrayRef<const FieldDecl *> Own = Cells[I].Path;
-    if (Given.size() <= Own.size() && Own.take_front(Given.size()) == Given)
-      Into.Gives.push_back(I);
+    if (Assigned.size() <= Own.size() &&
+        Own.take_front(Assigned.size()) == Assigned)
+      Into.Initializes.push_back(I);
   }
 }
 
-Unassigned::Effect Unassigned::effectOf(const Edge &E) const {
-  Effect Done;
+ScalarInit::Effect ScalarInit::effectOf(const Edge &E) const {
+  Effect Result;
   if (E.Op.K == Operation::Kind::Declare) {
     auto Found = CellsOf.find(E.Op.Var);
     if (Found == CellsOf.end())
-      return Done;
-    bool Gives = E.Op.Var->getInit();
-    if (!Gives && Kept.count(E.Op.Var->getCanonicalDecl()))
-      return Done;
+      return Result;
+    bool Initializes = E.Op.Var->getInit();
+    if (!Initializes && KeepsValue.count(E.Op.Var->getCanonicalDecl()))
+      return Result;
     for (unsigned I = Found->second.first; I < Found->second.second; ++I)
-      (Gives ? Done.Gives : Done.Takes).push_back(I);
-    return Done;
+      (Initializes ? Result.Initializes : Result.Clears).push_back(I);
+    return Result;
   }
   if (E.Op.K != Operation::Kind::Evaluate)
-    return Done;
+    return Result;
   if (const auto *B = dyn_cast<BinaryOperator>(E.Op.Node)) {
     if (B->isAssignmentOp())
-      addGiven(B->getLHS(), Done);
+      addInitialized(B->getLHS(), Result);
   } else if (const auto *U = dyn_cast<UnaryOperator>(E.Op.Node)) {
     if (U->isIncrementDecrementOp() || U->getOpcode() == UO_AddrOf)
-      addGiven(U->getSubExpr(), Done);
+      addInitialized(U->getSubExpr(), Result);
   }
-  return Done;
+  return Result;
 }
 
 } // namespace transver

@@ -22,14 +22,14 @@
 
 namespace transver {
 
-class Unassigned {
+class ScalarInit {
 public:
   struct Cell {
     const clang::VarDecl *V;
     llvm::SmallVector<const clang::FieldDecl *, 2> Path;
   };
 
-  Unassigned(const CFA &C, clang::ASTContext &Context);
+  ScalarInit(const CFA &C, clang::ASTContext &Context);
 
   const std::vector<Cell> &cells() const { return Cells; }
   /// The cell that an lvalue stands for; none if it is no cell.
@@ -37,37 +37,41 @@ public:
   unsigned cellOf(const clang::Expr *LValue) const;
 
   /// Whether the cell may have no value, may have one, where E starts.
-  bool mayLack(unsigned Cell, const Edge &E) const {
-    return isSet(lacks(E.From), Cell);
+  bool mayBeUninitialized(unsigned Cell, const Edge &E) const {
+    return isSet(uninitializedAt(E.From), Cell);
   }
-  bool mayHave(unsigned Cell, const Edge &E) const {
-    return isSet(has(E.From), Cell);
+  bool mayBeInitialized(unsigned Cell, const Edge &E) const {
+    return isSet(initializedAt(E.From), Cell);
   }
 
   /// The cells that have a value after E, that have none.
   struct Effect {
-    llvm::SmallVector<unsigned, 2> Gives, Takes;
+    llvm::SmallVector<unsigned, 2> Initializes, Clears;
   };
   Effect effectOf(const Edge &E) const;
 
 private:
   void addCells(const clang::VarDecl *V);
-  void addGiven(const clang::Expr *LValue, Effect &Into) const;
+  void addInitialized(const clang::Expr *LValue, Effect &Into) const;
 
   std::vector<Cell> Cells; ///< those of a variable behind each other
   /// Begin and end.
   llvm::DenseMap<const clang::VarDecl *, std::pair<unsigned, unsigned>> CellsOf;
   /// Variables whose declaration takes no value away.
-  llvm::DenseSet<const clang::VarDecl *> Kept;
+  llvm::DenseSet<const clang::VarDecl *> KeepsValue;
   /// For each location the set of cells that may have no value, and that of
   /// cells that may have one, as words of bits: they are many, and small.
   std::vector<uint64_t> Sets;
   size_t Words = 0;                    ///< of a set
   static constexpr unsigned Bits = 64; ///< of a word
-  uint64_t *lacks(LocationId L) { return &Sets[2 * Words * L]; }
-  uint64_t *has(LocationId L) { return lacks(L) + Words; }
-  const uint64_t *lacks(LocationId L) const { return &Sets[2 * Words * L]; }
-  const uint64_t *has(LocationId L) const { return lacks(L) + Words; }
+  uint64_t *uninitializedAt(LocationId L) { return &Sets[2 * Words * L]; }
+  uint64_t *initializedAt(LocationId L) { return uninitializedAt(L) + Words; }
+  const uint64_t *uninitializedAt(LocationId L) const {
+    return &Sets[2 * Words * L];
+  }
+  const uint64_t *initializedAt(LocationId L) const {
+    return uninitializedAt(L) + Words;
+  }
   static bool isSet(const uint64_t *Set, unsigned Cell) {
     return Set[Cell / Bits] >> (Cell % Bits) & 1;
   }

@@ -1,9 +1,9 @@
 //===- OwnerUses.cpp - Which variables may own blocks ---------------------===//
 
 #include "analysis/ownership/OwnerUses.h"
-#include "analysis/value/Memory.h"
 #include "analysis/effects/Uses.h"
 #include "analysis/value/IntervalTransfer.h"
+#include "analysis/value/Memory.h"
 #include "support/Children.h"
 #include "support/ModelCode.h"
 #include "support/Visitor.h"
@@ -12,31 +12,31 @@ using namespace clang;
 
 namespace transver {
 
-BlockWord blockWordOf(const CallExpr &Call) {
+HeapEffect heapEffectOf(const CallExpr &Call) {
   const FunctionDecl *F = libraryCallee(Call);
   if (!F)
-    return BlockWord::None;
+    return HeapEffect::None;
   switch (externalOf(*F)) {
   case External::Allocates:
-    return BlockWord::Allocates;
+    return HeapEffect::Allocates;
   case External::Frees:
-    return BlockWord::Frees;
+    return HeapEffect::Frees;
   case External::Resizes:
-    return BlockWord::Resizes;
+    return HeapEffect::Resizes;
   default: // getline(), but not asprintf(), which does not look at what was there
-    return handsOutLine(&Call) ? BlockWord::ResizesAt1 : BlockWord::None;
+    return isGetlineCall(&Call) ? HeapEffect::ResizesAt1 : HeapEffect::None;
   }
 }
 
 const FunctionDecl *enteredBody(const CallExpr &Call) {
   const FunctionDecl *F = Call.getDirectCallee(), *Body = nullptr;
   return F && F->hasBody(Body) && !isOpaque(*F) &&
-                 blockWordOf(Call) == BlockWord::None
+                 heapEffectOf(Call) == HeapEffect::None
              ? Body
              : nullptr;
 }
 
-const Expr *samePointer(const Expr *E) {
+const Expr *stripPointerCasts(const Expr *E) {
   for (;;) {
     E = E->IgnoreParens();
     const auto *Cast = dyn_cast<CastExpr>(E);
@@ -47,7 +47,7 @@ const Expr *samePointer(const Expr *E) {
   }
 }
 const VarDecl *pointerVariable(const Expr *E) {
-  return E->getType()->isPointerType() ? namedVariable(samePointer(E))
+  return E->getType()->isPointerType() ? namedVariable(stripPointerCasts(E))
                                        : nullptr;
 }
 
@@ -61,19 +61,19 @@ bool OwnerUses::isInScope(const VarDecl *V, const CallExpr *Call) const {
   return At == Its->second;
 }
 
-void OwnerUses::show(const FunctionDecl &F) {
+void OwnerUses::addAddressTaken(const FunctionDecl &F) {
   const FunctionDecl *Body = nullptr;
   if (F.hasBody(Body))
-    Shown.insert(Body);
+    AddressTakenFunctions.insert(Body);
   else // who calls free() by a pointer, nobody sees
-    ShowsOthers = true;
+    TakesExternalAddress = true;
 }
 
 namespace {
 
-class OwnerReader : public Visitor {
+class OwnerUseCollector : public Visitor {
 public:
-  explicit OwnerReader(OwnerUses &Into) : Into(Into) {
+  explicit OwnerUseCollector(OwnerUses &Into) : Into(Into) {
     Into.Outer.push_back(0);
   }
 
@@ -94,7 +94,7 @@ public:
   bool VisitDeclRefExpr(DeclRefExpr *E) override {
     if (const auto *F = dyn_cast<FunctionDecl>(E->getDecl());
         F && !Callees.count(E))
-      Into.show(*F);
+      Into.addAddressTaken(*F);
     if (const auto *V = dyn_cast<VarDecl>(E->getDecl()))
       add(*V);
     return true;
@@ -106,8 +106,8 @@ public:
     return true;
   }
   bool VisitUnaryOperator(UnaryOperator *E) override {
-    if (E->getOpcode() == UO_AddrOf && !Lent.count(E))
-      Into.Addressed.insert(namedVariable(E->getSubExpr()));
+    if (E->getOpcode() == UO_AddrOf && !Borrowed.count(E))
+      Into.Untrackable.insert(namedVariable(E->getSubExpr()));
     return true;
   }
   bool VisitReturnStmt(ReturnStmt *S) override {
@@ -123,12 +123,12 @@ public:
     if (!Call->getDirectCallee())
       return true;
     Callees.insert(Call->getCallee()->IgnoreParenImpCasts());
-    const BlockWord Word = blockWordOf(*Call);
-    if (Word == BlockWord::Frees || Word == BlockWord::Resizes)
+    const HeapEffect Effect = heapEffectOf(*Call);
+    if (Effect == HeapEffect::Frees || Effect == HeapEffect::Resizes)
       Into.Freed.insert(pointerVariable(Call->getArg(0)));
-    if (Word == BlockWord::ResizesAt1) {
-      Lent.insert(Call->getArg(0)->IgnoreParenCasts());
-      Into.Freed.insert(lentVariable(Call->getArg(0)));
+    if (Effect == HeapEffect::ResizesAt1) {
+      Borrowed.insert(Call->getArg(0)->IgnoreParenCasts());
+      Into.Freed.insert(addressedVariable(Call->getArg(0)));
     }
     if (const FunctionDecl *Body = enteredBody(*Call)) {
       Into.Calls.insert(Body);
@@ -140,7 +140,7 @@ public:
     } else if (Call->getBuiltinCallee()) { // __builtin_addressof(p)
       for (const Expr *Argument : Call->arguments())
         if (Argument->isLValue())
-          Into.Addressed.insert(namedVariable(Argument));
+          Into.Untrackable.insert(namedVariable(Argument));
     }
     return true;
   }
@@ -150,9 +150,9 @@ private:
     const unsigned Around = Scope;
     Scope = Into.Outer.size();
     Into.Outer.push_back(Around);
-    const bool GoesOn = Inside();
+    const bool Continue = Inside();
     Scope = Around;
-    return GoesOn;
+    return Continue;
   }
   void add(const VarDecl &V) {
     const QualType T = V.getType();
@@ -160,7 +160,7 @@ private:
       Into.Variables.insert(V.getCanonicalDecl());
   }
   void consume(const Expr *E) {
-    E = samePointer(E);
+    E = stripPointerCasts(E);
     if (const auto *Call = dyn_cast<CallExpr>(E))
       Into.Consumed.insert(Call);
     if (const auto *Choice = dyn_cast<ConditionalOperator>(E)) {
@@ -171,34 +171,34 @@ private:
 
   OwnerUses &Into;
   unsigned Scope = 0;
-  llvm::DenseSet<const Expr *> Callees, Lent;
+  llvm::DenseSet<const Expr *> Callees, Borrowed;
 };
 
 } // namespace
 
-OwnerUses ownerUsesIn(const FunctionDecl &F) {
+OwnerUses collectOwnerUses(const FunctionDecl &F) {
   OwnerUses Uses;
   for (const ParmVarDecl *P : F.parameters())
     if (P->getType()->isPointerType() && !P->getType().isVolatileQualified())
       Uses.Variables.insert(P->getCanonicalDecl());
-  OwnerReader Read(Uses);
+  OwnerUseCollector Read(Uses);
   Read.TraverseStmt(F.getBody());
   // Where control may come by a declaration, what a variable has is not known.
   const VariableUses Jumps = usesIn(F);
   for (const VarDecl *V : Jumps.JumpedInto)
-    Uses.Addressed.insert(V->getCanonicalDecl());
-  for (const auto &[Where, Those] : Jumps.Skipped)
-    for (const VarDecl *V : Those)
-      Uses.Addressed.insert(V->getCanonicalDecl());
+    Uses.Untrackable.insert(V->getCanonicalDecl());
+  for (const auto &[Where, Set] : Jumps.Skipped)
+    for (const VarDecl *V : Set)
+      Uses.Untrackable.insert(V->getCanonicalDecl());
   Uses.Freed.erase(nullptr);
   Uses.Released.insert(Uses.Freed.begin(), Uses.Freed.end());
   return Uses;
 }
 
-OwnerUses ownerUsesIn(const Expr &Initialiser) {
+OwnerUses collectOwnerUses(const Expr &Initializer) {
   OwnerUses Uses;
-  OwnerReader Read(Uses);
-  Read.TraverseStmt(const_cast<Expr *>(&Initialiser));
+  OwnerUseCollector Read(Uses);
+  Read.TraverseStmt(const_cast<Expr *>(&Initializer));
   return Uses;
 }
 

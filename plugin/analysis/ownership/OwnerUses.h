@@ -19,14 +19,14 @@
 namespace transver {
 
 /// What a call does to blocks by its name; else its body says it.
-enum class BlockWord { None, Allocates, Frees, Resizes, ResizesAt1 };
-BlockWord blockWordOf(const clang::CallExpr &Call);
+enum class HeapEffect { None, Allocates, Frees, Resizes, ResizesAt1 };
+HeapEffect heapEffectOf(const clang::CallExpr &Call);
 
 /// The body that Call enters and that has to be looked at; null if there is none.
 const clang::FunctionDecl *enteredBody(const clang::CallExpr &Call);
 
 /// E, a pointer, without the casts that keep where it leads.
-const clang::Expr *samePointer(const clang::Expr *E);
+const clang::Expr *stripPointerCasts(const clang::Expr *E);
 
 /// The variable of which E, a pointer, is the value; canonical, or null.
 const clang::VarDecl *pointerVariable(const clang::Expr *E);
@@ -36,7 +36,7 @@ struct OwnerUses {
   /// Pointers that the function has or names.
   llvm::SetVector<const clang::VarDecl *> Variables;
   /// Those that somebody may write otherwise than by their names.
-  llvm::DenseSet<const clang::VarDecl *> Addressed;
+  llvm::DenseSet<const clang::VarDecl *> Untrackable;
   /// Those whose block is freed or resized here; those, and what is returned.
   llvm::DenseSet<const clang::VarDecl *> Freed, Released;
   /// Those whose value is passed to a parameter.
@@ -44,9 +44,11 @@ struct OwnerUses {
   /// Calls whose result a variable gets, or the caller.
   llvm::DenseSet<const clang::CallExpr *> Consumed;
   llvm::SetVector<const clang::FunctionDecl *> Calls; ///< bodies
-  llvm::SetVector<const clang::FunctionDecl *> Shown; ///< named otherwise
-  bool ShowsOthers = false; ///< functions without a body are named so, too
-  void show(const clang::FunctionDecl &F);
+  llvm::SetVector<const clang::FunctionDecl *>
+      AddressTakenFunctions; ///< named otherwise
+  bool TakesExternalAddress =
+      false; ///< functions without a body are named so, too
+  void addAddressTaken(const clang::FunctionDecl &F);
 
   /// Whether V has its value still where Call stands.
   bool isInScope(const clang::VarDecl *V, const clang::CallExpr *Call) const;
@@ -54,10 +56,10 @@ struct OwnerUses {
   llvm::DenseMap<const void *, unsigned> ScopeOf; ///< of variables and calls
 };
 
-OwnerUses ownerUsesIn(const clang::FunctionDecl &F);
+OwnerUses collectOwnerUses(const clang::FunctionDecl &F);
 
 /// Of the initialiser of a variable of file scope.
-OwnerUses ownerUsesIn(const clang::Expr &Initialiser);
+OwnerUses collectOwnerUses(const clang::Expr &Initializer);
 
 } // namespace transver
 

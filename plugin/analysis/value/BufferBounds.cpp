@@ -1,9 +1,10 @@
 //===- BufferBounds.cpp - Indices that stay in what a pointer leads to ----===//
 
+#include "analysis/dataflow/Dataflow.h"
 #include "analysis/value/Arguments.h"
 #include "analysis/value/BufferBoundsState.h"
 #include "support/Formats.h"
-#include <queue>
+#include "llvm/ADT/StringExtras.h"
 
 using namespace clang;
 
@@ -14,16 +15,17 @@ void PassedBounds::join(const PassedBounds &O) {
     Relations.clear();
   for (size_t I = 0; I < Relations.size(); ++I)
     Relations[I] &= O.Relations[I];
-  if (Behind.size() != O.Behind.size())
-    Behind.clear();
-  for (size_t I = 0; I < Behind.size(); ++I)
-    Behind[I] = Behind[I].with(O.Behind[I]);
+  if (Extents.size() != O.Extents.size())
+    Extents.clear();
+  for (size_t I = 0; I < Extents.size(); ++I)
+    Extents[I] = Extents[I].join(O.Extents[I]);
 }
 
-namespace extents {
+namespace bounds {
 
-Followed::Followed(const CFA &C, ASTContext &Context, const Valuation &Values,
-                   const MemoryRules &Rules)
+TrackedVars::TrackedVars(const CFA &C, ASTContext &Context,
+                         const IntervalTransfer &Values,
+                         const MemoryRules &Rules)
     : Context(Context), Values(Values), Rules(Rules) {
   const llvm::DenseSet<const VarDecl *> Arrays =
       privateArrays(C.Function->getBody());
@@ -32,22 +34,22 @@ Followed::Followed(const CFA &C, ASTContext &Context, const Valuation &Values,
     const QualType T = V->getType();
     const auto *Array =
         dyn_cast_or_null<ConstantArrayType>(T->getAsArrayTypeUnsafe());
-    const bool IsText = Array && Array->getElementType()->isCharType() &&
-                        V->hasLocalStorage() &&
-                        !Array->getElementType().isVolatileQualified();
-    if (IsText ||
-        (Values.isFollowed(*V) && T->isPointerType() && pointeeSizeOf(T, Context))) {
+    const bool IsString = Array && Array->getElementType()->isCharType() &&
+                          V->hasLocalStorage() &&
+                          !Array->getElementType().isVolatileQualified();
+    if (IsString || (Values.isTracked(*V) && T->isPointerType() &&
+                     pointeeSizeOf(T, Context))) {
       if (ColumnOf.try_emplace(V, Pointers.size()).second)
         Pointers.push_back(V);
-      if (IsText && Arrays.count(V))
+      if (IsString && Arrays.count(V))
         Private.insert(V);
-    } else if (Values.isFollowed(*V) && T->isIntegralOrEnumerationType()) {
+    } else if (Values.isTracked(*V) && T->isIntegralOrEnumerationType()) {
       Rows += RowOf.try_emplace(V, Rows).second;
     }
   };
   for (const ParmVarDecl *P : C.Function->parameters())
     Add(P);
-  for (const VarDecl *V : Values.shared())
+  for (const VarDecl *V : Values.trackedGlobals())
     if (V->getType()->isIntegralOrEnumerationType())
       Add(V);
   for (const Edge &E : C.Edges)
@@ -63,28 +65,131 @@ Followed::Followed(const CFA &C, ASTContext &Context, const Valuation &Values,
             Outermost.insert(V->getCanonicalDecl());
 }
 
-Extents::Extents(const CFA &C, ASTContext &Context, const Valuation &Values,
-                 llvm::ArrayRef<std::optional<ValueState>> At,
-                 const MemoryRules &Rules)
+BufferBounds::BufferBounds(const CFA &C, ASTContext &Context,
+                           const IntervalTransfer &Values,
+                           llvm::ArrayRef<std::optional<ValueState>> At,
+                           const MemoryRules &Rules)
     : C(C), At(At),
-      Vars(std::make_unique<Followed>(C, Context, Values, Rules)) {}
+      Vars(std::make_unique<TrackedVars>(C, Context, Values, Rules)) {}
 
-Extents::~Extents() = default;
+BufferBounds::~BufferBounds() = default;
 
 /// Where E, which control comes to, starts.
-Now Extents::before(const Edge &E, bool IsPassed) const {
-  return {*Vars, *Reached[E.From], *At[E.From], IsPassed};
+Evaluator BufferBounds::before(const Edge &E, bool IsArgument) const {
+  return {*Vars, *Reached[E.From], *At[E.From], IsArgument};
 }
 
-void Extents::run(const PassedBounds &From, bool IsStart) {
-  constexpr size_t Most = 1 << 23;
+namespace {
+
+/// The dataflow problem that BufferBounds solves.
+class BoundsProblem {
+public:
+  using State = bounds::State;
+
+  BoundsProblem(const TrackedVars &Vars,
+                ArrayRef<std::optional<ValueState>> Intervals)
+      : Vars(Vars), Intervals(Intervals), Weakenings(Intervals.size()) {}
+
+  bool transfer(const Edge &E, State &S) const {
+    if (!Intervals[E.To])
+      return false;
+    const ValueState &Values = *Intervals[E.From];
+    if (E.Op.K == Operation::Kind::Assume)
+      if (ValueState Copy = Values; !Vars.Values.apply(E, Copy))
+        return false;
+    if (E.Op.K != Operation::Kind::Blank) {
+      const State Before = S;
+      Transfer(Evaluator(Vars, Before, Values), S).apply(E);
+    }
+    return true;
+  }
+
+  bool join(State &Into, const State &From) const {
+    const bool Changed = joinRelations(Into, From);
+    return joinInfos(Into, From, /*DropUnstable=*/false) || Changed;
+  }
+
+  /// The relations have finite height. The numbers do not: a capacity shrinks in
+  /// each iteration of a loop that advances the pointer.
+  bool widen(State &Into, const State &From, const dataflow::MergePoint &At) {
+    constexpr unsigned Delay = 4;
+    const bool Weakened = joinInfos(Into, From, Weakenings[At.Id] >= Delay);
+    Weakenings[At.Id] += Weakened;
+    return joinRelations(Into, From) || Weakened;
+  }
+
+  void print(raw_ostream &OS, const State &S) const;
+
+private:
+  static bool joinRelations(State &Into, const State &From) {
+    assert(Into.Relations.size() == From.Relations.size() &&
+           "states of different functions");
+    bool Changed = false;
+    for (size_t I = 0; I < Into.Relations.size(); ++I) {
+      Changed |= !implies(From.Relations[I], Into.Relations[I]);
+      Into.Relations[I] &= From.Relations[I];
+    }
+    return Changed;
+  }
+
+  static bool joinInfos(State &Into, const State &From, bool DropUnstable) {
+    bool Changed = false;
+    for (size_t I = 0; I < Into.Infos.size(); ++I) {
+      const PointerInfo Joined = Into.Infos[I].join(From.Infos[I]);
+      if (Joined == Into.Infos[I])
+        continue;
+      Into.Infos[I] = DropUnstable ? PointerInfo() : Joined;
+      Changed = true;
+    }
+    return Changed;
+  }
+
+  const TrackedVars &Vars;
+  const ArrayRef<std::optional<ValueState>> Intervals;
+  /// How often the PointerInfos at each location have changed.
+  std::vector<unsigned> Weakenings;
+};
+
+/// Prints the strongest relation of each pair, and the numeric bounds.
+void BoundsProblem::print(raw_ostream &OS, const State &S) const {
+  std::vector<StringRef> RowNames(Vars.Rows, "0");
+  for (const auto &[V, Row] : Vars.RowOf)
+    RowNames[Row] = V->getName();
+  llvm::ListSeparator Separator;
+  for (unsigned Column = 0; Column < Vars.Pointers.size(); ++Column) {
+    const StringRef P = Vars.Pointers[Column]->getName();
+    const PointerInfo &Info = S.Infos[Column];
+    if (Info.Base.K == BaseObject::Null) {
+      OS << Separator << P << " == null";
+      continue;
+    }
+    for (unsigned Row = Zero; Row < Vars.Rows; ++Row) {
+      const auto Print = [&](Bounds Relation, StringRef Prefix,
+                             StringRef Suffix = ")") {
+        if (!implies(S.cell(Row, Column), Relation))
+          return false;
+        OS << Separator << RowNames[Row] << Prefix << P << Suffix;
+        return true;
+      };
+      if (Print(BelowLength, " < end(") || Print(AtMostLength, " <= end("))
+        continue;
+      const bool HasEnd = Print(AtMostLengthPlusOne, " <= end(", ") + 1");
+      if (!Print(BelowSize, " < size(") && !HasEnd)
+        Print(AtMostSize, " <= size(");
+    }
+    if (Info.Capacity)
+      OS << Separator << "capacity(" << P << ") >= " << Info.Capacity;
+    if (Info.isString())
+      OS << Separator << "strlen(" << P << ") <= " << Info.Last;
+  }
+}
+
+} // namespace
+
+State BufferBounds::entryState(const PassedBounds &From, bool IsStart) const {
   const size_t Size = Vars->Rows * (Vars->Pointers.size() + 1);
-  Reached.assign(C.Locations.size(), std::nullopt);
-  if (Vars->Rules.IsOpen || Vars->Pointers.empty() ||
-      Size * C.Locations.size() > Most)
-    return;
   State First = {Vars->Rows, std::vector<Bounds>(Size),
-                 std::vector<Measure>(Vars->Pointers.size())};
+                 std::vector<PointerInfo>(Vars->Pointers.size())};
   const auto Parameters = C.Function->parameters();
   const size_t Each = FirstNumber + Parameters.size();
   for (unsigned P = 0; P < Parameters.size(); ++P) {
@@ -92,16 +197,17 @@ void Extents::run(const PassedBounds &From, bool IsStart) {
     if (Column == Vars->ColumnOf.end())
       continue;
     if (IsStart && P == 1) { // argv[argc] is there, too
-      First.cell(Flags, Column->second) = Stays;
+      First.cell(Flags, Column->second) = NeverFreed;
       First.cell(Zero, Column->second) = BelowSize;
       if (const int Row = Vars->rowOf(Parameters[0]); Row >= 0)
         First.cell(Row, Column->second) = BelowSize;
     }
-    if (P < From.Behind.size()) {
-      const Extent &Behind = From.Behind[P];
-      Vars->setMeasure(Column->second,
-                       {Behind.Room, 0, Behind.Length, {Whole::Earlier}},
-                       First);
+    if (P < From.Extents.size()) {
+      const Extent &Extents = From.Extents[P];
+      Vars->setPointerInfo(
+          Column->second,
+          {Extents.Capacity, 0, Extents.Length, {BaseObject::Preexisting}},
+          First);
     }
     if (From.Relations.size() != Each * Parameters.size())
       continue;
@@ -116,85 +222,55 @@ void Extents::run(const PassedBounds &From, bool IsStart) {
     if (!Vars->Pointers[Column]->getType()->isPointerType())
       Vars->declare(Column, First);
 
-  std::priority_queue<LocationId, std::vector<LocationId>, std::greater<>> Work;
-  std::vector<bool> Waits(C.Locations.size());
-  std::vector<uint8_t> Times(C.Locations.size()); ///< numbers became less
-  const auto Reach = [&](LocationId L, const State &S) {
-    if (!At[L])
-      return;
-    std::optional<State> &Old = Reached[L];
-    bool IsNew = !Old;
-    if (!Old)
-      Old = S;
-    for (size_t I = 0; I < Size; ++I) {
-      Bounds &Its = Old->Relations[I];
-      const Bounds Both = Its & S.Relations[I];
-      IsNew |= Both != Its;
-      Its = Both;
-    }
-    constexpr unsigned MaxTimes = 4; // a loop that counts goes on for long
-    bool IsLess = false;
-    for (size_t I = 0; I < Vars->Pointers.size(); ++I) {
-      Measure &Its = Old->Numbers[I];
-      const Measure Both = Its.with(S.Numbers[I]);
-      if (Both == Its)
-        continue;
-      IsLess = true;
-      Its = Times[L] < MaxTimes ? Both : Measure();
-    }
-    Times[L] += IsLess && Times[L] < MaxTimes;
-    IsNew |= IsLess;
-    if (!IsNew || Waits[L])
-      return;
-    Waits[L] = true;
-    Work.push(L);
-  };
-  Reach(C.Entry, First);
-  while (!Work.empty()) {
-    const LocationId L = Work.top();
-    Work.pop();
-    Waits[L] = false;
-    for (EdgeId Id : C.Locations[L].Out) {
-      const Edge &E = C.Edges[Id];
-      if (E.Op.K == Operation::Kind::Assume) {
-        ValueState Narrowed = *At[L];
-        if (!Vars->Values.apply(E, Narrowed))
-          continue;
-      }
-      State After = *Reached[L];
-      Step(before(E), After).apply(E);
-      Reach(E.To, After);
-    }
-  }
+  return First;
 }
 
-void Extents::note(KnownValues &Known) const {
-  llvm::DenseMap<const Expr *, bool> Inside, Measured, Valued;
+void BufferBounds::run(const PassedBounds &From, bool IsStart) {
+  constexpr size_t MaxCells = 1 << 23;
+  if (Vars->Rules.IsOpen || Vars->Pointers.empty() ||
+      Vars->Rows * (Vars->Pointers.size() + 1) * C.Locations.size() >
+          MaxCells) {
+    Reached.assign(C.Locations.size(), std::nullopt);
+    return;
+  }
+  BoundsProblem Problem(*Vars, At);
+  Reached = dataflow::solve(C, Problem, entryState(From, IsStart));
+}
+
+void BufferBounds::print(raw_ostream &OS) const {
+  if (Reached[C.Entry])
+    dataflow::print(OS, C, BoundsProblem(*Vars, At), Reached);
+}
+
+void BufferBounds::record(KnownValues &Known) const {
+  llvm::DenseMap<const Expr *, bool> InBounds, Strings, Initialized;
   // Whether Pointer is an array in which all before an end has a value.
-  const auto IsWholeAt = [&](const Expr *Pointer, const Edge &E) {
+  const auto IsInitializedAt = [&](const Expr *Pointer, const Edge &E) {
     const auto Its =
         Vars->ColumnOf.find(decayedArray(asPointer(Pointer, Vars->Context)));
     return Its != Vars->ColumnOf.end() &&
-           knows(Reached[E.From]->cell(Flags, Its->second), IsWhole);
+           implies(Reached[E.From]->cell(Flags, Its->second), IsInitialized);
   };
-  const auto Note = [](auto &Into, const Expr *E, bool Is) {
+  const auto Record = [](auto &Into, const Expr *E, bool Is) {
     const auto [At, IsNew] = Into.try_emplace(E, Is);
     At->second &= Is;
   };
   for (const Edge &E : C.Edges) {
     if (!Reached[E.From])
       continue;
-    const Now N = before(E);
+    const Evaluator N = before(E);
     if (E.Op.K == Operation::Kind::Call) {
       for (const Expr *Argument : cast<CallExpr>(E.Op.Node)->arguments())
         if (Argument->getType()->isPointerType()) {
           const Expr *Key =
               asPointer(Argument, Vars->Context)->IgnoreParenImpCasts();
-          Note(Measured, Key, isText(*Argument, E));
-          Note(Valued, Key, isText(*Argument, E) && IsWholeAt(Argument, E));
-          const Extent Behind = N.measure(Argument).behind();
-          const auto [At, IsNew] = Known.Behind.try_emplace(Key, Behind);
-          At->second = At->second.with(Behind);
+          Record(Strings, Key, isString(*Argument, E));
+          Record(Initialized, Key,
+                 isString(*Argument, E) && IsInitializedAt(Argument, E));
+          const Extent Extents = N.pointerInfo(Argument).extent();
+          const auto [At, IsNew] =
+              Known.ArgumentExtents.try_emplace(Key, Extents);
+          At->second = At->second.join(Extents);
         }
       continue;
     }
@@ -205,80 +281,82 @@ void Extents::note(KnownValues &Known) const {
     const auto *U = LValue ? dyn_cast<UnaryOperator>(LValue) : nullptr;
     if (LValue && (isa<ArraySubscriptExpr, MemberExpr>(LValue) ||
                    (U && U->getOpcode() == UO_Deref)))
-      Note(Inside, LValue, N.isInside(LValue));
+      Record(InBounds, LValue, N.isInBounds(LValue));
     if (const auto *Element = dyn_cast_or_null<ArraySubscriptExpr>(LValue);
         Element && Element->getType()->isCharType())
-      Note(
-          Valued, Element,
-          IsWholeAt(Element->getBase(), E) && N.isNatural(Element->getIdx()) &&
-              knows(N.at(Element->getBase(), Element->getIdx()), AtMostLength));
+      Record(Initialized, Element,
+             IsInitializedAt(Element->getBase(), E) &&
+                 N.isNonNegative(Element->getIdx()) &&
+                 implies(N.relationAt(Element->getBase(), Element->getIdx()),
+                         AtMostLength));
   }
-  for (const auto &[E, Is] : Inside)
+  for (const auto &[E, Is] : InBounds)
     if (Is)
-      Known.Inside.insert(E);
-  for (const auto &[E, Is] : Valued)
+      Known.InBounds.insert(E);
+  for (const auto &[E, Is] : Initialized)
     if (Is)
-      Known.Valued.insert(E);
-  for (const auto &[E, Is] : Measured)
+      Known.Initialized.insert(E);
+  for (const auto &[E, Is] : Strings)
     if (Is)
-      Known.Measured.insert(E);
+      Known.StringArguments.insert(E);
 }
 
-bool Extents::isText(const Expr &Pointer, const Edge &E) const {
+bool BufferBounds::isString(const Expr &Pointer, const Edge &E) const {
   if (!Reached[E.From] || !Pointer.getType()->isPointerType())
     return false;
-  const Now N = before(E, /*IsPassed=*/true);
+  const Evaluator N = before(E, /*IsArgument=*/true);
   if (Vars->isCall(asPointer(&Pointer, Vars->Context), Trait::ReturnsText))
     return true;
   return N.range(&Pointer).Low > 0 &&
-         knows(N.at(&Pointer, nullptr), AtMostLength);
+         implies(N.relationAt(&Pointer, nullptr), AtMostLength);
 }
 
-Wide Extents::most(const Expr &Number, const Edge &E) const {
-  return Reached[E.From] ? before(E).most(&Number) : AnyValue.High;
+Wide BufferBounds::upperBound(const Expr &Number, const Edge &E) const {
+  return Reached[E.From] ? before(E).upperBound(&Number) : AnyValue.High;
 }
 
-bool Extents::isRight(const CallExpr &Call, const Edge &E) const {
+bool BufferBounds::isSafeCall(const CallExpr &Call, const Edge &E) const {
   const FunctionDecl *F = libraryCallee(Call);
   if (!F || !Reached[E.From])
     return false;
-  const Now N = before(E, /*IsPassed=*/true);
+  const Evaluator N = before(E, /*IsArgument=*/true);
   if (!F->isVariadic())
-    return N.copiesRight(Call);
+    return N.isSafeCopy(Call);
   if (!has(*F, Trait::WritesText) || F->getNumParams() != 3 ||
       !Call.getArg(1)->getType()->isIntegerType() || printfMayWriteOrFail(Call))
     return false;
   return N.range(Call.getArg(0)).Low > 0 &&
-         knows(N.at(Call.getArg(0), Call.getArg(1)), AtMostSize) &&
+         implies(N.relationAt(Call.getArg(0), Call.getArg(1)), AtMostSize) &&
          llvm::all_of(llvm::drop_begin(Call.arguments(), 3),
                       [&](const Expr *Argument) {
                         return !Argument->getType()->isPointerType() ||
-                               isText(*Argument, E);
+                               isString(*Argument, E);
                       });
 }
 
-PassedBounds Extents::passed(const CallExpr &Call, const Edge &E) const {
+PassedBounds BufferBounds::argumentBounds(const CallExpr &Call,
+                                          const Edge &E) const {
   const FunctionDecl *F = Call.getDirectCallee();
   if (!F || !Reached[E.From] || F->getNumParams() != Call.getNumArgs())
     return {};
-  const Now N = before(E, /*IsPassed=*/true);
+  const Evaluator N = before(E, /*IsArgument=*/true);
   PassedBounds Result;
   for (const Expr *Pointer : Call.arguments()) {
     const bool Is = Pointer->getType()->isPointerType();
     const bool IsNull = Is && N.range(Pointer).isNull();
-    Result.Behind.push_back(Is ? N.measure(Pointer).behind() : Extent());
+    Result.Extents.push_back(Is ? N.pointerInfo(Pointer).extent() : Extent());
     const auto Add = [&](Bounds Its) {
       Result.Relations.push_back(IsNull ? Bounds(All) : Is ? Its : Bounds(0));
     };
     Add(Is ? N.flagsOf(Pointer) : 0);
-    Add(Is ? N.at(Pointer, nullptr) : 0);
+    Add(Is ? N.relationAt(Pointer, nullptr) : 0);
     for (const Expr *Number : Call.arguments())
       Add(Is && Number->getType()->isIntegralOrEnumerationType()
-              ? N.at(Pointer, Number)
+              ? N.relationAt(Pointer, Number)
               : 0);
   }
   return Result;
 }
 
-} // namespace extents
+} // namespace bounds
 } // namespace transver

@@ -29,9 +29,9 @@
 #ifndef TRANSVER_ANALYSIS_VALUE_BUFFERBOUNDS_H
 #define TRANSVER_ANALYSIS_VALUE_BUFFERBOUNDS_H
 
-#include "cfa/CFA.h"
-#include "analysis/value/Memory.h"
 #include "analysis/value/IntervalTransfer.h"
+#include "analysis/value/Memory.h"
+#include "cfa/CFA.h"
 #include "support/Fits.h"
 #include <cstdint>
 
@@ -42,57 +42,62 @@ struct PassedBounds {
   /// For each as a pointer its flags, what 0 is there, and what each other parameter
   /// is. Empty: nothing.
   std::vector<uint8_t> Relations;
-  std::vector<Extent> Behind; ///< of each, or empty
+  std::vector<Extent> Extents; ///< of each, or empty
 
   /// What is known if one of both calls it.
   void join(const PassedBounds &O);
 };
 
-namespace extents {
+namespace bounds {
 
-class Followed;
-class Now;
+class TrackedVars;
+class Evaluator;
 struct State;
 
-class Extents {
+class BufferBounds {
 public:
   /// All have to stay. At: the values at each location of C, none where control
   /// does not come.
-  Extents(const CFA &C, clang::ASTContext &Context, const Valuation &Values,
-          llvm::ArrayRef<std::optional<ValueState>> At,
-          const MemoryRules &Rules);
-  Extents(const Extents &) = delete;
-  ~Extents();
+  BufferBounds(const CFA &C, clang::ASTContext &Context,
+               const IntervalTransfer &Values,
+               llvm::ArrayRef<std::optional<ValueState>> At,
+               const MemoryRules &Rules);
+  BufferBounds(const BufferBounds &) = delete;
+  ~BufferBounds();
 
   /// Follows the function. IsStart: its parameters are the program's arguments.
   void run(const PassedBounds &From, bool IsStart);
 
   /// Notes accesses that are inside, and arguments that are texts.
-  void note(KnownValues &Known) const;
+  void record(KnownValues &Known) const;
 
   /// Whether a text begins where Pointer leads, an argument of E's call.
-  bool isText(const clang::Expr &Pointer, const Edge &E) const;
+  bool isString(const clang::Expr &Pointer, const Edge &E) const;
   /// Whether Call, the operation of E, writes to where there is room for as much as it
   /// may write, and reads texts: nothing that the library does there can go wrong.
-  bool isRight(const clang::CallExpr &Call, const Edge &E) const;
+  bool isSafeCall(const clang::CallExpr &Call, const Edge &E) const;
   /// The largest value that Number, an operand of E's operation, can have: also if it
   /// says how long a text is.
-  Wide most(const clang::Expr &Number, const Edge &E) const;
+  Wide upperBound(const clang::Expr &Number, const Edge &E) const;
   /// What Call, the operation of E, passes.
-  PassedBounds passed(const clang::CallExpr &Call, const Edge &E) const;
+  PassedBounds argumentBounds(const clang::CallExpr &Call, const Edge &E) const;
+
+  /// Prints the state at each location.
+  void print(llvm::raw_ostream &OS) const;
 
 private:
-  Now before(const Edge &E, bool IsPassed = false) const;
+  State entryState(const PassedBounds &From, bool IsStart) const;
+  Evaluator before(const Edge &E, bool IsArgument = false) const;
 
   const CFA &C;
   llvm::ArrayRef<std::optional<ValueState>> At;
-  const std::unique_ptr<const Followed> Vars;
+  const std::unique_ptr<const TrackedVars> Vars;
   std::vector<std::optional<State>> Reached; ///< by location
 };
 
-} // namespace extents
+} // namespace bounds
 
-using extents::Extents;
+using bounds::BufferBounds;
 
 } // namespace transver
 

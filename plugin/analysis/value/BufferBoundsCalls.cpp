@@ -6,7 +6,7 @@
 
 using namespace clang;
 
-namespace transver::extents {
+namespace transver::bounds {
 
 /// Whether a function that prints to a text may give up: for wide characters.
 static bool mayFail(const CallExpr &Call) {
@@ -23,18 +23,18 @@ static bool mayFail(const CallExpr &Call) {
                       IsWide);
 }
 
-void Step::call(const CallExpr &Call) {
-  for (const VarDecl *V : Values.shared())
+void Transfer::call(const CallExpr &Call) {
+  for (const VarDecl *V : Values.trackedGlobals())
     if (const int Row = Vars.rowOf(V); Row >= 0 && Values.mayChange(Call, *V))
       setNumber(Row, nullptr);
   const FunctionDecl *F = libraryCallee(Call);
   if (!F) {
-    const FunctionDecl *Own = Call.getDirectCallee();
-    if (!Own || !Own->hasBody() ||
-        Vars.Rules.MayWrite.count(Own->getCanonicalDecl()))
+    const FunctionDecl *Callee = Call.getDirectCallee();
+    if (!Callee || !Callee->hasBody() ||
+        Vars.Rules.MayWrite.count(Callee->getCanonicalDecl()))
       overwrite({});
-    if (!Own || !Own->hasBody() ||
-        Vars.Rules.MayFree.count(Own->getCanonicalDecl()))
+    if (!Callee || !Callee->hasBody() ||
+        Vars.Rules.MayFree.count(Callee->getCanonicalDecl()))
       release();
     return;
   }
@@ -58,8 +58,8 @@ void Step::call(const CallExpr &Call) {
       Vars.Rules.MayWrite.count(F->getCanonicalDecl()))
     overwrite({});
   for (unsigned I = 0; I < Call.getNumArgs(); ++I) {
-    const Expr *Given = Call.getArg(I);
-    if (const VarDecl *V = lentVariable(Given)) {
+    const Expr *Argument = Call.getArg(I);
+    if (const VarDecl *V = addressedVariable(Argument)) {
       if (const int Row = Vars.rowOf(V); Row >= 0)
         setNumber(Row, nullptr);
       if (const auto Found = Vars.ColumnOf.find(V);
@@ -67,7 +67,7 @@ void Step::call(const CallExpr &Call) {
         To.clear(Found->second);
     }
     const QualType T = I < F->getNumParams() ? F->getParamDecl(I)->getType()
-                                             : Given->getType();
+                                             : Argument->getType();
     // (A structure may say where else something is written.)
     if (!T->isPointerType() || (T->getPointeeType().isConstQualified() &&
                                 !T->getPointeeType()->isRecordType()))
@@ -82,18 +82,18 @@ void Step::call(const CallExpr &Call) {
         has(*F, Trait::CutsText))
       continue;
     // (What is no text may hold pointers to where something is written.)
-    const bool StaysThere =
+    const bool WritesOnlyThere =
         has(*F, Trait::WritesBytes) || has(*F, Trait::CopiesPart) ||
-        asPointer(Given, Context)->getType()->getPointeeType()->isCharType();
-    overwrite(StaysThere ? N.measure(Given).In : Whole());
+        asPointer(Argument, Context)->getType()->getPointeeType()->isCharType();
+    overwrite(WritesOnlyThere ? N.pointerInfo(Argument).Base : BaseObject());
   }
-  if (const VarDecl *End = toldEnd(Call); // it leads into the text
-      End && Values.isEndTold(Call, N.V))
+  if (const VarDecl *End = endPointerVariable(Call); // it leads into the text
+      End && Values.setsEndPointer(Call, N.V))
     if (const auto Found = Vars.ColumnOf.find(End);
         Found != Vars.ColumnOf.end()) {
       To.clear(Found->second);
-      if (!Vars.namesInner(Call.getArg(0)) &&
-          knows(N.at(Call.getArg(0), nullptr), AtMostLength)) {
+      if (!Vars.mentionsInnerScope(Call.getArg(0)) &&
+          implies(N.relationAt(Call.getArg(0), nullptr), AtMostLength)) {
         To.cell(Zero, Found->second) = AtMostLength;
         To.cell(Flags, Found->second) = N.flagsOf(Call.getArg(0));
       }
@@ -109,15 +109,15 @@ void Step::call(const CallExpr &Call) {
   if (Length != Extent::Unbounded ||
       (has(*F, Trait::WritesText) &&
        (!HasSize || N.range(Call.getArg(1)).Low > 0))) {
-    learnEnd(Column, Length);
+    addTerminator(Column, Length);
     const bool IsNew =
         has(*F, Trait::WritesText) && !has(*F, Trait::AppendsText);
     if (IsNew || (has(*F, Trait::AppendsText) &&
-                  knows(N.S.cell(Flags, Column), IsWhole)))
-      To.cell(Flags, Column) |= IsWhole;
+                  implies(N.S.cell(Flags, Column), IsInitialized)))
+      To.cell(Flags, Column) |= IsInitialized;
     else
-      To.cell(Flags, Column) &= ~IsWhole;
+      To.cell(Flags, Column) &= ~IsInitialized;
   }
 }
 
-} // namespace transver::extents
+} // namespace transver::bounds

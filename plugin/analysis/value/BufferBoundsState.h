@@ -11,100 +11,103 @@
 
 #include "analysis/value/BufferBounds.h"
 
-namespace transver::extents {
+namespace transver::bounds {
 
 /// What x is for p, with what follows from it.
 using Bounds = uint8_t;
 enum : uint8_t {
   AtMostSize = 1,
   BelowSize = 2 | AtMostSize,
-  AtMostBehind = 4 | AtMostSize,               ///< an end is at x - 1 or behind
-  AtMostLength = 8 | AtMostBehind | BelowSize, ///< at x or behind
-  BelowLength = 16 | AtMostLength,             ///< behind x
+  AtMostLengthPlusOne = 4 | AtMostSize, ///< an end is at x - 1 or behind
+  AtMostLength = 8 | AtMostLengthPlusOne | BelowSize, ///< at x or behind
+  BelowLength = 16 | AtMostLength,                    ///< behind x
   All = 0xff ///< of a null pointer, which leads nowhere
 };
 /// Flags of a pointer: what it leads to is never released; nobody writes there what
 /// is no end of a text; of an array: all before the end that is known has a value.
-enum : uint8_t { Stays = 1, IsGivenText = 2, IsWhole = 4 };
+enum : uint8_t { NeverFreed = 1, IsStableString = 2, IsInitialized = 4 };
 /// Of a number: it is not negative, or more than 0.
-enum : uint8_t { IsNatural = 1, IsPositive = 2 | IsNatural };
+enum : uint8_t { IsNonNegative = 1, IsPositive = 2 | IsNonNegative };
 /// The rows before those of numbers.
 enum : unsigned { Flags, Zero, FirstNumber };
 
-inline bool knows(uint8_t X, uint8_t Wanted) { return (X & Wanted) == Wanted; }
+inline bool implies(uint8_t X, uint8_t Wanted) {
+  return (X & Wanted) == Wanted;
+}
 
 /// Of x + 1, if that is known of x.
-inline uint8_t next(uint8_t X) {
-  return (knows(X, BelowLength) ? AtMostLength : 0) |
-         (knows(X, AtMostLength) ? AtMostBehind : 0) |
-         (knows(X, BelowSize) ? AtMostSize : 0);
+inline uint8_t plusOne(uint8_t X) {
+  return (implies(X, BelowLength) ? AtMostLength : 0) |
+         (implies(X, AtMostLength) ? AtMostLengthPlusOne : 0) |
+         (implies(X, BelowSize) ? AtMostSize : 0);
 }
 /// Of x - 1, and of what is less than x.
-inline uint8_t previous(uint8_t X) {
-  return (knows(X, AtMostLength) ? BelowLength : 0) |
-         (knows(X, AtMostBehind) ? AtMostLength : 0) |
-         (knows(X, AtMostSize) ? BelowSize : 0);
+inline uint8_t minusOne(uint8_t X) {
+  return (implies(X, AtMostLength) ? BelowLength : 0) |
+         (implies(X, AtMostLengthPlusOne) ? AtMostLength : 0) |
+         (implies(X, AtMostSize) ? BelowSize : 0);
 }
-inline uint8_t moved(uint8_t X, Wide By) {
-  constexpr Wide Most = 4;
-  if (By > Most)
+inline uint8_t addOffset(uint8_t X, Wide By) {
+  constexpr Wide Limit = 4;
+  if (By > Limit)
     return 0;
   for (; By > 0; --By)
-    X = next(X);
+    X = plusOne(X);
   if (By < 0)
-    X = previous(X);
+    X = minusOne(X);
   return X;
 }
 
 /// What a pointer leads into. What a function made or named itself is apart from all
 /// that was there before it began, and from what something else is.
-struct Whole {
+struct BaseObject {
   enum Kind : uint8_t {
-    Nothing, ///< of a null pointer
+    Null, ///< of a null pointer
     Any,
-    Earlier, ///< what a parameter leads to
-    Static,  ///< a variable or text that is there all the time
-    Own      ///< a variable of this call, or what an expression allocates in it
+    Preexisting, ///< what a parameter leads to
+    Static,      ///< a variable or text that is there all the time
+    Local ///< a variable of this call, or what an expression allocates in it
   };
   Kind K = Any;
-  const void *Which = nullptr;
+  const void *Id = nullptr;
 
-  bool operator==(const Whole &O) const { return K == O.K && Which == O.Which; }
-  bool isApartFrom(const Whole &O) const {
-    return K == Nothing || O.K == Nothing ||
-           (K != Any && O.K != Any && Which != O.Which &&
-            (K == Own || O.K == Own || (K == Static && O.K == Static)));
+  bool operator==(const BaseObject &O) const { return K == O.K && Id == O.Id; }
+  bool isDisjointFrom(const BaseObject &O) const {
+    return K == Null || O.K == Null ||
+           (K != Any && O.K != Any && Id != O.Id &&
+            (K == Local || O.K == Local || (K == Static && O.K == Static)));
   }
 };
 
 /// A pointer in numbers: Room bytes follow at least, and an end of a text is at First,
 /// at Last or between them.
-struct Measure {
-  uint64_t Room = 0, First = 0, Last = Extent::Unbounded;
-  Whole In;
+struct PointerInfo {
+  uint64_t Capacity = 0, First = 0, Last = Extent::Unbounded;
+  BaseObject Base;
 
-  static Measure ofNull() { return {~uint64_t(0), 0, 0, {Whole::Nothing}}; }
-  bool isText() const { return Last != Extent::Unbounded; }
-  Extent behind() const { return {Room, Last}; }
-  bool operator==(const Measure &O) const {
-    return Room == O.Room && First == O.First && Last == O.Last && In == O.In;
+  static PointerInfo null() { return {~uint64_t(0), 0, 0, {BaseObject::Null}}; }
+  bool isString() const { return Last != Extent::Unbounded; }
+  Extent extent() const { return {Capacity, Last}; }
+  bool operator==(const PointerInfo &O) const {
+    return Capacity == O.Capacity && First == O.First && Last == O.Last &&
+           Base == O.Base;
   }
-  Measure with(const Measure &O) const {
-    if (In.K == Whole::Nothing)
+  PointerInfo join(const PointerInfo &O) const {
+    if (Base.K == BaseObject::Null)
       return O;
-    if (O.In.K == Whole::Nothing)
+    if (O.Base.K == BaseObject::Null)
       return *this;
-    return {std::min(Room, O.Room), std::min(First, O.First),
-            std::max(Last, O.Last), In == O.In ? In : Whole()};
+    return {std::min(Capacity, O.Capacity), std::min(First, O.First),
+            std::max(Last, O.Last), Base == O.Base ? Base : BaseObject()};
   }
   /// There is an end at a place from From to To.
-  void learnEnd(uint64_t From, uint64_t To) {
+  void addTerminator(uint64_t From, uint64_t To) {
     if (To < Last) {
       First = From;
       Last = To;
     }
   }
-  void forgetEnd() {
+  void forgetTerminator() {
     First = 0;
     Last = Extent::Unbounded;
   }
@@ -114,7 +117,7 @@ struct State {
   unsigned Rows;
   /// By pointers: for each its flags, 0, and each number; and the signs of numbers.
   std::vector<Bounds> Relations;
-  std::vector<Measure> Numbers; ///< of each pointer
+  std::vector<PointerInfo> Infos; ///< of each pointer
 
   Bounds &cell(unsigned Row, unsigned Column) {
     return Relations[Column * Rows + Row];
@@ -125,18 +128,18 @@ struct State {
   /// Nothing is known of that pointer.
   void clear(unsigned Column) {
     std::fill_n(Relations.begin() + Column * Rows, Rows, 0);
-    Numbers[Column] = {};
+    Infos[Column] = {};
   }
 };
 
 /// The variables of a function that are followed: pointers are columns, numbers rows.
-class Followed {
+class TrackedVars {
 public:
-  Followed(const CFA &C, clang::ASTContext &Context, const Valuation &Values,
-           const MemoryRules &Rules);
+  TrackedVars(const CFA &C, clang::ASTContext &Context,
+              const IntervalTransfer &Values, const MemoryRules &Rules);
 
   clang::ASTContext &Context;
-  const Valuation &Values;
+  const IntervalTransfer &Values;
   const MemoryRules &Rules;
   std::vector<const clang::VarDecl *> Pointers; ///< with arrays of characters
   llvm::DenseMap<const clang::VarDecl *, unsigned> ColumnOf, RowOf;
@@ -147,76 +150,78 @@ public:
 
   /// The variable whose value the lvalue E, which was read, still has.
   const clang::VarDecl *variableAt(const clang::Expr *E) const {
-    return Values.isOutdated(E) ? nullptr : namedVariable(E);
+    return Values.isClobbered(E) ? nullptr : namedVariable(E);
   }
   /// Whether E is a call of such a function whose result is still right.
   bool isCall(const clang::Expr *E, Trait T) const {
-    return !Values.isOutdated(E) && isCallOf(E, T);
+    return !Values.isClobbered(E) && isCallOf(E, T);
   }
   // -1: it has none.
   int columnOf(const clang::Expr *Pointer) const;
   int rowOf(const clang::VarDecl *V) const;
   int rowAt(const clang::Expr *E) const { return rowOf(variableAt(E)); }
 
-  Whole wholeOf(const clang::VarDecl &V) const;
-  bool namesInner(const clang::Stmt *E) const;
-  bool overflowsFirst(clang::QualType T) const;
-  bool mayWrap(clang::QualType T, const Range &Before, Wide By) const;
+  BaseObject baseOf(const clang::VarDecl &V) const;
+  bool mentionsInnerScope(const clang::Stmt *E) const;
+  bool isOverflowUndefined(clang::QualType T) const;
+  bool mayWrap(clang::QualType T, const AbstractValue &Before, Wide By) const;
   void declare(unsigned Column, State &S) const;
-  void setMeasure(unsigned Column, Measure Its, State &S) const;
+  void setPointerInfo(unsigned Column, PointerInfo Its, State &S) const;
 };
 
 /// A state with the values there: what expressions are in it.
-class Now {
+class Evaluator {
 public:
-  /// IsPassed: to a function, which ends before the caller's variables do.
-  Now(const Followed &Vars, const State &S, const ValueState &V,
-      bool IsPassed = false)
-      : Vars(Vars), S(S), V(V), IsPassed(IsPassed) {}
+  /// IsArgument: to a function, which ends before the caller's variables do.
+  Evaluator(const TrackedVars &Vars, const State &S, const ValueState &V,
+            bool IsArgument = false)
+      : Vars(Vars), S(S), V(V), IsArgument(IsArgument) {}
 
-  const Followed &Vars;
+  const TrackedVars &Vars;
   const State &S;
   const ValueState &V;
 
-  Range range(const clang::Expr *E) const {
-    return IsPassed ? Values.passed(E, V) : Values.valueOf(E, V);
+  AbstractValue range(const clang::Expr *E) const {
+    return IsArgument ? Values.evaluateArgument(E, V) : Values.valueOf(E, V);
   }
 
   // ExtentsValues.cpp: what expressions are for a pointer.
-  const clang::Expr *asNumber(const clang::Expr *E) const;
+  const clang::Expr *stripValueCasts(const clang::Expr *E) const;
   /// Whether E is not negative, if no signed operation before it overflows.
-  bool isNatural(const clang::Expr *E) const;
+  bool isNonNegative(const clang::Expr *E) const;
   uint8_t signOf(const clang::Expr *E) const;
-  Bounds ofNumber(const clang::Expr *E, unsigned Column) const;
-  Bounds at(const clang::Expr *Pointer, const clang::Expr *Index) const;
+  Bounds relationOf(const clang::Expr *E, unsigned Column) const;
+  Bounds relationAt(const clang::Expr *Pointer, const clang::Expr *Index) const;
   Bounds flagsOf(const clang::Expr *Pointer) const;
-  bool isInside(const clang::Expr *LValue) const;
+  bool isInBounds(const clang::Expr *LValue) const;
 
   // ExtentsNumbers.cpp: what follows at a pointer, in numbers.
-  Whole wholeAt(const clang::Expr *LValue) const;
-  Measure measure(const clang::Expr *Pointer) const;
-  Wide most(const clang::Expr *Number) const;
-  bool copiesRight(const clang::CallExpr &Call) const;
+  BaseObject baseAt(const clang::Expr *LValue) const;
+  PointerInfo pointerInfo(const clang::Expr *Pointer) const;
+  Wide upperBound(const clang::Expr *Number) const;
+  bool isSafeCopy(const clang::CallExpr &Call) const;
   uint64_t lengthAfter(const clang::CallExpr &Call) const;
 
 private:
   bool isElement(const clang::Expr *Pointer, const clang::Expr *Index) const;
-  Measure ofCall(const clang::CallExpr &Call) const;
-  bool isWithEnd(const clang::Expr *Size, const clang::Expr *Text) const;
+  PointerInfo infoOfCall(const clang::CallExpr &Call) const;
+  bool isStrlenPlusOne(const clang::Expr *Size,
+                       const clang::Expr *String) const;
 
-  const bool IsPassed;
+  const bool IsArgument;
   clang::ASTContext &Context = Vars.Context;
-  const Valuation &Values = Vars.Values;
+  const IntervalTransfer &Values = Vars.Values;
 };
 
 /// From, the value of a pointer, moved by as many objects of Size bytes as By says.
-Measure advanced(const Measure &From, const Range &By, uint64_t Size);
+PointerInfo advanced(const PointerInfo &From, const AbstractValue &By,
+                     uint64_t Size);
 
 /// What an operation or a condition changes (ExtentsSteps.cpp, ExtentsCalls.cpp).
-class Step {
+class Transfer {
 public:
   /// To is a copy of N's state.
-  Step(const Now &N, State &To) : N(N), To(To) {}
+  Transfer(const Evaluator &N, State &To) : N(N), To(To) {}
 
   void apply(const Edge &E);
   void assume(const clang::Expr *Condition, bool Truth);
@@ -225,22 +230,23 @@ private:
   void setNumber(unsigned Row, const clang::Expr *Value);
   void allocate(unsigned Column, const clang::Expr *Bytes, uint64_t Size);
   void setPointer(unsigned Column, const clang::Expr *Value);
-  void isLess(const clang::Expr *Less, const clang::Expr *More, bool Strictly);
-  void isNotEnd(const clang::Expr *Character);
-  void isGiven(const clang::Expr *Pointer);
-  void learnEnd(unsigned Column, uint64_t Last);
-  void overwrite(const Whole &Where, bool KeepsEnds = false);
+  void assumeLess(const clang::Expr *Less, const clang::Expr *More,
+                  bool Strictly);
+  void assumeNotTerminator(const clang::Expr *Character);
+  void assumeNonNull(const clang::Expr *Pointer);
+  void addTerminator(unsigned Column, uint64_t Last);
+  void overwrite(const BaseObject &Where, bool KeepsTerminator = false);
   void release();
   void store(const clang::Expr *LValue, const clang::Expr *Value);
   void call(const clang::CallExpr &Call);
 
-  const Now &N;
+  const Evaluator &N;
   State &To;
-  const Followed &Vars = N.Vars;
+  const TrackedVars &Vars = N.Vars;
   clang::ASTContext &Context = Vars.Context;
-  const Valuation &Values = Vars.Values;
+  const IntervalTransfer &Values = Vars.Values;
 };
 
-} // namespace transver::extents
+} // namespace transver::bounds
 
 #endif

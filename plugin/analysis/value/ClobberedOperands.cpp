@@ -13,13 +13,13 @@ namespace transver {
 namespace {
 
 /// What an expression may change.
-struct Changed {
+struct Modifications {
   llvm::SmallVector<const VarDecl *, 2> Variables;
   bool Memory = false;   ///< what pointers lead to
   bool Releases = false; ///< some of it
 
-  bool isNone() const { return Variables.empty() && !Memory; }
-  void add(const Changed &O) {
+  bool empty() const { return Variables.empty() && !Memory; }
+  void add(const Modifications &O) {
     for (const VarDecl *V : O.Variables)
       write(V);
     Memory |= O.Memory;
@@ -32,15 +32,15 @@ struct Changed {
   }
 };
 
-class OutdatedFinder {
+class ClobberFinder {
 public:
-  explicit OutdatedFinder(const MemoryRules *Rules) : Rules(Rules) {}
+  explicit ClobberFinder(const MemoryRules *Rules) : Rules(Rules) {}
 
   /// Finds what is outdated in S, and says what S changes; of statements only if they
   /// are a part of an expression.
-  Changed visit(const Stmt *S) {
-    Changed All;
-    llvm::SmallVector<std::pair<const Stmt *, Changed>, 4> Operands;
+  Modifications visit(const Stmt *S) {
+    Modifications All;
+    llvm::SmallVector<std::pair<const Stmt *, Modifications>, 4> Operands;
     IsInExpression += isa<StmtExpr>(S);
     forEachChild(S, [&](const Stmt *Child) {
       if (Child)
@@ -51,14 +51,15 @@ public:
     if (!isa<Expr>(S) && !IsInExpression)
       return All;
     const auto *B = dyn_cast<BinaryOperator>(S);
-    const bool AreKept = isa<CallExpr, ArraySubscriptExpr>(S) ||
-                         (B && !B->isLogicalOp() && B->getOpcode() != BO_Comma);
+    const bool KeepsOperands =
+        isa<CallExpr, ArraySubscriptExpr>(S) ||
+        (B && !B->isLogicalOp() && B->getOpcode() != BO_Comma);
     if (B && takesRightFirst(*B))
       std::reverse(Operands.begin(), Operands.end());
-    for (const auto &[Operand, Its] : llvm::reverse(Operands)) {
-      if (AreKept && !All.isNone())
+    for (const auto &[Operand, Modified] : llvm::reverse(Operands)) {
+      if (KeepsOperands && !All.empty())
         mark(Operand, All);
-      All.add(Its);
+      All.add(Modified);
     }
     if (B && B->isAssignmentOp())
       All.write(namedVariable(B->getLHS()));
@@ -72,31 +73,33 @@ public:
     return All;
   }
 
-  llvm::DenseSet<const Expr *> Those;
+  llvm::DenseSet<const Expr *> Clobbered;
 
 private:
-  void addCall(const CallExpr &Call, Changed &All) const {
-    const FunctionDecl *F = libraryCallee(Call), *Own = Call.getDirectCallee();
+  void addCall(const CallExpr &Call, Modifications &All) const {
+    const FunctionDecl *F = libraryCallee(Call),
+                       *Callee = Call.getDirectCallee();
     All.Releases |=
         F ? mayRelease(*F) ||
                 (Rules && Rules->MayFree.count(F->getCanonicalDecl()))
-          : !Own || !Own->hasBody() || !Rules ||
-                Rules->MayFree.count(Own->getCanonicalDecl());
-    const External What = F ? externalOf(*F) : External::Stateful;
-    All.Memory |= What != External::Pure && What != External::Output &&
-                  What != External::Fresh && What != External::Allocates;
+          : !Callee || !Callee->hasBody() || !Rules ||
+                Rules->MayFree.count(Callee->getCanonicalDecl());
+    const External Kind = F ? externalOf(*F) : External::Stateful;
+    All.Memory |= Kind != External::Pure && Kind != External::Output &&
+                  Kind != External::Fresh && Kind != External::Allocates;
   }
 
   /// (A call may write to each variable of file scope.)
-  static bool isChanged(const VarDecl *V, const Changed &By) {
+  static bool isChanged(const VarDecl *V, const Modifications &By) {
     return V && (llvm::is_contained(By.Variables, V) ||
                  (By.Memory && V->hasGlobalStorage()));
   }
 
   /// By is changed after S was evaluated.
-  void mark(const Stmt *S, const Changed &By) {
+  void mark(const Stmt *S, const Modifications &By) {
     // (Once is enough, but for other variables.)
-    if (By.Variables.empty() && !By.Releases && !HasMemory.insert(S).second)
+    if (By.Variables.empty() && !By.Releases &&
+        !MarkedForMemory.insert(S).second)
       return;
     if (const auto *E = dyn_cast<Expr>(S)) {
       const bool IsMemory = isa<CallExpr, ArraySubscriptExpr, MemberExpr>(E) ||
@@ -104,7 +107,7 @@ private:
                              cast<UnaryOperator>(E)->getOpcode() == UO_Deref);
       if (IsMemory ? E->getType()->isRecordType() ? By.Releases : By.Memory
                    : isa<DeclRefExpr>(E) && isChanged(namedVariable(E), By))
-        Those.insert(E);
+        Clobbered.insert(E);
     }
     forEachChild(S, [&](const Stmt *Child) {
       if (Child)
@@ -114,17 +117,18 @@ private:
   }
 
   const MemoryRules *Rules;
-  llvm::DenseSet<const Stmt *> HasMemory; ///< where By.Memory has been seen
+  llvm::DenseSet<const Stmt *>
+      MarkedForMemory; ///< where By.Memory has been seen
   unsigned IsInExpression = 0;
 };
 
 } // namespace
 
-llvm::DenseSet<const Expr *> outdatedIn(const Stmt &Body,
-                                        const MemoryRules *Rules) {
-  OutdatedFinder Find(Rules);
+llvm::DenseSet<const Expr *> findClobberedOperands(const Stmt &Body,
+                                                   const MemoryRules *Rules) {
+  ClobberFinder Find(Rules);
   Find.visit(&Body);
-  return std::move(Find.Those);
+  return std::move(Find.Clobbered);
 }
 
 } // namespace transver

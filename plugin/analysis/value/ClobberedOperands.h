@@ -21,8 +21,8 @@ namespace transver {
 /// In Body, by what an operation finds changed: names of variables, elements, members and
 /// what pointers lead to, calls whose result depends on memory; of structures, those that
 /// may be released. Rules may be null: then these are of no interest.
-llvm::DenseSet<const clang::Expr *> outdatedIn(const clang::Stmt &Body,
-                                               const MemoryRules *Rules);
+llvm::DenseSet<const clang::Expr *>
+findClobberedOperands(const clang::Stmt &Body, const MemoryRules *Rules);
 
 } // namespace transver
 

@@ -1,15 +1,22 @@
-//===- IntervalAnalysis.h - What variables can hold where they are read -*- C++ -*-===//
+//===- IntervalAnalysis.h - Interval analysis -------------------*- C++ -*-===//
 //
-// Most operations of a program cannot go wrong, and one sees why a few lines above:
-// `i++` below `i < n` fits, `p->next` behind `if (!p) return` has an object, `a[i]`
-// in `for (i = 0; i < 8; i++)` is inside. What is known so needs no assertion, and
-// no engine that has to find out.
+// Many checks are redundant because of a nearby condition: `i++` under `i < n`
+// cannot overflow, `p->next` after `if (!p) return` does not dereference null,
+// and `a[i]` in `for (i = 0; i < 8; i++)` is in bounds. This analysis computes
+// the facts that let the weaver discharge such checks without a verifier.
 //
-// This is interval analysis (Cousot and Cousot, 1977) of the variables of a
-// function whose address nobody has, over its control-flow automaton: conditions
-// narrow, loop heads widen to the constants of the function. A pointer is a number
-// here: what is of interest is whether it can be 0. Numbers that overflow may have
-// any value then, and a pointer that was followed was none that is null.
+// It is an interval analysis (Cousot and Cousot, 1977) over the control-flow
+// automaton of each function, with threshold widening and narrowing. It tracks
+// integer and pointer variables whose address does not escape. A pointer is
+// treated as an integer of which only nullness matters. Return values, globals
+// and arguments are propagated between functions context-insensitively.
+//
+// The result over-approximates all executions up to their first null
+// dereference or division by zero: afterward, the pointer or divisor is assumed
+// to be non-zero. An operation that may overflow yields any value of its type.
+// Floating-point values, integers wider than 64 bits and the contents of
+// mutable memory are not tracked. FunctionIntervals.h lists the constructs that
+// disable the analysis of a function.
 //
 //===----------------------------------------------------------------------===//
 
@@ -23,13 +30,21 @@ namespace transver {
 
 class UnitCFAs;
 
-/// Whose callers are all in the unit.
-enum class Callers { OfStatic, All };
+/// The functions whose callers are all in the translation unit.
+enum class KnownCallers { StaticOnly, All };
 
-/// What is known of the variables that the unit reads. Sample, if it is not null,
-/// calls functions with some of the values that others may pass.
-KnownValues valuesOf(UnitCFAs &Unit, Callers Here,
-                     const clang::FunctionDecl *Sample);
+/// Streams to which the states of the analyses are printed, if not null.
+struct ValueDumps {
+  llvm::raw_ostream *Intervals = nullptr;
+  llvm::raw_ostream *Buffers = nullptr; ///< See BufferBounds.h.
+};
+
+/// Runs the interval and buffer bounds analyses on all functions of \p Unit.
+/// \p Sample, if not null, is a harness that passes only some of the possible
+/// arguments; no facts are derived from its calls.
+KnownValues analyzeValues(UnitCFAs &Unit, KnownCallers Callers,
+                          const clang::FunctionDecl *Sample,
+                          const ValueDumps &Dumps = {});
 
 } // namespace transver
 

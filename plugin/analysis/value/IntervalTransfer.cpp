@@ -11,34 +11,35 @@ using namespace clang;
 
 namespace transver {
 
-const VarDecl *lentVariable(const Expr *E) {
+const VarDecl *addressedVariable(const Expr *E) {
   const auto *Place = dyn_cast<UnaryOperator>(E->IgnoreParenCasts());
   return Place && Place->getOpcode() == UO_AddrOf
              ? namedVariable(Place->getSubExpr())
              : nullptr;
 }
 
-bool handsOutLine(const Expr *E) {
+bool isGetlineCall(const Expr *E) {
   return isCallOf(E, Trait::AllocatesAt1) && isCallOf(E, Trait::TakesUnlessEnd);
 }
 
-const VarDecl *lineIn(const Expr *E) {
+const VarDecl *getlineBuffer(const Expr *E) {
   for (E = E->IgnoreParenImpCasts(); isa<BinaryOperator>(E);
        E = cast<BinaryOperator>(E)->getRHS()->IgnoreParenImpCasts())
     if (cast<BinaryOperator>(E)->getOpcode() != BO_Assign)
       return nullptr;
-  return handsOutLine(E) ? lentVariable(cast<CallExpr>(E)->getArg(0)) : nullptr;
+  return isGetlineCall(E) ? addressedVariable(cast<CallExpr>(E)->getArg(0))
+                          : nullptr;
 }
 
-static bool isLibrarys(const VarDecl &V, StringRef Name) {
+static bool isLibraryVariable(const VarDecl &V, StringRef Name) {
   return V.hasExternalFormalLinkage() && V.getIdentifier() &&
          V.getName() == Name;
 }
-bool isOptarg(const VarDecl &V) { return isLibrarys(V, "optarg"); }
-bool isOptind(const VarDecl &V) { return isLibrarys(V, "optind"); }
+bool isOptarg(const VarDecl &V) { return isLibraryVariable(V, "optarg"); }
+bool isOptind(const VarDecl &V) { return isLibraryVariable(V, "optind"); }
 
 /// Whether getopt() has found a word for the option Letter, as its Call says.
-static bool wantsWord(const Expr *Call, Wide Letter) {
+static bool takesArgument(const Expr *Call, Wide Letter) {
   const auto *Letters =
       dyn_cast<StringLiteral>(cast<CallExpr>(Call->IgnoreParenImpCasts())
                                   ->getArg(2)
@@ -46,84 +47,87 @@ static bool wantsWord(const Expr *Call, Wide Letter) {
   if (!Letters || Letters->getCharByteWidth() != 1 || Letter <= ' ' ||
       Letter > '~' || Letter == ':')
     return false;
-  const StringRef Behind = Letters->getString().split(char(Letter)).second;
-  return compat::startsWith(Behind, ":") && !compat::startsWith(Behind, "::");
+  const StringRef Rest = Letters->getString().split(char(Letter)).second;
+  return compat::startsWith(Rest, ":") && !compat::startsWith(Rest, "::");
 }
 
 bool onlyBorrows(const CallExpr &Call) {
   // (What it returns may lead there; whom it calls may remember.)
-  return (isCallOf(&Call, Trait::Forgets) || handsOutLine(&Call)) &&
+  return (isCallOf(&Call, Trait::Forgets) || isGetlineCall(&Call)) &&
          !Call.getType()->isPointerType() &&
          llvm::none_of(Call.arguments(), [](const Expr *Argument) {
            return Argument->getType()->isFunctionPointerType();
          });
 }
 
-const VarDecl *toldEnd(const CallExpr &Call) {
+const VarDecl *endPointerVariable(const CallExpr &Call) {
   if (!isCallOf(&Call, Trait::TellsEnd) || Call.getNumArgs() < 2)
     return nullptr;
-  const VarDecl *V = lentVariable(Call.getArg(1));
+  const VarDecl *V = addressedVariable(Call.getArg(1));
   return V && V->getType()->isPointerType() ? V : nullptr;
 }
 
-bool Valuation::follow(const VarDecl &V) {
-  if (!Numbers.try_emplace(&V, Types.size()).second)
+bool IntervalTransfer::track(const VarDecl &V) {
+  if (!Slots.try_emplace(&V, Types.size()).second)
     return false;
   Types.push_back(V.getType());
   if (V.hasGlobalStorage())
-    Shared.push_back(&V);
+    TrackedGlobals.push_back(&V);
   return true;
 }
 
-bool Valuation::mayChange(const CallExpr &Call, const VarDecl &V) const {
+bool IntervalTransfer::mayChange(const CallExpr &Call, const VarDecl &V) const {
   const FunctionDecl *F = Call.getDirectCallee();
-  return !F || Fixed.Shared.find(&V)->second.IsOpen ||
+  return !F || Globals.Mutable.find(&V)->second.HasCallbackWriter ||
          F->hasAttr<AliasAttr>() || F->hasAttr<WeakRefAttr>() ||
-         Fixed.Shared.find(&V)->second.Writers.count(F->getCanonicalDecl()) ||
+         Globals.Mutable.find(&V)->second.Writers.count(
+             F->getCanonicalDecl()) ||
          llvm::any_of(Call.arguments(), [](const Expr *Argument) {
            return Argument->getType()->isFunctionPointerType();
          });
 }
 
-int Valuation::numberOf(const Expr *E) const {
-  return numberOf(namedVariable(E));
+int IntervalTransfer::slotOf(const Expr *E) const {
+  return slotOf(namedVariable(E));
 }
 
 const Expr *CommandLine::indexOf(const Expr *E) const {
   const auto *Element = dyn_cast<ArraySubscriptExpr>(E->IgnoreParens());
-  return Words && Element &&
+  return Argv && Element &&
                  namedVariable(Element->getBase()->IgnoreParenImpCasts()) ==
-                     Words
+                     Argv
              ? Element->getIdx()
              : nullptr;
 }
 
-const VarDecl *FixedValues::letterOf(const Expr *E) const {
-  const VarDecl *V = Options ? namedVariable(E) : nullptr;
-  return V && isOptarg(*V) ? namedVariable(Options->getLHS()) : nullptr;
+const VarDecl *GlobalValues::optionLetterFor(const Expr *E) const {
+  const VarDecl *V = GetoptAssignment ? namedVariable(E) : nullptr;
+  return V && isOptarg(*V) ? namedVariable(GetoptAssignment->getLHS())
+                           : nullptr;
 }
 
-bool FixedValues::isCountOfOptions(const Expr *E) const {
-  const VarDecl *V = CountsOptions ? namedVariable(E) : nullptr;
+bool GlobalValues::isBoundedOptind(const Expr *E) const {
+  const VarDecl *V = OnlyGetoptWritesOptind ? namedVariable(E) : nullptr;
   return V && isOptind(*V);
 }
 
 /// Adds to All the numbers, or the pointers, that a constant with the initialiser
 /// Init has; false if they are not known.
-static bool addHeld(const Valuation &Values, const Expr *Init, bool OfPointers,
-                    std::optional<Range> &All) {
-  const auto Add = [&](Range R) {
-    All = All ? All->with(R) : R;
+static bool joinInitializer(const IntervalTransfer &Values, const Expr *Init,
+                            bool WantPointers,
+                            std::optional<AbstractValue> &All) {
+  const auto Add = [&](AbstractValue R) {
+    All = All ? All->join(R) : R;
     return true;
   };
   const QualType T = Init->getType();
-  if (const auto *Text = dyn_cast<StringLiteral>(Init)) {
-    if (OfPointers)
+  if (const auto *String = dyn_cast<StringLiteral>(Init)) {
+    if (WantPointers)
       return true;
-    for (unsigned I = 0; I < Text->getLength(); ++I) {
-      const Wide Value = Text->getCharByteWidth() == 1
-                             ? (signed char)Text->getCodeUnit(I)
-                             : Wide(Text->getCodeUnit(I));
+    for (unsigned I = 0; I < String->getLength(); ++I) {
+      const Wide Value = String->getCharByteWidth() == 1
+                             ? (signed char)String->getCodeUnit(I)
+                             : Wide(String->getCodeUnit(I));
       if (Value < 0)
         return false;
       Add({Value, Value});
@@ -138,62 +142,65 @@ static bool addHeld(const Valuation &Values, const Expr *Init, bool OfPointers,
     if (List->hasArrayFiller() || !List->getNumInits())
       Add({0, 0});
     return llvm::all_of(List->inits(), [&](const Expr *Each) {
-      return Each ? addHeld(Values, Each, OfPointers, All) : Add({0, 0});
+      return Each ? joinInitializer(Values, Each, WantPointers, All)
+                  : Add({0, 0});
     });
   }
   if (isa<ImplicitValueInitExpr>(Init))
     return Add({0, 0});
   if (T->isRecordType() || T->isArrayType())
     return false;
-  if (OfPointers ? T->isPointerType() : T->isIntegralOrEnumerationType())
+  if (WantPointers ? T->isPointerType() : T->isIntegralOrEnumerationType())
     Add(Values.valueOf(Init, {}));
   return true;
 }
 
-Range Valuation::heldBy(const Expr *E, const ValueState &S) const {
-  const int Number = valueNumberOf(E);
-  if (Number >= 0) // (The initialiser of a constant has no state.)
-    return S.empty() ? rangeOf(E->getType()) : S[Number];
+AbstractValue IntervalTransfer::evaluateLoad(const Expr *E,
+                                             const ValueState &S) const {
+  const int Slot = valueSlotOf(E);
+  if (Slot >= 0) // (The initialiser of a constant has no state.)
+    return S.empty() ? rangeOf(E->getType()) : S[Slot];
   if (const Expr *Index = Arguments.indexOf(E)) {
-    const Range At = valueOf(Index, S);
-    const Range &Count = S[Numbers.lookup(Arguments.Count)];
-    Range Word = {At.Low >= 0 && (At.High < Count.Low || At.IsBelowCount),
-                  AnyValue.High};
-    Word.IsText = Word.Low && Arguments.TextsStay;
-    return Word;
+    const AbstractValue At = valueOf(Index, S);
+    const AbstractValue &Count = S[Slots.lookup(Arguments.Argc)];
+    AbstractValue Argument = {
+        At.Low >= 0 && (At.High < Count.Low || At.IsBelowArgc), AnyValue.High};
+    Argument.IsString = Argument.Low && Arguments.StringsIntact;
+    return Argument;
   }
-  if (const int Its = numberOf(Fixed.letterOf(E)); Its >= 0 && !S.empty()) {
-    const Range &Letter = S[Its];
+  if (const int Found = slotOf(Globals.optionLetterFor(E));
+      Found >= 0 && !S.empty()) {
+    const AbstractValue &Letter = S[Found];
     if (Letter.Low == Letter.High &&
-        wantsWord(Fixed.Options->getRHS(), Letter.Low)) {
-      Range Word = {1, AnyValue.High};
-      Word.IsText = Arguments.TextsStay;
-      return Word;
+        takesArgument(Globals.GetoptAssignment->getRHS(), Letter.Low)) {
+      AbstractValue Argument = {1, AnyValue.High};
+      Argument.IsString = Arguments.StringsIntact;
+      return Argument;
     }
   }
-  if (Fixed.isCountOfOptions(E))
+  if (Globals.isBoundedOptind(E))
     return {0, rangeOf(E->getType()).High};
-  const auto Value = Fixed.find(namedVariable(E));
-  if (Value != Fixed.end())
+  const auto Value = Globals.find(namedVariable(E));
+  if (Value != Globals.end())
     return Value->second;
-  const Range All = rangeOf(E->getType());
-  const VarDecl *Table = Fixed.tableOf(E);
+  const AbstractValue All = rangeOf(E->getType());
+  const VarDecl *Table = Globals.tableOf(E);
   if (!Table)
     return All;
-  const bool OfPointers = E->getType()->isPointerType();
-  const std::pair<const VarDecl *, unsigned> Key = {Table, OfPointers};
+  const bool WantPointers = E->getType()->isPointerType();
+  const std::pair<const VarDecl *, unsigned> Key = {Table, WantPointers};
   if (Tables.try_emplace(Key, AnyValue).second) {
-    std::optional<Range> Held = Range{0, 0};
+    std::optional<AbstractValue> Contents = AbstractValue{0, 0};
     if (const Expr *Init = Table->getInit()) {
-      Held.reset();
-      if (!addHeld(*this, Init, OfPointers, Held))
-        Held.reset();
+      Contents.reset();
+      if (!joinInitializer(*this, Init, WantPointers, Contents))
+        Contents.reset();
     }
-    if (Held) // (The others that it names have come in meanwhile.)
-      Tables[Key] = *Held;
+    if (Contents) // (The others that it names have come in meanwhile.)
+      Tables[Key] = *Contents;
   }
-  const Range Known = Tables.lookup(Key);
-  return Known.isIn(All) ? Known : All;
+  const AbstractValue Known = Tables.lookup(Key);
+  return Known.leq(All) ? Known : All;
 }
 
 const VarDecl *elementOf(const Expr *E) {
@@ -217,7 +224,7 @@ const VarDecl *elementOf(const Expr *E) {
   }
 }
 
-const VarDecl *FixedValues::tableOf(const Expr *E) const {
+const VarDecl *GlobalValues::tableOf(const Expr *E) const {
   if (!E->getType()->isIntegralOrEnumerationType() &&
       !E->getType()->isPointerType())
     return nullptr;
@@ -234,7 +241,7 @@ const VarDecl *FixedValues::tableOf(const Expr *E) const {
              : nullptr;
 }
 
-Range valuesOfType(QualType T, const ASTContext &Context) {
+AbstractValue valuesOfType(QualType T, const ASTContext &Context) {
   T = Context.getCanonicalType(T).getUnqualifiedType();
   if (T->isAnyPointerType())
     return {0, AnyValue.High};
@@ -244,92 +251,84 @@ Range valuesOfType(QualType T, const ASTContext &Context) {
     return {0, 1};
   const unsigned Width = Context.getIntWidth(T);
   const Wide Half = (Wide)1 << (Width - 1);
-  return T->isSignedIntegerOrEnumerationType() ? Range{-Half, Half - 1}
-                                               : Range{0, 2 * Half - 1};
+  return T->isSignedIntegerOrEnumerationType() ? AbstractValue{-Half, Half - 1}
+                                               : AbstractValue{0, 2 * Half - 1};
 }
 
-Range fitted(Range R, QualType T, const ASTContext &Context) {
-  const Range All = valuesOfType(T, Context);
-  return R.isIn(All) ? R : All;
+AbstractValue fitToType(AbstractValue R, QualType T,
+                        const ASTContext &Context) {
+  assert(interval::isValid(R) && "empty interval");
+  const AbstractValue All = valuesOfType(T, Context);
+  return R.leq(All) ? R : All;
 }
 
 /// Whether numbers of type T may be beyond all that an interval here has.
-static bool isWide(QualType T, const ASTContext &Context) {
+static bool isTooWide(QualType T, const ASTContext &Context) {
   return T->isIntegralOrEnumerationType() && Context.getIntWidth(T) > 64;
 }
 
-bool Valuation::canFollow(const VarDecl &V) const {
+bool IntervalTransfer::canTrack(const VarDecl &V) const {
   const QualType T = V.getType();
-  return (V.hasLocalStorage() || Fixed.Shared.count(&V)) &&
+  return (V.hasLocalStorage() || Globals.Mutable.count(&V)) &&
          !T.isVolatileQualified() && !T->isAtomicType() &&
          (T->isPointerType() ||
           (T->isIntegralOrEnumerationType() && Context.getIntWidth(T) <= 64));
 }
 
-Range computed(BinaryOperatorKind K, Range L, Range R, QualType T,
-               const ASTContext &Context) {
-  const Range All = valuesOfType(T, Context);
-  if (isWide(T, Context))
+AbstractValue evaluateBinary(BinaryOperatorKind K, AbstractValue L,
+                             AbstractValue R, QualType T,
+                             const ASTContext &Context) {
+  const AbstractValue All = valuesOfType(T, Context);
+  if (isTooWide(T, Context))
     return All;
-  const auto IsSmall = [](const Range &X) {
-    constexpr Wide Most = (Wide)1 << 62;
-    return X.Low > -Most && X.High < Most;
+  // Products and left shifts of larger operands could overflow Wide.
+  const auto IsSmall = [](const AbstractValue &X) {
+    constexpr Wide Limit = (Wide)1 << 62;
+    return X.Low > -Limit && X.High < Limit;
   };
+  std::optional<AbstractValue> Result;
   switch (K) {
   case BO_Add:
-    return fitted({L.Low + R.Low, L.High + R.High}, T, Context);
+    Result = interval::add(L, R);
+    break;
   case BO_Sub:
-    return fitted({L.Low - R.High, L.High - R.Low}, T, Context);
-  case BO_Mul: {
-    if (!IsSmall(L) || !IsSmall(R))
-      return All;
-    const Wide Products[] = {L.Low * R.Low, L.Low * R.High, L.High * R.Low,
-                             L.High * R.High};
-    return fitted({*std::min_element(std::begin(Products), std::end(Products)),
-                   *std::max_element(std::begin(Products), std::end(Products))},
-                  T, Context);
-  }
+    Result = interval::sub(L, R);
+    break;
+  case BO_Mul:
+    if (IsSmall(L) && IsSmall(R))
+      Result = interval::mul(L, R);
+    break;
   case BO_Div:
-    if (R.Low > 0) // the sign stays, and nothing grows
-      return fitted({L.Low < 0 ? L.Low / R.Low : L.Low / R.High,
-                     L.High < 0 ? L.High / R.High : L.High / R.Low},
-                    T, Context);
-    return All;
-  case BO_Rem: {
-    const Wide Most = std::max(R.High, -R.Low) - 1;
-    if (Most < 0)
-      return All;
-    return fitted({L.Low < 0 ? std::max(L.Low, -Most) : 0,
-                   L.High > 0 ? std::min(L.High, Most) : 0},
-                  T, Context);
-  }
+    Result = interval::div(L, R);
+    break;
+  case BO_Rem:
+    Result = interval::rem(L, R);
+    break;
   case BO_And:
-    if (L.Low >= 0 || R.Low >= 0)
-      return {0, L.Low < 0   ? R.High
-                 : R.Low < 0 ? L.High
-                             : std::min(L.High, R.High)};
-    return All;
+    Result = interval::bitAnd(L, R);
+    break;
   case BO_Or:
-  case BO_Xor: { // no higher bit than they have
-    if (L.Low < 0 || R.Low < 0)
-      return All;
-    Wide Most = 1;
-    while (Most <= std::max(L.High, R.High))
-      Most *= 2;
-    return fitted({K == BO_Or ? std::max(L.Low, R.Low) : 0, Most - 1}, T,
-                  Context);
-  }
+    Result = interval::bitOr(L, R);
+    break;
+  case BO_Xor:
+    Result = interval::bitXor(L, R);
+    break;
   case BO_Shr:
-    if (L.Low >= 0 && R.Low >= 0 && R.High < 64)
-      return {L.Low >> int(R.High), L.High >> int(R.Low)};
-    return All;
+    Result = interval::shr(L, R, /*AmountLimit=*/64);
+    break;
   case BO_Shl:
-    if (L.Low >= 0 && R.Low >= 0 && R.High < 32 && IsSmall(L))
-      return fitted({L.Low << int(R.Low), L.High << int(R.High)}, T, Context);
-    return All;
+    if (IsSmall(L))
+      Result = interval::shl(L, R, /*AmountLimit=*/32);
+    break;
   default:
-    return All;
+    break;
   }
+  return Result ? fitToType(*Result, T, Context) : All;
+}
+
+void printWide(raw_ostream &OS, Wide Value) {
+  const uint64_t Words[] = {uint64_t(Value), uint64_t(Value >> 64)};
+  llvm::APInt(128, Words).print(OS, /*isSigned=*/true);
 }
 
 uint64_t sizeInBytes(QualType T, const ASTContext &Context) {
@@ -339,65 +338,68 @@ uint64_t sizeInBytes(QualType T, const ASTContext &Context) {
              : Context.getTypeSizeInChars(T).getQuantity();
 }
 
-Range Valuation::moved(Range P, Range By, QualType T) const {
-  const Wide Way = By.High * sizeInBytes(T, Context);
+AbstractValue IntervalTransfer::addOffset(AbstractValue P, AbstractValue By,
+                                          QualType T) const {
+  const Wide Offset = By.High * sizeInBytes(T, Context);
   const bool StaysIn =
-      By.Low >= 0 && sizeInBytes(T, Context) && Way < (Wide)P.Room;
+      By.Low >= 0 && sizeInBytes(T, Context) && Offset < (Wide)P.Capacity;
   // (Who moves from null is nowhere, but not at null.)
   return {P.Low > 0, AnyValue.High,
-          StaysIn && P.Low > 0 ? P.Room - uint64_t(Way) : 0,
-          P.Low > 0 && P.IsText && InModel};
+          StaysIn && P.Low > 0 ? P.Capacity - uint64_t(Offset) : 0,
+          P.Low > 0 && P.IsString && InModel};
 }
 
 /// The address of LValue: not null where its object is named, or was reached by a
 /// pointer that is not.
-Range Valuation::placeOf(const Expr *LValue, const ValueState &S) const {
+AbstractValue IntervalTransfer::addressOf(const Expr *LValue,
+                                          const ValueState &S) const {
   LValue = LValue->IgnoreParens();
-  const Range Unknown = {0, AnyValue.High};
-  const auto There = [&](bool Lives) {
-    return Range{1, AnyValue.High,
-                 Lives ? sizeInBytes(LValue->getType(), Context) : 0};
+  const AbstractValue Unknown = {0, AnyValue.High};
+  const auto NonNull = [&](bool Lives) {
+    return AbstractValue{1, AnyValue.High,
+                         Lives ? sizeInBytes(LValue->getType(), Context) : 0};
   };
   if (const auto *Name = dyn_cast<DeclRefExpr>(LValue)) {
     const auto *V = dyn_cast<VarDecl>(Name->getDecl());
     return Name->getDecl()->isWeak()
                ? Unknown
-               : There(V && (CallerLives || V->hasGlobalStorage()) &&
-                       V->getTLSKind() == VarDecl::TLS_None);
+               : NonNull(V && (CallerLives || V->hasGlobalStorage()) &&
+                         V->getTLSKind() == VarDecl::TLS_None);
   }
   if (isa<StringLiteral, PredefinedExpr>(LValue)) {
-    Range Text = There(true);
-    Text.IsText = Context.getTypeSizeInChars(Context.getBaseElementType(
-                      LValue->getType())) == CharUnits::One();
-    return Text;
+    AbstractValue String = NonNull(true);
+    String.IsString = Context.getTypeSizeInChars(Context.getBaseElementType(
+                          LValue->getType())) == CharUnits::One();
+    return String;
   }
   if (isa<CompoundLiteralExpr>(LValue))
-    return There(CallerLives);
+    return NonNull(CallerLives);
   if (const auto *Member = dyn_cast<MemberExpr>(LValue)) {
-    Range Whole = Member->isArrow() ? valueOf(Member->getBase(), S)
-                                    : placeOf(Member->getBase(), S);
+    AbstractValue Base = Member->isArrow() ? valueOf(Member->getBase(), S)
+                                           : addressOf(Member->getBase(), S);
     const auto *F = dyn_cast<FieldDecl>(Member->getMemberDecl());
     const uint64_t Offset = F && !F->isBitField() ? Context.getFieldOffset(F) /
                                                         Context.getCharWidth()
-                                                  : Whole.Room;
-    if (Offset && Whole.Low <= 0)
+                                                  : Base.Capacity;
+    if (Offset && Base.Low <= 0)
       return Unknown;
-    Whole.Room -= std::min(Whole.Room, Offset);
-    return Whole;
+    Base.Capacity -= std::min(Base.Capacity, Offset);
+    return Base;
   }
   if (const auto *Element = dyn_cast<ArraySubscriptExpr>(LValue))
-    return moved(valueOf(Element->getBase(), S), valueOf(Element->getIdx(), S),
-                 Element->getType());
+    return addOffset(valueOf(Element->getBase(), S),
+                     valueOf(Element->getIdx(), S), Element->getType());
   if (const auto *U = dyn_cast<UnaryOperator>(LValue);
       U && U->getOpcode() == UO_Deref)
     return valueOf(U->getSubExpr(), S);
   return Unknown;
 }
 
-Range Valuation::valueOf(const Expr *E, const ValueState &S) const {
+AbstractValue IntervalTransfer::valueOf(const Expr *E,
+                                        const ValueState &S) const {
   const QualType T = E->getType();
-  const Range All = rangeOf(T);
-  if (isWide(T, Context))
+  const AbstractValue All = rangeOf(T);
+  if (isTooWide(T, Context))
     return All;
   if (const auto *P = dyn_cast<ParenExpr>(E))
     return valueOf(P->getSubExpr(), S);
@@ -406,43 +408,43 @@ Range Valuation::valueOf(const Expr *E, const ValueState &S) const {
   if (const auto *I = dyn_cast<IntegerLiteral>(E)) {
     if (I->getValue().getActiveBits() > 64)
       return All;
-    return fitted({(Wide)I->getValue().getZExtValue(),
-                   (Wide)I->getValue().getZExtValue()},
-                  T, Context);
+    return fitToType({(Wide)I->getValue().getZExtValue(),
+                      (Wide)I->getValue().getZExtValue()},
+                     T, Context);
   }
   if (const auto *C = dyn_cast<CharacterLiteral>(E)) {
     const Wide Value = static_cast<int32_t>(C->getValue());
-    return fitted({Value, Value}, T, Context);
+    return fitToType({Value, Value}, T, Context);
   }
   if (const auto *Name = dyn_cast<DeclRefExpr>(E)) {
     if (const auto *Constant = dyn_cast<EnumConstantDecl>(Name->getDecl())) {
       const Wide Value = Constant->getInitVal().getExtValue();
-      return fitted({Value, Value}, T, Context);
+      return fitToType({Value, Value}, T, Context);
     }
-    return heldBy(E, S);
+    return evaluateLoad(E, S);
   }
   if (const auto *Cast = dyn_cast<CastExpr>(E)) {
     const Expr *Sub = Cast->getSubExpr();
     switch (Cast->getCastKind()) {
     case CK_LValueToRValue:
-      return heldBy(Sub, S);
+      return evaluateLoad(Sub, S);
     case CK_NoOp:
     case CK_IntegralCast:
-      return isWide(Sub->getType(), Context)
+      return isTooWide(Sub->getType(), Context)
                  ? All
-                 : fitted(valueOf(Sub, S), T, Context);
+                 : fitToType(valueOf(Sub, S), T, Context);
     case CK_BitCast: {
       if (!T->isPointerType() || !Sub->getType()->isPointerType())
         return All;
-      Range Value = valueOf(Sub, S);
-      Value.IsText &= T->getPointeeType()->isCharType();
+      AbstractValue Value = valueOf(Sub, S);
+      Value.IsString &= T->getPointeeType()->isCharType();
       return Value;
     }
     case CK_NullToPointer:
       return {0, 0};
     case CK_ArrayToPointerDecay:
     case CK_FunctionToPointerDecay:
-      return placeOf(Sub, S);
+      return addressOf(Sub, S);
     case CK_IntegralToBoolean:
     case CK_PointerToBoolean:
       return {0, 1};
@@ -450,70 +452,10 @@ Range Valuation::valueOf(const Expr *E, const ValueState &S) const {
       return All;
     }
   }
-  if (const auto *U = dyn_cast<UnaryOperator>(E)) {
-    switch (U->getOpcode()) {
-    case UO_AddrOf:
-      return placeOf(U->getSubExpr(), S);
-    case UO_Plus:
-    case UO_Extension:
-      return valueOf(U->getSubExpr(), S);
-    case UO_Minus: {
-      const Range Sub = valueOf(U->getSubExpr(), S);
-      return T->isIntegerType() ? fitted({-Sub.High, -Sub.Low}, T, Context)
-                                : All;
-    }
-    case UO_LNot:
-      return {0, 1};
-    case UO_PreInc:
-    case UO_PreDec: {
-      const int Number = valueNumberOf(U->getSubExpr());
-      return Number < 0 ? All : S[Number];
-    }
-    case UO_PostInc:
-    case UO_PostDec: {
-      // What it was before; at an end of the type it may have gone round.
-      const int Number = valueNumberOf(U->getSubExpr());
-      if (Number < 0 || T->isPointerType())
-        return All;
-      const Range Now = S[Number];
-      if (U->getOpcode() == UO_PostInc)
-        return Now.Low == All.Low ? All : Range{Now.Low - 1, Now.High - 1};
-      return Now.High == All.High ? All : Range{Now.Low + 1, Now.High + 1};
-    }
-    default:
-      return All;
-    }
-  }
-  if (const auto *B = dyn_cast<BinaryOperator>(E)) {
-    if (B->isComparisonOp() || B->isLogicalOp())
-      return {0, 1};
-    if (B->getOpcode() == BO_Comma)
-      return valueOf(B->getRHS(), S);
-    if (B->isAssignmentOp()) {
-      const int Number = valueNumberOf(B->getLHS());
-      if (B->getLHS()->refersToBitField()) // which may keep less of it
-        return All;
-      return Number >= 0 ? S[Number]
-             : B->getOpcode() == BO_Assign
-                 ? fitted(valueOf(B->getRHS(), S), T, Context)
-                 : All;
-    }
-    if (T->isPointerType()) { // who counts on from an object stays there
-      const bool IsLeft = B->getLHS()->getType()->isPointerType();
-      const Range By = valueOf(IsLeft ? B->getRHS() : B->getLHS(), S);
-      return moved(valueOf(IsLeft ? B->getLHS() : B->getRHS(), S),
-                   B->getOpcode() == BO_Add ? By : Range{-By.High, -By.Low},
-                   T->getPointeeType());
-    }
-    if (!T->isIntegralOrEnumerationType() ||
-        !B->getLHS()->getType()->isIntegralOrEnumerationType())
-      return All;
-    if (const Expr *Other = otherEnd(*B, S))
-      return fitted(valueOf(B->getLHS(), S).with(valueOf(Other, S)), T,
-                    Context);
-    return computed(B->getOpcode(), valueOf(B->getLHS(), S),
-                    valueOf(B->getRHS(), S), T, Context);
-  }
+  if (const auto *U = dyn_cast<UnaryOperator>(E))
+    return valueOfUnary(U, S);
+  if (const auto *B = dyn_cast<BinaryOperator>(E))
+    return valueOfBinary(B, S);
   if (const auto *C = dyn_cast<ConditionalOperator>(E)) {
     // `a < b ? a : b`, where nothing has changed since the comparison.
     ValueState True = S, False = S;
@@ -526,30 +468,10 @@ Range Valuation::valueOf(const Expr *E, const ValueState &S) const {
     if (!MayHold || !MayFail)
       return valueOf(MayHold ? C->getTrueExpr() : C->getFalseExpr(), S);
     return valueOf(C->getTrueExpr(), True)
-        .with(valueOf(C->getFalseExpr(), False));
+        .join(valueOf(C->getFalseExpr(), False));
   }
-  if (const auto *Call = dyn_cast<CallExpr>(E)) {
-    const FunctionDecl *Callee = Call->getDirectCallee();
-    const auto Its =
-        Callee ? Returned.find(Callee->getCanonicalDecl()) : Returned.end();
-    Range Value = Its != Returned.end() ? fitted(Its->second, T, Context) : All;
-    if (const Expr *Most = resultLimitOf(*Call))
-      Value.High =
-          std::min(Value.High, std::max<Wide>(valueOf(Most, S).High, 0));
-    if (handsOutLine(Call))
-      Value.Low = std::max<Wide>(Value.Low, -1);
-    if (isCallOf(Call, Trait::Between) && Call->getNumArgs() == 2) {
-      const Range One = valueOf(Call->getArg(0), S),
-                  Other = valueOf(Call->getArg(1), S);
-      Value = {std::min(One.Low, Other.Low), std::max(One.High, Other.High)};
-    }
-    if (Its != Returned.end() || !T->isPointerType())
-      return Value;
-    return (Callee && Callee->hasAttr<ReturnsNonNullAttr>()) ||
-                   isCallOf(Call, Trait::ReturnsObject)
-               ? Range{1, AnyValue.High}
-               : All;
-  }
+  if (const auto *Call = dyn_cast<CallExpr>(E))
+    return valueOfCall(Call, S);
   if (isa<UnaryExprOrTypeTraitExpr>(E)) {
     llvm::APSInt Value;
     if (compat::evaluateInt(*E, Context, Value) && Value.getActiveBits() < 64)
@@ -558,8 +480,109 @@ Range Valuation::valueOf(const Expr *E, const ValueState &S) const {
   return All;
 }
 
-const Expr *Valuation::otherEnd(const BinaryOperator &E,
-                                const ValueState &S) const {
+AbstractValue IntervalTransfer::valueOfUnary(const UnaryOperator *U,
+                                             const ValueState &S) const {
+  const QualType T = U->getType();
+  const AbstractValue All = rangeOf(T);
+  switch (U->getOpcode()) {
+  case UO_AddrOf:
+    return addressOf(U->getSubExpr(), S);
+  case UO_Plus:
+  case UO_Extension:
+    return valueOf(U->getSubExpr(), S);
+  case UO_Minus: {
+    const AbstractValue Sub = valueOf(U->getSubExpr(), S);
+    return T->isIntegerType() ? fitToType(interval::neg(Sub), T, Context) : All;
+  }
+  case UO_LNot:
+    return {0, 1};
+  case UO_PreInc:
+  case UO_PreDec: {
+    const int Slot = valueSlotOf(U->getSubExpr());
+    return Slot < 0 ? All : S[Slot];
+  }
+  case UO_PostInc:
+  case UO_PostDec: {
+    // What it was before; at an end of the type it may have gone round.
+    const int Slot = valueSlotOf(U->getSubExpr());
+    if (Slot < 0 || T->isPointerType())
+      return All;
+    const AbstractValue After = S[Slot];
+    if (U->getOpcode() == UO_PostInc)
+      return After.Low == All.Low
+                 ? All
+                 : AbstractValue{After.Low - 1, After.High - 1};
+    return After.High == All.High
+               ? All
+               : AbstractValue{After.Low + 1, After.High + 1};
+  }
+  default:
+    return All;
+  }
+}
+
+AbstractValue IntervalTransfer::valueOfBinary(const BinaryOperator *B,
+                                              const ValueState &S) const {
+  const QualType T = B->getType();
+  const AbstractValue All = rangeOf(T);
+  if (B->isComparisonOp() || B->isLogicalOp())
+    return {0, 1};
+  if (B->getOpcode() == BO_Comma)
+    return valueOf(B->getRHS(), S);
+  if (B->isAssignmentOp()) {
+    const int Slot = valueSlotOf(B->getLHS());
+    if (B->getLHS()->refersToBitField()) // which may keep less of it
+      return All;
+    return Slot >= 0 ? S[Slot]
+           : B->getOpcode() == BO_Assign
+               ? fitToType(valueOf(B->getRHS(), S), T, Context)
+               : All;
+  }
+  if (T->isPointerType()) { // who counts on from an object stays there
+    const bool IsLeft = B->getLHS()->getType()->isPointerType();
+    const AbstractValue By = valueOf(IsLeft ? B->getRHS() : B->getLHS(), S);
+    return addOffset(valueOf(IsLeft ? B->getLHS() : B->getRHS(), S),
+                     B->getOpcode() == BO_Add ? By : interval::neg(By),
+                     T->getPointeeType());
+  }
+  if (!T->isIntegralOrEnumerationType() ||
+      !B->getLHS()->getType()->isIntegralOrEnumerationType())
+    return All;
+  if (const Expr *Other = matchMidpoint(*B, S))
+    return fitToType(valueOf(B->getLHS(), S).join(valueOf(Other, S)), T,
+                     Context);
+  return evaluateBinary(B->getOpcode(), valueOf(B->getLHS(), S),
+                        valueOf(B->getRHS(), S), T, Context);
+}
+
+AbstractValue IntervalTransfer::valueOfCall(const CallExpr *Call,
+                                            const ValueState &S) const {
+  const QualType T = Call->getType();
+  const AbstractValue All = rangeOf(T);
+  const FunctionDecl *Callee = Call->getDirectCallee();
+  const auto Found =
+      Callee ? Returned.find(Callee->getCanonicalDecl()) : Returned.end();
+  AbstractValue Value =
+      Found != Returned.end() ? fitToType(Found->second, T, Context) : All;
+  if (const Expr *Limit = resultLimitOf(*Call))
+    Value.restrictTo(AnyValue.Low, std::max<Wide>(valueOf(Limit, S).High, 0));
+  if (isGetlineCall(Call))
+    Value.restrictTo(-1, AnyValue.High);
+  if (isCallOf(Call, Trait::Between) && Call->getNumArgs() == 2) {
+    const AbstractValue One = valueOf(Call->getArg(0), S),
+                        Other = valueOf(Call->getArg(1), S);
+    Value = interval::join(One, Other);
+  }
+  if (Found != Returned.end() || !T->isPointerType())
+    return Value;
+  return (Callee && Callee->hasAttr<ReturnsNonNullAttr>()) ||
+                 isCallOf(Call, Trait::ReturnsObject)
+             ? AbstractValue{1, AnyValue.High}
+             : All;
+}
+
+const Expr *IntervalTransfer::matchMidpoint(const BinaryOperator &E,
+                                            const ValueState &S) const {
   const auto Inner = [&](const Expr *E, BinaryOperatorKind K) {
     const auto *B = dyn_cast<BinaryOperator>(E->IgnoreParenImpCasts());
     return B && B->getOpcode() == K &&
@@ -568,18 +591,18 @@ const Expr *Valuation::otherEnd(const BinaryOperator &E,
                : nullptr;
   };
   const BinaryOperator *Half = Inner(E.getRHS(), BO_Div),
-                       *Way = Half ? Inner(Half->getLHS(), BO_Sub) : nullptr;
-  if (E.getOpcode() != BO_Add || !Way ||
+                       *Offset = Half ? Inner(Half->getLHS(), BO_Sub) : nullptr;
+  if (E.getOpcode() != BO_Add || !Offset ||
       !E.getType()->isSignedIntegerOrEnumerationType() ||
       valueOf(Half->getRHS(), S).Low < 2)
     return nullptr;
   // (None of them is converted but to a wider type with a sign.)
   const VarDecl *X = namedVariable(E.getLHS()->IgnoreParenImpCasts());
-  return X && X == namedVariable(Way->getRHS()->IgnoreParenImpCasts()) &&
+  return X && X == namedVariable(Offset->getRHS()->IgnoreParenImpCasts()) &&
                  X->getType()->isSignedIntegerOrEnumerationType() &&
                  Context.getIntWidth(E.getType()) >=
-                     Context.getIntWidth(Way->getType())
-             ? Way->getLHS()
+                     Context.getIntWidth(Offset->getType())
+             ? Offset->getLHS()
              : nullptr;
 }
 

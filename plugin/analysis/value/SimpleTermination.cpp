@@ -2,8 +2,8 @@
 
 #include "analysis/value/SimpleTermination.h"
 #include "Compat.h"
-#include "code/Code.h"
 #include "analysis/value/IntervalTransfer.h"
+#include "code/Code.h"
 #include "support/InvariantExport.h"
 #include "support/Library.h"
 #include "support/ModelCode.h"
@@ -19,12 +19,12 @@ namespace transver {
 namespace {
 
 /// What a write does to a variable.
-enum class Way { Unknown, Up, Down, Shrinks };
+enum class Direction { Unknown, Up, Down, Shrinks };
 
 /// The writes of a loop, and what makes it hard to see through.
-class InputReader : public Visitor {
+class LoopScanner : public Visitor {
 public:
-  explicit InputReader(const SourceManager &SM) : SM(SM) {}
+  explicit LoopScanner(const SourceManager &SM) : SM(SM) {}
 
   bool VisitBinaryOperator(BinaryOperator *E) override {
     if (E->isAssignmentOp())
@@ -42,17 +42,18 @@ public:
     Writes.push_back({V, nullptr});
     return true;
   }
-  bool VisitLabelStmt(LabelStmt *) override { return !(IsTangled = true); }
-  bool VisitAsmStmt(AsmStmt *) override { return !(IsTangled = true); }
+  bool VisitLabelStmt(LabelStmt *) override { return !(IsUnstructured = true); }
+  bool VisitAsmStmt(AsmStmt *) override { return !(IsUnstructured = true); }
   bool VisitStmt(Stmt *S) override {
-    return !(IsTangled |= isa<IndirectGotoStmt>(S));
+    return !(IsUnstructured |= isa<IndirectGotoStmt>(S));
   }
   /// Who jumps back may come to the loop again.
   bool VisitGotoStmt(GotoStmt *S) override {
     const LabelStmt *To = S->getLabel()->getStmt();
-    return !(IsTangled |= !To || !SM.isBeforeInTranslationUnit(
-                                     SM.getExpansionLoc(S->getGotoLoc()),
-                                     SM.getExpansionLoc(To->getIdentLoc())));
+    return !(IsUnstructured |=
+             !To || !SM.isBeforeInTranslationUnit(
+                        SM.getExpansionLoc(S->getGotoLoc()),
+                        SM.getExpansionLoc(To->getIdentLoc())));
   }
   // A `continue` of a loop within this one is none of this.
   bool VisitContinueStmt(ContinueStmt *) override {
@@ -61,82 +62,82 @@ public:
   }
   bool TraverseForStmt(ForStmt *S) override {
     ++Depth;
-    const bool GoesOn = Visitor::TraverseForStmt(S);
-    return --Depth, GoesOn;
+    const bool Continue = Visitor::TraverseForStmt(S);
+    return --Depth, Continue;
   }
   bool TraverseWhileStmt(WhileStmt *S) override {
     ++Depth;
-    const bool GoesOn = Visitor::TraverseWhileStmt(S);
-    return --Depth, GoesOn;
+    const bool Continue = Visitor::TraverseWhileStmt(S);
+    return --Depth, Continue;
   }
   bool TraverseDoStmt(DoStmt *S) override {
     ++Depth;
-    const bool GoesOn = Visitor::TraverseDoStmt(S);
-    return --Depth, GoesOn;
+    const bool Continue = Visitor::TraverseDoStmt(S);
+    return --Depth, Continue;
   }
 
   std::vector<std::pair<const VarDecl *, const Expr *>> Writes;
-  bool IsTangled = false, Continues = false;
+  bool IsUnstructured = false, Continues = false;
 
 private:
   const SourceManager &SM;
   unsigned Depth = 0;
 };
 
-struct Parts {
+struct LoopParts {
   const Expr *Condition, *Increment;
   const Stmt *Body;
 };
 
 /// Nothing if S is no loop.
-std::optional<Parts> partsOf(const Stmt &S) {
+std::optional<LoopParts> partsOf(const Stmt &S) {
   if (const auto *For = dyn_cast<ForStmt>(&S))
-    return Parts{For->getCond(), For->getInc(), For->getBody()};
+    return LoopParts{For->getCond(), For->getInc(), For->getBody()};
   if (const auto *While = dyn_cast<WhileStmt>(&S))
-    return Parts{While->getCond(), nullptr, While->getBody()};
+    return LoopParts{While->getCond(), nullptr, While->getBody()};
   if (const auto *Do = dyn_cast<DoStmt>(&S))
-    return Parts{Do->getCond(), nullptr, Do->getBody()};
+    return LoopParts{Do->getCond(), nullptr, Do->getBody()};
   return {};
 }
 
-class Judge {
+class TerminationChecker {
 public:
-  Judge(ASTContext &Context, const KnownValues &Known, bool GoesBack,
-        bool OnlyInput)
-      : Context(Context), Known(Known), GoesBack(GoesBack),
+  TerminationChecker(ASTContext &Context, const KnownValues &Known,
+                     bool MayRereadInput, bool OnlyInput)
+      : Context(Context), Known(Known), MayRereadInput(MayRereadInput),
         OnlyInput(OnlyInput) {}
 
   /// Without words if it is not known that L ends.
-  PlainEnd whyItEnds(const Parts &L) const {
-    const InputReader Read = read(L);
-    if (Read.IsTangled)
+  TerminationArgument findArgument(const LoopParts &L) const {
+    const LoopScanner Read = read(L);
+    if (Read.IsUnstructured)
       return {};
-    if (L.Condition && !GoesBack && takesInput(L.Condition, Read))
+    if (L.Condition && !MayRereadInput && takesInput(L.Condition, Read))
       return {"what is left to be read"};
     if (OnlyInput)
       return {};
     const UnaryOperator *Guarded =
         L.Condition ? guardedStep(L.Condition) : nullptr;
-    const auto [V, Its] = moving(L, Read, [&](const Expr *E) {
-      return E != Guarded               ? wayOf(E)
-             : Guarded->isIncrementOp() ? Way::Up
-                                        : Way::Down;
+    const auto [V, Its] = findMonotonicVariable(L, Read, [&](const Expr *E) {
+      return E != Guarded               ? directionOf(E)
+             : Guarded->isIncrementOp() ? Direction::Up
+                                        : Direction::Down;
     });
     if (!V)
       return {};
     const std::string Name = V->getNameAsString(), Before = earlier(Name),
                       Less = c::quote("$0 < $1", Name, Before).str(),
                       More = c::quote("$0 > $1", Name, Before).str();
-    if (Its == Way::Shrinks && V->getType()->isSignedIntegerType())
+    if (Its == Direction::Shrinks && V->getType()->isSignedIntegerType())
       return {"|" + Name + "|", V,
               c::quote("($0 >= 0 && $1) || ($0 <= 0 && $2)", Name, Less, More)
                   .str()};
-    if (Its != Way::Up)
+    if (Its != Direction::Up)
       return {Name, V, Less};
     const BinaryOperator *B = comparisonOf(L.Condition, V);
     const Expr *Limit = B ? B->getRHS()->IgnoreParenImpCasts() : nullptr;
     if (!B || (B->getOpcode() != BO_LT && B->getOpcode() != BO_LE) ||
-        !isKept(Limit, Read))
+        !isLoopInvariant(Limit, Read))
       return {(V->getType()->isPointerType() ? "what is left behind "
                                              : "the room above ") +
                   Name,
@@ -147,11 +148,11 @@ public:
     return {Text + " - " + Name, V, More};
   }
 
-  const VarDecl *counterOf(const Parts &L) const {
-    const InputReader Read = read(L);
-    return Read.IsTangled
+  const VarDecl *counterOf(const LoopParts &L) const {
+    const LoopScanner Read = read(L);
+    return Read.IsUnstructured
                ? nullptr
-               : moving(L, Read, [&](const Expr *E) {
+               : findMonotonicVariable(L, Read, [&](const Expr *E) {
                    const VarDecl *V = writtenBy(E);
                    const QualType T = V->getType();
                    const auto *U = dyn_cast<UnaryOperator>(E);
@@ -169,7 +170,7 @@ public:
                        (!U && !(Step && Step->getValue() != 0 &&
                                 Step->getValue().ult(1 << 16) &&
                                 (Adds || By->getOpcode() == BO_SubAssign))))
-                     return Way::Unknown;
+                     return Direction::Unknown;
                    // What wraps around comes again, unless it stops before, or in no run's lifetime.
                    const bool Stops =
                        U && B->getLHS()->getType() == T &&
@@ -182,15 +183,15 @@ public:
                        Context.getTypeSize(T) >= 32 &&
                        !Context.getLangOpts().isSignedOverflowDefined();
                    return !Stops && !Overflows && Context.getTypeSize(T) < 64
-                              ? Way::Unknown
-                          : Adds ? Way::Up
-                                 : Way::Down;
+                              ? Direction::Unknown
+                          : Adds ? Direction::Up
+                                 : Direction::Down;
                  }).first;
   }
 
 private:
-  InputReader read(const Parts &L) const {
-    InputReader Read(Context.getSourceManager());
+  LoopScanner read(const LoopParts &L) const {
+    LoopScanner Read(Context.getSourceManager());
     for (const Stmt *Part : {static_cast<const Stmt *>(L.Condition),
                              static_cast<const Stmt *>(L.Increment), L.Body})
       if (Part)
@@ -213,15 +214,15 @@ private:
   }
 
   /// A variable that each round of L writes, and all writes in the same way.
-  std::pair<const VarDecl *, Way>
-  moving(const Parts &L, const InputReader &Read,
-         llvm::function_ref<Way(const Expr *)> WayOf) const {
+  std::pair<const VarDecl *, Direction> findMonotonicVariable(
+      const LoopParts &L, const LoopScanner &Read,
+      llvm::function_ref<Direction(const Expr *)> DirectionOf) const {
     const auto [Condition, Increment, Body] = L;
     llvm::SmallVector<const Expr *, 8> Always;
     if (Condition)
-      addAlways(Condition, Always);
+      collectUnconditionalWrites(Condition, Always);
     if (Increment)
-      addAlways(Increment, Always);
+      collectUnconditionalWrites(Increment, Always);
     if (Body && !Read.Continues) {
       const Stmt *Single = Body;
       const auto *Block = dyn_cast<CompoundStmt>(Body);
@@ -229,20 +230,21 @@ private:
                                                           Block->body_end())
                                  : ArrayRef<const Stmt *>(Single))
         if (const auto *E = dyn_cast<Expr>(S))
-          addAlways(E, Always);
+          collectUnconditionalWrites(E, Always);
     }
     for (const Expr *E : Always) {
       const VarDecl *V = writtenBy(E);
-      const Way Its = V ? WayOf(E) : Way::Unknown;
-      if (Its != Way::Unknown &&
-          (Its != Way::Shrinks || (Condition && asksNotZero(Condition, V))) &&
+      const Direction Its = V ? DirectionOf(E) : Direction::Unknown;
+      if (Its != Direction::Unknown &&
+          (Its != Direction::Shrinks ||
+           (Condition && requiresNonZero(Condition, V))) &&
           llvm::all_of(Read.Writes, [&](const auto &Write) {
             return Write.first != V ||
-                   (Write.second && WayOf(Write.second) == Its);
+                   (Write.second && DirectionOf(Write.second) == Its);
           }))
         return {V, Its};
     }
-    return {nullptr, Way::Unknown};
+    return {nullptr, Direction::Unknown};
   }
 
   /// `i` in `i-- > 0`, which goes round its type only when the loop is over. (Its
@@ -272,28 +274,29 @@ private:
   }
 
   /// Adds the writes that happen whenever E is evaluated.
-  static void addAlways(const Expr *E,
-                        llvm::SmallVectorImpl<const Expr *> &Into) {
+  static void
+  collectUnconditionalWrites(const Expr *E,
+                             llvm::SmallVectorImpl<const Expr *> &Into) {
     E = E->IgnoreParenCasts();
     if (const auto *U = dyn_cast<UnaryOperator>(E)) {
       if (U->isIncrementDecrementOp())
         Into.push_back(U);
       else if (U->getOpcode() != UO_AddrOf)
-        addAlways(U->getSubExpr(), Into);
+        collectUnconditionalWrites(U->getSubExpr(), Into);
     } else if (const auto *B = dyn_cast<BinaryOperator>(E)) {
       if (B->isAssignmentOp())
         Into.push_back(B);
-      addAlways(B->getLHS(), Into);
+      collectUnconditionalWrites(B->getLHS(), Into);
       if (!B->isLogicalOp())
-        addAlways(B->getRHS(), Into);
+        collectUnconditionalWrites(B->getRHS(), Into);
     } else if (const auto *S = dyn_cast<ArraySubscriptExpr>(E)) {
-      addAlways(S->getBase(), Into);
-      addAlways(S->getIdx(), Into);
+      collectUnconditionalWrites(S->getBase(), Into);
+      collectUnconditionalWrites(S->getIdx(), Into);
     }
   }
 
   /// What the write E does to its variable, if it never goes round its type.
-  Way wayOf(const Expr *E) const {
+  Direction directionOf(const Expr *E) const {
     const Expr *Target, *By = nullptr;
     bool Adds = true;
     if (const auto *U = dyn_cast<UnaryOperator>(E)) {
@@ -308,7 +311,7 @@ private:
         const auto *R = dyn_cast<BinaryOperator>(By->IgnoreParenImpCasts());
         if (!R || namedVariable(R->getLHS()->IgnoreParenImpCasts()) !=
                       namedVariable(Target))
-          return Way::Unknown;
+          return Direction::Unknown;
         K = R->getOpcode();
         By = R->getRHS();
       } else {
@@ -316,38 +319,39 @@ private:
       }
       Interval Amount;
       if (!intervalOf(By, Context, Amount, &Known))
-        return Way::Unknown;
+        return Direction::Unknown;
       const Interval *Before = Known.find(Target);
       if (K == BO_Div)
-        return Before && Amount.Low.sgt(1) ? Way::Shrinks : Way::Unknown;
+        return Before && Amount.Low.sgt(1) ? Direction::Shrinks
+                                           : Direction::Unknown;
       if (K == BO_Shr)
         return Before && Before->Low.isNonNegative() &&
                        Amount.Low.isStrictlyPositive()
-                   ? Way::Shrinks
-                   : Way::Unknown;
+                   ? Direction::Shrinks
+                   : Direction::Unknown;
       if ((K != BO_Add && K != BO_Sub) || !Amount.Low.isStrictlyPositive())
-        return Way::Unknown;
+        return Direction::Unknown;
       Adds = K == BO_Add;
     }
     const Interval *Before = Known.find(Target);
     const QualType T = Target->getType();
     if (!Before)
-      return Way::Unknown;
-    const Way Its = Adds ? Way::Up : Way::Down;
+      return Direction::Unknown;
+    const Direction Its = Adds ? Direction::Up : Direction::Down;
     if (T->isPointerType()) // it leaves its object some time, at the latest
       return Its;
     const APInt One(Interval::IntervalBits, 1);
     Interval Amount = {One, One};
     if (By && !intervalOf(By, Context, Amount, &Known))
-      return Way::Unknown;
+      return Direction::Unknown;
     const Interval All = intervalOfType(T, Context);
     const bool Fits = Adds ? (Before->High + Amount.High).sle(All.High)
                            : (Before->Low - Amount.High).sge(All.Low);
-    return Fits ? Its : Way::Unknown;
+    return Fits ? Its : Direction::Unknown;
   }
 
   /// Whether the loop goes on only as long as V is not 0.
-  bool asksNotZero(const Expr *E, const VarDecl *V) const {
+  bool requiresNonZero(const Expr *E, const VarDecl *V) const {
     E = E->IgnoreParenImpCasts();
     if (namedVariable(E) == V)
       return true;
@@ -355,7 +359,7 @@ private:
     if (!B)
       return false;
     if (B->getOpcode() == BO_LAnd)
-      return asksNotZero(B->getLHS(), V) || asksNotZero(B->getRHS(), V);
+      return requiresNonZero(B->getLHS(), V) || requiresNonZero(B->getRHS(), V);
     Interval Limit;
     return namedVariable(B->getLHS()->IgnoreParenImpCasts()) == V &&
            intervalOf(B->getRHS(), Context, Limit, &Known) &&
@@ -366,13 +370,14 @@ private:
 
   /// Whether the loop goes on only if a call that E makes has taken some of the
   /// input.
-  bool takesInput(const Expr *E, const InputReader &Loop) const {
+  bool takesInput(const Expr *E, const LoopScanner &Loop) const {
     E = E->IgnoreParenImpCasts();
     const auto *B = dyn_cast<BinaryOperator>(E);
     if (B && B->getOpcode() == BO_LAnd) // the first one is always evaluated
       return takesInput(B->getLHS(), Loop) || takesInput(B->getRHS(), Loop);
     if (!B || !B->isComparisonOp())
-      return tells(E, Loop, [](int64_t Result) { return Result != 0; });
+      return exitsWithoutInput(E, Loop,
+                               [](int64_t Result) { return Result != 0; });
     Interval Limit;
     const bool IsPointer = B->getLHS()->getType()->isPointerType();
     if (IsPointer ? !B->getRHS()->isNullPointerConstant(
@@ -385,7 +390,7 @@ private:
     const int64_t K = IsPointer ? 0 : Limit.Low.getSExtValue();
     // (Compared without a sign -1 is the largest number.)
     const bool IsUnsigned = B->getLHS()->getType()->isUnsignedIntegerType();
-    return tells(B->getLHS(), Loop, [&](int64_t Result) {
+    return exitsWithoutInput(B->getLHS(), Loop, [&](int64_t Result) {
       if (Result < 0 && IsUnsigned)
         return true;
       switch (B->getOpcode()) {
@@ -413,30 +418,30 @@ private:
            (T->isPointerType() && T->getPointeeType()->isRecordType());
   }
   /// Whether the variable or constant E is the same in all rounds.
-  bool isKept(const Expr *E, const InputReader &Loop) const {
+  bool isLoopInvariant(const Expr *E, const LoopScanner &Loop) const {
     E = E->IgnoreParenImpCasts();
     const VarDecl *V = namedVariable(E);
     return isa<IntegerLiteral, UnaryExprOrTypeTraitExpr>(E) ||
-           (V && Known.find(E) && !Known.Shared.count(V) &&
+           (V && Known.find(E) && !Known.MutableGlobals.count(V) &&
             llvm::none_of(Loop.Writes,
                           [&](const auto &Write) { return Write.first == V; }));
   }
 
-  /// Whether E is the result of a call that takes input, and GoesOn is false for the
+  /// Whether E is the result of a call that takes input, and Continue is false for the
   /// results that say that it has taken none.
-  bool tells(const Expr *E, const InputReader &Loop,
-             llvm::function_ref<bool(int64_t)> GoesOn) const {
+  bool exitsWithoutInput(const Expr *E, const LoopScanner &Loop,
+                         llvm::function_ref<bool(int64_t)> Continue) const {
     E = E->IgnoreParenImpCasts();
-    int64_t None = -1;
+    int64_t EndOfInput = -1;
     if (const auto *B = dyn_cast<BinaryOperator>(E);
         B && B->getOpcode() == BO_Assign) { // `(c = getchar()) != EOF`
       const QualType T = B->getLHS()->getType();
       if (B->getLHS()->refersToBitField())
         return false;
       if (T->isIntegerType() && !T->isSignedIntegerType())
-        None = T->isUnsignedIntegerType() && Context.getIntWidth(T) < 63
-                   ? (int64_t(1) << Context.getIntWidth(T)) - 1
-                   : std::numeric_limits<int64_t>::max();
+        EndOfInput = T->isUnsignedIntegerType() && Context.getIntWidth(T) < 63
+                         ? (int64_t(1) << Context.getIntWidth(T)) - 1
+                         : std::numeric_limits<int64_t>::max();
       E = B->getRHS()->IgnoreParenImpCasts();
     }
     const auto *Call = dyn_cast<CallExpr>(E);
@@ -445,12 +450,12 @@ private:
       return false;
     const StringRef Name = F->getName();
     for (const Expr *Argument : Call->arguments())
-      if (mayBeStream(Argument) && !isKept(Argument, Loop))
+      if (mayBeStream(Argument) && !isLoopInvariant(Argument, Loop))
         return false;
     if (has(Name, Trait::TakesUnlessEnd))
-      return !GoesOn(None);
-    if (!has(Name, Trait::TakesIfPositive) || GoesOn(0) ||
-        (F->getReturnType()->isSignedIntegerType() && GoesOn(None)))
+      return !Continue(EndOfInput);
+    if (!has(Name, Trait::TakesIfPositive) || Continue(0) ||
+        (F->getReturnType()->isSignedIntegerType() && Continue(EndOfInput)))
       return false;
     // There is room for more than the end of the text.
     Interval Size;
@@ -462,30 +467,31 @@ private:
 
   ASTContext &Context;
   const KnownValues &Known;
-  const bool GoesBack;  ///< what was read may be read again
-  const bool OnlyInput; ///< no other reason counts
+  const bool MayRereadInput; ///< what was read may be read again
+  const bool OnlyInput;      ///< no other reason counts
 };
 
-class EndingFinder : public Visitor {
+class TerminatingLoopFinder : public Visitor {
 public:
-  EndingFinder(ASTContext &Context, const KnownValues &Known, bool GoesBack,
-               bool OnlyInput)
-      : Can(Context, Known, GoesBack, OnlyInput) {}
+  TerminatingLoopFinder(ASTContext &Context, const KnownValues &Known,
+                        bool MayRereadInput, bool OnlyInput)
+      : Checker(Context, Known, MayRereadInput, OnlyInput) {}
   bool VisitStmt(Stmt *S) override {
-    if (const std::optional<Parts> Loop = partsOf(*S))
-      if (PlainEnd Why = Can.whyItEnds(*Loop); !Why.Falls.empty())
-        Found[S] = std::move(Why);
+    if (const std::optional<LoopParts> Loop = partsOf(*S))
+      if (TerminationArgument Argument = Checker.findArgument(*Loop);
+          !Argument.RankingFunction.empty())
+        Found[S] = std::move(Argument);
     return true;
   }
-  EndingLoops Found;
+  TerminatingLoops Found;
 
 private:
-  const Judge Can;
+  const TerminationChecker Checker;
 };
 
 /// Whether the program calls a function after which input is read again, or says
 /// itself which argument is the next one.
-class Rewinds : public Visitor {
+class RewindFinder : public Visitor {
 public:
   bool TraverseFunctionDecl(FunctionDecl *F) override {
     return isModelCode(*F) || Visitor::TraverseFunctionDecl(F);
@@ -516,32 +522,36 @@ private:
 
 } // namespace
 
-bool goesBack(ASTContext &Unit) {
-  Rewinds Read;
+bool mayRereadInput(ASTContext &Unit) {
+  RewindFinder Read;
   Read.TraverseDecl(Unit.getTranslationUnitDecl());
   return Read.IsFound || sourcesOf(Unit) == Sources::Endless;
 }
 
 const VarDecl *counterOf(const Stmt &Loop, ASTContext &Context) {
-  const std::optional<Parts> Its = partsOf(Loop);
-  return Its ? Judge(Context, KnownValues(), false, false).counterOf(*Its)
+  const std::optional<LoopParts> Its = partsOf(Loop);
+  return Its ? TerminationChecker(Context, KnownValues(), false, false)
+                   .counterOf(*Its)
              : nullptr;
 }
 
-EndingLoops endingLoops(ASTContext &Unit, const KnownValues &Known) {
-  EndingFinder Find(Unit, Known, Known.GoesBack, /*OnlyInput=*/false);
+TerminatingLoops findTerminatingLoops(ASTContext &Unit,
+                                      const KnownValues &Known) {
+  TerminatingLoopFinder Find(Unit, Known, Known.MayRereadInput,
+                             /*OnlyInput=*/false);
   Find.TraverseDecl(Unit.getTranslationUnitDecl());
   return std::move(Find.Found);
 }
 
-std::vector<reported::Loop> tellLoops(const ASTContext &Unit,
-                                      const KnownValues &Known,
-                                      const EndingLoops &Ending) {
+std::vector<reported::Loop>
+exportLoopInvariants(const ASTContext &Unit, const KnownValues &Known,
+                     const TerminatingLoops &Terminating) {
   LoopHeads Heads(Unit);
-  for (const auto &[Loop, Why] : Ending)
-    if (Why.Variable)
-      Heads.setMoves(Loop, Why.Moves, Why.Variable, /*IsSteady=*/true);
-  for (const auto &[Loop, V, Low, High] : Known.AtHeads) {
+  for (const auto &[Loop, Argument] : Terminating)
+    if (Argument.Variable)
+      Heads.setMoves(Loop, Argument.TransitionInvariant, Argument.Variable,
+                     /*IsSteady=*/true);
+  for (const auto &[Loop, V, Low, High] : Known.LoopHeadBounds) {
     if (!Heads.names(Loop, *V))
       continue;
     Heads.addHolds(Loop, boundsOf(*V, Low, High));
@@ -554,7 +564,8 @@ std::vector<reported::Loop> tellLoops(const ASTContext &Unit,
 llvm::DenseSet<const Stmt *> loopsTakingInput(const Stmt &Body,
                                               ASTContext &Context,
                                               const KnownValues &Known) {
-  EndingFinder Find(Context, Known, /*GoesBack=*/false, /*OnlyInput=*/true);
+  TerminatingLoopFinder Find(Context, Known, /*MayRereadInput=*/false,
+                             /*OnlyInput=*/true);
   Find.TraverseStmt(const_cast<Stmt *>(&Body));
   const auto Loops = llvm::make_first_range(Find.Found);
   return {Loops.begin(), Loops.end()};

@@ -21,23 +21,25 @@
 namespace transver {
 
 /// Why a loop ends.
-struct PlainEnd {
-  std::string Falls; ///< in each round, in words
+struct TerminationArgument {
+  std::string RankingFunction; ///< in each round, in words
   /// The variable that steps on, and how it relates to any earlier value, as C; none if
   /// the loop takes input.
   const clang::VarDecl *Variable = nullptr;
-  std::string Moves = {};
+  std::string TransitionInvariant = {};
 };
 
 /// The loops of the unit that are known to end, if all within them do, in the order of
 /// the text.
-using EndingLoops = llvm::MapVector<const clang::Stmt *, PlainEnd>;
-EndingLoops endingLoops(clang::ASTContext &Unit, const KnownValues &Known);
+using TerminatingLoops =
+    llvm::MapVector<const clang::Stmt *, TerminationArgument>;
+TerminatingLoops findTerminatingLoops(clang::ASTContext &Unit,
+                                      const KnownValues &Known);
 
 /// What the analysis of values and Ending say of the user's loops (support/InvariantExport.h).
-std::vector<reported::Loop> tellLoops(const clang::ASTContext &Unit,
-                                      const KnownValues &Known,
-                                      const EndingLoops &Ending);
+std::vector<reported::Loop>
+exportLoopInvariants(const clang::ASTContext &Unit, const KnownValues &Known,
+                     const TerminatingLoops &Terminating);
 
 /// The local variable that the condition of Loop compares, and that each round moves on
 /// by its name; null if there is none. Unless others write it, no state recurs before
@@ -47,7 +49,7 @@ const clang::VarDecl *counterOf(const clang::Stmt &Loop,
 
 /// Whether some of the input, or of the program's arguments, may be taken again; or
 /// what is read need not end.
-bool goesBack(clang::ASTContext &Unit);
+bool mayRereadInput(clang::ASTContext &Unit);
 
 /// Those in Body of which each round but the last takes some of the input. Known: what
 /// Body's variables can hold.

@@ -270,7 +270,7 @@ public:
       : Wanted(Wanted), Known(Known) {}
 
   bool VisitCallExpr(CallExpr *E) override {
-    if (Known.Dead.count(E))
+    if (Known.Unreachable.count(E))
       Dead.insert(E->getCallee()->IgnoreParenImpCasts());
     return true;
   }

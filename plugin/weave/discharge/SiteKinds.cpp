@@ -15,7 +15,7 @@ bool holdsAlways(const Site &S, const UnitWeave &Unit) {
     const Stmt *Node = S.E->Op.Node;
     if (S.E->Op.K == Operation::Kind::Load)
       Node = cast<CastExpr>(Node)->getSubExpr()->IgnoreParens();
-    if (Unit.Known->Dead.count(Node))
+    if (Unit.Known->Unreachable.count(Node))
       return true;
   }
   if (S.Dynamic || S.Reactions.size() != 1 ||

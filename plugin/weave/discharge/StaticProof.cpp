@@ -322,7 +322,7 @@ private:
                  : 0;
     }
     const Interval *Value = Known->find(E);
-    return Value && Value->Low.isStrictlyPositive() ? Known->Room.lookup(E) : 0;
+    return Value && Value->Low.isStrictlyPositive() ? Known->Capacity.lookup(E) : 0;
   }
   /// Returns true if the lvalue \p E is a string character read by a library
   /// model.
@@ -346,14 +346,14 @@ private:
                B && B->isAdditiveOp() && B->getType()->isPointerType())
         E = B->getLHS()->getType()->isPointerType() ? B->getLHS() : B->getRHS();
       else
-        return Known->InModel.count(E);
+        return Known->ModelStrings.count(E);
     }
   }
   /// Returns true if the buffer-bounds analysis shows that \p E points to a
   /// null-terminated string.
   bool isBoundedString(const Expr *E) const {
     return Known && E->getType()->isPointerType() &&
-           Known->Measured.count(asPointer(E, Context)->IgnoreParenImpCasts());
+           Known->StringArguments.count(asPointer(E, Context)->IgnoreParenImpCasts());
   }
   /// Returns true if capture \p N is known to point to a null-terminated
   /// string.
@@ -362,7 +362,7 @@ private:
     if (E && isBoundedString(E))
       return true;
     E = E && Known ? withoutCasts(E) : nullptr;
-    return E && (Known->Texts.count(E) || Known->InModel.count(E));
+    return E && (Known->Strings.count(E) || Known->ModelStrings.count(E));
   }
   static bool isBlockOnCapture(const CExpr &E, StringRef Block, unsigned N) {
     return E.K == CExpr::Kind::Call && E.Operands.size() == 2 &&
@@ -384,7 +384,7 @@ private:
         break;
       Access = Member->getBase()->IgnoreParens();
     }
-    if (Known->Inside.count(Access) || isa<CompoundLiteralExpr>(Access))
+    if (Known->InBounds.count(Access) || isa<CompoundLiteralExpr>(Access))
       return true;
     const uint64_t Size =
         E->refersToBitField() ? 1 : sizeInBytes(E->getType(), Context);
@@ -392,12 +392,12 @@ private:
   }
   /// Returns the buffer-bounds facts for the pointer \p E.
   Extent extentOf(const Expr *E) const {
-    return Known->Behind.lookup(asPointer(E, Context)->IgnoreParenImpCasts());
+    return Known->ArgumentExtents.lookup(asPointer(E, Context)->IgnoreParenImpCasts());
   }
   uint64_t capacityOfCapture(unsigned N) const {
     const Expr *E = N && N < Bound.size() ? Bound[N].E : nullptr;
     return E && E->getType()->isPointerType()
-               ? std::max(capacityOf(E), extentOf(E).Room)
+               ? std::max(capacityOf(E), extentOf(E).Capacity)
                : 0;
   }
 
@@ -504,7 +504,7 @@ bool printsValidStrings(const CallExpr &Call, const KnownValues *Known) {
              Call.getArg(Format)->IgnoreParenImpCasts()) &&
          llvm::all_of(Variadic, [&](const Expr *E) {
            return !E->getType()->isPointerType() ||
-                  Known->Measured.count(
+                  Known->StringArguments.count(
                       asPointer(E, F->getASTContext())->IgnoreParenImpCasts());
          });
 }

@@ -69,10 +69,10 @@ std::string findUntrackedUninitRead(ASTContext &Context, const KnownValues *Know
   else
     for (const Decl *D : Context.getTranslationUnitDecl()->decls())
       Code.insert(D);
-  const FirstReads Reads = firstReadsIn(Code, Context, Known);
+  const AggregateInitResult Reads = analyzeAggregateInit(Code, Context, Known);
   std::string Found = Reads.Variable;
   if (Found.empty())
-    Found = unsetMemory(Code, Reads.Allocators);
+    Found = findUninitializedMemory(Code, Reads.Allocators);
   return Found.empty() ? ""
                        : "whether " + Found + " has a value is not looked at";
 }
@@ -84,12 +84,12 @@ bool usesAssigned(const Automaton &A) {
   });
 }
 
-bool AssignedFlags::mayLack(unsigned Cell, const Site &S) const {
+bool AssignedFlags::mayBeUninitialized(unsigned Cell, const Site &S) const {
   if (S.Before)
-    return Cells->mayLack(Cell, *S.E);
-  Unassigned::Effect Done = Cells->effectOf(*S.E);
-  return llvm::is_contained(Done.Takes, Cell) ||
-         (Cells->mayLack(Cell, *S.E) && !llvm::is_contained(Done.Gives, Cell));
+    return Cells->mayBeUninitialized(Cell, *S.E);
+  ScalarInit::Effect Done = Cells->effectOf(*S.E);
+  return llvm::is_contained(Done.Clears, Cell) ||
+         (Cells->mayBeUninitialized(Cell, *S.E) && !llvm::is_contained(Done.Initializes, Cell));
 }
 
 void AssignedFlags::prepare(const CFA &C, std::vector<Site> &Sites,
@@ -106,13 +106,13 @@ void AssignedFlags::prepare(const CFA &C, std::vector<Site> &Sites,
         for (unsigned N : getAssignedCaptures(*Alt.T)) {
           UsesBlock = true;
           const Expr *E = N < Alt.Bound.size() ? Alt.Bound[N].E : nullptr;
-          unsigned Cell = E ? Cells->cellOf(E) : Unassigned::None;
-          if (Cell == Unassigned::None || !mayLack(Cell, S))
+          unsigned Cell = E ? Cells->cellOf(E) : ScalarInit::None;
+          if (Cell == ScalarInit::None || !mayBeUninitialized(Cell, S))
             continue;
           IsKnown = false;
           if (!FlagOf[Cell].empty())
             continue;
-          const Unassigned::Cell &Asked = Cells->cells()[Cell];
+          const ScalarInit::Cell &Asked = Cells->cells()[Cell];
           std::string Name = Asked.V->getNameAsString();
           for (const FieldDecl *Field : Asked.Path)
             if (Field->getIdentifier())
@@ -132,16 +132,16 @@ void AssignedFlags::prepare(const CFA &C, std::vector<Site> &Sites,
   // follow it.
   std::vector<Site> Upkeep, Last;
   for (const Edge &E : C.Edges) {
-    Unassigned::Effect Done = Cells->effectOf(E);
+    ScalarInit::Effect Done = Cells->effectOf(E);
     Codes Text;
     auto Add = [&](unsigned Cell, int Value, bool Changes) {
       if (Changes && !FlagOf[Cell].empty())
         Text.push_back(c::assign(FlagOf[Cell], Value));
     };
-    for (unsigned Cell : Done.Gives)
-      Add(Cell, 1, Cells->mayLack(Cell, E));
-    for (unsigned Cell : Done.Takes)
-      Add(Cell, 0, Cells->mayHave(Cell, E));
+    for (unsigned Cell : Done.Initializes)
+      Add(Cell, 1, Cells->mayBeUninitialized(Cell, E));
+    for (unsigned Cell : Done.Clears)
+      Add(Cell, 0, Cells->mayBeInitialized(Cell, E));
     if (Text.empty())
       continue;
     Site S;
@@ -159,8 +159,8 @@ void AssignedFlags::prepare(const CFA &C, std::vector<Site> &Sites,
 }
 
 Code AssignedFlags::textOf(const Expr *LValue) const {
-  unsigned Cell = Cells ? Cells->cellOf(LValue) : Unassigned::None;
-  return Cell == Unassigned::None || FlagOf[Cell].empty() ? "1" : FlagOf[Cell];
+  unsigned Cell = Cells ? Cells->cellOf(LValue) : ScalarInit::None;
+  return Cell == ScalarInit::None || FlagOf[Cell].empty() ? "1" : FlagOf[Cell];
 }
 
 } // namespace transver

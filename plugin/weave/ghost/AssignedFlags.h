@@ -40,10 +40,10 @@ public:
   Code textOf(const clang::Expr *LValue) const;
 
 private:
-  bool mayLack(unsigned Cell, const Site &S) const;
+  bool mayBeUninitialized(unsigned Cell, const Site &S) const;
 
   UnitWeave &Unit;
-  std::optional<Unassigned> Cells; ///< For the current function.
+  std::optional<ScalarInit> Cells; ///< For the current function.
   /// Indexed by cell; empty if the cell needs no flag.
   Codes FlagOf;
   Codes AtEntry;

@@ -291,7 +291,7 @@ void Shadows::addNotes(unsigned I, const CFA &C, std::vector<Site> &Sites) {
 Code Shadows::noteText(const NoteAt &N, const OperandText &Text) {
   switch (N.What) {
   case Note::Assigned:
-  case Note::Unassigned:
+  case Note::ScalarInit:
     return c::assign(Copies.Flags.lookup(N.Variable->getCanonicalDecl()),
                      int(N.What == Note::Assigned));
   case Note::Leave: {

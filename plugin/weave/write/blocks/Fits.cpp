@@ -14,7 +14,7 @@ Code fitsInHelper(Firing &F, const Arith &A) {
   const char *const Words[] = {"add", "sub", "mul", "div", "rem", "shl", "neg"};
   F.Helper->Stem = std::string(Words[static_cast<unsigned>(A.Kind)]) + "_" +
                    typeSuffix(A.Type, F.Context);
-  FitsText Texts;
+  FitsOperands Texts;
   Texts.Left = F.pass(F.operand(A.Left), A.Type);
   if (A.Kind != ArithKind::Neg)
     Texts.Right = F.pass(A.Right ? F.operand(A.Right) : "1",
@@ -32,7 +32,7 @@ Code fitsAtSite(Firing &F, const Arith &A) {
                Operand->IgnoreParenImpCasts()->getType().getUnqualifiedType(),
                Type);
   };
-  FitsText Texts{F.operand(A.Left), A.Right ? F.operand(A.Right) : "1",
+  FitsOperands Texts{F.operand(A.Left), A.Right ? F.operand(A.Right) : "1",
                  IsConverted(A.Left, A.Type),
                  !A.Right || IsConverted(A.Right, A.Kind == ArithKind::Shl
                                                       ? A.AmountType

@@ -1,63 +1,75 @@
-//===- OwnerSteps.cpp - What each operation does to owners ----------------===//
+//===- OwnerTransfer.cpp - What each operation does to owners -------------===//
 
 #include "Compat.h"
-#include "cfa/CFA.h"
-#include "analysis/value/Memory.h"
+#include "analysis/dataflow/Dataflow.h"
 #include "analysis/ownership/OwnerAnalysis.h"
 #include "analysis/ownership/OwnerUses.h"
 #include "analysis/value/IntervalTransfer.h"
+#include "analysis/value/Memory.h"
+#include "cfa/CFA.h"
 #include "support/Children.h"
 #include "support/ModelCode.h"
 #include "clang/AST/Attr.h"
+#include "llvm/ADT/StringExtras.h"
 #include <optional>
 
 using namespace clang;
 
 namespace transver::owners {
 
-void OwnerAnalysis::follow() {
-  const CFA &C = *Now.C;
-  if (All.Shown.count(Now.F)) // nobody knows who gets what it returns
-    Found.WentInto[nullptr].insert(Now.F->getCanonicalDecl());
-  for (const ParmVarDecl *P : Now.F->parameters())
-    if (const VarDecl *V = P->getCanonicalDecl(); numberOf(V) < 0)
-      Found.WentInto[nullptr].insert(V); // nobody follows what it gets
+void OwnerAnalysis::run(raw_ostream *Dump) {
+  const CFA &C = *Current.C;
+  if (All.AddressTakenFunctions.count(
+          Current.F)) // nobody knows who gets what it returns
+    Found.FlowsInto[nullptr].insert(Current.F->getCanonicalDecl());
+  for (const ParmVarDecl *P : Current.F->parameters())
+    if (const VarDecl *V = P->getCanonicalDecl(); slotOf(V) < 0)
+      Found.FlowsInto[nullptr].insert(V); // nobody follows what it gets
   State First;
   for (const VarDecl *V : Owners)
     First.push_back(V->hasGlobalStorage() || isa<ParmVarDecl>(V)
-                        ? Held::block(setOf(V))
-                        : Held::other());
-  std::vector<std::optional<State>> At(C.Locations.size());
-  std::vector<LocationId> Work;
-  const auto Reach = [&](LocationId L, State S) {
-    if (!At[L]) {
-      At[L] = std::move(S);
-    } else {
-      State Joined = *At[L];
-      for (size_t I = 0; I < S.size(); ++I)
-        Joined[I].join(S[I]);
-      if (Joined == *At[L])
-        return;
-      At[L] = std::move(Joined);
-    }
-    Work.push_back(L);
-  };
-  Reach(C.Entry, First);
-  while (!Work.empty()) {
-    const LocationId L = Work.back();
-    Work.pop_back();
-    for (EdgeId Id : C.Locations[L].Out) {
-      State S = *At[L];
-      if (apply(C.Edges[Id], S))
-        Reach(C.Edges[Id].To, std::move(S));
-    }
+                        ? OwnerValue::block(setOf(V))
+                        : OwnerValue::other());
+  const dataflow::Solution<State> States = dataflow::solve(
+      C, *this, std::move(First), dataflow::IterationOrder::DepthFirst);
+  if (Dump && dataflow::shouldPrint(*Current.F))
+    dataflow::print(*Dump, C, *this, States);
+}
+
+bool OwnerAnalysis::join(State &Into, const State &From) const {
+  bool Changed = false;
+  for (size_t I = 0; I < Into.size(); ++I) {
+    const OwnerValue Before = Into[I];
+    Into[I].join(From[I]);
+    Changed |= !(Into[I] == Before);
+  }
+  return Changed;
+}
+
+/// Variables that own nothing and may hold any pointer are omitted.
+void OwnerAnalysis::print(raw_ostream &OS, const State &S) const {
+  llvm::ListSeparator Separator;
+  for (size_t I = 0; I < S.size(); ++I) {
+    const OwnerValue &Value = S[I];
+    if (Value == OwnerValue::other())
+      continue;
+    OS << Separator << Owners[I]->getName() << ": ";
+    llvm::ListSeparator Or("|");
+    if (Value.IsNull)
+      OS << Or << "null";
+    if (Value.IsBlock)
+      OS << Or << "owned";
+    if (Value.IsOther)
+      OS << Or << "other";
+    if (Value.ValidIfNull >= 0)
+      OS << " if " << Owners[Value.ValidIfNull]->getName() << " is null";
   }
 }
 
-/// What E makes of S; false if control does not go there.
-bool OwnerAnalysis::apply(const Edge &E, State &S) {
+bool OwnerAnalysis::transfer(const Edge &E, State &S) {
   // (In the library that means: nothing goes wrong there.)
-  if (E.Op.Node && Known.Dead.count(E.Op.Node) && !isModelCode(*Now.F))
+  if (E.Op.Node && Known.Unreachable.count(E.Op.Node) &&
+      !isModelCode(*Current.F))
     return false;
   switch (E.Op.K) {
   case Operation::Kind::Declare:
@@ -107,20 +119,20 @@ bool OwnerAnalysis::assume(const Expr *Condition, bool Truth, State &S) {
     }
   }
   const int V = ownerIn(Condition);
-  if (V < 0 || S[V].Until >= 0)
+  if (V < 0 || S[V].ValidIfNull >= 0)
     return true;
   if (Truth ? !S[V].IsBlock && !S[V].IsOther : !S[V].IsNull && !S[V].IsOther)
     return false;
-  for (Held &H : S)
-    if (H.Until == V) {
-      H.Until = -1;
+  for (OwnerValue &H : S)
+    if (H.ValidIfNull == V) {
+      H.ValidIfNull = -1;
       if (Truth) // it was resized
-        H = Held::other();
+        H = OwnerValue::other();
     }
   if (Truth)
     S[V].IsNull = false;
   else
-    S[V] = Held::null();
+    S[V] = OwnerValue::null();
   return true;
 }
 
@@ -129,70 +141,71 @@ bool OwnerAnalysis::assume(const Expr *Condition, bool Truth, State &S) {
 void OwnerAnalysis::publish(State &S, bool IsAll) {
   for (size_t I = 0; I < S.size(); ++I) {
     const VarDecl *V = Owners[I];
-    if (V->hasLocalStorage() || (!IsAll && !All.Seen.count(V)))
+    if (V->hasLocalStorage() || (!IsAll && !All.CallbackVariables.count(V)))
       continue;
-    for (Held &H : S)
-      if (H.Until == int(I)) {
-        H.Until = -1;
+    for (OwnerValue &H : S)
+      if (H.ValidIfNull == int(I)) {
+        H.ValidIfNull = -1;
         H.IsOther = true;
       }
-    if (!S[I].isRight())
-      Found.drop(V);
+    if (!S[I].isFreeable())
+      Found.refute(V);
     flow(S[I].From, V);
-    S[I] = Held::block(setOf(V));
+    S[I] = OwnerValue::block(setOf(V));
   }
 }
 
 /// Pointer is freed, or, unless To is null, passed to a parameter whose block is.
-void OwnerAnalysis::take(const Expr *Pointer, Source To, State &S) {
+void OwnerAnalysis::release(const Expr *Pointer, Source To, State &S) {
   if (isNull(Pointer))
     return;
   const int V = ownerIn(Pointer);
-  if (V < 0 || !S[V].isRight()) {
-    Found.IsWrong = true;
+  if (V < 0 || !S[V].isFreeable()) {
+    Found.MayFreeInvalid = true;
     return;
   }
   if (To)
     flow(S[V].From, To);
   if (S[V].IsBlock)
-    S[V] = Held::other();
+    S[V] = OwnerValue::other();
 }
 
 void OwnerAnalysis::call(const CallExpr &Call, State &S) {
   // The program may end there, and then only what has a name leads anywhere.
   for (size_t I = 0; I < S.size(); ++I)
-    if (S[I].From && !Now.Uses.isInScope(Owners[I], &Call))
-      lose(S[I]);
-  const bool IsConsumed = Now.Uses.Consumed.count(&Call);
-  const BlockWord Word = blockWordOf(Call);
-  if (Word != BlockWord::None && Word != BlockWord::Frees && !IsConsumed &&
-      Word != BlockWord::ResizesAt1)
-    lose(setOf(&Call));
-  switch (Word) {
-  case BlockWord::Allocates:
+    if (S[I].From && !Current.Uses.isInScope(Owners[I], &Call))
+      leak(S[I]);
+  const bool IsConsumed = Current.Uses.Consumed.count(&Call);
+  const HeapEffect Effect = heapEffectOf(Call);
+  if (Effect != HeapEffect::None && Effect != HeapEffect::Frees &&
+      !IsConsumed && Effect != HeapEffect::ResizesAt1)
+    leak(setOf(&Call));
+  switch (Effect) {
+  case HeapEffect::Allocates:
     return;
-  case BlockWord::Frees:
-    return take(Call.getArg(0), nullptr, S);
-  case BlockWord::Resizes: {
+  case HeapEffect::Frees:
+    return release(Call.getArg(0), nullptr, S);
+  case HeapEffect::Resizes: {
     const int V = ownerIn(Call.getArg(0));
-    Found.IsWrong |= !isNull(Call.getArg(0)) && (V < 0 || !S[V].isRight());
+    Found.MayFreeInvalid |=
+        !isNull(Call.getArg(0)) && (V < 0 || !S[V].isFreeable());
     if (V >= 0 && !IsConsumed) {
-      lose(S[V]);
-      S[V] = Held::other();
+      leak(S[V]);
+      S[V] = OwnerValue::other();
     }
     return;
   }
-  case BlockWord::ResizesAt1: {
-    const int V = numberOf(lentVariable(Call.getArg(0)));
-    if (V < 0 || !S[V].isRight()) {
-      Found.IsWrong = true;
-      return lose(setOf(&Call));
+  case HeapEffect::ResizesAt1: {
+    const int V = slotOf(addressedVariable(Call.getArg(0)));
+    if (V < 0 || !S[V].isFreeable()) {
+      Found.MayFreeInvalid = true;
+      return leak(setOf(&Call));
     }
     S[V].IsBlock = true;
     S[V].From |= setOf(&Call);
     return;
   }
-  case BlockWord::None:
+  case HeapEffect::None:
     break;
   }
   const FunctionDecl *F = Call.getDirectCallee();
@@ -210,8 +223,8 @@ void OwnerAnalysis::call(const CallExpr &Call, State &S) {
   if (!F || (!isProgramEnd(Name) && mayRelease(*F)))
     for (const Expr *Argument : Call.arguments())
       if (const int V = ownerIn(Argument); V >= 0 && S[V].IsBlock) {
-        Found.IsWrong = true;
-        lose(S[V]);
+        Found.MayFreeInvalid = true;
+        leak(S[V]);
       }
 }
 
@@ -220,116 +233,119 @@ void OwnerAnalysis::enter(const CallExpr &Call, const FunctionDecl &Body,
   for (unsigned I = 0; I < std::min(Call.getNumArgs(), Body.getNumParams());
        ++I)
     if (const VarDecl *P = Body.getParamDecl(I)->getCanonicalDecl();
-        All.Takes.count(P))
-      take(Call.getArg(I), P, S);
+        All.ConsumingParams.count(P))
+      release(Call.getArg(I), P, S);
   if (Found.isFresh(Body)) {
-    Found.WentInto[&Call].insert(Body.getCanonicalDecl());
-    if (!Now.Uses.Consumed.count(&Call))
-      lose(setOf(&Call));
+    Found.FlowsInto[&Call].insert(Body.getCanonicalDecl());
+    if (!Current.Uses.Consumed.count(&Call))
+      leak(setOf(&Call));
   }
   publish(S, !isModelCode(Body));
 }
 
 void OwnerAnalysis::assign(const VarDecl *To, const Expr *Value, State &S) {
-  const int Number = numberOf(To);
+  const int Number = slotOf(To);
   if (Number < 0) {
     if (Value) {
-      Held Given = valueOf(Value, To, S);
-      lose(Given);
+      OwnerValue Assigned = valueOf(Value, To, S);
+      leak(Assigned);
     }
     return;
   }
-  for (Held &H : S)
-    if (H.Until == Number) {
-      H.Until = -1;
+  for (OwnerValue &H : S)
+    if (H.ValidIfNull == Number) {
+      H.ValidIfNull = -1;
       H.IsOther = true;
     }
-  const Held Given = Value ? valueOf(Value, To, S) : Held::other();
-  lose(S[Number]);
-  S[Number] = Given;
+  const OwnerValue Assigned =
+      Value ? valueOf(Value, To, S) : OwnerValue::other();
+  leak(S[Number]);
+  S[Number] = Assigned;
 }
 
-Held OwnerAnalysis::valueOf(const Expr *Value, const VarDecl *To, State &S) {
-  Value = samePointer(Value);
+OwnerValue OwnerAnalysis::valueOf(const Expr *Value, const VarDecl *To,
+                                  State &S) {
+  Value = stripPointerCasts(Value);
   if (isNull(Value))
-    return Held::null();
+    return OwnerValue::null();
   if (const auto *Call = dyn_cast<CallExpr>(Value))
-    return resultOf(*Call, numberOf(To), S);
+    return resultOf(*Call, slotOf(To), S);
   if (const auto *Choice = dyn_cast<ConditionalOperator>(Value)) {
-    Held Either = valueOf(Choice->getTrueExpr(), nullptr, S);
+    OwnerValue Either = valueOf(Choice->getTrueExpr(), nullptr, S);
     Either.join(valueOf(Choice->getFalseExpr(), nullptr, S));
     return Either;
   }
   // Who never frees it only looks at it.
   const int From = ownerIn(Value);
   if (From < 0 || !To || !All.Released.count(To) ||
-      (!To->hasLocalStorage() && numberOf(To) < 0))
-    return Held::other();
-  const Held Moved = S[From];
+      (!To->hasLocalStorage() && slotOf(To) < 0))
+    return OwnerValue::other();
+  const OwnerValue Moved = S[From];
   if (S[From].IsBlock || S[From].IsOther)
-    S[From] = Held::other();
+    S[From] = OwnerValue::other();
   return Moved;
 }
 
 /// What Call returned, for variable To, or, if that is -1, for nobody.
-Held OwnerAnalysis::resultOf(const CallExpr &Call, int To, State &S) {
-  switch (blockWordOf(Call)) {
-  case BlockWord::Allocates:
-    return Held::block(setOf(&Call));
-  case BlockWord::Resizes: {
+OwnerValue OwnerAnalysis::resultOf(const CallExpr &Call, int To, State &S) {
+  switch (heapEffectOf(Call)) {
+  case HeapEffect::Allocates:
+    return OwnerValue::block(setOf(&Call));
+  case HeapEffect::Resizes: {
     const int V = ownerIn(Call.getArg(0));
     Interval Size;
-    const bool IsSome =
+    const bool IsNonZero =
         Call.getNumArgs() == 2 &&
         intervalOf(Call.getArg(1), Context, Size, &Known) &&
         Size.Low.isStrictlyPositive(); // else it may have been freed
     if (V >= 0 && V == To && !MayFail)
       S[V].From = 0;
     if (V >= 0 && V != To && S[V].IsBlock) {
-      if (To >= 0 && IsSome && S[V].isRight()) {
-        S[V].Until = To;
+      if (To >= 0 && IsNonZero && S[V].isFreeable()) {
+        S[V].ValidIfNull = To;
       } else {
-        lose(S[V]);
-        S[V] = Held::other();
+        leak(S[V]);
+        S[V] = OwnerValue::other();
       }
     }
-    return Held::block(setOf(&Call));
+    return OwnerValue::block(setOf(&Call));
   }
-  case BlockWord::Frees:
-  case BlockWord::ResizesAt1:
-    return Held::other();
-  case BlockWord::None:
+  case HeapEffect::Frees:
+  case HeapEffect::ResizesAt1:
+    return OwnerValue::other();
+  case HeapEffect::None:
     break;
   }
   if (const FunctionDecl *Body = enteredBody(Call))
-    return Found.isFresh(*Body) ? Held::block(setOf(&Call)) : Held::other();
+    return Found.isFresh(*Body) ? OwnerValue::block(setOf(&Call))
+                                : OwnerValue::other();
   // What the world hands out so, nobody has to free.
   const FunctionDecl *F = Call.getDirectCallee();
   return F && F->getIdentifier() && F->getName() == "__world_block"
-             ? Held::block(0)
-             : Held::other();
+             ? OwnerValue::block(0)
+             : OwnerValue::other();
 }
 
 void OwnerAnalysis::leave(const ReturnStmt *Return, State &S) {
-  const FunctionDecl *Name = Now.F->getCanonicalDecl();
+  const FunctionDecl *Name = Current.F->getCanonicalDecl();
   const Expr *Value = Return ? Return->getRetValue() : nullptr;
   if (Value && Value->getType()->isPointerType()) {
-    Held Given = Held::other();
+    OwnerValue Assigned = OwnerValue::other();
     if (const int V = ownerIn(Value); V < 0)
-      Given = valueOf(Value, nullptr, S);
+      Assigned = valueOf(Value, nullptr, S);
     else if (Owners[V]->hasLocalStorage())
-      std::swap(Given, S[V]);
-    if (!Given.isRight())
-      Found.drop(Name);
-    flow(Given.From, Found.isFresh(*Now.F) ? Source(Name) : nullptr);
-  } else if (Now.F->getReturnType()->isPointerType()) {
-    Found.drop(Name);
+      std::swap(Assigned, S[V]);
+    if (!Assigned.isFreeable())
+      Found.refute(Name);
+    flow(Assigned.From, Found.isFresh(*Current.F) ? Source(Name) : nullptr);
+  } else if (Current.F->getReturnType()->isPointerType()) {
+    Found.refute(Name);
   }
   for (size_t I = 0; I < S.size(); ++I)
     if (Owners[I]->hasLocalStorage())
-      lose(S[I]);
+      leak(S[I]);
   publish(S, All.IsMainCalled ||
-                 (!Now.F->isMain() && Now.F->getName() != OwnMain));
+                 (!Current.F->isMain() && Current.F->getName() != OwnMain));
 }
 
 } // namespace transver::owners

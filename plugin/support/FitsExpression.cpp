@@ -1,4 +1,4 @@
-//===- FitsText.cpp - Whether a result fits, as C text --------------------===//
+//===- FitsExpression.cpp - Whether a result fits, as C text --------------===//
 
 #include "Compat.h"
 #include "support/Fits.h"
@@ -90,23 +90,23 @@ static Code shiftKeepsValue(const Arith &A, const Code &Left,
   if (IsPoint && (R->Low.isNegative() || R->Low.sge(All)))
     return "1";
   // Compilers warn of a comparison that the type alone decides.
-  APInt Most = APInt::getSignedMaxValue(Width).zext(Bits);
+  APInt Limit = APInt::getSignedMaxValue(Width).zext(Bits);
   if (IsPoint)
-    Most.ashrInPlace(R->Low.getZExtValue());
-  Codes Both, None;
-  if (!(L && IsPoint && L->High.sle(Most)))
+    Limit.ashrInPlace(R->Low.getZExtValue());
+  Codes Both, Alternatives;
+  if (!(L && IsPoint && L->High.sle(Limit)))
     Both.push_back(c::quote("$0 <= $1 >> $2", Left, Max, Amount));
-  if (!(L && (L->Low.isNonNegative() || (IsPoint && L->Low.sge(-Most - 1)))))
+  if (!(L && (L->Low.isNonNegative() || (IsPoint && L->Low.sge(-Limit - 1)))))
     Both.push_back(c::quote("$0 >= -($1 >> $2) - 1", Left, Max, Amount));
   if (Both.empty())
     return "1";
   if (A.AmountType->isSignedIntegerType() && !(R && R->Low.isNonNegative()))
-    None.push_back(c::quote("$0 < 0", Amount));
+    Alternatives.push_back(c::quote("$0 < 0", Amount));
   if (!(R && R->High.slt(All)))
-    None.push_back(c::quote("$0 >= $1", Amount, Width));
+    Alternatives.push_back(c::quote("$0 >= $1", Amount, Width));
   const Code Value = c::list(Both, " && ");
-  None.push_back(None.empty() ? Value : c::parens(Value));
-  return c::list(None, " || ");
+  Alternatives.push_back(Alternatives.empty() ? Value : c::parens(Value));
+  return c::list(Alternatives, " || ");
 }
 
 /// The amount of a shift, and the condition that keeps it in the width, if one is
@@ -138,36 +138,37 @@ static Code unsignedFits(const Arith &A, const Code &L, const Code &R,
   unsigned Width = Context.getIntWidth(A.Type);
   const Code Max = maxOf(A.Type, Context);
   // $0 and $1 are the operands, $2 is the largest value.
-  const auto Of = [&](const char *Form, const Code &More = {}) {
+  const auto Format = [&](const char *Form, const Code &More = {}) {
     return c::quote(Form, L, R, Max, More);
   };
   switch (A.Kind) {
   case ArithKind::Add:
-    return Of("$0 <= $2 - $1");
+    return Format("$0 <= $2 - $1");
   case ArithKind::Sub:
-    return Of("$0 >= $1");
+    return Format("$0 >= $1");
   case ArithKind::Neg:
-    return Of("$0 == 0");
+    return Format("$0 == 0");
   case ArithKind::Mul: {
     WiderType Twice = Width <= 32 && !A.Type->isBitIntType()
                           ? widerThan32(Context)
                           : WiderType();
     if (Twice.Unsigned)
-      return Of("($3)$0 * $1 <= $2", Twice.Unsigned);
+      return Format("($3)$0 * $1 <= $2", Twice.Unsigned);
     if (Right && Right->isPoint() && !Right->Low.isZero())
-      return Of("$0 <= $2 / $1");
+      return Format("$0 <= $2 / $1");
     if (Left && Left->isPoint() && !Left->Low.isZero())
-      return Of("$1 <= $2 / $0");
+      return Format("$1 <= $2 / $0");
     if (Width % 2 || Width < 8)
-      return Of("$0 == 0 || $1 <= $2 / $0");
+      return Format("$0 == 0 || $1 <= $2 / $0");
     // Both factors in half the width is the common case, and cheap to see.
-    return Of("(($0 | $1) >> $3) == 0 || $0 == 0 || $1 <= $2 / $0", Width / 2);
+    return Format("(($0 | $1) >> $3) == 0 || $0 == 0 || $1 <= $2 / $0",
+                  Width / 2);
   }
   case ArithKind::Shl: {
     ShiftAmount Amount = shiftAmount(A, R, Width, Right);
     if (Amount.IsNever)
       return A.ShiftIsValue ? "1" : "0";
-    const Code Value = Of("$0 <= $2 >> $3", Amount.Text);
+    const Code Value = Format("$0 <= $2 >> $3", Amount.Text);
     if (!A.ShiftIsValue || Amount.IsInside.empty())
       return c::list({Amount.IsInside, Value}, " && ");
     return c::list({c::negated(Amount.IsInside), Value}, " || ");
@@ -179,7 +180,7 @@ static Code unsignedFits(const Arith &A, const Code &L, const Code &R,
   return "1";
 }
 
-Code fitsExpression(const Arith &A, const FitsText &Operands,
+Code fitsExpression(const Arith &A, const FitsOperands &Operands,
                     const ASTContext &Context, const Interval *Left,
                     const Interval *Right) {
   QualType T = A.Type;
@@ -198,7 +199,7 @@ Code fitsExpression(const Arith &A, const FitsText &Operands,
                         Right);
   }
   // $0 and $1 are the operands, $2 and $3 the smallest and the largest value.
-  const auto Of = [&](const char *Form, const Code &More = {}) {
+  const auto Format = [&](const char *Form, const Code &More = {}) {
     const Code Max = maxOf(T, Context);
     return c::quote(Form, LC, RC, c::quote("(-$0 - 1)", Max), Max, More);
   };
@@ -213,16 +214,18 @@ Code fitsExpression(const Arith &A, const FitsText &Operands,
   switch (A.Kind) {
   case ArithKind::Add:
     if (RPoint)
-      return Of(Right->Low.isNegative() ? "$0 >= $2 - $1" : "$0 <= $3 - $1");
+      return Format(Right->Low.isNegative() ? "$0 >= $2 - $1"
+                                            : "$0 <= $3 - $1");
     if (LPoint)
-      return Of(Left->Low.isNegative() ? "$1 >= $2 - $0" : "$1 <= $3 - $0");
+      return Format(Left->Low.isNegative() ? "$1 >= $2 - $0" : "$1 <= $3 - $0");
     return Wider.Signed ? Widened("+")
-                        : Of("$1 >= 0 ? $0 <= $3 - $1 : $0 >= $2 - $1");
+                        : Format("$1 >= 0 ? $0 <= $3 - $1 : $0 >= $2 - $1");
   case ArithKind::Sub:
     if (RPoint)
-      return Of(Right->Low.isNegative() ? "$0 <= $3 + $1" : "$0 >= $2 + $1");
+      return Format(Right->Low.isNegative() ? "$0 <= $3 + $1"
+                                            : "$0 >= $2 + $1");
     return Wider.Signed ? Widened("-")
-                        : Of("$1 >= 0 ? $0 >= $2 + $1 : $0 <= $3 + $1");
+                        : Format("$1 >= 0 ? $0 >= $2 + $1 : $0 <= $3 + $1");
   case ArithKind::Mul: {
     // Two comparisons: a bounded verifier needs a hundred times as long for a
     // product that something is added to.
@@ -231,8 +234,8 @@ Code fitsExpression(const Arith &A, const FitsText &Operands,
                       Wider.Signed, L, R, uint64_t(1) << (Width - 1),
                       Wider.Suffix);
     const Code Full =
-        Of("($0 > 0 ? ($1 > 0 ? $0 <= $3 / $1 : $1 >= $2 / $0) : "
-           "($1 > 0 ? $0 >= $2 / $1 : $0 == 0 || $1 >= $3 / $0))");
+        Format("($0 > 0 ? ($1 > 0 ? $0 <= $3 / $1 : $1 >= $2 / $0) : "
+               "($1 > 0 ? $0 >= $2 / $1 : $0 == 0 || $1 >= $3 / $0))");
     if (Width % 2 || Width < 8)
       return Full;
     // Both factors in half the width is the common case, and cheap to see.
@@ -247,11 +250,11 @@ Code fitsExpression(const Arith &A, const FitsText &Operands,
   case ArithKind::Div:
   case ArithKind::Rem:
     // A constant divisor is -1, else it would always fit.
-    return Of(RPoint   ? "$0 != $2"
-              : LPoint ? "$1 != -1"
-                       : "$0 != $2 || $1 != -1");
+    return Format(RPoint   ? "$0 != $2"
+                  : LPoint ? "$1 != -1"
+                           : "$0 != $2 || $1 != -1");
   case ArithKind::Neg:
-    return Of("$0 != $2");
+    return Format("$0 != $2");
   case ArithKind::Shl: {
     ShiftAmount Amount = shiftAmount(A, R, Width, Right);
     if (A.ShiftIsValue)
@@ -262,15 +265,15 @@ Code fitsExpression(const Arith &A, const FitsText &Operands,
     const char *Form = "$0 >= 0 && $0 <= $3 >> $4";
     // Compilers warn of a comparison that the type alone decides.
     if (RPoint && Left) {
-      APInt Most = APInt::getSignedMaxValue(Width)
-                       .zext(Interval::IntervalBits)
-                       .ashr(Right->Low);
+      APInt Limit = APInt::getSignedMaxValue(Width)
+                        .zext(Interval::IntervalBits)
+                        .ashr(Right->Low);
       if (Left->Low.isNonNegative())
         Form = "$0 <= $3 >> $4";
-      else if (Left->High.sle(Most))
+      else if (Left->High.sle(Limit))
         Form = "$0 >= 0";
     }
-    return c::list({Amount.IsInside, Of(Form, Amount.Text)}, " && ");
+    return c::list({Amount.IsInside, Format(Form, Amount.Text)}, " && ");
   }
   }
   return "1";

@@ -1,4 +1,4 @@
-//===- BufferBoundsSteps.cpp - What operations change of it ---------------===//
+//===- BufferBoundsTransfer.cpp - What operations change of it ------------===//
 
 #include "Compat.h"
 #include "analysis/value/Arguments.h"
@@ -6,11 +6,11 @@
 
 using namespace clang;
 
-namespace transver::extents {
+namespace transver::bounds {
 
 /// Whether E names an array, or takes the address of a variable, that ends before the
 /// function does.
-bool Followed::namesInner(const Stmt *E) const {
+bool TrackedVars::mentionsInnerScope(const Stmt *E) const {
   const auto IsInner = [&](const VarDecl *V) {
     return V && V->hasLocalStorage() && !Outermost.count(V) &&
            !isa<ParmVarDecl>(V);
@@ -31,20 +31,20 @@ bool Followed::namesInner(const Stmt *E) const {
   }
   return isa<CompoundLiteralExpr>(E) ||
          llvm::any_of(E->children(), [&](const Stmt *Child) {
-           return Child && namesInner(Child);
+           return Child && mentionsInnerScope(Child);
          });
 }
 
-void Step::setNumber(unsigned Row, const Expr *Value) {
+void Transfer::setNumber(unsigned Row, const Expr *Value) {
   for (unsigned Column = 0; Column < Vars.Pointers.size(); ++Column)
-    To.cell(Row, Column) = Value ? N.ofNumber(Value, Column) : 0;
+    To.cell(Row, Column) = Value ? N.relationOf(Value, Column) : 0;
   To.cell(Row, Vars.Pointers.size()) = Value ? N.signOf(Value) : 0;
 }
 
 /// Adds what the numbers are for a new block of Bytes for objects of Size bytes.
-void Step::allocate(unsigned Column, const Expr *Bytes, uint64_t Size) {
-  const Expr *E = N.asNumber(Bytes);
-  const Range Count = N.range(Bytes);
+void Transfer::allocate(unsigned Column, const Expr *Bytes, uint64_t Size) {
+  const Expr *E = N.stripValueCasts(Bytes);
+  const AbstractValue Count = N.range(Bytes);
   if (Count.Low >= Wide(Size))
     To.cell(Zero, Column) |= BelowSize;
   const auto *B = dyn_cast<BinaryOperator>(E);
@@ -54,7 +54,7 @@ void Step::allocate(unsigned Column, const Expr *Bytes, uint64_t Size) {
       return;
     for (auto [Factor, Other] : {std::make_pair(B->getLHS(), B->getRHS()),
                                  std::make_pair(B->getRHS(), B->getLHS())}) {
-      const Range Its = N.range(Other), Number = N.range(Factor);
+      const AbstractValue Its = N.range(Other), Number = N.range(Factor);
       if (Its.Low == Its.High && Its.Low >= Wide(Size) && Number.Low >= 0 &&
           Number.High * Its.Low <= Values.rangeOf(B->getType()).High)
         allocate(Column, Factor, 1);
@@ -66,13 +66,13 @@ void Step::allocate(unsigned Column, const Expr *Bytes, uint64_t Size) {
     To.cell(Row, Column) |= AtMostSize;
   if (!B || B->getOpcode() != BO_Add)
     return;
-  const Range Left = N.range(B->getLHS()), Right = N.range(B->getRHS());
+  const AbstractValue Left = N.range(B->getLHS()), Right = N.range(B->getRHS());
   if (Left.Low < 0 || Right.Low < 0 ||
       Left.High + Right.High > Values.rangeOf(B->getType()).High)
     return;
   for (auto [Part, Other] : {std::make_pair(B->getLHS(), Right),
                              std::make_pair(B->getRHS(), Left)}) {
-    const int Row = Vars.rowAt(N.asNumber(Part));
+    const int Row = Vars.rowAt(N.stripValueCasts(Part));
     if (Row >= 0)
       To.cell(Row, Column) |= Other.Low > 0 ? BelowSize : AtMostSize;
   }
@@ -80,41 +80,43 @@ void Step::allocate(unsigned Column, const Expr *Bytes, uint64_t Size) {
 
 /// Whether Pointer leads to characters, or is an array of them. (What is written as
 /// something else may be over the end of what is read as a text.)
-static bool hasTexts(const VarDecl &Pointer) {
+static bool mayHoldString(const VarDecl &Pointer) {
   const QualType T = Pointer.getType();
   return !T->isPointerType() || T->getPointeeType()->isCharType();
 }
-void Followed::setMeasure(unsigned Column, Measure Its, State &S) const {
-  if (!hasTexts(*Pointers[Column]))
-    Its.forgetEnd();
-  S.Numbers[Column] = Its;
+void TrackedVars::setPointerInfo(unsigned Column, PointerInfo Its,
+                                 State &S) const {
+  if (!mayHoldString(*Pointers[Column]))
+    Its.forgetTerminator();
+  S.Infos[Column] = Its;
 }
 /// A text ends there, behind Last characters at most; or, if that is Unbounded, somewhere.
-void Step::learnEnd(unsigned Column, uint64_t Last) {
-  if (!hasTexts(*Vars.Pointers[Column]))
+void Transfer::addTerminator(unsigned Column, uint64_t Last) {
+  if (!mayHoldString(*Vars.Pointers[Column]))
     return;
   To.cell(Zero, Column) |= AtMostLength;
-  To.Numbers[Column].learnEnd(0, Last);
+  To.Infos[Column].addTerminator(0, Last);
 }
 
 /// The array of characters of that column begins.
-void Followed::declare(unsigned Column, State &S) const {
+void TrackedVars::declare(unsigned Column, State &S) const {
   S.clear(Column);
   S.cell(Zero, Column) = BelowSize;
-  S.Numbers[Column].Room = sizeInBytes(Pointers[Column]->getType(), Context);
-  S.Numbers[Column].In = wholeOf(*Pointers[Column]);
+  S.Infos[Column].Capacity = sizeInBytes(Pointers[Column]->getType(), Context);
+  S.Infos[Column].Base = baseOf(*Pointers[Column]);
 }
 
-void Step::setPointer(unsigned Column, const Expr *Value) {
+void Transfer::setPointer(unsigned Column, const Expr *Value) {
   To.clear(Column);
   if (!Value)
     return;
   if (N.range(Value).isNull()) {
     std::fill_n(To.Relations.begin() + Column * Vars.Rows, Vars.Rows, All);
-    To.Numbers[Column] = Measure::ofNull();
+    To.Infos[Column] = PointerInfo::null();
     return;
   }
-  const uint64_t Size = pointeeSizeOf(Vars.Pointers[Column]->getType(), Context);
+  const uint64_t Size =
+      pointeeSizeOf(Vars.Pointers[Column]->getType(), Context);
   const Expr *From = Value->IgnoreParens();
   while (const auto *Cast = dyn_cast<CastExpr>(From)) {
     if (Cast->getCastKind() != CK_BitCast && Cast->getCastKind() != CK_NoOp)
@@ -128,7 +130,7 @@ void Step::setPointer(unsigned Column, const Expr *Value) {
     if (F && (IsNew || has(*F, Trait::SizedBy1))) {
       if (!IsNew && Vars.HasVariableLength) // with which it may end
         return;
-      Vars.setMeasure(Column, N.measure(Call), To);
+      Vars.setPointerInfo(Column, N.pointerInfo(Call), To);
       for (auto [By, Argument] :
            {std::make_pair(Trait::SizedBy1, 0u), {Trait::SizedBy2, 1u}})
         if (has(*F, By) && Argument < Call->getNumArgs())
@@ -136,26 +138,26 @@ void Step::setPointer(unsigned Column, const Expr *Value) {
       if (has(*F, Trait::SizedByBoth) && Call->getNumArgs() > 1)
         for (unsigned Argument : {0, 1}) {
           // (If the product does not fit, the result is null.)
-          const Range Each = N.range(Call->getArg(1 - Argument));
+          const AbstractValue Each = N.range(Call->getArg(1 - Argument));
           if (Each.Low > 0)
             allocate(Column, Call->getArg(Argument),
                      Each.Low >= Wide(Size) ? 1 : Size);
         }
-      if (To.Numbers[Column].isText() || has(*F, Trait::HandsOutText))
-        learnEnd(Column, Extent::Unbounded);
+      if (To.Infos[Column].isString() || has(*F, Trait::HandsOutText))
+        addTerminator(Column, Extent::Unbounded);
       if (!IsNew) // until the function returns
-        To.cell(Flags, Column) = Stays;
+        To.cell(Flags, Column) = NeverFreed;
       return;
     }
   }
   From = asPointer(Value, Context);
-  if (Vars.namesInner(From))
+  if (Vars.mentionsInnerScope(From))
     return;
-  Vars.setMeasure(Column, N.measure(Value), To);
+  Vars.setPointerInfo(Column, N.pointerInfo(Value), To);
   To.cell(Flags, Column) = N.flagsOf(From);
   if (pointeeSizeOf(From->getType(), Context) != Size)
     return;
-  To.cell(Zero, Column) = N.at(From, nullptr);
+  To.cell(Zero, Column) = N.relationAt(From, nullptr);
   if (const int Same = Vars.columnOf(From); Same >= 0)
     for (unsigned Row = FirstNumber; Row < Vars.Rows; ++Row)
       To.cell(Row, Column) = N.S.cell(Row, Same);
@@ -163,14 +165,15 @@ void Step::setPointer(unsigned Column, const Expr *Value) {
 
 /// Whether a variable of type T that holds Before may become more when By is taken away:
 /// without a sign, and where an int does not fit.
-bool Followed::mayWrap(QualType T, const Range &Before, Wide By) const {
+bool TrackedVars::mayWrap(QualType T, const AbstractValue &Before,
+                          Wide By) const {
   return Before.Low - By < Values.rangeOf(T).Low &&
          !(T->isSignedIntegerOrEnumerationType() &&
            Context.getIntWidth(T) >= Context.getIntWidth(Context.IntTy));
 }
 
 /// The numbers Less and More compare so.
-void Step::isLess(const Expr *Less, const Expr *More, bool Strictly) {
+void Transfer::assumeLess(const Expr *Less, const Expr *More, bool Strictly) {
   Wide Added = 0; ///< Less is so much more than the variable
   int Row = -1;
   for (;;) {
@@ -184,7 +187,7 @@ void Step::isLess(const Expr *Less, const Expr *More, bool Strictly) {
       // (What is negative becomes more where there is no sign.)
       if ((Cast->getCastKind() != CK_IntegralCast &&
            Cast->getCastKind() != CK_NoOp) ||
-          (!N.range(Sub).isIn(Values.rangeOf(Less->getType())) &&
+          (!N.range(Sub).leq(Values.rangeOf(Less->getType())) &&
            (!Sub->getType()->isSignedIntegerOrEnumerationType() ||
             Context.getIntWidth(Less->getType()) <
                 Context.getIntWidth(Sub->getType()))))
@@ -204,7 +207,8 @@ void Step::isLess(const Expr *Less, const Expr *More, bool Strictly) {
         Row = Vars.rowAt(B->getLHS());
         break;
       }
-      const Range By = N.range(B->getRHS()), From = N.range(B->getLHS());
+      const AbstractValue By = N.range(B->getRHS()),
+                          From = N.range(B->getLHS());
       // `i * i`, which is no less than i
       if (const VarDecl *V =
               Vars.variableAt(B->getLHS()->IgnoreParenImpCasts());
@@ -217,7 +221,7 @@ void Step::isLess(const Expr *Less, const Expr *More, bool Strictly) {
         continue;
       }
       if (B->getOpcode() != BO_Add || By.Low != By.High || By.Low < 0 ||
-          !Range{From.Low + By.Low, From.High + By.Low}.isIn(
+          !AbstractValue{From.Low + By.Low, From.High + By.Low}.leq(
               Values.rangeOf(B->getType())))
         return;
       Added += By.Low;
@@ -229,28 +233,28 @@ void Step::isLess(const Expr *Less, const Expr *More, bool Strictly) {
   if (Row < 0)
     return;
   for (unsigned Column = 0; Column < Vars.Pointers.size(); ++Column) {
-    const Bounds OfMore = N.ofNumber(More, Column);
+    const Bounds OfMore = N.relationOf(More, Column);
     To.cell(Row, Column) |=
-        moved(Strictly ? previous(OfMore) | OfMore : OfMore, -Added);
+        addOffset(Strictly ? minusOne(OfMore) | OfMore : OfMore, -Added);
   }
 }
 
-static bool names(const Stmt &S, const VarDecl *V) {
+static bool mentions(const Stmt &S, const VarDecl *V) {
   const auto *Name = dyn_cast<DeclRefExpr>(&S);
   return (Name && V && namedVariable(Name) == V) ||
          llvm::any_of(S.children(), [&](const Stmt *Child) {
-           return Child && names(*Child, V);
+           return Child && mentions(*Child, V);
          });
 }
 
 /// The value of Character, which was read from somewhere, is not 0.
-void Step::isNotEnd(const Expr *Character) {
+void Transfer::assumeNotTerminator(const Expr *Character) {
   const Expr *E = Character->IgnoreParens();
   if (const auto *Cast = dyn_cast<CastExpr>(E)) {
     if (Cast->getCastKind() == CK_IntegralCast ||
         Cast->getCastKind() == CK_NoOp ||
         Cast->getCastKind() == CK_IntegralToBoolean)
-      return isNotEnd(Cast->getSubExpr());
+      return assumeNotTerminator(Cast->getSubExpr());
     if (Cast->getCastKind() != CK_LValueToRValue)
       return;
     E = Cast->getSubExpr()->IgnoreParens();
@@ -258,13 +262,13 @@ void Step::isNotEnd(const Expr *Character) {
     // (`i = s[i]` is another element now.)
     if (B->getOpcode() == BO_Comma ||
         (B->getOpcode() == BO_Assign &&
-         !names(*B->getRHS(), namedVariable(B->getLHS()))))
-      return isNotEnd(B->getRHS());
+         !mentions(*B->getRHS(), namedVariable(B->getLHS()))))
+      return assumeNotTerminator(B->getRHS());
     // `(*__ctype_b_loc())[c] & mask`: the end of a text is a control character, which
     // is the bit 2, and nothing else.
     if (B->getOpcode() != BO_And)
       return;
-    const Range Mask = N.range(B->getRHS());
+    const AbstractValue Mask = N.range(B->getRHS());
     const auto *Element =
         dyn_cast<ArraySubscriptExpr>(B->getLHS()->IgnoreParenImpCasts());
     const auto *Table =
@@ -275,10 +279,10 @@ void Step::isNotEnd(const Expr *Character) {
         !(Mask.Low & 2) &&
         Vars.isCall(Table->getSubExpr()->IgnoreParenImpCasts(),
                     Trait::CharacterTable))
-      isNotEnd(Element->getIdx());
+      assumeNotTerminator(Element->getIdx());
     return;
   }
-  if (!E->getType()->isCharType() || Values.isOutdated(E))
+  if (!E->getType()->isCharType() || Values.isClobbered(E))
     return;
   const Expr *Pointer = nullptr, *Index = nullptr;
   if (const auto *Element = dyn_cast<ArraySubscriptExpr>(E)) {
@@ -292,15 +296,16 @@ void Step::isNotEnd(const Expr *Character) {
     return;
   Pointer = asPointer(Pointer, Context);
   // Where a number or a pointer has gone on since, its end is one nearer.
-  const auto Learn = [](Bounds &Known, bool HasGoneOn) {
-    if (HasGoneOn ? knows(Known, AtMostBehind) : knows(Known, AtMostLength))
-      Known |= HasGoneOn ? AtMostLength : BelowLength;
+  const auto Learn = [](Bounds &Known, bool WasIncremented) {
+    if (WasIncremented ? implies(Known, AtMostLengthPlusOne)
+                       : implies(Known, AtMostLength))
+      Known |= WasIncremented ? AtMostLength : BelowLength;
   };
   if (const int Column = Vars.columnOf(Pointer); Column >= 0) {
     const auto *U = Index ? dyn_cast<UnaryOperator>(Index) : nullptr;
     if (U && !U->isIncrementOp())
       return;
-    const Range By = Index ? N.range(Index) : Range{0, 0};
+    const AbstractValue By = Index ? N.range(Index) : AbstractValue{0, 0};
     const int Row = Vars.rowAt(U ? U->getSubExpr() : Index ? Index : E);
     if (By.isNull())
       Learn(To.cell(Zero, Column), false);
@@ -318,7 +323,7 @@ void Step::isNotEnd(const Expr *Character) {
 
 /// Pointer is not null: if a function gave it that had a line for its argument, there
 /// is one.
-void Step::isGiven(const Expr *Pointer) {
+void Transfer::assumeNonNull(const Expr *Pointer) {
   const Expr *E = Pointer->IgnoreParenCasts();
   if (const auto *B = dyn_cast<BinaryOperator>(E);
       B && B->getOpcode() == BO_Assign)
@@ -329,15 +334,15 @@ void Step::isGiven(const Expr *Pointer) {
   const int Column = Vars.columnOf(asPointer(Call->getArg(0), Context));
   if (Column < 0)
     return;
-  const Range Size =
+  const AbstractValue Size =
       Call->getNumArgs() > 1 ? N.range(Call->getArg(1)) : AnyValue;
-  learnEnd(Column, Size.Low > 0 && Size.High < AnyValue.High
-                       ? uint64_t(Size.High) - 1
-                       : Extent::Unbounded);
-  To.cell(Flags, Column) |= IsWhole;
+  addTerminator(Column, Size.Low > 0 && Size.High < AnyValue.High
+                            ? uint64_t(Size.High) - 1
+                            : Extent::Unbounded);
+  To.cell(Flags, Column) |= IsInitialized;
 }
 
-void Step::assume(const Expr *E, bool Truth) {
+void Transfer::assume(const Expr *E, bool Truth) {
   E = E->IgnoreParens();
   if (const auto *Cast = dyn_cast<CastExpr>(E);
       Cast && (Cast->getCastKind() == CK_IntegralToBoolean ||
@@ -347,26 +352,27 @@ void Step::assume(const Expr *E, bool Truth) {
   if (!B || !B->isComparisonOp()) {
     if (!Truth)
       return;
-    return E->getType()->isPointerType() ? isGiven(E) : isNotEnd(E);
+    return E->getType()->isPointerType() ? assumeNonNull(E)
+                                         : assumeNotTerminator(E);
   }
   const Expr *L = B->getLHS(), *R = B->getRHS();
   const BinaryOperatorKind K =
       Truth ? B->getOpcode()
             : BinaryOperator::negateComparisonOp(B->getOpcode());
-  const Range Left = N.range(L), Right = N.range(R);
+  const AbstractValue Left = N.range(L), Right = N.range(R);
   if (L->getType()->isPointerType() || R->getType()->isPointerType()) {
     if (K == BO_NE && (Left.isNull() || Right.isNull()))
-      isGiven(Left.isNull() ? R : L);
+      assumeNonNull(Left.isNull() ? R : L);
     return;
   }
   if (!L->getType()->isIntegralOrEnumerationType() ||
       !R->getType()->isIntegralOrEnumerationType())
     return;
   if (K == BO_LT || K == BO_LE || K == BO_EQ)
-    isLess(L, R, K == BO_LT);
+    assumeLess(L, R, K == BO_LT);
   if (K == BO_GT || K == BO_GE || K == BO_EQ)
-    isLess(R, L, K == BO_GT);
-  const auto MayBeZero = [](BinaryOperatorKind K, const Range &Other) {
+    assumeLess(R, L, K == BO_GT);
+  const auto MayBeZero = [](BinaryOperatorKind K, const AbstractValue &Other) {
     switch (K) {
     case BO_EQ:
       return Other.Low <= 0 && Other.High >= 0;
@@ -383,46 +389,46 @@ void Step::assume(const Expr *E, bool Truth) {
     }
   };
   if (!MayBeZero(K, Right))
-    isNotEnd(L);
+    assumeNotTerminator(L);
   if (!MayBeZero(BinaryOperator::reverseComparisonOp(K), Left))
-    isNotEnd(R);
+    assumeNotTerminator(R);
 }
 
-/// Something is written there over what may be the end of a text. KeepsEnds: there is
+/// Something is written there over what may be the end of a text. KeepsTerminator: there is
 /// one behind it.
-void Step::overwrite(const Whole &Where, bool KeepsEnds) {
+void Transfer::overwrite(const BaseObject &Where, bool KeepsTerminator) {
   const bool IsPrivate =
-      Where.K == Whole::Own && Vars.Private.count(Where.Which);
+      Where.K == BaseObject::Local && Vars.Private.count(Where.Id);
   for (unsigned Column = 0; Column < Vars.Pointers.size(); ++Column) {
     const VarDecl *V = Vars.Pointers[Column];
     if (IsPrivate || Vars.Private.count(V)
-            ? V != Where.Which
-            : To.Numbers[Column].In.isApartFrom(Where) ||
-                  knows(To.cell(Flags, Column), IsGivenText))
+            ? V != Where.Id
+            : To.Infos[Column].Base.isDisjointFrom(Where) ||
+                  implies(To.cell(Flags, Column), IsStableString))
       continue;
-    To.Numbers[Column].forgetEnd();
-    for (unsigned Row = Zero; Row < Vars.Rows && !KeepsEnds; ++Row)
+    To.Infos[Column].forgetTerminator();
+    for (unsigned Row = Zero; Row < Vars.Rows && !KeepsTerminator; ++Row)
       To.cell(Row, Column) &= BelowSize;
-    if (!KeepsEnds)
-      To.cell(Flags, Column) &= ~IsWhole;
+    if (!KeepsTerminator)
+      To.cell(Flags, Column) &= ~IsInitialized;
   }
 }
 
 /// Some block may be released.
-void Step::release() {
+void Transfer::release() {
   for (unsigned Column = 0; Column < Vars.Pointers.size(); ++Column)
     if (Vars.Pointers[Column]->getType()->isPointerType() &&
-        !knows(To.cell(Flags, Column), Stays))
+        !implies(To.cell(Flags, Column), NeverFreed))
       To.clear(Column);
 }
 
 /// LValue, which is no variable that is followed, gets Value; null: anything.
-void Step::store(const Expr *LValue, const Expr *Value) {
+void Transfer::store(const Expr *LValue, const Expr *Value) {
   LValue = LValue->IgnoreParens();
   const QualType T = LValue->getType();
   if (!T->isCharType()) {
     if (T->isRecordType() || !Vars.Rules.KeepsTypes || isInUnion(LValue))
-      overwrite(N.wholeAt(LValue));
+      overwrite(N.baseAt(LValue));
     return;
   }
   const Expr *Pointer = nullptr, *Index = nullptr;
@@ -432,32 +438,32 @@ void Step::store(const Expr *LValue, const Expr *Value) {
   } else if (const auto *U = dyn_cast<UnaryOperator>(LValue)) {
     Pointer = U->getSubExpr();
   }
-  const Bounds Where = Pointer ? N.at(Pointer, Index) : 0;
-  const bool IsEnd = Value && N.range(Value).isNull();
-  if (!IsEnd)
-    overwrite(N.wholeAt(LValue), knows(Where, BelowLength));
+  const Bounds Where = Pointer ? N.relationAt(Pointer, Index) : 0;
+  const bool IsTerminator = Value && N.range(Value).isNull();
+  if (!IsTerminator)
+    overwrite(N.baseAt(LValue), implies(Where, BelowLength));
   const int Column = Pointer ? Vars.columnOf(asPointer(Pointer, Context)) : -1;
-  if (!IsEnd || Column < 0 || !knows(Where, BelowSize) ||
-      (Index && !N.isNatural(Index)))
+  if (!IsTerminator || Column < 0 || !implies(Where, BelowSize) ||
+      (Index && !N.isNonNegative(Index)))
     return;
-  if (!knows(Where, AtMostLength)) // behind what has a value, perhaps
-    To.cell(Flags, Column) &= ~IsWhole;
+  if (!implies(Where, AtMostLength)) // behind what has a value, perhaps
+    To.cell(Flags, Column) &= ~IsInitialized;
   To.cell(Zero, Column) |= AtMostLength;
-  const Range By = Index ? N.range(Index) : Range{0, 0};
+  const AbstractValue By = Index ? N.range(Index) : AbstractValue{0, 0};
   if (By.Low >= 0 && By.High < AnyValue.High)
-    To.Numbers[Column].learnEnd(By.Low, By.High);
+    To.Infos[Column].addTerminator(By.Low, By.High);
   if (const int Row = Index ? Vars.rowAt(Index->IgnoreParenImpCasts()) : -1;
       Row >= 0)
     To.cell(Row, Column) |= AtMostLength;
 }
 
-void Step::apply(const Edge &E) {
+void Transfer::apply(const Edge &E) {
   const Operation &Op = E.Op;
   switch (Op.K) {
   case Operation::Kind::Declare: {
     const VarDecl *V = Op.Var->getCanonicalDecl();
     if (!V->getType()->isScalarType()) // where control may have come before
-      overwrite(Vars.wholeOf(*V));
+      overwrite(Vars.baseOf(*V));
     const Expr *Init = Op.Var->getInit();
     if (const int Row = Vars.rowOf(V); Row >= 0)
       return setNumber(Row, Init);
@@ -471,17 +477,18 @@ void Step::apply(const Edge &E) {
         cast<ConstantArrayType>(V->getType()->getAsArrayTypeUnsafe());
     const uint64_t Size = Array->getSize().getLimitedValue();
     const auto *List = dyn_cast_or_null<InitListExpr>(Init);
-    const auto *Text = dyn_cast_or_null<StringLiteral>(
+    const auto *String = dyn_cast_or_null<StringLiteral>(
         List && List->getNumInits() == 1 ? List->getInit(0)->IgnoreParens()
                                          : Init);
-    const uint64_t End = Text ? std::min<uint64_t>(Text->getString().find('\0'),
-                                                   Text->getByteLength())
-                         : List ? List->getNumInits()
-                                : Size;
+    const uint64_t End =
+        String ? std::min<uint64_t>(String->getString().find('\0'),
+                                    String->getByteLength())
+        : List ? List->getNumInits()
+               : Size;
     if (End < Size) {
       To.cell(Zero, Found->second) = AtMostLength;
-      To.cell(Flags, Found->second) |= IsWhole;
-      To.Numbers[Found->second].learnEnd(End, End);
+      To.cell(Flags, Found->second) |= IsInitialized;
+      To.Infos[Found->second].addTerminator(End, End);
     }
     return;
   }
@@ -491,7 +498,7 @@ void Step::apply(const Edge &E) {
     if (const auto *Chosen = dyn_cast_or_null<CaseStmt>(Op.Case);
         Chosen && !Chosen->getRHS() && !N.range(Chosen->getLHS()).isNull() &&
         N.range(Chosen->getLHS()).Low == N.range(Chosen->getLHS()).High)
-      isNotEnd(cast<SwitchStmt>(Op.Node)->getCond());
+      assumeNotTerminator(cast<SwitchStmt>(Op.Node)->getCond());
     return;
   case Operation::Kind::Call:
     return call(*cast<CallExpr>(Op.Node));
@@ -510,37 +517,37 @@ void Step::apply(const Edge &E) {
   if (const int Row = Vars.rowOf(V); Row >= 0) {
     if (IsSimple)
       return setNumber(Row, B->getRHS());
-    const Range By = B ? N.range(B->getRHS()) : Range{1, 1};
+    const AbstractValue By = B ? N.range(B->getRHS()) : AbstractValue{1, 1};
     const BinaryOperatorKind K =
         B ? BinaryOperator::getOpForCompoundAssignment(B->getOpcode())
         : U->isIncrementOp() ? BO_Add
                              : BO_Sub;
-    const Range Before = Values.heldBy(LValue, N.V);
+    const AbstractValue Before = Values.evaluateLoad(LValue, N.V);
     const auto *Compound = dyn_cast_or_null<CompoundAssignOperator>(B);
     for (unsigned Column = 0; Column < Vars.Pointers.size(); ++Column) {
       Bounds &Its = To.cell(Row, Column);
       if (K == BO_Add && By.Low == By.High && By.Low >= 0)
-        Its = moved(Its, By.Low);
+        Its = addOffset(Its, By.Low);
       else if (K == BO_Sub && By.Low >= 0 &&
                !Vars.mayWrap(V->getType(), Before, By.High) &&
                !(Compound && Vars.mayWrap(Compound->getComputationResultType(),
                                           Before, By.High)))
-        Its |= By.Low > 0 ? previous(Its) : 0;
+        Its |= By.Low > 0 ? minusOne(Its) : 0;
       else if (!((K == BO_Div || K == BO_Shr) && Before.Low >= 0 &&
                  By.Low >= (K == BO_Div ? 1 : 0)))
         Its = 0;
     }
     // An int that is counted up overflows before it is negative.
     Bounds &Sign = To.cell(Row, Vars.Pointers.size());
-    if (K != BO_Add || By.Low < 0 || !Vars.overflowsFirst(V->getType()) ||
+    if (K != BO_Add || By.Low < 0 || !Vars.isOverflowUndefined(V->getType()) ||
         (Compound &&
-         (!Vars.overflowsFirst(Compound->getComputationResultType()) ||
+         (!Vars.isOverflowUndefined(Compound->getComputationResultType()) ||
           Context.getIntWidth(Compound->getComputationResultType()) !=
               Context.getIntWidth(V->getType()))))
-      Sign = K == BO_Sub && By.isIn({0, 1}) && knows(Sign, IsPositive)
-                 ? IsNatural
+      Sign = K == BO_Sub && By.leq({0, 1}) && implies(Sign, IsPositive)
+                 ? IsNonNegative
                  : 0;
-    else if (By.Low > 0 && knows(Sign, IsNatural))
+    else if (By.Low > 0 && implies(Sign, IsNonNegative))
       Sign = IsPositive;
     return;
   }
@@ -550,24 +557,24 @@ void Step::apply(const Edge &E) {
   if (IsSimple)
     return setPointer(Found->second, B->getRHS());
   const unsigned Column = Found->second;
-  const Range By = B ? N.range(B->getRHS()) : Range{1, 1};
-  const bool GoesOn = B ? B->getOpcode() == BO_AddAssign : U->isIncrementOp();
+  const AbstractValue By = B ? N.range(B->getRHS()) : AbstractValue{1, 1};
+  const bool Advances = B ? B->getOpcode() == BO_AddAssign : U->isIncrementOp();
   const Bounds Its = N.S.cell(Flags, Column);
-  if (!GoesOn || By.Low < 0 || Values.heldBy(LValue, N.V).Low <= 0)
+  if (!Advances || By.Low < 0 || Values.evaluateLoad(LValue, N.V).Low <= 0)
     return To.clear(Column);
-  To.Numbers[Column] =
-      advanced(N.S.Numbers[Column], By, pointeeSizeOf(V->getType(), Context));
+  To.Infos[Column] =
+      advanced(N.S.Infos[Column], By, pointeeSizeOf(V->getType(), Context));
   if (By.Low == By.High) {
     for (unsigned Row = Zero; Row < Vars.Rows; ++Row)
-      To.cell(Row, Column) = moved(To.cell(Row, Column), By.Low);
+      To.cell(Row, Column) = addOffset(To.cell(Row, Column), By.Low);
     return;
   }
-  const Bounds Where = N.ofNumber(B->getRHS(), Column);
-  const Measure Rest = To.Numbers[Column];
+  const Bounds Where = N.relationOf(B->getRHS(), Column);
+  const PointerInfo Rest = To.Infos[Column];
   To.clear(Column);
-  To.Numbers[Column] = Rest;
+  To.Infos[Column] = Rest;
   To.cell(Flags, Column) = Its;
   To.cell(Zero, Column) = Where;
 }
 
-} // namespace transver::extents
+} // namespace transver::bounds

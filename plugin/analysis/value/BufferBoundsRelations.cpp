@@ -1,12 +1,12 @@
-//===- BufferBoundsValues.cpp - What expressions are for a pointer --------===//
+//===- BufferBoundsRelations.cpp - What expressions are for a pointer -----===//
 
 #include "analysis/value/BufferBoundsState.h"
 
 using namespace clang;
 
-namespace transver::extents {
+namespace transver::bounds {
 
-int Followed::columnOf(const Expr *Pointer) const {
+int TrackedVars::columnOf(const Expr *Pointer) const {
   const auto *Cast = dyn_cast<ImplicitCastExpr>(Pointer->IgnoreParens());
   if (!Cast || (Cast->getCastKind() != CK_LValueToRValue &&
                 Cast->getCastKind() != CK_ArrayToPointerDecay))
@@ -14,13 +14,13 @@ int Followed::columnOf(const Expr *Pointer) const {
   const auto Found = ColumnOf.find(variableAt(Cast->getSubExpr()));
   return Found == ColumnOf.end() ? -1 : int(Found->second);
 }
-int Followed::rowOf(const VarDecl *V) const {
+int TrackedVars::rowOf(const VarDecl *V) const {
   const auto Found = V ? RowOf.find(V) : RowOf.end();
   return Found == RowOf.end() ? -1 : int(Found->second);
 }
 
 /// E without the casts that keep its value.
-const Expr *Now::asNumber(const Expr *E) const {
+const Expr *Evaluator::stripValueCasts(const Expr *E) const {
   for (;;) {
     E = E->IgnoreParens();
     const auto *Cast = dyn_cast<CastExpr>(E);
@@ -29,24 +29,24 @@ const Expr *Now::asNumber(const Expr *E) const {
                   Cast->getCastKind() != CK_IntegralCast))
       return E;
     const Expr *Sub = Cast->getSubExpr();
-    if (!range(Sub).isIn(Values.rangeOf(E->getType())))
+    if (!range(Sub).leq(Values.rangeOf(E->getType())))
       return E;
     E = Sub;
   }
 }
 
 /// Whether an overflow of a number of type T is undefined.
-bool Followed::overflowsFirst(QualType T) const {
+bool TrackedVars::isOverflowUndefined(QualType T) const {
   return T->isSignedIntegerOrEnumerationType() &&
          Context.getIntWidth(T) >= Context.getIntWidth(Context.IntTy) &&
          !Context.getLangOpts().isSignedOverflowDefined();
 }
 
-uint8_t Now::signOf(const Expr *E) const {
+uint8_t Evaluator::signOf(const Expr *E) const {
   E = E->IgnoreParens();
-  const Range Value = range(E);
+  const AbstractValue Value = range(E);
   if (Value.Low >= 0)
-    return Value.Low > 0 ? IsPositive : IsNatural;
+    return Value.Low > 0 ? IsPositive : IsNonNegative;
   if (const auto *Cast = dyn_cast<CastExpr>(E)) {
     const Expr *Sub = Cast->getSubExpr();
     if (Cast->getCastKind() == CK_LValueToRValue) {
@@ -64,12 +64,12 @@ uint8_t Now::signOf(const Expr *E) const {
     const int Row =
         U->isIncrementDecrementOp() ? Vars.rowAt(U->getSubExpr()) : -1;
     const Bounds After = Row < 0 ? 0 : S.cell(Row, Vars.Pointers.size());
-    return U->isPrefix()                                    ? After
-           : U->isIncrementOp() && knows(After, IsPositive) ? IsNatural
-                                                            : 0;
+    return U->isPrefix()                                      ? After
+           : U->isIncrementOp() && implies(After, IsPositive) ? IsNonNegative
+                                                              : 0;
   }
   const auto *B = dyn_cast<BinaryOperator>(E);
-  if (!B || !Vars.overflowsFirst(E->getType()))
+  if (!B || !Vars.isOverflowUndefined(E->getType()))
     return 0;
   const auto Both = [&] { // at least what the weaker one is
     return uint8_t(signOf(B->getLHS()) & signOf(B->getRHS()));
@@ -81,27 +81,29 @@ uint8_t Now::signOf(const Expr *E) const {
   case BO_Div:
   case BO_Rem:
   case BO_Shr:
-    return Both() & IsNatural;
+    return Both() & IsNonNegative;
   default:
     return 0;
   }
 }
 
-bool Now::isNatural(const Expr *E) const { return knows(signOf(E), IsNatural); }
+bool Evaluator::isNonNegative(const Expr *E) const {
+  return implies(signOf(E), IsNonNegative);
+}
 
 /// What the number E is for a pointer.
-uint8_t Now::ofNumber(const Expr *E, unsigned Column) const {
+uint8_t Evaluator::relationOf(const Expr *E, unsigned Column) const {
   E = E->IgnoreParens();
-  const Range Value = range(E);
+  const AbstractValue Value = range(E);
   Bounds Known = 0;
   if (Value.High < 8) // what holds for a number holds for all that are less
-    Known = moved(S.cell(Zero, Column), std::max<Wide>(Value.High, -1));
+    Known = addOffset(S.cell(Zero, Column), std::max<Wide>(Value.High, -1));
   const QualType To = Vars.Pointers[Column]->getType();
-  const Wide Count =
-      S.Numbers[Column].Room / (To->isPointerType() ? pointeeSizeOf(To, Context) : 1);
-  const Wide Most = Count ? most(E) : 0;
+  const Wide Count = S.Infos[Column].Capacity /
+                     (To->isPointerType() ? pointeeSizeOf(To, Context) : 1);
+  const Wide Limit = Count ? upperBound(E) : 0;
   if (Count)
-    Known |= Most < Count ? BelowSize : Most == Count ? AtMostSize : 0;
+    Known |= Limit < Count ? BelowSize : Limit == Count ? AtMostSize : 0;
   if (const auto *Cast = dyn_cast<CastExpr>(E)) {
     const Expr *Sub = Cast->getSubExpr();
     if (Cast->getCastKind() == CK_LValueToRValue) {
@@ -115,7 +117,7 @@ uint8_t Now::ofNumber(const Expr *E, unsigned Column) const {
          (E->getType()->isSignedIntegerOrEnumerationType() &&
           Context.getIntWidth(E->getType()) >=
               Context.getIntWidth(Sub->getType()))))
-      return Known | ofNumber(Sub, Column);
+      return Known | relationOf(Sub, Column);
     return Known;
   }
   if (const auto *U = dyn_cast<UnaryOperator>(E)) {
@@ -127,31 +129,33 @@ uint8_t Now::ofNumber(const Expr *E, unsigned Column) const {
     if (U->isPrefix())
       return Known | After;
     if (U->isDecrementOp())
-      return Known | next(After);
+      return Known | plusOne(After);
     return E->getType()->isSignedIntegerOrEnumerationType() ||
                    range(E).High < Values.rangeOf(E->getType()).High
-               ? Known | previous(After)
+               ? Known | minusOne(After)
                : Known;
   }
   if (const auto *Choice = dyn_cast<ConditionalOperator>(E)) {
     State True = S, False = S;
     if (!Choice->HasSideEffects(Context)) {
-      Step(*this, True).assume(Choice->getCond(), true);
-      Step(*this, False).assume(Choice->getCond(), false);
+      Transfer(*this, True).assume(Choice->getCond(), true);
+      Transfer(*this, False).assume(Choice->getCond(), false);
     }
     return Known |
-           (Now(Vars, True, V).ofNumber(Choice->getTrueExpr(), Column) &
-            Now(Vars, False, V).ofNumber(Choice->getFalseExpr(), Column));
+           (Evaluator(Vars, True, V).relationOf(Choice->getTrueExpr(), Column) &
+            Evaluator(Vars, False, V)
+                .relationOf(Choice->getFalseExpr(), Column));
   }
   if (const auto *Call = dyn_cast<CallExpr>(E)) {
     if (Vars.isCall(E, Trait::MeasuresText) && Call->getNumArgs() &&
         Vars.columnOf(asPointer(Call->getArg(0), Context)) == int(Column))
-      Known |= knows(S.cell(Zero, Column), AtMostLength) ? AtMostLength : 0;
+      Known |= implies(S.cell(Zero, Column), AtMostLength) ? AtMostLength : 0;
     if (Vars.isCall(E, Trait::Between) && Call->getNumArgs() == 2)
-      Known |=
-          ofNumber(Call->getArg(0), Column) & ofNumber(Call->getArg(1), Column);
-    if (const Expr *Most = Values.isOutdated(E) ? nullptr : resultLimitOf(*Call))
-      Known |= ofNumber(Most, Column);
+      Known |= relationOf(Call->getArg(0), Column) &
+               relationOf(Call->getArg(1), Column);
+    if (const Expr *Limit =
+            Values.isClobbered(E) ? nullptr : resultLimitOf(*Call))
+      Known |= relationOf(Limit, Column);
     return Known;
   }
   const auto *B = dyn_cast<BinaryOperator>(E);
@@ -161,45 +165,45 @@ uint8_t Now::ofNumber(const Expr *E, unsigned Column) const {
   const Expr *L = B->getLHS(), *R = B->getRHS();
   if (B->getOpcode() == BO_Comma || B->getOpcode() == BO_Assign) {
     const int Row = B->getOpcode() == BO_Assign ? Vars.rowAt(L) : -1;
-    return Known | (Row < 0 ? ofNumber(R, Column) : S.cell(Row, Column));
+    return Known | (Row < 0 ? relationOf(R, Column) : S.cell(Row, Column));
   }
   if (B->isAssignmentOp() || B->isComparisonOp() || B->isLogicalOp())
     return Known;
   // (What was measured may have changed where the other operand was evaluated.)
-  const Bounds Lasts = B->HasSideEffects(Context) ? BelowSize : All;
+  const Bounds Mask = B->HasSideEffects(Context) ? BelowSize : All;
   const auto OfPart = [&](const Expr *Part) -> Bounds {
-    return ofNumber(Part, Column) & Lasts;
+    return relationOf(Part, Column) & Mask;
   };
-  const Range Left = range(L), Right = range(R);
+  const AbstractValue Left = range(L), Right = range(R);
   const bool IsSigned = E->getType()->isSignedIntegerOrEnumerationType();
   switch (B->getOpcode()) {
   case BO_Add:
     if (Right.Low == Right.High && Right.Low >= 0)
-      Known |= moved(OfPart(L), Right.Low);
+      Known |= addOffset(OfPart(L), Right.Low);
     if (Left.Low == Left.High && Left.Low >= 0)
-      Known |= moved(OfPart(R), Left.Low);
-    if (const Expr *Other = Values.otherEnd(*B, V))
-      Known |= OfPart(L) & previous(OfPart(Other));
+      Known |= addOffset(OfPart(R), Left.Low);
+    if (const Expr *Other = Values.matchMidpoint(*B, V))
+      Known |= OfPart(L) & minusOne(OfPart(Other));
     return Known;
   case BO_Sub: {
     if (Right.Low < 0 || !(IsSigned || Left.Low >= Right.High))
       return Known;
     const Bounds From = OfPart(L);
-    return Known | From | (Right.Low > 0 ? previous(From) : 0);
+    return Known | From | (Right.Low > 0 ? minusOne(From) : 0);
   }
   case BO_Div:
   case BO_Shr:
     if (const auto *Sum = dyn_cast<BinaryOperator>(L->IgnoreParenImpCasts());
         Sum && Sum->getOpcode() == BO_Add && Left.Low >= 0 &&
         Right.Low >= (B->getOpcode() == BO_Div ? 2 : 1))
-      Known |= (OfPart(Sum->getLHS()) & previous(OfPart(Sum->getRHS()))) |
-               (previous(OfPart(Sum->getLHS())) & OfPart(Sum->getRHS()));
+      Known |= (OfPart(Sum->getLHS()) & minusOne(OfPart(Sum->getRHS()))) |
+               (minusOne(OfPart(Sum->getLHS())) & OfPart(Sum->getRHS()));
     if (Left.Low >= 0 && Right.Low >= (B->getOpcode() == BO_Div ? 1 : 0))
       Known |= OfPart(L);
     return Known;
   case BO_Rem:
     if (Right.Low > 0)
-      Known |= previous(OfPart(R));
+      Known |= minusOne(OfPart(R));
     if (Left.Low >= 0)
       Known |= OfPart(L);
     return Known;
@@ -209,41 +213,43 @@ uint8_t Now::ofNumber(const Expr *E, unsigned Column) const {
 }
 
 /// What Index, or 0 if it is null, is for the value of Pointer.
-uint8_t Now::at(const Expr *Pointer, const Expr *Index) const {
+uint8_t Evaluator::relationAt(const Expr *Pointer, const Expr *Index) const {
   Pointer = asPointer(Pointer, Context);
   const uint64_t Size = pointeeSizeOf(Pointer->getType(), Context);
   if (!Size)
     return 0;
-  const Range Where = range(Pointer);
-  const Range By = Index ? range(Index) : Range{0, 0};
-  const Measure Its = measure(Pointer);
-  const Wide Count = Its.Room / Size;
+  const AbstractValue Where = range(Pointer);
+  const AbstractValue By = Index ? range(Index) : AbstractValue{0, 0};
+  const PointerInfo Its = pointerInfo(Pointer);
+  const Wide Count = Its.Capacity / Size;
   Bounds Known = By.High < Count             ? BelowSize
                  : Count && By.High == Count ? AtMostSize
                                              : 0;
-  if ((Where.IsText || Its.isText()) && By.isNull() &&
+  if ((Where.IsString || Its.isString()) && By.isNull() &&
       Pointer->getType()->getPointeeType()->isCharType())
     Known |= AtMostLength;
-  const auto OfSum = [&](const Expr *From, const Expr *Step) -> Bounds {
-    const Range Steps = range(Step);
-    if (Steps.Low < 0)
+  const auto OfSum = [&](const Expr *From, const Expr *Offset) -> Bounds {
+    const AbstractValue Offsets = range(Offset);
+    if (Offsets.Low < 0)
       return 0;
     if (!Index)
-      return at(From, Step);
+      return relationAt(From, Offset);
     // `to + n` and `size - n`
-    if (const auto *Rest = dyn_cast<BinaryOperator>(asNumber(Index));
+    if (const auto *Rest = dyn_cast<BinaryOperator>(stripValueCasts(Index));
         Rest && Rest->getOpcode() == BO_Sub && By.Low >= 0 &&
         range(Rest->getLHS()).Low >= range(Rest->getRHS()).High &&
-        Vars.rowAt(asNumber(Step)) >= 0 &&
-        Vars.variableAt(asNumber(Step)) ==
-            Vars.variableAt(asNumber(Rest->getRHS())))
-      return at(From, Rest->getLHS());
-    return By.Low == By.High && By.Low >= 0 ? moved(at(From, Step), By.Low)
-           : Steps.Low == Steps.High        ? moved(at(From, Index), Steps.Low)
-                                            : 0;
+        Vars.rowAt(stripValueCasts(Offset)) >= 0 &&
+        Vars.variableAt(stripValueCasts(Offset)) ==
+            Vars.variableAt(stripValueCasts(Rest->getRHS())))
+      return relationAt(From, Rest->getLHS());
+    return By.Low == By.High && By.Low >= 0
+               ? addOffset(relationAt(From, Offset), By.Low)
+           : Offsets.Low == Offsets.High
+               ? addOffset(relationAt(From, Index), Offsets.Low)
+               : 0;
   };
   if (const int Column = Vars.columnOf(Pointer); Column >= 0)
-    return Known | (Index ? ofNumber(Index, Column) : S.cell(Zero, Column));
+    return Known | (Index ? relationOf(Index, Column) : S.cell(Zero, Column));
   if (const auto *U = dyn_cast<UnaryOperator>(Pointer)) {
     if (U->getOpcode() == UO_AddrOf) {
       const auto *Element =
@@ -255,7 +261,7 @@ uint8_t Now::at(const Expr *Pointer, const Expr *Index) const {
     if (!U->isIncrementOp() || Found == Vars.ColumnOf.end() || Index)
       return Known;
     const Bounds After = S.cell(Zero, Found->second);
-    return Known | (U->isPrefix() ? After : previous(After));
+    return Known | (U->isPrefix() ? After : minusOne(After));
   }
   if (const auto *B = dyn_cast<BinaryOperator>(Pointer)) {
     if (B->getOpcode() == BO_Add)
@@ -263,46 +269,49 @@ uint8_t Now::at(const Expr *Pointer, const Expr *Index) const {
                           ? OfSum(B->getLHS(), B->getRHS())
                           : OfSum(B->getRHS(), B->getLHS()));
     if (B->getOpcode() == BO_Comma)
-      return Known | at(B->getRHS(), Index);
+      return Known | relationAt(B->getRHS(), Index);
     const auto Found = B->getOpcode() == BO_Assign
                            ? Vars.ColumnOf.find(Vars.variableAt(B->getLHS()))
                            : Vars.ColumnOf.end();
     return Found == Vars.ColumnOf.end() ? Known
-           : Index                      ? Known | ofNumber(Index, Found->second)
-                                        : Known | S.cell(Zero, Found->second);
+           : Index ? Known | relationOf(Index, Found->second)
+                   : Known | S.cell(Zero, Found->second);
   }
   if (const auto *Choice = dyn_cast<ConditionalOperator>(Pointer)) {
     // (Null leads nowhere, which is another question.)
     const auto Of = [&](const Expr *E) -> Bounds {
-      return range(E).isNull() ? All : at(E, Index);
+      return range(E).isNull() ? All : relationAt(E, Index);
     };
     return Known | (Of(Choice->getTrueExpr()) & Of(Choice->getFalseExpr()));
   }
   if (Vars.isCall(Pointer, Trait::FindsInText) && !Index) {
     const auto *Call = cast<CallExpr>(Pointer);
-    if (!knows(at(Call->getArg(0), nullptr), AtMostLength))
+    if (!implies(relationAt(Call->getArg(0), nullptr), AtMostLength))
       return Known;
-    const Range Found =
+    const AbstractValue Found =
         Call->getNumArgs() > 1 && Call->getArg(1)->getType()->isIntegerType()
             ? range(Call->getArg(1))
             : AnyValue;
     // (Some search by what the character is as a char.)
-    Known |= Found.isIn({1, 127}) && !Vars.isCall(Pointer, Trait::ReturnsObject)
+    Known |= Found.leq({1, 127}) && !Vars.isCall(Pointer, Trait::ReturnsObject)
                  ? BelowLength
                  : AtMostLength;
   }
   return Known;
 }
 
-uint8_t Now::flagsOf(const Expr *Pointer) const {
+uint8_t Evaluator::flagsOf(const Expr *Pointer) const {
   Pointer = asPointer(Pointer, Context);
-  const Range Where = range(Pointer);
+  const AbstractValue Where = range(Pointer);
   if (Where.isNull())
     return All;
-  Bounds Known = Where.IsText ? Stays | IsGivenText : Where.Room ? Stays : 0;
+  Bounds Known = Where.IsString   ? NeverFreed | IsStableString
+                 : Where.Capacity ? NeverFreed
+                                  : 0;
   if (const VarDecl *Array = decayedArray(Pointer))
-    return Array->hasGlobalStorage() || IsPassed || Vars.Outermost.count(Array)
-               ? Stays
+    return Array->hasGlobalStorage() || IsArgument ||
+                   Vars.Outermost.count(Array)
+               ? NeverFreed
                : 0;
   if (const int Column = Vars.columnOf(Pointer); Column >= 0)
     return Known | S.cell(Flags, Column);
@@ -324,19 +333,19 @@ uint8_t Now::flagsOf(const Expr *Pointer) const {
   return Known;
 }
 
-bool Now::isElement(const Expr *Pointer, const Expr *Index) const {
-  return range(Pointer).Low > 0 && (!Index || isNatural(Index)) &&
-         knows(at(Pointer, Index), BelowSize);
+bool Evaluator::isElement(const Expr *Pointer, const Expr *Index) const {
+  return range(Pointer).Low > 0 && (!Index || isNonNegative(Index)) &&
+         implies(relationAt(Pointer, Index), BelowSize);
 }
 
 /// Whether LValue is an object that is alive, or a part of one.
-bool Now::isInside(const Expr *LValue) const {
+bool Evaluator::isInBounds(const Expr *LValue) const {
   LValue = LValue->IgnoreParens();
-  if (LValue->getType()->isRecordType() && Values.isOutdated(LValue))
+  if (LValue->getType()->isRecordType() && Values.isClobbered(LValue))
     return false;
   if (const auto *Member = dyn_cast<MemberExpr>(LValue))
     return Member->isArrow() ? isElement(Member->getBase(), nullptr)
-                             : isInside(Member->getBase());
+                             : isInBounds(Member->getBase());
   if (const auto *U = dyn_cast<UnaryOperator>(LValue))
     return U->getOpcode() == UO_Deref && isElement(U->getSubExpr(), nullptr);
   const auto *Element = dyn_cast<ArraySubscriptExpr>(LValue);
@@ -346,13 +355,13 @@ bool Now::isInside(const Expr *LValue) const {
            (Name && isa<VarDecl>(Name->getDecl()) &&
             !Name->getDecl()->isWeak());
   }
-  const Range Index = range(Element->getIdx());
+  const AbstractValue Index = range(Element->getIdx());
   const Expr *Base = Element->getBase()->IgnoreParens();
   const auto *Decay = dyn_cast<ImplicitCastExpr>(Base);
   if (Decay && Decay->getCastKind() == CK_ArrayToPointerDecay) {
     const auto *Array = dyn_cast_or_null<ConstantArrayType>(
         Decay->getSubExpr()->getType()->getAsArrayTypeUnsafe());
-    if (Array && Index.Low >= 0 && isInside(Decay->getSubExpr()) &&
+    if (Array && Index.Low >= 0 && isInBounds(Decay->getSubExpr()) &&
         Index.High < Wide(Array->getSize().getLimitedValue()))
       return true;
     if (Vars.columnOf(Base) < 0)
@@ -363,8 +372,8 @@ bool Now::isInside(const Expr *LValue) const {
       Table && Table->getOpcode() == UO_Deref &&
       Vars.isCall(Table->getSubExpr()->IgnoreParenImpCasts(),
                   Trait::CharacterTable))
-    return Index.isIn({-128, 255});
+    return Index.leq({-128, 255});
   return isElement(Base, Element->getIdx());
 }
 
-} // namespace transver::extents
+} // namespace transver::bounds

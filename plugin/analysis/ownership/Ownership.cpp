@@ -1,12 +1,12 @@
-//===- Owners.cpp - Blocks that one variable holds ------------------------===//
+//===- Ownership.cpp - Blocks that one variable holds ---------------------===//
 
-#include "analysis/ownership/Owners.h"
+#include "analysis/ownership/Ownership.h"
 #include "Compat.h"
-#include "cfa/CFA.h"
-#include "analysis/value/Memory.h"
-#include "analysis/value/ClobberedOperands.h"
 #include "analysis/ownership/OwnerAnalysis.h"
+#include "analysis/value/ClobberedOperands.h"
 #include "analysis/value/IntervalTransfer.h"
+#include "analysis/value/Memory.h"
+#include "cfa/CFA.h"
 #include "support/Children.h"
 #include "support/ModelCode.h"
 #include "clang/AST/Attr.h"
@@ -23,7 +23,7 @@ void Program::add(const FunctionDecl &F) {
     return;
   Functions.push_back(std::make_unique<Function>());
   Functions.back()->F = &F;
-  Functions.back()->Uses = ownerUsesIn(F);
+  Functions.back()->Uses = collectOwnerUses(F);
 }
 
 bool Program::collect(ASTContext &Context) {
@@ -34,63 +34,64 @@ bool Program::collect(ASTContext &Context) {
     const FunctionDecl *Body = nullptr;
     if (F && F->hasBody(Body)) {
       if (F->hasAttr<ConstructorAttr>() || F->hasAttr<DestructorAttr>())
-        Shown.insert(Body);
+        AddressTakenFunctions.insert(Body);
       if (F->isMain())
         add(*Body);
     }
     const auto *V = dyn_cast<VarDecl>(D);
     if (!V || !V->getInit())
       continue;
-    const OwnerUses Uses = ownerUsesIn(*V->getInit());
-    Addressed.insert(Uses.Addressed.begin(), Uses.Addressed.end());
-    Shown.insert(Uses.Shown.begin(), Uses.Shown.end());
-    if (Uses.ShowsOthers || V->hasAttr<SectionAttr>())
+    const OwnerUses Uses = collectOwnerUses(*V->getInit());
+    Untrackable.insert(Uses.Untrackable.begin(), Uses.Untrackable.end());
+    AddressTakenFunctions.insert(Uses.AddressTakenFunctions.begin(),
+                                 Uses.AddressTakenFunctions.end());
+    if (Uses.TakesExternalAddress || V->hasAttr<SectionAttr>())
       return false;
   }
-  for (const FunctionDecl *F : Shown)
+  for (const FunctionDecl *F : AddressTakenFunctions)
     add(*F);
-  constexpr size_t Most = 2000;
+  constexpr size_t Limit = 2000;
   for (size_t I = 0; I < Functions.size(); ++I) {
-    if (I == Most || isGuessed(*Functions[I]->F))
+    if (I == Limit || isGuessed(*Functions[I]->F))
       return false;
     const OwnerUses &Uses = Functions[I]->Uses;
-    if (Uses.ShowsOthers)
+    if (Uses.TakesExternalAddress)
       return false;
-    Addressed.insert(Uses.Addressed.begin(), Uses.Addressed.end());
+    Untrackable.insert(Uses.Untrackable.begin(), Uses.Untrackable.end());
     Released.insert(Uses.Released.begin(), Uses.Released.end());
-    const std::vector<const FunctionDecl *> Named(Uses.Shown.begin(),
-                                                  Uses.Shown.end()),
+    const std::vector<const FunctionDecl *> Named(
+        Uses.AddressTakenFunctions.begin(), Uses.AddressTakenFunctions.end()),
         Called(Uses.Calls.begin(), Uses.Calls.end());
-    Shown.insert(Named.begin(), Named.end());
+    AddressTakenFunctions.insert(Named.begin(), Named.end());
     for (const FunctionDecl *Each : Named)
       add(*Each);
     for (const FunctionDecl *Each : Called)
       add(*Each);
   }
-  findSeen();
+  findCallbackVariables();
   for (const std::unique_ptr<Function> &Each : Functions)
     for (const VarDecl *V : Each->Uses.Freed)
       if (isa<ParmVarDecl>(V))
-        Takes.insert(V);
-  for (size_t Before = ~size_t(0); Before != Takes.size();) {
-    Before = Takes.size();
+        ConsumingParams.insert(V);
+  for (size_t Before = ~size_t(0); Before != ConsumingParams.size();) {
+    Before = ConsumingParams.size();
     for (const std::unique_ptr<Function> &Each : Functions)
       for (const auto &[V, To] : Each->Uses.Passed)
-        if (Takes.count(To) && isa<ParmVarDecl>(V))
-          Takes.insert(V);
+        if (ConsumingParams.count(To) && isa<ParmVarDecl>(V))
+          ConsumingParams.insert(V);
   }
   return true;
 }
 
 /// Finds the variables of file scope that functions name which the library may call, at
 /// any time.
-void Program::findSeen() {
-  llvm::SetVector<const FunctionDecl *> Called = Shown;
+void Program::findCallbackVariables() {
+  llvm::SetVector<const FunctionDecl *> Called = AddressTakenFunctions;
   for (size_t I = 0; I < Called.size(); ++I)
     for (const std::unique_ptr<Function> &Each : Functions)
       if (Each->F == Called[I]) {
         const OwnerUses &Uses = Each->Uses;
-        Seen.insert(Uses.Variables.begin(), Uses.Variables.end());
+        CallbackVariables.insert(Uses.Variables.begin(), Uses.Variables.end());
         Called.insert(Uses.Calls.begin(), Uses.Calls.end());
       }
   for (const std::unique_ptr<Function> &Each : Functions)
@@ -101,85 +102,91 @@ void Program::findSeen() {
 }
 
 bool OwnerAnalysis::isOwner(const VarDecl &V) const {
-  if (All.Addressed.count(&V))
+  if (All.Untrackable.count(&V))
     return false;
   if (isa<ParmVarDecl>(V))
-    return All.Takes.count(&V) && !All.Shown.count(Now.F);
+    return All.ConsumingParams.count(&V) &&
+           !All.AddressTakenFunctions.count(Current.F);
   const Expr *Init = V.getAnyInitializer();
-  const bool IsHere = llvm::any_of(V.redecls(), [](const VarDecl *Each) {
+  const bool IsDefined = llvm::any_of(V.redecls(), [](const VarDecl *Each) {
     return Each->isThisDeclarationADefinition() != VarDecl::DeclarationOnly;
   });
   return !V.hasGlobalStorage() ||
-         (!Found.Dropped.count(&V) && IsHere && (!Init || isNull(Init)));
+         (!Found.Refuted.count(&V) && IsDefined && (!Init || isNull(Init)));
 }
 
 bool OwnerAnalysis::prepare() {
-  if (!Now.C) {
-    Now.C = CFA::build(*Now.F, Context);
-    Now.Outdated = outdatedIn(*Now.F->getBody(), nullptr);
+  if (!Current.C) {
+    Current.C = CFA::build(*Current.F, Context);
+    Current.Clobbered = findClobberedOperands(*Current.F->getBody(), nullptr);
   }
-  for (const VarDecl *V : Now.Uses.Variables)
+  for (const VarDecl *V : Current.Uses.Variables)
     if (isOwner(*V)) {
-      NumberOf[V] = Owners.size();
+      Slots[V] = Owners.size();
       Owners.push_back(V);
       if (!V->hasLocalStorage() || isa<ParmVarDecl>(V))
         Sources.push_back(V);
     }
-  for (const Edge &E : Now.C->Edges) {
+  for (const Edge &E : Current.C->Edges) {
     const auto *Call =
         E.Op.K == Operation::Kind::Call ? cast<CallExpr>(E.Op.Node) : nullptr;
     if (!Call)
       continue;
-    const BlockWord Word = blockWordOf(*Call);
+    const HeapEffect Effect = heapEffectOf(*Call);
     const FunctionDecl *Body = enteredBody(*Call);
-    if ((Word != BlockWord::None && Word != BlockWord::Frees) ||
+    if ((Effect != HeapEffect::None && Effect != HeapEffect::Frees) ||
         (Body && Found.isFresh(*Body)))
       Sources.push_back(Call);
   }
-  constexpr size_t Most = 1 << 22;
+  constexpr size_t Limit = 1 << 22;
   return Sources.size() <= MaxSources &&
-         Owners.size() * Now.C->Locations.size() <= Most;
+         Owners.size() * Current.C->Locations.size() <= Limit;
 }
 
 } // namespace owners
 
-Ownership ownershipIn(ASTContext &Unit, const KnownValues &Known,
-                      bool MayFail) {
+Ownership analyzeOwnership(ASTContext &Unit, const KnownValues &Known,
+                           bool MayFail, raw_ostream *Dump) {
   using namespace owners;
   owners::Program All;
-  if (Known.IsOpen || !All.collect(Unit))
+  if (Known.HasAsyncCode || !All.collect(Unit))
     return {};
   owners::Findings Found;
+  std::string LastStates;
   do {
-    Found.IsNew = Found.IsWrong = false;
-    Found.WentInto.clear();
+    LastStates.clear();
+    llvm::raw_string_ostream OS(LastStates);
+    Found.HasChanged = Found.MayFreeInvalid = false;
+    Found.FlowsInto.clear();
     for (const auto &Each : All.Functions) {
-      OwnerAnalysis Round(All, *Each, Found, Known, MayFail);
-      if (!Round.prepare())
+      OwnerAnalysis Analysis(All, *Each, Found, Known, MayFail);
+      if (!Analysis.prepare())
         return {};
-      Round.follow();
+      Analysis.run(Dump ? &OS : nullptr);
       if (Found.IsUnknown)
         return {};
     }
-  } while (Found.IsNew);
+  } while (Found.HasChanged);
+  if (Dump)
+    *Dump << LastStates;
 
   Ownership Result;
-  Result.FreesRight = !Found.IsWrong;
+  Result.HasNoInvalidFree = !Found.MayFreeInvalid;
   // What became of what was lost? Only calls hand out blocks.
   std::vector<Source> Work = {nullptr};
   llvm::DenseSet<Source> Seen = {nullptr};
-  Result.LosesNone = true;
+  Result.HasNoLeak = true;
   while (!Work.empty()) {
     const Source At = Work.back();
     Work.pop_back();
-    for (const Source From : Found.WentInto[At])
+    for (const Source From : Found.FlowsInto[At])
       if (Seen.insert(From).second)
         Work.push_back(From);
   }
   for (const auto &Each : All.Functions)
     for (const Edge &E : Each->C->Edges)
       if (E.Op.K == Operation::Kind::Call && Seen.count(E.Op.Node))
-        Result.LosesNone = false;
+        Result.HasNoLeak = false;
   return Result;
 }
 

@@ -1,8 +1,8 @@
-//===- IntervalTransferSteps.cpp - What conditions and operations change of it -===//
+//===- IntervalTransferEdges.cpp - What conditions and operations change of it -===//
 
 #include "Compat.h"
-#include "analysis/value/Memory.h"
 #include "analysis/value/IntervalTransfer.h"
+#include "analysis/value/Memory.h"
 #include "support/Library.h"
 #include "llvm/ADT/STLExtras.h"
 
@@ -11,16 +11,16 @@ using namespace clang;
 namespace transver {
 
 /// Takes for known that the value of E is in Allowed; false if it cannot be.
-static bool narrow(const Valuation &Values, const Expr *E, Range Allowed,
-                   ValueState &S) {
+static bool constrain(const IntervalTransfer &Values, const Expr *E,
+                      AbstractValue Allowed, ValueState &S) {
   if (Allowed.Low > Allowed.High)
     return false;
-  const auto Keep = [&](int Number, Range Allowed) {
-    if (Number < 0)
+  const auto Keep = [&](int Slot, AbstractValue Allowed) {
+    if (Slot < 0)
       return true;
-    S[Number].Low = std::max(S[Number].Low, Allowed.Low);
-    S[Number].High = std::min(S[Number].High, Allowed.High);
-    return S[Number].Low <= S[Number].High;
+    S[Slot].Low = std::max(S[Slot].Low, Allowed.Low);
+    S[Slot].High = std::min(S[Slot].High, Allowed.High);
+    return S[Slot].Low <= S[Slot].High;
   };
   for (;;) {
     E = E->IgnoreParens();
@@ -31,76 +31,77 @@ static bool narrow(const Valuation &Values, const Expr *E, Range Allowed,
           K == CK_LValueToRValue || K == CK_NoOp ||
           (K == CK_BitCast && Sub->getType()->isPointerType()) ||
           (K == CK_IntegralCast &&
-           Values.valueOf(Sub, S).isIn(Values.rangeOf(Cast->getType())));
+           Values.valueOf(Sub, S).leq(Values.rangeOf(Cast->getType())));
       if (!IsSame)
         return true;
       E = Sub;
       continue;
     }
     if (const auto *U = dyn_cast<UnaryOperator>(E)) {
-      const int Number = U->isIncrementDecrementOp()
-                             ? Values.valueNumberOf(U->getSubExpr())
-                             : -1;
-      if (Number < 0)
+      const int Slot = U->isIncrementDecrementOp()
+                           ? Values.valueSlotOf(U->getSubExpr())
+                           : -1;
+      if (Slot < 0)
         return true;
       if (U->isPrefix())
-        return Keep(Number, Allowed);
+        return Keep(Slot, Allowed);
       // It has gone on since; at an end of the type perhaps round.
-      const Range All = Values.rangeOf(U->getType());
+      const AbstractValue All = Values.rangeOf(U->getType());
       if (U->getType()->isPointerType() ||
           (U->isIncrementOp() ? Allowed.High >= All.High
                               : Allowed.Low <= All.Low))
         return true;
       const Wide By = U->isIncrementOp() ? 1 : -1;
-      return Keep(Number, {Allowed.Low + By, Allowed.High + By});
+      return Keep(Slot, {Allowed.Low + By, Allowed.High + By});
     }
     if (const auto *B = dyn_cast<BinaryOperator>(E)) {
       if (B->isAssignmentOp())
-        return Keep(Values.valueNumberOf(B->getLHS()), Allowed);
+        return Keep(Values.valueSlotOf(B->getLHS()), Allowed);
       // `i * i <= n`, where it does not go round
       if (B->getOpcode() == BO_Mul) {
-        const int Number =
-            Values.valueNumberOf(B->getLHS()->IgnoreParenImpCasts());
-        if (Number < 0 || Allowed.High < 0 ||
-            Number != Values.valueNumberOf(B->getRHS()->IgnoreParenImpCasts()))
+        const int Slot = Values.valueSlotOf(B->getLHS()->IgnoreParenImpCasts());
+        if (Slot < 0 || Allowed.High < 0 ||
+            Slot != Values.valueSlotOf(B->getRHS()->IgnoreParenImpCasts()))
           return true;
-        const Wide Most = std::max(S[Number].High, -S[Number].Low);
-        if (Most >= (Wide)1 << 32 ||
-            Most * Most > Values.rangeOf(B->getType()).High)
+        const Wide Limit = std::max(S[Slot].High, -S[Slot].Low);
+        if (Limit >= (Wide)1 << 32 ||
+            Limit * Limit > Values.rangeOf(B->getType()).High)
           return true;
         Wide Root = 0;
         for (Wide Bit = (Wide)1 << 32; Bit; Bit >>= 1)
           if ((Root + Bit) * (Root + Bit) <= Allowed.High)
             Root += Bit;
-        return Keep(Number, {-Root, Root});
+        return Keep(Slot, {-Root, Root});
       }
       // `i + 1 < n`
       if (B->getOpcode() != BO_Add && B->getOpcode() != BO_Sub)
         return true;
-      const Range Right = Values.valueOf(B->getRHS(), S),
-                  Left = Values.valueOf(B->getLHS(), S);
+      const AbstractValue Right = Values.valueOf(B->getRHS(), S),
+                          Left = Values.valueOf(B->getLHS(), S);
       if (!B->getType()->isIntegerType() || Right.Low != Right.High)
         return true;
       const Wide By = B->getOpcode() == BO_Add ? Right.Low : -Right.Low;
-      if (!Range{Left.Low + By, Left.High + By}.isIn(
+      if (!AbstractValue{Left.Low + By, Left.High + By}.leq(
               Values.rangeOf(B->getType())))
         return true;
       Allowed = {Allowed.Low - By, Allowed.High - By};
       E = B->getLHS();
       continue;
     }
-    return Keep(Values.valueNumberOf(E), Allowed);
+    return Keep(Values.valueSlotOf(E), Allowed);
   }
 }
 
 /// Pointer leads to an object. (If it is null the run goes on: it is judged with the
 /// operation that reads or writes there.)
-static bool leads(const Valuation &Values, const Expr *Pointer, ValueState &S) {
+static bool assumeDereferenced(const IntervalTransfer &Values,
+                               const Expr *Pointer, ValueState &S) {
   return Values.valueOf(Pointer, S).isNull() ||
-         narrow(Values, Pointer, {1, AnyValue.High}, S);
+         constrain(Values, Pointer, {1, AnyValue.High}, S);
 }
 
-bool assume(const Valuation &Values, const Expr *E, bool Truth, ValueState &S) {
+bool assume(const IntervalTransfer &Values, const Expr *E, bool Truth,
+            ValueState &S) {
   E = E->IgnoreParens();
   if (const auto *Cast = dyn_cast<CastExpr>(E))
     if (Cast->getCastKind() == CK_IntegralToBoolean ||
@@ -115,12 +116,13 @@ bool assume(const Valuation &Values, const Expr *E, bool Truth, ValueState &S) {
   if (!B || !B->isComparisonOp()) {
     if (!IsNumber(E))
       return true;
-    const Range Value = Values.valueOf(E, S);
+    const AbstractValue Value = Values.valueOf(E, S);
     if (!Truth)
-      return Value.Low <= 0 && Value.High >= 0 && narrow(Values, E, {0, 0}, S);
+      return Value.Low <= 0 && Value.High >= 0 &&
+             constrain(Values, E, {0, 0}, S);
     if (Value.Low == 0 && Value.High == 0)
       return false;
-    return narrow(
+    return constrain(
         Values, E,
         {Value.Low == 0 ? 1 : Value.Low, Value.High == 0 ? -1 : Value.High}, S);
   }
@@ -131,25 +133,25 @@ bool assume(const Valuation &Values, const Expr *E, bool Truth, ValueState &S) {
   if (!Truth)
     K = BinaryOperator::negateComparisonOp(K);
   // Of two pointers only whether they are null is known.
-  const Range A = Values.valueOf(L, S), C = Values.valueOf(R, S);
+  const AbstractValue A = Values.valueOf(L, S), C = Values.valueOf(R, S);
   if (L->getType()->isPointerType() && K != BO_EQ && K != BO_NE)
     return true;
-  const auto Both = [&](Range OfLeft, Range OfRight) {
+  const auto Both = [&](AbstractValue OfLeft, AbstractValue OfRight) {
     if (std::max(OfLeft.Low, A.Low) >= 0)
-      if (const int Line = Values.numberOf(lineIn(L)); Line >= 0)
+      if (const int Line = Values.slotOf(getlineBuffer(L)); Line >= 0)
         S[Line].Low = std::max<Wide>(S[Line].Low, 1);
     return OfLeft.Low <= A.High && OfLeft.High >= A.Low &&
            OfRight.Low <= C.High && OfRight.High >= C.Low &&
-           narrow(Values, L, OfLeft, S) && narrow(Values, R, OfRight, S);
+           constrain(Values, L, OfLeft, S) && constrain(Values, R, OfRight, S);
   };
   // `i < argc`
   const Expr *Less = K == BO_LT ? L : K == BO_GT ? R : nullptr;
   const Expr *More = K == BO_LT ? R : L;
-  if (const int Number =
-          Less ? Values.valueNumberOf(Less->IgnoreParenImpCasts()) : -1;
-      Number >= 0 && Values.Arguments.Count &&
-      namedVariable(More->IgnoreParenImpCasts()) == Values.Arguments.Count)
-    S[Number].IsBelowCount = true;
+  if (const int Slot =
+          Less ? Values.valueSlotOf(Less->IgnoreParenImpCasts()) : -1;
+      Slot >= 0 && Values.Arguments.Argc &&
+      namedVariable(More->IgnoreParenImpCasts()) == Values.Arguments.Argc)
+    S[Slot].IsBelowArgc = true;
   switch (K) {
   case BO_LT:
     return Both({AnyValue.Low, C.High - 1}, {A.Low + 1, AnyValue.High});
@@ -162,7 +164,7 @@ bool assume(const Valuation &Values, const Expr *E, bool Truth, ValueState &S) {
   case BO_EQ:
     return Both(C, A);
   case BO_NE: {
-    const auto Without = [](Range All, const Range &Point) {
+    const auto Without = [](AbstractValue All, const AbstractValue &Point) {
       if (Point.Low == Point.High) {
         All.Low += All.Low == Point.Low;
         All.High -= All.High == Point.High;
@@ -176,17 +178,17 @@ bool assume(const Valuation &Values, const Expr *E, bool Truth, ValueState &S) {
   }
 }
 
-bool Valuation::apply(const Edge &E, ValueState &S) const {
+bool IntervalTransfer::apply(const Edge &E, ValueState &S) const {
   const Operation &Op = E.Op;
   switch (Op.K) {
   case Operation::Kind::Declare: {
-    const auto Found = Numbers.find(Op.Var);
-    if (Found == Numbers.end())
+    const auto Found = Slots.find(Op.Var);
+    if (Found == Slots.end())
       return true;
     const Expr *Init = Op.Var->getInit();
     S[Found->second] =
         Init && !isa<InitListExpr>(Init)
-            ? fitted(valueOf(Init, S), Op.Var->getType(), Context)
+            ? fitToType(valueOf(Init, S), Op.Var->getType(), Context)
             : rangeOf(Op.Var->getType());
     return true;
   }
@@ -196,26 +198,28 @@ bool Valuation::apply(const Edge &E, ValueState &S) const {
     const auto *Chosen = dyn_cast_or_null<CaseStmt>(Op.Case);
     if (!Chosen)
       return true;
-    const Range Low = valueOf(Chosen->getLHS(), S),
-                High = Chosen->getRHS() ? valueOf(Chosen->getRHS(), S) : Low;
-    return narrow(*this, cast<SwitchStmt>(Op.Node)->getCond(),
-                  {Low.Low, High.High}, S);
+    const AbstractValue Low = valueOf(Chosen->getLHS(), S),
+                        High = Chosen->getRHS() ? valueOf(Chosen->getRHS(), S)
+                                                : Low;
+    return constrain(*this, cast<SwitchStmt>(Op.Node)->getCond(),
+                     {Low.Low, High.High}, S);
   }
   case Operation::Kind::Call: {
     const auto *Call = cast<CallExpr>(Op.Node);
-    for (const VarDecl *V : Shared)
+    for (const VarDecl *V : TrackedGlobals)
       if (mayChange(*Call, *V))
-        S[Numbers.lookup(V)] = Fixed.Shared.find(V)->second.Holds;
-    const auto Told = Numbers.find(toldEnd(*Call));
-    if (Told == Numbers.end()) {
+        S[Slots.lookup(V)] = Globals.Mutable.find(V)->second.Invariant;
+    const auto EndPointer = Slots.find(endPointerVariable(*Call));
+    if (EndPointer == Slots.end()) {
       for (const Expr *Argument : Call->arguments())
-        if (const auto Lent = Numbers.find(lentVariable(Argument));
-            Lent != Numbers.end())
-          S[Lent->second] = rangeOf(Lent->second);
+        if (const auto Borrowed = Slots.find(addressedVariable(Argument));
+            Borrowed != Slots.end())
+          S[Borrowed->second] = rangeOf(Borrowed->second);
       return true;
     }
-    S[Told->second] =
-        isEndTold(*Call, S) ? Range{1, AnyValue.High} : rangeOf(Told->second);
+    S[EndPointer->second] = setsEndPointer(*Call, S)
+                                ? AbstractValue{1, AnyValue.High}
+                                : rangeOf(EndPointer->second);
     return true;
   }
   case Operation::Kind::Evaluate:
@@ -233,56 +237,56 @@ bool Valuation::apply(const Edge &E, ValueState &S) const {
         B->getOpcode() == BO_DivAssign || B->getOpcode() == BO_RemAssign)
       if (B->getRHS()->getType()->isIntegerType() &&
           valueOf(B->getRHS(), S).Low == 0 &&
-          !narrow(*this, B->getRHS(), {1, AnyValue.High}, S))
+          !constrain(*this, B->getRHS(), {1, AnyValue.High}, S))
         return false;
-    const int Number = B->isAssignmentOp() ? numberOf(B->getLHS()) : -1;
-    if (Number < 0)
+    const int Slot = B->isAssignmentOp() ? slotOf(B->getLHS()) : -1;
+    if (Slot < 0)
       return true;
-    const QualType T = Types[Number];
+    const QualType T = Types[Slot];
     const auto *Compound = dyn_cast<CompoundAssignOperator>(B);
     if (!Compound) {
-      S[Number] = fitted(valueOf(B->getRHS(), S), T, Context);
+      S[Slot] = fitToType(valueOf(B->getRHS(), S), T, Context);
     } else if (T->isPointerType()) {
-      S[Number] = moved(S[Number], AnyValue, T->getPointeeType());
+      S[Slot] = addOffset(S[Slot], AnyValue, T->getPointeeType());
     } else {
       const QualType In = Compound->getComputationResultType();
-      S[Number] =
-          In->isIntegralOrEnumerationType() &&
-                  B->getRHS()->getType()->isIntegralOrEnumerationType()
-              ? fitted(
-                    computed(BinaryOperator::getOpForCompoundAssignment(
-                                 B->getOpcode()),
-                             fitted(S[Number],
-                                    Compound->getComputationLHSType(), Context),
-                             valueOf(B->getRHS(), S), In, Context),
-                    T, Context)
-              : rangeOf(T);
+      S[Slot] = In->isIntegralOrEnumerationType() &&
+                        B->getRHS()->getType()->isIntegralOrEnumerationType()
+                    ? fitToType(evaluateBinary(
+                                    BinaryOperator::getOpForCompoundAssignment(
+                                        B->getOpcode()),
+                                    fitToType(S[Slot],
+                                              Compound->getComputationLHSType(),
+                                              Context),
+                                    valueOf(B->getRHS(), S), In, Context),
+                                T, Context)
+                    : rangeOf(T);
     }
     return true;
   }
   if (const auto *U = dyn_cast<UnaryOperator>(Op.Node)) {
     if (U->getOpcode() == UO_Deref && !Op.IsPlaceOnly &&
-        !U->getType()->isFunctionType() && !leads(*this, U->getSubExpr(), S))
+        !U->getType()->isFunctionType() &&
+        !assumeDereferenced(*this, U->getSubExpr(), S))
       return false;
-    const int Number =
-        U->isIncrementDecrementOp() ? numberOf(U->getSubExpr()) : -1;
-    if (Number < 0)
+    const int Slot = U->isIncrementDecrementOp() ? slotOf(U->getSubExpr()) : -1;
+    if (Slot < 0)
       return true;
-    const QualType T = Types[Number];
+    const QualType T = Types[Slot];
     const Wide By = U->isIncrementOp() ? 1 : -1;
     if (T->isPointerType())
-      S[Number] = moved(S[Number], AnyValue, T->getPointeeType());
+      S[Slot] = addOffset(S[Slot], AnyValue, T->getPointeeType());
     else
-      S[Number] = fitted({S[Number].Low + By, S[Number].High + By}, T, Context);
+      S[Slot] = fitToType({S[Slot].Low + By, S[Slot].High + By}, T, Context);
     return true;
   }
   if (Op.IsPlaceOnly)
     return true;
   if (const auto *Member = dyn_cast<MemberExpr>(Op.Node);
       Member && Member->isArrow())
-    return leads(*this, Member->getBase(), S);
+    return assumeDereferenced(*this, Member->getBase(), S);
   if (const auto *Element = dyn_cast<ArraySubscriptExpr>(Op.Node))
-    return leads(*this, Element->getBase(), S);
+    return assumeDereferenced(*this, Element->getBase(), S);
   return true;
 }
 

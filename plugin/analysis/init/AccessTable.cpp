@@ -1,6 +1,6 @@
-//===- ReadNotes.cpp - What operations read and write ---------------------===//
+//===- AccessTable.cpp - What operations read and write -------------------===//
 
-#include "analysis/init/ReadNotes.h"
+#include "analysis/init/AccessTable.h"
 #include "Compat.h"
 #include "analysis/value/Memory.h"
 #include "analysis/value/IntervalTransfer.h"
@@ -41,16 +41,16 @@ llvm::BitVector bitsOf(const FlowPlace &What, unsigned Size) {
   return Bits;
 }
 
-void ReadNotes::report(const VarDecl &V) {
-  if (Result.Problem.empty())
-    Result.Problem =
+void AccessTable::report(const VarDecl &V) {
+  if (Result.Uninitialized.empty())
+    Result.Uninitialized =
         "'" + V.getNameAsString() + "'" +
-        (Shown.count(V.getCanonicalDecl()) && !V.getType()->isArrayType()
+        (AddressTaken.count(V.getCanonicalDecl()) && !V.getType()->isArrayType()
              ? ", whose address is taken,"
              : "");
 }
 
-void ReadNotes::reportBehind(const VarDecl &V) {
+void AccessTable::reportPointee(const VarDecl &V) {
   if (const auto *P = dyn_cast<ParmVarDecl>(&V))
     Result.Parameters[P->getFunctionScopeIndex()].IsRead = true;
   else
@@ -76,8 +76,8 @@ static const CallExpr *allocationOf(const VarDecl &V, const VariableUses &Uses,
              : nullptr;
 }
 
-ReadNotes::ReadNotes(const FunctionDecl &F, ReadSummaries &All,
-                     ReadSummary &Result)
+AccessTable::AccessTable(const FunctionDecl &F, InitSummaries &All,
+                         InitSummary &Result)
     : Uses(usesIn(F)), F(F), All(All), Context(All.Context), Result(Result) {
   for (const VarDecl *V : Uses.Others)
     Parts.add(*V, /*IsPointee=*/false);
@@ -93,7 +93,7 @@ ReadNotes::ReadNotes(const FunctionDecl &F, ReadSummaries &All,
       Blocks[V->getCanonicalDecl()] = Call;
     }
   for (const ParmVarDecl *P : F.parameters()) {
-    ReadSummary::Parameter Its;
+    InitSummary::Parameter Its;
     const QualType To = P->getType()->getPointeeType();
     if (!To.isNull() && !To->isFunctionType() && !To->isVoidType() &&
         !To->isIncompleteType() && Uses.OnlyRead.count(P->getCanonicalDecl())) {
@@ -105,7 +105,7 @@ ReadNotes::ReadNotes(const FunctionDecl &F, ReadSummaries &All,
   }
 }
 
-void ReadNotes::walk(const CFA &C) {
+void AccessTable::collect(const CFA &C) {
   for (const Edge &E : C.Edges)
     HasEdge.insert(E.Op.K == Operation::Kind::Declare
                        ? static_cast<const void *>(E.Op.Var)
@@ -115,39 +115,39 @@ void ReadNotes::walk(const CFA &C) {
   for (const Edge &E : C.Edges)
     if (E.Op.K == Operation::Kind::Load && !Seen.count(E.Op.Node)) {
       const Expr *Read = cast<CastExpr>(E.Op.Node)->getSubExpr();
-      if (const std::optional<Place> What = Parts.at(Read))
-        need(*What, E.Op.Node, Read);
+      if (const std::optional<Place> What = Parts.placeOf(Read))
+        addRead(*What, E.Op.Node, Read);
     }
 }
 
-void ReadNotes::need(FlowPlace What, const void *Owner, const Expr *Read) {
-  if (What.IsBeyond) {
+void AccessTable::addRead(FlowPlace What, const void *Node, const Expr *Read) {
+  if (What.Escapes) {
     What = *Parts.all(What.V);
     if (const auto *P = dyn_cast<ParmVarDecl>(What.V))
-      Result.Parameters[P->getFunctionScopeIndex()].IsBeyond = true;
+      Result.Parameters[P->getFunctionScopeIndex()].Escapes = true;
   }
-  if (Owner)
-    Needs[Owner].push_back({What, Read});
+  if (Node)
+    Reads[Node].push_back({What, Read});
   else if (Parts.isPointee(What.V)) // nobody knows when
-    reportBehind(*What.V);
+    reportPointee(*What.V);
   else
     report(*What.V);
 }
 
 /// What is evaluated to find the place that is behind, or at, E.
-void ReadNotes::visitInside(const Expr *E, const void *Owner) {
+void AccessTable::visitPath(const Expr *E, const void *Node) {
   for (;;) {
     E = E->IgnoreParens();
     if (const auto *S = dyn_cast<ArraySubscriptExpr>(E)) {
-      visit(S->getIdx(), Owner);
+      visit(S->getIdx(), Node);
       E = S->getBase();
     } else if (const auto *M = dyn_cast<MemberExpr>(E)) {
       E = M->getBase();
     } else if (const auto *U = dyn_cast<UnaryOperator>(E)) {
       E = U->getSubExpr();
-      if (const std::optional<FlowPlace> There =
-              U->getOpcode() == UO_AddrOf ? Parts.at(E) : std::nullopt)
-        Shown.insert(There->V);
+      if (const std::optional<FlowPlace> Target =
+              U->getOpcode() == UO_AddrOf ? Parts.placeOf(E) : std::nullopt)
+        AddressTaken.insert(Target->V);
     } else if (const auto *Cast = dyn_cast<CastExpr>(E)) {
       E = Cast->getSubExpr();
     } else {
@@ -157,22 +157,22 @@ void ReadNotes::visitInside(const Expr *E, const void *Owner) {
 }
 
 /// Of E only matters whether it is null, or 0.
-void ReadNotes::visitTested(const Expr *E, const void *Owner) {
-  if (E && E->getType()->isPointerType() && Parts.behind(E))
-    return visitInside(E, Owner);
+void AccessTable::visitTested(const Expr *E, const void *Node) {
+  if (E && E->getType()->isPointerType() && Parts.pointeeOf(E))
+    return visitPath(E, Node);
   if (E)
-    Dropped.insert(E->IgnoreParenCasts());
-  visit(E, Owner);
+    Discarded.insert(E->IgnoreParenCasts());
+  visit(E, Node);
 }
 
-void ReadNotes::visit(const Stmt *S, const void *Owner) {
+void AccessTable::visit(const Stmt *S, const void *Node) {
   if (!S)
     return;
   // (The edges of a switch are before its body.)
   if (!isa<Expr>(S))
-    Owner = nullptr;
+    Node = nullptr;
   if (HasEdge.count(S) && (isa<Expr, ReturnStmt, AsmStmt>(S)))
-    Owner = S;
+    Node = S;
   if (const auto *Trait = dyn_cast<UnaryExprOrTypeTraitExpr>(S))
     if (Trait->isArgumentType() ||
         !Trait->getArgumentExpr()->getType()->isVariablyModifiedType())
@@ -185,7 +185,7 @@ void ReadNotes::visit(const Stmt *S, const void *Owner) {
     return;
   }
   if (const auto *Call = dyn_cast<CallExpr>(S))
-    return visitCall(Call, Owner);
+    return visitCall(Call, Node);
   if (const auto *Block = dyn_cast<StmtExpr>(S))
     if (const CompoundStmt *Body = Block->getSubStmt(); !Body->body_empty())
       for (const Stmt *Last = Body->body_back(); Last;) {
@@ -198,85 +198,87 @@ void ReadNotes::visit(const Stmt *S, const void *Owner) {
       }
   if (const auto *Return = dyn_cast<ReturnStmt>(S)) {
     const Expr *Value = Return->getRetValue();
-    const std::optional<FlowPlace> There =
-        Value ? Parts.behind(Value) : std::nullopt;
-    if (!There)
-      return visit(Value, Owner);
-    needAll(*There, Owner);
-    return visitInside(Value, Owner);
+    const std::optional<FlowPlace> Target =
+        Value ? Parts.pointeeOf(Value) : std::nullopt;
+    if (!Target)
+      return visit(Value, Node);
+    addEscape(*Target, Node);
+    return visitPath(Value, Node);
   }
   if (const auto *B = dyn_cast<BinaryOperator>(S)) {
     if (B->isAssignmentOp()) {
-      const std::optional<FlowPlace> To = Parts.at(B->getLHS());
+      const std::optional<FlowPlace> To = Parts.placeOf(B->getLHS());
       if (!To) {
-        visit(B->getLHS(), Owner);
+        visit(B->getLHS(), Node);
       } else {
-        visitInside(B->getLHS(), Owner);
+        visitPath(B->getLHS(), Node);
         if (B->isCompoundAssignmentOp())
-          need(*To, Owner, B->getLHS());
-        Gives[B].push_back(*To);
+          addRead(*To, Node, B->getLHS());
+        Writes[B].push_back(*To);
       }
       const VarDecl *V = namedVariable(B->getLHS());
-      if (V && Blocks.count(V) && !Dropped.count(B))
-        reportBehind(*V);
-      return visit(B->getRHS(), Owner);
+      if (V && Blocks.count(V) && !Discarded.count(B))
+        reportPointee(*V);
+      return visit(B->getRHS(), Node);
     }
     if (B->isEqualityOp() || B->isLogicalOp()) {
-      visitTested(B->getLHS(), Owner);
-      return visitTested(B->getRHS(), Owner);
+      visitTested(B->getLHS(), Node);
+      return visitTested(B->getRHS(), Node);
     }
   }
   if (const auto *U = dyn_cast<UnaryOperator>(S)) {
     if (U->getOpcode() == UO_LNot)
-      return visitTested(U->getSubExpr(), Owner);
+      return visitTested(U->getSubExpr(), Node);
     if (U->isIncrementDecrementOp())
-      if (const std::optional<FlowPlace> There = Parts.at(U->getSubExpr())) {
-        need(*There, Owner, U->getSubExpr());
-        Gives[U].push_back(*There);
-        return visitInside(U->getSubExpr(), Owner);
+      if (const std::optional<FlowPlace> Target =
+              Parts.placeOf(U->getSubExpr())) {
+        addRead(*Target, Node, U->getSubExpr());
+        Writes[U].push_back(*Target);
+        return visitPath(U->getSubExpr(), Node);
       }
   }
   if (const auto *E = dyn_cast<Expr>(S)) {
     if (const auto *Cast = dyn_cast<CastExpr>(S)) {
       // `(void)&x`, `x;`
       if (Cast->getCastKind() == CK_ToVoid)
-        if (Parts.behind(Cast->getSubExpr()) || Parts.at(Cast->getSubExpr()))
-          return visitInside(Cast->getSubExpr(), Owner);
+        if (Parts.pointeeOf(Cast->getSubExpr()) ||
+            Parts.placeOf(Cast->getSubExpr()))
+          return visitPath(Cast->getSubExpr(), Node);
       if (Cast->getCastKind() == CK_LValueToRValue)
-        if (const std::optional<FlowPlace> There =
-                Parts.at(Cast->getSubExpr())) {
+        if (const std::optional<FlowPlace> Target =
+                Parts.placeOf(Cast->getSubExpr())) {
           if (!All.Known ||
-              !All.Known->Valued.count(Cast->getSubExpr()->IgnoreParens()))
-            need(*There, Owner, Cast->getSubExpr());
+              !All.Known->Initialized.count(Cast->getSubExpr()->IgnoreParens()))
+            addRead(*Target, Node, Cast->getSubExpr());
           Seen.insert(Cast);
-          return visitInside(Cast->getSubExpr(), Owner);
+          return visitPath(Cast->getSubExpr(), Node);
         }
     }
     // Whatever else is done with an address, or with a name.
-    std::optional<FlowPlace> There = Parts.behind(E);
-    if (!There)
-      There = Parts.at(E);
-    if (There) {
-      needAll(*There, Owner);
-      Shown.insert(There->V);
-      return visitInside(E, Owner);
+    std::optional<FlowPlace> Target = Parts.pointeeOf(E);
+    if (!Target)
+      Target = Parts.placeOf(E);
+    if (Target) {
+      addEscape(*Target, Node);
+      AddressTaken.insert(Target->V);
+      return visitPath(E, Node);
     }
   }
   if (const auto *Block = dyn_cast<BlockExpr>(S))
     for (const BlockDecl::Capture &Captured : Block->getBlockDecl()->captures())
-      if (const std::optional<FlowPlace> There =
+      if (const std::optional<FlowPlace> Target =
               Parts.all(Captured.getVariable()))
-        need(*There, nullptr);
+        addRead(*Target, nullptr);
   const Expr *Condition = conditionOf(*S);
   for (const Stmt *Child : S->children()) {
     const auto *Value = dyn_cast_or_null<Expr>(Child);
     if (Value && Value == Condition) {
-      visitTested(Condition, Owner);
+      visitTested(Condition, Node);
       continue;
     }
     if (Value && !isa<Expr>(S) && !Kept.count(Value))
-      Dropped.insert(Value->IgnoreParenCasts());
-    visit(Child, Owner);
+      Discarded.insert(Value->IgnoreParenCasts());
+    visit(Child, Node);
   }
 }
 
@@ -294,12 +296,12 @@ static bool fills(const CallExpr *Call, const FlowPlace &To,
 
 /// Whether Call, of the library, only reads To, its argument I, as a text that has all
 /// its characters, or only writes one there.
-bool ReadNotes::isText(const CallExpr *Call, unsigned I,
-                       const FlowPlace &To) const {
+bool AccessTable::isStringAccess(const CallExpr *Call, unsigned I,
+                                 const FlowPlace &To) const {
   const FunctionDecl &F = *Call->getDirectCallee();
   // (What it returns may lead there.)
   if (!All.Known || !To.T->isArrayType() ||
-      (Call->getType()->isPointerType() && !Dropped.count(Call) &&
+      (Call->getType()->isPointerType() && !Discarded.count(Call) &&
        !has(F, Trait::HandsOutText)))
     return false;
   if (!I && ((has(F, Trait::WritesText) && !has(F, Trait::AppendsText)) ||
@@ -309,17 +311,17 @@ bool ReadNotes::isText(const CallExpr *Call, unsigned I,
   const QualType T =
       IsVariadic ? QualType() : F.getParamDecl(I)->getType()->getPointeeType();
   const External What = externalOf(F);
-  const bool ReadsTexts = // and not so many bytes
+  const bool ReadsStrings = // and not so many bytes
       What == External::Pure || What == External::Output ||
       What == External::CopiesText || What == External::Allocates ||
       has(F, Trait::Computes) || has(F, Trait::NamesFiles);
   const bool OnlyReads =
       IsVariadic ? What == External::Output || has(F, Trait::WritesText)
-                 : (ReadsTexts && !T.isNull() && T->isCharType() &&
+                 : (ReadsStrings && !T.isNull() && T->isCharType() &&
                     T.isConstQualified()) ||
                        (!I && has(F, Trait::AppendsText));
   return OnlyReads &&
-         All.Known->Valued.count(
+         All.Known->Initialized.count(
              asPointer(Call->getArg(I), Context)->IgnoreParenImpCasts());
 }
 
@@ -331,8 +333,8 @@ static unsigned countToFormat(const FunctionDecl &F) {
                                              : 2;
 }
 
-void ReadNotes::scan(const CallExpr *Call,
-                     const std::vector<std::optional<FlowPlace>> &Passed) {
+void AccessTable::scan(const CallExpr *Call,
+                       const std::vector<std::optional<FlowPlace>> &Passed) {
   const unsigned First = countToFormat(*Call->getDirectCallee());
   const auto *Format =
       First
@@ -360,21 +362,22 @@ void ReadNotes::scan(const CallExpr *Call,
 }
 
 /// Takes what Body does with its parameters for what Call does with Passed.
-void ReadNotes::summarise(const CallExpr *Call, const FunctionDecl &Body,
-                          const std::vector<std::optional<FlowPlace>> &Passed) {
-  const ReadSummary *Its = All.of(Body);
+void AccessTable::applySummary(
+    const CallExpr *Call, const FunctionDecl &Body,
+    const std::vector<std::optional<FlowPlace>> &Passed) {
+  const InitSummary *Its = All.get(Body);
   Outcomes &Out = Results[Call];
   // Where the leaves of a parameter are those of a place here.
-  std::vector<std::pair<const ReadSummary::Parameter *, FlowPlace>> Same;
+  std::vector<std::pair<const InitSummary::Parameter *, FlowPlace>> Same;
   for (unsigned I = 0; I < Passed.size(); ++I) {
     if (!Passed[I])
       continue;
     const FlowPlace &What = *Passed[I];
-    if (!Its || I >= Its->Parameters.size() || !Its->Parameters[I].IsFollowed) {
-      needAll(What, Call);
+    if (!Its || I >= Its->Parameters.size() || !Its->Parameters[I].IsTracked) {
+      addEscape(What, Call);
       continue;
     }
-    const ReadSummary::Parameter &P = Its->Parameters[I];
+    const InitSummary::Parameter &P = Its->Parameters[I];
     const bool IsSame = What.IsWhole &&
                         What.End - What.Begin == P.End - P.Begin &&
                         What.T.getCanonicalType().getUnqualifiedType() ==
@@ -383,12 +386,12 @@ void ReadNotes::summarise(const CallExpr *Call, const FunctionDecl &Body,
     const bool IsAll =
         IsSame && What.Begin == Whole.Begin && What.End == Whole.End;
     const auto *Own = dyn_cast<ParmVarDecl>(What.V);
-    if (P.IsBeyond && IsAll && Own)
-      Result.Parameters[Own->getFunctionScopeIndex()].IsBeyond = true;
-    else if ((P.IsBeyond && !IsAll) || (P.IsRead && !IsSame))
-      needAll(What, Call);
+    if (P.Escapes && IsAll && Own)
+      Result.Parameters[Own->getFunctionScopeIndex()].Escapes = true;
+    else if ((P.Escapes && !IsAll) || (P.IsRead && !IsSame))
+      addEscape(What, Call);
     if (P.IsRead)
-      need(What, Call);
+      addRead(What, Call);
     if (IsSame)
       Same.push_back({&P, What});
   }
@@ -413,58 +416,58 @@ void ReadNotes::summarise(const CallExpr *Call, const FunctionDecl &Body,
   }
 }
 
-void ReadNotes::visitCall(const CallExpr *Call, const void *Owner) {
+void AccessTable::visitCall(const CallExpr *Call, const void *Node) {
   const FunctionDecl *Callee = Call->getDirectCallee(), *Body = nullptr;
-  visit(Call->getCallee(), Owner);
-  const bool IsLibrarys = Callee &&
-                          (!Callee->hasBody(Body) || isModelCode(*Body)) &&
-                          !Callee->getMostRecentDecl()->hasAttr<AliasAttr>();
-  const bool IsKnown = Owner == Call && Call->getNumArgs();
+  visit(Call->getCallee(), Node);
+  const bool IsLibrary = Callee &&
+                         (!Callee->hasBody(Body) || isModelCode(*Body)) &&
+                         !Callee->getMostRecentDecl()->hasAttr<AliasAttr>();
+  const bool IsKnown = Node == Call && Call->getNumArgs();
   std::vector<std::optional<FlowPlace>> Passed;
-  std::vector<bool> AreTexts;
+  std::vector<bool> AreStrings;
   for (const Expr *Argument : Call->arguments()) {
-    std::optional<FlowPlace> There = Parts.behind(Argument);
-    if (There)
-      visitInside(Argument, Owner);
-    AreTexts.push_back(There && IsKnown && IsLibrarys &&
-                       isText(Call, Passed.size(), *There));
-    Passed.push_back(AreTexts.back() ? std::nullopt : There);
+    std::optional<FlowPlace> Target = Parts.pointeeOf(Argument);
+    if (Target)
+      visitPath(Argument, Node);
+    AreStrings.push_back(Target && IsKnown && IsLibrary &&
+                         isStringAccess(Call, Passed.size(), *Target));
+    Passed.push_back(AreStrings.back() ? std::nullopt : Target);
   }
   const auto VisitOthers = [&](unsigned From) {
     for (unsigned I = From; I < Passed.size(); ++I)
-      if (!Passed[I] && !AreTexts[I])
-        visit(Call->getArg(I), Owner);
+      if (!Passed[I] && !AreStrings[I])
+        visit(Call->getArg(I), Node);
   };
-  const auto NeedFrom = [&](unsigned From) {
+  const auto AddReadsFrom = [&](unsigned From) {
     for (unsigned I = From; I < Passed.size(); ++I)
       if (Passed[I])
-        need(*Passed[I], Owner);
+        addRead(*Passed[I], Node);
   };
   const unsigned Builtin = Call->getBuiltinCallee();
   if (IsKnown && (Builtin == Builtin::BI__builtin_va_start ||
                   Builtin == Builtin::BI__builtin_va_copy)) {
     // (A list may be an array, or not.)
     const std::optional<FlowPlace> To =
-        Passed[0] ? Passed[0] : Parts.at(Call->getArg(0));
+        Passed[0] ? Passed[0] : Parts.placeOf(Call->getArg(0));
     if (To && To->IsWhole)
       Results[Call].push_back(
           {INT64_MIN, INT64_MAX, bitsOf(*To, Parts.size())});
     VisitOthers(1);
-    return NeedFrom(1);
+    return AddReadsFrom(1);
   }
-  if (IsKnown && IsLibrarys && Passed[0] && fills(Call, *Passed[0], Context)) {
+  if (IsKnown && IsLibrary && Passed[0] && fills(Call, *Passed[0], Context)) {
     Results[Call].push_back({1, INT64_MAX, bitsOf(*Passed[0], Parts.size())});
     VisitOthers(1);
-    return NeedFrom(1);
+    return AddReadsFrom(1);
   }
-  if (IsKnown && IsLibrarys && has(*Callee, Trait::WritesLast)) {
+  if (IsKnown && IsLibrary && has(*Callee, Trait::WritesLast)) {
     const std::optional<FlowPlace> To = Passed.back();
     if (To && To->IsWhole && To->T->isIntegerType())
       Results[Call].push_back(
           {INT64_MIN, INT64_MAX, bitsOf(*To, Parts.size())});
     return VisitOthers(0);
   }
-  if (IsKnown && IsLibrarys && has(*Callee, Trait::TellsEnd) &&
+  if (IsKnown && IsLibrary && has(*Callee, Trait::TellsEnd) &&
       Call->getNumArgs() > 1 && Passed[1]) {
     // It writes nothing if there is no such base.
     int64_t Base = 10;
@@ -476,33 +479,33 @@ void ReadNotes::visitCall(const CallExpr *Call, const void *Owner) {
           {INT64_MIN, INT64_MAX, bitsOf(*Passed[1], Parts.size())});
     VisitOthers(0);
     if (Passed[0])
-      need(*Passed[0], Owner);
+      addRead(*Passed[0], Node);
     return;
   }
   VisitOthers(0);
-  if (IsKnown && IsLibrarys && has(*Callee, Trait::Scans) &&
+  if (IsKnown && IsLibrary && has(*Callee, Trait::Scans) &&
       Callee->getNumParams()) {
     for (unsigned I = 0; I < countToFormat(*Callee) && I < Passed.size(); ++I)
       if (Passed[I])
-        needAll(*Passed[I], Owner);
+        addEscape(*Passed[I], Node);
     return scan(Call, Passed);
   }
-  if (IsLibrarys && Callee->getIdentifier() &&
+  if (IsLibrary && Callee->getIdentifier() &&
       has(Callee->getName(), External::Frees))
     return;
   // What a body of the world reads need not be what the function does.
   if (Body && isModelCode(*Body) && !isModelCode(F) &&
       !has(*Callee, Trait::OnlyWrites))
-    for (const std::optional<FlowPlace> &There : Passed)
-      if (There)
-        needAll(*There, Owner);
+    for (const std::optional<FlowPlace> &Target : Passed)
+      if (Target)
+        addEscape(*Target, Node);
   if (IsKnown && Body && !isGuessed(*Body) && !isOpaque(*Body) &&
       !Body->hasAttr<WeakAttr>() &&
       !Callee->getMostRecentDecl()->hasAttr<AliasAttr>())
-    return summarise(Call, *Body, Passed);
-  for (std::optional<FlowPlace> &There : Passed)
-    if (There)
-      needAll(*There, Owner);
+    return applySummary(Call, *Body, Passed);
+  for (std::optional<FlowPlace> &Target : Passed)
+    if (Target)
+      addEscape(*Target, Node);
 }
 
 } // namespace transver

@@ -1,4 +1,4 @@
-//===- Counters.h - What is counted in rounds -------------------*- C++ -*-===//
+//===- LoopCounters.h - What is counted in rounds ---------------*- C++ -*-===//
 //
 //     for (int i = 0; i < n; i++)
 //       if (lines[i][0] == '#')
@@ -13,8 +13,8 @@
 //
 //===----------------------------------------------------------------------===//
 
-#ifndef TRANSVER_ANALYSIS_VALUE_COUNTERS_H
-#define TRANSVER_ANALYSIS_VALUE_COUNTERS_H
+#ifndef TRANSVER_ANALYSIS_VALUE_LOOPCOUNTERS_H
+#define TRANSVER_ANALYSIS_VALUE_LOOPCOUNTERS_H
 
 #include "analysis/value/IntervalTransfer.h"
 #include "llvm/ADT/BitVector.h"
@@ -22,18 +22,19 @@
 
 namespace transver {
 
-class Counters {
+class LoopCounters {
 public:
   /// At has what is known at each location of C; all have to stay.
-  Counters(const CFA &C, const Valuation &Values,
-           llvm::ArrayRef<std::optional<ValueState>> At,
-           clang::ASTContext &Context)
+  LoopCounters(const CFA &C, const IntervalTransfer &Values,
+               llvm::ArrayRef<std::optional<ValueState>> At,
+               clang::ASTContext &Context)
       : C(C), Values(Values), At(At), Context(Context) {}
 
   /// Each of these goes on for no more than Most rounds.
-  void bound(llvm::DenseSet<const clang::Stmt *> Those, Wide Most) {
-    Bounded = std::move(Those);
-    MaxRounds = Most;
+  void setIterationLimit(llvm::DenseSet<const clang::Stmt *> Statements,
+                         Wide Limit) {
+    Bounded = std::move(Statements);
+    MaxIterations = Limit;
   }
 
   /// What is known before E, to which control comes. If E counts a variable that may
@@ -45,40 +46,40 @@ private:
   /// What an edge does to a variable: it adds By, or leaves another value there.
   struct Write {
     const Edge *At;
-    int Number;
+    int Slot;
     bool Adds;
-    Range By;
+    AbstractValue By;
   };
   struct Loop {
     LocationId Head;
     llvm::BitVector Region;
     /// One that goes on in each round by Step at least, always in the same direction,
     /// and what it begins with; -1 if there is none.
-    int Number = -1;
-    bool GoesUp = false;
+    int Slot = -1;
+    bool IsIncreasing = false;
     Wide Step = 1;
-    Range First = {0, 0};
-    Wide Most = 0; ///< rounds; 0 if only Number says it
+    AbstractValue Initial = {0, 0};
+    Wide Limit = 0; ///< rounds; 0 if only Number says it
 
-    bool isBounded() const { return Number >= 0 || Most; }
+    bool isBounded() const { return Slot >= 0 || Limit; }
   };
 
   llvm::SmallVector<Write, 2> writesOf(const Edge &E) const;
-  void narrow(const Edge &E, const Write &Own, Range &Value);
+  void narrow(const Edge &E, const Write &Own, AbstractValue &Value);
   /// Finds them, and all writes to variables.
   void findLoops();
-  void findNumber(Loop &L) const;
+  void findInductionVariable(Loop &L) const;
   /// Of the variable when control comes to the head of L from elsewhere.
-  std::optional<Range> atEntry(const Loop &L, int Number) const;
+  std::optional<AbstractValue> atEntry(const Loop &L, int Slot) const;
   /// How often E is passed at most from one entry of L to its end.
-  std::optional<Wide> timesOf(const Edge &E, const Loop &L) const;
+  std::optional<Wide> maxExecutions(const Edge &E, const Loop &L) const;
 
   const CFA &C;
-  const Valuation &Values;
+  const IntervalTransfer &Values;
   const llvm::ArrayRef<std::optional<ValueState>> At;
   clang::ASTContext &Context;
   llvm::DenseSet<const clang::Stmt *> Bounded;
-  Wide MaxRounds = 0;
+  Wide MaxIterations = 0;
   ValueState Narrowed;
   llvm::MapVector<int, llvm::SmallVector<Write, 2>> Writes; ///< by variables
   /// Inner ones first; if somebody has asked.

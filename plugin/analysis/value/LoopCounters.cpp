@@ -1,6 +1,6 @@
-//===- Counters.cpp - What is counted in rounds ---------------------------===//
+//===- LoopCounters.cpp - What is counted in rounds -----------------------===//
 
-#include "analysis/value/Counters.h"
+#include "analysis/value/LoopCounters.h"
 #include "llvm/ADT/STLExtras.h"
 
 using namespace clang;
@@ -8,31 +8,32 @@ using namespace clang;
 namespace transver {
 
 /// No bound matters that is larger, and no product of two has no room.
-constexpr Wide MaxOfAll = (Wide)1 << 62;
+constexpr Wide MaxBound = (Wide)1 << 62;
 
-llvm::SmallVector<Counters::Write, 2> Counters::writesOf(const Edge &E) const {
+llvm::SmallVector<LoopCounters::Write, 2>
+LoopCounters::writesOf(const Edge &E) const {
   llvm::SmallVector<Write, 2> All;
-  const auto Add = [&](int Number, bool Adds = false, Range By = {0, 0}) {
-    if (Number >= 0)
-      All.push_back({&E, Number, Adds, By});
+  const auto Add = [&](int Slot, bool Adds = false, AbstractValue By = {0, 0}) {
+    if (Slot >= 0)
+      All.push_back({&E, Slot, Adds, By});
   };
   const Operation &Op = E.Op;
   if (Op.K == Operation::Kind::Declare)
-    Add(Values.numberOf(Op.Var));
+    Add(Values.slotOf(Op.Var));
   if (Op.K == Operation::Kind::Call) {
     const auto &Call = *cast<CallExpr>(Op.Node);
     for (const Expr *Argument : Call.arguments())
-      Add(Values.numberOf(lentVariable(Argument)));
-    for (const VarDecl *V : Values.shared())
+      Add(Values.slotOf(addressedVariable(Argument)));
+    for (const VarDecl *V : Values.trackedGlobals())
       if (Values.mayChange(Call, *V))
-        Add(Values.numberOf(V));
+        Add(Values.slotOf(V));
   }
   if (Op.K != Operation::Kind::Evaluate)
     return All;
   if (const auto *U = dyn_cast<UnaryOperator>(Op.Node);
       U && U->isIncrementDecrementOp()) {
     const Wide By = U->isIncrementOp() ? 1 : -1;
-    Add(Values.numberOf(U->getSubExpr()), U->getType()->isIntegerType(),
+    Add(Values.slotOf(U->getSubExpr()), U->getType()->isIntegerType(),
         {By, By});
   }
   const auto *B = dyn_cast<BinaryOperator>(Op.Node);
@@ -42,30 +43,32 @@ llvm::SmallVector<Counters::Write, 2> Counters::writesOf(const Edge &E) const {
       (B->getOpcode() == BO_AddAssign || B->getOpcode() == BO_SubAssign) &&
       At[E.From] && B->getType()->isIntegerType() &&
       B->getRHS()->getType()->isIntegerType();
-  Range By = Adds ? Values.valueOf(B->getRHS(), *At[E.From]) : Range{0, 0};
+  AbstractValue By =
+      Adds ? Values.valueOf(B->getRHS(), *At[E.From]) : AbstractValue{0, 0};
   if (B->getOpcode() == BO_SubAssign)
-    By = {-By.High, -By.Low};
-  Add(Values.numberOf(B->getLHS()), Adds, By);
+    By = interval::neg(By);
+  Add(Values.slotOf(B->getLHS()), Adds, By);
   return All;
 }
 
-std::optional<Range> Counters::atEntry(const Loop &L, int Number) const {
-  std::optional<Range> All;
+std::optional<AbstractValue> LoopCounters::atEntry(const Loop &L,
+                                                   int Slot) const {
+  std::optional<AbstractValue> All;
   for (EdgeId Id : C.Locations[L.Head].In) {
     const Edge &E = C.Edges[Id];
     if (L.Region.test(E.From) || !At[E.From])
       continue;
     ValueState S = *At[E.From];
     if (Values.apply(E, S))
-      All = All ? All->with(S[Number]) : S[Number];
+      All = All ? All->join(S[Slot]) : S[Slot];
   }
   return All;
 }
 
 /// Finds what L counts its rounds by: a variable that is written at one place, which
 /// no round leaves out.
-void Counters::findNumber(Loop &L) const {
-  for (const auto &[Number, All] : Writes) {
+void LoopCounters::findInductionVariable(Loop &L) const {
+  for (const auto &[Slot, All] : Writes) {
     const Write *Only = nullptr;
     unsigned Count = 0;
     for (const Write &Each : All)
@@ -78,8 +81,8 @@ void Counters::findNumber(Loop &L) const {
       continue;
     const Write &W = *Only;
     const Edge &E = *W.At;
-    const Range Type = Values.rangeOf(unsigned(Number));
-    const Range Before = (*At[E.From])[Number];
+    const AbstractValue Type = Values.rangeOf(unsigned(Slot));
+    const AbstractValue Before = (*At[E.From])[Slot];
     if (Before.High + W.By.High > Type.High || Before.Low + W.By.Low < Type.Low)
       continue; // it may go round
     llvm::BitVector Seen(C.Locations.size());
@@ -95,18 +98,18 @@ void Counters::findNumber(Loop &L) const {
           Todo.push_back(Next.To);
         Seen.set(Next.To);
       }
-    const std::optional<Range> First = atEntry(L, Number);
-    if (Avoids || !First)
+    const std::optional<AbstractValue> Initial = atEntry(L, Slot);
+    if (Avoids || !Initial)
       continue;
-    L.Number = Number;
-    L.GoesUp = W.By.Low >= 1;
-    L.Step = L.GoesUp ? W.By.Low : -W.By.High;
-    L.First = *First;
+    L.Slot = Slot;
+    L.IsIncreasing = W.By.Low >= 1;
+    L.Step = L.IsIncreasing ? W.By.Low : -W.By.High;
+    L.Initial = *Initial;
     return;
   }
 }
 
-void Counters::findLoops() {
+void LoopCounters::findLoops() {
   Loops.emplace();
   // (That may write to any of them.)
   if (llvm::any_of(C.Edges, [](const Edge &E) {
@@ -115,7 +118,7 @@ void Counters::findLoops() {
     return;
   for (const Edge &E : C.Edges)
     for (const Write &W : writesOf(E))
-      Writes[W.Number].push_back(W);
+      Writes[W.Slot].push_back(W);
   for (LocationId Head = 0; Head < C.Locations.size(); ++Head) {
     if (!C.Locations[Head].IsLoopHead || !At[Head])
       continue;
@@ -124,9 +127,9 @@ void Counters::findLoops() {
     if (llvm::none_of(C.Edges, [&](const Edge &E) {
           return E.To != Head && L.Region.test(E.To) && !L.Region.test(E.From);
         })) {
-      findNumber(L);
+      findInductionVariable(L);
       if (Bounded.count(C.Locations[Head].Loop))
-        L.Most = MaxRounds;
+        L.Limit = MaxIterations;
     }
     Loops->push_back(std::move(L));
   }
@@ -135,26 +138,28 @@ void Counters::findLoops() {
   });
 }
 
-std::optional<Wide> Counters::timesOf(const Edge &E, const Loop &L) const {
+std::optional<Wide> LoopCounters::maxExecutions(const Edge &E,
+                                                const Loop &L) const {
   Wide Times = 1;
   for (const Loop &Inner : *Loops) {
     if (Inner.Region.test(E.From)) {
       if (!Inner.isBounded())
         return std::nullopt;
-      Wide Rounds = Inner.Most;
-      if (Inner.Number >= 0) {
+      Wide Iterations = Inner.Limit;
+      if (Inner.Slot >= 0) {
         // As many are over as its number has gone on since the entry.
-        const Range Now = (*At[E.From])[Inner.Number];
-        const Wide Way = Inner.GoesUp ? Now.High - Inner.First.Low
-                                      : Inner.First.High - Now.Low;
-        if (Way < 0)
+        const AbstractValue Current = (*At[E.From])[Inner.Slot];
+        const Wide Distance = Inner.IsIncreasing
+                                  ? Current.High - Inner.Initial.Low
+                                  : Inner.Initial.High - Current.Low;
+        if (Distance < 0)
           return std::nullopt;
-        const Wide Its = Way / Inner.Step + 1;
-        Rounds = Rounds ? std::min(Rounds, Its) : Its;
+        const Wide Its = Distance / Inner.Step + 1;
+        Iterations = Iterations ? std::min(Iterations, Its) : Its;
       }
-      if (Rounds > MaxOfAll / Times)
+      if (Iterations > MaxBound / Times)
         return std::nullopt;
-      Times *= Rounds;
+      Times *= Iterations;
     }
     if (&Inner == &L)
       break;
@@ -164,7 +169,8 @@ std::optional<Wide> Counters::timesOf(const Edge &E, const Loop &L) const {
 
 /// Takes from Value, what the variable may hold before E, what the rounds cannot have
 /// made of it. Own is what E does to it.
-void Counters::narrow(const Edge &E, const Write &Own, Range &Value) {
+void LoopCounters::narrow(const Edge &E, const Write &Own,
+                          AbstractValue &Value) {
   if (!Loops)
     findLoops();
   for (const Loop &L : *Loops) {
@@ -172,35 +178,34 @@ void Counters::narrow(const Edge &E, const Write &Own, Range &Value) {
       continue;
     if (!L.isBounded())
       return;
-    std::optional<Range> Bound = atEntry(L, Own.Number);
+    std::optional<AbstractValue> Bound = atEntry(L, Own.Slot);
     // (This time it is not yet added.)
-    Range Added = {-std::min<Wide>(Own.By.Low, 0),
-                   -std::max<Wide>(Own.By.High, 0)};
-    for (const Write &W : Writes[Own.Number]) {
+    AbstractValue Added = {-std::min<Wide>(Own.By.Low, 0),
+                           -std::max<Wide>(Own.By.High, 0)};
+    for (const Write &W : Writes[Own.Slot]) {
       const Edge &Each = *W.At;
       if (!Bound || !L.Region.test(Each.From) || !At[Each.From])
         continue;
       if (!W.Adds) {
-        ValueState Behind = *At[Each.From];
-        if (Values.apply(Each, Behind))
-          Bound = Bound->with(Behind[W.Number]);
+        ValueState After = *At[Each.From];
+        if (Values.apply(Each, After))
+          Bound = Bound->join(After[W.Slot]);
         continue;
       }
-      const std::optional<Wide> Times = timesOf(Each, L);
-      if (!Times || !W.By.isIn({-MaxOfAll, MaxOfAll}) ||
-          !Added.isIn({-MaxOfAll, MaxOfAll}))
+      const std::optional<Wide> Times = maxExecutions(Each, L);
+      if (!Times || !W.By.leq({-MaxBound, MaxBound}) ||
+          !Added.leq({-MaxBound, MaxBound}))
         return;
       Added.High += std::max<Wide>(W.By.High, 0) * *Times;
       Added.Low += std::min<Wide>(W.By.Low, 0) * *Times;
     }
     if (!Bound)
       return;
-    Value.High = std::min(Value.High, Bound->High + Added.High);
-    Value.Low = std::max(Value.Low, Bound->Low + Added.Low);
+    Value.restrictTo(Bound->Low + Added.Low, Bound->High + Added.High);
   }
 }
 
-const ValueState &Counters::before(const Edge &E) {
+const ValueState &LoopCounters::before(const Edge &E) {
   const ValueState &Known = *At[E.From];
   // (What it reads first has an edge of its own.)
   if (E.Op.K != Operation::Kind::Evaluate && E.Op.K != Operation::Kind::Read)
@@ -211,12 +216,12 @@ const ValueState &Counters::before(const Edge &E) {
   if (Its.empty() || !Its.front().Adds)
     return Known;
   const Write &Own = Its.front();
-  const Range All = Values.rangeOf(unsigned(Own.Number));
-  const Range &Value = Known[Own.Number];
+  const AbstractValue All = Values.rangeOf(unsigned(Own.Slot));
+  const AbstractValue &Value = Known[Own.Slot];
   if (Value.High + Own.By.High <= All.High && Value.Low + Own.By.Low >= All.Low)
     return Known;
   Narrowed = Known;
-  narrow(E, Own, Narrowed[Own.Number]);
+  narrow(E, Own, Narrowed[Own.Slot]);
   return Narrowed;
 }
 

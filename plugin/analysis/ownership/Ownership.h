@@ -1,4 +1,4 @@
-//===- Owners.h - Blocks that one variable holds ----------------*- C++ -*-===//
+//===- Ownership.h - Blocks that one variable holds -------------*- C++ -*-===//
 //
 // Much memory is held by one variable from where it is allocated to where it is freed:
 //
@@ -17,8 +17,8 @@
 //
 //===----------------------------------------------------------------------===//
 
-#ifndef TRANSVER_ANALYSIS_OWNERSHIP_OWNERS_H
-#define TRANSVER_ANALYSIS_OWNERSHIP_OWNERS_H
+#ifndef TRANSVER_ANALYSIS_OWNERSHIP_OWNERSHIP_H
+#define TRANSVER_ANALYSIS_OWNERSHIP_OWNERSHIP_H
 
 #include "support/Fits.h"
 
@@ -27,15 +27,15 @@ namespace transver {
 /// What is known of all blocks of a program.
 struct Ownership {
   /// What is freed or resized is null, or the beginning of a block that is alive.
-  bool FreesRight = false;
+  bool HasNoInvalidFree = false;
   /// Until a block is freed, a variable leads to it.
-  bool LosesNone = false;
+  bool HasNoLeak = false;
 };
 
 /// Unit is the whole program; Known what is known of its variables. MayFail: who writes
 /// `p = realloc(p, n)` may lose the old block.
-Ownership ownershipIn(clang::ASTContext &Unit, const KnownValues &Known,
-                      bool MayFail);
+Ownership analyzeOwnership(clang::ASTContext &Unit, const KnownValues &Known,
+                           bool MayFail, llvm::raw_ostream *Dump = nullptr);
 
 } // namespace transver
 

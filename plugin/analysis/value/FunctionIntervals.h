@@ -1,0 +1,98 @@
+//===- FunctionIntervals.h - Interval analysis of one function --*- C++ -*-===//
+//
+// The intraprocedural part of the interval analysis (IntervalAnalysis.h): runs
+// the dataflow solver on one function and extracts results from the fixpoint.
+//
+// Nothing is inferred for a function that uses blocks, OpenMP regions, setjmp,
+// __builtin_addressof, __real__ or __imag__, or whose states would need too
+// much memory.
+//
+//===----------------------------------------------------------------------===//
+
+#ifndef TRANSVER_ANALYSIS_VALUE_FUNCTIONINTERVALS_H
+#define TRANSVER_ANALYSIS_VALUE_FUNCTIONINTERVALS_H
+
+#include "analysis/dataflow/Dataflow.h"
+#include "analysis/value/BufferBounds.h"
+#include "analysis/value/IntervalAnalysis.h"
+#include "analysis/value/Widening.h"
+
+namespace transver {
+
+/// The join of the arguments of all calls of a function.
+struct CallContext {
+  /// One value per parameter. Missing values are unknown.
+  std::vector<AbstractValue> Arguments;
+  PassedBounds Bounds;
+  /// The function is `main`, and its parameters are the real argc and argv.
+  bool IsProgramEntry = false;
+  /// The strings in argv keep their terminators until the program ends.
+  bool StringsIntact = false;
+};
+
+using GlobalIntervals = llvm::DenseMap<const clang::VarDecl *, AbstractValue>;
+
+class FunctionIntervals {
+public:
+  /// Analyzes \p F. All arguments must outlive this object. \p Memory may be null
+  /// unless record() is called.
+  FunctionIntervals(const clang::FunctionDecl &F, const GlobalValues &Globals,
+                    const ReturnedValues &Returned, const CallContext &Caller,
+                    const MemoryRules *Memory);
+
+  /// Returns the possible return values, or nothing if the function never
+  /// returns.
+  std::optional<AbstractValue> returnValue() const;
+
+  /// Joins into \p Into the values that mutable globals have wherever another
+  /// function may read them: at calls and returns.
+  void joinVisibleGlobals(GlobalIntervals &Into) const;
+
+  using CallHandler = llvm::function_ref<void(
+      const clang::CallExpr &, llvm::ArrayRef<AbstractValue>, PassedBounds)>;
+
+  /// Runs the buffer bounds analysis and adds the results of both analyses to
+  /// \p Known. Calls \p OnCall with the arguments of each reachable call, except
+  /// for library calls that are proved safe.
+  void record(KnownValues &Known, CallHandler OnCall,
+              const ValueDumps &Dumps) const;
+
+  // The interface to the dataflow solver.
+  using State = ValueState;
+  bool transfer(const Edge &E, State &S) const { return Values.apply(E, S); }
+  bool join(State &Into, const State &From) const;
+  bool widen(State &Into, const State &From,
+             const dataflow::MergePoint &At) const;
+  void narrow(State &Into, const State &From) const;
+  void print(llvm::raw_ostream &OS, const State &S) const;
+
+private:
+  class Scanner;
+  friend WideningThresholds
+      thresholdsFor(llvm::ArrayRef<const clang::FunctionDecl *>);
+
+  State trackVariables(const Scanner &Body);
+  void recordLoopHeads(KnownValues &Known) const;
+  llvm::DenseSet<const clang::Stmt *> findInputLoops() const;
+
+  const clang::FunctionDecl &F;
+  clang::ASTContext &Context;
+  const GlobalValues &Globals;
+  const CallContext &Caller;
+  const MemoryRules *const Memory;
+  const std::unique_ptr<CFA> C;
+  IntervalTransfer Values;
+  std::vector<const clang::VarDecl *> Variables; ///< Indexed by slot.
+  std::optional<WideningThresholds> Thresholds;
+  bool ReadsInput = false;
+  /// The fixpoint. Empty if the function is not supported.
+  dataflow::Solution<State> States;
+};
+
+/// Returns widening thresholds made from the constants in \p Functions.
+WideningThresholds
+thresholdsFor(llvm::ArrayRef<const clang::FunctionDecl *> Functions);
+
+} // namespace transver
+
+#endif

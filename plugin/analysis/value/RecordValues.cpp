@@ -1,0 +1,67 @@
+//===- RecordValues.cpp - Bounds, widened and written down ----------------===//
+
+#include "analysis/value/RecordValues.h"
+
+using namespace clang;
+using llvm::APInt;
+
+namespace transver {
+
+/// Records the value of \p E at the edge \p Where if it is a tracked variable or
+/// a call, possibly inside casts.
+static void recordValue(const Expr *E, const Edge &Where,
+                        const IntervalTransfer &Values, const ValueState &S,
+                        const BufferBounds *Buffers, bool InModel,
+                        KnownValues &Known) {
+  for (;;) {
+    E = E->IgnoreParens();
+    if (const auto *Cast = dyn_cast<CastExpr>(E))
+      E = Cast->getSubExpr();
+    else if (const auto *Full = dyn_cast<FullExpr>(E))
+      E = Full->getSubExpr();
+    else
+      break;
+  }
+  const bool IsCall = isa<CallExpr>(E);
+  if (!IsCall && !Values.isTracked(E))
+    return;
+  AbstractValue Value =
+      IsCall ? Values.valueOf(E, S) : Values.evaluateLoad(E, S);
+  if (IsCall && Buffers && E->getType()->isIntegerType())
+    Value.restrictTo(AnyValue.Low, Buffers->upperBound(*E, Where));
+  constexpr unsigned Bits = Interval::IntervalBits;
+  const auto ToAPInt = [](Wide Value) {
+    const uint64_t Words[] = {uint64_t(Value), uint64_t(Value >> 64)};
+    return APInt(128, Words).sext(Bits);
+  };
+  const Interval Current = {ToAPInt(Value.Low), ToAPInt(Value.High)};
+  if (E->getType()->isPointerType()) {
+    // (A later state may know less of it.)
+    if (Value.IsString && Value.Low > 0 && !Known.Intervals.count(E))
+      (InModel && E->getType()->getPointeeType().isConstQualified()
+           ? Known.ModelStrings
+           : Known.Strings)
+          .insert(E);
+    else if (!Value.IsString || Value.Low <= 0)
+      Known.Strings.erase(E), Known.ModelStrings.erase(E);
+    uint64_t &Capacity =
+        Known.Capacity.try_emplace(E, Value.Capacity).first->second;
+    Capacity = std::min(Capacity, Value.Capacity);
+  }
+  auto [At, IsNew] = Known.Intervals.try_emplace(E, Current);
+  if (!IsNew)
+    At->second = interval::join(At->second, Current);
+}
+
+void recordOperands(const Edge &E, const IntervalTransfer &Values,
+                    const ValueState &S, const BufferBounds *Buffers,
+                    bool InModel, KnownValues &Known) {
+  if (E.Op.K == Operation::Kind::Return || !E.Op.Node)
+    return;
+  if (const auto *Operation = dyn_cast<Expr>(E.Op.Node))
+    for (const Stmt *Child : Operation->children())
+      if (const auto *Operand = dyn_cast_or_null<Expr>(Child))
+        recordValue(Operand, E, Values, S, Buffers, InModel, Known);
+}
+
+} // namespace transver
