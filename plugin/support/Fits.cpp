@@ -1,4 +1,4 @@
-//===- Fits.cpp - Does a mathematical result fit its type? ----------------===//
+//===- Fits.cpp - Overflow checks for integer operations ------------------===//
 
 #include "support/Fits.h"
 #include "Compat.h"
@@ -83,7 +83,8 @@ std::optional<Interval> evaluate(ArithKind Kind, const Interval &L,
   llvm_unreachable("unknown operation");
 }
 
-/// The values that a bit-field can hold; false if E names none.
+/// Computes the range of the bit-field that \p E denotes. Returns false if it
+/// is not a bit-field.
 bool bitFieldInterval(const Expr *E, const ASTContext &Context,
                       Interval &Result) {
   const FieldDecl *Field = E->getSourceBitField();
@@ -213,7 +214,8 @@ bool compute(const Expr *E, const ASTContext &Context, unsigned Depth,
       Found = true;
     }
   }
-  // A value that the type cannot hold was converted; then only the type speaks.
+  // A value outside the type's range has been converted or has wrapped around,
+  // so it may be any value of the type.
   if (Found && interval::leq(Refined, TypeRange))
     Result = Refined;
   return true;
@@ -271,7 +273,7 @@ Interval intervalOfType(QualType Type, const ASTContext &Context) {
   unsigned Width = Context.getIntWidth(Type);
   if (Width >= Bits / 2)
     Width =
-        Bits / 2 - 1; // _BitInt(300): no claim is made of it, see alwaysFits
+        Bits / 2 - 1; // Too wide to represent; alwaysFits() rejects such types.
   if (Type->isSignedIntegerOrEnumerationType())
     return {APInt::getSignedMinValue(Width).sext(Bits),
             APInt::getSignedMaxValue(Width).sext(Bits)};
@@ -283,8 +285,8 @@ bool intervalOf(const Expr *E, const ASTContext &Context, Interval &Result,
   return compute(E, Context, 8, Known, Result);
 }
 
-/// Whether E reads an object of type T, and not a bit-field: then it can have
-/// all values of T, for all that is known here.
+/// Returns true if \p E loads an object of type \p T that is not a bit-field.
+/// Without the value analysis, it may have any value of \p T.
 static bool readsFullRange(const Expr *E, QualType T,
                            const ASTContext &Context) {
   E = E->IgnoreParens();
@@ -298,8 +300,8 @@ static bool readsFullRange(const Expr *E, QualType T,
          Context.hasSameType(bare(E->getType(), Context), T);
 }
 
-/// Whether A plainly overflows for some values, which is the usual case: no
-/// interval needs to be computed.
+/// A fast test for the common case that \p A overflows for some operand values,
+/// which avoids computing intervals.
 static bool obviouslyMayOverflow(const Arith &A, const ASTContext &Context) {
   if (A.Kind != ArithKind::Add && A.Kind != ArithKind::Sub &&
       A.Kind != ArithKind::Mul)
@@ -321,8 +323,8 @@ bool alwaysFits(const Arith &A, const ASTContext &Context,
     return false;
   Interval Type = intervalOfType(A.Type, Context);
   Interval L, R = point(APInt(Bits, 1));
-  // An lvalue of a compound assignment has no conversion that tells its
-  // bit-field.
+  // The target of a compound assignment has no implicit conversion from which
+  // intervalOf() could recognize a bit-field.
   if (A.WritesLeft) {
     if (!bitFieldInterval(A.Left, Context, L))
       L = intervalOfType(A.Left->getType(), Context);
@@ -336,7 +338,7 @@ bool alwaysFits(const Arith &A, const ASTContext &Context,
   if (A.Right && !intervalOf(A.Right, Context, R, Known))
     return false;
   if (!interval::leq(L, Type))
-    L = Type; // converted
+    L = Type; // The conversion may change the value.
   switch (A.Kind) {
   case ArithKind::Div:
   case ArithKind::Rem: {
@@ -346,7 +348,7 @@ bool alwaysFits(const Arith &A, const ASTContext &Context,
   case ArithKind::Shl: {
     APInt Width(Bits, Context.getIntWidth(A.Type));
     if (A.ShiftIsValue) {
-      // An amount outside the width is left out, so only those inside count.
+      // Out-of-range amounts are not violations, so only the others matter.
       APInt Limit = llvm::APIntOps::smin(R.High, Width - 1);
       if (Limit.isNegative() || R.Low.sge(Width))
         return true;

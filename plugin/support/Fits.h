@@ -1,10 +1,13 @@
-//===- Fits.h - Does a mathematical result fit its type? --------*- C++ -*-===//
+//===- Fits.h - Overflow checks for integer operations ----------*- C++ -*-===//
 //
-// The building block FITS($0): the mathematical result of an operation on
-// integers is a value of the type that the operation is computed in. The plugin
-// expands it by width: up to 32 bits in a wider type, else
-// by comparisons that cannot overflow themselves. What a simple interval
-// analysis proves is never woven.
+// Implements the automaton predicate FITS($0): the mathematical result of an
+// integer operation is representable in the type in which it is computed. The
+// generated C expression computes in a wider type for operands of up to 32
+// bits, and otherwise uses comparisons that cannot overflow themselves.
+//
+// No check is generated if an interval evaluation of the operands proves it.
+// That evaluation is syntactic and over-approximates. It is more precise when
+// it is given the results of the value analysis (KnownValues).
 //
 //===----------------------------------------------------------------------===//
 
@@ -23,43 +26,42 @@
 
 namespace transver {
 
-/// An operation on integers, as the mathematician sees it.
+/// An integer operation that can overflow.
 enum class ArithKind { Add, Sub, Mul, Div, Rem, Shl, Neg };
 
-/// The operation that an expression performs, and the types that it is
-/// performed in.
+/// An integer operation, with its operands and the types in which it is
+/// computed.
 struct Arith {
   ArithKind Kind = ArithKind::Add;
-  clang::QualType Type; ///< canonical, unqualified: the result is a value of it
+  clang::QualType Type; ///< The result type, canonical and unqualified.
   clang::QualType
-      AmountType; ///< Shl: the canonical promoted type of the right operand
+      AmountType; ///< For Shl, the promoted type of the right operand.
   const clang::Expr *Left = nullptr;
-  const clang::Expr *Right =
-      nullptr;             ///< null for Neg, and for ++ and -- (which add 1)
-  bool WritesLeft = false; ///< compound assignment, ++, --
-  /// Shl: a negative left operand and an amount outside the width are no fault
-  /// of their own; only a value that does not fit is.
+  const clang::Expr *Right = nullptr; ///< Null for Neg, `++` and `--`.
+  bool WritesLeft = false;            ///< A compound assignment, `++` or `--`.
+  /// For Shl: only an unrepresentable result is a violation. A negative left
+  /// operand or an out-of-range amount is not.
   bool ShiftIsValue = false;
   clang::SourceLocation OperatorLoc;
 };
 
-/// The operation of E, if E is `+ - * / % <<`, unary `-`, `++`, `--` or a
-/// compound assignment of these on integers. The operands' types are Clang's:
-/// promoted, and of a compound assignment the type that it is computed in.
+/// Returns true and fills \p A if \p E is an integer `+ - * / % <<`, a compound
+/// assignment of one of these, or a unary `-`, `++` or `--`. The types are
+/// those after the usual arithmetic conversions.
 bool getArith(const clang::Expr *E, const clang::ASTContext &Context, Arith &A);
 
-/// The closed interval in which the value of an integer expression lies.
+/// A closed interval of integers. See IntervalArithmetic.h for its operations.
 struct Interval {
-  llvm::APInt Low, High; ///< signed, of IntervalBits
+  llvm::APInt Low, High; ///< Signed, and IntervalBits wide.
   static constexpr unsigned IntervalBits = 512;
   bool isPoint() const { return Low == High; }
 };
 
-/// What follows at a pointer that is not null, in numbers.
+/// Numeric bounds on the memory that a non-null pointer points to.
 struct Extent {
   static constexpr uint64_t Unbounded = ~uint64_t(0);
-  uint64_t Capacity = 0;       ///< bytes of something that is alive, at least
-  uint64_t Length = Unbounded; ///< characters before the end of a text, at most
+  uint64_t Capacity = 0;       ///< A lower bound of the accessible bytes.
+  uint64_t Length = Unbounded; ///< An upper bound of the string length.
 
   Extent join(const Extent &O) const {
     return {std::min(Capacity, O.Capacity), std::max(Length, O.Length)};
@@ -69,32 +71,36 @@ struct Extent {
   }
 };
 
-/// What is known of variables where expressions read them (analysis/value/IntervalAnalysis.h).
+/// The results of the value analysis (analysis/value/IntervalAnalysis.h). Each
+/// fact about an expression holds whenever that expression is evaluated.
 struct KnownValues {
-  /// By the DeclRefExpr; of an element of a constant table by the subscript.
+  /// The intervals of operands: variable references, elements of read-only
+  /// tables, and calls.
   llvm::DenseMap<const clang::Expr *, Interval> Intervals;
-  /// Of a pointer there: how many bytes of a variable follow, at least.
+  /// For a pointer operand, a lower bound of the accessible bytes.
   llvm::DenseMap<const clang::Expr *, uint64_t> Capacity;
-  /// Pointers there that lead to a text. ModelStrings: in a body of a library function,
-  /// which reads none beyond its end.
+  /// Pointer operands that point to a string. ModelStrings holds those in
+  /// library models, which never read past the terminator.
   llvm::DenseSet<const clang::Expr *> Strings, ModelStrings;
-  /// Lvalues that lie in an object that is alive, and arguments that are texts
-  /// (analysis/value/BufferBounds.h), without casts.
+  /// The lvalues that lie within a live object, and the call arguments (without
+  /// casts) that point to a string. See analysis/value/BufferBounds.h.
   llvm::DenseSet<const clang::Expr *> InBounds, StringArguments;
-  /// Texts that are passed, without casts, and characters that are read of them: what
-  /// stands before the end has a value.
+  /// String arguments (without casts) that are initialized up to the
+  /// terminator, and accesses to the characters of such strings.
   llvm::DenseSet<const clang::Expr *> Initialized;
-  /// What follows at arguments, without casts (also Extents.h).
+  /// The bounds of pointer arguments, without casts.
   llvm::DenseMap<const clang::Expr *, Extent> ArgumentExtents;
-  /// Variables of file scope that functions may change, canonical.
+  /// The canonical tracked globals that a call may change.
   llvm::DenseSet<const clang::VarDecl *> MutableGlobals;
-  /// Other code may run between two operations (analysis/value/Memory.h); some of the input may be
-  /// taken again (analysis/value/SimpleTermination.h).
+  /// HasAsyncCode: other code may run between two operations
+  /// (analysis/value/Memory.h). MayRereadInput: the input may be infinite or
+  /// read repeatedly (analysis/value/SimpleTermination.h).
   bool HasAsyncCode = true, MayRereadInput = true;
-  /// Operations that no run comes to.
+  /// The operations that no execution reaches, and those of library models
+  /// whose calls are all proved safe.
   llvm::DenseSet<const clang::Stmt *> Unreachable;
-  /// Integer variables of which more is known than their type, at the head of a `while` or
-  /// a `for`.
+  /// The interval of an integer variable at the head of a `while` or `for`
+  /// loop, if it is smaller than the range of its type.
   struct VariableBounds {
     const clang::Stmt *Loop;
     const clang::VarDecl *Variable;
@@ -107,34 +113,35 @@ struct KnownValues {
   }
 };
 
-/// An interval for the value of E (after its implicit conversions), from its
-/// type, its constants and the shape of its first few levels. False if E is no
-/// integer.
+/// Computes an interval for \p E from its type, its constants and its
+/// operators, up to a fixed depth. Returns false if \p E is not an integer.
 bool intervalOf(const clang::Expr *E, const clang::ASTContext &Context,
                 Interval &Result, const KnownValues *Known = nullptr);
 
-/// The interval of all values of an integer type.
+/// Returns the interval of all values of an integer type.
 Interval intervalOfType(clang::QualType Type, const clang::ASTContext &Context);
 
-/// True if the result of A fits for all values that its operands can have.
+/// Returns true if \p A provably cannot overflow.
 bool alwaysFits(const Arith &A, const clang::ASTContext &Context,
                 const KnownValues *Known = nullptr);
 
-/// What the text of an expansion is written with.
+/// The operands of a generated overflow check.
 struct FitsOperands {
-  Code Left, Right;             ///< primary expressions of the operands' types
-  bool LeftIsConverted = false; ///< Left has A.Type already
+  /// Primary expressions with the operands' types.
+  Code Left, Right;
+  bool LeftIsConverted = false; ///< Left already has the type Arith::Type.
   bool RightIsConverted = false;
 };
 
-/// FITS as a C expression over the two operand texts. A point interval of an
-/// operand, if known, makes the text shorter.
+/// Returns a C expression that is true if \p A does not overflow. \p Left and
+/// \p Right, if not null, are the operands' intervals and simplify the
+/// expression.
 Code fitsExpression(const Arith &A, const FitsOperands &Operands,
                     const clang::ASTContext &Context, const Interval *Left,
                     const Interval *Right);
 
-/// The largest and the smallest value of an integer type as C expressions,
-/// valid in the input's dialect on the target.
+/// Return the largest and the smallest value of an integer type as C
+/// expressions that are valid for the input's dialect and target.
 std::string maxOf(clang::QualType Type, const clang::ASTContext &Context);
 std::string minOf(clang::QualType Type, const clang::ASTContext &Context);
 

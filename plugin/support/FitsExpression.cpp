@@ -1,4 +1,4 @@
-//===- FitsExpression.cpp - Whether a result fits, as C text --------------===//
+//===- FitsExpression.cpp - C expressions for overflow checks -------------===//
 
 #include "Compat.h"
 #include "support/Fits.h"
@@ -17,8 +17,8 @@ std::string number(const APInt &Value) {
   return Text.str().str();
 }
 
-/// An integer type of exactly twice the width that the dialect has: its name
-/// and suffix.
+/// The names and the literal suffix of a 64-bit integer type. All are null if
+/// the C dialect and target have none.
 struct WiderType {
   const char *Signed = nullptr, *Unsigned = nullptr, *Suffix = nullptr;
 };
@@ -79,8 +79,9 @@ std::string minOf(QualType Type, const ASTContext &Context) {
   return c::quote("(-$0 - 1)", maxOf(Type, Context)).str();
 }
 
-/// `<<` without bits lost, where only the value counts: the left operand lies
-/// between the limits shifted down by the amount, or the amount is none.
+/// Returns the check of a signed `<<` when Arith::ShiftIsValue is set: either
+/// the amount is out of range, or the left operand lies between the type's
+/// limits shifted right by the amount.
 static Code shiftKeepsValue(const Arith &A, const Code &Left,
                             const Code &Amount, const Code &Max, unsigned Width,
                             const Interval *L, const Interval *R) {
@@ -89,7 +90,7 @@ static Code shiftKeepsValue(const Arith &A, const Code &Left,
   APInt All(Bits, Width);
   if (IsPoint && (R->Low.isNegative() || R->Low.sge(All)))
     return "1";
-  // Compilers warn of a comparison that the type alone decides.
+  // Omit comparisons that are always true; compilers warn about them.
   APInt Limit = APInt::getSignedMaxValue(Width).zext(Bits);
   if (IsPoint)
     Limit.ashrInPlace(R->Low.getZExtValue());
@@ -109,11 +110,11 @@ static Code shiftKeepsValue(const Arith &A, const Code &Left,
   return c::list(Alternatives, " || ");
 }
 
-/// The amount of a shift, and the condition that keeps it in the width, if one is
-/// needed.
+/// A shift amount, and the condition that it is less than the width. The
+/// condition is empty if it always holds.
 struct ShiftAmount {
   Code Text, IsInside;
-  bool IsNever = false; ///< it is outside for all values
+  bool IsNever = false; ///< The amount is always out of range.
 };
 static ShiftAmount shiftAmount(const Arith &A, const Code &R, unsigned Width,
                                const Interval *Right) {
@@ -130,8 +131,8 @@ static ShiftAmount shiftAmount(const Arith &A, const Code &R, unsigned Width,
   return {R, c::list(Inside, " && "), false};
 }
 
-/// FITS of an unsigned operation, over operands that have its type (of `<<`,
-/// the amount has its own): nothing is borrowed, carried or shifted out.
+/// Returns the check that an unsigned operation does not wrap around. \p L and
+/// \p R have the operation's type, except that a shift amount keeps its own.
 static Code unsignedFits(const Arith &A, const Code &L, const Code &R,
                          const ASTContext &Context, const Interval *Left,
                          const Interval *Right) {
@@ -160,7 +161,8 @@ static Code unsignedFits(const Arith &A, const Code &L, const Code &R,
       return Format("$1 <= $2 / $0");
     if (Width % 2 || Width < 8)
       return Format("$0 == 0 || $1 <= $2 / $0");
-    // Both factors in half the width is the common case, and cheap to see.
+    // Test the common case first, without a division: both factors fit in half
+    // the width.
     return Format("(($0 | $1) >> $3) == 0 || $0 == 0 || $1 <= $2 / $0",
                   Width / 2);
   }
@@ -227,8 +229,8 @@ Code fitsExpression(const Arith &A, const FitsOperands &Operands,
     return Wider.Signed ? Widened("-")
                         : Format("$1 >= 0 ? $0 >= $2 + $1 : $0 <= $3 + $1");
   case ArithKind::Mul: {
-    // Two comparisons: a bounded verifier needs a hundred times as long for a
-    // product that something is added to.
+    // Use two comparisons. The biased form takes a bounded model checker about
+    // a hundred times as long.
     if (Wider.Signed)
       return c::quote("($0)$1 * $2 < $3$4 && ($0)$1 * $2 >= -$3$4",
                       Wider.Signed, L, R, uint64_t(1) << (Width - 1),
@@ -238,7 +240,8 @@ Code fitsExpression(const Arith &A, const FitsOperands &Operands,
                "($1 > 0 ? $0 >= $2 / $1 : $0 == 0 || $1 >= $3 / $0))");
     if (Width % 2 || Width < 8)
       return Full;
-    // Both factors in half the width is the common case, and cheap to see.
+    // Test the common case first, without a division: both factors fit in half
+    // the width.
     const Code Unsigned =
         typeName(Context.getCorrespondingUnsignedType(T), Context);
     auto IsSmall = [&](const Code &X) {
@@ -249,7 +252,7 @@ Code fitsExpression(const Arith &A, const FitsOperands &Operands,
   }
   case ArithKind::Div:
   case ArithKind::Rem:
-    // A constant divisor is -1, else it would always fit.
+    // A constant divisor must be -1 here; any other would have been discharged.
     return Format(RPoint   ? "$0 != $2"
                   : LPoint ? "$1 != -1"
                            : "$0 != $2 || $1 != -1");
@@ -263,7 +266,7 @@ Code fitsExpression(const Arith &A, const FitsOperands &Operands,
     if (Amount.IsNever)
       return "0";
     const char *Form = "$0 >= 0 && $0 <= $3 >> $4";
-    // Compilers warn of a comparison that the type alone decides.
+    // Omit comparisons that are always true; compilers warn about them.
     if (RPoint && Left) {
       APInt Limit = APInt::getSignedMaxValue(Width)
                         .zext(Interval::IntervalBits)

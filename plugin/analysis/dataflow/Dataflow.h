@@ -180,8 +180,8 @@ void print(llvm::raw_ostream &OS, const CFA &C, const Analysis &A,
   });
 }
 
-/// Returns true if `dump-analysis` shows \p F: it is defined neither in a system
-/// header nor in a library model.
+/// Returns true if `dump-analysis` shows \p F: it is defined neither in a
+/// system header nor in a library model.
 bool shouldPrint(const clang::FunctionDecl &F);
 
 } // namespace transver::dataflow

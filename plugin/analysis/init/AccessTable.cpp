@@ -1,4 +1,4 @@
-//===- AccessTable.cpp - What operations read and write -------------------===//
+//===- AccessTable.cpp - Reads and writes of each operation ---------------===//
 
 #include "analysis/init/AccessTable.h"
 #include "Compat.h"
@@ -19,7 +19,7 @@ using FlowPlace = Leaves::Place;
 
 namespace {
 
-/// What S asks, if it only asks whether that is 0.
+/// Returns the condition of \p S if it is a branch or a loop, else null.
 const Expr *conditionOf(const Stmt &S) {
   if (const auto *If = dyn_cast<IfStmt>(&S))
     return If->getCond();
@@ -35,9 +35,9 @@ const Expr *conditionOf(const Stmt &S) {
 
 } // namespace
 
-llvm::BitVector bitsOf(const FlowPlace &What, unsigned Size) {
+llvm::BitVector bitsOf(const FlowPlace &Access, unsigned Size) {
   llvm::BitVector Bits(Size);
-  Bits.set(What.Begin, What.End);
+  Bits.set(Access.Begin, Access.End);
   return Bits;
 }
 
@@ -57,13 +57,14 @@ void AccessTable::reportPointee(const VarDecl &V) {
     Unproved.insert(V.getCanonicalDecl());
 }
 
-/// The call that gives V all that it ever has: the memory for one object.
+/// If the only value of \p V is the result of a call that allocates one
+/// uninitialized object, returns that call.
 static const CallExpr *allocationOf(const VarDecl &V, const VariableUses &Uses,
                                     const ASTContext &Context) {
-  const auto Its = Uses.Once.find(&V);
-  const auto *Call = Its == Uses.Once.end() || !Its->second
+  const auto It = Uses.Once.find(&V);
+  const auto *Call = It == Uses.Once.end() || !It->second
                          ? nullptr
-                         : dyn_cast<CallExpr>(Its->second->IgnoreParenCasts());
+                         : dyn_cast<CallExpr>(It->second->IgnoreParenCasts());
   const FunctionDecl *Callee = Call ? Call->getDirectCallee() : nullptr;
   const QualType To = V.getType()->getPointeeType();
   int64_t Size = 0;
@@ -81,8 +82,8 @@ AccessTable::AccessTable(const FunctionDecl &F, InitSummaries &All,
     : Uses(usesIn(F)), F(F), All(All), Context(All.Context), Result(Result) {
   for (const VarDecl *V : Uses.Others)
     Parts.add(*V, /*IsPointee=*/false);
-  // Whether these are read too soon is asked for each time that they are; but what they
-  // have may be gone.
+  // ScalarInit checks the reads of variables whose declaration a switch
+  // bypasses, but the switch also invalidates the call results that they hold.
   for (const auto &Switch : Uses.Skipped)
     for (const VarDecl *V : Switch.second)
       Parts.add(*V, /*IsPointee=*/false);
@@ -93,15 +94,15 @@ AccessTable::AccessTable(const FunctionDecl &F, InitSummaries &All,
       Blocks[V->getCanonicalDecl()] = Call;
     }
   for (const ParmVarDecl *P : F.parameters()) {
-    InitSummary::Parameter Its;
+    InitSummary::Parameter Param;
     const QualType To = P->getType()->getPointeeType();
     if (!To.isNull() && !To->isFunctionType() && !To->isVoidType() &&
         !To->isIncompleteType() && Uses.OnlyRead.count(P->getCanonicalDecl())) {
       Parts.add(*P, /*IsPointee=*/true);
       const FlowPlace Whole = *Parts.all(P);
-      Its = {true, To, Whole.Begin, Whole.End};
+      Param = {true, To, Whole.Begin, Whole.End};
     }
-    Result.Parameters.push_back(Its);
+    Result.Parameters.push_back(Param);
   }
 }
 
@@ -111,30 +112,33 @@ void AccessTable::collect(const CFA &C) {
                        ? static_cast<const void *>(E.Op.Var)
                        : E.Op.Node);
   visit(F.getBody(), nullptr);
-  // Bounds of types are read, too.
+  // The traversal misses the reads in the size expressions of variably modified
+  // types.
   for (const Edge &E : C.Edges)
     if (E.Op.K == Operation::Kind::Load && !Seen.count(E.Op.Node)) {
       const Expr *Read = cast<CastExpr>(E.Op.Node)->getSubExpr();
-      if (const std::optional<Place> What = Parts.placeOf(Read))
-        addRead(*What, E.Op.Node, Read);
+      if (const std::optional<Place> Access = Parts.placeOf(Read))
+        addRead(*Access, E.Op.Node, Read);
     }
 }
 
-void AccessTable::addRead(FlowPlace What, const void *Node, const Expr *Read) {
-  if (What.Escapes) {
-    What = *Parts.all(What.V);
-    if (const auto *P = dyn_cast<ParmVarDecl>(What.V))
+void AccessTable::addRead(FlowPlace Access, const void *Node,
+                          const Expr *Read) {
+  if (Access.Escapes) {
+    Access = *Parts.all(Access.V);
+    if (const auto *P = dyn_cast<ParmVarDecl>(Access.V))
       Result.Parameters[P->getFunctionScopeIndex()].Escapes = true;
   }
   if (Node)
-    Reads[Node].push_back({What, Read});
-  else if (Parts.isPointee(What.V)) // nobody knows when
-    reportPointee(*What.V);
+    Reads[Node].push_back({Access, Read});
+  else if (Parts.isPointee(Access.V)) // The time of the read is unknown.
+    reportPointee(*Access.V);
   else
-    report(*What.V);
+    report(*Access.V);
 }
 
-/// What is evaluated to find the place that is behind, or at, E.
+/// Visits the subexpressions, such as indices, that are evaluated to compute
+/// the place that \p E denotes or points to.
 void AccessTable::visitPath(const Expr *E, const void *Node) {
   for (;;) {
     E = E->IgnoreParens();
@@ -156,7 +160,8 @@ void AccessTable::visitPath(const Expr *E, const void *Node) {
   }
 }
 
-/// Of E only matters whether it is null, or 0.
+/// Visits \p E, whose value is only compared or tested, so that an address in
+/// it does not escape.
 void AccessTable::visitTested(const Expr *E, const void *Node) {
   if (E && E->getType()->isPointerType() && Parts.pointeeOf(E))
     return visitPath(E, Node);
@@ -168,7 +173,8 @@ void AccessTable::visitTested(const Expr *E, const void *Node) {
 void AccessTable::visit(const Stmt *S, const void *Node) {
   if (!S)
     return;
-  // (The edges of a switch are before its body.)
+  // A statement does not belong to the enclosing operation: the edges of a
+  // switch precede its body.
   if (!isa<Expr>(S))
     Node = nullptr;
   if (HasEdge.count(S) && (isa<Expr, ReturnStmt, AsmStmt>(S)))
@@ -178,7 +184,7 @@ void AccessTable::visit(const Stmt *S, const void *Node) {
         !Trait->getArgumentExpr()->getType()->isVariablyModifiedType())
       return;
   if (const auto *Declaration = dyn_cast<DeclStmt>(S)) {
-    // (The children have the bounds of types, too.)
+    // children() would also yield the size expressions of types.
     for (const Decl *D : Declaration->decls())
       if (const auto *V = dyn_cast<VarDecl>(D); V && V->hasLocalStorage())
         visit(V->getInit(), HasEdge.count(V) ? V : nullptr);
@@ -254,7 +260,7 @@ void AccessTable::visit(const Stmt *S, const void *Node) {
           return visitPath(Cast->getSubExpr(), Node);
         }
     }
-    // Whatever else is done with an address, or with a name.
+    // Any other use of a variable or its address lets it escape.
     std::optional<FlowPlace> Target = Parts.pointeeOf(E);
     if (!Target)
       Target = Parts.placeOf(E);
@@ -282,7 +288,8 @@ void AccessTable::visit(const Stmt *S, const void *Node) {
   }
 }
 
-/// Whether Call writes all of To, to which its first argument points.
+/// Returns true if \p Call, like memset(), writes all of \p To, which its first
+/// argument points to.
 static bool fills(const CallExpr *Call, const FlowPlace &To,
                   const ASTContext &Context) {
   const FunctionDecl *Callee = Call->getDirectCallee();
@@ -294,12 +301,13 @@ static bool fills(const CallExpr *Call, const FlowPlace &To,
          Bytes >= Context.getTypeSizeInChars(To.T).getQuantity();
 }
 
-/// Whether Call, of the library, only reads To, its argument I, as a text that has all
-/// its characters, or only writes one there.
+/// Returns true if the library call \p Call either only writes a string to \p
+/// To, its argument \p I, or only reads a string there that is known to be
+/// initialized.
 bool AccessTable::isStringAccess(const CallExpr *Call, unsigned I,
                                  const FlowPlace &To) const {
   const FunctionDecl &F = *Call->getDirectCallee();
-  // (What it returns may lead there.)
+  // The result may point into the array.
   if (!All.Known || !To.T->isArrayType() ||
       (Call->getType()->isPointerType() && !Discarded.count(Call) &&
        !has(F, Trait::HandsOutText)))
@@ -310,13 +318,13 @@ bool AccessTable::isStringAccess(const CallExpr *Call, unsigned I,
   const bool IsVariadic = I >= F.getNumParams();
   const QualType T =
       IsVariadic ? QualType() : F.getParamDecl(I)->getType()->getPointeeType();
-  const External What = externalOf(F);
-  const bool ReadsStrings = // and not so many bytes
-      What == External::Pure || What == External::Output ||
-      What == External::CopiesText || What == External::Allocates ||
+  const External Access = externalOf(F);
+  const bool ReadsStrings = // As opposed to a fixed number of bytes.
+      Access == External::Pure || Access == External::Output ||
+      Access == External::CopiesText || Access == External::Allocates ||
       has(F, Trait::Computes) || has(F, Trait::NamesFiles);
   const bool OnlyReads =
-      IsVariadic ? What == External::Output || has(F, Trait::WritesText)
+      IsVariadic ? Access == External::Output || has(F, Trait::WritesText)
                  : (ReadsStrings && !T.isNull() && T->isCharType() &&
                     T.isConstQualified()) ||
                        (!I && has(F, Trait::AppendsText));
@@ -325,7 +333,8 @@ bool AccessTable::isStringAccess(const CallExpr *Call, unsigned I,
              asPointer(Call->getArg(I), Context)->IgnoreParenImpCasts());
 }
 
-/// How many arguments F, which reads by a format, has up to that.
+/// Returns the number of arguments of the scanf-like function \p F up to and
+/// including the format.
 static unsigned countToFormat(const FunctionDecl &F) {
   StringRef Name = F.getName();
   return !Name.consume_front(ByFormat)       ? F.getNumParams()
@@ -361,58 +370,61 @@ void AccessTable::scan(const CallExpr *Call,
   }
 }
 
-/// Takes what Body does with its parameters for what Call does with Passed.
+/// Applies the summary of the callee \p Body to \p Call. \p Passed holds the
+/// place that each argument points to.
 void AccessTable::applySummary(
     const CallExpr *Call, const FunctionDecl &Body,
     const std::vector<std::optional<FlowPlace>> &Passed) {
-  const InitSummary *Its = All.get(Body);
+  const InitSummary *Summary = All.get(Body);
   Outcomes &Out = Results[Call];
-  // Where the leaves of a parameter are those of a place here.
+  // The parameters whose leaves correspond one-to-one to those of a place in
+  // the caller.
   std::vector<std::pair<const InitSummary::Parameter *, FlowPlace>> Same;
   for (unsigned I = 0; I < Passed.size(); ++I) {
     if (!Passed[I])
       continue;
-    const FlowPlace &What = *Passed[I];
-    if (!Its || I >= Its->Parameters.size() || !Its->Parameters[I].IsTracked) {
-      addEscape(What, Call);
+    const FlowPlace &Access = *Passed[I];
+    if (!Summary || I >= Summary->Parameters.size() ||
+        !Summary->Parameters[I].IsTracked) {
+      addEscape(Access, Call);
       continue;
     }
-    const InitSummary::Parameter &P = Its->Parameters[I];
-    const bool IsSame = What.IsWhole &&
-                        What.End - What.Begin == P.End - P.Begin &&
-                        What.T.getCanonicalType().getUnqualifiedType() ==
+    const InitSummary::Parameter &P = Summary->Parameters[I];
+    const bool IsSame = Access.IsWhole &&
+                        Access.End - Access.Begin == P.End - P.Begin &&
+                        Access.T.getCanonicalType().getUnqualifiedType() ==
                             P.T.getCanonicalType().getUnqualifiedType();
-    const FlowPlace Whole = *Parts.all(What.V);
+    const FlowPlace Whole = *Parts.all(Access.V);
     const bool IsAll =
-        IsSame && What.Begin == Whole.Begin && What.End == Whole.End;
-    const auto *Own = dyn_cast<ParmVarDecl>(What.V);
+        IsSame && Access.Begin == Whole.Begin && Access.End == Whole.End;
+    const auto *Own = dyn_cast<ParmVarDecl>(Access.V);
     if (P.Escapes && IsAll && Own)
       Result.Parameters[Own->getFunctionScopeIndex()].Escapes = true;
     else if ((P.Escapes && !IsAll) || (P.IsRead && !IsSame))
-      addEscape(What, Call);
+      addEscape(Access, Call);
     if (P.IsRead)
-      addRead(What, Call);
+      addRead(Access, Call);
     if (IsSame)
-      Same.push_back({&P, What});
+      Same.push_back({&P, Access});
   }
-  if (!Its || Its->Exits.size() > 64) {
+  if (!Summary || Summary->Exits.size() > 64) {
     Out.push_back({INT64_MIN, INT64_MAX, llvm::BitVector(Parts.size())});
     return;
   }
-  for (const Outcome &Exit : Its->Exits) {
-    Outcome Here{Exit.Low, Exit.High, llvm::BitVector(Parts.size())};
-    for (const auto &[P, What] : Same)
+  for (const Outcome &Exit : Summary->Exits) {
+    Outcome AtCall{Exit.Low, Exit.High, llvm::BitVector(Parts.size())};
+    for (const auto &[P, Access] : Same)
       for (unsigned I = P->Begin; I < P->End; ++I)
         if (Exit.Written[I])
-          Here.Written.set(What.Begin + I - P->Begin);
+          AtCall.Written.set(Access.Begin + I - P->Begin);
     int64_t Value = 0;
     if (Exit.Parameter >= 0) {
-      Here.Low = INT64_MIN, Here.High = INT64_MAX;
+      AtCall.Low = INT64_MIN, AtCall.High = INT64_MAX;
       if (unsigned(Exit.Parameter) < Call->getNumArgs() &&
           isConstant(*Call->getArg(Exit.Parameter), Context, Value))
-        Here.Low = Here.High = Value;
+        AtCall.Low = AtCall.High = Value;
     }
-    Out.push_back(std::move(Here));
+    Out.push_back(std::move(AtCall));
   }
 }
 
@@ -446,7 +458,7 @@ void AccessTable::visitCall(const CallExpr *Call, const void *Node) {
   const unsigned Builtin = Call->getBuiltinCallee();
   if (IsKnown && (Builtin == Builtin::BI__builtin_va_start ||
                   Builtin == Builtin::BI__builtin_va_copy)) {
-    // (A list may be an array, or not.)
+    // va_list is an array type on some targets only.
     const std::optional<FlowPlace> To =
         Passed[0] ? Passed[0] : Parts.placeOf(Call->getArg(0));
     if (To && To->IsWhole)
@@ -469,7 +481,7 @@ void AccessTable::visitCall(const CallExpr *Call, const void *Node) {
   }
   if (IsKnown && IsLibrary && has(*Callee, Trait::TellsEnd) &&
       Call->getNumArgs() > 1 && Passed[1]) {
-    // It writes nothing if there is no such base.
+    // strtol() does not set the end pointer if the base is invalid.
     int64_t Base = 10;
     if (Passed[1]->IsWhole && Passed[1]->T->isPointerType() &&
         (Call->getNumArgs() < 3 ||
@@ -493,7 +505,7 @@ void AccessTable::visitCall(const CallExpr *Call, const void *Node) {
   if (IsLibrary && Callee->getIdentifier() &&
       has(Callee->getName(), External::Frees))
     return;
-  // What a body of the world reads need not be what the function does.
+  // A library model may read less than the real function does.
   if (Body && isModelCode(*Body) && !isModelCode(F) &&
       !has(*Callee, Trait::OnlyWrites))
     for (const std::optional<FlowPlace> &Target : Passed)

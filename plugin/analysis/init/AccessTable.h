@@ -1,8 +1,9 @@
-//===- AccessTable.h - What the operations of a function read and write -*- C++ -*-===//
+//===- AccessTable.h - Reads and writes of each operation -------*- C++ -*-===//
 //
-// The first half of the analysis behind FirstReads.h, for one function: a walk over the
-// syntax notes for each operation what has to have a value then, and what it writes.
-// FirstReads.cpp goes along the control-flow automaton with these notes.
+// The first phase of the analysis in AggregateInit.h. A traversal of a
+// function's AST records, for each operation, the leaves that it reads and
+// writes. The second phase, in AggregateInit.cpp, propagates these effects over
+// the control-flow automaton.
 //
 //===----------------------------------------------------------------------===//
 
@@ -17,30 +18,33 @@
 
 namespace transver {
 
-/// What a call does to the memory behind the parameters of a function.
+/// How a function reads and initializes the pointees of its parameters.
 struct InitSummary {
   struct Parameter {
     bool IsTracked = false;
-    clang::QualType T; ///< of what it leads to
+    clang::QualType T; ///< The pointee type.
     unsigned Begin = 0, End = 0;
-    bool IsRead = false; ///< some of it, before it is written
-    /// The address is remembered, returned, or leads to what is beside it.
+    /// Part of the pointee may be read before it is written.
+    bool IsRead = false;
+    /// The pointer may be stored, returned, or used to reach adjacent memory.
     bool Escapes = false;
   };
   std::vector<Parameter> Parameters;
   Outcomes Exits;
-  std::string Uninitialized; ///< a variable of the function itself
-  /// The names of who allocates, in calls whose memory is written before it is read.
+  /// Describes a local that may be read uninitialized.
+  std::string Uninitialized;
+  /// See AggregateInitResult::Allocators.
   std::vector<const clang::Expr *> Allocators;
   bool IsDone = false;
 };
 
 class InitSummaries {
 public:
-  /// Known may be null.
+  /// \p Known may be null.
   InitSummaries(clang::ASTContext &Context, const KnownValues *Known)
       : Context(Context), Known(Known) {}
-  /// Null if it is under way: the function calls itself.
+  /// Returns the summary of \p Body, computing it if necessary. Returns null
+  /// for a recursive call or a very deep call chain.
   const InitSummary *get(const clang::FunctionDecl &Body);
   clang::ASTContext &Context;
   const KnownValues *const Known;
@@ -52,42 +56,44 @@ private:
   unsigned Depth = 0;
 };
 
-/// Of one function. An operation is named by its node, a declaration by its variable.
+/// The accesses of one function. An operation is identified by its AST node,
+/// and a declaration by its variable.
 class AccessTable {
 public:
-  /// Finds the variables that are followed.
+  /// Numbers the leaves of the tracked variables.
   AccessTable(const clang::FunctionDecl &F, InitSummaries &All,
               InitSummary &Result);
-  /// Takes the notes; C is F's automaton, with loads.
+  /// Fills the table. \p C is the function's automaton, built with load edges.
   void collect(const CFA &C);
 
-  /// V, or what it leads to, may be read before it is written.
+  /// Report that \p V, or its pointee, may be read uninitialized.
   void report(const clang::VarDecl &V);
   void reportPointee(const clang::VarDecl &V);
 
   using Place = Leaves::Place;
-  /// A part has to have a value when an operation happens.
+  /// A place that must be initialized when an operation executes.
   struct RequiredPlace {
-    Place What;
-    const clang::Expr *Read; ///< the lvalue, if that is all that is done
+    Place Access;
+    const clang::Expr *Read; ///< The lvalue, if the access is a plain read.
   };
   const VariableUses Uses;
   Leaves Parts;
   llvm::DenseMap<const void *, std::vector<RequiredPlace>> Reads;
   llvm::DenseMap<const clang::Stmt *, std::vector<Place>> Writes;
   llvm::DenseMap<const clang::CallExpr *, Outcomes> Results;
-  llvm::DenseSet<const clang::VarDecl *>
-      AddressTaken; ///< their address is taken
-  /// Variables that lead to a block of their own, and those of which it may be read
-  /// too soon.
+  llvm::DenseSet<const clang::VarDecl *> AddressTaken;
+  /// Blocks maps each pointer whose only value is a new allocation to the
+  /// allocating call. Unproved holds those whose allocation may be read
+  /// uninitialized.
   llvm::DenseMap<const clang::VarDecl *, const clang::CallExpr *> Blocks;
   llvm::DenseSet<const clang::VarDecl *> Unproved;
 
 private:
-  void addRead(Place What, const void *Node, const clang::Expr *Read = nullptr);
-  void addEscape(Place What, const void *Node) {
-    What.Escapes = true;
-    addRead(What, Node);
+  void addRead(Place Access, const void *Node,
+               const clang::Expr *Read = nullptr);
+  void addEscape(Place Access, const void *Node) {
+    Access.Escapes = true;
+    addRead(Access, Node);
   }
   void visit(const clang::Stmt *S, const void *Node);
   void visitCall(const clang::CallExpr *Call, const void *Node);
@@ -106,12 +112,15 @@ private:
   clang::ASTContext &Context;
   InitSummary &Result;
   llvm::DenseSet<const void *> HasEdge;
-  llvm::DenseSet<const clang::Stmt *> Seen; ///< what reads a variable
-  llvm::DenseSet<const clang::Stmt *> Kept; ///< values of statement expressions
-  llvm::DenseSet<const clang::Expr *> Discarded; ///< nobody keeps their values
+  /// The loads that have been recorded.
+  llvm::DenseSet<const clang::Stmt *> Seen;
+  /// The results of statement expressions.
+  llvm::DenseSet<const clang::Stmt *> Kept;
+  /// Values that are unused or only tested.
+  llvm::DenseSet<const clang::Expr *> Discarded;
 };
 
-llvm::BitVector bitsOf(const Leaves::Place &What, unsigned Size);
+llvm::BitVector bitsOf(const Leaves::Place &Access, unsigned Size);
 
 } // namespace transver
 

@@ -1,4 +1,4 @@
-//===- AggregateInit.cpp - Is a variable written before it is read? -------===//
+//===- AggregateInit.cpp - Initialization of aggregates -------------------===//
 
 #include "analysis/init/AggregateInit.h"
 #include "analysis/dataflow/Dataflow.h"
@@ -18,7 +18,7 @@ using ReadPlace = Leaves::Place;
 
 namespace {
 
-/// Whether Init leaves some of a union without a value.
+/// Returns true if \p Init leaves some bytes of a union uninitialized.
 bool initializesUnionPartly(const Expr *Init) {
   const auto *List = dyn_cast<InitListExpr>(Init->IgnoreParenImpCasts());
   if (!List)
@@ -34,7 +34,8 @@ bool initializesUnionPartly(const Expr *Init) {
          });
 }
 
-/// Which parts of a function's variables are without a value, location by location.
+/// Computes the leaves that may be uninitialized at each location of a
+/// function, and the function's summary.
 class AggregateInitAnalysis {
 public:
   AggregateInitAnalysis(const FunctionDecl &F, InitSummaries &All,
@@ -45,7 +46,8 @@ public:
 
   struct State {
     llvm::BitVector Unwritten;
-    /// By number: what a variable was given last.
+    /// For each variable in Numbers, the call result that it certainly holds,
+    /// or null.
     std::vector<const Expr *> CallResults;
   };
 
@@ -74,18 +76,20 @@ private:
   const VariableUses &Uses = Accesses.Uses;
   const Leaves &Parts = Accesses.Parts;
   std::unique_ptr<CFA> C;
-  std::optional<ScalarInit> Cells; ///< once they are asked for
-  /// Of who can hold a result.
+  std::optional<ScalarInit> Cells; ///< Computed on first use.
+  /// The index of each variable that may hold a call result on which
+  /// initialization depends.
   llvm::DenseMap<const VarDecl *, unsigned> Numbers;
 };
 
 } // namespace
 
 //===----------------------------------------------------------------------===//
-// What a value says
+// Outcomes of expressions
 //===----------------------------------------------------------------------===//
 
-/// Whether E is computed from what calls return, and no variables.
+/// Returns true if \p E is a call, possibly negated or compared with a
+/// constant.
 static bool isCallResult(const Expr *E, const ASTContext &Context) {
   E = E->IgnoreParenCasts();
   int64_t Value;
@@ -102,7 +106,8 @@ static bool isCallResult(const Expr *E, const ASTContext &Context) {
   return isa<CallExpr>(E);
 }
 
-/// S: null if no variable of E matters.
+/// Returns the outcomes of \p E in the state \p S. If \p S is null, variables
+/// have unknown values.
 Outcomes AggregateInitAnalysis::outcomesOf(const Expr *E,
                                            const State *S) const {
   E = E->IgnoreParens();
@@ -115,7 +120,7 @@ Outcomes AggregateInitAnalysis::outcomesOf(const Expr *E,
     if (const std::optional<ReadPlace> Target = Parts.pointeeOf(E)) {
       if (!Parts.isPointee(Target->V))
         return {{1, INT64_MAX, None}};
-      // A call without it asks nothing of what is behind.
+      // If the pointer is null, there is no pointee to initialize.
       return {{1, INT64_MAX, None},
               {0, 0, bitsOf(*Parts.all(Target->V), Parts.size())}};
     }
@@ -175,12 +180,12 @@ Outcomes AggregateInitAnalysis::outcomesOf(const Expr *E,
 }
 
 //===----------------------------------------------------------------------===//
-// The way through the function
+// Dataflow
 //===----------------------------------------------------------------------===//
 
 void AggregateInitAnalysis::check(const void *Node, const State &S) {
-  const auto Its = Accesses.Reads.find(Node);
-  if (Its == Accesses.Reads.end())
+  const auto It = Accesses.Reads.find(Node);
+  if (It == Accesses.Reads.end())
     return;
   const auto IsSkipped = [&](const VarDecl *V) {
     return llvm::any_of(Uses.Skipped, [&](const auto &Switch) {
@@ -189,25 +194,25 @@ void AggregateInitAnalysis::check(const void *Node, const State &S) {
       });
     });
   };
-  for (const AccessTable::RequiredPlace &Each : Its->second) {
-    const ReadPlace &What = Each.What;
-    if (S.Unwritten.find_first_in(What.Begin, What.End) < 0)
+  for (const AccessTable::RequiredPlace &Each : It->second) {
+    const ReadPlace &Access = Each.Access;
+    if (S.Unwritten.find_first_in(Access.Begin, Access.End) < 0)
       continue;
-    if (Parts.isPointee(What.V)) {
-      Accesses.reportPointee(*What.V);
+    if (Parts.isPointee(Access.V)) {
+      Accesses.reportPointee(*Access.V);
       continue;
     }
     if (!Result.Uninitialized.empty())
       continue;
-    // Unassigned.h follows it.
-    if (Each.Read && !Accesses.AddressTaken.count(What.V) &&
-        !IsSkipped(What.V)) {
+    // ScalarInit tracks this read, and the instrumentation checks it.
+    if (Each.Read && !Accesses.AddressTaken.count(Access.V) &&
+        !IsSkipped(Access.V)) {
       if (!Cells)
         Cells.emplace(*C, Context);
       if (Cells->cellOf(Each.Read) != ScalarInit::None)
         continue;
     }
-    Accesses.report(*What.V);
+    Accesses.report(*Access.V);
   }
 }
 
@@ -219,14 +224,14 @@ void AggregateInitAnalysis::setCallResult(const VarDecl *V, const Expr *Value,
         Value && isCallResult(Value, Context) ? Value : nullptr;
 }
 
-/// V begins anew.
+/// Starts a new lifetime of \p V, in which it is uninitialized.
 void AggregateInitAnalysis::uninitialize(const VarDecl &V, State &S) const {
   setCallResult(&V, nullptr, S);
   const std::optional<ReadPlace> Whole = Parts.all(&V);
   if (!Whole)
     return;
   S.Unwritten.set(Whole->Begin, Whole->End);
-  // What a call wrote is gone.
+  // Earlier call results no longer imply that V is initialized.
   const llvm::BitVector Gone = bitsOf(*Whole, Parts.size());
   for (const Expr *&Value : S.CallResults)
     if (Value &&
@@ -267,8 +272,8 @@ void AggregateInitAnalysis::apply(const Edge &E, State &S) {
   }
   case Operation::Kind::Assume:
     check(Op.Node, S);
-    if (const auto Its = Uses.Skipped.find(Op.Node); Its != Uses.Skipped.end())
-      for (const VarDecl *V : Its->second)
+    if (const auto It = Uses.Skipped.find(Op.Node); It != Uses.Skipped.end())
+      for (const VarDecl *V : It->second)
         uninitialize(*V, S);
     if (const auto *Condition = dyn_cast_or_null<Expr>(Op.Node))
       S.Unwritten.reset(
@@ -276,11 +281,11 @@ void AggregateInitAnalysis::apply(const Edge &E, State &S) {
     return;
   case Operation::Kind::Evaluate: {
     check(Op.Node, S);
-    const auto Its = Accesses.Writes.find(Op.Node);
-    if (Its != Accesses.Writes.end())
-      for (const ReadPlace &What : Its->second)
-        if (What.IsWhole)
-          S.Unwritten.reset(What.Begin, What.End);
+    const auto It = Accesses.Writes.find(Op.Node);
+    if (It != Accesses.Writes.end())
+      for (const ReadPlace &Access : It->second)
+        if (Access.IsWhole)
+          S.Unwritten.reset(Access.Begin, Access.End);
     if (const auto *B = dyn_cast<BinaryOperator>(Op.Node);
         B && B->isAssignmentOp()) {
       const VarDecl *V = namedVariable(B->getLHS());
@@ -299,7 +304,8 @@ void AggregateInitAnalysis::apply(const Edge &E, State &S) {
   }
 }
 
-/// Gives a number to who is given a result by E that says something.
+/// If \p E assigns to a variable a call result on which initialization depends,
+/// adds the variable to Numbers.
 void AggregateInitAnalysis::trackCallResult(const Edge &E) {
   const Expr *Value = nullptr;
   const VarDecl *V = nullptr;
@@ -328,8 +334,8 @@ bool AggregateInitAnalysis::join(State &Into, const State &From) const {
   return Changed;
 }
 
-/// Prints the leaves that may be uninitialized: `s` for all leaves of a variable,
-/// `s#1` for one of them, `*p` for a pointee.
+/// Prints the leaves that may be uninitialized: `s` for all leaves of a
+/// variable, `s#1` for one of them, `*p` for a pointee.
 void AggregateInitAnalysis::print(raw_ostream &OS, const State &S) const {
   llvm::ListSeparator Separator;
   for (const ReadPlace &Variable : Parts.variables()) {
@@ -385,12 +391,12 @@ void AggregateInitAnalysis::run() {
       continue;
     const auto *Return = dyn_cast_or_null<ReturnStmt>(E.Op.Node);
     const Expr *Value = Return ? Return->getRetValue() : nullptr;
-    Outcomes Its = {{INT64_MIN, INT64_MAX, llvm::BitVector(Parts.size())}};
+    Outcomes Returned = {{INT64_MIN, INT64_MAX, llvm::BitVector(Parts.size())}};
     if (Value && Value->getType()->isScalarType())
-      Its = outcomesOf(Value, &*At[E.From]);
+      Returned = outcomesOf(Value, &*At[E.From]);
     llvm::BitVector Written = At[E.From]->Unwritten;
     Written.flip();
-    for (Outcome &O : Its) {
+    for (Outcome &O : Returned) {
       O.Written |= Written;
       Result.Exits.push_back(std::move(O));
     }
@@ -424,11 +430,12 @@ AggregateInitResult analyzeAggregateInit(const Decls &Code, ASTContext &Context,
     if (Uses.Others.empty() && Uses.Skipped.empty() &&
         Uses.JumpedInto.empty() && Uses.Once.empty())
       continue;
-    const InitSummary *Its = All.get(*F);
-    Found.Variable = Its->Uninitialized;
+    const InitSummary *Summary = All.get(*F);
+    Found.Variable = Summary->Uninitialized;
     if (!Found.Variable.empty())
       break;
-    Found.Allocators.insert(Its->Allocators.begin(), Its->Allocators.end());
+    Found.Allocators.insert(Summary->Allocators.begin(),
+                            Summary->Allocators.end());
   }
   return Found;
 }

@@ -1,20 +1,23 @@
-//===- AggregateInit.h - Is a variable written before it is read? -*- C++ -*-===//
+//===- AggregateInit.h - Initialization of aggregates -----------*- C++ -*-===//
 //
-// Unassigned.h follows variables that are used by their names alone. This one is for
-// the others: arrays, unions, what is copied as a whole, and variables whose address
-// is given to somebody,
+// ScalarInit.h handles variables that are accessed only by name. This analysis
+// proves that the other locals are written before they are read: arrays,
+// unions, structs that are copied as a whole, and variables whose address is
+// passed to a function:
 //
-//     char *end;
-//     long n = strtol(text, &end, 10);
-//     if (scanf("%d", &x) != 1) return 1;
+//      char *end;
+//      long n = strtol(text, &end, 10);
+//      if (scanf("%d", &x) != 1) return 1;
 //
-// It goes over the function with the set of parts (Leaves.h) that may have no value
-// yet. A call gives some of them one, on all its ways or only on those with certain
-// results: that is read in the body of the callee, by the same analysis, where the
-// parameter stands for the variable. So a condition on the result gives values, too.
+// It is a forward dataflow analysis whose state over-approximates the set of
+// uninitialized leaves (Leaves.h). A call may initialize leaves always, or only
+// when it returns certain values (Outcomes.h), so a branch on its result can
+// initialize leaves too. Callees are summarized by the same analysis, which
+// treats the pointee of each parameter as a variable.
 //
-// Whatever else somebody does with a variable counts as a read of all of it: who has
-// its address may read it at any time from then on.
+// Any other use of a variable or its address counts as a read of the whole
+// variable, and so does passing it to a recursive call. Writes to single array
+// elements do not initialize the array.
 //
 //===----------------------------------------------------------------------===//
 
@@ -30,15 +33,16 @@
 namespace transver {
 
 struct AggregateInitResult {
-  /// One that may be read before it has a value, where the flags of Unassigned.h do not
-  /// tell: "'buf'". Empty if there is none.
+  /// The quoted name of a variable that may be read uninitialized where
+  /// ScalarInit.h does not check it, such as "'buf'". Empty if there is none.
   std::string Variable;
-  /// The names of functions like malloc() where they are called for an object that is
+  /// The callee expressions of the malloc-like calls whose object is always
   /// written before it is read.
   llvm::DenseSet<const clang::Expr *> Allocators;
 };
 
-/// Looks at the functions in Code. Known, which may be null, knows texts.
+/// Analyzes the functions in \p Code. \p Known, which may be null, provides
+/// facts about strings.
 AggregateInitResult analyzeAggregateInit(const Decls &Code,
                                          clang::ASTContext &Context,
                                          const KnownValues *Known);

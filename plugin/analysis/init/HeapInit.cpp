@@ -1,4 +1,4 @@
-//===- HeapInit.cpp - Blocks that begin without values --------------------===//
+//===- HeapInit.cpp - Sources of uninitialized memory ---------------------===//
 
 #include "analysis/init/HeapInit.h"
 #include "support/Library.h"
@@ -11,15 +11,16 @@ using namespace clang;
 namespace transver {
 namespace {
 
-/// Whether T leads to memory that may have been written for the caller alone.
+/// Returns true if a pointer of type \p T may point to memory that was
+/// allocated for the caller.
 bool mayPointToFresh(QualType T) {
   const QualType To = T->getPointeeType();
   return !To.isNull() && !To.isConstQualified() && !To->isFunctionType() &&
          (To->isVoidType() || !To->isIncompleteType());
 }
 
-/// Whether F, which is no function of the program's own, may hand out memory
-/// without values.
+/// Returns true if the library or external function \p F may return
+/// uninitialized memory.
 bool mayReturnUninitialized(const FunctionDecl &F) {
   if (!F.getIdentifier())
     return false;
@@ -42,7 +43,8 @@ bool mayReturnUninitialized(const FunctionDecl &F) {
          });
 }
 
-/// Whether an object of type T has bytes that belong to no member, or not to each.
+/// Returns true if \p T has padding, or contains a union whose members differ
+/// in size.
 bool hasPadding(QualType T, const ASTContext &Context) {
   const RecordDecl *Record = Context.getBaseElementType(T)->getAsRecordDecl();
   if (!Record || !(Record = Record->getDefinition()) ||
@@ -60,8 +62,8 @@ bool hasPadding(QualType T, const ASTContext &Context) {
   return Bits < Whole;
 }
 
-/// Finds structures with padding that are looked at byte by byte: no assignment to a
-/// member gives that a value.
+/// Finds structs with padding that may be read byte by byte. Assignments to
+/// members do not initialize the padding.
 class PaddingFinder : public Visitor {
 public:
   explicit PaddingFinder(const ASTContext &Context) : Context(Context) {}
@@ -79,7 +81,7 @@ public:
       if (From.isNull())
         continue;
       if (I == 1 && has(*F, Trait::CopiesPart)) {
-        // What is copied to another type may be read there.
+        // Padding copied to an object of another type may be read as data.
         const QualType To = pointee(*Call->getArg(0)->IgnoreParenCasts());
         if (To.isNull() || !Context.hasSameUnqualifiedType(From, To)) {
           ReadsBytes |= hasPadding(From, Context) || From->isVoidType();
@@ -114,7 +116,7 @@ public:
   }
 
 private:
-  /// What E leads to, or has as elements; null if it is no pointer and no array.
+  /// Returns the pointee or element type of \p E, or null if it has neither.
   QualType pointee(const Expr &E) const {
     const QualType T = E.getType();
     return T->isArrayType() ? Context.getBaseElementType(T)
@@ -122,8 +124,10 @@ private:
   }
 
   const ASTContext &Context;
-  llvm::DenseSet<const Expr *> Passed; ///< to who does not look at them
-  QualType Type; ///< one with padding, that loses its type
+  /// Arguments whose bytes the callee does not inspect.
+  llvm::DenseSet<const Expr *> Passed;
+  /// A padded type whose pointer is cast to a byte or void pointer.
+  QualType Type;
   bool ReadsBytes = false;
 };
 
@@ -169,7 +173,7 @@ public:
   bool VisitAsmStmt(AsmStmt *) override { return Reads = true; }
   bool VisitStmt(Stmt *S) override {
     Reads |= isa<AtomicExpr>(S);
-    if (isa<VAArgExpr>(S)) { // there may be no argument left
+    if (isa<VAArgExpr>(S)) { // No argument may be left.
       Block = "what 'va_arg' takes";
       Reads = true;
     }

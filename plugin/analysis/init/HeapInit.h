@@ -1,10 +1,13 @@
-//===- HeapInit.h - Blocks that begin without values ------------*- C++ -*-===//
+//===- HeapInit.h - Sources of uninitialized memory -------------*- C++ -*-===//
 //
-// What malloc() and alloca() return has no values yet, and nobody follows which of
-// its bytes get one. That matters only where memory is read otherwise than by the
-// name of a variable. Who hands out such memory stands in automata/library.txt
-// (`gives-unset`); a function of which nothing is known may do so, too. Nor has
-// padding a value, or what stands behind the last argument of a call.
+// The instrumentation does not track which bytes of memory from malloc() or
+// alloca() are initialized, so finding no violation is not a proof for a
+// program that reads such memory. This flow-insensitive, syntactic check finds
+// those programs. It over-approximates: it only requires a source of
+// uninitialized memory and any read that does not simply name a variable.
+//
+// The sources are functions marked `gives-unset` in automata/library.txt,
+// unknown functions that return a pointer, struct padding, and `va_arg`.
 //
 //===----------------------------------------------------------------------===//
 
@@ -18,9 +21,10 @@
 
 namespace transver {
 
-/// Some memory without values that Code, functions and variables, may read: "the
-/// memory from 'malloc'". Empty if there is none.
-/// Without: names of functions that need not be looked at, where they are called.
+/// Returns a description of uninitialized memory that the declarations in \p
+/// Code may read, such as "the memory from 'malloc'", or an empty string. \p
+/// Ignored holds the callee expressions of allocations that are known to be
+/// initialized before use.
 std::string
 findUninitializedMemory(const Decls &Code,
                         const llvm::DenseSet<const clang::Expr *> &Ignored);

@@ -1,4 +1,4 @@
-//===- Leaves.cpp - The parts of variables, numbered ----------------------===//
+//===- Leaves.cpp - Numbering of the parts of variables -------------------===//
 
 #include "analysis/init/Leaves.h"
 #include "clang/AST/ASTContext.h"
@@ -8,7 +8,7 @@ using namespace clang;
 namespace transver {
 namespace {
 
-/// A structure with more leaves is one.
+/// A struct with more leaves than this is treated as a single leaf.
 constexpr unsigned Limit = 64;
 
 const RecordDecl *structureOf(QualType T) {
@@ -17,12 +17,13 @@ const RecordDecl *structureOf(QualType T) {
   return Record ? Record->getDefinition() : nullptr;
 }
 
-/// The leaves of the members of T; 0 if it is one itself.
+/// Returns the number of leaves in the members of \p T, or 0 if \p T is itself
+/// a leaf.
 unsigned membersOf(QualType T);
 
 unsigned leavesOf(QualType T) { return std::max(membersOf(T), 1u); }
 
-/// Padding that is written like a member.
+/// Returns false for an unnamed bit-field, which is only padding.
 bool isMember(const FieldDecl &Field) {
   return !Field.isBitField() || Field.getIdentifier();
 }
@@ -41,12 +42,12 @@ bool isSame(QualType A, QualType B) {
          B.getCanonicalType().getUnqualifiedType();
 }
 
-/// An object of type T is at There, which was found by a pointer that may have been
-/// given another type.
+/// Returns the place \p Target when it is accessed with the type \p T, which
+/// may differ from its own type because of a pointer cast.
 Leaves::Place viewAs(QualType T, Leaves::Place Target, const Leaves &All) {
   const ArrayType *Array = Target.T->getAsArrayTypeUnsafe();
   if (!isSame(Target.T, T)) {
-    // An element of it is inside.
+    // An access to an array element stays within the array.
     if (!Array || !isSame(Array->getElementType(), T)) {
       Target = *All.all(Target.V);
       Target.Escapes = true;
@@ -61,23 +62,23 @@ Leaves::Place viewAs(QualType T, Leaves::Place Target, const Leaves &All) {
 
 void Leaves::add(const VarDecl &V, bool IsPointee) {
   const QualType T = IsPointee ? V.getType()->getPointeeType() : V.getType();
-  if (Of.try_emplace(V.getCanonicalDecl(),
-                     Own{Count, Count + leavesOf(T), T, IsPointee})
+  if (Layouts
+          .try_emplace(V.getCanonicalDecl(),
+                       Layout{Count, Count + leavesOf(T), T, IsPointee})
           .second)
     Count += leavesOf(T);
 }
 
 std::optional<Leaves::Place> Leaves::all(const VarDecl *V) const {
-  const auto Its = V ? Of.find(V->getCanonicalDecl()) : Of.end();
-  if (Its == Of.end())
+  const auto It = V ? Layouts.find(V->getCanonicalDecl()) : Layouts.end();
+  if (It == Layouts.end())
     return std::nullopt;
-  return Place{Its->first, Its->second.Begin, Its->second.End, Its->second.T,
-               true};
+  return Place{It->first, It->second.Begin, It->second.End, It->second.T, true};
 }
 
 std::vector<Leaves::Place> Leaves::variables() const {
   std::vector<Place> Result;
-  for (const auto &Entry : Of)
+  for (const auto &Entry : Layouts)
     Result.push_back(*all(Entry.first));
   llvm::sort(Result,
              [](const Place &A, const Place &B) { return A.Begin < B.Begin; });
@@ -100,7 +101,8 @@ std::optional<Leaves::Place> Leaves::placeOf(const Expr *E) const {
     std::optional<Place> Target = pointeeOf(S->getBase());
     if (Target) {
       Target = viewAs(S->getType(), *Target, *this);
-      Target->Escapes |= Target->IsWhole; // p[i], where p leads to one object
+      // p[i] may lie outside the single object *p.
+      Target->Escapes |= Target->IsWhole;
       Target->IsWhole = false;
     }
     return Target;

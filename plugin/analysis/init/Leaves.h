@@ -1,11 +1,12 @@
-//===- Leaves.h - The parts of variables, numbered --------------*- C++ -*-===//
+//===- Leaves.h - Numbering of the parts of variables -----------*- C++ -*-===//
 //
-// Who asks which parts of a variable have something (a value, say) wants a bit for
-// each. A *leaf* is a part that is looked at as a whole: a number, a pointer, an
-// array, a union. A structure is its members' leaves, or one if there are many. What
-// a parameter points to is a variable here, too, and has the leaves of its type; so
-// what is known of them in a function can be told of the variable that a caller
-// passes.
+// Assigns consecutive numbers to the parts of variables, so that an analysis
+// can keep one bit per part. A leaf is a part that is treated as a unit: a
+// scalar, an array or a union. A struct consists of the leaves of its members,
+// or is a single leaf if it has too many.
+//
+// The pointee of a parameter can be added like a variable. It has the leaves of
+// its type, so facts about it carry over to the variable that a caller passes.
 //
 //===----------------------------------------------------------------------===//
 
@@ -21,40 +22,43 @@ namespace transver {
 
 class Leaves {
 public:
-  /// Some leaves of a variable.
+  /// The leaves [Begin, End) of the variable V, as the target of an access.
   struct Place {
     const clang::VarDecl *V;
     unsigned Begin, End;
-    clang::QualType T; ///< of the object there
-    bool IsWhole;      ///< the object is all that these leaves are
-    /// Something beside the variable may be meant, if this is a part of another one.
+    clang::QualType T; ///< The type of the accessed object.
+    bool IsWhole;      ///< The access covers these leaves completely.
+    /// The access may reach memory outside the variable, which matters if it is
+    /// a pointee that is part of a larger object.
     bool Escapes = false;
   };
 
-  /// Gives leaves to V, or to what V, a pointer, leads to.
+  /// Numbers the leaves of \p V, or of its pointee if \p IsPointee is true.
   void add(const clang::VarDecl &V, bool IsPointee);
   unsigned size() const { return Count; }
-  /// All of V.
+  /// Returns the place that covers all of \p V, if it has been added.
   std::optional<Place> all(const clang::VarDecl *V) const;
   /// Returns all variables, in the order of their leaves.
   std::vector<Place> variables() const;
   bool isPointee(const clang::VarDecl *V) const {
-    const auto Its = Of.find(V->getCanonicalDecl());
-    return Its != Of.end() && Its->second.IsPointee;
+    const auto It = Layouts.find(V->getCanonicalDecl());
+    return It != Layouts.end() && It->second.IsPointee;
   }
 
-  /// What the lvalue E is, what the pointer E leads to; none if that is no variable
-  /// here, or not known.
+  /// Return the place that the lvalue \p E denotes, and the place that the
+  /// pointer \p E points to. The result is empty unless that is certainly in an
+  /// added variable.
   std::optional<Place> placeOf(const clang::Expr *E) const;
   std::optional<Place> pointeeOf(const clang::Expr *E) const;
 
 private:
-  struct Own {
+  struct Layout {
     unsigned Begin, End;
     clang::QualType T;
     bool IsPointee;
   };
-  llvm::DenseMap<const clang::VarDecl *, Own> Of; ///< canonical
+  /// Keyed by canonical declaration.
+  llvm::DenseMap<const clang::VarDecl *, Layout> Layouts;
   unsigned Count = 0;
 };
 

@@ -1,4 +1,4 @@
-//===- Outcomes.cpp - What a result says of what was written --------------===//
+//===- Outcomes.cpp - Initialization that depends on a result -------------===//
 
 #include "analysis/init/Outcomes.h"
 #include "Compat.h"
@@ -8,7 +8,7 @@ using namespace clang;
 namespace transver {
 namespace {
 
-/// Whether some value of O can be in the relation Op to Number.
+/// Returns true if `x Op Number` holds for some value x of \p O.
 bool canBe(const Outcome &O, BinaryOperatorKind Op, int64_t Number) {
   switch (Op) {
   case BO_EQ:
@@ -63,7 +63,7 @@ Outcomes converted(Outcomes All, QualType T, const ASTContext &Context) {
     else if (!IsSigned)
       Low = 0, High = Bits < 64 ? (int64_t(1) << Bits) - 1 : INT64_MAX;
   } else {
-    Low = 1, High = 0; // nothing fits
+    Low = 1, High = 0; // An empty interval: no value is preserved.
   }
   for (Outcome &O : All)
     if (O.Low < Low || O.High > High)

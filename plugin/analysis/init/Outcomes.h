@@ -1,9 +1,11 @@
-//===- Outcomes.h - What a result says of what was written ------*- C++ -*-===//
+//===- Outcomes.h - Initialization that depends on a result -----*- C++ -*-===//
 //
-// `int parse(const char *text, struct date *to)` returns 0 before it has written
-// anything, and 1 after it has written all. These are its outcomes: values of an
-// expression, and the parts of variables (Leaves.h) that have been written where it
-// has one of them.
+// Whether a call initializes a variable often depends on its result: `int
+// parse(const char *s, struct date *out)` may return 0 without writing
+// anything, and 1 after writing all of `*out`. An outcome pairs an interval of
+// values of an expression with the leaves (Leaves.h) that are definitely
+// initialized when the expression has such a value. An expression is described
+// by a list of outcomes that covers all its values.
 //
 //===----------------------------------------------------------------------===//
 
@@ -18,27 +20,32 @@
 namespace transver {
 
 struct Outcome {
-  /// The values, of pointers 0 or 1 and more; both ends belong to them.
+  /// A closed interval. For a pointer, 0 is null and any positive value is
+  /// non-null.
   int64_t Low = INT64_MIN, High = INT64_MAX;
   llvm::BitVector Written;
-  /// The value is that of this parameter of the function, if it is not negative.
+  /// If not negative, the value equals the function's parameter with this
+  /// index.
   int Parameter = -1;
 };
 using Outcomes = std::vector<Outcome>;
 
-/// What is written on all ways on which E's value is other than 0 (or, without Truth,
-/// is 0). None: no leaf; it may be returned for All if there is no such way.
+/// Returns the leaves that are initialized whenever the expression described by
+/// \p All has the truth value \p Truth. If it cannot have that value, returns
+/// all leaves. \p Leaves is their number.
 llvm::BitVector writtenIf(const Outcomes &All, bool Truth, unsigned Leaves);
 
-/// What of All remains possible for the value of `x Op Number`, which is 0 or 1.
+/// Returns the outcomes of `x Op Number`, given the outcomes \p All of x.
 Outcomes compared(const Outcomes &All, clang::BinaryOperatorKind Op,
                   int64_t Number);
 
-/// The same values as an object of type T; all that it can have if they do not fit.
+/// Returns the outcomes after a conversion to \p T. An interval that does not
+/// fit becomes unbounded.
 Outcomes converted(Outcomes All, clang::QualType T,
                    const clang::ASTContext &Context);
 
-/// Whether the value of E is a constant, also a null pointer.
+/// Returns true and sets \p Value if \p E is an integer constant or a null
+/// pointer constant.
 bool isConstant(const clang::Expr &E, const clang::ASTContext &Context,
                 int64_t &Value);
 

@@ -1,4 +1,4 @@
-//===- ScalarInit.cpp - Variables without a value -------------------------===//
+//===- ScalarInit.cpp - Initialization of scalar variables ----------------===//
 
 #include "analysis/init/ScalarInit.h"
 #include "support/Children.h"
@@ -11,11 +11,11 @@ using namespace clang;
 namespace transver {
 namespace {
 
-/// More members than these are no cells.
+/// A struct with more scalar members than this is not tracked.
 constexpr unsigned MaxCells = 32;
 
-/// The variable and the members that an lvalue names; null if it is another
-/// kind of lvalue.
+/// If \p LValue has the form `v.a.b`, returns the variable and appends the
+/// members to \p Path. Otherwise returns null.
 const VarDecl *pathOf(const Expr *LValue,
                       llvm::SmallVectorImpl<const FieldDecl *> &Path) {
   LValue = LValue->IgnoreParens();
@@ -33,14 +33,13 @@ const VarDecl *pathOf(const Expr *LValue,
   return dyn_cast<VarDecl>(Ref->getDecl());
 }
 
-/// The variables that some code uses in another way than to read them, write
-/// them or take their address.
+/// Finds the variables that are used other than by a read, a write or `&`.
 class ScalarUses {
 public:
   llvm::DenseSet<const VarDecl *> Untrackable;
-  bool ReturnsAnywhere = false; ///< some call may return more than once
+  bool ReturnsAnywhere = false; ///< A call may return twice, like setjmp().
   llvm::DenseSet<const VarDecl *> AddressTaken;
-  bool Jumps = false; ///< by goto
+  bool Jumps = false; ///< The function contains a goto.
 
   void visit(const Stmt *S) {
     if (!S || isa<UnaryExprOrTypeTraitExpr>(S))
@@ -92,7 +91,7 @@ bool isScalar(QualType T) {
          T->isPointerType();
 }
 
-/// The scalar members of T, in unions none.
+/// Appends the paths of the scalar members of \p T, excluding those in unions.
 void addPaths(QualType T, llvm::SmallVector<const FieldDecl *, 2> Path,
               std::vector<llvm::SmallVector<const FieldDecl *, 2>> &Into) {
   if (Into.size() > MaxCells)
@@ -127,7 +126,8 @@ void ScalarInit::addCells(const VarDecl *V) {
 ScalarInit::ScalarInit(const CFA &C, ASTContext &) {
   ScalarUses Used;
   Used.visit(C.Function->getBody());
-  // What a longjmp leaves in the flags of such a function nobody knows.
+  // The initialization flags, which are locals, are indeterminate after a
+  // longjmp().
   if (!Used.ReturnsAnywhere)
     for (const Edge &E : C.Edges) {
       const VarDecl *V =
@@ -136,8 +136,8 @@ ScalarInit::ScalarInit(const CFA &C, ASTContext &) {
           !Used.Untrackable.count(V->getCanonicalDecl()) && !CellsOf.count(V))
         addCells(V);
     }
-  // A jump back within the block runs a declaration again, and leaves the
-  // pointers to the variable good.
+  // A backward jump within a block executes a declaration again, but existing
+  // pointers to the variable stay valid.
   if (Used.Jumps)
     KeepsValue = std::move(Used.AddressTaken);
   if (!Cells.empty())
@@ -147,7 +147,7 @@ ScalarInit::ScalarInit(const CFA &C, ASTContext &) {
 void ScalarInit::propagate(const CFA &C) {
   Words = (Cells.size() + Bits - 1) / Bits;
   Sets.assign(2 * Words * C.Locations.size(), 0);
-  // Few edges change anything.
+  // Most edges have no effect, and share entry 0.
   std::vector<Effect> Effects(1);
   std::vector<unsigned> EffectOf(C.Edges.size(), 0);
   for (EdgeId Id = 0; Id < C.Edges.size(); ++Id) {
@@ -159,8 +159,9 @@ void ScalarInit::propagate(const CFA &C) {
   }
   for (unsigned Cell = 0; Cell < Cells.size(); ++Cell)
     uninitializedAt(C.Entry)[Cell / Bits] |= uint64_t(1) << (Cell % Bits);
-  // Locations are numbered in the order of the text, so one round after the
-  // other in that order comes to an end soon.
+  // Locations are numbered in source order, so round-robin iteration converges
+  // quickly. This loop works on one flat array instead of using
+  // dataflow::solve(), which would allocate a state per edge.
   llvm::BitVector Changed(C.Locations.size());
   Changed.set(C.Entry);
   llvm::SmallVector<uint64_t, 8> After(2 * Words);
@@ -179,7 +180,8 @@ void ScalarInit::propagate(const CFA &C) {
           Move(Cell, 0, Words);
         for (unsigned Cell : Effects[EffectOf[Id]].Clears)
           Move(Cell, Words, 0);
-        // Each cell has a value or none, so the first time is a change, too.
+        // Each cell is in at least one of the sets, so the first visit also
+        // counts as a change.
         bool Changes = false;
         uint64_t *Target = uninitializedAt(To);
         for (size_t I = 0; I < 2 * Words; ++I) {

@@ -1,14 +1,16 @@
-//===- ScalarInit.h - Variables without a value -----------------*- C++ -*-===//
+//===- ScalarInit.h - Initialization of scalar variables --------*- C++ -*-===//
 //
-// Which variables of a function may have no value yet at a place of it? What
-// has a value or not is a *cell*: a variable of a scalar type, or a scalar
-// member of one that is a structure. A cell has none when its declaration,
-// without an initialiser, has been executed, and at the entry of the function
-// (so that one whose declaration a jump skips has none either). It has one when
-// it was assigned, or its address was taken: who has that may write there.
+// A forward bit-vector analysis that computes, for each location of a function,
+// the cells that may be uninitialized and those that may be initialized. Both
+// sets are over-approximations. A cell is a local scalar variable or a scalar
+// member of a local struct.
 //
-// No cells are unions, arrays, and what is used in a way that is neither a
-// read, nor a write, nor an address (an operand of asm, of va_start).
+// A cell is uninitialized at the function's entry, which covers declarations
+// that a jump bypasses, and after a declaration without an initializer. It
+// counts as initialized once it is assigned or its address is taken.
+//
+// Unions, arrays, and variables that are used other than by a read, a write or
+// `&` (for example by `asm` or `va_start`) have no cells; see AggregateInit.h.
 //
 //===----------------------------------------------------------------------===//
 
@@ -32,11 +34,11 @@ public:
   ScalarInit(const CFA &C, clang::ASTContext &Context);
 
   const std::vector<Cell> &cells() const { return Cells; }
-  /// The cell that an lvalue stands for; none if it is no cell.
+  /// cellOf() returns the index of the cell that an lvalue denotes, or None.
   static constexpr unsigned None = ~0u;
   unsigned cellOf(const clang::Expr *LValue) const;
 
-  /// Whether the cell may have no value, may have one, where E starts.
+  /// These describe the state of \p Cell before the edge \p E.
   bool mayBeUninitialized(unsigned Cell, const Edge &E) const {
     return isSet(uninitializedAt(E.From), Cell);
   }
@@ -44,7 +46,7 @@ public:
     return isSet(initializedAt(E.From), Cell);
   }
 
-  /// The cells that have a value after E, that have none.
+  /// The cells that an edge initializes, and those that it makes uninitialized.
   struct Effect {
     llvm::SmallVector<unsigned, 2> Initializes, Clears;
   };
@@ -54,16 +56,17 @@ private:
   void addCells(const clang::VarDecl *V);
   void addInitialized(const clang::Expr *LValue, Effect &Into) const;
 
-  std::vector<Cell> Cells; ///< those of a variable behind each other
-  /// Begin and end.
+  std::vector<Cell> Cells; ///< The cells of a variable are adjacent.
+  /// The half-open range of each variable's cells.
   llvm::DenseMap<const clang::VarDecl *, std::pair<unsigned, unsigned>> CellsOf;
-  /// Variables whose declaration takes no value away.
+  /// Variables whose declaration does not make them uninitialized.
   llvm::DenseSet<const clang::VarDecl *> KeepsValue;
-  /// For each location the set of cells that may have no value, and that of
-  /// cells that may have one, as words of bits: they are many, and small.
+  /// Two bit sets per location: the cells that may be uninitialized, then those
+  /// that may be initialized. They share one array because they are many and
+  /// small.
   std::vector<uint64_t> Sets;
-  size_t Words = 0;                    ///< of a set
-  static constexpr unsigned Bits = 64; ///< of a word
+  size_t Words = 0;                    ///< Words per set.
+  static constexpr unsigned Bits = 64; ///< Bits per word.
   uint64_t *uninitializedAt(LocationId L) { return &Sets[2 * Words * L]; }
   uint64_t *initializedAt(LocationId L) { return uninitializedAt(L) + Words; }
   const uint64_t *uninitializedAt(LocationId L) const {

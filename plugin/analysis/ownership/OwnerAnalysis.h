@@ -1,6 +1,7 @@
-//===- OwnerAnalysis.h - The state of the analysis of owners ----*- C++ -*-===//
+//===- OwnerAnalysis.h - State of the ownership analysis --------*- C++ -*-===//
 //
-// For Owners.cpp, which finds what is followed, and OwnerSteps.cpp, which follows it.
+// Internal to Ownership.cpp, which drives the whole-program iteration, and
+// OwnerTransfer.cpp, which analyzes one function.
 //
 //===----------------------------------------------------------------------===//
 
@@ -14,20 +15,22 @@
 
 namespace transver::owners {
 
-/// Where a block comes from: a call; a parameter or a variable of file scope, for all
-/// that it may have; a function, for all that it returns.
+/// The origin of an allocation: a call expression, a parameter or global (for
+/// all allocations that it may hold), or a function (for all that it returns).
 using Source = const void *;
-/// Some of a function's sources, by number.
+/// A bit set over the sources of one function.
 using SourceSet = uint64_t;
 constexpr size_t MaxSources = 64;
 
-/// What a variable may hold.
+/// The abstract value of a pointer variable. It may be null, the owner of a
+/// live allocation, or any other pointer.
 struct OwnerValue {
   bool IsNull = false, IsBlock = false, IsOther = false;
-  /// The number of a variable, or -1: the block is alive only where that one is null, as
-  /// `all` is behind `more = realloc(all, size)`.
+  /// A variable's slot, or -1. The allocation is live only if that variable is
+  /// null, as `all` is after `more = realloc(all, size)`.
   int ValidIfNull = -1;
-  /// Where the blocks come from to which only this variable may lead.
+  /// The sources of the allocations that this variable may be the only pointer
+  /// to.
   SourceSet From = 0;
 
   static OwnerValue null() { return {true, false, false, -1, 0}; }
@@ -36,7 +39,7 @@ struct OwnerValue {
     return {true, true, false, -1, From};
   }
 
-  /// Whether it can be freed.
+  /// Returns true if passing the value to free() is safe.
   bool isFreeable() const { return !IsOther && ValidIfNull < 0; }
   bool operator==(const OwnerValue &O) const {
     return IsNull == O.IsNull && IsBlock == O.IsBlock && IsOther == O.IsOther &&
@@ -50,7 +53,7 @@ struct OwnerValue {
     From |= O.From;
   }
 };
-using State = std::vector<OwnerValue>; ///< by variable
+using State = std::vector<OwnerValue>; ///< Indexed by slot.
 
 struct Function {
   const clang::FunctionDecl *F = nullptr;
@@ -59,61 +62,68 @@ struct Function {
   llvm::DenseSet<const clang::Expr *> Clobbered;
 };
 
-/// The functions that may run, and what they do with pointers as far as their text tells.
+/// The reachable functions, and syntactic facts about their use of pointers.
 class Program {
 public:
-  /// False if others may run.
+  /// Returns false if the set of reachable functions cannot be determined.
   bool collect(clang::ASTContext &Context);
 
   std::vector<std::unique_ptr<Function>> Functions;
-  /// Those that pointers may have.
+  /// These may be called indirectly or by the library.
   llvm::SetVector<const clang::FunctionDecl *> AddressTakenFunctions;
   llvm::DenseSet<const clang::VarDecl *> Untrackable, Released;
-  /// Parameters whose block is freed.
+  /// Parameters whose allocation the callee frees.
   llvm::DenseSet<const clang::VarDecl *> ConsumingParams;
   llvm::DenseSet<const clang::VarDecl *>
-      CallbackVariables;     ///< by whom the library may call
-  bool IsMainCalled = false; ///< by the program itself
+      CallbackVariables;     ///< Used by callbacks.
+  bool IsMainCalled = false; ///< The program calls its own `main`.
 
 private:
   void add(const clang::FunctionDecl &F);
   void findCallbackVariables();
 
-  /// Of Functions, canonical.
+  /// The canonical declarations of Functions.
   llvm::DenseSet<const clang::FunctionDecl *> Names;
 };
 
-/// What all functions are followed with, in rounds, and what a round finds.
+/// The assumptions of the whole-program iteration, and the results of its
+/// current pass.
 struct Findings {
-  /// Assumptions that do not hold: functions that return something else, too; variables
-  /// of file scope that have something else when others may look.
+  /// Functions that may return, and globals that may expose to other functions,
+  /// a pointer that is neither null nor owned.
   llvm::DenseSet<Source> Refuted;
-  /// By where it went. Null: it is lost.
+  /// Maps each destination to the sources that flow into it. The null
+  /// destination stands for a leak.
   llvm::DenseMap<Source, llvm::SetVector<Source>> FlowsInto;
-  bool HasChanged = false;     ///< something was dropped
-  bool IsUnknown = false;      ///< somebody may do anything
-  bool MayFreeInvalid = false; ///< something else may be freed
+  bool HasChanged = false;     ///< An assumption was refuted in this pass.
+  bool IsUnknown = false;      ///< A call has unknown effects.
+  bool MayFreeInvalid = false; ///< An invalid pointer may be freed.
 
-  void refute(Source What) { HasChanged |= Refuted.insert(What).second; }
-  /// Whether all that F returns is assumed to be new.
+  void refute(Source Assumption) {
+    HasChanged |= Refuted.insert(Assumption).second;
+  }
+  /// Returns true if \p F is assumed to return null or an owned allocation.
   bool isFresh(const clang::FunctionDecl &F) const {
     return F.getReturnType()->isPointerType() &&
            !Refuted.count(F.getCanonicalDecl());
   }
 };
 
-/// One function in one round.
+/// The dataflow analysis of one function, in one pass of the whole-program
+/// iteration.
 class OwnerAnalysis {
 public:
-  /// MayFail: allocations.
+  /// \p MayFail means that allocations can fail.
   OwnerAnalysis(const Program &All, Function &Current, Findings &Found,
                 const KnownValues &Known, bool MayFail)
       : Context(Current.F->getASTContext()), All(All), Current(Current),
         Found(Found), Known(Known), MayFail(MayFail) {}
 
-  /// Finds its owners and sources; false if they are too many.
+  /// Numbers the function's owner variables and sources. Returns false if there
+  /// are too many.
   bool prepare();
-  /// Analyzes the function, and prints its states to \p Dump if that is not null.
+  /// Analyzes the function, and prints its states to \p Dump if that is not
+  /// null.
   void run(llvm::raw_ostream *Dump);
 
   // The interface to the dataflow solver. transfer() also updates the Findings.
@@ -137,10 +147,11 @@ private:
   void leave(const clang::ReturnStmt *Return, State &S);
 
   int slotOf(const clang::VarDecl *V) const {
-    const auto Its = Slots.find(V);
-    return Its == Slots.end() ? -1 : Its->second;
+    const auto It = Slots.find(V);
+    return It == Slots.end() ? -1 : It->second;
   }
-  /// The number of the variable whose value the pointer E still has, or -1.
+  /// Returns the slot of the variable that the pointer \p E reads, or -1 if
+  /// there is none or it has been clobbered.
   int ownerIn(const clang::Expr *E) const {
     return Current.Clobbered.count(stripPointerCasts(E))
                ? -1
@@ -150,7 +161,8 @@ private:
     const auto At = llvm::find(Sources, One);
     return At == Sources.end() ? 0 : SourceSet(1) << (At - Sources.begin());
   }
-  /// Notes that those are in Into now: what it loses, they lose.
+  /// Records that the sources in \p Set flow into \p Into, so that they leak if
+  /// \p Into does.
   void flow(SourceSet Set, Source Into) {
     for (unsigned I = 0; I < Sources.size(); ++I)
       if (Set >> I & 1)

@@ -1,4 +1,4 @@
-//===- OwnerTransfer.cpp - What each operation does to owners -------------===//
+//===- OwnerTransfer.cpp - Transfer functions for ownership ---------------===//
 
 #include "Compat.h"
 #include "analysis/dataflow/Dataflow.h"
@@ -20,11 +20,12 @@ namespace transver::owners {
 void OwnerAnalysis::run(raw_ostream *Dump) {
   const CFA &C = *Current.C;
   if (All.AddressTakenFunctions.count(
-          Current.F)) // nobody knows who gets what it returns
+          Current.F)) // An indirect caller may drop the result.
     Found.FlowsInto[nullptr].insert(Current.F->getCanonicalDecl());
   for (const ParmVarDecl *P : Current.F->parameters())
     if (const VarDecl *V = P->getCanonicalDecl(); slotOf(V) < 0)
-      Found.FlowsInto[nullptr].insert(V); // nobody follows what it gets
+      // An untracked parameter may leak its argument.
+      Found.FlowsInto[nullptr].insert(V);
   State First;
   for (const VarDecl *V : Owners)
     First.push_back(V->hasGlobalStorage() || isa<ParmVarDecl>(V)
@@ -67,7 +68,7 @@ void OwnerAnalysis::print(raw_ostream &OS, const State &S) const {
 }
 
 bool OwnerAnalysis::transfer(const Edge &E, State &S) {
-  // (In the library that means: nothing goes wrong there.)
+  // In a library model, "unreachable" may only mean that all calls are safe.
   if (E.Op.Node && Known.Unreachable.count(E.Op.Node) &&
       !isModelCode(*Current.F))
     return false;
@@ -126,7 +127,7 @@ bool OwnerAnalysis::assume(const Expr *Condition, bool Truth, State &S) {
   for (OwnerValue &H : S)
     if (H.ValidIfNull == V) {
       H.ValidIfNull = -1;
-      if (Truth) // it was resized
+      if (Truth) // realloc() succeeded and freed the old allocation.
         H = OwnerValue::other();
     }
   if (Truth)
@@ -136,8 +137,9 @@ bool OwnerAnalysis::assume(const Expr *Condition, bool Truth, State &S) {
   return true;
 }
 
-/// Others may run: what they find in variables of file scope can be freed. Unless IsAll
-/// they are only those that the library may call.
+/// Checks, before other functions run, that each global is null or owns its
+/// allocation. Unless \p IsAll is true, only library callbacks can run, so only
+/// their globals are checked.
 void OwnerAnalysis::publish(State &S, bool IsAll) {
   for (size_t I = 0; I < S.size(); ++I) {
     const VarDecl *V = Owners[I];
@@ -155,7 +157,8 @@ void OwnerAnalysis::publish(State &S, bool IsAll) {
   }
 }
 
-/// Pointer is freed, or, unless To is null, passed to a parameter whose block is.
+/// Gives up ownership of \p Pointer. It is freed if \p To is null, and
+/// otherwise passed to the consuming parameter \p To.
 void OwnerAnalysis::release(const Expr *Pointer, Source To, State &S) {
   if (isNull(Pointer))
     return;
@@ -171,7 +174,8 @@ void OwnerAnalysis::release(const Expr *Pointer, Source To, State &S) {
 }
 
 void OwnerAnalysis::call(const CallExpr &Call, State &S) {
-  // The program may end there, and then only what has a name leads anywhere.
+  // The program may exit during the call. An allocation whose owner is out of
+  // scope is then leaked.
   for (size_t I = 0; I < S.size(); ++I)
     if (S[I].From && !Current.Uses.isInScope(Owners[I], &Call))
       leak(S[I]);
@@ -210,7 +214,8 @@ void OwnerAnalysis::call(const CallExpr &Call, State &S) {
   }
   const FunctionDecl *F = Call.getDirectCallee();
   const StringRef Name = F && F->getIdentifier() ? F->getName() : "";
-  // Automata go by the word, whatever the body of a pool does.
+  // Automata match allocators by name, regardless of what a user-defined body
+  // does.
   Found.IsUnknown |=
       F && (freedArgument(*F) >= 0 || (isToldByUser(Name) && hasOwnBody(*F)));
   if (const FunctionDecl *Body = enteredBody(Call))
@@ -219,7 +224,7 @@ void OwnerAnalysis::call(const CallExpr &Call, State &S) {
                      !isNamed(Name) &&
                      !compat::startsWith(Name, "__VERIFIER_nondet");
   publish(S, !F);
-  // Somebody may free what he is given.
+  // The callee may free its arguments.
   if (!F || (!isProgramEnd(Name) && mayRelease(*F)))
     for (const Expr *Argument : Call.arguments())
       if (const int V = ownerIn(Argument); V >= 0 && S[V].IsBlock) {
@@ -275,7 +280,8 @@ OwnerValue OwnerAnalysis::valueOf(const Expr *Value, const VarDecl *To,
     Either.join(valueOf(Choice->getFalseExpr(), nullptr, S));
     return Either;
   }
-  // Who never frees it only looks at it.
+  // Ownership moves only to a variable that is freed or returned; any other one
+  // just borrows the pointer.
   const int From = ownerIn(Value);
   if (From < 0 || !To || !All.Released.count(To) ||
       (!To->hasLocalStorage() && slotOf(To) < 0))
@@ -286,7 +292,8 @@ OwnerValue OwnerAnalysis::valueOf(const Expr *Value, const VarDecl *To,
   return Moved;
 }
 
-/// What Call returned, for variable To, or, if that is -1, for nobody.
+/// Returns the result of \p Call. \p To is the slot of the variable that
+/// receives it, or -1.
 OwnerValue OwnerAnalysis::resultOf(const CallExpr &Call, int To, State &S) {
   switch (heapEffectOf(Call)) {
   case HeapEffect::Allocates:
@@ -294,10 +301,10 @@ OwnerValue OwnerAnalysis::resultOf(const CallExpr &Call, int To, State &S) {
   case HeapEffect::Resizes: {
     const int V = ownerIn(Call.getArg(0));
     Interval Size;
-    const bool IsNonZero =
-        Call.getNumArgs() == 2 &&
-        intervalOf(Call.getArg(1), Context, Size, &Known) &&
-        Size.Low.isStrictlyPositive(); // else it may have been freed
+    const bool IsNonZero = Call.getNumArgs() == 2 &&
+                           intervalOf(Call.getArg(1), Context, Size, &Known) &&
+                           // realloc(p, 0) may free p and return null.
+                           Size.Low.isStrictlyPositive();
     if (V >= 0 && V == To && !MayFail)
       S[V].From = 0;
     if (V >= 0 && V != To && S[V].IsBlock) {
@@ -319,7 +326,7 @@ OwnerValue OwnerAnalysis::resultOf(const CallExpr &Call, int To, State &S) {
   if (const FunctionDecl *Body = enteredBody(Call))
     return Found.isFresh(*Body) ? OwnerValue::block(setOf(&Call))
                                 : OwnerValue::other();
-  // What the world hands out so, nobody has to free.
+  // The program need not free memory that the environment model allocates.
   const FunctionDecl *F = Call.getDirectCallee();
   return F && F->getIdentifier() && F->getName() == "__world_block"
              ? OwnerValue::block(0)

@@ -1,4 +1,4 @@
-//===- OwnerUses.cpp - Which variables may own blocks ---------------------===//
+//===- OwnerUses.cpp - Syntactic facts for ownership ----------------------===//
 
 #include "analysis/ownership/OwnerUses.h"
 #include "analysis/effects/Uses.h"
@@ -23,7 +23,7 @@ HeapEffect heapEffectOf(const CallExpr &Call) {
     return HeapEffect::Frees;
   case External::Resizes:
     return HeapEffect::Resizes;
-  default: // getline(), but not asprintf(), which does not look at what was there
+  default: // getline() resizes its buffer; asprintf() ignores the previous one.
     return isGetlineCall(&Call) ? HeapEffect::ResizesAt1 : HeapEffect::None;
   }
 }
@@ -52,20 +52,20 @@ const VarDecl *pointerVariable(const Expr *E) {
 }
 
 bool OwnerUses::isInScope(const VarDecl *V, const CallExpr *Call) const {
-  const auto Its = ScopeOf.find(V);
-  if (Its == ScopeOf.end()) // a parameter, or of file scope
+  const auto It = ScopeOf.find(V);
+  if (It == ScopeOf.end()) // A parameter or a global.
     return true;
   unsigned At = ScopeOf.lookup(Call);
-  while (At && At != Its->second)
+  while (At && At != It->second)
     At = Outer[At];
-  return At == Its->second;
+  return At == It->second;
 }
 
 void OwnerUses::addAddressTaken(const FunctionDecl &F) {
   const FunctionDecl *Body = nullptr;
   if (F.hasBody(Body))
     AddressTakenFunctions.insert(Body);
-  else // who calls free() by a pointer, nobody sees
+  else // An indirect call of free() would go unnoticed.
     TakesExternalAddress = true;
 }
 
@@ -183,7 +183,7 @@ OwnerUses collectOwnerUses(const FunctionDecl &F) {
       Uses.Variables.insert(P->getCanonicalDecl());
   OwnerUseCollector Read(Uses);
   Read.TraverseStmt(F.getBody());
-  // Where control may come by a declaration, what a variable has is not known.
+  // A variable whose declaration a jump can bypass has an unknown value.
   const VariableUses Jumps = usesIn(F);
   for (const VarDecl *V : Jumps.JumpedInto)
     Uses.Untrackable.insert(V->getCanonicalDecl());

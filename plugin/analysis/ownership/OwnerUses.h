@@ -1,8 +1,8 @@
-//===- OwnerUses.h - Which variables may own blocks -------------*- C++ -*-===//
+//===- OwnerUses.h - Syntactic facts for ownership --------------*- C++ -*-===//
 //
-// What Owners.h has to know of the text of a function before it follows it: which
-// variables may own a block, which ones free it or pass it on, and who gets what a call
-// returns.
+// A syntactic pass that precedes the ownership analysis (Ownership.h). It finds
+// the pointer variables of a function that can own an allocation, those that
+// are freed or passed on, and the calls whose result is stored or returned.
 //
 //===----------------------------------------------------------------------===//
 
@@ -18,47 +18,52 @@
 
 namespace transver {
 
-/// What a call does to blocks by its name; else its body says it.
+/// The effect of a library call on the heap. ResizesAt1 reallocates the pointer
+/// that its first argument points to, like getline().
 enum class HeapEffect { None, Allocates, Frees, Resizes, ResizesAt1 };
 HeapEffect heapEffectOf(const clang::CallExpr &Call);
 
-/// The body that Call enters and that has to be looked at; null if there is none.
+/// Returns the definition of the callee if the analysis must analyze it, else
+/// null.
 const clang::FunctionDecl *enteredBody(const clang::CallExpr &Call);
 
-/// E, a pointer, without the casts that keep where it leads.
+/// Returns \p E without parentheses and pointer-to-pointer casts.
 const clang::Expr *stripPointerCasts(const clang::Expr *E);
 
-/// The variable of which E, a pointer, is the value; canonical, or null.
+/// Returns the canonical variable whose value the pointer \p E is, or null.
 const clang::VarDecl *pointerVariable(const clang::Expr *E);
 
-/// All variables are canonical.
+/// How a function uses pointers. All variables are canonical declarations.
 struct OwnerUses {
-  /// Pointers that the function has or names.
+  /// The pointer variables that the function declares or references.
   llvm::SetVector<const clang::VarDecl *> Variables;
-  /// Those that somebody may write otherwise than by their names.
+  /// Variables that may change other than by a direct assignment.
   llvm::DenseSet<const clang::VarDecl *> Untrackable;
-  /// Those whose block is freed or resized here; those, and what is returned.
+  /// Freed holds the variables that are freed or reallocated here. Released
+  /// also includes those that are returned.
   llvm::DenseSet<const clang::VarDecl *> Freed, Released;
-  /// Those whose value is passed to a parameter.
+  /// Pairs of an argument variable and the parameter that receives it.
   std::vector<std::pair<const clang::VarDecl *, const clang::VarDecl *>> Passed;
-  /// Calls whose result a variable gets, or the caller.
+  /// Calls whose result is assigned to a variable or returned.
   llvm::DenseSet<const clang::CallExpr *> Consumed;
-  llvm::SetVector<const clang::FunctionDecl *> Calls; ///< bodies
+  /// The definitions of the direct callees.
+  llvm::SetVector<const clang::FunctionDecl *> Calls;
   llvm::SetVector<const clang::FunctionDecl *>
-      AddressTakenFunctions; ///< named otherwise
+      AddressTakenFunctions; ///< Definitions.
   bool TakesExternalAddress =
-      false; ///< functions without a body are named so, too
+      false; ///< The address of a function without a body is taken.
   void addAddressTaken(const clang::FunctionDecl &F);
 
-  /// Whether V has its value still where Call stands.
+  /// Returns true if \p V is in scope at \p Call.
   bool isInScope(const clang::VarDecl *V, const clang::CallExpr *Call) const;
-  std::vector<unsigned> Outer; ///< of each block of text, the one around it
-  llvm::DenseMap<const void *, unsigned> ScopeOf; ///< of variables and calls
+  std::vector<unsigned> Outer; ///< The parent of each scope.
+  /// The scope of each local and call.
+  llvm::DenseMap<const void *, unsigned> ScopeOf;
 };
 
 OwnerUses collectOwnerUses(const clang::FunctionDecl &F);
 
-/// Of the initialiser of a variable of file scope.
+/// Collects the uses in the initializer of a global.
 OwnerUses collectOwnerUses(const clang::Expr &Initializer);
 
 } // namespace transver

@@ -1,4 +1,4 @@
-//===- Ownership.cpp - Blocks that one variable holds ---------------------===//
+//===- Ownership.cpp - Ownership of heap allocations ----------------------===//
 
 #include "analysis/ownership/Ownership.h"
 #include "Compat.h"
@@ -83,8 +83,8 @@ bool Program::collect(ASTContext &Context) {
   return true;
 }
 
-/// Finds the variables of file scope that functions name which the library may call, at
-/// any time.
+/// Finds the variables used by functions that the library may call at any time,
+/// and whether the program calls its own `main`.
 void Program::findCallbackVariables() {
   llvm::SetVector<const FunctionDecl *> Called = AddressTakenFunctions;
   for (size_t I = 0; I < Called.size(); ++I)
@@ -172,7 +172,8 @@ Ownership analyzeOwnership(ASTContext &Unit, const KnownValues &Known,
 
   Ownership Result;
   Result.HasNoInvalidFree = !Found.MayFreeInvalid;
-  // What became of what was lost? Only calls hand out blocks.
+  // Find all sources that flow into a leak. Only call sites among them are
+  // actual allocations.
   std::vector<Source> Work = {nullptr};
   llvm::DenseSet<Source> Seen = {nullptr};
   Result.HasNoLeak = true;

@@ -1,19 +1,27 @@
-//===- Ownership.h - Blocks that one variable holds -------------*- C++ -*-===//
+//===- Ownership.h - Ownership of heap allocations --------------*- C++ -*-===//
 //
-// Much memory is held by one variable from where it is allocated to where it is freed:
+// Many allocations are held by a single variable until they are freed:
 //
-//     char *line = NULL;
-//     while (getline(&line, &size, in) != -1)
-//       print(line);
-//     free(line);
+//      char *line = NULL;
+//      while (getline(&line, &size, in) != -1)
+//        print(line);
+//      free(line);
 //
-// Then what is freed is a block, and none is lost. That is an ownership, as linear types
-// have it (Heine and Lam, 2003, infer it for C), but nobody writes it down: a variable
-// *owns* what it got from an allocation, a pointer that is assigned moves the block on,
-// and so do functions that free what they are passed, or return what they allocate.
+// Such a program has no invalid free and no leak. This analysis proves that by
+// inferring ownership, as in a linear type system (Heine and Lam, 2003). A
+// variable owns the allocation assigned to it. Ownership moves by assignment,
+// into a function that frees its parameter, and out of a function that returns
+// an allocation.
 //
-// All that is asked is answered for the whole program, by assuming the best of functions
-// and variables of file scope, and dropping what turns out not to hold.
+// Each function is analyzed by a forward dataflow analysis. The whole-program
+// part is optimistic: it assumes that each function returns an owned pointer
+// and that each global holds one, drops the assumptions that are refuted, and
+// repeats until the rest are stable.
+//
+// A positive result is a proof; a negative one means "unknown". Pointers stored
+// in memory are not tracked, so such allocations count as leaked. The analysis
+// gives up on programs with asynchronous code, aliases, or calls of unknown
+// functions.
 //
 //===----------------------------------------------------------------------===//
 
@@ -24,16 +32,19 @@
 
 namespace transver {
 
-/// What is known of all blocks of a program.
+/// Facts that hold for all executions of a program.
 struct Ownership {
-  /// What is freed or resized is null, or the beginning of a block that is alive.
+  /// Every pointer that is freed or reallocated is null or the start of a live
+  /// allocation.
   bool HasNoInvalidFree = false;
-  /// Until a block is freed, a variable leads to it.
+  /// Every allocation is held by some variable until it is freed.
   bool HasNoLeak = false;
 };
 
-/// Unit is the whole program; Known what is known of its variables. MayFail: who writes
-/// `p = realloc(p, n)` may lose the old block.
+/// Analyzes the whole program \p Unit. \p Known is the result of the value
+/// analysis. \p MayFail means that allocations can fail, so that `p =
+/// realloc(p, n)` can leak. If \p Dump is not null, the final states are
+/// printed to it.
 Ownership analyzeOwnership(clang::ASTContext &Unit, const KnownValues &Known,
                            bool MayFail, llvm::raw_ostream *Dump = nullptr);
 

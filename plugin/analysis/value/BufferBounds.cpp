@@ -1,4 +1,4 @@
-//===- BufferBounds.cpp - Indices that stay in what a pointer leads to ----===//
+//===- BufferBounds.cpp - Buffer bounds and string lengths ----------------===//
 
 #include "analysis/dataflow/Dataflow.h"
 #include "analysis/value/Arguments.h"
@@ -74,7 +74,7 @@ BufferBounds::BufferBounds(const CFA &C, ASTContext &Context,
 
 BufferBounds::~BufferBounds() = default;
 
-/// Where E, which control comes to, starts.
+/// Returns an evaluator for the state before the reachable edge \p E.
 Evaluator BufferBounds::before(const Edge &E, bool IsArgument) const {
   return {*Vars, *Reached[E.From], *At[E.From], IsArgument};
 }
@@ -109,8 +109,8 @@ public:
     return joinInfos(Into, From, /*DropUnstable=*/false) || Changed;
   }
 
-  /// The relations have finite height. The numbers do not: a capacity shrinks in
-  /// each iteration of a loop that advances the pointer.
+  /// The relations have finite height. The numbers do not: a capacity shrinks
+  /// in each iteration of a loop that advances the pointer.
   bool widen(State &Into, const State &From, const dataflow::MergePoint &At) {
     constexpr unsigned Delay = 4;
     const bool Weakened = joinInfos(Into, From, Weakenings[At.Id] >= Delay);
@@ -196,7 +196,7 @@ State BufferBounds::entryState(const PassedBounds &From, bool IsStart) const {
     const auto Column = Vars->ColumnOf.find(Parameters[P]->getCanonicalDecl());
     if (Column == Vars->ColumnOf.end())
       continue;
-    if (IsStart && P == 1) { // argv[argc] is there, too
+    if (IsStart && P == 1) { // argv has argc + 1 elements.
       First.cell(Flags, Column->second) = NeverFreed;
       First.cell(Zero, Column->second) = BelowSize;
       if (const int Row = Vars->rowOf(Parameters[0]); Row >= 0)
@@ -211,12 +211,12 @@ State BufferBounds::entryState(const PassedBounds &From, bool IsStart) const {
     }
     if (From.Relations.size() != Each * Parameters.size())
       continue;
-    const uint8_t *Its = &From.Relations[P * Each];
-    First.cell(Flags, Column->second) = Its[Flags];
-    First.cell(Zero, Column->second) = Its[Zero];
+    const uint8_t *Facts = &From.Relations[P * Each];
+    First.cell(Flags, Column->second) = Facts[Flags];
+    First.cell(Zero, Column->second) = Facts[Zero];
     for (unsigned Other = 0; Other < Parameters.size(); ++Other)
       if (const int Row = Vars->rowOf(Parameters[Other]); Row >= 0)
-        First.cell(Row, Column->second) = Its[FirstNumber + Other];
+        First.cell(Row, Column->second) = Facts[FirstNumber + Other];
   }
   for (unsigned Column = 0; Column < Vars->Pointers.size(); ++Column)
     if (!Vars->Pointers[Column]->getType()->isPointerType())
@@ -244,12 +244,12 @@ void BufferBounds::print(raw_ostream &OS) const {
 
 void BufferBounds::record(KnownValues &Known) const {
   llvm::DenseMap<const Expr *, bool> InBounds, Strings, Initialized;
-  // Whether Pointer is an array in which all before an end has a value.
+  // Whether Pointer is an array that is initialized up to its terminator.
   const auto IsInitializedAt = [&](const Expr *Pointer, const Edge &E) {
-    const auto Its =
+    const auto Facts =
         Vars->ColumnOf.find(decayedArray(asPointer(Pointer, Vars->Context)));
-    return Its != Vars->ColumnOf.end() &&
-           implies(Reached[E.From]->cell(Flags, Its->second), IsInitialized);
+    return Facts != Vars->ColumnOf.end() &&
+           implies(Reached[E.From]->cell(Flags, Facts->second), IsInitialized);
   };
   const auto Record = [](auto &Into, const Expr *E, bool Is) {
     const auto [At, IsNew] = Into.try_emplace(E, Is);
@@ -345,8 +345,8 @@ PassedBounds BufferBounds::argumentBounds(const CallExpr &Call,
     const bool Is = Pointer->getType()->isPointerType();
     const bool IsNull = Is && N.range(Pointer).isNull();
     Result.Extents.push_back(Is ? N.pointerInfo(Pointer).extent() : Extent());
-    const auto Add = [&](Bounds Its) {
-      Result.Relations.push_back(IsNull ? Bounds(All) : Is ? Its : Bounds(0));
+    const auto Add = [&](Bounds Facts) {
+      Result.Relations.push_back(IsNull ? Bounds(All) : Is ? Facts : Bounds(0));
     };
     Add(Is ? N.flagsOf(Pointer) : 0);
     Add(Is ? N.relationAt(Pointer, nullptr) : 0);

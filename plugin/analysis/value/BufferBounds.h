@@ -1,28 +1,31 @@
-//===- BufferBounds.h - Indices that stay in what a pointer leads to -*- C++ -*-===//
+//===- BufferBounds.h - Buffer bounds and string lengths --------*- C++ -*-===//
 //
-// Intervals (Values.h) say that `a[i]` is inside where both ends are numbers. Most
-// of C is not like that:
+// Intervals (IntervalAnalysis.h) prove `a[i]` in bounds only if both the index
+// and the size have constant bounds. Typical C code does not have them:
 //
-//     for (i = 0; i < n; i++) a[i] = 0;      while (*s) s++;
-//     s[strcspn(s, "\n")] = 0;               a = malloc(n * sizeof *a);
+//      for (i = 0; i < n; i++) a[i] = 0;      while (*s) s++;
+//      s[strcspn(s, "\n")] = 0;               a = malloc(n * sizeof *a);
 //
-// What has to be known there is how a number stands to what follows at a pointer:
-// how many elements there are, and, of characters, where one is that ends a text.
-// So for each number x and each pointer p of a function five statements are
-// followed:
+// This forward dataflow analysis relates integers to pointers. Let size(p) be
+// the number of elements accessible through p, and end(p) the index of some
+// null terminator among them. For each integer variable x, the constant 0, and
+// each pointer variable p, it tracks which of these relations must hold:
 //
-//     x <= size(p)     x < size(p)
-//     p has an end at x - 1 or behind     at x or behind     behind x
+//      x <= size(p)     x < size(p)
+//      x <= end(p) + 1  x <= end(p)     x < end(p)
 //
-// (a relational domain in the manner of Miné's zones, 2001, of which only what an
-// access needs is kept). `x < y`, `x++`, `p++` and `if (p[x])` change them as one
-// expects. 0 is a number, too: an end at 0 or behind says that there is a text. Who
-// may write something else over an end takes away what is known of ends, who may
-// free what is known of blocks.
+// This is a fragment of the zone domain (Miné, 2001). `0 <= end(p)` means that
+// p points to a string. The analysis also tracks constant bounds (at least 100
+// bytes, at most 99 characters) and the object that each pointer points into.
 //
-// Where programs say it in numbers, so is it followed: a block of 100 bytes, a text of
-// at most 99 characters. Together with in what a pointer leads: who writes to another
-// array or block does not change it.
+// An operation that may overwrite a null terminator invalidates the string
+// facts of the pointers that may alias its target. One that may free memory
+// invalidates the facts about heap allocations.
+//
+// The input is the fixpoint of the interval analysis. The result is a subset of
+// the facts that hold in all executions. Pointers stored in memory are not
+// tracked, and nothing is inferred if the unit has asynchronous code or
+// assembly (Memory.h).
 //
 //===----------------------------------------------------------------------===//
 
@@ -37,14 +40,14 @@
 
 namespace transver {
 
-/// What is known of the parameters of a function where it is called.
+/// The facts that hold for a function's parameters at its call sites.
 struct PassedBounds {
-  /// For each as a pointer its flags, what 0 is there, and what each other parameter
-  /// is. Empty: nothing.
+  /// For each parameter, taken as a pointer: its flags, its relations to 0, and
+  /// its relations to each parameter. Empty if nothing is known.
   std::vector<uint8_t> Relations;
-  std::vector<Extent> Extents; ///< of each, or empty
+  std::vector<Extent> Extents; ///< One per parameter, or empty.
 
-  /// What is known if one of both calls it.
+  /// Keeps only the facts that also hold in \p O.
   void join(const PassedBounds &O);
 };
 
@@ -56,8 +59,8 @@ struct State;
 
 class BufferBounds {
 public:
-  /// All have to stay. At: the values at each location of C, none where control
-  /// does not come.
+  /// \p At is the interval state at each location of \p C. All arguments must
+  /// outlive this object.
   BufferBounds(const CFA &C, clang::ASTContext &Context,
                const IntervalTransfer &Values,
                llvm::ArrayRef<std::optional<ValueState>> At,
@@ -65,21 +68,24 @@ public:
   BufferBounds(const BufferBounds &) = delete;
   ~BufferBounds();
 
-  /// Follows the function. IsStart: its parameters are the program's arguments.
+  /// Computes the fixpoint. \p IsStart means that the parameters are argc and
+  /// argv.
   void run(const PassedBounds &From, bool IsStart);
 
-  /// Notes accesses that are inside, and arguments that are texts.
+  /// Adds to \p Known the accesses that are in bounds, and the facts about
+  /// pointer arguments.
   void record(KnownValues &Known) const;
 
-  /// Whether a text begins where Pointer leads, an argument of E's call.
+  /// Returns true if \p Pointer, an argument of the call at \p E, points to a
+  /// string.
   bool isString(const clang::Expr &Pointer, const Edge &E) const;
-  /// Whether Call, the operation of E, writes to where there is room for as much as it
-  /// may write, and reads texts: nothing that the library does there can go wrong.
+  /// Returns true if \p Call, the operation of \p E, is a library call that
+  /// copies or formats strings and provably stays within its buffers.
   bool isSafeCall(const clang::CallExpr &Call, const Edge &E) const;
-  /// The largest value that Number, an operand of E's operation, can have: also if it
-  /// says how long a text is.
+  /// Returns an upper bound of \p Number, an operand at \p E, using known
+  /// string lengths.
   Wide upperBound(const clang::Expr &Number, const Edge &E) const;
-  /// What Call, the operation of E, passes.
+  /// Returns the facts about the arguments of \p Call, the operation of \p E.
   PassedBounds argumentBounds(const clang::CallExpr &Call, const Edge &E) const;
 
   /// Prints the state at each location.
@@ -92,7 +98,7 @@ private:
   const CFA &C;
   llvm::ArrayRef<std::optional<ValueState>> At;
   const std::unique_ptr<const TrackedVars> Vars;
-  std::vector<std::optional<State>> Reached; ///< by location
+  std::vector<std::optional<State>> Reached; ///< Indexed by location.
 };
 
 } // namespace bounds

@@ -1,4 +1,4 @@
-//===- BufferBoundsCalls.cpp - What calls change of it --------------------===//
+//===- BufferBoundsCalls.cpp - Buffer bounds transfer of calls ------------===//
 
 #include "analysis/value/Arguments.h"
 #include "analysis/value/BufferBoundsState.h"
@@ -8,7 +8,8 @@ using namespace clang;
 
 namespace transver::bounds {
 
-/// Whether a function that prints to a text may give up: for wide characters.
+/// Returns true if \p Call is an sprintf-like call that may fail, for example
+/// when it converts wide characters.
 static bool mayFail(const CallExpr &Call) {
   const FunctionDecl *F = Call.getDirectCallee();
   if (!F->getName().contains("printf"))
@@ -44,7 +45,7 @@ void Transfer::call(const CallExpr &Call) {
   case External::Ends:
   case External::Allocates:
     return;
-  case External::Output: // (It may tell how much it has written.)
+  case External::Output: // `%n` writes to memory.
     if (Vars.Rules.KeepsBuffers || (F->isVariadic() && printfMayWrite(Call)))
       overwrite({});
     return;
@@ -68,11 +69,11 @@ void Transfer::call(const CallExpr &Call) {
     }
     const QualType T = I < F->getNumParams() ? F->getParamDecl(I)->getType()
                                              : Argument->getType();
-    // (A structure may say where else something is written.)
+    // Even a const struct may contain pointers to writable memory.
     if (!T->isPointerType() || (T->getPointeeType().isConstQualified() &&
                                 !T->getPointeeType()->isRecordType()))
       continue;
-    if (T->isFunctionPointerType()) { // which it may call
+    if (T->isFunctionPointerType()) { // The callback may do anything.
       overwrite({});
       release();
       continue;
@@ -81,13 +82,15 @@ void Transfer::call(const CallExpr &Call) {
          !T->getPointeeType()->isCharType() && Vars.Rules.KeepsTypes) ||
         has(*F, Trait::CutsText))
       continue;
-    // (What is no text may hold pointers to where something is written.)
+    // An object other than a string may contain pointers through which the
+    // callee writes.
     const bool WritesOnlyThere =
         has(*F, Trait::WritesBytes) || has(*F, Trait::CopiesPart) ||
         asPointer(Argument, Context)->getType()->getPointeeType()->isCharType();
     overwrite(WritesOnlyThere ? N.pointerInfo(Argument).Base : BaseObject());
   }
-  if (const VarDecl *End = endPointerVariable(Call); // it leads into the text
+  // The end pointer points into the parsed string.
+  if (const VarDecl *End = endPointerVariable(Call);
       End && Values.setsEndPointer(Call, N.V))
     if (const auto Found = Vars.ColumnOf.find(End);
         Found != Vars.ColumnOf.end()) {

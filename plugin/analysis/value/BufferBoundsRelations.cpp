@@ -1,4 +1,4 @@
-//===- BufferBoundsRelations.cpp - What expressions are for a pointer -----===//
+//===- BufferBoundsRelations.cpp - Relations of indices to pointers -------===//
 
 #include "analysis/value/BufferBoundsState.h"
 
@@ -19,7 +19,7 @@ int TrackedVars::rowOf(const VarDecl *V) const {
   return Found == RowOf.end() ? -1 : int(Found->second);
 }
 
-/// E without the casts that keep its value.
+/// Returns \p E without the casts that preserve its value.
 const Expr *Evaluator::stripValueCasts(const Expr *E) const {
   for (;;) {
     E = E->IgnoreParens();
@@ -35,7 +35,7 @@ const Expr *Evaluator::stripValueCasts(const Expr *E) const {
   }
 }
 
-/// Whether an overflow of a number of type T is undefined.
+/// Returns true if overflow in the type \p T is undefined behavior.
 bool TrackedVars::isOverflowUndefined(QualType T) const {
   return T->isSignedIntegerOrEnumerationType() &&
          Context.getIntWidth(T) >= Context.getIntWidth(Context.IntTy) &&
@@ -71,7 +71,7 @@ uint8_t Evaluator::signOf(const Expr *E) const {
   const auto *B = dyn_cast<BinaryOperator>(E);
   if (!B || !Vars.isOverflowUndefined(E->getType()))
     return 0;
-  const auto Both = [&] { // at least what the weaker one is
+  const auto Both = [&] { // The weaker of the two signs.
     return uint8_t(signOf(B->getLHS()) & signOf(B->getRHS()));
   };
   switch (B->getOpcode()) {
@@ -91,12 +91,13 @@ bool Evaluator::isNonNegative(const Expr *E) const {
   return implies(signOf(E), IsNonNegative);
 }
 
-/// What the number E is for a pointer.
+/// Returns the relations of the integer \p E to the pointer in \p Column.
 uint8_t Evaluator::relationOf(const Expr *E, unsigned Column) const {
   E = E->IgnoreParens();
   const AbstractValue Value = range(E);
   Bounds Known = 0;
-  if (Value.High < 8) // what holds for a number holds for all that are less
+  // A relation that holds for a value also holds for all smaller values.
+  if (Value.High < 8)
     Known = addOffset(S.cell(Zero, Column), std::max<Wide>(Value.High, -1));
   const QualType To = Vars.Pointers[Column]->getType();
   const Wide Count = S.Infos[Column].Capacity /
@@ -110,7 +111,7 @@ uint8_t Evaluator::relationOf(const Expr *E, unsigned Column) const {
       const int Row = Vars.rowAt(Sub);
       return Row < 0 ? Known : Known | S.cell(Row, Column);
     }
-    // What is not negative only becomes less where its type has no room for it.
+    // A conversion can only decrease a non-negative value.
     if ((Cast->getCastKind() == CK_IntegralCast ||
          Cast->getCastKind() == CK_NoOp) &&
         (range(Sub).Low >= 0 ||
@@ -169,7 +170,8 @@ uint8_t Evaluator::relationOf(const Expr *E, unsigned Column) const {
   }
   if (B->isAssignmentOp() || B->isComparisonOp() || B->isLogicalOp())
     return Known;
-  // (What was measured may have changed where the other operand was evaluated.)
+  // A side effect in one operand may change a string that the other one
+  // measured.
   const Bounds Mask = B->HasSideEffects(Context) ? BelowSize : All;
   const auto OfPart = [&](const Expr *Part) -> Bounds {
     return relationOf(Part, Column) & Mask;
@@ -212,7 +214,8 @@ uint8_t Evaluator::relationOf(const Expr *E, unsigned Column) const {
   }
 }
 
-/// What Index, or 0 if it is null, is for the value of Pointer.
+/// Returns the relations of \p Index to \p Pointer. A null \p Index stands for
+/// 0.
 uint8_t Evaluator::relationAt(const Expr *Pointer, const Expr *Index) const {
   Pointer = asPointer(Pointer, Context);
   const uint64_t Size = pointeeSizeOf(Pointer->getType(), Context);
@@ -220,12 +223,12 @@ uint8_t Evaluator::relationAt(const Expr *Pointer, const Expr *Index) const {
     return 0;
   const AbstractValue Where = range(Pointer);
   const AbstractValue By = Index ? range(Index) : AbstractValue{0, 0};
-  const PointerInfo Its = pointerInfo(Pointer);
-  const Wide Count = Its.Capacity / Size;
+  const PointerInfo Facts = pointerInfo(Pointer);
+  const Wide Count = Facts.Capacity / Size;
   Bounds Known = By.High < Count             ? BelowSize
                  : Count && By.High == Count ? AtMostSize
                                              : 0;
-  if ((Where.IsString || Its.isString()) && By.isNull() &&
+  if ((Where.IsString || Facts.isString()) && By.isNull() &&
       Pointer->getType()->getPointeeType()->isCharType())
     Known |= AtMostLength;
   const auto OfSum = [&](const Expr *From, const Expr *Offset) -> Bounds {
@@ -234,7 +237,7 @@ uint8_t Evaluator::relationAt(const Expr *Pointer, const Expr *Index) const {
       return 0;
     if (!Index)
       return relationAt(From, Offset);
-    // `to + n` and `size - n`
+    // The pointer is `p + n` and the index is `size - n`.
     if (const auto *Rest = dyn_cast<BinaryOperator>(stripValueCasts(Index));
         Rest && Rest->getOpcode() == BO_Sub && By.Low >= 0 &&
         range(Rest->getLHS()).Low >= range(Rest->getRHS()).High &&
@@ -278,7 +281,7 @@ uint8_t Evaluator::relationAt(const Expr *Pointer, const Expr *Index) const {
                    : Known | S.cell(Zero, Found->second);
   }
   if (const auto *Choice = dyn_cast<ConditionalOperator>(Pointer)) {
-    // (Null leads nowhere, which is another question.)
+    // Null is checked separately.
     const auto Of = [&](const Expr *E) -> Bounds {
       return range(E).isNull() ? All : relationAt(E, Index);
     };
@@ -292,7 +295,8 @@ uint8_t Evaluator::relationAt(const Expr *Pointer, const Expr *Index) const {
         Call->getNumArgs() > 1 && Call->getArg(1)->getType()->isIntegerType()
             ? range(Call->getArg(1))
             : AnyValue;
-    // (Some search by what the character is as a char.)
+    // Outside [1, 127] the argument may convert to the null character, and
+    // match the terminator.
     Known |= Found.leq({1, 127}) && !Vars.isCall(Pointer, Trait::ReturnsObject)
                  ? BelowLength
                  : AtMostLength;
@@ -338,7 +342,7 @@ bool Evaluator::isElement(const Expr *Pointer, const Expr *Index) const {
          implies(relationAt(Pointer, Index), BelowSize);
 }
 
-/// Whether LValue is an object that is alive, or a part of one.
+/// Returns true if \p LValue lies within a live object.
 bool Evaluator::isInBounds(const Expr *LValue) const {
   LValue = LValue->IgnoreParens();
   if (LValue->getType()->isRecordType() && Values.isClobbered(LValue))
@@ -367,7 +371,7 @@ bool Evaluator::isInBounds(const Expr *LValue) const {
     if (Vars.columnOf(Base) < 0)
       return false;
   }
-  // `(*__ctype_b_loc())[c]`
+  // glibc's <ctype.h> table: `(*__ctype_b_loc())[c]`.
   if (const auto *Table = dyn_cast<UnaryOperator>(Base->IgnoreParenImpCasts());
       Table && Table->getOpcode() == UO_Deref &&
       Vars.isCall(Table->getSubExpr()->IgnoreParenImpCasts(),

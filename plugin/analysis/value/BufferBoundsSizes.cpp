@@ -1,4 +1,4 @@
-//===- BufferBoundsSizes.cpp - What follows at a pointer, in numbers ------===//
+//===- BufferBoundsSizes.cpp - Capacities and string lengths --------------===//
 
 #include "analysis/value/Arguments.h"
 #include "analysis/value/BufferBoundsState.h"
@@ -8,7 +8,6 @@ using namespace clang;
 
 namespace transver::bounds {
 
-/// Left + Right, or as much as there is.
 static uint64_t saturatingAdd(uint64_t Left, uint64_t Right) {
   return Left > ~uint64_t(0) - Right ? ~uint64_t(0) : Left + Right;
 }
@@ -16,7 +15,8 @@ static uint64_t saturatingAdd(uint64_t Left, uint64_t Right) {
 BaseObject TrackedVars::baseOf(const VarDecl &V) const {
   if (V.hasLocalStorage())
     return {BaseObject::Local, V.getCanonicalDecl()};
-  // Another name of a variable may stand for it.
+  // A variable that is defined elsewhere, or has another symbol name, may alias
+  // other globals.
   const bool IsOther = V.hasDefinition(Context) == VarDecl::DeclarationOnly ||
                        V.hasAttr<AliasAttr>() || V.hasAttr<AsmLabelAttr>() ||
                        V.isWeak();
@@ -24,7 +24,7 @@ BaseObject TrackedVars::baseOf(const VarDecl &V) const {
           V.getCanonicalDecl()};
 }
 
-/// What the lvalue is a part of.
+/// Returns the object that contains \p LValue.
 BaseObject Evaluator::baseAt(const Expr *LValue) const {
   LValue = LValue->IgnoreParens();
   if (const auto *Member = dyn_cast<MemberExpr>(LValue))
@@ -57,13 +57,13 @@ PointerInfo advanced(const PointerInfo &From, const AbstractValue &By,
   return Result;
 }
 
-/// What a function of the library returns.
+/// Returns the facts about the pointer that a library call returns.
 PointerInfo Evaluator::infoOfCall(const CallExpr &Call) const {
   const FunctionDecl *F = libraryCallee(Call);
   const auto Bytes = [&](unsigned I) -> uint64_t {
-    const AbstractValue Its =
+    const AbstractValue Size =
         I < Call.getNumArgs() ? range(Call.getArg(I)) : AbstractValue{0, 0};
-    return std::clamp<Wide>(Its.Low, 0, 1 << 30);
+    return std::clamp<Wide>(Size.Low, 0, 1 << 30);
   };
   PointerInfo Result;
   if (!F)
@@ -92,7 +92,7 @@ PointerInfo Evaluator::infoOfCall(const CallExpr &Call) const {
 }
 
 PointerInfo Evaluator::pointerInfo(const Expr *Pointer) const {
-  // (What is named there is alive now.)
+  // The locals that the expression names are alive here.
   const AbstractValue Where = Values.evaluateArgument(Pointer, V);
   if (Where.isNull())
     return PointerInfo::null();
@@ -112,16 +112,16 @@ PointerInfo Evaluator::pointerInfo(const Expr *Pointer) const {
       case CK_LValueToRValue:
         return InfoOf(Sub);
       case CK_ArrayToPointerDecay: {
-        PointerInfo Its = InfoOf(Sub);
-        Its.Base = baseAt(Sub);
+        PointerInfo Facts = InfoOf(Sub);
+        Facts.Base = baseAt(Sub);
         if (const auto *String = dyn_cast<StringLiteral>(Sub->IgnoreParens());
             String && String->getCharByteWidth() == 1) {
           const uint64_t End = std::min<uint64_t>(String->getBytes().find('\0'),
                                                   String->getLength());
-          Its.Capacity = String->getLength() + 1;
-          Its.addTerminator(End, End);
+          Facts.Capacity = String->getLength() + 1;
+          Facts.addTerminator(End, End);
         }
-        return Its;
+        return Facts;
       }
       default:
         return {};
@@ -133,23 +133,24 @@ PointerInfo Evaluator::pointerInfo(const Expr *Pointer) const {
         if (const auto *Element = dyn_cast<ArraySubscriptExpr>(Sub))
           return advanced(pointerInfo(Element->getBase()),
                           range(Element->getIdx()), Size);
-        PointerInfo Its;
-        Its.Base = baseAt(Sub);
-        return Its;
+        PointerInfo Facts;
+        Facts.Base = baseAt(Sub);
+        return Facts;
       }
       if (!U->isIncrementDecrementOp())
         return {};
-      PointerInfo Its = InfoOf(Sub);
+      PointerInfo Facts = InfoOf(Sub);
       if (U->isPostfix() && U->isDecrementOp())
-        return advanced(Its, {1, 1}, Size);
-      if (U->isPostfix()) { // before it went on
-        Its.Capacity = Its.Capacity ? saturatingAdd(Its.Capacity, Size) : 0;
-        if (Its.isString()) {
-          Its.First += Size;
-          Its.Last += Size;
+        return advanced(Facts, {1, 1}, Size);
+      if (U->isPostfix()) { // Undo the increment.
+        Facts.Capacity =
+            Facts.Capacity ? saturatingAdd(Facts.Capacity, Size) : 0;
+        if (Facts.isString()) {
+          Facts.First += Size;
+          Facts.Last += Size;
         }
       }
-      return Its;
+      return Facts;
     }
     if (const auto *B = dyn_cast<BinaryOperator>(E)) {
       const Expr *L = B->getLHS(), *R = B->getRHS();
@@ -170,12 +171,13 @@ PointerInfo Evaluator::pointerInfo(const Expr *Pointer) const {
     return Call && !Values.isClobbered(Call) ? infoOfCall(*Call)
                                              : PointerInfo();
   };
-  PointerInfo Its = Evaluate(Pointer->IgnoreParens());
-  Its.Capacity = std::max(Its.Capacity, Where.Capacity);
-  return Its;
+  PointerInfo Facts = Evaluate(Pointer->IgnoreParens());
+  Facts.Capacity = std::max(Facts.Capacity, Where.Capacity);
+  return Facts;
 }
 
-/// Whether Size is `strlen(text) + 1`, where Text is that variable.
+/// Returns true if \p Size is `strlen(s) + n` with n >= 1, where \p String is
+/// the variable s.
 bool Evaluator::isStrlenPlusOne(const Expr *Size, const Expr *String) const {
   const auto *Sum = dyn_cast<BinaryOperator>(stripValueCasts(Size));
   if (!Sum || Sum->getOpcode() != BO_Add || range(Sum->getRHS()).Low < 1)
@@ -188,7 +190,8 @@ bool Evaluator::isStrlenPlusOne(const Expr *Size, const Expr *String) const {
              cast<CallExpr>(Length)->getArg(0)->IgnoreParenImpCasts()) == V;
 }
 
-/// How long the text may be that Call leaves at its first argument, if there is one then.
+/// Returns an upper bound of the length of the string that \p Call leaves in
+/// its first argument, or Extent::Unbounded.
 uint64_t Evaluator::lengthAfter(const CallExpr &Call) const {
   const FunctionDecl *F = libraryCallee(Call);
   constexpr uint64_t Unbounded = Extent::Unbounded;
@@ -209,12 +212,12 @@ uint64_t Evaluator::lengthAfter(const CallExpr &Call) const {
                ? 0
                : Unbounded;
   }
-  // (The third argument of vsprintf() has more.)
+  // The third argument of vsprintf() is a va_list, not a size.
   if (!From->getType()->isPointerType() || F->isVariadic() ||
       (Call.getNumArgs() > 2 && Limit == AnyValue))
     return Unbounded;
   uint64_t Length = pointerInfo(From).Last;
-  // (Of what is longer it is not known where the end is.)
+  // A bounded copy yields a string only if it includes the terminator.
   if (has(*F, Trait::CopiesPart) && Call.getNumArgs() > 2 &&
       isStrlenPlusOne(Call.getArg(2), From))
     return Length;
@@ -229,7 +232,8 @@ uint64_t Evaluator::lengthAfter(const CallExpr &Call) const {
   return saturatingAdd(Length, pointerInfo(Call.getArg(0)).Last);
 }
 
-/// The largest value that E, an integer, can have: also if it says how long a text is.
+/// Returns an upper bound of the integer \p E, using known string lengths for
+/// calls of strlen().
 Wide Evaluator::upperBound(const Expr *E) const {
   const Wide High = range(E).High;
   E = stripValueCasts(E);
@@ -241,8 +245,8 @@ Wide Evaluator::upperBound(const Expr *E) const {
   return std::min<Wide>(High, pointerInfo(cast<CallExpr>(E)->getArg(0)).Last);
 }
 
-/// Whether there is room for what Call copies from its second argument to its first, which
-/// lie apart.
+/// Returns true if \p Call copies its second argument to its first within the
+/// bounds of both, and the two do not overlap.
 bool Evaluator::isSafeCopy(const CallExpr &Call) const {
   const FunctionDecl *F = libraryCallee(Call);
   const bool IsPart = has(*F, Trait::CopiesPart);
@@ -262,7 +266,7 @@ bool Evaluator::isSafeCopy(const CallExpr &Call) const {
   if (Call.getNumArgs() < 3)
     return false;
   const Wide Size = upperBound(Call.getArg(2));
-  // (Of a text it reads no more than there is.)
+  // strncpy() does not read past the terminator.
   return isNonNegative(Call.getArg(2)) && Size <= Wide(To.Capacity) &&
          (Size <= Wide(From.Capacity) ||
           (F->getParamDecl(1)->getType()->getPointeeType()->isCharType() &&

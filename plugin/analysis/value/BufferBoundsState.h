@@ -1,8 +1,9 @@
-//===- BufferBoundsState.h - What is known at one place ---------*- C++ -*-===//
+//===- BufferBoundsState.h - State of buffer bounds -------------*- C++ -*-===//
 //
-// For the files of Extents only. A State has the statements of Extents.h as bits in a
-// table, whose rows and columns Followed gives to variables. Now says what expressions
-// are in a state, and a Step makes the next state of it.
+// Internal to the BufferBounds*.cpp files. A State stores the relations of
+// BufferBounds.h as bit sets in a table with one row per integer and one column
+// per pointer. TrackedVars maps variables to rows and columns, Evaluator
+// evaluates expressions in a state, and Transfer computes the successor state.
 //
 //===----------------------------------------------------------------------===//
 
@@ -13,35 +14,40 @@
 
 namespace transver::bounds {
 
-/// What x is for p, with what follows from it.
+/// A set of relations between an integer x and a pointer p. Each enumerator
+/// includes the bits of the relations that it implies, so join is bitwise and.
 using Bounds = uint8_t;
 enum : uint8_t {
   AtMostSize = 1,
   BelowSize = 2 | AtMostSize,
-  AtMostLengthPlusOne = 4 | AtMostSize, ///< an end is at x - 1 or behind
-  AtMostLength = 8 | AtMostLengthPlusOne | BelowSize, ///< at x or behind
-  BelowLength = 16 | AtMostLength,                    ///< behind x
-  All = 0xff ///< of a null pointer, which leads nowhere
+  AtMostLengthPlusOne = 4 | AtMostSize,               ///< x <= end(p) + 1
+  AtMostLength = 8 | AtMostLengthPlusOne | BelowSize, ///< x <= end(p)
+  BelowLength = 16 | AtMostLength,                    ///< x < end(p)
+  All = 0xff ///< Holds vacuously for a null pointer.
 };
-/// Flags of a pointer: what it leads to is never released; nobody writes there what
-/// is no end of a text; of an array: all before the end that is known has a value.
+/// The flags of a pointer.
+///   NeverFreed:     the pointee outlives the function.
+///   IsStableString: the pointee is a string whose terminator no write removes.
+///   IsInitialized:  all elements of the array up to the known terminator are
+///                   initialized.
 enum : uint8_t { NeverFreed = 1, IsStableString = 2, IsInitialized = 4 };
-/// Of a number: it is not negative, or more than 0.
+/// The sign of an integer.
 enum : uint8_t { IsNonNegative = 1, IsPositive = 2 | IsNonNegative };
-/// The rows before those of numbers.
+/// The first row of a column holds the pointer's flags, the second its
+/// relations to the constant 0. Integer variables follow.
 enum : unsigned { Flags, Zero, FirstNumber };
 
 inline bool implies(uint8_t X, uint8_t Wanted) {
   return (X & Wanted) == Wanted;
 }
 
-/// Of x + 1, if that is known of x.
+/// Given the relations \p X of x, returns those of x + 1.
 inline uint8_t plusOne(uint8_t X) {
   return (implies(X, BelowLength) ? AtMostLength : 0) |
          (implies(X, AtMostLength) ? AtMostLengthPlusOne : 0) |
          (implies(X, BelowSize) ? AtMostSize : 0);
 }
-/// Of x - 1, and of what is less than x.
+/// Given the relations \p X of x, returns those of any value less than x.
 inline uint8_t minusOne(uint8_t X) {
   return (implies(X, AtMostLength) ? BelowLength : 0) |
          (implies(X, AtMostLengthPlusOne) ? AtMostLength : 0) |
@@ -58,15 +64,15 @@ inline uint8_t addOffset(uint8_t X, Wide By) {
   return X;
 }
 
-/// What a pointer leads into. What a function made or named itself is apart from all
-/// that was there before it began, and from what something else is.
+/// The object that a pointer points into. An object that the current call
+/// created is disjoint from all objects that existed before the call.
 struct BaseObject {
   enum Kind : uint8_t {
-    Null, ///< of a null pointer
+    Null, ///< The pointer is null.
     Any,
-    Preexisting, ///< what a parameter leads to
-    Static,      ///< a variable or text that is there all the time
-    Local ///< a variable of this call, or what an expression allocates in it
+    Preexisting, ///< An unidentified object that is older than this call.
+    Static,      ///< A global variable or a string literal.
+    Local        ///< A local variable or an allocation of this call.
   };
   Kind K = Any;
   const void *Id = nullptr;
@@ -79,8 +85,8 @@ struct BaseObject {
   }
 };
 
-/// A pointer in numbers: Room bytes follow at least, and an end of a text is at First,
-/// at Last or between them.
+/// Numeric facts about a pointer: at least Capacity bytes are accessible, and
+/// there is a null terminator at some byte offset in [First, Last].
 struct PointerInfo {
   uint64_t Capacity = 0, First = 0, Last = Extent::Unbounded;
   BaseObject Base;
@@ -100,7 +106,7 @@ struct PointerInfo {
     return {std::min(Capacity, O.Capacity), std::min(First, O.First),
             std::max(Last, O.Last), Base == O.Base ? Base : BaseObject()};
   }
-  /// There is an end at a place from From to To.
+  /// Adds the fact that there is a terminator at an offset in [From, To].
   void addTerminator(uint64_t From, uint64_t To) {
     if (To < Last) {
       First = From;
@@ -115,9 +121,10 @@ struct PointerInfo {
 
 struct State {
   unsigned Rows;
-  /// By pointers: for each its flags, 0, and each number; and the signs of numbers.
+  /// The table, column by column. An extra last column holds the signs of the
+  /// integers.
   std::vector<Bounds> Relations;
-  std::vector<PointerInfo> Infos; ///< of each pointer
+  std::vector<PointerInfo> Infos; ///< Indexed by column.
 
   Bounds &cell(unsigned Row, unsigned Column) {
     return Relations[Column * Rows + Row];
@@ -125,14 +132,15 @@ struct State {
   Bounds cell(unsigned Row, unsigned Column) const {
     return Relations[Column * Rows + Row];
   }
-  /// Nothing is known of that pointer.
+  /// Forgets all facts about the pointer in \p Column.
   void clear(unsigned Column) {
     std::fill_n(Relations.begin() + Column * Rows, Rows, 0);
     Infos[Column] = {};
   }
 };
 
-/// The variables of a function that are followed: pointers are columns, numbers rows.
+/// The tracked variables of a function. Pointers are columns; integers are
+/// rows.
 class TrackedVars {
 public:
   TrackedVars(const CFA &C, clang::ASTContext &Context,
@@ -141,22 +149,27 @@ public:
   clang::ASTContext &Context;
   const IntervalTransfer &Values;
   const MemoryRules &Rules;
-  std::vector<const clang::VarDecl *> Pointers; ///< with arrays of characters
+  /// Includes local character arrays.
+  std::vector<const clang::VarDecl *> Pointers;
   llvm::DenseMap<const clang::VarDecl *, unsigned> ColumnOf, RowOf;
   unsigned Rows = FirstNumber;
-  llvm::DenseSet<const void *> Private; ///< arrays to which no pointer leads
-  llvm::DenseSet<const clang::VarDecl *> Outermost; ///< that live until the end
-  bool HasVariableLength = false;                   ///< some array
+  llvm::DenseSet<const void *> Private; ///< Arrays that no pointer aliases.
+  /// Locals that live until the function returns.
+  llvm::DenseSet<const clang::VarDecl *> Outermost;
+  /// The function declares a variable-length array.
+  bool HasVariableLength = false;
 
-  /// The variable whose value the lvalue E, which was read, still has.
+  /// Returns the variable that the lvalue \p E names, or null if there is none
+  /// or it has been clobbered since it was read.
   const clang::VarDecl *variableAt(const clang::Expr *E) const {
     return Values.isClobbered(E) ? nullptr : namedVariable(E);
   }
-  /// Whether E is a call of such a function whose result is still right.
+  /// Returns true if \p E calls a library function with the trait \p T and its
+  /// result has not been invalidated.
   bool isCall(const clang::Expr *E, Trait T) const {
     return !Values.isClobbered(E) && isCallOf(E, T);
   }
-  // -1: it has none.
+  // These return -1 for a variable that is not tracked.
   int columnOf(const clang::Expr *Pointer) const;
   int rowOf(const clang::VarDecl *V) const;
   int rowAt(const clang::Expr *E) const { return rowOf(variableAt(E)); }
@@ -166,13 +179,15 @@ public:
   bool isOverflowUndefined(clang::QualType T) const;
   bool mayWrap(clang::QualType T, const AbstractValue &Before, Wide By) const;
   void declare(unsigned Column, State &S) const;
-  void setPointerInfo(unsigned Column, PointerInfo Its, State &S) const;
+  void setPointerInfo(unsigned Column, PointerInfo Facts, State &S) const;
 };
 
-/// A state with the values there: what expressions are in it.
+/// Evaluates expressions in a State and the interval state of the same
+/// location.
 class Evaluator {
 public:
-  /// IsArgument: to a function, which ends before the caller's variables do.
+  /// \p IsArgument means that the values are passed to a call, during which the
+  /// caller's local variables stay alive.
   Evaluator(const TrackedVars &Vars, const State &S, const ValueState &V,
             bool IsArgument = false)
       : Vars(Vars), S(S), V(V), IsArgument(IsArgument) {}
@@ -185,9 +200,9 @@ public:
     return IsArgument ? Values.evaluateArgument(E, V) : Values.valueOf(E, V);
   }
 
-  // ExtentsValues.cpp: what expressions are for a pointer.
+  // Relations between integers and pointers (BufferBoundsRelations.cpp).
   const clang::Expr *stripValueCasts(const clang::Expr *E) const;
-  /// Whether E is not negative, if no signed operation before it overflows.
+  /// Returns true if \p E is not negative, assuming no earlier signed overflow.
   bool isNonNegative(const clang::Expr *E) const;
   uint8_t signOf(const clang::Expr *E) const;
   Bounds relationOf(const clang::Expr *E, unsigned Column) const;
@@ -195,7 +210,7 @@ public:
   Bounds flagsOf(const clang::Expr *Pointer) const;
   bool isInBounds(const clang::Expr *LValue) const;
 
-  // ExtentsNumbers.cpp: what follows at a pointer, in numbers.
+  // Numeric bounds (BufferBoundsSizes.cpp).
   BaseObject baseAt(const clang::Expr *LValue) const;
   PointerInfo pointerInfo(const clang::Expr *Pointer) const;
   Wide upperBound(const clang::Expr *Number) const;
@@ -213,14 +228,15 @@ private:
   const IntervalTransfer &Values = Vars.Values;
 };
 
-/// From, the value of a pointer, moved by as many objects of Size bytes as By says.
+/// Returns the facts about the pointer \p From after it is advanced by \p By
+/// elements of \p Size bytes.
 PointerInfo advanced(const PointerInfo &From, const AbstractValue &By,
                      uint64_t Size);
 
-/// What an operation or a condition changes (ExtentsSteps.cpp, ExtentsCalls.cpp).
+/// The transfer functions (BufferBoundsTransfer.cpp, BufferBoundsCalls.cpp).
 class Transfer {
 public:
-  /// To is a copy of N's state.
+  /// \p To must be a copy of the state of \p N. It becomes the successor state.
   Transfer(const Evaluator &N, State &To) : N(N), To(To) {}
 
   void apply(const Edge &E);

@@ -1,4 +1,4 @@
-//===- BufferBoundsTransfer.cpp - What operations change of it ------------===//
+//===- BufferBoundsTransfer.cpp - Buffer bounds transfer functions --------===//
 
 #include "Compat.h"
 #include "analysis/value/Arguments.h"
@@ -8,8 +8,8 @@ using namespace clang;
 
 namespace transver::bounds {
 
-/// Whether E names an array, or takes the address of a variable, that ends before the
-/// function does.
+/// Returns true if \p E may refer to the storage of a local whose lifetime ends
+/// before the function returns.
 bool TrackedVars::mentionsInnerScope(const Stmt *E) const {
   const auto IsInner = [&](const VarDecl *V) {
     return V && V->hasLocalStorage() && !Outermost.count(V) &&
@@ -41,7 +41,9 @@ void Transfer::setNumber(unsigned Row, const Expr *Value) {
   To.cell(Row, Vars.Pointers.size()) = Value ? N.signOf(Value) : 0;
 }
 
-/// Adds what the numbers are for a new block of Bytes for objects of Size bytes.
+/// Relates the integers in the expression \p Bytes to the pointer in \p Column,
+/// which points to a new allocation of that many bytes. \p Size is the size of
+/// an element.
 void Transfer::allocate(unsigned Column, const Expr *Bytes, uint64_t Size) {
   const Expr *E = N.stripValueCasts(Bytes);
   const AbstractValue Count = N.range(Bytes);
@@ -49,14 +51,15 @@ void Transfer::allocate(unsigned Column, const Expr *Bytes, uint64_t Size) {
     To.cell(Zero, Column) |= BelowSize;
   const auto *B = dyn_cast<BinaryOperator>(E);
   if (Size > 1) {
-    // `n * sizeof *p`, if that fits
+    // `n * sizeof *p`, if the product does not overflow.
     if (!B || B->getOpcode() != BO_Mul)
       return;
     for (auto [Factor, Other] : {std::make_pair(B->getLHS(), B->getRHS()),
                                  std::make_pair(B->getRHS(), B->getLHS())}) {
-      const AbstractValue Its = N.range(Other), Number = N.range(Factor);
-      if (Its.Low == Its.High && Its.Low >= Wide(Size) && Number.Low >= 0 &&
-          Number.High * Its.Low <= Values.rangeOf(B->getType()).High)
+      const AbstractValue Scale = N.range(Other), Number = N.range(Factor);
+      if (Scale.Low == Scale.High && Scale.Low >= Wide(Size) &&
+          Number.Low >= 0 &&
+          Number.High * Scale.Low <= Values.rangeOf(B->getType()).High)
         allocate(Column, Factor, 1);
     }
     return;
@@ -78,19 +81,21 @@ void Transfer::allocate(unsigned Column, const Expr *Bytes, uint64_t Size) {
   }
 }
 
-/// Whether Pointer leads to characters, or is an array of them. (What is written as
-/// something else may be over the end of what is read as a text.)
+/// Returns true if \p Pointer is a character pointer or array. Terminators are
+/// not tracked for other types, because writes of those types do not invalidate
+/// them.
 static bool mayHoldString(const VarDecl &Pointer) {
   const QualType T = Pointer.getType();
   return !T->isPointerType() || T->getPointeeType()->isCharType();
 }
-void TrackedVars::setPointerInfo(unsigned Column, PointerInfo Its,
+void TrackedVars::setPointerInfo(unsigned Column, PointerInfo Facts,
                                  State &S) const {
   if (!mayHoldString(*Pointers[Column]))
-    Its.forgetTerminator();
-  S.Infos[Column] = Its;
+    Facts.forgetTerminator();
+  S.Infos[Column] = Facts;
 }
-/// A text ends there, behind Last characters at most; or, if that is Unbounded, somewhere.
+/// Adds the fact that the pointer in \p Column points to a string of at most \p
+/// Last characters. \p Last may be Extent::Unbounded.
 void Transfer::addTerminator(unsigned Column, uint64_t Last) {
   if (!mayHoldString(*Vars.Pointers[Column]))
     return;
@@ -98,7 +103,7 @@ void Transfer::addTerminator(unsigned Column, uint64_t Last) {
   To.Infos[Column].addTerminator(0, Last);
 }
 
-/// The array of characters of that column begins.
+/// Starts the lifetime of the character array in \p Column.
 void TrackedVars::declare(unsigned Column, State &S) const {
   S.clear(Column);
   S.cell(Zero, Column) = BelowSize;
@@ -128,7 +133,8 @@ void Transfer::setPointer(unsigned Column, const Expr *Value) {
     const bool IsNew = F && (externalOf(*F) == External::Allocates ||
                              externalOf(*F) == External::Resizes);
     if (F && (IsNew || has(*F, Trait::SizedBy1))) {
-      if (!IsNew && Vars.HasVariableLength) // with which it may end
+      // Leaving the array's scope may free alloca() memory.
+      if (!IsNew && Vars.HasVariableLength)
         return;
       Vars.setPointerInfo(Column, N.pointerInfo(Call), To);
       for (auto [By, Argument] :
@@ -137,7 +143,7 @@ void Transfer::setPointer(unsigned Column, const Expr *Value) {
           allocate(Column, Call->getArg(Argument), Size);
       if (has(*F, Trait::SizedByBoth) && Call->getNumArgs() > 1)
         for (unsigned Argument : {0, 1}) {
-          // (If the product does not fit, the result is null.)
+          // If the product overflows, the result is null.
           const AbstractValue Each = N.range(Call->getArg(1 - Argument));
           if (Each.Low > 0)
             allocate(Column, Call->getArg(Argument),
@@ -145,7 +151,7 @@ void Transfer::setPointer(unsigned Column, const Expr *Value) {
         }
       if (To.Infos[Column].isString() || has(*F, Trait::HandsOutText))
         addTerminator(Column, Extent::Unbounded);
-      if (!IsNew) // until the function returns
+      if (!IsNew) // alloca() memory lives until the function returns.
         To.cell(Flags, Column) = NeverFreed;
       return;
     }
@@ -163,8 +169,8 @@ void Transfer::setPointer(unsigned Column, const Expr *Value) {
       To.cell(Row, Column) = N.S.cell(Row, Same);
 }
 
-/// Whether a variable of type T that holds Before may become more when By is taken away:
-/// without a sign, and where an int does not fit.
+/// Returns true if subtracting \p By from a value \p Before of type \p T may
+/// wrap around. Only unsigned types and types narrower than int wrap.
 bool TrackedVars::mayWrap(QualType T, const AbstractValue &Before,
                           Wide By) const {
   return Before.Low - By < Values.rangeOf(T).Low &&
@@ -172,9 +178,9 @@ bool TrackedVars::mayWrap(QualType T, const AbstractValue &Before,
            Context.getIntWidth(T) >= Context.getIntWidth(Context.IntTy));
 }
 
-/// The numbers Less and More compare so.
+/// Assumes `Less <= More`, or `Less < More` if \p Strictly is true.
 void Transfer::assumeLess(const Expr *Less, const Expr *More, bool Strictly) {
-  Wide Added = 0; ///< Less is so much more than the variable
+  Wide Added = 0; ///< Less equals the variable plus Added.
   int Row = -1;
   for (;;) {
     Less = Less->IgnoreParens();
@@ -184,7 +190,8 @@ void Transfer::assumeLess(const Expr *Less, const Expr *More, bool Strictly) {
         Row = Vars.rowAt(Sub);
         break;
       }
-      // (What is negative becomes more where there is no sign.)
+      // Converting a negative value to unsigned only increases it, which is
+      // sound here.
       if ((Cast->getCastKind() != CK_IntegralCast &&
            Cast->getCastKind() != CK_NoOp) ||
           (!N.range(Sub).leq(Values.rangeOf(Less->getType())) &&
@@ -209,7 +216,7 @@ void Transfer::assumeLess(const Expr *Less, const Expr *More, bool Strictly) {
       }
       const AbstractValue By = N.range(B->getRHS()),
                           From = N.range(B->getLHS());
-      // `i * i`, which is no less than i
+      // `i * i` is not less than i.
       if (const VarDecl *V =
               Vars.variableAt(B->getLHS()->IgnoreParenImpCasts());
           B->getOpcode() == BO_Mul && V &&
@@ -247,7 +254,7 @@ static bool mentions(const Stmt &S, const VarDecl *V) {
          });
 }
 
-/// The value of Character, which was read from somewhere, is not 0.
+/// Assumes that \p Character, a value loaded from memory, is not zero.
 void Transfer::assumeNotTerminator(const Expr *Character) {
   const Expr *E = Character->IgnoreParens();
   if (const auto *Cast = dyn_cast<CastExpr>(E)) {
@@ -259,13 +266,14 @@ void Transfer::assumeNotTerminator(const Expr *Character) {
       return;
     E = Cast->getSubExpr()->IgnoreParens();
   } else if (const auto *B = dyn_cast<BinaryOperator>(E)) {
-    // (`i = s[i]` is another element now.)
+    // After `i = s[i]`, the subscript denotes a different element.
     if (B->getOpcode() == BO_Comma ||
         (B->getOpcode() == BO_Assign &&
          !mentions(*B->getRHS(), namedVariable(B->getLHS()))))
       return assumeNotTerminator(B->getRHS());
-    // `(*__ctype_b_loc())[c] & mask`: the end of a text is a control character, which
-    // is the bit 2, and nothing else.
+    // glibc's <ctype.h> macros expand to `(*__ctype_b_loc())[c] & mask`. The
+    // null character belongs only to the class of control characters, whose
+    // mask is 2.
     if (B->getOpcode() != BO_And)
       return;
     const AbstractValue Mask = N.range(B->getRHS());
@@ -295,7 +303,8 @@ void Transfer::assumeNotTerminator(const Expr *Character) {
   if (!Pointer)
     return;
   Pointer = asPointer(Pointer, Context);
-  // Where a number or a pointer has gone on since, its end is one nearer.
+  // If the index or pointer was incremented after the load, the new fact is
+  // weaker by one.
   const auto Learn = [](Bounds &Known, bool WasIncremented) {
     if (WasIncremented ? implies(Known, AtMostLengthPlusOne)
                        : implies(Known, AtMostLength))
@@ -321,8 +330,8 @@ void Transfer::assumeNotTerminator(const Expr *Character) {
     Learn(To.cell(Zero, Found->second), U->isPostfix());
 }
 
-/// Pointer is not null: if a function gave it that had a line for its argument, there
-/// is one.
+/// Assumes that \p Pointer is not null. If it is the result of fgets() or a
+/// similar function, the buffer then holds a string.
 void Transfer::assumeNonNull(const Expr *Pointer) {
   const Expr *E = Pointer->IgnoreParenCasts();
   if (const auto *B = dyn_cast<BinaryOperator>(E);
@@ -394,8 +403,9 @@ void Transfer::assume(const Expr *E, bool Truth) {
     assumeNotTerminator(R);
 }
 
-/// Something is written there over what may be the end of a text. KeepsTerminator: there is
-/// one behind it.
+/// Invalidates the terminator facts of all pointers that may point into \p
+/// Where. \p KeepsTerminator means that the write is known to precede a
+/// terminator.
 void Transfer::overwrite(const BaseObject &Where, bool KeepsTerminator) {
   const bool IsPrivate =
       Where.K == BaseObject::Local && Vars.Private.count(Where.Id);
@@ -414,7 +424,7 @@ void Transfer::overwrite(const BaseObject &Where, bool KeepsTerminator) {
   }
 }
 
-/// Some block may be released.
+/// Invalidates the facts about all pointers whose pointee may be freed.
 void Transfer::release() {
   for (unsigned Column = 0; Column < Vars.Pointers.size(); ++Column)
     if (Vars.Pointers[Column]->getType()->isPointerType() &&
@@ -422,7 +432,8 @@ void Transfer::release() {
       To.clear(Column);
 }
 
-/// LValue, which is no variable that is followed, gets Value; null: anything.
+/// Applies a store of \p Value to \p LValue, which is not a tracked variable. A
+/// null \p Value stands for an unknown one.
 void Transfer::store(const Expr *LValue, const Expr *Value) {
   LValue = LValue->IgnoreParens();
   const QualType T = LValue->getType();
@@ -446,7 +457,8 @@ void Transfer::store(const Expr *LValue, const Expr *Value) {
   if (!IsTerminator || Column < 0 || !implies(Where, BelowSize) ||
       (Index && !N.isNonNegative(Index)))
     return;
-  if (!implies(Where, AtMostLength)) // behind what has a value, perhaps
+  // Uninitialized elements may precede the new terminator.
+  if (!implies(Where, AtMostLength))
     To.cell(Flags, Column) &= ~IsInitialized;
   To.cell(Zero, Column) |= AtMostLength;
   const AbstractValue By = Index ? N.range(Index) : AbstractValue{0, 0};
@@ -462,7 +474,8 @@ void Transfer::apply(const Edge &E) {
   switch (Op.K) {
   case Operation::Kind::Declare: {
     const VarDecl *V = Op.Var->getCanonicalDecl();
-    if (!V->getType()->isScalarType()) // where control may have come before
+    // The declaration may be executed again, in a loop.
+    if (!V->getType()->isScalarType())
       overwrite(Vars.baseOf(*V));
     const Expr *Init = Op.Var->getInit();
     if (const int Row = Vars.rowOf(V); Row >= 0)
@@ -525,19 +538,20 @@ void Transfer::apply(const Edge &E) {
     const AbstractValue Before = Values.evaluateLoad(LValue, N.V);
     const auto *Compound = dyn_cast_or_null<CompoundAssignOperator>(B);
     for (unsigned Column = 0; Column < Vars.Pointers.size(); ++Column) {
-      Bounds &Its = To.cell(Row, Column);
+      Bounds &Facts = To.cell(Row, Column);
       if (K == BO_Add && By.Low == By.High && By.Low >= 0)
-        Its = addOffset(Its, By.Low);
+        Facts = addOffset(Facts, By.Low);
       else if (K == BO_Sub && By.Low >= 0 &&
                !Vars.mayWrap(V->getType(), Before, By.High) &&
                !(Compound && Vars.mayWrap(Compound->getComputationResultType(),
                                           Before, By.High)))
-        Its |= By.Low > 0 ? minusOne(Its) : 0;
+        Facts |= By.Low > 0 ? minusOne(Facts) : 0;
       else if (!((K == BO_Div || K == BO_Shr) && Before.Low >= 0 &&
                  By.Low >= (K == BO_Div ? 1 : 0)))
-        Its = 0;
+        Facts = 0;
     }
-    // An int that is counted up overflows before it is negative.
+    // An increasing signed integer cannot become negative without undefined
+    // behavior.
     Bounds &Sign = To.cell(Row, Vars.Pointers.size());
     if (K != BO_Add || By.Low < 0 || !Vars.isOverflowUndefined(V->getType()) ||
         (Compound &&
@@ -559,7 +573,7 @@ void Transfer::apply(const Edge &E) {
   const unsigned Column = Found->second;
   const AbstractValue By = B ? N.range(B->getRHS()) : AbstractValue{1, 1};
   const bool Advances = B ? B->getOpcode() == BO_AddAssign : U->isIncrementOp();
-  const Bounds Its = N.S.cell(Flags, Column);
+  const Bounds Facts = N.S.cell(Flags, Column);
   if (!Advances || By.Low < 0 || Values.evaluateLoad(LValue, N.V).Low <= 0)
     return To.clear(Column);
   To.Infos[Column] =
@@ -573,7 +587,7 @@ void Transfer::apply(const Edge &E) {
   const PointerInfo Rest = To.Infos[Column];
   To.clear(Column);
   To.Infos[Column] = Rest;
-  To.cell(Flags, Column) = Its;
+  To.cell(Flags, Column) = Facts;
   To.cell(Zero, Column) = Where;
 }
 

@@ -1,4 +1,4 @@
-//===- ClobberedOperands.cpp - Operands that later ones change ------------===//
+//===- ClobberedOperands.cpp - Operands changed by later operands ---------===//
 
 #include "analysis/value/ClobberedOperands.h"
 #include "cfa/EvaluationOrder.h"
@@ -12,11 +12,11 @@ using namespace clang;
 namespace transver {
 namespace {
 
-/// What an expression may change.
+/// The possible side effects of an expression.
 struct Modifications {
   llvm::SmallVector<const VarDecl *, 2> Variables;
-  bool Memory = false;   ///< what pointers lead to
-  bool Releases = false; ///< some of it
+  bool Memory = false;   ///< It may write memory other than local scalars.
+  bool Releases = false; ///< It may free memory.
 
   bool empty() const { return Variables.empty() && !Memory; }
   void add(const Modifications &O) {
@@ -36,8 +36,9 @@ class ClobberFinder {
 public:
   explicit ClobberFinder(const MemoryRules *Rules) : Rules(Rules) {}
 
-  /// Finds what is outdated in S, and says what S changes; of statements only if they
-  /// are a part of an expression.
+  /// Marks the clobbered operands in \p S and returns the side effects of \p S.
+  /// A statement's side effects are collected only inside a statement
+  /// expression.
   Modifications visit(const Stmt *S) {
     Modifications All;
     llvm::SmallVector<std::pair<const Stmt *, Modifications>, 4> Operands;
@@ -89,15 +90,17 @@ private:
                   Kind != External::Fresh && Kind != External::Allocates;
   }
 
-  /// (A call may write to each variable of file scope.)
+  /// A write to memory, such as a call, may change any global.
   static bool isChanged(const VarDecl *V, const Modifications &By) {
     return V && (llvm::is_contained(By.Variables, V) ||
                  (By.Memory && V->hasGlobalStorage()));
   }
 
-  /// By is changed after S was evaluated.
+  /// Marks the subexpressions of \p S that the later side effects \p By
+  /// clobber.
   void mark(const Stmt *S, const Modifications &By) {
-    // (Once is enough, but for other variables.)
+    // Plain memory writes always mark the same nodes, so visit each node only
+    // once for them.
     if (By.Variables.empty() && !By.Releases &&
         !MarkedForMemory.insert(S).second)
       return;
@@ -118,7 +121,7 @@ private:
 
   const MemoryRules *Rules;
   llvm::DenseSet<const Stmt *>
-      MarkedForMemory; ///< where By.Memory has been seen
+      MarkedForMemory; ///< Nodes already marked for By.Memory.
   unsigned IsInExpression = 0;
 };
 

@@ -1,13 +1,15 @@
-//===- ClobberedOperands.h - Operands that later ones change ----*- C++ -*-===//
+//===- ClobberedOperands.h - Operands changed by later ones -----*- C++ -*-===//
 //
-// What is known of variables and memory is known for a place of the program: where
-// an operation happens, its operands have been evaluated. Mostly they are then what
-// they were, but not always:
+// The value analyses evaluate an operation's operands in the state just before
+// the operation, when all operands have had their side effects. That is wrong
+// for an operand whose inputs a later operand changes:
 //
-//     f(n, read(&n))      strlen(s) + (s[0] = 0)      *p = (free(p), other)
+//      f(n, read(&n))      strlen(s) + (s[0] = 0)      *p = (free(p), other)
 //
-// Here `n`, the length of `s` and the object `*p` were evaluated first, and are
-// something else by now. Nothing may be concluded from them, nor for them.
+// Here `n`, `strlen(s)` and `*p` are clobbered: the state no longer describes
+// the values that they had. The analyses must neither derive facts from such
+// operands nor prove anything about them. This syntactic pass over-approximates
+// the set of clobbered operands.
 //
 //===----------------------------------------------------------------------===//
 
@@ -18,9 +20,10 @@
 
 namespace transver {
 
-/// In Body, by what an operation finds changed: names of variables, elements, members and
-/// what pointers lead to, calls whose result depends on memory; of structures, those that
-/// may be released. Rules may be null: then these are of no interest.
+/// Returns the clobbered expressions in \p Body: variable references, memory
+/// accesses and calls. An expression of struct type counts only if its object
+/// may have been freed. If \p Rules is null, every function of the program is
+/// assumed to free memory.
 llvm::DenseSet<const clang::Expr *>
 findClobberedOperands(const clang::Stmt &Body, const MemoryRules *Rules);
 

@@ -94,8 +94,8 @@ FunctionIntervals::FunctionIntervals(const FunctionDecl &F,
   dataflow::narrow(*C, *this, States, /*Passes=*/2);
 }
 
-/// Assigns a slot to each variable that can be tracked, and returns the state at
-/// the function's entry.
+/// Assigns a slot to each variable that can be tracked, and returns the state
+/// at the function's entry.
 ValueState FunctionIntervals::trackVariables(const Scanner &Body) {
   llvm::SetVector<const VarDecl *> Escaping;
   addressesTakenIn(F.getBody(), Escaping);
@@ -148,8 +148,8 @@ bool FunctionIntervals::join(State &Into, const State &From) const {
 
 bool FunctionIntervals::widen(State &Into, const State &From,
                               const dataflow::MergePoint &At) const {
-  // Other locations widen too, but late: a cycle may have no loop head if one of
-  // its conditions is constant.
+  // Other locations widen too, but late: a cycle may have no loop head if one
+  // of its conditions is constant.
   constexpr unsigned LoopHeadDelay = 2, OtherDelay = 60,
                      MaxThresholdVisits = 100;
   if (At.Visits <= (At.IsLoopHead ? LoopHeadDelay : OtherDelay))
@@ -272,8 +272,8 @@ llvm::DenseSet<const Stmt *> FunctionIntervals::findInputLoops() const {
   return loopsTakingInput(*F.getBody(), Context, Local);
 }
 
-/// Returns true if \p Call calls a library model whose parameter \p I has the type
-/// `const char *`.
+/// Returns true if \p Call calls a library model whose parameter \p I has the
+/// type `const char *`.
 static bool isModelStringParameter(const CallExpr &Call, unsigned I) {
   const FunctionDecl *F = Call.getDirectCallee(), *Body = nullptr;
   if (!F || !F->hasBody(Body) || !isModelCode(*Body) || I >= F->getNumParams())

@@ -34,8 +34,8 @@ using GlobalIntervals = llvm::DenseMap<const clang::VarDecl *, AbstractValue>;
 
 class FunctionIntervals {
 public:
-  /// Analyzes \p F. All arguments must outlive this object. \p Memory may be null
-  /// unless record() is called.
+  /// Analyzes \p F. All arguments must outlive this object. \p Memory may be
+  /// null unless record() is called.
   FunctionIntervals(const clang::FunctionDecl &F, const GlobalValues &Globals,
                     const ReturnedValues &Returned, const CallContext &Caller,
                     const MemoryRules *Memory);
@@ -52,8 +52,8 @@ public:
       const clang::CallExpr &, llvm::ArrayRef<AbstractValue>, PassedBounds)>;
 
   /// Runs the buffer bounds analysis and adds the results of both analyses to
-  /// \p Known. Calls \p OnCall with the arguments of each reachable call, except
-  /// for library calls that are proved safe.
+  /// \p Known. Calls \p OnCall with the arguments of each reachable call,
+  /// except for library calls that are proved safe.
   void record(KnownValues &Known, CallHandler OnCall,
               const ValueDumps &Dumps) const;
 

@@ -252,8 +252,8 @@ void UnitIntervals::inferGlobalInvariants() {
   }
 }
 
-/// Accounts for the arguments that the system passes to `main`, and that qsort()
-/// and similar functions pass to a comparator.
+/// Accounts for the arguments that the system passes to `main`, and that
+/// qsort() and similar functions pass to a comparator.
 void UnitIntervals::addExternalCalls(const FunctionDecl &F,
                                      CallContext &Caller) const {
   if (Scan.EscapedFunctions.count(F.getCanonicalDecl()))
@@ -292,8 +292,8 @@ void UnitIntervals::recordFunctions(ArrayRef<const FunctionDecl *> Order,
         llvm::all_of(callersOf(*F),
                      [&](const FunctionDecl *G) { return G && Done.count(G); });
     const auto Called = Calls.find(Canonical);
-    // This includes a library model all of whose calls are proved safe: its checks
-    // cannot fail.
+    // This includes a library model all of whose calls are proved safe: its
+    // checks cannot fail.
     if (SawAllCalls && Called == Calls.end() && F != Sample &&
         !Scan.HasAssembly) {
       const std::unique_ptr<CFA> C = CFA::build(*F, Context);

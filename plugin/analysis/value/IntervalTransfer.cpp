@@ -1,4 +1,4 @@
-//===- IntervalTransfer.cpp - The values that expressions can have --------===//
+//===- IntervalTransfer.cpp - Interval evaluation of expressions ----------===//
 
 #include "analysis/value/IntervalTransfer.h"
 #include "Compat.h"
@@ -38,7 +38,8 @@ static bool isLibraryVariable(const VarDecl &V, StringRef Name) {
 bool isOptarg(const VarDecl &V) { return isLibraryVariable(V, "optarg"); }
 bool isOptind(const VarDecl &V) { return isLibraryVariable(V, "optind"); }
 
-/// Whether getopt() has found a word for the option Letter, as its Call says.
+/// Returns true if the option string of the getopt() call \p Call requires an
+/// argument for \p Letter.
 static bool takesArgument(const Expr *Call, Wide Letter) {
   const auto *Letters =
       dyn_cast<StringLiteral>(cast<CallExpr>(Call->IgnoreParenImpCasts())
@@ -52,7 +53,7 @@ static bool takesArgument(const Expr *Call, Wide Letter) {
 }
 
 bool onlyBorrows(const CallExpr &Call) {
-  // (What it returns may lead there; whom it calls may remember.)
+  // A returned pointer may alias an argument, and a callback may retain one.
   return (isCallOf(&Call, Trait::Forgets) || isGetlineCall(&Call)) &&
          !Call.getType()->isPointerType() &&
          llvm::none_of(Call.arguments(), [](const Expr *Argument) {
@@ -111,8 +112,8 @@ bool GlobalValues::isBoundedOptind(const Expr *E) const {
   return V && isOptind(*V);
 }
 
-/// Adds to All the numbers, or the pointers, that a constant with the initialiser
-/// Init has; false if they are not known.
+/// Joins the integers in the initializer \p Init, or its pointers if \p
+/// WantPointers is true, into \p All. Returns false if some are unknown.
 static bool joinInitializer(const IntervalTransfer &Values, const Expr *Init,
                             bool WantPointers,
                             std::optional<AbstractValue> &All) {
@@ -158,7 +159,7 @@ static bool joinInitializer(const IntervalTransfer &Values, const Expr *Init,
 AbstractValue IntervalTransfer::evaluateLoad(const Expr *E,
                                              const ValueState &S) const {
   const int Slot = valueSlotOf(E);
-  if (Slot >= 0) // (The initialiser of a constant has no state.)
+  if (Slot >= 0) // Static initializers are evaluated in an empty state.
     return S.empty() ? rangeOf(E->getType()) : S[Slot];
   if (const Expr *Index = Arguments.indexOf(E)) {
     const AbstractValue At = valueOf(Index, S);
@@ -196,7 +197,8 @@ AbstractValue IntervalTransfer::evaluateLoad(const Expr *E,
       if (!joinInitializer(*this, Init, WantPointers, Contents))
         Contents.reset();
     }
-    if (Contents) // (The others that it names have come in meanwhile.)
+    // Look the key up again: the recursion may have grown the map.
+    if (Contents)
       Tables[Key] = *Contents;
   }
   const AbstractValue Known = Tables.lookup(Key);
@@ -262,7 +264,7 @@ AbstractValue fitToType(AbstractValue R, QualType T,
   return R.leq(All) ? R : All;
 }
 
-/// Whether numbers of type T may be beyond all that an interval here has.
+/// Returns true if \p T has values outside AnyValue.
 static bool isTooWide(QualType T, const ASTContext &Context) {
   return T->isIntegralOrEnumerationType() && Context.getIntWidth(T) > 64;
 }
@@ -343,14 +345,14 @@ AbstractValue IntervalTransfer::addOffset(AbstractValue P, AbstractValue By,
   const Wide Offset = By.High * sizeInBytes(T, Context);
   const bool StaysIn =
       By.Low >= 0 && sizeInBytes(T, Context) && Offset < (Wide)P.Capacity;
-  // (Who moves from null is nowhere, but not at null.)
+  // A pointer that may be null has no known capacity.
   return {P.Low > 0, AnyValue.High,
           StaysIn && P.Low > 0 ? P.Capacity - uint64_t(Offset) : 0,
           P.Low > 0 && P.IsString && InModel};
 }
 
-/// The address of LValue: not null where its object is named, or was reached by a
-/// pointer that is not.
+/// Returns the address of \p LValue. It is not null if the object is a variable
+/// or a literal, or is reached through a non-null pointer.
 AbstractValue IntervalTransfer::addressOf(const Expr *LValue,
                                           const ValueState &S) const {
   LValue = LValue->IgnoreParens();
@@ -457,7 +459,8 @@ AbstractValue IntervalTransfer::valueOf(const Expr *E,
   if (const auto *B = dyn_cast<BinaryOperator>(E))
     return valueOfBinary(B, S);
   if (const auto *C = dyn_cast<ConditionalOperator>(E)) {
-    // `a < b ? a : b`, where nothing has changed since the comparison.
+    // In `a < b ? a : b`, the condition refines each branch, unless there are
+    // side effects.
     ValueState True = S, False = S;
     const auto *Condition =
         dyn_cast<BinaryOperator>(C->getCond()->IgnoreParenImpCasts());
@@ -503,7 +506,7 @@ AbstractValue IntervalTransfer::valueOfUnary(const UnaryOperator *U,
   }
   case UO_PostInc:
   case UO_PostDec: {
-    // What it was before; at an end of the type it may have gone round.
+    // Undo the operation. At a limit of the type, it may have wrapped around.
     const int Slot = valueSlotOf(U->getSubExpr());
     if (Slot < 0 || T->isPointerType())
       return All;
@@ -531,14 +534,14 @@ AbstractValue IntervalTransfer::valueOfBinary(const BinaryOperator *B,
     return valueOf(B->getRHS(), S);
   if (B->isAssignmentOp()) {
     const int Slot = valueSlotOf(B->getLHS());
-    if (B->getLHS()->refersToBitField()) // which may keep less of it
+    if (B->getLHS()->refersToBitField()) // The store may truncate the value.
       return All;
     return Slot >= 0 ? S[Slot]
            : B->getOpcode() == BO_Assign
                ? fitToType(valueOf(B->getRHS(), S), T, Context)
                : All;
   }
-  if (T->isPointerType()) { // who counts on from an object stays there
+  if (T->isPointerType()) {
     const bool IsLeft = B->getLHS()->getType()->isPointerType();
     const AbstractValue By = valueOf(IsLeft ? B->getRHS() : B->getLHS(), S);
     return addOffset(valueOf(IsLeft ? B->getLHS() : B->getRHS(), S),
@@ -596,7 +599,7 @@ const Expr *IntervalTransfer::matchMidpoint(const BinaryOperator &E,
       !E.getType()->isSignedIntegerOrEnumerationType() ||
       valueOf(Half->getRHS(), S).Low < 2)
     return nullptr;
-  // (None of them is converted but to a wider type with a sign.)
+  // The pattern holds only if all conversions are to wider signed types.
   const VarDecl *X = namedVariable(E.getLHS()->IgnoreParenImpCasts());
   return X && X == namedVariable(Offset->getRHS()->IgnoreParenImpCasts()) &&
                  X->getType()->isSignedIntegerOrEnumerationType() &&

@@ -1,8 +1,8 @@
-//===- IntervalTransfer.h - The values that expressions can have -*- C++ -*-===//
+//===- IntervalTransfer.h - Interval domain and transfer --------*- C++ -*-===//
 //
-// The transfer functions of the interval analysis (Values.h): what an expression
-// can be if it is known what its variables can be, what a condition says of these,
-// and what an edge of the automaton does to them.
+// The abstract domain and the transfer functions of the interval analysis
+// (IntervalAnalysis.h): abstract evaluation of expressions, refinement by
+// branch conditions, and the effect of each CFA edge.
 //
 //===----------------------------------------------------------------------===//
 
@@ -21,16 +21,18 @@
 
 namespace transver {
 
-/// A closed interval. A pointer is a number, of which only matters whether it is 0.
+/// The abstract value of an integer or a pointer: a closed, non-empty interval,
+/// and three further facts. For a pointer, the interval only shows whether it
+/// can be null.
 struct AbstractValue {
   Wide Low, High;
-  /// Of a pointer that is not null: so many bytes of a variable that lives as long as
-  /// the function runs, or longer, follow there at least.
+  /// If the pointer is not null, at least this many bytes are accessible
+  /// through it, in an object that lives until the function returns.
   uint64_t Capacity = 0;
-  /// Of a pointer to characters that is not null: there is a text, whose end stays
-  /// where it is, or comes nearer.
+  /// If the pointer is not null, it points to a string that stays terminated
+  /// and does not grow.
   bool IsString = false;
-  /// Of a number: it is less than the number of the program's arguments.
+  /// The integer is less than argc.
   bool IsBelowArgc = false;
 
   bool operator==(const AbstractValue &O) const {
@@ -40,9 +42,9 @@ struct AbstractValue {
   /// Compares the intervals only, and ignores the other facts.
   bool leq(const AbstractValue &O) const { return interval::leq(*this, O); }
   bool isNull() const { return Low == 0 && High == 0; }
-  /// Intersects the interval with [Min, Max]. If they are disjoint, the value is
-  /// never computed and any interval is sound; the result is then the nearest
-  /// point of [Min, Max], which keeps the interval non-empty.
+  /// Intersects the interval with [Min, Max]. If they are disjoint, the value
+  /// is never computed and any interval is sound; the result is then the
+  /// nearest point of [Min, Max], which keeps the interval non-empty.
   void restrictTo(Wide Min, Wide Max) {
     Low = std::min(std::max(Low, Min), Max);
     High = std::min(std::max(High, Min), Max);
@@ -65,118 +67,127 @@ struct AbstractValue {
 /// Prints \p Value in decimal.
 void printWide(llvm::raw_ostream &OS, Wide Value);
 
-/// More than any value has.
+/// An interval that contains every 64-bit value, signed or unsigned.
 constexpr AbstractValue AnyValue = {-((Wide)1 << 64), (Wide)1 << 64};
 
-/// The values of the variables of a function, by their numbers.
+/// The value of each tracked variable, indexed by its slot.
 using ValueState = std::vector<AbstractValue>;
 
-/// A variable of file scope that is written by its name only.
+/// A global variable that is written, but never through a pointer.
 struct MutableGlobal {
-  /// All that it has where a function of the program begins or ends.
+  /// Contains its value at every entry to and exit from a function of the
+  /// program.
   AbstractValue Invariant;
-  AbstractValue Initial; ///< with that the program starts
-  /// The library may call one of the functions at any time.
+  AbstractValue Initial; ///< Its value at program start.
+  /// One of Writers may be called back by the library at any time.
   bool HasCallbackWriter = false;
-  /// Functions whose call may change it, canonical.
+  /// The canonical functions that may write it, directly or through calls.
   llvm::DenseSet<const clang::FunctionDecl *> Writers;
 };
 
-/// Variables of the unit that keep the value that they begin with, canonical.
+/// Facts about the globals of a unit, keyed by canonical declaration. The map
+/// itself holds the values of the globals that are never written.
 struct GlobalValues : llvm::DenseMap<const clang::VarDecl *, AbstractValue> {
-  /// Those that do not.
+  /// The globals that are written, but only by name.
   llvm::DenseMap<const clang::VarDecl *, MutableGlobal> Mutable;
-  /// Arrays and structures of which elements and members are read, and no more.
+  /// Arrays and structs whose only uses are reads of elements and members.
   llvm::DenseSet<const clang::VarDecl *> OnlyRead;
-  /// `letter = getopt(…, "n:v")` if nobody else calls it or writes to either of its
-  /// variables; else null.
+  /// The assignment `letter = getopt(..., "n:v")` if it is the only call of
+  /// getopt() and the only write to `letter` and `optarg`. Otherwise null.
   const clang::BinaryOperator *GetoptAssignment = nullptr;
-  /// Nobody but getopt() writes to optind.
   bool OnlyGetoptWritesOptind = false;
-  /// The library may call functions of the program, which look at variables.
+  /// The library may call back into the program, which may read the globals.
   bool HasCallbacks = false;
-  /// The bytes that can be read from a file at most, once; 0 if that is not known.
+  /// The maximum number of bytes that can be read from a file, or 0 if unknown.
   Wide InputSize = 0;
 
-  /// The variable that holds the option's letter if the lvalue E is optarg, else null.
+  /// If the lvalue \p E is `optarg`, returns the variable that holds the option
+  /// letter. Otherwise returns null.
   const clang::VarDecl *optionLetterFor(const clang::Expr *E) const;
-  /// Whether the lvalue E is optind, and OnlyGetoptWritesOptind.
+  /// Returns true if the lvalue \p E is `optind` and only getopt() writes it.
   bool isBoundedOptind(const clang::Expr *E) const;
-  /// The constant variable with static storage of which the lvalue E, a number or a
-  /// pointer, is an element; null if it is none.
+  /// If the scalar lvalue \p E is part of a static aggregate that is never
+  /// written, returns that variable. Otherwise returns null.
   const clang::VarDecl *tableOf(const clang::Expr *E) const;
 };
 
-/// The parameters of main, if they keep what they are given, as do the texts: so many
-/// words are not null.
+/// The parameters of `main`. They are set only if the program modifies neither,
+/// so that `argv[i]` is not null for 0 <= i < argc.
 struct CommandLine {
   const clang::VarDecl *Argc = nullptr, *Argv = nullptr;
-  bool StringsIntact = false; ///< they are texts until the program ends
+  bool StringsIntact = false; ///< No argument loses its terminator.
 
-  /// The index if the lvalue E is one of the words, else null.
+  /// Returns `i` if the lvalue \p E is `argv[i]`, else null.
   const clang::Expr *indexOf(const clang::Expr *E) const;
 };
 
-/// What functions return, whatever they are called with, canonical.
+/// The possible return values of each canonical function, for any arguments.
 using ReturnedValues =
     llvm::DenseMap<const clang::FunctionDecl *, AbstractValue>;
 
-/// The array or structure of which the lvalue E is an element, canonical; null if it is
-/// none of a variable.
+/// Returns the canonical array or struct variable of which the lvalue \p E is
+/// an element or member, or null.
 const clang::VarDecl *elementOf(const clang::Expr *E);
 
-/// The variable whose address the argument E is, canonical; null if it is none.
+/// Returns the canonical variable `v` if \p E is `&v`, ignoring casts, else
+/// null.
 const clang::VarDecl *addressedVariable(const clang::Expr *E);
 
-/// Whether E is a call of getline() or its like: a line in a block of the caller's, or -1.
+/// Returns true if \p E calls getline() or a similar function, which reads into
+/// a buffer that it may reallocate, and returns -1 at the end of the input.
 bool isGetlineCall(const clang::Expr *E);
 
-/// Whether Call may write to the variables whose addresses it gets, and forgets them.
+/// Returns true if \p Call is a library call that may write through its pointer
+/// arguments but does not retain them.
 bool onlyBorrows(const clang::CallExpr &Call);
 
-/// Whether V is where getopt() leaves the word that belongs to an option.
+/// Returns true if \p V is the C library's `optarg`.
 bool isOptarg(const clang::VarDecl &V);
-/// Whether V is where it leaves the number of words that it has seen.
+/// Returns true if \p V is the C library's `optind`.
 bool isOptind(const clang::VarDecl &V);
 
-/// The variable that leads to a line if E, a call or an assignment of its result,
-/// is not -1; null if there is none.
+/// If \p E is `getline(&line, ...)` or an assignment of its result, returns
+/// `line`. Otherwise returns null.
 const clang::VarDecl *getlineBuffer(const clang::Expr *E);
 
-/// The variable to which Call writes where a text ends, canonical; null if there is
-/// none.
+/// If \p Call is `strtol(s, &end, ...)` or similar, returns the canonical
+/// variable `end`. Otherwise returns null.
 const clang::VarDecl *endPointerVariable(const clang::CallExpr &Call);
 
-/// The bytes of an object of type T; 0 if that is not known.
+/// Returns the size of \p T, or 0 if it is not a known constant.
 uint64_t sizeInBytes(clang::QualType T, const clang::ASTContext &Context);
 
-/// All that an object of type T can hold.
+/// Returns the interval of all values of \p T.
 AbstractValue valuesOfType(clang::QualType T, const clang::ASTContext &Context);
-/// R, or all that T has if it may not fit.
+/// Returns \p R if it is within the range of \p T, and that whole range
+/// otherwise.
 AbstractValue fitToType(AbstractValue R, clang::QualType T,
                         const clang::ASTContext &Context);
-/// The mathematical result of `L K R`, or all that T has if it may not fit.
+/// Evaluates `L K R` in the type \p T. If the operation may overflow or is not
+/// supported, returns the whole range of \p T.
 AbstractValue evaluateBinary(clang::BinaryOperatorKind K, AbstractValue L,
                              AbstractValue R, clang::QualType T,
                              const clang::ASTContext &Context);
 
 class IntervalTransfer {
 public:
-  /// Fixed and Returned have to stay. InModel: of a body of a library function, which
-  /// goes on in a text to its end only.
+  /// \p Globals and \p Returned must outlive this object. \p InModel means that
+  /// the function is a library model, which never advances a pointer past a
+  /// string's terminator.
   IntervalTransfer(clang::ASTContext &Context, const GlobalValues &Globals,
                    const ReturnedValues &Returned, bool InModel)
       : Context(Context), Globals(Globals), Returned(Returned),
         InModel(InModel) {}
 
-  /// Whether V, whose address nobody has, can be followed.
+  /// Returns true if the type and storage class of \p V allow tracking it. The
+  /// caller must check that its address does not escape.
   bool canTrack(const clang::VarDecl &V) const;
-  /// Gives V the next number; false if it has one.
+  /// Assigns the next slot to \p V. Returns false if it already has one.
   bool track(const clang::VarDecl &V);
 
   CommandLine Arguments;
 
-  /// Those operands are something else by now than they were (Outdated.h).
+  /// Sets the operands that the state does not describe (ClobberedOperands.h).
   void setClobbered(llvm::DenseSet<const clang::Expr *> Operands) {
     Clobbered = std::move(Operands);
   }
@@ -184,22 +195,24 @@ public:
     return !Clobbered.empty() && Clobbered.count(E->IgnoreParens());
   }
 
-  /// Those of file scope that are followed.
+  /// Returns the mutable globals that have a slot.
   llvm::ArrayRef<const clang::VarDecl *> trackedGlobals() const {
     return TrackedGlobals;
   }
-  /// Whether Call may leave another value in V, which is one of them.
+  /// Returns true if \p Call may write the mutable global \p V.
   bool mayChange(const clang::CallExpr &Call, const clang::VarDecl &V) const;
 
   bool isTracked(const clang::VarDecl &V) const { return Slots.count(&V); }
-  /// Where a state has V, which may be null, or the variable that is written at the
-  /// lvalue E; -1 if it is not followed.
+  /// Returns the index in a ValueState of the variable \p V, which may be null,
+  /// or of the variable that the lvalue \p E names. Returns -1 if it is not
+  /// tracked.
   int slotOf(const clang::VarDecl *V) const {
     const auto Found = V ? Slots.find(V) : Slots.end();
     return Found == Slots.end() ? -1 : int(Found->second);
   }
   int slotOf(const clang::Expr *E) const;
-  /// The same if E is read, and still holds what was read.
+  /// Like slotOf(), but returns -1 if the variable has been clobbered since \p
+  /// E read it.
   int valueSlotOf(const clang::Expr *E) const {
     return isClobbered(E) ? -1 : slotOf(E);
   }
@@ -208,40 +221,42 @@ public:
   }
   AbstractValue rangeOf(unsigned Slot) const { return rangeOf(Types[Slot]); }
 
-  /// Whether more is known of the lvalue E than its type.
+  /// Returns true if evaluateLoad() can be more precise for \p E than its type.
   bool isTracked(const clang::Expr *E) const {
     return slotOf(E) >= 0 || Globals.count(namedVariable(E)) ||
            Globals.tableOf(E) || Arguments.indexOf(E) ||
            slotOf(Globals.optionLetterFor(E)) >= 0 ||
            Globals.isBoundedOptind(E);
   }
-  /// The value of the variable that the lvalue E is, or of an element of a table.
+  /// Returns the value stored in the lvalue \p E.
   AbstractValue evaluateLoad(const clang::Expr *E, const ValueState &S) const;
-  /// The value of E, whose effects have happened.
+  /// Returns the value of \p E, given the state \p S after its side effects.
   AbstractValue valueOf(const clang::Expr *E, const ValueState &S) const;
-  /// The same of what a function is passed: while it runs, the variables of its caller
-  /// live, too.
+  /// Like valueOf(), for a call argument. The caller's locals outlive the
+  /// callee, so pointers to them have a capacity.
   AbstractValue evaluateArgument(const clang::Expr *E,
                                  const ValueState &S) const {
     llvm::SaveAndRestore<bool> Saved(CallerLives, true);
     return valueOf(E, S);
   }
-  /// Whether Call writes where endPointerVariable() says: the base of its numbers is one.
+  /// Returns true if the strtol-like \p Call certainly sets its end pointer,
+  /// that is, its base is valid.
   bool setsEndPointer(const clang::CallExpr &Call, const ValueState &S) const {
     if (Call.getNumArgs() <= 2)
       return true;
     const AbstractValue Base = valueOf(Call.getArg(2), S);
     return Base.leq({2, 36}) || Base.isNull();
   }
-  /// The number y if E is `x + (y - x) / 2`, which is x, or between them and not y; null
-  /// if it is nothing like that.
+  /// Returns `y` if \p E has the form `x + (y - x) / 2`, else null. Such a
+  /// value lies between x and y, and equals y only if x does.
   const clang::Expr *matchMidpoint(const clang::BinaryOperator &E,
                                    const ValueState &S) const;
-  /// What S is behind E; false if control cannot pass it.
+  /// Applies the operation of \p E to \p S. Returns false if \p E is
+  /// infeasible.
   bool apply(const Edge &E, ValueState &S) const;
 
 private:
-  /// P, a pointer, moved by as many objects of the type T as By says.
+  /// Returns the pointer \p P advanced by \p By elements of type \p T.
   AbstractValue addOffset(AbstractValue P, AbstractValue By,
                           clang::QualType T) const;
   AbstractValue valueOfUnary(const clang::UnaryOperator *U,
@@ -258,15 +273,18 @@ private:
   const bool InModel;
   mutable llvm::DenseMap<std::pair<const clang::VarDecl *, unsigned>,
                          AbstractValue>
-      Tables;                       ///< and whether it is of their pointers
-  mutable bool CallerLives = false; ///< as long as the value is used
+      /// Caches the contents of read-only tables. The second part of the key is
+      /// 1 for a table's pointers and 0 for its integers.
+      Tables;
+  mutable bool CallerLives = false; ///< Set while evaluateArgument() runs.
   llvm::DenseSet<const clang::Expr *> Clobbered;
   llvm::DenseMap<const clang::VarDecl *, unsigned> Slots;
   std::vector<const clang::VarDecl *> TrackedGlobals;
   std::vector<clang::QualType> Types;
 };
 
-/// Takes the atomic condition E for true, or for false; returns false if it cannot be.
+/// Refines \p S by assuming that the atomic condition \p E has the value \p
+/// Truth. Returns false if that is impossible.
 bool assume(const IntervalTransfer &Values, const clang::Expr *E, bool Truth,
             ValueState &S);
 

@@ -1,4 +1,4 @@
-//===- IntervalTransferEdges.cpp - What conditions and operations change of it -===//
+//===- IntervalTransferEdges.cpp - Interval transfer of CFA edges ---------===//
 
 #include "Compat.h"
 #include "analysis/value/IntervalTransfer.h"
@@ -10,7 +10,8 @@ using namespace clang;
 
 namespace transver {
 
-/// Takes for known that the value of E is in Allowed; false if it cannot be.
+/// Refines \p S with the fact that the value of \p E is in \p Allowed. Returns
+/// false if that is impossible.
 static bool constrain(const IntervalTransfer &Values, const Expr *E,
                       AbstractValue Allowed, ValueState &S) {
   if (Allowed.Low > Allowed.High)
@@ -45,7 +46,8 @@ static bool constrain(const IntervalTransfer &Values, const Expr *E,
         return true;
       if (U->isPrefix())
         return Keep(Slot, Allowed);
-      // It has gone on since; at an end of the type perhaps round.
+      // The variable has been incremented or decremented since, and may have
+      // wrapped around.
       const AbstractValue All = Values.rangeOf(U->getType());
       if (U->getType()->isPointerType() ||
           (U->isIncrementOp() ? Allowed.High >= All.High
@@ -57,7 +59,7 @@ static bool constrain(const IntervalTransfer &Values, const Expr *E,
     if (const auto *B = dyn_cast<BinaryOperator>(E)) {
       if (B->isAssignmentOp())
         return Keep(Values.valueSlotOf(B->getLHS()), Allowed);
-      // `i * i <= n`, where it does not go round
+      // `i * i <= n`, if the product cannot wrap around.
       if (B->getOpcode() == BO_Mul) {
         const int Slot = Values.valueSlotOf(B->getLHS()->IgnoreParenImpCasts());
         if (Slot < 0 || Allowed.High < 0 ||
@@ -92,8 +94,8 @@ static bool constrain(const IntervalTransfer &Values, const Expr *E,
   }
 }
 
-/// Pointer leads to an object. (If it is null the run goes on: it is judged with the
-/// operation that reads or writes there.)
+/// Assumes that \p Pointer, which is dereferenced, is not null. If it is always
+/// null, the edge stays feasible so that the access itself is still checked.
 static bool assumeDereferenced(const IntervalTransfer &Values,
                                const Expr *Pointer, ValueState &S) {
   return Values.valueOf(Pointer, S).isNull() ||
@@ -132,7 +134,8 @@ bool assume(const IntervalTransfer &Values, const Expr *E, bool Truth,
   BinaryOperatorKind K = B->getOpcode();
   if (!Truth)
     K = BinaryOperator::negateComparisonOp(K);
-  // Of two pointers only whether they are null is known.
+  // Only the nullness of pointers is tracked, so their order gives no
+  // information.
   const AbstractValue A = Values.valueOf(L, S), C = Values.valueOf(R, S);
   if (L->getType()->isPointerType() && K != BO_EQ && K != BO_NE)
     return true;

@@ -1,4 +1,4 @@
-//===- LoopCounters.cpp - What is counted in rounds -----------------------===//
+//===- LoopCounters.cpp - Bounds of counters in loops ---------------------===//
 
 #include "analysis/value/LoopCounters.h"
 #include "llvm/ADT/STLExtras.h"
@@ -7,7 +7,7 @@ using namespace clang;
 
 namespace transver {
 
-/// No bound matters that is larger, and no product of two has no room.
+/// Larger bounds are useless, and the product of two smaller ones fits in Wide.
 constexpr Wide MaxBound = (Wide)1 << 62;
 
 llvm::SmallVector<LoopCounters::Write, 2>
@@ -65,8 +65,8 @@ std::optional<AbstractValue> LoopCounters::atEntry(const Loop &L,
   return All;
 }
 
-/// Finds what L counts its rounds by: a variable that is written at one place, which
-/// no round leaves out.
+/// Finds an induction variable of \p L: a variable with a single write in the
+/// loop, which every iteration executes and which moves it in one direction.
 void LoopCounters::findInductionVariable(Loop &L) const {
   for (const auto &[Slot, All] : Writes) {
     const Write *Only = nullptr;
@@ -84,7 +84,7 @@ void LoopCounters::findInductionVariable(Loop &L) const {
     const AbstractValue Type = Values.rangeOf(unsigned(Slot));
     const AbstractValue Before = (*At[E.From])[Slot];
     if (Before.High + W.By.High > Type.High || Before.Low + W.By.Low < Type.Low)
-      continue; // it may go round
+      continue; // The variable may wrap around.
     llvm::BitVector Seen(C.Locations.size());
     llvm::SmallVector<LocationId, 32> Todo = {L.Head};
     bool Avoids = false;
@@ -111,7 +111,7 @@ void LoopCounters::findInductionVariable(Loop &L) const {
 
 void LoopCounters::findLoops() {
   Loops.emplace();
-  // (That may write to any of them.)
+  // Inline assembly may write any variable.
   if (llvm::any_of(C.Edges, [](const Edge &E) {
         return E.Op.Node && isa<AsmStmt>(E.Op.Node);
       }))
@@ -123,7 +123,8 @@ void LoopCounters::findLoops() {
     if (!C.Locations[Head].IsLoopHead || !At[Head])
       continue;
     Loop L = {Head, loopRegion(C, Head, Context)};
-    // Who comes in by another way has not begun with what is known of the entry.
+    // The values at the head's entry edges are not valid for a loop with other
+    // entries.
     if (llvm::none_of(C.Edges, [&](const Edge &E) {
           return E.To != Head && L.Region.test(E.To) && !L.Region.test(E.From);
         })) {
@@ -147,15 +148,16 @@ std::optional<Wide> LoopCounters::maxExecutions(const Edge &E,
         return std::nullopt;
       Wide Iterations = Inner.Limit;
       if (Inner.Slot >= 0) {
-        // As many are over as its number has gone on since the entry.
+        // The distance that the induction variable has moved bounds the
+        // completed iterations.
         const AbstractValue Current = (*At[E.From])[Inner.Slot];
         const Wide Distance = Inner.IsIncreasing
                                   ? Current.High - Inner.Initial.Low
                                   : Inner.Initial.High - Current.Low;
         if (Distance < 0)
           return std::nullopt;
-        const Wide Its = Distance / Inner.Step + 1;
-        Iterations = Iterations ? std::min(Iterations, Its) : Its;
+        const Wide Steps = Distance / Inner.Step + 1;
+        Iterations = Iterations ? std::min(Iterations, Steps) : Steps;
       }
       if (Iterations > MaxBound / Times)
         return std::nullopt;
@@ -167,8 +169,9 @@ std::optional<Wide> LoopCounters::maxExecutions(const Edge &E,
   return Times;
 }
 
-/// Takes from Value, what the variable may hold before E, what the rounds cannot have
-/// made of it. Own is what E does to it.
+/// Refines \p Value, the interval of a counter before \p E, with the total that
+/// the enclosing loops can have added to it. \p Own is the write that \p E
+/// performs.
 void LoopCounters::narrow(const Edge &E, const Write &Own,
                           AbstractValue &Value) {
   if (!Loops)
@@ -179,7 +182,7 @@ void LoopCounters::narrow(const Edge &E, const Write &Own,
     if (!L.isBounded())
       return;
     std::optional<AbstractValue> Bound = atEntry(L, Own.Slot);
-    // (This time it is not yet added.)
+    // The current execution of the write has not happened yet.
     AbstractValue Added = {-std::min<Wide>(Own.By.Low, 0),
                            -std::max<Wide>(Own.By.High, 0)};
     for (const Write &W : Writes[Own.Slot]) {
@@ -207,15 +210,15 @@ void LoopCounters::narrow(const Edge &E, const Write &Own,
 
 const ValueState &LoopCounters::before(const Edge &E) {
   const ValueState &Known = *At[E.From];
-  // (What it reads first has an edge of its own.)
+  // The operation's load has an edge of its own, which needs the same bound.
   if (E.Op.K != Operation::Kind::Evaluate && E.Op.K != Operation::Kind::Read)
     return Known;
   Edge Writing = E;
   Writing.Op.K = Operation::Kind::Evaluate;
-  const llvm::SmallVector<Write, 2> Its = writesOf(Writing);
-  if (Its.empty() || !Its.front().Adds)
+  const llvm::SmallVector<Write, 2> Written = writesOf(Writing);
+  if (Written.empty() || !Written.front().Adds)
     return Known;
-  const Write &Own = Its.front();
+  const Write &Own = Written.front();
   const AbstractValue All = Values.rangeOf(unsigned(Own.Slot));
   const AbstractValue &Value = Known[Own.Slot];
   if (Value.High + Own.By.High <= All.High && Value.Low + Own.By.Low >= All.Low)

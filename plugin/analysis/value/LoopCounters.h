@@ -1,15 +1,18 @@
-//===- LoopCounters.h - What is counted in rounds ---------------*- C++ -*-===//
+//===- LoopCounters.h - Bounds of counters in loops -------------*- C++ -*-===//
 //
-//     for (int i = 0; i < n; i++)
-//       if (lines[i][0] == '#')
-//         comments++;
+//      for (int i = 0; i < n; i++)
+//        if (lines[i][0] == '#')
+//          comments++;
 //
-// An interval has no end for `comments`: each round makes it larger. But there are
-// no more rounds than i has values, and each adds 1 at most. So before it is counted
-// again it is no larger than i, which is less than n, and there is room for one more.
+// Interval analysis finds no upper bound for `comments`, because it grows in
+// each iteration. But `i` bounds the number of iterations, and each one adds at
+// most 1. Before the increment, `comments` is therefore at most `i`, which is
+// less than `n`, so the increment cannot overflow.
 //
-// The same holds for sums, for what is counted down, and for loops within loops, whose
-// rounds multiply.
+// This class refines the fixpoint of the interval analysis in that way. It also
+// handles sums, decreasing counters and nested loops, whose iteration counts
+// multiply. The result remains an over-approximation. Loops with several
+// entries, and functions with inline assembly, are not refined.
 //
 //===----------------------------------------------------------------------===//
 
@@ -24,26 +27,29 @@ namespace transver {
 
 class LoopCounters {
 public:
-  /// At has what is known at each location of C; all have to stay.
+  /// \p At is the interval state at each location of \p C. All arguments must
+  /// outlive this object.
   LoopCounters(const CFA &C, const IntervalTransfer &Values,
                llvm::ArrayRef<std::optional<ValueState>> At,
                clang::ASTContext &Context)
       : C(C), Values(Values), At(At), Context(Context) {}
 
-  /// Each of these goes on for no more than Most rounds.
+  /// Declares that each of the loops \p Statements runs at most \p Limit
+  /// iterations.
   void setIterationLimit(llvm::DenseSet<const clang::Stmt *> Statements,
                          Wide Limit) {
     Bounded = std::move(Statements);
     MaxIterations = Limit;
   }
 
-  /// What is known before E, to which control comes. If E counts a variable that may
-  /// have no room in its type then: without what its rounds cannot have made. Valid
-  /// until the next call.
+  /// Returns the state before the reachable edge \p E. If \p E adds to a
+  /// variable that could overflow in the plain interval state, that variable is
+  /// refined. The reference is valid until the next call.
   const ValueState &before(const Edge &E);
 
 private:
-  /// What an edge does to a variable: it adds By, or leaves another value there.
+  /// A write to the variable in Slot. If Adds is true, it adds a value in By;
+  /// otherwise it assigns.
   struct Write {
     const Edge *At;
     int Slot;
@@ -53,25 +59,26 @@ private:
   struct Loop {
     LocationId Head;
     llvm::BitVector Region;
-    /// One that goes on in each round by Step at least, always in the same direction,
-    /// and what it begins with; -1 if there is none.
+    /// The slot of the induction variable, or -1. Each iteration moves the
+    /// variable by at least Step, starting from Initial.
     int Slot = -1;
     bool IsIncreasing = false;
     Wide Step = 1;
     AbstractValue Initial = {0, 0};
-    Wide Limit = 0; ///< rounds; 0 if only Number says it
+    Wide Limit = 0; ///< A declared iteration limit, or 0.
 
     bool isBounded() const { return Slot >= 0 || Limit; }
   };
 
   llvm::SmallVector<Write, 2> writesOf(const Edge &E) const;
   void narrow(const Edge &E, const Write &Own, AbstractValue &Value);
-  /// Finds them, and all writes to variables.
+  /// Initializes Loops and Writes.
   void findLoops();
   void findInductionVariable(Loop &L) const;
-  /// Of the variable when control comes to the head of L from elsewhere.
+  /// Returns the interval of a variable when \p L is entered.
   std::optional<AbstractValue> atEntry(const Loop &L, int Slot) const;
-  /// How often E is passed at most from one entry of L to its end.
+  /// Returns how often \p E can be executed per entry of \p L, if that is
+  /// bounded.
   std::optional<Wide> maxExecutions(const Edge &E, const Loop &L) const;
 
   const CFA &C;
@@ -81,8 +88,8 @@ private:
   llvm::DenseSet<const clang::Stmt *> Bounded;
   Wide MaxIterations = 0;
   ValueState Narrowed;
-  llvm::MapVector<int, llvm::SmallVector<Write, 2>> Writes; ///< by variables
-  /// Inner ones first; if somebody has asked.
+  llvm::MapVector<int, llvm::SmallVector<Write, 2>> Writes; ///< Keyed by slot.
+  /// Inner loops come first. Computed on first use.
   std::optional<std::vector<Loop>> Loops;
 };
 

@@ -1,4 +1,4 @@
-//===- RecordValues.cpp - Bounds, widened and written down ----------------===//
+//===- RecordValues.cpp - Recording of operand values ---------------------===//
 
 #include "analysis/value/RecordValues.h"
 
@@ -7,8 +7,8 @@ using llvm::APInt;
 
 namespace transver {
 
-/// Records the value of \p E at the edge \p Where if it is a tracked variable or
-/// a call, possibly inside casts.
+/// Records the value of \p E at the edge \p Where if it is a tracked variable
+/// or a call, possibly inside casts.
 static void recordValue(const Expr *E, const Edge &Where,
                         const IntervalTransfer &Values, const ValueState &S,
                         const BufferBounds *Buffers, bool InModel,
@@ -36,7 +36,8 @@ static void recordValue(const Expr *E, const Edge &Where,
   };
   const Interval Current = {ToAPInt(Value.Low), ToAPInt(Value.High)};
   if (E->getType()->isPointerType()) {
-    // (A later state may know less of it.)
+    // An expression may be an operand of several edges; a fact must hold at all
+    // of them.
     if (Value.IsString && Value.Low > 0 && !Known.Intervals.count(E))
       (InModel && E->getType()->getPointeeType().isConstQualified()
            ? Known.ModelStrings

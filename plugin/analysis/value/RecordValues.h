@@ -1,4 +1,4 @@
-//===- RecordValues.h - Bounds, widened and written down --------*- C++ -*-===//
+//===- RecordValues.h - Recording of operand values -------------*- C++ -*-===//
 
 #ifndef TRANSVER_ANALYSIS_VALUE_RECORDVALUES_H
 #define TRANSVER_ANALYSIS_VALUE_RECORDVALUES_H
@@ -8,7 +8,9 @@
 
 namespace transver {
 
-/// The same for each variable that the operation of E has for an operand.
+/// Joins into \p Known the values, in the state \p S, of the variables and
+/// calls that are operands of \p E. \p Buffers may be null. \p InModel means
+/// that \p E belongs to a library model.
 void recordOperands(const Edge &E, const IntervalTransfer &Values,
                     const ValueState &S, const BufferBounds *Buffers,
                     bool InModel, KnownValues &Known);

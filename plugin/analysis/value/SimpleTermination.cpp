@@ -1,4 +1,4 @@
-//===- SimpleTermination.cpp - Loops that plainly end ---------------------===//
+//===- SimpleTermination.cpp - Termination of simple loops ----------------===//
 
 #include "analysis/value/SimpleTermination.h"
 #include "Compat.h"
@@ -18,10 +18,10 @@ using llvm::APInt;
 namespace transver {
 namespace {
 
-/// What a write does to a variable.
+/// How a write changes a variable. Shrinks means that its magnitude decreases.
 enum class Direction { Unknown, Up, Down, Shrinks };
 
-/// The writes of a loop, and what makes it hard to see through.
+/// Collects the writes in a loop and detects unstructured control flow.
 class LoopScanner : public Visitor {
 public:
   explicit LoopScanner(const SourceManager &SM) : SM(SM) {}
@@ -47,7 +47,7 @@ public:
   bool VisitStmt(Stmt *S) override {
     return !(IsUnstructured |= isa<IndirectGotoStmt>(S));
   }
-  /// Who jumps back may come to the loop again.
+  /// A backward jump may re-enter the loop.
   bool VisitGotoStmt(GotoStmt *S) override {
     const LabelStmt *To = S->getLabel()->getStmt();
     return !(IsUnstructured |=
@@ -55,7 +55,7 @@ public:
                         SM.getExpansionLoc(S->getGotoLoc()),
                         SM.getExpansionLoc(To->getIdentLoc())));
   }
-  // A `continue` of a loop within this one is none of this.
+  // A `continue` in a nested loop does not affect this loop.
   bool VisitContinueStmt(ContinueStmt *) override {
     Continues |= Depth == 0;
     return true;
@@ -89,7 +89,7 @@ struct LoopParts {
   const Stmt *Body;
 };
 
-/// Nothing if S is no loop.
+/// Returns the parts of \p S, or nothing if it is not a loop.
 std::optional<LoopParts> partsOf(const Stmt &S) {
   if (const auto *For = dyn_cast<ForStmt>(&S))
     return LoopParts{For->getCond(), For->getInc(), For->getBody()};
@@ -107,7 +107,8 @@ public:
       : Context(Context), Known(Known), MayRereadInput(MayRereadInput),
         OnlyInput(OnlyInput) {}
 
-  /// Without words if it is not known that L ends.
+  /// Returns why \p L terminates. The ranking function is empty if no argument
+  /// is found.
   TerminationArgument findArgument(const LoopParts &L) const {
     const LoopScanner Read = read(L);
     if (Read.IsUnstructured)
@@ -118,7 +119,7 @@ public:
       return {};
     const UnaryOperator *Guarded =
         L.Condition ? guardedStep(L.Condition) : nullptr;
-    const auto [V, Its] = findMonotonicVariable(L, Read, [&](const Expr *E) {
+    const auto [V, Dir] = findMonotonicVariable(L, Read, [&](const Expr *E) {
       return E != Guarded               ? directionOf(E)
              : Guarded->isIncrementOp() ? Direction::Up
                                         : Direction::Down;
@@ -128,11 +129,11 @@ public:
     const std::string Name = V->getNameAsString(), Before = earlier(Name),
                       Less = c::quote("$0 < $1", Name, Before).str(),
                       More = c::quote("$0 > $1", Name, Before).str();
-    if (Its == Direction::Shrinks && V->getType()->isSignedIntegerType())
+    if (Dir == Direction::Shrinks && V->getType()->isSignedIntegerType())
       return {"|" + Name + "|", V,
               c::quote("($0 >= 0 && $1) || ($0 <= 0 && $2)", Name, Less, More)
                   .str()};
-    if (Its != Direction::Up)
+    if (Dir != Direction::Up)
       return {Name, V, Less};
     const BinaryOperator *B = comparisonOf(L.Condition, V);
     const Expr *Limit = B ? B->getRHS()->IgnoreParenImpCasts() : nullptr;
@@ -171,7 +172,10 @@ public:
                                 Step->getValue().ult(1 << 16) &&
                                 (Adds || By->getOpcode() == BO_SubAssign))))
                      return Direction::Unknown;
-                   // What wraps around comes again, unless it stops before, or in no run's lifetime.
+                   // A counter that wraps around repeats its values. That is
+                   // excluded if the condition stops it first, if overflow is
+                   // undefined, or if it has 64 bits and so does not wrap in
+                   // practice.
                    const bool Stops =
                        U && B->getLHS()->getType() == T &&
                        B->getOpcode() == (Adds ? BO_LT : BO_GT) &&
@@ -199,7 +203,7 @@ private:
     return Read;
   }
 
-  /// A comparison of V with something that has to hold if E is to; or null.
+  /// Returns a conjunct of \p E that compares \p V with some value, or null.
   static const BinaryOperator *comparisonOf(const Expr *E, const VarDecl *V) {
     const auto *B =
         E ? dyn_cast<BinaryOperator>(E->IgnoreParenImpCasts()) : nullptr;
@@ -213,7 +217,8 @@ private:
                : nullptr;
   }
 
-  /// A variable that each round of L writes, and all writes in the same way.
+  /// Returns a variable that every iteration of \p L writes, and that all
+  /// writes move in the same direction.
   std::pair<const VarDecl *, Direction> findMonotonicVariable(
       const LoopParts &L, const LoopScanner &Read,
       llvm::function_ref<Direction(const Expr *)> DirectionOf) const {
@@ -234,21 +239,22 @@ private:
     }
     for (const Expr *E : Always) {
       const VarDecl *V = writtenBy(E);
-      const Direction Its = V ? DirectionOf(E) : Direction::Unknown;
-      if (Its != Direction::Unknown &&
-          (Its != Direction::Shrinks ||
+      const Direction Dir = V ? DirectionOf(E) : Direction::Unknown;
+      if (Dir != Direction::Unknown &&
+          (Dir != Direction::Shrinks ||
            (Condition && requiresNonZero(Condition, V))) &&
           llvm::all_of(Read.Writes, [&](const auto &Write) {
             return Write.first != V ||
-                   (Write.second && DirectionOf(Write.second) == Its);
+                   (Write.second && DirectionOf(Write.second) == Dir);
           }))
-        return {V, Its};
+        return {V, Dir};
     }
     return {nullptr, Direction::Unknown};
   }
 
-  /// `i` in `i-- > 0`, which goes round its type only when the loop is over. (Its
-  /// variable is one that is followed.)
+  /// Returns the `i--` in a condition such as `i-- > 0`, which wraps around
+  /// only when the loop exits. The variable must be tracked by the interval
+  /// analysis.
   const UnaryOperator *guardedStep(const Expr *E) const {
     E = E->IgnoreParenImpCasts();
     const auto *B = dyn_cast<BinaryOperator>(E);
@@ -273,7 +279,7 @@ private:
     return namedVariable(cast<BinaryOperator>(E)->getLHS());
   }
 
-  /// Adds the writes that happen whenever E is evaluated.
+  /// Appends the writes that every evaluation of \p E performs.
   static void
   collectUnconditionalWrites(const Expr *E,
                              llvm::SmallVectorImpl<const Expr *> &Into) {
@@ -295,7 +301,8 @@ private:
     }
   }
 
-  /// What the write E does to its variable, if it never goes round its type.
+  /// Returns the direction in which the write \p E moves its variable, or
+  /// Unknown if it may wrap around.
   Direction directionOf(const Expr *E) const {
     const Expr *Target, *By = nullptr;
     bool Adds = true;
@@ -337,9 +344,10 @@ private:
     const QualType T = Target->getType();
     if (!Before)
       return Direction::Unknown;
-    const Direction Its = Adds ? Direction::Up : Direction::Down;
-    if (T->isPointerType()) // it leaves its object some time, at the latest
-      return Its;
+    const Direction Dir = Adds ? Direction::Up : Direction::Down;
+    // A pointer cannot move forever without leaving its object.
+    if (T->isPointerType())
+      return Dir;
     const APInt One(Interval::IntervalBits, 1);
     Interval Amount = {One, One};
     if (By && !intervalOf(By, Context, Amount, &Known))
@@ -347,10 +355,10 @@ private:
     const Interval All = intervalOfType(T, Context);
     const bool Fits = Adds ? (Before->High + Amount.High).sle(All.High)
                            : (Before->Low - Amount.High).sge(All.Low);
-    return Fits ? Its : Direction::Unknown;
+    return Fits ? Dir : Direction::Unknown;
   }
 
-  /// Whether the loop goes on only as long as V is not 0.
+  /// Returns true if the condition \p E implies that \p V is not zero.
   bool requiresNonZero(const Expr *E, const VarDecl *V) const {
     E = E->IgnoreParenImpCasts();
     if (namedVariable(E) == V)
@@ -368,12 +376,13 @@ private:
             (B->getOpcode() == BO_NE && Limit.isPoint() && Limit.Low.isZero()));
   }
 
-  /// Whether the loop goes on only if a call that E makes has taken some of the
-  /// input.
+  /// Returns true if the condition \p E holds only after a call in it has
+  /// consumed input.
   bool takesInput(const Expr *E, const LoopScanner &Loop) const {
     E = E->IgnoreParenImpCasts();
     const auto *B = dyn_cast<BinaryOperator>(E);
-    if (B && B->getOpcode() == BO_LAnd) // the first one is always evaluated
+    // Both operands must hold, so one suffices.
+    if (B && B->getOpcode() == BO_LAnd)
       return takesInput(B->getLHS(), Loop) || takesInput(B->getRHS(), Loop);
     if (!B || !B->isComparisonOp())
       return exitsWithoutInput(E, Loop,
@@ -388,7 +397,7 @@ private:
     if (!IsPointer && !Limit.Low.isSignedIntN(62))
       return false;
     const int64_t K = IsPointer ? 0 : Limit.Low.getSExtValue();
-    // (Compared without a sign -1 is the largest number.)
+    // In an unsigned comparison, -1 is the largest value.
     const bool IsUnsigned = B->getLHS()->getType()->isUnsignedIntegerType();
     return exitsWithoutInput(B->getLHS(), Loop, [&](int64_t Result) {
       if (Result < 0 && IsUnsigned)
@@ -417,7 +426,8 @@ private:
     return T->isSpecificBuiltinType(BuiltinType::Int) ||
            (T->isPointerType() && T->getPointeeType()->isRecordType());
   }
-  /// Whether the variable or constant E is the same in all rounds.
+  /// Returns true if \p E is a constant, or a variable that the loop does not
+  /// change.
   bool isLoopInvariant(const Expr *E, const LoopScanner &Loop) const {
     E = E->IgnoreParenImpCasts();
     const VarDecl *V = namedVariable(E);
@@ -427,8 +437,8 @@ private:
                           [&](const auto &Write) { return Write.first == V; }));
   }
 
-  /// Whether E is the result of a call that takes input, and Continue is false for the
-  /// results that say that it has taken none.
+  /// Returns true if \p E is the result of a call that consumes input, and \p
+  /// Continue is false for each result that means that none was consumed.
   bool exitsWithoutInput(const Expr *E, const LoopScanner &Loop,
                          llvm::function_ref<bool(int64_t)> Continue) const {
     E = E->IgnoreParenImpCasts();
@@ -457,7 +467,7 @@ private:
     if (!has(Name, Trait::TakesIfPositive) || Continue(0) ||
         (F->getReturnType()->isSignedIntegerType() && Continue(EndOfInput)))
       return false;
-    // There is room for more than the end of the text.
+    // fgets() reads nothing if the buffer only holds the terminator.
     Interval Size;
     return !F->getReturnType()->isPointerType() ||
            (Call->getNumArgs() > 1 &&
@@ -467,8 +477,8 @@ private:
 
   ASTContext &Context;
   const KnownValues &Known;
-  const bool MayRereadInput; ///< what was read may be read again
-  const bool OnlyInput;      ///< no other reason counts
+  const bool MayRereadInput; ///< The input may be unbounded or read repeatedly.
+  const bool OnlyInput;      ///< Accept only arguments based on input.
 };
 
 class TerminatingLoopFinder : public Visitor {
@@ -489,8 +499,7 @@ private:
   const TerminationChecker Checker;
 };
 
-/// Whether the program calls a function after which input is read again, or says
-/// itself which argument is the next one.
+/// Detects calls that rewind the input, and writes to `stdin` or `optind`.
 class RewindFinder : public Visitor {
 public:
   bool TraverseFunctionDecl(FunctionDecl *F) override {
@@ -529,10 +538,10 @@ bool mayRereadInput(ASTContext &Unit) {
 }
 
 const VarDecl *counterOf(const Stmt &Loop, ASTContext &Context) {
-  const std::optional<LoopParts> Its = partsOf(Loop);
-  return Its ? TerminationChecker(Context, KnownValues(), false, false)
-                   .counterOf(*Its)
-             : nullptr;
+  const std::optional<LoopParts> Parts = partsOf(Loop);
+  return Parts ? TerminationChecker(Context, KnownValues(), false, false)
+                     .counterOf(*Parts)
+               : nullptr;
 }
 
 TerminatingLoops findTerminatingLoops(ASTContext &Unit,

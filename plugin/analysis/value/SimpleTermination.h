@@ -1,11 +1,14 @@
-//===- SimpleTermination.h - Loops that plainly end -------------*- C++ -*-===//
+//===- SimpleTermination.h - Termination of simple loops --------*- C++ -*-===//
 //
-// Most loops end for a reason that one sees: in each round a variable steps on, in
-// one direction, and each step fits into its type; or a number is divided until it is
-// 0; or some of the input is taken, which has an end. No engine preconditions to look for an
-// argument there, and no state of such a loop can recur.
+// Most loops terminate for one of three simple reasons: every iteration moves a
+// variable in one direction without wrapping around, divides a non-zero number,
+// or consumes part of a finite input. This analysis recognizes these patterns
+// in the AST, using the results of the interval analysis. A recognized loop
+// never repeats a state, so it needs neither instrumentation nor an engine.
 //
-// Loops within a loop, and what it calls, are judged by themselves.
+// The analysis is sound but incomplete. Each argument assumes that the loop's
+// nested loops and calls terminate; those are checked separately. Loops that
+// contain labels, backward jumps or inline assembly are not recognized.
 //
 //===----------------------------------------------------------------------===//
 
@@ -20,39 +23,40 @@
 
 namespace transver {
 
-/// Why a loop ends.
+/// The reason why a loop terminates.
 struct TerminationArgument {
-  std::string RankingFunction; ///< in each round, in words
-  /// The variable that steps on, and how it relates to any earlier value, as C; none if
-  /// the loop takes input.
+  std::string RankingFunction; ///< A description for the user.
+  /// The monotonic variable, and a C expression that relates it to any of its
+  /// earlier values. Both are empty if the loop consumes input.
   const clang::VarDecl *Variable = nullptr;
   std::string TransitionInvariant = {};
 };
 
-/// The loops of the unit that are known to end, if all within them do, in the order of
-/// the text.
+/// The loops that terminate if their bodies do, in source order.
 using TerminatingLoops =
     llvm::MapVector<const clang::Stmt *, TerminationArgument>;
 TerminatingLoops findTerminatingLoops(clang::ASTContext &Unit,
                                       const KnownValues &Known);
 
-/// What the analysis of values and Ending say of the user's loops (support/InvariantExport.h).
+/// Returns the interval bounds and transition invariants of the user's loops,
+/// for the report (support/InvariantExport.h).
 std::vector<reported::Loop>
 exportLoopInvariants(const clang::ASTContext &Unit, const KnownValues &Known,
                      const TerminatingLoops &Terminating);
 
-/// The local variable that the condition of Loop compares, and that each round moves on
-/// by its name; null if there is none. Unless others write it, no state recurs before
-/// it overflows.
+/// Returns a local variable that the condition of \p Loop compares and that
+/// every iteration increments or decrements, or null. Unless the variable is
+/// also written through a pointer, the loop repeats no state before it
+/// overflows.
 const clang::VarDecl *counterOf(const clang::Stmt &Loop,
                                 clang::ASTContext &Context);
 
-/// Whether some of the input, or of the program's arguments, may be taken again; or
-/// what is read need not end.
+/// Returns true if the program may read its input or its command-line options
+/// repeatedly, or if its input may be infinite.
 bool mayRereadInput(clang::ASTContext &Unit);
 
-/// Those in Body of which each round but the last takes some of the input. Known: what
-/// Body's variables can hold.
+/// Returns the loops in \p Body that consume input in every iteration but the
+/// last. \p Known holds the intervals of the variables in \p Body.
 llvm::DenseSet<const clang::Stmt *> loopsTakingInput(const clang::Stmt &Body,
                                                      clang::ASTContext &Context,
                                                      const KnownValues &Known);

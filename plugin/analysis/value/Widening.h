@@ -16,12 +16,12 @@ namespace transver {
 
 class WideningThresholds {
 public:
-  /// The thresholds are zero, \p Constants, their negations, the neighbors of all
-  /// these, and the limits of the standard integer types.
+  /// The thresholds are zero, \p Constants, their negations, the neighbors of
+  /// all these, and the limits of the standard integer types.
   explicit WideningThresholds(llvm::ArrayRef<Wide> Constants);
 
-  /// Moves each bound of \p Next that exceeds the bound of \p Previous outward to
-  /// the nearest threshold, but not beyond the interval \p Type.
+  /// Moves each bound of \p Next that exceeds the bound of \p Previous outward
+  /// to the nearest threshold, but not beyond the interval \p Type.
   void widen(const AbstractValue &Previous, AbstractValue &Next,
              const AbstractValue &Type) const;
 
