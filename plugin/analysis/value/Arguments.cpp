@@ -1,4 +1,4 @@
-//===- Arguments.cpp - What becomes of a program's arguments --------------===//
+//===- Arguments.cpp - Writes to the program's arguments ------------------===//
 
 #include "analysis/value/Arguments.h"
 #include "analysis/effects/PointsTo.h"
@@ -14,9 +14,9 @@ using namespace clang;
 namespace transver {
 namespace {
 
-class TextWriter : public Visitor {
+class CharacterWriteFinder : public Visitor {
 public:
-  explicit TextWriter(const ASTContext &Context) : Context(Context) {}
+  explicit CharacterWriteFinder(const ASTContext &Context) : Context(Context) {}
 
   bool TraverseFunctionDecl(FunctionDecl *F) override {
     return isModelCode(*F) || Visitor::TraverseFunctionDecl(F);
@@ -27,124 +27,134 @@ public:
   }
   bool VisitBinaryOperator(BinaryOperator *E) override {
     Expr::EvalResult Value;
-    const bool IsEnd = E->getOpcode() == BO_Assign &&
-                       E->getRHS()->EvaluateAsInt(Value, Context) &&
-                       Value.Val.getInt() == 0;
-    Writes |= E->isAssignmentOp() && !IsEnd && isElsewhere(E->getLHS());
+    const bool IsTerminator = E->getOpcode() == BO_Assign &&
+                              E->getRHS()->EvaluateAsInt(Value, Context) &&
+                              Value.Val.getInt() == 0;
+    Writes |= E->isAssignmentOp() && !IsTerminator &&
+              isIndirectCharacter(E->getLHS());
     return !Writes;
   }
   bool VisitUnaryOperator(UnaryOperator *E) override {
-    Writes |= E->isIncrementDecrementOp() && isElsewhere(E->getSubExpr());
+    Writes |=
+        E->isIncrementDecrementOp() && isIndirectCharacter(E->getSubExpr());
     return !Writes;
   }
   bool VisitCastExpr(CastExpr *E) override {
-    // What was a pointer to characters may come back as one to something else.
+    // A character pointer that is cast to another type may be written through
+    // unnoticed.
     const QualType To = E->getType(), From = E->getSubExpr()->getType();
-    Renamed += isCharacters(From) && !isCharacters(To) && To->isPointerType();
-    Writes |= isCharacters(From) && To->isIntegerType() && !To->isBooleanType();
+    EscapingCasts +=
+        isCharPointer(From) && !isCharPointer(To) && To->isPointerType();
+    Writes |=
+        isCharPointer(From) && To->isIntegerType() && !To->isBooleanType();
     return !Writes;
   }
   bool VisitCallExpr(CallExpr *E) override {
     const FunctionDecl *F = E->getDirectCallee();
     if (F && hasOwnBody(*F))
       return true;
-    // Of those that take any arguments, the ones that are known read them.
+    // Known variadic functions other than scanf() only read their variable
+    // arguments.
     const bool ReadsRest = F && F->isVariadic() && isKnown(F->getName()) &&
                            !F->getName().contains("scanf");
     Writes |=
         ReadsRest && E->getNumArgs() > F->getNumParams() && printfMayWrite(*E);
     for (unsigned I = 0; I < E->getNumArgs(); ++I) {
-      const Expr *Given = E->getArg(I);
-      if (const auto *Cast = dyn_cast<CastExpr>(Given);
-          Cast && F && isCharacters(Cast->getSubExpr()->getType()) &&
+      const Expr *Argument = E->getArg(I);
+      if (const auto *Cast = dyn_cast<CastExpr>(Argument);
+          Cast && F && isCharPointer(Cast->getSubExpr()->getType()) &&
           Cast->getType()->isVoidPointerType())
-        --Renamed; // the library's functions are looked at here
+        --EscapingCasts; // The loop below checks this use.
       const bool IsNamed = F && I < F->getNumParams();
-      // (To free what was given is another fault.)
+      // Freeing an argument string is a separate violation.
       if ((!IsNamed && ReadsRest) || (F && externalOf(*F) == External::Frees))
         continue;
       const QualType T =
-          IsNamed ? F->getParamDecl(I)->getType() : Given->getType();
-      Given = Given->IgnoreParenCasts();
-      const auto *Place = dyn_cast<UnaryOperator>(Given);
+          IsNamed ? F->getParamDecl(I)->getType() : Argument->getType();
+      Argument = Argument->IgnoreParenCasts();
+      const auto *Place = dyn_cast<UnaryOperator>(Argument);
       if (Place && Place->getOpcode() == UO_AddrOf)
-        Given = Place->getSubExpr();
-      else if (!Given->getType()->isArrayType() && !isa<IntegerLiteral>(Given))
-        Given = nullptr;
+        Argument = Place->getSubExpr();
+      else if (!Argument->getType()->isArrayType() &&
+               !isa<IntegerLiteral>(Argument))
+        Argument = nullptr;
       Writes |= T->isPointerType() && !T->getPointeeType().isConstQualified() &&
-                (T->isVoidPointerType() || isCharacters(T)) &&
-                !(Given && (isa<IntegerLiteral>(Given) ||
-                            namedVariable(Given) || elementOf(Given)));
+                (T->isVoidPointerType() || isCharPointer(T)) &&
+                !(Argument && (isa<IntegerLiteral>(Argument) ||
+                               namedVariable(Argument) || elementOf(Argument)));
     }
     return !Writes;
   }
-  bool mayWrite() const { return Writes || Renamed; }
+  bool mayWrite() const { return Writes || EscapingCasts; }
 
 private:
-  static bool isCharacters(QualType T) {
+  static bool isCharPointer(QualType T) {
     return T->isPointerType() && T->getPointeeType()->isCharType();
   }
-  /// Whether the lvalue E is a character that no variable has.
-  static bool isElsewhere(const Expr *E) {
+  /// Returns true if the lvalue \p E is a character that is accessed through a
+  /// pointer.
+  static bool isIndirectCharacter(const Expr *E) {
     return E->getType()->isCharType() && !namedVariable(E) && !elementOf(E);
   }
   const ASTContext &Context;
   bool Writes = false;
-  int Renamed = 0; ///< pointers, elsewhere than for the library
+  /// Casts of character pointers, except in library call arguments.
+  int EscapingCasts = 0;
 };
 
-class ArgumentReader : public Visitor {
+class ArgumentUseCounter : public Visitor {
 public:
-  explicit ArgumentReader(const FunctionDecl &Main)
-      : Count(Main.getParamDecl(0)->getCanonicalDecl()),
-        Words(Main.getParamDecl(1)->getCanonicalDecl()) {}
+  explicit ArgumentUseCounter(const FunctionDecl &Main)
+      : Argc(Main.getParamDecl(0)->getCanonicalDecl()),
+        Argv(Main.getParamDecl(1)->getCanonicalDecl()) {}
 
   bool VisitDeclRefExpr(DeclRefExpr *E) override {
-    Named += namedVariable(E) == Words;
+    Named += namedVariable(E) == Argv;
     return true;
   }
   bool VisitImplicitCastExpr(ImplicitCastExpr *E) override {
     const auto *Element =
         dyn_cast<ArraySubscriptExpr>(E->getSubExpr()->IgnoreParens());
     Read += E->getCastKind() == CK_LValueToRValue && Element &&
-            namedVariable(Element->getBase()->IgnoreParenImpCasts()) == Words;
+            namedVariable(Element->getBase()->IgnoreParenImpCasts()) == Argv;
     return true;
   }
   bool VisitCallExpr(CallExpr *E) override {
-    // getopt() puts them in another order.
+    // getopt() only permutes argv.
     Read += isCallOf(E, Trait::TakesUnlessEnd) && E->getNumArgs() > 2 &&
-            namedVariable(E->getArg(1)->IgnoreParenImpCasts()) == Words;
+            namedVariable(E->getArg(1)->IgnoreParenImpCasts()) == Argv;
     return true;
   }
   bool VisitBinaryOperator(BinaryOperator *E) override {
-    ChangesCount |= E->isAssignmentOp() && namedVariable(E->getLHS()) == Count;
+    ChangesArgc |= E->isAssignmentOp() && namedVariable(E->getLHS()) == Argc;
     return true;
   }
   bool VisitUnaryOperator(UnaryOperator *E) override {
-    ChangesCount |=
+    ChangesArgc |=
         (E->isIncrementDecrementOp() || E->getOpcode() == UO_AddrOf) &&
-        namedVariable(E->getSubExpr()) == Count;
+        namedVariable(E->getSubExpr()) == Argc;
     return true;
   }
-  bool onlyReads() const { return Named == Read && !ChangesCount; }
+  bool onlyReads() const { return Named == Read && !ChangesArgc; }
 
-  const VarDecl *const Count, *const Words;
+  const VarDecl *const Argc, *const Argv;
 
 private:
   unsigned Named = 0, Read = 0;
-  bool ChangesCount = false;
+  bool ChangesArgc = false;
 };
 
-bool isCharacters(QualType T) {
+bool isCharPointer(QualType T) {
   return T->isPointerType() && T->getPointeeType()->isCharType();
 }
 
-/// Whether somebody writes where some objects are, but ends of texts.
-class ObjectWriter : public Visitor {
+/// Uses points-to analysis to find writes to the given objects, other than of a
+/// null terminator.
+class ObjectWriteFinder : public Visitor {
 public:
-  ObjectWriter(const ASTContext &Context, PointsTo &Pointers,
-               const PointsTo::Objects &Texts)
-      : Context(Context), Pointers(Pointers), Texts(Texts) {}
+  ObjectWriteFinder(const ASTContext &Context, PointsTo &Pointers,
+                    const PointsTo::Objects &Strings)
+      : Context(Context), Pointers(Pointers), Strings(Strings) {}
 
   bool TraverseFunctionDecl(FunctionDecl *F) override {
     return isModelCode(*F) || Visitor::TraverseFunctionDecl(F);
@@ -159,12 +169,12 @@ public:
         !(E->getOpcode() == BO_Assign && E->getLHS()->getType()->isCharType() &&
           E->getRHS()->EvaluateAsInt(Value, Context) &&
           Value.Val.getInt() == 0))
-      note(Pointers.places(E->getLHS()));
+      addWrite(Pointers.places(E->getLHS()));
     return !Writes;
   }
   bool VisitUnaryOperator(UnaryOperator *E) override {
     if (E->isIncrementDecrementOp())
-      note(Pointers.places(E->getSubExpr()));
+      addWrite(Pointers.places(E->getSubExpr()));
     return !Writes;
   }
   bool VisitCallExpr(CallExpr *E) override {
@@ -172,35 +182,37 @@ public:
     if (F && hasOwnBody(*F))
       return true;
     if (F && (externalOf(*F) == External::Frees ||
-              has(*F, Trait::CutsText))) // (which is another fault, or an end)
+              // Freeing is a separate violation, and strtok() only writes
+              // terminators.
+              has(*F, Trait::CutsText)))
       return true;
     for (unsigned I = 0; I < E->getNumArgs(); ++I) {
       const QualType T = F && I < F->getNumParams()
                              ? F->getParamDecl(I)->getType()
                              : E->getArg(I)->getType();
-      // (What prints takes many that it only reads.)
+      // printf() only reads its variable arguments, unless the format has `%n`.
       if (T->isPointerType() && !T->getPointeeType().isConstQualified() &&
-          (isCharacters(T) || T->isVoidPointerType()) &&
+          (isCharPointer(T) || T->isVoidPointerType()) &&
           !(F && I >= F->getNumParams() && externalOf(*F) == External::Output &&
             !printfMayWrite(*E)))
-        note(Pointers.targets(E->getArg(I)));
+        addWrite(Pointers.targets(E->getArg(I)));
     }
     return !Writes;
   }
   bool Writes = false;
 
 private:
-  void note(const PointsTo::Objects &Where) {
-    Writes |= Where.test(PointsTo::Unknown) || Where.intersects(Texts);
+  void addWrite(const PointsTo::Objects &Where) {
+    Writes |= Where.test(PointsTo::Unknown) || Where.intersects(Strings);
   }
   const ASTContext &Context;
   PointsTo &Pointers;
-  const PointsTo::Objects &Texts;
+  const PointsTo::Objects &Strings;
 };
 
-/// The variable of the world that holds the program's arguments; null if they have
-/// nobody's names.
-const VarDecl *modelOptionsOf(ASTContext &Unit) {
+/// Returns the array in which the environment model stores the program's
+/// arguments, or null if the unit has no such model.
+const VarDecl *findModelArgv(ASTContext &Unit) {
   for (const NamedDecl *D : Unit.getTranslationUnitDecl()->lookup(
            DeclarationName(&Unit.Idents.get("__world_words"))))
     if (const auto *V = dyn_cast<VarDecl>(D))
@@ -211,26 +223,26 @@ const VarDecl *modelOptionsOf(ASTContext &Unit) {
 } // namespace
 
 bool onlyReadsArguments(const FunctionDecl &Main) {
-  ArgumentReader Reads(Main);
+  ArgumentUseCounter Reads(Main);
   Reads.TraverseDecl(const_cast<FunctionDecl *>(&Main));
   return Reads.onlyReads();
 }
 
-bool keepsTexts(ASTContext &Unit) {
-  TextWriter Texts(Unit);
-  Texts.TraverseDecl(Unit.getTranslationUnitDecl());
-  if (!Texts.mayWrite())
+bool preservesArgumentStrings(ASTContext &Unit) {
+  CharacterWriteFinder Strings(Unit);
+  Strings.TraverseDecl(Unit.getTranslationUnitDecl());
+  if (!Strings.mayWrite())
     return true;
-  // Perhaps what is written is somewhere else.
-  const VarDecl *Words = modelOptionsOf(Unit);
-  if (!Words)
+  // The syntactic check failed, but the writes may not alias the arguments.
+  const VarDecl *Argv = findModelArgv(Unit);
+  if (!Argv)
     return false;
   UnitCFAs All(Unit);
   PointsTo Pointers(All);
   if (!All.HasMain || !Pointers.Problem.empty())
     return false;
-  const PointsTo::Objects Held = Pointers.held(Pointers.objectOf(Words));
-  ObjectWriter Writer(Unit, Pointers, Held);
+  const PointsTo::Objects Held = Pointers.held(Pointers.objectOf(Argv));
+  ObjectWriteFinder Writer(Unit, Pointers, Held);
   Writer.TraverseDecl(Unit.getTranslationUnitDecl());
   return !Writer.Writes && !Held.test(PointsTo::Unknown);
 }

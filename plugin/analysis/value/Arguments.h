@@ -1,8 +1,9 @@
-//===- Arguments.h - What becomes of a program's arguments ------*- C++ -*-===//
+//===- Arguments.h - Writes to the program's arguments ----------*- C++ -*-===//
 //
-// `argv[i]` is a text if `i < argc`. That is worth to be known (Values.h), since
-// most programs begin with it; but only as long as nobody changes `argc`, puts
-// something else into the array, or writes over the end of a text.
+// `argv[i]` points to a string if `i < argc`. Most programs start by relying on
+// that, and the interval analysis (IntervalAnalysis.h) can assume it as long as
+// the program does not change `argc`, store into `argv`, or overwrite a
+// terminator. These conservative checks establish those conditions.
 //
 //===----------------------------------------------------------------------===//
 
@@ -13,13 +14,13 @@
 
 namespace transver {
 
-/// Whether Main, which has two parameters or more, only reads its arguments one by
-/// one, and does not change how many there are. (They are no one else's.)
+/// Returns true if \p Main, which has at least two parameters, never changes
+/// argc, and uses argv only to read its elements or to call getopt().
 bool onlyReadsArguments(const clang::FunctionDecl &Main);
 
-/// Whether no function of the program writes anything but 0 to characters that are in
-/// no array of its own: so every text that it is given keeps an end.
-bool keepsTexts(clang::ASTContext &Unit);
+/// Returns true if the program never stores a non-zero character into the
+/// strings of argv, so that they stay terminated.
+bool preservesArgumentStrings(clang::ASTContext &Unit);
 
 } // namespace transver
 

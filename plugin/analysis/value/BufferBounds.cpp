@@ -1,7 +1,6 @@
 //===- BufferBounds.cpp - Buffer bounds and string lengths ----------------===//
 
 #include "analysis/dataflow/Dataflow.h"
-#include "analysis/value/Arguments.h"
 #include "analysis/value/BufferBoundsState.h"
 #include "support/Formats.h"
 #include "llvm/ADT/StringExtras.h"

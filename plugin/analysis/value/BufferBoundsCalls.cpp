@@ -1,6 +1,5 @@
 //===- BufferBoundsCalls.cpp - Buffer bounds transfer of calls ------------===//
 
-#include "analysis/value/Arguments.h"
 #include "analysis/value/BufferBoundsState.h"
 #include "support/Formats.h"
 

@@ -1,6 +1,5 @@
 //===- BufferBoundsSizes.cpp - Capacities and string lengths --------------===//
 
-#include "analysis/value/Arguments.h"
 #include "analysis/value/BufferBoundsState.h"
 #include "clang/AST/Attr.h"
 

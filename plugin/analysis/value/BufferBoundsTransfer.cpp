@@ -1,7 +1,6 @@
 //===- BufferBoundsTransfer.cpp - Buffer bounds transfer functions --------===//
 
 #include "Compat.h"
-#include "analysis/value/Arguments.h"
 #include "analysis/value/BufferBoundsState.h"
 
 using namespace clang;

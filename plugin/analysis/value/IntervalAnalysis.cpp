@@ -281,7 +281,7 @@ void UnitIntervals::recordFunctions(ArrayRef<const FunctionDecl *> Order,
                                     const FunctionDecl *Sample,
                                     const ValueDumps &Dumps) {
   const bool StringsIntact =
-      IsWholeProgram && !Scan.HasAssembly && keepsTexts(Context);
+      IsWholeProgram && !Scan.HasAssembly && preservesArgumentStrings(Context);
   llvm::DenseSet<const FunctionDecl *> Done;
   llvm::DenseMap<const FunctionDecl *, CallContext> Calls;
   for (const FunctionDecl *F : Order) {
