@@ -168,7 +168,7 @@ bool readPart(Word &W, Options &Opts) {
 }
 
 bool readDumpCfa(Word &W, Options &Opts) {
-  const int More = placeAmong("json|functions|variables", W.Value);
+  const int More = placeAmong("json|functions|variables|facts", W.Value);
   if (More < 0)
     return W.dump(Opts.DumpCfa);
   Opts.DumpCfa = DumpKind(int(DumpKind::Json) + More);

@@ -27,7 +27,8 @@ enum class DumpKind {
   Dot,
   Json,
   Functions, ///< the functions only (harness/List.h)
-  Variables  ///< those that no pointer reaches (reduce/produce/PlainVariables.h)
+  Variables, ///< those that no pointer reaches (reduce/produce/PlainVariables.h)
+  Facts      ///< output/ProgramFacts.h
 };
 
 /// How the residual program is written (docs/reducers.md).

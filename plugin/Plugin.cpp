@@ -10,12 +10,13 @@
 #include "Compat.h"
 #include "Stages.h"
 #include "Units.h"
-#include "lower/Lower.h"
 #include "link/Link.h"
+#include "lower/Lower.h"
 #include "output/Coverage.h"
 #include "output/Files.h"
 #include "output/Object.h"
 #include "output/OfGCC.h"
+#include "output/ProgramFacts.h"
 #include "support/Temporaries.h"
 #include "clang/Frontend/FrontendPluginRegistry.h"
 #include "clang/Frontend/MultiplexConsumer.h"
@@ -116,6 +117,19 @@ struct FirstError : DiagnosticConsumer {
   unsigned Line = 1;
 };
 
+/// Computes the facts of a translation unit, if they are wanted.
+struct FactsConsumer : ASTConsumer {
+  explicit FactsConsumer(std::optional<reported::ProgramFacts> *Facts)
+      : Facts(Facts) {}
+
+  void HandleTranslationUnit(ASTContext &Context) override {
+    if (Facts)
+      *Facts = collectProgramFacts(Context);
+  }
+
+  std::optional<reported::ProgramFacts> *Facts; ///< May be null.
+};
+
 /// Watches one parse and transforms what it read.
 class Consumer : public ASTConsumer {
 public:
@@ -157,6 +171,8 @@ public:
     compat::runOnThread(StackBytes, [&] {
       Good = transform(Context, *Tokens, *Automata, Opts, Input, New) &&
              writeChecked(Context, New);
+      if (Good && needsFacts(New))
+        addFacts(Context, New.Report);
     });
     if (Good && Automata->Then)
       return transformAgain(New);
@@ -194,18 +210,44 @@ private:
     return !Found.Message.empty() && complain(Found) && fallBack(Context, New);
   }
 
-  /// False if New is to be parsed, and has an error.
+  /// Parses the output if it has to be checked or its facts are needed. Returns
+  /// false if it has to be checked and does not compile.
   bool verify(const Transformed &New, FirstError &Found) {
-    const bool IsC =
-        !Opts.isDump() && !New.Unchanged && Opts.Shapes == ShapesKind::None &&
-        (Opts.LoopAbstraction == LoopAbstractionKind::None || Opts.LoopAbstraction == LoopAbstractionKind::Induction);
+    const bool IsC = !Opts.isDump() && Opts.Shapes == ShapesKind::None &&
+                     (Opts.LoopAbstraction == LoopAbstractionKind::None ||
+                      Opts.LoopAbstraction == LoopAbstractionKind::Induction);
     const bool IsParsedAnyway = Result || Automata->Then;
-    if (IsC && (Opts.FallsBack || (Opts.Verifies && !IsParsedAnyway)))
-      parseText(
-          CI, New.Text, unitName(Input),
-          [](CompilerInstance &) { return std::make_unique<ASTConsumer>(); },
-          &Found);
-    return Found.Message.empty();
+    const bool MustCheck =
+        !New.Unchanged &&
+        (Opts.FallsBack || (Opts.Verifies && !IsParsedAnyway));
+    if (!IsC || !(MustCheck || needsFacts(New)))
+      return true;
+    parseText(
+        CI, New.Text, unitName(Input),
+        [&](CompilerInstance &) {
+          return std::make_unique<FactsConsumer>(needsFacts(New) ? &OutputFacts
+                                                                 : nullptr);
+        },
+        &Found);
+    if (Found.Message.empty())
+      return true;
+    OutputFacts.reset(); // The AST is incomplete.
+    return !MustCheck;
+  }
+
+  /// Whether this is the last stage of a transformation with a report.
+  bool needsFacts(const Transformed &New) const {
+    return !New.Report.empty() && !Automata->Then;
+  }
+
+  /// Adds the program facts to \p Report. They describe the output, since
+  /// weaving adds features and lowering removes some. If the output is not C,
+  /// they describe the input \p Context.
+  void addFacts(ASTContext &Context, std::string &Report) {
+    reported::Report R = cantFail(reported::parse(Report));
+    R.Program = OutputFacts ? *OutputFacts : collectProgramFacts(Context);
+    R.Linked = collectLinkedCode(Context);
+    Report = R.Unlowered || R.Induction ? printSorted(R) : print(R);
   }
 
   /// Tells of an error in the new unit; whether it is only a warning.
@@ -310,6 +352,7 @@ private:
   std::string *Result;
   ModelOptions World;
   std::unique_ptr<TokenBuffer> Tokens;
+  std::optional<reported::ProgramFacts> OutputFacts; ///< Set by verify().
   SaidInComments Comments{Opts.NotHere, Opts.Stated};
 };
 

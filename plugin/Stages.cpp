@@ -69,7 +69,7 @@ bool planStages(Options &Opts, LoadedAutomata &Automata,
 std::string joinReports(StringRef First, StringRef Second) {
   reported::Report All = cantFail(reported::parse(First)),
                    More = cantFail(reported::parse(Second));
-  if (More.OneRound)
+  if (More.Induction)
     for (reported::Automaton &A : All.Automata)
       A.Claims.NoFalseAlarms = {false, "rounds begin in any state"};
   append(All, std::move(More));

@@ -3,21 +3,22 @@
 #include "Transform.h"
 #include "Compat.h"
 #include "DumpAnalysis.h"
+#include "analysis/shape/ShapeAnalysis.h"
 #include "automaton/Assume.h"
 #include "automaton/Embedded.h"
 #include "automaton/Print.h"
 #include "cfa/CFA.h"
 #include "harness/List.h"
+#include "induction/LoopAbstraction.h"
 #include "lower/Lower.h"
 #include "lower/Pass.h"
 #include "output/Input.h"
+#include "output/ProgramFacts.h"
 #include "product/ObservedEdges.h"
 #include "reduce/Invariants.h"
+#include "reduce/Reduce.h"
 #include "reduce/produce/PlainVariables.h"
 #include "reduce/produce/Produce.h"
-#include "reduce/Reduce.h"
-#include "induction/LoopAbstraction.h"
-#include "analysis/shape/ShapeAnalysis.h"
 #include "source/Printer.h"
 #include "source/Prologue.h"
 #include "support/Library.h"
@@ -346,6 +347,8 @@ bool transform(ASTContext &Context, const TokenBuffer &Tokens,
       OS << listFunctions(Context, Tokens, Opts.NotHere, Opts.Stated);
     else if (Opts.DumpCfa == DumpKind::Variables)
       OS << listPlainVariables(Context);
+    else if (Opts.DumpCfa == DumpKind::Facts)
+      OS << toJSON(collectProgramFacts(Context)) << '\n';
     else if (Opts.DumpCfa != DumpKind::None)
       dumpCfas(OS, Context, Opts.DumpCfa);
     if (!Opts.DumpAnalysis.empty())

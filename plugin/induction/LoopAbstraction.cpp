@@ -534,22 +534,22 @@ Filling getDefaultFilling(const Sketch &K) {
 std::string reportClaims(const Sketch &K, const Filling &With,
                          StringRef InputName) {
   reported::Report R{reported::ThisVersion, InputName.str()};
-  R.OneRound = {"a candidate: no run may come to that state",
-                K.AsksError ? "a proof, as far as it is one of each automaton"
-                            : "a proof: every run ends",
-                K.Trusted};
+  R.Induction = {"a candidate: no run may come to that state",
+                 K.AsksError ? "a proof, as far as it is one of each automaton"
+                             : "a proof: every run ends",
+                 K.Trusted};
   for (size_t I = 0; I < K.Places.size(); ++I) {
     const CutPoint &P = K.Places[I];
-    reported::Round Round{P.Is == CutPoint::Kind::Function ? "function"
-                                                           : "loop",
-                          P.Function, P.File, unsigned(P.Line)};
+    reported::CutPoint Point{P.Is == CutPoint::Kind::Function ? "function"
+                                                              : "loop",
+                             P.Function, P.File, unsigned(P.Line)};
     for (const Measure &M :
          With.Guesses[I].Order.value_or(std::vector<Measure>()))
-      Round.Falls.push_back(P.words(M.Of));
+      Point.RankingFunction.push_back(P.words(M.Of));
     for (const Formula &F : With.Guesses[I].Facts)
-      Round.Holds.push_back(P.words(F));
+      Point.Invariants.push_back(P.words(F));
     if (P.Is != CutPoint::Kind::Result)
-      R.OneRound->Places.push_back(std::move(Round));
+      R.Induction->CutPoints.push_back(std::move(Point));
   }
   return printSorted(R);
 }

@@ -211,14 +211,14 @@ void addToReport(std::string &Report, StringRef Profile,
                  const std::vector<Unlowered> &Left) {
   reported::Report R = cantFail(reported::parse(Report));
   R.Profile = Profile.str();
-  R.Kept.emplace();
+  R.Unlowered.emplace();
   for (const Unlowered &K : Left)
-    R.Kept->push_back({K.File, K.Line, K.Column, K.What, K.Why});
+    R.Unlowered->push_back({K.File, K.Line, K.Column, K.What, K.Why});
   const auto Caveat =
       llvm::find_if(Left, [](const Unlowered &K) { return K.Kind != Unlowered::Stays; });
   if (Caveat != Left.end())
     for (reported::Automaton &A : R.Automata) {
-      A.IsUnseen = true;
+      A.NativeChecksUnsound = true;
       A.Claims.Sound = {false, Caveat->text()};
     }
   Report = printSorted(R);

@@ -43,12 +43,22 @@ static reported::Claim claim(bool Holds, std::string WhyNot, const char *If) {
   return {false, std::move(WhyNot), If ? If : ""};
 }
 
+/// Returns the claim that there are no false alarms, which holds only under
+/// \p Assumption unless that is empty. \p IsOnlyMemory is true if the
+/// assumption is just that allocations succeed.
+static reported::Claim alarmClaim(const std::string &Assumption,
+                                  bool IsOnlyMemory) {
+  reported::Claim Result =
+      claim(Assumption.empty(), "it is if " + Assumption,
+            IsOnlyMemory ? reported::IfUnboundedMemory : nullptr);
+  Result.Assumption = Assumption;
+  return Result;
+}
+
 void ReportBuilder::addPlace(unsigned Automaton, Place P) {
-  P.Claims = {
-      claim(P.AlarmDoubt.empty(), "it is if " + P.AlarmDoubt,
-            P.OnlyUnboundedMemory ? reported::IfUnboundedMemory : nullptr),
-      claim(P.Doubts.empty(), join(P.Doubts, "; "),
-            P.OnlyLog ? reported::IfLogSuffices : nullptr)};
+  P.Claims = {alarmClaim(P.AlarmDoubt, P.OnlyUnboundedMemory),
+              claim(P.Doubts.empty(), join(P.Doubts, "; "),
+                    P.OnlyLog ? reported::IfLogSuffices : nullptr)};
   Unit.Automata[Automaton].Places.push_back(P);
   Behind[Automaton].Places.push_back(std::move(P));
 }
@@ -65,9 +75,7 @@ reported::Claim ReportBuilder::Grounds::alarm() const {
       First = First ? First : &P;
       OnlyMemory &= P.OnlyUnboundedMemory;
     }
-  const std::string &If = First ? First->AlarmDoubt : AlarmDoubt;
-  return claim(If.empty(), "it is if " + If,
-               OnlyMemory ? reported::IfUnboundedMemory : nullptr);
+  return alarmClaim(First ? First->AlarmDoubt : AlarmDoubt, OnlyMemory);
 }
 
 reported::Claim ReportBuilder::Grounds::silence(bool HasSkipped) const {
@@ -96,7 +104,7 @@ std::string ReportBuilder::json(StringRef Input, StringRef Output) {
   for (size_t I = 0; I != Behind.size(); ++I) {
     reported::Automaton &A = Unit.Automata[I];
     const Grounds &G = Behind[I];
-    A.MustEnd = !G.EndlessDoubt.empty();
+    A.RequiresTermination = !G.EndlessDoubt.empty();
     A.Matched = A.Woven + A.Holds + A.Skipped;
     A.IsHarmless = A.Woven && A.Woven == G.Notes && !G.HasJudge;
     A.Claims = {G.alarm(), G.silence(A.Skipped)};

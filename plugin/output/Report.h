@@ -63,14 +63,14 @@ public:
   /// themselves do not see either.
   void addUnseen(unsigned Automaton, llvm::StringRef Why) {
     addDoubt(Automaton, Why);
-    Unit.Automata[Automaton].IsUnseen = true;
+    Unit.Automata[Automaton].NativeChecksUnsound = true;
   }
   /// What the program does depends on the folder that it is started in.
-  void setNamesFiles() { Unit.NamesFiles = true; }
+  void setNamesFiles() { Unit.UsesFileSystem = true; }
   /// A write may end within a pointer (product/Access.h).
-  void setHalvesPointers() { Unit.HalvesPointers = true; }
+  void setHalvesPointers() { Unit.SplitsPointers = true; }
   /// A run may get to a bound of the world (shared/ModelLimits.h).
-  void setBeyond(llvm::StringRef What) { Unit.Beyond = What.str(); }
+  void setBeyond(llvm::StringRef What) { Unit.ModelLimit = What.str(); }
   /// What the unit was compiled for: the width of a pointer, and what is
   /// otherwise than on x86 (support/DataModel.h).
   void setDataModel(unsigned Bits, std::vector<std::string> Differences) {
@@ -79,7 +79,7 @@ public:
   /// A loop that is likely to go round so often (support/TripCountEstimate.h).
   void addRounds(llvm::StringRef Function, unsigned Line, uint64_t Rounds,
                  uint64_t Altogether) {
-    Unit.Rounds.push_back(
+    Unit.TripCounts.push_back(
         {Function.str(), Line, int64_t(Rounds), int64_t(Altogether)});
   }
   /// A loop that plainly ends (analysis/value/SimpleTermination.h).
@@ -89,7 +89,7 @@ public:
     std::string Falls;
   };
   void addEnding(Ending Loop) {
-    Unit.Ending.push_back({Loop.Falls, Loop.File, Loop.Line});
+    Unit.TerminatingLoops.push_back({Loop.Falls, Loop.File, Loop.Line});
   }
   /// What is known at the heads of loops (support/InvariantExport.h).
   void setHeads(std::vector<reported::Loop> All) {

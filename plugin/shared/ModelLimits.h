@@ -45,6 +45,31 @@ inline std::string whatIsBeyond(llvm::StringRef Text) {
   return What.empty() ? "" : "the library's bodies do not follow " + What;
 }
 
+/// An assumption about the environment under which a library model is valid.
+/// Proofs that use the model list it.
+struct ModelAssumption {
+  /// A model makes the assumption by declaring or using this enumerator.
+  llvm::StringLiteral Enumerator;
+  llvm::StringLiteral Name; ///< Identifies the assumption in the report.
+  /// The text in a verdict. `{}` stands for the maximum input size.
+  llvm::StringLiteral Description;
+  /// Whether shape analysis uses contracts that do not need the assumption.
+  bool HasContract;
+};
+
+constexpr ModelAssumption ModelAssumptions[] = {
+    {"__world_input_size", "input-size", "for inputs of up to {}", false},
+    {"__world_one_locale", "c-locale", "for a user's locale that is like \"C\"",
+     false},
+    {"__world_files_stay", "stable-files",
+     "for files that can be read again, and that others leave as long", true},
+    {"__world_short_entries", "short-user-entries",
+     "for entries of users and groups whose texts are short", false},
+    {"__world_most_seconds", "bounded-cpu-time",
+     "for up to 34 years of processor time", true},
+    {"__world_ignores_no_signal", "default-signals",
+     "for a program that is started with no signal ignored or blocked", false}};
+
 } // namespace transver
 
 #endif

@@ -239,12 +239,13 @@ std::vector<reported::Loop> LoopHeads::told() const {
     Told.File = At.getFilename();
     Told.Line = At.getLine();
     Told.Function = nameInUnit(*Own.Function).str();
-    Told.Holds = Own.Holds;
-    Told.Moves = Own.Moves;
-    Told.Supports = Own.Supports;
-    Told.ComesAgain = Own.ComesAgain;
+    Told.Invariants = Own.Holds;
+    Told.TransitionInvariant = Own.Moves;
+    Told.SupportingInvariants = Own.Supports;
+    Told.MayBeReentered = Own.ComesAgain;
     for (const auto &[Outer, UpTo] : Own.Around)
-      Told.Around.push_back({kept(Outer, UpTo, Loop), Place(Outer).getLine()});
+      Told.OuterLoops.push_back(
+          {kept(Outer, UpTo, Loop), Place(Outer).getLine()});
   }
   return Loops;
 }

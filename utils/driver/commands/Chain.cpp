@@ -16,23 +16,22 @@
 //
 //===----------------------------------------------------------------------===//
 
-#include "driver/support/Clang.h"
-#include "driver/project/PluginOptions.h"
-#include "driver/commands/Output.h"
 #include "driver/commands/Commands.h"
-#include "driver/portfolio/Confirm.h"
 #include "driver/commands/Coverage.h"
-#include "driver/support/Files.h"
-#include "driver/program/Inspect.h"
+#include "driver/commands/Output.h"
+#include "driver/engines/FramaC.h"
+#include "driver/engines/Skipped.h"
+#include "driver/portfolio/Confirm.h"
+#include "driver/portfolio/Models.h"
+#include "driver/portfolio/Vacuity.h"
+#include "driver/portfolio/Verdict.h"
 #include "driver/program/LeftOut.h"
+#include "driver/project/PluginOptions.h"
+#include "driver/support/Clang.h"
+#include "driver/support/Files.h"
 #include "driver/support/Limits.h"
 #include "driver/support/Process.h"
 #include "driver/support/StringUtils.h"
-#include "driver/portfolio/Vacuity.h"
-#include "driver/portfolio/Verdict.h"
-#include "driver/portfolio/Models.h"
-#include "driver/engines/FramaC.h"
-#include "driver/engines/Skipped.h"
 #include "llvm/ADT/StringExtras.h"
 #include "llvm/Support/FileSystem.h"
 #include "llvm/Support/FormatVariadic.h"
@@ -511,7 +510,7 @@ int chain(const Arguments &Args) {
   if (int Status = prepare(Given, Asked.MallocMayFail, Folder, P))
     return Status;
   // What it calls is in its text, whatever the compiler knows of it.
-  if (HasModels && hasModels(P.T.Program))
+  if (HasModels && P.T.Linked.HasModels)
     P.T.Flags.push_back("-fno-builtin");
   // Each line of what the engines get is one line of a file, so that places can
   // be told apart.
@@ -529,7 +528,7 @@ int chain(const Arguments &Args) {
     return 128 + Signal;
   V.Property = join(Names, "+");
   doubtVacuous(Given, P, Folder, V);
-  tellAssumptions(Given, P.T.Program, V);
+  tellAssumptions(Given, P.T, V);
   return tell(Given, P, Folder, V);
 }
 

@@ -73,7 +73,7 @@ private:
 
 void Checker::noteProved(const Group &Of, const InstrumentedProgram &P, const Verdict &V) {
   // (Whether assumptions let any run through is asked of whole proofs only.)
-  if (V.S == IsTrue || V.IsAssumed || P.T.HasAssumptions)
+  if (V.S == IsTrue || V.IsAssumed || P.T.Facts.HasAssumptions)
     return;
   const auto &Events = V.Alarm.Events;
   for (Item *I : Of) {
@@ -87,7 +87,7 @@ void Checker::noteProved(const Group &Of, const InstrumentedProgram &P, const Ve
     I->V.Property = I->Of.Name;
     I->V.Engine = Shapes.Name;
     I->V.Notes = {"proved by " + I->V.Engine};
-    tellAssumptions(Args, P.T.Program, I->V);
+    tellAssumptions(Args, P.T, I->V);
     I->IsDone = true;
   }
 }
@@ -117,7 +117,7 @@ void Checker::note(const Group &Of, const InstrumentedProgram &P, Verdict V) {
     I->V = V;
     I->V.Property = I->Of.Name;
     I->IsDone = V.S == IsTrue || (V.IsSilent && I->NoProof.empty()) ||
-                (!P.T.HasAssembly && !V.IsAssumed &&
+                (!P.T.Facts.HasAssembly && !V.IsAssumed &&
                  isInviolable(P.Report, I->Of.Name));
     I->V.S = I->IsDone ? IsTrue : IsUnknown;
     erase_if(I->V.Needs,

@@ -7,14 +7,13 @@
 //
 //===----------------------------------------------------------------------===//
 
-#include "driver/support/Clang.h"
 #include "driver/commands/Commands.h"
 #include "driver/commands/Coverage.h"
+#include "driver/engines/FramaC.h"
+#include "driver/support/Clang.h"
 #include "driver/support/Files.h"
-#include "driver/program/Inspect.h"
 #include "driver/support/Limits.h"
 #include "driver/support/Process.h"
-#include "driver/engines/FramaC.h"
 #include "llvm/ADT/StringExtras.h"
 #include "llvm/Support/MemoryBuffer.h"
 #include "llvm/Support/Path.h"
@@ -40,14 +39,19 @@ bool findByEva(const Arguments &Args, const TemporaryFolder &Folder,
   T.Is32 = is_contained(T.Flags, "-m32");
   T.MallocMayFail = Args.get("--malloc") == "may-fail";
   std::vector<std::string> Flags = {"-E", "-o", T.Program};
-  if (runOnInput(Args, {}, Flags))
+  const std::string FactsFile = Folder.file("facts.json");
+  if (runOnInput(Args, {}, Flags) ||
+      runOnInput(Args, {"dump-cfa=facts", "output=" + FactsFile},
+                 {"-fsyntax-only", "-w"}))
     return false;
-  auto Text = MemoryBuffer::getFile(T.Program);
-  if (!Text) {
-    fail("the preprocessed program cannot be read");
+  auto Text = MemoryBuffer::getFile(FactsFile);
+  Expected<reported::ProgramFacts> Facts =
+      json::parse<reported::ProgramFacts>(Text ? (*Text)->getBuffer() : "");
+  if (!Facts) {
+    fail("cannot read the program facts: " + toString(Facts.takeError()));
     return false;
   }
-  inspect((*Text)->getBuffer(), T);
+  T.Facts = std::move(*Facts);
   Session S(T, Folder.path(), Within);
   Answer A = findWithEva(Program, S, Args.Files[0], Found);
   if (Found.Goals.empty() && Found.Doubts.empty() &&

@@ -111,14 +111,18 @@ struct GoalProgram {
   std::string Reached;        ///< the file of what was reached
 };
 
-/// Reads the goals of a report; false if it is none.
-bool readGoals(StringRef Path, std::vector<Finding> &Goals) {
+/// Reads the goals and program facts from the report in the file \p Path.
+/// Returns false if the file is not a valid report.
+bool readGoals(StringRef Path, GoalProgram &P) {
   const reported::Report Report = readReport(Path);
+  if (!Report.Program)
+    return false;
+  P.T.Facts = *Report.Program;
   for (const reported::Automaton &A : Report.Automata)
     for (const reported::Goal &G : A.Goals)
-      Goals.push_back(
+      P.Goals.push_back(
           {G.File, G.Function, G.Line, G.Column, /*Callee=*/"", G.Text});
-  return Report.Version;
+  return true;
 }
 
 /// Instruments the program and compiles its objects into the folder of S; Why
@@ -132,7 +136,7 @@ bool build(const Arguments &Args, StringRef Goals, Session &S, GoalProgram &P,
                  {"-fsyntax-only", "-w"}))
     return false;
   auto Text = MemoryBuffer::getFile(P.T.Program);
-  if (!Text || !readGoals(Report, P.Goals)) {
+  if (!Text || !readGoals(Report, P)) {
     Why = "the instrumented program cannot be read";
     return false;
   }
@@ -150,7 +154,7 @@ bool build(const Arguments &Args, StringRef Goals, Session &S, GoalProgram &P,
       Program.replace(At, Empty.size(), "extern void " + Name + "(void);");
     List += "GOAL(" + std::to_string(N) + ")\n";
   }
-  inspect(Program, P.T);
+  collectLiterals(Program, P.T);
   Answer Failure;
   P.Reached = S.written("reached");
   if (!S.write("program.c", Program, Failure) ||

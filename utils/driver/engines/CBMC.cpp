@@ -351,7 +351,7 @@ Answer runCBMC(StringRef Program, Session &S) {
       std::vector<std::string> Whole = With(Options);
       Whole.erase(llvm::find(Whole, Slices));
       // No run can be told of its own failures, but of those that are inputs.
-      if (T.MallocMayFail && is_contained(T.Nondet, "bool")) {
+      if (T.MallocMayFail && is_contained(T.Facts.Nondet, "bool")) {
         *llvm::find(Whole, "--malloc-may-fail") = "--no-malloc-may-fail";
         Whole.erase(llvm::find(Whole, "--malloc-fail-null"));
       }
@@ -389,15 +389,16 @@ Answer runCBMC(StringRef Program, Session &S) {
     if (Log.contains("VERIFICATION SUCCESSFUL") || holdsAsAsked(Log) ||
         (!T.OwnChecks.empty() && Log.contains("VERIFICATION FAILED") &&
          failures(Log).empty()))
-      return T.HasAssembly ? Answer::unknown("cbmc does not know assembly code")
-             : T.HasCleanups
+      return T.Facts.HasAssembly
+                 ? Answer::unknown("cbmc does not know assembly code")
+             : T.Facts.HasCleanups
                  ? Answer::unknown("cbmc does not call functions at the ends "
                                    "of scopes")
              : T.OverflowMayNotEnd ? WithoutOverflow()
                                    : Answer::proof();
     if (!Log.contains("VERIFICATION FAILED"))
       return complaint("cbmc", E, Log);
-    if (T.IsFollowed && !T.HasCleanups && !T.OverflowMayNotEnd &&
+    if (T.IsFollowed && !T.Facts.HasCleanups && !T.OverflowMayNotEnd &&
         unlessSkipped(Answer::proof(), &CBMC, S).K == Answer::Kind::True)
       Loops.note(Log, S.Done);
   } while (Loops.goFurther(S.log()));

@@ -69,7 +69,7 @@ Answer runESBMC(StringRef Program, Session &S) {
   if (!S.T.MallocMayFail)
     Line += " --force-malloc-success --force-realloc-success";
   // An input that does not matter is one all the same.
-  for (const std::string &Name : S.T.Nondet)
+  for (const std::string &Name : S.T.Facts.Nondet)
     Line += " --no-slice-name c:@" +
             (Kept + (Name == "memory" ? "uchar" : Name)).str();
   Answer Failure;
@@ -81,13 +81,13 @@ Answer runESBMC(StringRef Program, Session &S) {
   Answer A = readAnswer("esbmc", S, E, "^VERIFICATION SUCCESSFUL",
                         "^VERIFICATION FAILED");
   if (const unsigned Steps = verifiedSteps(S.log());
-      Steps > 1 && A.K == Answer::Kind::Unknown && !S.T.MayCallMain)
+      Steps > 1 && A.K == Answer::Kind::Unknown && !S.T.Facts.CallsMain)
     S.Done.setBounds({Finding()}, Steps);
   if (A.K == Answer::Kind::False)
     readTrace(S.log(), A);
   if (A.K == Answer::Kind::False && !S.T.OwnChecks.empty())
     A.Reason = "its checks are not those of the property";
-  if (A.K == Answer::Kind::True && S.T.MayCallMain)
+  if (A.K == Answer::Kind::True && S.T.Facts.CallsMain)
     return Answer::unknown("it says true, but ends each run at the first "
                            "return of main, which may call itself");
   return A;

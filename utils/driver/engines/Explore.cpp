@@ -54,10 +54,15 @@ bool isDeterministic(StringRef Name, bool HasInput) {
 
 std::string findNondeterminism(const Task &T, const std::string &Compiled,
                       bool HasInput) {
-  if (HasInput && (T.HasVolatile || T.HasThreads || T.HasAssembly))
+  if (HasInput &&
+      (T.Facts.HasVolatile || T.Facts.HasThreads || T.Facts.HasAssembly))
     return "it may change by itself";
-  if (!HasInput && !T.Varies.empty())
-    return T.Varies;
+  if (!HasInput && T.Facts.HasVolatile)
+    return "it has a 'volatile'";
+  if (!HasInput && T.Facts.UsesVaArg)
+    return "it may ask for an argument that is not there";
+  if (!HasInput && T.Facts.UsesMainParameters)
+    return "main has parameters";
   Expected<std::set<std::string>> Used = reachedOutside(Compiled);
   if (!Used) {
     consumeError(Used.takeError());
@@ -65,7 +70,8 @@ std::string findNondeterminism(const Task &T, const std::string &Compiled,
   }
   for (StringRef Name : *Used) {
     Name.consume_front("transver_"); // so the harness calls it
-    if (!(Name == "time" && T.TimeIsSeed) && !isDeterministic(Name, HasInput))
+    if (!(Name == "time" && !T.Facts.UsesTime) &&
+        !isDeterministic(Name, HasInput))
       return "it uses '" + Name.str() + "'";
   }
   return {};
@@ -104,13 +110,13 @@ bool build(Session &S, ArrayRef<std::string> Flags, Answer &Failure) {
   std::vector<std::string> Own = underHarness();
   Own.push_back("-g");
   // No other thread sees a table of blocks half changed.
-  if (T.HasThreads &&
+  if (T.Facts.HasThreads &&
       !S.write("atomic.txt",
                "fun:__transver_*_ADD\nfun:__transver_*_REMOVE\nfun:__transver_*"
                "_HAS\nfun:__transver_*_WITHIN\nfun:__transver_*_KEEP\n",
                Failure))
     return false;
-  if (T.HasThreads)
+  if (T.Facts.HasThreads)
     Own.insert(Own.end(),
                {"-fsanitize-coverage=bb,no-prune,trace-pc-guard", "-fno-inline",
                 "-fsanitize-coverage-ignorelist=" + S.file("atomic.txt"),
@@ -119,12 +125,13 @@ bool build(Session &S, ArrayRef<std::string> Flags, Answer &Failure) {
     return false;
   std::vector<std::string> Link = {T.Clang, "-w"};
   Link.insert(Link.end(), Flags.begin(), Flags.end());
-  Link.insert(Link.end(),
-              {S.file("program.o"),
-               T.RuntimeFolder + (T.HasThreads ? "/threads.c" : "/explore.c"),
-               "-Wl,--wrap=main,--wrap=free,--wrap=realloc,--wrap=getline,--"
-               "wrap=getdelim",
-               "-lm", "-o", S.file("program")});
+  Link.insert(
+      Link.end(),
+      {S.file("program.o"),
+       T.RuntimeFolder + (T.Facts.HasThreads ? "/threads.c" : "/explore.c"),
+       "-Wl,--wrap=main,--wrap=free,--wrap=realloc,--wrap=getline,--"
+       "wrap=getdelim",
+       "-lm", "-o", S.file("program")});
   for (const std::string &Flag : harnessFlags(T))
     Link.push_back(Flag);
   // (States recur only if blocks are released; here `free` is wrapped anyway.)
@@ -149,9 +156,9 @@ std::vector<std::string> followingAll(const Task &T) {
 /// yet.
 Answer proveBy(Session &S, ArrayRef<std::string> Environment, bool WasThere) {
   std::string Why = findNondeterminism(S.T, S.file("program.o"));
-  if (S.T.HasThreads)
+  if (S.T.Facts.HasThreads)
     Why = "it has threads";
-  if (S.T.HasAssembly)
+  if (S.T.Facts.HasAssembly)
     Why = "it has assembly code";
   if (S.T.MallocMayFail)
     Why = "not each allocation failed in them";
@@ -214,13 +221,13 @@ Answer runExplore(StringRef, Session &S) {
       break;
     const unsigned Runs = std::min(R.Runs, RunsLeft);
     RunsLeft -= Runs;
-    std::string Depth = T.HasThreads ? "200" : R.Depth;
+    std::string Depth = T.Facts.HasThreads ? "200" : R.Depth;
     std::vector<std::string> Bounds = {
         "EXPLORE_DEPTH=" + Depth, "EXPLORE_RUNS=" + utostr(Runs),
         std::string("EXPLORE_MS=") + R.Milliseconds,
-        "EXPLORE_VALUES=" + (T.HasThreads ? "0,2"
-                             : R.HasMany  ? Many
-                                          : Few),
+        "EXPLORE_VALUES=" + (T.Facts.HasThreads ? "0,2"
+                             : R.HasMany        ? Many
+                                                : Few),
         "EXPLORE_CRASH=cut"};
     if (Follows)
       Bounds.insert(Bounds.end(),

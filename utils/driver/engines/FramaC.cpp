@@ -35,7 +35,7 @@ std::string harness(const Task &T) {
                      "extern void reach_error(void);\n"
                      "/*@ assigns \\nothing; ensures c != 0; */\n"
                      "extern void __VERIFIER_assume(int c);\n";
-  for (const std::string &Name : T.Nondet) {
+  for (const std::string &Name : T.Facts.Nondet) {
     StringRef Type = typeOfNondet(Name);
     if (Type == "__SIZE_TYPE__")
       Type = T.Is32 ? "unsigned int" : "unsigned long";
@@ -54,7 +54,7 @@ const char *const CallsBack[] = {"atexit",  "at_quick_exit", "on_exit",
 
 /// Why Eva does not see all that the program does; empty if it does.
 std::string unseen(const Task &T) {
-  return T.RunsAroundMain || T.HasCleanups
+  return T.Facts.HasConstructors || T.Facts.HasCleanups
              ? "Eva does not run functions that attributes call"
              : "";
 }

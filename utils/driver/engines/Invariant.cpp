@@ -10,9 +10,10 @@ std::vector<Invariant> invariantsIn(ArrayRef<reported::Loop> Loops,
                                     bool OfEnd) {
   std::vector<Invariant> All;
   for (const reported::Loop &Loop : Loops) {
-    std::vector<std::string> Values = OfEnd ? Loop.Supports : Loop.Holds;
+    std::vector<std::string> Values =
+        OfEnd ? Loop.SupportingInvariants : Loop.Invariants;
     if (OfEnd)
-      Values.push_back(Loop.Moves);
+      Values.push_back(Loop.TransitionInvariant);
     for (const std::string &Value : Values)
       if (!Value.empty())
         All.push_back({Loop.File, Loop.Line, 0, Loop.Function, Value});

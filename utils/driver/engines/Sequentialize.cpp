@@ -88,7 +88,7 @@ const Engine Turns = {"sequentialize",
                       /*InParts=*/false,
                       /*Word=*/nullptr,
                       [](const Task &T) {
-                        return (T.HasThreads || T.HasKindsOfMutexes) &&
+                        return (T.Facts.HasThreads || T.Facts.SetsMutexType) &&
                                !T.AsksForProgress;
                       }};
 

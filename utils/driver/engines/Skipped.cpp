@@ -1,9 +1,7 @@
 //===- Skipped.cpp - What an engine did not look at -----------------------===//
 
 #include "driver/engines/Skipped.h"
-#include "driver/program/Inspect.h"
 #include "shared/ModelLimits.h"
-#include "llvm/Support/MemoryBuffer.h"
 #include "llvm/Support/Regex.h"
 
 using namespace llvm;
@@ -46,8 +44,7 @@ bool seesBounds(const Engine *E) {
 bool mustFailAtBounds(const Engine *E, Task &T) {
   if (seesBounds(E))
     return false;
-  const auto Text = MemoryBuffer::getFile(T.Program);
-  T.FailsAtBounds = Text && (*Text)->getBuffer().contains(BeyondPrefix);
+  T.FailsAtBounds = !T.Facts.ModelLimits.empty();
   if (T.FailsAtBounds)
     T.NoAlarm = "it may be where the library's bodies do not follow a run";
   return T.FailsAtBounds;
@@ -55,22 +52,20 @@ bool mustFailAtBounds(const Engine *E, Task &T) {
 
 static std::string whatWasSkipped(const Engine *E, const Task &T,
                                   StringRef Log) {
-  // Of these no engine warns. CBMC's adapter, and a compiler, know them.
+  const reported::ProgramFacts &Own =
+      T.ProfileFacts ? *T.ProfileFacts : T.Facts;
+  const auto HasImplicitCalls = [](const reported::ProgramFacts &Facts) {
+    return Facts.HasConstructors || Facts.HasCleanups;
+  };
+  // No engine warns when it skips these calls. CBMC's adapter checks for them,
+  // and engines that compile the program execute them.
   if (E && E->Find != CBMC.Find && !E->Word && E != &KLEE &&
-      (T.RunsAroundMain || T.HasCleanups)) {
-    Task Its;
-    const auto Text = MemoryBuffer::getFile(T.Program);
-    if (Text)
-      inspect((*Text)->getBuffer(), Its);
-    if (!Text || Its.RunsAroundMain || Its.HasCleanups)
-      return "verifiers skip functions that attributes call, and the program "
-             "has some";
-  }
-  if (!seesBounds(E) && !T.FailsAtBounds)
-    if (const auto Text = MemoryBuffer::getFile(T.Program))
-      if (std::string Why = whatIsBeyond((*Text)->getBuffer()); !Why.empty())
-        return Why;
-  if (T.HasAssembly)
+      HasImplicitCalls(T.Facts) && HasImplicitCalls(Own))
+    return "verifiers skip functions that attributes call, and the program "
+           "has some";
+  if (!seesBounds(E) && !T.FailsAtBounds && !Own.ModelLimits.empty())
+    return whatIsBeyond(Own.ModelLimits.front());
+  if (T.Facts.HasAssembly)
     return "verifiers skip assembly code, and the program has some";
   SmallVector<StringRef, 64> Lines;
   Log.split(Lines, '\n', -1, false);

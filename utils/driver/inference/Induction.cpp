@@ -16,8 +16,9 @@ namespace {
 
 /// Whether no loop of the program as it is needs more than a few rounds.
 bool isBounded(StringRef Program, Session &S) {
-  if (S.T.HasThreads || S.T.MayLock || S.T.HasAssembly || S.T.HasCleanups ||
-      S.T.RunsAroundMain || !S.T.Transform({"loop-abstraction=plain"}, S.file("plain.c")))
+  if (S.T.Facts.HasThreads || S.T.Facts.MayBlock || S.T.Facts.HasAssembly ||
+      S.T.Facts.HasCleanups || S.T.Facts.HasConstructors ||
+      !S.T.Transform({"loop-abstraction=plain"}, S.file("plain.c")))
     return false;
   for (unsigned Bound : {3, 12, 40}) {
     std::vector<std::string> Command = boundedCommand(Program, S.T, Bound);

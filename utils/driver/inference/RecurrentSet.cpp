@@ -159,7 +159,8 @@ Answer runClosedSet(StringRef Program, Session &S) {
       Answer::unknown("no set of states was found that a loop never leaves");
   None.HasNoSay = true;
   Teacher Asked(Program, S);
-  if (!Asked.read(S.T.Program) || !Asked.K.Trusted.empty() || S.T.HasThreads)
+  if (!Asked.read(S.T.Program) || !Asked.K.Trusted.empty() ||
+      S.T.Facts.HasThreads)
     return None;
   const bool Wraps = !S.T.OverflowMayNotEnd;
   const Overflow UpToOverflow = Wraps ? Overflow::Wraps : Overflow::EndsPath,

@@ -1,12 +1,11 @@
 //===- Confirm.cpp - An alarm counts if a run shows it --------------------===//
 
 #include "driver/portfolio/Confirm.h"
-#include "driver/support/Limits.h"
-#include "driver/portfolio/OwnChecks.h"
 #include "driver/portfolio/Models.h"
+#include "driver/portfolio/OwnChecks.h"
+#include "driver/support/Limits.h"
 #include "llvm/ADT/STLExtras.h"
 #include "llvm/Support/FileSystem.h"
-#include "llvm/Support/MemoryBuffer.h"
 
 using namespace llvm;
 
@@ -66,18 +65,20 @@ bool guessesAddress(const Answer &A, const Task &T) {
   });
 }
 
-/// Whether something may decide that no run can be told: turns of threads, allocations
-/// that fail. Telling is the text of that run.
-bool isBeyondRuns(const Answer &A, const InstrumentedProgram &P, StringRef Telling) {
+/// Whether the alarm may depend on choices that a replay cannot reproduce: the
+/// thread schedule, or which allocations fail. \p ReplayReport is the path of
+/// the replayed program's report.
+bool isBeyondRuns(const Answer &A, const InstrumentedProgram &P,
+                  StringRef ReplayReport) {
   if (!P.Granted.empty() ||
-      (A.RanNatively && (P.T.HasThreads || guessesAddress(A, P.T))))
+      (A.RanNatively && (P.T.Facts.HasThreads || guessesAddress(A, P.T))))
     return true;
-  if (!P.T.HasThreads &&
+  if (!P.T.Facts.HasThreads &&
       (!P.T.MallocMayFail || is_contained(P.Words, FailuresAreInputs)))
     return false;
   // What the world only guesses for an engine may be the reason as well.
-  const auto Text = MemoryBuffer::getFile(Telling);
-  return Text && !(*Text)->getBuffer().contains("__world_real_");
+  const auto Facts = readReport(ReplayReport).Program;
+  return Facts && !Facts->CallsRealLibrary;
 }
 
 } // namespace
@@ -97,6 +98,9 @@ void confirm(const Arguments &Args, const InstrumentedProgram &P,
   Task Telling = P.T;
   const std::string Program = Own + "/program-that-tells.c";
   std::vector<std::string> Words = {"explain=yes", "library=computes"};
+  const std::string Report = Program + ".json";
+  if (P.T.Facts.HasThreads || P.T.MallocMayFail)
+    Words.push_back("report=" + Report);
   // The run tells what its world does; the text has the words for it.
   if (A.IsEndless)
     Words.push_back("environment=repeats");
@@ -133,14 +137,12 @@ void confirm(const Arguments &Args, const InstrumentedProgram &P,
     Doubt = "no time was left to confirm it; a larger --timelimit may help";
   } else if (Assumed != R.Steps.end() &&
              !(R.Confirmed &&
-               is_contained(pointerGivers(P.T.Program),
-                            Assumed->Where.Within) &&
+               is_contained(P.T.Linked.PointerStubs, Assumed->Where.Within) &&
                Run.isProgramsOwn(A, R.Steps.back().Where))) {
     Doubt = "nothing is known of '" + Assumed->Where.Within + "', called at " +
             Assumed->Where.File + ":" + std::to_string(Assumed->Where.Line);
-  } else if (!R.Confirmed && !assumedFunctions(P.T.Program).empty()) {
-    Doubt = "nothing is known of '" + assumedFunctions(P.T.Program)[0] +
-            "', and " + R.Why;
+  } else if (!R.Confirmed && !P.T.Linked.Stubs.empty()) {
+    Doubt = "nothing is known of '" + P.T.Linked.Stubs[0] + "', and " + R.Why;
   } else if (R.Confirmed) {
     // A run that goes on for ever has to be defined at each step; a violation that
     // has happened stays one.
@@ -151,10 +153,11 @@ void confirm(const Arguments &Args, const InstrumentedProgram &P,
     Doubt = A.Reason + ", and " + R.Why;
   } else if (R.IsIncomplete) {
     Doubt = R.Why;
-  } else if (R.IsRefuted && !isBeyondRuns(A, P, Telling.Program)) {
+  } else if (R.IsRefuted && !isBeyondRuns(A, P, Report)) {
     Doubt = R.Why;
-  } else if (R.IsRefuted && !A.RanNatively && !P.T.Waiting.empty()) {
-    Doubt = "it may take '" + P.T.Waiting + "' not to wait, and " + R.Why;
+  } else if (R.IsRefuted && !A.RanNatively && !P.T.Facts.WaitFunction.empty()) {
+    Doubt = "it may take '" + P.T.Facts.WaitFunction + "' not to wait, and " +
+            R.Why;
   }
   if (!Doubt.empty())
     A = Answer::unknown("finds a violation, but it may be none: " + Doubt);

@@ -1,13 +1,12 @@
 //===- Models.cpp - The world outside a program ---------------------------===//
 
 #include "driver/portfolio/Models.h"
-#include "driver/support/Clang.h"
-#include "driver/program/Inspect.h"
-#include "driver/support/Limits.h"
 #include "driver/portfolio/Verdict.h"
+#include "driver/support/Clang.h"
+#include "driver/support/Limits.h"
+#include "shared/ModelLimits.h"
 #include "llvm/ADT/STLExtras.h"
 #include "llvm/ADT/SmallString.h"
-#include "llvm/Support/MemoryBuffer.h"
 #include "llvm/Support/Path.h"
 
 using namespace llvm;
@@ -48,38 +47,6 @@ void withRealLibrary(std::vector<std::string> &Words) {
   Words.push_back("other-blocks=some");
 }
 
-bool hasModels(StringRef Program) {
-  auto Text = MemoryBuffer::getFile(Program);
-  return Text && (*Text)->getBuffer().contains("\"<models>/");
-}
-
-/// What stands between Before and After in the line markers of the world that have both
-/// (`# 1 "<models>/f()" 3`), each once.
-static std::vector<std::string> marked(StringRef Program, StringRef Before,
-                                       StringRef After = "") {
-  std::vector<std::string> Names;
-  auto Text = MemoryBuffer::getFile(Program);
-  StringRef Rest = Text ? (*Text)->getBuffer() : "";
-  for (constexpr StringRef Begin = "\"<models>/"; Rest.contains(Begin);) {
-    StringRef File;
-    std::tie(File, Rest) = Rest.split(Begin).second.split('"');
-    if (File.consume_front(Before) && File.consume_back(After) &&
-        !is_contained(Names, File))
-      Names.push_back(File.str());
-  }
-  return Names;
-}
-
-std::vector<std::string> assumedFunctions(StringRef Program) {
-  std::vector<std::string> Names = marked(Program, "", "()");
-  erase_if(Names, [](StringRef Name) { return Name.consume_front("="); });
-  return Names;
-}
-
-std::vector<std::string> pointerGivers(StringRef Program) {
-  return marked(Program, "+");
-}
-
 /// `64 KiB`
 static std::string sizeText(uint64_t Bytes) {
   const std::pair<unsigned, const char *> Units[] = {
@@ -100,13 +67,14 @@ std::string assumptionAbout(ArrayRef<std::string> Names) {
 
 /// Tells what V assumes of functions of which nothing is known; with --strict it is no
 /// proof because of these.
-static void tellAssumed(const Arguments &Args, StringRef Program, Verdict &V) {
-  const std::vector<std::string> Names = assumedFunctions(Program);
+static void tellAssumed(const Arguments &Args,
+                        const reported::LinkedCode &Linked, Verdict &V) {
+  const std::vector<std::string> &Names = Linked.Stubs;
   if (!Names.empty())
     V.Assumes.push_back(assumptionAbout(Names));
-  if (const auto Givers = pointerGivers(Program); !Givers.empty())
+  if (!Linked.PointerStubs.empty())
     V.Assumes.push_back(
-        "assuming that each pointer from " + listOf(Givers) +
+        "assuming that each pointer from " + listOf(Linked.PointerStubs) +
         " is null, an argument, or leads to a new object of its "
         "type, and so do the pointers in that");
   if (V.S == IsTrue && !V.Assumes.empty())
@@ -121,53 +89,31 @@ static void tellAssumed(const Arguments &Args, StringRef Program, Verdict &V) {
   }
 }
 
-void tellAssumptions(const Arguments &Args, StringRef Program, Verdict &V,
+void tellAssumptions(const Arguments &Args, const Task &T, Verdict &V,
                      bool HasEngine) {
-  auto Text = MemoryBuffer::getFile(Program);
-  StringRef Code = Text ? (*Text)->getBuffer() : "";
-  // (These are names of utils/models.)
-  if (Code.contains("__world_input_size")) {
-    uint64_t Size = 1ull << 30;
-    (void)parseBytes(Args.get(InputSizeOption.Name), Size);
-    V.Assumes.push_back("for inputs of up to " + sizeText(Size));
+  for (const ModelAssumption &Each : ModelAssumptions) {
+    if (!is_contained(T.Facts.ModelAssumptions, Each.Name) ||
+        (Each.HasContract && V.Engine == Shapes.Name))
+      continue;
+    std::string Text = Each.Description.str();
+    if (const size_t At = Text.find("{}"); At != std::string::npos)
+      Text.replace(At, 2, sizeText(T.InputSize));
+    V.Assumes.push_back(std::move(Text));
   }
-  // What is up to the machine and its user; the contracts of `shapes` need less.
-  constexpr struct {
-    StringRef Name, Text;
-    bool HasContract;
-  } Granted[] = {
-      {"__world_one_locale", "for a user's locale that is like \"C\"", false},
-      {"__world_files_stay",
-       "for files that can be read again, and that others leave as long", true},
-      {"__world_short_entries",
-       "for entries of users and groups whose texts are short", false},
-      {"__world_most_seconds", "for up to 34 years of processor time", true},
-      {"__world_ignores_no_signal",
-       "for a program that is started with no signal ignored or blocked",
-       false}};
-  for (const auto &Each : Granted)
-    if (!(Each.HasContract && V.Engine == Shapes.Name) &&
-        Code.contains(Each.Name))
-      V.Assumes.push_back(Each.Text.str());
-  if (HasEngine && startsThreads(Code))
+  if (HasEngine && T.Facts.HasThreads)
     V.Assumes.push_back("for threads that can be started");
-  tellAssumed(Args, Program, V);
+  tellAssumed(Args, T.Linked, V);
 }
 
-std::string whatIsCut(StringRef Program) {
-  const std::vector<std::string> Reasons = marked(Program, "!");
-  return Reasons.empty() ? "" : Reasons.front();
-}
-
-void doubtCut(StringRef Program, Verdict &V) {
-  const std::string Cut = whatIsCut(Program);
-  if (Cut.empty())
+void doubtCut(const reported::LinkedCode &Linked, Verdict &V) {
+  if (Linked.HarnessLimits.empty())
     return;
   V.IsSilent = false; // that is no answer about any of the properties
   if (V.S != IsTrue)
     return;
   V.S = IsUnknown;
-  V.Notes = {V.Engine + " finds no violation, but that is no proof: " + Cut};
+  V.Notes = {V.Engine + " finds no violation, but that is no proof: " +
+             Linked.HarnessLimits.front()};
 }
 
 } // namespace transver

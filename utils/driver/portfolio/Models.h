@@ -25,28 +25,16 @@ void addModelOptions(const Arguments &Args, bool Otherwise,
 /// program is to run, and then has the real ones.
 void withRealLibrary(std::vector<std::string> &Words);
 
-/// Whether bodies have joined a transformed program.
-bool hasModels(llvm::StringRef Program);
-
-/// The functions of a transformed program of which nothing is known: they were
-/// given bodies that do what such functions do mostly.
-std::vector<std::string> assumedFunctions(llvm::StringRef Program);
-
-/// Those of them that give pointers.
-std::vector<std::string> pointerGivers(llvm::StringRef Program);
-
-/// Says in the verdict what a proof for Program assumes: of functions of which nothing is
-/// known, for which it is none with --strict, and how much there is to read at most.
-/// HasEngine: it was run or unwound, and threads were started then.
-void tellAssumptions(const Arguments &Args, llvm::StringRef Program,
+/// Adds to \p V the assumptions on which a proof for \p T rests: those of
+/// library models, and those of stubs for undefined functions. With --strict,
+/// a proof that uses a stub becomes `unknown`. \p HasEngine is true if an engine
+/// explored the executions, which assumes that thread creation succeeds.
+void tellAssumptions(const Arguments &Args, const struct Task &T,
                      struct Verdict &V, bool HasEngine = true);
 
-/// Why Program makes only some of the objects that its function may be called with
-/// (--entry); empty if it makes all.
-std::string whatIsCut(llvm::StringRef Program);
-
-/// Takes a proof for what it is if something is cut: none.
-void doubtCut(llvm::StringRef Program, struct Verdict &V);
+/// Withdraws a proof if the harness (--entry) covers only some of the possible
+/// arguments.
+void doubtCut(const reported::LinkedCode &Linked, struct Verdict &V);
 
 /// The word with which each allocation asks whether it fails.
 constexpr char FailuresAreInputs[] = "allocations=all-fail";

@@ -68,7 +68,7 @@ std::vector<std::string> ownChecks(const Engine &E, const InstrumentedProgram &P
   for (const reported::Automaton *A : askedOf(P)) {
     const auto Own = nativeOf(*A, E.Name);
     // (Nobody's own check waits for the last thread.)
-    if (!Own || A->IsUnseen || (P.T.HasThreads && P.T.MustEnd))
+    if (!Own || A->NativeChecksUnsound || (P.T.Facts.HasThreads && P.T.MustEnd))
       return {};
     for (StringRef Option : *Own)
       if (!is_contained(Options, Option))
@@ -125,13 +125,14 @@ bool addCorrections(const Engine &For, const InstrumentedProgram &P, bool OfLibr
     return !writeWholeFile(Folder.file(Name), Text);
   };
   return (!OfLibrary || Add("unlike.ia", Unlike)) &&
-         (&For != &CBMC || !P.Report.HalvesPointers ||
+         (&For != &CBMC || !P.Report.SplitsPointers ||
           Add("overlays.ia", Overlays));
 }
 
 bool transformPlainly(const Arguments &Args, const InstrumentedProgram &P,
                       const Engine &For, const TemporaryFolder &Folder,
-                      StringRef Output) {
+                      Task &T) {
+  const std::string &Output = T.Program, Report = Output + ".json";
   InstrumentedProgram Plain;
   copy_if(P.Words, std::back_inserter(Plain.Words),
           [](StringRef Word) { return !isAboutAutomaton(Word); });
@@ -139,9 +140,11 @@ bool transformPlainly(const Arguments &Args, const InstrumentedProgram &P,
     return false;
   if (P.T.FaultIsError && &For == &CBMC)
     Plain.Words.push_back("avoid=parameters");
-  if (!transformAgain(Args, Plain, {std::string("profile=") + For.Profile},
-                      Output))
+  if (!transformAgain(
+          Args, Plain,
+          {std::string("profile=") + For.Profile, "report=" + Report}, Output))
     return false;
+  T.ProfileFacts = readReport(Report).Program;
   auto Buffer = MemoryBuffer::getFile(Output);
   return Buffer && !writeWholeFile(Output, withChecks((*Buffer)->getBuffer()));
 }

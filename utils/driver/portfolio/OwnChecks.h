@@ -32,11 +32,12 @@ bool addCorrections(const Engine &For, const InstrumentedProgram &P, bool OfLibr
                     const TemporaryFolder &Folder,
                     std::vector<std::string> &Words);
 
-/// Writes the program of P without its automata into the file Output; false if
-/// that fails. What an engine's library does unlike others is an error there.
+/// Writes the program of \p P without its automata to T.Program and sets
+/// T.ProfileFacts. Behavior in which the engine's library differs from the real
+/// one becomes an error. Returns false on failure.
 bool transformPlainly(const Arguments &Args, const InstrumentedProgram &P,
                       const Engine &For, const TemporaryFolder &Folder,
-                      llvm::StringRef Output);
+                      Task &T);
 
 } // namespace transver
 

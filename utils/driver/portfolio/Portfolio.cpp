@@ -169,7 +169,7 @@ bool readWanted(const Arguments &Args, CheckOptions &W) {
 static std::string leftOpen(const Engine *E, const Task &T,
                             const Claim &Silence) {
   const bool IsJudged = Silence.IfRunsEnd && E && E->SeesEnds &&
-                        !T.HasThreads && !T.RunsAroundMain;
+                        !T.Facts.HasThreads && !T.Facts.HasConstructors;
   return IsJudged ? "" : Silence.WhyNot;
 }
 
@@ -255,14 +255,14 @@ int runPortfolio(const Arguments &Args, CheckOptions W, Limits Within,
     if (Ignored && V.S != IsFalse)
       V.Notes.push_back(ignoredText(Ignored));
   });
-  if (!P.T.HasAssembly && isInviolable(P.Report) && !W.RequiresEngine) {
+  if (!P.T.Facts.HasAssembly && isInviolable(P.Report) && !W.RequiresEngine) {
     V.S = IsTrue;
     V.IsSilent = true;
     V.ReportFile = W.ReportFile;
     V.Notes = {"proved without an engine: no operation can violate it"};
     if (P.T.AsksForEnd)
       append_range(V.Notes, whyLoopsEnd(P.Report));
-    tellAssumptions(Args, P.T.Program, V, /*HasEngine=*/false);
+    tellAssumptions(Args, P.T, V, /*HasEngine=*/false);
     return 0;
   }
 
@@ -270,9 +270,10 @@ int runPortfolio(const Arguments &Args, CheckOptions W, Limits Within,
   // library does better than any model of it.
   InstrumentedProgram Real;
   TemporaryFolder RealFolder;
-  const bool HasReal =
-      HasModels && hasModels(P.T.Program) &&
-      any_of(W.Engines, [](const EngineInstance &C) { return C.E && C.E->Tests; });
+  const bool HasReal = HasModels && P.T.Linked.HasModels &&
+                       any_of(W.Engines, [](const EngineInstance &C) {
+                         return C.E && C.E->Tests;
+                       });
   if (HasReal) {
     Real.Words = P.Words;
     withRealLibrary(Real.Words);
@@ -313,7 +314,7 @@ int runPortfolio(const Arguments &Args, CheckOptions W, Limits Within,
       T.OwnChecks = ownChecks(*Who.E, P);
       if (T.OwnChecks.empty())
         Failure = Answer::failed("it has no check of its own for this");
-      else if (!transformPlainly(Args, P, *Who.E, Folder, T.Program))
+      else if (!transformPlainly(Args, P, *Who.E, Folder, T))
         Failure = Answer::failed("the program cannot be written for it");
       return T;
     }
@@ -340,7 +341,7 @@ int runPortfolio(const Arguments &Args, CheckOptions W, Limits Within,
         T.Program = Own;
         if (!transformAgain(Args, P, More, Own))
           Failure = Answer::failed("the program cannot be written for it");
-      } else if (Who.E && Who.E->followsAll() && !T.Nondet.empty() &&
+      } else if (Who.E && Who.E->followsAll() && !T.Facts.Nondet.empty() &&
                  transformAgain(Args, For(Who), {"choices=none"}, Own)) {
         T.Program = Own;
       }
@@ -355,8 +356,8 @@ int runPortfolio(const Arguments &Args, CheckOptions W, Limits Within,
                 [](StringRef W) { return W.substr(0, 7) == "blocks="; }))
       More.push_back("blocks=1");
     if (!addCorrections(*Who.E, P,
-                        StringRef(Who.E->Profile) == "cbmc" && T.Frees, Folder,
-                        More)) {
+                        StringRef(Who.E->Profile) == "cbmc" && T.Facts.Frees,
+                        Folder, More)) {
       Failure = Answer::failed("no file can be written for it");
       return T;
     }
@@ -379,9 +380,10 @@ int runPortfolio(const Arguments &Args, CheckOptions W, Limits Within,
                                Who.E->Profile);
       return T;
     }
-    Claim Alarm, Silence;
-    std::string Why;
-    if (readClaims(T.Program + ".json", Alarm, Silence, Why)) {
+    if (const reported::Report Report = readReport(T.Program + ".json");
+        Report.Version) {
+      const Claim Alarm = alarmClaim(Report), Silence = silenceClaim(Report);
+      T.ProfileFacts = Report.Program;
       T.NoProof = leftOpen(Who.E, T, Silence);
       if (!T.FailsAtBounds && P.Alarms.WhyNot.empty() && P.Granted.empty() &&
           !(Alarm.IfUnboundedMemory && !T.MallocMayFail))
@@ -431,8 +433,8 @@ int runPortfolio(const Arguments &Args, CheckOptions W, Limits Within,
   if (V.S == IsTrue && P.T.AsksOnlyForEnd && V.Proof.Notes.empty())
     V.Notes.push_back("ends: no run comes to a state again");
   doubtVacuous(Args, P, Folder, V);
-  tellAssumptions(Args, P.T.Program, V);
-  doubtCut(P.T.Program, V);
+  tellAssumptions(Args, P.T, V);
+  doubtCut(P.T.Linked, V);
   if (Alarm)
     tellAlarm(Args, For(Alarm->Who), *Alarm, Folder, V, Last);
   if (V.S == IsTrue || V.Run.Confirmed)

@@ -44,7 +44,7 @@ static bool endsNever(const Arguments &Args, const InstrumentedProgram &P,
 bool alwaysViolates(const Arguments &Args, const InstrumentedProgram &P,
                     const TemporaryFolder &Folder, double Seconds) {
   // Others than those that were tried may be good.
-  if (!whatIsCut(P.T.Program).empty())
+  if (!P.T.Linked.HarnessLimits.empty())
     return false;
   std::vector<std::string> Words = {"entry-returns"};
   for (StringRef Word : P.Words)
@@ -66,8 +66,9 @@ void doubtVacuous(const Arguments &Args, const InstrumentedProgram &P,
                   const TemporaryFolder &Folder, Verdict &V) {
   // (Of one function the needs are looked at: Needs.cpp.)
   // (A residual program may well have no run.)
-  if (V.S != IsTrue || !P.T.HasAssumptions || Args.has(EntryOption.Name) ||
-      any_of(P.Words, leavesOut) || !endsNever(Args, P, Folder, {}))
+  if (V.S != IsTrue || !P.T.Facts.HasAssumptions ||
+      Args.has(EntryOption.Name) || any_of(P.Words, leavesOut) ||
+      !endsNever(Args, P, Folder, {}))
     return;
   V.S = IsUnknown;
   V.IsSilent = false;

@@ -32,10 +32,12 @@ static Claim claimOfAll(const reported::Report &Report, StringRef Of,
                Ends = Log || C.If == reported::IfRunsEnd;
     // The first reason that is none on this condition says most.
     if (Result.WhyNot.empty()) {
-      Result = {Why, Unbounded, Log, Ends};
+      Result = {Why, Unbounded, Log, Ends, C.Assumption};
     } else {
       if (Result.IfRunsEnd && !Ends)
         Result.WhyNot = Why;
+      if (C.Assumption.empty())
+        Result.Assumption.clear();
       Result.IfUnboundedMemory &= Unbounded;
       Result.IfLogSuffices &= Log;
       Result.IfRunsEnd &= Ends;
@@ -60,16 +62,16 @@ bool hasNothingWoven(const reported::Report &Report, StringRef Name) {
 }
 
 bool isInviolable(const reported::Report &Report, StringRef Name) {
-  return hasNothingWoven(Report, Name) && Report.Beyond.empty() &&
+  return hasNothingWoven(Report, Name) && Report.ModelLimit.empty() &&
          silenceClaim(Report, Name).WhyNot.empty();
 }
 
 std::vector<std::string> whyLoopsEnd(const reported::Report &Report) {
   std::vector<std::string> Lines;
-  for (const reported::EndingLoop &Loop : Report.Ending)
-    Lines.push_back(("ends: " + Loop.Falls + " falls in each round (" +
-                     sys::path::filename(Loop.File) + ":" + Twine(Loop.Line) +
-                     ")")
+  for (const reported::TerminatingLoop &Loop : Report.TerminatingLoops)
+    Lines.push_back(("ends: " + Loop.RankingFunction +
+                     " falls in each round (" + sys::path::filename(Loop.File) +
+                     ":" + Twine(Loop.Line) + ")")
                         .str());
   return Lines;
 }

@@ -18,6 +18,8 @@ struct Claim {
   std::string WhyNot; ///< empty: it holds
   /// It would hold then.
   bool IfUnboundedMemory = false, IfLogSuffices = false, IfRunsEnd = false;
+  /// An assumption about the environment under which the claim holds, or empty.
+  std::string Assumption = {};
 };
 
 /// Whether an alarm is real, and whether silence is a proof, for all automata of a

@@ -1,9 +1,8 @@
-//===- Inspect.h - What engines want to know of a program -------*- C++ -*-===//
+//===- Inspect.h - Literals of a program ------------------------*- C++ -*-===//
 //
-// Read off the text of the transformed program, line by line: it is C on the
-// user's lines, and what is asked here need not be understood. An answer that
-// is missed makes an engine weaker, never wrong, but for what varies from run
-// to run: there a word too much is taken rather than one too few.
+// Testers try the literals of a program as inputs. This dictionary is only a
+// search heuristic, so a lexical scan suffices. Facts on which a proof depends
+// come from the plugin's report instead (plugin/output/ProgramFacts.h).
 //
 //===----------------------------------------------------------------------===//
 
@@ -14,12 +13,9 @@
 
 namespace transver {
 
-/// Puts into T what Text, the transformed program, says: the inputs that it
-/// asks for, its constants and literals, threads, assembly code, and what varies.
-void inspect(llvm::StringRef Text, Task &T);
-
-/// Whether the program with this text may start a thread.
-bool startsThreads(llvm::StringRef Text);
+/// Fills T.Constants and T.Words from the instrumented program \p Text,
+/// skipping system headers.
+void collectLiterals(llvm::StringRef Text, Task &T);
 
 } // namespace transver
 

@@ -16,15 +16,15 @@ namespace transver {
 
 void readRounds(const reported::Report &Report, Task &T) {
   constexpr int64_t Most = 3000;
-  for (const reported::CountedLoop &Loop : Report.Rounds) {
-    if (Loop.Altogether > Most)
+  for (const reported::TripCount &Loop : Report.TripCounts) {
+    if (Loop.TotalIterations > Most)
       continue;
     // (A main that gets its arguments from the world has another name.)
     for (const std::string &Name :
          {Loop.Function,
           Loop.Function == "main" ? "main_of_program" : Loop.Function}) {
       unsigned &Rounds = T.Rounds[{Name, Loop.Line}];
-      Rounds = std::max<unsigned>(Rounds, Loop.Rounds);
+      Rounds = std::max<unsigned>(Rounds, Loop.Iterations);
     }
   }
 }
@@ -80,22 +80,26 @@ int prepare(const Arguments &Args, bool MallocMayFail,
     return wrong("the report of the transformation is broken: " +
                  toString(Parsed.takeError()));
   P.Report = std::move(*Parsed);
+  if (!P.Report.Program || !P.Report.Linked)
+    return wrong("the report of the transformation lacks the program facts");
+  T.Facts = *P.Report.Program;
+  T.Linked = *P.Report.Linked;
   if (const auto &Model = P.Report.DataModel) {
     T.Is32 = Model->Bits == 32;
     append_range(T.Unlike, Model->Differences);
   }
   readRounds(P.Report, T);
-  T.NamesFiles = P.Report.NamesFiles;
+  T.NamesFiles = P.Report.UsesFileSystem;
   P.Alarms = alarmClaim(P.Report);
   P.Proofs = silenceClaim(P.Report);
   // Who says so has granted what such alarms rest on.
   const bool IsUnfair = Args.get("--environment") == "repeats" ||
                         Args.get("--fairness") == "none";
-  if (StringRef If = P.Alarms.WhyNot; IsUnfair && If.consume_front("it is if "))
-    P.Granted = If.str();
+  if (IsUnfair)
+    P.Granted = P.Alarms.Assumption;
   if ((P.Alarms.IfUnboundedMemory && !T.MallocMayFail) || !P.Granted.empty())
     P.Alarms.WhyNot.clear();
-  inspect((*ProgramText)->getBuffer(), T);
+  collectLiterals((*ProgramText)->getBuffer(), T);
   // (Beside others it would answer for them, too.)
   T.UnsetIsError = askedOf(P).size() == 1 &&
                    !describes("use-of-uninitialized-value", P).empty();
@@ -124,8 +128,9 @@ int prepare(const Arguments &Args, bool MallocMayFail,
   T.HasCandidates = any_of(
       P.Words, [](StringRef W) { return W.consume_front("candidate="); });
   T.MustEnd = T.AsksForProgress ||
-              any_of(P.Report.Automata,
-                     [](const reported::Automaton &A) { return A.MustEnd; });
+              any_of(P.Report.Automata, [](const reported::Automaton &A) {
+                return A.RequiresTermination;
+              });
   return 0;
 }
 

@@ -3,6 +3,7 @@
 #ifndef TRANSVER_DRIVER_PROGRAM_TASK_H
 #define TRANSVER_DRIVER_PROGRAM_TASK_H
 
+#include "shared/Reported.h"
 #include "llvm/ADT/StringRef.h"
 #include <functional>
 #include <map>
@@ -67,24 +68,15 @@ struct Task {
   bool FaultIsError = false;
   /// The same, or what is released without being there.
   bool KnowsBlocks = false;
-  bool HasThreads = false, HasAssembly = false, HasVolatile = false;
-  bool HasKindsOfMutexes = false; ///< which verifiers do not know
-  /// Attributes call functions: before and behind main, at the end of a scope.
-  bool RunsAroundMain = false, HasCleanups = false;
+  /// Features of the program, as the plugin reports them.
+  reported::ProgramFacts Facts;
+  /// The facts of this engine's own version of the program, if it has one. They
+  /// differ from Facts where its profile lowers a construct.
+  std::optional<reported::ProgramFacts> ProfileFacts;
+  reported::LinkedCode Linked; ///< The models, stubs and harness in it.
   bool MallocMayFail = false;
   uint64_t InputSize =
       1 << 30; ///< bytes of the standard input, and of each file
-  bool MayCallMain = false;
-  /// It knows a function where a run that waits for ever is none to CBMC.
-  bool MayLock = false;
-  bool HasAssumptions = false; ///< of its own
-  bool Frees = false;          ///< memory that it may get again
-  /// A function by which its threads wait for each other, and which verifiers do
-  /// not know; empty if it calls none.
-  std::string Waiting;
-  /// Not empty: why one run of the program does not speak for all that have the
-  /// same inputs; as far as its text tells.
-  std::string Varies;
   /// That memory without a value decides something is the violation, which
   /// MemorySanitizer finds where the program is run.
   bool UnsetIsError = false;
@@ -93,10 +85,6 @@ struct Task {
   std::vector<std::string> OwnChecks;
   /// Another engine goes on with what this one leaves (Session::Done).
   bool IsFollowed = false;
-  /// It asks for the time only to begin its random numbers with.
-  bool TimeIsSeed = false;
-  /// The names behind `__VERIFIER_nondet_` that it calls.
-  std::vector<std::string> Nondet;
   /// Integer constants of its text, to be tried as inputs.
   std::vector<std::string> Constants;
   /// How often its loops are likely to go round, by function and line.

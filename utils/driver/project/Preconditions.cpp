@@ -226,12 +226,6 @@ private:
   Replay Again{Runs};
 };
 
-/// Whether Program asks for anything that callers could keep to.
-bool hasConditions(StringRef Program) {
-  auto Text = MemoryBuffer::getFile(Program);
-  return Text && (*Text)->getBuffer().contains("__transver_need(");
-}
-
 /// The paths of what is in Folder.
 std::vector<std::string> contentOf(const TemporaryFolder &Folder) {
   std::vector<std::string> Paths;
@@ -399,7 +393,8 @@ int NeedSearch::run(const Arguments &Args) {
       return giveUp();
     } else {
       // Without the conditions nobody knows whose fault it is.
-      if (V.S == IsFalse && (!V.Run.Confirmed || hasConditions(P.T.Program))) {
+      if (V.S == IsFalse &&
+          (!V.Run.Confirmed || P.T.Facts.ReportsPreconditions)) {
         V.S = IsUnknown;
         V.Notes = {V.Engine + " finds a violation, but no run shows what the "
                               "function was called with"};

@@ -365,7 +365,7 @@ Replayed Replay::run(const Answer &A, bool IsGuess) {
         {{Type.consume_front("@") ? typeOfNondet(Type).str() : I.Type, I.Value},
          {}});
   }
-  if (!A.HasInputs && !T.Nondet.empty()) {
+  if (!A.HasInputs && !T.Facts.Nondet.empty()) {
     R.Why = "the engine does not tell the inputs";
     return R;
   }

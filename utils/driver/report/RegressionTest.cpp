@@ -77,7 +77,7 @@ std::string inputs(const InstrumentedProgram &P, const Verdict &V, StringRef Pro
      << "static const double reals[] = {" << Reals << "0};\n"
      << "static unsigned next_input;\n";
   const bool HasMemory = Program.contains("__VERIFIER_nondet_memory(");
-  for (const std::string &Name : P.T.Nondet) {
+  for (const std::string &Name : P.T.Facts.Nondet) {
     StringRef Type = typeOfNondet(Name);
     if (Type.empty() || Name == "memory" ||
         !Program.contains("__VERIFIER_nondet_" + Name))

@@ -26,12 +26,12 @@ void lookBackFurther(std::vector<Invariant> &All,
     const auto IsAt = [&](const Invariant &I, unsigned Line) {
       return I.isTransition() && I.Line == Line && I.File == Loop.File;
     };
-    bool IsSaid = !Loop.ComesAgain;
+    bool IsSaid = !Loop.MayBeReentered;
     std::string Earlier;
-    for (const reported::OuterLoop &Outer : Loop.Around) {
+    for (const reported::OuterLoop &Outer : Loop.OuterLoops) {
       const auto Its =
           find_if(Own, [&](const Invariant &I) { return IsAt(I, Outer.Line); });
-      IsSaid &= Its != Own.end() && speaksOnlyOf(Its->Value, Outer.Kept);
+      IsSaid &= Its != Own.end() && speaksOnlyOf(Its->Value, Outer.Variables);
       if (IsSaid)
         Earlier += "(" + Its->Value + ") || ";
     }

@@ -1,0 +1,321 @@
+//===- ProgramFacts.cpp - Features that a program uses --------------------===//
+
+#include "output/ProgramFacts.h"
+#include "Compat.h"
+#include "shared/ModelLimits.h"
+#include "support/Library.h"
+#include "support/ModelCode.h"
+#include "support/Reached.h"
+#include "support/Visitor.h"
+#include "clang/AST/ASTContext.h"
+#include "llvm/ADT/StringSet.h"
+
+using namespace clang;
+
+namespace transver {
+namespace {
+
+StringRef identifierOf(const NamedDecl &D) {
+  return D.getIdentifier() ? D.getName() : StringRef();
+}
+
+bool startsWithAny(StringRef Name, ArrayRef<StringRef> Prefixes) {
+  return llvm::any_of(Prefixes, [&](StringRef Prefix) {
+    return compat::startsWith(Name, Prefix);
+  });
+}
+
+void appendUnique(std::vector<std::string> &List, StringRef Value) {
+  if (!llvm::is_contained(List, Value))
+    List.push_back(Value.str());
+}
+
+/// Returns the file name after ModelPrefix in the line marker that covers
+/// \p Loc, or an empty string if \p Loc is in the user's program.
+StringRef modelMarkerAt(const ASTContext &Context, SourceLocation Loc) {
+  const PresumedLoc Place = Context.getSourceManager().getPresumedLoc(Loc);
+  StringRef File = Place.isValid() ? Place.getFilename() : "";
+  return File.consume_front(ModelPrefix) ? File : StringRef();
+}
+
+/// Whether the loader or the C runtime executes \p D before or after main.
+bool runsOutsideMain(const Decl &D) {
+  const auto *Section = D.getAttr<SectionAttr>();
+  return D.hasAttr<ConstructorAttr>() || D.hasAttr<DestructorAttr>() ||
+         D.hasAttr<IFuncAttr>() ||
+         (Section &&
+          startsWithAny(Section->getName(),
+                        {".preinit", ".init", ".fini", ".ctors", ".dtors"}));
+}
+
+/// Whether \p D has an assembler label that verifiers would have to understand.
+/// The labels with which glibc selects a variant of a function, such as
+/// `__isoc99_scanf` or `open64`, do not count. They are also recognized by name
+/// because preprocessed input may lack the line markers of system headers.
+bool hasSignificantAsmLabel(const Decl &D) {
+  const auto *Label = D.getAttr<AsmLabelAttr>();
+  if (!Label || Label->isImplicit() ||
+      D.getASTContext().getSourceManager().isInSystemHeader(
+          Label->getLocation()))
+    return false;
+  const auto *F = dyn_cast<FunctionDecl>(&D);
+  return !F || F->hasBody() ||
+         !(compat::startsWith(Label->getLabel(), "__") ||
+           compat::endsWith(Label->getLabel(), "64"));
+}
+
+/// Whether the library or the C runtime may call the external definition \p F
+/// in place of its own function.
+bool replacesLibraryFunction(const FunctionDecl &F) {
+  const StringRef Name = identifierOf(F);
+  // Library models are external definitions too, but only the program and
+  // other models call them.
+  return !isModelCode(F) &&
+         (isNamed(Name) || F.getBuiltinID() || compat::startsWith(Name, "_") ||
+          F.getASTContext().getSourceManager().isInSystemHeader(
+              F.getFirstDecl()->getLocation()));
+}
+
+/// Returns the reachable top-level declarations in source order.
+std::vector<Decl *> findReachableDecls(ASTContext &Context) {
+  const auto All = Context.getTranslationUnitDecl()->decls();
+  bool HasMain = false;
+  llvm::StringSet<> AliasTargets;
+  for (const Decl *D : All) {
+    if (const auto *F = dyn_cast<FunctionDecl>(D))
+      HasMain |= F->isMain() && F->hasBody();
+    if (const auto *Alias = D->getAttr<AliasAttr>())
+      AliasTargets.insert(Alias->getAliasee());
+    if (const auto *IFunc = D->getAttr<IFuncAttr>())
+      AliasTargets.insert(IFunc->getResolver());
+  }
+  const auto IsRoot = [&](const Decl &D) {
+    if (isa<FileScopeAsmDecl>(D) || runsOutsideMain(D) ||
+        D.hasAttr<SectionAttr>() || D.hasAttr<UsedAttr>())
+      return true;
+    const auto *Value = dyn_cast<ValueDecl>(&D);
+    if (!Value)
+      return false;
+    if (AliasTargets.count(identifierOf(*Value)))
+      return true;
+    const auto *F = dyn_cast<FunctionDecl>(Value);
+    if (!F)
+      return !HasMain && Value->isExternallyVisible();
+    if (!F->doesThisDeclarationHaveABody())
+      return false;
+    const bool IsExternal =
+        F->isExternallyVisible() &&
+        (!F->isInlined() || F->isInlineDefinitionExternallyVisible());
+    return F->isMain() || hasSignificantAsmLabel(*F) ||
+           (IsExternal && (!HasMain || replacesLibraryFunction(*F)));
+  };
+  Decls Reachable;
+  for (const Decl *D : All)
+    if (IsRoot(*D))
+      Reachable.insert(D);
+  for (unsigned I = 0; I < Reachable.size(); ++I) {
+    const Decls Next = namedIn(*Reachable[I]);
+    Reachable.insert(Next.begin(), Next.end());
+  }
+  std::vector<Decl *> InOrder;
+  llvm::copy_if(All, std::back_inserter(InOrder),
+                [&](const Decl *D) { return Reachable.count(D); });
+  return InOrder;
+}
+
+/// Records the features of the declarations that it traverses.
+class FeatureCollector : public Visitor {
+public:
+  FeatureCollector(ASTContext &Context, reported::ProgramFacts &Facts)
+      : Context(Context), Facts(Facts) {}
+
+  bool VisitAsmStmt(AsmStmt *) override {
+    Facts.HasAssembly = true;
+    return true;
+  }
+
+  bool VisitNamedDecl(NamedDecl *D) override {
+    Facts.HasAssembly |= hasSignificantAsmLabel(*D);
+    Facts.HasCleanups |= D->hasAttr<CleanupAttr>();
+    Facts.HasConstructors |= runsOutsideMain(*D);
+    noteModelAssumption(*D);
+    return true;
+  }
+
+  bool VisitFunctionDecl(FunctionDecl *F) override {
+    if (F->isMain())
+      Facts.UsesMainParameters |=
+          llvm::any_of(F->parameters(),
+                       [](const ParmVarDecl *P) { return P->isReferenced(); });
+    return true;
+  }
+
+  bool VisitStmt(Stmt *S) override {
+    const auto *E = dyn_cast<Expr>(S);
+    if (!E)
+      return true;
+    if (isa<VAArgExpr>(E) && isInProgram(*E))
+      Facts.UsesVaArg = true;
+    if (E->isGLValue() && isVolatile(E->getType()) && isInProgram(*E))
+      Facts.HasVolatile = true;
+    return true;
+  }
+
+  bool VisitCallExpr(CallExpr *Call) override {
+    // A call is visited before the references in its arguments.
+    if (calls(*Call, "srand") && Call->getNumArgs() == 1)
+      markSeeds(*Call->getArg(0));
+    return true;
+  }
+
+  bool VisitDeclRefExpr(DeclRefExpr *E) override {
+    Facts.HasAssembly |= hasSignificantAsmLabel(*E->getDecl());
+    noteModelAssumption(*E->getDecl());
+    if (const auto *F = dyn_cast<FunctionDecl>(E->getDecl()))
+      noteFunction(*F, *E);
+    return true;
+  }
+
+private:
+  static bool calls(const CallExpr &Call, StringRef Name) {
+    const FunctionDecl *F = Call.getDirectCallee();
+    return F && identifierOf(*F) == Name && !hasOwnBody(*F);
+  }
+
+  static bool isVolatile(QualType T) {
+    const RecordDecl *Record = T->getAsRecordDecl();
+    return T.isVolatileQualified() || (Record && Record->hasVolatileMember());
+  }
+
+  /// Whether \p E is outside the library models.
+  bool isInProgram(const Expr &E) const {
+    return modelMarkerAt(Context, E.getExprLoc()).empty();
+  }
+
+  /// Finds the calls `time(NULL)` that affect nothing but the value of \p Seed.
+  void markSeeds(const Expr &Seed) {
+    const Expr *E = Seed.IgnoreParenCasts();
+    if (const auto *Call = dyn_cast<CallExpr>(E)) {
+      if (calls(*Call, "time") && Call->getNumArgs() == 1 &&
+          Call->getArg(0)->IgnoreParenCasts()->isNullPointerConstant(
+              Context, Expr::NPC_NeverValueDependent))
+        Seeds.insert(Call->getCallee()->IgnoreParenImpCasts());
+    } else if (const auto *Op = dyn_cast<clang::BinaryOperator>(E)) {
+      if (Op->isAdditiveOp() || Op->isBitwiseOp() || Op->isShiftOp() ||
+          Op->isMultiplicativeOp())
+        markSeeds(*Op->getLHS());
+      // A divisor or shift count decides whether the operation is defined.
+      if (Op->isAdditiveOp() || Op->isBitwiseOp() || Op->getOpcode() == BO_Mul)
+        markSeeds(*Op->getRHS());
+    }
+  }
+
+  /// A model states an assumption by declaring or using an enumerator.
+  void noteModelAssumption(const NamedDecl &D) {
+    if (!isa<EnumConstantDecl>(D))
+      return;
+    for (const ModelAssumption &Each : ModelAssumptions)
+      if (D.getName() == Each.Enumerator)
+        appendUnique(Facts.ModelAssumptions, Each.Name);
+  }
+
+  void noteFunction(const FunctionDecl &F, const DeclRefExpr &Use) {
+    const StringRef Name = identifierOf(F);
+    if (compat::startsWith(Name, BeyondPrefix))
+      return appendUnique(Facts.ModelLimits, Name);
+    Facts.CallsMain |= F.isMain();
+    Facts.CallsRealLibrary |= compat::startsWith(Name, "__world_real_");
+    Facts.ReportsPreconditions |= Name == "__transver_need";
+    Facts.UsesTime |= Name == "time" && !Seeds.count(&Use);
+    Facts.HasThreads |= has(Name, Trait::StartsThreads);
+    Facts.SetsMutexType |= Name == "pthread_mutexattr_settype";
+    Facts.MayBlock |=
+        has(Name, Trait::Waits) &&
+        startsWithAny(Name, {"pthread_", "mtx_", "cnd_", "thrd_"});
+
+    const StringRef WaitFunctions[] = {"sem_wait", "sem_trywait",
+                                       "sem_timedwait", "pthread_barrier_wait"};
+    if (Facts.WaitFunction.empty() && llvm::is_contained(WaitFunctions, Name) &&
+        isInProgram(Use))
+      Facts.WaitFunction = Name.str();
+    if ((has(Name, External::Frees) || has(Name, External::Resizes) ||
+         Name == "reallocarray") &&
+        isInProgram(Use))
+      Facts.Frees = true;
+    // Benchmarks define their own helpers, such as assume_abort_if_not().
+    if (Name.contains("assume") && isInProgram(Use))
+      Facts.HasAssumptions = true;
+  }
+
+  ASTContext &Context;
+  reported::ProgramFacts &Facts;
+  /// References to time() whose result only seeds the random number generator.
+  llvm::DenseSet<const Expr *> Seeds;
+};
+
+/// Collects the names of the input functions that a translation unit uses.
+struct NondetCollector : Visitor {
+  bool VisitDeclRefExpr(DeclRefExpr *E) override {
+    StringRef Name = identifierOf(*E->getDecl());
+    if (Name.consume_front("__VERIFIER_nondet_") && !Name.empty())
+      appendUnique(Names, Name);
+    return true;
+  }
+  std::vector<std::string> Names;
+};
+
+/// Reads the line markers with which stubs and the harness annotate statements.
+struct MarkerCollector : Visitor {
+  MarkerCollector(ASTContext &Context, reported::LinkedCode &Linked)
+      : Context(Context), Linked(Linked) {}
+
+  bool VisitStmt(Stmt *S) override {
+    StringRef Marker = modelMarkerAt(Context, S->getBeginLoc());
+    if (Marker.consume_front("+"))
+      appendUnique(Linked.PointerStubs, Marker);
+    else if (Marker.consume_front("!"))
+      appendUnique(Linked.HarnessLimits, Marker);
+    return true;
+  }
+  ASTContext &Context;
+  reported::LinkedCode &Linked;
+};
+
+} // namespace
+
+reported::ProgramFacts collectProgramFacts(ASTContext &Context) {
+  reported::ProgramFacts Facts;
+  FeatureCollector Features(Context, Facts);
+  for (Decl *D : findReachableDecls(Context)) {
+    Facts.HasAssembly |= isa<FileScopeAsmDecl>(D);
+    Features.TraverseDecl(D);
+  }
+  // The linker needs definitions even for the calls in unreachable code.
+  NondetCollector Nondet;
+  Nondet.TraverseDecl(Context.getTranslationUnitDecl());
+  Facts.Nondet = std::move(Nondet.Names);
+  return Facts;
+}
+
+reported::LinkedCode collectLinkedCode(ASTContext &Context) {
+  reported::LinkedCode Linked;
+  Linked.HasModels = llvm::any_of(
+      Context.getTranslationUnitDecl()->decls(), [&](const Decl *D) {
+        return !modelMarkerAt(Context, D->getLocation()).empty();
+      });
+  if (!Linked.HasModels)
+    return Linked;
+  MarkerCollector Markers(Context, Linked);
+  for (Decl *D : findReachableDecls(Context)) {
+    StringRef Marker = modelMarkerAt(Context, D->getLocation());
+    if (Marker.empty() || !isa<FunctionDecl>(D))
+      continue;
+    // `=f()` marks a wrapper that lets the allocation function f fail.
+    if (Marker.consume_back(Guessed) && !compat::startsWith(Marker, "="))
+      appendUnique(Linked.Stubs, Marker);
+    Markers.TraverseDecl(D);
+  }
+  return Linked;
+}
+
+} // namespace transver
