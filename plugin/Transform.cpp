@@ -333,9 +333,9 @@ bool transform(ASTContext &Context, const TokenBuffer &Tokens,
   }
   Result.Text.clear();
   if (Opts.Shapes != ShapesKind::None) {
-    Result.Text = shape::followShapes(Context, {Opts.Shapes == ShapesKind::All,
-                                                Opts.AllocationsFail,
-                                                Opts.TellsInvariants})
+    Result.Text = shape::analyzeShapes(Context, {Opts.Shapes == ShapesKind::All,
+                                                 Opts.AllocationsFail,
+                                                 Opts.TellsInvariants})
                       .asJSON();
     return true;
   }

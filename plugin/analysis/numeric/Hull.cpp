@@ -9,13 +9,14 @@ namespace {
 
 /// Applies the substitution Values to L. Returns nothing if a symbol of L is
 /// unmapped.
-std::optional<Linear> under(const Solution &Values, const Linear &L) {
-  Linear Sum = L.Constant;
-  for (const Term &T : L.Of) {
+std::optional<LinearExpr> substitute(const Substitution &Values,
+                                     const LinearExpr &L) {
+  LinearExpr Sum = L.Constant;
+  for (const Term &T : L.Terms) {
     const auto Found = Values.find(T.S);
     if (Found == Values.end())
       return std::nullopt;
-    Sum.add(Found->second, T.Times);
+    Sum.add(Found->second, T.Coeff);
   }
   return Sum;
 }
@@ -27,44 +28,48 @@ class Span {
 public:
   /// A vector V, decomposed so that Factor * V = Rest + (the combination of
   /// vectors that Named stands for).
-  struct Split {
-    Linear Rest, Named;
-    int64_t Times = 1;
+  struct Decomposition {
+    LinearExpr Rest, Named;
+    int64_t Factor = 1;
   };
 
   /// If WithConstants is set, the constant of an expression is one more
   /// coordinate. Otherwise all constants count as spanned.
   explicit Span(bool WithConstants) : WithConstants(WithConstants) {}
 
-  Split split(const Linear &Vector) const {
-    Split Found{Vector, 0, 1};
+  Decomposition decompose(const LinearExpr &Vector) const {
+    Decomposition Found{Vector, 0, 1};
     for (const auto &[Row, Name] : Rows) {
-      const Int Pivot = Row.isConstant() ? Row.Constant : Row.Of[0].Times,
-                Own = Row.isConstant() ? Found.Rest.Constant
-                                       : Found.Rest.factorOf(Row.Of[0].S);
+      const Int Pivot = Row.isConstant() ? Row.Constant : Row.Terms[0].Coeff,
+                Own = Row.isConstant()
+                          ? Found.Rest.Constant
+                          : Found.Rest.coefficientOf(Row.Terms[0].S);
       const Int Scale = Own % Pivot ? magnitude(Pivot) : 1;
-      constexpr Int MaxWorth = 1 << 10;
-      if (!Own || Scale * Found.Times > MaxWorth ||
-          magnitude(Own * Scale / Pivot) > MaxWorth ||
-          std::max(Row.largestFactor(), Name.largestFactor()) > MaxFactor ||
-          Found.Rest.largestFactor() > MaxFactor)
+      constexpr Int MaxScale = 1 << 10;
+      if (!Own || Scale * Found.Factor > MaxScale ||
+          magnitude(Own * Scale / Pivot) > MaxScale ||
+          std::max(Row.maxCoefficient(), Name.maxCoefficient()) >
+              MaxCoefficient ||
+          Found.Rest.maxCoefficient() > MaxCoefficient)
         continue;
       const auto By = static_cast<int64_t>(Scale),
-                 Times = static_cast<int64_t>(Own * Scale / Pivot);
-      Found = {Found.Rest * By - Row * Times, Found.Named * By + Name * Times,
-               Found.Times * By};
+                 Factor = static_cast<int64_t>(Own * Scale / Pivot);
+      Found = {Found.Rest * By - Row * Factor, Found.Named * By + Name * Factor,
+               Found.Factor * By};
     }
     return Found;
   }
 
-  bool isSpanned(const Split &Found) const {
+  bool isSpanned(const Decomposition &Found) const {
     return Found.Rest.isConstant() && (!WithConstants || !Found.Rest.Constant);
   }
 
   /// Adds the vector that was decomposed into Found, under the given Name. The
   /// vector must not be spanned yet.
-  void add(const Split &Found, const Linear &Name) {
-    std::pair<Linear, Linear> New(Found.Rest, Name * Found.Times - Found.Named);
+  void add(const Decomposition &Found, const LinearExpr &Name) {
+    assert(!isSpanned(Found) && "vector is already spanned");
+    std::pair<LinearExpr, LinearExpr> New(Found.Rest,
+                                          Name * Found.Factor - Found.Named);
     // Keep constant rows last, because subtracting another row changes the
     // constant.
     Rows.insert(
@@ -74,49 +79,51 @@ public:
 
 private:
   const bool WithConstants;
-  llvm::SmallVector<std::pair<Linear, Linear>, 16> Rows;
+  llvm::SmallVector<std::pair<LinearExpr, LinearExpr>, 16> Rows;
 };
 
 /// Relations that programs rely on have small constants, as in `i + 1 < n`.
-constexpr Int Near = 2;
+constexpr Int MaxOffset = 2;
 
 class HullBuilder {
 public:
   HullBuilder(const Polyhedron &Old, const Polyhedron &New,
-              llvm::ArrayRef<Pair> Places, Widening How,
-              std::vector<Linear> &Values)
-      : Sides{{Old, Solution()}, {New, Solution()}}, Places(Places), How(How),
-        Values(Values) {}
+              llvm::ArrayRef<ValuePair> Pairs, Widening How,
+              std::vector<LinearExpr> &Values)
+      : Sides{{Old, Substitution()}, {New, Substitution()}}, Pairs(Pairs),
+        How(How), Values(Values) {}
 
   Polyhedron build() {
     findEquations();
     if (How == Widening::Slopes || How == Widening::Bounds)
       Counter = findCounter();
-    guessDifferences();
+    tryDifferences();
     Result.dropImplied();
-    for (unsigned I = 0; I < Places.size(); ++I)
-      if (Values[I].Of.size() > 1)
-        guess(Values[I]);
-    guessRelationsOf(Sides[0]);
+    for (unsigned I = 0; I < Pairs.size(); ++I)
+      if (Values[I].Terms.size() > 1)
+        tryTemplate(Values[I]);
+    tryConstraintsOf(Sides[0]);
     if (How != Widening::All)
-      guessRelationsOf(Sides[1]);
+      tryConstraintsOf(Sides[1]);
     return std::move(Result);
   }
 
 private:
   struct Side {
-    const Polyhedron &Known;
-    Solution Of; ///< The value of each symbol of the hull on this side.
-    Range range(const Linear &L) const { return Known.range(*under(Of, L)); }
+    const Polyhedron &Poly;
+    Substitution Values; ///< The value of each symbol of the hull on this side.
+    Interval bounds(const LinearExpr &L) const {
+      return Poly.bounds(*substitute(Values, L));
+    }
   };
 
   /// Encodes both expressions as one vector with disjoint coordinates. Equal
   /// constants cancel.
-  static Linear vectorOf(const Linear &Old, const Linear &New) {
-    Linear Left(Old.Of, -Old.Constant), Right = New;
-    for (Term &T : Left.Of)
+  static LinearExpr vectorOf(const LinearExpr &Old, const LinearExpr &New) {
+    LinearExpr Left(Old.Terms, -Old.Constant), Right = New;
+    for (Term &T : Left.Terms)
       T.S = 2 * T.S;
-    for (Term &T : Right.Of)
+    for (Term &T : Right.Terms)
       T.S = 2 * T.S + 1;
     return Left + Right;
   }
@@ -124,266 +131,280 @@ private:
   /// Returns an expression over the hull's symbols that equals Old on the old
   /// side and New on the new side. If the existing symbols cannot express it,
   /// adds the symbol Name, or a fresh one if Name is 0.
-  Linear valueOf(const Linear &Old, const Linear &New, Symbol Name = 0) {
-    const Span::Split Found = Both.split(vectorOf(Old, New));
+  LinearExpr valueOf(const LinearExpr &Old, const LinearExpr &New,
+                     Symbol Name = 0) {
+    const Span::Decomposition Found = Both.decompose(vectorOf(Old, New));
     const bool IsSpanned = Both.isSpanned(Found);
-    if (IsSpanned && Found.Times == 1)
+    if (IsSpanned && Found.Factor == 1)
       return Found.Named + Old.Constant;
     if (!Name)
       Name = newSymbol();
     Names.push_back(Name);
-    Sides[0].Of[Name] = Old;
-    Sides[1].Of[Name] = New;
-    const Linear Moved = Linear::symbol(Name) - Old.Constant;
+    Sides[0].Values[Name] = Old;
+    Sides[1].Values[Name] = New;
+    const LinearExpr Moved = LinearExpr::symbol(Name) - Old.Constant;
     if (IsSpanned)
-      Equations.push_back(Moved * Found.Times - Found.Named);
+      Equations.push_back(Moved * Found.Factor - Found.Named);
     else
       Both.add(Found, Moved);
-    return Linear::symbol(Name);
+    return LinearExpr::symbol(Name);
   }
 
   void findEquations() {
     // Unchanged values keep their symbols, and therefore their constraints.
-    for (const Pair &P : Places)
+    for (const ValuePair &P : Pairs)
       if (P.Old == P.New)
-        for (const Term &T : P.Old.Of)
-          valueOf(Linear::symbol(T.S), Linear::symbol(T.S), T.S);
+        for (const Term &T : P.Old.Terms)
+          valueOf(LinearExpr::symbol(T.S), LinearExpr::symbol(T.S), T.S);
     Values.clear();
-    for (const Pair &P : Places)
+    for (const ValuePair &P : Pairs)
       Values.push_back(P.Old == P.New ? P.Old : valueOf(P.Old, P.New));
     for (Symbol S : Names)
-      Result.declare(S, bounds(Linear::symbol(S)));
+      Result.declare(S, joinBounds(LinearExpr::symbol(S)));
     for (Symbol S : Names)
       if (llvm::all_of(Sides, [&](const Side &Each) {
-            return Each.Known.isNotZero(Each.Of.find(S)->second);
+            return Each.Poly.isNotZero(Each.Values.find(S)->second);
           }))
-        Result.assumeNotZero(Linear::symbol(S));
-    for (const Linear &Zero : Equations)
-      Result.note(Zero, {0, 0});
+        Result.assumeNotZero(LinearExpr::symbol(S));
+    for (const LinearExpr &Zero : Equations)
+      Result.addConstraint(Zero, {0, 0});
   }
 
-  Range bounds(const Linear &L) const {
-    const Range Old = Sides[0].range(L), New = Sides[1].range(L);
-    if (How < Widening::Bounds || Old.has(New))
-      return Old.hull(New);
-    llvm::SmallVector<Int, 16> Stops;
-    for (unsigned I = 0; I < Places.size(); ++I)
+  Interval joinBounds(const LinearExpr &L) const {
+    const Interval Old = Sides[0].bounds(L), New = Sides[1].bounds(L);
+    if (How < Widening::Bounds || Old.contains(New))
+      return Old.join(New);
+    llvm::SmallVector<Int, 16> Thresholds;
+    for (unsigned I = 0; I < Pairs.size(); ++I)
       for (const int Sign : {1, -1})
-        if (Values[I].Of.size() == L.Of.size() && (Values[I] * Sign).Of == L.Of)
-          for (Int Stop : Places[I].Stops)
-            Stops.push_back((Stop - Values[I].Constant) * Sign + L.Constant);
-    Range Wide = widen(Old, New, Stops);
+        if (Values[I].Terms.size() == L.Terms.size() &&
+            (Values[I] * Sign).Terms == L.Terms)
+          for (Int Threshold : Pairs[I].Thresholds)
+            Thresholds.push_back((Threshold - Values[I].Constant) * Sign +
+                                 L.Constant);
+    Interval Wide = widen(Old, New, Thresholds);
     // The interval of a symbol must be finite.
     constexpr Int Widest = Int(1) << 77;
-    return L.Of.size() > 1 ? Wide
-                           : Wide.meet({-Widest, Widest}).hull(Old).hull(New);
+    return L.Terms.size() > 1
+               ? Wide
+               : Wide.meet({-Widest, Widest}).join(Old).join(New);
   }
 
   /// Returns true if the constraint `Above >= 0`, a bound on L, is not worth
   /// recording. An implied constraint is still recorded if it looks like an
   /// intended invariant, since it may survive the widening of the constraints
   /// that imply it.
-  bool isIdle(const Linear &Above, const Linear &L) const {
+  bool isRedundant(const LinearExpr &Above, const LinearExpr &L) const {
     if (!Result.isAtMost(0, Above))
       return false;
     const bool IsDifference =
-        L.Of.size() == 2 && !(L.Of[0].Times + L.Of[1].Times);
+        L.Terms.size() == 2 && !(L.Terms[0].Coeff + L.Terms[1].Coeff);
     if (IsDifference || How == Widening::All ||
-        magnitude(Above.Constant) > Near)
+        magnitude(Above.Constant) > MaxOffset)
       return true;
     // Drop it if it holds even when an unchanged symbol is replaced with its
     // bound.
-    return llvm::any_of(Above.Of, [&](const Term &T) {
-      const Linear Part({T}, 0);
+    return llvm::any_of(Above.Terms, [&](const Term &T) {
+      const LinearExpr Part({T}, 0);
       return isUnchanged(T.S) &&
-             Result.isAtMost(0, Above - Part + Result.roughly(Part).Lo);
+             Result.isAtMost(0, Above - Part + Result.evalInterval(Part).Lo);
     });
   }
 
-  void guess(const Linear &L, Range Sought = {0, 0}) {
-    if (L.Of.size() < 2 || llvm::is_contained(Guessed, std::pair(L.Of, Sought)))
+  void tryTemplate(const LinearExpr &L, Interval Sought = {0, 0}) {
+    if (L.Terms.size() < 2 ||
+        llvm::is_contained(Tried, std::pair(L.Terms, Sought)))
       return;
-    Guessed.emplace_back(L.Of, Sought);
-    Range Is = bounds(L);
-    const Range Rough = Result.roughly(L);
-    if (Sought.Lo <= -Infinite || Is.Lo <= Rough.Lo || isIdle(L - Is.Lo, L))
-      Is.Lo = -Infinite;
-    if (Sought.Hi >= Infinite || Is.Hi >= Rough.Hi || isIdle(Is.Hi - L, L))
-      Is.Hi = Infinite;
-    if (!(Is == Range()))
-      Result.note(L, Is);
+    Tried.emplace_back(L.Terms, Sought);
+    Interval Bounds = joinBounds(L);
+    const Interval Rough = Result.evalInterval(L);
+    if (Sought.Lo <= -Infinite || Bounds.Lo <= Rough.Lo ||
+        isRedundant(L - Bounds.Lo, L))
+      Bounds.Lo = -Infinite;
+    if (Sought.Hi >= Infinite || Bounds.Hi >= Rough.Hi ||
+        isRedundant(Bounds.Hi - L, L))
+      Bounds.Hi = Infinite;
+    if (!(Bounds == Interval()))
+      Result.addConstraint(L, Bounds);
   }
 
   bool isUnchanged(Symbol S) const {
     return llvm::all_of(Sides, [&](const Side &Each) {
-      return Each.Of.lookup(S) == Linear::symbol(S);
+      return Each.Values.lookup(S) == LinearExpr::symbol(S);
     });
   }
 
   /// Looks for a loop counter: an expression that is greater by 1 on the new
   /// side. Prefers one that is 0 on the old side.
-  std::optional<Linear> findCounter() const {
-    std::optional<Linear> Found;
+  std::optional<LinearExpr> findCounter() const {
+    std::optional<LinearExpr> Found;
     for (Symbol S : Names) {
-      const Linear From = Sides[0].Of.lookup(S),
-                   Step = Sides[1].Of.lookup(S) - From;
+      const LinearExpr From = Sides[0].Values.lookup(S),
+                       Step = Sides[1].Values.lookup(S) - From;
       if (!Step.isConstant() || magnitude(Step.Constant) != 1)
         continue;
       const auto Way = static_cast<int64_t>(Step.Constant);
-      if (llvm::all_of(From.Of,
+      if (llvm::all_of(From.Terms,
                        [&](const Term &T) { return isUnchanged(T.S); }))
-        return (Linear::symbol(S) - From) * Way;
-      Found = Linear::symbol(S) * Way;
+        return (LinearExpr::symbol(S) - From) * Way;
+      Found = LinearExpr::symbol(S) * Way;
     }
     return Found;
   }
 
   /// Tries bounds on L, and also bounds that grow linearly with the loop
   /// counter, such as `written <= 6 * read`.
-  void guessWithSlope(const Linear &L, Range Sought = {0, 0}) {
-    guess(L, Sought);
+  void tryTemplateWithSlope(const LinearExpr &L, Interval Sought = {0, 0}) {
+    tryTemplate(L, Sought);
     // The size limit keeps the next iteration from deriving further candidates
     // from these.
-    if (!Counter || L.Of.size() > (Sought == Range{0, 0} ? 3 : 2) ||
-        L.largestFactor() > 1 || under(Sides[0].Of, L) == under(Sides[1].Of, L))
+    if (!Counter || L.Terms.size() > (Sought == Interval{0, 0} ? 3 : 2) ||
+        L.maxCoefficient() > 1 ||
+        substitute(Sides[0].Values, L) == substitute(Sides[1].Values, L))
       return;
-    const Range Old = Sides[0].range(L), New = Sides[1].range(L);
+    const Interval Old = Sides[0].bounds(L), New = Sides[1].bounds(L);
     // An accumulator may grow quickly; a relation between several values rarely
     // does.
-    const Int Steepest = L.Of.size() == 1 ? 1 << 17 : 8;
+    const Int Steepest = L.Terms.size() == 1 ? 1 << 17 : 8;
     for (const auto &[Moved, Side] :
-         {std::pair(New.Lo - Old.Lo, Range{0, Infinite}),
-          std::pair(New.Hi - Old.Hi, Range{-Infinite, 0})})
-      if (Moved && magnitude(Moved) <= Steepest && Side.has(Sought))
-        guess(L - *Counter * static_cast<int64_t>(Moved), Side);
+         {std::pair(New.Lo - Old.Lo, Interval{0, Infinite}),
+          std::pair(New.Hi - Old.Hi, Interval{-Infinite, 0})})
+      if (Moved && magnitude(Moved) <= Steepest && Side.contains(Sought))
+        tryTemplate(L - *Counter * static_cast<int64_t>(Moved), Side);
   }
 
-  void guessRelationsOf(const Side &Own) {
-    Span Said(/*WithConstants=*/false);
+  void tryConstraintsOf(const Side &Own) {
+    Span Basis(/*WithConstants=*/false);
     for (Symbol S : Names)
-      if (const Span::Split Found = Said.split(Own.Of.find(S)->second);
-          !Said.isSpanned(Found))
-        Said.add(Found, Linear::symbol(S));
+      if (const Span::Decomposition Found =
+              Basis.decompose(Own.Values.find(S)->second);
+          !Basis.isSpanned(Found))
+        Basis.add(Found, LinearExpr::symbol(S));
       // An equality on this side may hold as an inequality on the other.
-      else if (Found.Named.Of.size() <= 3)
-        guessWithSlope(Linear::symbol(S) * Found.Times - Found.Named);
-    for (const Relation &R : Own.Known.relations())
-      if (const Span::Split Found = Said.split({R.Of, 0});
-          Said.isSpanned(Found))
-        guessWithSlope(Found.Named, {R.Is.Lo > -Infinite ? 0 : -Infinite,
-                                     R.Is.Hi < Infinite ? 0 : Infinite});
+      else if (Found.Named.Terms.size() <= 3)
+        tryTemplateWithSlope(LinearExpr::symbol(S) * Found.Factor -
+                             Found.Named);
+    for (const Constraint &R : Own.Poly.constraints())
+      if (const Span::Decomposition Found = Basis.decompose({R.Terms, 0});
+          Basis.isSpanned(Found))
+        tryTemplateWithSlope(Found.Named,
+                             {R.Bounds.Lo > -Infinite ? 0 : -Infinite,
+                              R.Bounds.Hi < Infinite ? 0 : Infinite});
   }
 
   /// Tries constraints `a - b <= c` with a small constant c, such as `i < n`.
-  void guessDifferences() {
+  void tryDifferences() {
     llvm::SmallVector<unsigned, 32> Distinct;
-    for (unsigned I = 0; I < Places.size(); ++I)
+    for (unsigned I = 0; I < Pairs.size(); ++I)
       if (!Values[I].isConstant() && llvm::none_of(Distinct, [&](unsigned J) {
-            return Values[J].Of == Values[I].Of;
+            return Values[J].Terms == Values[I].Terms;
           }))
         Distinct.push_back(I);
     for (unsigned I : Distinct)
       for (unsigned J : Distinct) {
-        const Pair &A = Places[I], &B = Places[J];
+        const ValuePair &A = Pairs[I], &B = Pairs[J];
         if (I == J || (A.Old == A.New && B.Old == B.New))
           continue;
-        const Linear Over = Values[I] - Values[J];
-        const Range Rough = Result.roughly(Over);
-        if (Rough.Hi < -Near || Rough.Lo > Near)
+        const LinearExpr Over = Values[I] - Values[J];
+        const Interval Rough = Result.evalInterval(Over);
+        if (Rough.Hi < -MaxOffset || Rough.Lo > MaxOffset)
           continue;
-        const Int Old = Sides[0].Known.most(A.Old - B.Old, Near);
-        if (Old > Near || Old >= Rough.Hi)
+        const Int Old = Sides[0].Poly.upperBound(A.Old - B.Old, MaxOffset);
+        if (Old > MaxOffset || Old >= Rough.Hi)
           continue;
-        const Int Most = std::max(
-            {Old, Sides[1].Known.most(A.New - B.New, Near), -Near - 1});
-        if (Most <= Near && Most < Rough.Hi)
-          Result.note(Over, {-Infinite, Most});
+        const Int Max =
+            std::max({Old, Sides[1].Poly.upperBound(A.New - B.New, MaxOffset),
+                      -MaxOffset - 1});
+        if (Max <= MaxOffset && Max < Rough.Hi)
+          Result.addConstraint(Over, {-Infinite, Max});
       }
   }
 
   Side Sides[2];
-  const llvm::ArrayRef<Pair> Places;
+  const llvm::ArrayRef<ValuePair> Pairs;
   const Widening How;
-  std::vector<Linear> &Values;
+  std::vector<LinearExpr> &Values;
   Span Both{/*WithConstants=*/true};
   llvm::SmallVector<Symbol, 32> Names;
-  llvm::SmallVector<Linear, 2> Equations; ///< Expressions that equal 0.
-  std::vector<std::pair<Terms, Range>> Guessed;
-  std::optional<Linear> Counter;
+  llvm::SmallVector<LinearExpr, 2> Equations; ///< Expressions that equal 0.
+  std::vector<std::pair<TermList, Interval>> Tried;
+  std::optional<LinearExpr> Counter;
   Polyhedron Result;
 };
 
 /// If exactly one symbol of P.Old is missing from Values, solves P.Old = P.New
 /// for it. Returns true on success.
-bool solveOne(const Pair &P, Solution &Values) {
+bool solveOne(const ValuePair &P, Substitution &Values) {
   const Term *Open = nullptr;
-  Linear Rest = P.New - P.Old.Constant;
-  for (const Term &T : P.Old.Of) {
+  LinearExpr Rest = P.New - P.Old.Constant;
+  for (const Term &T : P.Old.Terms) {
     if (const auto Found = Values.find(T.S); Found != Values.end())
-      Rest.add(Found->second, -T.Times);
+      Rest.add(Found->second, -T.Coeff);
     else if (std::exchange(Open, &T))
       return false;
   }
-  if (!Open || !Rest.isMultipleOf(Open->Times))
+  if (!Open || !Rest.isMultipleOf(Open->Coeff))
     return false;
-  Values[Open->S] = Rest.dividedBy(Open->Times);
+  Values[Open->S] = Rest.dividedBy(Open->Coeff);
   return true;
 }
 
 } // namespace
 
-Range widen(Range Old, Range New, llvm::ArrayRef<Int> Stops) {
+Interval widen(Interval Old, Interval New, llvm::ArrayRef<Int> Thresholds) {
   if (Old.isEmpty() || New.isEmpty())
-    return Old.hull(New);
-  Range Wide;
-  for (Int Stop : Stops) {
-    if (Stop <= New.Lo)
-      Wide.Lo = std::max(Wide.Lo, Stop);
-    if (Stop >= New.Hi)
-      Wide.Hi = std::min(Wide.Hi, Stop);
+    return Old.join(New);
+  Interval Wide;
+  for (Int Threshold : Thresholds) {
+    if (Threshold <= New.Lo)
+      Wide.Lo = std::max(Wide.Lo, Threshold);
+    if (Threshold >= New.Hi)
+      Wide.Hi = std::min(Wide.Hi, Threshold);
   }
   return {New.Lo < Old.Lo ? Wide.Lo : Old.Lo,
           New.Hi > Old.Hi ? Wide.Hi : Old.Hi};
 }
 
 Polyhedron hull(const Polyhedron &Old, const Polyhedron &New,
-                llvm::ArrayRef<Pair> Places, Widening How,
-                std::vector<Linear> &Values) {
-  return HullBuilder(Old, New, Places, How, Values).build();
+                llvm::ArrayRef<ValuePair> Pairs, Widening How,
+                std::vector<LinearExpr> &Values) {
+  return HullBuilder(Old, New, Pairs, How, Values).build();
 }
 
-std::optional<Solution> includes(const Polyhedron &Old, const Polyhedron &New,
-                                 llvm::ArrayRef<Pair> Places) {
+std::optional<Substitution> includes(const Polyhedron &Old,
+                                     const Polyhedron &New,
+                                     llvm::ArrayRef<ValuePair> Pairs) {
   // The substitution is found heuristically. This is sound because it is
   // checked below.
-  Solution Values;
+  Substitution Values;
   for (;;) {
     bool HasMore = false;
-    for (const Pair &P : Places)
+    for (const ValuePair &P : Pairs)
       HasMore |= solveOne(P, Values);
     if (HasMore)
       continue;
-    const auto *Same = llvm::find_if(Old.symbols(), [&](const Bounded &B) {
-      return !Values.count(B.S) && New.find(B.S);
-    });
+    const auto *Same =
+        llvm::find_if(Old.symbols(), [&](const BoundedSymbol &B) {
+          return !Values.count(B.S) && New.find(B.S);
+        });
     if (Same == Old.symbols().end())
       break;
-    Values[Same->S] = Linear::symbol(Same->S);
+    Values[Same->S] = LinearExpr::symbol(Same->S);
   }
-  const auto Holds = [&](const Linear &L, Range Is) {
-    const std::optional<Linear> There = under(Values, L);
-    return There && New.isWithin(*There, Is);
+  const auto Holds = [&](const LinearExpr &L, Interval Bounds) {
+    const std::optional<LinearExpr> There = substitute(Values, L);
+    return There && New.isWithin(*There, Bounds);
   };
-  for (const Bounded &B : Old.symbols())
-    if (!Holds(Linear::symbol(B.S), B.Is) ||
+  for (const BoundedSymbol &B : Old.symbols())
+    if (!Holds(LinearExpr::symbol(B.S), B.Bounds) ||
         (B.IsNotZero && !New.isNotZero(Values[B.S])))
       return std::nullopt;
-  for (const Pair &P : Places)
-    if (const std::optional<Linear> There = under(Values, P.Old);
+  for (const ValuePair &P : Pairs)
+    if (const std::optional<LinearExpr> There = substitute(Values, P.Old);
         !There || !New.isEqual(*There, P.New))
       return std::nullopt;
-  for (const Relation &R : Old.relations())
-    if (!Holds({R.Of, 0}, R.Is))
+  for (const Constraint &R : Old.constraints())
+    if (!Holds({R.Terms, 0}, R.Bounds))
       return std::nullopt;
   return Values;
 }

@@ -23,11 +23,11 @@
 namespace transver::linear {
 
 /// The values of two states at the same position.
-struct Pair {
-  Linear Old, New;
+struct ValuePair {
+  LinearExpr Old, New;
   /// Widening thresholds for this position. The outermost ones are the limits
   /// of its values.
-  llvm::SmallVector<Int, 8> Stops;
+  llvm::SmallVector<Int, 8> Thresholds;
 };
 
 /// How aggressively hull() enforces convergence.
@@ -42,22 +42,23 @@ enum class Widening {
 
 /// Returns an interval that contains Old and New. Each bound of Old that New
 /// exceeds moves to the next threshold, or to infinity.
-Range widen(Range Old, Range New, llvm::ArrayRef<Int> Stops);
+Interval widen(Interval Old, Interval New, llvm::ArrayRef<Int> Thresholds);
 
 /// Returns a polyhedron that over-approximates both states. Values receives the
 /// expression for each of Pairs in terms of the result's symbols.
 Polyhedron hull(const Polyhedron &Old, const Polyhedron &New,
-                llvm::ArrayRef<Pair> Places, Widening How,
-                std::vector<Linear> &Values);
+                llvm::ArrayRef<ValuePair> Pairs, Widening How,
+                std::vector<LinearExpr> &Values);
 
 /// Maps symbols to expressions over other symbols.
-using Solution = llvm::SmallDenseMap<Symbol, Linear, 16>;
+using Substitution = llvm::SmallDenseMap<Symbol, LinearExpr, 16>;
 
 /// Checks that every tuple of values that New allows at Pairs is also allowed
 /// by Old. If that is proved, returns the values of Old's symbols in terms of
 /// New's.
-std::optional<Solution> includes(const Polyhedron &Old, const Polyhedron &New,
-                                 llvm::ArrayRef<Pair> Places);
+std::optional<Substitution> includes(const Polyhedron &Old,
+                                     const Polyhedron &New,
+                                     llvm::ArrayRef<ValuePair> Pairs);
 
 } // namespace transver::linear
 

@@ -12,65 +12,74 @@ bool hasOverflowed() { return Overflowed; }
 
 /// Returns A + B * Factor. If the magnitude of the result exceeds Max, records
 /// an overflow and returns an arbitrary nonzero value.
-static Int sumUpTo(Int Most, Int A, Int B, int64_t Times) {
-  if (Times == 1 || Times == -1 || !Times ||
-      magnitude(B) <= Most / magnitude(Times))
-    if (const Int Sum = A + B * Times; magnitude(Sum) <= Most)
+static Int checkedMulAdd(Int Max, Int A, Int B, int64_t Factor) {
+  if (Factor == 1 || Factor == -1 || !Factor ||
+      magnitude(B) <= Max / magnitude(Factor))
+    if (const Int Sum = A + B * Factor; magnitude(Sum) <= Max)
       return Sum;
   Overflowed = true;
   return 1;
 }
 
-int64_t Linear::factorOf(Symbol S) const {
-  for (const Term &T : Of)
+bool isCanonical(const TermList &Terms) {
+  for (size_t I = 0; I < Terms.size(); ++I)
+    if (!Terms[I].Coeff || (I && Terms[I - 1].S >= Terms[I].S))
+      return false;
+  return true;
+}
+
+int64_t LinearExpr::coefficientOf(Symbol S) const {
+  for (const Term &T : Terms)
     if (T.S == S)
-      return T.Times;
+      return T.Coeff;
   return 0;
 }
 
-int64_t Linear::divisor() const {
+int64_t LinearExpr::coefficientGCD() const {
   int64_t Common = 0;
-  for (const Term &T : Of)
-    Common = std::gcd(Common, T.Times);
+  for (const Term &T : Terms)
+    Common = std::gcd(Common, T.Coeff);
   return Common;
 }
 
-int64_t Linear::largestFactor() const {
-  int64_t Most = 0;
-  for (const Term &T : Of)
-    Most = std::max(Most, std::abs(T.Times));
-  return Most;
+int64_t LinearExpr::maxCoefficient() const {
+  int64_t Max = 0;
+  for (const Term &T : Terms)
+    Max = std::max(Max, std::abs(T.Coeff));
+  return Max;
 }
 
-Linear Linear::dividedBy(int64_t N) const {
-  Linear Part(Of, Constant / N);
-  for (Term &T : Part.Of)
-    T.Times /= N;
+LinearExpr LinearExpr::dividedBy(int64_t N) const {
+  assert(isMultipleOf(N) && "inexact division");
+  LinearExpr Part(Terms, Constant / N);
+  for (Term &T : Part.Terms)
+    T.Coeff /= N;
   return Part;
 }
 
-Linear &Linear::add(const Linear &L, int64_t Times) {
-  constexpr Int MaxTimes = Int(1) << 44, MaxConstant = Int(1) << 112;
-  Constant = sumUpTo(MaxConstant, Constant, L.Constant, Times);
-  if (L.Of.empty() || !Times)
+LinearExpr &LinearExpr::add(const LinearExpr &L, int64_t Factor) {
+  constexpr Int MaxCoeff = Int(1) << 44, MaxConstant = Int(1) << 112;
+  Constant = checkedMulAdd(MaxConstant, Constant, L.Constant, Factor);
+  if (L.Terms.empty() || !Factor)
     return *this;
-  Terms Sum;
-  const Term *Own = Of.begin();
-  for (const Term &T : L.Of) {
-    while (Own != Of.end() && Own->S < T.S)
+  TermList Sum;
+  const Term *Own = Terms.begin();
+  for (const Term &T : L.Terms) {
+    while (Own != Terms.end() && Own->S < T.S)
       Sum.push_back(*Own++);
-    const int64_t Before = Own != Of.end() && Own->S == T.S ? Own++->Times : 0;
-    if (const Int Now = sumUpTo(MaxTimes, Before, T.Times, Times))
+    const int64_t Before =
+        Own != Terms.end() && Own->S == T.S ? Own++->Coeff : 0;
+    if (const Int Now = checkedMulAdd(MaxCoeff, Before, T.Coeff, Factor))
       Sum.push_back({T.S, static_cast<int64_t>(Now)});
   }
-  Sum.append(Own, std::as_const(Of).end());
-  Of = std::move(Sum);
+  Sum.append(Own, std::as_const(Terms).end());
+  Terms = std::move(Sum);
   return *this;
 }
 
-void Linear::replace(Symbol S, const Linear &By) {
-  if (const int64_t Times = factorOf(S))
-    add(symbol(S), -Times).add(By, Times);
+void LinearExpr::substitute(Symbol S, const LinearExpr &By) {
+  if (const int64_t Factor = coefficientOf(S))
+    add(symbol(S), -Factor).add(By, Factor);
 }
 
 } // namespace transver::linear

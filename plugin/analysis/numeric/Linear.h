@@ -12,6 +12,7 @@
 
 #include "llvm/ADT/SmallVector.h"
 #include <algorithm>
+#include <cassert>
 #include <cstdint>
 
 namespace transver::linear {
@@ -23,28 +24,35 @@ __extension__ using Int = __int128;
 constexpr Int Infinite = Int(1) << 100;
 /// Constraints with larger coefficients are dropped: they are expensive and
 /// rarely useful.
-constexpr int64_t MaxFactor = 1 << 20;
+constexpr int64_t MaxCoefficient = 1 << 20;
 
 inline Int magnitude(Int A) { return A < 0 ? -A : A; }
 /// Returns A / B, rounded toward negative infinity. B must be positive.
-inline Int floorOf(Int A, Int B) { return A / B - (A % B < 0); }
+inline Int floorDiv(Int A, Int B) {
+  assert(B > 0 && "divisor must be positive");
+  return A / B - (A % B < 0);
+}
 
 /// The integers from Lo to Hi, inclusive; empty if Lo > Hi. A
 /// default-constructed interval is unbounded.
-struct Range {
+struct Interval {
   Int Lo = -Infinite, Hi = Infinite;
 
-  static Range none() { return {Infinite, -Infinite}; }
+  static Interval empty() { return {Infinite, -Infinite}; }
   bool isEmpty() const { return Lo > Hi; }
-  bool has(Int N) const { return Lo <= N && N <= Hi; }
-  bool has(Range R) const { return R.isEmpty() || (Lo <= R.Lo && R.Hi <= Hi); }
-  Range hull(Range R) const {
+  bool contains(Int N) const { return Lo <= N && N <= Hi; }
+  bool contains(Interval R) const {
+    return R.isEmpty() || (Lo <= R.Lo && R.Hi <= Hi);
+  }
+  Interval join(Interval R) const {
     return R.isEmpty() ? *this
            : isEmpty() ? R
-                       : Range{std::min(Lo, R.Lo), std::max(Hi, R.Hi)};
+                       : Interval{std::min(Lo, R.Lo), std::max(Hi, R.Hi)};
   }
-  Range meet(Range R) const { return {std::max(Lo, R.Lo), std::min(Hi, R.Hi)}; }
-  bool operator==(Range R) const { return Lo == R.Lo && Hi == R.Hi; }
+  Interval meet(Interval R) const {
+    return {std::max(Lo, R.Lo), std::min(Hi, R.Hi)};
+  }
+  bool operator==(Interval R) const { return Lo == R.Lo && Hi == R.Hi; }
 };
 
 using Symbol = unsigned;
@@ -52,55 +60,65 @@ using Symbol = unsigned;
 /// The product Coeff * S.
 struct Term {
   Symbol S;
-  int64_t Times;
-  bool operator==(const Term &T) const { return S == T.S && Times == T.Times; }
+  int64_t Coeff;
+  bool operator==(const Term &T) const { return S == T.S && Coeff == T.Coeff; }
 };
 
 /// Sorted by symbol, with distinct symbols and nonzero coefficients.
-using Terms = llvm::SmallVector<Term, 2>;
+using TermList = llvm::SmallVector<Term, 2>;
+
+/// Checks the invariant of TermList.
+bool isCanonical(const TermList &Terms);
 
 /// The sum of Terms and Constant.
-struct Linear {
-  Terms Of;
+struct LinearExpr {
+  TermList Terms;
   Int Constant = 0;
 
-  Linear(Int Constant = 0) : Constant(Constant) {}
-  Linear(Terms Of, Int Constant) : Of(std::move(Of)), Constant(Constant) {}
-  static Linear symbol(Symbol S) { return {{{S, 1}}, 0}; }
-
-  bool isConstant() const { return Of.empty(); }
-  bool isSymbol() const {
-    return Of.size() == 1 && Of[0].Times == 1 && !Constant;
+  LinearExpr(Int Constant = 0) : Constant(Constant) {}
+  LinearExpr(TermList Terms, Int Constant)
+      : Terms(std::move(Terms)), Constant(Constant) {
+    assert(isCanonical(this->Terms) && "unsorted or zero terms");
   }
-  int64_t factorOf(Symbol S) const;
+  static LinearExpr symbol(Symbol S) { return {{{S, 1}}, 0}; }
+
+  bool isConstant() const { return Terms.empty(); }
+  bool isSymbol() const {
+    return Terms.size() == 1 && Terms[0].Coeff == 1 && !Constant;
+  }
+  int64_t coefficientOf(Symbol S) const;
   /// Returns the greatest common divisor of the coefficients, or 0 for a
   /// constant.
-  int64_t divisor() const;
+  int64_t coefficientGCD() const;
   /// Returns the largest absolute value of a coefficient.
-  int64_t largestFactor() const;
+  int64_t maxCoefficient() const;
   bool isMultipleOf(int64_t N) const {
-    return divisor() % N == 0 && Constant % N == 0;
+    return coefficientGCD() % N == 0 && Constant % N == 0;
   }
   /// Divides exactly. Requires isMultipleOf(N).
-  Linear dividedBy(int64_t N) const;
+  LinearExpr dividedBy(int64_t N) const;
 
   /// Adds L * Factor to this expression.
-  Linear &add(const Linear &L, int64_t Times = 1);
+  LinearExpr &add(const LinearExpr &L, int64_t Factor = 1);
   /// Replaces the symbol S with the expression By.
-  void replace(Symbol S, const Linear &By);
+  void substitute(Symbol S, const LinearExpr &By);
 
-  bool operator==(const Linear &L) const {
-    return Constant == L.Constant && Of == L.Of;
+  bool operator==(const LinearExpr &L) const {
+    return Constant == L.Constant && Terms == L.Terms;
   }
-  bool operator!=(const Linear &L) const { return !(*this == L); }
+  bool operator!=(const LinearExpr &L) const { return !(*this == L); }
 };
 
-inline Linear operator+(Linear A, const Linear &B) { return A.add(B); }
-inline Linear operator-(Linear A, const Linear &B) { return A.add(B, -1); }
-inline Linear operator*(const Linear &A, int64_t N) {
-  return Linear().add(A, N);
+inline LinearExpr operator+(LinearExpr A, const LinearExpr &B) {
+  return A.add(B);
 }
-inline Linear operator-(const Linear &A) { return A * -1; }
+inline LinearExpr operator-(LinearExpr A, const LinearExpr &B) {
+  return A.add(B, -1);
+}
+inline LinearExpr operator*(const LinearExpr &A, int64_t N) {
+  return LinearExpr().add(A, N);
+}
+inline LinearExpr operator-(const LinearExpr &A) { return A * -1; }
 
 /// Returns true if a coefficient or constant has ever overflowed in this
 /// thread. Every result computed since then must be discarded.

@@ -10,148 +10,157 @@ Symbol newSymbol() {
   return ++Last;
 }
 
-static bool mentions(const Relation &R, Symbol S) {
-  return llvm::any_of(R.Of, [&](const Term &T) { return T.S == S; });
+static bool mentions(const Constraint &R, Symbol S) {
+  return llvm::any_of(R.Terms, [&](const Term &T) { return T.S == S; });
 }
 
-const Bounded *Polyhedron::find(Symbol S) const {
-  const auto *At =
-      llvm::partition_point(Symbols, [&](const Bounded &B) { return B.S < S; });
+const BoundedSymbol *Polyhedron::find(Symbol S) const {
+  const auto *At = llvm::partition_point(
+      Symbols, [&](const BoundedSymbol &B) { return B.S < S; });
   return At != Symbols.end() && At->S == S ? At : nullptr;
 }
 
-void Polyhedron::declare(Symbol S, Range Is) {
-  IsEmpty |= Is.isEmpty();
-  Symbols.insert(
-      llvm::partition_point(Symbols, [&](const Bounded &B) { return B.S < S; }),
-      {S, Is.isEmpty() ? Range{0, 0} : Is});
+void Polyhedron::declare(Symbol S, Interval Bounds) {
+  assert(!find(S) && "symbol is already declared");
+  IsEmpty |= Bounds.isEmpty();
+  Symbols.insert(llvm::partition_point(
+                     Symbols, [&](const BoundedSymbol &B) { return B.S < S; }),
+                 {S, Bounds.isEmpty() ? Interval{0, 0} : Bounds});
 }
 
-Linear Polyhedron::any(Range Is) {
-  if (Is.Lo == Is.Hi)
-    return Is.Lo;
+LinearExpr Polyhedron::fresh(Interval Bounds) {
+  if (Bounds.Lo == Bounds.Hi)
+    return Bounds.Lo;
   const Symbol S = newSymbol();
-  declare(S, Is);
-  return Linear::symbol(S);
+  declare(S, Bounds);
+  return LinearExpr::symbol(S);
 }
 
 Simplex &Polyhedron::tableau() const {
   if (!Tableau) {
-    std::vector<Bounded> Related;
-    llvm::copy_if(Symbols, std::back_inserter(Related), [&](const Bounded &B) {
-      return llvm::any_of(Relations,
-                          [&](const Relation &R) { return mentions(R, B.S); });
-    });
-    Tableau = std::make_shared<Simplex>(std::move(Related), Relations);
+    std::vector<BoundedSymbol> Related;
+    llvm::copy_if(Symbols, std::back_inserter(Related),
+                  [&](const BoundedSymbol &B) {
+                    return llvm::any_of(Constraints, [&](const Constraint &R) {
+                      return mentions(R, B.S);
+                    });
+                  });
+    Tableau = std::make_shared<Simplex>(std::move(Related), Constraints);
   }
   return *Tableau;
 }
 
 bool Polyhedron::isEmpty() const {
-  return IsEmpty || (!Relations.empty() && tableau().isEmpty());
+  return IsEmpty || (!Constraints.empty() && tableau().isEmpty());
 }
 
-Range Polyhedron::roughly(const Linear &L) const {
-  Range Sum = {L.Constant, L.Constant};
-  for (const Term &T : L.Of) {
-    const Bounded *B = find(T.S);
+Interval Polyhedron::evalInterval(const LinearExpr &L) const {
+  Interval Sum = {L.Constant, L.Constant};
+  for (const Term &T : L.Terms) {
+    const BoundedSymbol *B = find(T.S);
     if (!B)
       return {};
-    Sum.Lo += T.Times * (T.Times > 0 ? B->Is.Lo : B->Is.Hi);
-    Sum.Hi += T.Times * (T.Times > 0 ? B->Is.Hi : B->Is.Lo);
+    Sum.Lo += T.Coeff * (T.Coeff > 0 ? B->Bounds.Lo : B->Bounds.Hi);
+    Sum.Hi += T.Coeff * (T.Coeff > 0 ? B->Bounds.Hi : B->Bounds.Lo);
   }
   return Sum;
 }
 
-Int Polyhedron::most(const Linear &L, Int Enough) const {
-  const Int Rough = roughly(L).Hi;
-  if (Relations.empty() || L.isConstant() || Rough >= Infinite)
+Int Polyhedron::upperBound(const LinearExpr &L, Int Cutoff) const {
+  const Int Rough = evalInterval(L).Hi;
+  if (Constraints.empty() || L.isConstant() || Rough >= Infinite)
     return Rough;
   Simplex &Solver = tableau();
-  Terms Related;
-  Linear Rest = L.Constant;
-  for (const Term &T : L.Of)
-    (Solver.has(T.S) ? Related : Rest.Of).push_back(T);
+  TermList Related;
+  LinearExpr Rest = L.Constant;
+  for (const Term &T : L.Terms)
+    (Solver.has(T.S) ? Related : Rest.Terms).push_back(T);
   if (Related.empty())
     return Rough;
-  const Int OfRest = roughly(Rest).Hi;
-  const std::optional<Int> Most = Solver.most(Related, Enough - OfRest);
-  return Most ? *Most + OfRest : Rough;
+  const Int OfRest = evalInterval(Rest).Hi;
+  const std::optional<Int> Max = Solver.maximize(Related, Cutoff - OfRest);
+  return Max ? *Max + OfRest : Rough;
 }
 
-bool Polyhedron::isAtMost(const Linear &A, const Linear &B) const {
-  const Linear Over = A - B;
-  const Range Rough = roughly(Over);
+bool Polyhedron::isAtMost(const LinearExpr &A, const LinearExpr &B) const {
+  const LinearExpr Over = A - B;
+  const Interval Rough = evalInterval(Over);
   if (Rough.Hi <= 0 || Rough.Lo > 0)
     return Rough.Hi <= 0;
   // Over the integers, `4*i - 4*n <= 3` implies `i - n <= 0`.
-  const int64_t Step = Over.divisor();
+  const int64_t Step = Over.coefficientGCD();
   if (Step == 1)
-    return most(Over, 0) <= 0;
-  const Int Bound = floorOf(-Over.Constant, Step);
-  return most(Linear(Over.Of, 0).dividedBy(Step), Bound) <= Bound;
+    return upperBound(Over, 0) <= 0;
+  const Int Bound = floorDiv(-Over.Constant, Step);
+  return upperBound(LinearExpr(Over.Terms, 0).dividedBy(Step), Bound) <= Bound;
 }
 
-bool Polyhedron::isNotZero(const Linear &L) const {
-  const Bounded *B = L.isSymbol() ? find(L.Of[0].S) : nullptr;
+bool Polyhedron::isNotZero(const LinearExpr &L) const {
+  const BoundedSymbol *B = L.isSymbol() ? find(L.Terms[0].S) : nullptr;
   return (B && B->IsNotZero) || isLess(0, L) || isLess(L, 0);
 }
 
-void Polyhedron::note(const Linear &L, Range Is) {
+void Polyhedron::addConstraint(const LinearExpr &L, Interval Bounds) {
   if (L.isConstant()) {
-    IsEmpty |= !Is.has(L.Constant);
+    IsEmpty |= !Bounds.contains(L.Constant);
     return;
   }
-  const int64_t Step = L.divisor();
-  const bool IsTurned = L.Of[0].Times < 0;
-  const Linear Plain = Linear(L.Of, 0).dividedBy(IsTurned ? -Step : Step);
-  Is = {Is.Lo <= -Infinite ? -Infinite : -floorOf(L.Constant - Is.Lo, Step),
-        Is.Hi >= Infinite ? Infinite : floorOf(Is.Hi - L.Constant, Step)};
-  if (IsTurned)
-    Is = {-Is.Hi, -Is.Lo};
-  Range *Known = nullptr;
-  if (Plain.Of.size() == 1) {
-    auto *B = const_cast<Bounded *>(find(Plain.Of[0].S));
+  const int64_t Step = L.coefficientGCD();
+  const bool IsNegated = L.Terms[0].Coeff < 0;
+  const LinearExpr Plain =
+      LinearExpr(L.Terms, 0).dividedBy(IsNegated ? -Step : Step);
+  Bounds = {Bounds.Lo <= -Infinite ? -Infinite
+                                   : -floorDiv(L.Constant - Bounds.Lo, Step),
+            Bounds.Hi >= Infinite ? Infinite
+                                  : floorDiv(Bounds.Hi - L.Constant, Step)};
+  if (IsNegated)
+    Bounds = {-Bounds.Hi, -Bounds.Lo};
+  Interval *Known = nullptr;
+  if (Plain.Terms.size() == 1) {
+    auto *B = const_cast<BoundedSymbol *>(find(Plain.Terms[0].S));
     if (!B)
       return;
-    Is = Is.meet(B->Is);
+    Bounds = Bounds.meet(B->Bounds);
     if (B->IsNotZero)
-      Is = {Is.Lo + !Is.Lo, Is.Hi - !Is.Hi};
-    Known = &B->Is;
+      Bounds = {Bounds.Lo + !Bounds.Lo, Bounds.Hi - !Bounds.Hi};
+    Known = &B->Bounds;
   } else {
-    auto Same = llvm::find_if(
-        Relations, [&](const Relation &R) { return R.Of == Plain.Of; });
-    if (Same == Relations.end()) {
-      if (Plain.largestFactor() > MaxFactor || roughly(Plain) == Range())
+    auto Same = llvm::find_if(Constraints, [&](const Constraint &R) {
+      return R.Terms == Plain.Terms;
+    });
+    if (Same == Constraints.end()) {
+      if (Plain.maxCoefficient() > MaxCoefficient ||
+          evalInterval(Plain) == Interval())
         return;
-      Same = Relations.insert(Same, {Plain.Of, {}});
+      Same = Constraints.insert(Same, {Plain.Terms, {}});
     }
-    Known = &Same->Is;
+    Known = &Same->Bounds;
   }
-  Is = Is.meet(*Known);
-  IsEmpty |= Is.isEmpty();
-  if (IsEmpty || Is == *Known)
+  Bounds = Bounds.meet(*Known);
+  IsEmpty |= Bounds.isEmpty();
+  if (IsEmpty || Bounds == *Known)
     return;
-  *Known = Is;
-  if (Tableau && (Plain.Of.size() > 1 || Tableau->has(Plain.Of[0].S)))
+  *Known = Bounds;
+  if (Tableau && (Plain.Terms.size() > 1 || Tableau->has(Plain.Terms[0].S)))
     Tableau.reset();
 }
 
-void Polyhedron::assume(const Linear &L, Range Is) {
-  const Range Rough = roughly(L);
-  if (Is.has(Rough))
+void Polyhedron::assume(const LinearExpr &L, Interval Bounds) {
+  const Interval Rough = evalInterval(L);
+  if (Bounds.contains(Rough))
     return;
-  if (Is.meet(Rough).isEmpty() || (Is.Lo > Rough.Lo && isLess(L, Is.Lo)) ||
-      (Is.Hi < Rough.Hi && isLess(Is.Hi, L)))
+  if (Bounds.meet(Rough).isEmpty() ||
+      (Bounds.Lo > Rough.Lo && isLess(L, Bounds.Lo)) ||
+      (Bounds.Hi < Rough.Hi && isLess(Bounds.Hi, L)))
     IsEmpty = true;
   // If the new bound meets the opposite one, record an equality, which allows a
   // symbol to be eliminated.
-  else if (Is.Lo > Rough.Lo && isAtMost(L, Is.Lo))
-    note(L, {Is.Lo, Is.Lo});
-  else if (Is.Hi < Rough.Hi && isAtMost(Is.Hi, L))
-    note(L, {Is.Hi, Is.Hi});
+  else if (Bounds.Lo > Rough.Lo && isAtMost(L, Bounds.Lo))
+    addConstraint(L, {Bounds.Lo, Bounds.Lo});
+  else if (Bounds.Hi < Rough.Hi && isAtMost(Bounds.Hi, L))
+    addConstraint(L, {Bounds.Hi, Bounds.Hi});
   else
-    note(L, Is);
+    addConstraint(L, Bounds);
   roundBounds();
 }
 
@@ -159,122 +168,125 @@ void Polyhedron::assume(const Linear &L, Range Is) {
 /// imply `half >= 1`, which does not hold over the rationals.
 void Polyhedron::roundBounds() {
   llvm::SmallVector<Symbol, 4> Parts;
-  for (const Relation &R : Relations)
-    if (R.Is.Lo > -Infinite && R.Is.Hi < Infinite)
-      for (const Term &T : R.Of)
-        if (std::abs(T.Times) > 1)
+  for (const Constraint &R : Constraints)
+    if (R.Bounds.Lo > -Infinite && R.Bounds.Hi < Infinite)
+      for (const Term &T : R.Terms)
+        if (std::abs(T.Coeff) > 1)
           Parts.push_back(T.S);
   for (Symbol S : Parts)
     if (!IsEmpty)
-      note(Linear::symbol(S), range(Linear::symbol(S)));
+      addConstraint(LinearExpr::symbol(S), bounds(LinearExpr::symbol(S)));
 }
 
-void Polyhedron::assumeNotZero(const Linear &L) {
+void Polyhedron::assumeNotZero(const LinearExpr &L) {
   if (isAtMost(0, L))
     assume(L, {1, Infinite});
   else if (isAtMost(L, 0))
     assume(L, {-Infinite, -1});
-  else if (const Bounded *B = L.isSymbol() ? find(L.Of[0].S) : nullptr)
-    const_cast<Bounded *>(B)->IsNotZero = true;
+  else if (const BoundedSymbol *B = L.isSymbol() ? find(L.Terms[0].S) : nullptr)
+    const_cast<BoundedSymbol *>(B)->IsNotZero = true;
 }
 
 void Polyhedron::meet(const Polyhedron &Other) {
   IsEmpty |= Other.IsEmpty;
-  for (const Bounded &B : Other.Symbols) {
+  for (const BoundedSymbol &B : Other.Symbols) {
     if (!find(B.S))
-      declare(B.S, B.Is);
-    const_cast<Bounded *>(find(B.S))->IsNotZero |= B.IsNotZero;
-    note(Linear::symbol(B.S), B.Is);
+      declare(B.S, B.Bounds);
+    const_cast<BoundedSymbol *>(find(B.S))->IsNotZero |= B.IsNotZero;
+    addConstraint(LinearExpr::symbol(B.S), B.Bounds);
   }
-  for (const Relation &R : Other.Relations)
-    note({R.Of, 0}, R.Is);
+  for (const Constraint &R : Other.Constraints)
+    addConstraint({R.Terms, 0}, R.Bounds);
 }
 
-std::optional<std::pair<Symbol, Linear>> solvedIn(const Polyhedron &P) {
-  for (const Bounded &B : P.symbols())
-    if (B.Is.Lo == B.Is.Hi)
-      return {{B.S, B.Is.Lo}};
-  for (const Relation &R : P.relations())
-    if (R.Is.Lo == R.Is.Hi)
+std::optional<std::pair<Symbol, LinearExpr>> findEquality(const Polyhedron &P) {
+  for (const BoundedSymbol &B : P.symbols())
+    if (B.Bounds.Lo == B.Bounds.Hi)
+      return {{B.S, B.Bounds.Lo}};
+  for (const Constraint &R : P.constraints())
+    if (R.Bounds.Lo == R.Bounds.Hi)
       // Prefer to eliminate the newest symbol: other states may share the older
       // ones.
-      for (const Term &T : llvm::reverse(R.Of))
-        if (std::abs(T.Times) == 1)
-          return {
-              {T.S, Linear::symbol(T.S) - Linear(R.Of, -R.Is.Lo) * T.Times}};
+      for (const Term &T : llvm::reverse(R.Terms))
+        if (std::abs(T.Coeff) == 1)
+          return {{T.S, LinearExpr::symbol(T.S) -
+                            LinearExpr(R.Terms, -R.Bounds.Lo) * T.Coeff}};
   return std::nullopt;
 }
 
-std::pair<Symbol, Linear> Polyhedron::takeSolved() {
-  const std::pair<Symbol, Linear> Solved = *solvedIn(*this);
+std::pair<Symbol, LinearExpr> Polyhedron::eliminateEquality() {
+  assert(findEquality(*this) && "no equality to eliminate");
+  const std::pair<Symbol, LinearExpr> Solved = *findEquality(*this);
   const Symbol S = Solved.first;
-  const Linear &Value = Solved.second;
-  const Bounded Old = *find(S);
+  const LinearExpr &Value = Solved.second;
+  const BoundedSymbol Old = *find(S);
   Symbols.erase(find(S));
-  std::vector<Relation> With;
-  llvm::erase_if(Relations, [&](const Relation &R) {
+  std::vector<Constraint> With;
+  llvm::erase_if(Constraints, [&](const Constraint &R) {
     return mentions(R, S) && (With.push_back(R), true);
   });
   if (!With.empty())
     Tableau.reset();
-  for (const Relation &R : With) {
-    Linear L(R.Of, 0);
-    L.replace(S, Value);
-    note(L, R.Is);
+  for (const Constraint &R : With) {
+    LinearExpr L(R.Terms, 0);
+    L.substitute(S, Value);
+    addConstraint(L, R.Bounds);
   }
-  if (!Old.Is.has(roughly(Value)))
-    note(Value, Old.Is);
+  if (!Old.Bounds.contains(evalInterval(Value)))
+    addConstraint(Value, Old.Bounds);
   if (Old.IsNotZero)
     assumeNotZero(Value);
   return Solved;
 }
 
 void Polyhedron::eliminate(Symbol S) {
-  const Range Own = find(S)->Is;
+  const Interval Own = find(S)->Bounds;
   // The constraints on S in the form `E >= 0`, by the sign of S in E.
-  llvm::SmallVector<Linear, 8> Rising, Falling;
-  const auto Sort = [&](const Terms &Of, Range Is) {
-    for (Linear L : {Linear(Of, -Is.Lo), -Linear(Of, -Is.Hi)})
+  llvm::SmallVector<LinearExpr, 8> Positive, Negative;
+  const auto Sort = [&](const TermList &Terms, Interval Bounds) {
+    for (LinearExpr L :
+         {LinearExpr(Terms, -Bounds.Lo), -LinearExpr(Terms, -Bounds.Hi)})
       if (magnitude(L.Constant) < Infinite)
-        (L.factorOf(S) > 0 ? Rising : Falling).push_back(std::move(L));
+        (L.coefficientOf(S) > 0 ? Positive : Negative).push_back(std::move(L));
   };
-  llvm::erase_if(Relations, [&](const Relation &R) {
-    return mentions(R, S) && (Sort(R.Of, R.Is), true);
+  llvm::erase_if(Constraints, [&](const Constraint &R) {
+    return mentions(R, S) && (Sort(R.Terms, R.Bounds), true);
   });
   Symbols.erase(find(S));
-  if (Rising.empty() && Falling.empty())
+  if (Positive.empty() && Negative.empty())
     return;
   Tableau.reset();
   Sort({{S, 1}}, Own);
   constexpr size_t MaxTerms = 4;
-  constexpr int64_t MaxWorth = 1 << 12;
-  for (const Linear &Up : Rising)
-    for (const Linear &Down : Falling) {
-      const Linear Sum = Up * -Down.factorOf(S) + Down * Up.factorOf(S);
-      if (Sum.Of.size() <= MaxTerms &&
-          Sum.largestFactor() <=
-              MaxWorth * std::max<int64_t>(Sum.divisor(), 1) &&
-          roughly(Sum).Lo < 0)
-        note(Sum, {0, Infinite});
+  constexpr int64_t MaxScale = 1 << 12;
+  for (const LinearExpr &Up : Positive)
+    for (const LinearExpr &Down : Negative) {
+      const LinearExpr Sum =
+          Up * -Down.coefficientOf(S) + Down * Up.coefficientOf(S);
+      if (Sum.Terms.size() <= MaxTerms &&
+          Sum.maxCoefficient() <=
+              MaxScale * std::max<int64_t>(Sum.coefficientGCD(), 1) &&
+          evalInterval(Sum).Lo < 0)
+        addConstraint(Sum, {0, Infinite});
     }
 }
 
-static bool isDifference(const Terms &Of) {
-  return Of.size() == 2 && Of[0].Times == 1 && Of[1].Times == -1;
+static bool isDifference(const TermList &Terms) {
+  return Terms.size() == 2 && Terms[0].Coeff == 1 && Terms[1].Coeff == -1;
 }
 
 void Polyhedron::dropImplied() {
-  const size_t Before = Relations.size(), Count = Symbols.size();
+  const size_t Before = Constraints.size(), Count = Symbols.size();
   // Difference-bound matrix: entry (I, J) is an upper bound of symbol I minus
   // symbol J.
   std::vector<Int> Above(Count * Count, Infinite);
   const auto IndexOf = [&](const Term &T) {
     return find(T.S) - Symbols.begin();
   };
-  for (const Relation &R : Relations)
-    if (isDifference(R.Of)) {
-      Above[IndexOf(R.Of[0]) * Count + IndexOf(R.Of[1])] = R.Is.Hi;
-      Above[IndexOf(R.Of[1]) * Count + IndexOf(R.Of[0])] = -R.Is.Lo;
+  for (const Constraint &R : Constraints)
+    if (isDifference(R.Terms)) {
+      Above[IndexOf(R.Terms[0]) * Count + IndexOf(R.Terms[1])] = R.Bounds.Hi;
+      Above[IndexOf(R.Terms[1]) * Count + IndexOf(R.Terms[0])] = -R.Bounds.Lo;
     }
   const auto Drops = [&](size_t From, size_t To) {
     Int &Own = Above[From * Count + To];
@@ -285,21 +297,21 @@ void Polyhedron::dropImplied() {
         Own = Infinite;
     return Own >= Infinite;
   };
-  for (Relation &R : Relations)
-    if (isDifference(R.Of) && R.Is.Lo != R.Is.Hi) {
-      if (Drops(IndexOf(R.Of[0]), IndexOf(R.Of[1])))
-        R.Is.Hi = Infinite;
-      if (Drops(IndexOf(R.Of[1]), IndexOf(R.Of[0])))
-        R.Is.Lo = -Infinite;
+  for (Constraint &R : Constraints)
+    if (isDifference(R.Terms) && R.Bounds.Lo != R.Bounds.Hi) {
+      if (Drops(IndexOf(R.Terms[0]), IndexOf(R.Terms[1])))
+        R.Bounds.Hi = Infinite;
+      if (Drops(IndexOf(R.Terms[1]), IndexOf(R.Terms[0])))
+        R.Bounds.Lo = -Infinite;
     }
-  llvm::erase_if(Relations, [&](const Relation &R) {
-    return R.Is.has(roughly({R.Of, 0}));
+  llvm::erase_if(Constraints, [&](const Constraint &R) {
+    return R.Bounds.contains(evalInterval({R.Terms, 0}));
   });
-  if (Relations.size() != Before)
+  if (Constraints.size() != Before)
     Tableau.reset();
 }
 
-void Polyhedron::keepOnly(llvm::function_ref<bool(Symbol)> IsNeeded) {
+void Polyhedron::project(llvm::function_ref<bool(Symbol)> IsNeeded) {
   for (size_t I = Symbols.size(); I-- > 0;)
     if (!IsNeeded(Symbols[I].S))
       eliminate(Symbols[I].S);
@@ -310,11 +322,12 @@ Polyhedron
 Polyhedron::renamed(llvm::function_ref<Symbol(Symbol)> NewName) const {
   Polyhedron Other = *this;
   Other.Tableau.reset();
-  for (Bounded &B : Other.Symbols)
+  for (BoundedSymbol &B : Other.Symbols)
     B.S = NewName(B.S);
-  for (Relation &R : Other.Relations)
-    for (Term &T : R.Of)
+  for (Constraint &R : Other.Constraints)
+    for (Term &T : R.Terms)
       T.S = NewName(T.S);
+  assert(isSorted(Other.Symbols) && "renaming must preserve the order");
   return Other;
 }
 

@@ -27,70 +27,72 @@ class Polyhedron {
 public:
   /// Returns a fresh symbol that ranges over the finite interval Bounds, or a
   /// constant if Bounds has a single element.
-  Linear any(Range Is);
+  LinearExpr fresh(Interval Bounds);
   /// Adds the symbol S, which must be new here, with the finite interval
   /// Bounds.
-  void declare(Symbol S, Range Is);
+  void declare(Symbol S, Interval Bounds);
   /// Returns null if S has not been declared.
-  const Bounded *find(Symbol S) const;
+  const BoundedSymbol *find(Symbol S) const;
 
   /// Restricts the polyhedron to the points at which L lies within Bounds.
-  void assume(const Linear &L, Range Is);
+  void assume(const LinearExpr &L, Interval Bounds);
   /// Assumes L != 0. This has an effect only if L is a single symbol or 0 is at
   /// an end of its range.
-  void assumeNotZero(const Linear &L);
+  void assumeNotZero(const LinearExpr &L);
   /// Adds the symbols and constraints of Other.
   void meet(const Polyhedron &Other);
   /// Like assume(), but records the constraint as given, even if it is
   /// redundant.
-  void note(const Linear &L, Range Is);
+  void addConstraint(const LinearExpr &L, Interval Bounds);
 
   /// Returns true if the constraints are proved to be unsatisfiable.
   bool isEmpty() const;
   /// Evaluates L by interval arithmetic, ignoring the relational constraints.
-  Range roughly(const Linear &L) const;
+  Interval evalInterval(const LinearExpr &L) const;
   /// Returns an upper bound of L. The search for the least bound stops early
   /// once that is known to exceed Cutoff.
-  Int most(const Linear &L, Int Enough = Infinite) const;
-  Int least(const Linear &L) const { return -most(-L); }
-  Range range(const Linear &L) const { return {least(L), most(L)}; }
+  Int upperBound(const LinearExpr &L, Int Cutoff = Infinite) const;
+  Int lowerBound(const LinearExpr &L) const { return -upperBound(-L); }
+  Interval bounds(const LinearExpr &L) const {
+    return {lowerBound(L), upperBound(L)};
+  }
   /// Returns true if A <= B is proved for every point of the polyhedron.
-  bool isAtMost(const Linear &A, const Linear &B) const;
-  bool isLess(const Linear &A, const Linear &B) const {
+  bool isAtMost(const LinearExpr &A, const LinearExpr &B) const;
+  bool isLess(const LinearExpr &A, const LinearExpr &B) const {
     return isAtMost(A + 1, B);
   }
-  bool isEqual(const Linear &A, const Linear &B) const {
+  bool isEqual(const LinearExpr &A, const LinearExpr &B) const {
     return isAtMost(A, B) && isAtMost(B, A);
   }
-  bool isWithin(const Linear &L, Range Is) const {
-    return (Is.Lo <= -Infinite || isAtMost(Is.Lo, L)) &&
-           (Is.Hi >= Infinite || isAtMost(L, Is.Hi));
+  bool isWithin(const LinearExpr &L, Interval Bounds) const {
+    return (Bounds.Lo <= -Infinite || isAtMost(Bounds.Lo, L)) &&
+           (Bounds.Hi >= Infinite || isAtMost(L, Bounds.Hi));
   }
-  bool isNotZero(const Linear &L) const;
+  bool isNotZero(const LinearExpr &L) const;
 
   /// Eliminates the symbol that findEquality() returns, and returns it with its
   /// value. Such a symbol must exist.
-  std::pair<Symbol, Linear> takeSolved();
+  std::pair<Symbol, LinearExpr> eliminateEquality();
   /// Projects onto the symbols that satisfy IsNeeded, by Fourier-Motzkin
   /// elimination. Derived constraints with many terms or large coefficients are
   /// dropped.
-  void keepOnly(llvm::function_ref<bool(Symbol)> IsNeeded);
+  void project(llvm::function_ref<bool(Symbol)> IsNeeded);
   /// Drops constraints implied by the symbols' intervals, and difference
   /// constraints implied by two others.
   void dropImplied();
   /// Returns a copy with renamed symbols. NewName must preserve their order.
   Polyhedron renamed(llvm::function_ref<Symbol(Symbol)> NewName) const;
 
-  llvm::ArrayRef<Bounded> symbols() const { return Symbols; }
-  llvm::ArrayRef<Relation> relations() const { return Relations; }
+  llvm::ArrayRef<BoundedSymbol> symbols() const { return Symbols; }
+  llvm::ArrayRef<Constraint> constraints() const { return Constraints; }
 
 private:
   Simplex &tableau() const;
   void roundBounds();
   void eliminate(Symbol S);
 
-  llvm::SmallVector<Bounded, 0> Symbols; ///< Sorted by symbol.
-  std::vector<Relation> Relations;       ///< Each has at least two symbols.
+  llvm::SmallVector<BoundedSymbol, 0> Symbols; ///< Sorted by symbol.
+  std::vector<Constraint> Constraints; ///< Each has at least two symbols.
   bool IsEmpty = false;
   /// Built on demand for the symbols that occur in Constraints. Copies of the
   /// polyhedron share it until they change.
@@ -99,7 +101,7 @@ private:
 
 /// Returns a symbol that an equality of P determines, and its value in terms of
 /// the other symbols.
-std::optional<std::pair<Symbol, Linear>> solvedIn(const Polyhedron &P);
+std::optional<std::pair<Symbol, LinearExpr>> findEquality(const Polyhedron &P);
 
 } // namespace transver::linear
 

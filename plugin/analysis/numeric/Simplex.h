@@ -22,22 +22,27 @@ namespace transver::linear {
 
 /// Requires the sum of Terms to lie within Bounds. The coefficients are
 /// coprime, and the first one is positive.
-struct Relation {
-  Terms Of;
-  Range Is;
+struct Constraint {
+  TermList Terms;
+  Interval Bounds;
 };
 
 /// A symbol and the finite interval that it ranges over.
-struct Bounded {
+struct BoundedSymbol {
   Symbol S;
-  Range Is;
+  Interval Bounds;
   bool IsNotZero = false;
 };
 
+/// Returns true if the symbols are strictly increasing.
+bool isSorted(llvm::ArrayRef<BoundedSymbol> Symbols);
+
+/// Maximizes linear objectives over a fixed set of constraints.
 class Simplex {
 public:
   /// Symbols must be sorted and include every symbol of Constraints.
-  Simplex(std::vector<Bounded> Symbols, llvm::ArrayRef<Relation> Relations);
+  Simplex(std::vector<BoundedSymbol> Symbols,
+          llvm::ArrayRef<Constraint> Constraints);
 
   bool has(Symbol S) const { return indexOf(S) != Symbols.size(); }
   /// Returns true if the constraints are proved to have no rational solution.
@@ -45,7 +50,7 @@ public:
   /// Returns the maximum of the sum of Terms, rounded down. Returns nothing if
   /// the constraints are infeasible or the tableau overflows, and may return
   /// nothing if the maximum exceeds Cutoff.
-  std::optional<Int> most(const Terms &Of, Int Enough);
+  std::optional<Int> maximize(const TermList &Terms, Int Cutoff);
 
 private:
   /// The equation
@@ -57,22 +62,22 @@ private:
   struct Row {
     Int Constant = 0;
     int64_t Divisor = 1;
-    llvm::SmallVector<int64_t, 20> Times;
-    unsigned Unknown = 0;
+    llvm::SmallVector<int64_t, 20> Coeffs;
+    unsigned Basic = 0;
   };
 
   unsigned indexOf(Symbol S) const;
-  void addRow(const Terms &Of, int64_t Sign, Int Constant);
-  void addTo(Row &To, int64_t Times, const Row &Other);
-  void pivot(unsigned R, unsigned C, Row *Goal);
-  int firstRising(const Row &Of) const;
-  void findCorner();
+  void addRow(const TermList &Terms, int64_t Sign, Int Constant);
+  void addTo(Row &To, int64_t Factor, const Row &Other);
+  void pivot(unsigned R, unsigned C, Row *Objective);
+  int findEnteringColumn(const Row &R) const;
+  void findFeasibleVertex();
 
   /// Variable I is symbol I minus its lower bound.
-  std::vector<Bounded> Symbols;
+  std::vector<BoundedSymbol> Symbols;
   std::vector<Row> Rows;
   llvm::SmallVector<unsigned, 20> Columns; ///< The nonbasic variables.
-  bool IsEmpty = false, IsBroken = false;
+  bool IsEmpty = false, HasOverflowed = false;
 };
 
 } // namespace transver::linear

@@ -13,16 +13,16 @@
 #define TRANSVER_ANALYSIS_SHAPE_INTERPRETER_H
 
 #include "analysis/shape/Invariants.h"
-#include "analysis/shape/domain/Path.h"
 #include "analysis/shape/Ranking.h"
 #include "analysis/shape/abstraction/StateSet.h"
+#include "analysis/shape/domain/Path.h"
 #include <deque>
 
 namespace transver::shape {
 
 /// Pushes a frame for the definition F and binds its parameters to Arguments,
 /// which have the given Types.
-void enter(Path &On, const clang::FunctionDecl &F,
+void enter(Path &Exec, const clang::FunctionDecl &F,
            llvm::ArrayRef<Value> Arguments,
            llvm::ArrayRef<clang::QualType> Types);
 
@@ -30,43 +30,44 @@ class Interpreter {
 public:
   /// Ranks is null unless termination is checked. Seen is null unless
   /// invariants are exported.
-  Interpreter(Program &P, Ranking *Ranks, Invariants *Seen)
-      : P(P), Ranks(Ranks), Seen(Seen) {}
+  Interpreter(ShapeContext &Ctx, Ranking *Ranks, Invariants *Seen)
+      : Ctx(Ctx), Ranks(Ranks), Seen(Seen) {}
 
   /// Analyzes a function from the states Entries, in which its frame is the
   /// innermost. Returns the exit states, in which that frame holds only the
   /// return value.
-  std::vector<State> run(const Code &Of, std::vector<State> Entries);
+  std::vector<State> run(const FunctionInfo &Func, std::vector<State> Entries);
 
 private:
   /// The summaries of a recursive function. They are kept until its outermost
   /// call returns.
   struct Summaries {
-    const Code &Of;
+    const FunctionInfo &Func;
     StateSet Entries;
     /// One set for each entry state.
     std::deque<std::optional<StateSet>> Exits;
     bool HasChanged = false;
   };
 
-  std::vector<State> step(const Code &Of, const Edge &E,
+  std::vector<State> step(const FunctionInfo &Func, const Edge &E,
                           std::vector<State> From);
   std::vector<State> call(const clang::CallExpr &Call, bool Returns,
                           const std::vector<State> &From);
-  std::vector<State> recurse(const Code &Of, State Caller);
-  void summarise(Summaries &Known);
+  std::vector<State> recurse(const FunctionInfo &Func, State Caller);
+  void computeSummaries(Summaries &Known);
   std::string tagOf(const State &S) const;
-  std::vector<State> meet(std::vector<State> All);
-  std::vector<State> atHead(const Code &Of, LocationId Head,
-                            std::vector<State> All, StateSet &Known);
+  std::vector<State> merge(std::vector<State> All);
+  std::vector<State> widenAtHead(const FunctionInfo &Func, LocationId Head,
+                                 std::vector<State> All, StateSet &Known);
   /// Updates the ranking ghosts of the loops that E exits or starts another
   /// iteration of.
-  void endRounds(const Code &Of, const Edge &E, std::vector<State> &After);
+  void endIterations(const FunctionInfo &Func, const Edge &E,
+                     std::vector<State> &After);
 
-  Program &P;
+  ShapeContext &Ctx;
   Ranking *const Ranks;
   Invariants *const Seen;
-  std::vector<const Code *> Running;
+  std::vector<const FunctionInfo *> Running;
   std::vector<Summaries *> Solving;
 };
 

@@ -16,8 +16,9 @@ constexpr size_t MaxCases = 16;
 
 /// Prints `Sum Relation Limit` in a type that cannot overflow. Returns an empty
 /// string if C has no such type.
-static std::string compared(ArrayRef<std::pair<const VarDecl *, int64_t>> Sum,
-                            StringRef Relation, Int Limit) {
+static std::string
+printComparison(ArrayRef<std::pair<const VarDecl *, int64_t>> Sum,
+                StringRef Relation, Int Limit) {
   const ASTContext &Context = Sum[0].first->getASTContext();
   const QualType First = Sum[0].first->getType();
   const bool IsPlain =
@@ -30,13 +31,14 @@ static std::string compared(ArrayRef<std::pair<const VarDecl *, int64_t>> Sum,
       (IsWide && !IsPlain && !Context.getTargetInfo().hasInt128Type()))
     return "";
   Codes Sides[2];
-  for (const auto &[V, Times] : Sum)
-    Sides[Times < 0].push_back(c::quote(
-        magnitude(Times) == 1 ? "$1$2" : "$0 * $1$2", int64_t(magnitude(Times)),
-        IsPlain  ? ""
-        : IsWide ? "(__int128)"
-                 : "(long long)",
-        V->getName()));
+  for (const auto &[V, Factor] : Sum)
+    Sides[Factor < 0].push_back(
+        c::quote(magnitude(Factor) == 1 ? "$1$2" : "$0 * $1$2",
+                 int64_t(magnitude(Factor)),
+                 IsPlain  ? ""
+                 : IsWide ? "(__int128)"
+                          : "(long long)",
+                 V->getName()));
   if (Limit || Sides[1].empty())
     Sides[Limit >= 0].push_back(int64_t(magnitude(Limit)));
   return c::paste({c::list(Sides[0], " + "), Relation,
@@ -45,58 +47,58 @@ static std::string compared(ArrayRef<std::pair<const VarDecl *, int64_t>> Sum,
 }
 
 bool Invariants::Case::implies(const Case &Other) const {
-  const auto Has = [&](const std::pair<Sum, Range> &Said) {
-    Range Is = {0, 0};
-    for (const auto &[V, Times] : Said.first) {
-      const Range Its = Bounds.lookup(V);
-      Is.Lo += Times * (Times > 0 ? Its.Lo : Its.Hi);
-      Is.Hi += Times * (Times > 0 ? Its.Hi : Its.Lo);
+  const auto Has = [&](const std::pair<Sum, Interval> &Bound) {
+    Interval Is = {0, 0};
+    for (const auto &[V, Factor] : Bound.first) {
+      const Interval Its = Bounds.lookup(V);
+      Is.Lo += Factor * (Factor > 0 ? Its.Lo : Its.Hi);
+      Is.Hi += Factor * (Factor > 0 ? Its.Hi : Its.Lo);
     }
     for (const auto &[Own, Its] : Sums)
-      if (Own == Said.first)
+      if (Own == Bound.first)
         Is = Is.meet(Its);
-    return Said.second.has(Is);
+    return Bound.second.contains(Is);
   };
   return llvm::all_of(Other.Bounds,
                       [&](const auto &Each) {
-                        return Each.second.has(Bounds.lookup(Each.first));
+                        return Each.second.contains(Bounds.lookup(Each.first));
                       }) &&
          llvm::all_of(Other.Sums, Has);
 }
 
 Invariants::Case Invariants::caseOf(const Stmt *Loop, const State &S) const {
-  Polyhedron Known = S.known();
+  Polyhedron Known = S.numbers();
   Case New;
   llvm::DenseMap<Symbol, const VarDecl *> Named;
   const auto Add = [&](const VarDecl *V, const Value &Where) {
     if (!V || !V->getType()->isIntegerType() || !Heads.names(Loop, *V) ||
-        P.Context.getIntWidth(V->getType()) > 64)
+        Ctx.AST.getIntWidth(V->getType()) > 64)
       return;
-    const Node &Own = S[S.resolved(Where).To];
-    if (Own.K != Node::Cell || Own.V.K != Value::Number)
+    const Node &Obj = S[S.resolved(Where).To];
+    if (Obj.K != Node::Cell || Obj.V.K != Value::Number)
       return;
-    const Range Is = New.Bounds[V] =
-        S.known().range(Own.V.N).meet(P.rangeOf(plain(V->getType())));
-    if (Is.Lo >= Is.Hi)
+    const Interval Bounds = New.Bounds[V] = S.numbers().bounds(Obj.V.N).meet(
+        Ctx.rangeOf(canonicalType(V->getType())));
+    if (Bounds.Lo >= Bounds.Hi)
       return;
     const Symbol Its = newSymbol();
-    Known.declare(Its, Is);
-    Known.note(Linear::symbol(Its) - Own.V.N, {0, 0});
+    Known.declare(Its, Bounds);
+    Known.addConstraint(LinearExpr::symbol(Its) - Obj.V.N, {0, 0});
     Named[Its] = V;
   };
   for (const auto &[Slot, V] : S.top().Slots)
-    Add(S.top().Of->variableAt(Slot), V);
+    Add(S.top().Func->variableAt(Slot), V);
   for (const auto &[Slot, V] : S.frame(0).Slots)
-    Add(P.Statics.All[Slot], V);
-  Known.keepOnly([&](Symbol Each) { return Named.count(Each) != 0; });
-  for (const Relation &R : Known.relations()) {
-    auto &[Terms, Is] = New.Sums.emplace_back(Sum(), R.Is);
-    for (const Term &T : R.Of)
-      Terms.emplace_back(Named[T.S], T.Times);
-    const Range Anyway = Known.roughly({R.Of, 0});
-    if (Is.Lo < Is.Hi)
-      Is = {Is.Lo > Anyway.Lo ? Is.Lo : -Infinite,
-            Is.Hi < Anyway.Hi ? Is.Hi : Infinite};
+    Add(Ctx.Statics.All[Slot], V);
+  Known.project([&](Symbol Each) { return Named.count(Each) != 0; });
+  for (const Constraint &R : Known.constraints()) {
+    auto &[Terms, Bounds] = New.Sums.emplace_back(Sum(), R.Bounds);
+    for (const Term &T : R.Terms)
+      Terms.emplace_back(Named[T.S], T.Coeff);
+    const Interval Anyway = Known.evalInterval({R.Terms, 0});
+    if (Bounds.Lo < Bounds.Hi)
+      Bounds = {Bounds.Lo > Anyway.Lo ? Bounds.Lo : -Infinite,
+                Bounds.Hi < Anyway.Hi ? Bounds.Hi : Infinite};
   }
   return New;
 }
@@ -107,9 +109,9 @@ void Invariants::add(const Stmt *Loop, const State &S) {
   if (!Loop || isa<DoStmt>(Loop))
     return;
   const Case New = caseOf(Loop, S);
-  OfLoop &Own = All.insert({Loop, {{New.Bounds, {}}, {}}}).first->second;
+  LoopCases &Own = All.insert({Loop, {{New.Bounds, {}}, {}}}).first->second;
   Own.All.Bounds.remove_if([&](auto &Each) {
-    Each.second = Each.second.hull(New.Bounds.lookup(Each.first));
+    Each.second = Each.second.join(New.Bounds.lookup(Each.first));
     return !New.Bounds.count(Each.first);
   });
   if (Own.Cases.size() > MaxCases ||
@@ -120,7 +122,8 @@ void Invariants::add(const Stmt *Loop, const State &S) {
   Own.Cases.push_back(New);
 }
 
-void Invariants::tell(const Stmt *Loop, const OfLoop &Own, bool IsSupport) {
+void Invariants::exportInvariant(const Stmt *Loop, const LoopCases &Own,
+                                 bool IsSupport) {
   const auto Matters = [&](const auto &Term) {
     return !IsSupport || Heads.restsOn(Loop, *Term.first);
   };
@@ -138,12 +141,13 @@ void Invariants::tell(const Stmt *Loop, const OfLoop &Own, bool IsSupport) {
       if (Matters(Bound) && HasValue(Bound))
         Texts.push_back(
             boundsOf(*Bound.first, Bound.second.Lo, Bound.second.Hi));
-    for (const auto &[Terms, Is] : Each.Sums) {
+    for (const auto &[Terms, Bounds] : Each.Sums) {
       if (llvm::none_of(Terms, Matters) || !llvm::all_of(Terms, HasValue))
         continue;
-      Texts.push_back(compared(Terms, Is.Lo == Is.Hi ? " == " : " >= ", Is.Lo));
-      if (Is.Lo != Is.Hi)
-        Texts.push_back(compared(Terms, " <= ", Is.Hi));
+      Texts.push_back(printComparison(
+          Terms, Bounds.Lo == Bounds.Hi ? " == " : " >= ", Bounds.Lo));
+      if (Bounds.Lo != Bounds.Hi)
+        Texts.push_back(printComparison(Terms, " <= ", Bounds.Hi));
     }
     Cases.insert(c::list(Texts, " && ").str());
   }
@@ -157,7 +161,7 @@ void Invariants::tell(const Stmt *Loop, const OfLoop &Own, bool IsSupport) {
 std::vector<reported::Loop> Invariants::conclude() {
   for (const auto &[Loop, Own] : All)
     for (const bool IsSupport : {false, true})
-      tell(Loop, Own, IsSupport);
+      exportInvariant(Loop, Own, IsSupport);
   return Heads.told();
 }
 

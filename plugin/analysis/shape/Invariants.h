@@ -18,7 +18,7 @@ namespace transver::shape {
 
 class Invariants {
 public:
-  explicit Invariants(Program &P) : Heads(P.Context), P(P) {}
+  explicit Invariants(ShapeContext &Ctx) : Heads(Ctx.AST), Ctx(Ctx) {}
 
   /// Records that S reaches the head of Loop in its innermost function. Loop
   /// may be null.
@@ -33,21 +33,22 @@ private:
   /// One disjunct: bounds on the initialized variables and on linear
   /// combinations of them.
   struct Case {
-    llvm::MapVector<const clang::VarDecl *, Range> Bounds;
-    std::vector<std::pair<Sum, Range>> Sums;
+    llvm::MapVector<const clang::VarDecl *, Interval> Bounds;
+    std::vector<std::pair<Sum, Interval>> Sums;
     bool implies(const Case &Other) const;
   };
-  struct OfLoop {
+  struct LoopCases {
     Case All; ///< The join of the variable bounds of all cases.
     /// No case implies another. Stops growing once it exceeds MaxCases.
     std::vector<Case> Cases;
   };
 
   Case caseOf(const clang::Stmt *Loop, const State &S) const;
-  void tell(const clang::Stmt *Loop, const OfLoop &Own, bool IsSupport);
+  void exportInvariant(const clang::Stmt *Loop, const LoopCases &Own,
+                       bool IsSupport);
 
-  Program &P;
-  llvm::MapVector<const clang::Stmt *, OfLoop> All;
+  ShapeContext &Ctx;
+  llvm::MapVector<const clang::Stmt *, LoopCases> All;
 };
 
 } // namespace transver::shape

@@ -2,49 +2,52 @@
 
 #include "analysis/shape/LocalHeap.h"
 #include "analysis/shape/abstraction/Fold.h"
-#include "analysis/shape/transfer/Memory.h"
 #include "analysis/shape/abstraction/GarbageCollect.h"
+#include "analysis/shape/transfer/Memory.h"
 
 namespace transver::shape {
 
-Split::Split(State Whole, Program &P) : Reached(Whole), Rest(std::move(Whole)) {
+HeapSplit::HeapSplit(State Whole, ShapeContext &Ctx)
+    : LocalHeap(Whole), Rest(std::move(Whole)) {
   const Frame Callee = Rest.top();
   Rest.pop();
-  while (Reached.depth() > 1)
-    Reached.pop();
-  const Variables &Named = P.Statics.namedBy(Callee.Of->Function);
-  for (unsigned Slot = 0; Slot < P.Statics.All.size(); ++Slot)
-    (Named.count(P.Statics.All[Slot]) ? Rest : Reached).editFrame(0).take(Slot);
-  Reached.push({});
-  Reached.push(Callee);
+  while (LocalHeap.depth() > 1)
+    LocalHeap.pop();
+  const Variables &Named = Ctx.Statics.namedBy(Callee.Func->Function);
+  for (unsigned Slot = 0; Slot < Ctx.Statics.All.size(); ++Slot)
+    (Named.count(Ctx.Statics.All[Slot]) ? Rest : LocalHeap)
+        .editFrame(0)
+        .take(Slot);
+  LocalHeap.push({});
+  LocalHeap.push(Callee);
 
-  const std::vector<NodeId> Order = Reached.inOrder();
+  const std::vector<NodeId> Order = LocalHeap.reachableNodes();
   for (NodeId N : Order)
     Rest.remove(N);
-  llvm::BitVector IsCut(2 * Reached.end()), IsSure(Reached.end());
+  llvm::BitVector IsCut(2 * LocalHeap.end()), IsSure(LocalHeap.end());
   const auto Look = [&](const Value &V, bool Holds) {
     if (V.K != Value::Pointer || Rest.has(V.To))
       return;
-    const bool IsChain = Reached[V.To].K == Node::Chain;
+    const bool IsChain = LocalHeap[V.To].K == Node::ListSegment;
     IsCut.set(2 * V.To + (IsChain && V.N == AtLast));
     if (Holds)
       IsSure.set(V.To);
-    if (!IsChain && !Reached[V.To].isArray() && V.N != 0)
-      P.giveUp("a pointer behind an object is not followed");
+    if (!IsChain && !LocalHeap[V.To].isArray() && V.N != 0)
+      Ctx.giveUp("unsupported: pointer past an object across a recursive call");
   };
   for (size_t I = 0; I < Rest.depth(); ++I)
     for (const auto &[Slot, V] : Rest.frame(I).Slots)
-      Look(V, I ? Rest.frame(I).Of || Slot < FirstUnsure
-                : !P.Statics.IsOfLibrary[Slot]);
+      Look(V, I ? Rest.frame(I).Func || Slot < FirstMayHold
+                : !Ctx.Statics.IsLibrary[Slot]);
   for (NodeId N = 1; N < Rest.end(); ++N)
     if (Rest.has(N)) {
       // The library's static variables are scalars, so checking the node's own
       // name suffices.
       const auto *Static = llvm::dyn_cast_or_null<clang::VarDecl>(Rest[N].Name);
       const std::optional<unsigned> Slot =
-          Static ? P.Statics.slotOf(*Static) : std::nullopt;
+          Static ? Ctx.Statics.slotOf(*Static) : std::nullopt;
       forEachValue(Rest[N], [&](const Value &V) {
-        Look(V, !Slot || !P.Statics.IsOfLibrary[*Slot]);
+        Look(V, !Slot || !Ctx.Statics.IsLibrary[*Slot]);
       });
       forEachInto(Rest[N], [&](const Pattern &Into) {
         Look(Value::pointer(Into.To), false);
@@ -53,84 +56,85 @@ Split::Split(State Whole, Program &P) : Reached(Whole), Rest(std::move(Whole)) {
   for (NodeId N : Order)
     for (const Int End : {AtFirst, AtLast})
       if (IsCut[2 * N + End]) {
-        Reached.editFrame(1).set(Cutpoints.size() +
-                                     (IsSure[N] ? 0 : FirstUnsure),
-                                 Value::pointer(N, End));
+        LocalHeap.editFrame(1).set(Cutpoints.size() +
+                                       (IsSure[N] ? 0 : FirstMayHold),
+                                   Value::pointer(N, End));
         Cutpoints.push_back(Value::pointer(N, End));
-        if (Reached[N].K == Node::Chain)
-          Chains.emplace_back(N, Reached[N].T);
+        if (LocalHeap[N].K == Node::ListSegment)
+          ListCutpoints.emplace_back(N, LocalHeap[N].T);
       }
   constexpr size_t MaxCutpoints = 12;
   if (Cutpoints.size() > MaxCutpoints)
-    P.giveUp("the callers of a recursion keep too many pointers into what it "
-             "can reach");
+    Ctx.giveUp("callers hold too many pointers into the memory that a "
+               "recursive call can reach");
   // Reserve the ids of the cutpoints.
   for (const Value &Cut : Cutpoints)
     Rest.put(Cut.To, Node());
-  collect(Reached);
-  fold(Reached, P, nullptr);
+  collectGarbage(LocalHeap);
+  fold(LocalHeap, Ctx, nullptr);
 }
 
-State Split::withSymbols(State Entry) {
-  for (const Bounded &B : Entry.known().symbols())
+State HeapSplit::withEntryGhosts(State Entry) {
+  for (const BoundedSymbol &B : Entry.numbers().symbols())
     Entry.editFrame(1).set(FirstSymbol + B.S,
-                           Value::number(Linear::symbol(B.S)));
+                           Value::number(LinearExpr::symbol(B.S)));
   return Entry;
 }
 
-void Split::putBack(Path &On, const State &Exit, const Solution &Values) const {
-  State &S = On.S;
+void HeapSplit::applySummary(Path &Exec, const State &Exit,
+                             const Substitution &Values) const {
+  State &S = Exec.S;
   // Rename the symbols of Exit: the caller may already use them from an earlier
   // call.
   State New = Exit;
   llvm::SmallDenseMap<Symbol, Symbol, 16> Names;
-  for (const Bounded &B : Exit.known().symbols())
+  for (const BoundedSymbol &B : Exit.numbers().symbols())
     Names[B.S] = newSymbol();
-  New.changeTerms([](const Linear &L) { return !L.isConstant(); },
-                  [&](Linear &L) {
-                    for (Term &T : L.Of)
+  New.updateExprs([](const LinearExpr &L) { return !L.isConstant(); },
+                  [&](LinearExpr &L) {
+                    for (Term &T : L.Terms)
                       T.S = Names.lookup(T.S);
                   });
-  S.learn().meet(
-      Exit.known().renamed([&](Symbol Old) { return Names.lookup(Old); }));
+  S.editNumbers().meet(
+      Exit.numbers().renamed([&](Symbol Old) { return Names.lookup(Old); }));
 
-  const std::vector<NodeId> Order = New.inOrder();
+  const std::vector<NodeId> Order = New.reachableNodes();
   std::vector<NodeId> Here(New.end());
   for (NodeId N : Order)
     Here[N] = S.add(Node());
   const auto Moved = [&](Value V) { return V.To = Here[V.To], V; };
   for (NodeId N : Order) {
-    Node Own = New[N];
-    Own.Parent = Here[Own.Parent];
-    for (NodeId &Member : Own.Members)
+    Node Obj = New[N];
+    Obj.Parent = Here[Obj.Parent];
+    for (NodeId &Member : Obj.Members)
       Member = Here[Member];
-    for (Run &R : Own.Runs)
+    for (ArraySegment &R : Obj.Segments)
       R.Single = Here[R.Single];
-    forEachValue(Own, [&](Value &V) { V = Moved(V); });
-    forEachInto(Own, [&](Pattern &Into) { Into.To = Here[Into.To]; });
-    S.edit(Here[N]) = std::move(Own);
+    forEachValue(Obj, [&](Value &V) { V = Moved(V); });
+    forEachInto(Obj, [&](Pattern &Into) { Into.To = Here[Into.To]; });
+    S.edit(Here[N]) = std::move(Obj);
   }
   for (const auto &[Slot, V] : New.frame(0).Slots)
     S.editFrame(0).set(Slot, Moved(V));
   for (const auto &[Slot, V] : New.frame(1).Slots) {
     if (Slot >= FirstSymbol) {
       if (const auto Is = Values.find(Slot - FirstSymbol); Is != Values.end())
-        S.learn().note(V.N - Is->second, {0, 0});
+        S.editNumbers().addConstraint(V.N - Is->second, {0, 0});
       continue;
     }
-    const Value &Cut = Cutpoints[Slot % FirstUnsure];
+    const Value &Cut = Cutpoints[Slot % FirstMayHold];
     Node &Alias = S.edit(Cut.To);
-    Alias.K = Node::Alias;
+    Alias.K = Node::Forwarding;
     (Cut.N == AtLast ? Alias.Back : Alias.V) = Moved(V);
   }
-  for (const auto &[N, T] : Chains)
+  for (const auto &[N, T] : ListCutpoints)
     S.edit(N).T = T;
   Frame Left = New.top();
   for (auto &Slot : Left.Slots)
     Slot.second = Moved(Slot.second);
   S.push(std::move(Left));
-  if (On.P.WritesTexts)
-    forgetTexts(On);
+  if (Exec.Ctx.WritesImmortalStrings)
+    forgetImmortalStrings(Exec);
 }
 
 } // namespace transver::shape

@@ -20,30 +20,31 @@ namespace transver::shape {
 
 /// The state at a recursive call, split into the callee's local heap and the
 /// rest.
-class Split {
+class HeapSplit {
 public:
   /// Splits Whole, which must be normalized. Its innermost frame belongs to the
   /// function being entered.
-  Split(State Whole, Program &P);
+  HeapSplit(State Whole, ShapeContext &Ctx);
 
   /// The local heap. It has three frames: the static variables that the callee
   /// may use, a ghost frame, and the callee's frame.
-  State Reached;
+  State LocalHeap;
 
   /// Adds a ghost slot for each symbol of the local heap Entry, so that exit
   /// states stay related to the entry values.
-  static State withSymbols(State Entry);
+  static State withEntryGhosts(State Entry);
   /// Combines the exit state Exit of a summary with the state of Exec, which
   /// must start as Rest. Values maps the symbols of the summary's entry state
   /// to the caller's expressions.
-  void putBack(Path &On, const State &Exit, const Solution &Values) const;
+  void applySummary(Path &Exec, const State &Exit,
+                    const Substitution &Values) const;
   /// The part of the caller's state that the callee cannot reach.
   State Rest;
 
 private:
   std::vector<Value> Cutpoints;
   /// The cutpoints that are list segments, with their types.
-  std::vector<std::pair<NodeId, const clang::Type *>> Chains;
+  std::vector<std::pair<NodeId, const clang::Type *>> ListCutpoints;
 };
 
 } // namespace transver::shape

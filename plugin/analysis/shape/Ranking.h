@@ -27,19 +27,19 @@ namespace transver::shape {
 
 class Ranking {
 public:
-  explicit Ranking(Program &P) : P(P) {}
+  explicit Ranking(ShapeContext &Ctx) : Ctx(Ctx) {}
 
   /// A loop head, or the entry of a recursive function.
-  using Place = std::pair<const Code *, LocationId>;
+  using CutPoint = std::pair<const FunctionInfo *, LocationId>;
 
   /// Saves the measures at the start of an iteration of At in the innermost
   /// frame of S.
-  void begin(State &S, Place At);
+  void begin(State &S, CutPoint At);
   /// Drops the ghosts in the innermost frame whose loop satisfies IsOver.
-  void forget(State &S, llvm::function_ref<bool(Place)> IsOver) const;
+  void forget(State &S, llvm::function_ref<bool(CutPoint)> IsOver) const;
   /// Records how the measures changed in an iteration. The old values are in
   /// frame number Begun; the new ones are taken from the innermost frame.
-  void end(const State &S, Place At, size_t Begun);
+  void end(const State &S, CutPoint At, size_t Begun);
   /// Returns a key that shows which measures are unchanged in the current
   /// iterations. Joining states with different keys would lose the fact that
   /// one of the measures has changed.
@@ -47,11 +47,11 @@ public:
 
   /// Records a ranking function for each loop, or reports an alarm. Also
   /// exports the ranking functions to Export unless it is null.
-  void conclude(LoopHeads *Told);
+  void conclude(LoopHeads *Export);
 
 private:
-  enum Move : uint8_t { Falls = 1, Stays = 2, Rises = 4 };
-  struct Rounds {
+  enum Change : uint8_t { Decreases = 1, Stays = 2, Increases = 4 };
+  struct LoopInfo {
     llvm::MapVector<std::string, unsigned, std::map<std::string, unsigned>>
         Measures;
     llvm::StringMap<const clang::VarDecl *> Names;
@@ -60,15 +60,16 @@ private:
     std::set<std::map<unsigned, uint8_t>> Seen;
   };
 
-  static void tell(const Rounds &Of,
-                   llvm::ArrayRef<std::pair<llvm::StringRef, Move>> Order,
-                   const clang::Stmt *Loop, LoopHeads &Heads);
+  static void
+  exportRanking(const LoopInfo &Of,
+                llvm::ArrayRef<std::pair<llvm::StringRef, Change>> Order,
+                const clang::Stmt *Loop, LoopHeads &Heads);
   /// Evaluates the measures in S. The result is keyed by ghost slot.
-  std::map<unsigned, Linear> measure(const State &S, Place At);
+  std::map<unsigned, LinearExpr> measure(const State &S, CutPoint At);
 
-  Program &P;
-  llvm::MapVector<Place, Rounds> All;
-  std::vector<Place> Owners; ///< The loop of each ghost slot.
+  ShapeContext &Ctx;
+  llvm::MapVector<CutPoint, LoopInfo> All;
+  std::vector<CutPoint> Owners; ///< The loop of each ghost slot.
 };
 
 } // namespace transver::shape

@@ -1,12 +1,12 @@
 //===- ShapeAnalysis.cpp - Whole-program shape analysis -------------------===//
 
 #include "analysis/shape/ShapeAnalysis.h"
-#include "analysis/shape/abstraction/Summarize.h"
-#include "analysis/shape/abstraction/Fold.h"
 #include "analysis/shape/Interpreter.h"
+#include "analysis/shape/abstraction/Fold.h"
+#include "analysis/shape/abstraction/GarbageCollect.h"
+#include "analysis/shape/abstraction/Summarize.h"
 #include "analysis/shape/transfer/Memory.h"
 #include "analysis/shape/transfer/Objects.h"
-#include "analysis/shape/abstraction/GarbageCollect.h"
 #include "support/Library.h"
 #include "support/ModelCode.h"
 #include "clang/AST/Attr.h"
@@ -18,99 +18,108 @@ namespace transver::shape {
 
 /// Returns `main`. Gives up and returns null if there is none, or if code may
 /// run outside it.
-static const FunctionDecl *mainOf(Program &P) {
+static const FunctionDecl *findMain(ShapeContext &Ctx) {
   const FunctionDecl *Main = nullptr;
-  for (const Decl *D : P.Context.getTranslationUnitDecl()->decls()) {
-    P.Where = D->getLocation();
+  for (const Decl *D : Ctx.AST.getTranslationUnitDecl()->decls()) {
+    Ctx.CurrentLoc = D->getLocation();
     if (D->hasAttr<ConstructorAttr>() || D->hasAttr<DestructorAttr>() ||
         D->hasAttr<SectionAttr>() || D->hasAttr<IFuncAttr>() ||
         isa<FileScopeAsmDecl>(D))
-      P.giveUp("what runs beside main is not followed");
+      Ctx.giveUp("unsupported: constructor, destructor, section or ifunc "
+                 "attribute, or file-scope assembly");
     if (const auto *F = dyn_cast<FunctionDecl>(D);
         F && F->isMain() && F->doesThisDeclarationHaveABody())
       Main = F;
   }
-  P.Where = Main ? Main->getLocation() : SourceLocation();
-  if (!Main || P.Context.getLangOpts().OpenMP)
-    P.giveUp(Main ? "threads are not followed" : "there is no main");
-  return P.isOver() ? nullptr : Main;
+  Ctx.CurrentLoc = Main ? Main->getLocation() : SourceLocation();
+  if (!Main || Ctx.AST.getLangOpts().OpenMP)
+    Ctx.giveUp(Main ? "unsupported: OpenMP"
+                    : "the program does not define 'main'");
+  return Ctx.isOver() ? nullptr : Main;
 }
 
 /// Creates an array like `argv`: Count strings followed by a null pointer.
-static Value makeWords(Path &On, const Linear &Count) {
+static Value makeArgv(Path &Exec, const LinearExpr &Count) {
   constexpr Int MaxCharacters = 131071; // Linux's limit for one argument.
-  const QualType Word = On.P.Context.getPointerType(On.P.Context.CharTy);
-  const NodeId Row = makeArray(On, plain(Word), Count + 1, /*IsZero=*/true),
-               One = makeBlank(On, plain(Word), false);
-  store(On, Value::pointer(One), plain(Word),
-        makeText(On, MaxCharacters, false));
+  const QualType CharPtr = Exec.Ctx.AST.getPointerType(Exec.Ctx.AST.CharTy);
+  const NodeId Array = makeArray(Exec, canonicalType(CharPtr), Count + 1,
+                                 /*IsZero=*/true),
+               One = makeBlank(Exec, canonicalType(CharPtr), false);
+  store(Exec, Value::pointer(One), canonicalType(CharPtr),
+        makeImmortalString(Exec, MaxCharacters, false));
   std::vector<NodeId> None;
-  std::vector<Run> &Runs = On.S.edit(Row).Runs;
-  Runs.insert(Runs.begin(),
-              {Count, 0, *References(On.S, On.P).describe(One, false, None)});
-  return Value::pointer(Row);
+  std::vector<ArraySegment> &Segments = Exec.S.edit(Array).Segments;
+  Segments.insert(
+      Segments.begin(),
+      {Count, 0, *References(Exec.S, Exec.Ctx).summarize(One, false, None)});
+  return Value::pointer(Array);
 }
 
-static void begin(Path &On, const FunctionDecl &Main) {
-  makeStatics(On);
-  On.P.Where = Main.getLocation();
-  if (On.isOver())
+static void enterMain(Path &Exec, const FunctionDecl &Main) {
+  makeStatics(Exec);
+  Exec.Ctx.CurrentLoc = Main.getLocation();
+  if (Exec.isOver())
     return;
-  const ASTContext &Context = On.P.Context;
-  const QualType Words =
+  const ASTContext &Context = Exec.Ctx.AST;
+  const QualType ArgvType =
       Context.getPointerType(Context.getPointerType(Context.CharTy));
   // Each argument needs a pointer, and these take less than 2 GiB in total.
-  constexpr Int MaxWords = 1 << 28;
-  const Linear Count = On.any({1, MaxWords});
-  enter(On, Main,
-        {Value::number(Count), makeWords(On, Count),
-         makeWords(On, On.any({0, MaxWords}))},
-        {Context.IntTy, Words, Words});
+  constexpr Int MaxArguments = 1 << 28;
+  const LinearExpr Count = Exec.fresh({1, MaxArguments});
+  enter(Exec, Main,
+        {Value::number(Count), makeArgv(Exec, Count),
+         makeArgv(Exec, Exec.fresh({0, MaxArguments}))},
+        {Context.IntTy, ArgvType, ArgvType});
 }
 
 /// Runs the analysis with a budget of Steps, restarting whenever it discovers a
 /// recursive function or a back link.
-static Shapes attempt(Program &P, const FunctionDecl &Main, size_t Steps) {
-  P.StepsLeft = Steps;
+static ShapeResult attempt(ShapeContext &Ctx, const FunctionDecl &Main,
+                           size_t Steps) {
+  Ctx.StepsLeft = Steps;
   do {
-    P.IsOutdated = false;
-    P.Found = {};
+    Ctx.NeedsRestart = false;
+    Ctx.Result = {};
     std::vector<State> Entries;
-    Path::explore(P, State(), [&](Path &On) { begin(On, Main); }, Entries);
-    llvm::erase_if(Entries, [&](State &S) { return !tidy(S, P); });
+    Path::explore(
+        Ctx, State(), [&](Path &Exec) { enterMain(Exec, Main); }, Entries);
+    llvm::erase_if(Entries, [&](State &S) { return !normalize(S, Ctx); });
     for (State &S : Entries)
-      fold(S, P, nullptr);
-    Ranking Ranks(P);
+      fold(S, Ctx, nullptr);
+    Ranking Ranks(Ctx);
     std::optional<Invariants> Seen;
-    if (P.Asked.TellsInvariants)
-      Seen.emplace(P);
-    for (State &Exit : Interpreter(P, P.Asked.AsksEnd ? &Ranks : nullptr,
-                                   Seen ? &*Seen : nullptr)
-                           .run(P.codeOf(Main), std::move(Entries))) {
+    if (Ctx.Opts.ExportInvariants)
+      Seen.emplace(Ctx);
+    for (State &Exit :
+         Interpreter(Ctx, Ctx.Opts.CheckTermination ? &Ranks : nullptr,
+                     Seen ? &*Seen : nullptr)
+             .run(Ctx.getInfo(Main), std::move(Entries))) {
       Exit.pop();
-      judgeEnd(std::move(Exit), P);
+      checkExit(std::move(Exit), Ctx);
     }
-    if (P.Asked.AsksEnd)
+    if (Ctx.Opts.CheckTermination)
       Ranks.conclude(Seen ? &Seen->Heads : nullptr);
     else
-      P.Found.Open[MayNotEnd] = "nobody asked whether runs end";
+      Ctx.Result.Alarms[MayNotEnd] = "termination was not checked";
     if (Seen)
-      P.Found.Loops = Seen->conclude();
-  } while (P.IsOutdated);
-  return P.Found;
+      Ctx.Result.Loops = Seen->conclude();
+  } while (Ctx.NeedsRestart);
+  return Ctx.Result;
 }
 
 /// Combines two results. A check is proved if either of them proves it.
-static Shapes better(const Shapes &One, const Shapes &Other) {
-  if (!One.Stopped.empty() || !Other.Stopped.empty())
-    return Other.Stopped.empty() ? Other : One;
-  Shapes Both;
-  for (const auto &Doubt : One.Open)
-    if (Other.Open.count(Doubt.first))
-      Both.Open.insert(Doubt);
-  Both.Ending = One.Open.count(MayNotEnd) ? Other.Ending : One.Ending;
+static ShapeResult combine(const ShapeResult &One, const ShapeResult &Other) {
+  if (!One.FailureReason.empty() || !Other.FailureReason.empty())
+    return Other.FailureReason.empty() ? Other : One;
+  ShapeResult Both;
+  for (const auto &Alarm : One.Alarms)
+    if (Other.Alarms.count(Alarm.first))
+      Both.Alarms.insert(Alarm);
+  Both.TerminationArguments = One.Alarms.count(MayNotEnd)
+                                  ? Other.TerminationArguments
+                                  : One.TerminationArguments;
   // Prefer the invariants of the second attempt, which is more precise.
-  Both.Loops = Other.Open.count(MayNotEnd) && !One.Open.count(MayNotEnd)
+  Both.Loops = Other.Alarms.count(MayNotEnd) && !One.Alarms.count(MayNotEnd)
                    ? One.Loops
                    : Other.Loops;
   return Both;
@@ -118,69 +127,73 @@ static Shapes better(const Shapes &One, const Shapes &Other) {
 
 /// Returns true if a more precise attempt is worthwhile. Alarms about calls
 /// count only for functions that report an error.
-static bool isOpen(const Shapes &Found, const Question &Asked) {
-  return !Found.Stopped.empty() ||
-         llvm::any_of(Found.Open, [&](const auto &Doubt) {
-           StringRef Word = Doubt.first;
+static bool isWorthRefining(const ShapeResult &Found,
+                            const ShapeOptions &Opts) {
+  return !Found.FailureReason.empty() ||
+         llvm::any_of(Found.Alarms, [&](const auto &Alarm) {
+           StringRef Word = Alarm.first;
            if (Word.consume_front(MayCall))
              return has(Word, Trait::Aborts) && Word != "abort";
-           return !Word.contains(':') && (Asked.AsksEnd || Word != MayNotEnd);
+           return !Word.contains(':') &&
+                  (Opts.CheckTermination || Word != MayNotEnd);
          });
 }
 
-Shapes followShapes(ASTContext &Unit, Question Asked) {
-  Program P(Unit, Asked);
-  const FunctionDecl *const Main = mainOf(P);
+ShapeResult analyzeShapes(ASTContext &Unit, ShapeOptions Opts) {
+  ShapeContext Ctx(Unit, Opts);
+  const FunctionDecl *const Main = findMain(Ctx);
   if (!Main)
-    return P.Found;
-  P.Statics.All = P.Statics.namedBy(*Main);
-  for (const VarDecl *V : P.Statics.All)
-    P.Statics.IsOfLibrary.push_back(isModelCode(*V));
+    return Ctx.Result;
+  Ctx.Statics.All = Ctx.Statics.namedBy(*Main);
+  for (const VarDecl *V : Ctx.Statics.All)
+    Ctx.Statics.IsLibrary.push_back(isModelCode(*V));
   // Limit steps rather than time, so that the result does not depend on the
   // machine.
   constexpr size_t MaxSteps = 2'000'000, FewSteps = 60'000;
-  const Shapes First = attempt(P, *Main, MaxSteps);
-  const size_t Spent = MaxSteps - P.StepsLeft;
-  if (isOpen(First, Asked) && Spent < FewSteps) {
-    P.Care = 2;
-    P.Found = better(First, attempt(P, *Main, 4 * FewSteps));
+  const ShapeResult First = attempt(Ctx, *Main, MaxSteps);
+  const size_t Spent = MaxSteps - Ctx.StepsLeft;
+  if (isWorthRefining(First, Opts) && Spent < FewSteps) {
+    Ctx.Precision = 2;
+    Ctx.Result = combine(First, attempt(Ctx, *Main, 4 * FewSteps));
     // A heap that cannot be folded may be small enough to be analyzed without
     // folding.
-    if (const Shapes Second = P.Found;
-        !Second.Stopped.empty() || Second.Open.count(MayLose)) {
-      P.Unrolls = true;
-      P.Found = better(Second, attempt(P, *Main, 4 * FewSteps));
+    if (const ShapeResult Second = Ctx.Result;
+        !Second.FailureReason.empty() || Second.Alarms.count(MayLose)) {
+      Ctx.Unrolls = true;
+      Ctx.Result = combine(Second, attempt(Ctx, *Main, 4 * FewSteps));
     }
-    P.Care = 1;
-    P.Unrolls = false;
+    Ctx.Precision = 1;
+    Ctx.Unrolls = false;
   }
-  if (const Shapes SoFar = P.Found;
-      isOpen(SoFar, Asked) && Spent < 4 * FewSteps && P.Constants.keepModes())
-    P.Found = better(SoFar, attempt(P, *Main, 8 * FewSteps));
+  if (const ShapeResult SoFar = Ctx.Result; isWorthRefining(SoFar, Opts) &&
+                                            Spent < 4 * FewSteps &&
+                                            Ctx.Constants.enableModes())
+    Ctx.Result = combine(SoFar, attempt(Ctx, *Main, 8 * FewSteps));
   // Linking has rewritten the calls of these functions (link/Scans.h), so their
   // absence proves nothing.
   for (const StringRef Name : {"scanf", "fscanf", "sscanf"})
-    P.Found.Open[(MayCall + Name).str()] = "calls of it are not told apart";
+    Ctx.Result.Alarms[(MayCall + Name).str()] =
+        "unsupported: checking for calls of the scanf family";
   if (hasOverflowed())
-    P.giveUp("its numbers grew too large");
-  return P.Found;
+    Ctx.giveUp("integer overflow in the numeric domain");
+  return Ctx.Result;
 }
 
-std::string Shapes::asJSON() const {
+std::string ShapeResult::asJSON() const {
   std::string Text;
   llvm::raw_string_ostream Stream(Text);
   llvm::json::OStream JSON(Stream, 2);
   JSON.object([&] {
-    if (!Stopped.empty())
-      return JSON.attribute("stopped", llvm::json::fixUTF8(Stopped));
+    if (!FailureReason.empty())
+      return JSON.attribute("stopped", llvm::json::fixUTF8(FailureReason));
     JSON.attributeObject("open", [&] {
-      for (const auto &[Word, Why] : Open)
+      for (const auto &[Word, Why] : Alarms)
         JSON.attribute(Word, llvm::json::fixUTF8(Why));
     });
     if (!Loops.empty())
       JSON.attribute("loops", llvm::json::Array(Loops));
     JSON.attributeArray("ending", [&] {
-      for (const std::string &Why : Ending)
+      for (const std::string &Why : TerminationArguments)
         JSON.value(llvm::json::fixUTF8(Why));
     });
   });

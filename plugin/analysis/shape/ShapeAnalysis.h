@@ -33,33 +33,33 @@ namespace transver::shape {
 #define CHECK(NAME, WORD) constexpr char NAME[] = WORD; // NOLINT
 #include "shared/Checks.def"
 
-struct Shapes {
+struct ShapeResult {
   /// If not empty, the reason why the analysis gave up. Nothing is proved then.
-  std::string Stopped;
+  std::string FailureReason;
   /// The unproved checks, by their names in Checks.def, each with the reason
   /// and location of its first alarm. All other checks are proved.
-  std::map<std::string, std::string> Open;
+  std::map<std::string, std::string> Alarms;
   /// The termination argument of each loop and recursive function.
-  std::vector<std::string> Ending;
+  std::vector<std::string> TerminationArguments;
   /// Loop invariants, if requested (support/InvariantExport.h).
   std::vector<reported::Loop> Loops;
 
   std::string asJSON() const;
 };
 
-struct Question {
+struct ShapeOptions {
   /// Also try to prove termination, which takes longer.
-  bool AsksEnd = false;
+  bool CheckTermination = false;
   /// Any allocation may fail. Otherwise only those fail that exceed the maximum
   /// object size.
   bool AllocationsFail = false;
   /// Fill in ShapeResult::Loops.
-  bool TellsInvariants = false;
+  bool ExportInvariants = false;
 };
 
 /// Analyzes Unit, a whole program that includes the models of the library
 /// functions it calls.
-Shapes followShapes(clang::ASTContext &Unit, Question Asked);
+ShapeResult analyzeShapes(clang::ASTContext &Unit, ShapeOptions Opts);
 
 } // namespace transver::shape
 

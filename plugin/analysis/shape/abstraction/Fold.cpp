@@ -1,9 +1,9 @@
 //===- Fold.cpp - Heap abstraction ----------------------------------------===//
 
 #include "analysis/shape/abstraction/Fold.h"
+#include "analysis/shape/abstraction/GarbageCollect.h"
 #include "analysis/shape/abstraction/Summarize.h"
 #include "analysis/shape/domain/Patterns.h"
-#include "analysis/shape/abstraction/GarbageCollect.h"
 #include "clang/Basic/SourceManager.h"
 
 using namespace clang;
@@ -12,50 +12,50 @@ namespace transver::shape {
 namespace {
 
 /// Invalidates nodes that a pattern has replaced.
-void retire(State &S, llvm::ArrayRef<NodeId> Described) {
+void retire(State &S, llvm::ArrayRef<NodeId> Summarized) {
   std::vector<NodeId> All;
-  for (NodeId N : Described)
+  for (NodeId N : Summarized)
     S.forEachPart(N, [&](NodeId Part) { All.push_back(Part); });
   for (NodeId N : All)
     S.edit(N) = Node();
 }
 
 /// Returns true if Cell points into Array or is an integer that may index it.
-bool isPlaceIn(NodeId Row, const Node &Cell) {
+bool mayIndex(NodeId Array, const Node &Cell) {
   return Cell.K == Node::Cell &&
          (Cell.V.K == Value::Pointer
-              ? Cell.V.To == Row
+              ? Cell.V.To == Array
               : Cell.V.K == Value::Number && Cell.T->isIntegerType());
 }
 
 class Folder {
 public:
-  Folder(State &S, Program &P, const llvm::BitVector *For)
-      : S(S), P(P), For(For) {
-    if (!For)
+  Folder(State &S, ShapeContext &Ctx, const llvm::BitVector *InUse)
+      : S(S), Ctx(Ctx), InUse(InUse) {
+    if (!InUse)
       return;
     for (const auto &[Slot, V] : S.top().Slots)
-      if (Slot < For->size() && (*For)[Slot] && S[V.To].K == Node::Cell)
-        AtHand.push_back(V.To);
+      if (Slot < InUse->size() && (*InUse)[Slot] && S[V.To].K == Node::Cell)
+        CellsInUse.push_back(V.To);
   }
 
   /// Tries a folding step on each node. Returns true if the state changed.
   bool sweep() {
-    const std::vector<NodeId> All = S.inOrder();
+    const std::vector<NodeId> All = S.reachableNodes();
     std::optional<References> Now;
     bool HasChanged = false;
     for (NodeId N : llvm::reverse(All)) {
-      const Node &Own = S[N];
-      const bool IsLinked = Own.K == Node::Record && !Own.Parent &&
-                            Own.Lives == Storage::Heap &&
-                            !P.Records.linksOf(Own.T).Forward.empty();
-      if (!IsLinked && Own.K != Node::Chain && Own.K != Node::Row)
+      const Node &Obj = S[N];
+      const bool IsLinked = Obj.K == Node::Struct && !Obj.Parent &&
+                            Obj.Lifetime == Storage::Heap &&
+                            !Ctx.Records.linksOf(Obj.T).Forward.empty();
+      if (!IsLinked && Obj.K != Node::ListSegment && Obj.K != Node::Array)
         continue;
       if (!Now)
-        Refs = &Now.emplace(S, P, For != nullptr);
-      if (IsLinked               ? toChain(N)
-          : Own.K == Node::Chain ? takeNext(N)
-                                 : toRuns(N)) {
+        Refs = &Now.emplace(S, Ctx, InUse != nullptr);
+      if (IsLinked                     ? foldStruct(N)
+          : Obj.K == Node::ListSegment ? concatenate(N)
+                                       : foldElements(N)) {
         HasChanged = true;
         Now.reset();
       }
@@ -63,82 +63,83 @@ public:
     return HasChanged;
   }
 
-  void joinRuns(NodeId Row);
+  void mergeSegments(NodeId Array);
 
 private:
-  Value linkOf(NodeId Record, unsigned Member) const {
-    return S.resolved(S[S[Record].Members[Member]].V);
+  Value linkOf(NodeId Struct, unsigned Member) const {
+    return S.resolved(S[S[Struct].Members[Member]].V);
   }
-  void lookForBackLink(NodeId Record);
-  bool toChain(NodeId Record);
-  bool takeNext(NodeId Chain);
-  bool toRuns(NodeId Row);
-  bool forgetTwin(NodeId Row);
-  bool isAtHand(NodeId Row, const Linear &Index) const;
-  bool isMarked(NodeId Row, const Linear &Border) const;
+  void lookForBackLink(NodeId Struct);
+  bool foldStruct(NodeId Struct);
+  bool concatenate(NodeId List);
+  bool foldElements(NodeId Array);
+  bool forgetDuplicates(NodeId Array);
+  bool isIndexInUse(NodeId Array, const LinearExpr &Index) const;
+  bool isTrackedIndex(NodeId Array, const LinearExpr &Border) const;
 
   State &S;
-  Program &P;
-  const llvm::BitVector *const For;
-  llvm::SmallVector<NodeId, 8> AtHand; ///< The cells of the variables in InUse.
+  ShapeContext &Ctx;
+  const llvm::BitVector *const InUse;
+  llvm::SmallVector<NodeId, 8>
+      CellsInUse; ///< The cells of the variables in InUse.
   const References *Refs = nullptr;
 };
 
-void Folder::lookForBackLink(NodeId Record) {
-  const clang::Type *const T = S[Record].T;
-  const RecordLinks::Links Links = P.Records.linksOf(T);
+void Folder::lookForBackLink(NodeId Struct) {
+  const clang::Type *const T = S[Struct].T;
+  const RecordLinks::Links Links = Ctx.Records.linksOf(T);
   if (Links.Back)
     return;
   for (unsigned One : Links.Forward) {
-    const Value Next = linkOf(Record, One);
-    if (Next.K != Value::Pointer || Next.To == Record ||
-        S[Next.To].K != Node::Record || S[Next.To].T != T)
+    const Value Next = linkOf(Struct, One);
+    if (Next.K != Value::Pointer || Next.To == Struct ||
+        S[Next.To].K != Node::Struct || S[Next.To].T != T)
       continue;
     for (unsigned Other : Links.Forward)
-      if (One != Other && linkOf(Next.To, Other).isAt(Record) &&
+      if (One != Other && linkOf(Next.To, Other).isAt(Struct) &&
           // In a cycle of two nodes every link looks like a back link. Take
           // only the first.
-          !P.Records.linksOf(T).Back) {
-        P.Records.learnBackLink(T, One, Other);
-        P.IsOutdated = true;
+          !Ctx.Records.linksOf(T).Back) {
+        Ctx.Records.recordBackLink(T, One, Other);
+        Ctx.NeedsRestart = true;
       }
   }
 }
 
 /// Folds a linked struct, with any complete subtrees below it, into a list
 /// segment.
-bool Folder::toChain(NodeId Record) {
-  lookForBackLink(Record);
-  const References::Count &Own = Refs->to(Record);
-  if (P.isOver() || Own.Within != Own.AtFirst ||
-      llvm::any_of(AtHand, [&](NodeId Cell) {
-        return S.resolved(S[Cell].V).isAt(Record);
+bool Folder::foldStruct(NodeId Struct) {
+  lookForBackLink(Struct);
+  const References::Count &Own = Refs->to(Struct);
+  if (Ctx.isOver() || Own.Within != Own.AtFirst ||
+      llvm::any_of(CellsInUse, [&](NodeId Cell) {
+        return S.resolved(S[Cell].V).isAt(Struct);
       }))
     return false;
-  const clang::Type *const T = S[Record].T;
-  const RecordLinks::Links &Links = P.Records.linksOf(T);
-  std::vector<NodeId> Described = {Record};
-  std::optional<Pattern> Each = Refs->describe(Record, true, Described);
+  const clang::Type *const T = S[Struct].T;
+  const RecordLinks::Links &Links = Ctx.Records.linksOf(T);
+  std::vector<NodeId> Summarized = {Struct};
+  std::optional<Pattern> Each = Refs->summarize(Struct, true, Summarized);
   Node New;
   New.V = Value::null();
-  New.Back = Links.Back ? linkOf(Record, *Links.Back) : Value::null();
+  New.Back = Links.Back ? linkOf(Struct, *Links.Back) : Value::null();
   New.Length = 1;
-  bool HasRoom = false; // Is a link left to be the outgoing one?
+  bool HasFreeLink = false; // Is a link left to be the outgoing one?
   for (unsigned Member : Links.Forward) {
-    const Value Next = linkOf(Record, Member);
+    const Value Next = linkOf(Struct, Member);
     const Node &Below = S[Next.To];
-    if (!Each || Next.K == Value::Unset || New.Back.K == Value::Unset)
+    if (!Each || Next.K == Value::Uninit || New.Back.K == Value::Uninit)
       return false;
-    if (Links.Forward.size() > 1 && Below.K == Node::Chain && Below.T == T &&
-        Next.N == AtFirst && Refs->to(Next.To).Within == 1 &&
+    if (Links.Forward.size() > 1 && Below.K == Node::ListSegment &&
+        Below.T == T && Next.N == AtFirst && Refs->to(Next.To).Within == 1 &&
         S.resolved(Below.V).isNull() &&
-        (!Links.Back || S.resolved(Below.Back).isAt(Record))) {
-      Each = either(*Each, Below.Runs[0].Each, S.known());
+        (!Links.Back || S.resolved(Below.Back).isAt(Struct))) {
+      Each = joinPatterns(*Each, Below.Segments[0].Each, S.numbers());
       New.Length.add(Below.Length);
-      Described.push_back(Next.To);
+      Summarized.push_back(Next.To);
       continue;
     }
-    HasRoom = true;
+    HasFreeLink = true;
     if (!Next.isNull() && !std::exchange(New.V, Next).isNull())
       return false;
   }
@@ -146,84 +147,84 @@ bool Folder::toChain(NodeId Record) {
     return false;
   // A back link to this struct will point to the last node of the segment that
   // absorbs it.
-  const Value Last = Value::pointer(Record, AtLast);
+  const Value Last = Value::pointer(Struct, AtLast);
   const auto LinksBack = [&](Value &V) {
-    if (S.resolved(V).isAt(Record))
+    if (S.resolved(V).isAt(Struct))
       V = Last;
   };
-  retire(S, Described);
-  if (Links.Back && HasRoom) {
+  retire(S, Summarized);
+  if (Links.Back && HasFreeLink) {
     LinksBack(New.Back);
     for (NodeId N = 1; N < S.end(); ++N)
-      if (S.has(N) && S[N].T == T && S[N].K == Node::Chain)
+      if (S.has(N) && S[N].T == T && S[N].K == Node::ListSegment)
         LinksBack(S.edit(N).Back);
-      else if (S.has(N) && S[N].T == T && S[N].K == Node::Record)
+      else if (S.has(N) && S[N].T == T && S[N].K == Node::Struct)
         LinksBack(S.edit(S[N].Members[*Links.Back]).V);
   }
-  New.K = Node::Chain;
-  New.Lives = Storage::Heap;
+  New.K = Node::ListSegment;
+  New.Lifetime = Storage::Heap;
   New.T = T;
-  New.Runs.push_back({0, 0, std::move(*Each)});
-  S.edit(Record) = std::move(New);
+  New.Segments.push_back({0, 0, std::move(*Each)});
+  S.edit(Struct) = std::move(New);
   return true;
 }
 
 /// Concatenates a list segment with the one that follows it.
-bool Folder::takeNext(NodeId Chain) {
-  const Node &Own = S[Chain];
-  const Value Next = S.resolved(Own.V);
-  if (!Next.isAt(Next.To, AtFirst) || Next.To == Chain)
+bool Folder::concatenate(NodeId List) {
+  const Node &Obj = S[List];
+  const Value Next = S.resolved(Obj.V);
+  if (!Next.isAt(Next.To, AtFirst) || Next.To == List)
     return false;
-  const Node Behind = S[Next.To];
-  const bool LinksBack = P.Records.linksOf(Own.T).Back.has_value();
-  if (Behind.K != Node::Chain || Behind.T != Own.T ||
-      Refs->to(Next.To).AtFirst != 1 || Refs->to(Chain).AtLast != LinksBack ||
-      (LinksBack && !S.resolved(Behind.Back).isAt(Chain, AtLast)))
+  const Node Successor = S[Next.To];
+  const bool LinksBack = Ctx.Records.linksOf(Obj.T).Back.has_value();
+  if (Successor.K != Node::ListSegment || Successor.T != Obj.T ||
+      Refs->to(Next.To).AtFirst != 1 || Refs->to(List).AtLast != LinksBack ||
+      (LinksBack && !S.resolved(Successor.Back).isAt(List, AtLast)))
     return false;
   // If the link of the last node is invalid, the program must recognize that
   // node by its data. Keep it separate.
-  if (const Value End = S.resolved(Behind.V);
-      Behind.Length == 1 &&
-      (End.K == Value::Any || (End.K == Value::Number && !End.isNull())))
+  if (const Value End = S.resolved(Successor.V);
+      Successor.Length == 1 &&
+      (End.K == Value::Unknown || (End.K == Value::Number && !End.isNull())))
     return false;
-  std::optional<Pattern> Both =
-      either(Own.Runs[0].Each, Behind.Runs[0].Each, S.known());
+  std::optional<Pattern> Both = joinPatterns(
+      Obj.Segments[0].Each, Successor.Segments[0].Each, S.numbers());
   if (!Both)
     return false;
   // Keep a first node without data separate: it is a sentinel.
-  if (Own.Length == 1 && !isSameKind(*Both, Behind.Runs[0].Each)) {
+  if (Obj.Length == 1 && !isSameKind(*Both, Successor.Segments[0].Each)) {
     bool IsFirst = true;
     for (NodeId N = 1; N < S.end(); ++N)
-      IsFirst &= !S.has(N) || N == Next.To || S[N].K != Node::Chain ||
-                 !S.resolved(S[N].V).isAt(Chain);
+      IsFirst &= !S.has(N) || N == Next.To || S[N].K != Node::ListSegment ||
+                 !S.resolved(S[N].V).isAt(List);
     if (IsFirst)
       return false;
   }
-  Node &Whole = S.edit(Chain);
-  Whole.Runs[0].Each = std::move(*Both);
-  Whole.Length.add(Behind.Length);
-  Whole.V = Behind.V;
+  Node &Whole = S.edit(List);
+  Whole.Segments[0].Each = std::move(*Both);
+  Whole.Length.add(Successor.Length);
+  Whole.V = Successor.V;
   Node &Alias = S.edit(Next.To);
-  Alias.K = Node::Alias;
-  Alias.Runs.clear();
+  Alias.K = Node::Forwarding;
+  Alias.Segments.clear();
   Alias.V = Value::any();
-  Alias.Back = Value::pointer(Chain, AtLast);
+  Alias.Back = Value::pointer(List, AtLast);
   return true;
 }
 
 /// Returns true if a function on the stack holds Index in a variable or uses it
 /// as a literal subscript.
-bool Folder::isAtHand(NodeId Row, const Linear &Index) const {
-  for (size_t I = 1; For && I < S.depth(); ++I) {
+bool Folder::isIndexInUse(NodeId Array, const LinearExpr &Index) const {
+  for (size_t I = 1; InUse && I < S.depth(); ++I) {
     const Frame &F = S.frame(I);
-    if (!F.Of)
+    if (!F.Func)
       continue;
-    if (llvm::any_of(F.Of->Indices, [&](uint64_t N) { return Index == N; }))
+    if (llvm::any_of(F.Func->Indices, [&](uint64_t N) { return Index == N; }))
       return true;
     for (const auto &[Slot, Variable] : F.Slots)
       if (const Node &Cell = S[Variable.To];
-          F.Of->variableAt(Slot) && !F.Of->isFlag(Slot) &&
-          isPlaceIn(Row, Cell) && S.known().isEqual(Cell.V.N, Index))
+          F.Func->variableAt(Slot) && !F.Func->isFlag(Slot) &&
+          mayIndex(Array, Cell) && S.numbers().isEqual(Cell.V.N, Index))
         return true;
   }
   return false;
@@ -231,7 +232,7 @@ bool Folder::isAtHand(NodeId Row, const Linear &Index) const {
 
 /// Returns true if Array is an option table for getopt_long(). It is not
 /// folded, because it matters which option takes an argument.
-bool isOfOptions(const Node &Row) {
+bool isOptionTable(const Node &Row) {
   constexpr Int MaxOptions = 32;
   const RecordDecl *const Each = Row.T->getAsRecordDecl();
   return Each && Each->getIdentifier() && Each->getName() == "option" &&
@@ -241,67 +242,68 @@ bool isOfOptions(const Node &Row) {
 }
 
 /// Folds the materialized elements of an array that are not pointed to.
-bool Folder::toRuns(NodeId Row) {
-  if (isOfOptions(S[Row]))
+bool Folder::foldElements(NodeId Array) {
+  if (isOptionTable(S[Array]))
     return false;
-  for (size_t I = 0; I < S[Row].Runs.size(); ++I) {
-    const NodeId Single = S[Row].Runs[I].Single;
+  for (size_t I = 0; I < S[Array].Segments.size(); ++I) {
+    const NodeId Single = S[Array].Segments[I].Single;
     if (!Single || Refs->to(Single).Within)
       continue;
-    std::vector<NodeId> Described = {Single};
-    std::optional<Pattern> Each = Refs->describe(Single, false, Described);
+    std::vector<NodeId> Summarized = {Single};
+    std::optional<Pattern> Each = Refs->summarize(Single, false, Summarized);
     // Keep an element in use materialized if its pattern would lose the length
     // of an array or string.
     bool HasArrays = false;
     if (Each)
       forEachPattern(*Each, [&](const Pattern &Part) {
-        HasArrays |=
-            Part.K == Pattern::Row ||
-            (Part.K == Pattern::Flat &&
-             (Part.IsText || !Part.IsSet || Part.Length.Lo < Part.Length.Hi));
+        HasArrays |= Part.K == Pattern::Array ||
+                     (Part.K == Pattern::NumericArray &&
+                      (Part.IsString || !Part.IsInitialized ||
+                       Part.Length.Lo < Part.Length.Hi));
       });
-    if (!Each || (HasArrays && isAtHand(Row, S[Row].beginOf(I))))
+    if (!Each || (HasArrays && isIndexInUse(Array, S[Array].beginOf(I))))
       continue;
-    retire(S, Described);
-    Run &R = S.edit(Row).Runs[I];
+    retire(S, Summarized);
+    ArraySegment &R = S.edit(Array).Segments[I];
     R.Single = 0;
     R.Each = std::move(*Each);
     // Folding only removes references, so the counts remain safe for the next
     // element.
-    toRuns(Row);
+    foldElements(Array);
     return true;
   }
-  return forgetTwin(Row);
+  return forgetDuplicates(Array);
 }
 
 /// Forgets duplicate pointers to a heap block among the elements. Shifting
 /// elements down to close a gap leaves a stale copy of the last one.
-bool Folder::forgetTwin(NodeId Row) {
+bool Folder::forgetDuplicates(NodeId Array) {
   llvm::SmallDenseSet<NodeId, 8> Seen;
-  std::vector<NodeId> Twins;
-  for (size_t I = 0; I < S[Row].Runs.size(); ++I) {
-    const NodeId Single = S[Row].Runs[I].Single;
-    if (!Single || Refs->to(Single).Within || isAtHand(Row, S[Row].beginOf(I)))
+  std::vector<NodeId> Duplicates;
+  for (size_t I = 0; I < S[Array].Segments.size(); ++I) {
+    const NodeId Single = S[Array].Segments[I].Single;
+    if (!Single || Refs->to(Single).Within ||
+        isIndexInUse(Array, S[Array].beginOf(I)))
       continue;
     S.forEachPart(Single, [&](NodeId Cell) {
       const Value V = S.resolved(S[Cell].V);
       const References::Count &To = Refs->to(V.To);
-      if (S[Cell].K == Node::Cell && S[V.To].Lives == Storage::Heap &&
-          To.Within == To.OfElements && !Seen.insert(V.To).second)
-        Twins.push_back(Cell);
+      if (S[Cell].K == Node::Cell && S[V.To].Lifetime == Storage::Heap &&
+          To.Within == To.FromElements && !Seen.insert(V.To).second)
+        Duplicates.push_back(Cell);
     });
   }
-  for (NodeId Cell : Twins)
+  for (NodeId Cell : Duplicates)
     S.edit(Cell).V = Value::any();
-  return !Twins.empty();
+  return !Duplicates.empty();
 }
 
 /// Returns true if the program keeps track of Border: a cell holds that index
 /// or the one before it.
-bool Folder::isMarked(NodeId Row, const Linear &Border) const {
+bool Folder::isTrackedIndex(NodeId Array, const LinearExpr &Border) const {
   for (NodeId N = 1; N < S.end(); ++N)
-    if (S.has(N) && isPlaceIn(Row, S[N]) &&
-        S.known().isWithin(Border - S[N].V.N, {0, 1}))
+    if (S.has(N) && mayIndex(Array, S[N]) &&
+        S.numbers().isWithin(Border - S[N].V.N, {0, 1}))
       return true;
   return false;
 }
@@ -309,42 +311,42 @@ bool Folder::isMarked(NodeId Row, const Linear &Border) const {
 /// Returns true if the pattern holds no usable data, as in the spare capacity
 /// of an array.
 bool isSpare(const Pattern &Of) {
-  return Of.K == Pattern::Unset ||
-         (Of.K == Pattern::Any && Of.T->isPointerType()) ||
-         (Of.K == Pattern::Flat && !Of.IsSet && !Of.IsText) ||
-         (Of.K >= Pattern::Record && Of.K != Pattern::Flat &&
+  return Of.K == Pattern::Uninit ||
+         (Of.K == Pattern::Unknown && Of.T->isPointerType()) ||
+         (Of.K == Pattern::NumericArray && !Of.IsInitialized && !Of.IsString) ||
+         (Of.K >= Pattern::Struct && Of.K != Pattern::NumericArray &&
           llvm::all_of(Of.Parts, isSpare));
 }
 
-void Folder::joinRuns(NodeId Row) {
-  enum Need { Alike, Unmarked, TooMany };
-  const auto JoinOne = [&](Need Why) {
-    const std::vector<Run> &Runs = S[Row].Runs;
+void Folder::mergeSegments(NodeId Array) {
+  enum MergeReason { Alike, Unmarked, TooMany };
+  const auto JoinOne = [&](MergeReason Why) {
+    const std::vector<ArraySegment> &Segments = S[Array].Segments;
     // Two kinds of segments are common and worth keeping, such as used elements
     // followed by null ones.
-    size_t InUse = 0;
+    size_t Kinds = 0;
     const Pattern *Last = nullptr;
-    for (const Run &R : Runs)
+    for (const ArraySegment &R : Segments)
       if (!R.Single && !isSpare(R.Each))
         if (const Pattern *Before = std::exchange(Last, &R.Each);
             !Before || !isSameKind(*Before, R.Each))
-          ++InUse;
-    constexpr size_t MaxRuns = 7;
-    for (size_t I = 1; I < Runs.size(); ++I) {
-      const Run &Left = Runs[I - 1], &Right = Runs[I];
+          ++Kinds;
+    constexpr size_t MaxSegments = 7;
+    for (size_t I = 1; I < Segments.size(); ++I) {
+      const ArraySegment &Left = Segments[I - 1], &Right = Segments[I];
       if (Left.Single || Right.Single)
         continue;
       const bool AreSpare = isSpare(Left.Each) && isSpare(Right.Each);
       if (Why == Alike ? !AreSpare && !isSameKind(Left.Each, Right.Each)
           : Why == Unmarked
-              ? (InUse <= 2 && !Left.Each.MayBeNull && !Right.Each.MayBeNull) ||
+              ? (Kinds <= 2 && !Left.Each.MayBeNull && !Right.Each.MayBeNull) ||
                     isSpare(Left.Each) || isSpare(Right.Each) ||
-                    isMarked(Row, Left.End)
-              : Runs.size() <= MaxRuns)
+                    isTrackedIndex(Array, Left.End)
+              : Segments.size() <= MaxSegments)
         continue;
       if (std::optional<Pattern> Both =
-              either(Left.Each, Right.Each, S.known())) {
-        std::vector<Run> &Own = S.edit(Row).Runs;
+              joinPatterns(Left.Each, Right.Each, S.numbers())) {
+        std::vector<ArraySegment> &Own = S.edit(Array).Segments;
         Own[I].Each = std::move(*Both);
         Own.erase(Own.begin() + I - 1);
         return true;
@@ -358,39 +360,40 @@ void Folder::joinRuns(NodeId Row) {
 
 } // namespace
 
-void fold(State &S, Program &P, const llvm::BitVector *For) {
-  if (P.Unrolls)
+void fold(State &S, ShapeContext &Ctx, const llvm::BitVector *InUse) {
+  if (Ctx.Unrolls)
     return;
-  for (Folder Steps(S, P, For);;) {
+  for (Folder Steps(S, Ctx, InUse);;) {
     for (NodeId N = 1; N < S.end(); ++N)
-      if (S.has(N) && S[N].K == Node::Row)
-        Steps.joinRuns(N);
-    const bool HasChanged = !P.isOver() && Steps.sweep();
-    collect(S, P);
+      if (S.has(N) && S[N].K == Node::Array)
+        Steps.mergeSegments(N);
+    const bool HasChanged = !Ctx.isOver() && Steps.sweep();
+    collectGarbage(S, Ctx);
     if (!HasChanged)
       break;
   }
-  simplify(S, P);
+  simplify(S, Ctx);
 }
 
-bool foldRuns(State &S, Program &P, NodeId Row, size_t Begin, size_t End) {
-  const References Refs(S, P);
-  std::vector<NodeId> Described;
+bool foldSegments(State &S, ShapeContext &Ctx, NodeId Array, size_t Begin,
+                  size_t End) {
+  const References Refs(S, Ctx);
+  std::vector<NodeId> Summarized;
   std::optional<Pattern> All;
   for (size_t I = Begin; I < End; ++I) {
-    const Run &R = S[Row].Runs[I];
+    const ArraySegment &R = S[Array].Segments[I];
     if (R.Single)
-      Described.push_back(R.Single);
+      Summarized.push_back(R.Single);
     const std::optional<Pattern> Each =
-        R.Single ? Refs.describe(R.Single, false, Described) : R.Each;
-    if (!Each || !(All = All ? either(*All, *Each, S.known()) : Each))
+        R.Single ? Refs.summarize(R.Single, false, Summarized) : R.Each;
+    if (!Each || !(All = All ? joinPatterns(*All, *Each, S.numbers()) : Each))
       return false;
   }
-  retire(S, Described);
-  std::vector<Run> &Runs = S.edit(Row).Runs;
-  Runs[End - 1].Single = 0;
-  Runs[End - 1].Each = std::move(*All);
-  Runs.erase(Runs.begin() + Begin, Runs.begin() + End - 1);
+  retire(S, Summarized);
+  std::vector<ArraySegment> &Segments = S.edit(Array).Segments;
+  Segments[End - 1].Single = 0;
+  Segments[End - 1].Each = std::move(*All);
+  Segments.erase(Segments.begin() + Begin, Segments.begin() + End - 1);
   return true;
 }
 

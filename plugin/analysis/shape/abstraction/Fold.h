@@ -21,11 +21,12 @@ namespace transver::shape {
 /// Folds S, which must be normalized and remains so. InUse holds the slots of
 /// the innermost function's variables that are about to be used; their targets
 /// stay materialized. If InUse is null, everything is folded.
-void fold(State &S, Program &P, const llvm::BitVector *For);
+void fold(State &S, ShapeContext &Ctx, const llvm::BitVector *InUse);
 
 /// Merges the segments [Begin, End) of Array into one, and invalidates the
 /// nodes that it summarizes. Returns false if they have no common pattern.
-bool foldRuns(State &S, Program &P, NodeId Row, size_t Begin, size_t End);
+bool foldSegments(State &S, ShapeContext &Ctx, NodeId Array, size_t Begin,
+                  size_t End);
 
 } // namespace transver::shape
 

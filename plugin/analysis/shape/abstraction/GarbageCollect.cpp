@@ -5,20 +5,20 @@
 namespace transver::shape {
 namespace {
 
-bool mayHaveNodes(const State &S, const Node &Chain) {
-  return !S.known().isAtMost(Chain.Length, 0);
+bool mayHaveNodes(const State &S, const Node &List) {
+  return !S.numbers().isAtMost(List.Length, 0);
 }
 
 /// Returns true if the complete object N may be, or own, a heap block.
 bool holdsBlocks(const State &S, NodeId N) {
-  if (S[N].K == Node::Chain)
+  if (S[N].K == Node::ListSegment)
     return mayHaveNodes(S, S[N]);
-  bool Holds = S[N].Lives == Storage::Heap && S[N].K != Node::Alias;
+  bool Holds = S[N].Lifetime == Storage::Heap && S[N].K != Node::Forwarding;
   S.forEachPart(N, [&](NodeId Part) {
-    const Node &Own = S[Part];
-    for (size_t I = 0; I < Own.Runs.size(); ++I)
-      Holds |= !Own.Runs[I].Single && Own.Runs[I].Each.owns() &&
-               !S.known().isAtMost(Own.Runs[I].End, Own.beginOf(I));
+    const Node &Obj = S[Part];
+    for (size_t I = 0; I < Obj.Segments.size(); ++I)
+      Holds |= !Obj.Segments[I].Single && Obj.Segments[I].Each.owns() &&
+               !S.numbers().isAtMost(Obj.Segments[I].End, Obj.beginOf(I));
   });
   return Holds;
 }
@@ -26,31 +26,31 @@ bool holdsBlocks(const State &S, NodeId N) {
 /// The complete objects that are reachable from given roots in every concrete
 /// state that S represents. Pointers in patterns do not count, since a segment
 /// may be empty.
-class SurelyReached {
+class MustReach {
 public:
-  explicit SurelyReached(const State &S) : S(S), Ends(2 * S.end()) {}
+  explicit MustReach(const State &S) : S(S), Ends(2 * S.end()) {}
 
   /// Adds the root V. Returns true if that makes further heap blocks reachable.
   bool add(const Value &V) {
     if (V.K != Value::Pointer)
       return false;
     const NodeId Root = S.rootOf(V.To);
-    const Node &Own = S[Root];
-    const bool IsLast = Own.K == Node::Chain && V.N == AtLast,
+    const Node &Obj = S[Root];
+    const bool IsLast = Obj.K == Node::ListSegment && V.N == AtLast,
                IsNew = !has(Root);
     if (Ends[2 * Root + IsLast])
       return false;
     Ends.set(2 * Root + IsLast);
     bool Adds = IsNew && holdsBlocks(S, Root);
-    if (Own.K != Node::Chain) {
+    if (Obj.K != Node::ListSegment) {
       S.forEachPart(Root, [&](NodeId Part) {
         forEachValue(S[Part], [&](const Value &Next) { Adds |= add(Next); });
       });
       return Adds;
     }
-    Adds |= add(IsLast ? Own.Back : Own.V);
-    if (S.known().isLess(0, Own.Length))
-      Adds |= add(IsLast ? Own.V : Own.Back);
+    Adds |= add(IsLast ? Obj.Back : Obj.V);
+    if (S.numbers().isLess(0, Obj.Length))
+      Adds |= add(IsLast ? Obj.V : Obj.Back);
     return Adds;
   }
 
@@ -58,13 +58,13 @@ public:
   /// function slots that satisfy Counts. The library's static variables are
   /// never roots.
   void
-  addFrames(const Program &P,
+  addFrames(const ShapeContext &Ctx,
             llvm::function_ref<bool(const Frame &, unsigned Slot)> Counts) {
     for (size_t I = 0; I < S.depth(); ++I)
       for (const auto &[Slot, V] : S.frame(I).Slots)
-        if (!I              ? !P.Statics.IsOfLibrary[Slot]
-            : S.frame(I).Of ? Counts(S.frame(I), Slot)
-                            : Slot < FirstUnsure)
+        if (!I                ? !Ctx.Statics.IsLibrary[Slot]
+            : S.frame(I).Func ? Counts(S.frame(I), Slot)
+                              : Slot < FirstMayHold)
           add(V);
   }
 
@@ -82,39 +82,39 @@ private:
 };
 
 void dropEmpty(State &S, NodeId N) {
-  const Node &Own = S[N];
-  if (Own.K == Node::Chain && !mayHaveNodes(S, Own)) {
-    const Value Out = S.resolved(Own.V), Back = S.resolved(Own.Back);
+  const Node &Obj = S[N];
+  if (Obj.K == Node::ListSegment && !mayHaveNodes(S, Obj)) {
+    const Value Out = S.resolved(Obj.V), Back = S.resolved(Obj.Back);
     if (Out.To == N || Back.To == N)
       return;
     Node &Alias = S.edit(N);
-    Alias.K = Node::Alias;
-    Alias.Runs.clear();
+    Alias.K = Node::Forwarding;
+    Alias.Segments.clear();
     return;
   }
-  for (size_t I = Own.K == Node::Row ? Own.Runs.size() : 0; I-- > 0;) {
+  for (size_t I = Obj.K == Node::Array ? Obj.Segments.size() : 0; I-- > 0;) {
     const Node &Row = S[N];
-    if (Row.Runs[I].Single ||
-        !S.known().isAtMost(Row.Runs[I].End, Row.beginOf(I)))
+    if (Row.Segments[I].Single ||
+        !S.numbers().isAtMost(Row.Segments[I].End, Row.beginOf(I)))
       continue;
-    std::vector<Run> &Runs = S.edit(N).Runs;
-    if (I && I + 1 == Runs.size())
-      Runs[I - 1].End = Runs[I].End;
-    Runs.erase(Runs.begin() + I);
+    std::vector<ArraySegment> &Segments = S.edit(N).Segments;
+    if (I && I + 1 == Segments.size())
+      Segments[I - 1].End = Segments[I].End;
+    Segments.erase(Segments.begin() + I);
   }
 }
 
 /// Removes references to forwarding and invalid nodes.
 void resolve(State &S) {
   const auto IsStale = [&](NodeId N) {
-    return S[N].K == Node::Alias || S[N].K == Node::Gone;
+    return S[N].K == Node::Forwarding || S[N].K == Node::Invalid;
   };
-  const auto Needs = [&](const Value &V) {
+  const auto IsStaleValue = [&](const Value &V) {
     return V.K == Value::Pointer && IsStale(V.To);
   };
-  const auto Mend = [&](Value &V) {
+  const auto Resolve = [&](Value &V) {
     V = S.resolved(std::move(V));
-    if (Needs(V))
+    if (IsStaleValue(V))
       V = Value::any();
   };
   for (NodeId N = 1; N < S.end(); ++N)
@@ -123,36 +123,38 @@ void resolve(State &S) {
   for (NodeId N = 1; N < S.end(); ++N) {
     if (!S.has(N))
       continue;
-    bool IsConcerned = S[N].Has.Seen.has_value();
-    forEachValue(S[N], [&](const Value &V) { IsConcerned |= Needs(V); });
+    bool IsConcerned = S[N].Elements.LastAccess.has_value();
+    forEachValue(S[N], [&](const Value &V) { IsConcerned |= IsStaleValue(V); });
     forEachInto(S[N], [&](const Pattern &P) { IsConcerned |= IsStale(P.To); });
     if (!IsConcerned)
       continue;
-    Node &Own = S.edit(N);
-    Own.Has.Seen.reset();
-    forEachValue(Own, Mend);
-    forEachInto(Own, [&](Pattern &P) {
+    Node &Obj = S.edit(N);
+    Obj.Elements.LastAccess.reset();
+    forEachValue(Obj, Resolve);
+    forEachInto(Obj, [&](Pattern &P) {
       Value To = Value::pointer(P.To);
-      Mend(To);
+      Resolve(To);
       P.To = To.To;
-      if (To.K == Value::Pointer && To.N == 0 && S[To.To].K != Node::Chain)
+      if (To.K == Value::Pointer && To.N == 0 &&
+          S[To.To].K != Node::ListSegment)
         return;
       const clang::Type *const T = P.T;
       P = Pattern();
-      P.K = Pattern::Any;
+      P.K = Pattern::Unknown;
       P.T = T;
     });
   }
   for (size_t I = 0; I < S.depth(); ++I)
-    if (llvm::any_of(S.frame(I).Slots,
-                     [&](const auto &Slot) { return Needs(Slot.second); }))
+    if (llvm::any_of(S.frame(I).Slots, [&](const auto &Slot) {
+          return IsStaleValue(Slot.second);
+        }))
       for (auto &Slot : S.editFrame(I).Slots)
-        Mend(Slot.second);
+        Resolve(Slot.second);
 }
 
 void sweep(State &S) {
   llvm::BitVector IsReached(S.end());
-  for (NodeId N : S.inOrder())
+  for (NodeId N : S.reachableNodes())
     IsReached.set(N);
   for (NodeId N = 1; N < S.end(); ++N)
     if (!IsReached[N])
@@ -162,20 +164,20 @@ void sweep(State &S) {
 /// Drops dead variables, except those that are pointed to or hold the last
 /// reference to a block. Such a block has not leaked yet: the program may exit
 /// before the function returns.
-void dropDead(State &S, Program &P) {
-  const bool AsksLost = !P.doubts(MayLose);
-  SurelyReached Held(S);
-  if (AsksLost)
-    Held.addFrames(P, [](const Frame &F, unsigned Slot) {
-      return F.Of->isLive(Slot, F.At);
+void dropDead(State &S, ShapeContext &Ctx) {
+  const bool ChecksLeaks = !Ctx.hasAlarm(MayLose);
+  MustReach Held(S);
+  if (ChecksLeaks)
+    Held.addFrames(Ctx, [](const Frame &F, unsigned Slot) {
+      return F.Func->isLive(Slot, F.At);
     });
   llvm::SmallVector<std::tuple<size_t, unsigned, Value>, 8> Dead;
   for (size_t I = 1; I < S.depth(); ++I)
-    if (const Frame &F = S.frame(I); F.Of)
+    if (const Frame &F = S.frame(I); F.Func)
       for (const auto &[Slot, V] : F.Slots)
-        if (!F.Of->isLive(Slot, F.At)) {
-          SurelyReached With = Held;
-          if (AsksLost && With.add(V))
+        if (!F.Func->isLive(Slot, F.At)) {
+          MustReach With = Held;
+          if (ChecksLeaks && With.add(V))
             Held.add(V);
           else
             Dead.emplace_back(I, Slot, V);
@@ -183,111 +185,114 @@ void dropDead(State &S, Program &P) {
   for (const auto &[I, Slot, V] : Dead)
     S.editFrame(I).take(Slot);
   if (!Dead.empty()) {
-    const std::vector<NodeId> Reached = S.inOrder();
+    const std::vector<NodeId> Reached = S.reachableNodes();
     for (const auto &[I, Slot, V] : Dead)
       if (llvm::is_contained(Reached, V.To)) {
         S.editFrame(I).set(Slot, V);
         Held.add(V);
       }
   }
-  if (AsksLost && Held.missesBlocks())
-    P.doubtBlock();
+  if (ChecksLeaks && Held.missesBlocks())
+    Ctx.reportLeak();
 }
 
 /// Restores the constraints that hold for all nodes by construction, since a
 /// join may have lost them.
-void recall(State &S, const Program &P) {
-  const auto AtMost = [&](const Linear &A, const Linear &B) {
-    if (S.known().roughly(B - A).Lo < 0)
-      S.learn().note(B - A, {0, Infinite});
+void restoreNodeInvariants(State &S, const ShapeContext &Ctx) {
+  const auto AtMost = [&](const LinearExpr &A, const LinearExpr &B) {
+    if (S.numbers().evalInterval(B - A).Lo < 0)
+      S.editNumbers().addConstraint(B - A, {0, Infinite});
   };
   for (NodeId N = 1; N < S.end(); ++N) {
     if (!S.has(N))
       continue;
-    const Node &Own = S[N];
-    if (Own.K == Node::Chain)
-      AtMost(Own.Length, P.mostNodes());
-    if (Own.isArray())
-      AtMost(Own.Length, P.largestSize());
-    if (Own.K == Node::Flat)
-      AtMost(Own.Has.Set, Own.Length);
-    if (Own.Has.IsText) {
-      AtMost(Own.Has.First, Own.Has.Far);
-      AtMost(Own.Has.Far + 1, Own.Length);
+    const Node &Obj = S[N];
+    if (Obj.K == Node::ListSegment)
+      AtMost(Obj.Length, Ctx.maxListLength());
+    if (Obj.isArray())
+      AtMost(Obj.Length, Ctx.maxObjectSize());
+    if (Obj.K == Node::NumericArray)
+      AtMost(Obj.Elements.InitLength, Obj.Length);
+    if (Obj.Elements.IsString) {
+      AtMost(Obj.Elements.FirstNul, Obj.Elements.KnownNul);
+      AtMost(Obj.Elements.KnownNul + 1, Obj.Length);
     }
-    for (size_t I = 0; Own.K == Node::Row && I < Own.Runs.size(); ++I) {
-      const Run &R = Own.Runs[I];
-      AtMost(Own.beginOf(I) + (R.Single != 0), R.End);
+    for (size_t I = 0; Obj.K == Node::Array && I < Obj.Segments.size(); ++I) {
+      const ArraySegment &R = Obj.Segments[I];
+      AtMost(Obj.beginOf(I) + (R.Single != 0), R.End);
       if (R.Single)
-        AtMost(R.End, Own.beginOf(I) + 1);
+        AtMost(R.End, Obj.beginOf(I) + 1);
     }
   }
 }
 
 } // namespace
 
-void collect(State &S) {
+void collectGarbage(State &S) {
   resolve(S);
   sweep(S);
 }
 
-void collect(State &S, Program &P) {
+void collectGarbage(State &S, ShapeContext &Ctx) {
   resolve(S);
-  if (!P.doubts(MayLose)) {
-    SurelyReached Held(S);
-    Held.addFrames(P, [](const Frame &, unsigned) { return true; });
+  if (!Ctx.hasAlarm(MayLose)) {
+    MustReach Held(S);
+    Held.addFrames(Ctx, [](const Frame &, unsigned) { return true; });
     if (Held.missesBlocks())
-      P.doubtBlock();
+      Ctx.reportLeak();
   }
   sweep(S);
 }
 
-void simplify(State &S, const Program &P) {
+void simplify(State &S, const ShapeContext &Ctx) {
   S.Recent = {};
-  recall(S, P);
+  restoreNodeInvariants(S, Ctx);
   const auto Solve = [&] {
-    while (solvedIn(S.known())) {
-      const auto Solved = S.learn().takeSolved();
-      S.changeTerms([&](const Linear &L) { return L.factorOf(Solved.first); },
-                    [&](Linear &L) { L.replace(Solved.first, Solved.second); });
+    while (findEquality(S.numbers())) {
+      const auto Solved = S.editNumbers().eliminateEquality();
+      S.updateExprs(
+          [&](const LinearExpr &L) { return L.coefficientOf(Solved.first); },
+          [&](LinearExpr &L) { L.substitute(Solved.first, Solved.second); });
     }
   };
   Solve();
   llvm::SmallDenseSet<Symbol, 32> Needed;
-  S.changeTerms(
-      [&](const Linear &L) {
-        for (const Term &T : L.Of)
+  S.updateExprs(
+      [&](const LinearExpr &L) {
+        for (const Term &T : L.Terms)
           Needed.insert(T.S);
         return false;
       },
-      [](Linear &) {});
-  if (Needed.size() == S.known().symbols().size())
+      [](LinearExpr &) {});
+  if (Needed.size() == S.numbers().symbols().size())
     return;
-  S.learn().keepOnly([&](Symbol Each) { return Needed.count(Each); });
+  S.editNumbers().project([&](Symbol Each) { return Needed.count(Each); });
   Solve();
 }
 
-bool tidy(State &S, Program &P) {
-  if (S.known().isEmpty())
+bool normalize(State &S, ShapeContext &Ctx) {
+  if (S.numbers().isEmpty())
     return false;
   resolve(S);
-  dropDead(S, P);
+  dropDead(S, Ctx);
   sweep(S);
-  simplify(S, P);
-  return !S.known().isEmpty();
+  simplify(S, Ctx);
+  return !S.numbers().isEmpty();
 }
 
-void judgeEnd(State S, Program &P) {
-  if (S.known().isEmpty())
+void checkExit(State S, ShapeContext &Ctx) {
+  if (S.numbers().isEmpty())
     return;
   resolve(S);
-  SurelyReached Held(S);
+  MustReach Held(S);
   if (Held.missesBlocks())
-    P.doubt(MayKeep, "a block may not be freed at the end");
-  Held.addFrames(
-      P, [](const Frame &, unsigned Slot) { return Slot < Code::Values; });
+    Ctx.reportAlarm(MayKeep,
+                    "an allocation may not be freed before the program exits");
+  Held.addFrames(Ctx, [](const Frame &, unsigned Slot) {
+    return Slot < FunctionInfo::Values;
+  });
   if (Held.missesBlocks())
-    P.doubtBlock();
+    Ctx.reportLeak();
 }
 
 } // namespace transver::shape

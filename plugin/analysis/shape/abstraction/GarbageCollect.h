@@ -13,18 +13,18 @@
 namespace transver::shape {
 
 /// Removes forwarding, invalid and unreachable nodes, and empty segments.
-void collect(State &S);
+void collectGarbage(State &S);
 /// Like collectGarbage(S), but also reports possible leaks.
-void collect(State &S, Program &P);
+void collectGarbage(State &S, ShapeContext &Ctx);
 /// Eliminates the symbols that are unused or determined by an equality.
-void simplify(State &S, const Program &P);
+void simplify(State &S, const ShapeContext &Ctx);
 /// Drops dead variables, collects garbage with leak reports, and simplifies.
 /// Returns false if the state is infeasible.
-bool tidy(State &S, Program &P);
+bool normalize(State &S, ShapeContext &Ctx);
 
 /// Reports the blocks that may be leaked or still allocated when the program
 /// exits in S.
-void judgeEnd(State S, Program &P);
+void checkExit(State S, ShapeContext &Ctx);
 
 } // namespace transver::shape
 

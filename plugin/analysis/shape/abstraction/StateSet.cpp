@@ -1,18 +1,18 @@
 //===- StateSet.cpp - Disjunctions of states, one per shape ---------------===//
 
 #include "analysis/shape/abstraction/StateSet.h"
-#include "analysis/shape/domain/Patterns.h"
 #include "analysis/shape/abstraction/GarbageCollect.h"
+#include "analysis/shape/domain/Patterns.h"
 
 namespace transver::shape {
 namespace {
 
-using Stops = llvm::SmallVector<Int, 8>;
+using ThresholdList = llvm::SmallVector<Int, 8>;
 
 /// Returns a key that encodes S without its numeric values. Constants that
 /// steer control flow, such as flags and return codes, are part of the key.
 std::string shapeOf(const State &S, llvm::ArrayRef<NodeId> Order,
-                    const Program &P) {
+                    const ShapeContext &Ctx) {
   std::vector<unsigned> Numbers(S.end());
   for (unsigned I = 0; I < Order.size(); ++I)
     Numbers[Order[I]] = I;
@@ -28,12 +28,13 @@ std::string shapeOf(const State &S, llvm::ArrayRef<NodeId> Order,
     if (V.K == Value::Function)
       AppendAddress(V.F);
     if (V.K == Value::Pointer)
-      Append(2 * Numbers[V.To] + (S[V.To].K == Node::Chain && V.N == AtLast));
+      Append(2 * Numbers[V.To] +
+             (S[V.To].K == Node::ListSegment && V.N == AtLast));
   };
   const auto AppendSignal = [&](const Value &V) {
     const bool IsSignal =
         V.N.isConstant() &&
-        (magnitude(V.N.Constant) <= 1 || P.Constants.mayBeMode(V.N.Constant));
+        (magnitude(V.N.Constant) <= 1 || Ctx.Constants.mayBeMode(V.N.Constant));
     if (V.K != Value::Number)
       return;
     Append(IsSignal);
@@ -42,39 +43,41 @@ std::string shapeOf(const State &S, llvm::ArrayRef<NodeId> Order,
   };
   for (size_t I = 0; I < S.depth(); ++I) {
     const Frame &F = S.frame(I);
-    AppendAddress(F.Of);
+    AppendAddress(F.Func);
     Append(F.At);
     Append(F.Slots.size());
     for (const auto &[Slot, V] : F.Slots) {
       Append(Slot);
       AppendValue(V);
       // The result of a library function is correlated with its side effects.
-      if (Slot == Code::Result && F.Of && F.Of->IsOfLibrary && V.N.isConstant())
+      if (Slot == FunctionInfo::Result && F.Func && F.Func->IsLibrary &&
+          V.N.isConstant())
         Append(V.N.Constant);
-      else if (F.Of && (Slot == Code::Result || Slot >= Code::Values))
+      else if (F.Func &&
+               (Slot == FunctionInfo::Result || Slot >= FunctionInfo::Values))
         AppendSignal(V);
-      else if (F.Of && F.Of->isFlag(Slot))
+      else if (F.Func && F.Func->isFlag(Slot))
         AppendSignal(S[V.To].V);
     }
   }
   for (NodeId N : Order) {
-    const Node &Own = S[N];
-    Append(Own.K);
-    Append(Own.Lives);
-    AppendAddress(Own.T);
-    Append(static_cast<char>(Own.Has.IsText |
-                             Own.Has.Measured.has_value() << 1 |
-                             (Own.K == Node::Blob && Own.V.isNull()) << 2 |
-                             Own.Sides.has_value() << 3));
-    Append(static_cast<unsigned>(Own.Members.size() + Own.Runs.size()));
-    forEachValue(Own, AppendValue);
-    const bool IsMode = Own.K == Node::Cell && Own.V.K == Value::Number &&
-                        Own.V.N.isConstant() &&
-                        P.Constants.isMode(Own.Name, Own.V.N.Constant);
+    const Node &Obj = S[N];
+    Append(Obj.K);
+    Append(Obj.Lifetime);
+    AppendAddress(Obj.T);
+    Append(static_cast<char>(Obj.Elements.IsString |
+                             Obj.Elements.LastScan.has_value() << 1 |
+                             (Obj.K == Node::Untyped && Obj.V.isNull()) << 2 |
+                             Obj.Dimensions.has_value() << 3));
+    Append(static_cast<unsigned>(Obj.Members.size() + Obj.Segments.size()));
+    forEachValue(Obj, AppendValue);
+    const bool IsMode = Obj.K == Node::Cell && Obj.V.K == Value::Number &&
+                        Obj.V.N.isConstant() &&
+                        Ctx.Constants.isMode(Obj.Name, Obj.V.N.Constant);
     Append(IsMode);
     if (IsMode)
-      Append(Own.V.N.Constant);
-    for (const Run &R : Own.Runs) {
+      Append(Obj.V.N.Constant);
+    for (const ArraySegment &R : Obj.Segments) {
       Append(R.Single != 0);
       if (!R.Single)
         appendKind(R.Each, [&](NodeId To) { return Numbers[To]; }, Key);
@@ -86,75 +89,79 @@ std::string shapeOf(const State &S, llvm::ArrayRef<NodeId> Order,
 /// Pairs up the nodes and expressions of two states of the same shape.
 class Comparison {
 public:
-  Comparison(State &Old, State &New, std::vector<NodeId> OfNew,
-             const Program &P,
-             const llvm::DenseMap<const clang::ValueDecl *, Range> &AtFirst)
-      : Old(Old), New(New), P(P), AtFirst(AtFirst), OfOld(Old.inOrder()),
-        OfNew(std::move(OfNew)) {
+  Comparison(
+      State &Old, State &New, std::vector<NodeId> OfNew,
+      const ShapeContext &Ctx,
+      const llvm::DenseMap<const clang::ValueDecl *, Interval> &EntryBounds)
+      : Old(Old), New(New), Ctx(Ctx), EntryBounds(EntryBounds),
+        OfOld(Old.reachableNodes()), OfNew(std::move(OfNew)) {
     for (NodeId N : OfOld)
-      if (const Node &Own = Old[N];
-          Own.isArray() && Own.Length.isConstant() && !Own.Has.Literal)
-        Lengths.append({Own.Length.Constant - 1, Own.Length.Constant});
+      if (const Node &Obj = Old[N];
+          Obj.isArray() && Obj.Length.isConstant() && !Obj.Elements.Literal)
+        Lengths.append({Obj.Length.Constant - 1, Obj.Length.Constant});
   }
 
   /// Joins everything except the linear expressions of New into Old. Returns
   /// true if Old changed.
   bool weakenDetails(bool Widens) {
-    Stops At;
+    ThresholdList At;
     if (Widens) {
       At = Lengths;
-      At.append(
-          {-1, 0, 1, (Int(1) << 31) - 1, P.largestSize() - 1, P.largestSize()});
+      At.append({-1, 0, 1, (Int(1) << 31) - 1, Ctx.maxObjectSize() - 1,
+                 Ctx.maxObjectSize()});
     }
     bool HasChanged = false;
     for (size_t I = 0; I < OfOld.size(); ++I) {
-      if (Old[OfOld[I]].K != Node::Flat && Old[OfOld[I]].Runs.empty() &&
+      if (Old[OfOld[I]].K != Node::NumericArray &&
+          Old[OfOld[I]].Segments.empty() &&
           Old[OfOld[I]].IsReadOnly == New[OfNew[I]].IsReadOnly)
         continue;
-      Node &Own = Old.edit(OfOld[I]), &Other = New.edit(OfNew[I]);
-      HasChanged |= Other.IsReadOnly && !std::exchange(Own.IsReadOnly, true);
-      HasChanged |= Own.Has.Literal != Other.Has.Literal &&
-                    std::exchange(Own.Has.Literal, nullptr);
-      HasChanged |= weaken(Own.Has.Values, Other.Has.Values, At);
-      for (size_t R = 0; R < Own.Runs.size(); ++R)
-        if (!Own.Runs[R].Single)
-          HasChanged |= weaken(Own.Runs[R].Each, Other.Runs[R].Each, At);
+      Node &Obj = Old.edit(OfOld[I]), &Other = New.edit(OfNew[I]);
+      HasChanged |= Other.IsReadOnly && !std::exchange(Obj.IsReadOnly, true);
+      HasChanged |= Obj.Elements.Literal != Other.Elements.Literal &&
+                    std::exchange(Obj.Elements.Literal, nullptr);
+      HasChanged |= weaken(Obj.Elements.Values, Other.Elements.Values, At);
+      for (size_t R = 0; R < Obj.Segments.size(); ++R)
+        if (!Obj.Segments[R].Single)
+          HasChanged |=
+              weaken(Obj.Segments[R].Each, Other.Segments[R].Each, At);
     }
     return HasChanged;
   }
 
   /// Returns the corresponding expressions. Those of variables come first, so
   /// that the hull expresses the others in terms of them.
-  std::vector<Pair> places() const {
-    std::vector<Pair> All;
+  std::vector<ValuePair> pairs() const {
+    std::vector<ValuePair> All;
     for (size_t I = 0; I < OfOld.size(); ++I) {
       size_t Next = All.size();
-      forEachTerm(Old[OfOld[I]],
-                  [&](const Linear &L) { All.push_back({L, 0, {}}); });
-      forEachTerm(New[OfNew[I]], [&](const Linear &L) {
-        Pair &Both = All[Next++];
+      forEachExpr(Old[OfOld[I]],
+                  [&](const LinearExpr &L) { All.push_back({L, 0, {}}); });
+      forEachExpr(New[OfNew[I]], [&](const LinearExpr &L) {
+        ValuePair &Both = All[Next++];
         Both.New = L;
         if (Both.Old != Both.New || !L.isConstant())
-          Both.Stops = stopsOf(Old[OfOld[I]]);
+          Both.Thresholds = thresholdsOf(Old[OfOld[I]]);
       });
     }
     for (size_t I = 0; I < Old.depth(); ++I)
       for (size_t J = 0; J < Old.frame(I).Slots.size(); ++J)
         All.push_back({Old.frame(I).Slots[J].second.N,
                        New.frame(I).Slots[J].second.N,
-                       {0, P.largestSize()}});
+                       {0, Ctx.maxObjectSize()}});
     return All;
   }
 
   /// Stores Values into Old, in the order of pairs().
-  void put(llvm::ArrayRef<Linear> Values) {
-    const Linear *Next = Values.begin();
+  void put(llvm::ArrayRef<LinearExpr> Values) {
+    const LinearExpr *Next = Values.begin();
     for (NodeId N : OfOld) {
-      const Linear *Peek = Next;
+      const LinearExpr *Peek = Next;
       bool Differs = false;
-      forEachTerm(Old[N], [&](const Linear &L) { Differs |= L != *Peek++; });
+      forEachExpr(Old[N],
+                  [&](const LinearExpr &L) { Differs |= L != *Peek++; });
       if (Differs)
-        forEachTerm(Old.edit(N), [&](Linear &L) { L = *Next++; });
+        forEachExpr(Old.edit(N), [&](LinearExpr &L) { L = *Next++; });
       Next = Peek;
     }
     for (size_t I = 0; I < Old.depth(); ++I)
@@ -164,86 +171,88 @@ public:
   }
 
 private:
-  Stops stopsOf(const Node &Own) const {
-    Stops All = {-1, 0, 1};
-    if (Own.K == Node::Cell && Own.T->isIntegerType()) {
-      const Range Limits = P.rangeOf(Own.T, Own.Name);
+  ThresholdList thresholdsOf(const Node &Obj) const {
+    ThresholdList All = {-1, 0, 1};
+    if (Obj.K == Node::Cell && Obj.T->isIntegerType()) {
+      const Interval Limits = Ctx.rangeOf(Obj.T, Obj.Name);
       All.append({Limits.Lo, Limits.Hi});
-      for (Int Constant : P.Constants.comparedWith(Own.Name))
+      for (Int Constant : Ctx.Constants.comparedWith(Obj.Name))
         All.append({Constant - 1, Constant, Constant + 1});
       All.append(Lengths);
-      if (const auto Was = AtFirst.find(Own.Name); Was != AtFirst.end())
+      if (const auto Was = EntryBounds.find(Obj.Name); Was != EntryBounds.end())
         All.append({Was->second.Lo, Was->second.Hi});
-      llvm::erase_if(All, [&](Int Stop) { return !Limits.has(Stop); });
+      llvm::erase_if(
+          All, [&](Int Threshold) { return !Limits.contains(Threshold); });
       return All;
     }
-    const Node &Array = Own.K == Node::Cell ? Old[Own.V.To] : Own;
-    const Int Most =
-        Array.K == Node::Chain ? P.mostNodes()
+    const Node &Array = Obj.K == Node::Cell ? Old[Obj.V.To] : Obj;
+    const Int Max =
+        Array.K == Node::ListSegment ? Ctx.maxListLength()
         : Array.isArray() && Array.Length.isConstant()
             ? Array.Length.Constant
-            : P.largestSize() /
-                  std::max<int64_t>(Array.T ? P.sizeOf(Array.T) : 1, 1);
-    All.append({Most - 1, Most});
+            : Ctx.maxObjectSize() /
+                  std::max<int64_t>(Array.T ? Ctx.sizeOf(Array.T) : 1, 1);
+    All.append({Max - 1, Max});
     return All;
   }
 
   State &Old, &New;
-  const Program &P;
-  const llvm::DenseMap<const clang::ValueDecl *, Range> &AtFirst;
+  const ShapeContext &Ctx;
+  const llvm::DenseMap<const clang::ValueDecl *, Interval> &EntryBounds;
   const std::vector<NodeId> OfOld, OfNew;
-  Stops Lengths; ///< Thresholds from the lengths of the state's arrays.
+  ThresholdList Lengths; ///< Thresholds from the lengths of the state's arrays.
 };
 
 } // namespace
 
 StateSet::Added StateSet::add(State New, llvm::StringRef Tag) {
-  std::vector<NodeId> Order = New.inOrder();
+  std::vector<NodeId> Order = New.reachableNodes();
   constexpr size_t MaxShapes = 800, MaxNodesInState = 3000;
   constexpr unsigned BeforeWidening = 2, BeforeLast = 10, MaxHulls = 200;
   if (Entries.size() > MaxShapes || Order.size() > MaxNodesInState)
-    P.giveUp("memory has too many shapes");
+    Ctx.giveUp("too many heap shapes");
   // Without folding and widening, states grow and each step becomes more
   // expensive.
   constexpr size_t FewRelations = 8;
-  if (P.Unrolls && New.known().relations().size() > FewRelations)
-    P.giveUp("its numbers have many relations");
-  P.spend(P.Unrolls ? Order.size() / 8 : 0);
-  std::string Key = shapeOf(New, Order, P) + Tag.str();
+  if (Ctx.Unrolls && New.numbers().constraints().size() > FewRelations)
+    Ctx.giveUp("too many linear constraints to unroll loops");
+  Ctx.spend(Ctx.Unrolls ? Order.size() / 8 : 0);
+  std::string Key = shapeOf(New, Order, Ctx) + Tag.str();
   for (NodeId N : Order)
-    if (const Node &Own = New[N]; P.Unrolls && Own.K == Node::Cell)
-      Key += Own.V.N.isConstant()
-                 ? std::to_string(int64_t(Own.V.N.Constant)) + ","
+    if (const Node &Obj = New[N]; Ctx.Unrolls && Obj.K == Node::Cell)
+      Key += Obj.V.N.isConstant()
+                 ? std::to_string(int64_t(Obj.V.N.Constant)) + ","
                  : ",";
   const auto [Known, IsNew] = ByShape.try_emplace(Key, Entries.size());
   if (IsNew) {
     Entries.push_back({std::move(New)});
-    return {Known->second, true, Solution()};
+    return {Known->second, true, Substitution()};
   }
   Entry &Old = Entries[Known->second];
-  Comparison Both(Old.S, New, std::move(Order), P, AtFirst);
+  Comparison Both(Old.S, New, std::move(Order), Ctx, EntryBounds);
   const bool HasChanged =
       Both.weakenDetails(Widens && (Old.Hulls || Old.HasWeakened));
-  const std::vector<Pair> Places = Both.places();
-  if (std::optional<Solution> Values =
-          includes(Old.S.known(), New.known(), Places)) {
+  const std::vector<ValuePair> Pairs = Both.pairs();
+  if (std::optional<Substitution> Values =
+          includes(Old.S.numbers(), New.numbers(), Pairs)) {
     Old.HasWeakened |= HasChanged;
     return {Known->second, HasChanged, std::move(*Values)};
   }
-  const Widening How = !Widens                               ? Widening::None
-                       : Old.Hulls < BeforeWidening * P.Care ? Widening::Slopes
-                       : Old.Hulls < BeforeLast * P.Care     ? Widening::Bounds
-                                                             : Widening::All;
+  const Widening How =
+      !Widens                                      ? Widening::None
+      : Old.Hulls < BeforeWidening * Ctx.Precision ? Widening::Slopes
+      : Old.Hulls < BeforeLast * Ctx.Precision     ? Widening::Bounds
+                                                   : Widening::All;
   if (++Old.Hulls > MaxHulls && Widens)
-    P.giveUp("no bounds of its numbers were found that last");
+    Ctx.giveUp("widening did not converge");
   // Charge the approximate cost of the hull.
-  P.spend(Places.size() * (4 + Old.S.known().relations().size()) / 8);
-  std::vector<Linear> Values;
-  Polyhedron Hull = hull(Old.S.known(), New.known(), Places, How, Values);
-  Old.S.learn() = std::move(Hull);
+  Ctx.spend(Pairs.size() * (4 + Old.S.numbers().constraints().size()) / 8);
+  std::vector<LinearExpr> Values;
+  Polyhedron Hull = hull(Old.S.numbers(), New.numbers(), Pairs, How, Values);
+  Old.S.editNumbers() = std::move(Hull);
   Both.put(Values);
-  simplify(Old.S, P);
-  return {Known->second, true, Solution()};
+  simplify(Old.S, Ctx);
+  return {Known->second, true, Substitution()};
 }
 
 void StateSet::beginToWiden() {
@@ -252,11 +261,12 @@ void StateSet::beginToWiden() {
   for (Entry &E : Entries) {
     E.Hulls = 0;
     E.HasWeakened = false;
-    for (NodeId N : E.S.inOrder())
-      if (const Node &Own = E.S[N];
-          Own.Name && Own.K == Node::Cell && Own.V.K == Value::Number) {
-        Range &Was = AtFirst.try_emplace(Own.Name, Range::none()).first->second;
-        Was = Was.hull(E.S.known().range(Own.V.N));
+    for (NodeId N : E.S.reachableNodes())
+      if (const Node &Obj = E.S[N];
+          Obj.Name && Obj.K == Node::Cell && Obj.V.K == Value::Number) {
+        Interval &Was =
+            EntryBounds.try_emplace(Obj.Name, Interval::empty()).first->second;
+        Was = Was.join(E.S.numbers().bounds(Obj.V.N));
       }
   }
 }

@@ -20,13 +20,13 @@ class StateSet {
 public:
   /// Set Widens if added states depend on earlier ones, as in a fixpoint
   /// iteration.
-  StateSet(Program &P, bool Widens) : P(P), Widens(Widens) {}
+  StateSet(ShapeContext &Ctx, bool Widens) : Ctx(Ctx), Widens(Widens) {}
 
   struct Added {
     size_t Index;    ///< Of the state that now covers the added one.
     bool HasChanged; ///< That state is new or has been weakened.
     /// If unchanged: the values of its symbols in terms of the added state.
-    Solution Values;
+    Substitution Values;
   };
   /// Adds New, which must be normalized. States with different tags are not
   /// joined.
@@ -47,9 +47,9 @@ private:
     bool HasWeakened = false; ///< Other than by hull().
   };
 
-  Program &P;
+  ShapeContext &Ctx;
   bool Widens;
-  llvm::DenseMap<const clang::ValueDecl *, Range> AtFirst;
+  llvm::DenseMap<const clang::ValueDecl *, Interval> EntryBounds;
   llvm::StringMap<size_t> ByShape;
   std::vector<Entry> Entries;
 };

@@ -8,24 +8,24 @@ namespace transver::shape {
 
 /// Returns true if the cell N is data in an array element or in a list or tree
 /// node.
-static bool isOfElement(const State &S, NodeId N, Program &P) {
+static bool isElementData(const State &S, NodeId N, ShapeContext &Ctx) {
   for (NodeId Part = N; S[Part].Parent; Part = S[Part].Parent) {
     const Node &Whole = S[S[Part].Parent];
-    if (Whole.K == Node::Row)
+    if (Whole.K == Node::Array)
       return true;
-    if (!Whole.Parent && Whole.Lives == Storage::Heap &&
-        !P.Records.linksOf(Whole.T).Forward.empty())
-      return plain(S[N].T->getPointeeType()) != Whole.T;
+    if (!Whole.Parent && Whole.Lifetime == Storage::Heap &&
+        !Ctx.Records.linksOf(Whole.T).Forward.empty())
+      return canonicalType(S[N].T->getPointeeType()) != Whole.T;
   }
   return false;
 }
 
-References::References(const State &S, Program &P, bool KeepsViews)
-    : S(S), P(P), KeepsViews(KeepsViews), Counts(S.end()) {
+References::References(const State &S, ShapeContext &Ctx, bool KeepsViews)
+    : S(S), Ctx(Ctx), KeepsViews(KeepsViews), Counts(S.end()) {
   const auto Note = [&](NodeId To, bool IsOfElement, bool IsInPattern) {
     for (; To; To = S[To].Parent) {
       ++Counts[To].Within;
-      Counts[To].OfElements += IsOfElement;
+      Counts[To].FromElements += IsOfElement;
       Counts[To].IsInPattern |= IsInPattern;
     }
   };
@@ -33,10 +33,10 @@ References::References(const State &S, Program &P, bool KeepsViews)
     V = S.resolved(std::move(V));
     if (V.K != Value::Pointer)
       return;
-    Note(V.To, From && S[From].K == Node::Cell && isOfElement(S, From, P),
+    Note(V.To, From && S[From].K == Node::Cell && isElementData(S, From, Ctx),
          false);
     Counts[V.To].AtFirst += V.N == AtFirst;
-    Counts[V.To].AtLast += V.N == AtLast && S[V.To].K == Node::Chain;
+    Counts[V.To].AtLast += V.N == AtLast && S[V.To].K == Node::ListSegment;
   };
   for (size_t I = 0; I < S.depth(); ++I)
     for (const auto &Slot : S.frame(I).Slots)
@@ -50,143 +50,149 @@ References::References(const State &S, Program &P, bool KeepsViews)
 }
 
 /// For an immortal string, summarizes only the suffix that starts at From.
-Pattern References::describeFlat(const Node &Flat, const Linear &From) const {
-  const Polyhedron &Known = S.known();
-  const Contents &Has = Flat.Has;
+Pattern References::summarizeNumericArray(const Node &Array,
+                                          const LinearExpr &From) const {
+  const Polyhedron &Known = S.numbers();
+  const Contents &Elements = Array.Elements;
   Pattern Like;
-  Like.K = Pattern::Flat;
-  Like.T = Flat.T;
-  Like.Values = Has.Values;
-  Like.Length = Known.range(Flat.Length - From);
-  Like.IsSet = Known.isAtMost(Flat.Length, Has.Set);
-  if ((Like.IsText = Has.IsText && (isPlainChar(Flat.T) || !Flat.Parent))) {
-    Like.IsTextSet = Like.IsSet || Known.isAtMost(Has.First, Has.Set);
-    Like.First = Known.range(Has.First);
-    Like.Far = Known.range(Has.Far - From);
+  Like.K = Pattern::NumericArray;
+  Like.T = Array.T;
+  Like.Values = Elements.Values;
+  Like.Length = Known.bounds(Array.Length - From);
+  Like.IsInitialized = Known.isAtMost(Array.Length, Elements.InitLength);
+  if ((Like.IsString =
+           Elements.IsString && (isPlainChar(Array.T) || !Array.Parent))) {
+    Like.IsStringInitialized =
+        Like.IsInitialized ||
+        Known.isAtMost(Elements.FirstNul, Elements.InitLength);
+    Like.FirstNul = Known.bounds(Elements.FirstNul);
+    Like.KnownNul = Known.bounds(Elements.KnownNul - From);
   }
-  if (Flat.Lives == Storage::Forever) {
+  if (Array.Lifetime == Storage::Immortal) {
     Like.Values = {};
-    if (From != 0 || !Has.Literal)
-      Like.First = {0, Like.Far.Hi};
+    if (From != 0 || !Elements.Literal)
+      Like.FirstNul = {0, Like.KnownNul.Hi};
   } else if (Like.Length.Lo < Like.Length.Hi &&
-             !(Has.IsText && Has.First == Flat.Length - 1)) {
-    Like.Bound = Flat.Length;
+             !(Elements.IsString && Elements.FirstNul == Array.Length - 1)) {
+    Like.Bound = Array.Length;
   }
   return Like;
 }
 
 /// Types that are mutually recursive, or recursive through an array, would need
 /// patterns of unbounded depth.
-constexpr char Nested[] =
-    "records that link to each other in this way are not followed";
+constexpr char Nested[] = "unsupported: structs that are mutually recursive or "
+                          "linked through an array";
 
-bool References::describePointer(const Value &V, Pattern &Like,
-                                 std::vector<NodeId> &Owned) const {
-  const Polyhedron &Known = S.known();
+bool References::summarizePointer(const Value &V, Pattern &Like,
+                                  std::vector<NodeId> &Owned) const {
+  const Polyhedron &Known = S.numbers();
   const Node &To = S[V.To];
   const NodeId Root = S.rootOf(V.To);
   const Count &Refs = Counts[Root];
-  const bool IsAtText = To.Has.IsText && Known.isAtMost(0, V.N) &&
-                        Known.isAtMost(V.N, To.Has.Far);
-  if (To.Lives == Storage::Forever && IsAtText) {
+  const bool IsInString = To.Elements.IsString && Known.isAtMost(0, V.N) &&
+                          Known.isAtMost(V.N, To.Elements.KnownNul);
+  if (To.Lifetime == Storage::Immortal && IsInString) {
     // Preserve the aliasing while a variable also points to the string.
-    if (!To.Has.Literal && Refs.OfElements == 1 && Refs.Within > 1 &&
+    if (!To.Elements.Literal && Refs.FromElements == 1 && Refs.Within > 1 &&
         KeepsViews)
       return false;
-    Like.K = Pattern::Text;
+    Like.K = Pattern::String;
     Like.IsReadOnly = To.IsReadOnly;
-    Like.Parts.push_back(describeFlat(To, V.N));
+    Like.Parts.push_back(summarizeNumericArray(To, V.N));
     return true;
   }
-  if (To.K == Node::Chain) {
+  if (To.K == Node::ListSegment) {
     if (Refs.Within != 1 || V.N != AtFirst || !S.resolved(To.V).isNull() ||
         !S.resolved(To.Back).isNull())
       return false;
-    forEachPattern(To.Runs[0].Each, [&](const Pattern &Part) {
-      if (Part.K == Pattern::Chain && Part.Parts[0].T == To.T)
-        P.giveUp(Nested);
+    forEachPattern(To.Segments[0].Each, [&](const Pattern &Part) {
+      if (Part.K == Pattern::ListSegment && Part.Parts[0].T == To.T)
+        Ctx.giveUp(Nested);
     });
-    Like.K = Pattern::Chain;
+    Like.K = Pattern::ListSegment;
     Like.MayBeNull = !Known.isLess(0, To.Length);
-    Like.Parts.push_back(To.Runs[0].Each);
+    Like.Parts.push_back(To.Segments[0].Each);
     Owned.push_back(V.To);
     return true;
   }
   const bool IsBlock =
-      S[Root].Lives == Storage::Heap || S[Root].Lives == Storage::Library;
+      S[Root].Lifetime == Storage::Heap || S[Root].Lifetime == Storage::Library;
   if (IsBlock && Refs.Within == 1) {
     // A linked struct must be folded into a list segment first.
     if (!V.isAt(Root) ||
-        (To.K == Node::Record && !P.Records.linksOf(To.T).Forward.empty()))
+        (To.K == Node::Struct && !Ctx.Records.linksOf(To.T).Forward.empty()))
       return false;
-    std::optional<Pattern> Block = describe(Root, false, Owned);
+    std::optional<Pattern> Block = summarize(Root, false, Owned);
     if (!Block)
       return false;
     forEachPattern(*Block, [&](const Pattern &Part) {
-      if (Part.K == Pattern::Record && Part.T == To.T && &Part != &*Block)
-        P.giveUp(Nested);
+      if (Part.K == Pattern::Struct && Part.T == To.T && &Part != &*Block)
+        Ctx.giveUp(Nested);
     });
     Like.K = Pattern::Owns;
-    Like.Lives = To.Lives;
+    Like.Lifetime = To.Lifetime;
     Like.Parts.push_back(std::move(*Block));
     Owned.push_back(Root);
     return true;
   }
   // Wait if only one element points to the block: the element will own it once
   // the variables point elsewhere.
-  if (To.K == Node::Blob || !Known.isAtMost(0, V.N) ||
-      !Known.isAtMost(V.N, P.largestSize()) ||
-      (IsBlock && (Refs.OfElements == Refs.Within ||
-                   (Refs.OfElements < 2 && !Refs.IsInPattern))))
+  if (To.K == Node::Untyped || !Known.isAtMost(0, V.N) ||
+      !Known.isAtMost(V.N, Ctx.maxObjectSize()) ||
+      (IsBlock && (Refs.FromElements == Refs.Within ||
+                   (Refs.FromElements < 2 && !Refs.IsInPattern))))
     return false;
   Like.K = Pattern::Into;
   Like.To = V.To;
-  Like.Values = Known.range(V.N);
-  if (IsAtText)
-    Like.Bound = Known.isAtMost(V.N, To.Has.First) ? To.Has.First : To.Has.Far;
+  Like.Values = Known.bounds(V.N);
+  if (IsInString)
+    Like.Bound = Known.isAtMost(V.N, To.Elements.FirstNul)
+                     ? To.Elements.FirstNul
+                     : To.Elements.KnownNul;
   else if (To.isArray() && Known.isLess(V.N, To.Length))
     Like.Bound = To.Length - 1;
   return true;
 }
 
-std::optional<Pattern> References::describe(NodeId N, bool IsOfChain,
-                                            std::vector<NodeId> &Owned) const {
-  const Node &Own = S[N];
+std::optional<Pattern> References::summarize(NodeId N, bool IsListNode,
+                                             std::vector<NodeId> &Owned) const {
+  const Node &Obj = S[N];
   Pattern Like;
-  Like.T = Own.T;
-  switch (Own.K) {
-  case Node::Flat:
-    return describeFlat(Own, 0);
-  case Node::Record: {
-    Like.K = Pattern::Record;
-    const RecordLinks::Links &Links = P.Records.linksOf(Own.T);
-    for (unsigned I = 0; I < Own.Members.size(); ++I) {
+  Like.T = Obj.T;
+  switch (Obj.K) {
+  case Node::NumericArray:
+    return summarizeNumericArray(Obj, 0);
+  case Node::Struct: {
+    Like.K = Pattern::Struct;
+    const RecordLinks::Links &Links = Ctx.Records.linksOf(Obj.T);
+    for (unsigned I = 0; I < Obj.Members.size(); ++I) {
       std::optional<Pattern> Member = Pattern();
       Member->K = Pattern::Link;
-      Member->T = S[Own.Members[I]].T;
-      if (!IsOfChain ||
+      Member->T = S[Obj.Members[I]].T;
+      if (!IsListNode ||
           (I != Links.Back && !llvm::is_contained(Links.Forward, I)))
-        Member = describe(Own.Members[I], false, Owned);
+        Member = summarize(Obj.Members[I], false, Owned);
       if (!Member)
         return std::nullopt;
       Like.Parts.push_back(std::move(*Member));
     }
-    Like.Ties = tiesOf(S, N, Like.Parts);
+    Like.SizeRelations = sizeRelationsOf(S, N, Like.Parts);
     return Like;
   }
-  case Node::Row: {
+  case Node::Array: {
     std::optional<Pattern> All;
-    for (const Run &R : Own.Runs) {
+    for (const ArraySegment &R : Obj.Segments) {
       std::optional<Pattern> Each =
-          R.Single ? describe(R.Single, false, Owned) : R.Each;
-      if (!Each || !(All = All ? either(*All, *Each, S.known()) : Each))
+          R.Single ? summarize(R.Single, false, Owned) : R.Each;
+      if (!Each || !(All = All ? joinPatterns(*All, *Each, S.numbers()) : Each))
         return std::nullopt;
     }
-    Like.K = Pattern::Row;
-    Like.Parts.push_back(All ? *All : *blank(Own.T, false, P));
-    Like.Length = S.known().range(Own.Length);
+    Like.K = Pattern::Array;
+    Like.Parts.push_back(All ? *All : *blankPattern(Obj.T, false, Ctx));
+    Like.Length = S.numbers().bounds(Obj.Length);
     if (Like.Length.Lo < Like.Length.Hi)
-      Like.Bound = Own.Length;
+      Like.Bound = Obj.Length;
     return Like;
   }
   case Node::Cell:
@@ -194,21 +200,21 @@ std::optional<Pattern> References::describe(NodeId N, bool IsOfChain,
   default:
     return std::nullopt;
   }
-  const Value V = S.resolved(Own.V);
-  if (V.K == Value::Number && Own.T->isIntegerType()) {
+  const Value V = S.resolved(Obj.V);
+  if (V.K == Value::Number && Obj.T->isIntegerType()) {
     Like.K = Pattern::Number;
-    Like.Values = S.known().range(V.N);
-  } else if (V.K == Value::Any && Own.T->isIntegerType()) {
+    Like.Values = S.numbers().bounds(V.N);
+  } else if (V.K == Value::Unknown && Obj.T->isIntegerType()) {
     Like.K = Pattern::Number;
-    Like.Values = P.rangeOf(Own.T);
+    Like.Values = Ctx.rangeOf(Obj.T);
   } else if (V.K == Value::Function) {
     Like.K = Pattern::Function;
     Like.Functions.push_back(V.F);
-  } else if (V.K != Value::Pointer || S[V.To].K == Node::Gone) {
-    Like.K = V.K == Value::Unset ? Pattern::Unset
-             : V.isNull()        ? Pattern::Null
-                                 : Pattern::Any;
-  } else if (!describePointer(V, Like, Owned)) {
+  } else if (V.K != Value::Pointer || S[V.To].K == Node::Invalid) {
+    Like.K = V.K == Value::Uninit ? Pattern::Uninit
+             : V.isNull()         ? Pattern::Null
+                                  : Pattern::Unknown;
+  } else if (!summarizePointer(V, Like, Owned)) {
     return std::nullopt;
   }
   return Like;

@@ -13,14 +13,14 @@ class References {
 public:
   /// If KeepsViews is set, an immortal string is not summarized while a
   /// variable also points to it.
-  References(const State &S, Program &P, bool KeepsViews = false);
+  References(const State &S, ShapeContext &Ctx, bool KeepsViews = false);
 
   struct Count {
-    unsigned Within = 0;     ///< Pointers to the node or its subobjects.
-    unsigned AtFirst = 0;    ///< Pointers to its start.
-    unsigned AtLast = 0;     ///< Pointers to the last node of a list segment.
+    unsigned Within = 0;  ///< Pointers to the node or its subobjects.
+    unsigned AtFirst = 0; ///< Pointers to its start.
+    unsigned AtLast = 0;  ///< Pointers to the last node of a list segment.
     /// The part of Within that is stored as data in arrays and linked structs.
-    unsigned OfElements = 0;
+    unsigned FromElements = 0;
     bool IsInPattern = false;
   };
   const Count &to(NodeId N) const { return Counts[N]; }
@@ -28,16 +28,17 @@ public:
   /// Returns a pattern for N, or nothing if there is none. No pointer may point
   /// into N. If IsListNode is set, the links of the struct are omitted. Appends
   /// the blocks that the pattern owns to Owned.
-  std::optional<Pattern> describe(NodeId N, bool IsOfChain,
-                                  std::vector<NodeId> &Owned) const;
+  std::optional<Pattern> summarize(NodeId N, bool IsListNode,
+                                   std::vector<NodeId> &Owned) const;
 
 private:
-  bool describePointer(const Value &V, Pattern &Into,
-                       std::vector<NodeId> &Owned) const;
-  Pattern describeFlat(const Node &Flat, const Linear &From) const;
+  bool summarizePointer(const Value &V, Pattern &Into,
+                        std::vector<NodeId> &Owned) const;
+  Pattern summarizeNumericArray(const Node &Array,
+                                const LinearExpr &From) const;
 
   const State &S;
-  Program &P;
+  ShapeContext &Ctx;
   const bool KeepsViews;
   std::vector<Count> Counts;
 };

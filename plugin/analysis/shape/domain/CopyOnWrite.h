@@ -11,39 +11,40 @@ namespace transver::shape {
 ///
 /// Not thread-safe. With the atomic reference counts of std::shared_ptr,
 /// copying states takes a sixth of the analysis time.
-template <typename T> class Shared {
+template <typename T> class CopyOnWrite {
 public:
-  Shared() = default;
-  explicit Shared(T Value) : Own(new Counted{std::move(Value)}) {}
-  Shared(const Shared &Other) : Own(Other.Own) {
-    if (Own)
-      ++Own->Users;
+  CopyOnWrite() = default;
+  explicit CopyOnWrite(T Value) : Ptr(new Counted{std::move(Value)}) {}
+  CopyOnWrite(const CopyOnWrite &Other) : Ptr(Other.Ptr) {
+    if (Ptr)
+      ++Ptr->RefCount;
   }
-  Shared(Shared &&Other) noexcept : Own(std::exchange(Other.Own, nullptr)) {}
-  Shared &operator=(Shared Other) noexcept {
-    std::swap(Own, Other.Own);
+  CopyOnWrite(CopyOnWrite &&Other) noexcept
+      : Ptr(std::exchange(Other.Ptr, nullptr)) {}
+  CopyOnWrite &operator=(CopyOnWrite Other) noexcept {
+    std::swap(Ptr, Other.Ptr);
     return *this;
   }
-  ~Shared() {
-    if (Own && !--Own->Users)
-      delete Own;
+  ~CopyOnWrite() {
+    if (Ptr && !--Ptr->RefCount)
+      delete Ptr;
   }
 
-  explicit operator bool() const { return Own; }
-  const T &operator*() const { return Own->Value; }
-  const T *operator->() const { return &Own->Value; }
+  explicit operator bool() const { return Ptr; }
+  const T &operator*() const { return Ptr->Value; }
+  const T *operator->() const { return &Ptr->Value; }
   T &edit() {
-    if (Own->Users > 1)
-      *this = Shared(Own->Value);
-    return Own->Value;
+    if (Ptr->RefCount > 1)
+      *this = CopyOnWrite(Ptr->Value);
+    return Ptr->Value;
   }
 
 private:
   struct Counted {
     T Value;
-    unsigned Users = 1;
+    unsigned RefCount = 1;
   };
-  Counted *Own = nullptr;
+  Counted *Ptr = nullptr;
 };
 
 } // namespace transver::shape

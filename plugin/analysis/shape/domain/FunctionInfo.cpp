@@ -29,7 +29,7 @@ static bool isLiteral(const Expr *E) {
 
 /// Returns the declaration that E names, or null if E is not a name.
 static const Decl *named(const Expr *E) {
-  const auto *Name = dyn_cast<DeclRefExpr>(bare(E));
+  const auto *Name = dyn_cast<DeclRefExpr>(stripParens(E));
   return Name ? Name->getDecl() : nullptr;
 }
 
@@ -69,22 +69,22 @@ bool ValueUses::decidesValue(const Expr *E) const {
 
 /// Computes FunctionInfo::Order.
 static std::vector<unsigned>
-orderOf(const CFA &C, const std::map<LocationId, Code::Loop> &Loops) {
+orderOf(const CFA &C, const std::map<LocationId, FunctionInfo::Loop> &Loops) {
   const size_t Count = C.Locations.size();
   std::vector<unsigned> Finished(Count, 0);
   std::vector<bool> IsSeen(Count);
   unsigned Next = Count;
-  std::vector<std::pair<LocationId, unsigned>> Way = {{C.Entry, 0}};
-  while (!Way.empty()) {
-    const auto [L, Done] = Way.back();
+  std::vector<std::pair<LocationId, unsigned>> Stack = {{C.Entry, 0}};
+  while (!Stack.empty()) {
+    const auto [L, Done] = Stack.back();
     IsSeen[L] = true;
-    ++Way.back().second;
+    ++Stack.back().second;
     const auto &Out = C.Locations[L].Out;
     if (Done == Out.size()) {
       Finished[L] = --Next;
-      Way.pop_back();
+      Stack.pop_back();
     } else if (const LocationId To = C.Edges[Out[Done]].To; !IsSeen[To]) {
-      Way.emplace_back(To, 0);
+      Stack.emplace_back(To, 0);
     }
   }
   // Sort by the numbers of the enclosing loop heads, then by the location's own
@@ -108,8 +108,8 @@ orderOf(const CFA &C, const std::map<LocationId, Code::Loop> &Loops) {
   return Order;
 }
 
-Code::Code(const FunctionDecl &F, ASTContext &Context)
-    : Function(F), IsOfLibrary(isModelCode(F)),
+FunctionInfo::FunctionInfo(const FunctionDecl &F, ASTContext &Context)
+    : Function(F), IsLibrary(isModelCode(F)),
       Automaton(automatonOf(F, Context)), Uses(*Automaton) {
   for (const ParmVarDecl *P : F.parameters()) {
     Slots[P] = Variables.size();
@@ -117,21 +117,21 @@ Code::Code(const FunctionDecl &F, ASTContext &Context)
   }
   walk(F.getBody(), F.getBody());
   std::vector<llvm::BitVector> Used;
-  findLive(Used);
+  computeLiveness(Used);
   for (LocationId L = 0; L < Automaton->Locations.size(); ++L) {
     if (!Automaton->Locations[L].IsLoopHead)
       continue;
     Loop &New = Loops[L];
     New.Region = loopRegion(*Automaton, L, Context);
-    New.Names.resize(Variables.size());
+    New.Mentioned.resize(Variables.size());
     for (EdgeId I = 0; I < Used.size(); ++I)
       if (New.Region[Automaton->Edges[I].From])
-        New.Names |= Used[I];
+        New.Mentioned |= Used[I];
   }
   Order = orderOf(*Automaton, Loops);
 }
 
-void Code::walk(const Stmt *S, const Stmt *Scope) {
+void FunctionInfo::walk(const Stmt *S, const Stmt *Scope) {
   if (!S || !Extents.try_emplace(S, Extents.size(), 0).second)
     return;
   if (isa<CompoundStmt, ForStmt, WhileStmt, DoStmt, IfStmt, SwitchStmt>(S))
@@ -139,7 +139,7 @@ void Code::walk(const Stmt *S, const Stmt *Scope) {
   const auto Add = [&](const void *Declared, const VarDecl *V, bool IsFlag) {
     Slots[Declared] = Variables.size();
     Variables.push_back({V, Scope, IsFlag});
-    HasVaryingArrays |= V && V->getType()->isVariableArrayType();
+    HasVLAs |= V && V->getType()->isVariableArrayType();
   };
   const auto Varies = [&](const Expr *Target) {
     if (const std::optional<unsigned> Slot = variable(named(Target)))
@@ -178,13 +178,14 @@ void Code::walk(const Stmt *S, const Stmt *Scope) {
   Extents[S].second = Extents.size() - 1;
 }
 
-std::optional<unsigned> Code::variable(const void *Declared) const {
+std::optional<unsigned> FunctionInfo::variable(const void *Declared) const {
   const auto Found = Slots.find(Declared);
   return Found == Slots.end() ? std::nullopt
                               : std::optional<unsigned>(Found->second);
 }
 
-bool Code::isInScope(unsigned Slot, const Stmt *S, bool IsBefore) const {
+bool FunctionInfo::isInScope(unsigned Slot, const Stmt *S,
+                             bool IsBefore) const {
   if (Slot >= Variables.size() || !Variables[Slot].Scope)
     return true;
   const auto Here = Extents.find(S);
@@ -200,8 +201,8 @@ bool Code::isInScope(unsigned Slot, const Stmt *S, bool IsBefore) const {
 
 /// Adds to Used the variables that S mentions, skipping operands that have
 /// their own edge.
-void Code::noteUses(const Stmt *S, bool IsOperation,
-                    llvm::BitVector &Used) const {
+void FunctionInfo::collectUses(const Stmt *S, bool IsOperation,
+                               llvm::BitVector &Used) const {
   if (!S || (!IsOperation && Uses.hasEdge(S)))
     return;
   const auto *Name = dyn_cast<DeclRefExpr>(S);
@@ -209,10 +210,10 @@ void Code::noteUses(const Stmt *S, bool IsOperation,
           Name ? variable(Name->getDecl()) : variable(S))
     Used.set(*Slot);
   for (const Stmt *Child : S->children())
-    noteUses(Child, false, Used);
+    collectUses(Child, false, Used);
 }
 
-void Code::findLive(std::vector<llvm::BitVector> &Used) {
+void FunctionInfo::computeLiveness(std::vector<llvm::BitVector> &Used) {
   const std::vector<Edge> &Edges = Automaton->Edges;
   Used.assign(Edges.size(), llvm::BitVector(Variables.size()));
   std::vector<std::optional<unsigned>> Given(Edges.size());
@@ -221,15 +222,15 @@ void Code::findLive(std::vector<llvm::BitVector> &Used) {
     const auto *B = dyn_cast_or_null<BinaryOperator>(Op.Node);
     if (Op.K == Operation::Kind::Declare) {
       Given[I] = variable(Op.Var);
-      noteUses(Op.Var->getInit(), false, Used[I]);
+      collectUses(Op.Var->getInit(), false, Used[I]);
     } else if (const auto *Switch = dyn_cast_or_null<SwitchStmt>(Op.Node)) {
-      noteUses(Switch->getCond(), false, Used[I]);
+      collectUses(Switch->getCond(), false, Used[I]);
     } else if (Op.K == Operation::Kind::Evaluate && B &&
                B->getOpcode() == BO_Assign &&
                (Given[I] = variable(named(B->getLHS())))) {
-      noteUses(B->getRHS(), false, Used[I]);
+      collectUses(B->getRHS(), false, Used[I]);
     } else if (Op.K != Operation::Kind::Return) {
-      noteUses(Op.Node, Op.K != Operation::Kind::Assume, Used[I]);
+      collectUses(Op.Node, Op.K != Operation::Kind::Assume, Used[I]);
     }
   }
   Live.assign(Automaton->Locations.size(), llvm::BitVector(Variables.size()));

@@ -36,23 +36,23 @@ private:
   llvm::DenseSet<const clang::Stmt *> Computed;
 };
 
-class Code {
+class FunctionInfo {
 public:
   /// F must have a body.
-  Code(const clang::FunctionDecl &F, clang::ASTContext &Context);
+  FunctionInfo(const clang::FunctionDecl &F, clang::ASTContext &Context);
 
   const clang::FunctionDecl &Function;
-  const bool IsOfLibrary;
+  const bool IsLibrary;
   const std::unique_ptr<CFA> Automaton;
   const ValueUses Uses;
 
-  bool HasLabels = false, HasVaryingArrays = false;
+  bool HasLabels = false, HasVLAs = false;
 
   // Frame slots, in increasing order: variables and compound literals, the
   // return value, variadic arguments, alloca blocks, ghosts for ranking
   // functions, and values of expressions.
-  static constexpr unsigned Result = 1 << 20, Surplus = Result + 1,
-                            Blocks = Result + 2, Ghosts = 2 << 20,
+  static constexpr unsigned Result = 1 << 20, VarArgs = Result + 1,
+                            Allocas = Result + 2, Ghosts = 2 << 20,
                             Values = 3 << 20;
   /// Returns the slot of a VarDecl or CompoundLiteralExpr, or nothing if it
   /// does not belong to this function.
@@ -79,10 +79,10 @@ public:
   }
 
   struct Loop {
-    llvm::BitVector Region; ///< The locations in the loop.
-    llvm::BitVector Names;  ///< The variables that the loop mentions.
+    llvm::BitVector Region;    ///< The locations in the loop.
+    llvm::BitVector Mentioned; ///< The variables that the loop mentions.
   };
-  std::map<LocationId, Loop> Loops;       ///< Keyed by loop head.
+  std::map<LocationId, Loop> Loops; ///< Keyed by loop head.
   /// The integer literals used as array subscripts.
   llvm::SmallVector<uint64_t, 2> Indices;
   /// The worklist priority of each location, lowest first: reverse postorder,
@@ -98,9 +98,9 @@ private:
   };
 
   void walk(const clang::Stmt *S, const clang::Stmt *Scope);
-  void noteUses(const clang::Stmt *S, bool IsOperation,
-                llvm::BitVector &Used) const;
-  void findLive(std::vector<llvm::BitVector> &Used);
+  void collectUses(const clang::Stmt *S, bool IsOperation,
+                   llvm::BitVector &Used) const;
+  void computeLiveness(std::vector<llvm::BitVector> &Used);
 
   std::vector<Variable> Variables;
   llvm::DenseMap<const void *, unsigned> Slots;
@@ -110,7 +110,7 @@ private:
 };
 
 /// Strips parentheses and ConstantExpr wrappers.
-inline const clang::Expr *bare(const clang::Expr *E) {
+inline const clang::Expr *stripParens(const clang::Expr *E) {
   for (;;) {
     E = E->IgnoreParens();
     const auto *Constant = llvm::dyn_cast<clang::ConstantExpr>(E);

@@ -4,17 +4,17 @@
 
 namespace transver::shape {
 
-void Path::explore(Program &P, const State &From,
+void Path::explore(ShapeContext &Ctx, const State &From,
                    llvm::function_ref<void(Path &)> Operation,
                    std::vector<State> &Into) {
   Choices Made;
-  for (unsigned Ways = 0; !P.isOver(); ++Ways) {
-    constexpr unsigned MaxWays = 4000;
-    if (Ways == MaxWays)
-      return P.giveUp("an operation has too many outcomes");
-    Path One(P, From, Made);
+  for (unsigned Count = 0; !Ctx.isOver(); ++Count) {
+    constexpr unsigned MaxOutcomes = 4000;
+    if (Count == MaxOutcomes)
+      return Ctx.giveUp("an operation has too many outcomes");
+    Path One(Ctx, From, Made);
     Operation(One);
-    if (!One.isOver() && !One.known().isEmpty())
+    if (!One.isOver() && !One.numbers().isEmpty())
       Into.push_back(std::move(One.S));
     while (!Made.empty() && ++Made.back().Taken == Made.back().Count)
       Made.pop_back();
@@ -31,85 +31,87 @@ unsigned Path::choose(unsigned Count) {
   return Made[Next++].Taken;
 }
 
-void Path::assumeAtMost(const Linear &A, const Linear &B) {
-  if (known().roughly(B - A).Lo >= 0)
+void Path::assumeAtMost(const LinearExpr &A, const LinearExpr &B) {
+  if (numbers().evalInterval(B - A).Lo >= 0)
     return;
-  S.learn().assume(B - A, {0, Infinite});
-  IsOver |= known().isEmpty();
+  S.editNumbers().assume(B - A, {0, Infinite});
+  IsOver |= numbers().isEmpty();
 }
 
-bool Path::decideAtMost(const Linear &A, const Linear &B) {
-  if (known().isAtMost(A, B))
+bool Path::decideAtMost(const LinearExpr &A, const LinearExpr &B) {
+  if (numbers().isAtMost(A, B))
     return true;
-  if (known().isLess(B, A))
+  if (numbers().isLess(B, A))
     return false;
-  const bool IsSo = !choose(2);
-  IsSo ? assumeAtMost(A, B) : assumeAtMost(B + 1, A);
-  return IsSo;
+  const bool Holds = !choose(2);
+  Holds ? assumeAtMost(A, B) : assumeAtMost(B + 1, A);
+  return Holds;
 }
 
-bool Path::decideZero(const Linear &L) {
-  if (known().isNotZero(L))
+bool Path::decideZero(const LinearExpr &L) {
+  if (numbers().isNotZero(L))
     return false;
-  if (known().isEqual(L, 0))
+  if (numbers().isEqual(L, 0))
     return true;
   const bool IsZero = !choose(2);
-  IsZero ? S.learn().assume(L, {0, 0}) : S.learn().assumeNotZero(L);
-  IsOver |= known().isEmpty();
+  IsZero ? S.editNumbers().assume(L, {0, 0}) : S.editNumbers().assumeNotZero(L);
+  IsOver |= numbers().isEmpty();
   return IsZero;
 }
 
-Linear Path::between(const Linear &Lo, const Linear &Hi) {
-  if (known().isAtMost(Hi, Lo)) {
+LinearExpr Path::between(const LinearExpr &Lo, const LinearExpr &Hi) {
+  if (numbers().isAtMost(Hi, Lo)) {
     assumeAtMost(Lo, Hi);
     return Lo;
   }
-  Linear Any = any({known().least(Lo), known().most(Hi)});
+  LinearExpr Any = fresh({numbers().lowerBound(Lo), numbers().upperBound(Hi)});
   assumeAtMost(Lo, Any);
   assumeAtMost(Any, Hi);
   return Any;
 }
 
-Linear Path::lesser(const Linear &A, const Linear &B) {
-  if (known().isAtMost(A, B))
+LinearExpr Path::lowerBoundOf(const LinearExpr &A, const LinearExpr &B) {
+  if (numbers().isAtMost(A, B))
     return A;
-  if (known().isAtMost(B, A))
+  if (numbers().isAtMost(B, A))
     return B;
-  Linear Least = between(std::min(known().least(A), known().least(B)), A);
+  LinearExpr Least =
+      between(std::min(numbers().lowerBound(A), numbers().lowerBound(B)), A);
   assumeAtMost(Least, B);
   return Least;
 }
 
-Linear Path::greater(const Linear &A, const Linear &B) {
-  if (known().isAtMost(B, A))
+LinearExpr Path::upperBoundOf(const LinearExpr &A, const LinearExpr &B) {
+  if (numbers().isAtMost(B, A))
     return A;
-  if (known().isAtMost(A, B))
+  if (numbers().isAtMost(A, B))
     return B;
-  Linear Most = between(A, std::max(known().most(A), known().most(B)));
-  assumeAtMost(B, Most);
-  return Most;
+  LinearExpr Max =
+      between(A, std::max(numbers().upperBound(A), numbers().upperBound(B)));
+  assumeAtMost(B, Max);
+  return Max;
 }
 
-Linear Path::quotient(const Linear &A, Int N) {
-  if (N <= MaxFactor && A.isMultipleOf(N))
+LinearExpr Path::quotient(const LinearExpr &A, Int N) {
+  if (N <= MaxCoefficient && A.isMultipleOf(N))
     return A.dividedBy(N);
-  if (N <= MaxFactor && A.divisor() % N == 0)
-    return Linear(A.Of, 0).dividedBy(N) + floorOf(A.Constant, N);
-  const Range Is = known().range(A);
-  Linear Part = any({floorOf(Is.Lo, N), floorOf(Is.Hi, N)});
-  if (N <= MaxFactor && !Part.isConstant())
-    S.learn().note(A - Part * N, {0, N - 1});
+  if (N <= MaxCoefficient && A.coefficientGCD() % N == 0)
+    return LinearExpr(A.Terms, 0).dividedBy(N) + floorDiv(A.Constant, N);
+  const Interval Bounds = numbers().bounds(A);
+  LinearExpr Part = fresh({floorDiv(Bounds.Lo, N), floorDiv(Bounds.Hi, N)});
+  if (N <= MaxCoefficient && !Part.isConstant())
+    S.editNumbers().addConstraint(A - Part * N, {0, N - 1});
   return Part;
 }
 
-void Path::doubt(const llvm::Twine &Word, const llvm::Twine &What) {
-  if (!isOver() && !known().isEmpty())
-    P.doubt(Word, What);
+void Path::reportAlarm(const llvm::Twine &Check, const llvm::Twine &Message) {
+  if (!isOver() && !numbers().isEmpty())
+    Ctx.reportAlarm(Check, Message);
 }
 
 void Path::giveUp(const llvm::Twine &Why) {
-  if (!isOver() && !known().isEmpty())
-    P.giveUp(Why);
+  if (!isOver() && !numbers().isEmpty())
+    Ctx.giveUp(Why);
   end();
 }
 

@@ -22,36 +22,36 @@ class Path {
 public:
   /// Executes Operation on From for every combination of choices, and appends
   /// the resulting states to Into.
-  static void explore(Program &P, const State &From,
+  static void explore(ShapeContext &Ctx, const State &From,
                       llvm::function_ref<void(Path &)> Operation,
                       std::vector<State> &Into);
 
-  Program &P;
+  ShapeContext &Ctx;
   State S;
 
-  const Polyhedron &known() const { return S.known(); }
-  Linear any(Range Is) { return S.learn().any(Is); }
+  const Polyhedron &numbers() const { return S.numbers(); }
+  LinearExpr fresh(Interval Bounds) { return S.editNumbers().fresh(Bounds); }
   /// Returns an arbitrary integer from Lo to Hi. Ends the path if there is
   /// none.
-  Linear between(const Linear &Lo, const Linear &Hi);
+  LinearExpr between(const LinearExpr &Lo, const LinearExpr &Hi);
   /// Return a lower bound and an upper bound of both operands, respectively.
   /// The result is the exact minimum or maximum if their order is known.
-  Linear lesser(const Linear &A, const Linear &B);
-  Linear greater(const Linear &A, const Linear &B);
+  LinearExpr lowerBoundOf(const LinearExpr &A, const LinearExpr &B);
+  LinearExpr upperBoundOf(const LinearExpr &A, const LinearExpr &B);
   /// Returns A / N, rounded down. N must be positive.
-  Linear quotient(const Linear &A, Int N);
+  LinearExpr quotient(const LinearExpr &A, Int N);
 
   /// Splits the path into Count cases and returns the index of the current one.
   unsigned choose(unsigned Count);
-  void assumeAtMost(const Linear &A, const Linear &B);
+  void assumeAtMost(const LinearExpr &A, const LinearExpr &B);
   /// Returns whether A <= B on this path. Splits the path if both are possible.
-  bool decideAtMost(const Linear &A, const Linear &B);
-  bool decideZero(const Linear &L);
+  bool decideAtMost(const LinearExpr &A, const LinearExpr &B);
+  bool decideZero(const LinearExpr &L);
 
-  bool isOver() const { return IsOver || P.isOver(); }
+  bool isOver() const { return IsOver || Ctx.isOver(); }
   /// Marks the path as infeasible.
   void end() { IsOver = true; }
-  void doubt(const llvm::Twine &Word, const llvm::Twine &What);
+  void reportAlarm(const llvm::Twine &Check, const llvm::Twine &Message);
   void giveUp(const llvm::Twine &Why);
   /// Gives up with the message Else unless Holds. Returns true if the path
   /// continues.
@@ -66,7 +66,8 @@ private:
     unsigned Taken, Count;
   };
   using Choices = llvm::SmallVector<Choice, 8>;
-  Path(Program &P, const State &S, Choices &Made) : P(P), S(S), Made(Made) {}
+  Path(ShapeContext &Ctx, const State &S, Choices &Made)
+      : Ctx(Ctx), S(S), Made(Made) {}
 
   Choices &Made;
   unsigned Next = 0;

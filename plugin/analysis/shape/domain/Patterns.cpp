@@ -8,46 +8,48 @@ using namespace clang;
 
 namespace transver::shape {
 
-std::optional<Pattern> blankArray(const Type *Element, bool IsZero,
-                                  const Program &P) {
-  std::optional<Pattern> Each = blank(Element, IsZero, P);
+std::optional<Pattern> blankArrayPattern(const Type *Element, bool IsZero,
+                                         const ShapeContext &Ctx) {
+  std::optional<Pattern> Each = blankPattern(Element, IsZero, Ctx);
   const RecordDecl *Record = recordOf(Element);
-  if (!Each || !P.sizeOf(Element) ||
+  if (!Each || !Ctx.sizeOf(Element) ||
       (Record && Record->hasFlexibleArrayMember()))
     return std::nullopt;
   Pattern Array;
   Array.T = Element;
-  Array.K = isNumeric(Element) ? Pattern::Flat : Pattern::Row;
-  if (Array.K == Pattern::Row)
+  Array.K = isNumeric(Element) ? Pattern::NumericArray : Pattern::Array;
+  if (Array.K == Pattern::Array)
     Array.Parts.push_back(std::move(*Each));
-  else if ((Array.IsSet = IsZero))
+  else if ((Array.IsInitialized = IsZero))
     Array.Values = {0, 0};
   return Array;
 }
 
-std::optional<Pattern> blank(const Type *T, bool IsZero, const Program &P) {
+std::optional<Pattern> blankPattern(const Type *T, bool IsZero,
+                                    const ShapeContext &Ctx) {
   if (const auto *Array = dyn_cast<ArrayType>(T)) {
-    const Type *Element = plain(Array->getElementType());
-    std::optional<Pattern> All = blankArray(Element, IsZero, P);
+    const Type *Element = canonicalType(Array->getElementType());
+    std::optional<Pattern> All = blankArrayPattern(Element, IsZero, Ctx);
     if (!All || isa<VariableArrayType>(Array))
       return std::nullopt;
-    const Int Length = P.sizeOf(T) / P.sizeOf(Element);
+    const Int Length = Ctx.sizeOf(T) / Ctx.sizeOf(Element);
     All->Length = {Length, Length};
     if (IsZero && isPlainChar(Element) && Length) {
-      All->IsText = All->IsTextSet = true;
-      All->First = {0, 0};
-      All->Far = {Length - 1, Length - 1};
+      All->IsString = All->IsStringInitialized = true;
+      All->FirstNul = {0, 0};
+      All->KnownNul = {Length - 1, Length - 1};
     }
     return All;
   }
   Pattern One;
   One.T = T;
   if (const RecordDecl *Record = recordOf(T)) {
-    One.K = Pattern::Record;
+    One.K = Pattern::Struct;
     // A union has a node for each member. A write to one invalidates the
     // others.
     for (const FieldDecl *Field : Record->fields()) {
-      std::optional<Pattern> Member = blank(plain(Field->getType()), IsZero, P);
+      std::optional<Pattern> Member =
+          blankPattern(canonicalType(Field->getType()), IsZero, Ctx);
       if (!Member)
         return std::nullopt;
       One.Parts.push_back(std::move(*Member));
@@ -55,12 +57,12 @@ std::optional<Pattern> blank(const Type *T, bool IsZero, const Program &P) {
     return One;
   }
   if (!(isNumeric(T) || T->isPointerType()) ||
-      (T->isIntegerType() && P.sizeOf(T) > 8))
+      (T->isIntegerType() && Ctx.sizeOf(T) > 8))
     return std::nullopt;
   if (IsZero)
     One.K = T->isPointerType()   ? Pattern::Null
             : T->isIntegerType() ? Pattern::Number
-                                 : Pattern::Any;
+                                 : Pattern::Unknown;
   if (One.K == Pattern::Number)
     One.Values = {0, 0};
   return One;
@@ -73,10 +75,11 @@ void appendKind(const Pattern &Of,
     Key.append(reinterpret_cast<const char *>(&Plain), sizeof Plain);
   };
   forEachPattern(Of, [&](const Pattern &P) {
-    const bool HasValues = P.T && isPlainChar(P.T) ? P.IsTextSet : P.IsSet;
+    const bool HasValues =
+        P.T && isPlainChar(P.T) ? P.IsStringInitialized : P.IsInitialized;
     Append(P.K);
-    Append(static_cast<char>(P.MayBeNull | P.IsText << 1 | HasValues << 2 |
-                             static_cast<int>(P.Lives) << 3));
+    Append(static_cast<char>(P.MayBeNull | P.IsString << 1 | HasValues << 2 |
+                             static_cast<int>(P.Lifetime) << 3));
     Append(reinterpret_cast<uintptr_t>(P.T));
     if (P.K == Pattern::Into)
       Append(NumberOf(P.To));
@@ -91,25 +94,25 @@ bool isSameKind(const Pattern &A, const Pattern &B) {
   return One == Other;
 }
 
-bool weaken(Range &Old, Range New, llvm::ArrayRef<Int> Stops) {
-  if (Old.has(New))
+bool weaken(Interval &Old, Interval New, llvm::ArrayRef<Int> Thresholds) {
+  if (Old.contains(New))
     return false;
-  Old = Stops.empty() ? Old.hull(New) : widen(Old, New, Stops);
+  Old = Thresholds.empty() ? Old.join(New) : widen(Old, New, Thresholds);
   return true;
 }
 
 /// Like weaken(), but ignores the pattern's parts and its bound.
-static bool weakenOwn(Pattern &Old, const Pattern &New,
-                      llvm::ArrayRef<Int> Stops) {
-  bool HasChanged = loosenTies(Old, New);
+static bool weakenShallow(Pattern &Old, const Pattern &New,
+                          llvm::ArrayRef<Int> Thresholds) {
+  bool HasChanged = joinSizeRelations(Old, New);
   for (bool Pattern::*May : {&Pattern::MayBeNull, &Pattern::IsReadOnly})
     HasChanged |= New.*May && !std::exchange(Old.*May, true);
-  for (bool Pattern::*Is :
-       {&Pattern::IsSet, &Pattern::IsText, &Pattern::IsTextSet})
+  for (bool Pattern::*Is : {&Pattern::IsInitialized, &Pattern::IsString,
+                            &Pattern::IsStringInitialized})
     HasChanged |= !(New.*Is) && std::exchange(Old.*Is, false);
-  for (Range Pattern::*R :
-       {&Pattern::Values, &Pattern::Length, &Pattern::First, &Pattern::Far})
-    HasChanged |= weaken(Old.*R, New.*R, Stops);
+  for (Interval Pattern::*R : {&Pattern::Values, &Pattern::Length,
+                               &Pattern::FirstNul, &Pattern::KnownNul})
+    HasChanged |= weaken(Old.*R, New.*R, Thresholds);
   for (const FunctionDecl *F : New.Functions)
     if (!llvm::is_contained(Old.Functions, F)) {
       Old.Functions.push_back(F);
@@ -120,7 +123,7 @@ static bool weakenOwn(Pattern &Old, const Pattern &New,
 
 /// Returns the symbolic bound of P, or else a constant one if its intervals
 /// imply one.
-static std::optional<Linear> boundOf(const Pattern &P) {
+static std::optional<LinearExpr> boundOf(const Pattern &P) {
   if (!P.Bound && P.K == Pattern::Into)
     return P.Values.Hi;
   if (!P.Bound && P.Length.Lo == P.Length.Hi)
@@ -128,7 +131,7 @@ static std::optional<Linear> boundOf(const Pattern &P) {
   return P.Bound;
 }
 
-bool weaken(Pattern &Old, Pattern &New, llvm::ArrayRef<Int> Stops) {
+bool weaken(Pattern &Old, Pattern &New, llvm::ArrayRef<Int> Thresholds) {
   bool HasChanged = false;
   if (Old.Bound || New.Bound) {
     const bool HadOne = Old.Bound.has_value();
@@ -138,38 +141,38 @@ bool weaken(Pattern &Old, Pattern &New, llvm::ArrayRef<Int> Stops) {
       Old.Bound = New.Bound = std::nullopt;
     HasChanged = HadOne && !Old.Bound;
   }
-  HasChanged |= weakenOwn(Old, New, Stops);
+  HasChanged |= weakenShallow(Old, New, Thresholds);
   for (size_t I = 0; I < Old.Parts.size(); ++I)
-    HasChanged |= weaken(Old.Parts[I], New.Parts[I], Stops);
+    HasChanged |= weaken(Old.Parts[I], New.Parts[I], Thresholds);
   return HasChanged;
 }
 
-std::optional<Pattern> either(const Pattern &A, const Pattern &B,
-                              const Polyhedron &Known) {
+std::optional<Pattern> joinPatterns(const Pattern &A, const Pattern &B,
+                                    const Polyhedron &Known) {
   if (A.T != B.T)
     return std::nullopt;
   if (A.K > B.K)
-    return either(B, A, Known);
-  if (A.K == Pattern::Unset || A.K == Pattern::Any)
+    return joinPatterns(B, A, Known);
+  if (A.K == Pattern::Uninit || A.K == Pattern::Unknown)
     return B.owns() || B.K >= Pattern::Link ? std::nullopt : std::optional(A);
   Pattern Both = B;
   if (A.K == Pattern::Null && B.K <= Pattern::Function) {
     Both.MayBeNull = B.K != Pattern::Null;
     return Both;
   }
-  if (A.K != B.K || A.To != B.To || A.Lives != B.Lives)
+  if (A.K != B.K || A.To != B.To || A.Lifetime != B.Lifetime)
     return std::nullopt;
-  const std::optional<Linear> One = boundOf(A), Other = boundOf(B);
-  weakenOwn(Both, A, {});
+  const std::optional<LinearExpr> One = boundOf(A), Other = boundOf(B);
+  weakenShallow(Both, A, {});
   Both.Bound.reset();
   if ((A.Bound || B.Bound) && One && Other) {
-    const bool Rises = Known.isAtMost(*One, *Other),
-               Falls = Known.isAtMost(*Other, *One);
-    if (A.K == Pattern::Into ? Rises || Falls : Rises && Falls)
-      Both.Bound = Rises ? Other : One;
+    const bool Increases = Known.isAtMost(*One, *Other),
+               Decreases = Known.isAtMost(*Other, *One);
+    if (A.K == Pattern::Into ? Increases || Decreases : Increases && Decreases)
+      Both.Bound = Increases ? Other : One;
   }
   for (size_t I = 0; I < A.Parts.size(); ++I) {
-    std::optional<Pattern> Part = either(A.Parts[I], B.Parts[I], Known);
+    std::optional<Pattern> Part = joinPatterns(A.Parts[I], B.Parts[I], Known);
     if (!Part)
       return std::nullopt;
     Both.Parts[I] = std::move(*Part);

@@ -10,7 +10,9 @@ using namespace clang;
 
 namespace transver::shape {
 
-const Type *plain(QualType T) { return T.getCanonicalType().getTypePtr(); }
+const Type *canonicalType(QualType T) {
+  return T.getCanonicalType().getTypePtr();
+}
 
 const RecordDecl *recordOf(const Type *T) {
   const RecordDecl *Record = T->getAsRecordDecl();
@@ -150,7 +152,7 @@ llvm::ArrayRef<Int> NamedConstants::comparedWith(const ValueDecl *Name) const {
   return Found == Compared.end() ? llvm::ArrayRef<Int>() : Found->second;
 }
 
-bool NamedConstants::keepModes() {
+bool NamedConstants::enableModes() {
   ModeFinder Find(Context);
   for (Decl *D : Context.getTranslationUnitDecl()->decls())
     if (!Context.getSourceManager().isInSystemHeader(D->getLocation()))
@@ -168,7 +170,7 @@ bool NamedConstants::keepModes() {
       Values.push_back(0);
     if (!Find.Varying.count(Name) &&
         llvm::count(Values, Values[0]) < ptrdiff_t(Values.size())) {
-      OfModes.insert(Values.begin(), Values.end());
+      ModeValues.insert(Values.begin(), Values.end());
       Modes[Name] = std::move(Values);
     }
   }
@@ -203,22 +205,22 @@ std::optional<unsigned> StaticVariables::slotOf(const VarDecl &Static) const {
 const RecordLinks::Links &RecordLinks::linksOf(const Type *Record) {
   const auto [Known, IsNew] = LinksOf.try_emplace(Record);
   Links &Own = Known->second;
-  if (IsNew && (Own.Of = recordOf(Record)) && !Own.Of->isUnion())
-    for (const FieldDecl *Field : Own.Of->fields())
+  if (IsNew && (Own.Decl = recordOf(Record)) && !Own.Decl->isUnion())
+    for (const FieldDecl *Field : Own.Decl->fields())
       if (Field->getType()->isPointerType() &&
-          plain(Field->getType()->getPointeeType()) == Record)
+          canonicalType(Field->getType()->getPointeeType()) == Record)
         Own.Forward.push_back(Field->getFieldIndex());
   return Own;
 }
 
-void RecordLinks::learnBackLink(const Type *Record, unsigned One,
-                                unsigned Other) {
+void RecordLinks::recordBackLink(const Type *Record, unsigned One,
+                                 unsigned Other) {
   Links &Own = LinksOf[Record];
   // Either choice is sound, but only the right one lets a tree be folded. Guess
   // it from the member names.
   const auto LooksBack = [&](unsigned Member) {
     const std::string Name =
-        std::next(Own.Of->field_begin(), Member)->getName().lower();
+        std::next(Own.Decl->field_begin(), Member)->getName().lower();
     return Name == "p" ||
            llvm::any_of(
                llvm::ArrayRef<StringRef>(
@@ -231,68 +233,69 @@ void RecordLinks::learnBackLink(const Type *Record, unsigned One,
   Own.Forward.erase(llvm::find(Own.Forward, *Own.Back));
 }
 
-Program::Program(ASTContext &Context, Question Asked)
-    : Context(Context), Asked(Asked), Constants(Context),
+ShapeContext::ShapeContext(ASTContext &AST, ShapeOptions Opts)
+    : AST(AST), Opts(Opts), Constants(AST),
       // No processor has addresses wider than 57 bits.
-      Largest(std::min(rangeOf(plain(Context.getPointerDiffType())).Hi,
+      Largest(std::min(rangeOf(canonicalType(AST.getPointerDiffType())).Hi,
                        Int(1) << 57)) {}
 
-const Code &Program::codeOf(const FunctionDecl &Definition) {
-  std::unique_ptr<Code> &Known = Codes[&Definition];
+const FunctionInfo &ShapeContext::getInfo(const FunctionDecl &Definition) {
+  std::unique_ptr<FunctionInfo> &Known = Infos[&Definition];
   if (!Known)
-    Known = std::make_unique<Code>(Definition, Context);
+    Known = std::make_unique<FunctionInfo>(Definition, AST);
   return *Known;
 }
 
-int64_t Program::sizeOf(const Type *T) const {
+int64_t ShapeContext::sizeOf(const Type *T) const {
   if (T->isVoidType())
     return 1;
   if (T->isIncompleteType() || T->isFunctionType() || !T->isConstantSizeType())
     return 0;
-  return Context.getTypeSizeInChars(T).getQuantity();
+  return AST.getTypeSizeInChars(T).getQuantity();
 }
 
-Range Program::rangeOf(const Type *T, const ValueDecl *Name) const {
+Interval ShapeContext::rangeOf(const Type *T, const ValueDecl *Name) const {
   const auto *Field = dyn_cast_or_null<FieldDecl>(Name);
-  unsigned Width = Context.getIntWidth(QualType(T, 0));
+  unsigned Width = AST.getIntWidth(QualType(T, 0));
   if (Field && Field->isBitField())
-    Width = std::min(Width, compat::bitWidth(*Field, Context));
+    Width = std::min(Width, compat::bitWidth(*Field, AST));
   // Wider types are rejected elsewhere.
   const Int Count = Int(1) << std::min(Width, 64u);
   return T->isSignedIntegerOrEnumerationType() && Width
-             ? Range{-Count / 2, Count / 2 - 1}
-             : Range{0, Count - 1};
+             ? Interval{-Count / 2, Count / 2 - 1}
+             : Interval{0, Count - 1};
 }
 
-bool Program::isAlike(const Type *A, const Type *B) const {
+bool ShapeContext::isCompatible(const Type *A, const Type *B) const {
   if (A == B || (A->isPointerType() && B->isPointerType()))
     return true;
   if (A->isIntegerType() && B->isIntegerType())
-    return Context.getIntWidth(QualType(A, 0)) ==
-           Context.getIntWidth(QualType(B, 0));
+    return AST.getIntWidth(QualType(A, 0)) == AST.getIntWidth(QualType(B, 0));
   const ConstantArrayType *One = dyn_cast<ConstantArrayType>(A),
                           *Other = dyn_cast<ConstantArrayType>(B);
   return One && Other && sizeOf(A) == sizeOf(B) &&
-         isAlike(plain(One->getElementType()), plain(Other->getElementType()));
+         isCompatible(canonicalType(One->getElementType()),
+                      canonicalType(Other->getElementType()));
 }
 
-std::string Program::place() const {
-  const SourceManager &SM = Context.getSourceManager();
-  const PresumedLoc At = SM.getPresumedLoc(SM.getExpansionLoc(Where));
+std::string ShapeContext::describeLoc() const {
+  const SourceManager &SM = AST.getSourceManager();
+  const PresumedLoc At = SM.getPresumedLoc(SM.getExpansionLoc(CurrentLoc));
   return At.isValid() ? std::string(" (") + At.getFilename() + ":" +
                             std::to_string(At.getLine()) + ")"
                       : "";
 }
 
-void Program::doubt(const llvm::Twine &Word, const llvm::Twine &What) {
-  const auto [Known, IsNew] = Found.Open.try_emplace(Word.str());
+void ShapeContext::reportAlarm(const llvm::Twine &Check,
+                               const llvm::Twine &Message) {
+  const auto [Known, IsNew] = Result.Alarms.try_emplace(Check.str());
   if (IsNew)
-    Known->second = What.str() + place();
+    Known->second = Message.str() + describeLoc();
 }
 
-void Program::giveUp(const llvm::Twine &Why) {
-  if (Found.Stopped.empty())
-    Found.Stopped = Why.str() + place();
+void ShapeContext::giveUp(const llvm::Twine &Why) {
+  if (Result.FailureReason.empty())
+    Result.FailureReason = Why.str() + describeLoc();
 }
 
 } // namespace transver::shape

@@ -8,8 +8,8 @@
 #ifndef TRANSVER_ANALYSIS_SHAPE_DOMAIN_SHAPECONTEXT_H
 #define TRANSVER_ANALYSIS_SHAPE_DOMAIN_SHAPECONTEXT_H
 
-#include "analysis/shape/domain/FunctionInfo.h"
 #include "analysis/shape/ShapeAnalysis.h"
+#include "analysis/shape/domain/FunctionInfo.h"
 #include "analysis/shape/domain/State.h"
 #include "llvm/ADT/SetVector.h"
 #include <set>
@@ -19,7 +19,7 @@ namespace transver::shape {
 using Variables = llvm::SetVector<const clang::VarDecl *>;
 
 /// Returns the canonical, unqualified type, which is the form that nodes store.
-const clang::Type *plain(clang::QualType T);
+const clang::Type *canonicalType(clang::QualType T);
 inline bool isNumeric(const clang::Type *T) {
   return T->isIntegerType() || T->isRealFloatingType();
 }
@@ -33,7 +33,7 @@ inline bool isPlainChar(const clang::Type *T) {
 const clang::RecordDecl *recordOf(const clang::Type *T);
 
 inline bool isUnion(const Node &N) {
-  return N.K == Node::Record && N.T->isUnionType();
+  return N.K == Node::Struct && N.T->isUnionType();
 }
 
 /// The variables with static storage duration.
@@ -41,7 +41,7 @@ class StaticVariables {
 public:
   /// Those that `main` may use. A variable's index is its slot in frame 0.
   Variables All;
-  llvm::BitVector IsOfLibrary; ///< Indexed by slot.
+  llvm::BitVector IsLibrary; ///< Indexed by slot.
   std::optional<unsigned> slotOf(const clang::VarDecl &Static) const;
   /// Returns the variables that F or its transitive callees refer to.
   const Variables &namedBy(const clang::FunctionDecl &F);
@@ -62,17 +62,17 @@ public:
   /// Enables partitioning of states by *modes*: the values of variables and
   /// members that are assigned only constants, such as the state of a state
   /// machine. Returns false if the program has none.
-  bool keepModes();
+  bool enableModes();
   bool isMode(const clang::ValueDecl *Name, Int Value) const;
   /// Returns true if a temporary with this value may be assigned to a mode
   /// variable.
-  bool mayBeMode(Int Value) const { return OfModes.count(Value); }
+  bool mayBeMode(Int Value) const { return ModeValues.count(Value); }
 
 private:
   clang::ASTContext &Context;
   llvm::DenseMap<const clang::ValueDecl *, llvm::SmallVector<Int, 4>> Compared,
       Modes;
-  std::set<Int> OfModes;
+  std::set<Int> ModeValues;
 };
 
 /// Classifies the members through which structs point to their own type.
@@ -82,24 +82,24 @@ public:
   struct Links {
     llvm::SmallVector<unsigned, 2> Forward;
     std::optional<unsigned> Back; ///< Points to the predecessor or parent.
-    const clang::RecordDecl *Of = nullptr;
+    const clang::RecordDecl *Decl = nullptr;
   };
   const Links &linksOf(const clang::Type *Record);
   /// Records that two nodes point to each other through these members, so that
   /// one of the members is a back link.
-  void learnBackLink(const clang::Type *Record, unsigned One, unsigned Other);
+  void recordBackLink(const clang::Type *Record, unsigned One, unsigned Other);
 
 private:
   std::map<const clang::Type *, Links> LinksOf;
 };
 
-class Program {
+class ShapeContext {
 public:
-  Program(clang::ASTContext &Context, Question Asked);
+  ShapeContext(clang::ASTContext &AST, ShapeOptions Opts);
 
-  clang::ASTContext &Context;
-  const Question Asked;
-  const Code &codeOf(const clang::FunctionDecl &Definition);
+  clang::ASTContext &AST;
+  const ShapeOptions Opts;
+  const FunctionInfo &getInfo(const clang::FunctionDecl &Definition);
 
   StaticVariables Statics;
   NamedConstants Constants;
@@ -109,23 +109,25 @@ public:
   int64_t sizeOf(const clang::Type *T) const;
   /// Returns the range of an integer type, or of the bit-field Name if it is
   /// one.
-  Range rangeOf(const clang::Type *T,
-                const clang::ValueDecl *Name = nullptr) const;
+  Interval rangeOf(const clang::Type *T,
+                   const clang::ValueDecl *Name = nullptr) const;
   /// Returns the maximum size of an object in bytes.
-  Int largestSize() const { return Largest; }
+  Int maxObjectSize() const { return Largest; }
   /// Returns the maximum length of a list segment. For termination the limit
   /// exceeds the range of every counter, so that memory exhaustion is not
   /// mistaken for a bound on the iterations.
-  Int mostNodes() const { return Int(1) << (Asked.AsksEnd ? 76 : 57); }
+  Int maxListLength() const {
+    return Int(1) << (Opts.CheckTermination ? 76 : 57);
+  }
   /// Returns true if an object of type A may be accessed as a B.
-  bool isAlike(const clang::Type *A, const clang::Type *B) const;
+  bool isCompatible(const clang::Type *A, const clang::Type *B) const;
 
   /// The functions that were found to be recursive.
   llvm::DenseSet<const clang::FunctionDecl *> Recursive;
   /// Set when a discovery invalidates the states computed so far.
-  bool IsOutdated = false;
+  bool NeedsRestart = false;
   /// 1 or 2. Level 2 keeps more states separate and delays widening.
-  unsigned Care = 1;
+  unsigned Precision = 1;
   /// Unroll loops: do not fold, and keep states with different constants
   /// separate. This is precise for loops with few iterations and gives up on
   /// others.
@@ -133,36 +135,37 @@ public:
   size_t StepsLeft = 0; ///< A step is one operation on one state.
   void spend(size_t Steps) {
     if (Steps > StepsLeft)
-      giveUp("there are too many states");
+      giveUp("step limit exceeded");
     StepsLeft -= std::min(StepsLeft, Steps);
   }
   /// Set once an immortal string has been written to.
-  bool WritesTexts = false;
+  bool WritesImmortalStrings = false;
 
   /// Records that Check may fail at the current location. Only the first alarm
   /// of each check is kept.
-  void doubt(const llvm::Twine &Word, const llvm::Twine &What);
-  bool doubts(llvm::StringRef Word) const {
-    return Found.Open.count(Word.str());
+  void reportAlarm(const llvm::Twine &Check, const llvm::Twine &Message);
+  bool hasAlarm(llvm::StringRef Check) const {
+    return Result.Alarms.count(Check.str());
   }
-  void doubtBlock() {
-    doubt(MayLose, "a block may be lost");
-    doubt(MayKeep, "a block may be lost");
+  void reportLeak() {
+    reportAlarm(MayLose, "an allocation may be leaked");
+    reportAlarm(MayKeep, "an allocation may be leaked");
   }
   /// Abandons the analysis, because the effect of the current operation cannot
   /// be over-approximated.
   void giveUp(const llvm::Twine &Why);
-  bool isOver() const { return IsOutdated || !Found.Stopped.empty(); }
+  bool isOver() const { return NeedsRestart || !Result.FailureReason.empty(); }
   /// The location of the current operation in the innermost function that is
   /// not a library model.
-  clang::SourceLocation Where;
+  clang::SourceLocation CurrentLoc;
   /// Formats CurrentLoc for a message: ` (list.c:12)`.
-  std::string place() const;
-  Shapes Found;
+  std::string describeLoc() const;
+  ShapeResult Result;
 
 private:
   const Int Largest;
-  llvm::DenseMap<const clang::FunctionDecl *, std::unique_ptr<Code>> Codes;
+  llvm::DenseMap<const clang::FunctionDecl *, std::unique_ptr<FunctionInfo>>
+      Infos;
 };
 
 } // namespace transver::shape

@@ -7,11 +7,11 @@ using namespace clang;
 namespace transver::shape {
 namespace {
 
-enum Extent { OfLength, OfSet, OfText };
+enum Extent { ArrayLength, InitializedLength, StringLength };
 
 /// Enumerates the size relations of the struct type T in the order in which
 /// patterns store them.
-void forEachTie(
+void forEachSizeRelation(
     const Type *T,
     llvm::function_ref<void(unsigned Array, unsigned Number, Extent)> Visit) {
   const RecordDecl *const Record = recordOf(T);
@@ -20,25 +20,26 @@ void forEachTie(
   for (const FieldDecl *Array : Record->fields()) {
     const QualType Own = Array->getType();
     if (!Own->isArrayType() &&
-        !(Own->isPointerType() && plain(Own->getPointeeType()) != T))
+        !(Own->isPointerType() && canonicalType(Own->getPointeeType()) != T))
       continue;
     for (const FieldDecl *Number : Record->fields())
       if (Number->getType()->isIntegerType() &&
           !Number->getType()->isBooleanType() &&
-          !isPlainChar(plain(Number->getType())))
-        for (const Extent What : {OfLength, OfSet, OfText})
+          !isPlainChar(canonicalType(Number->getType())))
+        for (const Extent What : {ArrayLength, InitializedLength, StringLength})
           Visit(Array->getFieldIndex(), Number->getFieldIndex(), What);
   }
 }
 
 /// Keeps only small offsets, which are likely to be intended: `length <
 /// capacity`, but not `length < capacity + 1000`.
-Range rounded(Range Off, Extent What) {
+Interval rounded(Interval Off, Extent What) {
   constexpr Int Near = 2;
   if (Off.isEmpty())
-    return Range::none();
+    return Interval::empty();
   return {Off.Lo < -Near ? -Infinite : std::min(Off.Lo, Near),
-          Off.Hi > Near || What == OfSet ? Infinite : std::max(Off.Hi, -Near)};
+          Off.Hi > Near || What == InitializedLength ? Infinite
+                                                     : std::max(Off.Hi, -Near)};
 }
 
 /// Returns the array that Member is or points to, node 0 for a null pointer,
@@ -50,92 +51,106 @@ std::optional<NodeId> arrayOf(const State &S, NodeId Member) {
   if (V.isNull())
     return 0;
   const Node &To = S[V.To];
-  return V.isAt(V.To) && To.isArray() && To.Lives == Storage::Heap
+  return V.isAt(V.To) && To.isArray() && To.Lifetime == Storage::Heap
              ? std::optional(V.To)
              : std::nullopt;
 }
 
-std::optional<Linear> extentOf(const Node &Array, Extent What) {
-  if (What == OfText)
-    return Array.Has.IsText ? std::optional(Array.Has.First) : std::nullopt;
-  if (What == OfSet && Array.K == Node::Row)
+std::optional<LinearExpr> extentOf(const Node &Array, Extent What) {
+  if (What == StringLength)
+    return Array.Elements.IsString ? std::optional(Array.Elements.FirstNul)
+                                   : std::nullopt;
+  if (What == InitializedLength && Array.K == Node::Array)
     return std::nullopt;
-  return What == OfSet ? Array.Has.Set : Array.Length;
+  return What == InitializedLength ? Array.Elements.InitLength : Array.Length;
 }
 
 /// Returns the size relations implied by the intervals of the struct's members.
-std::vector<Range> plainTies(const Pattern &Record) {
-  std::vector<Range> Ties;
-  forEachTie(Record.T, [&](unsigned Array, unsigned Number, Extent What) {
-    const Pattern &Own = Record.Parts[Array], &Count = Record.Parts[Number];
-    Range Is;
-    if (Own.K == Pattern::Null)
-      Is = What == OfText ? Range::none() : Range{0, 0};
-    else if (Own.K == Pattern::Flat && (What != OfText || Own.IsText))
-      Is = What == OfText                  ? Own.First
-           : What == OfLength || Own.IsSet ? Own.Length
-                                           : Range{0, 0};
-    if (Count.K != Pattern::Number)
-      Is = {};
-    Ties.push_back(
-        Is.isEmpty() || Is == Range()
-            ? Is
-            : rounded({Is.Lo - Count.Values.Hi, Is.Hi - Count.Values.Lo},
-                      What));
-  });
-  return Ties;
+std::vector<Interval> impliedSizeRelations(const Pattern &Record) {
+  std::vector<Interval> SizeRelations;
+  forEachSizeRelation(
+      Record.T, [&](unsigned Array, unsigned Number, Extent What) {
+        const Pattern &Own = Record.Parts[Array], &Count = Record.Parts[Number];
+        Interval Bounds;
+        if (Own.K == Pattern::Null)
+          Bounds = What == StringLength ? Interval::empty() : Interval{0, 0};
+        else if (Own.K == Pattern::NumericArray &&
+                 (What != StringLength || Own.IsString))
+          Bounds = What == StringLength                       ? Own.FirstNul
+                   : What == ArrayLength || Own.IsInitialized ? Own.Length
+                                                              : Interval{0, 0};
+        if (Count.K != Pattern::Number)
+          Bounds = {};
+        SizeRelations.push_back(Bounds.isEmpty() || Bounds == Interval()
+                                    ? Bounds
+                                    : rounded({Bounds.Lo - Count.Values.Hi,
+                                               Bounds.Hi - Count.Values.Lo},
+                                              What));
+      });
+  return SizeRelations;
 }
 
 } // namespace
 
-std::vector<Range> tiesOf(const State &S, NodeId Record,
-                          llvm::ArrayRef<Pattern> Parts) {
-  std::vector<Range> Ties;
-  const Node &Own = S[Record];
-  forEachTie(Own.T, [&](unsigned Array, unsigned Number, Extent What) {
-    const std::optional<NodeId> Of = arrayOf(S, Own.Members[Array]);
-    const Value &Count = S[Own.Members[Number]].V;
-    const std::optional<Linear> Is = Of ? extentOf(S[*Of], What) : std::nullopt;
+std::vector<Interval> sizeRelationsOf(const State &S, NodeId Struct,
+                                      llvm::ArrayRef<Pattern> Parts) {
+  std::vector<Interval> SizeRelations;
+  const Node &Obj = S[Struct];
+  forEachSizeRelation(Obj.T, [&](unsigned Array, unsigned Number, Extent What) {
+    const std::optional<NodeId> Of = arrayOf(S, Obj.Members[Array]);
+    const Value &Count = S[Obj.Members[Number]].V;
+    const std::optional<LinearExpr> Result =
+        Of ? extentOf(S[*Of], What) : std::nullopt;
     // The contents of a shared array may change while the struct is folded.
-    if (Is && Count.K == Value::Number &&
-        (What == OfLength || Parts[Array].K != Pattern::Into))
-      Ties.push_back(rounded(S.known().range(*Is - Count.N), What));
+    if (Result && Count.K == Value::Number &&
+        (What == ArrayLength || Parts[Array].K != Pattern::Into))
+      SizeRelations.push_back(
+          rounded(S.numbers().bounds(*Result - Count.N), What));
     else
-      Ties.push_back(Of == 0u && What == OfText ? Range::none() : Range());
+      SizeRelations.push_back(
+          Of == 0u && What == StringLength ? Interval::empty() : Interval());
   });
-  return Ties;
+  return SizeRelations;
 }
 
-void assumeTies(Path &On, NodeId Record, llvm::ArrayRef<Range> Ties) {
-  if (Ties.empty())
+void assumeSizeRelations(Path &Exec, NodeId Struct,
+                         llvm::ArrayRef<Interval> SizeRelations) {
+  if (SizeRelations.empty())
     return;
-  const Range *Next = Ties.begin();
-  forEachTie(On.S[Record].T, [&](unsigned Array, unsigned Number, Extent What) {
-    const Range Off = *Next++;
-    const std::optional<NodeId> Of = arrayOf(On.S, On.S[Record].Members[Array]);
-    const Value Count = On.S[On.S[Record].Members[Number]].V;
-    std::optional<Linear> Is = Of ? extentOf(On.S[*Of], What) : std::nullopt;
-    if (!Is || Count.K != Value::Number || Off.isEmpty() || Off == Range())
-      return;
-    // The initialized prefix is longer than the array's own pattern shows.
-    if (What == OfSet && *Of && !On.known().isAtMost(Count.N + Off.Lo, *Is)) {
-      Is = On.between(*Is, On.S[*Of].Length);
-      On.S.edit(*Of).Has.Set = *Is;
-    }
-    On.S.learn().assume(*Is - Count.N, Off);
-  });
+  const Interval *Next = SizeRelations.begin();
+  forEachSizeRelation(
+      Exec.S[Struct].T, [&](unsigned Array, unsigned Number, Extent What) {
+        const Interval Off = *Next++;
+        const std::optional<NodeId> Of =
+            arrayOf(Exec.S, Exec.S[Struct].Members[Array]);
+        const Value Count = Exec.S[Exec.S[Struct].Members[Number]].V;
+        std::optional<LinearExpr> Result =
+            Of ? extentOf(Exec.S[*Of], What) : std::nullopt;
+        if (!Result || Count.K != Value::Number || Off.isEmpty() ||
+            Off == Interval())
+          return;
+        // The initialized prefix is longer than the array's own pattern shows.
+        if (What == InitializedLength && *Of &&
+            !Exec.numbers().isAtMost(Count.N + Off.Lo, *Result)) {
+          Result = Exec.between(*Result, Exec.S[*Of].Length);
+          Exec.S.edit(*Of).Elements.InitLength = *Result;
+        }
+        Exec.S.editNumbers().assume(*Result - Count.N, Off);
+      });
 }
 
-bool loosenTies(Pattern &Old, const Pattern &New) {
-  if (Old.K != Pattern::Record || (Old.Ties.empty() && New.Ties.empty()))
+bool joinSizeRelations(Pattern &Old, const Pattern &New) {
+  if (Old.K != Pattern::Struct ||
+      (Old.SizeRelations.empty() && New.SizeRelations.empty()))
     return false;
-  if (Old.Ties.empty())
-    Old.Ties = plainTies(Old);
-  const std::vector<Range> Other = New.Ties.empty() ? plainTies(New) : New.Ties;
+  if (Old.SizeRelations.empty())
+    Old.SizeRelations = impliedSizeRelations(Old);
+  const std::vector<Interval> Other =
+      New.SizeRelations.empty() ? impliedSizeRelations(New) : New.SizeRelations;
   bool HasChanged = false;
   for (size_t I = 0; I < Other.size(); ++I) {
-    HasChanged |= !Old.Ties[I].has(Other[I]);
-    Old.Ties[I] = Old.Ties[I].hull(Other[I]);
+    HasChanged |= !Old.SizeRelations[I].contains(Other[I]);
+    Old.SizeRelations[I] = Old.SizeRelations[I].join(Other[I]);
   }
   return HasChanged;
 }

@@ -19,14 +19,15 @@ namespace transver::shape {
 
 /// Computes Pattern::SizeRelations for the node Struct, whose members have the
 /// patterns Parts.
-std::vector<Range> tiesOf(const State &S, NodeId Record,
-                          llvm::ArrayRef<Pattern> Parts);
+std::vector<Interval> sizeRelationsOf(const State &S, NodeId Struct,
+                                      llvm::ArrayRef<Pattern> Parts);
 /// Assumes SizeRelations for Struct, which has just been materialized from a
 /// pattern.
-void assumeTies(Path &On, NodeId Record, llvm::ArrayRef<Range> Ties);
+void assumeSizeRelations(Path &Exec, NodeId Struct,
+                         llvm::ArrayRef<Interval> SizeRelations);
 /// Joins the size relations of New into Old. Must be called before the parts of
 /// Old are weakened. Returns true if Old changed.
-bool loosenTies(Pattern &Old, const Pattern &New);
+bool joinSizeRelations(Pattern &Old, const Pattern &New);
 
 } // namespace transver::shape
 

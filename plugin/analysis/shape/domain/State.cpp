@@ -5,7 +5,7 @@
 namespace transver::shape {
 
 bool Pattern::owns() const {
-  return K == Chain || (K == Owns && Lives == Storage::Heap) ||
+  return K == ListSegment || (K == Owns && Lifetime == Storage::Heap) ||
          llvm::any_of(Parts, [](const Pattern &P) { return P.owns(); });
 }
 
@@ -37,13 +37,15 @@ std::optional<Value> Frame::take(unsigned Slot) {
 }
 
 State::State()
-    : Nodes{Shared(Node())}, Frames{Shared(Frame())}, Numbers(Polyhedron()) {}
+    : Nodes{CopyOnWrite(Node())}, Frames{CopyOnWrite(Frame())},
+      Numbers(Polyhedron()) {}
 
 NodeId State::add(Node New) {
-  auto Free = llvm::find_if(Nodes, [](const Shared<Node> &N) { return !N; });
+  auto Free =
+      llvm::find_if(Nodes, [](const CopyOnWrite<Node> &N) { return !N; });
   if (Free == Nodes.end())
     Free = Nodes.emplace(Free);
-  *Free = Shared(std::move(New));
+  *Free = CopyOnWrite(std::move(New));
   return Free - Nodes.begin();
 }
 
@@ -54,7 +56,7 @@ NodeId State::rootOf(NodeId N) const {
 }
 
 Value State::resolved(Value V) const {
-  while (V.K == Value::Pointer && Nodes[V.To]->K == Node::Alias) {
+  while (V.K == Value::Pointer && Nodes[V.To]->K == Node::Forwarding) {
     const Node &Alias = *Nodes[V.To];
     // Only a replaced list segment has a type and uses Back. Other forwarding
     // nodes preserve the offset.
@@ -73,12 +75,12 @@ void State::forEachPart(NodeId N,
   Visit(N);
   for (NodeId Member : Nodes[N]->Members)
     forEachPart(Member, Visit);
-  for (const Run &R : Nodes[N]->Runs)
+  for (const ArraySegment &R : Nodes[N]->Segments)
     if (R.Single)
       forEachPart(R.Single, Visit);
 }
 
-std::vector<NodeId> State::inOrder() const {
+std::vector<NodeId> State::reachableNodes() const {
   std::vector<NodeId> All;
   llvm::BitVector IsSeen(Nodes.size());
   const auto Reach = [&](NodeId N) {
@@ -96,22 +98,22 @@ std::vector<NodeId> State::inOrder() const {
     for (const auto &Slot : F->Slots)
       Follow(Slot.second);
   for (size_t I = 0; I < All.size(); ++I) {
-    const Node &Own = *Nodes[All[I]];
-    forEachValue(Own, Follow);
-    forEachInto(Own, [&](const Pattern &P) { Reach(P.To); });
+    const Node &Obj = *Nodes[All[I]];
+    forEachValue(Obj, Follow);
+    forEachInto(Obj, [&](const Pattern &P) { Reach(P.To); });
   }
   return All;
 }
 
-void State::changeTerms(llvm::function_ref<bool(const Linear &)> Concerns,
-                        llvm::function_ref<void(Linear &)> Change) {
+void State::updateExprs(llvm::function_ref<bool(const LinearExpr &)> Concerns,
+                        llvm::function_ref<void(LinearExpr &)> Change) {
   for (NodeId N = 1; N < end(); ++N) {
     bool IsConcerned = false;
     if (has(N))
-      forEachTerm((*this)[N],
-                  [&](const Linear &L) { IsConcerned |= Concerns(L); });
+      forEachExpr((*this)[N],
+                  [&](const LinearExpr &L) { IsConcerned |= Concerns(L); });
     if (IsConcerned)
-      forEachTerm(edit(N), Change);
+      forEachExpr(edit(N), Change);
   }
   for (size_t I = 0; I < depth(); ++I)
     if (llvm::any_of(frame(I).Slots,

@@ -26,14 +26,14 @@
 #ifndef TRANSVER_ANALYSIS_SHAPE_DOMAIN_STATE_H
 #define TRANSVER_ANALYSIS_SHAPE_DOMAIN_STATE_H
 
-#include "cfa/CFA.h"
 #include "analysis/numeric/Polyhedron.h"
 #include "analysis/shape/domain/CopyOnWrite.h"
+#include "cfa/CFA.h"
 
 namespace transver::shape {
 
 using namespace linear;
-class Code;
+class FunctionInfo;
 
 /// The index of a node in its state. Node 0 is always Invalid.
 using NodeId = unsigned;
@@ -41,10 +41,10 @@ using NodeId = unsigned;
 /// An abstract scalar value.
 struct Value {
   enum Kind : uint8_t {
-    Unset,  ///< Uninitialized.
+    Uninit, ///< Uninitialized.
     /// Initialized but untracked: a floating-point number, or a pointer that
     /// cannot be dereferenced.
-    Any,
+    Unknown,
     Number, ///< The integer N. The null pointer is 0.
     /// If To is an array, points to element N. If it is a list segment, points
     /// to its first or last node (N is AtFirst or AtLast). Otherwise points N
@@ -52,15 +52,17 @@ struct Value {
     Pointer,
     Function
   };
-  Kind K = Unset;
+  Kind K = Uninit;
   NodeId To = 0;
   const clang::FunctionDecl *F = nullptr;
-  Linear N;
+  LinearExpr N;
 
-  static Value any() { return {Any, 0, nullptr, 0}; }
-  static Value number(Linear N) { return {Number, 0, nullptr, std::move(N)}; }
+  static Value any() { return {Unknown, 0, nullptr, 0}; }
+  static Value number(LinearExpr N) {
+    return {Number, 0, nullptr, std::move(N)};
+  }
   static Value null() { return number(0); }
-  static Value pointer(NodeId To, Linear At = 0) {
+  static Value pointer(NodeId To, LinearExpr At = 0) {
     return {Pointer, To, nullptr, std::move(At)};
   }
   bool isNull() const { return K == Number && N == 0; }
@@ -86,7 +88,7 @@ enum class Storage : uint8_t {
   /// a literal or an argument of main. Several nodes may denote the same
   /// string. Also used for `errno`, which yields an arbitrary value at each
   /// read.
-  Forever
+  Immortal
 };
 
 /// A predicate that holds for every element of an array segment, or for every
@@ -95,45 +97,46 @@ struct Pattern {
   enum Kind : uint8_t {
     // Scalars. Except for Link, the pointer kinds after Null also admit null if
     // MayBeNull is set.
-    Unset,
-    Any,
-    Number,   ///< An integer within Values.
-    Null,     ///< The null pointer.
-    Owns,     ///< The only pointer to a block like Parts[0].
+    Uninit,
+    Unknown,
+    Number, ///< An integer within Values.
+    Null,   ///< The null pointer.
+    Owns,   ///< The only pointer to a block like Parts[0].
     /// The only pointer to a null-terminated list or tree of nodes like
     /// Parts[0].
-    Chain,
-    Text,     ///< A pointer to an immortal string like Parts[0].
+    ListSegment,
+    String, ///< A pointer to an immortal string like Parts[0].
     /// A pointer into the node To, at an offset within Values and at most
     /// Bound.
     Into,
     Function, ///< A pointer to one of Functions.
     Link,     ///< A link between the nodes of a list segment.
     // Aggregates.
-    Record, ///< A struct or union with members like Parts.
-    Flat,   ///< See Node::NumericArray.
-    Row     ///< An array of elements like Parts[0].
+    Struct,       ///< A struct or union with members like Parts.
+    NumericArray, ///< See Node::NumericArray.
+    Array         ///< An array of elements like Parts[0].
   };
-  Kind K = Unset;
+  Kind K = Uninit;
   bool MayBeNull = false, IsReadOnly = false;
   /// For a NumericArray: whether it is fully initialized, whether it has a null
   /// terminator, and whether the characters before the terminator are
   /// initialized.
-  bool IsSet = false, IsText = false, IsTextSet = false;
-  Storage Lives = Storage::Heap;  ///< Of the owned block.
-  const clang::Type *T = nullptr; ///< See Node::T.
+  bool IsInitialized = false, IsString = false, IsStringInitialized = false;
+  Storage Lifetime = Storage::Heap; ///< Of the owned block.
+  const clang::Type *T = nullptr;   ///< See Node::T.
   NodeId To = 0;
-  Range Values = Range::none();
+  Interval Values = Interval::empty();
   /// For an array: bounds of Node::Length and of the positions in Contents.
-  Range Length = Range::none(), First = Range::none(), Far = Range::none();
+  Interval Length = Interval::empty(), FirstNul = Interval::empty(),
+           KnownNul = Interval::empty();
   /// For an array, the length if all summarized arrays have the same. For Into,
   /// an upper bound of the offset.
-  std::optional<Linear> Bound;
+  std::optional<LinearExpr> Bound;
   std::vector<const clang::FunctionDecl *> Functions;
   std::vector<Pattern> Parts;
   /// For a struct, see SizeRelations.h. If empty, only the relations implied by
   /// Parts hold.
-  std::vector<Range> Ties;
+  std::vector<Interval> SizeRelations;
 
   /// Returns true if the pattern owns heap blocks, which leak if it is
   /// discarded.
@@ -142,8 +145,8 @@ struct Pattern {
 
 /// The elements of an array from the end of the previous segment up to End,
 /// exclusive.
-struct Run {
-  Linear End;
+struct ArraySegment {
+  LinearExpr End;
   NodeId Single = 0; ///< If not 0, the node of the segment's only element.
   Pattern Each;      ///< Describes the elements if Single is 0.
 };
@@ -151,39 +154,39 @@ struct Run {
 /// Abstracts the elements of an array of numbers. Positions are element
 /// indices.
 struct Contents {
-  Linear Set;                   ///< The length of the initialized prefix.
-  Range Values = Range::none(); ///< Bounds the values in that prefix.
+  LinearExpr InitLength; ///< The length of the initialized prefix.
+  Interval Values = Interval::empty(); ///< Bounds the values in that prefix.
   /// If set, this character array has its first null character at FirstNul, and
   /// one at KnownNul >= FirstNul.
-  bool IsText = false;
-  Linear First, Far;
+  bool IsString = false;
+  LinearExpr FirstNul, KnownNul;
   /// The literal that the array is, if any.
   const clang::StringLiteral *Literal = nullptr;
   /// Short-lived facts. LastScan is a position and the first null character at
   /// or after it. LastAccess is a position and the value stored there.
-  std::optional<std::pair<Linear, Linear>> Measured, Seen;
+  std::optional<std::pair<LinearExpr, LinearExpr>> LastScan, LastAccess;
 };
 
 /// An object or subobject in memory, or a list segment.
 struct Node {
   enum Kind : uint8_t {
-    Gone,   ///< Freed or out of scope.
-    Cell,   ///< A number or a pointer, with the value V.
-    Record, ///< A struct or union; uses Members.
-    Flat,   ///< An array of numbers; uses Length, Elements.
-    Row,    ///< Any other array; uses Length, Segments.
-    Blob,   ///< Length bytes that have no type yet. V is 0 if they are zeroed.
+    Invalid,      ///< Freed or out of scope.
+    Cell,         ///< A number or a pointer, with the value V.
+    Struct,       ///< A struct or union; uses Members.
+    NumericArray, ///< An array of numbers; uses Length, Elements.
+    Array,        ///< Any other array; uses Length, Segments.
+    Untyped, ///< Length bytes that have no type yet. V is 0 if they are zeroed.
     /// A possibly empty list or tree of Length structs like Segments[0].Each.
     /// One outgoing link has the value V; all others are null. If the structs
     /// have back links, that of the first node has the value Back.
-    Chain,
+    ListSegment,
     /// A replaced node. Pointers to it denote V; those to the last node of a
     /// replaced list segment denote Back.
-    Alias
+    Forwarding
   };
-  Kind K = Gone;
+  Kind K = Invalid;
   /// Meaningful only for a node without a parent.
-  Storage Lives = Storage::Variable;
+  Storage Lifetime = Storage::Variable;
   bool IsReadOnly = false;
   /// An Untyped node with this flag becomes an array even if it holds only one
   /// element.
@@ -193,22 +196,25 @@ struct Node {
   const clang::Type *T = nullptr;
   const clang::ValueDecl *Name = nullptr; ///< The variable or member, if any.
   Value V, Back;
-  Linear Length;
+  LinearExpr Length;
   /// For an array: two factors whose product is its length.
-  std::optional<std::pair<Linear, Linear>> Sides;
-  Contents Has;
+  std::optional<std::pair<LinearExpr, LinearExpr>> Dimensions;
+  Contents Elements;
   llvm::SmallVector<NodeId, 4> Members;
-  std::vector<Run> Runs;
+  std::vector<ArraySegment> Segments;
 
-  bool isArray() const { return K == Flat || K == Row; }
-  Linear beginOf(size_t Run) const { return Run ? Runs[Run - 1].End : 0; }
+  bool isArray() const { return K == NumericArray || K == Array; }
+  LinearExpr beginOf(size_t Index) const {
+    return Index ? Segments[Index - 1].End : 0;
+  }
 };
 
 /// A stack frame. Its slots, which FunctionInfo numbers, hold pointers to the
 /// variables and the values of subexpressions that await their use.
 struct Frame {
-  const Code *Of = nullptr; ///< Null if the frame belongs to no function.
-  LocationId At = 0;        ///< The location at which execution continues.
+  const FunctionInfo *Func =
+      nullptr;       ///< Null if the frame belongs to no function.
+  LocationId At = 0; ///< The location at which execution continues.
   /// Sorted by slot number.
   llvm::SmallVector<std::pair<unsigned, Value>, 0> Slots;
 
@@ -221,12 +227,12 @@ struct Frame {
 /// Slot numbers of the ghost frame of a local heap (LocalHeap.h): first the
 /// cutpoints that the callers definitely hold, then those that they may hold,
 /// then the entry values of symbols.
-constexpr unsigned FirstUnsure = 1 << 9, FirstSymbol = 1 << 10;
+constexpr unsigned FirstMayHold = 1 << 9, FirstSymbol = 1 << 10;
 
 /// The memoized result of a nonlinear operation.
-struct Computed {
+struct NonlinearResult {
   clang::BinaryOperatorKind Op;
-  Linear A, B, Is;
+  LinearExpr A, B, Result;
 };
 
 /// A symbolic heap with its call stack and numeric constraints. Copying is
@@ -241,7 +247,7 @@ public:
   Node &edit(NodeId N) { return Nodes[N].edit(); }
   NodeId add(Node New);
   /// Reuses the id N of a removed node.
-  void put(NodeId N, Node New) { Nodes[N] = Shared<Node>(std::move(New)); }
+  void put(NodeId N, Node New) { Nodes[N] = CopyOnWrite<Node>(std::move(New)); }
   /// N must no longer be referenced.
   void remove(NodeId N) { Nodes[N] = {}; }
   bool has(NodeId N) const { return N < Nodes.size() && Nodes[N]; }
@@ -251,11 +257,11 @@ public:
   /// Returns V with forwarding nodes resolved.
   Value resolved(Value V) const;
 
-  const Polyhedron &known() const { return *Numbers; }
-  Polyhedron &learn() { return Numbers.edit(); }
+  const Polyhedron &numbers() const { return *Numbers; }
+  Polyhedron &editNumbers() { return Numbers.edit(); }
 
   /// The latest nonlinear results, or null. Cleared by simplify().
-  Shared<std::vector<Computed>> Recent;
+  CopyOnWrite<std::vector<NonlinearResult>> Recent;
 
   /// Returns the number of frames. Frame 0 holds the variables with static
   /// storage duration.
@@ -264,45 +270,46 @@ public:
   Frame &editFrame(size_t I) { return Frames[I].edit(); }
   const Frame &top() const { return *Frames.back(); }
   Frame &editTop() { return Frames.back().edit(); }
-  void push(Frame New) { Frames.push_back(Shared<Frame>(std::move(New))); }
+  void push(Frame New) { Frames.push_back(CopyOnWrite<Frame>(std::move(New))); }
   void pop() { Frames.pop_back(); }
 
   /// Visits N and its subobjects in preorder.
   void forEachPart(NodeId N, llvm::function_ref<void(NodeId)> Visit) const;
   /// Returns the nodes reachable from the frames in a canonical order: states
   /// of the same shape list corresponding nodes at the same positions.
-  std::vector<NodeId> inOrder() const;
+  std::vector<NodeId> reachableNodes() const;
   /// Applies Change to all expressions of each node or frame that has an
   /// expression satisfying Concerns.
-  void changeTerms(llvm::function_ref<bool(const Linear &)> Concerns,
-                   llvm::function_ref<void(Linear &)> Change);
+  void updateExprs(llvm::function_ref<bool(const LinearExpr &)> Concerns,
+                   llvm::function_ref<void(LinearExpr &)> Change);
 
 private:
-  std::vector<Shared<Node>> Nodes;
-  llvm::SmallVector<Shared<Frame>, 6> Frames;
-  Shared<Polyhedron> Numbers;
+  std::vector<CopyOnWrite<Node>> Nodes;
+  llvm::SmallVector<CopyOnWrite<Frame>, 6> Frames;
+  CopyOnWrite<Polyhedron> Numbers;
 };
 
 /// Visits a pattern and its nested patterns, preserving constness.
 template <typename P, typename Visitor>
-void forEachPattern(P &Of, Visitor Visit) {
-  Visit(Of);
-  for (auto &Part : Of.Parts)
+void forEachPattern(P &Obj, Visitor Visit) {
+  Visit(Obj);
+  for (auto &Part : Obj.Parts)
     forEachPattern(Part, Visit);
 }
 
 /// Visits the values of a node, excluding those of its subobjects.
 template <typename N, typename Visitor>
-void forEachValue(N &Of, Visitor Visit) {
-  if (Of.K == Node::Cell || Of.K == Node::Chain)
-    Visit(Of.V);
-  if (Of.K == Node::Chain)
-    Visit(Of.Back);
+void forEachValue(N &Obj, Visitor Visit) {
+  if (Obj.K == Node::Cell || Obj.K == Node::ListSegment)
+    Visit(Obj.V);
+  if (Obj.K == Node::ListSegment)
+    Visit(Obj.Back);
 }
 
 /// Visits the patterns of a node that point into other nodes.
-template <typename N, typename Visitor> void forEachInto(N &Of, Visitor Visit) {
-  for (auto &R : Of.Runs)
+template <typename N, typename Visitor>
+void forEachInto(N &Obj, Visitor Visit) {
+  for (auto &R : Obj.Segments)
     if (!R.Single)
       forEachPattern(R.Each, [&](auto &P) {
         if (P.K == Pattern::Into)
@@ -312,25 +319,26 @@ template <typename N, typename Visitor> void forEachInto(N &Of, Visitor Visit) {
 
 /// Visits the linear expressions of a node, excluding those of its subobjects.
 /// The order depends only on the node's shape.
-template <typename N, typename Visitor> void forEachTerm(N &Of, Visitor Visit) {
-  forEachValue(Of, [&](auto &V) { Visit(V.N); });
-  if (Of.K != Node::Cell && Of.K != Node::Record)
-    Visit(Of.Length);
-  if (Of.Sides) {
-    Visit(Of.Sides->first);
-    Visit(Of.Sides->second);
+template <typename N, typename Visitor>
+void forEachExpr(N &Obj, Visitor Visit) {
+  forEachValue(Obj, [&](auto &V) { Visit(V.N); });
+  if (Obj.K != Node::Cell && Obj.K != Node::Struct)
+    Visit(Obj.Length);
+  if (Obj.Dimensions) {
+    Visit(Obj.Dimensions->first);
+    Visit(Obj.Dimensions->second);
   }
-  if (Of.K == Node::Flat)
-    Visit(Of.Has.Set);
-  if (Of.Has.IsText) {
-    Visit(Of.Has.First);
-    Visit(Of.Has.Far);
+  if (Obj.K == Node::NumericArray)
+    Visit(Obj.Elements.InitLength);
+  if (Obj.Elements.IsString) {
+    Visit(Obj.Elements.FirstNul);
+    Visit(Obj.Elements.KnownNul);
   }
-  if (Of.Has.Measured) {
-    Visit(Of.Has.Measured->first);
-    Visit(Of.Has.Measured->second);
+  if (Obj.Elements.LastScan) {
+    Visit(Obj.Elements.LastScan->first);
+    Visit(Obj.Elements.LastScan->second);
   }
-  for (auto &R : Of.Runs) {
+  for (auto &R : Obj.Segments) {
     Visit(R.End);
     if (!R.Single)
       forEachPattern(R.Each, [&](auto &P) {

@@ -16,27 +16,28 @@ namespace transver::shape {
 
 /// Returns an arbitrary value of the scalar type T, or of the bit-field Name if
 /// it is one.
-Value anyOf(Path &On, const clang::Type *T,
+Value anyOf(Path &Exec, const clang::Type *T,
             const clang::ValueDecl *Name = nullptr);
 
 /// Converts N to the integer type whose range is Into, with wraparound.
-Linear wrap(Path &On, const Linear &N, Range Into);
+LinearExpr wrap(Path &Exec, const LinearExpr &N, Interval Into);
 
 /// Returns the mathematical product, without wraparound.
-Linear product(Path &On, const Linear &A, const Linear &B);
+LinearExpr product(Path &Exec, const LinearExpr &A, const LinearExpr &B);
 
 /// Returns the factors of N if N is the result of a recent multiplication.
-std::optional<std::pair<Linear, Linear>> factorsOf(const Path &On,
-                                                   const Linear &N);
+std::optional<std::pair<LinearExpr, LinearExpr>> factorsOf(const Path &Exec,
+                                                           const LinearExpr &N);
 
 /// Evaluates an arithmetic, shift or bitwise operator in the type T.
-Linear compute(Path &On, clang::BinaryOperatorKind Op, const Linear &A,
-               const Linear &B, const clang::Type *T);
+LinearExpr compute(Path &Exec, clang::BinaryOperatorKind Op,
+                   const LinearExpr &A, const LinearExpr &B,
+                   const clang::Type *T);
 
 /// Returns the outcome of `Difference Op 0` on this path, splitting it if
 /// necessary.
-bool decideComparison(Path &On, clang::BinaryOperatorKind Op,
-                      const Linear &Difference);
+bool decideComparison(Path &Exec, clang::BinaryOperatorKind Op,
+                      const LinearExpr &Difference);
 
 } // namespace transver::shape
 

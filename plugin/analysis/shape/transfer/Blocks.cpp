@@ -6,34 +6,35 @@
 //
 //===----------------------------------------------------------------------===//
 
-#include "analysis/shape/transfer/Arithmetic.h"
 #include "analysis/shape/abstraction/Fold.h"
-#include "analysis/shape/transfer/Memory.h"
 #include "analysis/shape/domain/Patterns.h"
+#include "analysis/shape/transfer/Arithmetic.h"
+#include "analysis/shape/transfer/Memory.h"
 
 using namespace clang;
 
 namespace transver::shape {
 
-static bool fails(Path &On, const Linear &Bytes) {
-  return !On.decideAtMost(Bytes, On.P.largestSize()) ||
-         (On.P.Asked.AllocationsFail && On.choose(2));
+static bool allocationFails(Path &Exec, const LinearExpr &Bytes) {
+  return !Exec.decideAtMost(Bytes, Exec.Ctx.maxObjectSize()) ||
+         (Exec.Ctx.Opts.AllocationsFail && Exec.choose(2));
 }
 
-Value allocate(Path &On, const Linear &Bytes, Storage Lives, bool IsZero) {
-  if (Lives == Storage::Heap && fails(On, Bytes))
+Value allocate(Path &Exec, const LinearExpr &Bytes, Storage Lifetime,
+               bool IsZero) {
+  if (Lifetime == Storage::Heap && allocationFails(Exec, Bytes))
     return Value::null();
   Node New;
-  New.K = Node::Blob;
-  New.Lives = Lives;
+  New.K = Node::Untyped;
+  New.Lifetime = Lifetime;
   New.Length = Bytes;
   if (IsZero)
     New.V = Value::null();
-  return Value::pointer(On.S.add(std::move(New)));
+  return Value::pointer(Exec.S.add(std::move(New)));
 }
 
 /// Returns the flexible array member of T, or null.
-static const FieldDecl *openEnd(const Type *T) {
+static const FieldDecl *flexibleMemberOf(const Type *T) {
   const RecordDecl *Record = recordOf(T);
   const FieldDecl *Last = nullptr;
   if (Record && !Record->isUnion())
@@ -44,337 +45,361 @@ static const FieldDecl *openEnd(const Type *T) {
 
 /// Returns the length of the flexible array member End in a block of Bytes
 /// bytes.
-static Linear lengthOfEnd(Path &On, const FieldDecl &End, const Linear &Bytes) {
-  const Int Before = On.P.Context.getFieldOffset(&End) / 8;
-  On.require(On.known().isAtMost(Before, Bytes),
-             "a block may be too small for its structure");
-  return On.quotient(
+static LinearExpr flexibleLength(Path &Exec, const FieldDecl &End,
+                                 const LinearExpr &Bytes) {
+  const Int Before = Exec.Ctx.AST.getFieldOffset(&End) / 8;
+  Exec.require(Exec.numbers().isAtMost(Before, Bytes),
+               "an allocation may be too small for its struct");
+  return Exec.quotient(
       Bytes - Before,
-      On.P.sizeOf(End.getType()->getArrayElementTypeNoTypeQual()));
+      Exec.Ctx.sizeOf(End.getType()->getArrayElementTypeNoTypeQual()));
 }
 
-Value typed(Path &On, Value Pointer, const Type *T) {
-  Pointer = On.S.resolved(std::move(Pointer));
-  const int64_t Size = On.P.sizeOf(T);
-  if (Pointer.K != Value::Pointer || On.S[Pointer.To].K != Node::Blob ||
+Value assignType(Path &Exec, Value Pointer, const Type *T) {
+  Pointer = Exec.S.resolved(std::move(Pointer));
+  const int64_t Size = Exec.Ctx.sizeOf(T);
+  if (Pointer.K != Value::Pointer || Exec.S[Pointer.To].K != Node::Untyped ||
       !Size || T->isVoidType())
     return Pointer;
-  const Node Old = On.S[Pointer.To];
+  const Node Old = Exec.S[Pointer.To];
   const bool IsZero = Old.V.isNull();
   NodeId New = 0;
-  if (const FieldDecl *End = openEnd(T)) {
-    if (!(New = makeBlank(On, T, IsZero)))
+  if (const FieldDecl *End = flexibleMemberOf(T)) {
+    if (!(New = makeBlank(Exec, T, IsZero)))
       return Pointer;
-    const NodeId Rest = makeArray(On, On.S[On.S[New].Members.back()].T,
-                                  lengthOfEnd(On, *End, Old.Length), IsZero);
-    if (On.isOver())
+    const NodeId Rest =
+        makeArray(Exec, Exec.S[Exec.S[New].Members.back()].T,
+                  flexibleLength(Exec, *End, Old.Length), IsZero);
+    if (Exec.isOver())
       return Pointer;
-    On.S.edit(Rest).Parent = New;
-    On.S.edit(Rest).Name = End;
-    kill(On, std::exchange(On.S.edit(New).Members.back(), Rest));
-  } else if (const Linear Count = On.quotient(Old.Length, Size);
+    Exec.S.edit(Rest).Parent = New;
+    Exec.S.edit(Rest).Name = End;
+    kill(Exec, std::exchange(Exec.S.edit(New).Members.back(), Rest));
+  } else if (const LinearExpr Count = Exec.quotient(Old.Length, Size);
              Count == 1 && !Old.WillGrow && !T->isCharType() &&
              !T->isArrayType()) {
-    New = makeBlank(On, T, IsZero);
+    New = makeBlank(Exec, T, IsZero);
   } else {
-    New = makeArray(On, T, Count, IsZero);
+    New = makeArray(Exec, T, Count, IsZero);
     if (New)
-      On.S.edit(New).Sides = factorsOf(On, Count);
+      Exec.S.edit(New).Dimensions = factorsOf(Exec, Count);
   }
-  if (On.isOver())
+  if (Exec.isOver())
     return Pointer;
-  On.S.edit(New).Lives = Old.Lives;
-  Node &Alias = On.S.edit(Pointer.To) = Node();
-  Alias.K = Node::Alias;
+  Exec.S.edit(New).Lifetime = Old.Lifetime;
+  Node &Alias = Exec.S.edit(Pointer.To) = Node();
+  Alias.K = Node::Forwarding;
   return Alias.V = Value::pointer(New);
 }
 
 /// Returns the block with the given storage whose start Pointer points to.
 /// Otherwise gives up and returns 0.
-static NodeId blockAt(Path &On, Value Pointer, Storage Lives) {
-  Pointer = target(On, std::move(Pointer));
+static NodeId blockAt(Path &Exec, Value Pointer, Storage Lifetime) {
+  Pointer = dereference(Exec, std::move(Pointer));
   NodeId N = Pointer.To;
-  for (; On.S[N].Parent; N = On.S[N].Parent) {
-    const Node &Whole = On.S[On.S[N].Parent];
+  for (; Exec.S[N].Parent; N = Exec.S[N].Parent) {
+    const Node &Whole = Exec.S[Exec.S[N].Parent];
     if (Whole.Members.empty() || Whole.Members[0] != N)
       break;
   }
-  return On.require(!On.S[N].Parent && On.S[N].Lives == Lives &&
-                        On.known().isEqual(Pointer.N, 0),
-                    "what is released may be no such block")
+  return Exec.require(
+             !Exec.S[N].Parent && Exec.S[N].Lifetime == Lifetime &&
+                 Exec.numbers().isEqual(Pointer.N, 0),
+             "a pointer that is freed may not come from a matching allocation")
              ? N
              : 0;
 }
 
-void release(Path &On, Value Pointer, Storage Lives) {
-  Pointer = focus(On, std::move(Pointer));
-  if (!Pointer.isNull() || Lives != Storage::Heap)
-    kill(On, blockAt(On, std::move(Pointer), Lives));
+void release(Path &Exec, Value Pointer, Storage Lifetime) {
+  Pointer = focus(Exec, std::move(Pointer));
+  if (!Pointer.isNull() || Lifetime != Storage::Heap)
+    kill(Exec, blockAt(Exec, std::move(Pointer), Lifetime));
 }
 
-static void setLength(Path &On, NodeId Array, const Linear &Length) {
-  const Node Old = On.S[Array];
-  const bool Grows = On.decideAtMost(Old.Length, Length);
-  if (Old.K == Node::Row && Grows) {
-    On.S.edit(Array).Runs.push_back({Length, 0, *blank(Old.T, false, On.P)});
-  } else if (Old.K == Node::Row) {
-    const size_t Left = cut(On, Array, Length);
-    killRuns(On, Array, Left, On.S[Array].Runs.size());
-    On.S.edit(Array).Runs.resize(Left);
+static void setLength(Path &Exec, NodeId Array, const LinearExpr &Length) {
+  const Node Old = Exec.S[Array];
+  const bool Grows = Exec.decideAtMost(Old.Length, Length);
+  if (Old.K == Node::Array && Grows) {
+    Exec.S.edit(Array).Segments.push_back(
+        {Length, 0, *blankPattern(Old.T, false, Exec.Ctx)});
+  } else if (Old.K == Node::Array) {
+    const size_t Left = splitAt(Exec, Array, Length);
+    killSegments(Exec, Array, Left, Exec.S[Array].Segments.size());
+    Exec.S.edit(Array).Segments.resize(Left);
   } else if (!Grows) {
-    Contents Has = Old.Has;
-    Has.Seen = Has.Measured = std::nullopt;
-    Has.Set = On.decideAtMost(Has.Set, Length) ? Has.Set : Length;
-    if (Has.IsText && !On.known().isLess(Has.Far, Length)) {
-      Has.IsText = On.known().isLess(Has.First, Length);
-      Has.Far = Has.First;
+    Contents Elements = Old.Elements;
+    Elements.LastAccess = Elements.LastScan = std::nullopt;
+    Elements.InitLength = Exec.decideAtMost(Elements.InitLength, Length)
+                              ? Elements.InitLength
+                              : Length;
+    if (Elements.IsString &&
+        !Exec.numbers().isLess(Elements.KnownNul, Length)) {
+      Elements.IsString = Exec.numbers().isLess(Elements.FirstNul, Length);
+      Elements.KnownNul = Elements.FirstNul;
     }
-    On.S.edit(Array).Has = std::move(Has);
+    Exec.S.edit(Array).Elements = std::move(Elements);
   }
-  On.S.edit(Array).Length = Length;
-  On.S.edit(Array).Sides = factorsOf(On, Length);
+  Exec.S.edit(Array).Length = Length;
+  Exec.S.edit(Array).Dimensions = factorsOf(Exec, Length);
 }
 
-Value resize(Path &On, Value Pointer, const Linear &Bytes) {
-  Pointer = focus(On, std::move(Pointer));
+Value resize(Path &Exec, Value Pointer, const LinearExpr &Bytes) {
+  Pointer = focus(Exec, std::move(Pointer));
   if (Pointer.isNull()) {
-    Pointer = allocate(On, Bytes, Storage::Heap, false);
+    Pointer = allocate(Exec, Bytes, Storage::Heap, false);
     if (Pointer.To)
-      On.S.edit(Pointer.To).WillGrow = true;
+      Exec.S.edit(Pointer.To).WillGrow = true;
     return Pointer;
   }
-  const NodeId Old = blockAt(On, std::move(Pointer), Storage::Heap);
-  if (!Old || fails(On, Bytes))
+  const NodeId Old = blockAt(Exec, std::move(Pointer), Storage::Heap);
+  if (!Old || allocationFails(Exec, Bytes))
     return Value::null();
-  const Type *const T = On.S[Old].T;
+  const Type *const T = Exec.S[Old].T;
   // realloc(p, 0) may free the block and return null, depending on the C
   // library.
-  const bool IsFreed = On.decideAtMost(Bytes, 0) && On.choose(2);
+  const bool IsFreed = Exec.decideAtMost(Bytes, 0) && Exec.choose(2);
   if (IsFreed || !T) {
-    kill(On, Old);
-    return IsFreed ? Value::null() : allocate(On, Bytes, Storage::Heap, false);
+    kill(Exec, Old);
+    return IsFreed ? Value::null()
+                   : allocate(Exec, Bytes, Storage::Heap, false);
   }
-  NodeId New = clone(On, Old);
-  kill(On, Old);
-  if (const FieldDecl *End = On.S[New].isArray() ? nullptr : openEnd(T)) {
-    setLength(On, On.S[New].Members.back(), lengthOfEnd(On, *End, Bytes));
+  NodeId New = clone(Exec, Old);
+  kill(Exec, Old);
+  if (const FieldDecl *End =
+          Exec.S[New].isArray() ? nullptr : flexibleMemberOf(T)) {
+    setLength(Exec, Exec.S[New].Members.back(),
+              flexibleLength(Exec, *End, Bytes));
   } else {
-    if (const NodeId One = New; !On.S[One].isArray()) {
-      if (!(New = makeArray(On, T, 1, false)))
+    if (const NodeId One = New; !Exec.S[One].isArray()) {
+      if (!(New = makeArray(Exec, T, 1, false)))
         return Value::any();
-      if (On.S[New].K == Node::Row)
-        replaceRuns(On, New, 0, 1, {{1, One, {}}});
-      else if (const Value V = On.S[One].V; V.K != Value::Unset)
-        writeElement(On, New, 0, V);
+      if (Exec.S[New].K == Node::Array)
+        replaceSegments(Exec, New, 0, 1, {{1, One, {}}});
+      else if (const Value V = Exec.S[One].V; V.K != Value::Uninit)
+        writeElement(Exec, New, 0, V);
     }
-    setLength(On, New, On.quotient(Bytes, On.P.sizeOf(T)));
+    setLength(Exec, New, Exec.quotient(Bytes, Exec.Ctx.sizeOf(T)));
   }
-  On.S.edit(New).Lives = Storage::Heap;
+  Exec.S.edit(New).Lifetime = Storage::Heap;
   return Value::pointer(New);
 }
 
 namespace {
 
 /// The elements [From, To) of an array, or the whole of another node.
-struct Stretch {
-  NodeId Of = 0; ///< 0 if the range is empty or the path is over.
-  Linear From, To;
+struct ElementRange {
+  NodeId Obj = 0; ///< 0 if the range is empty or the path is over.
+  LinearExpr From, To;
   /// False if the bytes may cover only part of the last element.
   bool IsExact = true;
 };
 
-Stretch stretchAt(Path &On, Value Pointer, const Linear &Bytes) {
-  Pointer = focus(On, std::move(Pointer));
+ElementRange elementRangeAt(Path &Exec, Value Pointer,
+                            const LinearExpr &Bytes) {
+  Pointer = focus(Exec, std::move(Pointer));
   const bool IsFlat =
-      Pointer.K == Value::Pointer && On.S[Pointer.To].K == Node::Flat;
-  if (IsFlat ? On.known().isAtMost(Bytes, 0) : On.decideAtMost(Bytes, 0))
+      Pointer.K == Value::Pointer && Exec.S[Pointer.To].K == Node::NumericArray;
+  if (IsFlat ? Exec.numbers().isAtMost(Bytes, 0) : Exec.decideAtMost(Bytes, 0))
     return {};
-  Pointer =
-      target(On, typed(On, std::move(Pointer), plain(On.P.Context.CharTy)));
-  if (On.isOver())
+  Pointer = dereference(Exec, assignType(Exec, std::move(Pointer),
+                                         canonicalType(Exec.Ctx.AST.CharTy)));
+  if (Exec.isOver())
     return {};
-  const Node &Own = On.S[Pointer.To];
-  const Linear Length = Own.isArray() ? Own.Length : 1;
-  const int64_t Size = On.P.sizeOf(Own.T);
+  const Node &Obj = Exec.S[Pointer.To];
+  const LinearExpr Length = Obj.isArray() ? Obj.Length : 1;
+  const int64_t Size = Exec.Ctx.sizeOf(Obj.T);
   // A flexible array member may overlap the tail padding of its struct.
-  const FieldDecl *Open = openEnd(Own.T);
-  const RecordDecl *Record = recordOf(Own.T);
-  if (!On.require(Size && !Own.T->isVoidType() &&
-                      (!Record || !Record->hasFlexibleArrayMember() ||
-                       (Open && On.P.Context.getFieldOffset(Open) ==
-                                    8 * static_cast<uint64_t>(Size))),
-                  "the bytes of this object are not followed"))
+  const FieldDecl *Open = flexibleMemberOf(Obj.T);
+  const RecordDecl *Record = recordOf(Obj.T);
+  if (!Exec.require(Size && !Obj.T->isVoidType() &&
+                        (!Record || !Record->hasFlexibleArrayMember() ||
+                         (Open && Exec.Ctx.AST.getFieldOffset(Open) ==
+                                      8 * static_cast<uint64_t>(Size))),
+                    "unsupported: byte-wise access to an object of this type"))
     return {};
-  const Linear End = Pointer.N + On.quotient(Bytes + (Size - 1), Size);
-  if (!On.require(On.known().isAtMost(0, Pointer.N) &&
-                      On.known().isAtMost(End, Length),
-                  "there may be too little room"))
+  const LinearExpr End = Pointer.N + Exec.quotient(Bytes + (Size - 1), Size);
+  if (!Exec.require(Exec.numbers().isAtMost(0, Pointer.N) &&
+                        Exec.numbers().isAtMost(End, Length),
+                    "a buffer may be too small"))
     return {};
   return {Pointer.To, Pointer.N, End, Bytes.isMultipleOf(Size)};
 }
 
-bool isSet(const Pattern &Of) {
-  return Of.K != Pattern::Unset && (Of.K != Pattern::Flat || Of.IsSet) &&
-         (Of.K < Pattern::Record || llvm::all_of(Of.Parts, isSet));
+bool isInitialized(const Pattern &Of) {
+  return Of.K != Pattern::Uninit &&
+         (Of.K != Pattern::NumericArray || Of.IsInitialized) &&
+         (Of.K < Pattern::Struct || llvm::all_of(Of.Parts, isInitialized));
 }
 
 /// Returns true if the whole range is initialized.
-bool isSet(const Path &On, const Stretch &Some) {
-  const Node &Own = On.S[Some.Of];
-  if (Own.K == Node::Flat)
-    return On.known().isAtMost(Some.To, Own.Has.Set) ||
-           (Own.Has.IsText && On.known().isAtMost(Some.To - 1, Own.Has.Set) &&
-            (On.known().isEqual(Some.To - 1, Own.Has.First) ||
-             On.known().isEqual(Some.To - 1, Own.Has.Far)));
+bool isInitialized(const Path &Exec, const ElementRange &Span) {
+  const Node &Obj = Exec.S[Span.Obj];
+  if (Obj.K == Node::NumericArray)
+    return Exec.numbers().isAtMost(Span.To, Obj.Elements.InitLength) ||
+           (Obj.Elements.IsString &&
+            Exec.numbers().isAtMost(Span.To - 1, Obj.Elements.InitLength) &&
+            (Exec.numbers().isEqual(Span.To - 1, Obj.Elements.FirstNul) ||
+             Exec.numbers().isEqual(Span.To - 1, Obj.Elements.KnownNul)));
   const auto IsWhole = [&](NodeId N) {
-    return isSet(On, {N, 0, On.S[N].Length});
+    return isInitialized(Exec, {N, 0, Exec.S[N].Length});
   };
-  for (size_t I = 0; I < Own.Runs.size(); ++I)
-    if (const Run &R = Own.Runs[I];
-        !On.known().isAtMost(R.End, Some.From) &&
-        !On.known().isAtMost(Some.To, Own.beginOf(I)) &&
-        !(R.Single ? IsWhole(R.Single) : isSet(R.Each)))
+  for (size_t I = 0; I < Obj.Segments.size(); ++I)
+    if (const ArraySegment &R = Obj.Segments[I];
+        !Exec.numbers().isAtMost(R.End, Span.From) &&
+        !Exec.numbers().isAtMost(Span.To, Obj.beginOf(I)) &&
+        !(R.Single ? IsWhole(R.Single) : isInitialized(R.Each)))
       return false;
-  return (Own.K != Node::Cell || Own.V.K != Value::Unset) &&
-         llvm::all_of(Own.Members, IsWhole);
+  return (Obj.K != Node::Cell || Obj.V.K != Value::Uninit) &&
+         llvm::all_of(Obj.Members, IsWhole);
 }
 
 /// Returns the pattern of an object of type T whose bytes have been set to
 /// What.
-Pattern filled(const Type *T, Written What, const Program &P) {
-  Pattern Like = *blank(T, What.IsSure, P);
-  if (What.IsSure && !(What.Values == Range{0, 0}))
+Pattern filled(const Type *T, Written What, const ShapeContext &Ctx) {
+  Pattern Like = *blankPattern(T, What.IsSure, Ctx);
+  if (What.IsSure && !(What.Values == Interval{0, 0}))
     forEachPattern(Like, [&](Pattern &Part) {
       if (Part.K == Pattern::Null)
-        Part.K = Pattern::Any;
-      if (Part.K == Pattern::Number || Part.K == Pattern::Flat)
+        Part.K = Pattern::Unknown;
+      if (Part.K == Pattern::Number || Part.K == Pattern::NumericArray)
         Part.Values = {};
-      Part.IsText = Part.IsTextSet = false;
+      Part.IsString = Part.IsStringInitialized = false;
     });
   return Like;
 }
 
 /// Sets the bytes of a range to What. If HasValue is false, the elements become
 /// uninitialized.
-void fill(Path &On, const Stretch &Some, Written What, bool HasValue = true) {
-  const Node &Own = On.S[Some.Of];
-  const Type *const T = Own.T;
+void fill(Path &Exec, const ElementRange &Span, Written What,
+          bool HasValue = true) {
+  const Node &Obj = Exec.S[Span.Obj];
+  const Type *const T = Obj.T;
   // A partly written last element keeps some of its old bytes.
-  What.IsSure &= Some.IsExact && HasValue;
-  if (Own.K == Node::Row)
-    return replaceRuns(On, Some.Of, Some.From, Some.To,
-                       {{0, 0, filled(T, What, On.P)}});
-  if (Own.K != Node::Flat)
-    return assign(On, Some.Of, make(On, filled(T, What, On.P)));
+  What.IsSure &= Span.IsExact && HasValue;
+  if (Obj.K == Node::Array)
+    return replaceSegments(Exec, Span.Obj, Span.From, Span.To,
+                           {{0, 0, filled(T, What, Exec.Ctx)}});
+  if (Obj.K != Node::NumericArray)
+    return assign(Exec, Span.Obj, materialize(Exec, filled(T, What, Exec.Ctx)));
   const bool IsSame =
-      What.Values == Range{0, 0} ||
-      (What.Values == Range{-1, -1} && T->isSignedIntegerType());
-  if (!IsSame || !Some.IsExact)
+      What.Values == Interval{0, 0} ||
+      (What.Values == Interval{-1, -1} && T->isSignedIntegerType());
+  if (!IsSame || !Span.IsExact)
     What.Values = {};
-  writeElements(On, Some.Of, Some.From, Some.To, What);
-  if (!HasValue && !On.isOver()) {
-    const Linear Set = On.lesser(On.S[Some.Of].Has.Set, Some.From);
-    On.S.edit(Some.Of).Has.Set = Set;
+  writeElements(Exec, Span.Obj, Span.From, Span.To, What);
+  if (!HasValue && !Exec.isOver()) {
+    const LinearExpr Set =
+        Exec.lowerBoundOf(Exec.S[Span.Obj].Elements.InitLength, Span.From);
+    Exec.S.edit(Span.Obj).Elements.InitLength = Set;
   }
 }
 
-void copyElements(Path &On, const Stretch &To, const Stretch &From) {
-  const Contents Has = On.S[From.Of].Has;
-  const Polyhedron Known = On.known();
-  const bool IsSame = On.S[To.Of].T == On.S[From.Of].T,
-             KeepsZeros = Has.IsText && On.S[To.Of].T->isCharType(),
-             IsAtFirst = KeepsZeros && Known.isAtMost(From.From, Has.First);
+void copyElements(Path &Exec, const ElementRange &To,
+                  const ElementRange &From) {
+  const Contents Elements = Exec.S[From.Obj].Elements;
+  const Polyhedron Known = Exec.numbers();
+  const bool IsSame = Exec.S[To.Obj].T == Exec.S[From.Obj].T,
+             KeepsZeros = Elements.IsString && Exec.S[To.Obj].T->isCharType(),
+             IsAtFirst =
+                 KeepsZeros && Known.isAtMost(From.From, Elements.FirstNul);
   // The destination index of a copied null character, and whether it is the
   // first one.
-  std::optional<Linear> Zero;
+  std::optional<LinearExpr> Zero;
   bool IsFirst = false;
-  const auto Brings = [&](const Linear &At, bool Begins) {
+  const auto NoteNul = [&](const LinearExpr &At, bool Begins) {
     if (!Zero && Known.isAtMost(From.From, At) && Known.isLess(At, From.To)) {
       Zero = At - From.From + To.From;
       IsFirst = Begins;
     }
   };
   if (KeepsZeros) {
-    Brings(Has.First, true);
-    if (Has.Measured)
-      Brings(Has.Measured->second,
-             Known.isAtMost(Has.Measured->first, From.From));
-    Brings(Has.Far, false);
+    NoteNul(Elements.FirstNul, true);
+    if (Elements.LastScan)
+      NoteNul(Elements.LastScan->second,
+              Known.isAtMost(Elements.LastScan->first, From.From));
+    NoteNul(Elements.KnownNul, false);
   }
-  const bool IsAll = isSet(On, From);
+  const bool IsAll = isInitialized(Exec, From);
   // A string may be initialized even though the rest of its array is not.
   const bool IsUpToZero =
-      Zero && Known.isAtMost(*Zero - To.From + From.From, Has.Set);
+      Zero && Known.isAtMost(*Zero - To.From + From.From, Elements.InitLength);
   if (IsAll)
-    writeElements(
-        On, To.Of, To.From, To.To,
-        {IsSame && Known.isAtMost(From.To, Has.Set) ? Has.Values : Range(),
-         IsAtFirst && Known.isAtMost(From.To, Has.First)});
+    writeElements(Exec, To.Obj, To.From, To.To,
+                  {IsSame && Known.isAtMost(From.To, Elements.InitLength)
+                       ? Elements.Values
+                       : Interval(),
+                   IsAtFirst && Known.isAtMost(From.To, Elements.FirstNul)});
   else
-    fill(On, To, {}, /*HasValue=*/false);
+    fill(Exec, To, {}, /*HasValue=*/false);
   if (Zero && IsFirst && (IsAll || IsUpToZero))
-    writeText(On, To.Of, To.From, *Zero);
+    writeString(Exec, To.Obj, To.From, *Zero);
   else if (Zero)
-    writeElements(On, To.Of, *Zero, *Zero + 1, {{0, 0}});
+    writeElements(Exec, To.Obj, *Zero, *Zero + 1, {{0, 0}});
 }
 
 } // namespace
 
-void requireBytes(Path &On, Value Pointer, const Linear &Bytes, bool IsRead) {
-  Pointer = On.S.resolved(std::move(Pointer));
+void requireBytes(Path &Exec, Value Pointer, const LinearExpr &Bytes,
+                  bool IsRead) {
+  Pointer = Exec.S.resolved(std::move(Pointer));
   // A bounds check alone does not give the block a type.
-  if (Pointer.K == Value::Pointer && On.S[Pointer.To].K == Node::Blob &&
-      !IsRead && On.known().isAtMost(Bytes, On.S[Pointer.To].Length))
+  if (Pointer.K == Value::Pointer && Exec.S[Pointer.To].K == Node::Untyped &&
+      !IsRead && Exec.numbers().isAtMost(Bytes, Exec.S[Pointer.To].Length))
     return;
-  const Stretch Some = stretchAt(On, std::move(Pointer), Bytes);
-  const Type *const T = On.S[Some.Of].T;
-  const bool HasGaps =
-      Some.Of && !isNumeric(T) &&
-      !On.P.Context.hasUniqueObjectRepresentations(QualType(T, 0));
-  if (Some.Of && IsRead && (HasGaps || !isSet(On, Some)))
-    On.doubt(MayReadUnset, "bytes may be read that have no value");
+  const ElementRange Span = elementRangeAt(Exec, std::move(Pointer), Bytes);
+  const Type *const T = Exec.S[Span.Obj].T;
+  const bool HasPadding =
+      Span.Obj && !isNumeric(T) &&
+      !Exec.Ctx.AST.hasUniqueObjectRepresentations(QualType(T, 0));
+  if (Span.Obj && IsRead && (HasPadding || !isInitialized(Exec, Span)))
+    Exec.reportAlarm(MayReadUnset, "uninitialized bytes may be read");
 }
 
-void fillBytes(Path &On, Value Pointer, const Linear &Bytes, Written What) {
-  Pointer = On.S.resolved(std::move(Pointer));
-  if (Pointer.K == Value::Pointer && On.S[Pointer.To].K == Node::Blob &&
-      What.IsSure && What.Values == Range{0, 0} &&
-      On.known().isEqual(Bytes, On.S[Pointer.To].Length))
-    On.S.edit(Pointer.To).V = Value::null();
-  else if (const Stretch Some = stretchAt(On, std::move(Pointer), Bytes);
-           Some.Of)
-    fill(On, Some, What);
+void fillBytes(Path &Exec, Value Pointer, const LinearExpr &Bytes,
+               Written What) {
+  Pointer = Exec.S.resolved(std::move(Pointer));
+  if (Pointer.K == Value::Pointer && Exec.S[Pointer.To].K == Node::Untyped &&
+      What.IsSure && What.Values == Interval{0, 0} &&
+      Exec.numbers().isEqual(Bytes, Exec.S[Pointer.To].Length))
+    Exec.S.edit(Pointer.To).V = Value::null();
+  else if (const ElementRange Span =
+               elementRangeAt(Exec, std::move(Pointer), Bytes);
+           Span.Obj)
+    fill(Exec, Span, What);
 }
 
-void copyBytes(Path &On, Value To, Value From, const Linear &Bytes) {
+void copyBytes(Path &Exec, Value To, Value From, const LinearExpr &Bytes) {
   // Materializing the destination does not invalidate the nodes of the source.
-  const Stretch Source = stretchAt(On, std::move(From), Bytes);
-  if (!Source.Of)
+  const ElementRange Source = elementRangeAt(Exec, std::move(From), Bytes);
+  if (!Source.Obj)
     return;
-  const Type *const T = On.S[Source.Of].T;
-  const Stretch Goal = stretchAt(On, typed(On, std::move(To), T), Bytes);
-  if (!Goal.Of)
+  const Type *const T = Exec.S[Source.Obj].T;
+  const ElementRange Dest =
+      elementRangeAt(Exec, assignType(Exec, std::move(To), T), Bytes);
+  if (!Dest.Obj)
     return;
-  const Node::Kind Is = On.S[Goal.Of].K, Was = On.S[Source.Of].K;
-  if (!Goal.IsExact || !On.P.isAlike(T, On.S[Goal.Of].T))
-    return fill(On, Goal, {}, isSet(On, Source));
-  if (Is == Node::Flat && Was == Is)
-    return copyElements(On, Goal, Source);
-  if (Is == Node::Row && Was == Is && T == On.S[Goal.Of].T)
-    return replaceRuns(On, Goal.Of, Goal.From, Goal.To,
-                       copyRuns(On, Source.Of, Source.From, Source.To));
-  if (T->isArrayType() || !On.known().isEqual(Bytes, On.P.sizeOf(T)) ||
-      (!T->isRecordType() && !isSet(On, Source)))
-    return fill(On, Goal, {}, isSet(On, Source));
-  store(On, Value::pointer(Goal.Of, Goal.From), T,
-        load(On, Value::pointer(Source.Of, Source.From), T));
+  const Node::Kind Is = Exec.S[Dest.Obj].K, Was = Exec.S[Source.Obj].K;
+  if (!Dest.IsExact || !Exec.Ctx.isCompatible(T, Exec.S[Dest.Obj].T))
+    return fill(Exec, Dest, {}, isInitialized(Exec, Source));
+  if (Is == Node::NumericArray && Was == Is)
+    return copyElements(Exec, Dest, Source);
+  if (Is == Node::Array && Was == Is && T == Exec.S[Dest.Obj].T)
+    return replaceSegments(
+        Exec, Dest.Obj, Dest.From, Dest.To,
+        copySegments(Exec, Source.Obj, Source.From, Source.To));
+  if (T->isArrayType() || !Exec.numbers().isEqual(Bytes, Exec.Ctx.sizeOf(T)) ||
+      (!T->isRecordType() && !isInitialized(Exec, Source)))
+    return fill(Exec, Dest, {}, isInitialized(Exec, Source));
+  store(Exec, Value::pointer(Dest.Obj, Dest.From), T,
+        load(Exec, Value::pointer(Source.Obj, Source.From), T));
 }
 
-bool mayOverlap(Path &On, const Value &A, const Value &B) {
-  const NodeId One = focus(On, A).To, Other = focus(On, B).To;
-  const State &S = On.S;
-  if (S[One].Lives == Storage::Forever && S[Other].Lives == Storage::Forever)
-    return !S[One].Has.Literal && !S[Other].Has.Literal;
+bool mayOverlap(Path &Exec, const Value &A, const Value &B) {
+  const NodeId One = focus(Exec, A).To, Other = focus(Exec, B).To;
+  const State &S = Exec.S;
+  if (S[One].Lifetime == Storage::Immortal &&
+      S[Other].Lifetime == Storage::Immortal)
+    return !S[One].Elements.Literal && !S[Other].Elements.Literal;
   for (NodeId Left = One; Left; Left = S[Left].Parent)
     for (NodeId Right = Other; Right; Right = S[Right].Parent)
       if (Left == Right)
@@ -382,27 +407,30 @@ bool mayOverlap(Path &On, const Value &A, const Value &B) {
   return false;
 }
 
-void permute(Path &On, Value Pointer, const Linear &Count, const Linear &Size) {
-  const Stretch Some =
-      stretchAt(On, std::move(Pointer), product(On, Count, Size));
-  if (!Some.Of ||
-      !On.require(Some.IsExact && Size == On.P.sizeOf(On.S[Some.Of].T),
-                  "parts of elements change places"))
+void permute(Path &Exec, Value Pointer, const LinearExpr &Count,
+             const LinearExpr &Size) {
+  const ElementRange Span =
+      elementRangeAt(Exec, std::move(Pointer), product(Exec, Count, Size));
+  if (!Span.Obj ||
+      !Exec.require(Span.IsExact && Size == Exec.Ctx.sizeOf(Exec.S[Span.Obj].T),
+                    "unsupported: sorting with an element size that differs "
+                    "from the array's"))
     return;
-  const Node &Own = On.S[Some.Of];
-  if (Own.K == Node::Flat) {
-    if (!isSet(On, Some))
-      return fill(On, Some, {}, /*HasValue=*/false);
-    return writeElements(On, Some.Of, Some.From, Some.To, {Own.Has.Values});
+  const Node &Obj = Exec.S[Span.Obj];
+  if (Obj.K == Node::NumericArray) {
+    if (!isInitialized(Exec, Span))
+      return fill(Exec, Span, {}, /*HasValue=*/false);
+    return writeElements(Exec, Span.Obj, Span.From, Span.To,
+                         {Obj.Elements.Values});
   }
-  change(On, Some.Of);
-  if (On.S[Some.Of].K != Node::Row)
+  prepareWrite(Exec, Span.Obj);
+  if (Exec.S[Span.Obj].K != Node::Array)
     return;
-  const size_t Begin = cut(On, Some.Of, Some.From),
-               End = cut(On, Some.Of, Some.To);
-  if (!On.isOver() && Begin < End)
-    On.require(foldRuns(On.S, On.P, Some.Of, Begin, End),
-               "elements change places that are not alike");
+  const size_t Begin = splitAt(Exec, Span.Obj, Span.From),
+               End = splitAt(Exec, Span.Obj, Span.To);
+  if (!Exec.isOver() && Begin < End)
+    Exec.require(foldSegments(Exec.S, Exec.Ctx, Span.Obj, Begin, End),
+                 "unsupported: sorting elements of different shapes");
 }
 
 } // namespace transver::shape

@@ -25,10 +25,10 @@ static bool hasOtherName(const FunctionDecl &F) {
 
 /// Returns true if the program defines F, but a library model, an automaton or
 /// the compiler assumes the standard meaning of its name.
-static bool isMistaken(const FunctionDecl &F, const CallExpr &Call,
-                       const Code &Caller) {
+static bool shadowsLibraryFunction(const FunctionDecl &F, const CallExpr &Call,
+                                   const FunctionInfo &Caller) {
   const StringRef Name = F.getName();
-  if (Caller.IsOfLibrary && F.isExternallyVisible() && Call.getDirectCallee() &&
+  if (Caller.IsLibrary && F.isExternallyVisible() && Call.getDirectCallee() &&
       (compat::startsWith(Name, "__VERIFIER_") || isNamed(Name)))
     return true;
   llvm::APSInt Folded;
@@ -38,7 +38,7 @@ static bool isMistaken(const FunctionDecl &F, const CallExpr &Call,
           compat::evaluateInt(Call, F.getASTContext(), Folded));
 }
 
-static bool isList(QualType T, const ASTContext &Context) {
+static bool isVaList(QualType T, const ASTContext &Context) {
   for (; const auto *Named = T->getAs<TypedefType>(); T = Named->desugar())
     if (Named->getDecl() == Context.getBuiltinVaListDecl())
       return true;
@@ -48,17 +48,17 @@ static bool isList(QualType T, const ASTContext &Context) {
 /// Returns true if the model of F, which has no contract, is insufficient: F
 /// may read strings through variadic arguments, or invalidate the assumptions
 /// of the stream contracts.
-static bool saysTooLittle(const FunctionDecl &F, const CallExpr &Call) {
+static bool isModelIncomplete(const FunctionDecl &F, const CallExpr &Call) {
   if (isOpaque(F) || has(F, Trait::GoesBack))
     return true;
   // The arguments after the condition of an assertion function are only a
   // message.
-  if (StringRef Word = F.getName();
-      Word.consume_front("__world_") && has(Word, Trait::Asserts))
+  if (StringRef Name = F.getName();
+      Name.consume_front("__world_") && has(Name, Trait::Asserts))
     return false;
   for (unsigned I = 0; I < Call.getNumArgs(); ++I)
     if (I < F.getNumParams()
-            ? isList(F.getParamDecl(I)->getOriginalType(), F.getASTContext())
+            ? isVaList(F.getParamDecl(I)->getOriginalType(), F.getASTContext())
             : Call.getArg(I)->getType()->isPointerType())
       return true;
   return false;
@@ -71,30 +71,30 @@ static bool mayChangeArgument(const CallExpr &Call, const ASTContext &Context) {
   for (const Expr *Argument : Call.arguments()) {
     if (HasRecord && Argument->HasSideEffects(Context))
       return true;
-    HasRecord |=
-        Argument->getType()->isRecordType() && !isa<CallExpr>(bare(Argument));
+    HasRecord |= Argument->getType()->isRecordType() &&
+                 !isa<CallExpr>(stripParens(Argument));
   }
   return false;
 }
 
-std::string whyNotFollowed(const FunctionDecl &F, const CallExpr &Call,
-                           const Code &Caller) {
+std::string whyUnsupported(const FunctionDecl &F, const CallExpr &Call,
+                           const FunctionInfo &Caller) {
   const StringRef Name = F.getName();
   const bool IsPrimitive = isPrimitive(F);
   if (std::string Why = whatIsBeyond(Name); !Why.empty())
     return Why;
   if (!F.hasBody() && !IsPrimitive)
-    return ("nothing is known of '" + Name + "'").str();
+    return ("no definition or model of '" + Name + "'").str();
   const bool IsUnlike =
       !IsPrimitive &&
       (isToldByUser(Name) ||
-       (hasOwnBody(F) ? isMistaken(F, Call, Caller)
+       (hasOwnBody(F) ? shadowsLibraryFunction(F, Call, Caller)
                       : !isContract(*F.getDefinition()) &&
-                            saysTooLittle(*F.getDefinition(), Call)));
+                            isModelIncomplete(*F.getDefinition(), Call)));
   if (IsUnlike || hasOtherName(F) || has(Name, Trait::StartsOthers))
-    return ("calls of '" + Name + "' are not followed").str();
+    return ("unsupported: call of '" + Name + "'").str();
   return mayChangeArgument(Call, F.getASTContext())
-             ? "an argument may change another one"
+             ? "unsupported: an argument may modify an earlier struct argument"
              : "";
 }
 

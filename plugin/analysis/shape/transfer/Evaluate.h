@@ -15,16 +15,17 @@
 namespace transver::shape {
 
 /// Executes E, an edge of the innermost function that is not a call.
-void execute(Path &On, const Edge &E);
+void execute(Path &Exec, const Edge &E);
 
 /// Returns the value of E, which is an operand of the current operation or a
 /// constant initializer. Consumes the slot of E if it has one.
-Value take(Path &On, const clang::Expr *E);
+Value consumeValue(Path &Exec, const clang::Expr *E);
 /// Stores V as the value of E, unless that value is unused.
-void offer(Path &On, const clang::Expr *E, Value V);
+void produceValue(Path &Exec, const clang::Expr *E, Value V);
 /// Converts an argument or result between the types of caller and callee, which
 /// may differ in a call without a prototype.
-Value pass(Path &On, Value V, clang::QualType From, clang::QualType To);
+Value convertArgument(Path &Exec, Value V, clang::QualType From,
+                      clang::QualType To);
 
 } // namespace transver::shape
 

@@ -1,58 +1,58 @@
-//===- Formats.cpp - Surplus arguments, and what printf makes of them -----===//
+//===- Formats.cpp - Variadic arguments and printf formats ----------------===//
 
+#include "support/Formats.h"
 #include "analysis/shape/transfer/Arithmetic.h"
 #include "analysis/shape/transfer/Memory.h"
 #include "analysis/shape/transfer/Primitives.h"
-#include "support/Formats.h"
 #include "llvm/Support/Regex.h"
 
 using namespace clang;
 
 namespace transver::shape {
 
-NodeId cellOfList(Path &On, Value List) {
-  List = target(On, std::move(List));
+NodeId vaListCell(Path &Exec, Value List) {
+  List = dereference(Exec, std::move(List));
   NodeId N = List.To;
-  if (On.S[N].K == Node::Row && On.S[N].Length == 1)
-    N = element(On, N, 0);
-  if (On.S[N].K == Node::Record)
-    for (NodeId Member : On.S[N].Members)
-      if (On.S[Member].K == Node::Cell && On.S[Member].T->isPointerType())
-        N = On.S[N].K == Node::Record ? Member : N;
-  return On.require(List.N == 0 && On.S[N].K == Node::Cell &&
-                        On.S[N].T->isPointerType(),
-                    "this list of arguments is not followed")
+  if (Exec.S[N].K == Node::Array && Exec.S[N].Length == 1)
+    N = focusElement(Exec, N, 0);
+  if (Exec.S[N].K == Node::Struct)
+    for (NodeId Member : Exec.S[N].Members)
+      if (Exec.S[Member].K == Node::Cell && Exec.S[Member].T->isPointerType())
+        N = Exec.S[N].K == Node::Struct ? Member : N;
+  return Exec.require(List.N == 0 && Exec.S[N].K == Node::Cell &&
+                          Exec.S[N].T->isPointerType(),
+                      "unsupported: this use of a va_list")
              ? N
              : 0;
 }
 
-static bool isSurplus(const Node &N) {
-  return N.K == Node::Record && N.T->isVoidType();
+static bool isVarArgs(const Node &N) {
+  return N.K == Node::Struct && N.T->isVoidType();
 }
 
-/// The argument that Next points to, which goes on to the next one; node 0 if the path
-/// is over.
-static NodeId takeArgument(Path &On, Value &Next) {
-  Next = On.S.resolved(std::move(Next));
-  const Node Surplus = On.S[Next.To];
-  const bool IsList = isSurplus(Surplus) && On.known().isAtMost(0, Next.N);
-  for (unsigned I = 0; IsList && I < Surplus.Members.size(); ++I)
-    if (On.decideAtMost(Next.N, I)) {
+/// Returns the variadic argument that Next points to, and advances Next.
+/// Returns 0 if the path is over.
+static NodeId takeArgument(Path &Exec, Value &Next) {
+  Next = Exec.S.resolved(std::move(Next));
+  const Node VarArgs = Exec.S[Next.To];
+  const bool IsList = isVarArgs(VarArgs) && Exec.numbers().isAtMost(0, Next.N);
+  for (unsigned I = 0; IsList && I < VarArgs.Members.size(); ++I)
+    if (Exec.decideAtMost(Next.N, I)) {
       Next.N = I + 1;
-      return Surplus.Members[I];
+      return VarArgs.Members[I];
     }
-  On.giveUp("an argument may be asked for that is not there");
+  Exec.giveUp("a variadic argument may be missing");
   return 0;
 }
 
-Value nextArgument(Path &On, Value List, const Type *T) {
-  const NodeId Cell = cellOfList(On, std::move(List));
-  Value Next = On.S[Cell].V;
-  const NodeId Argument = takeArgument(On, Next);
-  if (On.isOver())
+Value nextArgument(Path &Exec, Value List, const Type *T) {
+  const NodeId Cell = vaListCell(Exec, std::move(List));
+  Value Next = Exec.S[Cell].V;
+  const NodeId Argument = takeArgument(Exec, Next);
+  if (Exec.isOver())
     return Value::any();
-  On.S.edit(Cell).V = std::move(Next);
-  return load(On, Value::pointer(Argument), T);
+  Exec.S.edit(Cell).V = std::move(Next);
+  return load(Exec, Value::pointer(Argument), T);
 }
 
 namespace {
@@ -60,156 +60,168 @@ namespace {
 using analyze_format_string::OptionalAmount;
 using Conversion = analyze_format_string::ConversionSpecifier;
 
+/// Computes bounds on the length of printf's output, one conversion at a time.
 class Printer {
 public:
-  Printer(Path &On, const Value &To, Value Next, Int Plain)
-      : Length(Plain), On(On), To(To), Next(std::move(Next)) {}
+  Printer(Path &Exec, const Value &To, Value Next, Int Plain)
+      : Length(Plain), Exec(Exec), To(To), Next(std::move(Next)) {}
 
-  bool addConversion(const analyze_printf::PrintfSpecifier &Says,
+  bool addConversion(const analyze_printf::PrintfSpecifier &Spec,
                      StringRef Spelling) {
-    // Clang knows the formats of other libraries, too.
+    // Clang also accepts the extensions of other C libraries.
     static const llvm::Regex OfC(
         "^%(%|[-+ #0']*([0-9]{0,7}|\\*)(\\.([0-9]{0,7}|\\*))?"
         "((hh|h|l|ll|j|z|t)?[diouxX]|[lL]?[aAeEfFgG]|[csp]))$");
-    if (!On.require(OfC.match(Spelling), NotFollowed))
+    if (!Exec.require(OfC.match(Spelling), Unsupported))
       return false;
-    const std::optional<Linear> Width = amount(Says.getFieldWidth());
-    std::optional<Linear> Precision = amount(Says.getPrecision());
-    if (Precision && !On.decideAtMost(0, *Precision))
+    const std::optional<LinearExpr> Width = amount(Spec.getFieldWidth());
+    std::optional<LinearExpr> Precision = amount(Spec.getPrecision());
+    if (Precision && !Exec.decideAtMost(0, *Precision))
       Precision.reset();
-    Linear Own = converted(Says, Precision);
+    LinearExpr Own = converted(Spec, Precision);
     if (Width) {
-      const Linear Least = On.decideAtMost(0, *Width) ? *Width : -*Width;
-      if (!On.known().isAtMost(Least, Own))
-        Own = On.greater(Own, Least);
+      const LinearExpr Least = Exec.decideAtMost(0, *Width) ? *Width : -*Width;
+      if (!Exec.numbers().isAtMost(Least, Own))
+        Own = Exec.upperBoundOf(Own, Least);
     }
     Length = Length + Own - Int(Spelling.size());
-    return !On.isOver();
+    return !Exec.isOver();
   }
 
-  Linear Length;
+  LinearExpr Length;
 
 private:
-  static constexpr char NotFollowed[] = "this format is not followed";
+  static constexpr char Unsupported[] =
+      "unsupported: conversion specifier in a format string";
 
-  /// The next argument; else they are not where the library looks for them.
+  /// Returns the next argument. Gives up unless it has the expected class:
+  /// integers and floating-point values are passed in different registers.
   Node argument(bool IsFloating) {
-    const Node Own = On.S[takeArgument(On, Next)];
-    On.require(Own.K == Node::Cell && Own.T->isRealFloatingType() == IsFloating,
-               "an argument does not fit to its format");
-    return Own;
+    const Node Obj = Exec.S[takeArgument(Exec, Next)];
+    Exec.require(Obj.K == Node::Cell &&
+                     Obj.T->isRealFloatingType() == IsFloating,
+                 "an argument does not match its conversion specifier");
+    return Obj;
   }
 
-  std::optional<Linear> amount(const OptionalAmount &Of) {
+  std::optional<LinearExpr> amount(const OptionalAmount &Of) {
     if (Of.getHowSpecified() == OptionalAmount::Constant)
       return Of.getConstantAmount();
     if (Of.getHowSpecified() != OptionalAmount::Arg)
       return std::nullopt;
     const Value V = argument(false).V;
-    const Range Ints = On.P.rangeOf(plain(On.P.Context.IntTy));
-    return V.K == Value::Number ? wrap(On, V.N, Ints) : On.any(Ints);
+    const Interval Ints = Exec.Ctx.rangeOf(canonicalType(Exec.Ctx.AST.IntTy));
+    return V.K == Value::Number ? wrap(Exec, V.N, Ints) : Exec.fresh(Ints);
   }
 
-  Linear number(const analyze_printf::PrintfSpecifier &Says, Int Base,
-                Int Precision) {
+  LinearExpr number(const analyze_printf::PrintfSpecifier &Spec, Int Base,
+                    Int Precision) {
     const Node Given = argument(false);
-    const QualType Wanted = Says.getArgType(On.P.Context, false)
-                                .getRepresentativeType(On.P.Context);
-    if (On.isOver() ||
-        !On.require(!Wanted.isNull() && Wanted->isIntegerType() &&
-                        On.P.sizeOf(plain(Wanted)) <= On.P.sizeOf(Given.T),
-                    "an argument does not fit to its format"))
+    const QualType Wanted = Spec.getArgType(Exec.Ctx.AST, false)
+                                .getRepresentativeType(Exec.Ctx.AST);
+    if (Exec.isOver() ||
+        !Exec.require(!Wanted.isNull() && Wanted->isIntegerType() &&
+                          Exec.Ctx.sizeOf(canonicalType(Wanted)) <=
+                              Exec.Ctx.sizeOf(Given.T),
+                      "an argument does not match its conversion specifier"))
       return 0;
-    // (Clang does not tell `%zd` from `%zu`, or `%hhd` from a `char`, on each target.)
-    const Int Count = Int(1) << 8 * On.P.sizeOf(plain(Wanted));
-    const auto Kind = Says.getConversionSpecifier().getKind();
-    Range Is = Kind == Conversion::dArg || Kind == Conversion::iArg
-                   ? Range{-Count / 2, Count / 2 - 1}
-                   : Range{0, Count - 1};
-    if (Given.V.K == Value::Number && On.known().isWithin(Given.V.N, Is))
-      Is = On.known().range(Given.V.N);
+    // Take the signedness from the conversion. On some targets Clang's type
+    // does not distinguish `%zd` from `%zu`, or `%hhd` from `char`.
+    const Int Count = Int(1) << 8 * Exec.Ctx.sizeOf(canonicalType(Wanted));
+    const auto Kind = Spec.getConversionSpecifier().getKind();
+    Interval Bounds = Kind == Conversion::dArg || Kind == Conversion::iArg
+                          ? Interval{-Count / 2, Count / 2 - 1}
+                          : Interval{0, Count - 1};
+    if (Given.V.K == Value::Number &&
+        Exec.numbers().isWithin(Given.V.N, Bounds))
+      Bounds = Exec.numbers().bounds(Given.V.N);
     Int Digits = 1;
-    for (Int Rest = std::max(-Is.Lo, Is.Hi); Rest >= Base; Rest /= Base)
+    for (Int Rest = std::max(-Bounds.Lo, Bounds.Hi); Rest >= Base; Rest /= Base)
       ++Digits;
-    // (Some languages have three bytes between thousands.)
+    // In some locales the thousands separator takes three bytes.
     Digits =
-        std::max(Says.hasThousandsGrouping() ? 4 * Digits : Digits, Precision);
-    return On.any(
-        {Says.getPrecision().getHowSpecified() == OptionalAmount::NotSpecified,
-         Digits + (Says.hasAlternativeForm() ? 2 : 0) +
-             (Is.Lo < 0 || Says.hasPlusPrefix() || Says.hasSpacePrefix())});
+        std::max(Spec.hasThousandsGrouping() ? 4 * Digits : Digits, Precision);
+    return Exec.fresh(
+        {Spec.getPrecision().getHowSpecified() == OptionalAmount::NotSpecified,
+         Digits + (Spec.hasAlternativeForm() ? 2 : 0) +
+             (Bounds.Lo < 0 || Spec.hasPlusPrefix() || Spec.hasSpacePrefix())});
   }
 
-  Linear converted(const analyze_printf::PrintfSpecifier &Says,
-                   const std::optional<Linear> &Precision) {
-    const Conversion &What = Says.getConversionSpecifier();
-    const auto Modifier = Says.getLengthModifier().getKind();
-    const Int Digits = Precision ? On.known().most(*Precision) : 0;
+  LinearExpr converted(const analyze_printf::PrintfSpecifier &Spec,
+                       const std::optional<LinearExpr> &Precision) {
+    const Conversion &What = Spec.getConversionSpecifier();
+    const auto Modifier = Spec.getLengthModifier().getKind();
+    const Int Digits = Precision ? Exec.numbers().upperBound(*Precision) : 0;
     switch (What.getKind()) {
     case Conversion::PercentArg:
       return 1;
     case Conversion::dArg:
     case Conversion::iArg:
     case Conversion::uArg:
-      return number(Says, 10, Digits);
+      return number(Spec, 10, Digits);
     case Conversion::xArg:
     case Conversion::XArg:
-      return number(Says, 16, Digits);
+      return number(Spec, 16, Digits);
     case Conversion::oArg:
-      return number(Says, 8, Digits);
+      return number(Spec, 8, Digits);
     case Conversion::pArg:
-      return argument(false), On.any({1, 20 + Digits});
+      return argument(false), Exec.fresh({1, 20 + Digits});
     case Conversion::cArg:
       return argument(false), 1;
     case Conversion::sArg: {
       const Value Text = argument(false).V;
-      On.require(!mayOverlap(On, To, Text),
-                 "what is printed may overlap with where it goes");
-      return lengthOfText(On, Text, Precision);
+      Exec.require(!mayOverlap(Exec, To, Text),
+                   "a string argument may overlap the output buffer");
+      return stringLength(Exec, Text, Precision);
     }
     default:
       break;
     }
     const bool IsLong =
         Modifier == analyze_format_string::LengthModifier::AsLongDouble;
-    if (On.require(What.isDoubleArg() && !Says.hasThousandsGrouping(),
-                   NotFollowed))
-      if (const Type *Given = argument(true).T; !On.isOver())
-        On.require(Given->isSpecificBuiltinType(IsLong ? BuiltinType::LongDouble
-                                                       : BuiltinType::Double),
-                   "an argument does not fit to its format");
+    if (Exec.require(What.isDoubleArg() && !Spec.hasThousandsGrouping(),
+                     Unsupported))
+      if (const Type *Given = argument(true).T; !Exec.isOver())
+        Exec.require(Given->isSpecificBuiltinType(IsLong
+                                                      ? BuiltinType::LongDouble
+                                                      : BuiltinType::Double),
+                     "an argument does not match its conversion specifier");
     const bool IsFixed = What.getKind() == Conversion::fArg ||
                          What.getKind() == Conversion::FArg;
-    return On.any({1, Digits + (!IsFixed ? 48 : IsLong ? 4950 : 325)});
+    return Exec.fresh({1, Digits + (!IsFixed ? 48 : IsLong ? 4950 : 325)});
   }
 
-  Path &On;
+  Path &Exec;
   const Value &To;
   Value Next;
 };
 
 } // namespace
 
-Linear lengthOfPrinted(Path &On, const Value &To, Value Format, Value List) {
-  Format = target(On, std::move(Format));
-  const StringLiteral *const Literal = On.S[Format.To].Has.Literal;
-  if (!On.require(Literal && Literal->getCharByteWidth() == 1 && Format.N == 0,
-                  "a format is not known"))
+LinearExpr printedLength(Path &Exec, const Value &To, Value Format,
+                         Value List) {
+  Format = dereference(Exec, std::move(Format));
+  const StringLiteral *const Literal = Exec.S[Format.To].Elements.Literal;
+  if (!Exec.require(Literal && Literal->getCharByteWidth() == 1 &&
+                        Format.N == 0,
+                    "unsupported: format that is not a string literal"))
     return 0;
-  // Where a list is a pointer, the caller keeps its own.
-  List = On.S.resolved(std::move(List));
-  if (!isSurplus(On.S[List.To]))
-    if (const NodeId Cell = cellOfList(On, List))
-      List = std::exchange(On.S.edit(Cell).V, Value());
-  if (On.isOver())
+  // If va_list is a pointer type, it is passed by value and the caller's copy
+  // stays valid.
+  List = Exec.S.resolved(std::move(List));
+  if (!isVarArgs(Exec.S[List.To]))
+    if (const NodeId Cell = vaListCell(Exec, List))
+      List = std::exchange(Exec.S.edit(Cell).V, Value());
+  if (Exec.isOver())
     return 0;
   const StringRef Text = Literal->getString().split('\0').first;
-  Printer Parts(On, To, std::move(List), Text.size());
+  Printer Parts(Exec, To, std::move(List), Text.size());
   const bool IsSupported = parsePrintfFormat(
-      Text, On.P.Context, [&](const auto &S, StringRef Spelling) {
+      Text, Exec.Ctx.AST, [&](const auto &S, StringRef Spelling) {
         return Parts.addConversion(S, Spelling);
       });
-  On.require(IsSupported, "this format is not followed");
+  Exec.require(IsSupported,
+               "unsupported: conversion specifier in a format string");
   return Parts.Length;
 }
 

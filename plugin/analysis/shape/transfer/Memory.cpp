@@ -1,9 +1,9 @@
 //===- Memory.cpp - Reading and writing abstract memory -------------------===//
 
 #include "analysis/shape/transfer/Memory.h"
-#include "analysis/shape/transfer/Arithmetic.h"
 #include "analysis/shape/domain/Patterns.h"
 #include "analysis/shape/domain/SizeRelations.h"
+#include "analysis/shape/transfer/Arithmetic.h"
 #include "support/ModelCode.h"
 
 using namespace clang;
@@ -14,199 +14,207 @@ namespace transver::shape {
 // Materialization of patterns
 //===----------------------------------------------------------------------===//
 
-static NodeId makeChain(Path &On, const Pattern &Each, Linear Length, Value Out,
-                        Value Back) {
+static NodeId makeListSegment(Path &Exec, const Pattern &Each,
+                              LinearExpr Length, Value Out, Value Back) {
   Node New;
-  New.K = Node::Chain;
-  New.Lives = Storage::Heap;
+  New.K = Node::ListSegment;
+  New.Lifetime = Storage::Heap;
   New.T = Each.T;
   New.V = std::move(Out);
   New.Back = std::move(Back);
   New.Length = std::move(Length);
-  New.Runs.push_back({0, 0, Each});
-  return On.S.add(std::move(New));
+  New.Segments.push_back({0, 0, Each});
+  return Exec.S.add(std::move(New));
 }
 
-static Value makeValue(Path &On, const Pattern &Like, const ValueDecl *Name) {
-  if (Like.K == Pattern::Chain)
-    return Value::pointer(makeChain(On, Like.Parts[0],
-                                    On.any({!Like.MayBeNull, On.P.mostNodes()}),
-                                    Value::null(), Value::null()));
-  if (Like.K == Pattern::Null || (Like.MayBeNull && On.choose(2)))
+static Value makeValue(Path &Exec, const Pattern &Like, const ValueDecl *Name) {
+  if (Like.K == Pattern::ListSegment)
+    return Value::pointer(
+        makeListSegment(Exec, Like.Parts[0],
+                        Exec.fresh({!Like.MayBeNull, Exec.Ctx.maxListLength()}),
+                        Value::null(), Value::null()));
+  if (Like.K == Pattern::Null || (Like.MayBeNull && Exec.choose(2)))
     return Value::null();
   switch (Like.K) {
-  case Pattern::Unset:
+  case Pattern::Uninit:
     return Value();
   case Pattern::Number:
-    return Value::number(On.any(Like.Values.meet(On.P.rangeOf(Like.T, Name))));
+    return Value::number(
+        Exec.fresh(Like.Values.meet(Exec.Ctx.rangeOf(Like.T, Name))));
   case Pattern::Owns:
-  case Pattern::Text: {
-    const NodeId Block = make(On, Like.Parts[0]);
-    Node &New = On.S.edit(Block);
-    New.Lives = Like.K == Pattern::Text ? Storage::Forever : Like.Lives;
+  case Pattern::String: {
+    const NodeId Block = materialize(Exec, Like.Parts[0]);
+    Node &New = Exec.S.edit(Block);
+    New.Lifetime =
+        Like.K == Pattern::String ? Storage::Immortal : Like.Lifetime;
     New.IsReadOnly = Like.IsReadOnly;
-    if (Like.K == Pattern::Text)
-      New.Has.Far = New.Length - 1;
+    if (Like.K == Pattern::String)
+      New.Elements.KnownNul = New.Length - 1;
     return Value::pointer(Block);
   }
   case Pattern::Into: {
-    const Linear At = On.any(Like.Values.meet({0, On.P.largestSize()}));
+    const LinearExpr At =
+        Exec.fresh(Like.Values.meet({0, Exec.Ctx.maxObjectSize()}));
     if (Like.Bound)
-      On.assumeAtMost(At, *Like.Bound);
+      Exec.assumeAtMost(At, *Like.Bound);
     return Value::pointer(Like.To, At);
   }
   case Pattern::Function:
     return {Value::Function, 0,
-            Like.Functions[On.choose(Like.Functions.size())], 0};
+            Like.Functions[Exec.choose(Like.Functions.size())], 0};
   default:
     return Value::any();
   }
 }
 
-static Contents makeContents(Path &On, const Pattern &Like,
-                             const Linear &Length) {
-  Contents Has;
-  Has.Values = Like.Values;
-  if ((Has.IsText = Like.IsText)) {
-    const Range Inside = {0, On.P.largestSize()};
-    Has.First = On.any(Like.First.meet(Inside));
-    Has.Far = On.any(Like.Far.meet(Inside));
-    On.assumeAtMost(Has.First, Has.Far);
-    On.assumeAtMost(Has.Far + 1, Length);
+static Contents makeContents(Path &Exec, const Pattern &Like,
+                             const LinearExpr &Length) {
+  Contents Elements;
+  Elements.Values = Like.Values;
+  if ((Elements.IsString = Like.IsString)) {
+    const Interval Inside = {0, Exec.Ctx.maxObjectSize()};
+    Elements.FirstNul = Exec.fresh(Like.FirstNul.meet(Inside));
+    Elements.KnownNul = Exec.fresh(Like.KnownNul.meet(Inside));
+    Exec.assumeAtMost(Elements.FirstNul, Elements.KnownNul);
+    Exec.assumeAtMost(Elements.KnownNul + 1, Length);
   }
-  Has.Set = Like.IsSet ? Length : Like.IsTextSet ? Has.First : 0;
-  return Has;
+  Elements.InitLength = Like.IsInitialized         ? Length
+                        : Like.IsStringInitialized ? Elements.FirstNul
+                                                   : 0;
+  return Elements;
 }
 
-NodeId make(Path &On, const Pattern &Like, NodeId Parent,
-            const ValueDecl *Name) {
-  const NodeId Own = On.S.add(Node());
+NodeId materialize(Path &Exec, const Pattern &Like, NodeId Parent,
+                   const ValueDecl *Name) {
+  const NodeId Obj = Exec.S.add(Node());
   Node New;
   New.Parent = Parent;
   New.T = Like.T;
   New.Name = Name;
-  if (Like.K == Pattern::Record) {
-    New.K = Node::Record;
+  if (Like.K == Pattern::Struct) {
+    New.K = Node::Struct;
     for (const FieldDecl *Field : recordOf(Like.T)->fields())
       New.Members.push_back(
-          make(On, Like.Parts[New.Members.size()], Own, Field));
-  } else if (Like.K == Pattern::Flat || Like.K == Pattern::Row) {
-    New.K = Like.K == Pattern::Flat ? Node::Flat : Node::Row;
-    const Range Length =
-        Like.Length.meet({0, On.P.largestSize() / On.P.sizeOf(Like.T)});
-    New.Length = Like.Bound ? *Like.Bound : On.any(Length);
+          materialize(Exec, Like.Parts[New.Members.size()], Obj, Field));
+  } else if (Like.K == Pattern::NumericArray || Like.K == Pattern::Array) {
+    New.K = Like.K == Pattern::NumericArray ? Node::NumericArray : Node::Array;
+    const Interval Length = Like.Length.meet(
+        {0, Exec.Ctx.maxObjectSize() / Exec.Ctx.sizeOf(Like.T)});
+    New.Length = Like.Bound ? *Like.Bound : Exec.fresh(Length);
     if (Like.Bound)
-      On.S.learn().assume(New.Length, Length);
-    if (New.K == Node::Flat)
-      New.Has = makeContents(On, Like, New.Length);
+      Exec.S.editNumbers().assume(New.Length, Length);
+    if (New.K == Node::NumericArray)
+      New.Elements = makeContents(Exec, Like, New.Length);
     else
-      New.Runs.push_back({New.Length, 0, Like.Parts[0]});
+      New.Segments.push_back({New.Length, 0, Like.Parts[0]});
   } else {
     New.K = Node::Cell;
-    New.V = makeValue(On, Like, Name);
+    New.V = makeValue(Exec, Like, Name);
   }
-  On.S.edit(Own) = std::move(New);
-  assumeTies(On, Own, Like.Ties);
-  return Own;
+  Exec.S.edit(Obj) = std::move(New);
+  assumeSizeRelations(Exec, Obj, Like.SizeRelations);
+  return Obj;
 }
 
-constexpr char NoSuchObjects[] = "objects of this type are not followed";
+constexpr char NoSuchObjects[] = "unsupported: object of this type";
 
-NodeId makeBlank(Path &On, const Type *T, bool IsZero, const ValueDecl *Name) {
-  const std::optional<Pattern> Like = blank(T, IsZero, On.P);
+NodeId makeBlank(Path &Exec, const Type *T, bool IsZero,
+                 const ValueDecl *Name) {
+  const std::optional<Pattern> Like = blankPattern(T, IsZero, Exec.Ctx);
   if (!Like)
-    return On.giveUp(NoSuchObjects), 0;
-  return make(On, *Like, 0, Name);
+    return Exec.giveUp(NoSuchObjects), 0;
+  return materialize(Exec, *Like, 0, Name);
 }
 
-NodeId makeArray(Path &On, const Type *Element, const Linear &Length,
+NodeId makeArray(Path &Exec, const Type *Element, const LinearExpr &Length,
                  bool IsZero) {
-  std::optional<Pattern> Like = blankArray(Element, IsZero, On.P);
+  std::optional<Pattern> Like = blankArrayPattern(Element, IsZero, Exec.Ctx);
   if (!Like)
-    return On.giveUp(NoSuchObjects), 0;
+    return Exec.giveUp(NoSuchObjects), 0;
   Like->Length = {};
   Like->Bound = Length;
-  const NodeId New = make(On, *Like);
-  if (IsZero && Element->isCharType() && On.decideAtMost(1, Length)) {
-    Contents &Has = On.S.edit(New).Has;
-    Has.IsText = true;
-    Has.Far = Length - 1;
+  const NodeId New = materialize(Exec, *Like);
+  if (IsZero && Element->isCharType() && Exec.decideAtMost(1, Length)) {
+    Contents &Elements = Exec.S.edit(New).Elements;
+    Elements.IsString = true;
+    Elements.KnownNul = Length - 1;
   }
   return New;
 }
 
-NodeId clone(Path &On, NodeId N, NodeId Parent) {
-  const NodeId Own = On.S.add(Node());
-  Node New = On.S[N];
+NodeId clone(Path &Exec, NodeId N, NodeId Parent) {
+  const NodeId Obj = Exec.S.add(Node());
+  Node New = Exec.S[N];
   New.Parent = Parent;
-  New.Lives = Storage::Variable;
+  New.Lifetime = Storage::Variable;
   New.IsReadOnly = false;
-  New.Has.Literal = nullptr;
+  New.Elements.Literal = nullptr;
   for (NodeId &Member : New.Members)
-    Member = clone(On, Member, Own);
-  for (size_t I = 0; I < New.Runs.size(); ++I)
-    if (NodeId &Single = New.Runs[I].Single)
-      Single = clone(On, Single, Own);
+    Member = clone(Exec, Member, Obj);
+  for (size_t I = 0; I < New.Segments.size(); ++I)
+    if (NodeId &Single = New.Segments[I].Single)
+      Single = clone(Exec, Single, Obj);
     else
-      disown(On.S.edit(N).Runs[I].Each);
-  On.S.edit(Own) = std::move(New);
-  return Own;
+      disown(Exec.S.edit(N).Segments[I].Each);
+  Exec.S.edit(Obj) = std::move(New);
+  return Obj;
 }
 
 /// Like assign(), but does not affect the objects that enclose To.
-static void moveContents(Path &On, NodeId To, NodeId From) {
-  const Node New = On.S[From];
-  if (New.K == Node::Record) {
+static void moveContents(Path &Exec, NodeId To, NodeId From) {
+  const Node New = Exec.S[From];
+  if (New.K == Node::Struct) {
     for (size_t I = 0; I < New.Members.size(); ++I)
       // A flexible array member is not part of its struct's value.
-      if (!On.S[New.Members[I]].isArray() || On.S[New.Members[I]].Length != 0)
-        moveContents(On, On.S[To].Members[I], New.Members[I]);
+      if (!Exec.S[New.Members[I]].isArray() ||
+          Exec.S[New.Members[I]].Length != 0)
+        moveContents(Exec, Exec.S[To].Members[I], New.Members[I]);
     return;
   }
-  killRuns(On, To, 0, On.S[To].Runs.size());
-  Node &Old = On.S.edit(To);
+  killSegments(Exec, To, 0, Exec.S[To].Segments.size());
+  Node &Old = Exec.S.edit(To);
   Old.V = New.V;
-  Old.Has = New.Has;
-  Old.Runs = New.Runs;
-  On.S.edit(From).Runs.clear();
-  for (const Run &R : New.Runs)
+  Old.Elements = New.Elements;
+  Old.Segments = New.Segments;
+  Exec.S.edit(From).Segments.clear();
+  for (const ArraySegment &R : New.Segments)
     if (R.Single)
-      On.S.edit(R.Single).Parent = To;
+      Exec.S.edit(R.Single).Parent = To;
 }
 
-void assign(Path &On, NodeId To, NodeId From) {
-  change(On, To);
-  if (On.isOver())
+void assign(Path &Exec, NodeId To, NodeId From) {
+  prepareWrite(Exec, To);
+  if (Exec.isOver())
     return;
-  moveContents(On, To, From);
-  kill(On, From);
+  moveContents(Exec, To, From);
+  kill(Exec, From);
 }
 
-void kill(Path &On, NodeId N) {
+void kill(Path &Exec, NodeId N) {
   if (!N)
     return;
-  for (NodeId Member : llvm::to_vector<4>(On.S[N].Members))
-    kill(On, Member);
-  killRuns(On, N, 0, On.S[N].Runs.size());
-  On.S.edit(N) = Node();
+  for (NodeId Member : llvm::to_vector<4>(Exec.S[N].Members))
+    kill(Exec, Member);
+  killSegments(Exec, N, 0, Exec.S[N].Segments.size());
+  Exec.S.edit(N) = Node();
 }
 
-Node &change(Path &On, NodeId N) {
+Node &prepareWrite(Path &Exec, NodeId N) {
   NodeId Part = N;
-  for (; On.S[Part].Parent; Part = On.S[Part].Parent) {
-    const Node &Whole = On.S[On.S[Part].Parent];
+  for (; Exec.S[Part].Parent; Part = Exec.S[Part].Parent) {
+    const Node &Whole = Exec.S[Exec.S[Part].Parent];
     if (!isUnion(Whole))
       continue;
     for (NodeId Other : llvm::to_vector<4>(Whole.Members))
       if (Other != Part)
-        if (const NodeId None =
-                makeBlank(On, plain(On.S[Other].Name->getType()), false)) {
-          moveContents(On, Other, None);
-          kill(On, None);
+        if (const NodeId None = makeBlank(
+                Exec, canonicalType(Exec.S[Other].Name->getType()), false)) {
+          moveContents(Exec, Other, None);
+          kill(Exec, None);
         }
   }
-  On.require(!On.S[Part].IsReadOnly, "a constant may be written to");
-  return On.S.edit(N);
+  Exec.require(!Exec.S[Part].IsReadOnly, "a read-only object may be modified");
+  return Exec.S.edit(N);
 }
 
 //===----------------------------------------------------------------------===//
@@ -215,7 +223,7 @@ Node &change(Path &On, NodeId N) {
 
 /// Returns true if it matters which link of the tree segment C is the outgoing
 /// one.
-static bool hasWayOut(const State &S, NodeId C) {
+static bool hasOutgoingLink(const State &S, NodeId C) {
   bool Has = !S.resolved(S[C].V).isNull();
   const auto Look = [&](const Value &V) {
     Has |= S.resolved(V).isAt(C, AtLast);
@@ -231,47 +239,48 @@ static bool hasWayOut(const State &S, NodeId C) {
 
 /// Materializes the first or last node of the list segment C, or removes the
 /// segment on the path on which it is empty.
-static void open(Path &On, NodeId C, bool IsLast) {
-  const Node Old = On.S[C];
+static void unfold(Path &Exec, NodeId C, bool IsLast) {
+  const Node Old = Exec.S[C];
   const auto Become = [&](Value First, Value Last) {
-    Node &Alias = On.S.edit(C) = Node();
-    Alias.K = Node::Alias;
+    Node &Alias = Exec.S.edit(C) = Node();
+    Alias.K = Node::Forwarding;
     Alias.T = Old.T;
     Alias.V = std::move(First);
     Alias.Back = std::move(Last);
   };
-  if (On.decideAtMost(Old.Length, 0)) {
-    const Value Out = On.S.resolved(Old.V), Back = On.S.resolved(Old.Back);
+  if (Exec.decideAtMost(Old.Length, 0)) {
+    const Value Out = Exec.S.resolved(Old.V), Back = Exec.S.resolved(Old.Back);
     // A cyclic list is not empty.
     if (Out.isAt(C, AtFirst) || Back.isAt(C, AtLast) ||
         (Out.isAt(C, AtLast) && Back.isAt(C, AtFirst))) {
-      On.end();
+      Exec.end();
       return Become(Value::any(), Value::any());
     }
     return Become(Out, Back);
   }
-  const RecordLinks::Links &Links = On.P.Records.linksOf(Old.T);
-  const Pattern &Each = Old.Runs[0].Each;
-  const bool Leads = Links.Forward.size() == 1 || IsLast || hasWayOut(On.S, C);
+  const RecordLinks::Links &Links = Exec.Ctx.Records.linksOf(Old.T);
+  const Pattern &Each = Old.Segments[0].Each;
+  const bool Leads =
+      Links.Forward.size() == 1 || IsLast || hasOutgoingLink(Exec.S, C);
   const unsigned Way =
-      Links.Forward[Leads ? On.choose(Links.Forward.size()) : 0];
-  const NodeId Own = make(On, Each);
-  On.S.edit(Own).Lives = Storage::Heap;
-  const Value Here = Value::pointer(Own),
-              Behind = Links.Back ? Here : Value::null();
+      Links.Forward[Leads ? Exec.choose(Links.Forward.size()) : 0];
+  const NodeId Obj = materialize(Exec, Each);
+  Exec.S.edit(Obj).Lifetime = Storage::Heap;
+  const Value Here = Value::pointer(Obj),
+              BackLink = Links.Back ? Here : Value::null();
   const auto Link = [&](unsigned Member, Value To) {
-    On.S.edit(On.S[Own].Members[Member]).V = std::move(To);
+    Exec.S.edit(Exec.S[Obj].Members[Member]).V = std::move(To);
   };
-  Linear Left = Old.Length - 1;
+  LinearExpr Left = Old.Length - 1;
   for (unsigned Member : Links.Forward)
     if (Member != Way) {
-      const Linear Below = On.between(0, Left);
+      const LinearExpr Below = Exec.between(0, Left);
       Left.add(Below, -1);
-      Link(Member,
-           Value::pointer(makeChain(On, Each, Below, Value::null(), Behind)));
+      Link(Member, Value::pointer(makeListSegment(Exec, Each, Below,
+                                                  Value::null(), BackLink)));
     }
-  const NodeId Rest = makeChain(On, Each, Left, IsLast ? Here : Old.V,
-                                IsLast ? Old.Back : Behind);
+  const NodeId Rest = makeListSegment(Exec, Each, Left, IsLast ? Here : Old.V,
+                                      IsLast ? Old.Back : BackLink);
   const Value First = Value::pointer(Rest), Last = Value::pointer(Rest, AtLast);
   Link(Way, IsLast ? Old.V : First);
   if (Links.Back)
@@ -279,33 +288,33 @@ static void open(Path &On, NodeId C, bool IsLast) {
   IsLast ? Become(First, Here) : Become(Here, Leads ? Last : Value::any());
 }
 
-Value focus(Path &On, Value V) {
+Value focus(Path &Exec, Value V) {
   for (;;) {
-    V = On.S.resolved(std::move(V));
-    if (V.K != Value::Pointer || On.S[V.To].K != Node::Chain)
+    V = Exec.S.resolved(std::move(V));
+    if (V.K != Value::Pointer || Exec.S[V.To].K != Node::ListSegment)
       return V;
-    if (On.isOver())
+    if (Exec.isOver())
       return Value::any();
-    open(On, V.To, V.N == AtLast);
+    unfold(Exec, V.To, V.N == AtLast);
   }
 }
 
-Value target(Path &On, Value Pointer) {
-  Pointer = focus(On, std::move(Pointer));
-  return On.require(!Pointer.isNull(), "a pointer may be null") &&
-                 On.require(Pointer.K == Value::Pointer &&
-                                On.S[Pointer.To].K != Node::Gone,
-                            "a pointer may lead to no valid memory")
+Value dereference(Path &Exec, Value Pointer) {
+  Pointer = focus(Exec, std::move(Pointer));
+  return Exec.require(!Pointer.isNull(), "a pointer may be null") &&
+                 Exec.require(Pointer.K == Value::Pointer &&
+                                  Exec.S[Pointer.To].K != Node::Invalid,
+                              "a pointer may be invalid or dangling")
              ? Pointer
              : Value::pointer(0);
 }
 
 /// Returns true if Pointer is proved to be within the bounds of its target.
-static bool isInside(const Path &On, const Value &Pointer) {
-  const Node &To = On.S[Pointer.To];
-  return On.known().isAtMost(0, Pointer.N) &&
-         On.known().isLess(Pointer.N,
-                           To.isArray() || To.K == Node::Blob ? To.Length : 1);
+static bool isInside(const Path &Exec, const Value &Pointer) {
+  const Node &To = Exec.S[Pointer.To];
+  return Exec.numbers().isAtMost(0, Pointer.N) &&
+         Exec.numbers().isLess(
+             Pointer.N, To.isArray() || To.K == Node::Untyped ? To.Length : 1);
 }
 
 static bool isBitField(const Node &Member) {
@@ -313,108 +322,112 @@ static bool isBitField(const Node &Member) {
   return Field && Field->isBitField();
 }
 
-constexpr char MayBeOutside[] = "an access may be outside of its object";
-constexpr char OtherType[] = "memory is used with another type than it has";
+constexpr char MayBeOutside[] = "an access may be out of bounds";
+constexpr char OtherType[] =
+    "unsupported: access to an object through a different type";
 
-Value object(Path &On, Value Pointer, const Type *T) {
-  Pointer = target(On, typed(On, std::move(Pointer), T));
+Value objectAt(Path &Exec, Value Pointer, const Type *T) {
+  Pointer = dereference(Exec, assignType(Exec, std::move(Pointer), T));
   // A pointer to a first member also points to the enclosing struct.
   for (NodeId N = Pointer.To;
-       T->isRecordType() && Pointer.N == 0 && On.S[N].Parent;) {
-    const NodeId Whole = On.S[N].Parent;
-    if (On.S[Whole].K != Node::Record || On.S[Whole].Members[0] != N ||
-        On.S[N].T == T)
+       T->isRecordType() && Pointer.N == 0 && Exec.S[N].Parent;) {
+    const NodeId Whole = Exec.S[N].Parent;
+    if (Exec.S[Whole].K != Node::Struct || Exec.S[Whole].Members[0] != N ||
+        Exec.S[N].T == T)
       break;
-    if (On.S[N = Whole].T == T)
+    if (Exec.S[N = Whole].T == T)
       return Value::pointer(Whole);
   }
-  while (On.require(isInside(On, Pointer), MayBeOutside)) {
-    const Node &To = On.S[Pointer.To];
-    if (To.K == Node::Row)
-      Pointer = Value::pointer(element(On, Pointer.To, Pointer.N));
-    else if (To.K != Node::Blob && On.P.isAlike(To.T, T))
+  while (Exec.require(isInside(Exec, Pointer), MayBeOutside)) {
+    const Node &To = Exec.S[Pointer.To];
+    if (To.K == Node::Array)
+      Pointer = Value::pointer(focusElement(Exec, Pointer.To, Pointer.N));
+    else if (To.K != Node::Untyped && Exec.Ctx.isCompatible(To.T, T))
       return Pointer;
-    else if (On.require(!To.Members.empty() && !isBitField(On.S[To.Members[0]]),
-                        OtherType))
+    else if (Exec.require(!To.Members.empty() &&
+                              !isBitField(Exec.S[To.Members[0]]),
+                          OtherType))
       Pointer = Value::pointer(To.Members[0]);
   }
   return Value::pointer(0);
 }
 
-NodeId arrayAt(Path &On, Value Pointer, const ArrayType *T) {
-  const Type *Element = plain(T->getElementType());
-  Pointer = target(On, typed(On, std::move(Pointer), T));
-  if (On.S[Pointer.To].K == Node::Row && On.P.isAlike(On.S[Pointer.To].T, T) &&
-      On.require(isInside(On, Pointer), MayBeOutside))
-    return element(On, Pointer.To, Pointer.N);
-  const Node &To = On.S[Pointer.To];
-  const int64_t Size = On.P.sizeOf(T);
-  return On.require(To.isArray() && On.P.isAlike(To.T, Element) &&
-                        On.known().isEqual(Pointer.N, 0) &&
-                        (!Size || To.Length * On.P.sizeOf(To.T) == Size),
-                    OtherType)
+NodeId arrayAt(Path &Exec, Value Pointer, const ArrayType *T) {
+  const Type *Element = canonicalType(T->getElementType());
+  Pointer = dereference(Exec, assignType(Exec, std::move(Pointer), T));
+  if (Exec.S[Pointer.To].K == Node::Array &&
+      Exec.Ctx.isCompatible(Exec.S[Pointer.To].T, T) &&
+      Exec.require(isInside(Exec, Pointer), MayBeOutside))
+    return focusElement(Exec, Pointer.To, Pointer.N);
+  const Node &To = Exec.S[Pointer.To];
+  const int64_t Size = Exec.Ctx.sizeOf(T);
+  return Exec.require(To.isArray() && Exec.Ctx.isCompatible(To.T, Element) &&
+                          Exec.numbers().isEqual(Pointer.N, 0) &&
+                          (!Size || To.Length * Exec.Ctx.sizeOf(To.T) == Size),
+                      OtherType)
              ? Pointer.To
              : 0;
 }
 
 /// Gives up if structs of type T cannot be copied: they have a flexible array
 /// member or a volatile member.
-static bool requireWhole(Path &On, const Type *T) {
-  return On.require(!recordOf(T)->hasFlexibleArrayMember(),
-                    "a structure is copied without its last member") &&
-         On.require(!recordOf(T)->hasVolatileMember(),
-                    "what is volatile is not followed");
+static bool requireCopyable(Path &Exec, const Type *T) {
+  return Exec.require(
+             !recordOf(T)->hasFlexibleArrayMember(),
+             "unsupported: copy of a struct with a flexible array member") &&
+         Exec.require(!recordOf(T)->hasVolatileMember(),
+                      "unsupported: copy of a volatile struct or member");
 }
 
-Value load(Path &On, const Value &Pointer, const Type *T) {
-  const Value At = object(On, Pointer, T);
-  if (On.isOver())
+Value load(Path &Exec, const Value &Pointer, const Type *T) {
+  const Value At = objectAt(Exec, Pointer, T);
+  if (Exec.isOver())
     return Value::any();
-  const Node &From = On.S[At.To];
-  if (From.K == Node::Record)
-    return requireWhole(On, T) ? Value::pointer(clone(On, At.To))
-                               : Value::any();
-  if (From.K == Node::Cell && From.Lives == Storage::Forever) // errno
-    return anyOf(On, T);
+  const Node &From = Exec.S[At.To];
+  if (From.K == Node::Struct)
+    return requireCopyable(Exec, T) ? Value::pointer(clone(Exec, At.To))
+                                    : Value::any();
+  if (From.K == Node::Cell && From.Lifetime == Storage::Immortal) // errno
+    return anyOf(Exec, T);
   const ValueDecl *const Name = From.K == Node::Cell ? From.Name : nullptr;
-  Value V = From.K == Node::Cell ? From.V : readElement(On, At.To, At.N);
-  if (V.K == Value::Unset) {
-    On.doubt(MayReadUnset, "something may be read that has no value");
-    return anyOf(On, T, Name);
+  Value V = From.K == Node::Cell ? From.V : readElement(Exec, At.To, At.N);
+  if (V.K == Value::Uninit) {
+    Exec.reportAlarm(MayReadUnset, "an uninitialized value may be read");
+    return anyOf(Exec, T, Name);
   }
   if (!T->isIntegerType())
     return V;
   if (V.K == Value::Number)
-    return Value::number(wrap(On, V.N, On.P.rangeOf(T, Name)));
-  V = anyOf(On, T, Name);
+    return Value::number(wrap(Exec, V.N, Exec.Ctx.rangeOf(T, Name)));
+  V = anyOf(Exec, T, Name);
   // Store the chosen value so that later reads agree.
-  if (Node &Same = On.S.edit(At.To); Same.K == Node::Cell && Same.T == T)
+  if (Node &Same = Exec.S.edit(At.To); Same.K == Node::Cell && Same.T == T)
     Same.V = V;
   return V;
 }
 
-Value store(Path &On, const Value &Pointer, const Type *T, Value V) {
-  const Value At = object(On, Pointer, T);
-  if (On.isOver())
+Value store(Path &Exec, const Value &Pointer, const Type *T, Value V) {
+  const Value At = objectAt(Exec, Pointer, T);
+  if (Exec.isOver())
     return V;
-  const Node &To = On.S[At.To];
-  if (To.K == Node::Record) {
-    if (requireWhole(On, T))
-      assign(On, At.To, object(On, V, T).To);
+  const Node &To = Exec.S[At.To];
+  if (To.K == Node::Struct) {
+    if (requireCopyable(Exec, T))
+      assign(Exec, At.To, objectAt(Exec, V, T).To);
     return Value();
   }
   const bool IsCell = To.K == Node::Cell;
   Value There = V;
   if (V.K == Value::Number && T->isIntegerType()) {
     const ValueDecl *const Name = IsCell ? To.Name : nullptr;
-    const Range Own = On.P.rangeOf(To.T, Name);
-    V.N = wrap(On, V.N, On.P.rangeOf(T, Name));
-    There.N = wrap(On, V.N, Own);
+    const Interval Own = Exec.Ctx.rangeOf(To.T, Name);
+    V.N = wrap(Exec, V.N, Exec.Ctx.rangeOf(T, Name));
+    There.N = wrap(Exec, V.N, Own);
   }
   if (IsCell)
-    change(On, At.To).V = std::move(There);
+    prepareWrite(Exec, At.To).V = std::move(There);
   else
-    writeElement(On, At.To, At.N, There);
+    writeElement(Exec, At.To, At.N, There);
   return V;
 }
 
@@ -422,67 +435,71 @@ Value store(Path &On, const Value &Pointer, const Type *T, Value V) {
 // Pointer arithmetic
 //===----------------------------------------------------------------------===//
 
-Value advance(Path &On, Value Pointer, const Type *T, const Linear &Count) {
-  const int64_t Size = On.P.sizeOf(T);
-  if (!On.require(Size, "objects whose size varies are not followed") ||
+Value advance(Path &Exec, Value Pointer, const Type *T,
+              const LinearExpr &Count) {
+  const int64_t Size = Exec.Ctx.sizeOf(T);
+  if (!Exec.require(Size, "unsupported: this use of a variable-size type") ||
       Count == 0)
     return Pointer;
-  Pointer = focus(On, typed(On, std::move(Pointer),
-                            T->isVoidType() ? plain(On.P.Context.CharTy) : T));
-  if (Pointer.isNull() && On.known().isEqual(Count, 0))
+  Pointer = focus(
+      Exec,
+      assignType(Exec, std::move(Pointer),
+                 T->isVoidType() ? canonicalType(Exec.Ctx.AST.CharTy) : T));
+  if (Pointer.isNull() && Exec.numbers().isEqual(Count, 0))
     return Pointer;
-  if (Pointer.K != Value::Pointer || !On.S[Pointer.To].T)
+  if (Pointer.K != Value::Pointer || !Exec.S[Pointer.To].T)
     return Value::any();
-  const int64_t Own = On.P.sizeOf(On.S[Pointer.To].T);
+  const int64_t Own = Exec.Ctx.sizeOf(Exec.S[Pointer.To].T);
   if (Own == Size)
     return Value::pointer(Pointer.To, Pointer.N + Count);
-  if (!Own || Size > MaxFactor || !(Count * Size).isMultipleOf(Own))
+  if (!Own || Size > MaxCoefficient || !(Count * Size).isMultipleOf(Own))
     return Value::any();
   return Value::pointer(Pointer.To, Pointer.N + (Count * Size).dividedBy(Own));
 }
 
 /// Returns true if Pointer is so close to its object that the address cannot
 /// have wrapped around.
-static bool isNear(const Path &On, const Value &Pointer) {
-  const Node &To = On.S[Pointer.To];
-  const int64_t Size = To.T ? On.P.sizeOf(To.T) : 1;
+static bool isNear(const Path &Exec, const Value &Pointer) {
+  const Node &To = Exec.S[Pointer.To];
+  const int64_t Size = To.T ? Exec.Ctx.sizeOf(To.T) : 1;
   // No object lies in the first page or near the end of a 64-bit address space.
   constexpr Int Page = 4096, Far = Int(1) << 56;
-  return Size && On.known().isAtMost(-Page / Size, Pointer.N) &&
-         (On.known().isAtMost(Pointer.N,
-                              (To.isArray() ? To.Length : 1) + Page / Size) ||
-          (On.P.largestSize() > Far &&
-           On.known().isAtMost(Pointer.N, Far / Size)));
+  return Size && Exec.numbers().isAtMost(-Page / Size, Pointer.N) &&
+         (Exec.numbers().isAtMost(Pointer.N, (To.isArray() ? To.Length : 1) +
+                                                 Page / Size) ||
+          (Exec.Ctx.maxObjectSize() > Far &&
+           Exec.numbers().isAtMost(Pointer.N, Far / Size)));
 }
 
-std::optional<Linear> distance(Path &On, Value A, Value B, const Type *T) {
-  A = focus(On, std::move(A));
-  B = focus(On, std::move(B));
+std::optional<LinearExpr> distance(Path &Exec, Value A, Value B,
+                                   const Type *T) {
+  A = focus(Exec, std::move(A));
+  B = focus(Exec, std::move(B));
   if (A.isNull() && B.isNull())
     return 0;
   if (A.K != Value::Pointer || B.K != Value::Pointer || A.To != B.To ||
-      !On.S[A.To].T || !isNear(On, A) || !isNear(On, B))
+      !Exec.S[A.To].T || !isNear(Exec, A) || !isNear(Exec, B))
     return std::nullopt;
-  const int64_t Own = On.P.sizeOf(On.S[A.To].T),
-                Size = T ? On.P.sizeOf(T) : Own;
+  const int64_t Own = Exec.Ctx.sizeOf(Exec.S[A.To].T),
+                Size = T ? Exec.Ctx.sizeOf(T) : Own;
   if (Size == Own)
     return A.N - B.N;
-  if (!Size || Own > MaxFactor || !((A.N - B.N) * Own).isMultipleOf(Size))
+  if (!Size || Own > MaxCoefficient || !((A.N - B.N) * Own).isMultipleOf(Size))
     return std::nullopt;
   return ((A.N - B.N) * Own).dividedBy(Size);
 }
 
-bool decideSame(Path &On, Value A, Value B) {
-  A = On.S.resolved(std::move(A));
-  B = On.S.resolved(std::move(B));
+bool decideSame(Path &Exec, Value A, Value B) {
+  A = Exec.S.resolved(std::move(A));
+  B = Exec.S.resolved(std::move(B));
   if (A.K == Value::Pointer && B.K == A.K && A.To == B.To && A.N == B.N)
     return true;
-  A = focus(On, std::move(A));
-  B = focus(On, std::move(B));
+  A = focus(Exec, std::move(A));
+  B = focus(Exec, std::move(B));
   if (A.K > B.K)
     std::swap(A, B);
   if (A.K < Value::Number)
-    return On.choose(2);
+    return Exec.choose(2);
   if (B.K == Value::Function) {
     // A weak function may be null, and library functions may be aliases of each
     // other.
@@ -490,26 +507,26 @@ bool decideSame(Path &On, Value A, Value B) {
         A.K == B.K
             ? A.F == B.F || (hasOwnBody(*A.F) && hasOwnBody(*B.F))
             : A.K == Value::Number && !B.F->getMostRecentDecl()->isWeak();
-    return IsKnown ? A.F == B.F : On.choose(2);
+    return IsKnown ? A.F == B.F : Exec.choose(2);
   }
   if (B.K != Value::Pointer)
     return true;
-  if (!isNear(On, B) || (A.K == Value::Pointer && !isNear(On, A)))
-    return On.choose(2);
+  if (!isNear(Exec, B) || (A.K == Value::Pointer && !isNear(Exec, A)))
+    return Exec.choose(2);
   if (A.K != Value::Pointer)
     return false;
   if (A.To == B.To)
-    return On.decideZero(A.N - B.N);
-  const NodeId One = On.S.rootOf(A.To), Other = On.S.rootOf(B.To);
+    return Exec.decideZero(A.N - B.N);
+  const NodeId One = Exec.S.rootOf(A.To), Other = Exec.S.rootOf(B.To);
   const auto IsApart = [&](const Value &V) {
-    const Node &To = On.S[V.To];
-    return To.K != Node::Gone && isInside(On, V) &&
-           (!To.T || On.P.sizeOf(To.T));
+    const Node &To = Exec.S[V.To];
+    return To.K != Node::Invalid && isInside(Exec, V) &&
+           (!To.T || Exec.Ctx.sizeOf(To.T));
   };
   if (One == Other || !IsApart(A) || !IsApart(B) ||
-      On.S[One].Lives == Storage::Forever ||
-      On.S[Other].Lives == Storage::Forever)
-    return On.choose(2);
+      Exec.S[One].Lifetime == Storage::Immortal ||
+      Exec.S[Other].Lifetime == Storage::Immortal)
+    return Exec.choose(2);
   return false;
 }
 

@@ -19,122 +19,130 @@ namespace transver::shape {
 //===-- Objects (Memory.cpp) ----------------------------------------------===//
 
 /// Creates an object that satisfies the pattern Like.
-NodeId make(Path &On, const Pattern &Like, NodeId Parent = 0,
-            const clang::ValueDecl *Name = nullptr);
+NodeId materialize(Path &Exec, const Pattern &Like, NodeId Parent = 0,
+                   const clang::ValueDecl *Name = nullptr);
 /// Creates an uninitialized or zeroed object of type T. Gives up and returns 0
 /// if the type is unsupported.
-NodeId makeBlank(Path &On, const clang::Type *T, bool IsZero,
+NodeId makeBlank(Path &Exec, const clang::Type *T, bool IsZero,
                  const clang::ValueDecl *Name = nullptr);
-NodeId makeArray(Path &On, const clang::Type *Element, const Linear &Length,
-                 bool IsZero);
+NodeId makeArray(Path &Exec, const clang::Type *Element,
+                 const LinearExpr &Length, bool IsZero);
 /// Copies the object N. Ownership of the blocks that N's patterns own moves to
 /// the copy.
-NodeId clone(Path &On, NodeId N, NodeId Parent = 0);
+NodeId clone(Path &Exec, NodeId N, NodeId Parent = 0);
 /// Moves the contents of From into To, which has the same type, and ends the
 /// lifetime of From.
-void assign(Path &On, NodeId To, NodeId From);
+void assign(Path &Exec, NodeId To, NodeId From);
 /// Ends the lifetime of N and its subobjects.
-void kill(Path &On, NodeId N);
+void kill(Path &Exec, NodeId N);
 /// Returns N for writing. Gives up if it is read-only, and makes the other
 /// members of enclosing unions uninitialized.
-Node &change(Path &On, NodeId N);
+Node &prepareWrite(Path &Exec, NodeId N);
 
 /// Resolves V and unfolds list segments until it no longer points into one.
-Value focus(Path &On, Value V);
+Value focus(Path &Exec, Value V);
 /// Like focus(), but gives up unless the pointer has a live target. The result
 /// points to node 0 if the path is over.
-Value target(Path &On, Value Pointer);
+Value dereference(Path &Exec, Value Pointer);
 /// Returns a pointer to the object of type T at Pointer: a node, or an element
 /// of a NumericArray.
-Value object(Path &On, Value Pointer, const clang::Type *T);
+Value objectAt(Path &Exec, Value Pointer, const clang::Type *T);
 /// Returns the array of type T at Pointer.
-NodeId arrayAt(Path &On, Value Pointer, const clang::ArrayType *T);
+NodeId arrayAt(Path &Exec, Value Pointer, const clang::ArrayType *T);
 /// Reads an object of type T. The value of a struct is a pointer to a temporary
 /// copy.
-Value load(Path &On, const Value &Pointer, const clang::Type *T);
+Value load(Path &Exec, const Value &Pointer, const clang::Type *T);
 /// Writes an object of type T. Returns the stored value, unless T is a struct.
-Value store(Path &On, const Value &Pointer, const clang::Type *T, Value V);
+Value store(Path &Exec, const Value &Pointer, const clang::Type *T, Value V);
 
 /// Returns `(T *)Pointer + Count`.
-Value advance(Path &On, Value Pointer, const clang::Type *T,
-              const Linear &Count);
+Value advance(Path &Exec, Value Pointer, const clang::Type *T,
+              const LinearExpr &Count);
 /// Returns A - B in units of T, or of the target's element type if T is null.
 /// Returns nothing if the difference is unknown.
-std::optional<Linear> distance(Path &On, Value A, Value B,
-                               const clang::Type *T);
+std::optional<LinearExpr> distance(Path &Exec, Value A, Value B,
+                                   const clang::Type *T);
 /// Returns whether two pointers are equal on this path, splitting it if
 /// necessary.
-bool decideSame(Path &On, Value A, Value B);
+bool decideSame(Path &Exec, Value A, Value B);
 
 //===-- Array segments (ArraySegments.cpp) --------------------------------===//
 
 /// Materializes the element at Index, which must be in bounds.
-NodeId element(Path &On, NodeId Row, const Linear &Index);
+NodeId focusElement(Path &Exec, NodeId Array, const LinearExpr &Index);
 /// Makes Index a segment boundary and returns the number of segments before it.
 /// Index must be at most the array's length.
-size_t cut(Path &On, NodeId Row, const Linear &Index);
+size_t splitAt(Path &Exec, NodeId Array, const LinearExpr &Index);
 /// Copies the elements [From, To). The ends of the resulting segments are
 /// relative to From.
-std::vector<Run> copyRuns(Path &On, NodeId Row, const Linear &From,
-                          const Linear &To);
+std::vector<ArraySegment> copySegments(Path &Exec, NodeId Array,
+                                       const LinearExpr &From,
+                                       const LinearExpr &To);
 /// Replaces the nonempty range [From, To) with segments whose ends are relative
 /// to From.
-void replaceRuns(Path &On, NodeId Row, const Linear &From, const Linear &To,
-                 std::vector<Run> New);
+void replaceSegments(Path &Exec, NodeId Array, const LinearExpr &From,
+                     const LinearExpr &To, std::vector<ArraySegment> New);
 /// Ends the lifetime of the elements in the segments [Begin, End), and reports
 /// a leak if their patterns own blocks.
-void killRuns(Path &On, NodeId Row, size_t Begin, size_t End);
+void killSegments(Path &Exec, NodeId Array, size_t Begin, size_t End);
 /// Replaces the owning pointers in P with unknown values.
 void disown(Pattern &P);
 
 //===-- Arrays of numbers, and strings (Strings.cpp) ----------------------===//
 
-Value readElement(Path &On, NodeId Flat, const Linear &Index);
-void writeElement(Path &On, NodeId Flat, const Linear &Index, const Value &V);
+Value readElement(Path &Exec, NodeId Array, const LinearExpr &Index);
+void writeElement(Path &Exec, NodeId Array, const LinearExpr &Index,
+                  const Value &V);
 /// Describes the values written to a range of elements.
 struct Written {
-  Range Values;
+  Interval Values;
   bool IsNotZero = false;
   bool IsSure = true; ///< If false, some elements may stay unchanged.
 };
-void writeElements(Path &On, NodeId Flat, const Linear &From, const Linear &To,
-                   Written What);
+void writeElements(Path &Exec, NodeId Array, const LinearExpr &From,
+                   const LinearExpr &To, Written What);
 /// Writes non-null characters to [From, To) and a null terminator at To.
-void writeText(Path &On, NodeId Flat, const Linear &From, const Linear &To);
+void writeString(Path &Exec, NodeId Array, const LinearExpr &From,
+                 const LinearExpr &To);
 /// Returns `strlen(Pointer)`, or `strnlen(Pointer, *Max)` if Max is given.
-Linear lengthOfText(Path &On, Value Pointer,
-                    const std::optional<Linear> &Most = std::nullopt);
+LinearExpr stringLength(Path &Exec, Value Pointer,
+                        const std::optional<LinearExpr> &Max = std::nullopt);
 /// Initializes a character array with Literal, padded with zeros.
-void spell(Path &On, NodeId Flat, const clang::StringLiteral &Literal);
+void initFromLiteral(Path &Exec, NodeId Array,
+                     const clang::StringLiteral &Literal);
 /// Creates an immortal string of arbitrary length up to Max.
-Value makeText(Path &On, Int Most, bool IsReadOnly);
+Value makeImmortalString(Path &Exec, Int Max, bool IsReadOnly);
 /// Forgets the lengths of all immortal strings other than literals and Except,
 /// since they may alias a string that was written to.
-void forgetTexts(Path &On, NodeId Except = 0);
+void forgetImmortalStrings(Path &Exec, NodeId Except = 0);
 
 //===-- Blocks and bytes (Blocks.cpp) -------------------------------------===//
 
 /// Allocates an untyped block. Returns null on the paths on which the
 /// allocation fails.
-Value allocate(Path &On, const Linear &Bytes, Storage Lives, bool IsZero);
+Value allocate(Path &Exec, const LinearExpr &Bytes, Storage Lifetime,
+               bool IsZero);
 /// If Pointer points to an untyped block, turns the block into objects of type
 /// T. Returns the updated pointer.
-Value typed(Path &On, Value Pointer, const clang::Type *T);
+Value assignType(Path &Exec, Value Pointer, const clang::Type *T);
 /// Implements free() for a block with the given storage.
-void release(Path &On, Value Pointer, Storage Lives);
+void release(Path &Exec, Value Pointer, Storage Lifetime);
 /// Implements realloc().
-Value resize(Path &On, Value Pointer, const Linear &Bytes);
+Value resize(Path &Exec, Value Pointer, const LinearExpr &Bytes);
 /// Gives up unless Bytes bytes at Pointer are accessible. With IsRead, also
 /// reports an alarm unless they are initialized.
-void requireBytes(Path &On, Value Pointer, const Linear &Bytes, bool IsRead);
+void requireBytes(Path &Exec, Value Pointer, const LinearExpr &Bytes,
+                  bool IsRead);
 /// Sets each byte to a value that What describes.
-void fillBytes(Path &On, Value Pointer, const Linear &Bytes, Written What);
+void fillBytes(Path &Exec, Value Pointer, const LinearExpr &Bytes,
+               Written What);
 /// Implements memmove().
-void copyBytes(Path &On, Value To, Value From, const Linear &Bytes);
+void copyBytes(Path &Exec, Value To, Value From, const LinearExpr &Bytes);
 /// Permutes Count elements of Size bytes arbitrarily, as qsort() does.
-void permute(Path &On, Value Pointer, const Linear &Count, const Linear &Size);
+void permute(Path &Exec, Value Pointer, const LinearExpr &Count,
+             const LinearExpr &Size);
 /// Returns true if the objects or arrays that A and B point to may overlap.
-bool mayOverlap(Path &On, const Value &A, const Value &B);
+bool mayOverlap(Path &Exec, const Value &A, const Value &B);
 
 } // namespace transver::shape
 

@@ -8,68 +8,69 @@ using namespace clang;
 
 namespace transver::shape {
 
-static void initialise(Path &On, NodeId N, const Expr *Init);
+static void initialize(Path &Exec, NodeId N, const Expr *Init);
 
-static void initialiseArray(Path &On, NodeId N, const InitListExpr &List) {
-  const Int Length = On.S[N].Length.Constant;
-  const bool IsFlat = On.S[N].K == Node::Flat;
+static void initializeArray(Path &Exec, NodeId N, const InitListExpr &List) {
+  const Int Length = Exec.S[N].Length.Constant;
+  const bool IsFlat = Exec.S[N].K == Node::NumericArray;
   constexpr unsigned MaxSingles = 600;
-  if (!On.require(List.getNumInits() <= Length &&
-                      (IsFlat || List.getNumInits() <= MaxSingles),
-                  "a table is too long"))
+  if (!Exec.require(List.getNumInits() <= Length &&
+                        (IsFlat || List.getNumInits() <= MaxSingles),
+                    "an initializer list is too long"))
     return;
   // Compute the exact range of the initializers, which may exclude 0.
-  Range Given = Length > List.getNumInits() ? Range{0, 0} : Range::none();
-  for (unsigned I = 0; I < List.getNumInits() && !On.isOver(); ++I) {
+  Interval Given =
+      Length > List.getNumInits() ? Interval{0, 0} : Interval::empty();
+  for (unsigned I = 0; I < List.getNumInits() && !Exec.isOver(); ++I) {
     const Expr *Init = List.getInit(I);
     if (!Init || isa<ImplicitValueInitExpr>(Init)) {
-      Given = Given.hull({0, 0});
+      Given = Given.join({0, 0});
     } else if (IsFlat) {
-      const Value V =
-          store(On, Value::pointer(N, I), On.S[N].T, take(On, Init));
-      Given =
-          Given.hull(V.K == Value::Number ? On.known().range(V.N) : Range());
+      const Value V = store(Exec, Value::pointer(N, I), Exec.S[N].T,
+                            consumeValue(Exec, Init));
+      Given = Given.join(V.K == Value::Number ? Exec.numbers().bounds(V.N)
+                                              : Interval());
     } else {
-      initialise(On, element(On, N, I), Init);
+      initialize(Exec, focusElement(Exec, N, I), Init);
     }
   }
-  if (IsFlat && !On.isOver())
-    On.S.edit(N).Has.Values = Given;
+  if (IsFlat && !Exec.isOver())
+    Exec.S.edit(N).Elements.Values = Given;
 }
 
 /// Applies the initializer Init to N, which must be zeroed.
-static void initialise(Path &On, NodeId N, const Expr *Init) {
-  if (!Init || isa<ImplicitValueInitExpr>(Init) || On.isOver())
+static void initialize(Path &Exec, NodeId N, const Expr *Init) {
+  if (!Init || isa<ImplicitValueInitExpr>(Init) || Exec.isOver())
     return;
-  const auto *List = dyn_cast<InitListExpr>(bare(Init));
+  const auto *List = dyn_cast<InitListExpr>(stripParens(Init));
   if (List && List->getSemanticForm())
     List = List->getSemanticForm();
-  const Node &Own = On.S[N];
-  if (const auto *Text = dyn_cast<StringLiteral>(bare(Init));
-      Text && Own.K == Node::Flat)
-    return spell(On, N, *Text);
+  const Node &Obj = Exec.S[N];
+  if (const auto *Text = dyn_cast<StringLiteral>(stripParens(Init));
+      Text && Obj.K == Node::NumericArray)
+    return initFromLiteral(Exec, N, *Text);
   if (!List) {
-    if (On.require(!Own.isArray(), "this initialiser is not followed"))
-      store(On, Value::pointer(N), Own.T, take(On, Init));
+    if (Exec.require(!Obj.isArray(), "unsupported: this array initializer"))
+      store(Exec, Value::pointer(N), Obj.T, consumeValue(Exec, Init));
     return;
   }
   if (!List->getNumInits())
     return;
-  if (Own.K == Node::Cell || List->isTransparent() ||
+  if (Obj.K == Node::Cell || List->isTransparent() ||
       List->isStringLiteralInit())
-    return initialise(On, N, List->getInit(0));
-  if (Own.isArray())
-    return initialiseArray(On, N, *List);
+    return initialize(Exec, N, List->getInit(0));
+  if (Obj.isArray())
+    return initializeArray(Exec, N, *List);
   if (const FieldDecl *Chosen = List->getInitializedFieldInUnion()) {
-    const NodeId Member = Own.Members[Chosen->getFieldIndex()];
-    change(On, Member);
-    return initialise(On, Member, List->getInit(0));
+    const NodeId Member = Obj.Members[Chosen->getFieldIndex()];
+    prepareWrite(Exec, Member);
+    return initialize(Exec, Member, List->getInit(0));
   }
   unsigned Next = 0;
-  for (const FieldDecl *Field : recordOf(Own.T)->fields())
+  for (const FieldDecl *Field : recordOf(Obj.T)->fields())
     if (Next < List->getNumInits() &&
         (!Field->isBitField() || Field->getIdentifier()))
-      initialise(On, On.S[N].Members[Field->getFieldIndex()],
+      initialize(Exec, Exec.S[N].Members[Field->getFieldIndex()],
                  List->getInit(Next++));
 }
 
@@ -86,53 +87,53 @@ static bool usesMemory(const Stmt *S) {
 
 /// Binds Slot to the object New, which was initialized with Init. If the slot
 /// already has an object, moves the contents there instead.
-static Value bind(Path &On, unsigned Slot, NodeId New,
+static Value bind(Path &Exec, unsigned Slot, NodeId New,
                   const Expr *Init = nullptr) {
-  const Value *Old = On.S.top().find(Slot);
+  const Value *Old = Exec.S.top().find(Slot);
   if (!Old) {
-    On.S.editTop().set(Slot, Value::pointer(New));
+    Exec.S.editTop().set(Slot, Value::pointer(New));
     return Value::pointer(New);
   }
   // Compiled code initializes an aggregate in place, so the initializer could
   // observe a partly overwritten object.
-  const Value There = On.S.resolved(*Old);
-  if (On.require(On.S[New].K == Node::Cell || !usesMemory(Init),
-                 "an initialiser may use its own object"))
-    assign(On, There.To, New);
+  const Value There = Exec.S.resolved(*Old);
+  if (Exec.require(Exec.S[New].K == Node::Cell || !usesMemory(Init),
+                   "an initializer may access the object that it initializes"))
+    assign(Exec, There.To, New);
   return There;
 }
 
-static NodeId makeInitialised(Path &On, QualType T, const Expr *Init,
+static NodeId makeInitialized(Path &Exec, QualType T, const Expr *Init,
                               const ValueDecl *Name) {
-  const NodeId New = makeBlank(On, plain(T), Init != nullptr, Name);
-  initialise(On, New, Init);
+  const NodeId New = makeBlank(Exec, canonicalType(T), Init != nullptr, Name);
+  initialize(Exec, New, Init);
   return New;
 }
 
-Value objectOf(Path &On, const VarDecl &V) {
-  const Frame &Own = V.hasGlobalStorage() ? On.S.frame(0) : On.S.top();
+Value objectOf(Path &Exec, const VarDecl &V) {
+  const Frame &Own = V.hasGlobalStorage() ? Exec.S.frame(0) : Exec.S.top();
   const std::optional<unsigned> Slot = V.hasGlobalStorage()
-                                           ? On.P.Statics.slotOf(V)
-                                       : Own.Of ? Own.Of->variable(&V)
-                                                : std::nullopt;
+                                           ? Exec.Ctx.Statics.slotOf(V)
+                                       : Own.Func ? Own.Func->variable(&V)
+                                                  : std::nullopt;
   if (const Value *Known = Slot ? Own.find(*Slot) : nullptr)
     return *Known;
-  if (!On.require(Slot && !V.hasGlobalStorage(),
-                  "nothing is known of '" + V.getName() + "'"))
+  if (!Exec.require(Slot && !V.hasGlobalStorage(),
+                    "no definition or model of '" + V.getName() + "'"))
     return Value::any();
   // The variable was dropped as dead, or a jump bypassed its declaration.
-  return bind(On, *Slot, makeInitialised(On, V.getType(), nullptr, &V));
+  return bind(Exec, *Slot, makeInitialized(Exec, V.getType(), nullptr, &V));
 }
 
-Value objectOf(Path &On, const StringLiteral &Literal) {
-  const NodeId New = makeBlank(On, plain(Literal.getType()), false);
+Value objectOf(Path &Exec, const StringLiteral &Literal) {
+  const NodeId New = makeBlank(Exec, canonicalType(Literal.getType()), false);
   if (!New)
     return Value::any();
-  spell(On, New, Literal);
-  Node &Own = On.S.edit(New);
-  Own.Lives = Storage::Forever;
-  Own.IsReadOnly = true;
-  Own.Has.Literal = &Literal;
+  initFromLiteral(Exec, New, Literal);
+  Node &Obj = Exec.S.edit(New);
+  Obj.Lifetime = Storage::Immortal;
+  Obj.IsReadOnly = true;
+  Obj.Elements.Literal = &Literal;
   return Value::pointer(New);
 }
 
@@ -140,56 +141,56 @@ static bool isConstant(QualType T, const ASTContext &Context) {
   return Context.getBaseElementType(T).isConstQualified();
 }
 
-Value objectOf(Path &On, const CompoundLiteralExpr &Literal) {
-  const Code *const Of = On.S.top().Of;
+Value objectOf(Path &Exec, const CompoundLiteralExpr &Literal) {
+  const FunctionInfo *const Func = Exec.S.top().Func;
   const std::optional<unsigned> Slot =
-      Of ? Of->variable(&Literal) : std::nullopt;
-  const NodeId New =
-      makeInitialised(On, Literal.getType(), Literal.getInitializer(), nullptr);
-  if (!On.require(Slot || !Of, "this literal is not followed"))
+      Func ? Func->variable(&Literal) : std::nullopt;
+  const NodeId New = makeInitialized(Exec, Literal.getType(),
+                                     Literal.getInitializer(), nullptr);
+  if (!Exec.require(Slot || !Func, "unsupported: this compound literal"))
     return Value::any();
-  if (On.isOver())
+  if (Exec.isOver())
     return Value::any();
-  On.S.edit(New).IsReadOnly = isConstant(Literal.getType(), On.P.Context);
-  return Slot ? bind(On, *Slot, New, Literal.getInitializer())
+  Exec.S.edit(New).IsReadOnly = isConstant(Literal.getType(), Exec.Ctx.AST);
+  return Slot ? bind(Exec, *Slot, New, Literal.getInitializer())
               : Value::pointer(New);
 }
 
-void declare(Path &On, const VarDecl &V) {
-  const std::optional<unsigned> Slot = On.S.top().Of->variable(&V);
-  if (!On.require(Slot && !V.hasAttr<CleanupAttr>() && !V.isConstexpr(),
-                  "this variable is not followed"))
+void declare(Path &Exec, const VarDecl &V) {
+  const std::optional<unsigned> Slot = Exec.S.top().Func->variable(&V);
+  if (!Exec.require(Slot && !V.hasAttr<CleanupAttr>() && !V.isConstexpr(),
+                    "unsupported: this variable declaration"))
     return;
   const VariableArrayType *Varies =
-      On.P.Context.getAsVariableArrayType(V.getType());
+      Exec.Ctx.AST.getAsVariableArrayType(V.getType());
   if (!Varies) {
     const Value At =
-        bind(On, *Slot, makeInitialised(On, V.getType(), V.getInit(), &V),
+        bind(Exec, *Slot, makeInitialized(Exec, V.getType(), V.getInit(), &V),
              V.getInit());
-    if (isConstant(V.getType(), On.P.Context) && !On.isOver())
-      On.S.edit(At.To).IsReadOnly = true;
+    if (isConstant(V.getType(), Exec.Ctx.AST) && !Exec.isOver())
+      Exec.S.edit(At.To).IsReadOnly = true;
     return;
   }
-  const Type *const Element = plain(Varies->getElementType());
-  const int64_t Size = On.P.sizeOf(Element);
+  const Type *const Element = canonicalType(Varies->getElementType());
+  const int64_t Size = Exec.Ctx.sizeOf(Element);
   // The length in a typedef was evaluated earlier, and a backward jump would
   // end the array's lifetime. Neither is modeled.
-  if (!On.require(Size && !V.getInit() && !On.S.top().Of->HasLabels &&
-                      isa<VariableArrayType>(V.getType().IgnoreParens()),
-                  "objects whose size varies are not followed"))
+  if (!Exec.require(Size && !V.getInit() && !Exec.S.top().Func->HasLabels &&
+                        isa<VariableArrayType>(V.getType().IgnoreParens()),
+                    "unsupported: this use of a variable-size type"))
     return;
-  const Value Length = take(On, Varies->getSizeExpr());
-  if (!On.require(On.known().isWithin(Length.N, {0, MaxOnStack / Size}),
-                  "an array may be too large for the stack"))
+  const Value Length = consumeValue(Exec, Varies->getSizeExpr());
+  if (!Exec.require(Exec.numbers().isWithin(Length.N, {0, MaxOnStack / Size}),
+                    "an array may be too large for the stack"))
     return;
-  leaveScopes(On, [&](unsigned Each) { return Each == *Slot; });
-  bind(On, *Slot, makeArray(On, Element, Length.N, false));
+  leaveScopes(Exec, [&](unsigned Each) { return Each == *Slot; });
+  bind(Exec, *Slot, makeArray(Exec, Element, Length.N, false));
 }
 
-void makeStatics(Path &On) {
+void makeStatics(Path &Exec) {
   std::vector<std::pair<NodeId, const VarDecl *>> All;
-  for (unsigned Slot = 0; Slot < On.P.Statics.All.size(); ++Slot) {
-    const VarDecl *const Named = On.P.Statics.All[Slot];
+  for (unsigned Slot = 0; Slot < Exec.Ctx.Statics.All.size(); ++Slot) {
+    const VarDecl *const Named = Exec.Ctx.Statics.All[Slot];
     const VarDecl *V = Named->getDefinition();
     for (const VarDecl *Each : Named->redecls())
       if (!V)
@@ -200,23 +201,25 @@ void makeStatics(Path &On) {
           return Each->hasAttr<AliasAttr>() || Each->hasAttr<AsmLabelAttr>();
         }))
       continue;
-    On.P.Where = V->getLocation();
-    All.emplace_back(makeBlank(On, plain(V->getType()), true, Named), V);
-    On.S.editFrame(0).set(Slot, Value::pointer(All.back().first));
+    Exec.Ctx.CurrentLoc = V->getLocation();
+    All.emplace_back(makeBlank(Exec, canonicalType(V->getType()), true, Named),
+                     V);
+    Exec.S.editFrame(0).set(Slot, Value::pointer(All.back().first));
   }
   for (const auto &[N, V] : All) {
-    On.P.Where = V->getLocation();
-    initialise(On, N, V->getInit());
-    if (!On.isOver())
-      On.S.edit(N).IsReadOnly = isConstant(V->getType(), On.P.Context);
+    Exec.Ctx.CurrentLoc = V->getLocation();
+    initialize(Exec, N, V->getInit());
+    if (!Exec.isOver())
+      Exec.S.edit(N).IsReadOnly = isConstant(V->getType(), Exec.Ctx.AST);
   }
 }
 
-void leaveScopes(Path &On, llvm::function_ref<bool(unsigned Slot)> Ends) {
-  for (size_t I = On.S.top().Slots.size(); I-- > 0;)
-    if (const unsigned Slot = On.S.top().Slots[I].first;
-        Slot < Code::Ghosts && Slot != Code::Result && Ends(Slot))
-      kill(On, On.S.resolved(*On.S.editTop().take(Slot)).To);
+void leaveScopes(Path &Exec, llvm::function_ref<bool(unsigned Slot)> Ends) {
+  for (size_t I = Exec.S.top().Slots.size(); I-- > 0;)
+    if (const unsigned Slot = Exec.S.top().Slots[I].first;
+        Slot < FunctionInfo::Ghosts && Slot != FunctionInfo::Result &&
+        Ends(Slot))
+      kill(Exec, Exec.S.resolved(*Exec.S.editTop().take(Slot)).To);
 }
 
 } // namespace transver::shape

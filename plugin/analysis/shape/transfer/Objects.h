@@ -9,18 +9,18 @@ namespace transver::shape {
 
 // These return a pointer to the object of a variable or literal, creating it if
 // necessary.
-Value objectOf(Path &On, const clang::VarDecl &V);
-Value objectOf(Path &On, const clang::StringLiteral &Literal);
-Value objectOf(Path &On, const clang::CompoundLiteralExpr &Literal);
+Value objectOf(Path &Exec, const clang::VarDecl &V);
+Value objectOf(Path &Exec, const clang::StringLiteral &Literal);
+Value objectOf(Path &Exec, const clang::CompoundLiteralExpr &Literal);
 
 /// Executes the declaration of V, a local variable of the innermost function.
-void declare(Path &On, const clang::VarDecl &V);
+void declare(Path &Exec, const clang::VarDecl &V);
 
 /// Creates and initializes the variables with static storage duration.
-void makeStatics(Path &On);
+void makeStatics(Path &Exec);
 /// Ends the lifetime of the innermost function's variables whose slots satisfy
 /// Ends.
-void leaveScopes(Path &On, llvm::function_ref<bool(unsigned Slot)> Ends);
+void leaveScopes(Path &Exec, llvm::function_ref<bool(unsigned Slot)> Ends);
 
 } // namespace transver::shape
 

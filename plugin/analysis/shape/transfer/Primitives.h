@@ -17,7 +17,7 @@ namespace transver::shape {
 /// bodies.
 bool isPrimitive(const clang::FunctionDecl &F);
 /// Executes a call of the primitive F and returns its result.
-Value callPrimitive(Path &On, const clang::FunctionDecl &F,
+Value callPrimitive(Path &Exec, const clang::FunctionDecl &F,
                     const clang::CallExpr &Call,
                     llvm::ArrayRef<Value> Arguments);
 
@@ -27,13 +27,13 @@ Value callPrimitive(Path &On, const clang::FunctionDecl &F,
 
 /// Returns the cell that holds that pointer in the `va_list` List, or 0 if the
 /// path is over.
-NodeId cellOfList(Path &On, Value List);
+NodeId vaListCell(Path &Exec, Value List);
 /// Implements `va_arg`.
-Value nextArgument(Path &On, Value List, const clang::Type *T);
+Value nextArgument(Path &Exec, Value List, const clang::Type *T);
 /// Returns the number of characters that `vprintf(Format, List)` prints. Checks
 /// that the string arguments are readable and do not overlap the destination
 /// To.
-Linear lengthOfPrinted(Path &On, const Value &To, Value Format, Value List);
+LinearExpr printedLength(Path &Exec, const Value &To, Value Format, Value List);
 
 } // namespace transver::shape
 

@@ -16,221 +16,237 @@ namespace transver::shape {
 
 /// Returns the index of the first null character at or after At, if it is
 /// known.
-static std::optional<Linear> nextZero(const Path &On, const Contents &Has,
-                                      const Linear &At) {
-  if (Has.IsText && On.known().isAtMost(At, Has.First))
-    return Has.First;
-  if (Has.Measured && On.known().isAtMost(Has.Measured->first, At) &&
-      On.known().isAtMost(At, Has.Measured->second))
-    return Has.Measured->second;
+static std::optional<LinearExpr>
+nextNul(const Path &Exec, const Contents &Elements, const LinearExpr &At) {
+  if (Elements.IsString && Exec.numbers().isAtMost(At, Elements.FirstNul))
+    return Elements.FirstNul;
+  if (Elements.LastScan &&
+      Exec.numbers().isAtMost(Elements.LastScan->first, At) &&
+      Exec.numbers().isAtMost(At, Elements.LastScan->second))
+    return Elements.LastScan->second;
   return std::nullopt;
 }
 
 /// Returns the character at Index of Literal, converted to the type with the
 /// given range.
-static Int characterOf(const StringLiteral &Literal, Int Index, Range Of) {
+static Int characterOf(const StringLiteral &Literal, Int Index, Interval Of) {
   const Int Unit = Index < Literal.getLength() ? Literal.getCodeUnit(Index) : 0;
   return Unit > Of.Hi ? Unit - (Of.Hi - Of.Lo + 1) : Unit;
 }
 
-Value readElement(Path &On, NodeId Flat, const Linear &Index) {
-  const Type *const T = On.S[Flat].T;
-  const Contents Has = On.S[Flat].Has;
-  if (Has.Seen && Has.Seen->first == Index)
-    return Value::number(Has.Seen->second);
-  if (Has.Literal && Index.isConstant())
+Value readElement(Path &Exec, NodeId Array, const LinearExpr &Index) {
+  const Type *const T = Exec.S[Array].T;
+  const Contents Elements = Exec.S[Array].Elements;
+  if (Elements.LastAccess && Elements.LastAccess->first == Index)
+    return Value::number(Elements.LastAccess->second);
+  if (Elements.Literal && Index.isConstant())
     return Value::number(
-        characterOf(*Has.Literal, Index.Constant, On.P.rangeOf(T)));
-  const std::optional<Linear> Zero = nextZero(On, Has, Index);
-  if (Zero ? On.decideAtMost(*Zero, Index)
-           : Has.IsText && On.known().isAtMost(Index, Has.Far) &&
-                 On.decideAtMost(Has.Far, Index)) {
-    if (!On.known().isAtMost(Index, Has.Set) &&
-        !On.known().isEqual(Index, Has.Far))
-      On.doubt(MayReadUnset, "an element may be read that has no value");
+        characterOf(*Elements.Literal, Index.Constant, Exec.Ctx.rangeOf(T)));
+  const std::optional<LinearExpr> Zero = nextNul(Exec, Elements, Index);
+  if (Zero ? Exec.decideAtMost(*Zero, Index)
+           : Elements.IsString &&
+                 Exec.numbers().isAtMost(Index, Elements.KnownNul) &&
+                 Exec.decideAtMost(Elements.KnownNul, Index)) {
+    if (!Exec.numbers().isAtMost(Index, Elements.InitLength) &&
+        !Exec.numbers().isEqual(Index, Elements.KnownNul))
+      Exec.reportAlarm(MayReadUnset,
+                       "an uninitialized array element may be read");
     return Value::number(0);
   }
-  const bool IsSet = On.known().isLess(Index, Has.Set);
-  if (!IsSet)
-    On.doubt(MayReadUnset, "an element may be read that has no value");
+  const bool IsInitialized = Exec.numbers().isLess(Index, Elements.InitLength);
+  if (!IsInitialized)
+    Exec.reportAlarm(MayReadUnset,
+                     "an uninitialized array element may be read");
   if (!T->isIntegerType())
     return Value::any();
-  const Range All = On.P.rangeOf(T), Some = Has.Values.meet(All);
-  const Linear Any = On.any(IsSet && !Some.isEmpty() ? Some : All);
+  const Interval All = Exec.Ctx.rangeOf(T), Some = Elements.Values.meet(All);
+  const LinearExpr Any =
+      Exec.fresh(IsInitialized && !Some.isEmpty() ? Some : All);
   if (Zero)
-    On.S.learn().assumeNotZero(Any);
-  if (IsSet)
-    On.S.edit(Flat).Has.Seen = {Index, Any};
+    Exec.S.editNumbers().assumeNotZero(Any);
+  if (IsInitialized)
+    Exec.S.edit(Array).Elements.LastAccess = {Index, Any};
   return Value::number(Any);
 }
 
-void forgetTexts(Path &On, NodeId Except) {
-  for (NodeId N = 1; N < On.S.end(); ++N) {
-    if (N == Except || !On.S.has(N) || On.S[N].K != Node::Flat ||
-        On.S[N].Lives != Storage::Forever || On.S[N].Has.Literal)
+void forgetImmortalStrings(Path &Exec, NodeId Except) {
+  for (NodeId N = 1; N < Exec.S.end(); ++N) {
+    if (N == Except || !Exec.S.has(N) || Exec.S[N].K != Node::NumericArray ||
+        Exec.S[N].Lifetime != Storage::Immortal || Exec.S[N].Elements.Literal)
       continue;
-    const Linear First = On.between(0, On.S[N].Has.Far);
-    Contents &Has = On.S.edit(N).Has;
-    Has.First = First;
-    Has.Seen = Has.Measured = std::nullopt;
+    const LinearExpr First = Exec.between(0, Exec.S[N].Elements.KnownNul);
+    Contents &Elements = Exec.S.edit(N).Elements;
+    Elements.FirstNul = First;
+    Elements.LastAccess = Elements.LastScan = std::nullopt;
   }
 }
 
 /// Updates the terminator positions after a write to [From, To). The written
 /// characters are arbitrary, or non-null if IsNotZero is set.
-static void overwriteText(Path &On, Contents &Has, const Linear &From,
-                          const Linear &To, bool IsNotZero) {
-  const Polyhedron &Known = On.known();
-  const bool FarStays =
-                 Known.isAtMost(To, Has.Far) || Known.isLess(Has.Far, From),
-             IsBefore = Known.isAtMost(To, Has.First),
-             IsBehind = Known.isLess(Has.First, From),
-             Begins = Known.isAtMost(From, Has.First);
-  if (!FarStays) {
-    Has.IsText = IsBefore || IsBehind;
-    Has.Far = Has.First;
+static void overwriteString(Path &Exec, Contents &Elements,
+                            const LinearExpr &From, const LinearExpr &To,
+                            bool IsNotZero) {
+  const Polyhedron &Known = Exec.numbers();
+  const bool KeepsKnownNul = Known.isAtMost(To, Elements.KnownNul) ||
+                             Known.isLess(Elements.KnownNul, From),
+             IsBefore = Known.isAtMost(To, Elements.FirstNul),
+             IsAfter = Known.isLess(Elements.FirstNul, From),
+             Begins = Known.isAtMost(From, Elements.FirstNul);
+  if (!KeepsKnownNul) {
+    Elements.IsString = IsBefore || IsAfter;
+    Elements.KnownNul = Elements.FirstNul;
   }
-  if (Has.IsText && !IsBehind && !(IsBefore && IsNotZero))
-    Has.First = On.between(!Begins     ? 0
-                           : IsNotZero ? To
-                                       : From,
-                           IsBefore ? Has.First : Has.Far);
+  if (Elements.IsString && !IsAfter && !(IsBefore && IsNotZero))
+    Elements.FirstNul =
+        Exec.between(!Begins     ? 0
+                     : IsNotZero ? To
+                                 : From,
+                     IsBefore ? Elements.FirstNul : Elements.KnownNul);
 }
 
 /// Updates the terminator positions after null characters were written to the
 /// nonempty range [From, To).
-static void endText(Path &On, Contents &Has, const Linear &From,
-                    const Linear &To) {
-  Has.First = Has.IsText ? On.lesser(Has.First, From) : On.between(0, From);
-  if (!Has.IsText || !On.known().isLess(To - 2, Has.Far))
-    Has.Far = To - 1;
-  Has.IsText = true;
+static void terminateString(Path &Exec, Contents &Elements,
+                            const LinearExpr &From, const LinearExpr &To) {
+  Elements.FirstNul = Elements.IsString
+                          ? Exec.lowerBoundOf(Elements.FirstNul, From)
+                          : Exec.between(0, From);
+  if (!Elements.IsString || !Exec.numbers().isLess(To - 2, Elements.KnownNul))
+    Elements.KnownNul = To - 1;
+  Elements.IsString = true;
 }
 
-void writeElements(Path &On, NodeId Flat, const Linear &From, const Linear &To,
-                   Written What) {
-  const Node Old = change(On, Flat);
-  if (On.isOver() || On.known().isAtMost(To, From))
+void writeElements(Path &Exec, NodeId Array, const LinearExpr &From,
+                   const LinearExpr &To, Written What) {
+  const Node Old = prepareWrite(Exec, Array);
+  if (Exec.isOver() || Exec.numbers().isAtMost(To, From))
     return;
   // Split off the empty write: shifting zero elements up by one starts past the
   // initialized prefix.
-  if (!On.known().isAtMost(From, Old.Has.Set) && On.decideAtMost(To, From))
+  if (!Exec.numbers().isAtMost(From, Old.Elements.InitLength) &&
+      Exec.decideAtMost(To, From))
     return;
-  Contents Has = Old.Has;
-  const bool IsZero = What.IsSure && What.Values == Range{0, 0};
-  if (Old.Lives == Storage::Forever) {
-    if (!On.require(On.known().isAtMost(To - IsZero, Has.Far),
-                    "the end of a text may be written to"))
+  Contents Elements = Old.Elements;
+  const bool IsZero = What.IsSure && What.Values == Interval{0, 0};
+  if (Old.Lifetime == Storage::Immortal) {
+    if (!Exec.require(Exec.numbers().isAtMost(To - IsZero, Elements.KnownNul),
+                      "the null terminator of a string may be overwritten"))
       return;
-    On.P.WritesTexts = true;
-    forgetTexts(On, Flat);
+    Exec.Ctx.WritesImmortalStrings = true;
+    forgetImmortalStrings(Exec, Array);
   }
-  Has.Seen.reset();
-  if (Has.Measured && !On.known().isAtMost(To, Has.Measured->first) &&
-      !On.known().isLess(Has.Measured->second, From))
-    Has.Measured.reset();
+  Elements.LastAccess.reset();
+  if (Elements.LastScan &&
+      !Exec.numbers().isAtMost(To, Elements.LastScan->first) &&
+      !Exec.numbers().isLess(Elements.LastScan->second, From))
+    Elements.LastScan.reset();
   if (Old.T->isCharType() && IsZero) {
-    if (On.decideAtMost(From + 1, To))
-      endText(On, Has, From, To);
-  } else if (Has.IsText) {
-    overwriteText(On, Has, From, To, What.IsNotZero && What.IsSure);
+    if (Exec.decideAtMost(From + 1, To))
+      terminateString(Exec, Elements, From, To);
+  } else if (Elements.IsString) {
+    overwriteString(Exec, Elements, From, To, What.IsNotZero && What.IsSure);
   }
-  if (Old.Lives == Storage::Forever)
-    Has.Far = Old.Has.Far;
+  if (Old.Lifetime == Storage::Immortal)
+    Elements.KnownNul = Old.Elements.KnownNul;
   // Do not track the range of a string's characters, which would take extra
   // iterations to stabilize.
-  const bool IsAll =
-      What.IsSure && From == 0 && On.known().isAtMost(Has.Set, To);
-  Has.Values = isPlainChar(Old.T) ? Range()
-               : IsAll            ? What.Values
-                                  : Has.Values.hull(What.Values);
-  if (What.IsSure && On.known().isAtMost(From, Has.Set)) {
-    Has.Set = On.greater(Has.Set, To);
-    On.assumeAtMost(Has.Set, Old.Length);
+  const bool IsAll = What.IsSure && From == 0 &&
+                     Exec.numbers().isAtMost(Elements.InitLength, To);
+  Elements.Values = isPlainChar(Old.T) ? Interval()
+                    : IsAll            ? What.Values
+                                       : Elements.Values.join(What.Values);
+  if (What.IsSure && Exec.numbers().isAtMost(From, Elements.InitLength)) {
+    Elements.InitLength = Exec.upperBoundOf(Elements.InitLength, To);
+    Exec.assumeAtMost(Elements.InitLength, Old.Length);
   }
-  On.S.edit(Flat).Has = std::move(Has);
+  Exec.S.edit(Array).Elements = std::move(Elements);
 }
 
-void writeElement(Path &On, NodeId Flat, const Linear &Index, const Value &V) {
+void writeElement(Path &Exec, NodeId Array, const LinearExpr &Index,
+                  const Value &V) {
   Written What;
   if (V.K == Value::Number) {
-    What.Values = On.known().range(V.N);
-    What.IsNotZero = On.known().isNotZero(V.N);
+    What.Values = Exec.numbers().bounds(V.N);
+    What.IsNotZero = Exec.numbers().isNotZero(V.N);
   }
-  writeElements(On, Flat, Index, Index + 1, What);
-  if (V.K == Value::Number && !On.isOver())
-    On.S.edit(Flat).Has.Seen = {Index, V.N};
+  writeElements(Exec, Array, Index, Index + 1, What);
+  if (V.K == Value::Number && !Exec.isOver())
+    Exec.S.edit(Array).Elements.LastAccess = {Index, V.N};
 }
 
-void writeText(Path &On, NodeId Flat, const Linear &From, const Linear &To) {
-  const Contents &Before = On.S[Flat].Has;
+void writeString(Path &Exec, NodeId Array, const LinearExpr &From,
+                 const LinearExpr &To) {
+  const Contents &Before = Exec.S[Array].Elements;
   const bool IsFirst =
-      On.known().isAtMost(From, Before.IsText ? Before.First : 0);
-  writeElements(On, Flat, From, To, {Range(), /*IsNotZero=*/false});
-  writeElements(On, Flat, To, To + 1, {{0, 0}});
-  if (On.isOver())
+      Exec.numbers().isAtMost(From, Before.IsString ? Before.FirstNul : 0);
+  writeElements(Exec, Array, From, To, {Interval(), /*IsNotZero=*/false});
+  writeElements(Exec, Array, To, To + 1, {{0, 0}});
+  if (Exec.isOver())
     return;
-  Contents &Has = On.S.edit(Flat).Has;
+  Contents &Elements = Exec.S.edit(Array).Elements;
   if (IsFirst)
-    Has.First = To;
+    Elements.FirstNul = To;
   else
-    Has.Measured = {From, To};
+    Elements.LastScan = {From, To};
 }
 
-Linear lengthOfText(Path &On, Value Pointer,
-                    const std::optional<Linear> &Most) {
-  if (Most && On.known().isAtMost(*Most, 0))
+LinearExpr stringLength(Path &Exec, Value Pointer,
+                        const std::optional<LinearExpr> &Max) {
+  if (Max && Exec.numbers().isAtMost(*Max, 0))
     return 0;
-  const Value At = target(On, std::move(Pointer));
-  const Contents Has = On.S[At.To].Has;
-  const bool IsText = Has.IsText && On.known().isAtMost(0, At.N);
-  std::optional<Linear> End = IsText ? nextZero(On, Has, At.N) : std::nullopt;
-  if (!End && IsText && On.known().isAtMost(At.N, Has.Far)) {
-    End = On.between(At.N, Has.Far);
-    On.S.edit(At.To).Has.Measured = {At.N, *End};
+  const Value At = dereference(Exec, std::move(Pointer));
+  const Contents Elements = Exec.S[At.To].Elements;
+  const bool IsString = Elements.IsString && Exec.numbers().isAtMost(0, At.N);
+  std::optional<LinearExpr> End =
+      IsString ? nextNul(Exec, Elements, At.N) : std::nullopt;
+  if (!End && IsString && Exec.numbers().isAtMost(At.N, Elements.KnownNul)) {
+    End = Exec.between(At.N, Elements.KnownNul);
+    Exec.S.edit(At.To).Elements.LastScan = {At.N, *End};
   }
-  if (!End && Most) {
-    requireBytes(On, At, *Most, /*IsRead=*/true);
-    return On.between(0, *Most);
+  if (!End && Max) {
+    requireBytes(Exec, At, *Max, /*IsRead=*/true);
+    return Exec.between(0, *Max);
   }
   if (!End)
-    return On.giveUp("a text may have no end"), 0;
-  const Linear Length = *End - At.N;
-  const bool IsCut = Most && On.decideAtMost(*Most, Length);
-  if (!On.known().isAtMost(IsCut ? At.N + *Most : *End, Has.Set))
-    On.doubt(MayReadUnset, "a text may have characters without a value");
-  return IsCut ? *Most : Length;
+    return Exec.giveUp("a string may not be null-terminated"), 0;
+  const LinearExpr Length = *End - At.N;
+  const bool IsCut = Max && Exec.decideAtMost(*Max, Length);
+  if (!Exec.numbers().isAtMost(IsCut ? At.N + *Max : *End, Elements.InitLength))
+    Exec.reportAlarm(MayReadUnset,
+                     "a string may contain uninitialized characters");
+  return IsCut ? *Max : Length;
 }
 
-void spell(Path &On, NodeId Flat, const StringLiteral &Literal) {
-  Node &Own = On.S.edit(Flat);
-  const Range All = On.P.rangeOf(Own.T);
-  const Int Length = Own.Length.Constant;
-  Contents &Has = Own.Has = Contents();
-  Has.Set = Length;
+void initFromLiteral(Path &Exec, NodeId Array, const StringLiteral &Literal) {
+  Node &Obj = Exec.S.edit(Array);
+  const Interval All = Exec.Ctx.rangeOf(Obj.T);
+  const Int Length = Obj.Length.Constant;
+  Contents &Elements = Obj.Elements = Contents();
+  Elements.InitLength = Length;
   for (Int I = 0; I < Length && I <= Literal.getLength(); ++I) {
     const Int Character = characterOf(Literal, I, All);
-    Has.Values = Has.Values.hull({Character, Character});
-    if (Character || !Own.T->isCharType())
+    Elements.Values = Elements.Values.join({Character, Character});
+    if (Character || !Obj.T->isCharType())
       continue;
-    if (!std::exchange(Has.IsText, true))
-      Has.First = I;
-    Has.Far = I == Literal.getLength() ? Length - 1 : I;
+    if (!std::exchange(Elements.IsString, true))
+      Elements.FirstNul = I;
+    Elements.KnownNul = I == Literal.getLength() ? Length - 1 : I;
   }
 }
 
-Value makeText(Path &On, Int Most, bool IsReadOnly) {
-  const Linear End = On.any({0, Most});
-  const NodeId Text = makeArray(On, plain(On.P.Context.CharTy), End + 1, false);
+Value makeImmortalString(Path &Exec, Int Max, bool IsReadOnly) {
+  const LinearExpr End = Exec.fresh({0, Max});
+  const NodeId Text =
+      makeArray(Exec, canonicalType(Exec.Ctx.AST.CharTy), End + 1, false);
   if (!Text)
     return Value::any();
-  Node &New = On.S.edit(Text);
-  New.Lives = Storage::Forever;
+  Node &New = Exec.S.edit(Text);
+  New.Lifetime = Storage::Immortal;
   New.IsReadOnly = IsReadOnly;
-  New.Has.Set = New.Length;
-  New.Has.Values = {};
-  New.Has.IsText = true;
-  New.Has.First = New.Has.Far = End;
+  New.Elements.InitLength = New.Length;
+  New.Elements.Values = {};
+  New.Elements.IsString = true;
+  New.Elements.FirstNul = New.Elements.KnownNul = End;
   return Value::pointer(Text);
 }
 
