@@ -1,11 +1,10 @@
-//===- Ghost.cpp - The condition's state in a variable --------------------===//
+//===- Ghost.cpp - The reducer with a state variable ----------------------===//
 //
-// The residual program is the program with an automaton woven into it that has
-// the states of the product and moves on the condition's steps. What the
-// variable holds for a state may differ from place to place (StateValues.h). A
-// step at which all values that reach it become the same needs no test; if that
-// is so everywhere, there is no variable. Linear in the size of the program,
-// and right for recursion and calls through pointers.
+// Weaves an automaton into the program that tracks the product's state in a
+// variable. The encoding of a state may vary between locations (StateValues.h).
+// A step that maps all incoming values to the same result needs no test; if no
+// step needs one, the variable is omitted. The output is linear in the size of
+// the program, and handles recursion and indirect calls.
 //
 //===----------------------------------------------------------------------===//
 
@@ -19,7 +18,8 @@ using namespace clang;
 namespace transver {
 namespace {
 
-/// The automaton of the product's states: only its transitions' targets matter.
+/// A minimal automaton for the weaver, which uses only the targets of its
+/// transitions.
 class StateMachine {
 public:
   StateMachine() {
@@ -47,7 +47,8 @@ private:
   std::map<Residual::State, std::unique_ptr<Transition>> Transitions;
 };
 
-/// The values with which each edge of function I is left, and what they become.
+/// For each edge of function I, maps the values of the variable before the edge
+/// to those after it.
 std::map<EdgeId, std::map<unsigned, unsigned>>
 movesOf(Reduction &R, const StateValues &Values, unsigned I) {
   std::map<EdgeId, std::map<unsigned, unsigned>> Moves;
@@ -66,7 +67,7 @@ movesOf(Reduction &R, const StateValues &Values, unsigned I) {
                 E.Op.K == Operation::Kind::Call
                     ? Values.during(I, Id, To)
                     : Values.at(I, E.To, R.Product.behind(I, Entry, Id, To));
-          // States that need not be told apart may go on as each other.
+          // States that share a value are interchangeable, so keep the first.
           Moves[Id].try_emplace(Values.at(I, L, S), Value);
         }
       }
@@ -85,7 +86,8 @@ bool writeGhost(Reduction &R) {
     for (const auto &[Id, ByState] : movesOf(R, Values, I)) {
       Site S;
       S.E = &C.Edges[Id];
-      // The steps of an initialiser come first, and a declaration does no more.
+      // Instrument a declaration afterwards, so that the steps of its
+      // initializer come first.
       S.Before = !R.Steps.of(C)[Id].After && !S.E->Op.Var;
       std::map<Residual::State, std::vector<unsigned>> ByTarget;
       bool SomeStay = false;

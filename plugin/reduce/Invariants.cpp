@@ -1,4 +1,4 @@
-//===- Invariants.cpp - What a verifier has proved of loops ---------------===//
+//===- Invariants.cpp - Assuming proved loop invariants -------------------===//
 
 #include "reduce/Invariants.h"
 #include "shared/Findings.h"
@@ -12,7 +12,8 @@ using namespace clang;
 
 namespace transver {
 
-/// The loop that Claim speaks of, if only one begins on its line.
+/// Returns the loop that Claim refers to, or null unless exactly one begins on
+/// its line.
 static const Stmt *loopOf(const Finding &Claim, const ASTContext &Context) {
   const FunctionDecl *F = functionNamed(Claim.Function, Context);
   llvm::SmallVector<const Stmt *, 1> Loops;
@@ -47,7 +48,7 @@ bool assumeInvariants(StringRef File, ASTContext &Context,
     const Stmt *Loop = loopOf(Claim, Context);
     const auto *While = dyn_cast_or_null<WhileStmt>(Loop);
     const auto *For = dyn_cast_or_null<ForStmt>(Loop);
-    // (The head of the others is not where each verifier takes it to be.)
+    // Verifiers disagree about where the head of other kinds of loops is.
     const Expr *Guard = While ? While->getCond()
                         : For ? For->getCond()
                               : nullptr;

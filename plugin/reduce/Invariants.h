@@ -1,12 +1,13 @@
-//===- Invariants.h - What a verifier has proved of loops -------*- C++ -*-===//
+//===- Invariants.h - Assuming proved loop invariants -----------*- C++ -*-===//
 //
-// A condition takes runs away from the next verifier; an invariant takes none, and spares
-// it the search for what holds in all of them. It is assumed where it was proved, at the
-// head of its loop:
+// A condition removes executions from the next verifier's task. An invariant
+// removes none, but saves the verifier from having to find it. Each invariant
+// is assumed at the head of the loop for which it was proved:
 //
-//     while (__VERIFIER_assume(x == y), more()) x++, y++;
+//      while (__VERIFIER_assume(x == y), more()) x++, y++;
 //
-// Nothing is checked here: a wrong invariant hides violations, as a wrong condition does.
+// Invariants are not checked. A wrong one hides violations, as a wrong
+// condition does.
 //
 //===----------------------------------------------------------------------===//
 
@@ -18,9 +19,9 @@
 
 namespace transver {
 
-/// Makes the unit assume the invariants of the findings in File (Findings.h). One whose
-/// line does not tell its loop from all others is left out. Returns false after an error,
-/// which has been reported.
+/// Inserts assumptions for the invariants in the findings file File
+/// (Findings.h). Skips an invariant whose line does not identify a unique loop.
+/// Returns false after reporting an error.
 bool assumeInvariants(llvm::StringRef File, clang::ASTContext &Context,
                       const TokenBuffer &Tokens, EditSet &Edits,
                       std::vector<std::string> &Prologue);

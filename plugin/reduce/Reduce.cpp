@@ -1,4 +1,4 @@
-//===- Reduce.cpp - The residual program of a condition -------------------===//
+//===- Reduce.cpp - Reducers for conditional model checking ---------------===//
 
 #include "reduce/Reduce.h"
 #include "automaton/Print.h"
@@ -33,7 +33,8 @@ textOfCondition(const Covered &Runs, ASTContext &Context,
       "<condition>");
 }
 
-/// Refuses a condition that says which program it is about, if that is another.
+/// Reports an error and returns false if the condition has the hash of another
+/// program.
 bool isAboutInput(const Condition &C, ASTContext &Context) {
   if (C.Program.empty())
     return true;
@@ -50,7 +51,7 @@ bool isAboutInput(const Condition &C, ASTContext &Context) {
   return false;
 }
 
-/// Tells where the condition and the program part ways.
+/// Warns about the steps at which the program diverges from the condition.
 void reportUnlisted(const ConditionRun &Run, ASTContext &Context) {
   constexpr unsigned Most = 5;
   unsigned Count = 0;
@@ -74,7 +75,7 @@ void reportUnlisted(const ConditionRun &Run, ASTContext &Context) {
            Twine(Run.Unlisted.size() - Most) + " more states list no step");
 }
 
-/// Calls Visit with each transition that matters: something is cut behind it.
+/// Visits the transitions of the states from which a cut is reachable.
 void forEachLeading(
     const Condition &C,
     llvm::function_ref<void(const ConditionTransition &)> Visit) {
@@ -84,7 +85,8 @@ void forEachLeading(
         Visit(T);
 }
 
-/// Tells how much of a condition is lost where it and the program part ways.
+/// If the program diverges from the condition, reports how many of its cuts are
+/// still used.
 void reportShare(const ConditionRun &Run, ASTContext &Context) {
   const Condition &C = Run.condition();
   unsigned Cuts = 0, Used = 0;
@@ -100,7 +102,7 @@ void reportShare(const ConditionRun &Run, ASTContext &Context) {
         Twine(Used) + " of " + Twine(Cuts) + " cuts of the condition are used");
 }
 
-/// Warns of a condition that fits nowhere.
+/// Warns if the condition has no effect.
 void reportUnused(const ConditionRun &Run, ASTContext &Context) {
   const Condition &C = Run.condition();
   if (C.Initial == ResidualState || C.States[C.Initial].IsAccepting ||
@@ -126,15 +128,15 @@ std::string percent(unsigned Part, unsigned Whole) {
   return OS.str();
 }
 
-/// The table of --stats.
+/// Prints the table for --stats.
 void printStats(Reduction &R, const ConditionRun &Run) {
   raw_ostream &OS = llvm::errs();
   const Condition &C = Run.condition();
   Residual::Size Before = programSize(R.Unit), After = R.Product.size();
   if (R.Opts.Reducer == ReducerKind::Identity || R.Product.initial() == 0) {
-    After = Before; // nothing is cut
+    After = Before; // Nothing is cut.
   } else if (R.KeepsState) {
-    // Each site is a location more.
+    // Each site adds a location.
     After.Locations = distinctLocations(R.Unit, R.Product) + R.Sites;
     After.Edges = Before.Edges + R.Sites;
   }
@@ -198,8 +200,8 @@ Residual::Options optionsOf(const Options &Opts) {
   return R;
 }
 
-/// A call of R's product behind which Dynamic cuts and R does not: what it
-/// enters is not known before the program runs. Null if there is none.
+/// Returns a call after which the product R has lost its state because of
+/// callbacks, although Dynamic still cuts there. Returns null if there is none.
 const Edge *losingCall(const Reduction &R, const Residual &Dynamic) {
   for (const auto &[I, Id] : R.Product.callsThatForget()) {
     const Edge &Call = R.Unit.get(I).Edges[Id];
@@ -212,14 +214,14 @@ const Edge *losingCall(const Reduction &R, const Residual &Dynamic) {
   return nullptr;
 }
 
-/// Writes the residual program in the form that was asked for. What the product
-/// cannot express in text has its state in a variable.
+/// Emits the residual program with the selected reducer. Falls back to a state
+/// variable if the product cannot be expressed in C.
 bool write(Reduction &R, ConditionRun &Run) {
   if (R.Opts.Reducer == ReducerKind::Ghost) {
     R.KeepsState = R.Product.initial() != 0;
     return !R.KeepsState || writeGhost(R);
   }
-  // A variable has the states as they are: united ones would be others.
+  // The fallback needs a product of its own, without folding.
   std::optional<Residual> Kept;
   const auto Keep = [&]() -> Residual & {
     Residual::Options Opts;
@@ -247,7 +249,8 @@ bool write(Reduction &R, ConditionRun &Run) {
   return Good;
 }
 
-/// The product as a graph: its nodes are a function's locations in a state.
+/// Prints the product as a graph whose nodes are pairs of a location and a
+/// state.
 std::string dumpProduct(Reduction &R, DumpKind Kind) {
   std::string Text;
   llvm::raw_string_ostream OS(Text);
@@ -304,7 +307,7 @@ std::string dumpProduct(Reduction &R, DumpKind Kind) {
   return OS.str();
 }
 
-/// Cuts the whole program, at the entry of main.
+/// Cuts all paths at the entry of main.
 void cutAtMain(Reduction &R) {
   for (const UnitCFAs::Function &F : R.Unit.Functions) {
     if (!F.Decl->isMain())
@@ -386,7 +389,7 @@ ReduceResult reduce(ASTContext &Context, const TokenBuffer &Tokens,
       Result.Good = write(R, Run);
   }
   if (R.UsesCut) {
-    // A cut is no end of the program, so no property judges it.
+    // A cut is not a program exit, so properties must not be checked there.
     std::string Body;
     if (Opts.Cut == CutKind::Assume) {
       Result.Prologue.push_back(prototype("__VERIFIER_assume", Context.VoidTy,

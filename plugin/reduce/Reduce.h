@@ -1,16 +1,17 @@
-//===- Reduce.h - The residual program of a condition -----------*- C++ -*-===//
+//===- Reduce.h - Reducers for conditional model checking -------*- C++ -*-===//
 //
-// A reducer (Reducers, Definition 2.3) makes of a program and a condition a
-// residual program that has every path that the condition does not cover, and
-// no path of its own. The forms in which it is written:
+// Given a program and a condition (condition/Condition.h), a reducer produces a
+// *residual program*. It contains every path that the condition does not cover,
+// and no path that the original lacks (Reducers, Definition 2.3). The reducers
+// are:
 //
-//   identity   the program itself
-//   ghost      the condition's state in a variable, and a cut where it accepts
-//   product    locations unfolded by the condition's states (Algorithm 1)
-//   fold-...   the product with states united at some places
+//    identity   The original program.
+//    ghost      Keeps the condition's state in a variable.
+//    product    Unfolds locations by the condition's states (Algorithm 1).
+//    fold-...   Like product, but merges states at some locations.
 //
-// A cut ends the path where a covered step is about to take effect: its
-// operands and conditions have been evaluated, a covered call is not made.
+// A *cut* ends a path just before a covered step takes effect: its operands and
+// conditions have been evaluated, but a covered call is not made.
 //
 //===----------------------------------------------------------------------===//
 
@@ -26,12 +27,13 @@
 namespace transver {
 
 struct ReduceResult {
-  bool Good = true;                            ///< false: an error was reported
-  std::vector<std::string> Prologue, Epilogue; ///< lines of the output
-  std::string Dump; ///< the pictures that were asked for
+  /// False if an error was reported.
+  bool Good = true;
+  std::vector<std::string> Prologue, Epilogue; ///< Lines to add to the output.
+  std::string Dump; ///< The requested dumps of the condition and the product.
 };
 
-/// What all forms share.
+/// The inputs and results that all reducers share.
 struct Reduction {
   clang::ASTContext &Context;
   const TokenBuffer &Tokens;
@@ -42,28 +44,28 @@ struct Reduction {
   Residual &Product;
   Names &Fresh;
   Ranges &RangeOf;
-  std::string CutFunction; ///< what ends a path, without arguments
+  std::string CutFunction; ///< The name of the function that ends a path.
   bool UsesCut = false;
-  unsigned Sites = 0;      ///< places where the text was changed
-  bool KeepsState = false; ///< the state is a variable
+  unsigned Sites = 0;      ///< The number of edited sites.
+  bool KeepsState = false; ///< The state is kept in a variable.
 };
 
-/// Reads the condition that the options name and edits the unit into the
-/// residual program.
+/// Reads the condition that Opts selects, and adds the edits that turn the unit
+/// into the residual program.
 ReduceResult reduce(clang::ASTContext &Context, const TokenBuffer &Tokens,
                     const Options &Opts, EditSet &Edits);
 
-/// Writes the state as a variable: Ghost.cpp.
+/// Emits the residual program with a state variable (Ghost.cpp).
 bool writeGhost(Reduction &R);
 
-/// Writes the product: Specialise.cpp. If some of it cannot be written, nothing
-/// is, and Why and WhyAt tell what and where.
+/// Emits the unfolded product (unfold/Specialize.cpp). If it cannot be
+/// expressed in C, sets Why and WhyAt and returns false.
 bool writeProduct(Reduction &R, std::string &Why, clang::SourceLocation &WhyAt);
 
-/// `sha256:…` of the main file, as a condition has it.
+/// Returns the hash of the main file in the form `sha256:…`.
 std::string hashOfInput(const clang::SourceManager &SM);
 
-/// Shows an automaton's messages through Clang's engine.
+/// Reports an automaton's diagnostics through Clang.
 void showMessages(const SourceText &Text,
                   llvm::ArrayRef<AutomatonDiagnostic> Messages,
                   clang::DiagnosticsEngine &Diags, clang::SourceManager &SM);

@@ -1,4 +1,4 @@
-//===- StateValues.cpp - What the variable holds for a state --------------===//
+//===- StateValues.cpp - Encoding states as variable values ---------------===//
 
 #include "reduce/StateValues.h"
 #include <numeric>
@@ -50,7 +50,8 @@ void StateValues::unite(unsigned A, unsigned B) {
   In[B] = {};
 }
 
-/// Whether some place has nodes of both classes that have to be told apart.
+/// Returns true if the two classes have nodes at the same place that must be
+/// distinguished.
 bool StateValues::conflict(unsigned A, unsigned B) {
   A = find(A);
   B = find(B);
@@ -68,7 +69,8 @@ bool StateValues::conflict(unsigned A, unsigned B) {
   return Meet(In[A].Live, In[B].All) || Meet(In[A].All, In[B].Live);
 }
 
-/// Unites what no step lies between; collects what one does.
+/// Unites the nodes that must share a value, and collects the edges with steps
+/// in Moves.
 void StateValues::connect(Reduction &R) {
   Residual &Product = R.Product;
   auto Outside = [&](State S) { return node({Place::Outside, 0, 0}, S); };
@@ -85,8 +87,8 @@ void StateValues::connect(Reduction &R) {
     for (const auto &Entered : Product.instances(I)) {
       const State Entry = Entered.first;
       const Residual::Instance &Instance = Entered.second;
-      // A function that runs without having been called begins as the program
-      // does, or as other code leaves the state.
+      // A function that external code calls inherits the value that the
+      // variable has outside.
       if (IsEntered(I) || C.Function->isMain())
         unite(At(C.Entry, Entry), Outside(Entry));
       if (leavesToOutside(R.Unit, I))
@@ -150,14 +152,15 @@ void StateValues::connect(Reduction &R) {
       unite(Id, Outside(Node.second));
 }
 
-/// Unites along the edges in this order; how many still need a write.
+/// Coalesces the edges in the given order. Returns how many still need an
+/// assignment.
 unsigned StateValues::coalesce(llvm::ArrayRef<unsigned> Order) {
   auto Unite = [&](unsigned Edge) {
     for (const auto &[From, To] : Moves[Edge])
       if (!conflict(From, To))
         unite(From, To);
   };
-  // First the edges that then need no code at all.
+  // Start with the edges that will then need no code at all.
   for (unsigned Edge : Order)
     if (llvm::none_of(Moves[Edge], [&](const auto &Pair) {
           return Pair.first == Pair.second || conflict(Pair.first, Pair.second);
@@ -173,8 +176,8 @@ unsigned StateValues::coalesce(llvm::ArrayRef<unsigned> Order) {
   return Writes;
 }
 
-/// The least number of writes is as hard to find as a colouring; the better of
-/// two greedy orders will do.
+/// Minimizing the number of assignments is as hard as graph coloring. Take the
+/// better of two greedy orders.
 void StateValues::coalesce() {
   std::vector<unsigned> Order(Moves.size());
   std::iota(Order.begin(), Order.end(), 0);
@@ -190,13 +193,13 @@ void StateValues::coalesce() {
   std::swap(OldIn, In);
 }
 
-/// Gives each class a number that no class has with which it shares a place: of
-/// its first state if it can be, as a reader knows that from the pictures.
+/// Numbers the classes so that those that share a place differ. Prefers the
+/// number of a class's first state, which matches the dumps of the product.
 void StateValues::number() {
   std::vector<State> StateOf(PlaceOf.size());
   for (const auto &[Node, Id] : Nodes)
     StateOf[Id] = Node.second;
-  // By place: the numbers that are given there, and the least that is not.
+  // For each place, the numbers in use and the least free one.
   std::vector<llvm::DenseSet<unsigned>> Taken(Places.size());
   std::vector<unsigned> LeastFree(Places.size());
   constexpr unsigned None = ~0u;

@@ -1,18 +1,16 @@
-//===- StateValues.h - What the variable holds for a state ------*- C++ -*-===//
+//===- StateValues.h - Encoding states as variable values -------*- C++ -*-===//
 //
-// The ghost reducer keeps the state of the condition in a variable. At one
-// location the variable has to tell the states apart that reach it; the value
-// for a state may differ from location to location. Where a state is left for
-// another and both have the same value, nothing has to be written: a condition
-// that follows a path step by step needs a write only where other paths leave
-// it or join it.
+// The ghost reducer keeps the condition's state in a variable. The variable
+// only has to distinguish the states that reach the same location, so the value
+// for a state may vary between locations. A transition between states with the
+// same value needs no assignment. A condition that describes a single path
+// therefore needs assignments only where other paths leave or join it.
 //
-// Values are found as registers are coalesced. The nodes (location, state) of
-// the product that an edge without a step connects must have one value, and the
-// variable must not change between caller and callee. The edges with steps are
-// then taken in turn, and what they connect gets one value if no location has
-// two states with it. States behind which nothing is cut any more need not be
-// told apart from each other.
+// Values are assigned as in register coalescing. Product nodes (location,
+// state) must share a value if they are connected by an edge without steps, by
+// a call, or by a return. The remaining edges are then coalesced greedily,
+// unless that would give two states at one location the same value. States from
+// which no cut is reachable need not be distinguished from each other.
 //
 //===----------------------------------------------------------------------===//
 
@@ -28,22 +26,22 @@ class StateValues {
 public:
   using State = Residual::State;
 
-  /// R.Product has not been folded and keeps its state while the program runs.
+  /// R.Product must be unfolded and built with Options::Dynamic.
   explicit StateValues(Reduction &R);
 
-  /// The value for state S at location L of function I.
+  /// Returns the value for state S at location L of function I.
   unsigned at(unsigned I, LocationId L, State S) const {
     return value({Place::Location, I, L}, S);
   }
-  /// The same while the call of edge E runs.
+  /// Returns the value for state S during the call at edge E of function I.
   unsigned during(unsigned I, EdgeId E, State S) const {
     return value({Place::Call, I, E}, S);
   }
-  /// At the start of the program.
+  /// Returns the value at program start.
   unsigned initial() const { return Initial; }
 
 private:
-  /// Where the variable is looked at.
+  /// A point at which the variable has a value.
   struct Place {
     enum Kind { Location, Call, Outside } K;
     unsigned Function, Id;
@@ -62,18 +60,21 @@ private:
   void number();
 
   std::map<Place, unsigned> Places;
-  std::map<std::pair<unsigned, State>, unsigned> Nodes; ///< by place
-  std::vector<unsigned> PlaceOf;                        ///< by node
-  std::vector<unsigned> Parent; ///< by node, of the classes of one value
-  /// Of each class, by its representative: the places of its nodes.
+  /// Keyed by place and state.
+  std::map<std::pair<unsigned, State>, unsigned> Nodes;
+  std::vector<unsigned> PlaceOf;                        ///< Indexed by node.
+  /// Union-find forest of the nodes that share a value.
+  std::vector<unsigned> Parent;
+  /// The places of the nodes in a class. Stored at its representative.
   struct Extent {
-    llvm::DenseSet<unsigned> All, Live; ///< Live: of nodes that matter
+    /// Live has only the nodes that can reach a cut.
+    llvm::DenseSet<unsigned> All, Live;
   };
   std::vector<Extent> In;
-  /// The nodes that each edge with a step connects, cuts included as pairs of
-  /// one node.
+  /// For each edge with steps, the pairs of nodes that it connects. A cut is a
+  /// pair of identical nodes.
   std::vector<std::vector<std::pair<unsigned, unsigned>>> Moves;
-  std::vector<unsigned> Values; ///< by node
+  std::vector<unsigned> Values; ///< Indexed by node.
   unsigned Start = 0, Initial = 0;
 };
 

@@ -1,4 +1,4 @@
-//===- CPAcheckerCFA.cpp - The edges that CPAchecker makes of a function --===//
+//===- CPAcheckerCFA.cpp - Model of CPAchecker's CFA ----------------------===//
 
 #include "reduce/condition/CPAcheckerCFA.h"
 #include "Compat.h"
@@ -10,7 +10,8 @@ using namespace clang;
 namespace transver {
 namespace {
 
-/// By what our automaton and the walk here name the same atom.
+/// Normalizes an atom, so that our CFA and this traversal use the same key for
+/// it.
 const Expr *keyOf(const Expr *Atom) { return Atom->IgnoreParenCasts(); }
 
 } // namespace
@@ -36,7 +37,7 @@ Mirror::Mirror(const FunctionDecl &F, ASTContext &Context,
 }
 
 //===----------------------------------------------------------------------===//
-// What is asked
+// Queries
 //===----------------------------------------------------------------------===//
 
 bool Mirror::outcomes(const Expr *Atom, bool Truth,
@@ -47,7 +48,7 @@ bool Mirror::outcomes(const Expr *Atom, bool Truth,
   Next N = Truth ? Found->second.first : Found->second.second;
   while (N.L) {
     const Leaf &L = *N.L;
-    bool Holds = N.Truth != L.IsNegated; // of the text
+    bool Holds = N.Truth != L.IsNegated; // The outcome of the Root's text.
     const Root &R = *L.Of;
     if (!L.IsConstant)
       Into.push_back(
@@ -58,7 +59,7 @@ bool Mirror::outcomes(const Expr *Atom, bool Truth,
 }
 
 //===----------------------------------------------------------------------===//
-// Texts
+// Labels
 //===----------------------------------------------------------------------===//
 
 Mirror::Root *Mirror::root(const Expr *E) {
@@ -73,8 +74,8 @@ Mirror::Root *Mirror::root(const Expr *E) {
   for (const std::string &Text : Spellings) {
     Add(R.Holds, Text);
     Add(R.Fails, "!(" + Text + ")");
-    // CPAchecker takes a negation away by its first two characters and the
-    // last, whatever they belong to.
+    // CPAchecker removes a negation by dropping the first two characters and
+    // the last one, even if the parentheses do not match.
     if (llvm::StringRef(Text).substr(0, 2) == "!(")
       Add(R.Fails, llvm::StringRef(Text).drop_front(2).drop_back());
   }
@@ -106,7 +107,7 @@ void Mirror::wholeCondition(const Expr *E, Next IfTrue, Next IfFalse) {
   condition(E, R, around(E, nullptr), /*IsNegated=*/false, true, true);
 }
 
-/// E is a part of R's condition between `&&`, `||` and `!`.
+/// Visits E, an operand of `&&`, `||` or `!` within the condition R.
 void Mirror::condition(const Expr *E, const Root *R, const Around *In,
                        bool IsNegated, bool TrueEnds, bool FalseEnds) {
   E = E->IgnoreParenImpCasts();
@@ -125,8 +126,8 @@ void Mirror::condition(const Expr *E, const Root *R, const Around *In,
   tested(E, {L, true}, {L, false}, In);
 }
 
-/// E's value is tested by what comes next. Our automaton leads control there
-/// without a value where it can.
+/// Visits E, whose value is tested by the given branches. Our CFA branches
+/// directly on the atoms of E instead of computing that value.
 void Mirror::tested(const Expr *E, Next IfTrue, Next IfFalse,
                     const Around *In) {
   E = stripConditionCasts(E);
@@ -220,7 +221,7 @@ void Mirror::value(const Expr *E, const Around *In) {
     value(B->getLHS(), around(B->getLHS(), In));
     return value(B->getRHS(), around(B->getRHS(), In, /*IsPrinted=*/true));
   }
-  // CPAchecker always takes the left operand first.
+  // CPAchecker always evaluates the left operand first.
   bool Other =
       takesRightFirst(*B) && canBranch(B->getLHS()) && canBranch(B->getRHS());
   Swapped += Other;

@@ -1,19 +1,20 @@
-//===- CPAcheckerCFA.h - The edges that CPAchecker makes of a function -*- C++ -*-===//
+//===- CPAcheckerCFA.h - Model of CPAchecker's CFA --------------*- C++ -*-===//
 //
-// CPAchecker's automaton of a function differs from ours, and its conditions
-// name its edges by the text of the source that they were made of. That text is
-// often not the one of the operation:
+// CPAchecker builds a different CFA than we do, and its conditions identify
+// edges by their source text. That text often differs from the text of the
+// operation:
 //
-//   if (a > 0 && b)      both atoms have the text of the whole condition,
-//                        negated for the outcome with which it fails
-//   y = a && b;          each operand is a condition with its own text; the
-//                        value goes to a temporary
-//   if ((a && b) == c)   so here, and then the temporary is compared: a third
-//                        branch, with the text of the whole
-//   if (k ? a : b)       also two branches: the choice, and the temporary
+//    if (a > 0 && b)      Both atoms carry the text of the whole condition,
+//                         negated on the outcome that makes it false.
+//    y = a && b;          Each operand is a condition with its own text, and
+//                         the value is stored in a temporary.
+//    if ((a && b) == c)   Likewise; comparing the temporary is a third branch,
+//                         with the text of the whole condition.
+//    if (k ? a : b)       Two branches: one on k, one on the temporary.
 //
-// A Mirror walks over a function as CPAchecker's CFAFunctionBuilder does, and
-// says for each outcome of a condition of ours which branches it passes there.
+// CPAcheckerCFA traverses a function as CPAchecker's CFAFunctionBuilder does,
+// and maps each branch outcome of our CFA to the sequence of CPAchecker's
+// branches that corresponds to it.
 //
 //===----------------------------------------------------------------------===//
 
@@ -33,57 +34,60 @@ namespace transver {
 
 class Mirror {
 public:
-  /// The numbers of one text in a condition's table, in each of its spellings.
+  /// The ids in a condition's TextTable of the spellings of one piece of
+  /// source.
   using Ids = llvm::SmallVector<unsigned, 2>;
-  /// One outcome of one of CPAchecker's branches: what its label can be, and
-  /// that of the other outcome.
+  /// One outcome of a CPAchecker branch: its possible labels, and those of the
+  /// opposite outcome.
   struct Outcome {
     const Ids *Label, *Other;
   };
-  /// Whose text the edges around an operation can have, from the inside out.
+  /// The texts that CPAchecker's edges for an operation may carry, as a list
+  /// from the innermost enclosing construct outward.
   struct Around {
     Ids Text;
     const Around *Outer = nullptr;
-    /// CPAchecker prints the operation anew, so any text is possible.
+    /// CPAchecker pretty-prints this operation, so its text is unpredictable.
     bool IsPrinted = false;
   };
-  /// Gives all spellings of a part of the source, canonical.
+  /// Appends all canonical spellings of a statement.
   using Spell =
       llvm::function_ref<void(const clang::Stmt *, std::vector<std::string> &)>;
 
   Mirror(const clang::FunctionDecl &F, clang::ASTContext &Context,
          const TextTable &Texts, Spell Spelled);
 
-  /// The branches that CPAchecker passes where Atom, which our automaton tests,
-  /// has the outcome Truth. False if it is in doubt.
+  /// Appends the CPAchecker branches that are taken when the atomic condition
+  /// Atom evaluates to Truth. Returns false if they are unknown.
   bool outcomes(const clang::Expr *Atom, bool Truth,
                 llvm::SmallVectorImpl<Outcome> &Into) const;
-  /// Null if nothing is known of Node.
+  /// Returns null if Node was not visited.
   const Around *around(const clang::Stmt *Node) const {
     return Arounds.lookup(Node);
   }
-  /// CPAchecker evaluates what Node belongs to in another order.
+  /// Returns true if CPAchecker evaluates the expression around Node in a
+  /// different order than we do.
   bool isOutOfOrder(const clang::Stmt *Node) const {
     return OutOfOrder.count(Node);
   }
 
 private:
   struct Leaf;
-  /// An outcome that follows: the value of a condition is tested again.
+  /// The next branch outcome, when the value of a condition is tested again.
   struct Next {
     const Leaf *L = nullptr;
     bool Truth = false;
   };
-  /// A condition with a text of its own.
+  /// A condition that has its own text.
   struct Root {
     Ids Holds, Fails;
     Next Then[2];
   };
-  /// A part of it that is neither `&&`, `||` nor `!`.
+  /// An operand of a Root that is not itself `&&`, `||` or `!`.
   struct Leaf {
     const Root *Of;
     bool IsNegated;
-    bool Ends[2]; ///< which outcomes decide the whole condition
+    bool Ends[2]; ///< Which outcomes decide the whole condition.
     bool IsConstant = false;
   };
 
@@ -106,19 +110,20 @@ private:
   std::deque<Root> Roots;
   std::deque<Leaf> Leaves;
   std::deque<Around> Places;
-  /// What follows where an atom holds and where it does not.
+  /// For each atom, the first branch outcome if it is true and if it is false.
   llvm::DenseMap<const clang::Expr *, std::pair<Next, Next>> Atoms;
   llvm::DenseMap<const clang::Stmt *, const Around *> Arounds;
   llvm::DenseSet<const clang::Stmt *> OutOfOrder;
-  unsigned Swapped = 0; ///< depth of operands in another order
+  /// The number of enclosing operators with a different evaluation order.
+  unsigned Swapped = 0;
 };
 
-/// Whether evaluating S branches or enters a function, so that it matters when
-/// that happens.
+/// Returns true if evaluating S may branch or enter a function, so that the
+/// order of evaluation is observable by a condition.
 bool canBranch(const clang::Stmt *S);
 
-/// The value of E as CPAchecker computes it before it branches; none if it
-/// takes E for a condition that can have either outcome.
+/// Returns the value that CPAchecker's constant folding computes for E, or
+/// nothing if CPAchecker creates a branch for it.
 std::optional<llvm::APSInt> foldedValue(const clang::Expr *E,
                                         const clang::ASTContext &Context);
 

@@ -1,8 +1,9 @@
-//===- CPAcheckerConstants.cpp - What CPAchecker computes before it branches -===//
+//===- CPAcheckerConstants.cpp - CPAchecker's constant folding ------------===//
 //
-// It has no branch where it knows a condition's value from the text: literals,
-// enumerators, sizes, constants with such a value, and a variable compared with
-// itself. Addresses, strings and floating-point numbers it tests.
+// CPAchecker creates no branch for a condition that it can fold. It folds
+// literals, enumerators, sizeof, const variables with foldable initializers,
+// and comparisons of a variable with itself. It does not fold tests of
+// addresses, strings or floating-point values.
 //
 //===----------------------------------------------------------------------===//
 

@@ -1,4 +1,4 @@
-//===- CPAcheckerSteps.cpp - Steps as CPAchecker has them -----------------===//
+//===- CPAcheckerSteps.cpp - Steps for contracted conditions --------------===//
 
 #include "product/CallTargets.h"
 #include "reduce/condition/Steps.h"
@@ -11,7 +11,7 @@ using namespace clang;
 namespace transver {
 
 //===----------------------------------------------------------------------===//
-// Texts
+// Spellings
 //===----------------------------------------------------------------------===//
 
 void addSpellings(SourceRange Range, TokenRange Expanded,
@@ -19,7 +19,7 @@ void addSpellings(SourceRange Range, TokenRange Expanded,
                   std::vector<std::string> &Into) {
   auto Add = [&](llvm::StringRef Text) {
     std::string Canonical = canonicalText(Text);
-    // CPAchecker writes no backquote.
+    // CPAchecker drops backquotes.
     Canonical.erase(std::remove(Canonical.begin(), Canonical.end(), '`'),
                     Canonical.end());
     if (!Canonical.empty() && !llvm::is_contained(Into, Canonical))
@@ -35,7 +35,8 @@ void addSpellings(SourceRange Range, TokenRange Expanded,
 
 namespace {
 
-/// The declarations in S of what lives as long as the program.
+/// Visits the declarations in S of functions and of variables with static
+/// storage duration.
 void findLasting(const Stmt *S,
                  llvm::function_ref<void(const DeclStmt *)> Add) {
   if (!S || isa<SwitchCase>(S) ? false : isa<UnaryExprOrTypeTraitExpr>(S))
@@ -75,7 +76,7 @@ llvm::StringSet<> lastingDeclarations(ASTContext &Context,
         Add(Tokens.rangeOf(S->getSourceRange()));
       });
     }
-  // At file scope each ends with a `;`, or where the body begins.
+  // A file-scope declaration ends at a `;` or at the start of a function body.
   TokenIndex Begin = 0;
   unsigned Depth = 0;
   bool InBody = false;
@@ -107,8 +108,8 @@ llvm::StringSet<> lastingDeclarations(ASTContext &Context,
 
 namespace {
 
-/// Where control is once something happens behind L. In a circle in which
-/// nothing does, some place of it.
+/// Skips edges without side effects from L on, and returns the location
+/// reached. In a cycle of such edges, returns some location of the cycle.
 LocationId quietEnd(const CFA &C, LocationId L, unsigned &Budget) {
   while (Budget) {
     --Budget;
@@ -163,7 +164,7 @@ ProgramSteps::mirrorOf(const FunctionDecl &Function) {
 // Steps
 //===----------------------------------------------------------------------===//
 
-/// The comparisons with the labels before the one that is chosen, and with it.
+/// Adds one comparison for each case label, up to and including the chosen one.
 void ProgramSteps::addMirroredSwitch(const CFA &C, const Edge &E,
                                      EdgeSteps &Into) const {
   const Expr *Switched = cast<SwitchStmt>(E.Op.Node)->getCond();
@@ -174,7 +175,7 @@ void ProgramSteps::addMirroredSwitch(const CFA &C, const Edge &E,
     const auto *Case = dyn_cast_or_null<CaseStmt>(Other.Op.Case);
     bool IsChosen = Other.Op.Case == E.Op.Case;
     if (Other.Op.Node != E.Op.Node || !Case)
-      continue; // the default is what is left
+      continue; // The default label has no comparison.
     Step S;
     S.IsBranch = true;
     S.Edges.push_back(&E);
@@ -259,7 +260,7 @@ EdgeSteps ProgramSteps::makeMirrored(const CFA &C, const Edge &E) {
       Add(Step::Move::Returns);
     break;
   }
-  // What takes the value of a call has no edge behind it.
+  // CPAchecker has no separate edge for storing the result of a call.
   case Operation::Kind::Evaluate:
     if (isAssignment(E.Op.Node) && !canBranch(E.Op.Node))
       AddText(E.Op.Node);

@@ -12,7 +12,7 @@ using namespace llvm;
 namespace transver {
 
 //===----------------------------------------------------------------------===//
-// Texts
+// Canonical text
 //===----------------------------------------------------------------------===//
 
 std::string canonicalText(StringRef Text) {
@@ -34,7 +34,7 @@ std::string canonicalText(StringRef Text) {
       Space = true;
       continue;
     }
-    // `a b` and `+ +` are two tokens, `ab` and `++` one.
+    // Keep a space where it separates tokens, as in `a b` and `+ +`.
     if (Space && !Out.empty() &&
         ((IsWord(Out.back()) && IsWord(C)) ||
          (Out.back() == C && StringRef("+-&|<>=").contains(C))))
@@ -56,7 +56,7 @@ std::string canonicalText(StringRef Text) {
   return Out;
 }
 
-/// The expression in Text; null if it is none.
+/// Returns null if Text is not an expression.
 static std::unique_ptr<CExpr> parseExpression(StringRef Text) {
   SourceText Source;
   Source.Buffers.push_back(MemoryBuffer::getMemBufferCopy(Text));
@@ -92,7 +92,7 @@ static std::string canonicalAtom(StringRef Text, bool &Outcome) {
       Outcome = !Outcome;
     return print(*Atom);
   }
-  // No C that can be read: `!(` and its `)` around the whole.
+  // The text does not parse. Strip enclosing `!(` and `)` textually.
   Text = Text.trim();
   while (Text.size() > 3 && Text.substr(0, 2) == "!(" && Text.back() == ')') {
     Outcome = !Outcome;
@@ -111,8 +111,8 @@ EdgeLabel readLabel(StringRef Text) {
 }
 
 NamedPlace readPlace(StringRef Place) {
-  // file:line or file:line:column; a name with a colon and a number at its end
-  // is not told apart from a line.
+  // The syntax is file:line or file:line:column. A file name that ends in a
+  // colon and a number is therefore misread.
   unsigned Numbers[2] = {0, 0}, Count = 0;
   while (Count < 2) {
     auto [Rest, Last] = Place.rsplit(':');
@@ -129,8 +129,9 @@ NamedPlace readPlace(StringRef Place) {
 // CPAchecker's blank edges
 //===----------------------------------------------------------------------===//
 
-/// What CPAchecker has as edges, and a program does not do. (Its BlankEdges
-/// have descriptions as text or none at all; jumps have their statement's.)
+/// Returns true for the label of a CPAchecker BlankEdge, which corresponds to
+/// no step. Such a label is empty, a description, or the text of a jump
+/// statement.
 static bool isBlank(StringRef Canonical) {
   static const StringSet<> Words = {"",
                                     "INITGLOBALVARS",
@@ -160,7 +161,7 @@ static bool isBlank(StringRef Canonical) {
 
 namespace {
 
-/// Turns a parsed automaton into a condition.
+/// Translates a parsed automaton into a Condition.
 class Compiler {
 public:
   Compiler(Condition &C, const StringSet<> &Declared)
@@ -187,7 +188,7 @@ public:
   }
 
 private:
-  /// As CPAchecker's automaton of a whole program does.
+  /// Returns true if A starts as CPAchecker's conditions for whole programs do.
   static bool beginsWithBlank(const Automaton &A) {
     if (A.Initial >= A.States.size())
       return false;
@@ -206,8 +207,8 @@ private:
         {AutomatonDiagnostic::Level::Warning, Range, Text.str(), ""});
   }
 
-  /// CPAchecker's two variables: the threshold, which never changes, and the
-  /// counter.
+  /// Reads the only two variables that CPAchecker uses: a branch counter and
+  /// its constant threshold.
   void readCounters(const Automaton &A) {
     for (const Local &V : A.Locals) {
       unsigned Value;
@@ -228,7 +229,7 @@ private:
     New.UseFirst = S.UseFirst;
     New.IsAccepting = C.IsForeign ? S.Name == "__TRUE" : S.IsAccepting;
     New.IsInner = C.IsForeign && isInnerName(S.Name);
-    // `__FALSE` is what was not verified.
+    // `__FALSE` stands for the unverified paths.
     if (C.IsForeign && S.Name == "__FALSE")
       return;
     if (S.IsTarget || S.Where != At::True)
@@ -289,8 +290,8 @@ private:
           Text.size() >= 2 && Text.front() == '[' && Text.back() == ']';
       if (InBrackets)
         Text = Text.drop_front().drop_back().trim();
-      // `[__VERIFIER_assume(x > 0);]` is both outcomes of a statement, of which
-      // one ends there.
+      // A statement in brackets, such as `[__VERIFIER_assume(x > 0);]`, labels
+      // both outcomes of an assumption. One of them ends the path.
       New.Label.IsBranch = InBrackets && !Text.empty() && Text.back() != ';';
       New.Text = C.Texts.add(canonicalText(Text));
     } else if (T.When->K == Trigger::Kind::Text) {
@@ -299,8 +300,9 @@ private:
     S.Transitions.push_back(std::move(New));
   }
 
-  /// Takes the states out that only wait for a blank edge: a program does none.
-  /// Their catch-alls cover nothing, since no branch is listed there.
+  /// Bypasses the states that only match a blank edge, since no step
+  /// corresponds to it. Their catch-all transitions cover nothing, because they
+  /// list no branch.
   void skipBlankEdges() {
     C.Initial = behindBlanks(C.Initial);
     for (ConditionState &S : C.States)
@@ -310,8 +312,8 @@ private:
       dropBlanks(I);
   }
 
-  /// The only transition of a state that waits for a text, if there is one, and
-  /// it waits for no branch.
+  /// If state I has exactly one transition with a text, and that is not a
+  /// branch, returns it. Otherwise returns null.
   const ConditionTransition *onlyListed(unsigned I) const {
     const ConditionTransition *Only = nullptr;
     for (const ConditionTransition &T : C.States[I].Transitions) {
@@ -324,8 +326,9 @@ private:
     return Only;
   }
 
-  /// State I says itself that it waits, whatever happens in between. Then a
-  /// blank edge tells when.
+  /// Returns true if state I has a wildcard transition that skips arbitrary
+  /// steps. Its blank edge then marks a position in the path and cannot be
+  /// bypassed.
   bool waits(unsigned I) const {
     for (const ConditionTransition &T : C.States[I].Transitions)
       if (T.When->K == Trigger::Kind::True && !T.IsCatchAll &&
@@ -346,7 +349,8 @@ private:
     return I;
   }
 
-  /// A blank edge beside others, or in a state that waits, is not seen.
+  /// Removes the remaining transitions for blank edges, and warns if that
+  /// changes the condition's meaning.
   void dropBlanks(unsigned I) {
     std::vector<ConditionTransition> Kept;
     for (ConditionTransition &T : C.States[I].Transitions) {
@@ -374,8 +378,9 @@ std::vector<bool> Condition::reaching(const std::vector<bool> &Goals) const {
   for (unsigned I = 0; I < States.size(); ++I) {
     if (Goals[I])
       Work.push_back(I);
-    // What CPAchecker has not listed are outcomes that cannot be. It pays to cut
-    // them on the way to a cut, but not to unfold a program for them.
+    // The outcomes that CPAchecker leaves unlisted are infeasible. Cutting them
+    // is worthwhile on the way to another cut, but does not justify unfolding
+    // the program.
     for (const ConditionTransition &T : States[I].Transitions)
       if (T.IsTrue && T.To < States.size() && !(IsContracted && T.IsCatchAll))
         From[T.To].push_back(I);
@@ -392,7 +397,8 @@ std::vector<bool> Condition::reaching(const std::vector<bool> &Goals) const {
   return Result;
 }
 
-/// The line on which a step must stand to match T; 0 if there is none.
+/// Returns the source line that a step must be on to match T, or 0 if T
+/// requires none.
 static unsigned lineAskedBy(const Trigger &T) {
   if (T.K == Trigger::Kind::And)
     return lineAskedBy(*T.Operands[0]);
@@ -422,7 +428,7 @@ void Condition::finish() {
 std::unique_ptr<Condition> readCondition(std::unique_ptr<MemoryBuffer> Buffer,
                                          const StringSet<> &Declared) {
   auto C = std::make_unique<Condition>();
-  // A witness is YAML: a list of entries, each with its type.
+  // A witness is a YAML list of entries, each with an entry_type.
   StringRef Text = Buffer->getBuffer();
   bool IsYaml = Text.contains("entry_type") && !Text.contains("AUTOMATON");
   C->Source.Buffers.push_back(std::move(Buffer));

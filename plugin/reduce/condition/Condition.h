@@ -1,25 +1,26 @@
-//===- Condition.h - What an earlier verifier has done ----------*- C++ -*-===//
+//===- Condition.h - Condition automata -------------------------*- C++ -*-===//
 //
-// A condition automaton (Reducers, Definition 2.1) is (Q, Sigma, delta, q0, F):
-// its transitions carry sets of edges of the program and an assumption, and a
-// path is covered (Definition 2.2) once a run over it enters an accepting state
-// by transitions whose assumption is the constant true. An assumption speaks of
-// the state after the edge and is never evaluated.
+// A condition describes the paths that an earlier verifier has already verified
+// (Beyer, Jakobs, Lemberger and Wehrheim, "Reducer-Based Construction of
+// Conditional Verifiers", ICSE 2018; cited as "Reducers"). It is an automaton
+// whose transitions carry a set of program edges and an assumption (Definition
+// 2.1). A path is *covered* (Definition 2.2) once the automaton reaches an
+// accepting state on it, using only transitions whose assumption is the
+// constant true. Assumptions refer to the state after the edge and are never
+// evaluated.
 //
-// The automaton steps on *program steps*: a declaration, an assignment, a call,
-// a return, one outcome of an atomic condition. A step that no transition
-// matches leads to the residual state, which is never left: nothing behind it
-// is covered. What is no step for a reader (sub-expressions, ends of scopes,
-// constant conditions) is stuttered over.
+// The automaton reads program *steps* (Steps.h) and stutters on all other
+// edges. A step that matches no transition leads to the *residual state*, a
+// sink in which nothing is covered.
 //
-// Three forms are read into the same model: our own (docs/reducers.md),
-// CPAchecker's AssumptionAutomaton.txt, and violation witnesses of SV-COMP.
+// Three formats are read into this representation: our own (docs/reducers.md),
+// CPAchecker's AssumptionAutomaton.txt, and SV-COMP violation witnesses.
 //
-// A file that CPAchecker wrote lists *its* edges, and it has many that are no
-// step: temporaries, constant conditions, ends of scopes. Only where it
-// branches does it matter which way a path goes. So the straight parts between
-// its branches are contracted (Contract.cpp), and a path is followed from
-// branch to branch (Follow.cpp).
+// CPAchecker's files list the edges of its own CFA, many of which are not
+// steps: temporaries, constant conditions, ends of scopes. Since only branches
+// distinguish paths, the straight-line parts of such a condition are contracted
+// (Contraction.cpp), and paths are matched from branch to branch
+// (residual/ContractedRun.cpp).
 //
 //===----------------------------------------------------------------------===//
 
@@ -37,33 +38,34 @@
 
 namespace transver {
 
-/// The text of an edge that a transition waits for, canonical. Of `[!(x > 0)]`
-/// the condition without brackets and negations, and the outcome that is left.
+/// The canonical edge text that a transition matches. For a branch such as
+/// `[!(x > 0)]`, Text omits the brackets and negations, and Outcome accounts
+/// for the negations.
 struct EdgeLabel {
   std::string Text;
   bool IsBranch = false, Outcome = true;
 };
 EdgeLabel readLabel(llvm::StringRef Text);
 
-/// One transition, as the residual program needs it.
+/// A transition of a condition automaton.
 struct ConditionTransition {
   const Trigger *When = nullptr;
   TextRange Range;
-  /// The assumption is the constant true; of others only what they do not cover
-  /// is known.
+  /// The assumption is the constant true. Other transitions cover nothing.
   bool IsTrue = true;
-  unsigned To = ResidualState; ///< a state, or ResidualState
-  /// CPAchecker's `TRUE -> GOTO __TRUE`: what it has not listed was verified. A
-  /// foreign front end can believe that of a branch whose sibling is listed.
+  unsigned To = ResidualState; ///< A state index, or ResidualState.
+  /// CPAchecker's `TRUE -> GOTO __TRUE`, which covers all unlisted edges. Since
+  /// our CFA differs, this is trusted only for a branch whose opposite outcome
+  /// is listed.
   bool IsCatchAll = false;
   enum class Count { Keep, Reset, Increment } Counter = Count::Keep;
-  EdgeLabel Label; ///< if it waits for one text
-  /// In a condition that IsContracted: Label's text in its table, as CPAchecker
-  /// wrote it, with negations.
+  EdgeLabel Label; ///< Set if the trigger is a single text.
+  /// In a contracted condition: the TextTable id of the label as CPAchecker
+  /// wrote it, including negations.
   unsigned Text = 0;
 };
 
-/// Numbers texts; 0 is none.
+/// Interns strings. The id 0 means "not found".
 class TextTable {
 public:
   unsigned add(llvm::StringRef Text) {
@@ -85,83 +87,88 @@ struct ConditionState {
   TextRange Range;
   bool IsAccepting = false;
   bool UseFirst = false;
-  /// `ARGnMk`: within a multi-edge of CPAchecker; its catch-all is no branch.
+  /// A state named `ARGnMk`, inside a CPAchecker multi-edge. Its catch-all
+  /// transition is not a branch.
   bool IsInner = false;
-  /// Contracted: no path stops here any more.
+  /// The state was bypassed by contraction.
   bool IsStraight = false;
   std::vector<ConditionTransition> Transitions;
-  /// Of a state with many transitions: their indices by the line that a step must
-  /// stand on, 0 if on none.
+  /// For a state with many transitions: their indices, keyed by the source line
+  /// that they require, or 0 if they require none.
   std::unique_ptr<std::map<unsigned, std::vector<unsigned>>> ByLine;
 };
 
-/// What `PLACE` names; 0 for a number that it leaves out.
+/// The operand of a `PLACE` trigger. An omitted line or column is 0.
 struct NamedPlace {
   llvm::StringRef File;
   unsigned Line = 0, Column = 0;
 };
 NamedPlace readPlace(llvm::StringRef Text);
 
-/// A condition automaton. Owns the text that it was read from.
+/// A condition automaton. Owns the source text that it was parsed from.
 class Condition {
 public:
   std::vector<ConditionState> States;
-  unsigned Initial = ResidualState; ///< ResidualState: nothing is covered
-  /// CPAchecker's conventions hold.
+  /// If this is ResidualState, nothing is covered.
+  unsigned Initial = ResidualState;
+  /// The condition follows CPAchecker's conventions.
   bool IsForeign = false;
-  /// CPAchecker wrote it of a whole program: it begins with the declarations at
-  /// file scope, its other edges are CPAchecker's, too, and all transitions lead
-  /// to the next state in which it matters what happens.
+  /// CPAchecker generated the condition for a whole program, and it has been
+  /// contracted: every transition leads directly to the next branching state.
   bool IsContracted = false;
-  TextTable Texts; ///< of the labels of such a condition
-  /// What such a condition passes on the way to a state: (state, text).
+  TextTable Texts; ///< The labels of a contracted condition.
+  /// Pairs (state, text) for the edges that were contracted on the way to a
+  /// state.
   llvm::DenseSet<std::pair<unsigned, unsigned>> Passed;
-  /// It was made of a violation witness, and the residual program has the
-  /// witness' paths; or what it covers was executed and not verified. Only the
-  /// verdict false carries over.
+  /// The covered paths were not verified: the condition comes from a violation
+  /// witness or from test executions. Only the verdict false carries over from
+  /// the residual program to the original.
   bool ProvesNothing = false;
-  /// The number of branches after which its maker gave up; 0 if it counts none.
+  /// The number of branches after which CPAchecker gave up, or 0 for no limit.
   unsigned Threshold = 0;
-  std::string Program; ///< `sha256:…` of the file that it is about, or empty
+  std::string Program; ///< The `sha256:…` hash of the program, if given.
 
   SourceText Source;
-  ParsedAutomata Parsed; ///< what Triggers point into
+  ParsedAutomata Parsed; ///< Owns the triggers.
 
-  /// Whether accepting states can be reached from State.
+  /// Returns true if an accepting state is reachable from State.
   bool canAccept(unsigned State) const {
     return State < CanAccept.size() && CanAccept[State];
   }
-  /// Whether from State on it counts that every step was listed.
+  /// Returns true if a catch-all transition is reachable from State, so that it
+  /// matters whether every step so far was listed explicitly.
   bool asksForListing(unsigned State) const { return Asks[State]; }
-  /// To be called when all transitions are there.
+  /// Computes the derived data. Call this after all transitions have been
+  /// added.
   void finish();
 
 private:
-  /// The states from which one of Goals can be reached.
+  /// Returns the states from which one of Goals is reachable.
   std::vector<bool> reaching(const std::vector<bool> &Goals) const;
   std::vector<bool> CanAccept, Asks;
 };
 
-/// Text of C without the white space and the comments that mean nothing, and
-/// without a final `;`.
+/// Removes comments, insignificant white space and trailing semicolons from C
+/// source text.
 std::string canonicalText(llvm::StringRef Text);
 
-/// The same for an expression, without redundant parentheses if it can be read.
+/// Like canonicalText(), but also removes redundant parentheses if Text parses
+/// as an expression.
 std::string canonicalExpression(llvm::StringRef Text);
 
-/// Reads the condition in Buffer, in whichever form it is. What is wrong with
-/// it is in Parsed.Diagnostics of the result. Declared has the declarations of
-/// the program whose life is that of the program, in canonical form:
-/// CPAchecker's conditions begin with them.
+/// Parses a condition in any of the supported formats. Errors are in
+/// Parsed.Diagnostics of the result. Declared is the program's
+/// staticDeclarations(), which CPAchecker's conditions begin with.
 std::unique_ptr<Condition> readCondition(std::unique_ptr<llvm::MemoryBuffer>,
                                          const llvm::StringSet<> &Declared);
 
-/// Contracts C, which CPAchecker wrote of a whole program. False if it begins with what is not Declared:
-/// then it was made for another program, and nothing of it is left.
+/// Contracts C, which CPAchecker generated for a whole program. If C begins
+/// with a declaration that is not in Declared, it belongs to another program:
+/// makes it cover nothing and returns false.
 bool contract(Condition &C, const llvm::StringSet<> &Declared);
 
-/// Reads a violation witness (SV-COMP, format 2.0) as an automaton of
-/// Into.Parsed; see Witness.cpp for what becomes of its waypoints.
+/// Translates a violation witness (SV-COMP format 2.0) into an automaton in
+/// Into.Parsed. See Witness.cpp for the treatment of waypoints.
 void readWitness(Condition &Into);
 
 } // namespace transver

@@ -1,9 +1,9 @@
-//===- Contraction.cpp - CPAchecker's conditions from branch to branch ----===//
+//===- Contraction.cpp - Contraction of CPAchecker's conditions -----------===//
 //
-// Between two branches control cannot but go on, so the edges there tell
-// nothing about which path is taken. They are contracted: what remains are the
-// states that list outcomes of a condition. The texts that were passed are kept
-// (Condition::Passed), to notice a program that is another.
+// The edges between two branches do not distinguish paths. Contraction bypasses
+// them and leaves only the states that list branch outcomes. The texts of the
+// bypassed edges are kept in Condition::Passed, to detect a condition that was
+// generated for another program.
 //
 //===----------------------------------------------------------------------===//
 
@@ -19,7 +19,8 @@ class Contractor {
 public:
   explicit Contractor(Condition &C) : C(C), Ends(C.States.size(), Unknown) {}
 
-  /// The state behind the declarations and the entry of main.
+  /// Advances the initial state past the global declarations and the entry of
+  /// main. Returns false if they do not match the program.
   bool skipPrelude(const StringSet<> &Declared) {
     unsigned At = C.Initial;
     for (unsigned Steps = 0; Steps <= C.States.size(); ++Steps) {
@@ -53,7 +54,8 @@ public:
       std::vector<ConditionTransition> &All = C.States[I].Transitions;
       for (ConditionTransition &T : All)
         T.To = endOf(T.To);
-      // What is not listed can only be the other outcome of a condition.
+      // A catch-all is trusted only as the opposite outcome of a single listed
+      // branch.
       if (llvm::count_if(All, isListed) != 1)
         llvm::erase_if(
             All, [](const ConditionTransition &T) { return T.IsCatchAll; });
@@ -65,8 +67,8 @@ private:
 
   static bool isListed(const ConditionTransition &T) { return T.Text != 0; }
 
-  /// The transition by which control leaves state I, whatever happens; null if
-  /// there is a choice, or what follows is covered.
+  /// Returns the only transition by which an uncovered path can leave state I.
+  /// Returns null if I branches or its successor is covered.
   const ConditionTransition *onlyWay(unsigned I) const {
     const ConditionTransition *Only = nullptr;
     for (const ConditionTransition &T : C.States[I].Transitions) {
@@ -74,7 +76,7 @@ private:
         continue;
       if (T.Label.IsBranch || (Only && Only->Text != T.Text))
         return nullptr;
-      // Of an assumption, the outcome that ends there is covered.
+      // Ignore the failing outcome of an assumption, which is covered.
       if (!isCovered(T))
         Only = &T;
     }
@@ -84,7 +86,7 @@ private:
     return T.IsTrue && T.To != ResidualState && C.States[T.To].IsAccepting;
   }
 
-  /// The first state from I on in which there is a choice.
+  /// Returns the first branching or accepting state reached from I.
   unsigned endOf(unsigned I) {
     SmallVector<unsigned, 16> Way;
     unsigned End = I;
@@ -95,7 +97,7 @@ private:
         Ends[End] = End;
         break;
       }
-      Ends[End] = ResidualState; // of a circle without a way out
+      Ends[End] = ResidualState; // The result for a cycle without an exit.
       Way.push_back(End);
       End = T->IsTrue ? T->To : ResidualState;
     }

@@ -1,4 +1,4 @@
-//===- Steps.cpp - The program as a condition sees it ---------------------===//
+//===- Steps.cpp - The program steps that a condition reads ---------------===//
 
 #include "reduce/condition/Steps.h"
 #include "Compat.h"
@@ -34,8 +34,8 @@ bool isConstant(const Expr *E, ASTContext &Context) {
          !Result.HasSideEffects;
 }
 
-/// A relation or a negation: CPAchecker writes all other conditions as a
-/// comparison with zero.
+/// Returns true for comparisons and logical operators. CPAchecker prints all
+/// other conditions as a comparison with zero.
 bool isTruthValue(const Expr *E) {
   E = E->IgnoreParenImpCasts();
   if (const auto *B = dyn_cast<BinaryOperator>(E))
@@ -46,7 +46,6 @@ bool isTruthValue(const Expr *E) {
 
 } // namespace
 
-/// An operation that changes something.
 bool isAssignment(const Stmt *S) {
   if (isa<AsmStmt>(S))
     return true;
@@ -87,8 +86,8 @@ std::string ProgramSteps::source(const Stmt *S, bool WithEnd) const {
   return R.empty() ? std::string() : canonicalText(Tokens.text(R));
 }
 
-/// The text of the whole statement, since that is what a reader of the source
-/// has; in whichever spelling: expanded, as written, or as Clang prints it.
+/// Adds the spellings of the operation and of its whole statement: as Clang
+/// prints it, after macro expansion, and as written.
 void ProgramSteps::addTexts(const Edge &E, Step &S) const {
   auto Add = [&](std::string Text) {
     Text = canonicalText(Text);
@@ -98,7 +97,8 @@ void ProgramSteps::addTexts(const Edge &E, Step &S) const {
   };
   Add(EdgeText(Context).of(E));
   const Stmt *Whole = E.Statement;
-  // The statement that an expression in a loop's header belongs to is the loop.
+  // For an expression in a `for` header, use that clause rather than the whole
+  // loop.
   if (const auto *For = dyn_cast_or_null<ForStmt>(Whole)) {
     auto Contains = [&](const Stmt *Part) {
       if (!Part || !E.Op.Node)
@@ -133,7 +133,7 @@ void ProgramSteps::addBranchTexts(const Expr *Atom, bool Truth, Step &S) const {
     Add(Canonical, Truth);
     if (isTruthValue(Plain))
       return;
-    // `if (x)` is `[!(x == 0)]` to CPAchecker.
+    // CPAchecker labels `if (x)` with `[!(x == 0)]`.
     Add(canonicalExpression(("(" + Text + ") == 0").str()), !Truth);
     Add(canonicalExpression(("(" + Text + ") != 0").str()), Truth);
   };
@@ -152,7 +152,8 @@ void ProgramSteps::addBranchTexts(const Expr *Atom, bool Truth, Step &S) const {
     AddAll(Written);
 }
 
-/// `x != c1`, …, `x == ck`; for our own conditions the label alone.
+/// Adds the steps of a switch edge: `x != c1`, ..., `x == ck` for CPAchecker's
+/// conditions, and only the case label for ours.
 void ProgramSteps::addSwitch(const CFA &C, const Edge &E,
                              EdgeSteps &Into) const {
   const auto *Switch = cast<SwitchStmt>(E.Op.Node);
@@ -179,7 +180,8 @@ void ProgramSteps::addSwitch(const CFA &C, const Edge &E,
     };
     if (!Case->getRHS())
       return One(Case->getLHS(), "==", Taken);
-    // A GNU range; one that is not taken is below it, or above.
+    // A GNU case range. If it is not taken, either comparison may have failed,
+    // so no step is added.
     if (Taken) {
       One(Case->getLHS(), ">=", true);
       One(Case->getRHS(), "<=", true);
@@ -201,7 +203,7 @@ void ProgramSteps::addSwitch(const CFA &C, const Edge &E,
     Into.Steps.push_back(std::move(S));
     return;
   }
-  // In the order of the text; the edges were made in it.
+  // The edges are in source order.
   for (EdgeId Id : C.Locations[E.From].Out) {
     const Edge &Other = C.Edges[Id];
     const auto *Case = dyn_cast_or_null<CaseStmt>(Other.Op.Case);
@@ -212,7 +214,7 @@ void ProgramSteps::addSwitch(const CFA &C, const Edge &E,
         AddCompare(Case, true);
         return;
       }
-      continue; // the default is what is left
+      continue; // The default label has no comparison.
     }
     if (Case)
       AddCompare(Case, false);
@@ -227,7 +229,7 @@ EdgeSteps ProgramSteps::make(const CFA &C, const Edge &E) {
   S.Edges.push_back(&E);
   switch (E.Op.K) {
   case Operation::Kind::Blank:
-    // A label is where an edge starts; it is told once.
+    // A label is reported on the only edge that leaves it.
     if (C.Locations[E.From].Label && C.Locations[E.From].Out.size() == 1) {
       S.IsOptional = true;
       break;
@@ -281,14 +283,14 @@ EdgeSteps ProgramSteps::make(const CFA &C, const Edge &E) {
       auto Taker =
           TakerOf.find(dyn_cast<CallExpr>(Value->IgnoreParenImpCasts()));
       if (Taker != TakerOf.end() && Taker->second == &E)
-        return New; // one step with its call
+        return New; // Part of the call's step.
     }
     addTexts(E, S);
     break;
   }
   case Operation::Kind::FunctionReturn:
     if (!E.Op.Node)
-      return New; // falls off the end
+      return New; // An implicit return.
     addTexts(E, S);
     break;
   }
@@ -315,7 +317,7 @@ bool ProgramSteps::matches(const ConditionTransition &T, const Step &S,
 
 bool ProgramSteps::hasLabel(const EdgeLabel &L, const Step &S,
                             const EdgeSteps &In) const {
-  // The labels of a switch have no brackets in our own form.
+  // In our format, case labels have no brackets.
   bool IsCase = !ForForeign && S.IsBranch && isa<SwitchStmt>(In.E->Op.Node);
   if (L.IsBranch != S.IsBranch && !IsCase)
     return false;
@@ -333,7 +335,7 @@ bool ProgramSteps::isAt(StringRef Text, const EdgeSteps &In) const {
     if (P.isInvalid() || P.getLine() != Named.Line ||
         (Named.Column && P.getColumn() != Named.Column))
       return false;
-    // A relative name is the end of an absolute one.
+    // A relative path matches a suffix of an absolute one.
     StringRef File = P.getFilename();
     if (File == Place)
       return true;
@@ -417,7 +419,7 @@ bool ProgramSteps::holds(const Trigger &T, const Step &S,
                          const EdgeSteps &In) const {
   using Kind = Trigger::Kind;
   const Edge &E = *In.E;
-  // The way back from a callee has a text and nothing else.
+  // The return to a caller can be matched only by its text.
   if (E.Op.K == Operation::Kind::Return && T.K != Kind::Text &&
       T.K != Kind::Regex && T.K != Kind::And && T.K != Kind::Or)
     return false;
@@ -428,7 +430,7 @@ bool ProgramSteps::holds(const Trigger &T, const Step &S,
   };
   switch (T.K) {
   case Kind::True:
-    // What is stuttered over is met by those that ask for it.
+    // Wildcards do not match optional steps.
     return !S.IsOptional;
   case Kind::AnyText:
     return !S.IsOptional;
@@ -456,7 +458,7 @@ bool ProgramSteps::holds(const Trigger &T, const Step &S,
                      : Label->getName() == T.Text;
   }
   case Kind::FunctionCall: {
-    // The call of a function, defined or not, by its name.
+    // Matches by name, whether or not the function is defined.
     if (IsEntry)
       return In.C->Function->isMain() && T.Text == "main";
     const auto *Call = dyn_cast_or_null<CallExpr>(E.Op.Node);

@@ -1,14 +1,15 @@
-//===- Steps.h - The program as a condition sees it -------------*- C++ -*-===//
+//===- Steps.h - The program steps that a condition reads -------*- C++ -*-===//
 //
-// A control-flow automaton has an edge for each operation; a condition sees
-// only some of them, its *steps*: a declaration, an assignment, a call, a
-// return, one outcome of an atomic condition. A call whose result is assigned
-// or initialises a variable as it is makes one step with that, when control
-// leaves. Conditions with a constant value are no steps.
+// A CFA has an edge for each operation, but a condition observes only some of
+// them, the *steps*: declarations, assignments, calls, returns, and outcomes of
+// atomic conditions. A call whose result directly initializes or is assigned to
+// a variable forms one step with that assignment, at the time of the call.
+// Constant conditions are not steps.
 //
-// CPAchecker compares a switch with its labels one after the other, so for its
-// conditions an edge of a switch is a sequence of steps. For those of a whole
-// program steps are what CPAchecker does there (Mirror.h); Move says which.
+// CPAchecker compares a switch value with one label after another, so for its
+// conditions a switch edge is a sequence of steps. For contracted conditions,
+// steps correspond to the edges of CPAchecker's CFA (CPAcheckerCFA.h) and are
+// described by Step::Move.
 //
 //===----------------------------------------------------------------------===//
 
@@ -28,35 +29,39 @@
 namespace transver {
 
 struct Step {
-  /// It is one outcome of a condition.
+  /// The step is an outcome of a condition.
   bool IsBranch = false;
-  /// Unlisted, it is stuttered over: the entry of a function, a label, the
-  /// return to a caller.
+  /// The automaton stutters on this step unless a transition matches it
+  /// explicitly. Applies to function entries, labels and returns to the caller.
   bool IsOptional = false;
-  /// Of a branch: each way to write its condition (canonical), with the outcome
-  /// that this step is; of all others the texts of the step (canonical), with
-  /// true.
+  /// The canonical spellings of the step. For a branch, each is paired with the
+  /// truth value that it has on this outcome; otherwise with true.
   llvm::SmallVector<std::pair<std::string, bool>, 2> Texts;
-  /// The edges whose operations it is: of a call also the assignment's.
+  /// The edges of the step. For a call, this includes the assignment of its
+  /// result.
   llvm::SmallVector<const Edge *, 2> Edges;
 
-  /// What a step is to a contracted condition.
+  /// The role of the step for a contracted condition.
   enum class Move {
     None,
-    Passes,     ///< an edge with one of the texts of In stands there
-    Branches,   ///< Outcome
-    Equals,     ///< a switch is compared with Value: whether they are Equal
-    OutOfRange, ///< it is not in `case Value ... Last`
-    InRange,    ///< it is
-    Calls,      ///< a function that a pointer may hold is about to be entered
-    Enters,     ///< Callee, which a pointer may hold
-    Returns,    ///< from a call, perhaps of no such function
-    IsLost      ///< nobody knows which branches it is
+    Passes,     ///< A non-branching edge with one of the texts of In.
+    Branches,   ///< The branch outcome Outcome.
+    /// A switch value is compared with Value, with the result IsEqual.
+    Equals,
+    OutOfRange, ///< A switch value is not in `case Value ... Last`.
+    InRange,    ///< A switch value is in that range.
+    Calls,      ///< A call that may enter an address-taken function.
+    Enters,     ///< The entry of Callee, whose address is taken.
+    /// The return from an indirect call, which may have entered no defined
+    /// function.
+    Returns,
+    IsLost      ///< CPAchecker's branches for this edge are unknown.
   };
   Move M = Move::None;
   const Mirror::Around *In = nullptr;
   Mirror::Outcome Outcome = {nullptr, nullptr};
-  /// Both outcomes lead to the same place, so CPAchecker may have left it out.
+  /// Both outcomes lead to the same location, so CPAchecker may have omitted
+  /// the branch.
   bool IsIdle = false;
   bool IsEqual = false, IsByPointer = false;
   std::string Value, Last;
@@ -68,32 +73,36 @@ struct EdgeSteps {
   llvm::SmallVector<Step, 1> Steps;
   const Edge *E = nullptr;
   const CFA *C = nullptr;
-  /// Seen after the operation (the outcome of a condition), else before it.
+  /// The steps are observed after the operation, as for a branch outcome,
+  /// rather than before it.
   bool After = false;
 };
 
-/// The steps of a unit, made on demand.
+/// Computes the steps of a translation unit on demand, and matches transitions
+/// against them.
 class ProgramSteps {
 public:
-  /// For which condition; null for our own form.
+  /// For is the condition whose conventions apply, or null for our own format.
   ProgramSteps(UnitCFAs &Unit, const TokenBuffer &Tokens, Ranges &RangeOf,
                const Condition *For)
       : Unit(Unit), Context(Unit.Context), Tokens(Tokens), RangeOf(RangeOf),
         ForForeign(For && For->IsForeign),
         Texts(For && For->IsContracted ? &For->Texts : nullptr) {}
 
-  /// By edge of C. Valid until the object dies.
+  /// Returns the steps of C, indexed by edge. The result is valid until
+  /// forget(C).
   const std::vector<EdgeSteps> &of(const CFA &C);
-  /// C is about to die.
+  /// Must be called before C is destroyed.
   void forget(const CFA &C) { Known.erase(&C); }
 
-  /// Whether a transition's trigger matches a step of the edge In.
+  /// Returns true if the trigger of T matches S, a step of the edge In.
   bool matches(const ConditionTransition &T, const Step &S,
                const EdgeSteps &In) const;
-  /// Calls Visit with each place that `PLACE` may name In's steps by.
+  /// Visits each source location by which a `PLACE` trigger may refer to the
+  /// steps of In.
   static void forEachPlace(const EdgeSteps &In,
                            llvm::function_ref<void(clang::SourceLocation)>);
-  /// Whether T waits for a step of the same condition with the other outcome.
+  /// Returns true if T matches the opposite outcome of the branch S.
   static bool isSibling(const ConditionTransition &T, const Step &S);
 
 private:
@@ -106,11 +115,11 @@ private:
   bool holds(const Trigger &T, const Step &S, const EdgeSteps &In) const;
   bool isAt(llvm::StringRef Place, const EdgeSteps &In) const;
 
-  // MirroredSteps.cpp.
-  /// What CPAchecker makes of one function.
+  /// CPAchecker's view of one function (CPAcheckerSteps.cpp).
   struct Mirrored {
     Mirror Of;
-    llvm::DenseSet<const clang::Stmt *> Idle; ///< atoms, see Step::IsIdle
+    /// The atoms for which Step::IsIdle holds.
+    llvm::DenseSet<const clang::Stmt *> Idle;
   };
   const Mirrored &mirrorOf(const clang::FunctionDecl &F);
   EdgeSteps makeMirrored(const CFA &C, const Edge &E);
@@ -121,37 +130,38 @@ private:
   const TokenBuffer &Tokens;
   Ranges &RangeOf;
   bool ForForeign;
-  const TextTable *Texts; ///< of a contracted condition, else null
+  const TextTable *Texts; ///< Null unless the condition is contracted.
   llvm::DenseMap<const clang::FunctionDecl *, std::unique_ptr<Mirrored>>
       Mirrors;
   llvm::DenseMap<const CFA *, std::unique_ptr<std::vector<EdgeSteps>>> Known;
-  /// Of the function that is looked at: the assignment or declaration that
-  /// takes a call's result as it is.
+  /// Maps each call in the current function to the assignment or declaration
+  /// that directly stores its result.
   llvm::DenseMap<const clang::Expr *, const Edge *> TakerOf;
 };
 
-/// Where the step of In stands, by which it is named.
+/// Returns the source location that identifies the step of In.
 clang::PresumedLoc placeOfStep(const EdgeSteps &In);
 
-/// A trigger that matches the step of In, and perhaps others at the same place;
-/// empty if it has no place.
+/// Returns a trigger that matches the step of In, and possibly others at the
+/// same location. Returns an empty string if the step has no location.
 std::string triggerOf(const EdgeSteps &In);
 
-/// Why the edges of Unit do not tell which step comes behind which; empty if they
-/// do.
+/// Returns why the CFAs of Unit do not determine the order of steps, or an
+/// empty string if they do.
 std::string whyNoOrder(UnitCFAs &Unit);
 
-/// An operation that changes something.
+/// Returns true for assignments, increments, decrements and asm statements.
 bool isAssignment(const clang::Stmt *S);
 std::string valueText(const llvm::APSInt &Value);
 
-/// All spellings of a part of the source, canonical: as the compiler has it,
-/// and as it was written.
+/// Appends the canonical spellings of a source range: after macro expansion,
+/// and as written.
 void addSpellings(clang::SourceRange Range, TokenRange Expanded,
                   const TokenBuffer &Tokens, const clang::ASTContext &Context,
                   std::vector<std::string> &Into);
 
-/// The declarations of what lives as long as the program, canonical.
+/// Returns the canonical spellings of all file-scope declarations, and of
+/// block-scope declarations of functions and static variables.
 llvm::StringSet<> lastingDeclarations(clang::ASTContext &Context,
                                       const TokenBuffer &Tokens);
 

@@ -1,4 +1,4 @@
-//===- Bounds.cpp - Where a bounded verifier has stopped ------------------===//
+//===- Bounds.cpp - Mapping unwinding bounds to edges ---------------------===//
 
 #include "reduce/produce/Bounds.h"
 #include "product/CallTargets.h"
@@ -25,7 +25,7 @@ bool mayCallItself(UnitCFAs &Unit, unsigned Function) {
   return false;
 }
 
-/// Whether the verifier may have a body with a loop for what Call leads to.
+/// Returns true if the verifier's own model of the callee may contain a loop.
 bool mayLoopUnseen(UnitCFAs &Unit, const CallExpr &Call) {
   const FunctionDecl *F = Call.getDirectCallee();
   if (!F)
@@ -37,7 +37,8 @@ bool mayLoopUnseen(UnitCFAs &Unit, const CallExpr &Call) {
          (Does != External::Fresh || Call.getNumArgs() > 0);
 }
 
-/// The loop heads of C of which one is passed in each round of a loop on Line.
+/// Returns loop heads of C such that each iteration of a loop on Line passes
+/// one of them.
 std::vector<LocationId> headsOn(unsigned Line, const CFA &C) {
   const SourceManager &SM = C.Function->getASTContext().getSourceManager();
   const auto LineOf = [&](SourceLocation Loc) {
@@ -55,7 +56,7 @@ std::vector<LocationId> headsOn(unsigned Line, const CFA &C) {
                        Line <= LineOf(Here.Loop->getEndLoc())))
       Around.push_back(L);
   }
-  // A jump back may close any circle.
+  // A backward goto may close any cycle.
   return HasLabel || !Line ? All : Around;
 }
 

@@ -1,9 +1,10 @@
-//===- Bounds.h - Where a bounded verifier has stopped ----------*- C++ -*-===//
+//===- Bounds.h - Mapping unwinding bounds to edges -------------*- C++ -*-===//
 //
-// A bounded verifier names the loops and recursive functions that it has not
-// unwound far enough, in terms of its own front end. Here they become edges of
-// ours. Each round that it counts passes one of them; that other steps do, too,
-// only makes a run reach the bound sooner.
+// A bounded model checker names the loops and recursive functions that it did
+// not unwind completely, in terms of its own front end. This file maps them to
+// edges of our CFA, so that every iteration that the checker counts passes one
+// of these edges. Counting additional edges is sound: an execution merely
+// reaches the bound sooner.
 //
 //===----------------------------------------------------------------------===//
 
@@ -16,12 +17,13 @@
 namespace transver {
 
 struct BoundedEdges {
-  bool IsAbout = false;        ///< the bound names this function
-  std::vector<EdgeId> Counted; ///< a round begins
-  std::vector<EdgeId> Unknown; ///< any number of rounds may follow unseen
+  bool IsAbout = false;        ///< The bound refers to this function.
+  std::vector<EdgeId> Counted; ///< Edges that start an iteration.
+  /// Edges that may be followed by any number of uncounted iterations.
+  std::vector<EdgeId> Unknown;
 };
 
-/// The edges of function I that Bound, one of Findings::Bounds, is about.
+/// Returns the edges of function I for Bound, an element of Findings::Bounds.
 BoundedEdges boundedEdges(const Finding &Bound, UnitCFAs &Unit, unsigned I);
 
 } // namespace transver

@@ -1,4 +1,4 @@
-//===- Outline.cpp - What two versions of a program share -----------------===//
+//===- Outline.cpp - Differences between program versions -----------------===//
 
 #include "reduce/produce/Outline.h"
 #include "reduce/condition/Steps.h"
@@ -18,11 +18,12 @@ using llvm::hash_combine;
 namespace transver {
 namespace {
 
-/// Which variables are alive where. A scope is a variable and those before it.
+/// Computes the automatic variables in scope at each statement. A Scope is a
+/// linked list, innermost variable first.
 class LivingVariables {
 public:
   struct Scope {
-    const VarDecl *Last; ///< null: a compound literal
+    const VarDecl *Last; ///< Null for a compound literal.
     const Scope *Outer;
   };
 
@@ -43,12 +44,13 @@ public:
       Tangled.insert(&F);
   }
   const Scope *at(const Stmt *S) const { return At.lookup(S); }
-  /// Tells a variable from the others of its name and function.
+  /// Returns a number that distinguishes V from the other variables of that
+  /// name in its function.
   unsigned numberOf(const VarDecl *V) const { return Numbers.lookup(V); }
-  /// Whether the edges of F do not tell when its variables begin and end their lives,
-  /// or at which time the size of a type was computed.
+  /// Returns true if the edges of F do not determine the lifetimes of its
+  /// variables, or when the size of a variably modified type is evaluated.
   bool isTangled(const FunctionDecl &F) const { return Tangled.count(&F); }
-  /// Whether some function has assembly code, which may do anything.
+  /// Some function contains inline assembly, whose effect is unknown.
   bool HasAssembly = false;
 
 private:
@@ -66,7 +68,7 @@ private:
       Numbers[&V] = ++Statics[V.getName()];
     if (!V.hasLocalStorage())
       return;
-    Numbers[&V] = 1; // a parameter has 0
+    Numbers[&V] = 1; // Parameters have the number 0.
     for (const Scope *S = Current; S; S = S->Outer)
       Numbers[&V] += S->Last && S->Last->getName() == V.getName();
     begin(&V);
@@ -89,7 +91,7 @@ private:
     if (const auto *Goto = dyn_cast<GotoStmt>(S)) {
       const Stmt *To = Goto->getLabel()->getStmt();
       Jumps.push_back({S, To});
-      // A jump back before a declaration may stay in its block, or leave it.
+      // A backward jump over a declaration may or may not leave its block.
       IsTangled |= At.count(To) && at(To) != Current;
     }
     if (const auto *Address = dyn_cast<AddrLabelExpr>(S))
@@ -116,9 +118,10 @@ private:
   llvm::DenseSet<const FunctionDecl *> Tangled;
 };
 
-/// Makes prints. Records and lasting variables may refer to each other in
-/// circles, so each has a print of its own text, in which the others are only
-/// listed, and a whole one of all that it leads to.
+/// Computes fingerprints. Structs and static variables may refer to each other
+/// cyclically. Each therefore has a shallow fingerprint, which only lists the
+/// entities that it refers to, and a deep one over all entities reachable from
+/// it.
 class Fingerprints {
 public:
   Fingerprints(ASTContext &Context, const LivingVariables &Alive)
@@ -139,7 +142,7 @@ public:
     const auto *Switch = dyn_cast_or_null<SwitchStmt>(Op.Node);
     if (!Switch)
       return hash_combine(Print, of(Op.Node));
-    // What no label names depends on all of them, in whatever order.
+    // The default edge depends on all case labels, regardless of their order.
     const bool IsNamed = Op.Case && isa<CaseStmt>(Op.Case);
     size_t Labels = 0;
     for (const SwitchCase *Label = Switch->getSwitchCaseList(); Label;
@@ -235,7 +238,7 @@ private:
     return llvm::hash_value(QualType(&T, 0).getAsString());
   }
 
-  /// What the declaration of V says, but for its name.
+  /// Hashes the declaration of V, except for its name.
   hash_code declared(const VarDecl &V) {
     return hash_combine(
         of(V.getType()), attributes(V), V.getTLSKind(), V.isExternallyVisible(),
@@ -318,8 +321,9 @@ private:
     });
   }
 
-  /// A failed assertion tells its file and line, which no version shares with
-  /// another, and which nothing depends on.
+  /// Returns the callee if S calls a function that aborts. Its literal
+  /// arguments, such as the file and line of a failed assertion, change between
+  /// versions and do not affect behavior.
   static const FunctionDecl *abortsBy(const Stmt &S) {
     const auto *Call = dyn_cast<CallExpr>(&S);
     const FunctionDecl *F = Call ? Call->getDirectCallee() : nullptr;
@@ -342,7 +346,7 @@ private:
             F->getDefinition()->isInlineDefinitionExternallyVisible());
   }
 
-  /// What S is besides its class, its type and its children.
+  /// Hashes the properties of S other than its class, type and children.
   hash_code particulars(const Stmt &S) {
     if (const auto *Name = dyn_cast<DeclRefExpr>(&S))
       return named(*Name->getDecl());
@@ -372,7 +376,8 @@ private:
       return 0;
     if (const auto *Label = dyn_cast<LabelStmt>(&S))
       return llvm::hash_value(StringRef(Label->getName()));
-    // Of all that is rare: its text, and what the text does not tell.
+    // For the remaining kinds, hash the printed text and the semantic
+    // information that it omits.
     hash_code Print = written([&](raw_ostream &OS) {
       PrintingPolicy Policy = Context.getPrintingPolicy();
       Policy.AnonymousTagLocations = false;
@@ -392,7 +397,8 @@ private:
 
   ASTContext &Context;
   const LivingVariables &Alive;
-  /// While the own text of an entity is looked at: those that it refers to.
+  /// While a shallow fingerprint is computed, collects the entities referred
+  /// to.
   std::vector<const Decl *> *Listing = nullptr;
   std::map<const Decl *, Entity> Entities;
   llvm::DenseMap<const Decl *, hash_code> OfEntities;
@@ -401,8 +407,8 @@ private:
   llvm::DenseMap<const LivingVariables::Scope *, hash_code> OfScopes;
 };
 
-/// Where control is once something happens behind L; in a circle of blank
-/// edges, some place of it.
+/// Skips blank edges from L on, and returns the location reached. In a cycle of
+/// blank edges, returns some location of the cycle.
 LocationId behindBlankEdges(const CFA &C, LocationId L) {
   for (size_t Left = C.Locations.size(); Left; --Left) {
     const auto &Out = C.Locations[L].Out;
@@ -413,7 +419,8 @@ LocationId behindBlankEdges(const CFA &C, LocationId L) {
   return L;
 }
 
-/// Whether the library, or code that the compiler makes, uses the definition D.
+/// Returns true if the C library or compiler-generated code may use the
+/// definition D.
 bool isUsedByLibrary(const NamedDecl &D) {
   if (!D.getIdentifier() || !D.isExternallyVisible())
     return false;

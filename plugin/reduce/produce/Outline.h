@@ -1,15 +1,16 @@
-//===- Outline.h - What two versions of a program share ---------*- C++ -*-===//
+//===- Outline.h - Differences between program versions ---------*- C++ -*-===//
 //
-// Difference verification (Beyer, Jakobs, Lemberger, SEFM 2020): if an earlier
-// version is right, a run of the new one that is also a run of the old one need
-// not be looked at. The two automata of each function are walked side by side,
-// and an edge of the new one *differs* if the old one has no edge like it there.
+// Implements the analysis for difference verification (Beyer, Jakobs and
+// Lemberger, SEFM 2020): if an earlier version is correct, the executions that
+// the new version shares with it need not be verified. The two CFAs of each
+// function are traversed in lockstep. An edge of the new version *differs* if
+// the corresponding old location has no equivalent edge.
 //
-// Edges are alike if they do the same, not if they read the same. Their prints
-// are made of the syntax tree, so layout, comments and macros play no part. What
-// an operation depends on does: the layout of its types, the first values of
-// lasting variables and of all that these point to, the variables that are alive.
-// The body of a callee is no part of a call; it is compared by itself.
+// Edges are compared by fingerprints of their AST, so formatting, comments and
+// macros do not matter. A fingerprint includes everything that the operation
+// depends on: the layout of its types, the initial values of static variables
+// and of the objects they point to, and the variables in scope. It excludes the
+// bodies of callees, which are compared separately.
 //
 //===----------------------------------------------------------------------===//
 
@@ -22,8 +23,8 @@
 
 namespace transver {
 
-/// The automata of a unit with a print for each edge; it outlives the syntax
-/// tree. Prints can be compared within one process only.
+/// The CFAs of a unit, with a fingerprint for each edge. An outline may outlive
+/// the AST. Fingerprints are comparable only within one process.
 struct Outline {
   struct Arc {
     llvm::hash_code Print;
@@ -32,19 +33,20 @@ struct Outline {
   };
   struct Function {
     LocationId Entry = 0;
-    /// By location. What only blank edges lead to is left at once.
+    /// The outgoing arcs of each location. Their targets skip blank edges.
     std::vector<llvm::SmallVector<Arc, 2>> Out;
   };
   llvm::StringMap<Function> Functions;
-  /// Not empty: what lets code run that no edge leads to.
+  /// If not empty, the reason why code may run that no edge represents.
   std::string Unseen;
 };
 
-/// Gives the automata of Unit, of which none is built yet, an edge for all that
-/// can differ.
+/// Computes the outline of Unit. No CFA of Unit may have been built yet,
+/// because this requests additional edges.
 Outline outlineOf(UnitCFAs &Unit);
 
-/// The edges of the function Name of New at which a run leaves those of Old.
+/// Returns the edges of the function Name in New at which an execution diverges
+/// from all executions of Old.
 std::vector<EdgeId> differingEdges(const Outline &Old, const Outline &New,
                                    llvm::StringRef Name);
 

@@ -1,4 +1,4 @@
-//===- PlainVariables.cpp - What changes only by its name -----------------===//
+//===- PlainVariables.cpp - Variables that cannot be aliased --------------===//
 
 #include "reduce/produce/PlainVariables.h"
 #include "product/CallTargets.h"
@@ -35,11 +35,11 @@ public:
   }
 
   std::map<StringRef, bool> IsPlain;
-  bool MayCallBack = false; ///< some function without a body that is called
+  bool MayCallBack = false; ///< A called external function may call back.
 
 private:
   void note(const NamedDecl &D, bool Is) {
-    // The parameters of a prototype are no variables.
+    // Ignore the parameters of prototypes.
     const auto *Of = dyn_cast<FunctionDecl>(D.getDeclContext());
     if (!isa<ParmVarDecl>(D) || (Of && Of->doesThisDeclarationHaveABody()))
       IsPlain.try_emplace(D.getName(), true).first->second &= Is;

@@ -1,8 +1,9 @@
-//===- PlainVariables.h - What changes only by its name ---------*- C++ -*-===//
+//===- PlainVariables.h - Variables that cannot be aliased ------*- C++ -*-===//
 //
-// An analysis of values that knows nothing of memory is right about the numbers
-// that no pointer reaches, and about nothing else: CPAchecker's keeps `a[1] == 0`
-// behind `a[i] = 1`. Before its condition is believed it is told which these are.
+// A value analysis without a memory model is sound only for arithmetic
+// variables whose address is never taken. For example, CPAchecker's keeps `a[1]
+// == 0` after `a[i] = 1`. To obtain a trustworthy condition, the driver
+// restricts it to these *plain* variables.
 //
 //===----------------------------------------------------------------------===//
 
@@ -13,8 +14,9 @@
 
 namespace transver {
 
-/// JSON: in "plain" the names that only such variables have; "unseenCalls" is
-/// true if the library may call the program, or a pointer the library.
+/// Returns a JSON object. "plain" lists the names that belong only to plain
+/// variables. "unseenCalls" is true if the library may call back into the
+/// program, or an indirect call may enter the library.
 std::string listPlainVariables(clang::ASTContext &Context);
 
 } // namespace transver

@@ -1,4 +1,4 @@
-//===- Produce.cpp - The condition of what was found ----------------------===//
+//===- Produce.cpp - Generating conditions from results -------------------===//
 
 #include "reduce/produce/Produce.h"
 #include "automaton/Lexer.h"
@@ -17,15 +17,15 @@ using namespace clang;
 namespace transver {
 namespace {
 
-/// What a step is to the condition, in the order in which it asks.
+/// The role of a step in the condition, in order of priority.
 enum class Class { Doubt, Round, Covered, Plain };
 
-/// A step as the condition shall treat it.
+/// A step for which the condition has a transition.
 struct NamedStep {
   const EdgeSteps *In = nullptr;
   Class Is = Class::Plain;
   std::string Trigger;
-  std::string Doubted; ///< of a doubt: what it is about
+  std::string Doubted; ///< For an unproved step: the text of the check.
 };
 
 bool isCallOf(const Operation &Op, StringRef Name) {
@@ -39,11 +39,11 @@ PresumedLoc presumed(const ASTContext &Context, SourceLocation Loc) {
   return SM.getPresumedLoc(SM.getExpansionLoc(Loc));
 }
 
-/// By function, and edge or location.
+/// Indexed by function, then by edge or location.
 using EdgeSet = std::vector<std::vector<bool>>;
 
-/// What findings say of the edges of a program. Each search says in Why what keeps it
-/// from finding all.
+/// Maps findings to the edges of the program. A find function that cannot map
+/// all of them stores the reason in Why.
 class EdgeMarks {
 public:
   EdgeMarks(const Findings &F, UnitCFAs &Unit);
@@ -66,14 +66,15 @@ private:
   UnitCFAs &Unit;
 };
 
-/// Finds what is covered by these marks, and names the steps that lead there.
+/// Determines what is covered, and generates triggers for the steps that lead
+/// there.
 class Producer {
 public:
   Producer(const Findings &F, ASTContext &Context, const TokenBuffer &Tokens)
       : F(F), Context(Context), Tokens(Tokens), Unit(Context), RangeOf(Tokens),
         Steps(Unit, Tokens, RangeOf, /*For=*/nullptr) {}
 
-  /// With Base, which may be null, what differs from it is in doubt.
+  /// If Base is not null, the steps that differ from it count as unproved.
   std::string run(const Outline *Base);
 
 private:
@@ -104,11 +105,12 @@ private:
   llvm::DenseMap<const EdgeSteps *, Class *> ClassOf;
   std::map<unsigned, std::vector<const EdgeSteps *>> ByLine;
   bool CoversAll = false;
-  std::string Summary; ///< for who reads the condition
+  std::string Summary; ///< For the comment at the top of the condition.
 };
 
-/// Which goals there are: every call of reach_error(), and those that were not
-/// mentioned are open; of a test suite also the outcomes that it lists.
+/// Marks the goals: every call of reach_error() and, for a test suite, the
+/// listed branch outcomes. Calls that the findings do not mention are open,
+/// unless the findings have unwinding bounds.
 bool EdgeMarks::findGoals(const TokenBuffer &Tokens, Ranges &RangeOf,
                           std::string &Why) {
   struct Count {
@@ -152,7 +154,8 @@ bool EdgeMarks::findGoals(const TokenBuffer &Tokens, Ranges &RangeOf,
       Found.push_back({I, Id, &At->second});
     }
   }
-  // Where the two disagree about how many there are, none is believed.
+  // If the findings and the program disagree on the number of goals at a
+  // location, treat all of them as open.
   for (const auto &[I, Id, C] : Found)
     Done[I][Id] = C->Edges == C->Listed && C->Done == C->Listed;
   for (const Finding &G : F.Goals)
@@ -164,8 +167,8 @@ bool EdgeMarks::findGoals(const TokenBuffer &Tokens, Ranges &RangeOf,
   return true;
 }
 
-/// Whether the operation of E, or the statement that it belongs to, lies on the
-/// line of Where. Verifiers name any line of a statement.
+/// Returns true if the operation of E or its statement spans the line of Where.
+/// Verifiers may name any line of a statement.
 bool EdgeMarks::spans(const Edge &E, const Finding &Where) const {
   unsigned First = 0, Last = 0;
   auto Add = [&](SourceLocation Begin, SourceLocation End) {
@@ -182,7 +185,7 @@ bool EdgeMarks::spans(const Edge &E, const Finding &Where) const {
   if (E.Op.Var)
     Add(E.Op.Var->getBeginLoc(), E.Op.Var->getEndLoc());
   if (const Stmt *S = E.Statement) {
-    // Of a statement with others in it: its head.
+    // For a statement with substatements, use only its header.
     SourceLocation End = S->getEndLoc();
     if (const auto *If = dyn_cast<IfStmt>(S))
       End = If->getCond()->getEndLoc();
@@ -200,8 +203,8 @@ bool EdgeMarks::spans(const Edge &E, const Finding &Where) const {
   return First && First <= Where.Line && Where.Line <= Last;
 }
 
-/// Whether an operation may call the function of that name: directly, through a
-/// pointer, or by giving code outside the unit a chance to.
+/// Returns true if Op may call the function Name directly, through a pointer,
+/// or as a callback from external code.
 bool EdgeMarks::mayCall(const Operation &Op, StringRef Name) {
   if (Op.K != Operation::Kind::Call)
     return false;
@@ -214,8 +217,8 @@ bool EdgeMarks::mayCall(const Operation &Op, StringRef Name) {
   return !Callee || (!Callee->hasBody() && CallTargets::mayCallBack(*Callee));
 }
 
-/// Finds the edges at which the verifier was in doubt; false if some doubt is
-/// at no known place.
+/// Marks the edges of the verifier's unproved checks. Returns false if one of
+/// them cannot be located.
 bool EdgeMarks::findDoubts(std::string &Why) {
   std::vector<bool> IsPlaced(F.Doubts.size());
   for (unsigned I = 0; I < Unit.Functions.size(); ++I) {
@@ -242,7 +245,7 @@ bool EdgeMarks::findDoubts(std::string &Why) {
           Mark(Id, D);
           Any = true;
         }
-      // Somewhere in the function, then.
+      // Fall back to the function's entry.
       if (!Any)
         for (EdgeId Id : C.Locations[C.Entry].Out)
           Mark(Id, D);
@@ -258,8 +261,8 @@ bool EdgeMarks::findDoubts(std::string &Why) {
   return true;
 }
 
-/// Finds the edges that begin a round which the verifier has counted; false if
-/// it has counted what is not in the program.
+/// Marks the edges that start an iteration counted by the verifier. Returns
+/// false if a bound refers to an undefined function.
 bool EdgeMarks::findRounds(std::string &Why) {
   for (const Finding &Bound : F.Bounds) {
     bool IsPlaced = Bound.Function.empty() && Bound.Callee.empty();
@@ -301,8 +304,8 @@ EdgeMarks::EdgeMarks(const Findings &F, UnitCFAs &Unit) : F(F), Unit(Unit) {
   }
 }
 
-/// An edge of Met that is no step is met by the next step: the locations at
-/// which that is still to happen.
+/// A marked edge that is not a step passes its mark on to the next step.
+/// Returns the locations at which such a mark from Met is pending.
 EdgeSet Producer::pendingOf(const EdgeSet &Met) {
   EdgeSet Pending;
   const unsigned Count = Unit.Functions.size();
@@ -334,7 +337,7 @@ EdgeSet Producer::pendingOf(const EdgeSet &Met) {
   return Pending;
 }
 
-/// A doubt that no goal follows does not matter.
+/// Unmarks the unproved checks and iterations from which no goal is reachable.
 void EdgeMarks::dropIdleDoubts() {
   auto IsGoal = [&](unsigned I, EdgeId E) -> bool { return Goal[I][E]; };
   auto Never = [](unsigned, EdgeId) { return false; };
@@ -348,7 +351,8 @@ void EdgeMarks::dropIdleDoubts() {
 void Producer::classify() {
   const EdgeSet InDoubt = pendingOf(Marks->Doubt),
                 InRound = pendingOf(Marks->Round);
-  // What is proved is not executed; a call that only may be the error is.
+  // A call of reach_error() that was proved unreachable is dead. A call that
+  // only may reach it is not.
   auto IsDead = [&](unsigned I, EdgeId E) -> bool {
     return !F.AreExecuted && Marks->Goal[I][E] && Marks->Done[I][E] &&
            isCallOf(Unit.get(I).Edges[E].Op, "reach_error");
@@ -376,15 +380,15 @@ void Producer::classify() {
   }
 }
 
-/// What is covered is named where the paths come to it, at the first step that
-/// has a place of its own.
+/// Generates a trigger for the first covered step on each path that has a
+/// unique source location.
 void Producer::nameSteps() {
   indexSteps();
   while (!nameOnce())
     ;
 }
 
-/// Finds where a path can be that is neither covered nor doubtful yet.
+/// Finds the locations reachable without passing a covered or unproved step.
 void Producer::findOpenLocations() {
   const unsigned Count = Unit.Functions.size();
   IsOpenAt.clear();
@@ -416,7 +420,8 @@ void Producer::findOpenLocations() {
   }
 }
 
-/// False if a step could not be named, and is not covered now.
+/// Returns false if a covered step had no unique trigger and was reclassified,
+/// so that another attempt is needed.
 bool Producer::nameOnce() {
   Named.clear();
   findOpenLocations();
@@ -446,7 +451,7 @@ bool Producer::nameOnce() {
   return dropShared();
 }
 
-/// Finds all steps by the lines that may name them.
+/// Indexes the steps by the lines that a trigger may use for them.
 void Producer::indexSteps() {
   for (unsigned I = 0; I < Unit.Functions.size(); ++I) {
     const std::vector<EdgeSteps> &All = Steps.of(Unit.get(I));
@@ -466,10 +471,12 @@ void Producer::indexSteps() {
   }
 }
 
-/// Reads the condition back; what names a step that is not covered becomes
-/// plain. If a doubt cannot be named, nothing can be covered.
+/// Parses the generated condition, and reclassifies as plain each covered step
+/// whose trigger also matches an uncovered one. If an unproved step or an
+/// iteration has no trigger, nothing is covered. Returns false if a step was
+/// reclassified.
 bool Producer::dropShared() {
-  // Without a name it is read as what matches nothing.
+  // Use a trigger that matches nothing for a step without a location.
   for (NamedStep &S : Named)
     if (S.Trigger.empty())
       S.Trigger = "FALSE";
@@ -501,7 +508,8 @@ bool Producer::dropShared() {
   return AllNamed;
 }
 
-/// What a doubt is about, if it can stand in an assumption.
+/// Returns the text of an unproved check if it can be embedded in an
+/// assumption, and a placeholder otherwise.
 std::string assumptionText(llvm::StringRef Text) {
   bool IsPlain = !Text.empty() && llvm::all_of(Text, [](char C) {
     return C >= ' ' && C < 127 && !llvm::StringRef("{}\"'$").contains(C);
@@ -555,7 +563,8 @@ std::string Producer::text(bool AcceptsAtOnce, llvm::StringRef Why) const {
 
 std::string Producer::run(const Outline *Base) {
   std::string Why;
-  // An outline asks for more edges, so it comes before any automaton is built.
+  // outlineOf() requests additional edges, so it must run before any CFA is
+  // built.
   const Outline Own = Base ? outlineOf(Unit) : Outline();
   Marks.emplace(F, Unit);
   if (Base) {

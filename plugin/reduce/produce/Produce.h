@@ -1,23 +1,24 @@
-//===- Produce.h - The condition of what was found --------------*- C++ -*-===//
+//===- Produce.h - Generating conditions from results -----------*- C++ -*-===//
 //
-// Makes a condition automaton of what a verifier proved, or of what a test
-// suite executed (Findings.h). It covers
+// Generates a condition automaton from the goals that a verifier has proved or
+// a test suite has executed (Findings.h). A goal that is not done is *open*.
+// The condition covers
 //
-//   * the branch that leads to a goal which is done, and to nothing that is
-//     open;
-//   * every path at the first step from which no open goal can be reached any
-//     more (Remaining.h).
+//    * a branch that leads to a goal that is done and to no open one;
+//    * every path from the first step after which no open goal is reachable
+//      (Reachability.h).
 //
-// At a place where the verifier was in doubt, the assumption is not the
-// constant true, so nothing behind it is covered; and where such a place can
-// still be met on the way to a goal, the path is not yet verified.
+// The verifier's results may depend on an unproved check. The transition for
+// such a step has a nontrivial assumption, so nothing after it is covered. A
+// path is also left uncovered while it can still reach such a step on the way
+// to a goal.
 //
-// A bounded verifier is in doubt once a run has begun too many rounds (Bounds.h),
-// so the condition counts them. Who knows that an earlier version is right is in
-// doubt where the program differs from it (Outline.h).
+// The results of a bounded verifier hold only up to a number of iterations
+// (Bounds.h), so the condition counts them. For difference verification, the
+// steps that differ from the earlier version count as unproved (Outline.h).
 //
-// A step is named by its place in the text. A place that other steps share,
-// which are not covered, is left out: less is covered then, never more.
+// Steps are identified by source location. A location that a covered step
+// shares with an uncovered one is omitted, which soundly covers less.
 //
 //===----------------------------------------------------------------------===//
 
@@ -31,13 +32,13 @@
 
 namespace transver {
 
-/// The text of the condition, in our own form. Reports what keeps the whole
-/// program from being covered anywhere, and why.
+/// Returns the condition for F in our own format. Warns, with the reason, if an
+/// unsupported feature prevents anything from being covered.
 std::string produceCondition(const Findings &F, clang::ASTContext &Context,
                              const TokenBuffer &Tokens);
 
-/// The same for the runs that the program shares with Base, whatever the goals
-/// are.
+/// Returns a condition that covers the executions shared with Base, for any
+/// property.
 std::string produceCondition(const Outline &Base, clang::ASTContext &Context,
                              const TokenBuffer &Tokens);
 

@@ -1,4 +1,4 @@
-//===- Reachability.cpp - What a run can still meet -----------------------===//
+//===- Reachability.cpp - Backward reachability of open edges -------------===//
 
 #include "reduce/produce/Reachability.h"
 #include "product/CallTargets.h"
@@ -14,7 +14,7 @@ Targets targetsOf(UnitCFAs &Unit, const Edge &E) {
     return T;
   const auto *Call = cast<CallExpr>(E.Op.Node);
   T.Defined = Unit.calls().targets(Call, T.Unknown);
-  // A pointer may lead to the library, and that anywhere.
+  // An indirect call may enter the library, which may call back.
   if (!Call->getDirectCallee() && !Unit.calls().takenExternals().empty())
     return {Unit.calls().calledBack(), true};
   return T;
@@ -34,8 +34,7 @@ Remaining::Remaining(UnitCFAs &Unit, EdgeTest IsOpen, EdgeTest IsDead)
         if (!llvm::is_contained(Functions[T].Callers, I))
           Functions[T].Callers.push_back(I);
   }
-  // From what can happen within a function to its callers, until nothing is
-  // new.
+  // Propagate function summaries to the callers until they stabilize.
   std::vector<unsigned> Work;
   std::vector<bool> IsQueued(Count, true);
   for (unsigned I = 0; I < Count; ++I)
@@ -52,7 +51,7 @@ Remaining::Remaining(UnitCFAs &Unit, EdgeTest IsOpen, EdgeTest IsDead)
         Work.push_back(Caller);
       }
   }
-  // And from behind the calls to behind the functions.
+  // Then propagate from the return sites to the callees.
   for (unsigned I = 0; I < Count; ++I)
     openBehind(I);
   for (bool Changed = true; Changed;) {
@@ -80,7 +79,7 @@ bool Remaining::comesBack(const Edge &E) const {
          });
 }
 
-/// Returns true if callers may see something new.
+/// Returns true if the summary of function I has changed.
 bool Remaining::propagate(unsigned I) {
   const CFA &C = Unit.get(I);
   PerFunction &F = Functions[I];
@@ -88,7 +87,7 @@ bool Remaining::propagate(unsigned I) {
   std::vector<LocationId> Work;
   for (LocationId L = 0; L < C.Locations.size(); ++L)
     Work.push_back(L);
-  // Each location is looked at again when what is behind it has changed.
+  // Revisit a location whenever one of its successors changes.
   while (!Work.empty()) {
     LocationId L = Work.back();
     Work.pop_back();
@@ -119,7 +118,7 @@ void Remaining::openBehind(unsigned I) {
     for (EdgeId Id = 0; Id < C.Edges.size(); ++Id) {
       const Edge &E = C.Edges[Id];
       const Targets To = targetsOf(Unit, E);
-      // Who calls back may do so again.
+      // External code may call back repeatedly.
       if (llvm::is_contained(To.Defined, I) && !IsDead(Caller, Id) &&
           (from(Caller, E.To) || (To.Unknown && isOpenCall(E)))) {
         Functions[I].OpenBehind = true;

@@ -1,9 +1,10 @@
-//===- Reachability.h - What a run can still meet ---------------*- C++ -*-===//
+//===- Reachability.h - Backward reachability of open edges -----*- C++ -*-===//
 //
-// Some edges of the program are open: something is left to do there. From each
-// location, can a run still come to one? Control goes down into callees and
-// comes back to the place of the call; where a function was called from is not
-// known, so behind its end come the places behind all its calls.
+// Given a set of *open* edges, computes for each location whether an execution
+// from there may reach one. Calls are summarized, so control returns to the
+// matching call site. The caller of the starting function is unknown, so its
+// exit is assumed to continue after any of its calls. The result
+// over-approximates.
 //
 //===----------------------------------------------------------------------===//
 
@@ -15,8 +16,8 @@
 
 namespace transver {
 
-/// The functions of the unit that an edge may enter. Unknown: code outside may run,
-/// and enter them any number of times.
+/// The defined functions that an edge may enter. If Unknown is set, external
+/// code may run and enter them any number of times.
 struct Targets {
   llvm::ArrayRef<unsigned> Defined;
   bool Unknown = false;
@@ -25,25 +26,27 @@ Targets targetsOf(UnitCFAs &Unit, const Edge &E);
 
 class Remaining {
 public:
-  /// An edge of function I.
+  /// A predicate on the edges of function I.
   using EdgeTest = llvm::function_ref<bool(unsigned I, EdgeId)>;
 
-  /// No run takes an edge that IsDead. Functions that code outside enters at
-  /// other times than calls (threads, handlers, before and after main) are not
-  /// looked for.
+  /// Edges that satisfy IsDead are never taken. Code that runs other than
+  /// through calls (threads, handlers, constructors and destructors) is not
+  /// considered.
   Remaining(UnitCFAs &Unit, EdgeTest IsOpen, EdgeTest IsDead);
 
-  /// Whether a run that is at location L of function I can come to an open
-  /// edge.
+  /// Returns true if an open edge may be reached from location L of function I.
   bool from(unsigned I, LocationId L) const;
-  /// The same for a run that takes the edge, which may be open itself.
+  /// Returns true if the edge E is open or an open edge may be reached through
+  /// it.
   bool by(unsigned I, EdgeId E) const;
 
 private:
   struct PerFunction {
-    std::vector<bool> Open;  ///< by location: before the function returns
-    std::vector<bool> Ends;  ///< the function can return
-    bool OpenBehind = false; ///< behind some call of it
+    /// By location: an open edge is reachable before the function returns.
+    std::vector<bool> Open;
+    std::vector<bool> Ends;  ///< By location: the exit is reachable.
+    /// An open edge is reachable after some call of the function.
+    bool OpenBehind = false;
     std::vector<unsigned> Callers;
   };
   bool propagate(unsigned I);

@@ -1,4 +1,4 @@
-//===- Split.cpp - One program as several parts ---------------------------===//
+//===- Split.cpp - Splitting a program into parts -------------------------===//
 
 #include "reduce/produce/Split.h"
 #include "product/CallTargets.h"
@@ -12,7 +12,7 @@ using namespace clang;
 namespace transver {
 namespace {
 
-/// A guess at what depends on the input, regardless of the order of steps.
+/// A heuristic, flow-insensitive taint analysis of the program's inputs.
 class InputFlow {
 public:
   explicit InputFlow(UnitCFAs &Unit) {
@@ -42,7 +42,8 @@ public:
   }
 
 private:
-  /// The variable that E is a part of; null for all other memory.
+  /// Returns the variable that contains the lvalue E. Null stands for all other
+  /// memory.
   static const Decl *holderOf(const Expr *E) {
     E = E->IgnoreParenCasts();
     if (const auto *Name = dyn_cast<DeclRefExpr>(E))
@@ -86,7 +87,7 @@ private:
   llvm::DenseSet<const Decl *> Reached;
 };
 
-/// The triggers of those outcomes of a branch behind which there is more to do.
+/// The triggers of those outcomes of a branch that lead to further branches.
 using Choice = std::vector<std::string>;
 
 bool isLoopCondition(const Edge &E) {
@@ -117,7 +118,8 @@ std::vector<Choice> choicesOf(UnitCFAs &Unit, ProgramSteps &Steps) {
         if (std::string Name = triggerOf(Steps.of(C)[Id]);
             !Name.empty() && Branches.from(I, C.Edges[Id].To))
           Outcomes.push_back(std::move(Name));
-      // To leave a loop at once is much less than half of all runs.
+      // Loop conditions split unevenly, since few executions leave a loop at
+      // once. Use them only if there is no other choice.
       if (Outcomes.size() > 1)
         (llvm::any_of(L.Out,
                       [&](EdgeId Id) { return isLoopCondition(C.Edges[Id]); })
@@ -129,10 +131,10 @@ std::vector<Choice> choicesOf(UnitCFAs &Unit, ProgramSteps &Steps) {
   return Choices.empty() ? OfLoops : Choices;
 }
 
-/// The parts from First on, and before Second.
+/// A half-open range of parts.
 using Share = std::pair<unsigned, unsigned>;
 
-/// What outcome I of Count keeps of All; never nothing.
+/// Returns the nonempty subrange of All for outcome I of Count.
 Share shareOf(Share All, uint64_t I, uint64_t Count) {
   const uint64_t Size = All.second - All.first;
   const unsigned First = All.first + I * Size / Count;

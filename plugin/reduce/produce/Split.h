@@ -1,14 +1,15 @@
-//===- Split.h - One program as several parts -------------------*- C++ -*-===//
+//===- Split.h - Splitting a program into parts -----------------*- C++ -*-===//
 //
-// The runs of a program are dealt out to N parts by the first choices that they
-// make. A run begins with all parts; each outcome of a choice keeps a share of
-// those that are left, until there is one. The condition of a part covers the
-// runs that do not keep it.
+// Distributes the executions of a program over N parts by their first
+// *choices*. An execution starts with the range of all parts. Each outcome of a
+// choice keeps a subrange, until one part remains. The condition for a part
+// covers the executions whose range no longer contains it.
 //
-// All conditions name the same steps in the same order, and no share is empty, so
-// each run is in some part, whichever branches are taken for choices. That only
-// decides how even the parts are. A branch is a choice if it may depend on the
-// input, and if there is more to decide behind at least two of its outcomes.
+// All parts' conditions list the same steps in the same order, and no subrange
+// is empty. Every execution therefore belongs to some part, no matter which
+// branches count as choices; that only affects the balance. A branch is a
+// choice if it may depend on the input and at least two of its outcomes lead to
+// further branches.
 //
 //===----------------------------------------------------------------------===//
 
@@ -20,8 +21,8 @@
 
 namespace transver {
 
-/// The text of the condition that leaves part Part, from 1, of Parts. Warns if
-/// each part is the whole program.
+/// Returns the condition whose residual program is part Part of Parts, counting
+/// from 1. Warns if the program cannot be split.
 std::string conditionOfPart(unsigned Part, unsigned Parts,
                             clang::ASTContext &Context,
                             const TokenBuffer &Tokens);

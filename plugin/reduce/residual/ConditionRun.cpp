@@ -1,4 +1,4 @@
-//===- ConditionRun.cpp - A condition over the steps of a program ---------===//
+//===- ConditionRun.cpp - Running a condition over program steps ----------===//
 
 #include "reduce/residual/Residual.h"
 #include "llvm/ADT/Sequence.h"
@@ -6,7 +6,7 @@
 
 namespace transver {
 
-/// More sets of states are not worth their name.
+/// Limits the subset construction.
 static constexpr size_t MaxSets = 200000;
 
 ConditionRun::ConditionRun(const Condition &C, ProgramSteps &Steps)
@@ -37,7 +37,8 @@ ConditionRun::Id ConditionRun::intern(Set S) {
   return New;
 }
 
-/// The indices of those transitions of From that may match a step of In, in order.
+/// Returns the indices, in order, of the transitions of From that may match a
+/// step of In.
 static llvm::SmallVector<unsigned, 8> candidatesOf(const ConditionState &From,
                                                    const EdgeSteps &In) {
   if (!From.ByLine)
@@ -65,7 +66,7 @@ bool ConditionRun::step(const Member &M, const Step &S, const EdgeSteps &In,
     const ConditionTransition &T = From.Transitions[Candidate];
     bool Everything = T.When->K == Trigger::Kind::True;
     if (T.When->K == Trigger::Kind::Equal) {
-      // CPAchecker gives up after that many branches.
+      // CPAchecker gave up after this many branches.
       if (S.IsOptional || C.Threshold == 0 || M.Count != C.Threshold)
         continue;
       return false;
@@ -73,8 +74,8 @@ bool ConditionRun::step(const Member &M, const Step &S, const EdgeSteps &In,
     if (T.IsCatchAll) {
       if (S.IsOptional || Listed)
         continue;
-      // What its maker did not list, it verified; but a foreign front end knows
-      // only of a branch whose sibling is listed that it is that edge.
+      // CPAchecker has verified the edges that it did not list. We can identify
+      // such an edge only if it is the opposite outcome of a listed branch.
       bool Known =
           S.IsBranch && M.Matched && !From.IsInner &&
           llvm::any_of(From.Transitions, [&](const ConditionTransition &Other) {
@@ -120,7 +121,7 @@ ConditionRun::Id ConditionRun::after(Id From, const EdgeSteps &Edge) {
     if (From == Residual || From == Cut)
       return From;
     Set Next;
-    // Interning moves the sets.
+    // Copy the set: intern() may reallocate Sets.
     Set Members = Sets[From];
     for (const Member &M : Members)
       if (step(M, S, Edge, Next))

@@ -1,13 +1,13 @@
-//===- ContractedRun.cpp - A path through a contracted condition ----------===//
+//===- ContractedRun.cpp - Running a contracted condition -----------------===//
 //
-// Such a condition lists branches, and nothing between them. Program and
-// condition are in step as long as each branch of the program is the one that
-// the condition's state lists. A statement in between only has to be one that
-// the condition passes there as well.
+// A contracted condition lists only branches. The program stays synchronized
+// with it as long as each branch of the program is the one that the current
+// state lists. A statement between branches only has to occur among the edges
+// that were contracted there.
 //
-// What the condition's maker left out of its automaton (a branch both of whose
-// outcomes lead to the same place) is stepped over. Where that is not sure, a
-// path goes on in two states, and is covered if it is in both.
+// CPAchecker may omit a branch whose outcomes both lead to the same location.
+// Such a branch is skipped. If it is unclear whether it was omitted, the path
+// continues in two states and is covered only if it is covered in both.
 //
 //===----------------------------------------------------------------------===//
 
@@ -20,9 +20,9 @@ namespace {
 
 using Move = Step::Move;
 
-/// Whether Label is `Left Operator Right` or, for the outcome false, that in
-/// `!(…)`. Of one operand any text is possible: it is the program's, with other
-/// names. It is null.
+/// Returns true if Label is `Left Operator Right` or, if Holds is false, its
+/// negation `!(...)`. One operand must be null and matches any text, since
+/// CPAchecker renames the variables in it.
 bool isComparison(llvm::StringRef Label, const std::string *Left,
                   llvm::StringRef Operator, const std::string *Right,
                   bool Holds) {
@@ -41,7 +41,8 @@ bool isComparison(llvm::StringRef Label, const std::string *Left,
   return Constant.rtrim("uUlL") == *(Left ? Left : Right);
 }
 
-/// Whether Label says that a pointer holds F, or that it does not.
+/// Returns true if Label states that a function pointer equals the function
+/// Name or, if Holds is false, that it does not.
 bool isTarget(llvm::StringRef Label, llvm::StringRef Name, bool Holds) {
   std::string End = ("==(&" + Name + (Holds ? ")" : "))")).str();
   return compat::endsWith(Label, End) &&
@@ -50,7 +51,7 @@ bool isTarget(llvm::StringRef Label, llvm::StringRef Name, bool Holds) {
 
 } // namespace
 
-/// Leaves M's state by T.
+/// Takes the transition T from M.
 ConditionRun::Id ConditionRun::take(const ConditionTransition &T, Member M) {
   Used.insert(&T);
   if (!T.IsTrue || T.To == ResidualState)
@@ -65,9 +66,9 @@ ConditionRun::Id ConditionRun::take(const ConditionTransition &T, Member M) {
   return C.canAccept(T.To) ? intern({M}) : Residual;
 }
 
-/// Leaves M's state by the one transition with a label like Is. If there is
-/// none, but one like Other, its maker has not listed this outcome: it verified
-/// it. If there is neither, None.
+/// Takes the branch transition of M that satisfies Is. If only the opposite
+/// outcome is listed (Other), takes the catch-all transition. Returns None if
+/// neither outcome is listed.
 ConditionRun::Id ConditionRun::choose(
     const Member &M, llvm::function_ref<bool(const ConditionTransition &)> Is,
     llvm::function_ref<bool(const ConditionTransition &)> Other) {
@@ -76,7 +77,7 @@ ConditionRun::Id ConditionRun::choose(
   for (const ConditionTransition &T : C.States[M.State].Transitions) {
     if (T.When->K == Trigger::Kind::Equal && C.Threshold != 0 &&
         M.Count == C.Threshold)
-      return Residual; // its maker gave up after so many branches
+      return Residual; // CPAchecker gave up after this many branches.
     if (T.IsCatchAll)
       CatchAll = &T;
     if (!T.Label.IsBranch)
@@ -108,8 +109,8 @@ ConditionRun::Id ConditionRun::branch(const Member &M, const Step &S) {
                 IsValue(nullptr, "==", &S.Value, !S.IsEqual));
 }
 
-/// A switch and a range of labels: two branches, of which the second is only
-/// reached if the first holds.
+/// Handles a case range, which is two branches in CPAchecker. The second is
+/// reached only if the first holds.
 void ConditionRun::range(const Member &M, const Step &S,
                          llvm::SmallVectorImpl<Id> &Into) {
   auto Compared = [&](const Member &From, bool IsFirst, bool Holds) {
@@ -131,12 +132,13 @@ void ConditionRun::range(const Member &M, const Step &S,
   Into.push_back(Above);
 }
 
-/// Callee was entered, or, if it is null, no function of the unit.
+/// Advances M for an indirect call that entered Callee or, if Callee is null,
+/// no function of the unit.
 ConditionRun::Id ConditionRun::pointerHolds(Member M,
                                             const clang::FunctionDecl *Callee) {
   M.Call = Calling::No;
   for (size_t Left = C.States.size(); Left; --Left) {
-    // One after the other, CPAchecker compares the pointer with functions.
+    // CPAchecker compares the pointer with one function after another.
     Id Next = None;
     for (const ConditionTransition &T : C.States[M.State].Transitions) {
       if (!T.Label.IsBranch)
@@ -215,7 +217,7 @@ void ConditionRun::move(const Member &M, const Step &S, const EdgeSteps &In,
     To.Call = S.IsByPointer ? Calling::ByPointer : Calling::ByName;
     break;
   case Move::Enters:
-    // Nobody called it: code outside the program did.
+    // Without a pending call, this is a callback from external code.
     if (M.Call == Calling::No)
       return Into.push_back(Residual);
     if (M.Call == Calling::ByPointer)

@@ -1,4 +1,4 @@
-//===- Folding.cpp - States of the product, and how they are united -------===//
+//===- Folding.cpp - Merging the states of the product --------------------===//
 
 #include "reduce/residual/Residual.h"
 #include "llvm/ADT/STLExtras.h"
@@ -14,7 +14,7 @@ UnitedStates::State UnitedStates::intern(Members M, Context Around) {
   llvm::sort(M);
   M.erase(std::unique(M.begin(), M.end()), M.end());
   if (M.front() == ConditionRun::Residual)
-    return 0; // absorbs the others
+    return 0; // The residual state absorbs the others.
   auto [Found, New] =
       Index.try_emplace({std::move(M), std::move(Around)}, Sets.size());
   if (New)
@@ -127,8 +127,9 @@ Folder::State Folder::folded(unsigned I, State Entry, LocationId L, State S) {
   if (Before == 0 || U.Members.size() == Before)
     return U.United;
   Grown = true;
-  // A union that gains one state in each round would be walked through the loop
-  // once for each. So after a while what is new goes on alone.
+  // A merged state that gains one member per loop iteration would cause one
+  // exploration of the loop per member. After MaxGrowths, propagate new states
+  // separately instead.
   constexpr unsigned MaxGrowths = 32;
   if (++U.Growths > MaxGrowths)
     return S;

@@ -1,4 +1,4 @@
-//===- Residual.cpp - Program times condition -----------------------------===//
+//===- Residual.cpp - Product of a program and a condition ----------------===//
 
 #include "reduce/residual/Residual.h"
 #include "support/Library.h"
@@ -33,7 +33,7 @@ Residual::State Residual::entry(unsigned I, State S) {
   if (S == 0)
     return 0;
   S = States.intern(
-      States.members(S)); // loops around the call are none of the callee
+      States.members(S)); // Drop the caller's loop context.
   const CFA &C = Unit.get(I);
   if (Opts.Folding == Fold::Location)
     S = Folds.folded(I, 0, C.Entry, S);
@@ -82,19 +82,19 @@ bool leavesToOutside(UnitCFAs &Unit, unsigned I) {
 // Exploration
 //===----------------------------------------------------------------------===//
 
-/// One walk through the product from its beginning, which finds its instances anew.
+/// Explores the product once from its initial node, rebuilding all instances.
 class Residual::Explorer {
 public:
   explicit Explorer(Residual &P);
 
-  /// The nodes from which something is cut.
+  /// Returns the nodes from which a cut is reachable.
   std::set<Node> live() const;
   unsigned cuts() const { return Cutting.size(); }
 
 private:
   struct Caller {
-    Node From;     ///< where the call is made
-    State Calling; ///< the state behind its steps
+    Node From;     ///< The call site.
+    State Calling; ///< The state after the call's steps.
     EdgeId Call;
     bool operator<(const Caller &O) const {
       return std::tie(From, Calling, Call) <
@@ -107,14 +107,14 @@ private:
   void expand(const Node &N);
   void call(const Node &N, EdgeId Id, State S);
   void comeBack(const Caller &Call, State Exit, const Node &From);
-  /// The node of all code that is not in the unit.
+  /// Returns the node that stands for all external code in state S.
   static Node outside(State S) { return {~0u, 0, 0, S}; }
   void fromOutside(State S);
 
   Residual &P;
   UnitCFAs &Unit;
   std::map<std::pair<unsigned, State>, std::set<Caller>> Callers;
-  std::set<Caller> CallingBack; ///< calls that may enter functions of the unit
+  std::set<Caller> CallingBack; ///< The calls that may call back into the unit.
   std::vector<Node> Work;
   std::vector<std::pair<Node, Node>> Graph;
   std::vector<Node> Cutting;
@@ -132,7 +132,8 @@ void Residual::Explorer::enter(unsigned I, State S) {
   reach(I, S, Unit.get(I).Entry, S);
 }
 
-/// Code outside the unit may run in state S, and call what it can.
+/// Records that external code may run in state S and call any function
+/// accessible to it.
 void Residual::Explorer::fromOutside(State S) {
   if (!P.Opts.Dynamic)
     S = 0;
@@ -148,7 +149,7 @@ void Residual::Explorer::fromOutside(State S) {
     comeBack(Call, S, outside(S));
 }
 
-/// A call that was made returns in state Exit, which From was left in.
+/// Continues after Call, which returns from the node From in state Exit.
 void Residual::Explorer::comeBack(const Caller &Call, State Exit,
                                   const Node &From) {
   const Node &N = Call.From;
@@ -229,7 +230,8 @@ Residual::Explorer::Explorer(Residual &P) : P(P), Unit(P.Unit) {
   for (unsigned I = 0; I < Unit.Functions.size(); ++I)
     if (Unit.Functions[I].Decl->isMain())
       enter(I, P.entry(I, P.Initial));
-  // Where nobody knows when what runs, every state can be met everywhere.
+  // If the order of execution is unknown, every state may occur at every
+  // location.
   if (!Calls.hasMain() || Calls.anyOrder())
     fromOutside(P.Initial);
   std::set<State> Seen;
@@ -273,7 +275,7 @@ std::set<Residual::Node> Residual::Explorer::live() const {
   }
   std::set<Node> All;
   for (Node N : Found) {
-    // A variable does not know from where the function was called.
+    // The state variable does not record the function's entry state.
     N.Entry = P.Opts.Dynamic ? 0 : N.Entry;
     All.insert(N);
   }
@@ -300,7 +302,7 @@ Residual::Residual(UnitCFAs &Unit, ProgramSteps &Steps, ConditionRun &Run,
   do
     Walk.emplace(*this);
   while (Folds.hasGrown());
-  // Where nobody knows when what runs, the state is the same for all.
+  // If the order of execution is unknown, every node must keep its state.
   if (!Unit.calls().anyOrder()) {
     Live = Walk->live();
     for (unsigned I = 0; I < Unit.Functions.size(); ++I)
@@ -336,7 +338,7 @@ void Residual::forEachEdge(
     llvm::function_ref<void(unsigned, State, LocationId, State, EdgeId,
                             LocationId, State)>
         Visit) {
-  // The states in which a call that is made in S comes back.
+  // Returns the exit states of a call that is made in state S.
   const auto ReturnsOf = [&](const CallExpr *Call, State S) -> std::set<State> {
     const CallWays To = waysOf(Unit, Call);
     if (To.CallsBack && !Opts.Dynamic)
@@ -367,8 +369,7 @@ void Residual::forEachEdge(
               Visit(I, Entry, L, S, Id, E.To, behind(I, Entry, Id, To));
               continue;
             }
-            // The edge to behind the call, once for each state it comes back
-            // in.
+            // A call has one edge for each state in which it returns.
             for (State Exit : ReturnsOf(cast<CallExpr>(E.Op.Node), To))
               Visit(I, Entry, L, S, Id, E.To,
                     behind(I, Entry, Id, resume(To, Exit)));

@@ -1,19 +1,19 @@
-//===- Residual.h - Program times condition ---------------------*- C++ -*-===//
+//===- Residual.h - Product of a program and a condition --------*- C++ -*-===//
 //
-// The product of a program and a condition (Reducers, Algorithm 1), without
-// what is covered. The condition is determinised: its states here are sets of
-// the condition's states, the empty set is the residual state, and a set with
-// an accepting member is a cut. Calls are not inlined: a function is analysed
-// once for each state in which it is entered, and callers get the states in
-// which it returns.
+// Computes the uncovered part of the product of a program and a condition
+// (Reducers, Algorithm 1; see condition/Condition.h). The condition is
+// determinized by the subset construction. The empty set is the residual state,
+// and a set with an accepting member is a *cut*, which ends the path. Calls are
+// not inlined: a function is explored once for each entry state, and its
+// callers continue in its exit states.
 //
-// A folding reducer (the follow-up paper FRed) unites states at some places. A
-// node's state is therefore a set of determinised states; a step is cut only if
-// it is for each of them. The residual state is never cut, so it absorbs the
-// sets that it is in.
+// A folding reducer (Beyer and Jakobs, "FRed", SEFM 2020) merges states at some
+// locations. The state of a product node is therefore a set of determinized
+// states, and a step is cut only if it is cut for each of them. The residual
+// state is never cut, so it absorbs any set that contains it.
 //
-// From nodes behind which nothing is cut any more the state does not matter;
-// they are those of the residual state, which keeps the residual program small.
+// Nodes from which no cut is reachable are given the residual state, which
+// keeps the residual program small.
 //
 //===----------------------------------------------------------------------===//
 
@@ -30,7 +30,7 @@
 
 namespace transver {
 
-/// The condition, determinised, as it runs over the steps of a program.
+/// Determinizes a condition on the fly while running it over program steps.
 class ConditionRun {
 public:
   using Id = unsigned;
@@ -40,24 +40,27 @@ public:
   ConditionRun(const Condition &C, ProgramSteps &Steps);
 
   Id initial() const { return Initial; }
-  /// The state behind the steps of one edge. If they are several, a path is in
-  /// one of them, and nobody knows in which.
+  /// Computes the state after the steps of one edge. Several results mean that
+  /// it is unknown which of them the path is in.
   void after(Id From, const EdgeSteps &Edge, llvm::SmallVectorImpl<Id> &Into);
   unsigned size() const { return Sets.size(); }
-  /// The names of the condition's states in a state.
+  /// Returns the names of the condition states in State.
   std::string describe(Id State) const;
   const Condition &condition() const { return C; }
 
-  /// Which transitions matched an edge of the program, and the first step that
-  /// a state had not listed.
+  /// The transitions that have matched a step.
   llvm::DenseSet<const ConditionTransition *> Used;
-  std::map<unsigned, const EdgeSteps *> Unlisted; ///< by state
-  bool TooMany = false; ///< the sets outgrew all bounds; the rest is residual
+  /// For each condition state, the first step that it did not list.
+  std::map<unsigned, const EdgeSteps *> Unlisted;
+  /// The limit on the number of sets was reached. Further sets are replaced
+  /// with the residual state.
+  bool TooMany = false;
 
 private:
-  /// One member: a state of the condition with CPAchecker's counter. Matched:
-  /// every step to here was listed. Call: of a contracted condition, whether a
-  /// function that pointers may hold is being called.
+  /// A member of a set is a condition state with the value of CPAchecker's
+  /// branch counter. Matched is true if every step so far was listed
+  /// explicitly. For a contracted condition, Call records a pending call of an
+  /// address-taken function.
   enum class Calling : unsigned char { No, ByName, ByPointer };
   struct Member {
     unsigned State;
@@ -74,12 +77,13 @@ private:
   };
   using Set = std::vector<Member>;
   Id intern(Set S);
-  /// Adds what becomes of M to Into; true if it is covered.
+  /// Adds the successors of M to Into. Returns true if the path becomes
+  /// covered.
   bool step(const Member &M, const Step &S, const EdgeSteps &In, Set &Into);
   Id after(Id From, const EdgeSteps &Edge);
 
-  // Follow.cpp: the same for a contracted condition, whose sets have one member.
-  static constexpr Id None = ~0u - 1; ///< no transition speaks of the step
+  // For contracted conditions, whose sets have one member (ContractedRun.cpp).
+  static constexpr Id None = ~0u - 1; ///< No transition mentions the step.
   void follow(Id From, const EdgeSteps &Edge, llvm::SmallVectorImpl<Id> &Into);
   void move(const Member &M, const Step &S, const EdgeSteps &In,
             llvm::SmallVectorImpl<Id> &Into);
@@ -91,7 +95,7 @@ private:
   void range(const Member &M, const Step &S, llvm::SmallVectorImpl<Id> &Into);
   Id pointerHolds(Member M, const clang::FunctionDecl *Callee);
   bool passes(const Member &M, const Mirror::Around *In) const;
-  Id Moving = Residual; ///< the state that is being left
+  Id Moving = Residual; ///< The state being left.
 
   const Condition &C;
   ProgramSteps &Steps;
@@ -100,25 +104,25 @@ private:
   Id Initial = Residual;
 };
 
-/// Which states are united.
+/// Selects the states that a folding reducer merges.
 enum class Fold {
   None,
-  Location,    ///< all of one location
-  Loops,       ///< all of one loop head
-  Bound,       ///< of one loop head all from the k-th on
-  Context,     ///< of one loop head, those that were in the loop since it was
-               ///< entered in the same state
-  ExceptLoops, ///< all of one location that lies in no loop
+  Location,    ///< All states at the same location.
+  Loops,       ///< All states at the same loop head.
+  Bound,       ///< At a loop head, all states except the first k.
+  /// At a loop head, the states that entered the loop in the same state.
+  Context,
+  ExceptLoops, ///< All states at the same location outside loops.
 };
 
-/// The states of the residual program, by their numbers: sets of the condition's
-/// determinised states. 0 is the residual state.
+/// Numbers the states of the residual program, which are sets of determinized
+/// condition states. 0 is the residual state.
 class UnitedStates {
 public:
   using State = unsigned;
   static constexpr State Cut = ~0u;
-  using Members = std::vector<ConditionRun::Id>; ///< sorted
-  /// Of Fold::Context: in which state each loop around was entered.
+  using Members = std::vector<ConditionRun::Id>; ///< Sorted.
+  /// For Fold::Context: the state in which each enclosing loop was entered.
   using Context = std::vector<std::pair<LocationId, State>>;
 
   explicit UnitedStates(ConditionRun &Run);
@@ -126,7 +130,7 @@ public:
   State intern(Members M, Context Around = {});
   const Members &members(State S) const { return Sets[S].first; }
   const Context &context(State S) const { return Sets[S].second; }
-  /// The state behind the steps of an edge.
+  /// Returns the state after the steps of an edge.
   State after(State From, const EdgeSteps &Edge);
   std::string describe(State S) const;
 
@@ -136,26 +140,29 @@ private:
   std::map<std::pair<Members, Context>, State> Index;
 };
 
-/// Unites the states that come to the same place, as far as a Fold says so.
+/// Merges the states that reach the same location, as selected by a Fold.
 class Folder {
 public:
   using State = UnitedStates::State;
 
   Folder(UnitCFAs &Unit, UnitedStates &States, Fold Folding, unsigned Bound);
 
-  /// S united with what came before to location L of function I, entered in Entry.
+  /// Returns S merged with the earlier states at location L of function I,
+  /// which was entered in Entry.
   State folded(unsigned I, State Entry, LocationId L, State S);
-  /// Ends an exploration; whether a union has grown in it, so that another is needed.
+  /// Finishes an exploration. Returns true if a merged state has grown, so that
+  /// the product must be explored again.
   bool hasGrown();
 
 private:
-  /// Of each place where states are united: those that stay apart, and the
-  /// union of the others (0 if there is none yet).
+  /// The states at one merge point: those kept separate, and the merge of the
+  /// others (0 if there is none yet).
   struct Union {
     std::vector<State> Apart;
     State United = 0;
     unsigned Growths = 0;
-    /// Of the union, and of what is to join it before the next exploration.
+    /// The members of Merged, and those to be added before the next
+    /// exploration.
     std::set<ConditionRun::Id> Members;
   };
   void complete(Union &U);
@@ -167,22 +174,22 @@ private:
   const unsigned Bound;
   std::map<std::tuple<unsigned, State, LocationId>, Union> Unions;
   bool Grown = false;
-  /// By function: the loops, by their heads, with their locations.
+  /// For each function, the head and the locations of each loop.
   std::vector<std::vector<std::pair<LocationId, llvm::BitVector>>> LoopsOf;
 };
 
-/// The functions that a call can enter, and whether it can come back in the
-/// same state without having entered one, and whether code outside the unit
-/// may call back.
+/// The possible effects of a call on the state: it may enter one of Defined,
+/// return without entering any (PassesThrough), or run external code that calls
+/// back into the unit (CallsBack).
 struct CallWays {
   llvm::ArrayRef<unsigned> Defined;
   bool PassesThrough = false, CallsBack = false;
 };
 CallWays waysOf(UnitCFAs &Unit, const clang::CallExpr *Call);
-/// Whether other code goes on where function I returns.
+/// Returns true if external code may run after function I returns.
 bool leavesToOutside(UnitCFAs &Unit, unsigned I);
 
-/// The residual program as a graph. Its states are numbers; 0 is the residual
+/// The residual program as a graph. States are numbered; 0 is the residual
 /// state.
 class Residual {
 public:
@@ -192,56 +199,57 @@ public:
   struct Options {
     Fold Folding = Fold::None;
     unsigned Bound = 2;
-    /// The state is kept while the program runs, so what code outside the unit
-    /// calls is known; else that is in the residual state.
+    /// The state is kept in a variable at run time, so it survives callbacks
+    /// from external code. Otherwise callbacks run in the residual state.
     bool Dynamic = false;
   };
 
   Residual(UnitCFAs &Unit, ProgramSteps &Steps, ConditionRun &Run,
            Options Opts);
 
-  /// Cut if everything is covered.
+  /// Returns Cut if the whole program is covered.
   State initial() const { return Initial; }
 
-  /// One function entered in one state.
+  /// The product nodes of one function for one entry state.
   struct Instance {
     std::map<LocationId, std::set<State>> At;
     std::set<State> Exits;
   };
-  /// Of function I, by the state at the entry.
+  /// Returns the instances of function I, keyed by entry state.
   const std::map<State, Instance> &instances(unsigned I) const {
     return Functions[I];
   }
 
-  /// The state behind the steps of an edge, before it is folded.
+  /// Returns the state after the steps of an edge, before folding.
   State after(State From, const EdgeSteps &Edge) {
     return States.after(From, Edge);
   }
   State after(State From, unsigned I, EdgeId E);
-  /// What a state is at location L of function I that was entered in Entry. At
-  /// a place between two evaluations it is united with others, and residual if
-  /// nothing is cut from there on; within an evaluation nothing happens to it.
+  /// Normalizes the state S at location L of function I, which was entered in
+  /// Entry. Between full expressions, S is folded, and becomes the residual
+  /// state if no cut is reachable. Within a full expression it is unchanged.
   State at(unsigned I, State Entry, LocationId L, State S);
-  /// The same behind an edge, by which control left with S. A state that is a
-  /// variable stays what it is.
+  /// Like at(), for the target of edge E. With Options::Dynamic, S is
+  /// unchanged.
   State behind(unsigned I, State Entry, EdgeId E, State S);
-  /// The state in which function I runs if it is entered in S; residual for the
-  /// original function.
+  /// Returns the entry state of the instance of function I that a call in state
+  /// S enters. The residual state selects the original function.
   State entry(unsigned I, State S);
-  /// A caller's state behind a call that was made in Calling and came back in
-  /// Exit.
+  /// Returns the caller's state after a call that was made in Calling and
+  /// returned in Exit.
   State resume(State Calling, State Exit);
-  /// The states in which function I returns that was entered in Entry.
+  /// Returns the exit states of function I when it is entered in Entry.
   const std::set<State> &exits(unsigned I, State Entry) const;
-  /// The states that the program's other code may run in.
+  /// Returns the states in which external code may run.
   const std::set<State> &outside() const { return Outside; }
-  /// The calls, by function and edge, behind which the state is residual because
-  /// they may call back, and no variable keeps it.
+  /// Returns the calls, as (function, edge), after which the state is reset to
+  /// the residual state because they may call back and no variable holds the
+  /// state.
   const std::set<std::pair<unsigned, EdgeId>> &callsThatForget() const {
     return Forgetting;
   }
-  /// Whether something is cut behind a place. Entry does not matter if the state is
-  /// kept while the program runs.
+  /// Returns true if a cut is reachable from the node. Entry is ignored with
+  /// Options::Dynamic.
   bool isLive(unsigned I, LocationId L, State S, State Entry = 0) const {
     return !Live || Live->count({I, Opts.Dynamic ? 0 : Entry, L, S});
   }
@@ -253,7 +261,7 @@ public:
   };
   Size size() const { return Measured; }
 
-  /// Calls Visit with each node and edge, for pictures.
+  /// Visits each edge of the product.
   void
   forEachEdge(llvm::function_ref<void(unsigned I, State Entry, LocationId From,
                                       State, EdgeId, LocationId To, State)>
@@ -282,15 +290,16 @@ private:
   std::vector<std::map<State, Instance>> Functions;
   std::set<std::pair<unsigned, EdgeId>> Forgetting;
   std::set<State> Outside;
-  /// From these something is cut; nothing as long as that is not known.
+  /// The nodes from which a cut is reachable, once they are known.
   std::optional<std::set<Node>> Live;
   Size Measured;
-  std::vector<llvm::BitVector> IsPlace; ///< by function and location
+  /// By function: the locations between full expressions.
+  std::vector<llvm::BitVector> IsPlace;
 };
 
-/// How many locations of the program are reached in some state.
+/// Returns the number of program locations that are reached in some state.
 unsigned distinctLocations(UnitCFAs &Unit, const Residual &Product);
-/// The size of the program alone, as far as it can be reached.
+/// Returns the size of the reachable part of the original program.
 Residual::Size programSize(UnitCFAs &Unit);
 
 } // namespace transver

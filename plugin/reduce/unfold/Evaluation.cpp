@@ -51,7 +51,7 @@ Evaluation Evaluator::evaluate(const CFA::Part &Part, bool IsCondition,
       Result.Problem = Why;
   };
 
-  // What is known at a location: the variable, and the state.
+  // The value of the state variable, and the state.
   using Known = std::pair<State, State>;
   std::map<LocationId, std::set<Known>> At;
   std::vector<std::pair<LocationId, Known>> Work;
@@ -59,9 +59,10 @@ Evaluation Evaluator::evaluate(const CFA::Part &Part, bool IsCondition,
     if (At[L].insert(K).second)
       Work.push_back({L, K});
   };
-  // An edge's cut must not depend on the state.
+  // Whether each edge is cut in some state, and passed in some state. It must
+  // not be both.
   std::map<EdgeId, std::pair<bool, bool>> CutOrNot;
-  // The end of a condition whose outcome an edge is, and cuts there.
+  // Whether a cut edge leads directly to each of the two ends.
   bool CutsEnd[2] = {false, false};
   auto EndOf = [&](LocationId L) {
     return L == C.Exit ? 0 : IsCondition && L == Part.IfFalse ? 1 : -1;
@@ -98,7 +99,7 @@ Evaluation Evaluator::evaluate(const CFA::Part &Part, bool IsCondition,
         Back.insert(To);
       for (unsigned Callee : Callees.Defined) {
         State Entry = Product.entry(Callee, To);
-        // It may call what writes the variable.
+        // The callee may overwrite the state variable.
         if (Entry != 0 && K.first != Static)
           Problem("two calls of one expression come back in several states");
         for (State Exit : Product.exits(Callee, Entry))
@@ -149,8 +150,8 @@ Evaluation Evaluator::evaluate(const CFA::Part &Part, bool IsCondition,
     }
     if (States.size() > 1 && States.count(Static))
       Problem("a callee is called only sometimes");
-    // One outcome that is cut, and the same outcome that is not: the cut stands
-    // at the atom.
+    // If an outcome is cut on some edges but not on others, cut at the
+    // individual atoms.
     if (!CutsEnd[End])
       continue;
     if (States.empty()) {

@@ -1,15 +1,15 @@
 //===- Evaluation.h - One full expression in one state ----------*- C++ -*-===//
 //
-// What happens to the product's state while one full expression (or a simple
-// statement) is evaluated that is entered in one state: the states at its end,
-// where in it a path is cut, and which specialised function each call enters.
-// The text of a specialised function is that of the original but for this.
+// Computes how the product's state evolves while a full expression or simple
+// statement is evaluated from a given state: the states at its end, the cuts
+// within it, and the specialized function that each call enters. Apart from
+// these, a specialized function has the source text of the original.
 //
-// A state at the end is known from the place in the text, unless a callee came
-// back in several states; then a variable has it. Where several states meet
-// again within the expression, its conditions say in that variable how they
-// ended (marks). What fits neither scheme (calls that need several specialised
-// functions) is said to be so, and the product is not written.
+// The end state is usually known statically. If a callee may return in several
+// states, the state variable holds it. If different states merge within the
+// expression, its conditions record their outcome in that variable (*marks*).
+// Anything else, such as a call that would have to enter several specialized
+// functions, is reported as a problem, and the product is not emitted.
 //
 //===----------------------------------------------------------------------===//
 
@@ -24,13 +24,14 @@ namespace transver {
 
 struct Evaluation {
   using State = Residual::State;
-  /// No callee came back in several states.
+  /// The key for an end state that does not depend on the state variable.
   static constexpr State Static = ~0u - 1;
 
-  /// Where it ends: normally or with true, and with false.
+  /// One way to finish. Ends[0] is normal completion or the outcome true;
+  /// Ends[1] is the outcome false.
   struct End {
-    /// By what the variable says: the state. A path that is cut in the very end
-    /// (a condition's outcome) has the state Cut.
+    /// Maps the value of the state variable to the state. The state is Cut if
+    /// this outcome of a condition is covered.
     std::map<State, State> States;
     bool isDynamic() const {
       return States.size() > 1 ||
@@ -43,21 +44,22 @@ struct Evaluation {
   };
   End Ends[2];
 
-  /// The states in which a call enters the function that it calls directly.
+  /// For each direct call, the callee and its entry state.
   llvm::DenseMap<const clang::CallExpr *, std::pair<unsigned, State>> Enters;
-  /// Operations before which the path is cut.
+  /// The operations before which the path is cut.
   llvm::SmallVector<const Edge *, 1> Cuts;
-  /// Outcomes of conditions within it with which the path is cut.
+  /// The outcomes of nested conditions at which the path is cut.
   llvm::SmallVector<const Edge *, 1> CutOutcomes;
-  /// What conditions within it say in the variable, by their outcomes.
+  /// The value that each nested condition stores in the state variable, by
+  /// outcome.
   std::map<const clang::Expr *, std::map<bool, State>> Marks;
-  /// The path is cut when the function returns (of a return statement).
+  /// For a return statement: the path is cut at the return.
   bool CutsReturn = false;
-  /// Why it cannot be written; null if it can.
+  /// Why the evaluation cannot be expressed in C, or null.
   const char *Problem = nullptr;
 };
 
-/// Evaluates parts of one function's automaton.
+/// Computes and caches the Evaluations within one function.
 class Evaluator {
 public:
   Evaluator(UnitCFAs &Unit, ProgramSteps &Steps, Residual &Product, unsigned I)
@@ -70,7 +72,8 @@ public:
       Steps.forget(*Part.Automaton);
   }
 
-  /// See CFA::ofPart. With marks if the caller says so.
+  /// Evaluates a part of the function (see CFA::ofPart) from the state From.
+  /// Uses marks if HasMarks is set.
   const Evaluation &of(const clang::Expr *E, const clang::Stmt *Whole,
                        bool IsCondition, Residual::State From,
                        bool HasMarks = false);
@@ -78,8 +81,9 @@ public:
 private:
   Evaluation evaluate(const CFA::Part &Part, bool IsCondition,
                       Residual::State From, bool HasMarks);
-  /// The state behind an outcome of a condition that says so in the variable;
-  /// none if the other one leads to the same.
+  /// Records a mark for the branch outcome E, which leads from From to To.
+  /// Returns false if none is needed, because E is cut or the opposite outcome
+  /// leads to the same state.
   bool marks(const CFA &C, const Edge &E, Residual::State From,
              Residual::State To, Evaluation &Result);
   UnitCFAs &Unit;

@@ -1,4 +1,4 @@
-//===- Layout.cpp - The places of a function and its regions --------------===//
+//===- Layout.cpp - Control points and regions of a function --------------===//
 
 #include "reduce/unfold/Layout.h"
 #include "llvm/ADT/STLExtras.h"
@@ -32,7 +32,7 @@ ControlPoint Layout::behind(const Stmt *S) const {
     } else if (isa<DoStmt>(Parent)) {
       return {Parent, ControlPoint::Kind::Condition};
     }
-    S = Parent; // of an `if`, a switch, a label
+    S = Parent; // The parent completes when S does.
   }
 }
 
@@ -55,7 +55,7 @@ ControlPoint Layout::continueTarget(const Stmt *S) const {
 const DeclStmt *Layout::regionOf(ControlPoint P) const {
   if (!P.S)
     return nullptr;
-  // The parts of a `for` lie behind its first.
+  // The other clauses of a `for` are in the scope of its declaration.
   if (P.K != ControlPoint::Kind::Before)
     if (const auto *For = dyn_cast<ForStmt>(P.S))
       if (const auto *D = dyn_cast_or_null<DeclStmt>(For->getInit()))
@@ -84,7 +84,7 @@ void Layout::note(const Stmt *S, const DeclStmt *Region) {
     Parents[Child] = S;
     note(Child, Region);
     if (const auto *D = dyn_cast<DeclStmt>(Child))
-      Region = D; // of a `for`
+      Region = D; // The init clause of a `for`.
   }
 }
 

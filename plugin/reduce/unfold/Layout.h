@@ -1,8 +1,9 @@
-//===- Layout.h - The places of a function and its regions ------*- C++ -*-===//
+//===- Layout.h - Control points and regions of a function ------*- C++ -*-===//
 //
-// Where control is behind a statement, where its jumps lead, and in which
-// region a place lies. A region is a declaration with what follows it in its
-// block; regions are nested, and the function itself is in none.
+// Computes the syntactic successor of each statement, the targets of `break`
+// and `continue`, and the *region* of each control point. A region is a
+// declaration together with the rest of its block. Regions nest; the function's
+// outermost level belongs to none.
 //
 //===----------------------------------------------------------------------===//
 
@@ -18,20 +19,20 @@ class Layout {
 public:
   explicit Layout(const clang::FunctionDecl &F);
 
-  /// Where control is when S has been executed.
+  /// Returns the control point reached when S completes normally.
   ControlPoint behind(const clang::Stmt *S) const;
-  /// Where `break` and `continue` in S lead.
+  /// Return the targets of a `break` and a `continue` in S.
   ControlPoint breakTarget(const clang::Stmt *S) const;
   ControlPoint continueTarget(const clang::Stmt *S) const;
 
-  /// The region that a place lies in: the last declaration before it in its
-  /// block, or in a block around; null for the function.
+  /// Returns the declaration that starts the innermost region around P, or null
+  /// if there is none.
   const clang::DeclStmt *regionOf(ControlPoint P) const;
-  /// The region around the one that D begins.
+  /// Returns the region that encloses the one started by D.
   const clang::DeclStmt *around(const clang::DeclStmt *D) const {
     return RegionOf.lookup(D);
   }
-  /// The statement that S is a part of.
+  /// Returns the statement that directly contains S.
   const clang::Stmt *parent(const clang::Stmt *S) const {
     return Parents.lookup(S);
   }

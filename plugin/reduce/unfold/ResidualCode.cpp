@@ -1,4 +1,4 @@
-//===- ResidualCode.cpp - Residual code as C ------------------------------===//
+//===- ResidualCode.cpp - Syntax tree of a specialized function -----------===//
 
 #include "reduce/unfold/ResidualCode.h"
 #include "llvm/ADT/STLExtras.h"
@@ -8,7 +8,7 @@ namespace {
 
 using Labels = llvm::DenseSet<CodeLabel>;
 
-/// Walks the tree twice: first to see which labels are needed.
+/// Prints in two passes. The first only determines which labels are used.
 class Writer {
 public:
   explicit Writer(llvm::StringRef Stem) : Stem(Stem) {}
@@ -23,14 +23,14 @@ public:
   }
 
 private:
-  /// Where `continue` and `break` lead.
+  /// The targets of `continue` and `break`.
   struct Loop {
     bool Is = false;
     CodeLabel Continue = 0;
     Labels Break;
   };
 
-  /// A line with Text, which is on Line of the program if that is something.
+  /// Prints one line, attributed to the source line Line unless that is empty.
   void line(const Code &Text, const Code &Line = {}) {
     if (!Counting)
       Out.append({Line, std::string(2 * Depth, ' '), Text, c::endOfLine()});
@@ -39,7 +39,7 @@ private:
     line(c::quote("$0 {", Head), Line);
   }
 
-  /// The labels that stand right behind item I of List.
+  /// Returns the labels that directly follow item I of List.
   static Labels behind(const CodeList &List, size_t I, const Labels &Follow) {
     Labels Next;
     for (++I; I < List.size(); ++I) {
@@ -62,7 +62,7 @@ private:
     line(c::statements("goto $0$1;", Stem, C.Target));
   }
 
-  /// True if List writes nothing.
+  /// Returns true if List prints nothing.
   bool isEmpty(const CodeList &List, const Labels &Next) const {
     for (size_t I = 0; I < List.size(); ++I) {
       if (List[I].K == ResidualCode::Kind::Label && !Used.count(List[I].Target))
@@ -123,7 +123,7 @@ private:
       }
       case ResidualCode::Kind::Switch: {
         open(C.Head, C.Line);
-        // Within a switch `break` means something else.
+        // Within a switch, `break` no longer leaves the loop.
         Loop Own = In;
         Own.Break.clear();
         for (const auto &[Case, Then] : C.Cases) {
@@ -134,7 +134,7 @@ private:
         break;
       }
       case ResidualCode::Kind::Block: {
-        // Nothing behind it, and nothing before it in the same braces, can mean
+        // Omit the braces if no other code in the enclosing braces can refer to
         // another variable of the same name.
         bool IsLast = true;
         for (size_t J = I + 1; J < List.size(); ++J)
@@ -172,7 +172,8 @@ private:
   Labels Used;
   bool Counting = false;
   unsigned Depth = 1;
-  const void *Compound = nullptr; ///< whose declarations stand in these braces
+  /// The source block whose declarations are in the current braces.
+  const void *Compound = nullptr;
 };
 
 } // namespace

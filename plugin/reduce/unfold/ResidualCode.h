@@ -1,10 +1,10 @@
-//===- ResidualCode.h - Residual code as a tree -----------------*- C++ -*-===//
+//===- ResidualCode.h - Syntax tree of a specialized function ---*- C++ -*-===//
 //
-// The body of a specialised function before it is text: statements of the
-// program with their edits, and jumps between them. Jumps to what comes next
-// anyway are left out, those to the next round or behind a loop are `continue`
-// and `break`, and only labels that are still jumped to are written, so that
-// the text has the program's structure wherever the unfolding left it.
+// Represents the body of a specialized function as edited statements of the
+// program and jumps between them. Printing omits jumps to the next statement
+// and unused labels, and turns jumps into `continue` and `break` where
+// possible. The output thus keeps the program's structure wherever unfolding
+// has preserved it.
 //
 //===----------------------------------------------------------------------===//
 
@@ -20,46 +20,50 @@ namespace transver {
 struct ResidualCode;
 using CodeList = std::vector<ResidualCode>;
 
-/// A label of the residual code.
+/// Identifies a label in the residual code.
 using CodeLabel = unsigned;
 
 struct ResidualCode {
   enum class Kind {
-    Text,  ///< Head: a whole statement
-    Ends,  ///< Head: a statement behind which control does not go on
-    Label, ///< Target stands here
-    Goto,  ///< to Target
-    If, ///< Head: `if (…)`; Negated: the same for the opposite. First, Second
-    While,  ///< Head: `while (…)`; First; `continue` leads to Target
-    Do,     ///< First; Head: `while (…);`; `continue` leads to Target
-    Switch, ///< Head: `switch (…)`; Cases, each with its jump
-    Block,  ///< First, which begins with a declaration; in braces where that
-            ///< matters
+    Text,  ///< Head is a complete statement.
+    Ends,  ///< Head is a statement that does not fall through.
+    Label, ///< Defines the label Target.
+    Goto,  ///< Jumps to Target.
+    /// Head is `if (...)` and Negated its negation. The branches are First and
+    /// Second.
+    If,
+    /// Head is `while (...)` and First the body. `continue` jumps to Target.
+    While,
+    Do,     ///< Like While, but Head is the trailing `while (...);`.
+    Switch, ///< Head is `switch (...)`; Cases holds the jumps.
+    /// First begins with a declaration, and is put in braces if its scope
+    /// matters.
+    Block,
   };
   Kind K = Kind::Text;
   Code Head, Negated;
-  Code Line;          ///< c::lineOf, if it stands on a line of the program
-  bool IsCut = false; ///< of what ends: the call that ends a path
+  Code Line;          ///< The c::lineOf marker, if the code has a source line.
+  bool IsCut = false; ///< For Kind::Ends: the statement is a cut.
   CodeLabel Target = 0;
-  /// Of a block: the compound statement that its declaration stands in. Two of
-  /// the same one can share braces.
+  /// For a block: the compound statement that contains its declaration. Blocks
+  /// from the same one can share braces.
   const void *Compound = nullptr;
   CodeList First, Second;
-  /// Of a switch: the label as text, and what it does.
+  /// For a switch: the text and the code of each label.
   std::vector<std::pair<Code, CodeList>> Cases;
 };
 
-/// Whether something in List jumps to L.
+/// Returns true if List contains a jump to L.
 bool mentions(const CodeList &List, CodeLabel L);
 
-/// Whether control may reach the end of List, as a compiler thinks that has not
-/// heard of cuts.
+/// Returns true if a compiler, which does not know that cuts never return, may
+/// assume that control reaches the end of List.
 bool mayFallOff(const CodeList &List);
 
 /// Appends From to To.
 void append(CodeList &To, CodeList From);
 
-/// List as C. LabelStem and a number name the labels.
+/// Prints List as C. Labels are named by LabelStem and a number.
 Code writeCode(const CodeList &List, llvm::StringRef LabelStem);
 
 } // namespace transver

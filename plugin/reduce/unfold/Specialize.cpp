@@ -1,10 +1,10 @@
-//===- Specialize.cpp - The product as functions --------------------------===//
+//===- Specialize.cpp - Emitting the product as functions -----------------===//
 //
-// Calls are not inlined. A function that something is cut in, or whose callers
-// cut by what happened in it, is written once for each state in which it is
-// entered (Unfold.cpp), beside or instead of the original; the original is the
-// function of the residual state. A function that can return in several states
-// says in a variable in which one it did.
+// Calls are not inlined. A function is specialized if it contains a cut, or if
+// a later cut depends on the path through it. It is emitted once for each entry
+// state (Unfold.cpp), beside or in place of the original, which serves the
+// residual state. A function with several exit states returns its state in a
+// variable.
 //
 //===----------------------------------------------------------------------===//
 
@@ -18,7 +18,8 @@ using namespace clang;
 namespace transver {
 namespace {
 
-/// What a parameter of type `va_list` decays to has no name that can be written.
+/// Returns the type of F with typedef'd array parameters undecayed. The type
+/// that `va_list` decays to cannot be spelled.
 QualType typeAsWritten(const FunctionDecl &F) {
   const auto *Proto = F.getType()->getAs<FunctionProtoType>();
   if (!Proto)
@@ -90,7 +91,6 @@ public:
       First = false;
       write(I, std::move(Texts[I]));
     }
-    // The variable is above the first function that is declared of those.
     return true;
   }
 
@@ -99,14 +99,14 @@ private:
     return R.Unit.Functions[I].Decl->getFirstDecl();
   }
 
-  /// The original is needed, too: something enters it.
+  /// Returns true if the unspecialized function may still be called.
   bool keepsOriginal(unsigned I) const {
     return R.Product.instances(I).count(0) ||
            (R.Unit.calls().isEnteredFromOutside(I) &&
             !R.Unit.Functions[I].Decl->isMain());
   }
 
-  /// The state of the function that stands in the original's place.
+  /// Returns the entry state of the version that keeps the original's name.
   Residual::State inPlace(unsigned I) const {
     return keepsOriginal(I) ? 0 : R.Product.instances(I).begin()->first;
   }
@@ -120,7 +120,8 @@ private:
     return Name;
   }
 
-  /// Why there cannot be two of function I; null if there can, or are not.
+  /// Returns why function I cannot be duplicated, or null if it can be or need
+  /// not be.
   const char *cannotCopy(unsigned I) const {
     const FunctionDecl *F = R.Unit.Functions[I].Decl;
     if (R.Product.instances(I).size() == 1 && !keepsOriginal(I))
@@ -144,8 +145,9 @@ private:
     return nullptr;
   }
 
-  /// `__func__` and its like in function I, by their tokens: the variables that
-  /// stand for them in a copy, which has another name.
+  /// Declares variables that replace `__func__` and similar names in the copies
+  /// of function I, since those have other names. Returns the variable for each
+  /// such token.
   std::map<TokenIndex, std::string> functionNames(unsigned I) {
     const FunctionDecl *F = R.Unit.Functions[I].Decl;
     std::map<TokenIndex, std::string> Found;
@@ -156,7 +158,8 @@ private:
         Found[At] = F->getNameAsString();
     if (Found.empty())
       return Found;
-    // Of __PRETTY_FUNCTION__, and in a block, the AST knows more.
+    // Prefer the value in the AST, which differs for __PRETTY_FUNCTION__ and in
+    // blocks.
     std::vector<const Stmt *> Pending = {F->getBody()};
     while (!Pending.empty()) {
       const Stmt *S = Pending.back();
@@ -185,7 +188,7 @@ private:
     return Found;
   }
 
-  /// Tree with other text for the tokens of With.
+  /// Returns Tree with the tokens in With replaced.
   static Code replaced(const Code &Tree,
                        const std::map<TokenIndex, std::string> &With) {
     return c::replaceTokens(Tree, [&](TokenRange Rest) {
@@ -213,7 +216,7 @@ private:
     Code Here;
     Codes Copies;
     bool KnowsNames = false;
-    std::map<TokenIndex, std::string> Copied; // names of the function in it
+    std::map<TokenIndex, std::string> Copied; // The result of functionNames().
     for (auto &[Entry, Text] : Texts) {
       ++R.Sites;
       std::string Name = nameOf(I, Entry);
@@ -234,7 +237,7 @@ private:
       Copies.push_back(c::statements("$0$1static $2 {$0$3}", c::endOfLine(),
                                      c::lineOf(Begin), c::paste(Head),
                                      replaced(Text.Body, Copied)));
-      // Callers may come before the definition.
+      // Declare the copy, since callers may precede its definition.
       std::string Prototype = Name;
       typeAsWritten(*firstOf(I))
           .getAsStringInternal(Prototype, R.Context.getPrintingPolicy());

@@ -1,4 +1,4 @@
-//===- StatementText.cpp - Statements of the product as text --------------===//
+//===- StatementText.cpp - Source text of specialized statements ----------===//
 
 #include "reduce/unfold/StatementText.h"
 #include "cfa/EvaluationOrder.h"
@@ -117,13 +117,13 @@ StatementText::editsOf(const Evaluation &V) {
     Codes Operands;
     const auto *Node = dyn_cast_or_null<Expr>(E->Op.Node);
     if (!Node || E->Op.K == Operation::Kind::Declare)
-      continue; // stands as a statement
+      continue; // The caller emits this cut as a statement.
     if (!operandsOf(*E, Operands)) {
       problem("what is cut has operands with effects", Node->getBeginLoc());
       continue;
     }
     Result.UsesCut = true;
-    // A call that returns nothing can stand behind a comma as well.
+    // The comma operator works even if the step is a call of a void function.
     Operands.append({Names.Cut, Inner});
     Edits.push_back({RangeOf.of(Node), c::parens(c::list(Operands))});
   }
@@ -137,7 +137,7 @@ StatementText::editsOf(const Evaluation &V) {
   }
   for (const auto &[Atom, States] : V.Marks) {
     Result.UsesState = true;
-    // The outcome that is missing is cut, or leads on without a test.
+    // An outcome without a mark is cut or needs no test.
     auto Say = [&, &States = States](bool Truth) {
       auto S = States.find(Truth);
       return S == States.end() ? Code(int(Truth))

@@ -1,9 +1,9 @@
-//===- StatementText.h - Statements of the product as text ------*- C++ -*-===//
+//===- StatementText.h - Source text of specialized statements --*- C++ -*-===//
 //
-// The text of a statement or condition that is evaluated in one state: its own
-// tokens, with specialised functions in the place of those that it calls, and
-// with cuts where the path ends within it. A cut within an expression stands
-// behind the operands of the covered step and before the step.
+// Produces the text of a statement or condition for one entry state. It
+// consists of the original tokens, with calls redirected to specialized
+// functions and with cuts inserted. A cut within an expression is placed after
+// the operands of the covered step and before the step itself.
 //
 //===----------------------------------------------------------------------===//
 
@@ -16,50 +16,56 @@
 
 namespace transver {
 
-/// Whether evaluating S twice, or not at all, changes nothing.
+/// Returns true if S may be evaluated twice, or not at all, without changing
+/// the behavior.
 bool isPure(const clang::Stmt *S);
 
 class StatementText {
 public:
-  /// Problems and the use of cuts are noted in Result.
+  /// Records problems and the use of cuts in Result.
   StatementText(const TokenBuffer &Tokens, Ranges &RangeOf,
                 const UnfoldNames &Names, Unfolded &Result)
       : Tokens(Tokens), RangeOf(RangeOf), Names(Names), Result(Result) {}
 
-  /// The end of a path.
+  /// Returns a statement that ends the path.
   ResidualCode cut();
-  /// A label.
+  /// Returns the definition of the label L.
   static ResidualCode label(CodeLabel L);
-  /// A statement that the program has not.
+  /// Returns a statement that is not in the original program.
   static ResidualCode added(const Code &Statement,
                             ResidualCode::Kind K = ResidualCode::Kind::Text);
-  /// The tokens of R as V evaluates them (null: as they are).
+  /// Returns the tokens of R with the edits that V requires, or unchanged if V
+  /// is null.
   Code evaluated(TokenRange R, const Evaluation *V);
-  /// The same as `$0` of Form, on their own line or on that of Around.
+  /// Substitutes evaluated(R, V) for `$0` in Form. The result is attributed to
+  /// the line of Around if given, and otherwise to that of R.
   ResidualCode text(TokenRange R, const Evaluation *V, const char *Form = "$0",
                     const clang::Stmt *Around = nullptr);
-  /// Gives Into its head, `while (…)` or its like: Cond in Form, on the line of Whole.
+  /// Sets the head of Into, such as `while (...)`, to Form with Cond
+  /// substituted, on the line of Whole.
   void header(ResidualCode &Into, const clang::Stmt *Whole,
               const clang::Expr *Cond, const Evaluation &V, const char *Form);
-  /// `if (…)` with the condition in both senses.
+  /// Returns an `if` statement on Cond with empty branches.
   ResidualCode branch(const clang::Expr *Cond, const clang::Stmt *Whole,
                       const Evaluation &V);
-  /// The line of S.
+  /// Returns the line marker of S.
   Code lineOf(const clang::Stmt *S) { return c::lineOf(RangeOf.of(S).Begin); }
   Code tokens(const clang::Stmt *S);
-  /// Appends the operands of a step to Steps, evaluated for nothing but what
-  /// goes wrong in them. False if they have effects.
+  /// Appends expressions to Steps that evaluate and discard the operands of E,
+  /// which preserves their run-time errors. Returns false if an operand has
+  /// side effects.
   bool operandsOf(const Edge &E, Codes &Steps);
-  /// Notes the first problem.
+  /// Records why the function cannot be unfolded. Only the first problem is
+  /// kept.
   void problem(const char *Why, clang::SourceLocation At);
 
 private:
   struct TokenEdit {
     TokenRange R;
-    Code Template; ///< its hole is what R is without it
+    Code Template; ///< The replacement. Its hole stands for the tokens of R.
   };
   Code edited(TokenRange R, std::vector<TokenEdit> Edits);
-  /// The edits of an evaluation within its text.
+  /// Returns the token edits that V requires.
   std::vector<TokenEdit> editsOf(const Evaluation &V);
 
   const TokenBuffer &Tokens;

@@ -1,4 +1,4 @@
-//===- Unfold.cpp - One function in one state -----------------------------===//
+//===- Unfold.cpp - Unfolding one function for one entry state ------------===//
 
 #include "reduce/unfold/Unfold.h"
 #include "reduce/unfold/Unfolder.h"
@@ -12,7 +12,8 @@ namespace {
 
 constexpr unsigned MaxChains = 100000;
 
-/// What makes a function's text more than statements and jumps between them.
+/// Returns why S cannot be rewritten as statements and jumps, and sets Where.
+/// Returns null if it can.
 const char *whyNotPlain(const Stmt *S, SourceLocation &Where) {
   if (!S)
     return nullptr;
@@ -32,7 +33,8 @@ const char *whyNotPlain(const Stmt *S, SourceLocation &Where) {
       if (A->getKind() == attr::MustTail)
         return "a tail call that must be one cannot be unfolded";
   if (isa<StmtExpr>(S)) {
-    // Its statements stay as they are.
+    // Statement expressions are copied unchanged, so they must not contain
+    // jumps.
     std::vector<const Stmt *> Pending = {S};
     while (!Pending.empty()) {
       const Stmt *Part = Pending.back();
@@ -76,8 +78,8 @@ Unfolded Unfolder::run(State Entry, StringRef LabelStem) {
     finish(Root, All);
   }
   All.push_back(StatementText::label(Jumps::EndLabel));
-  // Behind a cut, or a callee that ends in one, nothing happens, but a
-  // compiler does not know that, and asks for a value to return.
+  // The compiler does not know that a cut never returns, and would warn about a
+  // missing return value.
   if (!F.getReturnType()->isVoidType() && !mentions(All, Jumps::EndLabel) &&
       mayFallOff(All))
     All.push_back(StatementText::added("for (;;) ;", ResidualCode::Kind::Ends));
@@ -154,8 +156,8 @@ void Unfolder::finish(Copy &In, CodeList &Out) {
       if (Result.Problem)
         return;
     }
-    // Regions that were entered by a jump: their declaration is there for its
-    // names only.
+    // Emit the regions that are entered by a jump. Their declaration is never
+    // executed and only introduces the names.
     for (auto &[D, Copies] : In.Entered) {
       if (Copies.back()->IsFinished)
         continue;

@@ -1,14 +1,15 @@
-//===- Unfold.h - One function in one state ---------------------*- C++ -*-===//
+//===- Unfold.h - Unfolding one function for one entry state ----*- C++ -*-===//
 //
-// Writes the body of a function that is entered in one state: each place of the
-// function once for each state that comes there (the product's nodes), as
-// statements of the source and jumps. Loops and branches are kept where their
-// states allow it.
+// Emits the body of a specialized function. Each control point is emitted once
+// for each state that reaches it, using the source's statements and jumps
+// between them. Loops and branches keep their structure where the states allow
+// it.
 //
-// A declaration and what follows it in its block is a *region*. A region is
-// written once for each state in which its declaration is reached, in braces,
-// with all its places in whichever states come there: so every copy has
-// variables of its own, and control never leaves a copy but for good.
+// A *region* is a declaration together with the rest of its block. A region is
+// copied, in braces, for each state that reaches its declaration, and the copy
+// contains all of the region's control points in all states that reach them.
+// Each copy thus has its own variables, and control leaves a copy only when
+// their lifetime ends.
 //
 //===----------------------------------------------------------------------===//
 
@@ -22,26 +23,29 @@
 
 namespace transver {
 
-/// What the text of a specialised function refers to.
+/// The names that a specialized function refers to.
 struct UnfoldNames {
-  Code Cut;   ///< the call that ends a path, `__transver_cut()`
-  Code State; ///< the variable in which callees hand back their state
-  std::string LabelStem; ///< of labels
-  /// The name of function I entered in a state; empty for its own.
+  Code Cut;   ///< The call that ends a path: `__transver_cut()`.
+  Code State; ///< The variable in which callees return their state.
+  std::string LabelStem; ///< The prefix of label names.
+  /// Returns the name of a function's copy for an entry state, or an empty
+  /// string if it keeps the original name.
   std::function<std::string(unsigned, Residual::State)> FunctionName;
-  /// Whether function I returns in several states from there, and says so.
+  /// Returns true if a function has several exit states for an entry state, and
+  /// therefore sets the state variable.
   std::function<bool(unsigned, Residual::State)> HandsBack;
-  /// A name for a temporary of the function.
+  /// Returns a fresh name for a temporary.
   std::function<std::string()> Temporary;
 };
 
 struct Unfolded {
-  Code Body; ///< what stands between the braces of the function's body
+  Code Body; ///< The function body, without its braces.
   bool UsesCut = false, UsesState = false;
-  const char *Problem = nullptr; ///< why it cannot be written
+  const char *Problem = nullptr; ///< Why unfolding failed, or null.
   clang::SourceLocation ProblemAt;
 };
 
+/// Unfolds function I for the entry state Entry.
 Unfolded unfold(UnitCFAs &Unit, ProgramSteps &Steps, Residual &Product,
                 const TokenBuffer &Tokens, Ranges &RangeOf, unsigned I,
                 Residual::State Entry, const UnfoldNames &Names);

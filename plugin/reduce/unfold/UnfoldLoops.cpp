@@ -1,4 +1,4 @@
-//===- UnfoldLoops.cpp - Loops and switches in the states they are met in -===//
+//===- UnfoldLoops.cpp - Unfolding loops and switches ---------------------===//
 
 #include "reduce/unfold/Unfolder.h"
 #include "llvm/ADT/STLExtras.h"
@@ -55,7 +55,7 @@ bool Unfolder::loop(Copy &In, ControlPoint &P, State &S, CodeList &Out,
       !(Cond && settles(In, Loop, Cond, First, Inside, Here, Round, Own)))
     chain(In, First, Inside, Round, Own);
   bool Returns = mentions(Round, Again);
-  // Behind the loop, if the condition is what ends it.
+  // Emits the exit through the loop condition.
   auto Leave = [&](CodeList &List) {
     if (V)
       Simple.leave(V->Ends[1], Next, In, List);
@@ -65,7 +65,7 @@ bool Unfolder::loop(Copy &In, ControlPoint &P, State &S, CodeList &Out,
       append(Out, std::move(Round));
       return Places.continueAt(In, Next, P, S, Stop);
     }
-    // The next round, unfolded as well, follows this one.
+    // Nest the next unrolled iteration inside this one.
     Stops Behind = Stop;
     Behind.insert(Next);
     if (Nesting < MaxNesting)
@@ -135,7 +135,7 @@ bool Unfolder::doLoop(Copy &In, const DoStmt *Do, ControlPoint &P, State &S,
   const size_t Before = In.Asked.size();
   CodeList Round;
   chain(In, {Do->getBody(), ControlPoint::Kind::Before}, S, Round, Own);
-  // The states in which this round comes to the condition.
+  // The states in which this iteration reaches the condition.
   std::set<State> Asked;
   for (const auto &[At, T] : llvm::drop_begin(In.Asked, Before))
     if (At == Test)
@@ -206,7 +206,7 @@ bool Unfolder::switchStatement(Copy &In, const SwitchStmt *S, ControlPoint &P,
     Switch.Cases.push_back({Label, std::move(Then)});
   }
   Out.push_back(std::move(Switch));
-  // Then the body, from its labels on.
+  // Emit the body, starting from each case label.
   Stops Own = Stop;
   Own.insert(Next);
   for (size_t K = Before; K < In.Asked.size() && !Result.Problem; ++K) {

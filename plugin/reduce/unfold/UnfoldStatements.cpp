@@ -1,4 +1,4 @@
-//===- UnfoldStatements.cpp - Statements in one state ---------------------===//
+//===- UnfoldStatements.cpp - Unfolding statements ------------------------===//
 
 #include "reduce/unfold/Unfolder.h"
 #include "llvm/ADT/STLExtras.h"
@@ -22,7 +22,8 @@ void Unfolder::condition(const Expr *E, const Stmt *Whole, State S, Copy &In,
       condition(B->getRHS(), Whole, T, In, List, True, False, IfTrue, IfFalse);
     };
     ControlPoint Inside = {nullptr,
-                           ControlPoint::Kind::Before}; // no place of its own
+                           // An operand has no control point.
+                           ControlPoint::Kind::Before};
     if (B->getOpcode() == BO_LAnd)
       condition(B->getLHS(), Whole, S, In, Out, Right, False, Inside, IfFalse);
     else
@@ -149,7 +150,8 @@ bool Unfolder::declaration(Copy &In, const DeclStmt *D, ControlPoint &P,
   Block.K = ResidualCode::Kind::Block;
   Block.Compound = Parent;
   ControlPoint Next = Where.behind(D);
-  // A declaration that is cut is made, and nothing after it.
+  // A cut declaration is still executed, but the declarators after it are
+  // dropped.
   TokenRange R = RangeOf.ofStatement(D);
   for (const Edge *Cut : V.Cuts) {
     if (Cut->Op.K != Operation::Kind::Declare)
@@ -174,7 +176,7 @@ bool Unfolder::declaration(Copy &In, const DeclStmt *D, ControlPoint &P,
     chain(Inner, Next, T, Block.First, Stop);
   finish(Inner, Block.First);
   Out.push_back(std::move(Block));
-  // Control can leave the region for behind its block.
+  // Control may continue after the region's block.
   return Places.continueAt(In, Where.behind(Parent), P, S, Stop);
 }
 

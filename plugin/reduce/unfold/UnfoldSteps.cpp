@@ -1,4 +1,4 @@
-//===- UnfoldSteps.cpp - Single steps, and the jumps between them ---------===//
+//===- UnfoldSteps.cpp - Unfolding simple statements and jumps ------------===//
 
 #include "reduce/unfold/Unfolder.h"
 #include "support/Types.h"
@@ -26,7 +26,7 @@ CodeLabel Jumps::label(Copy &In, ControlPoint P, State S) {
 CodeLabel Jumps::target(Copy &In, ControlPoint P, State S) {
   S = normal(P, S);
   const DeclStmt *Region = Where.regionOf(P);
-  // The copy that is open here and has the place, or is around it.
+  // Find the innermost enclosing copy whose region contains P.
   Copy *At = &In;
   auto Contains = [&](const DeclStmt *Outer) {
     for (const DeclStmt *R = Region;; R = Where.around(R)) {
@@ -38,7 +38,7 @@ CodeLabel Jumps::target(Copy &In, ControlPoint P, State S) {
   };
   while (!Contains(At->Region))
     At = At->Outer;
-  // Regions between, from the outside in, are entered by a jump.
+  // The jump enters the regions in between, outermost first.
   std::vector<const DeclStmt *> Between;
   for (const DeclStmt *R = Region; R != At->Region; R = Where.around(R))
     Between.push_back(R);
@@ -97,7 +97,7 @@ Residual::State SimpleSteps::goOn(const Evaluation::End &End, ControlPoint P,
     Text.problem("an operand comes back in several states", F.getLocation());
     return Residual::Cut;
   }
-  // States that become the same need no test.
+  // Values that lead to the same state need no separate tests.
   std::map<State, std::vector<State>> ByState;
   for (const auto &[Variable, S] : End.States)
     ByState[S == Residual::Cut ? S : Places.normal(P, S)].push_back(Variable);
@@ -180,7 +180,7 @@ void SimpleSteps::expression(const Expr *E, const Evaluation &V,
       Out.push_back(Text.cut());
       return;
     }
-    // The value with its effects, for nothing.
+    // Evaluate the right-hand side only for its side effects.
     if (B && isPure(B->getLHS())) {
       Evaluation Rest = V;
       Rest.Cuts.clear();
@@ -206,7 +206,7 @@ void SimpleSteps::returnStatement(const ReturnStmt *R, State S, CodeList &Out) {
     return;
   }
   const Evaluation::End &End = V.Ends[0];
-  // What the callee has said is what is to be said.
+  // The state variable may already hold the right value from a callee.
   bool IsSame = End.isDynamic();
   for (const auto &[Variable, To] : End.States)
     IsSame &= Variable == Places.atExit(To);

@@ -1,10 +1,10 @@
-//===- Unfolder.h - The walk that unfolds one function ----------*- C++ -*-===//
+//===- Unfolder.h - Implementation of function unfolding --------*- C++ -*-===//
 //
-// The walk (Unfolder) goes from place to place of the source in a state, and writes
-// what it meets. A place in a state is written once in each copy of its region;
-// whoever comes there later jumps (Jumps). What was asked for by a jump, and was not
-// met, is written at the end of its copy. What has no statement within it needs no
-// walk (SimpleSteps).
+// Unfolder traverses pairs of a control point and a state, and emits the
+// statements that it encounters. Each pair is emitted once per copy of its
+// region; later arrivals jump to it (Jumps). Jump targets that the traversal
+// has not reached are emitted at the end of their copy. Statements without
+// substatements are handled by SimpleSteps.
 //
 //===----------------------------------------------------------------------===//
 
@@ -21,7 +21,8 @@
 
 namespace transver {
 
-/// A region as it is written once; the function itself has none.
+/// One emitted copy of a region. Region is null for the function's outermost
+/// level.
 struct RegionCopy {
   using State = Residual::State;
   const clang::DeclStmt *Region = nullptr;
@@ -29,18 +30,20 @@ struct RegionCopy {
   std::map<std::pair<ControlPoint, State>, CodeLabel> Labels;
   std::set<std::pair<ControlPoint, State>> Written;
   std::vector<std::pair<ControlPoint, State>> Asked;
-  /// The same by place, as far as takeAsked has not come yet.
+  /// The requested states by control point, except those that takeRequested()
+  /// has consumed.
   std::map<ControlPoint, std::deque<State>> Waiting;
-  /// Regions in it that are entered by jumps behind their declaration.
+  /// The nested regions that are entered by a jump past their declaration.
   std::map<const clang::DeclStmt *, std::vector<std::unique_ptr<RegionCopy>>>
       Entered;
-  bool IsFinished = false; ///< no place of it can be asked for any more
+  bool IsFinished = false; ///< No further control point may be requested.
 
-  /// The next state that was asked for at P and is not written; each once.
+  /// Removes and returns the next state that was requested at P and has not
+  /// been emitted.
   std::optional<State> takeAsked(ControlPoint P);
 };
 
-/// The places of function I, which was entered in one state, and their labels.
+/// Allocates labels and creates jumps for one instance of function I.
 class Jumps {
 public:
   using State = Residual::State;
@@ -51,22 +54,23 @@ public:
   Jumps(Residual &Product, unsigned I, State Entry, const CFA &C, Layout &Where)
       : Product(Product), I(I), Entry(Entry), C(C), Where(Where) {}
 
-  /// The state at a place: united with others, or residual.
+  /// Normalizes the state S at P (see Residual::at).
   State normal(ControlPoint P, State S);
-  /// The same where the function returns.
+  /// Normalizes the state S at the function's exit.
   State atExit(State S) { return Product.at(I, Entry, C.Exit, S); }
   State after(State S, EdgeId E) { return Product.after(S, I, E); }
 
   CodeLabel label(Copy &In, ControlPoint P, State S);
   ResidualCode jump(Copy &In, ControlPoint P, State S);
 
-  /// After a construct: goes on at Next in a state that was asked for, if that
-  /// is not written yet.
+  /// Sets P and S to continue at Next in a state that was requested there but
+  /// not yet emitted. Returns false if there is none, or if the caller must
+  /// stop at Next.
   bool continueAt(Copy &In, ControlPoint Next, ControlPoint &P, State &S,
                   const Stops &Stop);
 
 private:
-  /// The label of a place for a jump from In.
+  /// Returns the label for a jump from In to P in state S.
   CodeLabel target(Copy &In, ControlPoint P, State S);
 
   Residual &Product;
@@ -77,13 +81,14 @@ private:
   CodeLabel NextLabel = 1;
 };
 
-/// Writes what is evaluated as one, and the way from there to the next place.
+/// Emits statements that are evaluated as a unit, and the transfer to the next
+/// control point.
 class SimpleSteps {
 public:
   using State = Residual::State;
   using Copy = RegionCopy;
 
-  /// HandsBack: the caller of F asks in which state it returns.
+  /// If ReturnsState is set, F stores its exit state in the state variable.
   SimpleSteps(const clang::FunctionDecl &F, Evaluator &Eval, Jumps &Places,
               Ranges &RangeOf, StatementText &Text, const UnfoldNames &Names,
               Unfolded &Result, bool HandsBack)
@@ -93,28 +98,28 @@ public:
   const Evaluation &evaluate(const clang::Expr *E, const clang::Stmt *Whole,
                              bool IsCondition, State S);
 
-  /// Goes on at P in the states of an end: by the place, or by the variable.
-  /// The last one is left to the caller, which goes on there; Cut if nothing is
-  /// left.
+  /// Emits jumps to P for all but the last of End's states, testing the state
+  /// variable. Returns the last state, in which the caller continues, or Cut if
+  /// there is none.
   State goOn(const Evaluation::End &End, ControlPoint P, Copy &In,
              CodeList &Out);
 
-  /// The same, with a jump to P for the last one.
+  /// Like dispatch(), but also jumps to P in the last state.
   void leave(const Evaluation::End &End, ControlPoint P, Copy &In,
              CodeList &Out);
 
-  /// An expression as a statement. What is cut as a whole is evaluated up to
-  /// there.
+  /// Emits an expression statement. If its outermost operation is cut, only the
+  /// operands are evaluated.
   void expression(const clang::Expr *E, const Evaluation &V, CodeList &Out);
 
   void returnStatement(const clang::ReturnStmt *R, State S, CodeList &Out);
   bool fallOff(State S, CodeList &Out);
 
-  /// A static variable can be written once.
+  /// Reports a problem if a static variable in D is emitted more than once.
   void countStatics(const clang::DeclStmt *D);
 
 private:
-  /// Tells the caller in which state the function returns, if it asks.
+  /// Stores the exit state in the state variable if the caller needs it.
   void handBack(State S, CodeList &Out);
 
   const clang::FunctionDecl &F;
@@ -148,20 +153,20 @@ private:
   using Copy = RegionCopy;
   using Stops = Jumps::Stops;
 
-  /// Writes what happens from P in state S on, until control goes to one of
-  /// Stop, out of the region, or to where it was written before.
+  /// Emits the code from P in state S until control reaches a point in Stop,
+  /// leaves the region, or reaches code that was already emitted.
   void chain(Copy &In, ControlPoint P, State S, CodeList &Out,
              const Stops &Stop);
 
-  /// Executes what is next at P; P and S are then where control goes. False if
-  /// the chain ends here.
+  /// Emits the construct at P and advances P and S past it. Returns false if
+  /// control does not fall through.
   bool step(Copy &In, ControlPoint &P, State &S, CodeList &Out,
             const Stops &Stop);
 
   using GoOn = std::function<void(State, CodeList &)>;
 
-  /// A condition in control position. Where one outcome comes in several
-  /// states, each atom gets a branch of its own.
+  /// Emits a branch on E. If one outcome has several states, emits a separate
+  /// branch for each atom.
   void condition(const clang::Expr *E, const clang::Stmt *Whole, State S,
                  Copy &In, CodeList &Out, const GoOn &True, const GoOn &False,
                  ControlPoint IfTrue, ControlPoint IfFalse);
@@ -175,14 +180,14 @@ private:
   bool ifStatement(Copy &In, const clang::IfStmt *S, ControlPoint &P,
                    State &From, CodeList &Out, const Stops &Stop);
 
-  /// At the head of a loop: a `while` if some path comes back in this state,
-  /// else one unfolded round.
+  /// Emits the loop whose head is P: as a `while` loop if some path returns to
+  /// the head in the same state, and otherwise as one unrolled iteration.
   bool loop(Copy &In, ControlPoint &P, State &S, CodeList &Out,
             const Stops &Stop);
 
-  /// From here on the rounds of Loop are all in one state, which is not that of
-  /// its head: then they are a `do` loop. False, and nothing is written, if it
-  /// is not so.
+  /// If all further iterations of Loop are in the state Inside, which differs
+  /// from the state Here at its head, emits them as a `do` loop. Otherwise
+  /// emits nothing and returns false.
   bool settles(Copy &In, const clang::Stmt *Loop, const clang::Expr *Cond,
                ControlPoint First, State Inside, State Here, CodeList &Round,
                const Stops &Own);
@@ -193,7 +198,7 @@ private:
   bool switchStatement(Copy &In, const clang::SwitchStmt *S, ControlPoint &P,
                        State &From, CodeList &Out, const Stops &Stop);
 
-  /// Writes what was asked for in a copy and is not written yet.
+  /// Emits the control points of In that were requested but not yet emitted.
   void finish(Copy &In, CodeList &Out);
 
   const TokenBuffer &Tokens;
