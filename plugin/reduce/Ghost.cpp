@@ -57,7 +57,8 @@ movesOf(Reduction &R, const StateValues &Values, unsigned I) {
     for (const auto &[L, States] : In.At)
       for (EdgeId Id : C.Locations[L].Out) {
         const Edge &E = C.Edges[Id];
-        if (R.Steps.of(C)[Id].Steps.empty() || isNeverTaken(E, R.Unit.Context))
+        if (R.Steps.getSteps(C)[Id].Steps.empty() ||
+            isNeverTaken(E, R.Unit.Context))
           continue;
         for (Residual::State S : States) {
           Residual::State To = R.Product.after(S, I, Id);
@@ -66,7 +67,7 @@ movesOf(Reduction &R, const StateValues &Values, unsigned I) {
             Value =
                 E.Op.K == Operation::Kind::Call
                     ? Values.during(I, Id, To)
-                    : Values.at(I, E.To, R.Product.behind(I, Entry, Id, To));
+                    : Values.at(I, E.To, R.Product.afterEdge(I, Entry, Id, To));
           // States that share a value are interchangeable, so keep the first.
           Moves[Id].try_emplace(Values.at(I, L, S), Value);
         }
@@ -88,7 +89,7 @@ bool writeGhost(Reduction &R) {
       S.E = &C.Edges[Id];
       // Instrument a declaration afterwards, so that the steps of its
       // initializer come first.
-      S.Before = !R.Steps.of(C)[Id].After && !S.E->Op.Var;
+      S.Before = !R.Steps.getSteps(C)[Id].After && !S.E->Op.Var;
       std::map<Residual::State, std::vector<unsigned>> ByTarget;
       bool SomeStay = false;
       for (const auto &[From, To] : ByState)

@@ -35,7 +35,7 @@ textOfCondition(const Covered &Runs, ASTContext &Context,
 
 /// Reports an error and returns false if the condition has the hash of another
 /// program.
-bool isAboutInput(const Condition &C, ASTContext &Context) {
+bool checkProgramHash(const Condition &C, ASTContext &Context) {
   if (C.Program.empty())
     return true;
   SourceManager &SM = Context.getSourceManager();
@@ -45,7 +45,9 @@ bool isAboutInput(const Condition &C, ASTContext &Context) {
   std::vector<AutomatonDiagnostic> Message = {
       {AutomatonDiagnostic::Level::Error,
        C.Parsed.Automata.front().ProgramRange,
-       "the condition is about another program; this one is '" + Own + "'",
+       "the condition was generated for a different program; the hash of this "
+       "one is '" +
+           Own + "'",
        ""}};
   showMessages(C.Source, Message, Context.getDiagnostics(), SM);
   return false;
@@ -53,13 +55,13 @@ bool isAboutInput(const Condition &C, ASTContext &Context) {
 
 /// Warns about the steps at which the program diverges from the condition.
 void reportUnlisted(const ConditionRun &Run, ASTContext &Context) {
-  constexpr unsigned Most = 5;
+  constexpr unsigned MaxWarnings = 5;
   unsigned Count = 0;
-  if (!Run.condition().IsForeign)
+  if (!Run.condition().IsCPAchecker)
     return;
   DiagnosticsEngine &Diags = Context.getDiagnostics();
   for (const auto &[State, Edge] : Run.Unlisted) {
-    if (++Count > Most)
+    if (++Count > MaxWarnings)
       break;
     const Stmt *Node = Edge->E->Op.Node;
     SourceLocation Loc = Edge->E->Op.Var ? Edge->E->Op.Var->getLocation()
@@ -67,16 +69,17 @@ void reportUnlisted(const ConditionRun &Run, ASTContext &Context) {
                                          : Edge->C->Function->getLocation();
     report(Diags, DiagnosticsEngine::Warning, Loc,
            "state '" + Run.condition().States[State].Name +
-               "' of the condition does not list this step; nothing is cut "
-               "behind it");
+               "' of the condition has no transition for this step; no paths "
+               "are removed after it");
   }
-  if (Run.Unlisted.size() > Most)
+  if (Run.Unlisted.size() > MaxWarnings)
     report(Diags, DiagnosticsEngine::Note, SourceLocation(),
-           Twine(Run.Unlisted.size() - Most) + " more states list no step");
+           Twine(Run.Unlisted.size() - MaxWarnings) +
+               " more states have no transition for a step");
 }
 
 /// Visits the transitions of the states from which a cut is reachable.
-void forEachLeading(
+void forEachRelevantTransition(
     const Condition &C,
     llvm::function_ref<void(const ConditionTransition &)> Visit) {
   for (unsigned I = 0; I < C.States.size(); ++I)
@@ -87,10 +90,10 @@ void forEachLeading(
 
 /// If the program diverges from the condition, reports how many of its cuts are
 /// still used.
-void reportShare(const ConditionRun &Run, ASTContext &Context) {
+void reportUsedCuts(const ConditionRun &Run, ASTContext &Context) {
   const Condition &C = Run.condition();
   unsigned Cuts = 0, Used = 0;
-  forEachLeading(C, [&](const ConditionTransition &T) {
+  forEachRelevantTransition(C, [&](const ConditionTransition &T) {
     if (T.To != ResidualState && C.States[T.To].IsAccepting) {
       ++Cuts;
       Used += Run.Used.count(&T);
@@ -111,11 +114,11 @@ void reportUnused(const ConditionRun &Run, ASTContext &Context) {
   if (!C.canAccept(C.Initial))
     return report(Context.getDiagnostics(), DiagnosticsEngine::Remark,
                   SourceLocation(),
-                  "the condition covers no run; nothing is cut");
+                  "the condition covers no execution; no paths are removed");
   std::vector<AutomatonDiagnostic> Message = {
       {AutomatonDiagnostic::Level::Warning, C.States[C.Initial].Range,
-       "no transition of the condition matches a step of the program; nothing "
-       "is cut",
+       "no transition of the condition matches a step of the program; no paths "
+       "are removed",
        ""}};
   showMessages(C.Source, Message, Context.getDiagnostics(),
                Context.getSourceManager());
@@ -140,15 +143,16 @@ void printStats(Reduction &R, const ConditionRun &Run) {
     After.Locations = distinctLocations(R.Unit, R.Product) + R.Sites;
     After.Edges = Before.Edges + R.Sites;
   }
-  unsigned All = 0, Leading = 0;
+  unsigned All = 0, Relevant = 0;
   for (const ConditionState &S : C.States)
     All += S.IsAccepting ? 0 : S.Transitions.size();
-  forEachLeading(C, [&](const ConditionTransition &) { ++Leading; });
+  forEachRelevantTransition(C,
+                            [&](const ConditionTransition &) { ++Relevant; });
   auto Row = [&](StringRef Name, unsigned Value, const Twine &Rest = "") {
     OS << llvm::left_justify(Name, 48) << Value << Rest << '\n';
   };
   Row("states of the condition", C.States.size());
-  Row("states of the condition, determinised", Run.size() - 1);
+  Row("states of the determinized condition", Run.size() - 1);
   Row("locations of the program", Before.Locations);
   Row("edges of the program", Before.Edges);
   Row("locations of the residual program", After.Locations,
@@ -156,11 +160,11 @@ void printStats(Reduction &R, const ConditionRun &Run) {
   Row("edges of the residual program", After.Edges,
       " (" + percent(After.Edges, Before.Edges) + ")");
   Row("edges of the condition", All);
-  Row("edges of the condition, before what is covered", Leading);
-  Row("edges of the condition, of these matched", Run.Used.size());
-  Row("paths cut, at edges", After.Cuts);
+  Row("edges of the condition that can lead to a cut", Relevant);
+  Row("edges of the condition that matched a step", Run.Used.size());
+  Row("edges at which paths are cut", After.Cuts);
   unsigned Line = 1, At = 0;
-  forEachLeading(C, [&](const ConditionTransition &T) {
+  forEachRelevantTransition(C, [&](const ConditionTransition &T) {
     if (Run.Used.count(&T))
       return;
     const llvm::MemoryBuffer &Buffer = *C.Source.Buffers[T.Range.Buffer];
@@ -202,12 +206,12 @@ Residual::Options optionsOf(const Options &Opts) {
 
 /// Returns a call after which the product R has lost its state because of
 /// callbacks, although Dynamic still cuts there. Returns null if there is none.
-const Edge *losingCall(const Reduction &R, const Residual &Dynamic) {
-  for (const auto &[I, Id] : R.Product.callsThatForget()) {
+const Edge *findStateLosingCall(const Reduction &R, const Residual &Dynamic) {
+  for (const auto &[I, Id] : R.Product.callsThatResetState()) {
     const Edge &Call = R.Unit.get(I).Edges[Id];
     for (const auto &[Entry, In] : Dynamic.instances(I))
-      if (const auto Behind = In.At.find(Call.To); Behind != In.At.end())
-        for (Residual::State S : Behind->second)
+      if (const auto After = In.At.find(Call.To); After != In.At.end())
+        for (Residual::State S : After->second)
           if (S != 0 && Dynamic.isLive(I, Call.To, S))
             return &Call;
   }
@@ -230,8 +234,8 @@ bool write(Reduction &R, ConditionRun &Run) {
   };
   std::string Why;
   SourceLocation WhyAt;
-  if (!R.Product.callsThatForget().empty())
-    if (const Edge *Call = losingCall(R, Keep())) {
+  if (!R.Product.callsThatResetState().empty())
+    if (const Edge *Call = findStateLosingCall(R, Keep())) {
       Why = "this call may enter functions whose address is taken";
       WhyAt = placeOf(Call->Op);
     }
@@ -345,10 +349,10 @@ ReduceResult reduce(ASTContext &Context, const TokenBuffer &Tokens,
     return Result;
   }
   std::unique_ptr<Condition> C =
-      readCondition(std::move(*Buffer), lastingDeclarations(Context, Tokens));
+      readCondition(std::move(*Buffer), staticDeclarations(Context, Tokens));
   showMessages(C->Source, C->Parsed.Diagnostics, Diags,
                Context.getSourceManager());
-  Result.Good = !C->Parsed.hasErrors() && isAboutInput(*C, Context);
+  Result.Good = !C->Parsed.hasErrors() && checkProgramHash(*C, Context);
   if (!Result.Good)
     return Result;
 
@@ -373,15 +377,15 @@ ReduceResult reduce(ASTContext &Context, const TokenBuffer &Tokens,
   }
   if (Run.TooMany)
     report(Diags, DiagnosticsEngine::Warning, SourceLocation(),
-           "the condition has too many sets of states; some of what it covers "
-           "is kept");
+           "the determinized condition has too many states; some covered paths "
+           "are kept");
   if (C->ProvesNothing)
     report(Diags, DiagnosticsEngine::Remark, SourceLocation(),
-           "the condition tells what is not looked at, not what is verified; "
-           "the residual program proves nothing");
+           "the paths that this condition covers were not verified; a proof of "
+           "the residual program does not apply to the original");
   reportUnused(Run, Context);
   reportUnlisted(Run, Context);
-  reportShare(Run, Context);
+  reportUsedCuts(Run, Context);
   if (Opts.Reducer != ReducerKind::Identity) {
     if (Product.initial() == Residual::Cut)
       cutAtMain(R);

@@ -91,7 +91,7 @@ void StateValues::connect(Reduction &R) {
       // variable has outside.
       if (IsEntered(I) || C.Function->isMain())
         unite(At(C.Entry, Entry), Outside(Entry));
-      if (leavesToOutside(R.Unit, I))
+      if (returnsToExternalCode(R.Unit, I))
         for (State S : Instance.Exits)
           unite(At(C.Exit, S), Outside(S));
       for (const auto &[L, States] : Instance.At)
@@ -99,7 +99,7 @@ void StateValues::connect(Reduction &R) {
           const Edge &E = C.Edges[Id];
           if (isNeverTaken(E, R.Unit.Context))
             continue;
-          bool HasStep = !R.Steps.of(C)[Id].Steps.empty();
+          bool HasStep = !R.Steps.getSteps(C)[Id].Steps.empty();
           for (State S : States) {
             State To = Product.after(S, I, Id);
             unsigned From = At(L, S);
@@ -109,7 +109,7 @@ void StateValues::connect(Reduction &R) {
             }
             bool IsCall = E.Op.K == Operation::Kind::Call;
             if (!IsCall)
-              To = Product.behind(I, Entry, Id, To);
+              To = Product.afterEdge(I, Entry, Id, To);
             unsigned Next =
                 IsCall ? node({Place::Call, I, Id}, To) : At(E.To, To);
             if (HasStep)
@@ -119,10 +119,11 @@ void StateValues::connect(Reduction &R) {
             if (!IsCall)
               continue;
             auto Returns = [&](State Exit) {
-              return At(E.To,
-                        Product.behind(I, Entry, Id, Product.resume(To, Exit)));
+              return At(E.To, Product.afterEdge(I, Entry, Id,
+                                                Product.resume(To, Exit)));
             };
-            CallWays Callees = waysOf(R.Unit, cast<CallExpr>(E.Op.Node));
+            CallEffects Callees =
+                callEffectsOf(R.Unit, cast<CallExpr>(E.Op.Node));
             if (Callees.PassesThrough)
               unite(Next, Returns(To));
             if (Callees.CallsBack) {
@@ -205,20 +206,20 @@ void StateValues::number() {
   constexpr unsigned None = ~0u;
   std::vector<unsigned> Number(PlaceOf.size(), None);
   for (unsigned N = 0; N < PlaceOf.size(); ++N) {
-    unsigned Class = find(N);
-    if (Number[Class] == None) {
+    unsigned StepClass = find(N);
+    if (Number[StepClass] == None) {
       unsigned Free = StateOf[N], Least = 0;
-      for (unsigned At : In[Class].All)
+      for (unsigned At : In[StepClass].All)
         Least = std::max(Least, LeastFree[At]);
-      while (llvm::any_of(In[Class].All,
+      while (llvm::any_of(In[StepClass].All,
                           [&](unsigned At) { return Taken[At].count(Free); }))
         Free = Least++;
-      Number[Class] = Free;
-      for (unsigned At : In[Class].All)
+      Number[StepClass] = Free;
+      for (unsigned At : In[StepClass].All)
         for (Taken[At].insert(Free); Taken[At].count(LeastFree[At]);)
           ++LeastFree[At];
     }
-    Values.push_back(Number[Class]);
+    Values.push_back(Number[StepClass]);
   }
   Initial = Values[Start];
 }

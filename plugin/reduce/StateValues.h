@@ -62,7 +62,7 @@ private:
   std::map<Place, unsigned> Places;
   /// Keyed by place and state.
   std::map<std::pair<unsigned, State>, unsigned> Nodes;
-  std::vector<unsigned> PlaceOf;                        ///< Indexed by node.
+  std::vector<unsigned> PlaceOf; ///< Indexed by node.
   /// Union-find forest of the nodes that share a value.
   std::vector<unsigned> Parent;
   /// The places of the nodes in a class. Stored at its representative.

@@ -36,7 +36,7 @@ extern "C" int LLVMFuzzerTestOneInput(const uint8_t *Data, size_t Size) {
   };
   Check(C->Initial);
   for (unsigned I = 0; I < N; ++I) {
-    C->asksForListing(I);
+    C->reachesCatchAll(I);
     if (C->States[I].IsAccepting && !C->canAccept(I))
       std::abort();
     for (const ConditionTransition &T : C->States[I].Transitions) {

@@ -32,7 +32,7 @@
 
 namespace transver {
 
-class Mirror {
+class CPAcheckerCFA {
 public:
   /// The ids in a condition's TextTable of the spellings of one piece of
   /// source.
@@ -44,26 +44,26 @@ public:
   };
   /// The texts that CPAchecker's edges for an operation may carry, as a list
   /// from the innermost enclosing construct outward.
-  struct Around {
+  struct EnclosingText {
     Ids Text;
-    const Around *Outer = nullptr;
+    const EnclosingText *Outer = nullptr;
     /// CPAchecker pretty-prints this operation, so its text is unpredictable.
     bool IsPrinted = false;
   };
   /// Appends all canonical spellings of a statement.
-  using Spell =
+  using SpellingFn =
       llvm::function_ref<void(const clang::Stmt *, std::vector<std::string> &)>;
 
-  Mirror(const clang::FunctionDecl &F, clang::ASTContext &Context,
-         const TextTable &Texts, Spell Spelled);
+  CPAcheckerCFA(const clang::FunctionDecl &F, clang::ASTContext &Context,
+                const TextTable &Texts, SpellingFn GetSpellings);
 
   /// Appends the CPAchecker branches that are taken when the atomic condition
   /// Atom evaluates to Truth. Returns false if they are unknown.
-  bool outcomes(const clang::Expr *Atom, bool Truth,
-                llvm::SmallVectorImpl<Outcome> &Into) const;
+  bool getOutcomes(const clang::Expr *Atom, bool Truth,
+                   llvm::SmallVectorImpl<Outcome> &Into) const;
   /// Returns null if Node was not visited.
-  const Around *around(const clang::Stmt *Node) const {
-    return Arounds.lookup(Node);
+  const EnclosingText *enclosingText(const clang::Stmt *Node) const {
+    return EnclosingTexts.lookup(Node);
   }
   /// Returns true if CPAchecker evaluates the expression around Node in a
   /// different order than we do.
@@ -85,34 +85,38 @@ private:
   };
   /// An operand of a Root that is not itself `&&`, `||` or `!`.
   struct Leaf {
-    const Root *Of;
+    const Root *Parent;
     bool IsNegated;
     bool Ends[2]; ///< Which outcomes decide the whole condition.
     bool IsConstant = false;
   };
 
-  void statement(const clang::Stmt *S);
-  void value(const clang::Expr *E, const Around *In);
-  void children(const clang::Stmt *S, const Around *In);
-  void note(const clang::Stmt *Node, const Around *In) { Arounds[Node] = In; }
-  Root *root(const clang::Expr *E);
-  const Around *around(const clang::Stmt *Text, const Around *Outer,
-                       bool IsPrinted = false);
-  void wholeCondition(const clang::Expr *E, Next IfTrue, Next IfFalse);
-  void condition(const clang::Expr *E, const Root *R, const Around *In,
-                 bool IsNegated, bool TrueEnds, bool FalseEnds);
-  void tested(const clang::Expr *E, Next IfTrue, Next IfFalse,
-              const Around *In);
+  void visitStatement(const clang::Stmt *S);
+  void visitValue(const clang::Expr *E, const EnclosingText *In);
+  void visitChildren(const clang::Stmt *S, const EnclosingText *In);
+  void note(const clang::Stmt *Node, const EnclosingText *In) {
+    EnclosingTexts[Node] = In;
+  }
+  Root *addRoot(const clang::Expr *E);
+  const EnclosingText *enclosingText(const clang::Stmt *Text,
+                                     const EnclosingText *Outer,
+                                     bool IsPrinted = false);
+  void visitWholeCondition(const clang::Expr *E, Next IfTrue, Next IfFalse);
+  void visitCondition(const clang::Expr *E, const Root *R,
+                      const EnclosingText *In, bool IsNegated, bool TrueEnds,
+                      bool FalseEnds);
+  void visitTested(const clang::Expr *E, Next IfTrue, Next IfFalse,
+                   const EnclosingText *In);
 
   clang::ASTContext &Context;
   const TextTable &Texts;
-  Spell Spelled;
+  SpellingFn GetSpellings;
   std::deque<Root> Roots;
   std::deque<Leaf> Leaves;
-  std::deque<Around> Places;
+  std::deque<EnclosingText> TextStorage;
   /// For each atom, the first branch outcome if it is true and if it is false.
   llvm::DenseMap<const clang::Expr *, std::pair<Next, Next>> Atoms;
-  llvm::DenseMap<const clang::Stmt *, const Around *> Arounds;
+  llvm::DenseMap<const clang::Stmt *, const EnclosingText *> EnclosingTexts;
   llvm::DenseSet<const clang::Stmt *> OutOfOrder;
   /// The number of enclosing operators with a different evaluation order.
   unsigned Swapped = 0;

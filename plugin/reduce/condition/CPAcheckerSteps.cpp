@@ -37,8 +37,8 @@ namespace {
 
 /// Visits the declarations in S of functions and of variables with static
 /// storage duration.
-void findLasting(const Stmt *S,
-                 llvm::function_ref<void(const DeclStmt *)> Add) {
+void forEachStaticDeclaration(const Stmt *S,
+                              llvm::function_ref<void(const DeclStmt *)> Add) {
   if (!S || isa<SwitchCase>(S) ? false : isa<UnaryExprOrTypeTraitExpr>(S))
     return;
   if (const auto *D = dyn_cast<DeclStmt>(S))
@@ -49,13 +49,13 @@ void findLasting(const Stmt *S,
       Add(D);
   for (const Stmt *Child : S->children())
     if (Child)
-      findLasting(Child, Add);
+      forEachStaticDeclaration(Child, Add);
 }
 
 } // namespace
 
-llvm::StringSet<> lastingDeclarations(ASTContext &Context,
-                                      const TokenBuffer &Tokens) {
+llvm::StringSet<> staticDeclarations(ASTContext &Context,
+                                     const TokenBuffer &Tokens) {
   llvm::StringSet<> Result;
   auto Add = [&](TokenRange R) {
     if (R.empty())
@@ -72,7 +72,7 @@ llvm::StringSet<> lastingDeclarations(ASTContext &Context,
     if (const auto *F = dyn_cast<FunctionDecl>(D);
         F && F->doesThisDeclarationHaveABody()) {
       Bodies.insert(Tokens.indexOf(F->getBody()->getBeginLoc()));
-      findLasting(F->getBody(), [&](const DeclStmt *S) {
+      forEachStaticDeclaration(F->getBody(), [&](const DeclStmt *S) {
         Add(Tokens.rangeOf(S->getSourceRange()));
       });
     }
@@ -110,25 +110,25 @@ namespace {
 
 /// Skips edges without side effects from L on, and returns the location
 /// reached. In a cycle of such edges, returns some location of the cycle.
-LocationId quietEnd(const CFA &C, LocationId L, unsigned &Budget) {
+LocationId skipEffectFreeEdges(const CFA &C, LocationId L, unsigned &Budget) {
   while (Budget) {
     --Budget;
     const auto &Out = C.Locations[L].Out;
     if (Out.size() == 1) {
       const Operation &Op = C.Edges[Out[0]].Op;
       const auto *E = dyn_cast_or_null<Expr>(Op.Node);
-      bool IsQuiet = Op.K == Operation::Kind::Blank ||
-                     (Op.K == Operation::Kind::Evaluate && E &&
-                      !E->HasSideEffects(C.Function->getASTContext()));
-      if (!IsQuiet)
+      bool IsEffectFree = Op.K == Operation::Kind::Blank ||
+                          (Op.K == Operation::Kind::Evaluate && E &&
+                           !E->HasSideEffects(C.Function->getASTContext()));
+      if (!IsEffectFree)
         return L;
       L = C.Edges[Out[0]].To;
       continue;
     }
     if (Out.size() != 2 || C.Edges[Out[0]].Op.K != Operation::Kind::Assume)
       return L;
-    LocationId End = quietEnd(C, C.Edges[Out[0]].To, Budget);
-    if (End != quietEnd(C, C.Edges[Out[1]].To, Budget))
+    LocationId End = skipEffectFreeEdges(C, C.Edges[Out[0]].To, Budget);
+    if (End != skipEffectFreeEdges(C, C.Edges[Out[1]].To, Budget))
       return L;
     L = End;
   }
@@ -137,25 +137,25 @@ LocationId quietEnd(const CFA &C, LocationId L, unsigned &Budget) {
 
 } // namespace
 
-const ProgramSteps::Mirrored &
-ProgramSteps::mirrorOf(const FunctionDecl &Function) {
+const ProgramSteps::CPAcheckerInfo &
+ProgramSteps::getCPAcheckerInfo(const FunctionDecl &Function) {
   const FunctionDecl *F = Function.getDefinition();
-  std::unique_ptr<Mirrored> &Known = Mirrors[F];
+  std::unique_ptr<CPAcheckerInfo> &Known = CPAcheckerInfos[F];
   if (Known)
     return *Known;
-  auto Spelled = [&](const Stmt *S, std::vector<std::string> &Into) {
+  auto GetSpellings = [&](const Stmt *S, std::vector<std::string> &Into) {
     addSpellings(S->getSourceRange(), RangeOf.of(S), Tokens, Context, Into);
   };
-  Known = std::make_unique<Mirrored>(
-      Mirrored{Mirror(*F, Context, *Texts, Spelled), {}});
+  Known = std::make_unique<CPAcheckerInfo>(
+      CPAcheckerInfo{CPAcheckerCFA(*F, Context, *Texts, GetSpellings), {}});
   const CFA &C = Unit.get(Unit.indexOf(*F));
   for (const Location &L : C.Locations) {
     if (L.Out.size() != 2 || C.Edges[L.Out[0]].Op.K != Operation::Kind::Assume)
       continue;
     unsigned Budget = 100;
-    LocationId End = quietEnd(C, C.Edges[L.Out[0]].To, Budget);
-    if (End == quietEnd(C, C.Edges[L.Out[1]].To, Budget) && Budget)
-      Known->Idle.insert(C.Edges[L.Out[0]].Op.Node);
+    LocationId End = skipEffectFreeEdges(C, C.Edges[L.Out[0]].To, Budget);
+    if (End == skipEffectFreeEdges(C, C.Edges[L.Out[1]].To, Budget) && Budget)
+      Known->WithoutEffect.insert(C.Edges[L.Out[0]].Op.Node);
   }
   return *Known;
 }
@@ -165,8 +165,8 @@ ProgramSteps::mirrorOf(const FunctionDecl &Function) {
 //===----------------------------------------------------------------------===//
 
 /// Adds one comparison for each case label, up to and including the chosen one.
-void ProgramSteps::addMirroredSwitch(const CFA &C, const Edge &E,
-                                     EdgeSteps &Into) const {
+void ProgramSteps::addCPAcheckerSwitch(const CFA &C, const Edge &E,
+                                       EdgeSteps &Into) const {
   const Expr *Switched = cast<SwitchStmt>(E.Op.Node)->getCond();
   if (foldedValue(Switched, Context))
     return;
@@ -192,7 +192,7 @@ void ProgramSteps::addMirroredSwitch(const CFA &C, const Edge &E,
   }
 }
 
-EdgeSteps ProgramSteps::makeMirrored(const CFA &C, const Edge &E) {
+EdgeSteps ProgramSteps::makeCPAcheckerSteps(const CFA &C, const Edge &E) {
   EdgeSteps New;
   New.E = &E;
   New.C = &C;
@@ -204,10 +204,11 @@ EdgeSteps ProgramSteps::makeMirrored(const CFA &C, const Edge &E) {
     return New.Steps.back();
   };
   auto AddText = [&](const Stmt *Node) {
-    const Mirrored &Function = mirrorOf(*C.Function);
-    if (Function.Of.isOutOfOrder(Node) && isa<CallExpr>(Node))
-      Add(Step::Move::IsLost);
-    else if (const Mirror::Around *In = Function.Of.around(Node))
+    const CPAcheckerInfo &Function = getCPAcheckerInfo(*C.Function);
+    if (Function.Model.isOutOfOrder(Node) && isa<CallExpr>(Node))
+      Add(Step::Move::Unknown);
+    else if (const CPAcheckerCFA::EnclosingText *In =
+                 Function.Model.enclosingText(Node))
       Add(Step::Move::Passes).In = In;
   };
   switch (E.Op.K) {
@@ -224,18 +225,19 @@ EdgeSteps ProgramSteps::makeMirrored(const CFA &C, const Edge &E) {
   case Operation::Kind::Assume: {
     New.After = true;
     if (isa<SwitchStmt>(E.Op.Node)) {
-      addMirroredSwitch(C, E, New);
+      addCPAcheckerSwitch(C, E, New);
       break;
     }
-    const Mirrored &Function = mirrorOf(*C.Function);
-    llvm::SmallVector<Mirror::Outcome, 2> Outcomes;
-    if (!Function.Of.outcomes(cast<Expr>(E.Op.Node), E.Op.Truth, Outcomes))
-      Add(Step::Move::IsLost);
-    for (const Mirror::Outcome &One : Outcomes) {
+    const CPAcheckerInfo &Function = getCPAcheckerInfo(*C.Function);
+    llvm::SmallVector<CPAcheckerCFA::Outcome, 2> Outcomes;
+    if (!Function.Model.getOutcomes(cast<Expr>(E.Op.Node), E.Op.Truth,
+                                    Outcomes))
+      Add(Step::Move::Unknown);
+    for (const CPAcheckerCFA::Outcome &One : Outcomes) {
       Step &S = Add(Step::Move::Branches);
       S.IsBranch = true;
       S.Outcome = One;
-      S.IsIdle = Function.Idle.count(E.Op.Node);
+      S.HasNoEffect = Function.WithoutEffect.count(E.Op.Node);
     }
     break;
   }

@@ -169,20 +169,20 @@ public:
 
   void run() {
     const Automaton &A = C.Parsed.Automata.front();
-    C.IsForeign = A.K == Automaton::Kind::Observer;
+    C.IsCPAchecker = A.K == Automaton::Kind::Observer;
     C.Program = A.Program;
     C.ProvesNothing |= A.IsExecuted;
-    if (C.IsForeign)
+    if (C.IsCPAchecker)
       readCounters(A);
-    C.IsContracted = C.IsForeign && beginsWithBlank(A);
+    C.IsContracted = C.IsCPAchecker && beginsWithBlank(A);
     for (const State &S : A.States)
       addState(A, S);
     C.Initial = A.Initial < C.States.size() ? A.Initial : ResidualState;
     if (C.IsContracted && C.Initial != ResidualState && !contract(C, Declared))
       warning(C.States[A.Initial].Range,
-              "the condition begins with declarations that this program does "
-              "not have; it was made for another, and nothing is cut");
-    else if (C.IsForeign && C.Initial != ResidualState && !C.IsContracted)
+              "the condition begins with declarations that are not in this "
+              "program; no paths are removed");
+    else if (C.IsCPAchecker && C.Initial != ResidualState && !C.IsContracted)
       skipBlankEdges();
     C.finish();
   }
@@ -216,8 +216,9 @@ private:
           !StringRef(V.Init).getAsInteger(10, Value) && Value > 0)
         C.Threshold = Value;
       else if (V.Name != "branchingCount" || V.Init != "0")
-        error(V.Range, "a condition has no variables but CPAchecker's "
-                       "'branchingThreshold' and 'branchingCount'");
+        error(V.Range,
+              "variables are not allowed in a condition, except CPAchecker's "
+              "'branchingThreshold' and 'branchingCount'");
     }
   }
 
@@ -227,14 +228,14 @@ private:
     New.Name = S.Name;
     New.Range = S.Range;
     New.UseFirst = S.UseFirst;
-    New.IsAccepting = C.IsForeign ? S.Name == "__TRUE" : S.IsAccepting;
-    New.IsInner = C.IsForeign && isInnerName(S.Name);
+    New.IsAccepting = C.IsCPAchecker ? S.Name == "__TRUE" : S.IsAccepting;
+    New.IsInner = C.IsCPAchecker && isInnerName(S.Name);
     // `__FALSE` stands for the unverified paths.
-    if (C.IsForeign && S.Name == "__FALSE")
+    if (C.IsCPAchecker && S.Name == "__FALSE")
       return;
     if (S.IsTarget || S.Where != At::True)
-      error(S.Range, "the state of a condition acts everywhere, and is no "
-                     "error");
+      error(S.Range, "a state of a condition cannot be an error state or be "
+                     "restricted to certain locations");
     for (const Transition &T : S.Transitions)
       addTransition(A, New, T);
   }
@@ -254,35 +255,36 @@ private:
     New.Range = T.Range;
     if (T.To != Transition::Target::State)
       return error(T.TargetRange,
-                   "a transition of a condition goes to a state");
+                   "the target of a transition in a condition must be a state");
     New.To = T.ToState < A.States.size() ? T.ToState : ResidualState;
-    bool ToFalse = C.IsForeign && New.To != ResidualState &&
+    bool ToFalse = C.IsCPAchecker && New.To != ResidualState &&
                    A.States[New.To].Name == "__FALSE";
     if (ToFalse)
       New.To = ResidualState;
     bool ToAccepting = New.To != ResidualState &&
-                       (C.IsForeign ? A.States[New.To].Name == "__TRUE"
-                                    : A.States[New.To].IsAccepting);
-    if (S.IsAccepting && C.IsForeign && !ToAccepting)
-      return error(T.TargetRange, "what is covered stays covered: '__TRUE' can "
-                                  "only be followed by itself");
+                       (C.IsCPAchecker ? A.States[New.To].Name == "__TRUE"
+                                       : A.States[New.To].IsAccepting);
+    if (S.IsAccepting && C.IsCPAchecker && !ToAccepting)
+      return error(T.TargetRange, "a transition from the accepting state "
+                                  "'__TRUE' must lead to '__TRUE'");
     for (const Action &Act : T.Actions) {
       if (Act.K == Action::Kind::Assume) {
         StringRef Text = StringRef(Act.Text).trim().rtrim(';').trim();
         New.IsTrue &= Text == "true" || Text == "1" || Text.empty();
-      } else if (Act.K == Action::Kind::Do && C.IsForeign) {
+      } else if (Act.K == Action::Kind::Do && C.IsCPAchecker) {
         std::string Text = canonicalText(StringRef(Act.Text));
         if (Text == "branchingCount=0")
           New.Counter = ConditionTransition::Count::Reset;
         else if (Text == "branchingCount=branchingCount+1")
           New.Counter = ConditionTransition::Count::Increment;
         else
-          error(Act.Range, "a condition runs nothing");
+          error(Act.Range, "a condition cannot execute statements");
       } else if (Act.K != Action::Kind::Print) {
-        error(Act.Range, "a condition has assumptions only");
+        error(Act.Range,
+              "the only actions allowed in a condition are assumptions");
       }
     }
-    New.IsCatchAll = C.IsForeign && ToAccepting && !S.IsAccepting &&
+    New.IsCatchAll = C.IsCPAchecker && ToAccepting && !S.IsAccepting &&
                      T.When->K == Trigger::Kind::True;
     if (T.When->K == Trigger::Kind::Text && C.IsContracted) {
       StringRef Text = StringRef(T.When->Text).trim();
@@ -304,10 +306,10 @@ private:
   /// corresponds to it. Their catch-all transitions cover nothing, because they
   /// list no branch.
   void skipBlankEdges() {
-    C.Initial = behindBlanks(C.Initial);
+    C.Initial = skipBlanks(C.Initial);
     for (ConditionState &S : C.States)
       for (ConditionTransition &T : S.Transitions)
-        T.To = behindBlanks(T.To);
+        T.To = skipBlanks(T.To);
     for (unsigned I = 0; I < C.States.size(); ++I)
       dropBlanks(I);
   }
@@ -337,7 +339,7 @@ private:
     return false;
   }
 
-  unsigned behindBlanks(unsigned I) const {
+  unsigned skipBlanks(unsigned I) const {
     for (unsigned Steps = 0; I != ResidualState && !C.States[I].IsAccepting &&
                              Steps <= C.States.size();
          ++Steps) {
@@ -357,8 +359,8 @@ private:
       bool Blank = T.When->K == Trigger::Kind::Text && !T.Label.IsBranch &&
                    isBlank(T.Label.Text);
       if (Blank && (waits(I) || !onlyListed(I)))
-        warning(T.Range, "this edge is none of a program; the transition is "
-                         "never taken");
+        warning(T.Range, "this blank edge corresponds to no program step; the "
+                         "transition is never taken");
       if (!Blank)
         Kept.push_back(std::move(T));
     }
@@ -399,9 +401,9 @@ std::vector<bool> Condition::reaching(const std::vector<bool> &Goals) const {
 
 /// Returns the source line that a step must be on to match T, or 0 if T
 /// requires none.
-static unsigned lineAskedBy(const Trigger &T) {
+static unsigned requiredLine(const Trigger &T) {
   if (T.K == Trigger::Kind::And)
-    return lineAskedBy(*T.Operands[0]);
+    return requiredLine(*T.Operands[0]);
   return T.K == Trigger::Kind::Place ? readPlace(T.Text).Line : 0;
 }
 
@@ -411,7 +413,7 @@ void Condition::finish() {
     if (S.Transitions.size() > Few) {
       S.ByLine = std::make_unique<decltype(S.ByLine)::element_type>();
       for (unsigned I = 0; I < S.Transitions.size(); ++I)
-        (*S.ByLine)[lineAskedBy(*S.Transitions[I].When)].push_back(I);
+        (*S.ByLine)[requiredLine(*S.Transitions[I].When)].push_back(I);
     }
   std::vector<bool> Accepting, CatchAll;
   for (const ConditionState &S : States) {
@@ -422,7 +424,7 @@ void Condition::finish() {
         }));
   }
   CanAccept = reaching(Accepting);
-  Asks = reaching(CatchAll);
+  ReachesCatchAll = reaching(CatchAll);
 }
 
 std::unique_ptr<Condition> readCondition(std::unique_ptr<MemoryBuffer> Buffer,
@@ -448,9 +450,9 @@ std::unique_ptr<Condition> readCondition(std::unique_ptr<MemoryBuffer> Buffer,
     C->Parsed.Diagnostics.push_back(
         {AutomatonDiagnostic::Level::Error, Where,
          C->Parsed.Automata.size() != 1
-             ? "a condition is one automaton"
-             : "a condition is a CONDITION automaton, or an OBSERVER as "
-               "CPAchecker writes it",
+             ? "a condition file must contain exactly one automaton"
+             : "expected a CONDITION automaton or an OBSERVER automaton "
+               "generated by CPAchecker",
          ""});
     return C;
   }

@@ -112,7 +112,7 @@ public:
   /// If this is ResidualState, nothing is covered.
   unsigned Initial = ResidualState;
   /// The condition follows CPAchecker's conventions.
-  bool IsForeign = false;
+  bool IsCPAchecker = false;
   /// CPAchecker generated the condition for a whole program, and it has been
   /// contracted: every transition leads directly to the next branching state.
   bool IsContracted = false;
@@ -137,7 +137,7 @@ public:
   }
   /// Returns true if a catch-all transition is reachable from State, so that it
   /// matters whether every step so far was listed explicitly.
-  bool asksForListing(unsigned State) const { return Asks[State]; }
+  bool reachesCatchAll(unsigned State) const { return ReachesCatchAll[State]; }
   /// Computes the derived data. Call this after all transitions have been
   /// added.
   void finish();
@@ -145,7 +145,7 @@ public:
 private:
   /// Returns the states from which one of Goals is reachable.
   std::vector<bool> reaching(const std::vector<bool> &Goals) const;
-  std::vector<bool> CanAccept, Asks;
+  std::vector<bool> CanAccept, ReachesCatchAll;
 };
 
 /// Removes comments, insignificant white space and trailing semicolons from C

@@ -24,7 +24,7 @@ public:
   bool skipPrelude(const StringSet<> &Declared) {
     unsigned At = C.Initial;
     for (unsigned Steps = 0; Steps <= C.States.size(); ++Steps) {
-      const ConditionTransition *T = onlyWay(At);
+      const ConditionTransition *T = onlyTransition(At);
       if (!T || T->To == ResidualState)
         return false;
       StringRef Text = C.Texts[T->Text];
@@ -45,7 +45,7 @@ public:
   void contract() {
     C.Initial = endOf(C.Initial);
     for (unsigned I = 0; I < C.States.size(); ++I) {
-      if (const ConditionTransition *T = onlyWay(I)) {
+      if (const ConditionTransition *T = onlyTransition(I)) {
         C.States[I].IsStraight = true;
         if (endOf(I) != ResidualState)
           C.Passed.insert({endOf(I), T->Text});
@@ -69,7 +69,7 @@ private:
 
   /// Returns the only transition by which an uncovered path can leave state I.
   /// Returns null if I branches or its successor is covered.
-  const ConditionTransition *onlyWay(unsigned I) const {
+  const ConditionTransition *onlyTransition(unsigned I) const {
     const ConditionTransition *Only = nullptr;
     for (const ConditionTransition &T : C.States[I].Transitions) {
       if (!isListed(T))
@@ -88,22 +88,22 @@ private:
 
   /// Returns the first branching or accepting state reached from I.
   unsigned endOf(unsigned I) {
-    SmallVector<unsigned, 16> Way;
+    SmallVector<unsigned, 16> Visited;
     unsigned End = I;
     while (End != ResidualState && Ends[End] == Unknown) {
       const ConditionTransition *T =
-          C.States[End].IsAccepting ? nullptr : onlyWay(End);
+          C.States[End].IsAccepting ? nullptr : onlyTransition(End);
       if (!T) {
         Ends[End] = End;
         break;
       }
       Ends[End] = ResidualState; // The result for a cycle without an exit.
-      Way.push_back(End);
+      Visited.push_back(End);
       End = T->IsTrue ? T->To : ResidualState;
     }
     if (End != ResidualState)
       End = Ends[End];
-    for (unsigned Passed : Way)
+    for (unsigned Passed : Visited)
       Ends[Passed] = End;
     return End;
   }

@@ -65,19 +65,19 @@ std::string valueText(const llvm::APSInt &Value) {
 // The steps of an edge
 //===----------------------------------------------------------------------===//
 
-const std::vector<EdgeSteps> &ProgramSteps::of(const CFA &C) {
+const std::vector<EdgeSteps> &ProgramSteps::getSteps(const CFA &C) {
   std::unique_ptr<std::vector<EdgeSteps>> &Steps = Known[&C];
   if (Steps)
     return *Steps;
   Steps = std::make_unique<std::vector<EdgeSteps>>();
-  TakerOf.clear();
+  ResultStores.clear();
   for (const Edge &E : C.Edges)
     if (const Expr *Value = assignedValue(E))
       if (const auto *Call = dyn_cast<CallExpr>(Value->IgnoreParenImpCasts()))
-        TakerOf[Call] = &E;
+        ResultStores[Call] = &E;
   Steps->reserve(C.Edges.size());
   for (const Edge &E : C.Edges)
-    Steps->push_back(Texts ? makeMirrored(C, E) : make(C, E));
+    Steps->push_back(Texts ? makeCPAcheckerSteps(C, E) : make(C, E));
   return *Steps;
 }
 
@@ -187,7 +187,7 @@ void ProgramSteps::addSwitch(const CFA &C, const Edge &E,
       One(Case->getRHS(), "<=", true);
     }
   };
-  if (!ForForeign) {
+  if (!ForCPAchecker) {
     Step S;
     S.IsBranch = true;
     S.Edges.push_back(&E);
@@ -256,10 +256,10 @@ EdgeSteps ProgramSteps::make(const CFA &C, const Edge &E) {
     break;
   }
   case Operation::Kind::Call: {
-    auto Taker = TakerOf.find(cast<Expr>(E.Op.Node));
-    if (Taker != TakerOf.end()) {
-      S.Edges.push_back(Taker->second);
-      addTexts(*Taker->second, S);
+    auto Store = ResultStores.find(cast<Expr>(E.Op.Node));
+    if (Store != ResultStores.end()) {
+      S.Edges.push_back(Store->second);
+      addTexts(*Store->second, S);
     }
     addTexts(E, S);
     break;
@@ -280,9 +280,9 @@ EdgeSteps ProgramSteps::make(const CFA &C, const Edge &E) {
       return New;
     const Expr *Value = assignedValue(E);
     if (Value) {
-      auto Taker =
-          TakerOf.find(dyn_cast<CallExpr>(Value->IgnoreParenImpCasts()));
-      if (Taker != TakerOf.end() && Taker->second == &E)
+      auto Store =
+          ResultStores.find(dyn_cast<CallExpr>(Value->IgnoreParenImpCasts()));
+      if (Store != ResultStores.end() && Store->second == &E)
         return New; // Part of the call's step.
     }
     addTexts(E, S);
@@ -318,7 +318,7 @@ bool ProgramSteps::matches(const ConditionTransition &T, const Step &S,
 bool ProgramSteps::hasLabel(const EdgeLabel &L, const Step &S,
                             const EdgeSteps &In) const {
   // In our format, case labels have no brackets.
-  bool IsCase = !ForForeign && S.IsBranch && isa<SwitchStmt>(In.E->Op.Node);
+  bool IsCase = !ForCPAchecker && S.IsBranch && isa<SwitchStmt>(In.E->Op.Node);
   if (L.IsBranch != S.IsBranch && !IsCase)
     return false;
   return llvm::any_of(S.Texts, [&](const auto &Text) {
@@ -383,11 +383,11 @@ std::string triggerOf(const EdgeSteps &In) {
   return Text;
 }
 
-std::string whyNoOrder(UnitCFAs &Unit) {
+std::string whyOrderIsUnknown(UnitCFAs &Unit) {
   if (Unit.calls().anyOrder() || Unit.HasExitHandlers)
-    return "threads, handlers or jumps between functions make the order of the "
-           "steps unknown";
-  return Unit.calls().hasMain() ? "" : "the program has no main";
+    return "threads, handlers or jumps between functions make the execution "
+           "order unknown";
+  return Unit.calls().hasMain() ? "" : "the program does not define 'main'";
 }
 
 void ProgramSteps::forEachPlace(

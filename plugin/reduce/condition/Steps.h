@@ -18,8 +18,8 @@
 
 #include "cfa/CFA.h"
 #include "product/Product.h"
-#include "reduce/condition/Condition.h"
 #include "reduce/condition/CPAcheckerCFA.h"
+#include "reduce/condition/Condition.h"
 #include "source/Ranges.h"
 #include "source/TokenBuffer.h"
 #include "llvm/ADT/DenseMap.h"
@@ -44,8 +44,8 @@ struct Step {
   /// The role of the step for a contracted condition.
   enum class Move {
     None,
-    Passes,     ///< A non-branching edge with one of the texts of In.
-    Branches,   ///< The branch outcome Outcome.
+    Passes,   ///< A non-branching edge with one of the texts of In.
+    Branches, ///< The branch outcome Outcome.
     /// A switch value is compared with Value, with the result IsEqual.
     Equals,
     OutOfRange, ///< A switch value is not in `case Value ... Last`.
@@ -55,14 +55,14 @@ struct Step {
     /// The return from an indirect call, which may have entered no defined
     /// function.
     Returns,
-    IsLost      ///< CPAchecker's branches for this edge are unknown.
+    Unknown ///< CPAchecker's branches for this edge are unknown.
   };
   Move M = Move::None;
-  const Mirror::Around *In = nullptr;
-  Mirror::Outcome Outcome = {nullptr, nullptr};
+  const CPAcheckerCFA::EnclosingText *In = nullptr;
+  CPAcheckerCFA::Outcome Outcome = {nullptr, nullptr};
   /// Both outcomes lead to the same location, so CPAchecker may have omitted
   /// the branch.
-  bool IsIdle = false;
+  bool HasNoEffect = false;
   bool IsEqual = false, IsByPointer = false;
   std::string Value, Last;
   const clang::FunctionDecl *Callee = nullptr;
@@ -86,12 +86,12 @@ public:
   ProgramSteps(UnitCFAs &Unit, const TokenBuffer &Tokens, Ranges &RangeOf,
                const Condition *For)
       : Unit(Unit), Context(Unit.Context), Tokens(Tokens), RangeOf(RangeOf),
-        ForForeign(For && For->IsForeign),
+        ForCPAchecker(For && For->IsCPAchecker),
         Texts(For && For->IsContracted ? &For->Texts : nullptr) {}
 
   /// Returns the steps of C, indexed by edge. The result is valid until
   /// forget(C).
-  const std::vector<EdgeSteps> &of(const CFA &C);
+  const std::vector<EdgeSteps> &getSteps(const CFA &C);
   /// Must be called before C is destroyed.
   void forget(const CFA &C) { Known.erase(&C); }
 
@@ -116,27 +116,27 @@ private:
   bool isAt(llvm::StringRef Place, const EdgeSteps &In) const;
 
   /// CPAchecker's view of one function (CPAcheckerSteps.cpp).
-  struct Mirrored {
-    Mirror Of;
+  struct CPAcheckerInfo {
+    CPAcheckerCFA Model;
     /// The atoms for which Step::IsIdle holds.
-    llvm::DenseSet<const clang::Stmt *> Idle;
+    llvm::DenseSet<const clang::Stmt *> WithoutEffect;
   };
-  const Mirrored &mirrorOf(const clang::FunctionDecl &F);
-  EdgeSteps makeMirrored(const CFA &C, const Edge &E);
-  void addMirroredSwitch(const CFA &C, const Edge &E, EdgeSteps &Into) const;
+  const CPAcheckerInfo &getCPAcheckerInfo(const clang::FunctionDecl &F);
+  EdgeSteps makeCPAcheckerSteps(const CFA &C, const Edge &E);
+  void addCPAcheckerSwitch(const CFA &C, const Edge &E, EdgeSteps &Into) const;
 
   UnitCFAs &Unit;
   clang::ASTContext &Context;
   const TokenBuffer &Tokens;
   Ranges &RangeOf;
-  bool ForForeign;
+  bool ForCPAchecker;
   const TextTable *Texts; ///< Null unless the condition is contracted.
-  llvm::DenseMap<const clang::FunctionDecl *, std::unique_ptr<Mirrored>>
-      Mirrors;
+  llvm::DenseMap<const clang::FunctionDecl *, std::unique_ptr<CPAcheckerInfo>>
+      CPAcheckerInfos;
   llvm::DenseMap<const CFA *, std::unique_ptr<std::vector<EdgeSteps>>> Known;
   /// Maps each call in the current function to the assignment or declaration
   /// that directly stores its result.
-  llvm::DenseMap<const clang::Expr *, const Edge *> TakerOf;
+  llvm::DenseMap<const clang::Expr *, const Edge *> ResultStores;
 };
 
 /// Returns the source location that identifies the step of In.
@@ -148,7 +148,7 @@ std::string triggerOf(const EdgeSteps &In);
 
 /// Returns why the CFAs of Unit do not determine the order of steps, or an
 /// empty string if they do.
-std::string whyNoOrder(UnitCFAs &Unit);
+std::string whyOrderIsUnknown(UnitCFAs &Unit);
 
 /// Returns true for assignments, increments, decrements and asm statements.
 bool isAssignment(const clang::Stmt *S);
@@ -162,8 +162,8 @@ void addSpellings(clang::SourceRange Range, TokenRange Expanded,
 
 /// Returns the canonical spellings of all file-scope declarations, and of
 /// block-scope declarations of functions and static variables.
-llvm::StringSet<> lastingDeclarations(clang::ASTContext &Context,
-                                      const TokenBuffer &Tokens);
+llvm::StringSet<> staticDeclarations(clang::ASTContext &Context,
+                                     const TokenBuffer &Tokens);
 
 } // namespace transver
 

@@ -26,7 +26,7 @@ bool mayCallItself(UnitCFAs &Unit, unsigned Function) {
 }
 
 /// Returns true if the verifier's own model of the callee may contain a loop.
-bool mayLoopUnseen(UnitCFAs &Unit, const CallExpr &Call) {
+bool mayLoopInModel(UnitCFAs &Unit, const CallExpr &Call) {
   const FunctionDecl *F = Call.getDirectCallee();
   if (!F)
     return !Unit.calls().takenExternals().empty();
@@ -65,22 +65,22 @@ std::vector<LocationId> headsOn(unsigned Line, const CFA &C) {
 BoundedEdges boundedEdges(const Finding &Bound, UnitCFAs &Unit, unsigned I) {
   const CFA &C = Unit.get(I);
   const StringRef Name = C.Function->getName();
-  const bool IsOfAll = Bound.Function.empty() && Bound.Callee.empty();
+  const bool AppliesToAll = Bound.Function.empty() && Bound.Callee.empty();
   const EdgeId Entry = C.Locations[C.Entry].Out.front();
   BoundedEdges Found;
-  Found.IsAbout = Name == Bound.Function || Name == Bound.Callee;
-  if (Name == Bound.Callee || (IsOfAll && mayCallItself(Unit, I)))
+  Found.NamesFunction = Name == Bound.Function || Name == Bound.Callee;
+  if (Name == Bound.Callee || (AppliesToAll && mayCallItself(Unit, I)))
     Found.Counted.push_back(Entry);
-  if (Name == Bound.Function || IsOfAll) {
+  if (Name == Bound.Function || AppliesToAll) {
     const std::vector<LocationId> Heads = headsOn(Bound.Line, C);
     for (LocationId Head : Heads)
       llvm::append_range(Found.Counted, C.Locations[Head].Out);
-    if (Heads.empty() && !IsOfAll)
+    if (Heads.empty() && !AppliesToAll)
       Found.Unknown.push_back(Entry);
   }
-  for (EdgeId Id = 0; IsOfAll && Id < C.Edges.size(); ++Id)
+  for (EdgeId Id = 0; AppliesToAll && Id < C.Edges.size(); ++Id)
     if (C.Edges[Id].Op.K == Operation::Kind::Call &&
-        mayLoopUnseen(Unit, *cast<CallExpr>(C.Edges[Id].Op.Node)))
+        mayLoopInModel(Unit, *cast<CallExpr>(C.Edges[Id].Op.Node)))
       Found.Unknown.push_back(Id);
   return Found;
 }

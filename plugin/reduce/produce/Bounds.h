@@ -17,7 +17,7 @@
 namespace transver {
 
 struct BoundedEdges {
-  bool IsAbout = false;        ///< The bound refers to this function.
+  bool NamesFunction = false;  ///< The bound refers to this function.
   std::vector<EdgeId> Counted; ///< Edges that start an iteration.
   /// Edges that may be followed by any number of uncounted iterations.
   std::vector<EdgeId> Unknown;

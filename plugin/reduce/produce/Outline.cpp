@@ -20,14 +20,14 @@ namespace {
 
 /// Computes the automatic variables in scope at each statement. A Scope is a
 /// linked list, innermost variable first.
-class LivingVariables {
+class VariableScopes {
 public:
   struct Scope {
     const VarDecl *Last; ///< Null for a compound literal.
     const Scope *Outer;
   };
 
-  explicit LivingVariables(const ASTContext &Context) : Context(Context) {}
+  explicit VariableScopes(const ASTContext &Context) : Context(Context) {}
 
   void add(const FunctionDecl &F) {
     Current = nullptr;
@@ -124,24 +124,24 @@ private:
 /// it.
 class Fingerprints {
 public:
-  Fingerprints(ASTContext &Context, const LivingVariables &Alive)
-      : Context(Context), Alive(Alive) {}
+  Fingerprints(ASTContext &Context, const VariableScopes &InScope)
+      : Context(Context), InScope(InScope) {}
 
-  hash_code of(const Edge &E, const CFA &C) {
+  hash_code hash(const Edge &E, const CFA &C) {
     const Operation &Op = E.Op;
-    hash_code Print =
-        hash_combine(Op.K, Op.Truth, Op.IsPlaceOnly, of(Alive.at(Op.Node)));
+    hash_code Hash =
+        hash_combine(Op.K, Op.Truth, Op.IsPlaceOnly, hash(InScope.at(Op.Node)));
     if (Op.K == Operation::Kind::FunctionEntry)
-      return hash_combine(Print, head(*C.Function));
+      return hash_combine(Hash, head(*C.Function));
     if (Op.K == Operation::Kind::Blank) {
       const LabelDecl *Label = C.Locations[E.To].Label;
-      return hash_combine(Print, Label ? Label->getName() : "");
+      return hash_combine(Hash, Label ? Label->getName() : "");
     }
     if (Op.Var)
-      return hash_combine(Print, variable(*Op.Var), declared(*Op.Var));
+      return hash_combine(Hash, variable(*Op.Var), declared(*Op.Var));
     const auto *Switch = dyn_cast_or_null<SwitchStmt>(Op.Node);
     if (!Switch)
-      return hash_combine(Print, of(Op.Node));
+      return hash_combine(Hash, hash(Op.Node));
     // The default edge depends on all case labels, regardless of their order.
     const bool IsNamed = Op.Case && isa<CaseStmt>(Op.Case);
     size_t Labels = 0;
@@ -149,13 +149,13 @@ public:
          Label = Label->getNextSwitchCase())
       if (const auto *Case = dyn_cast<CaseStmt>(Label);
           Case && (!IsNamed || Case == Op.Case))
-        Labels += hash_combine(of(Case->getLHS()), of(Case->getRHS()));
-    return hash_combine(Print, of(Switch->getCond()), IsNamed, Labels);
+        Labels += hash_combine(hash(Case->getLHS()), hash(Case->getRHS()));
+    return hash_combine(Hash, hash(Switch->getCond()), IsNamed, Labels);
   }
 
 private:
   struct Entity {
-    hash_code Own;
+    hash_code Shallow;
     std::vector<const Decl *> Refers;
   };
 
@@ -165,8 +165,8 @@ private:
       return Make();
     if (const auto Found = Known.find(K); Found != Known.end())
       return Found->second;
-    const hash_code Print = Make();
-    return Known[K] = Print;
+    const hash_code Hash = Make();
+    return Known[K] = Hash;
   }
 
   template <class Writer> static hash_code written(Writer Write) {
@@ -183,90 +183,91 @@ private:
     });
   }
 
-  hash_code of(const LivingVariables::Scope *S) {
+  hash_code hash(const VariableScopes::Scope *S) {
     if (!S)
       return 0;
     return cached(OfScopes, S, [&] {
-      return hash_combine(of(S->Outer), S->Last ? S->Last->getName() : "");
+      return hash_combine(hash(S->Outer), S->Last ? S->Last->getName() : "");
     });
   }
 
   hash_code head(const FunctionDecl &F) {
-    hash_code Print = hash_combine(of(F.getType()), attributes(F));
+    hash_code Hash = hash_combine(hash(F.getType()), attributes(F));
     for (const ParmVarDecl *P : F.parameters())
-      Print = hash_combine(Print, P->getName(), declared(*P));
-    return hash_combine(Print, of(Alive.isTangled(F) ? F.getBody() : nullptr));
+      Hash = hash_combine(Hash, P->getName(), declared(*P));
+    return hash_combine(Hash,
+                        hash(InScope.isTangled(F) ? F.getBody() : nullptr));
   }
 
-  hash_code of(QualType Sugared) {
+  hash_code hash(QualType Sugared) {
     const QualType T = Sugared.getCanonicalType();
-    hash_code Print = cached(OfTypes, T, [&] {
+    hash_code Hash = cached(OfTypes, T, [&] {
       return hash_combine(T.getQualifiers().getAsOpaqueValue(),
                           T->getTypeClass(), parts(*T));
     });
     for (const auto *Name = Sugared->getAs<TypedefType>(); Name;
          Name = Name->desugar()->getAs<TypedefType>())
       if (Name->getDecl()->hasAttrs())
-        Print = hash_combine(Print, attributes(*Name->getDecl()));
-    return Print;
+        Hash = hash_combine(Hash, attributes(*Name->getDecl()));
+    return Hash;
   }
 
   hash_code parts(const Type &T) {
     if (const auto *P = dyn_cast<PointerType>(&T))
-      return of(P->getPointeeType());
+      return hash(P->getPointeeType());
     if (const auto *A = dyn_cast<AtomicType>(&T))
-      return of(A->getValueType());
+      return hash(A->getValueType());
     if (const auto *A = dyn_cast<ArrayType>(&T)) {
       const auto *Fixed = dyn_cast<ConstantArrayType>(A);
       const auto *Variable = dyn_cast<VariableArrayType>(A);
-      return hash_combine(of(A->getElementType()),
+      return hash_combine(hash(A->getElementType()),
                           Fixed ? Fixed->getSize().getZExtValue() : 0,
-                          of(Variable ? Variable->getSizeExpr() : nullptr));
+                          hash(Variable ? Variable->getSizeExpr() : nullptr));
     }
     if (const auto *F = dyn_cast<FunctionType>(&T)) {
-      hash_code Print = hash_combine(of(F->getReturnType()),
-                                     F->getNoReturnAttr(), F->getCallConv());
+      hash_code Hash = hash_combine(hash(F->getReturnType()),
+                                    F->getNoReturnAttr(), F->getCallConv());
       if (const auto *Proto = dyn_cast<FunctionProtoType>(F))
         for (const QualType P : Proto->param_types())
-          Print = hash_combine(Print, of(P), Proto->isVariadic());
-      return Print;
+          Hash = hash_combine(Hash, hash(P), Proto->isVariadic());
+      return Hash;
     }
     if (const RecordDecl *R = T.getAsRecordDecl())
-      return whole(R);
+      return deepHash(R);
     if (const auto *E = dyn_cast_or_null<EnumDecl>(T.getAsTagDecl()))
-      return E->isComplete() ? of(E->getIntegerType()) : hash_code(0);
+      return E->isComplete() ? hash(E->getIntegerType()) : hash_code(0);
     return llvm::hash_value(QualType(&T, 0).getAsString());
   }
 
   /// Hashes the declaration of V, except for its name.
   hash_code declared(const VarDecl &V) {
     return hash_combine(
-        of(V.getType()), attributes(V), V.getTLSKind(), V.isExternallyVisible(),
-        Context.getDeclAlign(&V).getQuantity(),
+        hash(V.getType()), attributes(V), V.getTLSKind(),
+        V.isExternallyVisible(), Context.getDeclAlign(&V).getQuantity(),
         V.hasDefinition(Context) != VarDecl::DeclarationOnly,
-        of(isa<ParmVarDecl>(V) ? nullptr : V.getAnyInitializer()));
+        hash(isa<ParmVarDecl>(V) ? nullptr : V.getAnyInitializer()));
   }
 
   hash_code variable(const VarDecl &V) {
     const auto *Owner =
         V.isStaticLocal() ? dyn_cast<NamedDecl>(V.getDeclContext()) : nullptr;
     return hash_combine(
-        V.getName(), Alive.numberOf(&V), Owner ? Owner->getName() : "",
-        V.hasLocalStorage() ? hash_code(0) : whole(V.getCanonicalDecl()));
+        V.getName(), InScope.numberOf(&V), Owner ? Owner->getName() : "",
+        V.hasLocalStorage() ? hash_code(0) : deepHash(V.getCanonicalDecl()));
   }
 
   hash_code members(const RecordDecl &Named) {
     const RecordDecl *R = Named.getDefinition();
     if (!R)
       return llvm::hash_value(Named.getName());
-    hash_code Print = hash_combine(
+    hash_code Hash = hash_combine(
         R->getName(), R->isUnion(),
         Context.getASTRecordLayout(R).getSize().getQuantity(),
         Context.getASTRecordLayout(R).getAlignment().getQuantity());
     for (const FieldDecl *F : R->fields())
-      Print = hash_combine(Print, F->getName(), of(F->getType()),
-                           Context.getFieldOffset(F), of(F->getBitWidth()));
-    return Print;
+      Hash = hash_combine(Hash, F->getName(), hash(F->getType()),
+                          Context.getFieldOffset(F), hash(F->getBitWidth()));
+    return Hash;
   }
 
   const Entity &entity(const Decl *D) {
@@ -274,14 +275,14 @@ private:
     if (IsNew) {
       Listing = &Found->second.Refers;
       const auto *V = dyn_cast<VarDecl>(D);
-      Found->second.Own =
+      Found->second.Shallow =
           V ? declared(*V->getMostRecentDecl()) : members(*cast<RecordDecl>(D));
       Listing = nullptr;
     }
     return Found->second;
   }
 
-  hash_code whole(const Decl *D) {
+  hash_code deepHash(const Decl *D) {
     if (Listing) {
       Listing->push_back(D);
       return 0;
@@ -289,47 +290,47 @@ private:
     return cached(OfEntities, D, [&] {
       std::vector<const Decl *> All = {D};
       llvm::DenseMap<const Decl *, size_t> Numbers = {{D, 0}};
-      hash_code Print = 0;
+      hash_code Hash = 0;
       for (size_t I = 0; I < All.size(); ++I) {
         const Entity &Next = entity(All[I]);
-        Print = hash_combine(Print, Next.Own);
+        Hash = hash_combine(Hash, Next.Shallow);
         for (const Decl *Other : Next.Refers) {
           const auto [Found, IsNew] = Numbers.try_emplace(Other, All.size());
           if (IsNew)
             All.push_back(Other);
-          Print = hash_combine(Print, Found->second);
+          Hash = hash_combine(Hash, Found->second);
         }
       }
-      return Print;
+      return Hash;
     });
   }
 
-  hash_code of(const Stmt *S) {
+  hash_code hash(const Stmt *S) {
     if (!S)
       return 0;
     if (const auto *Paren = dyn_cast<ParenExpr>(S))
-      return of(Paren->getSubExpr());
+      return hash(Paren->getSubExpr());
     return cached(OfNodes, S, [&] {
       const auto *E = dyn_cast<Expr>(S);
-      hash_code Print = hash_combine(S->getStmtClass(), particulars(*S),
-                                     E ? of(E->getType()) : hash_code(0));
-      const FunctionDecl *Aborts = abortsBy(*S);
+      hash_code Hash = hash_combine(S->getStmtClass(), hashDetails(*S),
+                                    E ? hash(E->getType()) : hash_code(0));
+      const FunctionDecl *Aborts = abortingCallee(*S);
       for (const Stmt *Child : S->children())
-        if (!Aborts || !isWhere(*cast<Expr>(Child)))
-          Print = hash_combine(Print, of(Child));
-      return Print;
+        if (!Aborts || !isLiteralArgument(*cast<Expr>(Child)))
+          Hash = hash_combine(Hash, hash(Child));
+      return Hash;
     });
   }
 
   /// Returns the callee if S calls a function that aborts. Its literal
   /// arguments, such as the file and line of a failed assertion, change between
   /// versions and do not affect behavior.
-  static const FunctionDecl *abortsBy(const Stmt &S) {
+  static const FunctionDecl *abortingCallee(const Stmt &S) {
     const auto *Call = dyn_cast<CallExpr>(&S);
     const FunctionDecl *F = Call ? Call->getDirectCallee() : nullptr;
     return F && !F->isDefined() && has(*F, Trait::Aborts) ? F : nullptr;
   }
-  static bool isWhere(const Expr &Argument) {
+  static bool isLiteralArgument(const Expr &Argument) {
     return isa<clang::StringLiteral, IntegerLiteral>(
         Argument.IgnoreParenImpCasts());
   }
@@ -347,7 +348,7 @@ private:
   }
 
   /// Hashes the properties of S other than its class, type and children.
-  hash_code particulars(const Stmt &S) {
+  hash_code hashDetails(const Stmt &S) {
     if (const auto *Name = dyn_cast<DeclRefExpr>(&S))
       return named(*Name->getDecl());
     if (const auto *B = dyn_cast<BinaryOperator>(&S))
@@ -365,7 +366,7 @@ private:
     if (const auto *Number = dyn_cast<FloatingLiteral>(&S))
       return llvm::hash_value(Number->getValue().bitcastToAPInt());
     if (const auto *Opaque = dyn_cast<OpaqueValueExpr>(&S))
-      return of(Opaque->getSourceExpr());
+      return hash(Opaque->getSourceExpr());
     if (const auto *List = dyn_cast<InitListExpr>(&S)) {
       const FieldDecl *Chosen = List->getInitializedFieldInUnion();
       return llvm::hash_value(Chosen ? Chosen->getFieldIndex() : 0);
@@ -378,25 +379,25 @@ private:
       return llvm::hash_value(StringRef(Label->getName()));
     // For the remaining kinds, hash the printed text and the semantic
     // information that it omits.
-    hash_code Print = written([&](raw_ostream &OS) {
+    hash_code Hash = written([&](raw_ostream &OS) {
       PrintingPolicy Policy = Context.getPrintingPolicy();
       Policy.AnonymousTagLocations = false;
       S.printPretty(OS, nullptr, Policy);
     });
     if (const auto *Size = dyn_cast<UnaryExprOrTypeTraitExpr>(&S))
-      Print = hash_combine(Print, of(Size->getTypeOfArgument()));
+      Hash = hash_combine(Hash, hash(Size->getTypeOfArgument()));
     if (const auto *Offset = dyn_cast<OffsetOfExpr>(&S))
-      Print = hash_combine(Print, of(Offset->getTypeSourceInfo()->getType()));
+      Hash = hash_combine(Hash, hash(Offset->getTypeSourceInfo()->getType()));
     if (const auto *Generic = dyn_cast<GenericSelectionExpr>(&S))
-      Print = hash_combine(Print, Generic->getResultIndex());
+      Hash = hash_combine(Hash, Generic->getResultIndex());
     if (Expr::EvalResult Value;
         isa<Expr>(S) && cast<Expr>(S).EvaluateAsInt(Value, Context))
-      Print = hash_combine(Print, Value.Val.getInt());
-    return Print;
+      Hash = hash_combine(Hash, Value.Val.getInt());
+    return Hash;
   }
 
   ASTContext &Context;
-  const LivingVariables &Alive;
+  const VariableScopes &InScope;
   /// While a shallow fingerprint is computed, collects the entities referred
   /// to.
   std::vector<const Decl *> *Listing = nullptr;
@@ -404,12 +405,12 @@ private:
   llvm::DenseMap<const Decl *, hash_code> OfEntities;
   llvm::DenseMap<const Stmt *, hash_code> OfNodes;
   llvm::DenseMap<QualType, hash_code> OfTypes;
-  llvm::DenseMap<const LivingVariables::Scope *, hash_code> OfScopes;
+  llvm::DenseMap<const VariableScopes::Scope *, hash_code> OfScopes;
 };
 
 /// Skips blank edges from L on, and returns the location reached. In a cycle of
 /// blank edges, returns some location of the cycle.
-LocationId behindBlankEdges(const CFA &C, LocationId L) {
+LocationId skipBlankEdges(const CFA &C, LocationId L) {
   for (size_t Left = C.Locations.size(); Left; --Left) {
     const auto &Out = C.Locations[L].Out;
     if (Out.size() != 1 || C.Edges[Out[0]].Op.K != Operation::Kind::Blank)
@@ -436,10 +437,10 @@ bool isUsedByLibrary(const NamedDecl &D) {
           V->getName() == "optind" || V->getName() == "opterr");
 }
 
-std::string unseenCode(UnitCFAs &Unit) {
+std::string whyIncomplete(UnitCFAs &Unit) {
   for (const Decl *D : Unit.Context.getTranslationUnitDecl()->decls()) {
     if (isa<FileScopeAsmDecl>(D) || D->hasAttr<SectionAttr>())
-      return "what assembly code and sections do is not known";
+      return "unsupported: file-scope assembly or section attribute";
     const auto *Named = dyn_cast<NamedDecl>(D);
     if (!Named)
       continue;
@@ -447,25 +448,25 @@ std::string unseenCode(UnitCFAs &Unit) {
         (D->hasBody() && !D->hasAttr<GNUInlineAttr>() &&
          (D->hasAttr<AsmLabelAttr>() || D->hasAttr<OverloadableAttr>())))
       return "'" + Named->getNameAsString() +
-             "' is not known by its name alone";
+             "' is an alias, is overloadable or has an assembler name";
     if (isUsedByLibrary(*Named))
       return "the library may use this program's '" + Named->getNameAsString() +
              "'";
   }
-  return whyNoOrder(Unit);
+  return whyOrderIsUnknown(Unit);
 }
 
 } // namespace
 
 Outline outlineOf(UnitCFAs &Unit) {
   Unit.Wanted.Loads = Unit.Wanted.Conversions = true;
-  LivingVariables Alive(Unit.Context);
+  VariableScopes InScope(Unit.Context);
   for (const UnitCFAs::Function &F : Unit.Functions)
-    Alive.add(*F.Decl);
-  Fingerprints Prints(Unit.Context, Alive);
+    InScope.add(*F.Decl);
+  Fingerprints Prints(Unit.Context, InScope);
   Outline All;
-  All.Unseen = Alive.HasAssembly ? "what assembly code does is not known"
-                                 : unseenCode(Unit);
+  All.WhyIncomplete = InScope.HasAssembly ? "unsupported: inline assembly"
+                                          : whyIncomplete(Unit);
   for (unsigned I = 0; I < Unit.Functions.size(); ++I) {
     const CFA &C = Unit.get(I);
     Outline::Function &F = All.Functions[C.Function->getName()];
@@ -473,7 +474,7 @@ Outline outlineOf(UnitCFAs &Unit) {
     F.Out.assign(C.Locations.size(), {});
     for (EdgeId Id = 0; Id < C.Edges.size(); ++Id) {
       const Edge &E = C.Edges[Id];
-      F.Out[E.From].push_back({Prints.of(E, C), behindBlankEdges(C, E.To), Id});
+      F.Out[E.From].push_back({Prints.hash(E, C), skipBlankEdges(C, E.To), Id});
     }
   }
   return All;
@@ -494,7 +495,7 @@ std::vector<EdgeId> differingEdges(const Outline &Old, const Outline &New,
     for (const Outline::Arc &A : Is.Out[Here]) {
       bool IsOld = false;
       for (const Outline::Arc &B : Was.Out[There])
-        if (A.Print == B.Print) {
+        if (A.Hash == B.Hash) {
           Pairs.insert({A.To, B.To});
           IsOld = true;
         }

@@ -27,7 +27,7 @@ namespace transver {
 /// the AST. Fingerprints are comparable only within one process.
 struct Outline {
   struct Arc {
-    llvm::hash_code Print;
+    llvm::hash_code Hash;
     LocationId To;
     EdgeId Id;
   };
@@ -38,7 +38,7 @@ struct Outline {
   };
   llvm::StringMap<Function> Functions;
   /// If not empty, the reason why code may run that no edge represents.
-  std::string Unseen;
+  std::string WhyIncomplete;
 };
 
 /// Computes the outline of Unit. No CFA of Unit may have been built yet,

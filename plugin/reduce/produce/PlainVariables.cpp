@@ -57,7 +57,8 @@ std::string listPlainVariables(ASTContext &Context) {
       Plain.push_back(Name);
   UnitCFAs Unit(Context);
   const bool HasUnseen =
-      !whyNoOrder(Unit).empty() || !Unit.calls().takenExternals().empty() ||
+      !whyOrderIsUnknown(Unit).empty() ||
+      !Unit.calls().takenExternals().empty() ||
       (Names.MayCallBack && !Unit.calls().calledBack().empty());
   return llvm::formatv(
       "{0}\n", llvm::json::Value(llvm::json::Object{

@@ -3,10 +3,10 @@
 #include "reduce/produce/Produce.h"
 #include "automaton/Lexer.h"
 #include "product/CallTargets.h"
-#include "reduce/produce/Bounds.h"
 #include "reduce/Reduce.h"
-#include "reduce/produce/Reachability.h"
 #include "reduce/condition/Steps.h"
+#include "reduce/produce/Bounds.h"
+#include "reduce/produce/Reachability.h"
 #include "weave/unit/SiteText.h"
 #include "llvm/ADT/StringSet.h"
 #include <map>
@@ -18,14 +18,14 @@ namespace transver {
 namespace {
 
 /// The role of a step in the condition, in order of priority.
-enum class Class { Doubt, Round, Covered, Plain };
+enum class StepClass { Unproved, Iteration, Covered, Plain };
 
 /// A step for which the condition has a transition.
 struct NamedStep {
   const EdgeSteps *In = nullptr;
-  Class Is = Class::Plain;
+  StepClass Is = StepClass::Plain;
   std::string Trigger;
-  std::string Doubted; ///< For an unproved step: the text of the check.
+  std::string CheckText; ///< For an unproved step: the text of the check.
 };
 
 bool isCallOf(const Operation &Op, StringRef Name) {
@@ -49,14 +49,14 @@ public:
   EdgeMarks(const Findings &F, UnitCFAs &Unit);
 
   bool findGoals(const TokenBuffer &Tokens, Ranges &RangeOf, std::string &Why);
-  bool findDoubts(std::string &Why);
-  bool findRounds(std::string &Why);
+  bool findUnproved(std::string &Why);
+  bool findIterations(std::string &Why);
   void findDifferences(const Outline &Base, const Outline &Own,
                        std::string &Why);
-  void dropIdleDoubts();
+  void dropIrrelevant();
 
-  EdgeSet Goal, Done, Doubt, Round;
-  std::vector<std::vector<const Finding *>> DoubtAbout;
+  EdgeSet Goal, Done, Unproved, Iteration;
+  std::vector<std::vector<const Finding *>> UnprovedCheck;
 
 private:
   bool mayCall(const Operation &Op, llvm::StringRef Name);
@@ -87,7 +87,7 @@ private:
   bool dropShared();
   std::string text(bool AcceptsAtOnce, llvm::StringRef Why) const;
   bool isStep(unsigned I, EdgeId E) {
-    const EdgeSteps &S = Steps.of(Unit.get(I))[E];
+    const EdgeSteps &S = Steps.getSteps(Unit.get(I))[E];
     return !S.Steps.empty() && !S.Steps.front().IsOptional;
   }
 
@@ -100,9 +100,9 @@ private:
 
   std::optional<EdgeMarks> Marks;
   EdgeSet IsOpenAt;
-  std::vector<std::vector<Class>> Classes;
+  std::vector<std::vector<StepClass>> Classes;
   std::vector<NamedStep> Named;
-  llvm::DenseMap<const EdgeSteps *, Class *> ClassOf;
+  llvm::DenseMap<const EdgeSteps *, StepClass *> ClassOf;
   std::map<unsigned, std::vector<const EdgeSteps *>> ByLine;
   bool CoversAll = false;
   std::string Summary; ///< For the comment at the top of the condition.
@@ -161,7 +161,7 @@ bool EdgeMarks::findGoals(const TokenBuffer &Tokens, Ranges &RangeOf,
   for (const Finding &G : F.Goals)
     if (F.AreExecuted && !G.IsDone &&
         !Known[Key(G.File, G.Line, G.Column, G.Function, G.Text)].Edges) {
-      Why = "the goal '" + G.Text + "' is no outcome of a condition";
+      Why = "the goal '" + G.Text + "' matches no branch outcome";
       return false;
     }
   return true;
@@ -219,15 +219,15 @@ bool EdgeMarks::mayCall(const Operation &Op, StringRef Name) {
 
 /// Marks the edges of the verifier's unproved checks. Returns false if one of
 /// them cannot be located.
-bool EdgeMarks::findDoubts(std::string &Why) {
+bool EdgeMarks::findUnproved(std::string &Why) {
   std::vector<bool> IsPlaced(F.Doubts.size());
   for (unsigned I = 0; I < Unit.Functions.size(); ++I) {
     const CFA &C = Unit.get(I);
     auto Mark = [&](EdgeId Id, unsigned D) {
-      Doubt[I][Id] = true;
+      Unproved[I][Id] = true;
       IsPlaced[D] = true;
-      if (!DoubtAbout[I][Id])
-        DoubtAbout[I][Id] = &F.Doubts[D];
+      if (!UnprovedCheck[I][Id])
+        UnprovedCheck[I][Id] = &F.Doubts[D];
     };
     for (unsigned D = 0; D < F.Doubts.size(); ++D) {
       if (!F.Doubts[D].Callee.empty()) {
@@ -254,8 +254,7 @@ bool EdgeMarks::findDoubts(std::string &Why) {
   for (unsigned D = 0; D < F.Doubts.size(); ++D)
     if (!IsPlaced[D]) {
       Why = "'" + F.Doubts[D].Text +
-            "' may not hold, in no function that is "
-            "known";
+            "' is unproved and cannot be located in any function";
       return false;
     }
   return true;
@@ -263,19 +262,19 @@ bool EdgeMarks::findDoubts(std::string &Why) {
 
 /// Marks the edges that start an iteration counted by the verifier. Returns
 /// false if a bound refers to an undefined function.
-bool EdgeMarks::findRounds(std::string &Why) {
+bool EdgeMarks::findIterations(std::string &Why) {
   for (const Finding &Bound : F.Bounds) {
     bool IsPlaced = Bound.Function.empty() && Bound.Callee.empty();
     for (unsigned I = 0; I < Unit.Functions.size(); ++I) {
       const BoundedEdges Found = boundedEdges(Bound, Unit, I);
-      IsPlaced |= Found.IsAbout;
+      IsPlaced |= Found.NamesFunction;
       for (EdgeId Id : Found.Counted)
-        Round[I][Id] = true;
+        Iteration[I][Id] = true;
       for (EdgeId Id : Found.Unknown)
-        Doubt[I][Id] = true;
+        Unproved[I][Id] = true;
     }
     if (!IsPlaced) {
-      Why = "the bound is one of '" + Bound.Function + Bound.Callee +
+      Why = "the unwinding bound refers to '" + Bound.Function + Bound.Callee +
             "', which the program does not define";
       return false;
     }
@@ -286,21 +285,21 @@ bool EdgeMarks::findRounds(std::string &Why) {
 void EdgeMarks::findDifferences(const Outline &Base, const Outline &Own,
                                 std::string &Why) {
   static const Finding Differs = {"", "", 0, 0, "", "as in the base"};
-  Why = Own.Unseen.empty() ? Base.Unseen : Own.Unseen;
+  Why = Own.WhyIncomplete.empty() ? Base.WhyIncomplete : Own.WhyIncomplete;
   for (unsigned I = 0; I < Unit.Functions.size(); ++I)
     for (EdgeId Id :
          differingEdges(Base, Own, Unit.Functions[I].Decl->getName())) {
-      Doubt[I][Id] = true;
-      DoubtAbout[I][Id] = &Differs;
+      Unproved[I][Id] = true;
+      UnprovedCheck[I][Id] = &Differs;
     }
 }
 
 EdgeMarks::EdgeMarks(const Findings &F, UnitCFAs &Unit) : F(F), Unit(Unit) {
   for (unsigned I = 0; I < Unit.Functions.size(); ++I) {
     const size_t Count = Unit.get(I).Edges.size();
-    for (EdgeSet *Set : {&Goal, &Done, &Doubt, &Round})
+    for (EdgeSet *Set : {&Goal, &Done, &Unproved, &Iteration})
       Set->emplace_back(Count);
-    DoubtAbout.emplace_back(Count);
+    UnprovedCheck.emplace_back(Count);
   }
 }
 
@@ -317,19 +316,19 @@ EdgeSet Producer::pendingOf(const EdgeSet &Met) {
       const CFA &C = Unit.get(I);
       for (EdgeId Id = 0; Id < C.Edges.size(); ++Id) {
         const Edge &E = C.Edges[Id];
-        bool Comes = false;
+        bool IsPending = false;
         if (E.Op.K == Operation::Kind::Call) {
           const Targets To = targetsOf(Unit, E);
-          Comes = llvm::any_of(To.Defined, [&](unsigned T) {
+          IsPending = llvm::any_of(To.Defined, [&](unsigned T) {
             return Pending[T][Unit.get(T).Exit];
           });
           for (unsigned T : To.Defined)
-            if (Comes && To.Unknown && !Pending[T][Unit.get(T).Entry])
+            if (IsPending && To.Unknown && !Pending[T][Unit.get(T).Entry])
               Changed = Pending[T][Unit.get(T).Entry] = true;
         } else {
-          Comes = !isStep(I, Id) && (Met[I][Id] || Pending[I][E.From]);
+          IsPending = !isStep(I, Id) && (Met[I][Id] || Pending[I][E.From]);
         }
-        if (Comes && !Pending[I][E.To])
+        if (IsPending && !Pending[I][E.To])
           Changed = Pending[I][E.To] = true;
       }
     }
@@ -338,19 +337,19 @@ EdgeSet Producer::pendingOf(const EdgeSet &Met) {
 }
 
 /// Unmarks the unproved checks and iterations from which no goal is reachable.
-void EdgeMarks::dropIdleDoubts() {
+void EdgeMarks::dropIrrelevant() {
   auto IsGoal = [&](unsigned I, EdgeId E) -> bool { return Goal[I][E]; };
   auto Never = [](unsigned, EdgeId) { return false; };
-  const Remaining Goals(Unit, IsGoal, Never);
-  for (unsigned I = 0; I < Doubt.size(); ++I)
-    for (EdgeId E = 0; E < Doubt[I].size(); ++E)
-      if ((Doubt[I][E] || Round[I][E]) && !Goals.by(I, E))
-        Doubt[I][E] = Round[I][E] = false;
+  const OpenEdgeReachability Goals(Unit, IsGoal, Never);
+  for (unsigned I = 0; I < Unproved.size(); ++I)
+    for (EdgeId E = 0; E < Unproved[I].size(); ++E)
+      if ((Unproved[I][E] || Iteration[I][E]) && !Goals.reachesThrough(I, E))
+        Unproved[I][E] = Iteration[I][E] = false;
 }
 
 void Producer::classify() {
-  const EdgeSet InDoubt = pendingOf(Marks->Doubt),
-                InRound = pendingOf(Marks->Round);
+  const EdgeSet PendingUnproved = pendingOf(Marks->Unproved),
+                PendingIteration = pendingOf(Marks->Iteration);
   // A call of reach_error() that was proved unreachable is dead. A call that
   // only may reach it is not.
   auto IsDead = [&](unsigned I, EdgeId E) -> bool {
@@ -358,24 +357,24 @@ void Producer::classify() {
            isCallOf(Unit.get(I).Edges[E].Op, "reach_error");
   };
   auto IsOpen = [&](unsigned I, EdgeId E) -> bool {
-    return (Marks->Goal[I][E] && !Marks->Done[I][E]) || Marks->Doubt[I][E] ||
-           Marks->Round[I][E];
+    return (Marks->Goal[I][E] && !Marks->Done[I][E]) || Marks->Unproved[I][E] ||
+           Marks->Iteration[I][E];
   };
-  Remaining Rest(Unit, IsOpen, IsDead);
+  OpenEdgeReachability Rest(Unit, IsOpen, IsDead);
   for (unsigned I = 0; I < Unit.Functions.size(); ++I) {
     const CFA &C = Unit.get(I);
     if (C.Function->isMain())
-      CoversAll = !Rest.from(I, C.Entry);
-    Classes.emplace_back(C.Edges.size(), Class::Plain);
+      CoversAll = !Rest.reachesFrom(I, C.Entry);
+    Classes.emplace_back(C.Edges.size(), StepClass::Plain);
     for (EdgeId E = 0; E < C.Edges.size(); ++E) {
       if (!isStep(I, E))
         continue;
-      if (Marks->Doubt[I][E] || InDoubt[I][C.Edges[E].From])
-        Classes[I][E] = Class::Doubt;
-      else if (Marks->Round[I][E] || InRound[I][C.Edges[E].From])
-        Classes[I][E] = Class::Round;
-      else if (IsDead(I, E) || !Rest.by(I, E))
-        Classes[I][E] = Class::Covered;
+      if (Marks->Unproved[I][E] || PendingUnproved[I][C.Edges[E].From])
+        Classes[I][E] = StepClass::Unproved;
+      else if (Marks->Iteration[I][E] || PendingIteration[I][C.Edges[E].From])
+        Classes[I][E] = StepClass::Iteration;
+      else if (IsDead(I, E) || !Rest.reachesThrough(I, E))
+        Classes[I][E] = StepClass::Covered;
     }
   }
 }
@@ -393,7 +392,7 @@ void Producer::findOpenLocations() {
   const unsigned Count = Unit.Functions.size();
   IsOpenAt.clear();
   std::vector<std::pair<unsigned, LocationId>> Work;
-  auto Come = [&](unsigned I, LocationId L) {
+  auto Reach = [&](unsigned I, LocationId L) {
     if (IsOpenAt[I][L])
       return;
     IsOpenAt[I][L] = true;
@@ -404,18 +403,19 @@ void Producer::findOpenLocations() {
   for (unsigned I = 0; I < Count; ++I)
     if (Unit.Functions[I].Decl->isMain() ||
         Unit.calls().isEnteredFromOutside(I))
-      Come(I, Unit.get(I).Entry);
+      Reach(I, Unit.get(I).Entry);
   while (!Work.empty()) {
     auto [I, L] = Work.back();
     Work.pop_back();
     const CFA &C = Unit.get(I);
     for (EdgeId Id : C.Locations[L].Out) {
       const Edge &E = C.Edges[Id];
-      if (Classes[I][Id] != Class::Plain && Classes[I][Id] != Class::Round)
+      if (Classes[I][Id] != StepClass::Plain &&
+          Classes[I][Id] != StepClass::Iteration)
         continue;
-      Come(I, E.To);
+      Reach(I, E.To);
       for (unsigned T : targetsOf(Unit, E).Defined)
-        Come(T, Unit.get(T).Entry);
+        Reach(T, Unit.get(T).Entry);
     }
   }
 }
@@ -427,24 +427,25 @@ bool Producer::nameOnce() {
   findOpenLocations();
   for (unsigned I = 0; I < Unit.Functions.size(); ++I) {
     const CFA &C = Unit.get(I);
-    const std::vector<EdgeSteps> &All = Steps.of(C);
+    const std::vector<EdgeSteps> &All = Steps.getSteps(C);
     for (EdgeId Id = 0; Id < C.Edges.size(); ++Id) {
-      if (Classes[I][Id] == Class::Plain || !IsOpenAt[I][C.Edges[Id].From])
+      if (Classes[I][Id] == StepClass::Plain || !IsOpenAt[I][C.Edges[Id].From])
         continue;
       NamedStep S;
       S.In = &All[Id];
       S.Is = Classes[I][Id];
       S.Trigger = triggerOf(All[Id]);
-      if (const Finding *D = Marks->DoubtAbout[I][Id])
-        S.Doubted = D->Text;
+      if (const Finding *D = Marks->UnprovedCheck[I][Id])
+        S.CheckText = D->Text;
       Named.push_back(std::move(S));
     }
   }
   std::vector<NamedStep> InOrder;
-  for (Class Is : {Class::Doubt, Class::Round, Class::Covered}) {
-    llvm::StringSet<> Said;
+  for (StepClass Is :
+       {StepClass::Unproved, StepClass::Iteration, StepClass::Covered}) {
+    llvm::StringSet<> Seen;
     for (const NamedStep &S : Named)
-      if (S.Is == Is && Said.insert(S.Trigger).second)
+      if (S.Is == Is && Seen.insert(S.Trigger).second)
         InOrder.push_back(S);
   }
   Named = std::move(InOrder);
@@ -454,7 +455,7 @@ bool Producer::nameOnce() {
 /// Indexes the steps by the lines that a trigger may use for them.
 void Producer::indexSteps() {
   for (unsigned I = 0; I < Unit.Functions.size(); ++I) {
-    const std::vector<EdgeSteps> &All = Steps.of(Unit.get(I));
+    const std::vector<EdgeSteps> &All = Steps.getSteps(Unit.get(I));
     for (EdgeId Id = 0; Id < All.size(); ++Id) {
       if (!isStep(I, Id))
         continue;
@@ -493,16 +494,16 @@ bool Producer::dropShared() {
         for (const Step &S : Other->Steps)
           if (Steps.matches(Read[N], S, *Other)) {
             NamesItself |= Other == Named[N].In;
-            IsShared |= *ClassOf.lookup(Other) != Class::Covered;
+            IsShared |= *ClassOf.lookup(Other) != StepClass::Covered;
           }
-    const bool Cuts = Named[N].Is == Class::Covered;
+    const bool Cuts = Named[N].Is == StepClass::Covered;
     if (NamesItself && (!Cuts || !IsShared))
       continue;
     if (!Cuts) {
       Named.clear();
       return true;
     }
-    *ClassOf.lookup(Named[N].In) = Class::Plain;
+    *ClassOf.lookup(Named[N].In) = StepClass::Plain;
     AllNamed = false;
   }
   return AllNamed;
@@ -531,31 +532,33 @@ std::string Producer::text(bool AcceptsAtOnce, llvm::StringRef Why) const {
   if (F.AreExecuted)
     OS << "EXECUTED;\n";
   OS << "INITIAL STATE " << (AcceptsAtOnce ? "Covered" : "Run") << ";\n\n";
-  const auto Has = [&](Class Is) {
+  const auto Has = [&](StepClass Is) {
     return llvm::any_of(Named, [&](const NamedStep &S) { return S.Is == Is; });
   };
-  const auto StateOf = [](unsigned Rounds) {
-    return Rounds ? "Round" + std::to_string(Rounds) : std::string("Run");
+  const auto StateOf = [](unsigned Iterations) {
+    return Iterations ? "Round" + std::to_string(Iterations)
+                      : std::string("Run");
   };
-  const unsigned Last = Has(Class::Round) ? F.Rounds : 0;
-  for (unsigned Rounds = 0; Rounds <= Last && !AcceptsAtOnce; ++Rounds) {
-    const std::string Here = StateOf(Rounds);
+  const unsigned Last = Has(StepClass::Iteration) ? F.Rounds : 0;
+  for (unsigned Iterations = 0; Iterations <= Last && !AcceptsAtOnce;
+       ++Iterations) {
+    const std::string Here = StateOf(Iterations);
     OS << "STATE USEFIRST " << Here << " :\n";
     for (const NamedStep &S : Named) {
       OS << "  " << S.Trigger << " -> ";
-      if (S.Is == Class::Covered)
+      if (S.Is == StepClass::Covered)
         OS << "GOTO Covered;\n";
-      else if (S.Is == Class::Round && Rounds < Last)
-        OS << "GOTO " << StateOf(Rounds + 1) << ";\n";
+      else if (S.Is == StepClass::Iteration && Iterations < Last)
+        OS << "GOTO " << StateOf(Iterations + 1) << ";\n";
       else
         OS << "ASSUME {"
-           << (F.Bounds.empty() ? assumptionText(S.Doubted)
+           << (F.Bounds.empty() ? assumptionText(S.CheckText)
                                 : "within the bound")
            << "} GOTO " << Here << ";\n";
     }
     OS << "  TRUE -> GOTO " << Here << ";\n\n";
   }
-  if (AcceptsAtOnce || Has(Class::Covered))
+  if (AcceptsAtOnce || Has(StepClass::Covered))
     OS << "ACCEPTING STATE Covered :\n\n";
   OS << "END AUTOMATON\n";
   return OS.str();
@@ -568,15 +571,15 @@ std::string Producer::run(const Outline *Base) {
   const Outline Own = Base ? outlineOf(Unit) : Outline();
   Marks.emplace(F, Unit);
   if (Base) {
-    Summary = "the runs that the base has, too";
+    Summary = "the executions shared with the base version";
     Marks->findDifferences(*Base, Own, Why);
   } else {
     Summary = summaryOf(F);
-    if (Marks->findGoals(Tokens, RangeOf, Why) && Marks->findDoubts(Why) &&
-        Marks->findRounds(Why))
-      Marks->dropIdleDoubts();
+    if (Marks->findGoals(Tokens, RangeOf, Why) && Marks->findUnproved(Why) &&
+        Marks->findIterations(Why))
+      Marks->dropIrrelevant();
   }
-  if (const std::string NoOrder = whyNoOrder(Unit); !NoOrder.empty())
+  if (const std::string NoOrder = whyOrderIsUnknown(Unit); !NoOrder.empty())
     Why = NoOrder;
   if (Why.empty()) {
     classify();

@@ -20,7 +20,8 @@ Targets targetsOf(UnitCFAs &Unit, const Edge &E) {
   return T;
 }
 
-Remaining::Remaining(UnitCFAs &Unit, EdgeTest IsOpen, EdgeTest IsDead)
+OpenEdgeReachability::OpenEdgeReachability(UnitCFAs &Unit, EdgeTest IsOpen,
+                                           EdgeTest IsDead)
     : Unit(Unit), IsOpen(IsOpen), IsDead(IsDead) {
   const unsigned Count = Unit.Functions.size();
   Functions.resize(Count);
@@ -53,24 +54,24 @@ Remaining::Remaining(UnitCFAs &Unit, EdgeTest IsOpen, EdgeTest IsDead)
   }
   // Then propagate from the return sites to the callees.
   for (unsigned I = 0; I < Count; ++I)
-    openBehind(I);
+    updateAfterReturn(I);
   for (bool Changed = true; Changed;) {
     Changed = false;
     for (unsigned I = 0; I < Count; ++I)
-      if (!Functions[I].OpenBehind) {
-        openBehind(I);
-        Changed |= Functions[I].OpenBehind;
+      if (!Functions[I].IsOpenAfterReturn) {
+        updateAfterReturn(I);
+        Changed |= Functions[I].IsOpenAfterReturn;
       }
   }
 }
 
-bool Remaining::isOpenCall(const Edge &E) const {
+bool OpenEdgeReachability::isOpenCall(const Edge &E) const {
   return llvm::any_of(targetsOf(Unit, E).Defined, [&](unsigned T) {
     return Functions[T].Open[Unit.get(T).Entry];
   });
 }
 
-bool Remaining::comesBack(const Edge &E) const {
+bool OpenEdgeReachability::mayReturn(const Edge &E) const {
   if (E.Op.K != Operation::Kind::Call)
     return true;
   Targets To = targetsOf(Unit, E);
@@ -80,7 +81,7 @@ bool Remaining::comesBack(const Edge &E) const {
 }
 
 /// Returns true if the summary of function I has changed.
-bool Remaining::propagate(unsigned I) {
+bool OpenEdgeReachability::propagate(unsigned I) {
   const CFA &C = Unit.get(I);
   PerFunction &F = Functions[I];
   bool WasOpen = F.Open[C.Entry], WasEnding = F.Ends[C.Entry];
@@ -97,7 +98,7 @@ bool Remaining::propagate(unsigned I) {
       if (IsDead(I, Id) || isNeverTaken(E, Unit.Context))
         continue;
       Open = Open || IsOpen(I, Id) || isOpenCall(E);
-      if (!comesBack(E))
+      if (!mayReturn(E))
         continue;
       Open = Open || F.Open[E.To];
       Ends = Ends || F.Ends[E.To];
@@ -112,7 +113,7 @@ bool Remaining::propagate(unsigned I) {
   return F.Open[C.Entry] != WasOpen || F.Ends[C.Entry] != WasEnding;
 }
 
-void Remaining::openBehind(unsigned I) {
+void OpenEdgeReachability::updateAfterReturn(unsigned I) {
   for (unsigned Caller : Functions[I].Callers) {
     const CFA &C = Unit.get(Caller);
     for (EdgeId Id = 0; Id < C.Edges.size(); ++Id) {
@@ -120,22 +121,23 @@ void Remaining::openBehind(unsigned I) {
       const Targets To = targetsOf(Unit, E);
       // External code may call back repeatedly.
       if (llvm::is_contained(To.Defined, I) && !IsDead(Caller, Id) &&
-          (from(Caller, E.To) || (To.Unknown && isOpenCall(E)))) {
-        Functions[I].OpenBehind = true;
+          (reachesFrom(Caller, E.To) || (To.Unknown && isOpenCall(E)))) {
+        Functions[I].IsOpenAfterReturn = true;
         return;
       }
     }
   }
 }
 
-bool Remaining::from(unsigned I, LocationId L) const {
+bool OpenEdgeReachability::reachesFrom(unsigned I, LocationId L) const {
   const PerFunction &F = Functions[I];
-  return F.Open[L] || (F.Ends[L] && F.OpenBehind);
+  return F.Open[L] || (F.Ends[L] && F.IsOpenAfterReturn);
 }
 
-bool Remaining::by(unsigned I, EdgeId Id) const {
+bool OpenEdgeReachability::reachesThrough(unsigned I, EdgeId Id) const {
   const Edge &E = Unit.get(I).Edges[Id];
-  return IsOpen(I, Id) || isOpenCall(E) || (comesBack(E) && from(I, E.To));
+  return IsOpen(I, Id) || isOpenCall(E) ||
+         (mayReturn(E) && reachesFrom(I, E.To));
 }
 
 } // namespace transver

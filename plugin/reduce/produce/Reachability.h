@@ -24,7 +24,7 @@ struct Targets {
 };
 Targets targetsOf(UnitCFAs &Unit, const Edge &E);
 
-class Remaining {
+class OpenEdgeReachability {
 public:
   /// A predicate on the edges of function I.
   using EdgeTest = llvm::function_ref<bool(unsigned I, EdgeId)>;
@@ -32,27 +32,27 @@ public:
   /// Edges that satisfy IsDead are never taken. Code that runs other than
   /// through calls (threads, handlers, constructors and destructors) is not
   /// considered.
-  Remaining(UnitCFAs &Unit, EdgeTest IsOpen, EdgeTest IsDead);
+  OpenEdgeReachability(UnitCFAs &Unit, EdgeTest IsOpen, EdgeTest IsDead);
 
   /// Returns true if an open edge may be reached from location L of function I.
-  bool from(unsigned I, LocationId L) const;
+  bool reachesFrom(unsigned I, LocationId L) const;
   /// Returns true if the edge E is open or an open edge may be reached through
   /// it.
-  bool by(unsigned I, EdgeId E) const;
+  bool reachesThrough(unsigned I, EdgeId E) const;
 
 private:
   struct PerFunction {
     /// By location: an open edge is reachable before the function returns.
     std::vector<bool> Open;
-    std::vector<bool> Ends;  ///< By location: the exit is reachable.
+    std::vector<bool> Ends; ///< By location: the exit is reachable.
     /// An open edge is reachable after some call of the function.
-    bool OpenBehind = false;
+    bool IsOpenAfterReturn = false;
     std::vector<unsigned> Callers;
   };
   bool propagate(unsigned I);
-  void openBehind(unsigned I);
+  void updateAfterReturn(unsigned I);
   bool isOpenCall(const Edge &E) const;
-  bool comesBack(const Edge &E) const;
+  bool mayReturn(const Edge &E) const;
 
   UnitCFAs &Unit;
   EdgeTest IsOpen, IsDead;

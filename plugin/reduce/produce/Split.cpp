@@ -3,8 +3,8 @@
 #include "reduce/produce/Split.h"
 #include "product/CallTargets.h"
 #include "product/LoopOutcome.h"
-#include "reduce/produce/Reachability.h"
 #include "reduce/condition/Steps.h"
+#include "reduce/produce/Reachability.h"
 #include "llvm/ADT/SetVector.h"
 
 using namespace clang;
@@ -97,11 +97,11 @@ bool isLoopCondition(const Edge &E) {
 
 std::vector<Choice> choicesOf(UnitCFAs &Unit, ProgramSteps &Steps) {
   const auto IsBranch = [&](unsigned I, EdgeId Id) {
-    const EdgeSteps &In = Steps.of(Unit.get(I))[Id];
+    const EdgeSteps &In = Steps.getSteps(Unit.get(I))[Id];
     return !In.Steps.empty() && In.Steps.front().IsBranch;
   };
   const auto Never = [](unsigned, EdgeId) { return false; };
-  const Remaining Branches(Unit, IsBranch, Never);
+  const OpenEdgeReachability Branches(Unit, IsBranch, Never);
   const InputFlow Input(Unit);
   std::vector<Choice> Choices, OfLoops;
   for (unsigned I = 0; I < Unit.Functions.size(); ++I) {
@@ -115,8 +115,8 @@ std::vector<Choice> choicesOf(UnitCFAs &Unit, ProgramSteps &Steps) {
         continue;
       Choice Outcomes;
       for (EdgeId Id : L.Out)
-        if (std::string Name = triggerOf(Steps.of(C)[Id]);
-            !Name.empty() && Branches.from(I, C.Edges[Id].To))
+        if (std::string Name = triggerOf(Steps.getSteps(C)[Id]);
+            !Name.empty() && Branches.reachesFrom(I, C.Edges[Id].To))
           Outcomes.push_back(std::move(Name));
       // Loop conditions split unevenly, since few executions leave a loop at
       // once. Use them only if there is no other choice.
@@ -154,15 +154,15 @@ std::string conditionOfPart(unsigned Part, unsigned Parts, ASTContext &Context,
   UnitCFAs Unit(Context);
   Ranges RangeOf(Tokens);
   ProgramSteps Steps(Unit, Tokens, RangeOf, /*For=*/nullptr);
-  std::string Why = whyNoOrder(Unit);
+  std::string Why = whyOrderIsUnknown(Unit);
   const std::vector<Choice> Choices =
       Why.empty() ? choicesOf(Unit, Steps) : std::vector<Choice>();
   if (Choices.empty() && Parts > 1)
     Context.getDiagnostics().Report(Context.getDiagnostics().getCustomDiagID(
         DiagnosticsEngine::Warning,
         "transver: each part is the whole program: %0"))
-        << (Why.empty() ? "no branch depends on the input, and has more behind "
-                          "two of its outcomes"
+        << (Why.empty() ? "no branch depends on the input and has two outcomes "
+                          "that lead to further branches"
                         : Why);
   std::string Text;
   llvm::raw_string_ostream OS(Text);

@@ -18,7 +18,7 @@ ConditionRun::ConditionRun(const Condition &C, ProgramSteps &Steps)
   if (C.States[C.Initial].IsAccepting)
     Initial = Cut;
   else if (C.canAccept(C.Initial))
-    Initial = intern({{C.Initial, C.asksForListing(C.Initial), 0}});
+    Initial = intern({{C.Initial, C.reachesCatchAll(C.Initial), 0}});
 }
 
 ConditionRun::Id ConditionRun::intern(Set S) {
@@ -95,7 +95,7 @@ bool ConditionRun::step(const Member &M, const Step &S, const EdgeSteps &In,
     if (T.IsTrue && T.To != ResidualState) {
       if (C.States[T.To].IsAccepting)
         return true;
-      Member To = {T.To, M.Matched && !Everything && C.asksForListing(T.To),
+      Member To = {T.To, M.Matched && !Everything && C.reachesCatchAll(T.To),
                    M.Count};
       if (T.Counter == ConditionTransition::Count::Reset)
         To.Count = 0;
@@ -134,7 +134,7 @@ ConditionRun::Id ConditionRun::after(Id From, const EdgeSteps &Edge) {
 void ConditionRun::after(Id From, const EdgeSteps &Edge,
                          llvm::SmallVectorImpl<Id> &Into) {
   if (C.IsContracted)
-    return follow(From, Edge, Into);
+    return runContracted(From, Edge, Into);
   Into.assign(1, after(From, Edge));
 }
 

@@ -92,7 +92,7 @@ ConditionRun::Id ConditionRun::choose(
 }
 
 ConditionRun::Id ConditionRun::branch(const Member &M, const Step &S) {
-  auto IsOneOf = [](const Mirror::Ids &Ids) {
+  auto IsOneOf = [](const CPAcheckerCFA::Ids &Ids) {
     return [&Ids](const ConditionTransition &T) {
       return llvm::is_contained(Ids, T.Text);
     };
@@ -134,8 +134,8 @@ void ConditionRun::range(const Member &M, const Step &S,
 
 /// Advances M for an indirect call that entered Callee or, if Callee is null,
 /// no function of the unit.
-ConditionRun::Id ConditionRun::pointerHolds(Member M,
-                                            const clang::FunctionDecl *Callee) {
+ConditionRun::Id
+ConditionRun::resolveIndirectCall(Member M, const clang::FunctionDecl *Callee) {
   M.Call = Calling::No;
   for (size_t Left = C.States.size(); Left; --Left) {
     // CPAchecker compares the pointer with one function after another.
@@ -159,7 +159,8 @@ ConditionRun::Id ConditionRun::pointerHolds(Member M,
   return Residual;
 }
 
-bool ConditionRun::passes(const Member &M, const Mirror::Around *In) const {
+bool ConditionRun::passes(const Member &M,
+                          const CPAcheckerCFA::EnclosingText *In) const {
   bool Known = false;
   for (; In; In = In->Outer) {
     if (In->IsPrinted)
@@ -181,7 +182,7 @@ void ConditionRun::move(const Member &M, const Step &S, const EdgeSteps &In,
   case Move::Passes:
     for (const ConditionTransition &T : C.States[M.State].Transitions)
       if (!T.Label.IsBranch && T.Text)
-        for (const Mirror::Around *A = S.In; A; A = A->Outer)
+        for (const CPAcheckerCFA::EnclosingText *A = S.In; A; A = A->Outer)
           if (llvm::is_contained(A->Text, T.Text))
             return Into.push_back(take(T, M));
     if (!passes(M, S.In)) {
@@ -199,7 +200,7 @@ void ConditionRun::move(const Member &M, const Step &S, const EdgeSteps &In,
     else
       range(M, S, Into);
     bool IsLeftOut =
-        S.IsIdle &&
+        S.HasNoEffect &&
         (Into.back() == None ||
          C.Passed.count({M.State, C.Texts.find("skipped unnecessary edges")}));
     for (size_t I = Before; I < Into.size(); ++I)
@@ -221,23 +222,23 @@ void ConditionRun::move(const Member &M, const Step &S, const EdgeSteps &In,
     if (M.Call == Calling::No)
       return Into.push_back(Residual);
     if (M.Call == Calling::ByPointer)
-      return Into.push_back(pointerHolds(M, S.Callee));
+      return Into.push_back(resolveIndirectCall(M, S.Callee));
     To.Call = Calling::No;
     break;
   case Move::Returns:
     if (M.Call == Calling::ByPointer)
-      return Into.push_back(pointerHolds(M, nullptr));
+      return Into.push_back(resolveIndirectCall(M, nullptr));
     To.Call = Calling::No;
     break;
-  case Move::IsLost:
+  case Move::Unknown:
     Unlisted.try_emplace(M.State, &In);
     return Into.push_back(Residual);
   }
   Into.push_back(To == M ? Moving : intern({To}));
 }
 
-void ConditionRun::follow(Id From, const EdgeSteps &Edge,
-                          llvm::SmallVectorImpl<Id> &Into) {
+void ConditionRun::runContracted(Id From, const EdgeSteps &Edge,
+                                 llvm::SmallVectorImpl<Id> &Into) {
   Into.assign(1, From);
   for (const Step &S : Edge.Steps) {
     llvm::SmallVector<Id, 2> Next;

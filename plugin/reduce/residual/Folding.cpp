@@ -5,12 +5,12 @@
 
 namespace transver {
 
-UnitedStates::UnitedStates(ConditionRun &Run) : Run(Run) {
+MergedStates::MergedStates(ConditionRun &Run) : Run(Run) {
   Sets.push_back({{ConditionRun::Residual}, {}});
   Index[Sets[0]] = 0;
 }
 
-UnitedStates::State UnitedStates::intern(Members M, Context Around) {
+MergedStates::State MergedStates::intern(Members M, Context Around) {
   llvm::sort(M);
   M.erase(std::unique(M.begin(), M.end()), M.end());
   if (M.front() == ConditionRun::Residual)
@@ -22,7 +22,7 @@ UnitedStates::State UnitedStates::intern(Members M, Context Around) {
   return Found->second;
 }
 
-std::string UnitedStates::describe(State S) const {
+std::string MergedStates::describe(State S) const {
   if (S == Cut)
     return "cut";
   std::string Text;
@@ -31,15 +31,15 @@ std::string UnitedStates::describe(State S) const {
   return Text;
 }
 
-UnitedStates::State UnitedStates::after(State From, const EdgeSteps &Edge) {
+MergedStates::State MergedStates::after(State From, const EdgeSteps &Edge) {
   if (From == 0 || Edge.Steps.empty())
     return From;
   Members Next;
   bool Covered = true;
-  llvm::SmallVector<ConditionRun::Id, 2> Behind;
+  llvm::SmallVector<ConditionRun::Id, 2> After;
   for (ConditionRun::Id D : Members(Sets[From].first)) {
-    Run.after(D, Edge, Behind);
-    for (ConditionRun::Id To : Behind) {
+    Run.after(D, Edge, After);
+    for (ConditionRun::Id To : After) {
       if (To == ConditionRun::Cut)
         continue;
       Covered = false;
@@ -49,7 +49,7 @@ UnitedStates::State UnitedStates::after(State From, const EdgeSteps &Edge) {
   return Covered ? Cut : intern(std::move(Next), Sets[From].second);
 }
 
-Folder::Folder(UnitCFAs &Unit, UnitedStates &States, Fold Folding,
+Folder::Folder(UnitCFAs &Unit, MergedStates &States, Fold Folding,
                unsigned Bound)
     : Unit(Unit), States(States), Folding(Folding), Bound(Bound),
       LoopsOf(Unit.Functions.size()) {
@@ -62,15 +62,15 @@ Folder::Folder(UnitCFAs &Unit, UnitedStates &States, Fold Folding,
 }
 
 bool Folder::hasGrown() {
-  for (auto &[Place, U] : Unions)
+  for (auto &[Place, U] : MergePoints)
     complete(U);
   return std::exchange(Grown, false);
 }
 
-void Folder::complete(Union &U) {
-  if (U.United != 0)
-    U.United = States.intern({U.Members.begin(), U.Members.end()},
-                             States.context(U.United));
+void Folder::complete(MergePoint &U) {
+  if (U.Merged != 0)
+    U.Merged = States.intern({U.Members.begin(), U.Members.end()},
+                             States.context(U.Merged));
 }
 
 bool Folder::isFolded(unsigned I, LocationId L) const {
@@ -92,7 +92,7 @@ bool Folder::isFolded(unsigned I, LocationId L) const {
 
 Folder::State Folder::folded(unsigned I, State Entry, LocationId L, State S) {
   if (Folding == Fold::Context && S != 0) {
-    UnitedStates::Context Around;
+    MergedStates::Context Around;
     for (const auto &[Head, From] : States.context(S))
       for (const auto &[Other, Region] : LoopsOf[I])
         if (Other == Head && Region.test(L))
@@ -110,22 +110,22 @@ Folder::State Folder::folded(unsigned I, State Entry, LocationId L, State S) {
   State Key = Folding == Fold::Location ? 0 : Entry;
   if (PerContext)
     Key = States.intern({ConditionRun::Id(Entry + 1)}, States.context(S));
-  Union &U = Unions[{I, Key, L}];
+  MergePoint &U = MergePoints[{I, Key, L}];
   if (Folding == Fold::Bound) {
-    if (llvm::is_contained(U.Apart, S))
+    if (llvm::is_contained(U.Separate, S))
       return S;
-    if (U.Apart.size() < Bound) {
-      U.Apart.push_back(S);
+    if (U.Separate.size() < Bound) {
+      U.Separate.push_back(S);
       return S;
     }
   }
   const size_t Before = U.Members.size();
-  if (S != U.United)
+  if (S != U.Merged)
     U.Members.insert(States.members(S).begin(), States.members(S).end());
   if (Before == 0)
-    U.United = S;
+    U.Merged = S;
   if (Before == 0 || U.Members.size() == Before)
-    return U.United;
+    return U.Merged;
   Grown = true;
   // A merged state that gains one member per loop iteration would cause one
   // exploration of the loop per member. After MaxGrowths, propagate new states
@@ -134,7 +134,7 @@ Folder::State Folder::folded(unsigned I, State Entry, LocationId L, State S) {
   if (++U.Growths > MaxGrowths)
     return S;
   complete(U);
-  return U.United;
+  return U.Merged;
 }
 
 } // namespace transver

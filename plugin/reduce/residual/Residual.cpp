@@ -15,7 +15,7 @@ Residual::State Residual::resume(State Calling, State Exit) {
 }
 
 Residual::State Residual::after(State From, unsigned I, EdgeId E) {
-  return From == 0 ? 0 : after(From, Steps.of(Unit.get(I))[E]);
+  return From == 0 ? 0 : after(From, Steps.getSteps(Unit.get(I))[E]);
 }
 
 Residual::State Residual::at(unsigned I, State Entry, LocationId L, State S) {
@@ -25,15 +25,15 @@ Residual::State Residual::at(unsigned I, State Entry, LocationId L, State S) {
   return S == 0 || isLive(I, L, S, Entry) ? S : 0;
 }
 
-Residual::State Residual::behind(unsigned I, State Entry, EdgeId Id, State S) {
+Residual::State Residual::afterEdge(unsigned I, State Entry, EdgeId Id,
+                                    State S) {
   return Opts.Dynamic ? S : at(I, Entry, Unit.get(I).Edges[Id].To, S);
 }
 
 Residual::State Residual::entry(unsigned I, State S) {
   if (S == 0)
     return 0;
-  S = States.intern(
-      States.members(S)); // Drop the caller's loop context.
+  S = States.intern(States.members(S)); // Drop the caller's loop context.
   const CFA &C = Unit.get(I);
   if (Opts.Folding == Fold::Location)
     S = Folds.folded(I, 0, C.Entry, S);
@@ -47,8 +47,8 @@ const std::set<Residual::State> &Residual::exits(unsigned I,
   return Found == Functions[I].end() ? None : Found->second.Exits;
 }
 
-CallWays waysOf(UnitCFAs &Unit, const CallExpr *Call) {
-  CallWays Result;
+CallEffects callEffectsOf(UnitCFAs &Unit, const CallExpr *Call) {
+  CallEffects Result;
   const CallTargets &Calls = Unit.calls();
   bool Unknown;
   llvm::ArrayRef<unsigned> Targets = Calls.targets(Call, Unknown);
@@ -73,7 +73,7 @@ CallWays waysOf(UnitCFAs &Unit, const CallExpr *Call) {
   return Result;
 }
 
-bool leavesToOutside(UnitCFAs &Unit, unsigned I) {
+bool returnsToExternalCode(UnitCFAs &Unit, unsigned I) {
   return Unit.calls().isEnteredFromOutside(I) ||
          (Unit.HasExitHandlers && Unit.Functions[I].Decl->isMain());
 }
@@ -106,7 +106,7 @@ private:
   void reach(unsigned I, State Entry, LocationId L, State S);
   void expand(const Node &N);
   void call(const Node &N, EdgeId Id, State S);
-  void comeBack(const Caller &Call, State Exit, const Node &From);
+  void returnTo(const Caller &Call, State Exit, const Node &From);
   /// Returns the node that stands for all external code in state S.
   static Node outside(State S) { return {~0u, 0, 0, S}; }
   void fromOutside(State S);
@@ -146,15 +146,15 @@ void Residual::Explorer::fromOutside(State S) {
       enter(I, Entry);
     }
   for (const Caller &Call : std::set<Caller>(CallingBack))
-    comeBack(Call, S, outside(S));
+    returnTo(Call, S, outside(S));
 }
 
 /// Continues after Call, which returns from the node From in state Exit.
-void Residual::Explorer::comeBack(const Caller &Call, State Exit,
+void Residual::Explorer::returnTo(const Caller &Call, State Exit,
                                   const Node &From) {
   const Node &N = Call.From;
   State Back =
-      P.behind(N.Function, N.Entry, Call.Call, P.resume(Call.Calling, Exit));
+      P.afterEdge(N.Function, N.Entry, Call.Call, P.resume(Call.Calling, Exit));
   Node Next = {N.Function, N.Entry, Unit.get(N.Function).Edges[Call.Call].To,
                Back};
   Graph.push_back({From, Next});
@@ -163,30 +163,30 @@ void Residual::Explorer::comeBack(const Caller &Call, State Exit,
 
 void Residual::Explorer::call(const Node &N, EdgeId Id, State S) {
   const Edge &E = Unit.get(N.Function).Edges[Id];
-  CallWays To = waysOf(Unit, cast<CallExpr>(E.Op.Node));
+  CallEffects To = callEffectsOf(Unit, cast<CallExpr>(E.Op.Node));
   Caller Call = {N, S, Id};
   if (To.CallsBack) {
     if (!P.Opts.Dynamic) {
       if (S != 0)
-        P.Forgetting.insert({N.Function, Id});
+        P.ResettingCalls.insert({N.Function, Id});
       fromOutside(S);
-      return comeBack(Call, 0, N);
+      return returnTo(Call, 0, N);
     }
     Graph.push_back({N, outside(S)});
     CallingBack.insert(Call);
     for (State Any : std::set<State>(P.Outside))
-      comeBack(Call, Any, outside(Any));
+      returnTo(Call, Any, outside(Any));
     fromOutside(S);
   }
   if (To.PassesThrough)
-    comeBack(Call, S, N);
+    returnTo(Call, S, N);
   for (unsigned I : To.Defined) {
     State Entry = P.entry(I, S);
     Graph.push_back({N, {I, Entry, Unit.get(I).Entry, Entry}});
     Callers[{I, Entry}].insert(Call);
     enter(I, Entry);
     for (State Exit : std::set<State>(P.exits(I, Entry)))
-      comeBack(Call, Exit, {I, Entry, Unit.get(I).Exit, Exit});
+      returnTo(Call, Exit, {I, Entry, Unit.get(I).Exit, Exit});
   }
 }
 
@@ -194,13 +194,13 @@ void Residual::Explorer::expand(const Node &N) {
   const CFA &C = Unit.get(N.Function);
   if (N.At == C.Exit) {
     P.Functions[N.Function][N.Entry].Exits.insert(N.S);
-    if (leavesToOutside(Unit, N.Function)) {
+    if (returnsToExternalCode(Unit, N.Function)) {
       State S = P.Opts.Dynamic ? N.S : 0;
       Graph.push_back({N, outside(S)});
       fromOutside(S);
     }
     for (const Caller &From : std::set<Caller>(Callers[{N.Function, N.Entry}]))
-      comeBack(From, N.S, N);
+      returnTo(From, N.S, N);
     return;
   }
   for (EdgeId Id : C.Locations[N.At].Out) {
@@ -217,7 +217,7 @@ void Residual::Explorer::expand(const Node &N) {
       continue;
     }
     Node Next = {N.Function, N.Entry, E.To,
-                 P.behind(N.Function, N.Entry, Id, S)};
+                 P.afterEdge(N.Function, N.Entry, Id, S)};
     Graph.push_back({N, Next});
     reach(Next.Function, Next.Entry, Next.At, Next.S);
   }
@@ -340,7 +340,7 @@ void Residual::forEachEdge(
         Visit) {
   // Returns the exit states of a call that is made in state S.
   const auto ReturnsOf = [&](const CallExpr *Call, State S) -> std::set<State> {
-    const CallWays To = waysOf(Unit, Call);
+    const CallEffects To = callEffectsOf(Unit, Call);
     if (To.CallsBack && !Opts.Dynamic)
       return {0};
     std::set<State> All = To.CallsBack ? Outside : std::set<State>();
@@ -366,13 +366,13 @@ void Residual::forEachEdge(
               continue;
             }
             if (E.Op.K != Operation::Kind::Call) {
-              Visit(I, Entry, L, S, Id, E.To, behind(I, Entry, Id, To));
+              Visit(I, Entry, L, S, Id, E.To, afterEdge(I, Entry, Id, To));
               continue;
             }
             // A call has one edge for each state in which it returns.
             for (State Exit : ReturnsOf(cast<CallExpr>(E.Op.Node), To))
               Visit(I, Entry, L, S, Id, E.To,
-                    behind(I, Entry, Id, resume(To, Exit)));
+                    afterEdge(I, Entry, Id, resume(To, Exit)));
           }
 }
 
@@ -406,7 +406,7 @@ Residual::Size programSize(UnitCFAs &Unit) {
           continue;
         ++Program.Edges;
         if (E.Op.K == Operation::Kind::Call) {
-          CallWays To = waysOf(Unit, cast<CallExpr>(E.Op.Node));
+          CallEffects To = callEffectsOf(Unit, cast<CallExpr>(E.Op.Node));
           for (unsigned Callee : To.Defined)
             Enter(Callee);
           if (To.CallsBack)

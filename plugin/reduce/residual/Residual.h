@@ -84,7 +84,8 @@ private:
 
   // For contracted conditions, whose sets have one member (ContractedRun.cpp).
   static constexpr Id None = ~0u - 1; ///< No transition mentions the step.
-  void follow(Id From, const EdgeSteps &Edge, llvm::SmallVectorImpl<Id> &Into);
+  void runContracted(Id From, const EdgeSteps &Edge,
+                     llvm::SmallVectorImpl<Id> &Into);
   void move(const Member &M, const Step &S, const EdgeSteps &In,
             llvm::SmallVectorImpl<Id> &Into);
   Id take(const ConditionTransition &T, Member M);
@@ -93,8 +94,8 @@ private:
             llvm::function_ref<bool(const ConditionTransition &)> Other);
   Id branch(const Member &M, const Step &S);
   void range(const Member &M, const Step &S, llvm::SmallVectorImpl<Id> &Into);
-  Id pointerHolds(Member M, const clang::FunctionDecl *Callee);
-  bool passes(const Member &M, const Mirror::Around *In) const;
+  Id resolveIndirectCall(Member M, const clang::FunctionDecl *Callee);
+  bool passes(const Member &M, const CPAcheckerCFA::EnclosingText *In) const;
   Id Moving = Residual; ///< The state being left.
 
   const Condition &C;
@@ -107,9 +108,9 @@ private:
 /// Selects the states that a folding reducer merges.
 enum class Fold {
   None,
-  Location,    ///< All states at the same location.
-  Loops,       ///< All states at the same loop head.
-  Bound,       ///< At a loop head, all states except the first k.
+  Location, ///< All states at the same location.
+  Loops,    ///< All states at the same loop head.
+  Bound,    ///< At a loop head, all states except the first k.
   /// At a loop head, the states that entered the loop in the same state.
   Context,
   ExceptLoops, ///< All states at the same location outside loops.
@@ -117,7 +118,7 @@ enum class Fold {
 
 /// Numbers the states of the residual program, which are sets of determinized
 /// condition states. 0 is the residual state.
-class UnitedStates {
+class MergedStates {
 public:
   using State = unsigned;
   static constexpr State Cut = ~0u;
@@ -125,7 +126,7 @@ public:
   /// For Fold::Context: the state in which each enclosing loop was entered.
   using Context = std::vector<std::pair<LocationId, State>>;
 
-  explicit UnitedStates(ConditionRun &Run);
+  explicit MergedStates(ConditionRun &Run);
 
   State intern(Members M, Context Around = {});
   const Members &members(State S) const { return Sets[S].first; }
@@ -143,9 +144,9 @@ private:
 /// Merges the states that reach the same location, as selected by a Fold.
 class Folder {
 public:
-  using State = UnitedStates::State;
+  using State = MergedStates::State;
 
-  Folder(UnitCFAs &Unit, UnitedStates &States, Fold Folding, unsigned Bound);
+  Folder(UnitCFAs &Unit, MergedStates &States, Fold Folding, unsigned Bound);
 
   /// Returns S merged with the earlier states at location L of function I,
   /// which was entered in Entry.
@@ -157,22 +158,22 @@ public:
 private:
   /// The states at one merge point: those kept separate, and the merge of the
   /// others (0 if there is none yet).
-  struct Union {
-    std::vector<State> Apart;
-    State United = 0;
+  struct MergePoint {
+    std::vector<State> Separate;
+    State Merged = 0;
     unsigned Growths = 0;
     /// The members of Merged, and those to be added before the next
     /// exploration.
     std::set<ConditionRun::Id> Members;
   };
-  void complete(Union &U);
+  void complete(MergePoint &U);
   bool isFolded(unsigned I, LocationId L) const;
 
   UnitCFAs &Unit;
-  UnitedStates &States;
+  MergedStates &States;
   const Fold Folding;
   const unsigned Bound;
-  std::map<std::tuple<unsigned, State, LocationId>, Union> Unions;
+  std::map<std::tuple<unsigned, State, LocationId>, MergePoint> MergePoints;
   bool Grown = false;
   /// For each function, the head and the locations of each loop.
   std::vector<std::vector<std::pair<LocationId, llvm::BitVector>>> LoopsOf;
@@ -181,20 +182,20 @@ private:
 /// The possible effects of a call on the state: it may enter one of Defined,
 /// return without entering any (PassesThrough), or run external code that calls
 /// back into the unit (CallsBack).
-struct CallWays {
+struct CallEffects {
   llvm::ArrayRef<unsigned> Defined;
   bool PassesThrough = false, CallsBack = false;
 };
-CallWays waysOf(UnitCFAs &Unit, const clang::CallExpr *Call);
+CallEffects callEffectsOf(UnitCFAs &Unit, const clang::CallExpr *Call);
 /// Returns true if external code may run after function I returns.
-bool leavesToOutside(UnitCFAs &Unit, unsigned I);
+bool returnsToExternalCode(UnitCFAs &Unit, unsigned I);
 
 /// The residual program as a graph. States are numbered; 0 is the residual
 /// state.
 class Residual {
 public:
-  using State = UnitedStates::State;
-  static constexpr State Cut = UnitedStates::Cut;
+  using State = MergedStates::State;
+  static constexpr State Cut = MergedStates::Cut;
 
   struct Options {
     Fold Folding = Fold::None;
@@ -231,7 +232,7 @@ public:
   State at(unsigned I, State Entry, LocationId L, State S);
   /// Like at(), for the target of edge E. With Options::Dynamic, S is
   /// unchanged.
-  State behind(unsigned I, State Entry, EdgeId E, State S);
+  State afterEdge(unsigned I, State Entry, EdgeId E, State S);
   /// Returns the entry state of the instance of function I that a call in state
   /// S enters. The residual state selects the original function.
   State entry(unsigned I, State S);
@@ -245,8 +246,8 @@ public:
   /// Returns the calls, as (function, edge), after which the state is reset to
   /// the residual state because they may call back and no variable holds the
   /// state.
-  const std::set<std::pair<unsigned, EdgeId>> &callsThatForget() const {
-    return Forgetting;
+  const std::set<std::pair<unsigned, EdgeId>> &callsThatResetState() const {
+    return ResettingCalls;
   }
   /// Returns true if a cut is reachable from the node. Entry is ignored with
   /// Options::Dynamic.
@@ -283,12 +284,12 @@ private:
   UnitCFAs &Unit;
   ProgramSteps &Steps;
   const Options Opts;
-  UnitedStates States;
+  MergedStates States;
   Folder Folds;
   State Initial = 0;
 
   std::vector<std::map<State, Instance>> Functions;
-  std::set<std::pair<unsigned, EdgeId>> Forgetting;
+  std::set<std::pair<unsigned, EdgeId>> ResettingCalls;
   std::set<State> Outside;
   /// The nodes from which a cut is reachable, once they are known.
   std::optional<std::set<Node>> Live;

@@ -7,9 +7,9 @@ using namespace clang;
 
 namespace transver {
 
-const Evaluation &Evaluator::of(const Expr *E, const Stmt *Whole,
-                                bool IsCondition, Residual::State From,
-                                bool HasMarks) {
+const Evaluation &Evaluator::get(const Expr *E, const Stmt *Whole,
+                                 bool IsCondition, Residual::State From,
+                                 bool HasMarks) {
   Key K = {E, Whole};
   auto Found = Known.find({K, From, HasMarks});
   if (Found != Known.end())
@@ -24,19 +24,56 @@ const Evaluation &Evaluator::of(const Expr *E, const Stmt *Whole,
              evaluate(Part->second, IsCondition, From, HasMarks);
 }
 
-bool Evaluator::marks(const CFA &C, const Edge &E, Residual::State From,
-                      Residual::State To, Evaluation &Result) {
+bool Evaluator::addMark(const CFA &C, const Edge &E, Residual::State From,
+                        Residual::State To, Evaluation &Result) {
   const auto *Atom = dyn_cast<Expr>(E.Op.Node);
   if (!Atom || To == Residual::Cut)
     return false;
   for (EdgeId Id : C.Locations[E.From].Out)
     if (C.Edges[Id].Op.Truth != E.Op.Truth &&
-        Product.after(From, Steps.of(C)[Id]) == To)
+        Product.after(From, Steps.getSteps(C)[Id]) == To)
       return false;
   auto [Before, New] = Result.Marks[Atom].try_emplace(E.Op.Truth, To);
   if (!New && Before->second != To && !Result.Problem)
-    Result.Problem = "a condition is evaluated in several states";
+    Result.Problem =
+        "a branch condition is evaluated in several automaton states";
   return true;
+}
+
+std::set<Residual::State> Evaluator::returnStates(const CallExpr *Call,
+                                                  Residual::State To,
+                                                  bool IsVariableSet,
+                                                  Evaluation &Result) {
+  using State = Residual::State;
+  CallEffects Callees = callEffectsOf(Unit, Call);
+  std::set<State> Back;
+  if (Callees.CallsBack)
+    Back.insert(0);
+  if (Callees.PassesThrough)
+    Back.insert(To);
+  for (unsigned Callee : Callees.Defined) {
+    State Entry = Product.entry(Callee, To);
+    // The callee may overwrite the state variable.
+    if (Entry != 0 && IsVariableSet)
+      Result.reportProblem(
+          "two calls in one expression return in several automaton states");
+    for (State Exit : Product.exits(Callee, Entry))
+      Back.insert(Product.resume(To, Exit));
+    if (!Call->getDirectCallee()) {
+      if (Entry != 0)
+        Result.reportProblem(
+            "an indirect call would have to enter a specialized function");
+      continue;
+    }
+    auto [Before, New] = Result.Enters.try_emplace(Call, Callee, Entry);
+    if (!New && Before->second.second != Entry)
+      Result.reportProblem(
+          "a call enters its callee in several automaton states");
+  }
+  if (Back.size() > 1 && !Call->getDirectCallee())
+    Result.reportProblem(
+        "an indirect call returns in several automaton states");
+  return Back;
 }
 
 Evaluation Evaluator::evaluate(const CFA::Part &Part, bool IsCondition,
@@ -44,12 +81,8 @@ Evaluation Evaluator::evaluate(const CFA::Part &Part, bool IsCondition,
   using State = Residual::State;
   constexpr State Static = Evaluation::Static;
   const CFA &C = *Part.Automaton;
-  const std::vector<EdgeSteps> &EdgeStepsOf = Steps.of(C);
+  const std::vector<EdgeSteps> &EdgeStepsOf = Steps.getSteps(C);
   Evaluation Result;
-  auto Problem = [&](const char *Why) {
-    if (!Result.Problem)
-      Result.Problem = Why;
-  };
 
   // The value of the state variable, and the state.
   using Known = std::pair<State, State>;
@@ -82,7 +115,7 @@ Evaluation Evaluator::evaluate(const CFA::Part &Part, bool IsCondition,
       if (To == Residual::Cut)
         continue;
       if (HasMarks && E.Op.K == Operation::Kind::Assume &&
-          marks(C, E, K.second, To, Result)) {
+          addMark(C, E, K.second, To, Result)) {
         Reach(E.To, {To, To});
         continue;
       }
@@ -90,31 +123,8 @@ Evaluation Evaluator::evaluate(const CFA::Part &Part, bool IsCondition,
         Reach(E.To, {K.first, To});
         continue;
       }
-      const auto *Call = cast<CallExpr>(E.Op.Node);
-      CallWays Callees = waysOf(Unit, Call);
-      std::set<State> Back;
-      if (Callees.CallsBack)
-        Back.insert(0);
-      if (Callees.PassesThrough)
-        Back.insert(To);
-      for (unsigned Callee : Callees.Defined) {
-        State Entry = Product.entry(Callee, To);
-        // The callee may overwrite the state variable.
-        if (Entry != 0 && K.first != Static)
-          Problem("two calls of one expression come back in several states");
-        for (State Exit : Product.exits(Callee, Entry))
-          Back.insert(Product.resume(To, Exit));
-        if (!Call->getDirectCallee()) {
-          if (Entry != 0)
-            Problem("a call through a pointer enters a specialised function");
-          continue;
-        }
-        auto [Before, New] = Result.Enters.try_emplace(Call, Callee, Entry);
-        if (!New && Before->second.second != Entry)
-          Problem("one call enters a function in several states");
-      }
-      if (Back.size() > 1 && !Call->getDirectCallee())
-        Problem("a call through a pointer comes back in several states");
+      const std::set<State> Back = returnStates(cast<CallExpr>(E.Op.Node), To,
+                                                K.first != Static, Result);
       for (State S : Back)
         Reach(E.To, {Back.size() > 1 ? S : K.first, S});
     }
@@ -125,7 +135,8 @@ Evaluation Evaluator::evaluate(const CFA::Part &Part, bool IsCondition,
     if (!Which.first)
       continue;
     if (Which.second) {
-      Problem("whether a step is cut depends on what a callee did");
+      Result.reportProblem(
+          "whether a step is covered depends on the path through a callee");
       continue;
     }
     if (E.Op.K == Operation::Kind::FunctionReturn)
@@ -145,11 +156,14 @@ Evaluation Evaluator::evaluate(const CFA::Part &Part, bool IsCondition,
     for (const Known &K : At[L]) {
       auto [Before, New] = States.try_emplace(K.first, K.second);
       if (!New && Before->second != K.second)
-        Problem(IsCondition ? "a condition has one outcome in several states"
-                            : "an expression ends in several states");
+        Result.reportProblem(
+            IsCondition ? "one outcome of a branch condition leads to "
+                          "several automaton states"
+                        : "an expression ends in several automaton states");
     }
     if (States.size() > 1 && States.count(Static))
-      Problem("a callee is called only sometimes");
+      Result.reportProblem(
+          "a conditionally evaluated call returns in several automaton states");
     // If an outcome is cut on some edges but not on others, cut at the
     // individual atoms.
     if (!CutsEnd[End])

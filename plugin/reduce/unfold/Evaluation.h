@@ -57,6 +57,12 @@ struct Evaluation {
   bool CutsReturn = false;
   /// Why the evaluation cannot be expressed in C, or null.
   const char *Problem = nullptr;
+
+  /// Sets Problem unless there already is one.
+  void reportProblem(const char *Why) {
+    if (!Problem)
+      Problem = Why;
+  }
 };
 
 /// Computes and caches the Evaluations within one function.
@@ -74,18 +80,24 @@ public:
 
   /// Evaluates a part of the function (see CFA::ofPart) from the state From.
   /// Uses marks if HasMarks is set.
-  const Evaluation &of(const clang::Expr *E, const clang::Stmt *Whole,
-                       bool IsCondition, Residual::State From,
-                       bool HasMarks = false);
+  const Evaluation &get(const clang::Expr *E, const clang::Stmt *Whole,
+                        bool IsCondition, Residual::State From,
+                        bool HasMarks = false);
 
 private:
   Evaluation evaluate(const CFA::Part &Part, bool IsCondition,
                       Residual::State From, bool HasMarks);
+  /// Returns the states in which Call returns if it is made in state To, and
+  /// records in Result which instance it enters. IsVariableSet is true if the
+  /// state variable holds a value that is still needed.
+  std::set<Residual::State> returnStates(const clang::CallExpr *Call,
+                                         Residual::State To, bool IsVariableSet,
+                                         Evaluation &Result);
   /// Records a mark for the branch outcome E, which leads from From to To.
   /// Returns false if none is needed, because E is cut or the opposite outcome
   /// leads to the same state.
-  bool marks(const CFA &C, const Edge &E, Residual::State From,
-             Residual::State To, Evaluation &Result);
+  bool addMark(const CFA &C, const Edge &E, Residual::State From,
+               Residual::State To, Evaluation &Result);
   UnitCFAs &Unit;
   ProgramSteps &Steps;
   Residual &Product;

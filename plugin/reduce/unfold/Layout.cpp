@@ -11,9 +11,9 @@ static bool isLoop(const Stmt *S) {
   return isa<WhileStmt>(S) || isa<ForStmt>(S) || isa<DoStmt>(S);
 }
 
-Layout::Layout(const FunctionDecl &F) { note(F.getBody(), nullptr); }
+Layout::Layout(const FunctionDecl &F) { visit(F.getBody(), nullptr); }
 
-ControlPoint Layout::behind(const Stmt *S) const {
+ControlPoint Layout::successor(const Stmt *S) const {
   for (;;) {
     const Stmt *Parent = Parents.lookup(S);
     if (!Parent)
@@ -39,7 +39,7 @@ ControlPoint Layout::behind(const Stmt *S) const {
 ControlPoint Layout::breakTarget(const Stmt *S) const {
   while (!isLoop(S) && !isa<SwitchStmt>(S))
     S = Parents.lookup(S);
-  return behind(S);
+  return successor(S);
 }
 
 ControlPoint Layout::continueTarget(const Stmt *S) const {
@@ -63,7 +63,7 @@ const DeclStmt *Layout::regionOf(ControlPoint P) const {
   return RegionOf.lookup(P.S);
 }
 
-void Layout::note(const Stmt *S, const DeclStmt *Region) {
+void Layout::visit(const Stmt *S, const DeclStmt *Region) {
   if (!S)
     return;
   RegionOf[S] = Region;
@@ -72,7 +72,7 @@ void Layout::note(const Stmt *S, const DeclStmt *Region) {
   if (const auto *Compound = dyn_cast<CompoundStmt>(S)) {
     for (const Stmt *Child : Compound->body()) {
       Parents[Child] = S;
-      note(Child, Region);
+      visit(Child, Region);
       if (const auto *D = dyn_cast<DeclStmt>(Child))
         Region = D;
     }
@@ -82,7 +82,7 @@ void Layout::note(const Stmt *S, const DeclStmt *Region) {
     if (!Child)
       continue;
     Parents[Child] = S;
-    note(Child, Region);
+    visit(Child, Region);
     if (const auto *D = dyn_cast<DeclStmt>(Child))
       Region = D; // The init clause of a `for`.
   }

@@ -20,7 +20,7 @@ public:
   explicit Layout(const clang::FunctionDecl &F);
 
   /// Returns the control point reached when S completes normally.
-  ControlPoint behind(const clang::Stmt *S) const;
+  ControlPoint successor(const clang::Stmt *S) const;
   /// Return the targets of a `break` and a `continue` in S.
   ControlPoint breakTarget(const clang::Stmt *S) const;
   ControlPoint continueTarget(const clang::Stmt *S) const;
@@ -29,7 +29,7 @@ public:
   /// if there is none.
   const clang::DeclStmt *regionOf(ControlPoint P) const;
   /// Returns the region that encloses the one started by D.
-  const clang::DeclStmt *around(const clang::DeclStmt *D) const {
+  const clang::DeclStmt *enclosingRegion(const clang::DeclStmt *D) const {
     return RegionOf.lookup(D);
   }
   /// Returns the statement that directly contains S.
@@ -38,7 +38,7 @@ public:
   }
 
 private:
-  void note(const clang::Stmt *S, const clang::DeclStmt *Region);
+  void visit(const clang::Stmt *S, const clang::DeclStmt *Region);
 
   llvm::DenseMap<const clang::Stmt *, const clang::Stmt *> Parents;
   llvm::DenseMap<const clang::Stmt *, const clang::DeclStmt *> RegionOf;

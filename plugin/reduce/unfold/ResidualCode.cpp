@@ -40,7 +40,8 @@ private:
   }
 
   /// Returns the labels that directly follow item I of List.
-  static Labels behind(const CodeList &List, size_t I, const Labels &Follow) {
+  static Labels labelsAfter(const CodeList &List, size_t I,
+                            const Labels &Follow) {
     Labels Next;
     for (++I; I < List.size(); ++I) {
       if (List[I].K != ResidualCode::Kind::Label)
@@ -68,7 +69,7 @@ private:
       if (List[I].K == ResidualCode::Kind::Label && !Used.count(List[I].Target))
         continue;
       if (List[I].K == ResidualCode::Kind::Goto &&
-          behind(List, I, Next).count(List[I].Target))
+          labelsAfter(List, I, Next).count(List[I].Target))
         continue;
       return false;
     }
@@ -87,7 +88,7 @@ private:
   void list(const CodeList &List, const Labels &Follow, const Loop &In) {
     for (size_t I = 0; I < List.size(); ++I) {
       const ResidualCode &C = List[I];
-      Labels Next = behind(List, I, Follow);
+      Labels Next = labelsAfter(List, I, Follow);
       switch (C.K) {
       case ResidualCode::Kind::Text:
       case ResidualCode::Kind::Ends:
@@ -109,13 +110,13 @@ private:
         Own.Is = true;
         Own.Continue = C.Target;
         Own.Break = Next;
-        Labels Round;
-        Round.insert(C.Target);
+        Labels LoopStart;
+        LoopStart.insert(C.Target);
         if (C.K == ResidualCode::Kind::While)
           open(C.Head, C.Line);
         else
           line("do {");
-        braces(C.First, Round, Own);
+        braces(C.First, LoopStart, Own);
         line("}");
         if (C.K == ResidualCode::Kind::Do)
           line(C.Head, C.Line);

@@ -35,13 +35,13 @@ QualType typeAsWritten(const FunctionDecl &F) {
                                            Proto->getExtProtoInfo());
 }
 
-class Specialiser {
+class Specializer {
 public:
-  explicit Specialiser(Reduction &R) : R(R) {
+  explicit Specializer(Reduction &R) : R(R) {
     Names.Cut = c::call(R.CutFunction);
     Names.State = R.Fresh.fresh("state");
     Names.LabelStem = R.Fresh.fresh("l");
-    Names.HandsBack = [this](unsigned I, Residual::State S) {
+    Names.ReturnsState = [this](unsigned I, Residual::State S) {
       return S != 0 && this->R.Product.exits(I, S).size() > 1;
     };
     Names.FunctionName = [this](unsigned I, Residual::State S) {
@@ -52,8 +52,9 @@ public:
 
   bool run(std::string &Why, SourceLocation &WhyAt) {
     if (R.Unit.calls().anyOrder() || R.Unit.CallsMain) {
-      Why = R.Unit.CallsMain ? "main is called"
-                             : "its functions run in no order that is known";
+      Why = R.Unit.CallsMain
+                ? "the program calls 'main'"
+                : "the execution order of the program's functions is unknown";
       return false;
     }
     unsigned N = R.Unit.Functions.size();
@@ -139,7 +140,7 @@ private:
         for (const Decl *One : D->decls())
           if (const auto *V = dyn_cast<VarDecl>(One))
             if (V->isStaticLocal())
-              return "a static variable would become several";
+              return "unfolding would duplicate a static variable";
       Pending.insert(Pending.end(), S->child_begin(), S->child_end());
     }
     return nullptr;
@@ -262,7 +263,7 @@ private:
 } // namespace
 
 bool writeProduct(Reduction &R, std::string &Why, SourceLocation &WhyAt) {
-  return Specialiser(R).run(Why, WhyAt);
+  return Specializer(R).run(Why, WhyAt);
 }
 
 } // namespace transver

@@ -23,7 +23,7 @@ bool isPure(const Stmt *S) {
   return llvm::all_of(S->children(), isPure);
 }
 
-void StatementText::problem(const char *Why, SourceLocation At) {
+void StatementText::reportProblem(const char *Why, SourceLocation At) {
   if (Result.Problem)
     return;
   Result.Problem = Why;
@@ -108,7 +108,8 @@ StatementText::editsOf(const Evaluation &V) {
       continue;
     TokenRange R = RangeOf.of(Call->getCallee()->IgnoreParenImpCasts());
     if (R.empty()) {
-      problem("a call has no tokens of its own", Call->getBeginLoc());
+      reportProblem("cannot locate the source text of a callee",
+                    Call->getBeginLoc());
       continue;
     }
     Edits.push_back({R, Name});
@@ -119,7 +120,8 @@ StatementText::editsOf(const Evaluation &V) {
     if (!Node || E->Op.K == Operation::Kind::Declare)
       continue; // The caller emits this cut as a statement.
     if (!operandsOf(*E, Operands)) {
-      problem("what is cut has operands with effects", Node->getBeginLoc());
+      reportProblem("a covered operation has operands with side effects",
+                    Node->getBeginLoc());
       continue;
     }
     Result.UsesCut = true;
@@ -138,7 +140,7 @@ StatementText::editsOf(const Evaluation &V) {
   for (const auto &[Atom, States] : V.Marks) {
     Result.UsesState = true;
     // An outcome without a mark is cut or needs no test.
-    auto Say = [&, &States = States](bool Truth) {
+    auto Mark = [&, &States = States](bool Truth) {
       auto S = States.find(Truth);
       return S == States.end() ? Code(int(Truth))
                                : c::quote("($0 = $1, $2)", Names.State,
@@ -146,7 +148,7 @@ StatementText::editsOf(const Evaluation &V) {
     };
     Edits.push_back(
         {RangeOf.of(Atom->IgnoreParenImpCasts()),
-         c::quote("(($0) ? $1 : $2)", Inner, Say(true), Say(false))});
+         c::quote("(($0) ? $1 : $2)", Inner, Mark(true), Mark(false))});
   }
   return Edits;
 }

@@ -10,11 +10,11 @@ using namespace clang;
 namespace transver {
 namespace {
 
-constexpr unsigned MaxChains = 100000;
+constexpr unsigned MaxFragments = 100000;
 
 /// Returns why S cannot be rewritten as statements and jumps, and sets Where.
 /// Returns null if it can.
-const char *whyNotPlain(const Stmt *S, SourceLocation &Where) {
+const char *whyNotUnfoldable(const Stmt *S, SourceLocation &Where) {
   if (!S)
     return nullptr;
   Where = S->getBeginLoc();
@@ -31,7 +31,7 @@ const char *whyNotPlain(const Stmt *S, SourceLocation &Where) {
   if (const auto *Attributed = dyn_cast<AttributedStmt>(S))
     for (const Attr *A : Attributed->getAttrs())
       if (A->getKind() == attr::MustTail)
-        return "a tail call that must be one cannot be unfolded";
+        return "a 'musttail' call cannot be unfolded";
   if (isa<StmtExpr>(S)) {
     // Statement expressions are copied unchanged, so they must not contain
     // jumps.
@@ -52,7 +52,7 @@ const char *whyNotPlain(const Stmt *S, SourceLocation &Where) {
     return nullptr;
   }
   for (const Stmt *Child : S->children())
-    if (const char *Why = whyNotPlain(Child, Where))
+    if (const char *Why = whyNotUnfoldable(Child, Where))
       return Why;
   return nullptr;
 }
@@ -61,11 +61,13 @@ const char *whyNotPlain(const Stmt *S, SourceLocation &Where) {
 
 Unfolded Unfolder::run(State Entry, StringRef LabelStem) {
   SourceLocation At;
-  if (const char *Why = whyNotPlain(F.getBody(), At))
-    Text.problem(Why, At);
+  if (const char *Why = whyNotUnfoldable(F.getBody(), At))
+    Text.reportProblem(Why, At);
   for (const ParmVarDecl *P : F.parameters())
     if (P->getOriginalType()->isVariablyModifiedType())
-      Text.problem("bounds of parameters are not unfolded", P->getLocation());
+      Text.reportProblem(
+          "a function with a variably modified parameter cannot be unfolded",
+          P->getLocation());
   if (Result.Problem)
     return std::move(Result);
   Copy Root;
@@ -74,7 +76,7 @@ Unfolded Unfolder::run(State Entry, StringRef LabelStem) {
   if (S == Residual::Cut) {
     All.push_back(Text.cut());
   } else {
-    chain(Root, {F.getBody(), ControlPoint::Kind::Before}, S, All, {});
+    emitFrom(Root, {F.getBody(), ControlPoint::Kind::Before}, S, All, {});
     finish(Root, All);
   }
   All.push_back(StatementText::label(Jumps::EndLabel));
@@ -87,12 +89,12 @@ Unfolded Unfolder::run(State Entry, StringRef LabelStem) {
   return std::move(Result);
 }
 
-void Unfolder::chain(Copy &In, ControlPoint P, State S, CodeList &Out,
-                     const Stops &Stop) {
+void Unfolder::emitFrom(Copy &In, ControlPoint P, State S, CodeList &Out,
+                        const Stops &Stop) {
   for (;;) {
     if (Result.Problem)
       return;
-    S = Places.normal(P, S);
+    S = Places.normalize(P, S);
     if (Stop.count(P) || Where.regionOf(P) != In.Region ||
         In.Written.count({P, S})) {
       Out.push_back(Places.jump(In, P, S));
@@ -118,12 +120,12 @@ bool Unfolder::step(Copy &In, ControlPoint &P, State &S, CodeList &Out,
     const Evaluation &V = Simple.evaluate(For->getInc(), For, false, S);
     Out.push_back(Text.text(RangeOf.of(For->getInc()), &V, "$0;", For));
     P = {For, ControlPoint::Kind::Head};
-    S = Simple.goOn(V.Ends[0], P, In, Out);
+    S = Simple.dispatch(V.Ends[0], P, In, Out);
     return S != Residual::Cut;
   }
   case ControlPoint::Kind::Condition: {
     const auto *Do = cast<DoStmt>(P.S);
-    ControlPoint Next = Where.behind(Do);
+    ControlPoint Next = Where.successor(Do);
     condition(
         Do->getCond(), Do, S, In, Out,
         [&](State T, CodeList &List) {
@@ -144,15 +146,15 @@ bool Unfolder::step(Copy &In, ControlPoint &P, State &S, CodeList &Out,
 void Unfolder::finish(Copy &In, CodeList &Out) {
   for (bool Progress = true; Progress && !Result.Problem;) {
     Progress = false;
-    for (size_t K = 0; K < In.Asked.size(); ++K) {
-      auto [P, S] = In.Asked[K];
+    for (size_t K = 0; K < In.Requested.size(); ++K) {
+      auto [P, S] = In.Requested[K];
       if (In.Written.count({P, S}))
         continue;
-      chain(In, P, S, Out, {});
+      emitFrom(In, P, S, Out, {});
       Progress = true;
-      if (++Chains > MaxChains)
-        Text.problem("the residual program would be too large",
-                     F.getLocation());
+      if (++Fragments > MaxFragments)
+        Text.reportProblem("the residual program would be too large",
+                           F.getLocation());
       if (Result.Problem)
         return;
     }

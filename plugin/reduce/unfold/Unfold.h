@@ -25,15 +25,15 @@ namespace transver {
 
 /// The names that a specialized function refers to.
 struct UnfoldNames {
-  Code Cut;   ///< The call that ends a path: `__transver_cut()`.
-  Code State; ///< The variable in which callees return their state.
+  Code Cut;              ///< The call that ends a path: `__transver_cut()`.
+  Code State;            ///< The variable in which callees return their state.
   std::string LabelStem; ///< The prefix of label names.
   /// Returns the name of a function's copy for an entry state, or an empty
   /// string if it keeps the original name.
   std::function<std::string(unsigned, Residual::State)> FunctionName;
   /// Returns true if a function has several exit states for an entry state, and
   /// therefore sets the state variable.
-  std::function<bool(unsigned, Residual::State)> HandsBack;
+  std::function<bool(unsigned, Residual::State)> ReturnsState;
   /// Returns a fresh name for a temporary.
   std::function<std::string()> Temporary;
 };

@@ -20,7 +20,7 @@ static bool isLabelOf(const SwitchCase *C, const SwitchStmt *S) {
 bool Unfolder::loop(Copy &In, ControlPoint &P, State &S, CodeList &Out,
                     const Stops &Stop) {
   const Stmt *Loop = P.S;
-  ControlPoint Head = P, Next = Where.behind(Loop);
+  ControlPoint Head = P, Next = Where.successor(Loop);
   const Stmt *Body = nullptr;
   const Expr *Cond = nullptr;
   if (const auto *While = dyn_cast<WhileStmt>(Loop)) {
@@ -42,19 +42,20 @@ bool Unfolder::loop(Copy &In, ControlPoint &P, State &S, CodeList &Out,
   if (V && V->Problem) {
     condition(
         Cond, Loop, S, In, Out,
-        [&](State T, CodeList &List) { chain(In, First, T, List, Own); },
+        [&](State T, CodeList &List) { emitFrom(In, First, T, List, Own); },
         [&](State T, CodeList &List) {
           List.push_back(Places.jump(In, Next, T));
         },
         First, Next);
     return Places.continueAt(In, Next, P, S, Stop);
   }
-  CodeList Round;
-  State Inside = V ? Simple.goOn(V->Ends[0], First, In, Round) : S;
+  CodeList Iteration;
+  State Inside = V ? Simple.dispatch(V->Ends[0], First, In, Iteration) : S;
   if (Inside != Residual::Cut &&
-      !(Cond && settles(In, Loop, Cond, First, Inside, Here, Round, Own)))
-    chain(In, First, Inside, Round, Own);
-  bool Returns = mentions(Round, Again);
+      !(Cond &&
+        emitStableLoop(In, Loop, Cond, First, Inside, Here, Iteration, Own)))
+    emitFrom(In, First, Inside, Iteration, Own);
+  bool Returns = mentions(Iteration, Again);
   // Emits the exit through the loop condition.
   auto Leave = [&](CodeList &List) {
     if (V)
@@ -62,20 +63,20 @@ bool Unfolder::loop(Copy &In, ControlPoint &P, State &S, CodeList &Out,
   };
   if (!Returns) {
     if (!Cond) {
-      append(Out, std::move(Round));
+      append(Out, std::move(Iteration));
       return Places.continueAt(In, Next, P, S, Stop);
     }
     // Nest the next unrolled iteration inside this one.
-    Stops Behind = Stop;
-    Behind.insert(Next);
+    Stops After = Stop;
+    After.insert(Next);
     if (Nesting < MaxNesting)
-      while (const std::optional<State> T = In.takeAsked(Head)) {
+      while (const std::optional<State> T = In.takeRequested(Head)) {
         ++Nesting;
-        chain(In, Head, *T, Round, Behind);
+        emitFrom(In, Head, *T, Iteration, After);
         --Nesting;
       }
     ResidualCode If = Text.branch(Cond, Loop, *V);
-    If.First = std::move(Round);
+    If.First = std::move(Iteration);
     Leave(If.Second);
     Out.push_back(std::move(If));
     return Places.continueAt(In, Next, P, S, Stop);
@@ -83,7 +84,7 @@ bool Unfolder::loop(Copy &In, ControlPoint &P, State &S, CodeList &Out,
   ResidualCode While;
   While.K = ResidualCode::Kind::While;
   While.Target = Again;
-  While.First = std::move(Round);
+  While.First = std::move(Iteration);
   While.Line = Text.lineOf(Loop);
   While.Head = Cond
                    ? c::quote("while ($0)", Text.evaluated(RangeOf.of(Cond), V))
@@ -93,38 +94,39 @@ bool Unfolder::loop(Copy &In, ControlPoint &P, State &S, CodeList &Out,
   return Places.continueAt(In, Next, P, S, Stop);
 }
 
-bool Unfolder::settles(Copy &In, const Stmt *Loop, const Expr *Cond,
-                       ControlPoint First, State Inside, State Here,
-                       CodeList &Round, const Stops &Own) {
+bool Unfolder::emitStableLoop(Copy &In, const Stmt *Loop, const Expr *Cond,
+                              ControlPoint First, State Inside, State Here,
+                              CodeList &Iteration, const Stops &Own) {
   ControlPoint Head = {Loop, ControlPoint::Kind::Head};
-  Inside = Places.normal(First, Inside);
+  Inside = Places.normalize(First, Inside);
   if (Inside == Here || In.Written.count({First, Inside}) ||
-      In.Written.count({Head, Inside}) || Places.normal(Head, Inside) != Inside)
+      In.Written.count({Head, Inside}) ||
+      Places.normalize(Head, Inside) != Inside)
     return false;
-  const Evaluation &V = Eval.of(Cond, Loop, true, Inside);
+  const Evaluation &V = Eval.get(Cond, Loop, true, Inside);
   if (V.Problem || V.Ends[0].isDynamic() || !V.Ends[0].isReached() ||
       V.Ends[0].isCut() ||
-      Places.normal(First, V.Ends[0].States.begin()->second) != Inside)
+      Places.normalize(First, V.Ends[0].States.begin()->second) != Inside)
     return false;
   ResidualCode Do;
   Do.K = ResidualCode::Kind::Do;
   Do.Target = Places.label(In, Head, Inside);
-  chain(In, First, Inside, Do.First, Own);
+  emitFrom(In, First, Inside, Do.First, Own);
   if (!mentions(Do.First, Do.Target)) {
-    append(Round, std::move(Do.First));
+    append(Iteration, std::move(Do.First));
     return true;
   }
   In.Written.insert({Head, Inside});
   Do.First.push_back(StatementText::label(Do.Target));
   Text.header(Do, Loop, Cond, V, "while ($0);");
-  Round.push_back(std::move(Do));
-  Simple.leave(V.Ends[1], Where.behind(Loop), In, Round);
+  Iteration.push_back(std::move(Do));
+  Simple.leave(V.Ends[1], Where.successor(Loop), In, Iteration);
   return true;
 }
 
 bool Unfolder::doLoop(Copy &In, const DoStmt *Do, ControlPoint &P, State &S,
                       CodeList &Out, const Stops &Stop) {
-  ControlPoint Head = P, Next = Where.behind(Do),
+  ControlPoint Head = P, Next = Where.successor(Do),
                Test = {Do, ControlPoint::Kind::Condition};
   State Here = S;
   Places.label(In, Head, Here);
@@ -132,27 +134,27 @@ bool Unfolder::doLoop(Copy &In, const DoStmt *Do, ControlPoint &P, State &S,
   Own.insert(Head);
   Own.insert(Test);
   Own.insert(Next);
-  const size_t Before = In.Asked.size();
-  CodeList Round;
-  chain(In, {Do->getBody(), ControlPoint::Kind::Before}, S, Round, Own);
+  const size_t Before = In.Requested.size();
+  CodeList Iteration;
+  emitFrom(In, {Do->getBody(), ControlPoint::Kind::Before}, S, Iteration, Own);
   // The states in which this iteration reaches the condition.
-  std::set<State> Asked;
-  for (const auto &[At, T] : llvm::drop_begin(In.Asked, Before))
+  std::set<State> Requested;
+  for (const auto &[At, T] : llvm::drop_begin(In.Requested, Before))
     if (At == Test)
-      Asked.insert(T);
-  if (Asked.size() == 1) {
-    State At = *Asked.begin();
+      Requested.insert(T);
+  if (Requested.size() == 1) {
+    State At = *Requested.begin();
     const Evaluation &V = Simple.evaluate(Do->getCond(), Do, true, At);
     bool ComesBack =
         !V.Problem && V.Ends[0].isReached() && !V.Ends[0].isDynamic() &&
         !V.Ends[0].isCut() &&
-        Places.normal(Head, V.Ends[0].States.begin()->second) == Here;
+        Places.normalize(Head, V.Ends[0].States.begin()->second) == Here;
     if (ComesBack) {
       ResidualCode Loop;
       Loop.K = ResidualCode::Kind::Do;
       Loop.Target = Places.label(In, Test, At);
       In.Written.insert({Test, At});
-      Loop.First = std::move(Round);
+      Loop.First = std::move(Iteration);
       Loop.First.push_back(StatementText::label(Loop.Target));
       Text.header(Loop, Do->getCond(), Do->getCond(), V, "while ($0);");
       Out.push_back(std::move(Loop));
@@ -160,7 +162,7 @@ bool Unfolder::doLoop(Copy &In, const DoStmt *Do, ControlPoint &P, State &S,
       return Places.continueAt(In, Next, P, S, Stop);
     }
   }
-  append(Out, std::move(Round));
+  append(Out, std::move(Iteration));
   if (Places.continueAt(In, Test, P, S, Stop))
     return true;
   return Places.continueAt(In, Next, P, S, Stop);
@@ -168,18 +170,19 @@ bool Unfolder::doLoop(Copy &In, const DoStmt *Do, ControlPoint &P, State &S,
 
 bool Unfolder::switchStatement(Copy &In, const SwitchStmt *S, ControlPoint &P,
                                State &From, CodeList &Out, const Stops &Stop) {
-  ControlPoint Next = Where.behind(S);
+  ControlPoint Next = Where.successor(S);
   const Evaluation &V = Simple.evaluate(S->getCond(), S, false, From);
   if (Result.Problem)
     return false;
   const Evaluation::End &End = V.Ends[0];
   if (End.isDynamic() || !End.isReached()) {
-    Text.problem("the value of a switch comes in several states",
-                 S->getBeginLoc());
+    Text.reportProblem("the controlling expression of a switch does not end in "
+                       "a unique automaton state",
+                       S->getBeginLoc());
     return false;
   }
   State At = End.States.begin()->second;
-  const size_t Before = In.Asked.size();
+  const size_t Before = In.Requested.size();
   ResidualCode Switch;
   Switch.K = ResidualCode::Kind::Switch;
   Text.header(Switch, S, S->getCond(), V, "switch ($0)");
@@ -209,12 +212,12 @@ bool Unfolder::switchStatement(Copy &In, const SwitchStmt *S, ControlPoint &P,
   // Emit the body, starting from each case label.
   Stops Own = Stop;
   Own.insert(Next);
-  for (size_t K = Before; K < In.Asked.size() && !Result.Problem; ++K) {
-    const auto [First, T] = In.Asked[K];
+  for (size_t K = Before; K < In.Requested.size() && !Result.Problem; ++K) {
+    const auto [First, T] = In.Requested[K];
     const auto *Case = dyn_cast_or_null<SwitchCase>(First.S);
     if (Case && First.K == ControlPoint::Kind::Before &&
         !In.Written.count({First, T}) && isLabelOf(Case, S))
-      chain(In, First, T, Out, Own);
+      emitFrom(In, First, T, Out, Own);
   }
   return Places.continueAt(In, Next, P, From, Stop);
 }

@@ -8,8 +8,9 @@ using namespace clang;
 namespace transver {
 
 void Unfolder::condition(const Expr *E, const Stmt *Whole, State S, Copy &In,
-                         CodeList &Out, const GoOn &True, const GoOn &False,
-                         ControlPoint IfTrue, ControlPoint IfFalse) {
+                         CodeList &Out, const Continuation &True,
+                         const Continuation &False, ControlPoint IfTrue,
+                         ControlPoint IfFalse) {
   const Evaluation *V = &Simple.evaluate(E, Whole, true, S);
   const Expr *Plain = E->IgnoreParenImpCasts();
   const auto *U = dyn_cast<UnaryOperator>(Plain);
@@ -18,7 +19,7 @@ void Unfolder::condition(const Expr *E, const Stmt *Whole, State S, Copy &In,
     return condition(U->getSubExpr(), Whole, S, In, Out, False, True, IfFalse,
                      IfTrue);
   if (V->Problem && B && B->isLogicalOp()) {
-    GoOn Right = [&](State T, CodeList &List) {
+    Continuation Right = [&](State T, CodeList &List) {
       condition(B->getRHS(), Whole, T, In, List, True, False, IfTrue, IfFalse);
     };
     ControlPoint Inside = {nullptr,
@@ -31,14 +32,15 @@ void Unfolder::condition(const Expr *E, const Stmt *Whole, State S, Copy &In,
     return;
   }
   if (V->Problem) {
-    V = &Eval.of(E, Whole, true, S, /*HasMarks=*/true);
+    V = &Eval.get(E, Whole, true, S, /*HasMarks=*/true);
     if (V->Problem)
-      return Text.problem(V->Problem, E->getBeginLoc());
+      return Text.reportProblem(V->Problem, E->getBeginLoc());
   }
   ResidualCode If = Text.branch(E, Whole, *V);
   for (int End = 0; End < 2; ++End) {
     CodeList &List = End == 0 ? If.First : If.Second;
-    State T = Simple.goOn(V->Ends[End], End == 0 ? IfTrue : IfFalse, In, List);
+    State T =
+        Simple.dispatch(V->Ends[End], End == 0 ? IfTrue : IfFalse, In, List);
     if (T != Residual::Cut)
       (End == 0 ? True : False)(T, List);
   }
@@ -55,13 +57,13 @@ bool Unfolder::statement(Copy &In, ControlPoint &P, State &S, CodeList &Out,
   if (const auto *E = dyn_cast<Expr>(St)) {
     const Evaluation &V = Simple.evaluate(E, E, false, S);
     Simple.expression(E, V, Out);
-    P = Where.behind(St);
-    S = Simple.goOn(V.Ends[0], P, In, Out);
+    P = Where.successor(St);
+    S = Simple.dispatch(V.Ends[0], P, In, Out);
     return S != Residual::Cut;
   }
   switch (St->getStmtClass()) {
   case Stmt::NullStmtClass:
-    return Continue(Where.behind(St));
+    return Continue(Where.successor(St));
   case Stmt::LabelStmtClass:
     S = Places.after(S, C.Locations[C.Places.at(P)].Out.front());
     if (S == Residual::Cut) {
@@ -80,7 +82,7 @@ bool Unfolder::statement(Copy &In, ControlPoint &P, State &S, CodeList &Out,
   case Stmt::CompoundStmtClass: {
     const auto *Compound = cast<CompoundStmt>(St);
     if (Compound->body_empty())
-      return Continue(Where.behind(St));
+      return Continue(Where.successor(St));
     return Continue({Compound->body_front(), ControlPoint::Kind::Before});
   }
   case Stmt::BreakStmtClass:
@@ -108,7 +110,7 @@ bool Unfolder::statement(Copy &In, ControlPoint &P, State &S, CodeList &Out,
       const Evaluation &V = Simple.evaluate(E, For, false, S);
       Out.push_back(Text.text(RangeOf.of(E), &V, "$0;", For));
       P = {For, ControlPoint::Kind::Head};
-      S = Simple.goOn(V.Ends[0], P, In, Out);
+      S = Simple.dispatch(V.Ends[0], P, In, Out);
       return S != Residual::Cut;
     }
     return Continue({For, ControlPoint::Kind::Head});
@@ -122,13 +124,13 @@ bool Unfolder::statement(Copy &In, ControlPoint &P, State &S, CodeList &Out,
       return false;
     }
     Out.push_back(Text.text(RangeOf.ofStatement(St), &V));
-    P = Where.behind(St);
-    S = Simple.goOn(V.Ends[0], P, In, Out);
+    P = Where.successor(St);
+    S = Simple.dispatch(V.Ends[0], P, In, Out);
     return S != Residual::Cut;
   }
   default:
-    Text.problem("a statement of this kind cannot be unfolded",
-                 St->getBeginLoc());
+    Text.reportProblem("a statement of this kind cannot be unfolded",
+                       St->getBeginLoc());
     return false;
   }
 }
@@ -138,8 +140,8 @@ bool Unfolder::declaration(Copy &In, const DeclStmt *D, ControlPoint &P,
   const Evaluation &V = Simple.evaluate(nullptr, D, false, S);
   const Stmt *Parent = Where.parent(D);
   if (!isa<CompoundStmt>(Parent) && !isa<ForStmt>(Parent))
-    Text.problem("a declaration with a label cannot be unfolded",
-                 D->getBeginLoc());
+    Text.reportProblem("a declaration with a label cannot be unfolded",
+                       D->getBeginLoc());
   if (Result.Problem)
     return false;
   Simple.countStatics(D);
@@ -149,7 +151,7 @@ bool Unfolder::declaration(Copy &In, const DeclStmt *D, ControlPoint &P,
   ResidualCode Block;
   Block.K = ResidualCode::Kind::Block;
   Block.Compound = Parent;
-  ControlPoint Next = Where.behind(D);
+  ControlPoint Next = Where.successor(D);
   // A cut declaration is still executed, but the declarators after it are
   // dropped.
   TokenRange R = RangeOf.ofStatement(D);
@@ -171,18 +173,18 @@ bool Unfolder::declaration(Copy &In, const DeclStmt *D, ControlPoint &P,
     Out.push_back(std::move(Block));
     return false;
   }
-  State T = Simple.goOn(V.Ends[0], Next, Inner, Block.First);
+  State T = Simple.dispatch(V.Ends[0], Next, Inner, Block.First);
   if (T != Residual::Cut)
-    chain(Inner, Next, T, Block.First, Stop);
+    emitFrom(Inner, Next, T, Block.First, Stop);
   finish(Inner, Block.First);
   Out.push_back(std::move(Block));
   // Control may continue after the region's block.
-  return Places.continueAt(In, Where.behind(Parent), P, S, Stop);
+  return Places.continueAt(In, Where.successor(Parent), P, S, Stop);
 }
 
 bool Unfolder::ifStatement(Copy &In, const IfStmt *S, ControlPoint &P,
                            State &From, CodeList &Out, const Stops &Stop) {
-  ControlPoint Next = Where.behind(S);
+  ControlPoint Next = Where.successor(S);
   ControlPoint Then = {S->getThen(), ControlPoint::Kind::Before};
   ControlPoint Else =
       S->getElse() ? ControlPoint{S->getElse(), ControlPoint::Kind::Before}
@@ -191,10 +193,10 @@ bool Unfolder::ifStatement(Copy &In, const IfStmt *S, ControlPoint &P,
   Own.insert(Next);
   condition(
       S->getCond(), S, From, In, Out,
-      [&](State T, CodeList &List) { chain(In, Then, T, List, Own); },
+      [&](State T, CodeList &List) { emitFrom(In, Then, T, List, Own); },
       [&](State T, CodeList &List) {
         if (S->getElse())
-          chain(In, Else, T, List, Own);
+          emitFrom(In, Else, T, List, Own);
         else
           List.push_back(Places.jump(In, Next, T));
       },

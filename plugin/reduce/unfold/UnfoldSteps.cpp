@@ -8,7 +8,7 @@ using namespace clang;
 
 namespace transver {
 
-Residual::State Jumps::normal(ControlPoint P, State S) {
+Residual::State Jumps::normalize(ControlPoint P, State S) {
   auto Found = C.Places.find(P);
   return Found == C.Places.end() ? S : Product.at(I, Entry, Found->second, S);
 }
@@ -17,19 +17,19 @@ CodeLabel Jumps::label(Copy &In, ControlPoint P, State S) {
   auto [Known, New] = In.Labels.try_emplace({P, S}, NextLabel);
   if (New) {
     ++NextLabel;
-    In.Asked.push_back({P, S});
+    In.Requested.push_back({P, S});
     In.Waiting[P].push_back(S);
   }
   return Known->second;
 }
 
 CodeLabel Jumps::target(Copy &In, ControlPoint P, State S) {
-  S = normal(P, S);
+  S = normalize(P, S);
   const DeclStmt *Region = Where.regionOf(P);
   // Find the innermost enclosing copy whose region contains P.
   Copy *At = &In;
   auto Contains = [&](const DeclStmt *Outer) {
-    for (const DeclStmt *R = Region;; R = Where.around(R)) {
+    for (const DeclStmt *R = Region;; R = Where.enclosingRegion(R)) {
       if (R == Outer)
         return true;
       if (!R)
@@ -40,7 +40,8 @@ CodeLabel Jumps::target(Copy &In, ControlPoint P, State S) {
     At = At->Outer;
   // The jump enters the regions in between, outermost first.
   std::vector<const DeclStmt *> Between;
-  for (const DeclStmt *R = Region; R != At->Region; R = Where.around(R))
+  for (const DeclStmt *R = Region; R != At->Region;
+       R = Where.enclosingRegion(R))
     Between.push_back(R);
   for (const DeclStmt *R : llvm::reverse(Between)) {
     std::vector<std::unique_ptr<Copy>> &Inner = At->Entered[R];
@@ -65,15 +66,15 @@ bool Jumps::continueAt(Copy &In, ControlPoint Next, ControlPoint &P, State &S,
                        const Stops &Stop) {
   if (Stop.count(Next) || Where.regionOf(Next) != In.Region)
     return false;
-  const std::optional<State> Asked = In.takeAsked(Next);
-  if (!Asked)
+  const std::optional<State> Requested = In.takeRequested(Next);
+  if (!Requested)
     return false;
   P = Next;
-  S = *Asked;
+  S = *Requested;
   return true;
 }
 
-std::optional<Residual::State> RegionCopy::takeAsked(ControlPoint P) {
+std::optional<Residual::State> RegionCopy::takeRequested(ControlPoint P) {
   for (std::deque<State> &Here = Waiting[P]; !Here.empty();) {
     const State S = Here.front();
     Here.pop_front();
@@ -83,8 +84,8 @@ std::optional<Residual::State> RegionCopy::takeAsked(ControlPoint P) {
   return std::nullopt;
 }
 
-Residual::State SimpleSteps::goOn(const Evaluation::End &End, ControlPoint P,
-                                  Copy &In, CodeList &Out) {
+Residual::State SimpleSteps::dispatch(const Evaluation::End &End,
+                                      ControlPoint P, Copy &In, CodeList &Out) {
   if (!End.isReached())
     return Residual::Cut;
   if (!End.isDynamic()) {
@@ -94,13 +95,15 @@ Residual::State SimpleSteps::goOn(const Evaluation::End &End, ControlPoint P,
     return Only;
   }
   if (!P.S && P.K == ControlPoint::Kind::Before) {
-    Text.problem("an operand comes back in several states", F.getLocation());
+    Text.reportProblem("an operand ends in several automaton states",
+                       F.getLocation());
     return Residual::Cut;
   }
   // Values that lead to the same state need no separate tests.
   std::map<State, std::vector<State>> ByState;
   for (const auto &[Variable, S] : End.States)
-    ByState[S == Residual::Cut ? S : Places.normal(P, S)].push_back(Variable);
+    ByState[S == Residual::Cut ? S : Places.normalize(P, S)].push_back(
+        Variable);
   Result.UsesState |= ByState.size() > 1;
   for (auto At = ByState.begin(); std::next(At) != ByState.end(); ++At) {
     ResidualCode If;
@@ -123,13 +126,13 @@ Residual::State SimpleSteps::goOn(const Evaluation::End &End, ControlPoint P,
 
 void SimpleSteps::leave(const Evaluation::End &End, ControlPoint P, Copy &In,
                         CodeList &Out) {
-  State S = goOn(End, P, In, Out);
+  State S = dispatch(End, P, In, Out);
   if (S != Residual::Cut)
     Out.push_back(Places.jump(In, P, S));
 }
 
 bool SimpleSteps::fallOff(State S, CodeList &Out) {
-  handBack(S, Out);
+  emitExitState(S, Out);
   ResidualCode G;
   G.K = ResidualCode::Kind::Goto;
   G.Target = Jumps::EndLabel;
@@ -137,8 +140,8 @@ bool SimpleSteps::fallOff(State S, CodeList &Out) {
   return false;
 }
 
-void SimpleSteps::handBack(State S, CodeList &Out) {
-  if (!HandsBack)
+void SimpleSteps::emitExitState(State S, CodeList &Out) {
+  if (!ReturnsState)
     return;
   Result.UsesState = true;
   Out.push_back(StatementText::added(
@@ -147,12 +150,12 @@ void SimpleSteps::handBack(State S, CodeList &Out) {
 
 const Evaluation &SimpleSteps::evaluate(const Expr *E, const Stmt *Whole,
                                         bool IsCondition, State S) {
-  const Evaluation &V = Eval.of(E, Whole, IsCondition, S);
+  const Evaluation &V = Eval.get(E, Whole, IsCondition, S);
   if (!V.Problem || IsCondition)
     return V;
-  const Evaluation &Marked = Eval.of(E, Whole, IsCondition, S, true);
+  const Evaluation &Marked = Eval.get(E, Whole, IsCondition, S, true);
   if (Marked.Problem)
-    Text.problem(V.Problem, E ? E->getBeginLoc() : Whole->getBeginLoc());
+    Text.reportProblem(V.Problem, E ? E->getBeginLoc() : Whole->getBeginLoc());
   return Marked;
 }
 
@@ -160,8 +163,8 @@ void SimpleSteps::countStatics(const DeclStmt *D) {
   for (const Decl *One : D->decls())
     if (const auto *Variable = dyn_cast<VarDecl>(One))
       if (Variable->isStaticLocal() && ++StaticCopies[Variable] > 1)
-        Text.problem("a static variable would become several",
-                     Variable->getLocation());
+        Text.reportProblem("unfolding would duplicate a static variable",
+                           Variable->getLocation());
 }
 
 void SimpleSteps::expression(const Expr *E, const Evaluation &V,
@@ -210,7 +213,7 @@ void SimpleSteps::returnStatement(const ReturnStmt *R, State S, CodeList &Out) {
   bool IsSame = End.isDynamic();
   for (const auto &[Variable, To] : End.States)
     IsSame &= Variable == Places.atExit(To);
-  if (!HandsBack || IsSame || !End.isReached()) {
+  if (!ReturnsState || IsSame || !End.isReached()) {
     ResidualCode T = Text.text(Whole, &V);
     T.K = ResidualCode::Kind::Ends;
     Out.push_back(std::move(T));
@@ -230,7 +233,7 @@ void SimpleSteps::returnStatement(const ReturnStmt *R, State S, CodeList &Out) {
     Out.push_back(Text.text(RangeOf.of(Value), &V, "$0;"));
   }
   if (!End.isDynamic()) {
-    handBack(End.States.begin()->second, Out);
+    emitExitState(End.States.begin()->second, Out);
   } else {
     Result.UsesState = true;
     Codes Cases;

@@ -29,7 +29,7 @@ struct RegionCopy {
   RegionCopy *Outer = nullptr;
   std::map<std::pair<ControlPoint, State>, CodeLabel> Labels;
   std::set<std::pair<ControlPoint, State>> Written;
-  std::vector<std::pair<ControlPoint, State>> Asked;
+  std::vector<std::pair<ControlPoint, State>> Requested;
   /// The requested states by control point, except those that takeRequested()
   /// has consumed.
   std::map<ControlPoint, std::deque<State>> Waiting;
@@ -40,7 +40,7 @@ struct RegionCopy {
 
   /// Removes and returns the next state that was requested at P and has not
   /// been emitted.
-  std::optional<State> takeAsked(ControlPoint P);
+  std::optional<State> takeRequested(ControlPoint P);
 };
 
 /// Allocates labels and creates jumps for one instance of function I.
@@ -55,7 +55,7 @@ public:
       : Product(Product), I(I), Entry(Entry), C(C), Where(Where) {}
 
   /// Normalizes the state S at P (see Residual::at).
-  State normal(ControlPoint P, State S);
+  State normalize(ControlPoint P, State S);
   /// Normalizes the state S at the function's exit.
   State atExit(State S) { return Product.at(I, Entry, C.Exit, S); }
   State after(State S, EdgeId E) { return Product.after(S, I, E); }
@@ -91,9 +91,9 @@ public:
   /// If ReturnsState is set, F stores its exit state in the state variable.
   SimpleSteps(const clang::FunctionDecl &F, Evaluator &Eval, Jumps &Places,
               Ranges &RangeOf, StatementText &Text, const UnfoldNames &Names,
-              Unfolded &Result, bool HandsBack)
+              Unfolded &Result, bool ReturnsState)
       : F(F), Eval(Eval), Places(Places), RangeOf(RangeOf), Text(Text),
-        Names(Names), Result(Result), HandsBack(HandsBack) {}
+        Names(Names), Result(Result), ReturnsState(ReturnsState) {}
 
   const Evaluation &evaluate(const clang::Expr *E, const clang::Stmt *Whole,
                              bool IsCondition, State S);
@@ -101,8 +101,8 @@ public:
   /// Emits jumps to P for all but the last of End's states, testing the state
   /// variable. Returns the last state, in which the caller continues, or Cut if
   /// there is none.
-  State goOn(const Evaluation::End &End, ControlPoint P, Copy &In,
-             CodeList &Out);
+  State dispatch(const Evaluation::End &End, ControlPoint P, Copy &In,
+                 CodeList &Out);
 
   /// Like dispatch(), but also jumps to P in the last state.
   void leave(const Evaluation::End &End, ControlPoint P, Copy &In,
@@ -120,7 +120,7 @@ public:
 
 private:
   /// Stores the exit state in the state variable if the caller needs it.
-  void handBack(State S, CodeList &Out);
+  void emitExitState(State S, CodeList &Out);
 
   const clang::FunctionDecl &F;
   Evaluator &Eval;
@@ -129,7 +129,7 @@ private:
   StatementText &Text;
   const UnfoldNames &Names;
   Unfolded &Result;
-  const bool HandsBack;
+  const bool ReturnsState;
   llvm::DenseMap<const clang::VarDecl *, unsigned> StaticCopies;
 };
 
@@ -145,7 +145,7 @@ public:
         Text(Tokens, RangeOf, Names, Result),
         Places(Product, I, Entry, C, Where),
         Simple(F, Eval, Places, RangeOf, Text, Names, Result,
-               Names.HandsBack(I, Entry)) {}
+               Names.ReturnsState(I, Entry)) {}
 
   Unfolded run(State Entry, llvm::StringRef LabelStem);
 
@@ -155,21 +155,22 @@ private:
 
   /// Emits the code from P in state S until control reaches a point in Stop,
   /// leaves the region, or reaches code that was already emitted.
-  void chain(Copy &In, ControlPoint P, State S, CodeList &Out,
-             const Stops &Stop);
+  void emitFrom(Copy &In, ControlPoint P, State S, CodeList &Out,
+                const Stops &Stop);
 
   /// Emits the construct at P and advances P and S past it. Returns false if
   /// control does not fall through.
   bool step(Copy &In, ControlPoint &P, State &S, CodeList &Out,
             const Stops &Stop);
 
-  using GoOn = std::function<void(State, CodeList &)>;
+  using Continuation = std::function<void(State, CodeList &)>;
 
   /// Emits a branch on E. If one outcome has several states, emits a separate
   /// branch for each atom.
   void condition(const clang::Expr *E, const clang::Stmt *Whole, State S,
-                 Copy &In, CodeList &Out, const GoOn &True, const GoOn &False,
-                 ControlPoint IfTrue, ControlPoint IfFalse);
+                 Copy &In, CodeList &Out, const Continuation &True,
+                 const Continuation &False, ControlPoint IfTrue,
+                 ControlPoint IfFalse);
 
   bool statement(Copy &In, ControlPoint &P, State &S, CodeList &Out,
                  const Stops &Stop);
@@ -188,9 +189,9 @@ private:
   /// If all further iterations of Loop are in the state Inside, which differs
   /// from the state Here at its head, emits them as a `do` loop. Otherwise
   /// emits nothing and returns false.
-  bool settles(Copy &In, const clang::Stmt *Loop, const clang::Expr *Cond,
-               ControlPoint First, State Inside, State Here, CodeList &Round,
-               const Stops &Own);
+  bool emitStableLoop(Copy &In, const clang::Stmt *Loop,
+                      const clang::Expr *Cond, ControlPoint First, State Inside,
+                      State Here, CodeList &Iteration, const Stops &Own);
 
   bool doLoop(Copy &In, const clang::DoStmt *Do, ControlPoint &P, State &S,
               CodeList &Out, const Stops &Stop);
@@ -211,7 +212,7 @@ private:
   StatementText Text;
   Jumps Places;
   SimpleSteps Simple;
-  unsigned Nesting = 0, Chains = 0;
+  unsigned Nesting = 0, Fragments = 0;
 };
 
 } // namespace transver

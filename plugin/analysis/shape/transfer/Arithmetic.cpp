@@ -156,8 +156,7 @@ static LinearExpr divide(Path &Exec, bool IsRemainder, const LinearExpr &A,
     return memoize(Exec, BO_Rem, Whole, By,
                    [&] {
                      const LinearExpr Rest = Exec.between(0, By - 1);
-                     // Skip this constraint for a full-range dividend, such as a
-                     // hash value.
+                     // Not worthwhile for a full-range dividend, like a hash.
                      if (Bounds.Hi < All.Hi)
                        Exec.assumeAtMost(Rest, Whole);
                      return Rest;
