@@ -28,11 +28,11 @@ HeapSplit::HeapSplit(State Whole, ShapeContext &Ctx)
   const auto Look = [&](const Value &V, bool Holds) {
     if (V.K != Value::Pointer || Rest.has(V.To))
       return;
-    const bool IsChain = LocalHeap[V.To].K == Node::ListSegment;
-    IsCut.set(2 * V.To + (IsChain && V.N == AtLast));
+    const bool IsListSegment = LocalHeap[V.To].K == Node::ListSegment;
+    IsCut.set(2 * V.To + (IsListSegment && V.N == AtLast));
     if (Holds)
       IsSure.set(V.To);
-    if (!IsChain && !LocalHeap[V.To].isArray() && V.N != 0)
+    if (!IsListSegment && !LocalHeap[V.To].isArray() && V.N != 0)
       Ctx.giveUp("unsupported: pointer past an object across a recursive call");
   };
   for (size_t I = 0; I < Rest.depth(); ++I)

@@ -1,18 +1,20 @@
 //===- Witness.cpp - Violation witnesses as conditions --------------------===//
 //
-// A violation witness (SV-COMP, format 2.0) is a sequence of segments, each
-// with waypoints to avoid and one to follow. As a condition it covers what
-// leaves the sequence: a branch other than the one to follow, and a branch to
-// avoid. The residual program has the witness' paths (and those of which a
-// program's steps do not tell), so a violation that is found in it is one of
-// the program, and its absence says nothing.
+// A violation witness (SV-COMP format 2.0) is a sequence of segments, each with
+// waypoints to avoid and one to follow. The corresponding condition covers the
+// paths that deviate from this sequence. The residual program keeps the paths
+// of the witness, and those that cannot be distinguished from them by their
+// steps. A violation in it is a violation of the original program, but the
+// absence of one proves nothing.
 //
-//   branching     to follow: the outcome leads on, the other one is covered
-//                 to avoid: the outcome is covered
-//   assumption    to follow: reached, it leads on; whether it holds is asked by
-//                 nobody, so both ways are kept. To avoid: kept
-//   function_enter, function_return   to follow: the call leads on
-//   target        the end of the sequence: everything is kept from there on
+//    branching        follow: the outcome advances; the others are covered.
+//                     avoid: the outcome is covered.
+//    assumption       follow: reaching it advances. The assumption itself is
+//                     not evaluated.
+//                     avoid: ignored.
+//    function_enter,  follow: the call advances.
+//    function_return
+//    target           Ends the sequence. All paths from there on are kept.
 //
 //===----------------------------------------------------------------------===//
 
@@ -232,7 +234,7 @@ private:
     T->Operands.push_back(std::move(B));
     return T;
   }
-  /// The outcome that a branching waypoint names.
+  /// Returns a trigger for the outcome that a branching waypoint selects.
   static TriggerPtr outcome(const Waypoint &W) {
     if (W.Value == "true")
       return leaf(Trigger::Kind::Cond, W);
@@ -267,9 +269,9 @@ private:
         if (W.isFollowed())
           Follow = &W;
       if (!Follow || Follow->Type == "target")
-        break; // what comes now is kept
-      // Where a state is assumed and a branch taken at the same place, the
-      // branch tells of both.
+        break; // Keep all paths from here on.
+      // An assumption at the same location as the next waypoint is matched by
+      // that waypoint's step.
       bool SameAsNext = Follow->Type == "assumption" &&
                         I + 1 < Segments.size() &&
                         llvm::any_of(Segments[I + 1], [&](const Waypoint &W) {
@@ -299,13 +301,14 @@ private:
           add(S, both(at(*Follow, true), leaf(Trigger::Kind::Holds, *Follow)),
               Covered);
       } else {
-        // The column of a call is that of its closing parenthesis.
+        // Ignore the column of a call: witnesses give that of the closing
+        // parenthesis.
         add(S, at(*Follow, Follow->Type == "assumption"), Next);
       }
       add(S, leaf(Trigger::Kind::True, *Follow), A.States.size());
       A.States.push_back(std::move(S));
     }
-    // No transition: the residual state.
+    // A state without transitions acts as the residual state.
     A.States.emplace_back();
     A.States.back().Name = "rest";
   }

@@ -197,9 +197,10 @@ struct ElementRange {
 ElementRange elementRangeAt(Path &Exec, Value Pointer,
                             const LinearExpr &Bytes) {
   Pointer = focus(Exec, std::move(Pointer));
-  const bool IsFlat =
+  const bool IsNumericArray =
       Pointer.K == Value::Pointer && Exec.S[Pointer.To].K == Node::NumericArray;
-  if (IsFlat ? Exec.numbers().isAtMost(Bytes, 0) : Exec.decideAtMost(Bytes, 0))
+  if (IsNumericArray ? Exec.numbers().isAtMost(Bytes, 0)
+                     : Exec.decideAtMost(Bytes, 0))
     return {};
   Pointer = dereference(Exec, assignType(Exec, std::move(Pointer),
                                          canonicalType(Exec.Ctx.AST.CharTy)));

@@ -12,10 +12,10 @@ static void initialize(Path &Exec, NodeId N, const Expr *Init);
 
 static void initializeArray(Path &Exec, NodeId N, const InitListExpr &List) {
   const Int Length = Exec.S[N].Length.Constant;
-  const bool IsFlat = Exec.S[N].K == Node::NumericArray;
+  const bool IsNumericArray = Exec.S[N].K == Node::NumericArray;
   constexpr unsigned MaxSingles = 600;
   if (!Exec.require(List.getNumInits() <= Length &&
-                        (IsFlat || List.getNumInits() <= MaxSingles),
+                        (IsNumericArray || List.getNumInits() <= MaxSingles),
                     "an initializer list is too long"))
     return;
   // Compute the exact range of the initializers, which may exclude 0.
@@ -25,7 +25,7 @@ static void initializeArray(Path &Exec, NodeId N, const InitListExpr &List) {
     const Expr *Init = List.getInit(I);
     if (!Init || isa<ImplicitValueInitExpr>(Init)) {
       Given = Given.join({0, 0});
-    } else if (IsFlat) {
+    } else if (IsNumericArray) {
       const Value V = store(Exec, Value::pointer(N, I), Exec.S[N].T,
                             consumeValue(Exec, Init));
       Given = Given.join(V.K == Value::Number ? Exec.numbers().bounds(V.N)
@@ -34,7 +34,7 @@ static void initializeArray(Path &Exec, NodeId N, const InitListExpr &List) {
       initialize(Exec, focusElement(Exec, N, I), Init);
     }
   }
-  if (IsFlat && !Exec.isOver())
+  if (IsNumericArray && !Exec.isOver())
     Exec.S.edit(N).Elements.Values = Given;
 }
 
