@@ -42,7 +42,7 @@ public:
   struct Outcome {
     const Ids *Label, *Other;
   };
-  /// The texts that CPAchecker's edges for an operation may carry, as a list
+  /// The labels that CPAchecker's edges for an operation may carry, as a list
   /// from the innermost enclosing construct outward.
   struct EnclosingText {
     Ids Text;

@@ -314,7 +314,7 @@ private:
       dropBlanks(I);
   }
 
-  /// If state I has exactly one transition with a text, and that is not a
+  /// If state I has exactly one transition with a label, and that is not a
   /// branch, returns it. Otherwise returns null.
   const ConditionTransition *onlyListed(unsigned I) const {
     const ConditionTransition *Only = nullptr;

@@ -1,7 +1,7 @@
 //===- Contraction.cpp - Contraction of CPAchecker's conditions -----------===//
 //
 // The edges between two branches do not distinguish paths. Contraction bypasses
-// them and leaves only the states that list branch outcomes. The texts of the
+// them and leaves only the states that list branch outcomes. The labels of the
 // bypassed edges are kept in Condition::Passed, to detect a condition that was
 // generated for another program.
 //

@@ -44,7 +44,7 @@ struct Step {
   /// The role of the step for a contracted condition.
   enum class Move {
     None,
-    Passes,   ///< A non-branching edge with one of the texts of In.
+    Passes,   ///< A non-branching edge with one of the labels of In.
     Branches, ///< The branch outcome Outcome.
     /// A switch value is compared with Value, with the result IsEqual.
     Equals,
