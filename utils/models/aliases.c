@@ -1,5 +1,4 @@
-/* Names that glibc's headers may put in the place of standard ones, where these are
- * not standard C's. */
+/* Names to which glibc's headers redirect the scanf() family. */
 #include "models.h"
 #include <stdio.h>
 

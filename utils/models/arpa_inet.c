@@ -20,7 +20,7 @@ uint32_t ntohl(uint32_t n) { return turn32(n); }
 
 REAL(inet_ntoa) REAL(inet_pton) REAL(inet_ntop)
 static _Bool is_digit(char c) { return c >= '0' && c <= '9'; }
-/* Up to four numbers as C has them, of which the last one fills what is left. */
+/* Parses up to four numbers in C syntax. The last one fills the remaining bytes. */
 static _Bool read_address(const char *s, struct in_addr *to) {
   const int before = errno;
   uint32_t whole = 0;
@@ -60,7 +60,7 @@ static char *print_address(void) {
   return text;
 }
 char *inet_ntoa(struct in_addr address) { return (void)address, COMPUTED(inet_ntoa, (address), print_address()); }
-/* Four numbers without zeros before them. */
+/* Parses four decimal numbers without leading zeros. */
 static _Bool read_four(const char *s, unsigned char *to) {
   unsigned char all[4];
   for (int i = 0; i < 4; i++) {

@@ -1,4 +1,4 @@
-/* The functions of <complex.h> for the parts of type T, whose names are OF(name). */
+/* The functions of <complex.h> for the element type T. OF(name) adds the type's suffix. */
 
 static T _Complex OF(any)(void) {
   T _Complex value;

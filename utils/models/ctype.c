@@ -1,14 +1,14 @@
-/* <ctype.h>, in the "C" locale. glibc's macros and inline functions read tables,
- * whose words have one bit for each class. */
+/* <ctype.h> in the "C" locale. glibc's macros and inline functions read tables that have one bit
+ * per character class. */
 #include "models.h"
-#define __NO_CTYPE 1 /* no macros of these names */
+#define __NO_CTYPE 1 /* declare functions, not macros */
 #include <ctype.h>
 
 static _Bool is(int c, int low, int high) { return c >= low && c <= high; }
 #ifndef __GLIBC__
 enum { _ISupper = 1, _ISlower, _ISalpha, _ISdigit, _ISxdigit, _ISspace, _ISprint, _ISgraph, _ISblank, _IScntrl, _ISpunct, _ISalnum };
 #endif
-/* What is true is the bit of the class. There is one locale, by any name. */
+/* Like glibc, these return the bit of the class for true. The locale argument is ignored. */
 #define CLASS(name, bit, ...)                                                  \
   int name(int c) { return (__VA_ARGS__) ? bit : 0; }                          \
   int name##_l(int c, locale_t l) { return (__VA_ARGS__) ? bit : 0; }
@@ -33,7 +33,8 @@ int isascii(int c) { return is(c, 0, 127); }
 int toascii(int c) { return c & 127; }
 
 #ifdef __GLIBC__
-/* From -128, since glibc takes signed characters, too. (Not every verifier reads `[0 ... 8]` as it is meant.) */
+/* The tables start at -128 because glibc accepts signed characters. They avoid range designators
+ * (`[0 ... 8]`), which some verifiers misinterpret. */
 enum { first = 128 };
 #define TWO(word) word, word
 #define FOUR(word) TWO(word), TWO(word)
@@ -63,7 +64,7 @@ const unsigned short **__ctype_b_loc(void) {
   return &table;
 }
 
-/* TEN(f, 0) is f(0), … f(9). */
+/* TEN(f, 0) expands to f(0), ..., f(9). */
 #define TEN(f, n)                                                              \
   f(n), f(n + 1), f(n + 2), f(n + 3), f(n + 4), f(n + 5), f(n + 6), f(n + 7),  \
       f(n + 8), f(n + 9)

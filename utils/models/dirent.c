@@ -3,10 +3,10 @@
 #include <dirent.h>
 #include <stdlib.h>
 
-/* What a `DIR *` of this world points to: a block that closedir releases. */
+/* The model of DIR, allocated by opendir() and freed by closedir(). */
 struct folder {
   struct dirent entry;
-  int file; /* 0: nobody has asked */
+  int file; /* 0 until dirfd() is called */
 };
 
 static DIR *open_folder(void) {
@@ -16,7 +16,7 @@ static DIR *open_folder(void) {
     f->file = 0;
   return (DIR *)f;
 }
-/* A name has one character at least. */
+/* Havocs ENTRY, leaving a nonempty, terminated name. */
 static void fill(struct dirent *entry) {
   __world_bytes(entry, sizeof *entry);
   if (!entry->d_name[0])
@@ -33,7 +33,7 @@ static struct dirent *next(DIR *d) {
   return &f->entry;
 }
 struct dirent *readdir(DIR *d) { return next(d); }
-/* Errors are returned. */
+/* Returns the error number instead of setting errno. */
 int readdir_r(DIR *__restrict d, struct dirent *__restrict to, struct dirent **__restrict result) {
   (void)*(char *)d;
   *result = 0;
@@ -54,7 +54,7 @@ int dirfd(DIR *d) {
 }
 long telldir(DIR *d) { return __world_natural(); }
 void seekdir(DIR *d, long at) {}
-/* Blocks that belong to the caller. */
+/* The caller must free the entries and the array. */
 static int scan(const char *path, struct dirent ***to, int (*is_kept)(const struct dirent *), int (*compare)(const struct dirent **, const struct dirent **)) {
   IS_TEXT(path);
   if (__VERIFIER_nondet_bool())
@@ -89,7 +89,7 @@ static int compare_names(const char *x, const char *y) {
   return (unsigned char)*x - (unsigned char)*y;
 }
 int alphasort(const struct dirent **a, const struct dirent **b) { return compare_names((*a)->d_name, (*b)->d_name); }
-/* (Digits count as a number there.) */
+/* The order of different names is nondeterministic; glibc compares digits numerically. */
 static int compare_versions(const char *x, const char *y) { return compare_names(x, y) ? __world_sign(__VERIFIER_nondet_bool() ? -1 : 1) : 0; }
 int versionsort(const struct dirent **a, const struct dirent **b) { return compare_versions((*a)->d_name, (*b)->d_name); }
 #ifdef __WORLD_LARGE

@@ -1,5 +1,4 @@
-/* <dlfcn.h>: libraries that are opened by their names. What is in them nobody knows, so
- * dlsym() has no body. */
+/* <dlfcn.h>. dlsym() has no model, because the contents of a loaded library are unknown. */
 #include "models.h"
 #include <dlfcn.h>
 
@@ -10,7 +9,6 @@ void *dlopen(const char *path, int flags) {
   return __VERIFIER_nondet_bool() ? __world_nothing() : &library;
 }
 int dlclose(void *l) { return (void)*(char *)l, __VERIFIER_nondet_int(); }
-/* What went wrong since it was asked for the last time. */
 char *dlerror(void) {
   static char text[256];
   if (__VERIFIER_nondet_bool())

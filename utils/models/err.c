@@ -1,4 +1,4 @@
-/* <err.h> and <error.h>: messages, behind which some end the program. */
+/* <err.h> and <error.h>. Messages are discarded; some functions then exit. */
 #include "models.h"
 #include <err.h>
 #include <error.h>

@@ -1,7 +1,7 @@
 /* <errno.h> */
 #include "models.h"
 
-_Bool __world_has_gaps; /* (This file is there anyway.) */
+_Bool __world_has_gaps; /* defined here because this file is always linked */
 
 static _Thread_local int number;
 

@@ -23,10 +23,10 @@ static int control(int file, int command, va_list list) {
     __world_bytes(to, sizeof *to);
   }
 #ifdef F_GETOWN
-  if (command == F_GETOWN) /* groups are negative */
+  if (command == F_GETOWN) /* process groups are negative */
     return __VERIFIER_nondet_int();
 #endif
-  __world_has_gaps |= command == F_DUPFD || command == F_DUPFD_CLOEXEC; /* from some number on */
+  __world_has_gaps |= command == F_DUPFD || command == F_DUPFD_CLOEXEC; /* may skip free descriptors */
   return command == F_DUPFD || command == F_DUPFD_CLOEXEC ? __world_descriptor() : __world_number();
 }
 #define CONTROLS(name)                                                         \

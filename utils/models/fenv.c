@@ -1,6 +1,5 @@
-/* <fenv.h>. Which exceptions arithmetic raised is not followed: any may be there. The
- * direction of rounding belongs to the engine, which has fesetround and fegetround; an
- * environment remembers it. */
+/* <fenv.h>. Floating-point exception flags are not tracked, so any may be set. The engine
+ * implements fesetround() and fegetround(); a saved environment stores the rounding mode. */
 #include "models.h"
 #include <fenv.h>
 

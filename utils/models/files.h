@@ -1,11 +1,10 @@
-/* What files have while a program runs (utils/runtime/files.c): there, a file that is
- * read twice has one text. Who calls these has said already what an engine says, and
- * that is what it gets where no program runs.
- */
+/* Interface to the simulated file system of native executions (utils/runtime/files.c), in which a
+ * file that is read twice has the same contents. A model first makes its nondeterministic choice
+ * and passes it as a guess. For a verifier, these macros yield the guess unchanged. */
 #ifndef TRANSVER_MODELS_FILES_H
 #define TRANSVER_MODELS_FILES_H
 
-/* A file that is open, by its number; the standard input is 0. */
+/* The stream key of a file descriptor. */
 #define NUMBERED(file) ((const void *)((long)(file) + 1))
 
 #ifdef __WORLD_RUNS
@@ -27,7 +26,7 @@ extern void __transver_ends(const void *stream) WEAK;
 extern void __transver_asks(size_t size) WEAK;
 
 #define HAS_FILES (__transver_opens != 0)
-/* CODE, where files are known. */
+/* Executes its arguments only if the simulated file system is linked. */
 #define IN_RUN(...)                                                            \
   if (HAS_FILES) {                                                             \
     __VA_ARGS__;                                                               \
@@ -38,12 +37,12 @@ extern void __transver_asks(size_t size) WEAK;
 #define TRUE_OR(call, guess) (guess)
 #endif
 
-/* What can still be read; where the stream is; how many bytes at TO were read.
- * (automata/library.txt says of all these functions what they do.) */
+/* The number of unread bytes, the position, and the number of bytes read to TO.
+ * automata/library.txt lists the effects of the underlying functions. */
 #define REST(stream, guess) TRUE_OR(__transver_rest(stream, guess), guess)
 #define AT(stream, guess) TRUE_OR(__transver_at(stream), guess)
 #define READS(to, stream, guess) TRUE_OR(__transver_reads(to, stream, guess), guess)
-/* The length of a line at TO, which is no longer than MOST. */
+/* Reads a line of at most MOST bytes to TO and yields its length. */
 #define LINE(to, stream, most, guess, last) TRUE_OR(__transver_line(to, stream, most, guess, last), guess)
 
 #endif

@@ -1,10 +1,10 @@
-/* How stdio.c reads the formats of scanf() and printf(). */
+/* Parsing of scanf() and printf() formats for stdio.c. */
 #ifndef TRANSVER_MODELS_FORMATS_H
 #define TRANSVER_MODELS_FORMATS_H
 
 static int is_digit(char c) { return c >= '0' && c <= '9'; }
 
-/* The letters for a type; `hh` is H, `ll` and what is as long is L. */
+/* Reads a length modifier. `hh` is stored as 'H', and all 64-bit modifiers but `l` as 'L'. */
 static const char *read_length(const char *f, char *length) {
   if (*f == 'h' || *f == 'l') {
     const _Bool is_twice = f[1] == *f;
@@ -22,12 +22,12 @@ static const char *read_length(const char *f, char *length) {
 
 struct conversion {
   _Bool is_kept, allocates;
-  _Bool follows_text; /* that has to be there: more than white space */
+  _Bool follows_text; /* preceded by literal text other than white space */
   long width;
-  char length, kind; /* 0 where the format has no further conversion */
+  char length, kind; /* kind is 0 at the end of the format */
 };
 
-/* Reads what stands behind the next `%`, and goes on behind it. */
+/* Parses the next scanf() conversion into C and returns the rest of the format. */
 static const char *next_conversion(const char *format, struct conversion *c) {
   *c = (struct conversion){0};
   for (; *format && (*format != '%' || format[1] == '%'); format++) {

@@ -1,11 +1,10 @@
-/* <ftw.h>: a function of the program is told of files, until it returns something. */
+/* <ftw.h>. The callback receives arbitrary files until it returns a nonzero value. */
 #include "models.h"
 #include <ftw.h>
 
 static char name[4096];
 static struct stat status;
-/* One more file: a path with a character at least, and what is known of it; how long the
- * path is. */
+/* Havocs `name` (nonempty) and `status`, and returns the length of the name. */
 static long find_file(void) {
   const long length = __world_within(1, sizeof name - 1);
   __world_bytes(name, (size_t)length);

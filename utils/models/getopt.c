@@ -1,11 +1,11 @@
-/* <getopt.h> and getopt of <unistd.h>. As glibc does, it finds options behind other
- * words, and moves these behind all options. */
+/* <getopt.h>, and getopt() of <unistd.h>. Like glibc, the model permutes the arguments so that
+ * options come before operands. */
 #include "models.h"
 #include <getopt.h>
 
 char *optarg;
 int optind = 1, opterr = 1, optopt;
-static const char *rest; /* of a word with several letters */
+static const char *rest; /* unread letters of a group such as `-abc` */
 
 JUDGED_BY_CALL static const char *find(const char *letters, char letter) {
   for (;; letters++)
@@ -15,11 +15,11 @@ JUDGED_BY_CALL static const char *find(const char *letters, char letter) {
 
 JUDGED_BY_CALL static _Bool is_option(const char *word) { return word[0] == '-' && word[1]; }
 
-/* Whether there is another option, which stands at OPTIND then. */
+/* find_option() moves the next option to index optind, and returns false if there is none. */
 #ifdef __WORLD_RUNS
-/* The words that are no options and were passed over: from FIRST up to BEHIND. */
+/* The operands that were skipped have the indices [first, behind). */
 static int first = 1, behind = 1;
-/* What was passed over changes places with the options that came then. */
+/* Moves the options that followed the skipped operands in front of them. */
 JUDGED_BY_CALL static void exchange(char **words) {
   for (; behind < optind; first++, behind++) {
     char *option = words[behind];
@@ -58,8 +58,8 @@ JUDGED_BY_CALL static void exchange(char **a, char **b) {
   *a = *b;
   *b = was;
 }
-/* Any later option may come next, with the word behind it: in which order the others
- * stand does not matter where nobody knows them. */
+/* Swaps any later option, and the argument after it, to index optind. The order of the other
+ * arguments is irrelevant, since they are arbitrary. */
 JUDGED_BY_CALL static _Bool find_option(int count, char **words) {
   if (optind >= count || !words[optind])
     return 0;
@@ -75,7 +75,7 @@ JUDGED_BY_CALL static _Bool find_option(int count, char **words) {
 }
 #endif
 
-/* 0 if an option comes next, -1 if nothing does, 1 if another word is to be returned. */
+/* Returns 0 if an option is next, -1 at the end, and 1 if an operand is returned in optarg. */
 JUDGED_BY_CALL static int next_word(int count, char **words, const char *letters) {
   if (optind == 0)
     optind = 1;
@@ -120,14 +120,14 @@ JUDGED_BY_CALL static int one_letter(int count, char *const *words, const char *
   return *found ? letter : '?';
 }
 
-/* 2 if the word behind `--` is an option's name, 1 if it is the beginning of it, else 0. */
+/* Returns 2 if WORD, up to any `=`, equals NAME, 1 if it is a prefix of NAME, and otherwise 0. */
 JUDGED_BY_CALL static int likeness(const char *word, const char *name) {
   while (*word && *word != '=')
     if (*word++ != *name++)
       return 0;
   return *name ? 1 : 2;
 }
-/* The option that has this name, or the only one that begins so; -1: none. */
+/* Returns the index of the option that WORD names or uniquely abbreviates, or -1. */
 JUDGED_BY_CALL static int option_of(const char *word, const struct option *names) {
   int first = -1;
   _Bool are_several = 0;

@@ -1,4 +1,4 @@
-/* <iconv.h>. A conversion has no state that a program sees. */
+/* <iconv.h>. A conversion descriptor has no state that the program can observe. */
 #include "models.h"
 #include <iconv.h>
 #include <stdlib.h>

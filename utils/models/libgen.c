@@ -1,8 +1,8 @@
-/* <libgen.h>. Both write into the path, where it ends for them. */
+/* <libgen.h>. Both functions may write a terminator into the path. */
 #include "models.h"
 #include <libgen.h>
 
-/* Where the slashes before END begin, and where the name before END does. */
+/* These return the start of the slashes, or of the name, that precede END. */
 static char *before_slashes(char *path, char *end) {
   while (end > path && end[-1] == '/')
     end--;
@@ -35,7 +35,7 @@ char *dirname(char *path) {
   if (!path || name == path)
     return (char *)".";
   end = before_slashes(path, name);
-  if (end == path) /* two slashes may have a meaning of their own */
+  if (end == path) /* POSIX lets two leading slashes have a special meaning */
     end += name - path == 2 ? 2 : 1;
   *end = 0;
   return path;

@@ -36,7 +36,7 @@ static char *word(void) {
 char *nl_langinfo(nl_item item) { return word(); }
 char *nl_langinfo_l(nl_item item, locale_t l) { return word(); }
 
-/* A catalogue has no message, so the caller's text stays. */
+/* catgets() returns the caller's default or an arbitrary message. */
 static char catalogue;
 nl_catd catopen(const char *name, int flags) { return IS_TEXT(name), __VERIFIER_nondet_bool() ? (nl_catd)(long)__world_fail(-1) : (nl_catd)&catalogue; }
 char *catgets(nl_catd from, int set, int number, const char *otherwise) {

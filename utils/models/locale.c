@@ -25,7 +25,7 @@ struct lconv *localeconv(void) {
   return &c;
 }
 #ifdef __GLIBC__
-/* Macros like isalpha_l() read its tables. */
+/* Macros such as isalpha_l() read these tables from the locale object. */
 const unsigned short **__ctype_b_loc(void);
 const int **__ctype_tolower_loc(void), **__ctype_toupper_loc(void);
 static locale_t make(void) {

@@ -1,10 +1,10 @@
-/* What a program is given when it starts. */
+/* The arguments and environment that main() receives. */
 #include "models.h"
 
-/* The most that Linux takes as one word. */
+/* Linux's limit for the length of one argument. */
 enum { most_characters = 131071 };
 
-static char none[1]; /* where there is no memory */
+static char none[1]; /* used if allocation fails */
 static char *any_text(void) {
   const size_t length = (size_t)__world_within(0, most_characters);
   char *text = __world_pages(length + 1);
@@ -33,8 +33,8 @@ static char *another(const char *text) {
 }
 #endif
 
-/* The arguments of main, and how many there are: a program has at least its name, and Linux has no
- * room for more than `most`. The first seven are any texts (plugin/link/Macros.cpp knows that number). */
+/* The arguments of main(). There is at least the program name, and Linux allows at most `most`.
+ * The first seven are independent arbitrary strings; plugin/link/Macros.cpp relies on that number. */
 #ifdef __WORLD_RUNS
 enum { room = 4096 };
 #else
@@ -48,7 +48,7 @@ int __world_arguments(void) {
   const int any = __VERIFIER_nondet_int();
   int count = any < 1 ? 1 : any > some ? some : any, i = 0;
 #if defined __WORLD_NAMES_FIRST_WORDS || defined __WORLD_IN_ROUNDS
-  if (count == some) /* (An alarm has so many only if it needs them.) */
+  if (count == some) /* A separate choice keeps counterexamples small. */
     count = (int)__world_within(some, most);
 #else
   BEYOND_UNWINDING(count > own, more_than_6_arguments);
@@ -67,7 +67,7 @@ int __world_arguments(void) {
   for (count = count < room ? count : room; i < count; i++)
     all[i] = another(all[own - 1]);
 #elif defined __WORLD_NAMES_FIRST_WORDS
-#elif defined __WORLD_IN_ROUNDS /* Of what a loop writes nothing is known, nor of what it leads to. */
+#elif defined __WORLD_IN_ROUNDS /* The loop abstraction havocs the array and its strings. */
   for (; i < count; i++)
     all[i % room] = any_text();
 #else
@@ -79,7 +79,7 @@ int __world_arguments(void) {
   return count;
 }
 
-/* `NAME=VALUE` */
+/* Returns the third argument of main(): strings of the form `NAME=VALUE`. */
 char **__world_variables(void) {
   static char *all[5];
   const long count = __world_within(0, 4);

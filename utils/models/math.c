@@ -1,5 +1,5 @@
-/* <math.h>: exact where a number is only taken apart, else what is known of the
- * result's range. What says which errno there is, is glibc's documentation. */
+/* <math.h>. Functions that only round or decompose a number are exact; the others return any value
+ * in a known range. errno follows glibc's documentation. */
 #include "models.h"
 #include <fenv.h>
 #include <float.h>

@@ -1,6 +1,5 @@
-/* The functions of <math.h> for the numbers of type T, whose names are OF(name).
- * LEAST and MOST are the smallest normal and the largest number; from WHOLE on none
- * has digits behind the point. */
+/* The functions of <math.h> for the type T. OF(name) adds the type's suffix. LEAST and MOST are
+ * the smallest normal and the largest finite value. Every value from WHOLE on is an integer. */
 
 static T OF(any)(void) {
   T value;
@@ -11,21 +10,22 @@ static T OF(between)(T low, T high) {
   const T value = OF(any)();
   return value >= low && value <= high ? value : low;
 }
-/* (For CBMC __builtin_copysign is any number, and copysign forgets the sign of 0.) */
+/* copysign(). CBMC treats __builtin_copysign as nondeterministic, and its copysign() loses the
+ * sign of zero. */
 static T OF(signed_as)(T x, T y) { return !__builtin_signbit(x) == !__builtin_signbit(y) ? x : -x; }
 static T OF(size_of)(T x) { return __builtin_signbit(x) ? -x : x; }
-/* A number with the sign of X, of any size from LOW to HIGH. */
+/* Returns a value with the sign of X and any magnitude in [LOW, HIGH]. */
 static T OF(like)(T x, T low, T high) {
   const T size = OF(size_of)(OF(any)());
   return OF(signed_as)(size >= low && size <= high ? size : low, x);
 }
 static T OF(cut)(T x) { return x > -WHOLE && x < WHOLE ? OF(signed_as)((T)(long long)x, x) : x; }
-/* The whole number next to X; between two the one away from 0, or the even one. */
+/* Rounds to the nearest integer. Ties go to even if IS_EVEN, and otherwise away from zero. */
 static T OF(nearest)(T x, _Bool is_even) {
   const T whole = OF(cut)(x), rest = OF(size_of)(x - whole);
   return rest > (T)0.5 || (rest == (T)0.5 && (!is_even || (long long)whole % 2)) ? whole + OF(signed_as)(1, x) : whole;
 }
-/* The same in the program's direction of rounding. __WORLD_ROUNDS: it may change that. */
+/* Rounds in the current rounding mode. __WORLD_ROUNDS is defined if the program may change it. */
 static T OF(rounded)(T x) {
 #ifdef __WORLD_ROUNDS
   const T whole = OF(cut)(x);
@@ -37,8 +37,8 @@ static T OF(rounded)(T x) {
 }
 static _Bool OF(is_finite)(T x) { return x - x == 0; }
 
-/* VALUE, which came of X and Y; errno tells if there is none, or if it is too large or
- * too small. */
+/* Returns VALUE, the result for the arguments X and Y, and sets errno on a domain error, overflow
+ * or underflow. */
 static T OF(told)(T value, T x, T y) {
   if (value != value) {
     if (x == x && y == y)
@@ -74,7 +74,7 @@ REAL_OF(OF(nearbyint))
 T OF(rint)(T x) { return COMPUTED_BY(OF(rint), (x), OF(rounded)(x)); }
 T OF(nearbyint)(T x) { return COMPUTED_BY(OF(nearbyint), (x), OF(rounded)(x)); }
 
-/* What does not fit becomes any number. */
+/* Converts to an integer. The result is arbitrary if X is out of range. */
 static long long OF(fitting)(T x, long long low) {
   return x >= (T)low && x < -(T)low ? (long long)x : __VERIFIER_nondet_longlong();
 }
@@ -136,7 +136,7 @@ COMPUTES_2(pow, y == 0 || x == 1 ? 1 : x != x || y != y ? x + y : x < 0 && OF(is
 COMPUTES_2(atan2, x != x || y != y ? NONE : BETWEEN((T)-3.1416, (T)3.1416))
 COMPUTES_2(hypot, !OF(is_finite)(x) || !OF(is_finite)(y) ? OF(size_of)(x + y)
                                                       : BETWEEN(SIZE > OF(size_of)(y) ? SIZE : OF(size_of)(y), SIZE + OF(size_of)(y)))
-/* The rest of a division, or none. */
+/* The remainder of x / y, or NaN if it is undefined. */
 #define REST(most, rest)                                                       \
   x != x || y != y || !OF(is_finite)(x) || y == 0 ? NONE : SIZE < (most) ? x : rest
 COMPUTES_2(fmod, REST(OF(size_of)(y), LIKE_X(0, OF(size_of)(y))))
@@ -146,7 +146,7 @@ REAL_OF(OF(remquo))
 T OF(remquo)(T x, T y, int *times) {
   return COMPUTED_BY(OF(remquo), (x, y, times), (*GUESS_AT(times) = __VERIFIER_nondet_int(), OF(told)(SMALL_REST, x, y)));
 }
-/* (Of 0 and -0 either may be returned.) */
+/* fmin() and fmax() may return either of 0 and -0. */
 static _Bool OF(takes_second)(T x, T y) { return x != x || (x == 0 && y == 0 && __VERIFIER_nondet_bool()); }
 T OF(fmin)(T x, T y) { return y < x || OF(takes_second)(x, y) ? y : x; }
 T OF(fmax)(T x, T y) { return y > x || OF(takes_second)(x, y) ? y : x; }
@@ -196,7 +196,7 @@ static int OF(exponent)(T x) {
 REAL_OF(OF(ilogb))
 int OF(ilogb)(T x) { return COMPUTED_BY(OF(ilogb), (x), OF(exponent)(x)); }
 
-/* What the macros isnan() and their like may call. */
+/* Functions to which isnan() and similar macros may expand. */
 int OF(__isnan)(T x) { return x != x; }
 int OF(__isinf)(T x) { return x > MOST ? 1 : x < -MOST ? -1 : 0; }
 int OF(__finite)(T x) { return OF(is_finite)(x); }

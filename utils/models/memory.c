@@ -1,15 +1,15 @@
-/* Memory of which no more is known than that a function handed it out. Automata see
- * the calls of these functions, and do not look inside. */
+/* Memory returned by library models and stubs. Automata match the calls of these functions and do
+ * not instrument their bodies. */
 #include "models.h"
 #include <stdlib.h>
 
 void *__world_block(size_t size) { return (malloc)(size); }
 void *__world_pages(size_t size) { return (calloc)(size, 1); }
 
-/* Elements of SIZE bytes, any number of them with any content, of which the last one is
- * zero: so do texts end. */
+/* Allocates an array of arbitrary length and contents with elements of SIZE bytes. The last
+ * element is zero, so that a character array is a string. */
 void *__world_object(size_t size) {
-  enum { most = 1 << 24 }; /* bytes: a run has to have them, too */
+  enum { most = 1 << 24 }; /* bytes; a native execution must be able to allocate them */
   const size_t rest = (size_t)__world_within(0, most / (long)size - 1) * size;
   char *new = __world_block(rest + size);
   if (!new)
@@ -20,8 +20,8 @@ void *__world_object(size_t size) {
   return new;
 }
 
-/* A function of which nothing is known begins to make its result; that is the new BLOCK, or
- * with null something else (utils/runtime/handed.h). */
+/* The stub of an undefined function calls the first before it builds its result, and the second
+ * with the result if that is a new allocation, or else with null (utils/runtime/stub-results.h). */
 #ifdef __WORLD_RUNS
 extern void __transver_makes(void) __attribute__((weak));
 extern void __transver_hands(const void *block) __attribute__((weak));
@@ -34,12 +34,12 @@ void __world_makes(void) {}
 void __world_hands(const void *block) { (void)block; }
 #endif
 
-/* Somebody may keep or release BLOCK, so it is not lost. */
+/* Marks BLOCK as escaped to external code, so that it does not count as leaked. */
 void __world_keeps(const void *block) { (void)block; }
 
 void __world_reads_text(const char *s) { (void)s; }
 
-/* What a function does that the user calls one that releases or resizes: the call has
- * been seen already. */
+/* Implementations for functions that the user declares to free or resize. Automata have already
+ * matched the call of the user's function. */
 void __world_release(void *block) { free(block); }
 void *__world_resize(void *block, size_t size) { return realloc(block, size); }

@@ -1,5 +1,4 @@
-/* <mntent.h>: which file systems there are. An entry lies in memory of the library, or
- * in the caller's. */
+/* <mntent.h>. An entry is stored in static memory, or in the caller's buffer for getmntent_r(). */
 #include "models.h"
 #include <mntent.h>
 
@@ -9,7 +8,7 @@ int endmntent(FILE *f) {
     __world_stream_ends(f);
   return 1;
 }
-/* The texts share the SIZE bytes at TEXTS. */
+/* The four strings of the entry share the SIZE bytes at STRINGS. */
 static struct mntent *entry(FILE *f, struct mntent *to, char *texts, size_t size) {
   (void)*(char *)f;
   const size_t room = size / 4;
@@ -32,7 +31,7 @@ int addmntent(FILE *__restrict f, const struct mntent *__restrict new) {
   IS_TEXT(new->mnt_fsname), IS_TEXT(new->mnt_dir), IS_TEXT(new->mnt_type), IS_TEXT(new->mnt_opts);
   return (void)*(char *)f, __VERIFIER_nondet_bool();
 }
-/* A word of those between commas, perhaps with `=VALUE`. */
+/* Finds WORD, optionally followed by `=VALUE`, in the comma-separated options. */
 char *hasmntopt(const struct mntent *in, const char *word) {
   for (char *s = in->mnt_opts;; s++) {
     size_t i = 0;

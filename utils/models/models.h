@@ -1,22 +1,18 @@
-/* What the C bodies of library functions and of the system share.
+/* Declarations shared by all library models. Include this before any other header.
  *
- * Each file of this folder has the functions of one header, as ordinary C: what
- * a function does is written down, and what nobody can know before a run (a
- * byte that is read, whether a file can be opened) is asked for by
- * `__VERIFIER_nondet_T()`. So a verifier sees a whole program, and a run gets the
- * inputs that a verifier found. utils/models/README.md has the rules for bodies.
- *
- * It is included before any other header.
- */
+ * A model is an ordinary C definition of a library function. It obtains everything that depends on
+ * the environment (a byte of input, whether a file can be opened) from `__VERIFIER_nondet_T()`. A
+ * verifier therefore sees a closed program, and a native execution can replay the values in a
+ * counterexample. Each file has the functions of one header. README.md has the rules for models
+ * and lists the __WORLD_* configuration macros. */
 #ifndef TRANSVER_MODELS_H
 #define TRANSVER_MODELS_H
 
-/* Much of what a function is given has no part in what may happen. */
+/* Many parameters do not affect a model's behavior. */
 #pragma clang diagnostic ignored "-Wunused-parameter"
 
-/* What the headers declare by default, in each mode of the language, as plain
- * declarations: no inline functions for speed, no other names behind the standard
- * ones. */
+/* Get the default declarations in every language mode, without the inline wrappers of optimized or
+ * fortified builds and without redirection to other symbols. */
 #define _DEFAULT_SOURCE 1
 #undef _FORTIFY_SOURCE
 #undef __OPTIMIZE__
@@ -30,7 +26,7 @@
 #include <stdarg.h>
 #include <stddef.h>
 
-/* Where allocations may fail, those of the bodies ask whether they do, as the program's own. */
+/* With --malloc may-fail, allocations in models fail nondeterministically like the program's. */
 #ifdef __WORLD_MAY_FAIL
 #include <malloc.h>
 #include <stdlib.h>
@@ -49,11 +45,11 @@ extern unsigned int __VERIFIER_nondet_uint(void);
 extern long __VERIFIER_nondet_long(void);
 extern long long __VERIFIER_nondet_longlong(void);
 extern double __VERIFIER_nondet_double(void);
-/* Any bytes, written at once. */
+/* Havocs SIZE bytes at BLOCK in one step. */
 extern void __VERIFIER_nondet_memory(void *block, size_t size);
 
-/* The most bytes that an input has. What a program has written itself, or gets from a
- * device or a command, is none (plugin/support/Sources.h). */
+/* The maximum size of an input in bytes. The user's limit does not apply to a program that may
+ * read its own output, a device or a command's output (plugin/support/Sources.h). */
 #ifdef __WORLD_READS_ANY_SIZE
 #undef __WORLD_INPUT_SIZE
 #define __WORLD_INPUT_SIZE (__LONG_MAX__ / 4 * 3)
@@ -61,15 +57,15 @@ extern void __VERIFIER_nondet_memory(void *block, size_t size);
 #define __WORLD_INPUT_SIZE (1L << 30)
 #endif
 
-/* A piece of a loop's body, eight times: a bounded verifier sees eight times as
- * much of a text in as many rounds. */
+/* Unrolls a loop body eight times, so that a bounded model checker covers eight characters of a
+ * string per unwinding. */
 #define EIGHT_TIMES(...)                                                       \
   __VA_ARGS__ __VA_ARGS__ __VA_ARGS__ __VA_ARGS__ __VA_ARGS__ __VA_ARGS__      \
       __VA_ARGS__ __VA_ARGS__
 
-/* A bound. Where IS_SO the function may do what its body does not say, so nothing is proved
- * of a program that gets there; WHAT are the words for it (plugin/shared/ModelLimits.h). The run
- * goes on, and may show a violation. */
+/* Marks a model limit: if CONDITION holds, the real function may do more than the model does. A
+ * program that can reach a limit is not proved safe, and WHAT names the limit in the report
+ * (plugin/shared/ModelLimits.h). Execution continues, so violations can still be found. */
 #ifdef __WORLD_HAS_BOUNDS
 #define BEYOND(is_so, what)                                                    \
   {                                                                            \
@@ -80,23 +76,25 @@ extern void __VERIFIER_nondet_memory(void *block, size_t size);
 #else
 #define BEYOND(is_so, what) ((void)0)
 #endif
-/* One that is none where nothing is known of what memory holds (__WORLD_IN_ROUNDS). */
+/* A limit that exists only to keep loops bounded. It does not apply under the inductive loop
+ * abstraction (__WORLD_IN_ROUNDS), which havocs memory. */
 #define BEYOND_UNWINDING(is_so, what) BEYOND(is_so, what##__unwinding)
 
-/* In a body that takes a format and does not look into it. */
+/* Marks a model that takes a printf() format but does not implement `%n`. */
 #ifdef __WORLD_COUNTS_OUTPUT
 #define STORES_NO_COUNT() BEYOND(1, what_this_format_may_store)
 #else
 #define STORES_NO_COUNT() ((void)0)
 #endif
-/* In one whose result has a list of names or addresses, of which it makes some. */
+/* Marks a model whose result has a list of names or addresses of bounded length. */
 #ifdef __WORLD_READS_LISTS
 #define HAS_SHORT_LISTS() BEYOND(1, lists_of_members_aliases_and_addresses)
 #else
 #define HAS_SHORT_LISTS() ((void)0)
 #endif
 
-/* There is one locale. Which one "" stands for is the user's choice, and a verdict says so. */
+/* Only the "C" locale is modeled. The enumerator makes the verdict state the assumption that the
+ * user's locale "" behaves like it. */
 #ifdef __WORLD_NAMES_LOCALES
 #define TAKES_LOCALE(name)                                                     \
   {                                                                            \
@@ -107,20 +105,20 @@ extern void __VERIFIER_nondet_memory(void *block, size_t size);
 #define TAKES_LOCALE(name) { enum { __world_one_locale }; }
 #endif
 
-/* Any number from LOW to HIGH. What is outside is moved to the border and not
- * cut off, so a run with any answer goes on. */
+/* Returns a nondeterministic value in [LOW, HIGH]. The value is clamped and not constrained by an
+ * assumption, so a native execution continues with any input. */
 static __inline__ long __world_within(long low, long high) {
   long value = __VERIFIER_nondet_long();
   return value < low ? low : value > high ? high : value;
 }
 
-/* Any number that is not negative. */
+/* Returns a nondeterministic nonnegative int. */
 static __inline__ int __world_natural(void) {
   int value = __VERIFIER_nondet_int();
   return value < 0 ? 0 : value;
 }
 
-/* What a comparison returns: only its sign is promised. */
+/* Returns any value with the sign of ORDER, since comparison functions specify only the sign. */
 static __inline__ int __world_sign(int order) {
   if (order == 0)
     return 0;
@@ -130,7 +128,7 @@ static __inline__ int __world_sign(int order) {
 
 #define COMPARED(name, arguments, order) COMPUTED(name, arguments, __world_sign(order))
 
-/* A value that is not known, and stays the same. */
+/* Evaluates VALUE on first use and yields the same result afterwards. */
 #define SAME(type, value)                                                      \
   ({                                                                           \
     static type __world_known;                                                 \
@@ -142,11 +140,12 @@ static __inline__ int __world_sign(int order) {
     __world_known;                                                             \
   })
 
-/* A function that accesses memory rightly if it is called rightly, which its caller shows. */
+/* Disables memory checks in a function whose accesses are valid whenever its arguments are. The
+ * arguments are checked at the call. */
 #define JUDGED_BY_CALL __attribute__((no_sanitize("address", "null")))
 
-/* SIZE unknown bytes at TO. The last one is written by itself first, so checks
- * of memory see how far the block must reach. */
+/* Havocs SIZE bytes at TO. The last byte is first written separately, so that memory-safety checks
+ * see the extent of the access. */
 static __inline__ void __world_bytes(void *to, size_t size) {
   if (size) {
     ((char *)to)[size - 1] = 0;
@@ -154,48 +153,47 @@ static __inline__ void __world_bytes(void *to, size_t size) {
   }
 }
 
-/* A function reads SIZE bytes from FROM on: the ends are enough for checks of
- * memory. */
+/* Models a read of SIZE bytes at FROM. Memory-safety checks need only the first and last byte. */
 static __inline__ void __world_reads(const void *from, size_t size) {
   if (size)
     (void)((const char *)from)[0], (void)((const char *)from)[size - 1];
 }
 
-/* Names for large files are there, and those are all that there are. */
+/* Defined if the large-file functions are declared and use the same types as the plain ones. */
 #if defined __USE_LARGEFILE64 && __SIZEOF_LONG__ == 8
 #define __WORLD_LARGE 1
 #endif
 
-/* What was there before goes to TO, if anybody wants it. */
+/* Havocs *TO, an optional output parameter that receives the previous setting. */
 #define __world_old(to) ((to) ? __world_bytes(to, sizeof *(to)) : (void)0)
 
-/* SIZE bytes at TO are the library's from now on, which are no input. */
+/* Havocs a buffer that the library takes over. Its bytes are not reported as program input. */
 #define __world_uses(to, size) (GUESSES(1), __world_bytes(to, size), GUESSES(0))
 
-/* A function reads the text at S, to its end. (Automata see that call: a loop would have to be
- * unwound as far as the text.) */
+/* Models a read of the string S up to its terminator. Automata check the call itself, which avoids
+ * a loop that would have to be unwound to the length of the string. */
 void __world_reads_text(const char *s);
 #define IS_TEXT(s) ((void)*(s), __world_reads_text(s))
 
-/* SIZE bytes that may be released, and need not be. */
+/* Allocates SIZE bytes that the program may free but that do not count as leaked. */
 void *__world_block(size_t size);
-/* SIZE zeros that are nothing for free(); they are gone. */
+/* Allocates SIZE zero bytes that must not be passed to free(); __world_release() deallocates them. */
 void *__world_pages(size_t size);
 void __world_release(void *block);
 
-/* What a function computes from its arguments is no input. Where that is too much
- * for a verifier, a body asks for the result like for one. A program that runs asks,
- * too, so later inputs stay in their order, and then lets the library compute;
- * `__WORLD_RUNS` is defined for it.
+/* Some functions are deterministic but too complex for a verifier, so their models choose the
+ * result nondeterministically. A native execution (__WORLD_RUNS) consumes the same
+ * nondeterministic values, to keep later inputs in order, and then calls the real function.
  *
- * COMPUTED(NAME, (ARGUMENTS), GUESS) is the result, after REAL(NAME) at file scope.
- * GUESS_AT(TO) is where a guess is written that must leave no trace. */
+ * COMPUTED(NAME, (ARGUMENTS), GUESS) yields GUESS for a verifier and the real result natively. It
+ * requires REAL(NAME) at file scope. GUESS_AT(TO) is the address to which GUESS writes an output:
+ * TO for a verifier, and a temporary natively. */
 #ifdef __WORLD_RUNS
-/* Inputs are not shown from GUESSES(1) to GUESSES(0). */
+/* Nondeterministic values between GUESSES(1) and GUESSES(0) are not reported as inputs. */
 extern void __transver_guesses(int begins) __attribute__((weak));
 #define GUESSES(begins) (__transver_guesses ? __transver_guesses(begins) : (void)0)
-/* Where IS_SO: the program was given these bytes, as an argument ('a') or from its
- * standard input ('i'). */
+/* If CONDITION holds, records SIZE bytes as input of the program: a command-line argument (HOW is
+ * 'a'), standard input ('i') or an environment variable ('v'). */
 extern void __transver_given(char how, const void *from, size_t size) __attribute__((weak));
 #define GIVEN(is_so, how, from, size)                                          \
   ((is_so) && __transver_given ? __transver_given(how, from, size) : (void)0)
@@ -216,34 +214,34 @@ extern void __transver_given(char how, const void *from, size_t size) __attribut
 #define GUESS_AT(to) (to)
 #endif
 
-/* Something went wrong: errno says why, RESULT is what the function returns. */
+/* Sets errno to a nondeterministic positive value and returns RESULT. */
 static __inline__ int __world_fail(int result) {
   int why = __VERIFIER_nondet_int();
   errno = why <= 0 ? EIO : why;
   return result;
 }
 
-/* 0, or -1 and errno: what most functions of the system return. */
+/* Returns 0, or -1 with errno set, as most system calls do. */
 static __inline__ int __world_status(void) {
   return __VERIFIER_nondet_bool() ? (__world_fail(0), -1) : 0;
 }
 
-/* The program has read something, or waited for it: who does so again and again is not
- * endless. */
-#if defined __WORLD_COUNTS_INPUT && __SIZEOF_LONG__ == 8 /* for the analysis of shapes, where it asks only that */
+/* Records that the program consumed input or waited for an event. Input is finite, so a loop that
+ * does this in every iteration is not an endless loop. */
+#if defined __WORLD_COUNTS_INPUT && __SIZEOF_LONG__ == 8 /* shape analysis of termination */
 void __world_count_input(void);
 #define __world_took() __world_count_input()
 #else
 static __inline__ void __world_took(void) {}
 #endif
 
-/* Null, and errno says why. */
+/* Sets errno and returns null. */
 static __inline__ void *__world_nothing(void) {
   __world_fail(0);
   return 0;
 }
 
-/* Functions of which nobody sees more than whether they could do their work. */
+/* Macros that define a function whose only visible effect is to succeed or fail. */
 #define STATUS(name, ...)                                                      \
   int name(__VA_ARGS__) { return __world_status(); }
 #define ON_PATH(name, ...)                                                     \
@@ -254,7 +252,7 @@ static __inline__ void *__world_nothing(void) {
   int name(__VA_ARGS__) { return (void)*(const char *)from, __world_status(); }
 #define DESCRIPTOR(name, ...)                                                  \
   int name(__VA_ARGS__) { return __world_descriptor(); }
-/* The same, and something is written at TO. */
+/* Like STATUS, but success also havocs *to. */
 #define FILLS(name, ...)                                                       \
   int name(__VA_ARGS__) {                                                      \
     if (__VERIFIER_nondet_bool())                                              \
@@ -263,46 +261,45 @@ static __inline__ void *__world_nothing(void) {
     return 0;                                                                  \
   }
 
-/* A file or the like that was opened, or -1 and errno. No two that are open have one
- * number. */
+/* Returns a file descriptor that is not in use, or -1 with errno set. */
 int __world_descriptor(void);
-/* Numbers were taken or given up that nobody has seen, as those of streams. */
+/* True once descriptors may have been opened or closed without being tracked, as by fopen(). */
 extern _Bool __world_has_gaps;
 
-/* A number, or -1 and errno. */
+/* Returns a nonnegative value, or -1 with errno set. */
 static __inline__ int __world_number(void) { return __VERIFIER_nondet_bool() ? __world_fail(-1) : __world_natural(); }
 
-/* No file has a number below 0. */
+/* Returns true and sets errno if the descriptor is negative. */
 static __inline__ _Bool __world_is_none(int file) {
   if (file < 0)
     errno = EBADF;
   return file < 0;
 }
 
-/* How much of SIZE bytes was read or written, or -1 and errno. */
+/* Returns a byte count of at most SIZE, or -1 with errno set. */
 static __inline__ long __world_count(size_t size) {
   const size_t most = (size_t)-1 / 2;
   return __VERIFIER_nondet_bool() ? (__world_fail(0), -1) : __world_within(0, (long)(size < most ? size : most));
 }
-/* The same, and what was read is at TO. */
+/* Like __world_count(), and havocs that many bytes at TO. */
 static __inline__ long __world_take(void *to, size_t size) {
   const size_t most = (size_t)-1 / 2;
   const long got = __world_within(-1, (long)(size < most ? size : most));
   if (got < 0)
     return __world_fail(0), -1;
-  if (got) /* at the end of a file nothing is taken */
+  if (got) /* not at end of file */
     __world_took();
   if (got > 0)
     __world_bytes(to, (size_t)got);
   return got;
 }
 
-/* The time of the calendar, in seconds: somebody may set it, also back. No clock of Linux goes
- * as far as the end of the year 9999. */
+/* Calendar time in seconds. It is not monotonic, because the clock can be set. No Linux clock
+ * reaches the end of the year 9999. */
 #define LAST_SECOND (sizeof(long) == 8 ? (long)253402300799 : __LONG_MAX__)
 #define __world_now() __world_within(0, LAST_SECOND)
 
-/* A text of up to SIZE - 1 characters at TO. */
+/* Writes an arbitrary string of less than SIZE characters to TO and returns its length. */
 static __inline__ size_t __world_text(char *to, size_t size) {
   const size_t length = (size_t)__world_within(0, (long)size - 1);
   __world_bytes(to, length);
@@ -310,12 +307,11 @@ static __inline__ size_t __world_text(char *to, size_t size) {
   return length;
 }
 
-/* What scanf and its kin do; FILE is null where no stream is read. */
+/* vfscanf() and vsscanf(). FILE is null if no stream is read. */
 int __world_scan(void *file, const char *format, va_list list);
 int __world_scan_text(const char *text, const char *format, va_list list);
 
-/* The integer that S begins with, from LOW to HIGH, as strtol() has it; and up to HIGH,
- * as strtoul(). */
+/* strtol() for the range [LOW, HIGH], strtoul() for [0, HIGH], and strtod(). */
 long long __world_integer(const char *s, char **end, int base, long long low, long long high);
 unsigned long long __world_unsigned(const char *s, char **end, int base, unsigned long long high);
 
@@ -326,7 +322,7 @@ int __world_byte(void *file);
 int __world_unread(int c, void *file);
 _Bool __world_has_ended(void *file);
 
-/* A wide character from up to SIZE bytes, as mbrtowc() has it, and the bytes of one. */
+/* mbrtowc() and wcrtomb() without shift state. */
 size_t __world_decode(wchar_t *to, const char *from, size_t size);
 size_t __world_encode(char *to, wchar_t c);
 
@@ -335,9 +331,9 @@ int __world_child(void);
 /* fopen() and fclose() */
 void *__world_stream(const char *path, const char *mode);
 int __world_stream_ends(void *file);
-/* Whether that is the number of the program itself, and it has asked for it. */
+/* Returns true if the program has called getpid() and PROCESS is its result. */
 _Bool __world_is_this(int process);
-/* A function of the program has handled a signal, if there is one. */
+/* Runs a signal handler of the program, if one is installed. */
 void __world_await_signal(void);
 
 #endif

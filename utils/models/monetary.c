@@ -1,4 +1,4 @@
-/* <monetary.h>: the library writes sums as the user's country does. */
+/* <monetary.h>. The output depends on the locale and is arbitrary. */
 #include "models.h"
 #include <locale.h>
 #include <monetary.h>

@@ -1,4 +1,4 @@
-/* <mqueue.h>. (mq_notify() may start threads.) */
+/* <mqueue.h>. mq_notify() has no model because it may start threads. */
 #include "models.h"
 #include <mqueue.h>
 

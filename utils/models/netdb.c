@@ -1,4 +1,4 @@
-/* <netdb.h>. What getaddrinfo gives belongs to the caller until freeaddrinfo. */
+/* <netdb.h>. The caller must release the result of getaddrinfo() with freeaddrinfo(). */
 #include "models.h"
 #include <ifaddrs.h>
 #include <net/if.h>
@@ -28,7 +28,7 @@ int getaddrinfo(const char *__restrict host, const char *__restrict service, con
     a->ai_addrlen = a->ai_family == AF_INET ? 16 : 28;
     __world_bytes(a->ai_addr, sizeof(struct sockaddr_storage));
     a->ai_addr->sa_family = (sa_family_t)a->ai_family;
-    if (hints && hints->ai_flags & AI_CANONNAME) /* of the first one */
+    if (hints && hints->ai_flags & AI_CANONNAME) /* kept only for the head of the list */
       a->ai_canonname = name();
     if (first)
       first->ai_canonname = 0;
@@ -48,7 +48,7 @@ void freeaddrinfo(struct addrinfo *a) {
     a = next;
   }
 }
-/* Words for an error, which are not the standard's. */
+/* Error messages are implementation-defined, so the string is arbitrary. */
 static char *message(void) {
   static char words[64];
   __world_text(words, sizeof words);
@@ -62,7 +62,7 @@ int *__h_errno_location(void) { return &h_errno; }
 const char *hstrerror(int error) { return COMPUTED(hstrerror, (error), message()); }
 void herror(const char *s) {}
 
-/* An entry lies in memory of the library, or for functions with `_r` in the caller's. */
+/* Entries are stored in static memory, or in the caller's buffer for the `_r` functions. */
 static char **aliases(void) {
   static char *none[1];
   HAS_SHORT_LISTS();
@@ -127,7 +127,7 @@ struct netent *getnetent(void) { return net(); }
 void setnetent(int stays) {}
 void endnetent(void) {}
 
-/* TEXTS: SIZE bytes for all that the entry leads to. */
+/* STRINGS is a buffer of SIZE bytes for everything that the entry points to. */
 static int host_into(int family, struct hostent *to, char *texts, size_t size, struct hostent **result, int *why) {
   const size_t addresses = 2 * sizeof(char *) + 16, rest = (size_t)texts % sizeof(char *), begin = rest ? sizeof(char *) - rest : 0;
   *result = 0;

@@ -1,10 +1,10 @@
-/* <pthread.h>, as far as verifiers do not know it: what is asked of a thread or a lock
- * before there is one, and names and priorities. */
+/* The parts of <pthread.h> that verifiers do not implement: attributes, names, scheduling, timed
+ * waits, barriers and read-write locks. */
 #include "models.h"
 #include "waiting.h"
 #include <signal.h>
 
-/* Each of these returns 0 or the error. */
+/* These define functions that return 0 or an error number. */
 #define TRIES(name, ...)                                                       \
   int name(__VA_ARGS__) { return __world_natural(); }
 #define TELLS(name, ...)                                                       \
@@ -42,8 +42,8 @@ int pthread_getname_np(pthread_t thread, char *to, size_t size) {
   return __world_natural();
 }
 
-/* Locks. That one thread may take some of them twice no verifier knows, so the function
- * that says so for them has no body. */
+/* Mutex attributes. Verifiers do not support recursive or error-checking mutexes, so selecting one
+ * calls this undefined function, which prevents a proof. */
 extern int pthread_mutexattr_setkind_np(pthread_mutexattr_t *, int) __attribute__((weak));
 REAL(pthread_mutexattr_init) REAL(pthread_mutexattr_destroy) REAL(pthread_mutexattr_settype) REAL(pthread_mutexattr_gettype)
 static int kept(void *to, size_t size) { return __world_bytes(to, size), 0; }
@@ -61,7 +61,7 @@ int pthread_mutexattr_gettype(const pthread_mutexattr_t *__restrict a, int *__re
 }
 TRIES(pthread_mutexattr_setpshared, pthread_mutexattr_t *a, int value)
 TRIES(pthread_mutexattr_setprotocol, pthread_mutexattr_t *a, int value)
-/* Whoever waits may wake up for no reason. */
+/* Modeled as a spurious wakeup, which POSIX allows. */
 static int wait_until(pthread_mutex_t *m, const struct timespec *until) {
   if (until->tv_nsec < 0 || until->tv_nsec > 999999999)
     return EINVAL;
@@ -101,7 +101,8 @@ int pthread_barrier_wait(pthread_barrier_t *at) {
   return 0;
 }
 
-/* Such a lock has the number of its readers, or -1 for a writer, and behind it who that is. */
+/* A read-write lock is two ints: the number of readers (-1 for a writer), and the last thread that
+ * acquired it. AS is 1 to read and -1 to write. */
 static int enter(pthread_rwlock_t *lock, int as, _Bool waits) {
   int *inside = (int *)lock;
   static int threads;

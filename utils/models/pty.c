@@ -1,4 +1,4 @@
-/* <pty.h> and <utmp.h>: terminals that a program makes. */
+/* Pseudo-terminals of <pty.h> and <utmp.h>. */
 #include "models.h"
 #include <pty.h>
 #include <utmp.h>

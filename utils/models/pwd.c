@@ -1,14 +1,14 @@
-/* <pwd.h>, <grp.h> and <shadow.h>. An entry lies in memory of the library, or in the
- * caller's. */
+/* <pwd.h>, <grp.h> and <shadow.h>. Entries are stored in static memory, or in the caller's buffer
+ * for the `_r` functions. */
 #include "models.h"
 #include <grp.h>
 #include <pwd.h>
 #include <shadow.h>
 
 enum { longest = 4096 };
-/* A text of any length at TO, where there is ROOM for it. (Verifiers take it at once.) */
+/* Fills CAPACITY bytes at TO with an arbitrary string, without a loop. */
 static char *text(char *to, size_t room) {
-  enum { __world_short_entries }; /* (A verdict says so.) */
+  enum { __world_short_entries }; /* reported as an assumption of the verdict */
   __world_bytes(to, room - 1);
   to[room - 1] = 0;
   return to;
@@ -70,7 +70,7 @@ void setgrent(void) {}
 void endgrent(void) {}
 static int group_into(struct group *to, char *texts, size_t size, struct group **result) {
   *result = 0;
-  const size_t pointers = 4 * sizeof(char *); /* one for where they begin */
+  const size_t pointers = 4 * sizeof(char *); /* three members, and padding for alignment */
   if (size < pointers + 4 || __VERIFIER_nondet_bool())
     return size < pointers + 4 ? ERANGE : __world_natural();
   HAS_SHORT_LISTS();
@@ -127,14 +127,14 @@ int getspnam_r(const char *name, struct spwd *to, char *texts, size_t size, stru
 }
 int lckpwdf(void) { return __world_status(); }
 int ulckpwdf(void) { return __world_status(); }
-/* Files of users are written. */
+/* Functions that write an entry to a stream. */
 #define WRITES_ENTRY(name, type, text)                                         \
   int name(const struct type *entry, FILE *f) { return IS_TEXT(entry->text), (void)*(char *)f, __world_status(); }
 WRITES_ENTRY(putpwent, passwd, pw_name)
 WRITES_ENTRY(putgrent, group, gr_name)
 WRITES_ENTRY(putspent, spwd, sp_namp)
 
-/* <unistd.h>: shells that users may have. */
+/* The list of login shells, from <unistd.h>. */
 char *getusershell(void) { return __VERIFIER_nondet_bool() ? 0 : KEPT_TEXT(); }
 void setusershell(void) {}
 void endusershell(void) {}

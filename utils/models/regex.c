@@ -1,11 +1,13 @@
-/* <regex.h> and <fnmatch.h>: what matches, only the library knows. */
+/* <regex.h> and <fnmatch.h>. Matching is nondeterministic; a native execution calls the real
+ * functions. */
 #include "models.h"
 #include <fnmatch.h>
 #include <limits.h>
 #include <regex.h>
 #include <stdlib.h>
 
-/* A compiled pattern has a block until regfree(). In a run the library's own is in it. */
+/* A compiled pattern owns an allocation until regfree(). In a native execution, that allocation
+ * holds the real library's pointer. */
 #define BLOCK(r) (*(void ***)(r))
 REAL(regcomp) REAL(regexec) REAL(regerror) REAL(regfree) REAL(fnmatch)
 static int failed(int least) { return (int)__world_within(least, 17); }
@@ -35,7 +37,7 @@ static regex_t library_s(const regex_t *r) {
 }
 #define LIBRARY_S(r) (&(regex_t[]){library_s(r)}[0])
 #endif
-/* Parts of the text, in which each begins before it ends. */
+/* Fails, or reports arbitrary ranges within the string. */
 static int match(const char *text, size_t count, regmatch_t *to) {
   if (__VERIFIER_nondet_bool())
     return failed(1);

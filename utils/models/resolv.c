@@ -1,4 +1,4 @@
-/* <resolv.h>: questions to servers of names. */
+/* <resolv.h>. DNS responses are arbitrary. */
 #include "models.h"
 #include <netinet/in.h>
 #include <arpa/nameser.h>
@@ -7,7 +7,7 @@
 static int answered(unsigned char *to, int size) {
   if (size < 0 || __VERIFIER_nondet_bool())
     return __world_fail(-1);
-  const int length = (int)__world_within(0, 65535); /* what has no room is left out */
+  const int length = (int)__world_within(0, 65535); /* the response may be truncated */
   __world_bytes(to, (size_t)(length < size ? length : size));
   __world_took();
   return length;
@@ -22,7 +22,7 @@ int res_send(const unsigned char *from, int from_size, unsigned char *to, int si
 int res_mkquery(int what, const char *name, int class, int kind, const unsigned char *data, int length, const unsigned char *none, unsigned char *to, int size) {
   return IS_TEXT(name), size < 0 || __VERIFIER_nondet_bool() ? -1 : (int)__world_take(to, (size_t)size);
 }
-/* A name at AT in a message that ends at END; how many bytes it takes there. */
+/* Returns the size of the compressed name at AT in a message that ends at END, or -1. */
 static int name_size(const unsigned char *at, const unsigned char *end) {
   return at >= end || __VERIFIER_nondet_bool() ? __world_fail(-1) : (int)__world_within(1, end - at);
 }

@@ -3,7 +3,7 @@
 #include <search.h>
 #include <stdlib.h>
 
-/* Arrays. */
+/* Linear search. */
 static void *find(const void *key, const void *base, size_t count, size_t size, int (*compare)(const void *, const void *)) {
   for (size_t i = 0; i < count; i++)
     if (compare(key, (const char *)base + i * size) == 0)
@@ -23,7 +23,7 @@ void *lsearch(const void *key, void *base, size_t *count, size_t size, int (*com
   return found;
 }
 
-/* Lists. */
+/* Doubly linked lists. */
 struct link {
   struct link *next, *last;
 };
@@ -45,7 +45,7 @@ void remque(void *element) {
     e->last->next = e->next;
 }
 
-/* Trees. They are not balanced, so twalk() may tell other depths than the library. */
+/* Binary search trees. They are not balanced, so twalk() may report other depths than glibc. */
 struct node {
   const void *key;
   struct node *low, *high;
@@ -89,7 +89,7 @@ void *tdelete(const void *__restrict key, void **__restrict root, int (*compare)
   struct node *gone = *at;
   if (!gone)
     return 0;
-  if (gone->low && gone->high) { /* the next one takes its place */
+  if (gone->low && gone->high) { /* replace the key by its successor */
     struct node **next = &gone->high;
     while ((*next)->low)
       next = &(*next)->low;
@@ -132,7 +132,7 @@ static void destroy(struct node *n, void (*release)(void *)) {
 }
 void tdestroy(void *root, void (*release)(void *)) { destroy(root, release); }
 
-/* The hash table that a program has. */
+/* The global hash table, modeled as an array. */
 static ENTRY *entries;
 static size_t room, used;
 int hcreate(size_t size) {

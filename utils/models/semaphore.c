@@ -1,10 +1,10 @@
-/* <semaphore.h>, by the locks of <pthread.h>, which verifiers know. */
+/* <semaphore.h>, implemented with the atomic sections of waiting.h. */
 #include "models.h"
 #include "waiting.h"
 #include <limits.h>
 #include <semaphore.h>
 
-/* What a `sem_t` has. The value of one that other processes share is never known. */
+/* The model of sem_t. The value of a process-shared semaphore is always unknown. */
 struct semaphore {
   unsigned value;
   _Bool is_shared;
@@ -29,7 +29,7 @@ int sem_post(sem_t *to) {
     errno = EOVERFLOW;
   return is_full ? -1 : 0;
 }
-/* Takes one, for which it waits if it may; whether it has one. */
+/* Decrements S, blocking if WAITS. Returns true on success. */
 static _Bool take(struct semaphore *s, _Bool waits) {
   ALONE;
   UNTIL(!waits || s->is_shared || s->value > 0);
@@ -38,7 +38,7 @@ static _Bool take(struct semaphore *s, _Bool waits) {
   TOGETHER;
   return is_there;
 }
-/* A signal may come before. */
+/* A signal may interrupt the wait. */
 int sem_wait(sem_t *s) {
 #ifndef __WORLD_HAS_NO_HANDLERS
   if (__VERIFIER_nondet_bool()) {
@@ -55,7 +55,7 @@ static int try(sem_t *s, int why) {
   return -1;
 }
 int sem_trywait(sem_t *s) { return try(s, EAGAIN); }
-/* It gets one at once or later, or not in time. */
+/* Acquires the semaphore, times out, or is interrupted. */
 static int take_until(sem_t *s, const struct timespec *until) {
   (void)*until;
   return __VERIFIER_nondet_bool() ? take((struct semaphore *)s, 1) - 1 : try(s, __VERIFIER_nondet_bool() ? EINTR : ETIMEDOUT);
@@ -67,7 +67,7 @@ int sem_getvalue(sem_t *__restrict from, int *__restrict to) {
   *to = s->is_shared ? __world_natural() : (int)s->value;
   return 0;
 }
-/* One by its name is shared. */
+/* A named semaphore is process-shared. */
 sem_t *sem_open(const char *name, int flags, ...) {
   IS_TEXT(name);
   struct semaphore *s = __VERIFIER_nondet_bool() ? __world_nothing() : __world_block(sizeof(sem_t));

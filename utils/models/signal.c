@@ -1,12 +1,12 @@
-/* <signal.h>. The plugin lets signals come wherever the program could see it
- * (plugin/link/Signals.h). */
+/* <signal.h>. The plugin inserts a call of __world_signals() wherever the program could observe a
+ * signal (plugin/link/Signals.h). */
 #include "models.h"
 #include <signal.h>
 #include <stdlib.h>
 #include <unistd.h>
 
-/* The plugin says how many signals make a difference that come at one moment (0: no
- * function handles one), and has a function that calls the handlers by their names. */
+/* __WORLD_SIGNALS is the number of signals to deliver at one such point, or 0 if the program has
+ * no handler. With it, the plugin defines a dispatcher that calls the handlers directly. */
 #ifdef __WORLD_SIGNALS
 void __world_call_handler(void (*by)(int), int number, void *about);
 #else
@@ -14,12 +14,12 @@ void __world_call_handler(void (*by)(int), int number, void *about);
 #define __world_call_handler(by, number, about) by(number)
 #endif
 
-/* What is done with the signals from 1 on. Who starts a program may have it ignore some. */
+/* The disposition of signal N is at index N - 1. The parent process may leave any signal ignored. */
 enum { last_signal = 64 };
 static __sighandler_t handlers[last_signal];
 static _Bool are_known[last_signal];
 static int flags[last_signal];
-static int last_handled; /* with a function; 0: none */
+static int last_handled; /* the last signal given a handler, or 0 */
 
 static _Bool is_function(int number) { return handlers[number - 1] != SIG_DFL && handlers[number - 1] != SIG_IGN; }
 #if __WORLD_SIGNALS > 0
@@ -76,7 +76,7 @@ static __sighandler_t before(int number) {
     handlers[number - 1] = __VERIFIER_nondet_bool() ? SIG_IGN : SIG_DFL;
   }
 #if __WORLD_SIGNALS > 0
-  /* It may have come already, and is not handled again. */
+  /* A one-shot handler may already have run and been reset. */
   if (flags[number - 1] & (int)SA_RESETHAND && is_function(number) && !is_handling && __VERIFIER_nondet_bool())
     handle(number);
 #endif
@@ -116,7 +116,7 @@ int sigaction(int number, const struct sigaction *__restrict next, struct sigact
 }
 
 static int send(int number) {
-  enum { __world_ignores_no_signal }; /* (A verdict says so.) */
+  enum { __world_ignores_no_signal }; /* reported as an assumption of the verdict */
   if (number < 0 || number > last_signal) {
     errno = EINVAL;
     return -1;
@@ -136,7 +136,7 @@ static int send(int number) {
   case SIGCONT:
   case SIGURG:
   case SIGWINCH:
-  case SIGSTOP: /* Others have it go on. */
+  case SIGSTOP: /* Assume that another process resumes this one. */
   case SIGTSTP:
   case SIGTTIN:
   case SIGTTOU:

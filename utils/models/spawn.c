@@ -1,8 +1,8 @@
-/* <spawn.h>: another program begins, of which nothing is seen here. */
+/* <spawn.h>. The child process has no effect on this one. */
 #include "models.h"
 #include <spawn.h>
 
-/* Errors are returned. */
+/* These functions return 0 or an error number. */
 static int status(void) { return __world_natural(); }
 static int begun(pid_t *to) {
   const int why = status();

@@ -1,10 +1,9 @@
 /* <stdio.h>
  *
- * A stream has a content of unknown, finite length. How much of it is read is
- * counted, so that all functions agree where it ends; at its end reading fails
- * because of the end or of an error. What is written goes nowhere, and what is read
- * again is unknown again: only a run knows better (files.h).
- */
+ * A stream has unknown contents of a finite, nondeterministically chosen size. The model tracks
+ * the position, so that all functions agree on where the stream ends. A read at the end fails with
+ * end of file or with an error. Output is discarded, and bytes that are read again are chosen
+ * again. Only a native execution keeps file contents (files.h). */
 #include "models.h"
 #include "files.h"
 #include "formats.h"
@@ -14,33 +13,33 @@
 #include <stdlib.h>
 #include <wchar.h>
 
-/* What a `FILE *` of this world points to. */
+/* The model of FILE. */
 struct stream {
-  long at, size;     /* bytes that were read, and that there are */
+  long at, size;     /* position and size in bytes */
   _Bool is_open;
-  _Bool is_measured; /* size is known */
+  _Bool is_measured; /* the size has been chosen */
   _Bool has_ended, has_failed;
-  _Bool is_output;   /* so it may have more than was read */
-  _Bool is_pipe;     /* it has no beginning to go back to */
+  _Bool is_output;   /* writable, so the size may grow */
+  _Bool is_pipe;     /* not seekable */
   _Bool has_number;
   int number;
-  unsigned char back[8];        /* given back by ungetc; further ones are any */
+  unsigned char back[8];        /* pushed back by ungetc(); further bytes are arbitrary */
   long backs;
-  char **text;                  /* of open_memstream: where the block goes, */
-  size_t *length;               /* and its length */
-  char *buffer;                 /* of setvbuf: the program's */
-  char *block;                  /* of fmemopen, if it is written to, */
-  size_t room;                  /* and its size */
+  char **text;                  /* open_memstream(): receives the buffer */
+  size_t *length;               /* open_memstream(): receives its length */
+  char *buffer;                 /* the program's buffer from setvbuf() */
+  char *block;                  /* fmemopen(): the buffer, if writable */
+  size_t room;                  /* fmemopen(): its size */
 };
 
-/* A verdict says how large inputs are where this name stands in the text. */
+/* Using this name makes the verdict report the assumed input size. */
 enum { __world_input_size = __WORLD_INPUT_SIZE };
 
 static struct stream standard[3] = {{.is_open = 1, .is_pipe = 1}, {.is_open = 1, .is_pipe = 1, .number = 1}, {.is_open = 1, .is_pipe = 1, .number = 2}};
 FILE *stdin = (FILE *)&standard[0], *stdout = (FILE *)&standard[1],
      *stderr = (FILE *)&standard[2];
 
-/* Streams are taken in turn, so which one is next is known without looking. */
+/* Slots are used in order, so finding a free one needs no loop. */
 enum { most_streams = 64 };
 static struct stream files[most_streams];
 static unsigned opened;
@@ -51,9 +50,9 @@ static void begin(struct stream *s, const char *name, const char *mode) {
   *s = (struct stream){.is_open = 1, .is_measured = is_new, .is_output = mode[0] != 'r' || mode[1] == '+' || (mode[1] && mode[2] == '+')};
   IN_RUN(__transver_opens(s, name, is_new, mode[0] == 'a'))
 }
-/* A stream for the file NAME, which is null if it has none. */
+/* Opens a stream on the file NAME, which is null for an unnamed stream. */
 static FILE *open_stream(const char *name, const char *mode) {
-#ifdef __WORLD_IN_ROUNDS /* where nobody knows how many there were */
+#ifdef __WORLD_IN_ROUNDS /* the loop abstraction havocs `opened` */
   struct stream *s = opened < most_streams ? &files[opened++] : __world_pages(sizeof *s);
   if (!s)
     return __world_nothing();
@@ -69,7 +68,7 @@ static FILE *open_stream(const char *name, const char *mode) {
   return (FILE *)s;
 }
 
-/* A buffer of the program's has to be there as long as the stream is used. */
+/* A buffer from setvbuf() must stay valid while the stream is used. */
 #ifdef __WORLD_HAS_OWN_BUFFERS
 #define use_buffer(s) ((void)0)
 #else
@@ -79,10 +78,10 @@ static void use_buffer(const struct stream *s) {
 }
 #endif
 
-/* Who uses a stream that was closed uses memory that is none any more. (`used`: a compiler
- * would leave that out.) */
+/* Using a closed stream is modeled as an invalid memory access. The `used` attribute keeps the
+ * compiler from removing that access. */
 static _Bool has_closed;
-#ifdef __WORLD_CLOSES_LAST /* nobody does that */
+#ifdef __WORLD_CLOSES_LAST /* the program cannot use a closed stream */
 #define look(s) ((void)(s)->is_open, use_buffer(s))
 #else
 static void look(const struct stream *s) {
@@ -94,10 +93,10 @@ static void look(const struct stream *s) {
 }
 #endif
 
-/* What a run knows S as. */
+/* The key of S in the simulated file system. */
 #define KEY(s) ((s) == &standard[0] ? NUMBERED(0) : (const void *)(s))
 
-/* How many bytes can still be read. */
+/* Returns the number of unread bytes, choosing the size of the stream on first use. */
 static long rest(struct stream *s) {
   look(s);
 #ifdef __WORLD_READS_WITHOUT_END
@@ -111,8 +110,8 @@ static long rest(struct stream *s) {
   return REST(KEY(s), s->size > s->at ? s->size - s->at : 0);
 }
 
-/* Reading did not give all that was asked for: because of the end, or of an error,
- * after which there may be more. */
+/* Handles a short read. Returns true for an error, after which more input may follow, and false
+ * for end of file. */
 static _Bool fails(struct stream *s) {
   if (!s->has_ended && __VERIFIER_nondet_bool()) {
     s->has_failed = 1;
@@ -128,7 +127,7 @@ static int end(struct stream *s) {
   return EOF;
 }
 
-/* What was given back last. */
+/* Returns the byte that ungetc() pushed back last. */
 static unsigned char last_back(const struct stream *s) {
   const size_t at = (size_t)s->backs - 1;
   return at < sizeof s->back ? s->back[at % sizeof s->back] : __VERIFIER_nondet_uchar();
@@ -151,7 +150,7 @@ static int get(struct stream *s) {
   return c;
 }
 
-/* SIZE bytes, or fewer at the end. */
+/* Reads up to SIZE bytes, ignoring pushed-back bytes, and returns their number. */
 static size_t read_new(struct stream *s, char *to, size_t size) {
   const size_t there = (size_t)rest(s);
   if (size > there) {
@@ -165,7 +164,7 @@ static size_t read_new(struct stream *s, char *to, size_t size) {
   s->at += (long)size;
   return size;
 }
-/* The same, after what was given back. */
+/* Like read_new(), but delivers pushed-back bytes first. */
 #ifdef __WORLD_GETS_NOTHING_BACK
 #define read_bytes read_new
 #else
@@ -194,12 +193,12 @@ FILE *popen(const char *command, const char *mode) {
     ((struct stream *)f)->is_pipe = 1;
   return f;
 }
-/* The block with what was written, when it is flushed; it belongs to the caller. */
+/* Flushing a stream from open_memstream() gives the caller a buffer with the output. */
 #ifdef __WORLD_NO_TEXT_STREAMS
 #define give_text(s) 0
 #define fill_block(s) ((void)0)
 #else
-/* The block of fmemopen has what was written when that is flushed, and may have it before. */
+/* Updates the buffer of fmemopen(), which receives the output at the latest when it is flushed. */
 static void fill_block(struct stream *s) {
   if (!s->block)
     return;
@@ -271,7 +270,7 @@ FILE *fmemopen(void *block, size_t size, const char *mode) {
 static int close_stream(FILE *f) {
   struct stream *s = (struct stream *)f;
 #ifndef __WORLD_CLOSES_LAST
-  if (!s->is_open) /* it was released */
+  if (!s->is_open) /* reported as an invalid free */
     free(s);
 #endif
   s->is_open = 0;
@@ -317,7 +316,7 @@ int getc_unlocked(FILE *f) { return get((struct stream *)f); }
 int fgetc_unlocked(FILE *f) { return get((struct stream *)f); }
 int getchar_unlocked(void) { return get((struct stream *)stdin); }
 static int unget(int c, struct stream *s) {
-  /* One character is promised. */
+  /* The standard guarantees only one byte of pushback. */
   if (c == EOF || s->backs == INT_MAX || (s->backs >= (long)sizeof s->back && __VERIFIER_nondet_bool()))
     return EOF;
   s->has_ended = 0;
@@ -333,7 +332,7 @@ static char *read_line(char *to, int size, struct stream *s) {
   if (size <= 0)
     return 0;
   long count = 0, most = size - 1;
-  if (most && s->backs) { /* a rare case, byte by byte */
+  if (most && s->backs) { /* rare, so read byte by byte */
     __world_took();
     while (count < most) {
       int c = get(s);
@@ -354,11 +353,11 @@ static char *read_line(char *to, int size, struct stream *s) {
     if (there < most)
       most = there;
     count = __world_within(1, most);
-    if (count < 1 || count > most) /* never: for who looks at this function alone */
+    if (count < 1 || count > most) /* unreachable; helps intraprocedural analyses */
       return 0;
     __world_bytes(to, (size_t)count);
     s->at += count;
-    if (count < most) /* why no more was read */
+    if (count < most) /* only a newline stops the read early */
       to[count - 1] = '\n';
     __world_took();
     count = LINE(to, KEY(s), most, count, '\n');
@@ -370,7 +369,7 @@ static char *read_line(char *to, int size, struct stream *s) {
 }
 
 char *fgets(char *to, int size, FILE *f) { return read_line(to, size, (struct stream *)f); }
-/* As much as comes: C has it no more, but programs do. */
+/* Removed in C11 but still used. The line has no length limit. */
 char *gets(char *to) {
   char *line = read_line(to, __INT_MAX__, (struct stream *)stdin);
   const size_t length = line ? __builtin_strlen(line) : 0;
@@ -381,7 +380,7 @@ char *gets(char *to) {
 char *fgets_unlocked(char *to, int size, FILE *f) { return read_line(to, size, (struct stream *)f); }
 char *__fgets_chk(char *to, size_t room, int size, FILE *f) { return read_line(to, size, (struct stream *)f); }
 
-/* A line of any length, into a block that grows and belongs to the caller. */
+/* Reads up to the delimiter LAST into the caller's buffer, growing it as needed. */
 static ssize_t get_line(char **line, size_t *size, int last, FILE *f) {
   struct stream *s = (struct stream *)f;
   const long there = rest(s) + s->backs;
@@ -432,7 +431,7 @@ size_t fread_unlocked(void *to, size_t size, size_t count, FILE *f) { return rea
 int feof(FILE *f) { return ((struct stream *)f)->has_ended; }
 int feof_unlocked(FILE *f) { return ((struct stream *)f)->has_ended; }
 static void clear(struct stream *s) {
-  s->is_measured &= !s->has_ended; /* a terminal goes on */
+  s->is_measured &= !s->has_ended; /* a terminal may deliver more input */
   s->has_ended = s->has_failed = 0;
 }
 void clearerr(FILE *f) { clear((struct stream *)f); }
@@ -450,7 +449,7 @@ static int number_of(FILE *f) {
 int fileno(FILE *f) { return number_of(f); }
 int fileno_unlocked(FILE *f) { return number_of(f); }
 
-/* Where the next byte is read or written. */
+/* Returns the current file position. */
 static long place(struct stream *s) {
   if (s->is_output)
     s->at = __world_within(s->backs, __world_input_size);
@@ -458,7 +457,7 @@ static long place(struct stream *s) {
   return s->at - s->backs;
 }
 static int seek(struct stream *s, long offset, int whence, _Bool may_fail) {
-  enum { __world_files_stay }; /* (A verdict says so.) */
+  enum { __world_files_stay }; /* reported as an assumption of the verdict */
   long base = whence == SEEK_SET ? 0 : place(s);
   if (whence == SEEK_END)
     base += s->backs + rest(s);
@@ -473,7 +472,7 @@ static int seek(struct stream *s, long offset, int whence, _Bool may_fail) {
 int fseek(FILE *f, long offset, int whence) { return seek((struct stream *)f, offset, whence, 1); }
 int fseeko(FILE *f, off_t offset, int whence) { return seek((struct stream *)f, offset, whence, 1); }
 int fseeko64(FILE *f, __off64_t offset, int whence) { return seek((struct stream *)f, offset, whence, 1); }
-/* Nobody asks whether that works, and it does in a file. */
+/* rewind() cannot report failure, so it is assumed to succeed on a regular file. */
 void rewind(FILE *f) {
   seek((struct stream *)f, 0, SEEK_SET, ((struct stream *)f)->is_pipe);
   ((struct stream *)f)->has_failed = 0;
@@ -487,7 +486,7 @@ __off64_t ftello64(FILE *f) { return tell((struct stream *)f); }
 
 /* Output. */
 
-/* Writing to F has failed, if IS_SO; null stands for all streams. */
+/* Sets the error indicator of F if CONDITION holds. Null stands for any output stream. */
 #ifdef __WORLD_ASKS_FOR_NO_ERROR
 #define note_failure(f, is_so) ((void)0)
 #define has_any_failed 0
@@ -512,7 +511,8 @@ static int written_on(FILE *f, int result) {
   return fails ? __world_fail(EOF) : result;
 }
 #define written(result) written_on(stdout, result)
-/* The same, and a run keeps SIZE bytes in F. (What goes to the standard streams nobody reads.) */
+/* Like written_on(), and a native execution stores the SIZE bytes in the file. Output to stdout
+ * and stderr is discarded. */
 static int written_to(FILE *f, const void *from, size_t size, int result) {
   look((struct stream *)f);
   result = written_on(f, result);
@@ -560,7 +560,7 @@ void perror(const char *s) {
     IS_TEXT(s);
 }
 
-/* What a buffer has nobody knows from now on. */
+/* The contents of a buffer are indeterminate while the stream uses it. */
 static int buffer_at(FILE *f, char *to, size_t size) {
   if (to)
     __world_uses(to, size);
@@ -583,8 +583,8 @@ int rename(const char *old, const char *new) {
   return result;
 }
 
-/* Formatted input. Of a conversion, its value is unknown; how many succeed is
- * asked for once. */
+/* Formatted input. The converted values are arbitrary, and one nondeterministic choice decides how
+ * many conversions succeed. */
 
 static void store_integer(void *to, char length, long long value) {
   switch (length) {
@@ -597,10 +597,10 @@ static void store_integer(void *to, char length, long long value) {
 }
 
 #ifdef __WORLD_RUNS
-/* No run has a longer word. */
+/* The longest string that a native execution scans. */
 enum { most_word = 1 << 20 };
 REAL(snprintf)
-/* The stream has a text that gives the value TO, of which a part of the format is read. */
+/* Appends text to the stream from which the conversion C reads the value at TO. */
 static void tell_value(const void *to_stream, const struct conversion *c, const void *to) {
   char text[400];
   int size = 0;
@@ -627,13 +627,13 @@ static void tell_value(const void *to_stream, const struct conversion *c, const 
 #define TELL(...)
 #endif
 
-/* A text in memory is no input, and may be longer. */
+/* The input size does not limit the strings that sscanf() reads. */
 #ifdef __WORLD_SCANS_NO_TEXT
 #define MOST_LETTERS __world_input_size
 #else
 #define MOST_LETTERS (__world_input_size < 1L << 30 ? 1L << 30 : __world_input_size)
 #endif
-/* So many letters are read: as many as the width says, or a text. */
+/* Returns the number of characters read: exactly the width for `%c`, and up to it for a string. */
 static size_t letters(long width, _Bool is_text) {
   size_t size = (size_t)(!is_text ? width ? width : 1 : __world_within(1, width ? width : MOST_LETTERS));
   TELL(size = size < most_word ? size : most_word;)
@@ -645,7 +645,7 @@ void __world_scan_letters(void *to, long width, int is_text) {
     ((char *)to)[size] = 0;
   __world_bytes(to, size);
 }
-/* The same of wide characters, or in a new block; 0 if there is none. */
+/* Scans wide characters, or allocates the result for `%m`. Returns false if allocation fails. */
 static _Bool scan_block(void *to, _Bool allocates, size_t letter, long width, _Bool is_text) {
   const size_t size = letters(width, is_text) * letter;
   if (allocates && !(*(char **)to = malloc(size + letter)))
@@ -660,15 +660,16 @@ static _Bool scan_block(void *to, _Bool allocates, size_t letter, long width, _B
 }
 int __world_scan_count(void) { return __world_natural(); }
 
-/* STREAM: what a run has to find there, it has; null: none. */
+/* Writes arbitrary values through LIST. In a native execution, also appends text that yields these
+ * values to STREAM, unless it is null. */
 static int scan(const void *stream, const char *format, va_list list) {
   int wanted = __VERIFIER_nondet_int(), done = 0;
-  _Bool may_fail = 0; /* since the last value; the result does not tell */
+  _Bool may_fail = 0; /* matching may have failed since the last assignment */
   for (;;) {
     struct conversion c;
     TELL(const char *const begin = format;)
     format = next_conversion(format, &c);
-    TELL({ /* what stands before it */
+    TELL({ /* the literal text before the conversion */
       long size = 0;
       while (begin[size] && begin[size] != '%')
         size++;
@@ -710,7 +711,7 @@ static int scan(const void *stream, const char *format, va_list list) {
       else
         *(long double *)to = __VERIFIER_nondet_double();
       break;
-    default: /* c, s, [, and the same of wide characters */
+    default: /* c, s, [, and their wide variants */
       if (length == 'l' || kind == 'C' || kind == 'S' || allocates) {
         if (!scan_block(to, allocates, length == 'l' || kind == 'C' || kind == 'S' ? sizeof(wchar_t) : 1, width, kind != 'c' && kind != 'C'))
           return done ? done : EOF;
@@ -742,8 +743,8 @@ static size_t written_size(const struct conversion *c, const void *value) {
   }
 }
 
-/* The library reads one conversion after the other, and what it read is written
- * here, so checks of memory see it. */
+/* Runs the real sscanf() on one conversion at a time and copies each result here, so that
+ * memory-safety checks see the writes. */
 static int scan_text(const char *text, const char *format, va_list list, long *used) {
   const char *s = text;
   char piece[__builtin_strlen(format) + 3];
@@ -757,7 +758,7 @@ static int scan_text(const char *text, const char *format, va_list list, long *u
       return done;
     char *to = c.is_kept ? va_arg(list, char *) : 0;
     int length = (int)(behind - format), read = -1;
-    if (c.kind == 'n') /* ours is at the same place */
+    if (c.kind == 'n') /* replace it with our own `%n` */
       for (length = 0; format[length] != '%' || format[length + 1] == '%';)
         length += format[length] == '%' ? 2 : 1;
     for (int i = 0; i < length; i++)
@@ -788,7 +789,8 @@ static _Bool allocates(const char *format) {
   return 0;
 }
 
-/* Asks for all that a verifier asked for, and writes it nowhere. */
+/* Consumes the same nondeterministic values as scan() does for a verifier. Callers pass a scratch
+ * buffer for the results. */
 static int guess_scan(const void *stream, const char *format, ...) {
   va_list list;
   va_start(list, format);
@@ -810,8 +812,8 @@ int __world_scan_text(const char *text, const char *format, va_list list) {
   return scan_text(text, format, list, &used);
 }
 
-/* A verifier says which values are read, and so the stream gets a text that has them;
- * what the library then reads from it is what happens. */
+/* A counterexample fixes the converted values. This first extends the stream with text that yields
+ * them, and then returns what the real sscanf() reads from that text. */
 static int scan_file(struct stream *s, long there, const char *format, va_list list) {
   const void *key = KEY(s);
   __transver_goes(key, __transver_at(key) - s->backs);
@@ -834,7 +836,7 @@ static int scan_file(struct stream *s, long there, const char *format, va_list l
   s->at = __transver_at(key) + (is_direct ? size : used);
   s->size = s->at + left;
   __transver_goes(key, s->at);
-  /* Only who reads a single character does not look at what is behind it. */
+  /* Every conversion but a final `%c` looks one character ahead and can see end of file. */
   while (*format && format[1])
     format++;
   s->has_ended = (result < 0 || *format != 'c') && __transver_rest(key, left) == 0;
@@ -849,12 +851,13 @@ int __world_scan_text(const char *text, const char *format, va_list list) {
 #endif
 
 void *__world_input(void) { return stdin; }
-/* So many bytes can be read by a format; with 0 nothing is. */
+/* Returns the number of bytes available to a scanf() call. */
 long __world_scan_begins(void *file) {
   struct stream *s = file;
   return s ? rest(s) + s->backs : 1;
 }
-/* Each value takes a byte at least, and who finds none may leave all; who reads up to the end may have met it. */
+/* Advances the stream after a scanf() call with the given RESULT. A successful call consumes at
+ * least one byte, and a call that consumes all input may set the end-of-file indicator. */
 int __world_scan_ends(void *file, long there, int result) {
   struct stream *s = file;
   if (!s)
@@ -865,7 +868,7 @@ int __world_scan_ends(void *file, long there, int result) {
   if (result < 0)
     return end(s);
   const long left = __world_within(0, there - (result > 0));
-  if (left < there) /* what does not fit to the format stays */
+  if (left < there) /* input that does not match stays unread */
     __world_took();
   s->at = s->size - left;
   if (left == 0 && __VERIFIER_nondet_bool())
@@ -881,11 +884,11 @@ int __world_scan(void *file, const char *format, va_list list) {
 #ifdef __WORLD_COUNTS_OUTPUT
 static int print_into(char *to, size_t size, const char *format, va_list list);
 #endif
-/* What printing returns: how long the text is, or that it failed. */
+/* Returns the result of printing to a stream: any length, or a negative value on failure. */
 static int printed(const void *stream, const char *format, va_list list) {
   const int result = __VERIFIER_nondet_int();
   IS_TEXT(format), (void)list;
-#ifdef __WORLD_COUNTS_OUTPUT /* for what `%n` stores */
+#ifdef __WORLD_COUNTS_OUTPUT /* perform the stores of `%n` */
   va_list counted;
   __builtin_va_copy(counted, list);
   if (result >= 0 || __VERIFIER_nondet_bool())
@@ -897,7 +900,7 @@ static int printed(const void *stream, const char *format, va_list list) {
   if (result < 0)
     __world_fail(0);
 #ifdef __WORLD_RUNS
-  /* The standard output has a buffer: no input makes this very call fail. */
+  /* Standard output is buffered, so no input can make this particular call fail. */
   if (result < 0 && stream && stream != stdout)
     return result;
   va_list again;
@@ -934,14 +937,13 @@ int vfprintf(FILE *f, const char *format, va_list list) { return printed_to(f, f
 int dprintf(int file, const char *format, ...) { LISTED(printed(NUMBERED(file), format, list)); }
 int vdprintf(int file, const char *format, va_list list) { return printed(NUMBERED(file), format, list); }
 
-/* Formatted text in memory is written as the function does it; only of
- * floating-point numbers the digits are unknown, and their length is right. */
+/* Formatted output to memory is exact, except that floating-point numbers have arbitrary digits. */
 struct out {
   char *to;
-  size_t room, length; /* length goes on where there is no room any more */
-  size_t free_of_texts; /* so many bytes at TO belong to no text that was printed */
+  size_t room, length; /* length keeps counting beyond the capacity */
+  size_t free_of_texts; /* bytes at TO that overlap no `%s` argument */
 };
-/* Where one round stands for all, the format is any, and so is what is printed. */
+/* The loop abstraction havocs the format and the output, so these limits do not apply to it. */
 #ifdef __WORLD_IN_ROUNDS
 #define NOT_PRINTED(is_so, what) ((void)0)
 #define note_text(o, s, size) ((void)0)
@@ -955,7 +957,7 @@ static void note_text(struct out *o, const char *s, size_t size) {
 #endif
 struct directive {
   _Bool is_left, has_zeros, is_alternate, has_precision;
-  char sign; /* of what is not negative; 0: none */
+  char sign; /* printed before a nonnegative value, or 0 */
   char length, kind;
   long width, precision;
 };
@@ -988,7 +990,7 @@ static void put_text(struct out *o, const struct directive *d, const char *s) {
 static char digit_of(unsigned value, char ten) { return (char)(value < 10 ? '0' + value : ten + value - 10); }
 
 static void put_integer(struct out *o, const struct directive *d, unsigned long long value, char sign) {
-  char digits[22]; /* from the last one */
+  char digits[22]; /* least significant first */
   int count = 0;
   const unsigned base = d->kind == 'o' ? 8 : d->kind == 'x' || d->kind == 'X' || d->kind == 'p' ? 16 : 10;
   const char ten = d->kind == 'X' ? 'A' : 'a';
@@ -1021,7 +1023,7 @@ static void put_integer(struct out *o, const struct directive *d, unsigned long 
     put_times(o, ' ', d->width - size);
 }
 
-/* Digits of a number that was not computed. */
+/* Prints COUNT arbitrary digits. */
 static void put_digits(struct out *o, long count, _Bool is_hexadecimal) {
   for (; count > 0; count--) {
     unsigned char digit = __VERIFIER_nondet_uchar();
@@ -1029,13 +1031,13 @@ static void put_digits(struct out *o, long count, _Bool is_hexadecimal) {
   }
 }
 
-/* How many digits stand before the point. */
+/* Returns the number of digits before the decimal point. */
 static long digits_of(double value) {
   return 1 + (value >= 1e1) + (value >= 1e2) + (value >= 1e3) + (value >= 1e4) + (value >= 1e5) + (value >= 1e6) +
          (value >= 1e7) + (value >= 1e8) + (value >= 1e9) + (value >= 1e10) + (value >= 1e11) + (value >= 1e12) +
          (value >= 1e13) + (value >= 1e14) + (value >= 1e15);
 }
-/* The same, rounded to PRECISION behind it; next to a half, either way. */
+/* Like digits_of(), after rounding to PRECISION decimals. A near tie may round either way. */
 static long integer_digits(double value, long precision) {
   double half = 0.5;
   for (; precision > 0 && half > 0; precision--)
@@ -1051,10 +1053,10 @@ static void put_floating(struct out *o, const struct directive *d, double value)
   const char kind = is_large ? (char)(d->kind - 'A' + 'a') : d->kind;
   const char sign = value < 0 || (value == 0 && 1 / value < 0) || (value != value && __VERIFIER_nondet_bool()) ? '-' : d->sign;
   const long precision = d->has_precision ? d->precision : 6;
-  long before = 1, behind = precision, exponent = 0; /* digits */
+  long before = 1, behind = precision, exponent = 0; /* numbers of digits */
   if (kind == 'f' && is_number) {
     before = integer_digits(value < 0 ? -value : value, precision);
-  } else if (kind == 'g') { /* the shorter form, without zeros at its end */
+  } else if (kind == 'g') { /* the shorter form, without trailing zeros */
     const long all = precision ? precision : 1;
     exponent = __VERIFIER_nondet_bool() ? __world_within(2, 3) : 0;
     before = exponent ? 1 : __world_within(1, all);
@@ -1094,7 +1096,7 @@ static void put_floating(struct out *o, const struct directive *d, double value)
     put_times(o, ' ', d->width - size);
 }
 
-/* A wide character takes up to four bytes in the locales that there are. */
+/* A wide character takes at most four bytes in the supported locales. */
 static void put_wide(struct out *o, wint_t c) {
   if (c < 128) {
     put(o, (char)c);
@@ -1225,7 +1227,7 @@ static int print(struct out *o, const char *f, va_list list) {
 static int print_into(char *to, size_t size, const char *format, va_list list) {
   struct out o = {.to = to, .room = size ? size - 1 : 0, .free_of_texts = (size_t)-1};
 #ifdef __WORLD_RUNS
-  /* What the library prints is written here, so checks of memory see it. */
+  /* Copy the real function's output here, so that memory-safety checks see the writes. */
   struct out guess = {0};
   va_list again;
   __builtin_va_copy(again, list);
@@ -1331,7 +1333,7 @@ int __flbf(FILE *f) { return __VERIFIER_nondet_bool(); }
 void __fpurge(FILE *f) {}
 int __fsetlocking(FILE *f, int kind) { return (int)__world_within(1, 2); }
 
-/* What -D_FORTIFY_SOURCE puts in the place of the functions above. */
+/* Variants for -D_FORTIFY_SOURCE. */
 int __printf_chk(int flag, const char *format, ...) { (void)flag; LISTED(printed(0, format, list)); }
 int __fprintf_chk(FILE *f, int flag, const char *format, ...) { (void)flag; LISTED(printed(f, format, list)); }
 int __vprintf_chk(int flag, const char *format, va_list list) { return (void)flag, printed(0, format, list); }

@@ -11,17 +11,17 @@ int rand_r(unsigned *seed) { return *seed = __VERIFIER_nondet_uint(), __world_na
 void srandom(unsigned seed) { (void)seed; }
 long random(void) { return __world_natural(); }
 
-/* Variables of the environment: unknown, and the same each time. Of the first names
- * that are asked for that is remembered; the others may be anything each time. */
-enum { most_in_variable = 131071 }; /* Linux takes no more */
+/* Environment variables have arbitrary values. The first 16 names that the program queries keep
+ * their values; any other may change between calls. */
+enum { most_in_variable = 131071 }; /* Linux's limit */
 static struct variable {
   char name[64];
-  char *value; /* null: it is not set */
+  char *value; /* null if the variable is not set */
 } variables[16], other;
 static unsigned variable_count;
-static _Bool is_empty; /* there are no others */
+static _Bool is_empty; /* clearenv() has been called */
 
-/* Whether NAME ends with END and is that of V. */
+/* Returns true if NAME, up to any `=`, is the name of V. */
 static _Bool is_named(const struct variable *v, const char *name) {
   for (unsigned i = 0; i < sizeof v->name;) {
     EIGHT_TIMES(if (!v->name[i]) return !name[i] || name[i] == '='; if (v->name[i] != name[i]) return 0; i++;)
@@ -31,7 +31,7 @@ static _Bool is_named(const struct variable *v, const char *name) {
 static struct variable *variable_of(const char *name) {
   for (unsigned i = 0; i < variable_count; i++)
     if (is_named(&variables[i], name)) {
-      if (variables[i].value) /* it may be the caller's, from putenv() */
+      if (variables[i].value) /* a string from putenv() must still be valid */
         (void)*(volatile char *)variables[i].value;
       return &variables[i];
     }
@@ -71,7 +71,7 @@ char *secure_getenv(const char *name) {
 int setenv(const char *name, const char *value, int overwrites) {
   if (!*name)
     return __world_fail(-1);
-  struct variable *v = variable_of(name); /* (first: a verifier knows then which one is next) */
+  struct variable *v = variable_of(name); /* before the branch, so that variable_count stays constant for a verifier */
   if (__VERIFIER_nondet_bool())
     return __world_fail(-1);
   if (v->value && !overwrites)
@@ -93,7 +93,7 @@ int unsetenv(const char *name) {
   variable_of(name)->value = 0;
   return 0;
 }
-/* The caller's text becomes a part of the environment. */
+/* The caller's string becomes part of the environment. */
 int putenv(char *text) {
   char *value = text;
   while (*value && *value != '=')
@@ -105,12 +105,11 @@ int putenv(char *text) {
   return 0;
 }
 
-/* Numbers in texts. Their characters are read by steps that stand in the text one
- * after the other: a loop over a text that nobody knows would have to be unwound
- * as far as its block. Nearly all numbers end within these steps. */
+/* Integer parsing. The first 24 steps are unrolled, because a loop over an unknown string would
+ * have to be unwound to the size of its object. Almost all numbers end within these steps. */
 struct number {
-  unsigned long long value, most; /* most: what it may be */
-  size_t length;                  /* of the text that was read; 0: no number */
+  unsigned long long value, most; /* most is the largest valid magnitude */
+  size_t length;                  /* characters consumed; 0 if there is no number */
   int base;
   unsigned char skipped;
   _Bool is_signed, has_begun, has_digits, is_negative, is_large, has_ended;
@@ -125,7 +124,7 @@ static int digit(char c) {
                                 : 99;
 }
 
-/* The character at I, if the number goes on there. */
+/* Consumes s[i] unless the number has ended. */
 static void step(struct number *n, const char *s, size_t i) {
   if (n->has_ended)
     return;
@@ -168,14 +167,13 @@ static void step(struct number *n, const char *s, size_t i) {
   step(&n, s, i), step(&n, s, i + 1), step(&n, s, i + 2), step(&n, s, i + 3),  \
       step(&n, s, i + 4), step(&n, s, i + 5), step(&n, s, i + 6), step(&n, s, i + 7)
 
-/* There are no numbers of such a base. */
+/* Returns true and sets errno if BASE is invalid. */
 static _Bool is_no_base(int base) {
   if (base != 1 && (unsigned)base <= 36)
     return 0;
   errno = EINVAL;
   return 1;
 }
-/* An integer from LOW to HIGH, and where its text ends. */
 long long __world_integer(const char *s, char **end, int base, long long low, long long high) {
   if (is_no_base(base))
     return 0;
@@ -195,7 +193,7 @@ long long __world_integer(const char *s, char **end, int base, long long low, lo
 int atoi(const char *s) {
   struct number n = {.most = LONG_MAX, .base = 10, .is_signed = 1};
   STEPS_8(0), STEPS_8(8), STEPS_8(16);
-  if (!n.has_ended) /* many digits, which are undefined, zeros or blanks */
+  if (!n.has_ended) /* overflow (undefined), or long padding */
     return __VERIFIER_nondet_int();
   if (n.is_large)
     return n.is_negative ? 0 : -1;
@@ -229,8 +227,8 @@ unsigned long strtoul(const char *__restrict s, char **__restrict end, int base)
 }
 unsigned long long strtoull(const char *__restrict s, char **__restrict end, int base) { return __world_unsigned(s, end, base, ULLONG_MAX); }
 
-/* Of a number with digits behind the point, or with an exponent, the value is only
- * known as far as its integer part says. */
+/* Floating-point parsing. Only the integer part is computed; a fraction or an exponent makes the
+ * value nondeterministic within bounds. */
 static size_t digits(const char *s, double *value) {
   for (size_t i = 0;;) {
     EIGHT_TIMES(if (s[i] < '0' || s[i] > '9') return i; *value = *value * 10 + (s[i] - '0'); i++;)
@@ -294,7 +292,7 @@ double strtod(const char *__restrict s, char **__restrict end) { return COMPUTED
 float strtof(const char *__restrict s, char **__restrict end) { return COMPUTED(strtof, (s, end), (float)floating(s, end)); }
 long double strtold(const char *__restrict s, char **__restrict end) { return COMPUTED(strtold, (s, end), floating(s, end)); }
 
-/* There is one locale, by any name. */
+/* The locale argument is ignored. */
 double strtod_l(const char *__restrict s, char **__restrict end, locale_t l) { return COMPUTED(strtod, (s, end), floating(s, end)); }
 float strtof_l(const char *__restrict s, char **__restrict end, locale_t l) { return COMPUTED(strtof, (s, end), (float)floating(s, end)); }
 long double strtold_l(const char *__restrict s, char **__restrict end, locale_t l) { return COMPUTED(strtold, (s, end), floating(s, end)); }
@@ -328,7 +326,7 @@ unsigned short *seed48(unsigned short state[3]) {
   return before;
 }
 
-/* Equal elements come in any order. */
+/* qsort() is not stable, so equal elements may end up in any order. */
 static _Bool goes_before(int order) { return order > 0 || (order == 0 && __VERIFIER_nondet_bool()); }
 #define SORT(is_greater)                                                       \
   char *all = base;                                                            \
@@ -373,7 +371,7 @@ int posix_memalign(void **to, size_t alignment, size_t size) {
   *to = new;
   return 0;
 }
-REAL(malloc_usable_size) /* at least what was asked for */
+REAL(malloc_usable_size) /* the result is at least the requested size */
 size_t malloc_usable_size(void *block) { return COMPUTED(malloc_usable_size, (block), block ? (size_t)__world_within(8, LONG_MAX) : 0); }
 void *valloc(size_t size) { return malloc(size); }
 void *pvalloc(size_t size) { return malloc(size + 4095 < size ? size : (size + 4095) / 4096 * 4096); }
@@ -387,7 +385,7 @@ void *reallocarray(void *block, size_t count, size_t size) {
   return realloc(block, count * size);
 }
 
-/* Names of files that are made of a pattern: the six letters before LAST. */
+/* Replaces the six characters of a file name template that precede a suffix of length LAST. */
 static _Bool fill_name(char *name, int last) {
   size_t length = 0;
   while (name[length])
@@ -396,7 +394,7 @@ static _Bool fill_name(char *name, int last) {
     errno = EINVAL;
     return 0;
   }
-  /* The characters that all names may have. */
+  /* The portable file name characters, except the period. */
   static const char letters[] = "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789_-";
   char *to = name + length - last - 6;
   for (int i = 0; i < 6; i++)
@@ -419,7 +417,7 @@ char *mktemp(char *name) {
   return name;
 }
 
-/* A whole path, into TO or a block of the caller's. */
+/* Writes an absolute path to TO, or to a new allocation if TO is null. */
 static char *whole_path(const char *path, char *to) {
   if (!path || (IS_TEXT(path), !*path) || __VERIFIER_nondet_bool())
     return __world_nothing();
@@ -439,7 +437,7 @@ unsigned arc4random_uniform(unsigned most) {
   return most ? value % most : 0;
 }
 void arc4random_buf(void *to, size_t size) { __world_bytes(to, size); }
-/* Where random() keeps its state now; the result is where it did. */
+/* Sets the state buffer of random() and returns the previous one. */
 static char *keep_state(char *at) {
   static char own[128], *now = own;
   char *const before = now;
@@ -453,7 +451,7 @@ char *initstate(unsigned seed, char *state, size_t size) {
   return keep_state(state);
 }
 char *setstate(char *state) { return (void)*state, keep_state(state); }
-/* The next state of 48 bits. */
+/* Advances a 48-bit generator state. */
 static void step_48(unsigned short state[3]) { (void)*state, __world_uses(state, 3 * sizeof *state); }
 double erand48(unsigned short state[3]) { return step_48(state), drand48_value(); }
 long nrand48(unsigned short state[3]) { return step_48(state), __world_natural(); }
@@ -470,7 +468,7 @@ int getloadavg(double to[], int count) {
     to[i] = drand48_value();
   return got;
 }
-/* `name=value,name` */
+/* Parses one item of a list such as `name=value,name`. */
 int getsubopt(char **__restrict at, char *const *__restrict names, char **__restrict value) {
   char *word = *at, *end = word;
   if (!*word)
@@ -513,7 +511,7 @@ char *ptsname(int file) {
   return name;
 }
 
-/* Numbers as texts, in ways that nobody uses any more. */
+/* Obsolete conversions between numbers and strings. */
 REAL(a64l) REAL(l64a) REAL(gcvt) REAL(ecvt) REAL(fcvt)
 long a64l(const char *text) { return (void)*text, COMPUTED(a64l, (text), __VERIFIER_nondet_int()); }
 static char digits_text[384];

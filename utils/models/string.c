@@ -1,7 +1,7 @@
 /* <string.h> */
 #include "models.h"
 #include <stdlib.h>
-#define strerror_r __world_another_strerror_r /* there are two of that name */
+#define strerror_r __world_another_strerror_r /* the GNU and XSI variants differ */
 #include <string.h>
 #undef strerror_r
 
@@ -79,7 +79,7 @@ static size_t length_within(const char *s, size_t most) {
     EIGHT_TIMES(if (n == most || !s[n]) return n; n++;)
   }
 }
-/* Less than, equal to or greater than 0. */
+/* Returns -1, 0 or 1, comparing at most MOST characters. */
 static int compare(const char *a, const char *b, size_t most) {
   for (size_t i = 0;;) {
     EIGHT_TIMES(if (i == most) return 0;
@@ -87,13 +87,13 @@ static int compare(const char *a, const char *b, size_t most) {
                 if (!a[i]) return 0; i++;)
   }
 }
-/* The first C in S, or its end. */
+/* Returns the first C in S, or the terminator. */
 static const char *__world_find(const char *s, char c) {
   for (;;) {
     EIGHT_TIMES(if (!*s || *s == c) return s; s++;)
   }
 }
-/* A string with its end; the place of that. */
+/* Copies a string and returns the address of the copied terminator. */
 static char *copy_text(char *to, const char *from) {
   for (;;) {
     EIGHT_TIMES(if (!(*to = *from)) return to; to++; from++;)
@@ -105,7 +105,7 @@ size_t strnlen(const char *s, size_t most) { return length_within(s, most); }
 REAL(strcmp) REAL(strncmp)
 int strcmp(const char *a, const char *b) { return COMPARED(strcmp, (a, b), compare(a, b, (size_t)-1)); }
 int strncmp(const char *a, const char *b, size_t most) { return COMPARED(strncmp, (a, b, most), compare(a, b, most)); }
-/* The user's language has an order of its own, in which texts differ all the same. */
+/* The collation order depends on the locale, but only equal strings compare equal. */
 static int compare_words(const char *a, const char *b) {
   return __world_sign(compare(a, b, (size_t)-1) == 0 ? 0 : __VERIFIER_nondet_bool() ? -1 : 1);
 }
@@ -121,7 +121,7 @@ char *strcpy(char *to, const char *from) {
   return to;
 }
 char *stpcpy(char *to, const char *from) { return copy_text(to, from); }
-/* Up to SIZE characters, and zeros behind them; where these begin. */
+/* strncpy() that returns the start of the zero padding. */
 static char *copy_some(char *to, const char *from, size_t size) {
   size_t i = 0;
   for (; i < size && from[i]; i++)
@@ -153,7 +153,7 @@ static char *append_some(char *to, const char *from, size_t most) {
 }
 char *strncat(char *to, const char *from, size_t most) { return append_some(to, from, most); }
 char *__strncat_chk(char *to, const char *from, size_t most, size_t room) { return append_some(to, from, most); }
-/* A text that stands for another one, of LENGTH characters, in the order of a language. */
+/* Writes an arbitrary collation key for a string of LENGTH characters. */
 static size_t transform(char *to, size_t length, size_t size) {
   const size_t other = (size_t)__world_within((long)length, 8 * (long)length + 8);
   __world_bytes(to, other < size ? other + 1 : size);
@@ -262,13 +262,13 @@ static char *copy(const char *s, size_t size) {
 char *strdup(const char *s) { return copy(s, length(s)); }
 char *strndup(const char *s, size_t most) { return copy(s, length_within(s, most)); }
 
-/* The texts of errors and signals are not the standard's. */
+/* The messages for errors and signals are implementation-defined, so the string is arbitrary. */
 static char *message(void) {
   static char text[64];
   __world_bytes(text, sizeof text - 1);
   return text;
 }
-int __xpg_strerror_r(int error, char *to, size_t size); /* strerror_r, for some */
+int __xpg_strerror_r(int error, char *to, size_t size); /* the XSI strerror_r() */
 REAL(strerror) REAL(strsignal) REAL(__xpg_strerror_r)
 char *strerror(int error) { return (void)error, COMPUTED(strerror, (error), message()); }
 char *strsignal(int number) { return (void)number, COMPUTED(strsignal, (number), message()); }
@@ -311,7 +311,7 @@ char *strcasestr(const char *s, const char *word) {
   }
 }
 
-/* Digits in a text count as a number; zeros before them as digits behind a point. */
+/* The order is nondeterministic if the strings first differ at a digit. */
 static int compare_versions(const char *a, const char *b) {
   const unsigned char *x = (const unsigned char *)a, *y = (const unsigned char *)b;
   while (*x && *x == *y)
@@ -337,7 +337,7 @@ static const char *file_name(const char *path) {
 }
 char *basename(const char *path) { return (char *)file_name(path); }
 
-/* What -D_FORTIFY_SOURCE puts in the place of the functions above. */
+/* Variants for -D_FORTIFY_SOURCE. */
 char *__strcpy_chk(char *to, const char *from, size_t room) {
   copy_text(to, from);
   return to;

@@ -1,5 +1,5 @@
-/* <sys/epoll.h>, <sys/eventfd.h>, <sys/inotify.h>, <sys/signalfd.h>, <sys/timerfd.h>:
- * files that tell of events. */
+/* Event descriptors: <sys/epoll.h>, <sys/eventfd.h>, <sys/inotify.h>, <sys/signalfd.h> and
+ * <sys/timerfd.h>. */
 #include "models.h"
 #include <stdint.h>
 #include <sys/epoll.h>
@@ -10,7 +10,7 @@
 
 DESCRIPTOR(epoll_create, int size)
 DESCRIPTOR(epoll_create1, int flags)
-/* What comes back with an event is what came with its file. */
+/* An event carries the user data of some earlier epoll_ctl() call. */
 static epoll_data_t known[64];
 static unsigned known_count;
 int epoll_ctl(int set, int what, int file, struct epoll_event *event) {

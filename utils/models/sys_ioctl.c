@@ -1,4 +1,4 @@
-/* <sys/ioctl.h>. A request's number says how much is written, but for the oldest. */
+/* <sys/ioctl.h>. Except for legacy requests, the request number encodes the size of the output. */
 #include "models.h"
 #include <sys/ioctl.h>
 
@@ -10,7 +10,7 @@ static size_t size_of(unsigned long request) {
     return 36;
   case FIONREAD: case TIOCOUTQ: case TIOCGPGRP: case TIOCGSID: case TIOCMGET: case TIOCGETD:
     return sizeof(int);
-  default: /* of a network's device: what comes back has the size of what is given */
+  default: /* network requests (0x89xx) write a struct ifreq */
     return request >= 0x8900 && request < 0x8a00 ? 40 : request >> 31 & 1 ? request >> 16 & 0x3fff : 0;
   }
 }

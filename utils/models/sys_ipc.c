@@ -1,4 +1,4 @@
-/* <sys/ipc.h>, <sys/shm.h>, <sys/msg.h> and <sys/sem.h>: what processes share. */
+/* System V IPC: <sys/ipc.h>, <sys/shm.h>, <sys/msg.h> and <sys/sem.h>. */
 #include "models.h"
 #include <sys/ipc.h>
 #include <sys/msg.h>
@@ -25,7 +25,7 @@ int msgctl(int queue, int command, struct msqid_ds *to) {
     __world_bytes(to, sizeof *to);
   return 0;
 }
-static int semaphores = 1; /* of the last set */
+static int semaphores = 1; /* size of the most recent set */
 int semget(key_t key, int count, int flags) { return semaphores = count > 0 ? count : 1, __world_number(); }
 int semctl(int set, int number, int command, ...) {
   if (__VERIFIER_nondet_bool())
@@ -44,8 +44,8 @@ int semctl(int set, int number, int command, ...) {
 }
 int semop(int set, struct sembuf *what, size_t count) { return __world_reads(what, count * sizeof *what), __world_took(), __world_status(); }
 
-/* Memory of several processes. Of the last segments it is known how large they are; one that
- * somebody else made has a page at least. */
+/* Shared memory. The sizes of the last eight segments are recorded; any other segment has at least
+ * one page. */
 static struct segment {
   int number;
   size_t size;

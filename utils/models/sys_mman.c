@@ -4,7 +4,7 @@
 
 #define WHOLE_PAGES(size) (((size) + 4095) & ~(size_t)4095)
 
-/* The latest mappings. */
+/* The eight most recent mappings. */
 static struct mapping {
   char *at;
   size_t size;
@@ -22,7 +22,8 @@ static void *mapped(size_t size, int flags) {
   mappings[mapping_count++ % 8] = (struct mapping){new, WHOLE_PAGES(size)};
   return new;
 }
-/* If a part goes, all is gone for a verifier, and nothing for a run. */
+/* Unmapping part of a mapping releases all of it for a verifier, and none of it in a native
+ * execution. */
 static void unmap(void *at, size_t size) {
   struct mapping *m = mappings, *its = 0;
   EIGHT_TIMES(if ((size_t)at - (size_t)m->at < m->size) its = m; m++;)
@@ -37,14 +38,14 @@ static void unmap(void *at, size_t size) {
 }
 void *mmap(void *wish, size_t size, int protection, int flags, int file, off_t offset) { return mapped(size, flags); }
 void *mmap64(void *wish, size_t size, int protection, int flags, int file, __off64_t offset) { return mapped(size, flags); }
-/* What was there is there; what is new is any. */
+/* Keeps the old contents. Added bytes are arbitrary. */
 void *mremap(void *old, size_t old_size, size_t size, int flags, ...) {
   char *new = mapped(size, 0);
   if (new == MAP_FAILED)
     return new;
   for (size_t i = 0; i < old_size && i < size; i++)
     new[i] = ((const char *)old)[i];
-  if (flags == 1) /* it may move, and leaves nothing behind */
+  if (flags == 1) /* MREMAP_MAYMOVE alone */
     unmap(old, old_size);
   return new;
 }

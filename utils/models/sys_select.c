@@ -2,7 +2,7 @@
 #include "models.h"
 #include <sys/select.h>
 
-/* Of the files that were asked about, some are ready. */
+/* Keeps an arbitrary subset of FILES and returns the number of nonzero words. */
 static int keep_some(fd_set *files) {
   enum { size = sizeof(fd_set) / sizeof(long) };
   long some[size], *asked = (long *)files;

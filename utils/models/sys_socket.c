@@ -13,7 +13,7 @@ int listen(int s, int most) { return (void)s, (void)most, __world_status(); }
 int connect(int s, const struct sockaddr *address, socklen_t size) {
   return __world_reads(address, size), __world_status();
 }
-/* An address at TO, of which as much is written as *SIZE says. */
+/* Writes an arbitrary address, truncated to *SIZE bytes, and stores its full length in *SIZE. */
 static void address(struct sockaddr *to, socklen_t *size) {
   if (!to)
     return;
@@ -40,7 +40,7 @@ int getsockname(int s, struct sockaddr *__restrict to, socklen_t *__restrict siz
 int getpeername(int s, struct sockaddr *__restrict to, socklen_t *__restrict size) { return named(to, size); }
 int shutdown(int s, int how) { return (void)s, (void)how, __world_status(); }
 
-/* With MSG_TRUNC it is told how long the message was, not how much of it has room. */
+/* With MSG_TRUNC, the result is the length of the message even if that exceeds SIZE. */
 static ssize_t take_message(void *to, size_t size, int flags) {
   const long got = __world_take(to, size);
   return flags & MSG_TRUNC && got >= 0 && (size_t)got == size ? __world_within(got, INT_MAX) : got;
@@ -59,7 +59,7 @@ ssize_t sendto(int s, const void *from, size_t size, int flags, const struct soc
     __world_reads(to, to_size);
   return __world_reads(from, size), __world_count(size);
 }
-/* What is read fills the pieces in their order. */
+/* Fills the buffers of M in order. */
 static ssize_t receive(struct msghdr *m) {
   size_t room = 0;
   for (size_t i = 0; i < m->msg_iovlen; i++)
@@ -77,7 +77,7 @@ static ssize_t receive(struct msghdr *m) {
   }
   if (m->msg_name)
     address(m->msg_name, &m->msg_namelen);
-  if (m->msg_control && m->msg_controllen >= sizeof(struct cmsghdr) && __VERIFIER_nondet_bool()) { /* things come along */
+  if (m->msg_control && m->msg_controllen >= sizeof(struct cmsghdr) && __VERIFIER_nondet_bool()) { /* ancillary data */
     struct cmsghdr *with = m->msg_control;
     m->msg_controllen = (size_t)__world_within(sizeof *with, (long)m->msg_controllen);
     __world_bytes(with, m->msg_controllen);
@@ -106,7 +106,7 @@ struct cmsghdr *__cmsg_nxthdr(struct msghdr *m, struct cmsghdr *c) {
   const size_t left = (size_t)((char *)m->msg_control + m->msg_controllen - (char *)c);
   if (c->cmsg_len < sizeof *c || size + sizeof *c > left)
     return 0;
-  /* Some versions look whether the next one fits, too. */
+  /* Some glibc versions also check that the next header fits. */
   struct cmsghdr *next = (struct cmsghdr *)((char *)c + size);
   return next->cmsg_len > left - size && __VERIFIER_nondet_bool() ? 0 : next;
 }

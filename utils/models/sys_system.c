@@ -1,7 +1,7 @@
-/* What the system tells of itself and does for others: <sys/utsname.h>, <sys/statvfs.h>,
- * <sys/vfs.h>, <sys/sysinfo.h>, <sys/times.h>, <sys/file.h>, <sys/random.h>,
- * <sys/sendfile.h>, <sys/xattr.h>, <sys/mount.h>, <sys/auxv.h>, <sys/prctl.h>, <sys/swap.h>,
- * <sys/timex.h>, <sys/sysmacros.h>, <utime.h>, <sched.h>, <execinfo.h>, <malloc.h> */
+/* System information and miscellaneous system calls: <sys/utsname.h>, <sys/statvfs.h>,
+ * <sys/vfs.h>, <sys/sysinfo.h>, <sys/times.h>, <sys/file.h>, <sys/random.h>, <sys/sendfile.h>,
+ * <sys/xattr.h>, <sys/mount.h>, <sys/auxv.h>, <sys/prctl.h>, <sys/swap.h>, <sys/timex.h>,
+ * <sys/sysmacros.h>, <utime.h>, <sched.h>, <execinfo.h> and <malloc.h>. */
 #include "models.h"
 #include <execinfo.h>
 #include <malloc.h>
@@ -28,7 +28,7 @@ int uname(struct utsname *to) {
   to->version[sizeof to->version - 1] = to->machine[sizeof to->machine - 1] = 0;
   return 0;
 }
-/* What sizes are counted in is never 0. */
+/* Like FILLS, but the member UNIT, a block or unit size, is positive. */
 #define MEASURES(name, unit, ...)                                              \
   int name(__VA_ARGS__) {                                                      \
     if (__VERIFIER_nondet_bool())                                              \
@@ -74,7 +74,7 @@ static ssize_t send_file(off_t *at, size_t size) {
 }
 ssize_t sendfile(int to, int from, off_t *at, size_t size) { return send_file(at, size); }
 ssize_t sendfile64(int to, int from, __off64_t *at, size_t size) { return send_file((off_t *)at, size); }
-/* Without room it is told how much there is. */
+/* With a SIZE of 0, the result is the required size. */
 static ssize_t attribute(void *to, size_t size) { return size ? __world_take(to, size) : __world_number(); }
 ssize_t getxattr(const char *path, const char *name, void *to, size_t size) { return IS_TEXT(path), IS_TEXT(name), attribute(to, size); }
 ssize_t lgetxattr(const char *path, const char *name, void *to, size_t size) { return IS_TEXT(path), IS_TEXT(name), attribute(to, size); }
@@ -145,14 +145,14 @@ static int steer_clock(struct timex *to) {
 int adjtimex(struct timex *to) { return (void)to->modes, steer_clock(to); }
 int ntp_adjtime(struct timex *to) { return (void)to->modes, steer_clock(to); }
 
-/* The numbers of a device. */
+/* Device numbers. */
 unsigned gnu_dev_major(dev_t device) { return (unsigned)((device >> 8 & 0xfff) | (device >> 32 & ~0xfffu)); }
 unsigned gnu_dev_minor(dev_t device) { return (unsigned)((device & 0xff) | (device >> 12 & ~0xffu)); }
 dev_t gnu_dev_makedev(unsigned major, unsigned minor) {
   return (dev_t)(major & 0xfff) << 8 | (dev_t)(major & ~0xfffu) << 32 | (minor & 0xff) | (dev_t)(minor & ~0xffu) << 12;
 }
 
-/* Where the program is. */
+/* Backtraces. */
 int backtrace(void **to, int size) {
   const int count = (int)__world_within(0, size < 0 ? 0 : size);
   __world_bytes(to, (size_t)count * sizeof *to);
@@ -169,7 +169,7 @@ char **backtrace_symbols(void *const *addresses, int count) {
 }
 void backtrace_symbols_fd(void *const *addresses, int count, int file) {}
 
-/* How memory is handed out. */
+/* Allocator tuning and statistics. */
 int mallopt(int what, int value) { return __VERIFIER_nondet_bool(); }
 int malloc_trim(size_t left) { return __VERIFIER_nondet_bool(); }
 void malloc_stats(void) {}
@@ -179,7 +179,7 @@ struct mallinfo mallinfo(void) {
   return about;
 }
 
-/* What only the machine's owner may do. */
+/* Privileged operations. */
 STATUS(reboot, int how)
 STATUS(vhangup, void)
 STATUS(acct, const char *path)

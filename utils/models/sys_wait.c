@@ -4,7 +4,7 @@
 #include <sys/resource.h>
 #include <sys/wait.h>
 
-/* A child that has ended, or 0 if WNOHANG is set and none has. */
+/* Returns the ID of a terminated child, -1, or with WNOHANG possibly 0. */
 static pid_t ended(int *status, int options) {
   __world_took();
   if (__VERIFIER_nondet_bool())

@@ -1,4 +1,4 @@
-/* <threads.h>, by the functions of <pthread.h>, which verifiers know. */
+/* <threads.h>, implemented with <pthread.h>, which verifiers support. */
 #include "models.h"
 #include "waiting.h"
 #include <stdlib.h>
@@ -8,7 +8,7 @@ static int result_of(int error) {
   return error == 0 ? thrd_success : error == EBUSY ? thrd_busy : error == ENOMEM ? thrd_nomem : error == ETIMEDOUT ? thrd_timedout : thrd_error;
 }
 
-/* What a thread is to do, until it has begun. */
+/* The start routine and argument, allocated until the thread starts. */
 struct beginning {
   thrd_start_t run;
   void *argument;
@@ -71,7 +71,7 @@ int mtx_timedlock(mtx_t *__restrict m, const struct timespec *__restrict until) 
   (void)*until;
   return __VERIFIER_nondet_bool() ? thrd_timedout : result_of(pthread_mutex_lock((pthread_mutex_t *)m));
 }
-/* Whoever waits may wake up for no reason. */
+/* Modeled as a spurious wakeup, which the standard allows. */
 int cnd_timedwait(cnd_t *__restrict c, mtx_t *__restrict m, const struct timespec *__restrict until) {
   (void)*until;
   pthread_mutex_unlock((pthread_mutex_t *)m);
@@ -84,4 +84,4 @@ void tss_delete(tss_t key) { pthread_key_delete(key); }
 void *tss_get(tss_t key) { return pthread_getspecific(key); }
 int tss_set(tss_t key, void *value) { return result_of(pthread_setspecific(key, value)); }
 
-void call_once(once_flag *flag, void (*call)(void)) { __world_once((int *)flag, call); } /* it has an int, or is one */
+void call_once(once_flag *flag, void (*call)(void)) { __world_once((int *)flag, call); } /* once_flag is or wraps an int */

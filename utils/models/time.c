@@ -9,10 +9,10 @@ time_t time(time_t *to) {
     *to = now;
   return now;
 }
-/* 32 bits wrap around within the hour. */
+/* A 32-bit clock_t wraps around within an hour, so it is not monotonic. */
 clock_t clock(void) {
   static clock_t used;
-  enum { __world_most_seconds = 1 << 30 }; /* (A verdict says so.) */
+  enum { __world_most_seconds = 1 << 30 }; /* reported as an assumption of the verdict */
   if (sizeof used < 8)
     return __VERIFIER_nondet_long();
   used = __world_within(used, (long)(__world_most_seconds * 1000000LL));
@@ -20,7 +20,7 @@ clock_t clock(void) {
 }
 double difftime(time_t a, time_t b) { return (double)a - (double)b; }
 
-/* The names of the user's zone, once somebody has asked for the time there. */
+/* The names of the local time zone, set by the functions that use local time. */
 #ifdef __WORLD_HAS_NO_ZONE
 #define find_zone() ((void)0)
 #else
@@ -33,7 +33,8 @@ static void find_zone(void) {
 }
 #endif
 
-/* Seconds by which the user's zone is ahead. A run keeps the first one for all of its dates. */
+/* Yields EAST, the offset of the local time zone in seconds. A native execution installs the first
+ * offset as TZ and keeps it. */
 #if defined __WORLD_RUNS && defined __WORLD_HAS_NO_VARIABLES
 #include <stdlib.h>
 REAL(setenv) REAL(tzset) REAL(snprintf)
@@ -65,7 +66,7 @@ static void add_zone(long east, struct tm *to) {
   to->tm_zone = zone;
 #endif
 }
-/* A date in YEAR, which may be too large for an int: that is an error. */
+/* Writes an arbitrary date in YEAR. Fails if the year does not fit in an int. */
 static struct tm *date_in(long long year, struct tm *to) {
   if (year != (int)year || __VERIFIER_nondet_bool()) {
     __world_fail(0);
@@ -83,16 +84,17 @@ static struct tm *date_in(long long year, struct tm *to) {
   return to;
 }
 static struct tm *date(struct tm *to) { return date_in(__VERIFIER_nondet_int(), to); }
-/* The date of TIME in a zone that is EAST seconds ahead. What a clock can show is computed, so
- * a run has the date that an engine found; of other times the year is nearly known, since each
- * of 400 has 31556952 seconds. (Each remainder shows a verifier the range at once.) */
+/* Converts TIME to a date in a zone EAST seconds ahead of UTC. The conversion is exact for times
+ * that a clock can return, so a replay sees the same date as the engine. For other times only the
+ * year is approximated, from the mean Gregorian year of 31556952 seconds. The redundant `%`
+ * operations make each range obvious to a verifier. */
 static struct tm *date_of(time_t time, long east, struct tm *to) {
   if (time < 0 || time > LAST_SECOND)
     return date_in(70 + time / 31556952 + __world_within(-2, 1), to);
-  /* From the day before 1970; 32 bits are cheaper, and a day has 128 * 675 seconds. */
+  /* Count from 1969-12-31. A day has 128 * 675 seconds, which allows cheaper 32-bit division. */
   const unsigned long long moment = (unsigned long long)time + (unsigned long long)(east + day);
   const unsigned parts = (unsigned)(moment / 128), second = parts % 675 * 128 + (unsigned)(moment % 128);
-  /* From the 1st of March of the year 0: leap days are the last of their years then. */
+  /* Count from March 1 of year 0, so that a leap day is the last day of its year. */
   const unsigned days = parts / 675 + 719467, of_era = days % 146097;
   const unsigned years = (of_era - of_era / 1460 + of_era / 36524 - of_era / 146096) / 365;
   const unsigned of_year = of_era - (365 * years + years / 4 - years / 100), month = (5 * of_year + 2) / 153;
@@ -135,7 +137,7 @@ static char *print_date(char *to) {
   to[25] = 0;
   return to;
 }
-/* The library's own has room for each year. */
+/* The static buffer is large enough for any year. */
 static char *print_any_date(void) {
   static char text[48];
   const long length = __world_within(22, 32);
@@ -177,7 +179,7 @@ size_t strftime_l(char *__restrict to, size_t size, const char *__restrict forma
   return IS_TEXT(format), READS_DATE(from), COMPUTED(strftime, (to, size, format, from), print_any(to, size));
 }
 
-/* A clock that has shown LAST, and does not go back. */
+/* Reads a monotonic clock whose previous value is *LAST. */
 static int read_steady(struct timespec *last, struct timespec *to) {
   if (__VERIFIER_nondet_bool())
     return __world_fail(-1);
@@ -225,8 +227,7 @@ int nanosleep(const struct timespec *time, struct timespec *left) {
   return __world_fail(-1);
 }
 void tzset(void) { find_zone(); }
-/* Timers send signals (signal.c); who makes one may have it start threads, so that
- * function has no body. */
+/* Timers send signals (signal.c). timer_create() has no model because it may start threads. */
 FILLS(timer_gettime, timer_t timer, struct itimerspec *to)
 int timer_settime(timer_t timer, int flags, const struct itimerspec *__restrict from, struct itimerspec *__restrict old) {
   (void)*from;
@@ -244,7 +245,7 @@ int clock_nanosleep(clockid_t id, int flags, const struct timespec *time, struct
 }
 #ifdef __USE_XOPEN
 REAL(strptime)
-/* Reads some of the text, and changes some of the date. */
+/* Consumes any prefix of the string and may overwrite the date. */
 static char *scan_date(const char *text, struct tm *to) {
   if (__VERIFIER_nondet_bool())
     return 0;

@@ -2,7 +2,7 @@
 #include "models.h"
 #include <uchar.h>
 
-static char32_t rest; /* a character's second half, which is still to be given */
+static char32_t rest; /* a pending low surrogate, or 0 */
 
 size_t mbrtoc32(char32_t *__restrict to, const char *__restrict from, size_t size, mbstate_t *__restrict state) {
   wchar_t c = 0;

@@ -5,9 +5,9 @@
 #include <stdlib.h>
 #include <unistd.h>
 
-/* Numbers are taken from below, as far as anybody has seen; of the first 32, the least that was
- * closed comes next. Of the others one is remembered. Where nobody knows which are free, any number is
- * guessed, which a run does not take. */
+/* File descriptors. The lowest closed descriptor is reused first. Closed descriptors below 32 are
+ * tracked exactly, and one higher one is remembered. Once descriptors are untracked
+ * (__world_has_gaps), a verifier may choose any; a native execution ignores that choice. */
 static int last_file = 2, closed_high;
 static unsigned closed_files;
 static unsigned bit_of_file(int file) { return file >= 0 && file < 32 && file <= last_file ? 1u << file : 0; }
@@ -17,7 +17,7 @@ int __world_descriptor(void) {
     return __world_fail(-1);
   const int next = (int)__world_within(last_file + 1, most_files);
   GUESSES(1);
-  const int guess = (int)__world_within(0, most_files); /* 0: none */
+  const int guess = (int)__world_within(0, most_files); /* the descriptor plus 1, or 0 */
   GUESSES(0);
 #ifndef __WORLD_RUNS
   if (__world_has_gaps && guess)
@@ -40,7 +40,7 @@ int __world_descriptor(void) {
 int close(int file) {
   if (__world_is_none(file))
     return -1;
-  closed_files |= bit_of_file(file); /* also if it fails */
+  closed_files |= bit_of_file(file); /* even if close() fails */
   if (file >= 32 && file <= last_file) {
     __world_has_gaps |= closed_high != 0;
     closed_high = file;
@@ -141,7 +141,7 @@ int close_range(unsigned first, unsigned last, int flags) { return __world_has_g
 void sync(void) {}
 int isatty(int file) { return (void)file, __VERIFIER_nondet_bool() ? 1 : __world_fail(0); }
 
-/* NEW, if it is one, is the file that has the number FILE, too. */
+/* Makes NEW, if it is valid, a duplicate of FILE. */
 static int also(int file, int new) {
   closed_files &= ~bit_of_file(new);
   closed_high = new == closed_high ? 0 : closed_high;
@@ -165,9 +165,9 @@ static int connect_ends(int ends[2]) {
 int pipe(int ends[2]) { return connect_ends(ends); }
 int pipe2(int ends[2], int flags) { return connect_ends(ends); }
 
-/* Linux has no more processes. */
+/* Linux's limit for process IDs. */
 enum { most_processes = 1 << 22 };
-static pid_t this_process; /* 0: nobody has asked */
+static pid_t this_process; /* 0 until getpid() is called */
 pid_t getpid(void) {
   if (!this_process)
     this_process = (pid_t)__world_within(1, most_processes);
@@ -183,7 +183,7 @@ static void be_another_process(void) {
 }
 pid_t getppid(void) { return __world_natural(); }
 static _Bool have_ids_changed;
-/* The same until somebody changes one of them. */
+/* User and group IDs are constant until the program sets one of them. */
 static unsigned id_of(int which) {
   static unsigned ids[4];
   static _Bool are_known[4];
@@ -196,7 +196,7 @@ uid_t getuid(void) { return id_of(0); }
 uid_t geteuid(void) { return id_of(1); }
 gid_t getgid(void) { return id_of(2); }
 gid_t getegid(void) { return id_of(3); }
-/* The run goes on as the parent or as the child. */
+/* Execution continues nondeterministically as the parent or as the child. */
 static pid_t go_on(void) {
   if (__VERIFIER_nondet_bool())
     return __world_fail(-1);
@@ -206,7 +206,7 @@ static pid_t go_on(void) {
   return child;
 }
 pid_t fork(void) { return go_on(); }
-pid_t vfork(void) { return go_on(); } /* the child only begins another program */
+pid_t vfork(void) { return go_on(); } /* the child may only exec or exit */
 int __world_child(void) { return go_on(); }
 unsigned alarm(unsigned seconds) { return (void)seconds, __VERIFIER_nondet_uint(); }
 int gethostname(char *to, size_t size) {
@@ -222,7 +222,7 @@ static char *folder(char *to, size_t size) {
     __world_fail(0);
     return 0;
   }
-  if (!to) { /* as glibc does: a block of the caller's */
+  if (!to) { /* glibc allocates the buffer */
     size = size < 2 ? 4096 : size;
     to = malloc(size);
     if (!to)
@@ -237,9 +237,9 @@ static char *folder(char *to, size_t size) {
 char *getcwd(char *to, size_t size) { return folder(to, size); }
 char *get_current_dir_name(void) { return folder(0, 0); }
 
-/* The process. */
+/* Process attributes. */
 pid_t gettid(void) { return (pid_t)__world_within(1, most_processes); }
-/* 0 is a group whose leader cannot be seen from here, as in a container. */
+/* The ID is 0 if the group leader is outside the PID namespace, as in a container. */
 static pid_t group(void) { return __world_number(); }
 pid_t getpgrp(void) { return __world_natural(); }
 pid_t getpgid(pid_t process) { return group(); }
@@ -284,7 +284,7 @@ int pause(void) {
 useconds_t ualarm(useconds_t time, useconds_t again) { return __VERIFIER_nondet_uint(); }
 STATUS(brk, void *to)
 
-/* Another program takes the place of this one, which is over then. */
+/* A successful exec ends this program. */
 static int replaced(void) {
   if (__VERIFIER_nondet_bool())
     return __world_fail(-1);
@@ -303,7 +303,7 @@ int execl(const char *path, const char *word, ...) { return IS_TEXT(path), is_wo
 int execlp(const char *path, const char *word, ...) { return IS_TEXT(path), is_word(word), replaced(); }
 int execle(const char *path, const char *word, ...) { return IS_TEXT(path), is_word(word), replaced(); }
 
-/* The machine. */
+/* System configuration. */
 int getpagesize(void) { return 4096; }
 int getdtablesize(void) { return __world_natural(); }
 static long limit(void) { return __VERIFIER_nondet_bool() ? __world_fail(-1) : __world_within(-1, LONG_MAX); }

@@ -1,4 +1,4 @@
-/* <utmpx.h>: who is here. */
+/* <utmpx.h>: login records. */
 #include "models.h"
 #include <utmp.h>
 #include <utmpx.h>
@@ -7,7 +7,7 @@ static struct utmpx *entry(void) {
   static struct utmpx now;
   if (__VERIFIER_nondet_bool())
     return __world_nothing();
-  __world_bytes(&now, sizeof now); /* its texts need not end */
+  __world_bytes(&now, sizeof now); /* the strings need not be terminated */
   return &now;
 }
 void setutxent(void) {}
@@ -18,7 +18,7 @@ struct utmpx *getutxline(const struct utmpx *like) { return (void)like->ut_line[
 struct utmpx *pututxline(const struct utmpx *new) { return (void)new->ut_type, entry(); }
 void updwtmpx(const char *path, const struct utmpx *new) { IS_TEXT(path), (void)new->ut_type; }
 
-/* <utmp.h>, the same by older names. */
+/* The older equivalents in <utmp.h>. */
 static struct utmp *old_entry(void) {
   static struct utmp now;
   if (__VERIFIER_nondet_bool())

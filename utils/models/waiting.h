@@ -1,10 +1,11 @@
-/* Threads that wait for each other. What is between ALONE and TOGETHER no other thread sees half done. */
+/* Blocking synchronization. The code between BEGIN_ATOMIC and END_ATOMIC is atomic with respect to
+ * other threads. */
 #ifndef TRANSVER_MODELS_WAITING_H
 #define TRANSVER_MODELS_WAITING_H
 
 #include <pthread.h>
 
-/* (A mutex also tells whoever asks whether the program ends that it may wait.) */
+/* Using a mutex also shows the termination check that the program may block. */
 static pthread_mutex_t __world_turn __attribute__((unused)) = PTHREAD_MUTEX_INITIALIZER;
 
 #if defined __WORLD_RUNS && !defined __WORLD_TAKES_TURNS
@@ -24,11 +25,12 @@ extern void __VERIFIER_atomic_begin(void), __VERIFIER_atomic_end(void);
 #define ALONE __VERIFIER_atomic_begin()
 #define TOGETHER __VERIFIER_atomic_end()
 #endif
-/* Right behind ALONE. Who would have to wait has the same run by coming later. */
+/* Must directly follow BEGIN_ATOMIC. An assumption loses no behavior, because a thread that would
+ * block is equivalent to one that is scheduled later. */
 #define UNTIL(condition) __VERIFIER_assume(condition)
 #endif
 
-/* Calls CALL unless somebody has; STATE is 1 while that lasts, and 2 then. */
+/* Calls CALL once. *STATE is 0 before, 1 during and 2 after the call. */
 static __inline__ void __world_once(int *state, void (*call)(void)) {
   ALONE;
   UNTIL(*state != 1);

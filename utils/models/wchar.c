@@ -1,5 +1,5 @@
-/* <wchar.h>, and what <stdlib.h> has for characters of several bytes. In the "C"
- * locale each byte below 128 is a character; what others are, depends on the locale. */
+/* <wchar.h> and the multibyte functions of <stdlib.h>. Bytes below 128 are ASCII. Other bytes
+ * depend on the locale and convert nondeterministically. */
 #include "models.h"
 #include <inttypes.h>
 #include <limits.h>
@@ -92,7 +92,7 @@ static size_t transform(wchar_t *to, const wchar_t *from, size_t size) {
   return n;
 }
 size_t wcsxfrm(wchar_t *__restrict to, const wchar_t *__restrict from, size_t size) { return transform(to, from, size); }
-/* The user's language has an order of its own. */
+/* The collation key depends on the locale and is arbitrary. */
 size_t wcsxfrm_l(wchar_t *__restrict to, const wchar_t *__restrict from, size_t size, locale_t l) {
   const long least = (long)length(from);
   const size_t other = (size_t)__world_within(least, 8 * least + 8);
@@ -209,7 +209,7 @@ int wcswidth(const wchar_t *s, size_t most) {
   return width;
 }
 
-/* Numbers: the library reads their digits as bytes. */
+/* Numbers are narrowed to bytes and parsed by the models in stdlib.c. */
 enum { most_digits = 128 };
 static void narrow(const wchar_t *s, char *to) {
   int i = 0;
@@ -237,7 +237,7 @@ NUMBER(double, wcstod, __world_floating(text, &behind))
 NUMBER(float, wcstof, __world_floating(text, &behind))
 NUMBER(long double, wcstold, __world_floating(text, &behind))
 
-/* Characters of several bytes. */
+/* Multibyte characters. */
 
 size_t __world_decode(wchar_t *to, const char *from, size_t size) {
   if (size == 0)
@@ -287,7 +287,7 @@ int wctomb(char *to, wchar_t c) { return to ? (int)__world_encode(to, c) : 0; }
 wint_t btowc(int c) { return c >= 0 && c < 128 ? (wint_t)c : c == EOF ? WEOF : __VERIFIER_nondet_bool() ? WEOF : (wint_t)__world_within(128, 0x10ffff); }
 int wctob(wint_t c) { return c < 128 ? (int)c : c == WEOF ? EOF : (int)__world_within(-1, 255); }
 
-/* Texts: *FROM goes on, and is null behind the end. */
+/* Multibyte strings. *FROM is advanced, and becomes null after the terminator. */
 static const size_t any_size = (size_t)-1 / 2;
 static size_t decode_text(wchar_t *to, const char **from, size_t bytes, size_t size) {
   const char *s = *from;
@@ -345,7 +345,7 @@ size_t wcsnrtombs(char *__restrict to, const wchar_t **__restrict from, size_t w
   return encode_text(to, from, wides, size);
 }
 
-/* Streams. A wide character is some bytes of the stream. */
+/* Streams. A wide character is decoded from the bytes of the stream. */
 static wint_t get(FILE *f) {
   char bytes[6];
   wchar_t c = 0;
@@ -392,8 +392,7 @@ int fputws(const wchar_t *__restrict s, FILE *__restrict f) {
 }
 int fwide(FILE *f, int mode) { return __VERIFIER_nondet_int(); }
 
-/* Formatted output and input. What is printed is any text of some length; a format is
- * read as the same one of bytes. */
+/* Formatted I/O. The output is an arbitrary string; an input format is narrowed to bytes. */
 static int printed(const wchar_t *format) {
   STORES_NO_COUNT();
   (void)*format;

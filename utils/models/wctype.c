@@ -4,7 +4,7 @@
 
 static int is(wint_t c, wint_t low, wint_t high) { return c >= low && c <= high; }
 
-/* There is one locale, by any name. */
+/* The locale argument is ignored. */
 #define CLASS(name, ...)                                                       \
   int name(wint_t c) { return __VA_ARGS__; }                                   \
   int name##_l(wint_t c, locale_t l) { return __VA_ARGS__; }
@@ -25,7 +25,7 @@ wint_t towupper(wint_t c) { return is(c, 'a', 'z') ? c - 'a' + 'A' : c; }
 wint_t towlower_l(wint_t c, locale_t l) { return is(c, 'A', 'Z') ? c - 'A' + 'a' : c; }
 wint_t towupper_l(wint_t c, locale_t l) { return is(c, 'a', 'z') ? c - 'a' + 'A' : c; }
 
-/* Classes and changes by their names; a handle is the number of the name. */
+/* Named classes and mappings. A wctype_t is an index into this array. */
 static const char *const classes[] = {"", "alnum", "alpha", "blank", "cntrl", "digit", "graph", "lower", "print", "punct", "space", "upper", "xdigit"};
 static _Bool equals(const char *a, const char *b) {
   while (*a && *a == *b)

@@ -1,4 +1,4 @@
-/* <wordexp.h>: words that belong to the caller until wordfree(). */
+/* <wordexp.h>. The caller must release the words with wordfree(). */
 #include "models.h"
 #include <stdlib.h>
 #include <wordexp.h>

@@ -1,21 +1,21 @@
-/* What the library needs and does, for a function that is checked by itself.
+/* Contracts for the precondition engine (utils/precond), which analyzes each function in
+ * isolation.
  *
- * Texts and numbers have the contracts that whole programs get. Streams, files and memory
- * have their own here, since nothing is known of what has happened to them before.
- * Nothing here is ever run.
- */
+ * String and number functions use the same contracts as the shape analysis. Streams, files and
+ * memory have separate contracts here, because their state on entry to the function is unknown.
+ * Contracts are analyzed but never executed. */
 #define _GNU_SOURCE 1
 #define __NO_CTYPE 1
 #include <stdlib.h>
 #include <string.h>
 #include "../models/models.h"
-/* SIZE bytes get any values; have values. */
+/* Havocs SIZE bytes; requires SIZE initialized bytes. */
 void __needs_bytes(void *to, size_t size);
 void __needs_reads(const void *from, size_t size);
 #define __world_bytes __needs_bytes
 #define __world_reads __needs_reads
 #include "../models/contracts/contracts.h"
-/* (These remember earlier calls.) */
+/* The shared contracts of these functions depend on earlier calls. */
 #define strerror __unused_strerror
 #define strsignal __unused_strsignal
 #define getenv __unused_getenv
@@ -32,24 +32,25 @@ void __needs_reads(const void *from, size_t size);
 #include <time.h>
 #include <unistd.h>
 
-/* The engine knows these (Primitives.cpp), besides those of contracts.h. */
+/* Primitives that utils/precond/Primitives.cpp implements, in addition to those of contracts.h. */
 
-/* A block of the heap without values, or null; its end. */
+/* Returns an uninitialized heap allocation or null; frees one. */
 void *__needs_block(size_t size);
 void __needs_free(void *block);
-/* Memory that has other values each time. */
+/* Returns memory whose value may differ on every read. */
 void *__needs_changing(size_t size);
-/* TEXT, which nobody may write to from now on. */
+/* Marks a string as read-only and returns it. */
 char *__needs_read_only(char *text);
-/* The block TO gets all that FROM has. */
+/* Copies the whole contents of FROM to the allocation TO. */
 void __needs_move(void *to, const void *from);
-/* How many characters FORMAT makes of the further arguments of the contract that asks. */
+/* Returns the number of characters that FORMAT produces from the variadic arguments of the calling
+ * contract, or from LIST. */
 size_t __needs_printed_here(const char *format);
 size_t __needs_printed_list(const char *format, va_list list);
-/* COUNT of them get values, as FORMAT says. */
+/* Havocs the targets of the first COUNT variadic arguments, with the sizes that FORMAT gives. */
 void __needs_scanned(const char *format, int count);
-/* (Needs that are stated have a few more: plugin/source/Stated.cpp.) */
-/* The verdict says so. */
+/* User-written preconditions have further primitives: see plugin/source/Stated.cpp. */
+/* Adds an assumption to the verdict. */
 void __needs_assumes(const char *words);
 
 #define STATUS() ((int)__shape_between(-1, 0))
@@ -95,7 +96,7 @@ char *getenv(const char *name) {
     return 0;
   ANY_TEXT(131071);
 }
-/* Any call may have set it. */
+/* Any call may have changed errno. */
 int *__errno_location(void) { return __needs_changing(sizeof(int)); }
 struct lconv *localeconv(void) {
   struct lconv *all = __shape_open(sizeof *all);
@@ -114,7 +115,7 @@ int clock_gettime(clockid_t clock, struct timespec *now) {
 }
 int gettimeofday(struct timeval *now, void *zone) { return __world_bytes(now, sizeof *now), 0; }
 
-/* Input has an end: that is why a loop ends which reads. */
+/* Input is finite. This counter is the ranking function of loops that read. */
 static unsigned left_of_input;
 static long take(long most) {
   __needs_assumes("for input that has an end");
@@ -228,5 +229,5 @@ ssize_t write(int file, const void *from, size_t size) {
   return __world_reads(from, size), __shape_between(-1, (long)size);
 }
 
-/* (An assertion that is not asked for ends the run.) */
+/* If assertions are not checked, a failed one ends the execution. */
 void __assert_fail(const char *text, const char *file, unsigned line, const char *function) { abort(); }

@@ -1,11 +1,11 @@
-/* Many runs in one process, each of which begins with the same memory.
+/* Persistent mode: many executions in one process, each from the same initial memory.
  *
- * To fork a process for each run takes most of a short run's time. Instead what a run may write
- * (memory.h) is copied before the first one, and put back after each. A run ends by a jump out of it.
+ * Forking dominates the time of a short execution. Instead, the writable memory (snapshot.h) is
+ * saved before the first execution and restored after each one. An execution ends with a long jump
+ * back to the harness.
  *
- * What else a run may leave behind (threads, mappings, the stack's old values) makes a difference
- * seldom; so who finds a violation here asks a new process whether it is one.
- */
+ * Other state (threads, mappings, stale stack contents) is not restored. It rarely matters, but a
+ * violation found in this mode must be confirmed in a new process. */
 #ifndef TRANSVER_AGAIN_H
 #define TRANSVER_AGAIN_H
 
@@ -15,9 +15,9 @@
 static struct memory before_runs;
 static char *heap_end;
 
-/* Whether the memory as it is now can be had again by put_back(). */
+/* Takes the snapshot that restore_snapshot() restores. Returns 0 if the memory is too large. */
 static int remember(void) {
-  mallopt(M_MMAP_MAX, 0); /* large blocks belong to the heap, too */
+  mallopt(M_MMAP_MAX, 0); /* keep large allocations in the brk heap */
   free(malloc(1));
   find_memory(&before_runs, 0);
   heap_end = sbrk(0);

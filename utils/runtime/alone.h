@@ -1,7 +1,6 @@
-/* A run of a harness is alone: other processes are no part of it. The program's fork and kill are
- * compiled as these (-Dfork=transver_fork ...): where it forks, the run is given up, and of all that
- * it may kill there is only itself.
- */
+/* Confines an execution to one process. The program is compiled with -Dfork=transver_fork and
+ * likewise for kill() and killpg(). Forking abandons the execution, and signals reach only the
+ * process itself. */
 #ifndef TRANSVER_ALONE_H
 #define TRANSVER_ALONE_H
 
@@ -9,7 +8,7 @@
 #include <signal.h>
 #include <unistd.h>
 
-/* Of the harness: ends the run, which says nothing. */
+/* Defined by the harness: ends the execution without a result. */
 static void give_up(void);
 
 __attribute__((weak)) pid_t transver_fork(void) {

@@ -1,26 +1,25 @@
-/* explain.c - Says why a woven program fails. See explain.h.
+/* explain.c - Reports why an instrumented program failed. See explain.h.
  *
- * The message goes to the standard error, in Clang's style, with the line of the source if the file can
- * be read:
+ * The report goes to standard error in the style of Clang's diagnostics, with the source line if
+ * the file is readable:
  *
  *     lasso.c:5:3: state recurs: i = 3 [termination]
  *         5 |   while (i > 0) {
  *           |   ^
- *     lasso.c:5:3: note: the state was saved here in round 2, and is the same 1 round later
+ *     lasso.c:5:3: note: the state was saved here in iteration 2, and recurs 1 iteration later
  *
- * With explain=FILE in TRANSVER_OPTIONS (words, separated by : or blanks) a JSON object, one line for each
- * violation, is appended to FILE instead:
+ * With explain=FILE in TRANSVER_OPTIONS (options separated by colons or spaces), each violation is
+ * instead appended to FILE as one line of JSON:
  *
  *     {"file":"lasso.c","line":5,"column":3,"property":"termination",
  *      "text":"state recurs: i = 3","values":[{"name":"i","value":"3"}],
- *      "notes":[{"file":"lasso.c","line":5,"column":3,"text":"…"}],
+ *      "notes":[{"file":"lasso.c","line":5,"column":3,"text":"..."}],
  *      "saved":{"file":"lasso.c","line":5,"column":3,"stem":2,"loop":1}}
  *
- * What happened before it, steps=FILE has (steps.h).
+ * steps=FILE records the trace that led to the violation (steps.h).
  *
- * Values are strings: not all of them are numbers of JSON. It uses no memory but its own, since the program
- * may have none left, and formats only with snprintf.
- */
+ * Values are JSON strings because not all of them are valid JSON numbers. This file never
+ * allocates, since the program may have run out of memory. */
 
 #ifndef _GNU_SOURCE
 #define _GNU_SOURCE
@@ -48,8 +47,7 @@ enum {
   MOST_TEXT = 8192
 };
 
-/* Files without open, write and close: the program may have functions of these
-   names of its own. */
+/* Use system calls directly, because the program may define its own open(), write() or close(). */
 #ifdef SYS_openat
 static int open_file(const char *path, int flags) {
   return (int)syscall(SYS_openat, AT_FDCWD, path, flags | O_CLOEXEC, 0666);
@@ -74,8 +72,7 @@ static long read_file(int handle, void *to, size_t length) {
 static void close_file(int handle) { close(handle); }
 #endif
 
-/* Text that goes to a file, in one write if it is short; without a file, it is
-   cut where the buffer ends. */
+/* An output buffer. If handle is negative, output beyond the buffer is dropped. */
 struct text {
   int handle, is_bad;
   size_t length;
@@ -93,21 +90,21 @@ struct note {
   const char *text;
 };
 
-/* The last time that something happened; name is a variable, or null for the
-   automaton's state, which what is. */
+/* The most recent assignment to the automaton variable `name`, or, if `name` is null, the most
+ * recent entry into the state `what`. */
 struct event {
   const char *property, *name, *what, *file;
   int line, column;
 };
 
-/* The lasso of a property whose state was saved at a place. */
+/* The iteration counts for a program location at which a property saved the state. */
 struct lasso {
   const char *property, *file;
   int line, column;
   unsigned long long rounds, stem;
 };
 
-/* A block, in a set of a property, or removed from it. */
+/* An allocation that was added to one of a property's sets and possibly removed again. */
 struct block {
   const char *property, *set;
   unsigned long long at, size;
@@ -117,7 +114,7 @@ struct block {
   } came, went;
 };
 
-/* Of very many blocks the oldest are forgotten. */
+/* A ring buffer of the most recent allocations. */
 static struct block blocks[MOST_BLOCKS];
 static unsigned long block_count;
 static unsigned long long asked_block;
@@ -187,7 +184,7 @@ static void add_place(struct text *to, const char *file, int line, int column) {
   add_format(to, ":%d:%d: ", line, column);
 }
 
-/* A string of JSON. Bytes that are no UTF-8 are replaced. */
+/* Appends a JSON string, replacing invalid UTF-8 with U+FFFD. */
 static void add_json(struct text *to, const char *from) {
   const unsigned char *c = (const unsigned char *)from;
   add(to, "\"");
@@ -207,7 +204,7 @@ static void add_json(struct text *to, const char *from) {
       while (n <= follow && follow < 4 && (c[n] & 0xc0) == 0x80)
         n++;
       int is_good = follow < 4 && n == follow + 1;
-      /* Too long, a surrogate, or beyond the last character. */
+      /* Reject overlong encodings, surrogates and code points above U+10FFFF. */
       if (is_good &&
           ((*c == 0xe0 && c[1] < 0xa0) || (*c == 0xed && c[1] >= 0xa0) ||
            (*c == 0xf0 && c[1] < 0x90) || (*c == 0xf4 && c[1] >= 0x90)))
@@ -243,8 +240,8 @@ static void add_json_values(struct text *to, const struct value *all,
   add(to, "]");
 }
 
-/* The file that the word, `explain=` or `steps=`, of TRANSVER_OPTIONS names; it
-   ends at a blank or colon. */
+/* Copies the value of the option WORD (`explain=` or `steps=`) in TRANSVER_OPTIONS to PATH.
+ * Returns 0 if the option is absent. */
 static int wanted_file(const char *word, char *path, size_t size) {
   size_t prefix = strlen(word);
   const char *at = getenv("TRANSVER_OPTIONS");
@@ -288,7 +285,7 @@ void __transver_value_unsigned(const char *name, unsigned long long value) {
 
 void __transver_value_wide(const char *name, int is_signed,
                            unsigned long long high, unsigned long long low) {
-  /* Long division of four words by ten; a 32-bit target has no __int128. */
+  /* Long division by ten over four words, because 32-bit targets have no __int128. */
   uint32_t word[4] = {(uint32_t)(high >> 32), (uint32_t)high,
                       (uint32_t)(low >> 32), (uint32_t)low};
   int is_negative = is_signed && high >> 63, any, i;
@@ -326,7 +323,7 @@ void __transver_value_double(const char *name, double value) {
   int digits, error = errno;
   if (!v)
     return;
-  /* As few digits as give the value back. */
+  /* Use the fewest digits that round-trip. */
   for (digits = 6; digits <= 17; digits++) {
     snprintf(v->text, sizeof v->text, "%.*g", digits, value);
     if (isnan(value) || strtod(v->text, 0) == value)
@@ -378,7 +375,7 @@ void __transver_entered(const char *property, const char *state,
   happened(property, 0, state, file, line, column);
 }
 
-/* The latest block of the property around the address; Set may be null. */
+/* Returns the property's most recent allocation that contains AT. A null SET matches any set. */
 static struct block *block_at(const char *property, const char *set,
                               unsigned long long at) {
   unsigned long i;
@@ -412,8 +409,8 @@ void __transver_removed(const char *property, const char *set,
 
 void __transver_asked(unsigned long long at) { asked_block = at; }
 
-/* The lasso of a place; without a file, what counts the rounds of all. Of very
-   many, the last one is forgotten. */
+/* Returns the lasso of a location. The entry with a null FILE counts the iterations of all
+ * locations. When the table is full, its last entry is overwritten. */
 static struct lasso *lasso_of(const char *property, const char *file, int line,
                               int column) {
   struct lasso lasso = {property, file, line, column, 0, 0}, *l;
@@ -438,7 +435,8 @@ void __transver_saved(const char *property, const char *file, int line,
   step_saved(file, line, column);
 }
 
-/* Where the variable or the set was given what it has. */
+/* Appends the location at which the variable NAME was last assigned, or at which the queried
+ * allocation was added to the set NAME. */
 static void add_origin(struct text *to, const char *property, const char *name,
                        size_t length) {
   struct block *b = block_at(property, 0, asked_block);
@@ -463,7 +461,7 @@ static void add_origin(struct text *to, const char *property, const char *name,
   add_format(to, ":%d", line);
 }
 
-/* The text with its values; those that it does not name are behind it. */
+/* Appends TEXT with its placeholders expanded, followed by the values that it does not mention. */
 static void add_text(struct text *to, const char *property, const char *text) {
   unsigned named = 0, i;
   const char *separator = ": ";
@@ -498,7 +496,7 @@ static void add_text(struct text *to, const char *property, const char *text) {
   }
 }
 
-/* The line of the source, and a mark below the column. */
+/* Appends the source line and a caret under the column. */
 static void add_source(struct text *to, const char *file, int line,
                        int column) {
   char bytes[4096];
@@ -544,8 +542,8 @@ static void add_note_text(struct text *to, const struct event *event) {
   }
 }
 
-/* Whether it belongs to what is told: the variable has a value there, or the
-   text names its place. */
+/* Returns whether EVENT is relevant to the report: it is a state change, or the report mentions
+ * its variable. */
 static int is_shown(const struct event *event, const char *property,
                     const char *text) {
   char place[64];
@@ -650,7 +648,7 @@ static void as_text(struct text *to, const char *file, int line, int column,
   }
 }
 
-/* What has happened to the block that the violation is about. */
+/* Adds notes on where the queried allocation was allocated and freed. */
 static void note_block(const char *property, const char *text) {
   struct block *b = asked_block ? block_at(property, 0, asked_block) : 0;
   if (b && !strstr(text, "%{"))
@@ -666,7 +664,7 @@ int __transver_explain(const char *file, int line, int column,
   static __thread struct text message;
   struct lasso *lasso = 0;
   char path[4096];
-  int is_written, error = errno; /* the program may look at it */
+  int is_written, error = errno; /* preserved for the program */
   unsigned i;
   for (i = 0; i < lasso_count; i++)
     if (lassos[i].file && is_same(lassos[i].property, property) &&

@@ -1,27 +1,36 @@
-/* Executes a program for every sequence of answers of __VERIFIER_nondet_*(),
- * within bounds, and says whether a run calls reach_error().
+/* The harness of the `explore` engine. It executes a program for every bounded sequence of results
+ * of __VERIFIER_nondet_*() and reports whether an execution calls reach_error().
  *
- * Where the program asks, its process forks once for each answer and waits:
- * what was executed so far is shared by all answers, and the tree of processes
- * is the tree of runs, depth first. The program is linked with --wrap=main, so that its
- * main stays one: no other function returns 0 where it returns nothing.
+ * At each nondeterministic call, the process forks once per value and waits for the child. The
+ * process tree is thus a depth-first traversal of the execution tree, and common prefixes execute
+ * once. The program is linked with --wrap=main instead of renaming main(), which would lose its
+ * implicit `return 0`.
  *
- * Environment: EXPLORE_DEPTH answers per run (14), EXPLORE_VALUES the answers
- * ("0,1,-1,2,3,2147483647,-2147483648"; a _Bool is 0 or 1), EXPLORE_RUNS processes in all
- * (200000), EXPLORE_MS CPU milliseconds between two questions (250). A run that
- * needs more is cut. EXPLORE_CRASH=cut: a run that dies of a signal is cut,
- * too. EXPLORE_UNSET=error: what MemorySanitizer finds is the violation.
+ * Environment variables, with their defaults:
  *
- * An address that the program guesses (__VERIFIER_nondet_ulong) is also each that
- * some run, up to then, gave to free, realloc or getline: processes that were forked have
- * the same addresses.
+ *   EXPLORE_DEPTH        nondeterministic values per execution (14)
+ *   EXPLORE_VALUES       the values to try ("0,1,-1,2,3,2147483647,-2147483648");
+ *                        a _Bool is always 0 or 1
+ *   EXPLORE_RUNS         total number of processes (200000)
+ *   EXPLORE_MS           CPU milliseconds between two nondeterministic calls (250)
+ *   EXPLORE_CRASH=cut    a fatal signal only cuts the execution off
+ *   EXPLORE_UNSET=error  a MemorySanitizer report is a violation
  *
- * The last line printed is `VERDICT false` (reach_error() was called; the
- * answers stand before it, as one list and each on a line with its type), `true`
- * (no run did, none was cut), `unknown` (none did, some were cut) or `broken` (a
- * run died of a signal that is not abort's). Behind it stands `exhaustive` if
- * nothing else than truth values was asked for, and all were tried.
- */
+ * An execution that exceeds a limit is cut off.
+ *
+ * Instrumentation guesses addresses with __VERIFIER_nondet_ulong(). That function therefore also
+ * tries every address that an earlier execution passed to free(), realloc() or getline(); forked
+ * processes have the same addresses.
+ *
+ * The last line of output is `VERDICT` and one of:
+ *
+ *   false    reach_error() was called; the values are printed before this line,
+ *            first as one list and then one per line with their types
+ *   true     no execution called it, and none was cut off
+ *   unknown  no execution called it, but some were cut off
+ *   broken   an execution died of a signal other than SIGABRT
+ *
+ * The line ends with `exhaustive` if all nondeterministic values were Boolean and all were tried. */
 #define _GNU_SOURCE
 #include "kept.h"
 #include "printed.h"
@@ -34,21 +43,21 @@
 #include <sys/wait.h>
 #include <unistd.h>
 
-/* The program may have functions of these names of its own. */
+/* Weak, because the program may define these functions itself. */
 #define API __attribute__((weak))
 
 extern int __real_main(int argc, char **argv, char **envp);
 
 enum { MAX_DEPTH = 200, MAX_VALUES = 64, MAX_GUESSES = 512 };
 
-/* Seen by all processes. */
+/* Shared by all processes. */
 static struct {
   enum { NONE, VIOLATED, BROKEN } found;
-  unsigned runs, cut, length, sampled; /* sampled: not all values were tried */
+  unsigned runs, cut, length, sampled; /* sampled: only some values of a type were tried */
   long long answers[MAX_DEPTH];
   const char *types[MAX_DEPTH];
   unsigned guess_count;
-  long long guesses[MAX_GUESSES]; /* the values, and all that was freed */
+  long long guesses[MAX_GUESSES]; /* EXPLORE_VALUES and every freed address */
 } *shared;
 
 static unsigned depth, max_depth, max_runs, milliseconds, value_count,
@@ -74,8 +83,7 @@ static void set_clock(unsigned milliseconds) {
   setitimer(ITIMER_PROF, &limit, 0);
 }
 
-/* 1 in the process that shall go on, 0 in the one that forked it, when that has
- * ended. */
+/* Returns 1 in the child. The parent waits for the child to end and then returns 0. */
 static int fork_run(void) {
   fflush(stdout);
   pid_t child = fork();
@@ -112,8 +120,8 @@ static unsigned bound(const char *name, unsigned otherwise) {
   return text ? (unsigned)strtoul(text, 0, 10) : otherwise;
 }
 
-/* Goes on in the first run; who started it waits for all of them and tells the verdict.
- * What runs before main may be the first to ask. */
+/* Initializes the search on first use, which may be in a constructor. Returns only in the root
+ * execution; the original process waits for the search and prints the verdict. */
 static void begin(void) {
   if (shared)
     return;
@@ -146,7 +154,7 @@ static void begin(void) {
     __msan_set_death_callback(reach_error);
   if (fork_run())
     return;
-  /* (The program may have an fflush of its own, and handlers of exit are its.) */
+  /* Avoid fflush() and exit(): the program may define the former and have handlers for the latter. */
   setvbuf(stdout, 0, _IONBF, 0);
   if (shared->found) {
     printf("answers:");
@@ -166,14 +174,14 @@ static void begin(void) {
   _exit(0);
 }
 
-/* More values may come while the first ones are tried. */
+/* Returns each of VALUES in a new process. *VALUE_COUNT may grow during the search. */
 static long long ask_for(const long long *values,
                          const volatile unsigned *value_count, unsigned bits,
                          const char *type) {
   if (depth >= max_depth)
     end_run(1);
   for (unsigned i = 0; i < *value_count; i++) {
-    int repeated = 0; /* the same answer, in this many bits */
+    int repeated = 0; /* equal to an earlier value in the low BITS bits */
     for (unsigned j = 0; j < i; j++)
       repeated |=
           (unsigned long long)(values[i] ^ values[j]) << (64 - bits) == 0;
@@ -210,7 +218,7 @@ static void note_guess(void *address) {
 }
 void __real_free(void *block);
 void *__real_realloc(void *block, unsigned long size);
-/* What is no block may make free crash instead of abort: such a run ends. */
+/* An invalid free() may crash instead of aborting. Either ends the execution. */
 static void crashed(int signal) {
   (void)signal;
   _exit(0);

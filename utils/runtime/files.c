@@ -1,15 +1,14 @@
-/* What files have while a program runs with the bodies of utils/models.
+/* A simulated file system for native executions that use the library models (utils/models).
  *
- * An engine says byte by byte what a program reads. It does not know that a file that
- * is read twice, or that the program has written, has one text. Here each file has
- * one: a byte that was read or written before is that byte, and only of a new one the
- * engine is believed. So an alarm that needs two texts of one file does not happen in
- * a run, and what the program has to find when it starts can be told
- * (__transver_given).
+ * In a counterexample, every read returns new nondeterministic bytes, even from a file that was
+ * read or written before. Here each file has consistent contents: a known byte keeps its value,
+ * and the engine's value (the "guess") is used only for a byte that is read for the first time. A
+ * false alarm that needs inconsistent contents therefore fails to replay, and the initial contents
+ * that the violation needs can be reported (__transver_given).
  *
- * A file is known by its name, or by the stream (or number) that it was opened as.
- * Nothing of this is memory of the program: its allocator and its state see none.
- */
+ * A file is identified by its name, or by the stream or descriptor through which it was opened.
+ * The tables are in a separate mapping, so they affect neither the program's heap nor its recorded
+ * state. */
 #ifndef _GNU_SOURCE
 #define _GNU_SOURCE
 #endif
@@ -20,20 +19,20 @@
 
 #define API __attribute__((weak))
 
-/* Behind MOST_TEXT bytes an engine is always believed. */
+/* Contents beyond MAX_TEXT bytes are not recorded; the guess is always used there. */
 enum { MOST_FILES = 64, MOST_OPENED = 256, MOST_NAME = 256, MOST_TEXT = 1 << 16 };
 
-/* Of a byte: it was read and has to be told, or need not be any more. */
+/* States of a known byte: KNOWN still has to be reported as input, REPORTED does not. */
 enum { KNOWN = 1, TOLD = 2 };
 
 struct file {
-  char name[MOST_NAME]; /* empty: none */
+  char name[MOST_NAME]; /* empty for an unnamed file */
   unsigned char bytes[MOST_TEXT + 1], is_known[MOST_TEXT + 1];
-  long end; /* how long it is; below 0: nobody knows */
-  /* What scanf has read ends there, so no byte may follow that belongs to it: of a
-   * number, or of a word if ends_word. */
+  long end; /* the size, or negative if not yet known */
+  /* The offset after the last value that scanf() read. The byte there must not continue that
+   * number, or that string if ends_word. */
   long value_end;
-  _Bool ends_word, is_own; /* is_own: the program made it */
+  _Bool ends_word, is_own; /* is_own: created by the program */
 };
 struct opened {
   const void *stream;
@@ -47,7 +46,7 @@ static struct {
   unsigned files_used, opened_used;
 } *all;
 
-/* The standard input, as utils/models/models.h names it. */
+/* The key of standard input: NUMBERED(0) in utils/models/files.h. */
 #define INPUT ((const void *)1)
 
 extern void __transver_given(char how, const void *from, size_t size);
@@ -79,7 +78,7 @@ static struct opened *find(const void *stream) {
   return new;
 }
 
-/* NAME without `./`. */
+/* Returns NAME without leading `./`. */
 static const char *plain(const char *name) {
   while (name[0] == '.' && name[1] == '/')
     name += 2;
@@ -93,8 +92,8 @@ static struct file *named(const char *name) {
   return new_file(name);
 }
 
-/* STREAM is opened as the file NAME (null: one without a name); it is emptied, or all is written
- * behind its end. */
+/* Opens STREAM on the file NAME, or on an unnamed file if NAME is null, optionally truncating or
+ * appending. */
 API void __transver_opens(const void *stream, const char *name, int empties, int appends) {
   struct opened *o = find(stream);
   if (!o)
@@ -106,11 +105,11 @@ API void __transver_opens(const void *stream, const char *name, int empties, int
     o->file->value_end = -1;
     o->file->is_own = 1;
   } else if (!appends && !o->file->is_own && o->file->name[0]) {
-    __transver_given_file(o->file->name, 0, "", 0); /* it has to be there */
+    __transver_given_file(o->file->name, 0, "", 0); /* the file must exist */
   }
 }
 
-/* Two names of one open file: fileno(), fdopen(), dup(). */
+/* Makes OTHER refer to the same file as STREAM, for fileno(), fdopen() and dup(). */
 API void __transver_is_also(const void *stream, const void *other) {
   struct opened *from = find(stream), *to = find(other);
   if (from && to) {
@@ -120,7 +119,7 @@ API void __transver_is_also(const void *stream, const void *other) {
   }
 }
 
-/* What is written to TO is read from FROM, and so is what others write. */
+/* Creates a pipe: FROM reads the bytes written to TO, and arbitrary bytes from other writers. */
 API void __transver_connects(const void *from, const void *to) {
   struct opened *o = find(from);
   if (!o)
@@ -129,7 +128,7 @@ API void __transver_connects(const void *from, const void *to) {
   __transver_is_also(to, from);
 }
 
-/* A file has another name now, or none. */
+/* Renames a file, or removes it if NEW is null. */
 API void __transver_renames(const char *old, const char *new) {
   if (!find(INPUT))
     return;
@@ -152,7 +151,7 @@ API void __transver_goes(const void *stream, long at) {
     o->at = at;
 }
 
-/* How much there is behind what STREAM has read, if an engine says GUESS. */
+/* Returns the number of unread bytes. GUESS fixes the file size if that is not yet known. */
 API long __transver_rest(const void *stream, long guess) {
   const struct opened *o = find(stream);
   if (!o)
@@ -177,7 +176,7 @@ static void set(struct file *f, long at, unsigned char c, unsigned char known) {
 }
 static _Bool knows(const struct file *f, long at) { return at < MOST_TEXT && f->is_known[at]; }
 
-/* The byte AT, if an engine says GUESS. */
+/* Returns the byte at offset AT. GUESS fixes it if it is not yet known. */
 static unsigned char byte_at(struct file *f, long at, unsigned char guess) {
   if (knows(f, at))
     return f->bytes[at];
@@ -186,7 +185,8 @@ static unsigned char byte_at(struct file *f, long at, unsigned char guess) {
   return c;
 }
 
-/* The program is given what stands there by who starts it. */
+/* Reports the SIZE bytes at offset AT as input of the program, unless they have been reported or
+ * the program wrote them. */
 static void tell(const struct opened *o, long at, long size) {
   struct file *f = o->file;
   if (o->stream != INPUT && (f->is_own || !f->name[0]))
@@ -205,7 +205,7 @@ static void tell(const struct opened *o, long at, long size) {
   }
 }
 
-/* SIZE bytes are read; TO has what an engine says of them. How many there are. */
+/* Reads up to SIZE bytes and returns their number. On entry, TO holds the guessed bytes. */
 API long __transver_reads(void *to, const void *stream, long size) {
   struct opened *o = find(stream);
   if (!o)
@@ -221,8 +221,8 @@ API long __transver_reads(void *to, const void *stream, long size) {
   return size;
 }
 
-/* A line up to LAST is read, of up to MOST bytes; TO has GUESS bytes that an engine
- * says. How long it is. Without TO nothing is read, and it is no longer than that. */
+/* Reads at most MOST bytes up to the delimiter LAST and returns their number. On entry, TO holds
+ * GUESS guessed bytes. With a null TO, reads nothing and returns an upper bound. */
 API long __transver_line(char *to, const void *stream, long most, long guess, int last) {
   struct opened *o = find(stream);
   if (!o)
@@ -257,7 +257,8 @@ API void __transver_writes(const void *stream, const void *from, long size) {
     f->end = o->at;
 }
 
-/* The text that is known from AT on (below 0: from where STREAM is), and its length. */
+/* Returns the known bytes from offset AT, or from the stream's position if AT is negative, and
+ * stores their number in *SIZE. */
 API const char *__transver_text(const void *stream, long at, long *size) {
   struct opened *o = find(stream);
   *size = 0;
@@ -274,7 +275,8 @@ API const char *__transver_text(const void *stream, long at, long *size) {
   return (const char *)f->bytes + at;
 }
 
-/* Whether an engine may say what scanf finds: nothing but blanks is known. */
+/* Returns whether the next values of scanf() are still undetermined, because only white space is
+ * known ahead. */
 API int __transver_is_open(const void *stream) {
   long size;
   const char *text = __transver_text(stream, -1, &size);
@@ -284,8 +286,8 @@ API int __transver_is_open(const void *stream) {
   return o && size == 0;
 }
 
-/* What scanf has to find next, behind what is known. KIND: 0, or what must not follow
- * it: 'd' digits, 's' anything but blanks. */
+/* Appends bytes for scanf() to read after the known ones. KIND restricts the byte after them: 'd'
+ * must not continue a number, 's' must be white space, and 0 is unrestricted. */
 API void __transver_adds(const void *stream, const void *from, long size, int kind) {
   struct opened *o = find(stream);
   if (!o || size == 0)
@@ -306,7 +308,7 @@ API void __transver_adds(const void *stream, const void *from, long size, int ki
   f->ends_word = kind == 's';
 }
 
-/* There is no more than what is known. */
+/* Fixes the end of the file after the known bytes. */
 API void __transver_ends(const void *stream) {
   const struct opened *o = find(stream);
   long size;

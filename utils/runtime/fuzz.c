@@ -1,33 +1,32 @@
-/* The harness by which a fuzzer drives an instrumented program: its main is
- * transver_fuzzed_main, and its inputs are made of the fuzzer's bytes.
+/* The fuzzing harness. The program's main() is renamed to transver_fuzzed_main, and its
+ * nondeterministic values are decoded from the fuzzer's bytes.
  *
- * Each run starts from the initial memory: most of them are made in one process, after
- * each other (again.h), those that find something once more in one of their own. The
- * run's coverage counters are handed to the parent, where libFuzzer looks for
- * them. exit, abort, a crash and an assumption that does not hold end a run and
- * mean nothing; only reach_error() does. It writes the run's inputs to the file
- * that TRANSVER_FOUND names, one a line: `TYPE VALUE`.
+ * Every execution starts from the initial memory. Most run in one persistent process
+ * (persistent.h); one that finds a violation is repeated in a new process. Coverage counters are
+ * copied to the parent, where libFuzzer reads them. exit(), abort(), a crash or a false assumption
+ * ends an execution without a finding. reach_error() writes the values to the file that
+ * TRANSVER_FOUND names, one `TYPE VALUE` per line.
  *
- * A value is one byte that chooses a special one (small, a limit, a constant of
- * the program: TRANSVER_CONSTANTS), or that announces its bytes. A truth value
- * is "yes" for one byte in eight: choices of the instrumentation are to be
- * answered "yes" once, at some time.
+ * The first byte of a value either selects a special value (a small number, a limit, or one of the
+ * program's TRANSVER_CONSTANTS) or announces raw bytes. A Boolean is true for one byte value in
+ * eight, because the choices of the instrumentation should be true only once in an execution.
  *
- * A program that reads more than that (TRANSVER_WORDS is defined) is also given
- * arguments, variables, standard input and files: given.h. If memory without a value is the
- * error (TRANSVER_UNSET), runs count more in which it gets less than it asks for: short.h.
+ * Configuration macros:
  *
- * A run may also be a suspect, which the last line of that file tells: `crash`, if
- * TRANSVER_FAULTS is defined and it reads or writes where there is no memory; `endless`, if
- * TRANSVER_ENDS is, and it goes on for ever (recurs.h).
- *
- * With TRANSVER_AFL the bytes are the standard input, and AFL++ forks by itself. With
- * TRANSVER_WATCHED, too, the files of some folders are: runs that were worth keeping are made once more
- * while AddressSanitizer looks, which sees what library functions do to the program's variables.
- */
+ *   TRANSVER_WORDS    The program also reads arguments, environment variables, standard
+ *                     input or files (fuzz-input.h).
+ *   TRANSVER_UNSET    Uninitialized reads are violations, so short reads count as new
+ *                     coverage (short-reads.h).
+ *   TRANSVER_FAULTS   An invalid access is a candidate violation. The last line of the
+ *                     file is `crash`.
+ *   TRANSVER_ENDS     A recurring state is a candidate violation (recurrence.h). The last
+ *                     line of the file is `endless`.
+ *   TRANSVER_AFL      The bytes come from standard input, and AFL++ does the forking.
+ *   TRANSVER_WATCHED  With TRANSVER_AFL: replay a corpus under a sanitizer, which also sees
+ *                     the accesses of library functions (corpus-replay.h). */
 #define _GNU_SOURCE
 #ifdef TRANSVER_AFL
-#undef TRANSVER_ENDS /* its runs take no longer than it wants */
+#undef TRANSVER_ENDS /* AFL++ imposes its own time limit */
 #endif
 #include "alone.h"
 #include "kept.h"
@@ -49,14 +48,14 @@
 extern int transver_fuzzed_main(int argc, char **argv, char **envp);
 extern char **environ;
 
-/* The program may have functions of these names of its own. */
+/* Weak, because the program may define these functions itself. */
 #define API __attribute__((weak))
 
-/* Each input that is not zero takes a byte, and no fuzzer gives more bytes: those
- * that are not kept are zeros, as all are after the end of a replay. */
+/* Each nonzero value consumes a byte, and a fuzzer input has at most MAX_INPUTS bytes. Values
+ * beyond that are therefore zero, which is also what a replay uses after the end of its file. */
 enum { MOST_INPUTS = 65536, MILLISECONDS = 40, FOUND_STATUS = 77, AGAIN_STATUS = 78 };
 
-/* What the run is suspected of; null: it calls reach_error(). */
+/* The kind of candidate violation, or null if the program itself calls reach_error(). */
 static const char *suspicion;
 
 static const unsigned char *bytes;
@@ -67,12 +66,12 @@ static struct given {
   unsigned long long value;
 } given[MOST_INPUTS];
 static unsigned given_count;
-static unsigned long asked; /* how often */
+static unsigned long asked; /* number of nondeterministic calls */
 
 #ifndef TRANSVER_CONSTANTS
 #define TRANSVER_CONSTANTS
 #endif
-/* Those of the program come first, and 0. */
+/* The program's constants and 0 come first. */
 static const long long special[] = {TRANSVER_CONSTANTS 0, 1, -1, 2, 3, 4, 5, 7, 8, 10, 16, 100,
                                     127, 128, -128, 255, 256, 32767, 32768,
                                     -32768, 65535, 65536, 2147483647,
@@ -89,23 +88,23 @@ enum {
 #include "wanted.h"
 #endif
 #ifndef TRANSVER_AFL
-/* Of the fuzzer and the runs. */
+/* Shared by the fuzzer and the executions. */
 static struct {
 #ifdef TRANSVER_WORDS
   struct wanted wanted;
   struct shortfalls shortfalls;
 #endif
-  int wants_variables, wants_choices; /* some run has asked for more */
-  int is_running;                     /* and nobody has said what came of it */
-  int is_endless, is_minimized;       /* what was found */
-  time_t begun, watched_count;        /* of the runs that are watched */
-  pid_t worker;                       /* who makes the runs; 0: nobody for long */
+  int wants_variables, wants_choices; /* an execution ran out of them */
+  int is_running;                     /* the current input has no result yet */
+  int is_endless, is_minimized;       /* properties of the finding */
+  time_t begun, watched_count;        /* budget for recurrence checks */
+  pid_t worker;                       /* the persistent process, or 0 */
   size_t size;
   unsigned char data[65536], counters[];
 } *shared;
 #endif
 
-static int writes_files; /* so what is there does not stay */
+static int writes_files; /* the program may modify files */
 
 #ifdef TRANSVER_WORDS
 #include "given.h"
@@ -119,7 +118,7 @@ static void wants_variables(void) {
 #include <dirent.h>
 static struct {
   int wants_choices, wants_variables;
-} *shared; /* nothing is mutated here */
+} *shared; /* this mode does not mutate */
 size_t LLVMFuzzerMutate(uint8_t *data, size_t size, size_t most) {
   return (void)data, (void)most, size;
 }
@@ -131,7 +130,7 @@ size_t LLVMFuzzerMutate(uint8_t *data, size_t size, size_t most) {
 
 static unsigned next_byte(void) {
 #ifndef TRANSVER_AFL
-  if (shared) /* else nothing is given yet: it runs before main */
+  if (shared) /* null before main() */
     shared->wants_choices = 1;
 #endif
   return at < byte_count ? bytes[at++] : 0;
@@ -156,7 +155,7 @@ static unsigned long long integer(unsigned size) {
   return value;
 }
 
-/*===-- The end of a run ---------------------------------------------------===*/
+/*===-- Ending an execution ------------------------------------------------===*/
 
 #ifndef TRANSVER_AFL
 extern unsigned char __start___sancov_cntrs[]
@@ -180,8 +179,8 @@ static void set_timer(int which, long milliseconds) {
   setitimer(which, &limit, 0);
 }
 
-/* A run that takes long is watched: some of them, so that others have time. What was found
- * is looked for at once. */
+/* Slow executions are checked for a recurring state: only some of them, to leave time for fuzzing,
+ * but always when a finding is repeated. */
 #ifdef TRANSVER_ENDS
 #include "recurs.h"
 enum { WATCHED_MILLISECONDS = 200 };
@@ -196,7 +195,8 @@ static int is_to_be_watched(void) {
   return !is_watched && !writes_files &&
          (!is_one_of_many || shared->watched_count++ < 3 + time(0) - shared->begun);
 }
-/* Whether the run goes on for ever, that asks at PLACE whether to save its state. */
+/* Returns whether the state has recurred at PLACE, where the program chooses whether to save its
+ * state. */
 static int is_endless(const void *place, char *frame) {
   if (!is_watched || at < byte_count || !recurs(place, frame, asked))
     return 0;
@@ -229,7 +229,7 @@ static void end_by_signal(int signal, siginfo_t *about, void *none) {
     end_run(AGAIN_STATUS);
 #endif
 #ifdef TRANSVER_FAULTS
-  /* Not where the stack has no room left, nor what somebody has sent. */
+  /* Ignore stack overflows and signals sent by kill(). */
   const char *at = about->si_addr;
   if ((signal == SIGSEGV || signal == SIGBUS) && about->si_code > 0 &&
       (at > stack_begin || stack_begin - at > 64 << 20))
@@ -246,7 +246,7 @@ static void write_found(void) {
   if (!file)
     return;
   while (given_count && !given[given_count - 1].value)
-    given_count--; /* so is what is not told */
+    given_count--; /* a replay pads with zeros */
   for (unsigned i = 0; i < given_count; i++) {
     if (strcmp(given[i].type, "double") == 0) {
       double value;
@@ -296,11 +296,11 @@ static void run_once(const unsigned char *data, size_t size) {
   bytes = data;
   byte_count = size;
 #endif
-  /* (Who has no stack left needs another one to say so.) */
+  /* The handler needs its own stack in case of a stack overflow. */
   static char stack[1 << 14];
   sigaltstack(&(stack_t){.ss_sp = stack, .ss_size = sizeof stack}, 0);
   struct sigaction by = {.sa_sigaction = end_by_signal, .sa_flags = SA_ONSTACK | SA_SIGINFO};
-  /* (Those that end a program, but for what nobody sends: this is done for each run.) */
+  /* Only the common fatal signals, because this runs for every execution. */
   static const int ends[] = {SIGHUP,  SIGINT,  SIGQUIT, SIGILL,  SIGABRT, SIGBUS,  SIGFPE,  SIGUSR1,
                              SIGSEGV, SIGUSR2, SIGPIPE, SIGALRM, SIGTERM, SIGVTALRM, SIGPROF};
   for (unsigned i = 0; i < sizeof ends / sizeof *ends; i++)
@@ -320,7 +320,7 @@ static void run_once(const unsigned char *data, size_t size) {
   exit(transver_fuzzed_main(count, words, environ));
 }
 
-/*===-- The inputs ---------------------------------------------------------===*/
+/*===-- Inputs -------------------------------------------------------------===*/
 
 #define INTEGER(name, type)                                                    \
   API type __VERIFIER_nondet_##name(void) {                                        \
@@ -363,7 +363,7 @@ INTEGER(size_t, unsigned long)
 INTEGER(loff_t, long long)
 INTEGER(sector_t, unsigned long)
 #ifdef __SIZEOF_INT128__
-/* 64 bits of them, as a replay has. */
+/* Only 64 bits are chosen, because a replay reads no more. */
 API __int128 __VERIFIER_nondet_int128(void) {
   return (long long)note("__int128", integer(8));
 }
@@ -409,7 +409,7 @@ POINTER(pchar, char *)
 void __VERIFIER_atomic_begin(void) {}
 void __VERIFIER_atomic_end(void) {}
 
-/*===-- The two fuzzers ----------------------------------------------------===*/
+/*===-- Fuzzer entry points ------------------------------------------------===*/
 
 #ifdef TRANSVER_WATCHED
 #include "watched.h"
@@ -430,15 +430,15 @@ int main(void) {
   run_once(input, all);
 }
 #else
-/* The fuzzer is large, and a process is forked off the faster the smaller it is:
- * a server that was forked when all was small forks off the runs. */
+/* Forking a large process is slow, so executions are forked from a server that was started while
+ * the fuzzer was still small. */
 static int to_server, from_server;
 static cpu_set_t all_processors;
 
 static int run_one(const char *folder) {
   int status, null = open("/dev/null", O_RDWR | O_CLOEXEC);
 #ifdef TRANSVER_WORDS
-  unpack(&now, shared->data, shared->size); /* here, for all runs to share */
+  unpack(&now, shared->data, shared->size); /* in the parent, to avoid page faults in each child */
 #endif
   pid_t child = fork();
   if (child < 0)
@@ -455,12 +455,11 @@ static int run_one(const char *folder) {
   close(null);
   while (waitpid(child, &status, 0) < 0)
     ;
-  kill(-child, SIGKILL); /* what it has started */
+  kill(-child, SIGKILL); /* kill its descendants */
   return WIFEXITED(status) && WEXITSTATUS(status) == FOUND_STATUS;
 }
 
-/* Makes runs, one after the other, until one finds something or does what cannot be
- * undone. */
+/* Runs executions in this process until one finds a violation or cannot be undone. */
 static void work(int from, int to, const char *folder) {
   const int null = open("/dev/null", O_RDWR | O_CLOEXEC);
   const int last = null > from && null > to ? null : from > to ? from : to;
@@ -509,9 +508,9 @@ static void work(int from, int to, const char *folder) {
 
 static void serve(int from, int to) {
   char folder[] = "run-XXXXXX", asked;
-  unsigned doubts = 0; /* runs that one process could not make for many */
+  unsigned doubts = 0; /* failures of persistent mode */
 #ifdef TRANSVER_WORDS
-  if (!mkdtemp(folder)) /* each run begins in an empty one */
+  if (!mkdtemp(folder)) /* each execution starts in an empty directory */
     _exit(2);
   wanted = &shared->wanted;
 #ifdef TRANSVER_UNSET
@@ -576,8 +575,8 @@ int LLVMFuzzerInitialize(int *count, char ***words) {
   return 0;
 }
 
-/* The fuzzer and the runs take turns: on one processor each finds the other at once,
- * on two they wait for each other to wake up. Which one it is may change. */
+/* Pins the fuzzer and the worker to one CPU. They strictly alternate, and waking a process on
+ * another CPU is slower. The CPU is chosen again periodically. */
 static void share_processor(void) {
   static unsigned runs;
   static pid_t last;
@@ -595,7 +594,7 @@ static void share_processor(void) {
     sched_setaffinity(worker, sizeof one, &one);
 }
 
-/* Whether a run with these bytes is a violation. */
+/* Returns whether this input causes a violation. */
 static int fails(const unsigned char *data, size_t size) {
   char found;
   share_processor();

@@ -1,14 +1,17 @@
-/* What a program is given besides __VERIFIER_nondet_*: arguments, variables of the environment,
- * standard input and files, made of the fuzzer's bytes for the real C library to read.
+/* Decodes the fuzzer's bytes into arguments, environment variables, standard input and files,
+ * which the real C library then reads.
  *
- * The bytes are fields: a header (numbers of arguments and variables, whether files are missing, the
- * length of the choices), the choices, from which __VERIFIER_nondet_* take their values, the strings,
- * each with its zero, and text. The text is the standard input, and that of each file that
- * the program opens by a name below the current folder; PART begins that of the next file.
+ * An input consists of these fields:
  *
- * Mutations keep to fields, and write what programs read: their own words (TRANSVER_WORDS is a
- * file with their string literals), numbers, lines, and text that a format of theirs reads.
- */
+ *   header   number of arguments; number of variables and whether files are missing;
+ *            length of the choices
+ *   choices  the bytes from which __VERIFIER_nondet_*() take their values
+ *   strings  the arguments and variable values, each null-terminated
+ *   text     standard input, then the contents of each file that the program opens
+ *            below the current directory, separated by the byte PART
+ *
+ * The mutator (mutate.h) respects the fields. It inserts numbers, lines, the program's string
+ * literals (listed in the file TRANSVER_WORDS) and text that matches its formats. */
 #ifndef TRANSVER_GIVEN_H
 #define TRANSVER_GIVEN_H
 
@@ -35,7 +38,7 @@ enum {
   HEADER = 3
 };
 
-/* The program may have functions of these names of its own. */
+/* Weak, because the program may define these functions itself. */
 #define WEAK __attribute__((weak))
 
 /*===-- Fields -------------------------------------------------------------===*/
@@ -74,7 +77,7 @@ static void unpack(struct fields *f, const unsigned char *data, size_t size) {
   set_field(&f->text, data, (size_t)(end - data));
 }
 
-/* The size of the data, 0 if there is no room for it. */
+/* Encodes F into DATA. Returns the size, or 0 if it exceeds CAPACITY. */
 static size_t pack(const struct fields *f, unsigned char *data, size_t room) {
   unsigned strings = f->arguments + f->variables;
   size_t size = HEADER + f->choices.size + f->text.size;
@@ -96,9 +99,9 @@ static size_t pack(const struct fields *f, unsigned char *data, size_t room) {
   return size;
 }
 
-/*===-- In the run ---------------------------------------------------------===*/
+/*===-- Library wrappers ---------------------------------------------------===*/
 
-/* Of the harness: this run would take more variables. */
+/* Defined by the harness: records that the execution asked for more environment variables. */
 static void wants_variables(void);
 
 static struct {
@@ -107,9 +110,9 @@ static struct {
   char *variables[MOST_VARIABLES];
   unsigned count;
 } asked_for;
-static int has_files; /* there may be some in the run's folder */
+static int has_files; /* the working directory may need cleaning */
 
-/* The text of part I; the last one if there are fewer. */
+/* Returns part I of the text, or the last part if there are fewer. */
 static const char *part(unsigned i, size_t *size) {
   const char *at = now.text.text, *end = at + now.text.size, *next;
   while ((next = memchr(at, PART, (size_t)(end - at))) && i--)
@@ -136,7 +139,7 @@ static void write_file(const char *name, const char *text, size_t size) {
     close(file);
 }
 
-/* Makes the folders above NAME. */
+/* Creates the parent directories of NAME. */
 static void make_folders(const char *name) {
   char path[4096];
   snprintf(path, sizeof path, "%s", name);
@@ -146,7 +149,7 @@ static void make_folders(const char *name) {
   }
 }
 
-/* The program wants to read the file NAME: now it is there, if it can be. */
+/* Creates the file NAME from the next part of the text, just before the program opens it. */
 static void provide(const char *name) {
   size_t size;
   if (now.are_missing || asked_for.files == MOST_FILES || !name || !*name ||
@@ -235,7 +238,7 @@ WEAK char *transver_getenv(const char *name) {
   return getenv(name);
 }
 
-/* Nobody waits here. */
+/* Sleeping would only slow down fuzzing. */
 WEAK unsigned transver_sleep(unsigned seconds) {
   (void)seconds;
   return 0;
@@ -245,8 +248,7 @@ WEAK int transver_usleep(unsigned microseconds) {
   return 0;
 }
 
-/* Gives the program its standard input, and says its arguments; what it is given
- * is in `now`. */
+/* Sets up standard input from `now` and returns argv. Stores argc in *COUNT. */
 static char **take(int *count) {
   size_t size;
   static char name[] = "program";
@@ -269,13 +271,14 @@ static int remove_one(const char *name, const struct stat *about, int what,
   (void)about, (void)what;
   return at->level ? remove(name) : 0;
 }
-/* Removes what a folder has. */
+/* Removes the contents of a directory. */
 static void empty(const char *folder) {
   nftw(folder, remove_one, 8, FTW_DEPTH | FTW_PHYS);
 }
 
-/* Writes what was given to the folder that TRANSVER_GIVEN names: `arguments` and
- * `variables` (NAME=VALUE, or NAME if it is not set), each with a zero behind, `input`, and the folder `files`. */
+/* Writes the input to the directory that TRANSVER_GIVEN names: the files `arguments` and
+ * `variables` (null-terminated strings; a variable is NAME=VALUE, or NAME if it is unset), the
+ * file `input`, and the directory `files`. */
 static void write_given(void) {
   const char *folder = getenv("TRANSVER_GIVEN");
   char path[4096], strings[MOST_STRINGS * MOST_TEXT];
@@ -300,7 +303,7 @@ static void write_given(void) {
   write_file(path, strings, size);
   const char *text = part(0, &size);
   if (lseek(0, 0, SEEK_CUR) == 0)
-    size = 0; /* nobody has read it */
+    size = 0; /* never read */
   snprintf(path, sizeof path, "%s/input", folder);
   write_file(path, text, size);
   for (unsigned i = 0; i < asked_for.files; i++) {

@@ -1,8 +1,7 @@
-/* Which goals runs of a program reach. The program calls __transver_goal_N() at
- * goal N; TRANSVER_GOALS is a file with `GOAL(N)` for each of them. They are
- * noted in the file that TRANSVER_REACHED names, one byte a goal, which is mapped:
- * however a run ends, nothing is lost, and runs add up.
- */
+/* Records the coverage goals that executions reach. The program calls __transver_goal_N() at goal
+ * N, and the file TRANSVER_GOALS has a line `GOAL(N)` for each goal. The file that
+ * TRANSVER_REACHED names has one byte per goal. It is mapped into memory, so results survive a
+ * crash and accumulate across executions. */
 #include <fcntl.h>
 #include <stdio.h>
 #include <stdlib.h>

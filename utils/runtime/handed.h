@@ -1,12 +1,10 @@
-/* Whether a violation is the program's own, although it has a block from a function of
- * which nothing is known. It is, if all that the run needs of such functions is that they
- * give a block: the program reads nothing that is in these, releases one, and uses it
- * again.
+/* Part of transver_rt.c. Decides whether a violation is real although it involves memory returned
+ * by the stub of an undefined function. It is real if it depends only on the result being an
+ * allocation: the program never reads the contents, frees it, and then uses it again.
  *
- * That is seen in a run under AddressSanitizer with the option `unread=1`. What the guessed
- * bodies ask for in order to make their results is not logged then, the results are
- * poisoned, and the log gets the line `misused` if the first fault is the use of one that
- * is released. A part of transver_rt.c. */
+ * The check is a replay under AddressSanitizer with the option `unread=1`. The nondeterministic
+ * values that stubs use are not logged, and their results are poisoned. If the first fault is a
+ * use after free or a double free of such a result, the line `misused` is logged. */
 
 extern void __asan_poison_memory_region(const volatile void *, size_t)
     __attribute__((weak));
@@ -31,7 +29,7 @@ static void judge_fault(const char *report) {
   const size_t at = (size_t)__asan_get_report_address();
   (void)report;
   if (strcmp(kind, "use-after-poison") == 0 && __asan_get_report_access_type())
-    return; /* it writes */
+    return; /* writes do not depend on the contents */
   if (strcmp(kind, "heap-use-after-free") == 0 ||
       strcmp(kind, "double-free") == 0)
     for (unsigned i = 0; i < handed_count; i++)
@@ -46,7 +44,7 @@ API void __transver_makes(void) {
   runtime.guesses += runtime.is_unread;
 }
 
-/* BLOCK is null if the result is no new block. */
+/* BLOCK is null if the result is not a new allocation. */
 API void __transver_hands(const void *block) {
   if (!runtime.is_unread)
     return;

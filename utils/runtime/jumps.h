@@ -1,5 +1,6 @@
-/* longjmp() makes loops that have no head to weave anything into. So a program that is to end calls
- * these instead, and who includes this says by AT_JUMP(place, frame) how the run is watched (recurs.h). */
+/* longjmp() creates loops that have no loop head to instrument. When termination is checked, the
+ * program calls these wrappers instead. The including file defines AT_JUMP(place, frame) to check
+ * for a recurring state (recurrence.h). */
 #include <setjmp.h>
 
 #define WATCHED_JUMP(name)                                                     \

@@ -1,12 +1,11 @@
-/* What a run releases stays, where a monitor knows blocks by their addresses.
+/* Prevents the reuse of freed addresses, for monitors that identify allocations by address.
  *
- * The C library allocates blocks that no monitor sees (scandir, getaddrinfo). One of them may be where a
- * block was that the program has released, and would be taken for that one. So `free` and `realloc` are
- * these here in programs that are run for such a monitor (-Dfree=transver_free), and nothing is where
- * something else was. Runs are short.
+ * The C library makes allocations that no monitor sees (scandir, getaddrinfo). If one reused the
+ * address of a freed allocation, the monitor would report a false use after free. Programs are
+ * therefore compiled with -Dfree=transver_free, and likewise for realloc(), and memory is never
+ * released. Executions are short enough for that.
  *
- * Who looks for a state that recurs wants them released, since then their addresses recur.
- */
+ * The search for a recurring state sets are_released, because it needs addresses to repeat. */
 #ifndef TRANSVER_KEPT_H
 #define TRANSVER_KEPT_H
 
@@ -18,7 +17,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-/* The program may have functions of these names of its own, and a library is not to export them. */
+/* Weak because the program may define these itself; hidden so that libraries do not export them. */
 #define KEEPS __attribute__((weak, visibility("hidden")))
 
 static int are_released;
@@ -37,7 +36,7 @@ KEEPS void *transver_realloc(void *block, size_t size) {
   return new_block;
 }
 
-/* (MemorySanitizer forgets that an empty folder has a list, too.) */
+/* MemorySanitizer does not mark *LIST as initialized if the directory is empty. */
 KEEPS int transver_scandir(const char *name, struct dirent ***list, int (*keeps)(const struct dirent *),
                            int (*compares)(const struct dirent **, const struct dirent **)) {
   *list = 0;

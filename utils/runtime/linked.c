@@ -1,9 +1,8 @@
-/* What libtransver_rt.a has for the builds of transver-cc only.
+/* The part of libtransver_rt.a that only transver-cc builds use.
  *
- * A shared library is to export no name that a program might have, and tests of packages see to
- * that. One hidden declaration hides reach_error in all that is linked with it. Libraries still
- * come to the program's, by way of this function.
- */
+ * A shared library must not export a name that a program might define, and the tests of some
+ * packages check that. One hidden declaration hides reach_error in everything that is linked with
+ * it. Libraries reach the program's reach_error through this function instead. */
 extern void reach_error(void) __attribute__((visibility("hidden")));
 extern const char *__transver_where;
 

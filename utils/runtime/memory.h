@@ -1,6 +1,5 @@
-/* What a program may write, to be copied: its variables (sections.h), those of the C library,
- * its heap, and the thread's own.
- */
+/* Snapshots of a program's writable memory: its variables (sections.h), the C library's variables,
+ * the heap, and thread-local storage. */
 #ifndef TRANSVER_MEMORY_H
 #define TRANSVER_MEMORY_H
 
@@ -11,7 +10,7 @@
 #include <sys/mman.h>
 #include <unistd.h>
 
-/* More than that is copied no faster than a process is made. */
+/* Copying more than this is no faster than forking. */
 enum { MOST_KEPT = 4 << 20, MOST_REGIONS = 16 };
 
 extern char __start_transver_data[] __attribute__((weak));
@@ -26,7 +25,7 @@ struct memory {
   } regions[MOST_REGIONS];
   unsigned count;
   size_t size;
-  char *copy; /* of all regions, one behind the other */
+  char *copy; /* all regions, concatenated */
 };
 
 static void add_region(struct memory *m, char *begin, char *end) {
@@ -37,12 +36,12 @@ static void add_region(struct memory *m, char *begin, char *end) {
   m->size += (size_t)(end - begin);
 }
 
-/* A thread's variables of the program itself count, too. */
+/* Whether to include the executable's own thread-local variables. */
 #ifndef HAS_OWN_THREAD_VARIABLES
 #define HAS_OWN_THREAD_VARIABLES 1
 #endif
 
-/* The variables of the C library, and those of this thread. */
+/* Adds the C library's writable segments and this thread's thread-local storage. */
 static int add_variables(struct dl_phdr_info *about, size_t size, void *m) {
   (void)size;
   const int is_library =
@@ -68,8 +67,8 @@ static int add_variables(struct dl_phdr_info *about, size_t size, void *m) {
   return 0;
 }
 
-/* All of it as it is now; FRAME: the stack from there on, too, if not null. Large blocks
- * have to belong to the heap: mallopt(M_MMAP_MAX, 0). */
+/* Finds the current regions, including the stack above FRAME unless that is null. Call
+ * mallopt(M_MMAP_MAX, 0) first, so that large allocations are part of the heap. */
 static void find_memory(struct memory *m, char *frame) {
   char line[512], *heap = 0;
   unsigned long begin, end;
@@ -92,7 +91,7 @@ static void find_memory(struct memory *m, char *frame) {
   add_region(m, heap, sbrk(0));
 }
 
-/* False if it is too much. */
+/* Copies the regions. Returns 0 if they are too large. */
 static int copy_memory(struct memory *m) {
   if (m->size > MOST_KEPT)
     return 0;

@@ -1,4 +1,4 @@
-/* Mutations of what a program is given (given.h), and what of it a violation needs. */
+/* A structure-aware mutator and a minimizer for the inputs of fuzz-input.h. */
 #ifndef TRANSVER_MUTATE_H
 #define TRANSVER_MUTATE_H
 
@@ -6,7 +6,7 @@
 
 size_t LLVMFuzzerMutate(uint8_t *data, size_t size, size_t most);
 
-/* The string literals of the program, and what always helps. */
+/* The dictionary: the program's string literals and common separators. */
 static const char *const words[] = {
 #include TRANSVER_WORDS
     "a", "-", "--", "0", "\n", " ", ",", ":", "=", "/", "(", ")", ";", "."};
@@ -31,7 +31,7 @@ static void put(struct words_out *out, const char *text, size_t size) {
   out->text[out->size += (unsigned)size] = 0;
 }
 
-/* Most limits that a number has to keep stand in the program. */
+/* Favors the program's constants, which include most of the limits that it checks. */
 static long long any_number(void) {
   static const long long limits[] = {INT_MAX, INT_MIN, INT_MAX - 10, LLONG_MAX};
   switch (draw(9)) {
@@ -63,18 +63,18 @@ static void put_number(struct words_out *out) {
   put_value(out, draw(8) || value == LLONG_MIN ? value : -value);
 }
 
-/* The same letter SIZE times. */
+/* Appends SIZE copies of one letter. */
 static void put_run(struct words_out *out, unsigned size) {
   char letter = (char)('a' + draw(26));
   while (size--)
     put(out, &letter, 1);
 }
-/* A short word, rarely a long one. */
+/* Appends a word that is usually short. */
 static void put_letters(struct words_out *out) {
   put_run(out, draw(10) ? 1 + draw(6) : 1 + draw(200));
 }
 
-/* Text that scanf reads by FORMAT. */
+/* Appends text that matches the scanf() format FORMAT. */
 static void put_formatted(struct words_out *out, const char *format) {
   for (; *format; format++) {
     if (*format != '%') {
@@ -104,7 +104,7 @@ static void put_formatted(struct words_out *out, const char *format) {
   }
 }
 
-/* A range of whole words, or of whole lines. */
+/* Chooses a random word of FIELD, or a line if BY_LINE. */
 static void choose_range(const struct field *field, int by_line, unsigned *at,
                          unsigned *size) {
   unsigned begin = field->size ? draw(field->size) : 0, end = begin;
@@ -119,10 +119,11 @@ static void choose_range(const struct field *field, int by_line, unsigned *at,
   *size = end - begin;
 }
 
-/* What is given now, while it is changed. */
+/* The input that is being mutated. */
 static struct fields changed;
 
-/* A word that is there already: what is looked for may be what was said. */
+/* Appends a word from elsewhere in the input, since programs often look up names that they read
+ * earlier. */
 static void put_known(struct words_out *out) {
   unsigned i = draw(changed.arguments + changed.variables + 2), at, size;
   const struct field *from = i < changed.arguments + changed.variables
@@ -132,7 +133,7 @@ static void put_known(struct words_out *out) {
   put(out, from->text + at, size);
 }
 
-/* A word that the program may look for. */
+/* Appends a number, a dictionary word or an option. */
 static void put_word(struct words_out *out) {
   const char *word = words[draw(WORD_COUNT)];
   switch (draw(7)) {
@@ -143,7 +144,7 @@ static void put_word(struct words_out *out) {
   case 2:
     put_known(out);
     return;
-  case 3: /* one of the letters that getopt gets, as an option */
+  case 3: /* treat the word as a getopt() option string */
     if (isalnum((unsigned char)*word) && strlen(word) < 20) {
       char option[2] = {'-', word[draw((unsigned)strlen(word))]};
       put(out, option, isalnum((unsigned char)option[1]) ? 2 : 1);
@@ -158,13 +159,13 @@ static void put_word(struct words_out *out) {
     put(out, word, strlen(word));
 }
 
-/* Replaces SIZE bytes at AT by OTHER. */
+/* Replaces SIZE bytes at offset AT with OTHER. */
 static void replace(struct field *field, unsigned at, unsigned size,
                     const char *other, unsigned other_size) {
   static char copy[MOST_TEXT];
   if (field->size - size + other_size >= MOST_TEXT)
     return;
-  memcpy(copy, other, other_size); /* may be part of the field */
+  memcpy(copy, other, other_size); /* OTHER may point into the field */
   memmove(field->text + at + other_size, field->text + at + size,
           field->size - at - size);
   memcpy(field->text + at, copy, other_size);
@@ -172,7 +173,7 @@ static void replace(struct field *field, unsigned at, unsigned size,
   field->text[field->size] = 0;
 }
 
-/* Lines that inputs worth keeping have had: commands that were understood. */
+/* Lines from the corpus. They are likely to be commands that the program accepts. */
 static struct line {
   unsigned size;
   char text[120];
@@ -184,7 +185,7 @@ static void learn_line(const struct field *field) {
   for (unsigned i = 0; i < field->size; i++)
     count += field->text[i] == '\n';
   if (count > 2 && draw(count) > 1)
-    return; /* the fewer there are, the more each has to do with it */
+    return; /* a line of a short input more likely caused its coverage */
   choose_range(field, 1, &at, &size);
   size -= size && field->text[at + size - 1] == '\n';
   if (!size || size > sizeof lines->text)
@@ -197,7 +198,7 @@ static void learn_line(const struct field *field) {
   memcpy(into->text, field->text + at, size);
 }
 
-/* Some of them, behind each other: alone, at the end, or before a line. */
+/* Inserts some of these lines: instead of the text, before a line, or at the end. */
 static void add_lines(struct field *field) {
   const unsigned how = draw(4);
   unsigned at = how ? field->size : 0, size;
@@ -214,13 +215,14 @@ static void add_lines(struct field *field) {
   }
 }
 
-/* Writes what the program wants where it saw something else (wanted.h); whether it did. */
+/* Replaces a string that the program compared with the value that it expected (compare-log.h).
+ * Returns whether anything changed. */
 static int grant(struct fields *f) {
 #ifndef TRANSVER_WATCHED
   const struct wanted *all = &shared->wanted;
   const unsigned strings = f->arguments + f->variables;
   for (unsigned tries = all->count ? 20 : 0; tries; tries--) {
-    /* What was run last is often what is changed now. */
+    /* The input being mutated is often the one that ran last, so prefer its entries. */
     const unsigned last = all->in_run < LAST_WANTED ? all->in_run : LAST_WANTED;
     const struct want *want =
         &all->all[last && tries % 2 ? all->last[draw(last)] : all->taken[draw(all->count)]];
@@ -252,7 +254,7 @@ static int grant(struct fields *f) {
   return 0;
 }
 
-/* Changes a field that is text; IS_LONG: it has words and lines. */
+/* Mutates a text field. IS_LONG: the field may have several words and lines. */
 static void mutate_text(struct field *field, int is_long) {
   struct words_out out = {"", 0};
   unsigned at, size;
@@ -262,7 +264,7 @@ static void mutate_text(struct field *field, int is_long) {
     return;
   }
   switch (draw(is_long ? 11 : 5)) {
-  case 0: /* any byte */
+  case 0: /* libFuzzer's byte mutations */
     field->size = (unsigned)LLVMFuzzerMutate(
         (uint8_t *)field->text, field->size, is_long ? MOST_TEXT - 1 : 200);
     field->text[field->size] = 0;
@@ -270,8 +272,8 @@ static void mutate_text(struct field *field, int is_long) {
       field->size = (unsigned)strlen(field->text);
     return;
   case 1:
-  case 2: /* another word in its place, or one that nobody has room for */
-    if (size && isdigit((unsigned char)field->text[at]) && draw(2)) /* or near it */
+  case 2: /* replace it with another word, or with an overlong one */
+    if (size && isdigit((unsigned char)field->text[at]) && draw(2)) /* a nearby number */
       put_value(&out, strtoll(field->text + at, 0, 10) % INT_MAX + draw(5) - 2);
     else if (draw(6))
       put_word(&out);
@@ -279,25 +281,25 @@ static void mutate_text(struct field *field, int is_long) {
       put_run(&out, 1 + draw(draw(2) ? 40 : 255));
     replace(field, at, size, out.text, out.size);
     return;
-  case 3: /* a word before or behind it */
+  case 3: /* insert a word before or after it */
     put_word(&out);
     replace(field, draw(2) ? at : at + size, 0, out.text, out.size);
     return;
-  case 4: /* without it */
+  case 4: /* delete it */
     replace(field, at, size, "", 0);
     return;
-  case 5: /* again and again */
+  case 5: /* repeat it */
     for (unsigned times = draw(4) ? 1 : 1 + draw(60); size && times; times--)
       replace(field, at, 0, field->text + at, size);
     return;
   case 6:
-  case 7: { /* less of it: what does as much is kept, and each part has more to do with it */
+  case 7: { /* delete lines; shorter inputs make later mutations more effective */
     const unsigned from = at, count = draw(field->size - at + 1);
     const char *end = memchr(field->text + from + count, '\n', field->size - from - count);
     replace(field, from, end ? (unsigned)(end - field->text) + 1 - from : field->size - from, "", 0);
     return;
   }
-  default: /* more of it */
+  default: /* add words */
     for (unsigned count = 1 + draw(3); count; count--) {
       put_word(&out);
       put(&out, &" \n\n"[draw(3)], 1);
@@ -306,7 +308,7 @@ static void mutate_text(struct field *field, int is_long) {
   }
 }
 
-/* A truth value is "yes" for a byte that is 1, and mostly one is wanted, once. */
+/* The byte 1 decodes to true. Usually exactly one choice should be true. */
 static void mutate_choices(struct field *choices) {
   unsigned kind = draw(4);
   if (kind > 1) {
@@ -319,7 +321,7 @@ static void mutate_choices(struct field *choices) {
   choices->text[choices->size - 1] = 1;
 }
 
-/* Whether it may be what getopt gets. */
+/* Returns whether WORD looks like a getopt() option string. */
 static int is_option_list(const char *word) {
   size_t length = strspn(word, ":abcdefghijklmnopqrstuvwxyz"
                                "ABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789");
@@ -331,7 +333,7 @@ static void add_argument(struct fields *f, const char *text, size_t size) {
     set_field(&f->strings[f->arguments++], text, size);
 }
 
-/* Another command line: options with what they want, words and numbers. */
+/* Generates a new command line of options, option arguments, words and numbers. */
 static void new_arguments(struct fields *f) {
   unsigned wanted = draw(6);
   const char *options = 0;
@@ -414,9 +416,9 @@ size_t LLVMFuzzerCustomMutator(uint8_t *data, size_t size, size_t most,
   return packed ? packed : size;
 }
 
-/*===-- What a violation needs ---------------------------------------------===*/
+/*===-- Minimization -------------------------------------------------------===*/
 
-/* Leaves out what FAILS does not need, within some runs. */
+/* Shrinks the input while FAILS still holds, for at most 600 executions or about two seconds. */
 static void minimize(const unsigned char *data, size_t size,
                      int (*fails)(const unsigned char *, size_t)) {
   static struct fields best, other;

@@ -1,6 +1,5 @@
-/* MemorySanitizer does not look at the texts that a format prints. So where it is asked, the linker leads
- * the functions that take a format here (-Wl,--wrap=printf …), and it is shown each `%s`.
- */
+/* MemorySanitizer does not check the strings that printf() reads. With it, the printf() family is
+ * wrapped (-Wl,--wrap=printf ...) to check each `%s` argument. */
 #ifndef TRANSVER_PRINTED_H
 #define TRANSVER_PRINTED_H
 #ifdef TRANSVER_SHOWS_PRINTED
@@ -12,7 +11,7 @@
 
 void __msan_check_mem_is_initialized(const volatile void *at, size_t size);
 
-/* Goes through the arguments as far as it knows their types. */
+/* Checks the arguments up to the first conversion of unknown type. */
 __attribute__((no_sanitize("memory"))) static void show_printed(const char *format, va_list given) {
   va_list list;
   va_copy(list, given);

@@ -1,15 +1,14 @@
-/* Whether a run goes on for ever: all that decides what it does next is as it was before.
+/* Detects non-termination at run time by finding a process state that recurs.
  *
- * A program that is to end asks at the head of each loop whether its state is to be saved, which
- * is where a run can be watched: its memory (memory.h), stack and registers are compared with a
- * copy that was made at the same place, and so is where its files are. What recurs so goes round
- * for ever, whatever the program is made of. Each copy stands twice as long as the one before it
- * (Brent, 1980), so any cycle is found.
+ * A program instrumented for termination chooses at each loop head whether to save its state. At
+ * that call, the memory (snapshot.h), stack, registers and file positions are compared with a
+ * snapshot taken at the same location. If they are equal, the execution repeats forever, whatever
+ * language features it uses. Each snapshot is kept twice as long as the previous one, so every
+ * cycle is eventually found (Brent, 1980).
  *
- * Not for programs whose world decides, too, as one that asks for the time (`repeats` in
- * automata/library.txt). Who includes this is compiled without optimisation: then the program's
- * registers are as it left them.
- */
+ * This is valid only if the program's behavior depends on nothing else, such as the time (see
+ * `repeats` in automata/library.txt). Compile the including file without optimization, so that it
+ * leaves the program's registers unchanged. */
 #ifndef TRANSVER_RECURS_H
 #define TRANSVER_RECURS_H
 
@@ -22,7 +21,7 @@ struct around {
   const void *place;
   char *frame;
   unsigned long inputs;
-  off_t files[MOST_OPEN]; /* where they are; not the first three's outputs */
+  off_t files[MOST_OPEN]; /* file positions, except for stdout and stderr */
   jmp_buf registers;
 };
 
@@ -40,8 +39,8 @@ static int is_as_copied(const struct memory *m) {
   return 1;
 }
 
-/* The state is asked for at PLACE, in the function behind FRAME, and the run has had
- * INPUTS: whether it was the same before. */
+/* Returns whether the current state equals the snapshot. PLACE and FRAME identify the call, and
+ * INPUTS is the number of nondeterministic values consumed so far. */
 static __attribute__((noinline)) int recurs(const void *place, char *frame,
                                             unsigned long inputs) {
   static struct around now;

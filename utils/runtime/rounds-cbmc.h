@@ -1,4 +1,4 @@
-/* What stands before a sketch (plugin/sketch) that CBMC reads. It is not preprocessed. */
+/* The prelude of a sketch (plugin/sketch) that is passed to CBMC. It is not preprocessed. */
 typedef __int128 __transver_wide;
 
 static _Bool __transver_any_bool(void) { unsigned char v; return v & 1; }
@@ -17,7 +17,8 @@ static float __transver_any_float(void) { float v; return v; }
 static double __transver_any_double(void) { double v; return v; }
 static void *__transver_any_address(void) { void *v; return v; }
 
-/* Far from where CBMC's offsets wrap around (SketchEmitter::farthest). */
+/* The bound keeps offsets far from wrapping around in CBMC. SketchEmitter::farthest() uses
+ * the same bound. */
 static void *__transver_any_pointer(void) {
   void *v;
   __CPROVER_assume(__CPROVER_POINTER_OFFSET(v) >= 0 &&
@@ -32,19 +33,19 @@ static void __transver_any_memory(void *p, unsigned long n) {
   }
 }
 
-/* The same number, as no constant: a block of so many elements is not written out. */
+/* Returns N as a symbolic value, so that CBMC does not flatten an array of that size. */
 static unsigned long __transver_some(unsigned long n) {
   unsigned long v;
   __CPROVER_assume(v == n);
   return v;
 }
 
-/* The same pointer. Who reads through it has to see in the text where it came from. */
+/* Returns P, expressed in terms of BASE so that CBMC's points-to analysis sees its target. */
 static void *__transver_from(const char *base, const void *p) {
   return __CPROVER_same_object(base, p) ? base + (__CPROVER_POINTER_OFFSET(p) - __CPROVER_POINTER_OFFSET(base)) : p;
 }
 
-/* What is left to be read, with a distance to 0 that no round goes. */
+/* The amount of unread input. It is kept so far above 0 that one iteration cannot exhaust it. */
 static long long __transver_inputs = 0x3fffffffffffff;
 static void __transver_read_on(void) {
   long long v;
@@ -52,8 +53,8 @@ static void __transver_read_on(void) {
   __transver_inputs = v;
 }
 
-/* Where members have an order (plugin/induction/Links.h) a new block lies behind all others, and is far shorter than the
-   way there. */
+/* For linked structures that are ordered by allocation time (plugin/induction/Links.h): each new
+ * allocation has a higher address than all earlier ones, by far more than its size. */
 static unsigned long __transver_clock = 0x8000000000000000;
 static void *__transver_any_older(void) {
   void *v = __transver_any_pointer();
@@ -74,13 +75,14 @@ static void *__transver_new(void) {
   return v;
 }
 
-/* One index stands for all; nobody defines it, so it is any. */
+/* An arbitrary index that represents all array indices. It is undefined and hence
+ * nondeterministic. */
 extern long __transver_index;
-static _Bool __transver_other; /* the element that was read last has another one */
+static _Bool __transver_other; /* the last element read had a different index */
 static long __transver_element(long index) {
   __transver_other = index != __transver_index;
   return index;
 }
 
-/* The path has begun a round in the closed set. */
+/* Set once the path has started an iteration inside the recurrent set. */
 static int __transver_inside;

@@ -1,9 +1,12 @@
-/* What stands before a sketch (plugin/sketch) that is run with small random inputs, many times, to see states that it
- * can have. They only steer the search for a proof: a wrong one costs time, and proves nothing.
+/* The prelude of a sketch (plugin/sketch) that is executed many times with small random inputs to
+ * sample reachable states. The samples only guide invariant inference: a wrong one costs time but
+ * cannot cause a wrong proof.
  *
- * A line is a letter, a place and the values of its terms; a line of a letter alone says how a run has ended: `.`, `e`
- * at the error, `!` not yet, or by an overflow. __transver_places, __transver_most (values of a place) and
- * __transver_constants are defined before this. No header is included: the program has its own. */
+ * An output line is a letter, a location number and the values of that location's terms. A line
+ * with a single character ends an execution: `.` for a normal end, `e` for the error, and `!` for
+ * the step limit or an overflow. __transver_places, __transver_most (the maximum number of values
+ * per location) and __transver_constants must be defined first. No header is included, because the
+ * program has its own declarations. */
 typedef long long __transver_wide;
 
 int __transver_fork(void) __asm__("fork");
@@ -14,16 +17,17 @@ unsigned __transver_ualarm(unsigned, unsigned) __asm__("ualarm");
 void *__transver_calloc(unsigned long, unsigned long) __asm__("calloc");
 
 static unsigned long long __transver_seed;
-static long __transver_steps;    /* that this run may still take */
-static unsigned __transver_run;  /* its number */
-static unsigned __transver_room; /* for lines */
+static long __transver_steps;    /* remaining in this execution */
+static unsigned __transver_run;  /* index of this execution */
+static unsigned __transver_room; /* remaining output lines */
 
 static unsigned __transver_below(unsigned n) {
   __transver_seed = __transver_seed * 6364136223846793005ull + 1442695040888963407ull;
   return (unsigned)(__transver_seed >> 33) % n;
 }
 
-/* Each run has a taste of its own: programs ask that many inputs are positive, or go on while none is 0. */
+/* The distribution varies between executions, because some programs need many positive inputs and
+ * others loop until an input is 0. */
 static long long __transver_number(void) {
   static const unsigned sizes[] = {2, 4, 7, 12, 30, 100, 1500};
   const unsigned count = sizeof __transver_constants / sizeof *__transver_constants;
@@ -75,7 +79,7 @@ static void __transver_end_run(char how) {
   __transver_exit(__transver_steps < 0);
 }
 
-/* The first states of a place are told, then ever fewer, and the last one. */
+/* Prints the first states at a location, then a decreasing fraction of them, and the last one. */
 static void __transver_tell(char what, unsigned place, unsigned count, const long long *values) {
   const unsigned times = ++__transver_last[place][what == 'p'].times;
   const int tells = __transver_room && (times < 10 || __transver_below(times) < 3);
@@ -88,7 +92,7 @@ static void __transver_tell(char what, unsigned place, unsigned count, const lon
     __transver_end_run('!');
 }
 
-/* What has no value yet has a small one. */
+/* Fills uninitialized memory with small random values. */
 static void *__transver_paint(void *block, unsigned long size) {
   unsigned long i;
   for (i = 0; block && i < size / sizeof(int) && i < 64; i++)
@@ -104,7 +108,7 @@ __attribute__((constructor)) static void __transver_all_runs(void) {
   for (; __transver_run < 105 && slow < 2; __transver_run++) {
     __transver_seed = __transver_run * 0x9e3779b97f4a7c15ull + 1;
     __transver_room = 300;
-    /* If all runs were too short so far, one shall see what is behind a long loop. */
+    /* If every execution so far hit the step limit, let one run long enough to leave a long loop. */
     __transver_steps = cut == 20 && __transver_run == 20 ? 4000000 : 3000;
     if (!__transver_fork()) {
       __transver_ualarm(200000, 0);

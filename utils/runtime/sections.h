@@ -1,2 +1,2 @@
-/* Before a program whose variables are to be put back after a run (again.h). */
+/* Included before a program to collect its variables in sections that persistent.h can restore. */
 #pragma clang section data = "transver_data" bss = "transver_bss"

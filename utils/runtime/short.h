@@ -1,10 +1,10 @@
-/* Runs in which the library has written less than it was asked for.
+/* Treats short reads as new coverage.
  *
- * `sscanf("5", "%dx%d", &width, &height)` leaves the height without a value. Only MemorySanitizer
- * sees that, and it is shown only the runs that the fuzzer has kept (watched.h). But this run takes the
- * branches that "5x0" takes: if that came first, it is not kept. So each branch counts anew for each
- * call that fell short in the run. The linker leads the calls here (watchCalls() in the driver).
- */
+ * `sscanf("5", "%dx%d", &width, &height)` leaves `height` uninitialized. Only MemorySanitizer
+ * detects that, and it sees only the fuzzer's corpus (corpus-replay.h). But this input covers the
+ * same branches as "5x0", so the fuzzer would discard it if it found "5x0" first. Therefore each
+ * branch gets an extra counter for each short read in the execution. The driver
+ * (engines/Fuzzers.cpp) links these wrappers with --wrap. */
 #ifndef TRANSVER_SHORT_H
 #define TRANSVER_SHORT_H
 
@@ -13,16 +13,16 @@
 #include <stdio.h>
 #include <string.h>
 
-/* (The second is also how many more runs may be kept.) */
+/* SHORT_COUNTERS also bounds the number of additional corpus entries. */
 enum { MOST_SHORTFALLS = 8, SHORT_COUNTERS = 2048 };
 
-/* Those of a run: each is made of the place of a call and of how far it came. */
+/* The short reads of one execution. Each is a hash of the call site and the amount read. */
 struct shortfalls {
   unsigned count;
   uint32_t each[MOST_SHORTFALLS];
 };
 
-/* Where a run leaves them; null where nobody wants to know. */
+/* Where the current execution records them, or null. */
 static struct shortfalls *shortfalls;
 
 static void fell_short(const void *place, int how_far) {
@@ -36,7 +36,8 @@ static void fell_short(const void *place, int how_far) {
     shortfalls->each[shortfalls->count++] = which;
 }
 
-/* Tells the fuzzer of a run that had these, and these COUNT counters. */
+/* Combines the short reads HAD with the execution's COUNT coverage counters into libFuzzer's extra
+ * counters. */
 static void count_anew(const struct shortfalls *had, const unsigned char *counters, size_t count) {
   static volatile unsigned char anew[SHORT_COUNTERS]
       __attribute__((used, aligned(64), section("__libfuzzer_extra_counters")));
@@ -45,7 +46,8 @@ static void count_anew(const struct shortfalls *had, const unsigned char *counte
       anew[(had->each[i] + at) % SHORT_COUNTERS] = 1;
 }
 
-/* COUNT, which the call at PLACE has read by FORMAT. */
+/* Returns COUNT, the result of the scanf() call at PLACE, and records it if it is less than FORMAT
+ * requests. */
 static int scanned(const void *place, const char *format, int count) {
   int asked = 0;
   for (; *format; format++)

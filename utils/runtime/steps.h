@@ -1,8 +1,7 @@
-/*===- steps.h - The steps of a run, a part of explain.c --------*- C -*-===*\
+/*===- steps.h - Execution traces, a part of explain.c ----------*- C -*-===*\
 |*
-|* With steps=FILE in TRANSVER_OPTIONS, what a run does is kept and written to
-|* FILE when the property is violated, a JSON object for each step in a line of
-|* its own:
+|* With steps=FILE in TRANSVER_OPTIONS, the steps of an execution are recorded
+|* and written to FILE on a violation, one JSON object per line:
 |*
 |*     {"kind":"entry","file":"a.c","line":3,"column":5,"function":"f",
 |*      "text":"entry","values":[{"name":"n","value":"7"}]}
@@ -11,9 +10,9 @@
 |*     {"kind":"assigned","file":"a.c","line":7,"column":3,"text":"tracked"}
 |*     {"kind":"left-out","count":81231}
 |*
-|* A run may be long: the first steps and the last ones are kept, and between
-|* them it is said how many are not. Inputs and saves count as steps, threads
-|* come in the order in which they took them.
+|* Only the first and the last steps of a long execution are kept; a "left-out"
+|* entry counts the others. Inputs and state saves count as steps. The steps of
+|* different threads appear in the order of their execution.
 |*
 \*===--------------------------------------------------------------------===*/
 
@@ -26,15 +25,16 @@ struct step {
   const char *kind, *file, *function, *text;
   int line, column;
   unsigned value_count;
-  struct value values[STEP_VALUES]; /* of an input: its type and value */
+  struct value values[STEP_VALUES]; /* for an input: its type and value */
 };
 
 static struct step steps[FIRST_STEPS + LAST_STEPS];
 static unsigned long long step_count;
 static char steps_lock;
-static signed char steps_wanted; /* 0 as long as nobody has looked */
+static signed char steps_wanted; /* 1 or -1 once the option has been read */
 
-/* The next step, and the lock with it; null if nobody wants them. */
+/* Locks the trace and returns a new step, to be finished with end_step(). Returns null, without
+ * locking, if no trace was requested. */
 static struct step *next_step(const char *kind) {
   char path[4096];
   struct step *s;
@@ -74,8 +74,8 @@ void __transver_step(const char *file, int line, int column,
   value_count = 0;
 }
 
-/* transver_rt.c calls this for each input, and the next when the property is
-   violated. TYPE lives as long as the program. */
+/* transver_rt.c calls this for each input, and __transver_write_steps() on a violation. TYPE must
+ * have static lifetime. */
 void __transver_input(const char *type, const char *value) {
   struct step *s = next_step("input");
   if (!s)
@@ -97,7 +97,7 @@ static void step_saved(const char *file, int line, int column) {
   end_step();
 }
 
-/* The property's automaton has moved: `assigned` or `entered`, what NAME is. */
+/* Records that the automaton `assigned` the variable NAME or `entered` the state NAME. */
 static void step_moved(const char *kind, const char *name, const char *file,
                        int line, int column) {
   struct step *s = next_step(kind);

@@ -1,12 +1,10 @@
-/* explore.c for programs with threads: executes a program for every sequence of
- * answers, and for the ways in which its threads can take turns.
+/* Extends explore.c to programs with threads by also enumerating their schedules.
  *
- * Threads are contexts of one process. They take turns where one waits, ends or
- * starts another, and at the beginning of any basic block (-fsanitize-coverage): there the running
- * thread is put off at most THREADS_SWITCHES (1) times in a run. A run in which
- * all threads wait ends. Between __VERIFIER_atomic_begin and _end no
- * thread is put off.
- */
+ * Threads are user-level contexts in one process. A context switch is possible where a thread
+ * blocks, ends or creates a thread. In addition, a thread may be preempted at the start of any
+ * basic block (-fsanitize-coverage), at most THREADS_SWITCHES times per execution (default 1), and
+ * never between __VERIFIER_atomic_begin() and __VERIFIER_atomic_end(). A deadlock ends the
+ * execution. */
 #define __wrap_main explore_main
 #include "explore.c"
 #undef __wrap_main
@@ -23,7 +21,7 @@ static struct thread {
   void *(*start)(void *);
   void *argument, *result;
   int started, done, joined;
-  int (*ready)(void *); /* what it waits for; null: nothing */
+  int (*ready)(void *); /* the condition that it waits for, or null */
   void *what;
 } threads[MOST_THREADS];
 static int thread_count = 1, running, atomic_depth, switches_left = 1;
@@ -38,7 +36,7 @@ static void run_thread(int next) {
   running = next;
   swapcontext(&threads[old].context, &threads[next].context);
 }
-/* Chooses who runs next. */
+/* Forks once for each thread that can run next. */
 static void schedule(int may_stay) {
   int last = -1;
   for (int i = 0; i < thread_count; i++)
@@ -61,7 +59,7 @@ static void wait_for(int (*ready)(void *), void *what) {
   schedule(0);
   threads[running].ready = 0;
 }
-/* Perhaps puts the running thread off. */
+/* Forks an execution in which the running thread is preempted here. */
 static void turn(void) {
   int others = 0;
   for (int i = 0; i < thread_count; i++)
@@ -129,11 +127,11 @@ void pthread_exit(void *result) {
 pthread_t pthread_self(void) { return (pthread_t)running; }
 int pthread_detach(pthread_t id) { return (void)id, 0; }
 
-/* What each thread has for itself: with -femulated-tls a program asks for the
- * address of such a variable, by what the compiler says of it. */
+/* Thread-local storage. With -femulated-tls, the program obtains the address of a thread-local
+ * variable by passing this control block. */
 struct own {
   size_t size, align;
-  void **places; /* of each thread; null before somebody asks */
+  void **places; /* one instance per thread, allocated lazily */
   const void *first;
 };
 void *__emutls_get_address(struct own *v) {
@@ -149,8 +147,8 @@ void *__emutls_get_address(struct own *v) {
   return *place;
 }
 
-/* A mutex is one word, 0 or 1 + its owner. What kind it is, and how often its
- * owner has locked it again, stands where the C library has it. */
+/* The first word of a mutex is 0, or 1 + its owner. Its kind and recursion count are in glibc's
+ * fields. */
 static int is_free(void *m) { return *(int *)m == 0; }
 #ifdef __GLIBC__
 static int *again(pthread_mutex_t *m) {
@@ -189,7 +187,7 @@ int pthread_mutex_unlock(pthread_mutex_t *m) {
   turn();
   return 0;
 }
-/* A condition counts its signals. */
+/* A condition variable counts how often it was signaled. */
 static struct { unsigned *count, seen; } waits[MOST_THREADS];
 static int is_signalled(void *w) {
   return *waits[(intptr_t)w].count != waits[(intptr_t)w].seen;
@@ -206,11 +204,12 @@ int pthread_cond_wait(pthread_cond_t *c, pthread_mutex_t *m) {
   wait_for(is_signalled, (void *)(intptr_t)self);
   return pthread_mutex_lock(m);
 }
-/* The rest is one number each; the program may have functions of these names. */
+/* The remaining primitives are one counter each. They are weak because the program may define
+ * them. */
 #define OURS __attribute__((weak)) int
 static int is_positive(void *n) { return *(int *)n > 0; }
 static int is_not_negative(void *n) { return *(int *)n >= 0; }
-/* Adds BY to N once that is READY; without WAITS only if it is now. Whether it did. */
+/* Adds BY to *N if READY holds, after waiting for that if WAITS. Returns whether it did. */
 static int step(void *n, int (*ready)(void *), int by, int waits) {
   turn();
   if (waits)
@@ -223,7 +222,7 @@ OURS sem_wait(sem_t *s) { return step(s, is_positive, -1, 1) - 1; }
 OURS sem_trywait(sem_t *s) { return step(s, is_positive, -1, 0) ? 0 : (errno = EAGAIN, -1); }
 OURS sem_timedwait(sem_t *s, const struct timespec *until) { return sem_wait(s); }
 OURS sem_getvalue(sem_t *s, int *to) { return *to = *(int *)s, 0; }
-/* Its readers, or -1 for a writer. */
+/* A read-write lock is the number of readers, or -1 for a writer. */
 OURS pthread_rwlock_rdlock(pthread_rwlock_t *l) { return !step(l, is_not_negative, 1, 1); }
 OURS pthread_rwlock_wrlock(pthread_rwlock_t *l) { return !step(l, is_free, -1, 1); }
 OURS pthread_rwlock_tryrdlock(pthread_rwlock_t *l) { return step(l, is_not_negative, 1, 0) ? 0 : EBUSY; }
@@ -231,7 +230,7 @@ OURS pthread_rwlock_trywrlock(pthread_rwlock_t *l) { return step(l, is_free, -1,
 OURS pthread_rwlock_timedrdlock(pthread_rwlock_t *l, const struct timespec *until) { return pthread_rwlock_rdlock(l); }
 OURS pthread_rwlock_timedwrlock(pthread_rwlock_t *l, const struct timespec *until) { return pthread_rwlock_wrlock(l); }
 OURS pthread_rwlock_unlock(pthread_rwlock_t *l) { return *(int *)l = is_positive(l) ? *(int *)l - 1 : 0, turn(), 0; }
-/* -1 while the function runs. (The C library has 2 for done.) */
+/* The state is -1 while the function runs, and 2 afterwards as in glibc. */
 OURS pthread_once(pthread_once_t *state, void (*call)(void)) {
   step(state, is_not_negative, 0, 1);
   if (!*state)

@@ -1,27 +1,24 @@
-/* The runtime of an instrumented program that is run: where its inputs come
- * from, and what a violation does.
+/* The runtime library for executing an instrumented program. It supplies the nondeterministic
+ * inputs and reports violations.
  *
- * TRANSVER_OPTIONS is a list of name=value, separated by ':', in the manner of
- * the sanitizers:
+ * As with the sanitizers, TRANSVER_OPTIONS is a colon-separated list of name=value:
  *
- *   replay=FILE  inputs are read from FILE, one a line: `TYPE VALUE`; after its
- *                end they are zero. With `@NAME VALUE` they are in order for each
- *                __VERIFIER_nondet_NAME alone
- *   seed=N       inputs are random; equal N give equal inputs
- *   log=FILE     each input, and each violation, with the addresses of its calls
- *                (from the innermost, as offsets in the program)
- *   report=FILE  the line of each violation is appended to FILE instead of being printed, by
- *                every process: tests may hide what their programs print, or compare it
- *   explain=FILE what a violation was is written to FILE (explain.c)
- *   steps=FILE   what led to it is written to FILE (steps.h)
- *   halt=0       a violation is counted, and the program goes on (1: it aborts)
- *   unread=1     see handed.h
- *   endless=1    behind the last input a state is saved when the whole process has been in it
- *                before (recurs.h), if this is compiled with TRANSVER_ENDS; nothing is printed
+ *   replay=FILE   Read inputs from FILE, one `TYPE VALUE` per line; later inputs are zero.
+ *                 With lines `@NAME VALUE`, each __VERIFIER_nondet_NAME has its own sequence.
+ *   seed=N        Use pseudo-random inputs.
+ *   log=FILE      Log each input and violation with its call stack (innermost first, as
+ *                 offsets in the executable).
+ *   report=FILE   Append violations to FILE instead of printing them, in every process.
+ *                 Use this if a test suite hides or compares the program's output.
+ *   explain=FILE  Write the explanation of a violation to FILE (explain.c).
+ *   steps=FILE    Write the trace that led to it to FILE (steps.h).
+ *   halt=0        Count a violation and continue instead of aborting.
+ *   unread=1      See stub-results.h.
+ *   endless=1     After the last input, make the program save its state once the process
+ *                 state recurs (recurrence.h), and discard output. Needs TRANSVER_ENDS.
  *
- * Without replay or seed every input is zero. What a monitor chooses is no input: that is "no",
- * unless the program is linked with a `__transver_choose` of its own.
- */
+ * Without replay or seed, every input is zero. The choices of a monitor are not inputs: they are
+ * false unless the program is linked with its own `__transver_choose`. */
 #ifndef _GNU_SOURCE
 #define _GNU_SOURCE
 #endif
@@ -36,13 +33,11 @@
 #include <execinfo.h>
 #endif
 
-/* The program's image begins here, so addresses in it are the same in each
- * run. */
+/* The start of the executable. Offsets from it are the same in every execution. */
 extern const char __ehdr_start[] __attribute__((visibility("hidden")));
 
-/* All is weak: a program may have functions of these names of its own. Objects
- * that link by themselves have weak ones, too, so this library has to come first
- * (and whole) in the command line of the linker. */
+/* Everything is weak, because the program may define these functions itself. Instrumented objects
+ * have weak fallbacks too, so this library must be linked first and as a whole archive. */
 #define API __attribute__((weak))
 
 enum { MOST_FRAMES = 32, MOST_PLACES = 256 };
@@ -54,13 +49,13 @@ static struct {
   FILE *replay, *log;
   char report[1024];
   unsigned long violations;
-  int guesses; /* more than 0: inputs are not shown */
-  const void *places[MOST_PLACES]; /* at which a violation was told already */
+  int guesses; /* while positive, inputs are not logged */
+  const void *places[MOST_PLACES]; /* violations already reported */
   unsigned place_count;
 } runtime;
 
 #ifdef TRANSVER_ENDS
-/* (Those are explain.c's. The program compares its own.) */
+/* Those belong to explain.c; the instrumented program compares its own. */
 #define HAS_OWN_THREAD_VARIABLES 0
 #include "recurs.h"
 #include <sys/time.h>
@@ -80,12 +75,12 @@ static FILE *open_for(const char *name, const char *mode) {
   return file;
 }
 
-/* What an object says before it calls reach_error(): the place and the property;
- * "" if all has been said already. Null in programs for verifiers. */
+/* Set by instrumented code before it calls reach_error(): the location and the property, or "" if
+ * the violation has already been reported. Null in programs instrumented for verifiers. */
 API const char *__transver_where;
 
-/* Opened each time, as a program may close what it does not know; one write, so that
- * processes do not mix their lines. */
+/* Reopens the file each time, because the program may close unknown descriptors. A single write
+ * keeps the lines of different processes apart. */
 static void report(const char *where) {
   const int error = errno;
   const int file = open(runtime.report, O_WRONLY | O_APPEND | O_CREAT | O_CLOEXEC, 0666);
@@ -99,7 +94,7 @@ static void report(const char *where) {
 
 static void read_options(void);
 
-/* A line for the user. */
+/* Prints a line to the report file or to standard error. */
 API void __transver_tell(const char *line) {
   read_options();
   if (*runtime.report)
@@ -125,7 +120,7 @@ static void read_options(void) {
   if (runtime.is_read)
     return;
   runtime.is_read = 1;
-  /* What the library keeps for the program stays as it is: no strtok() here. */
+  /* Do not disturb the C library's state: preserve errno and avoid strtok(). */
   const int error = errno;
   const char *given = getenv("TRANSVER_OPTIONS");
   char *options = given ? strdup(given) : 0, *rest = options, *word;
@@ -160,7 +155,7 @@ static void read_options(void) {
     } else if (strcmp(word, "halt") == 0) {
       runtime.goes_on = strcmp(value, "0") == 0;
     } else if (strcmp(word, "explain") != 0 &&
-               strcmp(word, "steps") != 0) { /* those are explain.c's */
+               strcmp(word, "steps") != 0) { /* read by explain.c */
       complain("there is no option", word);
     }
   }
@@ -186,7 +181,7 @@ static unsigned frames(void **into) {
 #endif
 }
 
-/* The calls that led here, those of this file included. */
+/* Logs the call stack, including the frames of this file. */
 static void log_calls(void) {
   void *addresses[MOST_FRAMES];
   unsigned count = frames(addresses);
@@ -201,8 +196,8 @@ static void log_place(void) {
     log_calls();
 }
 
-/* Between a call with 1 and one with 0 a verifier's guesses are asked for, which the
- * world's bodies replace by what the library computes: not to be shown. */
+/* Inputs between a call with 1 and a call with 0 are not logged. They are a verifier's guesses,
+ * which the library models replace with real results. */
 API void __transver_guesses(int begins) { runtime.guesses += begins ? 1 : -1; }
 
 #include "handed.h"
@@ -215,7 +210,7 @@ static unsigned long long draw(void) {
   return z ^ (z >> 31);
 }
 
-/* Small numbers and limits more often than others. */
+/* Favors small numbers and boundary values. */
 static unsigned long long draw_number(void) {
   unsigned long long kind = draw() % 8, value = draw();
   return kind < 3    ? value % 8
@@ -225,14 +220,14 @@ static unsigned long long draw_number(void) {
                      : value;
 }
 
-/* Who asks for an input, and where its next one is looked for. */
+/* A __VERIFIER_nondet function, and the offset of its next value in the replay file. */
 struct asked {
   const char *name;
   long at;
 };
 
-/* The text of the next input's value, which has SIZE characters of room; 0 if
- * there is none. */
+/* Copies the next value from the replay file into TEXT, a buffer of SIZE bytes. Returns 0 if there
+ * is none. */
 static int next_text(struct asked *by, char *text, size_t size) {
   char line[256];
   size_t length = strlen(by->name);
@@ -252,7 +247,7 @@ static int next_text(struct asked *by, char *text, size_t size) {
   return 1;
 }
 
-/* Of explain.c, if it is there. */
+/* Defined if explain.c is linked. */
 API void __transver_input(const char *type, const char *value);
 API void __transver_write_steps(void);
 
@@ -301,9 +296,9 @@ static double number(struct asked *by) {
 #define SIGNED(name, type) INTEGER(name, type, "%lld", long long)
 #define UNSIGNED(name, type) INTEGER(name, type, "%llu", unsigned long long)
 
-/* The run goes on for ever and asks at PLACE whether to save its state. What recurs there
- * is seen by the program itself, unless it is the head of an inner loop, which ends: so
- * another process tries it. */
+/* Decides whether a non-terminating execution should save its state at PLACE. Once the process
+ * state has recurred, a child process tries each location: the program then detects the recurrence
+ * itself, unless the location is the head of an inner loop that terminates. */
 #ifdef TRANSVER_ENDS
 static int saves(const void *place, char *frame) {
   static const void *tried[MOST_PLACES];
@@ -336,7 +331,7 @@ static int saves(const void *place, char *frame) {
 }
 #endif
 
-/* Whether there is an input left. */
+/* Returns whether the replay file has another input. */
 static int has_input(void) {
   const int next = runtime.replay ? getc(runtime.replay) : EOF;
   if (next != EOF)
@@ -411,8 +406,8 @@ POINTER(pointer, void *)
 POINTER(charp, char *)
 POINTER(pchar, char *)
 
-/* How many of SIZE bytes are zero next, which is told once for all: a line `zeros
- * NUMBER`, or the end of the inputs. */
+/* Returns how many of the next SIZE bytes are zero according to a line `zeros NUMBER` or the end
+ * of the replay file. */
 static size_t next_zeros(size_t size) {
   char line[256];
   read_options();
@@ -428,7 +423,7 @@ static size_t next_zeros(size_t size) {
   return 0;
 }
 
-/* SV-COMP's: any bytes. */
+/* Havocs SIZE bytes, as specified by SV-COMP. */
 API void __VERIFIER_nondet_memory(void *block, size_t size) {
   unsigned char *next = block;
   while (size) {
@@ -443,8 +438,7 @@ API void __VERIFIER_nondet_memory(void *block, size_t size) {
   }
 }
 
-/* Takes the inputs that are SIZE bytes in the program as an engine sees it, and are
- * known in a run. */
+/* Skips SIZE bytes of input that a verifier chooses but a native execution computes. */
 API void __transver_asks(size_t size) {
   void *nowhere = malloc(size);
   if (nowhere)
@@ -452,8 +446,8 @@ API void __transver_asks(size_t size) {
   free(nowhere);
 }
 
-/* What the program was given by who started it (utils/models/models.h), in hexadecimal
- * digits. Nobody wants to see very much. */
+/* Logs input of the program (GIVEN in utils/models/models.h) in hexadecimal, up to a total of 4096
+ * bytes. */
 static void log_bytes(const void *from, size_t size) {
   enum { most = 4096 };
   static size_t all;
@@ -471,7 +465,7 @@ API void __transver_given(char how, const void *from, size_t size) {
   fflush(runtime.log);
 }
 
-/* The same of a file's bytes from AT on (files.c). */
+/* Logs the contents of a file from offset AT (files.c). */
 API void __transver_given_file(const char *name, long at, const void *from, size_t size) {
   read_options();
   if (!runtime.log)
@@ -484,8 +478,8 @@ API void __transver_given_file(const char *name, long at, const void *from, size
   fflush(runtime.log);
 }
 
-/* Whether what a function may need of its callers holds in this run, and how much
- * that would ask of them. */
+/* Logs whether the candidate precondition WHAT holds in this execution. COST ranks how much it
+ * demands of callers. */
 API void __transver_need(int cost, const char *what, int holds) {
   read_options();
   if (runtime.log) {
@@ -504,7 +498,7 @@ API void __VERIFIER_atomic_end(void) {}
 API void reach_error(void) {
   read_options();
   if (runtime.is_unread)
-    return; /* the fault itself is waited for */
+    return; /* continue to the fault itself */
   if (runtime.log) {
     fprintf(runtime.log, "reach_error");
     log_calls();

@@ -1,10 +1,10 @@
-/* What a program wants to read, learned from what it looks for.
+/* Logs string comparisons so that the mutator can satisfy them (input-to-state correspondence, as
+ * in Redqueen).
  *
- * A program that compares the word "dep" of its input with "deposit" would do something else if that
- * word stood there. So the calls by which texts are compared, searched and read as numbers come here
- * (the linker leads them: watchCalls() in the driver), and each leaves what it saw and what it
- * wants instead. The mutator (mutate.h) looks for the one in what is given, and writes the other.
- */
+ * If a program compares the input word "dep" with "deposit", substituting "deposit" probably
+ * reaches new code. The driver (engines/Fuzzers.cpp) links the functions that compare, search and
+ * parse strings with --wrap. Each wrapper records the string that it saw and what would have
+ * matched. The mutator (mutate.h) finds the former in the input and substitutes the latter. */
 #ifndef TRANSVER_WANTED_H
 #define TRANSVER_WANTED_H
 
@@ -17,12 +17,13 @@
 
 enum { MOST_WANTED = 1024, MOST_WANTED_TEXT = 40, MOST_WANTED_IN_A_RUN = 300, LAST_WANTED = 64 };
 
-/* Instead of what was seen: that text; that text behind it; a number; what a format reads. */
+/* How to change the string that was seen: replace it with the text, append the text, replace it
+ * with a number, or replace it with input that matches the text as a format. */
 enum wanted_kind { WANTS_TEXT, WANTS_MORE, WANTS_NUMBER, WANTS_FORMAT };
 
-/* Each has its place by what it says, so none is there twice. */
+/* A hash table of entries; a collision overwrites the older entry. */
 struct wanted {
-  unsigned count, in_run; /* places that are taken; what the last run has left */
+  unsigned count, in_run; /* occupied slots; entries from the last execution */
   unsigned short taken[MOST_WANTED], last[LAST_WANTED];
   struct want {
     unsigned char kind, is_taken, seen_size, text_size;
@@ -30,7 +31,7 @@ struct wanted {
   } all[MOST_WANTED];
 };
 
-/* Where a run leaves them; null where nobody wants to know. */
+/* Where the current execution records entries, or null. */
 static struct wanted *wanted;
 
 static void want(enum wanted_kind kind, const char *seen, size_t seen_size, const char *text,
@@ -53,7 +54,7 @@ static void want(enum wanted_kind kind, const char *seen, size_t seen_size, cons
   memcpy(into->text, text, text_size);
 }
 
-/* They differ: either may be from the input. */
+/* Records a mismatch in both directions, since either string may come from the input. */
 static void differ(const char *a, size_t a_size, const char *b, size_t b_size) {
   want(WANTS_TEXT, a, a_size, b, b_size);
   want(WANTS_TEXT, b, b_size, a, a_size);
@@ -62,7 +63,7 @@ static size_t begin_of(const char *text, size_t most) {
   return strnlen(text, most < MOST_WANTED_TEXT + 1 ? most : MOST_WANTED_TEXT + 1);
 }
 
-/* The functions of the library, which the linker gives other names. */
+/* Wrappers for --wrap. */
 #define COMPARES(name)                                                                             \
   int __real_##name(const char *, const char *);                                                   \
   int __wrap_##name(const char *a, const char *b) {                                                \
@@ -86,7 +87,7 @@ COMPARES_PART(strncasecmp, char)
 COMPARES_PART(memcmp, void)
 COMPARES_PART(bcmp, void)
 
-/* What is looked for in a line stands before its end. */
+/* Records that OTHER should be appended to the first line of TEXT. */
 static void want_more(const char *text, const char *other, size_t size) {
   if (wanted)
     want(WANTS_MORE, text, strcspn(text, "\n"), other, size);
@@ -114,7 +115,7 @@ FINDS_TEXT(strstr, 1)
 FINDS_TEXT(strcasestr, 1)
 FINDS_TEXT(strpbrk, 0)
 
-/* Cuts what stands before a separator off: there is one, then. */
+/* Tokenizers: request a separator if the string has none. */
 #define CUTS(name, parameters, arguments, text)                                                    \
   char *__real_##name parameters;                                                                  \
   char *__wrap_##name parameters {                                                                 \
@@ -146,7 +147,7 @@ static void want_number(const char *text) {
     return __real_##name(text, end);                                                               \
   }
 #define READS_NUMBER_OF(name, type)                                                                \
-  type __real_##name(const char *, char **, int) __attribute__((weak)); /* newer ones */           \
+  type __real_##name(const char *, char **, int) __attribute__((weak)); /* may be absent */           \
   type __wrap_##name(const char *text, char **end, int base) {                                     \
     want_number(text);                                                                             \
     return __real_##name(text, end, base);                                                         \
@@ -179,7 +180,7 @@ READS_FORMAT(sscanf)
 READS_FORMAT(__isoc99_sscanf)
 READS_FORMAT(__isoc23_sscanf)
 
-/* An address is four numbers, whatever else it may be. */
+/* Request an IPv4 address, whatever the address family. */
 static void want_address(const char *text) {
   if (wanted)
     want(WANTS_FORMAT, text, begin_of(text, ~0ul), "%u.%u.%u.%u", 11);

@@ -1,4 +1,4 @@
-/* Runs that were worth keeping, once more while a sanitizer looks (fuzz.c). */
+/* Replays a fuzzer's corpus under a sanitizer. Part of fuzz.c. */
 #ifndef TRANSVER_WATCHED_H
 #define TRANSVER_WATCHED_H
 
@@ -7,7 +7,7 @@ static void complain(void) {
   suspicion = "crash";
   reach_error();
 }
-/* A sanitizer begins to write its report: that takes time, which is not the run's. */
+/* Extends the time limits when a sanitizer starts its report, which is slow. */
 void __sanitizer_on_print(const char *text) {
   enum { REPORT_MILLISECONDS = 900 };
   static int has_begun;
@@ -17,7 +17,7 @@ void __sanitizer_on_print(const char *text) {
   set_timer(ITIMER_PROF, REPORT_MILLISECONDS);
   set_timer(ITIMER_REAL, 10 * REPORT_MILLISECONDS);
 }
-/* The status of a run with these bytes, which has that much time. */
+/* Runs the input with the given time limit and returns the exit status. */
 static int outcome(const unsigned char *data, size_t size, long milliseconds) {
   static char folder[] = "run-XXXXXX";
   int status;
@@ -39,12 +39,13 @@ static int outcome(const unsigned char *data, size_t size, long milliseconds) {
   while (child > 0 && waitpid(child, &status, 0) < 0)
     ;
   if (child > 0)
-    kill(-child, SIGKILL); /* what it has started */
+    kill(-child, SIGKILL); /* kill its descendants */
   empty(folder);
   return child > 0 && WIFEXITED(status) ? WEXITSTATUS(status) : 0;
 }
-/* Whether such a run is a violation; it has written what it was given then. Mostly one file
- * alone shows a fault, so a run that is cut off is made again; a few are, as others never end. */
+/* Returns whether the input causes a violation, in which case the execution has written its input
+ * files. A fault often shows in only one corpus entry, so a timeout is retried with more time; but
+ * only a few times, because some executions never end. */
 static int fails(const unsigned char *data, size_t size) {
   static int chances = 3;
   int status = outcome(data, size, MILLISECONDS);
@@ -52,7 +53,7 @@ static int fails(const unsigned char *data, size_t size) {
     status = outcome(data, size, 5 * MILLISECONDS);
   return status == FOUND_STATUS;
 }
-/* Whether a run with one of the files of a folder is one. */
+/* Returns whether a file in the directory causes a violation, and minimizes that input. */
 static int one_fails(const char *folder) {
   static unsigned char input[65536];
   DIR *all = opendir(folder);
@@ -68,7 +69,7 @@ static int one_fails(const char *folder) {
   return 0;
 }
 int main(int count, char **folders) {
-  /* A fuzzer begins with the run that is given nothing, but keeps no file for it. */
+  /* A fuzzer starts with the empty input but does not store it in the corpus. */
   if (fails((const unsigned char *)"", 0))
     return FOUND_STATUS;
   for (int i = 1; i < count; i++)

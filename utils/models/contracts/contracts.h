@@ -1,55 +1,56 @@
-/* The functions that programs call most, for the analysis of shapes (plugin/analysis/shape).
+/* Contracts of the most common library functions, for the shape analysis (plugin/analysis/shape)
+ * and the precondition engine (utils/precond).
  *
- * A body in the folder above says what a function does, byte by byte. Here it is said
- * what the function needs, and what holds afterwards: that is all that can be kept of a
- * text of any length, and takes no loop. Functions that have no contract keep their body.
+ * A model describes a function byte by byte. A contract states only its precondition and
+ * postcondition, without loops, so it applies to strings of any length. The shape analysis uses
+ * the model of a function that has no contract.
  *
- * A contract may ask for more than the function does, and promise less; never the other
- * way round. Nothing here is ever run.
- */
+ * A contract must over-approximate: it may require more and guarantee less than the real function.
+ * Contracts are analyzed but never executed. */
 #ifndef TRANSVER_CONTRACTS_H
 #define TRANSVER_CONTRACTS_H
 
 #include "../models.h"
 
-/* The analysis knows these (plugin/analysis/shape/transfer/Primitives.cpp), and of models.h `__world_bytes`,
- * `__world_reads` and `__world_reads_text`. Each needs the memory that it speaks of. */
+/* Primitives that the analyses implement (Primitives.cpp in each), in addition to `__world_bytes`,
+ * `__world_reads` and `__world_reads_text` of models.h. Each requires the memory that it refers to
+ * to be valid. */
 
-/* Any number from LOW to HIGH; if there is none, no run comes here. */
+/* Returns any value in [LOW, HIGH]. The path is infeasible if the range is empty. */
 long __shape_between(long low, long high);
-/* Else nothing is proved. */
+/* A precondition: the proof fails unless HOLDS is true. */
 void __shape_require(int holds);
 /* strlen() and strnlen() */
 size_t __shape_length(const char *text);
 size_t __shape_length_up_to(const char *text, size_t most);
-/* SIZE bytes are there. */
+/* Requires SIZE valid bytes at AT. */
 void __shape_room(const void *at, size_t size);
-/* They may get other values, or keep theirs. */
+/* Each of the SIZE bytes may be overwritten or keep its value. */
 void __shape_may_write(void *to, size_t size);
-/* LENGTH characters that are not 0, and a 0. */
+/* Writes LENGTH nonzero characters and a terminator. */
 void __shape_write_text(char *to, size_t length);
-/* COUNT elements of SIZE bytes change places. */
+/* Permutes COUNT elements of SIZE bytes. */
 void __shape_permute(void *at, size_t count, size_t size);
-/* What is written at TO is no part of FROM. */
+/* Requires that the bytes written at TO do not overlap FROM. */
 void __shape_apart(const void *to, const void *from);
-/* A text that stays, and must not be written to. */
+/* Returns a read-only string with static lifetime. */
 char *__shape_text(size_t most_characters);
-/* How many characters are printed; the texts among the arguments are read, and are no
- * part of TO. */
+/* Returns the number of characters that printf() produces. Reads the string arguments and requires
+ * that they do not overlap TO. */
 size_t __shape_printed(const void *to, const char *format, va_list list);
-/* What getopt() may return for these letters, and 256 for each colon behind the one. */
+/* Returns a possible result of getopt() for LETTERS, plus 256 for each colon after that letter. */
 int __shape_option(const char *letters);
-/* Zeros that free() does not take, and that nobody misses; their end. */
+/* Allocates and releases zeroed memory that must not be passed to free() and never leaks. */
 void *__shape_open(size_t size);
 void __shape_close(void *block);
 
 #define MAYBE() __VERIFIER_nondet_bool()
 #define REQUIRE(condition) ((condition) ? (void)0 : __shape_require(0))
-/* No run comes here unless A is at most B. */
+/* Assumes A <= B. */
 #define AT_MOST(a, b) ((void)__shape_between((long)(a), (long)(b)))
 #define UP_TO(most) ((size_t)__shape_between(0, (long)(most)))
 
-/* The body of a function that returns a text, which is gone when it is called again. */
+/* The body of a function that returns a string that its next call invalidates. */
 #define PASSING_TEXT(most_characters)                                          \
   static char *last;                                                           \
   if (last)                                                                    \
@@ -58,7 +59,7 @@ void __shape_close(void *block);
   __shape_write_text(last = __shape_open(length + 1), length);                 \
   return last
 
-/* As much of LENGTH characters as SIZE bytes have room for. */
+/* Writes a string of LENGTH characters, truncated to SIZE bytes, as snprintf() does. */
 static __inline__ int print_into(char *to, size_t size, size_t length) {
   __shape_room(to, size);
   if (size) {

@@ -1,4 +1,5 @@
-/* <stdio.h> and <err.h>. All that is known of a stream is how much has been taken from it. */
+/* Contracts for <stdio.h> and <err.h>. The state of a stream is the number of bytes consumed and
+ * whether it is closed. */
 #include "contracts.h"
 #include <err.h>
 #include <limits.h>
@@ -15,13 +16,13 @@ static source standard_input, standard_output, standard_error;
 FILE *stdin = (FILE *)&standard_input, *stdout = (FILE *)&standard_output,
      *stderr = (FILE *)&standard_error;
 
-#ifdef __WORLD_READS_WITHOUT_END /* there is always as much left */
+#ifdef __WORLD_READS_WITHOUT_END /* the input never runs out */
 #define OPEN(f) (REQUIRE(!((source *)(f))->is_closed), ((source *)(f))->__world_taken = 0, (source *)(f))
 #else
 #define OPEN(f) (REQUIRE(!((source *)(f))->is_closed), (source *)(f))
 #endif
 #define HAS_ENDED(f) (OPEN(f)->__world_taken >= __WORLD_INPUT_SIZE || MAYBE())
-/* COUNT is a variable. */
+/* Consumes between 1 and MOST bytes and assigns their number to the variable COUNT. */
 #define TAKE(f, count, most)                                                   \
   (count = __shape_between(1, __WORLD_INPUT_SIZE - ((source *)(f))->__world_taken), \
    AT_MOST(count, most), ((source *)(f))->__world_taken += count)
@@ -58,7 +59,7 @@ int feof(FILE *f) { return (void)OPEN(f), __VERIFIER_nondet_int(); }
 int ferror(FILE *f) { return (void)OPEN(f), __VERIFIER_nondet_int(); }
 void clearerr(FILE *f) { (void)OPEN(f); }
 int fileno(FILE *f) { return (void)OPEN(f), (int)__shape_between(-1, INT_MAX); }
-/* (A buffer of the program's would have to stay.) */
+/* A user-supplied buffer is unsupported, because it would have to outlive the stream. */
 int setvbuf(FILE *f, char *buffer, int mode, size_t size) {
   return REQUIRE(!buffer), (void)OPEN(f), __VERIFIER_nondet_int();
 }
@@ -86,7 +87,7 @@ int ungetc(int c, FILE *f) {
   return (unsigned char)c;
 }
 
-/* A line may have zeros in it. */
+/* A line may contain null characters. */
 char *fgets(char *to, int size, FILE *f) {
   long count = 0;
   REQUIRE(size > 0);
@@ -103,7 +104,7 @@ char *fgets(char *to, int size, FILE *f) {
 }
 
 static ssize_t read_line(char **line, size_t *size, FILE *f) {
-  if (*line) /* (With no room the library takes another block.) */
+  if (*line) /* With a size of 0, glibc would allocate a new buffer. */
     REQUIRE(*size), __shape_room(*line, *size);
   if (HAS_ENDED(f)) {
     if (!*line && MAYBE())
@@ -137,12 +138,12 @@ size_t fread(void *to, size_t size, size_t count, FILE *f) {
   return got;
 }
 
-/* For formats that are known (plugin/link/Scans.h). */
+/* Helpers for scanf() calls with literal formats (plugin/link/Scans.h). */
 void *__world_input(void) { return stdin; }
 long __world_scan_begins(void *f) { return OPEN(f)->__world_taken < __WORLD_INPUT_SIZE; }
 int __world_scan_ends(void *f, long there, int result) {
   source *s = f;
-  if (!there) /* a format may need no input */
+  if (!there) /* a format may match without input */
     return (int)__shape_between(EOF, 0);
   s->__world_taken = __shape_between(s->__world_taken + (result > 0), __WORLD_INPUT_SIZE);
   return result;
@@ -174,7 +175,7 @@ size_t fwrite(const void *from, size_t size, size_t count, FILE *f) {
   return (void)OPEN(f), UP_TO(count);
 }
 
-/* The body of a function whose last parameter is `format`. */
+/* Starts the body of a function whose last named parameter is `format`. */
 #define PRINTED(to)                                                              \
   va_list list;                                                                \
   va_start(list, format);                                                      \

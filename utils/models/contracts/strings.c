@@ -1,4 +1,4 @@
-/* <string.h>, <strings.h> and <ctype.h>. */
+/* Contracts for <string.h>, <strings.h> and <ctype.h>. */
 #include "contracts.h"
 #define __NO_CTYPE 1
 #include <ctype.h>
@@ -51,7 +51,7 @@ char *strncat(char *to, const char *from, size_t most) {
 char *strdup(const char *text) { NEW_TEXT(__shape_length(text)); }
 char *strndup(const char *text, size_t most) { NEW_TEXT(__shape_length_up_to(text, most)); }
 
-/* What is equal is equally long. */
+/* Strings that compare equal have the same length. */
 #define ORDER(length_of_a, length_of_b)                                        \
   const size_t one = length_of_a, other = length_of_b;                         \
   const int order = __VERIFIER_nondet_int();                                   \
@@ -73,7 +73,7 @@ int memcmp(const void *a, const void *b, size_t size) {
   return __world_reads(a, size), __world_reads(b, size), __VERIFIER_nondet_int();
 }
 
-/* Null, or where SIZE characters of TEXT begin. */
+/* Returns null or the start of a substring of SIZE characters. */
 #define SOMEWHERE(text, size)                                                  \
   const long last = (long)__shape_length(text) - (long)(size);                 \
   return MAYBE() ? 0 : (char *)text + __shape_between(0, last)
@@ -131,7 +131,7 @@ char *strsep(char **rest, const char *set) {
 char *strerror(int number) { PASSING_TEXT(1023); }
 char *strsignal(int number) { PASSING_TEXT(1023); }
 
-/* The letters are those of ASCII, as in UTF-8. The library has tables of 384 entries. */
+/* Character classes are those of ASCII, as in a UTF-8 locale. glibc's tables cover -128 to 255. */
 #define CLASS(name, ...)                                                       \
   int name(int c) {                                                            \
     REQUIRE(c >= -128 && c <= 255);                                            \
@@ -156,7 +156,7 @@ CLASS(isprint, case ' ' ... '~':)
 CLASS(isgraph, case '!' ... '~':)
 CLASS(iscntrl, case 0 ... 31: case 127:)
 CLASS(ispunct, case '!' ... '/': case ':' ... '@': case '[' ... '`': case '{' ... '~':)
-/* (Of a negative character glibc makes the positive one.) */
+/* glibc maps a negative character to its unsigned value. */
 #define SAME_LETTER(c) (c < -1 && c >= -128 && MAYBE() ? c + 256 : c)
 int tolower(int c) { return c >= 'A' && c <= 'Z' ? c + ('a' - 'A') : SAME_LETTER(c); }
 int toupper(int c) { return c >= 'a' && c <= 'z' ? c - ('a' - 'A') : SAME_LETTER(c); }

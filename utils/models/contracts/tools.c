@@ -1,4 +1,4 @@
-/* <stdlib.h>, <inttypes.h>, <locale.h>, <time.h> and options. */
+/* Contracts for <stdlib.h>, <inttypes.h>, <locale.h>, <time.h> and <getopt.h>. */
 #include "contracts.h"
 #include <getopt.h>
 #include <inttypes.h>
@@ -29,7 +29,7 @@ long atol(const char *text) { return __shape_length(text), __VERIFIER_nondet_lon
 long long atoll(const char *text) { return __shape_length(text), __VERIFIER_nondet_longlong(); }
 double atof(const char *text) { return __shape_length(text), __VERIFIER_nondet_double(); }
 
-/* These overflow, and divide by zero, as the operators do. */
+/* These can overflow or divide by zero, like the corresponding operators. */
 int abs(int n) { return n < 0 ? -n : n; }
 long labs(long n) { return n < 0 ? -n : n; }
 long long llabs(long long n) { return n < 0 ? -n : n; }
@@ -52,7 +52,7 @@ time_t time(time_t *to) {
 clock_t clock(void) { return __shape_between(-1, LONG_MAX); }
 char *getenv(const char *name) { return __shape_length(name), MAYBE() ? __shape_text(131071) : 0; }
 
-/* (Then texts are longer, and main's third argument changes.) */
+/* Unsupported: these can create longer values and change the third argument of main(). */
 int setenv(const char *name, const char *value, int replaces) { return REQUIRE(0), 0; }
 int unsetenv(const char *name) { return REQUIRE(0), 0; }
 int putenv(char *setting) { return REQUIRE(0), 0; }
@@ -102,12 +102,12 @@ void *bsearch(const void *key, const void *base, size_t count, size_t size,
 char *optarg;
 int optind = 1, opterr = 1, optopt;
 
-/* Of the words that are left, any may be the next; some letters of one may come first. Null
- * at their end. */
+/* Returns any argument as the next one to parse, possibly the previous one again, or null at the
+ * end of the options. */
 static char *next_word(int count, char *const words[]) {
   static int index_before = 1;
   static unsigned letters_left = UINT_MAX;
-  static char *word_before; /* it may go on in that */
+  static char *word_before; /* may have unread option letters */
   char *word = word_before;
   if (word)
     __shape_length(word);
@@ -140,7 +140,7 @@ int getopt(int count, char *const words[], const char *letters) {
   char *const word = next_word(count, words);
   return word ? next_letter(word, letters) : -1;
 }
-/* (Step by step: of a loop's index nobody knows that the table goes on there.) */
+/* Unrolled, because a loop invariant cannot express that the table continues at index i. */
 static int any_name(const struct option *names) {
   int i = 0;
 #define NEXT_NAME if (!names[i].name) return -1; if (MAYBE()) return i; i++;

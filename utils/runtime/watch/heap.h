@@ -1,30 +1,29 @@
-/* malloc() and its kin, which know of each address the block that it belongs to.
+/* A replacement for malloc() that maps any address to its allocation in constant time.
  *
- * Memory is taken in chunks that begin at multiples of 64 KiB, so two tables lead from an address to
- * its chunk. A chunk has slots of one size, so a division leads to the slot. A block lies in its slot
- * with a gap on either side: the address behind its end is in no other block. All that is known of
- * a block lies elsewhere, where the program's faults do not reach it. A freed block waits before its
- * slot is used again: so long an access to it is seen.
- */
+ * Memory is obtained in chunks aligned to 64 KiB, and a two-level table maps an address to its
+ * chunk. A chunk has slots of one size, so a division yields the slot. An allocation has a redzone
+ * on both sides within its slot, so its past-the-end address belongs to no other allocation.
+ * Metadata is stored separately, where the program's faults cannot corrupt it. A freed slot is
+ * quarantined before reuse, and accesses are detected during that time. */
 
 enum {
   GRAIN_BITS = 16,
   GRAIN = 1 << GRAIN_BITS,
-  GAP = 16, /* before a block; it is the alignment of all blocks, too */
+  GAP = 16, /* redzone before an allocation; also the minimum alignment */
   LARGEST_SLOT = 128 << 10,
   SIZES = 64,
-  MOST_WAITING = 32 << 20 /* bytes of freed blocks */
+  MOST_WAITING = 32 << 20 /* size of the quarantine in bytes */
 };
 
 enum state { UNUSED, LIVE, FREED };
 
 struct block {
   word
-      hidden; /* its address, negated: this is no pointer that keeps it from being lost */
-  size_t size;       /* as it was asked for */
-  const char *place; /* where woven code has allocated it, or null */
+      hidden; /* the address, negated so that leak detection ignores it */
+  size_t size;       /* the requested size */
+  const char *place; /* the allocation site in instrumented code, or null */
   struct block
-      *next; /* among those that wait, are spare, or are to be searched */
+      *next; /* in the quarantine, a free list or the scan worklist */
   unsigned char state, is_reached;
 };
 static inline word start_of(const struct block *block) {
@@ -34,7 +33,7 @@ static inline word start_of(const struct block *block) {
 struct chunk {
   word base;
   size_t length, slot;
-  uint64_t inverse; /* 2^40 / slot; 0 if the chunk is one block */
+  uint64_t inverse; /* 2^40 / slot, or 0 if the chunk is one allocation */
   unsigned count, used;
   struct chunk *next, *next_spare;
   struct block blocks[];
@@ -49,7 +48,7 @@ static struct {
   } sizes[SIZES];
   struct block *oldest, *youngest;
   size_t waiting;
-  char *notes; /* from which chunks' notes are cut */
+  char *notes; /* arena for chunk metadata */
   size_t notes_left;
 } heap;
 
@@ -60,13 +59,13 @@ static inline struct chunk *chunk_at(word at) {
   return table ? table[(uint32_t)at >> GRAIN_BITS] : 0;
 }
 
-/* What is known of the slot around AT; null if that is not in the heap. */
+/* Returns the metadata of the slot that contains AT, or null if AT is not in the heap. */
 static inline struct block *slot_at(word at) {
   struct chunk *chunk = chunk_at(at);
   return chunk ? &chunk->blocks[(at - chunk->base) * chunk->inverse >> 40] : 0;
 }
 
-/* Says that LENGTH bytes at BASE are CHUNK's; 0 if there is no memory for that. */
+/* Maps the LENGTH bytes at BASE to CHUNK in the table. Returns 0 if out of memory. */
 static int enter(word base, size_t length, struct chunk *chunk) {
   for (word at = base; at - base < length; at += GRAIN) {
     const uint64_t high = (uint64_t)at >> 32;
@@ -80,7 +79,7 @@ static int enter(word base, size_t length, struct chunk *chunk) {
   return 1;
 }
 
-/* The notes of a chunk with COUNT slots. They stay for ever, so they can be read without the lock. */
+/* Allocates the metadata of a chunk with COUNT slots. It is never freed, so readers need no lock. */
 static struct chunk *new_notes(unsigned count) {
   const size_t size =
       (sizeof(struct chunk) + count * sizeof(struct block) + 15) / 16 * 16;
@@ -99,9 +98,10 @@ static struct chunk *new_notes(unsigned count) {
   return heap.all = chunk;
 }
 
-/* Gives CHUNK LENGTH bytes, a multiple of the grain; 0 if there are none. */
+/* Maps LENGTH bytes, a multiple of GRAIN, for CHUNK. Returns 0 if out of memory. */
 static int fill(struct chunk *chunk, size_t length) {
-  /* As high as may be: there it touches the last one, and the kernel counts both as one mapping. */
+  /* Use the highest aligned address: it adjoins the previous chunk, so the kernel merges the
+   * mappings. */
   const word got = (word)map(length + GRAIN), base = (got + GRAIN) & -(word)GRAIN;
   if (!got)
     return 0;
@@ -116,7 +116,8 @@ static int fill(struct chunk *chunk, size_t length) {
   return 0;
 }
 
-/* The number of the smallest size of slots with ROOM bytes, and that size: four for each power of two. */
+/* Returns the smallest size class for CAPACITY bytes and stores its slot size in *SLOT. There are
+ * four classes per power of two. */
 static unsigned size_for(size_t room, size_t *slot) {
   if (room <= 256)
     return (*slot = (room + 15) / 16 * 16) / 16;
@@ -140,7 +141,7 @@ static struct block *take_small(size_t room) {
       return 0;
     chunk->slot = slot;
     chunk->inverse = ((uint64_t)1 << 40) / slot + 1;
-    chunk->used = 1; /* what lies before the first block is known, too */
+    chunk->used = 1; /* leave slot 0 unused, to detect underflows */
     if (!fill(chunk, length))
       return 0;
     heap.sizes[size].fresh = chunk;
@@ -163,12 +164,12 @@ static struct block *take_large(size_t room) {
   return &chunk->blocks[0];
 }
 
-/* Where the slot of BLOCK begins in CHUNK. */
+/* Returns the address of BLOCK's slot in CHUNK. */
 static word slot_begin(const struct chunk *chunk, const struct block *block) {
   return chunk->base + (block - chunk->blocks) * chunk->slot;
 }
 
-/* ALIGNMENT is a power of two. */
+/* ALIGNMENT must be a power of two. */
 static void *allocate(size_t size, size_t alignment) {
   if (alignment < GAP)
     alignment = GAP;
@@ -189,7 +190,7 @@ static void *allocate(size_t size, size_t alignment) {
   return (void *)start;
 }
 
-/* The slot of the block that has waited longest may be used again. */
+/* Releases the oldest slot in the quarantine for reuse. */
 static void end_waiting(void) {
   struct block *block = heap.oldest;
   struct chunk *chunk = chunk_at(start_of(block));
@@ -209,13 +210,15 @@ static void end_waiting(void) {
   heap.spare_large = chunk;
 }
 
-/* What woven code has been told is no block. */
+/* The last address for which __transver_memory_has() returned 0. Instrumented code reports that
+ * violation itself. */
 OF_THREAD word told_of;
 
-/* Of transver_rt.c, or of any unit. */
+/* Defined by the runtime library or by an instrumented translation unit. */
 __attribute__((weak)) void __transver_violation(const char *where);
 
-/* The block at AT that is to be freed or resized; null, and a violation, if there is none. */
+/* Returns the live allocation that starts at AT, for free() or realloc(). If there is none,
+ * reports a violation and returns null. */
 static struct block *block_to_end(word at) {
   struct block *block = slot_at(at);
   if (block && block->state == LIVE && start_of(block) == at)
@@ -241,8 +244,8 @@ static void release(struct block *block) {
   unlock();
 }
 
-/* A program may bring some of these functions itself, and get the real work from the C library. Then all
- * the rest has to be the C library's, too. */
+/* A program may define some allocation functions itself on top of the C library's. The others must
+ * then defer to the C library too. */
 static int is_in_charge(void);
 static int is_hidden;
 __attribute__((weak)) void *__libc_malloc(size_t),
@@ -273,7 +276,7 @@ static void *own_calloc(size_t count, size_t each) {
   void *at = allocate(
       __builtin_mul_overflow(count, each, &size) ? SIZE_MAX : size, GAP);
   return at && size < LARGEST_SLOT ? memset(at, 0, size)
-                                   : at; /* larger ones are new pages */
+                                   : at; /* larger allocations are fresh zero pages */
 }
 
 static void *own_realloc(void *at, size_t size) {
@@ -284,7 +287,8 @@ static void *own_realloc(void *at, size_t size) {
   struct block *block = block_to_end((word)at);
   if (!block)
     return errno = ENOMEM, (void *)0;
-  /* A block moves, so that old pointers are found out; a large one not for each byte that it grows by. */
+  /* Move the allocation so that stale pointers are detected. Large allocations grow in place, to
+   * avoid quadratic copying. */
   const struct chunk *chunk = chunk_at((word)at);
   if (block->size >= 4096 && size >= block->size &&
       size < slot_begin(chunk, block) + chunk->slot - (word)at) {
@@ -340,7 +344,7 @@ API __attribute__((weak)) size_t malloc_usable_size(void *at) {
 }
 
 static int is_in_charge(void) {
-  /* (The compiler must not answer this: the linker does.) */
+  /* Volatile, so that these comparisons reflect the linker's choice and are not folded. */
   static void (*const volatile used[])(void) = {
       (void (*)(void))malloc, (void (*)(void))free, (void (*)(void))calloc,
       (void (*)(void))realloc};

@@ -1,23 +1,22 @@
-/* The search for lost blocks.
+/* Leak detection by conservative marking, as in LeakSanitizer.
  *
- * It begins at all memory that can be written and is not the heap: variables of all libraries and threads,
- * stacks, pages that the program has mapped. Any word that is an address in a block, or of its end, reaches
- * that block. Only blocks that woven code has allocated are called lost: the C library keeps some of its own in
- * ways that no search follows.
- */
+ * The roots are all writable memory outside the heap: the variables of all libraries and threads,
+ * stacks, and the program's own mappings. Any word that points into an allocation or to its end
+ * keeps it reachable. Only allocations made by instrumented code are reported, because the C
+ * library references some of its own in ways that the scan cannot see. */
 
-/* Where the block is allocated that this thread adds next. */
+/* The allocation site for this thread's next call of __transver_memory_add(). */
 OF_THREAD const char *next_place;
 API void __transver_memory_place(const char *place) { next_place = place; }
 
-/* ADD: woven code has allocated the block at AT. */
+/* Implements ADD: instrumented code has made the allocation at AT. */
 API void __transver_memory_add(word at) {
   struct block *block = slot_at(at);
   if (block && block->state == LIVE && start_of(block) == at)
     block->place = next_place;
 }
 
-/* When main() has returned, what is left of its variables on the stack reaches nothing. */
+/* After main() has returned, its stale stack contents are not roots. */
 static int mains, has_returned;
 API void __transver_memory_main(int begins) {
   has_returned = !(mains += begins ? 1 : -1);
@@ -26,7 +25,8 @@ extern void *__libc_stack_end __attribute__((weak));
 
 static struct block *to_search;
 
-/* From one word to the next. Packed structures have pointers anywhere, but few programs need that look. */
+/* The distance between scanned words. Packed structs need 1, which is tried only if an aligned
+ * scan finds leaks. */
 static word stride;
 
 static void search(word from, word to) {
@@ -44,12 +44,12 @@ static void search(word from, word to) {
   }
 }
 
-/* The program's errno, files and buffers are left alone, and so are its own open() and read(). */
+/* Use system calls directly, to avoid the program's streams and its own open() or read(). */
 static int open_file(const char *name) {
   return (int)syscall(SYS_openat, AT_FDCWD, name, O_RDONLY | O_CLOEXEC);
 }
 
-/* The text of the file NAME in new pages, of which there are *ROOM bytes; null if it cannot be read. */
+/* Returns the contents of the file NAME in a new mapping of *CAPACITY bytes, or null on failure. */
 static char *read_all(const char *name, size_t *room) {
   for (*room = GRAIN;; *room *= 4) {
     const int file = open_file(name);
@@ -68,8 +68,9 @@ static char *read_all(const char *name, size_t *room) {
   }
 }
 
-/* Searches those pages from FROM to TO that were ever used: others have nothing, or are beyond the end of
- * a file. PAGES is the kernel's table of them, which knows those that are swapped out, too. */
+/* Scans the pages in [FROM, TO) that have been touched; the others are empty or beyond the end of
+ * a file. PAGES is a descriptor for /proc/self/pagemap, which unlike mincore() includes swapped
+ * pages. */
 static void search_pages(word from, word to, int pages) {
   enum { AT_ONCE = 256 };
   const word page = getpagesize();
@@ -92,7 +93,8 @@ static void search_pages(word from, word to, int pages) {
   }
 }
 
-/* Marks all that is reached from outside the heap, with the stack from TOP on; 0 if that is not known. */
+/* Marks the allocations that the roots point to, scanning the stack from TOP. Returns 0 if /proc
+ * is unreadable. */
 static int search_outside(word top) {
   size_t room;
   char *maps = read_all("/proc/self/maps", &room);
@@ -115,7 +117,8 @@ static int search_outside(word top) {
   return 1;
 }
 
-/* Whether another thread runs, which may have a pointer in a register, or move one. */
+/* Returns whether another thread exists. It could hold a pointer in a register or move one during
+ * the scan. */
 static int has_threads(void) {
   size_t room;
   char *status = read_all("/proc/self/status", &room);
@@ -131,7 +134,7 @@ struct loss {
   size_t blocks, bytes;
 };
 
-/* Adds up in LOSSES what is not reached, by its places; how many these are. */
+/* Sums the unreachable allocations by site into LEAKS and returns the number of sites. */
 static unsigned count_losses(struct loss *losses) {
   unsigned count = 0;
   for (struct chunk *chunk = heap.all; chunk; chunk = chunk->next)
@@ -151,7 +154,7 @@ static unsigned count_losses(struct loss *losses) {
         losses[count++] = (struct loss){block->place, 0, 0};
       losses[i].blocks++;
       losses[i].bytes += block->size;
-      block->place = 0; /* it is told once */
+      block->place = 0; /* report it only once */
     }
   return count;
 }
@@ -165,7 +168,7 @@ static int is_any_lost(void) {
   return 0;
 }
 
-/* Searches again the blocks that are reached. */
+/* Rescans the allocations that are already marked. */
 static void search_reached(void) {
   for (struct chunk *chunk = heap.all; chunk; chunk = chunk->next)
     for (struct block *block = chunk->blocks;
@@ -186,7 +189,7 @@ static __attribute__((noinline)) int find_lost(void) {
   if (has_threads() || !try_lock())
     return 0;
   stride = sizeof(word);
-  search((word)&top, (word)(&top + 1)); /* a coroutine's stack may be a block */
+  search((word)&top, (word)(&top + 1)); /* a coroutine's stack may be on the heap */
   const int is_known = search_outside(top);
   search_on();
   if (is_known && is_any_lost()) {
@@ -215,9 +218,9 @@ static __attribute__((noinline)) int find_lost(void) {
   return count != 0;
 }
 
-/* LOST. Says where the lost blocks were allocated. */
+/* Implements LOST: reports the sites of leaked allocations and returns whether there are any. */
 API int __transver_memory_lost(void) {
-  __builtin_unwind_init(); /* callers' registers are on the stack now */
+  __builtin_unwind_init(); /* spill callee-saved registers to the stack */
   const int error = errno, is_lost = find_lost();
   errno = error;
   return is_lost;

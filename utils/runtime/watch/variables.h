@@ -1,22 +1,22 @@
-/* The variables that pointers may lead to, as units tell of them.
+/* Bounds of stack and static variables, as registered by instrumented code.
  *
- * A function tells when it begins, of each variable whose address it takes when that is declared, and when
- * these end. So all that a pointer may reach in its frame is known, and the rest of the frame is as a gap
- * between blocks: an access there has left its array, or comes after the end of a scope. (A function with an
- * object that it cannot tell of says so, and its frame is not judged.)
+ * A function registers its frame on entry and each address-taken variable at its declaration, and
+ * unregisters them when they end. Everything that a pointer may validly access in the frame is
+ * therefore known, and the rest of the frame acts as a redzone: an access there is out of bounds
+ * or after the end of a scope. A function with an object that it cannot register uses OPEN_FRAME,
+ * and its frame is not checked.
  *
- * longjmp() and coroutines end functions without a word. So before an access is called wrong, the stack is
- * unwound to see whether the function is still there; and once something has ended out of order, this thread's
- * frames have no gaps any more.
- */
+ * longjmp() and coroutines leave functions without unregistering them. Before an access is
+ * reported, the stack is therefore unwound to confirm that the function is still active. After any
+ * out-of-order exit, the thread's frames no longer act as redzones. */
 
 enum kind { FRAME, OPEN_FRAME, VARIABLE, UNTIL_RETURN };
 
 struct local {
   word at, size;
   word low,
-      high; /* of the stack when it was told, and the top of its function's frame */
-  const void *caller; /* to which that function returns */
+      high; /* the stack pointer at registration; the top of the frame */
+  const void *caller; /* the function's return address */
   enum kind kind;
 };
 
@@ -27,7 +27,7 @@ OF_THREAD struct {
   unsigned count;
   int is_out_of_order;
   unsigned short
-      recent[RECENT]; /* by some bits of an address: which one it was in */
+      recent[RECENT]; /* cache of indices, hashed by address */
 } locals;
 
 static pthread_key_t key_of_locals;
@@ -46,7 +46,8 @@ static int begin_locals(void) {
   return 1;
 }
 
-/* There is something new of KIND in the frame below HIGH; the answer is for __transver_memory_pop. */
+/* Registers an object of KIND in the frame whose top is HIGH. Returns a handle for
+ * __transver_memory_pop(). */
 API unsigned __transver_memory_push(int kind, word at, word size, word high,
                                     const void *caller) {
   const word low = (word)__builtin_frame_address(0);
@@ -63,7 +64,7 @@ API unsigned __transver_memory_push(int kind, word at, word size, word high,
     locals.is_out_of_order = 1;
     return count;
   }
-  /* A signal's handler may come in between: it finds an entry that says nothing. */
+  /* A signal handler may run at any point here, so the entry is harmless until it is complete. */
   const struct local nothing = {0, 0, low, high, caller, OPEN_FRAME};
   struct local *local = &locals.all[count];
   *local = nothing;
@@ -83,7 +84,7 @@ API void __transver_memory_pop(unsigned which) {
     locals.is_out_of_order = 1;
     return;
   }
-  /* What alloca() has given outlives the variables of its scope. */
+  /* Memory from alloca() outlives the variables of its scope. */
   const int is_variable = locals.all[which].kind == VARIABLE;
   const word high = locals.all[which].high;
   unsigned count = which;
@@ -127,7 +128,7 @@ static __attribute__((noinline)) int search_stack(word base, word at,
         is_open |= local->kind == OPEN_FRAME;
       }
       is_open |=
-          local->size != 0; /* that is: its callers' frames are open, too */
+          local->size != 0; /* a nonzero size opens the callers' frames too */
     } else if (!is_in(local->at, local->size, at, size)) {
       if (!left && has_left(local->at, local->size, base, at, size))
         left = local;
@@ -150,8 +151,8 @@ static inline int within_stack(word base, word at, word size) {
          search_stack(base, at, size);
 }
 
-/* Static variables, by their addresses. Who asks while one is added may miss one, and asks again
- * with the lock before an access is called wrong. */
+/* Static variables, sorted by address. A lock-free lookup may race with an insertion, so it is
+ * repeated under the lock before an access is reported. */
 struct fixed {
   word at, size;
   const void *unit;
@@ -162,7 +163,7 @@ static struct {
   size_t count;
 } statics;
 
-/* How many begin at AT or before it. */
+/* Returns the number of variables that start at or before AT. */
 static inline size_t statics_upto(word at) {
   size_t low = 0;
   for (size_t count = statics.count; count;) {
@@ -181,7 +182,7 @@ API void __transver_memory_static(word at, word size, const void *unit) {
     statics.all = map(MOST_STATICS * sizeof *statics.all);
   const size_t i = statics_upto(at);
   if (i &&
-      statics.all[i - 1].at == at) { /* units may have one variable in common */
+      statics.all[i - 1].at == at) { /* common symbols are registered more than once */
     if (size > statics.all[i - 1].size)
       statics.all[i - 1].size = size;
   } else if (size && statics.all && statics.count < MOST_STATICS) {
@@ -193,7 +194,7 @@ API void __transver_memory_static(word at, word size, const void *unit) {
   unlock();
 }
 
-/* UNIT ends, perhaps by dlclose(). */
+/* Unregisters the variables of UNIT, for example on dlclose(). */
 API void __transver_memory_ends(const void *unit) {
   if (!lock_soon()) {
     statics.count = 0;

@@ -1,17 +1,16 @@
-/* The memory of a program that is compiled unit by unit (`transver-cc`).
+/* The memory-checking allocator for programs that transver-cc compiles separately.
  *
- * An automaton's set of blocks has what woven code was seen to allocate. That is all there is when
- * the whole program is one text. In a build it is not: the C library and other libraries hand out
- * blocks and free them, unseen. So here the allocator itself is asked, and this is that allocator:
+ * An automaton's set of allocations contains only those that instrumented code made. That suffices
+ * for a whole program, but in a separate build, other libraries allocate and free memory
+ * unobserved. Instrumented code therefore queries this allocator instead:
  *
- *   heap.h       malloc and its kin; of any address they know the block at once
- *   variables.h  the variables that units tell of, on the stack and static ones
- *   lost.h       the search for blocks that nothing leads to
+ *   heap.h       malloc() and related functions, with lookup by address
+ *   variables.h  stack and static variables that instrumented code registers
+ *   leaks.h      leak detection
  *
- * It goes into programs only, never into a shared library, so there is one in a process. Units refer
- * to the functions `__transver_memory_...` weakly (plugin/weave/Watched.h). What is not known is
- * taken to be right: an answer "no" is a violation.
- */
+ * It is linked only into executables, so a process has one instance. Translation units refer to
+ * the `__transver_memory_...` functions weakly (plugin/weave/ghost/Watched.h). Unknown memory is
+ * assumed to be valid, so a negative answer is always a real violation. */
 #ifndef _GNU_SOURCE
 #define _GNU_SOURCE
 #endif
@@ -34,21 +33,22 @@
 
 typedef uintptr_t word;
 
-/* Whether the SIZE bytes at AT are among the LENGTH at START. */
+/* Returns whether [AT, AT + SIZE) lies within [START, START + LENGTH). */
 static inline int is_in(word start, word length, word at, word size) {
   return size <= length && at - start <= length - size;
 }
 
-/* Whether SIZE bytes at AT, reached by the pointer BASE, are meant to be in the object of LENGTH bytes at START, and are
- * not. Programs count arrays from 1 by a pointer before them, which C does not allow, and which may lead into anything:
- * so of a pointer only the beginning of an array is believed. */
+/* Returns whether an access of SIZE bytes at AT through the pointer BASE overflows the object of
+ * LENGTH bytes at START. Programs index arrays from 1 through a pointer before the array, which
+ * may point into any object. BASE therefore identifies the object only if it is the start of an
+ * array. */
 static int has_left(word start, word length, word base, word at, word size) {
   return !is_in(start, length, at, size) &&
          (at - start < length || start - at < size ||
           (base == start && at > start && length > size));
 }
 
-/* The system is asked directly: a program may have an mmap() of its own, which allocates. */
+/* Use the system call directly, because the program may define an mmap() that allocates. */
 static void *map(size_t size) {
 #ifdef SYS_mmap2
   const long number = SYS_mmap2;
@@ -66,7 +66,7 @@ static void unmap(word at, size_t size) {
     syscall(SYS_munmap, at, size);
 }
 
-/* One lock for all that changes. Who only asks takes none. */
+/* One spin lock protects all modifications. Queries do not take it. */
 static char is_busy;
 static int try_lock(void) {
   return !__atomic_test_and_set(&is_busy, __ATOMIC_ACQUIRE);
@@ -75,7 +75,7 @@ static void lock(void) {
   while (!try_lock())
     syscall(SYS_sched_yield);
 }
-/* For what a signal's handler may do while its own thread has the lock. */
+/* A bounded attempt, for signal handlers that may have interrupted the lock's holder. */
 static int lock_soon(void) {
   for (int tries = 0; tries < 1000; tries++, syscall(SYS_sched_yield))
     if (try_lock())
@@ -84,7 +84,7 @@ static int lock_soon(void) {
 }
 static void unlock(void) { __atomic_clear(&is_busy, __ATOMIC_RELEASE); }
 
-/* Of transver_rt.c; a line for the user, wherever violations go. */
+/* Defined by transver_rt.c: prints a line where violations are reported. */
 __attribute__((weak)) void __transver_tell(const char *line);
 static void tell(const char *line) {
   const int error = errno;
@@ -100,7 +100,7 @@ static void tell(const char *line) {
 
 #include "lost.h"
 
-/* All but the common case of an access to the block that its pointer leads into; USED is the slot around AT. */
+/* The slow path of __transver_memory_within(). USED is the slot that contains AT. */
 static __attribute__((noinline)) int within_other(word base, word at, word size, const struct block *used) {
   if (!size)
     return 1;
@@ -112,14 +112,15 @@ static __attribute__((noinline)) int within_other(word base, word at, word size,
   if (used)
     return 1;
 #ifdef __x86_64__
-  if (at >> 57) /* no program has such an address */
+  if (at >> 57) /* not a user-space address */
     return 0;
 #endif
   return is_on_stack(at) || is_on_stack(base) ? within_stack(base, at, size)
                                               : within_statics(base, at, size);
 }
 
-/* WITHIN of docs/automata.md: whether SIZE bytes at AT may be reached by the pointer BASE. */
+/* Implements WITHIN (docs/automata.md): returns whether SIZE bytes at AT may be accessed through
+ * the pointer BASE. */
 API int __transver_memory_within(word base, word at, word size) {
   const struct block *used = slot_at(at);
   if (__builtin_expect(used && used->state == LIVE, 1)) {
@@ -130,7 +131,7 @@ API int __transver_memory_within(word base, word at, word size) {
   return within_other(base, at, size, used);
 }
 
-/* HAS: whether a block begins at AT. */
+/* Implements HAS: returns whether a live allocation starts at AT. */
 API int __transver_memory_has(word at) {
   const struct block *block = slot_at(at);
   if (block ? block->state == LIVE && start_of(block) == at : !is_in_charge())
@@ -141,7 +142,7 @@ API int __transver_memory_has(word at) {
 
 __attribute__((constructor(101))) static void begin(void) {
   pthread_atfork(lock, unlock, unlock);
-  /* A linker's script may hide our malloc() from the C library. */
+  /* A linker script may hide this malloc() from the C library. */
   char *(*volatile copy)(const char *) = strdup;
   char *block = copy("");
   is_hidden = block && !slot_at((word)block);
