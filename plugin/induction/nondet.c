@@ -1,5 +1,5 @@
 /* The prologue of a sketch for generic verifiers (NondetEmitter.cpp). Sketches
- * for CBMC use utils/runtime/rounds-*.h instead. */
+ * for CBMC use utils/runtime/induction-*.h instead. */
 #define WIDE long long
 #define TYPE unsigned long
 #define ANY __transver_any_ulong

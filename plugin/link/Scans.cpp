@@ -26,7 +26,7 @@ public:
                      StringRef Spelling) {
     const Conversion::Kind Kind = FS.getConversionSpecifier().getKind();
     const bool Counts = Kind == Conversion::nArg;
-    // (A run asks for the same inputs: `scan` in utils/models/stdio.c.)
+    // (A run asks for the same inputs: `scan` in utils/models/iso/stdio_scan.h.)
     MayFail |= !StringRef(Behind, Spelling.begin() - Behind).trim().empty() ||
                Kind == Conversion::PercentArg ||
                (FS.getSuppressAssignment() && !Counts);

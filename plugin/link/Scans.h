@@ -15,7 +15,7 @@
 //     return 2;
 //
 // It asks for the same inputs in the same order as the world's body of `scanf`
-// (utils/models/stdio.c), so a run with the real library can be given what a
+// (utils/models/iso/stdio.c), so a run with the real library can be given what a
 // verifier has found.
 //
 //===----------------------------------------------------------------------===//

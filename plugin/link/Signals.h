@@ -7,7 +7,7 @@
 //   while (!stop)     becomes     while (!__world_then_int(stop))
 //
 // and that function returns its argument after signals may have come, which is a choice
-// of the world (utils/models/signal.c). The argument has been read by then: of two
+// of the world (utils/models/iso/signal.c). The argument has been read by then: of two
 // variables in one expression, a handler may change the second in between.
 //
 // This says all that can happen only of handlers that touch variables by their names, and

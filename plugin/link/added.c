@@ -26,7 +26,7 @@ extern void COME(void);
 /*- passes: they may come while a value is on its way. */
 static TYPE PASS(TYPE value) { COME(); return value; }
 
-/*- scans: what formats are read with (Scans.cpp, utils/models/stdio.c). */
+/*- scans: what formats are read with (Scans.cpp, utils/models/iso/stdio.c). */
 extern _Bool __VERIFIER_nondet_bool(void);
 extern int __VERIFIER_nondet_int(void);
 extern long __VERIFIER_nondet_long(void);

@@ -26,7 +26,7 @@ struct StatedNeed {
 };
 
 /// C that can stand behind the unit: for each function f that has needs, a function
-/// `__transver_needs_f` with the same parameters that asks for them (utils/precond/library.c).
+/// `__transver_needs_f` with the same parameters that asks for them (utils/models/contracts/preconditions.c).
 /// A comment that belongs to no function is an error, which is reported.
 std::string writeStated(clang::ASTContext &Context,
                         llvm::ArrayRef<StatedNeed> Needs);

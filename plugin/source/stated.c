@@ -1,4 +1,4 @@
-/* What stated needs are written with (Stated.cpp); utils/precond/library.c defines it. */
+/* What stated needs are written with (Stated.cpp); utils/models/contracts/preconditions.c defines it. */
 
 /*- declarations */
 #include <limits.h>

@@ -1,8 +1,10 @@
-# The C library and the system as C: a program that is checked is given what it calls of them. They are compiled
-# here to see that they can be, and for the index: which file has which name.
+# The library models. `transver check` links a program with the models of the functions that it calls. They are
+# compiled here only to check them and to build the index that maps each function to its file.
+#
+# The subdirectories are merged in the build and install trees, so file names must be unique.
 
-file(GLOB MODELS_SOURCES CONFIGURE_DEPENDS *.c)
-file(GLOB MODELS_HEADERS CONFIGURE_DEPENDS *.h)
+file(GLOB MODELS_SOURCES CONFIGURE_DEPENDS *.c iso/*.c posix/*.c linux/*.c)
+file(GLOB MODELS_HEADERS CONFIGURE_DEPENDS *.h iso/*.h posix/*.h linux/*.h)
 set(MODELS ${CMAKE_BINARY_DIR}/share/transver/models)
 foreach(source ${MODELS_SOURCES} ${MODELS_HEADERS})
   get_filename_component(name ${source} NAME)
@@ -20,6 +22,7 @@ target_compile_options(contracts PRIVATE -fno-builtin -O0)
 set_target_properties(contracts PROPERTIES C_STANDARD 17 C_EXTENSIONS ON)
 
 add_library(models OBJECT ${MODELS_SOURCES})
+target_include_directories(models PRIVATE .)
 target_compile_definitions(models PRIVATE _GNU_SOURCE)
 target_compile_options(models PRIVATE -fno-builtin -O0)
 set_target_properties(models PROPERTIES C_STANDARD 17 C_EXTENSIONS ON)

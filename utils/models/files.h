@@ -5,7 +5,7 @@
 #define TRANSVER_MODELS_FILES_H
 
 /* The stream key of a file descriptor. */
-#define NUMBERED(file) ((const void *)((long)(file) + 1))
+#define FD_KEY(file) ((const void *)((long)(file) + 1))
 
 #ifdef __WORLD_RUNS
 #define WEAK __attribute__((weak))
@@ -17,7 +17,7 @@ extern long __transver_at(const void *stream) WEAK;
 extern void __transver_goes(const void *stream, long at) WEAK;
 extern long __transver_rest(const void *stream, long guess) WEAK;
 extern long __transver_reads(void *to, const void *stream, long size) WEAK;
-extern long __transver_line(char *to, const void *stream, long most, long guess, int last) WEAK;
+extern long __transver_line(char *to, const void *stream, long max, long guess, int last) WEAK;
 extern void __transver_writes(const void *stream, const void *from, long size) WEAK;
 extern const char *__transver_text(const void *stream, long at, long *size) WEAK;
 extern int __transver_is_open(const void *stream) WEAK;
@@ -27,22 +27,22 @@ extern void __transver_asks(size_t size) WEAK;
 
 #define HAS_FILES (__transver_opens != 0)
 /* Executes its arguments only if the simulated file system is linked. */
-#define IN_RUN(...)                                                            \
+#define IF_NATIVE(...)                                                            \
   if (HAS_FILES) {                                                             \
     __VA_ARGS__;                                                               \
   }
-#define TRUE_OR(call, guess) (HAS_FILES ? (call) : (guess))
+#define NATIVE_OR(call, guess) (HAS_FILES ? (call) : (guess))
 #else
-#define IN_RUN(...)
-#define TRUE_OR(call, guess) (guess)
+#define IF_NATIVE(...)
+#define NATIVE_OR(call, guess) (guess)
 #endif
 
 /* The number of unread bytes, the position, and the number of bytes read to TO.
  * automata/library.txt lists the effects of the underlying functions. */
-#define REST(stream, guess) TRUE_OR(__transver_rest(stream, guess), guess)
-#define AT(stream, guess) TRUE_OR(__transver_at(stream), guess)
-#define READS(to, stream, guess) TRUE_OR(__transver_reads(to, stream, guess), guess)
-/* Reads a line of at most MOST bytes to TO and yields its length. */
-#define LINE(to, stream, most, guess, last) TRUE_OR(__transver_line(to, stream, most, guess, last), guess)
+#define REST(stream, guess) NATIVE_OR(__transver_rest(stream, guess), guess)
+#define AT(stream, guess) NATIVE_OR(__transver_at(stream), guess)
+#define READS(to, stream, guess) NATIVE_OR(__transver_reads(to, stream, guess), guess)
+/* Reads a line of at most MAX bytes to TO and yields its length. */
+#define LINE(to, stream, max, guess, last) NATIVE_OR(__transver_line(to, stream, max, guess, last), guess)
 
 #endif

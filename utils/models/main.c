@@ -2,11 +2,11 @@
 #include "models.h"
 
 /* Linux's limit for the length of one argument. */
-enum { most_characters = 131071 };
+enum { max_length = 131071 };
 
 static char none[1]; /* used if allocation fails */
-static char *any_text(void) {
-  const size_t length = (size_t)__world_within(0, most_characters);
+static char *any_string(void) {
+  const size_t length = (size_t)__world_within(0, max_length);
   char *text = __world_pages(length + 1);
   if (!text)
     return none;
@@ -15,16 +15,16 @@ static char *any_text(void) {
   return text;
 }
 #ifdef __WORLD_RUNS
-static void tell(char **words, int count) {
+static void record_arguments(char **argv, int count) {
   for (int i = 1; i < count; i++)
-    GIVEN(1, 'a', words[i], __builtin_strlen(words[i]));
+    GIVEN(1, 'a', argv[i], __builtin_strlen(argv[i]));
 }
 #else
-#define tell(words, count) ((void)0)
+#define record_arguments(argv, count) ((void)0)
 #endif
 
 #ifdef __WORLD_RUNS
-static char *another(const char *text) {
+static char *duplicate(const char *text) {
   const size_t size = __builtin_strlen(text) + 1;
   char *new = __world_pages(size);
   for (size_t i = 0; new && i < size; i++)
@@ -33,49 +33,49 @@ static char *another(const char *text) {
 }
 #endif
 
-/* The arguments of main(). There is at least the program name, and Linux allows at most `most`.
+/* The arguments of main(). There is at least the program name, and Linux allows at most `max`.
  * The first seven are independent arbitrary strings; plugin/link/Macros.cpp relies on that number. */
 #ifdef __WORLD_RUNS
-enum { room = 4096 };
+enum { capacity = 4096 };
 #else
-enum { room = 62 };
+enum { capacity = 62 };
 #endif
-enum { own = 7, some = 62, most = 1 << 21 };
-char *__world_words[room + 1];
+enum { independent = 7, usual_max = 62, max = 1 << 21 };
+char *__world_words[capacity + 1];
 int __world_arguments(void) {
   char **const all = __world_words;
   GUESSES(1);
   const int any = __VERIFIER_nondet_int();
-  int count = any < 1 ? 1 : any > some ? some : any, i = 0;
+  int count = any < 1 ? 1 : any > usual_max ? usual_max : any, i = 0;
 #if defined __WORLD_NAMES_FIRST_WORDS || defined __WORLD_IN_ROUNDS
-  if (count == some) /* A separate choice keeps counterexamples small. */
-    count = (int)__world_within(some, most);
+  if (count == usual_max) /* A separate choice keeps counterexamples small. */
+    count = (int)__world_within(usual_max, max);
 #else
-  BEYOND_UNWINDING(count > own, more_than_6_arguments);
+  BEYOND_UNWINDING(count > independent, more_than_6_arguments);
 #endif
-  all[i++] = any_text();
-#define ANOTHER_FOR(text)                                                      \
+  all[i++] = any_string();
+#define APPEND(text)                                                      \
   if (i < count)                                                               \
     all[i++] = text;
-  ANOTHER_FOR(any_text())
-  ANOTHER_FOR(any_text())
-  ANOTHER_FOR(any_text())
-  ANOTHER_FOR(any_text())
-  ANOTHER_FOR(any_text())
-  ANOTHER_FOR(any_text())
+  APPEND(any_string())
+  APPEND(any_string())
+  APPEND(any_string())
+  APPEND(any_string())
+  APPEND(any_string())
+  APPEND(any_string())
 #if defined __WORLD_RUNS
-  for (count = count < room ? count : room; i < count; i++)
-    all[i] = another(all[own - 1]);
+  for (count = count < capacity ? count : capacity; i < count; i++)
+    all[i] = duplicate(all[independent - 1]);
 #elif defined __WORLD_NAMES_FIRST_WORDS
 #elif defined __WORLD_IN_ROUNDS /* The loop abstraction havocs the array and its strings. */
   for (; i < count; i++)
-    all[i % room] = any_text();
+    all[i % capacity] = any_string();
 #else
-#define LAST ANOTHER_FOR(all[own - 1])
+#define LAST APPEND(all[independent - 1])
   EIGHT_TIMES(LAST LAST LAST LAST LAST LAST LAST)
 #endif
   GUESSES(0);
-  tell(all, count);
+  record_arguments(all, count);
   return count;
 }
 
@@ -85,9 +85,9 @@ char **__world_variables(void) {
   const long count = __world_within(0, 4);
   long i = 0;
   BEYOND(count == 4, more_than_3_variables_in_the_third_argument_of_main);
-  ANOTHER_FOR(any_text())
-  ANOTHER_FOR(any_text())
-  ANOTHER_FOR(any_text())
-  ANOTHER_FOR(any_text())
+  APPEND(any_string())
+  APPEND(any_string())
+  APPEND(any_string())
+  APPEND(any_string())
   return all;
 }

@@ -9,8 +9,8 @@ void *__world_pages(size_t size) { return (calloc)(size, 1); }
 /* Allocates an array of arbitrary length and contents with elements of SIZE bytes. The last
  * element is zero, so that a character array is a string. */
 void *__world_object(size_t size) {
-  enum { most = 1 << 24 }; /* bytes; a native execution must be able to allocate them */
-  const size_t rest = (size_t)__world_within(0, most / (long)size - 1) * size;
+  enum { max = 1 << 24 }; /* bytes; a native execution must be able to allocate them */
+  const size_t rest = (size_t)__world_within(0, max / (long)size - 1) * size;
   char *new = __world_block(rest + size);
   if (!new)
     return 0;

@@ -67,18 +67,18 @@ extern void __VERIFIER_nondet_memory(void *block, size_t size);
  * program that can reach a limit is not proved safe, and WHAT names the limit in the report
  * (plugin/shared/ModelLimits.h). Execution continues, so violations can still be found. */
 #ifdef __WORLD_HAS_BOUNDS
-#define BEYOND(is_so, what)                                                    \
+#define BEYOND(condition, what)                                                    \
   {                                                                            \
     extern void __world_beyond_##what(void) __attribute__((weak));             \
-    if (is_so)                                                                 \
+    if (condition)                                                                 \
       __world_beyond_##what();                                                 \
   }
 #else
-#define BEYOND(is_so, what) ((void)0)
+#define BEYOND(condition, what) ((void)0)
 #endif
 /* A limit that exists only to keep loops bounded. It does not apply under the inductive loop
  * abstraction (__WORLD_IN_ROUNDS), which havocs memory. */
-#define BEYOND_UNWINDING(is_so, what) BEYOND(is_so, what##__unwinding)
+#define BEYOND_UNWINDING(condition, what) BEYOND(condition, what##__unwinding)
 
 /* Marks a model that takes a printf() format but does not implement `%n`. */
 #ifdef __WORLD_COUNTS_OUTPUT
@@ -142,7 +142,7 @@ static __inline__ int __world_sign(int order) {
 
 /* Disables memory checks in a function whose accesses are valid whenever its arguments are. The
  * arguments are checked at the call. */
-#define JUDGED_BY_CALL __attribute__((no_sanitize("address", "null")))
+#define CHECKED_AT_CALL __attribute__((no_sanitize("address", "null")))
 
 /* Havocs SIZE bytes at TO. The last byte is first written separately, so that memory-safety checks
  * see the extent of the access. */
@@ -173,7 +173,7 @@ static __inline__ void __world_reads(const void *from, size_t size) {
 /* Models a read of the string S up to its terminator. Automata check the call itself, which avoids
  * a loop that would have to be unwound to the length of the string. */
 void __world_reads_text(const char *s);
-#define IS_TEXT(s) ((void)*(s), __world_reads_text(s))
+#define READS_STRING(s) ((void)*(s), __world_reads_text(s))
 
 /* Allocates SIZE bytes that the program may free but that do not count as leaked. */
 void *__world_block(size_t size);
@@ -195,8 +195,8 @@ extern void __transver_guesses(int begins) __attribute__((weak));
 /* If CONDITION holds, records SIZE bytes as input of the program: a command-line argument (HOW is
  * 'a'), standard input ('i') or an environment variable ('v'). */
 extern void __transver_given(char how, const void *from, size_t size) __attribute__((weak));
-#define GIVEN(is_so, how, from, size)                                          \
-  ((is_so) && __transver_given ? __transver_given(how, from, size) : (void)0)
+#define GIVEN(condition, how, from, size)                                          \
+  ((condition) && __transver_given ? __transver_given(how, from, size) : (void)0)
 #define REAL(name) extern __typeof__(name) __world_real_##name __asm__(#name);
 #define COMPUTED(name, arguments, guess)                                       \
   ({                                                                           \
@@ -208,7 +208,7 @@ extern void __transver_given(char how, const void *from, size_t size) __attribut
 #define GUESS_AT(to) (&(__typeof__(*(to))){0})
 #else
 #define GUESSES(begins) ((void)0)
-#define GIVEN(is_so, how, from, size) ((void)0)
+#define GIVEN(condition, how, from, size) ((void)0)
 #define REAL(name)
 #define COMPUTED(name, arguments, guess) (guess)
 #define GUESS_AT(to) (to)
@@ -245,9 +245,9 @@ static __inline__ void *__world_nothing(void) {
 #define STATUS(name, ...)                                                      \
   int name(__VA_ARGS__) { return __world_status(); }
 #define ON_PATH(name, ...)                                                     \
-  int name(const char *path, ##__VA_ARGS__) { return IS_TEXT(path), __world_status(); }
+  int name(const char *path, ##__VA_ARGS__) { return READS_STRING(path), __world_status(); }
 #define AT_PATH(name, ...)                                                     \
-  int name(int folder, const char *path, ##__VA_ARGS__) { return IS_TEXT(path), __world_status(); }
+  int name(int directory, const char *path, ##__VA_ARGS__) { return READS_STRING(path), __world_status(); }
 #define READS_FROM(name, ...)                                                  \
   int name(__VA_ARGS__) { return (void)*(const char *)from, __world_status(); }
 #define DESCRIPTOR(name, ...)                                                  \
@@ -278,13 +278,13 @@ static __inline__ _Bool __world_is_none(int file) {
 
 /* Returns a byte count of at most SIZE, or -1 with errno set. */
 static __inline__ long __world_count(size_t size) {
-  const size_t most = (size_t)-1 / 2;
-  return __VERIFIER_nondet_bool() ? (__world_fail(0), -1) : __world_within(0, (long)(size < most ? size : most));
+  const size_t max = (size_t)-1 / 2;
+  return __VERIFIER_nondet_bool() ? (__world_fail(0), -1) : __world_within(0, (long)(size < max ? size : max));
 }
 /* Like __world_count(), and havocs that many bytes at TO. */
 static __inline__ long __world_take(void *to, size_t size) {
-  const size_t most = (size_t)-1 / 2;
-  const long got = __world_within(-1, (long)(size < most ? size : most));
+  const size_t max = (size_t)-1 / 2;
+  const long got = __world_within(-1, (long)(size < max ? size : max));
   if (got < 0)
     return __world_fail(0), -1;
   if (got) /* not at end of file */

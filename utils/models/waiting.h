@@ -10,35 +10,35 @@ static pthread_mutex_t __world_turn __attribute__((unused)) = PTHREAD_MUTEX_INIT
 
 #if defined __WORLD_RUNS && !defined __WORLD_TAKES_TURNS
 static pthread_cond_t __world_news = PTHREAD_COND_INITIALIZER;
-#define ALONE pthread_mutex_lock(&__world_turn)
-#define TOGETHER (pthread_cond_broadcast(&__world_news), pthread_mutex_unlock(&__world_turn))
-#define UNTIL(condition)                                                       \
+#define BEGIN_ATOMIC pthread_mutex_lock(&__world_turn)
+#define END_ATOMIC (pthread_cond_broadcast(&__world_news), pthread_mutex_unlock(&__world_turn))
+#define WAIT_UNTIL(condition)                                                       \
   while (!(condition))                                                         \
   pthread_cond_wait(&__world_news, &__world_turn)
 #else
 extern void __VERIFIER_assume(int);
 #ifdef __WORLD_HAS_ONE_THREAD
-#define ALONE pthread_mutex_lock(&__world_turn)
-#define TOGETHER pthread_mutex_unlock(&__world_turn)
+#define BEGIN_ATOMIC pthread_mutex_lock(&__world_turn)
+#define END_ATOMIC pthread_mutex_unlock(&__world_turn)
 #else
 extern void __VERIFIER_atomic_begin(void), __VERIFIER_atomic_end(void);
-#define ALONE __VERIFIER_atomic_begin()
-#define TOGETHER __VERIFIER_atomic_end()
+#define BEGIN_ATOMIC __VERIFIER_atomic_begin()
+#define END_ATOMIC __VERIFIER_atomic_end()
 #endif
 /* Must directly follow BEGIN_ATOMIC. An assumption loses no behavior, because a thread that would
  * block is equivalent to one that is scheduled later. */
-#define UNTIL(condition) __VERIFIER_assume(condition)
+#define WAIT_UNTIL(condition) __VERIFIER_assume(condition)
 #endif
 
 /* Calls CALL once. *STATE is 0 before, 1 during and 2 after the call. */
 static __inline__ void __world_once(int *state, void (*call)(void)) {
-  ALONE;
-  UNTIL(*state != 1);
+  BEGIN_ATOMIC;
+  WAIT_UNTIL(*state != 1);
   const _Bool is_first = !*state;
   *state += is_first;
-  TOGETHER;
+  END_ATOMIC;
   if (is_first)
-    call(), ALONE, *state = 2, TOGETHER;
+    call(), BEGIN_ATOMIC, *state = 2, END_ATOMIC;
 }
 
 #endif

@@ -16,6 +16,3 @@ set_target_properties(transver-precond PROPERTIES RUNTIME_OUTPUT_DIRECTORY ${CMA
   BUILD_RPATH ${LLVM_LIBRARY_DIR} INSTALL_RPATH ${LLVM_LIBRARY_DIR})
 by_folder(transver-precond ${PRECOND_SOURCES})
 install(TARGETS transver-precond RUNTIME DESTINATION ${CMAKE_INSTALL_LIBDIR})
-
-configure_file(library.c ${CMAKE_BINARY_DIR}/share/transver/precond/library.c COPYONLY)
-install(FILES library.c DESTINATION ${CMAKE_INSTALL_DATADIR}/transver/precond)

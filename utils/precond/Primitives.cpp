@@ -1,7 +1,7 @@
 //===- Primitives.cpp - What contracts are made of ------------------------===//
 //
-// They are declared, with their meaning, in utils/models/contracts/contracts.h and in
-// library.c here.
+// They are declared, with their meaning, in contracts.h and preconditions.c in
+// utils/models/contracts.
 //
 //===----------------------------------------------------------------------===//
 

@@ -1,15 +1,15 @@
-# libtransver_rt: where the inputs of an instrumented program come from, and what a violation says. What an
-# instrumented object has for the case that it is linked without it is weak.
+# libtransver_rt supplies the inputs of an instrumented program and reports violations. Instrumented objects
+# have weak fallbacks, so they also link without it.
 
 add_library(transver_rt STATIC transver_rt.c explain.c files.c linked.c)
 set_target_properties(transver_rt PROPERTIES
   ARCHIVE_OUTPUT_DIRECTORY ${CMAKE_BINARY_DIR}/lib C_STANDARD 11 C_EXTENSIONS ON)
 install(TARGETS transver_rt ARCHIVE DESTINATION ${CMAKE_INSTALL_LIBDIR})
 
-# The allocator that answers for the memory of a program in parts: an object for programs (what an archive has a linker
-# may be told to hide), and a library to preload into those that are not woven.
-add_library(transver_memory MODULE watch/watch.c)
-add_library(transver_watch OBJECT watch/watch.c)
+# The memory-checking allocator. Programs link it as an object file, because a linker may be told to hide the
+# symbols of an archive. Uninstrumented programs preload it as a library.
+add_library(transver_memory MODULE allocator/allocator.c)
+add_library(transver_watch OBJECT allocator/allocator.c)
 foreach(target transver_memory transver_watch)
   target_compile_options(${target} PRIVATE -O2 -fno-builtin)
 endforeach()

@@ -25,8 +25,8 @@
 #define _GNU_SOURCE
 #endif
 #include "explain.h"
-#include "kept.h"
-#include "printed.h"
+#include "no-reuse.h"
+#include "printf-msan.h"
 #include <errno.h>
 #include <fcntl.h>
 #include <math.h>
@@ -39,12 +39,12 @@
 #include <unistd.h>
 
 enum {
-  MOST_VALUES = 64,
-  MOST_NOTES = 8,
-  MOST_EVENTS = 64,
-  MOST_LASSOS = 64,
-  MOST_BLOCKS = 4096,
-  MOST_TEXT = 8192
+  MAX_VALUES = 64,
+  MAX_NOTES = 8,
+  MAX_EVENTS = 64,
+  MAX_LASSOS = 64,
+  MAX_BLOCKS = 4096,
+  MAX_TEXT = 8192
 };
 
 /* Use system calls directly, because the program may define its own open(), write() or close(). */
@@ -76,7 +76,7 @@ static void close_file(int handle) { close(handle); }
 struct text {
   int handle, is_bad;
   size_t length;
-  char bytes[MOST_TEXT];
+  char bytes[MAX_TEXT];
 };
 
 struct value {
@@ -101,7 +101,7 @@ struct event {
 struct lasso {
   const char *property, *file;
   int line, column;
-  unsigned long long rounds, stem;
+  unsigned long long iterations, stem;
 };
 
 /* An allocation that was added to one of a property's sets and possibly removed again. */
@@ -111,21 +111,21 @@ struct block {
   struct {
     const char *file;
     int line, column;
-  } came, went;
+  } added, removed;
 };
 
 /* A ring buffer of the most recent allocations. */
-static struct block blocks[MOST_BLOCKS];
+static struct block blocks[MAX_BLOCKS];
 static unsigned long block_count;
-static unsigned long long asked_block;
+static unsigned long long queried_address;
 
-static __thread struct value values[MOST_VALUES];
+static __thread struct value values[MAX_VALUES];
 static __thread unsigned value_count;
-static __thread struct note notes[MOST_NOTES];
+static __thread struct note notes[MAX_NOTES];
 static __thread unsigned note_count;
-static __thread struct event events[MOST_EVENTS];
+static __thread struct event events[MAX_EVENTS];
 static __thread unsigned event_count;
-static __thread struct lasso lassos[MOST_LASSOS];
+static __thread struct lasso lassos[MAX_LASSOS];
 static __thread unsigned lasso_count;
 
 static void start(struct text *t, int handle) {
@@ -177,7 +177,7 @@ add_format(struct text *to, const char *format, ...) {
   add(to, buffer);
 }
 
-static void add_place(struct text *to, const char *file, int line, int column) {
+static void add_location(struct text *to, const char *file, int line, int column) {
   if (!line)
     return;
   add(to, file);
@@ -189,7 +189,7 @@ static void add_json(struct text *to, const char *from) {
   const unsigned char *c = (const unsigned char *)from;
   add(to, "\"");
   while (*c) {
-    unsigned follow = *c < 0x80                 ? 0
+    unsigned continuation_bytes = *c < 0x80                 ? 0
                       : *c >= 0xc2 && *c < 0xe0 ? 1
                       : *c >= 0xe0 && *c < 0xf0 ? 2
                       : *c >= 0xf0 && *c < 0xf5 ? 3
@@ -201,9 +201,9 @@ static void add_json(struct text *to, const char *from) {
     } else if (*c < 0x20) {
       add_format(to, "\\u%04x", *c);
     } else {
-      while (n <= follow && follow < 4 && (c[n] & 0xc0) == 0x80)
+      while (n <= continuation_bytes && continuation_bytes < 4 && (c[n] & 0xc0) == 0x80)
         n++;
-      int is_good = follow < 4 && n == follow + 1;
+      int is_good = continuation_bytes < 4 && n == continuation_bytes + 1;
       /* Reject overlong encodings, surrogates and code points above U+10FFFF. */
       if (is_good &&
           ((*c == 0xe0 && c[1] < 0xa0) || (*c == 0xed && c[1] >= 0xa0) ||
@@ -219,7 +219,7 @@ static void add_json(struct text *to, const char *from) {
   add(to, "\"");
 }
 
-static void add_json_place(struct text *to, const char *file, int line,
+static void add_json_location(struct text *to, const char *file, int line,
                            int column) {
   add(to, "\"file\":");
   add_json(to, file);
@@ -242,7 +242,7 @@ static void add_json_values(struct text *to, const struct value *all,
 
 /* Copies the value of the option WORD (`explain=` or `steps=`) in TRANSVER_OPTIONS to PATH.
  * Returns 0 if the option is absent. */
-static int wanted_file(const char *word, char *path, size_t size) {
+static int option_value(const char *word, char *path, size_t size) {
   size_t prefix = strlen(word);
   const char *at = getenv("TRANSVER_OPTIONS");
   while (at && *at) {
@@ -263,7 +263,7 @@ static int wanted_file(const char *word, char *path, size_t size) {
 
 static struct value *next_value(const char *name) {
   struct value *v;
-  if (value_count == MOST_VALUES)
+  if (value_count == MAX_VALUES)
     return 0;
   v = &values[value_count++];
   v->name = name;
@@ -341,7 +341,7 @@ void __transver_value_pointer(const char *name, const volatile void *value) {
 
 void __transver_note(const char *file, int line, int column, const char *text) {
   struct note note = {file, line, column, text};
-  if (note_count < MOST_NOTES)
+  if (note_count < MAX_NOTES)
     notes[note_count++] = note;
 }
 
@@ -349,7 +349,7 @@ static int is_same(const char *a, const char *b) {
   return a == b || (a && b && !strcmp(a, b));
 }
 
-static void happened(const char *property, const char *name, const char *what,
+static void record_event(const char *property, const char *name, const char *what,
                      const char *file, int line, int column) {
   struct event event = {property, name, what, file, line, column};
   unsigned i = 0;
@@ -358,7 +358,7 @@ static void happened(const char *property, const char *name, const char *what,
   while (i < event_count && !(is_same(events[i].property, property) &&
                               is_same(events[i].name, name)))
     i++;
-  if (i == MOST_EVENTS)
+  if (i == MAX_EVENTS)
     return;
   if (i == event_count)
     event_count++;
@@ -367,20 +367,20 @@ static void happened(const char *property, const char *name, const char *what,
 
 void __transver_assigned(const char *property, const char *variable,
                          const char *file, int line, int column) {
-  happened(property, variable, 0, file, line, column);
+  record_event(property, variable, 0, file, line, column);
 }
 
 void __transver_entered(const char *property, const char *state,
                         const char *file, int line, int column) {
-  happened(property, 0, state, file, line, column);
+  record_event(property, 0, state, file, line, column);
 }
 
 /* Returns the property's most recent allocation that contains AT. A null SET matches any set. */
 static struct block *block_at(const char *property, const char *set,
                               unsigned long long at) {
   unsigned long i;
-  for (i = block_count; i > 0 && i + MOST_BLOCKS > block_count; i--) {
-    struct block *b = &blocks[(i - 1) % MOST_BLOCKS];
+  for (i = block_count; i > 0 && i + MAX_BLOCKS > block_count; i--) {
+    struct block *b = &blocks[(i - 1) % MAX_BLOCKS];
     if (at - b->at <= b->size && is_same(b->property, property) &&
         (!set || is_same(b->set, set)))
       return b;
@@ -393,7 +393,7 @@ void __transver_added(const char *property, const char *set,
                       const char *file, int line, int column) {
   struct block block = {property, set, at, size, {file, line, column},
                         {0, 0, 0}};
-  blocks[block_count++ % MOST_BLOCKS] = block;
+  blocks[block_count++ % MAX_BLOCKS] = block;
 }
 
 void __transver_removed(const char *property, const char *set,
@@ -402,12 +402,12 @@ void __transver_removed(const char *property, const char *set,
   struct block *b = block_at(property, set, at);
   if (!b || b->at != at)
     return;
-  b->went.file = file;
-  b->went.line = line;
-  b->went.column = column;
+  b->removed.file = file;
+  b->removed.line = line;
+  b->removed.column = column;
 }
 
-void __transver_asked(unsigned long long at) { asked_block = at; }
+void __transver_asked(unsigned long long at) { queried_address = at; }
 
 /* Returns the lasso of a location. The entry with a null FILE counts the iterations of all
  * locations. When the table is full, its last entry is overwritten. */
@@ -418,20 +418,20 @@ static struct lasso *lasso_of(const char *property, const char *file, int line,
     if (l->line == line && l->column == column &&
         is_same(l->property, property) && is_same(l->file, file))
       return l;
-  if (lasso_count < MOST_LASSOS)
+  if (lasso_count < MAX_LASSOS)
     lasso_count++;
   lassos[lasso_count - 1] = lasso;
   return &lassos[lasso_count - 1];
 }
 
 void __transver_round(const char *property) {
-  lasso_of(property, 0, 0, 0)->rounds++;
+  lasso_of(property, 0, 0, 0)->iterations++;
 }
 
 void __transver_saved(const char *property, const char *file, int line,
                       int column) {
-  unsigned long long rounds = lasso_of(property, 0, 0, 0)->rounds;
-  lasso_of(property, file, line, column)->stem = rounds;
+  unsigned long long iterations = lasso_of(property, 0, 0, 0)->iterations;
+  lasso_of(property, file, line, column)->stem = iterations;
   step_saved(file, line, column);
 }
 
@@ -439,13 +439,13 @@ void __transver_saved(const char *property, const char *file, int line,
  * allocation was added to the set NAME. */
 static void add_origin(struct text *to, const char *property, const char *name,
                        size_t length) {
-  struct block *b = block_at(property, 0, asked_block);
+  struct block *b = block_at(property, 0, queried_address);
   const char *file = 0;
   int line = 0;
   unsigned i;
   if (b && !strncmp(b->set, name, length) && !b->set[length]) {
-    file = b->came.file;
-    line = b->came.line;
+    file = b->added.file;
+    line = b->added.line;
   }
   for (i = 0; i < event_count && !file; i++)
     if (is_same(events[i].property, property) && events[i].name &&
@@ -570,7 +570,7 @@ static void as_json(struct text *to, const char *file, int line, int column,
   unsigned i;
   const char *separator = "";
   add(to, "{");
-  add_json_place(to, file, line, column);
+  add_json_location(to, file, line, column);
   add(to, ",\"property\":");
   add_json(to, property);
   add(to, ",\"text\":");
@@ -583,7 +583,7 @@ static void as_json(struct text *to, const char *file, int line, int column,
   for (i = 0; i < note_count; i++) {
     add(to, separator);
     add(to, "{");
-    add_json_place(to, notes[i].file, notes[i].line, notes[i].column);
+    add_json_location(to, notes[i].file, notes[i].line, notes[i].column);
     add(to, ",\"text\":");
     add_json(to, notes[i].text);
     add(to, "}");
@@ -594,7 +594,7 @@ static void as_json(struct text *to, const char *file, int line, int column,
       continue;
     add(to, separator);
     add(to, "{");
-    add_json_place(to, events[i].file, events[i].line, events[i].column);
+    add_json_location(to, events[i].file, events[i].line, events[i].column);
     add(to, ",\"text\":");
     start(&part, -1);
     add_note_text(&part, &events[i]);
@@ -605,9 +605,9 @@ static void as_json(struct text *to, const char *file, int line, int column,
   add(to, "]");
   if (lasso) {
     add(to, ",\"saved\":{");
-    add_json_place(to, lasso->file, lasso->line, lasso->column);
+    add_json_location(to, lasso->file, lasso->line, lasso->column);
     add_format(to, ",\"stem\":%llu,\"loop\":%llu}", lasso->stem,
-               lasso->rounds - lasso->stem);
+               lasso->iterations - lasso->stem);
   }
   add(to, "}\n");
 }
@@ -616,14 +616,14 @@ static void as_text(struct text *to, const char *file, int line, int column,
                     const char *property, const char *text,
                     const struct lasso *lasso) {
   unsigned i;
-  add_place(to, file, line, column);
+  add_location(to, file, line, column);
   add_text(to, property, text);
   add(to, " [");
   add(to, property);
   add(to, "]\n");
   add_source(to, file, line, column);
   for (i = 0; i < note_count; i++) {
-    add_place(to, notes[i].file, notes[i].line, notes[i].column);
+    add_location(to, notes[i].file, notes[i].line, notes[i].column);
     add(to, "note: ");
     add(to, notes[i].text);
     add(to, "\n");
@@ -632,15 +632,15 @@ static void as_text(struct text *to, const char *file, int line, int column,
   for (i = 0; i < event_count; i++) {
     if (!is_shown(&events[i], property, text))
       continue;
-    add_place(to, events[i].file, events[i].line, events[i].column);
+    add_location(to, events[i].file, events[i].line, events[i].column);
     add(to, "note: ");
     add_note_text(to, &events[i]);
     add(to, "\n");
     add_source(to, events[i].file, events[i].line, events[i].column);
   }
   if (lasso) {
-    unsigned long long loop = lasso->rounds - lasso->stem;
-    add_place(to, lasso->file, lasso->line, lasso->column);
+    unsigned long long loop = lasso->iterations - lasso->stem;
+    add_location(to, lasso->file, lasso->line, lasso->column);
     add_format(to,
                "note: the state was saved here in round %llu, and is the same "
                "%llu round%s later\n",
@@ -650,12 +650,12 @@ static void as_text(struct text *to, const char *file, int line, int column,
 
 /* Adds notes on where the queried allocation was allocated and freed. */
 static void note_block(const char *property, const char *text) {
-  struct block *b = asked_block ? block_at(property, 0, asked_block) : 0;
+  struct block *b = queried_address ? block_at(property, 0, queried_address) : 0;
   if (b && !strstr(text, "%{"))
-    __transver_note(b->came.file, b->came.line, b->came.column,
+    __transver_note(b->added.file, b->added.line, b->added.column,
                     "the block was allocated here");
-  if (b && b->went.file)
-    __transver_note(b->went.file, b->went.line, b->went.column,
+  if (b && b->removed.file)
+    __transver_note(b->removed.file, b->removed.line, b->removed.column,
                     "it was freed here");
 }
 
@@ -672,9 +672,9 @@ int __transver_explain(const char *file, int line, int column,
                     is_same(lassos[i].file, file))))
       lasso = &lassos[i];
   if (lasso)
-    lasso->rounds = lasso_of(property, 0, 0, 0)->rounds;
+    lasso->iterations = lasso_of(property, 0, 0, 0)->iterations;
   note_block(property, text);
-  if (wanted_file("explain=", path, sizeof path)) {
+  if (option_value("explain=", path, sizeof path)) {
     int handle = open_file(path, O_WRONLY | O_CREAT | O_APPEND);
     is_written = handle >= 0;
     if (is_written) {
@@ -691,7 +691,7 @@ int __transver_explain(const char *file, int line, int column,
     is_written = !message.is_bad;
   }
   value_count = note_count = 0;
-  asked_block = 0;
+  queried_address = 0;
   errno = error;
   return is_written;
 }

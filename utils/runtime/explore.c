@@ -32,8 +32,8 @@
  *
  * The line ends with `exhaustive` if all nondeterministic values were Boolean and all were tried. */
 #define _GNU_SOURCE
-#include "kept.h"
-#include "printed.h"
+#include "no-reuse.h"
+#include "printf-msan.h"
 #include <signal.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -175,7 +175,7 @@ static void begin(void) {
 }
 
 /* Returns each of VALUES in a new process. *VALUE_COUNT may grow during the search. */
-static long long ask_for(const long long *values,
+static long long choose_from(const long long *values,
                          const volatile unsigned *value_count, unsigned bits,
                          const char *type) {
   if (depth >= max_depth)
@@ -202,13 +202,13 @@ static long long ask_for(const long long *values,
   _exit(0);
 }
 
-static long long ask(unsigned bits, const char *type) {
+static long long choose(unsigned bits, const char *type) {
   begin();
   shared->sampled = 1;
-  return ask_for(values, &value_count, bits, type);
+  return choose_from(values, &value_count, bits, type);
 }
 
-static void note_guess(void *address) {
+static void note_address(void *address) {
   begin();
   for (unsigned i = 0; i < shared->guess_count; i++)
     if (shared->guesses[i] == (long long)(unsigned long)address)
@@ -224,7 +224,7 @@ static void crashed(int signal) {
   _exit(0);
 }
 void __wrap_free(void *block) {
-  note_guess(block);
+  note_address(block);
 #ifdef TRANSVER_KEEPS
   return;
 #endif
@@ -235,15 +235,15 @@ void __wrap_free(void *block) {
 long __real_getline(char **line, unsigned long *size, FILE *file);
 long __real_getdelim(char **line, unsigned long *size, int end, FILE *file);
 long __wrap_getline(char **line, unsigned long *size, FILE *file) {
-  note_guess(*line);
+  note_address(*line);
   return __real_getline(line, size, file);
 }
 long __wrap_getdelim(char **line, unsigned long *size, int end, FILE *file) {
-  note_guess(*line);
+  note_address(*line);
   return __real_getdelim(line, size, end, file);
 }
 void *__wrap_realloc(void *block, unsigned long size) {
-  note_guess(block);
+  note_address(block);
 #ifdef TRANSVER_KEEPS
   return transver_realloc(block, size);
 #endif
@@ -263,13 +263,13 @@ API void __VERIFIER_assume(int holds) {
     end_run(0);
 }
 #define NONDET(name, type)                                                     \
-  API type __VERIFIER_nondet_##name(void) { return (type)ask(8 * sizeof(type), #type);                                   \
+  API type __VERIFIER_nondet_##name(void) { return (type)choose(8 * sizeof(type), #type);                                   \
   }
 API _Bool __VERIFIER_nondet_bool(void) {
   static const long long both[] = {0, 1};
   static const unsigned two = 2;
   begin();
-  return ask_for(both, &two, 8, "_Bool");
+  return choose_from(both, &two, 8, "_Bool");
 }
 NONDET(char, char)
 NONDET(uchar, unsigned char)
@@ -282,7 +282,7 @@ NONDET(long, long)
 API unsigned long __VERIFIER_nondet_ulong(void) {
   begin();
   shared->sampled = 1;
-  return (unsigned long)ask_for(shared->guesses, &shared->guess_count,
+  return (unsigned long)choose_from(shared->guesses, &shared->guess_count,
                                 8 * sizeof(unsigned long), "unsigned long");
 }
 NONDET(longlong, long long)
@@ -297,15 +297,15 @@ NONDET(charp, char *)
 NONDET(pointer, void *)
 NONDET(loff_t, long long)
 NONDET(sector_t, unsigned long)
-API float __VERIFIER_nondet_float(void) { return (float)ask(64, "float"); }
-API double __VERIFIER_nondet_double(void) { return (double)ask(64, "double"); }
+API float __VERIFIER_nondet_float(void) { return (float)choose(64, "float"); }
+API double __VERIFIER_nondet_double(void) { return (double)choose(64, "double"); }
 
 API void __VERIFIER_nondet_memory(void *block, unsigned long size) {
   for (unsigned long i = 0; i < size; i++)
     ((unsigned char *)block)[i] = __VERIFIER_nondet_uchar();
 }
 
-#include "alone.h"
+#include "single-process.h"
 
 int __wrap_main(int argc, char **argv, char **envp) {
   begin();

@@ -20,14 +20,14 @@
 #define API __attribute__((weak))
 
 /* Contents beyond MAX_TEXT bytes are not recorded; the guess is always used there. */
-enum { MOST_FILES = 64, MOST_OPENED = 256, MOST_NAME = 256, MOST_TEXT = 1 << 16 };
+enum { MAX_FILES = 64, MAX_OPENED = 256, MAX_NAME = 256, MAX_TEXT = 1 << 16 };
 
 /* States of a known byte: KNOWN still has to be reported as input, REPORTED does not. */
-enum { KNOWN = 1, TOLD = 2 };
+enum { KNOWN = 1, REPORTED = 2 };
 
 struct file {
-  char name[MOST_NAME]; /* empty for an unnamed file */
-  unsigned char bytes[MOST_TEXT + 1], is_known[MOST_TEXT + 1];
+  char name[MAX_NAME]; /* empty for an unnamed file */
+  unsigned char bytes[MAX_TEXT + 1], is_known[MAX_TEXT + 1];
   long end; /* the size, or negative if not yet known */
   /* The offset after the last value that scanf() read. The byte there must not continue that
    * number, or that string if ends_word. */
@@ -41,8 +41,8 @@ struct opened {
   _Bool appends;
 };
 static struct {
-  struct file files[MOST_FILES];
-  struct opened opened[MOST_OPENED];
+  struct file files[MAX_FILES];
+  struct opened opened[MAX_OPENED];
   unsigned files_used, opened_used;
 } *all;
 
@@ -53,9 +53,9 @@ extern void __transver_given(char how, const void *from, size_t size);
 extern void __transver_given_file(const char *name, long at, const void *from, size_t size);
 
 static struct file *new_file(const char *name) {
-  struct file *new = &all->files[all->files_used++ % MOST_FILES];
+  struct file *new = &all->files[all->files_used++ % MAX_FILES];
   memset(new, 0, sizeof *new);
-  if (name && strlen(name) < MOST_NAME)
+  if (name && strlen(name) < MAX_NAME)
     strcpy(new->name, name);
   new->end = new->value_end = -1;
   return new;
@@ -69,11 +69,11 @@ static struct opened *find(const void *stream) {
       return 0;
     }
   }
-  const unsigned there = all->opened_used < MOST_OPENED ? all->opened_used : MOST_OPENED;
-  for (unsigned i = 0; i < there; i++)
+  const unsigned count = all->opened_used < MAX_OPENED ? all->opened_used : MAX_OPENED;
+  for (unsigned i = 0; i < count; i++)
     if (all->opened[i].stream == stream)
       return &all->opened[i];
-  struct opened *new = &all->opened[all->opened_used++ % MOST_OPENED];
+  struct opened *new = &all->opened[all->opened_used++ % MAX_OPENED];
   *new = (struct opened){stream, new_file(0), 0, 0};
   return new;
 }
@@ -86,7 +86,7 @@ static const char *plain(const char *name) {
 }
 static struct file *named(const char *name) {
   name = plain(name);
-  for (unsigned i = 0; i < MOST_FILES && *name; i++)
+  for (unsigned i = 0; i < MAX_FILES && *name; i++)
     if (strcmp(all->files[i].name, name) == 0)
       return &all->files[i];
   return new_file(name);
@@ -136,7 +136,7 @@ API void __transver_renames(const char *old, const char *new) {
     named(new)->name[0] = 0;
   struct file *f = named(old);
   f->name[0] = 0;
-  if (new && strlen(new) < MOST_NAME)
+  if (new && strlen(new) < MAX_NAME)
     strcpy(f->name, plain(new));
   f->is_own = 1;
 }
@@ -159,43 +159,43 @@ API long __transver_rest(const void *stream, long guess) {
   struct file *f = o->file;
   if (f->end < 0) {
     f->end = o->at + guess;
-    for (long i = MOST_TEXT; i > f->end; i--)
+    for (long i = MAX_TEXT; i > f->end; i--)
       if (f->is_known[i - 1])
         f->end = i;
   }
   return f->end > o->at ? f->end - o->at : 0;
 }
 
-static _Bool goes_on(const struct file *f, unsigned char c) { return f->ends_word ? !isspace(c) : isalnum(c) || c == '.'; }
+static _Bool continues_value(const struct file *f, unsigned char c) { return f->ends_word ? !isspace(c) : isalnum(c) || c == '.'; }
 
 static void set(struct file *f, long at, unsigned char c, unsigned char known) {
-  if (at < MOST_TEXT) {
+  if (at < MAX_TEXT) {
     f->bytes[at] = c;
     f->is_known[at] = known;
   }
 }
-static _Bool knows(const struct file *f, long at) { return at < MOST_TEXT && f->is_known[at]; }
+static _Bool is_known_at(const struct file *f, long at) { return at < MAX_TEXT && f->is_known[at]; }
 
 /* Returns the byte at offset AT. GUESS fixes it if it is not yet known. */
 static unsigned char byte_at(struct file *f, long at, unsigned char guess) {
-  if (knows(f, at))
+  if (is_known_at(f, at))
     return f->bytes[at];
-  const unsigned char c = at == f->value_end && goes_on(f, guess) ? '\n' : guess;
+  const unsigned char c = at == f->value_end && continues_value(f, guess) ? '\n' : guess;
   set(f, at, c, KNOWN);
   return c;
 }
 
 /* Reports the SIZE bytes at offset AT as input of the program, unless they have been reported or
  * the program wrote them. */
-static void tell(const struct opened *o, long at, long size) {
+static void report_input(const struct opened *o, long at, long size) {
   struct file *f = o->file;
   if (o->stream != INPUT && (f->is_own || !f->name[0]))
     return;
-  const long end = at + size < MOST_TEXT ? at + size : MOST_TEXT;
+  const long end = at + size < MAX_TEXT ? at + size : MAX_TEXT;
   while (at < end) {
     const long begin = at;
     for (; at < end && f->is_known[at] == KNOWN; at++)
-      f->is_known[at] = TOLD;
+      f->is_known[at] = REPORTED;
     if (begin == at)
       at++;
     else if (o->stream == INPUT)
@@ -216,7 +216,7 @@ API long __transver_reads(void *to, const void *stream, long size) {
     size = f->end > o->at ? f->end - o->at : 0;
   for (long i = 0; i < size; i++)
     bytes[i] = byte_at(f, o->at + i, bytes[i]);
-  tell(o, o->at, size);
+  report_input(o, o->at, size);
   o->at += size;
   return size;
 }
@@ -233,11 +233,11 @@ API long __transver_line(char *to, const void *stream, long most, long guess, in
     const long at = o->at + size++;
     if (to)
       to[size - 1] = (char)byte_at(f, at, (unsigned char)(size > guess ? last : to[size - 1]));
-    if (to ? to[size - 1] == (char)last : knows(f, at) ? f->bytes[at] == (unsigned char)last : size > guess)
+    if (to ? to[size - 1] == (char)last : is_known_at(f, at) ? f->bytes[at] == (unsigned char)last : size > guess)
       break;
   }
   if (to) {
-    tell(o, o->at, size);
+    report_input(o, o->at, size);
     o->at += size;
   }
   return size;
@@ -251,7 +251,7 @@ API void __transver_writes(const void *stream, const void *from, long size) {
   if (o->appends && f->end >= 0)
     o->at = f->end;
   for (long i = 0; i < size; i++)
-    set(f, o->at + i, ((const unsigned char *)from)[i], TOLD);
+    set(f, o->at + i, ((const unsigned char *)from)[i], REPORTED);
   o->at += size;
   if (f->end >= 0 && f->end < o->at)
     f->end = o->at;
@@ -266,11 +266,11 @@ API const char *__transver_text(const void *stream, long at, long *size) {
     return "";
   struct file *f = o->file;
   at = at < 0 ? o->at : at;
-  if (at >= MOST_TEXT)
+  if (at >= MAX_TEXT)
     return "";
-  while (knows(f, at + *size) && (f->end < 0 || at + *size < f->end))
+  while (is_known_at(f, at + *size) && (f->end < 0 || at + *size < f->end))
     ++*size;
-  if (at + *size <= MOST_TEXT && !knows(f, at + *size))
+  if (at + *size <= MAX_TEXT && !is_known_at(f, at + *size))
     f->bytes[at + *size] = 0;
   return (const char *)f->bytes + at;
 }
@@ -297,13 +297,13 @@ API void __transver_adds(const void *stream, const void *from, long size, int ki
   struct file *f = o->file;
   long at = o->at + known;
   const long begin = at;
-  if (at == f->value_end && goes_on(f, *(const unsigned char *)from))
+  if (at == f->value_end && continues_value(f, *(const unsigned char *)from))
     set(f, at++, ' ', KNOWN);
   for (long i = 0; i < size; i++)
     set(f, at++, ((const unsigned char *)from)[i], KNOWN);
   if (f->end >= 0 && f->end < at)
     f->end = at;
-  tell(o, begin, at - begin);
+  report_input(o, begin, at - begin);
   f->value_end = kind ? at : -1;
   f->ends_word = kind == 's';
 }

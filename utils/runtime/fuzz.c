@@ -28,9 +28,9 @@
 #ifdef TRANSVER_AFL
 #undef TRANSVER_ENDS /* AFL++ imposes its own time limit */
 #endif
-#include "alone.h"
-#include "kept.h"
-#include "printed.h"
+#include "single-process.h"
+#include "no-reuse.h"
+#include "printf-msan.h"
 #include <fcntl.h>
 #include <limits.h>
 #include <sched.h>
@@ -53,10 +53,10 @@ extern char **environ;
 
 /* Each nonzero value consumes a byte, and a fuzzer input has at most MAX_INPUTS bytes. Values
  * beyond that are therefore zero, which is also what a replay uses after the end of its file. */
-enum { MOST_INPUTS = 65536, MILLISECONDS = 40, FOUND_STATUS = 77, AGAIN_STATUS = 78 };
+enum { MAX_INPUTS = 65536, MILLISECONDS = 40, FOUND_STATUS = 77, RETRY_STATUS = 78 };
 
 /* The kind of candidate violation, or null if the program itself calls reach_error(). */
-static const char *suspicion;
+static const char *candidate_kind;
 
 static const unsigned char *bytes;
 static size_t byte_count, at;
@@ -64,9 +64,9 @@ static size_t byte_count, at;
 static struct given {
   const char *type;
   unsigned long long value;
-} given[MOST_INPUTS];
+} given[MAX_INPUTS];
 static unsigned given_count;
-static unsigned long asked; /* number of nondeterministic calls */
+static unsigned long request_count; /* number of nondeterministic calls */
 
 #ifndef TRANSVER_CONSTANTS
 #define TRANSVER_CONSTANTS
@@ -84,20 +84,20 @@ enum {
 };
 
 #if defined TRANSVER_WORDS && !defined TRANSVER_AFL
-#include "short.h"
-#include "wanted.h"
+#include "short-reads.h"
+#include "compare-log.h"
 #endif
 #ifndef TRANSVER_AFL
 /* Shared by the fuzzer and the executions. */
 static struct {
 #ifdef TRANSVER_WORDS
-  struct wanted wanted;
-  struct shortfalls shortfalls;
+  struct compare_log compare_log;
+  struct short_reads short_reads;
 #endif
   int wants_variables, wants_choices; /* an execution ran out of them */
   int is_running;                     /* the current input has no result yet */
   int is_endless, is_minimized;       /* properties of the finding */
-  time_t begun, watched_count;        /* budget for recurrence checks */
+  time_t begun, recurrence_checks;        /* budget for recurrence checks */
   pid_t worker;                       /* the persistent process, or 0 */
   size_t size;
   unsigned char data[65536], counters[];
@@ -107,7 +107,7 @@ static struct {
 static int writes_files; /* the program may modify files */
 
 #ifdef TRANSVER_WORDS
-#include "given.h"
+#include "fuzz-input.h"
 static void wants_variables(void) {
 #ifndef TRANSVER_AFL
   if (shared)
@@ -119,8 +119,8 @@ static void wants_variables(void) {
 static struct {
   int wants_choices, wants_variables;
 } *shared; /* this mode does not mutate */
-size_t LLVMFuzzerMutate(uint8_t *data, size_t size, size_t most) {
-  return (void)data, (void)most, size;
+size_t LLVMFuzzerMutate(uint8_t *data, size_t size, size_t max) {
+  return (void)data, (void)max, size;
 }
 #endif
 #if !defined TRANSVER_AFL || defined TRANSVER_WATCHED
@@ -137,8 +137,8 @@ static unsigned next_byte(void) {
 }
 
 static unsigned long long note(const char *type, unsigned long long value) {
-  asked++;
-  if (given_count < MOST_INPUTS)
+  request_count++;
+  if (given_count < MAX_INPUTS)
     given[given_count++] = (struct given){type, value};
   return value;
 }
@@ -168,9 +168,9 @@ static size_t counter_count(void) {
 #endif
 
 #ifndef TRANSVER_AFL
-#include "again.h"
-static sigjmp_buf behind_run;
-static int is_one_of_many;
+#include "persistent.h"
+static sigjmp_buf after_run;
+static int is_persistent;
 #endif
 
 static long run_milliseconds = MILLISECONDS;
@@ -182,23 +182,23 @@ static void set_timer(int which, long milliseconds) {
 /* Slow executions are checked for a recurring state: only some of them, to leave time for fuzzing,
  * but always when a finding is repeated. */
 #ifdef TRANSVER_ENDS
-#include "recurs.h"
-enum { WATCHED_MILLISECONDS = 200 };
-static int is_watched;
-static void watch(void) {
+#include "recurrence.h"
+enum { RECURRENCE_MILLISECONDS = 200 };
+static int checks_recurrence;
+static void start_recurrence_check(void) {
   memset(&watched, 0, offsetof(__typeof__(watched), memory));
-  set_timer(ITIMER_PROF, WATCHED_MILLISECONDS);
-  set_timer(ITIMER_REAL, 10 * WATCHED_MILLISECONDS);
-  is_watched = are_released = 1;
+  set_timer(ITIMER_PROF, RECURRENCE_MILLISECONDS);
+  set_timer(ITIMER_REAL, 10 * RECURRENCE_MILLISECONDS);
+  checks_recurrence = are_released = 1;
 }
-static int is_to_be_watched(void) {
-  return !is_watched && !writes_files &&
-         (!is_one_of_many || shared->watched_count++ < 3 + time(0) - shared->begun);
+static int should_check_recurrence(void) {
+  return !checks_recurrence && !writes_files &&
+         (!is_persistent || shared->recurrence_checks++ < 3 + time(0) - shared->begun);
 }
 /* Returns whether the state has recurred at PLACE, where the program chooses whether to save its
  * state. */
 static int is_endless(const void *place, char *frame) {
-  if (!is_watched || at < byte_count || !recurs(place, frame, asked))
+  if (!checks_recurrence || at < byte_count || !recurs(place, frame, request_count))
     return 0;
   shared->is_endless = 1;
   return 1;
@@ -209,29 +209,29 @@ static void end_run(int status) {
 #ifndef TRANSVER_AFL
   if (shared)
     memcpy(shared->counters, __start___sancov_cntrs, counter_count());
-  if (is_one_of_many)
-    siglongjmp(behind_run, status + 1);
+  if (is_persistent)
+    siglongjmp(after_run, status + 1);
 #endif
   _exit(status);
 }
 static sigjmp_buf before_crash;
 static char *stack_begin;
-static void end_by_signal(int signal, siginfo_t *about, void *none) {
-  (void)none, (void)about;
+static void end_by_signal(int signal, siginfo_t *info, void *none) {
+  (void)none, (void)info;
 #ifdef TRANSVER_ENDS
-  if (signal == SIGPROF && is_to_be_watched()) {
-    watch();
+  if (signal == SIGPROF && should_check_recurrence()) {
+    start_recurrence_check();
     return;
   }
 #endif
 #ifdef TRANSVER_WATCHED
   if (signal == SIGPROF || signal == SIGALRM)
-    end_run(AGAIN_STATUS);
+    end_run(RETRY_STATUS);
 #endif
 #ifdef TRANSVER_FAULTS
   /* Ignore stack overflows and signals sent by kill(). */
-  const char *at = about->si_addr;
-  if ((signal == SIGSEGV || signal == SIGBUS) && about->si_code > 0 &&
+  const char *at = info->si_addr;
+  if ((signal == SIGSEGV || signal == SIGBUS) && info->si_code > 0 &&
       (at > stack_begin || stack_begin - at > 64 << 20))
     siglongjmp(before_crash, 1);
 #endif
@@ -258,14 +258,14 @@ static void write_found(void) {
               given[i].value);
     }
   }
-  if (suspicion)
-    fprintf(file, "%s\n", suspicion);
+  if (candidate_kind)
+    fprintf(file, "%s\n", candidate_kind);
   fclose(file);
 }
 
 void reach_error(void) {
 #ifndef TRANSVER_AFL
-  if (is_one_of_many)
+  if (is_persistent)
     end_run(FOUND_STATUS);
 #endif
   write_found();
@@ -311,10 +311,10 @@ static void run_once(const unsigned char *data, size_t size) {
   stack_begin = __builtin_frame_address(0);
 #ifdef TRANSVER_ENDS
   if (shared->is_endless)
-    watch();
+    start_recurrence_check();
 #endif
   if (sigsetjmp(before_crash, 1)) {
-    suspicion = "crash";
+    candidate_kind = "crash";
     reach_error();
   }
   exit(transver_fuzzed_main(count, words, environ));
@@ -329,16 +329,16 @@ static void run_once(const unsigned char *data, size_t size) {
 API _Bool __VERIFIER_nondet_bool(void) {
 #ifdef TRANSVER_ENDS
   if (is_endless(__builtin_return_address(0), __builtin_frame_address(0))) {
-    suspicion = "endless";
+    candidate_kind = "endless";
     reach_error();
   }
-  if (is_watched && at == byte_count)
+  if (checks_recurrence && at == byte_count)
     return 0;
 #endif
   return note("_Bool", (next_byte() & 7) == 1) != 0;
 }
 #ifdef TRANSVER_ENDS
-#define AT_JUMP(place, frame) (is_endless(place, frame) ? suspicion = "endless", reach_error() : (void)0)
+#define AT_JUMP(place, frame) (is_endless(place, frame) ? candidate_kind = "endless", reach_error() : (void)0)
 #else
 #define AT_JUMP(place, frame) ((void)0)
 #endif
@@ -412,7 +412,7 @@ void __VERIFIER_atomic_end(void) {}
 /*===-- Fuzzer entry points ------------------------------------------------===*/
 
 #ifdef TRANSVER_WATCHED
-#include "watched.h"
+#include "corpus-replay.h"
 #elif defined TRANSVER_AFL
 int main(void) {
   static unsigned char input[65536];
@@ -435,7 +435,7 @@ int main(void) {
 static int to_server, from_server;
 static cpu_set_t all_processors;
 
-static int run_one(const char *folder) {
+static int run_one(const char *directory) {
   int status, null = open("/dev/null", O_RDWR | O_CLOEXEC);
 #ifdef TRANSVER_WORDS
   unpack(&now, shared->data, shared->size); /* in the parent, to avoid page faults in each child */
@@ -445,7 +445,7 @@ static int run_one(const char *folder) {
     return 0;
   if (child == 0) {
     setpgid(0, 0);
-    if (*folder && chdir(folder))
+    if (*directory && chdir(directory))
       _exit(2);
     dup2(null, 0);
     dup2(null, 1);
@@ -460,27 +460,27 @@ static int run_one(const char *folder) {
 }
 
 /* Runs executions in this process until one finds a violation or cannot be undone. */
-static void work(int from, int to, const char *folder) {
+static void work(int from, int to, const char *directory) {
   const int null = open("/dev/null", O_RDWR | O_CLOEXEC);
   const int last = null > from && null > to ? null : from > to ? from : to;
-  char asked = 0, *whole = *folder ? realpath(folder, 0) : 0;
-  if (!remember())
-    _exit(AGAIN_STATUS);
-  is_one_of_many = 1;
-  while (read(from, &asked, 1) == 1) {
+  char request_count = 0, *whole = *directory ? realpath(directory, 0) : 0;
+  if (!save_snapshot())
+    _exit(RETRY_STATUS);
+  is_persistent = 1;
+  while (read(from, &request_count, 1) == 1) {
     shared->is_running = 1;
 #ifdef TRANSVER_WORDS
     unpack(&now, shared->data, shared->size);
-    memset(&asked_for, 0, sizeof asked_for);
+    memset(&requested, 0, sizeof requested);
 #endif
     at = 0;
     given_count = 0;
-    suspicion = 0;
+    candidate_kind = 0;
 #ifdef TRANSVER_ENDS
-    is_watched = are_released = 0;
+    checks_recurrence = are_released = 0;
 #endif
     memset(__start___sancov_cntrs, 0, counter_count());
-    const int end = sigsetjmp(behind_run, 1);
+    const int end = sigsetjmp(after_run, 1);
     if (end == 0) {
       for (int file = 0; file < 3; file++)
         dup2(null, file);
@@ -490,10 +490,10 @@ static void work(int from, int to, const char *folder) {
     }
     set_timer(ITIMER_PROF, 0);
     set_timer(ITIMER_REAL, 0);
-    put_back();
+    restore_snapshot();
     close_range((unsigned)last + 1, ~0u, 0);
     if (end == FOUND_STATUS + 1)
-      _exit(AGAIN_STATUS);
+      _exit(RETRY_STATUS);
 #ifdef TRANSVER_WORDS
     if (has_files)
       empty(whole);
@@ -507,40 +507,40 @@ static void work(int from, int to, const char *folder) {
 }
 
 static void serve(int from, int to) {
-  char folder[] = "run-XXXXXX", asked;
-  unsigned doubts = 0; /* failures of persistent mode */
+  char directory[] = "run-XXXXXX", request_count;
+  unsigned failures = 0; /* failures of persistent mode */
 #ifdef TRANSVER_WORDS
-  if (!mkdtemp(folder)) /* each execution starts in an empty directory */
+  if (!mkdtemp(directory)) /* each execution starts in an empty directory */
     _exit(2);
-  wanted = &shared->wanted;
+  compare_log = &shared->compare_log;
 #ifdef TRANSVER_UNSET
-  shortfalls = &shared->shortfalls;
+  short_reads = &shared->short_reads;
 #endif
 #else
-  *folder = 0;
+  *directory = 0;
 #endif
   for (;;) {
     int status = 0;
-    if (doubts < 5) {
+    if (failures < 5) {
       const pid_t worker = fork();
       if (worker == 0)
-        work(from, to, folder);
+        work(from, to, directory);
       shared->worker = worker > 0 ? worker : 0;
       while (worker > 0 && waitpid(worker, &status, 0) < 0)
         ;
       shared->worker = 0;
       if (worker > 0 && !shared->is_running && WIFEXITED(status) && WEXITSTATUS(status) == 0)
         _exit(0);
-      doubts += worker < 0 ? 5 : !shared->is_running;
+      failures += worker < 0 ? 5 : !shared->is_running;
     }
-    if (!shared->is_running && read(from, &asked, 1) != 1)
+    if (!shared->is_running && read(from, &request_count, 1) != 1)
       _exit(0);
 #ifdef TRANSVER_WORDS
-    empty(folder);
+    empty(directory);
 #endif
-    const char found = (char)run_one(folder);
+    const char found = (char)run_one(directory);
     shared->is_endless &= found || shared->is_minimized;
-    doubts += shared->is_running && !found;
+    failures += shared->is_running && !found;
     shared->is_running = 0;
     if (write(to, &found, 1) != 1)
       _exit(0);
@@ -549,13 +549,13 @@ static void serve(int from, int to) {
 
 int LLVMFuzzerInitialize(int *count, char ***words) {
   (void)count, (void)words;
-  int asks[2], answers[2];
+  int requests[2], answers[2];
   sched_getaffinity(0, sizeof all_processors, &all_processors);
   shared = mmap(0, sizeof *shared + counter_count(), PROT_READ | PROT_WRITE,
                 MAP_SHARED | MAP_ANONYMOUS, -1, 0);
   if (shared != MAP_FAILED)
     shared->begun = time(0);
-  pid_t server = shared == MAP_FAILED || pipe2(asks, O_CLOEXEC) ||
+  pid_t server = shared == MAP_FAILED || pipe2(requests, O_CLOEXEC) ||
                          pipe2(answers, O_CLOEXEC)
                      ? -1
                      : fork();
@@ -564,13 +564,13 @@ int LLVMFuzzerInitialize(int *count, char ***words) {
     _exit(2);
   }
   if (server == 0) {
-    close(asks[1]);
+    close(requests[1]);
     close(answers[0]);
-    serve(asks[0], answers[1]);
+    serve(requests[0], answers[1]);
   }
-  close(asks[0]);
+  close(requests[0]);
   close(answers[1]);
-  to_server = asks[1];
+  to_server = requests[1];
   from_server = answers[0];
   return 0;
 }
@@ -602,7 +602,7 @@ static int fails(const unsigned char *data, size_t size) {
   memcpy(shared->data, data, shared->size);
   memset(shared->counters, 0, counter_count());
 #ifdef TRANSVER_WORDS
-  shared->wanted.in_run = shared->shortfalls.count = 0;
+  shared->compare_log.in_run = shared->short_reads.count = 0;
 #endif
   if (write(to_server, "", 1) != 1 || read(from_server, &found, 1) != 1) {
     fprintf(stderr, "transver: the process for the runs has ended\n");
@@ -622,7 +622,7 @@ int LLVMFuzzerTestOneInput(const unsigned char *data, size_t size) {
   }
   memcpy(__start___sancov_cntrs, shared->counters, counter_count());
 #if defined TRANSVER_WORDS && defined TRANSVER_UNSET
-  count_anew(&shared->shortfalls, shared->counters, counter_count());
+  add_short_read_coverage(&shared->short_reads, shared->counters, counter_count());
 #endif
   return 0;
 }

@@ -40,7 +40,7 @@ static struct step *next_step(const char *kind) {
   struct step *s;
   unsigned long long at;
   if (!steps_wanted)
-    steps_wanted = wanted_file("steps=", path, sizeof path) ? 1 : -1;
+    steps_wanted = option_value("steps=", path, sizeof path) ? 1 : -1;
   if (steps_wanted < 0)
     return 0;
   while (__atomic_test_and_set(&steps_lock, __ATOMIC_ACQUIRE))
@@ -115,7 +115,7 @@ static void add_step(struct text *to, const struct step *s) {
   add_json(to, s->kind);
   if (s->file) {
     add(to, ",");
-    add_json_place(to, s->file, s->line, s->column);
+    add_json_location(to, s->file, s->line, s->column);
   }
   if (!strcmp(s->kind, "input")) {
     add(to, ",\"type\":");
@@ -140,7 +140,7 @@ void __transver_write_steps(void) {
   char path[4096];
   int handle;
   unsigned long long i, first = step_count, kept = FIRST_STEPS + LAST_STEPS;
-  if (!wanted_file("steps=", path, sizeof path))
+  if (!option_value("steps=", path, sizeof path))
     return;
   handle = open_file(path, O_WRONLY | O_CREAT | O_TRUNC);
   if (handle < 0)

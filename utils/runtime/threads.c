@@ -14,7 +14,7 @@
 #include <stdint.h>
 #include <ucontext.h>
 
-enum { MOST_THREADS = 8, STACK = 256 * 1024 };
+enum { MAX_THREADS = 8, STACK = 256 * 1024 };
 
 static struct thread {
   ucontext_t context;
@@ -23,7 +23,7 @@ static struct thread {
   int started, done, joined;
   int (*ready)(void *); /* the condition that it waits for, or null */
   void *what;
-} threads[MOST_THREADS];
+} threads[MAX_THREADS];
 static int thread_count = 1, running, atomic_depth, switches_left = 1;
 
 static int can_run(int i) {
@@ -60,7 +60,7 @@ static void wait_for(int (*ready)(void *), void *what) {
   threads[running].ready = 0;
 }
 /* Forks an execution in which the running thread is preempted here. */
-static void turn(void) {
+static void maybe_preempt(void) {
   int others = 0;
   for (int i = 0; i < thread_count; i++)
     others += i != running && can_run(i);
@@ -79,7 +79,7 @@ static void turn(void) {
 }
 void __sanitizer_cov_trace_pc_guard(uint32_t *guard) {
   (void)guard;
-  turn();
+  maybe_preempt();
 }
 void __sanitizer_cov_trace_pc_guard_init(uint32_t *begin, uint32_t *end) {
   (void)begin;
@@ -97,7 +97,7 @@ static void run_start(void) {
 }
 int pthread_create(pthread_t *id, const pthread_attr_t *attr, void *(*start)(void *), void *argument) {
   (void)attr;
-  if (thread_count == MOST_THREADS)
+  if (thread_count == MAX_THREADS)
     end_run(1);
   struct thread *t = &threads[thread_count];
   getcontext(&t->context);
@@ -129,13 +129,13 @@ int pthread_detach(pthread_t id) { return (void)id, 0; }
 
 /* Thread-local storage. With -femulated-tls, the program obtains the address of a thread-local
  * variable by passing this control block. */
-struct own {
+struct emutls_control {
   size_t size, align;
   void **places; /* one instance per thread, allocated lazily */
   const void *first;
 };
-void *__emutls_get_address(struct own *v) {
-  if (!v->places && !(v->places = calloc(MOST_THREADS, sizeof *v->places)))
+void *__emutls_get_address(struct emutls_control *v) {
+  if (!v->places && !(v->places = calloc(MAX_THREADS, sizeof *v->places)))
     abort();
   void **place = &v->places[running];
   if (!*place) {
@@ -151,7 +151,7 @@ void *__emutls_get_address(struct own *v) {
  * fields. */
 static int is_free(void *m) { return *(int *)m == 0; }
 #ifdef __GLIBC__
-static int *again(pthread_mutex_t *m) {
+static int *recursion_count(pthread_mutex_t *m) {
   return m->__data.__kind == PTHREAD_MUTEX_RECURSIVE && *(int *)m == 1 + running ? (int *)&m->__data.__count : 0;
 }
 static void set_kind(pthread_mutex_t *m, const pthread_mutexattr_t *a) {
@@ -161,34 +161,34 @@ static void set_kind(pthread_mutex_t *m, const pthread_mutexattr_t *a) {
     pthread_mutexattr_gettype(a, &m->__data.__kind);
 }
 #else
-static int *again(pthread_mutex_t *m) { return (void)m, (int *)0; }
+static int *recursion_count(pthread_mutex_t *m) { return (void)m, (int *)0; }
 static void set_kind(pthread_mutex_t *m, const pthread_mutexattr_t *a) { (void)m, (void)a; }
 #endif
 int pthread_mutex_init(pthread_mutex_t *m, const pthread_mutexattr_t *a) { return set_kind(m, a), *(int *)m = 0; }
 int pthread_mutex_destroy(pthread_mutex_t *m) { return (void)m, 0; }
 int pthread_mutex_lock(pthread_mutex_t *m) {
-  turn();
-  if (again(m))
-    return ++*again(m), 0;
+  maybe_preempt();
+  if (recursion_count(m))
+    return ++*recursion_count(m), 0;
   while (*(int *)m)
     wait_for(is_free, m);
   return *(int *)m = 1 + running, 0;
 }
 int pthread_mutex_trylock(pthread_mutex_t *m) {
-  turn();
-  if (again(m))
-    return ++*again(m), 0;
+  maybe_preempt();
+  if (recursion_count(m))
+    return ++*recursion_count(m), 0;
   return *(int *)m ? EBUSY : (*(int *)m = 1 + running, 0);
 }
 int pthread_mutex_unlock(pthread_mutex_t *m) {
-  if (again(m) && *again(m))
-    return --*again(m), 0;
+  if (recursion_count(m) && *recursion_count(m))
+    return --*recursion_count(m), 0;
   *(int *)m = 0;
-  turn();
+  maybe_preempt();
   return 0;
 }
 /* A condition variable counts how often it was signaled. */
-static struct { unsigned *count, seen; } waits[MOST_THREADS];
+static struct { unsigned *count, seen; } waits[MAX_THREADS];
 static int is_signalled(void *w) {
   return *waits[(intptr_t)w].count != waits[(intptr_t)w].seen;
 }
@@ -206,53 +206,53 @@ int pthread_cond_wait(pthread_cond_t *c, pthread_mutex_t *m) {
 }
 /* The remaining primitives are one counter each. They are weak because the program may define
  * them. */
-#define OURS __attribute__((weak)) int
+#define WEAK_INT __attribute__((weak)) int
 static int is_positive(void *n) { return *(int *)n > 0; }
 static int is_not_negative(void *n) { return *(int *)n >= 0; }
 /* Adds BY to *N if READY holds, after waiting for that if WAITS. Returns whether it did. */
 static int step(void *n, int (*ready)(void *), int by, int waits) {
-  turn();
+  maybe_preempt();
   if (waits)
     wait_for(ready, n);
   return ready(n) && (*(int *)n += by, 1);
 }
-OURS sem_init(sem_t *s, int is_shared, unsigned value) { return *(int *)s = (int)value, 0; }
-OURS sem_post(sem_t *s) { return ++*(int *)s, turn(), 0; }
-OURS sem_wait(sem_t *s) { return step(s, is_positive, -1, 1) - 1; }
-OURS sem_trywait(sem_t *s) { return step(s, is_positive, -1, 0) ? 0 : (errno = EAGAIN, -1); }
-OURS sem_timedwait(sem_t *s, const struct timespec *until) { return sem_wait(s); }
-OURS sem_getvalue(sem_t *s, int *to) { return *to = *(int *)s, 0; }
+WEAK_INT sem_init(sem_t *s, int is_shared, unsigned value) { return *(int *)s = (int)value, 0; }
+WEAK_INT sem_post(sem_t *s) { return ++*(int *)s, maybe_preempt(), 0; }
+WEAK_INT sem_wait(sem_t *s) { return step(s, is_positive, -1, 1) - 1; }
+WEAK_INT sem_trywait(sem_t *s) { return step(s, is_positive, -1, 0) ? 0 : (errno = EAGAIN, -1); }
+WEAK_INT sem_timedwait(sem_t *s, const struct timespec *until) { return sem_wait(s); }
+WEAK_INT sem_getvalue(sem_t *s, int *to) { return *to = *(int *)s, 0; }
 /* A read-write lock is the number of readers, or -1 for a writer. */
-OURS pthread_rwlock_rdlock(pthread_rwlock_t *l) { return !step(l, is_not_negative, 1, 1); }
-OURS pthread_rwlock_wrlock(pthread_rwlock_t *l) { return !step(l, is_free, -1, 1); }
-OURS pthread_rwlock_tryrdlock(pthread_rwlock_t *l) { return step(l, is_not_negative, 1, 0) ? 0 : EBUSY; }
-OURS pthread_rwlock_trywrlock(pthread_rwlock_t *l) { return step(l, is_free, -1, 0) ? 0 : EBUSY; }
-OURS pthread_rwlock_timedrdlock(pthread_rwlock_t *l, const struct timespec *until) { return pthread_rwlock_rdlock(l); }
-OURS pthread_rwlock_timedwrlock(pthread_rwlock_t *l, const struct timespec *until) { return pthread_rwlock_wrlock(l); }
-OURS pthread_rwlock_unlock(pthread_rwlock_t *l) { return *(int *)l = is_positive(l) ? *(int *)l - 1 : 0, turn(), 0; }
+WEAK_INT pthread_rwlock_rdlock(pthread_rwlock_t *l) { return !step(l, is_not_negative, 1, 1); }
+WEAK_INT pthread_rwlock_wrlock(pthread_rwlock_t *l) { return !step(l, is_free, -1, 1); }
+WEAK_INT pthread_rwlock_tryrdlock(pthread_rwlock_t *l) { return step(l, is_not_negative, 1, 0) ? 0 : EBUSY; }
+WEAK_INT pthread_rwlock_trywrlock(pthread_rwlock_t *l) { return step(l, is_free, -1, 0) ? 0 : EBUSY; }
+WEAK_INT pthread_rwlock_timedrdlock(pthread_rwlock_t *l, const struct timespec *until) { return pthread_rwlock_rdlock(l); }
+WEAK_INT pthread_rwlock_timedwrlock(pthread_rwlock_t *l, const struct timespec *until) { return pthread_rwlock_wrlock(l); }
+WEAK_INT pthread_rwlock_unlock(pthread_rwlock_t *l) { return *(int *)l = is_positive(l) ? *(int *)l - 1 : 0, maybe_preempt(), 0; }
 /* The state is -1 while the function runs, and 2 afterwards as in glibc. */
-OURS pthread_once(pthread_once_t *state, void (*call)(void)) {
+WEAK_INT pthread_once(pthread_once_t *state, void (*call)(void)) {
   step(state, is_not_negative, 0, 1);
   if (!*state)
     *state = -1, call(), *state = 2;
   return 0;
 }
 struct barrier {
-  unsigned round, wanted, there;
+  unsigned generation, wanted, arrived;
 };
-OURS pthread_barrier_init(pthread_barrier_t *b, const pthread_barrierattr_t *a, unsigned count) {
+WEAK_INT pthread_barrier_init(pthread_barrier_t *b, const pthread_barrierattr_t *a, unsigned count) {
   return *(struct barrier *)b = (struct barrier){0, count, 0}, count ? 0 : EINVAL;
 }
-OURS pthread_barrier_destroy(pthread_barrier_t *b) { return 0; }
-OURS pthread_barrier_wait(pthread_barrier_t *at) {
+WEAK_INT pthread_barrier_destroy(pthread_barrier_t *b) { return 0; }
+WEAK_INT pthread_barrier_wait(pthread_barrier_t *at) {
   struct barrier *b = (struct barrier *)at;
-  if (++b->there == b->wanted)
-    return b->there = 0, b->round++, turn(), PTHREAD_BARRIER_SERIAL_THREAD;
-  waits[running].count = &b->round;
-  waits[running].seen = b->round;
+  if (++b->arrived == b->wanted)
+    return b->arrived = 0, b->generation++, maybe_preempt(), PTHREAD_BARRIER_SERIAL_THREAD;
+  waits[running].count = &b->generation;
+  waits[running].seen = b->generation;
   return wait_for(is_signalled, (void *)(intptr_t)running), 0;
 }
-int sched_yield(void) { return turn(), 0; }
+int sched_yield(void) { return maybe_preempt(), 0; }
 
 int __wrap_main(int argc, char **argv, char **envp) {
   switches_left = bound("THREADS_SWITCHES", 1);

@@ -40,29 +40,29 @@ extern const char __ehdr_start[] __attribute__((visibility("hidden")));
  * have weak fallbacks too, so this library must be linked first and as a whole archive. */
 #define API __attribute__((weak))
 
-enum { MOST_FRAMES = 32, MOST_PLACES = 256 };
+enum { MAX_FRAMES = 32, MAX_PLACES = 256 };
 
 static struct {
-  int is_read, goes_on;
+  int is_read, continues;
   int is_random, is_by_name, is_endless, is_unread;
   unsigned long long seed;
   FILE *replay, *log;
   char report[1024];
   unsigned long violations;
   int guesses; /* while positive, inputs are not logged */
-  const void *places[MOST_PLACES]; /* violations already reported */
+  const void *places[MAX_PLACES]; /* violations already reported */
   unsigned place_count;
 } runtime;
 
 #ifdef TRANSVER_ENDS
 /* Those belong to explain.c; the instrumented program compares its own. */
 #define HAS_OWN_THREAD_VARIABLES 0
-#include "recurs.h"
+#include "recurrence.h"
 #include <sys/time.h>
 #include <sys/wait.h>
 #endif
 
-static void complain(const char *what, const char *name) {
+static void option_error(const char *what, const char *name) {
   fprintf(stderr, "transver: TRANSVER_OPTIONS: %s '%s'%s%s\n", what, name,
           errno ? ": " : "", errno ? strerror(errno) : "");
   exit(2);
@@ -71,7 +71,7 @@ static void complain(const char *what, const char *name) {
 static FILE *open_for(const char *name, const char *mode) {
   FILE *file = fopen(name, mode);
   if (!file)
-    complain("cannot open", name);
+    option_error("cannot open", name);
   return file;
 }
 
@@ -103,7 +103,7 @@ API void __transver_tell(const char *line) {
     fprintf(stderr, "%s\n", line);
 }
 
-static void tell_violation(void) {
+static void report_violation(void) {
   const char *where = __transver_where;
   if (!where)
     where = "transver: the property is violated";
@@ -111,7 +111,7 @@ static void tell_violation(void) {
     __transver_tell(where);
 }
 
-static void tell_count(void) {
+static void report_count(void) {
   fprintf(stderr, "transver: %lu violation%s\n", runtime.violations,
           runtime.violations == 1 ? "" : "s");
 }
@@ -123,40 +123,40 @@ static void read_options(void) {
   /* Do not disturb the C library's state: preserve errno and avoid strtok(). */
   const int error = errno;
   const char *given = getenv("TRANSVER_OPTIONS");
-  char *options = given ? strdup(given) : 0, *rest = options, *word;
-  while ((word = strsep(&rest, ":"))) {
-    if (!*word)
+  char *options = given ? strdup(given) : 0, *rest = options, *option;
+  while ((option = strsep(&rest, ":"))) {
+    if (!*option)
       continue;
-    char *value = strchr(word, '=');
+    char *value = strchr(option, '=');
     errno = 0;
     if (!value)
-      complain("this is no name=value:", word);
+      option_error("this is no name=value:", option);
     *value++ = 0;
-    if (strcmp(word, "replay") == 0) {
+    if (strcmp(option, "replay") == 0) {
       runtime.replay = open_for(value, "r");
       runtime.is_by_name = getc(runtime.replay) == '@';
       rewind(runtime.replay);
-    } else if (strcmp(word, "log") == 0) {
+    } else if (strcmp(option, "log") == 0) {
       runtime.log = open_for(value, "w");
-    } else if (strcmp(word, "report") == 0) {
+    } else if (strcmp(option, "report") == 0) {
       if (strlen(value) >= sizeof runtime.report)
-        complain("this name is too long:", value);
+        option_error("this name is too long:", value);
       strcpy(runtime.report, value);
-    } else if (strcmp(word, "seed") == 0) {
+    } else if (strcmp(option, "seed") == 0) {
       char *end;
       runtime.is_random = 1;
       runtime.seed = strtoull(value, &end, 0);
       if (end == value || *end)
-        complain("this is no number:", value);
-    } else if (strcmp(word, "endless") == 0) {
+        option_error("this is no number:", value);
+    } else if (strcmp(option, "endless") == 0) {
       runtime.is_endless = 1;
-    } else if (strcmp(word, "unread") == 0) {
+    } else if (strcmp(option, "unread") == 0) {
       runtime.is_unread = 1;
-    } else if (strcmp(word, "halt") == 0) {
-      runtime.goes_on = strcmp(value, "0") == 0;
-    } else if (strcmp(word, "explain") != 0 &&
-               strcmp(word, "steps") != 0) { /* read by explain.c */
-      complain("there is no option", word);
+    } else if (strcmp(option, "halt") == 0) {
+      runtime.continues = strcmp(value, "0") == 0;
+    } else if (strcmp(option, "explain") != 0 &&
+               strcmp(option, "steps") != 0) { /* read by explain.c */
+      option_error("there is no option", option);
     }
   }
   free(options);
@@ -173,7 +173,7 @@ static void read_options(void) {
 
 static unsigned frames(void **into) {
 #if defined(__GLIBC__)
-  int count = backtrace(into, MOST_FRAMES);
+  int count = backtrace(into, MAX_FRAMES);
   return count > 0 ? (unsigned)count : 0;
 #else
   into[0] = 0;
@@ -183,7 +183,7 @@ static unsigned frames(void **into) {
 
 /* Logs the call stack, including the frames of this file. */
 static void log_calls(void) {
-  void *addresses[MOST_FRAMES];
+  void *addresses[MAX_FRAMES];
   unsigned count = frames(addresses);
   for (unsigned i = 0; i < count; i++)
     fprintf(runtime.log, " 0x%lx",
@@ -200,7 +200,7 @@ static void log_place(void) {
  * which the library models replace with real results. */
 API void __transver_guesses(int begins) { runtime.guesses += begins ? 1 : -1; }
 
-#include "handed.h"
+#include "stub-results.h"
 
 /* splitmix64 */
 static unsigned long long draw(void) {
@@ -221,14 +221,14 @@ static unsigned long long draw_number(void) {
 }
 
 /* A __VERIFIER_nondet function, and the offset of its next value in the replay file. */
-struct asked {
+struct input_source {
   const char *name;
   long at;
 };
 
 /* Copies the next value from the replay file into TEXT, a buffer of SIZE bytes. Returns 0 if there
  * is none. */
-static int next_text(struct asked *by, char *text, size_t size) {
+static int next_text(struct input_source *by, char *text, size_t size) {
   char line[256];
   size_t length = strlen(by->name);
   if (!runtime.replay)
@@ -265,7 +265,7 @@ static void note(const char *type, const char *format, ...) {
     fprintf(runtime.log, "%s %s", type, text);
 }
 
-static unsigned long long integer(struct asked *by) {
+static unsigned long long integer(struct input_source *by) {
   char text[256];
   read_options();
   if (next_text(by, text, sizeof text))
@@ -274,7 +274,7 @@ static unsigned long long integer(struct asked *by) {
   return runtime.is_random && !runtime.replay ? draw_number() : 0;
 }
 
-static double number(struct asked *by) {
+static double number(struct input_source *by) {
   char text[256];
   read_options();
   if (next_text(by, text, sizeof text))
@@ -287,7 +287,7 @@ static double number(struct asked *by) {
 
 #define INTEGER(name, type, format, printed)                                   \
   API type __VERIFIER_nondet_##name(void) {                                        \
-    static struct asked by = {#name, 0};                                       \
+    static struct input_source by = {#name, 0};                                       \
     type value = (type)integer(&by);                                              \
     note(#type, format, (printed)value);                                       \
     log_place();                                                               \
@@ -301,14 +301,14 @@ static double number(struct asked *by) {
  * itself, unless the location is the head of an inner loop that terminates. */
 #ifdef TRANSVER_ENDS
 static int saves(const void *place, char *frame) {
-  static const void *tried[MOST_PLACES];
+  static const void *tried[MAX_PLACES];
   static unsigned count;
   if (!count && !recurs(place, frame, 0))
     return 0;
   for (unsigned i = 0; i < count; i++)
     if (tried[i] == place)
       return 0;
-  if (count == MOST_PLACES)
+  if (count == MAX_PLACES)
     return 0;
   tried[count++] = place;
   const pid_t other = fork();
@@ -340,7 +340,7 @@ static int has_input(void) {
 }
 
 API _Bool __VERIFIER_nondet_bool(void) {
-  static struct asked by = {"bool", 0};
+  static struct input_source by = {"bool", 0};
   read_options();
   if (runtime.is_endless && !has_input())
     return saves(__builtin_return_address(0), __builtin_frame_address(0));
@@ -370,14 +370,14 @@ SIGNED(loff_t, long long)
 UNSIGNED(sector_t, unsigned long)
 #ifdef __SIZEOF_INT128__
 API __int128 __VERIFIER_nondet_int128(void) {
-  static struct asked by = {"int128", 0};
+  static struct input_source by = {"int128", 0};
   long long value = (long long)integer(&by);
   note("__int128", "%lld", value);
   log_place();
   return value;
 }
 API unsigned __int128 __VERIFIER_nondet_uint128(void) {
-  static struct asked by = {"uint128", 0};
+  static struct input_source by = {"uint128", 0};
   unsigned long long value = integer(&by);
   note("unsigned __int128", "%llu", value);
   log_place();
@@ -386,7 +386,7 @@ API unsigned __int128 __VERIFIER_nondet_uint128(void) {
 #endif
 #define FLOATING(name, type)                                                   \
   API type __VERIFIER_nondet_##name(void) {                                        \
-    static struct asked by = {#name, 0};                                       \
+    static struct input_source by = {#name, 0};                                       \
     type value = (type)number(&by);                                               \
     note(#type, "%a", (double)value);                                          \
     log_place();                                                               \
@@ -396,7 +396,7 @@ FLOATING(float, float)
 FLOATING(double, double)
 #define POINTER(name, type)                                                    \
   API type __VERIFIER_nondet_##name(void) {                                        \
-    static struct asked by = {#name, 0};                                       \
+    static struct input_source by = {#name, 0};                                       \
     type value = (type)(unsigned long)integer(&by);                               \
     note(#type, "0x%lx", (unsigned long)value);                                \
     log_place();                                                               \
@@ -449,10 +449,10 @@ API void __transver_asks(size_t size) {
 /* Logs input of the program (GIVEN in utils/models/models.h) in hexadecimal, up to a total of 4096
  * bytes. */
 static void log_bytes(const void *from, size_t size) {
-  enum { most = 4096 };
+  enum { max = 4096 };
   static size_t all;
   all += size;
-  for (size_t i = 0; i < size && all <= most; i++)
+  for (size_t i = 0; i < size && all <= max; i++)
     fprintf(runtime.log, "%02x", ((const unsigned char *)from)[i]);
 }
 API void __transver_given(char how, const void *from, size_t size) {
@@ -503,23 +503,23 @@ API void reach_error(void) {
     fprintf(runtime.log, "reach_error");
     log_calls();
   }
-  if (!runtime.goes_on) {
+  if (!runtime.continues) {
     if (__transver_write_steps)
       __transver_write_steps();
-    tell_violation();
+    report_violation();
     fflush(0);
     abort();
   }
   if (runtime.violations++ == 0 && !*runtime.report)
-    atexit(tell_count);
+    atexit(report_count);
   const void *place =
       __transver_where ? __transver_where : __builtin_return_address(0);
   for (unsigned i = 0; i < runtime.place_count; i++)
     if (runtime.places[i] == place)
       return;
-  if (runtime.place_count < MOST_PLACES)
+  if (runtime.place_count < MAX_PLACES)
     runtime.places[runtime.place_count++] = place;
-  tell_violation();
+  report_violation();
 }
 
 #ifdef TRANSVER_ENDS

@@ -3,7 +3,7 @@
 // A separately compiled unit cannot maintain its own set of allocations,
 // because uninstrumented libraries also allocate and free. If an automaton
 // declares that its sets model the heap (`NATIVE "monitor heap"`), the run-time
-// allocator in utils/runtime/watch answers for them: HAS, WITHIN and LOST
+// allocator in utils/runtime/allocator answers for them: HAS, WITHIN and LOST
 // become calls to it, and ADD only records the allocation site.
 //
 // The unit registers the objects that the allocator cannot see:

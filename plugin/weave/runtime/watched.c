@@ -1,5 +1,5 @@
 /* The interface between a separately woven unit and the tracking allocator
- * (utils/runtime/watch). If the allocator is not linked, as when an
+ * (utils/runtime/allocator). If the allocator is not linked, as when an
  * uninstrumented program loads an instrumented library, all checks pass and one
  * warning is printed. */
 #define WORD __UINTPTR_TYPE__

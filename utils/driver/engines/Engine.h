@@ -98,14 +98,14 @@ struct Answer {
 };
 
 /// Flags for a program that runs in a harness, and is alone there
-/// (runtime/alone.h).
+/// (runtime/single-process.h).
 std::vector<std::string> underHarness();
 /// Flags for one whose long jumps are looked at like rounds (runtime/jumps.h).
 std::vector<std::string> watchingJumps();
-/// Flags for a program whose blocks stay when it releases them (runtime/kept.h).
+/// Flags for a program whose blocks stay when it releases them (runtime/no-reuse.h).
 std::vector<std::string> keepingBlocks();
 /// Flags with which MemorySanitizer sees what has no value (the same file, and
-/// runtime/printed.h).
+/// runtime/printf-msan.h).
 std::vector<std::string> followingValues();
 
 /// Why one run of a program, compiled to the file Object, does not speak for all

@@ -70,7 +70,7 @@ bool compileHarness(Session &S, StringRef Compiler, ArrayRef<std::string> More,
 namespace {
 
 /// Lets the linker lead calls to the harness that look for something in texts
-/// (runtime/wanted.h), or read (runtime/short.h).
+/// (runtime/compare-log.h), or read (runtime/short-reads.h).
 std::vector<std::string> watchCalls() {
   constexpr StringRef Names =
       "strcmp strcasecmp strncmp strncasecmp memcmp bcmp strchr strrchr strstr "

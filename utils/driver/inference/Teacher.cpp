@@ -94,7 +94,7 @@ static Number fromBits(StringRef Value) {
 std::optional<std::vector<Path>> Teacher::ask(const Filling &With,
                                               double Seconds) {
   if (!S.write("rounds.i",
-               settings(With) + runtime("rounds-cbmc.h") + fill(K, With),
+               settings(With) + runtime("induction-cbmc.h") + fill(K, With),
                Failure))
     return {};
   unsigned Rounds = K.Rounds;
@@ -162,7 +162,7 @@ std::vector<Path> Teacher::run(Overflow Overflows) {
   Compile.insert(Compile.end(), {S.file("rounds.c"), "-o", S.file("rounds")});
   Answer Ignored;
   if (!S.write("rounds.c",
-               settings(With) + Sizes + runtime("rounds-run.h") + fill(K, With),
+               settings(With) + Sizes + runtime("induction-run.h") + fill(K, With),
                Ignored) ||
       !S.run(Compile).exitedWith(0) ||
       S.runProgram({S.file("rounds")}, {}, 2).What == ProcessStatus::How::NotRun)

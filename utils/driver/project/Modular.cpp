@@ -323,7 +323,7 @@ bool compileAll(const std::deque<ListedUnit> &Units, unsigned Jobs,
                      Flag.consume_back("signed-char");
             });
     IsCompiled[I] =
-        compileForNeeds(Units[0].Args, sharedFile("precond/library.c"), Target,
+        compileForNeeds(Units[0].Args, sharedFile("models/contracts/preconditions.c"), Target,
                         Output, Output + ".log");
   });
   for (size_t I = 0; I < Files.size() && !stopSignal(); ++I) {

@@ -226,7 +226,7 @@ static std::string oftenSame(ArrayRef<Counterexample::Event> Events,
   return I == First ? "" : ", " + std::to_string(I - First + 1) + " times";
 }
 
-/// The signal that comes with the input Events[I]; 0: none. (utils/models/signal.c asks
+/// The signal that comes with the input Events[I]; 0: none. (utils/models/iso/signal.c asks
 /// for its number first, and then whether it comes.)
 static int signalAt(ArrayRef<Counterexample::Event> Events, size_t I) {
   long long Number = 0;

@@ -149,7 +149,7 @@ void readLog(StringRef Log, Places &Find, Replayed &R) {
         R.Was->Arguments.push_back(std::move(Text));
       else if (Line[0] ==
                'v') { // the name, zeros, and what it has if it is set
-        constexpr size_t NameSize = 64; // utils/models/stdlib.c
+        constexpr size_t NameSize = 64; // utils/models/iso/stdlib.c
         std::string Variable = Text.c_str();
         if (Text.size() > NameSize)
           Variable += "=" + std::string(Text.c_str() + NameSize);

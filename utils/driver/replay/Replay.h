@@ -50,7 +50,7 @@ struct Replayed {
   bool Confirmed = false;
   bool IsRefuted = false;    ///< it was run, and did not violate the property
   /// It ended where a block from a function of which nothing is known was used after its
-  /// release (runtime/handed.h).
+  /// release (runtime/stub-results.h).
   bool IsMisused = false;
   bool IsIncomplete = false; ///< something is missing to make a program of it
   std::string Why;           ///< not empty: why it is not confirmed
@@ -84,7 +84,7 @@ public:
   /// IsGuess: nobody says that it is an alarm, and one look is enough.
   Replayed run(const Answer &A, bool IsGuess = false);
   /// Whether the violation At, which run(A) has shown, needs no more of functions of which
-  /// nothing is known than that they give blocks (runtime/handed.h).
+  /// nothing is known than that they give blocks (runtime/stub-results.h).
   bool isProgramsOwn(const Answer &A, const SourceLine &At);
 
 private:

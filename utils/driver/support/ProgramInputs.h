@@ -28,7 +28,7 @@ struct ProgramInputs {
   bool NeedsFolder = false;
 };
 
-/// Reads what runtime/given.h has written to Folder.
+/// Reads what runtime/fuzz-input.h has written to Folder.
 std::optional<ProgramInputs> readProgramInputs(llvm::StringRef Folder);
 
 /// One word for the shell.

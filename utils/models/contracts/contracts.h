@@ -22,7 +22,7 @@ long __shape_between(long low, long high);
 void __shape_require(int holds);
 /* strlen() and strnlen() */
 size_t __shape_length(const char *text);
-size_t __shape_length_up_to(const char *text, size_t most);
+size_t __shape_length_up_to(const char *text, size_t max);
 /* Requires SIZE valid bytes at AT. */
 void __shape_room(const void *at, size_t size);
 /* Each of the SIZE bytes may be overwritten or keep its value. */
@@ -34,7 +34,7 @@ void __shape_permute(void *at, size_t count, size_t size);
 /* Requires that the bytes written at TO do not overlap FROM. */
 void __shape_apart(const void *to, const void *from);
 /* Returns a read-only string with static lifetime. */
-char *__shape_text(size_t most_characters);
+char *__shape_text(size_t max_length);
 /* Returns the number of characters that printf() produces. Reads the string arguments and requires
  * that they do not overlap TO. */
 size_t __shape_printed(const void *to, const char *format, va_list list);
@@ -48,14 +48,14 @@ void __shape_close(void *block);
 #define REQUIRE(condition) ((condition) ? (void)0 : __shape_require(0))
 /* Assumes A <= B. */
 #define AT_MOST(a, b) ((void)__shape_between((long)(a), (long)(b)))
-#define UP_TO(most) ((size_t)__shape_between(0, (long)(most)))
+#define UP_TO(max) ((size_t)__shape_between(0, (long)(max)))
 
 /* The body of a function that returns a string that its next call invalidates. */
-#define PASSING_TEXT(most_characters)                                          \
+#define TRANSIENT_STRING(max_length)                                          \
   static char *last;                                                           \
   if (last)                                                                    \
     __shape_close(last);                                                       \
-  const size_t length = UP_TO(most_characters);                                \
+  const size_t length = UP_TO(max_length);                                \
   __shape_write_text(last = __shape_open(length + 1), length);                 \
   return last
 

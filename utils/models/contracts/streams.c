@@ -22,10 +22,10 @@ FILE *stdin = (FILE *)&standard_input, *stdout = (FILE *)&standard_output,
 #define OPEN(f) (REQUIRE(!((source *)(f))->is_closed), (source *)(f))
 #endif
 #define HAS_ENDED(f) (OPEN(f)->__world_taken >= __WORLD_INPUT_SIZE || MAYBE())
-/* Consumes between 1 and MOST bytes and assigns their number to the variable COUNT. */
-#define TAKE(f, count, most)                                                   \
+/* Consumes between 1 and MAX bytes and assigns their number to the variable COUNT. */
+#define TAKE(f, count, max)                                                   \
   (count = __shape_between(1, __WORLD_INPUT_SIZE - ((source *)(f))->__world_taken), \
-   AT_MOST(count, most), ((source *)(f))->__world_taken += count)
+   AT_MOST(count, max), ((source *)(f))->__world_taken += count)
 #define NEW_STREAM() (MAYBE() ? (FILE *)(source *)__shape_open(sizeof(source)) : 0)
 #define STATUS_OF(f) ((void)OPEN(f), (int)__shape_between(-1, 0))
 
@@ -113,15 +113,15 @@ static ssize_t read_line(char **line, size_t *size, FILE *f) {
   }
   long count;
   TAKE(f, count, __WORLD_INPUT_SIZE);
-  const size_t room = (size_t)__shape_between(count + 1, LONG_MAX);
-  char *new = malloc(room);
+  const size_t capacity = (size_t)__shape_between(count + 1, LONG_MAX);
+  char *new = malloc(capacity);
   if (!new)
     return -1;
   free(*line);
   __world_bytes(new, count);
   new[count] = 0;
   *line = new;
-  *size = room;
+  *size = capacity;
   return count;
 }
 ssize_t getline(char **line, size_t *size, FILE *f) { return read_line(line, size, f); }
@@ -148,12 +148,12 @@ int __world_scan_ends(void *f, long there, int result) {
   s->__world_taken = __shape_between(s->__world_taken + (result > 0), __WORLD_INPUT_SIZE);
   return result;
 }
-void __world_scan_letters(void *to, long width, int is_text) {
-  const long most = width ? width : is_text ? LONG_MAX - 1 : 1;
-  __shape_room(to, most + is_text);
-  const long count = __shape_between(1, most);
+void __world_scan_letters(void *to, long width, int is_string) {
+  const long max = width ? width : is_string ? LONG_MAX - 1 : 1;
+  __shape_room(to, max + is_string);
+  const long count = __shape_between(1, max);
   __world_bytes(to, count);
-  if (is_text)
+  if (is_string)
     ((char *)to)[count] = 0;
 }
 int __world_scan_count(void) { return (int)UP_TO(INT_MAX); }

@@ -7,7 +7,7 @@
 #include <strings.h>
 
 size_t strlen(const char *text) { return __shape_length(text); }
-size_t strnlen(const char *text, size_t most) { return __shape_length_up_to(text, most); }
+size_t strnlen(const char *text, size_t max) { return __shape_length_up_to(text, max); }
 
 char *strcpy(char *to, const char *from) {
   __shape_apart(to, from);
@@ -36,20 +36,20 @@ char *strcat(char *to, const char *from) {
   __shape_write_text(to + __shape_length(to), __shape_length(from));
   return to;
 }
-char *strncat(char *to, const char *from, size_t most) {
+char *strncat(char *to, const char *from, size_t max) {
   __shape_apart(to, from);
-  __shape_write_text(to + __shape_length(to), __shape_length_up_to(from, most));
+  __shape_write_text(to + __shape_length(to), __shape_length_up_to(from, max));
   return to;
 }
 
-#define NEW_TEXT(length_of)                                                    \
+#define NEW_STRING(length_of)                                                    \
   const size_t length = length_of;                                             \
   char *new = malloc(length + 1);                                              \
   if (new)                                                                     \
     __shape_write_text(new, length);                                           \
   return new
-char *strdup(const char *text) { NEW_TEXT(__shape_length(text)); }
-char *strndup(const char *text, size_t most) { NEW_TEXT(__shape_length_up_to(text, most)); }
+char *strdup(const char *text) { NEW_STRING(__shape_length(text)); }
+char *strndup(const char *text, size_t max) { NEW_STRING(__shape_length_up_to(text, max)); }
 
 /* Strings that compare equal have the same length. */
 #define ORDER(length_of_a, length_of_b)                                        \
@@ -60,11 +60,11 @@ char *strndup(const char *text, size_t most) { NEW_TEXT(__shape_length_up_to(tex
   return order
 int strcmp(const char *a, const char *b) { ORDER(__shape_length(a), __shape_length(b)); }
 int strcasecmp(const char *a, const char *b) { ORDER(__shape_length(a), __shape_length(b)); }
-int strncmp(const char *a, const char *b, size_t most) {
-  ORDER(__shape_length_up_to(a, most), __shape_length_up_to(b, most));
+int strncmp(const char *a, const char *b, size_t max) {
+  ORDER(__shape_length_up_to(a, max), __shape_length_up_to(b, max));
 }
-int strncasecmp(const char *a, const char *b, size_t most) {
-  ORDER(__shape_length_up_to(a, most), __shape_length_up_to(b, most));
+int strncasecmp(const char *a, const char *b, size_t max) {
+  ORDER(__shape_length_up_to(a, max), __shape_length_up_to(b, max));
 }
 int strcoll(const char *a, const char *b) {
   return __shape_length(a), __shape_length(b), __VERIFIER_nondet_int();
@@ -128,8 +128,8 @@ char *strsep(char **rest, const char *set) {
   return text;
 }
 
-char *strerror(int number) { PASSING_TEXT(1023); }
-char *strsignal(int number) { PASSING_TEXT(1023); }
+char *strerror(int number) { TRANSIENT_STRING(1023); }
+char *strsignal(int number) { TRANSIENT_STRING(1023); }
 
 /* Character classes are those of ASCII, as in a UTF-8 locale. glibc's tables cover -128 to 255. */
 #define CLASS(name, ...)                                                       \

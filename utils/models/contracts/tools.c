@@ -58,7 +58,7 @@ int unsetenv(const char *name) { return REQUIRE(0), 0; }
 int putenv(char *setting) { return REQUIRE(0), 0; }
 int clearenv(void) { return REQUIRE(0), 0; }
 
-static char *name_of_locale(void) { PASSING_TEXT(4095); }
+static char *name_of_locale(void) { TRANSIENT_STRING(4095); }
 char *setlocale(int category, const char *name) {
   if (name) {
     __shape_length(name);
@@ -104,7 +104,7 @@ int optind = 1, opterr = 1, optopt;
 
 /* Returns any argument as the next one to parse, possibly the previous one again, or null at the
  * end of the options. */
-static char *next_word(int count, char *const words[]) {
+static char *next_argument(int count, char *const argv[]) {
   static int index_before = 1;
   static unsigned letters_left = UINT_MAX;
   static char *word_before; /* may have unread option letters */
@@ -114,8 +114,8 @@ static char *next_word(int count, char *const words[]) {
   word_before = 0;
   REQUIRE(optind == index_before || letters_left == UINT_MAX);
   REQUIRE(optind >= 1 && optind <= count);
-  __shape_permute((char **)words + 1, count - 1, sizeof *words);
-  __shape_length(words[0]);
+  __shape_permute((char **)argv + 1, count - 1, sizeof *argv);
+  __shape_length(argv[0]);
   optarg = 0;
   optopt = __VERIFIER_nondet_int();
   if (optind == count || !letters_left || MAYBE()) {
@@ -124,7 +124,7 @@ static char *next_word(int count, char *const words[]) {
   }
   letters_left--;
   if (!word || MAYBE())
-    word = words[__shape_between(1, count - 1)];
+    word = argv[__shape_between(1, count - 1)];
   __shape_length(word_before = word);
   index_before = optind = (int)__shape_between(optind, count);
   return word;
@@ -136,8 +136,8 @@ static int next_letter(char *word, const char *letters) {
     ARGUMENT_IN(word);
   return option % 256;
 }
-int getopt(int count, char *const words[], const char *letters) {
-  char *const word = next_word(count, words);
+int getopt(int count, char *const argv[], const char *letters) {
+  char *const word = next_argument(count, argv);
   return word ? next_letter(word, letters) : -1;
 }
 /* Unrolled, because a loop invariant cannot express that the table continues at index i. */
@@ -147,8 +147,8 @@ static int any_name(const struct option *names) {
   EIGHT_TIMES(NEXT_NAME NEXT_NAME NEXT_NAME NEXT_NAME)
   return REQUIRE(0), -1;
 }
-int getopt_long(int count, char *const words[], const char *letters, const struct option *names, int *which) {
-  char *const word = next_word(count, words);
+int getopt_long(int count, char *const argv[], const char *letters, const struct option *names, int *which) {
+  char *const word = next_argument(count, argv);
   if (!word)
     return -1;
   const int i = names ? any_name(names) : -1;

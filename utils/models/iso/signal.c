@@ -1,0 +1,197 @@
+/* <signal.h>. The plugin inserts a call of __world_signals() wherever the program could observe a
+ * signal (plugin/link/Signals.h). */
+#include "models.h"
+#include <signal.h>
+#include <stdlib.h>
+#include <unistd.h>
+
+/* __WORLD_SIGNALS is the number of signals to deliver at one such point, or 0 if the program has
+ * no handler. With it, the plugin defines a dispatcher that calls the handlers directly. */
+#ifdef __WORLD_SIGNALS
+void __world_call_handler(void (*by)(int), int number, void *info);
+#else
+#define __WORLD_SIGNALS 1
+#define __world_call_handler(by, number, info) by(number)
+#endif
+
+/* The disposition of signal N is at index N - 1. The parent process may leave any signal ignored. */
+enum { last_signal = 64 };
+static __sighandler_t handlers[last_signal];
+static _Bool are_known[last_signal];
+static int flags[last_signal];
+static int last_handled; /* the last signal given a handler, or 0 */
+
+static _Bool is_function(int number) { return handlers[number - 1] != SIG_DFL && handlers[number - 1] != SIG_IGN; }
+#if __WORLD_SIGNALS > 0
+static _Bool is_handling;
+static void handle(int number) {
+  const __sighandler_t by = handlers[number - 1];
+  if (flags[number - 1] & (int)SA_RESETHAND)
+    handlers[number - 1] = SIG_DFL;
+  siginfo_t info;
+  if (flags[number - 1] & SA_SIGINFO)
+    __world_bytes(&info, sizeof info), info.si_signo = number;
+  is_handling = 1;
+  __world_call_handler(by, number, &info);
+  is_handling = 0;
+}
+/* The driver finds signals in a replay by this name (replay/Replay.cpp). */
+__attribute__((noinline)) static void may_come(void) {
+  const int number = (int)__world_within(1, last_signal);
+  if (is_function(number) && __VERIFIER_nondet_bool())
+    handle(number);
+}
+#endif
+void __world_signals(void) {
+#if __WORLD_SIGNALS > 0
+  if (!last_handled || is_handling)
+    return;
+  may_come();
+#if __WORLD_SIGNALS > 1
+  may_come();
+#endif
+#if __WORLD_SIGNALS > 2
+  may_come();
+  may_come();
+#endif
+#endif
+}
+void __world_await_signal(void) {
+#if __WORLD_SIGNALS > 0
+  int number = (int)__world_within(1, last_signal);
+  number = is_function(number) ? number : last_handled;
+  if (number && !is_handling && is_function(number))
+    handle(number);
+#endif
+}
+
+static _Bool is_invalid(int number) {
+  if (number > 0 && number <= last_signal && number != SIGKILL && number != SIGSTOP && number != 32 && number != 33)
+    return 0;
+  errno = EINVAL;
+  return 1;
+}
+static __sighandler_t disposition(int number) {
+  if (!are_known[number - 1]) {
+    are_known[number - 1] = 1;
+    handlers[number - 1] = __VERIFIER_nondet_bool() ? SIG_IGN : SIG_DFL;
+  }
+#if __WORLD_SIGNALS > 0
+  /* A one-shot handler may already have run and been reset. */
+  if (flags[number - 1] & (int)SA_RESETHAND && is_function(number) && !is_handling && __VERIFIER_nondet_bool())
+    handle(number);
+#endif
+  return handlers[number - 1];
+}
+static void install(int number, __sighandler_t handler, int how) {
+  are_known[number - 1] = 1;
+  handlers[number - 1] = handler;
+  flags[number - 1] = how;
+  last_handled = is_function(number) ? number : last_handled;
+  __world_signals();
+}
+static __sighandler_t install_simply(int number, __sighandler_t handler, int how) {
+  if (is_invalid(number))
+    return SIG_ERR;
+  const __sighandler_t old = disposition(number);
+  install(number, handler, how);
+  return old;
+}
+__sighandler_t signal(int number, __sighandler_t handler) { return install_simply(number, handler, SA_RESTART); }
+__sighandler_t bsd_signal(int number, __sighandler_t handler) { return install_simply(number, handler, SA_RESTART); }
+__sighandler_t ssignal(int number, __sighandler_t handler) { return install_simply(number, handler, SA_RESTART); }
+__sighandler_t sysv_signal(int number, __sighandler_t handler) { return install_simply(number, handler, (int)SA_RESETHAND | SA_NODEFER); }
+int sigaction(int number, const struct sigaction *__restrict next, struct sigaction *__restrict old) {
+  const struct sigaction copy = next ? *next : (struct sigaction){.sa_flags = 0};
+  if (is_invalid(number))
+    return -1;
+  if (old) {
+    const __sighandler_t was = disposition(number);
+    __world_bytes(old, sizeof *old);
+    old->sa_handler = was;
+    old->sa_flags = flags[number - 1];
+  }
+  if (next)
+    install(number, copy.sa_handler, copy.sa_flags);
+  return 0;
+}
+
+static int send(int number) {
+  enum { __world_ignores_no_signal }; /* reported as an assumption of the verdict */
+  if (number < 0 || number > last_signal) {
+    errno = EINVAL;
+    return -1;
+  }
+  if (number == 0 || handlers[number - 1] == SIG_IGN)
+    return 0;
+#if __WORLD_SIGNALS > 0
+  if (is_function(number)) {
+    handle(number);
+    return 0;
+  }
+#endif
+  switch (number) {
+  case SIGABRT:
+    abort();
+  case SIGCHLD:
+  case SIGCONT:
+  case SIGURG:
+  case SIGWINCH:
+  case SIGSTOP: /* Assume that another process resumes this one. */
+  case SIGTSTP:
+  case SIGTTIN:
+  case SIGTTOU:
+    return 0;
+  default:
+    _exit(128 + number);
+  }
+}
+int raise(int number) { return send(number); }
+int kill(pid_t process, int number) {
+#if __WORLD_SIGNALS > 0
+  if (number > 0 && number <= last_signal && __world_is_this(process) && is_function(number)) {
+    handle(number);
+    return 0;
+  }
+#endif
+  return __world_status();
+}
+int sigemptyset(sigset_t *set) {
+  *set = (sigset_t){0};
+  return 0;
+}
+int sigfillset(sigset_t *set) {
+  __world_bytes(set, sizeof *set);
+  return 0;
+}
+int sigaddset(sigset_t *set, int number) { return (void)number, __world_bytes(set, sizeof *set), __world_status(); }
+int sigdelset(sigset_t *set, int number) { return (void)number, __world_bytes(set, sizeof *set), __world_status(); }
+int sigismember(const sigset_t *set, int number) { return (void)*set, (void)number, (int)__world_within(-1, 1); }
+int sigprocmask(int how, const sigset_t *__restrict set, sigset_t *__restrict old) {
+  (void)how, (void)set;
+  if (old)
+    __world_bytes(old, sizeof *old);
+  return __world_status();
+}
+STATUS(killpg, pid_t group, int number)
+int sigaltstack(const stack_t *__restrict next, stack_t *__restrict old) { return __world_old(old), __world_status(); }
+FILLS(sigpending, sigset_t *to)
+int sigsuspend(const sigset_t *mask) { return __world_fail(-1); }
+int sigwait(const sigset_t *__restrict set, int *__restrict to) {
+  *to = (int)__world_within(1, 64);
+  return __world_natural();
+}
+static int waited(siginfo_t *to) {
+  if (to)
+    __world_bytes(to, sizeof *to);
+  return __VERIFIER_nondet_bool() ? __world_fail(-1) : (int)__world_within(1, 64);
+}
+int sigwaitinfo(const sigset_t *__restrict set, siginfo_t *__restrict to) { return waited(to); }
+int sigtimedwait(const sigset_t *__restrict set, siginfo_t *__restrict to, const struct timespec *__restrict time) { return waited(to); }
+int sigqueue(pid_t process, int number, const union sigval value) { return __world_status(); }
+int sigisemptyset(const sigset_t *set) { return (void)*set, __VERIFIER_nondet_bool(); }
+void psiginfo(const siginfo_t *info, const char *text) { (void)info->si_signo; }
+STATUS(siginterrupt, int number, int interrupts)
+void psignal(int number, const char *text) {}
+int __libc_current_sigrtmin(void) { return 34; }
+int __libc_current_sigrtmax(void) { return 64; }

@@ -1,0 +1,263 @@
+/* <time.h> */
+#include "models.h"
+#include <stdio.h>
+#include <time.h>
+
+time_t time(time_t *to) {
+  const time_t now = __world_now();
+  if (to)
+    *to = now;
+  return now;
+}
+/* A 32-bit clock_t wraps around within an hour, so it is not monotonic. */
+clock_t clock(void) {
+  static clock_t used;
+  enum { __world_most_seconds = 1 << 30 }; /* reported as an assumption of the verdict */
+  if (sizeof used < 8)
+    return __VERIFIER_nondet_long();
+  used = __world_within(used, (long)(__world_most_seconds * 1000000LL));
+  return used;
+}
+double difftime(time_t a, time_t b) { return (double)a - (double)b; }
+
+/* The names of the local time zone, set by the functions that use local time. */
+#ifdef __WORLD_HAS_NO_ZONE
+#define find_zone() ((void)0)
+#else
+#undef tzname
+static char zones[2][8] = {"GMT", "GMT"};
+char *tzname[2] = {zones[0], zones[1]};
+static void find_zone(void) {
+  __world_text(zones[0], sizeof zones[0]);
+  __world_text(zones[1], sizeof zones[1]);
+}
+#endif
+
+/* Yields EAST, the offset of the local time zone in seconds. A native execution installs the first
+ * offset as TZ and keeps it. */
+#if defined __WORLD_RUNS && defined __WORLD_HAS_NO_VARIABLES
+#include <stdlib.h>
+REAL(setenv) REAL(tzset) REAL(snprintf)
+static long in_zone(long east) {
+  static _Bool is_known;
+  if (!is_known && east) {
+    struct { char name[64], value[32]; } zone = {"TZ"};
+    const long far = east < 0 ? -east : east;
+    const int size = __world_real_snprintf(zone.value, sizeof zone.value, "ANY%c%ld:%02ld:%02ld", east < 0 ? '+' : '-', far / 3600, far / 60 % 60, far % 60);
+    __world_real_setenv(zone.name, zone.value, 1);
+    __world_real_tzset();
+    GIVEN(1, 'v', &zone, sizeof zone.name + size + 1);
+  }
+  is_known = 1;
+  return east;
+}
+#else
+#define in_zone(east) (east)
+#endif
+enum { day = 86400 };
+#define ANY_ZONE() in_zone(__world_within(1 - day, day - 1))
+
+static void add_zone(long east, struct tm *to) {
+  to->tm_isdst = (int)__world_within(-1, 1);
+#ifdef __USE_MISC
+  to->tm_gmtoff = east;
+  static char zone[8];
+  __world_text(zone, sizeof zone);
+  to->tm_zone = zone;
+#endif
+}
+/* Writes an arbitrary date in YEAR. Fails if the year does not fit in an int. */
+static struct tm *date_in(long long year, struct tm *to) {
+  if (year != (int)year || __VERIFIER_nondet_bool()) {
+    __world_fail(0);
+    return 0;
+  }
+  to->tm_sec = (int)__world_within(0, 60);
+  to->tm_min = (int)__world_within(0, 59);
+  to->tm_hour = (int)__world_within(0, 23);
+  to->tm_mday = (int)__world_within(1, 31);
+  to->tm_mon = (int)__world_within(0, 11);
+  to->tm_year = (int)year;
+  to->tm_wday = (int)__world_within(0, 6);
+  to->tm_yday = (int)__world_within(0, 365);
+  add_zone(__world_within(-day, day), to);
+  return to;
+}
+static struct tm *date(struct tm *to) { return date_in(__VERIFIER_nondet_int(), to); }
+/* Converts TIME to a date in a zone EAST seconds ahead of UTC. The conversion is exact for times
+ * that a clock can return, so a replay sees the same date as the engine. For other times only the
+ * year is approximated, from the mean Gregorian year of 31556952 seconds. The redundant `%`
+ * operations make each range obvious to a verifier. */
+static struct tm *date_of(time_t time, long east, struct tm *to) {
+  if (time < 0 || time > LAST_SECOND)
+    return date_in(70 + time / 31556952 + __world_within(-2, 1), to);
+  /* Count from 1969-12-31. A day has 128 * 675 seconds, which allows cheaper 32-bit division. */
+  const unsigned long long moment = (unsigned long long)time + (unsigned long long)(east + day);
+  const unsigned parts = (unsigned)(moment / 128), second = parts % 675 * 128 + (unsigned)(moment % 128);
+  /* Count from March 1 of year 0, so that a leap day is the last day of its year. */
+  const unsigned days = parts / 675 + 719467, of_era = days % 146097;
+  const unsigned years = (of_era - of_era / 1460 + of_era / 36524 - of_era / 146096) / 365;
+  const unsigned of_year = of_era - (365 * years + years / 4 - years / 100), month = (5 * of_year + 2) / 153;
+  const _Bool is_leap = years % 4 == 0 && (years % 100 != 0 || years == 0);
+  to->tm_sec = second % 60 == 59 && __VERIFIER_nondet_bool() ? 60 : (int)(second % 60);
+  to->tm_min = (int)(second / 60 % 60);
+  to->tm_hour = (int)(second / 3600 % 24);
+  to->tm_mday = (int)((of_year - (153 * month + 2) / 5) % 31) + 1;
+  to->tm_mon = (int)((month + 2) % 12);
+  to->tm_year = (int)((days / 146097 * 400 + years + (month > 9) - 1969) % 8192) + 69;
+  to->tm_wday = (int)((days + 3) % 7);
+  to->tm_yday = (int)((month > 9 ? of_year - 306 : of_year + 59 + is_leap) % 366);
+  add_zone(east, to);
+  return to;
+}
+REAL(localtime_r) REAL(gmtime_r) REAL(localtime) REAL(gmtime) REAL(mktime) REAL(timegm)
+struct tm *localtime_r(const time_t *__restrict from, struct tm *__restrict to) {
+  const long east = ANY_ZONE();
+  return (void)*from, COMPUTED(localtime_r, (from, to), date_of(*from, east, GUESS_AT(to)));
+}
+struct tm *gmtime_r(const time_t *__restrict from, struct tm *__restrict to) {
+  return (void)*from, COMPUTED(gmtime_r, (from, to), date_of(*from, 0, GUESS_AT(to)));
+}
+static struct tm shared;
+struct tm *localtime(const time_t *from) {
+  const long east = ANY_ZONE();
+  return (void)*from, find_zone(), COMPUTED(localtime, (from), date_of(*from, east, &shared));
+}
+struct tm *gmtime(const time_t *from) { return (void)*from, COMPUTED(gmtime, (from), date_of(*from, 0, &shared)); }
+static time_t seconds(struct tm *from) { return date(from) ? __VERIFIER_nondet_long() : -1; }
+time_t mktime(struct tm *from) { return (void)*from, (void)in_zone(0), find_zone(), COMPUTED(mktime, (from), seconds(GUESS_AT(from))); }
+time_t timegm(struct tm *from) { return (void)*from, COMPUTED(timegm, (from), seconds(GUESS_AT(from))); }
+
+/* "Thu Jan  1 00:00:00 1970\n" */
+static char *print_date(char *to) {
+  if (__VERIFIER_nondet_bool())
+    return 0;
+  __world_bytes(to, 25);
+  to[24] = '\n';
+  to[25] = 0;
+  return to;
+}
+/* The static buffer is large enough for any year. */
+static char *print_any_date(void) {
+  static char text[48];
+  const long length = __world_within(22, 32);
+  if (__VERIFIER_nondet_bool())
+    return 0;
+  __world_bytes(text, (size_t)length);
+  text[length - 1] = '\n';
+  text[length] = 0;
+  return text;
+}
+REAL(asctime) REAL(ctime) REAL(asctime_r) REAL(ctime_r) REAL(strftime)
+char *asctime(const struct tm *from) { return (void)*from, COMPUTED(asctime, (from), print_any_date()); }
+char *ctime(const time_t *from) {
+  const long east = ANY_ZONE();
+  return (void)*from, find_zone(), COMPUTED(ctime, (from), date_of(*from, east, &shared) ? print_any_date() : 0);
+}
+char *asctime_r(const struct tm *__restrict from, char *__restrict to) {
+  return (void)*from, COMPUTED(asctime_r, (from, to), print_date(to));
+}
+char *ctime_r(const time_t *__restrict from, char *__restrict to) {
+  return (void)*from, (void)in_zone(0), COMPUTED(ctime_r, (from, to), print_date(to));
+}
+static size_t print_any(char *to, size_t size) {
+  if (size == 0)
+    return 0;
+  const size_t length = (size_t)__world_within(0, size > 1 << 20 ? 1 << 20 : (long)size - 1);
+  __world_bytes(to, length);
+  to[length] = 0;
+  return length;
+}
+#define READS_DATE(of)                                                         \
+  ((void)*(of), (void)(of)->tm_year, (void)(of)->tm_mon, (void)(of)->tm_mday,  \
+   (void)(of)->tm_hour, (void)(of)->tm_min, (void)(of)->tm_sec)
+size_t strftime(char *__restrict to, size_t size, const char *__restrict format, const struct tm *__restrict from) {
+  return READS_STRING(format), READS_DATE(from), COMPUTED(strftime, (to, size, format, from), print_any(to, size));
+}
+
+size_t strftime_l(char *__restrict to, size_t size, const char *__restrict format, const struct tm *__restrict from, locale_t l) {
+  return READS_STRING(format), READS_DATE(from), COMPUTED(strftime, (to, size, format, from), print_any(to, size));
+}
+
+/* Reads a monotonic clock whose previous value is *LAST. */
+static int read_steady(struct timespec *last, struct timespec *to) {
+  if (__VERIFIER_nondet_bool())
+    return __world_fail(-1);
+  const long seconds = __world_within(last->tv_sec, LAST_SECOND);
+  last->tv_nsec = __world_within(seconds == last->tv_sec ? last->tv_nsec : 0, 999999999);
+  last->tv_sec = seconds;
+  if (to)
+    to->tv_sec = seconds, to->tv_nsec = last->tv_nsec;
+  return 0;
+}
+static int read_clock(struct timespec *to) {
+  struct timespec first = {0, 0};
+  return read_steady(&first, to);
+}
+int clock_gettime(clockid_t id, struct timespec *to) {
+  static struct timespec steady, of_process, raw, coarse, since_boot;
+  static _Thread_local struct timespec of_thread;
+  switch (id) {
+  case CLOCK_MONOTONIC: return read_steady(&steady, to);
+  case CLOCK_PROCESS_CPUTIME_ID: return read_steady(&of_process, to);
+  case CLOCK_THREAD_CPUTIME_ID: return read_steady(&of_thread, to);
+  case CLOCK_MONOTONIC_RAW: return read_steady(&raw, to);
+  case CLOCK_MONOTONIC_COARSE: return read_steady(&coarse, to);
+  case CLOCK_BOOTTIME: return read_steady(&since_boot, to);
+  default: return read_clock(to);
+  }
+}
+int clock_getres(clockid_t id, struct timespec *to) {
+  if (__VERIFIER_nondet_bool())
+    return __world_fail(-1);
+  if (to)
+    *to = (struct timespec){0, __world_within(1, 999999999)};
+  return 0;
+}
+int timespec_get(struct timespec *to, int base) { return read_clock(to) ? 0 : base; }
+int nanosleep(const struct timespec *time, struct timespec *left) {
+  __world_took();
+  const time_t max = time->tv_sec;
+  if (!__VERIFIER_nondet_bool())
+    return 0;
+  if (left) {
+    left->tv_sec = __world_within(0, max < 0 ? 0 : max);
+    left->tv_nsec = __world_within(0, 999999999);
+  }
+  return __world_fail(-1);
+}
+void tzset(void) { find_zone(); }
+/* Timers send signals (signal.c). timer_create() has no model because it may start threads. */
+FILLS(timer_gettime, timer_t timer, struct itimerspec *to)
+int timer_settime(timer_t timer, int flags, const struct itimerspec *__restrict from, struct itimerspec *__restrict old) {
+  (void)*from;
+  return __world_old(old), __world_status();
+}
+STATUS(timer_delete, timer_t timer)
+int timer_getoverrun(timer_t timer) { return __world_number(); }
+int clock_getcpuclockid(pid_t process, clockid_t *to) { return __world_bytes(to, sizeof *to), __world_natural(); }
+READS_FROM(clock_settime, clockid_t id, const struct timespec *from)
+int clock_nanosleep(clockid_t id, int flags, const struct timespec *time, struct timespec *left) {
+  (void)*time, __world_took();
+  if (left && __VERIFIER_nondet_bool())
+    read_clock(left);
+  return __world_natural();
+}
+#ifdef __USE_XOPEN
+REAL(strptime)
+/* Consumes any prefix of the string and may overwrite the date. */
+static char *scan_date(const char *text, struct tm *to) {
+  if (__VERIFIER_nondet_bool())
+    return 0;
+  struct tm any;
+  if (date(&any))
+    *to = any;
+  long length = 0;
+  while (text[length])
+    length++;
+  return (char *)text + __world_within(0, length);
+}
+char *strptime(const char *__restrict text, const char *__restrict format, struct tm *__restrict to) {
+  return READS_STRING(format), COMPUTED(strptime, (text, format, to), scan_date(text, GUESS_AT(to)));
+}
+#endif

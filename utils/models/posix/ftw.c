@@ -1,0 +1,44 @@
+/* <ftw.h>. The callback receives arbitrary files until it returns a nonzero value. */
+#include "models.h"
+#include <ftw.h>
+
+static char name[4096];
+static struct stat status;
+/* Havocs `name` (nonempty) and `status`, and returns the length of the name. */
+static long find_file(void) {
+  const long length = __world_within(1, sizeof name - 1);
+  __world_bytes(name, (size_t)length);
+  name[length] = 0;
+  if (!name[0])
+    name[0] = '/';
+  __world_bytes(&status, sizeof status);
+  if (status.st_size < 0)
+    status.st_size = 0;
+  long end = 0;
+  while (name[end])
+    end++;
+  return end;
+}
+int ftw(const char *path, int (*call)(const char *, const struct stat *, int), int max) {
+  READS_STRING(path);
+  while (__VERIFIER_nondet_bool()) {
+    find_file();
+    const int result = call(name, &status, (int)__world_within(FTW_F, FTW_NS));
+    if (result)
+      return result;
+  }
+  return __world_status();
+}
+#ifdef __USE_XOPEN_EXTENDED
+int nftw(const char *path, int (*call)(const char *, const struct stat *, int, struct FTW *), int max, int flags) {
+  READS_STRING(path);
+  while (__VERIFIER_nondet_bool()) {
+    const long end = find_file();
+    struct FTW at = {.base = (int)__world_within(0, end - 1), .level = (int)__world_within(0, 2048)};
+    const int result = call(name, &status, (int)__world_within(FTW_F, FTW_SLN), &at);
+    if (result)
+      return result;
+  }
+  return __world_status();
+}
+#endif

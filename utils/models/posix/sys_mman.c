@@ -1,0 +1,70 @@
+/* <sys/mman.h> */
+#include "models.h"
+#include <sys/mman.h>
+
+#define WHOLE_PAGES(size) (((size) + 4095) & ~(size_t)4095)
+
+/* The eight most recent mappings. */
+static struct mapping {
+  char *at;
+  size_t size;
+} mappings[8];
+static unsigned mapping_count;
+
+static void *mapped(size_t size, int flags) {
+  BEYOND(flags & MAP_FIXED, pages_at_a_fixed_address);
+  BEYOND(flags & MAP_SHARED && flags & MAP_ANONYMOUS, memory_that_processes_share);
+  char *new = WHOLE_PAGES(size) && !(flags & MAP_FIXED) && !__VERIFIER_nondet_bool() ? __world_pages(WHOLE_PAGES(size)) : 0;
+  if (!new)
+    return (void *)(long)__world_fail(-1);
+  if (!(flags & MAP_ANONYMOUS))
+    __world_bytes(new, size);
+  mappings[mapping_count++ % 8] = (struct mapping){new, WHOLE_PAGES(size)};
+  return new;
+}
+/* Unmapping part of a mapping releases all of it for a verifier, and none of it in a native
+ * execution. */
+static void unmap(void *at, size_t size) {
+  struct mapping *m = mappings, *its = 0;
+  EIGHT_TIMES(if ((size_t)at - (size_t)m->at < m->size) its = m; m++;)
+#ifdef __WORLD_RUNS
+  if (!its || its->at != at || WHOLE_PAGES(size) < its->size)
+    return;
+#endif
+  if (its)
+    __world_release(its->at), its->size = 0;
+  else if (mapping_count > 8)
+    __world_release(at);
+}
+void *mmap(void *wish, size_t size, int protection, int flags, int file, off_t offset) { return mapped(size, flags); }
+void *mmap64(void *wish, size_t size, int protection, int flags, int file, __off64_t offset) { return mapped(size, flags); }
+/* Keeps the old contents. Added bytes are arbitrary. */
+void *mremap(void *old, size_t old_size, size_t size, int flags, ...) {
+  char *new = mapped(size, 0);
+  if (new == MAP_FAILED)
+    return new;
+  for (size_t i = 0; i < old_size && i < size; i++)
+    new[i] = ((const char *)old)[i];
+  if (flags == 1) /* MREMAP_MAYMOVE alone */
+    unmap(old, old_size);
+  return new;
+}
+int munmap(void *block, size_t size) { return !size || __VERIFIER_nondet_bool() ? __world_fail(-1) : (unmap(block, size), 0); }
+STATUS(mprotect, void *block, size_t size, int protection)
+STATUS(msync, void *block, size_t size, int flags)
+int madvise(void *block, size_t size, int advice) {
+  BEYOND(advice >= MADV_DONTNEED, pages_that_are_given_up);
+  return __world_status();
+}
+int posix_madvise(void *block, size_t size, int advice) { return __world_natural(); }
+STATUS(mlock, const void *block, size_t size)
+STATUS(munlock, const void *block, size_t size)
+STATUS(mlockall, int flags)
+STATUS(munlockall, void)
+int mincore(void *block, size_t size, unsigned char *to) {
+  __world_bytes(to, (size + 4095) / 4096);
+  return __world_status();
+}
+int shm_open(const char *name, int flags, mode_t mode) { return READS_STRING(name), __world_descriptor(); }
+int shm_unlink(const char *name) { return READS_STRING(name), __world_status(); }
+int memfd_create(const char *name, unsigned flags) { return READS_STRING(name), __world_descriptor(); }

@@ -1,0 +1,34 @@
+/* <sys/select.h> */
+#include "models.h"
+#include <sys/select.h>
+
+/* Keeps an arbitrary subset of FILES and returns the number of nonzero words. */
+static int keep_some(fd_set *files) {
+  enum { size = sizeof(fd_set) / sizeof(long) };
+  long some[size], *requested = (long *)files;
+  int count = 0;
+  if (!files)
+    return 0;
+  __VERIFIER_nondet_memory(some, sizeof some);
+  for (unsigned i = 0; i < size; i++) {
+    requested[i] &= some[i];
+    count += requested[i] != 0;
+  }
+  return count;
+}
+static int ready(fd_set *reading, fd_set *writing, fd_set *others) {
+  __world_took();
+  if (__VERIFIER_nondet_bool())
+    return __world_fail(-1);
+  const int words = keep_some(reading) + keep_some(writing) + keep_some(others);
+  return words ? (int)__world_within(words, words * 64) : 0;
+}
+int select(int count, fd_set *__restrict reading, fd_set *__restrict writing, fd_set *__restrict others, struct timeval *__restrict time) {
+  if (time)
+    __world_bytes(time, sizeof *time);
+  return ready(reading, writing, others);
+}
+int pselect(int count, fd_set *__restrict reading, fd_set *__restrict writing, fd_set *__restrict others, const struct timespec *__restrict time, const sigset_t *__restrict mask) {
+  return ready(reading, writing, others);
+}
+long __fdelt_chk(long file) { return file / 64; }
