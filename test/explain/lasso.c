@@ -26,4 +26,4 @@ int main(void) {
   return z.x;
 }
 // CHECK: lasso.c:17:29: state recurs: i = 3, p = 0x{{[0-9a-f]+}}, z.x = 4, z.y = 0.5 [termination]
-// CHECK: lasso.c:17:29: note: the state was saved here in round 3, and is the same 2 rounds later
+// CHECK: lasso.c:17:29: note: the state was saved here in iteration 3, and recurs 2 iterations later

@@ -10,18 +10,18 @@ int main(void) {
   lock(&m);
   lock(&m);
   // WAY1: states.c:[[#@LINE-1]]:3: lock of a lock that is held [lock]
-  // WAY1: states.c:[[#@LINE-3]]:3: note: since here the state is 'Held'
+  // WAY1: states.c:[[#@LINE-3]]:3: note: the automaton entered state 'Held'
 #elif WAY == 2
   if (on)
     lock(&m);
   // WAY2: states.c:27:1: the lock is held at the end [lock]
-  // WAY2: states.c:[[#@LINE-2]]:5: note: since here the state is 'Held'
+  // WAY2: states.c:[[#@LINE-2]]:5: note: the automaton entered state 'Held'
 #else
   int *p = &m;
   lock(p);
   unlock(p);
   unlock(p);
   // WAY3: states.c:[[#@LINE-1]]:3: unlock of a free lock [lock]
-  // WAY3: states.c:[[#@LINE-3]]:3: note: since here the state is 'Free'
+  // WAY3: states.c:[[#@LINE-3]]:3: note: the automaton entered state 'Free'
 #endif
 }

@@ -82,13 +82,13 @@ extern void __VERIFIER_nondet_memory(void *block, size_t size);
 
 /* Marks a model that takes a printf() format but does not implement `%n`. */
 #ifdef __WORLD_COUNTS_OUTPUT
-#define STORES_NO_COUNT() BEYOND(1, what_this_format_may_store)
+#define STORES_NO_COUNT() BEYOND(1, writes_through_the_arguments_of_this_format)
 #else
 #define STORES_NO_COUNT() ((void)0)
 #endif
 /* Marks a model whose result has a list of names or addresses of bounded length. */
 #ifdef __WORLD_READS_LISTS
-#define HAS_SHORT_LISTS() BEYOND(1, lists_of_members_aliases_and_addresses)
+#define HAS_SHORT_LISTS() BEYOND(1, long_lists_of_members_aliases_and_addresses)
 #else
 #define HAS_SHORT_LISTS() ((void)0)
 #endif
@@ -99,7 +99,7 @@ extern void __VERIFIER_nondet_memory(void *block, size_t size);
 #define TAKES_LOCALE(name)                                                     \
   {                                                                            \
     enum { __world_one_locale };                                               \
-    BEYOND(name[0] && (name[0] != 'C' || name[1]), a_locale_that_the_program_names); \
+    BEYOND(name[0] && (name[0] != 'C' || name[1]), named_locales); \
   }
 #else
 #define TAKES_LOCALE(name) { enum { __world_one_locale }; }

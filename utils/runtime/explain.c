@@ -454,7 +454,7 @@ static void add_origin(struct text *to, const char *property, const char *name,
       line = events[i].line;
     }
   if (!file) {
-    add(to, "a place that is not known");
+    add(to, "an unknown location");
     return;
   }
   add(to, file);
@@ -536,7 +536,7 @@ static void add_note_text(struct text *to, const struct event *event) {
     add(to, event->name);
     add(to, "' was assigned here");
   } else {
-    add(to, "since here the state is '");
+    add(to, "the automaton entered state '");
     add(to, event->what);
     add(to, "'");
   }
@@ -642,8 +642,8 @@ static void as_text(struct text *to, const char *file, int line, int column,
     unsigned long long loop = lasso->iterations - lasso->stem;
     add_location(to, lasso->file, lasso->line, lasso->column);
     add_format(to,
-               "note: the state was saved here in round %llu, and is the same "
-               "%llu round%s later\n",
+               "note: the state was saved here in iteration %llu, and recurs "
+               "%llu iteration%s later\n",
                lasso->stem, loop, plural(loop));
   }
 }

@@ -138,7 +138,7 @@ static void begin(void) {
   for (; *text && value_count < MAX_VALUES; text = *end ? end + 1 : end) {
     values[value_count++] = strtoll(text, &end, 0);
     if (end == text || (*end && *end != ',')) {
-      fprintf(stderr, "explore: EXPLORE_VALUES is no list of integers\n");
+      fprintf(stderr, "explore: EXPLORE_VALUES is not a list of integers\n");
       _exit(2);
     }
   }

@@ -560,7 +560,7 @@ int LLVMFuzzerInitialize(int *count, char ***words) {
                      ? -1
                      : fork();
   if (server < 0) {
-    perror("transver: no process for the runs");
+    perror("transver: cannot start the fork server");
     _exit(2);
   }
   if (server == 0) {
@@ -605,7 +605,7 @@ static int fails(const unsigned char *data, size_t size) {
   shared->compare_log.in_run = shared->short_reads.count = 0;
 #endif
   if (write(to_server, "", 1) != 1 || read(from_server, &found, 1) != 1) {
-    fprintf(stderr, "transver: the process for the runs has ended\n");
+    fprintf(stderr, "transver: the fork server has exited\n");
     _exit(2);
   }
   return found;

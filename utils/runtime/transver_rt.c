@@ -130,7 +130,7 @@ static void read_options(void) {
     char *value = strchr(option, '=');
     errno = 0;
     if (!value)
-      option_error("this is no name=value:", option);
+      option_error("expected name=value, got", option);
     *value++ = 0;
     if (strcmp(option, "replay") == 0) {
       runtime.replay = open_for(value, "r");
@@ -140,14 +140,14 @@ static void read_options(void) {
       runtime.log = open_for(value, "w");
     } else if (strcmp(option, "report") == 0) {
       if (strlen(value) >= sizeof runtime.report)
-        option_error("this name is too long:", value);
+        option_error("file name too long:", value);
       strcpy(runtime.report, value);
     } else if (strcmp(option, "seed") == 0) {
       char *end;
       runtime.is_random = 1;
       runtime.seed = strtoull(value, &end, 0);
       if (end == value || *end)
-        option_error("this is no number:", value);
+        option_error("invalid number", value);
     } else if (strcmp(option, "endless") == 0) {
       runtime.is_endless = 1;
     } else if (strcmp(option, "unread") == 0) {
@@ -156,7 +156,7 @@ static void read_options(void) {
       runtime.continues = strcmp(value, "0") == 0;
     } else if (strcmp(option, "explain") != 0 &&
                strcmp(option, "steps") != 0) { /* read by explain.c */
-      option_error("there is no option", option);
+      option_error("unknown option", option);
     }
   }
   free(options);

@@ -215,7 +215,7 @@ static int print(struct out *o, const char *f, va_list list) {
     }
     f = read_length(f, &d.length);
     d.kind = *f;
-    PRINT_LIMIT(d.width >= 1 << 24 || d.precision >= 1 << 24, so_wide_a_field);
+    PRINT_LIMIT(d.width >= 1 << 24 || d.precision >= 1 << 24, such_a_large_width_or_precision);
     if (!*f)
       return -1;
     f++;
@@ -248,7 +248,7 @@ static int print(struct out *o, const char *f, va_list list) {
       break;
     }
     case 'a': case 'A': case 'e': case 'E': case 'f': case 'F': case 'g': case 'G':
-      PRINT_LIMIT(d.length == 'L' && (d.kind | 32) != 'g', a_long_double_that_is_printed);
+      PRINT_LIMIT(d.length == 'L' && (d.kind | 32) != 'g', printing_a_long_double);
       put_floating(o, &d, d.length == 'L' ? (double)va_arg(list, long double) : va_arg(list, double));
       break;
     case 'C': case 'c':
@@ -263,7 +263,7 @@ static int print(struct out *o, const char *f, va_list list) {
       break;
     case 's': case 'S': {
       const void *s = va_arg(list, const void *);
-      PRINT_LIMIT((d.kind == 'S' || d.length == 'l') && (d.has_precision || d.width), a_wide_text_in_a_field);
+      PRINT_LIMIT((d.kind == 'S' || d.length == 'l') && (d.has_precision || d.width), a_wide_string_with_a_width_or_precision);
       if (s && (d.kind == 'S' || d.length == 'l'))
         for (const wchar_t *w = s; *w && !d.has_precision; w++)
           put_wide(o, (wint_t)*w);
@@ -281,7 +281,7 @@ static int print(struct out *o, const char *f, va_list list) {
       put(o, '%');
       break;
     default:
-      PRINT_LIMIT(1, this_conversion_of_a_format);
+      PRINT_LIMIT(1, this_format_conversion);
       return -1;
     }
   }
@@ -309,7 +309,7 @@ static int print_into(char *to, size_t size, const char *format, va_list list) {
 #else
   const int result = print(&o, format, list);
 #endif
-  PRINT_LIMIT(size && o.disjoint_size <= (o.length < o.capacity ? o.length : o.capacity), a_text_that_is_printed_onto_itself);
+  PRINT_LIMIT(size && o.disjoint_size <= (o.length < o.capacity ? o.length : o.capacity), a_string_argument_that_overlaps_the_output);
   if (size)
     to[o.length < o.capacity ? o.length : o.capacity] = 0;
   return result;

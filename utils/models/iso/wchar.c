@@ -215,7 +215,7 @@ static void narrow(const wchar_t *s, char *to) {
   int i = 0;
   for (; i < max_narrowed - 1 && s[i] > 0 && s[i] < 128; i++)
     to[i] = (char)s[i];
-  BEYOND(i == max_narrowed - 1, so_long_a_wide_text);
+  BEYOND(i == max_narrowed - 1, wide_strings_of_127_or_more_characters);
   to[i] = 0;
 }
 #define NUMBER(type, name, read, ...)                                          \

@@ -16,7 +16,7 @@ static unsigned known_count;
 int epoll_ctl(int set, int what, int file, struct epoll_event *event) {
   if (__VERIFIER_nondet_bool())
     return __world_fail(-1);
-  BEYOND(known_count >= 64, more_than_64_changes_of_epoll);
+  BEYOND(known_count >= 64, more_than_64_calls_of_epoll_ctl);
   if (what != EPOLL_CTL_DEL)
     known[known_count++ % 64] = event->data;
   return 0;

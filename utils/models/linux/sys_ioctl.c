@@ -18,7 +18,7 @@ int ioctl(int file, unsigned long request, ...) {
   if (__VERIFIER_nondet_bool())
     return __world_fail(-1);
   const size_t size = size_of(request);
-  BEYOND(!size && request < 0x10000 && request != FIONBIO && request != TIOCSWINSZ, this_request_of_ioctl);
+  BEYOND(!size && request < 0x10000 && request != FIONBIO && request != TIOCSWINSZ, this_ioctl_request);
   if (size) {
     va_list list;
     va_start(list, request);

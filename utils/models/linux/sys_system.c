@@ -160,7 +160,7 @@ int backtrace(void **to, int size) {
 }
 char **backtrace_symbols(void *const *addresses, int count) {
   static char text[256];
-  BEYOND(count > 0, the_names_of_a_backtrace);
+  BEYOND(count > 0, backtrace_symbols);
   char **all = __VERIFIER_nondet_bool() ? 0 : malloc((size_t)(count > 0 ? count : 1) * sizeof *all);
   __world_text(text, sizeof text);
   for (int i = 0; all && i < count; i++)

@@ -197,7 +197,7 @@ struct if_nameindex *if_nameindex(void) {
   struct if_nameindex *all = __VERIFIER_nondet_bool() ? __world_nothing() : malloc((size_t)(count + 1) * sizeof *all + IF_NAMESIZE);
   if (!all)
     return 0;
-  BEYOND(count > 1, more_than_one_interface);
+  BEYOND(count > 1, more_than_one_network_interface);
   char *text = (char *)(all + count + 1);
   __world_text(text, IF_NAMESIZE);
   for (long i = 0; i < count; i++)

@@ -30,7 +30,7 @@ int semget(key_t key, int count, int flags) { return semaphores = count > 0 ? co
 int semctl(int set, int number, int command, ...) {
   if (__VERIFIER_nondet_bool())
     return __world_fail(-1);
-  BEYOND(command == GETALL || command == SETALL, how_many_semaphores_a_set_has);
+  BEYOND(command == GETALL || command == SETALL, GETALL_and_SETALL_of_semctl);
   va_list list;
   va_start(list, command);
   if (command == IPC_STAT)
@@ -65,7 +65,7 @@ void *shmat(int number, const void *wish, int flags) {
   char *new = __VERIFIER_nondet_bool() ? 0 : __world_block(size);
   if (!new)
     return (void *)(long)__world_fail(-1);
-  BEYOND(1, memory_that_processes_share);
+  BEYOND(1, memory_shared_between_processes);
   __world_bytes(new, size);
   return new;
 }

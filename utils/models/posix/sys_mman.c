@@ -12,8 +12,8 @@ static struct mapping {
 static unsigned mapping_count;
 
 static void *mapped(size_t size, int flags) {
-  BEYOND(flags & MAP_FIXED, pages_at_a_fixed_address);
-  BEYOND(flags & MAP_SHARED && flags & MAP_ANONYMOUS, memory_that_processes_share);
+  BEYOND(flags & MAP_FIXED, mappings_at_a_fixed_address);
+  BEYOND(flags & MAP_SHARED && flags & MAP_ANONYMOUS, memory_shared_between_processes);
   char *new = WHOLE_PAGES(size) && !(flags & MAP_FIXED) && !__VERIFIER_nondet_bool() ? __world_pages(WHOLE_PAGES(size)) : 0;
   if (!new)
     return (void *)(long)__world_fail(-1);
@@ -53,7 +53,7 @@ int munmap(void *block, size_t size) { return !size || __VERIFIER_nondet_bool() 
 STATUS(mprotect, void *block, size_t size, int protection)
 STATUS(msync, void *block, size_t size, int flags)
 int madvise(void *block, size_t size, int advice) {
-  BEYOND(advice >= MADV_DONTNEED, pages_that_are_given_up);
+  BEYOND(advice >= MADV_DONTNEED, discarding_pages);
   return __world_status();
 }
 int posix_madvise(void *block, size_t size, int advice) { return __world_natural(); }

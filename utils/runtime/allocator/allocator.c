@@ -148,6 +148,6 @@ __attribute__((constructor(101))) static void begin(void) {
   is_hidden = block && !slot_at((word)block);
   free(block);
   if (!is_active_allocator())
-    print_line("transver: warning: blocks of the heap are not watched: the program "
+    print_line("transver: warning: the heap is not checked: the program "
          "has another allocator");
 }

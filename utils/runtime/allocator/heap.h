@@ -224,8 +224,8 @@ static struct block *block_to_end(word at) {
   if (block && block->state == LIVE && start_of(block) == at)
     return block;
   if (block && last_rejected != at && __transver_violation)
-    __transver_violation("transver: code that is not woven frees what is no "
-                         "block, or is freed already");
+    __transver_violation("transver: uninstrumented code frees a pointer that "
+                         "is not a live allocation");
   last_rejected = 0;
   return 0;
 }

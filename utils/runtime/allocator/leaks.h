@@ -202,15 +202,15 @@ static __attribute__((noinline)) int find_leaks(void) {
   const unsigned count = is_known ? count_leaks(leaks) : 0;
   unlock();
   if (!is_known)
-    print_line("transver: warning: lost blocks are not looked for: /proc cannot be "
+    print_line("transver: warning: leak detection is disabled: /proc cannot be "
          "read");
   for (unsigned i = 0; i < count; i++) {
     char line[1024];
     const int is_gone =
         syscall(SYS_faccessat, AT_FDCWD, leaks[i].place, F_OK) != 0 &&
         errno == EFAULT;
-    snprintf(line, sizeof line, "%.900s: %zu byte%s in %zu block%s lost",
-             is_gone ? "transver: a library that is closed" : leaks[i].place,
+    snprintf(line, sizeof line, "%.900s: %zu byte%s in %zu block%s leaked",
+             is_gone ? "transver: an unloaded library" : leaks[i].place,
              leaks[i].bytes, leaks[i].bytes == 1 ? "" : "s", leaks[i].blocks,
              leaks[i].blocks == 1 ? "" : "s");
     print_line(line);
