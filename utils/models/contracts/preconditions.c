@@ -155,9 +155,12 @@ int getc_unlocked(FILE *f) { return fgetc(f); }
 int getchar(void) { return fgetc(stdin); }
 int ungetc(int c, FILE *f) { return OPEN(f), RESET_INPUT(), c == EOF || MAYBE() ? EOF : (unsigned char)c; }
 char *fgets(char *to, int size, FILE *f) {
-  REQUIRE(size > 1);
   OPEN(f);
+  if (size <= 0)
+    return 0;
   __shape_may_write(to, size);
+  if (size == 1) /* succeeds without reading */
+    return *to = 0, to;
   const long count = take(size - 1);
   if (!count)
     return 0;

@@ -90,14 +90,17 @@ int ungetc(int c, FILE *f) {
 /* A line may contain null characters. */
 char *fgets(char *to, int size, FILE *f) {
   long count = 0;
-  REQUIRE(size > 0);
+  (void)OPEN(f);
+  if (size <= 0)
+    return 0;
   __shape_room(to, size);
+  if (size == 1) /* succeeds without reading */
+    return *to = 0, to;
   if (HAS_ENDED(f)) {
     __shape_may_write(to, size - 1);
     return 0;
   }
-  if (size > 1)
-    TAKE(f, count, size - 1);
+  TAKE(f, count, size - 1);
   __world_bytes(to, count);
   to[count] = 0;
   return to;
@@ -128,7 +131,9 @@ ssize_t getline(char **line, size_t *size, FILE *f) { return read_line(line, siz
 ssize_t getdelim(char **line, size_t *size, int end, FILE *f) { return read_line(line, size, f); }
 
 size_t fread(void *to, size_t size, size_t count, FILE *f) {
-  REQUIRE(size > 0 && size <= INT_MAX && count <= LONG_MAX / size);
+  if (!size)
+    return (void)OPEN(f), 0;
+  REQUIRE(size <= INT_MAX && count <= LONG_MAX / size);
   __shape_may_write(to, size * count);
   if (HAS_ENDED(f) || !count)
     return 0;
@@ -170,7 +175,9 @@ void perror(const char *text) {
     __shape_length(text);
 }
 size_t fwrite(const void *from, size_t size, size_t count, FILE *f) {
-  REQUIRE(size > 0 && size <= INT_MAX && count <= LONG_MAX / size);
+  if (!size)
+    return (void)OPEN(f), 0;
+  REQUIRE(size <= INT_MAX && count <= LONG_MAX / size);
   __world_reads(from, size * count);
   return (void)OPEN(f), UP_TO(count);
 }
