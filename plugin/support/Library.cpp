@@ -1,4 +1,4 @@
-//===- Library.cpp - What functions outside the unit do -------------------===//
+//===- Library.cpp - Effects and traits of external functions -------------===//
 
 #include "support/Library.h"
 #include "Compat.h"
@@ -31,9 +31,9 @@ std::vector<std::string> &cachedProgramEnds() {
   return Names;
 }
 
-/// The name in the table: without what the headers or the compiler make of it,
-/// as `__builtin___memcpy_chk` (_FORTIFY_SOURCE) and `__isoc99_scanf`, and what
-/// the world (utils/models) calls the library's own.
+/// Returns the name under which the table lists \p Name. Removes the
+/// decorations that headers and the compiler add (`__builtin___memcpy_chk`,
+/// `__isoc99_scanf`) and those of the library models (`__world_real_strtod`).
 StringRef withoutBuiltin(StringRef Name) {
   Name.consume_front("__builtin_");
   StringRef Plain = Name;
@@ -45,7 +45,7 @@ StringRef withoutBuiltin(StringRef Name) {
       Plain.consume_front("__isoc99_") || Plain.consume_front("__isoc23_") ||
       (Plain.consume_front("__") && Plain.consume_back("_chk")))
     return Plain;
-  // Each file of the world has its own helpers, by names with a number.
+  // Linking appends a number to the static helpers of the models.
   if (StringRef Stem = Name.rtrim("0123456789");
       compat::startsWith(Name, "__world_") && Stem.consume_back("__"))
     return Stem;
@@ -120,11 +120,11 @@ bool has(StringRef Name, Trait T) {
 bool has(const FunctionDecl &F, Trait T) {
   if (T == Trait::ReturnsAnywhere && F.hasAttr<ReturnsTwiceAttr>())
     return true;
-  // (The world's bodies for signals hide nothing, see link/Signals.h.)
+  // The signal models make handler calls explicit; see link/Signals.h.
   if (const FunctionDecl *Body = nullptr;
       T == Trait::StartsOthers && F.hasBody(Body) && isModelCode(*Body))
     return false;
-  // (What these say of arguments is said by their places.)
+  // These traits refer to argument positions, which the `_chk` variants shift.
   if ((T == Trait::AtMostThird || T == Trait::ReadsLine ||
        T == Trait::WritesText) &&
       F.getIdentifier() && compat::endsWith(F.getName(), "_chk") &&

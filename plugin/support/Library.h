@@ -1,9 +1,13 @@
-//===- Library.h - What functions outside the unit do -----------*- C++ -*-===//
+//===- Library.h - Effects and traits of external functions -----*- C++ -*-===//
 //
-// All that is known of functions without a body, by their names: what a call of
-// one does to the state that a program can see, and which end the program, allocate,
-// or make the order of calls unknown. The table is a text file, automata/library.txt,
-// which says what each word means; a user's file adds to it.
+// Classifies functions that have no definition in the translation unit by their
+// names. The effect of a function describes how a call changes the state that
+// the program can observe. Its traits are further facts, such as that it ends
+// the program or starts a thread. automata/library.txt holds the table and
+// defines each class; the option `library=FILE` extends it.
+//
+// Queries accept the variants of a name that headers and the compiler use, such
+// as `__builtin_memcpy`, `__memcpy_chk` and `__isoc99_scanf`.
 //
 //===----------------------------------------------------------------------===//
 
@@ -19,47 +23,51 @@
 
 namespace transver {
 
-/// A mistake in a file of the library: where, and what.
+/// A syntax error in a library file.
 struct LibraryError {
-  unsigned Begin = 0, End = 0; ///< offsets in the text
-  std::string Message;         ///< empty: none
+  unsigned Begin = 0, End = 0; ///< Byte offsets in the file.
+  std::string Message;         ///< Empty if there is no error.
 };
 
-/// Adds the functions of Text to what is known, for the rest of the process.
+/// Adds the entries of a library file to the process-wide table.
 LibraryError addLibrary(llvm::StringRef Text);
 
-/// What F, which has no body in the unit, does.
+/// Returns the effect of the external function \p F. An unlisted function is
+/// External::Stateful, or External::Ends if it is declared noreturn.
 External externalOf(const clang::FunctionDecl &F);
 
-/// The functions of that effect, in the order of the table. (Names stay where
-/// they are once all libraries have been added.)
+/// Returns the functions with effect \p E in table order. addLibrary()
+/// invalidates the result.
 llvm::ArrayRef<std::string> functionsOf(External E);
 bool has(llvm::StringRef Name, External E);
-/// Whether the table tells the effect of a function of that name.
+/// Returns true if the table lists an effect for \p Name.
 bool isKnown(llvm::StringRef Name);
-/// Whether the table says anything of a function of that name.
+/// Returns true if the table lists an effect or a trait of Traits.def for \p
+/// Name.
 bool isNamed(llvm::StringRef Name);
-/// Whether the user says something of it, by addLibrary().
+/// Returns true if a file passed to addLibrary() mentions \p Name.
 bool isToldByUser(llvm::StringRef Name);
 
-/// The trait that a pattern calls so: `sized-by-1` is SIZED_BY_1. (Those of one word have no
-/// such name: a program's function may.)
+/// Returns the trait that an automaton pattern names: SIZED_BY_1 stands for
+/// `sized-by-1`. Single-word traits have no pattern name, because it could
+/// collide with a function of the program.
 std::optional<Trait> traitNamed(llvm::StringRef Word);
-/// The argument that F frees, from 0; -1: none.
+/// Returns the zero-based index of the argument that \p F frees, or -1.
 int freedArgument(const clang::FunctionDecl &F);
 
 llvm::ArrayRef<std::string> functionsOf(Trait T);
 bool has(const clang::FunctionDecl &F, Trait T);
 bool has(llvm::StringRef Name, Trait T);
 
-/// Whether the program itself names a function that has T.
+/// Returns true if code outside the library models refers to an external
+/// function with trait \p T.
 bool namesAny(clang::ASTContext &Unit, Trait T);
 
-/// Whether F, which has no body in the unit, is an assumption or an assertion as
-/// verifiers' test programs say it.
+/// Returns true if \p F is an undefined assume or assert function of a
+/// verifier, such as `__CPROVER_assume`.
 bool isVerifiersWord(const clang::FunctionDecl &F);
 
-/// The functions whose call is an end of the program.
+/// Returns the functions that end the program, normally or abnormally.
 llvm::ArrayRef<std::string> programEnds();
 inline bool isProgramEnd(llvm::StringRef Name) {
   return has(Name, Trait::EndsProgram) || has(Name, Trait::Aborts);
