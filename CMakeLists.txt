@@ -103,7 +103,7 @@ add_custom_command(OUTPUT ${EMBEDDED}
   COMMENT "Embedding the automata" VERBATIM)
 
 # What knows nothing of Clang, shared by the plugin and the driver.
-file(GLOB AUTOMATON_SOURCES CONFIGURE_DEPENDS plugin/automaton/*.cpp plugin/code/*.cpp plugin/shared/*.cpp
+file(GLOB_RECURSE AUTOMATON_SOURCES CONFIGURE_DEPENDS plugin/automaton/*.cpp plugin/code/*.cpp plugin/shared/*.cpp
   plugin/sketch/*.cpp)
 add_library(automaton OBJECT ${AUTOMATON_SOURCES} ${EMBEDDED})
 precompile(automaton ${LLVM_HEADERS})

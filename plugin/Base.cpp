@@ -24,7 +24,7 @@ public:
     dropTemporaries(Context);
     compat::runOnThread(StackBytes, [&] {
       UnitCFAs Unit(Context);
-      Runs.OfBase = std::make_shared<Outline>(outlineOf(Unit));
+      Runs.BaseOutline = std::make_shared<Outline>(outlineOf(Unit));
     });
   }
 
@@ -43,7 +43,7 @@ bool readBase(CompilerInstance &CI, const FrontendInputFile &Input,
                        compat::endsWith(Runs.Base, ".i"));
   const bool IsThere =
       Runs.Base != "-" && llvm::sys::fs::is_regular_file(Runs.Base);
-  if (IsThere && parseBeside(CI, FrontendInputFile(Runs.Base, Kind),
+  if (IsThere && parseInNestedCompiler(CI, FrontendInputFile(Runs.Base, Kind),
                              [&](CompilerInstance &Nested) {
                                return std::make_unique<Outliner>(Nested, Runs);
                              }))

@@ -70,7 +70,7 @@ constexpr bool MakesTemporaries = CLANG_VERSION_MAJOR >= 22;
 
 /// What Tok stands for, if no C text says that: a binary blob (`#embed`), a
 /// statement that runs where its block is left (`_Defer`); null for others.
-inline const char *beyondText(const clang::Token &Tok) {
+inline const char *describeUnprintableToken(const clang::Token &Tok) {
 #if CLANG_VERSION_MAJOR >= 22
   if (Tok.is(clang::tok::kw__Defer))
     return "'_Defer'";
@@ -254,14 +254,14 @@ inline int priorityOf(const Attribute &A, const clang::ASTContext &Context) {
 
 /// Words as options of the driver.
 inline llvm::opt::InputArgList
-parseDriverOptions(llvm::ArrayRef<const char *> Words) {
+parseDriverOptions(llvm::ArrayRef<const char *> Args) {
   unsigned Index, Missing;
 #if CLANG_VERSION_MAJOR >= 17
   return getDriverOptTable().ParseArgs(
-      Words, Index, Missing, llvm::opt::Visibility(options::ClangOption));
+      Args, Index, Missing, llvm::opt::Visibility(options::ClangOption));
 #else
   return getDriverOptTable().ParseArgs(
-      Words, Index, Missing, 0, options::NoDriverOption | options::CLOption);
+      Args, Index, Missing, 0, options::NoDriverOption | options::CLOption);
 #endif
 }
 
@@ -315,7 +315,7 @@ void addPasses(clang::CodeGenOptions &Opts, void (*Add)(Builder &)) {
 
 /// Whether coverage also tells which conditions have decided (`-fcoverage-mcdc`).
 inline bool
-countsDecisions([[maybe_unused]] const clang::CodeGenOptions &Opts) {
+hasMCDCCoverage([[maybe_unused]] const clang::CodeGenOptions &Opts) {
 #if CLANG_VERSION_MAJOR >= 18
   return Opts.MCDCCoverage;
 #else

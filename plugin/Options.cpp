@@ -39,7 +39,7 @@ struct Word {
 
   /// One of the Values `a|b|c`, which are in the order of T.
   template <typename T> bool choice(StringRef Values, T &Result) {
-    if (const int Place = placeAmong(Values, Value); Place >= 0)
+    if (const int Place = indexOfChoice(Values, Value); Place >= 0)
       return Result = T(Place), once();
     SmallVector<StringRef, 8> Names;
     Values.split(Names, '|');
@@ -75,7 +75,7 @@ struct Word {
 };
 
 //===----------------------------------------------------------------------===//
-// The words that are OWN in Options.def
+// The words that are CUSTOM in Options.def
 //===----------------------------------------------------------------------===//
 
 /// One instance of an automaton is as good as two: flags of a build may well
@@ -110,21 +110,21 @@ bool readProfile(Word &W, Options &Opts) {
 bool readAvoid(Word &W, Options &Opts) {
   SmallVector<StringRef, 16> Listed, Names;
   W.Value.split(Listed, ',');
-  for (const AvoidedWord &A : avoidedWords())
+  for (const AvoidOption &A : avoidOptions())
     Names.push_back(A.Word);
   for (StringRef Each : Listed) {
     const auto *Found = find(Names, Each);
     if (Found == Names.end())
       return W.fail("invalid word '" + Each + "' for option '" + W.Key +
                     "'; it takes some of " + llvm::join(Names, ", "));
-    Opts.Avoids |= avoidedWords()[Found - Names.begin()].Bit;
+    Opts.Avoids |= avoidOptions()[Found - Names.begin()].Bit;
   }
   return W.once();
 }
 
 bool readExplain(Word &W, Options &Opts) {
-  if (W.Value == "ways")
-    return Opts.Explain = Opts.TellsWays = W.once();
+  if (W.Value == "branches")
+    return Opts.Explain = Opts.ExplainBranches = W.once();
   return W.choice("no|yes", Opts.Explain);
 }
 
@@ -140,7 +140,7 @@ bool readLoops(Word &W, Options &Opts) {
 }
 
 bool readIgnore(Word &W, Options &Opts) {
-  Ignored &Rule = Opts.NotHere.emplace_back();
+  Ignored &Rule = Opts.IgnoreRules.emplace_back();
   return (readIgnored(("ignore " + W.Value).str(), Rule) &&
           Rule.File.empty() != Rule.Function.empty()) ||
          W.takes("'PROPERTY... in FILE' or 'PROPERTY... in function NAME'");
@@ -148,7 +148,7 @@ bool readIgnore(Word &W, Options &Opts) {
 
 bool readRequires(Word &W, Options &Opts) {
   const auto [Function, Condition] = W.Value.split(" requires ");
-  Opts.Stated.push_back({Condition.str(), Function.trim().str()});
+  Opts.Preconditions.push_back({Condition.str(), Function.trim().str()});
   return !Condition.empty() || W.takes("'FUNCTION requires CONDITION'");
 }
 
@@ -168,7 +168,7 @@ bool readPart(Word &W, Options &Opts) {
 }
 
 bool readDumpCfa(Word &W, Options &Opts) {
-  const int More = placeAmong("json|functions|variables|facts", W.Value);
+  const int More = indexOfChoice("json|functions|variables|facts", W.Value);
   if (More < 0)
     return W.dump(Opts.DumpCfa);
   Opts.DumpCfa = DumpKind(int(DumpKind::Json) + More);
@@ -203,7 +203,7 @@ constexpr Reader Readers[] = {
   READ(KEY, W.text(Opts.FIELD, StringRef(VALUES) == "NAME"))
 #define LIST(FIELD, KEY, VALUES, FOR, HELP)                                    \
   READ(KEY, (Opts.FIELD.push_back(W.Value.str()), true))
-#define OWN(NAME, KEY, VALUES, FOR, HELP) {KEY, read##NAME},
+#define CUSTOM(NAME, KEY, VALUES, FOR, HELP) {KEY, read##NAME},
 #include "shared/Options.def"
 #undef READ
 };
@@ -282,7 +282,7 @@ bool finish(const Word &Last, Options &Opts) {
     return Fail("'output' and 'report' both name '" + Opts.Output + "'");
   if (Opts.Emit == EmitKind::Object && !Opts.ProfileGiven)
     Opts.Prof = Profile::Native;
-  Opts.Avoids |= tableRow(Opts.Prof).Avoids;
+  Opts.Avoids |= getProfileInfo(Opts.Prof).Avoids;
   if (Opts.Avoids & AvoidThreads) // a handler runs in the thread that exits
     Opts.Avoids |= AvoidExitHandlers;
   if (Opts.Avoids & AvoidLineMarkers)
@@ -298,25 +298,25 @@ bool finish(const Word &Last, Options &Opts) {
 } // namespace words
 } // namespace
 
-std::vector<std::string> propertyFolders() {
+std::vector<std::string> propertyDirectories() {
   // The plugin knows where it is by the place of its own code.
   Dl_info Info;
   llvm::SmallString<256> Plugin;
-  if (dladdr(reinterpret_cast<void *>(&propertyFolders), &Info) &&
+  if (dladdr(reinterpret_cast<void *>(&propertyDirectories), &Info) &&
       Info.dli_fname)
     if (llvm::sys::fs::real_path(Info.dli_fname, Plugin))
       Plugin = Info.dli_fname;
-  std::vector<std::string> Folders = automataFolders(Plugin);
+  std::vector<std::string> Directories = automataDirectories(Plugin);
   // An empty name would be the working directory.
-  llvm::erase_if(Folders, [](const std::string &F) { return F.empty(); });
-  return Folders;
+  llvm::erase_if(Directories, [](const std::string &F) { return F.empty(); });
+  return Directories;
 }
 
-bool parseOptions(const std::vector<std::string> &Words,
+bool parseOptions(const std::vector<std::string> &Args,
                   DiagnosticsEngine &Diags, Options &Opts) {
-  words::Word W{Diags, propertyNames(propertyFolders())};
+  words::Word W{Diags, propertyNames(propertyDirectories())};
   bool Good = true;
-  for (const std::string &Text : Words)
+  for (const std::string &Text : Args)
     Good &= words::readWord(Text, W, Opts);
   return Good && words::finish(W, Opts);
 }

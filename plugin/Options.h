@@ -68,7 +68,7 @@ struct Outline;
 struct Covered {
   std::string File; ///< condition=FILE: those that it covers
   std::string Base; ///< base=FILE: those that this earlier version has, too
-  std::shared_ptr<const Outline> OfBase; ///< once it has been read
+  std::shared_ptr<const Outline> BaseOutline; ///< once it has been read
   unsigned Part = 0, Parts = 0;          ///< part=I/N: those of other parts
 
   bool empty() const { return File.empty() && Base.empty() && !Parts; }
@@ -76,7 +76,7 @@ struct Covered {
 };
 
 /// The place of Value among the Values `a|b|c`; -1 if it is none of them.
-constexpr int placeAmong(std::string_view Values, std::string_view Value) {
+constexpr int indexOfChoice(std::string_view Values, std::string_view Value) {
   for (int Place = 0;; ++Place) {
     const size_t End = Values.find('|');
     if (Values.substr(0, End) == Value)
@@ -90,8 +90,8 @@ constexpr int placeAmong(std::string_view Values, std::string_view Value) {
 struct Options {
   // Words that have one field, and nothing else to them.
 #define CHOICE(TYPE, FIELD, W, VALUES, DEFAULT, FOR, HELP)                     \
-  static_assert(placeAmong(VALUES, DEFAULT) >= 0);                             \
-  TYPE FIELD = TYPE(placeAmong(VALUES, DEFAULT));
+  static_assert(indexOfChoice(VALUES, DEFAULT) >= 0);                             \
+  TYPE FIELD = TYPE(indexOfChoice(VALUES, DEFAULT));
 #define NUMBER(FIELD, W, VALUES, DEFAULT, LEAST, MOST, FOR, HELP)              \
   unsigned FIELD = DEFAULT;
 #define TEXT(FIELD, W, VALUES, FOR, HELP) std::string FIELD;
@@ -113,28 +113,28 @@ struct Options {
   unsigned Avoids = 0; ///< avoid=WORD,...: and what the profile says
   /// explain=yes: where the program fails, the run-time part is told why.
   bool Explain = false;
-  /// explain=ways: and TELL of a branch tells how the whole condition of a statement
+  /// explain=branches: and TELL of a branch tells how the whole condition of a statement
   /// comes out, at that statement; of one that does not decide it, nothing.
-  bool TellsWays = false;
+  bool ExplainBranches = false;
   std::string Loops; ///< loops=function:NAME|line:N: only these; empty: all
   /// What the program's author says to be left alone: ignore=, and its comments.
-  std::vector<Ignored> NotHere;
-  std::vector<StatedNeed> Stated; ///< requires=, and comments
+  std::vector<Ignored> IgnoreRules;
+  std::vector<StatedPrecondition> Preconditions; ///< requires=, and comments
   Covered Condition;              ///< not empty: make the residual program
 
   // What no word says: the compiler does, or an earlier stage.
   bool IsQuiet = false; ///< `-w`, which is not asked for warnings of our own
   /// What is asked of a text, if that is transformed once more (Stages.h).
   struct {
-    bool AsksError = false, AsksEnd = true;
+    bool ChecksReachability = false, ChecksTermination = true;
     Liveness Waiting;
     std::string Report; ///< of the first time
   } Woven;
   /// What one function does not reach has been left out: what an automaton speaks
   /// of was looked for before.
-  bool IsPared = false;
+  bool IsPruned = false;
   /// No block is there but those that main keeps, so that none can be lost.
-  bool LosesNothing = false;
+  bool CannotLeak = false;
   /// More `#undef` lines for the top of the output.
   std::vector<std::string> Undefinitions;
 
@@ -149,11 +149,11 @@ struct Options {
 };
 
 /// The folders in which property files replace or add to the built-in ones.
-std::vector<std::string> propertyFolders();
+std::vector<std::string> propertyDirectories();
 
 /// Reads the words; reports each mistake, with the nearest valid word, and
 /// returns false if there was one.
-bool parseOptions(const std::vector<std::string> &Words,
+bool parseOptions(const std::vector<std::string> &Args,
                   clang::DiagnosticsEngine &Diags, Options &Opts);
 
 /// Reports an error that has no place in the program.

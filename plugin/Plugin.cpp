@@ -15,7 +15,7 @@
 #include "output/Coverage.h"
 #include "output/Files.h"
 #include "output/Object.h"
-#include "output/OfGCC.h"
+#include "output/GCCCompat.h"
 #include "output/ProgramFacts.h"
 #include "support/Temporaries.h"
 #include "clang/Frontend/FrontendPluginRegistry.h"
@@ -135,11 +135,11 @@ class Consumer : public ASTConsumer {
 public:
   Consumer(CompilerInstance &CI, Options Opts,
            std::shared_ptr<LoadedAutomata> Automata, std::string Input,
-           std::string *Result, ModelOptions World)
+           std::string *Result, ModelOptions ModelOpts)
       : CI(CI), Opts(std::move(Opts)), Automata(std::move(Automata)),
-        Input(std::move(Input)), Result(Result), World(std::move(World)),
+        Input(std::move(Input)), Result(Result), ModelOpts(std::move(ModelOpts)),
         Tokens(TokenBuffer::attach(CI.getPreprocessor())) {
-    CI.getPreprocessor().addPPCallbacks(noteUntextual(*Tokens));
+    CI.getPreprocessor().addPPCallbacks(createUnprintableDetector(*Tokens));
     CI.getPreprocessor().addCommentHandler(&Comments);
   }
 
@@ -161,8 +161,8 @@ public:
       error(Diags, "another plugin of this compilation watches the tokens");
       return;
     }
-    if (!World.Folder.empty() && !Opts.isDump() &&
-        weaveWithModels(CI, Context, *Tokens, World, Opts, Automata, Input))
+    if (!ModelOpts.Directory.empty() && !Opts.isDump() &&
+        weaveWithModels(CI, Context, *Tokens, ModelOpts, Opts, Automata, Input))
       return;
     Transformed New;
     if (Opts.Emit == EmitKind::Object && CI.getCodeGenOpts().CoverageMapping)
@@ -181,7 +181,7 @@ public:
     if (!Good || !write(New) || !Result || New.Unchanged)
       return;
     if (New.Offsets)
-      noteOrigins(Context, *Tokens, New.Text, *New.Offsets);
+      recordTokenOrigins(Context, *Tokens, New.Text, *New.Offsets);
     *Result = std::move(New.Text);
   }
 
@@ -193,7 +193,7 @@ private:
     Then.Woven.Report = First.Report;
     if (!parseText(CI, Then.Woven.Waiting.Declarations + First.Text,
                    unitName(Input), [&](CompilerInstance &Nested) {
-                     return createTransformer(Nested, Then, Automata->ThenWoven,
+                     return createTransformer(Nested, Then, Automata->SecondStageAutomata,
                                               Input, Result);
                    }))
       error(CI.getDiagnostics(),
@@ -204,7 +204,7 @@ private:
   /// about to. If it is no C, that is an error, or New becomes the unit as it was.
   bool writeChecked(ASTContext &Context, Transformed &New) {
     FirstError Found(*CI.getDiagnostics().getClient(),
-                     tableRow(Opts.Prof).Says.Builtins);
+                     getProfileInfo(Opts.Prof).Syntax.Builtins);
     if (writeForReader(New, Found) && verify(New, Found))
       return true;
     return !Found.Message.empty() && complain(Found) && fallBack(Context, New);
@@ -295,7 +295,7 @@ private:
       return true;
     Opts.Avoids = New.Avoids;
     DiagnosticsEngine &Diags = CI.getDiagnostics();
-    const OutputProfile &P = tableRow(Opts.Prof);
+    const OutputProfile &P = getProfileInfo(Opts.Prof);
     std::vector<Unlowered> Left;
     if (!lower(CI, unitName(Input), Opts, New.Text, Left, Found)) {
       if (Found.Message.empty())
@@ -350,10 +350,10 @@ private:
   std::shared_ptr<LoadedAutomata> Automata;
   std::string Input;
   std::string *Result;
-  ModelOptions World;
+  ModelOptions ModelOpts;
   std::unique_ptr<TokenBuffer> Tokens;
   std::optional<reported::ProgramFacts> OutputFacts; ///< Set by verify().
-  SaidInComments Comments{Opts.NotHere, Opts.Stated};
+  AnnotationCommentHandler Comments{Opts.IgnoreRules, Opts.Preconditions};
 };
 
 } // namespace
@@ -373,16 +373,16 @@ public:
   ActionType getActionType() override { return AddBeforeMainAction; }
 
   bool ParseArgs(const CompilerInstance &CI,
-                 const std::vector<std::string> &Words) override {
-    if (Words.empty() ||
+                 const std::vector<std::string> &Args) override {
+    if (Args.empty() ||
         CI.getFrontendOpts().ProgramAction == frontend::GeneratePCH ||
         CI.getLangOpts().isCompilingModule())
       return false;
-    std::vector<std::string> Others = Words;
-    if (!takeModelOptions(Others, CI.getDiagnostics(), World) ||
+    std::vector<std::string> Others = Args;
+    if (!takeModelOptions(Others, CI.getDiagnostics(), ModelOpts) ||
         !parseOptions(Others, CI.getDiagnostics(), Opts))
       return false;
-    if (World.Folder.empty() || (Opts.Emit == EmitKind::Text && !Opts.IsPart))
+    if (ModelOpts.Directory.empty() || (Opts.Emit == EmitKind::Text && !Opts.IsPart))
       return true;
     error(CI.getDiagnostics(),
           "'model-dir' is for the text of a whole program; leave out "
@@ -407,7 +407,7 @@ public:
         compileNothing(CI);
       return std::make_unique<ASTConsumer>();
     }
-    acceptWordsOfGCC(CI);
+    defineGCCCompatMacros(CI);
     std::string Name = nameOf(Input).str();
     if (Opts.Emit == EmitKind::Object)
       return compileTransformed(
@@ -434,7 +434,7 @@ private:
              std::shared_ptr<LoadedAutomata> Automata,
              const std::string &Name) {
     return std::make_unique<Consumer>(CI, std::move(Last), std::move(Automata),
-                                      Name, nullptr, World);
+                                      Name, nullptr, ModelOpts);
   }
 
   /// The residual program is made in a compiler of its own; this one reads it,
@@ -489,7 +489,7 @@ private:
         CI, Inputs, Automata->files(),
         [&](CompilerInstance &Nested, unsigned I) {
           Units[I].File = nameOf(Inputs[I]).str();
-          return createNameOpener(Nested, Units[I]);
+          return createUnitTextBuilder(Nested, Units[I]);
         },
         [&](std::string &Text) {
           std::string Reason;
@@ -540,7 +540,7 @@ private:
     const CodeGenOptions &Code = CI.getCodeGenOpts();
     if (Opts.Emit != EmitKind::Object || !Code.CoverageMapping)
       return true;
-    if (compat::countsDecisions(Code))
+    if (compat::hasMCDCCoverage(Code))
       error(CI.getDiagnostics(),
             "'-fcoverage-mcdc' would count the conditions of the instrumented "
             "text; '-fcoverage-mapping' alone counts your lines and branches");
@@ -552,7 +552,7 @@ private:
   }
 
   Options Opts;
-  ModelOptions World;
+  ModelOptions ModelOpts;
 };
 
 FrontendPluginRegistry::Add<TransverAction>

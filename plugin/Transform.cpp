@@ -6,7 +6,7 @@
 #include "analysis/shape/ShapeAnalysis.h"
 #include "automaton/Assume.h"
 #include "automaton/Embedded.h"
-#include "automaton/Print.h"
+#include "automaton/print/Print.h"
 #include "cfa/CFA.h"
 #include "harness/List.h"
 #include "induction/LoopAbstraction.h"
@@ -163,7 +163,7 @@ static bool giveWords(const Options &Opts, StringRef Name,
   auto IsPart = [](char C) {
     return isalnum(static_cast<unsigned char>(C)) || C == '_';
   };
-  const std::vector<GivenWord> Words = givenWords(Opts);
+  const std::vector<GivenWord> Args = givenWords(Opts);
   std::string New;
   bool Found = false;
   for (size_t I = 0; I < Text.size();) {
@@ -176,9 +176,9 @@ static bool giveWords(const Options &Opts, StringRef Name,
     End = std::max(End, I + 1);
     StringRef Part = Text.slice(I, End);
     auto Given = llvm::find_if(
-        Words, [&](const GivenWord &W) { return W.Word == Part; });
+        Args, [&](const GivenWord &W) { return W.Word == Part; });
     I = End;
-    if (Given == Words.end()) {
+    if (Given == Args.end()) {
       New += Part;
       continue;
     }
@@ -243,7 +243,7 @@ static bool loadLibrary(const Options &Opts, DiagnosticsEngine &Diags,
 bool loadAutomata(const Options &Opts, DiagnosticsEngine &Diags,
                   SourceManager &SM, LoadedAutomata &Into) {
   bool Good = loadLibrary(Opts, Diags, SM);
-  std::vector<std::string> Folders = propertyFolders();
+  std::vector<std::string> Directories = propertyDirectories();
   for (const Options::Source &Source : Opts.Automata) {
     auto E = std::make_unique<LoadedAutomata::Entry>();
     if (Source.IsFile) {
@@ -257,7 +257,7 @@ bool loadAutomata(const Options &Opts, DiagnosticsEngine &Diags,
       E->Text.Buffers.push_back(std::move(*Buffer));
     } else {
       std::unique_ptr<llvm::MemoryBuffer> Buffer =
-          loadProperty(Source.Name, Folders);
+          loadProperty(Source.Name, Directories);
       if (!Buffer) {
         error(Diags, "cannot read property '" + Source.Name + "'");
         Good = false;
@@ -335,7 +335,7 @@ bool transform(ASTContext &Context, const TokenBuffer &Tokens,
   if (Opts.Shapes != ShapesKind::None) {
     Result.Text = shape::analyzeShapes(Context, {Opts.Shapes == ShapesKind::All,
                                                  Opts.AllocationsFail,
-                                                 Opts.TellsInvariants})
+                                                 Opts.ExportsInvariants})
                       .asJSON();
     return true;
   }
@@ -344,7 +344,7 @@ bool transform(ASTContext &Context, const TokenBuffer &Tokens,
     if (Opts.DumpAutomaton != DumpKind::None)
       dumpAutomata(OS, Automata, Opts.DumpAutomaton);
     if (Opts.DumpCfa == DumpKind::Functions)
-      OS << listFunctions(Context, Tokens, Opts.NotHere, Opts.Stated);
+      OS << listFunctions(Context, Tokens, Opts.IgnoreRules, Opts.Preconditions);
     else if (Opts.DumpCfa == DumpKind::Variables)
       OS << listPlainVariables(Context);
     else if (Opts.DumpCfa == DumpKind::Facts)
@@ -387,7 +387,7 @@ bool transform(ASTContext &Context, const TokenBuffer &Tokens,
   Print.Prologue.insert(Print.Prologue.end(), Opts.Undefinitions.begin(),
                         Opts.Undefinitions.end());
   if (Opts.Prof != Profile::Native)
-    for (std::string &Line : leftOutDeclarations(Context))
+    for (std::string &Line : implicitDeclarations(Context))
       Print.Prologue.push_back(std::move(Line));
   if (Opts.LoopAbstraction != LoopAbstractionKind::None)
     return transformRounds(Context, Tokens, Opts, InputName, std::move(Print),
@@ -397,7 +397,7 @@ bool transform(ASTContext &Context, const TokenBuffer &Tokens,
     return false;
   if (!Automata.Entries.empty()) {
     for (const WovenAutomaton &W : Automata.all())
-      if (W.A->isOfCPAchecker() && !Opts.IsQuiet)
+      if (W.A->usesCPAcheckerSemantics() && !Opts.IsQuiet)
         warnOfUnseenCalls(*W.A, Context);
     WeaveResult Woven =
         weave(Context, Tokens, Automata.all(), Opts, InputName, Edits);

@@ -33,7 +33,7 @@ struct LoadedAutomata {
 
   /// If what they are woven into is transformed once more (Stages.h): how.
   std::optional<Options> Then;
-  std::shared_ptr<LoadedAutomata> ThenWoven;
+  std::shared_ptr<LoadedAutomata> SecondStageAutomata;
 
   /// The files that they were read from.
   std::vector<std::string> files() const;

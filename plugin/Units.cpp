@@ -60,7 +60,7 @@ class NameOpener : public ASTConsumer {
 public:
   NameOpener(CompilerInstance &CI, UnitText &Unit)
       : CI(CI), Unit(Unit), Tokens(TokenBuffer::attach(CI.getPreprocessor())) {
-    CI.getPreprocessor().addPPCallbacks(noteUntextual(*Tokens));
+    CI.getPreprocessor().addPPCallbacks(createUnprintableDetector(*Tokens));
   }
 
   void HandleTranslationUnit(ASTContext &Context) override {
@@ -261,11 +261,11 @@ std::string mainFor(const ModelOptions &Given, const ASTContext &Context,
   }
   Main.TellsNeeds =
       !needsLowering(Opts.Prof, 0) && Opts.LoopAbstraction == LoopAbstractionKind::None;
-  Opts.LosesNothing = !Reach(*F).MayAllocate;
-  Main.AsksEnd =
-      !Given.LooksAtReturn &&
+  Opts.CannotLeak = !Reach(*F).MayAllocate;
+  Main.ChecksTermination =
+      !Given.ChecksReturn &&
       llvm::any_of(Automata.all(), [&](const WovenAutomaton &A) {
-        return asksEnd(*A.A) && !(Opts.LosesNothing && onlyChecksLeaks(*A.A));
+        return asksEnd(*A.A) && !(Opts.CannotLeak && onlyChecksLeaks(*A.A));
       });
   std::string Text = entryMain(*F, Main, Why);
   if (Text.empty())
@@ -278,52 +278,52 @@ std::string mainFor(const ModelOptions &Given, const ASTContext &Context,
 
 } // namespace
 
-std::unique_ptr<PPCallbacks> noteUntextual(TokenBuffer &Tokens) {
+std::unique_ptr<PPCallbacks> createUnprintableDetector(TokenBuffer &Tokens) {
   return std::make_unique<Untextual>(Tokens);
 }
 
-std::unique_ptr<ASTConsumer> createNameOpener(CompilerInstance &CI,
+std::unique_ptr<ASTConsumer> createUnitTextBuilder(CompilerInstance &CI,
                                               UnitText &Unit) {
   return std::make_unique<NameOpener>(CI, Unit);
 }
 
-bool takeModelOptions(std::vector<std::string> &Words, DiagnosticsEngine &Diags,
-                    ModelOptions &World) {
+bool takeModelOptions(std::vector<std::string> &Args, DiagnosticsEngine &Diags,
+                    ModelOptions &ModelOpts) {
   std::vector<std::string> Others;
-  for (const std::string &Word : Words) {
+  for (const std::string &Word : Args) {
     auto [Key, Value] = StringRef(Word).split('=');
     if (Key == "model-dir")
-      World.Folder = Value.str();
+      ModelOpts.Directory = Value.str();
     else if (Key == "model-file")
-      World.Models.push_back(Value.str());
+      ModelOpts.Models.push_back(Value.str());
     else if (Key == "entry")
-      World.Main.Function = Value.str();
+      ModelOpts.Main.Function = Value.str();
     else if (Word == "precondition=any")
-      World.Main.NeedsAreChoices = true;
+      ModelOpts.Main.NeedsAreChoices = true;
     else if (Key == "precondition")
-      World.Main.Needs.push_back(Value.str());
+      ModelOpts.Main.Needs.push_back(Value.str());
     else if (Word == "entry-returns")
-      World.LooksAtReturn = true;
+      ModelOpts.ChecksReturn = true;
     else if (Word == "entry-called")
-      World.Main.LeavesOutCall = World.LooksAtReturn = true;
+      ModelOpts.Main.LeavesOutCall = ModelOpts.ChecksReturn = true;
     else if (Word == "allocations=fail")
-      World.MayFail = true;
+      ModelOpts.MayFail = true;
     else if (Word == "allocations=all-fail")
-      World.AllMayFail = true;
+      ModelOpts.AllMayFail = true;
     else if (Word == "library=real")
-      World.HasLibrary = true;
+      ModelOpts.HasLibrary = true;
     else if (Word == "library=computes")
-      World.Macros.push_back(NativeModelsMacro);
+      ModelOpts.Macros.push_back(NativeModelsMacro);
     else if (Key == "input-size")
-      World.Macros.push_back("__WORLD_INPUT_SIZE=" + Value.str() + "L");
+      ModelOpts.Macros.push_back("__WORLD_INPUT_SIZE=" + Value.str() + "L");
     else
       Others.push_back(Word);
   }
-  Words = std::move(Others);
-  if (!World.Folder.empty() ||
-      (World.Models.empty() && World.Main.Function.empty()))
+  Args = std::move(Others);
+  if (!ModelOpts.Directory.empty() ||
+      (ModelOpts.Models.empty() && ModelOpts.Main.Function.empty()))
     return true;
-  error(Diags, Twine("'") + (World.Models.empty() ? "entry" : "model-file") +
+  error(Diags, Twine("'") + (ModelOpts.Models.empty() ? "entry" : "model-file") +
                    "' needs 'model-dir'");
   return false;
 }
@@ -369,7 +369,7 @@ bool weaveWithModels(CompilerInstance &CI, ASTContext &Context,
   std::vector<std::string> Models;
   if (IsForShapes)
     for (StringRef File : ContractFiles)
-      Models.push_back(Given.Folder + "/contracts/" + File.str());
+      Models.push_back(Given.Directory + "/contracts/" + File.str());
   llvm::append_range(Models, Given.Models);
   if (!Given.HasLibrary) {
     Signals Come;
@@ -389,19 +389,19 @@ bool weaveWithModels(CompilerInstance &CI, ASTContext &Context,
       llvm::any_of(functionsOf(Trait::RoundsOtherwise), IsNamed);
   if (Program.RoundsOtherwise)
     Macros.push_back("__WORLD_ROUNDS");
-  World W(Given.Folder, Without, Given.HasLibrary, [&](StringRef Path) {
+  World W(Given.Directory, Without, Given.HasLibrary, [&](StringRef Path) {
     auto Unit = std::make_unique<UnitText>();
     Unit->File = Path.str();
-    if (!parseOther(CI, Path,
+    if (!parseModelFile(CI, Path,
                     (ModelPrefix + llvm::sys::path::filename(Path)).str(),
                     Macros, [&](CompilerInstance &Nested) {
-                      return createNameOpener(Nested, *Unit);
+                      return createUnitTextBuilder(Nested, *Unit);
                     })) {
       Unit.reset();
       return Unit;
     }
     // The world's own headers are the world, too.
-    const std::string Own = Given.Folder + "/";
+    const std::string Own = Given.Directory + "/";
     for (size_t At = 0;
          (At = Unit->Text.find("\"" + Own, At)) != std::string::npos;)
       Unit->Text.replace(At + 1, Own.size(), ModelPrefix);
@@ -456,7 +456,7 @@ bool weaveWithModels(CompilerInstance &CI, ASTContext &Context,
   const bool HasEntry =
       !Given.Main.Function.empty() && Given.Main.Function != "main";
   if (HasEntry) {
-    Program.OwnMain = OwnMain;
+    Program.RenamedMain = RenamedMain;
     Always.Behind = mainFor(Given, Context, Then, *Automata, Diags);
     if (Always.Behind.empty())
       return true;
@@ -465,7 +465,7 @@ bool weaveWithModels(CompilerInstance &CI, ASTContext &Context,
   if (const FunctionDecl *Main = findEntry(Context, "main", Why);
       Main && !HasEntry && !Given.HasLibrary && !IsForShapes &&
       readsArguments(*Main)) {
-    Program.OwnMain = OwnMain;
+    Program.RenamedMain = RenamedMain;
     Always.Behind += mainWithArguments(*Main);
     Needed.push_back("__world_arguments");
     if (readsVariables(*Main))
@@ -544,7 +544,7 @@ bool weaveWithModels(CompilerInstance &CI, ASTContext &Context,
             return U.Identifiers.count(Name);
           }))
         Then.Undefinitions.push_back(c::quote("#undef $0", Name).str());
-    Then.IsPared = Program.Alone;
+    Then.IsPruned = Program.Alone;
     MisfitFinder Misfit(*Diags.getClient());
     parseText(
         CI, Text, unitName(Input),

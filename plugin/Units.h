@@ -22,11 +22,11 @@ constexpr unsigned StackBytes = 256u << 20;
 void error(clang::DiagnosticsEngine &Diags, const llvm::Twine &Text);
 
 /// Watches for what cannot be written as text.
-std::unique_ptr<clang::PPCallbacks> noteUntextual(TokenBuffer &Tokens);
+std::unique_ptr<clang::PPCallbacks> createUnprintableDetector(TokenBuffer &Tokens);
 
 /// Makes Unit of what CI is about to parse, to be merged with others.
 std::unique_ptr<clang::ASTConsumer>
-createNameOpener(clang::CompilerInstance &CI, UnitText &Unit);
+createUnitTextBuilder(clang::CompilerInstance &CI, UnitText &Unit);
 
 /// Reads the earlier version that Runs names, if it names one, as CI reads Input;
 /// false after an error, which has been reported.
@@ -42,25 +42,25 @@ bool readBase(clang::CompilerInstance &CI,
 /// granted; with `entry-returns` it is looked at whether f returns, and not at what is left
 /// then; with `entry-called` at whether it can be called so at all.
 struct ModelOptions {
-  std::string Folder; ///< empty: there is none
+  std::string Directory; ///< empty: there is none
   bool HasLibrary = false;
   bool MayFail = false;    ///< allocations, where the program has an answer
   bool AllMayFail = false; ///< wherever they are
   std::vector<std::string> Macros; ///< for the world's files
   std::vector<std::string> Models;
   Entry Main;
-  bool LooksAtReturn = false;
+  bool ChecksReturn = false;
 };
 
 /// Takes these words out of Words; returns false after an error, which has been
 /// reported.
-bool takeModelOptions(std::vector<std::string> &Words,
-                    clang::DiagnosticsEngine &Diags, ModelOptions &World);
+bool takeModelOptions(std::vector<std::string> &Args,
+                    clang::DiagnosticsEngine &Diags, ModelOptions &ModelOpts);
 
 /// Transforms the program that CI has parsed together with what it needs of the
 /// world. Returns false, and has done nothing, if it needs nothing.
 bool weaveWithModels(clang::CompilerInstance &CI, clang::ASTContext &Context,
-                    const TokenBuffer &Tokens, const ModelOptions &World,
+                    const TokenBuffer &Tokens, const ModelOptions &ModelOpts,
                     const Options &Opts,
                     const std::shared_ptr<LoadedAutomata> &Automata,
                     const std::string &Input);

@@ -42,7 +42,7 @@ static bool parseCondition(AutomatonReader &In, Action &A) {
   CParser P(Part, In.Diags, CParser::Mode::Operation);
   // CPAchecker's ASSUME is a block of conditions, its ASSERT is one.
   A.Expr = A.K == Action::Kind::Assume
-               ? P.parseConditions(In.Current->isOfCPAchecker() &&
+               ? P.parseConditions(In.Current->usesCPAcheckerSemantics() &&
                                    !In.Options.UndefinedStateIsResidual)
                : P.parseWholeExpression();
   if (A.Expr)
@@ -143,7 +143,7 @@ static bool parseActionsAsWritten(AutomatonReader &In, Transition &T) {
       In.advance();
     }
     if (A.K == Action::Kind::Doubt && In.isWord("TEXTS")) {
-      A.IfTexts = true;
+      A.IfNonString = true;
       In.advance();
     }
     A.Range = In.since(A.Range);
@@ -155,7 +155,7 @@ static bool parseActionsAsWritten(AutomatonReader &In, Transition &T) {
 bool parseActions(AutomatonReader &In, Transition &T) {
   if (!parseActionsAsWritten(In, T))
     return false;
-  if (!In.Current->isOfCPAchecker())
+  if (!In.Current->usesCPAcheckerSemantics())
     return true;
   // CPAchecker writes assumptions first and evaluates them last: they speak of
   // the variables that the transition leaves behind.

@@ -109,11 +109,11 @@ struct Action {
   std::unique_ptr<CStmt> Body;
   std::string Text; ///< the text between the braces
   /// `ASSERT {e} "..."`: what is wrong if it fails, in the user's words; empty
-  /// if Automaton::Says has them.
+  /// if Automaton::DefaultMessage has them.
   std::string Message;
   TextRange MessageRange;
   /// `DOUBT "..." TEXTS`: only if the call may be given something that is no text.
-  bool IfTexts = false;
+  bool IfNonString = false;
 };
 
 enum class Placement {
@@ -198,7 +198,7 @@ struct BlockSet {
 struct ElementSet {
   TextRange Range;
   std::string Name;
-  bool OfTexts = false;
+  bool HoldsStrings = false;
   std::vector<std::string> Init; ///< texts, or integers in decimal
 };
 
@@ -225,8 +225,8 @@ struct Automaton {
   bool IfLiterals = false;
   /// `SAYS "..."`: what is wrong where an assertion fails that has no words of
   /// its own.
-  std::string Says;
-  TextRange SaysRange;
+  std::string DefaultMessage;
+  TextRange DefaultMessageRange;
   /// `DEFAULT 4 "signed overflow"`: it is looked for when nobody names a
   /// property, and told fourth, by this name. Rank 0: only if it is named.
   unsigned Rank = 0;
@@ -242,12 +242,12 @@ struct Automaton {
   unsigned Initial = 0;
 
   /// It is one of CPAchecker's, and means what it means there.
-  bool isOfCPAchecker() const {
+  bool usesCPAcheckerSemantics() const {
     return K == Kind::Observer || K == Kind::Control;
   }
 
   /// Its instances belong to places of functions, and keep their state there.
-  bool isPerPlace() const {
+  bool isPerLoopOrFunction() const {
     return ForEach == Each::Loop || ForEach == Each::Function;
   }
 };

@@ -33,7 +33,7 @@ public:
   const ParseOptions Options;
   Automaton *Current = nullptr;
   PendingNames Pending;     ///< of that one
-  bool InLostState = false; ///< after a state's header that could not be read
+  bool InUnparsedState = false; ///< after a state's header that could not be read
 
   const Token &token() const { return L.token(); }
   bool is(Token::Kind K) const { return token().is(K); }

@@ -59,10 +59,10 @@ struct CExpr {
   std::string MemberName;
   unsigned Number = 0;
   /// Element: of a set of texts, so that e is asked for its text.
-  bool OfTexts = false;
+  bool HoldsStrings = false;
   /// Written in parentheses (printing keeps precedence right by itself; this is
   /// for patterns and diagnostics only, parentheses never hide a match).
-  bool Parenthesised = false;
+  bool Parenthesized = false;
   std::vector<std::unique_ptr<CExpr>> Operands;
 
   CExpr(Kind K, TextRange Range) : K(K), Range(Range) {}

@@ -85,11 +85,11 @@ bool isActionKeyword(StringRef Word) {
       .Default(false);
 }
 
-About aboutWhat(StringRef Word) {
-  return StringSwitch<About>(Word)
-#define BLOCK(WORD, ARGUMENTS, ABOUT) .Case(#WORD, About::ABOUT)
+BlockSubject getBlockSubject(StringRef Word) {
+  return StringSwitch<BlockSubject>(Word)
+#define BLOCK(WORD, ARGUMENTS, ABOUT) .Case(#WORD, BlockSubject::ABOUT)
 #include "automaton/BuildingBlocks.def"
-      .Default(About::Other);
+      .Default(BlockSubject::Other);
 }
 
 bool isAssignmentOperator(StringRef Op) {
@@ -449,7 +449,7 @@ std::unique_ptr<CExpr> CParser::parsePrimary() {
   }
   case Token::Kind::Punct:
     if (T.Text == "(")
-      return parseParenthesised();
+      return parseParenthesized();
     return unexpected("an expression");
   case Token::Kind::Eof:
   case Token::Kind::Bad:
@@ -461,7 +461,7 @@ std::unique_ptr<CExpr> CParser::parsePrimary() {
 }
 
 /// `(e)`, `(type)e`; refuses compound literals and GNU statement expressions.
-std::unique_ptr<CExpr> CParser::parseParenthesised() {
+std::unique_ptr<CExpr> CParser::parseParenthesized() {
   TextRange Begin = L.token().Range;
   StringRef Rest = L.lookahead();
   L.advance();
@@ -492,7 +492,7 @@ std::unique_ptr<CExpr> CParser::parseParenthesised() {
     ExprPtr E = parseExpression();
     if (!E || !expectPunct(")", "("))
       return nullptr;
-    E->Parenthesised = true;
+    E->Parenthesized = true;
     return E;
   }
 

@@ -81,7 +81,7 @@ private:
   ExprPtr parseUnary();
   ExprPtr parsePostfix();
   ExprPtr parsePrimary();
-  ExprPtr parseParenthesised();
+  ExprPtr parseParenthesized();
   ExprPtr parseSizeof();
   ExprPtr parseArguments(ExprPtr Callee);
   bool parseTypeName(std::string &Spelling);
@@ -121,13 +121,13 @@ unsigned binaryPrecedence(llvm::StringRef Op);
 bool isAssignmentOperator(llvm::StringRef Op);
 
 /// What a building block is about (BuildingBlocks.def).
-enum class About { Set, Place, Object, Type, Other };
-About aboutWhat(llvm::StringRef Word);
+enum class BlockSubject { Set, Place, Object, Type, Other };
+BlockSubject getBlockSubject(llvm::StringRef Word);
 inline bool isBlockSetWord(llvm::StringRef Word) {
-  return aboutWhat(Word) == About::Set;
+  return getBlockSubject(Word) == BlockSubject::Set;
 }
 inline bool isObjectWord(llvm::StringRef Word) {
-  return aboutWhat(Word) == About::Place || aboutWhat(Word) == About::Object;
+  return getBlockSubject(Word) == BlockSubject::Place || getBlockSubject(Word) == BlockSubject::Object;
 }
 
 /// A part of the text with each white space and comment between tokens as one

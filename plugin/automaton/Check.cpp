@@ -78,12 +78,12 @@ private:
     // In a condition of our own form it is a slip of the pen.
     if ((!Options.UndefinedStateIsResidual ||
          A.K == Automaton::Kind::Condition) &&
-        !Pending.StateLost)
+        !Pending.HasUnparsedState)
       unknownState(G.Name, G.Range);
   }
 
   void resolveInitial() {
-    if (Pending.StateLost)
+    if (Pending.HasUnparsedState)
       return;
     if (Pending.Initial.empty()) {
       Diags.error(A.NameRange,
@@ -247,13 +247,13 @@ void checkAutomaton(Automaton &A, const PendingNames &Pending,
                                    "' is an automaton variable already");
   checkTwice(A.Shadows, "shadow", Diags);
   checkTwice(A.BlockSets, "set of blocks", Diags);
-  if (A.States.empty() && !Pending.StateLost)
+  if (A.States.empty() && !Pending.HasUnparsedState)
     Diags.error(A.NameRange, "automaton '" + Twine(A.Name) + "' has no states");
   else
     StateResolver(A, Pending, Options, Diags).resolve();
   bool PerRun = A.ForEach == Automaton::Each::Loop ||
                 A.ForEach == Automaton::Each::Function;
-  if (!A.Shadows.empty() && !PerRun && !Pending.StateLost)
+  if (!A.Shadows.empty() && !PerRun && !Pending.HasUnparsedState)
     Diags.error(
         A.Shadows.front().Range,
         "a SHADOW needs an automaton FOR EACH LOOP or FOR EACH FUNCTION");
@@ -267,7 +267,7 @@ void checkAutomaton(Automaton &A, const PendingNames &Pending,
     checkCondition(A, Diags);
   warnDeadTransitions(A, Diags);
   // After an error the missing part may be what reaches a state.
-  if (Diags.mark().Errors == ErrorsBefore && !Pending.StateLost &&
+  if (Diags.mark().Errors == ErrorsBefore && !Pending.HasUnparsedState &&
       !A.States.empty())
     warnUnreachableStates(A, Diags);
 }

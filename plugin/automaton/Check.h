@@ -22,10 +22,10 @@ struct PendingNames {
   TextRange InitialRange;
   std::vector<DollarName> Dollars;
   /// Of LOCALs, where they are expressions.
-  std::vector<std::unique_ptr<CExpr>> Initialisers;
+  std::vector<std::unique_ptr<CExpr>> Initializers;
   /// The header of a state could not be read: its name is unknown, and
   /// complaints about states that do not exist would be noise.
-  bool StateLost = false;
+  bool HasUnparsedState = false;
 };
 
 /// Resolves the names of states in A and reports what is wrong with it.

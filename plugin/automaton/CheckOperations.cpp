@@ -443,7 +443,7 @@ void checkTransitions(Automaton &A, const PendingNames &Pending,
                       ParseOptions Options, DiagnosticSink &Diags) {
   resolveSets(A, Diags);
   OperationChecker Operations(A, Diags);
-  for (const auto &Value : Pending.Initialisers)
+  for (const auto &Value : Pending.Initializers)
     Operations.check(*Value);
   Captures Captures(Diags);
   for (State &S : A.States) {
@@ -467,8 +467,8 @@ void checkTransitions(Automaton &A, const PendingNames &Pending,
           Operations.check(*Act.Body);
         const bool HasOwn = !Act.Message.empty();
         if (Act.K == Action::Kind::Assert)
-          Operations.checkMessage(HasOwn ? Act.Message : A.Says,
-                                  HasOwn ? Act.MessageRange : A.SaysRange);
+          Operations.checkMessage(HasOwn ? Act.Message : A.DefaultMessage,
+                                  HasOwn ? Act.MessageRange : A.DefaultMessageRange);
         if (!Formula || Diags.mark().Errors == M.Errors)
           continue;
         Diags.rollback(M);

@@ -1,7 +1,7 @@
 //===- Embedded.h - The properties that are built in ------------*- C++ -*-===//
 //
 // Each file of automata/ is embedded in the plugin and in the driver. A file of
-// the same name in one of automataFolders() replaces the embedded text at run
+// the same name in one of automataDirectories() replaces the embedded text at run
 // time, and a further file there is a further property.
 //
 //===----------------------------------------------------------------------===//
@@ -37,25 +37,25 @@ extern const char EmbeddedLibrary[];
 /// environment variable TRANSVER_AUTOMATA names, then share/transver/automata
 /// beside the folder that contains Binary (the driver in bin/, the plugin in
 /// lib/).
-inline std::vector<std::string> automataFolders(llvm::StringRef Binary) {
-  std::vector<std::string> Folders;
+inline std::vector<std::string> automataDirectories(llvm::StringRef Binary) {
+  std::vector<std::string> Directories;
   if (const char *Named = std::getenv("TRANSVER_AUTOMATA"))
-    Folders.push_back(Named);
+    Directories.push_back(Named);
   llvm::SmallString<256> Beside(
       llvm::sys::path::parent_path(llvm::sys::path::parent_path(Binary)));
   llvm::sys::path::append(Beside, "share", "transver", "automata");
-  Folders.push_back(Beside.str().str());
-  return Folders;
+  Directories.push_back(Beside.str().str());
+  return Directories;
 }
 
 /// The text of the property Name, null if there is none. The buffer's
 /// identifier is the file's path, or `<built-in>/NAME.ia`.
 inline std::unique_ptr<llvm::MemoryBuffer>
-loadProperty(llvm::StringRef Name, llvm::ArrayRef<std::string> Folders) {
+loadProperty(llvm::StringRef Name, llvm::ArrayRef<std::string> Directories) {
   if (Name.empty() || Name.find_first_of("/\\") != llvm::StringRef::npos)
     return nullptr;
-  for (const std::string &Folder : Folders) {
-    llvm::SmallString<256> Path(Folder);
+  for (const std::string &Directory : Directories) {
+    llvm::SmallString<256> Path(Directory);
     llvm::sys::path::append(Path, Name + ".ia");
     if (auto Buffer = llvm::MemoryBuffer::getFile(Path))
       return std::move(*Buffer);
@@ -69,13 +69,13 @@ loadProperty(llvm::StringRef Name, llvm::ArrayRef<std::string> Folders) {
 
 /// The names of all properties, sorted.
 inline std::vector<std::string>
-propertyNames(llvm::ArrayRef<std::string> Folders) {
+propertyNames(llvm::ArrayRef<std::string> Directories) {
   std::set<std::string> Names;
   for (unsigned I = 0; I != EmbeddedAutomataCount; ++I)
     Names.insert(EmbeddedAutomata[I].Name);
-  for (const std::string &Folder : Folders) {
+  for (const std::string &Directory : Directories) {
     std::error_code Error;
-    for (llvm::sys::fs::directory_iterator At(Folder, Error), End;
+    for (llvm::sys::fs::directory_iterator At(Directory, Error), End;
          At != End && !Error; At.increment(Error))
       if (llvm::sys::path::extension(At->path()) == ".ia")
         Names.insert(llvm::sys::path::stem(At->path()).str());

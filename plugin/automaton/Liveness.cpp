@@ -53,7 +53,7 @@ static Automaton withTransition(const Code &Text) {
   return std::move(parseAutomata(Source).Automata.front());
 }
 
-Liveness countTurns(Automaton &A) {
+Liveness addLivenessCounters(Automaton &A) {
   const auto Count = [](Transition &T, StringRef Counter) {
     Automaton Step =
         withTransition(c::quote("TRUE -> DO {$0++;} GOTO S", Counter));
@@ -99,7 +99,7 @@ Liveness countTurns(Automaton &A) {
                                 "DIFFERS(state)"},
                                " || ");
   P.Lasso =
-      c::quote(Lasso, ServedFormula,
+      c::quote(Lasso, ResponseFormula,
                c::quote("ASSERT {$0} \"the run can go round here for ever, in "
                         "the pending state $1\"",
                         Differs, join(Names, " or ")),

@@ -21,7 +21,7 @@ namespace transver {
 
 /// The formula of automata that ask whether each run ends, and that of the second
 /// step here.
-constexpr char EndFormula[] = "F end", ServedFormula[] = "G F !pending";
+constexpr char EndFormula[] = "F end", ResponseFormula[] = "G F !pending";
 
 /// What the second step has to know of the first.
 struct Liveness {
@@ -33,14 +33,14 @@ struct Liveness {
 
 /// Whether a variable of an automaton is one of the counters, which its author has not
 /// written.
-inline bool countsTurns(llvm::StringRef Name) {
+inline bool isLivenessCounter(llvm::StringRef Name) {
   return Name == "pending_turns" || Name == "fair_turns";
 }
 
 bool hasPendingStates(const Automaton &A);
 
 /// Makes A, which has such states, the automaton of the first step.
-Liveness countTurns(Automaton &A);
+Liveness addLivenessCounters(Automaton &A);
 
 } // namespace transver
 

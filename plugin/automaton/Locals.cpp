@@ -182,7 +182,7 @@ bool parseLocal(AutomatonReader &In) {
       // Canonical constants: CPAchecker's TRUE and FALSE are no C.
       if (Value->K == CExpr::Kind::Number)
         Variable.Init = Value->Text;
-      In.Pending.Initialisers.push_back(std::move(Value));
+      In.Pending.Initializers.push_back(std::move(Value));
     }
   }
   In.Current->Locals.push_back(std::move(Variable));

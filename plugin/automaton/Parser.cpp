@@ -181,7 +181,7 @@ bool AutomatonReader::scanBraces(TextRange &Body) {
 static bool parseText(AutomatonReader &In) {
   const StringRef Word = In.token().Text;
   std::string &Text = Word == "DOUBT"  ? In.Current->Doubt
-                      : Word == "SAYS" ? In.Current->Says
+                      : Word == "SAYS" ? In.Current->DefaultMessage
                                        : In.Current->Property;
   In.advance();
   if (!In.is(Token::Kind::String))
@@ -193,7 +193,7 @@ static bool parseText(AutomatonReader &In) {
     return false;
   }
   if (Word == "SAYS")
-    In.Current->SaysRange = In.token().Range;
+    In.Current->DefaultMessageRange = In.token().Range;
   Text = unescape(withoutQuotes(In.token().Text));
   In.advance();
   if (Word == "DOUBT" && In.isWord("ENDLESS")) {
@@ -289,11 +289,11 @@ static bool parseInitial(AutomatonReader &In) {
   TextRange Begin = In.token().Range;
   In.advance();
   if (!In.expectWord("STATE")) {
-    In.Pending.StateLost = true;
+    In.Pending.HasUnparsedState = true;
     return false;
   }
   if (!In.is(Token::Kind::Word)) {
-    In.Pending.StateLost = true;
+    In.Pending.HasUnparsedState = true;
     return In.expected("the name of the initial state");
   }
   if (!In.Pending.Initial.empty()) {
@@ -347,8 +347,8 @@ static bool parseState(AutomatonReader &In) {
   }
   // Whatever is wrong with the header, the state's name stays unknown, and its
   // transitions are not complained about.
-  bool SavedLost = In.Pending.StateLost;
-  In.Pending.StateLost = In.InLostState = true;
+  bool SavedLost = In.Pending.HasUnparsedState;
+  In.Pending.HasUnparsedState = In.InUnparsedState = true;
   if (!In.expectWord("STATE"))
     return false;
   if (In.isWord("USEFIRST") || In.isWord("USEALL")) {
@@ -375,8 +375,8 @@ static bool parseState(AutomatonReader &In) {
     return false;
   if (!In.expectPunct(":"))
     return false;
-  In.Pending.StateLost = SavedLost;
-  In.InLostState = false;
+  In.Pending.HasUnparsedState = SavedLost;
+  In.InUnparsedState = false;
 
   In.Current->States.push_back(std::move(S));
   while (startsTransition(In.token()) && !In.Diags.full()) {
@@ -394,7 +394,7 @@ static bool parseState(AutomatonReader &In) {
     if (!Known && !refuseQuery(In)) {
       StringRef Nearest = nearestWord(In.token().Text, TransitionWords);
       if (isItemWord(Nearest))
-        In.Pending.StateLost = true;
+        In.Pending.HasUnparsedState = true;
       if (Nearest.empty())
         In.expected("a transition");
       else
@@ -482,18 +482,18 @@ static bool parseItem(AutomatonReader &In) {
   if (!In.is(Token::Kind::Word))
     return In.expected("a state");
   if (In.isWord("MATCH") || In.isWord("TRUE")) {
-    if (!In.InLostState)
+    if (!In.InUnparsedState)
       In.Diags.error(In.token().Range, "a transition must stand in a state");
     return false;
   }
-  In.Pending.StateLost = true;
-  In.InLostState = true;
+  In.Pending.HasUnparsedState = true;
+  In.InUnparsedState = true;
   return In.unknownWord("keyword", ItemWords);
 }
 
 static bool parseAutomaton(AutomatonReader &In, Automaton &A) {
   if (!parseHeader(In, A)) {
-    In.Pending.StateLost = true;
+    In.Pending.HasUnparsedState = true;
     In.skipToNextItem();
   }
   while (!In.isWord("END") && !In.Diags.full()) {
@@ -503,7 +503,7 @@ static bool parseAutomaton(AutomatonReader &In, Automaton &A) {
       if (!A.Name.empty())
         In.Diags.note(A.NameRange,
                       "automaton '" + Twine(A.Name) + "' begins here");
-      In.Pending.StateLost = true; // the missing rest may define it
+      In.Pending.HasUnparsedState = true; // the missing rest may define it
       return false;
     }
     if (!parseItem(In))

@@ -46,7 +46,7 @@ static bool parseElements(AutomatonReader &In, ElementSet &Set) {
     std::string Text = joinTokens(Tokens);
     long long Value;
     bool IsText = Tokens.front().is(Token::Kind::String);
-    if (Set.OfTexts) {
+    if (Set.HoldsStrings) {
       Set.Init.push_back(IsText ? unescape(withoutQuotes(Text)) : Text);
     } else if (IsText || StringRef(Text).getAsInteger(0, Value)) {
       In.Diags.error(Tokens.front().Range,
@@ -85,7 +85,7 @@ bool parseSet(AutomatonReader &In) {
                    "the elements of a set are 'int' or 'string'");
     return false;
   }
-  Set.OfTexts = In.isWord("string");
+  Set.HoldsStrings = In.isWord("string");
   In.advance();
   if (!In.expectPunct(">") || (!NameFirst && !ParseName()))
     return false;
@@ -140,7 +140,7 @@ public:
     if (const ElementSet *Set = setOf(E)) {
       bool IsEmpty = E.K == CExpr::Kind::Member;
       E.Text = Set->Name;
-      E.OfTexts = Set->OfTexts;
+      E.HoldsStrings = Set->HoldsStrings;
       E.K = IsEmpty ? CExpr::Kind::Empty : CExpr::Kind::Element;
       E.Operands.erase(E.Operands.begin());
       if (!IsEmpty)
@@ -191,7 +191,7 @@ private:
   void checkElement(CExpr &E, const ElementSet &Set) {
     if (E.K == CExpr::Kind::Capture)
       return;
-    if (Set.OfTexts) {
+    if (Set.HoldsStrings) {
       if (E.K != CExpr::Kind::String)
         Diags.error(E.Range, "an element of a set<string> is a string, or the "
                              "text of a capture, as in '$1'");

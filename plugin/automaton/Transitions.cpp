@@ -67,7 +67,7 @@ static bool parseRegex(AutomatonReader &In, std::string &Text) {
     In.Diags.error(Open, "expected ']' to match this '['");
     return false;
   }
-  Text = In.Current->isOfCPAchecker() ? unescapeRegex(In.L.text(Body))
+  Text = In.Current->usesCPAcheckerSemantics() ? unescapeRegex(In.L.text(Body))
                                       : In.L.text(Body).str();
   std::string Mistake = checkRegex(Text);
   if (Mistake.empty())

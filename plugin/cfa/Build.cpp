@@ -48,7 +48,7 @@ size_t usualLocations(const Stmt &Body) {
 //===----------------------------------------------------------------------===//
 
 CFADraft::CFADraft(const FunctionDecl &F, bool NotesPlaces, CFA *Old,
-                   size_t Room)
+                   size_t Capacity)
     : G(std::make_unique<CFA>()), NotesPlaces(NotesPlaces) {
   G->Function = &F;
   if (Old) {
@@ -57,9 +57,9 @@ CFADraft::CFADraft(const FunctionDecl &F, bool NotesPlaces, CFA *Old,
     G->Locations = std::move(Old->Locations);
     G->Edges = std::move(Old->Edges);
   }
-  G->Locations.reserve(Room);
-  G->Edges.reserve(Room);
-  Forest.Innermost.reserve(Room);
+  G->Locations.reserve(Capacity);
+  G->Edges.reserve(Capacity);
+  Forest.Innermost.reserve(Capacity);
   Cur = G->Entry = newLocation();
   G->Exit = newLocation();
 }
@@ -70,7 +70,7 @@ LocationId CFADraft::newLocation() {
   return G->Locations.size() - 1;
 }
 
-void CFADraft::standAt(LocationId L) {
+void CFADraft::moveTo(LocationId L) {
   Cur = L;
   Forest.Innermost[L] = CurrentLoop;
 }
@@ -107,13 +107,13 @@ LocationId CFADraft::enterLoop(const Stmt *S) {
   G->Locations[Head].Where = S->getBeginLoc();
   notePlace(S, ControlPoint::Kind::Head, Head);
   link(Head);
-  standAt(Head);
+  moveTo(Head);
   return Head;
 }
 
 void CFADraft::leaveLoop() {
   CurrentLoop = Forest.Loops[CurrentLoop].Parent;
-  standAt(Cur);
+  moveTo(Cur);
 }
 
 LocationId CFADraft::labelLocation(const Stmt *Label) {
@@ -281,7 +281,7 @@ std::unique_ptr<CFA> CFA::build(const FunctionDecl &F, ASTContext &Context,
   return std::move(Draft.G);
 }
 
-CFA::Part CFA::ofPart(const FunctionDecl &F, const Expr *E, const Stmt *Whole,
+CFA::Part CFA::buildPart(const FunctionDecl &F, const Expr *E, const Stmt *Whole,
                       bool IsCondition, ASTContext &Context) {
   CFADraft Draft(F, /*NotesPlaces=*/false);
   Flow Control;

@@ -48,7 +48,7 @@ public:
   /// With an entry, where the walk stands, and an exit. It takes the memory of Old, if
   /// that is not null, and has room for so many locations.
   CFADraft(const clang::FunctionDecl &F, bool NotesPlaces, CFA *Old = nullptr,
-           size_t Room = 0);
+           size_t Capacity = 0);
 
   std::unique_ptr<CFA> G;
   const bool NotesPlaces;
@@ -61,7 +61,7 @@ public:
   LocationId newLocation();
   /// Where control is now, so a location that was created earlier lies in the
   /// loop that is being built.
-  void standAt(LocationId L);
+  void moveTo(LocationId L);
   /// What happens next stands at Where, if nothing has been said about that yet.
   void markPlace(clang::SourceLocation Where);
   void notePlace(const clang::Stmt *S, ControlPoint::Kind K, LocationId L) {
@@ -126,7 +126,7 @@ private:
   LocationId find(BlockId B);
   bool isExit(BlockId B) const {
     return Control.Blocks[B].Next == NoBlock && Places[B].Start == NoLocation &&
-           B != Control.Meeting;
+           B != Control.IndirectGotoBlock;
   }
 
   CFADraft &Draft;

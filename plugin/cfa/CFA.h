@@ -158,7 +158,7 @@ public:
     std::unique_ptr<CFA> Automaton;
     LocationId IfFalse = 0;
   };
-  static Part ofPart(const clang::FunctionDecl &F, const clang::Expr *E,
+  static Part buildPart(const clang::FunctionDecl &F, const clang::Expr *E,
                      const clang::Stmt *Whole, bool IsCondition,
                      clang::ASTContext &Context);
 };

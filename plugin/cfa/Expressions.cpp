@@ -196,7 +196,7 @@ void ExpressionEdges::binary(const BinaryOperator *E, bool IsAccessed) {
   if (E->isLogicalOp()) {
     LocationId Joined = Draft.newLocation();
     condition(E, Joined, Joined);
-    Draft.standAt(Joined);
+    Draft.moveTo(Joined);
     return Draft.evaluate(E);
   }
   bool RightFirst = takesRightFirst(*E);
@@ -280,13 +280,13 @@ void ExpressionEdges::choice(const ConditionalOperator *E) {
   LocationId True = Draft.newLocation(), False = Draft.newLocation();
   LocationId Joined = Draft.newLocation();
   condition(E->getCond(), True, False);
-  Draft.standAt(True);
+  Draft.moveTo(True);
   value(E->getTrueExpr());
   Draft.link(Joined);
-  Draft.standAt(False);
+  Draft.moveTo(False);
   value(E->getFalseExpr());
   Draft.link(Joined);
-  Draft.standAt(Joined);
+  Draft.moveTo(Joined);
   Draft.evaluate(E);
 }
 
@@ -294,10 +294,10 @@ void ExpressionEdges::choice(const BinaryConditionalOperator *E) {
   LocationId False = Draft.newLocation(), Joined = Draft.newLocation();
   value(E->getCommon());
   branchConverted(E, Joined, False);
-  Draft.standAt(False);
+  Draft.moveTo(False);
   value(E->getFalseExpr());
   Draft.link(Joined);
-  Draft.standAt(Joined);
+  Draft.moveTo(Joined);
   Draft.evaluate(E);
 }
 
@@ -391,7 +391,7 @@ void ExpressionEdges::condition(const Expr *E, LocationId True,
           condition(B->getLHS(), Right, False);
         else
           condition(B->getLHS(), True, Right);
-        Draft.standAt(Right);
+        Draft.moveTo(Right);
         E = B->getRHS();
         continue;
       }
@@ -399,9 +399,9 @@ void ExpressionEdges::condition(const Expr *E, LocationId True,
     if (const auto *C = dyn_cast<ConditionalOperator>(E)) {
       LocationId Then = Draft.newLocation(), Else = Draft.newLocation();
       condition(C->getCond(), Then, Else);
-      Draft.standAt(Then);
+      Draft.moveTo(Then);
       condition(C->getTrueExpr(), True, False);
-      Draft.standAt(Else);
+      Draft.moveTo(Else);
       E = C->getFalseExpr();
       continue;
     }
@@ -409,7 +409,7 @@ void ExpressionEdges::condition(const Expr *E, LocationId True,
       LocationId Else = Draft.newLocation();
       value(C->getCommon());
       branchConverted(C, True, Else);
-      Draft.standAt(Else);
+      Draft.moveTo(Else);
       E = C->getFalseExpr();
       continue;
     }
@@ -437,7 +437,7 @@ void ExpressionEdges::branchConverted(const BinaryConditionalOperator *E,
     return branch(E->getCommon(), True, False);
   LocationId Chosen = Draft.newLocation();
   branch(E->getCommon(), Chosen, False);
-  Draft.standAt(Chosen);
+  Draft.moveTo(Chosen);
   value(E->getTrueExpr());
   Draft.link(True);
 }

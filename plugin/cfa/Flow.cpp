@@ -129,7 +129,7 @@ void Flow::read(const FunctionDecl &F, const Stmt *S, ASTContext &Context) {
     const BlockId Id = Exit + B->getBlockID();
     Block &New = Blocks[Id];
     if (B == Graph->getIndirectGotoBlock()) {
-      Meeting = Id;
+      IndirectGotoBlock = Id;
       // Later blocks have lower numbers; so the labels are in their order.
       llvm::SmallVector<const CFGBlock *, 16> Labels;
       for (const CFGBlock::AdjacentBlock &Next : B->succs())
@@ -138,7 +138,7 @@ void Flow::read(const FunctionDecl &F, const Stmt *S, ASTContext &Context) {
         return X->getBlockID() > Y->getBlockID();
       });
       for (const CFGBlock *Label : Labels)
-        Addressed.push_back(Label->getLabel());
+        AddressTakenLabels.push_back(Label->getLabel());
       continue;
     }
     if (!B->succ_empty()) {
@@ -162,7 +162,7 @@ void Flow::read(const FunctionDecl &F, const Stmt *S, ASTContext &Context) {
       if (Around && B->getLoopTarget() == Around)
         New.Next = New.Otherwise = Exit;
       else
-        New.Round = B->getLoopTarget();
+        New.BackEdgeOf = B->getLoopTarget();
       Last = B->empty() ? B->getLabel() : B->back().castAs<CFGStmt>().getStmt();
     }
     // Clang takes the declarators of a declaration apart.

@@ -39,7 +39,7 @@ struct Flow {
     /// expression both stay inside.
     BlockId Next = NoBlock, Otherwise = NoBlock;
     /// The loop whose next round is behind it.
-    const clang::Stmt *Round = nullptr;
+    const clang::Stmt *BackEdgeOf = nullptr;
   };
 
   /// Reads the CFG of S, which is F's body, or a statement that it lacks. Its
@@ -54,8 +54,8 @@ struct Flow {
   /// In which block statement expressions end.
   llvm::DenseMap<const clang::Stmt *, BlockId> Inner;
   /// Where all computed gotos meet, and the labels that they can lead to.
-  BlockId Meeting = NoBlock;
-  std::vector<const clang::Stmt *> Addressed;
+  BlockId IndirectGotoBlock = NoBlock;
+  std::vector<const clang::Stmt *> AddressTakenLabels;
 };
 
 } // namespace transver

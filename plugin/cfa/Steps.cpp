@@ -44,7 +44,7 @@ void BlockLinks::end(const void *Step) {
   BlockId B = endBlock(Step);
   if (B == NoBlock)
     return;
-  if (const Stmt *Loop = Control.Blocks[B].Round)
+  if (const Stmt *Loop = Control.Blocks[B].BackEdgeOf)
     Draft.link(Draft.headOf(Loop));
   else
     fallInto(Control.Blocks[B].Next);
@@ -84,7 +84,7 @@ LocationId BlockLinks::find(BlockId B) {
       return Places[B].Resume;
     if (Places[B].Start != NoLocation)
       return Places[B].Start;
-    if (const Stmt *Loop = Control.Blocks[B].Round)
+    if (const Stmt *Loop = Control.Blocks[B].BackEdgeOf)
       return Draft.headOf(Loop);
     B = Control.Blocks[B].Otherwise;
   }
@@ -97,9 +97,9 @@ void BlockLinks::connectBlocks() {
     LocationId From = Places[B].Top;
     if (From == NoLocation || isExit(B))
       continue;
-    if (B == Control.Meeting) {
+    if (B == Control.IndirectGotoBlock) {
       Draft.Forest.Innermost[From] = LoopForest::NoLoop;
-      for (const Stmt *Label : Control.Addressed)
+      for (const Stmt *Label : Control.AddressTakenLabels)
         Draft.connect(From, Draft.labelLocation(Label), Operation());
       continue;
     }
@@ -116,7 +116,7 @@ void BlockLinks::connectBlocks() {
 void StatementEdges::body(const Stmt *S) {
   const BlockId Exit = Blocks.enter(S, Context);
   statement(S);
-  Draft.standAt(Blocks.top(Exit));
+  Draft.moveTo(Blocks.top(Exit));
 }
 
 void StatementEdges::statement(const Stmt *S) {
@@ -138,7 +138,7 @@ void StatementEdges::statement(const Stmt *S) {
     if (!isa<AttributedStmt>(S)) {
       LocationId Here = Draft.labelLocation(S);
       Draft.link(Here);
-      Draft.standAt(Here);
+      Draft.moveTo(Here);
     }
     if (const auto *L = dyn_cast<LabelStmt>(S)) {
       Draft.G->Locations[Draft.Cur].Where = L->getIdentLoc();
@@ -146,7 +146,7 @@ void StatementEdges::statement(const Stmt *S) {
       // Passing the label is an edge of its own.
       if (Draft.NotesPlaces) {
         Draft.link(Draft.newLocation());
-        Draft.standAt(Draft.G->Locations.size() - 1);
+        Draft.moveTo(Draft.G->Locations.size() - 1);
       }
     }
     Blocks.end(S);
@@ -203,7 +203,7 @@ void StatementEdges::statement(const Stmt *S) {
     Values.value(cast<IndirectGotoStmt>(S)->getTarget());
     Draft.markPlace(S->getBeginLoc());
     if (Draft.Dispatch == NoLocation) {
-      Draft.Dispatch = Blocks.top(Control.Meeting);
+      Draft.Dispatch = Blocks.top(Control.IndirectGotoBlock);
       Draft.G->Locations[Draft.Dispatch].Where = S->getBeginLoc();
     }
     return jump(S, Draft.Dispatch);
@@ -312,7 +312,7 @@ void StatementEdges::forStatement(const ForStmt *S) {
   statement(S->getBody());
   if (S->getInc()) {
     Draft.link(Next);
-    Draft.standAt(Next);
+    Draft.moveTo(Next);
     Draft.notePlace(S, ControlPoint::Kind::Increment, Next);
     whole(S->getInc());
   } else if (Draft.Cur == Head) {

@@ -61,7 +61,7 @@ public:
 
   void mark(const Twine &Name, unsigned At = 1) {
     Body.append(
-        {std::exchange(IsInLine, false) ? "\n" : "", worldMarker(Name, At)});
+        {std::exchange(IsInLine, false) ? "\n" : "", modelLineMarker(Name, At)});
   }
   /// What is asked for now is the value of Text; if that is empty, a choice of
   /// main's own.
@@ -81,7 +81,7 @@ public:
 
   Code text() const {
     return c::statements("$0$1int main(void) {\n$2$3  return 0;\n}\n",
-                         worldMarker("entry"), Before.text(),
+                         modelLineMarker("entry"), Before.text(),
                          c::paste(Variables), c::paste(Body));
   }
 
@@ -155,7 +155,7 @@ public:
     }
     if (!E.LeavesOutCall)
       Out.line(Call);
-    if (E.AsksEnd && Can.MayFree && !Blocks.empty()) {
+    if (E.ChecksTermination && Can.MayFree && !Blocks.empty()) {
       // What it was given and left alone is its caller's to release.
       Out.cut("what it leaves behind is not looked at");
       Out.assume("0");
@@ -443,9 +443,9 @@ private:
                                      : Out.Before.input(
                                            Input, typeName(Result, Context)));
     Out.Before.add(
-        c::statements("$0static $1 $2\n$3", worldMarker(S.Text + "()"),
+        c::statements("$0static $1 $2\n$3", modelLineMarker(S.Text + "()"),
                       declare(Result, c::call(Name, Parameters).str(), Context),
-                      c::braces(Value), worldMarker("entry")));
+                      c::braces(Value), modelLineMarker("entry")));
     Out.add("$0 = $1;", S.LValue, Name);
   }
 
@@ -548,12 +548,12 @@ std::string mainWithArguments(const FunctionDecl &Main) {
              "$0extern int __world_arguments(void);\n"
              "extern char *__world_words[];\n"
              "$1int main(void) { int count = __world_arguments(); $2 }\n",
-             worldMarker("main.c"),
+             modelLineMarker("main.c"),
              readsVariables(Main) ? "extern char **__world_variables(void);\n"
                                   : "",
              c::statements(Main.getReturnType()->isVoidType() ? "$0; return 0;"
                                                               : "return $0;",
-                           c::call(OwnMain, Given)))
+                           c::call(RenamedMain, Given)))
       .str();
 }
 

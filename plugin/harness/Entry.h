@@ -32,7 +32,7 @@ struct Entry {
   /// Conditions that hold, as main has told them.
   std::vector<std::string> Needs;
   /// Somebody looks for what is left at the end of the program.
-  bool AsksEnd = false;
+  bool ChecksTermination = false;
   /// The text is run or written for one who runs it: main tells which conditions
   /// hold.
   bool TellsNeeds = false;

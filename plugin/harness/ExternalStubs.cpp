@@ -249,7 +249,7 @@ public:
     Codes Steps = {IsConstant ? Code() : Any.bytesOf(LValue)};
     if (T->isAtomicType() && !T.getAtomicUnqualifiedType()->isArithmeticType())
       Steps.push_back(beyond(
-          BeyondPrefix + "what_an_unknown_function_finds_in_an_atomic_object"));
+          ModelLimitPrefix + "what_an_unknown_function_finds_in_an_atomic_object"));
     return c::sequence(Steps);
   }
 
@@ -259,11 +259,11 @@ private:
     const Surroundings::More Is = Uses.Extent.of(To);
     if (Is == Surroundings::More::Pointers)
       return beyond(
-          BeyondPrefix +
+          ModelLimitPrefix +
           "pointers_that_lie_around_the_argument_of_an_unknown_function");
     return Is == Surroundings::More::Nothing || To.isConstQualified()
                ? Code()
-               : beyond(BeyondOneObject, c::cast("void *", Pointer));
+               : beyond(HavocObjectLimit, c::cast("void *", Pointer));
   }
 
   /// see(), of a pointer.
@@ -271,7 +271,7 @@ private:
     const QualType To = T->getPointeeType();
     if (To->isFunctionType()) {
       const Code Call = beyond(
-          BeyondPrefix + "calls_of_what_an_unknown_function_finds_in_memory");
+          ModelLimitPrefix + "calls_of_what_an_unknown_function_finds_in_memory");
       return Call.empty() ? Code() : c::ifThen(LValue, Call);
     }
     Codes Steps;
@@ -285,7 +285,7 @@ private:
                            Whole.isNull() ? seeAround(To, LValue) : Code()});
     else if (!To.isConstQualified() || To->isRecordType())
       Inner =
-          beyond(BeyondPrefix + "more_than_three_pointers_from_an_argument");
+          beyond(ModelLimitPrefix + "more_than_three_pointers_from_an_argument");
     if (!Inner.empty())
       Steps.push_back(
           c::ifThen(c::quote("$0 && $1", LValue, Any.Before.choice()), Inner));
@@ -317,9 +317,9 @@ public:
   bool isRetyped() const { return !Wanted.isNull() && isOnlyUsed(F); }
   /// Says whose body follows, and how much of it is guessed.
   Code marker() const {
-    return worldMarker(F.getName() + (IsGuess ? Guessed
+    return modelLineMarker(F.getName() + (IsGuess ? StubSuffix
                                       : IsTold && !isInputByAnotherName(F)
-                                          ? GuessedAsTold
+                                          ? DeclaredStubSuffix
                                           : ""));
   }
 
@@ -359,7 +359,7 @@ public:
       return {};
     const Code Guesses =
         IsGuess && Any.GivesPointers
-            ? c::statements("\n$0(void)0;\n$1", worldMarker("+" + F.getName()),
+            ? c::statements("\n$0(void)0;\n$1", modelLineMarker("+" + F.getName()),
                             marker())
             : Code();
     return c::statements("$0$1$2 {\n $3 $4\n}\n", marker(), Any.Before.text(),
@@ -406,7 +406,7 @@ private:
     }
     if (Uses.Extent.hasFurther(F))
       Steps.push_back(Change.beyond(
-          BeyondPrefix +
+          ModelLimitPrefix +
           "pointers_for_which_an_unknown_function_has_no_parameter"));
     return c::sequence({c::sequence(Given), c::sequence(Steps)});
   }
@@ -586,7 +586,7 @@ std::string wordBody(const FunctionDecl &F) {
             "\"$3\");\n$2}\n"
           : "$0extern void __VERIFIER_assume(int);\n"
             "$1 {\n  __VERIFIER_assume(!!p0);\n$2}\n";
-  return c::statements(Form, worldMarker(F.getName()), Head,
+  return c::statements(Form, modelLineMarker(F.getName()), Head,
                        isOnlyUsed(F) || Result->isVoidType() ? ""
                                                              : "  return 0;\n",
                        F.getName())

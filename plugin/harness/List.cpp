@@ -163,8 +163,8 @@ private:
 
 std::string listFunctions(ASTContext &Context, const TokenBuffer &Tokens,
                           llvm::ArrayRef<Ignored> NotHere,
-                          llvm::ArrayRef<StatedNeed> Needs) {
-  return Lister(Context, Tokens, NotHere).run(writeStated(Context, Needs));
+                          llvm::ArrayRef<StatedPrecondition> Needs) {
+  return Lister(Context, Tokens, NotHere).run(emitPreconditionFunctions(Context, Needs));
 }
 
 } // namespace transver

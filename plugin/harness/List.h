@@ -13,10 +13,10 @@ namespace transver {
 /// JSON. `functions` has an object for each function that the unit defines and that is
 /// the user's: `name`, `file`, `line`, what it `ignores`, what is `unseen` (Unseen.h), and `key`, which changes if, and only if,
 /// something changes that the function can come to, or what is declared around it. `stated` is
-/// what writeStated() makes of Needs.
+/// what emitPreconditionFunctions() makes of Needs.
 std::string listFunctions(clang::ASTContext &Context, const TokenBuffer &Tokens,
                           llvm::ArrayRef<Ignored> NotHere,
-                          llvm::ArrayRef<StatedNeed> Needs);
+                          llvm::ArrayRef<StatedPrecondition> Needs);
 
 } // namespace transver
 

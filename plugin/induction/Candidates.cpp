@@ -2,7 +2,7 @@
 
 #include "induction/Candidates.h"
 #include "automaton/CParser.h"
-#include "automaton/Print.h"
+#include "automaton/print/Print.h"
 #include "support/Types.h"
 #include "llvm/Support/Path.h"
 #include "llvm/Support/Regex.h"
@@ -111,9 +111,9 @@ struct CandidateTranslator {
       return Result;
     if (P.Recurs.empty()) {
       P.Copies = c::statements("_Bool $0 = 0, $1; ", Saved, Saves).str();
-      writeDown(c::assign(Saved, 0), P.Forget);
-      writeDown(Emitter.havoc(Saved, Context.BoolTy, Context), P.Havoc);
-      writeDown(c::quote("$0, $1 |= $2",
+      serializeSteps(c::assign(Saved, 0), P.Forget);
+      serializeSteps(Emitter.havoc(Saved, Context.BoolTy, Context), P.Havoc);
+      serializeSteps(c::quote("$0, $1 |= $2",
                          Emitter.havoc(Saves, Context.BoolTy, Context), Saved,
                          Saves),
                 P.MaySave);
@@ -124,8 +124,8 @@ struct CandidateTranslator {
     P.Copies =
         c::statements("$0$1 $2 = 0; ", P.Copies, typeName(Type, Context), Copy)
             .str();
-    writeDown(Emitter.havoc(Copy, Type, Context), P.Havoc);
-    writeDown(c::quote("$0 = $1 ? $2 : $0", Copy, Saves, Now), P.MaySave);
+    serializeSteps(Emitter.havoc(Copy, Type, Context), P.Havoc);
+    serializeSteps(c::quote("$0 = $1 ? $2 : $0", Copy, Saves, Now), P.MaySave);
     P.Recurs = c::quote("$0 && $1 == $2", P.Recurs, Copy, Now).str();
     addCondition(c::quote("!$0 || $1 <= $2", Saved, Now, Copy), NeverGrows);
     addCondition(c::quote("!$0 || $1 >= $2", Saved, Now, Copy),

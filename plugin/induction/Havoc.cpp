@@ -297,12 +297,12 @@ void HavocRewriter::rewriteExternalCall(const CallExpr *Call, const FunctionDecl
         {Emitter.check(Emitter.HasIndex ? "__transver_other" : "0", "e"), Stop}));
   // Reaching a model limit invalidates a proof. When searching for a
   // non-terminating execution, such paths can simply be discarded.
-  if (compat::startsWith(Name, BeyondPrefix))
+  if (compat::startsWith(Name, ModelLimitPrefix))
     return End(c::list({Emitter.ForRecurrentSet ? Code() : Emitter.check(0, "e"), Stop}));
   if (Emitter.ForSafety && Name == ValidMemory) {
     for (const Expr *Argument : Call->arguments())
       value(Argument);
-    return Text.replace(Call->getCallee(), tableRow(Profile::CBMC).Says.Valid);
+    return Text.replace(Call->getCallee(), getProfileInfo(Profile::CBMC).Syntax.Valid);
   }
   if (Emitter.KeepsMemory && Name == AnyMemory) {
     for (const Expr *Argument : Call->arguments())

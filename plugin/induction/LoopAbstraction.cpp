@@ -223,7 +223,7 @@ void Writer::writeLoop(unsigned I) {
     Edits.insertAfter(At, c::quote(" ($0, $1, 1)", Head, Begin));
   }
   Edits.replace(Whole, c::statements("{ $0; $1 $2; }", hole(I, Hole::Reset),
-                                     c::tokens(Whole), hole(I, Hole::Behind)));
+                                     c::tokens(Whole), hole(I, Hole::After)));
 }
 
 /// Rewrites a label to `L: { HEAD, BEGIN; statement }`. Its ghosts are reset in
@@ -286,7 +286,7 @@ void Writer::writeFunction(const FunctionDecl &F, ArrayRef<unsigned> Places) {
   for (unsigned I : Places) {
     Entry.push_back(c::statements("$0", hole(I, Hole::Ghosts)));
     if (Emitter.ForRecurrentSet)
-      Leaves.push_back(hole(I, Hole::Behind));
+      Leaves.push_back(hole(I, Hole::After));
   }
   if (const unsigned I = Places[0]; RegionOf[I]->isRecursion()) {
     Edits.insertLine(findExternalDeclStart(Tokens, Begin), hole(I, Hole::Statics));
@@ -360,7 +360,7 @@ void Writer::addPlaces(const Region &R, const Terms &Collected) {
   P.Function = F.getNameAsString();
   P.File = At.isValid() ? At.getFilename() : "";
   P.Line = At.isValid() ? At.getLine() : 0;
-  writeDown(havocOf(R), P.Havoc);
+  serializeSteps(havocOf(R), P.Havoc);
   CutPoint Returns = P;
   if (const Liveness &Waiting = Opts.Woven.Waiting; !Waiting.Turns.empty()) {
     P.Terms.push_back(
@@ -375,7 +375,7 @@ void Writer::addPlaces(const Region &R, const Terms &Collected) {
     return;
   Returns.Is = CutPoint::Kind::Result;
   if (!resultOf(F).empty())
-    writeDown(Emitter.havoc(resultOf(F), F.getReturnType(), Context),
+    serializeSteps(Emitter.havoc(resultOf(F), F.getReturnType(), Context),
               Returns.Havoc);
   Collected.addAtReturn(R, resultOf(F), K.Places.back(), Returns);
   K.Places.push_back(std::move(Returns));
@@ -412,11 +412,11 @@ void Writer::hideLengths() {
 }
 
 void Writer::configureEmitter(Changes &Known) {
-  K.AsksError = Emitter.ForSafety = Opts.Woven.AsksError;
-  K.AsksEnd = Emitter.ForTermination = Opts.Woven.AsksEnd;
+  K.ChecksReachability = Emitter.ForSafety = Opts.Woven.ChecksReachability;
+  K.ChecksTermination = Emitter.ForTermination = Opts.Woven.ChecksTermination;
   Emitter.ForSearch = Opts.LoopAbstraction != LoopAbstractionKind::Induction;
   Emitter.ForRecurrentSet = Opts.LoopAbstraction == LoopAbstractionKind::RecurrentSet;
-  K.AsksValid = Emitter.TestsValidity =
+  K.QueriesValidity = Emitter.TestsValidity =
       Emitter.ForSafety &&
       !Context.getTranslationUnitDecl()
            ->lookup(DeclarationName(&Context.Idents.get(ValidMemory)))
@@ -452,7 +452,7 @@ void Writer::run() {
                     Late[0].E->getExprLoc());
   const bool IsExact = Opts.LoopAbstraction == LoopAbstractionKind::Exact;
   std::vector<SourceLocation> Short;
-  for (const RoundCount &Each : countRounds(Context))
+  for (const TripCount &Each : estimateTripCounts(Context))
     if (Each.Altogether <= MaxUnwoundIterations && Each.HasConstantLimit &&
         !isModelCode(*Each.Function) && Opts.Candidates.empty())
       Short.push_back(Each.Where);
@@ -535,7 +535,7 @@ std::string reportClaims(const Sketch &K, const Filling &With,
                          StringRef InputName) {
   reported::Report R{reported::ThisVersion, InputName.str()};
   R.Induction = {"a candidate: no run may come to that state",
-                 K.AsksError ? "a proof, as far as it is one of each automaton"
+                 K.ChecksReachability ? "a proof, as far as it is one of each automaton"
                              : "a proof: every run ends",
                  K.Trusted};
   for (size_t I = 0; I < K.Places.size(); ++I) {

@@ -497,7 +497,7 @@ void Terms::addAtReturn(const Region &R, const std::string &Result,
       Entry.Copies = c::statements("$0$1 $2; ", Entry.Copies,
                                    typeName(V->getType(), Unit.Context), Copy)
                          .str();
-      writeDown(c::assign(Copy, Fresh.renamed(Name)), Entry.MaySave);
+      serializeSteps(c::assign(Copy, Fresh.renamed(Name)), Entry.MaySave);
     }
   }
 }

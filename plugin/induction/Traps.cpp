@@ -39,7 +39,7 @@ static bool releasesMemory(const DeclContext &Scope) {
 
 Code TrapChecker::harmlessCall(const CallExpr &Call) {
   const FunctionDecl *F = Call.getDirectCallee();
-  if (!F || Text.takesInput(*F) || !whatIsBeyond(F->getNameAsString()).empty())
+  if (!F || Text.takesInput(*F) || !describeModelLimit(F->getNameAsString()).empty())
     return never();
   if (hasOwnBody(*F))
     return {};
@@ -52,7 +52,7 @@ Code TrapChecker::harmlessCall(const CallExpr &Call) {
                    !F->getName().contains("assume")
                ? Code()
                : never();
-  if (isGuessed(*F->getDefinition()))
+  if (isGeneratedStub(*F->getDefinition()))
     return never();
   // Skip the model; output does not affect the state.
   if (What == External::Output) {

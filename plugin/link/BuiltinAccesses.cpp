@@ -19,10 +19,10 @@ void showAccesses(ASTContext &Context, std::string &Functions,
     const std::string
         Last = std::to_string(
             Context.getTypeSizeInChars(T->getPointeeType()).getQuantity() - 1),
-        Name = ShowsAccess + Last;
+        Name = AccessWrapperPrefix + Last;
     if (Written.insert(Name).second)
       Functions +=
-          c::paste({worldMarker("builtin"),
+          c::paste({modelLineMarker("builtin"),
                     added("touches", {{"TOUCH", Name}, {"LAST", Last}})})
               .str();
     Passed.emplace_back(Pointer, c::cast(declare(T, "", Context), Name));

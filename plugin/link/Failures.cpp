@@ -160,7 +160,7 @@ OtherCallees letFail(llvm::ArrayRef<const CallExpr *> Calls,
     }
     if (Declared.insert(Real).second)
       Functions +=
-          c::statements("$0$1extern $2$3;\n", worldMarker("=" + Real + "()"),
+          c::statements("$0$1extern $2$3;\n", modelLineMarker("=" + Real + "()"),
                         added("fails", {{"FAILS", Fails}, {"ERRNO", SaysWhy}}),
                         Result, c::call(Real, Parameters))
               .str();

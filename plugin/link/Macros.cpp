@@ -214,7 +214,7 @@ std::vector<std::string> macrosForModels(ASTContext &Context) {
     Macros.push_back("__WORLD_NAMES_LOCALES");
   if (readsLists(Context))
     Macros.push_back("__WORLD_READS_LISTS");
-  const Sources Read = sourcesOf(Context);
+  const Sources Read = classifyInputSources(Context);
   if (Read != Sources::Input)
     Macros.push_back("__WORLD_READS_ANY_SIZE");
   if (Read == Sources::Endless)

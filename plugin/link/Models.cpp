@@ -100,7 +100,7 @@ void World::need(StringRef Name, File *From) {
       keep(F, D);
     return true;
   };
-  if (From != &Whole || IsPared)
+  if (From != &Whole || IsPruned)
     Keep(*From, From->Declaring);
   if (Keep(Whole, Whole.Defining))
     return;
@@ -129,7 +129,7 @@ std::vector<UnitText> World::join(const UnitText &Program,
   Whole.Unit->Entities = Program.Entities;
   Whole.Unit->Declarations = Program.Declarations;
   index(Whole);
-  IsPared = Program.Alone;
+  IsPruned = Program.Alone;
   for (const std::unique_ptr<File> &F : Files)
     F->Kept.clear();
   Joined.clear();
@@ -156,7 +156,7 @@ std::vector<UnitText> World::join(const UnitText &Program,
   std::vector<UnitText> Units = {Program};
   for (const std::string &Name : Joined)
     Units[0].CodeElsewhere.insert(Name);
-  if (IsPared)
+  if (IsPruned)
     leaveUnreached(Whole, Units[0]);
   for (const std::unique_ptr<File> &F : Files)
     if (!F->Kept.empty())

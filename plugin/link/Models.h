@@ -82,7 +82,7 @@ private:
   llvm::StringSet<> LeftOut;
   // While something is joined:
   File Whole;           ///< the program, without its text
-  bool IsPared = false; ///< of the program, too, only what is reached stays
+  bool IsPruned = false; ///< of the program, too, only what is reached stays
   std::vector<std::pair<File *, unsigned>> Work;
   std::vector<std::string> Joined, Missing;
 };

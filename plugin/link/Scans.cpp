@@ -193,7 +193,7 @@ private:
     const bool IsInput = Plain == "scanf", IsText = Plain == "sscanf";
     Codes Before;
     if (Count == 0)
-      Before = {worldMarker("stdio.c"), added("scans")};
+      Before = {modelLineMarker("stdio.c"), added("scans")};
     if (IsText)
       Before.push_back("extern void __world_reads_text(const char *);\n");
     else if (!std::exchange(ReadsFiles, true))

@@ -407,7 +407,7 @@ std::string callOfHandlers(llvm::ArrayRef<const FunctionDecl *> Handlers) {
                                  : ""));
   return c::statements("$0void $1(void (*by)(int), int number, void *about) "
                        "{ (void)by, (void)number, (void)about;$2 }\n",
-                       worldMarker("signals"), CallOfHandlers, c::paste(Cases))
+                       modelLineMarker("signals"), CallOfHandlers, c::paste(Cases))
       .str();
 }
 
@@ -466,14 +466,14 @@ Signals followSignals(ASTContext &Context, const TokenBuffer &Tokens,
     if (T.isNull() || !Of.isPlain() || (IsWritten && !Of.Changes.empty()))
       return GiveUp();
     Written += IsWritten;
-    const std::string Name = PassedTo + typeSuffix(T, Context);
+    const std::string Name = SignalPointPrefix + typeSuffix(T, Context);
     if (Known.insert(Name).second) {
       const c::Word Words[] = {{"COME", SignalsCome},
                                {"TYPE", typeName(T, Context)},
                                {"PASS", Name}};
       if (Known.size() == 1)
         Text +=
-            c::paste({worldMarker("signals"), added("signals", Words)}).str();
+            c::paste({modelLineMarker("signals"), added("signals", Words)}).str();
       Text += added("passes", Words).str();
     }
     const auto Pass = [&](const llvm::SetVector<const Expr *> &Each) {

@@ -71,7 +71,7 @@ public:
   bool isWord(const NamedDecl *D) const {
     const auto *F = dyn_cast<FunctionDecl>(D);
     return Unit.IsWhole && F &&
-           (isVerifiersWord(*F) || (!Unit.OwnMain.empty() && F->isMain()));
+           (isVerifiersWord(*F) || (!Unit.RenamedMain.empty() && F->isMain()));
   }
 
   unsigned entityOf(const NamedDecl *D) {
@@ -85,7 +85,7 @@ public:
       E.IsStatic = isa<VarDecl>(D) || isa<FunctionDecl>(D);
       E.IsType = isa<TypedefNameDecl>(D);
       if (const auto *F = dyn_cast<FunctionDecl>(D); F && isWord(D)) {
-        E.Called = F->isMain() ? Unit.OwnMain : nameInModel(*F);
+        E.Called = F->isMain() ? Unit.RenamedMain : nameInModel(*F);
         if (!F->isMain())
           Unit.Words.push_back(F);
       }

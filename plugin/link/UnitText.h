@@ -102,7 +102,7 @@ struct UnitText {
   /// It may change how floating-point numbers are rounded.
   bool RoundsOtherwise = false;
   /// What its main is called instead; empty: main.
-  std::string OwnMain;
+  std::string RenamedMain;
   /// The function that is looked at alone: what it does not reach is left out. None:
   /// the unit is there as a whole.
   const clang::FunctionDecl *Alone = nullptr;

@@ -77,7 +77,7 @@ Initialisers readUnset(ASTContext &Context, std::string &Functions) {
       continue;
     const std::string Name = "__world_" + V->getNameAsString() + "_" +
                              std::to_string(All.size() + 1);
-    Functions += c::paste({worldMarker("=" + V->getName()),
+    Functions += c::paste({modelLineMarker("=" + V->getName()),
                            added("unset", {{"TYPE", typeName(T, Context)},
                                            {"INPUT", Ask},
                                            {"UNSET", Name}})})

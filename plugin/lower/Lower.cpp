@@ -66,7 +66,7 @@ constexpr Step Steps[] = {
     {replaceBools, AvoidBool},
     {enforceEvalOrder, AvoidLateReads},
     {writeConversions, AvoidConversions},
-    {guardVAArgs, AvoidLostArguments},
+    {guardVAArgs, AvoidMissingArguments},
     {writePrimitives, 0},
 };
 /// The limit on repetitions of one pass. Its output may need the same pass
@@ -130,7 +130,7 @@ public:
                      Opts.Avoids,
                      Opts.Threads,
                      Opts.WaitsAreErrors,
-                     tableRow(Opts.Prof).Says,
+                     getProfileInfo(Opts.Prof).Syntax,
                      Names(*Tokens),
                      {},
                      {},
@@ -167,7 +167,7 @@ unsigned dropAbsentConstructs(unsigned Avoids, ASTContext &Context) {
       {AvoidParameters, hasAddressTakenParameters},
       {AvoidOffsets, hasOffsetofIdioms},
       {AvoidConstructors, hasConstructors},
-      {AvoidLostArguments, usesVAArg}};
+      {AvoidMissingArguments, usesVAArg}};
   for (const auto &[Bit, Has] : Rare)
     if (Avoids & Bit && !Has(Context))
       Avoids &= ~Bit;

@@ -304,7 +304,7 @@ void writePrimitives(LoweredUnit &Unit) {
   dropSurplusArguments(Unit);
   if (Unit.Avoids & AvoidLayouts)
     pinLayouts(Unit);
-  if (Unit.Avoids & AvoidMisread)
+  if (Unit.Avoids & AvoidCBMCBugs)
     if (std::string Refusal =
             applyCBMCWorkarounds(Unit.Context, Unit.Tokens, Unit.Edits);
         !Refusal.empty())

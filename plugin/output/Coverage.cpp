@@ -248,7 +248,7 @@ void addMoveRegions(llvm::PassBuilder &Passes) {
 
 } // namespace
 
-void noteOrigins(ASTContext &Context, const TokenBuffer &Tokens, StringRef Text,
+void recordTokenOrigins(ASTContext &Context, const TokenBuffer &Tokens, StringRef Text,
                  ArrayRef<size_t> Offsets) {
   const SourceManager &SM = Context.getSourceManager();
   std::vector<size_t> Lines = {0};
@@ -281,9 +281,9 @@ void noteOrigins(ASTContext &Context, const TokenBuffer &Tokens, StringRef Text,
           std::exchange(Here, std::exchange(Next, Of(I + 1)));
       if (Offsets[I] == NotPrinted || Here.isInvalid())
         continue;
-      const auto Behind = llvm::upper_bound(Lines, Offsets[I]);
+      const auto NextLine = llvm::upper_bound(Lines, Offsets[I]);
       Found.Tokens.push_back(
-          {{Behind - Lines.begin(), Offsets[I] - Behind[-1] + 1},
+          {{NextLine - Lines.begin(), Offsets[I] - NextLine[-1] + 1},
            Written(Here.getBegin()),
            Written(Here.getEnd()),
            File->second,
@@ -297,7 +297,7 @@ void noteOrigins(ASTContext &Context, const TokenBuffer &Tokens, StringRef Text,
   PendingOrigins = std::make_shared<Origins>(std::move(Found));
 }
 
-void countByOrigins(CompilerInstance &CI) {
+void remapCoverageRegions(CompilerInstance &CI) {
   if (!PendingOrigins)
     return;
   for (std::string &File : PendingOrigins->Files) {

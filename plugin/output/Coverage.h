@@ -22,13 +22,13 @@
 
 namespace transver {
 
-/// Keeps for countByOrigins() where the tokens of Text come from, which stand at
+/// Keeps for remapCoverageRegions() where the tokens of Text come from, which stand at
 /// Offsets there (PrintOptions::Offsets).
-void noteOrigins(clang::ASTContext &Context, const TokenBuffer &Tokens,
+void recordTokenOrigins(clang::ASTContext &Context, const TokenBuffer &Tokens,
                  llvm::StringRef Text, llvm::ArrayRef<size_t> Offsets);
 
 /// Has CI, which is about to compile that text, count by what was noted, if anything was.
-void countByOrigins(clang::CompilerInstance &CI);
+void remapCoverageRegions(clang::CompilerInstance &CI);
 
 } // namespace transver
 

@@ -4,7 +4,7 @@
 #include "Compat.h"
 #include "code/Code.h"
 #include "output/Coverage.h"
-#include "output/OfGCC.h"
+#include "output/GCCCompat.h"
 #include "clang/Basic/TargetInfo.h"
 #include "clang/Frontend/FrontendActions.h"
 #include "clang/Frontend/Utils.h"
@@ -51,7 +51,7 @@ protected:
   void ExecuteAction() override {
     CompilerInstance &CI = getCompilerInstance();
     Files.attachToPreprocessor(CI.getPreprocessor());
-    acceptWordsOfGCC(CI);
+    defineGCCCompatMacros(CI);
     CI.createASTContext();
     CI.setASTConsumer(Transformer(CI));
     CI.createSema(TU_Complete, nullptr);
@@ -247,7 +247,7 @@ std::unique_ptr<ASTConsumer> goOn(CompilerInstance &Outer, StringRef Text,
 
   if (!Text.empty()) {
     replaceMainFile(Outer, Text, Name);
-    countByOrigins(Outer);
+    remapCoverageRegions(Outer);
   }
   // Woven code nests deeper than what the user wrote, which has passed this
   // check.
@@ -263,7 +263,7 @@ std::unique_ptr<ASTConsumer> goOn(CompilerInstance &Outer, StringRef Text,
 std::unique_ptr<ASTConsumer>
 compileTransformed(CompilerInstance &Outer, const FrontendInputFile &Input,
                    llvm::ArrayRef<std::string> MoreFiles,
-                   const Watch &Transformer, bool FallsBack) {
+                   const TransformerFactory &Transformer, bool FallsBack) {
   std::string Text, Reason;
   ReadFiles Read;
   bool Good = runNested(
@@ -299,7 +299,7 @@ std::unique_ptr<ASTConsumer> compileJoined(
   return goOn(Outer, Text, nameOf(Inputs[0]), std::move(Read), MoreFiles);
 }
 
-bool parseBeside(CompilerInstance &Outer, const FrontendInputFile &Input,
+bool parseInNestedCompiler(CompilerInstance &Outer, const FrontendInputFile &Input,
                  Consumers Consumer) {
   ReadFiles Files;
   return runNested(Outer, Input, Consumer, Files, nullptr);
@@ -350,7 +350,7 @@ headerPlaces(const CompilerInstance &Outer) {
                : std::vector<HeaderSearchOptions::Entry>();
 }
 
-bool parseOther(CompilerInstance &Outer, StringRef Path, StringRef ShownAs,
+bool parseModelFile(CompilerInstance &Outer, StringRef Path, StringRef ShownAs,
                 llvm::ArrayRef<std::string> Macros, Consumers Consumer) {
   auto Buffer = llvm::MemoryBuffer::getFile(Path, /*IsText=*/true);
   if (!Buffer)

@@ -22,7 +22,7 @@ namespace transver {
 
 /// Makes the consumer that transforms what a compiler parses, and leaves the
 /// text in Text.
-using Watch = std::function<std::unique_ptr<clang::ASTConsumer>(
+using TransformerFactory = std::function<std::unique_ptr<clang::ASTConsumer>(
     clang::CompilerInstance &, std::string &Text)>;
 
 /// Has Outer, which is about to parse Input, compile the transformed unit
@@ -36,7 +36,7 @@ std::unique_ptr<clang::ASTConsumer>
 compileTransformed(clang::CompilerInstance &Outer,
                    const clang::FrontendInputFile &Input,
                    llvm::ArrayRef<std::string> MoreFiles,
-                   const Watch &Transformer, bool FallsBack = false);
+                   const TransformerFactory &Transformer, bool FallsBack = false);
 
 /// The same for several units: Transformer gets the number of each, and Join
 /// makes one text of theirs. Returns null if Join does.
@@ -51,7 +51,7 @@ compileJoined(clang::CompilerInstance &Outer,
 
 /// Parses Input as Outer would, in a compiler of its own. Returns false after an
 /// error, which has been shown.
-bool parseBeside(clang::CompilerInstance &Outer,
+bool parseInNestedCompiler(clang::CompilerInstance &Outer,
                  const clang::FrontendInputFile &Input,
                  llvm::function_ref<std::unique_ptr<clang::ASTConsumer>(
                      clang::CompilerInstance &)>
@@ -78,7 +78,7 @@ bool parseText(clang::CompilerInstance &Outer, llvm::StringRef Text,
 /// ShownAs, a system header. Of the macros on the command line it gets those
 /// that a header of the library may ask for, and Macros.
 /// Returns false, in silence, if it is no C there.
-bool parseOther(clang::CompilerInstance &Outer, llvm::StringRef Path,
+bool parseModelFile(clang::CompilerInstance &Outer, llvm::StringRef Path,
                 llvm::StringRef ShownAs, llvm::ArrayRef<std::string> Macros,
                 llvm::function_ref<std::unique_ptr<clang::ASTConsumer>(
                     clang::CompilerInstance &)>

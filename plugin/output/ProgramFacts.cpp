@@ -221,7 +221,7 @@ private:
 
   void noteFunction(const FunctionDecl &F, const DeclRefExpr &Use) {
     const StringRef Name = identifierOf(F);
-    if (compat::startsWith(Name, BeyondPrefix))
+    if (compat::startsWith(Name, ModelLimitPrefix))
       return appendUnique(Facts.ModelLimits, Name);
     Facts.CallsMain |= F.isMain();
     Facts.CallsRealLibrary |= compat::startsWith(Name, "__world_real_");

@@ -8,15 +8,15 @@ using namespace llvm;
 namespace transver {
 
 unsigned ReportBuilder::addAutomaton(StringRef Name, StringRef Property,
-                                     StringRef Doubt, unsigned States,
+                                     StringRef Caveat, unsigned States,
                                      bool IfEndless) {
   reported::Automaton &A = Unit.Automata.emplace_back();
   A.Name = Name.str();
   A.Property = Property.str();
   A.States = States;
-  Grounds &G = Behind.emplace_back();
-  (IfEndless ? G.EndlessDoubt : G.Doubt) = Doubt.str();
-  return Behind.size() - 1;
+  ClaimEvidence &G = Evidence.emplace_back();
+  (IfEndless ? G.NonterminationCaveat : G.Caveat) = Caveat.str();
+  return Evidence.size() - 1;
 }
 
 void ReportBuilder::add(unsigned Automaton, Operation O) {
@@ -56,43 +56,43 @@ static reported::Claim alarmClaim(const std::string &Assumption,
 }
 
 void ReportBuilder::addPlace(unsigned Automaton, Place P) {
-  P.Claims = {alarmClaim(P.AlarmDoubt, P.OnlyUnboundedMemory),
-              claim(P.Doubts.empty(), join(P.Doubts, "; "),
+  P.Claims = {alarmClaim(P.AlarmCaveat, P.OnlyUnboundedMemory),
+              claim(P.Caveats.empty(), join(P.Caveats, "; "),
                     P.OnlyLog ? reported::IfLogSuffices : nullptr)};
   Unit.Automata[Automaton].Places.push_back(P);
-  Behind[Automaton].Places.push_back(std::move(P));
+  Evidence[Automaton].Places.push_back(std::move(P));
 }
 
 static const char NotAtomic[] = "some operations are not checked atomically";
 
-reported::Claim ReportBuilder::Grounds::alarm() const {
+reported::Claim ReportBuilder::ClaimEvidence::alarm() const {
   if (Weakened)
     return {false, NotAtomic};
   const Place *First = nullptr;
-  bool OnlyMemory = AlarmDoubt.empty();
+  bool OnlyMemory = AlarmCaveat.empty();
   for (const Place &P : Places)
-    if (!P.AlarmDoubt.empty()) {
+    if (!P.AlarmCaveat.empty()) {
       First = First ? First : &P;
       OnlyMemory &= P.OnlyUnboundedMemory;
     }
-  return alarmClaim(First ? First->AlarmDoubt : AlarmDoubt, OnlyMemory);
+  return alarmClaim(First ? First->AlarmCaveat : AlarmCaveat, OnlyMemory);
 }
 
-reported::Claim ReportBuilder::Grounds::silence(bool HasSkipped) const {
+reported::Claim ReportBuilder::ClaimEvidence::silence(bool HasSkipped) const {
   if (HasSkipped || Weakened)
     return {false, HasSkipped ? "some operations were skipped" : NotAtomic};
   const Place *First = nullptr;
-  bool OnlyLog = EndlessDoubt.empty();
+  bool OnlyLog = NonterminationCaveat.empty();
   for (const Place &P : Places)
-    if (!P.Doubts.empty()) {
+    if (!P.Caveats.empty()) {
       First = First ? First : &P;
       OnlyLog &= P.OnlyLog;
     }
-  return claim(!First && Doubt.empty() && EndlessDoubt.empty(),
-               First            ? First->Doubts[0]
-               : !Doubt.empty() ? Doubt
-                                : EndlessDoubt,
-               !Doubt.empty()     ? nullptr
+  return claim(!First && Caveat.empty() && NonterminationCaveat.empty(),
+               First            ? First->Caveats[0]
+               : !Caveat.empty() ? Caveat
+                                : NonterminationCaveat,
+               !Caveat.empty()     ? nullptr
                : First && OnlyLog ? reported::IfLogSuffices
                                   : reported::IfRunsEnd);
 }
@@ -101,12 +101,12 @@ std::string ReportBuilder::json(StringRef Input, StringRef Output) {
   Unit.Version = reported::ThisVersion;
   Unit.Input = Input.str();
   Unit.Output = Output.str();
-  for (size_t I = 0; I != Behind.size(); ++I) {
+  for (size_t I = 0; I != Evidence.size(); ++I) {
     reported::Automaton &A = Unit.Automata[I];
-    const Grounds &G = Behind[I];
-    A.RequiresTermination = !G.EndlessDoubt.empty();
+    const ClaimEvidence &G = Evidence[I];
+    A.RequiresTermination = !G.NonterminationCaveat.empty();
     A.Matched = A.Woven + A.Holds + A.Skipped;
-    A.IsHarmless = A.Woven && A.Woven == G.Notes && !G.HasJudge;
+    A.IsHarmless = A.Woven && A.Woven == G.Notes && !G.ChecksAtExit;
     A.Claims = {G.alarm(), G.silence(A.Skipped)};
   }
   return reported::print(Unit);

@@ -21,8 +21,8 @@ public:
 
   /// A loop or a function that an automaton has an instance at; its claims follow from:
   struct Place : reported::Instance {
-    std::string AlarmDoubt; ///< not empty: on what condition an alarm is real
-    std::vector<std::string> Doubts; ///< why silence is no proof
+    std::string AlarmCaveat; ///< not empty: on what condition an alarm is real
+    std::vector<std::string> Caveats; ///< why silence is no proof
     /// The only doubts are that memory may be bounded, that a log may be full.
     bool OnlyUnboundedMemory = false, OnlyLog = false;
   };
@@ -32,7 +32,7 @@ public:
   /// Doubt: why silence is no proof of the property; empty if it is one.
   /// IfEndless: only runs that go on for ever give cause for it.
   unsigned addAutomaton(llvm::StringRef Name, llvm::StringRef Property,
-                        llvm::StringRef Doubt, unsigned States,
+                        llvm::StringRef Caveat, unsigned States,
                         bool IfEndless = false);
   /// Engines that look for the same by themselves, with their options.
   void setNative(unsigned Automaton, std::vector<std::string> Native) {
@@ -42,27 +42,27 @@ public:
   /// One that the program's author wants to be left alone.
   void addIgnored(unsigned Automaton) { ++Unit.Automata[Automaton].Ignored; }
   /// One of those that are woven only notes something.
-  void addNote(unsigned Automaton) { ++Behind[Automaton].Notes; }
+  void addBookkeeping(unsigned Automaton) { ++Evidence[Automaton].Notes; }
   /// What is woven at the end of the program judges, too.
-  void addJudge(unsigned Automaton) { Behind[Automaton].HasJudge = true; }
+  void setChecksAtExit(unsigned Automaton) { Evidence[Automaton].ChecksAtExit = true; }
   /// The same as add() for one that is woven, where operations are not kept.
   void countWoven(unsigned Automaton, bool IsWeakened) {
     ++Unit.Automata[Automaton].Woven;
-    Behind[Automaton].Weakened += IsWeakened;
+    Evidence[Automaton].Weakened += IsWeakened;
   }
   /// One more reason why silence is no proof; the first one is told.
-  void addDoubt(unsigned Automaton, llvm::StringRef Why) {
-    if (Behind[Automaton].Doubt.empty())
-      Behind[Automaton].Doubt = Why.str();
+  void addCaveat(unsigned Automaton, llvm::StringRef Why) {
+    if (Evidence[Automaton].Caveat.empty())
+      Evidence[Automaton].Caveat = Why.str();
   }
   /// On what condition a violation that is found is one.
-  void addAlarmDoubt(unsigned Automaton, llvm::StringRef If) {
-    Behind[Automaton].AlarmDoubt = If.str();
+  void addAlarmCaveat(unsigned Automaton, llvm::StringRef If) {
+    Evidence[Automaton].AlarmCaveat = If.str();
   }
-  /// The same as addDoubt, of something that engines which look for the same by
+  /// The same as addCaveat, of something that engines which look for the same by
   /// themselves do not see either.
-  void addUnseen(unsigned Automaton, llvm::StringRef Why) {
-    addDoubt(Automaton, Why);
+  void addSharedCaveat(unsigned Automaton, llvm::StringRef Why) {
+    addCaveat(Automaton, Why);
     Unit.Automata[Automaton].NativeChecksUnsound = true;
   }
   /// What the program does depends on the folder that it is started in.
@@ -70,14 +70,14 @@ public:
   /// A write may end within a pointer (product/Access.h).
   void setHalvesPointers() { Unit.SplitsPointers = true; }
   /// A run may get to a bound of the world (shared/ModelLimits.h).
-  void setBeyond(llvm::StringRef What) { Unit.ModelLimit = What.str(); }
+  void setModelLimit(llvm::StringRef What) { Unit.ModelLimit = What.str(); }
   /// What the unit was compiled for: the width of a pointer, and what is
   /// otherwise than on x86 (support/DataModel.h).
   void setDataModel(unsigned Bits, std::vector<std::string> Differences) {
     Unit.DataModel = {Bits, std::move(Differences)};
   }
   /// A loop that is likely to go round so often (support/TripCountEstimate.h).
-  void addRounds(llvm::StringRef Function, unsigned Line, uint64_t Rounds,
+  void addTripCount(llvm::StringRef Function, unsigned Line, uint64_t Rounds,
                  uint64_t Altogether) {
     Unit.TripCounts.push_back(
         {Function.str(), Line, int64_t(Rounds), int64_t(Altogether)});
@@ -88,11 +88,11 @@ public:
     unsigned Line;
     std::string Falls;
   };
-  void addEnding(Ending Loop) {
+  void addTerminatingLoop(Ending Loop) {
     Unit.TerminatingLoops.push_back({Loop.Falls, Loop.File, Loop.Line});
   }
   /// What is known at the heads of loops (support/InvariantExport.h).
-  void setHeads(std::vector<reported::Loop> All) {
+  void setLoopInvariants(std::vector<reported::Loop> All) {
     Unit.Loops = std::move(All);
   }
   void addPlace(unsigned Automaton, Place P);
@@ -108,9 +108,9 @@ public:
 
 private:
   /// What the claims of an automaton rest on, and the report does not show.
-  struct Grounds {
-    std::string Doubt, EndlessDoubt, AlarmDoubt;
-    bool HasJudge = false;
+  struct ClaimEvidence {
+    std::string Caveat, NonterminationCaveat, AlarmCaveat;
+    bool ChecksAtExit = false;
     unsigned Notes = 0, Weakened = 0;
     std::vector<Place> Places;
 
@@ -119,7 +119,7 @@ private:
   };
 
   reported::Report Unit;
-  std::vector<Grounds> Behind; ///< each of Unit.Automata
+  std::vector<ClaimEvidence> Evidence; ///< each of Unit.Automata
   unsigned GoalCount = 0;
   bool Keep;
 };

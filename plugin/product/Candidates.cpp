@@ -205,7 +205,7 @@ Candidates::OfEdge Candidates::compute(EdgeKind Kind,
   for (size_t Q = 0; Q < A.States.size(); ++Q) {
     const std::vector<Transition> &All = A.States[Q].Transitions;
     for (unsigned I = 0; I < All.size(); ++I) {
-      if (!mayMatch(*All[I].When, Kind, Callee, A.isOfCPAchecker()))
+      if (!mayMatch(*All[I].When, Kind, Callee, A.usesCPAcheckerSemantics()))
         continue;
       if (All[I].Place != Placement::Before)
         Add(Found.After, Q, I);

@@ -158,7 +158,7 @@ public:
         A(*O.A), OwnAllocation(O.OwnAllocation), C(C), Text(Context),
         Asked(Possible.asked()), InModel(isModelCode(*C.Function)),
         OnlyCalls(InModel && isGivenNone(*C.Function)), Values(*C.Function) {
-    if (A.isOfCPAchecker())
+    if (A.usesCPAcheckerSemantics())
       Observed.emplace(A, *C.Function, Context);
   }
 
@@ -545,7 +545,7 @@ EventReactions reactionsOf(UnitCFAs &Unit, const Observation &O,
         }
       Matcher.Beginning = nullptr;
     }
-    if (From.Label && A.isOfCPAchecker())
+    if (From.Label && A.usesCPAcheckerSemantics())
       AddReactions(Among.Before, I, Event::Label);
     // A label or the start of an iteration can be at the source of a blank
     // edge.

@@ -1,7 +1,7 @@
 //===- ElementText.cpp - Captured expressions as set elements -------------===//
 
 #include "product/ElementText.h"
-#include "automaton/Print.h"
+#include "automaton/print/Print.h"
 #include "support/Visitor.h"
 #include "clang/AST/Decl.h"
 #include "llvm/ADT/StringMap.h"

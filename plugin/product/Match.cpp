@@ -382,7 +382,7 @@ static void addDetail(const Trigger &T, CFADetail &Wanted) {
 
 CFADetail detailFor(const Automaton &A) {
   CFADetail Wanted;
-  Wanted.Loops = A.isPerPlace();
+  Wanted.Loops = A.isPerLoopOrFunction();
   for (const State &S : A.States) {
     Wanted.Loops |= S.Where == At::LoopHead;
     for (const Transition &T : S.Transitions)

@@ -224,7 +224,7 @@ Site makeSite(unsigned Automaton, const Edge &E, EdgeReactions &R,
 /// instantiated FOR EACH LOOP or FUNCTION and each instance tracks its own
 /// state.
 bool needsNoReachability(const Automaton &A) {
-  return A.States.size() == 1 || A.isPerPlace();
+  return A.States.size() == 1 || A.isPerLoopOrFunction();
 }
 
 } // namespace
@@ -243,7 +243,7 @@ void buildProduct(
   // Other units and exit handlers may observe the automaton in any state.
   for (unsigned A = 0; A < Automata.size(); ++A)
     NeedsState[A] =
-        Automata[A].A->States.size() > 1 && !Automata[A].A->isPerPlace() &&
+        Automata[A].A->States.size() > 1 && !Automata[A].A->isPerLoopOrFunction() &&
         (Unit.IsPart ||
          (Unit.HasExitHandlers && !reactionsAtEnd(*Automata[A].A).empty()));
   for (unsigned A = 0; A < Automata.size(); ++A) {
@@ -304,7 +304,7 @@ void buildProduct(
   if (!KeepCFAs) {
     Known(NeedsState);
     bool OnlyPlaces = llvm::all_of(
-        Automata, [](const Observation &O) { return O.A->isPerPlace(); });
+        Automata, [](const Observation &O) { return O.A->isPerLoopOrFunction(); });
     for (unsigned I = 0; I < Unit.Functions.size(); ++I) {
       if (OnlyPlaces && Unit.Functions[I].HasNoLoop && !MustVisit(I))
         continue;

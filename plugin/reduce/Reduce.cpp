@@ -1,7 +1,7 @@
 //===- Reduce.cpp - Reducers for conditional model checking ---------------===//
 
 #include "reduce/Reduce.h"
-#include "automaton/Print.h"
+#include "automaton/print/Print.h"
 #include "output/Input.h"
 #include "product/EdgeText.h"
 #include "reduce/produce/Produce.h"
@@ -28,7 +28,7 @@ textOfCondition(const Covered &Runs, ASTContext &Context,
   if (!Runs.File.empty())
     return readInput(Runs.File);
   return llvm::MemoryBuffer::getMemBufferCopy(
-      Runs.OfBase ? produceCondition(*Runs.OfBase, Context, Tokens)
+      Runs.BaseOutline ? produceCondition(*Runs.BaseOutline, Context, Tokens)
                   : conditionOfPart(Runs.Part, Runs.Parts, Context, Tokens),
       "<condition>");
 }

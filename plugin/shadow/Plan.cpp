@@ -228,27 +228,27 @@ void ShadowPlan::finishPlace(Place &P, const Effect &Whole) {
               .str();
   }
   if (Whole.Allocates) {
-    P.AlarmDoubt = "memory is unbounded";
-    P.Doubts.push_back("it allocates memory");
+    P.AlarmCaveat = "memory is unbounded";
+    P.Caveats.push_back("it allocates memory");
   }
   if (P.IsWide) {
     P.UsesLog = true;
-    P.AlarmDoubt = "memory is unbounded";
-    P.Doubts.push_back("it calls functions of other units");
+    P.AlarmCaveat = "memory is unbounded";
+    P.Caveats.push_back("it calls functions of other units");
   }
   if (P.UsesLog)
-    P.Doubts.push_back("its write log has limited capacity");
+    P.Caveats.push_back("its write log has limited capacity");
   if (!P.IsLoop && llvm::any_of(P.Shadow, [&](const ShadowVariable &S) {
         return holdsPointer(S.V->getType(), Unit.Context) &&
                (isa<ParmVarDecl>(S.V) || passesOwnAddresses());
       }))
-    P.Doubts.push_back(
+    P.Caveats.push_back(
         "addresses of its local variables may be passed to recursive calls");
   constexpr unsigned Most = 4; // Functions to list by name.
   unsigned Named = 0;
   for (unsigned F : Whole.Stateful.set_bits()) {
     if (Named++ == Most) {
-      P.Doubts.push_back("and " +
+      P.Caveats.push_back("and " +
                          std::to_string(Whole.Stateful.count() - Most) +
                          " more functions");
       break;
@@ -259,16 +259,16 @@ void ShadowPlan::finishPlace(Place &P, const Effect &Whole) {
     if (compat::startsWith(Name, "__VERIFIER_nondet") &&
         !Effects.externals()[F]->getReturnType()->isVoidType())
       continue;
-    if (Wanted.Repeats && P.AlarmDoubt.empty())
-      P.AlarmDoubt = "'" + Name + "' may repeat its results";
-    P.Doubts.push_back("it calls '" + Name +
+    if (Wanted.Repeats && P.AlarmCaveat.empty())
+      P.AlarmCaveat = "'" + Name + "' may repeat its results";
+    P.Caveats.push_back("it calls '" + Name +
                        "', which may have internal state");
   }
   if (Effects.hasOthers() && Wanted.Unfair)
-    P.AlarmDoubt = "threads and handlers may never run";
+    P.AlarmCaveat = "threads and handlers may never run";
   P.OnlyUnboundedMemory =
       (Whole.Allocates || P.IsWide) && !Wanted.Repeats && !Wanted.Unfair;
-  P.OnlyLog = P.UsesLog && P.Doubts.size() == 1;
+  P.OnlyLog = P.UsesLog && P.Caveats.size() == 1;
   if (Whole.Stateful.any() && !Wanted.Repeats)
     P.UsesLog = true;
   Notes.UsesLog |= P.UsesLog && P.Refusal.empty();

@@ -50,9 +50,9 @@ struct Place {
   /// The function can be reentered before it returns.
   bool IsRecursive = false;
   /// If not empty, the assumption under which an alarm is genuine.
-  std::string AlarmDoubt;
+  std::string AlarmCaveat;
   /// The reasons why the absence of alarms does not prove termination.
-  std::vector<std::string> Doubts;
+  std::vector<std::string> Caveats;
   /// The only assumption for alarms is that memory is unbounded.
   bool OnlyUnboundedMemory = false;
   /// The only condition for soundness is that the log never fills up.

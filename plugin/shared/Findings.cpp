@@ -27,7 +27,7 @@ static bool fromJSON(const json::Value &V, Findings &F, json::Path P) {
   std::string Kind;
   int64_t Rounds = 0;
   if (!Map || !Map.map("kind", Kind) || !Map.map("goals", F.Goals) ||
-      !Map.map("doubts", F.Doubts) || !Map.mapOptional("bounds", F.Bounds) ||
+      !Map.map("doubts", F.Unproved) || !Map.mapOptional("bounds", F.Bounds) ||
       !Map.mapOptional("invariants", F.Invariants) ||
       !Map.mapOptional("rounds", Rounds))
     return false;
@@ -47,7 +47,7 @@ std::string summaryOf(const Findings &F) {
          std::to_string(F.Goals.size()) + " goals" +
          (F.AreExecuted
               ? ""
-              : "; in doubt at " + std::to_string(F.Doubts.size()) + " places");
+              : "; in doubt at " + std::to_string(F.Unproved.size()) + " places");
 }
 
 std::string printFindings(const Findings &F) {
@@ -77,7 +77,7 @@ std::string printFindings(const Findings &F) {
   J.object([&] {
     J.attribute("kind", F.AreExecuted ? "executed" : "verified");
     List("goals", F.Goals);
-    List("doubts", F.Doubts);
+    List("doubts", F.Unproved);
     if (!F.Invariants.empty())
       List("invariants", F.Invariants);
     if (F.Bounds.empty())

@@ -54,7 +54,7 @@ struct Finding {
 struct Findings {
   /// The goals were executed: nothing of it is a proof.
   bool AreExecuted = false;
-  std::vector<Finding> Goals, Doubts, Bounds, Invariants;
+  std::vector<Finding> Goals, Unproved, Bounds, Invariants;
   unsigned Rounds = 0; ///< of Bounds
 };
 

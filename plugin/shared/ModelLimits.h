@@ -18,25 +18,25 @@
 namespace transver {
 
 /// What the names of these functions begin with.
-constexpr llvm::StringLiteral BeyondPrefix = "__world_beyond_";
+constexpr llvm::StringLiteral ModelLimitPrefix = "__world_beyond_";
 
 /// The one that takes a pointer: all of the object that it leads into may be changed here.
 /// Who knows objects does that instead.
-constexpr llvm::StringLiteral BeyondOneObject =
+constexpr llvm::StringLiteral HavocObjectLimit =
     "__world_beyond_what_an_unknown_function_writes_around_its_argument";
 
 /// What they end with if the bound is only for those who follow the body value by value.
 /// Who knows nothing of what its memory holds has all runs in it.
 constexpr llvm::StringLiteral UnwindingSuffix = "__unwinding";
 
-inline bool isOfUnwinding(llvm::StringRef Name) {
+inline bool isUnwindingLimit(llvm::StringRef Name) {
   return Name.consume_back(UnwindingSuffix);
 }
 
 /// Why there is no proof, by the first of these names in Text; empty if it has none.
-inline std::string whatIsBeyond(llvm::StringRef Text) {
+inline std::string describeModelLimit(llvm::StringRef Text) {
   std::string What =
-      Text.split(BeyondPrefix)
+      Text.split(ModelLimitPrefix)
           .second
           .take_while([](char C) { return llvm::isAlnum(C) || C == '_'; })
           .split(UnwindingSuffix)

@@ -116,7 +116,7 @@ constexpr OutputProfile Table[] = {
     {"svcomp", "a verifier that knows SV-COMP's functions", 0, AsTheyAre},
     {"native", "a compiler, to be run", 0, AsTheyAre},
     {"cbmc", "CBMC",
-     AvoidExitHandlers | AvoidLateReads | AvoidLayouts | AvoidMisread |
+     AvoidExitHandlers | AvoidLateReads | AvoidLayouts | AvoidCBMCBugs |
          AvoidLiterals,
      ForCBMC},
     {"esbmc", "ESBMC", AvoidExitHandlers | AvoidLateReads | AvoidLiterals,
@@ -135,7 +135,7 @@ constexpr OutputProfile Table[] = {
      ForSvCompOfToday},
 };
 
-constexpr AvoidedWord Words[] = {{"line-markers", AvoidLineMarkers},
+constexpr AvoidOption Words[] = {{"line-markers", AvoidLineMarkers},
                                  {"sequences", AvoidSequences},
                                  {"helpers", AvoidHelpers},
                                  {"struct-copies", AvoidStructCopies},
@@ -144,7 +144,7 @@ constexpr AvoidedWord Words[] = {{"line-markers", AvoidLineMarkers},
                                  {"exit-handlers", AvoidExitHandlers},
                                  {"late-reads", AvoidLateReads},
                                  {"layouts", AvoidLayouts},
-                                 {"misread", AvoidMisread},
+                                 {"cbmc-bugs", AvoidCBMCBugs},
                                  {"conversions", AvoidConversions},
                                  {"threads", AvoidThreads},
                                  {"literals", AvoidLiterals},
@@ -154,7 +154,7 @@ constexpr AvoidedWord Words[] = {{"line-markers", AvoidLineMarkers},
 
 } // namespace
 
-const OutputProfile &tableRow(Profile P) {
+const OutputProfile &getProfileInfo(Profile P) {
   return Table[static_cast<unsigned>(P)];
 }
 
@@ -165,7 +165,7 @@ std::vector<llvm::StringRef> profileNames() {
   return Names;
 }
 
-llvm::ArrayRef<AvoidedWord> avoidedWords() { return Words; }
+llvm::ArrayRef<AvoidOption> avoidOptions() { return Words; }
 
 bool needsLowering(Profile P, unsigned Avoids) {
   return P > Profile::Native || (Avoids & ~AvoidLineMarkers);

@@ -43,7 +43,7 @@ enum Avoided : unsigned {
   AvoidExitHandlers = 64, ///< `atexit(f)`: what is called when the program ends
   AvoidLateReads = 128,   ///< `g + f()`, where g is read behind the call
   AvoidLayouts = 256,     ///< structures whose members do not lie as usual
-  AvoidMisread =
+  AvoidCBMCBugs =
       512, ///< what CBMC takes for something else (lower/CBMCWorkarounds.cpp)
   AvoidConversions = 1024, ///< `char *s = "abc";`: of the type of what begins
   AvoidThreads = 2048,     ///< they take turns in one (threads/Turns.cpp)
@@ -51,7 +51,7 @@ enum Avoided : unsigned {
   AvoidOffsets = 8192,     ///< `&((T *)0)->m`
   AvoidConstructors = 16384, ///< functions that run before main
   /// `va_arg` behind the last argument, in a text that is run: it reads NoArgument.
-  AvoidLostArguments = 32768,
+  AvoidMissingArguments = 32768,
   AvoidParameters = 65536 ///< that pointers lead to
 };
 
@@ -96,9 +96,9 @@ constexpr const char *ValidMemory = "__transver_valid_memory";
 /// Where threads are to take turns, each reaction of an automaton is one step. It begins
 /// with one of these texts, cast to void: it changes what other threads' reactions see,
 /// it only looks, or it is no step of its own.
-constexpr const char *StepChanges = "transver changes",
-                     *StepLooks = "transver looks",
-                     *StepNotes = "transver notes";
+constexpr const char *StepWrites = "transver changes",
+                     *StepReads = "transver looks",
+                     *StepInvisible = "transver notes";
 
 /// What woven code asks there whether no other thread has anything.
 constexpr const char *IsAlone = "__transver_is_alone";
@@ -107,20 +107,20 @@ struct OutputProfile {
   const char *Name;
   const char *Reader; ///< the program that reads it, for a person
   unsigned Avoids;    ///< Avoided, joined
-  Primitives Says;    ///< nothing at all for `svcomp` and `native`
+  Primitives Syntax;    ///< nothing at all for `svcomp` and `native`
 };
 
-const OutputProfile &tableRow(Profile P);
+const OutputProfile &getProfileInfo(Profile P);
 
 /// The names of all profiles, in the order of the enumeration.
 std::vector<llvm::StringRef> profileNames();
 
 /// The words of `avoid=`, and their bits.
-struct AvoidedWord {
+struct AvoidOption {
   const char *Word;
   unsigned Bit;
 };
-llvm::ArrayRef<AvoidedWord> avoidedWords();
+llvm::ArrayRef<AvoidOption> avoidOptions();
 
 /// Whether the woven text has to be written otherwise.
 bool needsLowering(Profile P, unsigned Avoids);

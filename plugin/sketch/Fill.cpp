@@ -47,8 +47,8 @@ private:
           ghost(Leaf.op() == Formula::Op::Now ? Now : 'e', Leaf.number()));
     });
   }
-  Code name(Told What) const { return c::literal(char(What) + utostr(Index)); }
-  Code check(const Code &Condition, Told What) const {
+  Code name(TraceTag What) const { return c::literal(char(What) + utostr(Index)); }
+  Code check(const Code &Condition, TraceTag What) const {
     return With.For == Reader::Verifier
                ? c::ifThen(c::quote("!($0)", Condition), "reach_error()")
                : c::call("__CPROVER_assert", {Condition, name(What)});
@@ -61,7 +61,7 @@ private:
   Code declare(StringRef Storage, StringRef Stems) const;
   Code look() const;
   Code copy(char To, char From = 'v') const;
-  Code tell(Told What, char Earlier = 'e') const;
+  Code tell(TraceTag What, char Earlier = 'e') const;
   Code checkFacts() const;
   Code anyState() const;
   Formula moving(const Formula &F, Codes &Stays) const;
@@ -88,7 +88,7 @@ Filler::Filler(const Sketch &K, const Filling &With, unsigned Index)
       G(With.Guesses[Index]),
       AsksClosed(any_of(With.Guesses,
                         [](const Guess &Each) { return bool(Each.Closed); })),
-      Used(P.Terms.size(), With.Tells) {
+      Used(P.Terms.size(), With.TracesIterations) {
   const auto Use = [&](const Formula &F) {
     F.forEachTerm([&](const Formula &Leaf) { Used.set(Leaf.number()); });
   };
@@ -131,9 +131,9 @@ Code Filler::copy(char To, char From) const {
   return c::sequence(Steps);
 }
 
-Code Filler::tell(Told What, char Earlier) const {
-  if (!With.Tells ||
-      (!With.TellsHeads && (What == Told::Checked || What == Told::Assumed)))
+Code Filler::tell(TraceTag What, char Earlier) const {
+  if (!With.TracesIterations ||
+      (!With.TracesHeads && (What == TraceTag::Checked || What == TraceTag::Assumed)))
     return {};
   Codes Values = {0}, Needed = {AnyBool};
   for (char Stem : {'v', Earlier})
@@ -153,17 +153,17 @@ Code Filler::tell(Told What, char Earlier) const {
 }
 
 Code Filler::checkFacts() const {
-  Codes Steps = {tell(Told::Checked)};
+  Codes Steps = {tell(TraceTag::Checked)};
   for (const Formula &F : G.Facts)
-    Steps.push_back(check(code(F), Told::Checked));
+    Steps.push_back(check(code(F), TraceTag::Checked));
   return c::sequence(Steps);
 }
 
 Code Filler::anyState() const {
-  Codes Steps = {stepsOf(P.Havoc), look()};
+  Codes Steps = {deserializeSteps(P.Havoc), look()};
   for (const Formula &F : G.Facts)
     Steps.push_back(assume(code(F)));
-  Steps.push_back(tell(Told::Assumed));
+  Steps.push_back(tell(TraceTag::Assumed));
   return c::sequence(Steps);
 }
 
@@ -208,7 +208,7 @@ Code Filler::checkOrder() const {
     Falls = c::quote("$0 || !$1 || $2 != $3", Falls,
                      ghost('q', P.find(Term::Role::Waits)), ghost('q', Turns),
                      ghost('v', Turns));
-  return c::sequence({tell(Told::Pair, 'q'), check(Falls, Told::Pair)});
+  return c::sequence({tell(TraceTag::Pair, 'q'), check(Falls, TraceTag::Pair)});
 }
 
 Code Filler::enter() const {
@@ -221,7 +221,7 @@ Code Filler::enter() const {
 /// that is another one from any state. Else it has left its loop.
 Code Filler::staysInside() const {
   return AsksClosed ? check(c::quote("!__transver_inside || $0", ghost('i')),
-                            Told::Way)
+                            TraceTag::Way)
                     : Code();
 }
 
@@ -229,14 +229,14 @@ Code Filler::begin() const {
   Codes First = {copy('q')}, Last = {checkOrder(), staysInside()};
   if (G.Closed) {
     Codes Inside = {"!__transver_inside", AnyBool},
-          Again = {tell(Told::Pair, 'q')};
+          Again = {tell(TraceTag::Pair, 'q')};
     for (const Formula &F : *G.Closed) {
       Inside.push_back(c::parens(code(F)));
-      Again.push_back(check(code(F), Told::Pair));
+      Again.push_back(check(code(F), TraceTag::Pair));
     }
     First.push_back(onlyIf(c::list(Inside, " && "),
                            {c::quote("__transver_inside = $0 = 1", ghost('m')),
-                            tell(Told::Inside)}));
+                            tell(TraceTag::Inside)}));
     Last = {onlyIf(ghost('m'), Again, Last)};
   }
   Last.push_back(assume(0));
@@ -247,7 +247,7 @@ Code Filler::begin() const {
 
 Code Filler::ofLoop(Hole Which) const {
   const Code IsOutside =
-      G.Closed ? check(c::quote("!$0", ghost('m')), Told::Way) : Code();
+      G.Closed ? check(c::quote("!$0", ghost('m')), TraceTag::Way) : Code();
   // Who leaves at once has just entered: in any other state a round came before.
   const Code Later = ghost('h');
   switch (Which) {
@@ -260,7 +260,7 @@ Code Filler::ofLoop(Hole Which) const {
                          P.Copies);
   }
   case Hole::Reset:
-    return all({IsOutside, stepsOf(P.Forget), c::assign(Round, 0)});
+    return all({IsOutside, deserializeSteps(P.Forget), c::assign(Round, 0)});
   case Hole::Head: {
     // (Counted on all paths alike, the round is a constant to a verifier that unwinds.)
     Codes First = {enter()};
@@ -270,7 +270,7 @@ Code Filler::ofLoop(Hole Which) const {
                    onlyIf(c::quote("$0 == 0", Round), First, checkFacts()),
                    c::quote("$0++", Round)};
     if (!P.Recurs.empty())
-      Steps.append({c::assign(ghost('s'), P.Recurs), stepsOf(P.MaySave)});
+      Steps.append({c::assign(ghost('s'), P.Recurs), deserializeSteps(P.MaySave)});
     return all(Steps);
   }
   case Hole::Begin:
@@ -278,7 +278,7 @@ Code Filler::ofLoop(Hole Which) const {
   case Hole::Leave:
     return all({IsOutside, onlyIf(c::quote("$0 == 1", Round),
                                   assume(c::quote("!$0", Later)))});
-  case Hole::Behind:
+  case Hole::After:
     return all(IsOutside);
   default:
     return {};
@@ -289,7 +289,7 @@ Code Filler::ofLoop(Hole Which) const {
 Code Filler::ofCall(Hole Which) const {
   const Filler Result(K, With, Index + 1);
   const Code Called = c::sequence(
-                 {stepsOf(P.MaySave), Result.look(), Result.copy('e')}),
+                 {deserializeSteps(P.MaySave), Result.look(), Result.copy('e')}),
              Runs = ghost('h');
   switch (Which) {
   case Hole::Statics:
@@ -318,14 +318,14 @@ Code Filler::ofCall(Hole Which) const {
 Code Filler::ofRun(Hole Which) const {
   const Code State =
                  c::sequence({look(), onlyIf(c::quote("!$0", Round), copy('e')),
-                              tell(Told::Checked)}),
-             Pair = K.AsksEnd
+                              tell(TraceTag::Checked)}),
+             Pair = K.ChecksTermination
                         ? c::sequence({look(),
-                                       onlyIf(Round, tell(Told::Pair, 'q')),
+                                       onlyIf(Round, tell(TraceTag::Pair, 'q')),
                                        copy('q')})
                         : Code();
   if (P.Is != Kind::Function)
-    return Which == Hole::Head    ? all({State, stepsOf(P.MaySave)})
+    return Which == Hole::Head    ? all({State, deserializeSteps(P.MaySave)})
            : Which == Hole::Begin ? all({Pair, c::assign(Round, 1)})
                                   : ofLoop(Which);
   const Filler Result(K, With, Index + 1);
@@ -334,13 +334,13 @@ Code Filler::ofRun(Hole Which) const {
     return c::paste({ofCall(Which), declare("", "o")});
   case Hole::Head:
     return c::parens(c::sequence({State, copy('o', 'q'), Pair,
-                                  stepsOf(P.MaySave), Result.look(),
+                                  deserializeSteps(P.MaySave), Result.look(),
                                   Result.copy('e'), c::quote("++$0", Round)}));
   case Hole::Reset:
   case Hole::Begin:
     return all({});
   case Hole::Leave:
-    return all({Result.look(), Result.tell(Told::Checked), copy('q', 'o'),
+    return all({Result.look(), Result.tell(TraceTag::Checked), copy('q', 'o'),
                 c::quote("$0--", Round)});
   default:
     return ofCall(Which);
@@ -372,7 +372,7 @@ Guess firstGuess(const Sketch &K, const CutPoint &P) {
     Order.push_back({FromLeft ? P.now(C.Left) - P.now(C.Right)
                               : P.now(C.Right) - P.now(C.Left)});
   }
-  if (K.AsksEnd && P.Is != Kind::Result)
+  if (K.ChecksTermination && P.Is != Kind::Result)
     G.Order = std::move(Order);
   return G;
 }

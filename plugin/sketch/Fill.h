@@ -54,7 +54,7 @@ struct Guess {
 Guess firstGuess(const Sketch &K, const CutPoint &P);
 
 /// What a signed operation does whose result does not fit.
-enum class Overflow { EndsPath, Wraps, GivesAny };
+enum class Overflow { EndsPath, Wraps, Havocs };
 
 struct Filling {
   enum class Reader {
@@ -68,12 +68,12 @@ struct Filling {
   /// Two for each of Sketch::Links: it leads to older blocks, to younger ones.
   std::vector<bool> Links;
   bool MallocMayFail = false;
-  bool Tells = false;      ///< CBMC's traces have the states of rounds
-  bool TellsHeads = false; ///< and those that facts are about
+  bool TracesIterations = false;      ///< CBMC's traces have the states of rounds
+  bool TracesHeads = false; ///< and those that facts are about
 };
 
 /// The letters of what is told, and of assertions.
-enum class Told : char {
+enum class TraceTag : char {
   Checked = 'c', ///< a state of which the facts are asserted
   Assumed = 'a', ///< any state of which they hold
   Pair = 'p',    ///< a round's state, and an earlier one's as AtEntry

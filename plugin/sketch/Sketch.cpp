@@ -13,9 +13,9 @@ std::string Term::source(function_ref<std::string(StringRef)> Spell) const {
   std::string Text;
   for (StringRef Rest = Source; !Rest.empty();) {
     const auto [Before, From] = Rest.split('`');
-    const auto [Variable, Behind] = From.split('\'');
+    const auto [Variable, After] = From.split('\'');
     Text += Before.str() + (Variable.empty() ? "" : Spell(Variable));
-    Rest = Behind;
+    Rest = After;
   }
   return Text;
 }
@@ -70,7 +70,7 @@ template <typename T, typename F> void members(T &V, F Do) {
     Do(V.Is, V.Function, V.File, V.Line, V.Havoc, V.Guard, V.Terms,
        V.Comparisons, V.Copies, V.Forget, V.MaySave, V.Recurs);
   else
-    Do(V.Places, V.AsksEnd, V.AsksError, V.AsksValid, V.HasMoreExact, V.Links,
+    Do(V.Places, V.ChecksTermination, V.ChecksReachability, V.QueriesValidity, V.HasMoreExact, V.Links,
        V.Rounds, V.Constants, V.Trusted, V.Unused, V.Refused);
 }
 

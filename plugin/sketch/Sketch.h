@@ -64,11 +64,11 @@ struct Comparison {
 };
 
 /// A sketch is written down as text, and so are steps in it: each with a comma behind it.
-inline void writeDown(const Code &Steps, std::string &Written) {
+inline void serializeSteps(const Code &Steps, std::string &Written) {
   if (!Steps.empty())
     Written += c::quote("$0, ", Steps).str();
 }
-inline Code stepsOf(llvm::StringRef Written) {
+inline Code deserializeSteps(llvm::StringRef Written) {
   return Written.empty() ? Written : Written.drop_back(2);
 }
 
@@ -113,7 +113,7 @@ enum class Hole : char {
   Head = 'h',    ///< before its condition; a call: whether the body runs
   Begin = 'b',   ///< the condition has held; a call: instead of the body
   Leave = 'l',   ///< it has not; a call: the body returns
-  Behind = 'x',  ///< the loop is left, in any way
+  After = 'x',  ///< the loop is left, in any way
   Length = 'n'   ///< of a long array, which stands for the place
 };
 /// The word that stands for a hole in the text.
@@ -123,9 +123,9 @@ constexpr char HolePrefix[] = "__transver_hole_";
 struct Sketch {
   std::string Text;
   std::vector<CutPoint> Places;
-  bool AsksEnd = false;   ///< something has to fall in each loop
-  bool AsksError = false; ///< no run may call reach_error()
-  bool AsksValid = false; ///< it asks the verifier whether memory is valid
+  bool ChecksTermination = false;   ///< something has to fall in each loop
+  bool ChecksReachability = false; ///< no run may call reach_error()
+  bool QueriesValidity = false; ///< it asks the verifier whether memory is valid
   /// `loop-abstraction=exact` gives another one, which knows more and costs more.
   bool HasMoreExact = false;
   int Links = 0;  ///< members that may have an order (induction/Links.h)

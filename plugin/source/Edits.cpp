@@ -46,12 +46,12 @@ void EditSet::insertLine(TokenIndex At, const Code &Text, bool BeforePragmas,
 
 void EditSet::insertAfter(TokenIndex At, const Code &Text) {
   touch(At);
-  Behind[At].push_back({Text.str(), false});
+  After[At].push_back({Text.str(), false});
 }
 
 void EditSet::insertLineAfter(TokenIndex At, const Code &Text) {
   touch(At);
-  Behind[At].push_back({Text.str(), true});
+  After[At].push_back({Text.str(), true});
 }
 
 const EditSet::Stack *EditSet::startingAt(TokenIndex At) const {
@@ -67,9 +67,9 @@ llvm::ArrayRef<EditSet::Line> EditSet::linesAt(TokenIndex At) const {
   return Lines[Found->second];
 }
 
-llvm::ArrayRef<EditSet::Tail> EditSet::behind(TokenIndex At) const {
-  auto Found = Behind.find(At);
-  if (Found == Behind.end())
+llvm::ArrayRef<EditSet::Tail> EditSet::insertionsAfter(TokenIndex At) const {
+  auto Found = After.find(At);
+  if (Found == After.end())
     return {};
   return Found->second;
 }

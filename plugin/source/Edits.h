@@ -52,7 +52,7 @@ public:
   void insertLineAfter(TokenIndex At, const Code &Text);
 
   bool empty() const {
-    return Replacements.empty() && Lines.empty() && Behind.empty();
+    return Replacements.empty() && Lines.empty() && After.empty();
   }
 
   /// False if no edit starts at token At and nothing is inserted before or
@@ -79,7 +79,7 @@ public:
   using Stack = std::vector<std::pair<TokenIndex /*End*/, Code>>;
   const Stack *startingAt(TokenIndex At) const;
   llvm::ArrayRef<Line> linesAt(TokenIndex At) const;
-  llvm::ArrayRef<Tail> behind(TokenIndex At) const;
+  llvm::ArrayRef<Tail> insertionsAfter(TokenIndex At) const;
 
 private:
   void touch(TokenIndex At) {
@@ -93,7 +93,7 @@ private:
   llvm::DenseMap<TokenIndex, Stack> Replacements;
   llvm::DenseMap<TokenIndex, unsigned> LinesOf; ///< as an index into Lines
   std::deque<llvm::SmallVector<Line, 1>> Lines;
-  llvm::DenseMap<TokenIndex, std::vector<Tail>> Behind;
+  llvm::DenseMap<TokenIndex, std::vector<Tail>> After;
 };
 
 } // namespace transver

@@ -65,7 +65,7 @@ bool readIgnored(StringRef Text, Ignored &Into) {
   return true;
 }
 
-bool SaidInComments::HandleComment(Preprocessor &PP, SourceRange At) {
+bool AnnotationCommentHandler::HandleComment(Preprocessor &PP, SourceRange At) {
   const SourceManager &SM = PP.getSourceManager();
   StringRef Text(SM.getCharacterData(At.getBegin()),
                  At.getEnd().getRawEncoding() - At.getBegin().getRawEncoding());
@@ -83,7 +83,7 @@ bool SaidInComments::HandleComment(Preprocessor &PP, SourceRange At) {
     return false;
   if (StringRef Need = Text.ltrim(); Need.consume_front("requires "))
     for (StringRef Each : llvm::split(Need, ';'))
-      Needs.push_back({Each.trim().str(), "", At.getBegin()});
+      Preconditions.push_back({Each.trim().str(), "", At.getBegin()});
   Ignored New;
   if (!readIgnored(Text, New) || !New.File.empty() || !New.Function.empty())
     return false;

@@ -14,7 +14,7 @@
 #ifndef TRANSVER_SOURCE_IGNORED_H
 #define TRANSVER_SOURCE_IGNORED_H
 
-#include "source/Stated.h"
+#include "source/StatedPreconditions.h"
 #include "clang/Lex/Preprocessor.h"
 #include <string>
 #include <vector>
@@ -40,15 +40,15 @@ struct Ignored {
 bool readIgnored(llvm::StringRef Text, Ignored &Into);
 
 /// Collects what the comments of a unit say.
-class SaidInComments : public clang::CommentHandler {
+class AnnotationCommentHandler : public clang::CommentHandler {
 public:
-  SaidInComments(std::vector<Ignored> &Into, std::vector<StatedNeed> &Needs)
-      : Into(Into), Needs(Needs) {}
+  AnnotationCommentHandler(std::vector<Ignored> &Into, std::vector<StatedPrecondition> &Preconditions)
+      : Into(Into), Preconditions(Preconditions) {}
   bool HandleComment(clang::Preprocessor &PP, clang::SourceRange At) override;
 
 private:
   std::vector<Ignored> &Into;
-  std::vector<StatedNeed> &Needs;
+  std::vector<StatedPrecondition> &Preconditions;
 };
 
 } // namespace transver

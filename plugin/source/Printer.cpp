@@ -337,7 +337,7 @@ private:
     if (!Edits.touches(I) || Closed.test(I))
       return;
     Closed.set(I);
-    for (const EditSet::Tail &T : Edits.behind(I)) {
+    for (const EditSet::Tail &T : Edits.insertionsAfter(I)) {
       if (!T.OwnLine) {
         To.writeText(T.Text);
         continue;

@@ -85,7 +85,7 @@ std::string declarationOf(const FunctionDecl &F, StringRef Name,
   return c::statements("extern $0;", declare(T, Name, Context)).str();
 }
 
-std::vector<std::string> leftOutDeclarations(ASTContext &Context) {
+std::vector<std::string> implicitDeclarations(ASTContext &Context) {
   std::vector<std::string> Lines;
   for (const Decl *D : Context.getTranslationUnitDecl()->decls()) {
     const auto *F = dyn_cast<FunctionDecl>(D);

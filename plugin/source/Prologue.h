@@ -23,7 +23,7 @@ std::string declarationOf(const clang::FunctionDecl &F, llvm::StringRef Name,
 /// Declarations of the library's functions that the unit calls without one, as far as
 /// Clang knows their types. Others take `malloc` to return an int then, and lose half
 /// of the pointer.
-std::vector<std::string> leftOutDeclarations(clang::ASTContext &Context);
+std::vector<std::string> implicitDeclarations(clang::ASTContext &Context);
 
 } // namespace transver
 

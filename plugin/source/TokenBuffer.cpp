@@ -246,7 +246,7 @@ std::unique_ptr<TokenBuffer> TokenBuffer::attach(Preprocessor &PP) {
     if (Raw->Paused)
       return;
     if (Tok.isNot(tok::identifier)) { // which it mostly is
-      if (const char *What = compat::beyondText(Tok)) {
+      if (const char *What = compat::describeUnprintableToken(Tok)) {
         Raw->UnsupportedAt = Tok.getLocation();
         Raw->Unsupported = What;
       }

@@ -69,7 +69,7 @@ inline void forEachIn(const clang::Stmt *S,
 }
 
 /// The statement that S, a label or a case, stands before.
-inline const clang::Stmt *behindLabel(const clang::Stmt *S) {
+inline const clang::Stmt *labeledStmt(const clang::Stmt *S) {
   const auto *Label = llvm::dyn_cast<clang::LabelStmt>(S);
   return Label ? Label->getSubStmt()
                : llvm::cast<clang::SwitchCase>(S)->getSubStmt();

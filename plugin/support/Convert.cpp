@@ -113,7 +113,7 @@ bool getConversion(const Expr *E, const ASTContext &Context, Conversion &C) {
   return true;
 }
 
-bool alwaysKeeps(const Conversion &C, const ASTContext &Context) {
+bool isValuePreserving(const Conversion &C, const ASTContext &Context) {
   if (!C.From->isIntegerType())
     return false;
   if (interval::leq(intervalOfType(C.From, Context), C.Kept))
@@ -123,7 +123,7 @@ bool alwaysKeeps(const Conversion &C, const ASTContext &Context) {
          interval::leq(Value, C.Kept);
 }
 
-Code keepsExpression(const Conversion &C, const Code &Left, const Code &Right,
+Code buildConversionCheck(const Conversion &C, const Code &Left, const Code &Right,
                      const ASTContext &Context) {
   const Code Value = C.Operator.empty()
                          ? Left

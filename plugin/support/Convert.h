@@ -36,11 +36,11 @@ bool getConversion(const clang::Expr *E, const clang::ASTContext &Context,
                    Conversion &C);
 
 /// True if no value changes.
-bool alwaysKeeps(const Conversion &C, const clang::ASTContext &Context);
+bool isValuePreserving(const Conversion &C, const clang::ASTContext &Context);
 
 /// FITS of a conversion as a C expression. Left and Right are the texts of its
 /// operands, primary expressions.
-Code keepsExpression(const Conversion &C, const Code &Left, const Code &Right,
+Code buildConversionCheck(const Conversion &C, const Code &Left, const Code &Right,
                      const clang::ASTContext &Context);
 
 } // namespace transver

@@ -15,7 +15,7 @@ bool needsNoLook(const Expr *Pointer) {
   Pointer = Pointer->IgnoreParenImpCasts();
   if (const auto *Call = dyn_cast<CallExpr>(Pointer->IgnoreParenCasts()))
     return Call->getDirectCallee() &&
-           compat::startsWith(Call->getDirectCallee()->getName(), ShowsAccess);
+           compat::startsWith(Call->getDirectCallee()->getName(), AccessWrapperPrefix);
   const auto *Address = dyn_cast<UnaryOperator>(Pointer);
   if (!Address || Address->getOpcode() != UO_AddrOf)
     return false;

@@ -9,7 +9,7 @@
 namespace transver {
 
 /// How the names of functions begin that access what they are given, and return it.
-constexpr char ShowsAccess[] = "__world_accesses_to_";
+constexpr char AccessWrapperPrefix[] = "__world_accesses_to_";
 
 /// The pointers that atomic operations and other builtins of the program follow, outer ones
 /// first; but not addresses of variables, nor what those functions return.

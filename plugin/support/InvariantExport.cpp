@@ -62,7 +62,7 @@ private:
       return;
     for (auto &Each :
          llvm::drop_begin(Into.All, Label ? Passed->second : First))
-      Each.second.ComesAgain = true;
+      Each.second.IsReentered = true;
   }
 
   void walk(const Stmt *S) {
@@ -134,22 +134,22 @@ bool LoopHeads::names(const Stmt *Loop, const VarDecl &V) const {
              V.getCanonicalDecl()->getLocation(), Loop->getBeginLoc());
 }
 
-void LoopHeads::addHolds(const Stmt *Loop, std::string Condition,
+void LoopHeads::addInvariant(const Stmt *Loop, std::string Condition,
                          bool IsSupport) {
   if (const auto Own = All.find(Loop); Own != All.end() && !Condition.empty())
-    (IsSupport ? Own->second.Supports : Own->second.Holds)
+    (IsSupport ? Own->second.Supports : Own->second.Invariants)
         .push_back(std::move(Condition));
 }
 
-void LoopHeads::setMoves(const Stmt *Loop, std::string Relation,
-                         ArrayRef<const VarDecl *> Of, bool IsSteady) {
+void LoopHeads::setTransitionInvariant(const Stmt *Loop, std::string Relation,
+                         ArrayRef<const VarDecl *> Of, bool IsMonotone) {
   if (!All.count(Loop) ||
       !llvm::all_of(Of, [&](const VarDecl *V) { return names(Loop, *V); }))
     return;
   Head &Own = All.find(Loop)->second;
-  Own.Moves = std::move(Relation);
-  if (IsSteady)
-    Own.Steady = Of.vec();
+  Own.Transition = std::move(Relation);
+  if (IsMonotone)
+    Own.Monotone = Of.vec();
   // What a variable moves by; and where it begins, unless the condition keeps it on one
   // side of its end.
   const auto [Condition, Body] = roundOf(Loop);
@@ -162,23 +162,23 @@ void LoopHeads::setMoves(const Stmt *Loop, std::string Relation,
         HasSide |= llvm::is_contained(variablesIn(B), V);
     });
     if (!HasSide)
-      Own.RestsOn.push_back(V);
+      Own.DependsOn.push_back(V);
     for (const Stmt *Part : std::initializer_list<const Stmt *>{
              Condition, Body, For ? For->getInc() : nullptr})
       forEachIn(Part, [&](const Stmt *S) {
         if (const auto *B = dyn_cast<BinaryOperator>(S);
             B && B->isAssignmentOp() && namedVariable(B->getLHS()) == V)
           llvm::copy_if(variablesIn(B->getRHS()),
-                        std::back_inserter(Own.RestsOn),
+                        std::back_inserter(Own.DependsOn),
                         [&](const VarDecl *Other) { return Other != V; });
       });
   }
 }
 
-bool LoopHeads::restsOn(const Stmt *Loop, const VarDecl &V) const {
+bool LoopHeads::transitionDependsOn(const Stmt *Loop, const VarDecl &V) const {
   const auto Own = All.find(Loop);
   return Own != All.end() &&
-         llvm::is_contained(Own->second.RestsOn, V.getCanonicalDecl());
+         llvm::is_contained(Own->second.DependsOn, V.getCanonicalDecl());
 }
 
 /// The integers that Outer names and that are at the head of Inner what they were at its
@@ -218,7 +218,7 @@ std::vector<std::string> LoopHeads::kept(const Stmt *Outer, const Stmt *UpTo,
   else
     forEachChild(Body,
                  [&](const Stmt *S) { return forEachIn(S, Pass), S != UpTo; });
-  Kept.insert(Own.Steady.begin(), Own.Steady.end());
+  Kept.insert(Own.Monotone.begin(), Own.Monotone.end());
   std::vector<std::string> Names;
   for (const VarDecl *V : Kept)
     if (names(Inner, *V))
@@ -226,7 +226,7 @@ std::vector<std::string> LoopHeads::kept(const Stmt *Outer, const Stmt *UpTo,
   return Names;
 }
 
-std::vector<reported::Loop> LoopHeads::told() const {
+std::vector<reported::Loop> LoopHeads::toReport() const {
   std::vector<reported::Loop> Loops;
   const auto Place = [&](const Stmt *S) {
     return Context.getSourceManager().getPresumedLoc(S->getBeginLoc());
@@ -239,10 +239,10 @@ std::vector<reported::Loop> LoopHeads::told() const {
     Told.File = At.getFilename();
     Told.Line = At.getLine();
     Told.Function = nameInUnit(*Own.Function).str();
-    Told.Invariants = Own.Holds;
-    Told.TransitionInvariant = Own.Moves;
+    Told.Invariants = Own.Invariants;
+    Told.TransitionInvariant = Own.Transition;
     Told.SupportingInvariants = Own.Supports;
-    Told.MayBeReentered = Own.ComesAgain;
+    Told.MayBeReentered = Own.IsReentered;
     for (const auto &[Outer, UpTo] : Own.Around)
       Told.OuterLoops.push_back(
           {kept(Outer, UpTo, Loop), Place(Outer).getLine()});

@@ -31,18 +31,18 @@ public:
   /// Whether the name of V means V at the head of Loop.
   bool names(const clang::Stmt *Loop, const clang::VarDecl &V) const;
   /// Sets the transition invariant of one entry of Loop, which speaks of the variables Of.
-  /// IsSteady: nothing in the loop ever moves these back.
-  void setMoves(const clang::Stmt *Loop, std::string Relation,
-                llvm::ArrayRef<const clang::VarDecl *> Of, bool IsSteady);
+  /// IsMonotone: nothing in the loop ever moves these back.
+  void setTransitionInvariant(const clang::Stmt *Loop, std::string Relation,
+                llvm::ArrayRef<const clang::VarDecl *> Of, bool IsMonotone);
   /// Whether that may rest on what V is at the head.
-  bool restsOn(const clang::Stmt *Loop, const clang::VarDecl &V) const;
+  bool transitionDependsOn(const clang::Stmt *Loop, const clang::VarDecl &V) const;
   /// Adds a condition that holds there, unless it is empty. IsSupport: it is one of those
   /// that the transition invariant needs.
-  void addHolds(const clang::Stmt *Loop, std::string Condition,
+  void addInvariant(const clang::Stmt *Loop, std::string Condition,
                 bool IsSupport = false);
 
   /// All of it, for a report.
-  std::vector<reported::Loop> told() const;
+  std::vector<reported::Loop> toReport() const;
 
 private:
   struct Head {
@@ -50,10 +50,10 @@ private:
     llvm::StringMap<const clang::NamedDecl *> Locals;
     /// Each loop around it, with the statement of its body that this one is in.
     std::vector<std::pair<const clang::Stmt *, const clang::Stmt *>> Around;
-    bool ComesAgain = false; ///< by a `goto`
-    std::vector<std::string> Holds = {}, Supports = {};
-    std::string Moves = {};
-    std::vector<const clang::VarDecl *> Steady = {}, RestsOn = {};
+    bool IsReentered = false; ///< by a `goto`
+    std::vector<std::string> Invariants = {}, Supports = {};
+    std::string Transition = {};
+    std::vector<const clang::VarDecl *> Monotone = {}, DependsOn = {};
   };
   class Finder;
 

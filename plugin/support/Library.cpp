@@ -37,8 +37,8 @@ std::vector<std::string> &cachedProgramEnds() {
 StringRef withoutBuiltin(StringRef Name) {
   Name.consume_front("__builtin_");
   StringRef Plain = Name;
-  if (compat::startsWith(Name, BeyondPrefix))
-    return BeyondPrefix.drop_back();
+  if (compat::startsWith(Name, ModelLimitPrefix))
+    return ModelLimitPrefix.drop_back();
   if (Plain.consume_front(ByFormat))
     return Plain.rtrim("0123456789").rtrim('_');
   if (Plain.consume_front("__world_real_") ||

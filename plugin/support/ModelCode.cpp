@@ -38,12 +38,12 @@ bool isContract(const FunctionDecl &F) {
   return llvm::is_contained(ContractFiles, modelFileOf(F).split('/').second);
 }
 
-bool isGuessed(const FunctionDecl &F) {
+bool isGeneratedStub(const FunctionDecl &F) {
   return compat::endsWith(modelFileOf(F), ")");
 }
 
-std::string withoutPassing(std::string Text) {
-  for (size_t At; (At = Text.find(PassedTo)) != std::string::npos;) {
+std::string stripSignalPoints(std::string Text) {
+  for (size_t At; (At = Text.find(SignalPointPrefix)) != std::string::npos;) {
     const size_t Open = Text.find('(', At);
     if (Open == std::string::npos)
       return Text;

@@ -18,20 +18,20 @@ constexpr char ModelPrefix[] = "<models>/";
 
 /// What stands behind the name of a function there whose body is a guess, and of one
 /// whose body does what the user says in a word.
-constexpr char Guessed[] = "()", GuessedAsTold[] = "(*)";
+constexpr char StubSuffix[] = "()", DeclaredStubSuffix[] = "(*)";
 
 /// What the program's own main is called if the world has one that calls it.
-constexpr char OwnMain[] = "main_of_program";
+constexpr char RenamedMain[] = "main_of_program";
 
 /// What stands before the names of functions that return their argument, after signals
 /// may have come (link/Signals.h).
-constexpr char PassedTo[] = "__world_then_";
+constexpr char SignalPointPrefix[] = "__world_then_";
 
 /// Text as the user wrote it, without calls of these.
-std::string withoutPassing(std::string Text);
+std::string stripSignalPoints(std::string Text);
 
 /// Whether F has such a body: what it does by itself is no fault of the program.
-bool isGuessed(const clang::FunctionDecl &F);
+bool isGeneratedStub(const clang::FunctionDecl &F);
 
 /// What a function is called whose body the world has in the program's place.
 std::string nameInModel(const clang::FunctionDecl &F);

@@ -17,7 +17,7 @@
 namespace transver {
 
 /// A whole line: what follows is line Line of the world's File.
-inline Code worldMarker(const llvm::Twine &File, unsigned Line = 1) {
+inline Code modelLineMarker(const llvm::Twine &File, unsigned Line = 1) {
   return c::quote("# $0 $1 3\n", Line, c::literal((ModelPrefix + File).str()));
 }
 

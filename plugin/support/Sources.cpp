@@ -71,7 +71,7 @@ private:
             ? dyn_cast<FunctionDecl>(Words->getDecl()->getDeclContext())
             : nullptr;
     llvm::APSInt Index;
-    return Of && (Of->isMain() || Of->getName() == OwnMain) &&
+    return Of && (Of->isMain() || Of->getName() == RenamedMain) &&
                    compat::evaluateInt(*Element->getIdx(), Context, Index)
                ? std::to_string(Index.getLimitedValue())
                : "";
@@ -133,7 +133,7 @@ private:
 
 } // namespace
 
-Sources sourcesOf(ASTContext &Unit) {
+Sources classifyInputSources(ASTContext &Unit) {
   SourceFinder Finder(Unit);
   Finder.TraverseDecl(Unit.getTranslationUnitDecl());
   return Finder.found();

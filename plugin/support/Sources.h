@@ -18,7 +18,7 @@ enum class Sources { Input, OwnFiles, Endless };
 
 /// What the program's own code in Unit may read. Names that only the user gives are
 /// those of inputs.
-Sources sourcesOf(clang::ASTContext &Unit);
+Sources classifyInputSources(clang::ASTContext &Unit);
 
 } // namespace transver
 

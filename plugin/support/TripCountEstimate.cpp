@@ -27,7 +27,7 @@ struct Step {
 
 class Counter : public Visitor {
 public:
-  Counter(const ASTContext &Context, std::vector<RoundCount> &Found)
+  Counter(const ASTContext &Context, std::vector<TripCount> &Found)
       : Context(Context), Found(Found) {}
 
   bool TraverseFunctionDecl(FunctionDecl *F) override {
@@ -255,7 +255,7 @@ private:
 
   static constexpr uint64_t Many = 1 << 24;
   const ASTContext &Context;
-  std::vector<RoundCount> &Found;
+  std::vector<TripCount> &Found;
   const FunctionDecl *Function = nullptr;
   llvm::DenseMap<const VarDecl *, int64_t> Known, Everywhere;
   llvm::DenseMap<const ParmVarDecl *, int64_t> Largest; ///< that is passed
@@ -264,8 +264,8 @@ private:
 
 } // namespace
 
-std::vector<RoundCount> countRounds(const ASTContext &Unit) {
-  std::vector<RoundCount> Found;
+std::vector<TripCount> estimateTripCounts(const ASTContext &Unit) {
+  std::vector<TripCount> Found;
   Counter Count(Unit, Found);
   // Once more with what functions are called with.
   for (int Time = 0; Time < 2; ++Time) {

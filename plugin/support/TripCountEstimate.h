@@ -17,7 +17,7 @@
 
 namespace transver {
 
-struct RoundCount {
+struct TripCount {
   const clang::FunctionDecl *Function;
   clang::SourceLocation Where; ///< its keyword; of a `do`, its `while`
   uint64_t Rounds;
@@ -27,7 +27,7 @@ struct RoundCount {
 };
 
 /// The loops of the unit whose numbers are known, in the order of the text.
-std::vector<RoundCount> countRounds(const clang::ASTContext &Unit);
+std::vector<TripCount> estimateTripCounts(const clang::ASTContext &Unit);
 
 } // namespace transver
 

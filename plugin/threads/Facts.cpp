@@ -48,7 +48,7 @@ StringRef markOf(const Stmt *S) {
   const auto *Cast = dyn_cast_or_null<CStyleCastExpr>(First);
   const auto *Text =
       Cast ? dyn_cast<clang::StringLiteral>(Cast->IgnoreParenCasts()) : nullptr;
-  for (StringRef Mark : {StepChanges, StepLooks, StepNotes})
+  for (StringRef Mark : {StepWrites, StepReads, StepInvisible})
     if (Text && Text->getBytes() == Mark)
       return Mark;
   return {};
@@ -120,7 +120,7 @@ public:
       return;
     const bool WasInStep = InStep;
     const unsigned Before = Times;
-    if (!InStep && markOf(S) == StepChanges)
+    if (!InStep && markOf(S) == StepWrites)
       F.Accesses.push_back({nullptr, Top, true, false});
     InStep |= !markOf(S).empty();
     if (isa<ForStmt, WhileStmt, DoStmt>(S))

@@ -108,7 +108,7 @@ protected:
         Spelling &Spelled)
       : Unit(Unit), P(P), F(F), Spelled(Spelled),
         IsLibrary(isModelCode(*F.Decl)),
-        IsMain(F.Decl->isMain() || F.Decl->getName() == OwnMain ||
+        IsMain(F.Decl->isMain() || F.Decl->getName() == RenamedMain ||
                F.Decl->getName() == RenamedMain),
         Each(IsMain && !F.OfOthers ? "1" : "__transver_threads") {}
 

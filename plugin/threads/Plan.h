@@ -46,7 +46,7 @@ bool isPrimitive(const clang::FunctionDecl &F);
 /// string.
 llvm::StringRef primitiveOf(const clang::CallExpr &Call);
 
-/// Returns the marker, such as StepChanges, if S is an automaton's action;
+/// Returns the marker, such as StepWrites, if S is an automaton's action;
 /// otherwise an empty string.
 llvm::StringRef markOf(const clang::Stmt *S);
 

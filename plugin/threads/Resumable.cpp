@@ -216,10 +216,10 @@ private:
 
   void react(const Stmt *S) {
     const StringRef Mark = markOf(S);
-    if (Mark != StepNotes)
+    if (Mark != StepInvisible)
       Out.turn();
     Out.step(isa<Expr>(S) ? c::statement(text(S)) : text(S),
-             Mark == StepChanges ? Notice::Both : Notice::None);
+             Mark == StepWrites ? Notice::Both : Notice::None);
   }
 
   Code logical(const BinaryOperator *B) {
@@ -361,7 +361,7 @@ private:
   /// True if S has no lasting side effect, so that a loop around it only spins.
   bool waits(const Stmt *S) const {
     if (!S || !markOf(S).empty())
-      return !S || markOf(S) == StepLooks;
+      return !S || markOf(S) == StepReads;
     const auto *B = dyn_cast<BinaryOperator>(S);
     const auto *U = dyn_cast<UnaryOperator>(S);
     const auto *Call = dyn_cast<CallExpr>(S);

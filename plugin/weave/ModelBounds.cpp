@@ -23,7 +23,7 @@ static llvm::MapVector<StringRef, bool> collectBounds(const UnitWeave &Unit) {
       const auto *Call = dyn_cast<CallExpr>(S);
       const FunctionDecl *Callee = Call ? Call->getDirectCallee() : nullptr;
       if (Callee && Callee->getIdentifier() &&
-          compat::startsWith(Callee->getName(), BeyondPrefix))
+          compat::startsWith(Callee->getName(), ModelLimitPrefix))
         Bounds[Callee->getName()] |= !Unit.Known || !Unit.Known->Unreachable.count(S);
     });
   }
@@ -34,7 +34,7 @@ void defineBounds(UnitWeave &Unit, std::vector<std::string> &Epilogue) {
   const BoundsKind Kind = Unit.Opts.Bounds;
   std::string Why;
   for (const auto &[Name, IsLive] : collectBounds(Unit)) {
-    const bool HasPointer = Name == BeyondOneObject;
+    const bool HasPointer = Name == HavocObjectLimit;
     if (HasPointer && Unit.Opts.Prof == Profile::CBMC) {
       Epilogue.push_back(
           c::statements("extern void __CPROVER_havoc_object(void *); "
@@ -44,8 +44,8 @@ void defineBounds(UnitWeave &Unit, std::vector<std::string> &Epilogue) {
       continue;
     }
     if (IsLive && Why.empty() &&
-        (Kind != BoundsKind::Open || !isOfUnwinding(Name)))
-      Why = whatIsBeyond(Name);
+        (Kind != BoundsKind::Open || !isUnwindingLimit(Name)))
+      Why = describeModelLimit(Name);
     if (Kind == BoundsKind::Open)
       continue;
     const Code Body = c::sequence(
@@ -59,12 +59,12 @@ void defineBounds(UnitWeave &Unit, std::vector<std::string> &Epilogue) {
   }
   if (Why.empty())
     return;
-  Unit.Report.setBeyond(Why);
+  Unit.Report.setModelLimit(Why);
   for (unsigned I = 0; I < Unit.Automata.size(); ++I)
     if (Kind == BoundsKind::Pass)
-      Unit.Report.addDoubt(I, Why);
+      Unit.Report.addCaveat(I, Why);
     else if (Kind == BoundsKind::Error)
-      Unit.Report.addAlarmDoubt(I, "its run stays within the bounds: " + Why);
+      Unit.Report.addAlarmCaveat(I, "its run stays within the bounds: " + Why);
   DiagnosticsEngine &Diags = Unit.Context.getDiagnostics();
   if (Kind == BoundsKind::Pass && !Unit.Opts.IsQuiet)
     Diags.Report(Diags.getCustomDiagID(

@@ -46,10 +46,10 @@ llvm::DenseSet<const Stmt *> reportProgramFacts(UnitWeave &Unit, UnitCFAs &CFAs,
         Context.getSourceManager().getPresumedLoc(Loop->getBeginLoc());
     if (At.isValid() &&
         !Context.getSourceManager().isInSystemHeader(Loop->getBeginLoc()))
-      Report.addEnding({At.getFilename(), At.getLine(), Why.RankingFunction});
+      Report.addTerminatingLoop({At.getFilename(), At.getLine(), Why.RankingFunction});
   }
-  if (Opts.TellsInvariants)
-    Report.setHeads(exportLoopInvariants(Context, Known, Plain));
+  if (Opts.ExportsInvariants)
+    Report.setLoopInvariants(exportLoopInvariants(Context, Known, Plain));
   DataModel Model = dataModelOf(Context);
   Report.setDataModel(Model.Bits, std::move(Model.Differences));
   if (Opts.Report.empty())
@@ -58,8 +58,8 @@ llvm::DenseSet<const Stmt *> reportProgramFacts(UnitWeave &Unit, UnitCFAs &CFAs,
     Report.setNamesFiles();
   if (CFAs.isWholeProgram() && CFAs.overlays().areWritten())
     Report.setHalvesPointers();
-  for (const RoundCount &Each : countRounds(Context))
-    Report.addRounds(
+  for (const TripCount &Each : estimateTripCounts(Context))
+    Report.addTripCount(
         Each.Function->getName(),
         Context.getSourceManager().getPresumedLoc(Each.Where).getLine(),
         Each.Rounds, Each.Altogether);
@@ -82,8 +82,8 @@ void reportUnitCaveats(UnitWeave &Unit, UnitCFAs &CFAs) {
       if (!Reason)
         Reason = Why();
       if (!Reason->empty())
-        IsUnseen ? Unit.Report.addUnseen(I, *Reason)
-                 : Unit.Report.addDoubt(I, *Reason);
+        IsUnseen ? Unit.Report.addSharedCaveat(I, *Reason)
+                 : Unit.Report.addCaveat(I, *Reason);
     }
   };
   AddCaveat([&](const Automaton &A) { return Unit.Shadow && !A.Shadows.empty(); },

@@ -192,7 +192,7 @@ void disableProvedAutomata(UnitCFAs &CFAs, const Options &Opts, const KnownValue
   };
   for (WovenAutomaton &W : Woven)
     if ((onlyChecksLeaks(*W.A) &&
-         (Opts.LosesNothing || (HasWholeProgramFacts && (neverAddsBlocks(*W.A, Context, Known) ||
+         (Opts.CannotLeak || (HasWholeProgramFacts && (neverAddsBlocks(*W.A, Context, Known) ||
                                              Owns(&Ownership::HasNoLeak))))) ||
         (HasWholeProgramFacts && onlyChecksFrees(*W.A) && Owns(&Ownership::HasNoInvalidFree))) {
       Idle.push_back(cloneWithoutTransitions(*W.A));
@@ -232,7 +232,7 @@ bool registerAutomata(UnitWeave &Unit, UnitCFAs &CFAs,
         A->States.size(), A->IfEndless);
     Report.setNative(Number, A->Native);
     if (A->IfLiterals && findWrittenLiteral(CFAs))
-      Report.addUnseen(Number, A->Doubt);
+      Report.addSharedCaveat(Number, A->Doubt);
     Unit.GhostsOf.push_back(makeGhosts(*A, Unit.Fresh));
     if (Opts.IsPart && A->ForEach == Automaton::Each::Allocation) {
       Diags.Report(Observations[I].OwnAllocation->getExprLoc(),
@@ -260,7 +260,7 @@ bool registerAutomata(UnitWeave &Unit, UnitCFAs &CFAs,
       continue;
     Unit.GhostsOf.back().IsSet = true;
     StringRef Why = checkStateSetSupport(*A);
-    if (A->isPerPlace())
+    if (A->isPerLoopOrFunction())
       Why = "it has an instance for each place";
     if (Why.empty())
       continue;
@@ -303,7 +303,7 @@ private:
   const bool KeepsError;
   const Options &Opts = Unit.Opts;
   ReportBuilder &Report = Unit.Report;
-  Suppressions Ignores{Unit.Context, Opts.NotHere};
+  Suppressions Ignores{Unit.Context, Opts.IgnoreRules};
   SiteTemplates Templates;
   struct AutomatonInfo {
     bool HasCaveats, Forgets;
@@ -343,7 +343,7 @@ bool UnitWeaver::tryDischarge(Site &S, const FunctionDecl &F) {
 void UnitWeaver::dischargeSites(const CFA &C, std::vector<Site> &Sites) {
   if (isOpaque(*C.Function))
     Sites.clear();
-  if (isGuessed(*C.Function))
+  if (isGeneratedStub(*C.Function))
     llvm::erase_if(Sites, onlyChecks);
   llvm::erase_if(Sites, [&](const Site &S) {
     const bool IsIgnored = Ignores.covers(
@@ -373,7 +373,7 @@ void UnitWeaver::dischargeSites(const CFA &C, std::vector<Site> &Sites) {
   Sites.erase(End, Sites.end());
   for (const Site &S : Sites)
     if (onlyUpdatesBlockSets(S, *Unit.Automata[S.Automaton]))
-      Report.addNote(S.Automaton);
+      Report.addBookkeeping(S.Automaton);
   if (Unit.Flags)
     Unit.Flags->prepare(C, Sites, [&](Site &S) {
       Report.add(S.Automaton, Unit.describe(S, *C.Function, "holds"));
@@ -405,7 +405,7 @@ void UnitWeaver::weave(const CFA &C, std::vector<Site> &Sites) {
   if (HasEnd && !EndIsWoven) {
     AtEnd = sitesAtEnd(CFAs, C, Unit.Automata);
     for (const Site &S : AtEnd)
-      Report.addJudge(S.Automaton);
+      Report.setChecksAtExit(S.Automaton);
     EndIsWoven = true;
   }
   if (IsMain) {
@@ -430,7 +430,7 @@ void UnitWeaver::warn(const std::vector<bool> &IsUsers) {
   // With separate compilation, another unit may contain the matching
   // operations.
   for (unsigned I = 0;
-       I < Unit.Automata.size() && !Opts.IsPart && !Opts.IsPared; ++I) {
+       I < Unit.Automata.size() && !Opts.IsPart && !Opts.IsPruned; ++I) {
     if (!IsUsers[I] || !expectsOperations(*Unit.Automata[I]))
       continue;
     std::string Why = explainVacuity(*Unit.Automata[I], Unit.Context);
@@ -443,9 +443,9 @@ void UnitWeaver::warn(const std::vector<bool> &IsUsers) {
       Diags.Report(Diags.getCustomDiagID(DiagnosticsEngine::Warning,
                                          "transver: automaton '%0': %1"))
           << Unit.Names[I] << Why;
-    Report.addDoubt(I, Why);
+    Report.addCaveat(I, Why);
   }
-  if (!Opts.IsPared && !Opts.IsPart && !Opts.IsQuiet)
+  if (!Opts.IsPruned && !Opts.IsPart && !Opts.IsQuiet)
     Ignores.forEachUnused(Unit.Names, [&](const Ignored &Rule) {
       Diags.Report(Diags.getCustomDiagID(
           DiagnosticsEngine::Warning,
@@ -556,7 +556,7 @@ WeaveResult weave(ASTContext &Context, const TokenBuffer &Tokens,
   if (llvm::any_of(Automata,
                    [](const Automaton *A) { return matchesAccesses(*A); }))
     Result.Avoids |= AvoidLiterals | AvoidOffsets |
-                     (Opts.Explain ? AvoidLostArguments : 0u) |
+                     (Opts.Explain ? AvoidMissingArguments : 0u) |
                      (Unit.hasValidityTest() ? AvoidParameters : 0u);
   Weaver.warn(IsUsers);
   DiagnosticsEngine &Diags = Context.getDiagnostics();

@@ -10,8 +10,8 @@
 //===----------------------------------------------------------------------===//
 
 #include "automaton/Parser.h"
-#include "automaton/Print.h"
-#include "automaton/Show.h"
+#include "automaton/print/Print.h"
+#include "automaton/print/ShowDiagnostics.h"
 #include <cstdlib>
 
 using namespace transver;

@@ -12,7 +12,7 @@
 //
 //===----------------------------------------------------------------------===//
 
-#include "automaton/Show.h"
+#include "automaton/print/ShowDiagnostics.h"
 #include "reduce/condition/Condition.h"
 #include <cstdlib>
 

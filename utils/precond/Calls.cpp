@@ -45,7 +45,7 @@ Datum unknown(Frame &In, const CallBase &Call, ArrayRef<Datum> Arguments,
     In.M.forEachTarget(Arguments[I], [&](const Target &T) {
       if (isa_and_nonnull<Function>(T.Of->Symbol))
         In.M.doubt("'" + T.Of->Name + "' may be called back");
-      In.M.checkOwn(MayMisuse, In.M.Store.isAlive(T.Of, In.M.Where),
+      In.M.checkOwn(MayAccessInvalid, In.M.Store.isAlive(T.Of, In.M.Where),
                     "memory is handed on that is freed");
     });
     const CType To = pointeeOf(TypeOf(I + 1));
@@ -152,7 +152,7 @@ Datum callPointer(Frame &In, const CallBase &Call, const Target &T,
   Machine &M = In.M;
   if (const auto *F = dyn_cast_or_null<Function>(T.Of->Symbol))
     return callFunction(In, Call, *F, Arguments);
-  M.check(MayMisuse, negate(isZero(T.Of->Address)), "a null pointer is called");
+  M.check(MayAccessInvalid, negate(isZero(T.Of->Address)), "a null pointer is called");
   const Object *Hook = T.Of->hook();
   if (!Hook) {
     M.doubt("it is not known which function is called");
@@ -216,7 +216,7 @@ std::string whyNotFollowed(Frame &In, const Function &F,
              : "is too large to be followed";
 }
 
-/// Asks for what the author of F says that it needs (plugin/source/Stated.h); of the first
+/// Asks for what the author of F says that it needs (plugin/source/StatedPreconditions.h); of the first
 /// call, which has no Caller, that is taken for granted.
 void askStated(Machine &M, const Function &F, ArrayRef<Datum> Arguments,
                Frame *Caller) {
@@ -380,7 +380,7 @@ Datum Frame::call(const CallBase &Call) {
   const Datum Called = valueOf(Call.getCalledOperand());
   for (const Target &T : Called.Targets)
     if (!T.Of && T.Offset == number(0))
-      M.check(MayMisuse, negate(T.If), "a null pointer is called");
+      M.check(MayAccessInvalid, negate(T.If), "a null pointer is called");
     else if (!T.Of)
       M.doubt("it is not known which function is called", T.If);
   std::optional<Datum> Returned;

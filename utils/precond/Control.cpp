@@ -203,7 +203,7 @@ static void avoid(Frame &In, const CallBase &Complaint, const Value *Test,
   Machine &M = In.M;
   const StringRef Name = calleeOf(Complaint)->getName();
   if (Name == "__shape_require")
-    return M.check(MayMisuse, IsRight,
+    return M.check(MayAccessInvalid, IsRight,
                    "the library is given what it does not take");
   if (Name.take_front(8) != "__ubsan_") {
     In.goTo(Complaint);
@@ -213,7 +213,7 @@ static void avoid(Frame &In, const CallBase &Complaint, const Value *Test,
   }
   if (!Name.contains("shift"))
     return Name.contains("bound")
-               ? M.check(MayMisuse, IsRight,
+               ? M.check(MayAccessInvalid, IsRight,
                          Name.contains("vla")
                              ? "the length of an array is not positive"
                              : "an index is outside of its array")

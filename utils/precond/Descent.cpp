@@ -63,7 +63,7 @@ bool descend(Machine &M, const Function &F, ArrayRef<Datum> Arguments) {
     IsAsked = all({IsAsked, negate(isZero(O->Address))});
   M.Done.Descents.push_back({&F, IsAsked});
   // (No rule that leaves this line alone is about what the callee does.)
-  M.Done.Steps.push_back({Step::Check, M.Where, Needs, M.At, MayMisuse.str(),
+  M.Done.Steps.push_back({Step::Check, M.Where, Needs, M.At, MayAccessInvalid.str(),
                           ("'" + F.getName() + "' may fail").str()});
   if (M.How.DescentsChange)
     for (Object *O : Roots)

@@ -40,12 +40,12 @@ bool hasUnknownFlag(Ref C) {
 /// Whether S may fail for a reason that is the function's own: it asks nothing of the objects
 /// that callers provide.
 bool mayBeOwn(const Step &S, const Trace &Whole) {
-  if (S.What != Step::Check || S.Word == MayReadUnset)
+  if (S.What != Step::Check || S.Word == MayReadUninit)
     return false;
   // Behind a call that is not followed nobody knows who holds a block, or which one is freed.
   if (S.IsOwn)
     return !Whole.LeavesOutCall ||
-           (S.Word != MayLose && !hasUnknownFlag(S.Condition));
+           (S.Word != MayLeak && !hasUnknownFlag(S.Condition));
   if (!S.Where->then(S.Condition))
     return true;
   bool IsOfCaller = S.Condition->Size > 200 || S.Word == MayOverflow;
@@ -191,7 +191,7 @@ void Search::run(std::set<CheckName> &Suspects,
       Found(std::move(Suspect));
     }
     // A run that comes further has passed it, unless no sanitizer looks.
-    if (!Fails && !isFalse(S.Condition) && S.Word != MayReadUnset)
+    if (!Fails && !isFalse(S.Condition) && S.Word != MayReadUninit)
       K.assume(S.Where, S.Condition);
   }
 }

@@ -308,7 +308,7 @@ Ref LoopRunner::endOfList(const Carried &C, size_t Begin) {
     // No node before that one is null.
     const Ref IsNode = choice(Test, equal(Here, There), negate(isZero(Here)));
     M.Done.Steps.insert(M.Done.Steps.begin() + Begin + 1,
-                        {{Step::Check, EnteredOn, Ends, M.At, MayMisuse.str(),
+                        {{Step::Check, EnteredOn, Ends, M.At, MayAccessInvalid.str(),
                           "a loop passes the end of a list"},
                          {Step::Fact, EnteredOn, IsNode}});
     return Ends;
@@ -503,7 +503,7 @@ void LoopRunner::run() {
   if (Back) {
     for (const auto &[Where, Holds] : Provisos) {
       const SaveAndRestore<const Path *> There(M.Where, Where);
-      M.check(MayMisuse, Holds, "an index leaves its array");
+      M.check(MayAccessInvalid, Holds, "an index leaves its array");
     }
     M.checkBlocks(One.FirstBlock, nullptr);
   }
@@ -516,7 +516,7 @@ void LoopRunner::run() {
         R.ListEnds = Ends;
   }
   R.Length = M.Done.Steps.size() - One.FirstStep;
-  R.HasToEnd = M.asks(MayNotEnd);
+  R.HasToEnd = M.asks(MayDiverge);
   M.Done.Steps.push_back({Step::End, EnteredOn, truth(true), M.At, "", "", &R});
   // What comes behind the loop comes behind its last round.
   M.stop();

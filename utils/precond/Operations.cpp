@@ -117,7 +117,7 @@ void checkOrdered(Machine &M, const Datum &Pointer) {
                                                  number(0), number(4096));
     const bool MayPassTop = M.Layout.getPointerSizeInBits() < 64 &&
                             T.Offset->High >= powerOfTwo(24);
-    M.check(MayMisuse,
+    M.check(MayAccessInvalid,
             all({atMost(number(0), add(T.Offset, add(T.Of->Before, Slack))),
                  MayPassTop ? atMost(T.Offset, add(T.Of->Room, Slack))
                             : truth(true)}),
@@ -286,7 +286,7 @@ Datum Frame::load(const Datum &Pointer, Type *T) {
   const Scalar S = scalarOf(T, M.Layout);
   M.use(Pointer, number(S.Size), /*Writes=*/false);
   D = M.load(Pointer, S);
-  M.check(MayReadUnset, negate(std::exchange(D.Unset, truth(false))),
+  M.check(MayReadUninit, negate(std::exchange(D.Unset, truth(false))),
           "memory is read that has no value yet");
   if (bitsOf(T) == 1)
     D.Number = negate(isZero(D.as({8, false})));
@@ -400,7 +400,7 @@ Datum Frame::evaluate(const Instruction &I) {
     // (Nor does `(void)x`.)
     if (!I.use_empty() &&
         (Name || !M.At->Caller || !M.At->Caller->At->use_empty()))
-      M.check(MayReadUnset, negate(D.Unset),
+      M.check(MayReadUninit, negate(D.Unset),
               (Name ? Name->getName() : "the result") + " has no value yet");
     D.Unset = truth(false);
     return D.Number || !D.Targets.empty() ? D : anything(I.getType());

@@ -118,7 +118,7 @@ Ref printed(Frame &In, const Datum &Format,
       M.doubt("a format is not known");
     else
       M.check(
-          MayMisuse,
+          MayAccessInvalid,
           flag({Meaning::Named, "arguments that fit " + phrase(*Own)}, true),
           "a format does not fit its arguments");
     return symbol(0, powerOfTwo(31) - 1);
@@ -226,7 +226,7 @@ std::optional<Datum> intrinsic(Frame &In, const IntrinsicInst &Call,
           if (const Ref Between = subtract(To.Offset, From.Offset);
               From.Of == To.Of)
             M.check(
-                MayMisuse,
+                MayAccessInvalid,
                 any({negate(From.If), isZero(Between), atMost(Size, Between),
                      atMost(Size, times(Between, -1))}),
                 "what is copied overlaps");
@@ -341,7 +341,7 @@ std::optional<Datum> primitive(Frame &In, const CallBase &Call, StringRef Name,
     })};
 
   if (Name == "require") {
-    M.check(MayMisuse, negate(isZero(Size(0))),
+    M.check(MayAccessInvalid, negate(isZero(Size(0))),
             "the library is given what it does not take");
   } else if (Name == "about") {
     M.Stated = literalAt(A[0]).value_or("");

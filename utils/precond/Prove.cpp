@@ -123,7 +123,7 @@ void Prover::checkEnd(const Step &S) {
   if (!R.Back || !R.HasToEnd || isRanked(*K, R))
     return;
   const auto Suffices = [&](Ref Holds) {
-    return abduce(*K, {Step::Check, R.Back, Holds, S.At, MayNotEnd.str(),
+    return abduce(*K, {Step::Check, R.Back, Holds, S.At, MayDiverge.str(),
                        "a loop does not end"}) == Abduced::Needs;
   };
   const auto Rests = find_if(K->Lemmas, [&](const Lemma &L) {
@@ -133,7 +133,7 @@ void Prover::checkEnd(const Step &S) {
       Requires && isRanked(*K, R, Requires) && Suffices(Requires))
     return;
   if (none_of(waysToEnd(R), Suffices))
-    Open = told(S.At, MayNotEnd, "perhaps a loop does not end");
+    Open = told(S.At, MayDiverge, "perhaps a loop does not end");
 }
 
 void Prover::pass(std::vector<Need> Known) {
@@ -313,7 +313,7 @@ json::Object Prover::answer() {
       Texts.push_back(Name + " apart from " + join(Others, ", "));
     for (const std::string &Text : Texts)
       if (Said.insert(Text).second) {
-        json::Object Each = told(nullptr, MayMisuse, "one changes the other");
+        json::Object Each = told(nullptr, MayAccessInvalid, "one changes the other");
         Each["condition"] = json::fixUTF8(Text);
         Needs.push_back(std::move(Each));
       }

@@ -30,7 +30,7 @@ static bool isIgnored(const Machine &M, StringRef Word) {
 
 bool Machine::asks(StringRef Word) const {
   // Behind these two nothing can be said of a run.
-  return (Word == MayMisuse || Word == MayDivideByZero ||
+  return (Word == MayAccessInvalid || Word == MayDivideByZero ||
           Q.Checks.count(Word)) &&
          !isIgnored(*this, Word);
 }
@@ -128,15 +128,15 @@ void Machine::use(const Datum &Pointer, Ref Size, bool Writes) {
   const Path *ToAll = Where;
   for (const Target &T : Pointer.Targets)
     if (!T.Of && !T.IsUnknown)
-      check(MayMisuse, negate(T.If), "a null pointer is used");
+      check(MayAccessInvalid, negate(T.If), "a null pointer is used");
     else if (!T.Of)
       doubt("it is not known where a pointer leads", T.If);
   forEachTarget(Pointer, [&](const Target &T) {
     Object &O = *T.Of;
-    check(MayMisuse, negate(isZero(O.Address)), "a null pointer is used");
-    check(MayMisuse, truth(isInScope(O, At)),
+    check(MayAccessInvalid, negate(isZero(O.Address)), "a null pointer is used");
+    check(MayAccessInvalid, truth(isInScope(O, At)),
           "a variable is used that is gone");
-    checkOwn(MayMisuse, Store.isAlive(&O, Where),
+    checkOwn(MayAccessInvalid, Store.isAlive(&O, Where),
              "memory is used that is freed");
     const Ref Beyond = subtract(add(T.Offset, Size), O.Room);
     const Ref IsInside =
@@ -145,7 +145,7 @@ void Machine::use(const Datum &Pointer, Ref Size, bool Writes) {
     if (Loan *L = Where && O.What != Object::Foreign ? loan() : nullptr)
       L->Uses.push_back({&O, Where});
     if (!isTrue(IsInside))
-      check(MayMisuse, IsInside,
+      check(MayAccessInvalid, IsInside,
             Twine(Writes ? "a write" : "a read") + " is outside of " +
                 called(O));
     if (Done.Steps.size() > First && O.What != Object::Foreign &&
@@ -155,7 +155,7 @@ void Machine::use(const Datum &Pointer, Ref Size, bool Writes) {
     }
     for (Step &S : drop_begin(Done.Steps, First))
       S.Whole = ToAll;
-    check(MayMisuse,
+    check(MayAccessInvalid,
           truth(!Writes || (O.What != Object::Fixed && !O.IsReadOnly)),
           "a constant is written to");
   });
@@ -205,7 +205,7 @@ void Machine::needValues(const Datum &Pointer, Ref Size) {
       return;
     const Ref Any = symbol(0, Size->High - 1);
     check(
-        MayReadUnset,
+        MayReadUninit,
         implies(less(Any, Size),
                 negate(Store.read(T.Of, add(T.Offset, Any), {1}, Where).Unset)),
         "memory is read that has no value yet");
@@ -256,7 +256,7 @@ Ref Machine::length(const Datum &Pointer, Ref Most) {
     }
     if (Most)
       Ends.push_back(atMost(add(T.Offset, Most), O->Room));
-    check(MayMisuse, any(Ends), "a text has no end in " + called(*O));
+    check(MayAccessInvalid, any(Ends), "a text has no end in " + called(*O));
     if (IsPlain)
       Own = choice(all({atMost(number(0), T.Offset),
                         Most ? atMost(number(0), Own) : truth(true)}),
@@ -300,8 +300,8 @@ void Machine::release(const Datum &Pointer, bool IsBlock) {
     if (!T.Of && T.Offset != number(0))
       doubt("it is not known where a pointer leads", T.If);
   forEachTarget(Pointer, [&](const Target &T) {
-    checkOwn(MayMisuse, Store.isAlive(T.Of, Where), "memory is freed again");
-    check(MayMisuse,
+    checkOwn(MayAccessInvalid, Store.isAlive(T.Of, Where), "memory is freed again");
+    check(MayAccessInvalid,
           IsBlock ? Store.isBlock(T)
                   : truth(T.Of->isShared() || T.Of->What == Object::Lent),
           "what is freed is no block");
@@ -410,12 +410,12 @@ void Machine::checkBlocks(size_t First, const Datum *Result) {
     const SaveAndRestore<const Site *> There(At, Block->Made);
     const SaveAndRestore<const Path *> Whole(
         Where, Where ? Where->then(Block->MadeOn->given(Where)) : nullptr);
-    if (!Where || !asks(MayLose))
+    if (!Where || !asks(MayLeak))
       continue;
     const Ref IsFreed = negate(Store.isAlive(Block, Where));
     std::vector<const Object *> Asked;
     if (Result)
-      checkOwn(MayLose, any({IsFreed, isHeld(Block, *Result, Asked)}),
+      checkOwn(MayLeak, any({IsFreed, isHeld(Block, *Result, Asked)}),
                "the block that is allocated here can no longer be freed");
     else
       doubt("a block outlives the round in which it is allocated",

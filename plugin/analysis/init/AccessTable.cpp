@@ -511,7 +511,7 @@ void AccessTable::visitCall(const CallExpr *Call, const void *Node) {
     for (const std::optional<FlowPlace> &Target : Passed)
       if (Target)
         addEscape(*Target, Node);
-  if (IsKnown && Body && !isGuessed(*Body) && !isOpaque(*Body) &&
+  if (IsKnown && Body && !isGeneratedStub(*Body) && !isOpaque(*Body) &&
       !Body->hasAttr<WeakAttr>() &&
       !Callee->getMostRecentDecl()->hasAttr<AliasAttr>())
     return applySummary(Call, *Body, Passed);

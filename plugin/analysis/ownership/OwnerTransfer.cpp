@@ -352,7 +352,7 @@ void OwnerAnalysis::leave(const ReturnStmt *Return, State &S) {
     if (Owners[I]->hasLocalStorage())
       leak(S[I]);
   publish(S, All.IsMainCalled ||
-                 (!Current.F->isMain() && Current.F->getName() != OwnMain));
+                 (!Current.F->isMain() && Current.F->getName() != RenamedMain));
 }
 
 } // namespace transver::owners

@@ -52,7 +52,7 @@ bool Program::collect(ASTContext &Context) {
     add(*F);
   constexpr size_t Limit = 2000;
   for (size_t I = 0; I < Functions.size(); ++I) {
-    if (I == Limit || isGuessed(*Functions[I]->F))
+    if (I == Limit || isGeneratedStub(*Functions[I]->F))
       return false;
     const OwnerUses &Uses = Functions[I]->Uses;
     if (Uses.TakesExternalAddress)
@@ -97,7 +97,7 @@ void Program::findCallbackVariables() {
   for (const std::unique_ptr<Function> &Each : Functions)
     IsMainCalled |= !isModelCode(*Each->F) &&
                     llvm::any_of(Each->Uses.Calls, [](const FunctionDecl *F) {
-                      return F->isMain() || F->getName() == OwnMain;
+                      return F->isMain() || F->getName() == RenamedMain;
                     });
 }
 

@@ -167,7 +167,7 @@ std::vector<State> Interpreter::recurse(const FunctionInfo &Func,
   if (Ranks && IsInner && Outer + 1 == Solving.end())
     Ranks->end(Caller, {&Func, Func.Automaton->Entry}, /*Begun=*/2);
   else if (IsInner)
-    Ctx.reportAlarm(MayNotEnd,
+    Ctx.reportAlarm(MayDiverge,
                     "unsupported: termination of nested recursion cycles");
   if (!normalize(Caller, Ctx))
     return {};
@@ -324,7 +324,7 @@ std::vector<State> Interpreter::run(const FunctionInfo &Func,
       continue;
     }
     if (At.Label) {
-      Ctx.reportAlarm(MayPass + At.Label->getName(),
+      Ctx.reportAlarm(MayReachLabel + At.Label->getName(),
                       "the label may be reached");
       leave(Ctx, At.Label->getStmt(), false, Here);
     }

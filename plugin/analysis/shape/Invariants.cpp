@@ -125,7 +125,7 @@ void Invariants::add(const Stmt *Loop, const State &S) {
 void Invariants::exportInvariant(const Stmt *Loop, const LoopCases &Own,
                                  bool IsSupport) {
   const auto Matters = [&](const auto &Term) {
-    return !IsSupport || Heads.restsOn(Loop, *Term.first);
+    return !IsSupport || Heads.transitionDependsOn(Loop, *Term.first);
   };
   // Omit variables that are uninitialized in some case: evaluating the
   // invariant would read them in that case too.
@@ -155,14 +155,14 @@ void Invariants::exportInvariant(const Stmt *Loop, const LoopCases &Own,
   for (const std::string &Each : Cases)
     Any.push_back(Cases.size() == 1 ? Each : c::parens(Each));
   if (!Cases.count(""))
-    Heads.addHolds(Loop, c::list(Any, " || ").str(), IsSupport);
+    Heads.addInvariant(Loop, c::list(Any, " || ").str(), IsSupport);
 }
 
 std::vector<reported::Loop> Invariants::conclude() {
   for (const auto &[Loop, Own] : All)
     for (const bool IsSupport : {false, true})
       exportInvariant(Loop, Own, IsSupport);
-  return Heads.told();
+  return Heads.toReport();
 }
 
 } // namespace transver::shape

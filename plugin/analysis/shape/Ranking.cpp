@@ -243,7 +243,7 @@ void Ranking::exportRanking(const LoopInfo &Of,
         c::quote(Text.empty() ? "$0 $1 $2" : "$0 $1 $2 || ($0 == $2 && ($3))",
                  Name, Way == Decreases ? "<" : ">", earlier(Name), Text);
   }
-  Heads.setMoves(Loop, Text.str(), Roots, /*IsSteady=*/false);
+  Heads.setTransitionInvariant(Loop, Text.str(), Roots, /*IsSteady=*/false);
 }
 
 void Ranking::conclude(LoopHeads *Export) {
@@ -279,7 +279,7 @@ void Ranking::conclude(LoopHeads *Export) {
         }
       if (!Max)
         return Ctx.reportAlarm(
-            MayNotEnd,
+            MayDiverge,
             IsLoop ? "no ranking function was found for this loop"
                    : "no ranking function was found for this recursion");
       llvm::erase_if(Left, [&](const auto &Changes) {

@@ -100,7 +100,7 @@ static ShapeResult attempt(ShapeContext &Ctx, const FunctionDecl &Main,
     if (Ctx.Opts.CheckTermination)
       Ranks.conclude(Seen ? &Seen->Heads : nullptr);
     else
-      Ctx.Result.Alarms[MayNotEnd] = "termination was not checked";
+      Ctx.Result.Alarms[MayDiverge] = "termination was not checked";
     if (Seen)
       Ctx.Result.Loops = Seen->conclude();
   } while (Ctx.NeedsRestart);
@@ -115,11 +115,11 @@ static ShapeResult combine(const ShapeResult &One, const ShapeResult &Other) {
   for (const auto &Alarm : One.Alarms)
     if (Other.Alarms.count(Alarm.first))
       Both.Alarms.insert(Alarm);
-  Both.TerminationArguments = One.Alarms.count(MayNotEnd)
+  Both.TerminationArguments = One.Alarms.count(MayDiverge)
                                   ? Other.TerminationArguments
                                   : One.TerminationArguments;
   // Prefer the invariants of the second attempt, which is more precise.
-  Both.Loops = Other.Alarms.count(MayNotEnd) && !One.Alarms.count(MayNotEnd)
+  Both.Loops = Other.Alarms.count(MayDiverge) && !One.Alarms.count(MayDiverge)
                    ? One.Loops
                    : Other.Loops;
   return Both;
@@ -135,7 +135,7 @@ static bool isWorthRefining(const ShapeResult &Found,
            if (Word.consume_front(MayCall))
              return has(Word, Trait::Aborts) && Word != "abort";
            return !Word.contains(':') &&
-                  (Opts.CheckTermination || Word != MayNotEnd);
+                  (Opts.CheckTermination || Word != MayDiverge);
          });
 }
 
@@ -158,7 +158,7 @@ ShapeResult analyzeShapes(ASTContext &Unit, ShapeOptions Opts) {
     // A heap that cannot be folded may be small enough to be analyzed without
     // folding.
     if (const ShapeResult Second = Ctx.Result;
-        !Second.FailureReason.empty() || Second.Alarms.count(MayLose)) {
+        !Second.FailureReason.empty() || Second.Alarms.count(MayLeak)) {
       Ctx.Unrolls = true;
       Ctx.Result = combine(Second, attempt(Ctx, *Main, 4 * FewSteps));
     }

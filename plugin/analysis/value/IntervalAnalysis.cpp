@@ -263,7 +263,7 @@ void UnitIntervals::addExternalCalls(const FunctionDecl &F,
       !Scan.Aliased.count(F.getName()))
     Caller.Arguments = {NonNull, NonNull};
   Caller.IsProgramEntry =
-      (F.isMain() || (!callersOf(F).empty() && F.getName() == OwnMain)) &&
+      (F.isMain() || (!callersOf(F).empty() && F.getName() == RenamedMain)) &&
       llvm::all_of(callersOf(F), [](const FunctionDecl *G) {
         return G && G->isMain() && isModelCode(*G);
       });

@@ -534,7 +534,7 @@ private:
 bool mayRereadInput(ASTContext &Unit) {
   RewindFinder Read;
   Read.TraverseDecl(Unit.getTranslationUnitDecl());
-  return Read.IsFound || sourcesOf(Unit) == Sources::Endless;
+  return Read.IsFound || classifyInputSources(Unit) == Sources::Endless;
 }
 
 const VarDecl *counterOf(const Stmt &Loop, ASTContext &Context) {
@@ -558,16 +558,16 @@ exportLoopInvariants(const ASTContext &Unit, const KnownValues &Known,
   LoopHeads Heads(Unit);
   for (const auto &[Loop, Argument] : Terminating)
     if (Argument.Variable)
-      Heads.setMoves(Loop, Argument.TransitionInvariant, Argument.Variable,
+      Heads.setTransitionInvariant(Loop, Argument.TransitionInvariant, Argument.Variable,
                      /*IsSteady=*/true);
   for (const auto &[Loop, V, Low, High] : Known.LoopHeadBounds) {
     if (!Heads.names(Loop, *V))
       continue;
-    Heads.addHolds(Loop, boundsOf(*V, Low, High));
-    if (Heads.restsOn(Loop, *V))
-      Heads.addHolds(Loop, boundsOf(*V, Low, High), /*IsSupport=*/true);
+    Heads.addInvariant(Loop, boundsOf(*V, Low, High));
+    if (Heads.transitionDependsOn(Loop, *V))
+      Heads.addInvariant(Loop, boundsOf(*V, Low, High), /*IsSupport=*/true);
   }
-  return Heads.told();
+  return Heads.toReport();
 }
 
 llvm::DenseSet<const Stmt *> loopsTakingInput(const Stmt &Body,

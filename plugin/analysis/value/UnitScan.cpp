@@ -129,7 +129,7 @@ bool UnitScan::VisitDeclRefExpr(DeclRefExpr *E) {
       EscapedFunctions.insert(F->getCanonicalDecl());
     const FunctionDecl *Body = nullptr;
     CallsOutside |= F->hasBody(Body)
-                        ? isGuessed(*Body)
+                        ? isGeneratedStub(*Body)
                         : F->getIdentifier() && !F->getBuiltinID() &&
                               !isKnown(F->getName()) &&
                               !compat::startsWith(F->getName(), "__");

@@ -3,7 +3,7 @@
 #include "reduce/condition/Condition.h"
 #include "automaton/CParser.h"
 #include "automaton/DiagnosticSink.h"
-#include "automaton/Print.h"
+#include "automaton/print/Print.h"
 #include "llvm/ADT/STLExtras.h"
 #include "llvm/ADT/StringSet.h"
 

@@ -220,28 +220,28 @@ bool EdgeMarks::mayCall(const Operation &Op, StringRef Name) {
 /// Marks the edges of the verifier's unproved checks. Returns false if one of
 /// them cannot be located.
 bool EdgeMarks::findUnproved(std::string &Why) {
-  std::vector<bool> IsPlaced(F.Doubts.size());
+  std::vector<bool> IsPlaced(F.Unproved.size());
   for (unsigned I = 0; I < Unit.Functions.size(); ++I) {
     const CFA &C = Unit.get(I);
     auto Mark = [&](EdgeId Id, unsigned D) {
       Unproved[I][Id] = true;
       IsPlaced[D] = true;
       if (!UnprovedCheck[I][Id])
-        UnprovedCheck[I][Id] = &F.Doubts[D];
+        UnprovedCheck[I][Id] = &F.Unproved[D];
     };
-    for (unsigned D = 0; D < F.Doubts.size(); ++D) {
-      if (!F.Doubts[D].Callee.empty()) {
+    for (unsigned D = 0; D < F.Unproved.size(); ++D) {
+      if (!F.Unproved[D].Callee.empty()) {
         IsPlaced[D] = true;
         for (EdgeId Id = 0; Id < C.Edges.size(); ++Id)
-          if (mayCall(C.Edges[Id].Op, F.Doubts[D].Callee))
+          if (mayCall(C.Edges[Id].Op, F.Unproved[D].Callee))
             Mark(Id, D);
         continue;
       }
-      if (F.Doubts[D].Function != C.Function->getName())
+      if (F.Unproved[D].Function != C.Function->getName())
         continue;
       bool Any = false;
       for (EdgeId Id = 0; Id < C.Edges.size(); ++Id)
-        if (spans(C.Edges[Id], F.Doubts[D])) {
+        if (spans(C.Edges[Id], F.Unproved[D])) {
           Mark(Id, D);
           Any = true;
         }
@@ -251,9 +251,9 @@ bool EdgeMarks::findUnproved(std::string &Why) {
           Mark(Id, D);
     }
   }
-  for (unsigned D = 0; D < F.Doubts.size(); ++D)
+  for (unsigned D = 0; D < F.Unproved.size(); ++D)
     if (!IsPlaced[D]) {
-      Why = "'" + F.Doubts[D].Text +
+      Why = "'" + F.Unproved[D].Text +
             "' is unproved and cannot be located in any function";
       return false;
     }

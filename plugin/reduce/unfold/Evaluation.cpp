@@ -17,7 +17,7 @@ const Evaluation &Evaluator::get(const Expr *E, const Stmt *Whole,
   auto Part = Parts.find(K);
   if (Part == Parts.end())
     Part = Parts
-               .emplace(K, CFA::ofPart(*Unit.Functions[I].Decl, E, Whole,
+               .emplace(K, CFA::buildPart(*Unit.Functions[I].Decl, E, Whole,
                                        IsCondition, Unit.Context))
                .first;
   return Known[{K, From, HasMarks}] =

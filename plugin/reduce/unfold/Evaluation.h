@@ -78,7 +78,7 @@ public:
       Steps.forget(*Part.Automaton);
   }
 
-  /// Evaluates a part of the function (see CFA::ofPart) from the state From.
+  /// Evaluates a part of the function (see CFA::buildPart) from the state From.
   /// Uses marks if HasMarks is set.
   const Evaluation &get(const clang::Expr *E, const clang::Stmt *Whole,
                         bool IsCondition, Residual::State From,

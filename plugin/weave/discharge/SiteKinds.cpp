@@ -70,7 +70,7 @@ bool isOwnErrorCall(const Site &S, StringRef Name) {
 
 bool needsNoCode(const Site &S, const Automaton &A, const Ghosts &G,
               bool Forgets) {
-  if (S.Upkeep || !G.State.empty() || A.isPerPlace())
+  if (S.Upkeep || !G.State.empty() || A.isPerLoopOrFunction())
     return false;
   return llvm::all_of(S.Reactions, [&](const Reaction &R) {
     return llvm::all_of(R.Alternatives, [&](const Alternative &Alt) {
@@ -157,9 +157,9 @@ void reportDeclaredCaveats(const Site &S, const UnitWeave &Unit, ReportBuilder &
   for (const Reaction &R : S.Reactions)
     for (const Alternative &Alt : R.Alternatives)
       if (const Action *Doubt = findDoubtAction(*Alt.T);
-          Doubt && !(Doubt->IfTexts && S.E->Op.K == Operation::Kind::Call &&
+          Doubt && !(Doubt->IfNonString && S.E->Op.K == Operation::Kind::Call &&
                      printsValidStrings(*cast<CallExpr>(S.E->Op.Node), Unit.Known)))
-        Report.addUnseen(S.Automaton, Doubt->Message);
+        Report.addSharedCaveat(S.Automaton, Doubt->Message);
 }
 
 } // namespace transver

@@ -457,7 +457,7 @@ private:
     if (Block == "FITS" && Bound[0].IsConversion) {
       Conversion FormBuilder;
       if (!getConversion(Bound[0].E, Context, FormBuilder) ||
-          !alwaysKeeps(FormBuilder, Context))
+          !isValuePreserving(FormBuilder, Context))
         return std::nullopt;
       return truth(false, true);
     }

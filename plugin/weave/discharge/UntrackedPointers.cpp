@@ -312,7 +312,7 @@ SourceLocation findMissedLifetimeEnd(const FunctionDecl &F) {
   const auto Look = [&](const Stmt *First, ArrayRef<const Stmt *> Rest,
                         bool IsOutermost) {
     while (isa_and_nonnull<LabelStmt, SwitchCase>(First))
-      First = behindLabel(First);
+      First = labeledStmt(First);
     if (const auto *Declaration = dyn_cast_or_null<DeclStmt>(First))
       for (const Decl *D : Declaration->decls())
         if (const auto *V = dyn_cast<VarDecl>(D);

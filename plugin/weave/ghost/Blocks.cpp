@@ -203,13 +203,13 @@ void Blocks::declare(Set &S) {
   case Kind::Owned:
     if (IsCBMC)
       Unit.Shared.line(c::statements("extern int $0(void);", CBMCChoice));
-    Unit.Report.addAlarmDoubt(S.Automaton, "nothing else points to the block");
+    Unit.Report.addAlarmCaveat(S.Automaton, "nothing else points to the block");
     [[fallthrough]];
   case Kind::OneBlock:
     Unit.Prims.markUsed(c::UsesChoice);
     break;
   case Kind::Table:
-    Unit.Report.addDoubt(S.Automaton, "paths with more blocks than the table "
+    Unit.Report.addCaveat(S.Automaton, "paths with more blocks than the table "
                                       "has are not judged");
     break;
   case Kind::EachBlock:
@@ -229,7 +229,7 @@ Code Blocks::function(unsigned Automaton, StringRef Name, StringRef Word) {
     if (Word != "LOST" || !(neverReportsLeaks() || isSequentialized()))
       return define(S, Word);
     if (!Unit.Opts.WaitsAreErrors || neverReportsLeaks())
-      Unit.Report.addDoubt(
+      Unit.Report.addCaveat(
           Automaton, "what the variables of threads point to is not known");
     if (!neverReportsLeaks())
       define(S, Word);
@@ -261,7 +261,7 @@ Code Blocks::define(Set &S, StringRef Word) {
   }
   if (Word == "WITHIN" && S.K == Kind::OneBlock)
     if (const std::string Why = findUntrackedPointer(Unit.Context); !Why.empty())
-      Unit.Report.addDoubt(S.Automaton, Why);
+      Unit.Report.addCaveat(S.Automaton, Why);
   const std::string Function = S.Stem + "_" + Word.str();
   if (Unit.isNative())
     return Function;

@@ -7,8 +7,8 @@ using namespace clang;
 
 namespace transver {
 
-std::string ElementSets::element(const Binding &B, bool OfTexts) {
-  if (OfTexts)
+std::string ElementSets::element(const Binding &B, bool HoldsStrings) {
+  if (HoldsStrings)
     return B.Variable ? Text.of(B.Variable) : B.E ? Text.of(B.E) : "";
   llvm::APSInt Value;
   if (!B.E || B.E->isValueDependent() ||

@@ -22,10 +22,10 @@ class ElementSets {
 public:
   explicit ElementSets(UnitWeave &Unit) : Unit(Unit), Text(Unit.Context) {}
 
-  /// Returns the element that capture \p B denotes: its spelling if \p OfTexts
+  /// Returns the element that capture \p B denotes: its spelling if \p HoldsStrings
   /// is set, and otherwise its value in decimal. The result is empty if the
   /// value is not a 64-bit integer constant.
-  std::string element(const Binding &B, bool OfTexts);
+  std::string element(const Binding &B, bool HoldsStrings);
 
   /// Returns the lvalue of the membership flag of \p Element.
   Code flag(unsigned Automaton, llvm::StringRef Set, llvm::StringRef Element);

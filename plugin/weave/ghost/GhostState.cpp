@@ -11,7 +11,7 @@ GhostState::GhostState(UnitWeave &Unit, UnitCFAs &CFAs) : Unit(Unit) {
     return llvm::any_of(Unit.Automata,
                         [&](const Automaton *A) { return Is(*A); });
   };
-  if (Any([](const Automaton &A) { return A.isPerPlace(); }))
+  if (Any([](const Automaton &A) { return A.isPerLoopOrFunction(); }))
     Unit.Shadow = &Shadow.emplace(Unit, CFAs);
   if (Any([](const Automaton &A) { return !A.BlockSets.empty(); }))
     Unit.BlockSets = &Sets;

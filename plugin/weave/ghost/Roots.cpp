@@ -98,7 +98,7 @@ public:
 
 private:
   void add(const Stmt *S, const Stmt &Parent) {
-    for (; isa_and_nonnull<LabelStmt, SwitchCase>(S); S = behindLabel(S))
+    for (; isa_and_nonnull<LabelStmt, SwitchCase>(S); S = labeledStmt(S))
       Current->Labels.push_back(S);
     if (const auto *D = dyn_cast_or_null<DeclStmt>(S))
       Current->Declarations.push_back({D, &Parent});
@@ -203,7 +203,7 @@ bool Roots::noteAtLabels(const VarDecl &V, const DeclStmt &S,
       return false;
     const Stmt *Next = *Label;
     while (isa<LabelStmt, SwitchCase>(Next))
-      Next = behindLabel(Next);
+      Next = labeledStmt(Next);
     Arrivals.insert(Next);
   }
   for (const Body::Declared &Inner : Of.Declarations)
@@ -233,7 +233,7 @@ void Roots::noteBehind(const DeclStmt &S, const Stmt *Parent, bool WithLocals,
   for (const VarDecl *V : Variables) {
     Codes Steps;
     if (Sets.isSequentialized())
-      Steps.push_back(c::cast("void", c::literal(StepNotes)));
+      Steps.push_back(c::cast("void", c::literal(StepInvisible)));
     for (const Code &Word :
          Sets.rootFunctions(V->isStaticLocal() ? "ROOT" : "PUSH"))
       Steps.push_back(note(Word, *V));

@@ -29,7 +29,7 @@ static PlanOptions getPlanOptions(const UnitWeave &Unit) {
   W.Only = Unit.Opts.Loops;
   if (llvm::all_of(Unit.Automata, [](const Automaton *A) {
         return A->ForEach != Automaton::Each::Loop ||
-               A->Property == EndFormula || A->Property == ServedFormula;
+               A->Property == EndFormula || A->Property == ResponseFormula;
       })) {
     W.Ending = Unit.TerminatingLoops;
     W.SkipsCounted = Unit.Opts.Prof == Profile::Native;
@@ -84,7 +84,7 @@ void Shadows::prepare(unsigned I, const CFA &C, std::vector<Site> &Sites) {
   std::map<std::pair<unsigned, const Place *>, Instance *> FormBuilder;
   llvm::erase_if(Sites, [&](Site &S) {
     const Automaton &A = *Unit.Automata[S.Automaton];
-    if (!A.isPerPlace())
+    if (!A.isPerLoopOrFunction())
       return false;
     bool HasShadow = !A.Shadows.empty();
     const Place *P = A.ForEach == Automaton::Each::Function
@@ -141,8 +141,8 @@ void Shadows::report(const Place &P, unsigned Automaton, const CFA &C) {
   for (const ShadowVariable &V : P.Shadow)
     R.Shadow.push_back(V.V->getNameAsString());
   R.Memory = P.UsesLog;
-  R.AlarmDoubt = P.AlarmDoubt;
-  R.Doubts = P.Doubts;
+  R.AlarmCaveat = P.AlarmCaveat;
+  R.Caveats = P.Caveats;
   R.OnlyUnboundedMemory = P.OnlyUnboundedMemory;
   R.OnlyLog = P.OnlyLog;
   if (Unit.Opts.AllRemarks) {
@@ -152,9 +152,9 @@ void Shadows::report(const Place &P, unsigned Automaton, const CFA &C) {
     std::string Text =
         "the state of this " + R.Kind + " is " +
         (State.empty() ? "empty" : State) + "; an alarm is real" +
-        (R.AlarmDoubt.empty() ? "" : " if " + R.AlarmDoubt) + "; silence is " +
-        (R.Doubts.empty() ? "a proof"
-                          : "no proof: " + llvm::join(R.Doubts, "; "));
+        (R.AlarmCaveat.empty() ? "" : " if " + R.AlarmCaveat) + "; silence is " +
+        (R.Caveats.empty() ? "a proof"
+                          : "no proof: " + llvm::join(R.Caveats, "; "));
     DiagnosticsEngine &Diags = Unit.Context.getDiagnostics();
     Diags.Report(
         Loc, Diags.getCustomDiagID(DiagnosticsEngine::Remark, "transver: %0"))

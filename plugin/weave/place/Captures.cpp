@@ -168,7 +168,7 @@ void requestCaptures(FunctionWeave &W, const Site &S) {
   // then evaluated in the state after the edge.
   auto IsReadLater = [&](const Alternative &Alt, const UsedCaptures &Used,
                          unsigned N) {
-    return W.Unit.Automata[S.Automaton]->isOfCPAchecker() &&
+    return W.Unit.Automata[S.Automaton]->usesCPAcheckerSemantics() &&
            Alt.T->Place == Placement::Default &&
            llvm::is_contained(Used.Assumed, N) && isPureArithmetic(Alt.Bound[N].E);
   };

@@ -119,7 +119,7 @@ struct UnitWeave {
   /// Returns true if the verifier can test pointer validity itself, so that the
   /// instrumentation need not track allocations.
   bool hasValidityTest() const {
-    return Opts.AsksValid || tableRow(Opts.Prof).Says.Valid != nullptr;
+    return Opts.QueriesValidity || getProfileInfo(Opts.Prof).Syntax.Valid != nullptr;
   }
 
   /// A cached version of transver::capturesOf().

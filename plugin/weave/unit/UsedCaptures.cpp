@@ -16,15 +16,15 @@ static void addCaptures(const CExpr &E, UsedCaptures &Into,
       Into.Numbers.push_back(E.Number);
     return;
   }
-  if (E.K == CExpr::Kind::Element && E.OfTexts)
+  if (E.K == CExpr::Kind::Element && E.HoldsStrings)
     return; // Uses the spelling of the capture, not its value.
   if (E.K == CExpr::Kind::Call && E.Operands[0]->K == CExpr::Kind::Name) {
     StringRef Block = E.Operands[0]->Text;
     Into.Fits |= Block == "FITS";
     if (Block == "FITS" || Block == "ASSIGNED" ||
-        aboutWhat(Block) == About::Type)
+        getBlockSubject(Block) == BlockSubject::Type)
       return;
-    IsLocated = aboutWhat(Block) == About::Place;
+    IsLocated = getBlockSubject(Block) == BlockSubject::Place;
   }
   for (const auto &Operand : E.Operands)
     addCaptures(*Operand, Into, IsLocated);

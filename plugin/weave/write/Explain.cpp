@@ -2,7 +2,7 @@
 
 #include "weave/write/Explain.h"
 #include "automaton/CParser.h"
-#include "automaton/Print.h"
+#include "automaton/print/Print.h"
 #include "support/ModelCode.h"
 #include "weave/discharge/StaticProof.h"
 #include "weave/runtime/NativeRuntime.h"
@@ -180,7 +180,7 @@ void Explanation::add(StringRef Name, const Code &Value) {
 
 void Explanation::addLocal(const Local &L) {
   if (const Code Ghost = F.G.Locals.lookup(L.Name);
-      !Ghost.empty() && !countsTurns(L.Name))
+      !Ghost.empty() && !isLivenessCounter(L.Name))
     add(L.Name, emitLocalValue(F, L, Ghost));
 }
 
@@ -297,7 +297,7 @@ std::string Explanation::describeCondition(const CExpr &E) {
       return true;
     }
     if (Leaf.K != CExpr::Kind::Call ||
-        aboutWhat(Leaf.Operands[0]->Text) != About::Type)
+        getBlockSubject(Leaf.Operands[0]->Text) != BlockSubject::Type)
       return false;
     // Print a type limit as a number if it expands to a literal.
     Firing AtSite = F;
@@ -316,7 +316,7 @@ std::string Explanation::describeCondition(const CExpr &E) {
 std::string Explanation::describeAssertion(const Action &Assertion) {
   const CExpr &E = *Assertion.Expr;
   if (const StringRef Message =
-          Assertion.Message.empty() ? F.A.Says : Assertion.Message;
+          Assertion.Message.empty() ? F.A.DefaultMessage : Assertion.Message;
       !Message.empty()) {
     std::string Text = expandMessage(Message);
     addCaptures();
@@ -356,7 +356,7 @@ std::string sourceOf(const Expr *E, const UnitWeave &Unit) {
   if (!Short)
     R.End = R.Begin + MaxShownTokens;
   std::string Text =
-      withoutPassing(Unit.Tokens.text(R) + (Short ? "" : " ..."));
+      stripSignalPoints(Unit.Tokens.text(R) + (Short ? "" : " ..."));
   return isPrimary(*Bare) ? Text : c::parens(Text).str();
 }
 
@@ -435,7 +435,7 @@ Code emitExplainedViolation(Firing &F, const Action *Assertion) {
 }
 
 Code emitAssignedEvent(Firing &F, StringRef Variable) {
-  return Variable.empty() || countsTurns(Variable)
+  return Variable.empty() || isLivenessCounter(Variable)
              ? Code()
              : emitEvent(F, "assigned", Variable);
 }

@@ -3,7 +3,7 @@
 #include "weave/write/Firing.h"
 #include "automaton/CParser.h"
 #include "automaton/Lexer.h"
-#include "automaton/Print.h"
+#include "automaton/print/Print.h"
 #include "weave/unit/SiteText.h"
 #include "weave/ghost/ElementSets.h"
 #include "weave/write/Templates.h"
@@ -122,7 +122,7 @@ Code elementText(Firing &F, const CExpr &Place, const CExpr *Put) {
   const std::string Known =
       Which.K == CExpr::Kind::String   ? unescape(withoutQuotes(Which.Text))
       : Which.K == CExpr::Kind::Number ? Which.Text
-                                       : Sets.element(B, Place.OfTexts);
+                                       : Sets.element(B, Place.HoldsStrings);
   if (!Known.empty()) {
     const Code Flag = Sets.flag(F.S.Automaton, Place.Text, Known);
     return Put ? c::assign(Flag, Put->Text) : Flag;
@@ -131,7 +131,7 @@ Code elementText(Firing &F, const CExpr &Place, const CExpr *Put) {
     return F.problem("what is added to the set '" + Place.Text +
                      "' is not known before the program runs");
   const StringRef Type = IsCapture ? elementType(B, F.Context) : "long long";
-  if (Type.empty() || Place.OfTexts)
+  if (Type.empty() || Place.HoldsStrings)
     return F.problem("an element of the set '" + Place.Text +
                      "' has no value here");
   const Code Function =

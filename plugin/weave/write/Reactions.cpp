@@ -1,7 +1,7 @@
 //===- Reactions.cpp - Code for an automaton's reactions ------------------===//
 
 #include "weave/write/Reactions.h"
-#include "automaton/Print.h"
+#include "automaton/print/Print.h"
 
 using namespace clang;
 

@@ -32,9 +32,9 @@ Code markAtomicStep(const Site &S, const Code &Text, bool IsCall, const Function
   const bool IsInStep = isModelCode(F) && !HasState && A.ElementSets.empty() &&
                         llvm::all_of(A.Locals, isThreadLocal);
   const Code Mark =
-      c::cast("void", c::literal(S.Upkeep || (Changes && IsInStep) ? StepNotes
-                                 : Changes                         ? StepChanges
-                                           : StepLooks));
+      c::cast("void", c::literal(S.Upkeep || (Changes && IsInStep) ? StepInvisible
+                                 : Changes                         ? StepWrites
+                                           : StepReads));
   const Code Both = c::sequence({Mark, Text});
   return IsCall ? c::parens(Both) : c::braces(Both);
 }

@@ -2,7 +2,7 @@
 
 #include "weave/write/Templates.h"
 #include "automaton/CParser.h"
-#include "automaton/Print.h"
+#include "automaton/print/Print.h"
 
 using namespace clang;
 
@@ -51,7 +51,7 @@ SiteTemplate::SiteTemplate(Firing F, llvm::function_ref<Code(Firing &)> Write) {
 
 void SiteTemplate::noteDependencies(const CExpr &E, const Ghosts &G) {
   if (E.K == CExpr::Kind::Call &&
-      aboutWhat(E.Operands[0]->Text) == About::Place) {
+      getBlockSubject(E.Operands[0]->Text) == BlockSubject::Place) {
     DependsOnlyOnLValue &= !LValue || *LValue == E.Operands[1]->Number;
     LValue = E.Operands[1]->Number;
   } else if (isBlock(E, "BELOW")) {

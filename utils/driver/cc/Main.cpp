@@ -75,7 +75,7 @@ struct Settings {
         return false;
       }
       FallsBack = Value == "plain";
-    } else if (Name == "--plugin-word") {
+    } else if (Name == "--plugin-arg") {
       Words.push_back(Value.str());
     } else {
       Clang = Value.str();
@@ -108,7 +108,7 @@ bool read(ArrayRef<const char *> Words, Settings &S) {
   if (const char *Property = std::getenv("TRANSVER_PROPERTY"))
     if (!S.addProperties(Property))
       return false;
-  if (const char *More = std::getenv("TRANSVER_CC_WORDS")) {
+  if (const char *More = std::getenv("TRANSVER_CC_ARGS")) {
     SmallVector<StringRef, 4> Parts;
     StringRef(More).split(Parts, ' ', -1, /*KeepEmpty=*/false);
     for (StringRef Part : Parts)

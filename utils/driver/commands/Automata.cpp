@@ -4,8 +4,8 @@
 #include "driver/support/Defaults.h"
 #include "driver/support/Property.h"
 #include "automaton/Parser.h"
-#include "automaton/Print.h"
-#include "automaton/Show.h"
+#include "automaton/print/Print.h"
+#include "automaton/print/ShowDiagnostics.h"
 #include "llvm/ADT/STLExtras.h"
 #include "llvm/Support/FileSystem.h"
 #include "llvm/Support/Format.h"
@@ -25,11 +25,11 @@ static int list() {
   StringRef Last;
   const std::vector<DefaultProperty> Defaults = defaultProperties();
   for (const DefaultProperty &P : Defaults) {
-    if (P.Finds == Last)
+    if (P.DisplayName == Last)
       outs() << ", " << P.Name;
     else
-      outs() << "\n  " << left_justify(P.Finds, 24) << ' ' << P.Name;
-    Last = P.Finds;
+      outs() << "\n  " << left_justify(P.DisplayName, 24) << ' ' << P.Name;
+    Last = P.DisplayName;
   }
   outs() << '\n';
   return 0;

@@ -464,7 +464,7 @@ Verdict Chain::run(ArrayRef<Link> Links, bool IsStrict) {
     if (!Done.Found.Goals.empty())
       Note = Links[I].Who.Name + ": verified " + doneOfAll(Done.Found) +
              " goals in " + seconds(F.Seconds) + ", in doubt at " +
-             std::to_string(Done.Found.Doubts.size()) + " places";
+             std::to_string(Done.Found.Unproved.size()) + " places";
     Notes.push_back(Note + passOn(I, T.Program, Done, Links.drop_front(I + 1)));
     V.S = V.S == IsError && HasNext ? IsUnknown : V.S;
   }

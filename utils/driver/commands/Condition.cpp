@@ -54,7 +54,7 @@ bool findByEva(const Arguments &Args, const TemporaryFolder &Folder,
   T.Facts = std::move(*Facts);
   Session S(T, Folder.path(), Within);
   Answer A = findWithEva(Program, S, Args.Files[0], Found);
-  if (Found.Goals.empty() && Found.Doubts.empty() &&
+  if (Found.Goals.empty() && Found.Unproved.empty() &&
       A.K != Answer::Kind::True) {
     fail("frama-c: " + A.Reason);
     return false;
@@ -76,7 +76,7 @@ void tell(const Findings &F) {
   errs() << "transver: " << (F.AreExecuted ? "executed " : "verified ")
          << countDone(F) << " of " << F.Goals.size() << " goals";
   if (!F.AreExecuted)
-    errs() << ", in doubt at " << F.Doubts.size() << " places";
+    errs() << ", in doubt at " << F.Unproved.size() << " places";
   errs() << '\n';
 }
 

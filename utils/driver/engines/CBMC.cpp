@@ -177,7 +177,7 @@ StringRef withoutBody(StringRef Log, bool IsBound = false) {
     if (Name.empty() && Line.contains(": FAILURE"))
       Name = Line.split("no body for callee ").second.split(':').first;
     if (!Name.empty() && !Name.consume_front("__VERIFIER_nondet_") &&
-        Name.contains(BeyondPrefix) == IsBound)
+        Name.contains(ModelLimitPrefix) == IsBound)
       return Name;
   }
   return {};
@@ -381,7 +381,7 @@ Answer runCBMC(StringRef Program, Session &S) {
       return Answer::unknown("cbmc knows nothing of the function '" +
                              Missing.str() + "'");
     // No proof comes of it, but there may be a violation in later rounds.
-    if (const std::string Why = whatIsBeyond(withoutBody(Log, true));
+    if (const std::string Why = describeModelLimit(withoutBody(Log, true));
         !Why.empty()) {
       Beyond = Why;
       continue;

@@ -165,7 +165,7 @@ std::string readWarnings(StringRef Log, Findings &Found) {
     Finding F;
     F.Callee = Callee.str();
     F.Text = F.Callee + " is known";
-    Found.Doubts.push_back(std::move(F));
+    Found.Unproved.push_back(std::move(F));
   };
   while (!Log.empty()) {
     auto [Line, Rest] = Log.split('\n');
@@ -231,13 +231,13 @@ bool readTable(StringRef Table, const OriginalLines &Lines, Findings &Found) {
     F.IsDone = IsCertain;
     if (!IsGoal)
       F.Text = Cells[Property].trim().str();
-    (IsGoal ? Found.Goals : Found.Doubts).push_back(std::move(F));
+    (IsGoal ? Found.Goals : Found.Unproved).push_back(std::move(F));
   }
   return true;
 }
 
 bool isOpen(const Findings &F) {
-  return !F.Doubts.empty() ||
+  return !F.Unproved.empty() ||
          llvm::any_of(F.Goals, [](const Finding &G) { return !G.IsDone; });
 }
 

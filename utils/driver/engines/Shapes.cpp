@@ -31,10 +31,10 @@ bool isCheck(StringRef Word) {
 
 /// What the analysis has found; nothing, and the answer in Failure, if it has not come to
 /// an end.
-std::optional<json::Object> analyse(Session &S, bool AsksEnd, Answer &Failure) {
+std::optional<json::Object> analyse(Session &S, bool ChecksTermination, Answer &Failure) {
   const std::string Output = S.file("shapes.json");
   const std::vector<std::string> Command = S.T.Analyse(
-      {AsksEnd ? "shapes=all" : "shapes=safety", "output=" + Output});
+      {ChecksTermination ? "shapes=all" : "shapes=safety", "output=" + Output});
   const ProcessStatus E = Command.empty() ? ProcessStatus() : S.runHere(Command);
   auto Text = MemoryBuffer::getFile(Output);
   if (!E.exitedWith(0) || !Text) {
@@ -57,8 +57,8 @@ Answer runShapes(StringRef, Session &S) {
   Answer A;
   std::vector<std::string> Proved, Notes;
   std::vector<Invariant> Shown;
-  const auto AsksEnd = [](const Task::Described &Each) {
-    return is_contained(Each.Words, MayNotEnd);
+  const auto ChecksTermination = [](const Task::Described &Each) {
+    return is_contained(Each.Words, MayDiverge);
   };
   for (const Task::Described &Each : S.T.ForShapes)
     if (const auto Wrong = find_if_not(Each.Words, isCheck);
@@ -69,7 +69,7 @@ Answer runShapes(StringRef, Session &S) {
   // Whether runs end takes longer to see, and need not keep the rest waiting.
   for (const bool WithEnd : {false, true}) {
     const auto IsTurn = [&](const Task::Described &Each) {
-      return !Each.Words.empty() && AsksEnd(Each) == WithEnd;
+      return !Each.Words.empty() && ChecksTermination(Each) == WithEnd;
     };
     if (none_of(S.T.ForShapes, IsTurn))
       continue;

@@ -64,7 +64,7 @@ static std::string whatWasSkipped(const Engine *E, const Task &T,
     return "verifiers skip functions that attributes call, and the program "
            "has some";
   if (!seesBounds(E) && !T.FailsAtBounds && !Own.ModelLimits.empty())
-    return whatIsBeyond(Own.ModelLimits.front());
+    return describeModelLimit(Own.ModelLimits.front());
   if (T.Facts.HasAssembly)
     return "verifiers skip assembly code, and the program has some";
   SmallVector<StringRef, 64> Lines;

@@ -156,7 +156,7 @@ Answer argumentOf(const Sketch &K, const Filling &Proved) {
     A.Notes.push_back("not shown, and not needed: " + Each);
   if (Proved.Overflows == Overflow::EndsPath)
     A.Notes.push_back("taken for granted: no signed operation overflows");
-  if (K.AsksEnd && !K.Trusted.empty())
+  if (K.ChecksTermination && !K.Trusted.empty())
     A.Notes.push_back("taken for granted: these return: " +
                       join(K.Trusted, ", "));
   return A;

@@ -89,7 +89,7 @@ Facts::Facts(const Sketch &K, const CutPoint &P, bool OfSet)
   for (StringRef Digits : K.Constants)
     if (int64_t Value = 0; to_integer(Digits, Value))
       Constants.insert({Value, -Value});
-  if (K.AsksError) // `do … while (--n > 0)`
+  if (K.ChecksReachability) // `do … while (--n > 0)`
     Limits.insert({INT32_MIN + 1, INT32_MAX - 1});
   addCompared();
   for (unsigned I = 0; I < P.Terms.size(); ++I) {

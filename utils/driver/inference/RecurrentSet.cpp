@@ -35,7 +35,7 @@ void addSeeds(const Sketch &K, const Path &P, std::vector<Seed> &Seeds) {
   std::map<unsigned, std::vector<Sample>> Last;
   for (const Seen &Each : reverse(P.States))
     if (std::vector<Sample> &Its = Last[Each.Place];
-        Each.What == Told::Pair && Its.size() < 2 * Most)
+        Each.What == TraceTag::Pair && Its.size() < 2 * Most)
       Its.insert(Its.end(), {{Each.State.Now, Each.State.Now},
                              {Each.State.AtEntry, Each.State.AtEntry}});
   for (auto &[Place, States] : Last)
@@ -66,14 +66,14 @@ struct Candidate {
 
   bool learn(const Path &P) {
     const auto Begin = find_if(
-        P.States, [](const Seen &Each) { return Each.What == Told::Inside; });
+        P.States, [](const Seen &Each) { return Each.What == TraceTag::Inside; });
     if (Begin == P.States.end())
       return false;
     if (any_of(Set, [&](const Formula &F) { return !F.in(Begin->State); }))
       return true;
     const std::vector<Formula> New = Known.excluding(Begin->State);
     append_range(Set, New);
-    if (!New.empty() || P.Fails != Told::Pair)
+    if (!New.empty() || P.Fails != TraceTag::Pair)
       return !New.empty();
     const Sample &Next = P.States.back().State;
     Known.add(Next);
@@ -85,7 +85,7 @@ struct Candidate {
   void widen(Teacher &Asked, Overflow Overflows) {
     Filling With = Asked.blank();
     With.Overflows = Overflows;
-    With.Tells = false;
+    With.TracesIterations = false;
     for (size_t I = Set.size(); Set.size() > 1 && I-- > 0;) {
       std::vector<Formula> &Fewer = With.Guesses[Place].Closed.emplace(Set);
       Fewer.erase(Fewer.begin() + I);
@@ -164,7 +164,7 @@ Answer runClosedSet(StringRef Program, Session &S) {
     return None;
   const bool Wraps = !S.T.OverflowMayNotEnd;
   const Overflow UpToOverflow = Wraps ? Overflow::Wraps : Overflow::EndsPath,
-                 Always = Wraps ? Overflow::Wraps : Overflow::GivesAny;
+                 Always = Wraps ? Overflow::Wraps : Overflow::Havocs;
   std::vector<Seed> Seeds;
   for (const Path &Run : Asked.run(UpToOverflow))
     if (Run.IsUnfinished)

@@ -16,7 +16,7 @@ static unsigned patienceWith(const Sketch &K) {
 Search::Search(Teacher &Asked)
     : Asked(Asked), With(Asked.blank()), Patience(patienceWith(Asked.K)) {
   With.Links.flip();
-  With.Tells = false;
+  With.TracesIterations = false;
   for (size_t I = 0; I < With.Guesses.size(); ++I) {
     const CutPoint &P = Asked.K.Places[I];
     Places.push_back(
@@ -28,11 +28,11 @@ void Search::lookAtRuns() {
   HasRun = true;
   for (const Path &Run : Asked.run(With.Overflows)) {
     // (Of memory a run knows less than CBMC.)
-    IsOver |= Run.Fails && !Asked.K.AsksValid && Asked.K.HasMoreExact;
+    IsOver |= Run.Fails && !Asked.K.QueriesValidity && Asked.K.HasMoreExact;
     for (const auto &[What, Index, State] : Run.States) {
       Place &Here = Places[Index];
       const int Turns = Here.P.find(Term::Role::Turns);
-      if (What == Told::Checked)
+      if (What == TraceTag::Checked)
         Here.Known.addOfRun(State);
       else if (none_of(Here.P.Terms,
                        [](const Term &T) { return T.OfPointer; }) &&
@@ -77,10 +77,10 @@ bool Search::follow(const Path &P) {
   bool IsReal = true;
   for (const Seen &Each : P.States) {
     Place &Here = Places[Each.Place];
-    if (Each.What == Told::Assumed && exclude(Here, Each.State)) {
+    if (Each.What == TraceTag::Assumed && exclude(Here, Each.State)) {
       Here.Excluded.push_back(Each.State);
       IsReal = false;
-    } else if (Each.What == Told::Checked && IsReal) {
+    } else if (Each.What == TraceTag::Checked && IsReal) {
       Here.Known.add(Each.State);
       const size_t Before = Here.G.Facts.size();
       erase_if(Here.G.Facts,
@@ -122,8 +122,8 @@ void Search::findOrder(Place &Here) {
 
 void Search::learn(ArrayRef<Path> Paths) {
   // Most first guesses are right, and were asked as cheaply as can be.
-  if (!std::exchange(With.Tells, true)) {
-    if (Asked.K.AsksError)
+  if (!std::exchange(With.TracesIterations, true)) {
+    if (Asked.K.ChecksReachability)
       lookAtRuns();
     else if (Asked.S.T.MayAssumeFits)
       With.Overflows = Overflow::EndsPath;
@@ -132,13 +132,13 @@ void Search::learn(ArrayRef<Path> Paths) {
   HasLearnt = false;
   bool IsStuck = false;
   for (const Path &P : Paths) {
-    if (P.Fails == Told::Link && P.Of < With.Links.size()) {
+    if (P.Fails == TraceTag::Link && P.Of < With.Links.size()) {
       With.Links[P.Of] = false;
       for (Place &Here : Places)
         Here.HasFallen = false;
       HasLearnt = true;
-    } else if (P.Fails != Told::Pair || P.States.empty()) {
-      IsStuck |= !HasRun || (follow(P) && P.Fails == Told::Error);
+    } else if (P.Fails != TraceTag::Pair || P.States.empty()) {
+      IsStuck |= !HasRun || (follow(P) && P.Fails == TraceTag::Error);
     } else if (Place &Here = Places[P.Of];
                Here.At < Stage::WithFacts || follow(P)) {
       Here.Shown.push_back(P.States.back().State);
@@ -168,7 +168,7 @@ void Search::learn(ArrayRef<Path> Paths) {
 bool Search::holdsIfWrapping() {
   Filling Wrapping = With;
   Wrapping.Overflows = Overflow::Wraps;
-  Wrapping.Tells = false;
+  Wrapping.TracesIterations = false;
   const auto Paths = Asked.ask(Wrapping, Asked.S.left() / 4);
   if (!Paths || !Paths->empty())
     return false;
@@ -179,8 +179,8 @@ bool Search::holdsIfWrapping() {
 bool Search::run(double Spare) {
   while (!IsOver && Asked.S.left() > Spare) {
     Filling Now = With;
-    Now.TellsHeads =
-        HasRun && (Asked.K.AsksError || any_of(Places, [](const Place &Here) {
+    Now.TracesHeads =
+        HasRun && (Asked.K.ChecksReachability || any_of(Places, [](const Place &Here) {
                      return Here.At > Stage::Alone;
                    }));
     bool IsAll = true;
@@ -197,7 +197,7 @@ bool Search::run(double Spare) {
     for (size_t I = 0; I < Places.size(); ++I)
       Places[I].HasFallen = !Paths->empty() && Places[I].G.Order &&
                             none_of(*Paths, [&](const Path &P) {
-                              return P.Fails == Told::Pair && P.Of == I;
+                              return P.Fails == TraceTag::Pair && P.Of == I;
                             });
     if (!Paths->empty()) {
       learn(*Paths);
@@ -224,7 +224,7 @@ Answer Search::answer() const {
     return Asked.Failure;
   if (!IsOver)
     return Asked.S.ended("cbmc", {ProcessStatus::How::TimedOut, 0, {}});
-  if (Asked.K.AsksError &&
+  if (Asked.K.ChecksReachability &&
       none_of(Places, [](const Place &Here) { return Here.At == Stage::Open; }))
     return Answer::unknown("one round of each loop, from any state that was "
                            "thought of, may reach the error");

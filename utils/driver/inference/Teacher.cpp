@@ -54,7 +54,7 @@ Filling Teacher::blank() const {
   With.Guesses.resize(K.Places.size());
   With.Links.resize(2 * K.Links);
   With.MallocMayFail = S.T.MallocMayFail;
-  With.Tells = true;
+  With.TracesIterations = true;
   return With;
 }
 
@@ -78,7 +78,7 @@ void Teacher::add(Path &To, StringRef Name, ArrayRef<Number> Values) const {
     if (Terms[I].IsUnsigned) // a run tells 64 bits with a sign
       State.Now[I] = uint64_t(State.Now[I]),
       State.AtEntry[I] = uint64_t(State.AtEntry[I]);
-  To.States.push_back({Told(Name[0]), Place, std::move(State)});
+  To.States.push_back({TraceTag(Name[0]), Place, std::move(State)});
 }
 
 /// `-3ll (11111111 … 11111101)`
@@ -102,7 +102,7 @@ std::optional<std::vector<Path>> Teacher::ask(const Filling &With,
     Rounds = std::max(Rounds, G.Span);
   std::vector<std::string> Command = boundedCommand(CBMC, S.T, Rounds + 3);
   Command.push_back(S.file("rounds.i"));
-  if (With.Tells)
+  if (With.TracesIterations)
     Command.push_back("--trace");
   const ProcessStatus E = S.run(Command, {}, Seconds);
   if (E.What != ProcessStatus::How::Exited ||
@@ -134,7 +134,7 @@ std::optional<std::vector<Path>> Teacher::ask(const Filling &With,
       const StringRef What = Text.substr(Text.rfind(' ') + 1);
       if (!Name.contains(".assertion.") || What.empty())
         continue;
-      Paths.emplace_back().Fails = Told(What[0]);
+      Paths.emplace_back().Fails = TraceTag(What[0]);
       (void)What.drop_front().getAsInteger(10, Paths.back().Of);
       ByName[Name] = Paths.size();
     }
@@ -145,7 +145,7 @@ std::optional<std::vector<Path>> Teacher::ask(const Filling &With,
 std::vector<Path> Teacher::run(Overflow Overflows) {
   Filling With = blank();
   With.For = Filling::Reader::Run;
-  With.TellsHeads = true;
+  With.TracesHeads = true;
   With.Overflows = Overflows;
   size_t Most = 0;
   for (const CutPoint &P : K.Places)
@@ -171,8 +171,8 @@ std::vector<Path> Teacher::run(Overflow Overflows) {
   for (StringRef Line : split(S.log(), '\n')) {
     if (Line.size() == 1) {
       Runs.back().IsUnfinished = Line == "!";
-      if (Told(Line[0]) == Told::Error)
-        Runs.back().Fails = Told::Error;
+      if (TraceTag(Line[0]) == TraceTag::Error)
+        Runs.back().Fails = TraceTag::Error;
       Runs.emplace_back();
       continue;
     }

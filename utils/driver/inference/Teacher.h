@@ -17,7 +17,7 @@ namespace transver {
 
 /// A state that a path has at a place.
 struct Seen {
-  Told What;
+  TraceTag What;
   unsigned Place;
   Sample State;
 };
@@ -25,7 +25,7 @@ struct Seen {
 /// A path up to an assertion that fails; or a run, which has none unless it comes to
 /// the error.
 struct Path {
-  std::optional<Told> Fails;
+  std::optional<TraceTag> Fails;
   unsigned Of = 0;           ///< the place, or link, of that assertion
   bool IsUnfinished = false; ///< the run was cut, or has overflowed
   std::vector<Seen> States;

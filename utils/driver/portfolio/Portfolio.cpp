@@ -203,7 +203,7 @@ static bool writeSketch(const Arguments &Args, const InstrumentedProgram &P,
     Own.Words = P.Words;
   // CBMC, which it asks, knows more of memory than the text can keep.
   if (!P.Proofs.WhyNot.empty())
-    Own.Words.push_back("valid=asked");
+    Own.Words.push_back("validity=queried");
   T.Transform = [&Args, Own](std::vector<std::string> Words, StringRef Output) {
     return transformAgain(Args, asking(Own, Words), {}, Output);
   };

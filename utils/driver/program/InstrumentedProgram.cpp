@@ -119,7 +119,7 @@ int prepare(const Arguments &Args, bool MallocMayFail,
   T.AsksForProgress =
       T.AsksForEnd ||
       any_of(P.Report.Automata, [](const reported::Automaton &A) {
-        return StringRef(A.Property).ltrim() == ServedFormula;
+        return StringRef(A.Property).ltrim() == ResponseFormula;
       });
   T.OverflowMayNotEnd =
       (T.AsksOnlyForEnd || (T.AsksForProgress && !T.AsksForEnd)) &&

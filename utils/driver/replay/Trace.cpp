@@ -22,7 +22,7 @@ Replayed traceAlarm(const Arguments &Args, const InstrumentedProgram &P,
   if (writeWholeFile(Steps, IsAll ? report_steps_ia : report_ways_ia) ||
       !transformAgain(
           Args, asking(P, A.Instead),
-          {IsAll ? "explain=yes" : "explain=ways", "automaton=" + Steps},
+          {IsAll ? "explain=yes" : "explain=branches", "automaton=" + Steps},
           T.Program))
     return {};
   const std::string Own = Folder.file(IsAll ? "trace" : "ways");

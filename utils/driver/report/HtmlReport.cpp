@@ -7,7 +7,7 @@
 #include "driver/support/StringUtils.h"
 #include "driver/report/WovenSource.h"
 #include "automaton/Parser.h"
-#include "automaton/PrintParts.h"
+#include "automaton/print/PrintParts.h"
 #include "transver/Config.h"
 #include "llvm/ADT/StringExtras.h"
 #include "llvm/Support/FileSystem.h"

@@ -107,11 +107,11 @@ std::string OptionInfo::help() const {
 
 std::vector<OptionInfo> optionsOf(unsigned Groups) {
   static constexpr std::pair<unsigned, OptionInfo> Table[] = {
-#define WORD(W, VALUES, DEFAULT, FOR, HELP)                                    \
+#define PLUGIN_OPTION(W, VALUES, DEFAULT, FOR, HELP)                                    \
   {FOR, {"--" W, VALUES, HELP, DEFAULT, /*IsWord=*/true}},
-#define SHOWN(W, VALUES, FOR, HELP) WORD(W, VALUES, "", FOR, HELP)
-#define ALSO(NAME, FOR) {FOR, NAME##Option},
-#define OPTION(NAME, W, VALUES, FOR, HELP) ALSO(NAME, FOR)
+#define FORWARDED(W, VALUES, FOR, HELP) PLUGIN_OPTION(W, VALUES, "", FOR, HELP)
+#define REPEATED(NAME, FOR) {FOR, NAME##Option},
+#define OPTION(NAME, W, VALUES, FOR, HELP) REPEATED(NAME, FOR)
 #include "shared/Options.def"
   };
   std::vector<OptionInfo> All;

@@ -49,7 +49,7 @@ struct OptionInfo {
 // Those that the code asks for by name: EntryOption, PartOption, ...
 #define OPTION(NAME, W, VALUES, FOR, HELP)                                     \
   inline constexpr OptionInfo NAME##Option = {W, VALUES, HELP};
-#define OWN(NAME, W, VALUES, FOR, HELP) OPTION(NAME, "--" W, VALUES, FOR, HELP)
+#define CUSTOM(NAME, W, VALUES, FOR, HELP) OPTION(NAME, "--" W, VALUES, FOR, HELP)
 #include "shared/Options.def"
 
 /// The options of these groups, one group after the other.

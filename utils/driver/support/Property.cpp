@@ -17,11 +17,11 @@ using namespace llvm;
 namespace transver {
 
 std::vector<std::string> allProperties() {
-  return propertyNames(automataFolders(DriverPath));
+  return propertyNames(automataDirectories(DriverPath));
 }
 
 std::unique_ptr<MemoryBuffer> propertyText(StringRef Name) {
-  return loadProperty(Name, automataFolders(DriverPath));
+  return loadProperty(Name, automataDirectories(DriverPath));
 }
 
 std::string aboutProperty(StringRef Text) {

@@ -49,7 +49,7 @@ size_t __needs_printed_here(const char *format);
 size_t __needs_printed_list(const char *format, va_list list);
 /* Havocs the targets of the first COUNT variadic arguments, with the sizes that FORMAT gives. */
 void __needs_scanned(const char *format, int count);
-/* User-written preconditions have further primitives: see plugin/source/Stated.cpp. */
+/* User-written preconditions have further primitives: see plugin/source/StatedPreconditions.cpp. */
 /* Adds an assumption to the verdict. */
 void __needs_assumes(const char *words);
 

@@ -165,7 +165,7 @@ void sweep(State &S) {
 /// reference to a block. Such a block has not leaked yet: the program may exit
 /// before the function returns.
 void dropDead(State &S, ShapeContext &Ctx) {
-  const bool ChecksLeaks = !Ctx.hasAlarm(MayLose);
+  const bool ChecksLeaks = !Ctx.hasAlarm(MayLeak);
   MustReach Held(S);
   if (ChecksLeaks)
     Held.addFrames(Ctx, [](const Frame &F, unsigned Slot) {
@@ -235,7 +235,7 @@ void collectGarbage(State &S) {
 
 void collectGarbage(State &S, ShapeContext &Ctx) {
   resolve(S);
-  if (!Ctx.hasAlarm(MayLose)) {
+  if (!Ctx.hasAlarm(MayLeak)) {
     MustReach Held(S);
     Held.addFrames(Ctx, [](const Frame &, unsigned) { return true; });
     if (Held.missesBlocks())
@@ -286,7 +286,7 @@ void checkExit(State S, ShapeContext &Ctx) {
   resolve(S);
   MustReach Held(S);
   if (Held.missesBlocks())
-    Ctx.reportAlarm(MayKeep,
+    Ctx.reportAlarm(MayLeaveUnfreed,
                     "an allocation may not be freed before the program exits");
   Held.addFrames(Ctx, [](const Frame &, unsigned Slot) {
     return Slot < FunctionInfo::Values;

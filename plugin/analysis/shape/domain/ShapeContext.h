@@ -148,8 +148,8 @@ public:
     return Result.Alarms.count(Check.str());
   }
   void reportLeak() {
-    reportAlarm(MayLose, "an allocation may be leaked");
-    reportAlarm(MayKeep, "an allocation may be leaked");
+    reportAlarm(MayLeak, "an allocation may be leaked");
+    reportAlarm(MayLeaveUnfreed, "an allocation may be leaked");
   }
   /// Abandons the analysis, because the effect of the current operation cannot
   /// be over-approximated.

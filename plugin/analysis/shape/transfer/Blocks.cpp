@@ -353,7 +353,7 @@ void requireBytes(Path &Exec, Value Pointer, const LinearExpr &Bytes,
       Span.Obj && !isNumeric(T) &&
       !Exec.Ctx.AST.hasUniqueObjectRepresentations(QualType(T, 0));
   if (Span.Obj && IsRead && (HasPadding || !isInitialized(Exec, Span)))
-    Exec.reportAlarm(MayReadUnset, "uninitialized bytes may be read");
+    Exec.reportAlarm(MayReadUninit, "uninitialized bytes may be read");
 }
 
 void fillBytes(Path &Exec, Value Pointer, const LinearExpr &Bytes,

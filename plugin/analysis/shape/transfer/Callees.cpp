@@ -81,7 +81,7 @@ std::string whyUnsupported(const FunctionDecl &F, const CallExpr &Call,
                            const FunctionInfo &Caller) {
   const StringRef Name = F.getName();
   const bool IsPrimitive = isPrimitive(F);
-  if (std::string Why = whatIsBeyond(Name); !Why.empty())
+  if (std::string Why = describeModelLimit(Name); !Why.empty())
     return Why;
   if (!F.hasBody() && !IsPrimitive)
     return ("no definition or model of '" + Name + "'").str();

@@ -391,7 +391,7 @@ Value consumeValue(Path &Exec, const Expr *E) {
     return unsupported(Exec, *E);
   if (V->K != Value::Uninit)
     return *V;
-  Exec.reportAlarm(MayReadUnset, "a function may return no value");
+  Exec.reportAlarm(MayReadUninit, "a function may return no value");
   return anyOf(Exec, canonicalType(E->getType()));
 }
 

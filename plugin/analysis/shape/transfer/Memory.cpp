@@ -392,7 +392,7 @@ Value load(Path &Exec, const Value &Pointer, const Type *T) {
   const ValueDecl *const Name = From.K == Node::Cell ? From.Name : nullptr;
   Value V = From.K == Node::Cell ? From.V : readElement(Exec, At.To, At.N);
   if (V.K == Value::Uninit) {
-    Exec.reportAlarm(MayReadUnset, "an uninitialized value may be read");
+    Exec.reportAlarm(MayReadUninit, "an uninitialized value may be read");
     return anyOf(Exec, T, Name);
   }
   if (!T->isIntegerType())

@@ -100,7 +100,7 @@ Value assume(const PrimitiveCall &C) {
   // Library models express blocking as an assumption.
   if (const FunctionDecl &In = C.Exec.S.top().Func->Function;
       isModelCode(In) && !compat::startsWith(In.getName(), "__world___"))
-    C.Exec.reportAlarm(MayNotEnd, "a library call may block forever");
+    C.Exec.reportAlarm(MayDiverge, "a library call may block forever");
   if (C[0].K == Value::Number
           ? C.Exec.decideZero(C.number(0))
           : C[0].K == Value::Pointer && decideSame(C.Exec, C[0], Value::null()))
@@ -112,7 +112,7 @@ Value endProgram(const PrimitiveCall &C) {
   // Inside a recursive call, the callers' blocks are not in the state.
   if (C.Exec.S.depth() > 1 && !C.Exec.S.frame(1).Func)
     C.Exec.reportAlarm(
-        MayKeep, "an allocation may not be freed before the program exits");
+        MayLeaveUnfreed, "an allocation may not be freed before the program exits");
   if (!C.Exec.isOver())
     checkExit(C.Exec.S, C.Exec.Ctx);
   C.Exec.end();

@@ -49,13 +49,13 @@ Value readElement(Path &Exec, NodeId Array, const LinearExpr &Index) {
                  Exec.decideAtMost(Elements.KnownNul, Index)) {
     if (!Exec.numbers().isAtMost(Index, Elements.InitLength) &&
         !Exec.numbers().isEqual(Index, Elements.KnownNul))
-      Exec.reportAlarm(MayReadUnset,
+      Exec.reportAlarm(MayReadUninit,
                        "an uninitialized array element may be read");
     return Value::number(0);
   }
   const bool IsInitialized = Exec.numbers().isLess(Index, Elements.InitLength);
   if (!IsInitialized)
-    Exec.reportAlarm(MayReadUnset,
+    Exec.reportAlarm(MayReadUninit,
                      "an uninitialized array element may be read");
   if (!T->isIntegerType())
     return Value::any();
@@ -212,7 +212,7 @@ LinearExpr stringLength(Path &Exec, Value Pointer,
   const LinearExpr Length = *End - At.N;
   const bool IsCut = Max && Exec.decideAtMost(*Max, Length);
   if (!Exec.numbers().isAtMost(IsCut ? At.N + *Max : *End, Elements.InitLength))
-    Exec.reportAlarm(MayReadUnset,
+    Exec.reportAlarm(MayReadUninit,
                      "a string may contain uninitialized characters");
   return IsCut ? *Max : Length;
 }

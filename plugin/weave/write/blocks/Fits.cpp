@@ -58,7 +58,7 @@ Code keepsValue(Firing &F, const Conversion &C) {
   // The operand's tokens have the type before any implicit conversion.
   else if (C.Operator.empty() && Cast && Cast->getCastKind() == CK_IntegralCast)
     Left = c::cast(typeName(C.From, F.Context), Left);
-  return keepsExpression(C, Left, C.Right ? Operand(C.Right) : Code(),
+  return buildConversionCheck(C, Left, C.Right ? Operand(C.Right) : Code(),
                          F.Context);
 }
 

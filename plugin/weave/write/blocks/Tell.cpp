@@ -68,7 +68,7 @@ Code emitStep(Firing &F, SourceLocation Where, StringRef Kind, StringRef Text) {
                                      c::literal(Kind), c::literal(Text)});
 }
 
-/// Expands TELL at a branch, for explain=ways.
+/// Expands TELL at a branch, for explain=branches.
 Code emitBranchOutcome(Firing &F) {
   const Stmt *const At = F.S.E->Statement;
   const Expr *const Whole = getWitnessCondition(At);
@@ -91,7 +91,7 @@ Code expandTELL(Firing &F, const CExpr &Call) {
     return "(void)0";
   F.Unit.Prims.markUsed(c::UsesExplain);
   const Operation &Op = F.S.E->Op;
-  if (F.Unit.Opts.TellsWays && Op.K == Operation::Kind::Assume)
+  if (F.Unit.Opts.ExplainBranches && Op.K == Operation::Kind::Assume)
     return emitBranchOutcome(F);
   Codes Calls;
   const auto AddVariable = [&](const VarDecl *V) {

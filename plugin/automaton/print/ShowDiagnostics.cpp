@@ -1,6 +1,6 @@
-//===- Show.cpp - Diagnostics about automata on a terminal ----------------===//
+//===- ShowDiagnostics.cpp - Diagnostics about automata on a terminal -----===//
 
-#include "automaton/Show.h"
+#include "automaton/print/ShowDiagnostics.h"
 #include "llvm/ADT/StringExtras.h"
 #include "llvm/Support/SourceMgr.h"
 
@@ -47,7 +47,7 @@ bool isShowable(StringRef Text, size_t Offset) {
 } // namespace
 
 void showDiagnostics(raw_ostream &OS, const SourceText &Text,
-                     ArrayRef<AutomatonDiagnostic> Diagnostics, bool Colour) {
+                     ArrayRef<AutomatonDiagnostic> Diagnostics, bool Color) {
   SourceMgr SM;
   for (const auto &Buffer : Text.Buffers)
     SM.AddNewSourceBuffer(
@@ -74,7 +74,7 @@ void showDiagnostics(raw_ostream &OS, const SourceText &Text,
     if (!D.FixIt.empty())
       FixIts.emplace_back(Range, D.FixIt);
     SM.PrintMessage(OS, Range.Start, kindOf(D.L), D.Message, Range, FixIts,
-                    Colour);
+                    Color);
   }
 }
 

@@ -1,6 +1,6 @@
-//===- Stated.cpp - Needs that a function's author states -----------------===//
+//===- StatedPreconditions.cpp - Needs that a function's author states ----===//
 
-#include "source/Stated.h"
+#include "source/StatedPreconditions.h"
 #include "code/Fixed.h"
 #include "clang/Basic/SourceManager.h"
 #include "llvm/ADT/MapVector.h"
@@ -46,7 +46,7 @@ bool isUpTo(SourceLocation At, const Decl &D, const SourceManager &SM) {
 }
 
 /// The declaration that N is about, in which it finds the names of parameters; or null.
-const FunctionDecl *declarationFor(const StatedNeed &N, ASTContext &Context) {
+const FunctionDecl *declarationFor(const StatedPrecondition &N, ASTContext &Context) {
   const FunctionDecl *Found = nullptr;
   for (const Decl *D : Context.getTranslationUnitDecl()->decls()) {
     const auto *F = dyn_cast<FunctionDecl>(D);
@@ -62,10 +62,10 @@ const FunctionDecl *declarationFor(const StatedNeed &N, ASTContext &Context) {
 
 } // namespace
 
-std::string writeStated(ASTContext &Context, llvm::ArrayRef<StatedNeed> Needs) {
+std::string emitPreconditionFunctions(ASTContext &Context, llvm::ArrayRef<StatedPrecondition> Preconditions) {
   const SourceManager &SM = Context.getSourceManager();
   llvm::MapVector<const FunctionDecl *, Codes> Bodies;
-  for (const StatedNeed &N : Needs) {
+  for (const StatedPrecondition &N : Preconditions) {
     const FunctionDecl *F = declarationFor(N, Context);
     if (!F && N.Function.empty())
       Context.getDiagnostics().Report(

@@ -1,6 +1,6 @@
-//===- OfGCC.cpp - What gcc has preprocessed ------------------------------===//
+//===- GCCCompat.cpp - What gcc has preprocessed --------------------------===//
 
-#include "output/OfGCC.h"
+#include "output/GCCCompat.h"
 #include "Compat.h"
 #include "code/Code.h"
 #include "clang/Basic/TargetInfo.h"
@@ -21,7 +21,7 @@ static bool isKeywordIn(StringRef Text, StringRef Word) {
   return IsThere;
 }
 
-void acceptWordsOfGCC(CompilerInstance &CI) {
+void defineGCCCompatMacros(CompilerInstance &CI) {
   if (llvm::none_of(CI.getFrontendOpts().Inputs,
                     [](const FrontendInputFile &Input) {
                       return Input.isPreprocessed();

@@ -1,7 +1,7 @@
 //===- Print.h - Automata as text and as graphs -----------------*- C++ -*-===//
 
-#ifndef TRANSVER_AUTOMATON_PRINT_H
-#define TRANSVER_AUTOMATON_PRINT_H
+#ifndef TRANSVER_AUTOMATON_PRINT_PRINT_H
+#define TRANSVER_AUTOMATON_PRINT_PRINT_H
 
 #include "automaton/Automaton.h"
 #include "llvm/ADT/STLFunctionalExtras.h"

@@ -1,7 +1,7 @@
-//===- Show.h - Diagnostics about automata on a terminal --------*- C++ -*-===//
+//===- ShowDiagnostics.h - Diagnostics about automata on a terminal -*- C++ -*-===//
 
-#ifndef TRANSVER_AUTOMATON_SHOW_H
-#define TRANSVER_AUTOMATON_SHOW_H
+#ifndef TRANSVER_AUTOMATON_PRINT_SHOWDIAGNOSTICS_H
+#define TRANSVER_AUTOMATON_PRINT_SHOWDIAGNOSTICS_H
 
 #include "automaton/Parser.h"
 #include "llvm/ADT/ArrayRef.h"
@@ -14,7 +14,7 @@ namespace transver {
 /// is known.
 void showDiagnostics(llvm::raw_ostream &OS, const SourceText &Text,
                      llvm::ArrayRef<AutomatonDiagnostic> Diagnostics,
-                     bool Colour);
+                     bool Color);
 
 } // namespace transver
 

@@ -1,4 +1,4 @@
-//===- Stated.h - Needs that a function's author states ---------*- C++ -*-===//
+//===- StatedPreconditions.h - Needs that a function's author states -*- C++ -*-===//
 //
 //   // transver: requires n > 0
 //   // transver: requires n <= the number of elements at values
@@ -10,8 +10,8 @@
 //
 //===----------------------------------------------------------------------===//
 
-#ifndef TRANSVER_SOURCE_STATED_H
-#define TRANSVER_SOURCE_STATED_H
+#ifndef TRANSVER_SOURCE_STATEDPRECONDITIONS_H
+#define TRANSVER_SOURCE_STATEDPRECONDITIONS_H
 
 #include "clang/AST/ASTContext.h"
 #include <string>
@@ -19,7 +19,7 @@
 
 namespace transver {
 
-struct StatedNeed {
+struct StatedPrecondition {
   std::string Condition;
   std::string Function;          ///< empty in a comment
   clang::SourceLocation At = {}; ///< of the comment
@@ -28,8 +28,8 @@ struct StatedNeed {
 /// C that can stand behind the unit: for each function f that has needs, a function
 /// `__transver_needs_f` with the same parameters that asks for them (utils/models/contracts/preconditions.c).
 /// A comment that belongs to no function is an error, which is reported.
-std::string writeStated(clang::ASTContext &Context,
-                        llvm::ArrayRef<StatedNeed> Needs);
+std::string emitPreconditionFunctions(clang::ASTContext &Context,
+                        llvm::ArrayRef<StatedPrecondition> Preconditions);
 
 } // namespace transver
 

@@ -1,9 +1,9 @@
 //===- Print.cpp - Automata as text ---------------------------------------===//
 
-#include "automaton/Print.h"
+#include "automaton/print/Print.h"
 #include "automaton/CParser.h"
 #include "automaton/Lexer.h"
-#include "automaton/PrintParts.h"
+#include "automaton/print/PrintParts.h"
 
 using namespace llvm;
 
@@ -341,7 +341,7 @@ void printAction(raw_ostream &OS, const Action &A) {
     OS << "PRINT " << A.Text;
     return;
   case Action::Kind::Doubt:
-    OS << "DOUBT " << quoted(A.Message) << (A.IfTexts ? " TEXTS" : "");
+    OS << "DOUBT " << quoted(A.Message) << (A.IfNonString ? " TEXTS" : "");
     return;
   }
 }
@@ -392,8 +392,8 @@ void printAutomaton(raw_ostream &OS, const Automaton &A) {
            : A.IfLiterals ? " LITERALS"
                           : "")
        << '\n';
-  if (!A.Says.empty())
-    OS << "SAYS " << quoted(A.Says) << '\n';
+  if (!A.DefaultMessage.empty())
+    OS << "SAYS " << quoted(A.DefaultMessage) << '\n';
   for (const Local &Variable : A.Locals) {
     OS << "LOCAL " << Variable.Storage << (Variable.Storage.empty() ? "" : " ")
        << Variable.Prefix << Variable.Name << Variable.Suffix;
@@ -402,11 +402,11 @@ void printAutomaton(raw_ostream &OS, const Automaton &A) {
     OS << ";\n";
   }
   for (const ElementSet &S : A.ElementSets) {
-    OS << "LOCAL set<" << (S.OfTexts ? "string" : "int") << "> " << S.Name
+    OS << "LOCAL set<" << (S.HoldsStrings ? "string" : "int") << "> " << S.Name
        << " = [";
     for (const std::string &Element : S.Init)
       OS << (&Element == &S.Init.front() ? "" : ", ")
-         << (S.OfTexts ? quoted(Element) : Element);
+         << (S.HoldsStrings ? quoted(Element) : Element);
     OS << "];\n";
   }
   for (const Shadow &S : A.Shadows)

@@ -7,7 +7,7 @@
 //===----------------------------------------------------------------------===//
 
 #include "automaton/CParser.h"
-#include "automaton/Print.h"
+#include "automaton/print/Print.h"
 
 using namespace llvm;
 

@@ -7,7 +7,7 @@
 //
 //===----------------------------------------------------------------------===//
 
-#include "automaton/PrintParts.h"
+#include "automaton/print/PrintParts.h"
 
 using namespace llvm;
 

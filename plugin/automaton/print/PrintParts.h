@@ -4,10 +4,10 @@
 //
 //===----------------------------------------------------------------------===//
 
-#ifndef TRANSVER_AUTOMATON_PRINTPARTS_H
-#define TRANSVER_AUTOMATON_PRINTPARTS_H
+#ifndef TRANSVER_AUTOMATON_PRINT_PRINTPARTS_H
+#define TRANSVER_AUTOMATON_PRINT_PRINTPARTS_H
 
-#include "automaton/Print.h"
+#include "automaton/print/Print.h"
 
 namespace transver {
 
