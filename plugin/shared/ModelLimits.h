@@ -1,9 +1,9 @@
-//===- ModelLimits.h - Where the world's bodies do not follow a run -*- C++ -*-===//
+//===- ModelLimits.h - Limits of the library models -------------*- C++ -*-===//
 //
-// A body of a library function that cannot say all that the function may do has a
-// bound (BEYOND in utils/models/models.h): a run that goes further calls a function
-// that nobody defines, and whose name says why. That is like a loop that is not
-// unwound far enough: who cannot exclude the call has proved nothing.
+// A model that cannot represent every behavior of a library function has a
+// limit (BEYOND in utils/models/models.h). An execution that exceeds it calls
+// an undefined function whose name gives the reason. The call works like an
+// unwinding assertion: a proof is valid only if the call is unreachable.
 //
 //===----------------------------------------------------------------------===//
 
@@ -17,23 +17,25 @@
 
 namespace transver {
 
-/// What the names of these functions begin with.
+/// The common prefix of these functions' names.
 constexpr llvm::StringLiteral ModelLimitPrefix = "__world_beyond_";
 
-/// The one that takes a pointer: all of the object that it leads into may be changed here.
-/// Who knows objects does that instead.
+/// The limit that takes a pointer: the whole object it points into may be
+/// modified. An engine that tracks objects havocs that object instead.
 constexpr llvm::StringLiteral HavocObjectLimit =
     "__world_beyond_what_an_unknown_function_writes_around_its_argument";
 
-/// What they end with if the bound is only for those who follow the body value by value.
-/// Who knows nothing of what its memory holds has all runs in it.
+/// The suffix of limits that concern only engines that execute the model on
+/// concrete values. An engine that treats the model's memory as unknown already
+/// covers all behaviors.
 constexpr llvm::StringLiteral UnwindingSuffix = "__unwinding";
 
 inline bool isUnwindingLimit(llvm::StringRef Name) {
   return Name.consume_back(UnwindingSuffix);
 }
 
-/// Why there is no proof, by the first of these names in Text; empty if it has none.
+/// Describes the first limit named in Text, as a reason why there is no proof.
+/// Returns an empty string if Text names none.
 inline std::string describeModelLimit(llvm::StringRef Text) {
   std::string What =
       Text.split(ModelLimitPrefix)
@@ -42,7 +44,7 @@ inline std::string describeModelLimit(llvm::StringRef Text) {
           .split(UnwindingSuffix)
           .first.str();
   std::replace(What.begin(), What.end(), '_', ' ');
-  return What.empty() ? "" : "the library's bodies do not follow " + What;
+  return What.empty() ? "" : "the library models do not support " + What;
 }
 
 /// An assumption about the environment under which a library model is valid.
