@@ -1,11 +1,11 @@
-//===- Compat.h - What differs between Clang 14, 16, 19 and 22 --*- C++ -*-===//
+//===- Compat.h - Support for Clang 14, 16, 19 and 22 -----------*- C++ -*-===//
 //
-// The one place where the version of Clang may be asked for. Everything else in
-// this project compiles unchanged against each supported version.
+// This is the only file that may test the version of Clang. Everything else
+// compiles unchanged against each supported version.
 //
-// (The members of a structure and the values of an enumeration are those of
-// T->getAsTagDecl(): what a TagType calls its declaration is the definition only
-// before Clang 22.)
+// To get the fields of a struct or the enumerators of an enum, use
+// T->getAsTagDecl(): TagType::getDecl() returns the definition only before
+// Clang 22.
 //
 //===----------------------------------------------------------------------===//
 
@@ -40,7 +40,7 @@
 
 namespace transver::compat {
 
-/// The options of Clang's driver.
+/// Returns the option table of Clang's driver.
 #if CLANG_VERSION_MAJOR >= 22
 namespace options = clang::options;
 using clang::getDriverOptTable;
@@ -57,19 +57,19 @@ inline bool endsWith(llvm::StringRef Text, llvm::StringRef Suffix) {
          Text.substr(Text.size() - Suffix.size()) == Suffix;
 }
 
-/// What LLVM's process control takes for a redirection.
+/// The type of a stream redirection in llvm::sys::ExecuteAndWait().
 #if CLANG_VERSION_MAJOR >= 16
 using Redirection = std::optional<llvm::StringRef>;
 #else
 using Redirection = llvm::Optional<llvm::StringRef>;
 #endif
 
-/// Whether a member of what a function returns belongs to an object in the tree
-/// (support/Temporaries.h).
+/// True if Clang materializes a temporary for a member access on a returned
+/// struct (see support/Temporaries.h).
 constexpr bool MakesTemporaries = CLANG_VERSION_MAJOR >= 22;
 
-/// What Tok stands for, if no C text says that: a binary blob (`#embed`), a
-/// statement that runs where its block is left (`_Defer`); null for others.
+/// Names the construct that Tok introduces if the printer cannot reproduce it
+/// (`#embed`, `_Defer`). Returns null for all other tokens.
 inline const char *describeUnprintableToken(const clang::Token &Tok) {
 #if CLANG_VERSION_MAJOR >= 22
   if (Tok.is(clang::tok::kw__Defer))
@@ -83,7 +83,8 @@ inline const char *describeUnprintableToken(const clang::Token &Tok) {
   return nullptr;
 }
 
-/// Lets what writes a dependency file know that File was entered.
+/// Notifies Callbacks that File was entered, so that it appears in the
+/// dependency file.
 inline void announceFile(clang::PPCallbacks &Callbacks,
                          const clang::SourceManager &SM, clang::FileID File,
                          clang::SrcMgr::CharacteristicKind Kind) {
@@ -97,9 +98,8 @@ inline void announceFile(clang::PPCallbacks &Callbacks,
 #endif
 }
 
-/// Hears of the directives that have no equivalent in text: an inclusion that
-/// is the import of a module, and `#embed`. (The token watcher hears of
-/// neither.)
+/// Observes the directives that cannot be printed as tokens: an inclusion that
+/// imports a module, and `#embed`. The token watcher sees neither.
 class DirectiveCallbacks : public clang::PPCallbacks {
 public:
   virtual void importedModule(clang::SourceLocation Hash) = 0;
@@ -147,7 +147,8 @@ template <typename Callable> void runOnThread(unsigned Bytes, Callable Work) {
   Worker.join();
 }
 
-/// The value of an integer constant expression, or none.
+/// Evaluates E to an integer. Returns false if E is not constant or has side
+/// effects.
 template <typename Expression>
 inline bool evaluateInt(const Expression &E, const clang::ASTContext &Context,
                         llvm::APSInt &Value) {
@@ -168,8 +169,8 @@ inline bool isStaticArray(const clang::ArrayType &Array) {
 #endif
 }
 
-/// Whether E is a `sizeof`, or one of its kind, that evaluates its operand: what
-/// it asks for is known only then.
+/// Returns true if E is a `sizeof`-like operator that evaluates its operand,
+/// because the result depends on a variable-length array.
 inline bool evaluatesOperand(const clang::UnaryExprOrTypeTraitExpr &E,
                              const clang::ASTContext &Context) {
   const clang::VariableArrayType *Array =
@@ -198,7 +199,7 @@ inline bool isPromotable(clang::QualType T, const clang::ASTContext &Context) {
 #endif
 }
 
-/// A block of Parts.
+/// Creates a compound statement that consists of Parts.
 inline clang::CompoundStmt *makeCompound(const clang::ASTContext &Context,
                                          llvm::ArrayRef<clang::Stmt *> Parts) {
   return clang::CompoundStmt::Create(Context, Parts,
@@ -220,7 +221,7 @@ inline unsigned bitWidth(const clang::FieldDecl &Field,
 #endif
 }
 
-/// The type that a structure, union or enumeration declares.
+/// Returns the type that a struct, union or enum declaration declares.
 inline clang::QualType typeOf(const clang::TagDecl &Tag,
                               const clang::ASTContext &Context) {
 #if CLANG_VERSION_MAJOR >= 22
@@ -238,7 +239,7 @@ void expandMacros([[maybe_unused]] Preprocessor &PP) {
 #endif
 }
 
-/// When a constructor or destructor runs, among the others.
+/// Returns the priority of a `constructor` or `destructor` attribute.
 template <typename Attribute>
 inline int priorityOf(const Attribute &A, const clang::ASTContext &Context) {
 #if CLANG_VERSION_MAJOR >= 22
@@ -252,7 +253,7 @@ inline int priorityOf(const Attribute &A, const clang::ASTContext &Context) {
 #endif
 }
 
-/// Words as options of the driver.
+/// Parses Args as options of Clang's driver.
 inline llvm::opt::InputArgList
 parseDriverOptions(llvm::ArrayRef<const char *> Args) {
   unsigned Index, Missing;
@@ -265,7 +266,8 @@ parseDriverOptions(llvm::ArrayRef<const char *> Args) {
 #endif
 }
 
-/// What a command line of clang's driver asks the compiler for; null if nothing.
+/// Returns the compiler invocation for a command line of Clang's driver, or
+/// null if there is none.
 inline std::unique_ptr<clang::CompilerInvocation>
 invocationOf(llvm::ArrayRef<const char *> CommandLine) {
 #if CLANG_VERSION_MAJOR >= 16
@@ -275,9 +277,9 @@ invocationOf(llvm::ArrayRef<const char *> CommandLine) {
 #endif
 }
 
-/// A compiler that does what Invocation says, reads files as Outer does and
-/// tells Client, which it owns, what it finds. (Compiler is Clang's
-/// CompilerInstance, whose header few need.)
+/// Creates a compiler for Invocation that shares Outer's file manager and
+/// reports to Client, which it owns. Compiler is always
+/// clang::CompilerInstance; the template parameter avoids including its header.
 template <typename Compiler>
 std::unique_ptr<Compiler>
 nestedCompiler(Compiler &Outer,
@@ -296,8 +298,8 @@ nestedCompiler(Compiler &Outer,
   return Nested;
 }
 
-/// Has Add called with what puts the passes of a compilation together. It must
-/// be what TRANSVER_OFFER_PASSES names, once in this library.
+/// Registers Add as a pass builder callback. Add must also be the argument of
+/// the library's single use of TRANSVER_OFFER_PASSES.
 template <typename Builder>
 void addPasses(clang::CodeGenOptions &Opts, void (*Add)(Builder &)) {
 #if CLANG_VERSION_MAJOR >= 18
@@ -313,7 +315,7 @@ void addPasses(clang::CodeGenOptions &Opts, void (*Add)(Builder &)) {
 #endif
 }
 
-/// Whether coverage also tells which conditions have decided (`-fcoverage-mcdc`).
+/// Returns true if `-fcoverage-mcdc` is enabled.
 inline bool
 hasMCDCCoverage([[maybe_unused]] const clang::CodeGenOptions &Opts) {
 #if CLANG_VERSION_MAJOR >= 18

@@ -1,8 +1,9 @@
-//===- Options.h - What the user asked the plugin for -----------*- C++ -*-===//
+//===- Options.h - Options of the plugin ------------------------*- C++ -*-===//
 //
-// The plugin's arguments are words: `property=NAME` (or just NAME), `output=FILE`,
-// `emit=text|object`, … All of them are in shared/Options.def, with what they mean. Most
-// fields of Options come from there: look for `SkipIsRemark` or `Blocks` in that file.
+// The plugin takes arguments of the form `property=NAME` (or just NAME),
+// `output=FILE`, `emit=text|object` and so on. They are defined and documented
+// in shared/Options.def, which also generates most fields of Options, such as
+// `SkipIsRemark` and `Blocks`.
 //
 //===----------------------------------------------------------------------===//
 
@@ -26,12 +27,12 @@ enum class DumpKind {
   Text,
   Dot,
   Json,
-  Functions, ///< the functions only (harness/List.h)
-  Variables, ///< those that no pointer reaches (reduce/produce/PlainVariables.h)
-  Facts      ///< output/ProgramFacts.h
+  Functions, ///< only a list of the functions (harness/List.h)
+  Variables, ///< unaliased variables (reduce/produce/PlainVariables.h)
+  Facts      ///< the program facts (output/ProgramFacts.h)
 };
 
-/// How the residual program is written (docs/reducers.md).
+/// The reducer that generates the residual program (docs/reducers.md).
 enum class ReducerKind {
   Identity,
   Product,
@@ -43,39 +44,43 @@ enum class ReducerKind {
   FoldExceptLoops
 };
 
-/// How the rounds of loops are written (induction/LoopAbstraction.h).
+/// How loops are abstracted (induction/LoopAbstraction.h).
 enum class LoopAbstractionKind {
-  None,    ///< as they are
-  Induction,    ///< one from any state, for any verifier
-  Search, ///< a sketch of the same, for whoever looks for a proof
-  Exact,  ///< one that follows arrays, and leaves short loops as they are
-  RecurrentSet, ///< one for closed sets
-  Plain   ///< as they are, and nothing is woven: for CBMC to unwind
+  None,    ///< loops are unchanged
+  Induction,    ///< one iteration from an arbitrary state, for any verifier
+  Search, ///< a sketch of Induction, for invariant inference
+  Exact,  ///< like Search, but tracks arrays and keeps short loops
+  RecurrentSet, ///< a sketch for proving non-termination
+  Plain   ///< loops are unchanged and nothing is woven; CBMC unwinds them
 };
 
-/// What the analysis of shapes is asked instead of a transformation (analysis/shape/ShapeAnalysis.h).
+/// The properties that the shape analysis checks when it runs instead of a
+/// transformation (analysis/shape/ShapeAnalysis.h).
 enum class ShapesKind { None, Safety, All };
 
-/// What a bound of the world is in the text (weave/ModelBounds.h).
+/// How reaching a limit of the library models is encoded in the output
+/// (weave/ModelBounds.h).
 enum class BoundsKind { Open, Pass, Error };
 
-/// How a path ends that the condition covers.
+/// How the residual program ends a path that the condition covers.
 enum class CutKind { Assume, Abort, Exit };
 
 struct Outline;
 
-/// Which runs the residual program is without; one of three things says it.
+/// The executions to omit from the residual program. At most one of File, Base
+/// and Parts is set.
 struct Covered {
-  std::string File; ///< condition=FILE: those that it covers
-  std::string Base; ///< base=FILE: those that this earlier version has, too
-  std::shared_ptr<const Outline> BaseOutline; ///< once it has been read
-  unsigned Part = 0, Parts = 0;          ///< part=I/N: those of other parts
+  std::string File; ///< condition=FILE: those that this condition covers
+  std::string Base; ///< base=FILE: those shared with this earlier version
+  std::shared_ptr<const Outline> BaseOutline; ///< set by readBase()
+  /// part=I/N: those that belong to other parts
+  unsigned Part = 0, Parts = 0;
 
   bool empty() const { return File.empty() && Base.empty() && !Parts; }
   void clear() { *this = {}; }
 };
 
-/// The place of Value among the Values `a|b|c`; -1 if it is none of them.
+/// Returns the index of Value in the list `a|b|c`, or -1 if it is absent.
 constexpr int indexOfChoice(std::string_view Values, std::string_view Value) {
   for (int Place = 0;; ++Place) {
     const size_t End = Values.find('|');
@@ -88,7 +93,7 @@ constexpr int indexOfChoice(std::string_view Values, std::string_view Value) {
 }
 
 struct Options {
-  // Words that have one field, and nothing else to them.
+  // Options that map directly to one field.
 #define CHOICE(TYPE, FIELD, W, VALUES, DEFAULT, FOR, HELP)                     \
   static_assert(indexOfChoice(VALUES, DEFAULT) >= 0);                             \
   TYPE FIELD = TYPE(indexOfChoice(VALUES, DEFAULT));
@@ -98,9 +103,9 @@ struct Options {
 #define LIST(FIELD, W, VALUES, FOR, HELP) std::vector<std::string> FIELD;
 #include "shared/Options.def"
 
-  // Words with a reader of their own.
+  // Options with a custom parser.
   struct Source {
-    bool IsFile = false; ///< a user's automaton file, else a built-in property
+    bool IsFile = false; ///< an automaton file, not a built-in property
     std::string Name;
   };
   std::vector<Source> Automata;
@@ -110,30 +115,35 @@ struct Options {
   DumpKind DumpProduct = DumpKind::None;
   Profile Prof = Profile::SvComp;
   bool ProfileGiven = false;
-  unsigned Avoids = 0; ///< avoid=WORD,...: and what the profile says
-  /// explain=yes: where the program fails, the run-time part is told why.
+  unsigned Avoids = 0; ///< Avoided bits, from avoid= and from the profile
+  /// explain=yes: pass the reason for a violation to the runtime library.
   bool Explain = false;
-  /// explain=branches: and TELL of a branch tells how the whole condition of a statement
-  /// comes out, at that statement; of one that does not decide it, nothing.
+  /// explain=branches: in addition, TELL on a branch reports the outcome of the
+  /// statement's whole condition. Subconditions that do not decide the outcome
+  /// are not reported.
   bool ExplainBranches = false;
-  std::string Loops; ///< loops=function:NAME|line:N: only these; empty: all
-  /// What the program's author says to be left alone: ignore=, and its comments.
+  std::string Loops; ///< loops=function:NAME|line:N; empty for all loops
+  /// Suppressions from ignore= and from comments in the program.
   std::vector<Ignored> IgnoreRules;
-  std::vector<StatedPrecondition> Preconditions; ///< requires=, and comments
-  Covered Condition;              ///< not empty: make the residual program
+  /// from requires= and from comments
+  std::vector<StatedPrecondition> Preconditions;
+  /// if not empty, generate the residual program
+  Covered Condition;
 
-  // What no word says: the compiler does, or an earlier stage.
-  bool IsQuiet = false; ///< `-w`, which is not asked for warnings of our own
-  /// What is asked of a text, if that is transformed once more (Stages.h).
+  // Settings that come from the compiler or from an earlier stage.
+  bool IsQuiet = false; ///< `-w`, which Clang ignores for custom diagnostics
+  /// The input of the second stage, which transforms the instrumented program
+  /// again (Stages.h).
   struct {
     bool ChecksReachability = false, ChecksTermination = true;
     Liveness Waiting;
-    std::string Report; ///< of the first time
+    std::string Report; ///< the report of the first stage
   } Woven;
-  /// What one function does not reach has been left out: what an automaton speaks
-  /// of was looked for before.
+  /// True if code unreachable from the entry function was removed. The names
+  /// that automata refer to were looked up before the removal.
   bool IsPruned = false;
-  /// No block is there but those that main keeps, so that none can be lost.
+  /// True if the harness in main keeps a pointer to every allocation, so that
+  /// nothing can leak.
   bool CannotLeak = false;
   /// More `#undef` lines for the top of the output.
   std::vector<std::string> Undefinitions;
@@ -142,21 +152,22 @@ struct Options {
     return DumpCfa != DumpKind::None || DumpAutomaton != DumpKind::None ||
            !DumpAnalysis.empty() || isReducerDump() || !Findings.empty();
   }
-  /// What is dumped needs the condition and the program.
+  /// Returns true if a requested dump needs both the condition and the program.
   bool isReducerDump() const {
     return DumpCondition != DumpKind::None || DumpProduct != DumpKind::None;
   }
 };
 
-/// The folders in which property files replace or add to the built-in ones.
+/// Returns the directories whose automata replace or extend the built-in
+/// properties.
 std::vector<std::string> propertyDirectories();
 
-/// Reads the words; reports each mistake, with the nearest valid word, and
-/// returns false if there was one.
+/// Parses the plugin's arguments. Reports every error, with a spelling
+/// suggestion where possible, and returns false if there was one.
 bool parseOptions(const std::vector<std::string> &Args,
                   clang::DiagnosticsEngine &Diags, Options &Opts);
 
-/// Reports an error that has no place in the program.
+/// Reports an error without a source location.
 void error(clang::DiagnosticsEngine &Diags, const llvm::Twine &Text);
 
 } // namespace transver

@@ -1,7 +1,7 @@
-//===- Plugin.h - The plugin's parts for other programs ---------*- C++ -*-===//
+//===- Plugin.h - Running the transformation from a tool --------*- C++ -*-===//
 //
-// What a program that runs a compiler of its own (a fuzzer, a tool) needs in
-// order to transform what that compiler parses.
+// The interface for programs that run their own compiler instance, such as
+// fuzzers, and want to transform the translation unit that it parses.
 //
 //===----------------------------------------------------------------------===//
 
@@ -17,10 +17,10 @@
 
 namespace transver {
 
-/// A consumer that transforms the unit that CI is about to parse. Must be made
-/// before the first token is read. Input is the name of the main file.
-/// Opts.Output is where the text goes; Result, if it is not null, receives it,
-/// too.
+/// Creates a consumer that transforms the translation unit that CI is about to
+/// parse. Must be called before the first token is read. Input is the name of
+/// the main file. The output is written to Opts.Output and, if Result is not
+/// null, also stored there.
 std::unique_ptr<clang::ASTConsumer>
 createTransformer(clang::CompilerInstance &CI, Options Opts,
                   std::shared_ptr<LoadedAutomata> Automata, std::string Input,

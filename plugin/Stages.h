@@ -1,9 +1,10 @@
-//===- Stages.h - A woven text, transformed once more -----------*- C++ -*-===//
+//===- Stages.h - Two-stage transformation ----------------------*- C++ -*-===//
 //
-// Once an automaton is woven, its state and its variables are the program's. So
-// what has to know all of the state comes second, and needs to know nothing of
-// automata: one round from any state (induction/LoopAbstraction.h), and the search for a
-// state that recurs while an automaton waits (automaton/Liveness.h).
+// After an automaton is woven, its state and variables are ordinary program
+// variables. Transformations that need the complete state therefore run as a
+// second stage on the instrumented program, and know nothing about automata.
+// There are two: loop abstraction (induction/LoopAbstraction.h), and the search
+// for a lasso in a pending state (automaton/Liveness.h).
 //
 //===----------------------------------------------------------------------===//
 
@@ -14,12 +15,13 @@
 
 namespace transver {
 
-/// Leaves in Opts and Automata what is done first, and the rest, if there is any, in
-/// Automata.Then. Returns false after an error, which has been reported.
+/// Splits the work into stages. Opts and Automata keep the first stage; the
+/// second, if any, is stored in Automata.Then. Returns false after reporting an
+/// error.
 bool planStages(Options &Opts, LoadedAutomata &Automata,
                 clang::DiagnosticsEngine &Diags);
 
-/// One report of both stages.
+/// Merges the JSON reports of the two stages.
 std::string joinReports(llvm::StringRef First, llvm::StringRef Second);
 
 } // namespace transver

@@ -1,7 +1,8 @@
-//===- Transform.h - From a parsed unit to the new text ---------*- C++ -*-===//
+//===- Transform.h - The transformation pipeline ----------------*- C++ -*-===//
 //
-// The pipeline: tokens and AST, control-flow automata, product with the
-// automata, edits, text. Each stage is a folder; this file only runs them in
+// The pipeline builds control-flow automata from the AST, forms their product
+// with the property automata, computes edits of the token sequence and prints
+// the result. Each step has its own directory; this file only runs them in
 // order.
 //
 //===----------------------------------------------------------------------===//
@@ -21,45 +22,46 @@
 
 namespace transver {
 
-/// The automata of one run with the texts that they came from.
+/// The automata of one transformation, with their source text.
 struct LoadedAutomata {
   struct Entry {
     std::string
-        Property; ///< the built-in property's name; empty for a user's file
+        Property; ///< name of the built-in property; empty for a file
     SourceText Text;
     ParsedAutomata Parsed;
   };
   std::vector<std::unique_ptr<Entry>> Entries;
 
-  /// If what they are woven into is transformed once more (Stages.h): how.
+  /// The options of the second stage, if there is one (Stages.h).
   std::optional<Options> Then;
   std::shared_ptr<LoadedAutomata> SecondStageAutomata;
 
-  /// The files that they were read from.
+  /// Returns the files that the automata were read from.
   std::vector<std::string> files() const;
 
-  /// All automata in the order in which they were asked for.
+  /// Returns all automata in command-line order.
   std::vector<WovenAutomaton> all() const;
 };
 
-/// Reads and parses the automata that Opts names; shows their diagnostics
+/// Reads and parses the automata that Opts names, and reports their diagnostics
 /// through Diags. Returns false after an error.
 bool loadAutomata(const Options &Opts, clang::DiagnosticsEngine &Diags,
                   clang::SourceManager &SM, LoadedAutomata &Into);
 
-/// What comes out of one unit.
+/// The result of transforming one translation unit.
 struct Transformed {
-  std::string Text;       ///< the new unit, or the dumps
-  std::string Report;     ///< JSON; empty if none was asked for
-  unsigned Avoids = 0;    ///< what is still to be written otherwise (Avoided)
-  bool Unchanged = false; ///< nothing is woven: Text says what the input says
-  /// Where the tokens stand in Text, if this is not none beforehand.
+  std::string Text;       ///< the output program, or the dumps
+  std::string Report;     ///< JSON; empty unless requested
+  unsigned Avoids = 0;    ///< Avoided bits that are still to be lowered
+  /// nothing was woven: Text is equivalent to the input
+  bool Unchanged = false;
+  /// The offset of each token in Text. Filled only if the caller engages it.
   std::optional<std::vector<size_t>> Offsets;
 };
 
-/// Runs the pipeline on a unit without errors. Tokens must be finished. Dumps
-/// are made instead of the transformation. Returns false after an error, which
-/// has been reported.
+/// Runs the pipeline on a translation unit that parsed without errors.
+/// Tokens.finish() must have been called. If Opts requests dumps, they replace
+/// the transformation. Returns false after reporting an error.
 bool transform(clang::ASTContext &Context, const TokenBuffer &Tokens,
                const LoadedAutomata &Automata, const Options &Opts,
                llvm::StringRef InputName, Transformed &Result);

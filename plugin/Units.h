@@ -1,7 +1,8 @@
-//===- Units.h - Programs of more than the unit that is compiled -*- C++ -*-===//
+//===- Units.h - Linking other units and library models ---------*- C++ -*-===//
 //
-// How the plugin comes by other units: those that the user names, and what the
-// program needs of the world (link/Models.h).
+// Adds code to the translation unit being compiled: further units named by the
+// user, and models of the library functions that the program uses
+// (link/Models.h).
 //
 //===----------------------------------------------------------------------===//
 
@@ -15,50 +16,57 @@
 
 namespace transver {
 
-/// Deep expressions need deep recursion (30,000 terms in one sum are real).
+/// The stack size for AST traversals. Real programs contain sums of 30,000
+/// terms.
 constexpr unsigned StackBytes = 256u << 20;
 
-/// Reports an error of the plugin's own.
+/// Reports an error without a source location.
 void error(clang::DiagnosticsEngine &Diags, const llvm::Twine &Text);
 
-/// Watches for what cannot be written as text.
+/// Creates callbacks that record in Tokens the first directive that cannot be
+/// printed.
 std::unique_ptr<clang::PPCallbacks> createUnprintableDetector(TokenBuffer &Tokens);
 
-/// Makes Unit of what CI is about to parse, to be merged with others.
+/// Creates a consumer that stores the unit that CI is about to parse in Unit,
+/// ready to be linked with others.
 std::unique_ptr<clang::ASTConsumer>
 createUnitTextBuilder(clang::CompilerInstance &CI, UnitText &Unit);
 
-/// Reads the earlier version that Runs names, if it names one, as CI reads Input;
-/// false after an error, which has been reported.
+/// If Runs names an earlier version of the program, parses it with the settings
+/// that CI uses for Input. Returns false after reporting an error.
 bool readBase(clang::CompilerInstance &CI,
               const clang::FrontendInputFile &Input, Covered &Runs);
 
-/// What the plugin is told of the world: `model-dir=FOLDER`, where the bodies are
-/// that a program gets for what it does not define, and `model-file=FILE`, where the
-/// user has others, which come before these. With `library=real` only what no
-/// library has gets one; with `library=computes` the program is to run, and what is
-/// computed from arguments alone is left to the library. `entry=f` asks about one
-/// function (harness/Entry.h), of whose callers each `precondition=CONDITION` is taken for
-/// granted; with `entry-returns` it is looked at whether f returns, and not at what is left
-/// then; with `entry-called` at whether it can be called so at all.
+/// The plugin's options for library models and function harnesses.
+///
+///   model-dir=DIR      the models of functions that the program lacks
+///   model-file=FILE    user-written models, which take precedence
+///   library=real       model only functions that no real library defines
+///   library=computes   the program will be executed: functions that depend
+///                      only on their arguments come from the real library
+///   entry=f            check one function (harness/Entry.h)
+///   precondition=COND  assume that the callers of f ensure COND
+///   entry-returns      check that f returns; skip the checks at program exit
+///   entry-called       check only that the preconditions are satisfiable
 struct ModelOptions {
-  std::string Directory; ///< empty: there is none
+  std::string Directory; ///< empty if no models are used
   bool HasLibrary = false;
-  bool MayFail = false;    ///< allocations, where the program has an answer
-  bool AllMayFail = false; ///< wherever they are
-  std::vector<std::string> Macros; ///< for the world's files
+  bool MayFail = false;    ///< allocations whose result is tested may fail
+  bool AllMayFail = false; ///< every allocation may fail
+  std::vector<std::string> Macros; ///< defined when the models are compiled
   std::vector<std::string> Models;
   Entry Main;
   bool ChecksReturn = false;
 };
 
-/// Takes these words out of Words; returns false after an error, which has been
-/// reported.
+/// Moves the options above from Args to ModelOpts. Returns false after
+/// reporting an error.
 bool takeModelOptions(std::vector<std::string> &Args,
                     clang::DiagnosticsEngine &Diags, ModelOptions &ModelOpts);
 
-/// Transforms the program that CI has parsed together with what it needs of the
-/// world. Returns false, and has done nothing, if it needs nothing.
+/// Links the program that CI has parsed with the models it needs, and
+/// transforms the result. Returns false if no models were linked; the caller
+/// must then transform the program itself.
 bool weaveWithModels(clang::CompilerInstance &CI, clang::ASTContext &Context,
                     const TokenBuffer &Tokens, const ModelOptions &ModelOpts,
                     const Options &Opts,

@@ -1,9 +1,9 @@
-//===- Assume.h - A property that is taken to hold --------------*- C++ -*-===//
+//===- Assume.h - Assuming that a property holds ----------------*- C++ -*-===//
 //
-// Behind undefined behaviour everything is possible, and nothing that is found
-// there is news. So when one property is known to be violated, the others are
-// asked about the runs that do not violate it: its automaton stays in the
-// program, and ends a path where it would have called it an error.
+// After undefined behavior anything can happen, so violations found there are
+// not informative. Once one property is known to be violated, the others are
+// checked only on executions that satisfy it: its automaton stays in the
+// program, but ends the path where it would have reported an error.
 //
 //===----------------------------------------------------------------------===//
 
@@ -14,7 +14,7 @@
 
 namespace transver {
 
-/// Makes each assertion of A an assumption, and each error the end of the path.
+/// Turns each assertion of A into an assumption and each error into STOP.
 void assume(Automaton &A);
 
 } // namespace transver

@@ -1,13 +1,13 @@
 //===- Automaton.h - Instrumentation automata -------------------*- C++ -*-===//
 //
-// An instrumentation automaton (TransVer, section 4) is a tuple
-// (Q, q0, Var, delta, alpha): states, an initial state, automaton variables,
-// transitions and, for each state, the locations at which it acts. A transition
-// carries a pattern over the operation of a control-flow edge, an operation to
-// weave, and whether it stands before or after the edge.
+// An instrumentation automaton (TransVer, section 4) is a tuple (Q, q0, Var,
+// delta, alpha): states, an initial state, automaton variables, transitions
+// and, for each state, the locations at which it acts. A transition has a
+// pattern that is matched against the operation of a control-flow edge, an
+// operation to weave, and a placement before or after the edge.
 //
-// The text form is CPAchecker's specification language with the additions of
-// `docs/automata.md`; OBSERVER and CONTROL automata are CPAchecker's own.
+// The syntax is CPAchecker's specification language with the extensions in
+// docs/automata.md. OBSERVER and CONTROL automata have CPAchecker's semantics.
 //
 //===----------------------------------------------------------------------===//
 
@@ -21,7 +21,8 @@
 
 namespace transver {
 
-/// What a transition waits for. A tree: `&&`, `||` and `!` combine the atoms.
+/// The condition under which a transition fires: a tree of atoms combined by
+/// `&&`, `||` and `!`.
 struct Trigger {
   enum class Kind {
     True,    ///< `TRUE` or the paper's `true`: any edge
@@ -30,28 +31,31 @@ struct Trigger {
     Regex,   ///< `MATCH [regex]`: the edge's whole source text (Text)
     Pattern, ///< `MATCH {C pattern}` (Pattern)
     Label,   ///< `MATCH LABEL name` or `MATCH LABEL [regex]` (IsRegex, Text)
-    FunctionCall,  ///< `MATCH FUNCTIONCALL "f"`: call of a defined function,
-                   ///< entry of main
+    /// `MATCH FUNCTIONCALL "f"`: a call of a defined function, or the entry of
+    /// main
+    FunctionCall,
     Entry,         ///< `MATCH ENTRY`: entry of the program
     Exit,          ///< `MATCH EXIT`: end of the program
     FunctionEntry, ///< `MATCH FUNCTION_ENTRY`: entry of any function
     FunctionExit,  ///< `MATCH FUNCTION_EXIT`: return from any function
-    Cond,    ///< `cond`: at a loop head, the loop goes on (the paper's `cond`)
-    NotCond, ///< `!cond`: at a loop head, the controlling expression failed
+    Cond,    ///< `cond`: at a loop head, the loop condition is true
+    NotCond, ///< `!cond`: at a loop head, the loop condition is false
     Branch,  ///< `BRANCH`: an outcome of an atomic condition or of a switch
-    Statement, ///< `STATEMENT`: one begins
+    Statement, ///< `STATEMENT`: the start of a statement
     AnyText,   ///< `.*`: any edge that carries an operation
-    Place,     ///< `PLACE "file:line:column"` (Text), in conditions;
-               ///< elsewhere `CHECK(location, "functionName==f")` (Other)
-    Holds,     ///< `HOLDS`: a condition with the outcome true, in conditions
-    Fails,     ///< `FAILS`: the same with the outcome false
-    Equal, ///< `x == y` of two automaton variables (Text, Other), in condition
-           ///< files of CPAchecker: its counter of branches
-    Test,  ///< `x == 3`, `held[$1]`: of the automaton's variables (Expr)
+    /// `PLACE "file:line:column"` (Text) in a condition automaton; otherwise
+    /// `CHECK(location, "functionName==f")` (Other)
+    Place,
+    Holds,     ///< `HOLDS`: a true branch, in a condition automaton
+    Fails,     ///< `FAILS`: a false branch, in a condition automaton
+    /// `x == y` on two automaton variables (Text, Other); CPAchecker's
+    /// condition files use it for their branch counter
+    Equal,
+    Test,  ///< `x == 3`, `held[$1]`: a test of automaton variables (Expr)
     CoversLines, ///< `COVERS_LINES(1 2 3)` (Lines)
     Not,
     And,
-    Or ///< Operands
+    Or ///< Not, And and Or use Operands
   };
   Kind K;
   TextRange Range;
@@ -72,7 +76,7 @@ struct TypeTest {
 #include "automaton/TypeTests.def"
     Not,
     And,
-    Or ///< Operands
+    Or ///< Not, And and Or use Operands
   };
   Kind K;
   TextRange Range;
@@ -84,7 +88,7 @@ struct TypeTest {
   TypeTest(Kind K, TextRange Range) : K(K), Range(Range) {}
 };
 
-/// Whether Of, a trigger or a test of types, or a part of it, is of that kind.
+/// Returns true if the trigger or type test Of contains a node of kind K.
 template <typename Tree> bool mentions(const Tree &Of, typename Tree::Kind K) {
   if (Of.K == K)
     return true;
@@ -101,23 +105,26 @@ struct Action {
     Assume, ///< `ASSUME {e}`: the path ends unless Expr holds
     Do,     ///< `DO {stmts}` or `DO x = e`: Body
     Print,  ///< `PRINT "..."`: no effect on the program
-    Doubt, ///< `DOUBT "..."`: nobody looks at this; Message says what is missed
+    /// `DOUBT "..."`: this operation is not checked; Message explains what may
+    /// be missed
+    Doubt,
   };
   Kind K;
   TextRange Range;
   std::unique_ptr<CExpr> Expr;
   std::unique_ptr<CStmt> Body;
   std::string Text; ///< the text between the braces
-  /// `ASSERT {e} "..."`: what is wrong if it fails, in the user's words; empty
-  /// if Automaton::DefaultMessage has them.
+  /// `ASSERT {e} "..."`: the message for a failure. If empty,
+  /// Automaton::DefaultMessage is used.
   std::string Message;
   TextRange MessageRange;
-  /// `DOUBT "..." TEXTS`: only if the call may be given something that is no text.
+  /// `DOUBT "..." TEXTS`: applies only if an argument may not be a valid
+  /// string.
   bool IfNonString = false;
 };
 
 enum class Placement {
-  Default, ///< not written: the automaton's kind decides
+  Default, ///< unspecified: depends on the kind of automaton
   Before,
   After
 };
@@ -128,7 +135,7 @@ struct Transition {
     Error,
     Stop,
     Break,
-    Goal ///< a numbered place to be covered; the automaton stays
+    Goal ///< a numbered coverage goal; the state does not change
   };
   TextRange Range; ///< from MATCH to the end of the target
   std::unique_ptr<Trigger> When;
@@ -155,13 +162,15 @@ enum class At {
 
 struct State {
   std::string Name;
-  TextRange Range;          ///< of the name
-  bool IsTarget = false;    ///< `TARGET STATE`: to enter it is the error
-  bool IsAccepting = false; ///< `ACCEPTING STATE`: what comes to it is covered
-  /// `PENDING STATE`: no run may stay there (Liveness.h).
+  TextRange Range;          ///< location of the name
+  bool IsTarget = false;    ///< `TARGET STATE`: entering it is the error
+  /// `ACCEPTING STATE`: paths that reach it are covered
+  bool IsAccepting = false;
+  /// `PENDING STATE`: no execution may stay in it forever (Liveness.h).
   bool IsPending = false;
-  bool IsFair = false; ///< `FAIR STATE`: pending, and entered again and again
-  /// Else all matching transitions: a nondeterministic choice.
+  bool IsFair = false; ///< `FAIR STATE`: pending, and entered infinitely often
+  /// `USEFIRST`: take the first matching transition. Otherwise choose among all
+  /// matching transitions nondeterministically.
   bool UseFirst = false;
   At Where = At::True;
   std::vector<Transition> Transitions;
@@ -171,14 +180,14 @@ struct State {
 struct Local {
   TextRange Range;
   std::string Name;
-  /// `auto`: each activation has its own. `_Thread_local`, `__thread`: each
-  /// thread. Else empty.
+  /// The storage class: `auto` for one copy per activation, `_Thread_local` or
+  /// `__thread` for one per thread, otherwise empty.
   std::string Storage;
   /// The declaration's text before the name ("int ", "int (*").
   std::string Prefix;
-  /// Between the name and the initialiser ("", "[3]", ")(void)").
+  /// The text between the name and the initializer ("", "[3]", ")(void)").
   std::string Suffix;
-  std::string Init; ///< the initialiser's text, empty if none
+  std::string Init; ///< the initializer's text, empty if none
 };
 
 /// `SHADOW state;`
@@ -187,24 +196,23 @@ struct Shadow {
   std::string Name;
 };
 
-/// `BLOCKS live;`: a set of blocks of memory, which operations add to, remove
-/// from and ask.
+/// `BLOCKS live;`: a set of memory blocks that operations update and query.
 struct BlockSet {
   TextRange Range;
   std::string Name;
 };
 
-/// `LOCAL set<string> held = ["a"];`: a set of texts, or of integers.
+/// `LOCAL set<string> held = ["a"];`: a set of strings or integers.
 struct ElementSet {
   TextRange Range;
   std::string Name;
   bool HoldsStrings = false;
-  std::vector<std::string> Init; ///< texts, or integers in decimal
+  std::vector<std::string> Init; ///< strings, or integers in decimal
 };
 
 struct Automaton {
-  /// A Condition says what is verified already (docs/reducers.md); all others
-  /// are woven.
+  /// A Condition describes executions that are already verified
+  /// (docs/reducers.md). The other kinds are woven.
   enum class Kind { Observer, Control, Instrumentation, Condition };
   enum class Each { Program, Loop, Function, Allocation };
   Kind K = Kind::Observer;
@@ -212,27 +220,29 @@ struct Automaton {
   std::string Name;
   TextRange NameRange;
   std::string Property; ///< `PROPERTY "F end"`, empty if none
-  /// `SOURCE "sha256:…"` of a condition: the hash of the file that it is
-  /// about; empty if it is not bound to one.
+  /// `SOURCE "sha256:…"`: the hash of the file that a condition refers to;
+  /// empty if the condition is not bound to a file.
   std::string Program;
   TextRange ProgramRange;
-  /// `EXECUTED;` of a condition: what it covers was executed, not verified.
+  /// `EXECUTED;`: the covered paths were only tested, not verified.
   bool IsExecuted = false;
-  std::string Doubt; ///< `DOUBT "…"`: why silence is no proof, empty if it is
-  /// `DOUBT "…" ENDLESS`: only runs that go on for ever give cause for it.
+  /// `DOUBT "…"`: why "no violation found" is not a proof; empty if it is one
+  std::string Doubt;
+  /// `DOUBT "…" ENDLESS`: the caveat concerns only non-terminating executions.
   bool IfEndless = false;
-  /// `DOUBT "…" LITERALS`: only if a string literal may be written.
+  /// `DOUBT "…" LITERALS`: the caveat applies only if a string literal may be
+  /// modified.
   bool IfLiterals = false;
-  /// `SAYS "..."`: what is wrong where an assertion fails that has no words of
-  /// its own.
+  /// `SAYS "..."`: the message for assertions that have none of their own.
   std::string DefaultMessage;
   TextRange DefaultMessageRange;
-  /// `DEFAULT 4 "signed overflow"`: it is looked for when nobody names a
-  /// property, and told fourth, by this name. Rank 0: only if it is named.
+  /// `DEFAULT 4 "signed overflow"`: the property is checked when the user names
+  /// none, and is listed fourth under the name in Finds. Rank 0 means that it
+  /// is checked only on request.
   unsigned Rank = 0;
   std::string Finds;
-  /// `NATIVE "cbmc --signed-overflow-check"`: engines that look for the same by
-  /// themselves, with the options that make them do so.
+  /// `NATIVE "cbmc --signed-overflow-check"`: engines with a built-in check for
+  /// this property, each with the options that enable it.
   std::vector<std::string> Native;
   std::vector<Local> Locals;
   std::vector<Shadow> Shadows;
@@ -241,12 +251,12 @@ struct Automaton {
   std::vector<State> States;
   unsigned Initial = 0;
 
-  /// It is one of CPAchecker's, and means what it means there.
+  /// Returns true for OBSERVER and CONTROL automata.
   bool usesCPAcheckerSemantics() const {
     return K == Kind::Observer || K == Kind::Control;
   }
 
-  /// Its instances belong to places of functions, and keep their state there.
+  /// Returns true if each loop or function has its own instance and state.
   bool isPerLoopOrFunction() const {
     return ForEach == Each::Loop || ForEach == Each::Function;
   }

@@ -1,14 +1,18 @@
-//===- AutomatonParser.h - The parser's inside ------------------*- C++ -*-===//
+//===- AutomatonParser.h - Internals of the automaton parser ----*- C++ -*-===//
 //
-// A recursive-descent parser for the automata language: a function for each rule of the
-// grammar, and one AutomatonReader that they all read from. Parser.cpp has files,
-// automata and states, Locals.cpp and Sets.cpp variables, Transitions.cpp what stands
-// before an arrow, Actions.cpp what stands behind it, Tests.cpp tests of variables,
-// Queries.cpp what is asked of other analyses. Each returns false or null after a
-// mistake, which has then been reported.
+// A recursive-descent parser with one function per grammar rule, all reading
+// from one AutomatonReader. Each function returns false or null after reporting
+// an error.
 //
-// Names are resolved by Check.cpp when an automaton is complete, because a GOTO may
-// come before its state; until then they wait in PendingNames.
+//   Parser.cpp            files, automata and states
+//   Locals.cpp, Sets.cpp  variable declarations
+//   Transitions.cpp       triggers (before the arrow)
+//   Actions.cpp           actions and targets (after the arrow)
+//   Tests.cpp             tests of variables in triggers
+//   Queries.cpp           CPAchecker's queries to other analyses
+//
+// A GOTO may precede the state it names, so names are collected in PendingNames
+// and resolved by Check.cpp when the automaton is complete.
 //
 //===----------------------------------------------------------------------===//
 
@@ -21,7 +25,7 @@
 
 namespace transver {
 
-/// Where the parser is: at a token of a file, in an automaton.
+/// The parser's state: the current token and the automaton being built.
 class AutomatonReader {
 public:
   AutomatonReader(SourceText &Text, std::vector<AutomatonDiagnostic> &Out,
@@ -32,33 +36,33 @@ public:
   Lexer L;
   const ParseOptions Options;
   Automaton *Current = nullptr;
-  PendingNames Pending;     ///< of that one
-  bool InUnparsedState = false; ///< after a state's header that could not be read
+  PendingNames Pending;     ///< unresolved names of Current
+  bool InUnparsedState = false; ///< the last state header failed to parse
 
   const Token &token() const { return L.token(); }
   bool is(Token::Kind K) const { return token().is(K); }
   bool isWord(llvm::StringRef W) const { return token().isWord(W); }
   bool isPunct(llvm::StringRef P) const { return token().isPunct(P); }
   bool atItemStart() const;
-  /// From Begin to the end of what has been read.
+  /// Returns the range from Begin to the end of the last consumed token.
   TextRange since(TextRange Begin) const;
 
   void advance() { L.advance(); }
-  /// Passes P if it stands here.
+  /// Consumes the punctuator P if it is the current token.
   bool skipPunct(llvm::StringRef P);
   bool expectPunct(llvm::StringRef P);
   bool expectWord(llvm::StringRef W);
-  /// Passes `{…}`; Body is what stands inside.
+  /// Consumes `{…}` and sets Body to the text between the braces.
   bool scanBraces(TextRange &Body);
-  /// After a mistake: to behind the next `;`, or to where a new item starts.
+  /// Error recovery: skips past the next `;` or to the start of the next item.
   void skipToNextItem();
 
-  /// Reports that What is missing at the current token. Always false.
+  /// Reports that What was expected at the current token. Returns false.
   bool expected(const llvm::Twine &What);
-  /// Reports the current word as unknown. Always false.
+  /// Reports the current word as unknown. Returns false.
   bool unknownWord(llvm::StringRef What,
                    llvm::ArrayRef<llvm::StringRef> Candidates);
-  /// Leaves the `$$name`s that P has met to the checks.
+  /// Queues the `$$name` references that P has seen for name resolution.
   void noteDollars(const CParser &P) {
     llvm::append_range(Pending.Dollars, P.dollarNames());
   }
@@ -75,7 +79,8 @@ bool startsTest(const AutomatonReader &In);
 bool isOperandInParentheses(AutomatonReader &In);
 std::unique_ptr<Trigger> parseTest(AutomatonReader &In);
 
-/// True if a query stands here, which is refused.
+/// If a query to another analysis starts here, reports it as unsupported and
+/// returns true.
 bool refuseQuery(AutomatonReader &In);
 std::unique_ptr<Trigger> parseCheck(AutomatonReader &In);
 

@@ -1,4 +1,4 @@
-//===- CConstant.h - C constants --------------------------------*- C++ -*-===//
+//===- CConstant.h - Validation of C constants ------------------*- C++ -*-===//
 
 #ifndef TRANSVER_AUTOMATON_CCONSTANT_H
 #define TRANSVER_AUTOMATON_CCONSTANT_H
@@ -8,8 +8,8 @@
 
 namespace transver {
 
-/// Checks a number, a character constant or a string literal as the lexer
-/// delimited it. The message says what is wrong; it is empty if nothing is.
+/// Validates a number, character constant or string literal token. Returns an
+/// error message, or an empty string if the token is well formed.
 std::string checkConstant(llvm::StringRef Text);
 
 } // namespace transver

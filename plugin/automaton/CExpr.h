@@ -1,17 +1,16 @@
 //===- CExpr.h - C expressions in automata ----------------------*- C++ -*-===//
 //
-// An automaton contains C text in three places: patterns (`MATCH {$1 + $2}`),
+// An automaton contains C in three places: patterns (`MATCH {$1 + $2}`),
 // conditions (`ASSERT {x <= 136}`) and operations (`DO {if (c) n = n + 1;}`).
-// All three are parsed into the small trees below. A tree keeps what matching
-// and printing need: which operator, which operands, where it was written.
+// All three are parsed into the small trees below, which keep only what
+// matching and printing need: operator, operands and source range.
 //
-// Capturing groups are the paper's match identifiers (TransVer, section 4):
-// `$1` binds an operand, `$?` matches one operand (as the last argument of a
-// call: any number of further arguments) without binding it, `$0` is the whole
-// matched expression.
+// Captures are the paper's match identifiers (TransVer, section 4). `$1` binds
+// an operand. `$?` matches one operand without binding it; as the last argument
+// of a call it matches any number of arguments. `$0` is the whole matched
+// expression.
 //
-// This folder knows nothing of Clang's AST; it uses LLVM's Support library
-// only.
+// This directory depends only on LLVM's Support library, not on Clang.
 //
 //===----------------------------------------------------------------------===//
 
@@ -24,8 +23,7 @@
 
 namespace transver {
 
-/// A place in an automaton's text: a buffer of the SourceText it was parsed
-/// from, and a range of byte offsets in it.
+/// A range of byte offsets in one buffer of an automaton's SourceText.
 struct TextRange {
   unsigned Buffer = 0;
   unsigned Begin = 0, End = 0;
@@ -50,33 +48,34 @@ struct CExpr {
     Member,      ///< `.` or `->` (Text); MemberName is the member, or `$?`
     Cast,        ///< `(type)e`; Text is the type's spelling
     SizeofType,  ///< `sizeof(type)`; Text is the type's spelling
-    Element,     ///< `set[e]` of a set variable (Text): e is in it
-    Empty,       ///< `set.empty` of a set variable (Text)
+    Element,     ///< `set[e]`: membership test on the set variable Text
+    Empty,       ///< `set.empty` on the set variable Text
   };
   Kind K;
   TextRange Range;
   std::string Text;
   std::string MemberName;
   unsigned Number = 0;
-  /// Element: of a set of texts, so that e is asked for its text.
+  /// For Element: the set holds strings, so e stands for its source text.
   bool HoldsStrings = false;
-  /// Written in parentheses (printing keeps precedence right by itself; this is
-  /// for patterns and diagnostics only, parentheses never hide a match).
+  /// True if written in parentheses. Used only by patterns and diagnostics:
+  /// parentheses never prevent a match, and the printer derives its own from
+  /// precedence.
   bool Parenthesized = false;
   std::vector<std::unique_ptr<CExpr>> Operands;
 
   CExpr(Kind K, TextRange Range) : K(K), Range(Range) {}
 };
 
-/// A statement of an operation. It may be woven into any expression: so no loops,
-/// no jumps, no declarations.
+/// A statement of an operation. Operations may be woven into any expression, so
+/// there are no loops, jumps or declarations.
 struct CStmt {
   enum class Kind { Expression, If, Block };
   Kind K;
   TextRange Range;
   /// Expression: the expression; If: the condition.
   std::unique_ptr<CExpr> Expr;
-  /// If: then and, if any, else; Block: all.
+  /// If: the then branch and optional else branch. Block: the statements.
   std::vector<std::unique_ptr<CStmt>> Children;
 
   CStmt(Kind K, TextRange Range) : K(K), Range(Range) {}
@@ -87,9 +86,9 @@ struct CPattern {
   enum class Kind {
     Expression,
     Return,      ///< `return $1;` (Expr may be null: `return;`)
-    Declaration, ///< `int $1;`, `int x = $2;`: Text is the type's spelling,
-                 ///< Expr the declared name (Name, Capture or Any), Init the
-                 ///< initialiser or null
+    /// `int $1;`, `int x = $2;`: Text is the type, Expr the declared name
+    /// (Name, Capture or Any), Init the initializer or null
+    Declaration,
   };
   Kind K = Kind::Expression;
   TextRange Range;

@@ -1,13 +1,12 @@
-//===- CParser.h - The C text inside automata -------------------*- C++ -*-===//
+//===- CParser.h - Parser for the C inside automata -------------*- C++ -*-===//
 //
-// A recursive-descent parser for C expressions (operators by precedence
-// climbing), for the statements of operations, and for patterns. It knows no
-// declarations: a name is a name, and only what cannot be anything but a type
-// is read as a type (C's keywords, `(T *)x`, `(T)x` where x cannot continue an
-// expression).
+// A recursive-descent parser, with precedence climbing for operators, for C
+// expressions, the statements of operations, and patterns. It has no symbol
+// table, so it parses a type only where the syntax is unambiguous: C's type
+// keywords, `(T *)x`, and `(T)x` where x cannot continue an expression.
 //
-// The trees are bounded in depth and in size, so that no input, however
-// strange, makes this parser or a later recursive walk run out of stack.
+// The depth and size of trees are limited, so that no input can overflow the
+// stack in this parser or in a later recursive traversal.
 //
 //===----------------------------------------------------------------------===//
 
@@ -25,11 +24,11 @@ struct DollarName {
   std::string Name;
 };
 
-/// Reads expressions; statements and patterns are read with one (CStatements.cpp).
+/// Parses expressions. CStatements.cpp builds statements and patterns on it.
 class CParser {
 public:
   enum class Mode {
-    Pattern,   ///< `MATCH {...}`: `$?` may stand, names are the program's
+    Pattern,   ///< `MATCH {...}`: `$?` is allowed; names refer to the program
     Operation, ///< `ASSERT`, `ASSUME`, `DO`: `true` and `false` are 1 and 0
   };
 
@@ -38,7 +37,7 @@ public:
   Lexer &L;
   DiagnosticSink &Diags;
 
-  // Each returns null or false after an error, which has then been reported.
+  // Each function returns null or false after reporting an error.
 
   /// An expression that may contain the comma operator.
   std::unique_ptr<CExpr> parseExpression();
@@ -46,21 +45,21 @@ public:
   std::unique_ptr<CExpr> parseAssignment() { return parseBinary(2); }
   /// An operand of `&&` and `||` in a trigger, which ends before `->`.
   std::unique_ptr<CExpr> parseTest();
-  /// All that is left of the text: an expression.
+  /// Parses the rest of the input as one expression.
   std::unique_ptr<CExpr> parseWholeExpression();
-  /// All that is left of the text: conditions separated by `;`, each of which
-  /// must hold. AssignmentsCompare: `x = 1` is the condition `x == 1`.
+  /// Parses the rest of the input as a conjunction of conditions separated by
+  /// `;`. If AssignmentsCompare is set, `x = 1` means `x == 1`.
   std::unique_ptr<CExpr> parseConditions(bool AssignmentsCompare);
   const std::vector<DollarName> &dollarNames() const { return DollarNames; }
 
-  /// Counts the levels of recursion for as long as it lives.
+  /// RAII guard that counts one level of recursion.
   class Nesting {
   public:
     explicit Nesting(CParser &P) : P(P) { ++P.Depth; }
     ~Nesting() { --P.Depth; }
     Nesting(const Nesting &) = delete;
     Nesting &operator=(const Nesting &) = delete;
-    /// Reports it if so.
+    /// Reports an error and returns true if the depth limit is exceeded.
     bool tooDeep() const;
 
   private:
@@ -68,9 +67,10 @@ public:
   };
   using ExprPtr = std::unique_ptr<CExpr>;
 
-  /// A node, unless there are too many.
+  /// Creates a node, or reports an error and returns null if there are too
+  /// many.
   ExprPtr make(CExpr::Kind K, TextRange Range, llvm::StringRef Text = "");
-  /// Reports that something else should stand here. Always null.
+  /// Reports that Expected was expected at the current token. Returns null.
   ExprPtr unexpected(llvm::StringRef Expected);
   bool expectPunct(llvm::StringRef P, llvm::StringRef Opened = "");
   TextRange since(TextRange Begin) const;
@@ -91,13 +91,13 @@ private:
   Mode M;
   unsigned Depth = 0;
   unsigned Nodes = 0;
-  bool ArrowEnds = false; ///< `->` is no operator
+  bool ArrowEnds = false; ///< `->` ends the expression
   std::vector<DollarName> DollarNames;
 };
 
-/// All that is left of P's text: statements, as a block.
+/// Parses the rest of P's input as a block of statements.
 std::unique_ptr<CStmt> parseStatements(CParser &P, TextRange Body);
-/// All that is left of P's text: a pattern.
+/// Parses the rest of P's input as a pattern.
 bool parsePattern(CParser &P, CPattern &Pattern);
 
 /// Keywords that begin a type or continue it (`int`, `const`, `struct`).
@@ -105,13 +105,13 @@ bool isTypeKeyword(llvm::StringRef Word);
 inline bool startsType(const Token &T) {
   return T.is(Token::Kind::Word) && isTypeKeyword(T.Text);
 }
-/// Qualifiers and storage classes: part of a type, but no type by themselves.
+/// Returns true for qualifiers and storage classes, which do not name a type.
 bool isTypeQualifier(llvm::StringRef Word);
-/// The storage class of variables that each thread has for itself.
+/// Returns true for the thread-local storage class specifiers.
 inline bool isPerThread(llvm::StringRef Word) {
   return Word == "_Thread_local" || Word == "__thread";
 }
-/// Words of the automata language that end C text written without braces.
+/// Returns true for the automaton keywords that end C written without braces.
 bool isActionKeyword(llvm::StringRef Word);
 
 /// The precedence of a binary, conditional or assignment operator in C, from 1
@@ -120,7 +120,7 @@ unsigned binaryPrecedence(llvm::StringRef Op);
 /// Whether Op is `=` or a compound assignment.
 bool isAssignmentOperator(llvm::StringRef Op);
 
-/// What a building block is about (BuildingBlocks.def).
+/// What a building block operates on (BuildingBlocks.def).
 enum class BlockSubject { Set, Place, Object, Type, Other };
 BlockSubject getBlockSubject(llvm::StringRef Word);
 inline bool isBlockSetWord(llvm::StringRef Word) {
@@ -130,11 +130,11 @@ inline bool isObjectWord(llvm::StringRef Word) {
   return getBlockSubject(Word) == BlockSubject::Place || getBlockSubject(Word) == BlockSubject::Object;
 }
 
-/// A part of the text with each white space and comment between tokens as one
-/// space.
+/// Concatenates Tokens, with one space wherever the source has white space or a
+/// comment.
 std::string joinTokens(llvm::ArrayRef<Token> Tokens);
 
-/// Whether the form of E shows that its value is 0 or 1.
+/// Returns true if E is syntactically known to evaluate to 0 or 1.
 bool isTruthValue(const CExpr &E);
 
 } // namespace transver

@@ -1,4 +1,4 @@
-//===- Check.h - What grammar cannot say about automata ---------*- C++ -*-===//
+//===- Check.h - Semantic checks of automata --------------------*- C++ -*-===//
 
 #ifndef TRANSVER_AUTOMATON_CHECK_H
 #define TRANSVER_AUTOMATON_CHECK_H
@@ -9,11 +9,11 @@
 
 namespace transver {
 
-/// What the parser of one automaton leaves to the checks.
+/// Names and expressions that the parser collects for the semantic checks.
 struct PendingNames {
   struct Goto {
-    unsigned State, Transition; ///< whose ToState it is
-    TextRange Range;            ///< of the name
+    unsigned State, Transition; ///< identify the transition to resolve
+    TextRange Range;            ///< location of the name
     std::string Name;
   };
   std::vector<Goto> Gotos;
@@ -21,21 +21,21 @@ struct PendingNames {
   std::string Initial;
   TextRange InitialRange;
   std::vector<DollarName> Dollars;
-  /// Of LOCALs, where they are expressions.
+  /// The initializers of LOCAL variables, except brace-enclosed ones.
   std::vector<std::unique_ptr<CExpr>> Initializers;
-  /// The header of a state could not be read: its name is unknown, and
-  /// complaints about states that do not exist would be noise.
+  /// True if a state header failed to parse. Errors about undefined states are
+  /// then suppressed, since that state's name is unknown.
   bool HasUnparsedState = false;
 };
 
-/// Resolves the names of states in A and reports what is wrong with it.
+/// Resolves the state names in A and reports its semantic errors.
 void checkAutomaton(Automaton &A, const PendingNames &Pending,
                     ParseOptions Options, DiagnosticSink &Diags);
 
-/// Reports what is wrong between the automata of one run.
+/// Reports conflicts between the automata of one file.
 void checkFile(const std::vector<Automaton> &Automata, DiagnosticSink &Diags);
 
-/// The part of checkAutomaton that is about captures and operations.
+/// The part of checkAutomaton() that checks captures and operations.
 void checkTransitions(Automaton &A, const PendingNames &Pending,
                       ParseOptions Options, DiagnosticSink &Diags);
 

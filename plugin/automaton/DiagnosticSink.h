@@ -1,9 +1,8 @@
-//===- DiagnosticSink.h - Collecting messages about automata ----*- C++ -*-===//
+//===- DiagnosticSink.h - Collects diagnostics about automata ---*- C++ -*-===//
 //
-// The parser's parts report into one sink. It keeps three promises to the
-// reader of the messages: not more than MaxErrors errors, one error per place
-// (a lexical mistake is not repeated as a syntactic one), and no note without
-// its error.
+// All parts of the parser report to one sink. It emits at most MaxErrors
+// errors, at most one error per location (so that a lexical error is not
+// repeated as a syntax error), and no note whose error was dropped.
 //
 //===----------------------------------------------------------------------===//
 
@@ -25,13 +24,14 @@ public:
   void error(TextRange Range, const llvm::Twine &Message,
              llvm::StringRef FixIt = "");
   void warning(TextRange Range, const llvm::Twine &Message);
-  /// Explains the latest error or warning; dropped if that was dropped.
+  /// Attaches a note to the latest error or warning, unless that was dropped.
   void note(TextRange Range, const llvm::Twine &Message);
 
-  /// Whether the limit was exceeded: what remains to parse cannot be reported.
+  /// Returns true if the error limit is exceeded; later diagnostics are
+  /// dropped.
   bool full() const { return Errors > MaxErrors; }
 
-  /// A point to return to after a trial: what was reported since is forgotten.
+  /// A checkpoint for tentative parsing. rollback() discards later diagnostics.
   struct Mark {
     size_t Size;
     unsigned Errors;
@@ -47,13 +47,12 @@ private:
   TextRange LastError = {~0u, 0, 0};
 };
 
-/// The candidate that Word was probably meant to be, empty if none is near.
-/// Upper and lower case count as the same letter.
+/// Returns the candidate closest to Word, ignoring case, or an empty string if
+/// none is close.
 llvm::StringRef nearestWord(llvm::StringRef Word,
                             llvm::ArrayRef<llvm::StringRef> Candidates);
 
-/// `; did you mean 'X'?`, or nothing if Nearest is empty: the tail of a
-/// message.
+/// Returns `; did you mean 'X'?`, or an empty string if Nearest is empty.
 std::string didYouMean(llvm::StringRef Nearest);
 
 } // namespace transver

@@ -1,8 +1,8 @@
-//===- Embedded.h - The properties that are built in ------------*- C++ -*-===//
+//===- Embedded.h - Built-in properties -------------------------*- C++ -*-===//
 //
-// Each file of automata/ is embedded in the plugin and in the driver. A file of
-// the same name in one of automataDirectories() replaces the embedded text at run
-// time, and a further file there is a further property.
+// Each file of automata/ is embedded in the plugin and in the driver. At run
+// time, a file in one of automataDirectories() overrides the embedded file of
+// the same name or adds a new property.
 //
 //===----------------------------------------------------------------------===//
 
@@ -33,10 +33,9 @@ extern const unsigned EmbeddedAutomataCount;
 /// automata/library.txt, see support/Library.h.
 extern const char EmbeddedLibrary[];
 
-/// Where files may replace the embedded automata: the folder that the
-/// environment variable TRANSVER_AUTOMATA names, then share/transver/automata
-/// beside the folder that contains Binary (the driver in bin/, the plugin in
-/// lib/).
+/// Returns the search path for automata: $TRANSVER_AUTOMATA, then
+/// ../share/transver/automata relative to the directory of Binary (the driver
+/// in bin/, or the plugin in lib/).
 inline std::vector<std::string> automataDirectories(llvm::StringRef Binary) {
   std::vector<std::string> Directories;
   if (const char *Named = std::getenv("TRANSVER_AUTOMATA"))
@@ -48,8 +47,8 @@ inline std::vector<std::string> automataDirectories(llvm::StringRef Binary) {
   return Directories;
 }
 
-/// The text of the property Name, null if there is none. The buffer's
-/// identifier is the file's path, or `<built-in>/NAME.ia`.
+/// Returns the source of the property Name, or null if there is none. The
+/// buffer's identifier is the file's path, or `<built-in>/NAME.ia`.
 inline std::unique_ptr<llvm::MemoryBuffer>
 loadProperty(llvm::StringRef Name, llvm::ArrayRef<std::string> Directories) {
   if (Name.empty() || Name.find_first_of("/\\") != llvm::StringRef::npos)

@@ -1,13 +1,13 @@
-//===- Lexer.h - Tokens of automaton files ----------------------*- C++ -*-===//
+//===- Lexer.h - Lexer for automaton files ----------------------*- C++ -*-===//
 //
-// The automata language and the C text inside it share their tokens: words, C
-// constants, string literals, C punctuators, and the capturing groups `$1` and
-// `$?`. Two things are not made of tokens and are found by scanning the raw
-// text when the parser asks for them: `{C text}` (so that a mistake inside the
-// braces cannot derail what follows them) and `[regular expression]`.
+// The automata language and the C inside it share their tokens: words, C
+// constants, string literals, C punctuators, and the captures `$1` and `$?`.
+// Two constructs are instead scanned as raw text at the parser's request: `{C
+// text}`, so that an error inside the braces cannot affect what follows, and
+// `[regular expression]`.
 //
-// `#include` works between any two tokens of the automata language, as it does
-// in CPAchecker; C text never crosses the end of a file.
+// As in CPAchecker, `#include` may appear between any two tokens of the
+// automata language. C text cannot span files.
 //
 //===----------------------------------------------------------------------===//
 
@@ -29,13 +29,13 @@ struct Token {
     Capture, ///< `$n`
     Any,     ///< `$?`
     Punct,   ///< a C punctuator
-    Bad      ///< something that was reported already
+    Bad      ///< an invalid token that has been diagnosed
   };
   Kind K = Kind::Eof;
   TextRange Range;
   llvm::StringRef Text;
   unsigned Number = 0;      ///< Capture: n
-  bool SpaceBefore = false; ///< white space or a comment stands before it
+  bool SpaceBefore = false; ///< preceded by white space or a comment
   /// Written `$$x`: CPAchecker's name for an automaton variable.
   bool InAutomaton = false;
 
@@ -46,7 +46,7 @@ struct Token {
   bool isWord(llvm::StringRef W) const { return K == Kind::Word && Text == W; }
 };
 
-/// StringRef's own test has a different name in each of the supported LLVMs.
+/// StringRef's prefix test, whose name differs between LLVM versions.
 inline bool hasPrefix(llvm::StringRef Text, llvm::StringRef Prefix) {
   return Text.take_front(Prefix.size()) == Prefix;
 }
@@ -56,27 +56,26 @@ class Lexer {
 public:
   /// Reads Text.Buffers[0] and what it includes.
   Lexer(SourceText &Text, DiagnosticSink &Diags);
-  /// Reads a part of one buffer, for C text between braces. Knows no includes.
+  /// Reads part of one buffer, for C between braces. `#include` is not handled.
   Lexer(SourceText &Text, DiagnosticSink &Diags, TextRange Part);
 
   const Token &token() const { return Tok; }
   void advance();
-  /// The empty range just after the token before the current one: where
-  /// something that is missing should stand.
+  /// Returns the empty range just after the previous token, which is where a
+  /// missing token is reported.
   TextRange endOfPrevious() const {
     return {PreviousBuffer, PreviousEnd, PreviousEnd};
   }
 
-  /// The current token is `{`: finds its `}`, returns the text between them in
-  /// Body and moves to the token after the `}`. False, without a message, if
-  /// there is none.
+  /// At a `{`, finds the matching `}`, sets Body to the text between them and
+  /// advances past it. Returns false without a diagnostic if there is no match.
   bool scanBraces(TextRange &Body);
-  /// The current token is `[`: the same for a regular expression on one line.
+  /// Like scanBraces(), for a one-line regular expression at a `[`.
   bool scanRegex(TextRange &Body);
 
-  /// Whether only white space stands before the current token on its line.
+  /// Returns true if the current token is the first on its line.
   bool startsLine() const;
-  /// What Range covers.
+  /// Returns the source text of Range.
   llvm::StringRef text(TextRange Range) const;
   SourceText &source() { return *Source; }
   /// The text from the current token's end to the end of the buffer (or part),
@@ -102,8 +101,8 @@ private:
   llvm::StringRef buffer() const;
   TextRange range(unsigned Begin, unsigned End) const;
 
-  // Pointers, so that a lexer can be copied to look ahead and assigned to go
-  // back.
+  // Pointers rather than references, so that a lexer can be copied for
+  // lookahead and assigned for backtracking.
   SourceText *Source;
   DiagnosticSink *Diags;
   llvm::SmallVector<Frame, 4> Frames;
@@ -112,22 +111,20 @@ private:
   unsigned PreviousBuffer = 0, PreviousEnd = 0;
 };
 
-/// The text of a string token without its quotes and with the escapes that
-/// CPAchecker's writers use (backslash before a quote, backslash, n, r, t)
-/// undone.
+/// withoutQuotes() strips the prefix and quotes of a string token. unescape()
+/// decodes the escapes that CPAchecker writes: quote, backslash, n, r and t.
 llvm::StringRef withoutQuotes(llvm::StringRef Literal);
 std::string unescape(llvm::StringRef Quoted);
-/// The opposite: a string literal with quotes that unescape() reads back.
+/// Returns Text as a quoted string literal; the inverse of unescape().
 std::string quoted(llvm::StringRef Text);
 
-/// Whether the text of a regular expression is closed by the first `]` that
-/// balances it; if not it must be followed by the end of the line to be read
-/// back.
+/// Returns true if `[Regex]` is read back correctly whatever follows it.
+/// Otherwise it must be printed at the end of a line.
 bool hasBalancedBrackets(llvm::StringRef Regex);
 
-/// The position of the `*/`, quote or end that finishes the comment, string or
-/// character constant at Pos in Text; Pos itself if nothing of the kind starts
-/// there. Unfinished ones end at the end of the line (comments: of the text).
+/// Returns the position just past the comment, string or character constant
+/// that starts at Pos, or Pos if none starts there. An unterminated literal
+/// ends at the end of the line, an unterminated comment at the end of Text.
 size_t skipOpaque(llvm::StringRef Text, size_t Pos);
 
 } // namespace transver

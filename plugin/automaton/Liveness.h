@@ -1,13 +1,16 @@
-//===- Liveness.h - Something good happens at last --------------*- C++ -*-===//
+//===- Liveness.h - Liveness properties -------------------------*- C++ -*-===//
 //
-// `G(request -> F reply)` is an automaton with a PENDING STATE: no run may stay in
-// such states for ever, or end there. That is woven in two steps. First the
-// automaton is, with a counter of its turns into and out of pending states. Then
-// its state is a variable like any other of the program, and what is left to be
-// asked is termination: a state recurs (or nothing falls) while the automaton
-// waits and makes no turn.
+// `G(request -> F reply)` is expressed by an automaton with a PENDING STATE: no
+// execution may stay in pending states forever or terminate in one. The
+// property is woven in two stages. The first weaves the automaton together with
+// a counter of its transitions into and out of pending states. The automaton's
+// state is then an ordinary program variable, and the second stage checks a
+// form of termination: it looks for a repeated state (or fails to find a
+// ranking function) while the automaton is pending and the counter is
+// unchanged.
 //
-// If some state is FAIR, only runs count that enter such states again and again.
+// If there are FAIR states, only executions that enter them infinitely often
+// count.
 //
 //===----------------------------------------------------------------------===//
 
@@ -19,27 +22,26 @@
 
 namespace transver {
 
-/// The formula of automata that ask whether each run ends, and that of the second
-/// step here.
+/// The PROPERTY formulas of termination automata and of the second stage.
 constexpr char EndFormula[] = "F end", ResponseFormula[] = "G F !pending";
 
-/// What the second step has to know of the first.
+/// What the first stage passes to the second.
 struct Liveness {
-  std::string Turns;     ///< the counter's name in the woven text; empty: none
-  std::string Condition; ///< that the automaton waits
-  std::string Declarations; ///< have to stand before that text
-  std::string Lasso;        ///< automata that look for a state that recurs
+  std::string Turns;     ///< name of the counter; empty without pending states
+  std::string Condition; ///< C expression: the automaton is pending
+  std::string Declarations; ///< to be prepended to the instrumented program
+  /// source of the automata that find a repeated state
+  std::string Lasso;
 };
 
-/// Whether a variable of an automaton is one of the counters, which its author has not
-/// written.
+/// Returns true if Name is one of the counters that addLivenessCounters() adds.
 inline bool isLivenessCounter(llvm::StringRef Name) {
   return Name == "pending_turns" || Name == "fair_turns";
 }
 
 bool hasPendingStates(const Automaton &A);
 
-/// Makes A, which has such states, the automaton of the first step.
+/// Turns A, which must have pending states, into the first stage's automaton.
 Liveness addLivenessCounters(Automaton &A);
 
 } // namespace transver

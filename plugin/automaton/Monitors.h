@@ -1,7 +1,7 @@
-//===- Monitors.h - What an automaton needs to be run -----------*- C++ -*-===//
+//===- Monitors.h - Runtime monitors named by automata ----------*- C++ -*-===//
 //
-// The weave, which asks the run-time part, and transver-cc, which links it,
-// read the same words of an automaton.
+// Shared by the weaver, which emits calls to a runtime monitor, and
+// transver-cc, which links the monitor.
 //
 //===----------------------------------------------------------------------===//
 
@@ -10,8 +10,9 @@
 
 namespace transver {
 
-/// Behind NATIVE: the automaton's sets of blocks are meant to be the heap, so the
-/// allocator of a running program may answer for them (weave/ghost/Watched.h).
+/// A NATIVE string declaring that the automaton's block sets model the heap.
+/// The allocator of the running program can then answer queries about them
+/// (weave/ghost/Watched.h).
 constexpr const char *MonitorsHeap = "monitor heap";
 
 } // namespace transver

@@ -1,8 +1,8 @@
-//===- Parser.h - From text to automata -------------------------*- C++ -*-===//
+//===- Parser.h - Parser for the automata language --------------*- C++ -*-===//
 //
-// Reads the automata language of docs/automata.md. The parser never prints: it
-// returns diagnostics that the caller shows, the plugin through Clang's own
-// engine and the driver through llvm::SourceMgr, so that both look alike.
+// Parses the language of docs/automata.md. The parser returns its diagnostics
+// instead of printing them: the plugin shows them through Clang's diagnostics
+// engine and the driver through llvm::SourceMgr, in the same format.
 //
 //===----------------------------------------------------------------------===//
 
@@ -24,7 +24,7 @@ struct SourceText {
   std::vector<std::unique_ptr<llvm::MemoryBuffer>> Buffers;
 };
 
-/// One message about an automaton's text.
+/// A diagnostic about an automaton.
 struct AutomatonDiagnostic {
   enum class Level { Error, Warning, Note };
   Level L = Level::Error;
@@ -41,20 +41,19 @@ struct ParsedAutomata {
 
 /// How strictly a file is read.
 struct ParseOptions {
-  /// For condition automata (docs/automata.md, "Condition files"): a GOTO of a
-  /// state that the file does not define is the residual state of the reducers
-  /// and no mistake. It is represented by ResidualState.
+  /// Set for condition files (docs/automata.md, "Condition files"). A GOTO to
+  /// an undefined state is then not an error but denotes the reducers' residual
+  /// state, ResidualState.
   bool UndefinedStateIsResidual = false;
 };
 
 /// Transition::ToState of a GOTO to an undefined state, see ParseOptions.
 constexpr unsigned ResidualState = ~0u;
 
-/// Parses Text.Buffers[0]; `#include "file"` is looked for relative to the
-/// including buffer's identifier and appended to Text. Recovers after an error
-/// at the next `;`, STATE or END so that one run reports several mistakes.
-/// Never fails otherwise: any input at all gives automata or at least one
-/// error.
+/// Parses Text.Buffers[0]. Included files are resolved relative to the
+/// including buffer's identifier and appended to Text. After an error, parsing
+/// resumes at the next `;`, STATE or END. Every input yields either automata or
+/// at least one error.
 ParsedAutomata parseAutomata(SourceText &Text,
                              ParseOptions Options = ParseOptions());
 

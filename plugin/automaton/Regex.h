@@ -1,8 +1,8 @@
-//===- Regex.h - Regular expressions of automata ----------------*- C++ -*-===//
+//===- Regex.h - Regular expressions in automata ----------------*- C++ -*-===//
 //
-// CPAchecker's regular expressions are Java's, LLVM's are POSIX extended ones.
-// The two agree on what specifications use, but for a few escapes and groups,
-// which are translated here.
+// CPAchecker uses Java's regular expressions, LLVM uses POSIX extended ones.
+// They agree on the features that specifications use, except for a few escapes
+// and groups, which are translated here.
 //
 //===----------------------------------------------------------------------===//
 
@@ -14,15 +14,14 @@
 
 namespace transver {
 
-/// The expression for llvm::Regex that matches exactly the texts that the
-/// automaton's expression matches as a whole (it is anchored on both sides).
+/// Translates Regex for llvm::Regex, anchored at both ends.
 std::string posixRegex(llvm::StringRef Regex);
 
-/// What is wrong with the expression, empty if nothing is.
+/// Returns an error message for Regex, or an empty string if it is valid.
 std::string checkRegex(llvm::StringRef Regex);
 
-/// The regular expression that CPAchecker reads where one of its automata has
-/// Written: a backslash before a backslash or a `]` belongs to the file's syntax.
+/// Removes the file-level escapes from a regular expression in a CPAchecker
+/// automaton: a backslash before a backslash or before `]`.
 std::string unescapeRegex(llvm::StringRef Written);
 
 } // namespace transver

@@ -8,9 +8,8 @@
 
 namespace transver {
 
-/// Turns what looks like a subscript or a member of a set variable in the
-/// operations and triggers of A into what it means, and reports what is wrong
-/// with it.
+/// Rewrites subscripts and member accesses on set variables in A into Element
+/// and Empty nodes, and reports invalid uses.
 void resolveSets(Automaton &A, DiagnosticSink &Diags);
 
 } // namespace transver

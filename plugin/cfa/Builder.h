@@ -1,18 +1,17 @@
-//===- Builder.h - From the AST to a CFA (private) --------------*- C++ -*-===//
+//===- Builder.h - Internals of CFA construction ----------------*- C++ -*-===//
 //
-// One forward walk over a function's body. It stands at a location of a draft;
-// every operation that it meets becomes an edge from there to a new location,
-// where it stands next. After a jump it stands at a new location without
-// in-edges, so that unreachable code needs no special case.
+// A CFA is built in one forward walk over the function body. The builder has a
+// current location; each operation adds an edge from there to a new location,
+// which becomes current. After a jump the current location is a new one without
+// incoming edges, so unreachable code needs no special case.
 //
-// Joins are made with blank edges, as many as are convenient; simplify() merges
-// their ends when the automaton is complete and the loop heads are known, if
-// somebody asks for either.
+// Joins use blank edges freely. If requested, loop heads are found once the
+// graph is complete, and simplify() then contracts the blank edges.
 //
 //   CFADraft         Build.cpp        locations, edges, simplification
-//   BlockLinks       Steps.cpp        what is next, as Clang's CFG says (Flow.h)
-//   StatementEdges   Steps.cpp        the steps of a function in the order of its text
-//   ExpressionEdges  Expressions.cpp  evaluation order, conditions, bounds of arrays
+//   BlockLinks       Steps.cpp        successors, from Clang's CFG (Flow.h)
+//   StatementEdges   Steps.cpp        statements, in source order
+//   ExpressionEdges  Expressions.cpp  evaluation order, conditions, VLA bounds
 //   findLoopHeads    Loops.cpp
 //
 //===----------------------------------------------------------------------===//
@@ -35,90 +34,90 @@ constexpr LocationId NoLocation = ~0u;
 struct LoopForest {
   static constexpr unsigned NoLoop = ~0u;
   struct Loop {
-    LocationId Head; ///< where its head is if the loop can go round
-    unsigned Parent; ///< the loop around it, or NoLoop
+    LocationId Head; ///< the loop's head, provided that it can iterate
+    unsigned Parent; ///< the enclosing loop, or NoLoop
   };
   std::vector<Loop> Loops;
-  std::vector<unsigned> Innermost; ///< the loop that each location lies in
+  std::vector<unsigned> Innermost; ///< the innermost loop of each location
 };
 
-/// An automaton under construction, and where the walk stands in it.
+/// A CFA under construction, with the builder's current location.
 class CFADraft {
 public:
-  /// With an entry, where the walk stands, and an exit. It takes the memory of Old, if
-  /// that is not null, and has room for so many locations.
+  /// Creates the entry, which becomes current, and the exit. Reuses the storage
+  /// of Old if it is not null, and reserves Capacity locations.
   CFADraft(const clang::FunctionDecl &F, bool NotesPlaces, CFA *Old = nullptr,
            size_t Capacity = 0);
 
   std::unique_ptr<CFA> G;
   const bool NotesPlaces;
   LocationId Cur = 0;
-  const clang::Stmt *Statement = nullptr; ///< of the edges that are made now
-  LocationId Other = NoLocation;          ///< a second exit, of a part
+  /// the statement that new edges belong to
+  const clang::Stmt *Statement = nullptr;
+  LocationId Other = NoLocation;          ///< the second exit of a CFA::Part
   LocationId Dispatch = NoLocation;       ///< all computed gotos go through it
   LoopForest Forest;
 
   LocationId newLocation();
-  /// Where control is now, so a location that was created earlier lies in the
-  /// loop that is being built.
+  /// Makes L current, and records it as part of the loop being built.
   void moveTo(LocationId L);
-  /// What happens next stands at Where, if nothing has been said about that yet.
+  /// Sets the source location of Cur to Where, unless it already has one.
   void markPlace(clang::SourceLocation Where);
   void notePlace(const clang::Stmt *S, ControlPoint::Kind K, LocationId L) {
     if (NotesPlaces)
       G->Places[{S, K}] = L;
   }
   void connect(LocationId From, LocationId To, Operation Op);
-  /// An operation from Cur to a new location.
+  /// Adds an edge from Cur to a new location, which becomes current.
   void step(Operation Op);
   void evaluate(const clang::Stmt *Node) {
     step({Operation::Kind::Evaluate, Node});
   }
-  /// A blank edge from Cur.
+  /// Adds a blank edge from Cur to To.
   void link(LocationId To) { connect(Cur, To, Operation()); }
 
-  /// Goes to the new head of the loop S.
+  /// Creates the head of the loop S and makes it current.
   LocationId enterLoop(const clang::Stmt *S);
   void leaveLoop();
   LocationId headOf(const clang::Stmt *Loop) const {
     return Heads.lookup(Loop);
   }
-  /// Of a LabelStmt or a SwitchCase.
+  /// Returns the location of a LabelStmt or SwitchCase, creating it on demand.
   LocationId labelLocation(const clang::Stmt *Label);
 
   void simplify();
-  /// Whether control may come to L, if every location but those that merge is entered.
+  /// Returns true if L will have a predecessor once blank edges are contracted.
   bool isEntered(LocationId L) const;
 
 private:
-  /// Whether L stays when the ends of blank edges are merged.
+  /// Returns true if L survives the contraction of blank edges.
   bool isKept(const Location &Loc, LocationId L) const;
 
   unsigned CurrentLoop = LoopForest::NoLoop;
   llvm::DenseMap<const clang::Stmt *, LocationId> Heads, Labels;
 };
 
-/// Marks the loop heads of a complete draft, and clears Location::Loop where a loop
-/// statement makes no loop.
+/// Marks the loop heads of a complete draft, and clears Location::Loop for loop
+/// statements that cannot iterate.
 void findLoopHeads(CFADraft &Draft, clang::ASTContext &Context);
 
-/// Where the blocks of Clang's CFG lie in a draft.
+/// Maps the blocks of Clang's CFG to locations of a draft.
 class BlockLinks {
 public:
   BlockLinks(CFADraft &Draft, Flow &Control) : Draft(Draft), Control(Control) {}
 
-  /// Enters S, which has a flow of its own, and returns its exit.
+  /// Enters S, which has its own CFG, and returns that CFG's exit block.
   BlockId enter(const clang::Stmt *S, clang::ASTContext &Context);
   void startBlock() { Draft.Cur = Begin = Draft.newLocation(); }
-  /// The block that Step ends, if it ends one.
+  /// Returns the block whose last step is Step, or NoBlock.
   BlockId endBlock(const void *Step);
-  /// Leads control to where it goes when Step, a statement or a declaration, is over.
+  /// Connects the end of Step, a statement or declaration, to its successor.
   void end(const void *Step);
-  /// Lets Walk take the steps of E, in the middle of another step.
+  /// Calls Walk to build the statements of E in the middle of another step.
   void inside(const clang::StmtExpr *E, llvm::function_ref<void()> Walk);
-  /// Where control comes to B from elsewhere.
+  /// Returns the location at which other blocks enter B.
   LocationId top(BlockId B);
-  /// Leads from the top of each block to its first step, when all steps have been taken.
+  /// Connects the top of each block to its first step. Called once at the end.
   void connectBlocks();
 
 private:
@@ -133,16 +132,17 @@ private:
   Flow &Control;
   struct BlockPlaces {
     LocationId Top = NoLocation;
-    /// Where the steps began of which it has the last; and those of a statement expression.
+    /// Start is where the run of steps that ends this block began. Resume is
+    /// where evaluation continues after a statement expression in it.
     LocationId Start = NoLocation, Resume = NoLocation;
   };
   std::vector<BlockPlaces> Places;
-  LocationId Begin = 0; ///< where the steps began after the last end of a block
+  LocationId Begin = 0; ///< where the current run of steps began
 };
 
 class StatementEdges;
 
-/// Makes the edges of expressions.
+/// Builds the edges of expressions.
 class ExpressionEdges {
 public:
   ExpressionEdges(CFADraft &Draft, StatementEdges &Statements,
@@ -150,7 +150,7 @@ public:
       : Draft(Draft), Statements(Statements), Context(Context), Wanted(Wanted) {
   }
 
-  /// IsAccessed: what the pointer E points to is.
+  /// Evaluates E. IsAccessed means that the object E points to is accessed.
   void value(const clang::Expr *E, bool IsAccessed = false);
   void children(const clang::Stmt *S);
   void condition(const clang::Expr *E, LocationId True, LocationId False);
@@ -182,7 +182,7 @@ private:
   ExprSet EvaluatedBounds;
 };
 
-/// Makes the edges of statements.
+/// Builds the edges of statements.
 class StatementEdges {
 public:
   StatementEdges(CFADraft &Draft, Flow &Control, clang::ASTContext &Context,
@@ -190,7 +190,8 @@ public:
       : Blocks(Draft, Control), Values(Draft, *this, Context, Wanted),
         Draft(Draft), Control(Control), Context(Context) {}
 
-  /// S with a flow of its own: the function's body, or what Clang's CFG of it lacks.
+  /// Builds S from its own CFG. S is the function body, or a statement that the
+  /// function's CFG omits.
   void body(const clang::Stmt *S);
   void statement(const clang::Stmt *S);
   void declaration(const clang::DeclStmt *S);
@@ -216,7 +217,7 @@ private:
   CFADraft &Draft;
   const Flow &Control;
   clang::ASTContext &Context;
-  /// Of the loop whose condition is being evaluated.
+  /// Jump targets of the loop whose condition is being built.
   BlockId BreakTo = NoBlock;
   LocationId ContinueTo = NoLocation;
 };

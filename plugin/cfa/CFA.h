@@ -1,15 +1,15 @@
 //===- CFA.h - Control-flow automata ----------------------------*- C++ -*-===//
 //
 // A control-flow automaton (TransVer, section 3) is (L, l0, G): locations, an
-// initial location, and edges that carry one operation each. A composite
-// expression is a sequence of edges in the order in which Clang evaluates it:
-// first the operands' edges, then the operation's own. `&&`, `||`, `?:` and `!`
-// in a condition are no operations: they are threaded, so that every atomic
-// condition is a pair of assume edges that lead to where control really goes.
+// initial location, and edges that carry one operation each. A compound
+// expression becomes a sequence of edges in Clang's evaluation order: first the
+// operands, then the operation. In a condition, `&&`, `||`, `?:` and `!` are
+// not operations but control flow: each atomic condition is a pair of assume
+// edges that lead directly to the respective successors.
 //
-// There is one CFA for each function with a body. What is not evaluated (sizeof
-// of a type without variable bounds, unchosen generic associations, typeof,
-// constant contexts such as case labels) has no edges.
+// Each function with a body has one CFA. Unevaluated code has no edges: sizeof
+// of a fixed-size type, unselected generic associations, typeof, and constant
+// contexts such as case labels.
 //
 //===----------------------------------------------------------------------===//
 
@@ -40,20 +40,21 @@ struct Operation {
               ///< `->`), subscript, assignment, ++, --, address-of, value of a
               ///< conditional or logical expression, va_arg ..., or an AsmStmt.
               ///< Casts, `.` and loads of variables have no edges.
-    Load,     ///< Node is the conversion of an lvalue to its value: the object
-              ///< is read (only where the automaton is built with loads)
+    /// Node is an lvalue-to-rvalue conversion; only with CFADetail::Loads
+    Load,
     Read,     ///< Node is a compound assignment, ++ or --: its operand is read
-    Convert,  ///< Node is a cast, or an assignment, ++ or -- whose value is
-              ///< converted before it is stored; only if asked for
+    /// Node is a cast, or an assignment, ++ or -- whose value is converted
+    /// before it is stored; only with CFADetail::Conversions
+    Convert,
     Call,   ///< Node is a CallExpr: the arguments are evaluated, control leaves
     Return, ///< Node is a CallExpr: control comes back with the result (absent
             ///< for a callee that is declared not to return)
-    Declare, ///< Node is the DeclStmt, Var the variable: it comes to life,
-             ///< after its bounds and its initialiser were evaluated (which
-             ///< have edges of their own)
-    Assume,  ///< Node is an atomic condition (Expr) or a SwitchStmt's chosen
-             ///< case: Truth tells its outcome; for a switch, Case is the label
-             ///< or null for "none"
+    /// Node is the DeclStmt: the lifetime of Var begins. Its array bounds and
+    /// initializer were evaluated by earlier edges.
+    Declare,
+    /// Node is an atomic condition with the outcome Truth, or a SwitchStmt with
+    /// the selected label Case (null if no label matches)
+    Assume,
     FunctionEntry,  ///< the virtual first edge of a function
     FunctionReturn, ///< Node is a ReturnStmt, or null where control falls off
                     ///< the end
@@ -63,30 +64,30 @@ struct Operation {
   const clang::VarDecl *Var = nullptr;
   const clang::SwitchCase *Case = nullptr;
   bool Truth = true;
-  /// Evaluate: Node is an lvalue by `*`, `->` or `[]` of which only the address
-  /// matters, as in `&p->a[1]`: no memory is accessed.
+  /// For Evaluate: Node is a `*`, `->` or `[]` whose address alone is used, as
+  /// in `&p->a[1]`, so no memory is accessed.
   bool IsPlaceOnly = false;
 };
 
 struct Edge {
   LocationId From, To;
   Operation Op;
-  /// The innermost statement that contains the operation and stands where a
-  /// statement can stand; null for virtual edges, for bounds of parameters, and
-  /// for the edges that lead from the place where all computed gotos meet to
-  /// the labels.
+  /// The innermost statement that contains the operation. Null for virtual
+  /// edges, for array bounds of parameters, and for the edges from the dispatch
+  /// location of computed gotos to their labels.
   const clang::Stmt *Statement = nullptr;
 };
 
-/// What is known of a location, without its edges.
+/// The attributes of a location, without its edges.
 struct LocationInfo {
   /// For a loop head of `while`, `for`, `do`: the loop statement. Null for a
   /// loop that `goto` makes.
   const clang::Stmt *Loop = nullptr;
-  const clang::LabelDecl *Label = nullptr; ///< if a label stands here
-  clang::SourceLocation Where; ///< of what happens next, for line numbers
+  /// the label at this location, if any
+  const clang::LabelDecl *Label = nullptr;
+  clang::SourceLocation Where; ///< of the next operation, for line numbers
   bool IsLoopHead = false;
-  /// Of a loop head: the number of loops around it.
+  /// For a loop head, the number of enclosing loops.
   unsigned short LoopDepth = 0;
 };
 
@@ -95,14 +96,13 @@ struct Location : LocationInfo {
   llvm::SmallVector<EdgeId, 2> Out, In;
 };
 
-/// A place of a function where control can be between two of its statements'
-/// own evaluations.
+/// A program point between the evaluations of statements.
 struct ControlPoint {
   enum class Kind {
     Before,    ///< S is about to be executed
-    Head,      ///< of a loop S: its condition, or a round without one, is next
-    Increment, ///< of a `for`: its third expression is next
-    Condition, ///< of a `do`: its condition is next
+    Head,      ///< the head of loop S, before its condition if it has one
+    Increment, ///< before the third expression of the `for` statement S
+    Condition, ///< before the condition of the `do` statement S
     End        ///< S is null: control falls off the end of the function
   };
   const clang::Stmt *S = nullptr;
@@ -113,16 +113,15 @@ struct ControlPoint {
   bool operator==(const ControlPoint &O) const { return S == O.S && K == O.K; }
 };
 
-/// What a control-flow automaton has only if somebody asks for it.
+/// Selects the optional parts of a CFA.
 struct CFADetail {
-  bool Places = false;      ///< the places of its statements
+  bool Places = false;      ///< fill CFA::Places
   bool Loads = false;       ///< an edge for each read of an object
   bool Conversions = false; ///< edges for conversions to integer types
-  /// Which locations are loop heads, and of what depth.
+  /// Compute loop heads and their depths.
   bool Loops = true;
-  /// Locations that only blank edges lead apart are one. Who looks at edges,
-  /// and not at where they lead, saves a third of the time by doing without
-  /// this and without loops.
+  /// Contract blank edges. A client that only enumerates edges saves a third of
+  /// the construction time by disabling this and Loops.
   bool Joins = true;
 };
 
@@ -132,28 +131,29 @@ struct Flow;
 class CFA {
 public:
   const clang::FunctionDecl *Function = nullptr;
-  llvm::SmallVector<Location, 0> Locations; ///< moves, where std::vector copies
+  /// unlike std::vector, moves its elements when it grows
+  llvm::SmallVector<Location, 0> Locations;
   std::vector<Edge> Edges;
   LocationId Entry = 0; ///< its only out edge is FunctionEntry
   LocationId Exit = 0;  ///< every FunctionReturn edge leads here
-  /// Where each place is; only if asked for.
+  /// The location of each control point; only with CFADetail::Places.
   std::map<ControlPoint, LocationId> Places;
   bool HasStatementExpressions = false;
 
-  /// Builds the CFA of F, which must have a body. Never fails: what it cannot
-  /// resolve (computed goto) goes to every possible target. Old, which nobody
-  /// looks at any more, may be given for its memory; Known, which is empty at
-  /// first, by who builds the automaton of F again.
+  /// Builds the CFA of F, which must have a body. Never fails: a computed goto
+  /// gets an edge to every possible target. Old is a discarded CFA whose
+  /// storage is reused. Known, initially empty, caches Clang's CFG for callers
+  /// that build the CFA of F repeatedly.
   static std::unique_ptr<CFA> build(const clang::FunctionDecl &F,
                                     clang::ASTContext &Context,
                                     CFADetail Wanted = CFADetail(),
                                     std::unique_ptr<CFA> Old = nullptr,
                                     Flow *Known = nullptr);
 
-  /// The part of F's automaton that evaluates E, which belongs to the statement
-  /// Whole; or, with null for E, that executes the simple statement Whole (a
-  /// declaration, a return). Exit is where that ends; of a condition, where it
-  /// ended with true, and IfFalse is where it ended with false.
+  /// The fragment of a CFA that buildPart() returns. It evaluates the
+  /// expression E of the statement Whole or, if E is null, executes the simple
+  /// statement Whole (a declaration or a return). A condition ends in Exit if
+  /// it is true and in IfFalse otherwise.
   struct Part {
     std::unique_ptr<CFA> Automaton;
     LocationId IfFalse = 0;
@@ -163,26 +163,26 @@ public:
                      clang::ASTContext &Context);
 };
 
-/// For each location, whether control can get there from the entry when every
-/// condition can have either outcome; with Constants, every one that is no constant
-/// there. Unreachable code keeps its edges.
+/// Returns the locations reachable from the entry, assuming that every
+/// condition can go both ways. If Constants is given, constant conditions go
+/// only one way.
 llvm::BitVector reachableLocations(const CFA &C,
                                    clang::ASTContext *Constants = nullptr);
 
-/// The locations of the loop whose head is Head, with those of the loops nested
-/// in it: from each of them control can come to the head again without passing
-/// the head of a loop around this one.
+/// Returns the locations of the loop with the given head, including nested
+/// loops: those on a cycle through Head that avoids the heads of enclosing
+/// loops.
 llvm::BitVector loopRegion(const CFA &C, LocationId Head,
                            clang::ASTContext &Context);
 
-/// Whether E's condition is a constant of the other truth value.
+/// Returns true if E assumes a constant condition that is false.
 bool isNeverTaken(const Edge &E, clang::ASTContext &Context);
 
 /// The operation as Clang prints it, on one line and shortened: `x < 127`,
 /// `[!(x < 127)]`, `call f(x)`. Empty for a blank one.
 std::string textOf(const Operation &Op, const clang::ASTContext &Context);
 
-/// Where the operation stands, invalid if it is no node of the text.
+/// Returns the source location of Op, which is invalid for virtual edges.
 clang::SourceLocation placeOf(const Operation &Op);
 
 /// Writes the automaton as text: one line per location and per edge.

@@ -1,12 +1,12 @@
-//===- EvaluationOrder.h - Which operand comes first ------------*- C++ -*-===//
+//===- EvaluationOrder.h - Evaluation order of operands ---------*- C++ -*-===//
 //
-// C leaves the order of most evaluations open; a compiler decides. This is what
-// Clang's code generator does (x86-64 and other Itanium targets), said once for
-// the automaton, the weave and the passes behind it:
+// C leaves the order of most evaluations unspecified. The CFA, the weaver and
+// the lowering passes all follow Clang's code generator (for x86-64 and other
+// Itanium targets):
 //
 //   a + b, a[b], a, b     left, then right
-//   a = b                 b, then the lvalue a, then the operation; but the
-//                         lvalue first if it is a structure
+//   a = b                 b, then the lvalue a, then the store; for a
+//                         struct, the lvalue comes first
 //   a += b                b, then the lvalue a, the read, the operation
 //
 //===----------------------------------------------------------------------===//
@@ -31,9 +31,9 @@ inline bool takesRightFirst(const clang::BinaryOperator &B) {
   return !T->isRecordType();
 }
 
-/// E without the casts that cannot change whether it is zero, if what they
-/// convert is a condition that control can be led through; else E without what
-/// stands around it.
+/// Strips truth-preserving casts from E if their operand is a logical or
+/// conditional operator, which can be lowered to branches. Otherwise strips
+/// only parentheses and similar wrappers.
 const clang::Expr *stripConditionCasts(const clang::Expr *E);
 
 } // namespace transver

@@ -1,20 +1,20 @@
-//===- Flow.h - Where control goes, as Clang's CFG says ---------*- C++ -*-===//
+//===- Flow.h - Control flow between statements -----------------*- C++ -*-===//
 //
-// Clang's CFG divides a function into blocks. Control enters a block at its top
-// and leaves it at its end, for one of the blocks behind it. An automaton needs
-// more than that inside an expression, and less around it: only which step of
-// the text ends a block, and what is behind that.
+// A compact summary of Clang's CFG. The CFA builder models control flow inside
+// expressions itself, so it needs only two facts from the CFG: which step (full
+// expression, declarator, branch or jump) ends a basic block, and that block's
+// successors.
 //
-//     i = 0;                       i = 0          ends a block
-//     while (i < n && a[i])        the `while`    ends one, with two ways
-//       i++;                       i++            ends one, and a round
-//     return i;                    the `return`   ends one
+//     i = 0;                   `i = 0`   ends a block
+//     while (i < n && a[i])    `while`   ends a block with two successors
+//       i++;                   `i++`     ends a block and an iteration
+//     return i;                `return`  ends a block
 //
-// `i < n` is a block in the middle of a step: there, only the way that stays
-// inside the expression is of interest, since it leads to the step's end.
+// `i < n` ends a block in the middle of a step. For such a block only the
+// successor inside the expression is kept, since it leads to the step's end.
 //
-// Blocks can be kept for the next time: Clang's CFG itself takes several times
-// their memory, and a third of the time in which an automaton is built.
+// The summary can be cached. Clang's CFG needs several times as much memory,
+// and building it takes a third of the time of CFA construction.
 //
 //===----------------------------------------------------------------------===//
 
@@ -34,26 +34,26 @@ constexpr BlockId NoBlock = ~0u;
 
 struct Flow {
   struct Block {
-    /// The ways behind it: where a condition holds, or the only one; and where
-    /// it does not, or no label of a `switch` is meant. In the middle of an
-    /// expression both stay inside.
+    /// Next is the only successor, or the one for a true condition. Otherwise
+    /// is the one for a false condition, or for a `switch` in which no label
+    /// matches. Within an expression, both stay inside the expression.
     BlockId Next = NoBlock, Otherwise = NoBlock;
-    /// The loop whose next round is behind it.
+    /// The loop whose back edge leaves this block, if any.
     const clang::Stmt *BackEdgeOf = nullptr;
   };
 
-  /// Reads the CFG of S, which is F's body, or a statement that it lacks. Its
-  /// exit has the first new number, its entry the last.
+  /// Appends the CFG of S, which is F's body or a statement that the body's CFG
+  /// omits. The first new block is its exit, the last its entry.
   void read(const clang::FunctionDecl &F, const clang::Stmt *S,
             clang::ASTContext &Context);
 
-  unsigned Parts = 0; ///< that were read
+  unsigned Parts = 0; ///< the number of calls of read()
   std::vector<Block> Blocks;
-  /// By the statement or the declaration that they end with.
+  /// Maps a statement or declaration to the block that it ends.
   llvm::DenseMap<const void *, BlockId> Ends;
-  /// In which block statement expressions end.
+  /// Maps a statement expression to the block in which it ends.
   llvm::DenseMap<const clang::Stmt *, BlockId> Inner;
-  /// Where all computed gotos meet, and the labels that they can lead to.
+  /// The block that dispatches all computed gotos, and their possible targets.
   BlockId IndirectGotoBlock = NoBlock;
   std::vector<const clang::Stmt *> AddressTakenLabels;
 };

@@ -1,23 +1,23 @@
-//===- Code.h - C that we write, as a tree ----------------------*- C++ -*-===//
+//===- Code.h - Trees of generated C code -----------------------*- C++ -*-===//
 //
-// All C that is added to a program is a tree until it is printed. Its leaves
-// are names, numbers and the program's own text; what has no meaning to any
-// pass is a quotation with holes, so that it reads as the C that it is:
+// Generated C is kept as a tree until it is printed. Leaves are names, numbers
+// and token ranges of the program. Code that no pass needs to inspect is
+// written as a quotation with placeholders, so that it reads like C:
 //
 //   Code Fits = c::quote("(long long)$0 + $1 <= $2", Left, Right, Max);
 //   Code Check = c::check(Fits, c::error(c::call("reach_error")));
 //
-// Control has nodes of its own, and with that the same tree can stand in two
-// places:
+// Control flow has its own nodes, so the same tree can be printed as a
+// statement or as an expression:
 //
-//   c::statement(Check)     if (!((long long)a + b <= 9)) reach_error();
-//   Check                   ((long long)a + b <= 9 ? (void)0 : reach_error())
+//   c::statement(Check)   if (!((long long)a + b <= 9)) reach_error();
+//   Check                 ((long long)a + b <= 9 ? (void)0 : reach_error())
 //
-// What a later step wants to know (does this choose? can it fail?) it asks of
-// the tree, never of the text, where a string literal of the program could give
-// the same answer. A tree with holes is a template: filling it copies nothing.
+// Later passes query the tree (does it make a nondeterministic choice? can it
+// fail?). Searching the printed code instead could match a string literal of
+// the program. A tree with holes is a template; filling it copies nothing.
 //
-// Trees do not change, and share their parts. There is no `+`.
+// Trees are immutable and share subtrees. There is no concatenation operator.
 //
 //===----------------------------------------------------------------------===//
 
@@ -35,7 +35,7 @@
 
 namespace transver::c {
 
-/// What a node is; the function that makes it says more.
+/// The kind of a node. See the function below that creates each kind.
 enum class Kind : unsigned char {
   Text,
   Tokens,
@@ -62,21 +62,23 @@ enum class Kind : unsigned char {
   Using
 };
 
-/// What code needs of whoever reads it. A tree needs what its parts do.
+/// The verifier primitives and runtime support that code uses, as bits. A tree
+/// uses everything that its subtrees use.
 enum Use : unsigned char {
-  UsesError = 1,  ///< it reports a violation
-  UsesChoice = 2, ///< any truth value
-  UsesNumber = 4, ///< any number
+  UsesError = 1,  ///< reports a violation
+  UsesChoice = 2, ///< a nondeterministic Boolean
+  UsesNumber = 4, ///< a nondeterministic number
   UsesAssume = 8,
-  UsesStop = 16,   ///< it ends a path
-  UsesExplain = 32 ///< it calls utils/runtime/explain.h
+  UsesStop = 16,   ///< ends the path
+  UsesExplain = 32 ///< calls into utils/runtime/explain.h
 };
 
-/// A tree, or nothing. Copies are cheap; they are not for several threads.
+/// A possibly empty tree. Reference-counted, so copies are cheap, but not
+/// thread-safe.
 class Code {
 public:
   Code() = default;
-  /// A name, or text that was written elsewhere; nothing if Text is empty.
+  /// A name or other verbatim text. An empty string gives the empty tree.
   Code(llvm::StringRef Text);
   Code(const std::string &Text) : Code(llvm::StringRef(Text)) {}
   Code(const char *Text) : Code(llvm::StringRef(Text)) {}
@@ -101,39 +103,41 @@ public:
 
   bool empty() const { return !N; }
   bool is(Kind K) const { return N && N->K == K; }
-  /// The same tree, and not only one that is printed alike.
+  /// Compares identity, not the printed form.
   bool isSame(const Code &Other) const { return N == Other.N; }
   bool uses(Use What) const { return N && N->Uses & What; }
   unsigned uses() const { return N ? N->Uses : 0; }
-  /// False if it is no statement at all, as a block of empty blocks.
+  /// Returns false if the tree contains no statement, like a block of empty
+  /// blocks.
   bool acts() const { return N && N->Acts; }
-  /// Of a Text; else empty.
+  /// Returns the characters of a Text node, or an empty string.
   llvm::StringRef text() const {
     return is(Kind::Text)
                ? llvm::StringRef(reinterpret_cast<char *>(N + 1), N->Size)
                : llvm::StringRef();
   }
-  /// Of Tokens and LineOf; of a Hole, Begin is its number.
+  /// Returns the range of a Tokens or LineOf node. For a Hole, Begin is its
+  /// number.
   TokenRange tokens() const { return {N->Range[0], N->Range[1]}; }
-  /// The children, of which some may be nothing.
+  /// Returns the children, some of which may be empty.
   llvm::ArrayRef<Code> parts() const {
     if (!N || N->K == Kind::Text)
       return {};
     return {reinterpret_cast<Code *>(N + 1), N->Size};
   }
-  /// As C. It has no Tokens: these only an EditSet can print.
+  /// Prints the tree, which must not contain Tokens; those need an EditSet.
   std::string str() const;
 
 private:
   friend struct Nodes;
-  /// The characters, or the children, lie behind it.
+  /// The characters or children are allocated directly after the node.
   struct Node {
     unsigned Owners, Size;
     Kind K;
     unsigned char Uses;
     bool Acts;
     union {
-      const char *Form; ///< of a quotation; what separates a list
+      const char *Form; ///< a quotation's format, or a list's separator
       TokenIndex Range[2];
     };
   };
@@ -143,71 +147,72 @@ private:
 
 using Codes = llvm::SmallVector<Code, 4>;
 
-// The program's own text.
+// References to the program's source.
 
-/// The tokens of Range, with the edits that they have.
+/// The tokens of Range, printed with their own edits.
 Code tokens(TokenRange Range);
-/// What follows stands on a line of its own; on that of token At.
+/// endOfLine() starts a new line; lineOf() continues on the line of token At.
 Code endOfLine();
 Code lineOf(TokenIndex At);
 
 // Quotations.
 
-/// Form, a literal, with Parts for `$0` to `$9`; `$$` is `$`.
+/// Form, which must be a string literal, with Parts substituted for `$0` to
+/// `$9`. `$$` stands for `$`.
 Code quoteOf(const char *Form, llvm::ArrayRef<Code> Parts,
              Kind K = Kind::Quote);
 template <typename... Ts> Code quote(const char *Form, const Ts &...Parts) {
   return quoteOf(Form, {Code(Parts)...});
 }
-/// The same for whole statements or declarations, which need no further `;`.
+/// Like quote(), for complete statements or declarations: no `;` is added.
 template <typename... Ts>
 Code statements(const char *Form, const Ts &...Parts) {
   return quoteOf(Form, {Code(Parts)...}, Kind::Statements);
 }
 /// Text as a string literal.
 Code literal(llvm::StringRef Text);
-/// Those of Items that are something, with Between, a literal, between them. If
-/// that is empty, a blank stands where two tokens would become one.
+/// The non-empty Items, separated by the string literal Between. With an empty
+/// separator, a space is inserted where two tokens would merge.
 Code list(llvm::ArrayRef<Code> Items, const char *Between = ", ");
-/// The same with nothing at all between them.
+/// The concatenation of Items, without any separator.
 Code paste(llvm::ArrayRef<Code> Items);
 
 // Expressions. None of them adds parentheses to its operands unless it says so.
 
 /// `(E)`
 Code parens(const Code &E);
-/// The same, unless E is one word.
+/// `(E)`, or just E if it is an identifier or a number.
 Code primary(const Code &E);
-/// `!(E)`, without further parentheses that E has.
+/// `!(E)`, with redundant parentheses around E removed.
 Code negated(const Code &E);
 /// `(Type)E`
 Code cast(const Code &Type, const Code &E);
-/// `Callee(…)`, with those of Arguments that are something.
+/// `Callee(…)`, with the non-empty Arguments.
 Code call(const Code &Callee, llvm::ArrayRef<Code> Arguments = {});
 /// `Target = Value`
 Code assign(const Code &Target, const Code &Value);
 
-// Control. All of it can be an expression of type void, or a statement.
+// Control flow. Each can be printed as a statement or as an expression.
 
-/// One step after the other; as an expression it has the value of the last.
+/// Steps in order. As an expression it has the value of the last step.
 Code sequence(llvm::ArrayRef<Code> Steps);
-/// The same without a value: as an expression it ends with `(void)0`.
+/// Like sequence(), but void: as an expression it ends with `(void)0`.
 Code block(llvm::ArrayRef<Code> Steps);
 Code ifThen(const Code &Condition, const Code &Then, const Code &Else = {});
-/// The same without `else` and braces, for a Step that is one statement.
+/// Like ifThen() without `else` and braces. Step must be a single statement.
 Code when(const Code &Condition, const Code &Step);
-/// `if … else if …`, of conditions and their bodies in turn.
+/// An `if … else if …` chain from alternating conditions and bodies.
 Code cases(llvm::ArrayRef<Code> ConditionsAndBodies);
-/// Failure, unless Condition holds.
+/// Executes Failure if Condition is false.
 Code check(const Code &Condition, const Code &Failure);
-/// Step as statements, on one line; nothing if it does not act.
+/// Step as statements on one line; empty unless Step.acts().
 Code statement(const Code &Step);
-/// The same in braces, which stay if they are empty.
+/// Like statement(), in braces, which are printed even if Step is empty.
 Code braces(const Code &Step);
 
-// What the reader of the text supplies.
+// Verifier primitives.
 
-/// E, of which it is known that it needs What.
+/// E, marked as using What.
 Code withUse(Use What, const Code &E);
 inline Code error(const Code &Call) { return withUse(UsesError, Call); }
 inline Code choice(const Code &Call) { return withUse(UsesChoice, Call); }
@@ -217,17 +222,17 @@ Code assume(const Code &Condition);
 // Templates.
 
 Code hole(unsigned Number);
-/// Template with Values for its holes. Holes in Values stay open.
+/// Template with Values substituted for its holes. Holes in Values stay open.
 Code fill(const Code &Template, llvm::ArrayRef<Code> Values);
 
-/// Whether Part itself is somewhere in Tree.
+/// Returns true if Part is a subtree of Tree, by identity.
 bool contains(const Code &Tree, const Code &Part);
 
-/// Tree with what By gives for each of its Tokens.
+/// Returns Tree with each Tokens node replaced by the result of By.
 Code replaceTokens(const Code &Tree, llvm::function_ref<Code(TokenRange)> By);
 
-/// Appends Tree to Out as C. Layout gets what only the printer of a unit knows:
-/// Tokens, LineEnd and LineOf. It may take from Out what has been written.
+/// Appends Tree to Out as C. Tokens, LineEnd and LineOf nodes are passed to
+/// Layout, which may consume the text accumulated in Out.
 void print(const Code &Tree, std::string &Out,
            llvm::function_ref<void(const Code &Leaf)> Layout);
 

@@ -1,19 +1,19 @@
-//===- Fixed.h - C that comes along, from files of C ------------*- C++ -*-===//
+//===- Fixed.h - Embedded fragments of C ------------------------*- C++ -*-===//
 //
-// Helpers, logs and run-time parts are written as C, in files that compile by
-// themselves (test/code/fixed.test) and are embedded by the build:
+// Helper functions and runtime code are written in .c files that compile on
+// their own (test/code/fixed.test) and are embedded by the build:
 //
-//   /* What this is about. */
-//   #define WORD unsigned long    /* a hole, and what the test takes for it */
+//   /* Description of the file. */
+//   #define WORD unsigned long    /* a placeholder, with a value for the test */
 //
-//   /*- remove: what it does. */
+//   /*- remove: description of the part. */
 //   static void SET_remove(WORD at) {
 //     if (SET_at == at) SET_at = 0;
 //   }
 //
-// A comment that begins a line with `/*-` begins a part, and names it. What
-// stands before the first is not handed out, nor are comments that have their
-// lines for themselves. A hole is a word of capitals, at the beginning of a name.
+// A comment that starts a line with `/*-` begins a named part. Text before the
+// first part and whole-line comments are not emitted. A placeholder is an
+// upper-case word that forms an identifier or its prefix up to the first `_`.
 //
 //===----------------------------------------------------------------------===//
 
@@ -24,10 +24,11 @@
 
 namespace transver::c {
 
-/// What stands for a hole. If that is nothing, a blank behind the hole goes, too.
+/// A placeholder and its replacement. An empty replacement also removes one
+/// space after the placeholder.
 using Word = std::pair<llvm::StringRef, Code>;
 
-/// One such file:
+/// An embedded file:
 ///
 ///   constexpr c::Fixed Log{
 ///   #include "transver/log.inc"
@@ -36,12 +37,13 @@ struct Fixed {
   const char *Text;
 
   bool has(llvm::StringRef Part) const;
-  /// Part, which must be there, on the lines that it has in the file.
+  /// Returns Part, which must exist, with its original line breaks.
   Code part(llvm::StringRef Part, llvm::ArrayRef<Word> Words = {}) const;
-  /// The same with each definition on one line, to stand between those of the
-  /// program: an indented line, or a `}`, continues the one before it.
+  /// Returns Part with each definition on one line, for insertion between the
+  /// program's definitions. An indented line or a `}` continues the previous
+  /// line.
   Codes lines(llvm::StringRef Part, llvm::ArrayRef<Word> Words = {}) const;
-  /// The body of the one function in Part, with its braces, on one line.
+  /// Returns the braced body of the only function in Part, on one line.
   Code body(llvm::StringRef Part, llvm::ArrayRef<Word> Words = {}) const;
 };
 

@@ -1,4 +1,4 @@
-//===- Nodes.h - The inside of a tree, for who builds and prints -*- C++ -*-==//
+//===- Nodes.h - Private access to the nodes of Code ------------*- C++ -*-===//
 
 #ifndef TRANSVER_CODE_NODES_H
 #define TRANSVER_CODE_NODES_H
@@ -8,12 +8,12 @@
 namespace transver::c {
 
 struct Nodes {
-  /// A node with the children First, if that is given, and Rest. SkipsEmpty:
-  /// those of Rest that are nothing are left out.
+  /// Creates a node whose children are First, if not null, and Rest. SkipsEmpty
+  /// omits the empty elements of Rest.
   static Code make(Kind K, const Code *First, llvm::ArrayRef<Code> Rest,
                    bool SkipsEmpty = false, const char *Form = nullptr);
   static Code leaf(Kind K, TokenRange Range);
-  /// Tree, which has parts, with others.
+  /// Returns a copy of the inner node Tree with Parts as its children.
   static Code withParts(const Code &Tree, llvm::ArrayRef<Code> Parts);
   static Code withUse(Use What, const Code &E);
   static Kind kind(const Code &Tree) { return Tree.N->K; }

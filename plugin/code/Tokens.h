@@ -1,4 +1,4 @@
-//===- Tokens.h - Places in a unit, and where a token ends ------*- C++ -*-===//
+//===- Tokens.h - Token indices and token boundaries ------------*- C++ -*-===//
 
 #ifndef TRANSVER_CODE_TOKENS_H
 #define TRANSVER_CODE_TOKENS_H
@@ -7,7 +7,7 @@
 
 namespace transver {
 
-/// The number of a token in its unit (source/TokenBuffer.h).
+/// The index of a token in its translation unit (source/TokenBuffer.h).
 using TokenIndex = unsigned;
 
 /// The tokens Begin, …, End - 1. Empty if both are equal.
@@ -17,15 +17,15 @@ struct TokenRange {
   unsigned size() const { return End - Begin; }
 };
 
-/// True if C may stand in an identifier or a number.
+/// Returns true if C can be part of an identifier or a number.
 inline bool isWordCharacter(char C) {
   return llvm::isAlnum(C) || C == '_' || C == '$' || (C & 0x80);
 }
 
-/// True if Text needs a blank between Left and Right, the last character
-/// written and the first to come, in order to stay two tokens.
+/// Returns true if a token ending in Left and one starting with Right might
+/// merge unless a space separates them.
 inline bool wouldJoin(char Left, char Right) {
-  // Asked for each token.
+  // A switch for speed: this runs for every token.
   auto IsOperator = [](char C) {
     switch (C) {
     case '+':

@@ -1,16 +1,16 @@
-//===- Coverage.h - Clang's coverage, of the user's text --------*- C++ -*-===//
+//===- Coverage.h - Source coverage of instrumented programs ----*- C++ -*-===//
 //
-// `-fcoverage-mapping` ties counters to regions of the text that is compiled,
-// whatever its line markers say. With emit=object that is the woven text, which
-// nobody has. The counters are right all the same, since each token of the
-// program runs as often as it did. So the regions are moved, before the module
-// is optimised: each to where the program's own tokens in it were written.
+// `-fcoverage-mapping` attaches counters to regions of the compiled text and
+// ignores line markers. With emit=object that text is the instrumented program,
+// which does not exist on disk. The counts are still correct, since each
+// original token executes as often as before. So before the module is
+// optimized, each region is moved to where its original tokens were written.
 //
 //   woven    if (!(FITS(a + 1))) reach_error(); return a + 1;
-//                  `-- copies --' `-- ours --'  `--- own ---'
+//                  `-- copies --' `-- added -'  `- original -'
 //
-// A region without such a token goes, and with it the woven branches and
-// helpers. A macro is one piece, at the place where it is used.
+// Regions without original tokens are dropped, which removes the woven branches
+// and helpers. A macro expansion counts as one unit at its use.
 //
 //===----------------------------------------------------------------------===//
 
@@ -22,12 +22,13 @@
 
 namespace transver {
 
-/// Keeps for remapCoverageRegions() where the tokens of Text come from, which stand at
-/// Offsets there (PrintOptions::Offsets).
+/// Records the original locations of the tokens, which are at Offsets in Text
+/// (PrintOptions::Offsets), for remapCoverageRegions().
 void recordTokenOrigins(clang::ASTContext &Context, const TokenBuffer &Tokens,
                  llvm::StringRef Text, llvm::ArrayRef<size_t> Offsets);
 
-/// Has CI, which is about to compile that text, count by what was noted, if anything was.
+/// Adds a pass to CI that moves coverage regions to the recorded locations.
+/// Does nothing if none were recorded.
 void remapCoverageRegions(clang::CompilerInstance &CI);
 
 } // namespace transver

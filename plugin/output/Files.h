@@ -1,4 +1,4 @@
-//===- Files.h - Writing results whole or not at all ------------*- C++ -*-===//
+//===- Files.h - Atomic output files ----------------------------*- C++ -*-===//
 
 #ifndef TRANSVER_OUTPUT_FILES_H
 #define TRANSVER_OUTPUT_FILES_H
@@ -11,10 +11,10 @@
 
 namespace transver {
 
-/// The results of one run. Each is written to a temporary file beside its path,
-/// and all take their names only when all are written, so that a reader never
-/// sees half of one and a failure leaves the old files. What is not a regular
-/// file (a pipe, a device) is written directly; "-" is standard output.
+/// The output files of one transformation. Each is written to a temporary file
+/// in its directory, and commit() renames them once all are complete. Readers
+/// thus never see a partial file, and a failure keeps the old files. Pipes and
+/// devices are written directly; "-" is standard output.
 class OutputFiles {
 public:
   OutputFiles() = default;

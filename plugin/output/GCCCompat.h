@@ -1,8 +1,8 @@
-//===- GCCCompat.h - What gcc has preprocessed ------------------*- C++ -*-===//
+//===- GCCCompat.h - Accepting files preprocessed by GCC --------*- C++ -*-===//
 //
-// Headers ask which compiler reads them. So a `.i` file of gcc has words that Clang does not
-// know: the types `_Float32` and their like, and `__malloc__(free)`. As macros they become what
-// the same headers say to Clang.
+// System headers test which compiler includes them, so a `.i` file from GCC can
+// contain constructs that Clang rejects: `_Float32` and related types, and
+// `__malloc__(free)`. Macros map them to what the same headers give Clang.
 //
 //===----------------------------------------------------------------------===//
 
@@ -13,7 +13,8 @@
 
 namespace transver {
 
-/// Defines those that CI's input needs, if that is preprocessed. CI has not read a token yet.
+/// Defines the macros that CI's input needs, if it is preprocessed. Must be
+/// called before the first token is read.
 void defineGCCCompatMacros(clang::CompilerInstance &CI);
 
 } // namespace transver

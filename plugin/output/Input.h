@@ -10,8 +10,7 @@
 
 namespace transver {
 
-/// The text of the file at Path; of one that gzip compressed, what it
-/// compressed.
+/// Reads the file at Path, decompressing it if it is in gzip format.
 llvm::Expected<std::unique_ptr<llvm::MemoryBuffer>>
 readInput(const std::string &Path);
 

@@ -1,9 +1,9 @@
 //===- Object.h - Compiling the instrumented program ------------*- C++ -*-===//
 //
-// emit=object: the unit is parsed and transformed by a nested compiler first,
-// and the outer one, which has not read a token yet, is given the new text as
-// its main file. From there on it is an ordinary compilation, so that debug
-// information, dependency files, -save-temps and all else are Clang's own.
+// With emit=object, a nested compiler first parses and transforms the unit. The
+// outer compiler, which has not read a token yet, then gets the result as its
+// main file. The rest is an ordinary compilation, so debug information,
+// dependency files and -save-temps work as usual.
 //
 //===----------------------------------------------------------------------===//
 
@@ -20,26 +20,27 @@
 
 namespace transver {
 
-/// Makes the consumer that transforms what a compiler parses, and leaves the
-/// text in Text.
+/// Creates a consumer that transforms what a compiler parses and stores the
+/// result in Text.
 using TransformerFactory = std::function<std::unique_ptr<clang::ASTConsumer>(
     clang::CompilerInstance &, std::string &Text)>;
 
-/// Has Outer, which is about to parse Input, compile the transformed unit
-/// instead; if no text is made, the unit as it is. Returns the consumer that
-/// Outer needs for it. MoreFiles are files besides the unit's own on which the
-/// object depends. After an error, which has been reported, Outer compiles
-/// nothing; but if FallsBack and the unit is right and cannot be transformed,
-/// that is a warning, and the unit is compiled as it is, with a note in
-/// section `.transver.plain` of the object that names it and the reason.
+/// Makes Outer, which is about to parse Input, compile the transformed unit
+/// instead, or the original if Transformer produces no text. Returns the
+/// consumer to install in Outer. MoreFiles are additional dependencies of the
+/// object file.
+///
+/// After an error, Outer compiles nothing. With FallsBack, a valid unit that
+/// cannot be transformed causes only a warning: it is compiled unchanged, and
+/// its name and the reason are recorded in the section `.transver.plain`.
 std::unique_ptr<clang::ASTConsumer>
 compileTransformed(clang::CompilerInstance &Outer,
                    const clang::FrontendInputFile &Input,
                    llvm::ArrayRef<std::string> MoreFiles,
                    const TransformerFactory &Transformer, bool FallsBack = false);
 
-/// The same for several units: Transformer gets the number of each, and Join
-/// makes one text of theirs. Returns null if Join does.
+/// Like compileTransformed(), for several units. Transformer receives the index
+/// of each unit, and Join combines the results or returns false on error.
 std::unique_ptr<clang::ASTConsumer>
 compileJoined(clang::CompilerInstance &Outer,
               llvm::ArrayRef<clang::FrontendInputFile> Inputs,
@@ -49,23 +50,22 @@ compileJoined(clang::CompilerInstance &Outer,
                   Transformer,
               llvm::function_ref<bool(std::string &Text)> Join);
 
-/// Parses Input as Outer would, in a compiler of its own. Returns false after an
-/// error, which has been shown.
+/// Parses Input with Outer's options in a nested compiler. Returns false after
+/// reporting an error.
 bool parseInNestedCompiler(clang::CompilerInstance &Outer,
                  const clang::FrontendInputFile &Input,
                  llvm::function_ref<std::unique_ptr<clang::ASTConsumer>(
                      clang::CompilerInstance &)>
                      Consumer);
 
-/// What Clang calls the file that the command line names as Input.
+/// Returns Clang's name for the input file Input.
 inline llvm::StringRef unitName(llvm::StringRef Input) {
   return Input == "-" ? "<stdin>" : Input;
 }
 
-/// Parses Text, a whole unit without macros as this plugin writes it, in a
-/// compiler of its own, with the options of Outer, as the file Name. Returns
-/// false after an error, which has been shown, or told to Listener, which then
-/// gets all diagnostics.
+/// Parses Text, a preprocessed unit as printed by this plugin, as the file Name
+/// in a nested compiler with Outer's options. Diagnostics go to Listener if it
+/// is given. Returns false after an error.
 bool parseText(clang::CompilerInstance &Outer, llvm::StringRef Text,
                llvm::StringRef Name,
                llvm::function_ref<std::unique_ptr<clang::ASTConsumer>(
@@ -73,11 +73,11 @@ bool parseText(clang::CompilerInstance &Outer, llvm::StringRef Text,
                    Consumer,
                clang::DiagnosticConsumer *Listener = nullptr);
 
-/// Parses the C file Path, which is no part of Outer's program, for the same
-/// target and library, in a compiler of its own. Its line markers name it
-/// ShownAs, a system header. Of the macros on the command line it gets those
-/// that a header of the library may ask for, and Macros.
-/// Returns false, in silence, if it is no C there.
+/// Parses the library model Path in a nested compiler, for Outer's target and
+/// system headers. Line markers present it as the system header ShownAs. It is
+/// compiled with Macros and with the command line's reserved macros, which
+/// system headers may test. Returns false, without a diagnostic, if it does not
+/// compile.
 bool parseModelFile(clang::CompilerInstance &Outer, llvm::StringRef Path,
                 llvm::StringRef ShownAs, llvm::ArrayRef<std::string> Macros,
                 llvm::function_ref<std::unique_ptr<clang::ASTConsumer>(

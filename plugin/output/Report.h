@@ -1,7 +1,8 @@
-//===- Report.h - What was matched, woven and skipped -----------*- C++ -*-===//
+//===- Report.h - Builds the transformation report --------------*- C++ -*-===//
 //
-// The weave tells here what it does with each operation, and what it doubts. Of that
-// follow the counts and the claims of the report (shared/Reported.h).
+// The weaver records here what it did with each matched operation, and any
+// caveats. From these the builder derives the report's counts and its two
+// claims: soundness, and absence of false alarms (shared/Reported.h).
 //
 //===----------------------------------------------------------------------===//
 
@@ -19,70 +20,80 @@ class ReportBuilder {
 public:
   using Operation = reported::Operation;
 
-  /// A loop or a function that an automaton has an instance at; its claims follow from:
+  /// An automaton instance at a loop or function, with the caveats from which
+  /// its claims are derived.
   struct Place : reported::Instance {
-    std::string AlarmCaveat; ///< not empty: on what condition an alarm is real
-    std::vector<std::string> Caveats; ///< why silence is no proof
-    /// The only doubts are that memory may be bounded, that a log may be full.
+    /// if not empty, the condition under which alarms are real
+    std::string AlarmCaveat;
+    /// reasons why the instrumentation is unsound
+    std::vector<std::string> Caveats;
+    /// True if the only caveat is that memory may be bounded, or that the write
+    /// log may overflow.
     bool OnlyUnboundedMemory = false, OnlyLog = false;
   };
 
-  /// Starts to keep the operations (else only the counts are kept).
+  /// Lists individual operations if KeepOperations is set; otherwise only
+  /// counts.
   explicit ReportBuilder(bool KeepOperations) : Keep(KeepOperations) {}
-  /// Doubt: why silence is no proof of the property; empty if it is one.
-  /// IfEndless: only runs that go on for ever give cause for it.
+  /// Adds an automaton and returns its index. Caveat, if not empty, is why the
+  /// automaton is unsound; IfEndless restricts it to non-terminating
+  /// executions.
   unsigned addAutomaton(llvm::StringRef Name, llvm::StringRef Property,
                         llvm::StringRef Caveat, unsigned States,
                         bool IfEndless = false);
-  /// Engines that look for the same by themselves, with their options.
+  /// Records the engines with a built-in check for the property, and their
+  /// options.
   void setNative(unsigned Automaton, std::vector<std::string> Native) {
     Unit.Automata[Automaton].Native = std::move(Native);
   }
   void add(unsigned Automaton, Operation O);
-  /// One that the program's author wants to be left alone.
+  /// Counts an operation that the user suppressed.
   void addIgnored(unsigned Automaton) { ++Unit.Automata[Automaton].Ignored; }
-  /// One of those that are woven only notes something.
+  /// Counts a woven operation that only updates state and checks nothing.
   void addBookkeeping(unsigned Automaton) { ++Evidence[Automaton].Notes; }
-  /// What is woven at the end of the program judges, too.
+  /// Records that the automaton has a check at program exit.
   void setChecksAtExit(unsigned Automaton) { Evidence[Automaton].ChecksAtExit = true; }
-  /// The same as add() for one that is woven, where operations are not kept.
+  /// Counts a woven operation. A cheaper add() for when operations are not
+  /// kept.
   void countWoven(unsigned Automaton, bool IsWeakened) {
     ++Unit.Automata[Automaton].Woven;
     Evidence[Automaton].Weakened += IsWeakened;
   }
-  /// One more reason why silence is no proof; the first one is told.
+  /// Adds a reason why the instrumentation is unsound. Only the first is
+  /// reported.
   void addCaveat(unsigned Automaton, llvm::StringRef Why) {
     if (Evidence[Automaton].Caveat.empty())
       Evidence[Automaton].Caveat = Why.str();
   }
-  /// On what condition a violation that is found is one.
+  /// Sets the condition under which a reported violation is real.
   void addAlarmCaveat(unsigned Automaton, llvm::StringRef If) {
     Evidence[Automaton].AlarmCaveat = If.str();
   }
-  /// The same as addCaveat, of something that engines which look for the same by
-  /// themselves do not see either.
+  /// Like addCaveat(), for a caveat that also applies to engines' built-in
+  /// checks.
   void addSharedCaveat(unsigned Automaton, llvm::StringRef Why) {
     addCaveat(Automaton, Why);
     Unit.Automata[Automaton].NativeChecksUnsound = true;
   }
-  /// What the program does depends on the folder that it is started in.
+  /// Records that the program's behavior depends on its working directory.
   void setNamesFiles() { Unit.UsesFileSystem = true; }
-  /// A write may end within a pointer (product/Access.h).
+  /// Records that a write may overwrite part of a pointer (product/Access.h).
   void setHalvesPointers() { Unit.SplitsPointers = true; }
-  /// A run may get to a bound of the world (shared/ModelLimits.h).
+  /// Records that an execution may reach a model limit (shared/ModelLimits.h).
   void setModelLimit(llvm::StringRef What) { Unit.ModelLimit = What.str(); }
-  /// What the unit was compiled for: the width of a pointer, and what is
-  /// otherwise than on x86 (support/DataModel.h).
+  /// Records the pointer width and the target's differences from x86
+  /// (support/DataModel.h).
   void setDataModel(unsigned Bits, std::vector<std::string> Differences) {
     Unit.DataModel = {Bits, std::move(Differences)};
   }
-  /// A loop that is likely to go round so often (support/TripCountEstimate.h).
+  /// Records a loop's estimated trip count (support/TripCountEstimate.h).
   void addTripCount(llvm::StringRef Function, unsigned Line, uint64_t Rounds,
                  uint64_t Altogether) {
     Unit.TripCounts.push_back(
         {Function.str(), Line, int64_t(Rounds), int64_t(Altogether)});
   }
-  /// A loop that plainly ends (analysis/value/SimpleTermination.h).
+  /// A loop with a simple ranking function
+  /// (analysis/value/SimpleTermination.h).
   struct Ending {
     std::string File;
     unsigned Line;
@@ -91,23 +102,23 @@ public:
   void addTerminatingLoop(Ending Loop) {
     Unit.TerminatingLoops.push_back({Loop.Falls, Loop.File, Loop.Line});
   }
-  /// What is known at the heads of loops (support/InvariantExport.h).
+  /// Records the loop invariants (support/InvariantExport.h).
   void setLoopInvariants(std::vector<reported::Loop> All) {
     Unit.Loops = std::move(All);
   }
   void addPlace(unsigned Automaton, Place P);
-  /// A GOAL; its number is that of the goals before it, and one.
+  /// Adds a GOAL. Goals are numbered from 1 in the order of the calls.
   void addGoal(unsigned Automaton, Operation O);
   void setGhostState(unsigned Automaton) {
     Unit.Automata[Automaton].HasState = true;
   }
   bool keepsOperations() const { return Keep; }
 
-  /// Draws the conclusions, and prints all of it.
+  /// Derives the claims and returns the report as JSON.
   std::string json(llvm::StringRef Input, llvm::StringRef Output);
 
 private:
-  /// What the claims of an automaton rest on, and the report does not show.
+  /// The facts that an automaton's claims are derived from. Not in the report.
   struct ClaimEvidence {
     std::string Caveat, NonterminationCaveat, AlarmCaveat;
     bool ChecksAtExit = false;
@@ -119,7 +130,7 @@ private:
   };
 
   reported::Report Unit;
-  std::vector<ClaimEvidence> Evidence; ///< each of Unit.Automata
+  std::vector<ClaimEvidence> Evidence; ///< parallel to Unit.Automata
   unsigned GoalCount = 0;
   bool Keep;
 };

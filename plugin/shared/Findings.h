@@ -1,32 +1,31 @@
-//===- Findings.h - What a verifier or a test suite has done ----*- C++ -*-===//
+//===- Findings.h - Partial results of verifiers and tests ------*- C++ -*-===//
 //
-// The goals of a program are its calls of reach_error() or, for testers, the
-// outcomes of its conditions. A verifier says of some that they cannot be
-// reached, a test suite of some that they were. A verifier's word holds up to
-// the places where it was in doubt itself (an alarm of Eva): behind those it
-// speaks only of the runs in which nothing happened there.
+// The goals of a program are its calls of reach_error() or, for testing, its
+// branch outcomes. A verifier proves some goals unreachable; a test suite
+// reaches some. A verifier's result may depend on checks that it could not
+// prove, such as Eva's alarms: it then covers only executions that pass them.
 //
-// Findings are read from JSON, which `transver condition` makes of what the
-// tools print (utils/driver/commands/Condition.cpp and Coverage.cpp):
+// `transver condition` converts tool output to this JSON format
+// (utils/driver/commands/Condition.cpp and Coverage.cpp), where "doubts" lists
+// the unproved checks:
 //
 //   {"kind": "verified" | "executed",
 //    "goals":  [{"file": …, "line": …, "function": …, "done": true}, …],
 //    "doubts": [{"file": …, "line": …, "function": …, "text": …},
 //               {"callee": …, "text": …}, …]}
 //
-// A bounded verifier lists no goals. It has seen none reached by a run that begins
-// at most so many rounds, of all these loops and recursive functions together:
+// A bounded verifier lists no goals. It reports that no goal is reached within
+// a total number of iterations of the listed loops and recursive functions. A
+// bound without a function applies to all of them.
 //
 //    "rounds": 3, "bounds": [{"function": …, "line": …}, {"callee": …}, …]
 //
-// A bound without a function is that of all loops and all recursion.
-//
-// Who has proved what holds at the heads of loops says so in C (Invariants.h):
+// Proved loop invariants are given as C expressions (reduce/Invariants.h):
 //
 //    "invariants": [{"file": …, "line": …, "function": …, "text": …}, …]
 //
-// Lines are those that the program's own line markers say. A goal of a test
-// suite has a column and the text of the outcome as well.
+// Lines are presumed lines. A test goal also has a column and the text of its
+// branch outcome.
 //
 //===----------------------------------------------------------------------===//
 
@@ -40,22 +39,22 @@
 
 namespace transver {
 
-/// One goal, or one doubt.
+/// A goal, unproved check, bound or invariant.
 struct Finding {
-  std::string File, Function; ///< Function may be empty: it is not known
+  std::string File, Function; ///< Function is empty if unknown
   unsigned Line = 0, Column = 0;
-  /// Of a doubt, if not empty: it is at each call of this function, and has no
-  /// other place.
+  /// If not empty, the finding applies to every call of this function and has
+  /// no location of its own.
   std::string Callee;
-  std::string Text;    ///< of a goal the outcome, of a doubt what is doubted
-  bool IsDone = false; ///< of a goal: it is proved, it was executed
+  std::string Text;    ///< the branch outcome, check or invariant
+  bool IsDone = false; ///< the goal was proved or executed
 };
 
 struct Findings {
-  /// The goals were executed: nothing of it is a proof.
+  /// True if the goals were only executed by tests, which proves nothing.
   bool AreExecuted = false;
   std::vector<Finding> Goals, Unproved, Bounds, Invariants;
-  unsigned Rounds = 0; ///< of Bounds
+  unsigned Rounds = 0; ///< the iteration limit for Bounds
 };
 
 /// How many goals are done.
@@ -66,10 +65,10 @@ inline size_t countDone(const Findings &F) {
   return Count;
 }
 
-/// For a person: "5 of 6 goals; in doubt at 0 places".
+/// Returns a one-line summary for the user.
 std::string summaryOf(const Findings &F);
 
-/// The JSON above.
+/// Prints F in the JSON format above.
 std::string printFindings(const Findings &F);
 
 /// Parses the JSON above.

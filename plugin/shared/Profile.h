@@ -1,11 +1,11 @@
-//===- Profile.h - For whom the text is written -----------------*- C++ -*-===//
+//===- Profile.h - Output profiles ------------------------------*- C++ -*-===//
 //
-// A profile is a row of a table: a program that reads the text, what of C its
-// front end cannot take, and how one says to it that the error is reached, that
-// a path ends, and that a value is unknown. `svcomp` is SV-COMP's own way:
-// `reach_error`, `__VERIFIER_assume` and `__VERIFIER_nondet_T` have no body.
-// For the other verifiers the woven text is parsed once more and written
-// otherwise (plugin/lower); `native` is woven in another way to begin with.
+// A profile describes the tool that consumes the output: which C constructs its
+// front end cannot handle, and how it spells the three verifier primitives
+// (error, assumption and nondeterministic value). `svcomp` uses SV-COMP's
+// undefined functions `reach_error`, `__VERIFIER_assume` and
+// `__VERIFIER_nondet_T`. For other verifiers that output is parsed again and
+// rewritten (plugin/lower). `native` is woven differently from the start.
 //
 //===----------------------------------------------------------------------===//
 
@@ -19,10 +19,10 @@
 
 namespace transver {
 
-/// How the woven code is written. The order is that of the table.
+/// The output profiles, in the order of the table in Profile.cpp.
 enum class Profile {
   SvComp, ///< for verifiers: `if (!(…)) reach_error();`
-  Native, ///< for execution: the place of a violation goes with it
+  Native, ///< for execution: violations report their location
   CBMC,
   ESBMC,
   CPAchecker,
@@ -32,82 +32,93 @@ enum class Profile {
   Ultimate
 };
 
-/// What a front end cannot take, as bits; `avoid=` names them.
+/// Constructs to eliminate from the output, as bits. `avoid=` selects them.
 enum Avoided : unsigned {
   AvoidLineMarkers = 1, ///< `# 12 "foo.c"`
   AvoidSequences = 2,   ///< several operations in one statement: `(t = f(), t)`
-  AvoidHelpers = 4,     ///< functions of the weave
-  AvoidStructCopies = 8,  ///< assignments of whole structures
+  AvoidHelpers = 4,     ///< generated helper functions
+  AvoidStructCopies = 8,  ///< assignments of whole structs
   AvoidBool = 16,         ///< `_Bool`
-  AvoidExtensions = 32,   ///< GNU's and C11's words that say nothing
-  AvoidExitHandlers = 64, ///< `atexit(f)`: what is called when the program ends
-  AvoidLateReads = 128,   ///< `g + f()`, where g is read behind the call
-  AvoidLayouts = 256,     ///< structures whose members do not lie as usual
+  AvoidExtensions = 32,   ///< GNU and C11 keywords without run-time meaning
+  AvoidExitHandlers = 64, ///< `atexit(f)`
+  /// `g + f()`, where a verifier may read g after the call
+  AvoidLateReads = 128,
+  AvoidLayouts = 256,     ///< structs with a non-default layout
   AvoidCBMCBugs =
-      512, ///< what CBMC takes for something else (lower/CBMCWorkarounds.cpp)
-  AvoidConversions = 1024, ///< `char *s = "abc";`: of the type of what begins
-  AvoidThreads = 2048,     ///< they take turns in one (threads/Turns.cpp)
-  AvoidLiterals = 4096,    ///< compound literals that end before their function
+      512, ///< constructs that CBMC mistranslates (lower/CBMCWorkarounds.cpp)
+  AvoidConversions = 1024, ///< implicit conversions, as in `char *s = "abc";`
+  AvoidThreads = 2048,     ///< threads are sequentialized (plugin/threads)
+  AvoidLiterals = 4096,    ///< compound literals in nested blocks
   AvoidOffsets = 8192,     ///< `&((T *)0)->m`
   AvoidConstructors = 16384, ///< functions that run before main
-  /// `va_arg` behind the last argument, in a text that is run: it reads NoArgument.
+  /// `va_arg` past the last argument; in an executed program it yields
+  /// NoArgument.
   AvoidMissingArguments = 32768,
-  AvoidParameters = 65536 ///< that pointers lead to
+  AvoidParameters = 65536 ///< parameters whose address is taken
 };
 
-/// An address at which no program has memory.
+/// An address that is never mapped.
 constexpr unsigned NoArgument = 0xfa49;
 
-/// How the three primitives are written. In these texts $O is the name behind
-/// `__VERIFIER_nondet_`, $N the same so that `nondet_$N` is free, $T the type
-/// of its values, $V a declaration of `value`, $F the beginning of a
-/// definition: `int f(void)`, and $C the condition of an assumption.
+/// How a profile spells the verifier primitives. The strings use these
+/// placeholders:
+///
+///   $O  the suffix of `__VERIFIER_nondet_`
+///   $N  that suffix, changed if necessary so that `nondet_$N` is unused
+///   $T  the type of the value
+///   $V  a declaration of the variable `value`
+///   $F  the head of the function definition, such as `int f(void)`
+///   $C  the condition of an assumption
 struct Primitives {
-  /// What all of them need, for the top of the output; may be empty.
+  /// Declarations for the top of the output; may be empty.
   const char *Declarations;
-  /// The statement that makes reach_error() fail; null: it stays without a
-  /// body.
+  /// The body of reach_error(), or null to leave it undefined.
   const char *Error;
-  /// Ends the path. Where the condition of an assumption is a statement of its
-  /// own it becomes `if (!(c)) STOP`, and the function has such a body.
+  /// A statement that ends the path. If set, an assumption in statement
+  /// position becomes `if (!(c)) STOP`, and so does the body of
+  /// __VERIFIER_assume.
   const char *Stop;
   /// The body of `void __VERIFIER_assume(int c)`, if there is no Stop.
   const char *Assume;
-  /// The definition of an input, and of one that is a truth value. Null: it
-  /// stays without a body.
+  /// The definitions of a nondeterministic function and of its Boolean variant,
+  /// or null to leave them undefined.
   const char *Nondet, *NondetBool;
   /// The definition of `void __VERIFIER_nondet_memory(void *block, T size)`.
   const char *NondetMemory;
-  /// The function that says whether as many bytes at a place are in one object
-  /// that is alive, for a verifier that knows that of every pointer; null: it does
-  /// not. Woven code asks by ValidMemory then.
+  /// The verifier's built-in that tests whether a range of bytes lies in one
+  /// live object, or null if it has none. Woven code calls it through
+  /// ValidMemory.
   const char *Valid = nullptr;
-  /// A line for the top of the output that asks so, and for that of all others.
+  /// A line for the top of outputs that use Valid, and one for those that do
+  /// not.
   const char *WithValid = nullptr, *WithoutValid = nullptr;
-  /// It declares `nondet_int`, `__VERIFIER_nondet_int` and their like itself.
+  /// True if the verifier predeclares `nondet_int`, `__VERIFIER_nondet_int`
+  /// etc.
   bool DeclaresInputs = false;
-  /// How the names begin that the text uses without declaring them; null: none.
+  /// The prefix of built-ins that the output uses undeclared, or null.
   const char *Builtins = nullptr;
 };
 
-/// The function that woven code asks, where the verifier can answer.
+/// The function that woven code calls to query the verifier about a pointer.
 constexpr const char *ValidMemory = "__transver_valid_memory";
 
-/// Where threads are to take turns, each reaction of an automaton is one step. It begins
-/// with one of these texts, cast to void: it changes what other threads' reactions see,
-/// it only looks, or it is no step of its own.
+/// Markers for sequentialization, where each reaction of an automaton is one
+/// atomic step. A reaction starts with one of these strings cast to void: it
+/// writes state shared with other threads' reactions, only reads it, or is not
+/// a step of its own.
 constexpr const char *StepWrites = "transver changes",
                      *StepReads = "transver looks",
                      *StepInvisible = "transver notes";
 
-/// What woven code asks there whether no other thread has anything.
+/// The function that woven code calls in a sequentialized program to test that
+/// no other thread is active.
 constexpr const char *IsAlone = "__transver_is_alone";
 
 struct OutputProfile {
   const char *Name;
-  const char *Reader; ///< the program that reads it, for a person
-  unsigned Avoids;    ///< Avoided, joined
-  Primitives Syntax;    ///< nothing at all for `svcomp` and `native`
+  const char *Reader; ///< a description of the consuming tool
+  unsigned Avoids;    ///< Avoided bits
+  Primitives Syntax;    ///< empty for `svcomp` and `native`
 };
 
 const OutputProfile &getProfileInfo(Profile P);
@@ -115,14 +126,14 @@ const OutputProfile &getProfileInfo(Profile P);
 /// The names of all profiles, in the order of the enumeration.
 std::vector<llvm::StringRef> profileNames();
 
-/// The words of `avoid=`, and their bits.
+/// A value of `avoid=` and its bit.
 struct AvoidOption {
   const char *Word;
   unsigned Bit;
 };
 llvm::ArrayRef<AvoidOption> avoidOptions();
 
-/// Whether the woven text has to be written otherwise.
+/// Returns true if the woven program must be rewritten by plugin/lower.
 bool needsLowering(Profile P, unsigned Avoids);
 
 } // namespace transver

@@ -1,9 +1,9 @@
 //===- Reported.h - The report of a transformation --------------*- C++ -*-===//
 //
-// A transformation can say for each automaton and each operation that it matched what
-// became of it, and which claims hold: "an alarm is real" and "silence is a proof". The
-// plugin fills these structures (output/Report.h), the driver reads them, and between
-// the two they are JSON. Their fields are in Reported.def.
+// The report lists, for each automaton, what was done with each operation that
+// it matched, and whether the instrumentation is sound and free of false
+// alarms. The plugin fills these structs (output/Report.h) and passes them to
+// the driver as JSON. Their fields are defined in Reported.def.
 //
 //===----------------------------------------------------------------------===//
 
@@ -17,10 +17,10 @@
 
 namespace transver::reported {
 
-/// Report::Version.
+/// The current value of Report::Version.
 constexpr unsigned ThisVersion = 1;
 
-/// Claim::If: on which condition a claim holds all the same.
+/// Values of Claim::If, the condition under which a failed claim still holds.
 constexpr char IfUnboundedMemory[] = "unbounded-memory",
                IfLogSuffices[] = "log-suffices", IfRunsEnd[] = "runs-end";
 
@@ -36,15 +36,16 @@ constexpr char IfUnboundedMemory[] = "unbounded-memory",
 #include "shared/Reported.def"
 // clang-format on
 
-/// As JSON, with the keys in the order of the fields.
+/// Prints R as JSON, with keys in the order of the fields.
 std::string print(const Report &R);
-/// The same with sorted keys, as a report is that later stages have added to.
+/// Prints R as JSON with sorted keys, the form of reports that a later stage
+/// has extended.
 std::string printSorted(const Report &R);
 
-/// Of JSON that has all which a report must have.
+/// Parses a report. Fails if a required key is missing.
 llvm::Expected<Report> parse(llvm::StringRef Text);
 
-/// Gives R what only More has, and the automata of More behind its own.
+/// Appends the automata of More to R, and copies the fields that only More has.
 void append(Report &R, Report More);
 
 } // namespace transver::reported

@@ -1,8 +1,9 @@
-//===- Fill.h - One round of each loop, from any state ----------*- C++ -*-===//
+//===- Fill.h - Turns a sketch into an inductive proof ----------*- C++ -*-===//
 //
-// A bounded verifier proves nothing of a loop that no bound exhausts. So the holes
-// of a sketch are filled such that one round speaks for all. With the claim that
-// `i <= n` holds and `n - i` falls, `while (i < n) i++;` becomes, in short,
+// A bounded verifier proves nothing about an unbounded loop. The holes of a
+// sketch are therefore filled so that one iteration from an arbitrary state
+// represents all iterations. With the invariant `i <= n` and the ranking
+// function `n - i`, `while (i < n) i++;` becomes, in essence:
 //
 //     assert(i <= n); i = any(); assume(i <= n);
 //     if (i < n) {
@@ -10,14 +11,15 @@
 //       if (i < n) { assert(n - i < q && q >= 0); assume(0); }
 //     }
 //
-// Nothing is assumed that is not asserted, so silence proves the claims for every
-// round of every run, whoever made them. An alarm is only a candidate: no run may
-// come to that state. A function that calls itself runs once from any state, and
-// each call of it returns whatever its claim about results allows.
+// Everything assumed is also asserted, so a safe result proves the claims
+// regardless of where they came from. An alarm may be spurious, because the
+// havocked state may be unreachable. A recursive function likewise runs once
+// from an arbitrary state, and each recursive call returns any result that its
+// claimed postcondition allows.
 //
-// The same round shows that a loop never ends: if it begins in a *closed set*, it
-// comes back to the head, and is in the set again (Gupta et al., POPL 2008; Chen
-// et al., TACAS 2014).
+// The same construction proves non-termination with a closed recurrent set: an
+// iteration that starts in the set returns to the loop head in the set (Gupta
+// et al., POPL 2008; Chen et al., TACAS 2014).
 //
 //===----------------------------------------------------------------------===//
 
@@ -29,63 +31,68 @@
 
 namespace transver {
 
-/// A number that falls as long as it is at least Floor.
+/// A ranking function: Of decreases as long as it is at least Floor.
 struct Measure {
   Formula Of;
   Number Floor = 0;
-  /// All that is below the floor is one.
+  /// Returns the value in S. All values below Floor count as equal.
   Number in(const Sample &S) const { return std::max(Of.in(S), Floor - 1); }
 };
 
-/// What is claimed of one place.
+/// The claims about one cut point.
 struct Guess {
-  std::vector<Formula> Facts; ///< hold whenever control comes there
-  /// The first of these that does not stay as it is falls; none: no round follows
-  /// another. Nothing: that is not asked.
+  std::vector<Formula> Facts; ///< invariants
+  /// A lexicographic ranking function. If empty, the claim is that there is no
+  /// second iteration. If absent, termination is not checked.
   std::optional<std::vector<Measure>> Order;
-  unsigned Span = 1; ///< from a round to the one so much later
-  /// A round that begins where all of these hold leads to another such round.
+  unsigned Span = 1; ///< the number of iterations over which Order decreases
+  /// A closed recurrent set: an iteration that starts where all these formulas
+  /// hold is followed by another one that does.
   std::optional<std::vector<Formula>> Closed;
-  bool IsExact = false; ///< its first rounds only, which proves nothing
+  /// no havoc: explores only the first iterations, proves nothing
+  bool IsExact = false;
 };
 
-/// What is claimed of P before anything is known: what is given; and if something has
-/// to fall and nothing is, the distance of what its condition compares.
+/// Returns the initial claims for P: the user's candidates and, if a ranking
+/// function is needed but none was given, the difference of the operands of the
+/// first comparison.
 Guess firstGuess(const Sketch &K, const CutPoint &P);
 
-/// What a signed operation does whose result does not fit.
+/// The semantics of signed overflow.
 enum class Overflow { EndsPath, Wraps, Havocs };
 
 struct Filling {
   enum class Reader {
-    Verifier, ///< any, in the words of SV-COMP
-    CBMC,     ///< each assertion has a name: a letter and the place
-    Run       ///< loops are as they are, and tell their states
+    Verifier, ///< any verifier, using SV-COMP's functions
+    CBMC,     ///< each assertion is named by a TraceTag and a cut point
+    Run       ///< execution: loops are unchanged and trace their states
   };
   Reader For = Reader::CBMC;
-  std::vector<Guess> Guesses; ///< by place
+  std::vector<Guess> Guesses; ///< one per cut point
   Overflow Overflows = Overflow::Wraps;
-  /// Two for each of Sketch::Links: it leads to older blocks, to younger ones.
+  /// Two claims for each of Sketch::Links: the field points to older
+  /// allocations, and it points to younger ones.
   std::vector<bool> Links;
   bool MallocMayFail = false;
-  bool TracesIterations = false;      ///< CBMC's traces have the states of rounds
-  bool TracesHeads = false; ///< and those that facts are about
+  /// traces include the states of iterations
+  bool TracesIterations = false;
+  bool TracesHeads = false; ///< and the states on which invariants are checked
 };
 
-/// The letters of what is told, and of assertions.
+/// Tags for traced states and for assertion names.
 enum class TraceTag : char {
-  Checked = 'c', ///< a state of which the facts are asserted
-  Assumed = 'a', ///< any state of which they hold
-  Pair = 'p',    ///< a round's state, and an earlier one's as AtEntry
-  Inside = 'i',  ///< a round begins in the closed set
-  Way = 'w',     ///< ... and the run leaves the loop, or ends
+  Checked = 'c', ///< a state in which the invariants are asserted
+  Assumed = 'a', ///< an arbitrary state that satisfies them
+  Pair = 'p',    ///< a state, with that of an earlier iteration as AtEntry
+  Inside = 'i',  ///< an iteration starts in the recurrent set
+  Way = 'w',     ///< ... and the execution leaves the loop or ends
   Link = 'l',
   Error = 'e'
 };
 
-/// The definitions of what the text of K asks of its filling; they come first.
+/// Returns the constant definitions that must precede a filled sketch.
 std::string settings(const Filling &With);
-/// The text of K without holes.
+/// Returns the program of K with all holes filled.
 std::string fill(const Sketch &K, const Filling &With);
 
 } // namespace transver

@@ -1,10 +1,10 @@
-//===- Formula.h - Claims about the values at a place -----------*- C++ -*-===//
+//===- Formula.h - Formulas over the terms of a cut point -------*- C++ -*-===//
 //
-// What a proof says of a loop is made of few things: the values of its terms
-// (Sketch.h) now and where the loop was entered, integers, and the operators of
-// C, on numbers without a limit. A formula can be evaluated on a state that was
-// seen, which is how thousands of guesses are dropped without a verifier, and
-// printed: for a verifier, for a witness, for a person.
+// Invariants and ranking functions are built from integer constants, C's
+// operators on unbounded integers, and the values of terms (Sketch.h), both now
+// and at loop entry. A formula can be evaluated on a sampled state, which
+// refutes thousands of candidates without running a verifier. It can be printed
+// for a verifier, a witness or the user.
 //
 //===----------------------------------------------------------------------===//
 
@@ -20,11 +20,11 @@
 
 namespace transver {
 
-/// Holds any value of a term, and small sums of them.
+/// Wide enough for any value of a term, and for small sums of them.
 using Number = __int128;
 std::string decimal(Number N);
 
-/// The values of all terms of a place, by their index.
+/// The values of all terms of a cut point, by index.
 struct Sample {
   std::vector<Number> Now, AtEntry;
   bool operator==(const Sample &O) const {
@@ -32,7 +32,7 @@ struct Sample {
   }
 };
 
-/// An integer or a truth value; cheap to copy, and never changed.
+/// An immutable integer or Boolean expression; cheap to copy.
 class Formula {
 public:
   enum class Op {
@@ -64,21 +64,22 @@ public:
 
   Op op() const { return K; }
   bool is(Number N) const { return K == Op::Constant && Value == N; }
-  /// Of a constant its value, of another leaf the index of its term.
+  /// Returns the value of a constant, or the term index of another leaf.
   Number number() const { return Value; }
   const Formula &left() const { return Operands->first; }
   const Formula &right() const { return Operands->second; }
 
-  /// Its value in S.
+  /// Evaluates the formula in S.
   Number in(const Sample &S) const;
-  /// Calls Do for each leaf that is no constant.
+  /// Calls Do for each non-constant leaf.
   void forEachTerm(llvm::function_ref<void(const Formula &)> Do) const;
 
-  /// How a leaf that is no constant is written; IsOperand: so that it binds like a name.
+  /// Prints a non-constant leaf. If IsOperand is set, the result must be a
+  /// primary expression.
   using Spelling = llvm::function_ref<Code(const Formula &, bool IsOperand)>;
-  /// As an expression of C.
+  /// Prints the formula as a C expression.
   Code code(Spelling Leaf) const { return print(Leaf, true, 0); }
-  /// As a person writes it.
+  /// Prints the formula for the user.
   std::string words(Spelling Leaf) const { return print(Leaf, false, 0).str(); }
 
 private:
@@ -94,7 +95,7 @@ private:
   std::shared_ptr<const std::pair<Formula, Formula>> Operands;
 };
 
-/// These leave out what changes nothing: `x + 0`, `1 * x`, `1 && c`.
+/// These simplify neutral elements: `x + 0`, `1 * x`, `1 && c`.
 Formula operator+(const Formula &A, const Formula &B);
 Formula operator-(const Formula &A, const Formula &B);
 Formula operator*(const Formula &A, const Formula &B);

@@ -1,15 +1,16 @@
 //===- Sketch.h - A program with holes for a proof --------------*- C++ -*-===//
 //
-// The plugin knows C: what a loop may change, and what can be said at its head.
-// Whoever looks for a proof knows what has been tried. Between them stands the
-// sketch: the program's text with holes at each loop,
+// The sketch is the interface between the plugin, which knows what a loop may
+// modify and which expressions are valid at its head, and the driver, which
+// searches for invariants. It consists of the program with holes at each loop,
 //
-//     RESET; while ((HEAD, i < n) ? (BEGIN, 1) : (LEAVE, 0)) i++; BEHIND;
+//     RESET; while ((HEAD, i < n) ? (BEGIN, 1) : (LEAVE, 0)) i++; AFTER;
 //
-// and for each such place the *terms* that a claim may speak of: i, n. The plugin
-// writes it once; each guess fills the holes (Fill.h), without a compiler.
+// and, for each loop, the *terms* that claims may use, here i and n. The plugin
+// writes the sketch once; the driver fills the holes for each candidate proof
+// (Fill.h) without running a compiler.
 //
-// This folder knows nothing of Clang: the driver has it, too.
+// This directory does not depend on Clang, because the driver links it too.
 //
 //===----------------------------------------------------------------------===//
 
@@ -23,47 +24,49 @@
 
 namespace transver {
 
-/// An integer that can be computed at a place, without any effect.
+/// A side-effect-free integer expression that is valid at a cut point.
 struct Term {
   enum class Role {
-    Variable,  ///< or a cell of memory
-    Offset,    ///< of a pointer in its object
-    Object,    ///< that a pointer leads into
-    Constant,  ///< Code is its digits
-    Side,      ///< of a comparison, and none of those
-    Measure,   ///< may fall
-    Condition, ///< may hold
-    AnyIndex,  ///< one number, the same in the whole run, that stands for all
-    Waits,     ///< only rounds count that begin with this not 0 ...
-    Turns      ///< ... and leave this as it is (automaton/Liveness.h)
+    Variable,  ///< a variable or a memory cell
+    Offset,    ///< the offset of a pointer in its object
+    Object,    ///< the identity of the object that a pointer points into
+    Constant,  ///< Code holds its digits
+    Side,      ///< any other operand of a comparison
+    Measure,   ///< a candidate ranking function
+    Condition, ///< a candidate invariant
+    AnyIndex,  ///< an arbitrary fixed index, for universal claims
+    Waits,     ///< only iterations that start with this nonzero count ...
+    Turns      ///< ... and only if they preserve this (automaton/Liveness.h)
   };
   Role Is = Role::Side;
-  std::string Code;  ///< in the sketch
-  std::string Words; ///< for people
-  /// In the user's program, each variable between ` and '; empty if it has none.
+  std::string Code;  ///< the expression in the sketch
+  std::string Words; ///< the expression as shown to the user
+  /// The expression in the user's program, with each variable between ` and '.
+  /// Empty if it cannot be written there.
   std::string Source;
   int Bits = 32;
   bool IsUnsigned = false;
-  bool Changes = false;   ///< from round to round, perhaps
-  bool IsGiven = false;   ///< by the user, or by a witness
-  bool OfIndex = false;   ///< depends on the AnyIndex
-  bool IsIndex = false;   ///< the loop reaches elements with it
-  bool OfPointer = false; ///< only a verifier knows it, no run
+  bool Changes = false;   ///< may change between iterations
+  bool IsGiven = false;   ///< supplied by the user or a witness
+  bool OfIndex = false;   ///< depends on the AnyIndex term
+  bool IsIndex = false;   ///< used as an array index in the loop
+  bool OfPointer = false; ///< available to a verifier but not in an execution
 
-  /// Source, with each variable as Spell writes it.
+  /// Returns Source with each variable printed by Spell.
   std::string
   source(llvm::function_ref<std::string(llvm::StringRef)> Spell) const;
   std::string source() const;
 };
 
-/// What the program asks of two terms.
+/// A comparison of two terms that occurs in the program.
 struct Comparison {
   int Left = 0, Right = 0;
   Formula::Op Op = Formula::Op::Less; ///< Less, AtMost, Equal or Unequal
-  bool IsOwn = false;                 ///< within the loop
+  bool IsOwn = false;                 ///< it occurs inside the loop
 };
 
-/// A sketch is written down as text, and so are steps in it: each with a comma behind it.
+/// Appends Steps to Written, the form that a sketch stores: each step is
+/// followed by a comma.
 inline void serializeSteps(const Code &Steps, std::string &Written) {
   if (!Steps.empty())
     Written += c::quote("$0, ", Steps).str();
@@ -72,70 +75,75 @@ inline Code deserializeSteps(llvm::StringRef Written) {
   return Written.empty() ? Written : Written.drop_back(2);
 }
 
-/// Where a proof cuts the program's cycles.
+/// A point at which the proof cuts the program's cycles.
 struct CutPoint {
   enum class Kind {
     Loop,
-    Label,    ///< that a `goto` leads back to
-    Function, ///< the entry of one that calls itself; its Result comes next
-    Result    ///< its returns; "at entry" is the entry of that call
+    Label,    ///< the target of a backward `goto`
+    Function, ///< the entry of a recursive function; its Result follows it
+    Result    ///< its returns; AtEntry refers to the entry of that call
   };
   Kind Is = Kind::Loop;
   std::string Function, File;
   int Line = 0;
-  /// Steps (above) that give all it may change any value.
+  /// Serialized steps that havoc everything the loop may modify.
   std::string Havoc;
-  /// The loop's condition as Term::Source has it; "1" for a label.
+  /// The loop condition in the format of Term::Source; "1" for a label.
   std::string Guard;
   std::vector<Term> Terms;
   std::vector<Comparison> Comparisons;
-  /// If a transition invariant is given: declarations of the copies that it speaks
-  /// of, what forgets them, what may save them, and whether they are the state now.
+  /// For a given transition invariant: the declarations of the copies that it
+  /// refers to, steps that reset them, steps that may save them, and a test
+  /// that they equal the current state.
   std::string Copies, Forget, MaySave, Recurs;
 
-  /// The value of a term; of a constant that itself.
+  /// Returns the current value of term I, folding constants.
   Formula now(unsigned I) const;
   Formula formula(const Comparison &C) const {
     return {C.Op, now(C.Left), now(C.Right)};
   }
-  /// The first term that has this role; -1 if none has.
+  /// Returns the index of the first term with this role, or -1.
   int find(Term::Role Is) const;
-  /// F for people.
+  /// Prints F for the user.
   std::string words(const Formula &F) const;
-  /// `list.c:9`
+  /// Returns the location, such as `list.c:9`.
   std::string where() const;
 };
 
 enum class Hole : char {
   Statics = 's', ///< declarations before the function
-  Ghosts = 'g',  ///< declarations at its beginning
-  Reset = 'r',   ///< the loop is entered; a call: its body runs
-  Head = 'h',    ///< before its condition; a call: whether the body runs
-  Begin = 'b',   ///< the condition has held; a call: instead of the body
-  Leave = 'l',   ///< it has not; a call: the body returns
-  After = 'x',  ///< the loop is left, in any way
-  Length = 'n'   ///< of a long array, which stands for the place
+  Ghosts = 'g',  ///< declarations at the start of the function
+  Reset = 'r',   ///< the loop is entered; recursion: the body is about to run
+  /// before the condition; recursion: decides whether the body runs
+  Head = 'h',
+  Begin = 'b',   ///< the condition was true; recursion: replaces the body
+  Leave = 'l',   ///< the condition was false; recursion: the body returns
+  After = 'x',  ///< the loop was left in any way
+  Length = 'n'   ///< the size of a large array, given instead of a cut point
 };
-/// The word that stands for a hole in the text.
+/// Returns the identifier that represents a hole in the program.
 std::string hole(uint64_t Place, Hole Which);
 constexpr char HolePrefix[] = "__transver_hole_";
 
 struct Sketch {
   std::string Text;
   std::vector<CutPoint> Places;
-  bool ChecksTermination = false;   ///< something has to fall in each loop
-  bool ChecksReachability = false; ///< no run may call reach_error()
-  bool QueriesValidity = false; ///< it asks the verifier whether memory is valid
-  /// `loop-abstraction=exact` gives another one, which knows more and costs more.
+  bool ChecksTermination = false;   ///< each loop needs a ranking function
+  bool ChecksReachability = false; ///< reach_error() must be unreachable
+  /// the program queries the verifier about pointer validity
+  bool QueriesValidity = false;
+  /// True if `loop-abstraction=exact` yields a more precise, more expensive
+  /// sketch.
   bool HasMoreExact = false;
-  int Links = 0;  ///< members that may have an order (induction/Links.h)
-  int Rounds = 0; ///< that the loops need which are left as they are
-  std::vector<std::string> Constants; ///< of the program, as digits
-  std::vector<std::string> Trusted;   ///< functions that are taken to return
-  std::vector<std::string> Unused;    ///< candidates, each with the reason
-  std::string Refused;                ///< not empty: why there is no text
+  int Links = 0;  ///< the number of candidate link fields (induction/Links.h)
+  int Rounds = 0; ///< the unwinding bound for loops that are not abstracted
+  std::vector<std::string> Constants; ///< the program's constants, in decimal
+  std::vector<std::string> Trusted;   ///< functions assumed to return
+  /// rejected candidates, each with the reason
+  std::vector<std::string> Unused;
+  std::string Refused;                ///< if not empty, why there is no program
 
-  /// A line of JSON, and the text.
+  /// Serializes the sketch as one line of JSON followed by the program.
   std::string write() const;
   static llvm::Expected<Sketch> read(llvm::StringRef Written);
 };

@@ -1,13 +1,13 @@
 //===- Edits.h - Edits of a token sequence ----------------------*- C++ -*-===//
 //
-// An edit replaces a range of tokens by code, in which ranges of tokens may stand
-// again; these are printed with their own edits applied. So wrapping an
-// expression, moving operands into temporaries and inserting before or after it
-// are one operation, edits nest as the expressions do, and the printer alone
-// decides about lines.
+// An edit replaces a token range by code that may itself contain token ranges,
+// which are printed with their own edits applied. One operation thus covers
+// wrapping an expression, moving operands into temporaries, and inserting code
+// around it. Edits nest as expressions do, and line layout is left to the
+// printer.
 //
-// Beside the replacements, whole lines can be inserted before a token and text
-// behind one; these are the statements of the weave.
+// Woven statements use two further operations: inserting a line before a token
+// and inserting text after one.
 //
 //===----------------------------------------------------------------------===//
 
@@ -27,41 +27,40 @@ namespace transver {
 
 class EditSet {
 public:
-  /// Replaces Range, which must not be empty and must nest with all others:
-  /// disjoint, inside or around. Of two edits of the same range the later one
-  /// is outside.
+  /// Replaces Range, which must be non-empty and properly nested with all other
+  /// replaced ranges. Of two edits of the same range, the later is the outer
+  /// one.
   void replace(TokenRange Range, const Code &New);
 
-  /// Takes Which out again, if it is the outermost replacement of exactly Range.
+  /// Removes Which if it is the outermost replacement of exactly Range.
   bool take(TokenRange Range, const Code &Which);
 
   /// Whether exactly Range is replaced.
   bool isReplaced(TokenRange Range) const;
 
-  /// Inserts a line of its own before token At (or at the end). Lines for the
-  /// same token come in the order of the calls. BeforePragmas: also before the
-  /// pragmas that stand right before the token, for a statement that they
-  /// belong to; but behind the first Events of the unit.
+  /// Inserts a line before token At, or at the end of the unit. Lines for the
+  /// same token appear in call order. With BeforePragmas the line also precedes
+  /// the pragmas attached to the token, but still follows the first Events
+  /// layout events of the unit.
   void insertLine(TokenIndex At, const Code &Text, bool BeforePragmas = false,
                   unsigned Events = 0);
 
-  /// Inserts Text behind token At, in the order of the calls.
+  /// Inserts Text after token At. Insertions appear in call order.
   void insertAfter(TokenIndex At, const Code &Text);
 
-  /// Inserts a line of its own behind token At, in order with insertAfter.
+  /// Like insertAfter(), but on a line of its own.
   void insertLineAfter(TokenIndex At, const Code &Text);
 
   bool empty() const {
     return Replacements.empty() && Lines.empty() && After.empty();
   }
 
-  /// False if no edit starts at token At and nothing is inserted before or
-  /// behind it. (Most tokens are like that, and this is cheaper than the three
-  /// questions below.)
+  /// Returns true if an edit starts at token At or text is inserted next to it.
+  /// A fast filter for the three queries below.
   bool touches(TokenIndex At) const {
     return At < Touched.size() && Touched.test(At);
   }
-  /// The first token from At on that it touches; the largest index if none.
+  /// Returns the first touched token at or after At, or the largest index.
   TokenIndex nextTouched(TokenIndex At) const {
     return At < Touched.size() ? Touched.find_first_in(At, Touched.size()) : -1;
   }
@@ -75,7 +74,7 @@ public:
     std::string Text;
     bool OwnLine;
   };
-  /// The edits that start at At, outermost first.
+  /// The replacements that start at one token, innermost first.
   using Stack = std::vector<std::pair<TokenIndex /*End*/, Code>>;
   const Stack *startingAt(TokenIndex At) const;
   llvm::ArrayRef<Line> linesAt(TokenIndex At) const;
@@ -88,10 +87,9 @@ private:
     Touched.set(At);
   }
   llvm::BitVector Touched;
-  /// By first token, innermost first: a later edit of the same start is never
-  /// smaller.
+  /// Indexed by first token.
   llvm::DenseMap<TokenIndex, Stack> Replacements;
-  llvm::DenseMap<TokenIndex, unsigned> LinesOf; ///< as an index into Lines
+  llvm::DenseMap<TokenIndex, unsigned> LinesOf; ///< indices into Lines
   std::deque<llvm::SmallVector<Line, 1>> Lines;
   llvm::DenseMap<TokenIndex, std::vector<Tail>> After;
 };

@@ -1,13 +1,14 @@
-//===- Ignored.h - "Not here" -----------------------------------*- C++ -*-===//
+//===- Ignored.h - Suppressions ---------------------------------*- C++ -*-===//
 //
-// Some code does on purpose what a property forbids: a hash wraps around. Its author
-// says so where it stands,
+// Some code violates a property on purpose, such as a hash function that wraps
+// around. A comment suppresses the check:
 //
 //   sum += text[i] * 31;   // transver: ignore no-overflow, wraps on purpose
 //
-// for the line, or for the next one if the comment stands alone; before a function,
-// for all of it. `ignore` alone is about all properties. What is said of files and
-// functions elsewhere (`ignore=`, the file `.transver`) means the same.
+// It applies to its own line, to the next line if it stands alone, or to a
+// whole function if it precedes one. `ignore` without names applies to all
+// properties. The option `ignore=` and the file `.transver` do the same for
+// files and functions.
 //
 //===----------------------------------------------------------------------===//
 
@@ -22,24 +23,24 @@
 namespace transver {
 
 struct Ignored {
-  std::vector<std::string> Properties; ///< empty: all
-  /// Where: a line of a file, as line markers name it; all of it if Line is 0, and
-  /// the file may be a pattern then; or a function.
+  std::vector<std::string> Properties; ///< empty for all properties
+  /// The scope: a presumed file and line, all files that match the pattern File
+  /// if Line is 0, or a function.
   std::string File;
   unsigned Line = 0;
   std::string Function;
 
-  /// Whether it is about what Property finds at a place in a function, which begins
-  /// on the line Begin and whose body begins on the line Body.
+  /// Returns true if this rule suppresses Property at Place in Function, whose
+  /// declaration starts on line Begin and whose body starts on line Body.
   bool covers(llvm::StringRef Property, const clang::PresumedLoc &Place,
               llvm::StringRef Function, unsigned Begin, unsigned Body) const;
 };
 
-/// Reads `ignore PROPERTY... in FILE|function NAME, reason`, or the comment of a line;
-/// false if Text says something else.
+/// Parses `ignore PROPERTY... [in FILE|in function NAME][, reason]`. Returns
+/// false if Text has another form.
 bool readIgnored(llvm::StringRef Text, Ignored &Into);
 
-/// Collects what the comments of a unit say.
+/// Collects the `transver:` comments of a unit: suppressions and preconditions.
 class AnnotationCommentHandler : public clang::CommentHandler {
 public:
   AnnotationCommentHandler(std::vector<Ignored> &Into, std::vector<StatedPrecondition> &Preconditions)

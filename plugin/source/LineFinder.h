@@ -1,4 +1,4 @@
-//===- LineFinder.h - On which line a token stands --------------*- C++ -*-===//
+//===- LineFinder.h - Fast line and column lookup ---------------*- C++ -*-===//
 
 #ifndef TRANSVER_SOURCE_LINEFINDER_H
 #define TRANSVER_SOURCE_LINEFINDER_H
@@ -8,18 +8,19 @@
 
 namespace transver {
 
-/// The presumed file and line of tokens that come mostly in order. Asking the
-/// clang::SourceManager for each token costs more than all the rest of printing.
+/// Computes presumed lines for locations that are queried mostly in order.
+/// Calling clang::SourceManager for each token would cost more than all the
+/// rest of printing.
 class LineFinder {
 public:
   explicit LineFinder(const clang::SourceManager &SM) : SM(SM) {}
 
-  /// The presumed line of Loc; sets the column, too.
+  /// Returns the presumed line of Loc and sets Column.
   unsigned lineOf(clang::SourceLocation Loc, unsigned &Column) {
     if (Loc.isMacroID())
       Loc = expansionOf(Loc);
     unsigned Offset = Loc.getRawEncoding() - FileStart;
-    // Most tokens stand a few characters behind the last one, on its line.
+    // Most tokens closely follow the previous one on the same line.
     constexpr unsigned Near = 16;
     if (Offset - LastOffset < Near && Offset <= Text.size()) {
       const char *At = Text.data() + LastOffset;
@@ -34,8 +35,8 @@ public:
     }
     bool SameFile = Current.isValid() && Offset <= Text.size();
     if (SameFile && Offset < LastOffset && Offset >= LineStart) {
-      // Back on the same line. (Looking for its beginning makes long lines
-      // quadratic.)
+      // An earlier position on the same line. Searching for the start of the
+      // line would take quadratic time on long lines.
       LastOffset = Offset;
     } else if (!SameFile || Offset < LastOffset) {
       if (!SameFile) {
@@ -64,21 +65,21 @@ public:
     return Line;
   }
 
-  /// What stands at Loc in the file of the last question, up to that file's
-  /// end; empty if Loc is elsewhere.
+  /// Returns the text from Loc to the end of the most recently queried file, or
+  /// an empty string if Loc is elsewhere.
   llvm::StringRef textAt(clang::SourceLocation Loc) const {
     unsigned Offset = Loc.getRawEncoding() - FileStart;
     return Loc.isFileID() && Offset < Text.size() ? Text.drop_front(Offset)
                                                   : llvm::StringRef();
   }
 
-  /// The next question is for a place behind the first Length characters of
-  /// textAt(Loc), which hold LineEnds line ends, the last one before LineBegin.
-  /// Loc is behind the place of the last question.
+  /// Skips the first Length characters of textAt(Loc), which contain LineEnds
+  /// newlines; the last line starts at offset LineBegin. Loc must not precede
+  /// the last query.
   void advance(clang::SourceLocation Loc, size_t Length, size_t LineBegin,
                unsigned LineEnds) {
     unsigned Begin = Loc.getRawEncoding() - FileStart;
-    // Directives may number the lines anew.
+    // Line directives may renumber the lines.
     if (Directives || Text.slice(LastOffset, Begin).contains('\n'))
       return;
     if (LineEnds)
@@ -88,15 +89,14 @@ public:
   }
 
 private:
-  /// Where the macro of Loc is expanded. The entries of the source manager are
-  /// in the order in which the preprocessor made them, and the tokens nearly
-  /// so: the entry is found next to the last one, where the source manager
-  /// would search all of them for each macro in a macro.
+  /// Returns the expansion location of Loc. SLocEntries are ordered nearly like
+  /// the tokens, so the search starts at the previous entry. SourceManager
+  /// would search all entries for each level of macro nesting.
   clang::SourceLocation expansionOf(clang::SourceLocation Loc) {
     if (isIn(Entry, offsetOf(Loc)))
       return Expansion;
     if (offsetOf(Loc) >= SM.getNextLocalOffset())
-      return SM.getExpansionLoc(Loc); // of a precompiled header
+      return SM.getExpansionLoc(Loc); // from a precompiled header
     Entry = entryOf(offsetOf(Loc), Entry);
     unsigned At = Entry;
     while (Loc.isMacroID()) {
@@ -117,13 +117,14 @@ private:
                 ? Offset < SM.getNextLocalOffset()
                 : Offset < SM.getLocalSLocEntry(Entry + 1).getOffset());
   }
-  /// The local entry that holds Offset, which is near Entry.
+  /// Returns the local entry that contains Offset, by galloping search from
+  /// Entry.
   unsigned entryOf(clang::SourceLocation::UIntTy Offset, unsigned Entry) const {
     unsigned Count = SM.local_sloc_entry_size(), Step = 1;
     auto Begin = [&](unsigned I) {
       return SM.getLocalSLocEntry(I).getOffset();
     };
-    // Low begins at Offset or before it, and High behind it.
+    // Invariant: entry Low starts at or before Offset, and entry High after it.
     unsigned Low = Entry, High = Entry + 1;
     for (; Low && Begin(Low) > Offset; Step *= 2) {
       High = Low;
@@ -159,7 +160,7 @@ private:
   unsigned FileStart =
       0; ///< the raw encoding of the current file's first location
   unsigned LastOffset = 0, LineStart = 0, Line = 1;
-  unsigned Entry = 0;              ///< of the last token of a macro; 0: none
+  unsigned Entry = 0;              ///< of the last macro token, or 0
   clang::SourceLocation Expansion; ///< where that macro is expanded
 };
 

@@ -1,9 +1,8 @@
-//===- Printer.h - The new translation unit as text -------------*- C++ -*-===//
+//===- Printer.h - Prints the transformed translation unit ------*- C++ -*-===//
 //
-// Writes the token sequence with its edits. Each original token stands on the
-// line that it has in the user's file, by line markers as -E writes them, so
-// messages of a verifier or compiler about the output point into the user's own
-// files.
+// Prints the token sequence with its edits. Line markers, as written by -E,
+// keep each original token on its original line, so that diagnostics about the
+// output refer to the user's files.
 //
 //===----------------------------------------------------------------------===//
 
@@ -19,14 +18,15 @@ namespace transver {
 constexpr size_t NotPrinted = ~size_t(0);
 
 struct PrintOptions {
-  /// Leave out line markers (for front ends that cannot read them); lines then
-  /// do not keep their numbers.
+  /// If false, line markers are omitted, for front ends that reject them. Line
+  /// numbers are then not preserved.
   bool LineMarkers = true;
   /// Lines for the top of the output, before the first line of the unit.
   std::vector<std::string> Prologue;
   /// Lines for the end.
   std::vector<std::string> Epilogue;
-  /// If not null, gets for each token where in the output it was printed last.
+  /// If not null, receives the output offset at which each token was last
+  /// printed.
   std::vector<size_t> *Offsets = nullptr;
 };
 

@@ -1,8 +1,8 @@
-//===- Ranges.h - Which tokens a node of the AST covers ---------*- C++ -*-===//
+//===- Ranges.h - Token ranges of AST nodes ---------------------*- C++ -*-===//
 //
-// Clang computes the beginning of `a + b + … + z` by walking down to `a`, so
-// asking for each sub-expression of a long chain is quadratic. Here each node's
-// range is computed once, from its children's.
+// Clang finds the start of `a + b + … + z` by descending to `a`, so querying
+// every subexpression of a long chain takes quadratic time. This class computes
+// each range once, from the ranges of the children.
 //
 //===----------------------------------------------------------------------===//
 
@@ -16,8 +16,8 @@
 
 namespace transver {
 
-/// S without the implicit casts and full expressions around it, whose tokens
-/// are its own.
+/// Strips implicit casts and full expressions, which have no tokens of their
+/// own.
 inline const clang::Stmt *stripWithoutTokens(const clang::Stmt *S) {
   for (;;) {
     if (const auto *Cast = llvm::dyn_cast<clang::ImplicitCastExpr>(S))
@@ -43,10 +43,10 @@ public:
   /// The tokens of a statement with the `;` that ends it.
   TokenRange ofStatement(const clang::Stmt *S);
 
-  /// Nobody will ask again for what has been asked for: a function is done.
+  /// Clears the cache. Call this after finishing a function.
   void forget() { Known.clear(); }
 
-  /// Makes room for so many nodes.
+  /// Reserves cache space for the given number of nodes.
   void expect(unsigned Nodes) { Known.reserve(Nodes); }
 
 private:

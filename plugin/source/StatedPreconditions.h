@@ -1,11 +1,12 @@
-//===- StatedPreconditions.h - Needs that a function's author states -*- C++ -*-===//
+//===- StatedPreconditions.h - User-written preconditions -------*- C++ -*-===//
 //
 //   // transver: requires n > 0
 //   // transver: requires n <= the number of elements at values
 //   int average(const int *values, int n);
 //
-// A need is C, with the words in which `check` tells the needs that it finds. It stands
-// before a declaration of its function or on its line, or in the file `.transver`
+// A precondition is a C expression that may also use the phrases with which
+// `transver check` prints inferred preconditions. It is written before or on
+// the line of a function's declaration, or in the file `.transver`
 // (`requires=average requires n > 0`).
 //
 //===----------------------------------------------------------------------===//
@@ -21,13 +22,14 @@ namespace transver {
 
 struct StatedPrecondition {
   std::string Condition;
-  std::string Function;          ///< empty in a comment
-  clang::SourceLocation At = {}; ///< of the comment
+  std::string Function;          ///< empty if it comes from a comment
+  clang::SourceLocation At = {}; ///< location of the comment
 };
 
-/// C that can stand behind the unit: for each function f that has needs, a function
-/// `__transver_needs_f` with the same parameters that asks for them (utils/models/contracts/preconditions.c).
-/// A comment that belongs to no function is an error, which is reported.
+/// Returns C code to append to the unit. For each function f with preconditions
+/// it defines `__transver_needs_f`, which takes f's parameters and requires
+/// them (utils/models/contracts/preconditions.c). Reports an error for a comment that belongs
+/// to no function.
 std::string emitPreconditionFunctions(clang::ASTContext &Context,
                         llvm::ArrayRef<StatedPrecondition> Preconditions);
 

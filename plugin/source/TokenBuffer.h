@@ -1,13 +1,12 @@
 //===- TokenBuffer.h - The expanded tokens of a unit ------------*- C++ -*-===//
 //
-// The parser's input, kept: every token of the translation unit after macro
-// expansion, in order, with what -E would print between them (changes of file,
-// pragmas). Every edit of the program is an edit of this sequence, so an
-// operation that a macro produced is as easy to reach as any other.
+// Records every token that the parser receives, after macro expansion, together
+// with the file changes and pragmas that -E would print between them. All
+// transformations edit this sequence, so code that comes from a macro needs no
+// special treatment.
 //
-// A token is named by its index. Nodes of the AST name tokens by
-// SourceLocation; one index finds them, since each expanded token has a
-// location of its own.
+// Tokens are identified by index. Each expanded token has a unique
+// SourceLocation, so AST locations map to indices.
 //
 //===----------------------------------------------------------------------===//
 
@@ -27,33 +26,34 @@
 
 namespace transver {
 
-/// What stands between two tokens.
+/// A file change or pragma between two tokens.
 struct LayoutEvent {
   enum class Kind { FileChange, Pragma };
   Kind K = Kind::FileChange;
   /// The event precedes this token.
   TokenIndex At = 0;
-  /// FileChange: where the file goes on. Pragma: the place of the pragma.
+  /// FileChange: where lexing continues. Pragma: the pragma's location.
   clang::SourceLocation Where;
-  /// FileChange: 1 where a file is entered, 2 where it is returned to, else 0.
+  /// FileChange: the line marker flag, 1 for entering a file, 2 for returning
+  /// to one, otherwise 0.
   unsigned EnterOrExit = 0;
   clang::SrcMgr::CharacteristicKind FileKind = clang::SrcMgr::C_User;
-  /// Pragma: the text behind `#pragma`.
+  /// Pragma: the text after `#pragma`.
   std::string Text;
 };
 
 class TokenBuffer {
 public:
-  /// Starts to record. To be called before the parser asks for the first token;
-  /// the buffer must live as long as PP does.
+  /// Starts recording. Must be called before the first token is lexed. The
+  /// buffer must live as long as PP.
   static std::unique_ptr<TokenBuffer> attach(clang::Preprocessor &PP);
 
-  /// Ends recording: takes out the tokens of pragmas.
+  /// Ends recording and removes the tokens that belong to pragmas.
   void finish();
 
   unsigned size() const { return Tokens.size(); }
   const clang::Token &operator[](TokenIndex I) const { return Tokens[I]; }
-  /// For a walk over all of them, which takes half the time of one by indices.
+  /// Returns all tokens. Iterating over these is twice as fast as indexing.
   llvm::ArrayRef<clang::Token> all() const { return Tokens; }
   TokenIndex indexOf(const clang::Token &OfAll) const {
     return &OfAll - Tokens.data();
@@ -61,8 +61,8 @@ public:
   const std::vector<LayoutEvent> &events() const { return Events; }
   const clang::Preprocessor &preprocessor() const { return PP; }
 
-  /// The index of the token at Loc, which is a location as the AST has it.
-  /// Returns size() if there is none (a node that no token made).
+  /// Returns the index of the token at the AST location Loc, or size() if there
+  /// is none.
   TokenIndex indexOf(clang::SourceLocation Loc) const;
 
   /// The tokens from the one at Begin to the one at End; empty if either is
@@ -71,7 +71,7 @@ public:
 
   /// The spelling of a token as it stands in the output.
   std::string spelling(TokenIndex I) const;
-  /// The same without a copy where that is possible; else it is in Storage.
+  /// Like spelling(I), but copies the spelling into Storage only if necessary.
   llvm::StringRef spelling(TokenIndex I,
                            llvm::SmallVectorImpl<char> &Storage) const;
 
@@ -81,8 +81,8 @@ public:
                    llvm::function_ref<const std::string *(TokenIndex)> NameOf =
                        nullptr) const;
 
-  /// A construct that cannot be written as text (a module import, `#embed`):
-  /// its place and what it is; invalid if there is none.
+  /// The location and description of a construct that cannot be printed, such
+  /// as a module import or `#embed`. The location is invalid if there is none.
   clang::SourceLocation UnsupportedAt;
   std::string Unsupported;
 
@@ -93,14 +93,12 @@ private:
   clang::Preprocessor &PP;
   std::vector<clang::Token> Tokens;
   std::vector<LayoutEvent> Events;
-  /// The index of tokens by location: tokens sorted by buckets of locations
-  /// that follow each other, each as many as fit into one line of the file,
-  /// say. A hash would be asked for one far-away place after the other, where
-  /// these questions come nearly in the order of the text. Built when it is
-  /// first asked.
+  /// The index from locations to tokens is built on first use. It groups tokens
+  /// into buckets of consecutive locations. Lookups come nearly in source
+  /// order, so this has better locality than a hash table.
   static constexpr unsigned BucketSize = 64;
-  /// The number of Loc's bucket. Locations in files and in macros have one
-  /// space of offsets, so the bit that tells them apart can go.
+  /// Returns the bucket of Loc. File and macro locations share one offset
+  /// space, so the macro bit can be ignored.
   static unsigned bucketOf(clang::SourceLocation Loc) {
     constexpr unsigned MacroBit = 1u << 31;
     return (Loc.getRawEncoding() & ~MacroBit) / BucketSize;
@@ -108,22 +106,22 @@ private:
   void buildIndex() const;
   mutable std::vector<TokenIndex> Buckets;
   mutable std::vector<unsigned> BucketStart;
-  /// A pragma's own tokens: those whose location lies in it. For `#pragma` a
-  /// range of file offsets, for `_Pragma` the location of its keyword.
+  /// The extent of a pragma, used to recognize its tokens: a range of file
+  /// offsets for `#pragma`, the keyword's location for `_Pragma`.
   struct PragmaPlace {
-    TokenIndex At = 0; ///< how many tokens came before it
+    TokenIndex At = 0; ///< the number of tokens before it
     clang::FileID File;
     unsigned Begin = 0, End = 0;
     clang::SourceLocation Keyword;
   };
   std::vector<PragmaPlace> Pragmas;
-  /// Set while the arguments of a pragma are expanded: these tokens are no part
-  /// of the unit.
+  /// Set while a pragma's arguments are expanded, so that they are not
+  /// recorded.
   bool Paused = false;
 };
 
-/// The name that Tok is, an identifier or a keyword; null if it is another
-/// token. (getIdentifierInfo() asks each punctuator whether it is a literal.)
+/// Returns the IdentifierInfo of an identifier or keyword, or null. Faster than
+/// Token::getIdentifierInfo(), which tests each punctuator for being a literal.
 inline const clang::IdentifierInfo *nameOf(const clang::Token &Tok) {
   static_assert(clang::tok::identifier < clang::tok::semi &&
                     clang::tok::numeric_constant < clang::tok::semi &&

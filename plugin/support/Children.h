@@ -1,8 +1,8 @@
-//===- Children.h - What a statement is made of, quickly --------*- C++ -*-===//
+//===- Children.h - Fast iteration over AST children ------------*- C++ -*-===//
 //
-// Stmt::children() is a call and an iterator that looks into declarations, for
-// each node. Nearly all nodes of a C program are of a few classes with one or
-// two children; these are asked here themselves.
+// Stmt::children() costs a call and a heavyweight iterator per node. Nearly all
+// nodes of a C program belong to a few classes with one or two children, which
+// are handled inline here.
 //
 //===----------------------------------------------------------------------===//
 
@@ -15,8 +15,8 @@
 
 namespace transver {
 
-/// Calls Do with what S->children() has, null or not, in that order, until Do
-/// returns false; whether it never did.
+/// Calls Do for each element of S->children(), including null ones, until it
+/// returns false. Returns true if it never did.
 template <typename Function>
 bool forEachChild(const clang::Stmt *S, Function Do) {
   using namespace clang;
@@ -58,7 +58,7 @@ bool forEachChild(const clang::Stmt *S, Function Do) {
   }
 }
 
-/// Calls Do for S, if it is not null, and all within it.
+/// Calls Do for S and all its descendants, in preorder. S may be null.
 inline void forEachIn(const clang::Stmt *S,
                       llvm::function_ref<void(const clang::Stmt *)> Do) {
   if (!S)
@@ -68,14 +68,14 @@ inline void forEachIn(const clang::Stmt *S,
       S, [&](const clang::Stmt *Child) { return forEachIn(Child, Do), true; });
 }
 
-/// The statement that S, a label or a case, stands before.
+/// Returns the substatement of the label or case S.
 inline const clang::Stmt *labeledStmt(const clang::Stmt *S) {
   const auto *Label = llvm::dyn_cast<clang::LabelStmt>(S);
   return Label ? Label->getSubStmt()
                : llvm::cast<clang::SwitchCase>(S)->getSubStmt();
 }
 
-/// What S assigns to; null if it is no assignment.
+/// Returns the lvalue that S assigns, increments or decrements, or null.
 inline const clang::Expr *targetOf(const clang::Stmt *S) {
   if (const auto *U = llvm::dyn_cast<clang::UnaryOperator>(S))
     return U->isIncrementDecrementOp() ? U->getSubExpr() : nullptr;
@@ -83,7 +83,7 @@ inline const clang::Expr *targetOf(const clang::Stmt *S) {
   return B && B->isAssignmentOp() ? B->getLHS() : nullptr;
 }
 
-/// The variable that E is, canonical, or null.
+/// Returns the canonical declaration of the variable that E names, or null.
 inline const clang::VarDecl *namedVariable(const clang::Expr *E) {
   const auto *Name = llvm::dyn_cast<clang::DeclRefExpr>(E->IgnoreParens());
   const auto *V =

@@ -1,13 +1,12 @@
-//===- Convert.h - Does a value survive its conversion? ---------*- C++ -*-===//
+//===- Convert.h - Value-preserving conversions -----------------*- C++ -*-===//
 //
-// FITS($0) of a conversion: the value, before it is converted, is a value of
-// the type (or the bit-field) that it is converted to. A floating value is cut
-// to an integer first, as C does it.
+// Implements FITS($0) for conversions: the original value is representable in
+// the target type or bit-field. As in C, a floating value is truncated first.
 //
-// C converts where no cast is written: in assignments, initialisers, arguments,
-// returns, between operands of different types; and where no cast is in the
-// AST: a compound assignment, ++ or -- converts its result back to the type of
-// the lvalue, and a bit-field keeps as many bits as it has.
+// Besides explicit casts this covers implicit ones (assignments, initializers,
+// arguments, returns, mixed operands) and conversions that have no cast in the
+// AST: compound assignments, ++ and -- convert their result back to the type of
+// the lvalue, and stores to a bit-field truncate to its width.
 //
 //===----------------------------------------------------------------------===//
 
@@ -21,25 +20,26 @@ namespace transver {
 
 struct Conversion {
   clang::QualType From, To; ///< canonical, unqualified; To is an integer type
-  /// What is converted; of a compound assignment, ++ and -- the left operand.
+  /// The converted value, or the operand that a compound assignment, ++ or --
+  /// modifies.
   const clang::Expr *Left = nullptr;
-  /// Of a compound assignment the other operand. Null for ++ and --.
+  /// The right operand of a compound assignment; otherwise null.
   const clang::Expr *Right = nullptr;
-  /// `+` and so on, if the result of that operation is what is converted.
+  /// The operator, such as `+`, whose result is converted; otherwise empty.
   std::string Operator;
-  Interval Kept; ///< the values that stay as they are
+  Interval Kept; ///< the values that the conversion preserves
 };
 
-/// The conversion that E makes when its operands are evaluated, to an integer
-/// type.
+/// If E converts a value to an integer type, describes it in C and returns
+/// true.
 bool getConversion(const clang::Expr *E, const clang::ASTContext &Context,
                    Conversion &C);
 
-/// True if no value changes.
+/// Returns true if C preserves every possible value of its operand.
 bool isValuePreserving(const Conversion &C, const clang::ASTContext &Context);
 
-/// FITS of a conversion as a C expression. Left and Right are the texts of its
-/// operands, primary expressions.
+/// Returns a C expression that tests whether C preserves its value. Left and
+/// Right are the operands, as primary expressions.
 Code buildConversionCheck(const Conversion &C, const Code &Left, const Code &Right,
                      const clang::ASTContext &Context);
 

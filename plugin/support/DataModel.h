@@ -1,9 +1,9 @@
-//===- DataModel.h - What a unit is compiled for ----------------*- C++ -*-===//
+//===- DataModel.h - The data model of the target ---------------*- C++ -*-===//
 //
-// The same text means one thing to the compiler and another to a verifier that
-// takes char for signed or an enumeration for an int. Verifiers take Linux on
-// x86 for granted, with 32 or 64 bits; what the target or the user's flags make
-// otherwise is named here.
+// Verifiers assume Linux on 32-bit or 64-bit x86. If the target or the user's
+// flags differ, for example in the signedness of char or the size of enums, a
+// verifier would analyze a different program than the compiler builds. This
+// file lists such differences.
 //
 //===----------------------------------------------------------------------===//
 
@@ -17,8 +17,8 @@
 namespace transver {
 
 struct DataModel {
-  unsigned Bits = 64; ///< of a pointer
-  /// "char is unsigned"; in the order of DataModel.cpp.
+  unsigned Bits = 64; ///< the width of a pointer
+  /// Descriptions such as "char is unsigned", in a fixed order.
   std::vector<std::string> Differences;
 };
 

@@ -1,4 +1,4 @@
-//===- HiddenAccesses.h - Memory that builtins access -----------*- C++ -*-===//
+//===- HiddenAccesses.h - Memory accessed by builtins -----------*- C++ -*-===//
 
 #ifndef TRANSVER_SUPPORT_HIDDENACCESSES_H
 #define TRANSVER_SUPPORT_HIDDENACCESSES_H
@@ -8,11 +8,13 @@
 
 namespace transver {
 
-/// How the names of functions begin that access what they are given, and return it.
+/// The name prefix of generated functions that dereference their argument and
+/// return it, which makes a builtin's access visible to automata.
 constexpr char AccessWrapperPrefix[] = "__world_accesses_to_";
 
-/// The pointers that atomic operations and other builtins of the program follow, outer ones
-/// first; but not addresses of variables, nor what those functions return.
+/// Returns the pointers that atomic operations and other builtins dereference,
+/// outermost first. Addresses of variables and pointers that are already
+/// wrapped are omitted.
 std::vector<const clang::Expr *> hiddenAccesses(clang::ASTContext &Context);
 
 } // namespace transver

@@ -1,14 +1,15 @@
-//===- InvariantExport.h - What a proof says of loops, as C -----*- C++ -*-===//
+//===- InvariantExport.h - Loop invariants as C expressions -----*- C++ -*-===//
 //
-// An analysis that proves something knows what holds at the head of each loop, and
-// what moves on from round to round. Another tool can check that, if it is told in the
-// program's own names: as the invariants and transition invariants of a witness,
+// Collects the invariants and transition invariants that an analysis has
+// proved, expressed in the program's variable names, so that they can be
+// written to a witness and validated by another tool:
 //
 //     i >= 0 && i <= 10          i > \at(i, AnyPrev)
 //
-// The head is where the condition is about to be evaluated. `\at` looks back to any
-// earlier visit, also one in an earlier round of a loop around this one; so of each loop
-// it is told what those have left as it was since their own heads.
+// They hold at the loop head, just before the condition is evaluated. `\at`
+// refers to any earlier visit of the head, including visits during earlier
+// iterations of an enclosing loop. So for each enclosing loop the export also
+// lists the variables that are unchanged since that loop's head.
 //
 //===----------------------------------------------------------------------===//
 
@@ -22,35 +23,38 @@
 
 namespace transver {
 
-/// The `while`, `for` and `do` of the user's functions. What is said of other
-/// statements is dropped.
+/// The `while`, `for` and `do` loops of the user's functions. Facts about other
+/// statements are ignored.
 class LoopHeads {
 public:
   explicit LoopHeads(const clang::ASTContext &Context);
 
-  /// Whether the name of V means V at the head of Loop.
+  /// Returns true if V is visible under its name at the head of Loop.
   bool names(const clang::Stmt *Loop, const clang::VarDecl &V) const;
-  /// Sets the transition invariant of one entry of Loop, which speaks of the variables Of.
-  /// IsMonotone: nothing in the loop ever moves these back.
+  /// Sets the transition invariant for one entry into Loop, a relation over the
+  /// variables Of. IsMonotone means that the loop never moves them in the
+  /// opposite direction.
   void setTransitionInvariant(const clang::Stmt *Loop, std::string Relation,
                 llvm::ArrayRef<const clang::VarDecl *> Of, bool IsMonotone);
-  /// Whether that may rest on what V is at the head.
+  /// Returns true if the transition invariant may depend on V's value at the
+  /// head.
   bool transitionDependsOn(const clang::Stmt *Loop, const clang::VarDecl &V) const;
-  /// Adds a condition that holds there, unless it is empty. IsSupport: it is one of those
-  /// that the transition invariant needs.
+  /// Adds an invariant, unless Condition is empty. IsSupport marks a supporting
+  /// invariant of the transition invariant.
   void addInvariant(const clang::Stmt *Loop, std::string Condition,
                 bool IsSupport = false);
 
-  /// All of it, for a report.
+  /// Returns all loops in the form of the report.
   std::vector<reported::Loop> toReport() const;
 
 private:
   struct Head {
     const clang::FunctionDecl *Function;
     llvm::StringMap<const clang::NamedDecl *> Locals;
-    /// Each loop around it, with the statement of its body that this one is in.
+    /// Each enclosing loop, with the statement of its body that contains this
+    /// loop.
     std::vector<std::pair<const clang::Stmt *, const clang::Stmt *>> Around;
-    bool IsReentered = false; ///< by a `goto`
+    bool IsReentered = false; ///< a `goto` may enter the loop again
     std::vector<std::string> Invariants = {}, Supports = {};
     std::string Transition = {};
     std::vector<const clang::VarDecl *> Monotone = {}, DependsOn = {};
@@ -65,10 +69,11 @@ private:
   llvm::MapVector<const clang::Stmt *, Head> All;
 };
 
-/// `\at(x, AnyPrev)`
+/// Returns `\at(LValue, AnyPrev)`.
 std::string earlier(llvm::StringRef LValue);
 
-/// That the integer V lies between these, as far as its type does not say so.
+/// Returns the condition `Low <= V <= High`, without the bounds that V's type
+/// implies.
 std::string boundsOf(const clang::VarDecl &V, __int128 Low, __int128 High);
 
 } // namespace transver

@@ -1,8 +1,7 @@
-//===- LargePages.h - Memory that is cheap to get ---------------*- C++ -*-===//
+//===- LargePages.h - Huge pages for large buffers --------------*- C++ -*-===//
 //
-// Memory of a process comes page by page, each when it is first touched, and
-// that takes longer than to fill it. Where much is filled from one end to the
-// other, pages of some megabytes are cheaper.
+// The page fault on first touching a page costs more than filling the page.
+// Large buffers that are filled sequentially are cheaper with huge pages.
 //
 //===----------------------------------------------------------------------===//
 
@@ -13,8 +12,8 @@
 
 namespace transver {
 
-/// Asks the system for large pages in the Size bytes from Begin on, which
-/// nobody has touched yet. A hint: it may do nothing.
+/// Advises the system to back the untouched range [Begin, Begin + Size) with
+/// huge pages. May have no effect.
 void preferLargePages(void *Begin, size_t Size);
 
 } // namespace transver

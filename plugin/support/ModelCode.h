@@ -1,7 +1,8 @@
-//===- ModelCode.h - What is no code of the user's --------------*- C++ -*-===//
+//===- ModelCode.h - Library models versus user code ------------*- C++ -*-===//
 //
-// Bodies of library functions that joined the program (link/Models.h) are code
-// like any other, but what they compute is not for a property to judge.
+// Library models are linked into the program as ordinary code (link/Models.h),
+// but properties must not report what they compute. They are recognized by the
+// file names in their line markers.
 //
 //===----------------------------------------------------------------------===//
 
@@ -13,55 +14,57 @@
 
 namespace transver {
 
-/// What stands before the names of the world's files in line markers.
+/// The prefix of model files in line markers.
 constexpr char ModelPrefix[] = "<models>/";
 
-/// What stands behind the name of a function there whose body is a guess, and of one
-/// whose body does what the user says in a word.
+/// A generated stub for f has the file name `<models>/f` plus one of these
+/// suffixes: the first if its behavior is guessed, the second if the user
+/// declared it.
 constexpr char StubSuffix[] = "()", DeclaredStubSuffix[] = "(*)";
 
-/// What the program's own main is called if the world has one that calls it.
+/// The new name of the program's main when a generated main calls it.
 constexpr char RenamedMain[] = "main_of_program";
 
-/// What stands before the names of functions that return their argument, after signals
-/// may have come (link/Signals.h).
+/// The name prefix of generated identity functions at which signals may be
+/// delivered (link/Signals.h).
 constexpr char SignalPointPrefix[] = "__world_then_";
 
-/// Text as the user wrote it, without calls of these.
+/// Removes the calls of those functions from Text, restoring the user's
+/// spelling.
 std::string stripSignalPoints(std::string Text);
 
-/// Whether F has such a body: what it does by itself is no fault of the program.
+/// Returns true if F is a generated stub, whose own behavior is never a
+/// violation.
 bool isGeneratedStub(const clang::FunctionDecl &F);
 
-/// What a function is called whose body the world has in the program's place.
+/// Returns the link-time name of the model of F.
 std::string nameInModel(const clang::FunctionDecl &F);
 
-/// Whether F is a body of the world, or the program's own text of a verifier's
-/// assumption.
+/// Returns true if F is a library model, or the program's own definition of
+/// __VERIFIER_assume.
 bool isModelCode(const clang::FunctionDecl &F);
 /// The files of utils/models/contracts.
 inline const llvm::StringRef ContractFiles[] = {"streams.c", "strings.c",
                                                 "tools.c"};
 /// Whether F is defined in one of them.
 bool isContract(const clang::FunctionDecl &F);
-/// Whether the world defines V.
+/// Returns true if a library model defines V.
 bool isModelCode(const clang::VarDecl &V);
 
-/// Whether F has a body, and it is the program's own.
+/// Returns true if F is defined by the program and not by a model.
 bool hasOwnBody(const clang::FunctionDecl &F);
 
-/// The name that F has in its unit: where several units have a function of their own by
-/// one name, all but one get a number when they are joined (link/Link.h).
+/// Returns the name of F in its original unit, without the number that linking
+/// appends to static functions with clashing names (link/Link.h).
 llvm::StringRef nameInUnit(const clang::FunctionDecl &F);
 
-/// Functions of the world (utils/models/memory.c) that stand for what is known of
-/// memory without its place in a text.
+/// The memory primitives of the library models (utils/models/memory.c).
 inline const llvm::StringRef OpaqueNames[] = {
     "__world_block",   "__world_pages",  "__world_keeps",
     "__world_release", "__world_resize", "__world_reads_text"};
 
-/// Whether F stands for functions of which no more is known than that they hand out
-/// memory, or keep it: automata see calls of it, and do not look inside.
+/// Returns true if F is one of those primitives. Automata match calls of it,
+/// but its body is not instrumented.
 bool isOpaque(const clang::FunctionDecl &F);
 
 } // namespace transver

@@ -1,8 +1,8 @@
-//===- ModelSource.h - Functions that are written for the world -*- C++ -*-===//
+//===- ModelSource.h - Helpers for generating model code --------*- C++ -*-===//
 //
-// A main for one function, and a body for one that nobody knows, are written as
-// C and then parsed with the program. Both say by line markers that they belong
-// to the world (OfWorld.h), and both declare what they call as they go.
+// Function harnesses and stubs for undefined functions are generated as C
+// source and parsed together with the program. Their line markers identify them
+// as model code (ModelCode.h), and they declare the functions that they call.
 //
 //===----------------------------------------------------------------------===//
 
@@ -16,44 +16,45 @@
 
 namespace transver {
 
-/// A whole line: what follows is line Line of the world's File.
+/// Returns a line marker for line Line of the model file File.
 inline Code modelLineMarker(const llvm::Twine &File, unsigned Line = 1) {
   return c::quote("# $0 $1 3\n", Line, c::literal((ModelPrefix + File).str()));
 }
 
-/// What stands before such a function. Each call is declared when it is asked for.
+/// The declarations that precede a generated function. Each method that returns
+/// a call also adds the callee's declaration.
 class ModelDeclarations {
 public:
   explicit ModelDeclarations(const clang::ASTContext &Context)
       : Size(typeName(Context.getSizeType(), Context)) {}
 
-  /// Adds a line, unless it is there.
+  /// Adds a declaration unless it is already present.
   void add(const Code &Line) {
     if (Known.insert(Line.str()).second)
       Lines.push_back(c::quote("$0\n", Line));
   }
   Code text() const { return c::paste(Lines); }
 
-  /// Any value of Type, from `__VERIFIER_nondet_Name`.
+  /// Returns a call of `__VERIFIER_nondet_Name`, whose result has type Type.
   Code input(llvm::StringRef Name, const Code &Type) {
     add(c::statements("extern $0 __VERIFIER_nondet_$1(void);", Type, Name));
     return c::quote("__VERIFIER_nondet_$0()", Name);
   }
   Code choice() { return input("bool", "_Bool"); }
   Code count() { return input("ulong", "unsigned long"); }
-  /// Gives Count bytes At a place any value.
+  /// Returns a call that havocs Count bytes at the address At.
   Code anyBytes(const Code &At, const Code &Count) {
     add(c::statements("extern void __VERIFIER_nondet_memory(void *, $0);",
                       Size));
     return c::quote("__VERIFIER_nondet_memory((void *)$0, $1)", At, Count);
   }
-  /// Count bytes from Function, which is like `malloc`.
+  /// Returns a call of the malloc-like Function for Count bytes.
   Code memory(llvm::StringRef Function, const Code &Count) {
     add(c::statements("extern void *$0($1);", Function, Size));
     return c::call(Function, Count);
   }
 
-  const Code Size; ///< the type of sizes
+  const Code Size; ///< the spelling of size_t
 
 private:
   Codes Lines;

@@ -11,8 +11,8 @@
 
 namespace transver {
 
-/// What clang::ParentMap tells, for a function's body. Takes half its time: it
-/// builds a ParentMap of those parts only in which a node has two parents.
+/// A replacement for clang::ParentMap that is built in half the time. It falls
+/// back to ParentMap only for subtrees in which a node can have two parents.
 class Parents {
 public:
   Parents(const clang::Stmt *Body, size_t Expected) {

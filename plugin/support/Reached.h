@@ -1,4 +1,4 @@
-//===- Reached.h - What a function can come to by names ---------*- C++ -*-===//
+//===- Reached.h - Declarations reachable by name ---------------*- C++ -*-===//
 
 #ifndef TRANSVER_SUPPORT_REACHED_H
 #define TRANSVER_SUPPORT_REACHED_H
@@ -10,12 +10,12 @@ namespace transver {
 
 using Decls = llvm::SetVector<const clang::Decl *>;
 
-/// The functions with a body and the variables of static storage that D, one of
-/// these, names itself. Each is the declaration that defines it, if there is one.
+/// Returns the defined functions and static-storage variables that D refers to
+/// directly. Each is represented by its definition, if it has one.
 Decls namedIn(const clang::Decl &D);
 
-/// F, what it names, and what that names: all code that can run on behalf of F is
-/// in these.
+/// Returns F and the transitive closure of namedIn(), which contains all code
+/// that a call of F can execute.
 Decls reachedFrom(const clang::FunctionDecl &F);
 
 } // namespace transver

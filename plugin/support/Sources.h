@@ -1,8 +1,8 @@
-//===- Sources.h - Whether all that is read is input ------------*- C++ -*-===//
+//===- Sources.h - Classifies where a program reads from --------*- C++ -*-===//
 //
-// Input is what the user gives, and has an end within `--input-size`. But a program
-// may read what it has written itself, which has any size; or a device, a command or a
-// pipe of its own, which need not end at all.
+// Input supplied by the user is finite and bounded by `--input-size`. But a
+// program may also read files that it wrote itself, which have any size, or a
+// device, command or pipe, which may never end.
 //
 //===----------------------------------------------------------------------===//
 
@@ -13,11 +13,11 @@
 
 namespace transver {
 
-/// The most that a program may read; each has those before it.
+/// What a program may read. Each value includes the previous ones.
 enum class Sources { Input, OwnFiles, Endless };
 
-/// What the program's own code in Unit may read. Names that only the user gives are
-/// those of inputs.
+/// Classifies the reads of the user's code in Unit. Files that the program
+/// never writes count as input.
 Sources classifyInputSources(clang::ASTContext &Unit);
 
 } // namespace transver

@@ -1,10 +1,9 @@
-//===- Temporaries.h - Members of what a function returns -------*- C++ -*-===//
+//===- Temporaries.h - Removes materialized temporaries ---------*- C++ -*-===//
 //
-// In `make().x` the structure has no name and no address, so that member is a value
-// like `make()` itself. Newer versions of Clang say instead that a temporary object
-// is made, that its member is there and is read: three more nodes, none with tokens of
-// its own. Whoever asks what an expression reads would look for an object that the
-// program does not have. So the tree is made what it always was.
+// In `make().x` the struct has no address, so the member is an rvalue. Newer
+// versions of Clang instead materialize a temporary and load its member, which
+// adds three nodes without tokens. Analyses would then look for an object that
+// the program does not have, so the AST is normalized to the older form.
 //
 //===----------------------------------------------------------------------===//
 
@@ -15,7 +14,7 @@
 
 namespace transver {
 
-/// Takes the temporary objects out of all functions of a C unit.
+/// Removes the materialized temporaries from all functions of a C unit.
 void dropTemporaries(clang::ASTContext &Context);
 
 } // namespace transver

@@ -1,10 +1,10 @@
-//===- TripCountEstimate.h - How often loops are likely to go round -*- C++ -*-===//
+//===- TripCountEstimate.h - Estimates loop trip counts ---------*- C++ -*-===//
 //
-// `for (i = 0; i < 256; i++)` takes 256 rounds, and `while (n) n /= 10;` no more than
-// an int has digits. A bounded model checker that is told so unwinds the loop once
-// as far as it needs, and not further and further until a bound suffices. It makes
-// sure of it by itself, so this is a hint: what bodies do to the condition besides,
-// and in which order functions run, is not looked at.
+// `for (i = 0; i < 256; i++)` has 256 iterations, and `while (n) n /= 10;` has
+// at most as many as an int has digits. With such an estimate, a bounded model
+// checker can unwind the loop far enough at the first attempt. It still checks
+// its unwinding assertions, so the estimate is only a hint. It is syntactic and
+// ignores other effects on the condition and the order of calls.
 //
 //===----------------------------------------------------------------------===//
 
@@ -19,14 +19,14 @@ namespace transver {
 
 struct TripCount {
   const clang::FunctionDecl *Function;
-  clang::SourceLocation Where; ///< its keyword; of a `do`, its `while`
+  clang::SourceLocation Where; ///< the loop's keyword; for a `do`, its `while`
   uint64_t Rounds;
-  /// The same, for all rounds of the loops around it.
+  /// The total over all iterations of the enclosing loops.
   uint64_t Altogether;
-  bool HasConstantLimit; ///< and none that a variable is likely to hold
+  bool HasConstantLimit; ///< the bound is a constant, not an estimated variable
 };
 
-/// The loops of the unit whose numbers are known, in the order of the text.
+/// Returns the loops of Unit that have an estimate, in source order.
 std::vector<TripCount> estimateTripCounts(const clang::ASTContext &Unit);
 
 } // namespace transver

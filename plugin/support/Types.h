@@ -13,53 +13,51 @@ namespace transver {
 /// the unit.
 std::string typeName(clang::QualType Type, const clang::ASTContext &Context);
 
-/// A declaration of Name with the type of a value: `int t1`, `struct s t2`, `T
-/// t3` (a typedef stays what the user wrote, since its struct may have no tag),
-/// `void (*t4)(int)`. Unqualified: the value is assigned once.
+/// Returns a declaration of Name for a value of Type: `int t1`, `struct s t2`,
+/// `T t3`, `void (*t4)(int)`. Typedefs are kept, since their struct may have no
+/// tag. Qualifiers are dropped, so that the variable can be assigned.
 std::string declare(clang::QualType Type, llvm::StringRef Name,
                     const clang::ASTContext &Context);
 
-/// The struct, union, enum or typedef that Type finally names, below pointers
-/// and arrays; null if there is none.
+/// Returns the struct, union, enum or typedef that Type names after stripping
+/// pointers and arrays, or null.
 const clang::TypeDecl *namedBy(clang::QualType Type);
 
-/// The struct, union or enum without a name that Type is made of, if it is the
-/// only thing that keeps the type from being written; else null.
+/// Returns the unnamed struct, union or enum that prevents Type from being
+/// spelled, or null.
 const clang::TagDecl *tagless(clang::QualType Type);
 
-/// True if a value of Type can be declared at the place where an expression of
-/// it stands.
+/// Returns true if Type can be spelled where an expression of that type occurs.
 bool isNameable(clang::QualType Type);
 
-/// Where the struct, union, enum or typedef that Type names is defined; else
-/// invalid.
+/// Returns the location of the definition of namedBy(Type), or an invalid one.
 clang::SourceLocation definitionOf(clang::QualType Type);
 
-/// True if all that the type names is visible at file scope.
+/// Returns true if Type can be spelled at file scope.
 bool isVisibleAtFileScope(clang::QualType Type);
 
-/// True if all that the type names is visible at file scope, or gets a tag
-/// there.
+/// Returns true if Type can be spelled at file scope, possibly after giving its
+/// unnamed struct a tag.
 bool isKnown(clang::QualType Type);
 
-/// A part of an identifier that stands for a type: `int`, `ulong`, `ptr`.
+/// Returns an identifier fragment for Type, such as `unsigned_long` or `ptr`.
 std::string typeSuffix(clang::QualType Type, const clang::ASTContext &Context);
 
-/// `a, b` without parentheses of its own: as a part of something else it needs
-/// them.
+/// Returns true if E is an unparenthesized comma expression.
 bool isComma(const clang::Expr &E);
 
-/// What values of T are computed in: no typedef, qualifier, `_Atomic` or enum.
+/// Returns T without typedefs, qualifiers and `_Atomic`. An enum is replaced by
+/// its underlying type.
 clang::QualType bare(clang::QualType T, const clang::ASTContext &Context);
 
 /// The function that is declared with this name at file scope, or null.
 const clang::FunctionDecl *functionNamed(llvm::StringRef Name,
                                          const clang::ASTContext &Context);
 
-/// Whether an object of type T is volatile, or a part of it.
+/// Returns true if T or any part of it is volatile or atomic.
 bool containsVolatile(clang::QualType T, const clang::ASTContext &Context);
 
-/// Whether an object of type T has a pointer in it, or may have.
+/// Returns true if an object of type T may contain a pointer.
 bool holdsPointer(clang::QualType T, const clang::ASTContext &Context);
 
 } // namespace transver

@@ -1,11 +1,11 @@
-//===- Visitor.h - A walk over the syntax tree ------------------*- C++ -*-===//
+//===- Visitor.h - An AST visitor that compiles quickly ---------*- C++ -*-===//
 //
-// Visits what clang::RecursiveASTVisitor visits, in the same order, and is used
-// alike: a class derived from it overrides the Visit… functions of the nodes
-// that it wants to see. But the recursion is compiled once, in Visitor.cpp,
-// where each RecursiveASTVisitor costs the compiler more than ten seconds.
+// A replacement for clang::RecursiveASTVisitor with virtual Visit… methods. It
+// visits the same nodes in the same order. The traversal is compiled once, in
+// Visitor.cpp, whereas each RecursiveASTVisitor instantiation takes more than
+// ten seconds to compile.
 //
-// A node that nobody has asked for before is one word in the lists below.
+// To visit another node class, add it to the lists below.
 //
 //===----------------------------------------------------------------------===//
 
@@ -30,11 +30,11 @@
   NODE(GotoStmt) NODE(ImplicitCastExpr) NODE(LabelStmt) NODE(MemberExpr)       \
   NODE(OffsetOfExpr) NODE(PredefinedExpr) NODE(ReturnStmt) NODE(Stmt)          \
   NODE(StmtExpr) NODE(UnaryExprOrTypeTraitExpr) NODE(UnaryOperator)
-/// Those that are passed by value.
+/// The nodes that can be visited, by value.
 #define TRANSVER_VISITED_TYPES(NODE)                                           \
   NODE(AtomicTypeLoc) NODE(TagTypeLoc) NODE(TypedefTypeLoc)
-/// The nodes whose inside a visitor can leave out, or walk within its own
-/// Traverse… function by calling that of Visitor.
+/// The nodes with an overridable Traverse… method. An override can skip the
+/// children, or visit them by calling the base method.
 #define TRANSVER_TRAVERSED_NODES(NODE)                                         \
   NODE(CompoundStmt) NODE(DoStmt) NODE(ForStmt) NODE(FunctionDecl)             \
   NODE(WhileStmt)
@@ -46,8 +46,7 @@ class Visitor {
 public:
   virtual ~Visitor() = default;
 
-  /// Walk the whole of D or S. Each function here returns false to end the
-  /// walk.
+  /// Traverses D or S. Every method returns false to abort the traversal.
   bool TraverseDecl(clang::Decl *D);
   bool TraverseStmt(clang::Stmt *S);
 
@@ -65,7 +64,7 @@ public:
 
 private:
   class Walk;
-  Walk *Current = nullptr; ///< the one under way
+  Walk *Current = nullptr; ///< the traversal in progress
 };
 
 } // namespace transver

@@ -1,4 +1,4 @@
-//===- Print.h - Automata as text and as graphs -----------------*- C++ -*-===//
+//===- Print.h - Printing automata as text and graphs -----------*- C++ -*-===//
 
 #ifndef TRANSVER_AUTOMATON_PRINT_PRINT_H
 #define TRANSVER_AUTOMATON_PRINT_PRINT_H
@@ -9,10 +9,9 @@
 
 namespace transver {
 
-/// Writes a C expression back as C text with only the parentheses that it
-/// needs. Substitute may write a leaf its own way (a capture, a name, a call of
-/// a building block) and return true; what it writes must be a primary
-/// expression or parenthesised.
+/// Prints E as C, with parentheses only where needed. Substitute may print a
+/// node itself (a capture, a name or a building block) and return true; its
+/// output must be a primary or parenthesized expression.
 void printExpr(llvm::raw_ostream &OS, const CExpr &E,
                llvm::function_ref<bool(const CExpr &)> Substitute);
 

@@ -1,6 +1,6 @@
-//===- PrintParts.h - Parts of automata as text -----------------*- C++ -*-===//
+//===- PrintParts.h - Printing parts of automata ----------------*- C++ -*-===//
 //
-// What the text and the graph of an automaton have in common.
+// Helpers shared by the text printer and the Graphviz printer.
 //
 //===----------------------------------------------------------------------===//
 
@@ -13,15 +13,14 @@ namespace transver {
 
 void printTrigger(llvm::raw_ostream &OS, const Trigger &T);
 void printTypeTest(llvm::raw_ostream &OS, const TypeTest &T);
-/// What stands before the arrow.
+/// Prints the part of a transition before the arrow.
 void printHead(llvm::raw_ostream &OS, const Transition &T);
 void printAction(llvm::raw_ostream &OS, const Action &A);
-/// What a picture says of a transition, a line for its trigger and for each
-/// action.
+/// Returns the edge label of T: one line for the trigger and one per action.
 std::string transitionLabel(const Transition &T);
-/// The word after AT.
+/// Returns the keyword that follows AT.
 llvm::StringRef nameOf(At Where);
-/// A name that no state of A has, for the residual state of condition files.
+/// Returns a name for the residual state that no state of A uses.
 std::string residualName(const Automaton &A);
 
 } // namespace transver

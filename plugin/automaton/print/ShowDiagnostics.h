@@ -1,4 +1,4 @@
-//===- ShowDiagnostics.h - Diagnostics about automata on a terminal -*- C++ -*-===//
+//===- ShowDiagnostics.h - Printing automaton diagnostics -------*- C++ -*-===//
 
 #ifndef TRANSVER_AUTOMATON_PRINT_SHOWDIAGNOSTICS_H
 #define TRANSVER_AUTOMATON_PRINT_SHOWDIAGNOSTICS_H
@@ -9,9 +9,8 @@
 
 namespace transver {
 
-/// Writes the diagnostics as Clang does: `file:line:col: error: message`, the
-/// line, a caret with the range underlined, and below it the replacement if one
-/// is known.
+/// Prints the diagnostics in Clang's format: `file:line:col: error: message`,
+/// the source line, a caret with the range underlined, and any fix-it.
 void showDiagnostics(llvm::raw_ostream &OS, const SourceText &Text,
                      llvm::ArrayRef<AutomatonDiagnostic> Diagnostics,
                      bool Color);
