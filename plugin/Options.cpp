@@ -1,4 +1,4 @@
-//===- Options.cpp - What the user asked the plugin for -------------------===//
+//===- Options.cpp - Options of the plugin --------------------------------===//
 
 #include "Options.h"
 #include "automaton/DiagnosticSink.h"
@@ -15,11 +15,12 @@ namespace transver {
 namespace {
 namespace words {
 
-/// The word `Key=Value` that is being read. What returns false has reported an error.
+/// The `Key=Value` argument being parsed. Methods that return false have
+/// reported an error.
 struct Word {
   DiagnosticsEngine &Diags;
   const std::vector<std::string> Properties;
-  /// The earlier ones of those that have one value.
+  /// The single-valued options seen so far.
   llvm::StringMap<std::string> Given = {};
   StringRef Key = {}, Value = {};
 
@@ -37,7 +38,8 @@ struct Word {
                 "' and '" + Value + "'");
   }
 
-  /// One of the Values `a|b|c`, which are in the order of T.
+  /// Parses one of the Values `a|b|c`, which are in the order of T's
+  /// enumerators.
   template <typename T> bool choice(StringRef Values, T &Result) {
     if (const int Place = indexOfChoice(Values, Value); Place >= 0)
       return Result = T(Place), once();
@@ -75,11 +77,10 @@ struct Word {
 };
 
 //===----------------------------------------------------------------------===//
-// The words that are CUSTOM in Options.def
+// Parsers for the CUSTOM options of Options.def
 //===----------------------------------------------------------------------===//
 
-/// One instance of an automaton is as good as two: flags of a build may well
-/// name a property more than once.
+/// Ignores duplicates, since build flags often name a property more than once.
 bool addAutomaton(bool IsFile, StringRef Name, Options &Opts) {
   if (llvm::none_of(Opts.Automata, [&](const Options::Source &S) {
         return S.IsFile == IsFile &&
@@ -185,7 +186,7 @@ bool readDumpProduct(Word &W, Options &Opts) {
 }
 
 //===----------------------------------------------------------------------===//
-// All words
+// The table of all options
 //===----------------------------------------------------------------------===//
 
 struct Reader {
@@ -230,7 +231,7 @@ bool readWord(StringRef Text, Word &W, Options &Opts) {
                 didYouMean(nearestWord(W.Key, Candidates)));
 }
 
-/// What no single word can tell.
+/// Checks combinations of options and computes derived settings.
 bool finish(const Word &Last, Options &Opts) {
   const auto &Given = Last.Given;
   const auto Fail = [&](const Twine &Text) { return Last.fail(Text); };
@@ -283,7 +284,7 @@ bool finish(const Word &Last, Options &Opts) {
   if (Opts.Emit == EmitKind::Object && !Opts.ProfileGiven)
     Opts.Prof = Profile::Native;
   Opts.Avoids |= getProfileInfo(Opts.Prof).Avoids;
-  if (Opts.Avoids & AvoidThreads) // a handler runs in the thread that exits
+  if (Opts.Avoids & AvoidThreads) // exit handlers run in the exiting thread
     Opts.Avoids |= AvoidExitHandlers;
   if (Opts.Avoids & AvoidLineMarkers)
     Opts.LineMarkers = false;
@@ -299,7 +300,7 @@ bool finish(const Word &Last, Options &Opts) {
 } // namespace
 
 std::vector<std::string> propertyDirectories() {
-  // The plugin knows where it is by the place of its own code.
+  // Locate the plugin through the address of one of its functions.
   Dl_info Info;
   llvm::SmallString<256> Plugin;
   if (dladdr(reinterpret_cast<void *>(&propertyDirectories), &Info) &&

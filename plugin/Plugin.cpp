@@ -1,8 +1,8 @@
 //===- Plugin.cpp - The entry point of the Clang plugin -------------------===//
 //
-// Two ways to run: beside a compilation (emit=text), where the plugin watches
-// the parse that happens anyway, or instead of it (emit=object, see
-// output/Object.h).
+// With emit=text the plugin runs alongside a normal compilation and observes
+// its parse. With emit=object it replaces the compiled source
+// (output/Object.h).
 //
 //===----------------------------------------------------------------------===//
 
@@ -32,8 +32,8 @@ using namespace clang;
 namespace transver {
 namespace {
 
-/// What CI is compiling. (The name that a plugin is told is, for preprocessed
-/// input, that of the file which it was made from.)
+/// Returns the file that CI is compiling. The name passed to a plugin cannot be
+/// used: for preprocessed input it is that of the original file.
 FrontendInputFile currentInput(const CompilerInstance &CI) {
   const SourceManager &SM = CI.getSourceManager();
   auto Main = SM.getFileEntryRefForID(SM.getMainFileID());
@@ -49,9 +49,8 @@ StringRef nameOf(const FrontendInputFile &Input) {
   return Input.isFile() ? Input.getFile() : StringRef("-");
 }
 
-/// Whether Path is one of those names that Clang's driver makes for the object
-/// of an executable: in the folder for temporary files, the input's stem, `-`,
-/// and six digits.
+/// Returns true if Path looks like a temporary object file of Clang's driver:
+/// Stem, `-` and six hexadecimal digits, in the temporary directory.
 bool isDriversTemporary(StringRef Path, StringRef Stem) {
   SmallString<128> Temporary;
   llvm::sys::path::system_temp_directory(true, Temporary);
@@ -63,8 +62,8 @@ bool isDriversTemporary(StringRef Path, StringRef Stem) {
   return Digits.size() == 6 && llvm::all_of(Digits, llvm::isHexDigit);
 }
 
-/// Where the text goes if the user names no place: beside the object file, with
-/// the names of the automata in front of `.c`.
+/// Returns the default output path: next to the object file, with the names of
+/// the automata before `.c`.
 std::string defaultOutput(const CompilerInstance &CI, const Options &Opts,
                           StringRef Input) {
   SmallString<128> Path(CI.getFrontendOpts().OutputFile);
@@ -74,7 +73,7 @@ std::string defaultOutput(const CompilerInstance &CI, const Options &Opts,
     Path = Stem;
   else
     llvm::sys::path::replace_extension(Path, "");
-  if (Path == "-") // of `clang -c -`, which writes `-.o`
+  if (Path == "-") // `clang -c -` writes `-.o`
     Path = Stem;
   for (const Options::Source &Source : Opts.Automata) {
     Path += '.';
@@ -86,8 +85,8 @@ std::string defaultOutput(const CompilerInstance &CI, const Options &Opts,
   return (Path + ".c").str();
 }
 
-/// Keeps the first error of a compiler, with its place in the user's files. What
-/// this plugin says there is shown by Others.
+/// Records a compiler's first error and its presumed location. The plugin's own
+/// diagnostics are forwarded to Others.
 struct FirstError : DiagnosticConsumer {
   FirstError(DiagnosticConsumer &Others, const char *Builtins)
       : Others(Others), Builtins(Builtins) {}
@@ -130,7 +129,7 @@ struct FactsConsumer : ASTConsumer {
   std::optional<reported::ProgramFacts> *Facts; ///< May be null.
 };
 
-/// Watches one parse and transforms what it read.
+/// Records one parse and transforms the result.
 class Consumer : public ASTConsumer {
 public:
   Consumer(CompilerInstance &CI, Options Opts,
@@ -150,7 +149,8 @@ public:
       return;
     Tokens->finish();
     dropTemporaries(Context);
-    // Clang prints `bool` once it has seen that macro; the new unit has no macros.
+    // Clang prints `bool` once it has seen that macro, but the output has no
+    // macros.
     const PrintingPolicy Theirs = Context.getPrintingPolicy();
     PrintingPolicy Ours = Theirs;
     Ours.Bool = Context.getLangOpts().Bool;
@@ -200,8 +200,9 @@ private:
             "the woven unit cannot be transformed further");
   }
 
-  /// Writes New for its reader, and parses what comes of that unless somebody else is
-  /// about to. If it is no C, that is an error, or New becomes the unit as it was.
+  /// Lowers New for its profile and checks that the result parses, unless it is
+  /// about to be parsed anyway. If it does not, either reports an error or
+  /// replaces New with the unchanged unit.
   bool writeChecked(ASTContext &Context, Transformed &New) {
     FirstError Found(*CI.getDiagnostics().getClient(),
                      getProfileInfo(Opts.Prof).Syntax.Builtins);
@@ -250,9 +251,9 @@ private:
     Report = R.Unlowered || R.Induction ? printSorted(R) : print(R);
   }
 
-  /// Tells of an error in the new unit; whether it is only a warning.
+  /// Reports an error in the output. Returns true if it was only a warning.
   bool complain(const FirstError &Found) {
-    // What makes objects falls back by itself, after any error of ours.
+    // With emit=object, compileTransformed() handles the fallback.
     const bool FallsBack = Opts.FallsBack && !Result;
     DiagnosticsEngine &Diags = CI.getDiagnostics();
     SourceManager &SM = CI.getSourceManager();
@@ -270,9 +271,9 @@ private:
     return FallsBack;
   }
 
-  /// Makes New the unit as it was.
+  /// Replaces New with the unchanged unit.
   bool fallBack(ASTContext &Context, Transformed &New) {
-    // An older report would be taken for that of this text.
+    // A stale report would be mistaken for that of this output.
     if (llvm::sys::fs::is_regular_file(Opts.Report) &&
         !llvm::sys::fs::equivalent(Opts.Report, Input))
       (void)llvm::sys::fs::remove(Opts.Report);
@@ -280,7 +281,7 @@ private:
     Plain.Prof = Profile::Native;
     Plain.LineMarkers = Opts.LineMarkers;
     Plain.Undefinitions = Opts.Undefinitions;
-    // Nothing is claimed of it, and nothing more is done to it.
+    // No report and no second stage.
     Plain.Output = Opts.Output;
     Opts = std::move(Plain);
     Automata = std::make_shared<LoadedAutomata>();
@@ -288,8 +289,8 @@ private:
     return transform(Context, *Tokens, *Automata, Opts, Input, New);
   }
 
-  /// Writes the new unit otherwise where its reader cannot take it. False after an
-  /// error, which has been reported unless it is one of the text, in Found.
+  /// Eliminates the constructs that the profile avoids. Returns false after an
+  /// error, which is either reported or, for a parse error, stored in Found.
   bool writeForReader(Transformed &New, FirstError &Found) {
     if (Opts.isDump() || !needsLowering(Opts.Prof, New.Avoids))
       return true;
@@ -315,7 +316,7 @@ private:
     return !Diags.hasErrorOccurred();
   }
 
-  /// Writes what the options ask for.
+  /// Writes the output file and the report.
   bool write(const Transformed &New) {
     OutputFiles Files;
     for (auto [Path, Text] : {std::make_pair(&Opts.Output, &New.Text),
@@ -402,7 +403,7 @@ public:
                       *Automata) ||
         !planStages(Opts, *Automata, CI.getDiagnostics()) ||
         !checkCoverage(CI, *Automata)) {
-      // An AST that is there already cannot be taken away.
+      // A precompiled AST cannot be replaced by an empty unit.
       if (Input.getKind().getFormat() != InputKind::Precompiled)
         compileNothing(CI);
       return std::make_unique<ASTConsumer>();
@@ -422,13 +423,13 @@ public:
       return reduceAndWeave(CI, Input, std::move(Automata), Name);
     if (Opts.Output.empty())
       Opts.Output = Opts.isDump() ? "-" : defaultOutput(CI, Opts, Name);
-    // A precompiled header is read as text.
+    // Include a precompiled header as source, so that its tokens are recorded.
     CI.getPreprocessorOpts().ImplicitPCHInclude.clear();
     return createLast(CI, Opts, std::move(Automata), Name);
   }
 
 private:
-  /// What makes the text that the user gets.
+  /// Creates the consumer that writes the final output.
   std::unique_ptr<ASTConsumer>
   createLast(CompilerInstance &CI, Options Last,
              std::shared_ptr<LoadedAutomata> Automata,
@@ -437,8 +438,8 @@ private:
                                       Name, nullptr, ModelOpts);
   }
 
-  /// The residual program is made in a compiler of its own; this one reads it,
-  /// and what observes it is woven in.
+  /// Generates the residual program in a nested compiler. CI then parses it and
+  /// weaves the automata.
   std::unique_ptr<ASTConsumer>
   reduceAndWeave(CompilerInstance &CI, const FrontendInputFile &Input,
                  std::shared_ptr<LoadedAutomata> Automata,
@@ -449,7 +450,7 @@ private:
     First.Automata.clear();
     First.Output.clear();
     First.Report.clear();
-    // The weave reads it, and then writes for whom the text is meant.
+    // Lowering for the profile happens after weaving.
     if (First.Prof != Profile::Native)
       First.Prof = Profile::SvComp;
     First.Avoids = 0;
@@ -466,7 +467,8 @@ private:
     return std::make_unique<MultiplexConsumer>(std::move(Both));
   }
 
-  /// All units become one in compilers of their own; this one reads it.
+  /// Parses all units in nested compilers and links them. CI then parses the
+  /// result and weaves the automata.
   std::unique_ptr<ASTConsumer>
   mergeAndWeave(CompilerInstance &CI, const FrontendInputFile &Input,
                 std::shared_ptr<LoadedAutomata> Automata,
@@ -498,7 +500,7 @@ private:
           error(CI.getDiagnostics(), Reason);
           return false;
         });
-    // This compiler does not see the directives that the text begins with.
+    // CI's token buffer does not record the directives at the top of the text.
     for (const UnitText &Unit : Units)
       for (const std::string &Line : Unit.Undefinitions)
         if (!llvm::is_contained(Opts.Undefinitions, Line))
@@ -509,7 +511,7 @@ private:
     return std::make_unique<MultiplexConsumer>(std::move(Both));
   }
 
-  /// What the input is if it is not C; null if it is.
+  /// Returns the name of the input's language, or null if it is C.
   static const char *otherLanguage(const CompilerInstance &CI,
                                    const FrontendInputFile &Input) {
     const LangOptions &Language = CI.getLangOpts();
@@ -533,8 +535,8 @@ private:
     return false;
   }
 
-  /// Clang's own coverage can be told of the user's text if that is woven once, and
-  /// its conditions are not numbered (output/Coverage.h).
+  /// Source coverage can be mapped back only after a single weaving stage, and
+  /// not for MC/DC (output/Coverage.h). Reports an error otherwise.
   bool checkCoverage(const CompilerInstance &CI,
                      const LoadedAutomata &Automata) const {
     const CodeGenOptions &Code = CI.getCodeGenOpts();

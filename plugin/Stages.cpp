@@ -1,4 +1,4 @@
-//===- Stages.cpp - A woven text, transformed once more -------------------===//
+//===- Stages.cpp - Two-stage transformation ------------------------------===//
 
 #include "Stages.h"
 #include "Units.h"
@@ -58,7 +58,7 @@ bool planStages(Options &Opts, LoadedAutomata &Automata,
   Then.Condition.clear();
   Then.IgnoreRules.clear();
   Automata.Then = std::move(Then);
-  // The second stage reads it, and writes for whom the text is meant.
+  // Lowering for the profile happens in the second stage.
   Opts.LoopAbstraction = LoopAbstractionKind::None;
   Opts.Prof = Profile::SvComp;
   Opts.Avoids = 0;

@@ -1,4 +1,4 @@
-//===- Transform.cpp - From a parsed unit to the new text -----------------===//
+//===- Transform.cpp - The transformation pipeline ------------------------===//
 
 #include "Transform.h"
 #include "Compat.h"
@@ -49,8 +49,8 @@ std::vector<std::string> LoadedAutomata::files() const {
   return Files;
 }
 
-/// Shows an automaton's diagnostics through Clang's engine, so that they look,
-/// count and end the compilation like its own.
+/// Reports an automaton's diagnostics through Clang's engine, so that they are
+/// formatted and counted like Clang's own.
 void showMessages(const SourceText &Text,
                   llvm::ArrayRef<AutomatonDiagnostic> Messages,
                   DiagnosticsEngine &Diags, SourceManager &SM) {
@@ -117,7 +117,7 @@ void dumpAutomata(raw_ostream &OS, const LoadedAutomata &Automata,
 
 } // namespace
 
-/// The condition of what was found, instead of the program.
+/// Prints the condition automaton for the findings in the file Path.
 static bool writeCondition(const std::string &Path, ASTContext &Context,
                            const TokenBuffer &Tokens, raw_ostream &OS) {
   DiagnosticsEngine &Diags = Context.getDiagnostics();
@@ -136,14 +136,14 @@ static bool writeCondition(const std::string &Path, ASTContext &Context,
   return true;
 }
 
-/// A word of an automaton that an option gives its meaning.
+/// A placeholder in automata whose value comes from an option.
 struct GivenWord {
   StringRef Word, Option;
-  std::string Meaning; ///< empty: the option is needed
+  std::string Meaning; ///< empty if a required option is missing
 };
 
 static std::vector<GivenWord> givenWords(const Options &Opts) {
-  // Who asks for a label asks for no function, and the other way round.
+  // Giving only a label disables the default functions, and vice versa.
   bool Nothing = Opts.Function.empty() && Opts.Label.empty();
   auto Or = [](const std::string &Name, const char *Default) {
     return Name.empty() ? std::string(Default) : Name;
@@ -156,7 +156,7 @@ static std::vector<GivenWord> givenWords(const Options &Opts) {
           {"LABEL_NAME", "label=NAME", Or(Opts.Label, "__transver_none")}};
 }
 
-/// Puts what the options say where an automaton has one of their words.
+/// Substitutes option values for the placeholders in an automaton's source.
 static bool giveWords(const Options &Opts, StringRef Name,
                       LoadedAutomata::Entry &E, DiagnosticsEngine &Diags) {
   StringRef Text = E.Text.Buffers[0]->getBuffer();
@@ -167,7 +167,7 @@ static bool giveWords(const Options &Opts, StringRef Name,
   std::string New;
   bool Found = false;
   for (size_t I = 0; I < Text.size();) {
-    // Comments are read by nobody.
+    // Placeholders in comments are left alone.
     size_t End = I;
     while (End < Text.size() && IsPart(Text[End]))
       ++End;
@@ -202,8 +202,8 @@ static const Trigger *findBlankEdge(const Trigger &T) {
   return T.K == Trigger::Kind::Text && T.Text.empty() ? &T : nullptr;
 }
 
-/// An automaton that CPAchecker wrote of its own paths follows each of its
-/// edges. Woven, it would wait for one that never comes, and prove anything.
+/// Automata that CPAchecker exports match its blank edges. A woven automaton
+/// would wait for such an edge forever and make every program appear safe.
 static void refuseBlankEdges(ParsedAutomata &Parsed) {
   for (const Automaton &A : Parsed.Automata)
     for (const State &S : A.States)
@@ -216,7 +216,7 @@ static void refuseBlankEdges(ParsedAutomata &Parsed) {
                ""});
 }
 
-/// Reads the user's list of functions.
+/// Loads the function descriptions of `library=FILE`.
 static bool loadLibrary(const Options &Opts, DiagnosticsEngine &Diags,
                         SourceManager &SM) {
   if (Opts.Library.empty())
@@ -290,7 +290,7 @@ bool loadAutomata(const Options &Opts, DiagnosticsEngine &Diags,
   return Good;
 }
 
-/// The text with one round of each loop, or its sketch.
+/// Prints the program with abstracted loops, or its sketch.
 static bool transformRounds(ASTContext &Context, const TokenBuffer &Tokens,
                             const Options &Opts, StringRef InputName,
                             PrintOptions Print, Transformed &Result) {
@@ -369,7 +369,7 @@ bool transform(ASTContext &Context, const TokenBuffer &Tokens,
     return Good;
   }
 
-  // The process ends soon after: taking thousands of texts apart is in vain.
+  // The process exits soon, so do not spend time freeing the edits.
   auto Owned = std::make_unique<EditSet>();
   EditSet &Edits = *Owned;
   auto Bury =
@@ -378,7 +378,7 @@ bool transform(ASTContext &Context, const TokenBuffer &Tokens,
   bool AddsLines = false;
   const auto Avoid = [&](unsigned More) {
     Result.Avoids |= dropAbsentConstructs(More, Context);
-    // What writes it otherwise asks where things stand.
+    // Lowering needs line markers for its source locations.
     Print.LineMarkers =
         Opts.LineMarkers || needsLowering(Opts.Prof, Result.Avoids);
   };
@@ -408,7 +408,8 @@ bool transform(ASTContext &Context, const TokenBuffer &Tokens,
     Print.Epilogue = Woven.Epilogue;
     AddsLines = !Woven.Prologue.empty() || !Woven.Epilogue.empty();
     Result.Report = std::move(Woven.Report);
-    // A second stage wants main as it is, and may have to declare what the text uses.
+    // A second stage needs main unchanged, and may have to prepend declarations
+    // before the text can be parsed.
     if (Automata.Then)
       Woven.Avoids &= Automata.Then->Woven.Waiting.Declarations.empty()
                           ? ~AvoidConstructors

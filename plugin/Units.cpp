@@ -1,4 +1,4 @@
-//===- Units.cpp - Programs of more than the unit that is compiled --------===//
+//===- Units.cpp - Linking other units and library models -----------------===//
 
 #include "Units.h"
 #include "Compat.h"
@@ -35,7 +35,7 @@ namespace transver {
 
 namespace {
 
-/// Of the world's bodies: they run beside the real library.
+/// Defined for the models when they are executed alongside the real library.
 constexpr char NativeModelsMacro[] = "__WORLD_RUNS";
 
 class Untextual : public compat::DirectiveCallbacks {
@@ -78,8 +78,8 @@ private:
   std::unique_ptr<TokenBuffer> Tokens;
 };
 
-/// Passes on what the transformation says, and keeps the place of the first
-/// error in C: the program alone had none, so what joined it does not fit.
+/// Forwards the transformation's diagnostics and records the first C error. The
+/// program compiled on its own, so such an error is caused by linked code.
 class MisfitFinder : public DiagnosticConsumer {
 public:
   explicit MisfitFinder(DiagnosticConsumer &Target) : Target(Target) {}
@@ -113,8 +113,9 @@ private:
   DiagnosticConsumer &Target;
 };
 
-/// What joins the program as text. What it uses without a declaration has to be
-/// known before, or each reader thinks of something else.
+/// Generated code to put before and after the program. A function that the
+/// program uses without declaring it must be defined first, since tools
+/// disagree about its implicit type.
 struct AroundProgram {
   std::string Before, Behind;
   void add(const FunctionDecl &F, const std::string &Body) {
@@ -122,9 +123,9 @@ struct AroundProgram {
   }
 };
 
-/// Adds bodies for those of Names that are functions of which nothing is known,
-/// and are declared in Scope or within, perhaps by their use. Done are those that
-/// have one, or shall have none. Uses is made when the first one needs it.
+/// Generates stubs for those of Names that are unknown functions declared in
+/// Scope or a nested scope, possibly implicitly. Done holds the functions to
+/// skip. Uses is computed on first demand.
 void addAssumedBodies(const DeclContext &Scope,
                       llvm::ArrayRef<std::string> Names,
                       std::optional<PointerUses> &Uses, bool HasBounds,
@@ -145,8 +146,8 @@ void addAssumedBodies(const DeclContext &Scope,
   }
 }
 
-/// The functions that the program defines although the library has them, too:
-/// what the library, or a checker in the running program, calls so is not that.
+/// Returns the library functions that the program defines itself. They are
+/// renamed so that the real library and sanitizer runtimes do not call them.
 std::vector<std::string> ownOfLibrary(const ASTContext &Context,
                                       const World &W) {
   std::vector<std::string> Names;
@@ -164,8 +165,8 @@ std::vector<std::string> ownOfLibrary(const ASTContext &Context,
   return Names;
 }
 
-/// Whether something is declared in Scope, perhaps by its use, that the program
-/// does not define and that the world may have, or nobody.
+/// Returns true if Scope declares, possibly implicitly, an undefined entity
+/// that may need a model or a stub.
 bool mayNeed(const DeclContext &Scope, const World &W) {
   for (const Decl *D : Scope.decls()) {
     const auto *Named = dyn_cast<NamedDecl>(D);
@@ -194,14 +195,14 @@ bool asksEnd(const Automaton &A) {
   });
 }
 
-/// Whether all that the user's automata speak of is there.
+/// Returns true if every name that the user's automata refer to exists.
 bool namesExist(const LoadedAutomata &Automata, const ASTContext &Context) {
   return llvm::all_of(Automata.all(), [&](const WovenAutomaton &W) {
     return !W.IsUsers || explainVacuity(*W.A, Context).empty();
   });
 }
 
-/// Whether an automaton may wait for a call of a function with Part in its name.
+/// Returns true if an automaton may match a function whose name contains Part.
 bool speakOf(const LoadedAutomata &Automata, StringRef Part) {
   return llvm::any_of(Automata.Entries, [&](const auto &Each) {
     return llvm::any_of(Each->Text.Buffers, [&](const auto &Text) {
@@ -210,7 +211,7 @@ bool speakOf(const LoadedAutomata &Automata, StringRef Part) {
   });
 }
 
-/// Whether what happens now may decide for A what is right later.
+/// Returns true if A has state, so that one event can affect later checks.
 bool remembers(const Automaton &A) {
   return A.States.size() > 1 || llvm::any_of(A.States, [](const State &S) {
            return llvm::any_of(S.Transitions, [](const Transition &T) {
@@ -221,8 +222,8 @@ bool remembers(const Automaton &A) {
          });
 }
 
-/// What signals do in the program; not followed where an automaton may see a handler
-/// run, and not only what it leaves behind.
+/// Analyzes the program's use of signals. Signals are not modeled if an
+/// automaton could observe a handler's execution and not only its effects.
 Signals signalsIn(ASTContext &Context, const TokenBuffer &Tokens,
                   const ModelOptions &Given, const LoadedAutomata &Automata,
                   AroundProgram &Around) {
@@ -233,7 +234,7 @@ Signals signalsIn(ASTContext &Context, const TokenBuffer &Tokens,
   if (Found.Most &&
       (!Given.Main.Function.empty() ||
        llvm::any_of(Automata.all(), [&](const WovenAutomaton &Each) {
-         // (Nobody knows what engines judge that look for themselves.)
+         // The built-in checks of engines are not considered here.
          return (Each.IsUsers && (Found.MayEnd || remembers(*Each.A))) ||
                 (Found.MayEnd && asksEnd(*Each.A)) ||
                 (Found.Calls && Each.A->States.size() > 1);
@@ -246,8 +247,8 @@ Signals signalsIn(ASTContext &Context, const TokenBuffer &Tokens,
   return Found;
 }
 
-/// The main that calls Main.Function; empty after an error, which has been
-/// reported.
+/// Returns the harness that calls Main.Function, or an empty string after
+/// reporting an error.
 std::string mainFor(const ModelOptions &Given, const ASTContext &Context,
                     Options &Opts, const LoadedAutomata &Automata,
                     DiagnosticsEngine &Diags) {
@@ -334,10 +335,10 @@ bool weaveWithModels(CompilerInstance &CI, ASTContext &Context,
                     const std::shared_ptr<LoadedAutomata> &Automata,
                     const std::string &Input) {
   DiagnosticsEngine &Diags = CI.getDiagnostics();
-  // Engines, the library behind a running program and automata all know these
-  // exactly, and need no loop for them.
+  // Engines, the real library and automata all handle these exactly, without a
+  // loop.
   llvm::SmallVector<StringRef, 16> Without = {"memcpy", "memmove", "memset"};
-  // Of these a round of a loop has to know only that they write what they are given.
+  // Loop abstraction only needs to know that these write to their arguments.
   if (Opts.LoopAbstraction != LoopAbstractionKind::None)
     Without.append(std::begin(FormattedInput), std::end(FormattedInput));
   std::vector<std::string> Macros = Given.Macros;
@@ -360,11 +361,11 @@ bool weaveWithModels(CompilerInstance &CI, ASTContext &Context,
       has("__VERIFIER_nondet", External::Stateful))
     Macros.push_back("__WORLD_COUNTS_INPUT");
   const auto IsNamed = [&](StringRef Name) { return isNamedIn(Context, Name); };
-  // Who asks for variables without a value shall find them.
+  // Code that is added regardless of which models are linked.
   AroundProgram Always;
   UnitText Program;
-  // The analysis of shapes has contracts for some functions, knows the arguments of main
-  // and what has no value by itself, and follows no signals.
+  // The shape analysis uses contracts for some functions, handles the arguments
+  // of main and uninitialized variables itself, and does not support signals.
   const bool IsForShapes = Opts.Shapes != ShapesKind::None;
   std::vector<std::string> Models;
   if (IsForShapes)
@@ -400,7 +401,7 @@ bool weaveWithModels(CompilerInstance &CI, ASTContext &Context,
       Unit.reset();
       return Unit;
     }
-    // The world's own headers are the world, too.
+    // The models' own headers count as model code too.
     const std::string Own = Given.Directory + "/";
     for (size_t At = 0;
          (At = Unit->Text.find("\"" + Own, At)) != std::string::npos;)
@@ -527,8 +528,7 @@ bool weaveWithModels(CompilerInstance &CI, ASTContext &Context,
       return HasEntry;
     }
     Text = Around.Before + Text + Around.Behind;
-    // What the program calls so is not what the library behind a running
-    // program calls so.
+    // Rename these symbols so that the real library does not bind to them.
     Then.Undefinitions = Opts.Undefinitions;
     llvm::append_range(Then.Undefinitions, Program.Undefinitions);
     for (llvm::ArrayRef<std::string> Names :
@@ -554,7 +554,7 @@ bool weaveWithModels(CompilerInstance &CI, ASTContext &Context,
         &Misfit);
     if (!Misfit.Found)
       return true;
-    // `<models>/f()` is the body that was assumed for f, `<models>/f` an input's.
+    // `<models>/f()` is the stub for f; `<models>/f` is an input function.
     StringRef File = Misfit.File;
     if (File.consume_front(ModelPrefix)) {
       File.consume_back("()");
@@ -565,7 +565,8 @@ bool weaveWithModels(CompilerInstance &CI, ASTContext &Context,
     if (W.leaveOut(Misfit.File, Misfit.Line))
       continue;
     if (Program.Alone) {
-      // Perhaps it needs more than it names.
+      // Pruning may have removed something necessary; retry with the whole
+      // program.
       Program = Closed;
       Program.Alone = nullptr;
       if (!Open())

@@ -1,4 +1,4 @@
-//===- Actions.cpp - What stands behind the arrow of a transition ---------===//
+//===- Actions.cpp - Parsing actions and targets --------------------------===//
 
 #include "automaton/AutomatonParser.h"
 #include "llvm/ADT/StringSwitch.h"
@@ -40,7 +40,7 @@ static bool parseCondition(AutomatonReader &In, Action &A) {
   DiagnosticSink::Mark M = In.Diags.mark();
   Lexer Part(In.L.source(), In.Diags, Body);
   CParser P(Part, In.Diags, CParser::Mode::Operation);
-  // CPAchecker's ASSUME is a block of conditions, its ASSERT is one.
+  // In CPAchecker, ASSUME takes a list of conditions and ASSERT a single one.
   A.Expr = A.K == Action::Kind::Assume
                ? P.parseConditions(In.Current->usesCPAcheckerSemantics() &&
                                    !In.Options.UndefinedStateIsResidual)
@@ -51,8 +51,8 @@ static bool parseCondition(AutomatonReader &In, Action &A) {
       (In.Current->K != Automaton::Kind::Observer &&
        In.Current->K != Automaton::Kind::Condition))
     return A.Expr != nullptr;
-  // The formulas in condition files are a verifier's own text. They are never
-  // evaluated; what matters is that they are not `true`.
+  // Formulas in condition files use the verifier's own syntax. They are never
+  // evaluated; it only matters that they are not `true`.
   In.Diags.rollback(M);
   if (!In.Options.UndefinedStateIsResidual &&
       In.Current->K != Automaton::Kind::Condition)
@@ -88,8 +88,8 @@ static bool parseDo(AutomatonReader &In, Action &A) {
   return true;
 }
 
-/// The words up to the next action or target. They have no effect on the
-/// program.
+/// Parses the tokens up to the next action or target. PRINT has no effect on
+/// the program.
 static bool parsePrint(AutomatonReader &In, Action &A) {
   std::vector<Token> Words;
   while (!In.is(Token::Kind::Eof) && !In.isPunct(";") &&
@@ -126,7 +126,7 @@ static bool parseActionsAsWritten(AutomatonReader &In, Transition &T) {
     A.K = *K;
     A.Range = In.token().Range;
     In.advance();
-    // What is wrong between braces does not hide what comes after them.
+    // After an error inside braces, parsing can continue past them.
     bool Braces = In.isPunct("{");
     bool Ok =
         A.K == Action::Kind::Do      ? parseDo(In, A)
@@ -157,8 +157,8 @@ bool parseActions(AutomatonReader &In, Transition &T) {
     return false;
   if (!In.Current->usesCPAcheckerSemantics())
     return true;
-  // CPAchecker writes assumptions first and evaluates them last: they speak of
-  // the variables that the transition leaves behind.
+  // CPAchecker evaluates assumptions last, on the updated variables, even
+  // though they are written first.
   std::vector<Action> Written = std::exchange(T.Actions, {});
   for (const bool IsAssumed : {false, true})
     for (Action &A : Written)

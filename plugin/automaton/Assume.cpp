@@ -1,4 +1,4 @@
-//===- Assume.cpp - A property that is taken to hold ----------------------===//
+//===- Assume.cpp - Assuming that a property holds ------------------------===//
 
 #include "automaton/Assume.h"
 

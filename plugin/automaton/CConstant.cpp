@@ -1,7 +1,7 @@
-//===- CConstant.cpp - C constants ----------------------------------------===//
+//===- CConstant.cpp - Validation of C constants --------------------------===//
 //
-// The compiler would reject a malformed constant too, but only in the woven
-// program, where the user cannot see that the automaton's text is at fault.
+// The compiler would also reject a malformed constant, but its error would
+// point into the woven program instead of the automaton.
 //
 //===----------------------------------------------------------------------===//
 

@@ -11,11 +11,11 @@ namespace transver {
 namespace {
 
 constexpr unsigned MaxDepth = 256;
-/// Bounds the depth of left-deep trees, which need no nesting in the text.
+/// Bounds the depth of left-deep trees, which are parsed without recursion.
 constexpr unsigned MaxNodes = 4096;
 
-/// After `(name)`: a token that begins an operand and continues no expression
-/// makes the parentheses a cast.
+/// Returns true if T can start an operand but cannot continue an expression, so
+/// that a preceding `(name)` must be a cast.
 bool startsCastOperand(const Token &T) {
   switch (T.K) {
   case Token::Kind::Word:
@@ -305,7 +305,7 @@ std::unique_ptr<CExpr> CParser::parseSizeof() {
   TextRange Begin = L.token().Range;
   L.advance();
   if (L.token().isPunct("(")) {
-    // Only the token after the parenthesis tells a type from an expression.
+    // The token after the parenthesis distinguishes a type from an expression.
     Lexer Saved = L;
     L.advance();
     if (startsType(L.token())) {
@@ -460,7 +460,8 @@ std::unique_ptr<CExpr> CParser::parsePrimary() {
   return E;
 }
 
-/// `(e)`, `(type)e`; refuses compound literals and GNU statement expressions.
+/// Parses `(e)` or `(type)e`. Rejects compound literals and statement
+/// expressions.
 std::unique_ptr<CExpr> CParser::parseParenthesized() {
   TextRange Begin = L.token().Range;
   StringRef Rest = L.lookahead();
@@ -469,8 +470,8 @@ std::unique_ptr<CExpr> CParser::parseParenthesized() {
     Diags.error(L.token().Range, "a statement expression cannot be used here");
     return nullptr;
   }
-  // `(T *)x`: nothing but a type ends in a star. `(T)x` where x begins an
-  // operand.
+  // Recognize `(T *)x`, since only a type ends in a star, and `(T)x` where x
+  // starts an operand.
   bool IsType = startsType(L.token());
   if (!IsType && L.token().is(Token::Kind::Word)) {
     StringRef Inside =
@@ -513,8 +514,8 @@ std::unique_ptr<CExpr> CParser::parseParenthesized() {
   return E;
 }
 
-/// The tokens up to the `)` that closes the type. What they mean is left to the
-/// compiler; only what cannot be part of a type is refused.
+/// Collects the tokens up to the `)` that closes the type. Rejects only tokens
+/// that cannot occur in a type; the compiler checks the rest.
 bool CParser::parseTypeName(std::string &Spelling) {
   std::vector<Token> Tokens;
   unsigned Open = 0;

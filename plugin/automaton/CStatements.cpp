@@ -1,8 +1,7 @@
-//===- CStatements.cpp - Operations and patterns inside automata ----------===//
+//===- CStatements.cpp - Parsing operations and patterns ------------------===//
 //
-// What is read with a CParser above expressions. Operations are woven into any place
-// of an expression, so that they can contain neither loops, jumps nor declarations;
-// each gets a message that says what to do instead.
+// Operations can be woven into any expression, so they must not contain loops,
+// jumps or declarations. Each of these has a specific diagnostic.
 //
 //===----------------------------------------------------------------------===//
 
@@ -15,7 +14,8 @@ namespace transver {
 
 namespace {
 
-/// Why a statement that begins with Word cannot stand in an operation.
+/// Returns the error for a statement that starts with Word, or an empty string
+/// if it is allowed.
 StringRef refusal(StringRef Word) {
   return StringSwitch<StringRef>(Word)
       .Cases("while", "for", "do", "an operation cannot contain a loop")
@@ -55,7 +55,7 @@ static bool refuseStatement(CParser &P) {
   const Token &T = P.L.token();
   StringRef Why = T.is(Token::Kind::Word) ? refusal(T.Text) : "";
   if (Why.empty() && T.is(Token::Kind::Word)) {
-    // `label:` has a colon after it, and so has no expression.
+    // A word followed by a colon can only be a label.
     Lexer Ahead = P.L;
     Ahead.advance();
     if (Ahead.token().isPunct(":"))
@@ -123,8 +123,7 @@ static std::unique_ptr<CStmt> parseIf(CParser &P) {
       return nullptr;
     S->Children.push_back(std::move(Else));
   }
-  // An empty branch is written as an empty block, so that no null expression
-  // remains.
+  // Represent an empty branch as an empty block, to avoid null expressions.
   for (std::unique_ptr<CStmt> &Child : S->Children)
     if (Child->K == CStmt::Kind::Expression && !Child->Expr)
       Child = std::make_unique<CStmt>(CStmt::Kind::Block, Child->Range);
@@ -162,7 +161,7 @@ std::unique_ptr<CStmt> parseStatements(CParser &P, TextRange Body) {
     std::unique_ptr<CStmt> S = parseStatement(P);
     if (!S)
       return nullptr;
-    // A lone `;` is no statement worth keeping.
+    // Drop null statements.
     if (S->K != CStmt::Kind::Expression || S->Expr)
       Block->Children.push_back(std::move(S));
   }

@@ -1,10 +1,9 @@
-//===- Check.cpp - What grammar cannot say about automata -----------------===//
+//===- Check.cpp - Semantic checks of automata ----------------------------===//
 //
-// Names of states, captures and variables; what an operation may write and
-// call; and two warnings about text that can never take part. The rule behind
-// the checks of operations is that weaving must not change the program: an
-// operation reads anything, but writes automaton variables only, and calls
-// nothing that could write.
+// Checks the names of states, captures and variables, and warns about dead
+// transitions and unreachable states. Weaving must not change the program's
+// behavior, so an operation may read anything, but may write only automaton
+// variables and call only building blocks (CheckOperations.cpp).
 //
 //===----------------------------------------------------------------------===//
 
@@ -52,7 +51,7 @@ public:
 
   void resolve() {
     for (const PendingNames::Goto &G : Pending.Gotos) {
-      // A transition that failed after its GOTO is not there.
+      // The transition was dropped because of an error after its GOTO.
       if (G.State >= A.States.size() ||
           G.Transition >= A.States[G.State].Transitions.size())
         continue;
@@ -75,7 +74,7 @@ private:
       return;
     }
     T.ToState = ResidualState;
-    // In a condition of our own form it is a slip of the pen.
+    // Only CPAchecker's condition files may name undefined states.
     if ((!Options.UndefinedStateIsResidual ||
          A.K == Automaton::Kind::Condition) &&
         !Pending.HasUnparsedState)
@@ -141,7 +140,7 @@ const Trigger *findStatement(const Trigger &T) {
   return nullptr;
 }
 
-/// The beginning of a statement is no operation, so states cannot follow it.
+/// The start of a statement is not a CFA edge, so it cannot change the state.
 void checkStatements(const Automaton &A, DiagnosticSink &Diags) {
   for (const State &S : A.States)
     for (const Transition &T : S.Transitions)
@@ -157,8 +156,8 @@ void checkStatements(const Automaton &A, DiagnosticSink &Diags) {
       }
 }
 
-/// A condition runs nothing and judges nothing, and what is covered stays
-/// covered (Reducers, Definition 2.1).
+/// A condition has no operations and no errors, and no transition leaves its
+/// accepting states (Reducers, Definition 2.1).
 void checkCondition(const Automaton &A, DiagnosticSink &Diags) {
   for (const Local &Variable : A.Locals)
     Diags.error(Variable.Range, "a condition has no variables");
@@ -266,7 +265,7 @@ void checkAutomaton(Automaton &A, const PendingNames &Pending,
   if (A.K == Automaton::Kind::Condition)
     checkCondition(A, Diags);
   warnDeadTransitions(A, Diags);
-  // After an error the missing part may be what reaches a state.
+  // After an error, a dropped transition may be the one that reaches a state.
   if (Diags.mark().Errors == ErrorsBefore && !Pending.HasUnparsedState &&
       !A.States.empty())
     warnUnreachableStates(A, Diags);

@@ -1,4 +1,4 @@
-//===- CheckOperations.cpp - What operations may read, write and call -----===//
+//===- CheckOperations.cpp - Semantic checks of operations ----------------===//
 
 #include "automaton/Check.h"
 #include "automaton/Sets.h"
@@ -92,7 +92,7 @@ public:
   OperationChecker(const Automaton &A, DiagnosticSink &Diags)
       : A(A), Diags(Diags) {}
 
-  /// Initialisers and conditions outside transitions have no captures.
+  /// Sets the trigger whose captures are in scope. Initializers have none.
   void setTrigger(const Trigger *T, const SmallBitVector &Captures) {
     When = T;
     Bound = Captures;
@@ -103,7 +103,8 @@ public:
     return Captures;
   }
 
-  /// A test in a trigger: it speaks of the automaton, and changes nothing.
+  /// Checks a test in a trigger: it may read only automaton variables and
+  /// captures, and must have no side effects.
   void checkTest(const CExpr &E) {
     if (E.K == CExpr::Kind::Call ||
         (E.K == CExpr::Kind::Binary && isAssignmentOperator(E.Text)) ||
@@ -168,8 +169,8 @@ public:
       check(*Child);
   }
 
-  /// A sentence about the program: `$1` is what was matched, `@x` the place
-  /// where the automaton's variable or set x got what it has.
+  /// Checks the placeholders of a message: `$1` is a capture, and `@x` the
+  /// location at which the variable or block set x was last updated.
   void checkMessage(StringRef Text, TextRange Range) {
     for (size_t At = 0; (At = Text.find_first_of("$@", At)) != Text.npos;) {
       bool IsPlace = Text[At++] == '@';
@@ -232,9 +233,9 @@ private:
                 Nearest);
   }
 
-  /// An automaton variable, a field of one or an element of one that is an
-  /// array. What is behind a pointer belongs to the program, even if the
-  /// pointer does not.
+  /// Checks that E is an automaton variable, or a field or array element of
+  /// one. Writing through a pointer could modify the program, even if the
+  /// pointer belongs to the automaton.
   void checkWritten(const CExpr &E) {
     const CExpr *Root = &E;
     unsigned Subscripts = 0;
@@ -242,8 +243,7 @@ private:
       if (Root->K == CExpr::Kind::Subscript) {
         ++Subscripts;
       } else if (Root->K == CExpr::Kind::Member && Root->Text == ".") {
-        // Elements of a member may lie behind a pointer; the type is not known
-        // here.
+        // The subscripted member may be a pointer; its type is not known here.
         if (Subscripts > 0)
           break;
       } else {
@@ -282,7 +282,7 @@ private:
     if (Wanted < 0) {
       StringRef Name =
           Callee.K == CExpr::Kind::Name ? StringRef(Callee.Text) : StringRef();
-      // Names in capitals look like building blocks, all others like functions.
+      // Suggest a building block only for upper-case names.
       StringRef Nearest =
           Name == Name.upper() ? nearestWord(Name, BlockWords) : StringRef();
       Diags.error(Callee.Range,
@@ -326,14 +326,15 @@ private:
                   "'FITS' takes '$0', the matched operation");
       return;
     }
-    // The name of a set is no variable.
+    // Skip the name of the set, which is not a variable.
     for (size_t I = isBlockSetWord(Callee.Text) ? 2 : 1;
          I != Call.Operands.size(); ++I)
       check(*Call.Operands[I]);
   }
 
-  /// A set is changed by DO, and asked in an ASSERT: only there is an answer
-  /// for one block an answer for all (HAS must not be negated for that).
+  /// Block sets may be updated only in DO and queried only in ASSERT, with HAS
+  /// and WITHIN not negated. This makes it sound to track a single
+  /// nondeterministically chosen block.
   bool checkBlockSet(const CExpr &Call) {
     StringRef Word = Call.Operands[0]->Text;
     const CExpr &Set = *Call.Operands[1];
@@ -406,13 +407,13 @@ private:
   const Automaton &A;
   DiagnosticSink &Diags;
   const Trigger *When = nullptr;
-  const CExpr *OwnStatement = nullptr; ///< the whole of one in a DO
+  const CExpr *OwnStatement = nullptr; ///< the current expression statement
   bool InAssertion = false;
-  bool Negated = false; ///< an operand of anything but `&&` and `||`
+  bool Negated = false; ///< under an operator other than `&&` and `||`
   SmallBitVector Bound{CaptureCount};
 };
 
-/// What T binds, without complaints about it.
+/// Returns the captures that T binds, without reporting errors.
 SmallBitVector quietlyBoundBy(const Trigger &T, DiagnosticSink &Diags) {
   DiagnosticSink::Mark M = Diags.mark();
   SmallBitVector Bound = Captures(Diags).boundBy(T);
@@ -420,8 +421,8 @@ SmallBitVector quietlyBoundBy(const Trigger &T, DiagnosticSink &Diags) {
   return Bound;
 }
 
-/// Tests in a trigger speak of the automaton's variables and of what the
-/// patterns that must hold with them bind. Outer: by those around T.
+/// Checks the tests in T. A test may use the captures of the patterns conjoined
+/// with it; Outer holds those bound by enclosing conjunctions.
 void checkTests(const Trigger &T, SmallBitVector Outer, const Automaton &A,
                 OperationChecker &Operations, DiagnosticSink &Diags) {
   if (T.K == Trigger::Kind::Test) {
@@ -453,8 +454,8 @@ void checkTransitions(Automaton &A, const PendingNames &Pending,
       if (T.Where)
         Operations.check(*T.Where);
       for (Action &Act : T.Actions) {
-        // A condition file's formulas are no operations, whatever they look
-        // like.
+        // Formulas in condition files are not operations, so errors are
+        // discarded.
         bool Formula = (Options.UndefinedStateIsResidual ||
                         A.K == Automaton::Kind::Condition) &&
                        Act.K == Action::Kind::Assume;
@@ -474,7 +475,7 @@ void checkTransitions(Automaton &A, const PendingNames &Pending,
         Diags.rollback(M);
         Act.Expr = nullptr;
       }
-      // CPAchecker's rule: what observes does not cut paths.
+      // As in CPAchecker, an observer must not cut paths.
       if (A.K == Automaton::Kind::Observer && T.To == Transition::Target::Stop)
         Diags.error(
             T.TargetRange,

@@ -1,4 +1,4 @@
-//===- DiagnosticSink.cpp - Collecting messages about automata ------------===//
+//===- DiagnosticSink.cpp - Collects diagnostics about automata -----------===//
 
 #include "automaton/DiagnosticSink.h"
 

@@ -1,4 +1,4 @@
-//===- Lexer.cpp - Tokens of automaton files ------------------------------===//
+//===- Lexer.cpp - Lexer for automaton files ------------------------------===//
 
 #include "automaton/Lexer.h"
 #include "automaton/Embedded.h"
@@ -17,8 +17,8 @@ constexpr unsigned MaxIncludeDepth = 32;
 constexpr unsigned MaxBuffers = 256;
 constexpr unsigned MaxCapture = 99;
 
-// Files are checked to be UTF-8 before they are read, so that every byte from
-// 0x80 on belongs to a letter of a C identifier.
+// Files are validated as UTF-8, so every byte from 0x80 up is treated as part
+// of an identifier.
 bool isWordStart(char C) {
   return isAlpha(C) || C == '_' || static_cast<unsigned char>(C) >= 0x80;
 }
@@ -28,14 +28,14 @@ bool isBlank(char C) {
          C == '\v';
 }
 
-/// Longest first, so that the first that fits is the token.
+/// Longest first, so that the first match is the token.
 constexpr const char *Punctuators[] = {
     "<<=", ">>=", "...", "->", "++", "--", "<<", ">>", "<=", ">=", "==", "!=",
     "&&",  "||",  "*=",  "/=", "%=", "+=", "-=", "&=", "^=", "|=", "{",  "}",
     "(",   ")",   "[",   "]",  ";",  ",",  ":",  "?",  "+",  "-",  "*",  "/",
     "%",   "&",   "|",   "^",  "~",  "!",  "<",  ">",  "=",  "."};
 
-/// The first byte that is no part of a well-formed UTF-8 character, or npos.
+/// Returns the offset of the first invalid UTF-8 byte, or npos.
 size_t findBadByte(StringRef Text) {
   size_t Pos = 0;
   while (Pos < Text.size()) {
@@ -53,7 +53,7 @@ size_t findBadByte(StringRef Text) {
   return StringRef::npos;
 }
 
-/// Whether C starts what may follow a trigger: the end of a regular expression.
+/// Returns true if Rest starts with something that may follow a trigger.
 bool canFollowTrigger(StringRef Rest) {
   Rest = Rest.ltrim(" \t\r");
   if (Rest.empty() || Rest.front() == '\n')
@@ -65,10 +65,9 @@ bool canFollowTrigger(StringRef Rest) {
   return Word == "WHERE" || Word == "BEFORE" || Word == "AFTER";
 }
 
-/// The position of the `]` that ends the regular expression starting (after its
-/// `[`) at Text's start, or npos. Brackets nest; only if no balanced end is
-/// followed by something sensible does the first `]` with a sensible follower
-/// count.
+/// Returns the position of the `]` that ends a regular expression, or npos.
+/// Text starts after the `[`. Only a `]` that canFollowTrigger() accepts is
+/// considered: the balancing one if possible, otherwise the first.
 size_t findRegexEnd(StringRef Text) {
   Text = Text.take_until([](char C) { return C == '\n'; });
   size_t Fallback = StringRef::npos;
@@ -193,7 +192,7 @@ void Lexer::include(unsigned Hash) {
     Diags->error(Where, "too many files are included");
     return;
   }
-  // A property that is built in includes another one.
+  // A built-in property includes another one.
   StringRef BuiltIn = Path;
   if (BuiltIn.consume_front("<built-in>/") && BuiltIn.consume_back(".ia"))
     if (auto Property = loadProperty(BuiltIn, {})) {
@@ -201,7 +200,7 @@ void Lexer::include(unsigned Hash) {
       openBuffer(Source->Buffers.size() - 1);
       return;
     }
-  // A pipe or a device would make the parser wait for ever.
+  // Reading a pipe or a device could block forever.
   if (sys::fs::exists(Path) && !sys::fs::is_regular_file(Path)) {
     Diags->error(Where,
                  "cannot include '" + Path + "': it is not a regular file");
@@ -217,7 +216,7 @@ void Lexer::include(unsigned Hash) {
   openBuffer(Source->Buffers.size() - 1);
 }
 
-/// Moves to the next token's first character. False at the end of all text.
+/// Skips to the start of the next token. Returns false at the end of the input.
 bool Lexer::skipTrivia() {
   while (!Frames.empty()) {
     Frame &F = Frames.back();
@@ -263,8 +262,7 @@ void Lexer::advance() {
   }
   Tok = Token();
   if (!skipTrivia()) {
-    // The end of everything is the end of the outermost text, after its last
-    // token.
+    // Locate the end-of-file token just after the last token.
     Tok.Range = endOfPrevious();
     return;
   }
@@ -296,8 +294,7 @@ void Lexer::lexWord(bool InAutomaton) {
 }
 
 void Lexer::lexNumber() {
-  // A preprocessing number; the C parser says what is wrong with a malformed
-  // one.
+  // Lex a preprocessing number; the C parser diagnoses malformed ones.
   Frame &F = Frames.back();
   unsigned Begin = F.Pos;
   StringRef Text = buffer();
@@ -308,7 +305,7 @@ void Lexer::lexNumber() {
     bool Hex = Text.slice(Begin, Begin + 2).equals_insensitive("0x");
     if (Sign && Hex && StringRef("eE").contains(Text[F.Pos - 1]))
       Sign =
-          false; // `0xe+1` is a sum to a reader, whatever the preprocessor says
+          false; // unlike the preprocessor, treat `0xe+1` as a sum
     if (!isWordPart(C) && C != '.' && !Sign)
       break;
     ++F.Pos;
@@ -407,8 +404,7 @@ bool Lexer::scanBraces(TextRange &Body) {
   for (size_t Pos = Open; Pos < Text.size();) {
     size_t After = skipOpaque(Text, Pos);
     bool Quote = Text[Pos] == '"' || Text[Pos] == '\'';
-    // In a formula an apostrophe may be part of a name, so that it has no
-    // partner.
+    // In a formula, an unmatched apostrophe may be part of a name.
     bool Alone = Quote && (After == Pos + 1 || Text[After - 1] != Text[Pos]);
     if (After != Pos && !Alone) {
       Pos = After;

@@ -1,4 +1,4 @@
-//===- Liveness.cpp - Something good happens at last ----------------------===//
+//===- Liveness.cpp - Liveness properties ---------------------------------===//
 
 #include "automaton/Liveness.h"
 #include "automaton/Parser.h"
@@ -10,8 +10,9 @@ using namespace llvm;
 
 namespace transver {
 
-/// State recording as for termination. What the first step has woven stays an error.
-/// $0 is the formula, $1 what is asserted, $2 when the state may be saved, $3 how.
+/// The second stage's automata: state recording as for termination, plus the
+/// errors that the first stage wove. $0 is the formula, $1 the assertion, $2
+/// the condition for saving the state and $3 the code that saves it.
 constexpr char Lasso[] = R"(INSTRUMENTATION AUTOMATON Waits FOR EACH LOOP
 PROPERTY "$0"
 LOCAL int saved = 0; LOCAL unsigned long long turn = 0; LOCAL unsigned long long lap = 0;
@@ -40,7 +41,7 @@ bool hasPendingStates(const Automaton &A) {
   return any_of(A.States, [](const State &S) { return S.IsPending; });
 }
 
-/// An automaton with both counters and this transition.
+/// Parses an automaton that has both counters and the single transition Text.
 static Automaton withTransition(const Code &Text) {
   SourceText Source;
   Source.Buffers.push_back(MemoryBuffer::getMemBufferCopy(

@@ -7,17 +7,17 @@ using namespace llvm;
 
 namespace transver {
 
-/// True if a variable with that storage class can be one of an automaton with
-/// such instances. Those of loops and functions have variables of their own.
+/// Returns true if Storage is allowed for this kind of automaton: `auto` per
+/// function, and thread-local unless it is per loop or per function.
 static bool canHaveOwn(StringRef Storage, Automaton::Each ForEach) {
   return ForEach == Automaton::Each::Function
              ? Storage == "auto"
              : ForEach != Automaton::Each::Loop && isPerThread(Storage);
 }
 
-/// Finds the declared name: the first word that is neither a keyword of a type
-/// nor what follows `struct`, nor (if no type was seen yet) a typedef's name.
-/// NameIndex is nonzero on failure if the mistake was already reported.
+/// Finds the declared name: the first word that is not a type keyword, a tag,
+/// or a typedef name in type position. On failure, NameIndex is nonzero if an
+/// error has been reported.
 static bool splitDeclaration(AutomatonReader &In, ArrayRef<Token> Tokens,
                              Local &Variable, size_t &NameIndex) {
   bool TypeSeen = false;
@@ -111,7 +111,7 @@ bool parseLocal(AutomatonReader &In) {
   TextRange Begin = In.token().Range;
   In.advance();
   if (In.isWord("set")) {
-    // It may also be the name of a type of the program.
+    // `set` may also be a typedef of the program.
     Lexer Ahead = In.L;
     Ahead.advance();
     if (Ahead.token().is(Token::Kind::Word))
@@ -123,7 +123,7 @@ bool parseLocal(AutomatonReader &In) {
   size_t Equals = 0; // the index of the `=` at the outermost level, 0 if none
   unsigned Open = 0;
   while (!In.is(Token::Kind::Eof) && !(In.isPunct(";") && Open == 0)) {
-    // Capital keywords at the outermost level: the `;` was forgotten.
+    // A keyword that starts an item means that the `;` is missing.
     if (In.atItemStart() && !Tokens.empty())
       break;
     if (In.is(Token::Kind::Bad))
@@ -179,7 +179,7 @@ bool parseLocal(AutomatonReader &In) {
                                                "' after the value");
         return false;
       }
-      // Canonical constants: CPAchecker's TRUE and FALSE are no C.
+      // Normalize constants, since CPAchecker's TRUE and FALSE are not C.
       if (Value->K == CExpr::Kind::Number)
         Variable.Init = Value->Text;
       In.Pending.Initializers.push_back(std::move(Value));

@@ -1,4 +1,4 @@
-//===- Parser.cpp - Files, automata and states ----------------------------===//
+//===- Parser.cpp - Parsing files, automata and states --------------------===//
 
 #include "automaton/AutomatonParser.h"
 #include "llvm/ADT/STLExtras.h"
@@ -30,8 +30,8 @@ const StringRef AtWords[] = {"TRUE", "FALSE",          "LOOP_HEAD",
 
 bool isItemWord(StringRef Word) { return is_contained(ItemWords, Word); }
 
-/// Checks run after parsing, so that the messages are out of order. Notes stay
-/// with what they explain.
+/// Sorts diagnostics by location, since semantic checks run after parsing.
+/// Notes stay with their diagnostic.
 void sortByPlace(std::vector<AutomatonDiagnostic> &Diagnostics) {
   using Group = std::vector<AutomatonDiagnostic>;
   std::vector<Group> Groups;
@@ -40,7 +40,7 @@ void sortByPlace(std::vector<AutomatonDiagnostic> &Diagnostics) {
       Groups.emplace_back();
     Groups.back().push_back(std::move(D));
   }
-  // That there are too many is the last thing to say.
+  // "Too many errors" stays last.
   size_t Errors = llvm::count_if(Groups, [](const Group &G) {
     return G.front().L == AutomatonDiagnostic::Level::Error;
   });
@@ -60,7 +60,7 @@ void sortByPlace(std::vector<AutomatonDiagnostic> &Diagnostics) {
       Diagnostics.push_back(std::move(D));
 }
 
-/// Whether an identifier can begin a transition, so that a state goes on.
+/// Returns true if T can start a transition.
 bool startsTransition(const Token &T) {
   if (T.isPunct("(") || T.isPunct("!") || T.isPunct("-") ||
       T.is(Token::Kind::Number) || T.is(Token::Kind::Capture))
@@ -103,7 +103,7 @@ bool AutomatonReader::skipPunct(StringRef P) {
 bool AutomatonReader::expectPunct(StringRef P) {
   if (skipPunct(P))
     return true;
-  // A missing `;` is best shown where it should stand.
+  // Report a missing `;` where it belongs.
   if (P == ";" && !is(Token::Kind::Bad)) {
     Diags.error(L.endOfPrevious(), "expected ';'", ";");
     return false;
@@ -142,8 +142,7 @@ void AutomatonReader::skipToNextItem() {
   while (!atItemStart()) {
     if (skipPunct(";"))
       break;
-    // A transition on a line of its own: the `;` before it is what was
-    // forgotten.
+    // A MATCH at the start of a line begins a transition after a missing `;`.
     if (isWord("MATCH") && Skipped && L.startsLine() && !Operator)
       break;
     Skipped = true;
@@ -152,14 +151,13 @@ void AutomatonReader::skipToNextItem() {
     if (!isPunct("{") || !L.scanBraces(Body))
       advance();
   }
-  // What is skipped is not judged.
+  // Discard diagnostics about the skipped tokens.
   Diags.rollback(M);
 }
 
 TextRange AutomatonReader::since(TextRange Begin) const {
   TextRange End = L.endOfPrevious();
-  // A construct that began in another file than it ends in is shown by its
-  // beginning.
+  // If the construct spans files, use only its beginning.
   if (End.Buffer != Begin.Buffer || End.End < Begin.Begin)
     return Begin;
   return {Begin.Buffer, Begin.Begin, End.End};
@@ -174,7 +172,7 @@ bool AutomatonReader::scanBraces(TextRange &Body) {
 }
 
 //===----------------------------------------------------------------------===//
-// What an automaton declares
+// Declarations
 //===----------------------------------------------------------------------===//
 
 /// `PROPERTY`, `DOUBT` or `SAYS`, and a string.
@@ -319,7 +317,7 @@ static bool parseAt(AutomatonReader &In, State &S) {
   const StringRef *Found = find(AtWords, In.token().Text);
   if (Found == std::end(AtWords))
     return In.unknownWord("location", AtWords);
-  S.Where = static_cast<At>(Found - AtWords); // they are in the order of At
+  S.Where = static_cast<At>(Found - AtWords); // AtWords is in the order of At
   In.advance();
   return true;
 }
@@ -345,8 +343,8 @@ static bool parseState(AutomatonReader &In) {
                      "program has pending states");
     In.advance();
   }
-  // Whatever is wrong with the header, the state's name stays unknown, and its
-  // transitions are not complained about.
+  // If the header has an error, suppress follow-up errors about this state's
+  // name and transitions.
   bool SavedLost = In.Pending.HasUnparsedState;
   In.Pending.HasUnparsedState = In.InUnparsedState = true;
   if (!In.expectWord("STATE"))
@@ -503,7 +501,7 @@ static bool parseAutomaton(AutomatonReader &In, Automaton &A) {
       if (!A.Name.empty())
         In.Diags.note(A.NameRange,
                       "automaton '" + Twine(A.Name) + "' begins here");
-      In.Pending.HasUnparsedState = true; // the missing rest may define it
+      In.Pending.HasUnparsedState = true; // the missing part may define states
       return false;
     }
     if (!parseItem(In))
@@ -514,7 +512,7 @@ static bool parseAutomaton(AutomatonReader &In, Automaton &A) {
   In.advance();
   if (!In.expectWord("AUTOMATON"))
     return false;
-  In.skipPunct(";"); // harmless, and easily written
+  In.skipPunct(";"); // tolerate a trailing semicolon
   return true;
 }
 

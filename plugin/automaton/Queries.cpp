@@ -1,8 +1,8 @@
-//===- Queries.cpp - What an automaton asks CPAchecker's analyses ---------===//
+//===- Queries.cpp - CPAchecker's queries to other analyses ---------------===//
 //
-// In CPAchecker an automaton runs beside other analyses, and may ask them. One
-// of them knows only where control is, and so does a program. What the others
-// know is their abstraction of many runs.
+// In CPAchecker an automaton runs alongside other analyses and can query them.
+// Queries about the control location can be woven. All others concern an
+// abstract state, which a program does not have, and are rejected.
 //
 //===----------------------------------------------------------------------===//
 
@@ -23,8 +23,8 @@ struct Query {
 };
 } // namespace
 
-/// `CHECK(analysis, "question")`, `CHECK(analysis("question"))`,
-/// `CHECK("question")`, `CHECK(IS_TARGET_STATE)`; the same of EVAL and MODIFY.
+/// Parses `CHECK(analysis, "query")`, `CHECK(analysis("query"))`,
+/// `CHECK("query")` or `CHECK(IS_TARGET_STATE)`, and likewise EVAL and MODIFY.
 static bool parseQuery(AutomatonReader &In, Query &Q) {
   TextRange Begin = In.token().Range;
   Q.Word = In.token().Text;
@@ -84,7 +84,6 @@ static void refuse(AutomatonReader &In, const Query &Q) {
   }
 }
 
-/// What only queries another analysis of CPAchecker, which does not exist here.
 bool refuseQuery(AutomatonReader &In) {
   if (In.isWord("CHECK") || In.isWord("EVAL") || In.isWord("MODIFY")) {
     if (Query Q; parseQuery(In, Q))

@@ -1,4 +1,4 @@
-//===- Regex.cpp - Regular expressions of automata ------------------------===//
+//===- Regex.cpp - Regular expressions in automata ------------------------===//
 
 #include "automaton/Regex.h"
 #include "llvm/ADT/StringExtras.h"
@@ -14,7 +14,7 @@ namespace {
 /// ones.
 constexpr uint64_t MaxRepetitions = 10000;
 
-/// The product of all bounds `{m,n}`: how often something could be copied.
+/// Returns the product of all bounds `{m,n}`, an upper bound on those copies.
 uint64_t repetitions(StringRef Regex) {
   uint64_t Product = 1;
   for (size_t I = Regex.find('{'); I != StringRef::npos;
@@ -34,7 +34,7 @@ uint64_t repetitions(StringRef Regex) {
   return Product;
 }
 
-/// The inside of the bracket expression that a Java class escape stands for.
+/// Returns the bracket expression contents for a Java character class escape.
 StringRef classOf(char Escape) {
   switch (Escape) {
   case 'd':
@@ -76,7 +76,7 @@ std::string posixRegex(StringRef Regex) {
           Control != StringRef::npos) {
         Result += "\t\n\r\f"[Control];
       } else if (Class.empty() && InBrackets) {
-        // POSIX knows no escapes in brackets; a backslash there is itself.
+        // POSIX has no escapes in brackets; a backslash would be literal.
         Result += Escape;
       } else if (Class.empty()) {
         Result += '\\';
@@ -95,7 +95,7 @@ std::string posixRegex(StringRef Regex) {
       I += 2;
       continue;
     }
-    // A lazy quantifier matches the same whole texts as the greedy one.
+    // For a full match, a lazy quantifier is equivalent to the greedy one.
     bool Quantified = I > 0 && StringRef("*+?}").contains(Regex[I - 1]);
     if (!InBrackets && C == '?' && Quantified &&
         (I < 2 || Regex[I - 2] != '\\'))
@@ -103,7 +103,7 @@ std::string posixRegex(StringRef Regex) {
     if (!InBrackets && C == '[') {
       InBrackets = true;
       Result += C;
-      // A `]` that comes first in brackets is itself.
+      // A leading `]` in brackets is literal.
       if (I + 1 != Regex.size() && Regex[I + 1] == '^')
         Result += Regex[++I];
       if (I + 1 != Regex.size() && Regex[I + 1] == ']')
@@ -123,7 +123,7 @@ std::string checkRegex(StringRef Regex) {
     return "it is empty";
   if (repetitions(Regex) > MaxRepetitions)
     return "too many repetitions";
-  // POSIX would take Java's `\b` for a `b`.
+  // Reject other letter escapes: POSIX would read Java's `\b` as `b`.
   for (size_t I = Regex.find('\\'); I < Regex.size() - 1;
        I = Regex.find('\\', I + 2))
     if (char Escape = Regex[I + 1]; isAlpha(Escape) &&

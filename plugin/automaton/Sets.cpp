@@ -1,14 +1,14 @@
 //===- Sets.cpp - Set variables -------------------------------------------===//
 //
-// CPAchecker's `LOCAL set<string> held = [];`: a set of texts, or of integers.
-// It is asked by `held[$1]` and `held.empty` and changed by `held[$1] = true`
-// and `held[$1] = false`. In C these look like a subscript and a member; here
-// they become nodes of their own, once it is known which names are sets.
+// CPAchecker's `LOCAL set<string> held = [];` declares a set of strings or
+// integers. It is queried with `held[$1]` and `held.empty`, and updated with
+// `held[$1] = true` or `false`. These parse as C subscripts and member
+// accesses, and are rewritten once the set names are known.
 //
-// A program has only so many expressions that a capture can be, so the texts
-// are known when it is woven, and a set of them is an array of flags. Integers
-// are known if they are constants; others can be asked for and removed, but not
-// added.
+// A capture can match only finitely many expressions of a program, so all
+// strings are known at weave time and a set becomes an array of flags. The same
+// holds for integer constants. Other integers can be queried and removed, but
+// not added.
 //
 //===----------------------------------------------------------------------===//
 
@@ -24,8 +24,8 @@ namespace transver {
 // Declarations
 //===----------------------------------------------------------------------===//
 
-/// `[1, -2]` or `["a", b]`; the text of an element without quotes is what
-/// stands there.
+/// Parses `[1, -2]` or `["a", b]`. An unquoted element stands for its own
+/// spelling.
 static bool parseElements(AutomatonReader &In, ElementSet &Set) {
   if (!In.expectPunct("["))
     return false;
@@ -89,7 +89,7 @@ bool parseSet(AutomatonReader &In) {
   In.advance();
   if (!In.expectPunct(">") || (!NameFirst && !ParseName()))
     return false;
-  // Known from now on, whatever is wrong with its elements.
+  // Declare the set first, so that errors in its elements do not cascade.
   In.Current->ElementSets.push_back(std::move(Set));
   if (In.skipPunct("=")) {
     if (!parseElements(In, In.Current->ElementSets.back()))
@@ -178,7 +178,7 @@ private:
     return nullptr;
   }
 
-  /// The set that `set[e]` and `set.empty` ask.
+  /// Returns the set that E queries if it is `set[e]` or `set.empty`, or null.
   const ElementSet *setOf(const CExpr &E) const {
     bool IsUse = E.K == CExpr::Kind::Subscript ||
                  (E.K == CExpr::Kind::Member && E.Text == "." &&

@@ -6,8 +6,8 @@ using namespace llvm;
 
 namespace transver {
 
-/// Whether the `(` here begins an operand of a test, as in `(n + 1) * 2 == m`,
-/// and not a trigger.
+/// Returns true if the current `(` starts an operand of a test, as in `(n + 1)
+/// * 2 == m`, rather than a nested trigger.
 bool isOperandInParentheses(AutomatonReader &In) {
   DiagnosticSink::Mark M = In.Diags.mark();
   Lexer Ahead = In.L;
@@ -15,7 +15,7 @@ bool isOperandInParentheses(AutomatonReader &In) {
   do {
     if (Ahead.token().isWord("MATCH") || Ahead.token().isWord("TRUE") ||
         Ahead.token().isWord("FALSE"))
-      break; // regular expressions are no tokens
+      break; // a regular expression may follow, which cannot be tokenized
     Open += Ahead.token().isPunct("(");
     Open -= Ahead.token().isPunct(")");
     Ahead.advance();
@@ -27,7 +27,7 @@ bool isOperandInParentheses(AutomatonReader &In) {
          binaryPrecedence(Next.Text) >= binaryPrecedence("|");
 }
 
-/// Whether a test of variables stands here: the name of one, or a comparison.
+/// Returns true if a test of variables starts at the current token.
 bool startsTest(const AutomatonReader &In) {
   const Token &T = In.token();
   if (T.is(Token::Kind::Number) || T.is(Token::Kind::Capture) ||

@@ -1,4 +1,4 @@
-//===- Transitions.cpp - Triggers, actions and targets --------------------===//
+//===- Transitions.cpp - Parsing triggers and transitions -----------------===//
 
 #include "automaton/AutomatonParser.h"
 #include "automaton/Regex.h"
@@ -14,7 +14,7 @@ namespace {
 constexpr unsigned MaxTriggerDepth = 256;
 /// Bounds the depth of a chain of `||`, as in the C parser.
 constexpr unsigned MaxTriggerNodes = 4096;
-/// Bounds the cases that the product tells apart.
+/// Bounds the number of cases that the product must distinguish.
 constexpr unsigned MaxTriggerTests = 12;
 
 const StringRef MatchWords[] = {"LABEL",  "FUNCTIONCALL",   "ENTRY",
@@ -27,8 +27,7 @@ const StringRef TestWords[] = {
 };
 const StringRef AfterTriggerWords[] = {"WHERE", "BEFORE", "AFTER"};
 
-/// Reads the operators in the trigger and the type test of one transition, and bounds
-/// their trees.
+/// Parses the trigger and the type test of one transition, limiting their size.
 class TriggerParser {
 public:
   explicit TriggerParser(AutomatonReader &In) : In(In) {}
@@ -42,7 +41,7 @@ private:
                                    std::unique_ptr<Trigger> Left,
                                    std::unique_ptr<Trigger> Right);
   std::unique_ptr<TypeTest> parseTypeTestUnary();
-  /// Reports it if so.
+  /// Reports an error and returns true if the depth limit is reached.
   bool isTooDeep() {
     if (Depth == MaxTriggerDepth)
       In.Diags.error(In.token().Range, "nested too deeply; the limit is " +
@@ -52,7 +51,7 @@ private:
 
   AutomatonReader &In;
   unsigned Depth = 0, Nodes = 0, Tests = 0;
-  bool SawAnd = false; ///< the latest parseTriggerAnd() read a `&&` of its own
+  bool SawAnd = false; ///< the last parseTriggerAnd() consumed a top-level `&&`
 };
 
 } // namespace
@@ -223,8 +222,8 @@ static std::unique_ptr<Trigger> parseCoversLines(AutomatonReader &In) {
   return T;
 }
 
-/// `PLACE "file:line:column"`, `HOLDS` and `FAILS`, the places and outcomes of
-/// conditions.
+/// Parses `PLACE "file:line:column"`, `HOLDS` or `FAILS` in a condition
+/// automaton.
 static std::unique_ptr<Trigger> parsePlace(AutomatonReader &In) {
   TextRange Begin = In.token().Range;
   if (In.Current->K != Automaton::Kind::Condition) {
@@ -307,8 +306,8 @@ std::unique_ptr<Trigger> TriggerParser::parseTriggerOr() {
   while (Left && In.isPunct("||")) {
     In.advance();
     std::unique_ptr<Trigger> Right = parseTriggerAnd();
-    // CPAchecker gives both operators the same precedence; C does not. Only
-    // where the two readings agree can the parentheses be left out.
+    // CPAchecker gives both operators the same precedence, unlike C. Require
+    // parentheses wherever the two readings differ.
     if (Right && SawAnd) {
       In.Diags.error(Right->Range, "'&&' after '||' needs parentheses");
       return nullptr;
@@ -391,7 +390,7 @@ std::unique_ptr<Trigger> TriggerParser::parseTriggerUnary() {
 // Type tests
 //===----------------------------------------------------------------------===//
 
-/// The word of a type test, and `($0)`.
+/// Parses the keyword of a type test and its `($n)`.
 static bool parseCapture(AutomatonReader &In, TypeTest &T) {
   In.advance();
   if (!In.expectPunct("("))
@@ -525,7 +524,7 @@ bool parseTransition(AutomatonReader &In, State &S) {
     return false;
   T.Range = In.since(Begin);
   S.Transitions.push_back(std::move(T));
-  // Where the `;` was forgotten the next line is a transition like any other.
+  // After a missing `;`, a new line can still be parsed as the next transition.
   return In.expectPunct(";") || In.L.startsLine();
 }
 

@@ -1,8 +1,8 @@
 //===- Build.cpp - The graph under construction ---------------------------===//
 //
-// Not in the automaton: calls of functions named by `__attribute__((cleanup))`,
-// which have no node in the AST; and the copies that `_Atomic` operators and
-// OpenMP data clauses make.
+// The CFA does not represent calls made by `__attribute__((cleanup))`, which
+// have no AST node, or the copies made by `_Atomic` operators and OpenMP data
+// clauses.
 //
 //===----------------------------------------------------------------------===//
 
@@ -14,8 +14,8 @@ using namespace transver;
 
 namespace {
 
-/// Where to point a user who asks for the line of S. Takes constant time on the
-/// long operator chains for which getBeginLoc() takes linear time.
+/// Returns the location to report for S. Unlike getBeginLoc(), this takes
+/// constant time on long operator chains.
 SourceLocation locationOf(const Stmt *S) {
   if (!S)
     return SourceLocation();
@@ -30,8 +30,8 @@ SourceLocation locationOf(const Stmt *S) {
   return S->getBeginLoc();
 }
 
-/// How many locations a function with this body hardly exceeds: growing moves
-/// all, and room that is not used is never touched.
+/// Returns a generous estimate of the number of locations for Body.
+/// Reallocation is expensive, and unused capacity is never touched.
 size_t usualLocations(const Stmt &Body) {
   constexpr size_t Least = 512, Most = 1 << 16, Characters = 4;
   SourceLocation Begin = Body.getBeginLoc(), End = Body.getEndLoc();
@@ -155,10 +155,9 @@ bool CFADraft::isEntered(LocationId L) const {
   return false;
 }
 
-/// Merges each location that has nothing but a blank edge to leave by with the
-/// target of that edge, drops locations without edges, and numbers the others
-/// in the order of the text. Labels and loop heads stay: they are places that
-/// automata ask for.
+/// Merges each location whose only outgoing edge is blank with that edge's
+/// target, drops isolated locations, and numbers the rest in source order.
+/// Labels and loop heads are kept, because automata can refer to them.
 void CFADraft::simplify() {
   llvm::SmallVector<Location, 0> Old = std::move(G->Locations);
   std::vector<LocationId> Target(Old.size());
@@ -171,7 +170,7 @@ void CFADraft::simplify() {
       L = std::exchange(Target[L], Root);
     return Root;
   };
-  // One location of a cycle of blank edges stays: its head, if that is known.
+  // A cycle of blank edges keeps one location: its head, if that is known.
   for (LocationId L = 0; L < Old.size(); ++L)
     if (!isKept(Old[L], L))
       Target[L] = Resolve(G->Edges[Old[L].Out[0]].To);
@@ -184,9 +183,9 @@ void CFADraft::simplify() {
     if (Target[E.From] == E.From)
       Entered[Resolve(E.To)] = true;
 
-  // A location is numbered where its first edge starts, so that a dump reads
-  // like the program; one without out-edges, where it is first reached. The
-  // exit is the last.
+  // Number each location at its first outgoing edge, so that a dump reads like
+  // the program, or at its first incoming edge if it has none. The exit is
+  // last.
   auto IsKept = [&](LocationId L) { return Target[L] == L; };
   LocationId Kept = 0;
   for (LocationId L = 0; L < Old.size(); ++L)
@@ -207,7 +206,7 @@ void CFADraft::simplify() {
   for (const Edge &E : OldEdges) {
     if (Target[E.From] != E.From)
       continue;
-    // Nobody falls off the end of a function whose last statement is a return.
+    // Drop the implicit return if control cannot fall off the end.
     if (E.Op.K == Operation::Kind::FunctionReturn && !E.Op.Node &&
         !Entered[E.From])
       continue;
@@ -225,7 +224,7 @@ void CFADraft::simplify() {
     Other = Number[Other];
   }
   Renumber(G->Exit);
-  // A place that nothing leads to is where nothing else is.
+  // An unreachable control point gets a location of its own.
   for (auto &[Where, L] : G->Places) {
     L = Resolve(L);
     if (Number[L] == Unnumbered)
@@ -275,7 +274,8 @@ std::unique_ptr<CFA> CFA::build(const FunctionDecl &F, ASTContext &Context,
     Draft.simplify();
   else if (Draft.isEntered(End))
     Draft.connect(End, G.Exit, {Operation::Kind::FunctionReturn});
-  // What Clang's CFG lacks is not looked for where it is known.
+  // A flow with several parts cannot be reused, because a later build does not
+  // know where the extra parts start.
   if (Control.Parts > 1)
     Control = Flow();
   return std::move(Draft.G);

@@ -1,9 +1,9 @@
-//===- Constant.cpp - Conditions that nothing decides ---------------------===//
+//===- Constant.cpp - Constant conditions ---------------------------------===//
 //
-// `do { ... } while (0)` is no loop, and a branch on a constant is no choice.
-// Clang's evaluator says which conditions are constant. It takes its time, and
-// nearly every condition reads a variable: so whatever surely depends on the
-// run is told apart by its form first, which does not need the evaluator.
+// `do { ... } while (0)` is not a loop, and a branch on a constant is not a
+// choice. Clang's constant evaluator is slow and nearly every condition reads a
+// variable, so a syntactic test first filters out conditions that are certainly
+// not constant.
 //
 //===----------------------------------------------------------------------===//
 
@@ -16,8 +16,8 @@ namespace {
 
 bool objectIsOfRun(const Expr *LValue);
 
-/// True if the evaluator cannot know the value of E, since that reads an object
-/// or calls a function. False may be anything.
+/// Returns true if E is certainly not constant, because it reads an object or
+/// calls a function. A result of false is inconclusive.
 bool isOfRun(const Expr *E) {
   for (;;) {
     E = E->IgnoreParens();
@@ -25,7 +25,7 @@ bool isOfRun(const Expr *E) {
       if (Cast->getCastKind() == CK_LValueToRValue)
         return objectIsOfRun(Cast->getSubExpr());
       if (Cast->getSubExpr()->isLValue())
-        return false; // the address of something
+        return false; // an address
       E = Cast->getSubExpr();
     } else if (const auto *Binary = dyn_cast<BinaryOperator>(E)) {
       if (Binary->isLogicalOp() || Binary->isAssignmentOp() ||
@@ -45,7 +45,7 @@ bool isOfRun(const Expr *E) {
   }
 }
 
-/// The same of what is in the object LValue.
+/// Returns true if the value stored in LValue is certainly not constant.
 bool objectIsOfRun(const Expr *LValue) {
   for (;;) {
     LValue = LValue->IgnoreParens();

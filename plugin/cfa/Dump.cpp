@@ -1,9 +1,8 @@
-//===- Dump.cpp - CFAs as text, as Graphviz graphs, as JSON ---------------===//
+//===- Dump.cpp - Prints CFAs as text, Graphviz or JSON -------------------===//
 //
-// A dump is read by people and compared by tests, so it is stable: locations
-// and edges in the order of the text, operations as Clang prints them (the
-// spelling of macro arguments is no good guide to what is evaluated), on one
-// line and shortened.
+// Tests compare dumps, so the format is stable: locations and edges appear in
+// source order, and operations are printed from the AST (not from macro
+// arguments), on one line and truncated.
 //
 //     l3 (loop head, line 7):
 //       --x < 127--> l4
@@ -11,7 +10,7 @@
 //       --[x < 127]--> l5
 //       --[!(x < 127)]--> l9
 //
-// As JSON, with the place of each operation, it is for programs.
+// The JSON format, for tools, adds the source location of each operation.
 //
 //===----------------------------------------------------------------------===//
 
@@ -27,7 +26,7 @@ namespace {
 
 constexpr size_t MaxWidth = 60;
 
-/// Ends the printing of expressions that are cut off anyway.
+/// Stops printing an expression once it is long enough to be truncated.
 class Shortener : public PrinterHelper {
 public:
   bool handledStmt(Stmt *, raw_ostream &OS) override {
@@ -72,7 +71,7 @@ std::string textOfCase(const Operation &Op, const ASTContext &Context) {
   return Text;
 }
 
-/// What there is to say about a location besides its edges.
+/// Returns the attributes of a location as a comma-separated list.
 std::string describe(const CFA &C, LocationId L, bool Reachable,
                      const ASTContext &Context) {
   const Location &Loc = C.Locations[L];

@@ -1,25 +1,25 @@
 //===- Expressions.cpp - Evaluation order and conditions of a CFA ---------===//
 //
-// The order is that of Clang's code generator; that of two operands stands in
-// EvaluationOrder.h, and:
+// The order is that of Clang's code generator. EvaluationOrder.h covers binary
+// operators; in addition:
 //
 //   f(a, b)               f, a, b, the call, the return
-//   (T)e, T{e}, va_arg    the bounds of T, then e
-//   int a[n] = {...}      the bounds, the initialiser's elements in order
+//   (T)e, T{e}, va_arg    the array bounds in T, then e
+//   int a[n] = {...}      the bounds, then the initializers in order
 //
-// A condition is threaded: condition(E, True, False) leads control to True or
-// False without ever computing the value of `&&`, `||`, `?:` or `!`. Where the
-// value is wanted, both ends are joined and an Evaluate edge for the whole
-// follows.
+// condition(E, True, False) branches to True or False without computing the
+// value of `&&`, `||`, `?:` or `!`. If the value is needed, both branches are
+// joined and followed by an Evaluate edge for the whole expression.
 //
-// Clang's CFG is no help here. It has the bounds of arrays in declarations and in
-// sizeof(type), but not those of parameters, casts, va_arg, typeof and pointers
-// to such arrays; it has `&*p` as a dereference, arguments that builtins do not
-// evaluate, and the initialiser of a range designator once for each element.
+// Clang's CFG cannot be used for this. It has the VLA bounds of declarations
+// and sizeof(type), but not those of parameters, casts, va_arg, typeof and
+// pointers to VLAs. It treats `&*p` as a dereference, includes unevaluated
+// arguments of builtins, and repeats the initializer of a range designator for
+// each element.
 //
-// C does not evaluate `*` in `&*p` and `[]` in `&a[i]` (C11, 6.5.3.2), so they
-// have no edge there. The lvalues below them, and what an array is in when it
-// becomes a pointer, are places: nothing is read there.
+// C does not evaluate the `*` in `&*p` or the `[]` in `&a[i]` (C11, 6.5.3.2),
+// so these get no edge. The lvalues below them, and those containing an array
+// that decays to a pointer, only compute an address (Operation::IsPlaceOnly).
 //
 //===----------------------------------------------------------------------===//
 
@@ -34,8 +34,8 @@ using namespace transver;
 
 namespace {
 
-/// What stands in the source around an expression without changing what is
-/// evaluated; chosen alternatives count. Does not look through casts.
+/// Strips wrappers that do not affect evaluation, including _Generic and
+/// __builtin_choose_expr. Does not strip casts.
 const Expr *stripTransparent(const Expr *E) {
   for (;;) {
     if (const auto *P = dyn_cast<ParenExpr>(E)) {
@@ -105,7 +105,8 @@ void ExpressionEdges::value(const Expr *E, bool IsAccessed) {
       bounds(Explicit->getTypeAsWritten());
     if (C->getCastKind() == CK_ArrayToPointerDecay && !IsAccessed)
       return place(C->getSubExpr(), /*IsOperand=*/false);
-    // An address as a number (`offsetof` by hand) is not followed.
+    // An address converted to an integer (a hand-written `offsetof`) is not
+    // dereferenced.
     value(C->getSubExpr(),
           IsAccessed && C->getCastKind() != CK_PointerToIntegral);
     if (Wanted.Loads && C->getCastKind() == CK_LValueToRValue)
@@ -151,8 +152,8 @@ void ExpressionEdges::value(const Expr *E, bool IsAccessed) {
     return initializers(cast<InitListExpr>(E), Seen);
   }
   case Stmt::CompoundLiteralExprClass:
-    // At file scope, and in C23 with `static`, it is initialised before the
-    // program starts; then its initialiser is constant.
+    // At file scope, and with `static` in C23, the initializer is constant and
+    // runs before the program starts.
     bounds(E->getType());
     return value(cast<CompoundLiteralExpr>(E)->getInitializer());
   case Stmt::UnaryExprOrTypeTraitExprClass:
@@ -166,7 +167,7 @@ void ExpressionEdges::value(const Expr *E, bool IsAccessed) {
   case Stmt::PseudoObjectExprClass:
     return pseudoObject(cast<PseudoObjectExpr>(E));
   case Stmt::OpaqueValueExprClass:
-    // Stands for a value that was computed before.
+    // Refers to a value that has already been computed.
   case Stmt::PredefinedExprClass:
   case Stmt::BlockExprClass:
   case Stmt::AddrLabelExprClass:
@@ -200,7 +201,7 @@ void ExpressionEdges::binary(const BinaryOperator *E, bool IsAccessed) {
     return Draft.evaluate(E);
   }
   bool RightFirst = takesRightFirst(*E);
-  // `*(p->a + i)` accesses what `p->a[i]` does.
+  // `*(p->a + i)` accesses the same memory as `p->a[i]`.
   IsAccessed &= E->isAdditiveOp() && E->getType()->isPointerType();
   value(RightFirst ? E->getRHS() : E->getLHS(), IsAccessed);
   value(RightFirst ? E->getLHS() : E->getRHS(), IsAccessed);
@@ -216,7 +217,7 @@ void ExpressionEdges::binary(const BinaryOperator *E, bool IsAccessed) {
 void ExpressionEdges::unary(const UnaryOperator *E, bool IsAccessed) {
   switch (E->getOpcode()) {
   case UO_AddrOf:
-    // `(&p->a)->b` accesses what `p->a.b` does.
+    // `(&p->a)->b` accesses the same memory as `p->a.b`.
     place(E->getSubExpr(), /*IsOperand=*/true, IsAccessed);
     return Draft.evaluate(E);
   case UO_Deref:
@@ -235,9 +236,9 @@ void ExpressionEdges::unary(const UnaryOperator *E, bool IsAccessed) {
   }
 }
 
-/// The lvalue E of which only the address is wanted. IsAccessed: what is there
-/// is, too, by that address. IsOperand: as the operand of `&` itself, which
-/// takes a `*` or `[]` away.
+/// Computes the address of the lvalue E. IsOperand means that E is the direct
+/// operand of `&`, which cancels a `*` or `[]`. IsAccessed means that the
+/// address is then dereferenced.
 void ExpressionEdges::place(const Expr *E, bool IsOperand, bool IsAccessed) {
   E = stripTransparent(E);
   if (const auto *Member = dyn_cast<MemberExpr>(E)) {
@@ -301,8 +302,8 @@ void ExpressionEdges::choice(const BinaryConditionalOperator *E) {
   Draft.evaluate(E);
 }
 
-/// `[0 ... 9] = a + b` repeats one expression, perhaps below lists and casts
-/// that are made anew for each element. Seen has those that were evaluated.
+/// `[0 ... 9] = a + b` shares one expression among the elements, possibly under
+/// distinct lists and casts. Seen holds the expressions already evaluated.
 void ExpressionEdges::initializers(const InitListExpr *E, ExprSet &Seen) {
   if (const InitListExpr *Semantic = E->getSemanticForm())
     E = Semantic;
@@ -311,7 +312,7 @@ void ExpressionEdges::initializers(const InitListExpr *E, ExprSet &Seen) {
     if (!Init || isa<ImplicitValueInitExpr>(Init) || isa<NoInitExpr>(Init))
       continue;
     const Expr *Inner = Init->IgnoreParenImpCasts();
-    // Tables of constants can be long.
+    // Skip literals, since constant tables can be long.
     if (Inner == Last || (isa<IntegerLiteral>(Inner) && !Wanted.Conversions))
       continue;
     Last = Inner;
@@ -356,8 +357,8 @@ const Expr *transver::stripConditionCasts(const Expr *E) {
     CastKind K = C->getCastKind();
     SameTruth &= K == CK_NoOp || K == CK_IntegralToBoolean ||
                  K == CK_FloatingToBoolean || K == CK_PointerToBoolean;
-    // Zero and one survive any conversion, but one to a pointer is not
-    // understood by everybody who reads the automaton.
+    // Any conversion preserves 0 and 1, but not every client of the CFA handles
+    // a conversion to a pointer.
     if (!SameTruth && K != CK_IntegralCast && K != CK_IntegralToFloating)
       return E;
     if (C->getType()->isVariablyModifiedType())
@@ -418,7 +419,7 @@ void ExpressionEdges::condition(const Expr *E, LocationId True,
   }
 }
 
-/// The two outcomes of an atomic condition, whose value has been computed.
+/// Adds the two assume edges of an atomic condition that has been evaluated.
 void ExpressionEdges::branch(const Expr *Atom, LocationId True,
                              LocationId False) {
   Operation Op;
@@ -429,8 +430,8 @@ void ExpressionEdges::branch(const Expr *Atom, LocationId True,
   Draft.connect(Draft.Cur, False, Op);
 }
 
-/// The outcomes of the first operand of `a ?: b`, whose value is converted to
-/// the type of the whole where it counts.
+/// Branches on the first operand of `a ?: b`, converting it to the result type
+/// on the true branch.
 void ExpressionEdges::branchConverted(const BinaryConditionalOperator *E,
                                       LocationId True, LocationId False) {
   if (!Wanted.Conversions || !isa<CastExpr>(E->getTrueExpr()))
@@ -446,9 +447,8 @@ void ExpressionEdges::branchConverted(const BinaryConditionalOperator *E,
 // Variable-length types
 //===----------------------------------------------------------------------===//
 
-/// sizeof evaluates its operand, or the bounds of its type, if the type is a
-/// variable-length array. The bounds behind a pointer do not matter to the
-/// size, and Clang does not evaluate them.
+/// sizeof evaluates its operand, or the bounds of its type, only for a
+/// variable-length array. Clang does not evaluate the bounds of a pointee type.
 void ExpressionEdges::sizeOf(const UnaryExprOrTypeTraitExpr *E) {
   if (!compat::evaluatesOperand(*E, Context))
     return;
@@ -458,8 +458,8 @@ void ExpressionEdges::sizeOf(const UnaryExprOrTypeTraitExpr *E) {
     value(E->getArgumentExpr());
 }
 
-/// Evaluates the bounds that T's spelling contains, from the outside in. Those
-/// of a typedef were evaluated where it was declared.
+/// Evaluates the array bounds written in T, outermost first. Those of a typedef
+/// were evaluated at its declaration.
 void ExpressionEdges::bounds(QualType T) {
   while (T->isVariablyModifiedType()) {
     const Type *Ty = T.getTypePtr();

@@ -1,18 +1,19 @@
-//===- Flow.cpp - What is taken from Clang's CFG, and what is repaired ----===//
+//===- Flow.cpp - Control flow between statements -------------------------===//
 //
-//  - Ways that Clang takes for impossible are ways: an enumeration can hold
-//    values that are none of its constants, and what is behind a call that does
-//    not return is unreachable code, not the end of the function.
-//  - The end of a round is kept as such, since it leads to the loop's head. In
-//    the CFG it leads to the block that the loop begins with, and other loops and
-//    labels can begin there as well.
-//  - A `break` or `continue` in a statement expression in the condition of a
-//    loop belongs to that loop, as Clang compiles it. In the CFG it belongs to
-//    the loop around, and without one there is no CFG at all. So a loop is put
-//    around the function, and Steps.cpp says where these jumps lead.
-//  - One in what a `switch` chooses by, or in the first expression of a `for`,
-//    belongs to the loop around, and in the CFG to the statement itself. So that
-//    expression stands before the statement while the CFG is built.
+// The summary differs from Clang's CFG in four ways:
+//
+//  - Edges that Clang considers unreachable are kept. An enum can hold values
+//    other than its enumerators, and the code after a noreturn call is
+//    unreachable code, not the function's exit.
+//  - Back edges record their loop. In the CFG they lead to the loop's first
+//    block, where other loops and labels may also start.
+//  - A `break` or `continue` in a statement expression in a loop condition
+//    belongs to that loop in generated code, but to the enclosing loop in the
+//    CFG, which cannot be built if there is none. So the body is then wrapped
+//    in a dummy loop, and Steps.cpp resolves these jumps.
+//  - Such a jump in the operand of a `switch` or the first clause of a `for`
+//    belongs to the enclosing loop, but in the CFG to the statement itself. So
+//    that expression is hoisted while the CFG is built.
 //
 //===----------------------------------------------------------------------===//
 
@@ -45,8 +46,8 @@ static bool breaks(Stmt *S) {
 }
 
 namespace {
-/// Body, changed for as long as this lives: what is evaluated once at the
-/// beginning of a statement stands before it, if there is a `break` in it.
+/// For its lifetime, hoists `switch` operands and `for` initializers that
+/// contain a `break` out of their statements in Body.
 class HeadsFirst {
 public:
   HeadsFirst(Stmt *&Body, ASTContext &Context) {
@@ -93,7 +94,7 @@ void Flow::read(const FunctionDecl &F, const Stmt *S, ASTContext &Context) {
   CFG::BuildOptions Options;
   Options.PruneTriviallyFalseEdges = false;
   Options.setAllAlwaysAdd();
-  // Most nodes are of these classes. As operands they end nothing, so they need no place.
+  // Omit the most common node classes: as operands they never end a block.
   for (Stmt::StmtClass Operand :
        {Stmt::DeclRefExprClass, Stmt::ImplicitCastExprClass,
         Stmt::IntegerLiteralClass, Stmt::MemberExprClass})
@@ -130,7 +131,7 @@ void Flow::read(const FunctionDecl &F, const Stmt *S, ASTContext &Context) {
     Block &New = Blocks[Id];
     if (B == Graph->getIndirectGotoBlock()) {
       IndirectGotoBlock = Id;
-      // Later blocks have lower numbers; so the labels are in their order.
+      // Later blocks have lower IDs, so this sorts the labels in source order.
       llvm::SmallVector<const CFGBlock *, 16> Labels;
       for (const CFGBlock::AdjacentBlock &Next : B->succs())
         Labels.push_back(Next.getReachableBlock());
@@ -165,7 +166,7 @@ void Flow::read(const FunctionDecl &F, const Stmt *S, ASTContext &Context) {
         New.BackEdgeOf = B->getLoopTarget();
       Last = B->empty() ? B->getLabel() : B->back().castAs<CFGStmt>().getStmt();
     }
-    // Clang takes the declarators of a declaration apart.
+    // The CFG has one synthetic DeclStmt per declarator.
     if (const auto *D = dyn_cast_or_null<DeclStmt>(Last))
       Ends[D->getSingleDecl()] = Id;
     else if (Last)

@@ -1,26 +1,23 @@
 //===- Loops.cpp - Loop heads of a CFA ------------------------------------===//
 //
-// A set of locations that can all reach each other is a strongly connected
-// component (Tarjan, 1972). One that contains an edge is a loop. Taking its
-// head away leaves the loops nested in it, which are found in the same way, as
-// in Bourdoncle's weak topological order (1993). So every cycle contains a
-// head, and each loop of the text has its own.
+// A loop is a strongly connected component (Tarjan, 1972) that contains an
+// edge. Removing its head leaves the nested loops, which are found recursively,
+// as in Bourdoncle's weak topological order (1993). Every cycle thus contains a
+// head, and each source loop has its own.
 //
-// Where a component has one entry, that is the head: control cannot go round
-// without passing it. `goto`, and `switch` as in Duff's device, make components
-// with several entries. There we prefer the head of the outermost loop
-// statement that contains an entry: it lies on every cycle through that
-// statement's back edge, and it is where a reader expects it. Else the first
-// entry is taken, or, where a computed goto leads to the entries, all of its
-// targets.
+// If a component has one entry, that is its head. `goto` and Duff's device
+// create components with several entries. For these the head of the outermost
+// loop statement that contains an entry is preferred: it lies on every cycle
+// through that statement's back edge, and it is where users expect it.
+// Otherwise the first entry is chosen or, for a computed goto, all its targets.
 //
-// One round per level of nesting takes time quadratic in the depth, and a
-// tangle of gotos is as deep as it has labels. Below level MaxDepth, the heads
-// are the targets of all edges that lead back on a depth-first search's path,
-// which is linear; where every loop has one entry, they are the same.
+// The recursion takes time quadratic in the nesting depth, which for
+// unstructured gotos can equal the number of labels. Below MaxDepth the heads
+// are therefore the targets of depth-first back edges. That takes linear time,
+// and gives the same result for reducible graphs.
 //
-// An edge whose condition is a constant of the other truth value closes no
-// loop: `do { ... } while (0)` is none. It stays in the automaton nevertheless.
+// Edges with a constant false condition stay in the CFA but close no loop, so
+// `do { ... } while (0)` has no head.
 //
 //===----------------------------------------------------------------------===//
 
@@ -48,7 +45,7 @@ private:
   bool isLive(EdgeId Id);
   void findReachable();
   std::vector<Region> components(const Region &R);
-  bool hasCycle(LocationId L); ///< an edge from L to L
+  bool hasCycle(LocationId L); ///< L has a self-loop
   Region chooseHeads(const Region &Component);
   Region allHeads(const Region &Component);
   bool goesRound(unsigned Loop, unsigned Tag);
@@ -62,14 +59,13 @@ private:
   enum : char { Unknown, Live, Dead };
   std::vector<char> Liveness; ///< per edge, computed on demand
   std::vector<bool> Reachable;
-  /// The part of the graph that each location belongs to at the moment; 0: to
-  /// none.
+  /// The tag of the subgraph that each location currently belongs to, or 0.
   std::vector<unsigned> TagOf;
   unsigned LastTag = 0;
-  /// Per loop statement: the last part that asked.
+  /// For each loop statement, the tag of the last subgraph that examined it.
   std::vector<unsigned> SeenAt;
 
-  // Tarjan's numbers; 0: not visited.
+  // State of Tarjan's algorithm. Number is 0 for unvisited locations.
   std::vector<unsigned> Number, Low;
   std::vector<bool> OnStack;
 };
@@ -100,9 +96,8 @@ void LoopFinder::findReachable() {
   }
 }
 
-/// The strongly connected components of the part of the graph that R is, all of
-/// whose locations have the same tag. Tarjan's algorithm with an explicit
-/// stack: a path can be as long as the function.
+/// Returns the cyclic strongly connected components of R, whose locations all
+/// have the same tag. Uses an explicit stack, since paths can be very long.
 std::vector<LoopFinder::Region> LoopFinder::components(const Region &R) {
   struct Frame {
     LocationId L;
@@ -146,7 +141,7 @@ std::vector<LoopFinder::Region> LoopFinder::components(const Region &R) {
         Low[Frames.back().L] = std::min(Low[Frames.back().L], Low[L]);
       if (Low[L] != Number[L])
         continue;
-      // Most locations are components of their own.
+      // Most locations are trivial components.
       if (Stack.back() == L && !hasCycle(L)) {
         Stack.pop_back();
         OnStack[L] = false;
@@ -173,7 +168,7 @@ bool LoopFinder::hasCycle(LocationId L) {
   return false;
 }
 
-/// Whether the component that Tag stands for contains a back edge of the loop
+/// Returns true if the component with this Tag contains a back edge of the loop
 /// statement: an edge to its head from a location directly inside it.
 bool LoopFinder::goesRound(unsigned Loop, unsigned Tag) {
   LocationId Head = Forest.Loops[Loop].Head;
@@ -187,9 +182,9 @@ bool LoopFinder::goesRound(unsigned Loop, unsigned Tag) {
   return false;
 }
 
-/// Where the blank edges from L lead, up to a label: a place in the text says
-/// more than a join before it, and both lie on the same cycles.
-/// They may also lead back to L: a `continue` in the condition of a `do` does.
+/// Follows blank edges from L up to a label, which makes a more meaningful head
+/// than a join and lies on the same cycles. The edges may also return to L, as
+/// with a `continue` in the condition of a `do`.
 LocationId LoopFinder::skipJoins(LocationId L, unsigned Tag) {
   for (const LocationId First = L;;) {
     const Location &Loc = G.Locations[L];
@@ -199,7 +194,7 @@ LocationId LoopFinder::skipJoins(LocationId L, unsigned Tag) {
     if (E.Op.K != Operation::Kind::Blank || TagOf[E.To] != Tag)
       return L;
     L = E.To;
-    if (L == First) // in a component, a single way has no other end
+    if (L == First) // inside a component, any cycle passes First
       return L;
   }
 }
@@ -207,8 +202,7 @@ LocationId LoopFinder::skipJoins(LocationId L, unsigned Tag) {
 LoopFinder::Region LoopFinder::chooseHeads(const Region &Component) {
   unsigned Tag = TagOf[Component.front()];
 
-  // Nothing enters unreachable code; there, each location is as good as an
-  // entry.
+  // Unreachable code has no entries; there any location will do.
   Region Entries;
   for (LocationId L : Component)
     for (EdgeId E : G.Locations[L].In) {
@@ -230,7 +224,7 @@ LoopFinder::Region LoopFinder::chooseHeads(const Region &Component) {
       SeenAt[Loop] = Tag;
       LocationId Head = Forest.Loops[Loop].Head;
       if (TagOf[Head] != Tag && G.Locations[Head].IsLoopHead)
-        break; // we are inside the loops around this one
+        break; // the enclosing loops already have their heads
       if (goesRound(Loop, Tag))
         Outermost = Loop;
     }
@@ -246,7 +240,7 @@ LoopFinder::Region LoopFinder::chooseHeads(const Region &Component) {
     return Targets;
   }
 
-  // The first label of the text: jumps to it are likely to lead backwards.
+  // Prefer the first label in the source, the likely target of backward jumps.
   LocationId Best = skipJoins(Entries.front(), Tag);
   for (LocationId Entry : Entries) {
     const Location &Loc = G.Locations[Entry];
@@ -265,7 +259,7 @@ LoopFinder::Region LoopFinder::allHeads(const Region &Component) {
   for (LocationId L : Component)
     Number[L] = 0;
 
-  // Low counts the edges that have been followed.
+  // Low is reused to count the outgoing edges already visited.
   Region Path{Root};
   Number[Root] = 1;
   Low[Root] = 0;
@@ -295,7 +289,7 @@ LoopFinder::Region LoopFinder::allHeads(const Region &Component) {
 }
 
 void LoopFinder::run() {
-  // Nothing leads back where there is neither a loop statement nor a label.
+  // Without loop statements and labels there are no cycles.
   if (Forest.Loops.empty() &&
       llvm::none_of(G.Locations, [](const Location &L) { return L.Label; }))
     return;
@@ -353,7 +347,8 @@ void transver::findLoopHeads(CFADraft &Draft, ASTContext &Context) {
   LoopFinder(Draft, Context).run();
 }
 
-/// The locations that From leads to, or those that lead to it, by edges that pass.
+/// Returns the locations reachable from From, forward or backward, along edges
+/// that satisfy Passes.
 template <typename Test>
 static llvm::BitVector closure(const CFA &C, LocationId From, bool Forward,
                                Test Passes) {

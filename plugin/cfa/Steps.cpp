@@ -1,12 +1,11 @@
-//===- Steps.cpp - The steps of a function in the order of its text -------===//
+//===- Steps.cpp - The CFA edges of statements ----------------------------===//
 //
-// A step is what a function does at a time, as Clang's CFG sees it: it evaluates
-// an expression, declares a variable, takes a branch, jumps. The steps are taken
-// in the order of the text, so that the automaton reads like the program. When
-// one is over, control goes on with the next one in the text, unless the step
-// ends a block: then it leaves for the top of another, and the next step begins
-// a block that others may come to. Which one that is follows from where it ends
-// (find()); so the blocks are connected when all steps have been taken.
+// A step is a full expression, a declarator, a branch or a jump. Steps are
+// built in source order, so that the CFA reads like the program. Control
+// continues from one step to the next unless the step ends a block of Clang's
+// CFG; it then goes to the top of the successor block, and the next step starts
+// a new block. Which block that is becomes known only at its end (find()), so
+// the blocks are connected after all steps have been built.
 //
 //===----------------------------------------------------------------------===//
 
@@ -54,8 +53,8 @@ void BlockLinks::end(const void *Step) {
 void BlockLinks::inside(const StmtExpr *E, llvm::function_ref<void()> Walk) {
   SaveAndRestore<LocationId> Saved(Begin);
   Walk();
-  // Control may come to its end from several places; one in it can end there
-  // as well, and is met before.
+  // Several paths may join at the end of E. A nested statement expression can
+  // end in the same block; it is visited first and takes precedence.
   auto Block = Control.Inner.find(E);
   if (Begin != Saved.get() && Block != Control.Inner.end() &&
       Places[Block->second].Resume == NoLocation)
@@ -63,8 +62,8 @@ void BlockLinks::inside(const StmtExpr *E, llvm::function_ref<void()> Walk) {
 }
 
 void BlockLinks::fallInto(BlockId B) {
-  // The head of a loop keeps its own place, and so does a label, but for the
-  // last of a function.
+  // Loop heads keep their own location. So do labels, except at the end of the
+  // function.
   const Location &Here = Draft.G->Locations[Draft.Cur];
   if (Places[B].Top != NoLocation || Here.Loop || (Here.Label && !isExit(B)))
     return Draft.link(top(B));
@@ -77,7 +76,7 @@ LocationId BlockLinks::top(BlockId B) {
   return Places[B].Top;
 }
 
-/// Where what control does first stands that comes to the top of B.
+/// Returns the location of the first operation executed after entering B.
 LocationId BlockLinks::find(BlockId B) {
   while (B != NoBlock && !isExit(B)) {
     if (Places[B].Resume != NoLocation)
@@ -122,7 +121,7 @@ void StatementEdges::body(const Stmt *S) {
 void StatementEdges::statement(const Stmt *S) {
   SaveAndRestore<const Stmt *> Saved(Draft.Statement);
 
-  // Labels can be stacked by the thousand, so this is no recursion.
+  // Iterate, since labels can be stacked by the thousand.
   while (S) {
     if (!isa<LabelStmt>(S))
       Draft.notePlace(S, ControlPoint::Kind::Before, Draft.Cur);
@@ -163,7 +162,7 @@ void StatementEdges::statement(const Stmt *S) {
 
   SaveAndRestore<BlockId> SavedBreak(BreakTo);
   SaveAndRestore<LocationId> SavedContinue(ContinueTo);
-  // Clang's CFG lacks some of what is evaluated, as the bounds of a cast's type.
+  // Clang's CFG omits some evaluated code, such as the bounds in a cast's type.
   if (isa<IfStmt, WhileStmt, ForStmt, DoStmt, SwitchStmt>(S) &&
       !Control.Ends.count(S))
     return body(S);
@@ -212,7 +211,7 @@ void StatementEdges::statement(const Stmt *S) {
   case Stmt::ContinueStmtClass:
     return ContinueTo == NoLocation ? Blocks.end(S) : jump(S, ContinueTo);
   default:
-    // Not C; at least nothing that is evaluated gets lost.
+    // Not a C statement; conservatively evaluate its children.
     return Values.children(S);
   }
 }
@@ -222,8 +221,9 @@ void StatementEdges::whole(const Expr *E) {
   Blocks.end(E->IgnoreParens());
 }
 
-/// `break` and `continue` inside a statement expression in the condition of a
-/// loop belong to the loop itself. Again is where the latter leads.
+/// Builds the branch on the condition of S. In a loop condition, `break` and
+/// `continue` inside a statement expression refer to the loop itself; Again is
+/// the target of `continue`.
 void StatementEdges::decide(const Stmt *S, const Expr *Condition,
                             LocationId Again) {
   const Flow::Block B = Control.Blocks[Blocks.endBlock(S)];
@@ -247,7 +247,7 @@ void StatementEdges::declaration(const DeclStmt *S) {
     } else if (const auto *V = dyn_cast<VarDecl>(D);
                V && !V->hasExternalStorage()) {
       Values.bounds(V->getType());
-      // Static variables are initialised before the program starts.
+      // Static variables are initialized before the program starts.
       if (!V->hasGlobalStorage()) {
         if (V->getInit() && !V->isConstexpr())
           Values.value(V->getInit());
@@ -265,7 +265,7 @@ void StatementEdges::declaration(const DeclStmt *S) {
 //===----------------------------------------------------------------------===//
 
 void StatementEdges::ifStatement(const IfStmt *S) {
-  // `else if` chains can be long: a loop instead of recursion.
+  // Iterate, since `else if` chains can be long.
   for (const Stmt *Next = S; Next; Next = S->getElse()) {
     S = dyn_cast<IfStmt>(Next);
     if (!S)
@@ -393,9 +393,9 @@ void StatementEdges::returnStatement(const ReturnStmt *S) {
 // OpenMP
 //===----------------------------------------------------------------------===//
 
-/// What the clauses evaluate, and then the associated statement, as if by one
-/// thread. The helper expressions that Clang attaches to loop directives are no
-/// part of the program.
+/// Evaluates the clauses and then the associated statement, as if on a single
+/// thread. Ignores the helper expressions that Clang attaches to loop
+/// directives.
 void StatementEdges::directive(const OMPExecutableDirective *S) {
   for (const OMPClause *C : S->clauses()) {
     if (!C)
@@ -416,6 +416,6 @@ void StatementEdges::directive(const OMPExecutableDirective *S) {
   }
   if (S->hasAssociatedStmt())
     statement(S->getAssociatedStmt());
-  // Clang has the directive behind what it applies to.
+  // In Clang's CFG the directive follows its associated statement.
   Blocks.end(S);
 }

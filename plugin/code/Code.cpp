@@ -1,4 +1,4 @@
-//===- Code.cpp - C that we write, as a tree ------------------------------===//
+//===- Code.cpp - Trees of generated C code -------------------------------===//
 
 #include "code/Nodes.h"
 #include "llvm/ADT/STLExtras.h"
@@ -20,7 +20,7 @@ Code::Code(StringRef Text) {
 }
 
 void Code::destroy(Node *N) {
-  // A sum of 30,000 terms is a tree as deep, in its first parts.
+  // Iterate on the first child: a sum of 30,000 terms is that deep on the left.
   while (N) {
     Node *First = nullptr;
     if (N->K != Kind::Text && N->Size) {
@@ -91,7 +91,7 @@ Code literal(StringRef Text) {
   return OS.str();
 }
 
-/// Nothing for no item, and the item itself for one.
+/// Creates a node for the non-empty Items, unless there are fewer than two.
 static Code several(Kind K, ArrayRef<Code> Items, const char *Between) {
   const auto IsSomething = [](const Code &Item) { return !Item.empty(); };
   const Code *First = llvm::find_if(Items, IsSomething);

@@ -1,4 +1,4 @@
-//===- Fixed.cpp - C that comes along, from files of C --------------------===//
+//===- Fixed.cpp - Embedded fragments of C --------------------------------===//
 
 #include "code/Fixed.h"
 #include "llvm/ADT/STLExtras.h"
@@ -13,7 +13,8 @@ namespace {
 
 constexpr StringRef PartMark = "\n/*- ";
 
-/// File from the comment that names Part; empty if there is none.
+/// Returns the rest of File from the comment that names Part, or an empty
+/// string.
 StringRef from(StringRef File, StringRef Part) {
   for (size_t At; (At = File.find(PartMark)) != StringRef::npos;) {
     const StringRef Begin = File.drop_front(At + 1);
@@ -24,7 +25,7 @@ StringRef from(StringRef File, StringRef Part) {
   return {};
 }
 
-/// The lines of Part that have code.
+/// Returns the lines of Part, without comments and empty lines.
 llvm::SmallVector<StringRef, 16> linesOfPart(StringRef File, StringRef Part) {
   StringRef Rest = from(File, Part);
   if (Rest.empty())

@@ -1,8 +1,7 @@
-//===- Print.cpp - A tree as C --------------------------------------------===//
+//===- Print.cpp - Prints a tree as C -------------------------------------===//
 //
-// The one place where pieces of C are put side by side. It knows the two ways
-// to write control (as statements, and with `?:` and `,`), and which
-// parentheses nobody needs.
+// Prints control flow either as statements or with `?:` and `,`, and omits
+// redundant parentheses.
 //
 //===----------------------------------------------------------------------===//
 
@@ -17,20 +16,21 @@ using llvm::StringRef;
 namespace transver::c {
 namespace {
 
-/// What the holes stand for where a tree is printed, and in these values.
+/// The values of the holes of a template. Outer binds the holes in those
+/// values.
 struct Filling {
   ArrayRef<Code> Values;
   const Filling *Outer;
 };
 
-/// A tree with the meaning of its holes.
+/// A tree together with the bindings of its holes.
 struct Closure {
   const Code *Tree;
   const Filling *In;
 
   Closure part(size_t I) const { return {&Tree->parts()[I], In}; }
   size_t size() const { return Tree->parts().size(); }
-  /// What stands here: the value of a hole.
+  /// Resolves a bound hole to its value.
   Closure value() const {
     Closure C = *this;
     while (C.In && C.Tree->is(Kind::Hole))
@@ -55,7 +55,7 @@ public:
     case Kind::LineEnd:
     case Kind::LineOf:
       return Layout(*C.Tree);
-    case Kind::Hole: // as templates are told apart
+    case Kind::Hole: // printed so that templates can be compared
       write("@");
       return write(llvm::utostr(C.Tree->tokens().Begin));
     case Kind::Filled: {
@@ -104,7 +104,7 @@ public:
   }
 
 private:
-  /// C acts.
+  /// Prints C as a statement. Requires C.Tree->acts().
   void statement(Closure C) {
     C = C.value();
     switch (Nodes::kind(*C.Tree)) {
@@ -162,7 +162,7 @@ private:
     write(" }");
   }
 
-  /// An operand of `?:` that has no value.
+  /// Prints a void operand of `?:`.
   void arm(Closure C) {
     write("(");
     expression(C);
@@ -202,8 +202,9 @@ private:
       addSteps(C.part(I), Steps);
   }
 
-  /// Thousands of comma operators are nested too deeply for a compiler: they
-  /// are written in groups. The last step, the value, is in none.
+  /// Thousands of comma operators nest too deeply for a compiler, so long
+  /// sequences are parenthesized in groups. The last step, which gives the
+  /// value, stays outside.
   void commas(Closure C) {
     constexpr size_t Longest = 1000, GroupSize = 500;
     llvm::SmallVector<Closure, 8> Steps;
@@ -251,7 +252,7 @@ private:
 
   std::string &Out;
   llvm::function_ref<void(const Code &)> Layout;
-  bool KeepsApart = false; ///< what comes next begins a token
+  bool KeepsApart = false; ///< the next write starts a new token
 };
 
 } // namespace

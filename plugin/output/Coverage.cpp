@@ -1,4 +1,4 @@
-//===- Coverage.cpp - Clang's coverage, of the user's text ----------------===//
+//===- Coverage.cpp - Source coverage of instrumented programs ------------===//
 
 #include "output/Coverage.h"
 #include "Compat.h"
@@ -18,14 +18,15 @@ namespace cov = llvm::coverage;
 namespace transver {
 namespace {
 
-/// Where the tokens of the program's functions come from.
+/// The original locations of the tokens of the program's functions.
 struct Origins {
-  using Place = std::pair<unsigned, unsigned>; ///< line and byte in it, from 1
+  /// one-based line and byte column
+  using Place = std::pair<unsigned, unsigned>;
   struct Token {
     Place Printed;    ///< in the woven text
-    Place Begin, End; ///< in its function's file; of all that came by one macro
-    unsigned File;    ///< in Files
-    /// No token of the function before it has that place, and none behind it.
+    Place Begin, End; ///< in the function's file; a macro counts as a whole
+    unsigned File;    ///< index into Files
+    /// True if this is the first, or last, token with this original location.
     bool IsFirst, IsLast;
   };
   std::vector<Token> Tokens; ///< in the order of the woven text
@@ -35,8 +36,8 @@ struct Origins {
 using Region = cov::CounterMappingRegion;
 using TokenOrigin = Origins::Token;
 
-/// The characters of File that brought the token at Loc: itself, the use of a
-/// macro, or an `#include`. Invalid if there are none.
+/// Returns the range in File that produced the token at Loc: the token itself,
+/// a macro use or an `#include`. The range is invalid if there is none.
 SourceRange broughtBy(SourceLocation Loc, FileID File,
                       const ASTContext &Context) {
   const SourceManager &SM = Context.getSourceManager();
@@ -50,7 +51,7 @@ SourceRange broughtBy(SourceLocation Loc, FileID File,
   return {};
 }
 
-/// The tokens that were printed from Begin up to End.
+/// Returns the tokens printed in [Begin, End).
 ArrayRef<TokenOrigin> printedIn(ArrayRef<TokenOrigin> All, Origins::Place Begin,
                                 Origins::Place End) {
   const auto From = [&](Origins::Place At) {
@@ -63,14 +64,15 @@ ArrayRef<TokenOrigin> printedIn(ArrayRef<TokenOrigin> All, Origins::Place Begin,
 void place(Region &R, Origins::Place Begin, Origins::Place End) {
   std::tie(R.LineStart, R.ColumnStart) = Begin;
   std::tie(R.LineEnd, R.ColumnEnd) = End;
-  // The reader makes a kind of this bit, but the writer no bit of the kind.
+  // The reader decodes this bit as GapRegion, but the writer does not set it.
   if (R.Kind == Region::GapRegion)
     R.ColumnEnd |= 1u << 31;
 }
 
-/// Moves R to the place of Own; false if that is only a part of a macro.
+/// Moves R to the original range of the tokens Own. Returns false if they are
+/// only part of a macro expansion.
 bool placeAt(Region &R, ArrayRef<TokenOrigin> Own) {
-  // (Operands may have changed places.)
+  // Weaving may have reordered operands.
   Origins::Place Begin = {~0u, 0}, End;
   bool IsClosed = false;
   for (const TokenOrigin &T : Own) {
@@ -83,7 +85,7 @@ bool placeAt(Region &R, ArrayRef<TokenOrigin> Own) {
   return IsClosed;
 }
 
-/// Adds the lines that have none of Own, a function's tokens: they are no code.
+/// Adds skipped regions for the lines without any of the function's tokens Own.
 void skipEmptyLines(ArrayRef<TokenOrigin> Own, std::vector<Region> &Into) {
   std::set<std::pair<unsigned, unsigned>> Lines;
   for (const TokenOrigin &T : Own)
@@ -96,16 +98,17 @@ void skipEmptyLines(ArrayRef<TokenOrigin> Own, std::vector<Region> &Into) {
   }
 }
 
-/// What becomes of Woven, the regions of a function whose tokens are Own.
+/// Maps the regions Woven of a function, whose tokens are Own, to the source.
 std::vector<Region> moved(ArrayRef<Region> Woven, ArrayRef<TokenOrigin> Own) {
   std::vector<Region> Kept;
   std::set<std::tuple<Origins::Place, Origins::Place, unsigned>> Taken;
-  // Equal regions would be added up. The first is the one around the others.
+  // Counts of identical regions would be summed, so keep only the first, which
+  // is the outermost.
   const auto Keep = [&](const Region &R) {
     if (Taken.emplace(R.startLoc(), R.endLoc(), R.Kind).second)
       Kept.push_back(R);
   };
-  std::map<Origins::Place, Origins::Place> Begins; ///< woven, and the user's
+  std::map<Origins::Place, Origins::Place> Begins; ///< woven to original
   for (Region R : Woven) {
     const Origins::Place Was = R.startLoc();
     if (R.Kind == Region::SkippedRegion || R.Kind == Region::GapRegion ||
@@ -114,8 +117,9 @@ std::vector<Region> moved(ArrayRef<Region> Woven, ArrayRef<TokenOrigin> Own) {
     Begins.emplace(Was, R.startLoc());
     Keep(R);
   }
-  // A gap lends the count of a region to what is before it (blanks, an `else`),
-  // or says that the body of a `switch` only runs from its labels.
+  // A gap region extends a region's count to the text before it (white space,
+  // an `else`), or marks the body of a `switch` as entered only through its
+  // labels.
   for (Region R : Woven) {
     const ArrayRef<TokenOrigin> Before = printedIn(Own, {}, R.startLoc());
     if (R.Kind != Region::GapRegion || Before.empty())
@@ -134,7 +138,7 @@ std::vector<Region> moved(ArrayRef<Region> Woven, ArrayRef<TokenOrigin> Own) {
   return Kept;
 }
 
-/// Replaces V, a structure, by one of Members.
+/// Replaces the struct variable V with one that consists of Members.
 void replaceMembers(llvm::GlobalVariable &V,
                     ArrayRef<llvm::Constant *> Members) {
   llvm::Constant *Value = llvm::ConstantStruct::getAnon(
@@ -165,7 +169,7 @@ public:
     for (llvm::GlobalVariable &V : llvm::make_early_inc_range(M.globals()))
       if (compat::startsWith(V.getName(), "__covrec_") &&
           !moveFunction(V, NamesHash)) {
-        // (In llvm.used, where a variable may be twice.)
+        // The remaining use is in llvm.used, which allows duplicates.
         V.replaceAllUsesWith(
             llvm::ConstantExpr::getPointerCast(Unit, V.getType()));
         V.eraseFromParent();
@@ -190,11 +194,12 @@ private:
     return llvm::ConstantDataArray::getString(V.getContext(), Text, false);
   }
 
-  /// Reads the names of Unit's files; returns the user's, in the same code.
+  /// Reads the file names of Unit, and returns the user's file names in the
+  /// same encoding.
   std::string readNames(llvm::GlobalVariable &Unit) {
     llvm::cantFail(cov::RawCoverageFilenamesReader(bytesOf(Unit, 1), Woven)
                        .read(cov::CovMapVersion::CurrentVersion));
-    // The first is the folder of the compilation.
+    // The first entry is the compilation directory.
     std::vector<std::string> Names = {Woven.front()};
     llvm::append_range(Names, From->Files);
     std::string Data;
@@ -203,7 +208,7 @@ private:
     return Data;
   }
 
-  /// False if Record is of no function of the user's.
+  /// Remaps one function record. Returns false if it is not a user function.
   bool moveFunction(llvm::GlobalVariable &Record, uint64_t NamesHash) {
     enum { Name, Size, Hash, Names, Mapping };
     ArrayRef<std::string> OfUnit = Woven;
@@ -234,8 +239,8 @@ private:
   std::vector<std::string> Woven; ///< the files that the records name
 };
 
-/// Of the unit that is being compiled, until its passes are put together. (Older
-/// versions of Clang take a plain function for that.)
+/// Holds the origins until the pass pipeline is built. A global, because older
+/// versions of Clang accept only a plain function as the callback.
 std::shared_ptr<Origins> PendingOrigins;
 
 void addMoveRegions(llvm::PassBuilder &Passes) {

@@ -1,4 +1,4 @@
-//===- Files.cpp - Writing results whole or not at all --------------------===//
+//===- Files.cpp - Atomic output files ------------------------------------===//
 
 #include "output/Files.h"
 #include "llvm/Support/raw_ostream.h"
@@ -16,7 +16,7 @@ Error named(StringRef Path, Error E) {
                                "': " + toString(std::move(E)));
 }
 
-/// A stream that still has an error when it dies ends the whole compiler.
+/// Destroying a stream with a pending error would abort the compiler.
 Error takeError(raw_fd_ostream &OS) {
   std::error_code EC = OS.error();
   OS.clear_error();
@@ -51,7 +51,7 @@ Error OutputFiles::add(StringRef Path, StringRef Text) {
     Directs.push_back({Path.str(), Text});
     return Error::success();
   }
-  // An existing file that may not be written stays, as for any compiler output.
+  // Like a compiler, do not replace a read-only file.
   if (Exists)
     if (std::error_code EC = sys::fs::access(Path, sys::fs::AccessMode::Write))
       return named(Path, errorCodeToError(EC));

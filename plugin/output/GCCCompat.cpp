@@ -1,4 +1,4 @@
-//===- GCCCompat.cpp - What gcc has preprocessed --------------------------===//
+//===- GCCCompat.cpp - Accepting files preprocessed by GCC ----------------===//
 
 #include "output/GCCCompat.h"
 #include "Compat.h"
@@ -10,7 +10,7 @@ using namespace clang;
 
 namespace transver {
 
-/// Whether Text has Word, and was not preprocessed for a compiler that has it as a typedef.
+/// Returns true if Text uses Word without declaring it as a typedef.
 static bool isKeywordIn(StringRef Text, StringRef Word) {
   const bool IsThere = Text.contains(Word);
   for (size_t At; (At = Text.find(Word)) != StringRef::npos;) {

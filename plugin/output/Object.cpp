@@ -18,7 +18,7 @@ using namespace clang;
 namespace transver {
 namespace {
 
-/// The files that a parse depends on, as Clang counts them for -MD.
+/// Collects the dependencies of a parse, as for -MD.
 class ReadFiles : public DependencyCollector {
 public:
   struct File {
@@ -39,9 +39,9 @@ public:
 using Consumers =
     llvm::function_ref<std::unique_ptr<ASTConsumer>(CompilerInstance &)>;
 
-/// The action of the nested compiler. It calls itself a preprocessor's action,
-/// and makes the AST on its own: Clang adds the consumers of all plugins to
-/// other actions, and theirs belong to the outer compiler alone.
+/// The action of a nested compiler. It derives from PreprocessorFrontendAction
+/// and builds the AST itself, because Clang adds the consumers of all plugins
+/// to AST actions, and they must run only in the outer compiler.
 class NestedAction : public PreprocessorFrontendAction {
 public:
   NestedAction(Consumers Transformer, ReadFiles &Files)
@@ -63,8 +63,8 @@ private:
   ReadFiles &Files;
 };
 
-/// Shows diagnostics as Target does, and the transformation's errors as
-/// warnings: the unit is compiled without it.
+/// Forwards diagnostics to Target, and turns the transformation's errors into
+/// warnings, because the unit will be compiled unchanged.
 class Downgrade : public ForwardingDiagnosticConsumer {
 public:
   Downgrade(DiagnosticConsumer &Target, std::string &Reason)
@@ -89,11 +89,11 @@ public:
   }
 
 private:
-  std::string &Reason; ///< of the first of these errors; empty if C is wrong
+  std::string &Reason; ///< the first such error; empty if the C is invalid
   bool IsWrong = false;
 };
 
-/// How a nested compiler is called: as Outer is, but it writes nothing.
+/// Returns Outer's invocation with all outputs disabled.
 std::shared_ptr<CompilerInvocation> nestedInvocation(CompilerInstance &Outer) {
   auto Invocation = std::make_shared<CompilerInvocation>(Outer.getInvocation());
   FrontendOptions &Front = Invocation->getFrontendOpts();
@@ -101,12 +101,13 @@ std::shared_ptr<CompilerInvocation> nestedInvocation(CompilerInstance &Outer) {
   Front.ProgramAction = frontend::ParseSyntaxOnly;
   Front.OutputFile.clear();
   Front.DisableFree = false;
-  // These Outer writes; the last one is the count of diagnostics.
+  // Outer produces these. Disabling carets also suppresses the diagnostic
+  // count.
   Front.ShowStats = false;
   Invocation->getCodeGenOpts().TimePasses = false;
   Invocation->getDependencyOutputOpts() = DependencyOutputOptions();
   Invocation->getDiagnosticOpts().ShowCarets = false;
-  // Their texts may be gone: a compiler frees them when it has read them.
+  // Outer may already have freed the remapped buffers.
   Invocation->getPreprocessorOpts().clearRemappedFiles();
   return Invocation;
 }
@@ -115,9 +116,9 @@ StringRef nameOf(const FrontendInputFile &Input) {
   return unitName(Input.isFile() ? Input.getFile() : "-");
 }
 
-/// Parses and transforms Input in a compiler of its own. Returns false after an
-/// error, which the client of Outer's diagnostics has shown and counted; if
-/// Reason is not null, it then says why a right unit was not transformed.
+/// Parses and transforms Input in a nested compiler. Returns false after an
+/// error, which Outer's diagnostic client has shown. If the unit is valid C and
+/// Reason is not null, it receives the reason for the failure.
 bool runNested(CompilerInstance &Outer, const FrontendInputFile &Input,
                Consumers Transformer, ReadFiles &Files, std::string *Reason) {
   std::shared_ptr<CompilerInvocation> Invocation = nestedInvocation(Outer);
@@ -129,8 +130,8 @@ bool runNested(CompilerInstance &Outer, const FrontendInputFile &Input,
                    llvm::sys::fs::is_regular_file(Input.getFile()))) {
     Front.Inputs.push_back(Input);
   } else {
-    // Outer has read it; it cannot be read again. As a file, not a buffer, it
-    // still has a folder in which its headers are looked for.
+    // The input is a stream that Outer has consumed. Remap it as a file rather
+    // than a buffer, so that it has a directory for resolving includes.
     const StringRef Name = nameOf(Input);
     Invocation->getPreprocessorOpts().addRemappedFile(
         Name, llvm::MemoryBuffer::getMemBufferCopy(
@@ -157,7 +158,7 @@ bool runNested(CompilerInstance &Outer, const FrontendInputFile &Input,
 
 /// Makes Text the main file of a compiler that has not started to lex.
 void replaceMainFile(CompilerInstance &CI, StringRef Text, StringRef Name) {
-  // As a file: the sanitizers ask which file is the main one.
+  // Use a file entry: the sanitizers look up the main file.
   SourceManager &SM = CI.getSourceManager();
   FileEntryRef Entry =
       CI.getFileManager().getVirtualFileRef(Name, Text.size(), 0);
@@ -165,12 +166,12 @@ void replaceMainFile(CompilerInstance &CI, StringRef Text, StringRef Name) {
                           llvm::MemoryBuffer::getMemBufferCopy(Text, Name));
   SM.setMainFileID(SM.createFileID(Entry, SourceLocation(), SrcMgr::C_User));
   CI.getPreprocessor().setPredefines("");
-  // The nested compiler has read a precompiled header as text.
+  // The text already includes the contents of any precompiled header.
   CI.getPreprocessorOpts().ImplicitPCHInclude.clear();
 }
 
-/// Has CI, which has not read a token yet, leave a note in the object that the
-/// unit Name is compiled as it is. The linker joins the notes of a program.
+/// Makes CI record in the object file that the unit Name is not instrumented.
+/// The linker concatenates these notes. CI must not have read a token yet.
 void notePlain(CompilerInstance &CI, StringRef Name, StringRef Reason) {
   if (!CI.getTarget().getTriple().isOSBinFormatELF())
     return;
@@ -181,11 +182,12 @@ void notePlain(CompilerInstance &CI, StringRef Name, StringRef Reason) {
   PP.setPredefines(
       c::quote("$0__asm__($1);\n", PP.getPredefines(), c::literal(Note.str()))
           .str());
-  // It would bring predefines of its own; they include its text.
+  // A precompiled header would replace the predefines, which include it as
+  // source anyway.
   CI.getPreprocessorOpts().ImplicitPCHInclude.clear();
 }
 
-/// Shows the warnings again that are found from here on: the back end's.
+/// Re-enables warnings after parsing, for the back end.
 class ResumeWarnings : public ASTConsumer {
 public:
   ResumeWarnings(DiagnosticsEngine &Diags, bool Ignored)
@@ -199,12 +201,12 @@ private:
   bool Ignored;
 };
 
-/// After an error: Outer compiles nothing.
+/// Makes Outer fail and compile an empty unit.
 std::unique_ptr<ASTConsumer> stop(CompilerInstance &Outer) {
   DiagnosticsEngine &Diags = Outer.getDiagnostics();
   if (!Diags.hasErrorOccurred()) {
-    // The client has shown and counted the errors, but this engine must know
-    // that there were some, too.
+    // The client has already shown the errors. Report one silently so that this
+    // engine also knows about the failure.
     bool Own = Diags.ownsClient();
     DiagnosticConsumer *Client =
         Own ? Diags.takeClient().release() : Diags.getClient();
@@ -218,16 +220,16 @@ std::unique_ptr<ASTConsumer> stop(CompilerInstance &Outer) {
   return std::make_unique<ASTConsumer>();
 }
 
-/// Lets Outer compile Text, or the unit Name as it is if Text is empty. What
-/// has been read is in Read.
+/// Makes Outer compile Text, or the unchanged unit Name if Text is empty. Read
+/// and MoreFiles become its dependencies.
 std::unique_ptr<ASTConsumer> goOn(CompilerInstance &Outer, StringRef Text,
                                   StringRef Name, ReadFiles Read,
                                   llvm::ArrayRef<std::string> MoreFiles) {
   DiagnosticsEngine &Diags = Outer.getDiagnostics();
-  // What writes dependencies listens to entered files: let it hear of those
-  // that the nested compiler entered.
+  // Dependency generators observe entered files, so replay those that the
+  // nested compiler entered.
   SourceManager &SM = Outer.getSourceManager();
-  if (Text.empty()) // it reads these itself
+  if (Text.empty()) // Outer reads these itself
     Read.Files.clear();
   for (const std::string &File : MoreFiles)
     Read.Files.push_back({File, false});
@@ -249,10 +251,10 @@ std::unique_ptr<ASTConsumer> goOn(CompilerInstance &Outer, StringRef Text,
     replaceMainFile(Outer, Text, Name);
     remapCoverageRegions(Outer);
   }
-  // Woven code nests deeper than what the user wrote, which has passed this
-  // check.
+  // Woven code nests deeper than the original, which has already passed this
+  // limit.
   Outer.getLangOpts().BracketDepth *= 8;
-  // The front end's warnings have been shown, for the text that the user wrote.
+  // The nested compiler has already shown the front end's warnings.
   bool Ignored = Diags.getIgnoreAllWarnings();
   Diags.setIgnoreAllWarnings(true);
   return std::make_unique<ResumeWarnings>(Diags, Ignored);
@@ -311,7 +313,7 @@ bool parseText(CompilerInstance &Outer, StringRef Text, StringRef Name,
   PreprocessorOptions &Preprocessing = Invocation->getPreprocessorOpts();
   Preprocessing.addRemappedFile(
       Name, llvm::MemoryBuffer::getMemBufferCopy(Text, Name).release());
-  // All that these say is in the text.
+  // The text is already preprocessed.
   Preprocessing.UsePredefines = false;
   Preprocessing.Macros.clear();
   Preprocessing.Includes.clear();
@@ -319,7 +321,7 @@ bool parseText(CompilerInstance &Outer, StringRef Text, StringRef Name,
   Preprocessing.ImplicitPCHInclude.clear();
   Invocation->getFrontendOpts().Inputs.emplace_back(Name,
                                                     InputKind(Language::C));
-  // What the user wrote has been warned of.
+  // Warnings about the original have been shown.
   Invocation->getDiagnosticOpts().IgnoreWarnings = true;
   if (Listener)
     Invocation->getDiagnosticOpts().ErrorLimit = 0;
@@ -335,7 +337,7 @@ bool parseText(CompilerInstance &Outer, StringRef Text, StringRef Name,
          !Nested->getDiagnostics().hasErrorOccurred();
 }
 
-/// Where a C compiler for Outer's target looks for headers, as its driver says.
+/// Returns the default include paths of Clang's driver for Outer's target.
 static std::vector<HeaderSearchOptions::Entry>
 headerPlaces(const CompilerInstance &Outer) {
   const std::string Program =
@@ -360,8 +362,8 @@ bool parseModelFile(CompilerInstance &Outer, StringRef Path, StringRef ShownAs,
   Preprocessing.Includes.clear();
   Preprocessing.MacroIncludes.clear();
   Preprocessing.ImplicitPCHInclude.clear();
-  // Other names are the program's, and a fortified header calls other functions
-  // than the source does.
+  // Drop the program's own macros. Also drop _FORTIFY_SOURCE, which redirects
+  // calls to other functions.
   llvm::erase_if(Preprocessing.Macros, [](const auto &Macro) {
     return Macro.first[0] != '_' ||
            compat::startsWith(Macro.first, "_FORTIFY_SOURCE");
@@ -369,7 +371,7 @@ bool parseModelFile(CompilerInstance &Outer, StringRef Path, StringRef ShownAs,
   Preprocessing.addMacroDef("_GNU_SOURCE");
   for (const std::string &Macro : Macros)
     Preprocessing.addMacroDef(Macro);
-  // Words that the oldest C does not know.
+  // Keywords that C89 lacks.
   if (!Outer.getLangOpts().C99)
     for (const char *Word : {"inline=__inline", "restrict=__restrict"})
       Preprocessing.addMacroDef(Word);
@@ -384,7 +386,7 @@ bool parseModelFile(CompilerInstance &Outer, StringRef Path, StringRef ShownAs,
   llvm::erase_if(Headers.UserEntries, [](const HeaderSearchOptions::Entry &E) {
     return E.Group == frontend::Quoted || E.Group == frontend::Angled;
   });
-  // A preprocessed input comes without the places of headers.
+  // The driver passes no include paths for preprocessed input.
   if (Headers.UserEntries.empty())
     Headers.UserEntries = headerPlaces(Outer);
   Invocation->getFrontendOpts().Inputs.emplace_back(Path,

@@ -1,4 +1,4 @@
-//===- Report.cpp - What was matched, woven and skipped -------------------===//
+//===- Report.cpp - Builds the transformation report ----------------------===//
 
 #include "output/Report.h"
 #include "llvm/ADT/StringExtras.h"
@@ -36,7 +36,8 @@ void ReportBuilder::addGoal(unsigned Automaton, Operation O) {
         {GoalCount, O.File, O.Line, O.Column, O.Function, O.Text});
 }
 
-/// A claim that holds, or else one that does not; If may be null.
+/// Returns a claim. WhyNot and If, which may be null, apply if it does not
+/// hold.
 static reported::Claim claim(bool Holds, std::string WhyNot, const char *If) {
   if (Holds)
     return {true};

@@ -1,4 +1,4 @@
-//===- Findings.cpp - What a verifier or a test suite has done ------------===//
+//===- Findings.cpp - Partial results of verifiers and tests --------------===//
 
 #include "shared/Findings.h"
 #include "llvm/Support/JSON.h"
@@ -7,7 +7,7 @@ using namespace llvm;
 
 namespace transver {
 
-// Found by the types of their arguments, so not in a namespace of their own.
+// Found by argument-dependent lookup, so not in an anonymous namespace.
 static bool fromJSON(const json::Value &V, Finding &F, json::Path P) {
   json::ObjectMapper Map(V, P);
   int64_t Line = 0, Column = 0;

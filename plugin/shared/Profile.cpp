@@ -1,7 +1,7 @@
-//===- Profile.cpp - For whom the text is written -------------------------===//
+//===- Profile.cpp - Output profiles --------------------------------------===//
 //
-// What stands here is documented by, or was watched with, the programs
-// themselves: docs/profiles.md says which.
+// These definitions follow each tool's documentation or observed behavior;
+// docs/profiles.md gives the source for each.
 //
 //===----------------------------------------------------------------------===//
 
@@ -13,11 +13,12 @@ namespace {
 constexpr Primitives AsTheyAre = {"",      nullptr, nullptr, nullptr,
                                   nullptr, nullptr, nullptr};
 
-// CBMC's own checks are about other properties. (Without the `push` version 6.6
-// crashes.) The value is also an input of the trace. A `_Bool` that is unknown
-// may be more than 1. Bytes are written all at once, since a loop would have to
-// be unwound; in the trace they are the value of `transver_bytes`. Whose scope
-// has ended it only notes where its checks of `pointer-primitive` are on.
+// CBMC's own checks are disabled, because they test other properties (version
+// 6.6 crashes without the `push`). __CPROVER_input puts each value in the
+// trace. A nondeterministic `_Bool` can exceed 1. Memory is havocked in one
+// step, since a loop would need unwinding; the trace shows it as
+// `transver_bytes`. CBMC tracks out-of-scope objects only if
+// `pointer-primitive` checks are enabled.
 constexpr Primitives ForCBMC = {
     "#pragma CPROVER check push\n"
     "#pragma CPROVER check disable \"bounds\"\n"
@@ -43,8 +44,8 @@ constexpr Primitives ForCBMC = {
     /*DeclaresInputs=*/false,
     "__CPROVER_"};
 
-// ESBMC declares `nondet_int` and the like itself, each with its own type. The
-// variable is what the trace of an alarm tells of an input.
+// ESBMC predeclares `nondet_int` and its relatives. Each input is stored in a
+// variable so that it appears in counterexample traces.
 constexpr Primitives ForESBMC = {
     "extern void __ESBMC_assert(_Bool, const char *);\n"
     "extern void __ESBMC_assume(_Bool);",
@@ -68,7 +69,7 @@ constexpr Primitives ForESBMC = {
     nullptr,
     /*DeclaresInputs=*/true};
 
-// SV-COMP has given up __VERIFIER_assume: its programs say it by abort().
+// SV-COMP no longer has __VERIFIER_assume; its programs call abort() instead.
 constexpr Primitives ForSvCompOfToday = {"extern void abort(void);",
                                          nullptr,
                                          "abort();",
@@ -77,7 +78,7 @@ constexpr Primitives ForSvCompOfToday = {"extern void abort(void);",
                                          nullptr,
                                          nullptr};
 
-// An assumption that cannot hold is an error of the user to klee_assume.
+// klee_assume() reports an unsatisfiable assumption as a user error.
 constexpr Primitives ForKLEE = {
     "extern void klee_make_symbolic(void *, __typeof__(sizeof 0), const char "
     "*);\n"
@@ -95,8 +96,7 @@ constexpr Primitives ForKLEE = {
     "klee_make_symbolic(&value, 1, \"$N\"); "
     "((unsigned char *)block)[i] = value; } }"};
 
-// Eva does not connect the argument of a call with what it is computed from,
-// but refines by a condition.
+// Eva refines its state at a branch, but not through the argument of a call.
 constexpr Primitives ForFramaC = {"/*@ assigns \\nothing; ensures \\false; */\n"
                                   "extern void __transver_stop(void);",
                                   "/*@ assert reach_error: \\false; */",

@@ -1,4 +1,4 @@
-//===- Fill.cpp - One round of each loop, from any state ------------------===//
+//===- Fill.cpp - Turns a sketch into an inductive proof ------------------===//
 
 #include "sketch/Fill.h"
 #include "llvm/ADT/BitVector.h"
@@ -12,7 +12,7 @@ namespace {
 using Reader = Filling::Reader;
 using Kind = CutPoint::Kind;
 
-/// Steps as one expression without a value.
+/// Returns Steps as one void expression.
 Code all(ArrayRef<Code> Steps) { return c::parens(c::block(Steps)); }
 Code onlyIf(const Code &Condition, ArrayRef<Code> Then,
             ArrayRef<Code> Else = {}) {
@@ -20,7 +20,8 @@ Code onlyIf(const Code &Condition, ArrayRef<Code> Then,
 }
 const char *const AnyBool = "__transver_any_bool()";
 
-/// Each bit more in a ghost is paid for at each join.
+/// Returns the narrowest type for T's ghost variables; each bit costs solver
+/// time at every join.
 Code typeOf(const Term &T) {
   return T.Bits == 1   ? "char"
          : T.Bits > 64 ? "__transver_wide"
@@ -28,8 +29,9 @@ Code typeOf(const Term &T) {
                                   T.Bits > 32 ? "long long" : "int");
 }
 
-/// Fills the holes of one place. Its ghosts are r, the number of the round, and
-/// for each term its value now (v), at entry (e), and where the round began (q).
+/// Fills the holes of one cut point. Its ghost variables are the iteration
+/// number (r) and, for each term, its value now (v), at loop entry (e) and at
+/// the start of the iteration (q).
 class Filler {
 public:
   Filler(const Sketch &K, const Filling &With, unsigned Index);
@@ -79,8 +81,8 @@ private:
   const CutPoint &P;
   const Guess &G;
   const Code Round = ghost('r');
-  const bool AsksClosed; ///< of some place
-  BitVector Used;        ///< terms
+  const bool AsksClosed; ///< some cut point claims a recurrent set
+  BitVector Used;        ///< the terms that need ghosts
 };
 
 Filler::Filler(const Sketch &K, const Filling &With, unsigned Index)
@@ -146,7 +148,7 @@ Code Filler::tell(TraceTag What, char Earlier) const {
     return c::quote("__transver_tell('$0', $1, $2, (long long[]){$3} + 1)",
                     std::string(1, char(What)), Index, 2 * P.Terms.size(),
                     c::list(Values));
-  // CBMC solves only for what an assertion or an assumption depends on.
+  // CBMC slices away values that no assertion or assumption depends on.
   return c::sequence(
       {assume(c::quote("($0) & 1", c::list(Needed, " | "))),
        c::call("__CPROVER_output", {name(What), c::list(Values)})});
@@ -167,8 +169,9 @@ Code Filler::anyState() const {
   return c::sequence(Steps);
 }
 
-/// The sum F without what does not change, and in Stays that it does not: a solver
-/// sees much sooner that i grows than that n - i falls.
+/// Returns the sum F without its loop-invariant terms, and adds to Stays the
+/// conditions that those are unchanged. A solver proves that i grows much
+/// faster than that n - i decreases.
 Formula Filler::moving(const Formula &F, Codes &Stays) const {
   if (F.op() == Formula::Op::Plus || F.op() == Formula::Op::Minus) {
     const Formula Left = moving(F.left(), Stays),
@@ -217,8 +220,9 @@ Code Filler::enter() const {
        AsksClosed ? c::assign(ghost('i'), "__transver_inside") : Code()});
 }
 
-/// A path from a closed set may end in a later round of what it has entered itself:
-/// that is another one from any state. Else it has left its loop.
+/// A path from a recurrent set may be cut off in a later iteration of a loop
+/// that it entered itself, since the havoc covers that iteration. Being cut off
+/// anywhere else means that it left its own loop.
 Code Filler::staysInside() const {
   return AsksClosed ? check(c::quote("!__transver_inside || $0", ghost('i')),
                             TraceTag::Way)
@@ -248,7 +252,8 @@ Code Filler::begin() const {
 Code Filler::ofLoop(Hole Which) const {
   const Code IsOutside =
       G.Closed ? check(c::quote("!$0", ghost('m')), TraceTag::Way) : Code();
-  // Who leaves at once has just entered: in any other state a round came before.
+  // Only the entry state may exit immediately: any other state is the result of
+  // an earlier iteration.
   const Code Later = ghost('h');
   switch (Which) {
   case Hole::Ghosts: {
@@ -262,7 +267,7 @@ Code Filler::ofLoop(Hole Which) const {
   case Hole::Reset:
     return all({IsOutside, deserializeSteps(P.Forget), c::assign(Round, 0)});
   case Hole::Head: {
-    // (Counted on all paths alike, the round is a constant to a verifier that unwinds.)
+    // All paths count alike, so a verifier that unwinds sees a constant.
     Codes First = {enter()};
     if (!G.IsExact)
       First.append({c::assign(Later, AnyBool), onlyIf(Later, anyState())});
@@ -285,7 +290,8 @@ Code Filler::ofLoop(Hole Which) const {
   }
 }
 
-/// The outermost call may run its body, from any state, and then the path ends.
+/// The outermost call may run the body from an arbitrary state; that path then
+/// ends.
 Code Filler::ofCall(Hole Which) const {
   const Filler Result(K, With, Index + 1);
   const Code Called = c::sequence(
@@ -397,7 +403,7 @@ std::string fill(const Sketch &K, const Filling &With) {
       continue;
     const auto Which = Hole(Rest.front());
     Rest = Rest.drop_front();
-    // (A trace has each element of an array whose length CBMC knows.)
+    // CBMC's traces list every element of an array of known size.
     if (Which == Hole::Length)
       Parts.push_back(With.For == Reader::CBMC
                           ? "__CPROVER_constant_infinity_uint"

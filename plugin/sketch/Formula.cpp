@@ -1,4 +1,4 @@
-//===- Formula.cpp - Claims about the values at a place -------------------===//
+//===- Formula.cpp - Formulas over the terms of a cut point ---------------===//
 
 #include "sketch/Formula.h"
 #include "llvm/Support/ErrorHandling.h"
@@ -70,7 +70,7 @@ void Formula::forEachTerm(llvm::function_ref<void(const Formula &)> Do) const {
   }
 }
 
-/// The spelling of an operator that stands between its operands, and how much it binds.
+/// Returns the spelling and precedence of an infix operator.
 static std::pair<const char *, unsigned> infix(Op K) {
   switch (K) {
   case Op::Times:

@@ -9,7 +9,7 @@ void EditSet::replace(TokenRange Range, const Code &New) {
   assert(!Range.empty() && "an edit must replace something");
   touch(Range.Begin);
   Stack &S = Replacements[Range.Begin];
-  // Usually edits come innermost first, and this is a push at the end.
+  // Edits usually arrive innermost first, in which case this appends.
   auto Position = S.end();
   while (Position != S.begin() && std::prev(Position)->first > Range.End)
     --Position;

@@ -1,4 +1,4 @@
-//===- Ignored.cpp - "Not here" -------------------------------------------===//
+//===- Ignored.cpp - Suppressions -----------------------------------------===//
 
 #include "source/Ignored.h"
 #include "Compat.h"
@@ -10,7 +10,8 @@ using namespace clang;
 
 namespace transver {
 
-/// Whether the file Name, or its end behind a slash, is of the kind Pattern.
+/// Returns true if the glob Pattern matches the path Name or a suffix of it
+/// that starts after a slash.
 static bool isLike(StringRef Name, StringRef Pattern) {
   llvm::Expected<llvm::GlobPattern> Glob = llvm::GlobPattern::create(Pattern);
   if (!Glob) {
@@ -18,7 +19,7 @@ static bool isLike(StringRef Name, StringRef Pattern) {
     return Name == Pattern;
   }
   for (;;) {
-    // A folder stands for what is in it.
+    // A directory matches all files below it.
     if (Glob->match(Name) ||
         (compat::endsWith(Pattern, "/") && compat::startsWith(Name, Pattern)))
       return true;
@@ -69,7 +70,7 @@ bool AnnotationCommentHandler::HandleComment(Preprocessor &PP, SourceRange At) {
   const SourceManager &SM = PP.getSourceManager();
   StringRef Text(SM.getCharacterData(At.getBegin()),
                  At.getEnd().getRawEncoding() - At.getBegin().getRawEncoding());
-  // (There are many comments, and nearly all begin with another letter.)
+  // Fast path: almost no comment starts with `t`.
   if (const size_t First = Text.drop_front(2).find_if_not(llvm::isSpace);
       First == StringRef::npos || Text[First + 2] != 't')
     return false;
@@ -87,7 +88,7 @@ bool AnnotationCommentHandler::HandleComment(Preprocessor &PP, SourceRange At) {
   Ignored New;
   if (!readIgnored(Text, New) || !New.File.empty() || !New.Function.empty())
     return false;
-  // Alone on its line it is about the next.
+  // A comment on a line of its own applies to the next line.
   const auto [File, Offset] = SM.getDecomposedLoc(At.getBegin());
   const StringRef Before = SM.getBufferData(File).take_front(Offset);
   const PresumedLoc Place = SM.getPresumedLoc(At.getBegin()),

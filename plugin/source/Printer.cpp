@@ -1,4 +1,4 @@
-//===- Printer.cpp - The new translation unit as text ---------------------===//
+//===- Printer.cpp - Prints the transformed translation unit --------------===//
 
 #include "source/Printer.h"
 #include "Compat.h"
@@ -14,19 +14,21 @@ using namespace clang;
 namespace transver {
 namespace {
 
-/// Whether Right was lexed right behind Left in a file: so will it be again.
+/// Returns true if Right directly follows Left in a file, so that they need no
+/// space to be lexed apart.
 bool areAdjacent(const Token &Left, const Token &Right) {
   return Left.getLocation().isFileID() && Right.getLocation().isFileID() &&
          Left.getEndLoc() == Right.getLocation();
 }
 
-/// So many line ends are as good as a marker.
+/// Gaps of up to this many lines are printed as newlines, not as a line marker.
 constexpr unsigned MaxLineEnds = 8;
-/// Longer indentations are not compared blank by blank.
+/// Longer runs of white space are not examined for copying.
 constexpr unsigned MaxIndented = 200;
 
-/// How many line ends Text has from Begin to End, if position() would write
-/// what stands there: a few of them, and an indentation of blanks. Else 0.
+/// Returns the number of newlines in Text[Begin, End) if position() would print
+/// exactly that white space: a few newlines followed by spaces. Otherwise
+/// returns 0.
 unsigned lineEnds(StringRef Text, size_t Begin, size_t End) {
   if (End > Text.size() || End - Begin > MaxIndented)
     return 0;
@@ -41,30 +43,31 @@ unsigned lineEnds(StringRef Text, size_t Begin, size_t End) {
   return At == End ? Count : 0;
 }
 
-/// A block comment (-C) or a raw string may.
+/// Returns true for tokens that can span lines: block comments (-C) and raw
+/// strings.
 bool mayHoldLineEnds(const Token &Tok) {
   return tok::isStringLiteral(Tok.getKind()) || Tok.is(tok::comment);
 }
 
-/// Whether the spelling of Tok is the characters that it is made of.
+/// Returns true if Tok's source characters are its spelling.
 bool isSpelledPlainly(const Token &Tok) {
   return !Tok.needsCleaning() && !Tok.hasUCN() && Tok.getLength();
 }
 
-/// Whether Tok is in a file, and its spelling is what stands there.
+/// Returns true if Tok comes from a file and can be copied from there.
 bool isAsWritten(const Token &Tok) {
   return Tok.getLocation().isFileID() && isSpelledPlainly(Tok);
 }
 
-/// The output, and which line of which file a compiler takes its end for.
+/// Writes the output and tracks the presumed file and line at its end.
 class LineWriter {
 public:
   LineWriter(std::string &Out, bool HasMarkers)
       : Out(Out), HasMarkers(HasMarkers) {}
 
-  /// Text as it is. IsToken: it ends with a token of the input.
+  /// Appends Text verbatim. IsToken means that it ends with an input token.
   void append(StringRef Text, bool IsToken) {
-    if (Text.size() == 1) // as most are; that needs no call
+    if (Text.size() == 1) // the common case, which avoids a call
       Out += Text[0];
     else
       Out.append(Text.data(), Text.size());
@@ -138,7 +141,7 @@ public:
   size_t size() const { return Out.size(); }
 
   unsigned Line = 1;
-  bool Known = false; ///< whether a marker has said so
+  bool Known = false; ///< a line marker has established Line
   bool AtLineStart = true;
   char Last = '\n';
   bool PreviousIsToken = false;
@@ -163,18 +166,18 @@ private:
 
   std::string &Out;
   const bool HasMarkers;
-  std::string QuotedName = " \"\""; ///< of the file, for markers
+  std::string QuotedName = " \"\""; ///< the file name for line markers
   SrcMgr::CharacteristicKind FileKind = SrcMgr::C_User;
 };
 
-/// False if it takes no TokenConcatenation to see that Left, which was
-/// printed last and ends with Last, and what begins with First stay two tokens.
+/// A fast, conservative test of whether Left, which ends with Last, could merge
+/// with a token that starts with First. If so, TokenConcatenation decides.
 bool mayJoin(const Token &Left, char Last, char First) {
   return wouldJoin(Last, First) || First == '\\' || First == '@' ||
          (Left.is(tok::numeric_constant) && (First == '+' || First == '-'));
 }
 
-/// What stands before the first token.
+/// Returns a dummy token to precede the first one.
 Token noToken() {
   Token Tok;
   Tok.startToken();
@@ -205,8 +208,7 @@ public:
   }
 
 private:
-  /// Prints Range, where the first Level edits of its first token are already
-  /// applied.
+  /// Prints Range, skipping the outermost Level edits of its first token.
   void printRange(TokenRange Range, unsigned Level) {
     for (TokenIndex I = Range.Begin; I < Range.End;) {
       if (!Edits.touches(I)) {
@@ -222,7 +224,7 @@ private:
       }
       const EditSet::Stack *Stack = Edits.startingAt(I);
       if (Stack && Skip < Stack->size()) {
-        // Outermost first; the stack keeps the innermost first.
+        // Apply the outermost edit first; the stack stores it last.
         const auto &Edit = (*Stack)[Stack->size() - 1 - Skip];
         if (Edit.first <= Range.End) {
           printCode(Edit.second, I, Skip + 1);
@@ -237,12 +239,13 @@ private:
     }
   }
 
-  /// Prints what replaces the tokens from Start, as their edit number Level.
+  /// Prints Tree, the replacement at nesting level Level that begins at token
+  /// Start.
   void printCode(const Code &Tree, TokenIndex Start, unsigned Level) {
     std::string Text;
     bool IsFirst = true;
     const auto Flush = [&](bool TokensFollow) {
-      // Also nothing takes the place of its tokens.
+      // Even an empty replacement moves to the position of the replaced tokens.
       if (std::exchange(IsFirst, false) && (!Text.empty() || !TokensFollow))
         position(Start, Text.empty() ? ' ' : Text[0]);
       To.writeText(Text);
@@ -264,8 +267,8 @@ private:
     Flush(/*TokensFollow=*/false);
   }
 
-  /// Copies what follows the token before I as it stands in the file, as far as
-  /// it stands there as it is to be printed; the first token behind that.
+  /// Fast path: copies tokens from I onward directly from the source file, as
+  /// long as that equals the printed form. Returns the first token not copied.
   TokenIndex copiedFrom(TokenIndex I, TokenIndex End) {
     if (I < Untouched.Begin || I > Untouched.End)
       Untouched = {I, Edits.nextTouched(I)};
@@ -275,8 +278,8 @@ private:
                ? copyRun(I, End)
                : I;
   }
-  /// The same where the token before I stands in the file as it was printed,
-  /// and no event or edit comes before End.
+  /// Implements copiedFrom(). Token I - 1 must have been printed as written,
+  /// and no event or edit may precede End.
   TokenIndex copyRun(TokenIndex I, TokenIndex End) {
     SourceLocation Begin =
         Tokens[I - 1].getLocation().getLocWithOffset(Tokens[I - 1].getLength());
@@ -286,7 +289,7 @@ private:
     const ArrayRef<Token> All = Tokens.all().take_front(End);
     const Token *Tok = All.begin() + I;
     for (; Tok != All.end(); ++Tok) {
-      // (That of a macro's token is far behind the text.)
+      // For a macro token this offset is far past the end of Text.
       const size_t At =
           Tok->getLocation().getRawEncoding() - Begin.getRawEncoding();
       const size_t NewLength = At + Tok->getLength();
@@ -316,8 +319,7 @@ private:
     return I;
   }
 
-  /// What stands before token I in the new unit: pragmas, changes of file,
-  /// inserted lines.
+  /// Prints the pragmas, file changes and inserted lines that precede token I.
   void openToken(TokenIndex I) {
     ArrayRef<EditSet::Line> Inserted = Edits.linesAt(I);
     for (const EditSet::Line &L : Inserted)
@@ -361,8 +363,7 @@ private:
     To.endLine();
   }
 
-  /// Goes to the line of token I, and leaves the space before it that the input
-  /// has.
+  /// Moves to the line of token I and reproduces the white space before it.
   void position(TokenIndex I, char First) {
     const Token &Tok = Tokens[I];
     unsigned Column;
@@ -413,7 +414,7 @@ private:
     print(Tokens.events()[NextEvent++]);
     NextEventAt = placeOfNextEvent();
   }
-  /// The token that the next event stands before; none comes behind the end.
+  /// Returns the token that the next event precedes, or the largest index.
   TokenIndex placeOfNextEvent() const {
     return NextEvent < Tokens.events().size() ? Tokens.events()[NextEvent].At
                                               : ~TokenIndex(0);
@@ -444,13 +445,14 @@ private:
   TokenConcatenation Concat;
   size_t NextEvent = 0;
   TokenIndex NextEventAt = placeOfNextEvent();
-  /// Tokens whose surroundings are printed already: edits may print a token
+  /// Tokens whose insertions have been printed. An edit may print a token
   /// twice.
   llvm::BitVector Opened = llvm::BitVector(Tokens.size() + 1);
   llvm::BitVector Closed = llvm::BitVector(Tokens.size() + 1);
   bool AfterPragma =
-      false;            ///< Clang tells of no token there that it begins a line
-  TokenRange Untouched; ///< the last tokens that were found to have no edit
+      /// Clang does not flag the next token as starting a line
+      false;
+  TokenRange Untouched; ///< the last range found to have no edits
   TokenIndex Previous = 0;
 };
 
@@ -458,8 +460,7 @@ private:
 
 void printUnit(std::string &Out, const TokenBuffer &Tokens,
                const EditSet &Edits, const PrintOptions &Options) {
-  // Room that is not used is never touched, so it costs no memory; growing
-  // does.
+  // Reserve generously: untouched pages cost no memory, but reallocation does.
   const SourceManager &SM = Tokens.preprocessor().getSourceManager();
   if (auto File = SM.getBufferOrNone(SM.getMainFileID())) {
     Out.reserve(Out.size() + 2 * File->getBufferSize());

@@ -1,4 +1,4 @@
-//===- Prologue.cpp - What the output must forget, and know ---------------===//
+//===- Prologue.cpp - Lines for the top of the output ---------------------===//
 
 #include "source/Prologue.h"
 #include "Compat.h"
@@ -15,7 +15,7 @@ namespace transver {
 
 namespace {
 
-/// True if generated text may have the identifier Name.
+/// Returns true if generated code may use the identifier Name.
 bool isWordOfOurs(StringRef Name) {
   return (Name.size() == 1 && Name[0] >= 'a' && Name[0] <= 'z') ||
          compat::startsWith(Name, "__transver_") ||
@@ -40,7 +40,8 @@ std::vector<std::string> undefinitions(const TokenBuffer &Tokens) {
     const IdentifierInfo *II = nameOf(Tok);
     if (!II || !II->hadMacroDefinition() || !Seen.insert(II).second)
       continue;
-    // Predefined means that its first definition stands in the predefines.
+    // A macro is predefined if its first definition is in the predefines
+    // buffer.
     const MacroDirective *First = PP.getLocalMacroDirectiveHistory(II);
     while (First && First->getPrevious())
       First = First->getPrevious();
@@ -52,8 +53,8 @@ std::vector<std::string> undefinitions(const TokenBuffer &Tokens) {
       continue;
     Names.insert(II->getName().str());
   }
-  // Macros of the command line stay defined when the text is compiled in the
-  // same way.
+  // Command-line macros are defined again if the output is compiled with the
+  // same flags.
   for (const auto &Macro : PP.macros(/*IncludeExternalMacros=*/false)) {
     const IdentifierInfo *II = Macro.first;
     const MacroInfo *Info =
@@ -93,7 +94,7 @@ std::vector<std::string> implicitDeclarations(ASTContext &Context) {
         !F->getBuiltinID() ||
         !Context.BuiltinInfo.isPredefinedLibFunction(F->getBuiltinID()))
       continue;
-    // (What is declared behind its first use may say something else.)
+    // A later explicit declaration may have a different type.
     if (llvm::all_of(F->redecls(), [&](const FunctionDecl *Other) {
           return Context.hasSameType(Other->getType(), F->getType());
         }))

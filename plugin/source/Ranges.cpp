@@ -1,4 +1,4 @@
-//===- Ranges.cpp - Which tokens a node of the AST covers -----------------===//
+//===- Ranges.cpp - Token ranges of AST nodes -----------------------------===//
 
 #include "source/Ranges.h"
 #include "clang/AST/StmtOpenMP.h"
@@ -57,12 +57,12 @@ TokenRange Ranges::compute(const Stmt *S) {
   if (const auto *E = dyn_cast<MemberExpr>(S))
     if (E->getBase() && !E->isImplicitAccess()) {
       TokenRange R = UpTo(E->getBase(), E->getMemberLoc());
-      // A member of an anonymous struct has no token; it is its base's tokens.
+      // An anonymous struct member has no token; use the range of its base.
       return R.empty() && !E->getMemberDecl()->getDeclName() ? of(E->getBase())
                                                              : R;
     }
   if (const auto *E = dyn_cast<AttributedStmt>(S)) {
-    // It begins with its first attribute, which may be a pragma and no token.
+    // The first attribute may come from a pragma, which has no tokens.
     TokenRange R = of(E->getSubStmt());
     TokenIndex Begin = Tokens.indexOf(E->getBeginLoc());
     if (!R.empty() && Begin < R.Begin)
@@ -72,7 +72,7 @@ TokenRange Ranges::compute(const Stmt *S) {
     return R;
   }
   if (const auto *E =
-          dyn_cast<OMPExecutableDirective>(S)) // it begins with a pragma
+          dyn_cast<OMPExecutableDirective>(S)) // it starts with a pragma
     return E->hasAssociatedStmt() ? of(E->getRawStmt()) : TokenRange();
   return Tokens.rangeOf(S->getSourceRange());
 }
@@ -103,8 +103,8 @@ TokenRange Ranges::ofStatement(const Stmt *S) {
   TokenRange R = of(S);
   if (R.empty())
     return R;
-  // The statement that ends S decides; `if (a) if (b) x = 1;` ends with the
-  // innermost.
+  // The innermost trailing statement determines whether a `;` follows, as in
+  // `if (a) if (b) x = 1;`.
   const Stmt *Last = S;
   for (;;) {
     if (const auto *If = dyn_cast<IfStmt>(Last))

@@ -1,4 +1,4 @@
-//===- StatedPreconditions.cpp - Needs that a function's author states ----===//
+//===- StatedPreconditions.cpp - User-written preconditions ---------------===//
 
 #include "source/StatedPreconditions.h"
 #include "code/Fixed.h"
@@ -15,7 +15,7 @@ constexpr c::Fixed StatedText{
 #include "transver/stated.inc"
 };
 
-/// Condition with C for its words.
+/// Translates the English phrases in Condition to C.
 Code needAsC(StringRef Condition) {
   const auto [Holds, If] = Condition.split(" if ");
   if (!If.empty())
@@ -38,21 +38,21 @@ Code needAsC(StringRef Condition) {
   return Text;
 }
 
-/// Whether the comment At belongs to D or to something before it.
+/// Returns true if the comment at At is on or before the last line of D.
 bool isUpTo(SourceLocation At, const Decl &D, const SourceManager &SM) {
   const SourceLocation End = SM.getExpansionLoc(D.getEndLoc());
   return End.isValid() && SM.getFileID(End) == SM.getFileID(At) &&
          SM.getExpansionLineNumber(End) >= SM.getExpansionLineNumber(At);
 }
 
-/// The declaration that N is about, in which it finds the names of parameters; or null.
+/// Returns the declaration whose parameter names N uses, or null.
 const FunctionDecl *declarationFor(const StatedPrecondition &N, ASTContext &Context) {
   const FunctionDecl *Found = nullptr;
   for (const Decl *D : Context.getTranslationUnitDecl()->decls()) {
     const auto *F = dyn_cast<FunctionDecl>(D);
     if (N.Function.empty() && isUpTo(N.At, *D, Context.getSourceManager()))
       return F;
-    // Of a name alone, the parameters are those of the definition.
+    // A precondition given by function name uses the definition's parameters.
     if (F && F->getIdentifier() && F->getName() == N.Function &&
         F->doesThisDeclarationHaveABody())
       Found = F;
@@ -76,7 +76,7 @@ std::string emitPreconditionFunctions(ASTContext &Context, llvm::ArrayRef<Stated
       continue;
     const PresumedLoc Place =
         SM.getPresumedLoc(N.At.isValid() ? N.At : F->getLocation());
-    // Each declaration has its own names for the parameters.
+    // Parameter names may differ between declarations.
     Codes Copies;
     for (const ParmVarDecl *P : F->parameters())
       if (P->getIdentifier())

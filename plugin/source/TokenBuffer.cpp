@@ -16,9 +16,9 @@ namespace {
 
 /// What happens to a pragma in the output.
 enum class PragmaFate {
-  Drop,   ///< it spoke to the preprocessor, which is done
-  Keep,   ///< Clang reads its words unexpanded
-  Expand, ///< Clang expands macros in its words, and the output has no macros
+  Drop,   ///< only the preprocessor needs it
+  Keep,   ///< Clang does not expand macros in it
+  Expand, ///< Clang expands macros in it, and the output has none
 };
 
 PragmaFate fateOf(StringRef First, StringRef Second) {
@@ -67,9 +67,8 @@ public:
       return;
     Preprocessor &PP = Buffer.PP;
     const SourceManager &SM = PP.getSourceManager();
-    // Both kinds of pragma are read by a lexer that stands right behind the
-    // word `pragma`: the file's own, or one over the destringized text of
-    // `_Pragma`.
+    // The current lexer is positioned just after `pragma`. It is either the
+    // file's lexer or one over the destringized operand of `_Pragma`.
     auto *Current = static_cast<Lexer *>(PP.getCurrentLexer());
     if (!Current) {
       Buffer.UnsupportedAt = Loc;
@@ -78,8 +77,7 @@ public:
     }
     const char *Start = Current->getBufferLocation();
     StringRef Whole = Current->getBuffer();
-    // A file location of any kind will do: raw tokens are never looked up by
-    // it.
+    // Any file location will do, since these raw tokens are never looked up.
     Lexer Raw(SM.getLocForStartOfFile(SM.getMainFileID()), PP.getLangOpts(),
               Whole.begin(), Start, Whole.end());
     std::vector<Token> Words;
@@ -148,9 +146,9 @@ public:
   }
 
 private:
-  /// True if a line ends between Begin and End, where only blanks, comments and
-  /// line splices stand. (A lexer calls its first token the first of a line in
-  /// any case.)
+  /// Returns true if the white space, comments and line splices in [Begin, End)
+  /// contain a line end. Token::isAtStartOfLine() is always true for a lexer's
+  /// first token.
   static bool endsLine(const char *Begin, const char *End) {
     for (const char *C = Begin; C != End; ++C)
       if (*C == '\n') {
@@ -170,7 +168,7 @@ private:
       return Text.str();
     std::string Clean;
     for (size_t I = 0; I < Text.size(); ++I) {
-      // Line splices are all that a pragma's words can contain.
+      // Line splices are the only thing to clean in a pragma.
       if (Text[I] == '\\') {
         size_t J = I + 1;
         while (J < Text.size() && (Text[J] == ' ' || Text[J] == '\t'))
@@ -195,8 +193,7 @@ private:
     return false;
   }
 
-  /// The words with macros expanded, the first one (the pragma's name) as it
-  /// is.
+  /// Returns the pragma's text with macros expanded, except in its name.
   std::string expand(std::vector<Token> &Words, SourceLocation Loc) {
     Preprocessor &PP = Buffer.PP;
     Token End;
@@ -234,8 +231,7 @@ std::unique_ptr<TokenBuffer> TokenBuffer::attach(Preprocessor &PP) {
   std::unique_ptr<TokenBuffer> Buffer(new TokenBuffer(PP));
   PP.addPPCallbacks(std::make_unique<Callbacks>(*Buffer));
   TokenBuffer *Raw = Buffer.get();
-  // Room that is not used is never touched, so it costs no memory; growing
-  // does.
+  // Reserve generously: untouched pages cost no memory, but reallocation does.
   const SourceManager &SM = PP.getSourceManager();
   if (auto File = SM.getBufferOrNone(SM.getMainFileID())) {
     Raw->Tokens.reserve(File->getBufferSize() / 4);
@@ -245,7 +241,7 @@ std::unique_ptr<TokenBuffer> TokenBuffer::attach(Preprocessor &PP) {
   PP.setTokenWatcher([Raw](const Token &Tok) {
     if (Raw->Paused)
       return;
-    if (Tok.isNot(tok::identifier)) { // which it mostly is
+    if (Tok.isNot(tok::identifier)) { // most tokens are identifiers
       if (const char *What = compat::describeUnprintableToken(Tok)) {
         Raw->UnsupportedAt = Tok.getLocation();
         Raw->Unsupported = What;
@@ -254,7 +250,8 @@ std::unique_ptr<TokenBuffer> TokenBuffer::attach(Preprocessor &PP) {
         return;
     } else if (!Raw->Tokens.empty() &&
                Raw->Tokens.back().isOneOf(tok::kw_break, tok::kw_continue)) {
-      // C2y; all that reads the tree takes it for a jump out of the inner loop.
+      // C2y named loops: all analyses would assume that the innermost loop is
+      // meant.
       Raw->UnsupportedAt = Tok.getLocation();
       Raw->Unsupported = "a jump out of a named loop";
     }
@@ -273,11 +270,11 @@ void TokenBuffer::finish() {
     auto [File, Offset] = SM.getDecomposedExpansionLoc(Loc);
     return File == P.File && Offset >= P.Begin && Offset < P.End;
   };
-  // A pragma's tokens, if any, come right behind the place where it was met.
-  // Tokens move down; events keep pointing at the token that they precede.
+  // Remove each pragma's tokens, which directly follow its position, and adjust
+  // the events so that they precede the same tokens as before.
   TokenIndex From = 0, To = 0, N = Tokens.size();
   size_t NextEvent = 0;
-  // What stands before End stays; up to From all is done.
+  // Keeps the tokens in [From, End).
   auto KeepUpTo = [&](TokenIndex End) {
     for (; NextEvent < Events.size() && Events[NextEvent].At < End; ++NextEvent)
       Events[NextEvent].At -= From - To;
@@ -304,10 +301,11 @@ void TokenBuffer::finish() {
 void TokenBuffer::buildIndex() const {
   const SourceManager &SM = PP.getSourceManager();
   unsigned Last = SM.getNextLocalOffset() / BucketSize;
-  if (SM.loaded_sloc_entry_size()) // a precompiled header has the last places
+  // precompiled headers use the highest offsets
+  if (SM.loaded_sloc_entry_size())
     for (const Token &Tok : Tokens)
       Last = std::max(Last, bucketOf(Tok.getLocation()));
-  // The tokens in the order of their buckets, and where each bucket begins.
+  // Counting sort of the tokens by bucket.
   BucketStart.assign(Last + 2, 0);
   for (const Token &Tok : Tokens)
     ++BucketStart[bucketOf(Tok.getLocation()) + 1];
@@ -374,7 +372,7 @@ std::string TokenBuffer::text(
   for (TokenIndex I = Range.Begin; I < Range.End; ++I) {
     const std::string *Name = NameOf ? NameOf(I) : nullptr;
     StringRef Spelling = Name ? StringRef(*Name) : spelling(I, Storage);
-    // People read this: a dot beside a name is no part of a number.
+    // For readability, print member accesses without spaces around the dot.
     const tok::TokenKind Now = Name ? tok::unknown : Tokens[I].getKind();
     const bool IsMember = (Last == tok::identifier && Now == tok::period) ||
                           (Last == tok::period && Now == tok::identifier);

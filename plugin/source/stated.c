@@ -1,4 +1,5 @@
-/* What stated needs are written with (Stated.cpp); utils/models/contracts/preconditions.c defines it. */
+/* The primitives that user-written preconditions are translated to
+ * (StatedPreconditions.cpp). utils/models/contracts/preconditions.c defines them. */
 
 /*- declarations */
 #include <limits.h>

@@ -1,4 +1,4 @@
-//===- Convert.cpp - Does a value survive its conversion? -----------------===//
+//===- Convert.cpp - Value-preserving conversions -------------------------===//
 
 #include "support/Convert.h"
 #include "Compat.h"
@@ -24,7 +24,7 @@ Code constant(const APInt &Value, const ASTContext &Context) {
                : decimal(Value);
   if (Value.isIntN(64))
     return c::quote("$0U", decimal(Value));
-  // Wider ones are limits of the wide types.
+  // Wider constants can only be the limits of the 128-bit types.
   for (QualType Wide : {Context.Int128Ty, Context.UnsignedInt128Ty}) {
     Interval OfType = intervalOfType(Wide, Context);
     if (Value == OfType.High)
@@ -35,7 +35,7 @@ Code constant(const APInt &Value, const ASTContext &Context) {
   return {};
 }
 
-/// The values of the lvalue E: of its type, or of the bit-field that it is.
+/// Returns the values that the lvalue E can hold, considering bit-field widths.
 Interval keptBy(const Expr *E, const ASTContext &Context) {
   const FieldDecl *Field = E->getSourceBitField();
   if (!Field)
@@ -51,9 +51,9 @@ Interval keptBy(const Expr *E, const ASTContext &Context) {
 }
 
 Code keepsFloating(const Conversion &C, const Code &Value) {
-  // Both bounds are powers of two, or next to one; a NaN is in no range. Where
-  // the value below the lowest has too many digits for a double, the floating
-  // types have no value between the two.
+  // The comparisons are false for NaN. Low - 1 may not be representable as a
+  // double; then no floating value lies between it and Low, so compare with
+  // Low.
   const bool IsShort = (C.Kept.Low - 1).getSignificantBits() <= 53;
   return c::quote(
       IsShort ? "$0 > $1.0 && $0 < $2.0" : "$0 >= $1.0 && $0 < $2.0", Value,
@@ -131,7 +131,7 @@ Code buildConversionCheck(const Conversion &C, const Code &Left, const Code &Rig
                                               C.Right ? Right : "1"));
   if (!C.From->isIntegerType())
     return keepsFloating(C, Value);
-  // Compilers warn of a comparison that the type alone decides.
+  // Omit tautological comparisons, which compilers warn about.
   Interval From = intervalOfType(C.From, Context);
   Codes All;
   for (bool IsLow : {true, false}) {

@@ -1,4 +1,4 @@
-//===- DataModel.cpp - What a unit is compiled for ------------------------===//
+//===- DataModel.cpp - The data model of the target -----------------------===//
 
 #include "support/DataModel.h"
 #include "clang/Basic/TargetInfo.h"

@@ -1,4 +1,4 @@
-//===- HiddenAccesses.cpp - Memory that builtins access -------------------===//
+//===- HiddenAccesses.cpp - Memory accessed by builtins -------------------===//
 
 #include "support/HiddenAccesses.h"
 #include "Compat.h"
@@ -39,7 +39,8 @@ struct AccessFinder : Visitor {
     const auto *E = dyn_cast<AtomicExpr>(S);
     if (!E)
       return true;
-    // What is expected, and the operands of the generic forms, are passed by address.
+    // The expected value, and the operands of the generic forms, are passed by
+    // address.
     const QualType Value =
         E->getValueType().getCanonicalType().getUnqualifiedType();
     for (const Stmt *Child : S->children())

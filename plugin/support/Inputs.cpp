@@ -1,4 +1,4 @@
-//===- Inputs.cpp - How inputs of a type are called -----------------------===//
+//===- Inputs.cpp - Names of input functions ------------------------------===//
 
 #include "support/Inputs.h"
 

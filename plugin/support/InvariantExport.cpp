@@ -1,4 +1,4 @@
-//===- InvariantExport.cpp - What a proof says of loops, as C -------------===//
+//===- InvariantExport.cpp - Loop invariants as C expressions -------------===//
 
 #include "support/InvariantExport.h"
 #include "code/Code.h"
@@ -13,7 +13,7 @@ using namespace clang;
 namespace transver {
 namespace {
 
-/// Canonical.
+/// Returns the canonical declarations of the variables that S refers to.
 llvm::SetVector<const VarDecl *> variablesIn(const Stmt *S) {
   llvm::SetVector<const VarDecl *> Found;
   forEachIn(S, [&](const Stmt *Part) {
@@ -24,7 +24,8 @@ llvm::SetVector<const VarDecl *> variablesIn(const Stmt *S) {
   return Found;
 }
 
-/// The condition and the body of a loop that can have a second round; else no body.
+/// Returns the condition and body of S, or nulls if S is not a loop that can
+/// iterate.
 std::pair<const Expr *, const Stmt *> roundOf(const Stmt *S) {
   if (const auto *For = dyn_cast<ForStmt>(S))
     return {For->getCond(), For->getBody()};
@@ -55,7 +56,8 @@ private:
       Scope.push_back(cast<NamedDecl>(D));
   }
 
-  /// The loops from the label to here are entered again; null: it may be any label.
+  /// Marks the loops between Label and here as re-entered. A null Label stands
+  /// for any label.
   void jumpTo(const LabelDecl *Label) {
     const auto Passed = Labels.find(Label);
     if (Label && Passed == Labels.end())
@@ -111,7 +113,7 @@ private:
   std::vector<const NamedDecl *> Scope;
   decltype(Head::Around) Around;
   llvm::DenseMap<const Stmt *, size_t> Entered;
-  /// The first loop that is behind each, or around it.
+  /// For each label, the index of the first loop that encloses or follows it.
   llvm::DenseMap<const LabelDecl *, size_t> Labels;
 };
 
@@ -150,8 +152,8 @@ void LoopHeads::setTransitionInvariant(const Stmt *Loop, std::string Relation,
   Own.Transition = std::move(Relation);
   if (IsMonotone)
     Own.Monotone = Of.vec();
-  // What a variable moves by; and where it begins, unless the condition keeps it on one
-  // side of its end.
+  // The relation depends on each variable's step, and on its initial value
+  // unless the condition bounds it on one side.
   const auto [Condition, Body] = roundOf(Loop);
   const auto *For = dyn_cast<ForStmt>(Loop);
   for (const VarDecl *Moved : Of) {
@@ -181,8 +183,8 @@ bool LoopHeads::transitionDependsOn(const Stmt *Loop, const VarDecl &V) const {
          llvm::is_contained(Own->second.DependsOn, V.getCanonicalDecl());
 }
 
-/// The integers that Outer names and that are at the head of Inner what they were at its
-/// own; and what only moves on. UpTo: as in Head::Around.
+/// Returns the integer variables of Outer that are unchanged between its head
+/// and that of Inner, and those that are monotone. UpTo is as in Head::Around.
 std::vector<std::string> LoopHeads::kept(const Stmt *Outer, const Stmt *UpTo,
                                          const Stmt *Inner) const {
   const Head &Own = All.find(Outer)->second;
@@ -210,7 +212,8 @@ std::vector<std::string> LoopHeads::kept(const Stmt *Outer, const Stmt *UpTo,
   };
   const auto [Condition, Body] = roundOf(Outer);
   forEachIn(Condition, Pass);
-  // A `do` has its head at the end of a round, and none before the first one.
+  // The head of a `do` is at the end of the iteration, so the first iteration
+  // is not preceded by one.
   if (isa<DoStmt>(Outer))
     Kept.clear();
   else if (Body == UpTo)

@@ -1,4 +1,4 @@
-//===- LargePages.cpp - Memory that is cheap to get -----------------------===//
+//===- LargePages.cpp - Huge pages for large buffers ----------------------===//
 
 #include "support/LargePages.h"
 #include "llvm/Support/Alignment.h"
@@ -11,7 +11,7 @@ namespace transver {
 
 void preferLargePages(void *Begin, size_t Size) {
 #if defined(__linux__) && defined(MADV_HUGEPAGE)
-  constexpr size_t Least = 4 << 20; // or there is hardly a large page in it
+  constexpr size_t Least = 4 << 20; // smaller ranges rarely hold a huge page
   if (Size < Least)
     return;
   llvm::Align Page(llvm::sys::Process::getPageSizeEstimate());

@@ -1,4 +1,4 @@
-//===- ModelCode.cpp - What is no code of the user's ----------------------===//
+//===- ModelCode.cpp - Library models versus user code --------------------===//
 
 #include "support/ModelCode.h"
 #include "Compat.h"
@@ -13,7 +13,7 @@ std::string nameInModel(const FunctionDecl &F) {
   return "__world_" + F.getNameAsString();
 }
 
-/// The file of the world that D stands in; empty if it is the program's.
+/// Returns the model file that declares D, or an empty string for user code.
 static StringRef modelFileOf(const Decl &D) {
   const PresumedLoc Place =
       D.getASTContext().getSourceManager().getPresumedLoc(D.getLocation());
@@ -23,8 +23,8 @@ static StringRef modelFileOf(const Decl &D) {
 }
 
 bool isModelCode(const FunctionDecl &F) {
-  // Verifiers' programs write it out as a loop without end, which is how a run
-  // stops to count.
+  // Benchmarks define __VERIFIER_assume as an infinite loop, which must not
+  // count as non-termination.
   return (F.getIdentifier() && F.getName() == "__VERIFIER_assume") ||
          !modelFileOf(F).empty();
 }
@@ -54,7 +54,7 @@ std::string stripSignalPoints(std::string Text) {
       if (!Depth)
         break;
     }
-    if (End < Text.size()) // it may be cut off
+    if (End < Text.size()) // the text may be truncated
       Text.erase(End, 1);
     Text.erase(At, Open + 1 - At);
   }

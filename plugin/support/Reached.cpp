@@ -1,4 +1,4 @@
-//===- Reached.cpp - What a function can come to by names -----------------===//
+//===- Reached.cpp - Declarations reachable by name -----------------------===//
 
 #include "support/Reached.h"
 #include "support/Visitor.h"

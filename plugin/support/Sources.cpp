@@ -1,4 +1,4 @@
-//===- Sources.cpp - Whether all that is read is input --------------------===//
+//===- Sources.cpp - Classifies where a program reads from ----------------===//
 
 #include "support/Sources.h"
 #include "Compat.h"
@@ -58,7 +58,8 @@ private:
       return std::nullopt;
     return Text->getString();
   }
-  /// What tells the file that Name names from others; empty if it may be any.
+  /// Returns a key that identifies the file Name, or an empty string if it may
+  /// be any file.
   std::string fileOf(const Expr *Name) const {
     if (const std::optional<StringRef> Text = literal(Name))
       return ("/" + llvm::sys::path::filename(*Text)).str();
@@ -82,7 +83,7 @@ private:
     if (Writes)
       Written.push_back(fileOf(Name));
   }
-  /// A function is called with Arguments; there are none where nobody knows them.
+  /// Records a use of a function. Arguments is empty if they are unknown.
   void note(const DeclRefExpr &Callee, ArrayRef<const Expr *> Arguments) {
     const auto *F = dyn_cast<FunctionDecl>(Callee.getDecl());
     if (!F || !F->getIdentifier() || hasOwnBody(*F))
@@ -127,7 +128,7 @@ private:
 
   ASTContext &Context;
   llvm::DenseSet<const Expr *> Callees;
-  std::vector<std::string> Read, Written; ///< as fileOf() has them
+  std::vector<std::string> Read, Written; ///< keys from fileOf()
   bool HasPipe = false, NamesDevice = false, Renames = false;
 };
 

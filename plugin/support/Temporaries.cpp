@@ -1,4 +1,4 @@
-//===- Temporaries.cpp - Members of what a function returns ---------------===//
+//===- Temporaries.cpp - Removes materialized temporaries -----------------===//
 
 #include "support/Temporaries.h"
 #include "Compat.h"
@@ -8,8 +8,8 @@ using namespace clang;
 
 namespace transver {
 
-/// Puts in Place what has the same value without an object. (In C, only a part of
-/// such an object is an "xvalue".)
+/// Replaces Place with an equivalent rvalue. In C, only parts of a temporary
+/// are xvalues.
 static void dropAt(Stmt *&Place) {
   for (;;) {
     if (const auto *Full = dyn_cast<ExprWithCleanups>(Place);
@@ -31,7 +31,7 @@ static void dropAt(Stmt *&Place) {
 void dropTemporaries(ASTContext &Context) {
   if (!compat::MakesTemporaries)
     return;
-  // Expressions can be nested by the thousand, so this is no recursion.
+  // Use a worklist: expressions can be nested thousands deep.
   SmallVector<Stmt *, 64> Left;
   for (Decl *D : Context.getTranslationUnitDecl()->decls())
     if (auto *F = dyn_cast<FunctionDecl>(D))

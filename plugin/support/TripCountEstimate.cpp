@@ -1,4 +1,4 @@
-//===- TripCountEstimate.cpp - How often loops are likely to go round -----===//
+//===- TripCountEstimate.cpp - Estimates loop trip counts -----------------===//
 
 #include "support/TripCountEstimate.h"
 #include "support/Visitor.h"
@@ -19,10 +19,10 @@ const VarDecl *variable(const Expr *E) {
   return Name ? dyn_cast<VarDecl>(Name->getDecl()) : nullptr;
 }
 
-/// How one round changes a variable.
+/// How one iteration changes a variable.
 struct Step {
   enum { Unknown, Adds, Shrinks, Grows } K = Unknown;
-  int64_t By = 0; ///< what is added, or the factor
+  int64_t By = 0; ///< the increment or factor
 };
 
 class Counter : public Visitor {
@@ -58,7 +58,7 @@ public:
       set(V, {});
     return true;
   }
-  /// A function is called with what it needs the most rounds for.
+  /// Records the largest known argument of each parameter.
   bool VisitCallExpr(CallExpr *E) override {
     const FunctionDecl *Callee = E->getDirectCallee();
     Callee = Callee ? Callee->getDefinition() : nullptr;
@@ -92,8 +92,7 @@ private:
       Known.erase(V);
   }
 
-  /// The value of E here, if it is a constant or made of variables that were given
-  /// one.
+  /// Evaluates E from constants and variables with a known value.
   Number valueOf(const Expr *E) const {
     if (!E->getType()->isIntegralOrEnumerationType())
       return {};
@@ -130,7 +129,7 @@ private:
     }
   }
 
-  /// What E, or the first of its parts that changes V, does to it.
+  /// Returns how the first recognized assignment in E changes V.
   Step stepOf(const Stmt *E, const VarDecl &V) const {
     if (!E)
       return {};
@@ -168,7 +167,7 @@ private:
     return {};
   }
 
-  /// The rounds until `V Comparison Limit` does not hold.
+  /// Returns the number of iterations until `V Comparison Limit` is false.
   std::optional<uint64_t> rounds(const VarDecl &V,
                                  BinaryOperatorKind Comparison, Number Limit,
                                  Step By) const {
@@ -196,7 +195,7 @@ private:
            (Comparison == BO_LE || Comparison == BO_GE);
   }
 
-  /// The least that one of the conditions that E is made of lets through.
+  /// Returns the smallest trip count that a conjunct of E allows.
   std::optional<uint64_t> rounds(const Expr *E, const Stmt *Increment,
                                  const Stmt *Body) const {
     if (!E)
@@ -245,7 +244,7 @@ private:
            B && (B->getOpcode() == BO_LT || B->getOpcode() == BO_LE) &&
                B->getRHS()->isEvaluatable(Context)});
     }
-    // What a round changes has another value in the next one.
+    // Forget the variables that the loop modifies.
     for (Stmt *Part :
          {static_cast<Stmt *>(Condition), Body, static_cast<Stmt *>(Increment)})
       if (Part && !TraverseStmt(Part))
@@ -258,7 +257,7 @@ private:
   std::vector<TripCount> &Found;
   const FunctionDecl *Function = nullptr;
   llvm::DenseMap<const VarDecl *, int64_t> Known, Everywhere;
-  llvm::DenseMap<const ParmVarDecl *, int64_t> Largest; ///< that is passed
+  llvm::DenseMap<const ParmVarDecl *, int64_t> Largest; ///< of all arguments
   uint64_t Around = 1;
 };
 
@@ -267,7 +266,7 @@ private:
 std::vector<TripCount> estimateTripCounts(const ASTContext &Unit) {
   std::vector<TripCount> Found;
   Counter Count(Unit, Found);
-  // Once more with what functions are called with.
+  // The second pass uses the argument values that the first one found.
   for (int Time = 0; Time < 2; ++Time) {
     Found.clear();
     Count.TraverseDecl(Unit.getTranslationUnitDecl());

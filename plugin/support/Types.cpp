@@ -17,13 +17,13 @@ PrintingPolicy policy(const ASTContext &Context) {
   return Policy;
 }
 
-/// A tag that neither has a name nor got one by a typedef.
+/// Returns true if Tag has neither a name nor a typedef name.
 bool isNameless(const TagDecl &Tag) {
   return !Tag.getIdentifier() && !Tag.getTypedefNameForAnonDecl();
 }
 
-/// Whether Type is written by what has a meaning only where it stands:
-/// `typeof (p->next)`, an attribute that a macro names.
+/// Returns true if the spelling of Type is valid only at its original location,
+/// as with `typeof (p->next)` or an attribute from a macro.
 bool isWrittenByPlace(QualType Type, const ASTContext &Context) {
   for (;;) {
     if (isa<TypedefType>(Type))
@@ -78,7 +78,7 @@ SourceLocation definitionOf(QualType Type) {
 
 std::string typeName(QualType Type, const ASTContext &Context) {
   QualType Canonical = Context.getCanonicalType(Type);
-  // Clang's printer takes its time for an `int`.
+  // Fast path: Clang's type printer is slow even for `int`.
   if (const auto *Builtin = dyn_cast<BuiltinType>(Canonical))
     return Builtin->getName(policy(Context)).str();
   return Canonical.getUnqualifiedType().getAsString(policy(Context));
@@ -147,7 +147,6 @@ QualType bare(QualType T, const ASTContext &Context) {
   return T.getUnqualifiedType();
 }
 
-/// The function of that name at file scope, if any.
 const FunctionDecl *functionNamed(StringRef Name, const ASTContext &Context) {
   IdentifierInfo &II = Context.Idents.get(Name);
   for (const NamedDecl *D :

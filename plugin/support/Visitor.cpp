@@ -1,9 +1,9 @@
-//===- Visitor.cpp - A walk over the syntax tree --------------------------===//
+//===- Visitor.cpp - An AST visitor that compiles quickly -----------------===//
 //
-// Nearly all nodes of a C program are of a few classes that consist of their
-// children and nothing else (no types that are written there, no second form of
-// an initialiser): these are walked here, in a third of the time. All others
-// are left to RecursiveASTVisitor.
+// Nearly all nodes of a C program belong to a few classes that contain only
+// their children (no written types, no second form of an initializer). These
+// are traversed here in a third of the time; RecursiveASTVisitor handles the
+// rest.
 //
 //===----------------------------------------------------------------------===//
 
@@ -32,14 +32,14 @@ public:
   bool TraverseFunctionDecl(FunctionDecl *F) {
     return Own.TraverseFunctionDecl(F);
   }
-  /// What Visitor's Traverse… functions do, if nobody overrides them.
+  /// The default implementations of Visitor's Traverse… methods.
 #define TRANSVER_NODE(CLASS)                                                   \
   bool inside(CLASS *Node) { return Base::Traverse##CLASS(Node); }
   TRANSVER_TRAVERSED_NODES(TRANSVER_NODE)
 #undef TRANSVER_NODE
 
   bool TraverseStmt(Stmt *S) {
-    // The last child is the next S: most expressions have one child, or two.
+    // Iterate on the last child; most expressions have one or two children.
     while (S) {
       switch (S->getStmtClass()) {
 #define TRANSVER_LEAF(CLASS)                                                   \

@@ -15,7 +15,7 @@ void printC(raw_ostream &OS, const CExpr &E) {
   printExpr(OS, E, [](const CExpr &) { return false; });
 }
 
-/// Statements on one line, as they stand in an operation.
+/// Prints a statement of an operation on one line.
 void printStmt(raw_ostream &OS, const CStmt &S) {
   switch (S.K) {
   case CStmt::Kind::Expression:
@@ -34,8 +34,7 @@ void printStmt(raw_ostream &OS, const CStmt &S) {
     OS << "if (";
     printC(OS, *S.Expr);
     OS << ") ";
-    // An `else` would belong to the nearest `if`, and compilers warn about the
-    // doubt.
+    // Brace a nested `if` to avoid a dangling `else`.
     bool Braces = S.Children[0]->K == CStmt::Kind::If;
     OS << (Braces ? "{ " : "");
     printStmt(OS, *S.Children[0]);
@@ -48,17 +47,17 @@ void printStmt(raw_ostream &OS, const CStmt &S) {
   }
 }
 
-/// How tightly a trigger or a type test holds together: 1 for `||`, 2 for `&&`.
+/// Returns the precedence of a trigger or type test: 1 for `||`, 2 for `&&`,
+/// otherwise 3.
 template <typename Node> unsigned levelOf(const Node &N) {
   if (N.K == Node::Kind::Or)
     return 1;
   return N.K == Node::Kind::And ? 2 : 3;
 }
 
-/// Prints `!`, `&&` and `||` over atoms that Leaf prints. A right operand gets
-/// parentheses when it is of the same kind, so that the tree is read back as it
-/// was, and `&&` under `||` always, because CPAchecker reads them differently
-/// from C.
+/// Prints `!`, `&&` and `||` over atoms printed by Leaf. A right operand of the
+/// same kind is parenthesized, so that the tree round-trips. So is `&&` under
+/// `||`, because CPAchecker's precedence differs from C's.
 template <typename Node, typename LeafPrinter>
 void printTree(raw_ostream &OS, const Node &N, LeafPrinter Leaf) {
   auto Operand = [&](const Node &Child, bool Parentheses) {
@@ -111,12 +110,12 @@ void printPattern(raw_ostream &OS, const CPattern &P) {
 
 void printRegex(raw_ostream &OS, StringRef Regex) {
   OS << '[' << Regex << ']';
-  // Only the end of the line tells where such a one ends.
+  // An unbalanced expression must be followed by a line end to be parsed back.
   if (!hasBalancedBrackets(Regex))
     OS << "\n   ";
 }
 
-/// What binds less than a comparison needs parentheses in a trigger.
+/// Prints a test, parenthesized if its operator binds less tightly than `|`.
 void printTest(raw_ostream &OS, const CExpr &E) {
   bool Parentheses = E.K == CExpr::Kind::Conditional ||
                      (E.K == CExpr::Kind::Binary &&

@@ -1,9 +1,8 @@
 //===- PrintDot.cpp - Automata as graphs ----------------------------------===//
 //
-// The picture that papers draw: an arrow into the initial state, states with
-// their annotation below the name, target states with a double border, and
-// transitions labelled trigger / actions / placement. ERROR, STOP and BREAK
-// appear if used.
+// Follows the usual notation: an arrow into the initial state, annotations
+// below state names, a double border for target states, and edges labeled with
+// trigger, placement and actions. ERROR, STOP and BREAK appear only if used.
 //
 //===----------------------------------------------------------------------===//
 
@@ -15,7 +14,7 @@ namespace transver {
 
 namespace {
 
-/// Text inside a Graphviz string; `\n` stays a line break of the label.
+/// Escapes Text for a Graphviz string, preserving line breaks.
 std::string escaped(StringRef Text) {
   std::string Result;
   for (char C : Text) {

@@ -1,7 +1,7 @@
 //===- PrintExpr.cpp - C expressions as text ------------------------------===//
 //
-// Parentheses stand where precedence needs them, and where Clang's -Wall
-// -Wextra asks for them although it does not: woven programs must compile
+// Parentheses are printed where precedence requires them, and where Clang's
+// -Wall -Wextra would warn without them, since woven programs must compile
 // without new warnings.
 //
 //===----------------------------------------------------------------------===//
@@ -15,7 +15,8 @@ namespace transver {
 
 namespace {
 
-// Above the binary operators of binaryPrecedence().
+// The levels of binaryPrecedence(), extended with unary and primary
+// expressions.
 constexpr unsigned CommaPrecedence = 1;
 constexpr unsigned AssignPrecedence = 2;
 constexpr unsigned ConditionalPrecedence = 3;
@@ -78,8 +79,7 @@ public:
   Printer(raw_ostream &OS, function_ref<bool(const CExpr &)> Substitute)
       : OS(OS), Substitute(Substitute) {}
 
-  /// Prints E so that it can stand where Minimum is the lowest precedence
-  /// allowed.
+  /// Prints E, parenthesized if its precedence is below Minimum.
   void print(const CExpr &E, unsigned Minimum) {
     if (Substitute && Substitute(E))
       return;
@@ -170,7 +170,7 @@ private:
       OS << ')';
       return;
     }
-    // `- -x` and `&&x` must not grow together.
+    // Keep `- -x` and `& &x` from merging into one token.
     bool Merges =
         Operand.K == CExpr::Kind::Prefix && Operand.Text[0] == E.Text[0];
     print(Operand, Merges && E.Text != "!" && E.Text != "~" && E.Text != "*"

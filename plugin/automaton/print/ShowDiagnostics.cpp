@@ -1,4 +1,4 @@
-//===- ShowDiagnostics.cpp - Diagnostics about automata on a terminal -----===//
+//===- ShowDiagnostics.cpp - Printing automaton diagnostics ---------------===//
 
 #include "automaton/print/ShowDiagnostics.h"
 #include "llvm/ADT/StringExtras.h"
