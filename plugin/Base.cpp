@@ -50,7 +50,7 @@ bool readBase(CompilerInstance &CI, const FrontendInputFile &Input,
     return true;
   error(CI.getDiagnostics(),
         "the base '" + Runs.Base +
-            (IsThere ? "' cannot be compiled" : "' is no file"));
+            (IsThere ? "' cannot be compiled" : "' is not a file"));
   return false;
 }
 

@@ -13,15 +13,15 @@ using namespace clang;
 
 namespace transver {
 namespace {
-namespace words {
+namespace option_parser {
 
 /// The `Key=Value` argument being parsed. Methods that return false have
 /// reported an error.
-struct Word {
+struct OptionReader {
   DiagnosticsEngine &Diags;
   const std::vector<std::string> Properties;
   /// The single-valued options seen so far.
-  llvm::StringMap<std::string> Given = {};
+  llvm::StringMap<std::string> Seen = {};
   StringRef Key = {}, Value = {};
 
   bool fail(const Twine &Text) const { return error(Diags, Text), false; }
@@ -29,10 +29,10 @@ struct Word {
     return fail("invalid value '" + Value + "' for option '" + Key + "'" +
                 Hint);
   }
-  bool takes(const Twine &What) const { return invalid("; it takes " + What); }
+  bool expect(const Twine &What) const { return invalid("; expected " + What); }
 
-  bool once() {
-    auto [Before, New] = Given.try_emplace(Key, Value.str());
+  bool checkUnique() {
+    auto [Before, New] = Seen.try_emplace(Key, Value.str());
     return New || Before->second == Value ||
            fail("option '" + Key + "' is given twice: '" + Before->second +
                 "' and '" + Value + "'");
@@ -42,30 +42,30 @@ struct Word {
   /// enumerators.
   template <typename T> bool choice(StringRef Values, T &Result) {
     if (const int Place = indexOfChoice(Values, Value); Place >= 0)
-      return Result = T(Place), once();
+      return Result = T(Place), checkUnique();
     SmallVector<StringRef, 8> Names;
     Values.split(Names, '|');
     if (Names.size() == 2)
-      return takes("'" + Names[0] + "' or '" + Names[1] + "'");
+      return expect("'" + Names[0] + "' or '" + Names[1] + "'");
     if (Key == "profile" || Key == "bounds")
-      return takes("one of " + llvm::join(Names, ", "));
+      return expect("one of " + llvm::join(Names, ", "));
     return invalid(didYouMean(nearestWord(Value, Names)));
   }
 
-  bool number(unsigned Least, unsigned Most, unsigned &Result) {
-    if (Value.getAsInteger(10, Result) || Result < Least || Result > Most)
-      return takes("a number from " + Twine(Least) +
-                   (Most == UINT_MAX ? " on" : " to " + std::to_string(Most)));
-    return once();
+  bool number(unsigned Min, unsigned Max, unsigned &Result) {
+    if (Value.getAsInteger(10, Result) || Result < Min || Result > Max)
+      return expect("a number from " + Twine(Min) +
+                   (Max == UINT_MAX ? " upward" : " to " + std::to_string(Max)));
+    return checkUnique();
   }
 
   bool text(std::string &Result, bool IsName = false) {
     if (IsName && !all_of(Value, [](char C) {
           return llvm::isAlnum(C) || C == '_' || C == '$';
         }))
-      return takes("a name");
+      return expect("an identifier");
     Result = Value.str();
-    return once();
+    return checkUnique();
   }
 
   bool dump(DumpKind &Result) {
@@ -91,7 +91,7 @@ bool addAutomaton(bool IsFile, StringRef Name, Options &Opts) {
   return true;
 }
 
-bool readPropertyName(Word &W, Options &Opts) {
+bool readPropertyName(OptionReader &W, Options &Opts) {
   if (is_contained(W.Properties, W.Value))
     return addAutomaton(false, W.Value, Opts);
   const std::vector<StringRef> Names(W.Properties.begin(), W.Properties.end());
@@ -99,16 +99,16 @@ bool readPropertyName(Word &W, Options &Opts) {
                 didYouMean(nearestWord(W.Value, Names)));
 }
 
-bool readAutomatonFile(Word &W, Options &Opts) {
+bool readAutomatonFile(OptionReader &W, Options &Opts) {
   return addAutomaton(true, W.Value, Opts);
 }
 
-bool readProfile(Word &W, Options &Opts) {
+bool readProfile(OptionReader &W, Options &Opts) {
   Opts.ProfileGiven = true;
   return W.choice(llvm::join(profileNames(), "|"), Opts.Prof);
 }
 
-bool readAvoid(Word &W, Options &Opts) {
+bool readAvoid(OptionReader &W, Options &Opts) {
   SmallVector<StringRef, 16> Listed, Names;
   W.Value.split(Listed, ',');
   for (const AvoidOption &A : avoidOptions())
@@ -116,72 +116,72 @@ bool readAvoid(Word &W, Options &Opts) {
   for (StringRef Each : Listed) {
     const auto *Found = find(Names, Each);
     if (Found == Names.end())
-      return W.fail("invalid word '" + Each + "' for option '" + W.Key +
-                    "'; it takes some of " + llvm::join(Names, ", "));
+      return W.fail("invalid value '" + Each + "' for option '" + W.Key +
+                    "'; expected a list of " + llvm::join(Names, ", "));
     Opts.Avoids |= avoidOptions()[Found - Names.begin()].Bit;
   }
-  return W.once();
+  return W.checkUnique();
 }
 
-bool readExplain(Word &W, Options &Opts) {
+bool readExplain(OptionReader &W, Options &Opts) {
   if (W.Value == "branches")
-    return Opts.Explain = Opts.ExplainBranches = W.once();
+    return Opts.Explain = Opts.ExplainBranches = W.checkUnique();
   return W.choice("no|yes", Opts.Explain);
 }
 
-bool readLoops(Word &W, Options &Opts) {
+bool readLoops(OptionReader &W, Options &Opts) {
   if (W.Value == "all")
-    return W.once();
+    return W.checkUnique();
   auto [Kind, Which] = W.Value.split(':');
   unsigned Line;
   if (Which.empty() || (Kind != "function" && Kind != "line") ||
       (Kind == "line" && Which.getAsInteger(10, Line)))
-    return W.takes("'all', 'function:NAME' or 'line:NUMBER'");
+    return W.expect("'all', 'function:NAME' or 'line:NUMBER'");
   return W.text(Opts.Loops);
 }
 
-bool readIgnore(Word &W, Options &Opts) {
+bool readIgnore(OptionReader &W, Options &Opts) {
   Ignored &Rule = Opts.IgnoreRules.emplace_back();
   return (readIgnored(("ignore " + W.Value).str(), Rule) &&
           Rule.File.empty() != Rule.Function.empty()) ||
-         W.takes("'PROPERTY... in FILE' or 'PROPERTY... in function NAME'");
+         W.expect("'PROPERTY... in FILE' or 'PROPERTY... in function NAME'");
 }
 
-bool readRequires(Word &W, Options &Opts) {
+bool readRequires(OptionReader &W, Options &Opts) {
   const auto [Function, Condition] = W.Value.split(" requires ");
   Opts.Preconditions.push_back({Condition.str(), Function.trim().str()});
-  return !Condition.empty() || W.takes("'FUNCTION requires CONDITION'");
+  return !Condition.empty() || W.expect("'FUNCTION requires CONDITION'");
 }
 
-bool readCondition(Word &W, Options &Opts) {
+bool readCondition(OptionReader &W, Options &Opts) {
   return W.text(Opts.Condition.File);
 }
-bool readBase(Word &W, Options &Opts) { return W.text(Opts.Condition.Base); }
+bool readBase(OptionReader &W, Options &Opts) { return W.text(Opts.Condition.Base); }
 
-bool readPart(Word &W, Options &Opts) {
-  constexpr unsigned Most = 1000000;
+bool readPart(OptionReader &W, Options &Opts) {
+  constexpr unsigned Max = 1000000;
   Covered &C = Opts.Condition;
   const auto [Part, Parts] = W.Value.split('/');
   if (Part.getAsInteger(10, C.Part) || Parts.getAsInteger(10, C.Parts) ||
-      C.Part == 0 || C.Part > C.Parts || C.Parts > Most)
-    return W.takes("'I/N', from '1/N' to 'N/N'");
-  return W.once();
+      C.Part == 0 || C.Part > C.Parts || C.Parts > Max)
+    return W.expect("'I/N', from '1/N' to 'N/N'");
+  return W.checkUnique();
 }
 
-bool readDumpCfa(Word &W, Options &Opts) {
+bool readDumpCfa(OptionReader &W, Options &Opts) {
   const int More = indexOfChoice("json|functions|variables|facts", W.Value);
   if (More < 0)
     return W.dump(Opts.DumpCfa);
   Opts.DumpCfa = DumpKind(int(DumpKind::Json) + More);
   return true;
 }
-bool readDumpAutomaton(Word &W, Options &Opts) {
+bool readDumpAutomaton(OptionReader &W, Options &Opts) {
   return W.dump(Opts.DumpAutomaton);
 }
-bool readDumpCondition(Word &W, Options &Opts) {
+bool readDumpCondition(OptionReader &W, Options &Opts) {
   return W.dump(Opts.DumpCondition);
 }
-bool readDumpProduct(Word &W, Options &Opts) {
+bool readDumpProduct(OptionReader &W, Options &Opts) {
   return W.dump(Opts.DumpProduct);
 }
 
@@ -191,11 +191,11 @@ bool readDumpProduct(Word &W, Options &Opts) {
 
 struct Reader {
   StringRef Key;
-  bool (*Read)(Word &, Options &);
+  bool (*Read)(OptionReader &, Options &);
 };
 
 constexpr Reader Readers[] = {
-#define READ(KEY, HOW) {KEY, [](Word &W, Options &Opts) { return HOW; }},
+#define READ(KEY, HOW) {KEY, [](OptionReader &W, Options &Opts) { return HOW; }},
 #define CHOICE(TYPE, FIELD, KEY, VALUES, DEFAULT, FOR, HELP)                   \
   READ(KEY, W.choice(VALUES, Opts.FIELD))
 #define NUMBER(FIELD, KEY, VALUES, DEFAULT, LEAST, MOST, FOR, HELP)            \
@@ -209,7 +209,7 @@ constexpr Reader Readers[] = {
 #undef READ
 };
 
-bool readWord(StringRef Text, Word &W, Options &Opts) {
+bool readOption(StringRef Text, OptionReader &W, Options &Opts) {
   if (is_contained(W.Properties, Text))
     return addAutomaton(false, Text, Opts);
   std::tie(W.Key, W.Value) = Text.split('=');
@@ -232,40 +232,36 @@ bool readWord(StringRef Text, Word &W, Options &Opts) {
 }
 
 /// Checks combinations of options and computes derived settings.
-bool finish(const Word &Last, Options &Opts) {
-  const auto &Given = Last.Given;
+bool finish(const OptionReader &Last, Options &Opts) {
+  const auto &Seen = Last.Seen;
   const auto Fail = [&](const Twine &Text) { return Last.fail(Text); };
   if (Opts.isDump() && Opts.Emit == EmitKind::Object)
-    return Fail("a dump is made instead of an object; leave out "
-                "'emit=object'");
+    return Fail("a dump cannot be combined with 'emit=object'");
   if (Opts.isDump() && !Opts.Report.empty())
-    return Fail("a dump has no report; leave out 'report'");
-  if (Given.count("condition") + Given.count("base") + Given.count("part") > 1)
-    return Fail("'condition', 'base' and 'part' each say what is left out; "
-                "one is taken at a time");
+    return Fail("a dump cannot be combined with 'report'");
+  if (Seen.count("condition") + Seen.count("base") + Seen.count("part") > 1)
+    return Fail("'condition', 'base' and 'part' are mutually exclusive");
   for (const char *Key : {"reducer", "cut", "bound", "stats"})
-    if (Given.count(Key) && Opts.Condition.empty())
+    if (Seen.count(Key) && Opts.Condition.empty())
       return Fail("'" + Twine(Key) + "' needs a condition");
   if (Opts.isReducerDump() && Opts.Condition.empty())
     return Fail("'dump-condition' and 'dump-product' need a condition");
   if (Opts.Emit == EmitKind::Object && !Opts.Condition.empty() &&
       !Opts.Automata.empty())
-    return Fail("'emit=object' takes a condition or an automaton, not both");
+    return Fail("'emit=object' cannot be combined with both a condition and an automaton");
   if (Opts.Shapes != ShapesKind::None &&
       (Opts.Output.empty() || !Opts.Automata.empty() || Opts.isDump() ||
        !Opts.Condition.empty() || Opts.Emit == EmitKind::Object ||
        Opts.ProfileGiven || Opts.Avoids))
     return Fail(
-        "'shapes' writes its findings to 'output', instead of all else");
+        "'shapes' requires 'output' and cannot be combined with automata, conditions, dumps, profiles or 'emit=object'");
   if (!Opts.With.empty() &&
       (Opts.Emit == EmitKind::Object || !Opts.Condition.empty()))
-    return Fail("a program of several units becomes text, without a "
-                "condition; leave out 'emit=object' or 'condition', 'base' "
-                "and 'part'");
+    return Fail("a program of several units cannot be combined with 'emit=object', 'condition', 'base' or 'part'");
   if (!Opts.With.empty() && Opts.IsPart)
-    return Fail("'with' makes a whole program; leave out 'program=parts'");
-  if (Given.count("bound") && Opts.Reducer != ReducerKind::FoldBound)
-    return Fail("'bound' is for 'reducer=fold-bound'");
+    return Fail("'with' cannot be combined with 'program=parts'");
+  if (Seen.count("bound") && Opts.Reducer != ReducerKind::FoldBound)
+    return Fail("'bound' requires 'reducer=fold-bound'");
   for (const std::string &Name : Opts.Assumed)
     if (llvm::none_of(Opts.Automata, [&](const Options::Source &S) {
           return !S.IsFile && S.Name == Name;
@@ -276,7 +272,7 @@ bool finish(const Word &Last, Options &Opts) {
     return Fail("'dump-automaton' needs a property or an automaton");
   if (Opts.LoopAbstraction != LoopAbstractionKind::None &&
       (Opts.Automata.empty() || Opts.Emit == EmitKind::Object))
-    return Fail("'loop-abstraction' needs a property or an automaton, and makes text");
+    return Fail("'loop-abstraction' needs a property or an automaton, and cannot be combined with 'emit=object'");
   if (!Opts.Report.empty() && Opts.Automata.empty())
     return Fail("'report' needs a property or an automaton");
   if (!Opts.Report.empty() && Opts.Report == Opts.Output)
@@ -289,10 +285,9 @@ bool finish(const Word &Last, Options &Opts) {
   if (Opts.Avoids & AvoidLineMarkers)
     Opts.LineMarkers = false;
   if (Opts.Emit == EmitKind::Object && needsLowering(Opts.Prof, Opts.Avoids))
-    return Fail("a profile for a verifier, and what it is to be spared, make "
-                "text; leave out 'emit=object'");
+    return Fail("verifier profiles and 'avoid' cannot be combined with 'emit=object'");
   if (Opts.Prof == Profile::Native && Opts.Avoids & ~AvoidLineMarkers)
-    return Fail("'avoid' is for verifiers; leave out 'profile=native'");
+    return Fail("'avoid' cannot be combined with 'profile=native'");
   return true;
 }
 
@@ -315,11 +310,11 @@ std::vector<std::string> propertyDirectories() {
 
 bool parseOptions(const std::vector<std::string> &Args,
                   DiagnosticsEngine &Diags, Options &Opts) {
-  words::Word W{Diags, propertyNames(propertyDirectories())};
+  option_parser::OptionReader W{Diags, propertyNames(propertyDirectories())};
   bool Good = true;
   for (const std::string &Text : Args)
-    Good &= words::readWord(Text, W, Opts);
-  return Good && words::finish(W, Opts);
+    Good &= option_parser::readOption(Text, W, Opts);
+  return Good && option_parser::finish(W, Opts);
 }
 
 void error(DiagnosticsEngine &Diags, const Twine &Text) {

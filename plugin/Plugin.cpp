@@ -158,7 +158,7 @@ public:
     const auto Restore =
         llvm::make_scope_exit([&] { Context.setPrintingPolicy(Theirs); });
     if (Tokens->size() == 0 && sawDeclaration(Context)) {
-      error(Diags, "another plugin of this compilation watches the tokens");
+      error(Diags, "another plugin has replaced the preprocessor's token watcher");
       return;
     }
     if (!ModelOpts.Directory.empty() && !Opts.isDump() &&
@@ -175,7 +175,7 @@ public:
         addFacts(Context, New.Report);
     });
     if (Good && Automata->Then)
-      return transformAgain(New);
+      return runSecondStage(New);
     if (Good && !Opts.Woven.Report.empty() && !New.Report.empty())
       New.Report = joinReports(Opts.Woven.Report, New.Report);
     if (!Good || !write(New) || !Result || New.Unchanged)
@@ -186,7 +186,7 @@ public:
   }
 
 private:
-  void transformAgain(const Transformed &First) {
+  void runSecondStage(const Transformed &First) {
     Options Then = *Automata->Then;
     Then.Output = Opts.Output;
     Then.Undefinitions = Opts.Undefinitions;
@@ -197,7 +197,7 @@ private:
                                               Input, Result);
                    }))
       error(CI.getDiagnostics(),
-            "the woven unit cannot be transformed further");
+            "the second transformation stage failed on the instrumented program");
   }
 
   /// Lowers New for its profile and checks that the result parses, unless it is
@@ -206,9 +206,9 @@ private:
   bool writeChecked(ASTContext &Context, Transformed &New) {
     FirstError Found(*CI.getDiagnostics().getClient(),
                      getProfileInfo(Opts.Prof).Syntax.Builtins);
-    if (writeForReader(New, Found) && verify(New, Found))
+    if (lowerForProfile(New, Found) && verify(New, Found))
       return true;
-    return !Found.Message.empty() && complain(Found) && fallBack(Context, New);
+    return !Found.Message.empty() && reportOutputError(Found) && fallBack(Context, New);
   }
 
   /// Parses the output if it has to be checked or its facts are needed. Returns
@@ -252,7 +252,7 @@ private:
   }
 
   /// Reports an error in the output. Returns true if it was only a warning.
-  bool complain(const FirstError &Found) {
+  bool reportOutputError(const FirstError &Found) {
     // With emit=object, compileTransformed() handles the fallback.
     const bool FallsBack = Opts.FallsBack && !Result;
     DiagnosticsEngine &Diags = CI.getDiagnostics();
@@ -265,8 +265,7 @@ private:
         Loc,
         Diags.getCustomDiagID(
             FallsBack ? DiagnosticsEngine::Warning : DiagnosticsEngine::Error,
-            "transver: internal error: what is written here does not "
-            "compile: %0%select{|; the program is handed out as it is}1"))
+            "transver: internal error: the code generated here does not compile: %0%select{|; writing the program unchanged}1"))
         << Found.Message << FallsBack;
     return FallsBack;
   }
@@ -291,7 +290,7 @@ private:
 
   /// Eliminates the constructs that the profile avoids. Returns false after an
   /// error, which is either reported or, for a parse error, stored in Found.
-  bool writeForReader(Transformed &New, FirstError &Found) {
+  bool lowerForProfile(Transformed &New, FirstError &Found) {
     if (Opts.isDump() || !needsLowering(Opts.Prof, New.Avoids))
       return true;
     Opts.Avoids = New.Avoids;
@@ -301,12 +300,12 @@ private:
     if (!lower(CI, unitName(Input), Opts, New.Text, Left, Found)) {
       if (Found.Message.empty())
         error(Diags,
-              Twine("the unit cannot be written for profile '") + P.Name + "'");
+              Twine("cannot lower the program for profile '") + P.Name + "'");
       return false;
     }
     for (const Unlowered &K : Left)
       if (K.Kind == Unlowered::Refused && !Opts.SkipIsRemark)
-        error(Diags, K.text() + "; 'skip=remark' accepts that");
+        error(Diags, K.text() + "; use 'skip=remark' to continue anyway");
       else if (!Diags.getIgnoreAllWarnings())
         Diags.Report(
             Diags.getCustomDiagID(DiagnosticsEngine::Remark, "transver: %0"))
@@ -324,7 +323,7 @@ private:
       if (Path->empty())
         continue;
       if (Input != "-" && llvm::sys::fs::equivalent(*Path, Input)) {
-        error(CI.getDiagnostics(), "'" + *Path + "' is the input itself");
+        error(CI.getDiagnostics(), "'" + *Path + "' is both input and output");
         return false;
       }
       if (llvm::Error E = Files.add(*Path, *Text)) {
@@ -386,8 +385,7 @@ public:
     if (ModelOpts.Directory.empty() || (Opts.Emit == EmitKind::Text && !Opts.IsPart))
       return true;
     error(CI.getDiagnostics(),
-          "'model-dir' is for the text of a whole program; leave out "
-          "'emit=object' or 'program=parts'");
+          "'model-dir' cannot be combined with 'emit=object' or 'program=parts'");
     return false;
   }
 
@@ -425,13 +423,13 @@ public:
       Opts.Output = Opts.isDump() ? "-" : defaultOutput(CI, Opts, Name);
     // Include a precompiled header as source, so that its tokens are recorded.
     CI.getPreprocessorOpts().ImplicitPCHInclude.clear();
-    return createLast(CI, Opts, std::move(Automata), Name);
+    return createFinalConsumer(CI, Opts, std::move(Automata), Name);
   }
 
 private:
   /// Creates the consumer that writes the final output.
   std::unique_ptr<ASTConsumer>
-  createLast(CompilerInstance &CI, Options Last,
+  createFinalConsumer(CompilerInstance &CI, Options Last,
              std::shared_ptr<LoadedAutomata> Automata,
              const std::string &Name) {
     return std::make_unique<Consumer>(CI, std::move(Last), std::move(Automata),
@@ -463,7 +461,7 @@ private:
           return createTransformer(
               Nested, First, std::make_shared<LoadedAutomata>(), Name, &Text);
         }));
-    Both.push_back(createLast(CI, std::move(Then), std::move(Automata), Name));
+    Both.push_back(createFinalConsumer(CI, std::move(Then), std::move(Automata), Name));
     return std::make_unique<MultiplexConsumer>(std::move(Both));
   }
 
@@ -478,7 +476,7 @@ private:
     std::vector<FrontendInputFile> Inputs = {Input};
     for (const std::string &File : Opts.With) {
       if (llvm::sys::fs::equivalent(File, Opts.Output)) {
-        error(CI.getDiagnostics(), "'" + File + "' is an input");
+        error(CI.getDiagnostics(), "'" + File + "' is both input and output");
         compileNothing(CI);
         return std::make_unique<ASTConsumer>();
       }
@@ -507,7 +505,7 @@ private:
           Opts.Undefinitions.push_back(Line);
     std::vector<std::unique_ptr<ASTConsumer>> Both;
     Both.push_back(std::move(Reader));
-    Both.push_back(createLast(CI, std::move(Opts), std::move(Automata), Name));
+    Both.push_back(createFinalConsumer(CI, std::move(Opts), std::move(Automata), Name));
     return std::make_unique<MultiplexConsumer>(std::move(Both));
   }
 
@@ -544,12 +542,10 @@ private:
       return true;
     if (compat::hasMCDCCoverage(Code))
       error(CI.getDiagnostics(),
-            "'-fcoverage-mcdc' would count the conditions of the instrumented "
-            "text; '-fcoverage-mapping' alone counts your lines and branches");
+            "'-fcoverage-mcdc' is not supported for instrumented programs; use '-fcoverage-mapping' alone for line and branch coverage");
     else if (!Opts.Condition.empty() || Automata.Then)
       error(CI.getDiagnostics(),
-            "'-fcoverage-mapping' cannot count a program that is written "
-            "anew; '--coverage' counts your lines");
+            "'-fcoverage-mapping' is not supported for residual programs or two-stage transformations; use '--coverage' for line coverage");
     return !CI.getDiagnostics().hasErrorOccurred();
   }
 

@@ -28,26 +28,23 @@ bool planStages(Options &Opts, LoadedAutomata &Automata,
       if (Then.Woven.ChecksTermination || Opts.Prof == Profile::Native) {
         error(Diags,
               "automaton '" + A.Name + "' has pending states, and " +
-                  (Then.Woven.ChecksTermination ? "another one asks about runs without "
-                                        "end, too: ask one after the other"
-                                      : "needs a verifier: it cannot be run"));
+                  (Then.Woven.ChecksTermination ? "another automaton also checks liveness or termination; check them separately"
+                                      : "cannot be used with 'profile=native'"));
         return false;
       }
       Then.Woven.ChecksTermination = true;
       Waiting = addLivenessCounters(A);
       Lasso->Property = E->Property.empty() ? A.Name : E->Property;
     }
-  const bool HasRounds = Opts.LoopAbstraction != LoopAbstractionKind::None;
-  if (Opts.Avoids & AvoidThreads && (HasRounds || Then.Woven.ChecksTermination)) {
-    error(Diags, "threads that take turns keep what can be reached, not which "
-                 "runs end; leave out 'avoid=threads', or 'rounds' and what "
-                 "asks about runs without end");
+  const bool AbstractsLoops = Opts.LoopAbstraction != LoopAbstractionKind::None;
+  if (Opts.Avoids & AvoidThreads && (AbstractsLoops || Then.Woven.ChecksTermination)) {
+    error(Diags, "'avoid=threads' preserves only reachability, and cannot be combined with 'loop-abstraction' or with termination or liveness properties");
     return false;
   }
-  if (HasRounds ? all_of(Automata.Entries, ChecksTermination) : Waiting.Turns.empty())
+  if (AbstractsLoops ? all_of(Automata.Entries, ChecksTermination) : Waiting.Turns.empty())
     return true;
   Automata.SecondStageAutomata = std::make_shared<LoadedAutomata>();
-  if (HasRounds) {
+  if (AbstractsLoops) {
     erase_if(Automata.Entries, ChecksTermination);
   } else {
     Lasso->Text.Buffers.push_back(
@@ -71,7 +68,7 @@ std::string joinReports(StringRef First, StringRef Second) {
                    More = cantFail(reported::parse(Second));
   if (More.Induction)
     for (reported::Automaton &A : All.Automata)
-      A.Claims.NoFalseAlarms = {false, "rounds begin in any state"};
+      A.Claims.NoFalseAlarms = {false, "loop iterations start from an arbitrary state"};
   append(All, std::move(More));
   return printSorted(All);
 }

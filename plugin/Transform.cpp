@@ -137,12 +137,12 @@ static bool writeCondition(const std::string &Path, ASTContext &Context,
 }
 
 /// A placeholder in automata whose value comes from an option.
-struct GivenWord {
+struct Placeholder {
   StringRef Word, Option;
-  std::string Meaning; ///< empty if a required option is missing
+  std::string Value; ///< empty if a required option is missing
 };
 
-static std::vector<GivenWord> givenWords(const Options &Opts) {
+static std::vector<Placeholder> getPlaceholders(const Options &Opts) {
   // Giving only a label disables the default functions, and vice versa.
   bool Nothing = Opts.Function.empty() && Opts.Label.empty();
   auto Or = [](const std::string &Name, const char *Default) {
@@ -157,13 +157,13 @@ static std::vector<GivenWord> givenWords(const Options &Opts) {
 }
 
 /// Substitutes option values for the placeholders in an automaton's source.
-static bool giveWords(const Options &Opts, StringRef Name,
+static bool substitutePlaceholders(const Options &Opts, StringRef Name,
                       LoadedAutomata::Entry &E, DiagnosticsEngine &Diags) {
   StringRef Text = E.Text.Buffers[0]->getBuffer();
   auto IsPart = [](char C) {
     return isalnum(static_cast<unsigned char>(C)) || C == '_';
   };
-  const std::vector<GivenWord> Args = givenWords(Opts);
+  const std::vector<Placeholder> Placeholders = getPlaceholders(Opts);
   std::string New;
   bool Found = false;
   for (size_t I = 0; I < Text.size();) {
@@ -176,17 +176,17 @@ static bool giveWords(const Options &Opts, StringRef Name,
     End = std::max(End, I + 1);
     StringRef Part = Text.slice(I, End);
     auto Given = llvm::find_if(
-        Args, [&](const GivenWord &W) { return W.Word == Part; });
+        Placeholders, [&](const Placeholder &W) { return W.Word == Part; });
     I = End;
-    if (Given == Args.end()) {
+    if (Given == Placeholders.end()) {
       New += Part;
       continue;
     }
-    if (Given->Meaning.empty()) {
+    if (Given->Value.empty()) {
       error(Diags, "'" + Name + "' needs the option '" + Given->Option + "'");
       return false;
     }
-    New += Given->Meaning;
+    New += Given->Value;
     Found = true;
   }
   if (Found)
@@ -204,15 +204,14 @@ static const Trigger *findBlankEdge(const Trigger &T) {
 
 /// Automata that CPAchecker exports match its blank edges. A woven automaton
 /// would wait for such an edge forever and make every program appear safe.
-static void refuseBlankEdges(ParsedAutomata &Parsed) {
+static void rejectBlankEdges(ParsedAutomata &Parsed) {
   for (const Automaton &A : Parsed.Automata)
     for (const State &S : A.States)
       for (const Transition &T : S.Transitions)
         if (const Trigger *Blank = findBlankEdge(*T.When))
           return Parsed.Diagnostics.push_back(
               {AutomatonDiagnostic::Level::Error, Blank->Range,
-               "this is an edge without text of CPAchecker's control-flow "
-               "automaton, which a program does not have",
+               "blank edges of CPAchecker's control-flow automaton cannot be matched in a program",
                ""});
 }
 
@@ -266,13 +265,13 @@ bool loadAutomata(const Options &Opts, DiagnosticsEngine &Diags,
       E->Text.Buffers.push_back(std::move(Buffer));
       E->Property = Source.Name;
     }
-    if (!giveWords(Opts, Source.Name, *E, Diags)) {
+    if (!substitutePlaceholders(Opts, Source.Name, *E, Diags)) {
       Good = false;
       continue;
     }
     E->Parsed = parseAutomata(E->Text);
     if (!Opts.isDump())
-      refuseBlankEdges(E->Parsed);
+      rejectBlankEdges(E->Parsed);
     showMessages(E->Text, E->Parsed.Diagnostics, Diags, SM);
     Good &= !E->Parsed.hasErrors();
     if (!Source.IsFile && llvm::is_contained(Opts.Assumed, Source.Name))
@@ -281,8 +280,7 @@ bool loadAutomata(const Options &Opts, DiagnosticsEngine &Diags,
     for (const Automaton &A : E->Parsed.Automata)
       if (A.K == Automaton::Kind::Condition && !Opts.isDump()) {
         error(Diags, "'" + A.Name +
-                         "' is a condition, and is not woven; "
-                         "'condition=FILE' takes it");
+                         "' is a condition automaton and cannot be woven; pass it as 'condition=FILE'");
         Good = false;
       }
     Into.Entries.push_back(std::move(E));
@@ -291,7 +289,7 @@ bool loadAutomata(const Options &Opts, DiagnosticsEngine &Diags,
 }
 
 /// Prints the program with abstracted loops, or its sketch.
-static bool transformRounds(ASTContext &Context, const TokenBuffer &Tokens,
+static bool abstractLoops(ASTContext &Context, const TokenBuffer &Tokens,
                             const Options &Opts, StringRef InputName,
                             PrintOptions Print, Transformed &Result) {
   EditSet Edits;
@@ -327,7 +325,7 @@ bool transform(ASTContext &Context, const TokenBuffer &Tokens,
     Diags.Report(
         Tokens.UnsupportedAt,
         Diags.getCustomDiagID(DiagnosticsEngine::Error,
-                              "transver: %0 cannot be written as C text"))
+                              "transver: %0 is not supported"))
         << Tokens.Unsupported;
     return false;
   }
@@ -390,7 +388,7 @@ bool transform(ASTContext &Context, const TokenBuffer &Tokens,
     for (std::string &Line : implicitDeclarations(Context))
       Print.Prologue.push_back(std::move(Line));
   if (Opts.LoopAbstraction != LoopAbstractionKind::None)
-    return transformRounds(Context, Tokens, Opts, InputName, std::move(Print),
+    return abstractLoops(Context, Tokens, Opts, InputName, std::move(Print),
                            Result);
   if (!Opts.Proved.empty() &&
       !assumeInvariants(Opts.Proved, Context, Tokens, Edits, Print.Prologue))

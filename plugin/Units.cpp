@@ -38,9 +38,9 @@ namespace {
 /// Defined for the models when they are executed alongside the real library.
 constexpr char NativeModelsMacro[] = "__WORLD_RUNS";
 
-class Untextual : public compat::DirectiveCallbacks {
+class UnprintableDetector : public compat::DirectiveCallbacks {
 public:
-  explicit Untextual(TokenBuffer &Tokens) : Tokens(Tokens) {}
+  explicit UnprintableDetector(TokenBuffer &Tokens) : Tokens(Tokens) {}
   void importedModule(SourceLocation Hash) override {
     note(Hash, "a module import");
   }
@@ -56,9 +56,9 @@ private:
   TokenBuffer &Tokens;
 };
 
-class NameOpener : public ASTConsumer {
+class UnitTextBuilder : public ASTConsumer {
 public:
-  NameOpener(CompilerInstance &CI, UnitText &Unit)
+  UnitTextBuilder(CompilerInstance &CI, UnitText &Unit)
       : CI(CI), Unit(Unit), Tokens(TokenBuffer::attach(CI.getPreprocessor())) {
     CI.getPreprocessor().addPPCallbacks(createUnprintableDetector(*Tokens));
   }
@@ -80,9 +80,9 @@ private:
 
 /// Forwards the transformation's diagnostics and records the first C error. The
 /// program compiled on its own, so such an error is caused by linked code.
-class MisfitFinder : public DiagnosticConsumer {
+class LinkErrorFinder : public DiagnosticConsumer {
 public:
-  explicit MisfitFinder(DiagnosticConsumer &Target) : Target(Target) {}
+  explicit LinkErrorFinder(DiagnosticConsumer &Target) : Target(Target) {}
 
   void HandleDiagnostic(DiagnosticsEngine::Level Level,
                         const Diagnostic &Info) override {
@@ -117,9 +117,9 @@ private:
 /// program uses without declaring it must be defined first, since tools
 /// disagree about its implicit type.
 struct AroundProgram {
-  std::string Before, Behind;
+  std::string Before, After;
   void add(const FunctionDecl &F, const std::string &Body) {
-    (isOnlyUsed(F) ? Before : Behind) += Body;
+    (isOnlyUsed(F) ? Before : After) += Body;
   }
 };
 
@@ -141,14 +141,14 @@ void addAssumedBodies(const DeclContext &Scope,
       if (!Uses)
         compat::runOnThread(StackBytes,
                             [&] { Uses.emplace(F->getASTContext()); });
-      addAssumedBody(*F, *Uses, HasBounds, Text.Before, Text.Behind);
+      addAssumedBody(*F, *Uses, HasBounds, Text.Before, Text.After);
     }
   }
 }
 
 /// Returns the library functions that the program defines itself. They are
 /// renamed so that the real library and sanitizer runtimes do not call them.
-std::vector<std::string> ownOfLibrary(const ASTContext &Context,
+std::vector<std::string> findOverriddenLibraryFunctions(const ASTContext &Context,
                                       const World &W) {
   std::vector<std::string> Names;
   llvm::StringSet<> Aliased;
@@ -167,11 +167,11 @@ std::vector<std::string> ownOfLibrary(const ASTContext &Context,
 
 /// Returns true if Scope declares, possibly implicitly, an undefined entity
 /// that may need a model or a stub.
-bool mayNeed(const DeclContext &Scope, const World &W) {
+bool mayNeedModels(const DeclContext &Scope, const World &W) {
   for (const Decl *D : Scope.decls()) {
     const auto *Named = dyn_cast<NamedDecl>(D);
     if (const auto *F = dyn_cast<FunctionDecl>(D);
-        F && F->doesThisDeclarationHaveABody() && mayNeed(*F, W))
+        F && F->doesThisDeclarationHaveABody() && mayNeedModels(*F, W))
       return true;
     if (!Named || !Named->getIdentifier() || !D->isReferenced())
       continue;
@@ -187,7 +187,7 @@ bool mayNeed(const DeclContext &Scope, const World &W) {
   return false;
 }
 
-bool asksEnd(const Automaton &A) {
+bool matchesExit(const Automaton &A) {
   return llvm::any_of(A.States, [](const State &S) {
     return llvm::any_of(S.Transitions, [](const Transition &T) {
       return mentions(*T.When, Trigger::Kind::Exit);
@@ -203,7 +203,7 @@ bool namesExist(const LoadedAutomata &Automata, const ASTContext &Context) {
 }
 
 /// Returns true if an automaton may match a function whose name contains Part.
-bool speakOf(const LoadedAutomata &Automata, StringRef Part) {
+bool mentionsText(const LoadedAutomata &Automata, StringRef Part) {
   return llvm::any_of(Automata.Entries, [&](const auto &Each) {
     return llvm::any_of(Each->Text.Buffers, [&](const auto &Text) {
       return Text->getBuffer().contains(Part);
@@ -212,7 +212,7 @@ bool speakOf(const LoadedAutomata &Automata, StringRef Part) {
 }
 
 /// Returns true if A has state, so that one event can affect later checks.
-bool remembers(const Automaton &A) {
+bool hasState(const Automaton &A) {
   return A.States.size() > 1 || llvm::any_of(A.States, [](const State &S) {
            return llvm::any_of(S.Transitions, [](const Transition &T) {
              return llvm::any_of(T.Actions, [](const Action &Each) {
@@ -224,7 +224,7 @@ bool remembers(const Automaton &A) {
 
 /// Analyzes the program's use of signals. Signals are not modeled if an
 /// automaton could observe a handler's execution and not only its effects.
-Signals signalsIn(ASTContext &Context, const TokenBuffer &Tokens,
+Signals analyzeSignals(ASTContext &Context, const TokenBuffer &Tokens,
                   const ModelOptions &Given, const LoadedAutomata &Automata,
                   AroundProgram &Around) {
   Signals Found;
@@ -235,8 +235,8 @@ Signals signalsIn(ASTContext &Context, const TokenBuffer &Tokens,
       (!Given.Main.Function.empty() ||
        llvm::any_of(Automata.all(), [&](const WovenAutomaton &Each) {
          // The built-in checks of engines are not considered here.
-         return (Each.IsUsers && (Found.MayEnd || remembers(*Each.A))) ||
-                (Found.MayEnd && asksEnd(*Each.A)) ||
+         return (Each.IsUsers && (Found.MayEnd || hasState(*Each.A))) ||
+                (Found.MayEnd && matchesExit(*Each.A)) ||
                 (Found.Calls && Each.A->States.size() > 1);
        }))) {
     Found = Signals();
@@ -249,7 +249,7 @@ Signals signalsIn(ASTContext &Context, const TokenBuffer &Tokens,
 
 /// Returns the harness that calls Main.Function, or an empty string after
 /// reporting an error.
-std::string mainFor(const ModelOptions &Given, const ASTContext &Context,
+std::string generateHarness(const ModelOptions &Given, const ASTContext &Context,
                     Options &Opts, const LoadedAutomata &Automata,
                     DiagnosticsEngine &Diags) {
   Entry Main = Given.Main;
@@ -266,7 +266,7 @@ std::string mainFor(const ModelOptions &Given, const ASTContext &Context,
   Main.ChecksTermination =
       !Given.ChecksReturn &&
       llvm::any_of(Automata.all(), [&](const WovenAutomaton &A) {
-        return asksEnd(*A.A) && !(Opts.CannotLeak && onlyChecksLeaks(*A.A));
+        return matchesExit(*A.A) && !(Opts.CannotLeak && onlyChecksLeaks(*A.A));
       });
   std::string Text = entryMain(*F, Main, Why);
   if (Text.empty())
@@ -280,12 +280,12 @@ std::string mainFor(const ModelOptions &Given, const ASTContext &Context,
 } // namespace
 
 std::unique_ptr<PPCallbacks> createUnprintableDetector(TokenBuffer &Tokens) {
-  return std::make_unique<Untextual>(Tokens);
+  return std::make_unique<UnprintableDetector>(Tokens);
 }
 
 std::unique_ptr<ASTConsumer> createUnitTextBuilder(CompilerInstance &CI,
                                               UnitText &Unit) {
-  return std::make_unique<NameOpener>(CI, Unit);
+  return std::make_unique<UnitTextBuilder>(CI, Unit);
 }
 
 bool takeModelOptions(std::vector<std::string> &Args, DiagnosticsEngine &Diags,
@@ -352,10 +352,10 @@ bool weaveWithModels(CompilerInstance &CI, ASTContext &Context,
       !Given.HasLibrary && !llvm::is_contained(Macros, NativeModelsMacro);
   if (HasBounds)
     Macros.push_back("__WORLD_HAS_BOUNDS");
-  if (const LoopAbstractionKind Rounds =
+  if (const LoopAbstractionKind Abstraction =
           Automata->Then ? Automata->Then->LoopAbstraction : Opts.LoopAbstraction;
-      Rounds == LoopAbstractionKind::Induction || Rounds == LoopAbstractionKind::Search ||
-      Rounds == LoopAbstractionKind::Exact)
+      Abstraction == LoopAbstractionKind::Induction || Abstraction == LoopAbstractionKind::Search ||
+      Abstraction == LoopAbstractionKind::Exact)
     Macros.push_back("__WORLD_IN_ROUNDS");
   if (Opts.Shapes == ShapesKind::All &&
       has("__VERIFIER_nondet", External::Stateful))
@@ -376,10 +376,10 @@ bool weaveWithModels(CompilerInstance &CI, ASTContext &Context,
     Signals Come;
     Come.AreFollowed = false;
     if (!IsForShapes)
-      Come = signalsIn(Context, Tokens, Given, *Automata, Always);
+      Come = analyzeSignals(Context, Tokens, Given, *Automata, Always);
     Program.Passed = Come.Passed;
     if (Come.AreFollowed && Come.Most)
-      Always.Behind += callOfHandlers(Come.Handlers);
+      Always.After += callOfHandlers(Come.Handlers);
     Macros.push_back("__WORLD_SIGNALS=" + std::to_string(Come.Most));
     if (!Come.AreFollowed)
       for (const std::string &Name : functionsOf(Trait::HandlesSignals))
@@ -440,7 +440,7 @@ bool weaveWithModels(CompilerInstance &CI, ASTContext &Context,
     });
   if (!Given.HasLibrary && Opts.LoopAbstraction == LoopAbstractionKind::None &&
       !llvm::is_contained(Given.Macros, NativeModelsMacro) &&
-      !speakOf(*Automata, "scanf"))
+      !mentionsText(*Automata, "scanf"))
     compat::runOnThread(StackBytes, [&] {
       findScans(Context, Always.Before, Program.Recalled);
     });
@@ -458,8 +458,8 @@ bool weaveWithModels(CompilerInstance &CI, ASTContext &Context,
       !Given.Main.Function.empty() && Given.Main.Function != "main";
   if (HasEntry) {
     Program.RenamedMain = RenamedMain;
-    Always.Behind = mainFor(Given, Context, Then, *Automata, Diags);
-    if (Always.Behind.empty())
+    Always.After = generateHarness(Given, Context, Then, *Automata, Diags);
+    if (Always.After.empty())
       return true;
   }
   llvm::SmallVector<StringRef, 4> Needed;
@@ -467,18 +467,18 @@ bool weaveWithModels(CompilerInstance &CI, ASTContext &Context,
       Main && !HasEntry && !Given.HasLibrary && !IsForShapes &&
       readsArguments(*Main)) {
     Program.RenamedMain = RenamedMain;
-    Always.Behind += mainWithArguments(*Main);
+    Always.After += mainWithArguments(*Main);
     Needed.push_back("__world_arguments");
     if (readsVariables(*Main))
       Needed.push_back("__world_variables");
   }
   if (HasSignals)
     Needed.push_back(SignalsCome);
-  const std::vector<std::string> Own = ownOfLibrary(Context, W);
+  const std::vector<std::string> Own = findOverriddenLibraryFunctions(Context, W);
   if (!HasEntry && Needed.empty() && Own.empty() &&
       Program.Initialised.empty() && Program.Recalled.empty() &&
       Program.Passed.empty() && Program.Rewritten.empty() &&
-      !mayNeed(*Context.getTranslationUnitDecl(), W))
+      !mayNeedModels(*Context.getTranslationUnitDecl(), W))
     return false;
 
   Program.File = Input;
@@ -506,7 +506,7 @@ bool weaveWithModels(CompilerInstance &CI, ASTContext &Context,
     addAssumedBodies(*Context.getTranslationUnitDecl(), W.missing(), Uses,
                      HasBounds, Done, Around);
     bool NeedsMore = false;
-    const std::string Assumed = Around.Before + Around.Behind;
+    const std::string Assumed = Around.Before + Around.After;
     const auto Need = [&](StringRef Name) {
       if (llvm::is_contained(Needed, Name) ||
           !StringRef(Assumed).contains(Name))
@@ -520,14 +520,14 @@ bool weaveWithModels(CompilerInstance &CI, ASTContext &Context,
     if (NeedsMore)
       continue;
     if (Own.empty() && Program.Rewritten.empty() && W.joined().empty() &&
-        Around.Before.empty() && Around.Behind.empty())
+        Around.Before.empty() && Around.After.empty())
       return false;
     if (!mergeUnits(Units, Text, Why)) {
       if (HasEntry)
         error(Diags, Why);
       return HasEntry;
     }
-    Text = Around.Before + Text + Around.Behind;
+    Text = Around.Before + Text + Around.After;
     // Rename these symbols so that the real library does not bind to them.
     Then.Undefinitions = Opts.Undefinitions;
     llvm::append_range(Then.Undefinitions, Program.Undefinitions);
@@ -545,24 +545,24 @@ bool weaveWithModels(CompilerInstance &CI, ASTContext &Context,
           }))
         Then.Undefinitions.push_back(c::quote("#undef $0", Name).str());
     Then.IsPruned = Program.Alone;
-    MisfitFinder Misfit(*Diags.getClient());
+    LinkErrorFinder LinkError(*Diags.getClient());
     parseText(
         CI, Text, unitName(Input),
         [&](CompilerInstance &Nested) {
           return createTransformer(Nested, Then, Automata, Input, nullptr);
         },
-        &Misfit);
-    if (!Misfit.Found)
+        &LinkError);
+    if (!LinkError.Found)
       return true;
     // `<models>/f()` is the stub for f; `<models>/f` is an input function.
-    StringRef File = Misfit.File;
+    StringRef File = LinkError.File;
     if (File.consume_front(ModelPrefix)) {
       File.consume_back("()");
       if (llvm::is_contained(W.missing(), File) &&
           NotAssumed.insert(File).second)
         continue;
     }
-    if (W.leaveOut(Misfit.File, Misfit.Line))
+    if (W.leaveOut(LinkError.File, LinkError.Line))
       continue;
     if (Program.Alone) {
       // Pruning may have removed something necessary; retry with the whole
@@ -574,15 +574,15 @@ bool weaveWithModels(CompilerInstance &CI, ASTContext &Context,
       continue;
     }
     if (HasEntry) {
-      error(Diags, "no program can be made around '" + Given.Main.Function +
-                       "': " + Misfit.Text);
+      error(Diags, "cannot generate a harness for '" + Given.Main.Function +
+                       "': " + LinkError.Text);
       return true;
     }
     Diags.Report(Diags.getCustomDiagID(
         DiagnosticsEngine::Warning,
-        "transver: the world is left out: it does not fit to the program "
+        "transver: not using the library models: they conflict with the program "
         "(%0:%1: %2)"))
-        << Misfit.File << Misfit.Line << Misfit.Text;
+        << LinkError.File << LinkError.Line << LinkError.Text;
     return false;
   }
 }

@@ -21,7 +21,7 @@ static bool parseCondition(AutomatonReader &In, Action &A) {
       return false;
     if (In.isWord("MATCH")) {
       In.Diags.error(In.token().Range,
-                     "an assertion is a C expression; it cannot match");
+                     "an assertion must be a C expression and cannot contain 'MATCH'");
       return false;
     }
     TextRange Begin = In.token().Range;
@@ -100,7 +100,7 @@ static bool parsePrint(AutomatonReader &In, Action &A) {
     In.advance();
   }
   if (Words.empty())
-    return In.expected("what to print");
+    return In.expected("text to print");
   A.Text = joinTokens(Words);
   return true;
 }
@@ -132,7 +132,7 @@ static bool parseActionsAsWritten(AutomatonReader &In, Transition &T) {
         A.K == Action::Kind::Do      ? parseDo(In, A)
         : A.K == Action::Kind::Print ? parsePrint(In, A)
         : A.K == Action::Kind::Doubt
-            ? In.is(Token::Kind::String) || In.expected("the doubt as a string")
+            ? In.is(Token::Kind::String) || In.expected("the caveat as a string")
             : parseCondition(In, A);
     if (!Ok && (!Braces || In.isPunct("{")))
       return false;

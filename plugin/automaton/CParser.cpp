@@ -404,7 +404,7 @@ std::unique_ptr<CExpr> CParser::parsePrimary() {
     break;
   case Token::Kind::Any:
     if (M == Mode::Operation) {
-      Diags.error(T.Range, "'$?' can only stand in a pattern");
+      Diags.error(T.Range, "'$?' can only appear in a pattern");
       return nullptr;
     }
     E = make(CExpr::Kind::Any, T.Range, T.Text);

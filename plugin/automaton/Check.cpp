@@ -160,28 +160,26 @@ void checkStatements(const Automaton &A, DiagnosticSink &Diags) {
 /// accepting states (Reducers, Definition 2.1).
 void checkCondition(const Automaton &A, DiagnosticSink &Diags) {
   for (const Local &Variable : A.Locals)
-    Diags.error(Variable.Range, "a condition has no variables");
+    Diags.error(Variable.Range, "a condition automaton cannot have variables");
   for (const ElementSet &Set : A.ElementSets)
-    Diags.error(Set.Range, "a condition has no variables");
+    Diags.error(Set.Range, "a condition automaton cannot have variables");
   for (const State &S : A.States) {
     if (S.IsTarget)
-      Diags.error(S.Range, "a condition has no error; what it covers ends in "
-                           "an ACCEPTING STATE");
+      Diags.error(S.Range, "a condition automaton cannot have a TARGET STATE; use an ACCEPTING STATE");
     if (S.Where != At::True)
-      Diags.error(S.Range, "the states of a condition act everywhere");
+      Diags.error(S.Range, "the states of a condition automaton cannot have an AT clause");
     for (const Transition &T : S.Transitions) {
       for (const Action &Act : T.Actions)
         if (Act.K != Action::Kind::Assume)
-          Diags.error(Act.Range, "a condition has assumptions only");
+          Diags.error(Act.Range, "a condition automaton allows only ASSUME actions");
       if (T.Place != Placement::Default)
-        Diags.error(T.Range, "a condition sees steps; it has no BEFORE and no "
-                             "AFTER");
+        Diags.error(T.Range, "a condition automaton cannot use BEFORE or AFTER");
       if (T.To != Transition::Target::State)
         Diags.error(T.TargetRange,
-                    "a transition of a condition goes to a state");
+                    "a transition of a condition automaton must go to a state");
       else if (S.IsAccepting && T.ToState < A.States.size() &&
                !A.States[T.ToState].IsAccepting)
-        Diags.error(T.TargetRange, "what is covered stays covered: '" +
+        Diags.error(T.TargetRange, "a transition cannot leave the accepting states: '" +
                                        Twine(A.States[T.ToState].Name) +
                                        "' is not accepting, and '" + S.Name +
                                        "' is");
@@ -243,7 +241,7 @@ void checkAutomaton(Automaton &A, const PendingNames &Pending,
     for (const Local &Variable : A.Locals)
       if (Variable.Name == Set.Name)
         Diags.error(Set.Range, "'" + Twine(Set.Name) +
-                                   "' is an automaton variable already");
+                                   "' is already an automaton variable");
   checkTwice(A.Shadows, "shadow", Diags);
   checkTwice(A.BlockSets, "set of blocks", Diags);
   if (A.States.empty() && !Pending.HasUnparsedState)

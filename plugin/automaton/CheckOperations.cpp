@@ -110,8 +110,7 @@ public:
         (E.K == CExpr::Kind::Binary && isAssignmentOperator(E.Text)) ||
         E.K == CExpr::Kind::Postfix ||
         (E.K == CExpr::Kind::Prefix && (E.Text == "++" || E.Text == "--"))) {
-      Diags.error(E.Range, "a trigger only compares; operations stand behind "
-                           "the arrow");
+      Diags.error(E.Range, "a trigger cannot have side effects; put operations after '->'");
       return;
     }
     if (E.K == CExpr::Kind::Capture)
@@ -183,7 +182,7 @@ public:
       if (IsPlace && !findLocal(Word) &&
           none_of(A.BlockSets, [&](const auto &B) { return B.Name == Word; }))
         Diags.error(Range, "'@' names a variable or a set of blocks, and '" +
-                               Word + "' is none");
+                               Word + "' is not one");
     }
   }
 
@@ -228,7 +227,7 @@ private:
       Names.push_back(Set.Name);
     StringRef Nearest = nearestWord(Name.Text, Names);
     Diags.error(Name.Range,
-                Rule + ", and '" + Twine(Name.Text) + "' is none" +
+                Rule + ", and '" + Twine(Name.Text) + "' is not one" +
                     didYouMean(Nearest),
                 Nearest);
   }
@@ -263,7 +262,7 @@ private:
         (Subscripts > 0 && !IsArray)) {
       Diags.error(E.Range, "operations write only automaton variables, and '" +
                                Twine(Variable->Name) +
-                               "' may point to one of the program");
+                               "' may point to a program variable");
       Diags.note(Variable->Range,
                  "'" + Twine(Variable->Name) + "' is declared here");
     }
@@ -286,7 +285,7 @@ private:
       StringRef Nearest =
           Name == Name.upper() ? nearestWord(Name, BlockWords) : StringRef();
       Diags.error(Callee.Range,
-                  "a call in an operation could change the program" +
+                  "operations can call only building blocks" +
                       didYouMean(Nearest),
                   Nearest);
       return;
@@ -338,16 +337,16 @@ private:
   bool checkBlockSet(const CExpr &Call) {
     StringRef Word = Call.Operands[0]->Text;
     const CExpr &Set = *Call.Operands[1];
-    bool Asks = Word == "HAS" || Word == "WITHIN" || Word == "LOST";
-    if (Asks && (!InAssertion || (Word != "LOST" && Negated))) {
+    bool IsQuery = Word == "HAS" || Word == "WITHIN" || Word == "LOST";
+    if (IsQuery && (!InAssertion || (Word != "LOST" && Negated))) {
       Diags.error(
           Call.Range,
-          "'" + Word + "' can only stand in an ASSERT" +
-              (Word != "LOST" ? ", and not in what is negated there" : ""));
+          "'" + Word + "' can only appear in an ASSERT" +
+              (Word != "LOST" ? " and must not be negated" : ""));
       return false;
     }
-    if (!Asks && InAssertion) {
-      Diags.error(Call.Range, "'" + Word + "' can only stand in a DO");
+    if (!IsQuery && InAssertion) {
+      Diags.error(Call.Range, "'" + Word + "' can only appear in a DO");
       return false;
     }
     std::vector<StringRef> Names;

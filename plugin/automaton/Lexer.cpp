@@ -162,7 +162,7 @@ void Lexer::include(unsigned Hash) {
   StringRef Word = Rest.take_while(isWordPart);
   if (Word != "include") {
     Diags->error(range(Hash, LineEnd),
-                 "unknown directive '#" + Word + "'; only '#include' is known");
+                 "unknown directive '#" + Word + "'; only '#include' is supported");
     return;
   }
   StringRef Name = Rest.drop_front(Word.size());

@@ -76,12 +76,12 @@ Liveness addLivenessCounters(Automaton &A) {
     Automaton End = withTransition(c::quote(
         "MATCH EXIT -> ERROR(\"the program ends in the pending state $0\")",
         Names.back()));
-    const auto BehindOwn =
+    const auto AfterExits =
         find_if(reverse(S.Transitions), [](const Transition &T) {
           return mentions(*T.When, Trigger::Kind::Exit);
         }).base();
-    if (S.UseFirst || BehindOwn == S.Transitions.begin())
-      S.Transitions.insert(BehindOwn, std::move(End.States[0].Transitions[0]));
+    if (S.UseFirst || AfterExits == S.Transitions.begin())
+      S.Transitions.insert(AfterExits, std::move(End.States[0].Transitions[0]));
     if (Names.size() == 1)
       append_range(A.Locals, End.Locals);
   }
@@ -93,15 +93,15 @@ Liveness addLivenessCounters(Automaton &A) {
           .str();
   P.Declarations =
       c::statements("static unsigned long long $0, $1;\n", P.Turns, Laps).str();
-  const bool AsksFair =
+  const bool HasFairStates =
       any_of(A.States, [](const State &S) { return S.IsFair; });
   const Code Differs = c::list({"!saved", c::quote("turn != $0", P.Turns),
-                                AsksFair ? c::quote("lap == $0", Laps) : Code(),
+                                HasFairStates ? c::quote("lap == $0", Laps) : Code(),
                                 "DIFFERS(state)"},
                                " || ");
   P.Lasso =
       c::quote(Lasso, ResponseFormula,
-               c::quote("ASSERT {$0} \"the run can go round here for ever, in "
+               c::quote("ASSERT {$0} \"the execution can loop here forever, in "
                         "the pending state $1\"",
                         Differs, join(Names, " or ")),
                c::quote("!saved && $0 && NONDET()", P.Condition),

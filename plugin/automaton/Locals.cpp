@@ -62,7 +62,7 @@ static bool splitDeclaration(AutomatonReader &In, ArrayRef<Token> Tokens,
           (Tokens[I].isPunct("{") ||
            (I + 1 < Tokens.size() && Tokens[I + 1].isPunct("{")))) {
         In.Diags.error(Tokens[I].Range,
-                       "a LOCAL cannot define a type; name one of the program");
+                       "a LOCAL cannot define a type; use a type of the program");
         NameIndex = 1;
         return false;
       }

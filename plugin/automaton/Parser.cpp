@@ -183,11 +183,11 @@ static bool parseText(AutomatonReader &In) {
                                        : In.Current->Property;
   In.advance();
   if (!In.is(Token::Kind::String))
-    return In.expected(Word == "DOUBT"  ? "the doubt as a string"
-                       : Word == "SAYS" ? "the sentence as a string"
+    return In.expected(Word == "DOUBT"  ? "the caveat as a string"
+                       : Word == "SAYS" ? "the message as a string"
                                         : "the property as a string");
   if (!Text.empty()) {
-    In.Diags.error(In.token().Range, "an automaton has one " + Word);
+    In.Diags.error(In.token().Range, "an automaton can have only one " + Word);
     return false;
   }
   if (Word == "SAYS")
@@ -212,12 +212,12 @@ static bool parseDefault(AutomatonReader &In) {
   unsigned Rank = 0;
   if (!In.is(Token::Kind::Number) || In.token().Text.getAsInteger(10, Rank) ||
       !Rank)
-    return In.expected("its rank, a number from 1 on");
+    return In.expected("a positive rank");
   In.advance();
   if (!In.is(Token::Kind::String) || withoutQuotes(In.token().Text).empty())
-    return In.expected("what is looked for, as a string");
+    return In.expected("the name of the violation as a string");
   if (In.Current->Rank) {
-    In.Diags.error(Begin, "an automaton has one DEFAULT");
+    In.Diags.error(Begin, "an automaton can have only one DEFAULT");
     return false;
   }
   In.Current->Rank = Rank;
@@ -249,11 +249,11 @@ static bool parseProgram(AutomatonReader &In) {
   constexpr size_t Digits = 64;
   StringRef Hex = Hash;
   if (In.Current->K != Automaton::Kind::Condition)
-    In.Diags.error(Begin, "only a CONDITION automaton is about one SOURCE");
+    In.Diags.error(Begin, "only a CONDITION automaton can have a SOURCE");
   else if (!Hex.consume_front("sha256:") || Hex.size() != Digits ||
            !llvm::all_of(Hex, llvm::isHexDigit))
     In.Diags.error(In.token().Range,
-                   "the hash is 'sha256:' and 64 hexadecimal digits");
+                   "expected 'sha256:' followed by 64 hexadecimal digits");
   In.Current->Program = Hash.lower();
   In.Current->ProgramRange = In.token().Range;
   In.advance();
@@ -265,7 +265,7 @@ static bool parseProgram(AutomatonReader &In) {
 static bool parseExecuted(AutomatonReader &In) {
   if (In.Current->K != Automaton::Kind::Condition)
     In.Diags.error(In.token().Range,
-                   "only what a CONDITION automaton covers can be EXECUTED");
+                   "only a CONDITION automaton can be marked EXECUTED");
   In.Current->IsExecuted = true;
   In.advance();
   return In.expectPunct(";");
@@ -295,7 +295,7 @@ static bool parseInitial(AutomatonReader &In) {
     return In.expected("the name of the initial state");
   }
   if (!In.Pending.Initial.empty()) {
-    In.Diags.error(Begin, "an automaton has one initial state");
+    In.Diags.error(Begin, "an automaton can have only one initial state");
     In.Diags.note(In.Pending.InitialRange,
                   "the initial state is '" + Twine(In.Pending.Initial) + "'");
     return false;
@@ -424,7 +424,7 @@ static bool parseForEach(AutomatonReader &In, Automaton &A) {
                   .Case("ALLOCATION", Automaton::Each::Allocation)
                   .Default(Automaton::Each::Program);
   if (A.ForEach == Automaton::Each::Program)
-    return In.unknownWord("place", EachWords);
+    return In.unknownWord("scope", EachWords);
   In.advance();
   if (A.K != Automaton::Kind::Instrumentation)
     In.Diags.error(In.since(Begin),
@@ -481,7 +481,7 @@ static bool parseItem(AutomatonReader &In) {
     return In.expected("a state");
   if (In.isWord("MATCH") || In.isWord("TRUE")) {
     if (!In.InUnparsedState)
-      In.Diags.error(In.token().Range, "a transition must stand in a state");
+      In.Diags.error(In.token().Range, "a transition must appear in a state");
     return false;
   }
   In.Pending.HasUnparsedState = true;
@@ -523,7 +523,7 @@ static void parseFile(AutomatonReader &In, std::vector<Automaton> &Automata) {
         !is_contained(FileWords, In.token().Text)) {
       if (!Lost && In.isWord("ASSERT"))
         In.Diags.error(In.token().Range,
-                       "an assertion must stand in an automaton");
+                       "an assertion must appear in an automaton");
       else if (!Lost && In.is(Token::Kind::Word))
         In.unknownWord("keyword", FileWords);
       else if (!Lost)

@@ -60,27 +60,26 @@ static void refuse(AutomatonReader &In, const Query &Q) {
     In.Diags.error(Q.Range, Word + "changes the state of the analysis '" +
                                 Name + "'" + NoAbstractState);
   } else if (Name == "location") {
-    In.Diags.error(Q.Range, Word + "asks for " + Question +
+    In.Diags.error(Q.Range, Word + "queries " + Question +
                                 " of a node of CPAchecker's control-flow "
                                 "automaton, which a program does not have");
-    In.Diags.note(Q.Range, "a trigger that is woven can CHECK \"functionName\" "
-                           "and \"label\"; lines are named by COVERS_LINES");
+    In.Diags.note(Q.Range, "a woven trigger can CHECK \"functionName\" "
+                           "and \"label\"; use COVERS_LINES to match lines");
   } else if (Name == "IS_TARGET_STATE") {
     In.Diags.error(Q.Range, Word +
-                                "asks whether another analysis is in a target "
+                                "queries whether another analysis is in a target "
                                 "state" +
                                 NoAbstractState);
   } else if (Name.consume_front("AutomatonAnalysis_")) {
     In.Diags.error(Q.Range,
-                   Word + "asks the automaton '" + Name + "' for " + Question +
+                   Word + "queries the automaton '" + Name + "' for " + Question +
                        ", and woven automata see only the " + "program");
   } else {
-    In.Diags.error(Q.Range, Word + "asks " +
+    In.Diags.error(Q.Range, Word + "queries " +
                                 (Name.empty() ? "all other analyses"
                                               : "the analysis '" + Name + "'") +
                                 " for " + Question + NoAbstractState);
-    In.Diags.note(Q.Range, "'transver automata' lists the properties that are "
-                           "asked of the program itself");
+    In.Diags.note(Q.Range, "'transver automata' lists the properties that can be checked on the program itself");
   }
 }
 
@@ -116,7 +115,7 @@ std::unique_ptr<Trigger> parseCheck(AutomatonReader &In) {
   }
   if (Name.empty() ||
       !all_of(Name, [](char C) { return isAlnum(C) || C == '_'; })) {
-    In.Diags.error(Q.Range, "expected '==' and a name behind '" + Key + "'");
+    In.Diags.error(Q.Range, "expected '==' and a name after '" + Key + "'");
     return nullptr;
   }
   auto T = std::make_unique<Trigger>(

@@ -129,7 +129,7 @@ std::string checkRegex(StringRef Regex) {
     if (char Escape = Regex[I + 1]; isAlpha(Escape) &&
                                     classOf(Escape).empty() &&
                                     !StringRef("tnrf").contains(Escape))
-      return ("'" + Regex.substr(I, 2) + "' is not known").str();
+      return ("'" + Regex.substr(I, 2) + "' is not supported").str();
   llvm::Regex Compiled(posixRegex(Regex));
   return Compiled.isValid(Error) ? std::string() : Error;
 }

@@ -150,7 +150,7 @@ public:
     }
     const ElementSet *Bare = E.K == CExpr::Kind::Name ? find(E.Text) : nullptr;
     if (Bare)
-      Diags.error(E.Range, "'" + Twine(E.Text) + "' is a set; ask '" + E.Text +
+      Diags.error(E.Range, "'" + Twine(E.Text) + "' is a set; use '" + E.Text +
                                "[x]' or '" + E.Text + ".empty'");
     for (const auto &Operand : E.Operands)
       resolve(*Operand);
@@ -224,8 +224,7 @@ private:
                                     "and removed by '= false'");
     else if (IsAdd && Place.Operands[0]->K == CExpr::Kind::Name)
       Diags.error(Place.Operands[0]->Range,
-                  "what is added to a set<int> must be known before the "
-                  "program runs: a constant, or a capture of one");
+                  "a value added to a set<int> must be a constant or a capture of one");
   }
 
   Automaton &A;

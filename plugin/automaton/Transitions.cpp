@@ -156,7 +156,7 @@ static std::unique_ptr<Trigger> parseMatch(AutomatonReader &In) {
     return std::make_unique<Trigger>(Trigger::Kind::AnyText, In.since(Begin));
   }
   if (!In.is(Token::Kind::Word)) {
-    In.expected("what to match");
+    In.expected("a pattern");
     return nullptr;
   }
   if (In.isWord("LABEL") || In.isWord("FUNCTIONCALL"))
@@ -187,7 +187,7 @@ static std::unique_ptr<Trigger> parseMatch(AutomatonReader &In) {
   }
   if (Word == "OTHERWISE" && !In.Current->States.back().UseFirst) {
     In.Diags.error(In.token().Range,
-                   "'MATCH OTHERWISE' can only stand in a state with USEFIRST");
+                   "'MATCH OTHERWISE' can only appear in a state with USEFIRST");
     return nullptr;
   }
   if (Word == "ASSERT")
@@ -238,7 +238,7 @@ static std::unique_ptr<Trigger> parsePlace(AutomatonReader &In) {
   }
   In.advance();
   if (!In.is(Token::Kind::String)) {
-    In.expected("a place, as in \"file.c:12:7\"");
+    In.expected("a location, as in \"file.c:12:7\"");
     return nullptr;
   }
   auto T = std::make_unique<Trigger>(Trigger::Kind::Place, Begin);
@@ -247,7 +247,7 @@ static std::unique_ptr<Trigger> parsePlace(AutomatonReader &In) {
   std::tie(File, Number) = StringRef(T->Text).rsplit(':');
   unsigned Line = 0;
   if (File.empty() || Number.getAsInteger(10, Line) || Line == 0) {
-    In.Diags.error(In.token().Range, "a place is \"file:line\" or "
+    In.Diags.error(In.token().Range, "a location must be \"file:line\" or "
                                      "\"file:line:column\"");
     return nullptr;
   }
@@ -270,7 +270,7 @@ static std::unique_ptr<Trigger> parseEqual(AutomatonReader &In) {
       return true;
     }
     In.Diags.error(In.token().Range,
-                   "'" + In.token().Text + "' is no variable of the automaton");
+                   "'" + In.token().Text + "' is not an automaton variable");
     return false;
   };
   if (!Variable(T->Text))

@@ -14,16 +14,16 @@ using namespace clang;
 namespace transver {
 namespace {
 
-bool objectIsOfRun(const Expr *LValue);
+bool holdsRuntimeValue(const Expr *LValue);
 
 /// Returns true if E is certainly not constant, because it reads an object or
 /// calls a function. A result of false is inconclusive.
-bool isOfRun(const Expr *E) {
+bool isRuntimeValue(const Expr *E) {
   for (;;) {
     E = E->IgnoreParens();
     if (const auto *Cast = dyn_cast<CastExpr>(E)) {
       if (Cast->getCastKind() == CK_LValueToRValue)
-        return objectIsOfRun(Cast->getSubExpr());
+        return holdsRuntimeValue(Cast->getSubExpr());
       if (Cast->getSubExpr()->isLValue())
         return false; // an address
       E = Cast->getSubExpr();
@@ -31,7 +31,7 @@ bool isOfRun(const Expr *E) {
       if (Binary->isLogicalOp() || Binary->isAssignmentOp() ||
           Binary->getOpcode() == BO_Comma)
         return false;
-      if (isOfRun(Binary->getRHS()))
+      if (isRuntimeValue(Binary->getRHS()))
         return true;
       E = Binary->getLHS();
     } else if (const auto *Unary = dyn_cast<UnaryOperator>(E)) {
@@ -46,7 +46,7 @@ bool isOfRun(const Expr *E) {
 }
 
 /// Returns true if the value stored in LValue is certainly not constant.
-bool objectIsOfRun(const Expr *LValue) {
+bool holdsRuntimeValue(const Expr *LValue) {
   for (;;) {
     LValue = LValue->IgnoreParens();
     if (const auto *Ref = dyn_cast<DeclRefExpr>(LValue))
@@ -54,14 +54,14 @@ bool objectIsOfRun(const Expr *LValue) {
              !Ref->getType().isConstQualified() &&
              !Ref->getType()->isReferenceType();
     if (const auto *Subscript = dyn_cast<ArraySubscriptExpr>(LValue))
-      return isOfRun(Subscript->getBase()) || isOfRun(Subscript->getIdx());
+      return isRuntimeValue(Subscript->getBase()) || isRuntimeValue(Subscript->getIdx());
     if (const auto *Unary = dyn_cast<UnaryOperator>(LValue))
-      return Unary->getOpcode() == UO_Deref && isOfRun(Unary->getSubExpr());
+      return Unary->getOpcode() == UO_Deref && isRuntimeValue(Unary->getSubExpr());
     const auto *Member = dyn_cast<MemberExpr>(LValue);
     if (!Member)
       return false;
     if (Member->isArrow() || !Member->getBase()->isLValue())
-      return isOfRun(Member->getBase());
+      return isRuntimeValue(Member->getBase());
     LValue = Member->getBase();
   }
 }
@@ -72,7 +72,7 @@ bool isNeverTaken(const Edge &E, ASTContext &Context) {
   const auto *Condition =
       E.Op.K == Operation::Kind::Assume ? dyn_cast<Expr>(E.Op.Node) : nullptr;
   bool Value;
-  return Condition && !isOfRun(Condition) && !Condition->isValueDependent() &&
+  return Condition && !isRuntimeValue(Condition) && !Condition->isValueDependent() &&
          Condition->EvaluateAsBooleanCondition(Value, Context) &&
          Value != E.Op.Truth;
 }

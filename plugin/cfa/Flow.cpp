@@ -48,9 +48,9 @@ static bool breaks(Stmt *S) {
 namespace {
 /// For its lifetime, hoists `switch` operands and `for` initializers that
 /// contain a `break` out of their statements in Body.
-class HeadsFirst {
+class HoistedHeads {
 public:
-  HeadsFirst(Stmt *&Body, ASTContext &Context) {
+  HoistedHeads(Stmt *&Body, ASTContext &Context) {
     llvm::SmallVector<Stmt **, 32> Todo = {&Body};
     while (!Todo.empty()) {
       Stmt **Place = Todo.pop_back_val(), *S = *Place;
@@ -75,7 +75,7 @@ public:
       }
     }
   }
-  ~HeadsFirst() {
+  ~HoistedHeads() {
     for (auto [Place, Old] : llvm::reverse(Replaced))
       *Place = Old;
   }
@@ -113,7 +113,7 @@ void Flow::read(const FunctionDecl &F, const Stmt *S, ASTContext &Context) {
   };
   std::unique_ptr<CFG> Graph = Build();
   if (hasStatementExpression(*Graph))
-    if (HeadsFirst Changed(Body, Context); Changed.changed())
+    if (HoistedHeads Changed(Body, Context); Changed.changed())
       Graph = Build();
 
   ++Parts;

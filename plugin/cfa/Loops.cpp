@@ -48,7 +48,7 @@ private:
   bool hasCycle(LocationId L); ///< L has a self-loop
   Region chooseHeads(const Region &Component);
   Region allHeads(const Region &Component);
-  bool goesRound(unsigned Loop, unsigned Tag);
+  bool hasBackEdge(unsigned Loop, unsigned Tag);
   LocationId skipJoins(LocationId L, unsigned Tag);
 
   CFA &G;
@@ -170,7 +170,7 @@ bool LoopFinder::hasCycle(LocationId L) {
 
 /// Returns true if the component with this Tag contains a back edge of the loop
 /// statement: an edge to its head from a location directly inside it.
-bool LoopFinder::goesRound(unsigned Loop, unsigned Tag) {
+bool LoopFinder::hasBackEdge(unsigned Loop, unsigned Tag) {
   LocationId Head = Forest.Loops[Loop].Head;
   if (TagOf[Head] != Tag)
     return false;
@@ -225,7 +225,7 @@ LoopFinder::Region LoopFinder::chooseHeads(const Region &Component) {
       LocationId Head = Forest.Loops[Loop].Head;
       if (TagOf[Head] != Tag && G.Locations[Head].IsLoopHead)
         break; // the enclosing loops already have their heads
-      if (goesRound(Loop, Tag))
+      if (hasBackEdge(Loop, Tag))
         Outermost = Loop;
     }
     if (Outermost != LoopForest::NoLoop)

@@ -34,10 +34,10 @@ llvm::SmallVector<StringRef, 16> linesOfPart(StringRef File, StringRef Part) {
   for (Rest = Rest.take_front(Rest.find(PartMark)); !Rest.empty();) {
     if (Rest.ltrim(' ').take_front(2) == "/*")
       Rest = Rest.split("*/").second;
-    const auto [Line, Behind] = Rest.split('\n');
+    const auto [Line, After] = Rest.split('\n');
     if (!Line.empty())
       Lines.push_back(Line);
-    Rest = Behind;
+    Rest = After;
   }
   return Lines;
 }

@@ -18,15 +18,15 @@ namespace {
 
 /// The values of the holes of a template. Outer binds the holes in those
 /// values.
-struct Filling {
+struct Bindings {
   ArrayRef<Code> Values;
-  const Filling *Outer;
+  const Bindings *Outer;
 };
 
 /// A tree together with the bindings of its holes.
 struct Closure {
   const Code *Tree;
-  const Filling *In;
+  const Bindings *In;
 
   Closure part(size_t I) const { return {&Tree->parts()[I], In}; }
   size_t size() const { return Tree->parts().size(); }
@@ -59,7 +59,7 @@ public:
       write("@");
       return write(llvm::utostr(C.Tree->tokens().Begin));
     case Kind::Filled: {
-      const Filling In{C.Tree->parts().drop_front(), C.In};
+      const Bindings In{C.Tree->parts().drop_front(), C.In};
       return expression({&C.Tree->parts()[0], &In});
     }
     case Kind::Quote:
@@ -112,7 +112,7 @@ private:
     case Kind::Statements:
       return expression(C);
     case Kind::Filled: {
-      const Filling In{C.Tree->parts().drop_front(), C.In};
+      const Bindings In{C.Tree->parts().drop_front(), C.In};
       return statement({&C.Tree->parts()[0], &In});
     }
     case Kind::Sequence:

@@ -38,7 +38,7 @@ using TokenOrigin = Origins::Token;
 
 /// Returns the range in File that produced the token at Loc: the token itself,
 /// a macro use or an `#include`. The range is invalid if there is none.
-SourceRange broughtBy(SourceLocation Loc, FileID File,
+SourceRange getOriginRange(SourceLocation Loc, FileID File,
                       const ASTContext &Context) {
   const SourceManager &SM = Context.getSourceManager();
   while (Loc.isValid()) {
@@ -277,7 +277,7 @@ void recordTokenOrigins(ASTContext &Context, const TokenBuffer &Tokens, StringRe
       Found.Files.push_back(File->getKey().str());
     const auto Of = [&](TokenIndex I) {
       return I >= Body.End ? SourceRange()
-                           : broughtBy(Tokens[I].getLocation(),
+                           : getOriginRange(Tokens[I].getLocation(),
                                        SM.getFileID(Begin), Context);
     };
     SourceRange Here, Next = Of(Body.Begin);

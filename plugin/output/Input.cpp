@@ -23,7 +23,7 @@ Expected<std::unique_ptr<MemoryBuffer>> readInput(const std::string &Path) {
   ErrorOr<std::string> Gzip = sys::findProgramByName("gzip");
   if (!Gzip)
     return createStringError(Gzip.getError(),
-                             "it is compressed, and there is no 'gzip'");
+                             "the file is compressed and 'gzip' was not found");
   SmallString<128> Plain;
   if (std::error_code Error =
           sys::fs::createTemporaryFile("transver", "txt", Plain))
@@ -34,7 +34,7 @@ Expected<std::unique_ptr<MemoryBuffer>> readInput(const std::string &Path) {
   std::string Message;
   if (sys::ExecuteAndWait(*Gzip, {"gzip", "-dc", Path}, {}, Redirects, 0, 0,
                           &Message) != 0)
-    return createStringError(inconvertibleErrorCode(), "'gzip' cannot read it");
+    return createStringError(inconvertibleErrorCode(), "'gzip' failed to decompress the file");
   auto Text = MemoryBuffer::getFile(Plain);
   if (!Text)
     return Failure(Text.getError());

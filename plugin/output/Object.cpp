@@ -81,16 +81,16 @@ public:
         Reason = Message.substr(Ours.size()).str();
       Level = DiagnosticsEngine::Warning;
     } else if (Level >= DiagnosticsEngine::Error) {
-      IsWrong = true;
+      IsInvalidC = true;
     }
-    if (IsWrong)
+    if (IsInvalidC)
       Reason.clear();
     ForwardingDiagnosticConsumer::HandleDiagnostic(Level, Info);
   }
 
 private:
   std::string &Reason; ///< the first such error; empty if the C is invalid
-  bool IsWrong = false;
+  bool IsInvalidC = false;
 };
 
 /// Returns Outer's invocation with all outputs disabled.
@@ -222,7 +222,7 @@ std::unique_ptr<ASTConsumer> stop(CompilerInstance &Outer) {
 
 /// Makes Outer compile Text, or the unchanged unit Name if Text is empty. Read
 /// and MoreFiles become its dependencies.
-std::unique_ptr<ASTConsumer> goOn(CompilerInstance &Outer, StringRef Text,
+std::unique_ptr<ASTConsumer> continueWith(CompilerInstance &Outer, StringRef Text,
                                   StringRef Name, ReadFiles Read,
                                   llvm::ArrayRef<std::string> MoreFiles) {
   DiagnosticsEngine &Diags = Outer.getDiagnostics();
@@ -278,7 +278,7 @@ compileTransformed(CompilerInstance &Outer, const FrontendInputFile &Input,
     notePlain(Outer, nameOf(Input), Reason);
     Text.clear();
   }
-  return goOn(Outer, Text, nameOf(Input), std::move(Read), MoreFiles);
+  return continueWith(Outer, Text, nameOf(Input), std::move(Read), MoreFiles);
 }
 
 std::unique_ptr<ASTConsumer> compileJoined(
@@ -298,7 +298,7 @@ std::unique_ptr<ASTConsumer> compileJoined(
   std::string Text;
   if (!Join(Text))
     return stop(Outer);
-  return goOn(Outer, Text, nameOf(Inputs[0]), std::move(Read), MoreFiles);
+  return continueWith(Outer, Text, nameOf(Inputs[0]), std::move(Read), MoreFiles);
 }
 
 bool parseInNestedCompiler(CompilerInstance &Outer, const FrontendInputFile &Input,
@@ -331,7 +331,7 @@ bool parseText(CompilerInstance &Outer, StringRef Text, StringRef Name,
       Outer, std::move(Invocation),
       new ForwardingDiagnosticConsumer(
           Listener ? *Listener : *Outer.getDiagnostics().getClient()));
-  Nested->getLangOpts().BracketDepth *= 8; // see goOn()
+  Nested->getLangOpts().BracketDepth *= 8; // see continueWith()
   NestedAction Action(Consumer, Files);
   return Nested->ExecuteAction(Action) &&
          !Nested->getDiagnostics().hasErrorOccurred();
@@ -339,7 +339,7 @@ bool parseText(CompilerInstance &Outer, StringRef Text, StringRef Name,
 
 /// Returns the default include paths of Clang's driver for Outer's target.
 static std::vector<HeaderSearchOptions::Entry>
-headerPlaces(const CompilerInstance &Outer) {
+defaultIncludePaths(const CompilerInstance &Outer) {
   const std::string Program =
       llvm::sys::fs::getMainExecutable(nullptr, nullptr);
   const std::string Target = "--target=" + Outer.getTargetOpts().Triple;
@@ -388,7 +388,7 @@ bool parseModelFile(CompilerInstance &Outer, StringRef Path, StringRef ShownAs,
   });
   // The driver passes no include paths for preprocessed input.
   if (Headers.UserEntries.empty())
-    Headers.UserEntries = headerPlaces(Outer);
+    Headers.UserEntries = defaultIncludePaths(Outer);
   Invocation->getFrontendOpts().Inputs.emplace_back(Path,
                                                     InputKind(Language::C));
   Invocation->getDiagnosticOpts().IgnoreWarnings = true;

@@ -42,12 +42,12 @@ static bool fromJSON(const json::Value &V, Findings &F, json::Path P) {
 
 std::string summaryOf(const Findings &F) {
   if (!F.Bounds.empty())
-    return "the runs with at most " + std::to_string(F.Rounds) + " rounds";
+    return "the executions with at most " + std::to_string(F.Rounds) + " iterations";
   return std::to_string(countDone(F)) + " of " +
          std::to_string(F.Goals.size()) + " goals" +
          (F.AreExecuted
               ? ""
-              : "; in doubt at " + std::to_string(F.Unproved.size()) + " places");
+              : "; " + std::to_string(F.Unproved.size()) + " unproved checks");
 }
 
 std::string printFindings(const Findings &F) {

@@ -114,7 +114,7 @@ constexpr Primitives ForFramaC = {"/*@ assigns \\nothing; ensures \\false; */\n"
 
 constexpr OutputProfile Table[] = {
     {"svcomp", "a verifier that knows SV-COMP's functions", 0, AsTheyAre},
-    {"native", "a compiler, to be run", 0, AsTheyAre},
+    {"native", "a compiler, for execution", 0, AsTheyAre},
     {"cbmc", "CBMC",
      AvoidExitHandlers | AvoidLateReads | AvoidLayouts | AvoidCBMCBugs |
          AvoidLiterals,
@@ -128,7 +128,7 @@ constexpr OutputProfile Table[] = {
      AvoidLineMarkers | AvoidSequences | AvoidHelpers | AvoidStructCopies |
          AvoidBool | AvoidExtensions | AvoidExitHandlers,
      ForSvCompOfToday},
-    {"klee", "KLEE, by Clang", AvoidExitHandlers, ForKLEE},
+    {"klee", "KLEE, via Clang", AvoidExitHandlers, ForKLEE},
     {"frama-c", "Frama-C with Eva", AvoidExtensions | AvoidExitHandlers,
      ForFramaC},
     {"ultimate", "UltimateAutomizer", AvoidExtensions | AvoidExitHandlers,

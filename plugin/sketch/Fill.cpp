@@ -61,34 +61,34 @@ private:
                : c::call("__CPROVER_assume", Condition);
   }
   Code declare(StringRef Storage, StringRef Stems) const;
-  Code look() const;
+  Code readTerms() const;
   Code copy(char To, char From = 'v') const;
-  Code tell(TraceTag What, char Earlier = 'e') const;
+  Code trace(TraceTag What, char Earlier = 'e') const;
   Code checkFacts() const;
-  Code anyState() const;
-  Formula moving(const Formula &F, Codes &Stays) const;
-  Code checkOrder() const;
+  Code havocState() const;
+  Formula dropInvariantTerms(const Formula &F, Codes &Unchanged) const;
+  Code checkRanking() const;
   Code enter() const;
   Code staysInside() const;
   Code begin() const;
-  Code ofLoop(Hole Which) const;
-  Code ofCall(Hole Which) const;
-  Code ofRun(Hole Which) const;
+  Code fillLoopHole(Hole Which) const;
+  Code fillRecursionHole(Hole Which) const;
+  Code fillTracingHole(Hole Which) const;
 
   const Sketch &K;
   const Filling &With;
   const unsigned Index;
   const CutPoint &P;
   const Guess &G;
-  const Code Round = ghost('r');
-  const bool AsksClosed; ///< some cut point claims a recurrent set
+  const Code Iteration = ghost('r');
+  const bool HasRecurrentSet; ///< some cut point claims a recurrent set
   BitVector Used;        ///< the terms that need ghosts
 };
 
 Filler::Filler(const Sketch &K, const Filling &With, unsigned Index)
     : K(K), With(With), Index(Index), P(K.Places[Index]),
       G(With.Guesses[Index]),
-      AsksClosed(any_of(With.Guesses,
+      HasRecurrentSet(any_of(With.Guesses,
                         [](const Guess &Each) { return bool(Each.Closed); })),
       Used(P.Terms.size(), With.TracesIterations) {
   const auto Use = [&](const Formula &F) {
@@ -119,7 +119,7 @@ Code Filler::declare(StringRef Storage, StringRef Stems) const {
   return c::paste(All);
 }
 
-Code Filler::look() const {
+Code Filler::readTerms() const {
   Codes Steps;
   for (unsigned I : Used.set_bits())
     Steps.push_back(c::assign(ghost('v', I), P.Terms[I].Code));
@@ -133,7 +133,7 @@ Code Filler::copy(char To, char From) const {
   return c::sequence(Steps);
 }
 
-Code Filler::tell(TraceTag What, char Earlier) const {
+Code Filler::trace(TraceTag What, char Earlier) const {
   if (!With.TracesIterations ||
       (!With.TracesHeads && (What == TraceTag::Checked || What == TraceTag::Assumed)))
     return {};
@@ -155,101 +155,101 @@ Code Filler::tell(TraceTag What, char Earlier) const {
 }
 
 Code Filler::checkFacts() const {
-  Codes Steps = {tell(TraceTag::Checked)};
+  Codes Steps = {trace(TraceTag::Checked)};
   for (const Formula &F : G.Facts)
     Steps.push_back(check(code(F), TraceTag::Checked));
   return c::sequence(Steps);
 }
 
-Code Filler::anyState() const {
-  Codes Steps = {deserializeSteps(P.Havoc), look()};
+Code Filler::havocState() const {
+  Codes Steps = {deserializeSteps(P.Havoc), readTerms()};
   for (const Formula &F : G.Facts)
     Steps.push_back(assume(code(F)));
-  Steps.push_back(tell(TraceTag::Assumed));
+  Steps.push_back(trace(TraceTag::Assumed));
   return c::sequence(Steps);
 }
 
 /// Returns the sum F without its loop-invariant terms, and adds to Stays the
 /// conditions that those are unchanged. A solver proves that i grows much
 /// faster than that n - i decreases.
-Formula Filler::moving(const Formula &F, Codes &Stays) const {
+Formula Filler::dropInvariantTerms(const Formula &F, Codes &Unchanged) const {
   if (F.op() == Formula::Op::Plus || F.op() == Formula::Op::Minus) {
-    const Formula Left = moving(F.left(), Stays),
-                  Right = moving(F.right(), Stays);
+    const Formula Left = dropInvariantTerms(F.left(), Unchanged),
+                  Right = dropInvariantTerms(F.right(), Unchanged);
     return F.op() == Formula::Op::Plus ? Left + Right : Left - Right;
   }
   if (F.op() == Formula::Op::Now && !P.Terms[F.number()].Changes)
-    Stays.push_back(
+    Unchanged.push_back(
         c::quote("$0 == $1", ghost('v', F.number()), ghost('q', F.number())));
   else if (F.op() != Formula::Op::Constant)
     return F;
   return 0;
 }
 
-Code Filler::checkOrder() const {
+Code Filler::checkRanking() const {
   if (!G.Order)
     return {};
-  Code Falls = P.Recurs.empty() ? Code() : c::quote("!$0", ghost('s'));
+  Code Decreases = P.Recurs.empty() ? Code() : c::quote("!$0", ghost('s'));
   for (const Measure &M : reverse(*G.Order)) {
-    Codes Stays;
-    const Formula Part = moving(M.Of, Stays),
+    Codes Unchanged;
+    const Formula Part = dropInvariantTerms(M.Of, Unchanged),
                   Above(Formula::Op::AtLeast, M.Of, M.Floor);
     const auto Is = [&](const char *Sign) {
       return c::list(
-          {c::list(Stays, " && "),
+          {c::list(Unchanged, " && "),
            c::quote("($0) $1 ($2)", code(Part), Sign, code(Part, 'q'))},
           " && ");
     };
-    Falls =
-        c::quote(Falls.empty() ? "(($0) && $1)"
+    Decreases =
+        c::quote(Decreases.empty() ? "(($0) && $1)"
                                : "(($0) && $1) || ((($2) || !($3)) && ($4))",
-                 Is("<"), code(Above, 'q'), Is("<="), code(Above), Falls);
+                 Is("<"), code(Above, 'q'), Is("<="), code(Above), Decreases);
   }
-  if (Falls.empty())
-    Falls = 0;
+  if (Decreases.empty())
+    Decreases = 0;
   if (const int Turns = P.find(Term::Role::Turns); Turns >= 0)
-    Falls = c::quote("$0 || !$1 || $2 != $3", Falls,
+    Decreases = c::quote("$0 || !$1 || $2 != $3", Decreases,
                      ghost('q', P.find(Term::Role::Waits)), ghost('q', Turns),
                      ghost('v', Turns));
-  return c::sequence({tell(TraceTag::Pair, 'q'), check(Falls, TraceTag::Pair)});
+  return c::sequence({trace(TraceTag::Pair, 'q'), check(Decreases, TraceTag::Pair)});
 }
 
 Code Filler::enter() const {
   return c::sequence(
       {copy('e'), checkFacts(),
-       AsksClosed ? c::assign(ghost('i'), "__transver_inside") : Code()});
+       HasRecurrentSet ? c::assign(ghost('i'), "__transver_inside") : Code()});
 }
 
 /// A path from a recurrent set may be cut off in a later iteration of a loop
 /// that it entered itself, since the havoc covers that iteration. Being cut off
 /// anywhere else means that it left its own loop.
 Code Filler::staysInside() const {
-  return AsksClosed ? check(c::quote("!__transver_inside || $0", ghost('i')),
+  return HasRecurrentSet ? check(c::quote("!__transver_inside || $0", ghost('i')),
                             TraceTag::Way)
                     : Code();
 }
 
 Code Filler::begin() const {
-  Codes First = {copy('q')}, Last = {checkOrder(), staysInside()};
+  Codes First = {copy('q')}, Last = {checkRanking(), staysInside()};
   if (G.Closed) {
     Codes Inside = {"!__transver_inside", AnyBool},
-          Again = {tell(TraceTag::Pair, 'q')};
+          Again = {trace(TraceTag::Pair, 'q')};
     for (const Formula &F : *G.Closed) {
       Inside.push_back(c::parens(code(F)));
       Again.push_back(check(code(F), TraceTag::Pair));
     }
     First.push_back(onlyIf(c::list(Inside, " && "),
                            {c::quote("__transver_inside = $0 = 1", ghost('m')),
-                            tell(TraceTag::Inside)}));
+                            trace(TraceTag::Inside)}));
     Last = {onlyIf(ghost('m'), Again, Last)};
   }
   Last.push_back(assume(0));
-  return all({G.Order || G.Closed ? look() : Code(),
-              onlyIf(c::quote("$0 == 1", Round), First),
-              onlyIf(c::quote("$0 > $1", Round, G.Span), Last)});
+  return all({G.Order || G.Closed ? readTerms() : Code(),
+              onlyIf(c::quote("$0 == 1", Iteration), First),
+              onlyIf(c::quote("$0 > $1", Iteration, G.Span), Last)});
 }
 
-Code Filler::ofLoop(Hole Which) const {
+Code Filler::fillLoopHole(Hole Which) const {
   const Code IsOutside =
       G.Closed ? check(c::quote("!$0", ghost('m')), TraceTag::Way) : Code();
   // Only the entry state may exit immediately: any other state is the result of
@@ -258,22 +258,22 @@ Code Filler::ofLoop(Hole Which) const {
   switch (Which) {
   case Hole::Ghosts: {
     Codes Flags;
-    for (char Stem : StringRef(AsksClosed ? "rhims" : "rhs"))
+    for (char Stem : StringRef(HasRecurrentSet ? "rhims" : "rhs"))
       if (Stem != 's' || !P.Recurs.empty())
         Flags.push_back(c::assign(ghost(Stem), 0));
     return c::statements("int $0; $1$2", c::list(Flags), declare("", "veq"),
                          P.Copies);
   }
   case Hole::Reset:
-    return all({IsOutside, deserializeSteps(P.Forget), c::assign(Round, 0)});
+    return all({IsOutside, deserializeSteps(P.Forget), c::assign(Iteration, 0)});
   case Hole::Head: {
     // All paths count alike, so a verifier that unwinds sees a constant.
     Codes First = {enter()};
     if (!G.IsExact)
-      First.append({c::assign(Later, AnyBool), onlyIf(Later, anyState())});
-    Codes Steps = {look(),
-                   onlyIf(c::quote("$0 == 0", Round), First, checkFacts()),
-                   c::quote("$0++", Round)};
+      First.append({c::assign(Later, AnyBool), onlyIf(Later, havocState())});
+    Codes Steps = {readTerms(),
+                   onlyIf(c::quote("$0 == 0", Iteration), First, checkFacts()),
+                   c::quote("$0++", Iteration)};
     if (!P.Recurs.empty())
       Steps.append({c::assign(ghost('s'), P.Recurs), deserializeSteps(P.MaySave)});
     return all(Steps);
@@ -281,7 +281,7 @@ Code Filler::ofLoop(Hole Which) const {
   case Hole::Begin:
     return begin();
   case Hole::Leave:
-    return all({IsOutside, onlyIf(c::quote("$0 == 1", Round),
+    return all({IsOutside, onlyIf(c::quote("$0 == 1", Iteration),
                                   assume(c::quote("!$0", Later)))});
   case Hole::After:
     return all(IsOutside);
@@ -292,71 +292,71 @@ Code Filler::ofLoop(Hole Which) const {
 
 /// The outermost call may run the body from an arbitrary state; that path then
 /// ends.
-Code Filler::ofCall(Hole Which) const {
+Code Filler::fillRecursionHole(Hole Which) const {
   const Filler Result(K, With, Index + 1);
   const Code Called = c::sequence(
-                 {deserializeSteps(P.MaySave), Result.look(), Result.copy('e')}),
+                 {deserializeSteps(P.MaySave), Result.readTerms(), Result.copy('e')}),
              Runs = ghost('h');
   switch (Which) {
   case Hole::Statics:
-    return c::statements("static int $0, $1; $2", Round, ghost('i'),
+    return c::statements("static int $0, $1; $2", Iteration, ghost('i'),
                          declare("static ", "eq"));
   case Hole::Ghosts:
     return c::statements("int $0 = 0; $1$2$3", Runs, declare("", "v"),
                          Result.declare("", "ve"), P.Copies);
   case Hole::Head:
     return c::parens(
-        c::sequence({look(),
-                     onlyIf(Round, {checkFacts(), checkOrder(), staysInside()},
+        c::sequence({readTerms(),
+                     onlyIf(Iteration, {checkFacts(), checkRanking(), staysInside()},
                             {enter(), c::assign(Runs, AnyBool)}),
                      Runs}));
   case Hole::Reset:
-    return all({anyState(), copy('q'), c::assign(Round, 1), Called});
+    return all({havocState(), copy('q'), c::assign(Iteration, 1), Called});
   case Hole::Begin:
-    return all({Called, Result.anyState()});
+    return all({Called, Result.havocState()});
   case Hole::Leave:
-    return all({Result.look(), Result.checkFacts(), staysInside(), assume(0)});
+    return all({Result.readTerms(), Result.checkFacts(), staysInside(), assume(0)});
   default:
     return all({});
   }
 }
 
-Code Filler::ofRun(Hole Which) const {
+Code Filler::fillTracingHole(Hole Which) const {
   const Code State =
-                 c::sequence({look(), onlyIf(c::quote("!$0", Round), copy('e')),
-                              tell(TraceTag::Checked)}),
+                 c::sequence({readTerms(), onlyIf(c::quote("!$0", Iteration), copy('e')),
+                              trace(TraceTag::Checked)}),
              Pair = K.ChecksTermination
-                        ? c::sequence({look(),
-                                       onlyIf(Round, tell(TraceTag::Pair, 'q')),
+                        ? c::sequence({readTerms(),
+                                       onlyIf(Iteration, trace(TraceTag::Pair, 'q')),
                                        copy('q')})
                         : Code();
   if (P.Is != Kind::Function)
     return Which == Hole::Head    ? all({State, deserializeSteps(P.MaySave)})
-           : Which == Hole::Begin ? all({Pair, c::assign(Round, 1)})
-                                  : ofLoop(Which);
+           : Which == Hole::Begin ? all({Pair, c::assign(Iteration, 1)})
+                                  : fillLoopHole(Which);
   const Filler Result(K, With, Index + 1);
   switch (Which) {
   case Hole::Ghosts:
-    return c::paste({ofCall(Which), declare("", "o")});
+    return c::paste({fillRecursionHole(Which), declare("", "o")});
   case Hole::Head:
     return c::parens(c::sequence({State, copy('o', 'q'), Pair,
-                                  deserializeSteps(P.MaySave), Result.look(),
-                                  Result.copy('e'), c::quote("++$0", Round)}));
+                                  deserializeSteps(P.MaySave), Result.readTerms(),
+                                  Result.copy('e'), c::quote("++$0", Iteration)}));
   case Hole::Reset:
   case Hole::Begin:
     return all({});
   case Hole::Leave:
-    return all({Result.look(), Result.tell(TraceTag::Checked), copy('q', 'o'),
-                c::quote("$0--", Round)});
+    return all({Result.readTerms(), Result.trace(TraceTag::Checked), copy('q', 'o'),
+                c::quote("$0--", Iteration)});
   default:
-    return ofCall(Which);
+    return fillRecursionHole(Which);
   }
 }
 
 Code Filler::text(Hole Which) const {
-  return With.For == Reader::Run  ? ofRun(Which)
-         : P.Is == Kind::Function ? ofCall(Which)
-                                  : ofLoop(Which);
+  return With.For == Reader::Run  ? fillTracingHole(Which)
+         : P.Is == Kind::Function ? fillRecursionHole(Which)
+                                  : fillLoopHole(Which);
 }
 
 } // namespace

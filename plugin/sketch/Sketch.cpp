@@ -136,7 +136,7 @@ Expected<Sketch> Sketch::read(StringRef Written) {
   Sketch K;
   if (!get(*Parsed, K))
     return createStringError(inconvertibleErrorCode(),
-                             "the plugin is of another version");
+                             "the sketch was written by a different version of the plugin");
   K.Text = Text.str();
   return K;
 }

@@ -12,7 +12,7 @@ namespace transver {
 
 /// Returns true if the glob Pattern matches the path Name or a suffix of it
 /// that starts after a slash.
-static bool isLike(StringRef Name, StringRef Pattern) {
+static bool matchesPath(StringRef Name, StringRef Pattern) {
   llvm::Expected<llvm::GlobPattern> Glob = llvm::GlobPattern::create(Pattern);
   if (!Glob) {
     consumeError(Glob.takeError());
@@ -39,7 +39,7 @@ bool Ignored::covers(StringRef Property, const PresumedLoc &Place, StringRef In,
   if (Place.isInvalid())
     return false;
   if (Line == 0)
-    return isLike(Place.getFilename(), File);
+    return matchesPath(Place.getFilename(), File);
   return File == Place.getFilename() &&
          (Line == Place.getLine() || (Begin <= Line && Line <= Body));
 }

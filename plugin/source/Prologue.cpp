@@ -16,7 +16,7 @@ namespace transver {
 namespace {
 
 /// Returns true if generated code may use the identifier Name.
-bool isWordOfOurs(StringRef Name) {
+bool isGeneratedIdentifier(StringRef Name) {
   return (Name.size() == 1 && Name[0] >= 'a' && Name[0] <= 'z') ||
          compat::startsWith(Name, "__transver_") ||
          compat::startsWith(Name, "__VERIFIER_") ||
@@ -58,7 +58,7 @@ std::vector<std::string> undefinitions(const TokenBuffer &Tokens) {
   for (const auto &Macro : PP.macros(/*IncludeExternalMacros=*/false)) {
     const IdentifierInfo *II = Macro.first;
     const MacroInfo *Info =
-        isWordOfOurs(II->getName())
+        isGeneratedIdentifier(II->getName())
             ? const_cast<Preprocessor &>(PP).getMacroInfo(II)
             : nullptr;
     if (Info && SM.isWrittenInCommandLineFile(Info->getDefinitionLoc()))

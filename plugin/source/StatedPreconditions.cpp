@@ -16,10 +16,10 @@ constexpr c::Fixed StatedText{
 };
 
 /// Translates the English phrases in Condition to C.
-Code needAsC(StringRef Condition) {
+Code translateCondition(StringRef Condition) {
   const auto [Holds, If] = Condition.split(" if ");
   if (!If.empty())
-    return c::quote("!($0) || ($1)", needAsC(If), needAsC(Holds));
+    return c::quote("!($0) || ($1)", translateCondition(If), translateCondition(Holds));
   const std::string Pointer =
       R"((\*?[[:alnum:]_]+(->[[:alnum:]_]+|\.[[:alnum:]_]+|\[[^]]*\])*))";
   const std::pair<std::string, const char *> Words[] = {
@@ -71,7 +71,7 @@ std::string emitPreconditionFunctions(ASTContext &Context, llvm::ArrayRef<Stated
       Context.getDiagnostics().Report(
           N.At, Context.getDiagnostics().getCustomDiagID(
                     DiagnosticsEngine::Error,
-                    "transver: a need has to stand before a function"));
+                    "transver: a precondition must precede a function declaration"));
     if (!F)
       continue;
     const PresumedLoc Place =
@@ -88,7 +88,7 @@ std::string emitPreconditionFunctions(ASTContext &Context, llvm::ArrayRef<Stated
         c::paste(Copies),
         c::literal(F->getNameAsString() + "() needs " + N.Condition),
         Place.getLine(), c::literal(Place.getFilename()),
-        needAsC(N.Condition)));
+        translateCondition(N.Condition)));
   }
   if (Bodies.empty())
     return "";

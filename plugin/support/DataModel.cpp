@@ -21,22 +21,22 @@ DataModel dataModelOf(const ASTContext &Context) {
   };
   const std::pair<bool, const char *> Expected[] = {
       {Lang.CharIsSigned, "char is unsigned"},
-      {!Lang.ShortEnums, "an enumeration is as short as its values allow"},
-      {!Lang.PackStruct, "structures are packed"},
-      {!Lang.SinglePrecisionConstants, "constants are of type float"},
-      {!Target.isBigEndian(), "the first byte is the highest"},
+      {!Lang.ShortEnums, "enums have the smallest possible size"},
+      {!Lang.PackStruct, "structs are packed"},
+      {!Lang.SinglePrecisionConstants, "floating constants have type float"},
+      {!Target.isBigEndian(), "the byte order is big-endian"},
       {M.Bits == 32 || M.Bits == 64, "a pointer has neither 32 nor 64 bits"},
       {SizeIs(Context.ShortTy, 16) && SizeIs(Context.IntTy, 32) &&
            SizeIs(Context.LongTy, M.Bits) && SizeIs(Context.LongLongTy, 64),
        "integers have other sizes"},
       {AlignIs(Context.LongLongTy, M.Bits) && AlignIs(Context.DoubleTy, M.Bits),
-       "numbers of 64 bits are aligned otherwise"},
+       "64-bit types have a different alignment"},
       {SizeIs(Context.WCharTy, 32) &&
            Context.WCharTy->isSignedIntegerOrEnumerationType(),
-       "wchar_t is another type"},
+       "wchar_t is not a signed 32-bit type"},
       {SizeIs(Context.LongDoubleTy, Is64 ? 128 : 96) &&
            &Target.getLongDoubleFormat() == &llvm::APFloat::x87DoubleExtended(),
-       "long double is another type"},
+       "long double has a different format"},
   };
   for (const auto &[Holds, Otherwise] : Expected)
     if (!Holds)

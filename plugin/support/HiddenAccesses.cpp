@@ -11,7 +11,7 @@ using namespace clang;
 namespace transver {
 namespace {
 
-bool needsNoLook(const Expr *Pointer) {
+bool isAlreadyVisible(const Expr *Pointer) {
   Pointer = Pointer->IgnoreParenImpCasts();
   if (const auto *Call = dyn_cast<CallExpr>(Pointer->IgnoreParenCasts()))
     return Call->getDirectCallee() &&
@@ -29,7 +29,7 @@ struct AccessFinder : Visitor {
   std::vector<const Expr *> Found;
 
   void add(const Expr *E) {
-    if (E->getType()->isPointerType() && !needsNoLook(E))
+    if (E->getType()->isPointerType() && !isAlreadyVisible(E))
       Found.push_back(E);
   }
   bool TraverseFunctionDecl(FunctionDecl *F) override {

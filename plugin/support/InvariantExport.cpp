@@ -26,7 +26,7 @@ llvm::SetVector<const VarDecl *> variablesIn(const Stmt *S) {
 
 /// Returns the condition and body of S, or nulls if S is not a loop that can
 /// iterate.
-std::pair<const Expr *, const Stmt *> roundOf(const Stmt *S) {
+std::pair<const Expr *, const Stmt *> getLoopParts(const Stmt *S) {
   if (const auto *For = dyn_cast<ForStmt>(S))
     return {For->getCond(), For->getBody()};
   if (const auto *While = dyn_cast<WhileStmt>(S))
@@ -71,7 +71,7 @@ private:
     if (!S)
       return;
     const size_t Outside = Scope.size();
-    const Stmt *const Body = roundOf(S).second;
+    const Stmt *const Body = getLoopParts(S).second;
     const auto *For = dyn_cast<ForStmt>(S);
     if (For)
       walk(For->getInit());
@@ -93,7 +93,7 @@ private:
       for (const Decl *D : Declares->decls())
         declare(D);
     const bool IsBlockOfLoop = isa<CompoundStmt>(S) && !Around.empty() &&
-                               roundOf(Around.back().first).second == S;
+                               getLoopParts(Around.back().first).second == S;
     forEachChild(S, [&](const Stmt *Child) {
       if (Body || IsBlockOfLoop)
         Around.back().second = Body && Child != Body ? nullptr : Child;
@@ -154,7 +154,7 @@ void LoopHeads::setTransitionInvariant(const Stmt *Loop, std::string Relation,
     Own.Monotone = Of.vec();
   // The relation depends on each variable's step, and on its initial value
   // unless the condition bounds it on one side.
-  const auto [Condition, Body] = roundOf(Loop);
+  const auto [Condition, Body] = getLoopParts(Loop);
   const auto *For = dyn_cast<ForStmt>(Loop);
   for (const VarDecl *Moved : Of) {
     const VarDecl *const V = Moved->getCanonicalDecl();
@@ -188,14 +188,14 @@ bool LoopHeads::transitionDependsOn(const Stmt *Loop, const VarDecl &V) const {
 std::vector<std::string> LoopHeads::kept(const Stmt *Outer, const Stmt *UpTo,
                                          const Stmt *Inner) const {
   const Head &Own = All.find(Outer)->second;
-  llvm::SetVector<const VarDecl *> Kept = variablesIn(Outer), Shown;
+  llvm::SetVector<const VarDecl *> Kept = variablesIn(Outer), AddressTaken;
   Kept.remove_if([&](const VarDecl *V) {
     return !UpTo || !V->getType()->isIntegerType() || !names(Outer, *V);
   });
   forEachIn(Own.Function->getBody(), [&](const Stmt *S) {
     if (const auto *U = dyn_cast<UnaryOperator>(S);
         U && U->getOpcode() == UO_AddrOf)
-      Shown.insert(namedVariable(U->getSubExpr()));
+      AddressTaken.insert(namedVariable(U->getSubExpr()));
   });
   const auto Pass = [&](const Stmt *S) {
     const auto *U = dyn_cast<UnaryOperator>(S);
@@ -207,10 +207,10 @@ std::vector<std::string> LoopHeads::kept(const Stmt *Outer, const Stmt *UpTo,
       Kept.remove(namedVariable(Target));
     else if (Target || isa<CallExpr, AsmStmt, AtomicExpr>(S))
       Kept.remove_if([&](const VarDecl *V) {
-        return isa<AsmStmt>(S) || !V->hasLocalStorage() || Shown.count(V);
+        return isa<AsmStmt>(S) || !V->hasLocalStorage() || AddressTaken.count(V);
       });
   };
-  const auto [Condition, Body] = roundOf(Outer);
+  const auto [Condition, Body] = getLoopParts(Outer);
   forEachIn(Condition, Pass);
   // The head of a `do` is at the end of the iteration, so the first iteration
   // is not preceded by one.
@@ -238,16 +238,16 @@ std::vector<reported::Loop> LoopHeads::toReport() const {
     const PresumedLoc At = Place(Loop);
     if (At.isInvalid())
       continue;
-    reported::Loop &Told = Loops.emplace_back();
-    Told.File = At.getFilename();
-    Told.Line = At.getLine();
-    Told.Function = nameInUnit(*Own.Function).str();
-    Told.Invariants = Own.Invariants;
-    Told.TransitionInvariant = Own.Transition;
-    Told.SupportingInvariants = Own.Supports;
-    Told.MayBeReentered = Own.IsReentered;
+    reported::Loop &Entry = Loops.emplace_back();
+    Entry.File = At.getFilename();
+    Entry.Line = At.getLine();
+    Entry.Function = nameInUnit(*Own.Function).str();
+    Entry.Invariants = Own.Invariants;
+    Entry.TransitionInvariant = Own.Transition;
+    Entry.SupportingInvariants = Own.Supports;
+    Entry.MayBeReentered = Own.IsReentered;
     for (const auto &[Outer, UpTo] : Own.Around)
-      Told.OuterLoops.push_back(
+      Entry.OuterLoops.push_back(
           {kept(Outer, UpTo, Loop), Place(Outer).getLine()});
   }
   return Loops;
@@ -266,16 +266,16 @@ std::string boundsOf(const VarDecl &V, __int128 Low, __int128 High) {
   const bool IsSigned = T->isSignedIntegerOrEnumerationType();
   const __int128 Most = (__int128(1) << (Width - IsSigned)) - 1,
                  Least = IsSigned ? -Most - 1 : 0;
-  const auto Say = [&](const char *Relation, __int128 N) {
+  const auto Compare = [&](const char *Relation, __int128 N) {
     return c::list({V.getName(), N == INT64_MIN  ? "-9223372036854775807 - 1"
                                  : N > INT64_MAX ? c::quote("$0U", uint64_t(N))
                                                  : Code(int64_t(N))},
                    Relation);
   };
   if (Low == High)
-    return Say(" == ", Low).str();
-  return c::list({Low > Least ? Say(" >= ", Low) : Code(),
-                  High < Most ? Say(" <= ", High) : Code()},
+    return Compare(" == ", Low).str();
+  return c::list({Low > Least ? Compare(" >= ", Low) : Code(),
+                  High < Most ? Compare(" <= ", High) : Code()},
                  " && ")
       .str();
 }

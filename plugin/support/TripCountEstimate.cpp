@@ -168,7 +168,7 @@ private:
   }
 
   /// Returns the number of iterations until `V Comparison Limit` is false.
-  std::optional<uint64_t> rounds(const VarDecl &V,
+  std::optional<uint64_t> tripCount(const VarDecl &V,
                                  BinaryOperatorKind Comparison, Number Limit,
                                  Step By) const {
     if (By.K == Step::Unknown || (By.K == Step::Adds && By.By == 0))
@@ -188,23 +188,23 @@ private:
     constexpr int64_t Most = 1 << 30;
     if (From < -Most || From > Most || *Limit < -Most || *Limit > Most)
       return {};
-    const int64_t Way = By.By > 0 ? *Limit - From : From - *Limit;
-    if (Way < 0)
+    const int64_t Distance = By.By > 0 ? *Limit - From : From - *Limit;
+    if (Distance < 0)
       return {};
-    return (Way + Size - 1) / Size +
+    return (Distance + Size - 1) / Size +
            (Comparison == BO_LE || Comparison == BO_GE);
   }
 
   /// Returns the smallest trip count that a conjunct of E allows.
-  std::optional<uint64_t> rounds(const Expr *E, const Stmt *Increment,
+  std::optional<uint64_t> tripCount(const Expr *E, const Stmt *Increment,
                                  const Stmt *Body) const {
     if (!E)
       return {};
     E = E->IgnoreParenImpCasts();
     const auto *B = dyn_cast<BinaryOperator>(E);
     if (B && B->getOpcode() == BO_LAnd) {
-      const auto L = rounds(B->getLHS(), Increment, Body),
-                 R = rounds(B->getRHS(), Increment, Body);
+      const auto L = tripCount(B->getLHS(), Increment, Body),
+                 R = tripCount(B->getRHS(), Increment, Body);
       return L && R ? std::min(*L, *R) : L ? L : R;
     }
     const bool Compares = B && (B->isRelationalOp() || B->getOpcode() == BO_NE);
@@ -220,7 +220,7 @@ private:
       for (const Stmt *In : {Increment, Body})
         if (By.K == Step::Unknown)
           By = stepOf(In, *V);
-      return rounds(*V, K, Other ? valueOf(Other) : Number(0), By);
+      return tripCount(*V, K, Other ? valueOf(Other) : Number(0), By);
     };
     if (!Compares)
       return Try(E, nullptr, BO_NE);
@@ -231,7 +231,7 @@ private:
 
   bool loop(SourceLocation Where, Expr *Condition, Expr *Increment,
             Stmt *Body) {
-    const auto Rounds = rounds(Condition, Increment, Body);
+    const auto Rounds = tripCount(Condition, Increment, Body);
     llvm::SaveAndRestore<uint64_t> Saved(
         Around,
         Rounds ? Around * std::min<uint64_t>(*Rounds + 1, Many) : Around);

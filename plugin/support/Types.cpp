@@ -24,7 +24,7 @@ bool isNameless(const TagDecl &Tag) {
 
 /// Returns true if the spelling of Type is valid only at its original location,
 /// as with `typeof (p->next)` or an attribute from a macro.
-bool isWrittenByPlace(QualType Type, const ASTContext &Context) {
+bool hasLocalSpelling(QualType Type, const ASTContext &Context) {
   for (;;) {
     if (isa<TypedefType>(Type))
       return false;
@@ -86,7 +86,7 @@ std::string typeName(QualType Type, const ASTContext &Context) {
 
 std::string declare(QualType Type, StringRef Name, const ASTContext &Context) {
   bool IsScalar = Type->isArithmeticType() && !Type->isEnumeralType();
-  if (IsScalar || isWrittenByPlace(Type, Context))
+  if (IsScalar || hasLocalSpelling(Type, Context))
     Type = Context.getCanonicalType(Type);
   Type = Type.getUnqualifiedType();
   if (const auto *Atomic = Type->getAs<AtomicType>())

@@ -10,7 +10,7 @@
 // RUN: %clang -w -fwrapv %t.strict.c -o %t.strict
 // RUN: env TRANSVER_OPTIONS=halt=0 %t.strict 2>&1 | %FileCheck --check-prefix=STRICT %s --implicit-check-not=': no-overflow'
 // RUN: %not %clang -fsyntax-only %plugin %arg no-overflow %arg shift=values %s 2>&1 | %FileCheck --check-prefix=BAD %s
-// BAD: error: transver: invalid value 'values' for option 'shift'; it takes 'strict' or 'value'
+// BAD: error: transver: invalid value 'values' for option 'shift'; expected 'strict' or 'value'
 int main(void) {
   volatile int minus = -1, one = 1, big = 33, below = -2, most = 31;
   volatile unsigned char byte = 255;

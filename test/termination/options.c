@@ -10,9 +10,9 @@
 // NONE: error: transver: there is no loop 'loops=line:1'
 // RUN: %not test -e %t.none.c
 // RUN: %not %transver transform --property termination --loops lines:1 %s -o - 2>&1 | %FileCheck %s --check-prefix=BAD
-// BAD: error: transver: invalid value 'lines:1' for option 'loops'; it takes 'all', 'function:NAME' or 'line:NUMBER'
+// BAD: error: transver: invalid value 'lines:1' for option 'loops'; expected 'all', 'function:NAME' or 'line:NUMBER'
 // RUN: %not %transver transform --property termination --log 0 %s -o - 2>&1 | %FileCheck %s --check-prefix=LOG
-// LOG: error: transver: invalid value '0' for option 'log'; it takes a number from 1 to 1000
+// LOG: error: transver: invalid value '0' for option 'log'; expected a number from 1 to 1000
 // RUN: %transver transform --property termination --shadow all --loops function:count %s -o - | %FileCheck %s --check-prefix=ALL
 // ALL: (i != __transver_i_1 || n != __transver_n_1 || rounds != __transver_rounds_1)
 // RUN: %transver transform --property termination-abort --loops function:count %s -o - | %FileCheck %s --check-prefix=ABORT
