@@ -43,10 +43,11 @@ bool readBase(CompilerInstance &CI, const FrontendInputFile &Input,
                        compat::endsWith(Runs.Base, ".i"));
   const bool IsThere =
       Runs.Base != "-" && llvm::sys::fs::is_regular_file(Runs.Base);
-  if (IsThere && parseInNestedCompiler(CI, FrontendInputFile(Runs.Base, Kind),
-                             [&](CompilerInstance &Nested) {
-                               return std::make_unique<Outliner>(Nested, Runs);
-                             }))
+  if (IsThere &&
+      parseInNestedCompiler(CI, FrontendInputFile(Runs.Base, Kind),
+                            [&](CompilerInstance &Nested) {
+                              return std::make_unique<Outliner>(Nested, Runs);
+                            }))
     return true;
   error(CI.getDiagnostics(),
         "the base '" + Runs.Base +

@@ -54,8 +54,9 @@ struct OptionReader {
 
   bool number(unsigned Min, unsigned Max, unsigned &Result) {
     if (Value.getAsInteger(10, Result) || Result < Min || Result > Max)
-      return expect("a number from " + Twine(Min) +
-                   (Max == UINT_MAX ? " upward" : " to " + std::to_string(Max)));
+      return expect(
+          "a number from " + Twine(Min) +
+          (Max == UINT_MAX ? " upward" : " to " + std::to_string(Max)));
     return checkUnique();
   }
 
@@ -156,7 +157,9 @@ bool readRequires(OptionReader &W, Options &Opts) {
 bool readCondition(OptionReader &W, Options &Opts) {
   return W.text(Opts.Condition.File);
 }
-bool readBase(OptionReader &W, Options &Opts) { return W.text(Opts.Condition.Base); }
+bool readBase(OptionReader &W, Options &Opts) {
+  return W.text(Opts.Condition.Base);
+}
 
 bool readPart(OptionReader &W, Options &Opts) {
   constexpr unsigned Max = 1000000;
@@ -195,7 +198,8 @@ struct Reader {
 };
 
 constexpr Reader Readers[] = {
-#define READ(KEY, HOW) {KEY, [](OptionReader &W, Options &Opts) { return HOW; }},
+#define READ(KEY, HOW)                                                         \
+  {KEY, [](OptionReader &W, Options &Opts) { return HOW; }},
 #define CHOICE(TYPE, FIELD, KEY, VALUES, DEFAULT, FOR, HELP)                   \
   READ(KEY, W.choice(VALUES, Opts.FIELD))
 #define NUMBER(FIELD, KEY, VALUES, DEFAULT, LEAST, MOST, FOR, HELP)            \
@@ -248,16 +252,18 @@ bool finish(const OptionReader &Last, Options &Opts) {
     return Fail("'dump-condition' and 'dump-product' need a condition");
   if (Opts.Emit == EmitKind::Object && !Opts.Condition.empty() &&
       !Opts.Automata.empty())
-    return Fail("'emit=object' cannot be combined with both a condition and an automaton");
+    return Fail("'emit=object' cannot be combined with both a condition and an "
+                "automaton");
   if (Opts.Shapes != ShapesKind::None &&
       (Opts.Output.empty() || !Opts.Automata.empty() || Opts.isDump() ||
        !Opts.Condition.empty() || Opts.Emit == EmitKind::Object ||
        Opts.ProfileGiven || Opts.Avoids))
-    return Fail(
-        "'shapes' requires 'output' and cannot be combined with automata, conditions, dumps, profiles or 'emit=object'");
+    return Fail("'shapes' requires 'output' and cannot be combined with "
+                "automata, conditions, dumps, profiles or 'emit=object'");
   if (!Opts.With.empty() &&
       (Opts.Emit == EmitKind::Object || !Opts.Condition.empty()))
-    return Fail("a program of several units cannot be combined with 'emit=object', 'condition', 'base' or 'part'");
+    return Fail("a program of several units cannot be combined with "
+                "'emit=object', 'condition', 'base' or 'part'");
   if (!Opts.With.empty() && Opts.IsPart)
     return Fail("'with' cannot be combined with 'program=parts'");
   if (Seen.count("bound") && Opts.Reducer != ReducerKind::FoldBound)
@@ -272,7 +278,8 @@ bool finish(const OptionReader &Last, Options &Opts) {
     return Fail("'dump-automaton' needs a property or an automaton");
   if (Opts.LoopAbstraction != LoopAbstractionKind::None &&
       (Opts.Automata.empty() || Opts.Emit == EmitKind::Object))
-    return Fail("'loop-abstraction' needs a property or an automaton, and cannot be combined with 'emit=object'");
+    return Fail("'loop-abstraction' needs a property or an automaton, and "
+                "cannot be combined with 'emit=object'");
   if (!Opts.Report.empty() && Opts.Automata.empty())
     return Fail("'report' needs a property or an automaton");
   if (!Opts.Report.empty() && Opts.Report == Opts.Output)
@@ -285,13 +292,14 @@ bool finish(const OptionReader &Last, Options &Opts) {
   if (Opts.Avoids & AvoidLineMarkers)
     Opts.LineMarkers = false;
   if (Opts.Emit == EmitKind::Object && needsLowering(Opts.Prof, Opts.Avoids))
-    return Fail("verifier profiles and 'avoid' cannot be combined with 'emit=object'");
+    return Fail(
+        "verifier profiles and 'avoid' cannot be combined with 'emit=object'");
   if (Opts.Prof == Profile::Native && Opts.Avoids & ~AvoidLineMarkers)
     return Fail("'avoid' cannot be combined with 'profile=native'");
   return true;
 }
 
-} // namespace words
+} // namespace option_parser
 } // namespace
 
 std::vector<std::string> propertyDirectories() {

@@ -46,12 +46,12 @@ enum class ReducerKind {
 
 /// How loops are abstracted (induction/LoopAbstraction.h).
 enum class LoopAbstractionKind {
-  None,    ///< loops are unchanged
+  None,         ///< loops are unchanged
   Induction,    ///< one iteration from an arbitrary state, for any verifier
-  Search, ///< a sketch of Induction, for invariant inference
-  Exact,  ///< like Search, but tracks arrays and keeps short loops
+  Search,       ///< a sketch of Induction, for invariant inference
+  Exact,        ///< like Search, but tracks arrays and keeps short loops
   RecurrentSet, ///< a sketch for proving non-termination
-  Plain   ///< loops are unchanged and nothing is woven; CBMC unwinds them
+  Plain         ///< loops are unchanged and nothing is woven; CBMC unwinds them
 };
 
 /// The properties that the shape analysis checks when it runs instead of a
@@ -95,7 +95,7 @@ constexpr int indexOfChoice(std::string_view Values, std::string_view Value) {
 struct Options {
   // Options that map directly to one field.
 #define CHOICE(TYPE, FIELD, W, VALUES, DEFAULT, FOR, HELP)                     \
-  static_assert(indexOfChoice(VALUES, DEFAULT) >= 0);                             \
+  static_assert(indexOfChoice(VALUES, DEFAULT) >= 0);                          \
   TYPE FIELD = TYPE(indexOfChoice(VALUES, DEFAULT));
 #define NUMBER(FIELD, W, VALUES, DEFAULT, LEAST, MOST, FOR, HELP)              \
   unsigned FIELD = DEFAULT;

@@ -14,7 +14,6 @@
 #include "lower/Lower.h"
 #include "output/Coverage.h"
 #include "output/Files.h"
-#include "output/Object.h"
 #include "output/GCCCompat.h"
 #include "output/ProgramFacts.h"
 #include "support/Temporaries.h"
@@ -136,7 +135,8 @@ public:
            std::shared_ptr<LoadedAutomata> Automata, std::string Input,
            std::string *Result, ModelOptions ModelOpts)
       : CI(CI), Opts(std::move(Opts)), Automata(std::move(Automata)),
-        Input(std::move(Input)), Result(Result), ModelOpts(std::move(ModelOpts)),
+        Input(std::move(Input)), Result(Result),
+        ModelOpts(std::move(ModelOpts)),
         Tokens(TokenBuffer::attach(CI.getPreprocessor())) {
     CI.getPreprocessor().addPPCallbacks(createUnprintableDetector(*Tokens));
     CI.getPreprocessor().addCommentHandler(&Comments);
@@ -158,7 +158,8 @@ public:
     const auto Restore =
         llvm::make_scope_exit([&] { Context.setPrintingPolicy(Theirs); });
     if (Tokens->size() == 0 && sawDeclaration(Context)) {
-      error(Diags, "another plugin has replaced the preprocessor's token watcher");
+      error(Diags,
+            "another plugin has replaced the preprocessor's token watcher");
       return;
     }
     if (!ModelOpts.Directory.empty() && !Opts.isDump() &&
@@ -193,11 +194,13 @@ private:
     Then.Woven.Report = First.Report;
     if (!parseText(CI, Then.Woven.Waiting.Declarations + First.Text,
                    unitName(Input), [&](CompilerInstance &Nested) {
-                     return createTransformer(Nested, Then, Automata->SecondStageAutomata,
+                     return createTransformer(Nested, Then,
+                                              Automata->SecondStageAutomata,
                                               Input, Result);
                    }))
-      error(CI.getDiagnostics(),
-            "the second transformation stage failed on the instrumented program");
+      error(
+          CI.getDiagnostics(),
+          "the second transformation stage failed on the instrumented program");
   }
 
   /// Lowers New for its profile and checks that the result parses, unless it is
@@ -208,7 +211,8 @@ private:
                      getProfileInfo(Opts.Prof).Syntax.Builtins);
     if (lowerForProfile(New, Found) && verify(New, Found))
       return true;
-    return !Found.Message.empty() && reportOutputError(Found) && fallBack(Context, New);
+    return !Found.Message.empty() && reportOutputError(Found) &&
+           fallBack(Context, New);
   }
 
   /// Parses the output if it has to be checked or its facts are needed. Returns
@@ -265,7 +269,8 @@ private:
         Loc,
         Diags.getCustomDiagID(
             FallsBack ? DiagnosticsEngine::Warning : DiagnosticsEngine::Error,
-            "transver: internal error: the code generated here does not compile: %0%select{|; writing the program unchanged}1"))
+            "transver: internal error: the code generated here does not "
+            "compile: %0%select{|; writing the program unchanged}1"))
         << Found.Message << FallsBack;
     return FallsBack;
   }
@@ -382,10 +387,12 @@ public:
     if (!takeModelOptions(Others, CI.getDiagnostics(), ModelOpts) ||
         !parseOptions(Others, CI.getDiagnostics(), Opts))
       return false;
-    if (ModelOpts.Directory.empty() || (Opts.Emit == EmitKind::Text && !Opts.IsPart))
+    if (ModelOpts.Directory.empty() ||
+        (Opts.Emit == EmitKind::Text && !Opts.IsPart))
       return true;
-    error(CI.getDiagnostics(),
-          "'model-dir' cannot be combined with 'emit=object' or 'program=parts'");
+    error(
+        CI.getDiagnostics(),
+        "'model-dir' cannot be combined with 'emit=object' or 'program=parts'");
     return false;
   }
 
@@ -430,8 +437,8 @@ private:
   /// Creates the consumer that writes the final output.
   std::unique_ptr<ASTConsumer>
   createFinalConsumer(CompilerInstance &CI, Options Last,
-             std::shared_ptr<LoadedAutomata> Automata,
-             const std::string &Name) {
+                      std::shared_ptr<LoadedAutomata> Automata,
+                      const std::string &Name) {
     return std::make_unique<Consumer>(CI, std::move(Last), std::move(Automata),
                                       Name, nullptr, ModelOpts);
   }
@@ -461,7 +468,8 @@ private:
           return createTransformer(
               Nested, First, std::make_shared<LoadedAutomata>(), Name, &Text);
         }));
-    Both.push_back(createFinalConsumer(CI, std::move(Then), std::move(Automata), Name));
+    Both.push_back(
+        createFinalConsumer(CI, std::move(Then), std::move(Automata), Name));
     return std::make_unique<MultiplexConsumer>(std::move(Both));
   }
 
@@ -505,7 +513,8 @@ private:
           Opts.Undefinitions.push_back(Line);
     std::vector<std::unique_ptr<ASTConsumer>> Both;
     Both.push_back(std::move(Reader));
-    Both.push_back(createFinalConsumer(CI, std::move(Opts), std::move(Automata), Name));
+    Both.push_back(
+        createFinalConsumer(CI, std::move(Opts), std::move(Automata), Name));
     return std::make_unique<MultiplexConsumer>(std::move(Both));
   }
 
@@ -542,10 +551,12 @@ private:
       return true;
     if (compat::hasMCDCCoverage(Code))
       error(CI.getDiagnostics(),
-            "'-fcoverage-mcdc' is not supported for instrumented programs; use '-fcoverage-mapping' alone for line and branch coverage");
+            "'-fcoverage-mcdc' is not supported for instrumented programs; use "
+            "'-fcoverage-mapping' alone for line and branch coverage");
     else if (!Opts.Condition.empty() || Automata.Then)
       error(CI.getDiagnostics(),
-            "'-fcoverage-mapping' is not supported for residual programs or two-stage transformations; use '--coverage' for line coverage");
+            "'-fcoverage-mapping' is not supported for residual programs or "
+            "two-stage transformations; use '--coverage' for line coverage");
     return !CI.getDiagnostics().hasErrorOccurred();
   }
 

@@ -12,10 +12,12 @@ bool planStages(Options &Opts, LoadedAutomata &Automata,
                 clang::DiagnosticsEngine &Diags) {
   if (Opts.isDump())
     return true;
-  const auto ChecksTermination = [](const std::unique_ptr<LoadedAutomata::Entry> &E) {
-    return any_of(E->Parsed.Automata,
-                  [](const Automaton &A) { return A.Property == EndFormula; });
-  };
+  const auto ChecksTermination =
+      [](const std::unique_ptr<LoadedAutomata::Entry> &E) {
+        return any_of(E->Parsed.Automata, [](const Automaton &A) {
+          return A.Property == EndFormula;
+        });
+      };
   Options Then = Opts;
   Liveness &Waiting = Then.Woven.Waiting;
   Then.Woven.ChecksReachability = true;
@@ -26,10 +28,11 @@ bool planStages(Options &Opts, LoadedAutomata &Automata,
       if (!hasPendingStates(A))
         continue;
       if (Then.Woven.ChecksTermination || Opts.Prof == Profile::Native) {
-        error(Diags,
-              "automaton '" + A.Name + "' has pending states, and " +
-                  (Then.Woven.ChecksTermination ? "another automaton also checks liveness or termination; check them separately"
-                                      : "cannot be used with 'profile=native'"));
+        error(Diags, "automaton '" + A.Name + "' has pending states, and " +
+                         (Then.Woven.ChecksTermination
+                              ? "another automaton also checks liveness or "
+                                "termination; check them separately"
+                              : "cannot be used with 'profile=native'"));
         return false;
       }
       Then.Woven.ChecksTermination = true;
@@ -37,11 +40,15 @@ bool planStages(Options &Opts, LoadedAutomata &Automata,
       Lasso->Property = E->Property.empty() ? A.Name : E->Property;
     }
   const bool AbstractsLoops = Opts.LoopAbstraction != LoopAbstractionKind::None;
-  if (Opts.Avoids & AvoidThreads && (AbstractsLoops || Then.Woven.ChecksTermination)) {
-    error(Diags, "'avoid=threads' preserves only reachability, and cannot be combined with 'loop-abstraction' or with termination or liveness properties");
+  if (Opts.Avoids & AvoidThreads &&
+      (AbstractsLoops || Then.Woven.ChecksTermination)) {
+    error(Diags,
+          "'avoid=threads' preserves only reachability, and cannot be combined "
+          "with 'loop-abstraction' or with termination or liveness properties");
     return false;
   }
-  if (AbstractsLoops ? all_of(Automata.Entries, ChecksTermination) : Waiting.Turns.empty())
+  if (AbstractsLoops ? all_of(Automata.Entries, ChecksTermination)
+                     : Waiting.Turns.empty())
     return true;
   Automata.SecondStageAutomata = std::make_shared<LoadedAutomata>();
   if (AbstractsLoops) {
@@ -68,7 +75,8 @@ std::string joinReports(StringRef First, StringRef Second) {
                    More = cantFail(reported::parse(Second));
   if (More.Induction)
     for (reported::Automaton &A : All.Automata)
-      A.Claims.NoFalseAlarms = {false, "loop iterations start from an arbitrary state"};
+      A.Claims.NoFalseAlarms = {
+          false, "loop iterations start from an arbitrary state"};
   append(All, std::move(More));
   return printSorted(All);
 }

@@ -158,7 +158,8 @@ static std::vector<Placeholder> getPlaceholders(const Options &Opts) {
 
 /// Substitutes option values for the placeholders in an automaton's source.
 static bool substitutePlaceholders(const Options &Opts, StringRef Name,
-                      LoadedAutomata::Entry &E, DiagnosticsEngine &Diags) {
+                                   LoadedAutomata::Entry &E,
+                                   DiagnosticsEngine &Diags) {
   StringRef Text = E.Text.Buffers[0]->getBuffer();
   auto IsPart = [](char C) {
     return isalnum(static_cast<unsigned char>(C)) || C == '_';
@@ -211,7 +212,8 @@ static void rejectBlankEdges(ParsedAutomata &Parsed) {
         if (const Trigger *Blank = findBlankEdge(*T.When))
           return Parsed.Diagnostics.push_back(
               {AutomatonDiagnostic::Level::Error, Blank->Range,
-               "blank edges of CPAchecker's control-flow automaton cannot be matched in a program",
+               "blank edges of CPAchecker's control-flow automaton cannot be "
+               "matched in a program",
                ""});
 }
 
@@ -280,7 +282,8 @@ bool loadAutomata(const Options &Opts, DiagnosticsEngine &Diags,
     for (const Automaton &A : E->Parsed.Automata)
       if (A.K == Automaton::Kind::Condition && !Opts.isDump()) {
         error(Diags, "'" + A.Name +
-                         "' is a condition automaton and cannot be woven; pass it as 'condition=FILE'");
+                         "' is a condition automaton and cannot be woven; pass "
+                         "it as 'condition=FILE'");
         Good = false;
       }
     Into.Entries.push_back(std::move(E));
@@ -290,8 +293,8 @@ bool loadAutomata(const Options &Opts, DiagnosticsEngine &Diags,
 
 /// Prints the program with abstracted loops, or its sketch.
 static bool abstractLoops(ASTContext &Context, const TokenBuffer &Tokens,
-                            const Options &Opts, StringRef InputName,
-                            PrintOptions Print, Transformed &Result) {
+                          const Options &Opts, StringRef InputName,
+                          PrintOptions Print, Transformed &Result) {
   EditSet Edits;
   if (Opts.LoopAbstraction == LoopAbstractionKind::Plain) {
     Names Fresh(Tokens);
@@ -312,7 +315,9 @@ static bool abstractLoops(ASTContext &Context, const TokenBuffer &Tokens,
   if (K.Refused.empty())
     printUnit(K.Text, Tokens, Edits, Print);
   const Filling With = getDefaultFilling(K);
-  Result.Text = Opts.LoopAbstraction == LoopAbstractionKind::Induction ? fill(K, With) : K.write();
+  Result.Text = Opts.LoopAbstraction == LoopAbstractionKind::Induction
+                    ? fill(K, With)
+                    : K.write();
   Result.Report = reportClaims(K, With, InputName);
   return true;
 }
@@ -322,10 +327,9 @@ bool transform(ASTContext &Context, const TokenBuffer &Tokens,
                llvm::StringRef InputName, Transformed &Result) {
   if (!Tokens.Unsupported.empty()) {
     DiagnosticsEngine &Diags = Context.getDiagnostics();
-    Diags.Report(
-        Tokens.UnsupportedAt,
-        Diags.getCustomDiagID(DiagnosticsEngine::Error,
-                              "transver: %0 is not supported"))
+    Diags.Report(Tokens.UnsupportedAt,
+                 Diags.getCustomDiagID(DiagnosticsEngine::Error,
+                                       "transver: %0 is not supported"))
         << Tokens.Unsupported;
     return false;
   }
@@ -342,7 +346,8 @@ bool transform(ASTContext &Context, const TokenBuffer &Tokens,
     if (Opts.DumpAutomaton != DumpKind::None)
       dumpAutomata(OS, Automata, Opts.DumpAutomaton);
     if (Opts.DumpCfa == DumpKind::Functions)
-      OS << listFunctions(Context, Tokens, Opts.IgnoreRules, Opts.Preconditions);
+      OS << listFunctions(Context, Tokens, Opts.IgnoreRules,
+                          Opts.Preconditions);
     else if (Opts.DumpCfa == DumpKind::Variables)
       OS << listPlainVariables(Context);
     else if (Opts.DumpCfa == DumpKind::Facts)
@@ -389,7 +394,7 @@ bool transform(ASTContext &Context, const TokenBuffer &Tokens,
       Print.Prologue.push_back(std::move(Line));
   if (Opts.LoopAbstraction != LoopAbstractionKind::None)
     return abstractLoops(Context, Tokens, Opts, InputName, std::move(Print),
-                           Result);
+                         Result);
   if (!Opts.Proved.empty() &&
       !assumeInvariants(Opts.Proved, Context, Tokens, Edits, Print.Prologue))
     return false;

@@ -25,8 +25,7 @@ namespace transver {
 /// The automata of one transformation, with their source text.
 struct LoadedAutomata {
   struct Entry {
-    std::string
-        Property; ///< name of the built-in property; empty for a file
+    std::string Property; ///< name of the built-in property; empty for a file
     SourceText Text;
     ParsedAutomata Parsed;
   };
@@ -50,9 +49,9 @@ bool loadAutomata(const Options &Opts, clang::DiagnosticsEngine &Diags,
 
 /// The result of transforming one translation unit.
 struct Transformed {
-  std::string Text;       ///< the output program, or the dumps
-  std::string Report;     ///< JSON; empty unless requested
-  unsigned Avoids = 0;    ///< Avoided bits that are still to be lowered
+  std::string Text;    ///< the output program, or the dumps
+  std::string Report;  ///< JSON; empty unless requested
+  unsigned Avoids = 0; ///< Avoided bits that are still to be lowered
   /// nothing was woven: Text is equivalent to the input
   bool Unchanged = false;
   /// The offset of each token in Text. Filled only if the caller engages it.

@@ -25,7 +25,8 @@ void error(clang::DiagnosticsEngine &Diags, const llvm::Twine &Text);
 
 /// Creates callbacks that record in Tokens the first directive that cannot be
 /// printed.
-std::unique_ptr<clang::PPCallbacks> createUnprintableDetector(TokenBuffer &Tokens);
+std::unique_ptr<clang::PPCallbacks>
+createUnprintableDetector(TokenBuffer &Tokens);
 
 /// Creates a consumer that stores the unit that CI is about to parse in Unit,
 /// ready to be linked with others.
@@ -62,16 +63,16 @@ struct ModelOptions {
 /// Moves the options above from Args to ModelOpts. Returns false after
 /// reporting an error.
 bool takeModelOptions(std::vector<std::string> &Args,
-                    clang::DiagnosticsEngine &Diags, ModelOptions &ModelOpts);
+                      clang::DiagnosticsEngine &Diags, ModelOptions &ModelOpts);
 
 /// Links the program that CI has parsed with the models it needs, and
 /// transforms the result. Returns false if no models were linked; the caller
 /// must then transform the program itself.
 bool weaveWithModels(clang::CompilerInstance &CI, clang::ASTContext &Context,
-                    const TokenBuffer &Tokens, const ModelOptions &ModelOpts,
-                    const Options &Opts,
-                    const std::shared_ptr<LoadedAutomata> &Automata,
-                    const std::string &Input);
+                     const TokenBuffer &Tokens, const ModelOptions &ModelOpts,
+                     const Options &Opts,
+                     const std::shared_ptr<LoadedAutomata> &Automata,
+                     const std::string &Input);
 
 } // namespace transver
 

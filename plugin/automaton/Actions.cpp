@@ -20,8 +20,9 @@ static bool parseCondition(AutomatonReader &In, Action &A) {
     if (refuseQuery(In))
       return false;
     if (In.isWord("MATCH")) {
-      In.Diags.error(In.token().Range,
-                     "an assertion must be a C expression and cannot contain 'MATCH'");
+      In.Diags.error(
+          In.token().Range,
+          "an assertion must be a C expression and cannot contain 'MATCH'");
       return false;
     }
     TextRange Begin = In.token().Range;
@@ -128,12 +129,12 @@ static bool parseActionsAsWritten(AutomatonReader &In, Transition &T) {
     In.advance();
     // After an error inside braces, parsing can continue past them.
     bool Braces = In.isPunct("{");
-    bool Ok =
-        A.K == Action::Kind::Do      ? parseDo(In, A)
-        : A.K == Action::Kind::Print ? parsePrint(In, A)
-        : A.K == Action::Kind::Doubt
-            ? In.is(Token::Kind::String) || In.expected("the caveat as a string")
-            : parseCondition(In, A);
+    bool Ok = A.K == Action::Kind::Do      ? parseDo(In, A)
+              : A.K == Action::Kind::Print ? parsePrint(In, A)
+              : A.K == Action::Kind::Doubt
+                  ? In.is(Token::Kind::String) ||
+                        In.expected("the caveat as a string")
+                  : parseCondition(In, A);
     if (!Ok && (!Braces || In.isPunct("{")))
       return false;
     if ((A.K == Action::Kind::Assert || A.K == Action::Kind::Doubt) &&

@@ -38,20 +38,20 @@ struct Trigger {
     Exit,          ///< `MATCH EXIT`: end of the program
     FunctionEntry, ///< `MATCH FUNCTION_ENTRY`: entry of any function
     FunctionExit,  ///< `MATCH FUNCTION_EXIT`: return from any function
-    Cond,    ///< `cond`: at a loop head, the loop condition is true
-    NotCond, ///< `!cond`: at a loop head, the loop condition is false
-    Branch,  ///< `BRANCH`: an outcome of an atomic condition or of a switch
+    Cond,          ///< `cond`: at a loop head, the loop condition is true
+    NotCond,       ///< `!cond`: at a loop head, the loop condition is false
+    Branch,    ///< `BRANCH`: an outcome of an atomic condition or of a switch
     Statement, ///< `STATEMENT`: the start of a statement
     AnyText,   ///< `.*`: any edge that carries an operation
     /// `PLACE "file:line:column"` (Text) in a condition automaton; otherwise
     /// `CHECK(location, "functionName==f")` (Other)
     Place,
-    Holds,     ///< `HOLDS`: a true branch, in a condition automaton
-    Fails,     ///< `FAILS`: a false branch, in a condition automaton
+    Holds, ///< `HOLDS`: a true branch, in a condition automaton
+    Fails, ///< `FAILS`: a false branch, in a condition automaton
     /// `x == y` on two automaton variables (Text, Other); CPAchecker's
     /// condition files use it for their branch counter
     Equal,
-    Test,  ///< `x == 3`, `held[$1]`: a test of automaton variables (Expr)
+    Test,        ///< `x == 3`, `held[$1]`: a test of automaton variables (Expr)
     CoversLines, ///< `COVERS_LINES(1 2 3)` (Lines)
     Not,
     And,
@@ -162,8 +162,8 @@ enum class At {
 
 struct State {
   std::string Name;
-  TextRange Range;          ///< location of the name
-  bool IsTarget = false;    ///< `TARGET STATE`: entering it is the error
+  TextRange Range;       ///< location of the name
+  bool IsTarget = false; ///< `TARGET STATE`: entering it is the error
   /// `ACCEPTING STATE`: paths that reach it are covered
   bool IsAccepting = false;
   /// `PENDING STATE`: no execution may stay in it forever (Liveness.h).

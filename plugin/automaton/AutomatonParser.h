@@ -36,7 +36,7 @@ public:
   Lexer L;
   const ParseOptions Options;
   Automaton *Current = nullptr;
-  PendingNames Pending;     ///< unresolved names of Current
+  PendingNames Pending;         ///< unresolved names of Current
   bool InUnparsedState = false; ///< the last state header failed to parse
 
   const Token &token() const { return L.token(); }

@@ -85,7 +85,7 @@ struct CStmt {
 struct CPattern {
   enum class Kind {
     Expression,
-    Return,      ///< `return $1;` (Expr may be null: `return;`)
+    Return, ///< `return $1;` (Expr may be null: `return;`)
     /// `int $1;`, `int x = $2;`: Text is the type, Expr the declared name
     /// (Name, Capture or Any), Init the initializer or null
     Declaration,

@@ -127,7 +127,8 @@ inline bool isBlockSetWord(llvm::StringRef Word) {
   return getBlockSubject(Word) == BlockSubject::Set;
 }
 inline bool isObjectWord(llvm::StringRef Word) {
-  return getBlockSubject(Word) == BlockSubject::Place || getBlockSubject(Word) == BlockSubject::Object;
+  return getBlockSubject(Word) == BlockSubject::Place ||
+         getBlockSubject(Word) == BlockSubject::Object;
 }
 
 /// Concatenates Tokens, with one space wherever the source has white space or a

@@ -165,24 +165,29 @@ void checkCondition(const Automaton &A, DiagnosticSink &Diags) {
     Diags.error(Set.Range, "a condition automaton cannot have variables");
   for (const State &S : A.States) {
     if (S.IsTarget)
-      Diags.error(S.Range, "a condition automaton cannot have a TARGET STATE; use an ACCEPTING STATE");
+      Diags.error(S.Range, "a condition automaton cannot have a TARGET STATE; "
+                           "use an ACCEPTING STATE");
     if (S.Where != At::True)
-      Diags.error(S.Range, "the states of a condition automaton cannot have an AT clause");
+      Diags.error(
+          S.Range,
+          "the states of a condition automaton cannot have an AT clause");
     for (const Transition &T : S.Transitions) {
       for (const Action &Act : T.Actions)
         if (Act.K != Action::Kind::Assume)
-          Diags.error(Act.Range, "a condition automaton allows only ASSUME actions");
+          Diags.error(Act.Range,
+                      "a condition automaton allows only ASSUME actions");
       if (T.Place != Placement::Default)
-        Diags.error(T.Range, "a condition automaton cannot use BEFORE or AFTER");
+        Diags.error(T.Range,
+                    "a condition automaton cannot use BEFORE or AFTER");
       if (T.To != Transition::Target::State)
         Diags.error(T.TargetRange,
                     "a transition of a condition automaton must go to a state");
       else if (S.IsAccepting && T.ToState < A.States.size() &&
                !A.States[T.ToState].IsAccepting)
-        Diags.error(T.TargetRange, "a transition cannot leave the accepting states: '" +
-                                       Twine(A.States[T.ToState].Name) +
-                                       "' is not accepting, and '" + S.Name +
-                                       "' is");
+        Diags.error(T.TargetRange,
+                    "a transition cannot leave the accepting states: '" +
+                        Twine(A.States[T.ToState].Name) +
+                        "' is not accepting, and '" + S.Name + "' is");
     }
   }
 }

@@ -110,7 +110,9 @@ public:
         (E.K == CExpr::Kind::Binary && isAssignmentOperator(E.Text)) ||
         E.K == CExpr::Kind::Postfix ||
         (E.K == CExpr::Kind::Prefix && (E.Text == "++" || E.Text == "--"))) {
-      Diags.error(E.Range, "a trigger cannot have side effects; put operations after '->'");
+      Diags.error(
+          E.Range,
+          "a trigger cannot have side effects; put operations after '->'");
       return;
     }
     if (E.K == CExpr::Kind::Capture)
@@ -339,10 +341,9 @@ private:
     const CExpr &Set = *Call.Operands[1];
     bool IsQuery = Word == "HAS" || Word == "WITHIN" || Word == "LOST";
     if (IsQuery && (!InAssertion || (Word != "LOST" && Negated))) {
-      Diags.error(
-          Call.Range,
-          "'" + Word + "' can only appear in an ASSERT" +
-              (Word != "LOST" ? " and must not be negated" : ""));
+      Diags.error(Call.Range,
+                  "'" + Word + "' can only appear in an ASSERT" +
+                      (Word != "LOST" ? " and must not be negated" : ""));
       return false;
     }
     if (!IsQuery && InAssertion) {
@@ -468,7 +469,8 @@ void checkTransitions(Automaton &A, const PendingNames &Pending,
         const bool HasOwn = !Act.Message.empty();
         if (Act.K == Action::Kind::Assert)
           Operations.checkMessage(HasOwn ? Act.Message : A.DefaultMessage,
-                                  HasOwn ? Act.MessageRange : A.DefaultMessageRange);
+                                  HasOwn ? Act.MessageRange
+                                         : A.DefaultMessageRange);
         if (!Formula || Diags.mark().Errors == M.Errors)
           continue;
         Diags.rollback(M);

@@ -161,8 +161,8 @@ void Lexer::include(unsigned Hash) {
   StringRef Rest = Line.ltrim(" \t");
   StringRef Word = Rest.take_while(isWordPart);
   if (Word != "include") {
-    Diags->error(range(Hash, LineEnd),
-                 "unknown directive '#" + Word + "'; only '#include' is supported");
+    Diags->error(range(Hash, LineEnd), "unknown directive '#" + Word +
+                                           "'; only '#include' is supported");
     return;
   }
   StringRef Name = Rest.drop_front(Word.size());
@@ -304,8 +304,7 @@ void Lexer::lexNumber() {
                 StringRef("eEpP").contains(Text[F.Pos - 1]) && F.Pos > Begin;
     bool Hex = Text.slice(Begin, Begin + 2).equals_insensitive("0x");
     if (Sign && Hex && StringRef("eE").contains(Text[F.Pos - 1]))
-      Sign =
-          false; // unlike the preprocessor, treat `0xe+1` as a sum
+      Sign = false; // unlike the preprocessor, treat `0xe+1` as a sum
     if (!isWordPart(C) && C != '.' && !Sign)
       break;
     ++F.Pos;

@@ -95,10 +95,10 @@ Liveness addLivenessCounters(Automaton &A) {
       c::statements("static unsigned long long $0, $1;\n", P.Turns, Laps).str();
   const bool HasFairStates =
       any_of(A.States, [](const State &S) { return S.IsFair; });
-  const Code Differs = c::list({"!saved", c::quote("turn != $0", P.Turns),
-                                HasFairStates ? c::quote("lap == $0", Laps) : Code(),
-                                "DIFFERS(state)"},
-                               " || ");
+  const Code Differs = c::list(
+      {"!saved", c::quote("turn != $0", P.Turns),
+       HasFairStates ? c::quote("lap == $0", Laps) : Code(), "DIFFERS(state)"},
+      " || ");
   P.Lasso =
       c::quote(Lasso, ResponseFormula,
                c::quote("ASSERT {$0} \"the execution can loop here forever, in "

@@ -61,8 +61,9 @@ static bool splitDeclaration(AutomatonReader &In, ArrayRef<Token> Tokens,
       if (I < Tokens.size() &&
           (Tokens[I].isPunct("{") ||
            (I + 1 < Tokens.size() && Tokens[I + 1].isPunct("{")))) {
-        In.Diags.error(Tokens[I].Range,
-                       "a LOCAL cannot define a type; use a type of the program");
+        In.Diags.error(
+            Tokens[I].Range,
+            "a LOCAL cannot define a type; use a type of the program");
         NameIndex = 1;
         return false;
       }

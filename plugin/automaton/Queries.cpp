@@ -66,20 +66,22 @@ static void refuse(AutomatonReader &In, const Query &Q) {
     In.Diags.note(Q.Range, "a woven trigger can CHECK \"functionName\" "
                            "and \"label\"; use COVERS_LINES to match lines");
   } else if (Name == "IS_TARGET_STATE") {
-    In.Diags.error(Q.Range, Word +
-                                "queries whether another analysis is in a target "
-                                "state" +
-                                NoAbstractState);
-  } else if (Name.consume_front("AutomatonAnalysis_")) {
     In.Diags.error(Q.Range,
-                   Word + "queries the automaton '" + Name + "' for " + Question +
-                       ", and woven automata see only the " + "program");
+                   Word +
+                       "queries whether another analysis is in a target "
+                       "state" +
+                       NoAbstractState);
+  } else if (Name.consume_front("AutomatonAnalysis_")) {
+    In.Diags.error(
+        Q.Range, Word + "queries the automaton '" + Name + "' for " + Question +
+                     ", and woven automata see only the " + "program");
   } else {
     In.Diags.error(Q.Range, Word + "queries " +
                                 (Name.empty() ? "all other analyses"
                                               : "the analysis '" + Name + "'") +
                                 " for " + Question + NoAbstractState);
-    In.Diags.note(Q.Range, "'transver automata' lists the properties that can be checked on the program itself");
+    In.Diags.note(Q.Range, "'transver automata' lists the properties that can "
+                           "be checked on the program itself");
   }
 }
 

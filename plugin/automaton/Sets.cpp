@@ -223,8 +223,9 @@ private:
       Diags.error(Assignment.Range, "an element of a set is added by '= true' "
                                     "and removed by '= false'");
     else if (IsAdd && Place.Operands[0]->K == CExpr::Kind::Name)
-      Diags.error(Place.Operands[0]->Range,
-                  "a value added to a set<int> must be a constant or a capture of one");
+      Diags.error(
+          Place.Operands[0]->Range,
+          "a value added to a set<int> must be a constant or a capture of one");
   }
 
   Automaton &A;

@@ -67,7 +67,7 @@ static bool parseRegex(AutomatonReader &In, std::string &Text) {
     return false;
   }
   Text = In.Current->usesCPAcheckerSemantics() ? unescapeRegex(In.L.text(Body))
-                                      : In.L.text(Body).str();
+                                               : In.L.text(Body).str();
   std::string Mistake = checkRegex(Text);
   if (Mistake.empty())
     return true;
@@ -186,8 +186,9 @@ static std::unique_ptr<Trigger> parseMatch(AutomatonReader &In) {
     return nullptr;
   }
   if (Word == "OTHERWISE" && !In.Current->States.back().UseFirst) {
-    In.Diags.error(In.token().Range,
-                   "'MATCH OTHERWISE' can only appear in a state with USEFIRST");
+    In.Diags.error(
+        In.token().Range,
+        "'MATCH OTHERWISE' can only appear in a state with USEFIRST");
     return nullptr;
   }
   if (Word == "ASSERT")

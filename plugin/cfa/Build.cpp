@@ -281,8 +281,9 @@ std::unique_ptr<CFA> CFA::build(const FunctionDecl &F, ASTContext &Context,
   return std::move(Draft.G);
 }
 
-CFA::Part CFA::buildPart(const FunctionDecl &F, const Expr *E, const Stmt *Whole,
-                      bool IsCondition, ASTContext &Context) {
+CFA::Part CFA::buildPart(const FunctionDecl &F, const Expr *E,
+                         const Stmt *Whole, bool IsCondition,
+                         ASTContext &Context) {
   CFADraft Draft(F, /*NotesPlaces=*/false);
   Flow Control;
   StatementEdges Walk(Draft, Control, Context, CFADetail());

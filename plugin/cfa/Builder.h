@@ -54,8 +54,8 @@ public:
   LocationId Cur = 0;
   /// the statement that new edges belong to
   const clang::Stmt *Statement = nullptr;
-  LocationId Other = NoLocation;          ///< the second exit of a CFA::Part
-  LocationId Dispatch = NoLocation;       ///< all computed gotos go through it
+  LocationId Other = NoLocation;    ///< the second exit of a CFA::Part
+  LocationId Dispatch = NoLocation; ///< all computed gotos go through it
   LoopForest Forest;
 
   LocationId newLocation();
@@ -178,7 +178,7 @@ private:
   StatementEdges &Statements;
   clang::ASTContext &Context;
   const CFADetail Wanted;
-  /// Declarators of one declaration can share a type; its bounds are evaluated once.
+  /// Declarators can share a type, whose bounds are evaluated only once.
   ExprSet EvaluatedBounds;
 };
 

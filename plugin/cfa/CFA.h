@@ -42,7 +42,7 @@ struct Operation {
               ///< Casts, `.` and loads of variables have no edges.
     /// Node is an lvalue-to-rvalue conversion; only with CFADetail::Loads
     Load,
-    Read,     ///< Node is a compound assignment, ++ or --: its operand is read
+    Read, ///< Node is a compound assignment, ++ or --: its operand is read
     /// Node is a cast, or an assignment, ++ or -- whose value is converted
     /// before it is stored; only with CFADetail::Conversions
     Convert,
@@ -159,8 +159,8 @@ public:
     LocationId IfFalse = 0;
   };
   static Part buildPart(const clang::FunctionDecl &F, const clang::Expr *E,
-                     const clang::Stmt *Whole, bool IsCondition,
-                     clang::ASTContext &Context);
+                        const clang::Stmt *Whole, bool IsCondition,
+                        clang::ASTContext &Context);
 };
 
 /// Returns the locations reachable from the entry, assuming that every

@@ -54,9 +54,11 @@ bool holdsRuntimeValue(const Expr *LValue) {
              !Ref->getType().isConstQualified() &&
              !Ref->getType()->isReferenceType();
     if (const auto *Subscript = dyn_cast<ArraySubscriptExpr>(LValue))
-      return isRuntimeValue(Subscript->getBase()) || isRuntimeValue(Subscript->getIdx());
+      return isRuntimeValue(Subscript->getBase()) ||
+             isRuntimeValue(Subscript->getIdx());
     if (const auto *Unary = dyn_cast<UnaryOperator>(LValue))
-      return Unary->getOpcode() == UO_Deref && isRuntimeValue(Unary->getSubExpr());
+      return Unary->getOpcode() == UO_Deref &&
+             isRuntimeValue(Unary->getSubExpr());
     const auto *Member = dyn_cast<MemberExpr>(LValue);
     if (!Member)
       return false;
@@ -72,7 +74,8 @@ bool isNeverTaken(const Edge &E, ASTContext &Context) {
   const auto *Condition =
       E.Op.K == Operation::Kind::Assume ? dyn_cast<Expr>(E.Op.Node) : nullptr;
   bool Value;
-  return Condition && !isRuntimeValue(Condition) && !Condition->isValueDependent() &&
+  return Condition && !isRuntimeValue(Condition) &&
+         !Condition->isValueDependent() &&
          Condition->EvaluateAsBooleanCondition(Value, Context) &&
          Value != E.Op.Truth;
 }

@@ -4,7 +4,7 @@
 // their own (test/code/fixed.test) and are embedded by the build:
 //
 //   /* Description of the file. */
-//   #define WORD unsigned long    /* a placeholder, with a value for the test */
+//   #define WORD unsigned long    /* a placeholder and its test value */
 //
 //   /*- remove: description of the part. */
 //   static void SET_remove(WORD at) {

@@ -39,7 +39,7 @@ using TokenOrigin = Origins::Token;
 /// Returns the range in File that produced the token at Loc: the token itself,
 /// a macro use or an `#include`. The range is invalid if there is none.
 SourceRange getOriginRange(SourceLocation Loc, FileID File,
-                      const ASTContext &Context) {
+                           const ASTContext &Context) {
   const SourceManager &SM = Context.getSourceManager();
   while (Loc.isValid()) {
     const CharSourceRange Use = SM.getExpansionRange(Loc);
@@ -253,8 +253,8 @@ void addMoveRegions(llvm::PassBuilder &Passes) {
 
 } // namespace
 
-void recordTokenOrigins(ASTContext &Context, const TokenBuffer &Tokens, StringRef Text,
-                 ArrayRef<size_t> Offsets) {
+void recordTokenOrigins(ASTContext &Context, const TokenBuffer &Tokens,
+                        StringRef Text, ArrayRef<size_t> Offsets) {
   const SourceManager &SM = Context.getSourceManager();
   std::vector<size_t> Lines = {0};
   for (size_t At = 0; (At = Text.find('\n', At)) != StringRef::npos;)
@@ -278,7 +278,7 @@ void recordTokenOrigins(ASTContext &Context, const TokenBuffer &Tokens, StringRe
     const auto Of = [&](TokenIndex I) {
       return I >= Body.End ? SourceRange()
                            : getOriginRange(Tokens[I].getLocation(),
-                                       SM.getFileID(Begin), Context);
+                                            SM.getFileID(Begin), Context);
     };
     SourceRange Here, Next = Of(Body.Begin);
     for (TokenIndex I = Body.Begin; I < Body.End; ++I) {

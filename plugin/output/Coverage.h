@@ -25,7 +25,7 @@ namespace transver {
 /// Records the original locations of the tokens, which are at Offsets in Text
 /// (PrintOptions::Offsets), for remapCoverageRegions().
 void recordTokenOrigins(clang::ASTContext &Context, const TokenBuffer &Tokens,
-                 llvm::StringRef Text, llvm::ArrayRef<size_t> Offsets);
+                        llvm::StringRef Text, llvm::ArrayRef<size_t> Offsets);
 
 /// Adds a pass to CI that moves coverage regions to the recorded locations.
 /// Does nothing if none were recorded.

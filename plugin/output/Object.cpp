@@ -222,9 +222,9 @@ std::unique_ptr<ASTConsumer> stop(CompilerInstance &Outer) {
 
 /// Makes Outer compile Text, or the unchanged unit Name if Text is empty. Read
 /// and MoreFiles become its dependencies.
-std::unique_ptr<ASTConsumer> continueWith(CompilerInstance &Outer, StringRef Text,
-                                  StringRef Name, ReadFiles Read,
-                                  llvm::ArrayRef<std::string> MoreFiles) {
+std::unique_ptr<ASTConsumer>
+continueWith(CompilerInstance &Outer, StringRef Text, StringRef Name,
+             ReadFiles Read, llvm::ArrayRef<std::string> MoreFiles) {
   DiagnosticsEngine &Diags = Outer.getDiagnostics();
   // Dependency generators observe entered files, so replay those that the
   // nested compiler entered.
@@ -298,11 +298,12 @@ std::unique_ptr<ASTConsumer> compileJoined(
   std::string Text;
   if (!Join(Text))
     return stop(Outer);
-  return continueWith(Outer, Text, nameOf(Inputs[0]), std::move(Read), MoreFiles);
+  return continueWith(Outer, Text, nameOf(Inputs[0]), std::move(Read),
+                      MoreFiles);
 }
 
-bool parseInNestedCompiler(CompilerInstance &Outer, const FrontendInputFile &Input,
-                 Consumers Consumer) {
+bool parseInNestedCompiler(CompilerInstance &Outer,
+                           const FrontendInputFile &Input, Consumers Consumer) {
   ReadFiles Files;
   return runNested(Outer, Input, Consumer, Files, nullptr);
 }
@@ -353,7 +354,7 @@ defaultIncludePaths(const CompilerInstance &Outer) {
 }
 
 bool parseModelFile(CompilerInstance &Outer, StringRef Path, StringRef ShownAs,
-                llvm::ArrayRef<std::string> Macros, Consumers Consumer) {
+                    llvm::ArrayRef<std::string> Macros, Consumers Consumer) {
   auto Buffer = llvm::MemoryBuffer::getFile(Path, /*IsText=*/true);
   if (!Buffer)
     return false;

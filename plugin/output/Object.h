@@ -33,11 +33,10 @@ using TransformerFactory = std::function<std::unique_ptr<clang::ASTConsumer>(
 /// After an error, Outer compiles nothing. With FallsBack, a valid unit that
 /// cannot be transformed causes only a warning: it is compiled unchanged, and
 /// its name and the reason are recorded in the section `.transver.plain`.
-std::unique_ptr<clang::ASTConsumer>
-compileTransformed(clang::CompilerInstance &Outer,
-                   const clang::FrontendInputFile &Input,
-                   llvm::ArrayRef<std::string> MoreFiles,
-                   const TransformerFactory &Transformer, bool FallsBack = false);
+std::unique_ptr<clang::ASTConsumer> compileTransformed(
+    clang::CompilerInstance &Outer, const clang::FrontendInputFile &Input,
+    llvm::ArrayRef<std::string> MoreFiles,
+    const TransformerFactory &Transformer, bool FallsBack = false);
 
 /// Like compileTransformed(), for several units. Transformer receives the index
 /// of each unit, and Join combines the results or returns false on error.
@@ -52,11 +51,11 @@ compileJoined(clang::CompilerInstance &Outer,
 
 /// Parses Input with Outer's options in a nested compiler. Returns false after
 /// reporting an error.
-bool parseInNestedCompiler(clang::CompilerInstance &Outer,
-                 const clang::FrontendInputFile &Input,
-                 llvm::function_ref<std::unique_ptr<clang::ASTConsumer>(
-                     clang::CompilerInstance &)>
-                     Consumer);
+bool parseInNestedCompiler(
+    clang::CompilerInstance &Outer, const clang::FrontendInputFile &Input,
+    llvm::function_ref<
+        std::unique_ptr<clang::ASTConsumer>(clang::CompilerInstance &)>
+        Consumer);
 
 /// Returns Clang's name for the input file Input.
 inline llvm::StringRef unitName(llvm::StringRef Input) {
@@ -79,10 +78,10 @@ bool parseText(clang::CompilerInstance &Outer, llvm::StringRef Text,
 /// system headers may test. Returns false, without a diagnostic, if it does not
 /// compile.
 bool parseModelFile(clang::CompilerInstance &Outer, llvm::StringRef Path,
-                llvm::StringRef ShownAs, llvm::ArrayRef<std::string> Macros,
-                llvm::function_ref<std::unique_ptr<clang::ASTConsumer>(
-                    clang::CompilerInstance &)>
-                    Consumer);
+                    llvm::StringRef ShownAs, llvm::ArrayRef<std::string> Macros,
+                    llvm::function_ref<std::unique_ptr<clang::ASTConsumer>(
+                        clang::CompilerInstance &)>
+                        Consumer);
 
 /// Gives CI, which has not read a token yet, an empty unit.
 void compileNothing(clang::CompilerInstance &CI);

@@ -90,10 +90,10 @@ reported::Claim ReportBuilder::ClaimEvidence::silence(bool HasSkipped) const {
       OnlyLog &= P.OnlyLog;
     }
   return claim(!First && Caveat.empty() && NonterminationCaveat.empty(),
-               First            ? First->Caveats[0]
+               First             ? First->Caveats[0]
                : !Caveat.empty() ? Caveat
-                                : NonterminationCaveat,
-               !Caveat.empty()     ? nullptr
+                                 : NonterminationCaveat,
+               !Caveat.empty()    ? nullptr
                : First && OnlyLog ? reported::IfLogSuffices
                                   : reported::IfRunsEnd);
 }

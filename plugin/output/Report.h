@@ -52,7 +52,9 @@ public:
   /// Counts a woven operation that only updates state and checks nothing.
   void addBookkeeping(unsigned Automaton) { ++Evidence[Automaton].Notes; }
   /// Records that the automaton has a check at program exit.
-  void setChecksAtExit(unsigned Automaton) { Evidence[Automaton].ChecksAtExit = true; }
+  void setChecksAtExit(unsigned Automaton) {
+    Evidence[Automaton].ChecksAtExit = true;
+  }
   /// Counts a woven operation. A cheaper add() for when operations are not
   /// kept.
   void countWoven(unsigned Automaton, bool IsWeakened) {
@@ -88,7 +90,7 @@ public:
   }
   /// Records a loop's estimated trip count (support/TripCountEstimate.h).
   void addTripCount(llvm::StringRef Function, unsigned Line, uint64_t Rounds,
-                 uint64_t Altogether) {
+                    uint64_t Altogether) {
     Unit.TripCounts.push_back(
         {Function.str(), Line, int64_t(Rounds), int64_t(Altogether)});
   }

@@ -42,7 +42,8 @@ static bool fromJSON(const json::Value &V, Findings &F, json::Path P) {
 
 std::string summaryOf(const Findings &F) {
   if (!F.Bounds.empty())
-    return "the executions with at most " + std::to_string(F.Rounds) + " iterations";
+    return "the executions with at most " + std::to_string(F.Rounds) +
+           " iterations";
   return std::to_string(countDone(F)) + " of " +
          std::to_string(F.Goals.size()) + " goals" +
          (F.AreExecuted

@@ -43,13 +43,13 @@ enum Avoided : unsigned {
   AvoidExitHandlers = 64, ///< `atexit(f)`
   /// `g + f()`, where a verifier may read g after the call
   AvoidLateReads = 128,
-  AvoidLayouts = 256,     ///< structs with a non-default layout
+  AvoidLayouts = 256, ///< structs with a non-default layout
   AvoidCBMCBugs =
       512, ///< constructs that CBMC mistranslates (lower/CBMCWorkarounds.cpp)
-  AvoidConversions = 1024, ///< implicit conversions, as in `char *s = "abc";`
-  AvoidThreads = 2048,     ///< threads are sequentialized (plugin/threads)
-  AvoidLiterals = 4096,    ///< compound literals in nested blocks
-  AvoidOffsets = 8192,     ///< `&((T *)0)->m`
+  AvoidConversions = 1024,   ///< implicit conversions, as in `char *s = "abc";`
+  AvoidThreads = 2048,       ///< threads are sequentialized (plugin/threads)
+  AvoidLiterals = 4096,      ///< compound literals in nested blocks
+  AvoidOffsets = 8192,       ///< `&((T *)0)->m`
   AvoidConstructors = 16384, ///< functions that run before main
   /// `va_arg` past the last argument; in an executed program it yields
   /// NoArgument.
@@ -118,7 +118,7 @@ struct OutputProfile {
   const char *Name;
   const char *Reader; ///< a description of the consuming tool
   unsigned Avoids;    ///< Avoided bits
-  Primitives Syntax;    ///< empty for `svcomp` and `native`
+  Primitives Syntax;  ///< empty for `svcomp` and `native`
 };
 
 const OutputProfile &getProfileInfo(Profile P);

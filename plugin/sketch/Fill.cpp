@@ -49,7 +49,9 @@ private:
           ghost(Leaf.op() == Formula::Op::Now ? Now : 'e', Leaf.number()));
     });
   }
-  Code name(TraceTag What) const { return c::literal(char(What) + utostr(Index)); }
+  Code name(TraceTag What) const {
+    return c::literal(char(What) + utostr(Index));
+  }
   Code check(const Code &Condition, TraceTag What) const {
     return With.For == Reader::Verifier
                ? c::ifThen(c::quote("!($0)", Condition), "reach_error()")
@@ -82,14 +84,14 @@ private:
   const Guess &G;
   const Code Iteration = ghost('r');
   const bool HasRecurrentSet; ///< some cut point claims a recurrent set
-  BitVector Used;        ///< the terms that need ghosts
+  BitVector Used;             ///< the terms that need ghosts
 };
 
 Filler::Filler(const Sketch &K, const Filling &With, unsigned Index)
     : K(K), With(With), Index(Index), P(K.Places[Index]),
       G(With.Guesses[Index]),
-      HasRecurrentSet(any_of(With.Guesses,
-                        [](const Guess &Each) { return bool(Each.Closed); })),
+      HasRecurrentSet(any_of(
+          With.Guesses, [](const Guess &Each) { return bool(Each.Closed); })),
       Used(P.Terms.size(), With.TracesIterations) {
   const auto Use = [&](const Formula &F) {
     F.forEachTerm([&](const Formula &Leaf) { Used.set(Leaf.number()); });
@@ -135,7 +137,8 @@ Code Filler::copy(char To, char From) const {
 
 Code Filler::trace(TraceTag What, char Earlier) const {
   if (!With.TracesIterations ||
-      (!With.TracesHeads && (What == TraceTag::Checked || What == TraceTag::Assumed)))
+      (!With.TracesHeads &&
+       (What == TraceTag::Checked || What == TraceTag::Assumed)))
     return {};
   Codes Values = {0}, Needed = {AnyBool};
   for (char Stem : {'v', Earlier})
@@ -200,18 +203,19 @@ Code Filler::checkRanking() const {
            c::quote("($0) $1 ($2)", code(Part), Sign, code(Part, 'q'))},
           " && ");
     };
-    Decreases =
-        c::quote(Decreases.empty() ? "(($0) && $1)"
-                               : "(($0) && $1) || ((($2) || !($3)) && ($4))",
-                 Is("<"), code(Above, 'q'), Is("<="), code(Above), Decreases);
+    Decreases = c::quote(
+        Decreases.empty() ? "(($0) && $1)"
+                          : "(($0) && $1) || ((($2) || !($3)) && ($4))",
+        Is("<"), code(Above, 'q'), Is("<="), code(Above), Decreases);
   }
   if (Decreases.empty())
     Decreases = 0;
   if (const int Turns = P.find(Term::Role::Turns); Turns >= 0)
     Decreases = c::quote("$0 || !$1 || $2 != $3", Decreases,
-                     ghost('q', P.find(Term::Role::Waits)), ghost('q', Turns),
-                     ghost('v', Turns));
-  return c::sequence({trace(TraceTag::Pair, 'q'), check(Decreases, TraceTag::Pair)});
+                         ghost('q', P.find(Term::Role::Waits)),
+                         ghost('q', Turns), ghost('v', Turns));
+  return c::sequence(
+      {trace(TraceTag::Pair, 'q'), check(Decreases, TraceTag::Pair)});
 }
 
 Code Filler::enter() const {
@@ -224,9 +228,10 @@ Code Filler::enter() const {
 /// that it entered itself, since the havoc covers that iteration. Being cut off
 /// anywhere else means that it left its own loop.
 Code Filler::staysInside() const {
-  return HasRecurrentSet ? check(c::quote("!__transver_inside || $0", ghost('i')),
-                            TraceTag::Way)
-                    : Code();
+  return HasRecurrentSet
+             ? check(c::quote("!__transver_inside || $0", ghost('i')),
+                     TraceTag::Way)
+             : Code();
 }
 
 Code Filler::begin() const {
@@ -265,7 +270,8 @@ Code Filler::fillLoopHole(Hole Which) const {
                          P.Copies);
   }
   case Hole::Reset:
-    return all({IsOutside, deserializeSteps(P.Forget), c::assign(Iteration, 0)});
+    return all(
+        {IsOutside, deserializeSteps(P.Forget), c::assign(Iteration, 0)});
   case Hole::Head: {
     // All paths count alike, so a verifier that unwinds sees a constant.
     Codes First = {enter()};
@@ -275,7 +281,8 @@ Code Filler::fillLoopHole(Hole Which) const {
                    onlyIf(c::quote("$0 == 0", Iteration), First, checkFacts()),
                    c::quote("$0++", Iteration)};
     if (!P.Recurs.empty())
-      Steps.append({c::assign(ghost('s'), P.Recurs), deserializeSteps(P.MaySave)});
+      Steps.append(
+          {c::assign(ghost('s'), P.Recurs), deserializeSteps(P.MaySave)});
     return all(Steps);
   }
   case Hole::Begin:
@@ -294,8 +301,8 @@ Code Filler::fillLoopHole(Hole Which) const {
 /// ends.
 Code Filler::fillRecursionHole(Hole Which) const {
   const Filler Result(K, With, Index + 1);
-  const Code Called = c::sequence(
-                 {deserializeSteps(P.MaySave), Result.readTerms(), Result.copy('e')}),
+  const Code Called = c::sequence({deserializeSteps(P.MaySave),
+                                   Result.readTerms(), Result.copy('e')}),
              Runs = ghost('h');
   switch (Which) {
   case Hole::Statics:
@@ -305,30 +312,32 @@ Code Filler::fillRecursionHole(Hole Which) const {
     return c::statements("int $0 = 0; $1$2$3", Runs, declare("", "v"),
                          Result.declare("", "ve"), P.Copies);
   case Hole::Head:
-    return c::parens(
-        c::sequence({readTerms(),
-                     onlyIf(Iteration, {checkFacts(), checkRanking(), staysInside()},
-                            {enter(), c::assign(Runs, AnyBool)}),
-                     Runs}));
+    return c::parens(c::sequence(
+        {readTerms(),
+         onlyIf(Iteration, {checkFacts(), checkRanking(), staysInside()},
+                {enter(), c::assign(Runs, AnyBool)}),
+         Runs}));
   case Hole::Reset:
     return all({havocState(), copy('q'), c::assign(Iteration, 1), Called});
   case Hole::Begin:
     return all({Called, Result.havocState()});
   case Hole::Leave:
-    return all({Result.readTerms(), Result.checkFacts(), staysInside(), assume(0)});
+    return all(
+        {Result.readTerms(), Result.checkFacts(), staysInside(), assume(0)});
   default:
     return all({});
   }
 }
 
 Code Filler::fillTracingHole(Hole Which) const {
-  const Code State =
-                 c::sequence({readTerms(), onlyIf(c::quote("!$0", Iteration), copy('e')),
-                              trace(TraceTag::Checked)}),
+  const Code State = c::sequence({readTerms(),
+                                  onlyIf(c::quote("!$0", Iteration), copy('e')),
+                                  trace(TraceTag::Checked)}),
              Pair = K.ChecksTermination
-                        ? c::sequence({readTerms(),
-                                       onlyIf(Iteration, trace(TraceTag::Pair, 'q')),
-                                       copy('q')})
+                        ? c::sequence(
+                              {readTerms(),
+                               onlyIf(Iteration, trace(TraceTag::Pair, 'q')),
+                               copy('q')})
                         : Code();
   if (P.Is != Kind::Function)
     return Which == Hole::Head    ? all({State, deserializeSteps(P.MaySave)})
@@ -339,15 +348,15 @@ Code Filler::fillTracingHole(Hole Which) const {
   case Hole::Ghosts:
     return c::paste({fillRecursionHole(Which), declare("", "o")});
   case Hole::Head:
-    return c::parens(c::sequence({State, copy('o', 'q'), Pair,
-                                  deserializeSteps(P.MaySave), Result.readTerms(),
-                                  Result.copy('e'), c::quote("++$0", Iteration)}));
+    return c::parens(c::sequence(
+        {State, copy('o', 'q'), Pair, deserializeSteps(P.MaySave),
+         Result.readTerms(), Result.copy('e'), c::quote("++$0", Iteration)}));
   case Hole::Reset:
   case Hole::Begin:
     return all({});
   case Hole::Leave:
-    return all({Result.readTerms(), Result.trace(TraceTag::Checked), copy('q', 'o'),
-                c::quote("$0--", Iteration)});
+    return all({Result.readTerms(), Result.trace(TraceTag::Checked),
+                copy('q', 'o'), c::quote("$0--", Iteration)});
   default:
     return fillRecursionHole(Which);
   }

@@ -70,8 +70,9 @@ template <typename T, typename F> void members(T &V, F Do) {
     Do(V.Is, V.Function, V.File, V.Line, V.Havoc, V.Guard, V.Terms,
        V.Comparisons, V.Copies, V.Forget, V.MaySave, V.Recurs);
   else
-    Do(V.Places, V.ChecksTermination, V.ChecksReachability, V.QueriesValidity, V.HasMoreExact, V.Links,
-       V.Rounds, V.Constants, V.Trusted, V.Unused, V.Refused);
+    Do(V.Places, V.ChecksTermination, V.ChecksReachability, V.QueriesValidity,
+       V.HasMoreExact, V.Links, V.Rounds, V.Constants, V.Trusted, V.Unused,
+       V.Refused);
 }
 
 template <typename T> constexpr bool IsVector = false;
@@ -135,8 +136,9 @@ Expected<Sketch> Sketch::read(StringRef Written) {
     return Parsed.takeError();
   Sketch K;
   if (!get(*Parsed, K))
-    return createStringError(inconvertibleErrorCode(),
-                             "the sketch was written by a different version of the plugin");
+    return createStringError(
+        inconvertibleErrorCode(),
+        "the sketch was written by a different version of the plugin");
   K.Text = Text.str();
   return K;
 }

@@ -116,10 +116,10 @@ enum class Hole : char {
   Reset = 'r',   ///< the loop is entered; recursion: the body is about to run
   /// before the condition; recursion: decides whether the body runs
   Head = 'h',
-  Begin = 'b',   ///< the condition was true; recursion: replaces the body
-  Leave = 'l',   ///< the condition was false; recursion: the body returns
-  After = 'x',  ///< the loop was left in any way
-  Length = 'n'   ///< the size of a large array, given instead of a cut point
+  Begin = 'b', ///< the condition was true; recursion: replaces the body
+  Leave = 'l', ///< the condition was false; recursion: the body returns
+  After = 'x', ///< the loop was left in any way
+  Length = 'n' ///< the size of a large array, given instead of a cut point
 };
 /// Returns the identifier that represents a hole in the program.
 std::string hole(uint64_t Place, Hole Which);
@@ -128,7 +128,7 @@ constexpr char HolePrefix[] = "__transver_hole_";
 struct Sketch {
   std::string Text;
   std::vector<CutPoint> Places;
-  bool ChecksTermination = false;   ///< each loop needs a ranking function
+  bool ChecksTermination = false;  ///< each loop needs a ranking function
   bool ChecksReachability = false; ///< reach_error() must be unreachable
   /// the program queries the verifier about pointer validity
   bool QueriesValidity = false;
@@ -141,7 +141,7 @@ struct Sketch {
   std::vector<std::string> Trusted;   ///< functions assumed to return
   /// rejected candidates, each with the reason
   std::vector<std::string> Unused;
-  std::string Refused;                ///< if not empty, why there is no program
+  std::string Refused; ///< if not empty, why there is no program
 
   /// Serializes the sketch as one line of JSON followed by the program.
   std::string write() const;

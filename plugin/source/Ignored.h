@@ -43,7 +43,8 @@ bool readIgnored(llvm::StringRef Text, Ignored &Into);
 /// Collects the `transver:` comments of a unit: suppressions and preconditions.
 class AnnotationCommentHandler : public clang::CommentHandler {
 public:
-  AnnotationCommentHandler(std::vector<Ignored> &Into, std::vector<StatedPrecondition> &Preconditions)
+  AnnotationCommentHandler(std::vector<Ignored> &Into,
+                           std::vector<StatedPrecondition> &Preconditions)
       : Into(Into), Preconditions(Preconditions) {}
   bool HandleComment(clang::Preprocessor &PP, clang::SourceRange At) override;
 

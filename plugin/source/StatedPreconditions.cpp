@@ -19,7 +19,8 @@ constexpr c::Fixed StatedText{
 Code translateCondition(StringRef Condition) {
   const auto [Holds, If] = Condition.split(" if ");
   if (!If.empty())
-    return c::quote("!($0) || ($1)", translateCondition(If), translateCondition(Holds));
+    return c::quote("!($0) || ($1)", translateCondition(If),
+                    translateCondition(Holds));
   const std::string Pointer =
       R"((\*?[[:alnum:]_]+(->[[:alnum:]_]+|\.[[:alnum:]_]+|\[[^]]*\])*))";
   const std::pair<std::string, const char *> Words[] = {
@@ -46,7 +47,8 @@ bool isUpTo(SourceLocation At, const Decl &D, const SourceManager &SM) {
 }
 
 /// Returns the declaration whose parameter names N uses, or null.
-const FunctionDecl *declarationFor(const StatedPrecondition &N, ASTContext &Context) {
+const FunctionDecl *declarationFor(const StatedPrecondition &N,
+                                   ASTContext &Context) {
   const FunctionDecl *Found = nullptr;
   for (const Decl *D : Context.getTranslationUnitDecl()->decls()) {
     const auto *F = dyn_cast<FunctionDecl>(D);
@@ -62,16 +64,19 @@ const FunctionDecl *declarationFor(const StatedPrecondition &N, ASTContext &Cont
 
 } // namespace
 
-std::string emitPreconditionFunctions(ASTContext &Context, llvm::ArrayRef<StatedPrecondition> Preconditions) {
+std::string
+emitPreconditionFunctions(ASTContext &Context,
+                          llvm::ArrayRef<StatedPrecondition> Preconditions) {
   const SourceManager &SM = Context.getSourceManager();
   llvm::MapVector<const FunctionDecl *, Codes> Bodies;
   for (const StatedPrecondition &N : Preconditions) {
     const FunctionDecl *F = declarationFor(N, Context);
     if (!F && N.Function.empty())
       Context.getDiagnostics().Report(
-          N.At, Context.getDiagnostics().getCustomDiagID(
-                    DiagnosticsEngine::Error,
-                    "transver: a precondition must precede a function declaration"));
+          N.At,
+          Context.getDiagnostics().getCustomDiagID(
+              DiagnosticsEngine::Error,
+              "transver: a precondition must precede a function declaration"));
     if (!F)
       continue;
     const PresumedLoc Place =

@@ -30,8 +30,9 @@ struct StatedPrecondition {
 /// it defines `__transver_needs_f`, which takes f's parameters and requires
 /// them (utils/models/contracts/preconditions.c). Reports an error for a comment that belongs
 /// to no function.
-std::string emitPreconditionFunctions(clang::ASTContext &Context,
-                        llvm::ArrayRef<StatedPrecondition> Preconditions);
+std::string
+emitPreconditionFunctions(clang::ASTContext &Context,
+                          llvm::ArrayRef<StatedPrecondition> Preconditions);
 
 } // namespace transver
 

@@ -123,8 +123,8 @@ bool isValuePreserving(const Conversion &C, const ASTContext &Context) {
          interval::leq(Value, C.Kept);
 }
 
-Code buildConversionCheck(const Conversion &C, const Code &Left, const Code &Right,
-                     const ASTContext &Context) {
+Code buildConversionCheck(const Conversion &C, const Code &Left,
+                          const Code &Right, const ASTContext &Context) {
   const Code Value = C.Operator.empty()
                          ? Left
                          : c::parens(c::quote("$0 $1 $2", Left, C.Operator,

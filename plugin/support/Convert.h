@@ -40,8 +40,8 @@ bool isValuePreserving(const Conversion &C, const clang::ASTContext &Context);
 
 /// Returns a C expression that tests whether C preserves its value. Left and
 /// Right are the operands, as primary expressions.
-Code buildConversionCheck(const Conversion &C, const Code &Left, const Code &Right,
-                     const clang::ASTContext &Context);
+Code buildConversionCheck(const Conversion &C, const Code &Left,
+                          const Code &Right, const clang::ASTContext &Context);
 
 } // namespace transver
 

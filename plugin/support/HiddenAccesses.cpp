@@ -15,7 +15,8 @@ bool isAlreadyVisible(const Expr *Pointer) {
   Pointer = Pointer->IgnoreParenImpCasts();
   if (const auto *Call = dyn_cast<CallExpr>(Pointer->IgnoreParenCasts()))
     return Call->getDirectCallee() &&
-           compat::startsWith(Call->getDirectCallee()->getName(), AccessWrapperPrefix);
+           compat::startsWith(Call->getDirectCallee()->getName(),
+                              AccessWrapperPrefix);
   const auto *Address = dyn_cast<UnaryOperator>(Pointer);
   if (!Address || Address->getOpcode() != UO_AddrOf)
     return false;

@@ -137,14 +137,15 @@ bool LoopHeads::names(const Stmt *Loop, const VarDecl &V) const {
 }
 
 void LoopHeads::addInvariant(const Stmt *Loop, std::string Condition,
-                         bool IsSupport) {
+                             bool IsSupport) {
   if (const auto Own = All.find(Loop); Own != All.end() && !Condition.empty())
     (IsSupport ? Own->second.Supports : Own->second.Invariants)
         .push_back(std::move(Condition));
 }
 
 void LoopHeads::setTransitionInvariant(const Stmt *Loop, std::string Relation,
-                         ArrayRef<const VarDecl *> Of, bool IsMonotone) {
+                                       ArrayRef<const VarDecl *> Of,
+                                       bool IsMonotone) {
   if (!All.count(Loop) ||
       !llvm::all_of(Of, [&](const VarDecl *V) { return names(Loop, *V); }))
     return;
@@ -207,7 +208,8 @@ std::vector<std::string> LoopHeads::kept(const Stmt *Outer, const Stmt *UpTo,
       Kept.remove(namedVariable(Target));
     else if (Target || isa<CallExpr, AsmStmt, AtomicExpr>(S))
       Kept.remove_if([&](const VarDecl *V) {
-        return isa<AsmStmt>(S) || !V->hasLocalStorage() || AddressTaken.count(V);
+        return isa<AsmStmt>(S) || !V->hasLocalStorage() ||
+               AddressTaken.count(V);
       });
   };
   const auto [Condition, Body] = getLoopParts(Outer);

@@ -35,14 +35,16 @@ public:
   /// variables Of. IsMonotone means that the loop never moves them in the
   /// opposite direction.
   void setTransitionInvariant(const clang::Stmt *Loop, std::string Relation,
-                llvm::ArrayRef<const clang::VarDecl *> Of, bool IsMonotone);
+                              llvm::ArrayRef<const clang::VarDecl *> Of,
+                              bool IsMonotone);
   /// Returns true if the transition invariant may depend on V's value at the
   /// head.
-  bool transitionDependsOn(const clang::Stmt *Loop, const clang::VarDecl &V) const;
+  bool transitionDependsOn(const clang::Stmt *Loop,
+                           const clang::VarDecl &V) const;
   /// Adds an invariant, unless Condition is empty. IsSupport marks a supporting
   /// invariant of the transition invariant.
   void addInvariant(const clang::Stmt *Loop, std::string Condition,
-                bool IsSupport = false);
+                    bool IsSupport = false);
 
   /// Returns all loops in the form of the report.
   std::vector<reported::Loop> toReport() const;

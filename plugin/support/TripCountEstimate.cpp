@@ -169,8 +169,8 @@ private:
 
   /// Returns the number of iterations until `V Comparison Limit` is false.
   std::optional<uint64_t> tripCount(const VarDecl &V,
-                                 BinaryOperatorKind Comparison, Number Limit,
-                                 Step By) const {
+                                    BinaryOperatorKind Comparison, Number Limit,
+                                    Step By) const {
     if (By.K == Step::Unknown || (By.K == Step::Adds && By.By == 0))
       return {};
     if (By.K != Step::Adds) {
@@ -197,7 +197,7 @@ private:
 
   /// Returns the smallest trip count that a conjunct of E allows.
   std::optional<uint64_t> tripCount(const Expr *E, const Stmt *Increment,
-                                 const Stmt *Body) const {
+                                    const Stmt *Body) const {
     if (!E)
       return {};
     E = E->IgnoreParenImpCasts();
