@@ -112,14 +112,14 @@ bool readProfile(OptionReader &W, Options &Opts) {
 bool readAvoid(OptionReader &W, Options &Opts) {
   SmallVector<StringRef, 16> Listed, Names;
   W.Value.split(Listed, ',');
-  for (const AvoidOption &A : avoidOptions())
+  for (const AvoidableConstruct &A : avoidableConstructs())
     Names.push_back(A.Word);
   for (StringRef Each : Listed) {
     const auto *Found = find(Names, Each);
     if (Found == Names.end())
       return W.fail("invalid value '" + Each + "' for option '" + W.Key +
                     "'; expected a list of " + llvm::join(Names, ", "));
-    Opts.Avoids |= avoidOptions()[Found - Names.begin()].Bit;
+    Opts.Avoids |= avoidableConstructs()[Found - Names.begin()].Bit;
   }
   return W.checkUnique();
 }

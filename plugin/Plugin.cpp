@@ -15,6 +15,7 @@
 #include "output/Coverage.h"
 #include "output/Files.h"
 #include "output/GCCCompat.h"
+#include "output/Object.h"
 #include "output/ProgramFacts.h"
 #include "support/Temporaries.h"
 #include "clang/Frontend/FrontendPluginRegistry.h"

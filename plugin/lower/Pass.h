@@ -90,7 +90,7 @@ void enforceEvalOrder(clang::ASTContext &Context, const TokenBuffer &Tokens,
 constexpr const char
     *HandlersStem = "at_exit",
     *RunHandlersFunction = "__transver_at_exit_run",
-    *RenamedMain = "__transver_at_exit_main"; ///< The renamed main.
+    *AtExitMain = "__transver_at_exit_main"; ///< The renamed main.
 void runHandlers(LoweredUnit &Unit);
 /// Returns true if the unit defines main and has constructors that a new main
 /// can call.

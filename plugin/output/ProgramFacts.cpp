@@ -311,7 +311,7 @@ reported::LinkedCode collectLinkedCode(ASTContext &Context) {
     if (Marker.empty() || !isa<FunctionDecl>(D))
       continue;
     // `=f()` marks a wrapper that lets the allocation function f fail.
-    if (Marker.consume_back(Guessed) && !compat::startsWith(Marker, "="))
+    if (Marker.consume_back(StubSuffix) && !compat::startsWith(Marker, "="))
       appendUnique(Linked.Stubs, Marker);
     Markers.TraverseDecl(D);
   }

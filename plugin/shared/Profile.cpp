@@ -135,7 +135,7 @@ constexpr OutputProfile Table[] = {
      ForSvCompOfToday},
 };
 
-constexpr AvoidOption Words[] = {{"line-markers", AvoidLineMarkers},
+constexpr AvoidableConstruct Words[] = {{"line-markers", AvoidLineMarkers},
                                  {"sequences", AvoidSequences},
                                  {"helpers", AvoidHelpers},
                                  {"struct-copies", AvoidStructCopies},
@@ -165,7 +165,7 @@ std::vector<llvm::StringRef> profileNames() {
   return Names;
 }
 
-llvm::ArrayRef<AvoidOption> avoidOptions() { return Words; }
+llvm::ArrayRef<AvoidableConstruct> avoidableConstructs() { return Words; }
 
 bool needsLowering(Profile P, unsigned Avoids) {
   return P > Profile::Native || (Avoids & ~AvoidLineMarkers);

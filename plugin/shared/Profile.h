@@ -127,11 +127,11 @@ const OutputProfile &getProfileInfo(Profile P);
 std::vector<llvm::StringRef> profileNames();
 
 /// A value of `avoid=` and its bit.
-struct AvoidOption {
+struct AvoidableConstruct {
   const char *Word;
   unsigned Bit;
 };
-llvm::ArrayRef<AvoidOption> avoidOptions();
+llvm::ArrayRef<AvoidableConstruct> avoidableConstructs();
 
 /// Returns true if the woven program must be rewritten by plugin/lower.
 bool needsLowering(Profile P, unsigned Avoids);

@@ -109,7 +109,7 @@ protected:
       : Unit(Unit), P(P), F(F), Spelled(Spelled),
         IsLibrary(isModelCode(*F.Decl)),
         IsMain(F.Decl->isMain() || F.Decl->getName() == RenamedMain ||
-               F.Decl->getName() == RenamedMain),
+               F.Decl->getName() == AtExitMain),
         Each(IsMain && !F.OfOthers ? "1" : "__transver_threads") {}
 
   /// A block, and the heap-allocated variables that it has declared so far.

@@ -25,11 +25,11 @@ static int list() {
   StringRef Last;
   const std::vector<DefaultProperty> Defaults = defaultProperties();
   for (const DefaultProperty &P : Defaults) {
-    if (P.DisplayName == Last)
+    if (P.Finds == Last)
       outs() << ", " << P.Name;
     else
-      outs() << "\n  " << left_justify(P.DisplayName, 24) << ' ' << P.Name;
-    Last = P.DisplayName;
+      outs() << "\n  " << left_justify(P.Finds, 24) << ' ' << P.Name;
+    Last = P.Finds;
   }
   outs() << '\n';
   return 0;

@@ -32,7 +32,7 @@ std::vector<DefaultProperty> defaultProperties() {
       P.Cost = std::max(P.Cost, costOf(A));
       // What a file includes says it of the file that it stands in.
       if (A.Rank && A.NameRange.Buffer == 0)
-        std::tie(P.Rank, P.DisplayName) = std::tie(A.Rank, A.DisplayName);
+        std::tie(P.Rank, P.Finds) = std::tie(A.Rank, A.Finds);
     }
     if (P.Rank)
       Found.push_back(std::move(P));
