@@ -109,6 +109,7 @@ std::vector<Precondition> conditionsOn(const Arguments &Made,
                            A.Text + Operator + B.Text + " fits into " +
                                typeName(T, Context),
                            c::quote("$0 == (int)$0", Wide), both(A.If, B.If));
+          All.back().ExpressionLength = (A.Text + Operator + B.Text).size();
         }
     }
   for (const auto &[S, T] : Made.Numbers)

@@ -72,6 +72,9 @@ struct Precondition {
   unsigned Cost; ///< how much it asks of callers
   std::string Text;
   Code Holds;
+  /// If the condition is that an expression does not overflow, the length of
+  /// that expression, with which Text begins; otherwise 0.
+  unsigned ExpressionLength = 0;
 
   /// Says is true if Test is, wherever the pointers of Where lead to it.
   Precondition(unsigned Cost, const llvm::Twine &Says, const Code &Test,

@@ -146,6 +146,8 @@ private:
         3, text(E, &ForPeople) + Says,
         c::quote(Fits ? "($0) == (int)($0)" : "($0)$1", text(E, &Names), Says),
         c::list(If, " && "));
+    if (Fits)
+      C.ExpressionLength = C.Text.size() - Says.size();
     if (llvm::none_of(Found,
                       [&](const Precondition &O) { return O.Text == C.Text; }))
       Found.push_back(std::move(C));

@@ -455,10 +455,10 @@ private:
     if (llvm::is_contained(E.Needs, C.Text)) {
       Out.line(Out.assumption(C.Holds));
     } else if (E.TellsNeeds) {
-      Out.Before.add("extern void __transver_need(int, const char *, int) "
+      Out.Before.add("extern void __transver_need(int, const char *, int, int) "
                      "__attribute__((weak));");
-      Out.line(c::quote("if (__transver_need) __transver_need($0, $1, $2)",
-                        C.Cost, c::literal(C.Text), C.Holds));
+      Out.line(c::quote("if (__transver_need) __transver_need($0, $1, $2, $3)",
+                        C.Cost, c::literal(C.Text), C.ExpressionLength, C.Holds));
     }
   }
 

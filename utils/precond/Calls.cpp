@@ -46,7 +46,7 @@ Datum unknown(Frame &In, const CallBase &Call, ArrayRef<Datum> Arguments,
       if (isa_and_nonnull<Function>(T.Of->Symbol))
         In.M.doubt("'" + T.Of->Name + "' may be called back");
       In.M.checkOwn(MayAccessInvalid, In.M.Store.isAlive(T.Of, In.M.Where),
-                    "memory is handed on that is freed");
+                    FreedArgument);
     });
     const CType To = pointeeOf(TypeOf(I + 1));
     In.M.handOn(Arguments[I], !isConst(To) || isRecord(To));
@@ -141,6 +141,7 @@ std::optional<Datum> allocatorHook(Frame &In, const CallBase &Call,
   } else {
     return std::nullopt;
   }
+  In.M.Done.GuessesCallee = true;
   In.M.Done.Assumes.insert("assuming that " + phrase(Hook) + " works as " +
                            Like.str() + "()");
   return Frame(In.M, *In.M.Units.units().back()->getFunction(Like), Sizes, &In)
@@ -152,7 +153,7 @@ Datum callPointer(Frame &In, const CallBase &Call, const Target &T,
   Machine &M = In.M;
   if (const auto *F = dyn_cast_or_null<Function>(T.Of->Symbol))
     return callFunction(In, Call, *F, Arguments);
-  M.check(MayAccessInvalid, negate(isZero(T.Of->Address)), "a null pointer is called");
+  M.check(MayAccessInvalid, negate(isZero(T.Of->Address)), NullCall);
   const Object *Hook = T.Of->hook();
   if (!Hook) {
     M.doubt("it is not known which function is called");
@@ -274,6 +275,7 @@ Datum callFunction(Frame &In, const CallBase &Call, const Function &Named,
   // How a program tells its last words is checked where that is defined.
   if (M.Units.costOf(F) > MaxFatal && !M.Units.isLibrary(F) &&
       (Call.doesNotReturn() || M.Units.neverReturns(F))) {
+    M.Done.GuessesCallee = true;
     M.Done.Assumes.insert(
         ("assuming that '" + Name + "', which does not return, needs nothing")
             .str());
@@ -380,7 +382,7 @@ Datum Frame::call(const CallBase &Call) {
   const Datum Called = valueOf(Call.getCalledOperand());
   for (const Target &T : Called.Targets)
     if (!T.Of && T.Offset == number(0))
-      M.check(MayAccessInvalid, negate(T.If), "a null pointer is called");
+      M.check(MayAccessInvalid, negate(T.If), NullCall);
     else if (!T.Of)
       M.doubt("it is not known which function is called", T.If);
   std::optional<Datum> Returned;

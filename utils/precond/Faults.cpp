@@ -199,9 +199,14 @@ void Search::run(std::set<CheckName> &Suspects,
 } // namespace
 
 json::Object told(const Site *At, StringRef Word, StringRef What) {
-  return json::Object{{"check", Word.str()},
-                      {"what", json::fixUTF8(What)},
-                      {"at", placesOf(At)}};
+  json::Object Finding{{"check", Word.str()},
+                       {"what", json::fixUTF8(What)},
+                       {"at", placesOf(At)}};
+  if (What == NullUse || What == NullCall)
+    Finding["fault"] = "null";
+  else if (What == FreedUse || What == FreedArgument || What == DoubleFree)
+    Finding["fault"] = "freed";
+  return Finding;
 }
 
 std::optional<Step> nullPassedOn(const Step &Check) {

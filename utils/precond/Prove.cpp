@@ -280,6 +280,7 @@ void Prover::runWithDescents() {
           nullptr, "",
           ("'" + P->M.Entry.getName() + "' is recursive, and " + Why).str());
     M.Done.Assumes.insert(P->M.Done.Assumes.begin(), P->M.Done.Assumes.end());
+    M.Done.GuessesCallee |= P->M.Done.GuessesCallee;
     M.Done.Unknown.insert(P->M.Done.Unknown.begin(), P->M.Done.Unknown.end());
   }
 }
@@ -327,6 +328,7 @@ json::Object Prover::answer() {
       {"preconditions", std::move(Needs)},
       {"open", Open ? json::Array{json::Object(*Open)} : json::Array()},
       {"assumes", json::Array(M.Done.Assumes)},
+      {"guessesCallee", M.Done.GuessesCallee},
       {"unknown", json::Array(M.Done.Unknown)},
       {"ignored", std::move(Ignored)}};
 }

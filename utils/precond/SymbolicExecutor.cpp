@@ -128,16 +128,16 @@ void Machine::use(const Datum &Pointer, Ref Size, bool Writes) {
   const Path *ToAll = Where;
   for (const Target &T : Pointer.Targets)
     if (!T.Of && !T.IsUnknown)
-      check(MayAccessInvalid, negate(T.If), "a null pointer is used");
+      check(MayAccessInvalid, negate(T.If), NullUse);
     else if (!T.Of)
       doubt("it is not known where a pointer leads", T.If);
   forEachTarget(Pointer, [&](const Target &T) {
     Object &O = *T.Of;
-    check(MayAccessInvalid, negate(isZero(O.Address)), "a null pointer is used");
+    check(MayAccessInvalid, negate(isZero(O.Address)), NullUse);
     check(MayAccessInvalid, truth(isInScope(O, At)),
           "a variable is used that is gone");
     checkOwn(MayAccessInvalid, Store.isAlive(&O, Where),
-             "memory is used that is freed");
+             FreedUse);
     const Ref Beyond = subtract(add(T.Offset, Size), O.Room);
     const Ref IsInside =
         all({atMost(Beyond, number(0)), atMost(times(O.Before, -1), T.Offset)});
@@ -300,7 +300,7 @@ void Machine::release(const Datum &Pointer, bool IsBlock) {
     if (!T.Of && T.Offset != number(0))
       doubt("it is not known where a pointer leads", T.If);
   forEachTarget(Pointer, [&](const Target &T) {
-    checkOwn(MayAccessInvalid, Store.isAlive(T.Of, Where), "memory is freed again");
+    checkOwn(MayAccessInvalid, Store.isAlive(T.Of, Where), DoubleFree);
     check(MayAccessInvalid,
           IsBlock ? Store.isBlock(T)
                   : truth(T.Of->isShared() || T.Of->What == Object::Lent),

@@ -55,6 +55,15 @@ struct Site {
 #define CHECK(NAME, WORD) inline constexpr llvm::StringLiteral NAME = WORD;
 #include "shared/Checks.def"
 
+/// Messages for the failures of MayMisuse that the driver must distinguish. A
+/// finding with one of them has a "fault" field (see told() in Faults.h).
+inline constexpr llvm::StringLiteral
+    NullUse = "a null pointer is used",
+    NullCall = "a null pointer is called",
+    FreedUse = "memory is used that is freed",
+    FreedArgument = "memory is handed on that is freed",
+    DoubleFree = "memory is freed again";
+
 /// A number that a loop changes.
 struct Changed {
   Ref Head;        ///< the symbol for it in this round
@@ -120,6 +129,9 @@ struct Trace {
   std::vector<std::pair<const llvm::Function *, Ref>> Descents;
   /// What all this takes for granted, in words.
   std::set<std::string> Assumes;
+  /// Whether one of Assumes guesses the behavior of a callee, as opposed to
+  /// restricting the environment. --strict rejects such proofs.
+  bool GuessesCallee = false;
   /// Of hooks that are taken to free a block: which of their pointers that is.
   std::map<const Object *, size_t> BlockOfHook;
   /// The functions that are called and have no body anywhere.

@@ -478,12 +478,12 @@ API void __transver_given_file(const char *name, long at, const void *from, size
   fflush(runtime.log);
 }
 
-/* Logs whether the candidate precondition WHAT holds in this execution. COST ranks how much it
- * demands of callers. */
-API void __transver_need(int cost, const char *what, int holds) {
+/* Logs whether the candidate precondition `what` holds in this execution. The
+ * other parameters are the fields of Precondition (plugin/harness/Conditions.h). */
+API void __transver_need(int cost, const char *what, int expression_length, int holds) {
   read_options();
   if (runtime.log) {
-    fprintf(runtime.log, "need %d %d %s\n", holds, cost, what);
+    fprintf(runtime.log, "need %d %d %d %s\n", holds, cost, expression_length, what);
     fflush(runtime.log);
   }
 }

@@ -75,18 +75,20 @@ std::set<std::pair<std::string, unsigned>> linesIn(StringRef Report,
   return Lines;
 }
 
-/// Whether Report tells of the kind of fault that What does: one line may have several.
-bool isOfKind(StringRef Report, StringRef What) {
+/// Whether the sanitizer's \p Report shows the same kind of fault as
+/// \p Finding. One line may have several faults.
+bool isOfKind(StringRef Report, const json::Object &Finding) {
+  const std::string Fault = textOf(Finding, "fault");
+  const bool IsCall = textOf(Finding, "check").rfind("call:", 0) == 0;
   const bool IsNull =
       Report.contains("null pointer") || Report.contains("zero page");
   // An assertion in a callee may end the run on the same lines.
-  if (Report.contains("Sanitizer: ABRT") && !What.contains("assertion") &&
-      !What.contains("() is called"))
+  if (Report.contains("Sanitizer: ABRT") && !IsCall)
     return false;
-  return IsNull == What.contains("null pointer") &&
+  return IsNull == (Fault == "null") &&
          (Report.contains("use-after-free") ||
           Report.contains("double-free")) ==
-             (What.contains("is freed") && !What.contains("no block"));
+             (Fault == "freed");
 }
 
 } // namespace
@@ -150,7 +152,7 @@ bool Trials::fails(const FunctionAnswer &A, const json::Object &Suspect,
   const auto Lines = linesIn(IsLeak ? Report.split("Direct leak").second
                                     : Report.split("\n\n").first,
                              Program);
-  return !E.exitedWith(0) && isOfKind(Report, textOf(Suspect, "what")) &&
+  return !E.exitedWith(0) && isOfKind(Report, Suspect) &&
          all_of(objectsOf(Suspect, "at"), [&](const json::Object *At) {
            return Lines.count({sys::path::filename(textOf(*At, "file")).str(),
                                numberOf(*At, "line")});

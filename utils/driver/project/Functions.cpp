@@ -22,6 +22,7 @@
 #include "driver/portfolio/Verdict.h"
 #include "driver/project/Work.h"
 #include "driver/portfolio/Models.h"
+#include "driver/witness/UserText.h"
 #include "llvm/ADT/STLExtras.h"
 #include "llvm/ADT/SmallString.h"
 #include "llvm/ADT/StringExtras.h"
@@ -506,7 +507,8 @@ bool isLibrary(const Arguments &Args, const std::vector<std::string> &Files) {
     StringRef Kind = sys::path::extension(File);
     if (!Buffer || (Kind != ".c" && Kind != ".i"))
       return false;
-    StringRef Text = (*Buffer)->getBuffer();
+    const std::string Code = codeOf((*Buffer)->getBuffer());
+    const StringRef Text = Code; // Without comments and string literals.
     for (size_t At = 0; (At = Text.find("main", At)) != StringRef::npos; ++At)
       if ((At == 0 || !(isAlnum(Text[At - 1]) || Text[At - 1] == '_')) &&
           Text.substr(At + strlen("main")).ltrim().take_front(1) == "(")

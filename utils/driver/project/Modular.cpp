@@ -224,16 +224,16 @@ Counterexample stepsOfSuspect(const json::Object &Suspect,
   return C;
 }
 
-/// The first of Asked that has the check of Finding, and tells it best; null if none has.
+/// Returns the property that \p Finding violates, or null if none of \p Asked
+/// has its check. If several have it, one whose name contains the kind of fault
+/// is preferred, as null-dereference is for a null pointer.
 const Described *propertyOf(const json::Object &Finding,
                             ArrayRef<Described> Asked) {
   const Described *Best = nullptr;
-  const std::string What = textOf(Finding, "what");
+  const std::string Fault = textOf(Finding, "fault");
   for (const Described &D : Asked)
     if (is_contained(D.Checks, textOf(Finding, "check")) &&
-        (!Best || any_of(llvm::split(D.Name, '-'), [&](StringRef Word) {
-          return StringRef(What).contains((Word + " ").str());
-        })))
+        (!Best || is_contained(llvm::split(D.Name, '-'), Fault)))
       Best = &D;
   return Best;
 }
@@ -246,10 +246,8 @@ void readNeedsAnswer(const Arguments &Args, const json::Object &Answer,
   const std::vector<std::string> Unknown = textsOf(Answer, "unknown");
   const std::vector<const json::Object *> Open = objectsOf(Answer, "open");
   A.Assumes = textsOf(Answer, "assumes");
-  const bool IsAssumed =
-      !Unknown.empty() || any_of(A.Assumes, [](StringRef Each) {
-        return Each.consume_front("assuming");
-      });
+  const auto GuessesCallee = Answer.getBoolean("guessesCallee");
+  const bool IsAssumed = !Unknown.empty() || (GuessesCallee && *GuessesCallee);
   if (!Unknown.empty())
     A.Assumes.push_back(assumptionAbout(Unknown));
   A.S = Confirmed ? IsFalse : IsProved && *IsProved ? IsTrue : IsUnknown;

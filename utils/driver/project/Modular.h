@@ -9,8 +9,10 @@
 //   open        [{check, what, at}]: why it is not proved
 //   suspects    [{check, what, at, example: {main, inputs}}]: what no caller is to blame for
 //   assumes, unknown, ignored    words; functions without a body; lines that are left alone
+//   guessesCallee  true if one of `assumes` guesses the behavior of a callee
 //   units, key  which units it can come to, and a name that changes with them
 //
+// A finding about a null pointer or freed memory also has `fault`: "null" or "freed".
 // `at` lists places {function, file, line, column} from the function down to the operation. A
 // suspect is a violation when its example, compiled with sanitizers, fails at these places.
 //

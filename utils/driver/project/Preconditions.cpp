@@ -73,9 +73,8 @@ struct BadCall {
             }));
         Broken.push_back(C);
         Broken.back().Cost = 2 * C.Cost + (IsAbout ? 0 : 3);
-        // "a + b fits into int", where `a + b` is what does not.
-        auto [Sum, Fits] = StringRef(C.Text).split(" fits ");
-        if (!Fits.empty() && StringRef(Operation).contains(Sum))
+        // Prefer the condition on the very expression that overflows.
+        if (!C.Expression.empty() && StringRef(Operation).contains(C.Expression))
           Broken.back().Cost = 1;
       }
   }

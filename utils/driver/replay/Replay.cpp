@@ -130,11 +130,13 @@ void readLog(StringRef Log, Places &Find, Replayed &R) {
   for (StringRef Line : Lines) {
     R.IsMisused |= Line == "misused";
     if (Line.consume_front("need ")) {
-      auto [Holds, Rest] = Line.split(' ');
-      auto [Cost, Text] = Rest.split(' ');
-      unsigned Number = 1;
-      Cost.getAsInteger(10, Number);
-      R.Conditions.push_back({Text.str(), Number, Holds != "0"});
+      SmallVector<StringRef, 4> Fields; // HOLDS COST EXPRESSION-LENGTH TEXT
+      Line.split(Fields, ' ', 3);
+      unsigned Cost, Length;
+      if (Fields.size() == 4 && to_integer(Fields[1], Cost, 10) &&
+          to_integer(Fields[2], Length, 10))
+        R.Conditions.push_back({Fields[3].str(), Cost, Fields[0] != "0",
+                                Fields[3].take_front(Length).str()});
       continue;
     }
     if (Line.consume_front("given ")) {

@@ -64,6 +64,8 @@ struct Replayed {
     std::string Text;
     unsigned Cost; ///< how much it asks of them
     bool Holds;
+    /// The expression that must not overflow, if that is the condition.
+    std::string Expression;
   };
   std::vector<Condition> Conditions;
   /// What the program's arguments and input were, as far as they are known.
