@@ -8,6 +8,7 @@
 #include "support/Library.h"
 #include "support/ModelCode.h"
 #include "support/Visitor.h"
+#include "shared/LineMarker.h"
 #include "clang/AST/Attr.h"
 #include "clang/AST/RecordLayout.h"
 #include "llvm/ADT/DenseSet.h"
@@ -523,8 +524,10 @@ bool openNames(ASTContext &Context, const TokenBuffer &Tokens, UnitText &Unit) {
   printUnit(Unit.Text, Tokens, Edits, PrintOptions());
   // The main file is not entered from the one of the unit before.
   StringRef First = StringRef(Unit.Text).split('\n').first;
-  if (compat::startsWith(First, "# ") && compat::endsWith(First, " 1"))
-    Unit.Text.erase(First.size() - 2, 2);
+  if (std::optional<LineMarker> Marker = parseLineMarker(First)) {
+    Marker->EntersFile = false;
+    Unit.Text.replace(0, First.size(), Marker->str());
+  }
   Unit.Undefinitions = undefinitions(Tokens);
   return true;
 }

@@ -7,6 +7,7 @@
 #include "source/LineMarkers.h"
 #include "source/Printer.h"
 #include "support/Temporaries.h"
+#include "shared/LineMarker.h"
 #include "clang/AST/ASTConsumer.h"
 
 using namespace clang;
@@ -87,21 +88,18 @@ std::vector<std::string> undefinitionsOf(StringRef Text) {
 /// Each pass adds a line marker that enters the main file \p Name. Returns \p
 /// Text with only the first of them entering the file.
 std::string dedupEnterMarkers(StringRef Text, StringRef Name) {
-  std::string Quoted;
-  llvm::raw_string_ostream(Quoted) << '"';
-  llvm::raw_string_ostream(Quoted).write_escaped(Name) << "\" 1";
   std::string Result, Last;
   bool IsEntered = false;
   while (!Text.empty()) {
     auto [Line, Rest] = Text.split('\n');
     std::string New = Line.str();
     Text = Rest;
-    if (compat::startsWith(New, "# ") && compat::endsWith(New, Quoted)) {
-      if (IsEntered)
-        New.resize(New.size() - 2);
-      IsEntered = true;
+    std::optional<LineMarker> Marker = parseLineMarker(Line);
+    if (Marker && Marker->EntersFile && Marker->file() == Name) {
+      Marker->EntersFile = !std::exchange(IsEntered, true);
+      New = Marker->str();
     }
-    if (New == Last && compat::startsWith(New, "# "))
+    if (Marker && New == Last)
       continue;
     Result += New + "\n";
     Last = std::move(New);

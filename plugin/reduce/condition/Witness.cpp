@@ -19,11 +19,9 @@
 //===----------------------------------------------------------------------===//
 
 #include "reduce/condition/Condition.h"
+#include "shared/WitnessFile.h"
 #include "llvm/ADT/STLExtras.h"
-#include "llvm/ADT/SmallString.h"
-#include "llvm/ADT/StringSwitch.h"
-#include "llvm/Support/SourceMgr.h"
-#include "llvm/Support/YAMLParser.h"
+#include "llvm/ADT/StringExtras.h"
 
 using namespace llvm;
 
@@ -39,36 +37,28 @@ struct Waypoint {
 
 class WitnessReader {
 public:
-  explicit WitnessReader(Condition &C)
-      : C(C), Text(C.Source.Buffers[0]->getBuffer()) {}
+  explicit WitnessReader(Condition &C) : C(C) {}
 
   void run() {
-    SourceMgr SM;
-    // The reader's messages become ours.
-    SM.setDiagHandler(
-        [](const SMDiagnostic &D, void *Self) {
-          auto &R = *static_cast<WitnessReader *>(Self);
-          const char *At = D.getLoc().getPointer();
-          unsigned Offset = At && At >= R.Text.begin() && At <= R.Text.end()
-                                ? At - R.Text.begin()
-                                : 0;
-          R.error({0, Offset, Offset}, D.getMessage());
-        },
-        this);
-    yaml::Stream Stream(MemoryBufferRef(Text, "witness"), SM);
-    for (yaml::Document &Document : Stream) {
-      yaml::Node *Root = Document.getRoot();
-      auto *Entries = dyn_cast_or_null<yaml::SequenceNode>(Root);
-      if (!Entries) {
-        error(rangeOf(Root), "a witness is a list of entries");
-        return;
+    const witness::File File = witness::parse(C.Source.Buffers[0]->getBuffer());
+    for (const witness::Located &Error : File.SyntaxErrors)
+      error(rangeOf(Error), Error.Text);
+    for (const witness::Located &Error : File.FormatErrors)
+      error(rangeOf(Error), Error.Text);
+    for (const witness::Entry &Entry : File.Entries) {
+      if (Entry.Type.Text != "violation_sequence") {
+        error(rangeOf(Entry.Type), "'" + Entry.Type.Text + "' cannot be used as a condition; expected 'violation_sequence'");
+        continue;
       }
-      for (yaml::Node &Entry : *Entries)
-        entry(Entry);
+      for (const auto &Segment : Entry.Segments) {
+        Segments.emplace_back();
+        for (const witness::Waypoint &W : Segment)
+          addWaypoint(W);
+      }
     }
-    if (Stream.failed() || C.Parsed.hasErrors())
+    if (C.Parsed.hasErrors())
       return;
-    if (!Seen)
+    if (Segments.empty())
       return error({0, 0, 0}, "the witness has no violation sequence");
     build();
   }
@@ -79,134 +69,31 @@ private:
         {AutomatonDiagnostic::Level::Error, Range, Message.str(), ""});
   }
 
-  TextRange rangeOf(const yaml::Node *N) const {
-    if (!N)
-      return {0, 0, 0};
-    SMRange R = N->getSourceRange();
-    const char *Begin = R.Start.getPointer(), *End = R.End.getPointer();
-    if (!Begin || Begin < Text.begin() || Begin > Text.end())
-      return {0, 0, 0};
-    unsigned From = Begin - Text.begin();
-    unsigned To =
-        End && End >= Begin && End <= Text.end() ? End - Text.begin() : From;
-    return {0, From, To};
+  static TextRange rangeOf(const witness::Located &Value) {
+    return {0, Value.Begin, Value.End};
   }
 
-  static std::string scalar(yaml::Node *N) {
-    auto *S = dyn_cast_or_null<yaml::ScalarNode>(N);
-    SmallString<64> Storage;
-    return S ? S->getValue(Storage).str() : std::string();
-  }
-
-  /// Calls Visit with each key and value; false if N is no mapping.
-  template <typename Visitor> bool forEach(yaml::Node &N, Visitor Visit) {
-    auto *Map = dyn_cast<yaml::MappingNode>(&N);
-    if (!Map) {
-      error(rangeOf(&N), "expected a mapping");
-      return false;
-    }
-    for (yaml::KeyValueNode &Pair : *Map) {
-      std::string Key = scalar(Pair.getKey());
-      yaml::Node *Value = Pair.getValue();
-      if (Value)
-        Visit(Key, *Value);
-    }
-    return true;
-  }
-
-  void entry(yaml::Node &N) {
-    bool IsSequence = false;
-    forEach(N, [&](StringRef Key, yaml::Node &Value) {
-      if (Key == "entry_type") {
-        std::string Type = scalar(&Value);
-        IsSequence = Type == "violation_sequence";
-        if (!IsSequence)
-          error(rangeOf(&Value),
-                "'" + Type + "' is no condition; only a violation_sequence is");
-      } else if (Key == "content" && IsSequence) {
-        Seen = true;
-        content(Value);
-      } else {
-        Value.skip();
-      }
-    });
-  }
-
-  void content(yaml::Node &N) {
-    auto *Segments_ = dyn_cast<yaml::SequenceNode>(&N);
-    if (!Segments_)
-      return error(rangeOf(&N), "the content is a list of segments");
-    for (yaml::Node &Item : *Segments_)
-      forEach(Item, [&](StringRef Key, yaml::Node &Value) {
-        auto *Waypoints = dyn_cast<yaml::SequenceNode>(&Value);
-        if (Key != "segment" || !Waypoints) {
-          error(rangeOf(&Value), "'" + Key +
-                                     "' is not known; a violation "
-                                     "sequence has segments");
-          Value.skip();
-          return;
-        }
-        Segments.emplace_back();
-        for (yaml::Node &Point : *Waypoints)
-          forEach(Point, [&](StringRef Name, yaml::Node &Body) {
-            if (Name == "waypoint")
-              waypoint(Body);
-            else
-              error(rangeOf(&Body), "expected a waypoint");
-          });
-      });
-  }
-
-  void waypoint(yaml::Node &N) {
-    Waypoint W;
-    W.Range = rangeOf(&N);
-    forEach(N, [&](StringRef Key, yaml::Node &Value) {
-      if (Key == "type") {
-        W.Type = scalar(&Value);
-        if (!StringSwitch<bool>(W.Type)
-                 .Cases("branching", "assumption", "target", "function_enter",
-                        "function_return", true)
-                 .Default(false))
-          error(rangeOf(&Value), "a waypoint of type '" + W.Type +
-                                     "' cannot be expressed in a condition");
-      } else if (Key == "action") {
-        W.Action = scalar(&Value);
-        if (W.Action != "follow" && W.Action != "avoid")
-          error(rangeOf(&Value), "the action '" + W.Action +
-                                     "' cannot be expressed in a condition");
-      } else if (Key == "location") {
-        forEach(Value, [&](StringRef Name, yaml::Node &Part) {
-          std::string Own = scalar(&Part);
-          unsigned Number = 0;
-          if (Name == "file_name")
-            W.File = Own;
-          else if (Name == "line" || Name == "column") {
-            if (StringRef(Own).getAsInteger(10, Number))
-              error(rangeOf(&Part), "expected a number");
-            (Name == "line" ? W.Line : W.Column) = Number;
-          }
-        });
-      } else if (Key == "constraint") {
-        forEach(Value, [&](StringRef Name, yaml::Node &Part) {
-          if (Name == "value")
-            W.Value = scalar(&Part);
-          else
-            Part.skip();
-        });
-      } else {
-        Value.skip();
-      }
-    });
+  /// Appends \p From to the last segment, and reports an error if a condition
+  /// cannot express it.
+  void addWaypoint(const witness::Waypoint &From) {
+    Waypoint W{From.Type.Text, From.Action.Text, From.Constraint, From.At.File,
+               From.At.Line, From.At.Column, {0, From.Begin, From.End}};
+    const StringRef Types[] = {"branching", "assumption", "target",
+                               "function_enter", "function_return"};
+    if (!is_contained(Types, W.Type))
+      error(rangeOf(From.Type), "a waypoint of type '" + W.Type +
+                                    "' cannot be expressed in a condition");
+    if (W.Action != "follow" && W.Action != "avoid")
+      error(rangeOf(From.Action), "the action '" + W.Action +
+                                      "' cannot be expressed in a condition");
     if (W.Line == 0 || W.File.empty())
       error(W.Range, "a waypoint needs a file and a line");
-    bool IsNumber = !W.Value.empty() && llvm::all_of(W.Value, [](char C) {
-      return isdigit(static_cast<unsigned char>(C)) || C == '-';
+    const bool IsNumber = !W.Value.empty() && all_of(W.Value, [](char C) {
+      return isDigit(C) || C == '-';
     });
     if (W.Type == "branching" && W.Value != "true" && W.Value != "false" &&
         W.Value != "default" && !IsNumber)
-      error(W.Range, "a branch is 'true', 'false', 'default' or a number, not "
-                     "'" +
-                         W.Value + "'");
+      error(W.Range, "invalid branch '" + W.Value + "'; expected 'true', 'false', 'default' or a number");
     Segments.back().push_back(std::move(W));
   }
 
@@ -314,9 +201,7 @@ private:
   }
 
   Condition &C;
-  StringRef Text;
   std::vector<std::vector<Waypoint>> Segments;
-  bool Seen = false;
 };
 
 } // namespace

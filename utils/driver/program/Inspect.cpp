@@ -1,6 +1,7 @@
 //===- Inspect.cpp - Literals of a program --------------------------------===//
 
 #include "driver/program/Inspect.h"
+#include "shared/LineMarker.h"
 #include "llvm/ADT/STLExtras.h"
 #include "llvm/ADT/StringExtras.h"
 
@@ -17,9 +18,8 @@ void forOwnLines(StringRef Text, function_ref<void(StringRef)> Do) {
   Text.split(Lines, '\n');
   bool InHeader = false;
   for (StringRef Line : Lines) {
-    if (Line.consume_front("# "))
-      // Of a line marker: the flag 3 behind the name of the file.
-      InHeader = Line.rsplit('"').second.contains('3');
+    if (const std::optional<LineMarker> Marker = parseLineMarker(Line))
+      InHeader = Marker->IsSystemHeader;
     else if (!InHeader)
       Do(Line);
   }

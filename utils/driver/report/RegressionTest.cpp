@@ -2,6 +2,7 @@
 
 #include "driver/report/RegressionTest.h"
 #include "driver/portfolio/Models.h"
+#include "shared/LineMarker.h"
 #include "llvm/ADT/STLExtras.h"
 #include "llvm/ADT/ScopeExit.h"
 #include "llvm/ADT/SmallString.h"
@@ -44,7 +45,7 @@ std::string mainForEntry(const Arguments &Args, const InstrumentedProgram &P,
   while (!Rest.empty()) {
     StringRef Line;
     std::tie(Line, Rest) = Rest.split('\n');
-    if (Line.take_front(2) != "# " && !Line.contains("__transver_need") &&
+    if (!parseLineMarker(Line) && !Line.contains("__transver_need") &&
         !Line.trim().empty() && Line.trim() != ";")
       Main += Line.trim(" ").str() + "\n";
   }

@@ -2,27 +2,12 @@
 
 #include "driver/report/WovenSource.h"
 #include "driver/support/StringUtils.h"
+#include "shared/LineMarker.h"
 #include "llvm/ADT/StringExtras.h"
 
 using namespace llvm;
 
 namespace transver {
-
-/// `12 "a\"b.c" 1 3`, what follows `# `; false if it is something else.
-static bool readMarker(StringRef Text, unsigned &Line, std::string &File,
-                       bool &InSystemHeader) {
-  if (Text.consumeInteger(10, Line) || !Text.consume_front(" \""))
-    return false;
-  File.clear();
-  while (!Text.empty() && Text.front() != '"') {
-    if (Text.front() == '\\' && Text.size() > 1)
-      Text = Text.drop_front();
-    File += Text.front();
-    Text = Text.drop_front();
-  }
-  InSystemHeader = Text.contains('3');
-  return !Text.empty() && !File.empty();
-}
 
 std::map<std::string, FileLines> readMarkedLines(StringRef Text) {
   std::map<std::string, FileLines> Files;
@@ -31,14 +16,10 @@ std::map<std::string, FileLines> readMarkedLines(StringRef Text) {
   while (!Text.empty()) {
     StringRef Row;
     std::tie(Row, Text) = Text.split('\n');
-    unsigned Next;
-    std::string File;
-    bool InSystemHeader;
-    if (StringRef Marker = Row;
-        Marker.consume_front("# ") &&
-        readMarker(Marker, Next, File, InSystemHeader)) {
-      Line = Next;
-      Current = InSystemHeader || File[0] == '<' ? nullptr : &Files[File];
+    if (const std::optional<LineMarker> Marker = parseLineMarker(Row)) {
+      Line = Marker->Line;
+      if (const std::string File = Marker->file(); !File.empty())
+        Current = Marker->IsSystemHeader || File[0] == '<' ? nullptr : &Files[File];
       continue;
     }
     if (Current && !Row.trim().empty())

@@ -4,63 +4,17 @@
 #include "driver/support/OriginalLines.h"
 #include "driver/witness/UserText.h"
 #include "driver/witness/Witness.h"
+#include "shared/WitnessFile.h"
 #include "llvm/ADT/STLExtras.h"
-#include "llvm/ADT/SmallString.h"
 #include "llvm/ADT/StringExtras.h"
-#include "llvm/Support/JSON.h"
 #include "llvm/Support/Path.h"
 #include "llvm/Support/SourceMgr.h"
-#include "llvm/Support/YAMLParser.h"
 #include <optional>
 
 using namespace llvm;
 
 namespace transver {
 namespace {
-
-/// A node of YAML can be read once only, and in order. All scalars become strings.
-json::Value asJSON(yaml::Node *N) {
-  SmallString<64> Storage;
-  if (auto *Scalar = dyn_cast_or_null<yaml::ScalarNode>(N))
-    return json::fixUTF8(Scalar->getValue(Storage));
-  if (auto *Block = dyn_cast_or_null<yaml::BlockScalarNode>(N))
-    return json::fixUTF8(Block->getValue());
-  if (auto *Sequence = dyn_cast_or_null<yaml::SequenceNode>(N)) {
-    json::Array Items;
-    for (yaml::Node &Item : *Sequence)
-      Items.push_back(asJSON(&Item));
-    return Items;
-  }
-  json::Object Members;
-  if (auto *Mapping = dyn_cast_or_null<yaml::MappingNode>(N))
-    for (yaml::KeyValueNode &Pair : *Mapping)
-      if (const json::Value Key = asJSON(Pair.getKey()); Key.getAsString())
-        Members[Key.getAsString()->str()] = asJSON(Pair.getValue());
-  return Members;
-}
-
-/// A part of a witness; of one that is not there all is empty.
-struct Part {
-  const json::Value *V;
-
-  Part operator[](StringRef Key) const {
-    return {V && V->getAsObject() ? V->getAsObject()->get(Key) : nullptr};
-  }
-  std::string text() const {
-    return V && V->getAsString() ? V->getAsString()->trim().str() : "";
-  }
-  unsigned number() const {
-    unsigned N = 0;
-    return to_integer(text(), N, 10) ? N : 0;
-  }
-  std::vector<Part> items() const {
-    std::vector<Part> Items;
-    if (const json::Array *All = V ? V->getAsArray() : nullptr)
-      for (const json::Value &Each : *All)
-        Items.push_back({&Each});
-    return Items;
-  }
-};
 
 /// The conjuncts of a C expression, without parentheses around each.
 void addConjuncts(StringRef Text, std::vector<StringRef> &Into) {
@@ -104,14 +58,14 @@ void addConjuncts(StringRef Text, std::vector<StringRef> &Into) {
   addConjuncts(Text.substr(Begin), Into);
 }
 
-Waypoint readWaypoint(Part From, const UserText &User) {
+Waypoint readWaypoint(const witness::Waypoint &From, const UserText &User) {
   Waypoint W;
-  W.Type = From["type"].text();
-  W.Action = From["action"].text();
-  W.Value = From["constraint"]["value"].text();
-  W.File = User.inputNamed(From["location"]["file_name"].text()).str();
-  W.Line = From["location"]["line"].number();
-  const unsigned Column = From["location"]["column"].number(),
+  W.Type = From.Type.Text;
+  W.Action = From.Action.Text;
+  W.Value = From.Constraint;
+  W.File = User.inputNamed(From.At.File).str();
+  W.Line = From.At.Line;
+  const unsigned Column = From.At.Column,
                  Loop = loopAt(W.File, W.Line);
   W.IsAtLoop = Loop && (!Column || Column == Loop);
   // That a body is entered is all that one can say of a loop that is also left.
@@ -171,56 +125,40 @@ Expected<Witness> readWitness(MemoryBufferRef Text,
   const auto Bad = [](const Twine &Why) {
     return createStringError(inconvertibleErrorCode(), Why);
   };
-  // (The parser goes as deep as the text does.)
-  long Depth = 0;
-  for (const char *C = Text.getBufferStart(), *Line = C;
-       C != Text.getBufferEnd(); ++C) {
-    Depth = std::max(0l, Depth + (*C == '[' || *C == '{') -
-                             (*C == ']' || *C == '}'));
-    Line = StringRef(" -?").contains(*C) ? Line : C;
-    if (Depth > 500 || C - Line > 1000)
-      return Bad("'" + Text.getBufferIdentifier() + "' is nested too deeply");
+  const witness::File File = witness::parse(Text.getBuffer());
+  if (!File.SyntaxErrors.empty()) {
+    const witness::Located &Error = File.SyntaxErrors.front();
+    SourceMgr SM;
+    SM.AddNewSourceBuffer(MemoryBuffer::getMemBuffer(Text, false), SMLoc());
+    std::string Message;
+    raw_string_ostream OS(Message);
+    SM.GetMessage(SMLoc::getFromPointer(Text.getBufferStart() + Error.Begin),
+                  SourceMgr::DK_Error, Error.Text)
+        .print(nullptr, OS, /*ShowColors=*/false, /*ShowKindLabel=*/false);
+    return Bad(StringRef(OS.str()).rtrim());
   }
-  std::string Complaint;
-  SourceMgr SM;
-  SM.setDiagHandler(
-      [](const SMDiagnostic &D, void *To) {
-        raw_string_ostream OS(*static_cast<std::string *>(To));
-        D.print(nullptr, OS, /*ShowColors=*/false, /*ShowKindLabel=*/false);
-      },
-      &Complaint);
-  yaml::Stream Stream(Text, SM);
-  const json::Value Root = asJSON(Stream.begin()->getRoot());
-  if (Stream.failed())
-    return Bad(StringRef(Complaint).rtrim());
+  // Format errors are tolerated: a witness only guides the validation.
   const UserText User(Inputs);
   Witness W;
   bool IsOne = false;
-  for (Part Entry : Part{&Root}.items()) {
-    const std::string Kind = Entry["entry_type"].text();
+  for (const witness::Entry &Entry : File.Entries) {
+    const std::string &Kind = Entry.Type.Text;
     W.IsOfViolation |= Kind == "violation_sequence";
     IsOne |= W.IsOfViolation || Kind == "invariant_set";
-    const Part Task = Entry["metadata"]["task"];
-    for (Part File : Task["input_files"].items())
-      if (const std::string Hash =
-              Task["input_file_hashes"][File.text()].text();
-          Hash.size() == 64)
+    for (StringRef Hash : Entry.InputHashes)
+      if (Hash.size() == 64)
         W.IsOfOtherProgram |= none_of(Inputs, [&](StringRef Input) {
-          return hashOfFile(Input) == StringRef(Hash).lower();
+          return hashOfFile(Input) == Hash.lower();
         });
-    for (Part Item : Entry["content"].items()) {
-      for (Part Each : Item["segment"].items())
-        W.Waypoints.push_back(readWaypoint(Each["waypoint"], User));
-      const Part I = Item["invariant"], At = I["location"];
-      const std::string Type = I["type"].text();
-      if (isOneOf(Type, {"loop_invariant", "loop_transition_invariant"}) &&
-          isOneOf(I["format"].text(), {"c_expression", "ext_c_expression"}))
-        W.Invariants.push_back({At["file_name"].text(), At["line"].number(), 0,
-                                At["function"].text(), I["value"].text()});
-      else if (!Item["segment"].V)
-        W.Others.push_back(
-            Type.empty() ? Kind : Type + " (line " + At["line"].text() + ")");
-    }
+    for (const auto &Segment : Entry.Segments)
+      for (const witness::Waypoint &Each : Segment)
+        W.Waypoints.push_back(readWaypoint(Each, User));
+    for (const witness::Invariant &I : Entry.Invariants)
+      if (isOneOf(I.Type, {"loop_invariant", "loop_transition_invariant"}) &&
+          isOneOf(I.Format, {"c_expression", "ext_c_expression"}))
+        W.Invariants.push_back({I.At.File, I.At.Line, 0, I.At.Function, I.Value});
+      else
+        W.Others.push_back(I.Type.empty() ? Kind : I.Type + " (line " + utostr(I.At.Line) + ")");
   }
   if (!IsOne)
     return Bad("'" + Text.getBufferIdentifier() +

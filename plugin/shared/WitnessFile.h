@@ -1,0 +1,70 @@
+//===- WitnessFile.h - Reader for YAML witnesses ----------------*- C++ -*-===//
+//
+// Reads SV-COMP witnesses in the formats 2.0 and 2.1 (Ayaziova et al.,
+// "Software Verification Witnesses 2.0", SPIN 2024). A witness is a list of
+// entries. A `violation_sequence` entry consists of segments of waypoints, and
+// an `invariant_set` entry consists of invariants.
+//
+// The reader only checks the structure. The reducer and the validator support
+// different kinds of waypoints and invariants, and interpret the values
+// themselves.
+//
+//===----------------------------------------------------------------------===//
+
+#ifndef TRANSVER_SHARED_WITNESSFILE_H
+#define TRANSVER_SHARED_WITNESSFILE_H
+
+#include "llvm/ADT/StringRef.h"
+#include <string>
+#include <vector>
+
+namespace transver::witness {
+
+/// A string and the byte offsets in the witness to which it refers. A value that
+/// is absent from the witness is empty.
+struct Located {
+  std::string Text;
+  unsigned Begin = 0, End = 0;
+};
+
+struct Location {
+  std::string File, Function;
+  unsigned Line = 0, Column = 0; ///< 0 if absent.
+};
+
+struct Waypoint {
+  Located Type, Action;
+  std::string Constraint;
+  Location At;
+  unsigned Begin = 0, End = 0; ///< Byte offsets in the witness.
+};
+
+struct Invariant {
+  std::string Type, Format, Value;
+  Location At;
+};
+
+struct Entry {
+  Located Type;
+  /// The hashes of those input files for which the metadata gives one.
+  std::vector<std::string> InputHashes;
+  std::vector<std::vector<Waypoint>> Segments;
+  /// All other items of the content. Type is empty for an item that is not an
+  /// invariant either.
+  std::vector<Invariant> Invariants;
+};
+
+struct File {
+  std::vector<Entry> Entries;
+  /// Why the input is not YAML. If there are any, Entries is empty.
+  std::vector<Located> SyntaxErrors;
+  /// Deviations from the format. The offending values are treated as absent.
+  std::vector<Located> FormatErrors;
+};
+
+/// Parses the witness \p Text, which must be followed by a null character.
+File parse(llvm::StringRef Text);
+
+} // namespace transver::witness
+
+#endif
