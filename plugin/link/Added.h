@@ -1,4 +1,4 @@
-//===- Added.h - The fixed C of what is added to a program ------*- C++ -*-===//
+//===- Added.h - C templates for helper functions ---------------*- C++ -*-===//
 
 #ifndef TRANSVER_LINK_ADDED_H
 #define TRANSVER_LINK_ADDED_H
@@ -8,7 +8,8 @@
 
 namespace transver {
 
-/// The lines of Part of added.c, each with its end.
+/// Instantiates the section \p Part of added.c with the substitutions \p Words.
+/// Every line of the result ends with a newline.
 inline Code added(llvm::StringRef Part, llvm::ArrayRef<c::Word> Words = {}) {
   static constexpr c::Fixed Text{
 #include "transver/added.inc"

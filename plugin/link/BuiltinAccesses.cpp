@@ -1,4 +1,4 @@
-//===- BuiltinAccesses.cpp - What builtins access -------------------------===//
+//===- BuiltinAccesses.cpp - Explicit memory accesses of builtins ---------===//
 
 #include "link/BuiltinAccesses.h"
 #include "link/Added.h"
@@ -12,7 +12,8 @@ void showAccesses(ASTContext &Context, std::string &Functions,
                   PassedValues &Passed) {
   llvm::StringSet<> Written;
   const std::vector<const Expr *> Pointers = hiddenAccesses(Context);
-  for (const Expr *Pointer : llvm::reverse(Pointers)) { // inner ones first
+  // Inner expressions first.
+  for (const Expr *Pointer : llvm::reverse(Pointers)) {
     const QualType T = Pointer->getType();
     if (!isNameable(T) || T->getPointeeType()->isIncompleteType())
       continue;

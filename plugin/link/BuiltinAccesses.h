@@ -1,8 +1,8 @@
-//===- BuiltinAccesses.h - What builtins access -----------------*- C++ -*-===//
+//===- BuiltinAccesses.h - Explicit memory accesses of builtins -*- C++ -*-===//
 //
-// `__atomic_store_n(p, …)` and `__builtin_add_overflow(a, b, p)` access *p, and no edge
-// says so. Where a program is joined with the world, p goes through a function that
-// reads the first and the last byte.
+// `__atomic_store_n(p, ...)` and `__builtin_add_overflow(a, b, p)` access *p,
+// but no CFA edge represents the access. To make it visible to automata, p is
+// passed through a helper that reads the first and the last byte of *p.
 //
 //===----------------------------------------------------------------------===//
 
@@ -13,7 +13,8 @@
 
 namespace transver {
 
-/// Adds such pointers to Passed, and what they go through to Functions.
+/// Appends the pointer arguments of such builtins to \p Passed, and the
+/// definitions of the helpers to \p Functions.
 void showAccesses(clang::ASTContext &Context, std::string &Functions,
                   PassedValues &Passed);
 

@@ -1,4 +1,4 @@
-//===- BuiltinAliases.cpp - Functions of the library by another name ------===//
+//===- BuiltinAliases.cpp - Builtin names of library functions ------------===//
 
 #include "link/BuiltinAliases.h"
 #include "Compat.h"
@@ -19,7 +19,7 @@ public:
   bool VisitCallExpr(CallExpr *Call) override {
     const FunctionDecl *F = Call->getDirectCallee();
     const unsigned Id = F ? F->getBuiltinID() : 0;
-    // (What is known without running it may stand where C wants a constant.)
+    // A constant call may be used where C requires a constant expression.
     if (!Id || !Context.BuiltinInfo.isLibFunction(Id) ||
         Context.BuiltinInfo.hasCustomTypechecking(Id) ||
         Call->isEvaluatable(Context))

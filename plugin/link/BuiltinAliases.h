@@ -1,8 +1,8 @@
-//===- BuiltinAliases.h - Functions of the library by another name -*- C++ -*-===//
+//===- BuiltinAliases.h - Builtin names of library functions ----*- C++ -*-===//
 //
-// `__builtin_memcpy` is `memcpy` to a compiler, and a function that nobody has heard
-// of to a verifier. Where a program is joined with the world it calls the function
-// itself.
+// A compiler treats `__builtin_memcpy` as `memcpy`, but verifiers treat it as
+// an unknown function. Such calls are therefore redirected to the library
+// function.
 //
 //===----------------------------------------------------------------------===//
 
@@ -13,8 +13,9 @@
 
 namespace transver {
 
-/// Adds the calls of such functions, and the names that they have in the library.
-/// Functions: declarations that the unit has not are added.
+/// Appends each call of a `__builtin_` alias to \p Calls, with the name of the
+/// library function. Declarations that the unit lacks are appended to \p
+/// Functions.
 void findTwins(clang::ASTContext &Context, std::string &Functions,
                OtherCallees &Calls);
 

@@ -1,4 +1,4 @@
-//===- Cleanups.cpp - Calls at the ends of scopes, written out ------------===//
+//===- Cleanups.cpp - Explicit calls of cleanup functions -----------------===//
 
 #include "link/Cleanups.h"
 #include "source/Ranges.h"
@@ -10,7 +10,7 @@ using namespace clang;
 namespace transver {
 namespace {
 
-/// Walks one function with what is declared around each statement.
+/// Rewrites one function, tracking the declarations that are in scope.
 class CleanupWriter {
 public:
   CleanupWriter(const FunctionDecl &F, const TokenBuffer &Tokens)
@@ -19,7 +19,9 @@ public:
       Visible.push_back({P, {}});
   }
 
-  /// Scope, and what `break` and `continue` leave, are statements around S.
+  /// Rewrites \p S. \p Scope is the enclosing scope. \p Broken and \p Continued
+  /// are the bodies that `break` and `continue` leave, or null if such a jump
+  /// is not supported here.
   void walk(const Stmt *S, const Stmt *Scope, const Stmt *Broken,
             const Stmt *Continued);
 
@@ -33,7 +35,8 @@ private:
   };
 
   void declare(const DeclStmt &S, const Stmt &Scope);
-  /// The calls for those that a jump to the token To leaves.
+  /// Returns the cleanup calls for the variables whose scope a jump to the
+  /// token \p To leaves.
   Code leave(TokenIndex To);
   void jump(const Stmt &S, TokenIndex To);
   void endScope(const Stmt &S);
@@ -42,7 +45,8 @@ private:
   const TokenBuffer &Tokens;
   Ranges RangeOf;
   std::vector<Declared> Visible;
-  /// Scopes that have a value, or a pragma: they stay as they are.
+  /// Scopes that cannot be rewritten: statement expressions, whose last
+  /// statement is their value, and statements with an attribute or pragma.
   llvm::DenseSet<const Stmt *> Fixed;
 };
 
@@ -110,7 +114,7 @@ void CleanupWriter::endScope(const Stmt &S) {
   if (Calls.empty())
     return;
   if (const auto *For = dyn_cast<ForStmt>(&S)) {
-    // `{ T v; for (; …) … f(&v); }`
+    // Rewrite to `{ T v; for (; ...) ... f(&v); }`.
     const TokenIndex Rest = RangeOf.ofStatement(For->getInit()).End;
     Made.push_back({All, c::statements("{ $0 for (;$1$2}",
                                        c::tokens({All.Begin + 2, Rest}),
@@ -137,7 +141,8 @@ void CleanupWriter::walk(const Stmt *S, const Stmt *Scope, const Stmt *Broken,
   if (IsLoop || isa<SwitchStmt>(S))
     for (const Stmt *Child : S->children())
       Body = Body && isa<DoStmt>(S) ? Body : Child;
-  // (Compilers differ in where a jump leads from the head of a loop.)
+  // GCC and Clang disagree on the target of `break` or `continue` in a loop
+  // header, so only the body gets one.
   for (const Stmt *Child : S->children())
     walk(Child, IsScope ? S : Scope,
          !Body           ? Broken
@@ -147,7 +152,8 @@ void CleanupWriter::walk(const Stmt *S, const Stmt *Scope, const Stmt *Broken,
          : Child == Body ? Body
                          : nullptr);
   if (Declaration) {
-    // A jump out of one initialiser would leave the declarators before it.
+    // A jump out of one initializer would have to clean up the earlier
+    // declarators.
     IsExact &= Declaration->isSingleDecl() || Fixed.size() == Values;
     declare(*Declaration, *Scope);
   } else if (IsScope) {
@@ -168,7 +174,7 @@ void CleanupWriter::walk(const Stmt *S, const Stmt *Scope, const Stmt *Broken,
 
 Replacements callCleanups(ASTContext &Context, const TokenBuffer &Tokens) {
   Replacements All;
-  // Then they are called where a thread ends, too.
+  // With -fexceptions, cleanups also run when a thread exits or is canceled.
   if (Context.getLangOpts().Exceptions)
     return All;
   for (const Decl *D : Context.getTranslationUnitDecl()->decls()) {

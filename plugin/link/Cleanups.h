@@ -1,9 +1,10 @@
-//===- Cleanups.h - Calls at the ends of scopes, written out ----*- C++ -*-===//
+//===- Cleanups.h - Explicit calls of cleanup functions ---------*- C++ -*-===//
 //
-// Verifiers skip `__attribute__((cleanup(f)))`, and no edge stands for its call. Where
-// a program is joined with the world it calls f itself, on each way out of the scope:
+// Verifiers ignore `__attribute__((cleanup(f)))`, and no CFA edge represents
+// the call. The attribute is therefore replaced by a call of f at every exit
+// from the variable's scope:
 //
-//     { T v; … if (c) { int r = E; f(&v); return r; } … f(&v); }
+//     { T v; ... if (c) { int r = E; f(&v); return r; } ... f(&v); }
 //
 //===----------------------------------------------------------------------===//
 
@@ -14,8 +15,10 @@
 
 namespace transver {
 
-/// The replacements, inner ones first. A function keeps its attributes if a name is
-/// hidden where it is needed, or if a scope ends in the value of a statement expression.
+/// Returns the edits that make cleanup calls explicit, inner ones first. A
+/// function is left unchanged if that cannot be done exactly, for example
+/// because a name that a call needs is shadowed, or because the scope is a
+/// statement expression.
 Replacements callCleanups(clang::ASTContext &Context,
                           const TokenBuffer &Tokens);
 

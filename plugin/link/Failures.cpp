@@ -1,4 +1,4 @@
-//===- Failures.cpp - Allocations that fail -------------------------------===//
+//===- Failures.cpp - Injection of allocation failures --------------------===//
 
 #include "link/Failures.h"
 #include "Compat.h"
@@ -23,7 +23,7 @@ bool isSame(const Expr *A, const Expr *B, const ASTContext &Context) {
   return First == Second;
 }
 
-/// The call in `P = realloc(P, n)`; null if S is nothing like that.
+/// If \p S has the form `P = realloc(P, n)`, returns the call; otherwise null.
 const CallExpr *losingCall(const Stmt *S, const ASTContext &Context) {
   const auto *Assignment = dyn_cast<BinaryOperator>(S);
   if (!Assignment || Assignment->getOpcode() != BO_Assign)
@@ -40,7 +40,8 @@ const CallExpr *losingCall(const Stmt *S, const ASTContext &Context) {
              : nullptr;
 }
 
-/// Where Block goes if what Assignment assigns is null; null if it does not ask.
+/// Returns the successor that \p Block branches to if \p Assignment stored a
+/// null pointer, or null if \p Block does not test the stored value.
 const CFGBlock *whereNull(const CFGBlock &Block,
                           const BinaryOperator &Assignment,
                           ASTContext &Context) {
@@ -72,7 +73,8 @@ const CFGBlock *whereNull(const CFGBlock &Block,
   return *(Block.succ_begin() + !IsNullTrue);
 }
 
-/// Whether a run that comes to From goes on: it may return from F, or end well.
+/// Whether a path from \p From returns from \p F, other than by returning a
+/// nonzero constant from main.
 bool goesOn(const CFGBlock *From, const FunctionDecl &F, const CFG &Graph,
             const ASTContext &Context) {
   llvm::SmallVector<const CFGBlock *, 16> Work = {From};
@@ -97,7 +99,8 @@ bool goesOn(const CFGBlock *From, const FunctionDecl &F, const CFG &Graph,
   return false;
 }
 
-/// Whether F has such a call at all: few have, and a graph costs more than a look.
+/// Whether \p F contains `P = realloc(P, n)`. This avoids building a CFG for
+/// most functions.
 bool mayLose(const FunctionDecl &F, const ASTContext &Context) {
   struct Finder : Visitor {
     const ASTContext *Context = nullptr;
@@ -133,7 +136,8 @@ void find(const FunctionDecl &F, ASTContext &Context,
     }
 }
 
-/// Writes a function for each of Calls that asks first whether it fails.
+/// Appends to \p Functions a wrapper for each of \p Calls that
+/// nondeterministically returns null, and returns the redirections to them.
 OtherCallees letFail(llvm::ArrayRef<const CallExpr *> Calls,
                      const ASTContext &Context, std::string &Functions) {
   OtherCallees All;
@@ -164,7 +168,8 @@ OtherCallees letFail(llvm::ArrayRef<const CallExpr *> Calls,
                         added("fails", {{"FAILS", Fails}, {"ERRNO", SaysWhy}}),
                         Result, c::call(Real, Parameters))
               .str();
-    // What happens there happens on the user's line.
+    // The line marker attributes the allocation to the line of the original
+    // call.
     const SourceLocation At =
         Call->getCallee()->IgnoreParenImpCasts()->getBeginLoc();
     const PresumedLoc Place = Context.getSourceManager().getPresumedLoc(At);
@@ -187,7 +192,7 @@ OtherCallees findFailures(ASTContext &Context, std::string &Functions) {
       if (isVerifiersWord(*F) ||
           (F->getIdentifier() &&
            compat::startsWith(F->getName(), "__VERIFIER_")))
-        return {}; // whose programs know no failures
+        return {}; // Verification tasks assume that allocations succeed.
       if (F->doesThisDeclarationHaveABody())
         find(*F, Context, Calls);
     }

@@ -1,9 +1,11 @@
-//===- Failures.h - Allocations that fail -----------------------*- C++ -*-===//
+//===- Failures.h - Injection of allocation failures ------------*- C++ -*-===//
 //
-// Programs are checked as if memory never ran out: most have no answer to that.
-// But who writes `p = realloc(p, n)` and goes on where p is null has lost the
-// old block, and meant to go on. There the failure is an input of the program:
-// another function is called, which may fail.
+// By default, allocations are assumed to succeed, because most programs do not
+// handle running out of memory. The exception is code that executes `p =
+// realloc(p, n)`, tests p, and continues if it is null: it is meant to survive
+// the failure, but leaks the old allocation. Such a call is redirected to a
+// wrapper that fails nondeterministically, which makes the failure an input of
+// the program.
 //
 //===----------------------------------------------------------------------===//
 
@@ -14,11 +16,12 @@
 
 namespace transver {
 
-/// The calls that may fail so, and what they call instead. Functions: those are
-/// added, to stand before the unit.
+/// Lets the calls of realloc described above fail. Returns their redirections,
+/// and appends the wrappers to \p Functions, which must precede the unit.
 OtherCallees findFailures(clang::ASTContext &Context, std::string &Functions);
 
-/// The same for each call of a function of the C library that allocates, unless it GetsBody.
+/// Lets every call of a C library allocation function fail, except for the
+/// functions for which \p GetsBody returns true because they have a model.
 OtherCallees letAllFail(clang::ASTContext &Context, std::string &Functions,
                         llvm::function_ref<bool(llvm::StringRef)> GetsBody);
 

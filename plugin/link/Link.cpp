@@ -1,4 +1,4 @@
-//===- Link.cpp - One unit of several -------------------------------------===//
+//===- Link.cpp - Linking translation units as C source -------------------===//
 
 #include "link/Link.h"
 #include "source/LineMarkers.h"
@@ -28,7 +28,7 @@ public:
   }
 
   bool run(std::string &Text, std::string &Error) {
-    // Each round only tells more things apart.
+    // This terminates because each iteration only splits equivalence classes.
     do
       findKeys();
     while (nameAgain());
@@ -54,7 +54,7 @@ public:
   }
 
 private:
-  /// What replaces the word of a use.
+  /// Returns the new spelling of \p Use in unit \p U.
   std::string spelling(unsigned U, const UnitText::Use &Use) const {
     const std::string &Name = NameOf[U][Use.Entity];
     const std::string &Own = Units[U].Entities[Use.Entity].Name;
@@ -63,8 +63,8 @@ private:
     return Name;
   }
 
-  /// The key of each declaration: its text with the names as they are now, but
-  /// for those that it declares itself.
+  /// Computes the key of each declaration: its source with the current names
+  /// substituted, except for the names that it declares itself.
   void findKeys() {
     for (unsigned U = 0; U < Units.size(); ++U) {
       const UnitText &Unit = Units[U];
@@ -94,7 +94,7 @@ private:
     }
   }
 
-  /// Text without line markers and what depends on lines.
+  /// Returns \p Text without line markers, indentation and line breaks.
   static std::string normal(StringRef Text) {
     std::string Result;
     while (!Text.empty()) {
@@ -109,17 +109,19 @@ private:
     return Result;
   }
 
-  /// Names all entities by the keys that are known; true if a name changed.
+  /// Assigns names to all entities based on the current keys. Returns true if a
+  /// name changed.
   bool nameAgain() {
     bool Changed = false;
-    // By kind and name: what it means, in the order of the units.
+    // Maps (is a tag, name) to the distinct definitions and their assigned
+    // names, in the order of the units.
     std::map<std::pair<bool, std::string>,
              std::vector<std::pair<std::string, std::string>>>
         Meanings;
     for (unsigned U = 0; U < Units.size(); ++U)
       for (unsigned E = 0; E < Units[U].Entities.size(); ++E) {
         const UnitText::Entity &Entity = Units[U].Entities[E];
-        // A tag that is only named means the first.
+        // A tag that is used but not defined refers to the first definition.
         if (Entity.IsOthers || (Entity.IsTag && !Entity.IsDefined) ||
             !Entity.Called.empty())
           continue;
@@ -146,7 +148,8 @@ private:
     return Changed;
   }
 
-  /// Whether a unit has a parameter Name and knows no type of that name.
+  /// Whether some unit has a parameter \p Name but no typedef of that name (see
+  /// UnitText::Parameters).
   bool isOthersParameter(const std::string &Name) const {
     return any_of(Units, [&](const UnitText &Unit) {
       return Unit.Parameters.count(Name) &&
@@ -165,13 +168,14 @@ private:
 
   std::string write(unsigned U) {
     const UnitText &Unit = Units[U];
-    std::string Out, Left; ///< Left: what is being left out
+    std::string Out, Left; // Left buffers the source that is being omitted.
     bool InDeclaration = false, LeavesDeclaration = false, LeavesPart = false;
     auto Leaves = [&] {
       return LeavesPart || LeavesDeclaration ||
              (Unit.IsPartial && !InDeclaration);
     };
-    // The lines stay, and what is said between them.
+    // Keeps the newlines and directives of omitted source, so that line numbers
+    // stay correct.
     auto KeepLines = [&] {
       SmallVector<StringRef, 8> Lines;
       StringRef(Left).split(Lines, '\n');
@@ -223,11 +227,12 @@ private:
     return Out;
   }
 
-  /// Whether declaration D of unit U has been written already.
+  /// Whether an earlier unit has emitted a declaration equivalent to
+  /// declaration \p D of unit \p U.
   bool isKnown(unsigned U, unsigned D) {
     if (!Units[U].Declarations[D].MayBeLeftOut)
       return false;
-    // Types that look the same and got different names are different.
+    // Types with the same spelling but different assigned names are distinct.
     std::string Key = KeyOf[U][D];
     for (unsigned E : Units[U].Declarations[D].Entities)
       Key += "\n" + NameOf[U][E];
@@ -236,10 +241,10 @@ private:
   }
 
   const std::vector<UnitText> &Units;
-  std::vector<std::vector<std::string>> NameOf; ///< by unit and entity
-  std::vector<std::vector<std::string>> KeyOf;  ///< by unit and declaration
+  std::vector<std::vector<std::string>> NameOf; ///< By unit and entity.
+  std::vector<std::vector<std::string>> KeyOf;  ///< By unit and declaration.
   StringSet<> External, Identifiers;
-  StringMap<unsigned> Written; ///< the unit in which a declaration stands
+  StringMap<unsigned> Written; ///< Maps a key to the unit that emitted it.
 };
 
 } // namespace

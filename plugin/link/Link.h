@@ -1,13 +1,14 @@
-//===- Link.h - One unit of several -----------------------------*- C++ -*-===//
+//===- Link.h - Linking translation units as C source -----------*- C++ -*-===//
 //
-// The second half of merging. What has external linkage is one thing in all
-// units and keeps its name. Of all else with the same name, the first keeps it,
-// and the others get the number of their unit behind it; but declarations that
-// say the same, because they come from the same header, are one, and stand in
-// the first unit only.
+// This is the second step of linking; UnitText.h is the first. A name with
+// external linkage denotes the same entity in all units and is kept. When other
+// names collide, the first entity keeps its name and the others get their
+// unit's number as a suffix. Equivalent declarations, which typically come from
+// the same header, are merged and emitted only in the first unit.
 //
-// What says the same is found as a fixpoint: first equal texts; then types that
-// name types which turned out to be different are different as well.
+// Equivalence is computed by partition refinement: declarations with the same
+// spelling start out equivalent, and are separated if they refer to types that
+// have been separated.
 //
 //===----------------------------------------------------------------------===//
 
@@ -20,8 +21,8 @@
 
 namespace transver {
 
-/// The units as one, on their original lines. Returns false, with the reason in
-/// Error, if a name that would have to change stands where it cannot.
+/// Links \p Units into \p Text, preserving their line numbers. Returns false
+/// and sets \p Error if a name must be changed but cannot be.
 bool mergeUnits(const std::vector<UnitText> &Units, std::string &Text,
                 std::string &Error);
 

@@ -1,4 +1,4 @@
-//===- Macros.cpp - What the world's bodies know of a program -------------===//
+//===- Macros.cpp - Specialization of library models ----------------------===//
 
 #include "link/Macros.h"
 #include "Compat.h"
@@ -14,8 +14,8 @@ using namespace clang;
 namespace transver {
 namespace {
 
-/// What the world's bodies need not think of if the program names none of some
-/// functions.
+/// Each macro is defined if the program uses none of the names, and disables
+/// the corresponding part of the models.
 constexpr struct {
   StringRef Macro, Names[3];
 } NotNeeded[] = {
@@ -30,8 +30,8 @@ constexpr struct {
     {"__WORLD_ASKS_FOR_NO_ERROR", {"ferror", "ferror_unlocked"}},
     {"__WORLD_HAS_ONE_ORDER", {"setlocale", "uselocale"}}};
 
-/// Of two functions of the C library that are called Name, whether the program has
-/// the one that returns a pointer.
+/// Whether the program declares \p Name to return a pointer. This distinguishes
+/// the GNU variant of a function from the POSIX one.
 bool returnsPointer(const ASTContext &Context, StringRef Name) {
   return llvm::any_of(Context.getTranslationUnitDecl()->lookup(
                           DeclarationName(&Context.Idents.get(Name))),
@@ -41,8 +41,9 @@ bool returnsPointer(const ASTContext &Context, StringRef Name) {
                       });
 }
 
-/// Whether some text of the program may be a format of output that writes: a literal
-/// says so, or a format is none and something is passed that a count fits into.
+/// Whether a printf-like call may write through `%n`: either a string literal
+/// contains that conversion, or some format is not a literal and some variadic
+/// call passes a pointer to a writable integer.
 bool mayCountOutput(ASTContext &Context) {
   struct Finder : Visitor {
     bool VisitCallExpr(CallExpr *Call) override {
@@ -59,7 +60,7 @@ bool mayCountOutput(ASTContext &Context) {
                isa<clang::StringLiteral>(
                    Call->getArg(I)->IgnoreParenImpCasts());
       };
-      // (A list of arguments stands behind the format.)
+      // In the va_list variants, the format is the second to last parameter.
       const unsigned Named = F ? F->getNumParams() : 0;
       const bool IsList = F && !F->isVariadic();
       if (!F || Name.contains("printf") || Name.contains("syslog") ||
@@ -94,7 +95,7 @@ bool mayCountOutput(ASTContext &Context) {
   return !Texts.TraverseDecl(Context.getTranslationUnitDecl());
 }
 
-/// Whether the program may ask for another locale than "" and "C".
+/// Whether the program may select a locale other than "" and "C".
 bool namesLocales(ASTContext &Context) {
   struct Finder : Visitor {
     explicit Finder(ASTContext &Context) : Context(Context) {}
@@ -122,16 +123,17 @@ bool namesLocales(ASTContext &Context) {
   return !Uses.TraverseDecl(Context.getTranslationUnitDecl());
 }
 
-/// Finds an array that is used otherwise than by reading one of its first elements.
+/// Checks that certain arrays are used only to read their first elements.
 class FirstElements : public Visitor {
 public:
-  /// So many are the first; IsArray says which arrays are meant.
+  /// \p IsArray identifies the arrays, and reads must have a constant index
+  /// below \p Count.
   FirstElements(ASTContext &Context, int64_t Count,
                 llvm::function_ref<bool(const Expr &)> IsArray)
       : Context(Context), Count(Count), IsArray(IsArray) {}
 
   bool areAll() { return TraverseDecl(Context.getTranslationUnitDecl()); }
-  /// Where an array may stand, its parent says before it is visited.
+  /// Marks the permitted uses. A parent is visited before its operands.
   bool VisitCastExpr(CastExpr *E) override {
     const Expr *Sub = E->getSubExpr()->IgnoreParens();
     if (E->getCastKind() == CK_ToVoid)
@@ -160,8 +162,8 @@ private:
   llvm::DenseSet<const Expr *> Allowed;
 };
 
-/// Whether the program looks at no more of its arguments than the world has texts of their
-/// own for (utils/models/main.c).
+/// Whether the program reads only those elements of argv for which
+/// utils/models/main.c has separate strings.
 bool namesFirstWords(ASTContext &Context) {
   const auto IsWords = [](const Expr &E) {
     const auto *Name = dyn_cast<DeclRefExpr>(&E);
@@ -172,8 +174,9 @@ bool namesFirstWords(ASTContext &Context) {
   return FirstElements(Context, 7, IsWords).areAll();
 }
 
-/// Whether it goes through the members of a group, the other names of a host or a
-/// service, or a host's addresses behind the first.
+/// Whether the program reads beyond the first member of a group or the first
+/// address of a host, or reads any alias of a host, service, protocol or
+/// network.
 bool readsLists(ASTContext &Context) {
   const auto Reads = [&](int64_t Count, ArrayRef<StringRef> Members) {
     const auto IsList = [&](const Expr &E) {

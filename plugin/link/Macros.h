@@ -1,4 +1,10 @@
-//===- Macros.h - What the world's bodies know of a program -----*- C++ -*-===//
+//===- Macros.h - Specialization of library models --------------*- C++ -*-===//
+//
+// The library models are cheaper to verify if they omit behavior that the
+// program cannot observe. Syntactic checks of the program determine the macros
+// with which the models are compiled.
+//
+//===----------------------------------------------------------------------===//
 
 #ifndef TRANSVER_LINK_MACROS_H
 #define TRANSVER_LINK_MACROS_H
@@ -9,11 +15,10 @@
 
 namespace transver {
 
-/// Whether the program names a function or variable of that name.
+/// Whether the program refers to a file-scope declaration called \p Name.
 bool isNamedIn(const clang::ASTContext &Context, llvm::StringRef Name);
 
-/// The macros that tell the bodies in utils/models what they have to think of for this
-/// program, and what not.
+/// Returns the macros that specialize utils/models for this program.
 std::vector<std::string> macrosForModels(clang::ASTContext &Context);
 
 } // namespace transver

@@ -1,4 +1,4 @@
-//===- Models.cpp - What a program needs of the world ---------------------===//
+//===- Models.cpp - Selection of library models ---------------------------===//
 
 #include "link/Models.h"
 #include "Compat.h"
@@ -20,7 +20,7 @@ World::World(std::string Folder, ArrayRef<StringRef> Without, bool OnlyOwn,
 }
 
 bool World::open(std::string &Error) {
-  // Lines `FILE: NAME...`, which the build makes of the compiled files.
+  // The build generates the index, with lines of the form `FILE: NAME...`.
   SmallString<256> Path(Folder);
   sys::path::append(Path, "index");
   auto Buffer = MemoryBuffer::getFile(Path, /*IsText=*/true);
@@ -70,7 +70,8 @@ World::File *World::load(StringRef Path) {
 }
 
 bool World::addModels(StringRef Path) {
-  SmallString<256> Whole(Path); // relative ones are the folder's
+  // A relative path would be resolved against the model directory.
+  SmallString<256> Whole(Path);
   (void)sys::fs::make_absolute(Whole);
   File *F = load(Whole);
   if (!F)
@@ -90,7 +91,8 @@ void World::keep(File &F, unsigned Declaration) {
   Work.emplace_back(&F, Declaration);
 }
 
-/// A declaration of From names a function or variable.
+/// Selects the definition of the function or variable \p Name, to which a
+/// declaration in \p From refers.
 void World::need(StringRef Name, File *From) {
   auto Keep = [&](File &F, const StringMap<std::vector<unsigned>> &By) {
     auto Found = By.find(Name);
@@ -116,14 +118,14 @@ void World::need(StringRef Name, File *From) {
       return;
     }
   }
-  // The program may have a body that is only an alternative.
+  // The program may still have an inline definition.
   Keep(Whole, Whole.Declaring);
   Missing.push_back(Name.str());
 }
 
 std::vector<UnitText> World::join(const UnitText &Program,
                                   ArrayRef<StringRef> AlsoNeeded) {
-  // Only the text of the program is not looked at.
+  // Selection needs only the declarations, so do not copy the source.
   Whole = File();
   Whole.Unit = std::make_unique<UnitText>();
   Whole.Unit->Entities = Program.Entities;
@@ -164,7 +166,8 @@ std::vector<UnitText> World::join(const UnitText &Program,
   return Units;
 }
 
-/// Leaves out of Unit, which is that of F, what nobody needs.
+/// Marks the declarations of \p Unit, a copy of F's unit, that were not
+/// selected.
 void World::leaveUnreached(const File &F, UnitText &Unit) {
   std::vector<bool> IsUsed(Unit.Entities.size());
   for (unsigned I = 0; I < Unit.Declarations.size(); ++I) {
@@ -181,16 +184,17 @@ void World::leaveUnreached(const File &F, UnitText &Unit) {
     }
 }
 
-/// The unit of F without what nobody needs or the program has.
+/// Returns the unit of \p F without the declarations that were not selected or
+/// that \p Program already has.
 UnitText World::select(const File &F, const UnitText &Program) const {
   UnitText Unit = *F.Unit;
   Unit.IsPartial = true;
-  Unit.Parameters.clear(); // they have types
+  Unit.Parameters.clear(); // The models' parameters all have explicit types.
   Unit.External.clear();
   for (const std::string &Name : Joined)
     Unit.CodeElsewhere.insert(Name);
 
-  std::set<std::pair<bool, std::string>> Types; ///< of the program
+  std::set<std::pair<bool, std::string>> Types; ///< Defined by the program.
   for (const UnitText::Entity &E : Program.Entities)
     if (E.IsDefined && !E.IsStatic)
       Types.emplace(E.IsTag, E.Name);

@@ -1,13 +1,14 @@
-//===- Models.h - What a program needs of the world -------------*- C++ -*-===//
+//===- Models.h - Selection of library models -------------------*- C++ -*-===//
 //
-// The C library and the system are C, too: files whose functions
-// say what the real ones may do. Of these a program gets what it reaches, as
-// further units: a function that it calls and nobody defines, what that one
-// calls, and the types that they name.
+// A library model is a C function that describes the possible behavior of a
+// function of the C library or the operating system (utils/models). Like a
+// linker that searches an archive, this class selects the models of the
+// functions that the program uses but does not define, and transitively the
+// functions, variables and types that those models use.
 //
-// The program comes first in everything: what it defines is left out here, and
-// a type that it has is that type, even if it looks otherwise (a preprocessed
-// input may come from another version of the library).
+// The program takes precedence. Its definitions replace models, and its types
+// replace the models' types of the same name even if they differ, since
+// preprocessed input may come from another version of the library.
 //
 //===----------------------------------------------------------------------===//
 
@@ -25,47 +26,51 @@ namespace transver {
 
 class World {
 public:
-  /// Makes the unit of a file; null if it does not compile with the program's
-  /// flags.
+  /// Parses a model file. Returns null if it does not compile with the
+  /// program's flags.
   using Reader = std::function<std::unique_ptr<UnitText>(llvm::StringRef Path)>;
 
-  /// Without: names whose bodies there are not used.
-  /// OnlyOwn: the library is there, and has bodies for all but the world's helpers.
+  /// Uses the models in the directory \p Folder, except for those of the names
+  /// in \p Without. If \p OnlyOwn is true, the program will be linked with the
+  /// real library, and only the `__world_` helpers are taken from the models.
   World(std::string Folder, llvm::ArrayRef<llvm::StringRef> Without,
         bool OnlyOwn, Reader Read);
 
-  /// False, and why, if the folder is no world.
+  /// Reads the index of the directory. Returns false and sets \p Error on
+  /// failure.
   bool open(std::string &Error);
-  /// Adds a file of the user's own models, which come before all others; false
-  /// if it does not compile.
+  /// Adds a file of user-provided models, which override the built-in ones.
+  /// Returns false if it does not compile.
   bool addModels(llvm::StringRef Path);
 
-  /// Whether the world may have a body for a function or variable.
+  /// Whether there may be a model of the function or variable \p Name.
   bool mayHave(llvm::StringRef Name) const {
     return FileOf.count(Name) && !LeftOut.count(Name);
   }
 
-  /// Program and behind it what it needs, and what AlsoNeeded names, as units for
-  /// mergeUnits().
+  /// Returns the input for mergeUnits(): \p Program, followed by the models
+  /// that it or the names in \p AlsoNeeded require.
   std::vector<UnitText> join(const UnitText &Program,
                              llvm::ArrayRef<llvm::StringRef> AlsoNeeded = {});
 
-  /// Leaves out the definition that stands there, which does not fit to the
-  /// program's declarations; false if there is none.
+  /// Disables the model defined at \p File and \p Line, because it conflicts
+  /// with the program's declarations. Returns false if there is none.
   bool leaveOut(llvm::StringRef File, unsigned Line);
 
-  /// The names with a body in what was joined last.
+  /// The sorted names for which the last join() selected a model.
   const std::vector<std::string> &joined() const { return Joined; }
-  /// The names that were needed then, and have a body nowhere.
+  /// The sorted names that the last join() found no definition for.
   const std::vector<std::string> &missing() const { return Missing; }
 
 private:
   struct File {
     std::string Path;
-    std::unique_ptr<UnitText> Unit; ///< null: it cannot be used
+    std::unique_ptr<UnitText> Unit; ///< Null if the file does not compile.
     llvm::StringMap<std::vector<unsigned>> Defining, Declaring;
-    std::vector<std::vector<unsigned>> Introducing; ///< by entity
-    std::vector<bool> Kept;                         ///< declarations
+    /// The declarations that declare each entity.
+    std::vector<std::vector<unsigned>> Introducing;
+    /// Whether each declaration is selected.
+    std::vector<bool> Kept;
   };
   File *load(llvm::StringRef Path);
   static void index(File &F);
@@ -77,12 +82,14 @@ private:
   std::string Folder;
   bool OnlyOwn;
   Reader Read;
-  llvm::StringMap<std::string> FileOf; ///< by name
+  /// Maps a name to the file of its model.
+  llvm::StringMap<std::string> FileOf;
   std::vector<std::unique_ptr<File>> Files;
   llvm::StringSet<> LeftOut;
-  // While something is joined:
-  File Whole;           ///< the program, without its text
-  bool IsPruned = false; ///< of the program, too, only what is reached stays
+  // The state of the current join().
+  File Whole;           ///< The program, without its source.
+  /// Whether unreachable parts of the program are dropped.
+  bool IsPruned = false;
   std::vector<std::pair<File *, unsigned>> Work;
   std::vector<std::string> Joined, Missing;
 };

@@ -1,4 +1,4 @@
-//===- Scans.cpp - Formatted input, one function for each format ----------===//
+//===- Scans.cpp - Specialization of scanf for constant formats -----------===//
 
 #include "link/Scans.h"
 #include "Compat.h"
@@ -12,13 +12,13 @@ using namespace clang;
 namespace transver {
 namespace {
 
-/// Writes the statements for the conversions of a format.
+/// Generates the statements for the conversions of one format.
 class Writer {
   using Length = analyze_format_string::LengthModifier;
   using Conversion = analyze_format_string::ConversionSpecifier;
 
 public:
-  /// At least so many pointers were passed behind the format.
+  /// \p Given is the number of pointer arguments after the format.
   Writer(StringRef Format, unsigned Given)
       : Behind(Format.begin()), Given(Given) {}
 
@@ -26,7 +26,8 @@ public:
                      StringRef Spelling) {
     const Conversion::Kind Kind = FS.getConversionSpecifier().getKind();
     const bool Counts = Kind == Conversion::nArg;
-    // (A run asks for the same inputs: `scan` in utils/models/iso/stdio_scan.h.)
+    // This must consume the same inputs as `scan` in utils/models/iso/stdio_scan.h,
+    // which is used for replay.
     MayFail |= !StringRef(Behind, Spelling.begin() - Behind).trim().empty() ||
                Kind == Conversion::PercentArg ||
                (FS.getSuppressAssignment() && !Counts);
@@ -86,7 +87,8 @@ public:
     case Conversion::cArg:
     case Conversion::sArg:
     case Conversion::ScanListArg: {
-      // (Wide characters, and blocks that are allocated, are for the library.)
+      // Wide characters and allocating conversions are left to the general
+      // model.
       const analyze_format_string::OptionalAmount &Width = FS.getFieldWidth();
       if (L != Length::None ||
           Width.getHowSpecified() ==
@@ -108,10 +110,12 @@ public:
   Code body() const {
     return c::statements("$0  $1\n", c::paste(Body), leave());
   }
-  bool UsesCount = false, UsesLetters = false; ///< functions of the world
+  /// Which model helpers the body calls.
+  bool UsesCount = false, UsesLetters = false;
 
 private:
-  /// (What stands before the first value may not be there.)
+  /// Returns the statement that ends the scan. The result is EOF only if the
+  /// input ends before the first assignment.
   Code leave() const {
     return c::statements("return $0;",
                          Done ? Code(Done) : "wanted < 0 ? -1 : 0");
@@ -142,10 +146,11 @@ private:
     }
   }
 
-  const char *Behind; ///< the last conversion
+  const char *Behind; ///< The end of the previous conversion.
   const unsigned Given;
   unsigned Used = 0, Done = 0;
-  /// Since the last value; the result does not tell.
+  /// Whether matching may have failed since the last assignment. The return
+  /// value does not reveal such a failure.
   bool MayFail = false;
   Codes Body;
 };

@@ -1,11 +1,11 @@
-//===- Scans.h - Formatted input, one function for each format --*- C++ -*-===//
+//===- Scans.h - Specialization of scanf for constant formats ---*- C++ -*-===//
 //
-// What `scanf` does depends on a text that it reads as it goes, and few verifiers
-// can follow that. Where the format is known it is read here: the call
+// A general model of `scanf` interprets the format at run time, which few
+// verifiers can handle. A call with a constant format, such as
 //
 //     scanf("%d,%ld", &a, &b)
 //
-// calls a function that does what this format says, and nothing else:
+// is therefore redirected to a function generated for that format:
 //
 //     int wanted = any();
 //     if (wanted <= 0) return wanted < 0 ? EOF : 0;
@@ -14,9 +14,8 @@
 //     *(long *)b = any();
 //     return 2;
 //
-// It asks for the same inputs in the same order as the world's body of `scanf`
-// (utils/models/iso/stdio.c), so a run with the real library can be given what a
-// verifier has found.
+// The function consumes the same inputs in the same order as the general model
+// in utils/models/iso/stdio.c, so that a verifier's counterexample can be replayed.
 //
 //===----------------------------------------------------------------------===//
 
@@ -27,12 +26,13 @@
 
 namespace transver {
 
-/// Adds to Calls those of which the format is known, and what they call instead.
-/// Functions: those are added, to stand before the unit.
+/// Appends the redirections of scanf, fscanf and sscanf calls with a supported
+/// constant format to \p Calls. The generated functions are appended to \p
+/// Functions, which must precede the unit.
 void findScans(clang::ASTContext &Context, std::string &Functions,
                OtherCallees &Calls);
 
-/// The world's functions that these may call.
+/// The model helpers that the generated functions may call.
 inline const llvm::StringRef ScanHelpers[] = {
     "__world_input",        "__world_scan_begins", "__world_scan_ends",
     "__world_scan_letters", "__world_scan_count",  "__world_reads_text"};

@@ -1,4 +1,4 @@
-//===- Signals.cpp - Handlers that run at any time ------------------------===//
+//===- Signals.cpp - Modeling asynchronous signal handlers ----------------===//
 
 #include "link/Signals.h"
 #include "link/Added.h"
@@ -26,15 +26,17 @@ const FunctionDecl *functionIn(const Expr *E) {
   return Ref ? dyn_cast<FunctionDecl>(Ref->getDecl()) : nullptr;
 }
 
-/// What the program says of functions as values, and what else it calls.
+/// Collects the address-taken functions of the program, its direct calls, and
+/// its uses of library features that interact with signals.
 class Functions : public Visitor {
 public:
   llvm::SetVector<const FunctionDecl *> Taken;
   llvm::SmallPtrSet<const FunctionDecl *, 4> Converted;
-  /// Any of them may be called as any other type.
+  /// Any address-taken function may be called through a pointer of another
+  /// type.
   bool AreMixed = false;
   bool CallsByPointer = false;
-  bool HasAliases = false; ///< of variables
+  bool HasAliases = false; ///< A variable has an alias or an assembler label.
   bool Handles = false, Sends = false, Holds = false, StartsThreads = false,
        HasExitHandlers = false, AsksErrors = false;
 
@@ -62,7 +64,7 @@ public:
     default:
       return true;
     }
-    // Who copies them as bytes may call them as anything.
+    // Function pointers that are copied as bytes may be called with any type.
     if (const QualType From = E->getSubExpr()->getType();
         From->isPointerType() &&
         From->getPointeeType()->isFunctionPointerType())
@@ -110,7 +112,7 @@ public:
     return true;
   }
 
-  /// Whether others than these call F.
+  /// Whether a function that is not in \p By may call \p F.
   bool isCalledBesides(const FunctionDecl &F,
                        const llvm::SetVector<const FunctionDecl *> &By) const {
     if (CallsByPointer && Taken.count(F.getCanonicalDecl()))
@@ -122,7 +124,7 @@ public:
            });
   }
 
-  /// Whether F may be called for a signal.
+  /// Whether \p F may be installed as a signal handler, judging by its type.
   bool mayHandle(const FunctionDecl &F) const {
     if (AreMixed || Converted.count(F.getCanonicalDecl()))
       return true;
@@ -148,11 +150,12 @@ private:
       Callers;
 };
 
-/// How the code of some functions uses variables that live as long as the program.
+/// The accesses of some functions to variables with static storage duration.
 struct Uses {
   struct Of {
     llvm::SetVector<const Expr *> Reads, Writes, Changes;
-    /// All places where it is named: the others are none of these.
+    /// All references to the variable. One that is not a read, write or update
+    /// may take its address.
     llvm::SetVector<const Expr *> All;
     bool isPlain() const {
       return All.size() == Reads.size() + Writes.size() + Changes.size();
@@ -197,7 +200,8 @@ private:
   Uses &Found;
 };
 
-/// Whether a handler touches only what it names. Its callees are in Called.
+/// Checks that a handler accesses shared memory only through variable names,
+/// and collects its callees in Called.
 class HandlerReader : public UseFinder {
 public:
   HandlerReader(const FunctionDecl &Entry, const ASTContext &Context, Uses &Own)
@@ -214,7 +218,7 @@ public:
   bool VisitMemberExpr(MemberExpr *E) override {
     if (!E->isArrow())
       return true;
-    // What the system tells of the signal.
+    // Accesses to the siginfo_t argument are harmless.
     const auto *Ref =
         dyn_cast<DeclRefExpr>(E->getBase()->IgnoreParenImpCasts());
     const auto *P = Ref ? dyn_cast<ParmVarDecl>(Ref->getDecl()) : nullptr;
@@ -264,8 +268,9 @@ public:
 private:
   bool fail() { return IsSimple = false; }
 
-  /// Whether E is an address that nobody else writes to: of a text, of an array of
-  /// the handler's own; or one of the standard streams.
+  /// Whether \p E is null or points to memory that the interrupted code does
+  /// not write: a string literal, a constant or local array, or a standard
+  /// stream.
   bool isOwnMemory(const Expr *E) const {
     E = E->IgnoreParenCasts();
     if (isa<clang::StringLiteral, PredefinedExpr>(E) ||
@@ -282,7 +287,8 @@ private:
            Context.getSourceManager().isInSystemHeader(V->getLocation());
   }
 
-  /// `signal(number, handler)` in the handler: as it was.
+  /// Whether \p Call is `signal(number, handler)` inside that handler, which
+  /// leaves the disposition unchanged.
   bool isInstalledAgain(const CallExpr &Call, const FunctionDecl &F) {
     if (!has(F, Trait::HandlesSignals) || Call.getNumArgs() != 2 ||
         functionIn(Call.getArg(1)) == nullptr ||
@@ -304,8 +310,9 @@ private:
   llvm::DenseSet<const DeclRefExpr *> Expected;
 };
 
-/// The type of V's values, if they can be passed through a function that stands
-/// before the unit.
+/// Returns the type of a helper through which values of \p V can be passed, or
+/// a null type if there is none. Helpers precede the unit, so they can use only
+/// builtin types.
 QualType passedType(const VarDecl &V, const ASTContext &Context) {
   QualType T = Context.getCanonicalType(V.getType()).getUnqualifiedType();
   if (const auto *Enum = dyn_cast_or_null<EnumDecl>(T->getAsTagDecl()))
@@ -317,7 +324,7 @@ QualType passedType(const VarDecl &V, const ASTContext &Context) {
              : QualType();
 }
 
-/// What all handlers together do to variables.
+/// The combined effects of all handlers.
 class Handlers {
 public:
   explicit Handlers(const ASTContext &Context) : Context(Context) {}
@@ -325,9 +332,10 @@ public:
   Uses All;
   bool MayEnd = false, Calls = false, CallsOut = false;
   std::vector<const FunctionDecl *> Entries;
-  llvm::SetVector<const FunctionDecl *> Called; ///< and the entries
+  llvm::SetVector<const FunctionDecl *> Called; ///< Includes Entries.
 
-  /// Takes Entry and all that it calls; false if it does more than can be followed.
+  /// Adds the handler \p Entry and its transitive callees. Returns false if
+  /// they use an unsupported construct.
   bool add(const FunctionDecl &Entry) {
     Uses Own;
     HandlerReader Reader(Entry, Context, Own);
@@ -343,7 +351,7 @@ public:
     Calls |= Reader.Calls;
     CallsOut |= Reader.CallsOut;
     for (const auto &[V, Of] : Own.Variables) {
-      // What is constant matters to nobody.
+      // Reads of constants cannot interfere.
       if (Context.getBaseElementType(V->getType()).isConstQualified())
         continue;
       if (!Of.isPlain() || !Of.Changes.empty())
@@ -358,9 +366,10 @@ public:
     return true;
   }
 
-  /// Whether of many signals only the last ones leave a trace, in whatever order and
-  /// inside each other they come: handlers read nothing that one of them writes; and each
-  /// writes any values to one variable only, to others always the same.
+  /// Whether the effect of any sequence or nesting of signals equals that of
+  /// its last few signals. This holds if no handler reads a variable that a
+  /// handler writes, and each handler writes at most one variable that can
+  /// receive different values.
   bool leaveLastTrace() const {
     for (const auto &[V, Of] : All.Variables)
       if (!Of.Writes.empty() && !Of.Reads.empty())
@@ -375,7 +384,7 @@ public:
   }
 
 private:
-  /// Whether all that is written is one constant.
+  /// Whether all writes store the same constant.
   bool isSame(const Uses::Of &Of) const {
     std::optional<llvm::APSInt> Value;
     for (const Expr *Write : Of.Writes) {
@@ -445,7 +454,8 @@ Signals followSignals(ASTContext &Context, const TokenBuffer &Tokens,
 
   Result.Handlers = All.Entries;
 
-  // Inside each other they leave the last trace, too.
+  // Code that runs only in handlers needs no delivery points, because nested
+  // signals add no behavior (see leaveLastTrace()).
   Uses Everywhere;
   UseFinder Find(Everywhere);
   for (Decl *D : Context.getTranslationUnitDecl()->decls())
@@ -457,7 +467,7 @@ Signals followSignals(ASTContext &Context, const TokenBuffer &Tokens,
   for (const auto &[V, ByHandlers] : All.All.Variables) {
     const Uses::Of &Of = Everywhere.Variables[V];
     const bool IsWritten = !ByHandlers.Writes.empty();
-    if (!V->hasDefinition()) { // it is the library's: a stream
+    if (!V->hasDefinition()) { // A variable of the library, such as stderr.
       if (IsWritten || !V->getType()->isPointerType())
         return GiveUp();
       continue;

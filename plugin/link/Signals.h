@@ -1,19 +1,19 @@
-//===- Signals.h - Handlers that run at any time ----------------*- C++ -*-===//
+//===- Signals.h - Modeling asynchronous signal handlers --------*- C++ -*-===//
 //
-// A handler of signals runs between any two operations of the program. But when it runs
-// makes a difference only between two that touch what it touches, so it is enough to let
-// it run behind each of these:
+// A signal handler can run between any two operations. As in partial-order
+// reduction, its position matters only relative to accesses to the variables
+// that it uses, so it suffices to deliver signals after each such access:
 //
 //   while (!stop)     becomes     while (!__world_then_int(stop))
 //
-// and that function returns its argument after signals may have come, which is a choice
-// of the world (utils/models/iso/signal.c). The argument has been read by then: of two
-// variables in one expression, a handler may change the second in between.
+// The helper nondeterministically delivers signals (utils/models/iso/signal.c) and
+// returns its argument. The argument has already been read, so a handler can
+// run between the reads of two variables in one expression.
 //
-// This says all that can happen only of handlers that touch variables by their names, and
-// where a signal more or less leaves no other trace than the last one. That is what most
-// do: they set a flag. In other programs the functions that install handlers have no
-// body, and nobody proves what may depend on them.
+// This covers all executions only if handlers access variables by name and
+// repeated signals have no cumulative effect, as when a handler sets a flag. In
+// other programs, the functions that install handlers are left without a model,
+// which prevents proofs that could depend on them.
 //
 //===----------------------------------------------------------------------===//
 
@@ -26,28 +26,29 @@
 namespace transver {
 
 struct Signals {
-  /// Whether all is in the program's text that handlers may do.
+  /// Whether the instrumentation covers every behavior of the handlers.
   bool AreFollowed = true;
-  /// How many signals between two operations make a difference.
+  /// The number of signals to deliver at one point to cover all effects.
   unsigned Most = 0;
-  /// Behind these they may come.
+  /// The accesses after which signals are delivered.
   PassedValues Passed;
-  /// The functions that handle them.
+  /// The functions that may be signal handlers.
   std::vector<const clang::FunctionDecl *> Handlers;
-  /// A handler may end the program, or calls something.
+  /// Whether a handler may terminate the program, or calls any function.
   bool MayEnd = false, Calls = false;
 };
 
-/// What signals do in the program. Functions: those are added that the values are passed
-/// to, to stand before the unit.
+/// Analyzes the signal handlers of the program. The helpers are appended to \p
+/// Functions, which must precede the unit.
 Signals followSignals(clang::ASTContext &Context, const TokenBuffer &Tokens,
                       std::string &Functions);
 
-/// The function by which the world calls Handlers, to stand behind the program.
+/// Returns the function through which the model dispatches to \p Handlers. It
+/// must follow the unit.
 std::string
 callOfHandlers(llvm::ArrayRef<const clang::FunctionDecl *> Handlers);
 
-/// The world's function in which signals may come.
+/// The model function that delivers signals.
 constexpr char SignalsCome[] = "__world_signals";
 
 } // namespace transver

@@ -1,4 +1,4 @@
-//===- Streams.cpp - Whether closed streams are used again ----------------===//
+//===- Streams.cpp - Ruling out uses of closed streams --------------------===//
 
 #include "link/Streams.h"
 #include "cfa/CFA.h"
@@ -21,11 +21,13 @@ public:
     Function = F;
     return Visitor::TraverseFunctionDecl(F);
   }
-  /// Where a stream may stand, its parent says before it is visited.
+  /// Rejects stream expressions in contexts that the parent has not allowed. A
+  /// parent is visited before its children.
   bool VisitStmt(Stmt *S) override {
     if (const auto *Choice = dyn_cast<ConditionalOperator>(S))
       allow(Choice->getCond());
-    if (!isa<Expr, ReturnStmt, DeclStmt>(S)) // whose values go nowhere
+    // Other statements do not store the values of their operands.
+    if (!isa<Expr, ReturnStmt, DeclStmt>(S))
       forEachChild(S, [&](const Stmt *Child) {
         if (const auto *E = dyn_cast_or_null<Expr>(Child))
           allow(E);
@@ -38,7 +40,7 @@ public:
     return IsFine;
   }
   bool VisitCastExpr(CastExpr *E) override {
-    // Nobody follows what has another type.
+    // A stream that is cast to another type can no longer be tracked.
     IsFine &= !isStream(E->getSubExpr()) || isStream(E) ||
               E->getCastKind() == CK_PointerToBoolean ||
               E->getCastKind() == CK_ToVoid;
@@ -61,7 +63,8 @@ public:
     } else if (E->getOpcode() == BO_Assign && isStream(E)) {
       allow(E->getLHS());
       const VarDecl *V = variable(E->getLHS());
-      IsFine &= !V || !isStandard(*V); // others mean another stream by it then
+      // Reassigning a standard stream would create an alias.
+      IsFine &= !V || !isStandard(*V);
       allowNew(E->getRHS(), V);
     }
     return true;
@@ -103,7 +106,8 @@ private:
   bool isStream(const Expr *E) const { return isStream(E->getType()); }
   void allow(const Expr *E) {
     E = E->IgnoreParenImpCasts();
-    // A member or an element may be known by other names, too.
+    // Struct members and array elements may have aliases, so they are not
+    // allowed.
     const auto *B = dyn_cast<BinaryOperator>(E);
     if (isa<DeclRefExpr, ConditionalOperator>(E) ||
         (B && B->getOpcode() == BO_Assign))
@@ -113,7 +117,8 @@ private:
       allow(Choice->getFalseExpr());
     }
   }
-  /// E, which V gets, is a stream that nobody else has, or a standard one.
+  /// Requires the value \p E that is assigned to \p V to be null, the result of
+  /// a call, or a standard stream.
   void allowNew(const Expr *E, const VarDecl *V) {
     E = E->IgnoreParenCasts();
     if (const auto *Choice = dyn_cast<ConditionalOperator>(E)) {
@@ -152,7 +157,7 @@ private:
     });
     return Is;
   }
-  /// What E gives to V; null if it gives it nothing.
+  /// Returns the value that \p E assigns to \p V, or null.
   static const Expr *given(const Edge &E, const VarDecl *V) {
     if (E.Op.K == Operation::Kind::Declare)
       return E.Op.Var == V ? V->getInit() : nullptr;
@@ -162,7 +167,8 @@ private:
                ? B->getRHS()
                : nullptr;
   }
-  /// Whether E is where V has turned out not to be Standard: `if (in != stdin)`.
+  /// Whether \p E is a branch on which \p V differs from \p Standard, as in `if
+  /// (in != stdin)`.
   static bool excludes(const Edge &E, const VarDecl *V,
                        const VarDecl *Standard) {
     const auto *Condition = dyn_cast_or_null<Expr>(E.Op.Node);
@@ -174,7 +180,8 @@ private:
     const VarDecl *L = variable(B->getLHS()), *R = variable(B->getRHS());
     return (L == V && R == Standard) || (L == Standard && R == V);
   }
-  /// Whether V is Standard, which it may be given in C, nowhere that Close closes it.
+  /// Whether every path from an assignment of \p Standard to \p V to the call
+  /// \p Close reassigns \p V or establishes that it differs from \p Standard.
   static bool isExcluded(const CFA &C, const CallExpr &Close, const VarDecl *V,
                          const VarDecl *Standard) {
     std::vector<LocationId> Work;
@@ -199,8 +206,7 @@ private:
     return true;
   }
 
-  /// Whether the variable that Close closes is not named behind it, but to be given
-  /// another stream.
+  /// Whether \p Close closes a local variable that is dead afterwards.
   bool isLast(const FunctionDecl &F, const CallExpr &Close) const {
     const VarDecl *V = variable(Close.getArg(0));
     if (!V || !V->hasLocalStorage() || isa<ParmVarDecl>(V) ||
@@ -225,7 +231,7 @@ private:
       for (EdgeId Id : C->Locations[L].Out) {
         const Edge &E = C->Edges[Id];
         if (E.Op.K == Operation::Kind::Call && E.Op.Node == &Close)
-          return false; // again
+          return false; // It may be closed twice.
         if (E.Op.K == Operation::Kind::Declare && E.Op.Var == V)
           continue;
         const auto *B = dyn_cast_or_null<BinaryOperator>(E.Op.Node);
@@ -247,7 +253,7 @@ private:
   const FunctionDecl *Function = nullptr;
   bool IsFine = true;
   llvm::DenseSet<const Expr *> Allowed, Callees;
-  /// Variables with standard streams that they may be given.
+  /// Pairs of a variable and a standard stream that may be assigned to it.
   std::vector<std::pair<const VarDecl *, const VarDecl *>> Standards;
   std::vector<std::pair<const FunctionDecl *, const CallExpr *>> Closes;
 };
@@ -255,7 +261,8 @@ private:
 } // namespace
 
 bool closesLast(ASTContext &Context) {
-  // What closes streams may have been declared in more than one way.
+  // Take the stream type from the declarations of fclose and pclose, which must
+  // agree.
   struct Finder : Visitor {
     bool VisitDeclRefExpr(DeclRefExpr *E) override {
       const auto *F = dyn_cast<FunctionDecl>(E->getDecl());

@@ -1,9 +1,9 @@
-//===- Streams.h - Whether closed streams are used again --------*- C++ -*-===//
+//===- Streams.h - Ruling out uses of closed streams ------------*- C++ -*-===//
 //
-// Who uses a stream that was closed uses memory that is none any more, and to see
-// that, each function of the library has to look. But most programs close a stream
-// by the only variable that has it, and do not name that again: in their text
-// nobody has to look.
+// Using a closed stream is a use after free. Detecting it requires a check in
+// every stdio model, which is expensive. Most programs keep each stream in one
+// local variable that is dead after fclose(). A syntactic escape check and a
+// search of the CFA recognize this pattern, so that the checks can be omitted.
 //
 //===----------------------------------------------------------------------===//
 
@@ -14,7 +14,8 @@
 
 namespace transver {
 
-/// Whether no stream is used after it was closed, as one sees by the names.
+/// Returns true if no stream can be used after it is closed, and false if that
+/// cannot be shown.
 bool closesLast(clang::ASTContext &Context);
 
 } // namespace transver

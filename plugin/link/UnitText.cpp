@@ -1,4 +1,4 @@
-//===- UnitText.cpp - A unit whose names are open -------------------------===//
+//===- UnitText.cpp - Relocatable source of a translation unit ------------===//
 
 #include "link/UnitText.h"
 #include "Compat.h"
@@ -21,7 +21,7 @@ using namespace clang;
 namespace transver {
 namespace {
 
-/// Whether D has a name at file scope that only this unit knows.
+/// Whether \p D has a file-scope name that is private to this unit.
 bool isOwn(const NamedDecl *D) {
   if (!D->getIdentifier() || D->getLocation().isInvalid())
     return false;
@@ -35,20 +35,21 @@ bool isOwn(const NamedDecl *D) {
   return Scope->getRedeclContext()->isTranslationUnit();
 }
 
-/// Whether the body of F is only an alternative to the definition, which is in
-/// another unit.
+/// Whether \p F is an inline definition that does not provide the external
+/// definition (C11 6.7.4p7).
 bool isOnlyAlternative(const FunctionDecl &F) {
   return F.doesThisDeclarationHaveABody() && F.isExternallyVisible() &&
          F.isInlined() && !F.isInlineDefinitionExternallyVisible();
 }
 
-/// The mark of a Kind (UnitText.h), with the character that it ends in.
+/// Returns a mark in the format described in UnitText.h.
 Code mark(const char *Kind, unsigned Number, const char *End) {
   return c::paste({StringRef(&Mark, 1), Kind, Number, End});
 }
 
-/// Whether E is a call of `sqrt` whose result is known: no verifier computes a root in time.
-/// (It is the same everywhere: IEEE 754 says how it is rounded.)
+/// Whether \p E calls `sqrt` on a constant; if so, sets \p Root to the result.
+/// Verifiers are too slow at computing square roots, and IEEE 754 makes the
+/// result the same on every platform.
 bool isKnownRoot(const CallExpr &E, double &Root) {
   const FunctionDecl *F = E.getDirectCallee();
   Expr::EvalResult Argument;
@@ -62,13 +63,14 @@ bool isKnownRoot(const CallExpr &E, double &Root) {
   return Root > 0 && Root < 1e300;
 }
 
-/// The entities of a unit, and the tokens that stand for them.
+/// The entities of a unit and the tokens that refer to them.
 class EntityTable {
 public:
   EntityTable(const TokenBuffer &Tokens, UnitText &Unit)
       : Tokens(Tokens), Unit(Unit) {}
 
-  /// Whether D gets a name of the world's.
+  /// Whether \p D is renamed although it has external linkage: a verifier
+  /// builtin, or a main that a harness replaces.
   bool isWord(const NamedDecl *D) const {
     const auto *F = dyn_cast<FunctionDecl>(D);
     return Unit.IsWhole && F &&
@@ -93,14 +95,14 @@ public:
     }
     return At->second;
   }
-  /// The entity of that name; null if there is none.
+  /// Returns the index of the entity called \p Name, or null.
   const unsigned *find(bool IsTag, StringRef Name) const {
     auto Found = Index.find({IsTag, Name.str()});
     return Found == Index.end() ? nullptr : &Found->second;
   }
 
   void use(unsigned Entity, TokenIndex I, bool IsQuoted) {
-    // A tag without a name has the place of its keyword.
+    // The location of an anonymous tag is that of its keyword.
     if (I >= Tokens.size() ||
         (!IsQuoted && !(Tokens[I].getIdentifierInfo() &&
                         Tokens[I].getIdentifierInfo()->getName() ==
@@ -110,7 +112,8 @@ public:
       Unit.Uses.push_back({Entity, Tokens.spelling(I), IsQuoted});
   }
 
-  std::map<TokenIndex, unsigned> Uses; ///< by token, into Unit.Uses
+  /// Maps a token to an index into Unit.Uses.
+  std::map<TokenIndex, unsigned> Uses;
 
 private:
   const TokenBuffer &Tokens;
@@ -118,7 +121,7 @@ private:
   std::map<std::pair<bool, std::string>, unsigned> Index;
 };
 
-/// Finds what each identifier of the unit means.
+/// Resolves each identifier token of the unit to its declaration.
 class NameFinder : public Visitor {
 public:
   NameFinder(const TokenBuffer &Tokens, UnitText &Unit)
@@ -134,7 +137,7 @@ public:
     return meet(E->getDecl(), E->getLocation());
   }
   bool VisitVarDecl(VarDecl *V) override {
-    // Attributes are no expressions.
+    // The cleanup function is referenced without a DeclRefExpr.
     const auto *Cleanup = V->getAttr<CleanupAttr>();
     if (TokenIndex I = Tokens.indexOf(V->getLocation());
         Cleanup && I < Tokens.size() &&
@@ -192,8 +195,9 @@ public:
     return Result;
   }
 
-  /// The functions that attributes name have no place in the AST; an identifier
-  /// that nothing explains may be anything.
+  /// Handles the identifiers that the AST has no location for. Those in
+  /// attributes are resolved by name. Any other might refer to an entity, which
+  /// therefore must not be renamed.
   void finish() {
     for (TokenRange Range : Attributes)
       for (TokenIndex I = Range.Begin; I < Range.End; ++I)
@@ -217,11 +221,11 @@ public:
   }
 
   EntityTable Table;
-  /// Names with external linkage, by token.
+  /// The tokens that are names with external linkage.
   std::vector<std::pair<TokenIndex, StringRef>> Externals;
-  /// Calls whose result is known.
+  /// Calls that are replaced by their constant result.
   std::vector<std::pair<TokenRange, std::string>> Constants;
-  /// Entities, where they are declared.
+  /// The tokens that declare an entity.
   std::vector<std::pair<TokenIndex, unsigned>> Introduced;
 
 private:
@@ -253,7 +257,7 @@ private:
   std::vector<TokenRange> Attributes;
 };
 
-/// Whether another unit may have the same declaration, and one is enough.
+/// Whether \p D can be dropped if another unit has an equivalent declaration.
 bool mayBeLeftOut(const Decl *D) {
   if (isa<TypedefNameDecl>(D) || isa<TagDecl>(D))
     return true;
@@ -266,11 +270,11 @@ bool mayBeLeftOut(const Decl *D) {
   return false;
 }
 
-/// The external declarations of the unit, as ranges of its tokens.
+/// Returns the token ranges of the unit's external declarations (C11 6.9).
 std::vector<TokenRange> externalDeclarations(const ASTContext &Context,
                                              const TokenBuffer &Tokens) {
-  // From a function's name to the end of its body: the parameters of K&R have
-  // semicolons before it.
+  // Maps a function's name to the end of its body. A semicolon in between does
+  // not end the declaration, since K&R parameter declarations contain them.
   llvm::DenseMap<TokenIndex, TokenIndex> BodyEnds;
   for (const Decl *D : Context.getTranslationUnitDecl()->decls())
     if (const auto *F = dyn_cast<FunctionDecl>(D))
@@ -297,7 +301,8 @@ std::vector<TokenRange> externalDeclarations(const ASTContext &Context,
   return Ranges;
 }
 
-/// Whether D is there though nothing may name it.
+/// Whether \p D must be kept even if nothing refers to it. If \p Alone is not
+/// null, only that entry function is being checked.
 bool isRoot(const Decl *D, const FunctionDecl *Alone) {
   if (Alone)
     return D == Alone || isa<FileScopeAsmDecl>(D) ||
@@ -308,7 +313,7 @@ bool isRoot(const Decl *D, const FunctionDecl *Alone) {
   return F && F->doesThisDeclarationHaveABody() && !F->isInlined();
 }
 
-/// Whether D gives a name that all units know a body or a value.
+/// Whether \p D is the definition of its function or variable.
 bool isDefinition(const Decl *D) {
   const auto *F = dyn_cast<FunctionDecl>(D);
   return F ? F->doesThisDeclarationHaveABody() && !isOnlyAlternative(*F)
@@ -326,12 +331,13 @@ std::string layoutOf(const Decl *D, const ASTContext &Context) {
 
 } // namespace
 
-/// The asm label of a declaration: from its keyword to its parenthesis.
+/// Returns the tokens of the assembler label in \p Declaration, from `asm` to
+/// the closing parenthesis, or an empty range.
 static TokenRange labelIn(TokenRange Declaration, const TokenBuffer &Tokens) {
   int Depth = 0;
   for (TokenIndex I = Declaration.Begin; I < Declaration.End; ++I) {
     if (Tokens[I].is(tok::l_brace))
-      break; // its body
+      break; // The function body begins.
     if (Tokens[I].is(tok::kw_asm) && Depth == 0) {
       TokenIndex End = I + 1;
       do {
@@ -345,7 +351,7 @@ static TokenRange labelIn(TokenRange Declaration, const TokenBuffer &Tokens) {
   return {};
 }
 
-/// The last token of V's declarator, with its attributes.
+/// Returns the last token of V's declarator, including its attributes.
 static TokenIndex declaratorEnd(const VarDecl &V, const TokenBuffer &Tokens) {
   int Depth = 0;
   TokenIndex I = Tokens.indexOf(V.getEndLoc());
@@ -522,7 +528,8 @@ bool openNames(ASTContext &Context, const TokenBuffer &Tokens, UnitText &Unit) {
                     c::paste({mark("b", I, "("), c::tokens(Ranges[I]),
                               mark("e", I, ";")}));
   printUnit(Unit.Text, Tokens, Edits, PrintOptions());
-  // The main file is not entered from the one of the unit before.
+  // After concatenation, the main file must not appear to be included from the
+  // previous unit.
   StringRef First = StringRef(Unit.Text).split('\n').first;
   if (std::optional<LineMarker> Marker = parseLineMarker(First)) {
     Marker->EntersFile = false;

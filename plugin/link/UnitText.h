@@ -1,17 +1,19 @@
-//===- UnitText.h - A unit whose names are open -----------------*- C++ -*-===//
+//===- UnitText.h - Relocatable source of a translation unit ----*- C++ -*-===//
 //
-// The first half of merging: one unit as text in which each name that only this
-// unit knows (a static function or variable, a typedef, a tag, an enumerator)
-// can still get another spelling, and each declaration that another unit may
-// have as well can still be left out. Both are marks in the text:
+// This is the first step of linking; Link.h is the second. A UnitText is the
+// source-level analogue of an object file. Its private names (static functions
+// and variables, typedefs, tags and enumerators) can still be changed, and its
+// declarations can still be dropped. Marks embedded in the source play the role
+// of relocations:
 //
-//   NAME \1 n NUMBER _     the word NAME stands for Uses[NUMBER]
-//   \1 b NUMBER (          here begins Declarations[NUMBER]
-//   \1 e NUMBER ;          here it ends
-//   \1 p NUMBER (          here begins Parts[NUMBER]
-//   \1 q NUMBER )          here it ends
+//   NAME \1 n NUMBER _     NAME is Uses[NUMBER]
+//   \1 b NUMBER (          begins Declarations[NUMBER]
+//   \1 e NUMBER ;          ends it
+//   \1 p NUMBER (          begins Parts[NUMBER]
+//   \1 q NUMBER )          ends it
 //
-// (The last character makes the printer leave the right space behind it.)
+// The last character of a mark makes the printer emit the right spacing after
+// it.
 //
 //===----------------------------------------------------------------------===//
 
@@ -31,110 +33,116 @@ namespace transver {
 constexpr char Mark = '\1';
 constexpr unsigned NoDeclaration = ~0u;
 
-/// Variables, and the initialisers that they get.
+/// Variables and the initializers to add to them.
 using Initialisers = std::vector<std::pair<const clang::VarDecl *, Code>>;
 
-/// Calls, by where the name of the function stands, and what they call instead.
+/// Redirected calls: the location of the callee's name, and the new name.
 using OtherCallees = std::vector<std::pair<clang::SourceLocation, std::string>>;
 
-/// Expressions, and the functions that their values go through.
+/// Expressions, each with an identity function to wrap around it.
 using PassedValues = std::vector<std::pair<const clang::Expr *, Code>>;
 
-/// Tokens, and what stands in their place.
+/// Token ranges and their replacements.
 using Replacements = std::vector<std::pair<TokenRange, Code>>;
 
 struct UnitText {
-  /// What has a name at file scope that no other unit can mean.
+  /// A file-scope name that is private to the unit.
   struct Entity {
     bool IsTag = false;
     std::string Name;
-    /// Where it is defined; none for statics, and for tags that are not.
+    /// The index of the defining declaration. Not set for static functions and
+    /// variables, or for incomplete tags.
     unsigned Declaration = NoDeclaration;
     bool IsStatic = false;
-    bool IsType = false; ///< a typedef
+    bool IsType = false; ///< Whether it is a typedef.
     bool IsDefined = false;
-    /// It stands somewhere where it cannot be given another name.
+    /// The name occurs in a place where it cannot be changed.
     bool IsFixed = false;
-    /// It means what an earlier unit calls so.
+    /// The name refers to an earlier unit's entity, or is unused.
     bool IsOthers = false;
-    std::string Called; ///< what it shall be called; empty: as it can be
+    std::string Called; ///< A required new name, or empty.
   };
-  /// A word of the text that is the name of an entity; or `__func__`, in a
-  /// function that is one.
+  /// A token that names an entity, or `__func__` in a function that is an
+  /// entity.
   struct Use {
     unsigned Entity;
     std::string Spelling;
-    bool IsQuoted = false; ///< what replaces it is the name as a string
+    /// The token is `__func__`, so it is replaced by a string literal.
+    bool IsQuoted = false;
   };
-  /// Types, prototypes and the like.
+  /// An external declaration (C11 6.9).
   struct Declaration {
-    bool MayBeLeftOut = false; ///< if another unit says the same
-    std::string Layout;        ///< sizes: the same text may mean another type
-    std::vector<unsigned> Entities; ///< that are declared here
-    /// Names with external linkage that are declared, defined, and anywhere
-    /// within.
+    /// It can be dropped if another unit has an equivalent one.
+    bool MayBeLeftOut = false;
+    /// Size and alignment, which distinguish structs with the same spelling.
+    std::string Layout;
+    /// The types and enumerators that it declares at top level.
+    std::vector<unsigned> Entities;
+    /// The names with external linkage that it declares, defines and mentions.
     std::vector<std::string> Declared, Defined, Named;
-    std::vector<unsigned> Used;       ///< entities that are named within
-    std::vector<unsigned> Introduced; ///< and those that are declared within
-    bool IsGone = false;              ///< nobody needs it
-    /// It is there whether or not something names it: a function that is not
-    /// inline, a variable.
+    std::vector<unsigned> Used;       ///< The entities that it mentions.
+    std::vector<unsigned> Introduced; ///< The entities declared anywhere in it.
+    bool IsGone = false;              ///< It is unreachable and is dropped.
+    /// It is kept even if nothing refers to it, like the definition of a
+    /// variable or non-inline function.
     bool IsRoot = false;
-    /// Where it stands, as the line markers say.
+    /// The presumed location, according to the line markers.
     std::string File;
     unsigned FirstLine = 0, LastLine = 0;
   };
 
-  /// What says of a function where its code is: the body of one that is only
-  /// an alternative to the definition elsewhere (C11 6.7.4p7), the name that it
-  /// has for the linker.
+  /// Source that must be removed if a model defines the function: the body of
+  /// an inline definition (C11 6.7.4p7), or an assembler label.
   struct Part {
     std::string Function;
-    const char *Otherwise; ///< what stands there if the code is elsewhere
+    const char *Otherwise; ///< The replacement in that case.
   };
 
   std::string File;
   std::string Text;
-  /// Whether the unit is the program that an engine is to see as a whole.
-  /// Verifiers' words (isVerifiersWord) get names of the world's then, and bodies:
-  /// an engine knows its own, and takes them in its own way.
+  /// Whether the unit is the whole program. If so, verifier builtins such as
+  /// `__CPROVER_assume` are renamed and defined, because each engine would
+  /// otherwise give its own builtins a different meaning.
   bool IsWhole = false;
-  /// It may change how floating-point numbers are rounded.
+  /// The program may change the floating-point rounding mode.
   bool RoundsOtherwise = false;
-  /// What its main is called instead; empty: main.
+  /// The new name of main, or empty to keep it.
   std::string RenamedMain;
-  /// The function that is looked at alone: what it does not reach is left out. None:
-  /// the unit is there as a whole.
+  /// If not null, only this function and the code reachable from it are kept.
   const clang::FunctionDecl *Alone = nullptr;
-  /// Set before the unit is made, too.
+  /// Edits to apply. Like the four fields above, they are set before the source
+  /// is printed.
   Initialisers Initialised;
   OtherCallees Recalled;
   PassedValues Passed;
   Replacements Rewritten;
-  /// These functions, once each; they live as long as the unit's AST.
+  /// The verifier builtins that were renamed. They are valid as long as the
+  /// unit's AST.
   std::vector<const clang::FunctionDecl *> Words;
   std::vector<Entity> Entities;
   std::vector<Use> Uses;
   std::vector<Declaration> Declarations;
   std::vector<Part> Parts;
-  llvm::StringSet<> CodeElsewhere; ///< functions whose parts are replaced
-  bool IsPartial = false;        ///< what is in no declaration is left out, too
-  llvm::StringSet<> External;    ///< names that mean the same in all units
-  llvm::StringSet<> Identifiers; ///< all there are
-  /// Names of parameters: where a type of that name is known, the parser reads
-  /// `int f(name)` and `int f(int (name))` otherwise.
+  llvm::StringSet<> CodeElsewhere; ///< The functions whose Parts are removed.
+  /// Tokens outside any declaration are dropped.
+  bool IsPartial = false;
+  llvm::StringSet<> External;    ///< The names with external linkage.
+  llvm::StringSet<> Identifiers; ///< All identifiers in the unit.
+  /// The names of parameters. A typedef of the same name from another unit
+  /// would change how `int f(name)` and `int f(int (name))` are parsed.
   llvm::StringSet<> Parameters;
-  std::vector<std::string> Undefinitions; ///< lines for the top of the output
+  /// Directives for the top of the output.
+  std::vector<std::string> Undefinitions;
 };
 
-/// Calls OnMark(kind, number) for each mark in Text and OnText for what is
-/// between them.
+/// Calls \p OnMark with the kind and number of each mark in \p Text, and \p
+/// OnText with the source between the marks.
 void scanMarks(llvm::StringRef Text,
                llvm::function_ref<void(llvm::StringRef)> OnText,
                llvm::function_ref<void(char, unsigned)> OnMark);
 
-/// Makes Unit of a unit without errors. Returns false after an error, which has
-/// been reported.
+/// Fills \p Unit from an AST that has no errors. Reports a diagnostic and
+/// returns false if the source cannot be represented.
 bool openNames(clang::ASTContext &Context, const TokenBuffer &Tokens,
                UnitText &Unit);
 

@@ -1,4 +1,4 @@
-//===- Unset.cpp - Variables that are read without a value ----------------===//
+//===- Unset.cpp - Uninitialized variables as inputs ----------------------===//
 
 #include "link/Unset.h"
 #include "link/Added.h"
@@ -24,7 +24,7 @@ public:
 
 void collect(const FunctionDecl &F, Collector &Into) {
   AnalysisDeclContext AC(nullptr, &F);
-  // What the analysis looks at has to be there by itself.
+  // The analysis needs these expressions as separate CFG elements.
   CFG::BuildOptions &Options = AC.getCFGBuildOptions();
   Options.PruneTriviallyFalseEdges = true;
   for (Stmt::StmtClass Class :
@@ -37,7 +37,8 @@ void collect(const FunctionDecl &F, Collector &Into) {
     runUninitializedVariablesAnalysis(F, *Graph, AC, Into, Stats);
 }
 
-/// Whether the unit has a function Name that gives something else than a T.
+/// Whether the unit declares \p Name as anything but a function that takes no
+/// arguments and returns \p T.
 bool isOtherwise(StringRef Name, QualType T, const ASTContext &Context) {
   return llvm::any_of(
       Context.getTranslationUnitDecl()->lookup(
@@ -49,13 +50,15 @@ bool isOtherwise(StringRef Name, QualType T, const ASTContext &Context) {
       });
 }
 
-/// The type of the number that V is to hold; null if it is not to.
+/// Returns the type of the input with which to initialize \p V, or a null type
+/// if \p V must be left alone.
 QualType numberIn(const VarDecl &V) {
   if (V.getType().isConstQualified() || V.hasAttr<AsmLabelAttr>())
     return {};
   QualType T = V.getType().getCanonicalType().getAtomicUnqualifiedType();
   if (const auto *Enum = dyn_cast_or_null<EnumDecl>(
-          T->getAsTagDecl())) // it may be of the function
+          // A local enum type is not visible where the helper is defined.
+          T->getAsTagDecl()))
     T = Enum->getIntegerType();
   return T;
 }

@@ -1,9 +1,8 @@
-//===- Unset.h - Variables that are read without a value --------*- C++ -*-===//
+//===- Unset.h - Uninitialized variables as inputs --------------*- C++ -*-===//
 //
-// What a variable holds that nobody gave a value is up to no one: verifiers let
-// it be anything, and a run finds what was there before. So that both speak of
-// the same program, such a variable is an input: it is initialised by a call of
-// a function of its own, which asks for any value.
+// Verifiers give an uninitialized variable an arbitrary value, whereas a native
+// execution reads whatever was on the stack. To make counterexamples
+// replayable, such a variable is initialized with a nondeterministic input.
 //
 //===----------------------------------------------------------------------===//
 
@@ -14,9 +13,10 @@
 
 namespace transver {
 
-/// The numbers among the unit's variables that Clang sees being read before they
-/// have a value. Functions: the definitions that their initialisers call, to
-/// stand before the unit, each under a line marker `<models>/=NAME`.
+/// Returns initializers for the arithmetic variables that Clang's
+/// -Wuninitialized analysis reports. Each calls its own helper, which is
+/// appended to \p Functions under the line marker `<models>/=NAME`. \p
+/// Functions must precede the unit.
 Initialisers readUnset(clang::ASTContext &Context, std::string &Functions);
 
 } // namespace transver

@@ -1,32 +1,33 @@
-/* Functions that are added to a program before the world is (World.h). */
+/* Templates for the helper functions that are added to a program before the
+ * library models are linked (Added.h). */
 #define TYPE int
 #define INPUT __VERIFIER_nondet_int
 #define LAST 3
 #define COME signals_come
 #define ERRNO
 
-/*- unset: the value of a variable that is read without one (Unset.cpp). */
+/*- unset: the value of an uninitialized variable (Unset.cpp). */
 extern TYPE INPUT(void);
 static TYPE UNSET(void) { return INPUT(); }
 
-/*- touches: accesses the first and the last byte of an operand (Touches.cpp). */
+/*- touches: accesses the first and the last byte of an operand (BuiltinAccesses.cpp). */
 static void *TOUCH(const volatile void *p) {
   const char *operand = (const char *)p;
   (void)operand[0], (void)operand[LAST];
   return (void *)p;
 }
 
-/*- fails: whether an allocation does (Failures.cpp). */
+/*- fails: decides whether an allocation fails (Failures.cpp). */
 extern _Bool __VERIFIER_nondet_bool(void);
 static _Bool FAILS(void) { if (!__VERIFIER_nondet_bool()) return 0; { ERRNO return 1; } }
 
 /*- signals (Signals.cpp) */
 extern void COME(void);
 
-/*- passes: they may come while a value is on its way. */
+/*- passes: delivers signals and returns its argument (Signals.cpp). */
 static TYPE PASS(TYPE value) { COME(); return value; }
 
-/*- scans: what formats are read with (Scans.cpp, utils/models/iso/stdio.c). */
+/*- scans: the inputs of specialized scanf calls (Scans.cpp). */
 extern _Bool __VERIFIER_nondet_bool(void);
 extern int __VERIFIER_nondet_int(void);
 extern long __VERIFIER_nondet_long(void);
