@@ -1,4 +1,4 @@
-//===- ArgumentFootprint.cpp - What lies around a pointer's object --------===//
+//===- ArgumentFootprint.cpp - Memory reachable from pointer arguments ----===//
 
 #include "harness/ArgumentFootprint.h"
 #include "support/Children.h"
@@ -15,7 +15,7 @@ static const clang::Type *canonical(QualType T) {
   return T.getCanonicalType().getUnqualifiedType().getTypePtr();
 }
 
-/// What there is in an object of type T.
+/// Returns whether an object of type \p T contains pointers or only numbers.
 static Surroundings::More contentOf(const clang::Type *T) {
   T = T->getBaseElementTypeUnsafe();
   const RecordDecl *Record = T->getAsRecordDecl();
@@ -43,7 +43,7 @@ public:
     return true;
   }
   bool VisitCompoundStmt(CompoundStmt *S) override {
-    // (The last one may be the value of a statement expression.)
+    // The last statement may be the value of a statement expression.
     for (const Stmt *Each : S->body())
       if (isa<CallExpr>(Each) && Each != S->body_back())
         Statements.insert(Each);
@@ -77,7 +77,8 @@ public:
       if (const auto [Known, IsNew] = Its.Objects.try_emplace(I, Object);
           !IsNew && Known->second != Object)
         Known->second = nullptr;
-      // What the library does not return, nobody else gets under this type.
+      // A pointer that is converted only for a library call does not escape
+      // with the new type, unless the call returns it.
       if (const auto *Cast = dyn_cast<CastExpr>(&Argument);
           Cast && Cast->getCastKind() == CK_BitCast &&
           (F->getBuiltinID() || isOfSystem(*F)) &&
@@ -128,8 +129,9 @@ private:
   bool isOfSystem(const FunctionDecl &F) const {
     return Unit.getSourceManager().isInSystemHeader(F.getLocation());
   }
-  /// Whether Handed names a function that writes only its own variables, and calls only
-  /// those of the library that read or print.
+  /// Whether \p Handed names a function that writes only its local variables
+  /// and calls only library functions that are pure, print or terminate the
+  /// program.
   static bool leavesNoTrace(const Expr &Handed) {
     const auto *F =
         dyn_cast_or_null<FunctionDecl>(Handed.getReferencedDeclOfCallee());
@@ -149,7 +151,8 @@ private:
     });
     return IsPlain;
   }
-  /// Memory that has had no other type.
+  /// Whether \p E returns fresh memory, which has not been used with another
+  /// type.
   static bool isNew(const Expr &E) {
     const auto *Call = dyn_cast<CallExpr>(E.IgnoreParens());
     const FunctionDecl *F = Call ? Call->getDirectCallee() : nullptr;
@@ -158,7 +161,7 @@ private:
              return A->getType()->isPointerType();
            });
   }
-  /// Whether F does not change what a further argument of type T leads to.
+  /// Whether \p F cannot write through a variadic argument of type \p T.
   static bool onlyReads(const FunctionDecl &F, QualType T) {
     const auto *Format = F.getAttr<FormatAttr>();
     return T->isPointerType() &&
@@ -167,7 +170,9 @@ private:
             (T->getPointeeType().isConstQualified() &&
              T->getPointeeType()->isArithmeticType()));
   }
-  /// Part, if it is a record with which another one begins, or a member of a union.
+  /// Returns \p Part if it is a union member or a struct that is the first
+  /// member of another struct, so that its address may be cast to the
+  /// container; otherwise null.
   static const MemberExpr *head(const Expr &Part) {
     const auto *M = dyn_cast<MemberExpr>(Part.IgnoreParens());
     const auto *Member = M ? dyn_cast<FieldDecl>(M->getMemberDecl()) : nullptr;
@@ -178,7 +183,8 @@ private:
                ? M
                : nullptr;
   }
-  /// The type of all that is at Argument; null if it does not show that.
+  /// Returns the type of the complete object to which \p Argument points, or
+  /// null if the expression does not reveal it.
   const clang::Type *objectOf(const Expr &Argument) const {
     if (!Argument.getType()->isPointerType())
       return nullptr;
@@ -192,7 +198,8 @@ private:
                  ? To
                  : nullptr;
     }
-    // (A last member may go on behind its record, and a row behind the next one.)
+    // Accept only array variables. Accesses may extend beyond a trailing member
+    // array or a row of a matrix.
     const ConstantArrayType *Array = Unit.getAsConstantArrayType(E->getType());
     return Array && isa<DeclRefExpr>(E) &&
                    canonical(Array->getElementType()) == To
@@ -211,13 +218,14 @@ private:
   Surroundings &Found;
   ASTContext &Unit;
   llvm::DenseSet<const Expr *> OfLibrary;
-  llvm::DenseSet<const Stmt *> Statements; ///< calls whose result is dropped
+  llvm::DenseSet<const Stmt *> Statements; ///< Calls whose result is unused.
 };
 
 Surroundings::Surroundings(ASTContext &Unit) {
   Finder(*this, Unit).TraverseDecl(Unit.getTranslationUnitDecl());
-  // Behind a converted pointer there is what was behind it before, and what the program
-  // looks at afterwards.
+  // Propagate along casts in both directions until a fixpoint is reached: a
+  // converted pointer may point to whatever its source and target types may
+  // point to.
   for (bool HasGrown = true; std::exchange(HasGrown, false);)
     for (const auto &[From, To] : Casts)
       for (const auto &[Part, Whole] : {std::pair(To, From), {From, To}}) {
@@ -230,7 +238,8 @@ Surroundings::Surroundings(ASTContext &Unit) {
 }
 
 Surroundings::More Surroundings::of(QualType To) const {
-  // A record may go on behind its last member.
+  // A struct that ends in an array of at most one element may have a flexible
+  // array member.
   QualType Last = To;
   while (const RecordDecl *Record = Last->getAsRecordDecl()) {
     if (Record->field_empty())
@@ -250,7 +259,7 @@ QualType Surroundings::objectAt(const FunctionDecl &F, unsigned I) const {
   const QualType To = F.getParamDecl(I)->getType()->getPointeeType();
   if (To.isNull() || Its == Functions.end() || Its->second.Others)
     return {};
-  // (There is none for who is passed nothing but null and literals.)
+  // There is no entry if all calls pass null or a string literal.
   const auto Object = Its->second.Objects.find(I);
   if (Object == Its->second.Objects.end() || Object->second == canonical(To))
     return To;

@@ -1,9 +1,14 @@
-//===- ArgumentFootprint.h - What lies around a pointer's object -*- C++ -*-===//
+//===- ArgumentFootprint.h - Memory reachable from pointer arguments -*- C++ -*-===//
 //
-// A function that nobody knows (Unknown.h) may change all that its arguments lead to. Its body
-// goes by types, and a type tells of one object. But that may be the first of an array, the
-// head of a larger record, or something else altogether behind a `void *`; and a call may have
-// more arguments than there are parameters. What the program does of all this is found here.
+// An undefined function may modify all memory that is reachable from its
+// arguments. Its stub (ExternalStubs.h) is generated from the parameter types,
+// and a pointer type describes only one object. The real footprint can be
+// larger: the object may be an array element, the first member of a larger
+// struct, or of another type behind a `void *`, and a variadic call has more
+// arguments than parameters.
+//
+// This flow-insensitive, type-based analysis over-approximates which of these
+// cases occur in the program.
 //
 //===----------------------------------------------------------------------===//
 
@@ -18,35 +23,40 @@ namespace transver {
 
 class Surroundings {
 public:
-  /// Walks the unit.
+  /// Analyzes \p Unit.
   explicit Surroundings(clang::ASTContext &Unit);
 
   enum class More {
     Nothing,
     Numbers,
-    Pointers ///< which lead further
+    Pointers ///< Through which more memory is reachable.
   };
-  /// What the program may see in the same object as some To that a pointer leads to.
+  /// Returns what else a complete object may contain, besides the \p To that a
+  /// pointer into it points to.
   More of(clang::QualType To) const;
-  /// The type of all that is at parameter I of F, if all calls show the same one: what it points
-  /// to, or an array of that. Else null.
+  /// Returns the type of the complete object that all calls pass as parameter
+  /// \p I of \p F: the pointee type or an array of it. Returns a null type if
+  /// it is unknown.
   clang::QualType objectAt(const clang::FunctionDecl &F, unsigned I) const;
-  /// Whether F may be given something to change for which it has no parameter, or as a number.
+  /// Whether \p F may receive a writable address as a variadic argument or as
+  /// an integer.
   bool hasFurther(const clang::FunctionDecl &F) const;
-  /// Whether a function that F is handed may leave a trace, so that it counts how often it is called.
+  /// Whether a callback passed to \p F may have side effects, so that the
+  /// number of its calls matters.
   bool handsOnEffects(const clang::FunctionDecl &F) const;
 
 private:
   class Finder;
   struct Calls {
-    int Others = 0; ///< uses of the function but calls
+    int Others = 0; ///< The number of references that are not direct calls.
     bool HasFurther = false, HasEffects = false, HasWideNumber = false;
     llvm::DenseMap<unsigned, const clang::Type *> Objects;
   };
   llvm::DenseMap<const clang::Decl *, Calls> Functions;
-  llvm::DenseMap<const clang::Type *, More> Wider; ///< by canonical types
+  /// The results of the analysis, by canonical pointee type.
+  llvm::DenseMap<const clang::Type *, More> Wider;
   bool HasAddressesAsNumbers = false;
-  /// From, to: the types that a converted pointer leads to.
+  /// The source and target pointee types of each pointer cast.
   std::vector<std::pair<const clang::Type *, const clang::Type *>> Casts;
 };
 

@@ -1,4 +1,4 @@
-//===- Conditions.cpp - What callers of a function could keep to ----------===//
+//===- Conditions.cpp - Candidate preconditions from templates ------------===//
 
 #include "harness/Conditions.h"
 #include "support/Types.h"
@@ -9,13 +9,14 @@ using namespace clang;
 namespace transver {
 namespace {
 
-constexpr size_t MaxPaired = 4; ///< numbers that are compared
+constexpr size_t MaxPaired = 4; ///< How many integers are related pairwise.
 
 Code both(const Code &A, const Code &B) {
   return A.str() == B.str() ? A : c::list({A, B}, " && ");
 }
 
-/// That the number S, of type T, is negative or Less than Limit.
+/// Returns the condition that the integer \p S of type \p T is negative or in
+/// the relation \p Less to \p Limit.
 Code fits(const Spot &S, QualType T, StringRef Less, const Code &Limit) {
   return c::quote(T->isSignedIntegerType()
                       ? "$0 < 0 || (unsigned long long)$0$1$2"
@@ -28,7 +29,7 @@ Code fits(const Spot &S, QualType T, StringRef Less, const Code &Limit) {
 std::vector<Precondition> conditionsOn(const Arguments &Made,
                                        const ASTContext &Context) {
   std::vector<Precondition> All;
-  // That S stands in Relation, such as " != 0".
+  // Adds the condition that appends Relation, such as " != 0", to S.
   const auto Compare = [&](unsigned Cost, const Spot &S, const char *Relation) {
     All.emplace_back(Cost, S.Text + Relation, c::paste({S.LValue, Relation}),
                      S.If);
@@ -70,7 +71,7 @@ std::vector<Precondition> conditionsOn(const Arguments &Made,
           All.emplace_back(
               2, S.Text + Less + "the number of elements at " + P.Text,
               fits(S, T, Less, Count), Where);
-        // Who writes a few behind it.
+        // For functions that access a few elements past the index.
         for (const char *More : {"1", "3", "7"})
           All.emplace_back(
               3,

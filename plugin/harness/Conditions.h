@@ -1,8 +1,9 @@
-//===- Conditions.h - What callers of a function could keep to --*- C++ -*-===//
+//===- Conditions.h - Candidate preconditions from templates ----*- C++ -*-===//
 //
-// `n != 0`, `p != NULL`, `i < the number of elements at a`: a condition on what a
-// function is called with, as its author would say it, and what it would ask of
-// callers. They are candidates only: which of them are needed, violations tell.
+// Instantiates templates such as `n != 0`, `p != NULL` and `i < the number of
+// elements at a` with the inputs of a function. Each candidate has a
+// description for the user, a C expression for the harness, and a cost. The
+// driver uses counterexamples to select a cheapest sufficient set.
 //
 //===----------------------------------------------------------------------===//
 
@@ -17,14 +18,15 @@
 
 namespace transver {
 
-/// An lvalue: as main writes it, and as the function's author would.
+/// An lvalue, spelled both for the harness (LValue) and for the user (Text).
 struct Spot {
   Code LValue;
   std::string Text;
-  /// The pointers that lead there, each `&&` the next; nothing if none does.
+  /// The condition under which it can be accessed: the conjunction of the
+  /// pointers on its access path. Empty if there are none.
   Code If = {};
   unsigned Depth = 0;
-  /// Not empty: it is what this pointer leads to.
+  /// If the lvalue is `*p`, the two spellings of p; otherwise empty.
   Code Through = {};
   std::string TextOf = {};
 
@@ -38,9 +40,10 @@ struct Spot {
     return {c::quote("$0[$1]", LValue, I), Text + "[" + std::to_string(I) + "]",
             If, Depth};
   }
-  /// That it can be reached, and is not null.
+  /// Returns the condition that this pointer is accessible and not null.
   Code leads() const { return c::list({If, LValue}, " && "); }
-  /// What it leads to. Pointer: the same as a pointer to what can be written.
+  /// Returns the lvalue that this pointer points to. \p Pointer is the same
+  /// pointer without const qualification of the pointee.
   Spot pointee(const Code &Pointer) const {
     return {c::quote("(*$0)", Pointer),
             "*" + Text,
@@ -51,32 +54,35 @@ struct Spot {
   }
 };
 
-/// A pointer, and the variable that says how many objects it leads to; empty: one.
+/// A pointer input. Count is the harness variable with its number of elements,
+/// or empty if it points to a single object.
 struct Pointer {
   Spot S;
   Code Count;
   clang::QualType To;
-  /// The variable that says how many are before it; empty: none.
+  /// The harness variable with the number of elements before the pointer, or
+  /// empty.
   Code Ahead = {};
 };
 
-/// What a function is called with, as far as conditions speak of it.
+/// The inputs of a function that preconditions can refer to.
 struct Arguments {
   std::vector<Pointer> Pointers;
   std::vector<std::pair<Spot, clang::QualType>> Numbers;
-  std::set<uint64_t> Lengths; ///< of arrays that the function indexes
-  bool Shares = false;        ///< `__entry_shares` says whether pointers do
+  std::set<uint64_t> Lengths; ///< The lengths of the arrays that it indexes.
+  /// Whether pointers may alias, which `__entry_shares` records.
+  bool Shares = false;
 };
 
 struct Precondition {
-  unsigned Cost; ///< how much it asks of callers
+  unsigned Cost; ///< How restrictive it is for callers. Lower is preferred.
   std::string Text;
   Code Holds;
   /// If the condition is that an expression does not overflow, the length of
   /// that expression, with which Text begins; otherwise 0.
   unsigned ExpressionLength = 0;
 
-  /// Says is true if Test is, wherever the pointers of Where lead to it.
+  /// Creates the precondition "\p Where implies \p Test", described as \p Says.
   Precondition(unsigned Cost, const llvm::Twine &Says, const Code &Test,
                const Code &Where)
       : Cost(Cost), Text(Says.str()),

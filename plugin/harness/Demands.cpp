@@ -1,4 +1,4 @@
-//===- Demands.cpp - What operations ask of arguments ---------------------===//
+//===- Demands.cpp - Candidate preconditions from operations --------------===//
 
 #include "harness/Demands.h"
 #include "support/Visitor.h"
@@ -12,7 +12,7 @@ namespace {
 
 constexpr size_t Most = 40;
 
-/// Leaves out the parentheses that macros put around names.
+/// Omits the parentheses that macros put around names.
 class Plain : public PrinterHelper {
 public:
   bool handledStmt(Stmt *S, raw_ostream &OS) override {
@@ -25,8 +25,8 @@ public:
   }
 };
 
-/// Writes parameters by other names, and their numbers so wide that nothing made of
-/// them overflows.
+/// Prints parameters with their harness names, optionally widening integers to
+/// `long long` so that the condition itself does not overflow.
 class Renamer : public PrinterHelper {
 public:
   Renamer(StringRef Prefix, bool IsWide) : Prefix(Prefix), IsWide(IsWide) {}
@@ -51,10 +51,10 @@ public:
 private:
   const StringRef Prefix;
   const bool IsWide;
-  bool Inner = false; ///< of what is widened as a whole
+  bool Inner = false; ///< Inside an expression that is already widened.
 };
 
-/// Finds what operations of a function ask.
+/// Collects the safety conditions of a function's operations.
 class Finder : public Visitor {
 public:
   Finder(const ASTContext &Context, StringRef Prefix)
@@ -89,8 +89,9 @@ private:
       add(E, " >= 0");
   }
 
-  /// Whether E has the same value where the function is called, or is a pointer
-  /// that leads there, which is in Guards then.
+  /// Whether \p E consists only of parameters, their members, constants, and
+  /// the operators `+`, `-` and `*`. The pointers that it dereferences are
+  /// appended to \p Guards.
   bool isOfCaller(const Expr *E, std::vector<const Expr *> &Guards,
                   bool &HasParameter, bool &IsComputed) const {
     E = E->IgnoreParenImpCasts();
@@ -124,7 +125,9 @@ private:
     return OS.str();
   }
 
-  /// Asks `E Says` of the caller. That is C as well, unless E is said to fit into an int.
+  /// Adds the expression \p Any followed by \p Says as a candidate. \p Says is
+  /// C, unless \p Fits is true, in which case the condition is that the value
+  /// fits into an int.
   void add(const Expr &Any, const std::string &Says, bool Fits = false) {
     const Expr &E = *Any.IgnoreParenImpCasts();
     std::vector<const Expr *> Guards;
@@ -133,7 +136,8 @@ private:
         !isOfCaller(&E, Guards, HasParameter, IsComputed) || !HasParameter ||
         (Fits && !IsComputed))
       return;
-    // What is wide enough for all products of two numbers overflows with more.
+    // `long long` can hold the product of two operands only if they have at
+    // most 32 bits.
     const bool IsWide = IsComputed && E.getType()->isSignedIntegerType();
     if (IsWide && Context.getIntWidth(E.getType()) > 32)
       return;

@@ -1,8 +1,9 @@
-//===- Demands.h - What operations ask of arguments -------------*- C++ -*-===//
+//===- Demands.h - Candidate preconditions from operations ------*- C++ -*-===//
 //
-// `names[2 - code]` is in its array if `2 - code < 10`, and `1 << n` is defined if
-// `n < 32`. Where an operand is made of parameters alone, that is a condition which
-// callers can keep to, and says more to them than a limit that was guessed.
+// `names[2 - code]` is in bounds only if `2 - code < 10`, and `1 << n` is
+// defined only if `n < 32`. If the operands depend only on parameters, such a
+// safety condition is a candidate precondition, and a more informative one than
+// a guessed bound.
 //
 //===----------------------------------------------------------------------===//
 
@@ -13,9 +14,10 @@
 
 namespace transver {
 
-/// What the operations of F ask of their operands, as conditions on what F is called
-/// with; its parameters are called Prefix and their number there, from 1 on. They
-/// are candidates: parameters may have changed before.
+/// Returns the safety conditions of the operations in \p F, in which the
+/// parameters are named \p Prefix followed by their one-based position. They
+/// are only candidates, because a parameter may be modified before the
+/// operation.
 std::vector<Precondition> demandsOf(const clang::FunctionDecl &F,
                                     llvm::StringRef Prefix);
 

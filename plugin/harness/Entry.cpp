@@ -1,4 +1,4 @@
-//===- Entry.cpp - A program around one function --------------------------===//
+//===- Entry.cpp - Verification harness for one function ------------------===//
 
 #include "harness/Entry.h"
 #include "Compat.h"
@@ -17,20 +17,20 @@ using namespace clang;
 namespace transver {
 namespace {
 
-/// How far main follows pointers, how many objects it makes, and how many elements
-/// an array has whose elements are made one by one.
+/// Limits on the pointer depth, the number of objects, and the number of array
+/// elements that are initialized individually.
 constexpr unsigned MaxDepth = 3, MaxObjects = 24, MaxElements = 2;
-/// Of the pointers to the same type, with how many one may share its object.
+/// The number of earlier pointers of the same type that a pointer may alias.
 constexpr unsigned MaxShared = 3;
 
-/// The type of a parameter; `int a[n]` is a pointer.
+/// Returns the type of \p P after array-to-pointer decay.
 QualType typeOf(const ParmVarDecl &P) {
   const auto *Decayed = dyn_cast<DecayedType>(P.getType());
   return Decayed ? Decayed->getDecayedType() : P.getType();
 }
 
-/// The text of main. Its line markers tell what each input is the value of, and where
-/// something is left out.
+/// Builds the source of the harness. Line markers name the object that each
+/// input initializes, and record where the harness is incomplete.
 class MainText {
 public:
   explicit MainText(const FunctionDecl &F) : Before(F.getASTContext()) {
@@ -43,12 +43,12 @@ public:
   void variable(const Code &Declaration) {
     Variables.push_back(c::statements("  $0;\n", Declaration));
   }
-  /// Adds a quotation to the line that has been begun.
+  /// Appends statements to the current line.
   template <typename... Ts> void add(const char *Form, const Ts &...Parts) {
     Body.append({c::statements(Form, Parts...), " "});
     IsInLine = true;
   }
-  /// Adds a statement that ends its line.
+  /// Appends a statement and ends the line.
   void line(const Code &Step) {
     Body.push_back(c::statements("  $0;\n", Step));
     IsInLine = false;
@@ -63,16 +63,16 @@ public:
     Body.append(
         {std::exchange(IsInLine, false) ? "\n" : "", modelLineMarker(Name, At)});
   }
-  /// What is asked for now is the value of Text; if that is empty, a choice of
-  /// main's own.
+  /// Attributes the following inputs to the object \p Text, or to the harness's
+  /// own choices if \p Text is empty.
   void asksFor(StringRef Text) { mark(":" + Text + "@" + File, Line); }
-  /// Step gives what is called Text its value.
+  /// Appends the statement \p Step, which initializes the object \p Text.
   void gives(StringRef Text, const Code &Step) {
     asksFor(Text);
     add("$0;", Step);
     asksFor("");
   }
-  /// Something is left out from here on.
+  /// Records that the harness omits some inputs here, for the reason \p Why.
   void cut(const Twine &Why) {
     mark("!" + Why);
     line({});
@@ -88,7 +88,7 @@ public:
   ModelDeclarations Before;
 
 private:
-  std::string File; ///< of the function
+  std::string File; ///< The location of the entry function.
   unsigned Line;
   Codes Variables, Body;
   bool IsInLine = false;
@@ -111,7 +111,7 @@ public:
       std::string Text = P.getNameAsString();
       if (Text.empty())
         Text = "argument " + std::to_string(I + 1);
-      // What code takes a `void *` for is what it is given.
+      // A `void *` points to the type that the function casts it to.
       const QualType Meant = Can.meantBy(P);
       const QualType Type = Meant.isNull() ? typeOf(P).getUnqualifiedType()
                                            : Context.getPointerType(Meant);
@@ -148,7 +148,8 @@ public:
     QualType Result = F.getReturnType();
     Code Call = c::call(F.getName(), Given);
     if (!Result->isVoidType() && isVisibleAtFileScope(Result)) {
-      // What it returns is in the hands of its caller.
+      // Store the result in a static variable so that it does not count as
+      // leaked.
       Out.Before.add(c::statements("static $0;",
                                    declare(Result, "__entry_result", Context)));
       Call = c::assign("__entry_result", Call);
@@ -156,7 +157,8 @@ public:
     if (!E.LeavesOutCall)
       Out.line(Call);
     if (E.ChecksTermination && Can.MayFree && !Blocks.empty()) {
-      // What it was given and left alone is its caller's to release.
+      // The caller must free the input allocations that the function did not
+      // free, but the harness does not know which those are.
       Out.cut("what it leaves behind is not looked at");
       Out.assume("0");
     }
@@ -174,7 +176,7 @@ private:
   Code as(QualType T, const Code &Value) const {
     return c::cast(declare(T, "", Context), Value);
   }
-  /// Pointer, which leads to a To, as one to what can be written.
+  /// Returns \p Pointer, which points to \p To, with const cast away.
   Code writable(QualType To, const Code &Pointer) const {
     return To.isConstQualified()
                ? c::parens(as(Context.getPointerType(To.getUnqualifiedType()),
@@ -192,7 +194,7 @@ private:
     return Array && compat::isStaticArray(*Array);
   }
 
-  /// Whether values of T are given by their bytes alone.
+  /// Whether an object of type \p T can be initialized with arbitrary bytes.
   bool isBytes(QualType T) const {
     T = Context.getBaseElementType(T);
     if (const auto *Record = T->getAs<RecordType>())
@@ -206,14 +208,14 @@ private:
     return T->isArithmeticType() && !T->isBooleanType();
   }
 
-  /// Gives all bytes of S any value.
+  /// Havocs the bytes of \p S.
   void bytes(const Spot &S, bool IsArray = false) {
     Out.gives(S.Text, Out.Before.anyBytes(IsArray ? S.LValue
                                                   : c::quote("&$0", S.LValue),
                                           c::quote("sizeof $0", S.LValue)));
   }
 
-  /// Pointers may lead to V, a variable of the program.
+  /// Makes the global \p V a possible target of pointer inputs.
   void addVariable(const VarDecl &V) {
     const ConstantArrayType *Array =
         Context.getAsConstantArrayType(V.getType());
@@ -225,7 +227,7 @@ private:
          T});
   }
 
-  /// Gives the object S, of type T, any value that it can have.
+  /// Initializes \p S with an arbitrary value of type \p T.
   void give(QualType T, Spot S, bool IsNeverNull = false) {
     if (const auto *Atomic = T->getAs<AtomicType>())
       T = Atomic->getValueType();
@@ -272,7 +274,7 @@ private:
       return bytes(S);
     for (const FieldDecl *Member : R->fields()) {
       if (!Member->getIdentifier()) {
-        // Its members are those of the whole.
+        // The members of an anonymous struct belong to the enclosing one.
         if (const auto *Inner = Member->getType()->getAs<RecordType>())
           giveRecord(*Inner->getDecl(), S);
         continue;
@@ -337,14 +339,14 @@ private:
     Out.assume(c::quote("$0 >= 1 && $0 <= $1", Count, Most));
   }
 
-  /// Lets the pointer S, of type T, lead to an object of its own; to one of Count
-  /// that follow each other, if that is not empty.
+  /// Makes the pointer \p S of type \p T point to a new object, or to a new
+  /// array of \p Count elements if that is not empty.
   void makeObject(QualType T, const Spot &S, const Code &Count) {
     const QualType To = T->getPointeeType();
     ++Objects;
     if (const auto *Function = To->getAs<FunctionType>())
       return callBack(*Function, S);
-    // (What is released has to be a block.)
+    // An opaque object needs heap storage only if it may be indexed or freed.
     if (To->isIncompleteType() &&
         !(To->isVoidType() && (!Count.empty() || Can.MayFree))) {
       Out.variable(c::quote("static char __entry_opaque_$0", Objects));
@@ -363,14 +365,15 @@ private:
     if (!Count.empty())
       chooseCount(Count, !IsBytes ? Code(MaxElements)
                          : E.NeedsAreChoices
-                             ? Code(64) // what is wrong is wrong with few, too
+                             // Small arrays suffice to find bad calls.
+                             ? Code(64)
                              : c::quote("(1ul << 30) / $0", Size));
     const Code Block = c::quote("__entry_block_$0", Objects);
     Out.Before.add(c::statements("static void *$0;", Block));
     Blocks.push_back(Block);
     Out.Before.add(
         c::statements("extern void *calloc($0, $0);", Out.Before.Size));
-    // Who looks before it is given something that begins there.
+    // If the function may index backward, allocate elements before the pointer.
     Code Ahead;
     if (IsBytes && !Count.empty() && Can.countsBack(To)) {
       Ahead = c::quote("__entry_ahead_$0", Objects);
@@ -384,7 +387,8 @@ private:
     const Code All = c::list(
         {Ahead.empty() ? Count : c::quote("($0 + $1)", Ahead, Count), Size},
         " * ");
-    // What has no value yet may be led to already.
+    // Zero the memory, because aliases may point to it before it is
+    // initialized.
     Out.add("$0 = calloc(1, $1);", Block, All);
     Out.assume(c::quote("$0 != 0", Block));
     Out.add("$0 = $1;", S.LValue, as(T, Block));
@@ -410,7 +414,8 @@ private:
             std::to_string(MaxElements) + " elements");
   }
 
-  /// Lets the pointer S lead to a function that returns anything.
+  /// Makes the pointer \p S point to a function that returns an arbitrary
+  /// value.
   void callBack(const FunctionType &Type, const Spot &S) {
     const std::string Name = "__entry_callback_" + std::to_string(Objects);
     const QualType Result = Type.getReturnType();
@@ -419,7 +424,8 @@ private:
     if (!isa<FunctionProtoType>(Type))
       return Out.cut("'" + S.Text + "' is null");
     const auto &Prototype = cast<FunctionProtoType>(Type);
-    // Who returns any memory, and is told a size, allocates.
+    // A callback that takes a size_t and returns `void *` is treated as an
+    // allocator.
     Code Size;
     if (Result->isVoidPointerType())
       for (unsigned I = 0; I < Prototype.getNumParams(); ++I)
@@ -492,7 +498,7 @@ private:
   unsigned Objects = 0, Sizes = 0;
   Codes Blocks;
   Arguments Made;
-  /// The pointers to a type so far.
+  /// The pointer inputs created so far, by canonical pointee type.
   llvm::DenseMap<const Type *, std::vector<Pointer>> ByType;
 };
 

@@ -1,19 +1,20 @@
-//===- Entry.h - A program around one function ------------------*- C++ -*-===//
+//===- Entry.h - Verification harness for one function ----------*- C++ -*-===//
 //
-// Most functions have no program of their own. To ask an engine about one, it
-// gets a main that calls it in all the ways that its types allow: numbers are
-// inputs; a pointer is null, or leads to an object of unknown content and, where
-// the code counts on from it, of unknown size, or to what another pointer leads
-// to; variables of file scope hold what other functions may have left there.
+// To verify a function in isolation, this generates a main that calls it with
+// arbitrary arguments of the parameter types. Numbers are nondeterministic. A
+// pointer is null, aliases another pointer, or points to a new object with
+// arbitrary contents, and also of arbitrary size if the function does pointer
+// arithmetic on it. Globals that other functions may modify are havocked.
 //
-// Only what the function can reach is made: a member that no code names needs
-// no value. Where that has no end, as in a list, it is cut, and whoever draws
-// conclusions is told (EntryCut).
+// Only members that the function's code mentions are initialized. Recursive
+// data structures are truncated. The harness then under-approximates the
+// possible calls and records this (EntryCut), so that the driver does not
+// report a proof.
 //
-// What only some arguments violate is no fault of the function: it needs
-// something of its callers. Main asks for each of a list of conditions whether it
-// holds, and says how much it would ask of callers (`__transver_need`); a later main
-// can take some of them for granted.
+// A violation that occurs only for some arguments indicates a missing
+// precondition rather than a bug. The harness therefore logs the truth value
+// and cost of each candidate precondition (`__transver_need`), and can be
+// regenerated with some of them assumed.
 //
 //===----------------------------------------------------------------------===//
 
@@ -26,48 +27,46 @@
 
 namespace transver {
 
-/// Which function is called, and how.
+/// Options for generating a harness.
 struct Entry {
-  std::string Function; ///< empty: the program has a main
-  /// Conditions that hold, as main has told them.
+  std::string Function; ///< The entry function; empty if there is no harness.
+  /// The preconditions to assume, by Precondition::Text.
   std::vector<std::string> Needs;
-  /// Somebody looks for what is left at the end of the program.
+  /// An automaton checks the state at program exit, for example for leaks.
   bool ChecksTermination = false;
-  /// The text is run or written for one who runs it: main tells which conditions
-  /// hold.
+  /// The harness logs which candidate preconditions hold, for replay.
   bool TellsNeeds = false;
-  /// Instead, each condition holds if its constant (NeedChoice) is not 0: who reads
-  /// the text may change them.
+  /// Instead of logging, each candidate is assumed if its enumerator
+  /// (NeedChoice) is nonzero. The driver toggles the enumerators in the output.
   bool NeedsAreChoices = false;
-  /// It returns instead of calling the function: who asks whether there is a call.
+  /// The call is omitted, to check that the preconditions are satisfiable.
   bool LeavesOutCall = false;
 };
 
-/// What is before the number of a condition there: its place among those that main
-/// tells.
+/// The prefix of those enumerators. It is followed by the candidate's index in
+/// the order in which the candidates are logged.
 constexpr char NeedChoice[] = "__entry_need_";
 
-/// What stands before the reason in the file names of line markers, where a value
-/// is left out.
+/// The prefix of the line markers that record why the harness is incomplete.
 constexpr char EntryCut[] = "<models>/!";
 
-/// The function that Unit defines by that name, or null; Nearest is the one that is
-/// spelled almost so then, if there is one.
+/// Returns the function \p Name that \p Unit defines. If there is none, returns
+/// null and sets \p Nearest to a similar name, if any.
 const clang::FunctionDecl *findEntry(const clang::ASTContext &Unit,
                                      llvm::StringRef Name,
                                      std::string &Nearest);
 
-/// The text of a main that calls F, to stand behind the unit; empty, with the
-/// reason in Error, if nobody can call it so.
+/// Returns the source of a main that calls \p F, to be appended to the unit.
+/// Returns an empty string and sets \p Error if \p F cannot be called.
 std::string entryMain(const clang::FunctionDecl &F, const Entry &E,
                       std::string &Error);
 
-/// Whether Main, the program's, looks at what it is called with.
+/// Whether the program's \p Main uses its parameters.
 bool readsArguments(const clang::FunctionDecl &Main);
-/// Whether it has a third parameter, and looks at it.
+/// Whether \p Main uses its third parameter, the environment.
 bool readsVariables(const clang::FunctionDecl &Main);
-/// The text of a main that calls it with words and variables of the world
-/// (utils/models/main.c).
+/// Returns the source of a main that calls \p Main with a nondeterministic
+/// command line and environment (utils/models/main.c).
 std::string mainWithArguments(const clang::FunctionDecl &Main);
 
 } // namespace transver

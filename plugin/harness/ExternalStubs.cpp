@@ -1,4 +1,4 @@
-//===- ExternalStubs.cpp - Bodies for functions that nobody knows ---------===//
+//===- ExternalStubs.cpp - Stubs for undefined functions ------------------===//
 
 #include "harness/ExternalStubs.h"
 #include "Compat.h"
@@ -17,9 +17,9 @@ namespace {
 
 constexpr char InputPrefix[] = "__VERIFIER_nondet_";
 
-/// Whether F gives an input under a name that not every engine knows, as
-/// `__VERIFIER_nondet_u32` or `nondet_int`, but of a type that has one which all
-/// know, an address, or a structure.
+/// Whether \p F is an input function whose name not all engines recognize, such
+/// as `__VERIFIER_nondet_u32` or `nondet_int`, and whose result is a pointer, a
+/// struct, or of a type that has a standard input function.
 bool isInputByAnotherName(const FunctionDecl &F) {
   StringRef Name = F.getName();
   const bool IsShort = !Name.consume_front(InputPrefix);
@@ -34,7 +34,8 @@ bool isInputByAnotherName(const FunctionDecl &F) {
 
 std::string parameter(unsigned I) { return "p" + std::to_string(I); }
 
-/// How the definition of F begins, under the name Name.
+/// Returns the signature for a definition of \p F with the given name and
+/// result type.
 Code heading(const FunctionDecl &F, StringRef Name, QualType Result) {
   const ASTContext &Context = F.getASTContext();
   Codes Parameters;
@@ -51,8 +52,8 @@ Code heading(const FunctionDecl &F, StringRef Name, QualType Result) {
   return Head;
 }
 
-/// Whether somebody who wants To may be given From: they point to the same, or one of
-/// them to anything.
+/// Whether the pointer \p From converts to \p To: they have the same pointee
+/// type, or one of them is `void *`.
 bool isGoodFor(QualType To, QualType From, const ASTContext &Context) {
   if (!To->isPointerType() || !From->isPointerType() ||
       From->isFunctionPointerType())
@@ -65,30 +66,31 @@ bool isGoodFor(QualType To, QualType From, const ASTContext &Context) {
 Code converted(QualType T, const Code &Value, const ASTContext &Context) {
   return c::cast(declare(T.getUnqualifiedType(), "", Context), Value);
 }
-/// The object of type T that Pointer, of whatever type, leads to.
+/// Returns the lvalue `*(T *)Pointer`.
 Code objectAs(QualType T, const Code &Pointer, const ASTContext &Context) {
   return c::quote("(*$0)",
                   converted(Context.getPointerType(T), Pointer, Context));
 }
 
-/// Writes what gives objects any value of their types. What pointers lead to is made for
-/// Reach of them, and has any bytes from there on: who follows those is not proved.
+/// Generates code that creates arbitrary values. Pointers point to new objects
+/// up to the depth Reach. Deeper pointers get arbitrary bytes, so dereferencing
+/// them cannot be proved safe.
 class ValueMaker {
 public:
   ValueMaker(const ASTContext &Context, const PointerUses &Uses, unsigned Reach)
       : Before(Context), Context(Context), Uses(Uses), Reach(Reach) {}
 
   static constexpr unsigned MaxReach = 3;
-  /// Whether more objects were wanted than engines can take.
+  /// Whether the code needs more objects than engines can handle.
   bool isTooLarge() const { return Objects > MaxObjects; }
 
-  /// Gives all bytes of LValue any value.
+  /// Havocs the bytes of \p LValue.
   Code bytesOf(const Code &LValue) {
     return Before.anyBytes(c::quote("&$0", LValue),
                            c::quote("sizeof $0", LValue));
   }
 
-  /// Gives the number LValue, of type T, any value.
+  /// Havocs \p LValue, which has the arithmetic or enum type \p T.
   Code number(QualType T, const Code &LValue) {
     if (const auto *Enum = dyn_cast_or_null<EnumDecl>(T->getAsTagDecl()))
       T = Enum->getIntegerType();
@@ -100,8 +102,9 @@ public:
                                                        Context)));
   }
 
-  /// What Each makes of the parts of LValue, of type T, which is no number or pointer. It
-  /// is told whether the program may read them.
+  /// Concatenates the results of \p Each for the elements or members of the
+  /// aggregate \p LValue. Its last argument is whether the program may read the
+  /// part.
   Code forParts(QualType T, const Code &LValue,
                 llvm::function_ref<Code(QualType, const Code &, bool)> Each) {
     Codes Steps;
@@ -126,7 +129,8 @@ public:
     return c::sequence(Steps);
   }
 
-  /// Gives LValue, of type T, which has no value yet, any one.
+  /// Initializes the uninitialized \p LValue with an arbitrary value of type \p
+  /// T.
   Code fill(QualType T, const Code &LValue, unsigned Depth) {
     T = T.getUnqualifiedType();
     if (T->isPointerType())
@@ -143,7 +147,7 @@ public:
         });
   }
 
-  /// Lets the pointer LValue, of type T, lead to something new, or nowhere.
+  /// Sets the pointer \p LValue of type \p T to a new object or to null.
   Code make(QualType T, const Code &LValue, unsigned Depth) {
     const QualType To = T->getPointeeType().getUnqualifiedType();
     if (To->isFunctionType() || ++Objects > MaxObjects)
@@ -152,12 +156,12 @@ public:
     const auto Set = [&](const Code &Value) {
       return c::assign(LValue, converted(T, Value, Context));
     };
-    // Who has a pointer to what nobody can look into has a name for it.
+    // A pointer to an incomplete type is only a handle.
     if (To->isIncompleteType() && !To->isVoidType())
       return c::statements(
           "{ static char names[256]; $0; }",
           Set(c::quote("&names[$0]", Before.input("uchar", "unsigned char"))));
-    // (The functions of the world are in utils/models/memory.c.)
+    // These helpers are defined in utils/models/memory.c.
     const Code Size = To->isVoidType() ? "1" : c::quote("sizeof *$0", LValue);
     if (To->isVoidType() || To->isArithmeticType())
       return Set(Before.memory("__world_object", Size));
@@ -173,7 +177,7 @@ public:
                                           : c::quote("(*$0)", LValue),
                                       Depth + 1))});
   }
-  /// The same, or nothing.
+  /// Nondeterministically executes make() or leaves \p LValue unchanged.
   Code mayMake(QualType T, const Code &LValue, unsigned Depth) {
     const Code Choice = Before.choice();
     return c::ifThen(Choice, make(T, LValue, Depth));
@@ -181,7 +185,7 @@ public:
 
   ModelDeclarations Before;
   bool GivesPointers = false;
-  bool Fails = false; ///< it would have to change more than it can
+  bool Fails = false; ///< A type is unsupported, so there can be no stub.
 
 private:
   static constexpr unsigned MaxElements = 64, MaxObjects = 32;
@@ -191,11 +195,11 @@ private:
   unsigned Objects = 0;
 };
 
-/// Writes what a function may do to all that it can see, for MaxDepth pointers from its
-/// arguments.
+/// Generates code that havocs the memory reachable from a function's arguments,
+/// through at most MaxDepth further pointers.
 class Changer {
 public:
-  /// IsTold: the user says what the function does.
+  /// \p IsTold is true if the user's library file describes the function.
   Changer(const ASTContext &Context, const PointerUses &Uses, ValueMaker &Any,
           bool HasBounds, bool IsTold)
       : Context(Context), Uses(Uses), Any(Any), HasBounds(HasBounds),
@@ -203,8 +207,9 @@ public:
 
   static constexpr unsigned MaxDepth = 2;
 
-  /// It may do more here than the body does: that is a bound (shared/ModelLimits.h). With an
-  /// input that no tester can exhaust, so that no runs are all runs either.
+  /// Marks a point at which the function may do more than the stub, as a model
+  /// limit (shared/ModelLimits.h). The code also reads an int input, which
+  /// keeps a tester from exhausting all executions and claiming a proof.
   Code beyond(const llvm::Twine &Bound, const Code &Pointer = {}) {
     if (!MayBeLinked)
       return {};
@@ -217,14 +222,15 @@ public:
     return c::sequence({Input, c::call(Name, Pointer)});
   }
 
-  /// The world shall know that it may keep Pointer.
+  /// Lets \p Pointer escape, so that its allocation does not count as leaked.
   Code keep(const Code &Pointer) {
     Any.Before.add("extern void __world_keeps(const void *);");
     return c::call("__world_keeps", Pointer);
   }
 
-  /// It can see the object LValue, of type T: it may change all of it that is not
-  /// constant, and what it leads to. Whole: the type of that, if it is known.
+  /// Havocs the non-const parts of \p LValue and the memory reachable from it.
+  /// If \p LValue is a pointer, \p Whole is the type of the complete object
+  /// that it points to, or null if that is unknown.
   Code see(QualType T, const Code &LValue, unsigned Depth,
            QualType Whole = {}) {
     if (T->isIncompleteType())
@@ -245,7 +251,7 @@ public:
                                 MayBeLinked, MayBeLinked && IsRead);
                             return see(Part, Name, Depth);
                           });
-    // An atomic object, a vector.
+    // The remaining types are atomic and vector types.
     Codes Steps = {IsConstant ? Code() : Any.bytesOf(LValue)};
     if (T->isAtomicType() && !T.getAtomicUnqualifiedType()->isArithmeticType())
       Steps.push_back(beyond(
@@ -254,7 +260,8 @@ public:
   }
 
 private:
-  /// It can see more at Pointer than one object of type To.
+  /// Handles the rest of the complete object that contains the \p To at \p
+  /// Pointer.
   Code seeAround(QualType To, const Code &Pointer) {
     const Surroundings::More Is = Uses.Extent.of(To);
     if (Is == Surroundings::More::Pointers)
@@ -266,7 +273,7 @@ private:
                : beyond(HavocObjectLimit, c::cast("void *", Pointer));
   }
 
-  /// see(), of a pointer.
+  /// Implements the pointer case of the havoc.
   Code follow(QualType T, const Code &LValue, unsigned Depth, QualType Whole) {
     const QualType To = T->getPointeeType();
     if (To->isFunctionType()) {
@@ -299,10 +306,12 @@ private:
   ValueMaker &Any;
   const bool HasBounds, IsTold;
   bool MayBeLinked =
-      true; ///< the program may have made the way to where see() is
+      /// Whether the program may have set the pointers on the current access
+      /// path.
+      true;
 };
 
-/// Writes the body of a function from its type, and from what the user tells of it.
+/// Generates a stub from the function's type and the user's description of it.
 class Body {
 public:
   Body(const FunctionDecl &F, const PointerUses &Uses, ValueMaker &Any,
@@ -313,9 +322,11 @@ public:
         Wanted(IsGuess && sizeArgument() < 0 ? Uses.wantedOf(F) : QualType()),
         Change(Context, Uses, Any, HasBounds, IsTold) {}
 
-  /// Whether the body returns `void *` for the `int` of a function that is not declared.
+  /// Whether the stub of an implicitly declared function returns `void *`
+  /// instead of `int`.
   bool isRetyped() const { return !Wanted.isNull() && isOnlyUsed(F); }
-  /// Says whose body follows, and how much of it is guessed.
+  /// Returns the line marker that names the function and indicates whether its
+  /// behavior is guessed.
   Code marker() const {
     return modelLineMarker(F.getName() + (IsGuess ? StubSuffix
                                       : IsTold && !isInputByAnotherName(F)
@@ -323,7 +334,7 @@ public:
                                           : ""));
   }
 
-  /// Nothing if it cannot be written.
+  /// Returns the definition, or empty code if a type is unsupported.
   Code write() {
     const External Effect = externalOf(F);
     const int Freed = freedArgument(F);
@@ -349,7 +360,8 @@ public:
                     allocate(Result, "result", Effect == External::Resizes),
                     "return result"});
     else if (!New.empty() && Result->isIntegerType())
-      // Most say by 0 that there is something to free; nobody has to after an error.
+      // By convention, a result of 0 means that the caller must free the
+      // allocation. After an error, it need not.
       Steps.push_back(c::statements("$0 = 0; if (fails) { $1; } return result;",
                                     declare(Plain, "result", Context),
                                     Any.number(Plain, "result")));
@@ -368,7 +380,8 @@ public:
   }
 
 private:
-  /// Who returns any memory, and is told a size, allocates. Which argument that is; -1: none.
+  /// A function that takes a size_t and returns `void *` is treated as an
+  /// allocator. Returns the index of that parameter, or -1.
   int sizeArgument() const {
     for (unsigned I = 0;
          F.getReturnType()->isVoidPointerType() && I < F.getNumParams(); ++I)
@@ -378,7 +391,7 @@ private:
     return -1;
   }
 
-  /// Whether a new block is put where parameter I points to.
+  /// Whether the function stores a new allocation through parameter \p I.
   bool isHandedOut(unsigned I) const {
     return I < 4 &&
            has(F, static_cast<Trait>(unsigned(Trait::AllocatesAt1) + I)) &&
@@ -390,7 +403,8 @@ private:
     Codes Given, Steps;
     for (unsigned I = 0; I < F.getNumParams(); ++I) {
       const QualType T = F.getParamDecl(I)->getType();
-      // That it was given something shall be seen. (A result is seen anyway.)
+      // Read an input, so that a replay records that the stub was passed a
+      // pointer. The inputs for a result are recorded anyway.
       if (T->isPointerType() && !Result->isPointerType())
         Given = {Any.Before.choice()};
       else if (T->isPointerType() && !T->getPointeeType().isConstQualified())
@@ -411,8 +425,8 @@ private:
     return c::sequence({c::sequence(Given), c::sequence(Steps)});
   }
 
-  /// The argument that tells how many bytes are wanted; else those of what T points
-  /// to.
+  /// Returns the size of an allocation: the size arguments if there are any,
+  /// and otherwise the size of the pointee of \p T.
   Code sizeFor(QualType T, const Code &LValue) const {
     if (has(F, Trait::SizedBy1) || has(F, Trait::SizedBy2))
       return parameter(has(F, Trait::SizedBy2));
@@ -427,8 +441,8 @@ private:
                : c::quote("sizeof *$0", LValue);
   }
 
-  /// Lets LValue, of type T, lead to a new block of any content, or to none. Resizes: to
-  /// what becomes of the first argument.
+  /// Sets \p LValue to null or to a new allocation with arbitrary contents. If
+  /// \p Resizes is true, the first argument is reallocated instead.
   Code allocate(QualType T, const Code &LValue, bool Resizes = false) {
     const Code Size = sizeFor(T, LValue);
     if (Resizes) {
@@ -440,7 +454,7 @@ private:
     }
     const Code Block = converted(T, Any.Before.memory("malloc", Size), Context);
     const QualType To = T->getPointeeType().getUnqualifiedType();
-    // The pointers of a structure lead somewhere.
+    // Give the pointers in a struct valid targets.
     return c::sequence(
         {c::assign(LValue, Block),
          c::ifThen(LValue, To->isRecordType() && !To->isIncompleteType()
@@ -448,7 +462,7 @@ private:
                                : Any.Before.anyBytes(LValue, Size))});
   }
 
-  /// The parameter Name, of type T, points to where a new block is put.
+  /// Stores a new allocation through the parameter \p Name of type \p T.
   Code handOut(QualType T, const Code &Name) {
     return c::ifThen(
         Name,
@@ -457,7 +471,7 @@ private:
                                    Change.keep(c::quote("*$0", Name)))}));
   }
 
-  /// The choice of one of F's arguments for LValue, of type T.
+  /// Nondeterministically assigns a compatible pointer argument to \p LValue.
   Code chooseArgument(QualType T, const Code &LValue) {
     Codes Steps;
     for (unsigned I = 0; I < F.getNumParams(); ++I)
@@ -468,7 +482,7 @@ private:
     return c::sequence(Steps);
   }
 
-  /// F may call the function that Callee, of type T, leads to, any number of times.
+  /// Calls the function pointer \p Callee of type \p T any number of times.
   Code callBack(QualType T, const Code &Callee) {
     const auto *Type = T->getPointeeType()->getAs<FunctionProtoType>();
     Any.Fails |= !Type;
@@ -493,7 +507,7 @@ private:
         Callee, Any.Before.choice(), c::braces(c::sequence(Steps)));
   }
 
-  /// The return of any result.
+  /// Returns an arbitrary value of type \p T from the stub.
   Code giveResult(QualType T) {
     if (T->isPointerType() && isInputByAnotherName(F))
       return c::quote("return $0", converted(T, Any.Before.count(), Context));
@@ -525,9 +539,9 @@ private:
   const ASTContext &Context;
   const PointerUses &Uses;
   ValueMaker &Any;
-  const bool IsTold;  ///< the user says what it does
-  const bool IsGuess; ///< nobody does
-  /// What its result is made as, if not as its type says.
+  const bool IsTold;  ///< The user's library file describes the function.
+  const bool IsGuess; ///< Nothing is known about the function.
+  /// The pointer type of the result to create, or null for the declared type.
   const QualType Wanted;
   Changer Change;
 };
@@ -547,7 +561,7 @@ bool isAssumed(const FunctionDecl &F) {
                   Trait::RegistersExitHandler, Trait::StartsThreads})
     if (has(F, T))
       return false;
-  // What a header of the system declares does more than this.
+  // A system function may have effects that a stub does not cover.
   return IsTold || !F.getASTContext().getSourceManager().isInSystemHeader(
                        F.getLocation());
 }
@@ -560,7 +574,8 @@ void addAssumedBody(const FunctionDecl &F, const PointerUses &Uses,
     const Code Text = Attempt.write();
     if (Any.isTooLarge() && Reach > 1)
       continue;
-    // The types that it makes are the program's.
+    // The definition uses the program's types and must follow the unit, so
+    // declare the function first.
     if (Attempt.isRetyped() && !Text.empty())
       Before +=
           c::statements("$0void *$1();\n", Attempt.marker(), F.getName()).str();

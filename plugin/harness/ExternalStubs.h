@@ -1,20 +1,19 @@
-//===- ExternalStubs.h - Bodies for functions that nobody knows -*- C++ -*-===//
+//===- ExternalStubs.h - Stubs for undefined functions ----------*- C++ -*-===//
 //
-// A function that has a body neither in the program nor in the world
-// (link/Models.h), and of which the library's table says nothing, is given one
-// that does what such functions do mostly. It returns, with any result: a pointer is
-// null, or leads to a new object of any content, and so do the pointers in that. It may
-// have changed all that its arguments lead to (Surroundings.h), called functions that it
-// was handed, and kept or released blocks, so none of these is lost. Where the body cannot
-// do all of that it has a bound (shared/ModelLimits.h). What it leaves alone, other variables
-// above all, is an assumption, and whoever draws conclusions says so.
+// A function that has no definition, no library model (link/Models.h) and no
+// entry in the library table gets a stub with the behavior of a typical
+// function. The stub returns an arbitrary value, in which each pointer is null
+// or points to a new object with arbitrary contents. It havocs the memory
+// reachable from its arguments (ArgumentFootprint.h), may invoke callbacks, and
+// lets pointer arguments escape. Where it cannot cover all of this, it reaches
+// a model limit (shared/ModelLimits.h). That the function has no other effects,
+// in particular on globals, is an assumption, which the verdict states.
 //
-// Where the user says by a word what the function does (support/Library.h), the body
-// does that, and nothing is assumed.
+// If the user's library file describes the function (support/Library.h), the
+// stub implements that description and nothing is assumed.
 //
-// An input of the program that has a name which few engines know
-// (`__VERIFIER_nondet_u32`) gets a body that asks for it by the usual name. There
-// is nothing assumed in that.
+// An input function with a nonstandard name, such as `__VERIFIER_nondet_u32`,
+// gets a stub that calls the standard one. This involves no assumption either.
 //
 //===----------------------------------------------------------------------===//
 
@@ -27,27 +26,31 @@
 
 namespace transver {
 
-/// Whether F, which has no body, is one of which nothing is known, or an input by
-/// another name.
+/// Whether \p F needs a stub: it is undefined and unknown, is described by the
+/// user, or is an input function with a nonstandard name.
 bool isAssumed(const clang::FunctionDecl &F);
 
-/// Adds a definition of F to the text Before the program or to that Behind it, if one can
-/// be written. It stands under a line marker `<models>/F()` that names it, or `<models>/F`
-/// for an input. If it gives pointers it has a marker `<models>/+F`.
-/// HasBounds: it is for proofs, and says where it stops.
+/// Generates a stub for \p F, if its types are supported, and appends it to the
+/// source that goes \p Before or \p Behind the unit. Its line marker is
+/// `<models>/F()` if the behavior is guessed, `<models>/F(*)` if the user
+/// describes it, and `<models>/F` for an input function. A guessed stub that
+/// creates pointers also contains the marker `<models>/+F`. If \p HasBounds is
+/// true, the stub marks its model limits, as proofs require.
 void addAssumedBody(const clang::FunctionDecl &F, const PointerUses &Uses,
                     bool HasBounds, std::string &Before, std::string &Behind);
 
-/// What these call of the world (utils/models/memory.c), beside OpaqueNames.
+/// The helpers in utils/models/memory.c that stubs may call, besides
+/// OpaqueNames.
 inline const llvm::StringRef AssumedHelpers[] = {
     "__world_object", "__world_makes", "__world_hands"};
 
-/// A definition of a verifier's word (support/Library.h) as the program declares
-/// it, with the name that it has in the world (support/ModelCode.h).
+/// Returns a definition of the verifier builtin \p F (support/Library.h) that
+/// matches the program's declaration, under its model name
+/// (support/ModelCode.h).
 std::string wordBody(const clang::FunctionDecl &F);
 
-/// Whether the program uses F and never declares it, so that the definition has
-/// to come first.
+/// Whether \p F is declared implicitly, so that its definition must precede the
+/// unit.
 bool isOnlyUsed(const clang::FunctionDecl &F);
 
 } // namespace transver

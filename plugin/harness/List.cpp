@@ -1,4 +1,4 @@
-//===- List.cpp - The functions of a unit, for who checks each ------------===//
+//===- List.cpp - Function index for per-function checking ----------------===//
 
 #include "harness/List.h"
 #include "harness/Unseen.h"
@@ -27,7 +27,7 @@ public:
       const auto *F = dyn_cast<FunctionDecl>(D);
       if (!F || !F->doesThisDeclarationHaveABody())
         continue;
-      // All that is in no body is around all functions.
+      // Tokens outside all function bodies may affect every function.
       const TokenRange Body = Tokens.rangeOf(F->getBody()->getSourceRange());
       if (Body.Begin >= At && !Body.empty()) {
         Around += Tokens.text({At, Body.Begin});
@@ -59,7 +59,7 @@ public:
           JSON.attribute("key", keyOf(*F, llvm::xxHash64(Around)));
           JSON.attribute("ignores", ignoresOf(*F));
           JSON.attribute("unseen", unseenIn(*F));
-          // Whoever asks for what changed wants to know where it can come to.
+          // Incremental checking compares these ranges with the changed lines.
           JSON.attributeArray("reaches", [&] {
             for (const Decl *D : reachedBy(*F))
               if (isa<FunctionDecl>(D))
@@ -112,7 +112,8 @@ private:
     });
   }
 
-  /// For each rule about F: its line, or 0 for all of F, and what it is about.
+  /// Returns the suppressions in \p F, each with its line (0 for the whole
+  /// function) and the properties or sanitizers that it disables.
   llvm::json::Array ignoresOf(const FunctionDecl &F) const {
     llvm::json::Array Rules;
     for (const auto *Off : F.specific_attrs<NoSanitizeAttr>())
@@ -139,7 +140,8 @@ private:
     return Rules;
   }
 
-  /// Adds what comments in D say to ignore: they are no part of its text.
+  /// Appends the suppression comments in \p D to \p To. They affect the verdict
+  /// but are not among the tokens.
   void addIgnored(const Decl &D, std::string &To) const {
     const SourceManager &SM = Context.getSourceManager();
     const PresumedLoc Begin = SM.getPresumedLoc(D.getBeginLoc()),
@@ -155,7 +157,8 @@ private:
   ASTContext &Context;
   const TokenBuffer &Tokens;
   const llvm::ArrayRef<Ignored> NotHere;
-  llvm::DenseMap<const Decl *, uint64_t> TextOf; ///< of bodies
+  /// The hash of each function body.
+  llvm::DenseMap<const Decl *, uint64_t> TextOf;
   llvm::DenseMap<const Decl *, std::unique_ptr<Decls>> Named;
 };
 

@@ -1,4 +1,4 @@
-//===- List.h - The functions of a unit, for who checks each ----*- C++ -*-===//
+//===- List.h - Function index for per-function checking --------*- C++ -*-===//
 
 #ifndef TRANSVER_HARNESS_LIST_H
 #define TRANSVER_HARNESS_LIST_H
@@ -10,10 +10,16 @@
 
 namespace transver {
 
-/// JSON. `functions` has an object for each function that the unit defines and that is
-/// the user's: `name`, `file`, `line`, what it `ignores`, what is `unseen` (Unseen.h), and `key`, which changes if, and only if,
-/// something changes that the function can come to, or what is declared around it. `stated` is
-/// what emitPreconditionFunctions() makes of Needs.
+/// Returns a JSON object. Its array `functions` describes each function defined
+/// outside system headers:
+///
+///   name, file, line   its name and location
+///   key                a hash of its reachable code and of all declarations
+///   ignores            its suppressions
+///   unseen             the faults that its LLVM IR hides (Unseen.h)
+///   reaches            the line ranges of the reachable functions
+///
+/// The string `stated` is emitPreconditionFunctions() applied to \p Needs.
 std::string listFunctions(clang::ASTContext &Context, const TokenBuffer &Tokens,
                           llvm::ArrayRef<Ignored> NotHere,
                           llvm::ArrayRef<StatedPrecondition> Needs);

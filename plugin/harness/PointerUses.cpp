@@ -1,4 +1,4 @@
-//===- PointerUses.cpp - What a program expects of pointers ---------------===//
+//===- PointerUses.cpp - How a program uses pointer values ----------------===//
 
 #include "harness/PointerUses.h"
 #include "product/Match.h"
@@ -11,7 +11,7 @@ using namespace clang;
 
 namespace transver {
 
-/// Null if T is no pointer.
+/// Returns the canonical pointee type, or null if \p T is not a pointer.
 static const Type *pointeeOf(QualType T) {
   return T->isPointerType()
              ? T->getPointeeType().getCanonicalType().getTypePtr()
@@ -78,14 +78,16 @@ public:
   }
 
 private:
-  /// A member that is given an address is as good as named.
+  /// Treats the members of a struct as referenced if its initializer may store
+  /// an address.
   void initialise(const InitListExpr &Written) {
     const InitListExpr &List =
         Written.isSemanticForm() ? Written : *Written.getSemanticForm();
     const RecordDecl *Record = List.getType()->getAsRecordDecl();
     for (const Expr *Value : List.inits())
       if (const auto *Inner = dyn_cast_or_null<InitListExpr>(Value))
-        initialise(*Inner); // (Its braces may be left out.)
+        // The visitor misses inner lists whose braces are elided.
+        initialise(*Inner);
     if (Record && llvm::any_of(List.inits(), [&](const Expr *Value) {
           return Value && !Value->getType()->isArithmeticType() &&
                  !isa<ImplicitValueInitExpr>(Value) &&
@@ -96,7 +98,7 @@ private:
 
   PointerUses &Found;
   const SourceManager &Files;
-  /// Conversions behind which nobody reads.
+  /// Casts whose result is never dereferenced.
   llvm::DenseSet<const Expr *> Harmless;
 };
 
@@ -113,7 +115,7 @@ QualType PointerUses::wantedOf(const FunctionDecl &F) const {
   if (const TagDecl *Tag = Of.Wanted->getPointeeType()->getAsTagDecl();
       Tag && Tag->getParentFunctionOrMethod())
     return {};
-  // (Where an `int` is too small for it, the program has lost the address.)
+  // If `int` is narrower than a pointer, the call truncates the address.
   const bool IsLeftOpen =
       F.getReturnType()->isVoidPointerType() ||
       (F.getMostRecentDecl()->isImplicit() && !Of.Others &&

@@ -1,8 +1,8 @@
-//===- PointerUses.h - What a program expects of pointers -------*- C++ -*-===//
+//===- PointerUses.h - How a program uses pointer values --------*- C++ -*-===//
 //
-// What a function without a body gives (Unknown.h) is made as far as the program can
-// tell: members that it never names need no objects, and the type that it gives a
-// `void *` says what is there.
+// A stub (ExternalStubs.h) needs to create only the parts of its result that
+// the program can observe. This syntactic analysis finds the struct members
+// that the program may read, and the type to which it casts a `void *` result.
 //
 //===----------------------------------------------------------------------===//
 
@@ -18,13 +18,13 @@ namespace transver {
 
 class PointerUses {
 public:
-  /// Walks the unit.
+  /// Analyzes \p Unit.
   explicit PointerUses(clang::ASTContext &Unit);
 
-  /// The one pointer type that the results of F are converted to, if F's own type does not
-  /// say what they lead to: it is `void *`, or F is not declared. Else null.
+  /// If \p F returns `void *` or is declared implicitly, and all casts of its
+  /// result agree, returns their pointer type. Otherwise returns a null type.
   clang::QualType wantedOf(const clang::FunctionDecl &F) const;
-  /// Whether the program may read Member, by its name or as a part of something else.
+  /// Whether the program may read \p Member, by name or through type punning.
   bool mayRead(const clang::FieldDecl &Member) const;
 
   const Surroundings Extent;
@@ -34,11 +34,11 @@ private:
   struct Results {
     clang::QualType Wanted;
     bool Differ = false;
-    int Others = 0; ///< uses of the function but in such a conversion
+    int Others = 0; ///< The number of references that are not such a cast call.
   };
   llvm::DenseMap<const clang::Decl *, Results> Functions;
   llvm::DenseSet<const clang::Decl *> Named;
-  /// By what they point to.
+  /// The pointee types of pointers that are cast to another type.
   llvm::DenseSet<const clang::Type *> Disguised;
 };
 

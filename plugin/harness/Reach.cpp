@@ -1,4 +1,4 @@
-//===- Reach.cpp - What a function can come to ----------------------------===//
+//===- Reach.cpp - How a function uses its inputs -------------------------===//
 
 #include "harness/Reach.h"
 #include "support/Library.h"
@@ -15,7 +15,8 @@ const Type *plain(QualType T) {
   return T.getCanonicalType().getUnqualifiedType().getTypePtr();
 }
 
-/// The variable that E is, or is a part of, if no pointer leads there.
+/// Returns the variable that \p E is or is a part of, or null if \p E
+/// dereferences a pointer.
 const DeclRefExpr *variableOf(const Expr *E) {
   for (;;) {
     E = E->IgnoreParens();
@@ -32,7 +33,7 @@ const DeclRefExpr *variableOf(const Expr *E) {
   }
 }
 
-/// The variables that are more than read somewhere in the unit.
+/// Finds the static variables that are used other than by reading them.
 class ChangeFinder : public Visitor {
 public:
   bool VisitImplicitCastExpr(ImplicitCastExpr *E) override {
@@ -42,7 +43,7 @@ public:
     return true;
   }
   bool VisitDeclRefExpr(DeclRefExpr *E) override {
-    // The parents of an expression are visited before it.
+    // An enclosing read is visited before the reference.
     if (const auto *V = dyn_cast<VarDecl>(E->getDecl());
         V && V->hasGlobalStorage() && !Reads.count(E))
       Changed.insert(V->getCanonicalDecl());
@@ -129,7 +130,7 @@ public:
         E->getCastKind() != CK_NullToPointer &&
         plain(From->getPointeeType()) != plain(To->getPointeeType())) {
       count(From);
-      // A block that becomes an object is seen as that only.
+      // Casting a `void *` to an object type does not imply an array.
       if (!From->isVoidPointerType())
         count(To);
     }
@@ -175,7 +176,7 @@ Reach::Reach(const FunctionDecl &F) {
             .isConstQualified() ||
         SM.isInSystemHeader(V->getLocation()))
       continue;
-    // Without a main there are other units.
+    // A unit without main is linked with others, which may write the variable.
     const bool IsForOthers = V->isExternallyVisible() && !Changes.HasMain;
     if (!IsForOthers && !Changes.Changed.count(V->getCanonicalDecl()))
       continue;

@@ -1,9 +1,9 @@
-//===- Reach.h - What a function can come to --------------------*- C++ -*-===//
+//===- Reach.h - How a function uses its inputs -----------------*- C++ -*-===//
 //
-// All code that runs on behalf of a function is in the functions and variables
-// that it names, and those that these name. What that code never does with a type
-// need not be thought of when an object of it is made: who never counts on from a
-// pointer cannot tell whether more objects follow.
+// A syntactic summary of the code that a function transitively refers to. The
+// harness uses it to omit inputs that the function cannot distinguish. For
+// example, code that does no arithmetic on pointers to T cannot observe whether
+// such a pointer points to one object or to an array.
 //
 //===----------------------------------------------------------------------===//
 
@@ -22,36 +22,38 @@ namespace transver {
 struct Reach {
   explicit Reach(const clang::FunctionDecl &F);
 
-  /// Whether code counts on from pointers to T, or looks at T as bytes.
+  /// Whether the code does arithmetic on pointers to \p T or reinterprets them.
   bool countsOn(clang::QualType T) const;
-  /// Whether it looks before what a pointer to T leads to.
+  /// Whether it may access memory before the target of a pointer to \p T.
   bool countsBack(clang::QualType T) const;
   bool sees(const clang::FieldDecl *Member) const {
     return Members.count(Member->getCanonicalDecl());
   }
 
-  /// The type of the objects that P, a `void *`, leads to, if the function takes them
-  /// for one type only; else null.
+  /// If the `void *` parameter \p P is cast to pointers to exactly one type,
+  /// returns that type; otherwise a null type.
   clang::QualType meantBy(const clang::ParmVarDecl &P) const {
     return Meant.lookup(&P);
   }
 
-  /// Variables with static storage that hold something else once other functions
-  /// have run.
+  /// The reachable file-scope variables that may have been modified before the
+  /// call.
   llvm::SetVector<const clang::VarDecl *> Changing;
-  /// One of them that only its function can name; null if there is none.
+  /// A static local variable that may have been modified, or null. The harness
+  /// cannot havoc it.
   const clang::VarDecl *Hidden = nullptr;
-  /// A function that is asked to release or to move memory.
+  /// The code calls a function that frees or reallocates memory.
   bool MayFree = false;
-  /// A function that may hand out memory.
+  /// The code calls a function that may allocate memory.
   bool MayAllocate = false;
-  /// Lengths of arrays that are indexed.
+  /// The lengths of the arrays that the code indexes.
   std::set<uint64_t> Lengths;
 
 private:
   llvm::DenseMap<const clang::VarDecl *, clang::QualType> Meant;
   llvm::DenseSet<const clang::FieldDecl *> Members;
-  llvm::DenseSet<const clang::Type *> Counted, CountedBack; ///< canonical
+  /// Canonical pointee types.
+  llvm::DenseSet<const clang::Type *> Counted, CountedBack;
 };
 
 } // namespace transver

@@ -1,4 +1,4 @@
-//===- Unseen.cpp - What a function's compiled code does not show ---------===//
+//===- Unseen.cpp - Faults that are invisible in LLVM IR ------------------===//
 
 #include "harness/Unseen.h"
 #include "clang/AST/Expr.h"
@@ -13,10 +13,10 @@ class UnseenFinder {
 public:
   explicit UnseenFinder(const ASTContext &Context) : Context(Context) {}
 
-  /// By check, why.
+  /// Pairs of a check (shared/Checks.def) and the reason why it is incomplete.
   llvm::SetVector<std::pair<const char *, const char *>> Found;
 
-  /// True if S may be a constant.
+  /// Inspects \p S and returns true if it may be a constant expression.
   bool walk(const Stmt *S, bool IsInLoop) {
     if (!S || isa<UnaryExprOrTypeTraitExpr>(S))
       return true;
@@ -77,7 +77,8 @@ private:
   }
 
   const ASTContext &Context;
-  const Stmt *Indexed = nullptr; ///< the array of the element that is walked
+  /// The base of the array subscript being inspected.
+  const Stmt *Indexed = nullptr;
 };
 
 } // namespace

@@ -1,10 +1,10 @@
-//===- Unseen.h - What a function's compiled code does not show -*- C++ -*-===//
+//===- Unseen.h - Faults that are invisible in LLVM IR ----------*- C++ -*-===//
 //
-// The engine for single functions reads the code that Clang generates, with
-// the sanitizers' tests in it. Some faults leave no trace there: the compiler
-// has computed an overflow itself, or has no test for it, or gives an object a
-// longer life than C does. They are looked for in the syntax tree, and no run
-// through such a function is proved.
+// Precondition inference analyzes the IR that Clang generates with sanitizer
+// checks. Some faults leave no trace in it: Clang folds an overflowing
+// constant, emits no check for an operation, or extends the lifetime of an
+// object. This finds such constructs in the AST, so that no execution through
+// the function counts as proved.
 //
 //===----------------------------------------------------------------------===//
 
@@ -16,7 +16,8 @@
 
 namespace transver {
 
-/// For each such thing in F, once: the `check` that would miss it, and `why`.
+/// Returns an object for each kind of such construct in \p F, with the `check`
+/// that would miss it and the reason `why`.
 llvm::json::Array unseenIn(const clang::FunctionDecl &F);
 
 } // namespace transver
