@@ -27,7 +27,7 @@ enum class DumpKind {
   Text,
   Dot,
   Json,
-  Functions, ///< only a list of the functions (harness/List.h)
+  Functions, ///< a list of the functions (harness/FunctionIndex.h)
   Variables, ///< unaliased variables (reduce/produce/PlainVariables.h)
   Facts      ///< the program facts (output/ProgramFacts.h)
 };

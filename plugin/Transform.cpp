@@ -8,7 +8,7 @@
 #include "automaton/Embedded.h"
 #include "automaton/print/Print.h"
 #include "cfa/CFA.h"
-#include "harness/List.h"
+#include "harness/FunctionIndex.h"
 #include "induction/LoopAbstraction.h"
 #include "lower/Lower.h"
 #include "lower/Pass.h"

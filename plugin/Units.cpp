@@ -4,16 +4,16 @@
 #include "Compat.h"
 #include "harness/ExternalStubs.h"
 #include "automaton/DiagnosticSink.h"
-#include "harness/Reach.h"
+#include "harness/InputUsage.h"
 #include "link/Cleanups.h"
-#include "link/Failures.h"
-#include "link/Macros.h"
+#include "link/AllocationFailures.h"
+#include "link/ModelMacros.h"
 #include "link/Link.h"
-#include "link/Scans.h"
+#include "link/ScanfCalls.h"
 #include "link/Signals.h"
 #include "link/BuiltinAccesses.h"
 #include "link/BuiltinAliases.h"
-#include "link/Unset.h"
+#include "link/UninitializedInputs.h"
 #include "link/Models.h"
 #include "output/Object.h"
 #include "reduce/produce/Outline.h"
@@ -69,7 +69,7 @@ public:
       return;
     Tokens->finish();
     dropTemporaries(Context);
-    compat::runOnThread(StackBytes, [&] { openNames(Context, *Tokens, Unit); });
+    compat::runOnThread(StackBytes, [&] { buildUnitText(Context, *Tokens, Unit); });
   }
 
 private:
@@ -119,7 +119,7 @@ private:
 struct AroundProgram {
   std::string Before, After;
   void add(const FunctionDecl &F, const std::string &Body) {
-    (isOnlyUsed(F) ? Before : After) += Body;
+    (isImplicitlyDeclared(F) ? Before : After) += Body;
   }
 };
 
@@ -137,11 +137,11 @@ void addAssumedBodies(const DeclContext &Scope,
     if (F->doesThisDeclarationHaveABody()) {
       addAssumedBodies(*F, Names, Uses, HasBounds, Done, Text);
     } else if (std::binary_search(Names.begin(), Names.end(), F->getName()) &&
-               isAssumed(*F) && Done.insert(F->getName()).second) {
+               needsStub(*F) && Done.insert(F->getName()).second) {
       if (!Uses)
         compat::runOnThread(StackBytes,
                             [&] { Uses.emplace(F->getASTContext()); });
-      addAssumedBody(*F, *Uses, HasBounds, Text.Before, Text.After);
+      emitStub(*F, *Uses, HasBounds, Text.Before, Text.After);
     }
   }
 }
@@ -149,7 +149,7 @@ void addAssumedBodies(const DeclContext &Scope,
 /// Returns the library functions that the program defines itself. They are
 /// renamed so that the real library and sanitizer runtimes do not call them.
 std::vector<std::string> findOverriddenLibraryFunctions(const ASTContext &Context,
-                                      const World &W) {
+                                      const ModelLibrary &W) {
   std::vector<std::string> Names;
   llvm::StringSet<> Aliased;
   for (const Decl *D : Context.getTranslationUnitDecl()->decls()) {
@@ -167,7 +167,7 @@ std::vector<std::string> findOverriddenLibraryFunctions(const ASTContext &Contex
 
 /// Returns true if Scope declares, possibly implicitly, an undefined entity
 /// that may need a model or a stub.
-bool mayNeedModels(const DeclContext &Scope, const World &W) {
+bool mayNeedModels(const DeclContext &Scope, const ModelLibrary &W) {
   for (const Decl *D : Scope.decls()) {
     const auto *Named = dyn_cast<NamedDecl>(D);
     if (const auto *F = dyn_cast<FunctionDecl>(D);
@@ -177,7 +177,7 @@ bool mayNeedModels(const DeclContext &Scope, const World &W) {
       continue;
     const auto *F = dyn_cast<FunctionDecl>(D);
     if (!W.mayHave(Named->getName()) &&
-        !(F && (isAssumed(*F) || isVerifiersWord(*F))))
+        !(F && (needsStub(*F) || isVerifiersWord(*F))))
       continue;
     const FunctionDecl *Definition = nullptr;
     if (F ? !F->isDefined(Definition) || Definition->isInlined()
@@ -230,8 +230,8 @@ Signals analyzeSignals(ASTContext &Context, const TokenBuffer &Tokens,
   Signals Found;
   std::string Functions;
   compat::runOnThread(
-      StackBytes, [&] { Found = followSignals(Context, Tokens, Functions); });
-  if (Found.Most &&
+      StackBytes, [&] { Found = instrumentSignals(Context, Tokens, Functions); });
+  if (Found.MaxSignals &&
       (!Given.Main.Function.empty() ||
        llvm::any_of(Automata.all(), [&](const WovenAutomaton &Each) {
          // The built-in checks of engines are not considered here.
@@ -240,7 +240,7 @@ Signals analyzeSignals(ASTContext &Context, const TokenBuffer &Tokens,
                 (Found.Calls && Each.A->States.size() > 1);
        }))) {
     Found = Signals();
-    Found.AreFollowed = false;
+    Found.AreModeled = false;
   }
   if (!Found.Passed.empty())
     Around.Before += Functions;
@@ -260,15 +260,15 @@ std::string generateHarness(const ModelOptions &Given, const ASTContext &Context
                      didYouMean(Nearest));
     return "";
   }
-  Main.TellsNeeds =
+  Main.LogsPreconditions =
       !needsLowering(Opts.Prof, 0) && Opts.LoopAbstraction == LoopAbstractionKind::None;
-  Opts.CannotLeak = !Reach(*F).MayAllocate;
+  Opts.CannotLeak = !InputUsage(*F).MayAllocate;
   Main.ChecksTermination =
       !Given.ChecksReturn &&
       llvm::any_of(Automata.all(), [&](const WovenAutomaton &A) {
         return matchesExit(*A.A) && !(Opts.CannotLeak && onlyChecksLeaks(*A.A));
       });
-  std::string Text = entryMain(*F, Main, Why);
+  std::string Text = emitHarness(*F, Main, Why);
   if (Text.empty())
     Diags.Report(
         F->getLocation(),
@@ -300,13 +300,13 @@ bool takeModelOptions(std::vector<std::string> &Args, DiagnosticsEngine &Diags,
     else if (Key == "entry")
       ModelOpts.Main.Function = Value.str();
     else if (Word == "precondition=any")
-      ModelOpts.Main.NeedsAreChoices = true;
+      ModelOpts.Main.HasPreconditionSwitches = true;
     else if (Key == "precondition")
-      ModelOpts.Main.Needs.push_back(Value.str());
+      ModelOpts.Main.Preconditions.push_back(Value.str());
     else if (Word == "entry-returns")
       ModelOpts.ChecksReturn = true;
     else if (Word == "entry-called")
-      ModelOpts.Main.LeavesOutCall = ModelOpts.ChecksReturn = true;
+      ModelOpts.Main.OmitsCall = ModelOpts.ChecksReturn = true;
     else if (Word == "allocations=fail")
       ModelOpts.MayFail = true;
     else if (Word == "allocations=all-fail")
@@ -360,7 +360,7 @@ bool weaveWithModels(CompilerInstance &CI, ASTContext &Context,
   if (Opts.Shapes == ShapesKind::All &&
       has("__VERIFIER_nondet", External::Stateful))
     Macros.push_back("__WORLD_COUNTS_INPUT");
-  const auto IsNamed = [&](StringRef Name) { return isNamedIn(Context, Name); };
+  const auto IsNamed = [&](StringRef Name) { return isReferencedIn(Context, Name); };
   // Code that is added regardless of which models are linked.
   AroundProgram Always;
   UnitText Program;
@@ -374,23 +374,23 @@ bool weaveWithModels(CompilerInstance &CI, ASTContext &Context,
   llvm::append_range(Models, Given.Models);
   if (!Given.HasLibrary) {
     Signals Come;
-    Come.AreFollowed = false;
+    Come.AreModeled = false;
     if (!IsForShapes)
       Come = analyzeSignals(Context, Tokens, Given, *Automata, Always);
     Program.Passed = Come.Passed;
-    if (Come.AreFollowed && Come.Most)
-      Always.After += callOfHandlers(Come.Handlers);
-    Macros.push_back("__WORLD_SIGNALS=" + std::to_string(Come.Most));
-    if (!Come.AreFollowed)
+    if (Come.AreModeled && Come.MaxSignals)
+      Always.After += emitHandlerDispatch(Come.Handlers);
+    Macros.push_back("__WORLD_SIGNALS=" + std::to_string(Come.MaxSignals));
+    if (!Come.AreModeled)
       for (const std::string &Name : functionsOf(Trait::HandlesSignals))
         Without.push_back(Name);
   }
   const bool HasSignals = !Program.Passed.empty();
-  Program.RoundsOtherwise =
+  Program.ChangesRounding =
       llvm::any_of(functionsOf(Trait::RoundsOtherwise), IsNamed);
-  if (Program.RoundsOtherwise)
+  if (Program.ChangesRounding)
     Macros.push_back("__WORLD_ROUNDS");
-  World W(Given.Directory, Without, Given.HasLibrary, [&](StringRef Path) {
+  ModelLibrary W(Given.Directory, Without, Given.HasLibrary, [&](StringRef Path) {
     auto Unit = std::make_unique<UnitText>();
     Unit->File = Path.str();
     if (!parseModelFile(CI, Path,
@@ -426,32 +426,32 @@ bool weaveWithModels(CompilerInstance &CI, ASTContext &Context,
         return usesAssigned(*Each.A);
       }))
     compat::runOnThread(StackBytes, [&] {
-      Program.Initialised = readUnset(Context, Always.Before);
+      Program.AddedInitializers = initializeWithInputs(Context, Always.Before);
     });
   if (Given.AllMayFail)
     compat::runOnThread(StackBytes, [&] {
-      Program.Recalled =
-          letAllFail(Context, Always.Before,
+      Program.Redirects =
+          injectAllocationFailures(Context, Always.Before,
                      [&](StringRef Name) { return W.mayHave(Name); });
     });
   else if (Given.MayFail)
     compat::runOnThread(StackBytes, [&] {
-      Program.Recalled = findFailures(Context, Always.Before);
+      Program.Redirects = injectReallocFailures(Context, Always.Before);
     });
   if (!Given.HasLibrary && Opts.LoopAbstraction == LoopAbstractionKind::None &&
       !llvm::is_contained(Given.Macros, NativeModelsMacro) &&
       !mentionsText(*Automata, "scanf"))
     compat::runOnThread(StackBytes, [&] {
-      findScans(Context, Always.Before, Program.Recalled);
+      specializeScans(Context, Always.Before, Program.Redirects);
     });
   compat::runOnThread(StackBytes, [&] {
-    findTwins(Context, Always.Before, Program.Recalled);
-    Program.Rewritten = callCleanups(Context, Tokens);
+    redirectBuiltinAliases(Context, Always.Before, Program.Redirects);
+    Program.Rewritten = lowerCleanups(Context, Tokens);
     if (!HasSignals &&
         llvm::any_of(Automata->all(), [](const WovenAutomaton &Each) {
           return matchesAccesses(*Each.A);
         }))
-      showAccesses(Context, Always.Before, Program.Passed);
+      exposeBuiltinAccesses(Context, Always.Before, Program.Passed);
   });
   Options Then = Opts;
   const bool HasEntry =
@@ -467,16 +467,16 @@ bool weaveWithModels(CompilerInstance &CI, ASTContext &Context,
       Main && !HasEntry && !Given.HasLibrary && !IsForShapes &&
       readsArguments(*Main)) {
     Program.RenamedMain = RenamedMain;
-    Always.After += mainWithArguments(*Main);
+    Always.After += emitMainWithArguments(*Main);
     Needed.push_back("__world_arguments");
-    if (readsVariables(*Main))
+    if (readsEnvironment(*Main))
       Needed.push_back("__world_variables");
   }
   if (HasSignals)
-    Needed.push_back(SignalsCome);
+    Needed.push_back(DeliverSignals);
   const std::vector<std::string> Own = findOverriddenLibraryFunctions(Context, W);
   if (!HasEntry && Needed.empty() && Own.empty() &&
-      Program.Initialised.empty() && Program.Recalled.empty() &&
+      Program.AddedInitializers.empty() && Program.Redirects.empty() &&
       Program.Passed.empty() && Program.Rewritten.empty() &&
       !mayNeedModels(*Context.getTranslationUnitDecl(), W))
     return false;
@@ -484,18 +484,18 @@ bool weaveWithModels(CompilerInstance &CI, ASTContext &Context,
   Program.File = Input;
   Program.IsWhole = true;
   if (HasEntry && namesExist(*Automata, Context))
-    Program.Alone = findEntry(Context, Given.Main.Function, Why);
+    Program.EntryFunction = findEntry(Context, Given.Main.Function, Why);
   const UnitText Closed = Program;
   const auto Open = [&] {
     bool Good = false;
     compat::runOnThread(StackBytes,
-                        [&] { Good = openNames(Context, Tokens, Program); });
+                        [&] { Good = buildUnitText(Context, Tokens, Program); });
     return Good;
   };
   if (!Open())
     return true;
-  for (const FunctionDecl *Word : Program.Words)
-    Always.add(*Word, wordBody(*Word));
+  for (const FunctionDecl *Word : Program.VerifierBuiltins)
+    Always.add(*Word, emitVerifierBuiltin(*Word));
   std::optional<PointerUses> Uses;
   llvm::StringSet<> NotAssumed;
   for (;;) {
@@ -516,7 +516,7 @@ bool weaveWithModels(CompilerInstance &CI, ASTContext &Context,
     };
     llvm::for_each(OpaqueNames, Need);
     llvm::for_each(ScanHelpers, Need);
-    llvm::for_each(AssumedHelpers, Need);
+    llvm::for_each(StubHelpers, Need);
     if (NeedsMore)
       continue;
     if (Own.empty() && Program.Rewritten.empty() && W.joined().empty() &&
@@ -544,7 +544,7 @@ bool weaveWithModels(CompilerInstance &CI, ASTContext &Context,
             return U.Identifiers.count(Name);
           }))
         Then.Undefinitions.push_back(c::quote("#undef $0", Name).str());
-    Then.IsPruned = Program.Alone;
+    Then.IsPruned = Program.EntryFunction;
     LinkErrorFinder LinkError(*Diags.getClient());
     parseText(
         CI, Text, unitName(Input),
@@ -562,13 +562,13 @@ bool weaveWithModels(CompilerInstance &CI, ASTContext &Context,
           NotAssumed.insert(File).second)
         continue;
     }
-    if (W.leaveOut(LinkError.File, LinkError.Line))
+    if (W.disableModelAt(LinkError.File, LinkError.Line))
       continue;
-    if (Program.Alone) {
+    if (Program.EntryFunction) {
       // Pruning may have removed something necessary; retry with the whole
       // program.
       Program = Closed;
-      Program.Alone = nullptr;
+      Program.EntryFunction = nullptr;
       if (!Open())
         return true;
       continue;

@@ -16,30 +16,31 @@ static const clang::Type *canonical(QualType T) {
 }
 
 /// Returns whether an object of type \p T contains pointers or only numbers.
-static Surroundings::More contentOf(const clang::Type *T) {
+static ArgumentFootprint::Content contentOf(const clang::Type *T) {
   T = T->getBaseElementTypeUnsafe();
   const RecordDecl *Record = T->getAsRecordDecl();
   const bool HasPointers =
       T->isPointerType() || T->isAtomicType() ||
       (Record && llvm::any_of(Record->fields(), [](const FieldDecl *Member) {
          return contentOf(canonical(Member->getType())) ==
-                Surroundings::More::Pointers;
+                ArgumentFootprint::Content::Pointers;
        }));
-  return HasPointers ? Surroundings::More::Pointers
-                     : Surroundings::More::Numbers;
+  return HasPointers ? ArgumentFootprint::Content::Pointers
+                     : ArgumentFootprint::Content::Numbers;
 }
 
-class Surroundings::Finder : public Visitor {
+class ArgumentFootprint::Finder : public Visitor {
 public:
-  Finder(Surroundings &Found, ASTContext &Unit) : Found(Found), Unit(Unit) {}
+  Finder(ArgumentFootprint &Found, ASTContext &Unit)
+      : Found(Found), Unit(Unit) {}
 
   bool TraverseFunctionDecl(FunctionDecl *F) override {
-    return (isOfSystem(*F) && !F->isReferenced()) ||
+    return (isInSystemHeader(*F) && !F->isReferenced()) ||
            Visitor::TraverseFunctionDecl(F);
   }
   bool VisitDeclRefExpr(DeclRefExpr *E) override {
     if (isa<FunctionDecl>(E->getDecl()))
-      ++Found.Functions[E->getDecl()->getCanonicalDecl()].Others;
+      ++Found.Functions[E->getDecl()->getCanonicalDecl()].OtherUses;
     return true;
   }
   bool VisitCompoundStmt(CompoundStmt *S) override {
@@ -54,7 +55,7 @@ public:
     if (!F || F->hasBody())
       return true;
     Calls &Its = Found.Functions[F->getCanonicalDecl()];
-    --Its.Others;
+    --Its.OtherUses;
     const FunctionDecl &Last = *F->getMostRecentDecl();
     for (unsigned I = 0; I < E->getNumArgs(); ++I) {
       const Expr &Argument = *E->getArg(I);
@@ -62,15 +63,15 @@ public:
                            Unit.getTypeSize(Argument.getType()) >=
                                Unit.getTypeSize(Unit.VoidPtrTy) &&
                            !Argument.isIntegerConstantExpr(Unit);
-      if (contentOf(canonical(Argument.getType())) != More::Pointers ||
+      if (contentOf(canonical(Argument.getType())) != Content::Pointers ||
           Argument.isNullPointerConstant(Unit, Expr::NPC_NeverValueDependent) ||
           isa<clang::StringLiteral, PredefinedExpr>(
               Argument.IgnoreParenCasts()))
         continue;
       Its.HasEffects |= Argument.getType()->isFunctionPointerType() &&
-                        !leavesNoTrace(Argument);
+                        !isSideEffectFree(Argument);
       if (I >= Last.getNumParams()) {
-        Its.HasFurther |= !onlyReads(Last, Argument.getType());
+        Its.HasVariadicAddress |= !onlyReads(Last, Argument.getType());
         continue;
       }
       const clang::Type *Object = objectOf(Argument);
@@ -81,7 +82,7 @@ public:
       // with the new type, unless the call returns it.
       if (const auto *Cast = dyn_cast<CastExpr>(&Argument);
           Cast && Cast->getCastKind() == CK_BitCast &&
-          (F->getBuiltinID() || isOfSystem(*F)) &&
+          (F->getBuiltinID() || isInSystemHeader(*F)) &&
           (!F->getReturnType()->isPointerType() || Statements.count(E)))
         OfLibrary.insert(Cast);
     }
@@ -126,13 +127,13 @@ public:
   }
 
 private:
-  bool isOfSystem(const FunctionDecl &F) const {
+  bool isInSystemHeader(const FunctionDecl &F) const {
     return Unit.getSourceManager().isInSystemHeader(F.getLocation());
   }
   /// Whether \p Handed names a function that writes only its local variables
   /// and calls only library functions that are pure, print or terminate the
   /// program.
-  static bool leavesNoTrace(const Expr &Handed) {
+  static bool isSideEffectFree(const Expr &Handed) {
     const auto *F =
         dyn_cast_or_null<FunctionDecl>(Handed.getReferencedDeclOfCallee());
     bool IsPlain = F && F->hasBody();
@@ -211,17 +212,17 @@ private:
       widen(Pointer->getPointeeType(), Pointer->getPointeeType());
   }
   void widen(QualType Part, QualType Whole) {
-    More &Known = Found.Wider[canonical(Part)];
+    Content &Known = Found.Wider[canonical(Part)];
     Known = std::max(Known, contentOf(canonical(Whole)));
   }
 
-  Surroundings &Found;
+  ArgumentFootprint &Found;
   ASTContext &Unit;
   llvm::DenseSet<const Expr *> OfLibrary;
   llvm::DenseSet<const Stmt *> Statements; ///< Calls whose result is unused.
 };
 
-Surroundings::Surroundings(ASTContext &Unit) {
+ArgumentFootprint::ArgumentFootprint(ASTContext &Unit) {
   Finder(*this, Unit).TraverseDecl(Unit.getTranslationUnitDecl());
   // Propagate along casts in both directions until a fixpoint is reached: a
   // converted pointer may point to whatever its source and target types may
@@ -229,7 +230,7 @@ Surroundings::Surroundings(ASTContext &Unit) {
   for (bool HasGrown = true; std::exchange(HasGrown, false);)
     for (const auto &[From, To] : Casts)
       for (const auto &[Part, Whole] : {std::pair(To, From), {From, To}}) {
-        const More Now = std::max(contentOf(Whole), Wider.lookup(Whole));
+        const Content Now = std::max(contentOf(Whole), Wider.lookup(Whole));
         if (Part != Whole && Now > Wider.lookup(Part)) {
           Wider[Part] = Now;
           HasGrown = true;
@@ -237,7 +238,8 @@ Surroundings::Surroundings(ASTContext &Unit) {
       }
 }
 
-Surroundings::More Surroundings::of(QualType To) const {
+ArgumentFootprint::Content
+ArgumentFootprint::getEnclosingContent(QualType To) const {
   // A struct that ends in an array of at most one element may have a flexible
   // array member.
   QualType Last = To;
@@ -251,13 +253,13 @@ Surroundings::More Surroundings::of(QualType To) const {
   const bool GoesOn = Last != To && (Last->isIncompleteArrayType() ||
                                      (Array && Array->getSize().ule(1)));
   return std::max(Wider.lookup(canonical(To)),
-                  GoesOn ? contentOf(canonical(Last)) : More::Nothing);
+                  GoesOn ? contentOf(canonical(Last)) : Content::Nothing);
 }
 
-QualType Surroundings::objectAt(const FunctionDecl &F, unsigned I) const {
+QualType ArgumentFootprint::objectAt(const FunctionDecl &F, unsigned I) const {
   const auto Its = Functions.find(F.getCanonicalDecl());
   const QualType To = F.getParamDecl(I)->getType()->getPointeeType();
-  if (To.isNull() || Its == Functions.end() || Its->second.Others)
+  if (To.isNull() || Its == Functions.end() || Its->second.OtherUses)
     return {};
   // There is no entry if all calls pass null or a string literal.
   const auto Object = Its->second.Objects.find(I);
@@ -267,18 +269,20 @@ QualType Surroundings::objectAt(const FunctionDecl &F, unsigned I) const {
                         : QualType();
 }
 
-bool Surroundings::handsOnEffects(const FunctionDecl &F) const {
+bool ArgumentFootprint::hasCallbackWithEffects(const FunctionDecl &F) const {
   const auto Its = Functions.find(F.getCanonicalDecl());
-  return Its == Functions.end() || Its->second.Others || Its->second.HasEffects;
+  return Its == Functions.end() || Its->second.OtherUses ||
+         Its->second.HasEffects;
 }
 
-bool Surroundings::hasFurther(const FunctionDecl &F) const {
+bool ArgumentFootprint::hasUntypedAddresses(const FunctionDecl &F) const {
   const auto Its = Functions.find(F.getCanonicalDecl());
   const FunctionDecl &Last = *F.getMostRecentDecl();
   return Its != Functions.end() &&
-         (Its->second.HasFurther ||
+         (Its->second.HasVariadicAddress ||
           (Its->second.HasWideNumber && HasAddressesAsNumbers) ||
-          (Its->second.Others && (Last.isVariadic() || !Last.hasPrototype())));
+          (Its->second.OtherUses &&
+           (Last.isVariadic() || !Last.hasPrototype())));
 }
 
 } // namespace transver

@@ -1,4 +1,4 @@
-//===- ArgumentFootprint.h - Memory reachable from pointer arguments -*- C++ -*-===//
+//===- ArgumentFootprint.h - Footprints of arguments -*- C++ -*-===//
 //
 // An undefined function may modify all memory that is reachable from its
 // arguments. Its stub (ExternalStubs.h) is generated from the parameter types,
@@ -21,40 +21,40 @@
 
 namespace transver {
 
-class Surroundings {
+class ArgumentFootprint {
 public:
   /// Analyzes \p Unit.
-  explicit Surroundings(clang::ASTContext &Unit);
+  explicit ArgumentFootprint(clang::ASTContext &Unit);
 
-  enum class More {
+  enum class Content {
     Nothing,
     Numbers,
     Pointers ///< Through which more memory is reachable.
   };
   /// Returns what else a complete object may contain, besides the \p To that a
   /// pointer into it points to.
-  More of(clang::QualType To) const;
+  Content getEnclosingContent(clang::QualType To) const;
   /// Returns the type of the complete object that all calls pass as parameter
   /// \p I of \p F: the pointee type or an array of it. Returns a null type if
   /// it is unknown.
   clang::QualType objectAt(const clang::FunctionDecl &F, unsigned I) const;
   /// Whether \p F may receive a writable address as a variadic argument or as
   /// an integer.
-  bool hasFurther(const clang::FunctionDecl &F) const;
+  bool hasUntypedAddresses(const clang::FunctionDecl &F) const;
   /// Whether a callback passed to \p F may have side effects, so that the
   /// number of its calls matters.
-  bool handsOnEffects(const clang::FunctionDecl &F) const;
+  bool hasCallbackWithEffects(const clang::FunctionDecl &F) const;
 
 private:
   class Finder;
   struct Calls {
-    int Others = 0; ///< The number of references that are not direct calls.
-    bool HasFurther = false, HasEffects = false, HasWideNumber = false;
+    int OtherUses = 0; ///< The number of references that are not direct calls.
+    bool HasVariadicAddress = false, HasEffects = false, HasWideNumber = false;
     llvm::DenseMap<unsigned, const clang::Type *> Objects;
   };
   llvm::DenseMap<const clang::Decl *, Calls> Functions;
   /// The results of the analysis, by canonical pointee type.
-  llvm::DenseMap<const clang::Type *, More> Wider;
+  llvm::DenseMap<const clang::Type *, Content> Wider;
   bool HasAddressesAsNumbers = false;
   /// The source and target pointee types of each pointer cast.
   std::vector<std::pair<const clang::Type *, const clang::Type *>> Casts;

@@ -17,7 +17,7 @@ Code both(const Code &A, const Code &B) {
 
 /// Returns the condition that the integer \p S of type \p T is negative or in
 /// the relation \p Less to \p Limit.
-Code fits(const Spot &S, QualType T, StringRef Less, const Code &Limit) {
+Code fits(const AccessPath &S, QualType T, StringRef Less, const Code &Limit) {
   return c::quote(T->isSignedIntegerType()
                       ? "$0 < 0 || (unsigned long long)$0$1$2"
                       : "(unsigned long long)$0$1$2",
@@ -26,11 +26,12 @@ Code fits(const Spot &S, QualType T, StringRef Less, const Code &Limit) {
 
 } // namespace
 
-std::vector<Precondition> conditionsOn(const Arguments &Made,
-                                       const ASTContext &Context) {
+std::vector<Precondition> instantiateTemplates(const Arguments &Made,
+                                               const ASTContext &Context) {
   std::vector<Precondition> All;
   // Adds the condition that appends Relation, such as " != 0", to S.
-  const auto Compare = [&](unsigned Cost, const Spot &S, const char *Relation) {
+  const auto Compare = [&](unsigned Cost, const AccessPath &S,
+                           const char *Relation) {
     All.emplace_back(Cost, S.Text + Relation, c::paste({S.LValue, Relation}),
                      S.If);
   };
@@ -42,7 +43,7 @@ std::vector<Precondition> conditionsOn(const Arguments &Made,
       for (const unsigned Least : {1, 2, 4, 8, 16, 32})
         All.emplace_back(2,
                          Twine(Least) + " or more elements before " + P.S.Text,
-                         c::quote("$0 >= $1", P.Ahead, Least), P.S.leads());
+                         c::quote("$0 >= $1", P.Ahead, Least), P.S.isNonNull());
   for (const auto &[S, T] : Made.Numbers)
     Compare(1, S, " != 0");
   for (const auto &[S, T] : Made.Numbers)
@@ -66,7 +67,7 @@ std::vector<Precondition> conditionsOn(const Arguments &Made,
   for (const auto &[S, T] : Made.Numbers)
     for (const auto &[P, Count, To, Ahead] : Made.Pointers)
       if (!Count.empty()) {
-        const Code Where = both(S.If, P.leads());
+        const Code Where = both(S.If, P.isNonNull());
         for (const char *Less : {" <= ", " < "})
           All.emplace_back(
               2, S.Text + Less + "the number of elements at " + P.Text,
@@ -122,8 +123,9 @@ std::vector<Precondition> conditionsOn(const Arguments &Made,
   for (const auto &[P, Count, To, Ahead] : Made.Pointers)
     if (!Count.empty() && To->isCharType())
       All.emplace_back(2, "a string at " + P.Text,
-                       c::quote("$0[$1 - 1] == 0", P.LValue, Count), P.leads());
-  if (Made.Shares)
+                       c::quote("$0[$1 - 1] == 0", P.LValue, Count),
+                       P.isNonNull());
+  if (Made.MayAlias)
     All.emplace_back(3, "no two pointers to the same object", "!__entry_shares",
                      Code());
   return All;

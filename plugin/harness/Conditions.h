@@ -19,7 +19,7 @@
 namespace transver {
 
 /// An lvalue, spelled both for the harness (LValue) and for the user (Text).
-struct Spot {
+struct AccessPath {
   Code LValue;
   std::string Text;
   /// The condition under which it can be accessed: the conjunction of the
@@ -28,26 +28,27 @@ struct Spot {
   unsigned Depth = 0;
   /// If the lvalue is `*p`, the two spellings of p; otherwise empty.
   Code Through = {};
-  std::string TextOf = {};
+  std::string ThroughText = {};
 
-  Spot member(llvm::StringRef Name) const {
+  AccessPath member(llvm::StringRef Name) const {
     return {Through.empty() ? c::quote("$0.$1", LValue, Name)
                             : c::quote("$0->$1", Through, Name),
-            (TextOf.empty() ? Text + "." : TextOf + "->") + Name.str(), If,
-            Depth};
+            (ThroughText.empty() ? Text + "." : ThroughText + "->") +
+                Name.str(),
+            If, Depth};
   }
-  Spot element(unsigned I) const {
+  AccessPath element(unsigned I) const {
     return {c::quote("$0[$1]", LValue, I), Text + "[" + std::to_string(I) + "]",
             If, Depth};
   }
   /// Returns the condition that this pointer is accessible and not null.
-  Code leads() const { return c::list({If, LValue}, " && "); }
+  Code isNonNull() const { return c::list({If, LValue}, " && "); }
   /// Returns the lvalue that this pointer points to. \p Pointer is the same
   /// pointer without const qualification of the pointee.
-  Spot pointee(const Code &Pointer) const {
+  AccessPath pointee(const Code &Pointer) const {
     return {c::quote("(*$0)", Pointer),
             "*" + Text,
-            leads(),
+            isNonNull(),
             Depth + 1,
             Pointer,
             Text};
@@ -57,7 +58,7 @@ struct Spot {
 /// A pointer input. Count is the harness variable with its number of elements,
 /// or empty if it points to a single object.
 struct Pointer {
-  Spot S;
+  AccessPath S;
   Code Count;
   clang::QualType To;
   /// The harness variable with the number of elements before the pointer, or
@@ -68,10 +69,10 @@ struct Pointer {
 /// The inputs of a function that preconditions can refer to.
 struct Arguments {
   std::vector<Pointer> Pointers;
-  std::vector<std::pair<Spot, clang::QualType>> Numbers;
+  std::vector<std::pair<AccessPath, clang::QualType>> Numbers;
   std::set<uint64_t> Lengths; ///< The lengths of the arrays that it indexes.
   /// Whether pointers may alias, which `__entry_shares` records.
-  bool Shares = false;
+  bool MayAlias = false;
 };
 
 struct Precondition {
@@ -83,15 +84,15 @@ struct Precondition {
   unsigned ExpressionLength = 0;
 
   /// Creates the precondition "\p Where implies \p Test", described as \p Says.
-  Precondition(unsigned Cost, const llvm::Twine &Says, const Code &Test,
+  Precondition(unsigned Cost, const llvm::Twine &Description, const Code &Test,
                const Code &Where)
-      : Cost(Cost), Text(Says.str()),
+      : Cost(Cost), Text(Description.str()),
         Holds(Where.empty() ? c::parens(Test)
                             : c::quote("(!($0) || ($1))", Where, Test)) {}
 };
 
-std::vector<Precondition> conditionsOn(const Arguments &Made,
-                                       const clang::ASTContext &Context);
+std::vector<Precondition>
+instantiateTemplates(const Arguments &Made, const clang::ASTContext &Context);
 
 } // namespace transver
 

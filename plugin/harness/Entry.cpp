@@ -4,8 +4,8 @@
 #include "Compat.h"
 #include "automaton/DiagnosticSink.h"
 #include "harness/Conditions.h"
-#include "harness/Demands.h"
-#include "harness/Reach.h"
+#include "harness/InputUsage.h"
+#include "harness/OperandConditions.h"
 #include "support/Inputs.h"
 #include "support/ModelSource.h"
 #include "clang/AST/ASTContext.h"
@@ -31,9 +31,9 @@ QualType typeOf(const ParmVarDecl &P) {
 
 /// Builds the source of the harness. Line markers name the object that each
 /// input initializes, and record where the harness is incomplete.
-class MainText {
+class HarnessSource {
 public:
-  explicit MainText(const FunctionDecl &F) : Before(F.getASTContext()) {
+  explicit HarnessSource(const FunctionDecl &F) : Before(F.getASTContext()) {
     const PresumedLoc Place =
         F.getASTContext().getSourceManager().getPresumedLoc(F.getLocation());
     File = Place.isValid() ? Place.getFilename() : "";
@@ -65,18 +65,20 @@ public:
   }
   /// Attributes the following inputs to the object \p Text, or to the harness's
   /// own choices if \p Text is empty.
-  void asksFor(StringRef Text) { mark(":" + Text + "@" + File, Line); }
+  void attributeInputsTo(StringRef Text) {
+    mark(":" + Text + "@" + File, Line);
+  }
   /// Appends the statement \p Step, which initializes the object \p Text.
-  void gives(StringRef Text, const Code &Step) {
-    asksFor(Text);
+  void addInitialization(StringRef Text, const Code &Step) {
+    attributeInputsTo(Text);
     add("$0;", Step);
-    asksFor("");
+    attributeInputsTo("");
   }
   /// Records that the harness omits some inputs here, for the reason \p Why.
-  void cut(const Twine &Why) {
+  void markIncomplete(const Twine &Why) {
     mark("!" + Why);
     line({});
-    asksFor("");
+    attributeInputsTo("");
   }
 
   Code text() const {
@@ -97,12 +99,12 @@ private:
 class Main {
 public:
   Main(const FunctionDecl &F, const Entry &E)
-      : F(F), E(E), Context(F.getASTContext()), Can(F), Out(F) {
-    Made.Lengths = Can.Lengths;
+      : F(F), E(E), Context(F.getASTContext()), Usage(F), Out(F) {
+    Inputs.Lengths = Usage.Lengths;
   }
 
   Code write() {
-    for (const VarDecl *V : Can.Changing)
+    for (const VarDecl *V : Usage.MutableGlobals)
       addVariable(*V);
     Codes Given;
     for (unsigned I = 0; I < F.getNumParams(); ++I) {
@@ -112,39 +114,42 @@ public:
       if (Text.empty())
         Text = "argument " + std::to_string(I + 1);
       // A `void *` points to the type that the function casts it to.
-      const QualType Meant = Can.meantBy(P);
-      const QualType Type = Meant.isNull() ? typeOf(P).getUnqualifiedType()
-                                           : Context.getPointerType(Meant);
+      const QualType CastPointee = Usage.getCastPointee(P);
+      const QualType Type = CastPointee.isNull()
+                                ? typeOf(P).getUnqualifiedType()
+                                : Context.getPointerType(CastPointee);
       Given.push_back(Name);
       if (Context.hasSameType(P.getOriginalType(),
                               Context.getBuiltinVaListType())) {
         Out.variable(c::quote("__builtin_va_list $0", Name));
-        Out.cut("'" + Text + "' has no arguments");
+        Out.markIncomplete("the va_list '" + Text + "' cannot be initialized");
         Out.assume("0");
         continue;
       }
       Out.variable(declare(Type, Name, Context));
-      Out.asksFor("");
-      give(Type, {Name, Text}, isNeverNull(P, I));
+      Out.attributeInputsTo("");
+      initialize(Type, {Name, Text}, isNeverNull(P, I));
     }
-    for (const VarDecl *V : Can.Changing) {
+    for (const VarDecl *V : Usage.MutableGlobals) {
       const std::string Name = V->getNameAsString();
       if (!V->hasDefinition() && V->isFileVarDecl() &&
           !V->getType()->isIncompleteType())
         Out.Before.add(c::statement(declare(V->getType(), Name, Context)));
-      Out.asksFor("");
-      give(V->getType(), {Name, Name});
+      Out.attributeInputsTo("");
+      initialize(V->getType(), {Name, Name});
     }
-    if (Can.Hidden)
-      Out.cut(
-          "'" + Can.Hidden->getNameAsString() + "' of '" +
-          cast<FunctionDecl>(Can.Hidden->getDeclContext())->getNameAsString() +
-          "' has its first value");
+    if (Usage.MutableStaticLocal)
+      Out.markIncomplete(
+          "only the initial value of '" +
+          Usage.MutableStaticLocal->getNameAsString() + "' in '" +
+          cast<FunctionDecl>(Usage.MutableStaticLocal->getDeclContext())
+              ->getNameAsString() +
+          "' is checked");
     if (F.isVariadic())
-      Out.cut("no more arguments are passed than have names");
+      Out.markIncomplete("no variadic arguments are passed");
 
     Out.mark("entry");
-    writeNeeds();
+    emitPreconditions();
     QualType Result = F.getReturnType();
     Code Call = c::call(F.getName(), Given);
     if (!Result->isVoidType() && isVisibleAtFileScope(Result)) {
@@ -154,16 +159,16 @@ public:
                                    declare(Result, "__entry_result", Context)));
       Call = c::assign("__entry_result", Call);
     }
-    if (!E.LeavesOutCall)
+    if (!E.OmitsCall)
       Out.line(Call);
-    if (E.ChecksTermination && Can.MayFree && !Blocks.empty()) {
+    if (E.ChecksTermination && Usage.MayFree && !Blocks.empty()) {
       // The caller must free the input allocations that the function did not
       // free, but the harness does not know which those are.
-      Out.cut("what it leaves behind is not looked at");
+      Out.markIncomplete("the state after the function returns is not checked");
       Out.assume("0");
     }
     for (const Code &Block : Blocks)
-      if (!Can.MayFree)
+      if (!Usage.MayFree)
         Out.line(c::call("free", Block));
     if (!Blocks.empty())
       Out.Before.add("extern void free(void *);");
@@ -202,17 +207,18 @@ private:
              llvm::all_of(Record->getDecl()->getDefinition()->fields(),
                           [&](const FieldDecl *Member) {
                             return isBytes(Member->getType()) ||
-                                   (!Can.sees(Member) &&
+                                   (!Usage.usesMember(Member) &&
                                     Member->getIdentifier());
                           });
     return T->isArithmeticType() && !T->isBooleanType();
   }
 
   /// Havocs the bytes of \p S.
-  void bytes(const Spot &S, bool IsArray = false) {
-    Out.gives(S.Text, Out.Before.anyBytes(IsArray ? S.LValue
-                                                  : c::quote("&$0", S.LValue),
-                                          c::quote("sizeof $0", S.LValue)));
+  void bytes(const AccessPath &S, bool IsArray = false) {
+    Out.addInitialization(
+        S.Text,
+        Out.Before.anyBytes(IsArray ? S.LValue : c::quote("&$0", S.LValue),
+                            c::quote("sizeof $0", S.LValue)));
   }
 
   /// Makes the global \p V a possible target of pointer inputs.
@@ -228,80 +234,83 @@ private:
   }
 
   /// Initializes \p S with an arbitrary value of type \p T.
-  void give(QualType T, Spot S, bool IsNeverNull = false) {
+  void initialize(QualType T, AccessPath S, bool IsNeverNull = false) {
     if (const auto *Atomic = T->getAs<AtomicType>())
       T = Atomic->getValueType();
     if (T.isConstQualified() && !T->isArrayType()) {
       S.Through = writable(T, c::quote("&$0", S.LValue));
-      S.TextOf.clear();
+      S.ThroughText.clear();
       S.LValue = c::quote("(*$0)", S.Through);
     }
     if (T->isPointerType())
-      return givePointer(T, S, IsNeverNull);
+      return initializePointer(T, S, IsNeverNull);
     if (const auto *Record = T->getAs<RecordType>())
-      return giveRecord(*Record->getDecl(), S);
+      return initializeStruct(*Record->getDecl(), S);
     if (const ConstantArrayType *Array = Context.getAsConstantArrayType(T)) {
       if (isBytes(T))
         return bytes(S, /*IsArray=*/true);
       const uint64_t Size = Array->getSize().getLimitedValue();
       for (unsigned I = 0; I < Size && I < MaxElements; ++I)
-        give(Array->getElementType(), S.element(I));
+        initialize(Array->getElementType(), S.element(I));
       if (Size > MaxElements)
-        Out.cut("of '" + S.Text + "' only the first elements have a value");
+        Out.markIncomplete("only the first elements of '" + S.Text +
+                           "' are initialized");
       return;
     }
     if (!T->isArithmeticType() && !T->isEnumeralType())
-      return Out.cut("'" + S.Text + "' has no value");
+      return Out.markIncomplete("'" + S.Text + "' is not initialized");
     QualType Number = T;
     if (const auto *Enum = dyn_cast_or_null<EnumDecl>(T->getAsTagDecl()))
       Number = Enum->getIntegerType();
     StringRef Name = Number.isNull() ? StringRef() : inputName(Number);
     if (Name.empty())
       return bytes(S);
-    Out.gives(
+    Out.addInitialization(
         S.Text,
         c::assign(S.LValue, Out.Before.input(Name, typeName(Number, Context))));
     if (S.Depth < 2 && Number->isIntegerType() && !Number->isBooleanType())
-      Made.Numbers.push_back({S, Number});
+      Inputs.Numbers.push_back({S, Number});
   }
 
-  void giveRecord(const RecordDecl &Any, const Spot &S) {
+  void initializeStruct(const RecordDecl &Any, const AccessPath &S) {
     const RecordDecl *R = Any.getDefinition();
     if (!R)
-      return Out.cut("'" + S.Text + "' has no value");
+      return Out.markIncomplete("'" + S.Text + "' is not initialized");
     if (isBytes(compat::typeOf(*R, Context)) &&
-        (Can.countsOn(compat::typeOf(*R, Context)) || R->isUnion()))
+        (Usage.isIndexed(compat::typeOf(*R, Context)) || R->isUnion()))
       return bytes(S);
     for (const FieldDecl *Member : R->fields()) {
       if (!Member->getIdentifier()) {
         // The members of an anonymous struct belong to the enclosing one.
         if (const auto *Inner = Member->getType()->getAs<RecordType>())
-          giveRecord(*Inner->getDecl(), S);
+          initializeStruct(*Inner->getDecl(), S);
         continue;
       }
-      if (!Can.sees(Member))
+      if (!Usage.usesMember(Member))
         continue;
-      give(Member->getType(), S.member(Member->getName()));
+      initialize(Member->getType(), S.member(Member->getName()));
       if (R->isUnion())
-        return Out.cut("'" + S.Text + "' always holds '" +
-                       Member->getNameAsString() + "'");
+        return Out.markIncomplete("only one member of the union '" + S.Text +
+                                  "' is initialized: '" +
+                                  Member->getNameAsString() + "'");
     }
   }
 
-  void givePointer(QualType T, const Spot &S, bool IsNeverNull) {
+  void initializePointer(QualType T, const AccessPath &S, bool IsNeverNull) {
     const QualType To = T->getPointeeType();
     Out.add("$0 = 0;", S.LValue);
     if (S.Depth < 2)
-      Made.Pointers.push_back({S, "", To});
+      Inputs.Pointers.push_back({S, "", To});
     if (S.Depth >= MaxDepth || Objects >= MaxObjects)
-      return Out.cut("'" + S.Text + "' is null");
-    const bool IsCounted = Can.countsOn(To) && !To->isFunctionType();
+      return Out.markIncomplete("the harness only covers the case that '" +
+                                S.Text + "' is null");
+    const bool IsCounted = Usage.isIndexed(To) && !To->isFunctionType();
     Code Count;
     if (IsCounted) {
       Count = c::quote("__entry_size_$0", ++Sizes);
       Out.variable(c::quote("unsigned long $0 = 0", Count));
       if (S.Depth < 2)
-        Made.Pointers.back().Count = Count;
+        Inputs.Pointers.back().Count = Count;
     }
     if (!IsNeverNull)
       Out.add("if (!$0) {", Out.Before.choice());
@@ -310,12 +319,13 @@ private:
     if (!T.isRestrictQualified() && !To->isFunctionType())
       Others = ByType[Key];
     if (Others.size() > MaxShared) {
-      Out.cut("'" + S.Text + "' leads to an object of few others");
+      Out.markIncomplete("'" + S.Text +
+                         "' aliases only some of the other pointers");
       Others.erase(Others.begin(), Others.end() - MaxShared);
     }
     for (const auto &[Other, OtherCount, OtherTo, OtherAhead] : Others) {
-      Out.add("if ($0 && $1) { $2 = $3;", Other.leads(), Out.Before.choice(),
-              S.LValue, as(T, Other.LValue));
+      Out.add("if ($0 && $1) { $2 = $3;", Other.isNonNull(),
+              Out.Before.choice(), S.LValue, as(T, Other.LValue));
       if (IsCounted) {
         chooseCount(Count, OtherCount);
         Out.add("$0 += $1 - $2;", S.LValue, OtherCount, Count);
@@ -324,7 +334,7 @@ private:
     }
     if (!Others.empty()) {
       Out.add("{");
-      Made.Shares = true;
+      Inputs.MayAlias = true;
     }
     ByType[Key].push_back({S, Count, To});
     makeObject(T, S, Count);
@@ -341,30 +351,30 @@ private:
 
   /// Makes the pointer \p S of type \p T point to a new object, or to a new
   /// array of \p Count elements if that is not empty.
-  void makeObject(QualType T, const Spot &S, const Code &Count) {
+  void makeObject(QualType T, const AccessPath &S, const Code &Count) {
     const QualType To = T->getPointeeType();
     ++Objects;
     if (const auto *Function = To->getAs<FunctionType>())
-      return callBack(*Function, S);
+      return makeCallback(*Function, S);
     // An opaque object needs heap storage only if it may be indexed or freed.
     if (To->isIncompleteType() &&
-        !(To->isVoidType() && (!Count.empty() || Can.MayFree))) {
+        !(To->isVoidType() && (!Count.empty() || Usage.MayFree))) {
       Out.variable(c::quote("static char __entry_opaque_$0", Objects));
       return Out.add("$0 = $1;", S.LValue,
                      as(T, c::quote("&__entry_opaque_$0", Objects)));
     }
     const Code Size = To->isVoidType() ? "1" : c::quote("sizeof *$0", S.LValue);
-    const Spot Object = S.pointee(writable(To, S.LValue));
-    if (Count.empty() && !Can.MayFree && isVisibleAtFileScope(To)) {
+    const AccessPath Object = S.pointee(writable(To, S.LValue));
+    if (Count.empty() && !Usage.MayFree && isVisibleAtFileScope(To)) {
       const std::string Name = "__entry_object_" + std::to_string(Objects);
       Out.variable(declare(To, c::assign(Name, "{0}").str(), Context));
       Out.add("$0 = &$1;", S.LValue, Name);
-      return give(To.getUnqualifiedType(), Object);
+      return initialize(To.getUnqualifiedType(), Object);
     }
     const bool IsBytes = To->isVoidType() || isBytes(To);
     if (!Count.empty())
       chooseCount(Count, !IsBytes ? Code(MaxElements)
-                         : E.NeedsAreChoices
+                         : E.HasPreconditionSwitches
                              // Small arrays suffice to find bad calls.
                              ? Code(64)
                              : c::quote("(1ul << 30) / $0", Size));
@@ -375,10 +385,10 @@ private:
         c::statements("extern void *calloc($0, $0);", Out.Before.Size));
     // If the function may index backward, allocate elements before the pointer.
     Code Ahead;
-    if (IsBytes && !Count.empty() && Can.countsBack(To)) {
+    if (IsBytes && !Count.empty() && Usage.isIndexedBackward(To)) {
       Ahead = c::quote("__entry_ahead_$0", Objects);
       Out.variable(c::quote("unsigned long $0 = 0", Ahead));
-      for (Pointer &Known : Made.Pointers)
+      for (Pointer &Known : Inputs.Pointers)
         if (Known.Count.isSame(Count))
           Known.Ahead = Ahead;
       Out.add("$0 = $1;", Ahead, Out.Before.count());
@@ -393,7 +403,7 @@ private:
     Out.assume(c::quote("$0 != 0", Block));
     Out.add("$0 = $1;", S.LValue, as(T, Block));
     if (IsBytes && !Count.empty()) {
-      Out.gives(Object.Text, Out.Before.anyBytes(S.LValue, All));
+      Out.addInitialization(Object.Text, Out.Before.anyBytes(S.LValue, All));
       if (!Ahead.empty())
         Out.add("$0 += $1;", S.LValue, Ahead);
       return;
@@ -401,28 +411,30 @@ private:
     if (To->isVoidType())
       return;
     if (Count.empty())
-      return give(To.getUnqualifiedType(), Object);
+      return initialize(To.getUnqualifiedType(), Object);
     for (unsigned I = 0; I < MaxElements; ++I) {
       const Code IsThere = c::quote("$0 > $1", Count, I);
-      const Spot Array{Object.Through, S.Text,
-                       c::list({Object.If, IsThere}, " && "), Object.Depth};
+      const AccessPath Array{Object.Through, S.Text,
+                             c::list({Object.If, IsThere}, " && "),
+                             Object.Depth};
       Out.add("if ($0) {", IsThere);
-      give(To.getUnqualifiedType(), Array.element(I));
+      initialize(To.getUnqualifiedType(), Array.element(I));
       Out.add("}");
     }
-    Out.cut("'" + S.Text + "' leads to at most " +
-            std::to_string(MaxElements) + " elements");
+    Out.markIncomplete("'" + S.Text + "' points to at most " +
+                       std::to_string(MaxElements) + " elements");
   }
 
   /// Makes the pointer \p S point to a function that returns an arbitrary
   /// value.
-  void callBack(const FunctionType &Type, const Spot &S) {
+  void makeCallback(const FunctionType &Type, const AccessPath &S) {
     const std::string Name = "__entry_callback_" + std::to_string(Objects);
     const QualType Result = Type.getReturnType();
     const bool IsVoid = Result->isVoidType();
     StringRef Input = IsVoid ? StringRef() : inputName(Result);
     if (!isa<FunctionProtoType>(Type))
-      return Out.cut("'" + S.Text + "' is null");
+      return Out.markIncomplete("the harness only covers the case that '" +
+                                S.Text + "' is null");
     const auto &Prototype = cast<FunctionProtoType>(Type);
     // A callback that takes a size_t and returns `void *` is treated as an
     // allocator.
@@ -433,7 +445,8 @@ private:
                                            Context.getSizeType()))
           Size = c::quote("p$0", I);
     if (!IsVoid && Input.empty() && Size.empty())
-      return Out.cut("'" + S.Text + "' is null");
+      return Out.markIncomplete("the harness only covers the case that '" +
+                                S.Text + "' is null");
     Codes Parameters;
     for (unsigned I = 0; I < Prototype.getNumParams(); ++I)
       Parameters.push_back(
@@ -457,35 +470,36 @@ private:
 
   //===- Conditions that callers can keep ----------------------------------===//
 
-  void need(const Precondition &C) {
-    if (llvm::is_contained(E.Needs, C.Text)) {
+  void emitPrecondition(const Precondition &C) {
+    if (llvm::is_contained(E.Preconditions, C.Text)) {
       Out.line(Out.assumption(C.Holds));
-    } else if (E.TellsNeeds) {
+    } else if (E.LogsPreconditions) {
       Out.Before.add("extern void __transver_need(int, const char *, int, int) "
                      "__attribute__((weak));");
       Out.line(c::quote("if (__transver_need) __transver_need($0, $1, $2, $3)",
-                        C.Cost, c::literal(C.Text), C.ExpressionLength, C.Holds));
+                        C.Cost, c::literal(C.Text), C.ExpressionLength,
+                        C.Holds));
     }
   }
 
-  void writeNeeds() {
-    if (Made.Shares)
+  void emitPreconditions() {
+    if (Inputs.MayAlias)
       Out.variable("_Bool __entry_shares = 0");
-    std::vector<Precondition> All = conditionsOn(Made, Context);
-    for (Precondition &C : demandsOf(F, "__entry_"))
+    std::vector<Precondition> All = instantiateTemplates(Inputs, Context);
+    for (Precondition &C : collectOperandConditions(F, "__entry_"))
       if (llvm::none_of(
               All, [&](const Precondition &O) { return O.Text == C.Text; }))
         All.push_back(std::move(C));
-    if (!E.NeedsAreChoices) {
+    if (!E.HasPreconditionSwitches) {
       for (const Precondition &C : All)
-        need(C);
+        emitPrecondition(C);
       return;
     }
     for (size_t I = 0; I < All.size(); ++I) {
-      const std::string Name = NeedChoice + std::to_string(I);
+      const std::string Name = PreconditionSwitch + std::to_string(I);
       Out.Before.add(
           c::statements("enum { $0 = $1 };", Name,
-                        int(llvm::is_contained(E.Needs, All[I].Text))));
+                        int(llvm::is_contained(E.Preconditions, All[I].Text))));
       Out.line(Out.assumption(c::quote("!$0 || $1", Name, All[I].Holds)));
     }
   }
@@ -493,11 +507,11 @@ private:
   const FunctionDecl &F;
   const Entry &E;
   const ASTContext &Context;
-  const Reach Can;
-  MainText Out;
+  const InputUsage Usage;
+  HarnessSource Out;
   unsigned Objects = 0, Sizes = 0;
   Codes Blocks;
-  Arguments Made;
+  Arguments Inputs;
   /// The pointer inputs created so far, by canonical pointee type.
   llvm::DenseMap<const Type *, std::vector<Pointer>> ByType;
 };
@@ -519,12 +533,12 @@ const FunctionDecl *findEntry(const ASTContext &Unit, StringRef Name,
   return nullptr;
 }
 
-std::string entryMain(const FunctionDecl &F, const Entry &E,
-                      std::string &Error) {
+std::string emitHarness(const FunctionDecl &F, const Entry &E,
+                        std::string &Error) {
   for (const ParmVarDecl *P : F.parameters())
     if (!isVisibleAtFileScope(typeOf(*P))) {
-      Error = "nobody can call it: the type of '" + P->getNameAsString() +
-              "' has no name outside";
+      Error = "cannot generate a call: the type of '" + P->getNameAsString() +
+              "' is not visible at file scope";
       return "";
     }
   return Main(F, E).write().str();
@@ -537,13 +551,13 @@ bool readsArguments(const FunctionDecl &Main) {
          });
 }
 
-bool readsVariables(const FunctionDecl &Main) {
+bool readsEnvironment(const FunctionDecl &Main) {
   return Main.getNumParams() > 2 && Main.getParamDecl(2)->isReferenced();
 }
 
-std::string mainWithArguments(const FunctionDecl &Main) {
+std::string emitMainWithArguments(const FunctionDecl &Main) {
   const Code Values[] = {"count", "__world_words",
-                         readsVariables(Main) ? "__world_variables()" : "0"};
+                         readsEnvironment(Main) ? "__world_variables()" : "0"};
   Codes Given;
   for (unsigned I = 0; I < Main.getNumParams(); ++I)
     Given.push_back(
@@ -555,8 +569,8 @@ std::string mainWithArguments(const FunctionDecl &Main) {
              "extern char *__world_words[];\n"
              "$1int main(void) { int count = __world_arguments(); $2 }\n",
              modelLineMarker("main.c"),
-             readsVariables(Main) ? "extern char **__world_variables(void);\n"
-                                  : "",
+             readsEnvironment(Main) ? "extern char **__world_variables(void);\n"
+                                    : "",
              c::statements(Main.getReturnType()->isVoidType() ? "$0; return 0;"
                                                               : "return $0;",
                            c::call(RenamedMain, Given)))

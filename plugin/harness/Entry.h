@@ -8,7 +8,7 @@
 //
 // Only members that the function's code mentions are initialized. Recursive
 // data structures are truncated. The harness then under-approximates the
-// possible calls and records this (EntryCut), so that the driver does not
+// possible calls and records this (HarnessLimitMarker), so that the driver does not
 // report a proof.
 //
 // A violation that occurs only for some arguments indicates a missing
@@ -31,24 +31,24 @@ namespace transver {
 struct Entry {
   std::string Function; ///< The entry function; empty if there is no harness.
   /// The preconditions to assume, by Precondition::Text.
-  std::vector<std::string> Needs;
+  std::vector<std::string> Preconditions;
   /// An automaton checks the state at program exit, for example for leaks.
   bool ChecksTermination = false;
   /// The harness logs which candidate preconditions hold, for replay.
-  bool TellsNeeds = false;
+  bool LogsPreconditions = false;
   /// Instead of logging, each candidate is assumed if its enumerator
-  /// (NeedChoice) is nonzero. The driver toggles the enumerators in the output.
-  bool NeedsAreChoices = false;
+  /// (PreconditionSwitch) is nonzero. The driver toggles the enumerators in the output.
+  bool HasPreconditionSwitches = false;
   /// The call is omitted, to check that the preconditions are satisfiable.
-  bool LeavesOutCall = false;
+  bool OmitsCall = false;
 };
 
 /// The prefix of those enumerators. It is followed by the candidate's index in
 /// the order in which the candidates are logged.
-constexpr char NeedChoice[] = "__entry_need_";
+constexpr char PreconditionSwitch[] = "__entry_need_";
 
 /// The prefix of the line markers that record why the harness is incomplete.
-constexpr char EntryCut[] = "<models>/!";
+constexpr char HarnessLimitMarker[] = "<models>/!";
 
 /// Returns the function \p Name that \p Unit defines. If there is none, returns
 /// null and sets \p Nearest to a similar name, if any.
@@ -58,16 +58,16 @@ const clang::FunctionDecl *findEntry(const clang::ASTContext &Unit,
 
 /// Returns the source of a main that calls \p F, to be appended to the unit.
 /// Returns an empty string and sets \p Error if \p F cannot be called.
-std::string entryMain(const clang::FunctionDecl &F, const Entry &E,
-                      std::string &Error);
+std::string emitHarness(const clang::FunctionDecl &F, const Entry &E,
+                        std::string &Error);
 
 /// Whether the program's \p Main uses its parameters.
 bool readsArguments(const clang::FunctionDecl &Main);
 /// Whether \p Main uses its third parameter, the environment.
-bool readsVariables(const clang::FunctionDecl &Main);
+bool readsEnvironment(const clang::FunctionDecl &Main);
 /// Returns the source of a main that calls \p Main with a nondeterministic
 /// command line and environment (utils/models/main.c).
-std::string mainWithArguments(const clang::FunctionDecl &Main);
+std::string emitMainWithArguments(const clang::FunctionDecl &Main);
 
 } // namespace transver
 

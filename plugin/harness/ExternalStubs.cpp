@@ -20,7 +20,7 @@ constexpr char InputPrefix[] = "__VERIFIER_nondet_";
 /// Whether \p F is an input function whose name not all engines recognize, such
 /// as `__VERIFIER_nondet_u32` or `nondet_int`, and whose result is a pointer, a
 /// struct, or of a type that has a standard input function.
-bool isInputByAnotherName(const FunctionDecl &F) {
+bool isNonstandardInput(const FunctionDecl &F) {
   StringRef Name = F.getName();
   const bool IsShort = !Name.consume_front(InputPrefix);
   if ((IsShort && !Name.consume_front("nondet_")) || F.getNumParams() ||
@@ -36,7 +36,7 @@ std::string parameter(unsigned I) { return "p" + std::to_string(I); }
 
 /// Returns the signature for a definition of \p F with the given name and
 /// result type.
-Code heading(const FunctionDecl &F, StringRef Name, QualType Result) {
+Code signature(const FunctionDecl &F, StringRef Name, QualType Result) {
   const ASTContext &Context = F.getASTContext();
   Codes Parameters;
   for (unsigned I = 0; I < F.getNumParams(); ++I)
@@ -54,7 +54,8 @@ Code heading(const FunctionDecl &F, StringRef Name, QualType Result) {
 
 /// Whether the pointer \p From converts to \p To: they have the same pointee
 /// type, or one of them is `void *`.
-bool isGoodFor(QualType To, QualType From, const ASTContext &Context) {
+bool isCompatiblePointer(QualType To, QualType From,
+                         const ASTContext &Context) {
   if (!To->isPointerType() || !From->isPointerType() ||
       From->isFunctionPointerType())
     return false;
@@ -152,7 +153,7 @@ public:
     const QualType To = T->getPointeeType().getUnqualifiedType();
     if (To->isFunctionType() || ++Objects > MaxObjects)
       return bytesOf(LValue);
-    GivesPointers = true;
+    CreatesPointers = true;
     const auto Set = [&](const Code &Value) {
       return c::assign(LValue, converted(T, Value, Context));
     };
@@ -184,7 +185,7 @@ public:
   }
 
   ModelDeclarations Before;
-  bool GivesPointers = false;
+  bool CreatesPointers = false;
   bool Fails = false; ///< A type is unsupported, so there can be no stub.
 
 private:
@@ -197,20 +198,20 @@ private:
 
 /// Generates code that havocs the memory reachable from a function's arguments,
 /// through at most MaxDepth further pointers.
-class Changer {
+class HavocEmitter {
 public:
-  /// \p IsTold is true if the user's library file describes the function.
-  Changer(const ASTContext &Context, const PointerUses &Uses, ValueMaker &Any,
-          bool HasBounds, bool IsTold)
+  /// \p IsDescribed is true if the user's library file describes the function.
+  HavocEmitter(const ASTContext &Context, const PointerUses &Uses,
+               ValueMaker &Any, bool HasBounds, bool IsDescribed)
       : Context(Context), Uses(Uses), Any(Any), HasBounds(HasBounds),
-        IsTold(IsTold) {}
+        IsDescribed(IsDescribed) {}
 
   static constexpr unsigned MaxDepth = 2;
 
   /// Marks a point at which the function may do more than the stub, as a model
   /// limit (shared/ModelLimits.h). The code also reads an int input, which
   /// keeps a tester from exhausting all executions and claiming a proof.
-  Code beyond(const llvm::Twine &Bound, const Code &Pointer = {}) {
+  Code modelLimit(const llvm::Twine &Bound, const Code &Pointer = {}) {
     if (!MayBeLinked)
       return {};
     const Code Input = c::cast("void", Any.Before.input("int", "int")),
@@ -223,7 +224,7 @@ public:
   }
 
   /// Lets \p Pointer escape, so that its allocation does not count as leaked.
-  Code keep(const Code &Pointer) {
+  Code escape(const Code &Pointer) {
     Any.Before.add("extern void __world_keeps(const void *);");
     return c::call("__world_keeps", Pointer);
   }
@@ -231,12 +232,12 @@ public:
   /// Havocs the non-const parts of \p LValue and the memory reachable from it.
   /// If \p LValue is a pointer, \p Whole is the type of the complete object
   /// that it points to, or null if that is unknown.
-  Code see(QualType T, const Code &LValue, unsigned Depth,
-           QualType Whole = {}) {
+  Code havoc(QualType T, const Code &LValue, unsigned Depth,
+             QualType Whole = {}) {
     if (T->isIncompleteType())
       return {};
     if (T->isPointerType())
-      return follow(T, LValue, Depth, Whole);
+      return havocPointer(T, LValue, Depth, Whole);
     const bool IsConstant = T.isConstQualified();
     if (const QualType Element = Context.getBaseElementType(T);
         T->isArrayType() && Element->isArithmeticType())
@@ -249,12 +250,12 @@ public:
                           [&](QualType Part, const Code &Name, bool IsRead) {
                             const llvm::SaveAndRestore<bool> Was(
                                 MayBeLinked, MayBeLinked && IsRead);
-                            return see(Part, Name, Depth);
+                            return havoc(Part, Name, Depth);
                           });
     // The remaining types are atomic and vector types.
     Codes Steps = {IsConstant ? Code() : Any.bytesOf(LValue)};
     if (T->isAtomicType() && !T.getAtomicUnqualifiedType()->isArithmeticType())
-      Steps.push_back(beyond(
+      Steps.push_back(modelLimit(
           ModelLimitPrefix + "what_an_unknown_function_finds_in_an_atomic_object"));
     return c::sequence(Steps);
   }
@@ -262,37 +263,40 @@ public:
 private:
   /// Handles the rest of the complete object that contains the \p To at \p
   /// Pointer.
-  Code seeAround(QualType To, const Code &Pointer) {
-    const Surroundings::More Is = Uses.Extent.of(To);
-    if (Is == Surroundings::More::Pointers)
-      return beyond(
+  Code havocEnclosingObject(QualType To, const Code &Pointer) {
+    const ArgumentFootprint::Content Is =
+        Uses.Footprint.getEnclosingContent(To);
+    if (Is == ArgumentFootprint::Content::Pointers)
+      return modelLimit(
           ModelLimitPrefix +
           "pointers_that_lie_around_the_argument_of_an_unknown_function");
-    return Is == Surroundings::More::Nothing || To.isConstQualified()
+    return Is == ArgumentFootprint::Content::Nothing || To.isConstQualified()
                ? Code()
-               : beyond(HavocObjectLimit, c::cast("void *", Pointer));
+               : modelLimit(HavocObjectLimit, c::cast("void *", Pointer));
   }
 
   /// Implements the pointer case of the havoc.
-  Code follow(QualType T, const Code &LValue, unsigned Depth, QualType Whole) {
+  Code havocPointer(QualType T, const Code &LValue, unsigned Depth,
+                    QualType Whole) {
     const QualType To = T->getPointeeType();
     if (To->isFunctionType()) {
-      const Code Call = beyond(
+      const Code Call = modelLimit(
           ModelLimitPrefix + "calls_of_what_an_unknown_function_finds_in_memory");
       return Call.empty() ? Code() : c::ifThen(LValue, Call);
     }
     Codes Steps;
-    if (!To.isConstQualified() && !IsTold)
-      Steps.push_back(keep(LValue));
+    if (!To.isConstQualified() && !IsDescribed)
+      Steps.push_back(escape(LValue));
     Code Inner;
     if (!Whole.isNull() && Whole != To)
-      Inner = see(Whole, objectAs(Whole, LValue, Context), Depth + 1);
+      Inner = havoc(Whole, objectAs(Whole, LValue, Context), Depth + 1);
     else if (Depth <= MaxDepth)
-      Inner = c::sequence({see(To, c::quote("(*$0)", LValue), Depth + 1),
-                           Whole.isNull() ? seeAround(To, LValue) : Code()});
+      Inner = c::sequence(
+          {havoc(To, c::quote("(*$0)", LValue), Depth + 1),
+           Whole.isNull() ? havocEnclosingObject(To, LValue) : Code()});
     else if (!To.isConstQualified() || To->isRecordType())
-      Inner =
-          beyond(ModelLimitPrefix + "more_than_three_pointers_from_an_argument");
+      Inner = modelLimit(ModelLimitPrefix +
+                         "more_than_three_pointers_from_an_argument");
     if (!Inner.empty())
       Steps.push_back(
           c::ifThen(c::quote("$0 && $1", LValue, Any.Before.choice()), Inner));
@@ -304,7 +308,7 @@ private:
   const ASTContext &Context;
   const PointerUses &Uses;
   ValueMaker &Any;
-  const bool HasBounds, IsTold;
+  const bool HasBounds, IsDescribed;
   bool MayBeLinked =
       /// Whether the program may have set the pointers on the current access
       /// path.
@@ -317,19 +321,20 @@ public:
   Body(const FunctionDecl &F, const PointerUses &Uses, ValueMaker &Any,
        bool HasBounds)
       : F(F), Context(F.getASTContext()), Uses(Uses), Any(Any),
-        IsTold(isToldByUser(F.getName())),
-        IsGuess(!IsTold && !isInputByAnotherName(F)),
-        Wanted(IsGuess && sizeArgument() < 0 ? Uses.wantedOf(F) : QualType()),
-        Change(Context, Uses, Any, HasBounds, IsTold) {}
+        IsDescribed(isToldByUser(F.getName())),
+        IsGuess(!IsDescribed && !isNonstandardInput(F)),
+        Wanted(IsGuess && sizeArgument() < 0 ? Uses.getCastResultType(F)
+                                             : QualType()),
+        Havoc(Context, Uses, Any, HasBounds, IsDescribed) {}
 
   /// Whether the stub of an implicitly declared function returns `void *`
   /// instead of `int`.
-  bool isRetyped() const { return !Wanted.isNull() && isOnlyUsed(F); }
+  bool isRetyped() const { return !Wanted.isNull() && isImplicitlyDeclared(F); }
   /// Returns the line marker that names the function and indicates whether its
   /// behavior is guessed.
   Code marker() const {
     return modelLineMarker(F.getName() + (IsGuess ? StubSuffix
-                                      : IsTold && !isInputByAnotherName(F)
+                                      : IsDescribed && !isNonstandardInput(F)
                                           ? DeclaredStubSuffix
                                           : ""));
   }
@@ -340,11 +345,12 @@ public:
     const int Freed = freedArgument(F);
     const QualType Result = isRetyped() ? Context.VoidPtrTy : F.getReturnType();
     Codes Steps, New;
-    if (!IsTold || (Effect == External::Stateful && Freed < 0))
-      Steps.push_back(changeArguments(Result));
+    if (!IsDescribed || (Effect == External::Stateful && Freed < 0))
+      Steps.push_back(havocArguments(Result));
     for (unsigned I = 0; I < F.getNumParams(); ++I)
-      if (isHandedOut(I))
-        New.push_back(handOut(F.getParamDecl(I)->getType(), parameter(I)));
+      if (allocatesThrough(I))
+        New.push_back(
+            allocateThrough(F.getParamDecl(I)->getType(), parameter(I)));
     if (!New.empty())
       Steps.append({c::assign("const _Bool fails", Any.Before.choice()),
                     c::sequence(New)});
@@ -366,16 +372,16 @@ public:
                                     declare(Plain, "result", Context),
                                     Any.number(Plain, "result")));
     else if (!Result->isVoidType())
-      Steps.push_back(giveResult(Plain));
+      Steps.push_back(returnAnyValue(Plain));
     if (Any.Fails)
       return {};
     const Code Guesses =
-        IsGuess && Any.GivesPointers
+        IsGuess && Any.CreatesPointers
             ? c::statements("\n$0(void)0;\n$1", modelLineMarker("+" + F.getName()),
                             marker())
             : Code();
     return c::statements("$0$1$2 {\n $3 $4\n}\n", marker(), Any.Before.text(),
-                         heading(F, F.getName(), Result), Guesses,
+                         signature(F, F.getName(), Result), Guesses,
                          c::statement(c::sequence(Steps)));
   }
 
@@ -392,14 +398,14 @@ private:
   }
 
   /// Whether the function stores a new allocation through parameter \p I.
-  bool isHandedOut(unsigned I) const {
+  bool allocatesThrough(unsigned I) const {
     return I < 4 &&
            has(F, static_cast<Trait>(unsigned(Trait::AllocatesAt1) + I)) &&
            F.getParamDecl(I)->getType()->isPointerType() &&
            F.getParamDecl(I)->getType()->getPointeeType()->isPointerType();
   }
 
-  Code changeArguments(QualType Result) {
+  Code havocArguments(QualType Result) {
     Codes Given, Steps;
     for (unsigned I = 0; I < F.getNumParams(); ++I) {
       const QualType T = F.getParamDecl(I)->getType();
@@ -410,16 +416,16 @@ private:
       else if (T->isPointerType() && !T->getPointeeType().isConstQualified())
         Given.push_back(
             c::statements("if ($0) $1;", parameter(I), Any.Before.choice()));
-      if (isHandedOut(I))
+      if (allocatesThrough(I))
         continue;
       if (T->isFunctionPointerType())
         Steps.push_back(callBack(T, parameter(I)));
       else if (T->isPointerType() || T->isRecordType())
-        Steps.push_back(Change.see(T.withConst(), parameter(I), 0,
-                                   Uses.Extent.objectAt(F, I)));
+        Steps.push_back(Havoc.havoc(T.withConst(), parameter(I), 0,
+                                    Uses.Footprint.objectAt(F, I)));
     }
-    if (Uses.Extent.hasFurther(F))
-      Steps.push_back(Change.beyond(
+    if (Uses.Footprint.hasUntypedAddresses(F))
+      Steps.push_back(Havoc.modelLimit(
           ModelLimitPrefix +
           "pointers_for_which_an_unknown_function_has_no_parameter"));
     return c::sequence({c::sequence(Given), c::sequence(Steps)});
@@ -463,19 +469,19 @@ private:
   }
 
   /// Stores a new allocation through the parameter \p Name of type \p T.
-  Code handOut(QualType T, const Code &Name) {
+  Code allocateThrough(QualType T, const Code &Name) {
     return c::ifThen(
         Name,
         c::sequence({allocate(T->getPointeeType(), c::quote("(*$0)", Name)),
                      c::statements("if (fails) $0;",
-                                   Change.keep(c::quote("*$0", Name)))}));
+                                   Havoc.escape(c::quote("*$0", Name)))}));
   }
 
   /// Nondeterministically assigns a compatible pointer argument to \p LValue.
   Code chooseArgument(QualType T, const Code &LValue) {
     Codes Steps;
     for (unsigned I = 0; I < F.getNumParams(); ++I)
-      if (isGoodFor(T, F.getParamDecl(I)->getType(), Context))
+      if (isCompatiblePointer(T, F.getParamDecl(I)->getType(), Context))
         Steps.push_back(c::statements("if ($0) $1 = $2;", Any.Before.choice(),
                                       LValue,
                                       converted(T, parameter(I), Context)));
@@ -494,22 +500,23 @@ private:
       const std::string Name = "a" + std::to_string(I);
       Steps.push_back(declare(Each, Name, Context));
       if (Each->isPointerType())
-        Steps.append({Any.make(Each, Name, Changer::MaxDepth),
+        Steps.append({Any.make(Each, Name, HavocEmitter::MaxDepth),
                       chooseArgument(Each, Name)});
       else
-        Steps.push_back(Any.fill(Each, Name, Changer::MaxDepth));
+        Steps.push_back(Any.fill(Each, Name, HavocEmitter::MaxDepth));
       Arguments.push_back(Name);
     }
     Steps.push_back(c::call(Callee, Arguments));
-    return c::statements(
-        Uses.Extent.handsOnEffects(F) ? "if ($0 && $1) $2 while ($0 && $1) $2"
-                                      : "if ($0 && $1) $2",
-        Callee, Any.Before.choice(), c::braces(c::sequence(Steps)));
+    return c::statements(Uses.Footprint.hasCallbackWithEffects(F)
+                             ? "if ($0 && $1) $2 while ($0 && $1) $2"
+                             : "if ($0 && $1) $2",
+                         Callee, Any.Before.choice(),
+                         c::braces(c::sequence(Steps)));
   }
 
   /// Returns an arbitrary value of type \p T from the stub.
-  Code giveResult(QualType T) {
-    if (T->isPointerType() && isInputByAnotherName(F))
+  Code returnAnyValue(QualType T) {
+    if (T->isPointerType() && isNonstandardInput(F))
       return c::quote("return $0", converted(T, Any.Before.count(), Context));
     Any.Fails |= T->isFunctionPointerType();
     const QualType Made = Wanted.isNull() ? T : Wanted;
@@ -539,20 +546,20 @@ private:
   const ASTContext &Context;
   const PointerUses &Uses;
   ValueMaker &Any;
-  const bool IsTold;  ///< The user's library file describes the function.
-  const bool IsGuess; ///< Nothing is known about the function.
+  const bool IsDescribed; ///< The user's library file describes the function.
+  const bool IsGuess;     ///< Nothing is known about the function.
   /// The pointer type of the result to create, or null for the declared type.
   const QualType Wanted;
-  Changer Change;
+  HavocEmitter Havoc;
 };
 
 } // namespace
 
-bool isAssumed(const FunctionDecl &F) {
-  if (isInputByAnotherName(F))
+bool needsStub(const FunctionDecl &F) {
+  if (isNonstandardInput(F))
     return true;
-  const bool IsTold = F.getIdentifier() && isToldByUser(F.getName());
-  if ((!isUnknown(F) && !IsTold) || F.hasBody() || F.getBuiltinID() ||
+  const bool IsDescribed = F.getIdentifier() && isToldByUser(F.getName());
+  if ((!isUnknown(F) && !IsDescribed) || F.hasBody() || F.getBuiltinID() ||
       F.isNoReturn() || compat::startsWith(F.getName(), "__") ||
       F.getName() == "reach_error")
     return false;
@@ -562,12 +569,12 @@ bool isAssumed(const FunctionDecl &F) {
     if (has(F, T))
       return false;
   // A system function may have effects that a stub does not cover.
-  return IsTold || !F.getASTContext().getSourceManager().isInSystemHeader(
-                       F.getLocation());
+  return IsDescribed || !F.getASTContext().getSourceManager().isInSystemHeader(
+                            F.getLocation());
 }
 
-void addAssumedBody(const FunctionDecl &F, const PointerUses &Uses,
-                    bool HasBounds, std::string &Before, std::string &Behind) {
+void emitStub(const FunctionDecl &F, const PointerUses &Uses, bool HasBounds,
+              std::string &Before, std::string &After) {
   for (unsigned Reach = ValueMaker::MaxReach;; --Reach) {
     ValueMaker Any(F.getASTContext(), Uses, Reach);
     Body Attempt(F, Uses, Any, HasBounds);
@@ -579,18 +586,20 @@ void addAssumedBody(const FunctionDecl &F, const PointerUses &Uses,
     if (Attempt.isRetyped() && !Text.empty())
       Before +=
           c::statements("$0void *$1();\n", Attempt.marker(), F.getName()).str();
-    (isOnlyUsed(F) && !Attempt.isRetyped() ? Before : Behind) += Text.str();
+    (isImplicitlyDeclared(F) && !Attempt.isRetyped() ? Before : After) +=
+        Text.str();
     return;
   }
 }
 
-std::string wordBody(const FunctionDecl &F) {
+std::string emitVerifierBuiltin(const FunctionDecl &F) {
   const std::string Name = nameInModel(F);
   const FunctionDecl &Last = *F.getMostRecentDecl();
   const QualType Result = Last.getReturnType();
-  const Code Head = isOnlyUsed(F) ? c::quote("void $0(_Bool p0, ...)", Name)
+  const Code Head = isImplicitlyDeclared(F)
+                        ? c::quote("void $0(_Bool p0, ...)", Name)
                     : Last.getNumParams()
-                        ? heading(Last, Name, Result)
+                        ? signature(Last, Name, Result)
                         : declare(Result, c::call(Name, Code("int p0")).str(),
                                   F.getASTContext());
   const char *Form =
@@ -602,13 +611,14 @@ std::string wordBody(const FunctionDecl &F) {
           : "$0extern void __VERIFIER_assume(int);\n"
             "$1 {\n  __VERIFIER_assume(!!p0);\n$2}\n";
   return c::statements(Form, modelLineMarker(F.getName()), Head,
-                       isOnlyUsed(F) || Result->isVoidType() ? ""
-                                                             : "  return 0;\n",
+                       isImplicitlyDeclared(F) || Result->isVoidType()
+                           ? ""
+                           : "  return 0;\n",
                        F.getName())
       .str();
 }
 
-bool isOnlyUsed(const FunctionDecl &F) {
+bool isImplicitlyDeclared(const FunctionDecl &F) {
   return F.getFirstDecl()->isImplicit();
 }
 

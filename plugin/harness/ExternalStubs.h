@@ -28,7 +28,7 @@ namespace transver {
 
 /// Whether \p F needs a stub: it is undefined and unknown, is described by the
 /// user, or is an input function with a nonstandard name.
-bool isAssumed(const clang::FunctionDecl &F);
+bool needsStub(const clang::FunctionDecl &F);
 
 /// Generates a stub for \p F, if its types are supported, and appends it to the
 /// source that goes \p Before or \p Behind the unit. Its line marker is
@@ -36,22 +36,22 @@ bool isAssumed(const clang::FunctionDecl &F);
 /// describes it, and `<models>/F` for an input function. A guessed stub that
 /// creates pointers also contains the marker `<models>/+F`. If \p HasBounds is
 /// true, the stub marks its model limits, as proofs require.
-void addAssumedBody(const clang::FunctionDecl &F, const PointerUses &Uses,
-                    bool HasBounds, std::string &Before, std::string &Behind);
+void emitStub(const clang::FunctionDecl &F, const PointerUses &Uses,
+              bool HasBounds, std::string &Before, std::string &After);
 
 /// The helpers in utils/models/memory.c that stubs may call, besides
 /// OpaqueNames.
-inline const llvm::StringRef AssumedHelpers[] = {
-    "__world_object", "__world_makes", "__world_hands"};
+inline const llvm::StringRef StubHelpers[] = {"__world_object", "__world_makes",
+                                              "__world_hands"};
 
 /// Returns a definition of the verifier builtin \p F (support/Library.h) that
 /// matches the program's declaration, under its model name
 /// (support/ModelCode.h).
-std::string wordBody(const clang::FunctionDecl &F);
+std::string emitVerifierBuiltin(const clang::FunctionDecl &F);
 
 /// Whether \p F is declared implicitly, so that its definition must precede the
 /// unit.
-bool isOnlyUsed(const clang::FunctionDecl &F);
+bool isImplicitlyDeclared(const clang::FunctionDecl &F);
 
 } // namespace transver
 

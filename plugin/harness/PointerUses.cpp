@@ -29,7 +29,7 @@ public:
   }
   bool VisitStmt(Stmt *S) override {
     if (const auto *List = dyn_cast<InitListExpr>(S))
-      initialise(*List);
+      visitInitializer(*List);
     return true;
   }
   bool VisitBinaryOperator(BinaryOperator *E) override {
@@ -44,7 +44,7 @@ public:
   }
   bool VisitDeclRefExpr(DeclRefExpr *E) override {
     if (isa<FunctionDecl>(E->getDecl()))
-      ++Found.Functions[E->getDecl()->getCanonicalDecl()].Others;
+      ++Found.Functions[E->getDecl()->getCanonicalDecl()].OtherUses;
     return true;
   }
   bool VisitCallExpr(CallExpr *E) override {
@@ -63,7 +63,7 @@ public:
     const CastKind Kind = E->getCastKind();
     if ((Kind == CK_BitCast || Kind == CK_PointerToIntegral) &&
         !Harmless.count(E))
-      Found.Disguised.insert(pointeeOf(From->getType()));
+      Found.Punned.insert(pointeeOf(From->getType()));
     const auto *Call = dyn_cast<CallExpr>(From->IgnoreParens());
     if (Call && Call->getDirectCallee() && E->getType()->isPointerType() &&
         !E->getType()->isVoidPointerType()) {
@@ -72,7 +72,7 @@ public:
       Of.Differ |= !Of.Wanted.isNull() &&
                    pointeeOf(Of.Wanted) != pointeeOf(E->getType());
       Of.Wanted = E->getType();
-      --Of.Others;
+      --Of.OtherUses;
     }
     return true;
   }
@@ -80,14 +80,14 @@ public:
 private:
   /// Treats the members of a struct as referenced if its initializer may store
   /// an address.
-  void initialise(const InitListExpr &Written) {
+  void visitInitializer(const InitListExpr &Written) {
     const InitListExpr &List =
         Written.isSemanticForm() ? Written : *Written.getSemanticForm();
     const RecordDecl *Record = List.getType()->getAsRecordDecl();
     for (const Expr *Value : List.inits())
       if (const auto *Inner = dyn_cast_or_null<InitListExpr>(Value))
         // The visitor misses inner lists whose braces are elided.
-        initialise(*Inner);
+        visitInitializer(*Inner);
     if (Record && llvm::any_of(List.inits(), [&](const Expr *Value) {
           return Value && !Value->getType()->isArithmeticType() &&
                  !isa<ImplicitValueInitExpr>(Value) &&
@@ -102,12 +102,12 @@ private:
   llvm::DenseSet<const Expr *> Harmless;
 };
 
-PointerUses::PointerUses(ASTContext &Unit) : Extent(Unit) {
+PointerUses::PointerUses(ASTContext &Unit) : Footprint(Unit) {
   Finder(*this, Unit.getSourceManager())
       .TraverseDecl(Unit.getTranslationUnitDecl());
 }
 
-QualType PointerUses::wantedOf(const FunctionDecl &F) const {
+QualType PointerUses::getCastResultType(const FunctionDecl &F) const {
   const ASTContext &Unit = F.getASTContext();
   const Results Of = Functions.lookup(F.getCanonicalDecl());
   if (Of.Wanted.isNull() || Of.Differ || Of.Wanted->isFunctionPointerType())
@@ -118,7 +118,7 @@ QualType PointerUses::wantedOf(const FunctionDecl &F) const {
   // If `int` is narrower than a pointer, the call truncates the address.
   const bool IsLeftOpen =
       F.getReturnType()->isVoidPointerType() ||
-      (F.getMostRecentDecl()->isImplicit() && !Of.Others &&
+      (F.getMostRecentDecl()->isImplicit() && !Of.OtherUses &&
        Unit.getTypeSize(F.getReturnType()) == Unit.getTypeSize(Of.Wanted));
   return IsLeftOpen ? Of.Wanted.getUnqualifiedType() : QualType();
 }
@@ -128,7 +128,7 @@ bool PointerUses::mayRead(const FieldDecl &Member) const {
   const ASTContext &Unit = Member.getASTContext();
   return Named.count(&Member) || Record->isUnion() ||
          Unit.getSourceManager().isInSystemHeader(Member.getLocation()) ||
-         llvm::any_of(Disguised, [&](const Type *T) {
+         llvm::any_of(Punned, [&](const Type *T) {
            return T && T->getAsRecordDecl() == Record;
          });
 }

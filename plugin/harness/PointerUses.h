@@ -23,23 +23,24 @@ public:
 
   /// If \p F returns `void *` or is declared implicitly, and all casts of its
   /// result agree, returns their pointer type. Otherwise returns a null type.
-  clang::QualType wantedOf(const clang::FunctionDecl &F) const;
+  clang::QualType getCastResultType(const clang::FunctionDecl &F) const;
   /// Whether the program may read \p Member, by name or through type punning.
   bool mayRead(const clang::FieldDecl &Member) const;
 
-  const Surroundings Extent;
+  const ArgumentFootprint Footprint;
 
 private:
   class Finder;
   struct Results {
     clang::QualType Wanted;
     bool Differ = false;
-    int Others = 0; ///< The number of references that are not such a cast call.
+    int OtherUses =
+        0; ///< The number of references that are not such a cast call.
   };
   llvm::DenseMap<const clang::Decl *, Results> Functions;
   llvm::DenseSet<const clang::Decl *> Named;
   /// The pointee types of pointers that are cast to another type.
-  llvm::DenseSet<const clang::Type *> Disguised;
+  llvm::DenseSet<const clang::Type *> Punned;
 };
 
 } // namespace transver

@@ -8,8 +8,8 @@ using namespace clang;
 
 namespace transver {
 
-void showAccesses(ASTContext &Context, std::string &Functions,
-                  PassedValues &Passed) {
+void exposeBuiltinAccesses(ASTContext &Context, std::string &Functions,
+                           PassedValues &Passed) {
   llvm::StringSet<> Written;
   const std::vector<const Expr *> Pointers = hiddenAccesses(Context);
   // Inner expressions first.

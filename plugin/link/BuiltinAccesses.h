@@ -15,8 +15,8 @@ namespace transver {
 
 /// Appends the pointer arguments of such builtins to \p Passed, and the
 /// definitions of the helpers to \p Functions.
-void showAccesses(clang::ASTContext &Context, std::string &Functions,
-                  PassedValues &Passed);
+void exposeBuiltinAccesses(clang::ASTContext &Context, std::string &Functions,
+                           PassedValues &Passed);
 
 } // namespace transver
 

@@ -11,9 +11,10 @@ using namespace clang;
 namespace transver {
 namespace {
 
-class TwinFinder : public Visitor {
+class BuiltinAliasFinder : public Visitor {
 public:
-  TwinFinder(ASTContext &Context, std::string &Functions, OtherCallees &Calls)
+  BuiltinAliasFinder(ASTContext &Context, std::string &Functions,
+                     CallRedirects &Calls)
       : Context(Context), Functions(Functions), Calls(Calls) {}
 
   bool VisitCallExpr(CallExpr *Call) override {
@@ -47,15 +48,15 @@ public:
 private:
   ASTContext &Context;
   std::string &Functions;
-  OtherCallees &Calls;
+  CallRedirects &Calls;
   llvm::StringSet<> Declared;
 };
 
 } // namespace
 
-void findTwins(ASTContext &Context, std::string &Functions,
-               OtherCallees &Calls) {
-  TwinFinder(Context, Functions, Calls)
+void redirectBuiltinAliases(ASTContext &Context, std::string &Functions,
+                            CallRedirects &Calls) {
+  BuiltinAliasFinder(Context, Functions, Calls)
       .TraverseDecl(Context.getTranslationUnitDecl());
 }
 

@@ -16,8 +16,8 @@ namespace transver {
 /// Appends each call of a `__builtin_` alias to \p Calls, with the name of the
 /// library function. Declarations that the unit lacks are appended to \p
 /// Functions.
-void findTwins(clang::ASTContext &Context, std::string &Functions,
-               OtherCallees &Calls);
+void redirectBuiltinAliases(clang::ASTContext &Context, std::string &Functions,
+                            CallRedirects &Calls);
 
 } // namespace transver
 

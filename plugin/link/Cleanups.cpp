@@ -172,7 +172,7 @@ void CleanupWriter::walk(const Stmt *S, const Stmt *Scope, const Stmt *Broken,
 
 } // namespace
 
-Replacements callCleanups(ASTContext &Context, const TokenBuffer &Tokens) {
+Replacements lowerCleanups(ASTContext &Context, const TokenBuffer &Tokens) {
   Replacements All;
   // With -fexceptions, cleanups also run when a thread exits or is canceled.
   if (Context.getLangOpts().Exceptions)

@@ -19,8 +19,8 @@ namespace transver {
 /// function is left unchanged if that cannot be done exactly, for example
 /// because a name that a call needs is shadowed, or because the scope is a
 /// statement expression.
-Replacements callCleanups(clang::ASTContext &Context,
-                          const TokenBuffer &Tokens);
+Replacements lowerCleanups(clang::ASTContext &Context,
+                           const TokenBuffer &Tokens);
 
 } // namespace transver
 

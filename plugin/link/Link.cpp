@@ -18,7 +18,7 @@ public:
     for (const UnitText &Unit : Units) {
       NameOf.emplace_back();
       for (const UnitText::Entity &E : Unit.Entities)
-        NameOf.back().push_back(E.Called.empty() ? E.Name : E.Called);
+        NameOf.back().push_back(E.NewName.empty() ? E.Name : E.NewName);
       KeyOf.emplace_back(Unit.Declarations.size());
       for (const auto &Name : Unit.External)
         External.insert(Name.getKey());
@@ -31,14 +31,14 @@ public:
     // This terminates because each iteration only splits equivalence classes.
     do
       findKeys();
-    while (nameAgain());
+    while (assignNames());
     for (unsigned U = 0; U < Units.size(); ++U)
       for (unsigned E = 0; E < Units[U].Entities.size(); ++E)
         if (Units[U].Entities[E].IsFixed &&
             NameOf[U][E] != Units[U].Entities[E].Name) {
-          Error = "'" + Units[U].Entities[E].Name + "' of '" + Units[U].File +
-                  "' means something else in another unit, and cannot be "
-                  "renamed everywhere";
+          Error = "'" + Units[U].Entities[E].Name + "' in '" + Units[U].File +
+                  "' conflicts with a declaration in another translation "
+                  "unit and cannot be renamed";
           return false;
         }
     std::set<std::string> Lines;
@@ -81,7 +81,7 @@ private:
               At = Number;
               Key = Unit.Declarations[At].Layout;
             } else if (Kind == 'e') {
-              KeyOf[U][At] = normal(Key);
+              KeyOf[U][At] = normalize(Key);
               At = NoDeclaration;
             } else if (Kind == 'n' && At != NoDeclaration) {
               const UnitText::Use &Use = Unit.Uses[Number];
@@ -95,7 +95,7 @@ private:
   }
 
   /// Returns \p Text without line markers, indentation and line breaks.
-  static std::string normal(StringRef Text) {
+  static std::string normalize(StringRef Text) {
     std::string Result;
     while (!Text.empty()) {
       auto [Line, Rest] = Text.split('\n');
@@ -111,32 +111,32 @@ private:
 
   /// Assigns names to all entities based on the current keys. Returns true if a
   /// name changed.
-  bool nameAgain() {
+  bool assignNames() {
     bool Changed = false;
     // Maps (is a tag, name) to the distinct definitions and their assigned
     // names, in the order of the units.
     std::map<std::pair<bool, std::string>,
              std::vector<std::pair<std::string, std::string>>>
-        Meanings;
+        Definitions;
     for (unsigned U = 0; U < Units.size(); ++U)
       for (unsigned E = 0; E < Units[U].Entities.size(); ++E) {
         const UnitText::Entity &Entity = Units[U].Entities[E];
         // A tag that is used but not defined refers to the first definition.
-        if (Entity.IsOthers || (Entity.IsTag && !Entity.IsDefined) ||
-            !Entity.Called.empty())
+        if (Entity.IsForeign || (Entity.IsTag && !Entity.IsDefined) ||
+            !Entity.NewName.empty())
           continue;
         bool IsShared = Entity.IsDefined &&
-                        Units[U].Declarations[Entity.Declaration].MayBeLeftOut;
-        std::string Meaning =
+                        Units[U].Declarations[Entity.Declaration].IsMergeable;
+        std::string Key =
             IsShared ? KeyOf[U][Entity.Declaration] : std::to_string(U);
-        auto &Known = Meanings[{Entity.IsTag, Entity.Name}];
-        auto Same = find_if(
-            Known, [&](const auto &Pair) { return Pair.first == Meaning; });
+        auto &Known = Definitions[{Entity.IsTag, Entity.Name}];
+        auto Same =
+            find_if(Known, [&](const auto &Pair) { return Pair.first == Key; });
         if (Same == Known.end()) {
           bool Keeps = Known.empty() &&
                        (Entity.IsTag || !External.count(Entity.Name)) &&
-                       (!Entity.IsType || !isOthersParameter(Entity.Name));
-          Known.emplace_back(Meaning,
+                       (!Entity.IsType || !collidesWithParameter(Entity.Name));
+          Known.emplace_back(Key,
                              Keeps ? Entity.Name : numbered(Entity.Name, U));
           Same = std::prev(Known.end());
         }
@@ -150,7 +150,7 @@ private:
 
   /// Whether some unit has a parameter \p Name but no typedef of that name (see
   /// UnitText::Parameters).
-  bool isOthersParameter(const std::string &Name) const {
+  bool collidesWithParameter(const std::string &Name) const {
     return any_of(Units, [&](const UnitText &Unit) {
       return Unit.Parameters.count(Name) &&
              none_of(Unit.Entities, [&](const UnitText::Entity &E) {
@@ -203,7 +203,7 @@ private:
             KeepLines();
             InDeclaration = true;
             LeavesDeclaration =
-                Unit.Declarations[Number].IsGone || isKnown(U, Number);
+                Unit.Declarations[Number].IsDropped || isKnown(U, Number);
             return;
           case 'e':
             KeepLines();
@@ -211,8 +211,8 @@ private:
             return;
           case 'p':
             if (!Leaves() &&
-                Unit.CodeElsewhere.count(Unit.Parts[Number].Function)) {
-              Out += Unit.Parts[Number].Otherwise;
+                Unit.Overridden.count(Unit.Parts[Number].Function)) {
+              Out += Unit.Parts[Number].Replacement;
               LeavesPart = true;
             }
             return;
@@ -230,7 +230,7 @@ private:
   /// Whether an earlier unit has emitted a declaration equivalent to
   /// declaration \p D of unit \p U.
   bool isKnown(unsigned U, unsigned D) {
-    if (!Units[U].Declarations[D].MayBeLeftOut)
+    if (!Units[U].Declarations[D].IsMergeable)
       return false;
     // Types with the same spelling but different assigned names are distinct.
     std::string Key = KeyOf[U][D];

@@ -12,16 +12,17 @@ using namespace llvm;
 
 namespace transver {
 
-World::World(std::string Folder, ArrayRef<StringRef> Without, bool OnlyOwn,
-             Reader Read)
-    : Folder(std::move(Folder)), OnlyOwn(OnlyOwn), Read(std::move(Read)) {
-  for (StringRef Name : Without)
-    LeftOut.insert(Name);
+ModelLibrary::ModelLibrary(std::string Directory, ArrayRef<StringRef> Excluded,
+                           bool OnlyHelpers, Reader Read)
+    : Directory(std::move(Directory)), OnlyHelpers(OnlyHelpers),
+      Read(std::move(Read)) {
+  for (StringRef Name : Excluded)
+    Disabled.insert(Name);
 }
 
-bool World::open(std::string &Error) {
+bool ModelLibrary::open(std::string &Error) {
   // The build generates the index, with lines of the form `FILE: NAME...`.
-  SmallString<256> Path(Folder);
+  SmallString<256> Path(Directory);
   sys::path::append(Path, "index");
   auto Buffer = MemoryBuffer::getFile(Path, /*IsText=*/true);
   if (!Buffer) {
@@ -36,13 +37,13 @@ bool World::open(std::string &Error) {
     SmallVector<StringRef, 64> Each;
     Names.split(Each, ' ', -1, false);
     for (StringRef Name : Each)
-      if (!OnlyOwn || compat::startsWith(Name, "__world_"))
+      if (!OnlyHelpers || compat::startsWith(Name, "__world_"))
         FileOf.try_emplace(Name, File.str());
   }
   return true;
 }
 
-void World::index(File &F) {
+void ModelLibrary::index(File &F) {
   const UnitText &Unit = *F.Unit;
   F.Introducing.resize(Unit.Entities.size());
   for (unsigned D = 0; D < Unit.Declarations.size(); ++D) {
@@ -55,7 +56,7 @@ void World::index(File &F) {
   }
 }
 
-World::File *World::load(StringRef Path) {
+ModelLibrary::File *ModelLibrary::load(StringRef Path) {
   for (const std::unique_ptr<File> &F : Files)
     if (F->Path == Path)
       return F->Unit ? F.get() : nullptr;
@@ -69,7 +70,7 @@ World::File *World::load(StringRef Path) {
   return &New;
 }
 
-bool World::addModels(StringRef Path) {
+bool ModelLibrary::addModels(StringRef Path) {
   // A relative path would be resolved against the model directory.
   SmallString<256> Whole(Path);
   (void)sys::fs::make_absolute(Whole);
@@ -78,12 +79,12 @@ bool World::addModels(StringRef Path) {
     return false;
   for (const auto &Defined : F->Defining) {
     FileOf[Defined.getKey()] = F->Path;
-    LeftOut.erase(Defined.getKey());
+    Disabled.erase(Defined.getKey());
   }
   return true;
 }
 
-void World::keep(File &F, unsigned Declaration) {
+void ModelLibrary::keep(File &F, unsigned Declaration) {
   F.Kept.resize(F.Unit->Declarations.size());
   if (F.Kept[Declaration])
     return;
@@ -93,7 +94,7 @@ void World::keep(File &F, unsigned Declaration) {
 
 /// Selects the definition of the function or variable \p Name, to which a
 /// declaration in \p From refers.
-void World::need(StringRef Name, File *From) {
+void ModelLibrary::require(StringRef Name, File *From) {
   auto Keep = [&](File &F, const StringMap<std::vector<unsigned>> &By) {
     auto Found = By.find(Name);
     if (Found == By.end())
@@ -107,10 +108,10 @@ void World::need(StringRef Name, File *From) {
   if (Keep(Whole, Whole.Defining))
     return;
   auto Found = FileOf.find(Name);
-  if (Found != FileOf.end() && !LeftOut.count(Name)) {
+  if (Found != FileOf.end() && !Disabled.count(Name)) {
     SmallString<256> Path(Found->second);
     if (sys::path::is_relative(Path)) {
-      Path = Folder;
+      Path = Directory;
       sys::path::append(Path, Found->second);
     }
     if (File *F = load(Path); F && Keep(*F, F->Defining)) {
@@ -123,15 +124,15 @@ void World::need(StringRef Name, File *From) {
   Missing.push_back(Name.str());
 }
 
-std::vector<UnitText> World::join(const UnitText &Program,
-                                  ArrayRef<StringRef> AlsoNeeded) {
+std::vector<UnitText> ModelLibrary::join(const UnitText &Program,
+                                         ArrayRef<StringRef> AlsoNeeded) {
   // Selection needs only the declarations, so do not copy the source.
   Whole = File();
   Whole.Unit = std::make_unique<UnitText>();
   Whole.Unit->Entities = Program.Entities;
   Whole.Unit->Declarations = Program.Declarations;
   index(Whole);
-  IsPruned = Program.Alone;
+  IsPruned = Program.EntryFunction;
   for (const std::unique_ptr<File> &F : Files)
     F->Kept.clear();
   Joined.clear();
@@ -140,13 +141,13 @@ std::vector<UnitText> World::join(const UnitText &Program,
     if (Program.Declarations[D].IsRoot)
       keep(Whole, D);
   for (StringRef Name : AlsoNeeded)
-    need(Name, &Whole);
+    require(Name, &Whole);
   while (!Work.empty()) {
     auto [F, D] = Work.back();
     Work.pop_back();
     const UnitText::Declaration &At = F->Unit->Declarations[D];
     for (const std::string &Name : At.Named)
-      need(Name, F);
+      require(Name, F);
     for (unsigned E : At.Used)
       for (unsigned Introducing : F->Introducing[E])
         keep(*F, Introducing);
@@ -157,9 +158,9 @@ std::vector<UnitText> World::join(const UnitText &Program,
   }
   std::vector<UnitText> Units = {Program};
   for (const std::string &Name : Joined)
-    Units[0].CodeElsewhere.insert(Name);
+    Units[0].Overridden.insert(Name);
   if (IsPruned)
-    leaveUnreached(Whole, Units[0]);
+    dropUnselected(Whole, Units[0]);
   for (const std::unique_ptr<File> &F : Files)
     if (!F->Kept.empty())
       Units.push_back(select(*F, Units[0]));
@@ -168,31 +169,31 @@ std::vector<UnitText> World::join(const UnitText &Program,
 
 /// Marks the declarations of \p Unit, a copy of F's unit, that were not
 /// selected.
-void World::leaveUnreached(const File &F, UnitText &Unit) {
+void ModelLibrary::dropUnselected(const File &F, UnitText &Unit) {
   std::vector<bool> IsUsed(Unit.Entities.size());
   for (unsigned I = 0; I < Unit.Declarations.size(); ++I) {
     UnitText::Declaration &D = Unit.Declarations[I];
-    D.IsGone = I >= F.Kept.size() || !F.Kept[I];
-    if (!D.IsGone)
+    D.IsDropped = I >= F.Kept.size() || !F.Kept[I];
+    if (!D.IsDropped)
       for (unsigned E : D.Used)
         IsUsed[E] = true;
   }
   for (unsigned E = 0; E < Unit.Entities.size(); ++E)
     if (!IsUsed[E]) {
-      Unit.Entities[E].IsOthers = true;
+      Unit.Entities[E].IsForeign = true;
       Unit.Entities[E].IsDefined = false;
     }
 }
 
 /// Returns the unit of \p F without the declarations that were not selected or
 /// that \p Program already has.
-UnitText World::select(const File &F, const UnitText &Program) const {
+UnitText ModelLibrary::select(const File &F, const UnitText &Program) const {
   UnitText Unit = *F.Unit;
   Unit.IsPartial = true;
   Unit.Parameters.clear(); // The models' parameters all have explicit types.
   Unit.External.clear();
   for (const std::string &Name : Joined)
-    Unit.CodeElsewhere.insert(Name);
+    Unit.Overridden.insert(Name);
 
   std::set<std::pair<bool, std::string>> Types; ///< Defined by the program.
   for (const UnitText::Entity &E : Program.Entities)
@@ -200,15 +201,15 @@ UnitText World::select(const File &F, const UnitText &Program) const {
       Types.emplace(E.IsTag, E.Name);
   StringSet<> Declared;
   for (const UnitText::Declaration &D : Program.Declarations)
-    if (!D.IsGone)
+    if (!D.IsDropped)
       for (const std::string &Name : D.Declared)
         Declared.insert(Name);
 
   std::vector<bool> IsUsed(Unit.Entities.size());
   for (unsigned I = 0; I < Unit.Declarations.size(); ++I) {
     UnitText::Declaration &D = Unit.Declarations[I];
-    D.IsGone = !F.Kept[I];
-    if (D.IsGone)
+    D.IsDropped = !F.Kept[I];
+    if (D.IsDropped)
       continue;
     auto IsOfProgram = [&](unsigned E) {
       const UnitText::Entity &Entity = Unit.Entities[E];
@@ -219,9 +220,9 @@ UnitText World::select(const File &F, const UnitText &Program) const {
         all_of(D.Introduced, IsOfProgram) &&
         all_of(D.Declared,
                [&](const std::string &Name) { return Declared.count(Name); })) {
-      D.IsGone = true;
+      D.IsDropped = true;
       for (unsigned E : D.Introduced)
-        Unit.Entities[E].IsOthers = true;
+        Unit.Entities[E].IsForeign = true;
       continue;
     }
     for (unsigned E : D.Used)
@@ -230,12 +231,12 @@ UnitText World::select(const File &F, const UnitText &Program) const {
       Unit.External.insert(Name);
   }
   for (unsigned E = 0; E < Unit.Entities.size(); ++E)
-    Unit.Entities[E].IsOthers |= !IsUsed[E];
+    Unit.Entities[E].IsForeign |= !IsUsed[E];
   return Unit;
 }
 
-bool World::leaveOut(StringRef File, unsigned Line) {
-  for (const std::unique_ptr<World::File> &F : Files) {
+bool ModelLibrary::disableModelAt(StringRef File, unsigned Line) {
+  for (const std::unique_ptr<ModelLibrary::File> &F : Files) {
     if (!F->Unit)
       continue;
     for (unsigned I = 0; I < F->Kept.size(); ++I) {
@@ -245,7 +246,7 @@ bool World::leaveOut(StringRef File, unsigned Line) {
         continue;
       bool IsNew = false;
       for (const std::string &Name : D.Defined)
-        IsNew |= LeftOut.insert(Name).second;
+        IsNew |= Disabled.insert(Name).second;
       if (IsNew)
         return true;
     }

@@ -24,17 +24,17 @@
 
 namespace transver {
 
-class World {
+class ModelLibrary {
 public:
   /// Parses a model file. Returns null if it does not compile with the
   /// program's flags.
   using Reader = std::function<std::unique_ptr<UnitText>(llvm::StringRef Path)>;
 
   /// Uses the models in the directory \p Folder, except for those of the names
-  /// in \p Without. If \p OnlyOwn is true, the program will be linked with the
+  /// in \p Without. If \p OnlyHelpers is true, the program will be linked with the
   /// real library, and only the `__world_` helpers are taken from the models.
-  World(std::string Folder, llvm::ArrayRef<llvm::StringRef> Without,
-        bool OnlyOwn, Reader Read);
+  ModelLibrary(std::string Directory, llvm::ArrayRef<llvm::StringRef> Excluded,
+               bool OnlyHelpers, Reader Read);
 
   /// Reads the index of the directory. Returns false and sets \p Error on
   /// failure.
@@ -45,7 +45,7 @@ public:
 
   /// Whether there may be a model of the function or variable \p Name.
   bool mayHave(llvm::StringRef Name) const {
-    return FileOf.count(Name) && !LeftOut.count(Name);
+    return FileOf.count(Name) && !Disabled.count(Name);
   }
 
   /// Returns the input for mergeUnits(): \p Program, followed by the models
@@ -55,7 +55,7 @@ public:
 
   /// Disables the model defined at \p File and \p Line, because it conflicts
   /// with the program's declarations. Returns false if there is none.
-  bool leaveOut(llvm::StringRef File, unsigned Line);
+  bool disableModelAt(llvm::StringRef File, unsigned Line);
 
   /// The sorted names for which the last join() selected a model.
   const std::vector<std::string> &joined() const { return Joined; }
@@ -74,20 +74,20 @@ private:
   };
   File *load(llvm::StringRef Path);
   static void index(File &F);
-  void need(llvm::StringRef Name, File *From);
+  void require(llvm::StringRef Name, File *From);
   void keep(File &F, unsigned Declaration);
-  static void leaveUnreached(const File &F, UnitText &Unit);
+  static void dropUnselected(const File &F, UnitText &Unit);
   UnitText select(const File &F, const UnitText &Program) const;
 
-  std::string Folder;
-  bool OnlyOwn;
+  std::string Directory;
+  bool OnlyHelpers;
   Reader Read;
   /// Maps a name to the file of its model.
   llvm::StringMap<std::string> FileOf;
   std::vector<std::unique_ptr<File>> Files;
-  llvm::StringSet<> LeftOut;
+  llvm::StringSet<> Disabled;
   // The state of the current join().
-  File Whole;           ///< The program, without its source.
+  File Whole; ///< The program, without its source.
   /// Whether unreachable parts of the program are dropped.
   bool IsPruned = false;
   std::vector<std::pair<File *, unsigned>> Work;

@@ -28,17 +28,17 @@ const FunctionDecl *functionIn(const Expr *E) {
 
 /// Collects the address-taken functions of the program, its direct calls, and
 /// its uses of library features that interact with signals.
-class Functions : public Visitor {
+class FunctionUsage : public Visitor {
 public:
   llvm::SetVector<const FunctionDecl *> Taken;
   llvm::SmallPtrSet<const FunctionDecl *, 4> Converted;
   /// Any address-taken function may be called through a pointer of another
   /// type.
-  bool AreMixed = false;
+  bool MayBeTypePunned = false;
   bool CallsByPointer = false;
   bool HasAliases = false; ///< A variable has an alias or an assembler label.
   bool Handles = false, Sends = false, Holds = false, StartsThreads = false,
-       HasExitHandlers = false, AsksErrors = false;
+       HasExitHandlers = false, UsesErrno = false;
 
   bool VisitCallExpr(CallExpr *E) override {
     if (const auto *Ref =
@@ -68,22 +68,23 @@ public:
     if (const QualType From = E->getSubExpr()->getType();
         From->isPointerType() &&
         From->getPointeeType()->isFunctionPointerType())
-      AreMixed = true;
+      MayBeTypePunned = true;
     if (!ToFunction && !FromFunction)
       return true;
     if (const FunctionDecl *F = functionIn(E->getSubExpr()))
       Converted.insert(F->getCanonicalDecl());
     else if (ToFunction && !isa<IntegerLiteral, UnaryOperator>(
                                E->getSubExpr()->IgnoreParenCasts()))
-      AreMixed = true;
+      MayBeTypePunned = true;
     return true;
   }
   bool VisitMemberExpr(MemberExpr *E) override {
     const auto *Field = dyn_cast<FieldDecl>(E->getMemberDecl());
-    AreMixed |= Field && Field->getParent()->isUnion() &&
-                E->getType()->isFunctionPointerType() &&
-                !Field->getASTContext().getSourceManager().isInSystemHeader(
-                    Field->getLocation());
+    MayBeTypePunned |=
+        Field && Field->getParent()->isUnion() &&
+        E->getType()->isFunctionPointerType() &&
+        !Field->getASTContext().getSourceManager().isInSystemHeader(
+            Field->getLocation());
     return true;
   }
   bool VisitVarDecl(VarDecl *V) override {
@@ -108,7 +109,7 @@ public:
     Holds |= has(*F, Trait::HoldsSignals);
     StartsThreads |= has(*F, Trait::StartsOthers) && !IsHandling;
     HasExitHandlers |= has(*F, Trait::RegistersExitHandler);
-    AsksErrors |= F->getName() == "__errno_location";
+    UsesErrno |= F->getName() == "__errno_location";
     return true;
   }
 
@@ -126,7 +127,7 @@ public:
 
   /// Whether \p F may be installed as a signal handler, judging by its type.
   bool mayHandle(const FunctionDecl &F) const {
-    if (AreMixed || Converted.count(F.getCanonicalDecl()))
+    if (MayBeTypePunned || Converted.count(F.getCanonicalDecl()))
       return true;
     const unsigned Count = F.getNumParams();
     if (!F.getReturnType()->isVoidType())
@@ -226,7 +227,7 @@ public:
            fail();
   }
   bool VisitArraySubscriptExpr(ArraySubscriptExpr *E) override {
-    return isOwnMemory(E->getBase()) || fail();
+    return isUnsharedMemory(E->getBase()) || fail();
   }
   bool VisitAsmStmt(AsmStmt *) override { return fail(); }
   bool VisitBlockExpr(BlockExpr *) override { return fail(); }
@@ -250,7 +251,7 @@ public:
       Called.insert(F->getDefinition());
       return true;
     }
-    if (isInstalledAgain(*E, *F))
+    if (reinstallsItself(*E, *F))
       return true;
     Calls = CallsOut = true;
     if (externalOf(*F) == External::Ends)
@@ -260,7 +261,7 @@ public:
             llvm::all_of(E->arguments(),
                          [&](const Expr *A) {
                            return !A->getType()->isPointerType() ||
-                                  isOwnMemory(A);
+                                  isUnsharedMemory(A);
                          })) ||
            fail();
   }
@@ -271,7 +272,7 @@ private:
   /// Whether \p E is null or points to memory that the interrupted code does
   /// not write: a string literal, a constant or local array, or a standard
   /// stream.
-  bool isOwnMemory(const Expr *E) const {
+  bool isUnsharedMemory(const Expr *E) const {
     E = E->IgnoreParenCasts();
     if (isa<clang::StringLiteral, PredefinedExpr>(E) ||
         E->isNullPointerConstant(const_cast<ASTContext &>(Context),
@@ -289,7 +290,7 @@ private:
 
   /// Whether \p Call is `signal(number, handler)` inside that handler, which
   /// leaves the disposition unchanged.
-  bool isInstalledAgain(const CallExpr &Call, const FunctionDecl &F) {
+  bool reinstallsItself(const CallExpr &Call, const FunctionDecl &F) {
     if (!has(F, Trait::HandlesSignals) || Call.getNumArgs() != 2 ||
         functionIn(Call.getArg(1)) == nullptr ||
         functionIn(Call.getArg(1))->getCanonicalDecl() !=
@@ -370,7 +371,7 @@ public:
   /// its last few signals. This holds if no handler reads a variable that a
   /// handler writes, and each handler writes at most one variable that can
   /// receive different values.
-  bool leaveLastTrace() const {
+  bool areIdempotent() const {
     for (const auto &[V, Of] : All.Variables)
       if (!Of.Writes.empty() && !Of.Reads.empty())
         return false;
@@ -378,14 +379,15 @@ public:
       return llvm::count_if(Own.Variables, [&](const auto &Entry) {
                auto Found = All.Variables.find(Entry.first);
                return !Entry.second.Writes.empty() &&
-                      Found != All.Variables.end() && !isSame(Found->second);
+                      Found != All.Variables.end() &&
+                      !writesOneConstant(Found->second);
              }) <= 1;
     });
   }
 
 private:
   /// Whether all writes store the same constant.
-  bool isSame(const Uses::Of &Of) const {
+  bool writesOneConstant(const Uses::Of &Of) const {
     std::optional<llvm::APSInt> Value;
     for (const Expr *Write : Of.Writes) {
       Expr::EvalResult Result;
@@ -406,7 +408,7 @@ private:
 
 } // namespace
 
-std::string callOfHandlers(llvm::ArrayRef<const FunctionDecl *> Handlers) {
+std::string emitHandlerDispatch(llvm::ArrayRef<const FunctionDecl *> Handlers) {
   Codes Cases;
   for (const FunctionDecl *F : Handlers)
     Cases.push_back(c::statements(
@@ -420,15 +422,15 @@ std::string callOfHandlers(llvm::ArrayRef<const FunctionDecl *> Handlers) {
       .str();
 }
 
-Signals followSignals(ASTContext &Context, const TokenBuffer &Tokens,
-                      std::string &Text) {
+Signals instrumentSignals(ASTContext &Context, const TokenBuffer &Tokens,
+                          std::string &Text) {
   Signals Result;
   const auto GiveUp = [] {
     Signals None;
-    None.AreFollowed = false;
+    None.AreModeled = false;
     return None;
   };
-  Functions Program;
+  FunctionUsage Program;
   Program.TraverseDecl(Context.getTranslationUnitDecl());
   if (!Program.Handles)
     return Result;
@@ -444,18 +446,18 @@ Signals followSignals(ASTContext &Context, const TokenBuffer &Tokens,
     return GiveUp();
   if (!HasHandler)
     return Result;
-  if (Program.StartsThreads || Program.HasAliases || !All.leaveLastTrace() ||
+  if (Program.StartsThreads || Program.HasAliases || !All.areIdempotent() ||
       (All.MayEnd && Program.HasExitHandlers) ||
-      (All.CallsOut && Program.AsksErrors))
+      (All.CallsOut && Program.UsesErrno))
     return GiveUp();
-  Result.Most = 1;
+  Result.MaxSignals = 1;
   Result.MayEnd = All.MayEnd;
   Result.Calls = All.Calls;
 
   Result.Handlers = All.Entries;
 
   // Code that runs only in handlers needs no delivery points, because nested
-  // signals add no behavior (see leaveLastTrace()).
+  // signals add no behavior (see areIdempotent()).
   Uses Everywhere;
   UseFinder Find(Everywhere);
   for (Decl *D : Context.getTranslationUnitDecl()->decls())
@@ -478,7 +480,7 @@ Signals followSignals(ASTContext &Context, const TokenBuffer &Tokens,
     Written += IsWritten;
     const std::string Name = SignalPointPrefix + typeSuffix(T, Context);
     if (Known.insert(Name).second) {
-      const c::Word Words[] = {{"COME", SignalsCome},
+      const c::Word Words[] = {{"COME", DeliverSignals},
                                {"TYPE", typeName(T, Context)},
                                {"PASS", Name}};
       if (Known.size() == 1)
@@ -500,7 +502,7 @@ Signals followSignals(ASTContext &Context, const TokenBuffer &Tokens,
   enum { MaxWritten = 4 };
   if (Written > MaxWritten)
     return GiveUp();
-  Result.Most = std::max(Written, 1u);
+  Result.MaxSignals = std::max(Written, 1u);
   return Result;
 }
 

@@ -27,9 +27,9 @@ namespace transver {
 
 struct Signals {
   /// Whether the instrumentation covers every behavior of the handlers.
-  bool AreFollowed = true;
+  bool AreModeled = true;
   /// The number of signals to deliver at one point to cover all effects.
-  unsigned Most = 0;
+  unsigned MaxSignals = 0;
   /// The accesses after which signals are delivered.
   PassedValues Passed;
   /// The functions that may be signal handlers.
@@ -40,16 +40,16 @@ struct Signals {
 
 /// Analyzes the signal handlers of the program. The helpers are appended to \p
 /// Functions, which must precede the unit.
-Signals followSignals(clang::ASTContext &Context, const TokenBuffer &Tokens,
-                      std::string &Functions);
+Signals instrumentSignals(clang::ASTContext &Context, const TokenBuffer &Tokens,
+                          std::string &HelperSource);
 
 /// Returns the function through which the model dispatches to \p Handlers. It
 /// must follow the unit.
 std::string
-callOfHandlers(llvm::ArrayRef<const clang::FunctionDecl *> Handlers);
+emitHandlerDispatch(llvm::ArrayRef<const clang::FunctionDecl *> Handlers);
 
 /// The model function that delivers signals.
-constexpr char SignalsCome[] = "__world_signals";
+constexpr char DeliverSignals[] = "__world_signals";
 
 } // namespace transver
 

@@ -36,15 +36,15 @@ public:
     if (const auto *E = dyn_cast<Expr>(S);
         E && isStream(E) && !isa<CastExpr, ParenExpr, CallExpr>(E) &&
         !Allowed.count(E))
-      IsFine = false;
-    return IsFine;
+      IsSafe = false;
+    return IsSafe;
   }
   bool VisitCastExpr(CastExpr *E) override {
     // A stream that is cast to another type can no longer be tracked.
-    IsFine &= !isStream(E->getSubExpr()) || isStream(E) ||
+    IsSafe &= !isStream(E->getSubExpr()) || isStream(E) ||
               E->getCastKind() == CK_PointerToBoolean ||
               E->getCastKind() == CK_ToVoid;
-    return IsFine;
+    return IsSafe;
   }
   bool VisitVarDecl(VarDecl *V) override {
     if (isStream(V->getType()) && V->getInit())
@@ -64,7 +64,7 @@ public:
       allow(E->getLHS());
       const VarDecl *V = variable(E->getLHS());
       // Reassigning a standard stream would create an alias.
-      IsFine &= !V || !isStandard(*V);
+      IsSafe &= !V || !isStandard(*V);
       allowNew(E->getRHS(), V);
     }
     return true;
@@ -84,18 +84,18 @@ public:
   }
   bool VisitDeclRefExpr(DeclRefExpr *E) override {
     const auto *F = dyn_cast<FunctionDecl>(E->getDecl());
-    IsFine &=
+    IsSafe &=
         !F || !F->getIdentifier() ||
         !llvm::StringSwitch<bool>(F->getName())
              .Cases("fclose", "pclose", !Callees.count(E))
              .Cases("freopen", "freopen64", "fcloseall", "endmntent", true)
              .Default(false);
-    return IsFine;
+    return IsSafe;
   }
 
-  bool closesLast() {
-    return IsFine && llvm::all_of(Closes, [&](const auto &Each) {
-             return isLast(*Each.first, *Each.second);
+  bool provesNoUseAfterClose() {
+    return IsSafe && llvm::all_of(Closes, [&](const auto &Each) {
+             return closesDeadVariable(*Each.first, *Each.second);
            });
   }
 
@@ -130,7 +130,7 @@ private:
       Allowed.insert(E);
       Standards.emplace_back(V, Standard);
     } else {
-      IsFine &= isa<CallExpr>(E) || E->isNullPointerConstant(
+      IsSafe &= isa<CallExpr>(E) || E->isNullPointerConstant(
                                         Context, Expr::NPC_NeverValueDependent);
     }
   }
@@ -158,7 +158,7 @@ private:
     return Is;
   }
   /// Returns the value that \p E assigns to \p V, or null.
-  static const Expr *given(const Edge &E, const VarDecl *V) {
+  static const Expr *getAssignedValue(const Edge &E, const VarDecl *V) {
     if (E.Op.K == Operation::Kind::Declare)
       return E.Op.Var == V ? V->getInit() : nullptr;
     const auto *B = dyn_cast_or_null<BinaryOperator>(E.Op.Node);
@@ -187,7 +187,7 @@ private:
     std::vector<LocationId> Work;
     llvm::DenseSet<LocationId> Seen;
     for (const Edge &E : C.Edges)
-      if (const Expr *Value = given(E, V);
+      if (const Expr *Value = getAssignedValue(E, V);
           Value && mentions(Value, Standard, nullptr))
         Work.push_back(E.To);
     while (!Work.empty()) {
@@ -199,7 +199,7 @@ private:
         const Edge &E = C.Edges[Id];
         if (E.Op.K == Operation::Kind::Call && E.Op.Node == &Close)
           return false;
-        if (!given(E, V) && !excludes(E, V, Standard))
+        if (!getAssignedValue(E, V) && !excludes(E, V, Standard))
           Work.push_back(E.To);
       }
     }
@@ -207,7 +207,7 @@ private:
   }
 
   /// Whether \p Close closes a local variable that is dead afterwards.
-  bool isLast(const FunctionDecl &F, const CallExpr &Close) const {
+  bool closesDeadVariable(const FunctionDecl &F, const CallExpr &Close) const {
     const VarDecl *V = variable(Close.getArg(0));
     if (!V || !V->hasLocalStorage() || isa<ParmVarDecl>(V) ||
         !isStream(V->getType()))
@@ -251,7 +251,7 @@ private:
   ASTContext &Context;
   const QualType Stream;
   const FunctionDecl *Function = nullptr;
-  bool IsFine = true;
+  bool IsSafe = true;
   llvm::DenseSet<const Expr *> Allowed, Callees;
   /// Pairs of a variable and a standard stream that may be assigned to it.
   std::vector<std::pair<const VarDecl *, const VarDecl *>> Standards;
@@ -260,7 +260,7 @@ private:
 
 } // namespace
 
-bool closesLast(ASTContext &Context) {
+bool provesNoUseAfterClose(ASTContext &Context) {
   // Take the stream type from the declarations of fclose and pclose, which must
   // agree.
   struct Finder : Visitor {
@@ -286,7 +286,7 @@ bool closesLast(ASTContext &Context) {
     return Closing.IsOne;
   StreamReader Reader(Context, Closing.Stream);
   Reader.TraverseDecl(Context.getTranslationUnitDecl());
-  return Reader.closesLast();
+  return Reader.provesNoUseAfterClose();
 }
 
 } // namespace transver

@@ -16,7 +16,7 @@ namespace transver {
 
 /// Returns true if no stream can be used after it is closed, and false if that
 /// cannot be shown.
-bool closesLast(clang::ASTContext &Context);
+bool provesNoUseAfterClose(clang::ASTContext &Context);
 
 } // namespace transver
 

@@ -2,13 +2,13 @@
 
 #include "link/UnitText.h"
 #include "Compat.h"
+#include "shared/LineMarker.h"
 #include "source/Edits.h"
 #include "source/Printer.h"
 #include "source/Prologue.h"
 #include "support/Library.h"
 #include "support/ModelCode.h"
 #include "support/Visitor.h"
-#include "shared/LineMarker.h"
 #include "clang/AST/Attr.h"
 #include "clang/AST/RecordLayout.h"
 #include "llvm/ADT/DenseSet.h"
@@ -22,7 +22,7 @@ namespace transver {
 namespace {
 
 /// Whether \p D has a file-scope name that is private to this unit.
-bool isOwn(const NamedDecl *D) {
+bool isUnitPrivate(const NamedDecl *D) {
   if (!D->getIdentifier() || D->getLocation().isInvalid())
     return false;
   if (isa<VarDecl>(D) || isa<FunctionDecl>(D))
@@ -37,7 +37,7 @@ bool isOwn(const NamedDecl *D) {
 
 /// Whether \p F is an inline definition that does not provide the external
 /// definition (C11 6.7.4p7).
-bool isOnlyAlternative(const FunctionDecl &F) {
+bool isInlineDefinitionOnly(const FunctionDecl &F) {
   return F.doesThisDeclarationHaveABody() && F.isExternallyVisible() &&
          F.isInlined() && !F.isInlineDefinitionExternallyVisible();
 }
@@ -71,7 +71,7 @@ public:
 
   /// Whether \p D is renamed although it has external linkage: a verifier
   /// builtin, or a main that a harness replaces.
-  bool isWord(const NamedDecl *D) const {
+  bool isRenamedExternal(const NamedDecl *D) const {
     const auto *F = dyn_cast<FunctionDecl>(D);
     return Unit.IsWhole && F &&
            (isVerifiersWord(*F) || (!Unit.RenamedMain.empty() && F->isMain()));
@@ -87,10 +87,11 @@ public:
       E.Name = D->getName().str();
       E.IsStatic = isa<VarDecl>(D) || isa<FunctionDecl>(D);
       E.IsType = isa<TypedefNameDecl>(D);
-      if (const auto *F = dyn_cast<FunctionDecl>(D); F && isWord(D)) {
-        E.Called = F->isMain() ? Unit.RenamedMain : nameInModel(*F);
+      if (const auto *F = dyn_cast<FunctionDecl>(D);
+          F && isRenamedExternal(D)) {
+        E.NewName = F->isMain() ? Unit.RenamedMain : nameInModel(*F);
         if (!F->isMain())
-          Unit.Words.push_back(F);
+          Unit.VerifierBuiltins.push_back(F);
       }
     }
     return At->second;
@@ -129,12 +130,12 @@ public:
 
   bool VisitNamedDecl(NamedDecl *D) override {
     if (TokenIndex I = Tokens.indexOf(D->getLocation());
-        isOwn(D) && I < Tokens.size())
+        isUnitPrivate(D) && I < Tokens.size())
       Introduced.emplace_back(I, Table.entityOf(D));
-    return meet(D, D->getLocation());
+    return noteReference(D, D->getLocation());
   }
   bool VisitDeclRefExpr(DeclRefExpr *E) override {
-    return meet(E->getDecl(), E->getLocation());
+    return noteReference(E->getDecl(), E->getLocation());
   }
   bool VisitVarDecl(VarDecl *V) override {
     // The cleanup function is referenced without a DeclRefExpr.
@@ -147,16 +148,16 @@ public:
   }
   bool VisitCallExpr(CallExpr *E) override {
     if (double Root;
-        Unit.IsWhole && !Unit.RoundsOtherwise && isKnownRoot(*E, Root))
+        Unit.IsWhole && !Unit.ChangesRounding && isKnownRoot(*E, Root))
       Constants.emplace_back(Tokens.rangeOf(E->getSourceRange()),
                              llvm::formatv("{0:E17}", Root).str());
     return true;
   }
   bool VisitTypedefTypeLoc(TypedefTypeLoc T) override {
-    return meet(T.getTypePtr()->getDecl(), T.getNameLoc());
+    return noteReference(T.getTypePtr()->getDecl(), T.getNameLoc());
   }
   bool VisitTagTypeLoc(TagTypeLoc T) override {
-    return meet(T.getType()->getAsTagDecl(), T.getNameLoc());
+    return noteReference(T.getType()->getAsTagDecl(), T.getNameLoc());
   }
   bool VisitMemberExpr(MemberExpr *E) override {
     return known(E->getMemberLoc());
@@ -182,7 +183,7 @@ public:
     return true;
   }
   bool VisitPredefinedExpr(PredefinedExpr *E) override {
-    if (Function && isOwn(Function))
+    if (Function && isUnitPrivate(Function))
       Table.use(Table.entityOf(Function), Tokens.indexOf(E->getLocation()),
                 true);
     return true;
@@ -233,12 +234,12 @@ private:
     Known.insert(Tokens.indexOf(Loc));
     return true;
   }
-  bool meet(const NamedDecl *D, SourceLocation Loc) {
+  bool noteReference(const NamedDecl *D, SourceLocation Loc) {
     TokenIndex I = Tokens.indexOf(Loc);
     Known.insert(I);
     if (isa<ParmVarDecl>(D) && D->getIdentifier())
       Unit.Parameters.insert(D->getName());
-    if (isOwn(D) || Table.isWord(D)) {
+    if (isUnitPrivate(D) || Table.isRenamedExternal(D)) {
       if (I < Tokens.size())
         Table.use(Table.entityOf(D), I, false);
     } else if (D->getIdentifier() &&
@@ -258,7 +259,7 @@ private:
 };
 
 /// Whether \p D can be dropped if another unit has an equivalent declaration.
-bool mayBeLeftOut(const Decl *D) {
+bool isMergeable(const Decl *D) {
   if (isa<TypedefNameDecl>(D) || isa<TagDecl>(D))
     return true;
   if (const auto *V = dyn_cast<VarDecl>(D))
@@ -303,9 +304,9 @@ std::vector<TokenRange> externalDeclarations(const ASTContext &Context,
 
 /// Whether \p D must be kept even if nothing refers to it. If \p Alone is not
 /// null, only that entry function is being checked.
-bool isRoot(const Decl *D, const FunctionDecl *Alone) {
-  if (Alone)
-    return D == Alone || isa<FileScopeAsmDecl>(D) ||
+bool isRoot(const Decl *D, const FunctionDecl *EntryFunction) {
+  if (EntryFunction)
+    return D == EntryFunction || isa<FileScopeAsmDecl>(D) ||
            D->hasAttr<ConstructorAttr>() || D->hasAttr<DestructorAttr>();
   if (const auto *V = dyn_cast<VarDecl>(D))
     return V->isThisDeclarationADefinition() != VarDecl::DeclarationOnly;
@@ -316,7 +317,7 @@ bool isRoot(const Decl *D, const FunctionDecl *Alone) {
 /// Whether \p D is the definition of its function or variable.
 bool isDefinition(const Decl *D) {
   const auto *F = dyn_cast<FunctionDecl>(D);
-  return F ? F->doesThisDeclarationHaveABody() && !isOnlyAlternative(*F)
+  return F ? F->doesThisDeclarationHaveABody() && !isInlineDefinitionOnly(*F)
            : isRoot(D, nullptr);
 }
 
@@ -333,7 +334,8 @@ std::string layoutOf(const Decl *D, const ASTContext &Context) {
 
 /// Returns the tokens of the assembler label in \p Declaration, from `asm` to
 /// the closing parenthesis, or an empty range.
-static TokenRange labelIn(TokenRange Declaration, const TokenBuffer &Tokens) {
+static TokenRange findAsmLabel(TokenRange Declaration,
+                               const TokenBuffer &Tokens) {
   int Depth = 0;
   for (TokenIndex I = Declaration.Begin; I < Declaration.End; ++I) {
     if (Tokens[I].is(tok::l_brace))
@@ -381,13 +383,14 @@ void scanMarks(StringRef Text, llvm::function_ref<void(StringRef)> OnText,
   }
 }
 
-bool openNames(ASTContext &Context, const TokenBuffer &Tokens, UnitText &Unit) {
+/// Reports an error and returns false if \p Tokens cannot be printed with marks.
+static bool checkPrintable(ASTContext &Context, const TokenBuffer &Tokens) {
   DiagnosticsEngine &Diags = Context.getDiagnostics();
   if (!Tokens.Unsupported.empty()) {
     Diags.Report(
         Tokens.UnsupportedAt,
         Diags.getCustomDiagID(DiagnosticsEngine::Error,
-                              "transver: %0 cannot be written as text"))
+                              "transver: %0 cannot be printed as C source"))
         << Tokens.Unsupported;
     return false;
   }
@@ -397,20 +400,31 @@ bool openNames(ASTContext &Context, const TokenBuffer &Tokens, UnitText &Unit) {
       Diags.Report(Tokens[I].getLocation(),
                    Diags.getCustomDiagID(
                        DiagnosticsEngine::Error,
-                       "transver: a literal with the character 1 in a program "
-                       "of several units; write it as '\\1'"));
+                       "transver: cannot link a literal that contains the raw "
+                       "byte 0x01; write it as '\\1'"));
       return false;
     }
 
-  NameFinder F(Tokens, Unit);
-  F.TraverseDecl(Context.getTranslationUnitDecl());
-  F.finish();
+  return true;
+}
 
-  std::vector<TokenRange> Ranges = externalDeclarations(Context, Tokens);
-  Unit.Declarations.resize(Ranges.size());
+/// Returns the index of the range that contains the token \p I.
+static unsigned declarationAt(ArrayRef<TokenRange> Ranges, TokenIndex I) {
+  return llvm::partition_point(Ranges,
+                               [&](TokenRange R) { return R.End <= I; }) -
+         Ranges.begin();
+}
+
+/// Records what each external declaration declares, and marks the Parts.
+/// Returns for each of \p Ranges whether it contains a declaration.
+static std::vector<bool> describeDeclarations(ASTContext &Context,
+                                              const TokenBuffer &Tokens,
+                                              ArrayRef<TokenRange> Ranges,
+                                              NameFinder &F, UnitText &Unit,
+                                              EditSet &Edits) {
   std::vector<bool> Seen(Ranges.size(), false);
   auto Declare = [&](const NamedDecl *D, unsigned At, bool Defines) {
-    if (!isOwn(D) || Tokens.indexOf(D->getLocation()) >= Tokens.size())
+    if (!isUnitPrivate(D) || Tokens.indexOf(D->getLocation()) >= Tokens.size())
       return;
     unsigned E = F.Table.entityOf(D);
     UnitText::Entity &Entity = Unit.Entities[E];
@@ -420,37 +434,32 @@ bool openNames(ASTContext &Context, const TokenBuffer &Tokens, UnitText &Unit) {
       Entity.Declaration = At;
     }
   };
-  EditSet Edits;
-  auto AddPart = [&](const FunctionDecl &Of, const char *Otherwise,
+  auto AddPart = [&](const FunctionDecl &Of, const char *Replacement,
                      TokenRange Range) {
     if (Range.empty())
       return;
     const unsigned Number = Unit.Parts.size();
-    Unit.Parts.push_back({Of.getName().str(), Otherwise});
+    Unit.Parts.push_back({Of.getName().str(), Replacement});
     Edits.replace(Range, c::paste({mark("p", Number, "("), c::tokens(Range),
                                    mark("q", Number, ")")}));
   };
-  auto DeclarationAt = [&](TokenIndex I) -> unsigned {
-    return llvm::partition_point(Ranges,
-                                 [&](TokenRange R) { return R.End <= I; }) -
-           Ranges.begin();
-  };
   for (const Decl *D : Context.getTranslationUnitDecl()->decls()) {
     TokenIndex Begin = Tokens.indexOf(D->getLocation());
-    unsigned At = Begin < Tokens.size() ? DeclarationAt(Begin) : Ranges.size();
+    unsigned At =
+        Begin < Tokens.size() ? declarationAt(Ranges, Begin) : Ranges.size();
     if (At == Ranges.size())
       continue;
     UnitText::Declaration &Own = Unit.Declarations[At];
-    Own.IsRoot |= isRoot(D, Unit.Alone);
+    Own.IsRoot |= isRoot(D, Unit.EntryFunction);
     if (const auto *Alias = D->getAttr<AliasAttr>())
       Own.Named.push_back(Alias->getAliasee().str());
     if (const auto *Function = dyn_cast<FunctionDecl>(D);
         Function && Function->getIdentifier()) {
-      if (isOnlyAlternative(*Function))
+      if (isInlineDefinitionOnly(*Function))
         AddPart(*Function, ";",
                 Tokens.rangeOf(Function->getBody()->getSourceRange()));
       if (Function->hasAttr<AsmLabelAttr>())
-        AddPart(*Function, "", labelIn(Ranges[At], Tokens));
+        AddPart(*Function, "", findAsmLabel(Ranges[At], Tokens));
     }
     if (const auto *Named = dyn_cast<NamedDecl>(D);
         Named && Named->getIdentifier() && Named->isExternallyVisible() &&
@@ -460,8 +469,7 @@ bool openNames(ASTContext &Context, const TokenBuffer &Tokens, UnitText &Unit) {
     TokenIndex End = Tokens.indexOf(D->getEndLoc());
     bool Fits = Ranges[At].Begin <= Tokens.indexOf(D->getBeginLoc()) &&
                 End < Ranges[At].End;
-    Own.MayBeLeftOut =
-        (!Seen[At] || Own.MayBeLeftOut) && Fits && mayBeLeftOut(D);
+    Own.IsMergeable = (!Seen[At] || Own.IsMergeable) && Fits && isMergeable(D);
     Seen[At] = true;
     Own.Layout += layoutOf(D, Context);
     if (const auto *Tag = dyn_cast<TagDecl>(D)) {
@@ -474,22 +482,30 @@ bool openNames(ASTContext &Context, const TokenBuffer &Tokens, UnitText &Unit) {
     }
   }
 
+  return Seen;
+}
+
+/// Records the names that each external declaration mentions, and its location.
+static void describeReferences(ASTContext &Context, const TokenBuffer &Tokens,
+                               ArrayRef<TokenRange> Ranges, const NameFinder &F,
+                               UnitText &Unit) {
   llvm::DenseSet<TokenIndex> Replaced;
-  for (const auto &[Callee, Name] : Unit.Recalled) {
+  for (const auto &[Callee, Name] : Unit.Redirects) {
     const TokenIndex I = Tokens.indexOf(Callee);
     Replaced.insert(I);
-    if (unsigned At = DeclarationAt(I); At < Ranges.size() && isKnown(Name))
+    if (unsigned At = declarationAt(Ranges, I);
+        At < Ranges.size() && isKnown(Name))
       Unit.Declarations[At].Named.push_back(Name);
   }
   for (const auto &[I, Name] : F.Externals)
-    if (unsigned At = DeclarationAt(I);
+    if (unsigned At = declarationAt(Ranges, I);
         At < Ranges.size() && !Replaced.count(I))
       Unit.Declarations[At].Named.push_back(Name.str());
   for (const auto &[I, Use] : F.Table.Uses)
-    if (unsigned At = DeclarationAt(I); At < Ranges.size())
+    if (unsigned At = declarationAt(Ranges, I); At < Ranges.size())
       Unit.Declarations[At].Used.push_back(Unit.Uses[Use].Entity);
   for (const auto &[I, Entity] : F.Introduced)
-    if (unsigned At = DeclarationAt(I); At < Ranges.size())
+    if (unsigned At = declarationAt(Ranges, I); At < Ranges.size())
       Unit.Declarations[At].Introduced.push_back(Entity);
   const SourceManager &SM = Context.getSourceManager();
   for (unsigned I = 0; I < Ranges.size(); ++I) {
@@ -503,11 +519,27 @@ bool openNames(ASTContext &Context, const TokenBuffer &Tokens, UnitText &Unit) {
     Unit.Declarations[I].FirstLine = Begin.getLine();
     Unit.Declarations[I].LastLine = End.getLine();
   }
+}
 
-  for (const auto &[V, Value] : Unit.Initialised)
+bool buildUnitText(ASTContext &Context, const TokenBuffer &Tokens,
+                   UnitText &Unit) {
+  if (!checkPrintable(Context, Tokens))
+    return false;
+  NameFinder F(Tokens, Unit);
+  F.TraverseDecl(Context.getTranslationUnitDecl());
+  F.finish();
+
+  std::vector<TokenRange> Ranges = externalDeclarations(Context, Tokens);
+  Unit.Declarations.resize(Ranges.size());
+  EditSet Edits;
+  const std::vector<bool> Seen =
+      describeDeclarations(Context, Tokens, Ranges, F, Unit, Edits);
+  describeReferences(Context, Tokens, Ranges, F, Unit);
+
+  for (const auto &[V, Value] : Unit.AddedInitializers)
     if (TokenIndex I = declaratorEnd(*V, Tokens); I + 1 < Tokens.size())
       Edits.insertAfter(I, c::quote(" = $0", Value));
-  for (const auto &[Callee, Name] : Unit.Recalled)
+  for (const auto &[Callee, Name] : Unit.Redirects)
     if (TokenIndex I = Tokens.indexOf(Callee); I < Tokens.size())
       Edits.replace({I, I + 1}, Name);
   for (const auto &[Range, Value] : F.Constants)

@@ -34,10 +34,11 @@ constexpr char Mark = '\1';
 constexpr unsigned NoDeclaration = ~0u;
 
 /// Variables and the initializers to add to them.
-using Initialisers = std::vector<std::pair<const clang::VarDecl *, Code>>;
+using Initializers = std::vector<std::pair<const clang::VarDecl *, Code>>;
 
 /// Redirected calls: the location of the callee's name, and the new name.
-using OtherCallees = std::vector<std::pair<clang::SourceLocation, std::string>>;
+using CallRedirects =
+    std::vector<std::pair<clang::SourceLocation, std::string>>;
 
 /// Expressions, each with an identity function to wrap around it.
 using PassedValues = std::vector<std::pair<const clang::Expr *, Code>>;
@@ -59,8 +60,8 @@ struct UnitText {
     /// The name occurs in a place where it cannot be changed.
     bool IsFixed = false;
     /// The name refers to an earlier unit's entity, or is unused.
-    bool IsOthers = false;
-    std::string Called; ///< A required new name, or empty.
+    bool IsForeign = false;
+    std::string NewName; ///< A required new name, or empty.
   };
   /// A token that names an entity, or `__func__` in a function that is an
   /// entity.
@@ -73,7 +74,7 @@ struct UnitText {
   /// An external declaration (C11 6.9).
   struct Declaration {
     /// It can be dropped if another unit has an equivalent one.
-    bool MayBeLeftOut = false;
+    bool IsMergeable = false;
     /// Size and alignment, which distinguish structs with the same spelling.
     std::string Layout;
     /// The types and enumerators that it declares at top level.
@@ -82,7 +83,7 @@ struct UnitText {
     std::vector<std::string> Declared, Defined, Named;
     std::vector<unsigned> Used;       ///< The entities that it mentions.
     std::vector<unsigned> Introduced; ///< The entities declared anywhere in it.
-    bool IsGone = false;              ///< It is unreachable and is dropped.
+    bool IsDropped = false;           ///< It is unreachable and is dropped.
     /// It is kept even if nothing refers to it, like the definition of a
     /// variable or non-inline function.
     bool IsRoot = false;
@@ -95,7 +96,7 @@ struct UnitText {
   /// an inline definition (C11 6.7.4p7), or an assembler label.
   struct Part {
     std::string Function;
-    const char *Otherwise; ///< The replacement in that case.
+    const char *Replacement; ///< The replacement in that case.
   };
 
   std::string File;
@@ -105,25 +106,25 @@ struct UnitText {
   /// otherwise give its own builtins a different meaning.
   bool IsWhole = false;
   /// The program may change the floating-point rounding mode.
-  bool RoundsOtherwise = false;
+  bool ChangesRounding = false;
   /// The new name of main, or empty to keep it.
   std::string RenamedMain;
   /// If not null, only this function and the code reachable from it are kept.
-  const clang::FunctionDecl *Alone = nullptr;
+  const clang::FunctionDecl *EntryFunction = nullptr;
   /// Edits to apply. Like the four fields above, they are set before the source
   /// is printed.
-  Initialisers Initialised;
-  OtherCallees Recalled;
+  Initializers AddedInitializers;
+  CallRedirects Redirects;
   PassedValues Passed;
   Replacements Rewritten;
   /// The verifier builtins that were renamed. They are valid as long as the
   /// unit's AST.
-  std::vector<const clang::FunctionDecl *> Words;
+  std::vector<const clang::FunctionDecl *> VerifierBuiltins;
   std::vector<Entity> Entities;
   std::vector<Use> Uses;
   std::vector<Declaration> Declarations;
   std::vector<Part> Parts;
-  llvm::StringSet<> CodeElsewhere; ///< The functions whose Parts are removed.
+  llvm::StringSet<> Overridden; ///< The functions whose Parts are removed.
   /// Tokens outside any declaration are dropped.
   bool IsPartial = false;
   llvm::StringSet<> External;    ///< The names with external linkage.
@@ -143,8 +144,8 @@ void scanMarks(llvm::StringRef Text,
 
 /// Fills \p Unit from an AST that has no errors. Reports a diagnostic and
 /// returns false if the source cannot be represented.
-bool openNames(clang::ASTContext &Context, const TokenBuffer &Tokens,
-               UnitText &Unit);
+bool buildUnitText(clang::ASTContext &Context, const TokenBuffer &Tokens,
+                   UnitText &Unit);
 
 } // namespace transver
 

@@ -6,7 +6,7 @@
 #define COME signals_come
 #define ERRNO
 
-/*- unset: the value of an uninitialized variable (Unset.cpp). */
+/*- unset: the value of an uninitialized variable (UninitializedInputs.cpp). */
 extern TYPE INPUT(void);
 static TYPE UNSET(void) { return INPUT(); }
 
@@ -17,7 +17,7 @@ static void *TOUCH(const volatile void *p) {
   return (void *)p;
 }
 
-/*- fails: decides whether an allocation fails (Failures.cpp). */
+/*- fails: decides whether an allocation fails (AllocationFailures.cpp). */
 extern _Bool __VERIFIER_nondet_bool(void);
 static _Bool FAILS(void) { if (!__VERIFIER_nondet_bool()) return 0; { ERRNO return 1; } }
 
@@ -27,7 +27,7 @@ extern void COME(void);
 /*- passes: delivers signals and returns its argument (Signals.cpp). */
 static TYPE PASS(TYPE value) { COME(); return value; }
 
-/*- scans: the inputs of specialized scanf calls (Scans.cpp). */
+/*- scans: the inputs of specialized scanf calls (ScanfCalls.cpp). */
 extern _Bool __VERIFIER_nondet_bool(void);
 extern int __VERIFIER_nondet_int(void);
 extern long __VERIFIER_nondet_long(void);

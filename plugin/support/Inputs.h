@@ -18,7 +18,7 @@ inline const llvm::StringRef FormattedInput[] = {
     "scanf",           "fscanf",         "__isoc99_scanf",
     "__isoc99_fscanf", "__isoc23_scanf", "__isoc23_fscanf"};
 
-/// The name prefix of scanf functions specialized to one format (link/Scans.h).
+/// The prefix of scanf functions specialized to one format (link/ScanfCalls.h).
 /// The original name and a number follow it.
 constexpr char ByFormat[] = "__world_by_format_";
 

@@ -169,7 +169,7 @@ ShapeResult analyzeShapes(ASTContext &Unit, ShapeOptions Opts) {
                                             Spent < 4 * FewSteps &&
                                             Ctx.Constants.enableModes())
     Ctx.Result = combine(SoFar, attempt(Ctx, *Main, 8 * FewSteps));
-  // Linking has rewritten the calls of these functions (link/Scans.h), so their
+  // Linking has rewritten the calls of these functions (link/ScanfCalls.h), so their
   // absence proves nothing.
   for (const StringRef Name : {"scanf", "fscanf", "sscanf"})
     Ctx.Result.Alarms[(MayCall + Name).str()] =

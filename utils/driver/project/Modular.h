@@ -28,7 +28,7 @@ namespace transver {
 
 inline constexpr llvm::StringLiteral PreconditionEngine = "preconditions";
 
-/// A file, and what the plugin says of its functions (plugin/harness/List.h).
+/// A file, and what the plugin says of its functions (plugin/harness/FunctionIndex.h).
 struct ListedUnit {
   Arguments Args;
   llvm::json::Object List = {};

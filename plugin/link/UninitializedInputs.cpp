@@ -1,6 +1,6 @@
-//===- Unset.cpp - Uninitialized variables as inputs ----------------------===//
+//===- UninitializedInputs.cpp - Uninitialized variables as inputs --------===//
 
-#include "link/Unset.h"
+#include "link/UninitializedInputs.h"
 #include "link/Added.h"
 #include "support/Inputs.h"
 #include "clang/AST/Attr.h"
@@ -39,7 +39,7 @@ void collect(const FunctionDecl &F, Collector &Into) {
 
 /// Whether the unit declares \p Name as anything but a function that takes no
 /// arguments and returns \p T.
-bool isOtherwise(StringRef Name, QualType T, const ASTContext &Context) {
+bool hasConflictingDecl(StringRef Name, QualType T, const ASTContext &Context) {
   return llvm::any_of(
       Context.getTranslationUnitDecl()->lookup(
           DeclarationName(&Context.Idents.get(Name))),
@@ -52,7 +52,7 @@ bool isOtherwise(StringRef Name, QualType T, const ASTContext &Context) {
 
 /// Returns the type of the input with which to initialize \p V, or a null type
 /// if \p V must be left alone.
-QualType numberIn(const VarDecl &V) {
+QualType getInputType(const VarDecl &V) {
   if (V.getType().isConstQualified() || V.hasAttr<AsmLabelAttr>())
     return {};
   QualType T = V.getType().getCanonicalType().getAtomicUnqualifiedType();
@@ -65,24 +65,24 @@ QualType numberIn(const VarDecl &V) {
 
 } // namespace
 
-Initialisers readUnset(ASTContext &Context, std::string &Functions) {
-  Collector Unset;
+Initializers initializeWithInputs(ASTContext &Context, std::string &Functions) {
+  Collector Uninitialized;
   for (const Decl *D : Context.getTranslationUnitDecl()->decls())
     if (const auto *F = dyn_cast<FunctionDecl>(D);
         F && F->doesThisDeclarationHaveABody())
-      collect(*F, Unset);
-  Initialisers All;
-  for (const VarDecl *V : Unset.Found) {
-    const QualType T = numberIn(*V);
+      collect(*F, Uninitialized);
+  Initializers All;
+  for (const VarDecl *V : Uninitialized.Found) {
+    const QualType T = getInputType(*V);
     const StringRef Input = T.isNull() ? StringRef() : inputName(T);
-    const std::string Ask = ("__VERIFIER_nondet_" + Input).str();
-    if (Input.empty() || isOtherwise(Ask, T, Context))
+    const std::string InputFunction = ("__VERIFIER_nondet_" + Input).str();
+    if (Input.empty() || hasConflictingDecl(InputFunction, T, Context))
       continue;
     const std::string Name = "__world_" + V->getNameAsString() + "_" +
                              std::to_string(All.size() + 1);
     Functions += c::paste({modelLineMarker("=" + V->getName()),
                            added("unset", {{"TYPE", typeName(T, Context)},
-                                           {"INPUT", Ask},
+                                           {"INPUT", InputFunction},
                                            {"UNSET", Name}})})
                      .str();
     All.emplace_back(V, c::call(Name));

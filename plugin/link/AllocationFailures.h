@@ -1,4 +1,4 @@
-//===- Failures.h - Injection of allocation failures ------------*- C++ -*-===//
+//===- AllocationFailures.h - Injection of allocation failures --*- C++ -*-===//
 //
 // By default, allocations are assumed to succeed, because most programs do not
 // handle running out of memory. The exception is code that executes `p =
@@ -9,8 +9,8 @@
 //
 //===----------------------------------------------------------------------===//
 
-#ifndef TRANSVER_LINK_FAILURES_H
-#define TRANSVER_LINK_FAILURES_H
+#ifndef TRANSVER_LINK_ALLOCATIONFAILURES_H
+#define TRANSVER_LINK_ALLOCATIONFAILURES_H
 
 #include "link/UnitText.h"
 
@@ -18,12 +18,14 @@ namespace transver {
 
 /// Lets the calls of realloc described above fail. Returns their redirections,
 /// and appends the wrappers to \p Functions, which must precede the unit.
-OtherCallees findFailures(clang::ASTContext &Context, std::string &Functions);
+CallRedirects injectReallocFailures(clang::ASTContext &Context,
+                                    std::string &Functions);
 
 /// Lets every call of a C library allocation function fail, except for the
 /// functions for which \p GetsBody returns true because they have a model.
-OtherCallees letAllFail(clang::ASTContext &Context, std::string &Functions,
-                        llvm::function_ref<bool(llvm::StringRef)> GetsBody);
+CallRedirects
+injectAllocationFailures(clang::ASTContext &Context, std::string &Functions,
+                         llvm::function_ref<bool(llvm::StringRef)> GetsBody);
 
 } // namespace transver
 

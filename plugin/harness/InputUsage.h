@@ -1,4 +1,4 @@
-//===- Reach.h - How a function uses its inputs -----------------*- C++ -*-===//
+//===- InputUsage.h - How a function uses its inputs ------------*- C++ -*-===//
 //
 // A syntactic summary of the code that a function transitively refers to. The
 // harness uses it to omit inputs that the function cannot distinguish. For
@@ -7,8 +7,8 @@
 //
 //===----------------------------------------------------------------------===//
 
-#ifndef TRANSVER_HARNESS_REACH_H
-#define TRANSVER_HARNESS_REACH_H
+#ifndef TRANSVER_HARNESS_INPUTUSAGE_H
+#define TRANSVER_HARNESS_INPUTUSAGE_H
 
 #include "clang/AST/Decl.h"
 #include "llvm/ADT/DenseMap.h"
@@ -19,29 +19,29 @@
 
 namespace transver {
 
-struct Reach {
-  explicit Reach(const clang::FunctionDecl &F);
+struct InputUsage {
+  explicit InputUsage(const clang::FunctionDecl &F);
 
   /// Whether the code does arithmetic on pointers to \p T or reinterprets them.
-  bool countsOn(clang::QualType T) const;
+  bool isIndexed(clang::QualType T) const;
   /// Whether it may access memory before the target of a pointer to \p T.
-  bool countsBack(clang::QualType T) const;
-  bool sees(const clang::FieldDecl *Member) const {
+  bool isIndexedBackward(clang::QualType T) const;
+  bool usesMember(const clang::FieldDecl *Member) const {
     return Members.count(Member->getCanonicalDecl());
   }
 
   /// If the `void *` parameter \p P is cast to pointers to exactly one type,
   /// returns that type; otherwise a null type.
-  clang::QualType meantBy(const clang::ParmVarDecl &P) const {
-    return Meant.lookup(&P);
+  clang::QualType getCastPointee(const clang::ParmVarDecl &P) const {
+    return CastPointee.lookup(&P);
   }
 
   /// The reachable file-scope variables that may have been modified before the
   /// call.
-  llvm::SetVector<const clang::VarDecl *> Changing;
+  llvm::SetVector<const clang::VarDecl *> MutableGlobals;
   /// A static local variable that may have been modified, or null. The harness
   /// cannot havoc it.
-  const clang::VarDecl *Hidden = nullptr;
+  const clang::VarDecl *MutableStaticLocal = nullptr;
   /// The code calls a function that frees or reallocates memory.
   bool MayFree = false;
   /// The code calls a function that may allocate memory.
@@ -50,10 +50,10 @@ struct Reach {
   std::set<uint64_t> Lengths;
 
 private:
-  llvm::DenseMap<const clang::VarDecl *, clang::QualType> Meant;
+  llvm::DenseMap<const clang::VarDecl *, clang::QualType> CastPointee;
   llvm::DenseSet<const clang::FieldDecl *> Members;
   /// Canonical pointee types.
-  llvm::DenseSet<const clang::Type *> Counted, CountedBack;
+  llvm::DenseSet<const clang::Type *> Indexed, IndexedBackward;
 };
 
 } // namespace transver

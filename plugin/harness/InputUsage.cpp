@@ -1,6 +1,6 @@
-//===- Reach.cpp - How a function uses its inputs -------------------------===//
+//===- InputUsage.cpp - How a function uses its inputs --------------------===//
 
-#include "harness/Reach.h"
+#include "harness/InputUsage.h"
 #include "support/Library.h"
 #include "support/Reached.h"
 #include "support/Visitor.h"
@@ -69,7 +69,7 @@ public:
     Expr::EvalResult Index;
     if (E->getIdx()->EvaluateAsInt(Index, *Context) &&
         Index.Val.getInt().isSigned() && Index.Val.getInt().isNegative())
-      countBack(E->getBase()->getType());
+      noteBackwardIndex(E->getBase()->getType());
     const Expr *Base = E->getBase()->IgnoreParenImpCasts();
     if (const auto *Array =
             dyn_cast<ConstantArrayType>(Base->getType().getCanonicalType()))
@@ -85,7 +85,7 @@ public:
       count(E->getRHS()->getType());
       if ((E->getOpcode() == BO_Sub || E->getOpcode() == BO_SubAssign) &&
           !E->getRHS()->getType()->isPointerType())
-        countBack(E->getLHS()->getType());
+        noteBackwardIndex(E->getLHS()->getType());
     }
     return true;
   }
@@ -122,7 +122,7 @@ public:
               dyn_cast<DeclRefExpr>(E->getSubExpr()->IgnoreParenImpCasts()))
         if (const auto *P = dyn_cast<ParmVarDecl>(Name->getDecl())) {
           const QualType T = To->getPointeeType().getUnqualifiedType();
-          auto [Known, IsNew] = Meant.try_emplace(P, T);
+          auto [Known, IsNew] = CastPointee.try_emplace(P, T);
           if (!IsNew && plain(Known->second) != plain(T))
             Known->second = QualType();
         }
@@ -138,29 +138,29 @@ public:
   }
 
   llvm::DenseSet<const FieldDecl *> Members;
-  llvm::DenseSet<const Type *> Counted, CountedBack;
-  llvm::DenseMap<const VarDecl *, QualType> Meant;
+  llvm::DenseSet<const Type *> Indexed, IndexedBackward;
+  llvm::DenseMap<const VarDecl *, QualType> CastPointee;
   std::set<uint64_t> Lengths;
   bool MayFree = false, MayAllocate = false;
 
   explicit Walker(const ASTContext &Context) : Context(&Context) {}
 
 private:
-  void countBack(QualType Pointer) {
+  void noteBackwardIndex(QualType Pointer) {
     if (const auto *P = Pointer->getAs<PointerType>())
-      CountedBack.insert(plain(P->getPointeeType()));
+      IndexedBackward.insert(plain(P->getPointeeType()));
   }
   const ASTContext *Context;
   void count(QualType Pointer) {
     if (const auto *P = Pointer->getAs<PointerType>())
-      Counted.insert(plain(P->getPointeeType()));
+      Indexed.insert(plain(P->getPointeeType()));
   }
   llvm::DenseSet<const Expr *> Released;
 };
 
 } // namespace
 
-Reach::Reach(const FunctionDecl &F) {
+InputUsage::InputUsage(const FunctionDecl &F) {
   Walker Walk(F.getASTContext());
   const Decls Reached = reachedFrom(F);
   for (const Decl *D : Reached)
@@ -177,24 +177,26 @@ Reach::Reach(const FunctionDecl &F) {
         SM.isInSystemHeader(V->getLocation()))
       continue;
     // A unit without main is linked with others, which may write the variable.
-    const bool IsForOthers = V->isExternallyVisible() && !Changes.HasMain;
-    if (!IsForOthers && !Changes.Changed.count(V->getCanonicalDecl()))
+    const bool IsExported = V->isExternallyVisible() && !Changes.HasMain;
+    if (!IsExported && !Changes.Changed.count(V->getCanonicalDecl()))
       continue;
     if (V->isStaticLocal())
-      Hidden = V;
+      MutableStaticLocal = V;
     else
-      Changing.insert(V);
+      MutableGlobals.insert(V);
   }
   Members = std::move(Walk.Members);
-  Meant = std::move(Walk.Meant);
-  Counted = std::move(Walk.Counted);
-  CountedBack = std::move(Walk.CountedBack);
+  CastPointee = std::move(Walk.CastPointee);
+  Indexed = std::move(Walk.Indexed);
+  IndexedBackward = std::move(Walk.IndexedBackward);
   Lengths = std::move(Walk.Lengths);
   MayFree = Walk.MayFree;
   MayAllocate = Walk.MayAllocate;
 }
 
-bool Reach::countsOn(QualType T) const { return Counted.count(plain(T)); }
-bool Reach::countsBack(QualType T) const { return CountedBack.count(plain(T)); }
+bool InputUsage::isIndexed(QualType T) const { return Indexed.count(plain(T)); }
+bool InputUsage::isIndexedBackward(QualType T) const {
+  return IndexedBackward.count(plain(T));
+}
 
 } // namespace transver

@@ -1,4 +1,4 @@
-//===- Demands.h - Candidate preconditions from operations ------*- C++ -*-===//
+//===- OperandConditions.h - Candidate preconditions from operations -*- C++ -*-===//
 //
 // `names[2 - code]` is in bounds only if `2 - code < 10`, and `1 << n` is
 // defined only if `n < 32`. If the operands depend only on parameters, such a
@@ -7,8 +7,8 @@
 //
 //===----------------------------------------------------------------------===//
 
-#ifndef TRANSVER_HARNESS_DEMANDS_H
-#define TRANSVER_HARNESS_DEMANDS_H
+#ifndef TRANSVER_HARNESS_OPERANDCONDITIONS_H
+#define TRANSVER_HARNESS_OPERANDCONDITIONS_H
 
 #include "harness/Conditions.h"
 
@@ -18,8 +18,8 @@ namespace transver {
 /// parameters are named \p Prefix followed by their one-based position. They
 /// are only candidates, because a parameter may be modified before the
 /// operation.
-std::vector<Precondition> demandsOf(const clang::FunctionDecl &F,
-                                    llvm::StringRef Prefix);
+std::vector<Precondition> collectOperandConditions(const clang::FunctionDecl &F,
+                                                   llvm::StringRef Prefix);
 
 } // namespace transver
 

@@ -1,4 +1,4 @@
-//===- Unseen.h - Faults that are invisible in LLVM IR ----------*- C++ -*-===//
+//===- HiddenFaults.h - Faults that are invisible in LLVM IR ----*- C++ -*-===//
 //
 // Precondition inference analyzes the IR that Clang generates with sanitizer
 // checks. Some faults leave no trace in it: Clang folds an overflowing
@@ -8,8 +8,8 @@
 //
 //===----------------------------------------------------------------------===//
 
-#ifndef TRANSVER_HARNESS_UNSEEN_H
-#define TRANSVER_HARNESS_UNSEEN_H
+#ifndef TRANSVER_HARNESS_HIDDENFAULTS_H
+#define TRANSVER_HARNESS_HIDDENFAULTS_H
 
 #include "clang/AST/ASTContext.h"
 #include "llvm/Support/JSON.h"
@@ -18,7 +18,7 @@ namespace transver {
 
 /// Returns an object for each kind of such construct in \p F, with the `check`
 /// that would miss it and the reason `why`.
-llvm::json::Array unseenIn(const clang::FunctionDecl &F);
+llvm::json::Array findHiddenFaults(const clang::FunctionDecl &F);
 
 } // namespace transver
 

@@ -1,7 +1,7 @@
-//===- List.h - Function index for per-function checking --------*- C++ -*-===//
+//===- FunctionIndex.h - Function index for per-function checking -*- C++ -*-===//
 
-#ifndef TRANSVER_HARNESS_LIST_H
-#define TRANSVER_HARNESS_LIST_H
+#ifndef TRANSVER_HARNESS_FUNCTIONINDEX_H
+#define TRANSVER_HARNESS_FUNCTIONINDEX_H
 
 #include "source/Ignored.h"
 #include "source/TokenBuffer.h"
@@ -16,13 +16,13 @@ namespace transver {
 ///   name, file, line   its name and location
 ///   key                a hash of its reachable code and of all declarations
 ///   ignores            its suppressions
-///   unseen             the faults that its LLVM IR hides (Unseen.h)
+///   unseen             the faults that its LLVM IR hides (HiddenFaults.h)
 ///   reaches            the line ranges of the reachable functions
 ///
 /// The string `stated` is emitPreconditionFunctions() applied to \p Needs.
 std::string listFunctions(clang::ASTContext &Context, const TokenBuffer &Tokens,
-                          llvm::ArrayRef<Ignored> NotHere,
-                          llvm::ArrayRef<StatedPrecondition> Needs);
+                          llvm::ArrayRef<Ignored> Suppressions,
+                          llvm::ArrayRef<StatedPrecondition> Preconditions);
 
 } // namespace transver
 

@@ -1,6 +1,6 @@
-//===- Demands.cpp - Candidate preconditions from operations --------------===//
+//===- OperandConditions.cpp - Candidate preconditions from operations ----===//
 
-#include "harness/Demands.h"
+#include "harness/OperandConditions.h"
 #include "support/Visitor.h"
 #include "clang/AST/PrettyPrinter.h"
 #include "llvm/ADT/STLExtras.h"
@@ -10,7 +10,7 @@ using namespace clang;
 namespace transver {
 namespace {
 
-constexpr size_t Most = 40;
+constexpr size_t MaxCandidates = 40;
 
 /// Omits the parentheses that macros put around names.
 class Plain : public PrinterHelper {
@@ -92,8 +92,8 @@ private:
   /// Whether \p E consists only of parameters, their members, constants, and
   /// the operators `+`, `-` and `*`. The pointers that it dereferences are
   /// appended to \p Guards.
-  bool isOfCaller(const Expr *E, std::vector<const Expr *> &Guards,
-                  bool &HasParameter, bool &IsComputed) const {
+  bool dependsOnlyOnParameters(const Expr *E, std::vector<const Expr *> &Guards,
+                               bool &HasParameter, bool &IsComputed) const {
     E = E->IgnoreParenImpCasts();
     if (isa<IntegerLiteral>(E) || isa<CharacterLiteral>(E))
       return true;
@@ -103,7 +103,8 @@ private:
              isa<EnumConstantDecl>(Name->getDecl());
     }
     if (const auto *Member = dyn_cast<MemberExpr>(E)) {
-      if (!isOfCaller(Member->getBase(), Guards, HasParameter, IsComputed))
+      if (!dependsOnlyOnParameters(Member->getBase(), Guards, HasParameter,
+                                   IsComputed))
         return false;
       if (Member->isArrow())
         Guards.push_back(Member->getBase()->IgnoreParenImpCasts());
@@ -114,8 +115,10 @@ private:
         !(Operation->isAdditiveOp() || Operation->getOpcode() == BO_Mul))
       return false;
     IsComputed = true;
-    return isOfCaller(Operation->getLHS(), Guards, HasParameter, IsComputed) &&
-           isOfCaller(Operation->getRHS(), Guards, HasParameter, IsComputed);
+    return dependsOnlyOnParameters(Operation->getLHS(), Guards, HasParameter,
+                                   IsComputed) &&
+           dependsOnlyOnParameters(Operation->getRHS(), Guards, HasParameter,
+                                   IsComputed);
   }
 
   std::string text(const Expr &E, PrinterHelper *Helper) const {
@@ -128,13 +131,13 @@ private:
   /// Adds the expression \p Any followed by \p Says as a candidate. \p Says is
   /// C, unless \p Fits is true, in which case the condition is that the value
   /// fits into an int.
-  void add(const Expr &Any, const std::string &Says, bool Fits = false) {
+  void add(const Expr &Any, const std::string &Description, bool Fits = false) {
     const Expr &E = *Any.IgnoreParenImpCasts();
     std::vector<const Expr *> Guards;
     bool HasParameter = false, IsComputed = false;
-    if (Found.size() == Most || !E.getType()->isIntegerType() ||
-        !isOfCaller(&E, Guards, HasParameter, IsComputed) || !HasParameter ||
-        (Fits && !IsComputed))
+    if (Found.size() == MaxCandidates || !E.getType()->isIntegerType() ||
+        !dependsOnlyOnParameters(&E, Guards, HasParameter, IsComputed) ||
+        !HasParameter || (Fits && !IsComputed))
       return;
     // `long long` can hold the product of two operands only if they have at
     // most 32 bits.
@@ -145,13 +148,13 @@ private:
     Codes If;
     for (const Expr *Guard : Guards)
       If.push_back(text(*Guard, &Pointers));
-    Plain ForPeople;
-    Precondition C(
-        3, text(E, &ForPeople) + Says,
-        c::quote(Fits ? "($0) == (int)($0)" : "($0)$1", text(E, &Names), Says),
-        c::list(If, " && "));
+    Plain ForUser;
+    Precondition C(3, text(E, &ForUser) + Description,
+                   c::quote(Fits ? "($0) == (int)($0)" : "($0)$1",
+                            text(E, &Names), Description),
+                   c::list(If, " && "));
     if (Fits)
-      C.ExpressionLength = C.Text.size() - Says.size();
+      C.ExpressionLength = C.Text.size() - Description.size();
     if (llvm::none_of(Found,
                       [&](const Precondition &O) { return O.Text == C.Text; }))
       Found.push_back(std::move(C));
@@ -163,7 +166,8 @@ private:
 
 } // namespace
 
-std::vector<Precondition> demandsOf(const FunctionDecl &F, StringRef Prefix) {
+std::vector<Precondition> collectOperandConditions(const FunctionDecl &F,
+                                                   StringRef Prefix) {
   Finder Find(F.getASTContext(), Prefix);
   Find.TraverseStmt(F.getBody());
   return std::move(Find.Found);

@@ -1,6 +1,6 @@
-//===- Macros.cpp - Specialization of library models ----------------------===//
+//===- ModelMacros.cpp - Specialization of library models -----------------===//
 
-#include "link/Macros.h"
+#include "link/ModelMacros.h"
 #include "Compat.h"
 #include "link/Streams.h"
 #include "support/Formats.h"
@@ -18,7 +18,7 @@ namespace {
 /// the corresponding part of the models.
 constexpr struct {
   StringRef Macro, Names[3];
-} NotNeeded[] = {
+} UnusedFeatures[] = {
     {"__WORLD_NO_TEXT_STREAMS", {"open_memstream", "fmemopen"}},
     {"__WORLD_SCANS_NO_TEXT", {"sscanf", "vsscanf", "swscanf"}},
     {"__WORLD_GETS_NOTHING_BACK", {"ungetc", "ungetwc"}},
@@ -44,7 +44,7 @@ bool returnsPointer(const ASTContext &Context, StringRef Name) {
 /// Whether a printf-like call may write through `%n`: either a string literal
 /// contains that conversion, or some format is not a literal and some variadic
 /// call passes a pointer to a writable integer.
-bool mayCountOutput(ASTContext &Context) {
+bool mayUsePercentN(ASTContext &Context) {
   struct Finder : Visitor {
     bool VisitCallExpr(CallExpr *Call) override {
       const FunctionDecl *F = Call->getDirectCallee();
@@ -52,7 +52,7 @@ bool mayCountOutput(ASTContext &Context) {
           F && F->getIdentifier() && !F->isDefined() ? F->getName() : "";
       if (Name.contains("scanf")) {
         for (const Expr *Argument : Call->arguments())
-          OfInput.insert(Argument->IgnoreParenImpCasts());
+          ScanfArguments.insert(Argument->IgnoreParenImpCasts());
         return true;
       }
       const auto IsLiteral = [&](unsigned I) {
@@ -65,20 +65,20 @@ bool mayCountOutput(ASTContext &Context) {
       const bool IsList = F && !F->isVariadic();
       if (!F || Name.contains("printf") || Name.contains("syslog") ||
           Name.contains("warn") || compat::startsWith(Name.ltrim('v'), "err"))
-        MakesFormat |= !IsLiteral(Named - 1 - IsList);
+        HasDynamicFormat |= !IsLiteral(Named - 1 - IsList);
       for (unsigned I = Named; I < Call->getNumArgs(); ++I) {
         const QualType To =
             Call->getArg(I)->IgnoreParenCasts()->getType()->getPointeeType();
-        PassesPlace |= !To.isNull() && To->isIntegerType() &&
-                       !To.isConstQualified() &&
-                       !To->isSpecificBuiltinType(BuiltinType::Char_S) &&
-                       !To->isSpecificBuiltinType(BuiltinType::Char_U);
+        PassesIntPointer |= !To.isNull() && To->isIntegerType() &&
+                            !To.isConstQualified() &&
+                            !To->isSpecificBuiltinType(BuiltinType::Char_S) &&
+                            !To->isSpecificBuiltinType(BuiltinType::Char_U);
       }
-      return !MakesFormat || !PassesPlace;
+      return !HasDynamicFormat || !PassesIntPointer;
     }
     bool VisitStmt(Stmt *S) override {
       const auto *Text = dyn_cast<clang::StringLiteral>(S);
-      if (!Text || OfInput.count(Text))
+      if (!Text || ScanfArguments.count(Text))
         return true;
       std::string Letters;
       for (unsigned I = 0; I < Text->getLength(); ++I)
@@ -88,15 +88,15 @@ bool mayCountOutput(ASTContext &Context) {
              !printfMayWrite(Letters, *Context);
     }
     const ASTContext *Context = nullptr;
-    llvm::DenseSet<const Expr *> OfInput;
-    bool MakesFormat = false, PassesPlace = false;
+    llvm::DenseSet<const Expr *> ScanfArguments;
+    bool HasDynamicFormat = false, PassesIntPointer = false;
   } Texts;
   Texts.Context = &Context;
   return !Texts.TraverseDecl(Context.getTranslationUnitDecl());
 }
 
 /// Whether the program may select a locale other than "" and "C".
-bool namesLocales(ASTContext &Context) {
+bool selectsOtherLocale(ASTContext &Context) {
   struct Finder : Visitor {
     explicit Finder(ASTContext &Context) : Context(Context) {}
     bool VisitCallExpr(CallExpr *Call) override {
@@ -132,7 +132,7 @@ public:
                 llvm::function_ref<bool(const Expr &)> IsArray)
       : Context(Context), Count(Count), IsArray(IsArray) {}
 
-  bool areAll() { return TraverseDecl(Context.getTranslationUnitDecl()); }
+  bool checkAllUses() { return TraverseDecl(Context.getTranslationUnitDecl()); }
   /// Marks the permitted uses. A parent is visited before its operands.
   bool VisitCastExpr(CastExpr *E) override {
     const Expr *Sub = E->getSubExpr()->IgnoreParens();
@@ -164,14 +164,14 @@ private:
 
 /// Whether the program reads only those elements of argv for which
 /// utils/models/main.c has separate strings.
-bool namesFirstWords(ASTContext &Context) {
-  const auto IsWords = [](const Expr &E) {
+bool readsOnlyFirstArguments(ASTContext &Context) {
+  const auto IsArgv = [](const Expr &E) {
     const auto *Name = dyn_cast<DeclRefExpr>(&E);
     const auto *P = Name ? dyn_cast<ParmVarDecl>(Name->getDecl()) : nullptr;
     const auto *Of = P ? dyn_cast<FunctionDecl>(P->getDeclContext()) : nullptr;
     return Of && Of->isMain() && P->getFunctionScopeIndex() == 1;
   };
-  return FirstElements(Context, 7, IsWords).areAll();
+  return FirstElements(Context, 7, IsArgv).checkAllUses();
 }
 
 /// Whether the program reads beyond the first member of a group or the first
@@ -184,7 +184,7 @@ bool readsLists(ASTContext &Context) {
       return M && M->getMemberDecl()->getIdentifier() &&
              llvm::is_contained(Members, M->getMemberDecl()->getName());
     };
-    return !FirstElements(Context, Count, IsList).areAll();
+    return !FirstElements(Context, Count, IsList).checkAllUses();
   };
   return Reads(1, {"gr_mem", "h_addr_list"}) ||
          Reads(0, {"h_aliases", "s_aliases", "p_aliases", "n_aliases"});
@@ -192,7 +192,7 @@ bool readsLists(ASTContext &Context) {
 
 } // namespace
 
-bool isNamedIn(const ASTContext &Context, StringRef Name) {
+bool isReferencedIn(const ASTContext &Context, StringRef Name) {
   return llvm::any_of(
       Context.getTranslationUnitDecl()->lookup(
           DeclarationName(&Context.Idents.get(Name))),
@@ -201,19 +201,20 @@ bool isNamedIn(const ASTContext &Context, StringRef Name) {
 
 std::vector<std::string> macrosForModels(ASTContext &Context) {
   std::vector<std::string> Macros;
-  if (closesLast(Context))
+  if (provesNoUseAfterClose(Context))
     Macros.push_back("__WORLD_CLOSES_LAST");
-  for (const auto &Each : NotNeeded)
-    if (llvm::none_of(Each.Names,
-                      [&](StringRef Name) { return isNamedIn(Context, Name); }))
+  for (const auto &Each : UnusedFeatures)
+    if (llvm::none_of(Each.Names, [&](StringRef Name) {
+          return isReferencedIn(Context, Name);
+        }))
       Macros.push_back(Each.Macro.str());
   if (returnsPointer(Context, "strerror_r"))
     Macros.push_back("__WORLD_GIVES_MESSAGE");
-  if (mayCountOutput(Context))
+  if (mayUsePercentN(Context))
     Macros.push_back("__WORLD_COUNTS_OUTPUT");
-  if (namesFirstWords(Context))
+  if (readsOnlyFirstArguments(Context))
     Macros.push_back("__WORLD_NAMES_FIRST_WORDS");
-  if (namesLocales(Context))
+  if (selectsOtherLocale(Context))
     Macros.push_back("__WORLD_NAMES_LOCALES");
   if (readsLists(Context))
     Macros.push_back("__WORLD_READS_LISTS");

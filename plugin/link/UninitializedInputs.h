@@ -1,4 +1,4 @@
-//===- Unset.h - Uninitialized variables as inputs --------------*- C++ -*-===//
+//===- UninitializedInputs.h - Uninitialized variables as inputs -*- C++ -*-===//
 //
 // Verifiers give an uninitialized variable an arbitrary value, whereas a native
 // execution reads whatever was on the stack. To make counterexamples
@@ -6,8 +6,8 @@
 //
 //===----------------------------------------------------------------------===//
 
-#ifndef TRANSVER_LINK_UNSET_H
-#define TRANSVER_LINK_UNSET_H
+#ifndef TRANSVER_LINK_UNINITIALIZEDINPUTS_H
+#define TRANSVER_LINK_UNINITIALIZEDINPUTS_H
 
 #include "link/UnitText.h"
 
@@ -17,7 +17,8 @@ namespace transver {
 /// -Wuninitialized analysis reports. Each calls its own helper, which is
 /// appended to \p Functions under the line marker `<models>/=NAME`. \p
 /// Functions must precede the unit.
-Initialisers readUnset(clang::ASTContext &Context, std::string &Functions);
+Initializers initializeWithInputs(clang::ASTContext &Context,
+                                  std::string &Functions);
 
 } // namespace transver
 

@@ -1,4 +1,4 @@
-//===- Macros.h - Specialization of library models --------------*- C++ -*-===//
+//===- ModelMacros.h - Specialization of library models ---------*- C++ -*-===//
 //
 // The library models are cheaper to verify if they omit behavior that the
 // program cannot observe. Syntactic checks of the program determine the macros
@@ -6,8 +6,8 @@
 //
 //===----------------------------------------------------------------------===//
 
-#ifndef TRANSVER_LINK_MACROS_H
-#define TRANSVER_LINK_MACROS_H
+#ifndef TRANSVER_LINK_MODELMACROS_H
+#define TRANSVER_LINK_MODELMACROS_H
 
 #include "clang/AST/ASTContext.h"
 #include <string>
@@ -16,7 +16,7 @@
 namespace transver {
 
 /// Whether the program refers to a file-scope declaration called \p Name.
-bool isNamedIn(const clang::ASTContext &Context, llvm::StringRef Name);
+bool isReferencedIn(const clang::ASTContext &Context, llvm::StringRef Name);
 
 /// Returns the macros that specialize utils/models for this program.
 std::vector<std::string> macrosForModels(clang::ASTContext &Context);

@@ -1,4 +1,4 @@
-//===- Scans.h - Specialization of scanf for constant formats ---*- C++ -*-===//
+//===- ScanfCalls.h - Specialization of scanf for constant formats -*- C++ -*-===//
 //
 // A general model of `scanf` interprets the format at run time, which few
 // verifiers can handle. A call with a constant format, such as
@@ -19,8 +19,8 @@
 //
 //===----------------------------------------------------------------------===//
 
-#ifndef TRANSVER_LINK_SCANS_H
-#define TRANSVER_LINK_SCANS_H
+#ifndef TRANSVER_LINK_SCANFCALLS_H
+#define TRANSVER_LINK_SCANFCALLS_H
 
 #include "link/UnitText.h"
 
@@ -29,8 +29,8 @@ namespace transver {
 /// Appends the redirections of scanf, fscanf and sscanf calls with a supported
 /// constant format to \p Calls. The generated functions are appended to \p
 /// Functions, which must precede the unit.
-void findScans(clang::ASTContext &Context, std::string &Functions,
-               OtherCallees &Calls);
+void specializeScans(clang::ASTContext &Context, std::string &Functions,
+                     CallRedirects &Calls);
 
 /// The model helpers that the generated functions may call.
 inline const llvm::StringRef ScanHelpers[] = {

@@ -1,6 +1,6 @@
-//===- Scans.cpp - Specialization of scanf for constant formats -----------===//
+//===- ScanfCalls.cpp - Specialization of scanf for constant formats ------===//
 
-#include "link/Scans.h"
+#include "link/ScanfCalls.h"
 #include "Compat.h"
 #include "link/Added.h"
 #include "support/Formats.h"
@@ -19,8 +19,8 @@ class Writer {
 
 public:
   /// \p Given is the number of pointer arguments after the format.
-  Writer(StringRef Format, unsigned Given)
-      : Behind(Format.begin()), Given(Given) {}
+  Writer(StringRef Format, unsigned NumPointers)
+      : PreviousEnd(Format.begin()), NumPointers(NumPointers) {}
 
   bool addConversion(const analyze_scanf::ScanfSpecifier &FS,
                      StringRef Spelling) {
@@ -28,10 +28,12 @@ public:
     const bool Counts = Kind == Conversion::nArg;
     // This must consume the same inputs as `scan` in utils/models/iso/stdio_scan.h,
     // which is used for replay.
-    MayFail |= !StringRef(Behind, Spelling.begin() - Behind).trim().empty() ||
+    MayFail |= !StringRef(PreviousEnd, Spelling.begin() - PreviousEnd)
+                    .trim()
+                    .empty() ||
                Kind == Conversion::PercentArg ||
                (FS.getSuppressAssignment() && !Counts);
-    Behind = Spelling.end();
+    PreviousEnd = Spelling.end();
     if (FS.usesPositionalArg())
       return false;
     if (Kind == Conversion::PercentArg || FS.getSuppressAssignment())
@@ -40,13 +42,13 @@ public:
       Body.push_back(c::statements(
           Counts ? "  if (wanted <= $0 && __VERIFIER_nondet_bool()) $1\n"
                  : "  if (wanted <= $0) $1\n",
-          Done, leave()));
+          NumAssigned, emitReturn()));
     MayFail = false;
-    if (Used == Given)
+    if (Used == NumPointers)
       return false;
     const Code To = c::quote("a$0", Used++);
     if (!Counts)
-      ++Done;
+      ++NumAssigned;
     const auto Number = [&](StringRef Type, const Code &Value) {
       Body.push_back(c::statements("  *($0 *)$1 = ($0)$2;\n", Type, To, Value));
       return !Type.empty();
@@ -94,7 +96,7 @@ public:
           Width.getHowSpecified() ==
               analyze_format_string::OptionalAmount::Invalid)
         return false;
-      UsesLetters = true;
+      UsesChars = true;
       const bool HasWidth = Width.getHowSpecified() ==
                             analyze_format_string::OptionalAmount::Constant;
       Body.push_back(c::statements("  __world_scan_letters($0, $1, $2);\n", To,
@@ -108,17 +110,17 @@ public:
   }
 
   Code body() const {
-    return c::statements("$0  $1\n", c::paste(Body), leave());
+    return c::statements("$0  $1\n", c::paste(Body), emitReturn());
   }
   /// Which model helpers the body calls.
-  bool UsesCount = false, UsesLetters = false;
+  bool UsesCount = false, UsesChars = false;
 
 private:
   /// Returns the statement that ends the scan. The result is EOF only if the
   /// input ends before the first assignment.
-  Code leave() const {
-    return c::statements("return $0;",
-                         Done ? Code(Done) : "wanted < 0 ? -1 : 0");
+  Code emitReturn() const {
+    return c::statements("return $0;", NumAssigned ? Code(NumAssigned)
+                                                   : "wanted < 0 ? -1 : 0");
   }
   static bool isLong(Length::Kind L) {
     return L == Length::AsLong || L == Length::AsLongLong ||
@@ -146,9 +148,9 @@ private:
     }
   }
 
-  const char *Behind; ///< The end of the previous conversion.
-  const unsigned Given;
-  unsigned Used = 0, Done = 0;
+  const char *PreviousEnd; ///< The end of the previous conversion.
+  const unsigned NumPointers;
+  unsigned Used = 0, NumAssigned = 0;
   /// Whether matching may have failed since the last assignment. The return
   /// value does not reveal such a failure.
   bool MayFail = false;
@@ -157,7 +159,7 @@ private:
 
 class ScanFinder : public Visitor {
 public:
-  ScanFinder(ASTContext &Context, std::string &Functions, OtherCallees &Calls)
+  ScanFinder(ASTContext &Context, std::string &Functions, CallRedirects &Calls)
       : Context(Context), Functions(Functions), Calls(Calls) {}
 
   bool VisitCallExpr(CallExpr *Call) override {
@@ -169,8 +171,8 @@ public:
     StringRef Plain = F->getName();
     for (StringRef Standard : {"__isoc99_", "__isoc23_"})
       Plain.consume_front(Standard);
-    const bool IsInput = Plain == "scanf", IsText = Plain == "sscanf";
-    if (!IsInput && !IsText && Plain != "fscanf")
+    const bool IsInput = Plain == "scanf", IsString = Plain == "sscanf";
+    if (!IsInput && !IsString && Plain != "fscanf")
       return true;
     const unsigned At = !IsInput;
     const auto *Format = Call->getNumArgs() > At
@@ -179,45 +181,45 @@ public:
                              : nullptr;
     if (!Format || Format->getCharByteWidth() != 1)
       return true;
-    const unsigned Given = Call->getNumArgs() - At - 1;
+    const unsigned NumPointers = Call->getNumArgs() - At - 1;
     for (unsigned I = At + 1; I < Call->getNumArgs(); ++I)
       if (!Call->getArg(I)->getType()->isPointerType())
         return true;
     const StringRef Text = Format->getString();
-    Writer Statements(Text, Given);
+    Writer Statements(Text, NumPointers);
     if (parseScanfFormat(Text, Context, [&](const auto &S, StringRef Spelling) {
           return Statements.addConversion(S, Spelling);
         }))
-      write(*Name, Plain, Given, Statements);
+      write(*Name, Plain, NumPointers, Statements);
     return true;
   }
 
 private:
-  void write(const DeclRefExpr &Name, StringRef Plain, unsigned Given,
+  void write(const DeclRefExpr &Name, StringRef Plain, unsigned NumPointers,
              const Writer &Statements) {
-    const bool IsInput = Plain == "scanf", IsText = Plain == "sscanf";
+    const bool IsInput = Plain == "scanf", IsString = Plain == "sscanf";
     Codes Before;
     if (Count == 0)
       Before = {modelLineMarker("stdio.c"), added("scans")};
-    if (IsText)
+    if (IsString)
       Before.push_back("extern void __world_reads_text(const char *);\n");
     else if (!std::exchange(ReadsFiles, true))
       Before.push_back(added("scans_files"));
     if (Statements.UsesCount)
       Before.push_back("extern int __world_scan_count(void);\n");
-    if (Statements.UsesLetters)
+    if (Statements.UsesChars)
       Before.push_back(
           "extern void __world_scan_letters(void *, long, int);\n");
     const std::string Function =
         (ByFormat + Plain + "_" + std::to_string(++Count)).str();
     Codes Parameters, Arguments;
-    for (unsigned I = 0; I < Given; ++I) {
+    for (unsigned I = 0; I < NumPointers; ++I) {
       Arguments.push_back(c::quote("a$0", I));
       Parameters.push_back(c::quote("void *a$0", I));
     }
     const Code Read = c::call(Function + "_reads", Arguments);
     const Code Around =
-        IsText
+        IsString
             ? c::statements("  (void)*from, __world_reads_text(from);\n"
                             "  return $0;\n",
                             Read)
@@ -236,10 +238,11 @@ private:
                       "static int $1($4) {\n"
                       "$5}\n",
                       c::paste(Before), Function,
-                      Given ? c::list(Parameters) : "void", Statements.body(),
-                      c::list({IsInput  ? ""
-                               : IsText ? "const char *from"
-                                        : "void *from",
+                      NumPointers ? c::list(Parameters) : "void",
+                      Statements.body(),
+                      c::list({IsInput    ? ""
+                               : IsString ? "const char *from"
+                                          : "void *from",
                                "const char *format", c::list(Parameters)}),
                       Around)
             .str();
@@ -248,15 +251,15 @@ private:
 
   ASTContext &Context;
   std::string &Functions;
-  OtherCallees &Calls;
+  CallRedirects &Calls;
   unsigned Count = 0;
   bool ReadsFiles = false;
 };
 
 } // namespace
 
-void findScans(ASTContext &Context, std::string &Functions,
-               OtherCallees &Calls) {
+void specializeScans(ASTContext &Context, std::string &Functions,
+                     CallRedirects &Calls) {
   ScanFinder(Context, Functions, Calls)
       .TraverseDecl(Context.getTranslationUnitDecl());
 }

@@ -1,6 +1,6 @@
-//===- Failures.cpp - Injection of allocation failures --------------------===//
+//===- AllocationFailures.cpp - Injection of allocation failures ----------===//
 
-#include "link/Failures.h"
+#include "link/AllocationFailures.h"
 #include "Compat.h"
 #include "link/Added.h"
 #include "support/Library.h"
@@ -24,7 +24,7 @@ bool isSame(const Expr *A, const Expr *B, const ASTContext &Context) {
 }
 
 /// If \p S has the form `P = realloc(P, n)`, returns the call; otherwise null.
-const CallExpr *losingCall(const Stmt *S, const ASTContext &Context) {
+const CallExpr *matchSelfRealloc(const Stmt *S, const ASTContext &Context) {
   const auto *Assignment = dyn_cast<BinaryOperator>(S);
   if (!Assignment || Assignment->getOpcode() != BO_Assign)
     return nullptr;
@@ -42,41 +42,43 @@ const CallExpr *losingCall(const Stmt *S, const ASTContext &Context) {
 
 /// Returns the successor that \p Block branches to if \p Assignment stored a
 /// null pointer, or null if \p Block does not test the stored value.
-const CFGBlock *whereNull(const CFGBlock &Block,
-                          const BinaryOperator &Assignment,
-                          ASTContext &Context) {
-  const Expr *Asked = Block.getLastCondition();
-  if (!Asked || Block.succ_size() != 2)
+const CFGBlock *findNullSuccessor(const CFGBlock &Block,
+                                  const BinaryOperator &Assignment,
+                                  ASTContext &Context) {
+  const Expr *Condition = Block.getLastCondition();
+  if (!Condition || Block.succ_size() != 2)
     return nullptr;
   bool IsNullTrue = false;
-  for (Asked = Asked->IgnoreParenCasts();;
-       Asked = Asked->IgnoreParenCasts(), IsNullTrue = !IsNullTrue) {
-    const auto *Not = dyn_cast<UnaryOperator>(Asked);
+  for (Condition = Condition->IgnoreParenCasts();;
+       Condition = Condition->IgnoreParenCasts(), IsNullTrue = !IsNullTrue) {
+    const auto *Not = dyn_cast<UnaryOperator>(Condition);
     if (!Not || Not->getOpcode() != UO_LNot)
       break;
-    Asked = Not->getSubExpr();
+    Condition = Not->getSubExpr();
   }
   const auto IsNull = [&](const Expr *E) {
     return E->isNullPointerConstant(Context, Expr::NPC_ValueDependentIsNull) !=
            Expr::NPCK_NotNull;
   };
-  if (const auto *Equal = dyn_cast<BinaryOperator>(Asked);
+  if (const auto *Equal = dyn_cast<BinaryOperator>(Condition);
       Equal && Equal->isEqualityOp()) {
     const bool IsLeft = IsNull(Equal->getLHS());
     if (!IsLeft && !IsNull(Equal->getRHS()))
       return nullptr;
     IsNullTrue ^= Equal->getOpcode() == BO_EQ;
-    Asked = (IsLeft ? Equal->getRHS() : Equal->getLHS())->IgnoreParenCasts();
+    Condition =
+        (IsLeft ? Equal->getRHS() : Equal->getLHS())->IgnoreParenCasts();
   }
-  if (Asked != &Assignment && !isSame(Asked, Assignment.getLHS(), Context))
+  if (Condition != &Assignment &&
+      !isSame(Condition, Assignment.getLHS(), Context))
     return nullptr;
   return *(Block.succ_begin() + !IsNullTrue);
 }
 
 /// Whether a path from \p From returns from \p F, other than by returning a
 /// nonzero constant from main.
-bool goesOn(const CFGBlock *From, const FunctionDecl &F, const CFG &Graph,
-            const ASTContext &Context) {
+bool continuesNormally(const CFGBlock *From, const FunctionDecl &F,
+                       const CFG &Graph, const ASTContext &Context) {
   llvm::SmallVector<const CFGBlock *, 16> Work = {From};
   llvm::SmallPtrSet<const CFGBlock *, 16> Seen;
   const auto IsFailure = [&](const CFGElement &E) {
@@ -101,12 +103,12 @@ bool goesOn(const CFGBlock *From, const FunctionDecl &F, const CFG &Graph,
 
 /// Whether \p F contains `P = realloc(P, n)`. This avoids building a CFG for
 /// most functions.
-bool mayLose(const FunctionDecl &F, const ASTContext &Context) {
+bool hasSelfRealloc(const FunctionDecl &F, const ASTContext &Context) {
   struct Finder : Visitor {
     const ASTContext *Context = nullptr;
     bool IsFound = false;
     bool VisitBinaryOperator(BinaryOperator *E) override {
-      return !(IsFound |= losingCall(E, *Context) != nullptr);
+      return !(IsFound |= matchSelfRealloc(E, *Context) != nullptr);
     }
   } Find;
   Find.Context = &Context;
@@ -116,7 +118,7 @@ bool mayLose(const FunctionDecl &F, const ASTContext &Context) {
 
 void find(const FunctionDecl &F, ASTContext &Context,
           llvm::SmallVectorImpl<const CallExpr *> &Calls) {
-  if (!mayLose(F, Context))
+  if (!hasSelfRealloc(F, Context))
     return;
   CFG::BuildOptions Options;
   Options.setAlwaysAdd(Stmt::BinaryOperatorClass);
@@ -127,23 +129,26 @@ void find(const FunctionDecl &F, ASTContext &Context,
   for (const CFGBlock *Block : *Graph)
     for (const CFGElement &E : *Block) {
       const auto S = E.getAs<CFGStmt>();
-      const CallExpr *Call = S ? losingCall(S->getStmt(), Context) : nullptr;
+      const CallExpr *Call =
+          S ? matchSelfRealloc(S->getStmt(), Context) : nullptr;
       const CFGBlock *Null =
-          Call ? whereNull(*Block, *cast<BinaryOperator>(S->getStmt()), Context)
+          Call ? findNullSuccessor(*Block, *cast<BinaryOperator>(S->getStmt()),
+                                   Context)
                : nullptr;
-      if (Null && goesOn(Null, F, *Graph, Context))
+      if (Null && continuesNormally(Null, F, *Graph, Context))
         Calls.push_back(Call);
     }
 }
 
 /// Appends to \p Functions a wrapper for each of \p Calls that
 /// nondeterministically returns null, and returns the redirections to them.
-OtherCallees letFail(llvm::ArrayRef<const CallExpr *> Calls,
-                     const ASTContext &Context, std::string &Functions) {
-  OtherCallees All;
+CallRedirects emitFailingWrappers(llvm::ArrayRef<const CallExpr *> Calls,
+                                  const ASTContext &Context,
+                                  std::string &Functions) {
+  CallRedirects All;
   llvm::StringSet<> Declared;
   const FunctionDecl *Errno = functionNamed("__errno_location", Context);
-  const StringRef SaysWhy =
+  const StringRef SetErrno =
       Errno && Errno->isReferenced()
           ? "extern int *__errno_location(void); *__errno_location() = 12;"
           : ""; // ENOMEM
@@ -165,7 +170,7 @@ OtherCallees letFail(llvm::ArrayRef<const CallExpr *> Calls,
     if (Declared.insert(Real).second)
       Functions +=
           c::statements("$0$1extern $2$3;\n", modelLineMarker("=" + Real + "()"),
-                        added("fails", {{"FAILS", Fails}, {"ERRNO", SaysWhy}}),
+                        added("fails", {{"FAILS", Fails}, {"ERRNO", SetErrno}}),
                         Result, c::call(Real, Parameters))
               .str();
     // The line marker attributes the allocation to the line of the original
@@ -185,7 +190,8 @@ OtherCallees letFail(llvm::ArrayRef<const CallExpr *> Calls,
 
 } // namespace
 
-OtherCallees findFailures(ASTContext &Context, std::string &Functions) {
+CallRedirects injectReallocFailures(ASTContext &Context,
+                                    std::string &Functions) {
   llvm::SmallVector<const CallExpr *, 4> Calls;
   for (const Decl *D : Context.getTranslationUnitDecl()->decls())
     if (const auto *F = dyn_cast<FunctionDecl>(D)) {
@@ -196,11 +202,12 @@ OtherCallees findFailures(ASTContext &Context, std::string &Functions) {
       if (F->doesThisDeclarationHaveABody())
         find(*F, Context, Calls);
     }
-  return letFail(Calls, Context, Functions);
+  return emitFailingWrappers(Calls, Context, Functions);
 }
 
-OtherCallees letAllFail(ASTContext &Context, std::string &Functions,
-                        llvm::function_ref<bool(StringRef)> GetsBody) {
+CallRedirects
+injectAllocationFailures(ASTContext &Context, std::string &Functions,
+                         llvm::function_ref<bool(StringRef)> GetsBody) {
   struct Finder : Visitor {
     llvm::SetVector<const CallExpr *> Calls;
     bool VisitCallExpr(CallExpr *E) override {
@@ -218,7 +225,7 @@ OtherCallees letAllFail(ASTContext &Context, std::string &Functions,
   Find.Calls.remove_if([&](const CallExpr *E) {
     return GetsBody(E->getDirectCallee()->getName());
   });
-  return letFail(Find.Calls.getArrayRef(), Context, Functions);
+  return emitFailingWrappers(Find.Calls.getArrayRef(), Context, Functions);
 }
 
 } // namespace transver

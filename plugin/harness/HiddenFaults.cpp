@@ -1,6 +1,6 @@
-//===- Unseen.cpp - Faults that are invisible in LLVM IR ------------------===//
+//===- HiddenFaults.cpp - Faults that are invisible in LLVM IR ------------===//
 
-#include "harness/Unseen.h"
+#include "harness/HiddenFaults.h"
 #include "clang/AST/Expr.h"
 #include "llvm/ADT/SetVector.h"
 
@@ -9,9 +9,9 @@ using namespace clang;
 namespace transver {
 namespace {
 
-class UnseenFinder {
+class HiddenFaultFinder {
 public:
-  explicit UnseenFinder(const ASTContext &Context) : Context(Context) {}
+  explicit HiddenFaultFinder(const ASTContext &Context) : Context(Context) {}
 
   /// Pairs of a check (shared/Checks.def) and the reason why it is incomplete.
   llvm::SetVector<std::pair<const char *, const char *>> Found;
@@ -32,7 +32,7 @@ public:
     if (const auto *Cast = dyn_cast<CastExpr>(S);
         Cast && Cast->getCastKind() == CK_ArrayToPointerDecay && !IsIndexed &&
         !Cast->getSubExpr()->isLValue())
-      Found.insert({"memory", "a pointer leads into a temporary"});
+      Found.insert({"memory", "a pointer points into a temporary object"});
     if (const auto *Switch = dyn_cast<SwitchStmt>(S); Switch && IsInLoop)
       for (const Stmt *First : Switch->getBody()->children()) {
         if (!isa_and_nonnull<DeclStmt>(First))
@@ -40,24 +40,26 @@ public:
         Found.insert({"unset", "a switch jumps over a declaration"});
       }
     if (isa<BinaryOperator, UnaryOperator>(S))
-      lookAtOperation(*cast<Expr>(S), IsConstant);
+      checkOperation(*cast<Expr>(S), IsConstant);
     return IsConstant;
   }
 
 private:
-  void lookAtOperation(const Expr &E, bool IsConstant) {
+  void checkOperation(const Expr &E, bool IsConstant) {
     const auto *Binary = dyn_cast<BinaryOperator>(&E);
     const auto *Unary = dyn_cast<UnaryOperator>(&E);
     if (E.getType()->isComplexIntegerType() &&
         (Binary ? Binary->getOpcode() != BO_Assign && !Binary->isCommaOp()
                 : Unary->getOpcode() != UO_Deref)) {
-      Found.insert({"overflow", "complex integers are computed with"});
-      Found.insert({"division", "complex integers are computed with"});
+      Found.insert(
+          {"overflow", "arithmetic on complex integers is not supported"});
+      Found.insert(
+          {"division", "arithmetic on complex integers is not supported"});
     }
     Expr::EvalResult Value, Amount;
     if (!IsConstant || !E.getType()->isIntegerType())
       return;
-    constexpr const char *Folded = "a constant that does not fit is computed";
+    constexpr const char *Folded = "a constant expression overflows";
     if (!Binary || !Binary->isShiftOp()) {
       if (E.EvaluateAsRValue(Value, Context) && Value.HasUndefinedBehavior)
         Found.insert({"overflow", Folded});
@@ -69,7 +71,9 @@ private:
     const llvm::APSInt &Left = Value.Val.getInt(), &By = Amount.Val.getInt();
     const bool IsTooFar = By.isNegative() || By.uge(Left.getBitWidth());
     if (IsTooFar)
-      Found.insert({"shift", "a constant is shifted too far"});
+      Found.insert(
+          {"shift",
+           "the shift count of a constant expression is out of range"});
     if (Binary->getOpcode() == BO_Shl && Left.isSigned() &&
         (IsTooFar || Left.isNegative() ||
          Left.getActiveBits() + By.getZExtValue() >= Left.getBitWidth()))
@@ -83,8 +87,8 @@ private:
 
 } // namespace
 
-llvm::json::Array unseenIn(const FunctionDecl &F) {
-  UnseenFinder Finder(F.getASTContext());
+llvm::json::Array findHiddenFaults(const FunctionDecl &F) {
+  HiddenFaultFinder Finder(F.getASTContext());
   Finder.walk(F.getBody(), false);
   llvm::json::Array All;
   for (auto [Check, Why] : Finder.Found)

@@ -1,7 +1,7 @@
-//===- List.cpp - Function index for per-function checking ----------------===//
+//===- FunctionIndex.cpp - Function index for per-function checking -------===//
 
-#include "harness/List.h"
-#include "harness/Unseen.h"
+#include "harness/FunctionIndex.h"
+#include "harness/HiddenFaults.h"
 #include "support/Reached.h"
 #include "clang/AST/Attr.h"
 #include "llvm/ADT/StringExtras.h"
@@ -16,8 +16,8 @@ namespace {
 class Lister {
 public:
   Lister(ASTContext &Context, const TokenBuffer &Tokens,
-         llvm::ArrayRef<Ignored> NotHere)
-      : Context(Context), Tokens(Tokens), NotHere(NotHere) {}
+         llvm::ArrayRef<Ignored> Suppressions)
+      : Context(Context), Tokens(Tokens), Suppressions(Suppressions) {}
 
   std::string run(const std::string &Stated) {
     std::vector<const FunctionDecl *> Functions;
@@ -58,7 +58,7 @@ public:
                          Place.isValid() ? int64_t(Place.getLine()) : 0);
           JSON.attribute("key", keyOf(*F, llvm::xxHash64(Around)));
           JSON.attribute("ignores", ignoresOf(*F));
-          JSON.attribute("unseen", unseenIn(*F));
+          JSON.attribute("unseen", findHiddenFaults(*F));
           // Incremental checking compares these ranges with the changed lines.
           JSON.attributeArray("reaches", [&] {
             for (const Decl *D : reachedBy(*F))
@@ -126,7 +126,7 @@ private:
                       End = SM.getPresumedLoc(F.getEndLoc());
     if (Begin.isInvalid() || Body.isInvalid() || End.isInvalid())
       return Rules;
-    for (const Ignored &Rule : NotHere) {
+    for (const Ignored &Rule : Suppressions) {
       const bool IsWhole =
           Rule.covers(Rule.Properties.empty() ? "" : Rule.Properties[0], Begin,
                       F.getName(), Begin.getLine(), Body.getLine());
@@ -146,7 +146,7 @@ private:
     const SourceManager &SM = Context.getSourceManager();
     const PresumedLoc Begin = SM.getPresumedLoc(D.getBeginLoc()),
                       End = SM.getPresumedLoc(D.getEndLoc());
-    for (const Ignored &Rule : NotHere)
+    for (const Ignored &Rule : Suppressions)
       if (Begin.isValid() && End.isValid() &&
           Rule.File == Begin.getFilename() && Begin.getLine() <= Rule.Line &&
           Rule.Line <= End.getLine())
@@ -156,7 +156,7 @@ private:
 
   ASTContext &Context;
   const TokenBuffer &Tokens;
-  const llvm::ArrayRef<Ignored> NotHere;
+  const llvm::ArrayRef<Ignored> Suppressions;
   /// The hash of each function body.
   llvm::DenseMap<const Decl *, uint64_t> TextOf;
   llvm::DenseMap<const Decl *, std::unique_ptr<Decls>> Named;
@@ -165,9 +165,10 @@ private:
 } // namespace
 
 std::string listFunctions(ASTContext &Context, const TokenBuffer &Tokens,
-                          llvm::ArrayRef<Ignored> NotHere,
-                          llvm::ArrayRef<StatedPrecondition> Needs) {
-  return Lister(Context, Tokens, NotHere).run(emitPreconditionFunctions(Context, Needs));
+                          llvm::ArrayRef<Ignored> Suppressions,
+                          llvm::ArrayRef<StatedPrecondition> Preconditions) {
+  return Lister(Context, Tokens, Suppressions)
+      .run(emitPreconditionFunctions(Context, Preconditions));
 }
 
 } // namespace transver
