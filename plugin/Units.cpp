@@ -2,19 +2,19 @@
 
 #include "Units.h"
 #include "Compat.h"
-#include "harness/ExternalStubs.h"
 #include "automaton/DiagnosticSink.h"
+#include "harness/ExternalStubs.h"
 #include "harness/InputUsage.h"
-#include "link/Cleanups.h"
 #include "link/AllocationFailures.h"
-#include "link/ModelMacros.h"
-#include "link/Link.h"
-#include "link/ScanfCalls.h"
-#include "link/Signals.h"
 #include "link/BuiltinAccesses.h"
 #include "link/BuiltinAliases.h"
-#include "link/UninitializedInputs.h"
+#include "link/Cleanups.h"
+#include "link/Link.h"
+#include "link/ModelMacros.h"
 #include "link/Models.h"
+#include "link/ScanfCalls.h"
+#include "link/Signals.h"
+#include "link/UninitializedInputs.h"
 #include "output/Object.h"
 #include "reduce/produce/Outline.h"
 #include "source/Prologue.h"
@@ -69,7 +69,8 @@ public:
       return;
     Tokens->finish();
     dropTemporaries(Context);
-    compat::runOnThread(StackBytes, [&] { buildUnitText(Context, *Tokens, Unit); });
+    compat::runOnThread(StackBytes,
+                        [&] { buildUnitText(Context, *Tokens, Unit); });
   }
 
 private:
@@ -229,8 +230,9 @@ Signals analyzeSignals(ASTContext &Context, const TokenBuffer &Tokens,
                   AroundProgram &Around) {
   Signals Found;
   std::string Functions;
-  compat::runOnThread(
-      StackBytes, [&] { Found = instrumentSignals(Context, Tokens, Functions); });
+  compat::runOnThread(StackBytes, [&] {
+    Found = instrumentSignals(Context, Tokens, Functions);
+  });
   if (Found.MaxSignals &&
       (!Given.Main.Function.empty() ||
        llvm::any_of(Automata.all(), [&](const WovenAutomaton &Each) {
@@ -260,8 +262,8 @@ std::string generateHarness(const ModelOptions &Given, const ASTContext &Context
                      didYouMean(Nearest));
     return "";
   }
-  Main.LogsPreconditions =
-      !needsLowering(Opts.Prof, 0) && Opts.LoopAbstraction == LoopAbstractionKind::None;
+  Main.LogsPreconditions = !needsLowering(Opts.Prof, 0) &&
+                           Opts.LoopAbstraction == LoopAbstractionKind::None;
   Opts.CannotLeak = !InputUsage(*F).MayAllocate;
   Main.ChecksTermination =
       !Given.ChecksReturn &&
@@ -360,7 +362,9 @@ bool weaveWithModels(CompilerInstance &CI, ASTContext &Context,
   if (Opts.Shapes == ShapesKind::All &&
       has("__VERIFIER_nondet", External::Stateful))
     Macros.push_back("__WORLD_COUNTS_INPUT");
-  const auto IsNamed = [&](StringRef Name) { return isReferencedIn(Context, Name); };
+  const auto IsNamed = [&](StringRef Name) {
+    return isReferencedIn(Context, Name);
+  };
   // Code that is added regardless of which models are linked.
   AroundProgram Always;
   UnitText Program;
@@ -431,8 +435,9 @@ bool weaveWithModels(CompilerInstance &CI, ASTContext &Context,
   if (Given.AllMayFail)
     compat::runOnThread(StackBytes, [&] {
       Program.Redirects =
-          injectAllocationFailures(Context, Always.Before,
-                     [&](StringRef Name) { return W.mayHave(Name); });
+          injectAllocationFailures(Context, Always.Before, [&](StringRef Name) {
+            return W.mayHave(Name);
+          });
     });
   else if (Given.MayFail)
     compat::runOnThread(StackBytes, [&] {
@@ -488,8 +493,8 @@ bool weaveWithModels(CompilerInstance &CI, ASTContext &Context,
   const UnitText Closed = Program;
   const auto Open = [&] {
     bool Good = false;
-    compat::runOnThread(StackBytes,
-                        [&] { Good = buildUnitText(Context, Tokens, Program); });
+    compat::runOnThread(
+        StackBytes, [&] { Good = buildUnitText(Context, Tokens, Program); });
     return Good;
   };
   if (!Open())

@@ -3,11 +3,11 @@
 #include "lower/Lower.h"
 #include "Compat.h"
 #include "output/Object.h"
+#include "shared/LineMarker.h"
 #include "shared/Reported.h"
 #include "source/LineMarkers.h"
 #include "source/Printer.h"
 #include "support/Temporaries.h"
-#include "shared/LineMarker.h"
 #include "clang/AST/ASTConsumer.h"
 
 using namespace clang;

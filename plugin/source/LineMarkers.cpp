@@ -55,8 +55,10 @@ std::string tidyLineMarkers(StringRef Text) {
       Out += (Line + Twine("\n")).str(); // before the first marker
       continue;
     }
-    if (Here.QuotedFile == Written.QuotedFile && Here.IsSystemHeader == Written.IsSystemHeader && Here.IsExternC == Written.IsExternC &&
-        Here.Line >= Written.Line && Here.Line - Written.Line <= Near)
+    if (Here.QuotedFile == Written.QuotedFile &&
+        Here.IsSystemHeader == Written.IsSystemHeader &&
+        Here.IsExternC == Written.IsExternC && Here.Line >= Written.Line &&
+        Here.Line - Written.Line <= Near)
       Out.append(Here.Line - Written.Line, '\n');
     else
       Out += plainMarker(Here);

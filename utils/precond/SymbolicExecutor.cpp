@@ -136,8 +136,7 @@ void Machine::use(const Datum &Pointer, Ref Size, bool Writes) {
     check(MayAccessInvalid, negate(isZero(O.Address)), NullUse);
     check(MayAccessInvalid, truth(isInScope(O, At)),
           "a variable is used that is gone");
-    checkOwn(MayAccessInvalid, Store.isAlive(&O, Where),
-             FreedUse);
+    checkOwn(MayAccessInvalid, Store.isAlive(&O, Where), FreedUse);
     const Ref Beyond = subtract(add(T.Offset, Size), O.Room);
     const Ref IsInside =
         all({atMost(Beyond, number(0)), atMost(times(O.Before, -1), T.Offset)});

@@ -57,12 +57,12 @@ struct Site {
 
 /// Messages for the failures of MayMisuse that the driver must distinguish. A
 /// finding with one of them has a "fault" field (see told() in Faults.h).
-inline constexpr llvm::StringLiteral
-    NullUse = "a null pointer is used",
-    NullCall = "a null pointer is called",
-    FreedUse = "memory is used that is freed",
-    FreedArgument = "memory is handed on that is freed",
-    DoubleFree = "memory is freed again";
+inline constexpr llvm::StringLiteral NullUse = "a null pointer is used",
+                                     NullCall = "a null pointer is called",
+                                     FreedUse = "memory is used that is freed",
+                                     FreedArgument =
+                                         "memory is handed on that is freed",
+                                     DoubleFree = "memory is freed again";
 
 /// A number that a loop changes.
 struct Changed {

@@ -47,7 +47,9 @@ public:
       error(rangeOf(Error), Error.Text);
     for (const witness::Entry &Entry : File.Entries) {
       if (Entry.Type.Text != "violation_sequence") {
-        error(rangeOf(Entry.Type), "'" + Entry.Type.Text + "' cannot be used as a condition; expected 'violation_sequence'");
+        error(rangeOf(Entry.Type), "'" + Entry.Type.Text +
+                                       "' cannot be used as a condition; "
+                                       "expected 'violation_sequence'");
         continue;
       }
       for (const auto &Segment : Entry.Segments) {
@@ -76,16 +78,21 @@ private:
   /// Appends \p From to the last segment, and reports an error if a condition
   /// cannot express it.
   void addWaypoint(const witness::Waypoint &From) {
-    Waypoint W{From.Type.Text, From.Action.Text, From.Constraint, From.At.File,
-               From.At.Line, From.At.Column, {0, From.Begin, From.End}};
+    Waypoint W{From.Type.Text,
+               From.Action.Text,
+               From.Constraint,
+               From.At.File,
+               From.At.Line,
+               From.At.Column,
+               {0, From.Begin, From.End}};
     const StringRef Types[] = {"branching", "assumption", "target",
                                "function_enter", "function_return"};
     if (!is_contained(Types, W.Type))
       error(rangeOf(From.Type), "a waypoint of type '" + W.Type +
                                     "' cannot be expressed in a condition");
     if (W.Action != "follow" && W.Action != "avoid")
-      error(rangeOf(From.Action), "the action '" + W.Action +
-                                      "' cannot be expressed in a condition");
+      error(rangeOf(From.Action),
+            "the action '" + W.Action + "' cannot be expressed in a condition");
     if (W.Line == 0 || W.File.empty())
       error(W.Range, "a waypoint needs a file and a line");
     const bool IsNumber = !W.Value.empty() && all_of(W.Value, [](char C) {
@@ -93,7 +100,8 @@ private:
     });
     if (W.Type == "branching" && W.Value != "true" && W.Value != "false" &&
         W.Value != "default" && !IsNumber)
-      error(W.Range, "invalid branch '" + W.Value + "'; expected 'true', 'false', 'default' or a number");
+      error(W.Range, "invalid branch '" + W.Value +
+                         "'; expected 'true', 'false', 'default' or a number");
     Segments.back().push_back(std::move(W));
   }
 

@@ -87,8 +87,7 @@ bool isOfKind(StringRef Report, const json::Object &Finding) {
     return false;
   return IsNull == (Fault == "null") &&
          (Report.contains("use-after-free") ||
-          Report.contains("double-free")) ==
-             (Fault == "freed");
+          Report.contains("double-free")) == (Fault == "freed");
 }
 
 } // namespace

@@ -74,7 +74,8 @@ struct BadCall {
         Broken.push_back(C);
         Broken.back().Cost = 2 * C.Cost + (IsAbout ? 0 : 3);
         // Prefer the condition on the very expression that overflows.
-        if (!C.Expression.empty() && StringRef(Operation).contains(C.Expression))
+        if (!C.Expression.empty() &&
+            StringRef(Operation).contains(C.Expression))
           Broken.back().Cost = 1;
       }
   }

@@ -19,7 +19,8 @@ std::map<std::string, FileLines> readMarkedLines(StringRef Text) {
     if (const std::optional<LineMarker> Marker = parseLineMarker(Row)) {
       Line = Marker->Line;
       if (const std::string File = Marker->file(); !File.empty())
-        Current = Marker->IsSystemHeader || File[0] == '<' ? nullptr : &Files[File];
+        Current =
+            Marker->IsSystemHeader || File[0] == '<' ? nullptr : &Files[File];
       continue;
     }
     if (Current && !Row.trim().empty())

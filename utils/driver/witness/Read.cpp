@@ -65,8 +65,7 @@ Waypoint readWaypoint(const witness::Waypoint &From, const UserText &User) {
   W.Value = From.Constraint;
   W.File = User.inputNamed(From.At.File).str();
   W.Line = From.At.Line;
-  const unsigned Column = From.At.Column,
-                 Loop = loopAt(W.File, W.Line);
+  const unsigned Column = From.At.Column, Loop = loopAt(W.File, W.Line);
   W.IsAtLoop = Loop && (!Column || Column == Loop);
   // That a body is entered is all that one can say of a loop that is also left.
   if (const unsigned Head = W.Type == "assumption" && W.Value == "1"
@@ -156,9 +155,12 @@ Expected<Witness> readWitness(MemoryBufferRef Text,
     for (const witness::Invariant &I : Entry.Invariants)
       if (isOneOf(I.Type, {"loop_invariant", "loop_transition_invariant"}) &&
           isOneOf(I.Format, {"c_expression", "ext_c_expression"}))
-        W.Invariants.push_back({I.At.File, I.At.Line, 0, I.At.Function, I.Value});
+        W.Invariants.push_back(
+            {I.At.File, I.At.Line, 0, I.At.Function, I.Value});
       else
-        W.Others.push_back(I.Type.empty() ? Kind : I.Type + " (line " + utostr(I.At.Line) + ")");
+        W.Others.push_back(I.Type.empty()
+                               ? Kind
+                               : I.Type + " (line " + utostr(I.At.Line) + ")");
   }
   if (!IsOne)
     return Bad("'" + Text.getBufferIdentifier() +
