@@ -265,7 +265,7 @@ std::string generateHarness(const ModelOptions &Given, const ASTContext &Context
   Main.LogsPreconditions = !needsLowering(Opts.Prof, 0) &&
                            Opts.LoopAbstraction == LoopAbstractionKind::None;
   Opts.CannotLeak = !InputUsage(*F).MayAllocate;
-  Main.ChecksTermination =
+  Main.ChecksExit =
       !Given.ChecksReturn &&
       llvm::any_of(Automata.all(), [&](const WovenAutomaton &A) {
         return matchesExit(*A.A) && !(Opts.CannotLeak && onlyChecksLeaks(*A.A));

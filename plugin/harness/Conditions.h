@@ -83,7 +83,7 @@ struct Precondition {
   /// that expression, with which Text begins; otherwise 0.
   unsigned ExpressionLength = 0;
 
-  /// Creates the precondition "\p Where implies \p Test", described as \p Says.
+  /// Creates the precondition "\p Where implies \p Test", described as \p Description.
   Precondition(unsigned Cost, const llvm::Twine &Description, const Code &Test,
                const Code &Where)
       : Cost(Cost), Text(Description.str()),

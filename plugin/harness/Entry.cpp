@@ -60,8 +60,8 @@ public:
   void assume(const Code &Condition) { add("$0;", assumption(Condition)); }
 
   void mark(const Twine &Name, unsigned At = 1) {
-    Body.append(
-        {std::exchange(IsInLine, false) ? "\n" : "", modelLineMarker(Name, At)});
+    Body.append({std::exchange(IsInLine, false) ? "\n" : "",
+                 modelLineMarker(Name, At)});
   }
   /// Attributes the following inputs to the object \p Text, or to the harness's
   /// own choices if \p Text is empty.
@@ -161,7 +161,7 @@ public:
     }
     if (!E.OmitsCall)
       Out.line(Call);
-    if (E.ChecksTermination && Usage.MayFree && !Blocks.empty()) {
+    if (E.ChecksExit && Usage.MayFree && !Blocks.empty()) {
       // The caller must free the input allocations that the function did not
       // free, but the harness does not know which those are.
       Out.markIncomplete("the state after the function returns is not checked");

@@ -33,7 +33,7 @@ struct Entry {
   /// The preconditions to assume, by Precondition::Text.
   std::vector<std::string> Preconditions;
   /// An automaton checks the state at program exit, for example for leaks.
-  bool ChecksTermination = false;
+  bool ChecksExit = false;
   /// The harness logs which candidate preconditions hold, for replay.
   bool LogsPreconditions = false;
   /// Instead of logging, each candidate is assumed if its enumerator

@@ -255,8 +255,9 @@ public:
     // The remaining types are atomic and vector types.
     Codes Steps = {IsConstant ? Code() : Any.bytesOf(LValue)};
     if (T->isAtomicType() && !T.getAtomicUnqualifiedType()->isArithmeticType())
-      Steps.push_back(modelLimit(
-          ModelLimitPrefix + "what_an_unknown_function_finds_in_an_atomic_object"));
+      Steps.push_back(
+          modelLimit(ModelLimitPrefix +
+                     "what_an_unknown_function_finds_in_an_atomic_object"));
     return c::sequence(Steps);
   }
 
@@ -280,8 +281,9 @@ private:
                     QualType Whole) {
     const QualType To = T->getPointeeType();
     if (To->isFunctionType()) {
-      const Code Call = modelLimit(
-          ModelLimitPrefix + "calls_of_what_an_unknown_function_finds_in_memory");
+      const Code Call =
+          modelLimit(ModelLimitPrefix +
+                     "calls_of_what_an_unknown_function_finds_in_memory");
       return Call.empty() ? Code() : c::ifThen(LValue, Call);
     }
     Codes Steps;
@@ -333,10 +335,11 @@ public:
   /// Returns the line marker that names the function and indicates whether its
   /// behavior is guessed.
   Code marker() const {
-    return modelLineMarker(F.getName() + (IsGuess ? StubSuffix
-                                      : IsDescribed && !isNonstandardInput(F)
-                                          ? DeclaredStubSuffix
-                                          : ""));
+    return modelLineMarker(F.getName() +
+                           (IsGuess ? StubSuffix
+                            : IsDescribed && !isNonstandardInput(F)
+                                ? DeclaredStubSuffix
+                                : ""));
   }
 
   /// Returns the definition, or empty code if a type is unsupported.
@@ -377,8 +380,8 @@ public:
       return {};
     const Code Guesses =
         IsGuess && Any.CreatesPointers
-            ? c::statements("\n$0(void)0;\n$1", modelLineMarker("+" + F.getName()),
-                            marker())
+            ? c::statements("\n$0(void)0;\n$1",
+                            modelLineMarker("+" + F.getName()), marker())
             : Code();
     return c::statements("$0$1$2 {\n $3 $4\n}\n", marker(), Any.Before.text(),
                          signature(F, F.getName(), Result), Guesses,

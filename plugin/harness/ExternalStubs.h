@@ -31,7 +31,7 @@ namespace transver {
 bool needsStub(const clang::FunctionDecl &F);
 
 /// Generates a stub for \p F, if its types are supported, and appends it to the
-/// source that goes \p Before or \p Behind the unit. Its line marker is
+/// source that goes \p Before or \p After the unit. Its line marker is
 /// `<models>/F()` if the behavior is guessed, `<models>/F(*)` if the user
 /// describes it, and `<models>/F` for an input function. A guessed stub that
 /// creates pointers also contains the marker `<models>/+F`. If \p HasBounds is

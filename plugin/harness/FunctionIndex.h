@@ -19,7 +19,7 @@ namespace transver {
 ///   unseen             the faults that its LLVM IR hides (HiddenFaults.h)
 ///   reaches            the line ranges of the reachable functions
 ///
-/// The string `stated` is emitPreconditionFunctions() applied to \p Needs.
+/// The string `stated` is emitPreconditionFunctions() applied to \p Preconditions.
 std::string listFunctions(clang::ASTContext &Context, const TokenBuffer &Tokens,
                           llvm::ArrayRef<Ignored> Suppressions,
                           llvm::ArrayRef<StatedPrecondition> Preconditions);

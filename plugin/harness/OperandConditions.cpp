@@ -128,7 +128,7 @@ private:
     return OS.str();
   }
 
-  /// Adds the expression \p Any followed by \p Says as a candidate. \p Says is
+  /// Adds the expression \p Any followed by \p Description as a candidate. \p Description is
   /// C, unless \p Fits is true, in which case the condition is that the value
   /// fits into an int.
   void add(const Expr &Any, const std::string &Description, bool Fits = false) {

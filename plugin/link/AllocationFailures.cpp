@@ -168,11 +168,11 @@ CallRedirects emitFailingWrappers(llvm::ArrayRef<const CallExpr *> Calls,
       Arguments.push_back(Each);
     }
     if (Declared.insert(Real).second)
-      Functions +=
-          c::statements("$0$1extern $2$3;\n", modelLineMarker("=" + Real + "()"),
-                        added("fails", {{"FAILS", Fails}, {"ERRNO", SetErrno}}),
-                        Result, c::call(Real, Parameters))
-              .str();
+      Functions += c::statements(
+                       "$0$1extern $2$3;\n", modelLineMarker("=" + Real + "()"),
+                       added("fails", {{"FAILS", Fails}, {"ERRNO", SetErrno}}),
+                       Result, c::call(Real, Parameters))
+                       .str();
     // The line marker attributes the allocation to the line of the original
     // call.
     const SourceLocation At =

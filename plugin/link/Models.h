@@ -30,8 +30,8 @@ public:
   /// program's flags.
   using Reader = std::function<std::unique_ptr<UnitText>(llvm::StringRef Path)>;
 
-  /// Uses the models in the directory \p Folder, except for those of the names
-  /// in \p Without. If \p OnlyHelpers is true, the program will be linked with the
+  /// Uses the models in the directory \p Directory, except for those of the names
+  /// in \p Excluded. If \p OnlyHelpers is true, the program will be linked with the
   /// real library, and only the `__world_` helpers are taken from the models.
   ModelLibrary(std::string Directory, llvm::ArrayRef<llvm::StringRef> Excluded,
                bool OnlyHelpers, Reader Read);

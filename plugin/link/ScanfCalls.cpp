@@ -18,7 +18,7 @@ class Writer {
   using Conversion = analyze_format_string::ConversionSpecifier;
 
 public:
-  /// \p Given is the number of pointer arguments after the format.
+  /// \p NumPointers is the number of pointer arguments after the format.
   Writer(StringRef Format, unsigned NumPointers)
       : PreviousEnd(Format.begin()), NumPointers(NumPointers) {}
 

@@ -418,7 +418,8 @@ std::string emitHandlerDispatch(llvm::ArrayRef<const FunctionDecl *> Handlers) {
                                  : ""));
   return c::statements("$0void $1(void (*by)(int), int number, void *about) "
                        "{ (void)by, (void)number, (void)about;$2 }\n",
-                       modelLineMarker("signals"), CallOfHandlers, c::paste(Cases))
+                       modelLineMarker("signals"), CallOfHandlers,
+                       c::paste(Cases))
       .str();
 }
 
@@ -484,8 +485,8 @@ Signals instrumentSignals(ASTContext &Context, const TokenBuffer &Tokens,
                                {"TYPE", typeName(T, Context)},
                                {"PASS", Name}};
       if (Known.size() == 1)
-        Text +=
-            c::paste({modelLineMarker("signals"), added("signals", Words)}).str();
+        Text += c::paste({modelLineMarker("signals"), added("signals", Words)})
+                    .str();
       Text += added("passes", Words).str();
     }
     const auto Pass = [&](const llvm::SetVector<const Expr *> &Each) {

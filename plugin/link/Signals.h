@@ -39,7 +39,7 @@ struct Signals {
 };
 
 /// Analyzes the signal handlers of the program. The helpers are appended to \p
-/// Functions, which must precede the unit.
+/// HelperSource, which must precede the unit.
 Signals instrumentSignals(clang::ASTContext &Context, const TokenBuffer &Tokens,
                           std::string &HelperSource);
 

@@ -302,7 +302,7 @@ std::vector<TokenRange> externalDeclarations(const ASTContext &Context,
   return Ranges;
 }
 
-/// Whether \p D must be kept even if nothing refers to it. If \p Alone is not
+/// Whether \p D must be kept even if nothing refers to it. If \p EntryFunction is not
 /// null, only that entry function is being checked.
 bool isRoot(const Decl *D, const FunctionDecl *EntryFunction) {
   if (EntryFunction)
