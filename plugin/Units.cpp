@@ -178,7 +178,7 @@ bool mayNeedModels(const DeclContext &Scope, const ModelLibrary &W) {
       continue;
     const auto *F = dyn_cast<FunctionDecl>(D);
     if (!W.mayHave(Named->getName()) &&
-        !(F && (needsStub(*F) || isVerifiersWord(*F))))
+        !(F && (needsStub(*F) || isVerifierIntrinsic(*F))))
       continue;
     const FunctionDecl *Definition = nullptr;
     if (F ? !F->isDefined(Definition) || Definition->isInlined()

@@ -323,7 +323,7 @@ public:
   Body(const FunctionDecl &F, const PointerUses &Uses, ValueMaker &Any,
        bool HasBounds)
       : F(F), Context(F.getASTContext()), Uses(Uses), Any(Any),
-        IsDescribed(isToldByUser(F.getName())),
+        IsDescribed(isUserSpecified(F.getName())),
         IsGuess(!IsDescribed && !isNonstandardInput(F)),
         Wanted(IsGuess && sizeArgument() < 0 ? Uses.getCastResultType(F)
                                              : QualType()),
@@ -561,7 +561,7 @@ private:
 bool needsStub(const FunctionDecl &F) {
   if (isNonstandardInput(F))
     return true;
-  const bool IsDescribed = F.getIdentifier() && isToldByUser(F.getName());
+  const bool IsDescribed = F.getIdentifier() && isUserSpecified(F.getName());
   if ((!isUnknown(F) && !IsDescribed) || F.hasBody() || F.getBuiltinID() ||
       F.isNoReturn() || compat::startsWith(F.getName(), "__") ||
       F.getName() == "reach_error")

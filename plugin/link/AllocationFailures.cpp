@@ -195,7 +195,7 @@ CallRedirects injectReallocFailures(ASTContext &Context,
   llvm::SmallVector<const CallExpr *, 4> Calls;
   for (const Decl *D : Context.getTranslationUnitDecl()->decls())
     if (const auto *F = dyn_cast<FunctionDecl>(D)) {
-      if (isVerifiersWord(*F) ||
+      if (isVerifierIntrinsic(*F) ||
           (F->getIdentifier() &&
            compat::startsWith(F->getName(), "__VERIFIER_")))
         return {}; // Verification tasks assume that allocations succeed.

@@ -74,7 +74,7 @@ public:
   bool isRenamedExternal(const NamedDecl *D) const {
     const auto *F = dyn_cast<FunctionDecl>(D);
     return Unit.IsWhole && F &&
-           (isVerifiersWord(*F) || (!Unit.RenamedMain.empty() && F->isMain()));
+           (isVerifierIntrinsic(*F) || (!Unit.RenamedMain.empty() && F->isMain()));
   }
 
   unsigned entityOf(const NamedDecl *D) {

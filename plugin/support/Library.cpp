@@ -109,7 +109,7 @@ bool isNamed(StringRef Name) {
          });
 }
 
-bool isToldByUser(StringRef Name) { return table().isUserSpecified(Name); }
+bool isUserSpecified(StringRef Name) { return table().isUserSpecified(Name); }
 
 bool has(StringRef Name, Trait T) {
   return llvm::any_of(traitsOf(Name), [&](Trait Its) {
@@ -151,7 +151,7 @@ bool namesAny(ASTContext &Unit, Trait T) {
   return Find.IsFound;
 }
 
-bool isVerifiersWord(const FunctionDecl &F) {
+bool isVerifierIntrinsic(const FunctionDecl &F) {
   return !F.hasBody() && (has(F, Trait::Assumes) || has(F, Trait::Asserts));
 }
 

@@ -46,7 +46,7 @@ bool isKnown(llvm::StringRef Name);
 /// Name.
 bool isNamed(llvm::StringRef Name);
 /// Returns true if a file passed to addLibrary() mentions \p Name.
-bool isToldByUser(llvm::StringRef Name);
+bool isUserSpecified(llvm::StringRef Name);
 
 /// Returns the trait that an automaton pattern names: SIZED_BY_1 stands for
 /// `sized-by-1`. Single-word traits have no pattern name, because it could
@@ -65,7 +65,7 @@ bool namesAny(clang::ASTContext &Unit, Trait T);
 
 /// Returns true if \p F is an undefined assume or assert function of a
 /// verifier, such as `__CPROVER_assume`.
-bool isVerifiersWord(const clang::FunctionDecl &F);
+bool isVerifierIntrinsic(const clang::FunctionDecl &F);
 
 /// Returns the functions that end the program, normally or abnormally.
 llvm::ArrayRef<std::string> programEnds();

@@ -138,7 +138,7 @@ bool CallGraph::mayCallBack(const FunctionDecl &F) const {
     // A function of the C library that retains no pointers can call only its
     // arguments, unless another unit replaces it.
     return !has(F, Trait::Forgets) || !F.hasPrototype() || Targets.isPart() ||
-           isToldByUser(F.getName());
+           isUserSpecified(F.getName());
   default:
     return false;
   }

@@ -27,7 +27,7 @@ bool mayReturnUninitialized(const FunctionDecl &F) {
   const StringRef Name = F.getName();
   if (has(F, Trait::GivesUnset))
     return true;
-  if (isToldByUser(Name) &&
+  if (isUserSpecified(Name) &&
       (has(Name, External::Allocates) || has(Name, External::Resizes) ||
        has(F, Trait::AllocatesAt1) || has(F, Trait::AllocatesAt2) ||
        has(F, Trait::AllocatesAt3) || has(F, Trait::AllocatesAt4)))

@@ -216,8 +216,8 @@ void OwnerAnalysis::call(const CallExpr &Call, State &S) {
   const StringRef Name = F && F->getIdentifier() ? F->getName() : "";
   // Automata match allocators by name, regardless of what a user-defined body
   // does.
-  Found.IsUnknown |=
-      F && (freedArgument(*F) >= 0 || (isToldByUser(Name) && hasOwnBody(*F)));
+  Found.IsUnknown |= F && (freedArgument(*F) >= 0 ||
+                           (isUserSpecified(Name) && hasOwnBody(*F)));
   if (const FunctionDecl *Body = enteredBody(Call))
     return enter(Call, *Body, S);
   Found.IsUnknown |= F && !isOpaque(*F) && !F->getBuiltinID() &&

@@ -30,7 +30,7 @@ bool mayLoopInModel(UnitCFAs &Unit, const CallExpr &Call) {
   const FunctionDecl *F = Call.getDirectCallee();
   if (!F)
     return !Unit.calls().takenExternals().empty();
-  if (F->isDefined() || isVerifiersWord(*F) || has(*F, Trait::Aborts))
+  if (F->isDefined() || isVerifierIntrinsic(*F) || has(*F, Trait::Aborts))
     return false;
   const External Does = externalOf(*F);
   return Does != External::Ends &&

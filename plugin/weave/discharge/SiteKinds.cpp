@@ -119,7 +119,7 @@ bool isConfigureProbe(const Site &S) {
   const FunctionDecl *F = Call ? Call->getDirectCallee() : nullptr;
   return F && !F->isDefined() && !Call->getNumArgs() &&
          F->getReturnType()->isCharType() && isNamed(F->getName()) &&
-         !isToldByUser(F->getName());
+         !isUserSpecified(F->getName());
 }
 
 bool isGoal(const Site &S) {

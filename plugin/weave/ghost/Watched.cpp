@@ -293,7 +293,7 @@ bool Watched::isNeedless(Site &S) const {
   if (S.Reactions.empty())
     return true;
   const FunctionDecl *Callee = Call->getDirectCallee();
-  if (Callee && isToldByUser(Callee->getName()) &&
+  if (Callee && isUserSpecified(Callee->getName()) &&
       anyAction(S, [](const Action &Act) {
         return adds(Act) || usesBuildingBlock(Act, "REMOVE") || usesBuildingBlock(Act, "HAS");
       }))

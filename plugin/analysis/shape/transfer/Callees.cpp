@@ -87,7 +87,7 @@ std::string whyUnsupported(const FunctionDecl &F, const CallExpr &Call,
     return ("no definition or model of '" + Name + "'").str();
   const bool IsUnlike =
       !IsPrimitive &&
-      (isToldByUser(Name) ||
+      (isUserSpecified(Name) ||
        (hasOwnBody(F) ? shadowsLibraryFunction(F, Call, Caller)
                       : !isContract(*F.getDefinition()) &&
                             isModelIncomplete(*F.getDefinition(), Call)));
