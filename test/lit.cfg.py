@@ -10,7 +10,7 @@
 #   %FileCheck, %split-file, %not, %python
 #   %cases, %utils, %tools, %automata, %build      folders
 # Features: llvm-14, llvm-16, llvm-19, llvm-22 (the one in use), since-llvm-19 (that or a newer one), m32 (32-bit
-# programs run here), msan (so do those with MemorySanitizer), lto (and those with -flto),
+# programs run here), x86-64, msan (so do those with MemorySanitizer), lto (and those with -flto),
 # csmith (with its headers), gcc, ccache, distcc, meson, cmake, ninja, autoreconf (the programs), npm (by which utils/real get fetches sqlite),
 # sandbox (bubblewrap works, by which programs are run), cbmc, frama-c, afl (engines of `transver check`), chromium (in which its reports are opened).
 #
@@ -18,6 +18,7 @@
 # between users and a wrong verdict, or harm; those run for each change (utils/check --guards).
 
 import os
+import platform
 import shutil
 import subprocess
 import sys
@@ -88,6 +89,8 @@ if int(config.llvm_major) >= 19:
     config.available_features.add("since-llvm-19")
 if runs("-m32", "sizeof(long) != 4"):
     config.available_features.add("m32")
+if platform.machine() == "x86_64":
+    config.available_features.add("x86-64")
 if runs("-flto", "0"):
     config.available_features.add("lto")
 if runs("-fsanitize=memory", "0"):
